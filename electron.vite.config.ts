@@ -12,7 +12,7 @@ import { setFlagsFromString } from 'node:v8';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'electron-vite';
 import { build, type Plugin } from 'vite';
-import { builtCacheOf, CompiledProgram } from './src/platform/processes/code-cache.ts';
+import { getBuildCodeCachePath, CodeCachedScript } from './src/platform/processes/code-cache.ts';
 
 const at = (path: string): string => join(import.meta.dirname, path);
 
@@ -87,10 +87,10 @@ async function buildOneFile(entryFileNames: string, source: string, minify: bool
 /** Every function of it, so that the very first start compiles nothing. */
 function compileAhead(file: string): void {
   setFlagsFromString('--no-lazy');
-  const program = new CompiledProgram(file, null);
+  const program = new CodeCachedScript(file, null);
   // A cache fits only the flags under which it is written.
   setFlagsFromString('--lazy');
-  program.keep(builtCacheOf(file));
+  program.saveCache(getBuildCodeCachePath(file));
 }
 
 /** What has to start quickly, each as one file with its starter: loading and compiling chunks is half of a start. */

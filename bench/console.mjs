@@ -8,23 +8,23 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { classpath, cleanUp, host, startServer, workDirectory } from '../scripts/golden/launch.mjs';
-import { median, printTable, ratio } from './lib/table.mjs';
+import { getZooKeeperClasspath, cleanUpProcessesAndFiles, LOOPBACK_HOST, startApacheServer, tempWorkDirectory } from '../scripts/golden/launch.mjs';
+import { median, printTable, formatRatio } from './lib/table.mjs';
 
 const ROUNDS = 15;
 // Measure a copy that is laid out like an installation. In a checkout, the command first checks whether it has to
 // build.
 for (const part of ['bin', 'package.json', 'out/main'])
-  cpSync(new URL(`../${part}`, import.meta.url), join(workDirectory, 'app', part), { recursive: true });
-const cli = join(workDirectory, 'app/bin/zooscope.js');
+  cpSync(new URL(`../${part}`, import.meta.url), join(tempWorkDirectory, 'app', part), { recursive: true });
+const cli = join(tempWorkDirectory, 'app/bin/zooscope.js');
 /** A minimal environment, which excludes any Node or Java options that are set on this machine. */
-const env = { PATH: process.env['PATH'], ZOOSCOPE_HOME: join(workDirectory, 'home') };
+const env = { PATH: process.env['PATH'], ZOOSCOPE_HOME: join(tempWorkDirectory, 'home') };
 
 /**
  * @param {readonly string[]} command
  * @returns {number} The run time in milliseconds.
  */
-function timed([program = '', ...args]) {
+function measureCommand([program = '', ...args]) {
   const start = performance.now();
   const printed = execFileSync(program, args, { env, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
   if (!printed.includes('the-value')) throw new Error(`${program} printed: ${printed}`);
@@ -32,15 +32,15 @@ function timed([program = '', ...args]) {
 }
 
 try {
-  const server = await startServer({ name: 'bench-console' });
-  const connect = `${host}:${server.port}`;
-  timed([process.execPath, cli, 'sh', connect, '-c', 'create /a the-value; get /a']);
+  const server = await startApacheServer({ name: 'bench-console' });
+  const connect = `${LOOPBACK_HOST}:${server.port}`;
+  measureCommand([process.execPath, cli, 'sh', connect, '-c', 'create /a the-value; get /a']);
   const commands = Object.entries({
     zkCli: [
       'java',
       '-Xmx256m',
       '-cp',
-      classpath(),
+      getZooKeeperClasspath(),
       'org.apache.zookeeper.ZooKeeperMain',
       '-server',
       connect,
@@ -50,13 +50,13 @@ try {
     'zooscope sh': [process.execPath, cli, 'sh', connect, '-c', 'get /a'],
     'Node alone': [process.execPath, '-p', '"the-value"'],
   });
-  const rounds = Array.from({ length: ROUNDS }, () => commands.map(([, command]) => timed(command)));
+  const rounds = Array.from({ length: ROUNDS }, () => commands.map(([, command]) => measureCommand(command)));
   const medians = commands.map((_, at) => median(rounds.map((round) => round[at] ?? NaN)));
   printTable([
     ['', 'ms', 'zkCli takes'],
-    ...commands.map(([name], at) => [name, medians[at]?.toFixed(0) ?? '', `${ratio(medians[0], medians[at])}x`]),
+    ...commands.map(([name], at) => [name, medians[at]?.toFixed(0) ?? '', `${formatRatio(medians[0], medians[at])}x`]),
   ]);
   await server.kill();
 } finally {
-  cleanUp();
+  cleanUpProcessesAndFiles();
 }

@@ -8,7 +8,7 @@ import { mkdtempSync, readdirSync, rmSync, statfsSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { pathOfNode, writeDataDir } from './lib/write-data-dir.mjs';
+import { getBenchNodePath, writeLargeDataDir } from './lib/write-data-dir.mjs';
 
 const { values } = parseArgs({
   options: { gigabytes: { type: 'string', default: '10' }, nodes: { type: 'string', default: '2000000' } },
@@ -22,15 +22,15 @@ const folder = join(home, 'version-2');
 const cli = [process.execPath, join(import.meta.dirname, '../bin/zooscope.js')];
 
 /** @param {string} label @param {string[]} command */
-function measure(what, ...command) {
+function measure(label, ...command) {
   const { status, stdout, stderr } = spawnSync('time', ['-f', '%e %U %S %M', ...command], {
     encoding: 'utf8',
     env: { ...process.env, ZOOSCOPE_HOME: home },
   });
-  if (status !== 0 || stdout === '') throw new Error(`${what}: ${stderr}`);
+  if (status !== 0 || stdout === '') throw new Error(`${label}: ${stderr}`);
   const [wall = 0, user = 0, system = 0, peakKb = 0] = (stderr.trim().split('\n').at(-1) ?? '').split(' ').map(Number);
   console.log(
-    `| ${what} | ${wall.toFixed(1)} s | ${(user + system).toFixed(1)} s | ${Math.round((peakKb * 1.024) / 1_000)} MB |`,
+    `| ${label} | ${wall.toFixed(1)} s | ${(user + system).toFixed(1)} s | ${Math.round((peakKb * 1.024) / 1_000)} MB |`,
   );
 }
 
@@ -40,16 +40,16 @@ const filesIn = (path) => readdirSync(path).map((name) => join(path, name));
 const megabytesIn = (path) => Math.round(filesIn(path).reduce((sum, file) => sum + statSync(file).size, 0) / 1e6);
 
 try {
-  const zxid = writeDataDir(folder, nodes, logBytes);
+  const zxid = writeLargeDataDir(folder, nodes, logBytes);
   console.log(
     `${zxid - 1} transactions, ${nodes} nodes, ${megabytesIn(folder)} MB\n| | wall | processor | peak memory |`,
   );
   measure('`md5sum` of all files, for comparison', 'md5sum', ...filesIn(folder));
-  measure('the first tree, with no index', ...cli, 'find', folder, pathOfNode(7));
+  measure('the first tree, with no index', ...cli, 'find', folder, getBenchNodePath(7));
   measure('the same, and a search of all its values', ...cli, 'find', folder, '/', '--value', `:${zxid}}`);
-  measure('the first search of all logs, which indexes them', ...cli, 'log', folder, '--node', pathOfNode(7), '--json');
-  measure('a later one, for another node', ...cli, 'log', folder, '--node', pathOfNode(8), '--json');
-  measure('the tree of an early moment', ...cli, 'find', folder, pathOfNode(7), '--at', '0x15000');
+  measure('the first search of all logs, which indexes them', ...cli, 'log', folder, '--node', getBenchNodePath(7), '--json');
+  measure('a later one, for another node', ...cli, 'log', folder, '--node', getBenchNodePath(8), '--json');
+  measure('the tree of an early moment', ...cli, 'find', folder, getBenchNodePath(7), '--at', '0x15000');
   console.log(`index: ${megabytesIn(join(home, 'indexes'))} MB`);
 } finally {
   rmSync(home, { recursive: true });

@@ -20,13 +20,13 @@
 import { mkdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { cleanUp } from '../scripts/golden/launch.mjs';
+import { cleanUpProcessesAndFiles } from '../scripts/golden/launch.mjs';
 import { startBenchEnsemble } from './lib/bench-ensemble.mjs';
-import { kinds } from './lib/bench-servers.mjs';
-import { plantNodes, runLoad } from './lib/load-run.mjs';
-import { median, printTable, ratio } from './lib/table.mjs';
+import { SERVER_KINDS } from './lib/bench-servers.mjs';
+import { createLoadNodes, runLoad } from './lib/load-run.mjs';
+import { median, printTable, formatRatio } from './lib/table.mjs';
 
-process.on('exit', cleanUp);
+process.on('exit', cleanUpProcessesAndFiles);
 
 const { values: options } = parseArgs({
   options: {
@@ -50,25 +50,25 @@ const loads = /** @type {const} */ (['set', 'create']);
  * @typedef {Record<string, number[]>} Samples
  */
 
-const noSamples = () => /** @type {Samples} */ ({ apache: [], ours: [] });
+const createEmptySamples = () => /** @type {Samples} */ ({ apache: [], ours: [] });
 
 /**
  * @param {string} label @param {Samples} samples @param {string} target @param {number} [digits] @param {number} [unit]
  */
-function row(what, samples, aim, digits = 0, unit = 1) {
-  const [apache = NaN, ours = NaN] = kinds.map((kind) => median(samples[kind] ?? []) / unit);
-  return [what, apache.toFixed(digits), ours.toFixed(digits), ratio(ours, apache), aim];
+function formatRow(label, samples, target, digits = 0, unit = 1) {
+  const [apache = NaN, ours = NaN] = SERVER_KINDS.map((kind) => median(samples[kind] ?? []) / unit);
+  return [label, apache.toFixed(digits), ours.toFixed(digits), formatRatio(ours, apache), target];
 }
 
 const MIB = 1024 * 1024;
 
 async function measureStarts() {
-  const start = noSamples();
-  const memory = noSamples();
-  const leaders = noSamples();
-  const followers = noSamples();
+  const start = createEmptySamples();
+  const memory = createEmptySamples();
+  const leaders = createEmptySamples();
+  const followers = createEmptySamples();
   for (let run = 0; run < runs; run++) {
-    for (const kind of kinds) {
+    for (const kind of SERVER_KINDS) {
       const ensemble = await startBenchEnsemble(kind, `start-${kind}`);
       start[kind]?.push(ensemble.firstWriteMs);
       memory[kind]?.push(ensemble.memory());
@@ -81,26 +81,26 @@ async function measureStarts() {
     }
   }
   return [
-    row('cold start to the first write, ms', start, '0.25'),
-    row('resident memory after it, MiB', memory, '0.25', 0, MIB),
-    row("no writes after kill -9, leader's client, ms", leaders, '1'),
-    row("no writes after kill -9, a follower's client, ms", followers, '1'),
+    formatRow('cold start to the first write, ms', start, '0.25'),
+    formatRow('resident memory after it, MiB', memory, '0.25', 0, MIB),
+    formatRow("no writes after kill -9, leader's client, ms", leaders, '1'),
+    formatRow("no writes after kill -9, a follower's client, ms", followers, '1'),
   ];
 }
 
 async function measureLoads() {
   const ensembles = [];
-  for (const kind of kinds) ensembles.push(await startBenchEnsemble(kind, `load-${kind}`));
+  for (const kind of SERVER_KINDS) ensembles.push(await startBenchEnsemble(kind, `load-${kind}`));
   for (const ensemble of ensembles) {
-    await plantNodes(ensemble);
+    await createLoadNodes(ensemble);
     for (const kind of loads) await runLoad(ensemble, { kind, connections: 8, seconds: WARM_UP_SECONDS });
   }
   const rows = [];
   for (const kind of loads) {
     for (const connections of connectionCounts) {
-      const rate = noSamples();
-      const p99 = noSamples();
-      const cpu = noSamples();
+      const rate = createEmptySamples();
+      const p99 = createEmptySamples();
+      const cpu = createEmptySamples();
       for (let run = 0; run < runs; run++) {
         for (const ensemble of ensembles) {
           const result = await runLoad(ensemble, { kind, connections, seconds });
@@ -110,22 +110,22 @@ async function measureLoads() {
         }
       }
       const at = `${kind}, ${connections} connection${connections === 1 ? '' : 's'}`;
-      rows.push(row(`${at}, /s`, rate, '2'), row('  p99, ms', p99, '0.5', 2), row('  CPU of the three, µs', cpu, ''));
+      rows.push(formatRow(`${at}, /s`, rate, '2'), formatRow('  p99, ms', p99, '0.5', 2), formatRow('  CPU of the three, µs', cpu, ''));
     }
   }
-  const memory = noSamples();
+  const memory = createEmptySamples();
   for (const ensemble of ensembles) {
     memory[ensemble.kind]?.push(ensemble.memory());
     await ensemble.stop();
   }
-  return [...rows, row('resident memory after the loads, MiB', memory, '0.25', 0, MIB)];
+  return [...rows, formatRow('resident memory after the loads, MiB', memory, '0.25', 0, MIB)];
 }
 
 /** @param {string} directory */
 async function profile(directory) {
   mkdirSync(directory, { recursive: true });
   const ensemble = await startBenchEnsemble('ours', 'profile', ['--cpu-prof', `--cpu-prof-dir=${directory}`]);
-  await plantNodes(ensemble);
+  await createLoadNodes(ensemble);
   for (const kind of loads) {
     for (const connections of connectionCounts) {
       const { perSecond, p50, p99, cpu } = await runLoad(ensemble, { kind, connections, seconds });

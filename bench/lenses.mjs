@@ -5,31 +5,31 @@
  * node bench/lenses.mjs
  */
 import { join } from 'node:path';
-import { cleanUp, host, startServer, workDirectory } from '../scripts/golden/launch.mjs';
-import { createBody, op } from '../scripts/golden/raw.mjs';
+import { cleanUpProcessesAndFiles, LOOPBACK_HOST, startApacheServer, tempWorkDirectory } from '../scripts/golden/launch.mjs';
+import { encodeCreateRequest, OpCode } from '../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../scripts/lib/pipelined-session.mjs';
-import { measuredRun } from './lib/measured-run.mjs';
+import { runAndMeasure } from './lib/measured-run.mjs';
 import { printTable } from './lib/table.mjs';
 
 const cli = new URL('../out/main/cli.js', import.meta.url).pathname;
-const OF_A_TOPIC = Array.from({ length: 50 }, () => [1, 2, 3]);
+const REPLICAS_BY_PARTITION = Array.from({ length: 50 }, () => [1, 2, 3]);
 
-process.env['ZOOSCOPE_HOME'] = join(workDirectory, 'home');
+process.env['ZOOSCOPE_HOME'] = join(tempWorkDirectory, 'home');
 
 /**
  * The tree has no registered broker, so the lens reports every partition in a finding.
  * @param {number} port @param {string} root @param {number} partitions
  */
-async function plant(port, root, partitions) {
-  const session = await PipelinedSession.open(host, port);
-  const create = (/** @type {string} */ path, value = '') => session.send(op.create, createBody(root + path, value));
+async function createKafkaTree(port, root, partitions) {
+  const session = await PipelinedSession.open(LOOPBACK_HOST, port);
+  const create = (/** @type {string} */ path, value = '') => session.send(OpCode.create, encodeCreateRequest(root + path, value));
   for (const path of ['', '/admin', '/brokers', '/brokers/ids', '/brokers/topics']) await create(path);
   await create('/controller_epoch', '1');
-  for (let n = 0; n < partitions; n += OF_A_TOPIC.length) {
+  for (let n = 0; n < partitions; n += REPLICAS_BY_PARTITION.length) {
     const topic = `/brokers/topics/topic-${n}`;
-    await create(topic, JSON.stringify({ partitions: { ...OF_A_TOPIC } }));
+    await create(topic, JSON.stringify({ partitions: { ...REPLICAS_BY_PARTITION } }));
     await create(`${topic}/partitions`);
-    for (const index of OF_A_TOPIC.keys()) {
+    for (const index of REPLICAS_BY_PARTITION.keys()) {
       await create(`${topic}/partitions/${index}`);
       await create(`${topic}/partitions/${index}/state`, '{"leader":1,"isr":[1,2,3]}');
     }
@@ -38,20 +38,20 @@ async function plant(port, root, partitions) {
 }
 
 try {
-  const server = await startServer({ name: 'bench-lenses', options: ['-Xmx1g'], config: { snapCount: '10000000' } });
+  const server = await startApacheServer({ name: 'bench-lenses', options: ['-Xmx1g'], config: { snapCount: '10000000' } });
   const rows = [['partitions', 'lens s', 'peak MB', 'export s']];
   for (const partitions of [10_000, 100_000]) {
-    const connect = `${host}:${server.port}`;
+    const connect = `${LOOPBACK_HOST}:${server.port}`;
     const root = `/kafka-${partitions}`;
-    await plant(server.port, root, partitions);
-    const lens = await measuredRun(process.execPath, [cli, 'lens', connect, root, '--all']);
-    const exported = await measuredRun(process.execPath, [
+    await createKafkaTree(server.port, root, partitions);
+    const lens = await runAndMeasure(process.execPath, [cli, 'lens', connect, root, '--all']);
+    const exported = await runAndMeasure(process.execPath, [
       cli,
       'export',
       connect,
       root,
       '-o',
-      join(workDirectory, `${partitions}.jsonl`),
+      join(tempWorkDirectory, `${partitions}.jsonl`),
     ]);
     rows.push([
       String(partitions),
@@ -63,5 +63,5 @@ try {
   printTable(rows);
   await server.kill();
 } finally {
-  cleanUp();
+  cleanUpProcessesAndFiles();
 }

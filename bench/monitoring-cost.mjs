@@ -11,18 +11,18 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
-import { sleep, workDirectory } from '../scripts/golden/launch.mjs';
-import { launchBrowser, residentBytes, serveApp } from './lib/app.mjs';
+import { sleep, tempWorkDirectory } from '../scripts/golden/launch.mjs';
+import { launchBrowser, readResidentBytes, startWebHost } from './lib/app.mjs';
 import { startBenchEnsemble } from './lib/bench-ensemble.mjs';
 import { startBenchServer } from './lib/bench-servers.mjs';
 import { median, printTable } from './lib/table.mjs';
-import { hostsOf, openSession, startWatch } from './lib/watching.mjs';
+import { toConnectString, openSession, startHealthMonitor } from './lib/watching.mjs';
 
 const TURNS = 2;
 
-async function live() {
+async function measureLive() {
   const ensemble = await startBenchEnsemble('apache', 'cost');
-  const hosts = hostsOf(ensemble.ports);
+  const hosts = toConnectString(ensemble.ports);
   const zk = await openSession(hosts);
   await zk.create('/other', null);
 
@@ -30,10 +30,10 @@ async function live() {
    * Runs a client for one minute that writes and reads 20 times per second.
    * @param {boolean} watched
    */
-  async function minute(watched) {
+  async function measureMinute(watched) {
     let sent = 0;
     const watch = watched
-      ? startWatch([hosts, '--probe'], (line) => (sent = Number(line['requestsSent'] ?? sent)))
+      ? startHealthMonitor([hosts, '--probe'], (line) => (sent = Number(line['requestsSent'] ?? sent)))
       : null;
     await sleep(8_000);
     const counters = () => [sent, watch?.cpuMs() ?? 0, ensemble.cpuMicros() / 1000];
@@ -52,18 +52,18 @@ async function live() {
     }
     const used = [
       ...counters().map((count, index) => count - (before[index] ?? 0)),
-      watch === null ? 0 : residentBytes(watch.pid) / 1e6,
+      watch === null ? 0 : readResidentBytes(watch.pid) / 1e6,
     ];
     await watch?.stop();
     return [...used, median(latencies), latencies.sort((a, b) => b - a)[Math.floor(latencies.length / 100)] ?? NaN];
   }
 
-  await minute(true);
+  await measureMinute(true);
   const rows = [
     ['', 'requests', 'its processor ms', "servers' processor ms", 'its MB', 'client median ms', 'client p99 ms'],
   ];
   for (let turn = 0; turn < 2 * TURNS; turn++)
-    rows.push([turn % 2 ? 'with' : 'without', ...(await minute(turn % 2 === 1)).map((figure) => figure.toFixed(1))]);
+    rows.push([turn % 2 ? 'with' : 'without', ...(await measureMinute(turn % 2 === 1)).map((value) => value.toFixed(1))]);
   printTable(rows);
   await ensemble.stop();
 }
@@ -73,14 +73,14 @@ async function live() {
  * chart has changed.
  * @param {string} label
  */
-const drawing = (label) => `new Promise((resolve) => {
+const buildRedrawScript = (label) => `new Promise((resolve) => {
   const began = performance.now();
   const observer = new MutationObserver(() => (observer.disconnect(), requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - began)))));
   observer.observe(document.querySelector('[data-metric=requests]'), { subtree: true, attributeFilter: ['d'] });
   [...document.querySelectorAll('[aria-label="Span of time"] *')].find((each) => each.textContent.trim() === '${label}').click();
 })`;
 
-async function month() {
+async function measureMonth() {
   const root = join(import.meta.dirname, '..');
   await build({
     configFile: false,
@@ -90,17 +90,17 @@ async function month() {
     resolve: { alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' } },
     build: {
       ssr: 'test/support/monitoring/month.ts',
-      outDir: workDirectory,
+      outDir: tempWorkDirectory,
       emptyOutDir: false,
       target: 'node20',
       rollupOptions: { output: { entryFileNames: 'month.mjs' } },
     },
   });
   const server = await startBenchServer('ours', 'month');
-  const app = await serveApp(hostsOf([server.port]));
+  const app = await startWebHost(toConnectString([server.port]));
   const folder = join(app.home, 'health');
   const [{ id }] = JSON.parse(readFileSync(join(app.home, 'profiles.json'), 'utf8')).profiles;
-  execFileSync(process.execPath, ['--expose-gc', join(workDirectory, 'month.mjs'), folder, `c${id}`], {
+  execFileSync(process.execPath, ['--expose-gc', join(tempWorkDirectory, 'month.mjs'), folder, `c${id}`], {
     stdio: 'inherit',
   });
   console.log(
@@ -117,15 +117,15 @@ async function month() {
     '6 h': /** @type {number[]} */ ([]),
   };
   for (let turn = 0; turn < 9; turn++)
-    for (const [label, own] of Object.entries(times)) own.push(Number(await page.evaluate(drawing(label))));
+    for (const [label, samples] of Object.entries(times)) samples.push(Number(await page.evaluate(buildRedrawScript(label))));
   printTable([
     ['span', 'click to frame, median ms'],
-    ...Object.entries(times).map(([label, own]) => [label, median(own).toFixed(0)]),
+    ...Object.entries(times).map(([label, samples]) => [label, median(samples).toFixed(0)]),
   ]);
   await page.screenshot({ path: join(root, 'out/screenshots/health-month.png') });
   await browser.close();
   await Promise.all([app.stop(), server.stop()]);
 }
 
-await (process.argv.includes('month') ? month() : live());
+await (process.argv.includes('month') ? measureMonth() : measureLive());
 process.exit(0);

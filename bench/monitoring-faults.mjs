@@ -10,64 +10,64 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePort, host, sleep, spawnTied, workDirectory } from '../scripts/golden/launch.mjs';
+import { findFreePort, LOOPBACK_HOST, sleep, spawnTrackedProcess, tempWorkDirectory } from '../scripts/golden/launch.mjs';
 import { startBenchEnsemble } from './lib/bench-ensemble.mjs';
-import { CLI, hostsOf, openSession, startWatch } from './lib/watching.mjs';
+import { CLI_PATH, toConnectString, openSession, startHealthMonitor } from './lib/watching.mjs';
 
 const kind = process.argv.includes('ours') ? 'ours' : 'apache';
 const withPrometheus = process.argv.includes('--prometheus');
-const metricsPorts = [await freePort(), await freePort(), await freePort()];
+const metricsPorts = [await findFreePort(), await findFreePort(), await findFreePort()];
 const PROVIDER = [
   'metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider',
-  `metricsProvider.httpHost=${host}`,
+  `metricsProvider.httpHost=${LOOPBACK_HOST}`,
 ];
 const ensemble = await startBenchEnsemble(kind, 'faults', [], (index) => [
   'snapCount=20000',
   ...(process.argv.includes('--srvr-only') ? ['4lw.commands.whitelist=srvr'] : []),
   ...(withPrometheus ? [...PROVIDER, `metricsProvider.httpPort=${metricsPorts[index]}`] : []),
 ]);
-const hosts = hostsOf(ensemble.ports);
-const pagePort = await freePort();
+const hosts = toConnectString(ensemble.ports);
+const exporterPort = await findFreePort();
 
 let beganMs = Date.now();
-const say = (/** @type {string} */ text) =>
+const log = (/** @type {string} */ text) =>
   console.log(`${String(Math.round((Date.now() - beganMs) / 1000)).padStart(6)} s  ${text}`);
-const seconds = (/** @type {number} */ count) => sleep(count * 1000);
-const watch = startWatch([hosts, '--probe', '--listen', String(pagePort)], (line) => {
-  if (line['type'] === 'alarm') say(`${line['state']}: ${line['title']}`);
+const sleepSeconds = (/** @type {number} */ count) => sleep(count * 1000);
+const watch = startHealthMonitor([hosts, '--probe', '--listen', String(exporterPort)], (line) => {
+  if (line['type'] === 'alarm') log(`${line['state']}: ${line['title']}`);
   if (line['type'] === 'event')
-    say(
+    log(
       `(${line['kind']} ${line['server']}${line['leaderlessMs'] ? `, ${line['leaderlessMs']} ms without a leader` : ''})`,
     );
 });
 
 /** Starts Prometheus and logs each alert when it starts to fire. */
 async function startPrometheus() {
-  const rules = join(workDirectory, 'alerts.yml');
-  const config = join(workDirectory, 'prometheus.yml');
-  const address = hostsOf([await freePort()]);
-  const exported = (/** @type {string} */ tool) =>
-    execFileSync(process.execPath, [CLI, 'rules', '--for', tool, '--release', '3.8'], { encoding: 'utf8' });
+  const rules = join(tempWorkDirectory, 'alerts.yml');
+  const config = join(tempWorkDirectory, 'prometheus.yml');
+  const address = toConnectString([await findFreePort()]);
+  const exportRules = (/** @type {string} */ tool) =>
+    execFileSync(process.execPath, [CLI_PATH, 'rules', '--for', tool, '--release', '3.8'], { encoding: 'utf8' });
   const job = (/** @type {string} */ name, /** @type {number[]} */ ports) => ({
     job_name: name,
-    static_configs: [{ targets: hostsOf(ports).split(',') }],
+    static_configs: [{ targets: toConnectString(ports).split(',') }],
   });
-  writeFileSync(rules, exported('prometheus'));
+  writeFileSync(rules, exportRules('prometheus'));
   writeFileSync(
     config,
     JSON.stringify({
       global: { scrape_interval: '5s', evaluation_interval: '5s' },
       rule_files: [rules],
-      scrape_configs: [job('zookeeper', metricsPorts), job('zookeeper-zooscope', [pagePort])],
+      scrape_configs: [job('zookeeper', metricsPorts), job('zookeeper-zooscope', [exporterPort])],
     }),
   );
   console.log(execFileSync('promtool', ['check', 'config', config], { encoding: 'utf8' }));
-  console.log(`servers' pages: ${hostsOf(metricsPorts)}; Prometheus: ${address}`);
-  spawnTied(
+  console.log(`servers' pages: ${toConnectString(metricsPorts)}; Prometheus: ${address}`);
+  spawnTrackedProcess(
     'prometheus',
     [
       `--config.file=${config}`,
-      `--storage.tsdb.path=${join(workDirectory, 'tsdb')}`,
+      `--storage.tsdb.path=${join(tempWorkDirectory, 'tsdb')}`,
       `--web.listen-address=${address}`,
     ],
     'ignore',
@@ -76,13 +76,13 @@ async function startPrometheus() {
   const query = async (expr) =>
     JSON.parse(await (await fetch(`http://${address}/api/v1/query?query=${encodeURIComponent(expr)}`)).text()).data
       .result;
-  await seconds(30);
-  for (const { title, targets } of JSON.parse(exported('grafana')).panels)
+  await sleepSeconds(30);
+  for (const { title, targets } of JSON.parse(exportRules('grafana')).panels)
     console.log(`panel ${title}: ${(await query(targets[0].expr)).length} lines`);
   let firing = new Set();
   setInterval(async () => {
     const now = new Set((await query('ALERTS{alertstate="firing"}')).map(({ metric }) => metric['alertname']));
-    for (const name of now) if (!firing.has(name)) say(`Prometheus: ${name}`);
+    for (const name of now) if (!firing.has(name)) log(`Prometheus: ${name}`);
     firing = now;
   }, 3_000);
 }
@@ -91,53 +91,53 @@ async function startPrometheus() {
  * Sends `perSecond` requests per second, in ten bursts per second.
  * @param {number} perSecond @param {number} forSeconds @param {() => Promise<unknown>} request
  */
-async function load(perSecond, forSeconds, request) {
+async function generateLoad(perSecond, forSeconds, request) {
   for (const endMs = Date.now() + forSeconds * 1000; Date.now() < endMs;)
     await Promise.allSettled([sleep(100), ...Array.from({ length: perSecond / 10 }, request)]);
 }
 
 /** @param {string} name @param {() => Promise<unknown>} play */
-async function scene(name, play) {
+async function runScenario(name, play) {
   console.log(name);
   beganMs = Date.now();
   await play();
-  say('the scene is over');
-  await seconds(45);
+  log('the scene is over');
+  await sleepSeconds(45);
 }
 
-const indexOf = async (/** @type {string} */ mode) => (await ensemble.modes()).indexOf(mode);
+const findServerByMode = async (/** @type {string} */ mode) => (await ensemble.modes()).indexOf(mode);
 const memberAt = (/** @type {number} */ index) =>
   /** @type {typeof ensemble.members[number]} */ (ensemble.members[index]);
 const zk = await openSession(hosts);
 await Promise.all(['/steady', '/grows'].map((path) => zk.create(path, null)));
 const write = () => zk.setData('/steady', Buffer.alloc(100), -1);
-void load(10, Infinity, write);
-await (withPrometheus ? startPrometheus() : seconds(10));
+void generateLoad(10, Infinity, write);
+await (withPrometheus ? startPrometheus() : sleepSeconds(10));
 
-await scene('a rolling restart, then a batch of 500 writes a second with snapshots', async () => {
+await runScenario('a rolling restart, then a batch of 500 writes a second with snapshots', async () => {
   for (const index of [0, 1, 2]) {
     await memberAt(index).stop('SIGTERM');
-    await seconds(20);
-    await ensemble.startAgain(index);
-    await seconds(10);
+    await sleepSeconds(20);
+    await ensemble.restartMember(index);
+    await sleepSeconds(10);
   }
-  await load(500, 200, write);
+  await generateLoad(500, 200, write);
 });
-await scene('the leader is killed', async () => {
-  const leader = await indexOf('leader');
+await runScenario('the leader is killed', async () => {
+  const leader = await findServerByMode('leader');
   await memberAt(leader).stop();
-  await seconds(80);
-  await ensemble.startAgain(leader);
+  await sleepSeconds(80);
+  await ensemble.restartMember(leader);
 });
-await scene('a follower is paused', async () => {
-  const { pid } = memberAt(await indexOf('follower'));
+await runScenario('a follower is paused', async () => {
+  const { pid } = memberAt(await findServerByMode('follower'));
   process.kill(pid, 'SIGSTOP');
-  await seconds(85);
+  await sleepSeconds(85);
   process.kill(pid, 'SIGCONT');
 });
-await scene('each fsync of the leader takes 300 ms', async () => {
-  const { pid } = memberAt(await indexOf('leader'));
-  const slow = spawnTied(
+await runScenario('each fsync of the leader takes 300 ms', async () => {
+  const { pid } = memberAt(await findServerByMode('leader'));
+  const slow = spawnTrackedProcess(
     'strace',
     [
       '-qq',
@@ -153,16 +153,16 @@ await scene('each fsync of the leader takes 300 ms', async () => {
     ],
     'inherit',
   );
-  await seconds(210);
+  await sleepSeconds(210);
   slow.kill('SIGTERM');
 });
-await scene('a client sends 4,000 reads a second', () => load(4_000, 160, () => zk.exists('/steady')));
-await scene('a node grows from 700 kB by 5 kB a second', async () => {
+await runScenario('a client sends 4,000 reads a second', () => generateLoad(4_000, 160, () => zk.exists('/steady')));
+await runScenario('a node grows from 700 kB by 5 kB a second', async () => {
   for (let bytes = 700_000; bytes <= 1_000_000; bytes += 25_000)
-    await Promise.all([zk.setData('/grows', Buffer.alloc(bytes), -1), seconds(5)]);
+    await Promise.all([zk.setData('/grows', Buffer.alloc(bytes), -1), sleepSeconds(5)]);
 });
-await scene('two servers are killed', async () => {
-  await Promise.all([await indexOf('leader'), await indexOf('follower')].map((index) => memberAt(index).stop()));
+await runScenario('two servers are killed', async () => {
+  await Promise.all([await findServerByMode('leader'), await findServerByMode('follower')].map((index) => memberAt(index).stop()));
 });
 await watch.stop();
 await ensemble.stop();

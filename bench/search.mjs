@@ -10,12 +10,12 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { cleanUp, host, startServer, workDirectory } from '../scripts/golden/launch.mjs';
-import { createBody, op } from '../scripts/golden/raw.mjs';
+import { cleanUpProcessesAndFiles, LOOPBACK_HOST, startApacheServer, tempWorkDirectory } from '../scripts/golden/launch.mjs';
+import { encodeCreateRequest, OpCode } from '../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../scripts/lib/pipelined-session.mjs';
-import { launchBrowser, serveApp } from './lib/app.mjs';
-import { measuredRun } from './lib/measured-run.mjs';
-import { startProbe } from './lib/probe-client.mjs';
+import { launchBrowser, startWebHost } from './lib/app.mjs';
+import { runAndMeasure } from './lib/measured-run.mjs';
+import { startLatencyProbe } from './lib/probe-client.mjs';
 import { printTable } from './lib/table.mjs';
 
 const { values } = parseArgs({ options: { parts: { type: 'string', default: '20' }, only: { type: 'string' } } });
@@ -25,21 +25,21 @@ const python = process.env['KAZOO_PYTHON'] ?? '/usr/bin/python3';
 const PART_NODES = 50_000;
 const GROUP_NODES = 1_000;
 const PART = '/bench/part-0';
-const all = Number(values.parts) * PART_NODES;
+const totalNodes = Number(values.parts) * PART_NODES;
 
-process.env['ZOOSCOPE_HOME'] = join(workDirectory, 'home');
+process.env['ZOOSCOPE_HOME'] = join(tempWorkDirectory, 'home');
 
 /** @param {number} port */
-async function plant(port) {
-  const session = await PipelinedSession.open(host, port);
-  await session.send(op.create, createBody('/bench', ''));
-  for (let n = 0; n < all; n++) {
+async function createTestTree(port) {
+  const session = await PipelinedSession.open(LOOPBACK_HOST, port);
+  await session.send(OpCode.create, encodeCreateRequest('/bench', ''));
+  for (let n = 0; n < totalNodes; n++) {
     const part = `/bench/part-${Math.floor(n / PART_NODES)}`;
     const group = `${part}/group-${Math.floor(n / GROUP_NODES)}`;
-    if (n % PART_NODES === 0) await session.send(op.create, createBody(part, ''));
+    if (n % PART_NODES === 0) await session.send(OpCode.create, encodeCreateRequest(part, ''));
     await session.send(
-      op.create,
-      createBody(n % GROUP_NODES === 0 ? group : `${group}/node-${n}`, `{"host":"db-${n % 997}"}`.padEnd(100)),
+      OpCode.create,
+      encodeCreateRequest(n % GROUP_NODES === 0 ? group : `${group}/node-${n}`, `{"host":"db-${n % 997}"}`.padEnd(100)),
     );
   }
   await session.close();
@@ -47,8 +47,8 @@ async function plant(port) {
 
 /** @param {number} port */
 async function measureCommands(port) {
-  const connect = `${host}:${port}`;
-  const ours = (/** @type {string} */ verb, /** @type {string[]} */ ...args) => [
+  const connect = `${LOOPBACK_HOST}:${port}`;
+  const buildZooscopeCommand = (/** @type {string} */ verb, /** @type {string[]} */ ...args) => [
     process.execPath,
     cli,
     verb,
@@ -56,29 +56,29 @@ async function measureCommands(port) {
     ...args,
     '--quiet',
   ];
-  const probe = await startProbe(host, port);
-  const felt = () => {
+  const probe = await startLatencyProbe(LOOPBACK_HOST, port);
+  const takeProbeLatencies = () => {
     const { read, write } = probe.take();
     return [read, write].map((times) => times.map((ms) => ms.toFixed(1)).join(' / '));
   };
   await delay(4_000);
   const rows = [
     ['', 'nodes', 's', 'nodes/s', 'peak MB', 'other reads, median / p99 ms', 'other writes'],
-    ['idle', '', '', '', '', ...felt()],
+    ['idle', '', '', '', '', ...takeProbeLatencies()],
   ];
   const run = async (
     /** @type {string} */ name,
     /** @type {number} */ nodes,
     /** @type {string[]} */ [command = '', ...args],
   ) => {
-    const { ms, peak } = await measuredRun(command, args);
+    const { ms, peak } = await runAndMeasure(command, args);
     rows.push([
       name,
       String(nodes),
       (ms / 1000).toFixed(1),
       ((nodes * 1000) / ms).toFixed(0),
       (peak / 1e6).toFixed(0),
-      ...felt(),
+      ...takeProbeLatencies(),
     ]);
   };
   for (const [by = '', text = ''] of [
@@ -86,10 +86,10 @@ async function measureCommands(port) {
     ['value', 'db-777'],
   ]) {
     await run(`kazoo by ${by}`, PART_NODES, [python, script, by, connect, PART, text]);
-    await run(`zooscope by ${by}`, PART_NODES, ours('find', PART, `${by} ${text}`));
-    await run(`zooscope by ${by}`, all, ours('find', '/bench', `${by} ${text}`));
+    await run(`zooscope by ${by}`, PART_NODES, buildZooscopeCommand('find', PART, `${by} ${text}`));
+    await run(`zooscope by ${by}`, totalNodes, buildZooscopeCommand('find', '/bench', `${by} ${text}`));
   }
-  await run('zooscope du --sample', all, ours('du', '/bench', '--sample'));
+  await run('zooscope du --sample', totalNodes, buildZooscopeCommand('du', '/bench', '--sample'));
   await probe.stop();
   printTable(rows);
 }
@@ -98,26 +98,26 @@ async function measureCommands(port) {
  * Runs in the page. Starts the search, and returns the time to the first hit and the duration of each frame until the
  * search ends.
  */
-function framesOfSearch() {
+function measureSearchFrames() {
   return new Promise((resolve) => {
     const began = performance.now();
     const seen = { firstMs: 0, frames: /** @type {number[]} */ ([]) };
     let last = 0;
-    const look = (/** @type {number} */ now) => {
+    const onFrame = (/** @type {number} */ now) => {
       if (last > 0) seen.frames.push(now - last);
       last = now;
       if (document.querySelector('.hits [role=option]') !== null) seen.firstMs ||= performance.now() - began;
-      if (document.querySelector('.search .progress.over') === null) requestAnimationFrame(look);
+      if (document.querySelector('.search .progress.over') === null) requestAnimationFrame(onFrame);
       else resolve(seen);
     };
     document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter' }));
-    requestAnimationFrame(look);
+    requestAnimationFrame(onFrame);
   });
 }
 
 /** @param {number} port */
 async function measureWindow(port) {
-  const [app, browser] = await Promise.all([serveApp(`${host}:${port}`), launchBrowser()]);
+  const [app, browser] = await Promise.all([startWebHost(`${LOOPBACK_HOST}:${port}`), launchBrowser()]);
   try {
     const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: 'en-US' });
     await page.goto(app.url);
@@ -135,14 +135,14 @@ async function measureWindow(port) {
       await page.getByRole('combobox', { name: 'Filter' }).fill(`below ${PART} ${filter}`);
       await delay(4_000);
       const { firstMs, frames } = /** @type {{ firstMs: number, frames: number[] }} */ (
-        await page.evaluate(framesOfSearch)
+        await page.evaluate(measureSearchFrames)
       );
       const hits = await page.locator('.search header h2').innerText();
       rows.push([
         `${pace}: ${filter}`,
         hits,
         ...[firstMs, frames.length, Math.max(...frames), frames.filter((ms) => Math.round(ms) > 50).length].map(
-          (figure) => figure.toFixed(0),
+          (value) => value.toFixed(0),
         ),
       ]);
     }
@@ -154,15 +154,15 @@ async function measureWindow(port) {
 }
 
 try {
-  const server = await startServer({
+  const server = await startApacheServer({
     name: 'bench-search',
     options: ['-Xmx3g', '-XX:TieredStopAtLevel=4'],
     config: { snapCount: '10000000' },
   });
-  await plant(server.port);
+  await createTestTree(server.port);
   if (values.only !== 'window') await measureCommands(server.port);
   await measureWindow(server.port);
   await server.kill();
 } finally {
-  cleanUp();
+  cleanUpProcessesAndFiles();
 }

@@ -13,40 +13,40 @@
  * connection keeps 8 requests in flight, values are 100 bytes, and reads and writes are spread over 1,000 znodes. Both
  * servers write to the same disk with fsync enabled. The benchmark only reports results and asserts nothing.
  */
-import { cleanUp } from '../scripts/golden/launch.mjs';
-import { kinds, restartBenchServer, startBenchServer } from './lib/bench-servers.mjs';
-import { plantNodes, runLoad } from './lib/load-run.mjs';
-import { LOADS } from './lib/loads.mjs';
-import { median, printTable, ratio } from './lib/table.mjs';
+import { cleanUpProcessesAndFiles } from '../scripts/golden/launch.mjs';
+import { SERVER_KINDS, restartBenchServer, startBenchServer } from './lib/bench-servers.mjs';
+import { createLoadNodes, runLoad } from './lib/load-run.mjs';
+import { LOAD_KINDS } from './lib/loads.mjs';
+import { median, printTable, formatRatio } from './lib/table.mjs';
 
-process.on('exit', cleanUp);
+process.on('exit', cleanUpProcessesAndFiles);
 
 /** @param {string} name @param {number} fallback */
-const option = (name, fallback) =>
+const getNumberOption = (name, fallback) =>
   Number(process.argv.find((argument) => argument.startsWith(`--${name}=`))?.split('=')[1] ?? fallback);
 /** @param {string} name */
-const list = (name) =>
+const getListOption = (name) =>
   process.argv
     .find((argument) => argument.startsWith(`--${name}=`))
     ?.split('=')[1]
     ?.split(',');
-const [profiled] = list('profile') ?? [];
-const onlyLoads = list('loads');
-const rounds = option('rounds', 3);
-const seconds = option('seconds', 1);
-const treeNodes = option('nodes', 1_000_000);
-const dataBytes = option('bytes', 100);
+const [profiled] = getListOption('profile') ?? [];
+const onlyLoads = getListOption('loads');
+const rounds = getNumberOption('rounds', 3);
+const seconds = getNumberOption('seconds', 1);
+const treeNodes = getNumberOption('nodes', 1_000_000);
+const dataBytes = getNumberOption('bytes', 100);
 /**
  * The warm-up time before each load. Java's JIT compilers use a CPU for many seconds, so without a warm-up Apache's
  * server appears slower than it is.
  */
-const warmUpSeconds = option('warm', 3);
+const warmUpSeconds = getNumberOption('warm', 3);
 const STARTS = 7;
 const DELETIONS = 50_000;
-const loads = Object.keys(LOADS).filter((kind) => onlyLoads?.includes(kind) ?? true);
-const connectionCounts = list('at')?.map(Number) ?? [64];
+const loads = Object.keys(LOAD_KINDS).filter((kind) => onlyLoads?.includes(kind) ?? true);
+const connectionCounts = getListOption('at')?.map(Number) ?? [64];
 
-const mib = (/** @type {number} */ bytes) => (bytes / 1024 / 1024).toFixed(0);
+const formatMib = (/** @type {number} */ bytes) => (bytes / 1024 / 1024).toFixed(0);
 
 /** @typedef {Awaited<ReturnType<typeof startBenchServer>>} BenchServer */
 
@@ -60,7 +60,7 @@ async function run(server, what) {
 }
 
 /** @param {BenchServer} server */
-const plant = (server) => plantNodes({ ...server, ports: [server.port] }, dataBytes);
+const prepareNodes = (server) => createLoadNodes({ ...server, ports: [server.port] }, dataBytes);
 
 async function measureStarts() {
   /** @type {Record<string, number[]>} */
@@ -68,18 +68,18 @@ async function measureStarts() {
   /** @type {Record<string, number[]>} */
   const memory = { apache: [], ours: [] };
   for (let i = 0; i < STARTS; i++) {
-    for (const kind of kinds) {
+    for (const kind of SERVER_KINDS) {
       const server = await startBenchServer(kind, `start-${kind}`);
       times[kind]?.push(server.firstAnswerMs);
       memory[kind]?.push(server.memory());
       await server.stop();
     }
   }
-  const [apache, ours] = kinds.map((kind) => median(times[kind] ?? []));
-  const [apacheMemory, oursMemory] = kinds.map((kind) => median(memory[kind] ?? []));
+  const [apache, ours] = SERVER_KINDS.map((kind) => median(times[kind] ?? []));
+  const [apacheMemory, oursMemory] = SERVER_KINDS.map((kind) => median(memory[kind] ?? []));
   return [
-    ['start to first answer, ms', apache?.toFixed(0) ?? '', ours?.toFixed(0) ?? '', ratio(ours, apache)],
-    ['resident memory after it, MiB', mib(apacheMemory ?? 0), mib(oursMemory ?? 0), ratio(oursMemory, apacheMemory)],
+    ['start to first answer, ms', apache?.toFixed(0) ?? '', ours?.toFixed(0) ?? '', formatRatio(ours, apache)],
+    ['resident memory after it, MiB', formatMib(apacheMemory ?? 0), formatMib(oursMemory ?? 0), formatRatio(oursMemory, apacheMemory)],
   ];
 }
 
@@ -107,19 +107,19 @@ async function measureLoads(servers) {
       for (let round = 0; round < rounds; round++) {
         for (const server of servers) results[server.kind]?.push(await run(server, { kind, connections }));
       }
-      const of = (/** @type {string} */ server, /** @type {'perSecond' | 'p50' | 'p99' | 'cpu'} */ what) =>
+      const medianOf = (/** @type {string} */ server, /** @type {'perSecond' | 'p50' | 'p99' | 'cpu'} */ what) =>
         median((results[server] ?? []).map((result) => result[what]));
       rows.push([
         `${kind}, ${connections}`,
-        of('apache', 'perSecond').toFixed(0),
-        of('ours', 'perSecond').toFixed(0),
-        ratio(of('ours', 'perSecond'), of('apache', 'perSecond')),
-        of('apache', 'p50').toFixed(2),
-        of('ours', 'p50').toFixed(2),
-        of('apache', 'p99').toFixed(2),
-        of('ours', 'p99').toFixed(2),
-        of('apache', 'cpu').toFixed(0),
-        of('ours', 'cpu').toFixed(0),
+        medianOf('apache', 'perSecond').toFixed(0),
+        medianOf('ours', 'perSecond').toFixed(0),
+        formatRatio(medianOf('ours', 'perSecond'), medianOf('apache', 'perSecond')),
+        medianOf('apache', 'p50').toFixed(2),
+        medianOf('ours', 'p50').toFixed(2),
+        medianOf('apache', 'p99').toFixed(2),
+        medianOf('ours', 'p99').toFixed(2),
+        medianOf('apache', 'cpu').toFixed(0),
+        medianOf('ours', 'cpu').toFixed(0),
       ]);
     }
   }
@@ -127,8 +127,8 @@ async function measureLoads(servers) {
   return [
     [
       'resident memory after the loads, MiB',
-      ...servers.map((server) => mib(server.memory())),
-      ratio(servers[1]?.memory(), servers[0]?.memory()),
+      ...servers.map((server) => formatMib(server.memory())),
+      formatRatio(servers[1]?.memory(), servers[0]?.memory()),
     ],
   ];
 }
@@ -136,9 +136,9 @@ async function measureLoads(servers) {
 async function measureMemory() {
   /** @type {{ nodes: number, restartMs: number, restarted: number }[]} */
   const seen = [];
-  for (const kind of kinds) {
+  for (const kind of SERVER_KINDS) {
     const server = await startBenchServer(kind, `memory-${kind}`);
-    await plant(server);
+    await prepareNodes(server);
     await (
       await run(server, { kind: 'create', connections: 8, inFlight: 64, nodes: treeNodes, seconds: 0, prefix: 'n' })
     )
@@ -146,29 +146,29 @@ async function measureMemory() {
       .catch(() => undefined);
     const filled = server.memory();
     await server.stop();
-    const again = await restartBenchServer(server);
-    seen.push({ nodes: filled, restartMs: again.firstAnswerMs, restarted: again.memory() });
-    await again.stop();
+    const restartedServer = await restartBenchServer(server);
+    seen.push({ nodes: filled, restartMs: restartedServer.firstAnswerMs, restarted: restartedServer.memory() });
+    await restartedServer.stop();
   }
   const [apache, ours] = seen;
   return [
     [
       `resident memory with ${treeNodes} nodes, MiB`,
-      mib(apache?.nodes ?? 0),
-      mib(ours?.nodes ?? 0),
-      ratio(ours?.nodes, apache?.nodes),
+      formatMib(apache?.nodes ?? 0),
+      formatMib(ours?.nodes ?? 0),
+      formatRatio(ours?.nodes, apache?.nodes),
     ],
     [
       'start with them after kill -9, ms',
       apache?.restartMs.toFixed(0) ?? '',
       ours?.restartMs.toFixed(0) ?? '',
-      ratio(ours?.restartMs, apache?.restartMs),
+      formatRatio(ours?.restartMs, apache?.restartMs),
     ],
     [
       'resident memory after it, MiB',
-      mib(apache?.restarted ?? 0),
-      mib(ours?.restarted ?? 0),
-      ratio(ours?.restarted, apache?.restarted),
+      formatMib(apache?.restarted ?? 0),
+      formatMib(ours?.restarted ?? 0),
+      formatRatio(ours?.restarted, apache?.restarted),
     ],
   ];
 }
@@ -179,7 +179,7 @@ async function profile(kind) {
     '--cpu-prof',
     `--cpu-prof-dir=${process.cwd()}/out/profile`,
   ]);
-  await plant(server);
+  await prepareNodes(server);
   for (const connections of connectionCounts) {
     const { perSecond, p50, p99, cpu } = await run(server, { kind, connections, seconds: 3 });
     console.log(
@@ -197,8 +197,8 @@ if (profiled !== undefined) {
   const beyondLoads = onlyLoads === undefined || loads.length === 0;
   const starts = beyondLoads ? await measureStarts() : [];
   const servers = [];
-  for (const kind of kinds) servers.push(await startBenchServer(kind, `load-${kind}`));
-  for (const server of servers) await plant(server);
+  for (const kind of SERVER_KINDS) servers.push(await startBenchServer(kind, `load-${kind}`));
+  for (const server of servers) await prepareNodes(server);
   const afterLoads = await measureLoads(servers);
   for (const server of servers) await server.stop();
   printTable([head, ...starts, ...afterLoads, ...(beyondLoads ? await measureMemory() : [])]);

@@ -16,9 +16,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { serveHome } from './lib/app.mjs';
-import { launchPlainTab } from './lib/plain-tab.mjs';
-import { descendants } from './lib/process-tree.mjs';
+import { startWebHostInHome } from './lib/app.mjs';
+import { launchUninstrumentedTab } from './lib/plain-tab.mjs';
+import { listDescendantProcesses } from './lib/process-tree.mjs';
 import { median, printTable } from './lib/table.mjs';
 
 const { values } = parseArgs({
@@ -29,7 +29,7 @@ const STEP_MS = 100;
 /** A newly launched browser uses the CPU for a short time. */
 const SETTLE_MS = 2_000;
 /** A process belongs to the first group whose pattern matches its command line. */
-const WHO = {
+const PROCESS_GROUPS = {
   page: /--type=renderer(?!.*--top-chrome-webui)/,
   browser: /chrom/,
   servers: /zoo\.cfg/,
@@ -49,36 +49,36 @@ const USABLE = 'a click has shown children';
  * Runs inside the page, so that round trips to the browser are not measured.
  * @param {{ later: boolean, names: string[] }} options
  */
-async function usePage({ later, names: [rows = '', usable = ''] }) {
+async function drivePage({ later, names: [rows = '', usable = ''] }) {
   /**
    * @param {string} selector
    * @returns {Promise<Element>} The element, after the first frame that contains it.
    */
-  const drawn = (selector) =>
+  const waitForElement = (selector) =>
     new Promise((resolve) => {
-      const observer = new MutationObserver(() => look());
-      const look = () => {
+      const observer = new MutationObserver(() => check());
+      const check = () => {
         const found = document.querySelector(selector);
         if (found === null) return;
         observer.disconnect();
         requestAnimationFrame(() => setTimeout(() => resolve(found)));
       };
       observer.observe(document, { childList: true, subtree: true, attributes: true });
-      look();
+      check();
     });
   const click = (/** @type {Element} */ element) => element.dispatchEvent(new MouseEvent('click', { bubbles: true }));
   /** @type {Marks} */
   const marks = { 'the page has come': Date.now() };
-  await drawn('.window');
+  await waitForElement('.window');
   marks['the window is drawn'] = Date.now();
   if (later) {
-    click(await drawn('.start aside button.name'));
+    click(await waitForElement('.start aside button.name'));
     marks['click on the ensemble'] = Date.now();
   }
-  const twisty = await drawn('[role=tree] [data-key="/config"] .twisty');
+  const twisty = await waitForElement('[role=tree] [data-key="/config"] .twisty');
   marks[rows] = Date.now();
   click(twisty);
-  await drawn('[role=tree] [data-key^="/config/"]:not([data-key*="//"])');
+  await waitForElement('[role=tree] [data-key^="/config/"]:not([data-key*="//"])');
   return { ...marks, [usable]: Date.now() };
 }
 
@@ -86,23 +86,23 @@ async function usePage({ later, names: [rows = '', usable = ''] }) {
  * Samples the CPU time of each process group at every interval.
  * @returns A function that stops the sampling and returns the samples.
  */
-function watchProcessors() {
-  const before = new Map(descendants().map(({ pid, cpuMs }) => [pid, cpuMs]));
+function startCpuSampling() {
+  const before = new Map(listDescendantProcesses().map(({ pid, cpuMs }) => [pid, cpuMs]));
   const beganMs = Date.now();
   /** @type {Run['steps']} */
   const steps = [];
-  const note = () => {
+  const takeSample = () => {
     const step = (steps[Math.max(0, Math.round((Date.now() - beganMs) / STEP_MS) - 1)] ??= {});
-    for (const { pid, command, cpuMs } of descendants()) {
-      const who = Object.entries(WHO).find(([, pattern]) => pattern.test(command))?.[0] ?? '';
-      step[who] = (step[who] ?? 0) + cpuMs - (before.get(pid) ?? 0);
+    for (const { pid, command, cpuMs } of listDescendantProcesses()) {
+      const group = Object.entries(PROCESS_GROUPS).find(([, pattern]) => pattern.test(command))?.[0] ?? '';
+      step[group] = (step[group] ?? 0) + cpuMs - (before.get(pid) ?? 0);
       before.set(pid, cpuMs);
     }
   };
-  const timer = setInterval(note, STEP_MS).unref();
+  const timer = setInterval(takeSample, STEP_MS).unref();
   return () => {
     clearInterval(timer);
-    note();
+    takeSample();
     return steps;
   };
 }
@@ -111,7 +111,7 @@ function watchProcessors() {
  * Derives the servers' milestones from the modification times of their files.
  * @param {string} home @returns {Marks}
  */
-function serverMarks(home) {
+function readServerMarks(home) {
   const files = readdirSync(home, { recursive: true, encoding: 'utf8' });
   const written = (/** @type {RegExp} */ name) =>
     Math.max(...files.filter((file) => name.test(file)).map((file) => statSync(join(home, file)).mtimeMs));
@@ -124,27 +124,27 @@ function serverMarks(home) {
  * @param {boolean} open Whether the browser is already open when the command starts.
  * @returns {Promise<Run>}
  */
-async function start(home, later, open) {
-  const waiting = open ? await launchPlainTab() : null;
+async function measureStart(home, later, open) {
+  const waiting = open ? await launchUninstrumentedTab() : null;
   if (waiting !== null) await delay(SETTLE_MS);
-  const stopWatching = watchProcessors();
+  const stopWatching = startCpuSampling();
   const beganMs = Date.now();
-  const app = await serveHome(home, ['--port', '0']);
+  const app = await startWebHostInHome(home, ['--port', '0']);
   /** @type {Marks} */
   const marks = { 'the address is printed': Date.now() };
-  const page = waiting ?? (await launchPlainTab());
+  const page = waiting ?? (await launchUninstrumentedTab());
   try {
     if (waiting === null) marks['the browser has a tab'] = Date.now();
     await page.goto(app.url);
-    const late = delay(30_000, null, { ref: false }).then(() =>
+    const timeout = delay(30_000, null, { ref: false }).then(() =>
       Promise.reject(new Error('no usable tree within 30 s')),
     );
-    Object.assign(marks, await Promise.race([page.evaluate(usePage, { later, names: [ROWS, USABLE] }), late]));
+    Object.assign(marks, await Promise.race([page.evaluate(drivePage, { later, names: [ROWS, USABLE] }), timeout]));
     const steps = stopWatching();
     return {
       steps,
       marks: Object.fromEntries(
-        Object.entries({ ...marks, ...serverMarks(home) }).map(([name, ms]) => [name, ms - beganMs]),
+        Object.entries({ ...marks, ...readServerMarks(home) }).map(([name, ms]) => [name, ms - beganMs]),
       ),
     };
   } finally {
@@ -155,10 +155,10 @@ async function start(home, later, open) {
 /** @param {string} title @param {Run} run */
 function printSteps(title, { marks, steps }) {
   console.log(`${title}: processor time in ms, in the median run`);
-  const names = Object.keys(WHO);
+  const names = Object.keys(PROCESS_GROUPS);
   const rows = Array.from({ length: Math.floor((marks[USABLE] ?? 0) / STEP_MS) + 1 }, (_, at) => [
     String((at + 1) * STEP_MS),
-    ...names.map((who) => String(steps[at]?.[who] || '')),
+    ...names.map((group) => String(steps[at]?.[group] || '')),
     Object.keys(marks)
       .filter((name) => Math.floor((marks[name] ?? NaN) / STEP_MS) === at)
       .join('; '),
@@ -166,7 +166,7 @@ function printSteps(title, { marks, steps }) {
   printTable([
     ['until', ...names, 'by then'],
     ...rows,
-    ['in all', ...names.map((who) => String(steps.reduce((sum, step) => sum + (step[who] ?? 0), 0)))],
+    ['in all', ...names.map((group) => String(steps.reduce((sum, step) => sum + (step[group] ?? 0), 0)))],
   ]);
 }
 
@@ -177,15 +177,15 @@ for (const kind of values.browser.split(',')) {
   const runs = { first: [], later: [] };
   for (let run = 0; run < Number(values.runs); run++) {
     const home = mkdtempSync(join(tmpdir(), 'zooscope-bench-'));
-    runs.first.push(await start(home, false, open));
-    runs.later.push(await start(home, true, open));
+    runs.first.push(await measureStart(home, false, open));
+    runs.later.push(await measureStart(home, true, open));
     rmSync(home, { recursive: true, force: true });
   }
   for (const [which, list] of Object.entries(runs)) {
     const title = `${which} start, ${open ? 'without' : 'with'} the browser's launch`;
     const times = (/** @type {string} */ name) => list.map(({ marks }) => marks[name] ?? NaN);
-    const middle = list.find(({ marks }) => marks[USABLE] === median(times(USABLE)));
-    if (middle !== undefined) printSteps(title, middle);
+    const medianRun = list.find(({ marks }) => marks[USABLE] === median(times(USABLE)));
+    if (medianRun !== undefined) printSteps(title, medianRun);
     table.push([
       title,
       ...['the address is printed', ROWS, USABLE].map((name) => String(median(times(name)))),

@@ -12,11 +12,11 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { cleanUp, host, startServer, workDirectory } from '../scripts/golden/launch.mjs';
-import { createBody, op } from '../scripts/golden/raw.mjs';
+import { cleanUpProcessesAndFiles, LOOPBACK_HOST, startApacheServer, tempWorkDirectory } from '../scripts/golden/launch.mjs';
+import { encodeCreateRequest, OpCode } from '../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../scripts/lib/pipelined-session.mjs';
-import { cpuMicros, measuredRun } from './lib/measured-run.mjs';
-import { startProbe } from './lib/probe-client.mjs';
+import { readCpuMicros, runAndMeasure } from './lib/measured-run.mjs';
+import { startLatencyProbe } from './lib/probe-client.mjs';
 import { median, printTable } from './lib/table.mjs';
 
 const { values } = parseArgs({
@@ -33,26 +33,26 @@ const cli = process.env['ZOOSCOPE_CLI'] ?? new URL('../out/main/cli.js', import.
 const script = new URL('lib/kazoo_transfer.py', import.meta.url).pathname;
 const python = process.env['KAZOO_PYTHON'] ?? '/usr/bin/python3';
 /** Enables the optimizing JIT compiler, as in production. The tests disable it so that servers start faster. */
-const AS_USUAL = ['-XX:TieredStopAtLevel=4'];
+const PRODUCTION_JVM_OPTIONS = ['-XX:TieredStopAtLevel=4'];
 const IDLE_MS = 2_000;
 const CHILDREN = 1_000;
 
-process.env['ZOOSCOPE_HOME'] = join(workDirectory, 'home');
+process.env['ZOOSCOPE_HOME'] = join(tempWorkDirectory, 'home');
 
 /** @param {number} port @param {string} root @param {number} nodes @param {number} bytes */
-async function plantPlain(port, root, nodes, bytes) {
-  const session = await PipelinedSession.open(host, port);
+async function createTestTree(port, root, nodes, bytes) {
+  const session = await PipelinedSession.open(LOOPBACK_HOST, port);
   const data = Buffer.alloc(bytes, '{"host":"10.0.0.1"} ');
-  await session.send(op.create, createBody(root, ''));
+  await session.send(OpCode.create, encodeCreateRequest(root, ''));
   for (let n = 1, parent = ''; n < nodes; n++) {
     const group = Math.floor(n / CHILDREN);
     if (n % CHILDREN === 0 || parent === '') parent = `${root}/group-${group}`;
-    await session.send(op.create, createBody(n % CHILDREN === 0 || n === 1 ? parent : `${parent}/node-${n}`, data));
+    await session.send(OpCode.create, encodeCreateRequest(n % CHILDREN === 0 || n === 1 ? parent : `${parent}/node-${n}`, data));
   }
   await session.close();
 }
 
-const times = (/** @type {number[]} */ [half, most]) => `${half?.toFixed(1)}/${most?.toFixed(1)}`;
+const formatLatencies = (/** @type {number[]} */ [p50, p99]) => `${p50?.toFixed(1)}/${p99?.toFixed(1)}`;
 
 /** @typedef {{ ms: number, peak: number, micros: number, serverMicros: number, read: number[], write: number[] }} Run */
 
@@ -66,40 +66,40 @@ function report(rows, size) {
       median(runs.map(({ micros }) => micros / size)).toFixed(0),
       median(runs.map(({ serverMicros }) => serverMicros / size)).toFixed(0),
       Math.max(...runs.map(({ peak }) => peak / 1e6)).toFixed(0),
-      times([0, 1].map((at) => median(runs.map(({ read }) => read[at] ?? NaN)))),
-      times([0, 1].map((at) => median(runs.map(({ write }) => write[at] ?? NaN)))),
+      formatLatencies([0, 1].map((at) => median(runs.map(({ read }) => read[at] ?? NaN)))),
+      formatLatencies([0, 1].map((at) => median(runs.map(({ write }) => write[at] ?? NaN)))),
     ]),
   ]);
-  for (const what of ['export', 'import']) {
-    const ours = rows.get(`zooscope ${what}`);
-    const theirs = rows.get(`kazoo ${what}`);
+  for (const operation of ['export', 'import']) {
+    const ours = rows.get(`zooscope ${operation}`);
+    const theirs = rows.get(`kazoo ${operation}`);
     if (ours && theirs)
       console.log(
-        `${what}, run by run: ${ours.map(({ ms }, n) => ((theirs[n]?.ms ?? NaN) / ms).toFixed(1)).join(', ')} times kazoo's rate`,
+        `${operation}, run by run: ${ours.map(({ ms }, n) => ((theirs[n]?.ms ?? NaN) / ms).toFixed(1)).join(', ')} times kazoo's rate`,
       );
   }
 }
 
 /** @param {{ port: number, pid(): number }} server @param {number} size */
 async function measureSize({ port, pid }, size) {
-  const connect = `${host}:${port}`;
+  const connect = `${LOOPBACK_HOST}:${port}`;
   const root = `/bench-${size}`;
-  await plantPlain(port, root, size, Number(values.data));
-  const probe = await startProbe(host, port);
+  await createTestTree(port, root, size, Number(values.data));
+  const probe = await startLatencyProbe(LOOPBACK_HOST, port);
   await delay(IDLE_MS);
   const idle = probe.take();
   console.log(
-    `\n${size} nodes of ${values.data} bytes; another client, idle: read ${times(idle.read)} ms, write ${times(idle.write)} ms`,
+    `\n${size} nodes of ${values.data} bytes; another client, idle: read ${formatLatencies(idle.read)} ms, write ${formatLatencies(idle.write)} ms`,
   );
   /** @type {Map<string, Run[]>} */
   const rows = new Map();
   const run = async (/** @type {string} */ name, /** @type {string} */ command, /** @type {string[]} */ args) => {
     probe.take();
-    const before = cpuMicros(pid());
-    const measured = await measuredRun(command, args);
+    const before = readCpuMicros(pid());
+    const measured = await runAndMeasure(command, args);
     rows.set(name, [
       ...(rows.get(name) ?? []),
-      { ...measured, ...probe.take(), serverMicros: cpuMicros(pid()) - before },
+      { ...measured, ...probe.take(), serverMicros: readCpuMicros(pid()) - before },
     ]);
   };
   const zooscope = (/** @type {string} */ name, /** @type {string[]} */ args) =>
@@ -108,18 +108,18 @@ async function measureSize({ port, pid }, size) {
     run(`kazoo ${name}`, python, [script, ...args]);
   // Warm up the server. A new JVM is still compiling its read path, which would slow down the program that runs first.
   if (!values['no-kazoo'])
-    await measuredRun(process.execPath, [
+    await runAndMeasure(process.execPath, [
       cli,
       'export',
       connect,
       root,
       '-o',
-      join(workDirectory, `warm-${size}`),
+      join(tempWorkDirectory, `warm-${size}`),
       '--quiet',
     ]);
   for (let n = 0; n < Number(values.runs); n++) {
-    const ours = join(workDirectory, `ours-${n}`);
-    const theirs = join(workDirectory, `theirs-${n}`);
+    const ours = join(tempWorkDirectory, `ours-${n}`);
+    const theirs = join(tempWorkDirectory, `theirs-${n}`);
     await zooscope('export', ['export', connect, root, '-o', ours]);
     if (!values['no-kazoo']) await kazoo('export', ['export', connect, root, theirs]);
     await zooscope('import', ['import', ours, connect, `${root}-ours-${n}`]);
@@ -134,14 +134,14 @@ async function measureSize({ port, pid }, size) {
 
 try {
   for (const size of values.sizes.split(',').map(Number)) {
-    const server = await startServer({
+    const server = await startApacheServer({
       name: `bench-${size}`,
-      options: [`-Xmx${values.heap}`, ...AS_USUAL],
+      options: [`-Xmx${values.heap}`, ...PRODUCTION_JVM_OPTIONS],
       config: { snapCount: '1000000' },
     });
     await measureSize(server, size);
     await server.kill();
   }
 } finally {
-  cleanUp();
+  cleanUpProcessesAndFiles();
 }

@@ -7,13 +7,13 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
-import { median, printTable, ratio } from './lib/table.mjs';
+import { median, printTable, formatRatio } from './lib/table.mjs';
 
 /**
  * Bundles a source file with Vite, as the app's build does, and imports it.
  * @param {string} file
  */
-async function bundled(file) {
+async function importBundled(file) {
   const entry = fileURLToPath(new URL(`../${file}`, import.meta.url));
   const built = await build({
     configFile: false,
@@ -25,7 +25,7 @@ async function bundled(file) {
 }
 
 /** @param {() => unknown} work */
-function timed(work) {
+function measure(work) {
   const runs = Array.from({ length: 5 }, () => {
     const from = performance.now();
     const usage = process.cpuUsage();
@@ -36,8 +36,8 @@ function timed(work) {
   return `${median(runs.map(({ wall }) => wall)).toFixed(0)} (${median(runs.map(({ processor }) => processor)).toFixed(0)})`;
 }
 
-const { openValue, closeValue } = await bundled('src/core/values/open-value.ts');
-const { stateJson } = await bundled('test/support/sample-values.ts');
+const { openValue, closeValue } = await importBundled('src/core/values/open-value.ts');
+const { stateJson } = await importBundled('test/support/sample-values.ts');
 const rows = [['', 'JSON, MB', 'open, ms (processor)', 'save, ms (processor)', 'size to the command’s']];
 for (const command of ['gzip', 'zstd', 'lz4']) {
   for (const replicas of [9_000, 90_000]) {
@@ -48,9 +48,9 @@ for (const command of ['gzip', 'zstd', 'lz4']) {
     rows.push([
       command,
       (text.length / 1e6).toFixed(1),
-      timed(() => openValue(stored)),
-      timed(save),
-      ratio(save().length, stored.length),
+      measure(() => openValue(stored)),
+      measure(save),
+      formatRatio(save().length, stored.length),
     ]);
   }
 }

@@ -4,19 +4,19 @@
  *
  * npm run build && node bench/watch-memory.mjs [--nodes=100000] [--sessions=200]
  */
-import { cleanUp, freePort, host } from '../scripts/golden/launch.mjs';
-import { createBody, op, pathInt, pathWatch } from '../scripts/golden/raw.mjs';
+import { cleanUpProcessesAndFiles, findFreePort, LOOPBACK_HOST } from '../scripts/golden/launch.mjs';
+import { encodeCreateRequest, OpCode, encodePathAndInt, encodePathAndWatch } from '../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../scripts/lib/pipelined-session.mjs';
-import { kinds, startBenchServer } from './lib/bench-servers.mjs';
-import { javaLiveBytes, nodeLiveBytes } from './lib/live-memory.mjs';
+import { SERVER_KINDS, startBenchServer } from './lib/bench-servers.mjs';
+import { measureJavaLiveBytes, measureNodeLiveBytes } from './lib/live-memory.mjs';
 
-process.on('exit', cleanUp);
+process.on('exit', cleanUpProcessesAndFiles);
 
 /** @param {string} name @param {number} fallback */
-const option = (name, fallback) =>
+const getNumberOption = (name, fallback) =>
   Number(process.argv.find((argument) => argument.startsWith(`--${name}=`))?.split('=')[1] ?? fallback);
-const nodes = option('nodes', 100_000);
-const sessionCount = option('sessions', 200);
+const nodes = getNumberOption('nodes', 100_000);
+const sessionCount = getNumberOption('sessions', 200);
 const PERSISTENT = 0;
 const RECURSIVE = 1;
 
@@ -26,47 +26,47 @@ const nodePath = (/** @type {number} */ n) => `/watched/n${n}`;
 
 /** @type {readonly { name: string, sessions: number, request: Request }[]} */
 const cases = [
-  { name: 'data, one session', sessions: 1, request: (n) => [op.getData, pathWatch(nodePath(n), true)] },
-  { name: 'children, one session', sessions: 1, request: (n) => [op.getChildren, pathWatch(nodePath(n), true)] },
-  { name: 'persistent, one session', sessions: 1, request: (n) => [op.addWatch, pathInt(nodePath(n), PERSISTENT)] },
-  { name: 'recursive, one session', sessions: 1, request: (n) => [op.addWatch, pathInt(nodePath(n), RECURSIVE)] },
+  { name: 'data, one session', sessions: 1, request: (n) => [OpCode.getData, encodePathAndWatch(nodePath(n), true)] },
+  { name: 'children, one session', sessions: 1, request: (n) => [OpCode.getChildren, encodePathAndWatch(nodePath(n), true)] },
+  { name: 'persistent, one session', sessions: 1, request: (n) => [OpCode.addWatch, encodePathAndInt(nodePath(n), PERSISTENT)] },
+  { name: 'recursive, one session', sessions: 1, request: (n) => [OpCode.addWatch, encodePathAndInt(nodePath(n), RECURSIVE)] },
   {
     name: `data, ${sessionCount} sessions on the same nodes`,
     sessions: sessionCount,
-    request: (n) => [op.getData, pathWatch(nodePath(n % Math.floor(nodes / sessionCount)), true)],
+    request: (n) => [OpCode.getData, encodePathAndWatch(nodePath(n % Math.floor(nodes / sessionCount)), true)],
   },
 ];
 
-/** @param {typeof kinds[number]} kind @param {typeof cases[number]} what */
-async function bytesEach(kind, { sessions, request }) {
-  const inspector = await freePort();
-  const server = await startBenchServer(kind, `watch-${kind}`, [`--inspect=${host}:${inspector}`]);
-  const live = () => (kind === 'apache' ? javaLiveBytes(server.pid) : nodeLiveBytes(inspector));
-  const held = [];
-  for (let i = 0; i < sessions; i++) held.push(await PipelinedSession.open(host, server.port));
-  const [first] = held;
-  await first?.send(op.create, createBody('/watched', ''));
-  for (let n = 0; n < nodes; n++) await first?.send(op.create, createBody(nodePath(n), ''));
+/** @param {typeof SERVER_KINDS[number]} kind @param {typeof cases[number]} what */
+async function measureBytesPerWatch(kind, { sessions, request }) {
+  const inspector = await findFreePort();
+  const server = await startBenchServer(kind, `watch-${kind}`, [`--inspect=${LOOPBACK_HOST}:${inspector}`]);
+  const measureLiveBytes = () => (kind === 'apache' ? measureJavaLiveBytes(server.pid) : measureNodeLiveBytes(inspector));
+  const openSessions = [];
+  for (let i = 0; i < sessions; i++) openSessions.push(await PipelinedSession.open(LOOPBACK_HOST, server.port));
+  const [first] = openSessions;
+  await first?.send(OpCode.create, encodeCreateRequest('/watched', ''));
+  for (let n = 0; n < nodes; n++) await first?.send(OpCode.create, encodeCreateRequest(nodePath(n), ''));
   // Send one request on every session first, so that the memory of the connections is part of the baseline.
-  for (const session of held) {
-    await session.send(op.exists, pathWatch('/'));
-    await session.settle();
+  for (const session of openSessions) {
+    await session.send(OpCode.exists, encodePathAndWatch('/'));
+    await session.waitForReplies();
   }
-  const before = await live();
+  const before = await measureLiveBytes();
   for (let n = 0; n < nodes; n++) {
     const [type, body] = request(n);
-    await held[Math.floor((n * sessions) / nodes)]?.send(type, body);
+    await openSessions[Math.floor((n * sessions) / nodes)]?.send(type, body);
   }
-  for (const session of held) await session.settle();
-  const grown = (await live()) - before;
+  for (const session of openSessions) await session.waitForReplies();
+  const grown = (await measureLiveBytes()) - before;
   await server.stop();
   return grown / nodes;
 }
 
 console.log(`live bytes for each of ${nodes} watches`.padEnd(50), 'Apache'.padStart(8), 'ours'.padStart(8));
-for (const what of cases) {
+for (const watchCase of cases) {
   const cells = [];
-  for (const kind of kinds) cells.push((await bytesEach(kind, what)).toFixed(0).padStart(8));
-  console.log(what.name.padEnd(50), ...cells);
+  for (const kind of SERVER_KINDS) cells.push((await measureBytesPerWatch(kind, watchCase)).toFixed(0).padStart(8));
+  console.log(watchCase.name.padEnd(50), ...cells);
 }
 process.exit(0);

@@ -14,12 +14,12 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { cleanUp, fourLetterWord, startServer } from '../scripts/golden/launch.mjs';
-import { largestRendererBytes, serveApp } from './lib/app.mjs';
+import { cleanUpProcessesAndFiles, sendFourLetterCommand, startApacheServer } from '../scripts/golden/launch.mjs';
+import { readLargestRendererBytes, startWebHost } from './lib/app.mjs';
 import { startDelayProxy } from './lib/delay-proxy.mjs';
-import { launchPlainTab } from './lib/plain-tab.mjs';
-import { bareListingMs, makeWideNode } from './lib/populate.mjs';
-import { median, printTable, ratio } from './lib/table.mjs';
+import { launchUninstrumentedTab } from './lib/plain-tab.mjs';
+import { measureRawListingMs, createWideNode } from './lib/populate.mjs';
+import { median, printTable, formatRatio } from './lib/table.mjs';
 
 const { values } = parseArgs({
   options: {
@@ -34,22 +34,22 @@ const runs = Number(values.runs);
 /** The time that the window needs to load the stats of its rows and the editor, and to become idle. */
 const SETTLE_MS = 4_000;
 
-const received = async (/** @type {number} */ port) =>
-  Number(/Received: (\d+)/.exec(await fourLetterWord(port, 'srvr'))?.[1] ?? NaN);
+const queryReceivedCount = async (/** @type {number} */ port) =>
+  Number(/Received: (\d+)/.exec(await sendFourLetterCommand(port, 'srvr'))?.[1] ?? NaN);
 
 /**
  * Clicks an element and waits for the child rows. Runs inside the page, so that round trips to the browser are not
  * measured.
  * @param {{ path: string, selector: string, mayAsk: boolean }} options
  */
-function clickToRows({ path, selector, mayAsk }) {
+function measureClickToRows({ path, selector, mayAsk }) {
   return new Promise((resolve, reject) => {
     const target = document.querySelector(selector);
     if (!(target instanceof HTMLElement || target instanceof SVGElement)) return reject(new Error(`no ${selector}`));
     const start = performance.now();
     let last = start;
     let longest = 0;
-    const look = () => {
+    const onFrame = () => {
       const now = performance.now();
       longest = Math.max(longest, now - last);
       last = now;
@@ -57,10 +57,10 @@ function clickToRows({ path, selector, mayAsk }) {
       const asks = mayAsk && document.querySelector(`[data-key="${path}//note"] .action`) !== null;
       if (child !== null || asks) return resolve({ ms: performance.now() - start, longest, asks: child === null });
       if (now - start > 60_000) return reject(new Error(`no rows of ${path} within a minute`));
-      requestAnimationFrame(look);
+      requestAnimationFrame(onFrame);
     };
     target.dispatchEvent(new MouseEvent('click', { bubbles: true }));
-    requestAnimationFrame(look);
+    requestAnimationFrame(onFrame);
   });
 }
 
@@ -71,7 +71,7 @@ function clickToRows({ path, selector, mayAsk }) {
 function scrollThrough(frames) {
   return new Promise((resolve) => {
     const tree = /** @type {HTMLElement} */ (document.querySelector('[role=tree]'));
-    const far = tree.scrollHeight - tree.clientHeight;
+    const maxScrollTop = tree.scrollHeight - tree.clientHeight;
     /** @type {number[]} */
     const lengths = [];
     let n = 0;
@@ -82,7 +82,7 @@ function scrollThrough(frames) {
       if (n++ >= frames) return resolve(lengths);
       // The first half of the frames jumps between distant positions. The second half scrolls steadily back to the top.
       const share = n < frames / 2 ? ((n * 37) % (frames / 2)) / (frames / 2) : 1 - (n - frames / 2) / (frames / 2);
-      tree.scrollTop = far * share;
+      tree.scrollTop = maxScrollTop * share;
       requestAnimationFrame(step);
     };
     requestAnimationFrame(step);
@@ -93,23 +93,23 @@ function scrollThrough(frames) {
  * Clicks an element or types into it, and returns the longest frame until an element matches the selector `until`.
  * @param {{ selector: string, text?: string, until: string }} options
  */
-function longestFrame({ selector, text, until }) {
+function measureLongestFrame({ selector, text, until }) {
   return new Promise((resolve, reject) => {
     const target = /** @type {HTMLInputElement} */ (document.querySelector(selector));
     const start = performance.now();
     let last = start;
     let longest = 0;
-    const look = () => {
+    const onFrame = () => {
       const now = performance.now();
       longest = Math.max(longest, now - last);
       last = now;
       if (document.querySelector(until) !== null) return resolve(longest);
       if (now - start > 60_000) return reject(new Error(`no ${until} within a minute`));
-      requestAnimationFrame(look);
+      requestAnimationFrame(onFrame);
     };
     if (text === undefined) target.click();
     else Object.assign(target, { value: text }).dispatchEvent(new Event('input', { bubbles: true }));
-    requestAnimationFrame(look);
+    requestAnimationFrame(onFrame);
   });
 }
 
@@ -117,20 +117,20 @@ function longestFrame({ selector, text, until }) {
  * Filters the tree, then lists and filters the table of the znode's children.
  * @param {Awaited<ReturnType<typeof launchUninstrumentedTab>>} page @param {string} path
  */
-async function filterAndTable(page, path) {
+async function measureFilterAndTable(page, path) {
   const field = '.pane .filter input';
-  const filtering = await page.evaluate(longestFrame, {
+  const filtering = await page.evaluate(measureLongestFrame, {
     selector: field,
     text: '00009999',
     until: `[data-key="${path}/child-00009999"]`,
   });
-  await page.evaluate(longestFrame, { selector: `[data-key="${path}"]`, until: '.children .list, .children button' });
+  await page.evaluate(measureLongestFrame, { selector: `[data-key="${path}"]`, until: '.children .list, .children button' });
   await delay(SETTLE_MS / 4);
   const asks = await page.evaluate(() => document.querySelector('.children .list') === null, null);
   const listing = asks
-    ? await page.evaluate(longestFrame, { selector: '.children button', until: '.children .named' })
+    ? await page.evaluate(measureLongestFrame, { selector: '.children button', until: '.children .named' })
     : 0;
-  const narrowing = await page.evaluate(longestFrame, {
+  const narrowing = await page.evaluate(measureLongestFrame, {
     selector: '.children input',
     text: '00009999',
     until: '.children [title="child-00009999"]',
@@ -143,19 +143,19 @@ async function filterAndTable(page, path) {
  * @param {number} port @param {string} path
  */
 async function measure(port, path) {
-  const [app, page] = await Promise.all([serveApp(`127.0.0.1:${port}`), launchPlainTab()]);
+  const [app, page] = await Promise.all([startWebHost(`127.0.0.1:${port}`), launchUninstrumentedTab()]);
   try {
     await page.goto(app.url);
     await delay(SETTLE_MS);
-    const bare = await bareListingMs(port, path);
-    const before = await received(port);
-    let seen = await page.evaluate(clickToRows, { path, selector: `[data-key="${path}"] .twisty`, mayAsk: true });
+    const bare = await measureRawListingMs(port, path);
+    const before = await queryReceivedCount(port);
+    let seen = await page.evaluate(measureClickToRows, { path, selector: `[data-key="${path}"] .twisty`, mayAsk: true });
     if (seen.asks)
-      seen = await page.evaluate(clickToRows, { path, selector: `[data-key="${path}//note"] .action`, mayAsk: false });
-    const requests = (await received(port)) - before - 1;
-    const opened = largestRendererBytes();
+      seen = await page.evaluate(measureClickToRows, { path, selector: `[data-key="${path}//note"] .action`, mayAsk: false });
+    const requests = (await queryReceivedCount(port)) - before - 1;
+    const opened = readLargestRendererBytes();
     const scrolling = Math.max(...(await page.evaluate(scrollThrough, 120)));
-    const memory = { page: Math.max(opened, largestRendererBytes()) / 1e6, app: app.hostBytes() / 1e6 };
+    const memory = { page: Math.max(opened, readLargestRendererBytes()) / 1e6, app: app.hostBytes() / 1e6 };
     return {
       bare,
       rows: seen.ms,
@@ -163,15 +163,15 @@ async function measure(port, path) {
       scrolling,
       ...memory,
       requests,
-      ...(await filterAndTable(page, path)),
+      ...(await measureFilterAndTable(page, path)),
     };
   } finally {
     await Promise.all([page.close(), app.stop()]);
   }
 }
 
-const server = await startServer({ name: 'wide', options: ['-Dzookeeper.forceSync=no', '-Xmx3g'] });
-for (const children of sizes) await makeWideNode(server.port, `/wide${children}`, children);
+const server = await startApacheServer({ name: 'wide', options: ['-Dzookeeper.forceSync=no', '-Xmx3g'] });
+for (const children of sizes) await createWideNode(server.port, `/wide${children}`, children);
 const proxy =
   values['round-trip'] === undefined ? null : await startDelayProxy(server.port, Number(values['round-trip']) / 2);
 const table = [
@@ -193,22 +193,22 @@ try {
   for (const children of sizes) {
     const path = `/wide${children}`;
     // Warm up the server's JIT compiler and response cache, so that neither the plain socket nor the app pays for them.
-    for (let warm = 0; warm < 3; warm++) await bareListingMs(server.port, path);
+    for (let warm = 0; warm < 3; warm++) await measureRawListingMs(server.port, path);
     /** @type {Record<string, number>[]} */
     const all = [];
     for (let run = 0; run < runs; run++) all.push(await measure((proxy ?? server).port, path));
-    const middle = (/** @type {string} */ name) => median(all.map((figures) => figures[name] ?? NaN));
-    const whole = (/** @type {string} */ name) => middle(name).toFixed(0);
+    const medianOf = (/** @type {string} */ name) => median(all.map((result) => result[name] ?? NaN));
+    const formatMedian = (/** @type {string} */ name) => medianOf(name).toFixed(0);
     table.push([
       String(children),
-      middle('bare').toFixed(1),
-      whole('rows'),
-      ratio(middle('rows'), middle('bare')),
-      ...['opening', 'scrolling', 'filtering', 'table', 'page', 'app', 'requests'].map(whole),
+      medianOf('bare').toFixed(1),
+      formatMedian('rows'),
+      formatRatio(medianOf('rows'), medianOf('bare')),
+      ...['opening', 'scrolling', 'filtering', 'table', 'page', 'app', 'requests'].map(formatMedian),
     ]);
   }
 } finally {
   proxy?.close();
-  cleanUp();
+  cleanUpProcessesAndFiles();
 }
 printTable(table);

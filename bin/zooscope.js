@@ -1,15 +1,17 @@
 #!/usr/bin/env node
 /**
- * The launcher of the `zooscope` command. In: the command line. Out: what src/hosts/cli does with it.
- * In a checkout it builds first what is missing or older than its sources; an installed package comes built.
- * Plain JavaScript, since it runs before anything is built.
+ * The launcher of the `zooscope` command. In a checkout it first rebuilds the app if the build is missing or out of
+ * date; an installed package is already built. This file is plain JavaScript because it runs before any build.
  */
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
 const NODE_LOWEST = [20, 19];
-/** The verbs that are built as one file, too, to start quickly. A package has only the first: without the build's cache the other gains little. */
+/**
+ * Maps subcommands to the single-file bundles that start them faster. The npm package includes only the `sh` bundle,
+ * because the other one gains little without the code cache that the build creates.
+ */
 const STARTERS = new Map([
   ['sh', 'sh-start.cjs'],
   ['open', 'app-start.cjs'],

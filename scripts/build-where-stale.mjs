@@ -1,6 +1,6 @@
 /**
- * The build that the `zooscope` command and `npm pack` make for themselves in a checkout.
- * In: the sources and out/. Out: a whole out/, newer than its sources; it is left alone where it is that already.
+ * Rebuilds out/ if it is incomplete or older than the sources. The `zooscope` command and `npm pack` use this in a
+ * checkout.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, rmdirSync, statSync } from 'node:fs';
@@ -20,34 +20,38 @@ const outputs = [
   'renderer/index.html',
 ].map((file) => join(root, 'out', file));
 const sources = ['src', 'package.json', 'electron.vite.config.ts'].map((file) => join(root, file));
-const lock = join(root, 'out', '.building');
+const lockDirectory = join(root, 'out', '.building');
 
 /** @param {string} line */
-const say = (line) => process.stderr.write(`zooscope: ${line}\n`);
+const log = (line) => process.stderr.write(`zooscope: ${line}\n`);
 
 /** @param {string} line @returns {never} */
 function fail(line) {
-  say(line);
+  log(line);
   process.exit(1);
 }
 
-/** The newest change below a path, ms; 0 where there is nothing. @param {string} path @returns {number} */
-function newest(path) {
+/**
+ * Returns the latest modification time of the files at or below a path, in ms, or 0 if the path does not exist.
+ * @param {string} path
+ * @returns {number}
+ */
+function getLatestMtimeMs(path) {
   const stat = statSync(path, { throwIfNoEntry: false });
   if (stat === undefined) return 0;
   if (!stat.isDirectory()) return stat.mtimeMs;
-  return Math.max(0, ...readdirSync(path).map((name) => newest(join(path, name))));
+  return Math.max(0, ...readdirSync(path).map((name) => getLatestMtimeMs(join(path, name))));
 }
 
 function isStale() {
-  const built = outputs.map((file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0);
-  return Math.min(...built) < Math.max(...sources.map(newest));
+  const outputMtimes = outputs.map((file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0);
+  return Math.min(...outputMtimes) < Math.max(...sources.map(getLatestMtimeMs));
 }
 
 function build() {
   const builder = join(root, 'node_modules', 'electron-vite', 'bin', 'electron-vite.js');
   if (!existsSync(builder)) fail(`the app is not built and its packages are missing: run \`npm ci\` in ${root}`);
-  say('building the app, which takes a few seconds');
+  log('building the app, which takes a few seconds');
   const { status, stdout, stderr } = spawnSync(process.execPath, [builder, 'build', '--logLevel', 'warn'], {
     cwd: root,
     encoding: 'utf8',
@@ -57,13 +61,13 @@ function build() {
   fail('the app could not be built');
 }
 
-/** One build at a time: others wait for it, then see whether anything is left to do. */
+/** Builds the app if it is out of date. Only one process builds at a time; the others wait and then check again. */
 export async function buildWhereStale() {
   if (!isStale()) return;
   const deadline = Date.now() + BUILD_WAIT_MS;
   mkdirSync(join(root, 'out'), { recursive: true });
-  while (!takeLock()) {
-    if (Date.now() > deadline) fail(`another build does not end; if there is none, remove ${lock}`);
+  while (!tryAcquireLock()) {
+    if (Date.now() > deadline) fail(`another build does not end; if there is none, remove ${lockDirectory}`);
     await delay(100);
   }
   try {
@@ -75,24 +79,24 @@ export async function buildWhereStale() {
 
 let holdsLock = false;
 
-/** Only our own: by the time that this process ends, the lock may be another's. */
+/** Releases the lock only if this process holds it. When this process exits, another one may own the lock. */
 function releaseLock() {
   if (!holdsLock) return;
   holdsLock = false;
-  rmdirSync(lock);
+  rmdirSync(lockDirectory);
 }
 
-function takeLock() {
+function tryAcquireLock() {
   try {
-    mkdirSync(lock);
+    mkdirSync(lockDirectory);
     holdsLock = true;
     process.once('exit', releaseLock);
     return true;
   } catch (error) {
     if (/** @type {NodeJS.ErrnoException} */ (error).code !== 'EEXIST') throw error;
-    const held = statSync(lock, { throwIfNoEntry: false });
-    // Left behind by a build that was killed.
-    if (held !== undefined && Date.now() - held.mtimeMs > BUILD_WAIT_MS) rmdirSync(lock);
+    const lockStat = statSync(lockDirectory, { throwIfNoEntry: false });
+    // A lock this old was left behind by a build that was killed.
+    if (lockStat !== undefined && Date.now() - lockStat.mtimeMs > BUILD_WAIT_MS) rmdirSync(lockDirectory);
     return false;
   }
 }

@@ -1,27 +1,29 @@
 /**
- * Captures real bytes from Apache ZooKeeper: of hand-made requests, of Apache's own clients, of kazoo, and of the
- * files a server leaves. In: Java, ZooKeeper's jars (ZOOKEEPER_HOME or Debian's package), python3-kazoo.
- * Out: test/vectors/*.json and test/vectors/disk/. Run by hand: node scripts/capture-golden.mjs
- * Must hold: every opcode a client may send is there in both directions, or this fails.
+ * Records test vectors from Apache ZooKeeper: the traffic of manually encoded requests, Apache's clients and kazoo, and
+ * the server's data files. It writes test/vectors/*.json and test/vectors/disk/, and fails unless every client opcode
+ * was recorded in both directions.
+ *
+ * Run it with `node scripts/capture-golden.mjs`. It needs Java, ZooKeeper's jars (ZOOKEEPER_HOME or Debian's package)
+ * and python3-kazoo.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { join } from 'node:path';
-import { captureDisk, compactJson } from './golden/disk.mjs';
-import { javaConversation, kazooConversation, zkCliConversation } from './golden/genuine.mjs';
-import { handmadeConversation } from './golden/handmade.mjs';
-import { cleanUp, fourLetterWord, startServer } from './golden/launch.mjs';
-import { op } from './golden/raw.mjs';
-import { startRecorder } from './golden/recorder.mjs';
-import { captureForbidden, captureReadOnly, captureReconfig, captureSasl } from './golden/special.mjs';
+import { captureDataFiles, stringifyWithOneItemPerLine } from './golden/disk.mjs';
+import { runJavaClientScenario, runKazooScenario, runZkCliScenario } from './golden/genuine.mjs';
+import { runRawRequestScenario } from './golden/handmade.mjs';
+import { cleanUpProcessesAndFiles, sendFourLetterCommand, startApacheServer } from './golden/launch.mjs';
+import { OpCode } from './golden/raw.mjs';
+import { startRecordingProxy } from './golden/recorder.mjs';
+import { captureForbiddenRequests, captureReadOnlyTraffic, captureReconfigTraffic, captureSaslTraffic } from './golden/special.mjs';
 
 /** @typedef {import('./golden/recorder.mjs').Entry} Entry */
 
 let version = '';
-const target = fileURLToPath(new URL('../test/vectors/', import.meta.url));
+const vectorsDirectory = fileURLToPath(new URL('../test/vectors/', import.meta.url));
 
 /** @type {Record<string, string>} */
-const abouts = {
+const DESCRIPTIONS = {
   handmade: 'Hand-made requests to a standalone server: every opcode, every record, most errors.',
   zkcli: "Apache's zkCli, a genuine Java client.",
   java: "Apache's Java API, a genuine client.",
@@ -32,23 +34,23 @@ const abouts = {
   reconfig: 'A follower of a three-server ensemble with reconfig and local sessions on.',
 };
 
-process.once('exit', cleanUp);
+process.once('exit', cleanUpProcessesAndFiles);
 for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM'])) process.once(signal, () => process.exit(1));
 
-mkdirSync(target, { recursive: true });
+mkdirSync(vectorsDirectory, { recursive: true });
 /** @type {Entry[]} */
-const all = [];
+const allEntries = [];
 await captureStandalone();
-save('forbidden', await captureForbidden());
-save('sasl', await captureSasl());
-save('readonly', await captureReadOnly());
-save('reconfig', await captureReconfig());
+saveVectors('forbidden', await captureForbiddenRequests());
+saveVectors('sasl', await captureSaslTraffic());
+saveVectors('readonly', await captureReadOnlyTraffic());
+saveVectors('reconfig', await captureReconfigTraffic());
 checkCoverage();
-console.log(`${all.length} frames in ${target}`);
+console.log(`${allEntries.length} frames in ${vectorsDirectory}`);
 process.exit(0);
 
 async function captureStandalone() {
-  const server = await startServer({
+  const server = await startApacheServer({
     name: 'standalone',
     config: { enforceQuota: 'true', 'znode.container.checkIntervalMs': '100000000' },
     options: [
@@ -56,51 +58,51 @@ async function captureStandalone() {
       '-Dzookeeper.DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=',
     ],
   });
-  version = /Zookeeper version: ([\d.]+)/.exec(await fourLetterWord(server.port, 'srvr'))?.[1] ?? '';
-  const conversations = /** @type {const} */ ([
-    ['handmade', handmadeConversation],
-    ['zkcli', zkCliConversation],
-    ['java', javaConversation],
-    ['kazoo', kazooConversation],
+  version = /Zookeeper version: ([\d.]+)/.exec(await sendFourLetterCommand(server.port, 'srvr'))?.[1] ?? '';
+  const scenarios = /** @type {const} */ ([
+    ['handmade', runRawRequestScenario],
+    ['zkcli', runZkCliScenario],
+    ['java', runJavaClientScenario],
+    ['kazoo', runKazooScenario],
   ]);
-  for (const [name, converse] of conversations) {
-    const recorder = await startRecorder(server.port);
-    await converse(recorder);
+  for (const [name, runScenario] of scenarios) {
+    const recorder = await startRecordingProxy(server.port);
+    await runScenario(recorder);
     await recorder.close();
-    save(name, recorder.entries);
+    saveVectors(name, recorder.entries);
   }
-  const last = await startRecorder(server.port);
-  await captureDisk(server, last, join(target, 'disk'));
-  await last.close();
+  const diskRecorder = await startRecordingProxy(server.port);
+  await captureDataFiles(server, diskRecorder, join(vectorsDirectory, 'disk'));
+  await diskRecorder.close();
 }
 
 /**
  * @param {string} name
  * @param {readonly Entry[]} entries
  */
-function save(name, entries) {
-  all.push(...entries);
+function saveVectors(name, entries) {
+  allEntries.push(...entries);
   const content = {
-    about: abouts[name],
+    about: DESCRIPTIONS[name],
     server: `Apache ZooKeeper ${version}`,
     format:
       'In the order of the wire. hex is the payload of one frame: the 4-byte length before it is left out. zxid is decimal.',
     entries,
   };
-  writeFileSync(join(target, `${name}.json`), compactJson(content, 'entries'));
+  writeFileSync(join(vectorsDirectory, `${name}.json`), stringifyWithOneItemPerLine(content, 'entries'));
   console.log(`${name}: ${entries.length} frames`);
 }
 
 function checkCoverage() {
-  // What no server answers with a reply header: see the notes in forbidden.json.
+  // The server sends no ordinary reply to these opcodes. See the notes in forbidden.json.
   /** @type {ReadonlySet<number>} */
-  const unanswered = new Set([op.check, op.createSession]);
-  const missing = Object.entries(op).flatMap(([name, code]) => {
-    const directions = new Set(all.filter((entry) => entry.opcode === code).map((entry) => entry.direction));
-    const wanted = /** @type {const} */ (['request', 'response']).filter(
-      (one) => one === 'request' || !unanswered.has(code),
+  const opcodesWithoutReply = new Set([OpCode.check, OpCode.createSession]);
+  const missing = Object.entries(OpCode).flatMap(([name, code]) => {
+    const directions = new Set(allEntries.filter((entry) => entry.opcode === code).map((entry) => entry.direction));
+    const requiredDirections = /** @type {const} */ (['request', 'response']).filter(
+      (direction) => direction === 'request' || !opcodesWithoutReply.has(code),
     );
-    return wanted.filter((one) => !directions.has(one)).map((one) => `${name} ${one}`);
+    return requiredDirections.filter((direction) => !directions.has(direction)).map((direction) => `${name} ${direction}`);
   });
   if (missing.length > 0) throw new Error(`not captured: ${missing.join(', ')}`);
 }

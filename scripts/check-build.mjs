@@ -1,27 +1,29 @@
 /**
- * What the built entries load. In: out/ after a build. Out: one line per problem and exit code 1, or one line.
- * Must hold: the command and the server process run on plain Node without node_modules, so nothing they reach
- * imports a package, least of all `electron`; only the Electron entry and the preload may import that one.
+ * Checks which packages the built entry points in out/ import. It prints one line per problem and exits with 1 if there
+ * is any.
+ *
+ * The CLI and the server process must run on plain Node without node_modules, so they may not import any package. Only
+ * the Electron entry point and the preload script may import `electron`.
  */
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { importsOf } from './lib/imports.mjs';
-import { report, rootFromArguments } from './lib/check-command.mjs';
-import { scriptsOf, textOf } from './lib/sources.mjs';
+import { collectImports } from './lib/imports.mjs';
+import { reportCheckResult, getRepositoryRootFromArgs } from './lib/check-command.mjs';
+import { parseScriptBlocks, readRepositoryFile } from './lib/sources.mjs';
 
-/** @type {Readonly<Record<string, readonly string[]>>} entry -> packages it may import */
-const entries = {
+/** The packages that each entry point may import. @type {Readonly<Record<string, readonly string[]>>} */
+const ALLOWED_PACKAGES_BY_ENTRY = {
   'out/main/cli.js': [],
   'out/main/server.js': [],
   'out/main/client.js': [],
   'out/main/main.js': ['electron', 'electron-updater'],
 };
 
-/** Loaded on first use, and missed without harm. */
-const optional = ['@napi-rs/keyring', 'kerberos'];
+/** These packages are loaded on first use, and the app works without them. */
+const OPTIONAL_PACKAGES = ['@napi-rs/keyring', 'kerberos'];
 
 /** @param {string} root @param {string} entry @param {readonly string[]} packages */
-function problemsOf(root, entry, packages) {
+function checkEntryImports(root, entry, packages) {
   /** @type {string[]} */
   const problems = [];
   const reached = new Set([entry]);
@@ -30,13 +32,13 @@ function problemsOf(root, entry, packages) {
       problems.push(`${file}: missing`);
       continue;
     }
-    for (const script of scriptsOf(file, textOf(root, file))) {
-      for (const { specifier, kind } of importsOf(script).imports) {
+    for (const script of parseScriptBlocks(file, readRepositoryFile(root, file))) {
+      for (const { specifier, kind } of collectImports(script).imports) {
         if (specifier.startsWith('.')) reached.add(posix.join(posix.dirname(file), specifier));
         else if (
           !specifier.startsWith('node:') &&
           !packages.includes(specifier) &&
-          !(kind === 'lazy' && optional.includes(specifier))
+          !(kind === 'lazy' && OPTIONAL_PACKAGES.includes(specifier))
         ) {
           problems.push(`${entry}: reaches ${file}, which imports ${specifier}`);
         }
@@ -46,13 +48,13 @@ function problemsOf(root, entry, packages) {
   return problems;
 }
 
-const root = rootFromArguments();
+const root = getRepositoryRootFromArgs();
 const missing = ['out/preload/preload.cjs', 'out/renderer/index.html'].filter((file) => !existsSync(join(root, file)));
-report(
+reportCheckResult(
   'build',
   [
     ...missing.map((file) => `${file}: missing`),
-    ...Object.entries(entries).flatMap(([entry, packages]) => problemsOf(root, entry, packages)),
+    ...Object.entries(ALLOWED_PACKAGES_BY_ENTRY).flatMap(([entry, packages]) => checkEntryImports(root, entry, packages)),
   ],
-  `${Object.keys(entries).length} entries load nothing from node_modules`,
+  `${Object.keys(ALLOWED_PACKAGES_BY_ENTRY).length} entries load nothing from node_modules`,
 );

@@ -6,11 +6,11 @@ import { existsSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join, posix } from 'node:path';
 import { findLayer, FOLDER_ORDER } from './layers.mjs';
-import { report, rootFromArguments } from './lib/check-command.mjs';
-import { cyclesIn } from './lib/cycles.mjs';
-import { checkFeatures } from './lib/features.mjs';
-import { importsOf } from './lib/imports.mjs';
-import { filesBelow, isSource, scriptsOf, textOf } from './lib/sources.mjs';
+import { reportCheckResult, getRepositoryRootFromArgs } from './lib/check-command.mjs';
+import { findCycles } from './lib/cycles.mjs';
+import { checkFeatureBoundaries } from './lib/features.mjs';
+import { collectImports } from './lib/imports.mjs';
+import { listFilesRecursively, isSourceFile, parseScriptBlocks, readRepositoryFile } from './lib/sources.mjs';
 
 /** @typedef {import('./lib/imports.mjs').Import} Import */
 /** @typedef {import('./layers.mjs').Layer} Layer */
@@ -29,15 +29,15 @@ export function checkLayers(root) {
   const problems = [];
   /** @type {Map<string, string[]>} */
   const graph = new Map();
-  const files = filesBelow(root, 'src').filter(isSource);
+  const files = listFilesRecursively(root, 'src').filter(isSourceFile);
   if (files.length === 0) problems.push(`src/: no source file below ${root}`);
   for (const file of files) {
-    if (!findLayer(file) || folderRank(file) === -1) problems.push(`${file}: scripts/layers.mjs has no layer for it`);
+    if (!findLayer(file) || getFolderRank(file) === -1) problems.push(`${file}: scripts/layers.mjs has no layer for it`);
     if (!/\.(ts|vue)$/.test(file)) problems.push(`${file}: sources must be .ts or .vue files`);
     graph.set(file, checkFile(root, file, problems));
   }
-  for (const cycle of cyclesIn(graph)) problems.push(`import cycle: ${cycle.join(' -> ')}`);
-  problems.push(...checkFeatures(root, graph));
+  for (const cycle of findCycles(graph)) problems.push(`import cycle: ${cycle.join(' -> ')}`);
+  problems.push(...checkFeatureBoundaries(root, graph));
   const edges = [...graph.values()].reduce((sum, targets) => sum + targets.length, 0);
   return { problems, files: files.length, edges };
 }
@@ -49,13 +49,13 @@ export function checkLayers(root) {
  * @returns {string[]} The files that this one imports.
  */
 function checkFile(root, file, problems) {
-  const text = textOf(root, file);
+  const text = readRepositoryFile(root, file);
   const layer = findLayer(file);
   /** @type {Set<string>} */
   const targets = new Set();
   if (file.endsWith('.vue') && /<script[^>]*\ssrc=/.test(text)) problems.push(`${file}: <script src> hides an import`);
-  for (const script of scriptsOf(file, text)) {
-    const { imports, untraceable } = importsOf(script);
+  for (const script of parseScriptBlocks(file, text)) {
+    const { imports, untraceable } = collectImports(script);
     for (const { line, what } of untraceable) problems.push(`${file}:${line}: ${what}`);
     for (const entry of imports) {
       const { specifier, line } = entry;
@@ -84,7 +84,7 @@ function checkImport(layer, file, target, { specifier, kind }) {
   if (file.endsWith('.vue') && BACKEND_ACCESS.test(target)) return 'a component may not call the backend; use a store';
   if (layer.runtime === 'browser' && BACKEND_ONLY.test(target)) return `${layer.name} may not import ${target}`;
   if (targetLayer === layer)
-    return folderRank(target) > folderRank(file) ? `'${specifier}' comes later in FOLDER_ORDER` : undefined;
+    return getFolderRank(target) > getFolderRank(file) ? `'${specifier}' comes later in FOLDER_ORDER` : undefined;
   if (layer.imports.includes(targetLayer.name)) return undefined;
   if (!layer.types?.includes(targetLayer.name))
     return `${layer.name} may not import ${targetLayer.name} ('${specifier}')`;
@@ -97,7 +97,7 @@ function checkImport(layer, file, target, { specifier, kind }) {
  * Returns the position of a file's folder in FOLDER_ORDER: -1 if it is not listed, and 0 in a layer without an order.
  * @param {string} file
  */
-function folderRank(file) {
+function getFolderRank(file) {
   const [, layer, folder = ''] = posix.dirname(file).split('/');
   return layer === 'core' || layer === 'server' ? FOLDER_ORDER[layer].indexOf(folder) : 0;
 }
@@ -115,6 +115,6 @@ function checkPackage(layer, specifier) {
 }
 
 if (process.argv[1] === import.meta.filename) {
-  const { problems, files, edges } = checkLayers(rootFromArguments());
-  report('layers', problems, `${files} files, ${edges} imports, no cycle`);
+  const { problems, files, edges } = checkLayers(getRepositoryRootFromArgs());
+  reportCheckResult('layers', problems, `${files} files, ${edges} imports, no cycle`);
 }

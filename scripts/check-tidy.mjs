@@ -1,18 +1,18 @@
 /**
- * Small rules of the sources that no type checker knows. In: `--root DIR` (this repository when absent).
- * Out: one line per problem and exit code 1, or one line that all is well.
- * Must hold: an exception names a file or function that still needs it; one that no longer does fails too.
+ * Enforces the source rules that the type checker cannot, such as length limits and file names. It prints one line per
+ * problem and exits with 1 if there is any. An exception that is no longer needed is a problem too. `--root DIR` checks
+ * another repository.
  */
 import ts from 'typescript';
-import { report, rootFromArguments } from './lib/check-command.mjs';
-import { filesBelow, isSource, lineOf, scriptsOf, textOf, walk } from './lib/sources.mjs';
+import { reportCheckResult, getRepositoryRootFromArgs } from './lib/check-command.mjs';
+import { listFilesRecursively, isSourceFile, getLineNumber, parseScriptBlocks, readRepositoryFile, walkAst } from './lib/sources.mjs';
 import { findLayer } from './layers.mjs';
 
-const FILE_LINES_MAX = 400;
-const FUNCTION_LINES_MAX = 70;
+const MAX_FILE_LINES = 400;
+const MAX_FUNCTION_LINES = 70;
 
 /**
- * Files and functions that may be longer, each with its reason. Keep this short.
+ * The files and functions that may exceed the length limits, each with a reason. Keep this list short.
  * @type {readonly { file: string, function?: string, why: string }[]}
  */
 export const exceptions = [];
@@ -22,21 +22,21 @@ export const exceptions = [];
  * @property {string} file
  * @property {number} line
  * @property {string} what
- * @property {string | undefined} exception  key under which an exception may be listed
+ * @property {string | undefined} exception The key of the exception that would allow this finding.
  */
 
 /** @param {string} root */
 export function checkTidy(root) {
-  const files = filesBelow(root, 'src').filter(isSource);
-  const findings = files.flatMap((file) => findingsIn(file, textOf(root, file)));
-  const excepted = new Map(exceptions.map((entry) => [keyOf(entry.file, entry.function), entry]));
+  const files = listFilesRecursively(root, 'src').filter(isSourceFile);
+  const findings = files.flatMap((file) => checkFile(file, readRepositoryFile(root, file)));
+  const exceptionsByKey = new Map(exceptions.map((entry) => [toExceptionKey(entry.file, entry.function), entry]));
   const used = new Set();
   const problems = findings.flatMap(({ file, line, what, exception }) => {
-    if (exception === undefined || !excepted.has(exception)) return [`${file}:${line}: ${what}`];
+    if (exception === undefined || !exceptionsByKey.has(exception)) return [`${file}:${line}: ${what}`];
     used.add(exception);
     return [];
   });
-  for (const key of excepted.keys()) {
+  for (const key of exceptionsByKey.keys()) {
     if (files.length > 0 && !used.has(key)) problems.push(`${key}: this exception is no longer needed`);
   }
   if (files.length === 0) problems.push(`src/: no source file below ${root}`);
@@ -44,14 +44,14 @@ export function checkTidy(root) {
 }
 
 /** @param {string} file @param {string | undefined} name */
-const keyOf = (file, name) => (name === undefined ? file : `${file}#${name}`);
+const toExceptionKey = (file, name) => (name === undefined ? file : `${file}#${name}`);
 
 /**
  * @param {string} file
  * @param {string} text
  * @returns {Finding[]}
  */
-function findingsIn(file, text) {
+function checkFile(file, text) {
   /** @type {Finding[]} */
   const findings = [];
   /** @param {number} line @param {string} what @param {string} [exception] */
@@ -59,24 +59,24 @@ function findingsIn(file, text) {
 
   const lines = text.split('\n');
   const count = lines.at(-1) === '' ? lines.length - 1 : lines.length;
-  if (count > FILE_LINES_MAX) add(1, `${count} lines, at most ${FILE_LINES_MAX}`, file);
+  if (count > MAX_FILE_LINES) add(1, `${count} lines, at most ${MAX_FILE_LINES}`, file);
   lines.forEach((line, index) => {
-    const left = /\b(TODO|FIXME|XXX)\b/.exec(line);
-    if (left) add(index + 1, `${left[0]} left`);
+    const marker = /\b(TODO|FIXME|XXX)\b/.exec(line);
+    if (marker) add(index + 1, `${marker[0]} left`);
   });
   const name = file.slice(file.lastIndexOf('/') + 1);
-  if (!isTidyName(name)) add(1, 'file names are kebab-case.ts, Vue components PascalCase.vue');
-  for (const script of scriptsOf(file, text)) {
-    walk(script.ast, (node) => {
-      const what = syntaxFault(file, node);
-      if (what) add(lineOf(script, node), what);
-      const length = ts.isFunctionLike(node) && 'body' in node && node.body ? linesOf(script, node) : 0;
-      if (length <= FUNCTION_LINES_MAX) return;
-      const called = nameOf(node);
+  if (!isValidFileName(name)) add(1, 'file names are kebab-case.ts, Vue components PascalCase.vue');
+  for (const script of parseScriptBlocks(file, text)) {
+    walkAst(script.ast, (node) => {
+      const what = findForbiddenSyntax(file, node);
+      if (what) add(getLineNumber(script, node), what);
+      const length = ts.isFunctionLike(node) && 'body' in node && node.body ? countLines(script, node) : 0;
+      if (length <= MAX_FUNCTION_LINES) return;
+      const functionName = getFunctionName(node);
       add(
-        lineOf(script, node),
-        `function ${called} has ${length} lines, at most ${FUNCTION_LINES_MAX}`,
-        keyOf(file, called),
+        getLineNumber(script, node),
+        `function ${functionName} has ${length} lines, at most ${MAX_FUNCTION_LINES}`,
+        toExceptionKey(file, functionName),
       );
     });
   }
@@ -84,7 +84,7 @@ function findingsIn(file, text) {
 }
 
 /** @param {string} name */
-const isTidyName = (name) =>
+const isValidFileName = (name) =>
   name.endsWith('.vue') ? /^([A-Z][a-z0-9]*)+\.vue$/.test(name) : /^[a-z0-9]+(-[a-z0-9]+)*(\.d)?\.ts$/.test(name);
 
 /**
@@ -92,7 +92,7 @@ const isTidyName = (name) =>
  * @param {ts.Node} node
  * @returns {string | undefined}
  */
-function syntaxFault(file, node) {
+function findForbiddenSyntax(file, node) {
   if (ts.isEnumDeclaration(node)) return 'enum: use an `as const` object';
   if (ts.isExportAssignment(node) && !file.endsWith('.vue')) return 'default export: export a name';
   if (
@@ -102,11 +102,11 @@ function syntaxFault(file, node) {
     return 'default export: export a name';
   }
   if (ts.isExportSpecifier(node) && node.name.text === 'default') return 'default export: export a name';
-  return findLayer(file)?.runtime === 'pure' ? impurity(node) : undefined;
+  return findLayer(file)?.runtime === 'pure' ? findImpureCall(node) : undefined;
 }
 
 /** @param {ts.Node} node */
-function impurity(node) {
+function findImpureCall(node) {
   if (!ts.isIdentifier(node)) return undefined;
   const { parent, text } = node;
   const isMember = ts.isPropertyAccessExpression(parent) && parent.name === node;
@@ -122,16 +122,16 @@ function impurity(node) {
  * @param {import('./lib/sources.mjs').Script} script
  * @param {ts.Node} node
  */
-function linesOf(script, node) {
-  return script.ast.getLineAndCharacterOfPosition(node.end).line + script.firstLine - lineOf(script, node) + 1;
+function countLines(script, node) {
+  return script.ast.getLineAndCharacterOfPosition(node.end).line + script.firstLine - getLineNumber(script, node) + 1;
 }
 
 /**
- * The name a reader would give a function: its own, or that of what it is assigned to or passed to.
+ * Returns a function's own name, or else the name of the variable it is assigned to or the call it is passed to.
  * @param {ts.Node} node
  * @returns {string}
  */
-function nameOf(node) {
+function getFunctionName(node) {
   if (ts.isConstructorDeclaration(node)) return 'constructor';
   if ('name' in node && node.name) return /** @type {ts.Node} */ (node.name).getText();
   const { parent } = node;
@@ -142,6 +142,6 @@ function nameOf(node) {
 }
 
 if (process.argv[1] === import.meta.filename) {
-  const { problems, files } = checkTidy(rootFromArguments());
-  report('tidy', problems, `${files} files`);
+  const { problems, files } = checkTidy(getRepositoryRootFromArgs());
+  reportCheckResult('tidy', problems, `${files} files`);
 }

@@ -1,5 +1,5 @@
 /**
- * `npm run dev [-- --port PORT]`: the view with hot module replacement, on the real backend and a local ensemble.
+ * `npm run dev [-- --port PORT]` serves the UI with hot module replacement, on the real backend and a local ensemble.
  * The backend's build, its data and Vite's cache are all in out/dev. Delete that folder to start from scratch.
  */
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { parseArgs } from 'node:util';
 import { runnerImport } from 'vite';
 import { watchBackend } from './dev/backend-build.mjs';
 import { BackendProcess } from './dev/backend-process.mjs';
-import { startViewServer } from './dev/view-server.mjs';
+import { startViteServer } from './dev/view-server.mjs';
 
 const DEFAULT_PORT = 7190;
 
@@ -65,7 +65,7 @@ await watchBackend({
   onBuilt: () => backend.restart(),
   onError: (message) => log(`The backend does not compile. Fix the error and save again.\n${message}`),
 });
-const url = await startViewServer({
+const url = await startViteServer({
   root,
   cacheDirectory: join(devDirectory, 'vite'),
   rendererConfig: buildConfig.renderer,

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
  * Builds a deb with dpkg-deb from the arguments that electron-builder passes to fpm, so that fpm and its Ruby need not
- * be downloaded. Other formats are passed on to the real fpm. scripts/package-desktop.mjs sets CUSTOM_FPM_PATH to this.
+ * be downloaded. Other formats are passed on to the real fpm. `npm run package` points CUSTOM_FPM_PATH at this script.
  */
 import { execFileSync } from 'node:child_process';
 import { chmodSync, cpSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
 
-/** The options that are copied into the control file unchanged, with their fields. */
+/** Maps the fpm options that are copied unchanged to their fields in the Debian control file. */
 const FIELDS = {
   name: 'Package',
   architecture: 'Architecture',
@@ -58,7 +58,11 @@ function formatControlFile(options, sizeKiB) {
   return fields.map(([field, value]) => (value ? `${field}: ${value}\n` : '')).join('');
 }
 
-/** Makes the modes independent of the builder's umask. @param {string} root @returns {number} the size in KiB */
+/**
+ * Makes the file modes independent of the umask.
+ * @param {string} root
+ * @returns {number} The total size in KiB.
+ */
 function normalizeModes(root) {
   let sizeKiB = 0;
   for (const name of ['.', ...readdirSync(root, { recursive: true, encoding: 'utf8' })]) {

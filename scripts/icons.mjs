@@ -1,8 +1,8 @@
 /**
- * Writes the icons of the desktop packages from resources/icon.svg: `node scripts/icons.mjs`, after that picture has changed.
- * In: the picture; a Chromium, named by CHROMIUM_PATH where it is not /usr/bin/chromium. Out: build/icons (Linux),
- * build/icon.ico (Windows), build/icon.icns (macOS).
- * They are kept in the repository, since electron-builder would fetch a program to make them.
+ * Generates the desktop icons from resources/icon.svg: build/icons (Linux), build/icon.ico (Windows) and
+ * build/icon.icns (macOS). They are committed because electron-builder would otherwise download a tool to create them.
+ *
+ * Run `node scripts/icons.mjs` after the SVG changes. Set CHROMIUM_PATH if Chromium is not at /usr/bin/chromium.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,12 +10,13 @@ import { chromium } from 'playwright-core';
 
 const root = join(import.meta.dirname, '..');
 
-/** Of Linux's icon themes. */
+/** The sizes that Linux icon themes use, in pixels. */
 const THEME_SIZES = [16, 24, 32, 48, 64, 128, 256, 512];
 const WINDOWS_SIZES = [16, 24, 32, 48, 64, 128, 256];
 
 /**
- * The types of an icns file that hold a PNG, by its size in pixels: 16@2x, 32@2x, 128, 128@2x, 256, 256@2x, 512, 512@2x.
+ * The icns block types that hold a PNG, with their sizes in pixels. In order, they are 16@2x, 32@2x, 128, 128@2x, 256,
+ * 256@2x, 512 and 512@2x.
  * @type {readonly (readonly [string, number])[]}
  */
 const MAC_TYPES = [
@@ -29,10 +30,10 @@ const MAC_TYPES = [
   ['ic10', 1024],
 ];
 
-/** @typedef {{ png: Buffer, rgba: Buffer }} Picture */
+/** @typedef {{ png: Buffer, rgba: Buffer }} IconImage */
 
-/** @param {readonly number[]} sizes @returns {Promise<Map<number, Picture>>} */
-async function draw(sizes) {
+/** @param {readonly number[]} sizes @returns {Promise<Map<number, IconImage>>} */
+async function renderIcon(sizes) {
   const browser = await chromium.launch({
     executablePath: process.env['CHROMIUM_PATH'] ?? '/usr/bin/chromium',
     args: ['--no-sandbox'],
@@ -40,8 +41,8 @@ async function draw(sizes) {
   try {
     const page = await browser.newPage();
     const source = `data:image/svg+xml;base64,${readFileSync(join(root, 'resources', 'icon.svg')).toString('base64')}`;
-    /** @type {Map<number, Picture>} */
-    const pictures = new Map();
+    /** @type {Map<number, IconImage>} */
+    const iconsBySize = new Map();
     for (const size of sizes) {
       const { png, rgba } = await page.evaluate(
         async ({ url, side }) => {
@@ -58,75 +59,78 @@ async function draw(sizes) {
         },
         { url: source, side: size },
       );
-      pictures.set(size, { png: Buffer.from(png, 'base64'), rgba: Buffer.from(rgba) });
+      iconsBySize.set(size, { png: Buffer.from(png, 'base64'), rgba: Buffer.from(rgba) });
     }
-    return pictures;
+    return iconsBySize;
   } finally {
     await browser.close();
   }
 }
 
-/** @param {readonly (readonly [string, Buffer])[]} entries type and PNG @returns {Buffer} */
-function icns(entries) {
+/**
+ * @param {readonly (readonly [string, Buffer])[]} entries Pairs of block type and PNG data.
+ * @returns {Buffer}
+ */
+function encodeIcns(entries) {
   const blocks = entries.map(([type, png]) => {
-    const head = Buffer.alloc(8);
-    head.write(type, 'latin1');
-    head.writeUInt32BE(png.length + 8, 4);
-    return Buffer.concat([head, png]);
+    const header = Buffer.alloc(8);
+    header.write(type, 'latin1');
+    header.writeUInt32BE(png.length + 8, 4);
+    return Buffer.concat([header, png]);
   });
-  const head = Buffer.alloc(8);
-  head.write('icns', 'latin1');
-  head.writeUInt32BE(8 + blocks.reduce((sum, { length }) => sum + length, 0), 4);
-  return Buffer.concat([head, ...blocks]);
+  const header = Buffer.alloc(8);
+  header.write('icns', 'latin1');
+  header.writeUInt32BE(8 + blocks.reduce((sum, { length }) => sum + length, 0), 4);
+  return Buffer.concat([header, ...blocks]);
 }
 
 /**
- * A picture as small sizes stand in an ico file, for the installer's sake: a bitmap of blue, green, red and alpha from
- * the lowest line upwards, then a mask of one bit a pixel, which alpha makes needless.
+ * Encodes a small icon as a bitmap for an ico file, because the installer needs that format. The pixels are BGRA, from
+ * the bottom row up. A 1-bit mask follows, which stays empty because the alpha channel replaces it.
  * @param {number} size
  * @param {Buffer} rgba
  */
-function bitmap(size, rgba) {
-  const head = Buffer.alloc(40);
-  head.writeUInt32LE(40, 0);
-  head.writeInt32LE(size, 4);
-  head.writeInt32LE(size * 2, 8); // The mask counts.
-  head.writeUInt16LE(1, 12);
-  head.writeUInt16LE(32, 14);
+function encodeIcoBitmap(size, rgba) {
+  const header = Buffer.alloc(40);
+  header.writeUInt32LE(40, 0);
+  header.writeInt32LE(size, 4);
+  header.writeInt32LE(size * 2, 8); // The height includes the mask.
+  header.writeUInt16LE(1, 12);
+  header.writeUInt16LE(32, 14);
   const pixels = Buffer.alloc(size * size * 4);
   for (let y = 0; y < size; y++) rgba.copy(pixels, (size - 1 - y) * size * 4, y * size * 4, (y + 1) * size * 4);
-  for (let at = 0; at < pixels.length; at += 4) pixels.subarray(at, at + 3).reverse();
-  return Buffer.concat([head, pixels, Buffer.alloc(Math.ceil(size / 32) * 4 * size)]);
+  for (let position = 0; position < pixels.length; position += 4) pixels.subarray(position, position + 3).reverse();
+  return Buffer.concat([header, pixels, Buffer.alloc(Math.ceil(size / 32) * 4 * size)]);
 }
 
-/** @param {readonly (readonly [number, Picture])[]} entries @returns {Buffer} */
-function ico(entries) {
-  const images = entries.map(([size, { png, rgba }]) => (size < 256 ? bitmap(size, rgba) : png));
-  const head = Buffer.alloc(6 + 16 * entries.length);
-  head.writeUInt16LE(1, 2);
-  head.writeUInt16LE(entries.length, 4);
-  let offset = head.length;
+/** @param {readonly (readonly [number, IconImage])[]} entries @returns {Buffer} */
+function encodeIco(entries) {
+  const images = entries.map(([size, { png, rgba }]) => (size < 256 ? encodeIcoBitmap(size, rgba) : png));
+  const header = Buffer.alloc(6 + 16 * entries.length);
+  header.writeUInt16LE(1, 2);
+  header.writeUInt16LE(entries.length, 4);
+  let offset = header.length;
   entries.forEach(([size], index) => {
-    const at = 6 + 16 * index;
+    const position = 6 + 16 * index;
     const { length } = /** @type {Buffer} */ (images[index]);
-    head.writeUInt8(size % 256, at); // 0 stands for 256.
-    head.writeUInt8(size % 256, at + 1);
-    head.writeUInt16LE(1, at + 4);
-    head.writeUInt16LE(32, at + 6);
-    head.writeUInt32LE(length, at + 8);
-    head.writeUInt32LE(offset, at + 12);
+    header.writeUInt8(size % 256, position); // A size of 256 is stored as 0.
+    header.writeUInt8(size % 256, position + 1);
+    header.writeUInt16LE(1, position + 4);
+    header.writeUInt16LE(32, position + 6);
+    header.writeUInt32LE(length, position + 8);
+    header.writeUInt32LE(offset, position + 12);
     offset += length;
   });
-  return Buffer.concat([head, ...images]);
+  return Buffer.concat([header, ...images]);
 }
 
-const pictures = await draw([...new Set([...THEME_SIZES, ...WINDOWS_SIZES, ...MAC_TYPES.map(([, size]) => size)])]);
+const iconsBySize = await renderIcon([...new Set([...THEME_SIZES, ...WINDOWS_SIZES, ...MAC_TYPES.map(([, size]) => size)])]);
 /** @param {number} size */
-const pictureOf = (size) => /** @type {Picture} */ (pictures.get(size));
+const iconOf = (size) => /** @type {IconImage} */ (iconsBySize.get(size));
 /** @param {string} file @param {Buffer} bytes */
 const write = (file, bytes) => writeFileSync(join(root, 'build', file), bytes);
 
 mkdirSync(join(root, 'build', 'icons'), { recursive: true });
-for (const size of THEME_SIZES) write(`icons/${size}x${size}.png`, pictureOf(size).png);
-write('icon.ico', ico(WINDOWS_SIZES.map((size) => [size, pictureOf(size)])));
-write('icon.icns', icns(MAC_TYPES.map(([type, size]) => [type, pictureOf(size).png])));
+for (const size of THEME_SIZES) write(`icons/${size}x${size}.png`, iconOf(size).png);
+write('icon.ico', encodeIco(WINDOWS_SIZES.map((size) => [size, iconOf(size)])));
+write('icon.icns', encodeIcns(MAC_TYPES.map(([type, size]) => [type, iconOf(size).png])));

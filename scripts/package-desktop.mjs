@@ -19,23 +19,31 @@ process.once('exit', () => rmSync(staging, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1));
 const app = join(staging, 'app');
 
-const CHECK = 'test/interop/desktop-package.test.ts';
-const PROCESSORS = ['x64', 'arm64'];
+const PACKAGE_TEST_FILE = 'test/interop/desktop-package.test.ts';
+const ARCHITECTURES = ['x64', 'arm64'];
 
-/** By the arguments that choose a system: how its native packages end. @type {Readonly<Record<string, (processor: string) => string>>} */
-const NATIVE = {
-  linux: (processor) => `linux-${processor}-gnu`,
-  mac: (processor) => `darwin-${processor}`,
-  win: (processor) => `win32-${processor}-msvc`,
+/**
+ * The name suffix of native npm packages, per target system.
+ * @type {Readonly<Record<string, (architecture: string) => string>>}
+ */
+const NATIVE_PACKAGE_SUFFIXES = {
+  linux: (architecture) => `linux-${architecture}-gnu`,
+  mac: (architecture) => `darwin-${architecture}`,
+  win: (architecture) => `win32-${architecture}-msvc`,
 };
 
 /** @param {string} line */
-const say = (line) => process.stderr.write(`package: ${line}\n`);
+const log = (line) => process.stderr.write(`package: ${line}\n`);
 
 /** @param {string} file */
-const jsonOf = (file) => JSON.parse(readFileSync(file, 'utf8'));
+const readJson = (file) => JSON.parse(readFileSync(file, 'utf8'));
 
-/** Runs it to its end; whatever fails ends this, too. @param {string} command @param {readonly string[]} args @param {string} [cwd] */
+/**
+ * Runs a command to completion, and exits this script if it fails.
+ * @param {string} command
+ * @param {readonly string[]} args
+ * @param {string} [cwd]
+ */
 function run(command, args, cwd = root) {
   const { status, error } = spawnSync(command, args, {
     cwd,
@@ -43,7 +51,7 @@ function run(command, args, cwd = root) {
     shell: platform === 'win32' && command === 'npm',
   });
   if (status === 0) return;
-  say(`${[command, ...args].join(' ')} failed${error === undefined ? '' : `: ${error.message}`}`);
+  log(`${[command, ...args].join(' ')} failed${error === undefined ? '' : `: ${error.message}`}`);
   process.exit(1);
 }
 
@@ -63,12 +71,15 @@ function installTools() {
   try {
     renameSync(join(directory, 'node_modules'), target);
   } catch (error) {
-    // A concurrent run may have been faster.
+    // A concurrent run may have installed the tools first.
     if (!isInstalled()) throw error;
   }
 }
 
-/** @param {readonly string[]} names @returns {string | undefined} the first of these programs that is on PATH */
+/**
+ * @param {readonly string[]} names
+ * @returns {string | undefined} The path of the first of these programs that is on PATH.
+ */
 function findProgram(names) {
   const directories = (env['PATH'] ?? '').split(delimiter);
   return names.flatMap((name) => directories.map((directory) => join(directory, name))).find(existsSync);
@@ -83,65 +94,66 @@ function useSystemTools() {
 
 /**
  * Selects the Electron that is already on this machine, if it suits every requested package.
- * @param {readonly string[]} args @returns {readonly string[]} more arguments for electron-builder
+ * @param {readonly string[]} args
+ * @returns {readonly string[]} Extra arguments for electron-builder.
  */
 function selectElectron(args) {
   if (args.some((arg) => arg.includes('.electronDist'))) return [];
-  const isNative = args.includes('--linux') && PROCESSORS.every((one) => args.includes(`--${one}`) === (one === arch));
+  const isNative = args.includes('--linux') && ARCHITECTURES.every((one) => args.includes(`--${one}`) === (one === arch));
   const electron = isNative ? findElectron() : undefined;
   if (electron === undefined) {
-    say('Electron is downloaded unless it is cached. To use a mirror, set ELECTRON_MIRROR (docs/install.md).');
+    log('Electron is downloaded unless it is cached. To use a mirror, set ELECTRON_MIRROR (docs/install.md).');
     return [];
   }
-  const pinned = jsonOf(join(root, 'package.json')).devDependencies.electron;
+  const pinned = readJson(join(root, 'package.json')).devDependencies.electron;
   const warning = electron.version === pinned ? '' : `, although package.json pins ${pinned}`;
-  say(`using Electron ${electron.version} from ${electron.directory}${warning}`);
+  log(`using Electron ${electron.version} from ${electron.directory}${warning}`);
   return [`-c.electronDist=${electron.directory}`, `-c.electronVersion=${electron.version}`];
 }
 
-/** What `npm pack` would take. */
-function packedFiles() {
+/** Returns the files that `npm pack` would include. */
+function listPackedFiles() {
   const { stdout, stderr, status } = spawnSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], {
     cwd: root,
     encoding: 'utf8',
     shell: platform === 'win32',
   });
   if (status !== 0) {
-    say(`npm pack failed: ${stderr}`);
+    log(`npm pack failed: ${stderr}`);
     process.exit(1);
   }
-  // A list, or from npm 12 on an object by name.
+  // The output is an array before npm 12, and an object keyed by package name since then.
   const [{ files }] = /** @type {[{ files: { path: string }[] }]} */ (Object.values(JSON.parse(stdout)));
   return files.map(({ path }) => path);
 }
 
-/** Puts the app together in a folder of its own. @param {string} system */
+/** Assembles the app and its dependencies in the staging directory. @param {string} system */
 function stageApp(system) {
-  for (const file of packedFiles()) cpSync(join(root, file), join(app, file));
-  const { name, version, description, license, type, main, optionalDependencies } = jsonOf(join(root, 'package.json'));
+  for (const file of listPackedFiles()) cpSync(join(root, file), join(app, file));
+  const { name, version, description, license, type, main, optionalDependencies } = readJson(join(root, 'package.json'));
   const keychain = '@napi-rs/keyring';
-  const keychains = [keychain, ...PROCESSORS.map((processor) => `${keychain}-${NATIVE[system]?.(processor)}`)];
-  const described = {
+  const keychains = [keychain, ...ARCHITECTURES.map((architecture) => `${keychain}-${NATIVE_PACKAGE_SUFFIXES[system]?.(architecture)}`)];
+  const manifest = {
     name,
     version,
     description,
     license,
     type,
     main,
-    // By this Electron finds the window's place in Linux's menus.
+    // Electron uses this to associate the window with its desktop entry on Linux.
     desktopName: 'zooscope.desktop',
-    // Debian packages ask for these; whoever publishes packages puts the real ones here.
+    // Debian packages require these fields. Replace the placeholders before publishing.
     homepage: 'https://zooscope.example',
     author: { name: 'The Zooscope authors', email: 'authors@zooscope.example' },
     dependencies: {
-      ...jsonOf(join(tools, 'package.json')).dependencies,
+      ...readJson(join(tools, 'package.json')).dependencies,
       ...Object.fromEntries(keychains.map((one) => [one, optionalDependencies[keychain]])),
     },
   };
-  writeFileSync(join(app, 'package.json'), `${JSON.stringify(described, null, 2)}\n`);
-  // For the versions that are listed there.
+  writeFileSync(join(app, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
+  // The lock file pins the versions of the dependencies.
   cpSync(join(tools, 'package-lock.json'), join(app, 'package-lock.json'));
-  // By force, since one of the two is not for this machine.
+  // `--force` is needed because one of the two native keychain packages is for another architecture.
   run(
     'npm',
     [
@@ -156,12 +168,13 @@ function stageApp(system) {
     ],
     app,
   );
-  // Those that their packages leave out.
+  // Add the licence files that some dependencies do not include.
   cpSync(join(tools, 'licences'), join(app, 'node_modules'), { recursive: true });
 }
 
 /**
- * The package kerberos as the checkout has it, without what fetches and compiles it: so for this system and processor.
+ * Copies the `kerberos` package from the checkout, without its download and build tools. Its binary therefore works
+ * only on the current system and architecture.
  * @param {boolean} forThisSystem
  */
 function stageKerberos(forThisSystem) {
@@ -169,66 +182,67 @@ function stageKerberos(forThisSystem) {
   const to = join(app, 'node_modules', 'kerberos');
   const binary = 'build/Release/kerberos.node';
   if (!forThisSystem || !existsSync(join(from, binary))) {
-    say('without Kerberos: the optional package kerberos is not built for that system here (docs/kerberos.md)');
+    log('without Kerberos: the optional package kerberos is not built for that system here (docs/kerberos.md)');
     return;
   }
   for (const part of ['LICENSE', 'lib', binary]) cpSync(join(from, part), join(to, part), { recursive: true });
-  const { name, version, license, main } = jsonOf(join(from, 'package.json'));
+  const { name, version, license, main } = readJson(join(from, 'package.json'));
   writeFileSync(join(to, 'package.json'), JSON.stringify({ name, version, license, main }));
-  const described = jsonOf(join(app, 'package.json'));
-  described.dependencies[name] = version;
-  writeFileSync(join(app, 'package.json'), `${JSON.stringify(described, null, 2)}\n`);
+  const manifest = readJson(join(app, 'package.json'));
+  manifest.dependencies[name] = version;
+  writeFileSync(join(app, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
 }
 
 /**
- * Says what will not be signed. A workflow has an empty text for a secret that is not set, which electron-builder would
- * take for the name of a file.
- * @param {string} system @returns {readonly string[]} more arguments for electron-builder
+ * Warns if the packages will not be signed. It also removes empty signing variables: a CI workflow passes an unset
+ * secret as an empty string, which electron-builder would treat as a file name.
+ * @param {string} system
+ * @returns {readonly string[]} Extra arguments for electron-builder.
  */
-function signing(system) {
+function configureSigning(system) {
   const keys = { linux: [], mac: ['CSC_LINK', 'CSC_NAME'], win: ['WIN_CSC_LINK', 'CSC_LINK'] }[system] ?? [];
   for (const key of Object.keys(env)) if (/^(WIN_)?CSC_|^APPLE_/.test(key) && env[key] === '') delete env[key];
   if (keys.some((key) => env[key] !== undefined)) return [];
-  say(
+  log(
     system === 'linux'
       ? 'Linux packages are not signed: sign the repository that distributes them'
       : `not signed: ${keys.join(' or ')} is not set (docs/install.md)`,
   );
-  // Apple's processors run nothing without a signature, be it nobody's.
+  // Apple silicon does not run unsigned code, so use an ad-hoc signature.
   return system === 'mac' ? ['-c.mac.identity=-', '-c.mac.hardenedRuntime=false'] : [];
 }
 
-/** @param {readonly string[]} given */
-async function makePackages(given) {
-  const here = { darwin: 'mac', win32: 'win' }[/** @type {string} */ (platform)] ?? 'linux';
-  const chosen = Object.keys(NATIVE).filter((system) => given.includes(`--${system}`));
-  if (chosen.length > 1) {
-    say(`one system at a time, not ${chosen.map((system) => `--${system}`).join(' and ')}`);
+/** @param {readonly string[]} cliArgs */
+async function buildPackages(cliArgs) {
+  const currentSystem = { darwin: 'mac', win32: 'win' }[/** @type {string} */ (platform)] ?? 'linux';
+  const selectedSystems = Object.keys(NATIVE_PACKAGE_SUFFIXES).filter((system) => cliArgs.includes(`--${system}`));
+  if (selectedSystems.length > 1) {
+    log(`one system at a time, not ${selectedSystems.map((system) => `--${system}`).join(' and ')}`);
     process.exit(2);
   }
-  const [system = here] = chosen;
+  const [system = currentSystem] = selectedSystems;
   const args = [
-    ...(chosen.length === 0 ? [`--${system}`] : []),
-    ...given,
-    ...(PROCESSORS.some((processor) => given.includes(`--${processor}`))
+    ...(selectedSystems.length === 0 ? [`--${system}`] : []),
+    ...cliArgs,
+    ...(ARCHITECTURES.some((architecture) => cliArgs.includes(`--${architecture}`))
       ? []
-      : PROCESSORS.map((processor) => `--${processor}`)),
+      : ARCHITECTURES.map((architecture) => `--${architecture}`)),
   ];
   await buildWhereStale();
   installTools();
   stageApp(system);
-  stageKerberos(system === here);
+  stageKerberos(system === currentSystem);
   if (platform === 'linux') useSystemTools();
-  const more = [`-c.directories.app=${app}`, ...selectElectron(args), ...signing(system)];
+  const extraArgs = [`-c.directories.app=${app}`, ...selectElectron(args), ...configureSigning(system)];
   const builder = join(tools, 'node_modules', 'electron-builder', 'cli.js');
-  run(execPath, [builder, '--config', join(tools, 'electron-builder.yml'), ...args, ...more]);
+  run(execPath, [builder, '--config', join(tools, 'electron-builder.yml'), ...args, ...extraArgs]);
 }
 
-const given = argv.slice(2);
+const cliArgs = argv.slice(2);
 if (!existsSync(join(root, 'node_modules', 'electron-vite'))) {
-  say('run `npm ci` first');
+  log('run `npm ci` first');
   process.exit(1);
 }
-if (given.includes('--check'))
-  run(execPath, [join(root, 'node_modules', 'vitest', 'vitest.mjs'), 'run', '--project', 'interop', CHECK]);
-else await makePackages(given);
+if (cliArgs.includes('--check'))
+  run(execPath, [join(root, 'node_modules', 'vitest', 'vitest.mjs'), 'run', '--project', 'interop', PACKAGE_TEST_FILE]);
+else await buildPackages(cliArgs);

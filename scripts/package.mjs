@@ -1,11 +1,11 @@
 /**
- * What npm runs around a package, by the name of its event. In: this folder, a checkout or npm's clone of a git address.
- * Out: a built out/, and a packed package.json without the `prepare` script: npm would take it for one that runs at
- * every install, and warn of it or refuse the package.
- * Must hold: the package.json of a checkout is afterwards what it was, with its time, by which builds are judged.
+ * Implements the npm lifecycle scripts, in a checkout or in npm's clone of a git URL. It builds out/, and removes the
+ * `prepare` script from the packed package.json, because npm would treat it as an install script and warn about it or
+ * refuse the package. A checkout's package.json is restored afterwards, including its modification time, which decides
+ * whether the build is out of date.
  *
- * - `prepack`, `postpack`: before and after `npm pack`.
- * - `prepare`: before an install from a git address is packed. Also after every `npm ci`, where nothing has to be built.
+ * - `prepack` and `postpack` run before and after `npm pack`.
+ * - `prepare` runs before an install from a git URL is packed. It also runs after `npm ci`, and then does nothing.
  */
 import { spawnSync } from 'node:child_process';
 import {
@@ -29,12 +29,12 @@ const root = join(import.meta.dirname, '..');
 const SCRIPTS = '"scripts": {\n';
 const PREPARE = '    "prepare": "node scripts/package.mjs",\n';
 
-/** @param {boolean} wanted */
-function keepPrepareScript(wanted) {
+/** @param {boolean} enabled */
+function setPrepareScript(enabled) {
   const file = join(root, 'package.json');
   const text = readFileSync(file, 'utf8');
-  const bare = text.replace(PREPARE, '');
-  const next = wanted ? bare.replace(SCRIPTS, SCRIPTS + PREPARE) : bare;
+  const withoutPrepare = text.replace(PREPARE, '');
+  const next = enabled ? withoutPrepare.replace(SCRIPTS, SCRIPTS + PREPARE) : withoutPrepare;
   if (next === text) return;
   const { atime, mtime } = statSync(file);
   writeFileSync(`${file}.new`, next);
@@ -43,28 +43,28 @@ function keepPrepareScript(wanted) {
 }
 
 /**
- * `npm install --global` from a git address goes wrong in npm 11, which prepares its clone with `--global` as well:
- * the clone has no packages to build with, and the place of the installed package is a link to the clone, which npm
- * deletes at the end. npm 12 does neither.
+ * Works around a problem in npm 11 with `npm install --global` from a git URL. npm prepares its clone with `--global`
+ * too, so the clone has no build dependencies, and the installed package is a symlink to the clone, which npm then
+ * deletes. npm 12 has neither problem.
  */
 function repairGlobalInstall() {
   if (!existsSync(join(root, 'node_modules', 'electron-vite'))) {
-    const words = ['ci', '--global=false', '--include=dev', '--ignore-scripts'];
-    if (spawnSync(execPath, [env['npm_execpath'] ?? '', ...words], { cwd: root, stdio: 'inherit' }).status !== 0)
+    const args = ['ci', '--global=false', '--include=dev', '--ignore-scripts'];
+    if (spawnSync(execPath, [env['npm_execpath'] ?? '', ...args], { cwd: root, stdio: 'inherit' }).status !== 0)
       process.exit(1);
   }
-  const place = join(
+  const installPath = join(
     env['npm_config_global_prefix'] ?? root,
     platform === 'win32' ? 'node_modules' : 'lib/node_modules',
     'zooscope',
   );
-  const isLink = lstatSync(place, { throwIfNoEntry: false })?.isSymbolicLink() ?? false;
-  if (!isLink || realpathSync(place) !== realpathSync(root)) return;
-  unlinkSync(place);
-  mkdirSync(place);
+  const isLink = lstatSync(installPath, { throwIfNoEntry: false })?.isSymbolicLink() ?? false;
+  if (!isLink || realpathSync(installPath) !== realpathSync(root)) return;
+  unlinkSync(installPath);
+  mkdirSync(installPath);
 }
 
-/** What `zooscope/client` gives, for TypeScript. Only packages need it, and so a build does not make it. */
+/** Generates the type declarations of `zooscope/client`. Only packages need them, so the normal build skips them. */
 function writeClientTypes() {
   const compiler = join(root, 'node_modules', 'typescript', 'bin', 'tsc');
   // `npm run typecheck` checks these sources. Skipping the check here gives the same declarations much sooner.
@@ -76,22 +76,22 @@ function writeClientTypes() {
 }
 
 async function prepareClone() {
-  // npm prepares twice: first it installs the packages, and makes that link; then it packs.
+  // npm runs `prepare` twice: when it installs the clone's dependencies, and when it packs. Skip the first run.
   if (env['_PACOTE_NO_PREPARE_'] !== undefined) return;
   repairGlobalInstall();
   await buildWhereStale();
   writeClientTypes();
-  keepPrepareScript(false);
+  setPrepareScript(false);
 }
 
 switch (env['npm_lifecycle_event']) {
   case 'prepack':
     await buildWhereStale();
     writeClientTypes();
-    keepPrepareScript(false);
+    setPrepareScript(false);
     break;
   case 'postpack':
-    keepPrepareScript(true);
+    setPrepareScript(true);
     break;
   default:
     if (basename(root).startsWith('git-clone')) await prepareClone();

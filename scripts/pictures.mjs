@@ -1,7 +1,6 @@
 /**
- * `npm run pictures`: regenerates the README's animation and screenshots from test/e2e/pictures.soak.test.ts.
- * It needs ffmpeg.
- * Out: resources/pictures, which is left alone when that test fails; the single frames stay in out/pictures.
+ * `npm run pictures` regenerates the README's animation and screenshots in resources/pictures, by running
+ * pictures.soak.test.ts. It needs ffmpeg. If the test fails, the old images stay. The raw frames are in out/pictures.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
@@ -9,19 +8,19 @@ import { join } from 'node:path';
 import { buildWhereStale } from './build-where-stale.mjs';
 
 const root = join(import.meta.dirname, '..');
-const taken = join(root, 'out', 'pictures');
-const packed = join(root, 'resources', 'pictures');
-/** 256 colours, of the picture's own. */
-const PALETTE = ['-filter_complex', 'split[a][b];[a]palettegen[p];[b][p]paletteuse=dither=none'];
-/** In hundredths of a second: `concat` forgets how long the last frame stands. */
-const LAST_FRAME = ['-final_delay', '400'];
+const framesDirectory = join(root, 'out', 'pictures');
+const outputDirectory = join(root, 'resources', 'pictures');
+/** Reduces an image to a palette of 256 colours that is generated from the image itself. */
+const PALETTE_ARGS = ['-filter_complex', 'split[a][b];[a]palettegen[p];[b][p]paletteuse=dither=none'];
+/** The duration of the last frame, in hundredths of a second. ffmpeg's `concat` input ignores that duration. */
+const LAST_FRAME_ARGS = ['-final_delay', '400'];
 
-/** Ends this script when the command fails. @param {string} command @param {string[]} args */
+/** Runs a command, and exits this script if it fails. @param {string} command @param {string[]} args */
 function run(command, args) {
   const { status, error } = spawnSync(command, args, {
     cwd: root,
     stdio: 'inherit',
-    env: { ...process.env, CI: 'true', ZOOSCOPE_SOAK: '1', ZOOSCOPE_PICTURES: taken },
+    env: { ...process.env, CI: 'true', ZOOSCOPE_SOAK: '1', ZOOSCOPE_PICTURES: framesDirectory },
   });
   if (status === 0) return;
   console.error(`pictures: ${command} ${error === undefined ? 'failed' : 'is not installed'}`);
@@ -32,19 +31,19 @@ function run(command, args) {
 const ffmpeg = (...args) => run('ffmpeg', ['-y', '-loglevel', 'error', ...args]);
 
 await buildWhereStale();
-rmSync(taken, { recursive: true, force: true });
+rmSync(framesDirectory, { recursive: true, force: true });
 run('npx', ['vitest', 'run', '--project', 'e2e', '--bail=1', 'test/e2e/pictures.soak.test.ts']);
-mkdirSync(packed, { recursive: true });
+mkdirSync(outputDirectory, { recursive: true });
 ffmpeg(
   '-f',
   'concat',
   '-i',
-  join(taken, 'film.txt'),
-  ...PALETTE,
+  join(framesDirectory, 'film.txt'),
+  ...PALETTE_ARGS,
   '-fps_mode',
   'vfr',
-  ...LAST_FRAME,
-  join(packed, 'film.gif'),
+  ...LAST_FRAME_ARGS,
+  join(outputDirectory, 'film.gif'),
 );
-for (const name of readdirSync(taken).filter((file) => file.endsWith('.png')))
-  ffmpeg('-i', join(taken, name), ...PALETTE, join(packed, name));
+for (const name of readdirSync(framesDirectory).filter((file) => file.endsWith('.png')))
+  ffmpeg('-i', join(framesDirectory, name), ...PALETTE_ARGS, join(outputDirectory, name));

@@ -1,10 +1,15 @@
 /**
- * `npm run sim -- --seeds 100000`: the simulator of the ensemble for long (test/sim/quorum/ensemble).
- * In: `--seeds N` how many, `--from N` the first, `--jobs N` processes (one a core), `--stop` at the first that is not
- * clean, `--out DIR`, `--changes FILE` with planted faults (JSON: {file, find, replace}[]). Out: progress, and every seed
- * that is not clean with its trace in out/sim/. `SIM_SEED=N` runs that seed alone and prints its trace, with `SIM_LOGS=1`
- * every member's log and every client's question in it; `SIM_FAULTS=0,3` keeps only those faults of its plan.
- * Exit code 1 when a seed is not clean.
+ * `npm run sim -- --seeds 100000` runs the ensemble simulator on many seeds. It prints the progress, writes the trace
+ * of each failing seed to out/sim/, and exits with 1 if any seed fails.
+ *
+ * - `--seeds N` is the number of seeds, and `--from N` is the first seed.
+ * - `--jobs N` is the number of processes. The default is one per core.
+ * - `--stop` stops at the first failing seed.
+ * - `--out DIR` sets the output directory.
+ * - `--changes FILE` injects bugs from a JSON array of `{file, find, replace}`.
+ * - `SIM_SEED=N` runs only that seed and prints its trace.
+ * - `SIM_LOGS=1` adds every server's log and every client request to that trace.
+ * - `SIM_FAULTS=0,3` keeps only the faults with these indexes in the seed's fault plan.
  */
 import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -14,7 +19,7 @@ import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { buildSimulator } from './lib/sim-bundle.mjs';
 
-const PROGRESS_MS = 10_000;
+const PROGRESS_INTERVAL_MS = 10_000;
 
 const options = /** @type {const} */ ({
   seeds: { type: 'string', default: '1000' },
@@ -25,8 +30,8 @@ const options = /** @type {const} */ ({
   changes: { type: 'string' },
 });
 
-/** What was asked for; a word that is none ends it with one line. */
-function asked() {
+/** Parses the command line. An invalid argument prints one line and exits with 2. */
+function parseOptions() {
   try {
     return parseArgs({ options }).values;
   } catch (error) {
@@ -34,7 +39,7 @@ function asked() {
     process.exit(2);
   }
 }
-const values = asked();
+const values = parseOptions();
 for (const name of /** @type {const} */ (['seeds', 'from', 'jobs'])) {
   if (/^[1-9]\d*$/.test(values[name])) continue;
   console.error(`npm run sim: --${name} is a whole number from 1, not '${values[name]}'`);
@@ -42,13 +47,13 @@ for (const name of /** @type {const} */ (['seeds', 'from', 'jobs'])) {
 }
 const { out, stop } = values;
 mkdirSync(out, { recursive: true });
-const only = process.env['SIM_SEED'];
-const seeds = only === undefined ? Number(values.seeds) : 1;
-const from = only === undefined ? Number(values.from) : Number(only);
+const singleSeed = process.env['SIM_SEED'];
+const seeds = singleSeed === undefined ? Number(values.seeds) : 1;
+const from = singleSeed === undefined ? Number(values.from) : Number(singleSeed);
 const jobs = Math.min(seeds, Number(values.jobs));
 
 const startedMs = performance.now();
-const sums = {
+const totals = {
   done: 0,
   steps: 0,
   epochs: 0,
@@ -61,49 +66,49 @@ const sums = {
   snap: 0,
 };
 /** @type {number[]} */
-const failed = [];
+const failedSeeds = [];
 /** @type {Set<import('node:child_process').ChildProcess>} */
 const children = new Set();
 
 /** @param {string} line */
-function report(line) {
+function handleResultLine(line) {
   /** @type {{ seed: number, violations: string[], trace?: string[], steps: number, epochs: number, transactions: number, answers: number, readOnlyAnswers: number, reconfigurations: number, syncs: { diff: number, trunc: number, snap: number } }} */
   const run = JSON.parse(line);
-  sums.done++;
-  sums.steps += run.steps ?? 0;
-  sums.epochs += run.epochs ?? 0;
-  sums.transactions += run.transactions ?? 0;
-  sums.answers += run.answers ?? 0;
-  sums.readOnlyAnswers += run.readOnlyAnswers ?? 0;
-  sums.reconfigurations += run.reconfigurations ?? 0;
-  for (const how of /** @type {const} */ (['diff', 'trunc', 'snap'])) sums[how] += run.syncs?.[how] ?? 0;
+  totals.done++;
+  totals.steps += run.steps ?? 0;
+  totals.epochs += run.epochs ?? 0;
+  totals.transactions += run.transactions ?? 0;
+  totals.answers += run.answers ?? 0;
+  totals.readOnlyAnswers += run.readOnlyAnswers ?? 0;
+  totals.reconfigurations += run.reconfigurations ?? 0;
+  for (const syncMode of /** @type {const} */ (['diff', 'trunc', 'snap'])) totals[syncMode] += run.syncs?.[syncMode] ?? 0;
   const trace = (run.trace ?? []).join('\n');
-  if (only !== undefined) console.log(trace);
+  if (singleSeed !== undefined) console.log(trace);
   if (run.violations.length === 0) return;
-  failed.push(run.seed);
+  failedSeeds.push(run.seed);
   const file = join(out, `seed-${run.seed}.txt`);
   writeFileSync(file, `${run.violations.join('\n')}\n\n${trace}\n`);
   console.log(`seed ${run.seed} (again: SIM_SEED=${run.seed} npm run sim): ${run.violations[0]?.slice(0, 300)}`);
   if (stop) for (const child of children) child.kill();
 }
 
-function progress() {
+function printProgress() {
   const seconds = (performance.now() - startedMs) / 1000;
-  const { done, steps, epochs, transactions, answers, readOnlyAnswers, reconfigurations, diff, trunc, snap } = sums;
+  const { done, steps, epochs, transactions, answers, readOnlyAnswers, reconfigurations, diff, trunc, snap } = totals;
   console.log(
-    `${done} of ${seeds} seeds in ${seconds.toFixed(0)} s, ${failed.length} not clean; ${steps} steps, ${epochs} epochs, ${transactions} transactions, ${answers} answers, ${readOnlyAnswers} read-only answers, ${reconfigurations} reconfigurations; ${diff} DIFF, ${trunc} TRUNC, ${snap} SNAP`,
+    `${done} of ${seeds} seeds in ${seconds.toFixed(0)} s, ${failedSeeds.length} not clean; ${steps} steps, ${epochs} epochs, ${transactions} transactions, ${answers} answers, ${readOnlyAnswers} read-only answers, ${reconfigurations} reconfigurations; ${diff} DIFF, ${trunc} TRUNC, ${snap} SNAP`,
   );
 }
 
 /** @param {string} program @param {number} job @returns {Promise<void>} */
-function work(program, job) {
+function runWorker(program, job) {
   const count = Math.ceil((seeds - job) / jobs);
   const child = spawn(process.execPath, [program, String(from + job), String(count), String(jobs)], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   children.add(child);
   const lines = createInterface({ input: child.stdout });
-  lines.on('line', report);
+  lines.on('line', handleResultLine);
   return new Promise((resolve) => child.on('close', () => resolve()));
 }
 
@@ -111,9 +116,9 @@ const program = await buildSimulator(
   out,
   values.changes === undefined ? [] : JSON.parse(readFileSync(values.changes, 'utf8')),
 );
-const timer = setInterval(progress, PROGRESS_MS);
-await Promise.all(Array.from({ length: jobs }, (_, job) => work(program, job)));
+const timer = setInterval(printProgress, PROGRESS_INTERVAL_MS);
+await Promise.all(Array.from({ length: jobs }, (_, job) => runWorker(program, job)));
 clearInterval(timer);
-progress();
-if (sums.done < seeds) console.log(`${seeds - sums.done} seeds were not run to their end`);
-process.exitCode = failed.length > 0 || sums.done < seeds ? 1 : 0;
+printProgress();
+if (totals.done < seeds) console.log(`${seeds - totals.done} seeds were not run to their end`);
+process.exitCode = failedSeeds.length > 0 || totals.done < seeds ? 1 : 0;

@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import { root, runCommand, runVitest } from './testing/processes.mjs';
+import { repositoryRoot, runCommand, runVitest } from './testing/processes.mjs';
 import { mergeRetry, RETRIABLE_SUITES, selectFilesToRetry, summarize } from './testing/summary.mjs';
 import { addToolsToPath } from './testing/tools.mjs';
 
@@ -71,18 +71,18 @@ async function runUiTests() {
 
 async function runSystemTests() {
   if (!(await build())) return;
-  // Server tests mostly wait for ticks and timeouts, which leaves CPU time for the browsers beside them.
+  // Server tests mostly wait for ticks and timeouts, which leaves CPU time to run the browser tests concurrently.
   await Promise.all([runServerTests(), runUiTests()]);
 }
 
 function findSoakFiles() {
-  return readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
+  return readdirSync(join(repositoryRoot, 'test'), { recursive: true, encoding: 'utf8' })
     .map((file) => `test/${file.replaceAll(sep, '/')}`)
     .filter((file) => file.endsWith('.test.ts'))
-    .filter((file) => file.endsWith('.soak.test.ts') || /\/soak\.ts';/.test(readFileSync(join(root, file), 'utf8')));
+    .filter((file) => file.endsWith('.soak.test.ts') || /\/soak\.ts';/.test(readFileSync(join(repositoryRoot, file), 'utf8')));
 }
 
-/** @param {string[]} filters parts of file paths; without any, every soak test runs */
+/** @param {string[]} filters Substrings of file paths. If the list is empty, every soak test runs. */
 async function runSoakTests(filters) {
   const files = findSoakFiles().filter((file) => filters.length === 0 || filters.some((part) => file.includes(part)));
   if (files.length === 0) {
@@ -93,7 +93,7 @@ async function runSoakTests(filters) {
   if (await build()) await runSuites('soak', [], { files, flags: ['--maxWorkers=2'] });
 }
 
-/** @param {string[]} filters parts of file paths; without any, every product runs */
+/** @param {string[]} filters Substrings of file paths. If the list is empty, the tests of every product run. */
 async function runProductTests(filters) {
   process.env['ZOOSCOPE_PRODUCTS'] = '1';
   await runSuites('products', ['products'], { files: filters, flags: ['--maxWorkers=1'] });
@@ -115,7 +115,7 @@ if (runMode === undefined) {
   console.error('This command takes no arguments. To run some of the tests, use: npx vitest run FILE -t TITLE');
   process.exit(2);
 }
-if (!existsSync(join(root, 'node_modules', 'vitest'))) {
+if (!existsSync(join(repositoryRoot, 'node_modules', 'vitest'))) {
   results.run.errors.push('The dependencies are not installed. Run `npm ci` first.');
 } else {
   addToolsToPath();

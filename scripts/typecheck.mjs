@@ -1,6 +1,6 @@
 /**
- * `npm run typecheck`. The native TypeScript compiler is many times faster, but it cannot read .vue files, so vue-tsc
- * checks the view. Each step reads the declarations that the earlier ones wrote to out/types.
+ * Implements `npm run typecheck`. The native TypeScript compiler is many times faster, but it cannot read .vue files,
+ * so vue-tsc checks the UI. Each step reads the declarations that the earlier ones wrote to out/types.
  */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';

@@ -1,27 +1,29 @@
 /**
- * Plants a tree of everything that transfers may stumble over, the same for the same seed.
+ * Creates a tree of edge cases for testing export, import and copy. The same seed gives the same tree.
  *
- *     node scripts/ugly-tree.mjs --connect 127.0.0.1:2181 [--root /ugly] [--nodes 100000] [--seed 1] [--auth digest:u:p]...
- *         [--schemes world,digest,ip,sasl,x509] [--depth 200] [--big 20] [--ttl]
+ * node scripts/ugly-tree.mjs --connect 127.0.0.1:2181 [--root /ugly] [--nodes 100000] [--seed 1] [--auth digest:u:p]...
+ * [--schemes world,digest,ip,sasl,x509] [--depth 200] [--big 20] [--ttl]
  *
- * Half of the nodes are children of one; a chain goes `depth` nodes down; the rest has names with spaces, percent signs,
- * right-to-left and CJK text, names of 200 characters, binary, compressed, null and empty data, values just under
- * 1 MB, every ACL scheme that is named, containers and (with --ttl, for servers with extendedTypesEnabled) TTL nodes.
+ * Half of the znodes are children of one parent, and one branch is `depth` levels deep. The rest cover:
+ * - names with spaces, percent signs, right-to-left and CJK text, and names of 200 characters
+ * - binary, compressed, null and empty data, and values just under 1 MB
+ * - every ACL scheme in `--schemes`
+ * - containers and, with `--ttl`, TTL znodes, which need a server with extendedTypesEnabled
  */
 import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
-import { createBody, long, op } from './golden/raw.mjs';
+import { encodeCreateRequest, encodeLong, OpCode } from './golden/raw.mjs';
 import { PipelinedSession } from './lib/pipelined-session.mjs';
 
 /** @typedef {import('./golden/raw.mjs').Acl} Acl */
-/** @typedef {{ path: string, data: Uint8Array | null, acl: readonly Acl[], kind: 'persistent' | 'container' | 'ttl' }} Spec */
-/** @typedef {{ nodes: number, seed: number, depth: number, big: number, schemes: readonly string[], ttl: boolean }} Shape */
+/** @typedef {{ path: string, data: Uint8Array | null, acl: readonly Acl[], kind: 'persistent' | 'container' | 'ttl' }} NodeSpec */
+/** @typedef {{ nodes: number, seed: number, depth: number, big: number, schemes: readonly string[], ttl: boolean }} TreeShape */
 
 const TTL_MS = 30n * 24n * 3600n * 1000n;
-/** A request of 1,048,575 bytes is the longest that a server takes by default; the rest is path, ACL and header. */
+/** By default a server accepts requests of up to 1,048,575 bytes. This leaves room for the path, ACL and header. */
 const BIG_BYTES = 1_048_575 - 1_500;
 
-const WORDS = [
+const NAME_FRAGMENTS = [
   'node',
   'with space',
   ' leading',
@@ -86,8 +88,8 @@ const ACLS = {
   ],
 };
 
-/** The same numbers for the same seed (splitmix32). @param {number} seed */
-function randomOf(seed) {
+/** Creates a seeded random number generator (splitmix32). @param {number} seed */
+function createRandom(seed) {
   let state = seed | 0;
   const uint32 = () => {
     state = (state + 0x9e3779b9) | 0;
@@ -111,26 +113,30 @@ function randomOf(seed) {
   };
 }
 
-/** Nodes, each behind its parent; paths are relative to the root, whose own is empty. @param {Shape} shape @returns {Generator<Spec>} */
-export function* uglyTree({ nodes, seed, depth, big, schemes, ttl }) {
-  const random = randomOf(seed);
-  const lists = Object.keys(ACLS).filter((name) => name === 'read' || schemes.includes(name));
+/**
+ * Yields the znodes, parents before their children. Paths are relative to the root, which has the empty path.
+ * @param {TreeShape} shape
+ * @returns {Generator<NodeSpec>}
+ */
+export function* generateEdgeCaseTree({ nodes, seed, depth, big, schemes, ttl }) {
+  const random = createRandom(seed);
+  const aclNames = Object.keys(ACLS).filter((name) => name === 'read' || schemes.includes(name));
   let count = 0;
-  /** @param {string} path @param {Partial<Spec>} [more] @returns {Spec} */
-  const node = (path, more = {}) => {
+  /** @param {string} path @param {Partial<NodeSpec>} [overrides] @returns {NodeSpec} */
+  const node = (path, overrides = {}) => {
     count++;
-    return { path, data: dataOf(random, count), acl: ACLS['world'] ?? [], kind: 'persistent', ...more };
+    return { path, data: generateData(random, count), acl: ACLS['world'] ?? [], kind: 'persistent', ...overrides };
   };
   yield node('');
   yield node('wide', { data: Buffer.alloc(0) });
   const wide = Math.floor(nodes / 2);
-  for (let i = 0; i < wide; i++) yield node(`wide/${wideName(i)}`);
+  for (let i = 0; i < wide; i++) yield node(`wide/${getWideChildName(i)}`);
   let deep = 'deep';
   yield node(deep);
   for (let level = 3; level <= depth; level++) yield node((deep += `/${level % 50 === 0 ? '深' : level}`));
   yield node('big');
   for (let i = 0; i < big; i++) {
-    const acl = ACLS[lists[i % lists.length] ?? ''] ?? [];
+    const acl = ACLS[aclNames[i % aclNames.length] ?? ''] ?? [];
     yield node(`big/${i}`, {
       data: i % 2 === 0 ? random.bytes(BIG_BYTES) : Buffer.alloc(BIG_BYTES, 'text \u0001'),
       acl,
@@ -139,40 +145,40 @@ export function* uglyTree({ nodes, seed, depth, big, schemes, ttl }) {
   yield node('kinds');
   for (let i = 0; i < Math.max(3, Math.floor(nodes / 100)); i++) {
     yield node(`kinds/container ${i}`, { kind: 'container' });
-    // One without children would be taken away by the server in a while.
+    // The server would eventually delete a container without children.
     yield node(`kinds/container ${i}/child`);
     if (ttl) yield node(`kinds/ttl ${i}`, { kind: 'ttl' });
   }
-  yield* rest();
+  yield* generateRandomNodes();
 
-  /** A tree at random, where names and ACLs are as ugly as can be. @returns {Generator<Spec>} */
-  function* rest() {
+  /** Yields a random subtree with unusual names and ACLs, up to the requested total. @returns {Generator<NodeSpec>} */
+  function* generateRandomNodes() {
     const parents = ['names'];
-    const taken = new Set(parents);
+    const usedPaths = new Set(parents);
     yield node('names');
     while (count < nodes) {
       const parent = random.of(parents);
-      const path = `${parent}/${uglyName(random, count)}`;
-      if (taken.has(path) || path.length > 4000) continue;
-      taken.add(path);
+      const path = `${parent}/${generateUnusualName(random, count)}`;
+      if (usedPaths.has(path) || path.length > 4000) continue;
+      usedPaths.add(path);
       if (random.below(4) === 0 && path.split('/').length < 12) parents.push(path);
-      yield node(path, { acl: ACLS[random.below(3) === 0 ? random.of(lists) : 'world'] ?? [] });
+      yield node(path, { acl: ACLS[random.below(3) === 0 ? random.of(aclNames) : 'world'] ?? [] });
     }
   }
 }
 
-/** Short: a server's answer with all of them has to stay below 1 MB. @param {number} i */
-const wideName = (i) => (i % 10 === 0 ? `é ${i}` : i % 10 === 1 ? `%${i}` : `c${i.toString().padStart(7, '0')}`);
+/** The names are short because a getChildren reply that lists all of them must stay below 1 MB. @param {number} i */
+const getWideChildName = (i) => (i % 10 === 0 ? `é ${i}` : i % 10 === 1 ? `%${i}` : `c${i.toString().padStart(7, '0')}`);
 
-/** @param {ReturnType<typeof randomOf>} random @param {number} count */
-function uglyName(random, count) {
-  if (count % 40 === 0) return `${random.of(WORDS)}${'长name'.repeat(50)}`.slice(0, 200);
-  const word = random.of(WORDS);
-  return random.below(3) === 0 ? `${word}${random.of(WORDS)}${count}` : `${word} ${count}`;
+/** @param {ReturnType<typeof createRandom>} random @param {number} count */
+function generateUnusualName(random, count) {
+  if (count % 40 === 0) return `${random.of(NAME_FRAGMENTS)}${'长name'.repeat(50)}`.slice(0, 200);
+  const fragment = random.of(NAME_FRAGMENTS);
+  return random.below(3) === 0 ? `${fragment}${random.of(NAME_FRAGMENTS)}${count}` : `${fragment} ${count}`;
 }
 
-/** @param {ReturnType<typeof randomOf>} random @param {number} count */
-function dataOf(random, count) {
+/** @param {ReturnType<typeof createRandom>} random @param {number} count */
+function generateData(random, count) {
   switch (count % 9) {
     case 0:
       return null;
@@ -193,28 +199,30 @@ function dataOf(random, count) {
   }
 }
 
-/** @param {string} root @param {Spec} spec @returns {readonly [number, Uint8Array]} */
-function requestOf(root, { path, data, acl, kind }) {
+/** @param {string} root @param {NodeSpec} spec @returns {readonly [number, Uint8Array]} */
+function toCreateRequest(root, { path, data, acl, kind }) {
   const full = path === '' ? root : root === '/' ? `/${path}` : `${root}/${path}`;
-  if (kind === 'container') return [op.createContainer, createBody(full, data, 4, acl)];
-  if (kind === 'ttl') return [op.createTTL, Buffer.concat([createBody(full, data, 5, acl), long(TTL_MS)])];
-  return [op.create, createBody(full, data, 0, acl)];
+  if (kind === 'container') return [OpCode.createContainer, encodeCreateRequest(full, data, 4, acl)];
+  if (kind === 'ttl') return [OpCode.createTTL, Buffer.concat([encodeCreateRequest(full, data, 5, acl), encodeLong(TTL_MS)])];
+  return [OpCode.create, encodeCreateRequest(full, data, 0, acl)];
 }
 
 /**
- * Plants the tree. @param {{ host: string, port: number, root: string, auth: readonly (readonly [string, string])[] }} where
- * @param {Shape} shape @returns {Promise<number>} how many nodes
+ * Creates the tree on a server.
+ * @param {{ host: string, port: number, root: string, auth: readonly (readonly [string, string])[] }} where
+ * @param {TreeShape} shape
+ * @returns {Promise<number>} The number of znodes created.
  */
-export async function plant({ host, port, root, auth }, shape) {
+export async function createEdgeCaseTree({ host, port, root, auth }, shape) {
   const session = await PipelinedSession.open(host, port, auth);
-  let planted = 0;
-  for (const spec of uglyTree(shape)) {
-    const [type, body] = requestOf(root, spec);
+  let created = 0;
+  for (const spec of generateEdgeCaseTree(shape)) {
+    const [type, body] = toCreateRequest(root, spec);
     await session.send(type, body);
-    planted++;
+    created++;
   }
   await session.close();
-  return planted;
+  return created;
 }
 
 async function main() {
@@ -244,9 +252,9 @@ async function main() {
     schemes: values.schemes.split(','),
     ttl: values.ttl,
   };
-  const beganMs = performance.now();
-  const planted = await plant({ host, port: Number(port), root: values.root, auth }, shape);
-  console.log(`${planted} nodes below ${values.root} in ${((performance.now() - beganMs) / 1000).toFixed(1)} s`);
+  const startMs = performance.now();
+  const created = await createEdgeCaseTree({ host, port: Number(port), root: values.root, auth }, shape);
+  console.log(`${created} nodes below ${values.root} in ${((performance.now() - startMs) / 1000).toFixed(1)} s`);
 }
 
 if (process.argv[1] === import.meta.filename) await main();

@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { classpath, spawnTied } from '../../scripts/golden/launch.mjs';
+import { getZooKeeperClasspath, spawnTrackedProcess } from '../../scripts/golden/launch.mjs';
 
 /** @typedef {{ operation: string, path: string, inFlight: number }} Load */
 /**
@@ -16,17 +16,17 @@ import { classpath, spawnTied } from '../../scripts/golden/launch.mjs';
  */
 /** @typedef {{ name: string, run(load: Load, ms: number): Promise<Figures> }} Client */
 
-const FROM_NPM = ['node-zookeeper-client', 'zookeeper'];
-export const CLIENTS = ['zooscope', ...FROM_NPM, 'kazoo', 'java', 'bare-socket'];
+const NPM_CLIENTS = ['node-zookeeper-client', 'zookeeper'];
+export const CLIENT_NAMES = ['zooscope', ...NPM_CLIENTS, 'kazoo', 'java', 'bare-socket'];
 
-const here = import.meta.dirname;
+const benchDirectory = import.meta.dirname;
 
 /** @param {string} name @returns {[string, string[]]} */
-function commandLine(name) {
-  if (name === 'kazoo') return [process.env['KAZOO_PYTHON'] ?? '/usr/bin/python3', [join(here, 'kazoo_load.py')]];
+function buildCommandLine(name) {
+  if (name === 'kazoo') return [process.env['KAZOO_PYTHON'] ?? '/usr/bin/python3', [join(benchDirectory, 'kazoo_load.py')]];
   // By default, Apache's client rejects a reply larger than 1 MB.
-  if (name === 'java') return ['java', ['-Djute.maxbuffer=268435456', '-cp', classpath(), join(here, 'JavaLoad.java')]];
-  return [process.execPath, [join(here, 'node-load.mjs'), name]];
+  if (name === 'java') return ['java', ['-Djute.maxbuffer=268435456', '-cp', getZooKeeperClasspath(), join(benchDirectory, 'JavaLoad.java')]];
+  return [process.execPath, [join(benchDirectory, 'node-load.mjs'), name]];
 }
 
 /**
@@ -35,27 +35,27 @@ function commandLine(name) {
  * @returns {Promise<Client>}
  * @throws Error with the end of the client's stderr if the client does not start.
  */
-async function startClient(name, given) {
-  const [command, args] = commandLine(name);
-  const child = spawnTied(command, [...args, ...given], ['pipe', 'pipe', 'pipe']);
-  let said = '';
-  child.on('error', (error) => (said = error.message));
-  child.stderr?.setEncoding('utf8').on('data', (text) => (said = (said + text).slice(-4000)));
+async function startClient(name, clientArgs) {
+  const [command, args] = buildCommandLine(name);
+  const child = spawnTrackedProcess(command, [...args, ...clientArgs], ['pipe', 'pipe', 'pipe']);
+  let stderrTail = '';
+  child.on('error', (error) => (stderrTail = error.message));
+  child.stderr?.setEncoding('utf8').on('data', (text) => (stderrTail = (stderrTail + text).slice(-4000)));
   const closed = new Promise((resolve) => child.once('close', resolve));
   const lines = createInterface(/** @type {import('node:stream').Readable} */ (child.stdout))[Symbol.asyncIterator]();
-  const answer = async () => {
+  const readLine = async () => {
     const { done, value } = await lines.next();
     if (done !== true) return value;
     await closed;
-    throw new Error(`${name}: ${/^\w*Error\b.*/m.exec(said)?.[0] ?? said}`);
+    throw new Error(`${name}: ${/^\w*Error\b.*/m.exec(stderrTail)?.[0] ?? stderrTail}`);
   };
-  await answer();
+  await readLine();
   return {
     name,
     async run({ operation, path, inFlight }, ms) {
       const beganMs = performance.now();
       child.stdin?.write(`${operation} ${path} ${inFlight} ${ms}\n`);
-      const [operations = NaN, micros = NaN] = (await answer()).split(' ').map(Number);
+      const [operations = NaN, micros = NaN] = (await readLine()).split(' ').map(Number);
       return { operations, rate: (operations * 1000) / (performance.now() - beganMs), micros: micros / operations };
     },
   };
@@ -68,9 +68,9 @@ async function startClient(name, given) {
  * @param {string} server The server address as host:port.
  * @param {number} valueBytes
  */
-export async function startClients(names, server, valueBytes) {
-  if (names.some((name) => FROM_NPM.includes(name) && !existsSync(join(here, 'node_modules', name)))) {
-    spawnSync('npm', ['install', '--no-package-lock', '--no-audit', '--no-fund'], { cwd: here, stdio: 'inherit' });
+export async function startBenchClients(names, server, valueBytes) {
+  if (names.some((name) => NPM_CLIENTS.includes(name) && !existsSync(join(benchDirectory, 'node_modules', name)))) {
+    spawnSync('npm', ['install', '--no-package-lock', '--no-audit', '--no-fund'], { cwd: benchDirectory, stdio: 'inherit' });
   }
   const started = await Promise.allSettled(names.map((name) => startClient(name, [server, String(valueBytes)])));
   for (const each of started) if (each.status === 'rejected') console.log(`missing: ${each.reason.message}`);

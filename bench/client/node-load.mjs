@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
-import { connectPayload, createBody, int, op, pathWatch, setDataBody } from '../../scripts/golden/raw.mjs';
+import { encodeConnectRequest, encodeCreateRequest, encodeInt, OpCode, encodePathAndWatch, encodeSetDataRequest } from '../../scripts/golden/raw.mjs';
 
 /** @typedef {(failure?: unknown) => void} Done */
 /**
@@ -20,14 +20,14 @@ const [name = '', server = '', valueBytes] = process.argv.slice(2);
 const value = Buffer.alloc(Number(valueBytes));
 const load = createRequire(import.meta.url);
 const SEQUENTIAL = 2;
-const SESSION_MS = 40_000;
+const SESSION_TIMEOUT_MS = 40_000;
 
 /** @returns {Promise<Operations>} */
-async function zooscope() {
+async function openZooscopeClient() {
   const library = await import(
     process.env['ZOOSCOPE_CLIENT'] ?? new URL('../../out/main/client.js', import.meta.url).href
   );
-  const client = await library.connect(server, { sessionTimeoutMs: SESSION_MS, inFlightMax: 256 });
+  const client = await library.connect(server, { sessionTimeoutMs: SESSION_TIMEOUT_MS, inFlightMax: 256 });
   return {
     get: (path, done) => () => client.getData(path).then(() => done(), done),
     set: (path, done) => () => client.setData(path, value, -1).then(() => done(), done),
@@ -37,8 +37,8 @@ async function zooscope() {
 }
 
 /** @returns {Promise<Operations>} */
-async function inJavaScript() {
-  const client = load('node-zookeeper-client').createClient(server, { sessionTimeout: SESSION_MS });
+async function openNodeZooKeeperClient() {
+  const client = load('node-zookeeper-client').createClient(server, { sessionTimeout: SESSION_TIMEOUT_MS });
   client.connect();
   await once(client, 'connected');
   return {
@@ -50,11 +50,11 @@ async function inJavaScript() {
 }
 
 /** @returns {Promise<Operations>} */
-async function overC() {
+async function openNativeClient() {
   const ZooKeeper = load('zookeeper');
   const client = new ZooKeeper({
     connect: server,
-    timeout: SESSION_MS,
+    timeout: SESSION_TIMEOUT_MS,
     debug_level: ZooKeeper.constants.ZOO_LOG_LEVEL_ERROR,
     host_order_deterministic: false,
   });
@@ -74,11 +74,11 @@ async function overC() {
  * Node's socket and the kernel alone.
  * @returns {Promise<Operations>}
  */
-async function bareSocket() {
+async function openBareSocket() {
   const [host = '', port] = server.split(':');
-  const framed = (/** @type {Uint8Array} */ payload) => Buffer.concat([int(payload.length), payload]);
+  const toFrame = (/** @type {Uint8Array} */ payload) => Buffer.concat([encodeInt(payload.length), payload]);
   const socket = connect({ host, port: Number(port), noDelay: true });
-  socket.write(framed(connectPayload({ timeoutMs: SESSION_MS })));
+  socket.write(toFrame(encodeConnectRequest({ timeoutMs: SESSION_TIMEOUT_MS })));
   await once(socket, 'data');
   /** @type {Done} */
   let answered = () => {};
@@ -89,25 +89,25 @@ async function bareSocket() {
     socket.cork();
     for (let at = 0; at < chunk.length;) {
       for (; headBytes < 4 && at < chunk.length; headBytes++) left = (left << 8) | (chunk[at++] ?? 0);
-      const passed = Math.min(left, chunk.length - at);
-      at += passed;
-      left -= passed;
+      const consumed = Math.min(left, chunk.length - at);
+      at += consumed;
+      left -= consumed;
       if (headBytes < 4 || left > 0) break;
       headBytes = 0;
       answered();
     }
     socket.uncork();
   });
-  const sender = (/** @type {number} */ type, /** @type {Uint8Array} */ body, /** @type {Done} */ done) => {
-    const frame = framed(Buffer.concat([int(1), int(type), body]));
+  const createSender = (/** @type {number} */ type, /** @type {Uint8Array} */ body, /** @type {Done} */ done) => {
+    const frame = toFrame(Buffer.concat([encodeInt(1), encodeInt(type), body]));
     answered = done;
     return () => socket.write(frame);
   };
   return {
-    get: (path, done) => sender(op.getData, pathWatch(path), done),
-    set: (path, done) => sender(op.setData, setDataBody(path, value), done),
-    create: (path, done) => sender(op.create, createBody(path, value, SEQUENTIAL), done),
-    list: (path, done) => sender(op.getChildren, pathWatch(path), done),
+    get: (path, done) => createSender(OpCode.getData, encodePathAndWatch(path), done),
+    set: (path, done) => createSender(OpCode.setData, encodeSetDataRequest(path, value), done),
+    create: (path, done) => createSender(OpCode.create, encodeCreateRequest(path, value, SEQUENTIAL), done),
+    list: (path, done) => createSender(OpCode.getChildren, encodePathAndWatch(path), done),
   };
 }
 
@@ -122,12 +122,12 @@ function keepBusy(operation, path, inFlight, ms) {
   return new Promise((resolve, reject) => {
     let answered = 0;
     let open = inFlight;
-    let over = false;
-    setTimeout(() => (over = true), ms);
+    let isOver = false;
+    setTimeout(() => (isOver = true), ms);
     const send = operation(path, (failure) => {
       answered++;
       if (failure) reject(new Error(`${path}: ${failure}`));
-      else if (!over) send();
+      else if (!isOver) send();
       else if (--open === 0) resolve(answered);
     });
     for (let n = 0; n < inFlight; n++) send();
@@ -135,18 +135,18 @@ function keepBusy(operation, path, inFlight, ms) {
 }
 
 const open = new Map([
-  ['zooscope', zooscope],
-  ['node-zookeeper-client', inJavaScript],
-  ['zookeeper', overC],
-  ['bare-socket', bareSocket],
+  ['zooscope', openZooscopeClient],
+  ['node-zookeeper-client', openNodeZooKeeperClient],
+  ['zookeeper', openNativeClient],
+  ['bare-socket', openBareSocket],
 ]).get(name);
 if (open === undefined) throw new Error('no client has this name');
 const operations = await open();
 console.log('ready');
 for await (const line of createInterface(process.stdin)) {
-  const [word = '', path = '', inFlight, ms] = line.split(' ');
-  const operation = operations[word];
-  if (operation === undefined) throw new Error(`no operation ${word}`);
+  const [operationName = '', path = '', inFlight, ms] = line.split(' ');
+  const operation = operations[operationName];
+  if (operation === undefined) throw new Error(`no operation ${operationName}`);
   const before = process.cpuUsage();
   const answered = await keepBusy(operation, path, Number(inFlight), Number(ms));
   const { user, system } = process.cpuUsage(before);

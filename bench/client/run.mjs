@@ -9,30 +9,30 @@
  * build in out/.
  */
 import { parseArgs } from 'node:util';
-import { cleanUp, host } from '../../scripts/golden/launch.mjs';
-import { createBody, op } from '../../scripts/golden/raw.mjs';
+import { cleanUpProcessesAndFiles, LOOPBACK_HOST } from '../../scripts/golden/launch.mjs';
+import { encodeCreateRequest, OpCode } from '../../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../../scripts/lib/pipelined-session.mjs';
 import { startBenchServer } from '../lib/bench-servers.mjs';
-import { makeWideNode } from '../lib/populate.mjs';
-import { median, printTable, ratio } from '../lib/table.mjs';
-import { CLIENTS, startClients } from './clients.mjs';
+import { createWideNode } from '../lib/populate.mjs';
+import { median, printTable, formatRatio } from '../lib/table.mjs';
+import { CLIENT_NAMES, startBenchClients } from './clients.mjs';
 
 const { values } = parseArgs({
   options: {
     runs: { type: 'string', default: '3' },
     ms: { type: 'string', default: '400' },
     names: { type: 'string', default: '100000' },
-    only: { type: 'string', default: CLIENTS.join(',') },
+    only: { type: 'string', default: CLIENT_NAMES.join(',') },
   },
 });
-const widths = values.names.split(',').map(Number);
+const childCounts = values.names.split(',').map(Number);
 const VALUE_BYTES = 100;
 /**
  * JIT warm-up depends on the number of operations, not on the time. MAX_WARM_UP_TURNS limits the warm-up of a slow
  * client.
  */
-const WARM_OPERATIONS = 50_000;
-const WARM_TURNS_MAX = 6;
+const WARM_UP_OPERATIONS = 50_000;
+const MAX_WARM_UP_TURNS = 6;
 
 /**
  * The loads with many requests in flight run first, because they warm up the JIT compilers of the server and the
@@ -47,23 +47,23 @@ const loads = [
       path: operation === 'create' ? '/made/node-' : '/value',
     })),
   ),
-  ...widths.map((names) => ({ label: `list of ${names}`, operation: 'list', inFlight: 1, path: `/wide-${names}` })),
+  ...childCounts.map((names) => ({ label: `list of ${names}`, operation: 'list', inFlight: 1, path: `/wide-${names}` })),
 ];
 
 /** @param {number} port */
-async function plant(port) {
-  const session = await PipelinedSession.open(host, port);
-  await session.send(op.create, createBody('/value', Buffer.alloc(VALUE_BYTES)));
-  await session.send(op.create, createBody('/made'));
+async function createTestNodes(port) {
+  const session = await PipelinedSession.open(LOOPBACK_HOST, port);
+  await session.send(OpCode.create, encodeCreateRequest('/value', Buffer.alloc(VALUE_BYTES)));
+  await session.send(OpCode.create, encodeCreateRequest('/made'));
   await session.close();
-  for (const names of widths) await makeWideNode(port, `/wide-${names}`, names);
+  for (const names of childCounts) await createWideNode(port, `/wide-${names}`, names);
 }
 
 /** @param {readonly import('./clients.mjs').Client[]} clients @param {import('./clients.mjs').Load} load */
-async function inTurns(clients, load) {
+async function measureInTurns(clients, load) {
   const ms = Number(values.ms);
   for (const client of clients) {
-    for (let turns = load.inFlight === 1 ? 2 : WARM_TURNS_MAX, done = 0; turns > 0 && done < WARM_OPERATIONS; turns--)
+    for (let turns = load.inFlight === 1 ? 2 : MAX_WARM_UP_TURNS, done = 0; turns > 0 && done < WARM_UP_OPERATIONS; turns--)
       done += (await client.run(load, ms)).operations;
   }
   const each = clients.map((client) => ({ client, runs: /** @type {import('./clients.mjs').Figures[]} */ ([]) }));
@@ -77,24 +77,24 @@ async function inTurns(clients, load) {
 
 try {
   const { port } = await startBenchServer('apache', 'server');
-  await plant(port);
-  const clients = await startClients(values.only.split(','), `${host}:${port}`, VALUE_BYTES);
+  await createTestNodes(port);
+  const clients = await startBenchClients(values.only.split(','), `${LOOPBACK_HOST}:${port}`, VALUE_BYTES);
   const names = clients.map(({ name }) => name);
-  const cells = (/** @type {number[]} */ figures) => [
-    ...figures.map((figure) => figure.toFixed(figure < 100 ? 1 : 0)),
-    ratio(figures[names.indexOf('zooscope')], figures[names.indexOf('node-zookeeper-client')]).replace('NaN', '–'),
+  const formatCells = (/** @type {number[]} */ measurements) => [
+    ...measurements.map((measurement) => measurement.toFixed(measurement < 100 ? 1 : 0)),
+    formatRatio(measurements[names.indexOf('zooscope')], measurements[names.indexOf('node-zookeeper-client')]).replace('NaN', '–'),
   ];
-  const heads = [...names, 'ours to node-zookeeper-client'];
-  const rateRows = [['operations a second', ...heads]];
-  const timeRows = [['processor time for each, µs', ...heads]];
+  const headers = [...names, 'ours to node-zookeeper-client'];
+  const rateRows = [['operations a second', ...headers]];
+  const timeRows = [['processor time for each, µs', ...headers]];
   for (const load of loads) {
     console.error(`${load.label} …`);
-    const { rates, micros } = await inTurns(clients, load);
-    rateRows.push([load.label, ...cells(rates)]);
-    timeRows.push([load.label, ...cells(micros)]);
+    const { rates, micros } = await measureInTurns(clients, load);
+    rateRows.push([load.label, ...formatCells(rates)]);
+    timeRows.push([load.label, ...formatCells(micros)]);
   }
   printTable(rateRows);
   printTable(timeRows);
 } finally {
-  cleanUp();
+  cleanUpProcessesAndFiles();
 }

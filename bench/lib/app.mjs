@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { chromium } from 'playwright-core';
-import { descendants } from './process-tree.mjs';
+import { listDescendantProcesses } from './process-tree.mjs';
 
 const bin = new URL('../../bin/zooscope.js', import.meta.url).pathname;
 
@@ -14,9 +14,9 @@ const bin = new URL('../../bin/zooscope.js', import.meta.url).pathname;
  * Starts `zooscope serve --connect HOSTS` with an empty home directory.
  * @param {string} hosts
  */
-export async function serveApp(hosts) {
+export async function startWebHost(hosts) {
   const home = mkdtempSync(join(tmpdir(), 'zooscope-bench-'));
-  const app = await serveHome(home, ['--connect', hosts]);
+  const app = await startWebHostInHome(home, ['--connect', hosts]);
   return { ...app, stop: () => app.stop().then(() => rmSync(home, { recursive: true, force: true })) };
 }
 
@@ -24,7 +24,7 @@ export async function serveApp(hosts) {
  * Starts `zooscope serve` and waits until it prints its URL.
  * @param {string} home @param {readonly string[]} args
  */
-export async function serveHome(home, args) {
+export async function startWebHostInHome(home, args) {
   const child = spawn(process.execPath, [bin, 'serve', ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
     env: { ...process.env, ZOOSCOPE_HOME: home },
@@ -36,7 +36,7 @@ export async function serveHome(home, args) {
   return {
     url,
     home,
-    hostBytes: () => residentBytes(child.pid ?? 0),
+    hostBytes: () => readResidentBytes(child.pid ?? 0),
     async stop() {
       const exit = once(child, 'exit');
       child.kill('SIGTERM');
@@ -46,7 +46,7 @@ export async function serveHome(home, args) {
 }
 
 /** Returns the path of the Chromium executable and the arguments that benchmarks start it with. */
-export function browserCommand() {
+export function getBrowserCommand() {
   const executablePath = ['/usr/bin/chromium', '/usr/bin/google-chrome'].find((path) => existsSync(path));
   if (executablePath === undefined) throw new Error('Chromium is not installed');
   const args = [
@@ -62,23 +62,23 @@ export function browserCommand() {
 }
 
 /** Launches headless Chromium. */
-export const launchBrowser = () => chromium.launch(browserCommand());
+export const launchBrowser = () => chromium.launch(getBrowserCommand());
 
 /**
  * Returns the resident memory of a process in bytes.
  * @param {number} pid
  */
-export function residentBytes(pid) {
+export function readResidentBytes(pid) {
   const match = /VmRSS:\s+(\d+) kB/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'));
   return match === null ? 0 : Number(match[1]) * 1024;
 }
 
 /** Returns the resident memory, in bytes, of the largest renderer process that this benchmark started. */
-export function largestRendererBytes() {
+export function readLargestRendererBytes() {
   return Math.max(
     0,
-    ...descendants()
+    ...listDescendantProcesses()
       .filter(({ command }) => command.includes('--type=renderer'))
-      .map(({ pid }) => residentBytes(pid)),
+      .map(({ pid }) => readResidentBytes(pid)),
   );
 }

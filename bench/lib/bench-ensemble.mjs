@@ -4,15 +4,15 @@
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePort, host, sleep, workDirectory } from '../../scripts/golden/launch.mjs';
-import { logOf, modeOf, spawnBenchServer } from './bench-servers.mjs';
-import { SteadyWriter } from './steady-writer.mjs';
+import { findFreePort, LOOPBACK_HOST, sleep, tempWorkDirectory } from '../../scripts/golden/launch.mjs';
+import { readServerLog, queryServerMode, spawnBenchServer } from './bench-servers.mjs';
+import { ContinuousWriter } from './steady-writer.mjs';
 
-const IDS = [1, 2, 3];
-const WITHIN_MS = 40_000;
+const SERVER_IDS = [1, 2, 3];
+const TIMEOUT_MS = 40_000;
 const POLL_MS = 5;
 
-/** @typedef {typeof import('./bench-servers.mjs').kinds[number]} Kind */
+/** @typedef {typeof import('./bench-servers.mjs').SERVER_KINDS[number]} Kind */
 /** @typedef {Awaited<ReturnType<typeof startBenchEnsemble>>} BenchEnsemble */
 
 /**
@@ -20,10 +20,10 @@ const POLL_MS = 5;
  * @param {readonly number[]} ports The client ports.
  * @param {(index: number) => string[]} settings
  */
-async function writeFiles(directory, ports, settings) {
+async function writeConfigFiles(directory, ports, settings) {
   const lines = [];
-  for (const id of IDS) lines.push(`server.${id}=${host}:${await freePort()}:${await freePort()}`);
-  for (const [index, id] of IDS.entries()) {
+  for (const id of SERVER_IDS) lines.push(`server.${id}=${LOOPBACK_HOST}:${await findFreePort()}:${await findFreePort()}`);
+  for (const [index, id] of SERVER_IDS.entries()) {
     const home = join(directory, `server-${id}`);
     const dataDir = join(home, 'data');
     mkdirSync(dataDir, { recursive: true });
@@ -36,7 +36,7 @@ async function writeFiles(directory, ports, settings) {
         'syncLimit=5',
         `dataDir=${dataDir}`,
         `clientPort=${ports[index]}`,
-        `clientPortAddress=${host}`,
+        `clientPortAddress=${LOOPBACK_HOST}`,
         'maxClientCnxns=0',
         'admin.enableServer=false',
         '4lw.commands.whitelist=*',
@@ -58,31 +58,31 @@ async function writeFiles(directory, ports, settings) {
  * @param {(index: number) => string[]} [settings] Returns additional lines for a server's zoo.cfg.
  */
 export async function startBenchEnsemble(kind, name, nodeOptions = [], settings = () => []) {
-  const directory = join(workDirectory, name);
+  const directory = join(tempWorkDirectory, name);
   rmSync(directory, { recursive: true, force: true });
-  const ports = [await freePort(), await freePort(), await freePort()];
-  await writeFiles(directory, ports, settings);
-  const homes = IDS.map((id) => join(directory, `server-${id}`));
+  const ports = [await findFreePort(), await findFreePort(), await findFreePort()];
+  await writeConfigFiles(directory, ports, settings);
+  const homes = SERVER_IDS.map((id) => join(directory, `server-${id}`));
   const spawn = (/** @type {string} */ home) => spawnBenchServer(kind, home, nodeOptions);
-  const writers = IDS.map((_id, index) => new SteadyWriter(ports, index));
+  const writers = SERVER_IDS.map((_id, index) => new ContinuousWriter(ports, index));
   const beganMs = performance.now();
   const members = homes.map(spawn);
-  const modes = () => Promise.all(ports.map(modeOf));
+  const modes = () => Promise.all(ports.map(queryServerMode));
 
   /** @template T @param {() => Promise<T | null>} poll @returns {Promise<T>} */
-  const until = async (look) => {
-    const deadline = performance.now() + WITHIN_MS;
+  const pollUntil = async (poll) => {
+    const deadline = performance.now() + TIMEOUT_MS;
     for (;;) {
-      const found = await look();
+      const found = await poll();
       if (found !== null) return found;
-      if (performance.now() > deadline) throw new Error(homes.map((home) => logOf(home).slice(-1500)).join('\n---\n'));
+      if (performance.now() > deadline) throw new Error(homes.map((home) => readServerLog(home).slice(-1500)).join('\n---\n'));
       await sleep(POLL_MS);
     }
   };
-  const allServe = () => until(async () => ((await modes()).includes(null) ? null : true));
-  const firstWriteMs = (await Promise.race(writers.map((writer) => writer.written(beganMs)))) - beganMs;
+  const waitUntilAllServe = () => pollUntil(async () => ((await modes()).includes(null) ? null : true));
+  const firstWriteMs = (await Promise.race(writers.map((writer) => writer.waitForWrite(beganMs)))) - beganMs;
   await Promise.all(writers.map((writer) => writer.stop()));
-  await allServe();
+  await waitUntilAllServe();
 
   return {
     kind,
@@ -94,9 +94,9 @@ export async function startBenchEnsemble(kind, name, nodeOptions = [], settings 
      * Restarts a stopped server and waits until all servers serve requests.
      * @param {number} index
      */
-    async startAgain(index) {
+    async restartMember(index) {
       members[index] = spawn(/** @type {string} */ (homes[index]));
-      await allServe();
+      await waitUntilAllServe();
     },
     memory: () => members.reduce((sum, member) => sum + member.memory(), 0),
     cpuMicros: () => members.reduce((sum, member) => sum + member.cpuMicros(), 0),
@@ -107,19 +107,19 @@ export async function startBenchEnsemble(kind, name, nodeOptions = [], settings 
      *   client, and the longest downtime among the followers' clients.
      */
     async killLeader() {
-      const clients = IDS.map((_id, index) => new SteadyWriter(ports, index));
-      await Promise.all(clients.map((client) => client.written(performance.now())));
-      const leader = await until(async () => {
+      const clients = SERVER_IDS.map((_id, index) => new ContinuousWriter(ports, index));
+      await Promise.all(clients.map((client) => client.waitForWrite(performance.now())));
+      const leader = await pollUntil(async () => {
         const index = (await modes()).indexOf('leader');
         return index < 0 ? null : index;
       });
       const killedMs = performance.now();
       const killed = members[leader]?.stop();
-      const gaps = await Promise.all(clients.map(async (client) => (await client.written(killedMs)) - killedMs));
+      const gaps = await Promise.all(clients.map(async (client) => (await client.waitForWrite(killedMs)) - killedMs));
       await killed;
       await Promise.all(clients.map((client) => client.stop()));
       members[leader] = spawn(/** @type {string} */ (homes[leader]));
-      await allServe();
+      await waitUntilAllServe();
       return { leaders: gaps[leader] ?? NaN, followers: Math.max(...gaps.filter((_gap, index) => index !== leader)) };
     },
 

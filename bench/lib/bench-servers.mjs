@@ -7,34 +7,34 @@ import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, write
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { classpath, freePort, host, sleep, spawnTied, workDirectory } from '../../scripts/golden/launch.mjs';
-import { cpuMicros } from './measured-run.mjs';
+import { getZooKeeperClasspath, findFreePort, LOOPBACK_HOST, sleep, spawnTrackedProcess, tempWorkDirectory } from '../../scripts/golden/launch.mjs';
+import { readCpuMicros } from './measured-run.mjs';
 
 /** The entry point of the built server. The environment variable ZOOSCOPE_SERVER overrides it. */
-const ENTRY = process.env['ZOOSCOPE_SERVER'] ?? fileURLToPath(new URL('../../out/main/server.js', import.meta.url));
+const SERVER_ENTRY = process.env['ZOOSCOPE_SERVER'] ?? fileURLToPath(new URL('../../out/main/server.js', import.meta.url));
 /** The default heap size of zkServer.sh. */
 const APACHE_OPTIONS = ['-Xmx1000m'];
-const ANSWER_MS = 250;
+const REPLY_TIMEOUT_MS = 250;
 
-export const kinds = /** @type {const} */ (['apache', 'ours']);
+export const SERVER_KINDS = /** @type {const} */ (['apache', 'ours']);
 
-/** @param {typeof kinds[number]} kind @param {string} configFile @param {readonly string[]} nodeOptions @returns {[string, string[]]} */
-function commandLine(kind, configFile, nodeOptions) {
+/** @param {typeof SERVER_KINDS[number]} kind @param {string} configFile @param {readonly string[]} nodeOptions @returns {[string, string[]]} */
+function buildCommandLine(kind, configFile, nodeOptions) {
   if (kind === 'apache') {
     return [
       'java',
-      [...APACHE_OPTIONS, '-cp', classpath(), 'org.apache.zookeeper.server.quorum.QuorumPeerMain', configFile],
+      [...APACHE_OPTIONS, '-cp', getZooKeeperClasspath(), 'org.apache.zookeeper.server.quorum.QuorumPeerMain', configFile],
     ];
   }
-  if (!existsSync(ENTRY)) throw new Error(`${ENTRY} is not there: npm run build first`);
-  return [process.execPath, [...nodeOptions, ENTRY, configFile]];
+  if (!existsSync(SERVER_ENTRY)) throw new Error(`${SERVER_ENTRY} is not there: npm run build first`);
+  return [process.execPath, [...nodeOptions, SERVER_ENTRY, configFile]];
 }
 
 /**
  * Returns the log of the server that was started in the directory `home`.
  * @param {string} home
  */
-export const logOf = (home) => readFileSync(join(home, 'server.log'), 'utf8');
+export const readServerLog = (home) => readFileSync(join(home, 'server.log'), 'utf8');
 
 /**
  * Starts a server in a directory that contains its zoo.cfg. Does not wait until the server is ready.
@@ -44,8 +44,8 @@ export const logOf = (home) => readFileSync(join(home, 'server.log'), 'utf8');
  */
 export function spawnBenchServer(kind, home, nodeOptions = []) {
   const log = openSync(join(home, 'server.log'), 'a');
-  const [command, args] = commandLine(kind, join(home, 'zoo.cfg'), nodeOptions);
-  const child = spawnTied(command, args, ['ignore', log, log]);
+  const [command, args] = buildCommandLine(kind, join(home, 'zoo.cfg'), nodeOptions);
+  const child = spawnTrackedProcess(command, args, ['ignore', log, log]);
   closeSync(log);
   return {
     pid: child.pid ?? 0,
@@ -57,7 +57,7 @@ export function spawnBenchServer(kind, home, nodeOptions = []) {
      * Returns the CPU time that all threads of the server have used so far, in µs. Other programs do not affect this
      * value.
      */
-    cpuMicros: () => cpuMicros(child.pid ?? 0),
+    cpuMicros: () => readCpuMicros(child.pid ?? 0),
     /** @param {NodeJS.Signals} [signal] */
     async stop(signal = 'SIGKILL') {
       if (child.exitCode !== null || child.signalCode !== null) return;
@@ -74,11 +74,11 @@ export function spawnBenchServer(kind, home, nodeOptions = []) {
  * @param {number} port
  * @returns {Promise<string | null>}
  */
-export function modeOf(port) {
+export function queryServerMode(port) {
   return new Promise((resolve) => {
     let text = '';
-    const socket = connect({ host, port });
-    socket.setTimeout(ANSWER_MS, () => socket.destroy());
+    const socket = connect({ host: LOOPBACK_HOST, port });
+    socket.setTimeout(REPLY_TIMEOUT_MS, () => socket.destroy());
     socket.on('connect', () => socket.write('srvr'));
     socket.on('data', (chunk) => (text += chunk.toString('utf8')));
     socket.on('error', () => {});
@@ -93,17 +93,17 @@ export function modeOf(port) {
  * @param {readonly string[]} [nodeOptions] Node.js options for a Zooscope server.
  */
 export async function startBenchServer(kind, name, nodeOptions = []) {
-  const home = join(workDirectory, name);
+  const home = join(tempWorkDirectory, name);
   rmSync(home, { recursive: true, force: true });
   mkdirSync(home, { recursive: true });
-  const port = await freePort();
+  const port = await findFreePort();
   writeFileSync(
     join(home, 'zoo.cfg'),
     [
       'tickTime=2000',
       `dataDir=${join(home, 'data')}`,
       `clientPort=${port}`,
-      `clientPortAddress=${host}`,
+      `clientPortAddress=${LOOPBACK_HOST}`,
       'maxClientCnxns=0',
       'admin.enableServer=false',
       '4lw.commands.whitelist=*',
@@ -122,8 +122,8 @@ export async function restartBenchServer({ kind, home, port }, nodeOptions = [])
   const beganMs = performance.now();
   const server = spawnBenchServer(kind, home, nodeOptions);
   const deadline = beganMs + 40_000;
-  while ((await modeOf(port)) === null) {
-    if (performance.now() > deadline) throw new Error(logOf(home).slice(-3000));
+  while ((await queryServerMode(port)) === null) {
+    if (performance.now() > deadline) throw new Error(readServerLog(home).slice(-3000));
     await sleep(5);
   }
   return { ...server, kind, port, home, firstAnswerMs: performance.now() - beganMs };

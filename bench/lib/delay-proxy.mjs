@@ -9,12 +9,12 @@ import { connect, createServer } from 'node:net';
 export async function startDelayProxy(upstreamPort, oneWayMs) {
   /** @type {Set<import('node:net').Socket>} */
   const sockets = new Set();
-  const server = createServer((near) => {
-    const far = connect({ host: '127.0.0.1', port: upstreamPort, noDelay: true });
-    near.setNoDelay(true);
+  const server = createServer((downstream) => {
+    const upstream = connect({ host: '127.0.0.1', port: upstreamPort, noDelay: true });
+    downstream.setNoDelay(true);
     for (const [from, to] of /** @type {const} */ ([
-      [near, far],
-      [far, near],
+      [downstream, upstream],
+      [upstream, downstream],
     ])) {
       sockets.add(from);
       from.on('data', (chunk) => setTimeout(() => to.writable && to.write(chunk), oneWayMs));

@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import WebSocket from 'ws';
-import { host } from '../../scripts/golden/launch.mjs';
+import { LOOPBACK_HOST } from '../../scripts/golden/launch.mjs';
 
 const run = promisify(execFile);
 
@@ -10,7 +10,7 @@ const run = promisify(execFile);
  * Returns the size in bytes of the live objects of a Java process.
  * @param {number} pid
  */
-export async function javaLiveBytes(pid) {
+export async function measureJavaLiveBytes(pid) {
   await run('jcmd', [String(pid), 'GC.run']);
   const { stdout } = await run('jstat', ['-gc', String(pid)]);
   const [names = [], values = []] = stdout
@@ -25,9 +25,9 @@ export async function javaLiveBytes(pid) {
  * Returns the size in bytes of the live objects and buffers of a Node process that was started with `--inspect`.
  * @param {number} port The port of the inspector.
  */
-export async function nodeLiveBytes(port) {
+export async function measureNodeLiveBytes(port) {
   const [target] = /** @type {{ webSocketDebuggerUrl: string }[]} */ (
-    await (await fetch(`http://${host}:${port}/json/list`)).json()
+    await (await fetch(`http://${LOOPBACK_HOST}:${port}/json/list`)).json()
   );
   const socket = new WebSocket(target?.webSocketDebuggerUrl ?? '');
   await new Promise((resolve, reject) => socket.once('open', resolve).once('error', reject));
@@ -37,13 +37,13 @@ export async function nodeLiveBytes(port) {
     new Promise((resolve) => {
       const id = ++calls;
       /** @param {import('ws').RawData} data */
-      const take = (data) => {
+      const onMessage = (data) => {
         const message = JSON.parse(String(data));
         if (message.id !== id) return;
-        socket.off('message', take);
+        socket.off('message', onMessage);
         resolve(message.result);
       };
-      socket.on('message', take);
+      socket.on('message', onMessage);
       socket.send(JSON.stringify({ id, method, params }));
     });
   await call('HeapProfiler.collectGarbage');

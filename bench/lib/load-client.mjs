@@ -4,8 +4,8 @@
  */
 import { connect } from 'node:net';
 import { once } from 'node:events';
-import { connectPayload, int } from '../../scripts/golden/raw.mjs';
-import { LOADS, PARENT } from './loads.mjs';
+import { encodeConnectRequest, encodeInt } from '../../scripts/golden/raw.mjs';
+import { LOAD_KINDS, LOAD_PARENT_PATH } from './loads.mjs';
 
 /**
  * @typedef {object} Load
@@ -25,7 +25,7 @@ import { LOADS, PARENT } from './loads.mjs';
 /** @type {Load} */
 const load = JSON.parse(process.argv[2] ?? '{}');
 const data = Buffer.alloc(load.dataBytes, 'd');
-const kind = /** @type {import('./loads.mjs').LoadKind} */ (LOADS[load.kind]);
+const kind = /** @type {import('./loads.mjs').LoadKind} */ (LOAD_KINDS[load.kind]);
 /**
  * The frames are cached, so that the client does not become the bottleneck.
  * @type {Buffer[]}
@@ -44,28 +44,28 @@ const latencies = [];
  * Builds a request frame with a placeholder for the xid.
  * @param {string} name
  */
-function frameFor(name) {
-  const [type, body] = kind.request(`${PARENT}/${name}`, data);
-  return Buffer.concat([int(body.length + 8), int(0), int(type), body]);
+function buildFrame(name) {
+  const [type, body] = kind.request(`${LOAD_PARENT_PATH}/${name}`, data);
+  return Buffer.concat([encodeInt(body.length + 8), encodeInt(0), encodeInt(type), body]);
 }
 
 /** @param {number} n The index of the request within the whole run. */
 const request = (n) =>
   kind.ownNodes === true
-    ? frameFor(`${load.prefix}${n}`)
-    : (framesByNode[n % load.nodes] ??= frameFor(String(n % load.nodes)));
+    ? buildFrame(`${load.prefix}${n}`)
+    : (framesByNode[n % load.nodes] ??= buildFrame(String(n % load.nodes)));
 
 class Connection {
   #socket;
   /** @type {Buffer} */
-  #held = Buffer.alloc(0);
-  #welcomed = false;
+  #buffered = Buffer.alloc(0);
+  #isHandshakeDone = false;
   #xid = 0;
   /**
    * The send time of each request, oldest first. The outstanding requests start at index `#first`.
    * @type {number[]}
    */
-  #sent = [];
+  #sendTimes = [];
   #first = 0;
 
   /** @param {number} port */
@@ -80,10 +80,10 @@ class Connection {
       throw error;
     });
     await once(this.#socket, 'connect');
-    const payload = connectPayload({ timeoutMs: 30_000 });
-    this.#socket.write(Buffer.concat([int(payload.length), payload]));
-    this.#socket.on('data', (chunk) => this.#take(chunk));
-    while (!this.#welcomed) await new Promise((resolve) => setImmediate(resolve));
+    const payload = encodeConnectRequest({ timeoutMs: 30_000 });
+    this.#socket.write(Buffer.concat([encodeInt(payload.length), payload]));
+    this.#socket.on('data', (chunk) => this.#onData(chunk));
+    while (!this.#isHandshakeDone) await new Promise((resolve) => setImmediate(resolve));
   }
 
   begin() {
@@ -103,26 +103,26 @@ class Connection {
       const frame = request(started++);
       frame.writeInt32BE(++this.#xid, 4);
       frames.push(frame);
-      this.#sent.push(performance.now());
+      this.#sendTimes.push(performance.now());
     }
     if (frames.length > 0) this.#socket.write(Buffer.concat(frames));
-    else if (this.#first === this.#sent.length) this.onIdle?.();
+    else if (this.#first === this.#sendTimes.length) this.onIdle?.();
   }
 
   /** @param {Buffer} chunk */
-  #take(chunk) {
-    this.#held = this.#held.length === 0 ? chunk : Buffer.concat([this.#held, chunk]);
+  #onData(chunk) {
+    this.#buffered = this.#buffered.length === 0 ? chunk : Buffer.concat([this.#buffered, chunk]);
     let at = 0;
     let count = 0;
     const now = performance.now();
-    while (this.#held.length - at >= 4) {
-      const length = this.#held.readInt32BE(at);
-      if (this.#held.length - at < 4 + length) break;
-      if (!this.#welcomed) this.#welcomed = true;
+    while (this.#buffered.length - at >= 4) {
+      const length = this.#buffered.readInt32BE(at);
+      if (this.#buffered.length - at < 4 + length) break;
+      if (!this.#isHandshakeDone) this.#isHandshakeDone = true;
       else {
-        if (this.#held.readInt32BE(at + 16) !== (kind.answer ?? 0)) refused++;
+        if (this.#buffered.readInt32BE(at + 16) !== (kind.answer ?? 0)) refused++;
         if (measuring) {
-          latencies.push(now - /** @type {number} */ (this.#sent[this.#first]));
+          latencies.push(now - /** @type {number} */ (this.#sendTimes[this.#first]));
           answered++;
         }
         this.#first++;
@@ -130,9 +130,9 @@ class Connection {
       }
       at += 4 + length;
     }
-    this.#held = this.#held.subarray(at);
+    this.#buffered = this.#buffered.subarray(at);
     if (this.#first > 4096) {
-      this.#sent = this.#sent.slice(this.#first);
+      this.#sendTimes = this.#sendTimes.slice(this.#first);
       this.#first = 0;
     }
     if (count > 0) this.#send(count);
@@ -168,10 +168,10 @@ ending = load.seconds > 0;
 await done;
 const tookAllMs = load.seconds > 0 ? tookMs : performance.now() - beganMs;
 latencies.sort((a, b) => a - b);
-const share = (/** @type {number} */ part) =>
-  latencies[Math.min(latencies.length - 1, Math.floor(latencies.length * part))] ?? NaN;
+const percentile = (/** @type {number} */ fraction) =>
+  latencies[Math.min(latencies.length - 1, Math.floor(latencies.length * fraction))] ?? NaN;
 process.stdout.write(
-  `${JSON.stringify({ perSecond: (answered / tookAllMs) * 1000, p50: share(0.5), p99: share(0.99), refused, started })}\n`,
+  `${JSON.stringify({ perSecond: (answered / tookAllMs) * 1000, p50: percentile(0.5), p99: percentile(0.99), refused, started })}\n`,
 );
 if (load.linger === true) {
   process.stdin.resume();

@@ -1,16 +1,16 @@
 /** Runs the load generator once against a set of servers, and measures their CPU time. */
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
-import { host, spawnTied } from '../../scripts/golden/launch.mjs';
-import { createBody, op } from '../../scripts/golden/raw.mjs';
+import { LOOPBACK_HOST, spawnTrackedProcess } from '../../scripts/golden/launch.mjs';
+import { encodeCreateRequest, OpCode } from '../../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../../scripts/lib/pipelined-session.mjs';
-import { PARENT, WIDE, WIDE_NAMES } from './loads.mjs';
+import { LOAD_PARENT_PATH, WIDE_NODE_PATH, WIDE_NODE_CHILD_COUNT } from './loads.mjs';
 
-const CLIENT = fileURLToPath(new URL('load-client.mjs', import.meta.url));
+const LOAD_CLIENT_PATH = fileURLToPath(new URL('load-client.mjs', import.meta.url));
 const IN_FLIGHT = 8;
 const DATA_BYTES = 100;
 /** The number of znodes that reads and writes are spread over. */
-const NODES = 1000;
+const NODE_COUNT = 1000;
 let runs = 0;
 
 /**
@@ -26,20 +26,20 @@ let runs = 0;
  * @returns The client's measurements, the servers' CPU time per request in µs, and a function that ends a lingering
  *   client.
  */
-export async function runLoad(target, what) {
+export async function runLoad(target, overrides) {
   const load = {
-    host,
+    host: LOOPBACK_HOST,
     ports: target.ports,
     kind: 'get',
     connections: 1,
     inFlight: IN_FLIGHT,
-    nodes: NODES,
+    nodes: NODE_COUNT,
     dataBytes: DATA_BYTES,
     seconds: 1,
     prefix: `r${++runs}-`,
-    ...what,
+    ...overrides,
   };
-  const child = spawnTied(process.execPath, [CLIENT, JSON.stringify(load)], ['pipe', 'pipe', 'inherit']);
+  const child = spawnTrackedProcess(process.execPath, [LOAD_CLIENT_PATH, JSON.stringify(load)], ['pipe', 'pipe', 'inherit']);
   let out = '';
   const cpuBefore = target.cpuMicros();
   child.stdout?.setEncoding('utf8').on('data', (text) => (out += text));
@@ -65,11 +65,11 @@ export async function runLoad(target, what) {
  * Creates the znodes that the loads read and set, and the parent of the znodes that the loads create.
  * @param {Target} target
  */
-export async function plantNodes({ ports: [port = 0] }, dataBytes = DATA_BYTES) {
-  const session = await PipelinedSession.open(host, port);
+export async function createLoadNodes({ ports: [port = 0] }, dataBytes = DATA_BYTES) {
+  const session = await PipelinedSession.open(LOOPBACK_HOST, port);
   const names = (/** @type {string} */ start, /** @type {number} */ length) =>
     Array.from({ length }, (_, n) => `${start}${n}`);
-  const paths = [PARENT, WIDE, ...names(`${PARENT}/`, NODES), ...names(`${WIDE}/member-00000000`, WIDE_NAMES)];
-  for (const path of paths) await session.send(op.create, createBody(path, 'd'.repeat(dataBytes)));
+  const paths = [LOAD_PARENT_PATH, WIDE_NODE_PATH, ...names(`${LOAD_PARENT_PATH}/`, NODE_COUNT), ...names(`${WIDE_NODE_PATH}/member-00000000`, WIDE_NODE_CHILD_COUNT)];
+  for (const path of paths) await session.send(OpCode.create, encodeCreateRequest(path, 'd'.repeat(dataBytes)));
   await session.close();
 }

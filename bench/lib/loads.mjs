@@ -1,20 +1,20 @@
 /** The kinds of request that the load generator can send repeatedly. */
 import {
-  createBody,
-  multiBody,
-  op,
-  openAcl,
-  pathInt,
-  pathWatch,
-  setAclBody,
-  setDataBody,
-  string,
+  encodeCreateRequest,
+  encodeMultiRequest,
+  OpCode,
+  OPEN_ACL,
+  encodePathAndInt,
+  encodePathAndWatch,
+  encodeSetAclRequest,
+  encodeSetDataRequest,
+  encodeString,
 } from '../../scripts/golden/raw.mjs';
 
-export const PARENT = '/bench';
+export const LOAD_PARENT_PATH = '/bench';
 /** The path of a znode that has `WIDE_NODE_CHILD_COUNT` children. */
-export const WIDE = '/wide';
-export const WIDE_NAMES = 100;
+export const WIDE_NODE_PATH = '/wide';
+export const WIDE_NODE_CHILD_COUNT = 100;
 const NO_NODE = -101;
 const NODE_EXISTS = -110;
 
@@ -27,26 +27,26 @@ const NODE_EXISTS = -110;
  */
 
 /** @type {Readonly<Record<string, LoadKind>>} */
-export const LOADS = {
-  get: { request: (path) => [op.getData, pathWatch(path)] },
-  exists: { request: (path) => [op.exists, pathWatch(path)] },
-  missing: { request: (path) => [op.exists, pathWatch(`${path}/none`)], answer: NO_NODE },
-  children: { request: () => [op.getChildren2, pathWatch(WIDE)] },
-  getAcl: { request: (path) => [op.getACL, string(path)] },
-  sync: { request: (path) => [op.sync, string(path)] },
-  set: { request: (path, data) => [op.setData, setDataBody(path, data)] },
-  setAcl: { request: (path) => [op.setACL, setAclBody(path, openAcl)] },
+export const LOAD_KINDS = {
+  get: { request: (path) => [OpCode.getData, encodePathAndWatch(path)] },
+  exists: { request: (path) => [OpCode.exists, encodePathAndWatch(path)] },
+  missing: { request: (path) => [OpCode.exists, encodePathAndWatch(`${path}/none`)], answer: NO_NODE },
+  children: { request: () => [OpCode.getChildren2, encodePathAndWatch(WIDE_NODE_PATH)] },
+  getAcl: { request: (path) => [OpCode.getACL, encodeString(path)] },
+  sync: { request: (path) => [OpCode.sync, encodeString(path)] },
+  set: { request: (path, data) => [OpCode.setData, encodeSetDataRequest(path, data)] },
+  setAcl: { request: (path) => [OpCode.setACL, encodeSetAclRequest(path, OPEN_ACL)] },
   multi: {
     request: (path, data) => [
-      op.multi,
-      multiBody([
-        [op.check, pathInt(PARENT, 0)],
-        [op.setData, setDataBody(path, data)],
-        [op.setData, setDataBody(WIDE, data)],
+      OpCode.multi,
+      encodeMultiRequest([
+        [OpCode.check, encodePathAndInt(LOAD_PARENT_PATH, 0)],
+        [OpCode.setData, encodeSetDataRequest(path, data)],
+        [OpCode.setData, encodeSetDataRequest(WIDE_NODE_PATH, data)],
       ]),
     ],
   },
-  refused: { request: (path, data) => [op.create, createBody(path, data)], answer: NODE_EXISTS },
-  delete: { request: (path) => [op.delete, pathInt(path, -1)], ownNodes: true },
-  create: { request: (path, data) => [op.create, createBody(path, data)], ownNodes: true },
+  refused: { request: (path, data) => [OpCode.create, encodeCreateRequest(path, data)], answer: NODE_EXISTS },
+  delete: { request: (path) => [OpCode.delete, encodePathAndInt(path, -1)], ownNodes: true },
+  create: { request: (path, data) => [OpCode.create, encodeCreateRequest(path, data)], ownNodes: true },
 };

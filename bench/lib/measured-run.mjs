@@ -1,9 +1,9 @@
 /** Runs a program to completion and measures its wall time, CPU time and peak memory. */
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { spawnTied } from '../../scripts/golden/launch.mjs';
+import { spawnTrackedProcess } from '../../scripts/golden/launch.mjs';
 
-const LOOK_MS = 20;
+const SAMPLE_INTERVAL_MS = 20;
 /** USER_HZ is 100 on all Linux systems. */
 const MICROS_PER_TICK = 10_000;
 
@@ -11,7 +11,7 @@ const MICROS_PER_TICK = 10_000;
  * Returns the peak resident memory of a process in bytes.
  * @param {number} pid
  */
-function peakBytes(pid) {
+function readPeakBytes(pid) {
   try {
     return Number(/VmHWM:\s+(\d+) kB/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0) * 1024;
   } catch {
@@ -23,7 +23,7 @@ function peakBytes(pid) {
  * Returns the CPU time of all threads of a process, with a resolution of 10 ms. Returns 0 if the process has exited.
  * @param {number} pid
  */
-export function cpuMicros(pid) {
+export function readCpuMicros(pid) {
   try {
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];
     return (Number(fields[11]) + Number(fields[12])) * MICROS_PER_TICK;
@@ -38,17 +38,17 @@ export function cpuMicros(pid) {
  * @returns {Promise<{ ms: number, peak: number, micros: number }>}
  * @throws Error if the program exits with a code other than 0.
  */
-export async function measuredRun(command, args) {
+export async function runAndMeasure(command, args) {
   const beganMs = performance.now();
-  const child = spawnTied(command, args, ['ignore', 'ignore', 'pipe']);
+  const child = spawnTrackedProcess(command, args, ['ignore', 'ignore', 'pipe']);
   let err = '';
   child.stderr?.setEncoding('utf8').on('data', (text) => (err = (err + text).slice(-4000)));
   let peak = 0;
   let micros = 0;
   const timer = setInterval(() => {
-    peak = Math.max(peak, peakBytes(child.pid ?? 0));
-    micros = Math.max(micros, cpuMicros(child.pid ?? 0));
-  }, LOOK_MS);
+    peak = Math.max(peak, readPeakBytes(child.pid ?? 0));
+    micros = Math.max(micros, readCpuMicros(child.pid ?? 0));
+  }, SAMPLE_INTERVAL_MS);
   const [code] = await once(child, 'exit');
   clearInterval(timer);
   if (code !== 0) throw new Error(`${command} ${args.join(' ')} ended with ${code}:\n${err}`);

@@ -7,36 +7,36 @@ import { EventEmitter, once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { browserCommand } from './app.mjs';
+import { getBrowserCommand } from './app.mjs';
 
 /**
  * Returns a function that sends DevTools protocol calls over the pipes of a browser process.
  * @param {import('node:child_process').ChildProcess} browser
  */
-function devTools(browser) {
+function createDevToolsClient(browser) {
   const [toBrowser, fromBrowser] = /** @type {import('node:stream').Duplex[]} */ (browser.stdio.slice(3));
-  const answers = new EventEmitter();
+  const replies = new EventEmitter();
   let lastId = 0;
-  let held = '';
+  let buffered = '';
   fromBrowser?.setEncoding('utf8').on('data', (text) => {
-    const messages = (held + text).split('\0');
-    held = messages.pop() ?? '';
-    for (const message of messages.map((each) => JSON.parse(each))) answers.emit(String(message.id), message);
+    const messages = (buffered + text).split('\0');
+    buffered = messages.pop() ?? '';
+    for (const message of messages.map((each) => JSON.parse(each))) replies.emit(String(message.id), message);
   });
   /** @param {string} method @param {object} params @param {string} [sessionId] */
   return async (method, params, sessionId) => {
     toBrowser?.write(`${JSON.stringify({ id: ++lastId, method, params, sessionId })}\0`);
-    const [{ result, error }] = await once(answers, String(lastId));
+    const [{ result, error }] = await once(replies, String(lastId));
     if (error !== undefined) throw new Error(`${method}: ${error.message}`);
     return result;
   };
 }
 
 /** Launches headless Chromium with a new profile. The browser can reach only the local machine. */
-export async function launchPlainTab() {
-  const { executablePath, args } = browserCommand();
+export async function launchUninstrumentedTab() {
+  const { executablePath, args } = getBrowserCommand();
   const profile = mkdtempSync(join(tmpdir(), 'zooscope-bench-'));
-  const own = [
+  const extraArgs = [
     '--headless',
     '--remote-debugging-pipe',
     `--user-data-dir=${profile}`,
@@ -47,8 +47,8 @@ export async function launchPlainTab() {
     '--no-proxy-server',
     '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
   ];
-  const browser = spawn(executablePath, [...args, ...own], { stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'] });
-  const send = devTools(browser);
+  const browser = spawn(executablePath, [...args, ...extraArgs], { stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'] });
+  const send = createDevToolsClient(browser);
   const { targetId } = await send('Target.createTarget', { url: 'about:blank' });
   const { sessionId } = await send('Target.attachToTarget', { targetId, flatten: true });
   /** @param {string} method @param {object} params */
@@ -71,9 +71,9 @@ export async function launchPlainTab() {
       return result.value;
     },
     async close() {
-      const gone = once(browser, 'exit');
+      const exited = once(browser, 'exit');
       void send('Browser.close', {});
-      await gone;
+      await exited;
       rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
     },
   };

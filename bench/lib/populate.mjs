@@ -4,39 +4,39 @@
  */
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { connectPayload, createBody, int, multiBody } from '../../scripts/golden/raw.mjs';
+import { encodeConnectRequest, encodeCreateRequest, encodeInt, encodeMultiRequest } from '../../scripts/golden/raw.mjs';
 
 const CREATE = 1;
 const GET_CHILDREN2 = 12;
 const MULTI = 14;
 const CLOSE_SESSION = -11;
-const BATCH = 1000;
+const BATCH_SIZE = 1000;
 
 /**
  * @param {number} port The port of a server on the loopback interface.
  * @param {string} parent The path of the znode to create.
  * @param {number} children The number of children, which are named child-00000000, child-00000001 and so on.
  */
-export async function makeWideNode(port, parent, children) {
+export async function createWideNode(port, parent, children) {
   const socket = connect({ host: '127.0.0.1', port, noDelay: true });
   await once(socket, 'connect');
-  const replies = frames(socket);
-  const send = (/** @type {Uint8Array} */ payload) => socket.write(Buffer.concat([int(payload.length), payload]));
-  send(connectPayload());
+  const replies = readFrames(socket);
+  const send = (/** @type {Uint8Array} */ payload) => socket.write(Buffer.concat([encodeInt(payload.length), payload]));
+  send(encodeConnectRequest());
   await replies.next();
   let xid = 0;
   const request = async (/** @type {number} */ type, /** @type {Uint8Array} */ body) => {
-    send(Buffer.concat([int(++xid), int(type), body]));
+    send(Buffer.concat([encodeInt(++xid), encodeInt(type), body]));
     const reply = (await replies.next()).value;
     if (reply === undefined || reply.readInt32BE(12) !== 0) throw new Error(`request ${type} failed`);
   };
-  await request(CREATE, createBody(parent));
-  for (let at = 0; at < children; at += BATCH) {
-    const parts = [];
-    for (let n = at; n < Math.min(at + BATCH, children); n++) {
-      parts.push(/** @type {const} */ ([CREATE, createBody(`${parent}/child-${String(n).padStart(8, '0')}`)]));
+  await request(CREATE, encodeCreateRequest(parent));
+  for (let at = 0; at < children; at += BATCH_SIZE) {
+    const operations = [];
+    for (let n = at; n < Math.min(at + BATCH_SIZE, children); n++) {
+      operations.push(/** @type {const} */ ([CREATE, encodeCreateRequest(`${parent}/child-${String(n).padStart(8, '0')}`)]));
     }
-    await request(MULTI, multiBody(parts));
+    await request(MULTI, encodeMultiRequest(operations));
   }
   await request(CLOSE_SESSION, Buffer.alloc(0));
   socket.destroy();
@@ -48,39 +48,39 @@ export async function makeWideNode(port, parent, children) {
  * @param {number} port @param {string} path
  * @returns {Promise<number>} The time in milliseconds.
  */
-export async function bareListingMs(port, path) {
+export async function measureRawListingMs(port, path) {
   const socket = connect({ host: '127.0.0.1', port, noDelay: true });
   const exchange = (/** @type {Uint8Array} */ payload) =>
     new Promise((resolve, reject) => {
       /** @type {number | undefined} */
-      let left;
+      let remaining;
       socket
         .removeAllListeners('data')
         .once('error', reject)
         .on('data', (/** @type {Buffer} */ chunk) => {
-          left = (left ?? 4 + chunk.readInt32BE(0)) - chunk.length;
-          if (left === 0) resolve(undefined);
+          remaining = (remaining ?? 4 + chunk.readInt32BE(0)) - chunk.length;
+          if (remaining === 0) resolve(undefined);
         });
-      socket.write(Buffer.concat([int(payload.length), payload]));
+      socket.write(Buffer.concat([encodeInt(payload.length), payload]));
     });
-  await exchange(connectPayload());
+  await exchange(encodeConnectRequest());
   const beganMs = performance.now();
-  await exchange(Buffer.concat([int(1), int(GET_CHILDREN2), int(path.length), Buffer.from(path), Buffer.of(0)]));
+  await exchange(Buffer.concat([encodeInt(1), encodeInt(GET_CHILDREN2), encodeInt(path.length), Buffer.from(path), Buffer.of(0)]));
   const ms = performance.now() - beganMs;
-  await exchange(Buffer.concat([int(2), int(CLOSE_SESSION)]));
+  await exchange(Buffer.concat([encodeInt(2), encodeInt(CLOSE_SESSION)]));
   socket.destroy();
   return ms;
 }
 
 /** @param {import('node:net').Socket} socket @returns {AsyncGenerator<Buffer, undefined>} */
-async function* frames(socket) {
-  let held = Buffer.alloc(0);
+async function* readFrames(socket) {
+  let buffered = Buffer.alloc(0);
   for await (const chunk of socket) {
-    held = Buffer.concat([held, chunk]);
-    while (held.length >= 4 && held.length >= 4 + held.readInt32BE(0)) {
-      const end = 4 + held.readInt32BE(0);
-      yield held.subarray(4, end);
-      held = held.subarray(end);
+    buffered = Buffer.concat([buffered, chunk]);
+    while (buffered.length >= 4 && buffered.length >= 4 + buffered.readInt32BE(0)) {
+      const end = 4 + buffered.readInt32BE(0);
+      yield buffered.subarray(4, end);
+      buffered = buffered.subarray(end);
     }
   }
   return undefined;

@@ -1,6 +1,6 @@
 /** Measures the latency that another client of the server sees. It repeats one read, one write and a short pause. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { createBody, op, pathWatch, setDataBody } from '../../scripts/golden/raw.mjs';
+import { encodeCreateRequest, OpCode, encodePathAndWatch, encodeSetDataRequest } from '../../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../../scripts/lib/pipelined-session.mjs';
 
 const PAUSE_MS = 20;
@@ -10,25 +10,25 @@ const quantile = (list, share) =>
   [...list].sort((a, b) => a - b)[Math.min(list.length - 1, Math.floor(list.length * share))] ?? NaN;
 
 /** @param {string} host @param {number} port */
-export async function startProbe(host, port) {
+export async function startLatencyProbe(host, port) {
   const path = '/bench-probe';
   const session = await PipelinedSession.open(host, port);
-  await session.send(op.create, createBody(path, 'x'));
-  await session.settle();
+  await session.send(OpCode.create, encodeCreateRequest(path, 'x'));
+  await session.waitForReplies();
   /** @type {{ read: number[], write: number[] }} */
   let times = { read: [], write: [] };
   let ended = false;
-  const ask = async (/** @type {number[]} */ into, /** @type {number} */ type, /** @type {Uint8Array} */ body) => {
+  const timeRequest = async (/** @type {number[]} */ into, /** @type {number} */ type, /** @type {Uint8Array} */ body) => {
     const beganMs = performance.now();
     await session.send(type, body);
-    await session.settle();
+    await session.waitForReplies();
     into.push(performance.now() - beganMs);
   };
   const running = (async () => {
     while (!ended) {
       const now = times;
-      await ask(now.read, op.getData, pathWatch(path));
-      await ask(now.write, op.setData, setDataBody(path, 'y'));
+      await timeRequest(now.read, OpCode.getData, encodePathAndWatch(path));
+      await timeRequest(now.write, OpCode.setData, encodeSetDataRequest(path, 'y'));
       await delay(PAUSE_MS);
     }
   })();

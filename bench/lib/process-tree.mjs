@@ -8,18 +8,18 @@ const TICK_MS = 10;
  * The ids of processes that are not descendants. They are skipped in later scans.
  * @type {Set<number>}
  */
-const strangers = new Set();
+const unrelatedPids = new Set();
 
 /**
  * @returns {{ pid: number, command: string, cpuMs: number }[]} The descendant processes, each with the CPU time it has
  *   used so far.
  */
-export function descendants() {
-  const own = new Set([process.pid]);
+export function listDescendantProcesses() {
+  const ownPids = new Set([process.pid]);
   const found = [];
   for (const pid of readdirSync('/proc')
     .map(Number)
-    .filter((each) => each > 0 && !strangers.has(each))) {
+    .filter((each) => each > 0 && !unrelatedPids.has(each))) {
     try {
       const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
         .replace(/^.*\) /s, '')
@@ -28,14 +28,14 @@ export function descendants() {
       const parent = fields[1] ?? 0;
       const user = fields[11] ?? 0;
       const system = fields[12] ?? 0;
-      if (own.has(parent)) {
-        own.add(pid);
+      if (ownPids.has(parent)) {
+        ownPids.add(pid);
         found.push({
           pid,
           command: readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' '),
           cpuMs: (user + system) * TICK_MS,
         });
-      } else strangers.add(pid);
+      } else unrelatedPids.add(pid);
     } catch {
       // The process exited during the scan.
     }

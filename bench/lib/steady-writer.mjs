@@ -4,20 +4,20 @@
  */
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { host, sleep } from '../../scripts/golden/launch.mjs';
-import { framesOf } from '../../scripts/golden/recorder.mjs';
-import { connectPayload, int, op, setDataBody } from '../../scripts/golden/raw.mjs';
+import { LOOPBACK_HOST, sleep } from '../../scripts/golden/launch.mjs';
+import { createFrameSplitter } from '../../scripts/golden/recorder.mjs';
+import { encodeConnectRequest, encodeInt, OpCode, encodeSetDataRequest } from '../../scripts/golden/raw.mjs';
 
 const PAUSE_MS = 2;
-const TRY_EVERY_MS = 5;
+const RETRY_INTERVAL_MS = 5;
 /** Apache's server sometimes never answers a connection that it accepted during startup. */
-const WELCOME_WITHIN_MS = 250;
-const ANSWER_WITHIN_MS = 1_000;
-const WRITE = Buffer.concat([int(1), int(op.setData), setDataBody('/', 'x')]);
+const HANDSHAKE_TIMEOUT_MS = 250;
+const REPLY_TIMEOUT_MS = 1_000;
+const WRITE = Buffer.concat([encodeInt(1), encodeInt(OpCode.setData), encodeSetDataRequest('/', 'x')]);
 
-export class SteadyWriter {
+export class ContinuousWriter {
   #ports;
-  #at;
+  #nextServerIndex;
   #ended = false;
   #sessionId = 0n;
   /** @type {Buffer} */
@@ -37,7 +37,7 @@ export class SteadyWriter {
    */
   constructor(ports, first) {
     this.#ports = ports;
-    this.#at = first;
+    this.#nextServerIndex = first;
     this.#running = this.#run();
   }
 
@@ -46,7 +46,7 @@ export class SteadyWriter {
    * Both times are `performance.now()` values.
    * @param {number} after @returns {Promise<number>}
    */
-  written(after) {
+  waitForWrite(after) {
     return new Promise((resolve) => this.#waiting.push({ after, resolve }));
   }
 
@@ -57,10 +57,10 @@ export class SteadyWriter {
 
   async #run() {
     while (!this.#ended) {
-      const port = /** @type {number} */ (this.#ports[this.#at++ % this.#ports.length]);
-      await this.#session(port);
+      const port = /** @type {number} */ (this.#ports[this.#nextServerIndex++ % this.#ports.length]);
+      await this.#writeUntilDisconnected(port);
       this.port = null;
-      await sleep(TRY_EVERY_MS);
+      await sleep(RETRY_INTERVAL_MS);
     }
   }
 
@@ -68,37 +68,37 @@ export class SteadyWriter {
    * Connects to one server and writes until the connection closes.
    * @param {number} port
    */
-  async #session(port) {
-    const socket = connect({ host, port, noDelay: true });
+  async #writeUntilDisconnected(port) {
+    const socket = connect({ host: LOOPBACK_HOST, port, noDelay: true });
     const closed = once(socket, 'close').then(
       () => null,
       () => null,
     );
     socket.on('error', () => undefined);
     /** @type {(frame: Buffer) => void} */
-    let take = () => undefined;
+    let onFrame = () => undefined;
     socket.on(
       'data',
-      framesOf((frame) => take(frame)),
+      createFrameSplitter((frame) => onFrame(frame)),
     );
-    const ask = (/** @type {Uint8Array} */ payload, /** @type {number} */ withinMs) => {
-      const answer = /** @type {Promise<Buffer>} */ (new Promise((resolve) => (take = resolve)));
-      socket.write(Buffer.concat([int(payload.length), payload]));
-      socket.setTimeout(withinMs, () => socket.destroy());
+    const sendAndWait = (/** @type {Uint8Array} */ payload, /** @type {number} */ timeoutMs) => {
+      const answer = /** @type {Promise<Buffer>} */ (new Promise((resolve) => (onFrame = resolve)));
+      socket.write(Buffer.concat([encodeInt(payload.length), payload]));
+      socket.setTimeout(timeoutMs, () => socket.destroy());
       return Promise.race([answer, closed]);
     };
-    const hello = connectPayload({ timeoutMs: 30_000, sessionId: this.#sessionId, password: this.#password });
-    const welcome = await ask(hello, WELCOME_WITHIN_MS);
-    if (welcome !== null) {
-      this.#sessionId = welcome.readBigInt64BE(8);
-      this.#password = Buffer.from(welcome.subarray(20, 36));
+    const connectRequest = encodeConnectRequest({ timeoutMs: 30_000, sessionId: this.#sessionId, password: this.#password });
+    const connectResponse = await sendAndWait(connectRequest, HANDSHAKE_TIMEOUT_MS);
+    if (connectResponse !== null) {
+      this.#sessionId = connectResponse.readBigInt64BE(8);
+      this.#password = Buffer.from(connectResponse.subarray(20, 36));
       this.port = port;
     }
-    for (let fine = welcome !== null; fine && !this.#ended;) {
+    for (let isOk = connectResponse !== null; isOk && !this.#ended;) {
       const sentMs = performance.now();
-      const reply = await ask(WRITE, ANSWER_WITHIN_MS);
-      fine = reply !== null && reply.readInt32BE(12) === 0;
-      if (fine) this.#tell(sentMs);
+      const reply = await sendAndWait(WRITE, REPLY_TIMEOUT_MS);
+      isOk = reply !== null && reply.readInt32BE(12) === 0;
+      if (isOk) this.#notifyWaiters(sentMs);
       await sleep(PAUSE_MS);
     }
     socket.destroy();
@@ -106,7 +106,7 @@ export class SteadyWriter {
   }
 
   /** @param {number} sentMs */
-  #tell(sentMs) {
+  #notifyWaiters(sentMs) {
     const nowMs = performance.now();
     this.#waiting = this.#waiting.filter(({ after, resolve }) => {
       if (sentMs < after) return true;

@@ -4,7 +4,7 @@
 export const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? NaN;
 
 /** @param {number | undefined} ours @param {number | undefined} apache */
-export const ratio = (ours, apache) => ((ours ?? NaN) / (apache ?? NaN)).toFixed(2);
+export const formatRatio = (ours, apache) => ((ours ?? NaN) / (apache ?? NaN)).toFixed(2);
 
 /**
  * Prints the rows with aligned columns. The first row is the header.

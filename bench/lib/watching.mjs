@@ -3,16 +3,16 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { cleanUp, host, spawnTied } from '../../scripts/golden/launch.mjs';
+import { cleanUpProcessesAndFiles, LOOPBACK_HOST, spawnTrackedProcess } from '../../scripts/golden/launch.mjs';
 
 // Stop the child processes however the benchmark exits.
-process.on('exit', cleanUp);
+process.on('exit', cleanUpProcessesAndFiles);
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
 
-export const CLI = fileURLToPath(new URL('../../out/main/cli.js', import.meta.url));
+export const CLI_PATH = fileURLToPath(new URL('../../out/main/cli.js', import.meta.url));
 
 /** @param {readonly (number | undefined)[]} ports */
-export const hostsOf = (ports) => ports.map((port) => `${host}:${port}`).join(',');
+export const toConnectString = (ports) => ports.map((port) => `${LOOPBACK_HOST}:${port}`).join(',');
 
 /** @param {string} hosts @returns {Promise<import('../../src/core/client/api.ts').ZooKeeper>} */
 export const openSession = async (hosts) =>
@@ -21,8 +21,8 @@ export const openSession = async (hosts) =>
   });
 
 /** @param {readonly string[]} args @param {(line: Record<string, unknown>) => void} onLine */
-export function startWatch(args, onLine) {
-  const child = spawnTied(process.execPath, [CLI, 'watch', ...args, '--json'], ['ignore', 'pipe', 'inherit']);
+export function startHealthMonitor(args, onLine) {
+  const child = spawnTrackedProcess(process.execPath, [CLI_PATH, 'watch', ...args, '--json'], ['ignore', 'pipe', 'inherit']);
   createInterface({ input: /** @type {import('node:stream').Readable} */ (child.stdout) }).on('line', (line) =>
     onLine(JSON.parse(line)),
   );

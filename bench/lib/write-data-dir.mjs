@@ -7,13 +7,13 @@ import { join } from 'node:path';
 
 const VALUE_BYTES = 300;
 const TXNS_PER_LOG = 100_000;
-const PER_FOLDER = 1_000;
+const NODES_PER_PARENT = 1_000;
 const BEGIN_MS = Date.UTC(2026, 0, 1);
 /** The stride is a prime number, so that the transactions cycle through all znodes. */
 const STRIDE = 7_919;
 
 /** @param {number} node */
-export const pathOfNode = (node) => `/app-${Math.floor(node / PER_FOLDER)}/node-${node}`;
+export const getBenchNodePath = (node) => `/app-${Math.floor(node / NODES_PER_PARENT)}/node-${node}`;
 
 /** @param {Uint8Array} bytes */
 function adler32(bytes, start = 1) {
@@ -54,8 +54,8 @@ function writeSnapshot(folder, zxid, mzxids, versions) {
   [0x5a4b_534e, 2, -1, -1, 0, 0].forEach(int);
   node('', '');
   mzxids.forEach((mzxid, at) => {
-    if (at % PER_FOLDER === 0) node(`/app-${at / PER_FOLDER}`, '');
-    node(pathOfNode(at), valueAt(mzxid), mzxid, versions[at]);
+    if (at % NODES_PER_PARENT === 0) node(`/app-${at / NODES_PER_PARENT}`, '');
+    node(getBenchNodePath(at), valueAt(mzxid), mzxid, versions[at]);
   });
   text('/');
   flush();
@@ -69,7 +69,7 @@ function writeSnapshot(folder, zxid, mzxids, versions) {
  * @param {string} folder @param {number} nodes @param {number} logBytes
  * @returns {number} The last zxid.
  */
-export function writeDataDir(folder, nodes, logBytes) {
+export function writeLargeDataDir(folder, nodes, logBytes) {
   mkdirSync(folder, { recursive: true });
   const mzxids = new Uint32Array(nodes).fill(1);
   const versions = new Uint32Array(nodes);
@@ -77,13 +77,13 @@ export function writeDataDir(folder, nodes, logBytes) {
   const writeLog = () => {
     const file = openSync(join(folder, `log.${(zxid + 1).toString(16)}`), 'w');
     [0x5a4b_4c47, 2, 0, 0].forEach(int);
-    for (let left = TXNS_PER_LOG; left > 0; left--) {
+    for (let remaining = TXNS_PER_LOG; remaining > 0; remaining--) {
       const node = (++zxid * STRIDE) % nodes;
       const start = (end += 12);
       [0x0100_0000, zxid % 50, 0, 0, zxid].forEach(int);
       long(BEGIN_MS + zxid * 10);
       int(5);
-      [pathOfNode(node), valueAt(zxid)].forEach(text);
+      [getBenchNodePath(node), valueAt(zxid)].forEach(text);
       mzxids[node] = zxid;
       int((versions[node] = (versions[node] ?? 0) + 1));
       out.writeBigUInt64BE(BigInt(adler32(out.subarray(start, end))), start - 12);

@@ -5,9 +5,9 @@ import { build } from 'vite';
 
 /**
  * @param {object} options
- * @param {string} options.root the repository
- * @param {string} options.appDirectory receives the build
- * @param {import('vite').UserConfig} options.mainConfig the `main` section of the production build
+ * @param {string} options.root The repository root.
+ * @param {string} options.appDirectory The directory that receives the build.
+ * @param {import('vite').UserConfig} options.mainConfig The `main` section of the production build config.
  * @param {import('vite').Rolldown.WatcherOptions | null} [options.watch]
  */
 export function buildBackend({ root, appDirectory, mainConfig, watch = null }) {
@@ -42,12 +42,12 @@ export function buildBackend({ root, appDirectory, mainConfig, watch = null }) {
 }
 
 /**
- * Builds the backend, and builds it again whenever one of its source files changes, until this process exits.
+ * Builds the backend, and rebuilds it whenever one of its source files changes, until this process exits.
  *
  * @param {object} options
- * @param {string} options.root the repository
- * @param {string} options.appDirectory receives the build
- * @param {import('vite').UserConfig} options.mainConfig the `main` section of the production build
+ * @param {string} options.root The repository root.
+ * @param {string} options.appDirectory The directory that receives the build.
+ * @param {import('vite').UserConfig} options.mainConfig The `main` section of the production build config.
  * @param {() => void} options.onBuilt
  * @param {(message: string) => void} options.onError
  */
@@ -61,15 +61,15 @@ export async function watchBackend({ root, appDirectory, mainConfig, onBuilt, on
 }
 
 /**
- * Creates the layout of an installed package. The backend looks for its files next to the nearest package.json
- * (src/app/node/app-files.ts), so it starts its servers from this build and never touches the production build.
+ * Creates the layout of an installed package. The backend looks for its files next to the nearest package.json, so it
+ * starts its servers from this build and never touches the production build.
  *
  * @param {string} root
  * @param {string} appDirectory
  */
 function createAppDirectory(root, appDirectory) {
   rmSync(appDirectory, { recursive: true, force: true });
-  // The web host needs this folder, but it stays empty because Vite serves the view.
+  // The web host needs this folder, but it stays empty because Vite serves the UI.
   mkdirSync(join(appDirectory, 'out', 'renderer'), { recursive: true });
   for (const name of ['package.json', 'resources']) {
     cpSync(join(root, name), join(appDirectory, name), { recursive: true });

@@ -7,23 +7,25 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
-export const LOOPBACK = '127.0.0.1';
+export const LOOPBACK_ADDRESS = '127.0.0.1';
 
 /** The backend allows its own shutdown 12 seconds. A process that needs longer is stuck. */
 const STOP_TIMEOUT_MS = 15_000;
-/** The other ZOOSCOPE_ variables hold the contributor's real folders and passwords. */
+/**
+ * The backend inherits only these ZOOSCOPE_ variables. The others hold the contributor's real folders and passwords.
+ */
 const INHERITED_VARIABLES = ['ZOOSCOPE_LOG', 'ZOOSCOPE_SSH', 'ZOOSCOPE_SSH_CONFIG', 'ZOOSCOPE_KUBECTL'];
 
 /**
  * @typedef {object} BackendInstance
- * @property {string} id identifies this start of the backend, and is not secret
+ * @property {string} id Identifies this run of the backend. It is not a secret.
  * @property {number} port
  * @property {string} token
  */
 
-/** Emits `ready` with the BackendInstance after each start. */
+/** Manages the backend process. It emits `ready` with the BackendInstance after each start. */
 export class BackendProcess extends EventEmitter {
-  /** Null while the backend is not accepting requests. @type {BackendInstance | null} */
+  /** The running backend, or null while it is not accepting requests. @type {BackendInstance | null} */
   instance = null;
   #options;
   /** @type {import('node:child_process').ChildProcess | null} */
@@ -58,7 +60,7 @@ export class BackendProcess extends EventEmitter {
     return this.instance ?? (await once(this, 'ready'))[0];
   }
 
-  /** Stops the backend for good. The backend stops its ensemble before it exits. */
+  /** Stops the backend permanently. The backend stops its ensemble before it exits. */
   close() {
     this.#closed = true;
     this.#queue = this.#queue.then(() => this.#stop());
@@ -68,7 +70,7 @@ export class BackendProcess extends EventEmitter {
   #start() {
     const { appDirectory, dataDirectory, log } = this.#options;
     const preload = new URL('stop-with-parent.mjs', import.meta.url).href;
-    const command = [join(appDirectory, 'out', 'main', 'cli.js'), 'serve', '--host', LOOPBACK];
+    const command = [join(appDirectory, 'out', 'main', 'cli.js'), 'serve', '--host', LOOPBACK_ADDRESS];
     const options = ['--port', String(this.#port), ...selectLocalEnsemble(dataDirectory)];
     const child = spawn(process.execPath, ['--enable-source-maps', '--import', preload, ...command, ...options], {
       env: createEnvironment(dataDirectory),
@@ -149,6 +151,6 @@ function selectLocalEnsemble(dataDirectory) {
 function isPortFree(port) {
   return new Promise((resolve) => {
     const server = createServer().once('error', () => resolve(false));
-    server.listen(port, LOOPBACK, () => server.close(() => resolve(true)));
+    server.listen(port, LOOPBACK_ADDRESS, () => server.close(() => resolve(true)));
   });
 }

@@ -7,20 +7,20 @@ import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { request as httpRequest } from 'node:http';
 import { connect } from 'node:net';
 import { pipeline } from 'node:stream';
-import { LOOPBACK } from './backend-process.mjs';
+import { LOOPBACK_ADDRESS } from './backend-process.mjs';
 
 /** @typedef {import('node:http').IncomingMessage} IncomingMessage */
 /** @typedef {import('node:http').ServerResponse} ServerResponse */
 
 export class BackendProxy {
-  /** The backend has a new token after each restart. This one is valid for as long as the dev server runs. */
+  /** The dev server's own login token. Unlike the backend's token, it stays valid when the backend restarts. */
   token = randomBytes(32).toString('base64url');
   #backend;
   #paths;
 
   /**
    * @param {import('./backend-process.mjs').BackendProcess} backend
-   * @param {readonly string[]} paths the URL paths that belong to the backend
+   * @param {readonly string[]} paths The URL paths that are forwarded to the backend.
    */
   constructor(backend, paths) {
     this.#backend = backend;
@@ -49,7 +49,7 @@ export class BackendProxy {
     }
     const headers = Object.entries(translateHeaders(request, instance.port));
     const lines = headers.map(([name, value]) => `${name}: ${String(value)}\r\n`);
-    const upstream = connect({ host: LOOPBACK, port: instance.port, noDelay: true });
+    const upstream = connect({ host: LOOPBACK_ADDRESS, port: instance.port, noDelay: true });
     upstream.write(`GET ${request.url} HTTP/1.1\r\n${lines.join('')}\r\n`, 'latin1');
     upstream.write(head);
     pipeline(socket, upstream, socket, () => {
@@ -80,7 +80,7 @@ export class BackendProxy {
  */
 function forward(request, response, port, path, rewriteLocation = (location) => location) {
   const headers = translateHeaders(request, port);
-  const upstream = httpRequest({ host: LOOPBACK, port, path, method: request.method, headers, agent: false });
+  const upstream = httpRequest({ host: LOOPBACK_ADDRESS, port, path, method: request.method, headers, agent: false });
   upstream.on('response', (reply) => {
     if (reply.headers.location !== undefined) reply.headers.location = rewriteLocation(reply.headers.location);
     response.writeHead(reply.statusCode ?? 502, reply.headers);
@@ -95,8 +95,8 @@ function forward(request, response, port, path, rewriteLocation = (location) => 
 
 /** @param {IncomingMessage} request @param {number} backendPort */
 function translateHeaders({ headers, socket }, backendPort) {
-  const backendHost = `${LOOPBACK}:${backendPort}`;
-  const isOwnHost = [LOOPBACK, 'localhost'].some((name) => headers.host === `${name}:${socket.localPort}`);
+  const backendHost = `${LOOPBACK_ADDRESS}:${backendPort}`;
+  const isOwnHost = [LOOPBACK_ADDRESS, 'localhost'].some((name) => headers.host === `${name}:${socket.localPort}`);
   if (!isOwnHost) return headers;
   const isOwnOrigin = headers.origin === `http://${headers.host}`;
   return { ...headers, host: backendHost, ...(isOwnOrigin ? { origin: `http://${backendHost}` } : {}) };

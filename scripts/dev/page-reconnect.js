@@ -1,6 +1,6 @@
 /**
- * Runs in the page, before the view, under the dev server only. A restarted backend does not accept the page's old
- * cookie and key, so the page logs in again with the dev server's token. The token is stored like the view's key, in
+ * The dev server injects this script into the page, before the UI. A restarted backend does not accept the page's old
+ * cookie and key, so the page logs in again with the dev server's token. Like the key, the token is stored in
  * localStorage, because pages on other ports can read cookies.
  */
 const query = new URLSearchParams(location.search);

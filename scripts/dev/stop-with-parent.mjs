@@ -1,6 +1,6 @@
 /**
- * Preloaded into the dev server's backend. The backend shuts down when its IPC channel closes. Unlike a signal, this
- * allows a clean shutdown on Windows, and it also happens when the dev server is killed.
+ * This module is preloaded into the dev server's backend, and shuts it down when its IPC channel closes. Unlike a
+ * signal, this allows a clean shutdown on Windows, and it also works when the dev server is killed.
  */
 function stop() {
   const hasHandler = process.emit('SIGTERM', 'SIGTERM');

@@ -1,26 +1,26 @@
-/** Serves the view with Vite, using the options and security headers of the production build. */
+/** Serves the UI with Vite, using the options and security headers of the production build. */
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { createServer, normalizePath } from 'vite';
-import { LOOPBACK } from './backend-process.mjs';
+import { LOOPBACK_ADDRESS } from './backend-process.mjs';
 import { BackendProxy } from './backend-proxy.mjs';
 
 const PAGE_SCRIPT = join(import.meta.dirname, 'page-reconnect.js');
 
 /**
- * Starts the server. It runs until this process exits.
+ * Starts Vite's dev server, which runs until this process exits.
  *
  * @param {object} options
- * @param {string} options.root the repository
+ * @param {string} options.root The repository root.
  * @param {string} options.cacheDirectory
- * @param {import('vite').UserConfig} options.rendererConfig the `renderer` section of the production build
+ * @param {import('vite').UserConfig} options.rendererConfig The `renderer` section of the production build config.
  * @param {Record<string, string>} options.headers
  * @param {readonly string[]} options.backendPaths
- * @param {number} options.port if it is in use, Vite takes the next free port
+ * @param {number} options.port If this port is in use, Vite takes the next free one.
  * @param {import('./backend-process.mjs').BackendProcess} options.backend
- * @returns {Promise<string>} the URL that logs a browser in
+ * @returns {Promise<string>} The URL that logs a browser in.
  */
-export async function startViewServer({ root, cacheDirectory, rendererConfig, headers, backendPaths, port, backend }) {
+export async function startViteServer({ root, cacheDirectory, rendererConfig, headers, backendPaths, port, backend }) {
   const proxy = new BackendProxy(backend, backendPaths);
   const server = await createServer({
     ...rendererConfig,
@@ -29,7 +29,7 @@ export async function startViewServer({ root, cacheDirectory, rendererConfig, he
     cacheDir: cacheDirectory,
     plugins: [rendererConfig.plugins, createBackendPlugin(backend, proxy), omitSourceMaps(cacheDirectory)],
     server: {
-      host: LOOPBACK,
+      host: LOOPBACK_ADDRESS,
       port,
       headers,
       cors: false,
@@ -39,7 +39,7 @@ export async function startViewServer({ root, cacheDirectory, rendererConfig, he
   });
   await server.listen();
   const address = /** @type {import('node:net').AddressInfo} */ (server.httpServer?.address());
-  return `http://${LOOPBACK}:${address.port}/?token=${proxy.token}`;
+  return `http://${LOOPBACK_ADDRESS}:${address.port}/?token=${proxy.token}`;
 }
 
 /**

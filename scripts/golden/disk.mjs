@@ -1,16 +1,16 @@
 /**
- * Real files of a standalone server after the conversations: the transaction log, snapshots in all three forms, and
- * the tree they hold as kazoo saw it. In: the running server. Out: test/vectors/disk/.
+ * Saves the data files of the standalone server after the recorded scenarios to test/vectors/disk/: the transaction
+ * log, a snapshot in each of the three compression formats, and the tree as kazoo reads it.
  */
 import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fourLetterWord } from './launch.mjs';
-import { startKazoo } from './genuine.mjs';
-import { RawClient, createBody, op } from './raw.mjs';
+import { sendFourLetterCommand } from './launch.mjs';
+import { startKazooDriver } from './genuine.mjs';
+import { RawClient, encodeCreateRequest, OpCode } from './raw.mjs';
 
-const paddingKept = 64;
+const LOG_PADDING_BYTES = 64;
 
-const walkScript = `
+const WALK_SCRIPT = `
 def walk(path):
     data, stat = zk.get(path)
     acl, _ = zk.get_acls(path)
@@ -23,27 +23,27 @@ result = nodes
 `;
 
 /**
- * @param {Awaited<ReturnType<typeof import('./launch.mjs').startServer>>} server
- * @param {import('./recorder.mjs').Recorder} recorder
+ * @param {Awaited<ReturnType<typeof import('./launch.mjs').startApacheServer>>} server
+ * @param {import('./recorder.mjs').RecordingProxy} recorder
  * @param {string} target
  */
-export async function captureDisk(server, recorder, target) {
+export async function captureDataFiles(server, recorder, target) {
   const data = join(server.dataDir, 'version-2');
   rmSync(target, { recursive: true, force: true });
   mkdirSync(target, { recursive: true });
-  const first = readFileSync(join(data, 'snapshot.0'));
-  writeFileSync(join(target, 'empty-snapshot.0'), first);
+  const emptySnapshot = readFileSync(join(data, 'snapshot.0'));
+  writeFileSync(join(target, 'empty-snapshot.0'), emptySnapshot);
 
-  // A session that is still open, so that the files hold sessions and ephemerals.
-  const open = new RawClient(recorder);
-  await open.connect('session left open', { timeoutMs: 40_000 });
-  await open.ask('ephemeral left behind', op.create, createBody('/left-open', 'still here', 1));
-  const kazoo = await startKazoo({ port: server.port }, [['digest', 'super:admin']]);
-  const walked = await kazoo.run('walk', walkScript);
-  if (walked.error) throw new Error(`kazoo cannot walk the tree: ${walked.error.message}`);
-  const zxid = /^Zxid: (0x[0-9a-f]+)$/m.exec(await fourLetterWord(server.port, 'srvr'))?.[1];
-  const digests = (await fourLetterWord(server.port, 'hash')).trim();
-  const dump = await fourLetterWord(server.port, 'dump');
+  // Leave a session open so that the files contain sessions and ephemeral znodes.
+  const openSession = new RawClient(recorder);
+  await openSession.connect('session left open', { timeoutMs: 40_000 });
+  await openSession.request('ephemeral left behind', OpCode.create, encodeCreateRequest('/left-open', 'still here', 1));
+  const kazoo = await startKazooDriver({ port: server.port }, [['digest', 'super:admin']]);
+  const walkResult = await kazoo.run('walk', WALK_SCRIPT);
+  if (walkResult.error) throw new Error(`kazoo cannot walk the tree: ${walkResult.error.message}`);
+  const zxid = /^Zxid: (0x[0-9a-f]+)$/m.exec(await sendFourLetterCommand(server.port, 'srvr'))?.[1];
+  const digests = (await sendFourLetterCommand(server.port, 'hash')).trim();
+  const dump = await sendFourLetterCommand(server.port, 'dump');
   await server.kill();
   kazoo.kill();
 
@@ -51,14 +51,14 @@ export async function captureDisk(server, recorder, target) {
   for (const name of readdirSync(data)
     .filter((file) => file.startsWith('log.'))
     .sort()) {
-    const whole = readFileSync(join(data, name));
-    const { end, entries } = endOfLog(whole);
-    writeFileSync(join(target, name), whole.subarray(0, end + paddingKept));
+    const logBytes = readFileSync(join(data, name));
+    const { end, entries } = findEndOfLog(logBytes);
+    writeFileSync(join(target, name), logBytes.subarray(0, end + LOG_PADDING_BYTES));
     files.push({
       file: name,
       entries,
       bytes: end,
-      note: `real length ${whole.length}; cut to ${paddingKept} of its zero bytes`,
+      note: `real length ${logBytes.length}; cut to ${LOG_PADDING_BYTES} of its zero bytes`,
     });
   }
   for (const [method, option] of [
@@ -82,30 +82,30 @@ export async function captureDisk(server, recorder, target) {
     server: 'Apache ZooKeeper 3.8.0 (Debian), extendedTypesEnabled=true, enforceQuota=true',
     lastZxid: zxid,
     files: [{ file: 'empty-snapshot.0', note: 'of a new server; its real name is snapshot.0' }, ...files],
-    openSessions: openSessions(dump),
-    ephemerals: ephemerals(dump),
-    containers: walked.ok.map(pathOf).filter((/** @type {string} */ path) => /container$/.test(path)),
-    ttls: walked.ok.map(pathOf).filter((/** @type {string} */ path) => /\/(ttl(-\d+)?|t)$/.test(path)),
+    openSessions: parseOpenSessions(dump),
+    ephemerals: parseEphemerals(dump),
+    containers: walkResult.ok.map(pathOf).filter((/** @type {string} */ path) => /container$/.test(path)),
+    ttls: walkResult.ok.map(pathOf).filter((/** @type {string} */ path) => /\/(ttl(-\d+)?|t)$/.test(path)),
     digests: digests.split('\n'),
-    nodes: walked.ok.map((/** @type {{ data: { $bytes: string } | null }} */ node) => ({
+    nodes: walkResult.ok.map((/** @type {{ data: { $bytes: string } | null }} */ node) => ({
       ...node,
       data: node.data?.$bytes ?? null,
     })),
   };
-  writeFileSync(join(target, 'tree.json'), compactJson(tree, 'nodes'));
+  writeFileSync(join(target, 'tree.json'), stringifyWithOneItemPerLine(tree, 'nodes'));
 }
 
 /** @param {{ path: string }} node */
 const pathOf = (node) => node.path;
 
 /** @param {string} dump */
-function openSessions(dump) {
+function parseOpenSessions(dump) {
   const text = dump.slice(0, dump.indexOf('ephemeral nodes dump'));
   return [...new Set([...text.matchAll(/^\s*(0x[0-9a-f]+)/gm)].map((match) => match[1]))];
 }
 
 /** @param {string} dump */
-function ephemerals(dump) {
+function parseEphemerals(dump) {
   const start = dump.indexOf('ephemeral nodes dump');
   const text = dump.slice(start, dump.indexOf('Connections dump'));
   return [...text.matchAll(/^(0x[0-9a-f]+):\n((?:\t.*\n?)*)/gm)].map((match) => ({
@@ -118,10 +118,10 @@ function ephemerals(dump) {
 }
 
 /**
- * Where the last transaction ends.
+ * Returns the offset at which the last transaction ends, and the number of transactions.
  * @param {Buffer} log
  */
-function endOfLog(log) {
+function findEndOfLog(log) {
   let end = 16;
   let entries = 0;
   for (;;) {
@@ -135,11 +135,11 @@ function endOfLog(log) {
 }
 
 /**
- * JSON with one line per element of one array: short in lines, good in diffs.
+ * Formats JSON with one line per element of the named array, which keeps files short and diffs readable.
  * @param {Record<string, unknown>} value
  * @param {string} arrayName
  */
-export function compactJson(value, arrayName) {
+export function stringifyWithOneItemPerLine(value, arrayName) {
   const items = /** @type {readonly unknown[]} */ (value[arrayName]).map((item) => `    ${JSON.stringify(item)}`);
   const head = JSON.stringify({ ...value, [arrayName]: '@' }, null, 2);
   return `${head.replace(`"${arrayName}": "@"`, () => `"${arrayName}": [\n${items.join(',\n')}\n  ]`)}\n`;

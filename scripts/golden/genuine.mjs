@@ -1,19 +1,19 @@
 /**
- * Genuine clients through a recorder: Apache's zkCli, Apache's Java API, kazoo. Their requests are what other
- * implementations really send. In: a recorder. Out: its entries.
+ * Runs real clients through a recording proxy: Apache's zkCli, Apache's Java API and kazoo. The recordings show what
+ * other implementations actually send.
  */
 import { createInterface } from 'node:readline';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
-import { host, sleep, spawnJava, spawnTied } from './launch.mjs';
+import { LOOPBACK_HOST, sleep, spawnJava, spawnTrackedProcess } from './launch.mjs';
 
-/** @typedef {import('./recorder.mjs').Recorder} Recorder */
+/** @typedef {import('./recorder.mjs').RecordingProxy} Recorder */
 
 /**
- * zkCli commands in order; `cut` stands for a lost connection.
+ * The zkCli commands to run, in order. The pseudo-command `cut` drops the connection.
  * @type {readonly string[]}
  */
-const cliCommands = [
+const ZKCLI_COMMANDS = [
   'create /cli root',
   'create -e /cli/ephemeral e',
   'create -s /cli/sequential- s',
@@ -60,17 +60,17 @@ const cliCommands = [
 ];
 
 /** @param {Recorder} recorder */
-export async function zkCliConversation(recorder) {
+export async function runZkCliScenario(recorder) {
   recorder.label('zkCli: connect');
-  const main = ['org.apache.zookeeper.ZooKeeperMain', '-server', `${host}:${recorder.port}`];
+  const main = ['org.apache.zookeeper.ZooKeeperMain', '-server', `${LOOPBACK_HOST}:${recorder.port}`];
   const child = spawnJava(['-Dorg.slf4j.simpleLogger.defaultLogLevel=error'], main, ['pipe', 'ignore', 'ignore']);
-  await recorder.quiet(400);
-  for (const command of cliCommands) {
+  await recorder.waitUntilIdle(400);
+  for (const command of ZKCLI_COMMANDS) {
     recorder.label(`zkCli: ${command === 'cut' ? 'reconnect' : command}`);
-    const settled = recorder.quiet(120);
-    if (command === 'cut') recorder.cut();
+    const idle = recorder.waitUntilIdle(120);
+    if (command === 'cut') recorder.dropConnections();
     else child.stdin?.write(`${command}\n`);
-    await settled;
+    await idle;
   }
   child.stdin?.end('quit\n');
   const kill = setTimeout(() => child.kill('SIGKILL'), 5_000);
@@ -79,27 +79,27 @@ export async function zkCliConversation(recorder) {
 }
 
 /**
- * Apache's Java API, driven by GoldenClient.java.
+ * Runs GoldenClient.java, which exercises Apache's Java API.
  * @param {Recorder} recorder
- * @param {readonly string[]} [options]  Java options
- * @param {readonly string[]} [more]  arguments of the program
+ * @param {readonly string[]} [options] JVM options.
+ * @param {readonly string[]} [programArgs] Extra arguments for the program.
  */
-export async function javaConversation(recorder, options = [], more = []) {
+export async function runJavaClientScenario(recorder, options = [], programArgs = []) {
   const source = fileURLToPath(new URL('GoldenClient.java', import.meta.url));
-  const quiet = '-Dorg.slf4j.simpleLogger.defaultLogLevel=error';
+  const logLevelOption = '-Dorg.slf4j.simpleLogger.defaultLogLevel=error';
   const child = spawnJava(
-    [quiet, ...options],
-    [source, `${host}:${recorder.port}`, ...more],
+    [logLevelOption, ...options],
+    [source, `${LOOPBACK_HOST}:${recorder.port}`, ...programArgs],
     ['pipe', 'pipe', 'ignore'],
   );
   const exit = once(child, 'exit');
   if (child.stdout === null || child.stdin === null) throw new Error('no pipes to the Java client');
   for await (const line of createInterface({ input: child.stdout })) {
     const cut = line.startsWith('!cut ');
-    // What the last step sent without waiting for an answer still belongs to it.
+    // Wait so that requests that the previous step sent asynchronously are recorded under that step's label.
     await sleep(40);
     recorder.label(cut ? line.slice('!cut '.length) : line);
-    if (cut) recorder.cut();
+    if (cut) recorder.dropConnections();
     child.stdin.write('\n');
   }
   const [code] = await exit;
@@ -107,10 +107,10 @@ export async function javaConversation(recorder, options = [], more = []) {
 }
 
 /**
- * Not among them: reconfig on a server that has it disabled; kazoo 2.8.0 does not know error -123 and hangs.
+ * These steps omit reconfig on a server that has it disabled, because kazoo 2.8.0 does not know error -123 and hangs.
  * @type {readonly (readonly [label: string, script: string])[]}
  */
-const kazooSteps = [
+const KAZOO_STEPS = [
   ['create', 'zk.create("/kazoo", b"k")'],
   ['create ephemeral sequential', 'zk.create("/kazoo/es-", b"k", ephemeral=True, sequence=True)'],
   ['create2', 'zk.create("/kazoo/two", b"k", include_data=True)'],
@@ -154,19 +154,19 @@ const kazooSteps = [
 ];
 
 /** @param {Recorder} recorder */
-export async function kazooConversation(recorder) {
-  const driver = await startKazoo(recorder);
+export async function runKazooScenario(recorder) {
+  const driver = await startKazooDriver(recorder);
   await driver.run('add ignore', 'ignore = lambda event: None');
-  for (const [label, script] of kazooSteps) await driver.run(label, script);
+  for (const [label, script] of KAZOO_STEPS) await driver.run(label, script);
   recorder.label('kazoo: reconnect');
-  const settled = recorder.quiet(200, 2);
-  recorder.cut();
-  await settled;
+  const idle = recorder.waitUntilIdle(200, 2);
+  recorder.dropConnections();
+  await idle;
   await driver.run('exists after the reconnect', 'zk.exists("/kazoo")');
   recorder.label('kazoo: close');
   await driver.call('close', {});
   driver.kill();
-  const other = await startKazoo(recorder);
+  const other = await startKazooDriver(recorder);
   await other.run('get NoAuth', 'zk.get("/kazoo/two")');
   recorder.label('kazoo: close the second client');
   await other.call('close', {});
@@ -174,13 +174,13 @@ export async function kazooConversation(recorder) {
 }
 
 /**
- * A kazoo process connected through the recorder (or any server's port).
+ * Starts a kazoo process and connects it to a recording proxy or directly to a server.
  * @param {{ port: number, label?: (label: string) => void }} target
  * @param {readonly (readonly [string, string])[]} [auth]
  */
-export async function startKazoo(target, auth) {
+export async function startKazooDriver(target, auth) {
   const file = fileURLToPath(new URL('../../test/support/kazoo_driver.py', import.meta.url));
-  const child = spawnTied(process.env['KAZOO_PYTHON'] ?? '/usr/bin/python3', ['-u', file], ['pipe', 'pipe', 'inherit']);
+  const child = spawnTrackedProcess(process.env['KAZOO_PYTHON'] ?? '/usr/bin/python3', ['-u', file], ['pipe', 'pipe', 'inherit']);
   if (child.stdout === null) throw new Error('no pipe from kazoo');
   const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
   /** @param {string} name @param {object} args */
@@ -191,15 +191,15 @@ export async function startKazoo(target, auth) {
     return JSON.parse(value);
   };
   target.label?.('kazoo: connect');
-  const answer = await call('connect', { hosts: `${host}:${target.port}`, timeout: 30, auth: auth ?? null });
-  if (answer.error) throw new Error(`kazoo cannot connect: ${answer.error.message}`);
+  const connectReply = await call('connect', { hosts: `${LOOPBACK_HOST}:${target.port}`, timeout: 30, auth: auth ?? null });
+  if (connectReply.error) throw new Error(`kazoo cannot connect: ${connectReply.error.message}`);
   return {
     call,
     /** @param {string} label @param {string} script */
     async run(label, script) {
       target.label?.(`kazoo: ${label}`);
       const reply = await call('run', { script });
-      // Watch events travel beside the replies.
+      // Watch events arrive separately from the reply, so allow time for them to be recorded.
       await sleep(30);
       return reply;
     },

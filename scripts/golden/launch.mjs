@@ -1,6 +1,6 @@
 /**
- * Starts Apache ZooKeeper servers for the capture and cleans up after them. Plain JavaScript on purpose: it runs
- * without a build. In: zoo.cfg keys and Java options. Out: ports, directories, and a way to end it all.
+ * Starts Apache ZooKeeper servers for the capture scripts and benchmarks, and cleans up after them. This is plain
+ * JavaScript so that it runs without a build.
  */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -9,20 +9,20 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { once } from 'node:events';
 
-export const host = '127.0.0.1';
-export const workDirectory = mkdtempSync(join(tmpdir(), 'zooscope-golden-'));
+export const LOOPBACK_HOST = '127.0.0.1';
+export const tempWorkDirectory = mkdtempSync(join(tmpdir(), 'zooscope-golden-'));
 
 /** @type {Set<import('node:child_process').ChildProcess>} */
 const children = new Set();
 
-/** Ends every process that is left and removes the work directory. */
-export function cleanUp() {
+/** Kills all remaining child processes and removes the work directory. */
+export function cleanUpProcessesAndFiles() {
   for (const child of children) child.kill('SIGKILL');
-  rmSync(workDirectory, { recursive: true, force: true, maxRetries: 5 });
+  rmSync(tempWorkDirectory, { recursive: true, force: true, maxRetries: 5 });
 }
 
-/** The classpath of Apache ZooKeeper: ZOOKEEPER_HOME, or Debian's package. */
-export function classpath() {
+/** Returns Apache ZooKeeper's classpath, from ZOOKEEPER_HOME or else from Debian's package. */
+export function getZooKeeperClasspath() {
   const home = process.env['ZOOKEEPER_HOME'];
   if (home) return join(home, 'lib', '*');
   const jars = ['/usr/share/java/zookeeper.jar', '/usr/share/java/slf4j-simple.jar'];
@@ -31,12 +31,12 @@ export function classpath() {
 }
 
 /**
- * Spawns a program that ends with this one.
+ * Spawns a child process that `cleanUpProcessesAndFiles` kills if it is still running.
  * @param {string} command
  * @param {readonly string[]} args
  * @param {import('node:child_process').StdioOptions} stdio
  */
-export function spawnTied(command, args, stdio) {
+export function spawnTrackedProcess(command, args, stdio) {
   const child = spawn(command, args, { stdio });
   children.add(child);
   child.once('exit', () => children.delete(child));
@@ -44,28 +44,28 @@ export function spawnTied(command, args, stdio) {
 }
 
 /**
- * Java with quick-start options and ZooKeeper's classpath.
+ * Spawns Java with ZooKeeper's classpath and with options for a fast start.
  * @param {readonly string[]} options
- * @param {readonly string[]} args  main class and its arguments
+ * @param {readonly string[]} args The main class and its arguments.
  * @param {import('node:child_process').StdioOptions} stdio
  */
 export function spawnJava(options, args, stdio) {
-  const quick = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData'];
-  return spawnTied('java', [...quick, ...options, '-cp', classpath(), ...args], stdio);
+  const fastStartOptions = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData'];
+  return spawnTrackedProcess('java', [...fastStartOptions, ...options, '-cp', getZooKeeperClasspath(), ...args], stdio);
 }
 
-/** The system may name a port again until its server has taken it. @type {Set<number>} */
-const givenOut = new Set();
+/** The ports returned so far. The OS may offer the same port again until a server binds it. @type {Set<number>} */
+const allocatedPorts = new Set();
 
 /** @returns {Promise<number>} */
-export async function freePort() {
-  const server = createServer().listen(0, host);
+export async function findFreePort() {
+  const server = createServer().listen(0, LOOPBACK_HOST);
   await once(server, 'listening');
   const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
   server.close();
   await once(server, 'close');
-  if (givenOut.has(port)) return freePort();
-  givenOut.add(port);
+  if (allocatedPorts.has(port)) return findFreePort();
+  allocatedPorts.add(port);
   return port;
 }
 
@@ -81,24 +81,24 @@ export async function freePort() {
  */
 
 /** @param {ServerOptions} spec */
-export async function startServer(spec) {
-  const home = join(workDirectory, spec.name);
+export async function startApacheServer(spec) {
+  const home = join(tempWorkDirectory, spec.name);
   const dataDir = join(home, 'data');
   mkdirSync(dataDir, { recursive: true });
-  const port = spec.port ?? (await freePort());
+  const port = spec.port ?? (await findFreePort());
   const config = {
     tickTime: '2000',
     initLimit: '10',
     syncLimit: '5',
     dataDir,
     clientPort: String(port),
-    clientPortAddress: host,
+    clientPortAddress: LOOPBACK_HOST,
     maxClientCnxns: '0',
     'admin.enableServer': 'false',
     '4lw.commands.whitelist': '*',
     ...spec.config,
   };
-  // An empty value takes a default away.
+  // An empty value removes the default setting from zoo.cfg.
   const lines = Object.entries(config)
     .filter(([, value]) => value !== '')
     .map(([key, value]) => `${key}=${value}`);
@@ -115,12 +115,12 @@ export async function startServer(spec) {
     home,
     pid: () => child?.pid ?? 0,
     log: () => readFileSync(logFile, 'utf8'),
-    /** @param {readonly string[]} [more] */
-    async start(more = []) {
+    /** @param {readonly string[]} [extraOptions] */
+    async start(extraOptions = []) {
       const output = openSync(logFile, 'a');
       const main = ['org.apache.zookeeper.server.quorum.QuorumPeerMain', configFile];
-      child = spawnJava([...(spec.options ?? []), ...more], main, ['ignore', output, output]);
-      if (spec.waitServing !== false) await waitServing(port, server.log);
+      child = spawnJava([...(spec.options ?? []), ...extraOptions], main, ['ignore', output, output]);
+      if (spec.waitServing !== false) await waitUntilServing(port, server.log);
     },
     async kill() {
       if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
@@ -137,27 +137,27 @@ export async function startServer(spec) {
  * @param {number} port
  * @param {() => string} log
  */
-export async function waitServing(port, log) {
+export async function waitUntilServing(port, log) {
   const deadline = Date.now() + 40_000;
   while (Date.now() < deadline) {
-    if (/^Mode: /m.test(await fourLetterWord(port, 'srvr'))) return;
+    if (/^Mode: /m.test(await sendFourLetterCommand(port, 'srvr'))) return;
     await sleep(50);
   }
   throw new Error(`the server on port ${port} does not serve:\n${log().slice(-3000)}`);
 }
 
 /**
- * The reply to a four-letter word; empty when nobody listens.
+ * Sends a four-letter command and returns the reply, or an empty string if nothing listens on the port.
  * @param {number} port
- * @param {string} word
+ * @param {string} command
  * @returns {Promise<string>}
  */
-export function fourLetterWord(port, word) {
+export function sendFourLetterCommand(port, command) {
   return new Promise((resolve) => {
     /** @type {Buffer[]} */
     const chunks = [];
-    const socket = connect({ host, port });
-    socket.on('connect', () => socket.write(word));
+    const socket = connect({ host: LOOPBACK_HOST, port });
+    socket.on('connect', () => socket.write(command));
     socket.on('data', (chunk) => chunks.push(chunk));
     socket.on('error', () => {});
     socket.on('close', () => resolve(Buffer.concat(chunks).toString('utf8')));

@@ -1,44 +1,48 @@
 /**
- * A relay in front of one server's election and quorum ports that keeps what passes. In: the server's own ports. Out:
- * the ports to put into the others' configuration, and the bytes of each connection in both directions.
- * Must hold: no byte is changed. A smaller id that calls the election port is hung up on, as the server itself would
- * do after a look at its greeting: the server must not learn the caller's real address, or it would call past the relay.
+ * A proxy for one server's election and quorum ports. It forwards the bytes unchanged and records both directions of
+ * each connection. The other servers are configured with the proxy's ports.
+ *
+ * The proxy closes an election connection from a server with a smaller id, as the server itself would after reading the
+ * initial message. Otherwise the server would learn the caller's real address and connect back without a proxy.
  */
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
-import { host } from './launch.mjs';
+import { LOOPBACK_HOST } from './launch.mjs';
 
 /**
- * @typedef {object} Recorded
+ * @typedef {object} RecordedConnection
  * @property {'election' | 'quorum'} port
- * @property {number} from  the caller's id; 0 when it never said it
+ * @property {number} from The caller's server id, or 0 if it never sent one.
  * @property {number} to
- * @property {string} toListener  hex
- * @property {string} toCaller  hex
+ * @property {string} toListener The bytes in hex.
+ * @property {string} toCaller The bytes in hex.
  */
 
 /**
- * @typedef {object} Line
+ * @typedef {object} ProxiedConnection
  * @property {'election' | 'quorum'} port
  * @property {Record<'toListener' | 'toCaller', Buffer>} bytes
  */
 
-/** The sid in an election greeting comes after the version, that in FOLLOWERINFO after type, zxid and length. */
-const sidAt = { election: 8, quorum: 16 };
-/** A recording of one direction of one connection ends here: enough for every message there is. */
-const keptBytesMax = 24_000;
+/**
+ * The byte offset of the sender's sid. In the initial election message it follows the protocol version. In FOLLOWERINFO
+ * it follows the type, zxid and length.
+ */
+const SID_OFFSET = { election: 8, quorum: 16 };
+/** The limit per connection and direction. It is enough to capture every message type. */
+const MAX_RECORDED_BYTES = 24_000;
 
 /**
  * @param {number} id
- * @param {{ quorum: number, election: number }} real
+ * @param {{ quorum: number, election: number }} realPorts
  */
-export async function startTap(id, real) {
-  /** @type {Line[]} */
-  const lines = [];
+export async function startQuorumRecorder(id, realPorts) {
+  /** @type {ProxiedConnection[]} */
+  const connections = [];
   /** @param {'election' | 'quorum'} port */
   const listen = async (port) => {
-    const server = createServer({ noDelay: true }, (caller) => relay(caller, port, real[port], id, lines));
-    server.listen(0, host);
+    const server = createServer({ noDelay: true }, (caller) => relay(caller, port, realPorts[port], id, connections));
+    server.listen(0, LOOPBACK_HOST);
     await once(server, 'listening');
     return /** @type {import('node:net').AddressInfo} */ (server.address()).port;
   };
@@ -47,23 +51,23 @@ export async function startTap(id, real) {
   return {
     election,
     quorum,
-    /** What was said on each connection. @returns {Recorded[]} */
+    /** Returns the recorded bytes of each connection. @returns {RecordedConnection[]} */
     recorded: () =>
-      lines
+      connections
         .filter(({ bytes }) => bytes.toListener.length > 0)
-        .map((line) => ({
-          port: line.port,
-          from: callerOf(line),
+        .map((connection) => ({
+          port: connection.port,
+          from: readCallerId(connection),
           to: id,
-          toListener: line.bytes.toListener.toString('hex'),
-          toCaller: line.bytes.toCaller.toString('hex'),
+          toListener: connection.bytes.toListener.toString('hex'),
+          toCaller: connection.bytes.toCaller.toString('hex'),
         })),
   };
 }
 
-/** @param {Line} line */
-function callerOf({ port, bytes: { toListener } }) {
-  return toListener.length < sidAt[port] + 8 ? 0 : Number(toListener.readBigInt64BE(sidAt[port]));
+/** @param {ProxiedConnection} line */
+function readCallerId({ port, bytes: { toListener } }) {
+  return toListener.length < SID_OFFSET[port] + 8 ? 0 : Number(toListener.readBigInt64BE(SID_OFFSET[port]));
 }
 
 /**
@@ -71,41 +75,41 @@ function callerOf({ port, bytes: { toListener } }) {
  * @param {'election' | 'quorum'} port
  * @param {number} upstreamPort
  * @param {number} id
- * @param {Line[]} lines
+ * @param {ProxiedConnection[]} connections
  */
-function relay(caller, port, upstreamPort, id, lines) {
-  /** @type {Line} */
-  const line = { port, bytes: { toListener: Buffer.alloc(0), toCaller: Buffer.alloc(0) } };
-  lines.push(line);
+function relay(caller, port, upstreamPort, id, connections) {
+  /** @type {ProxiedConnection} */
+  const connection = { port, bytes: { toListener: Buffer.alloc(0), toCaller: Buffer.alloc(0) } };
+  connections.push(connection);
   /** @type {import('node:net').Socket | undefined} */
   let listener;
   caller.on('error', () => {});
   caller.on('close', () => listener?.destroy());
   caller.on('data', (bytes) => {
-    keep(line, 'toListener', bytes);
+    recordBytes(connection, 'toListener', bytes);
     if (listener === undefined) {
-      const from = callerOf(line);
+      const from = readCallerId(connection);
       if (from === 0) return;
       if (port === 'election' && from < id) {
         caller.destroy();
         return;
       }
-      listener = connect({ host, port: upstreamPort, noDelay: true });
+      listener = connect({ host: LOOPBACK_HOST, port: upstreamPort, noDelay: true });
       listener.on('error', () => caller.destroy());
       listener.on('close', () => caller.destroy());
-      listener.on('data', (answer) => {
-        keep(line, 'toCaller', answer);
-        caller.write(answer);
+      listener.on('data', (reply) => {
+        recordBytes(connection, 'toCaller', reply);
+        caller.write(reply);
       });
-      listener.write(line.bytes.toListener);
+      listener.write(connection.bytes.toListener);
       return;
     }
     listener.write(bytes);
   });
 }
 
-/** @param {Line} line @param {'toListener' | 'toCaller'} direction @param {Buffer} bytes */
-function keep(line, direction, bytes) {
-  const before = line.bytes[direction];
-  if (before.length < keptBytesMax) line.bytes[direction] = Buffer.concat([before, bytes]);
+/** @param {ProxiedConnection} connection @param {'toListener' | 'toCaller'} direction @param {Buffer} bytes */
+function recordBytes(connection, direction, bytes) {
+  const before = connection.bytes[direction];
+  if (before.length < MAX_RECORDED_BYTES) connection.bytes[direction] = Buffer.concat([before, bytes]);
 }

@@ -1,12 +1,10 @@
-/**
- * Hand-made requests: jute in as few lines as possible, and a client that sends one frame and waits for its answer.
- */
+/** A minimal jute encoder, and a client that sends one request at a time and waits for the reply. */
 import { connect } from 'node:net';
 import { once } from 'node:events';
-import { framesOf } from './recorder.mjs';
-import { host } from './launch.mjs';
+import { createFrameSplitter } from './recorder.mjs';
+import { LOOPBACK_HOST } from './launch.mjs';
 
-export const op = /** @type {const} */ ({
+export const OpCode = /** @type {const} */ ({
   createSession: -10,
   closeSession: -11,
   create: 1,
@@ -43,84 +41,84 @@ export const op = /** @type {const} */ ({
 /** @typedef {readonly [perms: number, scheme: string, id: string]} Acl */
 
 /** @type {readonly Acl[]} */
-export const openAcl = [[31, 'world', 'anyone']];
+export const OPEN_ACL = [[31, 'world', 'anyone']];
 
 /** @param {number} value */
-export const int = (value) => {
+export const encodeInt = (value) => {
   const bytes = Buffer.alloc(4);
   bytes.writeInt32BE(value);
   return bytes;
 };
 /** @param {bigint} value */
-export const long = (value) => {
+export const encodeLong = (value) => {
   const bytes = Buffer.alloc(8);
   bytes.writeBigInt64BE(value);
   return bytes;
 };
 /** @param {boolean} value */
-export const bool = (value) => Buffer.of(value ? 1 : 0);
+export const encodeBool = (value) => Buffer.of(value ? 1 : 0);
 /** @param {Uint8Array | null} value */
-export const buffer = (value) => (value === null ? int(-1) : Buffer.concat([int(value.length), value]));
+export const encodeBuffer = (value) => (value === null ? encodeInt(-1) : Buffer.concat([encodeInt(value.length), value]));
 /** @param {string | null} value */
-export const string = (value) => buffer(value === null ? null : Buffer.from(value, 'utf8'));
+export const encodeString = (value) => encodeBuffer(value === null ? null : Buffer.from(value, 'utf8'));
 /** @param {readonly Uint8Array[] | null} items */
-export const vector = (items) => (items === null ? int(-1) : Buffer.concat([int(items.length), ...items]));
+export const encodeVector = (items) => (items === null ? encodeInt(-1) : Buffer.concat([encodeInt(items.length), ...items]));
 /** @param {readonly string[]} items */
-export const strings = (items) => vector(items.map(string));
+export const encodeStringVector = (items) => encodeVector(items.map(encodeString));
 /** @param {readonly Acl[] | null} acls */
-export const aclVector = (acls) =>
-  vector(
-    acls === null ? null : acls.map(([perms, scheme, id]) => Buffer.concat([int(perms), string(scheme), string(id)])),
+export const encodeAclVector = (acls) =>
+  encodeVector(
+    acls === null ? null : acls.map(([perms, scheme, id]) => Buffer.concat([encodeInt(perms), encodeString(scheme), encodeString(id)])),
   );
 
 /** @param {string | Uint8Array | null} data */
-const dataOf = (data) => buffer(typeof data === 'string' ? Buffer.from(data, 'utf8') : data);
+const encodeData = (data) => encodeBuffer(typeof data === 'string' ? Buffer.from(data, 'utf8') : data);
 
 /**
- * The body of create, create2 and createContainer.
+ * Encodes the body of a create, create2 or createContainer request.
  * @param {string} path
  * @param {string | Uint8Array | null} [data]
  * @param {number} [flags]
  * @param {readonly Acl[] | null} [acls]
  */
-export const createBody = (path, data = '', flags = 0, acls = openAcl) =>
-  Buffer.concat([string(path), dataOf(data), aclVector(acls), int(flags)]);
+export const encodeCreateRequest = (path, data = '', flags = 0, acls = OPEN_ACL) =>
+  Buffer.concat([encodeString(path), encodeData(data), encodeAclVector(acls), encodeInt(flags)]);
 /** @param {string} path @param {string} data @param {number} flags @param {bigint} ttl */
-export const createTtlBody = (path, data, flags, ttl) => Buffer.concat([createBody(path, data, flags), long(ttl)]);
+export const encodeCreateTtlRequest = (path, data, flags, ttl) => Buffer.concat([encodeCreateRequest(path, data, flags), encodeLong(ttl)]);
 /** @param {string} path @param {boolean} [watch] */
-export const pathWatch = (path, watch = false) => Buffer.concat([string(path), bool(watch)]);
+export const encodePathAndWatch = (path, watch = false) => Buffer.concat([encodeString(path), encodeBool(watch)]);
 /** @param {string} path @param {number} number */
-export const pathInt = (path, number) => Buffer.concat([string(path), int(number)]);
+export const encodePathAndInt = (path, number) => Buffer.concat([encodeString(path), encodeInt(number)]);
 /** @param {string} path @param {string | Uint8Array | null} data @param {number} [version] */
-export const setDataBody = (path, data, version = -1) => Buffer.concat([string(path), dataOf(data), int(version)]);
+export const encodeSetDataRequest = (path, data, version = -1) => Buffer.concat([encodeString(path), encodeData(data), encodeInt(version)]);
 /** @param {string} path @param {readonly Acl[] | null} acls @param {number} [version] */
-export const setAclBody = (path, acls, version = -1) => Buffer.concat([string(path), aclVector(acls), int(version)]);
+export const encodeSetAclRequest = (path, acls, version = -1) => Buffer.concat([encodeString(path), encodeAclVector(acls), encodeInt(version)]);
 /** @param {string} scheme @param {string} credential */
-export const authBody = (scheme, credential) =>
-  Buffer.concat([int(0), string(scheme), buffer(Buffer.from(credential, 'utf8'))]);
-/** @param {readonly (readonly [type: number, body: Uint8Array])[]} parts */
-export const multiBody = (parts) =>
+export const encodeAuthPacket = (scheme, credential) =>
+  Buffer.concat([encodeInt(0), encodeString(scheme), encodeBuffer(Buffer.from(credential, 'utf8'))]);
+/** @param {readonly (readonly [type: number, body: Uint8Array])[]} operations */
+export const encodeMultiRequest = (operations) =>
   Buffer.concat([
-    ...parts.flatMap(([type, body]) => [int(type), bool(false), int(-1), body]),
-    int(-1),
-    bool(true),
-    int(-1),
+    ...operations.flatMap(([type, body]) => [encodeInt(type), encodeBool(false), encodeInt(-1), body]),
+    encodeInt(-1),
+    encodeBool(true),
+    encodeInt(-1),
   ]);
 /** @param {string | null} joining @param {string | null} leaving @param {string | null} members @param {bigint} from */
-export const reconfigBody = (joining, leaving, members, from) =>
-  Buffer.concat([string(joining), string(leaving), string(members), long(from)]);
+export const encodeReconfigRequest = (joining, leaving, members, from) =>
+  Buffer.concat([encodeString(joining), encodeString(leaving), encodeString(members), encodeLong(from)]);
 
 /**
  * @param {{ timeoutMs?: number, sessionId?: bigint, password?: Uint8Array | null, lastZxid?: bigint,
  *   readOnly?: boolean | 'omit' }} [options]
  */
-export function connectPayload(options = {}) {
+export function encodeConnectRequest(options = {}) {
   const { timeoutMs = 30_000, sessionId = 0n, password = Buffer.alloc(16), lastZxid = 0n, readOnly = false } = options;
-  const tail = readOnly === 'omit' ? [] : [bool(readOnly)];
-  return Buffer.concat([int(0), long(lastZxid), int(timeoutMs), long(sessionId), buffer(password), ...tail]);
+  const tail = readOnly === 'omit' ? [] : [encodeBool(readOnly)];
+  return Buffer.concat([encodeInt(0), encodeLong(lastZxid), encodeInt(timeoutMs), encodeLong(sessionId), encodeBuffer(password), ...tail]);
 }
 
-/** A connection that speaks in hand-made frames through a recorder. */
+/** A client connection that sends manually encoded frames through a recording proxy. */
 export class RawClient {
   /** @type {Buffer[]} */
   #frames = [];
@@ -134,13 +132,13 @@ export class RawClient {
   /** @type {Buffer} */
   password = Buffer.alloc(16);
 
-  /** @param {import('./recorder.mjs').Recorder} recorder */
+  /** @param {import('./recorder.mjs').RecordingProxy} recorder */
   constructor(recorder) {
     this.#recorder = recorder;
-    this.#socket = connect({ host, port: recorder.port, noDelay: true });
+    this.#socket = connect({ host: LOOPBACK_HOST, port: recorder.port, noDelay: true });
     this.#socket.on(
       'data',
-      framesOf((payload) => this.#frames.push(payload)),
+      createFrameSplitter((payload) => this.#frames.push(payload)),
     );
     this.#socket.on('error', () => {});
     this.#socket.on('close', () => {
@@ -150,19 +148,19 @@ export class RawClient {
 
   /** @param {Uint8Array} payload */
   send(payload) {
-    this.#socket.write(Buffer.concat([int(payload.length), payload]));
+    this.#socket.write(Buffer.concat([encodeInt(payload.length), payload]));
   }
 
   /**
-   * The handshake. Resolves with the response, or null when the server closed instead.
+   * Performs the handshake. Resolves with the response, or with null if the server closes the connection.
    * @param {string} label
-   * @param {Parameters<typeof connectPayload>[0]} [options]
+   * @param {Parameters<typeof encodeConnectRequest>[0]} [options]
    * @param {string} [note]
    */
   async connect(label, options, note) {
     this.#recorder.label(label, note);
-    this.send(connectPayload(options));
-    const response = await this.#next();
+    this.send(encodeConnectRequest(options));
+    const response = await this.#nextFrame();
     if (response !== null) {
       this.sessionId = response.readBigInt64BE(8);
       this.password = response.subarray(20, 36);
@@ -171,20 +169,21 @@ export class RawClient {
   }
 
   /**
-   * One request and its answer; notifications on the way are put aside. Null when the server closed instead.
+   * Sends a request and resolves with its reply, or with null if the server closes the connection. Notifications that
+   * arrive before the reply are queued.
    * @param {string} label
    * @param {number} opcode
    * @param {Uint8Array} [body]
    * @param {{ xid?: number, note?: string }} [options]
    */
-  async ask(label, opcode, body = Buffer.alloc(0), options = {}) {
+  async request(label, opcode, body = Buffer.alloc(0), options = {}) {
     this.#recorder.label(label, options.note);
     const xid = options.xid ?? ++this.#xid;
-    this.send(Buffer.concat([int(xid), int(opcode), body]));
+    this.send(Buffer.concat([encodeInt(xid), encodeInt(opcode), body]));
     for (;;) {
-      const frame = await this.#next();
+      const frame = await this.#nextFrame();
       if (frame === null) {
-        this.#recorder.noteLast('the server closed the connection without an answer');
+        this.#recorder.annotateLastEntry('the server closed the connection without an answer');
         return null;
       }
       if (frame.readInt32BE(0) !== -1 || frame.length < 16)
@@ -193,10 +192,10 @@ export class RawClient {
     }
   }
 
-  /** Waits for this many notifications beyond those already taken. @param {number} count */
-  async events(count) {
+  /** Waits until `count` notifications are queued, then removes them from the queue. @param {number} count */
+  async waitForNotifications(count) {
     while (this.notifications.length < count) {
-      const frame = await this.#next();
+      const frame = await this.#nextFrame();
       if (frame === null) throw new Error('the connection ended before the notification');
       this.notifications.push(frame);
     }
@@ -204,18 +203,18 @@ export class RawClient {
   }
 
   /** Waits until the server has closed the connection. */
-  async end() {
+  async waitForClose() {
     while (!this.closed) await once(this.#socket, 'close');
   }
 
-  /** Closes the socket; the session stays. */
-  async drop() {
+  /** Closes the socket without closing the session. */
+  async disconnect() {
     this.#socket.destroy();
-    await this.end();
+    await this.waitForClose();
   }
 
   /** @returns {Promise<Buffer | null>} */
-  async #next() {
+  async #nextFrame() {
     const deadline = Date.now() + 15_000;
     for (;;) {
       const frame = this.#frames.shift();

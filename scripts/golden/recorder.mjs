@@ -1,39 +1,38 @@
 /**
- * A TCP proxy that writes down every frame between ZooKeeper clients and a server.
- * In: a label before each step. Out: entries as test/vectors/*.json keep them.
- * Must hold: the bytes are what went over the wire; only their 4-byte length prefix is dropped.
+ * A TCP proxy that records every frame between ZooKeeper clients and a server, in the format of test/vectors/*.json.
+ * Frames are stored exactly as they were sent, without their 4-byte length prefix.
  */
 import { createServer, connect } from 'node:net';
 import { once } from 'node:events';
-import { host, sleep } from './launch.mjs';
+import { LOOPBACK_HOST, sleep } from './launch.mjs';
 
 /**
  * @typedef {object} Entry
  * @property {string} name
- * @property {number} connection  counts the connections of one file
+ * @property {number} connection The number of the connection within one vector file.
  * @property {'connectRequest' | 'connectResponse' | 'request' | 'response' | 'notification'} direction
- * @property {number} [opcode]  also on responses: the opcode of the request they answer
+ * @property {number} [opcode] For a response, this is the opcode of its request.
  * @property {number} [xid]
- * @property {string} [zxid]  decimal
+ * @property {string} [zxid] The zxid in decimal.
  * @property {number} [err]
- * @property {string} hex  the payload
+ * @property {string} hex The payload.
  * @property {string} [note]
  */
 
-/** @typedef {{ label: string, opcode: number, note: string | undefined }} Asked */
+/** @typedef {{ label: string, opcode: number, note: string | undefined }} PendingRequest */
 
 const PING = 11;
 const CREATE_SESSION = -10;
-const replyHeaderBytes = 16;
+const REPLY_HEADER_BYTES = 16;
 
 /** @param {number} upstreamPort */
-export async function startRecorder(upstreamPort) {
-  const recorder = new Recorder(upstreamPort);
+export async function startRecordingProxy(upstreamPort) {
+  const recorder = new RecordingProxy(upstreamPort);
   await recorder.listen();
   return recorder;
 }
 
-export class Recorder {
+export class RecordingProxy {
   /** @type {Entry[]} */
   entries = [];
   port = 0;
@@ -59,13 +58,13 @@ export class Recorder {
   }
 
   async listen() {
-    this.#server.listen(0, host);
+    this.#server.listen(0, LOOPBACK_HOST);
     await once(this.#server, 'listening');
     this.port = /** @type {import('node:net').AddressInfo} */ (this.#server.address()).port;
   }
 
   /**
-   * Names what comes next.
+   * Sets the label under which the following frames are recorded.
    * @param {string} label
    * @param {string} [note]
    */
@@ -74,14 +73,17 @@ export class Recorder {
     this.#note = note;
   }
 
-  /** Adds a note to the newest entry: what followed it, such as a closed connection. @param {string} note */
-  noteLast(note) {
+  /** Adds a note to the last entry, for example that the connection closed after it. @param {string} note */
+  annotateLastEntry(note) {
     const last = this.entries.at(-1);
     if (last) last.note = last.note === undefined ? note : `${last.note}; ${note}`;
   }
 
-  /** Destroys every connection. With `refuse`, new ones as well, until accept() is called. @param {boolean} [refuse] */
-  cut(refuse = false) {
+  /**
+   * Destroys every connection. If `refuse` is true, new connections are refused until `accept()` is called.
+   * @param {boolean} [refuse]
+   */
+  dropConnections(refuse = false) {
     this.#refusing = refuse;
     for (const socket of this.#sockets) socket.destroy();
   }
@@ -91,11 +93,11 @@ export class Recorder {
   }
 
   /**
-   * Waits until frames have come (at least one since the call, unless told otherwise) and then none for a while.
+   * Waits until at least `atLeast` new frames have arrived and the connections have then been idle for `ms`.
    * @param {number} [ms]
    * @param {number} [atLeast]
    */
-  async quiet(ms = 150, atLeast = 1) {
+  async waitUntilIdle(ms = 150, atLeast = 1) {
     const before = this.#frames;
     const deadline = Date.now() + 15_000;
     while (this.#frames - before < atLeast || Date.now() - this.#lastFrameAt < ms) {
@@ -105,7 +107,7 @@ export class Recorder {
   }
 
   async close() {
-    this.cut(true);
+    this.dropConnections(true);
     this.#server.close();
     await once(this.#server, 'close');
   }
@@ -117,11 +119,11 @@ export class Recorder {
       return;
     }
     const connection = ++this.#connections;
-    const server = connect({ host, port: this.#upstreamPort, noDelay: true });
-    /** @type {Map<number, Asked[]>} */
-    const asked = new Map();
-    const fromClient = framesOf((payload, index) => this.#onClientFrame(connection, index, payload, asked));
-    const fromServer = framesOf((payload, index) => this.#onServerFrame(connection, index, payload, asked));
+    const server = connect({ host: LOOPBACK_HOST, port: this.#upstreamPort, noDelay: true });
+    /** @type {Map<number, PendingRequest[]>} */
+    const pendingByXid = new Map();
+    const fromClient = createFrameSplitter((payload, index) => this.#onClientFrame(connection, index, payload, pendingByXid));
+    const fromServer = createFrameSplitter((payload, index) => this.#onServerFrame(connection, index, payload, pendingByXid));
     for (const [from, to, parse] of /** @type {const} */ ([
       [client, server, fromClient],
       [server, client, fromServer],
@@ -144,19 +146,19 @@ export class Recorder {
    * @param {number} connection
    * @param {number} index
    * @param {Buffer} payload
-   * @param {Map<number, Asked[]>} asked
+   * @param {Map<number, PendingRequest[]>} pendingByXid
    */
-  #onClientFrame(connection, index, payload, asked) {
+  #onClientFrame(connection, index, payload, pendingByXid) {
     const label = this.#label;
     const note = this.#note;
     if (index === 0) {
-      askedAt(asked, 'connect').push({ label, opcode: 0, note });
+      getPendingQueue(pendingByXid, 'connect').push({ label, opcode: 0, note });
       this.#add({ connection, direction: 'connectRequest', label, payload, note });
       return;
     }
     const xid = payload.readInt32BE(0);
     const opcode = payload.readInt32BE(4);
-    askedAt(asked, xid).push({ label, opcode, note });
+    getPendingQueue(pendingByXid, xid).push({ label, opcode, note });
     this.#add({ connection, direction: 'request', label, payload, note, opcode, xid });
   }
 
@@ -164,14 +166,14 @@ export class Recorder {
    * @param {number} connection
    * @param {number} index
    * @param {Buffer} payload
-   * @param {Map<number, Asked[]>} asked
+   * @param {Map<number, PendingRequest[]>} pendingByXid
    */
-  #onServerFrame(connection, index, payload, asked) {
+  #onServerFrame(connection, index, payload, pendingByXid) {
     if (index === 0) {
-      const request = askedAt(asked, 'connect').shift();
+      const request = getPendingQueue(pendingByXid, 'connect').shift();
       const label = request?.label ?? this.#label;
-      if (payload.length === replyHeaderBytes) {
-        // A reply header instead of a ConnectResponse: a read-only server refuses the session this way.
+      if (payload.length === REPLY_HEADER_BYTES) {
+        // A read-only server refuses a session by sending a reply header instead of a ConnectResponse.
         this.#add({
           connection,
           direction: 'response',
@@ -179,29 +181,29 @@ export class Recorder {
           payload,
           note: request?.note,
           opcode: CREATE_SESSION,
-          ...headerOf(payload),
+          ...parseReplyHeader(payload),
         });
         return;
       }
       this.#add({ connection, direction: 'connectResponse', label, payload, note: request?.note });
       return;
     }
-    const header = headerOf(payload);
+    const header = parseReplyHeader(payload);
     const { xid } = header;
     if (xid === -1) {
       this.#add({ connection, direction: 'notification', label: this.#label, payload, note: this.#note, ...header });
       return;
     }
-    const request = askedAt(asked, xid).shift();
+    const request = getPendingQueue(pendingByXid, xid).shift();
     if (request === undefined) {
-      // Only a client-sent createSession is answered without a reply header.
-      const odd = [...asked.values()].flat().find((one) => one.opcode === CREATE_SESSION);
+      // The only reply without a reply header is the reply to a createSession request sent by a client.
+      const createSessionRequest = [...pendingByXid.values()].flat().find((one) => one.opcode === CREATE_SESSION);
       this.#add({
         connection,
         direction: 'connectResponse',
-        label: odd?.label ?? this.#label,
+        label: createSessionRequest?.label ?? this.#label,
         payload,
-        note: odd?.note,
+        note: createSessionRequest?.note,
       });
       return;
     }
@@ -216,14 +218,14 @@ export class Recorder {
   #add({ connection, direction, label, payload, note, opcode, xid, zxid, err }) {
     const isPing = xid === -2 && opcode === PING;
     if (isPing) {
-      // Pings come by the clock: one pair per recording is enough.
+      // Clients ping periodically, and one request and reply per recording is enough.
       if (this.#pinged.has(direction)) return;
       this.#pinged.add(direction);
     }
     this.#frames += 1;
     this.#lastFrameAt = Date.now();
     this.entries.push({
-      name: this.#uniqueName(`${isPing ? 'ping' : label} ${wordFor(direction)}`),
+      name: this.#uniqueName(`${isPing ? 'ping' : label} ${formatDirection(direction)}`),
       connection,
       direction,
       ...(opcode === undefined ? {} : { opcode }),
@@ -235,24 +237,24 @@ export class Recorder {
     });
   }
 
-  /** @param {string} wanted */
-  #uniqueName(wanted) {
-    let name = wanted;
-    for (let count = 2; this.#names.has(name); count += 1) name = `${wanted} ${count}`;
+  /** @param {string} baseName */
+  #uniqueName(baseName) {
+    let name = baseName;
+    for (let count = 2; this.#names.has(name); count += 1) name = `${baseName} ${count}`;
     this.#names.add(name);
     return name;
   }
 }
 
 /** @param {Buffer} payload */
-const headerOf = (payload) => ({
+const parseReplyHeader = (payload) => ({
   xid: payload.readInt32BE(0),
   zxid: payload.readBigInt64BE(4).toString(),
   err: payload.readInt32BE(12),
 });
 
 /** @param {Entry['direction']} direction */
-function wordFor(direction) {
+function formatDirection(direction) {
   return (
     { connectRequest: 'connect request', connectResponse: 'connect response' }[/** @type {string} */ (direction)] ??
     direction
@@ -260,24 +262,24 @@ function wordFor(direction) {
 }
 
 /**
- * Requests waiting for an answer, by xid; auth and the handshake have a line of their own.
- * @param {Map<number, Asked[]>} asked
+ * Returns the queue of outstanding requests with this xid. The handshake has no xid, so it has a separate key.
+ * @param {Map<number, PendingRequest[]>} pendingByXid
  * @param {number | 'connect'} xid
- * @returns {Asked[]}
+ * @returns {PendingRequest[]}
  */
-function askedAt(asked, xid) {
+function getPendingQueue(pendingByXid, xid) {
   const key = xid === 'connect' ? Number.MAX_SAFE_INTEGER : xid;
-  const line = asked.get(key) ?? [];
-  asked.set(key, line);
-  return line;
+  const queue = pendingByXid.get(key) ?? [];
+  pendingByXid.set(key, queue);
+  return queue;
 }
 
 /**
- * Cuts a byte stream into frames.
+ * Returns a function that splits a byte stream into length-prefixed frames.
  * @param {(payload: Buffer, index: number) => void} onFrame
  * @returns {(bytes: Buffer) => void}
  */
-export function framesOf(onFrame) {
+export function createFrameSplitter(onFrame) {
   /** @type {Buffer} */
   let pending = Buffer.alloc(0);
   let index = 0;

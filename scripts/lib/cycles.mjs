@@ -1,34 +1,35 @@
 /**
- * Import cycles. In: a graph of files. Out: for each knot of files that reach each other, one shortest cycle.
- * Must hold: no cycle of any length goes unreported as long as one in the same knot is reported.
+ * Finds cycles in an import graph. It reports one shortest cycle for each strongly connected component, so a graph with
+ * any cycle always produces a report.
  */
 
 /** @typedef {ReadonlyMap<string, readonly string[]>} Graph */
 
 /**
  * @param {Graph} graph
- * @returns {string[][]} each a path that ends where it began
+ * @returns {string[][]} The cycles, each as a path whose first and last nodes are the same.
  */
-export function cyclesIn(graph) {
-  return knotsIn(graph).flatMap((knot) => {
-    const first = /** @type {string} */ ([...knot].sort()[0]);
-    const path = shortestReturn(graph, knot, first);
+export function findCycles(graph) {
+  return findCyclicComponents(graph).flatMap((component) => {
+    const first = /** @type {string} */ ([...component].sort()[0]);
+    const path = findShortestCycle(graph, component, first);
     return path ? [path] : [];
   });
 }
 
 /**
- * Strongly connected components that contain a cycle (Tarjan, without recursion: chains may be long).
+ * Returns the strongly connected components that contain a cycle. This is Tarjan's algorithm, written without recursion
+ * because import chains can be long.
  * @param {Graph} graph
  * @returns {Set<string>[]}
  */
-function knotsIn(graph) {
+function findCyclicComponents(graph) {
   /** @type {Map<string, { order: number, low: number, open: boolean }>} */
   const seen = new Map();
   /** @type {string[]} */
-  const open = [];
+  const stack = [];
   /** @type {Set<string>[]} */
-  const knots = [];
+  const components = [];
   for (const start of graph.keys()) {
     if (seen.has(start)) continue;
     const calls = [enter(start)];
@@ -44,49 +45,49 @@ function knotsIn(graph) {
       calls.pop();
       const caller = calls.at(-1);
       if (caller) caller.mark.low = Math.min(caller.mark.low, call.mark.low);
-      if (call.mark.low === call.mark.order) close(call.node);
+      if (call.mark.low === call.mark.order) popComponent(call.node);
     }
   }
-  return knots;
+  return components;
 
   /** @param {string} node */
   function enter(node) {
     const mark = { order: seen.size, low: seen.size, open: true };
     seen.set(node, mark);
-    open.push(node);
+    stack.push(node);
     return { node, mark, rest: (graph.get(node) ?? []).values() };
   }
 
   /** @param {string} node */
-  function close(node) {
-    const members = open.splice(open.lastIndexOf(node));
+  function popComponent(node) {
+    const members = stack.splice(stack.lastIndexOf(node));
     for (const member of members) /** @type {{ open: boolean }} */ (seen.get(member)).open = false;
-    if (members.length > 1 || graph.get(node)?.includes(node)) knots.push(new Set(members));
+    if (members.length > 1 || graph.get(node)?.includes(node)) components.push(new Set(members));
   }
 }
 
 /**
  * @param {Graph} graph
- * @param {ReadonlySet<string>} knot
+ * @param {ReadonlySet<string>} component
  * @param {string} start
  * @returns {string[] | undefined}
  */
-function shortestReturn(graph, knot, start) {
+function findShortestCycle(graph, component, start) {
   /** @type {string[][]} */
   let frontier = [[start]];
   const reached = new Set();
   while (frontier.length > 0) {
     /** @type {string[][]} */
-    const further = [];
+    const nextFrontier = [];
     for (const path of frontier) {
       for (const next of graph.get(/** @type {string} */ (path.at(-1))) ?? []) {
         if (next === start) return [...path, start];
-        if (!knot.has(next) || reached.has(next)) continue;
+        if (!component.has(next) || reached.has(next)) continue;
         reached.add(next);
-        further.push([...path, next]);
+        nextFrontier.push([...path, next]);
       }
     }
-    frontier = further;
+    frontier = nextFrontier;
   }
   return undefined;
 }

@@ -1,8 +1,8 @@
 /** Checks the boundaries between features against each feature's feature.json. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { cyclesIn } from './cycles.mjs';
-import { textOf } from './sources.mjs';
+import { findCycles } from './cycles.mjs';
+import { readRepositoryFile } from './sources.mjs';
 
 /**
  * @typedef {object} Manifest
@@ -10,7 +10,7 @@ import { textOf } from './sources.mjs';
  * @property {readonly string[]} exports The files that other features and the hosts may import, relative to the folder.
  */
 
-/** Hosts may import these files of any feature, because they are how a feature joins the app. */
+/** Hosts may import these files of any feature, because they register the feature with the app. */
 const REGISTRATION_FILE = /^(node|cli|view)\/register\.ts$/;
 
 /** @param {string} file */
@@ -24,7 +24,7 @@ const toCamelCase = (name) => name.replace(/-(.)/g, (_dash, letter) => letter.to
  * @param {ReadonlyMap<string, readonly string[]>} graph The files that each source file imports.
  * @returns {string[]} The problems.
  */
-export function checkFeatures(root, graph) {
+export function checkFeatureBoundaries(root, graph) {
   /** @type {string[]} */
   const problems = [];
   /** @type {Map<string, Manifest>} */
@@ -33,11 +33,11 @@ export function checkFeatures(root, graph) {
     const file = `src/features/${name}/feature.json`;
     const exists = existsSync(join(root, file));
     if (!exists) problems.push(`${file}: this file is missing. It needs the lists "dependsOn" and "exports".`);
-    manifests.set(name, { dependsOn: [], exports: [], ...(exists ? JSON.parse(textOf(root, file)) : {}) });
+    manifests.set(name, { dependsOn: [], exports: [], ...(exists ? JSON.parse(readRepositoryFile(root, file)) : {}) });
   }
   for (const [file, targets] of graph) {
     problems.push(...targets.flatMap((target) => checkImport(manifests, file, target) ?? []));
-    if (/^src\/(app|features)\//.test(file)) problems.push(...checkNamespaces(manifests, file, textOf(root, file)));
+    if (/^src\/(app|features)\//.test(file)) problems.push(...checkNamespaces(manifests, file, readRepositoryFile(root, file)));
   }
   const imported = new Set(
     [...graph].flatMap(([file, targets]) => targets.filter((target) => featureOf(target) !== featureOf(file))),
@@ -47,7 +47,7 @@ export function checkFeatures(root, graph) {
       problems.push(`src/features/${name}/feature.json: nothing outside the feature imports ${file}`);
   }
   const dependencies = new Map([...manifests].map(([name, { dependsOn }]) => [name, dependsOn]));
-  return [...problems, ...cyclesIn(dependencies).map((cycle) => `feature cycle: ${cycle.join(' -> ')}`)];
+  return [...problems, ...findCycles(dependencies).map((cycle) => `feature cycle: ${cycle.join(' -> ')}`)];
 }
 
 /**

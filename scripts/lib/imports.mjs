@@ -1,9 +1,9 @@
 /**
- * What a script imports. In: a parsed script. Out: its imports with kind and line, and ways of importing that
- * a tool cannot follow. Must hold: `import { type X }` counts as a value import, since it still loads the module.
+ * Lists the imports of a parsed script with their kinds and lines, and the imports that cannot be resolved statically.
+ * `import { type X }` counts as a value import, because it still loads the module.
  */
 import ts from 'typescript';
-import { lineOf, walk } from './sources.mjs';
+import { getLineNumber, walkAst } from './sources.mjs';
 
 /**
  * @typedef {object} Import
@@ -16,7 +16,7 @@ import { lineOf, walk } from './sources.mjs';
  * @param {import('./sources.mjs').Script} script
  * @returns {{ imports: Import[], untraceable: { line: number, what: string }[] }}
  */
-export function importsOf(script) {
+export function collectImports(script) {
   /** @type {Import[]} */
   const imports = [];
   /** @type {{ line: number, what: string }[]} */
@@ -29,10 +29,10 @@ export function importsOf(script) {
   for (const reference of references) {
     untraceable.push({ line: script.firstLine, what: `/// <reference> to ${reference.fileName}: use an import` });
   }
-  walk(script.ast, (node) => {
-    const found = importAt(node);
+  walkAst(script.ast, (node) => {
+    const found = parseImport(node);
     if (!found) return;
-    const line = lineOf(script, node);
+    const line = getLineNumber(script, node);
     if ('what' in found) untraceable.push({ line, what: found.what });
     else imports.push({ ...found, line });
   });
@@ -43,20 +43,20 @@ export function importsOf(script) {
  * @param {ts.Node} node
  * @returns {{ specifier: string, kind: Import['kind'] } | { what: string } | undefined}
  */
-function importAt(node) {
-  if (ts.isImportDeclaration(node)) return literal(node.moduleSpecifier, isTypesOnly(node) ? 'types' : 'value');
+function parseImport(node) {
+  if (ts.isImportDeclaration(node)) return parseSpecifier(node.moduleSpecifier, isTypesOnly(node) ? 'types' : 'value');
   if (ts.isExportDeclaration(node) && node.moduleSpecifier) {
-    return literal(node.moduleSpecifier, node.isTypeOnly ? 'types' : 'value');
+    return parseSpecifier(node.moduleSpecifier, node.isTypeOnly ? 'types' : 'value');
   }
   if (ts.isImportTypeNode(node)) {
     return ts.isLiteralTypeNode(node.argument)
-      ? literal(node.argument.literal, 'types')
+      ? parseSpecifier(node.argument.literal, 'types')
       : { what: 'import type of no literal' };
   }
   if (ts.isImportEqualsDeclaration(node)) return { what: 'import = : use an import declaration' };
-  if (ts.isMetaProperty(node)) return globAt(node);
-  if (ts.isCallExpression(node)) return callAt(node);
-  if (ts.isNewExpression(node)) return urlAt(node);
+  if (ts.isMetaProperty(node)) return detectGlobImport(node);
+  if (ts.isCallExpression(node)) return parseImportCall(node);
+  if (ts.isNewExpression(node)) return parseUrlImport(node);
   return undefined;
 }
 
@@ -64,14 +64,14 @@ function importAt(node) {
 const isTypesOnly = (node) => node.importClause?.phaseModifier === ts.SyntaxKind.TypeKeyword;
 
 /** @param {ts.Node} node @param {Import['kind']} kind */
-const literal = (node, kind) =>
+const parseSpecifier = (node, kind) =>
   ts.isStringLiteralLike(node) ? { specifier: node.text, kind } : { what: 'import of something that is no literal' };
 
 /** @param {ts.CallExpression} node */
-function callAt(node) {
+function parseImportCall(node) {
   if (node.expression.kind === ts.SyntaxKind.ImportKeyword) {
     const argument = node.arguments[0];
-    return argument ? literal(argument, 'lazy') : undefined;
+    return argument ? parseSpecifier(argument, 'lazy') : undefined;
   }
   if (ts.isIdentifier(node.expression) && /^(require|createRequire)$/.test(node.expression.text)) {
     return { what: `${node.expression.text}(): use an import` };
@@ -79,18 +79,18 @@ function callAt(node) {
   return undefined;
 }
 
-/** `import.meta.glob(...)` reads files no reader of the imports sees. @param {ts.MetaProperty} node */
-function globAt(node) {
+/** `import.meta.glob(...)` loads files without naming them, so they cannot be checked. @param {ts.MetaProperty} node */
+function detectGlobImport(node) {
   const access = node.parent;
   const isGlob = ts.isPropertyAccessExpression(access) && access.name.text === 'glob';
   return isGlob ? { what: 'import.meta.glob: name the files' } : undefined;
 }
 
-/** `new URL('./worker.ts', import.meta.url)` is an edge too. @param {ts.NewExpression} node */
-function urlAt(node) {
+/** `new URL('./worker.ts', import.meta.url)` counts as an import too. @param {ts.NewExpression} node */
+function parseUrlImport(node) {
   const first = node.arguments?.[0];
   const second = node.arguments?.[1];
   if (!first || !second || !ts.isIdentifier(node.expression) || node.expression.text !== 'URL') return undefined;
   if (!ts.isStringLiteralLike(first) || second.getText() !== 'import.meta.url') return undefined;
-  return /^\.{1,2}\/.*\.(ts|vue)$/.test(first.text) ? literal(first, 'url') : undefined;
+  return /^\.{1,2}\/.*\.(ts|vue)$/.test(first.text) ? parseSpecifier(first, 'url') : undefined;
 }

@@ -1,24 +1,24 @@
 /**
- * A session that sends hand-made requests without waiting for their answers, at most a window of them at a time: fast,
- * and independent of the client that tests and benches look at.
+ * A session that pipelines manually encoded requests, up to a limit. It is fast, and it is independent of the client
+ * that the tests and benchmarks examine.
  */
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { authBody, connectPayload, int, op } from '../golden/raw.mjs';
+import { encodeAuthPacket, encodeConnectRequest, encodeInt, OpCode } from '../golden/raw.mjs';
 
-const WINDOW = 1000;
-/** Of bytes that are on their way: large values wait for each other. */
-const WINDOW_BYTES = 8 * 1024 * 1024;
+const MAX_IN_FLIGHT_REQUESTS = 1000;
+/** Limits the total size of outstanding requests, so that large values are not all sent together. */
+const MAX_IN_FLIGHT_BYTES = 8 * 1024 * 1024;
 const AUTH_XID = -4;
-const TIMEOUT_MS = 40_000;
-const PING_MS = 2_000;
+const SESSION_TIMEOUT_MS = 40_000;
+const PING_INTERVAL_MS = 2_000;
 
 export class PipelinedSession {
   #socket;
   /** @type {Buffer} */
-  #held = Buffer.alloc(0);
+  #buffered = Buffer.alloc(0);
   #xid = 0;
-  /** Bytes of each request that is not answered yet. @type {number[]} */
+  /** The size in bytes of each outstanding request. @type {number[]} */
   #pending = [];
   #pendingBytes = 0;
   /** @type {(() => void) | null} */
@@ -32,10 +32,10 @@ export class PipelinedSession {
   /** @param {import('node:net').Socket} socket */
   constructor(socket) {
     this.#socket = socket;
-    socket.on('data', (chunk) => this.#take(chunk));
+    socket.on('data', (chunk) => this.#onData(chunk));
     socket.on('error', (error) => this.#fail(error));
     socket.on('close', () => this.#fail(new Error('the server closed the connection')));
-    this.#ping = setInterval(() => this.#write(Buffer.concat([int(-2), int(op.ping)])), PING_MS);
+    this.#ping = setInterval(() => this.#write(Buffer.concat([encodeInt(-2), encodeInt(OpCode.ping)])), PING_INTERVAL_MS);
     this.#ping.unref();
   }
 
@@ -47,49 +47,56 @@ export class PipelinedSession {
     const socket = connect({ host, port, noDelay: true });
     await once(socket, 'connect');
     const session = new PipelinedSession(socket);
-    session.#write(connectPayload({ timeoutMs: TIMEOUT_MS }));
+    session.#write(encodeConnectRequest({ timeoutMs: SESSION_TIMEOUT_MS }));
     for (const [scheme, credentials] of auth)
-      session.#write(Buffer.concat([int(AUTH_XID), int(op.auth), authBody(scheme, credentials)]));
+      session.#write(Buffer.concat([encodeInt(AUTH_XID), encodeInt(OpCode.auth), encodeAuthPacket(scheme, credentials)]));
     return session;
   }
 
-  /** Sends a request; resolves when there is room for the next. @param {number} type @param {Uint8Array} body */
+  /**
+   * Sends a request, after waiting if too many are outstanding. It does not wait for the reply.
+   * @param {number} type
+   * @param {Uint8Array} body
+   */
   async send(type, body) {
     while (
-      this.#pending.length >= WINDOW ||
-      (this.#pendingBytes + body.length > WINDOW_BYTES && this.#pending.length > 0)
+      this.#pending.length >= MAX_IN_FLIGHT_REQUESTS ||
+      (this.#pendingBytes + body.length > MAX_IN_FLIGHT_BYTES && this.#pending.length > 0)
     )
-      await this.#answer();
+      await this.#waitForReply();
     if (this.#failure !== null) throw this.#failure;
     this.#pending.push(body.length);
     this.#pendingBytes += body.length;
-    this.#write(Buffer.concat([int(++this.#xid), int(type), body]));
-    if (this.#socket.writableLength > WINDOW_BYTES) await once(this.#socket, 'drain');
+    this.#write(Buffer.concat([encodeInt(++this.#xid), encodeInt(type), body]));
+    if (this.#socket.writableLength > MAX_IN_FLIGHT_BYTES) await once(this.#socket, 'drain');
   }
 
-  /** Waits for every answer. @throws when one of them was a refusal */
-  async settle() {
-    while (this.#pending.length > 0) await this.#answer();
+  /**
+   * Waits for the replies to all outstanding requests.
+   * @throws Error if a request failed or the connection was lost.
+   */
+  async waitForReplies() {
+    while (this.#pending.length > 0) await this.#waitForReply();
     if (this.#failure !== null) throw this.#failure;
   }
 
-  /** Ends the session. */
+  /** Waits for the outstanding replies, then closes the session. */
   async close() {
-    await this.settle();
-    await this.send(op.closeSession, Buffer.alloc(0));
-    await this.settle();
+    await this.waitForReplies();
+    await this.send(OpCode.closeSession, Buffer.alloc(0));
+    await this.waitForReplies();
     clearInterval(this.#ping);
     this.#socket.destroy();
   }
 
-  #answer() {
+  #waitForReply() {
     if (this.#failure !== null) throw this.#failure;
     return /** @type {Promise<void>} */ (new Promise((resolve) => (this.#wake = resolve)));
   }
 
   /** @param {Uint8Array} payload */
   #write(payload) {
-    this.#socket.write(Buffer.concat([int(payload.length), payload]));
+    this.#socket.write(Buffer.concat([encodeInt(payload.length), payload]));
   }
 
   /** @param {Error} error */
@@ -100,18 +107,18 @@ export class PipelinedSession {
   }
 
   /** @param {Buffer} chunk */
-  #take(chunk) {
-    this.#held = this.#held.length === 0 ? chunk : Buffer.concat([this.#held, chunk]);
-    while (this.#held.length >= 4 && this.#held.length >= 4 + this.#held.readInt32BE(0)) {
-      const frame = this.#held.subarray(4, 4 + this.#held.readInt32BE(0));
-      this.#held = this.#held.subarray(4 + frame.length);
-      if (this.#handshaken) this.#takeReply(frame);
+  #onData(chunk) {
+    this.#buffered = this.#buffered.length === 0 ? chunk : Buffer.concat([this.#buffered, chunk]);
+    while (this.#buffered.length >= 4 && this.#buffered.length >= 4 + this.#buffered.readInt32BE(0)) {
+      const frame = this.#buffered.subarray(4, 4 + this.#buffered.readInt32BE(0));
+      this.#buffered = this.#buffered.subarray(4 + frame.length);
+      if (this.#handshaken) this.#onReply(frame);
       this.#handshaken = true;
     }
   }
 
   /** @param {Buffer} frame */
-  #takeReply(frame) {
+  #onReply(frame) {
     const xid = frame.readInt32BE(0);
     const err = frame.readInt32BE(12);
     if (xid === AUTH_XID && err !== 0) this.#fail(new Error('the credentials were refused'));

@@ -1,7 +1,7 @@
 /**
- * The simulator of the ensemble as one plain program, so that many seeds run fast and on every core.
- * In: a folder to write to, and changes to the sources for planted faults. Out: the program's path.
- * Must hold: a change that no longer fits its source fails the build, so that no planted fault is quietly gone.
+ * Bundles the ensemble simulator into one plain JavaScript program, so that many seeds run quickly on every core.
+ * Source patches can inject bugs. A patch that no longer matches fails the build, so an injected bug cannot silently
+ * disappear.
  */
 import { join } from 'node:path';
 import { build } from 'vite';
@@ -10,16 +10,16 @@ const root = join(import.meta.dirname, '..', '..');
 const ENTRY = 'test/sim/quorum/ensemble/main.ts';
 
 /**
- * One place in a source file that is written differently.
- * @typedef {{ readonly file: string, readonly find: string, readonly replace: string }} Change
+ * A text replacement that must match exactly once in a source file.
+ * @typedef {{ readonly file: string, readonly find: string, readonly replace: string }} SourcePatch
  */
 
 /**
- * Sizes that no simulated ensemble comes up to, made small: a snapshot is written in many pieces while the tree changes,
- * and a leader's memory does not reach back far.
- * @type {readonly Change[]}
+ * Lowers limits that a simulated ensemble would otherwise never reach. Snapshots are then written in many chunks while
+ * the tree changes, and the leader keeps only a short committed log.
+ * @type {readonly SourcePatch[]}
  */
-const SMALL = [
+const SMALL_LIMIT_PATCHES = [
   {
     file: 'src/server/log/snapshot-writer.ts',
     find: 'const CHUNK_BYTES = 64 * 1024;',
@@ -34,17 +34,17 @@ const SMALL = [
 
 /**
  * @param {string} outDir
- * @param {readonly Change[]} [planted]
- * @returns {Promise<string>} the program
+ * @param {readonly SourcePatch[]} [faultPatches]
+ * @returns {Promise<string>} The path of the bundled program.
  */
-export async function buildSimulator(outDir, planted = []) {
-  const changes = [...SMALL, ...planted];
-  const done = new Set();
+export async function buildSimulator(outDir, faultPatches = []) {
+  const patches = [...SMALL_LIMIT_PATCHES, ...faultPatches];
+  const applied = new Set();
   await build({
     configFile: false,
     root,
     logLevel: 'error',
-    plugins: [{ name: 'planted', enforce: 'pre', transform: (code, id) => changed(code, id, changes, done) }],
+    plugins: [{ name: 'planted', enforce: 'pre', transform: (code, id) => applyPatches(code, id, patches, applied) }],
     build: {
       ssr: join(root, ENTRY),
       outDir,
@@ -54,19 +54,19 @@ export async function buildSimulator(outDir, planted = []) {
       rollupOptions: { output: { entryFileNames: 'sim.mjs', codeSplitting: false } },
     },
   });
-  for (const change of changes) if (!done.has(change)) throw new Error(`${change.file} is not part of the simulator`);
+  for (const patch of patches) if (!applied.has(patch)) throw new Error(`${patch.file} is not part of the simulator`);
   return join(outDir, 'sim.mjs');
 }
 
-/** @param {string} code @param {string} id @param {readonly Change[]} changes @param {Set<Change>} done */
-function changed(code, id, changes, done) {
+/** @param {string} code @param {string} id @param {readonly SourcePatch[]} patches @param {Set<SourcePatch>} applied */
+function applyPatches(code, id, patches, applied) {
   let text = code;
-  for (const change of changes) {
-    if (!id.endsWith(`/${change.file}`)) continue;
-    const parts = text.split(change.find);
-    if (parts.length !== 2) throw new Error(`${change.file} has ${parts.length - 1} times: ${change.find}`);
-    text = parts.join(change.replace);
-    done.add(change);
+  for (const patch of patches) {
+    if (!id.endsWith(`/${patch.file}`)) continue;
+    const parts = text.split(patch.find);
+    if (parts.length !== 2) throw new Error(`${patch.file} has ${parts.length - 1} times: ${patch.find}`);
+    text = parts.join(patch.replace);
+    applied.add(patch);
   }
   return text === code ? null : text;
 }

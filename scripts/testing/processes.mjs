@@ -3,15 +3,15 @@ import { spawn } from 'node:child_process';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
-export const root = join(import.meta.dirname, '..', '..');
-const outputFolder = join(root, 'out', 'test-results');
+export const repositoryRoot = join(import.meta.dirname, '..', '..');
+const outputFolder = join(repositoryRoot, 'out', 'test-results');
 
 /**
  * A program with its arguments, or a line for the shell. Windows can start `npm` only through a shell.
  * @typedef {readonly [string, ...string[]] | string} Command
  */
 
-/** @param {string} name @returns {string} the path of a result file that does not exist yet */
+/** @param {string} name @returns {string} The path of a result file that does not exist yet. */
 function prepareOutputFile(name) {
   mkdirSync(outputFolder, { recursive: true });
   const file = join(outputFolder, name.replace(/[^\w.]+/g, '-'));
@@ -22,11 +22,11 @@ function prepareOutputFile(name) {
 /** @param {Command} command @param {import('node:child_process').SpawnOptions} options */
 function start(command, options) {
   return typeof command === 'string'
-    ? spawn(command, { ...options, cwd: root, shell: true })
-    : spawn(command[0], command.slice(1), { ...options, cwd: root });
+    ? spawn(command, { ...options, cwd: repositoryRoot, shell: true })
+    : spawn(command[0], command.slice(1), { ...options, cwd: repositoryRoot });
 }
 
-/** @param {import('node:child_process').ChildProcess} child @returns {Promise<boolean>} whether it exited with 0 */
+/** @param {import('node:child_process').ChildProcess} child @returns {Promise<boolean>} Whether it exited with 0. */
 function waitForExit(child) {
   return new Promise((resolve) => {
     child.once('exit', (code) => resolve(code === 0));
@@ -42,7 +42,7 @@ function waitForExit(child) {
  * @param {string} name
  * @param {Command} command
  * @param {{ lowPriority?: boolean }} [options] A low priority leaves the CPU to tests that have timeouts.
- * @returns {Promise<boolean>} whether it succeeded
+ * @returns {Promise<boolean>} Whether the command succeeded.
  */
 export async function runCommand(name, command, { lowPriority = false } = {}) {
   const logFile = prepareOutputFile(`${name}.log`);
@@ -57,13 +57,13 @@ export async function runCommand(name, command, { lowPriority = false } = {}) {
 
 /**
  * @param {string} name
- * @param {readonly string[]} args arguments for `vitest run`
+ * @param {readonly string[]} args The arguments for `vitest run`.
  * @returns {Promise<import('./summary.mjs').RunResult>}
  */
 export async function runVitest(name, args) {
   console.log(`\n--- ${name}`);
   const reportFile = prepareOutputFile(`${name}.json`);
-  const vitest = join(root, 'node_modules', 'vitest', 'vitest.mjs');
+  const vitest = join(repositoryRoot, 'node_modules', 'vitest', 'vitest.mjs');
   const reporters = ['--reporter=default', '--reporter=./scripts/testing/reporter.mjs'];
   const child = start([process.execPath, vitest, 'run', ...reporters, ...args], {
     stdio: ['ignore', 'inherit', 'inherit'],

@@ -3,21 +3,21 @@
 /** @typedef {{ name: string, state: string, errors: string[] }} TestResult */
 /**
  * @typedef {object} FileResult
- * @property {string} path relative to the repository, with forward slashes
- * @property {string} suite the Vitest project
+ * @property {string} path The path relative to the repository, with forward slashes.
+ * @property {string} suite The name of the Vitest project.
  * @property {number} durationMs
  * @property {TestResult[]} tests
- * @property {string[]} errors errors outside a test: imports, hooks and unhandled rejections
+ * @property {string[]} errors Errors outside a test: in imports, hooks and unhandled rejections.
  */
 /**
  * @typedef {object} RunResult
  * @property {FileResult[]} files
- * @property {string[]} errors errors that belong to no file
+ * @property {string[]} errors Errors that belong to no file.
  */
 
-/** These suites depend on real processes and real time. A failure in any other suite is a defect. */
+/** Only these suites are retried, because they depend on real processes and real time. Other failures are defects. */
 export const RETRIABLE_SUITES = ['interop', 'e2e'];
-/** More failed files than this have a common cause, and a retry would only waste time. */
+/** If more files than this fail, they probably have a common cause, and a retry would only waste time. */
 const MAX_RETRIED_FILES = 8;
 const SLOWEST_FILES = 10;
 const MAX_LISTED_FAILURES = 10;
@@ -32,14 +32,14 @@ function listFailures({ path, tests, errors }) {
   ];
 }
 
-/** @param {RunResult} run @returns {string[]} the paths of the files that get their one retry */
+/** @param {RunResult} run @returns {string[]} The paths of the files to retry once. */
 export function selectFilesToRetry({ files }) {
   const failed = files.filter((file) => RETRIABLE_SUITES.includes(file.suite) && listFailures(file).length > 0);
   return failed.length > MAX_RETRIED_FILES ? [] : failed.map(({ path }) => path);
 }
 
 /**
- * Replaces the results of the retried files, and lists as flaky what failed only the first time.
+ * Replaces the results of the retried files, and lists the tests that failed only on the first attempt as flaky.
  * @param {RunResult} first
  * @param {RunResult} retry
  */
@@ -97,12 +97,13 @@ const formatDetails = (label, failures) =>
     .map(({ name, errors }) => `\n${label}: ${name}\n${errors.join('\n').slice(0, MAX_FAILURE_LENGTH)}`);
 
 /**
- * Builds the end of the log. It repeats the failures, because a long log is often read only from its end.
+ * Builds the summary at the end of the log. It repeats the failures, because a long log is often read only from its
+ * end.
  * @param {object} results
  * @param {RunResult} results.run
  * @param {ReturnType<typeof listFailures>} results.flaky
  * @param {ReadonlyMap<string, number>} results.stageMs
- * @param {readonly string[]} results.failedStages checks and builds that failed; each counts as one failure
+ * @param {readonly string[]} results.failedStages The checks and builds that failed. Each counts as one failure.
  * @returns {{ text: string, passed: boolean }}
  */
 export function summarize({ run, flaky, stageMs, failedStages }) {

@@ -1,10 +1,10 @@
 /** Opens the HTTP ports of the AdminServer and of the Prometheus metrics. */
 
 import { errorMessage } from '../core/base/thrown.ts';
-import { adminHandler, metricsHandler } from './admin/http/answer.ts';
+import { createAdminServerHandler, createMetricsHandler } from './admin/http/answer.ts';
 import type { HttpHandler, HttpListener } from './admin/http/http-exchange.ts';
 import type { AdminControl } from './admin/admin-control.ts';
-import type { AdminSettings, HttpSettings } from './config/admin-settings.ts';
+import type { AdminSettings, HttpListenSettings } from './config/admin-settings.ts';
 import type { ServerEnvironment } from './environment.ts';
 
 /**
@@ -17,22 +17,22 @@ export async function openAdminPorts(
   server: AdminControl,
 ): Promise<HttpListener[]> {
   const { listenHttp, logger } = environment;
-  const open: HttpListener[] = [];
-  const add = async <T extends HttpSettings>(
+  const listeners: HttpListener[] = [];
+  const add = async <T extends HttpListenSettings>(
     name: string,
-    at: T | null,
-    handler: (at: T) => HttpHandler,
+    portSettings: T | null,
+    handler: (portSettings: T) => HttpHandler,
   ): Promise<void> => {
-    if (at === null) return;
+    if (portSettings === null) return;
     try {
-      const listener = await listenHttp(at, handler(at));
-      open.push(listener);
+      const listener = await listenHttp(portSettings, handler(portSettings));
+      listeners.push(listener);
       logger.log('info', `${name} is open`, { port: listener.port });
     } catch (error) {
       logger.log('error', `${name} could not be opened; the server serves without it`, { reason: errorMessage(error) });
     }
   };
-  await add('the AdminServer', settings.adminServer, (at) => adminHandler(server, at.commandUrl, at.stateCommands));
-  await add('the port of the metrics', settings.prometheus, () => metricsHandler(server));
-  return open;
+  await add('the AdminServer', settings.adminServer, (portSettings) => createAdminServerHandler(server, portSettings.commandUrl, portSettings.stateCommands));
+  await add('the port of the metrics', settings.prometheus, () => createMetricsHandler(server));
+  return listeners;
 }

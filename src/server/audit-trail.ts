@@ -6,8 +6,8 @@
 import { formatAcl, type Acl } from '../core/model/acl.ts';
 import { isCreateMode } from '../core/model/create-mode.ts';
 import { WireError } from '../core/model/errors.ts';
-import { formatId } from '../core/model/zxid.ts';
-import { nullableUstring } from '../core/wire/jute/codec.ts';
+import { formatHexId } from '../core/model/zxid.ts';
+import { nullableUstringCodec } from '../core/wire/jute/codec.ts';
 import { CreateRequest } from '../core/wire/operations/create.ts';
 import { CreateTtlRequest } from '../core/wire/operations/create-ttl.ts';
 import { DeleteRequest } from '../core/wire/operations/delete.ts';
@@ -15,9 +15,9 @@ import { MultiRequest } from '../core/wire/operations/multi.ts';
 import { SetAclRequest } from '../core/wire/operations/set-acl.ts';
 import { SetDataRequest } from '../core/wire/operations/set-data.ts';
 import type { AccessControl } from './processors/auth/access-control.ts';
-import { decodeBody } from './processors/prepare/prepare-context.ts';
-import { Op, type Request } from './processors/request.ts';
-import type { ApplyResult } from './tree/tree-reader.ts';
+import { decodeRequestBody } from './processors/prepare/prepare-context.ts';
+import { OpCode, type ServerRequest } from './processors/request.ts';
+import type { TxnApplyResult } from './tree/tree-reader.ts';
 import type { TreeChange } from './tree/changes.ts';
 import type { Transaction, TxnBody } from './txn/transaction.ts';
 
@@ -27,7 +27,7 @@ export interface AuditSink {
   write(line: string, failed: boolean): void;
 }
 
-export interface AuditParts {
+export interface AuditDeps {
   readonly sink: AuditSink;
   readonly access: AccessControl;
   /** Returns the remote address of the connection with this key, or undefined if it is no longer known. */
@@ -36,9 +36,9 @@ export interface AuditParts {
   readonly serverUser: string;
 }
 
-type Outcome = 'success' | 'failure' | 'invoked';
+type AuditResult = 'success' | 'failure' | 'invoked';
 
-interface Event {
+interface AuditEvent {
   readonly session?: bigint;
   readonly user?: string;
   readonly ip?: string | undefined;
@@ -49,7 +49,7 @@ interface Event {
 }
 
 /** The details of a request that appear in its audit log line. */
-interface Deed {
+interface AuditedAction {
   readonly operation: string;
   /** The path in the request, or null if the request has none. */
   readonly path: string | null;
@@ -57,7 +57,7 @@ interface Deed {
   readonly acl?: string;
 }
 
-const MODES = [
+const CREATE_MODE_NAMES = [
   'persistent',
   'ephemeral',
   'persistent_sequential',
@@ -67,11 +67,11 @@ const MODES = [
   'persistent_sequential_with_ttl',
 ];
 
-export class AuditTrail {
-  readonly #parts: AuditParts;
+export class AuditLogger {
+  readonly #deps: AuditDeps;
 
-  constructor(parts: AuditParts) {
-    this.#parts = parts;
+  constructor(deps: AuditDeps) {
+    this.#deps = deps;
   }
 
   /**
@@ -79,68 +79,68 @@ export class AuditTrail {
    *
    * @param request The request that is waiting for it on this server, or null if there is none.
    */
-  applied(
+  logTransaction(
     { header, body }: Transaction,
-    request: Request | null,
-    result: ApplyResult,
+    request: ServerRequest | null,
+    result: TxnApplyResult,
     changes: readonly TreeChange[],
   ): void {
-    if (body.type === Op.closeSession) this.#ephemeralsGone(header.sessionId, body.paths, changes);
+    if (body.type === OpCode.closeSession) this.#logEphemeralDeletions(header.sessionId, body.paths, changes);
     if (request?.connection == null) return;
-    if (body.type === Op.multi && result.type === Op.multi) this.#multi(request, body.parts, result.parts);
-    else this.#one(request, body, result);
+    if (body.type === OpCode.multi && result.type === OpCode.multi) this.#logMulti(request, body.parts, result.parts);
+    else this.#logSingle(request, body, result);
   }
 
   /** Logs that the server has started or has failed to start. */
-  started(outcome: 'success' | 'failure' = 'success'): void {
-    this.#write({ user: this.#parts.serverUser, operation: 'serverStart' }, outcome);
+  logServerStart(outcome: 'success' | 'failure' = 'success'): void {
+    this.#write({ user: this.#deps.serverUser, operation: 'serverStart' }, outcome);
   }
 
-  stopping(): void {
-    this.#write({ user: this.#parts.serverUser, operation: 'serverStop' }, 'invoked');
+  logServerStop(): void {
+    this.#write({ user: this.#deps.serverUser, operation: 'serverStop' }, 'invoked');
   }
 
-  #ephemeralsGone(session: bigint, named: readonly string[] | null, changes: readonly TreeChange[]): void {
-    const gone = changes.filter(({ kind }) => kind === 'deleted').map(({ path }) => path);
-    const deleted = new Set(gone);
-    const event = { session, user: this.#parts.serverUser, operation: 'ephemeralZNodeDeletionOnSessionCloseOrExpire' };
-    for (const znode of named ?? gone) this.#write({ ...event, znode }, deleted.has(znode) ? 'success' : 'failure');
-    if (named !== null)
-      for (const znode of gone.filter((path) => !named.includes(path))) this.#write({ ...event, znode }, 'success');
+  #logEphemeralDeletions(session: bigint, listedPaths: readonly string[] | null, changes: readonly TreeChange[]): void {
+    const deletedPaths = changes.filter(({ kind }) => kind === 'deleted').map(({ path }) => path);
+    const deleted = new Set(deletedPaths);
+    const event = { session, user: this.#deps.serverUser, operation: 'ephemeralZNodeDeletionOnSessionCloseOrExpire' };
+    for (const znode of listedPaths ?? deletedPaths) this.#write({ ...event, znode }, deleted.has(znode) ? 'success' : 'failure');
+    if (listedPaths !== null)
+      for (const znode of deletedPaths.filter((path) => !listedPaths.includes(path))) this.#write({ ...event, znode }, 'success');
   }
 
-  #one(request: Request, body: TxnBody, result: ApplyResult): void {
-    const deed = deedOf(request);
-    if (deed === null) return;
-    const { operation, mode, acl } = deed;
+  #logSingle(request: ServerRequest, body: TxnBody, result: TxnApplyResult): void {
+    const action = toAuditedAction(request);
+    if (action === null) return;
+    const { operation, mode, acl } = action;
     const failed = result.type === -1;
-    const znode = failed || !('path' in body) ? deed.path : body.path;
+    const znode = failed || !('path' in body) ? action.path : body.path;
     this.#write(
-      { ...this.#asker(request), operation, znode, mode, ...(acl === undefined ? {} : { acl }) },
+      { ...this.#describeRequester(request), operation, znode, mode, ...(acl === undefined ? {} : { acl }) },
       failed ? 'failure' : 'success',
     );
   }
 
   /** Logs each operation of a successful multi. A failed multi is logged as a single failure. */
-  #multi(request: Request, bodies: readonly TxnBody[], results: readonly ApplyResult[]): void {
-    const asker = this.#asker(request);
+  #logMulti(request: ServerRequest, bodies: readonly TxnBody[], results: readonly TxnApplyResult[]): void {
+    const requester = this.#describeRequester(request);
     if (results.some(({ type }) => type === -1)) {
-      this.#write({ ...asker, operation: 'multiOperation' }, 'failure');
+      this.#write({ ...requester, operation: 'multiOperation' }, 'failure');
       return;
     }
-    const modes = modesIn(request);
+    const modes = mapCreateModesByPath(request);
     for (const body of bodies) {
-      const operation = PARTS.get(body.type);
+      const operation = AUDITED_MULTI_OPS.get(body.type);
       if (operation === undefined || !('path' in body)) continue;
       this.#write(
-        { ...asker, operation, znode: body.path, mode: operation === 'create' ? modes.get(body.path) : undefined },
+        { ...requester, operation, znode: body.path, mode: operation === 'create' ? modes.get(body.path) : undefined },
         'success',
       );
     }
   }
 
-  #asker(request: Request): Pick<Event, 'session' | 'user' | 'ip'> {
-    const { access, addressOf } = this.#parts;
+  #describeRequester(request: ServerRequest): Pick<AuditEvent, 'session' | 'user' | 'ip'> {
+    const { access, addressOf } = this.#deps;
     const users = request.identities
       .map((id) => access.userName(id))
       .filter((name) => name.trim() !== '')
@@ -152,9 +152,9 @@ export class AuditTrail {
     };
   }
 
-  #write({ session, user, ip, operation, znode, mode, acl }: Event, outcome: Outcome): void {
+  #write({ session, user, ip, operation, znode, mode, acl }: AuditEvent, outcome: AuditResult): void {
     const fields: [string, string | null | undefined][] = [
-      ['session', session === undefined ? null : formatId(session)],
+      ['session', session === undefined ? null : formatHexId(session)],
       ['user', user],
       ['ip', ip],
       ['operation', operation],
@@ -163,38 +163,38 @@ export class AuditTrail {
       ['acl', acl],
       ['result', outcome],
     ];
-    const line = fields.flatMap(([name, value]) => (value == null ? [] : [`${name}=${oneLine(value)}`])).join('\t');
-    this.#parts.sink.write(line, outcome === 'failure');
+    const line = fields.flatMap(([name, value]) => (value == null ? [] : [`${name}=${escapeControlCharacters(value)}`])).join('\t');
+    this.#deps.sink.write(line, outcome === 'failure');
   }
 }
 
 /** Maps the opcodes that are audited inside a multi to their names in the log. */
-const PARTS: ReadonlyMap<number, string> = new Map([
-  [Op.create, 'create'],
-  [Op.create2, 'create'],
-  [Op.createContainer, 'create'],
-  [Op.createTtl, 'create'],
-  [Op.delete, 'delete'],
-  [Op.setData, 'setData'],
+const AUDITED_MULTI_OPS: ReadonlyMap<number, string> = new Map([
+  [OpCode.create, 'create'],
+  [OpCode.create2, 'create'],
+  [OpCode.createContainer, 'create'],
+  [OpCode.createTtl, 'create'],
+  [OpCode.delete, 'delete'],
+  [OpCode.setData, 'setData'],
 ]);
 
 /**
  * Returns null for requests that are not audited. For a malformed create, delete or setData, it returns the fields that
  * could be decoded, as Apache's ByteBufferRequestRecord does.
  */
-function deedOf(request: Request): Deed | null {
-  const deed = ifReadable(() => readDeed(request));
-  if (deed !== undefined) return deed;
-  const operation = PARTS.get(request.type);
+function toAuditedAction(request: ServerRequest): AuditedAction | null {
+  const action = tryDecode(() => decodeAction(request));
+  if (action !== undefined) return action;
+  const operation = AUDITED_MULTI_OPS.get(request.type);
   if (operation === undefined) return null;
   return {
     operation,
-    path: ifReadable(() => decodeBody(nullableUstring, request)) ?? null,
-    mode: operation === 'create' ? MODES[0] : undefined,
+    path: tryDecode(() => decodeRequestBody(nullableUstringCodec, request)) ?? null,
+    mode: operation === 'create' ? CREATE_MODE_NAMES[0] : undefined,
   };
 }
 
-function ifReadable<T>(read: () => T): T | undefined {
+function tryDecode<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch (error) {
@@ -203,27 +203,27 @@ function ifReadable<T>(read: () => T): T | undefined {
   }
 }
 
-function readDeed(request: Request): Deed | null {
+function decodeAction(request: ServerRequest): AuditedAction | null {
   switch (request.type) {
-    case Op.create:
-    case Op.create2:
-    case Op.createContainer:
-    case Op.createTtl: {
+    case OpCode.create:
+    case OpCode.create2:
+    case OpCode.createContainer:
+    case OpCode.createTtl: {
       const { path, flags } =
-        request.type === Op.createTtl ? decodeBody(CreateTtlRequest, request) : decodeBody(CreateRequest, request);
-      return isCreateMode(flags) ? { operation: 'create', path, mode: MODES[flags] } : null;
+        request.type === OpCode.createTtl ? decodeRequestBody(CreateTtlRequest, request) : decodeRequestBody(CreateRequest, request);
+      return isCreateMode(flags) ? { operation: 'create', path, mode: CREATE_MODE_NAMES[flags] } : null;
     }
-    case Op.delete:
-      return { operation: 'delete', path: decodeBody(DeleteRequest, request).path };
-    case Op.setData:
-      return { operation: 'setData', path: decodeBody(SetDataRequest, request).path };
-    case Op.setAcl: {
-      const { path, acl } = decodeBody(SetAclRequest, request);
-      return { operation: 'setAcl', path, acl: aclText(acl ?? []) };
+    case OpCode.delete:
+      return { operation: 'delete', path: decodeRequestBody(DeleteRequest, request).path };
+    case OpCode.setData:
+      return { operation: 'setData', path: decodeRequestBody(SetDataRequest, request).path };
+    case OpCode.setAcl: {
+      const { path, acl } = decodeRequestBody(SetAclRequest, request);
+      return { operation: 'setAcl', path, acl: formatAclList(acl ?? []) };
     }
-    case Op.multi:
+    case OpCode.multi:
       return { operation: 'multiOperation', path: null };
-    case Op.reconfig:
+    case OpCode.reconfig:
       return { operation: 'reconfig', path: null };
     default:
       return null;
@@ -231,20 +231,20 @@ function readDeed(request: Request): Deed | null {
 }
 
 /** ZKUtil.aclToString joins the entries without a separator. */
-const aclText = (acl: readonly Acl[]): string => acl.map(formatAcl).join('');
+const formatAclList = (acl: readonly Acl[]): string => acl.map(formatAcl).join('');
 
 /** The keys are the requested paths, so the final path of a sequential znode has no entry. */
-function modesIn(request: Request): ReadonlyMap<string, string | undefined> {
+function mapCreateModesByPath(request: ServerRequest): ReadonlyMap<string, string | undefined> {
   return new Map(
-    decodeBody(MultiRequest, request).flatMap((op) =>
-      'flags' in op.request ? [[op.request.path, MODES[op.request.flags]] as const] : [],
+    decodeRequestBody(MultiRequest, request).flatMap((op) =>
+      'flags' in op.request ? [[op.request.path, CREATE_MODE_NAMES[op.request.flags]] as const] : [],
     ),
   );
 }
 
-const CONTROL = /[\u0000-\u001f\u007f-\u009f\u2028\u2029]/g;
+const CONTROL_CHARACTERS = /[\u0000-\u001f\u007f-\u009f\u2028\u2029]/g;
 
 /** Prevents log injection. Without escaping, a rejected path that contains a newline could forge a log line. */
-function oneLine(text: string): string {
-  return text.replace(CONTROL, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
+function escapeControlCharacters(text: string): string {
+  return text.replace(CONTROL_CHARACTERS, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }

@@ -5,14 +5,14 @@ import type { Logger } from '../core/base/logger.ts';
 import type { Random } from '../core/base/random.ts';
 import type { AuditSink } from './audit-trail.ts';
 import type { ListenHttp } from './admin/http/http-exchange.ts';
-import type { Listen } from './clients/listener.ts';
+import type { ListenOnPort } from './clients/listener.ts';
 import type { MessageDigests } from '../core/base/message-digests.ts';
-import type { StreamCodec } from './log/stream-codec.ts';
-import type { Storage } from './log/storage.ts';
-import type { EventSink } from '../core/model/server-events.ts';
+import type { CompressionCodec } from './log/stream-codec.ts';
+import type { DataDirStorage } from './log/storage.ts';
+import type { ServerEventSink } from '../core/model/server-events.ts';
 
 /** Information about the host machine, which the admin commands report. */
-export interface HostFacts {
+export interface ServerHostInfo {
   /** Returns the key-value pairs that `envi` lists. */
   environment(): readonly (readonly [string, string])[];
   openFiles(): { readonly open: number; readonly max: number } | null;
@@ -32,16 +32,16 @@ export interface ServerEnvironment {
   /** The destination of the audit log, if auditing is enabled. Defaults to the logger. */
   readonly audit?: AuditSink;
   /** Receives the server's trace events. Omit it to disable tracing. */
-  readonly events?: EventSink | undefined;
-  readonly listen: Listen;
+  readonly events?: ServerEventSink | undefined;
+  readonly listen: ListenOnPort;
   readonly listenHttp: ListenHttp;
-  readonly host: HostFacts;
+  readonly host: ServerHostInfo;
   /** The codec for gzip-compressed snapshots. */
-  readonly gzip: StreamCodec;
+  readonly gzip: CompressionCodec;
   /** The snapshot storage, which is the version-2 directory in dataDir. */
-  readonly snapshots: Storage;
+  readonly snapshots: DataDirStorage;
   /** The transaction log storage. It is the same object as `snapshots` unless dataLogDir is set. */
-  readonly logs: Storage;
+  readonly logs: DataDirStorage;
   /** The paths of the snapshot and log directories, as `conf` reports them. */
   readonly snapshotDirectory: string;
   readonly logDirectory: string;

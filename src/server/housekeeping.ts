@@ -5,73 +5,73 @@
 
 import type { CancelTimer, Clock } from '../core/base/clock.ts';
 import type { Logger } from '../core/base/logger.ts';
-import type { ClientConnections } from './clients/client-connections.ts';
-import type { ClientRequests } from './clients/client-requests.ts';
-import { purge } from './log/purge.ts';
-import { expiredNodes, type ContainerRules } from './processors/containers.ts';
-import type { Expiring } from './processors/sessions.ts';
+import type { ClientConnectionRegistry } from './clients/client-connections.ts';
+import type { ClientRequestHandler } from './clients/client-requests.ts';
+import { purgeOldDataFiles } from './log/purge.ts';
+import { findExpiredContainersAndTtlNodes, type ContainerExpiryRules } from './processors/containers.ts';
+import type { SessionExpiryQueue } from './processors/sessions.ts';
 import type { ServerStats } from './processors/stats.ts';
-import type { Storage } from './log/storage.ts';
+import type { DataDirStorage } from './log/storage.ts';
 import type { TreeReader } from './tree/tree-reader.ts';
 
 export interface HousekeepingOptions {
   readonly sessionlessTimeoutMs: number;
   readonly containerCheckMs: number;
   readonly containerDeletesPerMinute: number;
-  readonly containers: ContainerRules;
+  readonly containers: ContainerExpiryRules;
   readonly snapRetainCount: number;
   /** The interval between purges of old files, or 0 to disable purging. */
   readonly purgeIntervalMs: number;
 }
 
-export interface HousekeepingParts {
+export interface HousekeepingDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   /**
    * The tracker of global sessions. It is null on a learner, because the leader expires sessions and deletes
    * containers.
    */
-  readonly sessions: Expiring | null;
+  readonly sessions: SessionExpiryQueue | null;
   /** The tracker of local sessions, or null if local sessions are disabled. */
-  readonly localSessions: Expiring | null;
-  readonly connections: ClientConnections;
-  readonly requests: ClientRequests;
+  readonly localSessions: SessionExpiryQueue | null;
+  readonly connections: ClientConnectionRegistry;
+  readonly requests: ClientRequestHandler;
   readonly tree: TreeReader;
   /** Returns the ids that own ephemeral znodes but do not belong to any known session. */
   readonly ownersWithoutSession: () => readonly bigint[];
   readonly stats: ServerStats;
-  readonly snapshots: Storage;
-  readonly logs: Storage;
+  readonly snapshots: DataDirStorage;
+  readonly logs: DataDirStorage;
 }
 
 const SOCKET_SWEEP_MS = 500;
 const MINUTE_MS = 60_000;
 
-export class Housekeeping {
-  readonly #parts: HousekeepingParts;
+export class ServerHousekeeping {
+  readonly #deps: HousekeepingDeps;
   readonly #options: HousekeepingOptions;
   readonly #timers = new Map<string, CancelTimer>();
   #stopped = false;
 
-  constructor(parts: HousekeepingParts, options: HousekeepingOptions) {
-    this.#parts = parts;
+  constructor(deps: HousekeepingDeps, options: HousekeepingOptions) {
+    this.#deps = deps;
     this.#options = options;
   }
 
   start(): void {
     const { containerCheckMs, purgeIntervalMs } = this.#options;
-    const { sessions, localSessions } = this.#parts;
-    this.#every('sockets', SOCKET_SWEEP_MS, () => this.#sweepSockets());
+    const { sessions, localSessions } = this.#deps;
+    this.#repeat('sockets', SOCKET_SWEEP_MS, () => this.#closeIdleConnections());
     if (sessions !== null) {
       // Close these sessions, because nothing else would delete their ephemeral znodes (ZooKeeperServer.loadData).
-      for (const owner of this.#parts.ownersWithoutSession()) this.#parts.requests.expire(owner);
+      for (const owner of this.#deps.ownersWithoutSession()) this.#deps.requests.expire(owner);
       this.#armExpiry('expiry', sessions);
-      this.#every('containers', containerCheckMs, () => this.#deleteExpiredNodes());
+      this.#repeat('containers', containerCheckMs, () => this.#deleteExpiredNodes());
     }
     if (localSessions !== null) this.#armExpiry('local expiry', localSessions);
     if (purgeIntervalMs === 0) return;
     void this.#purge();
-    this.#every('purge', purgeIntervalMs, () => void this.#purge());
+    this.#repeat('purge', purgeIntervalMs, () => void this.#purge());
   }
 
   stop(): void {
@@ -80,19 +80,19 @@ export class Housekeeping {
     this.#timers.clear();
   }
 
-  #every(name: string, periodMs: number, fn: () => void): void {
+  #repeat(name: string, periodMs: number, fn: () => void): void {
     this.#timers.set(
       name,
-      this.#parts.clock.after(periodMs, () => {
+      this.#deps.clock.after(periodMs, () => {
         if (this.#stopped) return;
         fn();
-        this.#every(name, periodMs, fn);
+        this.#repeat(name, periodMs, fn);
       }),
     );
   }
 
-  #armExpiry(name: string, sessions: Expiring): void {
-    const { clock, requests } = this.#parts;
+  #armExpiry(name: string, sessions: SessionExpiryQueue): void {
+    const { clock, requests } = this.#deps;
     const waitMs = Math.max(1, sessions.nextDeadlineMs - clock.monotonicMs());
     this.#timers.set(
       name,
@@ -105,8 +105,8 @@ export class Housekeeping {
   }
 
   /** Closes connections that have been idle for longer than their timeout. */
-  #sweepSockets(): void {
-    const { clock, connections, stats } = this.#parts;
+  #closeIdleConnections(): void {
+    const { clock, connections, stats } = this.#deps;
     const nowMs = clock.monotonicMs();
     for (const connection of [...connections.all()]) {
       const sessionless = connection.sessionId === 0n;
@@ -118,16 +118,16 @@ export class Housekeeping {
   }
 
   #deleteExpiredNodes(): void {
-    const { clock, tree, requests } = this.#parts;
+    const { clock, tree, requests } = this.#deps;
     const { containerCheckMs, containerDeletesPerMinute, containers } = this.#options;
-    const most = Math.max(1, Math.floor((containerDeletesPerMinute * containerCheckMs) / MINUTE_MS));
-    for (const path of expiredNodes(tree, clock.wallMs(), containers).slice(0, most)) requests.deleteContainer(path);
+    const maxDeletes = Math.max(1, Math.floor((containerDeletesPerMinute * containerCheckMs) / MINUTE_MS));
+    for (const path of findExpiredContainersAndTtlNodes(tree, clock.wallMs(), containers).slice(0, maxDeletes)) requests.deleteContainer(path);
   }
 
   async #purge(): Promise<void> {
-    const { snapshots, logs, logger } = this.#parts;
+    const { snapshots, logs, logger } = this.#deps;
     try {
-      const removed = await purge(snapshots, this.#options.snapRetainCount, logs);
+      const removed = await purgeOldDataFiles(snapshots, this.#options.snapRetainCount, logs);
       if (removed.length > 0) logger.log('info', 'old files purged', { removed });
     } catch (error) {
       logger.log('error', 'old files could not be purged', { error });

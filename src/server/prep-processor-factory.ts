@@ -3,21 +3,21 @@
 import type { AccessControl } from './processors/auth/access-control.ts';
 import { OutstandingChanges } from './processors/prepare/outstanding-changes.ts';
 import { PrepRequestProcessor } from './processors/prepare/prep-request-processor.ts';
-import type { Reconfigure } from './processors/prepare/prepare-context.ts';
-import { quotaNotes } from './processors/prepare/quota-notes.ts';
-import type { DecidingSessions } from './processors/sessions.ts';
-import type { ZooKeeperServerParts } from './zookeeper-server.ts';
+import type { ReconfigHandler } from './processors/prepare/prepare-context.ts';
+import { createQuotaLogger } from './processors/prepare/quota-notes.ts';
+import type { SessionValidator } from './processors/sessions.ts';
+import type { ZooKeeperServerDeps } from './zookeeper-server.ts';
 
-export function makePrepProcessor(
-  { config, settings, database, environment: { logger, clock } }: ZooKeeperServerParts,
+export function createPrepRequestProcessor(
+  { config, settings, database, environment: { logger, clock } }: ZooKeeperServerDeps,
   access: AccessControl,
-  sessions: DecidingSessions,
+  sessions: SessionValidator,
   lastZxid: bigint,
-  reconfigure?: Reconfigure,
+  reconfigure?: ReconfigHandler,
 ): PrepRequestProcessor {
   const { tree } = database;
   const options = { ...settings, reconfigEnabled: config.reconfigEnabled };
   const outstanding = new OutstandingChanges(tree, options.digestEnabled);
-  const tools = { options, tree, outstanding, access, sessions, quotaPassed: quotaNotes(logger, clock) };
-  return new PrepRequestProcessor(reconfigure === undefined ? tools : { ...tools, reconfigure }, lastZxid);
+  const deps = { options, tree, outstanding, access, sessions, quotaPassed: createQuotaLogger(logger, clock) };
+  return new PrepRequestProcessor(reconfigure === undefined ? deps : { ...deps, reconfigure }, lastZxid);
 }

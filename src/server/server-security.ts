@@ -1,23 +1,23 @@
 /** Builds a server's access control, SASL authentication and audit logger from its settings. */
 
-import { NO_BYTES } from '../core/base/bytes.ts';
-import { AuditTrail, type AuditSink } from './audit-trail.ts';
-import type { ClientConnections } from './clients/client-connections.ts';
+import { EMPTY_BYTES } from '../core/base/bytes.ts';
+import { AuditLogger, type AuditSink } from './audit-trail.ts';
+import type { ClientConnectionRegistry } from './clients/client-connections.ts';
 import { ConfigError } from './config/config-error.ts';
-import { saslUsers } from './config/jaas-file.ts';
+import { readJaasUsers } from './config/jaas-file.ts';
 import { checkEnforcedSchemes } from './config/security-settings.ts';
 import type { ServerConfig } from './config/server-config.ts';
-import type { Settings } from './config/settings.ts';
+import type { ServerSettings } from './config/settings.ts';
 import type { ServerEnvironment } from './environment.ts';
 import { AccessControl } from './processors/auth/access-control.ts';
-import { saslProvider } from './processors/auth/sasl/sasl-provider.ts';
+import { createSaslAuthProvider } from './processors/auth/sasl/sasl-provider.ts';
 import { SaslServer } from './processors/auth/sasl/sasl-server.ts';
-import { x509Provider } from './processors/auth/x509/x509-provider.ts';
+import { createX509AuthProvider } from './processors/auth/x509/x509-provider.ts';
 
 /** @throws ConfigError if the settings enforce an unknown authentication scheme. */
 export function createAccessControl(
   environment: ServerEnvironment,
-  settings: Settings,
+  settings: ServerSettings,
   config: ServerConfig,
 ): AccessControl {
   const { security, saslInAcls, saslAnyUser, digestAuthEnabled: digestEnabled } = settings;
@@ -26,12 +26,12 @@ export function createAccessControl(
     {
       ...settings,
       digestEnabled,
-      sasl: saslInAcls ? saslProvider(saslAnyUser) : null,
-      x509: knowsX509 ? x509Provider(security.x509SuperUser) : null,
+      sasl: saslInAcls ? createSaslAuthProvider(saslAnyUser) : null,
+      x509: knowsX509 ? createX509AuthProvider(security.x509SuperUser) : null,
     },
     environment.digests,
   );
-  checkEnforcedSchemes(security, (scheme) => access.knows(scheme));
+  checkEnforcedSchemes(security, (scheme) => access.hasScheme(scheme));
   return access;
 }
 
@@ -42,26 +42,26 @@ export function createAccessControl(
  */
 export function createSaslServer(
   { random, digests }: ServerEnvironment,
-  settings: Settings,
+  settings: ServerSettings,
   jaas: string | null,
 ): SaslServer | null {
   const { saslSection, saslSuperPassword } = settings;
-  const users = jaas === null ? null : saslUsers(jaas, saslSection, saslSuperPassword);
+  const users = jaas === null ? null : readJaasUsers(jaas, saslSection, saslSuperPassword);
   if (users === null) return null;
-  if (digests.digest('MD5', NO_BYTES) === null)
+  if (digests.digest('MD5', EMPTY_BYTES) === null)
     throw new ConfigError('SASL DIGEST-MD5 needs MD5, which this machine refuses');
   return new SaslServer(settings, { random, digests, users });
 }
 
 /** Audit records go to the server log unless the environment has an audit sink. */
-export function createAuditTrail(
+export function createAuditLogger(
   { audit, logger, host }: ServerEnvironment,
   access: AccessControl,
-  connections: ClientConnections,
-): AuditTrail {
+  connections: ClientConnectionRegistry,
+): AuditLogger {
   const sink: AuditSink = audit ?? {
     write: (line, failed) => logger.log(failed ? 'error' : 'info', `audit: ${line}`),
   };
   const serverUser = new Map(host.environment()).get('user.name') ?? '<NA>';
-  return new AuditTrail({ sink, access, serverUser, addressOf: (key) => connections.addressOf(key) });
+  return new AuditLogger({ sink, access, serverUser, addressOf: (key) => connections.addressOf(key) });
 }

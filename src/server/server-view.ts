@@ -1,30 +1,30 @@
 /** Builds the view of a running server that the admin commands use. */
 
-import type { EnsembleView } from './admin/ensemble-view.ts';
-import type { AdminView, ConnectionBucket, ConnectionView, DirectorySizes } from './admin/admin-view.ts';
+import type { EnsembleAdminView } from './admin/ensemble-view.ts';
+import type { AdminView, ConnectionExpiryBucket, AdminConnectionView, DirectorySizes } from './admin/admin-view.ts';
 import type { ClientConnection } from './clients/client-connection.ts';
 import type { ZooCfg } from './config/zoo-cfg.ts';
-import type { ClientConnections } from './clients/client-connections.ts';
+import type { ClientConnectionRegistry } from './clients/client-connections.ts';
 import type { ServerRole } from './roles/role.ts';
 import type { ServerEnvironment } from './environment.ts';
 import type { AccessControl } from './processors/auth/access-control.ts';
-import type { Sessions } from './processors/sessions.ts';
+import type { ServerSessionStore } from './processors/sessions.ts';
 import type { ServerStats } from './processors/stats.ts';
-import { snapshotsOf } from './log/file-names.ts';
-import type { Storage } from './log/storage.ts';
+import { filterSnapshotFiles } from './log/file-names.ts';
+import type { DataDirStorage } from './log/storage.ts';
 import type { ZkDatabase } from './tree/zk-database.ts';
-import type { WatchManagers } from './watches/watch-managers.ts';
+import type { ServerWatchRegistry } from './watches/watch-managers.ts';
 
-export interface ViewParts {
+export interface AdminViewDeps {
   readonly environment: ServerEnvironment;
   readonly config: ZooCfg;
   readonly sessionlessTimeoutMs: number;
   readonly role: ServerRole;
   readonly database: ZkDatabase;
   readonly access: AccessControl;
-  readonly sessions: Sessions;
-  readonly connections: ClientConnections;
-  readonly watches: WatchManagers;
+  readonly sessions: ServerSessionStore;
+  readonly connections: ClientConnectionRegistry;
+  readonly watches: ServerWatchRegistry;
   readonly stats: ServerStats;
   readonly startedMs: number;
   readonly port: () => number;
@@ -32,15 +32,15 @@ export interface ViewParts {
   readonly dropChance: () => number;
   readonly configText: string;
   /** Absent on a standalone server. */
-  readonly ensemble?: () => EnsembleView;
+  readonly ensemble?: () => EnsembleAdminView;
 }
 
 /** Apache's default trace mask: CLIENT_REQUEST + SERVER_PACKET + SESSION + WARNING. */
-const TRACE_MASK = 306n;
+const DEFAULT_TRACE_MASK = 306n;
 /** The granularity of the expiry buckets for idle connections (NIOServerCnxnFactory). */
-const CONNECTION_STEP_MS = 10_000;
+const CONNECTION_EXPIRY_INTERVAL_MS = 10_000;
 
-export function serverView(parts: ViewParts): AdminView {
+export function createAdminView(parts: AdminViewDeps): AdminView {
   const { environment, role, database, sessions, connections, watches, stats } = parts;
   const { clock, host } = environment;
   return {
@@ -76,11 +76,11 @@ export function serverView(parts: ViewParts): AdminView {
     get uptimeMs() {
       return clock.monotonicMs() - parts.startedMs;
     },
-    traceMask: TRACE_MASK,
+    traceMask: DEFAULT_TRACE_MASK,
     connections: () => [...connections.all()],
     sessionBuckets: () => sessions.buckets(),
     localSessionBuckets: () => sessions.local?.buckets() ?? null,
-    knownSessions: () => sessions.known(),
+    knownSessions: () => sessions.getLeaderManagedSessions(),
     connectionBuckets: () => connectionBuckets([...connections.all()], parts.sessionlessTimeoutMs),
     directorySizes: () => directorySizes(environment),
     lastSnapshot: () => lastSnapshot(environment.snapshots),
@@ -93,12 +93,12 @@ export function serverView(parts: ViewParts): AdminView {
   };
 }
 
-function connectionBuckets(all: readonly ClientConnection[], sessionlessTimeoutMs: number): ConnectionBucket[] {
-  const buckets = new Map<number, ConnectionView[]>();
+function connectionBuckets(all: readonly ClientConnection[], sessionlessTimeoutMs: number): ConnectionExpiryBucket[] {
+  const buckets = new Map<number, AdminConnectionView[]>();
   for (const connection of all) {
     const limitMs = connection.sessionId === 0n ? sessionlessTimeoutMs : connection.timeoutMs;
     const deadlineMs =
-      (Math.floor((connection.lastActivityMs + limitMs) / CONNECTION_STEP_MS) + 1) * CONNECTION_STEP_MS;
+      (Math.floor((connection.lastActivityMs + limitMs) / CONNECTION_EXPIRY_INTERVAL_MS) + 1) * CONNECTION_EXPIRY_INTERVAL_MS;
     const bucket = buckets.get(deadlineMs);
     if (bucket === undefined) buckets.set(deadlineMs, [connection]);
     else bucket.push(connection);
@@ -107,24 +107,24 @@ function connectionBuckets(all: readonly ClientConnection[], sessionlessTimeoutM
 }
 
 async function directorySizes({ snapshots, logs }: ServerEnvironment): Promise<DirectorySizes> {
-  const dataBytes = await bytesIn(snapshots);
-  return { dataBytes, logBytes: logs === snapshots ? dataBytes : await bytesIn(logs) };
+  const dataBytes = await sumFileSizes(snapshots);
+  return { dataBytes, logBytes: logs === snapshots ? dataBytes : await sumFileSizes(logs) };
 }
 
-async function lastSnapshot(storage: Storage): Promise<{ zxid: bigint; wallMs: number } | null> {
-  const newest = snapshotsOf(await storage.list()).at(-1);
+async function lastSnapshot(storage: DataDirStorage): Promise<{ zxid: bigint; wallMs: number } | null> {
+  const newest = filterSnapshotFiles(await storage.list()).at(-1);
   if (newest === undefined) return null;
   return { zxid: newest.zxid, wallMs: (await storage.modifiedMs?.(newest.name).catch(() => 0)) ?? 0 };
 }
 
-async function bytesIn(storage: Storage): Promise<number> {
+async function sumFileSizes(storage: DataDirStorage): Promise<number> {
   let bytes = 0;
   // A file may be deleted between listing the directory and reading its size.
   for (const name of await storage.list()) bytes += await storage.size(name).catch(() => 0);
   return bytes;
 }
 
-function configuration({ environment, config, port, tls, ensemble }: ViewParts): [string, string | number][] {
+function configuration({ environment, config, port, tls, ensemble }: AdminViewDeps): [string, string | number][] {
   return [
     ['clientPort', port()],
     ['secureClientPort', tls?.port() ?? -1],

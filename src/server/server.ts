@@ -4,29 +4,29 @@ import type { AdminControl } from './admin/admin-control.ts';
 import type { AdminView } from './admin/admin-view.ts';
 import type { HttpListener } from './admin/http/http-exchange.ts';
 import { UsageError } from '../core/model/errors.ts';
-import { formatId } from '../core/model/zxid.ts';
+import { formatHexId } from '../core/model/zxid.ts';
 import { openAdminPorts } from './admin-ports.ts';
 import { ClientPorts } from './clients/client-ports.ts';
 import { readServerConfig, type ServerConfig } from './config/server-config.ts';
-import type { Settings } from './config/settings.ts';
+import type { ServerSettings } from './config/settings.ts';
 import type { ZooCfg } from './config/zoo-cfg.ts';
-import { ClientConnections } from './clients/client-connections.ts';
+import { ClientConnectionRegistry } from './clients/client-connections.ts';
 import type { ServerEnvironment } from './environment.ts';
 import { openSyncProcessor, type SyncRequestProcessor } from './sync-request-processor.ts';
 import { SnapshotCodecs } from './log/compression.ts';
-import { recover, type Recovered } from './log/recovery.ts';
-import { readNamelessSnapshot } from './log/snapshot-reader.ts';
-import { SessionTracker, firstSessionId } from './processors/session-tracker.ts';
+import { recoverFromDataDir, type RecoveryResult } from './log/recovery.ts';
+import { readUploadedSnapshot } from './log/snapshot-reader.ts';
+import { SessionTracker, computeFirstSessionId } from './processors/session-tracker.ts';
 import { ServerStats } from './processors/stats.ts';
-import { makePrepProcessor } from './prep-processor-factory.ts';
-import { ZooKeeperServer, type ZooKeeperServerParts } from './zookeeper-server.ts';
+import { createPrepRequestProcessor } from './prep-processor-factory.ts';
+import { ZooKeeperServer, type ZooKeeperServerDeps } from './zookeeper-server.ts';
 import { StandaloneRole } from './roles/standalone-role.ts';
 import { ZkDatabase } from './tree/zk-database.ts';
 
 /** A standalone server generates session ids as if it were server 1. */
 const SERVER_ID = 1;
 /** If startup replays more transactions than this, the server takes a snapshot to speed up the next start. */
-const REPLAYED_WORTH_SNAPSHOT = 10_000;
+const STARTUP_SNAPSHOT_THRESHOLD_TXNS = 10_000;
 
 export interface StandaloneServerOptions {
   readonly config: ZooCfg;
@@ -39,7 +39,7 @@ export interface StandaloneServerOptions {
 }
 
 /** The components that are tied to one database and are replaced with it by a restore. */
-interface Standing {
+interface ServerInstance {
   readonly database: ZkDatabase;
   readonly serving: ZooKeeperServer;
   readonly syncProcessor: SyncRequestProcessor;
@@ -49,9 +49,9 @@ export class StandaloneServer {
   readonly #environment: ServerEnvironment;
   readonly #config: ServerConfig;
   readonly #options: StandaloneServerOptions;
-  #standing: Standing;
+  #instance: ServerInstance;
   readonly #stats: ServerStats;
-  readonly #connections: ClientConnections;
+  readonly #connections: ClientConnectionRegistry;
   #ports: ClientPorts | null = null;
   #http: readonly HttpListener[] = [];
   #stopping = false;
@@ -67,31 +67,31 @@ export class StandaloneServer {
     this.#config = config;
     this.#options = options;
     this.#stats = new ServerStats(config.admin.prometheus !== null);
-    this.#connections = new ClientConnections({
+    this.#connections = new ClientConnectionRegistry({
       perAddress: config.maxClientCnxns,
       all: config.settings.connectionsMax,
     });
-    this.#standing = this.#stand(database);
+    this.#instance = this.#createInstance(database);
   }
 
   /** Creates the components that serve the given database. */
-  #stand(database: ZkDatabase): Standing {
+  #createInstance(database: ZkDatabase): ServerInstance {
     const { jaas = null, configText = '', onFailure } = this.#options;
     const environment = this.#environment;
     const config = this.#config;
     const stats = this.#stats;
     const { settings } = config;
-    const sessions = sessionsOf(environment, config, database);
+    const sessions = restoreSessionTracker(environment, config, database);
     const syncProcessor = openSyncProcessor(
       environment,
       settings,
       { database, stats },
       {
-        onDurable: (zxid) => serving.durable(zxid),
+        onDurable: (zxid) => serving.onDurable(zxid),
         onFailure,
       },
     );
-    const parts: ZooKeeperServerParts = {
+    const deps: ZooKeeperServerDeps = {
       environment,
       config,
       settings,
@@ -104,12 +104,12 @@ export class StandaloneServer {
       tls: { port: () => this.#ports?.securePort ?? -1, handshakes: () => this.#ports?.handshakes ?? 0 },
       persist: (txn) => syncProcessor.append(txn),
     };
-    const serving = new ZooKeeperServer(parts, {
+    const serving = new ZooKeeperServer(deps, {
       sessions,
       expires: sessions,
       revalidate: null,
       upgradesSessions: false,
-      make: (access) => new StandaloneRole(makePrepProcessor(parts, access, sessions, database.tree.lastZxid)),
+      createRole: (access) => new StandaloneRole(createPrepRequestProcessor(deps, access, sessions, database.tree.lastZxid)),
     });
     return { database, serving, syncProcessor };
   }
@@ -126,8 +126,8 @@ export class StandaloneServer {
     const { settings } = config;
     const { snapshots, logs, logger, random, gzip, clock } = environment;
     const { trustEmptySnapshot: trustEmpty } = settings;
-    const newTarget = emptyDatabases(settings, random);
-    const recovered = await recover(snapshots, {
+    const newTarget = createDatabaseFactory(settings, random);
+    const recovered = await recoverFromDataDir(snapshots, {
       newTarget,
       codecs: new SnapshotCodecs(gzip),
       logs,
@@ -136,7 +136,7 @@ export class StandaloneServer {
       nowMs: () => clock.monotonicMs(),
     });
     const server = new StandaloneServer(environment, options, config, recovered.target);
-    server.#stats.recovered(recovered);
+    server.#stats.recordRecovery(recovered);
     await server.#open(recovered);
     return server;
   }
@@ -160,7 +160,7 @@ export class StandaloneServer {
 
   /** The view of this server for admin commands. */
   get view(): AdminView {
-    return this.#standing.serving.view;
+    return this.#instance.serving.view;
   }
 
   /**
@@ -173,18 +173,18 @@ export class StandaloneServer {
     // Close the HTTP ports first, so that a slow snapshot upload cannot delay the shutdown.
     const httpClosed = Promise.all(this.#http.map((port) => port.close()));
     await this.#restoring?.catch(() => undefined);
-    const { serving, syncProcessor } = this.#standing;
+    const { serving, syncProcessor } = this.#instance;
     serving.stop();
-    serving.audit?.stopping();
+    serving.audit?.logServerStop();
     const closed = Promise.all([this.#ports?.close(), httpClosed]);
     await syncProcessor.close();
     serving.closeAll();
     await closed;
   }
 
-  async #open(recovered: Recovered<ZkDatabase>): Promise<void> {
+  async #open(recovered: RecoveryResult<ZkDatabase>): Promise<void> {
     // Write a snapshot before the first log, because Apache's server rejects a directory that has logs but no snapshot.
-    if (recovered.fresh) await this.#standing.syncProcessor.firstSnapshot();
+    if (recovered.fresh) await this.#instance.syncProcessor.writeInitialSnapshot();
     const { listen, clock, logger } = this.#environment;
     this.#ports = await ClientPorts.open(this.#config, this.#config.clientPorts, {
       listen,
@@ -192,15 +192,15 @@ export class StandaloneServer {
       logger,
       stats: this.#stats,
       connections: this.#connections,
-      accept: (socket, onSecurePort) => this.#standing.serving.accept(socket, onSecurePort),
+      accept: (socket, onSecurePort) => this.#instance.serving.accept(socket, onSecurePort),
     });
-    this.#standing.serving.start();
-    this.#http = await openAdminPorts(this.#environment, this.#config.admin, this.#control());
-    this.#standing.serving.audit?.started();
-    if (recovered.txnsReplayed > REPLAYED_WORTH_SNAPSHOT) void this.#standing.syncProcessor.takeSnapshot();
+    this.#instance.serving.start();
+    this.#http = await openAdminPorts(this.#environment, this.#config.admin, this.#createAdminControl());
+    this.#instance.serving.audit?.logServerStart();
+    if (recovered.txnsReplayed > STARTUP_SNAPSHOT_THRESHOLD_TXNS) void this.#instance.syncProcessor.takeSnapshot();
   }
 
-  #control(): AdminControl {
+  #createAdminControl(): AdminControl {
     const { clock, logger, snapshots, random } = this.#environment;
     const view = (): AdminView => this.view;
     return {
@@ -210,13 +210,13 @@ export class StandaloneServer {
       nowMs: () => clock.monotonicMs(),
       warn: (message, reason) => logger.log('warn', message, { reason }),
       takeSnapshot: async () => {
-        const { name, zxid } = await this.#standing.syncProcessor.namedSnapshot();
+        const { name, zxid } = await this.#instance.syncProcessor.takeAdminSnapshot();
         return { zxid, bytes: await snapshots.size(name), read: () => snapshots.stream(name) };
       },
       restore: async (snapshot) => {
         if (this.#restoring !== null || this.#stopping)
           throw new UsageError('Busy', 'a snapshot is being restored, or the server stops');
-        this.#restoring = this.#restore(snapshot, emptyDatabases(this.#config.settings, random)()).finally(() => {
+        this.#restoring = this.#restore(snapshot, createDatabaseFactory(this.#config.settings, random)()).finally(() => {
           this.#restoring = null;
         });
         return this.#restoring;
@@ -231,40 +231,40 @@ export class StandaloneServer {
   async #restore(snapshot: AsyncIterable<Uint8Array>, database: ZkDatabase): Promise<bigint> {
     const { clock, logger } = this.#environment;
     const startedMs = clock.monotonicMs();
-    await readNamelessSnapshot(snapshot, database);
+    await readUploadedSnapshot(snapshot, database);
     if (database.digestMismatches > 0)
       logger.log(
         'warn',
         'the restored snapshot was written while its server was at work: it may be no state that ever was',
         {},
       );
-    const before = this.#standing;
-    before.serving.stop();
-    await before.syncProcessor.close();
-    before.serving.closeAll();
-    const zxid = before.database.tree.lastZxid + 1n;
+    const previous = this.#instance;
+    previous.serving.stop();
+    await previous.syncProcessor.close();
+    previous.serving.closeAll();
+    const zxid = previous.database.tree.lastZxid + 1n;
     // The zxid must never decrease for clients. The gap in the log also shows that the older transactions do not lead
     // to this state.
     if (database.tree.lastZxid < zxid) database.tree.lastZxid = zxid;
-    const after = this.#stand(database);
+    const next = this.#createInstance(database);
     try {
-      await after.syncProcessor.firstSnapshot();
-      this.#standing = after;
+      await next.syncProcessor.writeInitialSnapshot();
+      this.#instance = next;
     } catch (error) {
-      this.#standing = this.#stand(before.database);
+      this.#instance = this.#createInstance(previous.database);
       throw error;
     } finally {
-      if (!this.#stopping) this.#standing.serving.start();
+      if (!this.#stopping) this.#instance.serving.start();
     }
     this.#stats.restores.add(clock.monotonicMs() - startedMs);
-    logger.log('info', 'snapshot restored', { zxid: formatId(database.tree.lastZxid), nodes: database.tree.nodeCount });
+    logger.log('info', 'snapshot restored', { zxid: formatHexId(database.tree.lastZxid), nodes: database.tree.nodeCount });
     return database.tree.lastZxid;
   }
 }
 
 /** Returns a function that creates empty databases. */
-function emptyDatabases(
-  { extendedTypes, digestEnabled }: Settings,
+function createDatabaseFactory(
+  { extendedTypes, digestEnabled }: ServerSettings,
   random: ServerEnvironment['random'],
 ): () => ZkDatabase {
   const hashSeed = random.uint32();
@@ -272,9 +272,9 @@ function emptyDatabases(
 }
 
 /** Creates a tracker for all sessions in the database. Each session starts with its full timeout. */
-function sessionsOf({ clock }: ServerEnvironment, { tickMs }: ZooCfg, database: ZkDatabase): SessionTracker {
+function restoreSessionTracker({ clock }: ServerEnvironment, { tickMs }: ZooCfg, database: ZkDatabase): SessionTracker {
   const nowMs = clock.monotonicMs();
-  const sessions = new SessionTracker(tickMs, firstSessionId(SERVER_ID, clock.wallMs()), nowMs);
+  const sessions = new SessionTracker(tickMs, computeFirstSessionId(SERVER_ID, clock.wallMs()), nowMs);
   for (const [id, timeoutMs] of database.sessions.entries()) sessions.track(id, timeoutMs, nowMs);
   return sessions;
 }

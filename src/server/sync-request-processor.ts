@@ -6,23 +6,23 @@
 
 import type { Clock } from '../core/base/clock.ts';
 import type { Logger } from '../core/base/logger.ts';
-import { below, type Random } from '../core/base/random.ts';
-import { SnapshotCodecs, type Compression } from './log/compression.ts';
+import { randomIntBelow, type Random } from '../core/base/random.ts';
+import { SnapshotCodecs, type SnapshotCompression } from './log/compression.ts';
 import { writeSnapshot } from './log/snapshot-writer.ts';
 import { TxnLog } from './log/txn-log.ts';
 import type { ServerStats } from './processors/stats.ts';
-import type { Storage } from './log/storage.ts';
-import type { Settings } from './config/settings.ts';
+import type { DataDirStorage } from './log/storage.ts';
+import type { ServerSettings } from './config/settings.ts';
 import type { ServerEnvironment } from './environment.ts';
 import type { ZkDatabase } from './tree/zk-database.ts';
-import { transactionBytes } from './txn/transaction-codec.ts';
+import { encodeTransactionNoCopy } from './txn/transaction-codec.ts';
 import type { Transaction } from './txn/transaction.ts';
 
 export interface SyncProcessorOptions {
   readonly snapCount: number;
   /** The number of logged bytes that triggers a snapshot (snapSizeLimitInKb). If it is 0, only snapCount applies. */
   readonly snapshotLogBytes: number;
-  readonly compression: Compression;
+  readonly compression: SnapshotCompression;
   /** Whether snapshots end with the last processed zxid (serializeLastProcessedZxid.enabled). */
   readonly withLastZxid: boolean;
   /** An fsync that takes longer than this is logged as a warning (fsync.warningthresholdms). */
@@ -30,14 +30,14 @@ export interface SyncProcessorOptions {
 }
 
 /** The file name of a snapshot, and the last zxid that it is guaranteed to include. */
-export interface NamedSnapshot {
+export interface SnapshotFileInfo {
   readonly name: string;
   readonly zxid: bigint;
 }
 
-export interface SyncProcessorParts {
+export interface SyncProcessorDeps {
   readonly log: TxnLog;
-  readonly snapshots: Storage;
+  readonly snapshots: DataDirStorage;
   readonly codecs: SnapshotCodecs;
   readonly database: ZkDatabase;
   readonly clock: Clock;
@@ -57,7 +57,7 @@ export interface SyncProcessorEvents {
 /** Creates a SyncRequestProcessor and its transaction log from the server's settings. */
 export function openSyncProcessor(
   environment: ServerEnvironment,
-  settings: Settings,
+  settings: ServerSettings,
   state: { readonly database: ZkDatabase; readonly stats: ServerStats },
   events: SyncProcessorEvents,
 ): SyncRequestProcessor {
@@ -82,7 +82,7 @@ export function openSyncProcessor(
 }
 
 export class SyncRequestProcessor {
-  readonly #parts: SyncProcessorParts;
+  readonly #deps: SyncProcessorDeps;
   readonly #options: SyncProcessorOptions;
   readonly #events: SyncProcessorEvents;
   #appended = 0n;
@@ -96,12 +96,12 @@ export class SyncRequestProcessor {
   #snapshotAfterBytes: number;
   #snapshot: Promise<void> | null = null;
 
-  constructor(parts: SyncProcessorParts, options: SyncProcessorOptions, events: SyncProcessorEvents) {
-    this.#parts = parts;
+  constructor(deps: SyncProcessorDeps, options: SyncProcessorOptions, events: SyncProcessorEvents) {
+    this.#deps = deps;
     this.#options = options;
     this.#events = events;
-    this.#snapshotAfter = this.#nextCadence(options.snapCount);
-    this.#snapshotAfterBytes = this.#nextCadence(options.snapshotLogBytes);
+    this.#snapshotAfter = this.#randomizeThreshold(options.snapCount);
+    this.#snapshotAfterBytes = this.#randomizeThreshold(options.snapshotLogBytes);
   }
 
   /**
@@ -110,11 +110,11 @@ export class SyncRequestProcessor {
    */
   append(txn: Transaction): void {
     if (this.#failed || this.#closed) return;
-    const { log } = this.#parts;
-    log.append(transactionBytes(txn), txn.header.zxid);
+    const { log } = this.#deps;
+    log.append(encodeTransactionNoCopy(txn), txn.header.zxid);
     this.#appended = txn.header.zxid;
     this.#sinceSnapshot++;
-    this.#running ??= new Promise((resolve) => this.#parts.defer(() => void this.#flush().finally(resolve)));
+    this.#running ??= new Promise((resolve) => this.#deps.defer(() => void this.#flush().finally(resolve)));
   }
 
   /** Takes a snapshot now, unless one is already being written. A failure is logged and counted, not thrown. */
@@ -131,7 +131,7 @@ export class SyncRequestProcessor {
    *
    * @throws StorageError if the snapshot cannot be written.
    */
-  async namedSnapshot(): Promise<NamedSnapshot> {
+  async takeAdminSnapshot(): Promise<SnapshotFileInfo> {
     while (this.#snapshot !== null) await this.#snapshot;
     const writing = this.#writeSnapshot({ compression: 'none', withLastZxid: true });
     this.#snapshot = writing
@@ -150,17 +150,17 @@ export class SyncRequestProcessor {
    *
    * @throws StorageError if the snapshot cannot be written.
    */
-  async firstSnapshot(): Promise<void> {
+  async writeInitialSnapshot(): Promise<void> {
     await this.#writeSnapshot(this.#options);
   }
 
   /** Makes the next transaction start a new log file. */
   roll(): void {
-    this.#parts.log.roll();
+    this.#deps.log.roll();
   }
 
   /** Resolves when all appended transactions are durable, or when the disk has failed. */
-  async settled(): Promise<void> {
+  async waitUntilDurable(): Promise<void> {
     while (this.#running !== null) await this.#running;
   }
 
@@ -169,7 +169,7 @@ export class SyncRequestProcessor {
     while (this.#running !== null || this.#snapshot !== null) await (this.#running ?? this.#snapshot);
     // Ignore late appends, such as those from timers, because another processor may take over this directory.
     this.#closed = true;
-    await this.#parts.log.close();
+    await this.#deps.log.close();
   }
 
   async #flush(): Promise<void> {
@@ -177,7 +177,7 @@ export class SyncRequestProcessor {
       for (let syncing = this.#beginSync(); syncing !== null;) {
         const { upTo, startedMs, done } = syncing;
         await done;
-        this.#noteSync(this.#parts.clock.monotonicMs() - startedMs);
+        this.#recordSyncTime(this.#deps.clock.monotonicMs() - startedMs);
         this.#durable = upTo;
         // Start the next fsync now, so that the disk works while these transactions are applied and answered.
         syncing = this.#beginSync();
@@ -196,34 +196,34 @@ export class SyncRequestProcessor {
   /** Starts an fsync, or returns null if all transactions are already durable. */
   #beginSync(): { readonly upTo: bigint; readonly startedMs: number; readonly done: Promise<void> } | null {
     if (this.#durable >= this.#appended) return null;
-    const done = this.#parts.log.sync();
+    const done = this.#deps.log.sync();
     // Prevent an unhandled rejection. The error still reaches the code that awaits `done` later.
     done.catch(() => undefined);
-    return { upTo: this.#appended, startedMs: this.#parts.clock.monotonicMs(), done };
+    return { upTo: this.#appended, startedMs: this.#deps.clock.monotonicMs(), done };
   }
 
-  #noteSync(tookMs: number): void {
-    const { stats, logger } = this.#parts;
-    stats.fsync.add(tookMs);
+  #recordSyncTime(elapsedMs: number): void {
+    const { stats, logger } = this.#deps;
+    stats.fsync.add(elapsedMs);
     const limitMs = this.#options.fsyncWarningMs;
-    if (tookMs <= limitMs) return;
+    if (elapsedMs <= limitMs) return;
     stats.count('fsync_threshold_exceed_count');
     logger.log('warn', 'the disk is slow to take the transaction log, which makes every write wait', {
-      tookMs,
+      tookMs: elapsedMs,
       limitMs,
     });
   }
 
   #considerSnapshot(): void {
     if (this.#snapshot !== null) return;
-    const { log } = this.#parts;
+    const { log } = this.#deps;
     const { snapCount, snapshotLogBytes } = this.#options;
     const byBytes = snapshotLogBytes > 0 && log.bytesAppended - this.#bytesAtSnapshot > this.#snapshotAfterBytes;
     if (this.#sinceSnapshot <= this.#snapshotAfter && !byBytes) return;
     this.#sinceSnapshot = 0;
     this.#bytesAtSnapshot = log.bytesAppended;
-    this.#snapshotAfter = this.#nextCadence(snapCount);
-    this.#snapshotAfterBytes = this.#nextCadence(snapshotLogBytes);
+    this.#snapshotAfter = this.#randomizeThreshold(snapCount);
+    this.#snapshotAfterBytes = this.#randomizeThreshold(snapshotLogBytes);
     log.roll();
     void this.takeSnapshot();
   }
@@ -231,9 +231,9 @@ export class SyncRequestProcessor {
   /**
    * Returns a random value between half of the limit and the limit, so that servers do not all take snapshots at once.
    */
-  #nextCadence(limit: number): number {
+  #randomizeThreshold(limit: number): number {
     const half = Math.floor(limit / 2);
-    return half + below(this.#parts.random, Math.max(1, half));
+    return half + randomIntBelow(this.#deps.random, Math.max(1, half));
   }
 
   async #trySnapshot(): Promise<void> {
@@ -241,8 +241,8 @@ export class SyncRequestProcessor {
       await this.#writeSnapshot(this.#options);
     } catch (error) {
       // The log still has all transactions, so the server can continue and retry later.
-      this.#parts.stats.count('snapshot_error_count');
-      this.#parts.logger.log('error', 'a snapshot could not be written', { error });
+      this.#deps.stats.count('snapshot_error_count');
+      this.#deps.logger.log('error', 'a snapshot could not be written', { error });
     }
   }
 
@@ -250,13 +250,13 @@ export class SyncRequestProcessor {
   async #writeSnapshot({
     compression,
     withLastZxid,
-  }: Pick<SyncProcessorOptions, 'compression' | 'withLastZxid'>): Promise<NamedSnapshot> {
-    const { snapshots, codecs, database, clock, stats, logger, defer } = this.#parts;
+  }: Pick<SyncProcessorOptions, 'compression' | 'withLastZxid'>): Promise<SnapshotFileInfo> {
+    const { snapshots, codecs, database, clock, stats, logger, defer } = this.#deps;
     const started = clock.monotonicMs();
-    const giveWay = (): Promise<void> => new Promise((resolve) => defer(resolve));
+    const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => defer(resolve));
     const source = database.snapshot();
     const { zxid } = source;
-    const name = await writeSnapshot(snapshots, source, giveWay, { compression, codecs, withLastZxid });
+    const name = await writeSnapshot(snapshots, source, yieldToEventLoop, { compression, codecs, withLastZxid });
     stats.snapshots.add(clock.monotonicMs() - started);
     logger.log('info', 'snapshot written', { name });
     return { name, zxid };

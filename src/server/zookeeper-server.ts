@@ -5,45 +5,45 @@
  */
 
 import type { ErrorCode } from '../core/model/error-code.ts';
-import { answerWord } from './admin/four-letter-words.ts';
+import { executeFourLetterCommand } from './admin/four-letter-words.ts';
 import type { AdminView } from './admin/admin-view.ts';
-import type { EnsembleView } from './admin/ensemble-view.ts';
-import type { AuditTrail } from './audit-trail.ts';
-import { ClientConnection, type ConnectionOwner } from './clients/client-connection.ts';
-import type { Settings } from './config/settings.ts';
+import type { EnsembleAdminView } from './admin/ensemble-view.ts';
+import type { AuditLogger } from './audit-trail.ts';
+import { ClientConnection, type ClientConnectionOwner } from './clients/client-connection.ts';
+import type { ServerSettings } from './config/settings.ts';
 import type { ServerConfig } from './config/server-config.ts';
-import type { ClientConnections } from './clients/client-connections.ts';
-import type { Effects, ServerRole, ToEnsemble } from './roles/role.ts';
+import type { ClientConnectionRegistry } from './clients/client-connections.ts';
+import type { RoleEffects, ServerRole, RoleOutboundMessage } from './roles/role.ts';
 import type { ServerEnvironment } from './environment.ts';
-import { ClientRequests, type Revalidate } from './clients/client-requests.ts';
-import { ClientTap } from './clients/client-tap.ts';
-import { Guards } from './clients/guards.ts';
-import { Housekeeping } from './housekeeping.ts';
+import { ClientRequestHandler, type RevalidateSession } from './clients/client-requests.ts';
+import { ClientEventTap } from './clients/client-tap.ts';
+import { AdmissionGuards } from './clients/guards.ts';
+import { ServerHousekeeping } from './housekeeping.ts';
 import type { ClientSocket, SocketHandler } from './clients/listener.ts';
-import { withIdentities, type AccessControl } from './processors/auth/access-control.ts';
+import { mergeIdentities, type AccessControl } from './processors/auth/access-control.ts';
 import type { SaslServer } from './processors/auth/sasl/sasl-server.ts';
-import { certificateIdentities } from './processors/auth/x509/x509-provider.ts';
-import { eagerRefusal } from './processors/eager-check.ts';
+import { getCertificateIdentities } from './processors/auth/x509/x509-provider.ts';
+import { checkAclEagerly } from './processors/eager-check.ts';
 import { FinalRequestProcessor } from './processors/reply/final-request-processor.ts';
-import { isWrite, type Request } from './processors/request.ts';
-import { SessionUpgrade } from './processors/session-upgrade.ts';
-import type { Expiring, Sessions } from './processors/sessions.ts';
-import { outstandingLimit } from './processors/throttle/outstanding-limit.ts';
+import { isWriteOpcode, type ServerRequest } from './processors/request.ts';
+import { LocalSessionUpgrader } from './processors/session-upgrade.ts';
+import type { SessionExpiryQueue, ServerSessionStore } from './processors/sessions.ts';
+import { getPerServerOutstandingLimit } from './processors/throttle/outstanding-limit.ts';
 import { RequestThrottler } from './processors/throttle/request-throttler.ts';
 import type { ServerStats } from './processors/stats.ts';
-import { createAccessControl, createAuditTrail, createSaslServer } from './server-security.ts';
-import { serverView } from './server-view.ts';
+import { createAccessControl, createAuditLogger, createSaslServer } from './server-security.ts';
+import { createAdminView } from './server-view.ts';
 import type { ZkDatabase } from './tree/zk-database.ts';
 import type { Transaction } from './txn/transaction.ts';
-import { WatchManagers } from './watches/watch-managers.ts';
+import { ServerWatchRegistry } from './watches/watch-managers.ts';
 
-export interface ZooKeeperServerParts {
+export interface ZooKeeperServerDeps {
   readonly environment: ServerEnvironment;
   readonly config: ServerConfig;
-  readonly settings: Settings;
+  readonly settings: ServerSettings;
   readonly database: ZkDatabase;
   readonly stats: ServerStats;
-  readonly connections: ClientConnections;
+  readonly connections: ClientConnectionRegistry;
   /** The text of the JAAS file that java.security.auth.login.config points to. */
   readonly jaas: string | null;
   /** The text of zoo.cfg, which the admin commands display. */
@@ -55,28 +55,28 @@ export interface ZooKeeperServerParts {
    */
   readonly tls?: { readonly port: () => number; readonly handshakes: () => number };
   /** Returns the ensemble state for admin commands. It is absent on a standalone server. */
-  readonly ensemble?: () => EnsembleView;
+  readonly ensemble?: () => EnsembleAdminView;
   /** Queues a transaction for the log. */
   readonly persist: (txn: Transaction) => void;
 }
 
 /** The options that differ between server roles. */
-export interface RoleOptions {
-  readonly sessions: Sessions;
+export interface ServerRoleOptions {
+  readonly sessions: ServerSessionStore;
   /**
    * The tracker of global sessions. It is null on a learner, because the leader expires them and deletes containers.
    * Every server expires its own local sessions.
    */
-  readonly expires: Expiring | null;
+  readonly expires: SessionExpiryQueue | null;
   /** Whether local writes that violate an ACL are rejected before they consume a transaction. */
   readonly checksAclsEarly?: boolean;
   /** Whether the server accepts only read-only clients, with local sessions, and rejects all writes. */
   readonly readOnly?: boolean;
-  readonly make: (access: AccessControl) => ServerRole;
+  readonly createRole: (access: AccessControl) => ServerRole;
   /** Delivers the role's messages to the ensemble. It is absent if the server is not part of a quorum. */
-  readonly send?: (message: ToEnsemble) => void;
+  readonly send?: (message: RoleOutboundMessage) => void;
   /** Checks whether a reconnecting client's session is alive. It is null if `sessions` itself knows that. */
-  readonly revalidate: Revalidate | null;
+  readonly revalidate: RevalidateSession | null;
   /**
    * Returns the number of voters that share globalOutstandingLimit. It is absent if this server does not share the
    * limit.
@@ -89,22 +89,22 @@ export interface RoleOptions {
   readonly upgradesSessions: boolean;
 }
 
-export class ZooKeeperServer implements ConnectionOwner {
-  readonly #parts: ZooKeeperServerParts;
-  readonly #sessions: Sessions;
-  readonly #watches: WatchManagers;
+export class ZooKeeperServer implements ClientConnectionOwner {
+  readonly #deps: ZooKeeperServerDeps;
+  readonly #sessions: ServerSessionStore;
+  readonly #watches: ServerWatchRegistry;
   readonly #finalProcessor: FinalRequestProcessor;
-  readonly #requests: ClientRequests;
-  readonly #tap: ClientTap | null;
+  readonly #requests: ClientRequestHandler;
+  readonly #tap: ClientEventTap | null;
   readonly #role: ServerRole;
-  readonly #send: RoleOptions['send'];
-  readonly #sessionUpgrade: SessionUpgrade | null;
-  readonly #guards: Guards;
+  readonly #send: ServerRoleOptions['send'];
+  readonly #sessionUpgrade: LocalSessionUpgrader | null;
+  readonly #guards: AdmissionGuards;
   readonly #throttle: RequestThrottler;
-  readonly #housekeeping: Housekeeping;
+  readonly #housekeeping: ServerHousekeeping;
   readonly #view: AdminView;
   /** The audit logger, or null if auditing is disabled. */
-  readonly audit: AuditTrail | null;
+  readonly audit: AuditLogger | null;
   readonly #readOnly: boolean;
   /** The access control for the eager ACL check, or null if only PrepRequestProcessor checks the ACLs of writes. */
   readonly #eagerAccess: AccessControl | null;
@@ -112,29 +112,29 @@ export class ZooKeeperServer implements ConnectionOwner {
   #stopping = false;
 
   /** @throws ConfigError if the JAAS file is invalid, MD5 is unavailable, or an enforced scheme is unknown. */
-  constructor(parts: ZooKeeperServerParts, role: RoleOptions) {
-    const { settings, environment, database } = parts;
-    this.#parts = parts;
-    this.#tap = environment.events === undefined ? null : new ClientTap(environment.events);
-    this.#watches = new WatchManagers((type, watchers) => parts.stats.watched(type, watchers));
+  constructor(deps: ZooKeeperServerDeps, role: ServerRoleOptions) {
+    const { settings, environment, database } = deps;
+    this.#deps = deps;
+    this.#tap = environment.events === undefined ? null : new ClientEventTap(environment.events);
+    this.#watches = new ServerWatchRegistry((type, watchers) => deps.stats.recordWatchTrigger(type, watchers));
     this.#sessions = role.sessions;
     this.#readOnly = role.readOnly ?? false;
     this.#voters = role.voters;
-    const access = createAccessControl(environment, settings, parts.config);
+    const access = createAccessControl(environment, settings, deps.config);
     this.#eagerAccess = role.checksAclsEarly === true ? access : null;
-    this.audit = settings.audit ? createAuditTrail(environment, access, parts.connections) : null;
-    this.#guards = new Guards(settings.security, settings.throttle, environment.random, this.nowMs());
+    this.audit = settings.audit ? createAuditLogger(environment, access, deps.connections) : null;
+    this.#guards = new AdmissionGuards(settings.security, settings.throttle, environment.random, this.nowMs());
     this.#throttle = this.#makeThrottle();
     this.#finalProcessor = this.#makeFinalProcessor(access);
-    this.#role = role.make(access);
+    this.#role = role.createRole(access);
     this.#send = role.send;
     this.#sessionUpgrade = role.upgradesSessions
-      ? new SessionUpgrade(role.sessions, parts.config.localSessionsUpgradingEnabled)
+      ? new LocalSessionUpgrader(role.sessions, deps.config.localSessionsUpgradingEnabled)
       : null;
-    this.#requests = this.#makeRequests(access, createSaslServer(environment, settings, parts.jaas), role);
+    this.#requests = this.#makeRequests(access, createSaslServer(environment, settings, deps.jaas), role);
     this.#housekeeping = this.#makeHousekeeping(role.expires);
-    this.#view = serverView({
-      ...parts,
+    this.#view = createAdminView({
+      ...deps,
       database,
       access,
       sessionlessTimeoutMs: settings.sessionlessTimeoutMs,
@@ -165,72 +165,72 @@ export class ZooKeeperServer implements ConnectionOwner {
 
   /** Closes all client connections. Call it after `stop`. */
   closeAll(): void {
-    this.#parts.connections.abandonRequests();
-    for (const connection of [...this.#parts.connections.all()]) connection.end();
+    this.#deps.connections.abandonRequests();
+    for (const connection of [...this.#deps.connections.all()]) connection.end();
   }
 
   /** Accepts a client connection, or returns null to reject it. */
   accept(socket: ClientSocket, onSecurePort = false): SocketHandler | null {
-    const { connections, stats, settings, environment } = this.#parts;
+    const { connections, stats, settings, environment } = this.#deps;
     if (this.#stopping || !connections.mayAccept({ remoteAddress: socket.remoteAddress, onSecurePort })) {
       stats.count('connection_rejected');
       return null;
     }
     const connection = new ClientConnection({
-      key: connections.newKey(),
+      key: connections.allocateKey(),
       socket,
       owner: this,
       requestBytesMax: settings.requestBytesMax,
-      mayCome: (bytes) => this.#mayCome(bytes),
+      canAcceptRequest: (bytes) => this.#canAcceptRequest(bytes),
       establishedMs: environment.clock.wallMs(),
       onSecurePort,
       readOnlyServer: this.#readOnly,
     });
     const { certificateOwner: owner } = connection;
     if (owner !== null) {
-      const proved = certificateIdentities(owner, settings.security.x509SuperUser);
-      connection.identities = withIdentities(connection.identities, proved);
+      const granted = getCertificateIdentities(owner, settings.security.x509SuperUser);
+      connection.identities = mergeIdentities(connection.identities, granted);
     }
     connections.add(connection);
     return connection;
   }
 
-  admitted(connection: ClientConnection, what: Parameters<ClientRequests['admitted']>[1]): void {
-    if (!this.#stopping) this.#requests.admitted(connection, what);
+  onMessage(connection: ClientConnection, input: Parameters<ClientRequestHandler['handleInput']>[1]): void {
+    if (!this.#stopping) this.#requests.handleInput(connection, input);
   }
 
-  closed(connection: ClientConnection): void {
+  onClosed(connection: ClientConnection): void {
     this.#watches.removeConnection(connection.key);
-    this.#parts.connections.remove(connection);
+    this.#deps.connections.remove(connection);
   }
 
-  overloaded(): boolean {
-    const most = outstandingLimit(this.#parts.settings.globalOutstandingLimit, this.#voters?.() ?? null);
-    return this.#role.pending > most || this.#throttle.size > most;
+  isOverloaded(): boolean {
+    const limit = getPerServerOutstandingLimit(this.#deps.settings.globalOutstandingLimit, this.#voters?.() ?? null);
+    return this.#role.pending > limit || this.#throttle.size > limit;
   }
 
   nowMs(): number {
-    return this.#parts.environment.clock.monotonicMs();
+    return this.#deps.environment.clock.monotonicMs();
   }
 
   /** Called when all transactions up to this zxid are on disk. */
-  durable(zxid: bigint): void {
+  onDurable(zxid: bigint): void {
     this.perform(this.#role.step({ kind: 'durable', zxid }));
   }
 
   /** Performs the role's effects. */
-  perform(effects: Effects): void {
-    const { database, stats, environment } = this.#parts;
-    for (const txn of effects.persist) this.#parts.persist(txn);
+  perform(effects: RoleEffects): void {
+    const { database, stats, environment } = this.#deps;
+    for (const txn of effects.persist) this.#deps.persist(txn);
     for (const message of effects.send) this.#send?.(message);
     for (const { txn, request, released } of effects.apply) {
       const { result, changes } = database.apply(txn);
-      this.audit?.applied(txn, request, result, changes);
+      this.audit?.logTransaction(txn, request, result, changes);
       this.#role.step({ kind: 'applied', zxid: txn.header.zxid });
-      stats.since('propagation_latency', txn.header, environment.clock.wallMs());
-      this.#finalProcessor.announce(changes);
-      if (request !== null) this.#requests.committed(request, result);
-      this.#requests.applied(txn);
+      stats.recordLatencySince('propagation_latency', txn.header, environment.clock.wallMs());
+      this.#finalProcessor.triggerWatches(changes);
+      if (request !== null) this.#requests.onCommitted(request, result);
+      this.#requests.onApplied(txn);
       for (const read of released) this.#requests.answer(read);
     }
     for (const read of effects.answer) this.#requests.answer(read);
@@ -240,40 +240,40 @@ export class ZooKeeperServer implements ConnectionOwner {
   /**
    * Passes a request to the role. The request was either forwarded by a learner or has already been preprocessed here.
    */
-  submit(request: Request): void {
-    const { clock } = this.#parts.environment;
-    const judged = this.#judged(request);
+  submit(request: ServerRequest): void {
+    const { clock } = this.#deps.environment;
+    const checked = this.#precheck(request);
     this.perform(
-      this.#role.step({ kind: 'request', request: judged, wallMs: clock.wallMs(), monotonicMs: request.receivedMs }),
+      this.#role.step({ kind: 'request', request: checked, wallMs: clock.wallMs(), monotonicMs: request.receivedMs }),
     );
   }
 
-  #submitOwn(request: Request): void {
+  #submitLocal(request: ServerRequest): void {
     this.#tap?.request(request);
-    for (const one of this.#sessionUpgrade?.screen(request) ?? [request]) this.submit(one);
+    for (const one of this.#sessionUpgrade?.preprocess(request) ?? [request]) this.submit(one);
   }
 
   /**
    * Checks a read's session on arrival, as PrepRequestProcessor does, so a later closeSession does not affect a read
    * that is still waiting. Writes get only the eager ACL check here and are validated when they are prepared.
    */
-  #judged(request: Request): Request {
+  #precheck(request: ServerRequest): ServerRequest {
     if (request.refusal !== undefined || request.local === true) return request;
-    if (isWrite(request.type)) {
+    if (isWriteOpcode(request.type)) {
       const refusal =
         this.#eagerAccess === null || request.connection === null
           ? null
-          : eagerRefusal(request, this.#parts.database.tree, this.#eagerAccess);
+          : checkAclEagerly(request, this.#deps.database.tree, this.#eagerAccess);
       return refusal === null ? request : { ...request, refusal };
     }
     const code = this.#sessions.check(request.sessionId);
     return code === 0 ? request : { ...request, refusal: code as ErrorCode };
   }
 
-  #mayCome(bytes: number): boolean {
-    const may = this.#guards.largeRequests.mayCome(bytes);
-    if (!may) this.#parts.stats.count('large_requests_rejected');
-    return may;
+  #canAcceptRequest(bytes: number): boolean {
+    const hasRoom = this.#guards.largeRequests.hasRoomFor(bytes);
+    if (!hasRoom) this.#deps.stats.count('large_requests_rejected');
+    return hasRoom;
   }
 
   #makeThrottle(): RequestThrottler {
@@ -282,19 +282,19 @@ export class ZooKeeperServer implements ConnectionOwner {
       settings,
       stats,
       connections,
-    } = this.#parts;
+    } = this.#deps;
     return new RequestThrottler(settings.throttle.requests, {
       clock,
       stats,
       inProcess: () => this.#role.pending,
-      submit: (request) => this.#submitOwn(request),
-      waiter: (key) => connections.get(key),
-      dropped: (request) => this.#requests.dropped(request),
+      submit: (request) => this.#submitLocal(request),
+      getConnection: (key) => connections.get(key),
+      onDropped: (request) => this.#requests.onDropped(request),
     });
   }
 
   #makeFinalProcessor(access: AccessControl): FinalRequestProcessor {
-    const { settings, database, connections, stats } = this.#parts;
+    const { settings, database, connections, stats } = this.#deps;
     return new FinalRequestProcessor({
       options: settings,
       tree: database.tree,
@@ -315,8 +315,8 @@ export class ZooKeeperServer implements ConnectionOwner {
   #makeRequests(
     access: AccessControl,
     sasl: SaslServer | null,
-    { revalidate, readOnly = false }: RoleOptions,
-  ): ClientRequests {
+    { revalidate, readOnly = false }: ServerRoleOptions,
+  ): ClientRequestHandler {
     const {
       environment: { clock, logger },
       connections,
@@ -324,8 +324,8 @@ export class ZooKeeperServer implements ConnectionOwner {
       config,
       settings,
       database,
-    } = this.#parts;
-    return new ClientRequests({
+    } = this.#deps;
+    return new ClientRequestHandler({
       clock,
       logger,
       access,
@@ -341,11 +341,11 @@ export class ZooKeeperServer implements ConnectionOwner {
       readOnly: readOnly ? { isEnsembleSession: (id) => database.sessions.has(id) } : null,
       guards: this.#guards,
       submit: (request) => this.#throttle.submit(request),
-      answerWord: (asked) => answerWord(asked, this.#view, settings.words),
+      executeCommand: (command) => executeFourLetterCommand(command, this.#view, settings.words),
     });
   }
 
-  #makeHousekeeping(expires: Expiring | null): Housekeeping {
+  #makeHousekeeping(expires: SessionExpiryQueue | null): ServerHousekeeping {
     const {
       environment: { clock, logger, snapshots, logs },
       connections,
@@ -353,7 +353,7 @@ export class ZooKeeperServer implements ConnectionOwner {
       config,
       settings,
       database,
-    } = this.#parts;
+    } = this.#deps;
     const { sessionlessTimeoutMs, containerCheckMs, containerDeletesPerMinute, containerNeverUsedMs, extendedTypes } =
       settings;
     const parts = {
@@ -369,7 +369,7 @@ export class ZooKeeperServer implements ConnectionOwner {
       tree: database.tree,
       ownersWithoutSession: () => database.ownersWithoutSession(),
     };
-    return new Housekeeping(parts, {
+    return new ServerHousekeeping(parts, {
       sessionlessTimeoutMs,
       containerCheckMs,
       containerDeletesPerMinute,

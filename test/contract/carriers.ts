@@ -1,4 +1,7 @@
-/** The transports from a view to the host, behind one interface for shared tests. test/desktop covers Electron's IPC. */
+/**
+ * Wraps the transports between the renderer and the host in one interface, so that they can share tests. The desktop
+ * tests cover Electron's IPC.
+ */
 
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -6,41 +9,41 @@ import { join } from 'node:path';
 import type { WebSocket } from 'ws';
 import type { Logger } from '../../src/core/base/logger.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';
-import { encodeFrame } from '../../src/app/node/message-pack.ts';
-import { serveView, type OpenDoor } from '../../src/app/node/view-session.ts';
+import { encodeMessagePackFrame } from '../../src/app/node/message-pack.ts';
+import { serveRenderer, type DispatcherFactory } from '../../src/app/node/view-session.ts';
 import { startWebHost } from '../../src/hosts/web/web-host.ts';
-import type { Link } from '../../src/app/view/api/link.ts';
-import { memoryPair } from '../../src/app/view/api/memory-link.ts';
-import { webSocketLink } from '../../src/app/view/api/websocket-link.ts';
-import { enterWeb, linkOptions } from '../support/web-page.ts';
+import type { HostLink } from '../../src/app/view/api/link.ts';
+import { createMemoryLinkPair } from '../../src/app/view/api/memory-link.ts';
+import { createWebSocketLink } from '../../src/app/view/api/websocket-link.ts';
+import { logInToWebHost, createWebSocketLinkOptions } from '../support/web-page.ts';
 
-export interface View {
-  readonly link: Link;
-  /** Sends a frame past the client, whatever it is. */
+export interface TestRendererConnection {
+  readonly link: HostLink;
+  /** Sends any value as a frame, bypassing the API client. */
   sendRaw(frame: unknown): void;
-  /** Ends the carrier without a word from the view. */
+  /** Closes the connection abruptly, without a close message from the renderer. */
   cut(): void;
 }
 
-export interface Carrier {
-  openView(): Promise<View>;
+export interface TestTransport {
+  openView(): Promise<TestRendererConnection>;
   close(): Promise<void>;
 }
 
-export interface CarrierKind {
+export interface TestTransportFactory {
   readonly name: string;
-  start(openDoor: OpenDoor, logger?: Logger): Promise<Carrier>;
+  start(createDispatcher: DispatcherFactory, logger?: Logger): Promise<TestTransport>;
 }
 
-const memory: CarrierKind = {
+const memory: TestTransportFactory = {
   name: 'in-memory pair',
-  start(openDoor, logger = silentLogger) {
-    const links: Link[] = [];
+  start(createDispatcher, logger = silentLogger) {
+    const links: HostLink[] = [];
     return Promise.resolve({
       openView() {
-        const { link, host } = memoryPair();
+        const { link, host } = createMemoryLinkPair();
         links.push(link);
-        serveView(host, openDoor, logger);
+        serveRenderer(host, createDispatcher, logger);
         return Promise.resolve({ link, sendRaw: (frame) => link.send(frame), cut: () => host.close('cut') });
       },
       close() {
@@ -51,31 +54,31 @@ const memory: CarrierKind = {
   },
 };
 
-const webSocket: CarrierKind = {
+const webSocket: TestTransportFactory = {
   name: 'WebSocket through the web host',
-  async start(openDoor, logger = silentLogger) {
+  async start(createDispatcher, logger = silentLogger) {
     const folder = await mkdtemp(join(tmpdir(), 'zooscope-view-'));
     await writeFile(join(folder, 'index.html'), '<!doctype html><title>view</title>');
-    const host = await startWebHost({ openDoor, folder, host: '127.0.0.1', port: 0, logger });
-    const page = await enterWeb(host.url);
-    const links: Link[] = [];
+    const host = await startWebHost({ openDoor: createDispatcher, folder, host: '127.0.0.1', port: 0, logger });
+    const page = await logInToWebHost(host.url);
+    const links: HostLink[] = [];
     return {
       openView() {
-        let last: WebSocket | undefined;
-        const link = webSocketLink(
-          linkOptions(
+        let lastSocket: WebSocket | undefined;
+        const link = createWebSocketLink(
+          createWebSocketLinkOptions(
             host.origin,
             () => page,
             (socket) => {
-              last = socket;
+              lastSocket = socket;
             },
           ),
         );
         links.push(link);
         return Promise.resolve({
           link,
-          sendRaw: (frame) => last?.send(encodeFrame(frame)),
-          cut: () => last?.terminate(),
+          sendRaw: (frame) => lastSocket?.send(encodeMessagePackFrame(frame)),
+          cut: () => lastSocket?.terminate(),
         });
       },
       async close() {
@@ -87,4 +90,4 @@ const webSocket: CarrierKind = {
   },
 };
 
-export const carriers: readonly CarrierKind[] = [memory, webSocket];
+export const TEST_TRANSPORTS: readonly TestTransportFactory[] = [memory, webSocket];

@@ -1,10 +1,10 @@
-/** A dispatcher that does what its commands say, for tests of what carries them. */
+/** A fake dispatcher with a few simple commands, for testing the transports. */
 
 import type { Failure } from '../../src/app/contract/shapes.ts';
-import type { CallOutcome } from '../../src/app/contract/wire-api.ts';
-import type { CallDoor, OpenDoor } from '../../src/app/node/view-session.ts';
+import type { RpcCallOutcome } from '../../src/app/contract/wire-api.ts';
+import type { RendererDispatcher, DispatcherFactory } from '../../src/app/node/view-session.ts';
 
-export const FAILURE: Failure = {
+export const SAMPLE_FAILURE: Failure = {
   kind: 'answer',
   code: 'BadVersion',
   message: 'version 3 was shown, version 4 stands there: /a/b',
@@ -14,34 +14,38 @@ export const FAILURE: Failure = {
   retrySafe: true,
 };
 
-/** The doors of all views that were served, watched from behind. */
-export interface FakeDoors {
-  /** Opens the door of one view. */
-  readonly open: OpenDoor;
-  /** Tells every view. */
+/** Creates one fake dispatcher per renderer, and lets a test inspect the calls that they receive. */
+export interface FakeDispatchers {
+  /** Creates the dispatcher for one renderer. */
+  readonly open: DispatcherFactory;
+  /** Emits an event to every renderer. */
   emit(name: string, payload: unknown): void;
-  /** Calls that run: the view's number and its own name for the call. */
+  /** The running calls, each as `<renderer number>:<call id>`. */
   readonly running: ReadonlySet<string>;
-  /** Calls that were cancelled, in order, by the view or because it went. */
+  /** The calls that a renderer cancelled or that were cancelled when it disconnected, in order. */
   readonly cancelled: readonly string[];
-  /** Every call: its command. */
+  /** The command name of every call received, in order. */
   readonly commands: readonly string[];
 }
 
 /**
- * Commands: `echo` gives its params back; `value` gives what `values` holds under params.key; `fail` fails;
- * `throw` throws; `wait` runs until it is cancelled; `after` resolves once the event `tick` was emitted.
+ * Creates fake dispatchers that support these commands:
+ * - `echo` returns its params.
+ * - `value` returns `values[params.key]`.
+ * - `fail` returns a failure, and `throw` throws.
+ * - `wait` runs until it is cancelled.
+ * - `after` resolves when the event `tick` is emitted.
  */
-export function fakeDoors(values: Readonly<Record<string, unknown>> = {}): FakeDoors {
+export function createFakeDispatchers(values: Readonly<Record<string, unknown>> = {}): FakeDispatchers {
   const listeners = new Set<(name: string, payload: unknown) => void>();
   const waiting = new Map<string, () => void>();
   const ticks: (() => void)[] = [];
   const running = new Set<string>();
   const cancelled: string[] = [];
   const commands: string[] = [];
-  let views = 0;
+  let rendererCount = 0;
 
-  const run = (id: string, command: string, params: unknown): Promise<CallOutcome> | CallOutcome => {
+  const run = (id: string, command: string, params: unknown): Promise<RpcCallOutcome> | RpcCallOutcome => {
     switch (command) {
       case 'echo':
         return { ok: true, value: params };
@@ -50,7 +54,7 @@ export function fakeDoors(values: Readonly<Record<string, unknown>> = {}): FakeD
       case 'wait':
         return new Promise((resolve) => {
           waiting.set(id, () => {
-            resolve({ ok: false, failure: { ...FAILURE, kind: 'cancelled', code: 'Cancelled', message: 'cancelled' } });
+            resolve({ ok: false, failure: { ...SAMPLE_FAILURE, kind: 'cancelled', code: 'Cancelled', message: 'cancelled' } });
           });
         });
       case 'after':
@@ -58,18 +62,18 @@ export function fakeDoors(values: Readonly<Record<string, unknown>> = {}): FakeD
       case 'throw':
         throw new TypeError('a bug of the dispatcher');
       default:
-        return { ok: false, failure: FAILURE };
+        return { ok: false, failure: SAMPLE_FAILURE };
     }
   };
-  const open = (): CallDoor => {
-    const view = `${++views}:`;
+  const open = (): RendererDispatcher => {
+    const idPrefix = `${++rendererCount}:`;
     const cancel = (id: string): void => {
       cancelled.push(id);
       waiting.get(id)?.();
     };
     return {
       async call(callId, command, params) {
-        const id = view + callId;
+        const id = idPrefix + callId;
         commands.push(command);
         running.add(id);
         try {
@@ -78,7 +82,7 @@ export function fakeDoors(values: Readonly<Record<string, unknown>> = {}): FakeD
           running.delete(id);
         }
       },
-      cancel: (callId) => cancel(view + callId),
+      cancel: (callId) => cancel(idPrefix + callId),
       onEvent(listener) {
         listeners.add(listener);
         return () => {
@@ -86,7 +90,7 @@ export function fakeDoors(values: Readonly<Record<string, unknown>> = {}): FakeD
         };
       },
       close() {
-        for (const id of running) if (id.startsWith(view)) cancel(id);
+        for (const id of running) if (id.startsWith(idPrefix)) cancel(id);
       },
     };
   };

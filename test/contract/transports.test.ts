@@ -1,12 +1,12 @@
-/** One body of tests over every way from a view to the host. */
+/** Runs the same tests on every transport between the renderer and the host. */
 
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { LogLevel } from '../../src/core/base/logger.ts';
 import { ApiError, createApi, type Api } from '../../src/app/view/api/api-client.ts';
-import { carriers, type Carrier, type View } from './carriers.ts';
-import { FAILURE, fakeDoors, type FakeDoors } from './fake-door.ts';
+import { TEST_TRANSPORTS, type TestTransport, type TestRendererConnection } from './carriers.ts';
+import { SAMPLE_FAILURE, createFakeDispatchers, type FakeDispatchers } from './fake-door.ts';
 
-/** The commands of the fake door are not in the contract. */
+/** The fake dispatcher's commands are not in the contract, so the calls are untyped. */
 type AnyCall = (name: string, params: unknown, options?: { signal?: AbortSignal }) => Promise<unknown>;
 type AnyOn = (name: string, listener: (payload: unknown) => void) => () => void;
 
@@ -26,29 +26,29 @@ const VALUES: Readonly<Record<string, unknown>> = {
   null: null,
   text: '节点 \u{1f98a} \0 end',
   numbers: [0, -1, 1.5, -2_147_483_649, Number.MAX_SAFE_INTEGER],
-  big: patterned(BIG_BYTES),
-  // A slice in the middle of a larger buffer, as a reply's data is.
+  big: createPatternBytes(BIG_BYTES),
+  // This is a view into the middle of a larger buffer, like the data of a ZooKeeper reply.
   slice: new Uint8Array(new ArrayBuffer(1_000), 400, 3),
   buffer: Buffer.from('bytes of a socket'),
 };
 
-function patterned(length: number): Uint8Array {
+function createPatternBytes(length: number): Uint8Array {
   const bytes = new Uint8Array(length);
   for (let i = 0; i < length; i++) bytes[i] = (i * 31) & 0xff;
   return bytes;
 }
 
-describe.each(carriers)('$name', (kind) => {
-  let door: FakeDoors;
-  let carrier: Carrier;
+describe.each(TEST_TRANSPORTS)('$name', (kind) => {
+  let dispatchers: FakeDispatchers;
+  let transport: TestTransport;
   let logged: [LogLevel, string][];
 
-  const openApi = async (): Promise<{ api: Api; call: AnyCall; on: AnyOn; view: View }> => {
-    const view = await carrier.openView();
+  const openApi = async (): Promise<{ api: Api; call: AnyCall; on: AnyOn; view: TestRendererConnection }> => {
+    const view = await transport.openView();
     const api = createApi(view.link);
     return { api, call: api.call as unknown as AnyCall, on: api.on as unknown as AnyOn, view };
   };
-  const failureOf = async (promise: Promise<unknown>): Promise<ApiError> => {
+  const expectApiError = async (promise: Promise<unknown>): Promise<ApiError> => {
     const error: unknown = await promise.then(
       (value) => expect.fail(`resolved with ${String(value)}`),
       (reason: unknown) => reason,
@@ -58,34 +58,34 @@ describe.each(carriers)('$name', (kind) => {
   };
 
   beforeEach(async () => {
-    door = fakeDoors(VALUES);
+    dispatchers = createFakeDispatchers(VALUES);
     logged = [];
-    carrier = await kind.start(door.open, { log: (level, message) => logged.push([level, message]) });
+    transport = await kind.start(dispatchers.open, { log: (level, message) => logged.push([level, message]) });
   });
-  afterEach(() => carrier.close());
+  afterEach(() => transport.close());
 
-  test.each(['ids', 'bytes', 'text', 'numbers', 'null', 'nothing'])('brings %s back as they were', async (key) => {
+  test.each(['ids', 'bytes', 'text', 'numbers', 'null', 'nothing'])('returns %s unchanged', async (key) => {
     const { call } = await openApi();
     expect(await call('value', { key })).toStrictEqual(VALUES[key]);
   });
 
-  test('takes ids, bytes, null and text there and back', async () => {
+  test('round-trips ids, bytes, null and text', async () => {
     const { call } = await openApi();
     const params = { id: -1n, data: Uint8Array.of(1, 2), none: null, text: 'ä', list: [{ zxid: 0x3_0000_0001n }] };
     expect(await call('echo', params)).toStrictEqual(params);
   });
 
-  test('tells a member that is absent from one that is null', async () => {
+  test('distinguishes an undefined property from a null one', async () => {
     const { call } = await openApi();
-    const back = (await call('value', { key: 'optional' })) as Record<string, unknown>;
-    expect(back['absent']).toBeUndefined();
-    expect(back['nothing']).toBeNull();
-    const there = (await call('echo', { secret: undefined, other: null })) as Record<string, unknown>;
-    expect(there['secret']).toBeUndefined();
-    expect(there['other']).toBeNull();
+    const received = (await call('value', { key: 'optional' })) as Record<string, unknown>;
+    expect(received['absent']).toBeUndefined();
+    expect(received['nothing']).toBeNull();
+    const echoed = (await call('echo', { secret: undefined, other: null })) as Record<string, unknown>;
+    expect(echoed['secret']).toBeUndefined();
+    expect(echoed['other']).toBeNull();
   });
 
-  test.each(['slice', 'buffer'])('gives bytes of a larger buffer as plain bytes of their own: %s', async (key) => {
+  test.each(['slice', 'buffer'])('copies a %s into a plain Uint8Array with its own buffer', async (key) => {
     const { call } = await openApi();
     const value = (await call('value', { key })) as Uint8Array;
     expect(Object.getPrototypeOf(value)).toBe(Uint8Array.prototype);
@@ -93,7 +93,7 @@ describe.each(carriers)('$name', (kind) => {
     expect([...value]).toStrictEqual([...(VALUES[key] as Uint8Array)]);
   });
 
-  test('gives each value memory of its own', async () => {
+  test('does not share memory between returned values', async () => {
     const { call } = await openApi();
     const first = (await call('value', { key: 'bytes' })) as { some: Uint8Array };
     first.some[0] = 99;
@@ -101,23 +101,23 @@ describe.each(carriers)('$name', (kind) => {
     expect([...second.some]).toStrictEqual([0, 1, 254, 255]);
   });
 
-  test('brings 20 MB of bytes whole', async () => {
+  test('returns 20 MB of bytes intact', async () => {
     const { call } = await openApi();
     const value = (await call('value', { key: 'big' })) as Uint8Array;
     expect(value.length).toBe(BIG_BYTES);
     expect(Buffer.compare(value, VALUES['big'] as Uint8Array)).toBe(0);
   });
 
-  test('brings a failure whole', async () => {
+  test('returns a failure with all its fields', async () => {
     const { call } = await openApi();
-    const error = await failureOf(call('fail', {}));
-    expect(error.failure).toStrictEqual(FAILURE);
-    expect(error.message).toBe(FAILURE.message);
+    const error = await expectApiError(call('fail', {}));
+    expect(error.failure).toStrictEqual(SAMPLE_FAILURE);
+    expect(error.message).toBe(SAMPLE_FAILURE.message);
   });
 
-  test('turns an exception of the dispatcher into a bug that says so', async () => {
+  test('reports an exception in the dispatcher as a bug with its message', async () => {
     const { call } = await openApi();
-    const { failure } = await failureOf(call('throw', {}));
+    const { failure } = await expectApiError(call('throw', {}));
     expect(failure).toMatchObject({
       kind: 'bug',
       code: 'Bug',
@@ -127,14 +127,14 @@ describe.each(carriers)('$name', (kind) => {
     expect(await call('echo', 1)).toBe(1);
   });
 
-  test('refuses to send what is no data', async () => {
+  test('refuses to send a value that cannot be serialized', async () => {
     const { call } = await openApi();
-    const { failure } = await failureOf(call('echo', { fn: () => 1 }));
+    const { failure } = await expectApiError(call('echo', { fn: () => 1 }));
     expect(failure.kind).toBe('bug');
-    expect(door.commands).toStrictEqual([]);
+    expect(dispatchers.commands).toStrictEqual([]);
   });
 
-  test('takes reactive proxies as the data behind them', async () => {
+  test('sends the data behind a reactive proxy', async () => {
     const { call } = await openApi();
     const proxy = new Proxy({ path: '/a', list: new Proxy([1, 2], {}) }, {});
     expect(await call('echo', proxy)).toStrictEqual({ path: '/a', list: [1, 2] });
@@ -143,80 +143,80 @@ describe.each(carriers)('$name', (kind) => {
   test('cancels a running call', async () => {
     const { call } = await openApi();
     const abort = new AbortController();
-    const waiting = failureOf(call('wait', {}, { signal: abort.signal }));
-    await vi.waitFor(() => expect(door.running.size).toBe(1));
+    const waiting = expectApiError(call('wait', {}, { signal: abort.signal }));
+    await vi.waitFor(() => expect(dispatchers.running.size).toBe(1));
     abort.abort();
     expect((await waiting).failure.kind).toBe('cancelled');
-    expect(door.running.size).toBe(0);
+    expect(dispatchers.running.size).toBe(0);
   });
 
-  test('does not send a call that was cancelled before', async () => {
+  test('does not send a call whose signal is already aborted', async () => {
     const { call } = await openApi();
-    const { failure } = await failureOf(call('wait', {}, { signal: AbortSignal.abort() }));
+    const { failure } = await expectApiError(call('wait', {}, { signal: AbortSignal.abort() }));
     expect(failure).toMatchObject({ kind: 'cancelled', retrySafe: true });
     await call('echo', 1);
-    expect(door.commands).toStrictEqual(['echo']);
+    expect(dispatchers.commands).toStrictEqual(['echo']);
   });
 
-  test('answers many calls at once, each with its own value', async () => {
+  test('matches each of many concurrent calls with its own reply', async () => {
     const { call } = await openApi();
     const numbers = Array.from({ length: 200 }, (_, i) => i);
     expect(await Promise.all(numbers.map((n) => call('echo', { n })))).toStrictEqual(numbers.map((n) => ({ n })));
   });
 
-  test('brings events in order, and before an answer that was sent after them', async () => {
+  test('delivers events in order, and before a reply that was sent after them', async () => {
     const { call, on } = await openApi();
     const seen: unknown[] = [];
     on('tick', (payload) => seen.push(payload));
     const after = call('after', {}).then(() => [...seen]);
-    await vi.waitFor(() => expect(door.running.size).toBe(1));
-    for (let n = 1n; n <= 100n; n++) door.emit('tick', n);
+    await vi.waitFor(() => expect(dispatchers.running.size).toBe(1));
+    for (let n = 1n; n <= 100n; n++) dispatchers.emit('tick', n);
     const seenBefore = await after;
-    // The call was answered at the first tick; only that one has to be there by then.
+    // The reply was sent after the first tick, so only that tick must have arrived before it.
     expect(seenBefore[0]).toBe(1n);
     await vi.waitFor(() => expect(seen).toHaveLength(100));
     expect(seen).toStrictEqual(Array.from({ length: 100 }, (_, i) => BigInt(i + 1)));
   });
 
-  test('tells every view, and none after it stopped listening', async () => {
+  test('delivers an event to every renderer until it unsubscribes', async () => {
     const one = await openApi();
     const other = await openApi();
     const seen: string[] = [];
-    const stop = one.on('tick', () => seen.push('one'));
+    const unsubscribe = one.on('tick', () => seen.push('one'));
     other.on('tick', () => seen.push('other'));
     await Promise.all([one.call('echo', 1), other.call('echo', 1)]);
-    door.emit('tick', null);
+    dispatchers.emit('tick', null);
     await vi.waitFor(() => expect(seen.toSorted()).toStrictEqual(['one', 'other']));
-    stop();
-    door.emit('tick', null);
+    unsubscribe();
+    dispatchers.emit('tick', null);
     await vi.waitFor(() => expect(seen).toHaveLength(3));
     await one.call('echo', 1);
     expect(seen.filter((name) => name === 'one')).toHaveLength(1);
   });
 
-  test('ends what a view had running when the view goes', async () => {
+  test('cancels the running calls of a renderer that disconnects', async () => {
     const { call, view } = await openApi();
     void call('wait', {}).catch(() => undefined);
     void call('wait', {}).catch(() => undefined);
-    await vi.waitFor(() => expect(door.running.size).toBe(2));
+    await vi.waitFor(() => expect(dispatchers.running.size).toBe(2));
     view.cut();
-    await vi.waitFor(() => expect(door.running.size).toBe(0));
-    expect(door.cancelled).toHaveLength(2);
+    await vi.waitFor(() => expect(dispatchers.running.size).toBe(0));
+    expect(dispatchers.cancelled).toHaveLength(2);
   });
 
-  test('lets no view cancel the call of another, though both name it alike', async () => {
+  test('does not let a renderer cancel another renderer\'s call with the same id', async () => {
     const one = await openApi();
     const other = await openApi();
     const abort = new AbortController();
     void one.call('wait', {}).catch(() => undefined);
-    await vi.waitFor(() => expect(door.running.size).toBe(1));
-    const [ofOne] = door.running;
-    const waiting = failureOf(other.call('wait', {}, { signal: abort.signal }));
-    await vi.waitFor(() => expect(door.running.size).toBe(2));
+    await vi.waitFor(() => expect(dispatchers.running.size).toBe(1));
+    const [firstCallId] = dispatchers.running;
+    const waiting = expectApiError(other.call('wait', {}, { signal: abort.signal }));
+    await vi.waitFor(() => expect(dispatchers.running.size).toBe(2));
     abort.abort();
     await waiting;
-    expect(door.cancelled).not.toContain(ofOne);
-    expect([...door.running]).toStrictEqual([ofOne]);
+    expect(dispatchers.cancelled).not.toContain(firstCallId);
+    expect([...dispatchers.running]).toStrictEqual([firstCallId]);
   });
 
   test.each([
@@ -229,28 +229,28 @@ describe.each(carriers)('$name', (kind) => {
     ['a call id that is no text', { t: 'q', m: 'call', a: [7, 'echo', {}], i: '1' }],
     ['a call id without end', { t: 'q', m: 'call', a: ['x'.repeat(1_000), 'echo', {}], i: '1' }],
     ['more than was asked for', { t: 'q', m: 'call', a: ['c1', 'echo', {}], i: '1', o: true }],
-  ])('ends a view that sends %s, and no other', async (_what, frame) => {
+  ])('disconnects only the renderer that sends %s', async (_what, frame) => {
     const bad = await openApi();
     const good = await openApi();
     await Promise.all([bad.call('echo', 1), good.call('echo', 1)]);
-    const waiting = failureOf(bad.call('wait', {}));
-    await vi.waitFor(() => expect(door.running.size).toBe(1));
+    const waiting = expectApiError(bad.call('wait', {}));
+    await vi.waitFor(() => expect(dispatchers.running.size).toBe(1));
     bad.view.sendRaw(frame);
     expect((await waiting).failure).toMatchObject({ kind: 'weather', code: 'ConnectionLost' });
-    await vi.waitFor(() => expect(door.running.size).toBe(0));
+    await vi.waitFor(() => expect(dispatchers.running.size).toBe(0));
     expect(await good.call('echo', 2)).toBe(2);
     expect(logged.filter(([level]) => level === 'warn')).toHaveLength(1);
-    expect(door.commands.filter((command) => command === 'wait')).toHaveLength(1);
+    expect(dispatchers.commands.filter((command) => command === 'wait')).toHaveLength(1);
   });
 
-  test('rejects what is pending when its own side closes, and every call after that', async () => {
+  test('rejects pending and later calls after the API is closed', async () => {
     const { api, call } = await openApi();
     await call('echo', 1);
-    const waiting = failureOf(call('wait', {}));
-    await vi.waitFor(() => expect(door.running.size).toBe(1));
+    const waiting = expectApiError(call('wait', {}));
+    await vi.waitFor(() => expect(dispatchers.running.size).toBe(1));
     api.close();
     expect((await waiting).failure).toMatchObject({ kind: 'weather', code: 'ConnectionLost', retrySafe: false });
-    const { failure } = await failureOf(call('echo', 1));
+    const { failure } = await expectApiError(call('echo', 1));
     expect(failure).toMatchObject({ kind: 'weather', code: 'ConnectionLost', retrySafe: true, hint: 'hint.appLost' });
     expect(api.linkState.kind).toBe('closed');
   });

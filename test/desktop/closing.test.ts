@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { edited, editor, eventually, goTo, sessionShown, toast, waitForText } from '../e2e/support/workbench.ts';
-import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
-import { describeWith } from '../support/requirements.ts';
+import { getEditedBadge, getValueEditor, eventually, navigateToNode, readDisplayedSessionId, getToast, waitForEditorText } from '../e2e/support/workbench.ts';
+import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { attachToWindow, createDataDirectory, launchApp, type DesktopApp } from './support/app.ts';
 import { startMockServices, type MockServices } from './support/services.ts';
 import { DesktopSession } from './support/session.ts';
@@ -20,8 +20,8 @@ import {
   openConnection,
 } from './support/window.ts';
 
-describeWith(['electron', 'desktop'], 'a window with an unsaved edit', () => {
-  let servers: ServersHandle;
+describeWithPrerequisites(['electron', 'desktop'], 'a window with an unsaved edit', () => {
+  let servers: ServerGroupHandle;
   let session: DesktopSession;
   let services: MockServices;
   let dataDirectory: string;
@@ -37,13 +37,13 @@ describeWith(['electron', 'desktop'], 'a window with an unsaved edit', () => {
     dataDirectory = createDataDirectory(session, servers.connectString);
     app = await launchApp(session, { dataDirectory });
     await openConnection(app.page);
-    await goTo(app.page, '/zookeeper');
-    await waitForText(app.page, '/zookeeper', '');
+    await navigateToNode(app.page, '/zookeeper');
+    await waitForEditorText(app.page, '/zookeeper', '');
     await expectWindowInFront(session);
-    await editor(app.page, '/zookeeper').focus();
+    await getValueEditor(app.page, '/zookeeper').focus();
     await session.typeText('typed');
-    await waitForText(app.page, '/zookeeper', 'typed');
-    await edited(app.page, '/zookeeper').waitFor();
+    await waitForEditorText(app.page, '/zookeeper', 'typed');
+    await getEditedBadge(app.page, '/zookeeper').waitFor();
   }
 
   const prompt = (): Locator => app.page.getByRole('alertdialog', { name: 'Close Zooscope?' });
@@ -53,7 +53,7 @@ describeWith(['electron', 'desktop'], 'a window with an unsaved edit', () => {
     await waitForPrompt();
     await clickDialogButton(session, app.page, 'Cancel');
     await prompt().waitFor({ state: 'detached' });
-    await waitForText(app.page, '/zookeeper', 'typed');
+    await waitForEditorText(app.page, '/zookeeper', 'typed');
   }
 
   describe('asks before it closes', () => {
@@ -144,11 +144,11 @@ describeWith(['electron', 'desktop'], 'a window with an unsaved edit', () => {
 
     test('reloads, reports the lost edit, and keeps the ZooKeeper session', async () => {
       page = app.page;
-      const sessionId = await sessionShown(page);
+      const sessionId = await readDisplayedSessionId(page);
       await crashAndReattach();
-      await toast(page, '1 edit that was not saved is lost').waitFor();
+      await getToast(page, '1 edit that was not saved is lost').waitFor();
       await page.getByRole('tab', { name: 'orders' }).click();
-      expect(await sessionShown(page)).toBe(sessionId);
+      expect(await readDisplayedSessionId(page)).toBe(sessionId);
     });
 
     test('asks after the fourth crash in a minute, and exits with code 0 on Quit', async () => {

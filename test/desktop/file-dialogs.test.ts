@@ -4,9 +4,9 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { eventually, rowMenu } from '../e2e/support/workbench.ts';
-import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
-import { describeWith } from '../support/requirements.ts';
+import { eventually, clickTreeRowMenuItem } from '../e2e/support/workbench.ts';
+import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { createDataDirectory, launchApp } from './support/app.ts';
 import { answerDialog, enterPath, waitForFocusedWindow } from './support/native-ui.ts';
 import { DesktopSession } from './support/session.ts';
@@ -16,8 +16,8 @@ const SAVE = /^Save File$/;
 const REPLACE = /^Replace File$/;
 const OLD_CONTENTS = 'old contents';
 
-describeWith(['electron', 'desktop'], 'file dialogs in Electron', () => {
-  let server: ServersHandle;
+describeWithPrerequisites(['electron', 'desktop'], 'file dialogs in Electron', () => {
+  let server: ServerGroupHandle;
   let session: DesktopSession;
   let page: Page;
 
@@ -53,7 +53,7 @@ describeWith(['electron', 'desktop'], 'file dialogs in Electron', () => {
 
   test('Export asks once before it replaces a file, and not for a new file', async () => {
     const file = createFile('orders.jsonl');
-    await rowMenu(page, '/', 'Export…');
+    await clickTreeRowMenuItem(page, '/', 'Export…');
     const dialog = page.getByRole('dialog');
     const field = dialog.getByLabel('File on this machine');
     const replace = dialog.getByRole('checkbox', { name: 'Replace the file' });

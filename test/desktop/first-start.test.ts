@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { eventually } from '../e2e/support/workbench.ts';
-import { describeWith } from '../support/requirements.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { clickWithMouse, launchApp, type DesktopApp } from './support/app.ts';
 import { DesktopSession } from './support/session.ts';
 
@@ -16,7 +16,7 @@ async function readRendererStatuses({ page }: DesktopApp): Promise<string[]> {
     .map(({ id }) => readFileSync(`/proc/${id}/status`, 'utf8'));
 }
 
-describeWith(['electron', 'desktop'], 'the first start in Electron', () => {
+describeWithPrerequisites(['electron', 'desktop'], 'the first start in Electron', () => {
   let session: DesktopSession;
   let app: DesktopApp;
 

@@ -8,16 +8,16 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { START_URL } from '../../src/hosts/electron/app-scheme.ts';
-import { eventually, goTo, isConnected } from '../e2e/support/workbench.ts';
-import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
-import { describeWith } from '../support/requirements.ts';
+import { eventually, navigateToNode, waitUntilConnected } from '../e2e/support/workbench.ts';
+import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { createDataDirectory, launchApp, type DesktopApp } from './support/app.ts';
 import { callBackend } from './support/bridge.ts';
 import { DesktopSession } from './support/session.ts';
 import { openConnection } from './support/window.ts';
 
-describeWith(['electron', 'desktop'], 'the page in Electron', () => {
-  let servers: ServersHandle;
+describeWithPrerequisites(['electron', 'desktop'], 'the page in Electron', () => {
+  let servers: ServerGroupHandle;
   let session: DesktopSession;
   let app: DesktopApp;
   let page: Page;
@@ -131,7 +131,7 @@ describeWith(['electron', 'desktop'], 'the page in Electron', () => {
   test('is served again after each reload', async () => {
     for (let count = 0; count < 2; count++) await page.reload();
     await page.getByRole('tab', { name: 'orders' }).click();
-    await isConnected(page);
+    await waitUntilConnected(page);
   });
 
   test('is disconnected after a malformed frame, until it opens the bridge again', async () => {
@@ -144,7 +144,7 @@ describeWith(['electron', 'desktop'], 'the page in Electron', () => {
     );
     expect(reason).toBe('malformed frame');
     await page.getByRole('button', { name: 'Try now' }).click();
-    await goTo(page, '/zookeeper');
+    await navigateToNode(page, '/zookeeper');
   });
 
   // This test is last, because Playwright keeps waiting for a navigation that Electron has cancelled.

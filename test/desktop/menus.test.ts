@@ -4,9 +4,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { editor, editorText, eventually, goTo, isConnected, node, waitForText } from '../e2e/support/workbench.ts';
-import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
-import { describeWith } from '../support/requirements.ts';
+import { getValueEditor, readEditorText, eventually, navigateToNode, waitUntilConnected, getNodeView, waitForEditorText } from '../e2e/support/workbench.ts';
+import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { clickWithMouse, createDataDirectory, launchApp } from './support/app.ts';
 import { callBackend } from './support/bridge.ts';
 import { pressInMenu, readBrightness, readClipboard, runMenuItem, setClipboard } from './support/native-ui.ts';
@@ -17,13 +17,13 @@ const EDIT = { undo: 0, redo: 1, cut: 2, copy: 3, paste: 4, selectAll: 5 };
 const HELP = { manual: 0, shortcuts: 1, about: 4 };
 const PATH = '/greeting';
 
-let server: ServersHandle;
+let server: ServerGroupHandle;
 let session: DesktopSession;
 let page: Page;
 
 const runEdit = (item: keyof typeof EDIT): Promise<void> => runMenuItem(session, 'alt+e', EDIT[item]);
 const expectEditorText = (text: string): Promise<void> =>
-  eventually(async () => expect(await editorText(page, PATH)).toBe(text));
+  eventually(async () => expect(await readEditorText(page, PATH)).toBe(text));
 const expectValue = (field: Locator, text: string): Promise<void> =>
   eventually(async () => expect(await field.inputValue()).toBe(text));
 const expectFocus = (target: Locator): Promise<void> =>
@@ -45,7 +45,7 @@ async function pasteFromEditorMenu(lines: Locator, label: string): Promise<void>
   await session.pressKeys('Return');
 }
 
-describeWith(['electron', 'desktop'], 'menus and shortcuts in Electron', () => {
+describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Electron', () => {
   beforeAll(async () => {
     [server, session] = await Promise.all([startEmbeddedStandalone(), DesktopSession.start()]);
     const dataDirectory = createDataDirectory(session, server.connectString);
@@ -57,8 +57,8 @@ describeWith(['electron', 'desktop'], 'menus and shortcuts in Electron', () => {
     const data = new TextEncoder().encode('hello');
     const options = { kind: 'persistent', acl: null, ttlMs: null, parents: false } as const;
     await callBackend(page, 'node.create', { connectionId, path: PATH, data, ...options });
-    await goTo(page, PATH);
-    await waitForText(page, PATH, 'hello');
+    await navigateToNode(page, PATH);
+    await waitForEditorText(page, PATH, 'hello');
   });
   afterAll(async () => {
     await session?.stop();
@@ -76,14 +76,14 @@ describeWith(['electron', 'desktop'], 'menus and shortcuts in Electron', () => {
   });
 
   test.each(['alt+f', 'F10'])('%s opens the File menu while the editor has the focus', async (shortcut) => {
-    await editor(page, PATH).focus();
+    await getValueEditor(page, PATH).focus();
     await runMenuItem(session, shortcut, 0);
     await page.getByRole('dialog', { name: 'New connection' }).waitFor();
     await closeDialog();
   });
 
   test('every item of the Edit menu works in Monaco', async () => {
-    await editor(page, PATH).focus();
+    await getValueEditor(page, PATH).focus();
     await session.pressKeys('End', 'x');
     await expectEditorText('hellox');
     await runEdit('undo');
@@ -91,7 +91,7 @@ describeWith(['electron', 'desktop'], 'menus and shortcuts in Electron', () => {
     await runEdit('redo');
     await expectEditorText('hellox');
     await runEdit('selectAll');
-    await node(page, PATH).locator('.selected-text').first().waitFor();
+    await getNodeView(page, PATH).locator('.selected-text').first().waitFor();
     await runEdit('copy');
     await eventually(async () => expect(await readClipboard(session)).toBe('hellox'));
     await runEdit('cut');
@@ -182,13 +182,13 @@ describeWith(['electron', 'desktop'], 'menus and shortcuts in Electron', () => {
     const devtools = await page.context().newCDPSession(page);
     await devtools.send('Emulation.setUserAgentOverride', { userAgent: 'Macintosh', platform: 'MacIntel' });
     await page.reload();
-    await isConnected(page);
+    await waitUntilConnected(page);
     const { keyboard } = page;
     for (const path of [PATH, '/zookeeper']) {
       await keyboard.press('Meta+p');
       await page.getByRole('dialog').getByRole('combobox').fill(path);
       await keyboard.press('Enter');
-      await node(page, path).waitFor();
+      await getNodeView(page, path).waitFor();
       await expectFocus(page.getByRole('tree'));
     }
 
@@ -206,7 +206,7 @@ describeWith(['electron', 'desktop'], 'menus and shortcuts in Electron', () => {
     await field.fill('');
 
     await keyboard.press('Meta+[');
-    await node(page, PATH).waitFor();
+    await getNodeView(page, PATH).waitFor();
     await page.getByRole('tree').press('Meta+i');
     await page.getByRole('dialog', { name: /^(Create|New)/ }).waitFor();
   });

@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { eventually, rowMenu, toast } from '../e2e/support/workbench.ts';
-import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
-import { describeWith, requireParts } from '../support/requirements.ts';
+import { eventually, clickTreeRowMenuItem, getToast } from '../e2e/support/workbench.ts';
+import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
+import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
 import { createDataDirectory, launchApp, type DesktopApp } from './support/app.ts';
 import { callBackend } from './support/bridge.ts';
 import {
@@ -18,8 +18,8 @@ import {
 import { DesktopSession } from './support/session.ts';
 import { expectWindowInFront, minimizeWindow, openConnection } from './support/window.ts';
 
-describeWith(['electron', 'desktop'], 'the app and the desktop around it', () => {
-  let servers: ServersHandle;
+describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop around it', () => {
+  let servers: ServerGroupHandle;
   let session: DesktopSession;
   let services: MockServices;
   let notifications: NotificationDaemon;
@@ -58,11 +58,11 @@ describeWith(['electron', 'desktop'], 'the app and the desktop around it', () =>
 
   test('"Copy details for a report" puts three lines of versions on the system clipboard', async () => {
     await runCommand('Copy details for a report');
-    await toast(app.page, 'Copied').waitFor();
+    await getToast(app.page, 'Copied').waitFor();
     const lines = (await session.run('xclip', ['-out', '-selection', 'clipboard'])).split('\n');
     expect(lines).toEqual([
       expect.stringMatching(/^Zooscope \d/),
-      expect.stringContaining(`Electron ${requireParts('electron').electron.version}, Chromium `),
+      expect.stringContaining(`Electron ${requirePrerequisites('electron').electron.version}, Chromium `),
       expect.stringMatching(/^linux /),
     ]);
   });
@@ -74,7 +74,7 @@ describeWith(['electron', 'desktop'], 'the app and the desktop around it', () =>
       const znode = { path: `/slow/n${index}`, kind: 'persistent', data: null, acl: null, ttlMs: null } as const;
       await callBackend(page, 'node.create', { connectionId, ...znode, parents: true });
     }
-    await rowMenu(page, '/slow', 'Export…');
+    await clickTreeRowMenuItem(page, '/slow', 'Export…');
     const dialog = page.getByRole('dialog', { name: /^Export / });
     await eventually(async () => expect(await dialog.getByLabel('File on this machine').inputValue()).not.toBe(''));
     await dialog.getByLabel('Nodes per second at most').fill('1');

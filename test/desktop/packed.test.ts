@@ -9,13 +9,13 @@ import { copyFileSync, existsSync, lstatSync, readFileSync, symlinkSync, writeFi
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { connect, editor, eventually, goTo, row, rowMenu, save, waitForText } from '../e2e/support/workbench.ts';
+import { createAndOpenConnection, getValueEditor, eventually, navigateToNode, getTreeRow, clickTreeRowMenuItem, saveNodeValue, waitForEditorText } from '../e2e/support/workbench.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { freePort } from '../support/ports.ts';
-import { guardPid, guardProcess, temporaryDirectory } from '../support/process-guard.ts';
+import { guardPid, guardProcess, createTemporaryDirectory } from '../support/process-guard.ts';
 import { restoreExtraCaCertificates } from '../support/registry.ts';
-import { describeWith, partsAreMandatory } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import { describeWithPrerequisites, arePrerequisitesMandatory } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 import { attachToWindow, CHROMIUM_FLAGS, createDataDirectory } from './support/app.ts';
 import {
   findInstallObstacle,
@@ -70,7 +70,7 @@ async function run(...args: Parameters<typeof start>): Promise<string> {
 }
 
 const createEnvironment = (): Record<string, string> => ({
-  ZOOSCOPE_HOME: IS_LINUX ? session.createDirectory('data') : temporaryDirectory(),
+  ZOOSCOPE_HOME: IS_LINUX ? session.createDirectory('data') : createTemporaryDirectory(),
   ZOOSCOPE_KEYCHAIN: 'no',
 });
 
@@ -157,7 +157,7 @@ function testLinuxCommand(): void {
 
 /** The tests build on each other: they follow one installation from its start to its removal. */
 function testInstalledDeb(): void {
-  let apache: ServersHandle;
+  let apache: ServerGroupHandle;
   let installedPaths: string[];
   let page: Page;
   let mainPid: number;
@@ -204,13 +204,13 @@ function testInstalledDeb(): void {
     rendererPid = processInfo.find(({ type }) => type === 'renderer')!.id;
     releasePid = guardPid(mainPid);
 
-    await connect(page, { name: 'apache', connectString: apache.connectString, environment: 'Development' });
-    await goTo(page, '/config');
-    await waitForText(page, '/config', 'old');
-    await editor(page, '/config').focus();
+    await createAndOpenConnection(page, { name: 'apache', connectString: apache.connectString, environment: 'Development' });
+    await navigateToNode(page, '/config');
+    await waitForEditorText(page, '/config', 'old');
+    await getValueEditor(page, '/config').focus();
     await page.keyboard.press('Control+End');
     await page.keyboard.insertText(' and new');
-    await save(page, '/config');
+    await saveNodeValue(page, '/config');
     expect(await run('zooscope', ['sh', apache.connectString, 'get', '/config'])).toContain('old and new');
   });
 
@@ -224,7 +224,7 @@ function testInstalledDeb(): void {
   });
 
   test('exports a subtree', async () => {
-    await rowMenu(page, '/config', 'Export…');
+    await clickTreeRowMenuItem(page, '/config', 'Export…');
     const dialog = page.getByRole('dialog', { name: 'Export config' });
     const field = dialog.getByLabel('File on this machine');
     await eventually(async () => expect(await field.inputValue()).toContain('config-'));
@@ -237,7 +237,7 @@ function testInstalledDeb(): void {
   test('opens an export through its MIME type, and does not claim other JSON Lines files', async () => {
     await run('gio', ['open', exportFile]);
     await page.getByRole('tab', { name: '配置 backup.jsonl', selected: true }).waitFor();
-    await row(page, '/child').waitFor();
+    await getTreeRow(page, '/child').waitFor();
     const other = join(session.home, 'other.jsonl');
     writeFileSync(other, '{"level":"info"}\n');
     expect(await run('gio', ['info', '--attributes=standard::content-type', other])).not.toContain('x-zooscope');
@@ -281,15 +281,15 @@ function testInstalledDeb(): void {
 function describeInstalledDeb(): void {
   const title = 'the installed deb';
   const obstacle = findInstallObstacle();
-  if (obstacle === undefined) return describeWith(['java', 'zookeeper'], title, testInstalledDeb);
-  if (partsAreMandatory()) return void test('the deb can be installed', () => expect.fail(obstacle));
+  if (obstacle === undefined) return describeWithPrerequisites(['java', 'zookeeper'], title, testInstalledDeb);
+  if (arePrerequisitesMandatory()) return void test('the deb can be installed', () => expect.fail(obstacle));
   process.stderr.write(`skipped: ${obstacle}\n`);
   describe.skip(title, testInstalledDeb);
 }
 
 restoreExtraCaCertificates();
 
-describeWith(IS_LINUX ? ['electron', 'desktop', 'registry'] : ['registry'], 'the desktop packages', () => {
+describeWithPrerequisites(IS_LINUX ? ['electron', 'desktop', 'registry'] : ['registry'], 'the desktop packages', () => {
   beforeAll(async () => {
     packages = await preparePackages();
     unpacked = await unpackApp(packages);

@@ -3,9 +3,9 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { connect, eventually, goTo, isConnected, row, waitForText } from '../e2e/support/workbench.ts';
-import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
-import { describeWith } from '../support/requirements.ts';
+import { createAndOpenConnection, eventually, navigateToNode, waitUntilConnected, getTreeRow, waitForEditorText } from '../e2e/support/workbench.ts';
+import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { createDataDirectory, launchApp, type DesktopApp } from './support/app.ts';
 import { callBackend } from './support/bridge.ts';
 import { startKeyring } from './support/services.ts';
@@ -19,8 +19,8 @@ function isRunning(pid: number): boolean {
   return existsSync(file) && !/\) Z /.test(readFileSync(file, 'utf8'));
 }
 
-describeWith(['electron', 'desktop'], 'a restart', () => {
-  let servers: ServersHandle;
+describeWithPrerequisites(['electron', 'desktop'], 'a restart', () => {
+  let servers: ServerGroupHandle;
   let session: DesktopSession;
   let dataDirectory: string;
   let app: DesktopApp;
@@ -36,8 +36,8 @@ describeWith(['electron', 'desktop'], 'a restart', () => {
   }
 
   async function saveConnectionWithPassword(): Promise<void> {
-    await connect(app.page, { name: 'vault', connectString: servers.connectString, user: 'ann', password: PASSWORD });
-    await isConnected(app.page);
+    await createAndOpenConnection(app.page, { name: 'vault', connectString: servers.connectString, user: 'ann', password: PASSWORD });
+    await waitUntilConnected(app.page);
   }
 
   const listFilesWithPassword = (): string =>
@@ -81,7 +81,7 @@ describeWith(['electron', 'desktop'], 'a restart', () => {
       await dialog.getByRole('radio', { name: 'Leave them running' }).click();
       await dialog.getByRole('button', { name: 'Start', exact: true }).click();
       await page.getByRole('tab', { name: 'mine', selected: true }).waitFor({ timeout: 60_000 });
-      await isConnected(page);
+      await waitUntilConnected(page);
       serverPids = await listServerPids();
 
       await session.run('wmctrl', ['-i', '-r', await findAppWindow(session), '-e', '0,130,70,1100,750']);
@@ -104,15 +104,15 @@ describeWith(['electron', 'desktop'], 'a restart', () => {
         .getByRole('button', { name: 'mine', exact: true })
         .click();
       await app.page.getByRole('tab', { name: 'mine', selected: true }).waitFor();
-      await row(app.page, '/zookeeper').waitFor();
+      await getTreeRow(app.page, '/zookeeper').waitFor();
     });
 
     test('logs in with the saved password, which is in no file as plaintext', async () => {
       await app.page.getByRole('button', { name: 'Start page' }).click();
       await app.page.getByText('Passwords are kept with the system’s keychain.').waitFor();
       await openConnection(app.page, 'vault');
-      await goTo(app.page, '/vault');
-      await waitForText(app.page, '/vault', 'gold');
+      await navigateToNode(app.page, '/vault');
+      await waitForEditorText(app.page, '/vault', 'gold');
       expect(listFilesWithPassword()).toBe('');
     });
 

@@ -4,9 +4,9 @@ import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { eventually, row, toast } from '../e2e/support/workbench.ts';
-import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
-import { describeWith } from '../support/requirements.ts';
+import { eventually, getTreeRow, getToast } from '../e2e/support/workbench.ts';
+import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { createDataDirectory, launchApp, type DesktopApp } from './support/app.ts';
 import { dropFile } from './support/services.ts';
 import { DesktopSession } from './support/session.ts';
@@ -14,8 +14,8 @@ import { expectWindowInFront, findAppWindow, minimizeWindow, runSecondInstance }
 
 const EXPORT = join(import.meta.dirname, '../vectors/stored/55e0064/samples.jsonl');
 
-describeWith(['electron', 'desktop'], 'links, files and a second launch', () => {
-  let servers: ServersHandle;
+describeWithPrerequisites(['electron', 'desktop'], 'links, files and a second launch', () => {
+  let servers: ServerGroupHandle;
   let session: DesktopSession;
   let dataDirectory: string;
   let app: DesktopApp;
@@ -47,7 +47,7 @@ describeWith(['electron', 'desktop'], 'links, files and a second launch', () => 
     expect(await app.page.getByRole('tab', { includeHidden: true }).count()).toBe(0);
     await session.pressKeys('Escape');
     await waitForTab('of today.jsonl');
-    await row(app.page, '/a').waitFor();
+    await getTreeRow(app.page, '/a').waitFor();
     expect(await app.page.getByRole('tab', { name: 'orders' }).count()).toBe(0);
   });
 
@@ -83,7 +83,7 @@ describeWith(['electron', 'desktop'], 'links, files and a second launch', () => 
   test('a second launch opens a relative file name, and reports an invalid link and a missing file', async () => {
     copyExport('订单 1.jsonl');
     await launchAgain('订单 1.jsonl', 'zk://nobody', 'missing.jsonl');
-    await toast(app.page, 'This link names no ZooKeeper servers: zk://nobody').waitFor();
+    await getToast(app.page, 'This link names no ZooKeeper servers: zk://nobody').waitFor();
     await app.page.getByRole('dialog', { name: 'Open an export' }).getByText('missing.jsonl').first().waitFor();
     await session.pressKeys('Escape');
     await waitForTab('订单 1.jsonl');

@@ -5,15 +5,15 @@ import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { DESKTOP_FAILED } from '../../src/app/node/exit-codes.ts';
-import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
-import { describeWith } from '../support/requirements.ts';
+import { EXIT_DESKTOP_FAILED } from '../../src/app/node/exit-codes.ts';
+import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { createDataDirectory, spawnApp, stageApp, type LaunchOptions } from './support/app.ts';
 import { DesktopSession } from './support/session.ts';
 import { answerMessageBox } from './support/window.ts';
 
-describeWith(['electron', 'desktop'], 'a start that fails', () => {
-  let servers: ServersHandle;
+describeWithPrerequisites(['electron', 'desktop'], 'a start that fails', () => {
+  let servers: ServerGroupHandle;
   let session: DesktopSession;
 
   beforeAll(async () => {
@@ -52,7 +52,7 @@ describeWith(['electron', 'desktop'], 'a start that fails', () => {
     writeFileSync(index, '', { mode: 0 });
     const dataDirectory = createDataDirectory(session, servers.connectString);
     expect(await runApp({ dataDirectory, command: [electron, damaged] })).toEqual({
-      code: DESKTOP_FAILED,
+      code: EXIT_DESKTOP_FAILED,
       stderr: expect.stringContaining('the window could not be shown'),
     });
   });

@@ -1,18 +1,20 @@
-/** The comparison of consensus protocols in the browser. The lock comparison is in lock-comparison.soak.test.ts. */
+/**
+ * Tests the comparison of consensus protocols in the browser. lock-comparison.soak.test.ts tests the lock comparison.
+ */
 
 import { expect, test } from 'vitest';
-import { describeWith } from '../support/requirements.ts';
-import { axeFindings } from './support/accessible.ts';
-import { gallery } from './support/browser.ts';
-import { useSuite } from './support/suite.ts';
-import { isConnected } from './support/workbench.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { findAxeViolations } from './support/accessible.ts';
+import { captureScreenshotVariants } from './support/browser.ts';
+import { useBrowserSuite } from './support/suite.ts';
+import { waitUntilConnected } from './support/workbench.ts';
 
-describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the protocol comparison', () => {
-  const suite = useSuite();
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the protocol comparison', () => {
+  const suite = useBrowserSuite();
 
   test('shows which protocol blocks and which diverges when the coordinator fails', async () => {
     const { page, app } = await suite.open(undefined, { environment: 'local' });
-    await isConnected(page);
+    await waitUntilConnected(page);
     await page.keyboard.press('ControlOrMeta+Shift+P');
     await page.getByRole('dialog').getByRole('combobox').fill('Paxos');
     await page.keyboard.press('Enter');
@@ -20,8 +22,8 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the protocol compariso
     const choose = (name: string) => page.getByRole('radio', { name, exact: true }).click();
     await column('Two-phase commit').getByText('Blocks.').waitFor();
     await column('ZAB').getByRole('img', { name: '2 sends TRUNC to 3' }).waitFor();
-    await gallery(app, page, 'comparisons-killed');
-    expect(await axeFindings(page)).toEqual([]);
+    await captureScreenshotVariants(app, page, 'comparisons-killed');
+    expect(await findAxeViolations(page)).toEqual([]);
     await column('ZAB').getByRole('slider').press('ArrowRight');
     await column('ZAB').getByText('the write counts on all three').waitFor();
     await choose('It is cut off');

@@ -1,12 +1,15 @@
-/** Settings kept as nodes, in the browser: several edited in one table, one changed by somebody else meanwhile, written as one, undone as one. */
+/**
+ * Tests the configuration view in the browser, which edits several znodes in one table and saves or undoes them
+ * together.
+ */
 
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
-import { describeWith } from '../support/requirements.ts';
-import { startApp, type WebApp } from './support/app.ts';
-import { closePages, gallery, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
-import { eventually, isConnected, jobDone, row, rowMenu, statusLine, toast } from './support/workbench.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { startWebApp, type WebAppProcess } from './support/app.ts';
+import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshot, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
+import { eventually, waitUntilConnected, waitForJobAndOpenDetail, getTreeRow, clickTreeRowMenuItem, getStatusLine, getToast } from './support/workbench.ts';
 
 const VALUES = {
   'db/url': 'jdbc:mysql://db-1/shop',
@@ -16,80 +19,80 @@ const VALUES = {
   greeting: 'hello',
 };
 
-describeWith(['chromium', 'kazoo'], 'configuration on the embedded server', () => {
-  let app: WebApp;
-  let open: OpenPage;
-  let other: KazooClient;
+describeWithPrerequisites(['chromium', 'kazoo'], 'configuration on the embedded server', () => {
+  let app: WebAppProcess;
+  let opened: AppPage;
+  let otherClient: KazooClient;
 
-  shotWhenFailed(() => open?.page);
+  captureScreenshotOnFailure(() => opened?.page);
   beforeAll(async () => {
-    app = await startApp(null);
-    open = await openPage(app.url);
-    await isConnected(open.page);
-    other = await startKazoo(
-      (await statusLine(open.page)
+    app = await startWebApp(null);
+    opened = await openAppPage(app.url);
+    await waitUntilConnected(opened.page);
+    otherClient = await startKazoo(
+      (await getStatusLine(opened.page)
         .getByText(/^127\.0\.0\.1:\d+$/)
         .textContent()) ?? '',
     );
-    for (const path of ['/shop', '/shop/db']) await other.create(path, '');
-    for (const [name, value] of Object.entries(VALUES)) await other.create(`/shop/${name}`, value);
+    for (const path of ['/shop', '/shop/db']) await otherClient.create(path, '');
+    for (const [name, value] of Object.entries(VALUES)) await otherClient.create(`/shop/${name}`, value);
   });
   afterAll(async () => {
-    await other?.close();
-    await closePages();
+    await otherClient?.close();
+    await closeAppPages();
     await app?.stop();
   });
 
-  const text = async (name: string): Promise<string> => (await other.get(`/shop/${name}`)).data.toString('utf8');
-  const view = (page: Page): Locator => page.getByRole('region', { name: 'Configuration', exact: true });
-  async function type(page: Page, name: string, value: string): Promise<void> {
-    await view(page).getByRole('button', { name, exact: true }).click();
+  const readValue = async (name: string): Promise<string> => (await otherClient.get(`/shop/${name}`)).data.toString('utf8');
+  const configurationView = (page: Page): Locator => page.getByRole('region', { name: 'Configuration', exact: true });
+  async function typeValue(page: Page, name: string, value: string): Promise<void> {
+    await configurationView(page).getByRole('button', { name, exact: true }).click();
     const editor = page.getByRole('textbox', { name: `Value of /shop/${name}`, exact: true });
     await editor.focus();
     await page.keyboard.press('ControlOrMeta+a');
     await page.keyboard.type(value);
   }
 
-  test('two values are edited, one is changed by somebody else meanwhile, both are written as one and undone as one', async () => {
-    const { page } = open;
-    await row(page, '/shop').waitFor();
-    await rowMenu(page, '/shop', 'Show as configuration');
-    await view(page).getByRole('heading', { name: '5 values below /shop' }).waitFor();
-    await view(page)
+  test('saves and undoes two edits together, after resolving a conflict with another client', async () => {
+    const { page } = opened;
+    await getTreeRow(page, '/shop').waitFor();
+    await clickTreeRowMenuItem(page, '/shop', 'Show as configuration');
+    await configurationView(page).getByRole('heading', { name: '5 values below /shop' }).waitFor();
+    await configurationView(page)
       .getByRole('row', { name: /db\/password hidden/ })
       .waitFor();
-    await type(page, 'db/pool', '20');
-    await type(page, 'greeting', 'welcome');
-    await shot(page, 'configuration');
-    await other.set('/shop/greeting', 'good day');
-    await view(page).getByRole('button', { name: 'Review 2 changes…' }).waitFor();
+    await typeValue(page, 'db/pool', '20');
+    await typeValue(page, 'greeting', 'welcome');
+    await captureScreenshot(page, 'configuration');
+    await otherClient.set('/shop/greeting', 'good day');
+    await configurationView(page).getByRole('button', { name: 'Review 2 changes…' }).waitFor();
     await page.keyboard.press('Control+s');
     const dialog = page.getByRole('dialog', { name: /^Change 2 values on / });
-    const go = dialog.getByRole('button', { name: 'Change 2 values' });
+    const confirmButton = dialog.getByRole('button', { name: 'Change 2 values' });
     const change = dialog.getByRole('listitem', { name: '/shop/greeting' });
     await change.getByText('good day').waitFor();
-    expect(await go.isDisabled()).toBe(true);
-    await shot(page, 'configuration-review');
+    expect(await confirmButton.isDisabled()).toBe(true);
+    await captureScreenshot(page, 'configuration-review');
     await change.getByRole('button', { name: 'Keep mine' }).click();
-    await go.click();
+    await confirmButton.click();
     await dialog.waitFor({ state: 'detached' });
-    expect([await text('db/pool'), await text('greeting')]).toEqual(['20', 'welcome']);
+    expect([await readValue('db/pool'), await readValue('greeting')]).toEqual(['20', 'welcome']);
 
-    await toast(page, 'Changed 2 values').waitFor();
+    await getToast(page, 'Changed 2 values').waitFor();
     await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).last().click();
     await page
       .getByRole('dialog', { name: /^Undo: shop/ })
       .getByRole('button', { name: 'Undo', exact: true })
       .click();
-    await eventually(async () => expect([await text('db/pool'), await text('greeting')]).toEqual(['10', 'good day']));
-    await view(page)
+    await eventually(async () => expect([await readValue('db/pool'), await readValue('greeting')]).toEqual(['10', 'good day']));
+    await configurationView(page)
       .getByRole('row', { name: /greeting good day/ })
       .waitFor();
-    await jobDone(page, 'Undo');
+    await waitForJobAndOpenDetail(page, 'Undo');
   });
 
-  test('a value of another environment is taken over', async () => {
-    const { page } = open;
+  test('copies a value from another environment after comparing them', async () => {
+    const { page } = opened;
     await page.locator('header .tab').first().click();
     for (const [path, value] of [
       ['/staging', ''],
@@ -98,26 +101,26 @@ describeWith(['chromium', 'kazoo'], 'configuration on the embedded server', () =
       ['/staging/db/pool', '10'],
       ['/staging/limit', '5'],
     ])
-      await other.create(path as string, value);
-    await view(page).getByRole('button', { name: 'Compare…' }).click();
+      await otherClient.create(path as string, value);
+    await configurationView(page).getByRole('button', { name: 'Compare…' }).click();
     const bar = page.getByRole('group', { name: 'Compare with' });
     await bar.getByLabel('Path there').fill('/staging');
     await bar.getByLabel('Path there').press('Enter');
-    await view(page).getByRole('heading', { name: '5 values differ from /staging' }).waitFor();
+    await configurationView(page).getByRole('heading', { name: '5 values differ from /staging' }).waitFor();
     await bar.getByRole('checkbox', { name: 'Only what differs' }).click();
-    await view(page)
+    await configurationView(page)
       .getByRole('row', { name: /^db\/pool/ })
       .waitFor({ state: 'detached' });
     await page.getByRole('button', { name: 'Take this value over' }).click();
-    await gallery(app, page, 'configuration-compare');
-    await view(page).getByRole('button', { name: 'Review 1 change…' }).click();
-    await gallery(app, page, 'configuration-take-over');
+    await captureScreenshotVariants(app, page, 'configuration-compare');
+    await configurationView(page).getByRole('button', { name: 'Review 1 change…' }).click();
+    await captureScreenshotVariants(app, page, 'configuration-take-over');
     await page.getByRole('dialog').getByRole('button', { name: 'Change 1 value' }).click();
-    await eventually(async () => expect(await text('greeting')).toBe('hi there'));
-    await view(page).getByRole('heading', { name: '4 values differ from /staging' }).waitFor();
+    await eventually(async () => expect(await readValue('greeting')).toBe('hi there'));
+    await configurationView(page).getByRole('heading', { name: '4 values differ from /staging' }).waitFor();
     await page.reload();
-    await view(page).getByRole('heading', { name: '5 values below /shop' }).waitFor();
+    await configurationView(page).getByRole('heading', { name: '5 values below /shop' }).waitFor();
     await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Configuration' }).waitFor();
-    expect(open.complaints).toEqual([]);
+    expect(opened.complaints).toEqual([]);
   });
 });

@@ -1,26 +1,26 @@
-/** `zooscope sh` and the console panel never change data silently, and their exit codes are true. */
+/** Tests that `zooscope sh` and the console panel never alter data silently, and that exit codes are accurate. */
 
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { describeWith } from '../support/requirements.ts';
-import { gallery } from './support/browser.ts';
-import { useSuite } from './support/suite.ts';
-import { isConnected } from './support/workbench.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { captureScreenshotVariants } from './support/browser.ts';
+import { useBrowserSuite } from './support/suite.ts';
+import { waitUntilConnected } from './support/workbench.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../out/main/sh-start.cjs');
 const PATTERN = String.raw`^\d+\.\d+$`;
 
-describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'safe writes in the console', () => {
-  const suite = useSuite();
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'safe writes in the console', () => {
+  const suite = useBrowserSuite();
   const home = mkdtempSync(join(tmpdir(), 'zooscope-sh-'));
   afterAll(() => rmSync(home, { recursive: true }));
   const readValue = async (path: string): Promise<string> => (await suite.other.get(path)).data.toString();
 
-  /** Runs a Bash script in an empty directory. In the script, `zk` stands for `zooscope sh HOSTS`. */
-  function bash(script: string, input = '') {
+  /** Runs a Bash script in an empty directory. In the script, `zk` runs `zooscope sh HOSTS`. */
+  function runBash(script: string, input = '') {
     const cwd = mkdtempSync(join(home, 'work-'));
     const env = { ...process.env, ZOOSCOPE_HOME: home, NODE: process.execPath, PROGRAM };
     const prelude = `zk() { "$NODE" "$PROGRAM" sh ${suite.server.connectString} "$@"; }`;
@@ -35,48 +35,48 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'safe writes in the con
   const zkCliScript = (root: string): string =>
     `create ${root} ${PATTERN}\ncreate ${root}/a it's\ncreate ${root}/b x\ncreate ${root}/c don't\n`;
 
-  test('a zkCli script causes warnings by default, with the same output and exit code as before', async () => {
-    const { code, out, err } = await bash('zk', zkCliScript('/d'));
+  test('a zkCli script causes warnings by default, which do not affect its output or exit code', async () => {
+    const { code, out, err } = await runBash('zk', zkCliScript('/d'));
     expect([code, out]).toEqual([0, 'Created /d\nCreated /d/a\n']);
     expect(err).toMatch(/^Warning: line 1: .*--zkcli.*\nWarning: line 2: .*3 lines.*--zkcli.*\n$/);
     expect(await readValue('/d')).toBe(String.raw`^\d+.\d+$`);
   });
 
   test('with --zkcli, the script stores what zkCli stores', async () => {
-    const result = await bash('zk --zkcli && zk --zkcli set /z/b @home', zkCliScript('/z'));
+    const result = await runBash('zk --zkcli && zk --zkcli set /z/b @home', zkCliScript('/z'));
     expect(result).toMatchObject({ code: 0, err: '' });
     const values = await Promise.all(['/z', '/z/a', '/z/b', '/z/c'].map(readValue));
     expect(values).toEqual([PATTERN, "it's", '@home', "don't"]);
   });
 
   test('when a file cannot grow, get -o fails and the old file survives', async () => {
-    await bash('zk', 'create /large\nfill /large x 500000');
+    await runBash('zk', 'create /large\nfill /large x 500000');
     const script = 'echo old > a; echo old > b; ln b c; ulimit -f 100; zk -k -c "get -o a /large" -c "get -o b /large"';
-    const { code, err, cwd } = await bash(script);
+    const { code, err, cwd } = await runBash(script);
     expect([code, err.match(/EFBIG/g)?.length]).toEqual([1, 2]);
     expect(readdirSync(cwd).map((name) => readFileSync(join(cwd, name), 'utf8'))).toEqual(['old\n', 'old\n', 'old\n']);
   });
 
   test('get -o /dev/stdout appends to a redirected file', async () => {
-    const { out } = await bash('echo old > a; zk -c "set -p /small x" >&2; zk get -o /dev/stdout /small >> a; cat a');
+    const { out } = await runBash('echo old > a; zk -c "set -p /small x" >&2; zk get -o /dev/stdout /small >> a; cat a');
     expect(out).toBe('old\nx');
   });
 
   test.runIf(process.platform === 'linux')('an argument that is not UTF-8 is refused', async () => {
-    const refused = await bash(String.raw`zk create /gbk $'\xb6\xa9\xb5\xa5'`);
+    const refused = await runBash(String.raw`zk create /gbk $'\xb6\xa9\xb5\xa5'`);
     expect(refused).toMatchObject({ code: 2, out: '', err: expect.stringContaining('not valid UTF-8') });
-    expect(await bash('zk create /replacement \ufffd')).toMatchObject({ code: 0, err: '' });
+    expect(await runBash('zk create /replacement \ufffd')).toMatchObject({ code: 0, err: '' });
   });
 
   test('credentials that the server rejects are not reported as a possible write', async () => {
-    const { code, err } = await bash('zk --auth sasl:bob:pw ls /');
+    const { code, err } = await runBash('zk --auth sasl:bob:pw ls /');
     expect(code).not.toBe(0);
     expect(err).not.toContain('write');
   });
 
   test('the panel warns about a pasted zkCli line, and "quoting zkcli" stores it unchanged', async () => {
     const { page, app } = await suite.open();
-    await isConnected(page);
+    await waitUntilConnected(page);
     await page.keyboard.press('ControlOrMeta+Shift+Y');
     const input = page.getByRole('textbox', { name: 'Command', exact: true });
     await input.fill(`create /panel ${PATTERN}`);
@@ -87,6 +87,6 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'safe writes in the con
     await input.press('Enter');
     await page.getByRole('link', { name: '/panel/a' }).waitFor();
     expect([await readValue('/panel'), await readValue('/panel/a')]).toEqual([PATTERN, "it's"]);
-    await gallery(app, page, 'console-zkcli');
+    await captureScreenshotVariants(app, page, 'console-zkcli');
   });
 });

@@ -1,22 +1,24 @@
-/** The console as people meet it: `zooscope sh` in pipes and at a terminal, and the panel in the browser. On an Apache server. */
+/**
+ * Tests the console against an Apache server: `zooscope sh` in pipes and in a terminal, and the panel in the browser.
+ */
 
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { CONSOLE_LINES_MAX } from '../../src/features/console/contract.ts';
-import { describeWith } from '../support/requirements.ts';
-import { axeFindings } from './support/accessible.ts';
-import { gallery } from './support/browser.ts';
-import { useSuite } from './support/suite.ts';
-import { eventually, isConnected, node, panel, paste, saveButton } from './support/workbench.ts';
+import { MAX_CONSOLE_LINES } from '../../src/features/console/contract.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { findAxeViolations } from './support/accessible.ts';
+import { captureScreenshotVariants } from './support/browser.ts';
+import { useBrowserSuite } from './support/suite.ts';
+import { eventually, waitUntilConnected, getNodeView, openBottomPanel, pasteIntoEditor, getSaveButton } from './support/workbench.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../out/main/sh-start.cjs');
-const AT_TERMINAL = join(import.meta.dirname, '../support/at_terminal.py');
+const TERMINAL_DRIVER = join(import.meta.dirname, '../support/at_terminal.py');
 
-describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the console', () => {
-  const suite = useSuite();
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the console', () => {
+  const suite = useBrowserSuite();
   const home = mkdtempSync(join(tmpdir(), 'zooscope-sh-'));
   afterAll(() => rmSync(home, { recursive: true }));
 
@@ -31,10 +33,10 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the console', () => {
     });
   const sh = (args: readonly string[], input?: string | Buffer) =>
     run(process.execPath, [PROGRAM, 'sh', suite.server.connectString, ...args], input);
-  const valueOf = async (path: string): Promise<string> => (await suite.other.get(path)).data.toString();
+  const readValue = async (path: string): Promise<string> => (await suite.other.get(path)).data.toString();
 
-  test('in a pipe: bytes as they are, results apart from messages, exit codes', async () => {
-    const bytes = Buffer.from(Array.from({ length: 300_000 }, (_, at) => at % 256));
+  test('in a pipe, passes bytes unchanged, separates stdout from stderr, and sets exit codes', async () => {
+    const bytes = Buffer.from(Array.from({ length: 300_000 }, (_, index) => index % 256));
     expect(await sh(['create', '-p', '/pipe/bin', '@-'], bytes)).toMatchObject({
       code: 0,
       out: 'Created /pipe/bin\n',
@@ -59,7 +61,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the console', () => {
     expect(await sh(['-c', `${/"(undo \w+)"/.exec(err)![1]}; ls /pipe`])).toMatchObject({ code: 0, out: '[bin]\n' });
   });
 
-  test('a damaged cache of compiled code is made anew', async () => {
+  test('recreates a corrupt code cache', async () => {
     const file = join(home, 'console', 'code-cache');
     await sh(['pwd']);
     const damaged = readFileSync(file).fill(7, 1_000, 50_000);
@@ -68,7 +70,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the console', () => {
     expect(readFileSync(file).equals(damaged)).toBe(false);
   });
 
-  test('a script ends at its first failure, unless it is to go on', async () => {
+  test('stops a script at its first failure unless -k is given', async () => {
     const script = Buffer.from('\ufeff# set up\r\nset -p /script "两\r\n行"\r\nget /none\r\necho end', 'utf16le');
     expect(await sh([], script)).toMatchObject({
       code: 1,
@@ -76,7 +78,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the console', () => {
       err: expect.stringContaining('line 4 of standard input'),
     });
     expect(await sh(['-k'], script)).toMatchObject({ code: 1, out: 'end\n' });
-    expect(await valueOf('/script')).toBe('两\n行');
+    expect(await readValue('/script')).toBe('两\n行');
     expect(
       (
         await run('bash', [
@@ -98,7 +100,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the console', () => {
     ).toBe(141);
   });
 
-  test('at a terminal: a question, the editor, Ctrl+C, and a history without passwords', async () => {
+  test('in a terminal, supports prompts, the editor and Ctrl+C, and keeps passwords out of the history', async () => {
     const steps = [
       ['/> ', 'addauth digest ann:hunter2'],
       ['session only[^>]*/> ', 'create -p /terminal/name old'],
@@ -111,79 +113,79 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the console', () => {
       ['Not run[^>]*/> ', 'quit'],
     ];
     const { code, out } = await run('python3', [
-      AT_TERMINAL,
+      TERMINAL_DRIVER,
       JSON.stringify(steps),
       process.execPath,
       PROGRAM,
       'sh',
       suite.server.connectString,
     ]);
-    expect([code, await valueOf('/terminal/name')], out).toEqual([0, 'new']);
-    const typed = join(home, 'console', 'typed');
-    const stored = readdirSync(typed)
-      .map((name) => readFileSync(join(typed, name), 'utf8'))
+    expect([code, await readValue('/terminal/name')], out).toEqual([0, 'new']);
+    const historyDirectory = join(home, 'console', 'typed');
+    const stored = readdirSync(historyDirectory)
+      .map((name) => readFileSync(join(historyDirectory, name), 'utf8'))
       .join('');
     expect([stored.includes('rmr /terminal'), stored.includes('hunter2')]).toEqual([true, false]);
   });
 
-  test('in the window: complete, follow a name, review on production, undo, copy as command', async () => {
+  test('in the UI, completes paths, links to znodes, confirms production writes, undoes, and copies a command', async () => {
     await sh([
       '-c',
       'create -p /config/checkout/features.json {"newCheckout":false,"vouchers":true}; create /config/checkout/db.properties url=jdbc:postgresql://db-01:5432/checkout',
     ]);
     const { page, app } = await suite.open(undefined, { environment: 'production', name: 'orders-prod' });
-    await isConnected(page);
+    await waitUntilConnected(page);
     await page.keyboard.press('ControlOrMeta+Shift+Y');
     const input = page.getByRole('textbox', { name: 'Command', exact: true });
     const log = page.getByRole('log', { name: 'Output of the console' });
-    const enter = async (text: string): Promise<void> => {
+    const submitCommand = async (text: string): Promise<void> => {
       await input.fill(text);
       await input.press('Enter');
       await page.locator('.prompt[aria-busy=false]').waitFor();
     };
     await page.locator('.console textarea:focus').waitFor();
-    await gallery(app, page, 'console-empty');
+    await captureScreenshotVariants(app, page, 'console-empty');
     await input.fill('cd /config/ch');
     await input.press('Tab');
     await eventually(async () => expect(await input.inputValue()).toBe('cd /config/checkout'));
-    await enter(await input.inputValue());
-    await enter('find --value db-01');
+    await submitCommand(await input.inputValue());
+    await submitCommand('find --value db-01');
     await log.getByRole('link', { name: '/config/checkout/db.properties' }).click();
-    await node(page, '/config/checkout/db.properties').waitFor();
-    await enter('json_set features.json newCheckout true');
+    await getNodeView(page, '/config/checkout/db.properties').waitFor();
+    await submitCommand('json_set features.json newCheckout true');
     await page.getByRole('alert').getByText('orders-prod is production. Write? [y/N]').waitFor();
     expect(await log.locator('.removed, .added').allTextContents()).toEqual([
       '-   "newCheckout": false,',
       '+   "newCheckout": true,',
     ]);
-    await gallery(app, page, 'console-question');
-    expect(await axeFindings(page)).toEqual([]);
-    await enter('y');
+    await captureScreenshotVariants(app, page, 'console-question');
+    expect(await findAxeViolations(page)).toEqual([]);
+    await submitCommand('y');
     await page.locator('.prompt .directory').waitFor();
-    expect(await valueOf('/config/checkout/features.json')).toContain('"newCheckout":true');
-    await enter('undo --yes; get -o ../outside features.json');
+    expect(await readValue('/config/checkout/features.json')).toContain('"newCheckout":true');
+    await submitCommand('undo --yes; get -o ../outside features.json');
     await log.getByText('in a browser the console reaches only the files in').waitFor();
-    expect(await valueOf('/config/checkout/features.json')).toContain('"newCheckout":false');
+    expect(await readValue('/config/checkout/features.json')).toContain('"newCheckout":false');
     await input.fill('get db');
     await page.locator('.mirror', { hasText: 'get db.properties' }).waitFor();
-    await gallery(app, page, 'console-failing');
+    await captureScreenshotVariants(app, page, 'console-failing');
 
-    await enter('loop 5000 0 pwd');
+    await submitCommand('loop 5000 0 pwd');
     await page.getByText(/earlier lines are not shown/).waitFor();
-    expect(await log.locator('.line').count()).toBeLessThanOrEqual(CONSOLE_LINES_MAX);
+    expect(await log.locator('.line').count()).toBeLessThanOrEqual(MAX_CONSOLE_LINES);
     await input.fill('fi');
     await input.press('ArrowUp');
     expect(await input.inputValue()).toBe('find --value db-01');
 
-    await paste(page, '/config/checkout/db.properties', 'two words');
-    await saveButton(page, '/config/checkout/db.properties').click();
+    await pasteIntoEditor(page, '/config/checkout/db.properties', 'two words');
+    await getSaveButton(page, '/config/checkout/db.properties').click();
     await page.getByRole('dialog').getByRole('button', { name: /^Save/ }).click();
-    await (await panel(page, 'Feed')).getByRole('button', { name: 'Copy as command' }).click();
+    await (await openBottomPanel(page, 'Feed')).getByRole('button', { name: 'Copy as command' }).click();
     await eventually(async () =>
       expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
         "set /config/checkout/db.properties 'two words'",
       ),
     );
-    await gallery(app, page, 'console-copy');
+    await captureScreenshotVariants(app, page, 'console-copy');
   });
 });

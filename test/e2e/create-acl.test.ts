@@ -1,109 +1,109 @@
-/** The dialogs that create znodes show the inherited ACL, and never fall back to an open one. */
+/** Tests that the dialogs that create znodes show the inherited ACL and never fall back to an open one. */
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { formatAcl, parseAcl, type Acl } from '../../src/core/model/acl.ts';
 import { startCreateFaultProxy } from '../support/create-fault-proxy.ts';
-import { describeWith } from '../support/requirements.ts';
-import { gallery } from './support/browser.ts';
-import { useSuite } from './support/suite.ts';
-import { choose, goTo, node, row, rowMenu, toast, waitForText } from './support/workbench.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { captureScreenshotVariants } from './support/browser.ts';
+import { useBrowserSuite } from './support/suite.ts';
+import { selectDropdownOption, navigateToNode, getNodeView, getTreeRow, clickTreeRowMenuItem, getToast, waitForEditorText } from './support/workbench.ts';
 
-describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the window', () => {
-  const suite = useSuite();
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the window', () => {
+  const suite = useBrowserSuite();
   const submit = (dialog: Locator): Locator => dialog.getByRole('button', { name: 'Create', exact: true });
 
   /** Opens the app, logged in as the user of the suite's other client. */
-  async function open(connect?: string) {
+  async function openAuthenticated(connect?: string) {
     const { page, app } = await suite.open(connect);
-    await row(page, '/').waitFor();
+    await getTreeRow(page, '/').waitFor();
     const api = await app.api();
     const connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
     await api.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'keeper', secret: 'of-keys' });
     const keeper = `digest:${(await api.call('acl.digest', { user: 'keeper', password: 'of-keys' })).id}`;
-    const plain = { connectionId, kind: 'persistent', ttlMs: null, parents: true } as const;
+    const defaults = { connectionId, kind: 'persistent', ttlMs: null, parents: true } as const;
     const data = new TextEncoder().encode('value');
     const create = (path: string, ...entries: string[]) =>
-      api.call('node.create', { ...plain, path, data, acl: entries.map((entry) => parseAcl(entry) as Acl) });
+      api.call('node.create', { ...defaults, path, data, acl: entries.map((entry) => parseAcl(entry) as Acl) });
     const readAcl = async (path: string) => (await api.call('acl.read', { connectionId, path })).acl.map(formatAcl);
     return { page, app, keeper, create, readAcl };
   }
 
   async function openCreateDialog(page: Page): Promise<Locator> {
-    await rowMenu(page, '/', 'Create a child');
+    await clickTreeRowMenuItem(page, '/', 'Create a child');
     return page.getByRole('dialog', { name: 'Create a node' });
   }
 
-  test('the ACL follows the typed path, warns when it widens, and asks when it is masked', async () => {
-    const { page, app, keeper, create, readAcl } = await open();
+  test('the ACL follows the typed path, warns of wider access, and must be selected when the parent ACL is masked', async () => {
+    const { page, app, keeper, create, readAcl } = await openAuthenticated();
     await create('/vault', `${keeper}:cdrwa`);
     await create('/shared', `${keeper}:cdrw`, `digest:alice:${'A'.repeat(27)}=:cdrwa`);
     const dialog = await openCreateDialog(page);
     const path = dialog.getByRole('textbox', { name: 'Path' });
     await dialog.getByText('world:anyone:cdrwa').waitFor();
-    await gallery(app, page, 'create-empty');
+    await captureScreenshotVariants(app, page, 'create-empty');
     await dialog.getByRole('checkbox', { name: 'Create missing parents' }).click();
 
     await path.fill('/shared/a/b');
     await dialog.getByText('The ACL of /shared cannot be copied').waitFor();
     expect(await submit(dialog).isDisabled()).toBe(true);
-    await gallery(app, page, 'create-masked');
-    await choose(dialog, 'ACL', 'Open to everybody');
+    await captureScreenshotVariants(app, page, 'create-masked');
+    await selectDropdownOption(dialog, 'ACL', 'Open to everybody');
     await dialog.getByText('This ACL grants access that /shared does not').waitFor();
     expect(await submit(dialog).isDisabled()).toBe(true);
     await dialog.getByRole('checkbox', { name: 'Accept the ACL shown for the missing parents' }).click();
     expect(await submit(dialog).isEnabled()).toBe(true);
-    await gallery(app, page, 'create-widens');
-    await choose(dialog, 'ACL', 'Everything for this session’s credentials');
+    await captureScreenshotVariants(app, page, 'create-widens');
+    await selectDropdownOption(dialog, 'ACL', 'Everything for this session’s credentials');
     await dialog.getByText('lose it on the missing parents: digest:alice').waitFor();
     await dialog.getByText('No client will have ADMIN on the missing parents').waitFor();
-    await gallery(app, page, 'create-drops-admin');
+    await captureScreenshotVariants(app, page, 'create-drops-admin');
 
     await path.fill('/vault/a/b');
-    await choose(dialog, 'ACL', 'Everybody may read');
+    await selectDropdownOption(dialog, 'ACL', 'Everybody may read');
     await dialog.getByText('will not be able to change the ACL').waitFor();
-    await choose(dialog, 'ACL', 'Own entries…');
-    await gallery(app, page, 'create-own');
-    await choose(dialog, 'ACL', 'Same as the parent');
+    await selectDropdownOption(dialog, 'ACL', 'Own entries…');
+    await captureScreenshotVariants(app, page, 'create-own');
+    await selectDropdownOption(dialog, 'ACL', 'Same as the parent');
     await dialog.getByText('Copied from /vault').waitFor();
-    await gallery(app, page, 'create-inherited');
+    await captureScreenshotVariants(app, page, 'create-inherited');
     await submit(dialog).click();
-    await toast(page, 'Created /vault/a/b').waitFor();
+    await getToast(page, 'Created /vault/a/b').waitFor();
     for (const created of ['/vault/a', '/vault/a/b']) expect(await readAcl(created)).toEqual([`${keeper}:cdrwa`]);
   });
 
   test('a deleted znode and its parent are recreated with the last known ACL', async () => {
-    const { page, app, keeper, create, readAcl } = await open();
+    const { page, app, keeper, create, readAcl } = await openAuthenticated();
     await create('/gone', `${keeper}:cdrwa`);
     await create('/gone/item', `${keeper}:cdrwa`);
-    await goTo(page, '/gone/item');
-    await waitForText(page, '/gone/item', 'value');
-    await row(page, '/gone/item').waitFor();
+    await navigateToNode(page, '/gone/item');
+    await waitForEditorText(page, '/gone/item', 'value');
+    await getTreeRow(page, '/gone/item').waitFor();
     await suite.other.delete('/gone/item');
     await suite.other.delete('/gone');
-    await node(page, '/gone/item').getByRole('button', { name: 'Create again with this data' }).click();
+    await getNodeView(page, '/gone/item').getByRole('button', { name: 'Create again with this data' }).click();
     const dialog = page.getByRole('dialog', { name: 'Create /gone/item again' });
     await dialog.getByText('This is the ACL that Zooscope last read').waitFor();
-    await gallery(app, page, 'create-again');
+    await captureScreenshotVariants(app, page, 'create-again');
     await submit(dialog).click();
     await dialog.waitFor({ state: 'detached' });
     expect(await readAcl('/gone/item')).toEqual([`${keeper}:cdrwa`]);
     expect(await readAcl('/gone')).toEqual([`${keeper}:cdrwa`]);
   });
 
-  test('no ACL is preselected if that of the deleted znode was masked', async () => {
-    const { page, app, keeper, create } = await open();
+  test('no ACL is preselected if the ACL of the deleted znode was masked', async () => {
+    const { page, app, keeper, create } = await openAuthenticated();
     await create('/masked', `${keeper}:r`, `digest:alice:${'A'.repeat(27)}=:cdrwa`);
-    await goTo(page, '/masked');
-    await waitForText(page, '/masked', 'value');
+    await navigateToNode(page, '/masked');
+    await waitForEditorText(page, '/masked', 'value');
     await suite.other.delete('/masked');
-    await node(page, '/masked').getByRole('button', { name: 'Create again with this data' }).click();
+    await getNodeView(page, '/masked').getByRole('button', { name: 'Create again with this data' }).click();
     const dialog = page.getByRole('dialog', { name: 'Create /masked again' });
     await dialog.getByText('Choose “Same as the parent” to copy the ACL of /').waitFor();
     expect(await dialog.getByRole('combobox', { name: 'ACL' }).innerText()).toBe('Choose an ACL');
     expect(await submit(dialog).isDisabled()).toBe(true);
-    await gallery(app, page, 'create-again-unknown');
-    await choose(dialog, 'ACL', 'Everything for this session’s credentials');
+    await captureScreenshotVariants(app, page, 'create-again-unknown');
+    await selectDropdownOption(dialog, 'ACL', 'Everything for this session’s credentials');
     await submit(dialog).click();
     await dialog.waitFor({ state: 'detached' });
   });
@@ -112,18 +112,18 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the
     const proxy = await startCreateFaultProxy(Number(suite.server.connectString.split(':')[1]));
     onTestFinished(() => proxy.close());
     await suite.other.create('/queue', '');
-    const { page, app } = await open(proxy.connectString);
+    const { page, app } = await openAuthenticated(proxy.connectString);
     const dialog = await openCreateDialog(page);
     const path = dialog.getByRole('textbox', { name: 'Path' });
     await path.fill('/queue/job-');
-    await choose(dialog, 'Kind', 'Persistent, sequential');
+    await selectDropdownOption(dialog, 'Kind', 'Persistent, sequential');
     proxy.loseNext('reply', () => suite.other.create('/queue/other', ''));
     await submit(dialog).click();
     await dialog.getByText('The node may or may not have been created').waitFor();
     await path.press('Enter');
-    await gallery(app, page, 'create-unknown');
+    await captureScreenshotVariants(app, page, 'create-unknown');
     await dialog.getByRole('button', { name: 'Create anyway' }).click();
-    await toast(page, 'Created /queue/job-0000000002').waitFor();
+    await getToast(page, 'Created /queue/job-0000000002').waitFor();
     expect((await suite.other.children('/queue')).sort()).toEqual(['job-0000000000', 'job-0000000002', 'other']);
   });
 });

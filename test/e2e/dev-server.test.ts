@@ -1,4 +1,7 @@
-/** `npm run dev`, run in a copy of the sources because the tests edit them. The tests share one dev server, in order. */
+/**
+ * Tests `npm run dev` in a copy of the sources, because the tests edit them. They share one dev server and run in
+ * order.
+ */
 
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -8,11 +11,11 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { SESSION_PATH, SOCKET_PATH, bearer, socketProtocols } from '../../src/app/contract/wire-api.ts';
-import { guardProcess, temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith } from '../support/requirements.ts';
-import { launchBrowser, shot, shotWhenFailed } from './support/browser.ts';
-import { eventually, goTo, isConnected, row, waitForText } from './support/workbench.ts';
+import { SESSION_CHECK_URL_PATH, WEBSOCKET_URL_PATH, formatBearerHeader, buildWebSocketProtocols } from '../../src/app/contract/wire-api.ts';
+import { guardProcess, createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { launchBrowser, captureScreenshot, captureScreenshotOnFailure } from './support/browser.ts';
+import { eventually, navigateToNode, waitUntilConnected, getTreeRow, waitForEditorText } from './support/workbench.ts';
 
 const REPOSITORY = join(import.meta.dirname, '../..');
 const COPIED = ['src', 'scripts', 'resources', 'package.json', 'tsconfig.shared.json', 'electron.vite.config.ts'];
@@ -32,7 +35,7 @@ function listCommandLines(): string[] {
   });
 }
 
-describeWith(['chromium'], 'the dev server', () => {
+describeWithPrerequisites(['chromium'], 'the dev server', () => {
   const busyPort = createServer();
   let root: string;
   let devServer: ChildProcess;
@@ -59,9 +62,9 @@ describeWith(['chromium'], 'the dev server', () => {
     });
   }
 
-  shotWhenFailed(() => page);
+  captureScreenshotOnFailure(() => page);
   beforeAll(async () => {
-    root = realpathSync(temporaryDirectory());
+    root = realpathSync(createTemporaryDirectory());
     for (const name of COPIED) cpSync(join(REPOSITORY, name), join(root, name), { recursive: true });
     symlinkSync(join(REPOSITORY, 'node_modules'), join(root, 'node_modules'), 'junction');
     backendSource = readFileSync(join(root, BACKEND_FILE), 'utf8');
@@ -96,12 +99,12 @@ describeWith(['chromium'], 'the dev server', () => {
 
   test('opens the sample tree on three servers, and shows a value in Monaco', { timeout: TIMEOUT_MS }, async () => {
     await page.goto(url.href);
-    await isConnected(page);
-    await row(page, '/config').waitFor();
-    await goTo(page, '/config/app/features.json');
+    await waitUntilConnected(page);
+    await getTreeRow(page, '/config').waitFor();
+    await navigateToNode(page, '/config/app/features.json');
     await page.locator('.view-lines').getByText('"percentage"').first().waitFor();
-    await waitForText(page, '/config/app/features.json', '"percentage"');
-    await shot(page, 'dev-server');
+    await waitForEditorText(page, '/config/app/features.json', '"percentage"');
+    await captureScreenshot(page, 'dev-server');
     expect(listProcesses().filter((line) => line.includes('zoo.cfg'))).toHaveLength(3);
   });
 
@@ -116,12 +119,12 @@ describeWith(['chromium'], 'the dev server', () => {
   test("keeps the backend's checks of token, cookie, key, host and origin", async () => {
     const cookie = (await page.context().cookies()).map(({ name, value }) => `${name}=${value}`).join('; ');
     const key = (await page.evaluate(() => localStorage.getItem('zooscope.key')))!;
-    const authorization = bearer(key);
+    const authorization = formatBearerHeader(key);
     expect(await fetchStatus('/?token=wrong')).toBe(401);
-    expect(await fetchStatus(SESSION_PATH, { cookie, authorization })).toBe(204);
-    expect(await fetchStatus(SESSION_PATH, { cookie })).toBe(401);
-    expect(await fetchStatus(SESSION_PATH, { authorization })).toBe(401);
-    expect(await fetchStatus(SESSION_PATH, { cookie, authorization, host: `other.localhost:${url.port}` })).toBe(403);
+    expect(await fetchStatus(SESSION_CHECK_URL_PATH, { cookie, authorization })).toBe(204);
+    expect(await fetchStatus(SESSION_CHECK_URL_PATH, { cookie })).toBe(401);
+    expect(await fetchStatus(SESSION_CHECK_URL_PATH, { authorization })).toBe(401);
+    expect(await fetchStatus(SESSION_CHECK_URL_PATH, { cookie, authorization, host: `other.localhost:${url.port}` })).toBe(403);
 
     const upgrade = {
       cookie,
@@ -129,11 +132,11 @@ describeWith(['chromium'], 'the dev server', () => {
       upgrade: 'websocket',
       'sec-websocket-version': '13',
       'sec-websocket-key': Buffer.alloc(16).toString('base64'),
-      'sec-websocket-protocol': socketProtocols(key).join(', '),
+      'sec-websocket-protocol': buildWebSocketProtocols(key).join(', '),
     };
-    expect(await fetchStatus(SOCKET_PATH, { ...upgrade, origin: url.origin })).toBe(101);
-    expect(await fetchStatus(SOCKET_PATH, { ...upgrade, origin: 'http://other.localhost' })).toBe(403);
-    expect(await fetchStatus(SOCKET_PATH, upgrade)).toBe(403);
+    expect(await fetchStatus(WEBSOCKET_URL_PATH, { ...upgrade, origin: url.origin })).toBe(101);
+    expect(await fetchStatus(WEBSOCKET_URL_PATH, { ...upgrade, origin: 'http://other.localhost' })).toBe(403);
+    expect(await fetchStatus(WEBSOCKET_URL_PATH, upgrade)).toBe(403);
   });
 
   test('shows an edit of a component without reloading the page', async () => {
@@ -147,7 +150,7 @@ describeWith(['chromium'], 'the dev server', () => {
   test('reports a compile error in the backend, and keeps the previous backend running', async () => {
     writeFileSync(join(root, BACKEND_FILE), `${backendSource}\nconst = ;\n`);
     await waitForOutput(/The backend does not compile[^]*serve\.ts/);
-    expect(await fetchStatus(SESSION_PATH)).toBe(401);
+    expect(await fetchStatus(SESSION_CHECK_URL_PATH)).toBe(401);
     expect(output).not.toContain('Restarting');
   });
 
@@ -156,8 +159,8 @@ describeWith(['chromium'], 'the dev server', () => {
     writeFileSync(join(root, BACKEND_FILE), `${backendSource}\nprocess.stderr.write('Edited backend');\n`);
     await waitForOutput('Edited backend');
     await reloaded;
-    await isConnected(page);
-    await row(page, '/config').waitFor();
+    await waitUntilConnected(page);
+    await getTreeRow(page, '/config').waitFor();
   });
 
   test('leaves no process behind after Ctrl-C', async () => {

@@ -1,75 +1,75 @@
-/** A fresh machine: one command, and the embedded ensemble with its sample tree is open, to be looked at and changed. */
+/** Tests the first run on a new machine, where one command starts a local ensemble and opens its sample tree. */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
-import { describeWith } from '../support/requirements.ts';
-import { startApp, type WebApp } from './support/app.ts';
-import { closePages, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { startWebApp, type WebAppProcess } from './support/app.ts';
+import { closeAppPages, openAppPage, captureScreenshot, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
 import {
-  choose,
+  selectDropdownOption,
   eventually,
-  goTo,
-  isConnected,
-  node,
-  panel,
-  part,
-  row,
-  rowMenu,
-  save,
-  statusLine,
-  toast,
-  waitForText,
+  navigateToNode,
+  waitUntilConnected,
+  getNodeView,
+  openBottomPanel,
+  selectNodeTab,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  saveNodeValue,
+  getStatusLine,
+  getToast,
+  waitForEditorText,
 } from './support/workbench.ts';
 
-describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', () => {
-  let app: WebApp;
-  let open: OpenPage;
-  let other: KazooClient;
+describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded ensemble', () => {
+  let app: WebAppProcess;
+  let opened: AppPage;
+  let otherClient: KazooClient;
 
-  shotWhenFailed(() => open?.page);
+  captureScreenshotOnFailure(() => opened?.page);
   beforeAll(async () => {
-    app = await startApp(null);
-    open = await openPage(app.url);
+    app = await startWebApp(null);
+    opened = await openAppPage(app.url);
   });
   afterAll(async () => {
-    await other?.close();
-    await closePages();
+    await otherClient?.close();
+    await closeAppPages();
     await app?.stop();
   });
 
-  test('opens the sample tree by itself', async () => {
-    const { page } = open;
-    await isConnected(page);
-    for (const name of ['config', 'locks', 'queue', 'samples', 'services']) await row(page, `/${name}`).waitFor();
-    other = await startKazoo(
-      (await statusLine(page)
+  test('opens the sample tree automatically', async () => {
+    const { page } = opened;
+    await waitUntilConnected(page);
+    for (const name of ['config', 'locks', 'queue', 'samples', 'services']) await getTreeRow(page, `/${name}`).waitFor();
+    otherClient = await startKazoo(
+      (await getStatusLine(page)
         .getByText(/^127\.0\.0\.1:\d+$/)
         .textContent()) ?? '',
     );
-    expect(await other.children('/')).toContain('samples');
-    // Somebody lives there: the worker that the overview names holds its lock with a session.
+    expect(await otherClient.children('/')).toContain('samples');
+    // The sample workers are real clients: three sessions own the znodes of the lock that the overview shows.
     await eventually(async () => {
-      const line = (await other.children('/locks/nightly-report')).sort();
-      const owners = await Promise.all(line.map((name) => other.exists(`/locks/nightly-report/${name}`)));
+      const contenders = (await otherClient.children('/locks/nightly-report')).sort();
+      const owners = await Promise.all(contenders.map((name) => otherClient.exists(`/locks/nightly-report/${name}`)));
       expect(new Set(owners.map((stat) => stat?.ephemeralOwner)).size).toBe(3);
     });
     await page.getByRole('button', { name: /^Locks .*worker-\d holds it, 2 wait/ }).waitFor();
     await page.getByRole('navigation', { name: 'Views' }).getByTitle('1 held, 2 wait').waitFor();
     await page.getByRole('tab', { name: 'readme' }).waitFor();
-    await goTo(page, '/config/app/features.json');
-    await waitForText(page, '/config/app/features.json', '"percentage"');
-    await shot(page, 'first-run');
+    await navigateToNode(page, '/config/app/features.json');
+    await waitForEditorText(page, '/config/app/features.json', '"percentage"');
+    await captureScreenshot(page, 'first-run');
     await page.getByRole('button', { name: 'Start page' }).click();
     await page.getByRole('region', { name: 'Local servers' }).getByText('running', { exact: true }).waitFor();
-    await shot(page, 'start-page-first-run');
+    await captureScreenshot(page, 'start-page-first-run');
     await page.getByRole('tab', { name: /Local ensemble/ }).click();
   });
 
-  test('creates a node of each kind', async () => {
-    const { page } = open;
+  test('creates a znode of each kind', async () => {
+    const { page } = opened;
     const kinds = [
       ['Persistent', 'plain'],
       ['Ephemeral', 'passing'],
@@ -79,25 +79,25 @@ describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', ()
       ['With a time to live', 'ttl'],
       ['With a time to live, sequential', 'ttl-seq-'],
     ] as const;
-    await other.create('/made', '');
-    await row(page, '/made').waitFor();
+    await otherClient.create('/made', '');
+    await getTreeRow(page, '/made').waitFor();
     for (const [kind, name] of kinds) {
-      await rowMenu(page, '/made', 'Create a child…');
+      await clickTreeRowMenuItem(page, '/made', 'Create a child…');
       const dialog = page.getByRole('dialog', { name: 'Create a node' });
-      // What is typed goes on from the parent.
+      // The path field has the focus, and typed text is appended to the parent path.
       await eventually(async () => expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('INPUT'));
       if (kind === 'Persistent') {
         await page.keyboard.type('typed');
         expect(await dialog.getByLabel('Path', { exact: true }).inputValue()).toBe('/made/typed');
       }
       await dialog.getByLabel('Path', { exact: true }).fill(`/made/${name}`);
-      await choose(dialog, 'Kind', kind);
-      if (kind === 'With a time to live') await shot(page, 'create-dialog');
+      await selectDropdownOption(dialog, 'Kind', kind);
+      if (kind === 'With a time to live') await captureScreenshot(page, 'create-dialog');
       await dialog.getByRole('button', { name: 'Create', exact: true }).click();
       await dialog.waitFor({ state: 'detached' });
     }
-    const made = await other.children('/made');
-    expect(made.map((name) => name.replace(/\d{10}$/, '#'))).toEqual([
+    const children = await otherClient.children('/made');
+    expect(children.map((name) => name.replace(/\d{10}$/, '#'))).toEqual([
       'container',
       'passing',
       'passing-seq-#',
@@ -106,36 +106,36 @@ describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', ()
       'ttl',
       'ttl-seq-#',
     ]);
-    const owner = async (name: string): Promise<string> => (await other.exists(`/made/${name}`))?.ephemeralOwner ?? '0';
+    const owner = async (name: string): Promise<string> => (await otherClient.exists(`/made/${name}`))?.ephemeralOwner ?? '0';
     expect(BigInt(await owner('passing'))).not.toBe(0n);
     expect(await owner('plain')).toBe('0');
-    await row(page, '/made/passing').waitFor();
-    await row(page, '/made/passing').getByLabel('Ephemeral').waitFor();
+    await getTreeRow(page, '/made/passing').waitFor();
+    await getTreeRow(page, '/made/passing').getByLabel('Ephemeral').waitFor();
   });
 
-  test('tells null from empty, and sets either', async () => {
-    const { page } = open;
-    await goTo(page, '/samples/null');
+  test('distinguishes null from empty data, and sets either', async () => {
+    const { page } = opened;
+    await navigateToNode(page, '/samples/null');
     await page.getByText('null: the node holds no data at all. That is not the same as empty.').waitFor();
-    await shot(page, 'value-null');
-    await goTo(page, '/samples/empty');
+    await captureScreenshot(page, 'value-null');
+    await navigateToNode(page, '/samples/empty');
     await page.getByText('Empty: zero bytes. That is not the same as null.').waitFor();
-    await node(page, '/samples/empty').getByRole('button', { name: 'Set to null' }).click();
-    await save(page, '/samples/empty');
-    // kazoo gives None for null, and the driver passes it on.
-    expect((await other.get('/samples/empty')).data).toBeNull();
-    await node(page, '/samples/empty').getByRole('button', { name: 'Set to empty' }).click();
-    await save(page, '/samples/empty');
-    expect((await other.get('/samples/empty')).data).toHaveLength(0);
+    await getNodeView(page, '/samples/empty').getByRole('button', { name: 'Set to null' }).click();
+    await saveNodeValue(page, '/samples/empty');
+    // kazoo returns None for null data, which the driver passes on as null.
+    expect((await otherClient.get('/samples/empty')).data).toBeNull();
+    await getNodeView(page, '/samples/empty').getByRole('button', { name: 'Set to empty' }).click();
+    await saveNodeValue(page, '/samples/empty');
+    expect((await otherClient.get('/samples/empty')).data).toHaveLength(0);
   });
 
-  test('the ACL is edited as a table', async () => {
-    const { page } = open;
-    await goTo(page, '/made/container');
-    await part(page, 'ACL');
+  test('edits an ACL in a table', async () => {
+    const { page } = opened;
+    await navigateToNode(page, '/made/container');
+    await selectNodeTab(page, 'ACL');
     const table = page.getByRole('table', { name: 'ACL of /made/container' });
     await table.getByRole('checkbox', { name: 'Delete for entry 1' }).click();
-    await node(page, '/made/container').getByRole('button', { name: 'Add a user…' }).click();
+    await getNodeView(page, '/made/container').getByRole('button', { name: 'Add a user…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Add a user' });
     await dialog.getByLabel('User').fill('bob');
     await dialog.getByLabel('Password').fill('bobsecret');
@@ -144,127 +144,126 @@ describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', ()
       .getByText(/^bob:.{28}$/)
       .waitFor();
     await dialog.getByRole('button', { name: 'Add' }).click();
-    await shot(page, 'acl-edited');
-    await node(page, '/made/container').getByRole('button', { name: 'Save', exact: true }).click();
-    await toast(page, 'Saved the ACL of /made/container').waitFor();
-    const { acl } = await other.getAcl('/made/container');
+    await captureScreenshot(page, 'acl-edited');
+    await getNodeView(page, '/made/container').getByRole('button', { name: 'Save', exact: true }).click();
+    await getToast(page, 'Saved the ACL of /made/container').waitFor();
+    const { acl } = await otherClient.getAcl('/made/container');
     expect(acl.map(({ perms, scheme }) => [perms, scheme])).toEqual([
       [31 - 8, 'world'],
       [1, 'digest'],
     ]);
-    await part(page, 'Stat');
+    await selectNodeTab(page, 'Stat');
     await page.getByRole('rowheader', { name: 'aversion' }).waitFor();
-    await shot(page, 'stat');
-    await part(page, 'Data');
+    await captureScreenshot(page, 'stat');
+    await selectNodeTab(page, 'Data');
   });
 
-  test('a recursive watch feeds the live feed', async () => {
-    const { page } = open;
-    await goTo(page, '/made');
-    await part(page, 'Watch');
-    await node(page, '/made')
+  test('shows the events of a recursive watch in the live feed', async () => {
+    const { page } = opened;
+    await navigateToNode(page, '/made');
+    await selectNodeTab(page, 'Watch');
+    await getNodeView(page, '/made')
       .getByRole('listitem')
       .filter({ hasText: 'Follow everything below' })
       .getByRole('button', { name: 'Follow' })
       .click();
-    await row(page, '/made').getByLabel('Watched').waitFor();
-    const area = await panel(page, 'Feed');
+    await getTreeRow(page, '/made').getByLabel('Watched').waitFor();
+    const area = await openBottomPanel(page, 'Feed');
     const feed = area.getByRole('list', { name: /^Live feed/ });
-    await other.create('/made/plain/below', 'one');
-    await entry(feed, 'created', '/made/plain/below').waitFor();
-    await other.set('/made/plain/below', 'two');
-    await entry(feed, 'data changed', '/made/plain/below').waitFor();
-    await other.delete('/made/plain/below');
-    await entry(feed, 'deleted', '/made/plain/below').waitFor();
-    await shot(page, 'watch-and-feed');
-    // Values that are being read are not pushed away.
+    await otherClient.create('/made/plain/below', 'one');
+    await feedEntry(feed, 'created', '/made/plain/below').waitFor();
+    await otherClient.set('/made/plain/below', 'two');
+    await feedEntry(feed, 'data changed', '/made/plain/below').waitFor();
+    await otherClient.delete('/made/plain/below');
+    await feedEntry(feed, 'deleted', '/made/plain/below').waitFor();
+    await captureScreenshot(page, 'watch-and-feed');
+    // New events must not scroll the expanded values out of view.
     await feed.getByRole('button', { name: 'Show the values' }).first().click();
-    for (let at = 0; at < 60; at++)
-      await other.create(`/made/plain/n${at}`, '').then(() => other.delete(`/made/plain/n${at}`));
+    for (let index = 0; index < 60; index++)
+      await otherClient.create(`/made/plain/n${index}`, '').then(() => otherClient.delete(`/made/plain/n${index}`));
     await area.getByRole('button', { name: /^(9\d|1\d\d) new/ }).waitFor();
     const [values, list] = await Promise.all([feed.locator('.values').boundingBox(), feed.boundingBox()]);
     expect(values!.y).toBeGreaterThan(list!.y);
     expect(values!.y).toBeLessThan(list!.y + list!.height);
-    await part(page, 'Data');
+    await selectNodeTab(page, 'Data');
   });
 
-  test('deletes after showing what would go', async () => {
-    const { page } = open;
-    await rowMenu(page, '/made', 'Delete…');
+  test('previews a recursive delete before deleting', async () => {
+    const { page } = opened;
+    await clickTreeRowMenuItem(page, '/made', 'Delete…');
     const dialog = page.getByRole('dialog', { name: 'Delete made?' });
     await dialog.getByText(/^Deletes 8 nodes/).waitFor();
     await dialog.getByText('2 of them are ephemeral').waitFor();
-    await shot(page, 'delete-preview');
+    await captureScreenshot(page, 'delete-preview');
     await dialog.getByRole('button', { name: 'Delete 8 nodes' }).click();
-    await row(page, '/made').waitFor({ state: 'detached' });
+    await getTreeRow(page, '/made').waitFor({ state: 'detached' });
     await dialog.waitFor({ state: 'detached' });
-    expect(await other.exists('/made')).toBeNull();
-    // Nothing of it is left open: its next sibling is.
-    await node(page, '/queue').waitFor();
-    expect(await row(page, '/queue').getAttribute('aria-selected')).toBe('true');
-    await shot(page, 'after-deletion');
+    expect(await otherClient.exists('/made')).toBeNull();
+    // The deleted znode is no longer open, and its next sibling is selected instead.
+    await getNodeView(page, '/queue').waitFor();
+    expect(await getTreeRow(page, '/queue').getAttribute('aria-selected')).toBe('true');
+    await captureScreenshot(page, 'after-deletion');
   });
 
-  test('from an ephemeral node to its client, and back', async () => {
-    const { page } = open;
-    await other.create('/owned', 'desk-7', { ephemeral: true });
-    await goTo(page, '/owned');
-    await part(page, 'Stat');
+  test('navigates from an ephemeral znode to its owning client and back', async () => {
+    const { page } = opened;
+    await otherClient.create('/owned', 'desk-7', { ephemeral: true });
+    await navigateToNode(page, '/owned');
+    await selectNodeTab(page, 'Stat');
     await page.getByRole('button', { name: 'Show this client' }).click();
     const client = page.getByRole('complementary', { name: 'desk-7' });
-    await client.getByText(`0x${other.sessionId.toString(16)}`).waitFor();
+    await client.getByText(`0x${otherClient.sessionId.toString(16)}`).waitFor();
     await page.getByRole('heading', { name: /^\d+ sessions from 1 machine$/ }).waitFor();
-    await shot(page, 'sessions');
+    await captureScreenshot(page, 'sessions');
     await client.getByRole('button', { name: '/owned' }).click();
     await page.getByRole('tab', { name: 'owned', selected: true }).waitFor();
   });
 
-  test('one’s own lock is listed wherever it lies, with the server of its holder', async () => {
-    const { page } = open;
-    await other.run('zk.Lock("/mine/scheduler", "copy-a").acquire()');
+  test('lists a lock at any path, with the server that its holder is connected to', async () => {
+    const { page } = opened;
+    await otherClient.run('zk.Lock("/mine/scheduler", "copy-a").acquire()');
     await page
       .getByRole('button', { name: /^Locks/ })
       .first()
       .click();
     await page.getByRole('button', { name: '/mine/scheduler' }).click();
     await page.getByText(/^Its session is connected to 127\.0\.0\.1:\d+$/).waitFor();
-    await shot(page, 'own-lock');
+    await captureScreenshot(page, 'own-lock');
   });
 
-  test('the app’s end leaves no process behind', async () => {
-    const servers = serverPids(app.home);
+  test('leaves no process running after the app exits', async () => {
+    const servers = findServerPids(app.home);
     const port = /:(\d+)$/.exec(
-      (await statusLine(open.page)
+      (await getStatusLine(opened.page)
         .getByText(/^127\.0\.0\.1:\d+$/)
         .textContent()) ?? '',
     )?.[1];
-    const clients = pidsOf('--exit-with-parent').filter((pid) => commandOf(pid).includes(`:${port}`));
+    const clients = findPidsByCommand('--exit-with-parent').filter((pid) => readCommandLine(pid).includes(`:${port}`));
     expect([servers.length, clients.length]).toEqual([3, 1]);
     const pids = [...servers, ...clients];
-    expect(open.complaints).toEqual([]);
+    expect(opened.complaints).toEqual([]);
     expect(await app.end()).toBe(0);
-    await eventually(() => expect(serverPids(app.home)).toEqual([]));
+    await eventually(() => expect(findServerPids(app.home)).toEqual([]));
     for (const pid of pids) expect(existsSync(`/proc/${pid}`)).toBe(false);
   });
 });
 
-/** A line of the feed. */
-function entry(feed: Locator, what: string, path: string): Locator {
+function feedEntry(feed: Locator, what: string, path: string): Locator {
   return feed.getByRole('listitem').filter({ hasText: what }).filter({ hasText: path });
 }
 
-/** The embedded servers whose data lies below a directory. */
-const serverPids = (home: string): number[] => pidsOf(join(home, 'servers'));
+/** Returns the PIDs of the embedded servers whose data is in the given app directory. */
+const findServerPids = (home: string): number[] => findPidsByCommand(join(home, 'servers'));
 
-/** Of processes with this text in their command. */
-const pidsOf = (text: string): number[] =>
+/** Returns the PIDs of the processes whose command line contains the text. */
+const findPidsByCommand = (text: string): number[] =>
   readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .map(Number)
-    .filter((pid) => commandOf(pid).includes(text));
+    .filter((pid) => readCommandLine(pid).includes(text));
 
-/** Its words, each with a zero byte behind it; empty when it has ended meanwhile. */
-function commandOf(pid: number): string {
+/** Returns the NUL-separated arguments of a process, or an empty string if it has exited. */
+function readCommandLine(pid: number): string {
   try {
     return readFileSync(join('/proc', `${pid}`, 'cmdline'), 'utf8');
   } catch {

@@ -1,80 +1,80 @@
-/** What was overwritten is kept and put back, in the browser, on the embedded server: a save, a conflict, an ACL, one of many. */
+/** Tests history and undo in the browser on the embedded server: saves, conflicts, creates and deletions. */
 
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
-import { describeWith } from '../support/requirements.ts';
-import { startApp, type WebApp } from './support/app.ts';
-import { closePages, gallery, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { startWebApp, type WebAppProcess } from './support/app.ts';
+import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshot, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
 import {
-  choose,
-  editor,
+  selectDropdownOption,
+  getValueEditor,
   eventually,
-  goTo,
-  isConnected,
-  jobDone,
-  node,
-  part,
-  paste,
-  row,
-  rowMenu,
-  save,
-  statusLine,
-  waitForText,
+  navigateToNode,
+  waitUntilConnected,
+  waitForJobAndOpenDetail,
+  getNodeView,
+  selectNodeTab,
+  pasteIntoEditor,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  saveNodeValue,
+  getStatusLine,
+  waitForEditorText,
 } from './support/workbench.ts';
 
-describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
-  let app: WebApp;
-  let open: OpenPage;
-  let other: KazooClient;
+describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server', () => {
+  let app: WebAppProcess;
+  let opened: AppPage;
+  let otherClient: KazooClient;
 
-  shotWhenFailed(() => open?.page);
+  captureScreenshotOnFailure(() => opened?.page);
   beforeAll(async () => {
-    app = await startApp(null);
-    open = await openPage(app.url);
-    await isConnected(open.page);
-    other = await startKazoo(
-      (await statusLine(open.page)
+    app = await startWebApp(null);
+    opened = await openAppPage(app.url);
+    await waitUntilConnected(opened.page);
+    otherClient = await startKazoo(
+      (await getStatusLine(opened.page)
         .getByText(/^127\.0\.0\.1:\d+$/)
         .textContent()) ?? '',
     );
   });
   afterAll(async () => {
-    await other?.close();
-    await closePages();
+    await otherClient?.close();
+    await closeAppPages();
     await app?.stop();
   });
 
-  const text = async (path: string): Promise<string> => (await other.get(path)).data.toString('utf8');
+  const readValue = async (path: string): Promise<string> => (await otherClient.get(path)).data.toString('utf8');
   const job = (page: Page, kind: string): Locator => page.getByRole('region', { name: kind, exact: true });
   const backToTree = (page: Page): Promise<void> => page.locator('header .tab').first().click();
   const undoToast = (page: Page): Locator =>
     page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).last();
 
-  test('a save is undone from its message', async () => {
-    const { page } = open;
-    await other.create('/kept', 'first');
-    await goTo(page, '/kept');
-    await waitForText(page, '/kept', 'first');
-    await paste(page, '/kept', 'second');
-    await save(page, '/kept');
-    expect(await text('/kept')).toBe('second');
+  test('undoes a save from its notification', async () => {
+    const { page } = opened;
+    await otherClient.create('/kept', 'first');
+    await navigateToNode(page, '/kept');
+    await waitForEditorText(page, '/kept', 'first');
+    await pasteIntoEditor(page, '/kept', 'second');
+    await saveNodeValue(page, '/kept');
+    expect(await readValue('/kept')).toBe('second');
     await undoToast(page).click();
-    await jobDone(page, 'Undo');
-    expect(await text('/kept')).toBe('first');
+    await waitForJobAndOpenDetail(page, 'Undo');
+    expect(await readValue('/kept')).toBe('first');
   });
 
-  test('what somebody else wrote since is left, and overwritten only when that is chosen', async () => {
-    const { page } = open;
+  test('skips a znode that another client has changed since, unless the user selects overwrite', async () => {
+    const { page } = opened;
     await backToTree(page);
-    await goTo(page, '/kept');
-    await waitForText(page, '/kept', 'first');
-    await paste(page, '/kept', 'third');
-    await save(page, '/kept');
-    await other.set('/kept', 'theirs');
-    await waitForText(page, '/kept', 'theirs');
-    await part(page, 'History');
-    const history = node(page, '/kept');
+    await navigateToNode(page, '/kept');
+    await waitForEditorText(page, '/kept', 'first');
+    await pasteIntoEditor(page, '/kept', 'third');
+    await saveNodeValue(page, '/kept');
+    await otherClient.set('/kept', 'theirs');
+    await waitForEditorText(page, '/kept', 'theirs');
+    await selectNodeTab(page, 'History');
+    const history = getNodeView(page, '/kept');
     await history
       .getByRole('button', { name: /^Saved \/kept/ })
       .first()
@@ -84,17 +84,17 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
       expect(lines).toContain('first');
       expect(lines).toContain('theirs');
     });
-    await shot(page, 'history-node');
-    // Each read changes the counters of the connection, which is no reason to read again.
+    await captureScreenshot(page, 'history-node');
+    // Each read updates the connection's counters. That update must not trigger another read.
     const api = await app.api();
     const connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
-    const reads = async (): Promise<number> =>
+    const countReads = async (): Promise<number> =>
       (await api.call('requests.history', { connectionId, afterSeq: 0 })).filter(
         ({ operation, path }) => operation === 'getData' && path === '/kept',
       ).length;
-    const before = await reads();
+    const before = await countReads();
     await page.waitForTimeout(1_500);
-    expect((await reads()) - before).toBeLessThan(2);
+    expect((await countReads()) - before).toBeLessThan(2);
     const undo = async (conflicts: string): Promise<void> => {
       await history
         .getByRole('button', { name: /^Saved \/kept/ })
@@ -102,47 +102,47 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
         .click();
       await history.getByRole('button', { name: 'Undo', exact: true }).click();
       const dialog = page.getByRole('dialog', { name: 'Undo: kept' });
-      await choose(dialog, 'A node that somebody has changed since', conflicts);
+      await selectDropdownOption(dialog, 'A node that somebody has changed since', conflicts);
       await dialog.getByRole('button', { name: 'Undo', exact: true }).click();
-      await jobDone(page, 'Undo');
+      await waitForJobAndOpenDetail(page, 'Undo');
     };
     await undo('is left alone and reported');
     await job(page, 'Undo').getByRole('listbox', { name: 'Nodes of this job' }).getByText('changed since').waitFor();
     await job(page, 'Undo').getByText('incomplete', { exact: true }).waitFor();
-    await gallery(app, page, 'history-undo-incomplete');
-    await shot(page, 'history-conflict');
-    expect(await text('/kept')).toBe('theirs');
+    await captureScreenshotVariants(app, page, 'history-undo-incomplete');
+    await captureScreenshot(page, 'history-conflict');
+    expect(await readValue('/kept')).toBe('theirs');
     await backToTree(page);
     await undo('is overwritten');
-    await eventually(async () => expect(await text('/kept')).toBe('first'));
+    await eventually(async () => expect(await readValue('/kept')).toBe('first'));
     await backToTree(page);
-    await part(page, 'Data');
-    await waitForText(page, '/kept', 'first');
-    await editor(page, '/kept').waitFor({ state: 'attached' });
+    await selectNodeTab(page, 'Data');
+    await waitForEditorText(page, '/kept', 'first');
+    await getValueEditor(page, '/kept').waitFor({ state: 'attached' });
   });
 
   test('a create is undone with its parents, except for a znode that another client has added a child to', async () => {
-    const { page } = open;
+    const { page } = opened;
     const api = await app.api();
     const connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
     const znode = { path: '/new/a/b', kind: 'persistent', data: null, acl: null, ttlMs: null } as const;
     await api.call('node.create', { connectionId, ...znode, parents: true });
-    await other.create('/new/theirs', '');
+    await otherClient.create('/new/theirs', '');
     await page.getByRole('button', { name: /^Jobs and history/ }).click();
     await page.getByRole('tab', { name: 'History' }).click();
     await page.getByRole('button', { name: /^Created \/new/ }).click();
     await page.getByRole('button', { name: 'Undo this operation' }).click();
     const dialog = page.getByRole('dialog', { name: 'Undo: new' });
     await dialog.getByText('Deletes 3 created znodes').waitFor();
-    await gallery(app, page, 'history-undo-create');
+    await captureScreenshotVariants(app, page, 'history-undo-create');
     await dialog.getByRole('button', { name: 'Undo', exact: true }).click();
     await job(page, 'Undo').getByText('has children').waitFor();
-    expect(await other.children('/new')).toEqual(['theirs']);
+    expect(await otherClient.children('/new')).toEqual(['theirs']);
     await backToTree(page);
   });
 
   test('History marks a deleted ephemeral znode as one that cannot be undone', async () => {
-    const { page } = open;
+    const { page } = opened;
     const api = await app.api();
     const connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
     const znode = { path: '/lock/holder', kind: 'ephemeral', data: null, acl: null, ttlMs: null } as const;
@@ -154,34 +154,34 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
     await page.getByRole('tab', { name: 'History' }).click();
     await page.getByRole('button', { name: /^Deleted \/lock/ }).click();
     await page.getByRole('option', { name: /cannot be undone: ephemeral/ }).waitFor();
-    await gallery(app, page, 'history-obstacle');
+    await captureScreenshotVariants(app, page, 'history-obstacle');
     await backToTree(page);
   });
 
-  test('one node of a deletion is put back, then the rest; production asks for the name', async () => {
-    const { page } = open;
-    await other.create('/branch', 'top');
-    for (const name of ['a', 'b', 'c']) await other.create(`/branch/${name}`, name);
-    await row(page, '/branch').waitFor();
-    await rowMenu(page, '/branch', 'Delete…');
-    const deleting = page.getByRole('dialog', { name: 'Delete branch?' });
-    await deleting.getByRole('button', { name: 'Delete 4 nodes' }).click();
-    await deleting.waitFor({ state: 'detached' });
-    expect(await other.exists('/branch')).toBeNull();
+  test('restores one znode of a deletion and then the rest, and requires the typed name on production', async () => {
+    const { page } = opened;
+    await otherClient.create('/branch', 'top');
+    for (const name of ['a', 'b', 'c']) await otherClient.create(`/branch/${name}`, name);
+    await getTreeRow(page, '/branch').waitFor();
+    await clickTreeRowMenuItem(page, '/branch', 'Delete…');
+    const deleteDialog = page.getByRole('dialog', { name: 'Delete branch?' });
+    await deleteDialog.getByRole('button', { name: 'Delete 4 nodes' }).click();
+    await deleteDialog.waitFor({ state: 'detached' });
+    expect(await otherClient.exists('/branch')).toBeNull();
     await page.getByRole('button', { name: /^Jobs and history/ }).click();
     await page.getByRole('tab', { name: 'History' }).click();
     await page.getByRole('searchbox', { name: 'Filter by path' }).fill('/branch');
     const operation = page.getByRole('region', { name: '/branch', exact: true });
     const entries = operation.getByRole('listbox', { name: 'Nodes as they were' });
     await entries.getByRole('option', { name: /^\/branch deleted/ }).click();
-    await shot(page, 'history-entries');
+    await captureScreenshot(page, 'history-entries');
     await operation.getByRole('button', { name: 'Put this node back' }).click();
-    const undoing = page.getByRole('dialog', { name: 'Undo: branch' });
-    await undoing.getByText('Puts back 1 node as it was.').waitFor();
-    await undoing.getByRole('button', { name: 'Undo', exact: true }).click();
-    await jobDone(page, 'Undo');
-    expect(await text('/branch')).toBe('top');
-    expect(await other.children('/branch')).toEqual([]);
+    const undoDialog = page.getByRole('dialog', { name: 'Undo: branch' });
+    await undoDialog.getByText('Puts back 1 node as it was.').waitFor();
+    await undoDialog.getByRole('button', { name: 'Undo', exact: true }).click();
+    await waitForJobAndOpenDetail(page, 'Undo');
+    expect(await readValue('/branch')).toBe('top');
+    expect(await otherClient.children('/branch')).toEqual([]);
 
     const api = await app.api();
     const [profile] = await api.call('profiles.list', {});
@@ -190,19 +190,19 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
     await page.getByRole('tab', { name: 'History' }).click();
     await page.getByText('undone in part').first().waitFor();
     await operation.getByRole('button', { name: 'Undo this operation' }).click();
-    const go = undoing.getByRole('button', { name: 'Undo', exact: true });
-    await undoing.getByLabel(/^Type “branch” to confirm/).waitFor();
-    expect(await go.isDisabled()).toBe(true);
-    await undoing.getByLabel(/^Type “branch” to confirm/).fill('branch');
-    await gallery(app, page, 'history-production');
-    await go.click();
-    await jobDone(page, 'Undo');
-    expect((await other.children('/branch')).sort()).toEqual(['a', 'b', 'c']);
-    expect(await text('/branch/b')).toBe('b');
+    const undoButton = undoDialog.getByRole('button', { name: 'Undo', exact: true });
+    await undoDialog.getByLabel(/^Type “branch” to confirm/).waitFor();
+    expect(await undoButton.isDisabled()).toBe(true);
+    await undoDialog.getByLabel(/^Type “branch” to confirm/).fill('branch');
+    await captureScreenshotVariants(app, page, 'history-production');
+    await undoButton.click();
+    await waitForJobAndOpenDetail(page, 'Undo');
+    expect((await otherClient.children('/branch')).sort()).toEqual(['a', 'b', 'c']);
+    expect(await readValue('/branch/b')).toBe('b');
   });
 
-  test('history is forgotten after a question', async () => {
-    const { page } = open;
+  test('clears the history after a confirmation', async () => {
+    const { page } = opened;
     await page.getByRole('tab', { name: 'History' }).click();
     await page.getByRole('searchbox', { name: 'Filter by path' }).fill('');
     await page.getByRole('button', { name: 'Forget all…' }).click();
@@ -211,7 +211,7 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
       .getByRole('button', { name: 'Forget' })
       .click();
     await page.getByText('No changes have been recorded yet').waitFor();
-    await gallery(app, page, 'history-empty');
-    expect(open.complaints).toEqual([]);
+    await captureScreenshotVariants(app, page, 'history-empty');
+    expect(opened.complaints).toEqual([]);
   });
 });

@@ -1,32 +1,32 @@
-/** The web host in a real browser: what its page may do, and what another page may not. */
+/** Tests the access rules of the web host in a real browser, for its own page and for pages of other origins. */
 
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-// In the page's own functions the name is the browser's.
+// The `ws` class has an alias, because `WebSocket` means the browser's class in functions that run in the page.
 import { WebSocket as NodeSocket } from 'ws';
-import { decodeFrame, encodeFrame } from '../../src/app/node/message-pack.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith } from '../support/requirements.ts';
-import { addressIn, zooscope, type Run } from './hosts-support.ts';
+import { decodeMessagePackFrame, encodeMessagePackFrame } from '../../src/app/node/message-pack.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { parsePrintedUrl, spawnCli, type CliProcess } from './hosts-support.ts';
 import { launchBrowser } from './support/browser.ts';
 
-describeWith(['chromium'], 'the web host in Chromium', () => {
+describeWithPrerequisites(['chromium'], 'the web host in Chromium', () => {
   let home: string;
-  let run: Run;
+  let run: CliProcess;
   let address: string;
   let browser: Browser;
   let context: BrowserContext;
   let page: Page;
 
   beforeAll(async () => {
-    home = temporaryDirectory();
-    // Nothing listens there: what is opened at the start stays without a connection.
-    run = zooscope(home, ['serve', '--port', '0', '--connect', '127.0.0.1:1']);
+    home = createTemporaryDirectory();
+    // Nothing listens on port 1, so the connection that is opened at startup never connects.
+    run = spawnCli(home, ['serve', '--port', '0', '--connect', '127.0.0.1:1']);
     address = await vi.waitFor(
       () => {
-        const found = addressIn(run.out());
+        const found = parsePrintedUrl(run.out());
         expect(found, run.err()).toBeDefined();
         return found as string;
       },
@@ -47,15 +47,15 @@ describeWith(['chromium'], 'the web host in Chromium', () => {
   afterEach(() => context.close());
 
   const origin = (): string => new URL(address).origin;
-  /** Through the printed address, until the page has fetched its key: that ends after the page counts as loaded. */
-  const enter = async (): Promise<void> => {
+  /** Opens the printed URL and waits until the page has fetched its key, which happens after the load event. */
+  const logIn = async (): Promise<void> => {
     await page.goto(address);
     await page.waitForFunction(() => localStorage.getItem('zooscope.key') !== null);
   };
 
-  test('takes the token out of the address, and keeps the cookie from scripts', async () => {
-    const answer = await page.goto(address);
-    expect(answer?.status()).toBe(200);
+  test('removes the token from the URL, and hides the cookie from scripts', async () => {
+    const response = await page.goto(address);
+    expect(response?.status()).toBe(200);
     expect(page.url()).toBe(`${origin()}/`);
     expect(await page.title()).toContain('Zooscope');
     expect(await page.evaluate(() => document.cookie)).toBe('');
@@ -67,39 +67,39 @@ describeWith(['chromium'], 'the web host in Chromium', () => {
     expect(await page.title()).toContain('Zooscope');
   });
 
-  test('lets a second tab and a reload in, and the printed address again', async () => {
-    const works = (tab: Page): Promise<unknown> =>
+  test('accepts a reload, a second tab and a second visit to the printed URL', async () => {
+    const waitForApp = (tab: Page): Promise<unknown> =>
       tab.waitForFunction(() => (document.querySelector('#app')?.childElementCount ?? 0) > 0);
     await page.goto(address);
-    await works(page);
+    await waitForApp(page);
     await page.reload();
-    await works(page);
+    await waitForApp(page);
     const second = await context.newPage();
     await second.goto(`${origin()}/`);
-    await works(second);
+    await waitForApp(second);
     await second.goto(address);
-    await works(second);
+    await waitForApp(second);
     expect([page.url(), second.url()]).toStrictEqual([`${origin()}/`, `${origin()}/`]);
   });
 
-  test('tells a page that has the cookie and not the key how to get in', async () => {
-    await enter();
+  test('explains how to log in when a page has the cookie but not the key', async () => {
+    await logIn();
     await page.evaluate(() => localStorage.clear());
     await page.goto(`${origin()}/`);
     await page.waitForURL(`${origin()}/session`);
     expect(await page.textContent('body')).toContain('Open the address that Zooscope printed');
   });
 
-  test('tells who was not let in how to get in', async () => {
-    const answer = await page.goto(`${origin()}/`);
-    expect(answer?.status()).toBe(401);
+  test('explains how to log in when a request has no credentials', async () => {
+    const response = await page.goto(`${origin()}/`);
+    expect(response?.status()).toBe(401);
     expect(await page.textContent('body')).toContain('Open the address that Zooscope printed');
   });
 
-  test('carries a call and its answer', async () => {
-    await enter();
-    const frame = encodeFrame({ t: 'q', m: 'call', a: ['c1', 'app.info', {}], i: 'r1' });
-    const answer = await page.evaluate(
+  test('delivers a call and its reply over the WebSocket', async () => {
+    await logIn();
+    const frame = encodeMessagePackFrame({ t: 'q', m: 'call', a: ['c1', 'app.info', {}], i: 'r1' });
+    const response = await page.evaluate(
       (bytes) =>
         new Promise<number[]>((resolve, reject) => {
           const key = localStorage.getItem('zooscope.key') ?? '';
@@ -108,7 +108,7 @@ describeWith(['chromium'], 'the web host in Chromium', () => {
           socket.onopen = () => socket.send(Uint8Array.from(bytes));
           socket.onmessage = ({ data }) => {
             const received = [...new Uint8Array(data as ArrayBuffer)];
-            // An event may come first: the answer is the frame whose field `i` is `r1`, as MessagePack writes it.
+            // An event may arrive first. The reply is the frame that contains `i: 'r1'` in MessagePack encoding.
             if (!String.fromCharCode(...received).includes('\xa1i\xa2r1')) return;
             socket.close();
             resolve(received);
@@ -117,25 +117,25 @@ describeWith(['chromium'], 'the web host in Chromium', () => {
         }),
       [...frame],
     );
-    expect(decodeFrame(Uint8Array.from(answer))).toMatchObject({
+    expect(decodeMessagePackFrame(Uint8Array.from(response))).toMatchObject({
       t: 's',
       i: 'r1',
       r: { ok: true, value: { host: 'web' } },
     });
   });
 
-  test('shows the app without a complaint of the browser', async () => {
-    const complaints: string[] = [];
+  test('loads the app without console errors', async () => {
+    const errors: string[] = [];
     page.on('console', (message) => {
-      if (message.type() === 'error') complaints.push(message.text());
+      if (message.type() === 'error') errors.push(message.text());
     });
-    page.on('pageerror', (error) => complaints.push(error.message));
+    page.on('pageerror', (error) => errors.push(error.message));
     await page.goto(address);
     await page.waitForFunction(() => (document.querySelector('#app')?.childElementCount ?? 0) > 0);
-    expect(complaints).toStrictEqual([]);
+    expect(errors).toStrictEqual([]);
   });
 
-  test('runs no script but its own, and fetches nothing from elsewhere', async () => {
+  test('blocks inline scripts and requests to other origins', async () => {
     await page.goto(address);
     const violations = await page.evaluate(
       () =>
@@ -157,9 +157,9 @@ describeWith(['chromium'], 'the web host in Chromium', () => {
     expect(await page.evaluate(() => 'ran' in window)).toBe(false);
   });
 
-  test('gives nothing to who listens on another port and reads the cookie there', async () => {
+  test('rejects a server on another port that replays the cookie', async () => {
     await page.goto(address);
-    const other = await foreignSite();
+    const other = await startForeignSite();
     try {
       await page.goto(other.address);
       const [cookie] = other.cookies;
@@ -177,9 +177,9 @@ describeWith(['chromium'], 'the web host in Chromium', () => {
     }
   });
 
-  test('lets no page of another port in, though the cookie goes with its requests', async () => {
+  test('rejects a page from another port, although the browser sends the cookie with its requests', async () => {
     await page.goto(address);
-    const other = await foreignSite();
+    const other = await startForeignSite();
     try {
       await page.goto(other.address);
       const outcome = await page.evaluate(async (target) => {
@@ -209,13 +209,13 @@ describeWith(['chromium'], 'the web host in Chromium', () => {
 
 interface ForeignSite {
   readonly address: string;
-  /** Of each request that came. */
+  /** The Cookie header of each request received. */
   readonly cookies: readonly string[];
   close(): void;
 }
 
-/** A page that somebody else serves on this machine. */
-async function foreignSite(): Promise<ForeignSite> {
+/** Serves an unrelated page on another local port. */
+async function startForeignSite(): Promise<ForeignSite> {
   const cookies: string[] = [];
   const server = createServer(({ headers }, response) => {
     cookies.push(headers.cookie ?? '');

@@ -1,29 +1,29 @@
-/** The `zooscope` command as a child process. Needs a build; bin/zooscope.js makes one where there is none. */
+/** Runs the `zooscope` command as a child process. The launcher builds the app first if necessary. */
 
 import { join } from 'node:path';
 import { spawn, type ChildProcess } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { guardProcess } from '../support/process-guard.ts';
 
-/** The launcher; ZOOSCOPE_CLI names another. */
-export const CLI = process.env['ZOOSCOPE_CLI'] ?? fileURLToPath(new URL('../../bin/zooscope.js', import.meta.url));
+/** The path of the launcher. Set ZOOSCOPE_CLI to test another one. */
+export const CLI_LAUNCHER_PATH = process.env['ZOOSCOPE_CLI'] ?? fileURLToPath(new URL('../../bin/zooscope.js', import.meta.url));
 
-export interface Run {
+export interface CliProcess {
   readonly child: ChildProcess;
   readonly out: () => string;
-  /** Without the launcher's line that it builds, which comes when a source was touched since. */
+  /** Returns stderr so far, without the line that the launcher prints when it rebuilds the app. */
   readonly err: () => string;
-  /** The exit code, or the signal that ended it. */
+  /** Resolves with the exit code, or with the signal that ended the process. */
   readonly ended: Promise<number | string>;
 }
 
-/** Starts the command with a data directory of its own, without a display unless `env` gives one. */
-export function zooscope(
+/** Starts the command with `home` as its data directory. It has no display unless `env` sets one. */
+export function spawnCli(
   home: string,
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
-  program = CLI,
-): Run {
+  program = CLI_LAUNCHER_PATH,
+): CliProcess {
   const { DISPLAY: _display, WAYLAND_DISPLAY: _wayland, ...rest } = process.env;
   const child = spawn(process.execPath, [program, ...args], {
     env: { ...rest, ZOOSCOPE_HOME: home, ZOOSCOPE_EXPORTS: join(home, 'exports'), ...env },
@@ -44,7 +44,7 @@ export function zooscope(
   return { child, out: () => out, err: () => err.replace(/^zooscope: building the app.*\n/, ''), ended };
 }
 
-/** The address in the line that a serving command prints. */
-export function addressIn(text: string): string | undefined {
+/** Extracts the URL that `zooscope serve` or `zooscope open` prints. */
+export function parsePrintedUrl(text: string): string | undefined {
   return /^Zooscope: (http:\/\/\S+)$/m.exec(text)?.[1];
 }

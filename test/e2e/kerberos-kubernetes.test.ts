@@ -1,41 +1,41 @@
-/** Kerberos and Kubernetes in the connection dialog, and connections that come from a file and go to a colleague. */
+/** Tests Kerberos and Kubernetes in the connection dialog, and the import and export of saved connections. */
 
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { startKubeApi, type KubeApi } from '../support/kube-api.ts';
-import { REALM, shiftedClock, startKerberosServer, startRealm, type Realm } from '../support/realm.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { zooscope } from './hosts-support.ts';
-import { axeFindings } from './support/accessible.ts';
-import { startApp, type WebApp } from './support/app.ts';
-import { closePages, gallery, openPage, shotWhenFailed } from './support/browser.ts';
-import { isConnected } from './support/workbench.ts';
+import { startFakeKubeApi, type FakeKubeApi } from '../support/kube-api.ts';
+import { KERBEROS_REALM, createClockOffsetEnv, startKerberosServer, startKerberosRealm, type KerberosRealm } from '../support/realm.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { spawnCli } from './hosts-support.ts';
+import { findAxeViolations } from './support/accessible.ts';
+import { startWebApp, type WebAppProcess } from './support/app.ts';
+import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshotOnFailure } from './support/browser.ts';
+import { waitUntilConnected } from './support/workbench.ts';
 
 const SAMPLES = join(import.meta.dirname, '../vectors/connection-files');
 
-describeWith(
+describeWithPrerequisites(
   ['chromium', 'java', 'zookeeper', 'kerberos', 'kubectl'],
   'Kerberos, Kubernetes and shared connections',
   () => {
-    let realm: Realm;
-    let server: ServersHandle;
-    let ahead: ServersHandle;
-    let kube: KubeApi;
-    let app: WebApp;
+    let realm: KerberosRealm;
+    let server: ServerGroupHandle;
+    let clockAheadServer: ServerGroupHandle;
+    let kube: FakeKubeApi;
+    let app: WebAppProcess;
     let page: Page;
-    const portOf = ({ connectString }: ServersHandle): number => Number(connectString.split(':')[1]);
+    const portOf = ({ connectString }: ServerGroupHandle): number => Number(connectString.split(':')[1]);
 
     beforeAll(async () => {
-      realm = await startRealm();
+      realm = await startKerberosRealm();
       realm.kinit('tickets', '2s');
-      [server, ahead] = await Promise.all([
+      [server, clockAheadServer] = await Promise.all([
         startKerberosServer(realm),
-        startKerberosServer(realm, {}, shiftedClock('+20m')),
+        startKerberosServer(realm, {}, createClockOffsetEnv('+20m')),
       ]);
-      kube = await startKubeApi([portOf(server), portOf(server)]);
+      kube = await startFakeKubeApi([portOf(server), portOf(server)]);
       cpSync(join(SAMPLES, 'prettyZoo.cfg'), realm.file('user/.prettyZoo/prettyZoo.cfg'));
       for (const [name, value] of Object.entries({
         ...realm.env,
@@ -45,142 +45,142 @@ describeWith(
       }))
         vi.stubEnv(name, value);
       const kerberos = { principal: null, keytab: null, serverPrincipal: null, configFile: null };
-      app = await startApp(`localhost:${portOf(server)}`, {
+      app = await startWebApp(`localhost:${portOf(server)}`, {
         name: 'hadoop',
         access: { tls: null, sasl: null, ssh: null, addresses: [], kerberos },
       });
       const api = await app.api();
       const { untilMs } = await api.call('access.kerberosIdentity', kerberos);
       await vi.waitFor(() => expect(untilMs).toBeLessThan(Date.now() - 1_000), { timeout: 10_000 });
-      ({ page } = await openPage(app.url, { height: 900 }));
+      ({ page } = await openAppPage(app.url, { height: 900 }));
     }, 120_000);
     afterAll(async () => {
-      await closePages();
+      await closeAppPages();
       await app?.stop();
       kube?.stop();
-      await Promise.all([server?.stopAll(), ahead?.stopAll(), realm?.stop()]);
+      await Promise.all([server?.stopAll(), clockAheadServer?.stopAll(), realm?.stop()]);
       vi.unstubAllEnvs();
     });
-    shotWhenFailed(() => page);
+    captureScreenshotOnFailure(() => page);
 
     const dialog = (): Locator => page.getByRole('dialog');
     const field = (label: string): Locator => dialog().getByLabel(label, { exact: true });
-    const press = (name: string | RegExp): Promise<void> =>
+    const clickButton = (name: string | RegExp): Promise<void> =>
       page.getByRole('button', { name, exact: true }).last().click();
 
-    async function testSays(text: string): Promise<void> {
-      await press(/^Test/);
+    async function expectConnectionTestResult(text: string): Promise<void> {
+      await clickButton(/^Test/);
       await expect
         .poll(() => dialog().getByRole('region', { name: 'Test' }).innerText(), { timeout: 30_000 })
         .toContain(text);
     }
 
-    test('a ticket that has expired is named; after kinit the connection opens', async () => {
+    test('reports an expired ticket, and connects after kinit', async () => {
       await page
         .getByText(/the Kerberos ticket has expired: run kinit/)
         .first()
         .waitFor();
-      await gallery(app, page, 'kerberos-expired');
+      await captureScreenshotVariants(app, page, 'kerberos-expired');
       realm.kinit();
-      await press(/^Reopen/);
-      await isConnected(page);
+      await clickButton(/^Reopen/);
+      await waitUntilConnected(page);
       await expect.poll(() => page.getByRole('treeitem', { name: 'zookeeper' }).count(), { timeout: 20_000 }).toBe(1);
     });
 
-    test('the dialog says whose ticket there is, and its test names each mistake', async () => {
-      await press('Start page');
-      await press('New connection');
+    test('shows the principal of the ticket, and the connection test names each misconfiguration', async () => {
+      await clickButton('Start page');
+      await clickButton('New connection');
       await dialog().getByRole('radio', { name: 'Kerberos' }).click();
-      await dialog().getByText(`As anna@${REALM}, ticket valid until`).waitFor();
-      await field('Servers').fill(`localhost:${portOf(ahead)}`);
-      await testSays('is 20 minutes ahead of this computer');
-      await gallery(app, page, 'kerberos-clock');
+      await dialog().getByText(`As anna@${KERBEROS_REALM}, ticket valid until`).waitFor();
+      await field('Servers').fill(`localhost:${portOf(clockAheadServer)}`);
+      await expectConnectionTestResult('is 20 minutes ahead of this computer');
+      await captureScreenshotVariants(app, page, 'kerberos-clock');
       await field('Servers').fill(`localhost:${portOf(server)}`);
-      await testSays(`anna@${REALM}, by Kerberos`);
-      await press('Change');
+      await expectConnectionTestResult(`anna@${KERBEROS_REALM}, by Kerberos`);
+      await clickButton('Change');
       await field('Server principal').fill('zookeeper/_HOST@WRONG.TEST');
-      await testSays('the realm WRONG.TEST is not known');
-      await press('Use a keytab…');
+      await expectConnectionTestResult('the realm WRONG.TEST is not known');
+      await clickButton('Use a keytab…');
       await field('Keytab').fill('~/gone.keytab');
-      await testSays('the keytab ~/gone.keytab cannot be read: there is no such file');
+      await expectConnectionTestResult('the keytab ~/gone.keytab cannot be read: there is no such file');
     });
 
-    test('pods are found, and reached with a keytab', async () => {
+    test('discovers pods and connects to them with a keytab', async () => {
       rmSync(realm.file('tickets'));
       await field('Keytab').fill(realm.file('anna.keytab'));
       await field('Server principal').fill('zookeeper/localhost');
       await dialog().getByRole('radio', { name: 'Kubernetes' }).click();
       await dialog().getByRole('combobox', { name: 'Context' }).getByText('shop').waitFor();
       await field('Namespace').fill('vault');
-      await press('Find servers');
+      await clickButton('Find servers');
       await dialog().getByText('The cluster refused').waitFor();
-      await gallery(app, page, 'kubernetes-refused');
+      await captureScreenshotVariants(app, page, 'kubernetes-refused');
       await field('Namespace').fill('orders');
-      await press('Find servers');
-      await press('2 pods of zk:2181');
+      await clickButton('Find servers');
+      await clickButton('2 pods of zk:2181');
       expect(await field('Servers').inputValue()).toBe(
         'zk-0.zk-hs.orders.svc.cluster.local:2181,zk-1.zk-hs.orders.svc.cluster.local:2181',
       );
       kube.pods.set('zk-1', 'refuses');
-      await testSays('nothing in the pod listens on port 2181');
+      await expectConnectionTestResult('nothing in the pod listens on port 2181');
       kube.pods.set('zk-1', portOf(server));
-      await testSays('Everything works.');
-      expect(await axeFindings(page)).toEqual([]);
-      await gallery(app, page, 'kubernetes-tested');
-      await press('Save and open');
-      await isConnected(page);
+      await expectConnectionTestResult('Everything works.');
+      expect(await findAxeViolations(page)).toEqual([]);
+      await captureScreenshotVariants(app, page, 'kubernetes-tested');
+      await clickButton('Save and open');
+      await waitUntilConnected(page);
       await page.getByRole('treeitem', { name: 'zookeeper' }).waitFor();
     });
 
-    test('the connections of PrettyZoo are shown, chosen, and saved with their passwords', async () => {
-      await press('Start page');
-      await press('Import connections…');
+    test('previews PrettyZoo connections, and imports the selected ones with their passwords', async () => {
+      await clickButton('Start page');
+      await clickButton('Import connections…');
       await field('Or paste its text').fill('tickTime=2000');
       await dialog()
         .getByText(/no connections were found/)
         .waitFor();
-      await gallery(app, page, 'connections-import-failed');
-      await press('PrettyZoo on this computer');
+      await captureScreenshotVariants(app, page, 'connections-import-failed');
+      await clickButton('PrettyZoo on this computer');
       await dialog().getByRole('checkbox', { name: '本地开发' }).click();
-      expect(await axeFindings(page)).toEqual([]);
-      await gallery(app, page, 'connections-import');
+      expect(await findAxeViolations(page)).toEqual([]);
+      await captureScreenshotVariants(app, page, 'connections-import');
       const api = await app.api();
       expect(
         JSON.stringify(
           await api.call('connectionFiles.preview', { source: { installed: '~/.prettyZoo/prettyZoo.cfg' } }),
         ),
       ).not.toContain('secret');
-      await press('Import 2 connections');
+      await clickButton('Import 2 connections');
       await page.getByRole('row', { name: /billing/ }).waitFor();
-      await gallery(app, page, 'connections-imported');
+      await captureScreenshotVariants(app, page, 'connections-imported');
       expect((await api.call('profiles.list', {})).slice(2)).toMatchObject([
         { name: 'orders', keptSecrets: ['ssh'], auth: [{ hasSecret: true }] },
         { name: 'zk.billing.test:2181' },
       ]);
     });
 
-    test('an export has no passwords, and a colleague connects by it on the command line', async () => {
-      await press('Export connections…');
+    test('exports connections without passwords, and another user imports and uses them on the command line', async () => {
+      await clickButton('Export connections…');
       await dialog().waitFor();
-      await gallery(app, page, 'connections-export');
-      const [download] = await Promise.all([page.waitForEvent('download'), press('Export 4 connections')]);
+      await captureScreenshotVariants(app, page, 'connections-export');
+      const [download] = await Promise.all([page.waitForEvent('download'), clickButton('Export 4 connections')]);
       const file = await download.path();
       expect(readFileSync(file, 'utf8')).not.toMatch(/secret/i);
-      const colleague = async (...args: readonly string[]): Promise<string> => {
-        const run = zooscope(realm.file('colleague'), args);
+      const runAsColleague = async (...args: readonly string[]): Promise<string> => {
+        const run = spawnCli(realm.file('colleague'), args);
         expect(await run.ended, run.err()).toBe(0);
         return run.out();
       };
-      expect((await colleague('connections', 'import', file, '--dry-run')).match(/^would add/gm)).toHaveLength(4);
-      expect((await colleague('connections', 'import', file)).match(/^added/gm)).toHaveLength(4);
-      expect((await colleague('connections', 'import', file)).match(/^skipped/gm)).toHaveLength(4);
-      expect(await colleague('connections', 'export')).toBe(readFileSync(file, 'utf8'));
+      expect((await runAsColleague('connections', 'import', file, '--dry-run')).match(/^would add/gm)).toHaveLength(4);
+      expect((await runAsColleague('connections', 'import', file)).match(/^added/gm)).toHaveLength(4);
+      expect((await runAsColleague('connections', 'import', file)).match(/^skipped/gm)).toHaveLength(4);
+      expect(await runAsColleague('connections', 'export')).toBe(readFileSync(file, 'utf8'));
       realm.kinit();
-      expect(await colleague('find', '/zookeeper', '--name', 'quota', '--connection', 'hadoop')).toContain(
+      expect(await runAsColleague('find', '/zookeeper', '--name', 'quota', '--connection', 'hadoop')).toContain(
         '/zookeeper/quota',
       );
-      const beside = zooscope(app.home, ['connections', 'import', file]);
-      expect([await beside.ended, beside.err()]).toEqual([1, expect.stringContaining('Zooscope is running')]);
+      const concurrentImport = spawnCli(app.home, ['connections', 'import', file]);
+      expect([await concurrentImport.ended, concurrentImport.err()]).toEqual([1, expect.stringContaining('Zooscope is running')]);
     });
   },
 );

@@ -1,7 +1,7 @@
-/** The lab's walkthroughs about elections, quorums and replication. */
+/** Runs the Lab's walkthroughs about elections, quorums and replication. */
 
 import { WALKTHROUGHS } from '../../src/features/lab/core/walkthroughs/walkthroughs.ts';
-import { describeWith } from '../support/requirements.ts';
-import { FIRST_RECIPE_INDEX, testWalkthroughs } from './support/walkthroughs.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { FIRST_RECIPE_WALKTHROUGH_INDEX, defineWalkthroughTests } from './support/walkthroughs.ts';
 
-describeWith(['chromium'], 'the lab', () => testWalkthroughs(WALKTHROUGHS.slice(0, FIRST_RECIPE_INDEX)));
+describeWithPrerequisites(['chromium'], 'the lab', () => defineWalkthroughTests(WALKTHROUGHS.slice(0, FIRST_RECIPE_WALKTHROUGH_INDEX)));

@@ -1,154 +1,154 @@
-/** The lab's controls in a browser, on three real servers. The lab-walkthroughs files run the walkthroughs. */
+/** Tests the Lab's controls in a browser, on three real servers. The lab-walkthroughs files run the walkthroughs. */
 
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { describeWith } from '../support/requirements.ts';
-import { axeFindings } from './support/accessible.ts';
-import { startApp, type WebApp } from './support/app.ts';
-import { closePages, gallery, openPage, shotWhenFailed } from './support/browser.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { findAxeViolations } from './support/accessible.ts';
+import { startWebApp, type WebAppProcess } from './support/app.ts';
+import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshotOnFailure } from './support/browser.ts';
 
 const TEST_MS = 180_000;
 const POLL = { timeout: 15_000 };
-let app: WebApp;
+let app: WebAppProcess;
 let page: Page;
 
-const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
-const item = (name: string) => page.getByRole('menuitem', { name }).click();
+const clickButton = (name: string) => page.getByRole('button', { name, exact: true }).click();
+const clickMenuItem = (name: string) => page.getByRole('menuitem', { name }).click();
 const card = (id: number) => page.getByRole('group', { name: `Server ${id}` });
-const onCard = (id: number, name: string) => card(id).getByRole('button', { name }).click();
-const more = (id: number, name: string) => onCard(id, 'More…').then(() => item(name));
-const ensemble = (name: string) => press('Ensemble…').then(() => item(name));
-const told = (text: string | RegExp) =>
+const clickCardButton = (id: number, name: string) => card(id).getByRole('button', { name }).click();
+const clickServerMenuItem = (id: number, name: string) => clickCardButton(id, 'More…').then(() => clickMenuItem(name));
+const clickEnsembleMenuItem = (name: string) => clickButton('Ensemble…').then(() => clickMenuItem(name));
+const waitForEvent = (text: string | RegExp) =>
   page.getByRole('list', { name: 'What happened' }).getByText(text).first().waitFor();
-const inShort = (text: string | RegExp) =>
+const waitForSummary = (text: string | RegExp) =>
   page.getByRole('list', { name: 'In short' }).getByText(text).first().waitFor();
-const choose = async (button: string, name: string, buffer: Buffer): Promise<void> => {
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(button)]);
+const uploadFile = async (button: string, name: string, buffer: Buffer): Promise<void> => {
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), clickButton(button)]);
   await chooser.setFiles({ name, buffer, mimeType: 'text/plain' });
 };
-const servers = async () => (await (await app.api()).call('localEnsemble.list', {})).flatMap((lab) => lab.servers);
-const serving = (count: string) => page.getByRole('heading', { name: `${count} servers serve` }).waitFor();
+const listServers = async () => (await (await app.api()).call('localEnsemble.list', {})).flatMap((localEnsemble) => localEnsemble.servers);
+const waitForServing = (count: string) => page.getByRole('heading', { name: `${count} servers serve` }).waitFor();
 
-/** The first step of the walkthrough that adds one. */
-async function inviteObserver(): Promise<void> {
-  await press('Observers');
+/** Runs the first step of the observer walkthrough, which adds an observer. */
+async function startObserverWalkthrough(): Promise<void> {
+  await clickButton('Observers');
   await page.getByRole('radio').first().check();
-  await press('Try it');
+  await clickButton('Try it');
   await page.locator('.verdict').waitFor();
 }
 
-describeWith(['chromium'], 'the lab', () => {
-  shotWhenFailed(() => page);
+describeWithPrerequisites(['chromium'], 'the lab', () => {
+  captureScreenshotOnFailure(() => page);
   beforeAll(async () => {
-    app = await startApp(null);
-    ({ page } = await openPage(app.url));
+    app = await startWebApp(null);
+    ({ page } = await openAppPage(app.url));
     page.setDefaultTimeout(45_000);
-    await press('Learn how it works');
-    await press('Open the lab');
-    await serving('3 of 3');
+    await clickButton('Learn how it works');
+    await clickButton('Open the lab');
+    await waitForServing('3 of 3');
   }, TEST_MS);
   afterAll(async () => {
-    await closePages();
+    await closeAppPages();
     await app?.stop();
   });
 
   test(
-    'a walkthrough that is left early takes its observer along; a crash is told',
+    'removes the observer when its walkthrough is left early, and reports an unexpected crash',
     async () => {
-      await inviteObserver();
-      await serving('4 of 4');
+      await startObserverWalkthrough();
+      await waitForServing('4 of 4');
       expect(await card(1).getByRole('button', { name: 'Kill' }).isDisabled()).toBe(true);
       await page.getByText('You guessed: It refuses').waitFor();
       await page.getByRole('treeitem', { name: 'walkthrough', expanded: true }).waitFor();
-      await press('Leave');
-      await serving('3 of 3');
+      await clickButton('Leave');
+      await waitForServing('3 of 3');
       await page.getByRole('treeitem', { name: 'walkthrough' }).waitFor({ state: 'detached' });
-      process.kill((await servers())[0]!.pid!, 'SIGKILL');
-      await told('Server 1 has crashed, by no switch of the lab: SIGKILL.');
-      await onCard(1, 'Start');
-      await serving('3 of 3');
+      process.kill((await listServers())[0]!.pid!, 'SIGKILL');
+      await waitForEvent('Server 1 has crashed, by no switch of the lab: SIGKILL.');
+      await clickCardButton(1, 'Start');
+      await waitForServing('3 of 3');
     },
     TEST_MS,
   );
 
   test(
-    'switches of a server: it is killed, misses a write, and is told what it missed',
+    'shows the write that a killed server missed after it restarts',
     async () => {
-      await onCard(1, 'Kill');
-      await serving('2 of 3');
-      await inShort('Server 1 is killed.');
-      await onCard(2, 'Write');
-      await told(/commits create \/lab\/via2-.*servers 2, 3 have it/);
-      await onCard(1, 'Start');
-      await told(/Server 1 is behind.*It missed: .*\/lab\/via2-/);
-      await inShort('It missed');
-      const halfWords = (chart: Element) =>
+      await clickCardButton(1, 'Kill');
+      await waitForServing('2 of 3');
+      await waitForSummary('Server 1 is killed.');
+      await clickCardButton(2, 'Write');
+      await waitForEvent(/commits create \/lab\/via2-.*servers 2, 3 have it/);
+      await clickCardButton(1, 'Start');
+      await waitForEvent(/Server 1 is behind.*It missed: .*\/lab\/via2-/);
+      await waitForSummary('It missed');
+      const findClippedLabels = (chart: Element) =>
         [...chart.querySelectorAll('text')]
           .map((text) => text.getBoundingClientRect())
           .filter(({ left }) => left < chart.getBoundingClientRect().left);
-      await expect.poll(() => page.locator('.chart .scroller').evaluate(halfWords), POLL).toEqual([]);
+      await expect.poll(() => page.locator('.chart .scroller').evaluate(findClippedLabels), POLL).toEqual([]);
       expect(await page.locator('.legend').innerText()).toMatch(/other message[^]*◆ event/);
-      await onCard(1, 'Pause');
+      await clickCardButton(1, 'Pause');
       await card(1).getByText('paused').waitFor();
-      await onCard(1, 'Resume');
-      await more(1, 'Stop cleanly');
+      await clickCardButton(1, 'Resume');
+      await clickServerMenuItem(1, 'Stop cleanly');
       await card(1).getByText('stopped').waitFor();
-      await ensemble('Start and mend everything');
-      await serving('3 of 3');
+      await clickEnsembleMenuItem('Start and mend everything');
+      await waitForServing('3 of 3');
       const api = await app.api();
       const [{ connectionId = '' } = {}] = await api.call('connections.list', {});
       expect((await api.call('health.state', { connectionId })).alarms.map(({ code }) => code)).not.toContain(
         'elections',
       );
-      expect(await axeFindings(page)).toEqual([]);
+      expect(await findAxeViolations(page)).toEqual([]);
     },
     TEST_MS,
   );
 
   test(
-    'switches at a leader that is cut off: its write is proposed and lost, that of the others counts',
+    'shows that a write to an isolated leader is proposed and lost, while the majority commits its write',
     async () => {
-      const old = Number(/\d/.exec(await page.getByRole('heading', { name: 'servers serve' }).innerText())?.[0]);
-      const others = [1, 2, 3].filter((id) => id !== old);
-      const place = await card(1).boundingBox();
-      for (const id of others) await press(`Cut the line between ${Math.min(id, old)} and ${Math.max(id, old)}`);
-      await onCard(old, 'Write');
-      await onCard(1, 'Write');
-      await page.getByText(`No answer yet: writer${old}, writer1`).waitFor();
-      await told(new RegExp(`proposes create /lab/via${old}-.*does not count as written`));
-      await card(old)
+      const oldLeader = Number(/\d/.exec(await page.getByRole('heading', { name: 'servers serve' }).innerText())?.[0]);
+      const others = [1, 2, 3].filter((id) => id !== oldLeader);
+      const cardBox = await card(1).boundingBox();
+      for (const id of others) await clickButton(`Cut the line between ${Math.min(id, oldLeader)} and ${Math.max(id, oldLeader)}`);
+      await clickCardButton(oldLeader, 'Write');
+      await clickCardButton(1, 'Write');
+      await page.getByText(`No answer yet: writer${oldLeader}, writer1`).waitFor();
+      await waitForEvent(new RegExp(`proposes create /lab/via${oldLeader}-.*does not count as written`));
+      await card(oldLeader)
         .getByText(/applied …\w+, logged …/)
         .waitFor();
-      expect((await card(1).boundingBox())?.y).toBe(place?.y);
-      await gallery(app, page, 'lab-waiting');
-      await told('commits create /lab/via1-');
-      await told('the client cannot know whether it was done');
-      await inShort('ConnectionLoss');
-      await press('Mend all lines');
-      await told(new RegExp(`It throws away: .*create /lab/via${old}-.*That is lost`));
-      await serving('3 of 3');
+      expect((await card(1).boundingBox())?.y).toBe(cardBox?.y);
+      await captureScreenshotVariants(app, page, 'lab-waiting');
+      await waitForEvent('commits create /lab/via1-');
+      await waitForEvent('the client cannot know whether it was done');
+      await waitForSummary('ConnectionLoss');
+      await clickButton('Mend all lines');
+      await waitForEvent(new RegExp(`It throws away: .*create /lab/via${oldLeader}-.*That is lost`));
+      await waitForServing('3 of 3');
       expect(await page.locator('.page .error-note').allInnerTexts()).toEqual([]);
-      await gallery(app, page, 'lab-lost');
+      await captureScreenshotVariants(app, page, 'lab-lost');
     },
     TEST_MS,
   );
 
   test(
-    'switches of lines become a script; the lanes step, are saved and opened again',
+    'records link faults as a script, and steps through, saves and reopens the timeline',
     async () => {
-      await more(1, 'Slow down by 200 ms');
-      await more(1, 'Lose 20%');
+      await clickServerMenuItem(1, 'Slow down by 200 ms');
+      await clickServerMenuItem(1, 'Lose 20%');
       await page.getByText('200 ms 20%').first().waitFor();
-      await more(1, 'Cut all its lines');
+      await clickServerMenuItem(1, 'Cut all its lines');
       await card(1).getByText('cut off').waitFor();
-      await gallery(app, page, 'lab-cut');
-      await press('Mend the line between 1 and 2');
-      await more(1, 'Mend its lines');
-      await press('Cut the line between 1 and 3');
-      await ensemble('Part in two: 1 and 2,3');
-      await press('Mend all lines');
-      await press('Script…');
+      await captureScreenshotVariants(app, page, 'lab-cut');
+      await clickButton('Mend the line between 1 and 2');
+      await clickServerMenuItem(1, 'Mend its lines');
+      await clickButton('Cut the line between 1 and 3');
+      await clickEnsembleMenuItem('Part in two: 1 and 2,3');
+      await clickButton('Mend all lines');
+      await clickButton('Script…');
       const script = page.getByRole('textbox', { name: 'Script' });
       await expect
         .poll(() => script.inputValue(), { timeout: 30_000 })
@@ -156,103 +156,103 @@ describeWith(['chromium'], 'the lab', () => {
           /kill (followerB)\n[^]*stop \1\n[^]*start \1\n[^]*cut \1 ([a-z]+[A-Z])\n[^]*partition \1 [a-z]+[A-Z],\2\n[^]*heal\n/,
         );
       await script.fill('name follower as one\nname follower as other\nslow one other 1ms\nwait 2s\nheal');
-      // The second time the names are taken already.
+      // The second run checks that the script can redefine its server names.
       for (let run = 0; run < 2; run++) {
-        await press('Run');
+        await clickButton('Run');
         await page.getByText('Step 4 of 5: wait 2s').waitFor();
         await page.getByText('The script ran to its end').waitFor();
-        await press('Script…');
+        await clickButton('Script…');
       }
-      await choose('Open…', 'notepad.lab', Buffer.from('\ufeffkill nobody', 'utf16le'));
+      await uploadFile('Open…', 'notepad.lab', Buffer.from('\ufeffkill nobody', 'utf16le'));
       await expect.poll(() => script.inputValue(), POLL).toBe('kill nobody');
-      await press('Run');
+      await clickButton('Run');
       await page.getByRole('dialog').getByText('nobody is called nobody').waitFor();
-      await gallery(app, page, 'lab-script');
+      await captureScreenshotVariants(app, page, 'lab-script');
       await page.keyboard.press('Escape');
       await page.getByRole('button', { name: 'The ensemble is parted' }).click();
       await page.getByText(/Paused at .*the servers go on/).waitFor();
       expect(await page.locator('.names .role').count()).toBe(3);
-      await press('One event back');
+      await clickButton('One event back');
       expect(await page.locator('.page .sentence').innerText()).not.toContain('parted');
-      await press('One event on');
+      await clickButton('One event on');
       expect(await page.locator('.page .sentence').innerText()).toContain('parted');
-      await press('Go on live');
+      await clickButton('Go on live');
       const [download] = await Promise.all([
         page.waitForEvent('download'),
-        press('Save…').then(() => item('As events')),
+        clickButton('Save…').then(() => clickMenuItem('As events')),
       ]);
-      await choose('Open saved lanes…', 'lab.txt', Buffer.from('Server 1 is killed.'));
-      const refusal = page.getByRole('alert').filter({ hasText: 'no line of it is an event' });
-      expect(await refusal.innerText()).toMatch(/^This file cannot be shown as lanes\s+no line/);
+      await uploadFile('Open saved lanes…', 'lab.txt', Buffer.from('Server 1 is killed.'));
+      const errorAlert = page.getByRole('alert').filter({ hasText: 'no line of it is an event' });
+      expect(await errorAlert.innerText()).toMatch(/^This file cannot be shown as lanes\s+no line/);
       await expect
         .poll(
           () =>
-            refusal.evaluate(
+            errorAlert.evaluate(
               (note) => note.getBoundingClientRect().top > 100 && note.getBoundingClientRect().bottom < innerHeight,
             ),
           POLL,
         )
         .toBe(true);
-      await choose('Open saved lanes…', 'kept.ndjson', readFileSync(await download.path()));
+      await uploadFile('Open saved lanes…', 'kept.ndjson', readFileSync(await download.path()));
       await page.getByRole('heading', { name: 'The lanes of kept.ndjson' }).waitFor();
-      await told(/commits createSession of writer2/);
-      await inShort('All lines are mended.');
+      await waitForEvent(/commits createSession of writer2/);
+      await waitForSummary('All lines are mended.');
       expect(await page.getByText('not understood').count()).toBe(0);
-      await gallery(app, page, 'lab-saved');
-      await press('Back to the lab');
+      await captureScreenshotVariants(app, page, 'lab-saved');
+      await clickButton('Back to the lab');
     },
     TEST_MS,
   );
 
   test(
-    'switches of the ensemble: members come and go, and the lab is closed',
+    'adds and removes servers, and closes the Lab',
     async () => {
-      await ensemble('Add a server');
-      await serving('4 of 4');
-      await more(1, 'Take away');
-      await press('Take away');
-      await serving('3 of 3');
-      await ensemble('Add an observer');
+      await clickEnsembleMenuItem('Add a server');
+      await waitForServing('4 of 4');
+      await clickServerMenuItem(1, 'Take away');
+      await clickButton('Take away');
+      await waitForServing('3 of 3');
+      await clickEnsembleMenuItem('Add an observer');
       await card(5).getByText('observer').waitFor();
       expect(await card(1).count()).toBe(0);
-      const addresses = (await servers()).map(({ clientPort }) => `127.0.0.1:${clientPort}`);
+      const addresses = (await listServers()).map(({ clientPort }) => `127.0.0.1:${clientPort}`);
       const api = await app.api();
       await expect
         .poll(() => api.call('connections.list', {}), { timeout: 10_000 })
         .toMatchObject([{ servers: addresses, outdated: false }]);
       expect(await page.locator('.board').evaluate((board) => board.scrollWidth - board.clientWidth)).toBe(0);
-      await told('Server 5 has no data yet');
+      await waitForEvent('Server 5 has no data yet');
       await page.getByText('plus 1 observer').first().waitFor();
-      await gallery(app, page, 'lab-observer');
+      await captureScreenshotVariants(app, page, 'lab-observer');
       await page.getByRole('tab', { name: 'Overview' }).click();
       await page.getByText('3 of 3 servers that vote are up, and 1 observer').waitFor();
-      await gallery(app, page, 'lab-overview');
-      const slantIn = (lang: string) =>
+      await captureScreenshotVariants(app, page, 'lab-overview');
+      const getFontSynthesisStyle = (lang: string) =>
         page.evaluate((to) => {
           document.documentElement.lang = to;
           return getComputedStyle(document.body).getPropertyValue('font-synthesis-style');
         }, lang);
-      expect([await slantIn('zh-CN'), await slantIn('en')]).toEqual(['none', 'auto']);
-      await press('The lab is open');
-      await press('Close the lab');
+      expect([await getFontSynthesisStyle('zh-CN'), await getFontSynthesisStyle('en')]).toEqual(['none', 'auto']);
+      await clickButton('The lab is open');
+      await clickButton('Close the lab');
       await page.getByRole('button', { name: 'Open the lab' }).click({ trial: true });
       expect(await page.getByRole('button', { name: 'The lab is open' }).count()).toBe(0);
-      await gallery(app, page, 'lab-closed');
+      await captureScreenshotVariants(app, page, 'lab-closed');
     },
     TEST_MS,
   );
 
   test(
-    'the app ends within a walkthrough: no server runs on, and its observer is gone from zoo.cfg',
+    'stops all servers and removes the observer from zoo.cfg when the app exits during a walkthrough',
     async () => {
-      await press('Open the lab');
-      await serving('4 of 4');
-      await inviteObserver();
-      const [lab] = await (await app.api()).call('localEnsemble.list', {});
-      const { configFile, config } = await (await app.api()).call('localEnsemble.files', { labId: lab!.labId, serverId: 2 });
+      await clickButton('Open the lab');
+      await waitForServing('4 of 4');
+      await startObserverWalkthrough();
+      const [localEnsemble] = await (await app.api()).call('localEnsemble.list', {});
+      const { configFile, config } = await (await app.api()).call('localEnsemble.files', { labId: localEnsemble!.labId, serverId: 2 });
       expect(config).toContain('server.6');
-      expect(await app.end(), app.printed()).toBe(0);
-      for (const { pid } of lab!.servers) expect(() => process.kill(pid!, 0)).toThrow('ESRCH');
+      expect(await app.end(), app.getOutput()).toBe(0);
+      for (const { pid } of localEnsemble!.servers) expect(() => process.kill(pid!, 0)).toThrow('ESRCH');
       expect(readFileSync(configFile, 'utf8').match(/^server\.\d/gm)).toEqual([
         'server.2',
         'server.3',

@@ -1,28 +1,31 @@
-/** The same work in Chinese, in the dark, and without a mouse. */
+/** Tests the UI in Chinese, in the dark theme, and without a mouse. */
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { en, zhCn } from '../support/messages.ts';
-import { describeWith } from '../support/requirements.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { isSoak } from '../support/soak.ts';
-import { faintTexts, axeFindings, unseenFocus } from './support/accessible.ts';
-import { shot } from './support/browser.ts';
-import { useSuite } from './support/suite.ts';
-import { eventually, goTo, isConnected, panel, row, waitForText } from './support/workbench.ts';
+import { findLowContrastTexts, findAxeViolations, checkFocusVisibility } from './support/accessible.ts';
+import { captureScreenshot } from './support/browser.ts';
+import { useBrowserSuite } from './support/suite.ts';
+import { eventually, navigateToNode, waitUntilConnected, openBottomPanel, getTreeRow, waitForEditorText } from './support/workbench.ts';
 
-/** Every English message without parameters that is another in Chinese; single small words are names in the protocol too. */
-function englishOnly(english: object, chinese: object): string[] {
+/**
+ * Returns the English messages without parameters whose Chinese text differs. Single lowercase words are excluded,
+ * because they can also be protocol names.
+ */
+function listTranslatedEnglishMessages(english: object, chinese: object): string[] {
   return Object.entries(english).flatMap(([key, text]: [string, unknown]) => {
-    const other: unknown = Reflect.get(chinese, key);
-    if (typeof text === 'object' && text !== null) return englishOnly(text, other as object);
-    return typeof text === 'string' && text !== other && /^[A-Z]|\s/.test(text) && !/[{|]/.test(text) ? [text] : [];
+    const translation: unknown = Reflect.get(chinese, key);
+    if (typeof text === 'object' && text !== null) return listTranslatedEnglishMessages(text, translation as object);
+    return typeof text === 'string' && text !== translation && /^[A-Z]|\s/.test(text) && !/[{|]/.test(text) ? [text] : [];
   });
 }
 
-const ENGLISH = new Set(englishOnly(en, zhCn));
+const ENGLISH_MESSAGES = new Set(listTranslatedEnglishMessages(en, zhCn));
 
-/** English messages on screen: texts, spoken labels, hints, tooltips. */
-async function englishShown(page: Page): Promise<string[]> {
+/** Returns the English messages on screen, in text nodes, ARIA labels, placeholders and tooltips. */
+async function findVisibleEnglishMessages(page: Page): Promise<string[]> {
   const texts = await page.evaluate(() => {
     const out: string[] = [];
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -35,61 +38,61 @@ async function englishShown(page: Page): Promise<string[]> {
     }
     return out;
   });
-  return [...new Set(texts.map((text) => text.trim()))].filter((text) => ENGLISH.has(text));
+  return [...new Set(texts.map((text) => text.trim()))].filter((text) => ENGLISH_MESSAGES.has(text));
 }
 
-describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages, themes and the keyboard', () => {
-  const suite = useSuite();
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages, themes and the keyboard', () => {
+  const suite = useBrowserSuite();
 
-  test('Chinese and dark are chosen in the settings, and nothing English is left on the main screens', async () => {
+  test('switching to Chinese and the dark theme leaves no English text on the main screens', async () => {
     await suite.other.create('/zh', '');
     await suite.other.create('/zh/config', '{"limit": 10}');
     const { page } = await suite.open();
-    await goTo(page, '/zh/config');
-    await waitForText(page, '/zh/config', 'limit');
-    expect(await englishShown(page)).toContain('Data');
+    await navigateToNode(page, '/zh/config');
+    await waitForEditorText(page, '/zh/config', 'limit');
+    expect(await findVisibleEnglishMessages(page)).toContain('Data');
     await page.getByRole('button', { name: 'Settings' }).click();
     await page.getByRole('menuitemcheckbox', { name: 'Dark' }).click();
     await page.getByRole('button', { name: 'Settings' }).click();
-    await shot(page, 'settings-menu-dark');
+    await captureScreenshot(page, 'settings-menu-dark');
     await page.getByRole('menuitemcheckbox', { name: '简体中文' }).click();
     await page.getByRole('tab', { name: '数据' }).waitFor();
     expect(
       await page.evaluate(() => [document.documentElement.lang, document.documentElement.dataset['theme']]),
     ).toEqual(['zh-CN', 'dark']);
-    for (const part of [zhCn.node.tabs.data, zhCn.node.tabs.stat, zhCn.node.tabs.acl, zhCn.node.tabs.watch]) {
-      await page.getByRole('tab', { name: part, exact: true }).click();
-      expect(await englishShown(page), part).toEqual([]);
-      expect(await faintTexts(page), part).toEqual([]);
+    for (const tabName of [zhCn.node.tabs.data, zhCn.node.tabs.stat, zhCn.node.tabs.acl, zhCn.node.tabs.watch]) {
+      await page.getByRole('tab', { name: tabName, exact: true }).click();
+      expect(await findVisibleEnglishMessages(page), tabName).toEqual([]);
+      expect(await findLowContrastTexts(page), tabName).toEqual([]);
     }
-    await shot(page, 'zh-dark-watch');
+    await captureScreenshot(page, 'zh-dark-watch');
     await page.keyboard.press('ControlOrMeta+j');
     for (const name of [zhCn.panels.feed, zhCn.panels.cluster, zhCn.panels.requests]) {
       await page.getByRole('tab', { name, exact: true }).click();
-      expect(await englishShown(page), name).toEqual([]);
-      await shot(
+      expect(await findVisibleEnglishMessages(page), name).toEqual([]);
+      await captureScreenshot(
         page,
         `zh-dark-${name === zhCn.panels.feed ? 'feed' : name === zhCn.panels.cluster ? 'cluster' : 'requests'}`,
       );
     }
-    await row(page, '/zh').click({ button: 'right' });
-    expect(await englishShown(page)).toEqual([]);
+    await getTreeRow(page, '/zh').click({ button: 'right' });
+    expect(await findVisibleEnglishMessages(page)).toEqual([]);
     await page.getByRole('menuitem', { name: zhCn.tree.menu.createChild }).click();
     await page.getByRole('dialog').waitFor();
-    expect(await englishShown(page)).toEqual([]);
-    await shot(page, 'zh-dark-create');
+    expect(await findVisibleEnglishMessages(page)).toEqual([]);
+    await captureScreenshot(page, 'zh-dark-create');
     await page.keyboard.press('Escape');
     await page.keyboard.press('F1');
     await page.getByRole('listbox').waitFor();
-    expect(await englishShown(page)).toEqual([]);
-    await shot(page, 'zh-dark-palette');
+    expect(await findVisibleEnglishMessages(page)).toEqual([]);
+    await captureScreenshot(page, 'zh-dark-palette');
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: zhCn.workbench.home }).click();
     await page.getByRole('button', { name: zhCn.start.newConnection }).first().waitFor();
-    expect(await englishShown(page)).toEqual([]);
-    expect(await faintTexts(page)).toEqual([]);
-    await shot(page, 'zh-dark-start');
-    // The choice outlives the page.
+    expect(await findVisibleEnglishMessages(page)).toEqual([]);
+    expect(await findLowContrastTexts(page)).toEqual([]);
+    await captureScreenshot(page, 'zh-dark-start');
+    // The settings survive a page reload.
     await page.reload();
     await page.getByRole('button', { name: zhCn.common.settings }).waitFor();
     await eventually(async () =>
@@ -97,63 +100,63 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages, themes and 
     );
   });
 
-  test.each(['light', 'dark'] as const)('every control has a name and every text can be read: %s', async (theme) => {
+  test.each(['light', 'dark'] as const)('every control has an accessible name and every text has enough contrast in the %s theme', async (theme) => {
     const path = `/named-${theme}`;
     await suite.other.create(path, '{"limit": 10}');
     const { page } = await suite.open(undefined, {}, { theme });
-    const check = async (where: string): Promise<void> => {
-      // Only contrast depends on the theme, and `faintTexts` checks it at a fraction of axe's cost.
-      if (theme === 'light' || isSoak) expect(await axeFindings(page), where).toEqual([]);
-      expect(await faintTexts(page), where).toEqual([]);
+    const checkAccessibility = async (screenName: string): Promise<void> => {
+      // Only contrast depends on the theme, and `findLowContrastTexts` checks it much faster than axe.
+      if (theme === 'light' || isSoak) expect(await findAxeViolations(page), screenName).toEqual([]);
+      expect(await findLowContrastTexts(page), screenName).toEqual([]);
     };
-    await goTo(page, path);
-    await waitForText(page, path, 'limit');
+    await navigateToNode(page, path);
+    await waitForEditorText(page, path, 'limit');
     for (const name of ['Stat', 'ACL', 'Watch', 'Data']) {
       await page.getByRole('tab', { name, exact: true }).click();
-      await check(name);
-      await shot(page, `${theme}-${name.toLowerCase()}`);
+      await checkAccessibility(name);
+      await captureScreenshot(page, `${theme}-${name.toLowerCase()}`);
     }
     for (const name of ['Requests', 'Cluster', 'Feed'] as const) {
-      await panel(page, name);
-      await check(name);
-      await shot(page, `${theme}-${name.toLowerCase()}`);
+      await openBottomPanel(page, name);
+      await checkAccessibility(name);
+      await captureScreenshot(page, `${theme}-${name.toLowerCase()}`);
     }
-    await row(page, path).click({ button: 'right' });
-    await shot(page, `${theme}-row-menu`);
-    await check('the menu of a row');
+    await getTreeRow(page, path).click({ button: 'right' });
+    await captureScreenshot(page, `${theme}-row-menu`);
+    await checkAccessibility('the menu of a row');
     await page.keyboard.press('Escape');
-    for (const [keys, what] of [
+    for (const [keys, dialogName] of [
       ['F1', 'palette'],
       ['Control+p', 'go-to-path'],
       ['Control+Alt+n', 'connection'],
     ] as const) {
       await page.keyboard.press(keys);
       await page.getByRole('dialog').waitFor();
-      await check(what);
-      await shot(page, `${theme}-${what}`);
+      await checkAccessibility(dialogName);
+      await captureScreenshot(page, `${theme}-${dialogName}`);
       await page.keyboard.press('Escape');
       await page.getByRole('dialog').waitFor({ state: 'detached' });
     }
     await page.getByRole('button', { name: 'Start page' }).click();
     await page.getByRole('button', { name: 'Start a local server' }).first().waitFor();
-    await check('the start page');
-    await shot(page, `${theme}-start`);
+    await checkAccessibility('the start page');
+    await captureScreenshot(page, `${theme}-start`);
   });
 
-  test('the focus can be seen wherever the Tab key leads', async () => {
+  test('the focus is visible at every tab stop', async () => {
     const { page } = await suite.open();
-    await row(page, '/zookeeper').waitFor();
-    const workbench = await unseenFocus(page, 24);
+    await getTreeRow(page, '/zookeeper').waitFor();
+    const workbench = await checkFocusVisibility(page, 24);
     expect(workbench.unseen).toEqual([]);
     expect(workbench.seen).toBeGreaterThan(12);
     await page.getByRole('button', { name: 'Start page' }).click();
     await page.getByRole('button', { name: 'Start a local server' }).first().waitFor();
-    const start = await unseenFocus(page, 14);
+    const start = await checkFocusVisibility(page, 14);
     expect(start.unseen).toEqual([]);
     expect(start.seen).toBeGreaterThan(7);
   });
 
-  test('the whole way by keyboard: connect, open a node, edit it, save it', async () => {
+  test('a user can connect, open a znode, edit it and save it with the keyboard alone', async () => {
     await suite.other.create('/journey', '');
     await suite.other.create('/journey/end', 'not yet');
     const { page } = await suite.open('127.0.0.1:1');
@@ -168,15 +171,15 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages, themes and 
     await keyboard.type('by keyboard');
     await keyboard.press('Enter');
     await page.getByRole('tab', { name: 'by keyboard', selected: true }).waitFor();
-    await isConnected(page);
-    await row(page, '/journey').waitFor();
+    await waitUntilConnected(page);
+    await getTreeRow(page, '/journey').waitFor();
     await keyboard.press('Control+Shift+E');
     await keyboard.type('jour');
     await keyboard.press('ArrowRight');
-    await row(page, '/journey/end').waitFor();
+    await getTreeRow(page, '/journey/end').waitFor();
     await keyboard.press('ArrowRight');
     await keyboard.press('Enter');
-    await waitForText(page, '/journey/end', 'not yet');
+    await waitForEditorText(page, '/journey/end', 'not yet');
     await keyboard.press('Control+1');
     await keyboard.press('Control+a');
     await keyboard.type('arrived');
@@ -186,7 +189,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages, themes and 
     await eventually(async () =>
       expect(await page.evaluate(() => document.activeElement?.getAttribute('role'))).toBe('tree'),
     );
-    await shot(page, 'keyboard-journey');
-    expect(await row(page, '/journey/end').getAttribute('aria-selected')).toBe('true');
+    await captureScreenshot(page, 'keyboard-journey');
+    expect(await getTreeRow(page, '/journey/end').getAttribute('aria-selected')).toBe('true');
   });
 });

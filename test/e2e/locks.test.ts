@@ -1,26 +1,28 @@
-/** Somebody is woken because a job does not run: who has the lock, is that client alive, who waits; and breaking it. */
+/**
+ * Tests the Locks and Services views: who holds a lock, whether that client is alive, who waits, and breaking a lock.
+ */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { axeFindings, faintTexts } from './support/accessible.ts';
-import { startApp, type WebApp } from './support/app.ts';
-import { closePages, gallery, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { findAxeViolations, findLowContrastTexts } from './support/accessible.ts';
+import { startWebApp, type WebAppProcess } from './support/app.ts';
+import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
 import {
-  connect,
+  createAndOpenConnection,
   eventually,
-  fillConnection,
-  goTo,
-  isConnected,
-  part,
-  paste,
-  saveButton,
-  waitForText,
+  fillConnectionDialog,
+  navigateToNode,
+  waitUntilConnected,
+  selectNodeTab,
+  pasteIntoEditor,
+  getSaveButton,
+  waitForEditorText,
 } from './support/workbench.ts';
 
-const INSTANCE = (name: string, id: string, port: number): string =>
+const createInstanceJson = (name: string, id: string, port: number): string =>
   JSON.stringify({
     name,
     id,
@@ -31,8 +33,8 @@ const INSTANCE = (name: string, id: string, port: number): string =>
     enabled: true,
   });
 
-/** Two that wait for each other, one that waits for a client that will be killed, two services. */
-const SCENE = `
+/** Sets up two clients in a deadlock, clients that wait for a holder that will be killed, services and an election. */
+const SETUP_SCRIPT = `
 import threading, time
 clients = {}
 for name in ['worker-3', 'worker-9', 'worker-4', 'worker-2']:
@@ -52,41 +54,41 @@ zk.delete('/services/inventory/gone')
 threading.Thread(target=zk.Election('/election/scheduler', 'scheduler-a').run, args=(lambda: time.sleep(600),), daemon=True).start()
 `;
 
-describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the view of locks', () => {
-  let group: ServersHandle;
-  let app: WebApp;
-  let open: OpenPage;
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the view of locks', () => {
+  let server: ServerGroupHandle;
+  let app: WebAppProcess;
+  let opened: AppPage;
   let kazoo: KazooClient;
 
-  shotWhenFailed(() => open?.page);
+  captureScreenshotOnFailure(() => opened?.page);
   beforeAll(async () => {
-    group = await startApacheStandalone();
-    const victim = await startKazoo(group.connectString, { timeoutSeconds: 10 });
+    server = await startApacheStandalone();
+    const victim = await startKazoo(server.connectString, { timeoutSeconds: 10 });
     await victim.run("lock = zk.Lock('/locks/nightly-report', 'worker-7'); lock.acquire()");
-    kazoo = await startKazoo(group.connectString);
+    kazoo = await startKazoo(server.connectString);
     const services = [
       ['payment', '9f2c41d0', 8443, true],
       ['payment', 'legacy-1', 8080, false],
       ['catalogue', 'b7710ae3', 8443, true],
     ] as const;
-    await kazoo.run(SCENE, {
-      hosts: group.connectString,
-      services: services.map(([name, id, port, lives]) => ({ name, id, lives, value: INSTANCE(name, id, port) })),
+    await kazoo.run(SETUP_SCRIPT, {
+      hosts: server.connectString,
+      services: services.map(([name, id, port, ephemeral]) => ({ name, id, lives: ephemeral, value: createInstanceJson(name, id, port) })),
     });
-    app = await startApp(group.connectString);
-    open = await openPage(app.url, { width: 1440, height: 900 });
-    await isConnected(open.page);
+    app = await startWebApp(server.connectString);
+    opened = await openAppPage(app.url, { width: 1440, height: 900 });
+    await waitUntilConnected(opened.page);
     await victim.kill();
   });
   afterAll(async () => {
     await kazoo?.kill();
-    await closePages();
+    await closeAppPages();
     await app?.stop();
-    await group?.stopAll();
+    await server?.stopAll();
   });
 
-  test('says who has what and what is wrong, counts down a dead holder, and follows the queue', async () => {
-    const { page } = open;
+  test('shows holders and problems, marks a disconnected holder, and updates when the lock passes on', async () => {
+    const { page } = opened;
     await page.keyboard.press('Control+Shift+P');
     await page.keyboard.type('Show who holds locks');
     await page.keyboard.press('Enter');
@@ -95,26 +97,26 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the view of locks', ()
     await page.getByRole('button', { name: '/locks/nightly-report' }).click();
     const detail = page.getByRole('complementary', { name: 'nightly-report' });
     await detail.getByText('No connection to any server').waitFor();
-    await gallery(app, page, 'locks');
-    expect(await faintTexts(page)).toEqual([]);
-    expect(await axeFindings(page)).toEqual([]);
-    // Its session ends: the next one has it, without anybody's doing.
+    await captureScreenshotVariants(app, page, 'locks');
+    expect(await findLowContrastTexts(page)).toEqual([]);
+    expect(await findAxeViolations(page)).toEqual([]);
+    // When the holder's session expires, the next waiter acquires the lock without any user action.
     await detail.getByRole('button', { name: /^worker-4 has it/ }).waitFor({ timeout: 20_000 });
     await page.getByText(/^Possible deadlock: worker-\d and worker-\d wait for each other\s*Inferred$/).waitFor();
   });
 
-  test('a deadlock is shown as a ring, and breaking a lock goes through the preview of every deletion', async () => {
-    const { page } = open;
+  test('shows a deadlock as a cycle, and breaks a lock through the usual delete preview', async () => {
+    const { page } = opened;
     await page
       .getByRole('listitem')
       .filter({ hasText: 'Possible deadlock:' })
       .getByRole('button', { name: 'Show' })
       .click();
-    const ring = page.getByRole('complementary', { name: 'Possible deadlock' });
-    await ring.getByRole('button', { name: 'waits for stock/88' }).waitFor();
-    await gallery(app, page, 'locks-deadlock');
-    expect(await ring.getByRole('button', { name: /^Break/ }).count()).toBe(0);
-    await ring.getByRole('button', { name: 'Show stock/88' }).click();
+    const deadlockDetail = page.getByRole('complementary', { name: 'Possible deadlock' });
+    await deadlockDetail.getByRole('button', { name: 'waits for stock/88' }).waitFor();
+    await captureScreenshotVariants(app, page, 'locks-deadlock');
+    expect(await deadlockDetail.getByRole('button', { name: /^Break/ }).count()).toBe(0);
+    await deadlockDetail.getByRole('button', { name: 'Show stock/88' }).click();
     await page.getByRole('button', { name: 'Break the lock…' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('button', { name: /^Delete/ }).click();
@@ -125,8 +127,8 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the view of locks', ()
       .waitFor({ state: 'hidden' });
   });
 
-  test('znodes that only resemble a lock are labelled, and cannot be broken', async () => {
-    const { page } = open;
+  test('labels znodes that only resemble a lock, and does not offer to break them', async () => {
+    const { page } = opened;
     await kazoo.run("zk.create('/jobs/export-lock/job-', b'exporter', ephemeral=True, sequence=True, makepath=True)");
     await page
       .getByRole('row', { name: /export-lock.*Inferred/ })
@@ -135,11 +137,11 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the view of locks', ()
     const detail = page.getByRole('complementary', { name: 'export-lock' });
     await detail.getByText('These znodes only resemble this recipe').waitFor();
     expect(await detail.getByRole('button', { name: 'Break the lock…' }).count()).toBe(0);
-    await gallery(app, page, 'locks-inferred');
+    await captureScreenshotVariants(app, page, 'locks-inferred');
   });
 
-  test('services: who offers them, what lives, what a value is called that nobody should see', async () => {
-    const { page } = open;
+  test('lists services with their instances and problems, and hides secret payload values', async () => {
+    const { page } = opened;
     await page.keyboard.press('Control+Shift+P');
     await page.keyboard.type('Show the services');
     await page.keyboard.press('Enter');
@@ -149,9 +151,9 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the view of locks', ()
     const detail = page.getByRole('complementary', { name: 'payment' });
     await detail.getByText('eu-west-1b').waitFor();
     expect(await detail.getByText('k-123').count()).toBe(0);
-    await gallery(app, page, 'services');
-    expect(await faintTexts(page)).toEqual([]);
-    expect(await axeFindings(page)).toEqual([]);
+    await captureScreenshotVariants(app, page, 'services');
+    expect(await findLowContrastTexts(page)).toEqual([]);
+    expect(await findAxeViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Register…' }).click();
     await page.getByRole('dialog').getByLabel('Address').fill('10.0.3.17:8443');
     await page.keyboard.press('Enter');
@@ -161,51 +163,51 @@ zk.create('/dubbo/com.shop.Cart/consumers/consumer%3A%2F%2F10.0.3.40%2Fcom.shop.
 zk.create('/dubbo/mapping/com.shop.Cart', b'catalogue', makepath=True)`);
     await page.getByText('It is unknown whether com.shop.Cart has a provider').waitFor();
     await page.getByRole('row', { name: /1 instance of catalogue/ }).waitFor();
-    await gallery(app, page, 'services-dubbo');
+    await captureScreenshotVariants(app, page, 'services-dubbo');
     await kazoo.delete('/dubbo', { recursive: true });
   });
 
-  test('an instance’s node leads to its client, and its JSON is not broken without a question', async () => {
-    const { page } = open;
+  test('links an instance\'s znode to its client, and asks before saving invalid JSON to it', async () => {
+    const { page } = opened;
     const path = '/services/catalogue/b7710ae3';
     await kazoo.run(`zk.set('${path}', b'{"port":1}')`);
-    await goTo(page, path);
-    await waitForText(page, path, /port/);
-    await paste(page, path, '{"port":2,}');
-    await saveButton(page, path).click();
+    await navigateToNode(page, path);
+    await waitForEditorText(page, path, /port/);
+    await pasteIntoEditor(page, path, '{"port":2,}');
+    await getSaveButton(page, path).click();
     expect(await page.getByRole('dialog').locator('p[role=alert]').textContent()).toContain('Line 1, column 11');
     await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
     await page.getByRole('button', { name: 'Show this client' }).click();
     await page.getByRole('complementary').getByText(path).waitFor();
   });
 
-  test('an ACL is mended by its parent’s', async () => {
-    const { page } = open;
+  test('replaces an ACL with the ACL of the parent', async () => {
+    const { page } = opened;
     await kazoo.run(`
 from kazoo.security import make_acl
 zk.create('/mend', acl=[make_acl('ip', '127.0.0.1', all=True)])
 zk.create('/mend/open')`);
-    await goTo(page, '/mend/open');
-    await part(page, 'ACL');
+    await navigateToNode(page, '/mend/open');
+    await selectNodeTab(page, 'ACL');
     await page.getByRole('button', { name: 'Templates' }).click();
     await page.getByRole('menuitem', { name: 'The same as its parent' }).click();
     await page.getByRole('button', { name: /^Save/ }).click();
     await eventually(() => kazoo.run("assert zk.get_acls('/mend/open')[0] == zk.get_acls('/mend')[0]"));
-    await fillConnection(page, { name: 'prod', connectString: group.connectString });
-    await gallery(app, page, 'connection-filled');
+    await fillConnectionDialog(page, { name: 'prod', connectString: server.connectString });
+    await captureScreenshotVariants(app, page, 'connection-filled');
     await page.getByRole('button', { name: 'Cancel' }).click();
     await page.getByRole('alertdialog').getByRole('button', { name: 'Discard' }).click();
   });
 
-  test('on production: a wrong password is suspected, locks off the usual paths stay current, and one is broken within a short permit', async () => {
-    const { page } = open;
+  test('on production, hints at a wrong password, finds locks at unusual paths, and breaks one while writes are allowed', async () => {
+    const { page } = opened;
     await kazoo.run(`
 from kazoo.security import make_digest_acl
 zk.create('/bank', acl=[make_digest_acl('ops', 'night', all=True)])
 kept += [lock('/shop/locks/cart', 'worker-2', False), lock('/shop/eu/billing', 'worker-4', False), lock('/shop/eu/billing', 'worker-9')]`);
-    await connect(page, {
+    await createAndOpenConnection(page, {
       name: 'prod',
-      connectString: group.connectString,
+      connectString: server.connectString,
       environment: 'Production',
       user: 'ops',
       password: 'nihgt',
@@ -213,7 +215,7 @@ kept += [lock('/shop/locks/cart', 'worker-2', False), lock('/shop/eu/billing', '
     await page.getByText('This session may not read /bank').waitFor();
     await page.reload();
     await page.getByText('You are logged in as ops').waitFor();
-    await gallery(app, page, 'overview-denied');
+    await captureScreenshotVariants(app, page, 'overview-denied');
     await page.keyboard.press('Control+Shift+P');
     await page.keyboard.type('Show who holds locks');
     await page.keyboard.press('Enter');
@@ -222,12 +224,12 @@ kept += [lock('/shop/locks/cart', 'worker-2', False), lock('/shop/eu/billing', '
     await page.getByRole('dialog').getByRole('button', { name: 'Search' }).click();
     await page.getByRole('button', { name: '/shop/eu/billing' }).click();
     expect(await page.getByRole('button', { name: 'Break the lock…' }).isDisabled()).toBe(true);
-    await gallery(app, page, 'locks-read-only');
+    await captureScreenshotVariants(app, page, 'locks-read-only');
     await page.getByRole('button', { name: 'Allow writes…' }).click();
     await page.getByRole('alertdialog').getByRole('button', { name: 'Allow writes' }).click();
     await page.getByRole('button', { name: 'Break the lock…' }).click();
     await page.getByRole('dialog', { name: 'Take billing away from worker-4?' }).getByRole('textbox').fill('billing');
-    await gallery(app, page, 'locks-break');
+    await captureScreenshotVariants(app, page, 'locks-break');
     await page.keyboard.press('Enter');
     await page.getByRole('row', { name: /billing.*worker-9/ }).waitFor();
     await page.getByRole('button', { name: /^Writable until/ }).click();

@@ -1,203 +1,205 @@
-/** The main job on a real ensemble: connect, look, edit, see others' changes, and see a leader fall. */
+/**
+ * Tests the main workflow on a real ensemble: connect, browse, edit, see other clients' changes, and lose the leader.
+ */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheEnsemble } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
-import { describeWith } from '../support/requirements.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { startApp, type WebApp } from './support/app.ts';
-import { closePages, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { startWebApp, type WebAppProcess } from './support/app.ts';
+import { closeAppPages, openAppPage, captureScreenshot, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
 import {
-  edited,
-  editor,
+  getEditedBadge,
+  getValueEditor,
   eventually,
-  expand,
-  fillConnection,
-  goTo,
-  isConnected,
-  node,
-  panel,
-  paste,
-  row,
-  save,
-  saveButton,
-  serverRow,
-  sessionShown,
-  statusLine,
-  waitForText,
+  expandTreeRow,
+  fillConnectionDialog,
+  navigateToNode,
+  waitUntilConnected,
+  getNodeView,
+  openBottomPanel,
+  pasteIntoEditor,
+  getTreeRow,
+  saveNodeValue,
+  getSaveButton,
+  getClusterServerRow,
+  readDisplayedSessionId,
+  getStatusLine,
+  waitForEditorText,
 } from './support/workbench.ts';
 
-describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main job on three Apache servers', () => {
-  let ensemble: ServersHandle;
-  let other: KazooClient;
-  let app: WebApp;
-  let open: OpenPage;
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main job on three Apache servers', () => {
+  let ensemble: ServerGroupHandle;
+  let otherClient: KazooClient;
+  let app: WebAppProcess;
+  let opened: AppPage;
 
-  shotWhenFailed(() => open?.page);
+  captureScreenshotOnFailure(() => opened?.page);
   beforeAll(async () => {
-    [ensemble, app] = await Promise.all([startApacheEnsemble({ servers: 3 }), startApp(null)]);
-    other = await startKazoo(ensemble.connectString);
-    await other.create('/a', '');
-    await other.create('/a/b', '{"limit": 10, "on": true}');
-    await other.create('/a/c', 'plain');
-    open = await openPage(app.url);
+    [ensemble, app] = await Promise.all([startApacheEnsemble({ servers: 3 }), startWebApp(null)]);
+    otherClient = await startKazoo(ensemble.connectString);
+    await otherClient.create('/a', '');
+    await otherClient.create('/a/b', '{"limit": 10, "on": true}');
+    await otherClient.create('/a/c', 'plain');
+    opened = await openAppPage(app.url);
   });
   afterAll(async () => {
-    await closePages();
-    await other?.close();
+    await closeAppPages();
+    await otherClient?.close();
     await app?.stop();
     await ensemble?.stopAll();
   });
 
-  test('a connect string is typed, tested layer by layer, saved and opened', async () => {
-    const { page } = open;
-    const dialog = await fillConnection(page, { name: 'orders', connectString: ensemble.connectString });
+  test('tests a connect string step by step, then saves and opens it', async () => {
+    const { page } = opened;
+    const dialog = await fillConnectionDialog(page, { name: 'orders', connectString: ensemble.connectString });
     await dialog.getByRole('button', { name: 'Test' }).click();
     await dialog.getByText('Everything works.').waitFor();
     const steps = await dialog.getByRole('region', { name: 'Test' }).getByRole('listitem').allTextContents();
-    // Of several servers each that can be reached takes one line; then one of them is tried to the end.
+    // The test shows one line for each reachable server, and then runs the remaining steps on one of them.
     expect(steps.filter((step) => /^127\.0\.0\.1:\d+can be reached/.test(step))).toHaveLength(3);
     expect(
       steps.slice(3).map((step) => /^(Open a session|Authenticate|Read the root).*(?:passed|skipped)/.exec(step)?.[1]),
     ).toEqual(['Open a session', 'Authenticate', 'Read the root']);
-    await shot(page, 'connection-dialog-tested');
+    await captureScreenshot(page, 'connection-dialog-tested');
     await dialog.getByRole('button', { name: 'Save and open' }).click();
     await page.getByRole('tab', { name: 'orders', selected: true }).waitFor();
-    await isConnected(page);
+    await waitUntilConnected(page);
   });
 
-  test('a node opens from the tree and from the path bar', async () => {
-    const { page } = open;
-    await expand(page, '/a');
-    await row(page, '/a/b').click();
-    await waitForText(page, '/a/b', '"limit"');
-    await goTo(page, '/a/c');
-    await waitForText(page, '/a/c', 'plain');
-    await goTo(page, '/a/b');
-    await waitForText(page, '/a/b', '"limit"');
-    expect(await row(page, '/a/b').getAttribute('aria-selected')).toBe('true');
+  test('opens a znode from the tree and from the path bar', async () => {
+    const { page } = opened;
+    await expandTreeRow(page, '/a');
+    await getTreeRow(page, '/a/b').click();
+    await waitForEditorText(page, '/a/b', '"limit"');
+    await navigateToNode(page, '/a/c');
+    await waitForEditorText(page, '/a/c', 'plain');
+    await navigateToNode(page, '/a/b');
+    await waitForEditorText(page, '/a/b', '"limit"');
+    expect(await getTreeRow(page, '/a/b').getAttribute('aria-selected')).toBe('true');
   });
 
-  test('JSON is edited and saved', async () => {
-    const { page } = open;
-    // Formatted to be read, the value is not edited.
-    await node(page, '/a/b').getByRole('radio', { name: 'Formatted' }).click();
-    await waitForText(page, '/a/b', /\n {2}"limit": 10/);
-    expect(await edited(page, '/a/b').count()).toBe(0);
-    // Edited there, it stays on its one line.
+  test('edits and saves JSON', async () => {
+    const { page } = opened;
+    // Showing the value formatted does not mark it as edited.
+    await getNodeView(page, '/a/b').getByRole('radio', { name: 'Formatted' }).click();
+    await waitForEditorText(page, '/a/b', /\n {2}"limit": 10/);
+    expect(await getEditedBadge(page, '/a/b').count()).toBe(0);
+    // An edit in the formatted view keeps the stored value on one line.
     await page.getByRole('textbox', { name: 'Data of /a/b, formatted' }).focus();
     for (const key of ['Control+Home', 'ArrowDown', 'End', 'Enter']) await page.keyboard.press(key);
     await page.keyboard.type('"new": 1,');
-    await node(page, '/a/b').getByRole('radio', { name: 'As stored' }).click();
-    await waitForText(page, '/a/b', '{"limit": 10, "new": 1, "on": true}');
-    await node(page, '/a/b').getByRole('button', { name: 'Change the value, or take it from a file' }).click();
+    await getNodeView(page, '/a/b').getByRole('radio', { name: 'As stored' }).click();
+    await waitForEditorText(page, '/a/b', '{"limit": 10, "new": 1, "on": true}');
+    await getNodeView(page, '/a/b').getByRole('button', { name: 'Change the value, or take it from a file' }).click();
     await page.getByRole('menuitem', { name: 'Lay out the value itself' }).click();
-    await waitForText(page, '/a/b', /\n {2}"limit": 10/);
-    await editor(page, '/a/b').focus();
+    await waitForEditorText(page, '/a/b', /\n {2}"limit": 10/);
+    await getValueEditor(page, '/a/b').focus();
     await page.keyboard.press('Control+Home');
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('End');
     await page.keyboard.press('ArrowLeft');
     await page.keyboard.type('0');
-    await waitForText(page, '/a/b', '"limit": 100,');
-    await shot(page, 'node-json-edited');
-    await save(page, '/a/b');
-    const { data, stat } = await other.get('/a/b');
+    await waitForEditorText(page, '/a/b', '"limit": 100,');
+    await captureScreenshot(page, 'node-json-edited');
+    await saveNodeValue(page, '/a/b');
+    const { data, stat } = await otherClient.get('/a/b');
     expect(JSON.parse(data.toString('utf8'))).toEqual({ limit: 100, new: 1, on: true });
     expect(stat.version).toBe(1);
   });
 
-  test('what another client writes arrives by itself', async () => {
-    const { page } = open;
-    await other.set('/a/b', '{"limit": 777}');
-    await waitForText(page, '/a/b', '777');
-    expect(await node(page, '/a/b').textContent()).toContain('Version 2');
-    await other.create('/a/newcomer', 'x');
-    await row(page, '/a/newcomer').waitFor();
-    await other.delete('/a/newcomer');
-    await row(page, '/a/newcomer').waitFor({ state: 'detached' });
+  test('shows another client\'s changes without a refresh', async () => {
+    const { page } = opened;
+    await otherClient.set('/a/b', '{"limit": 777}');
+    await waitForEditorText(page, '/a/b', '777');
+    expect(await getNodeView(page, '/a/b').textContent()).toContain('Version 2');
+    await otherClient.create('/a/newcomer', 'x');
+    await getTreeRow(page, '/a/newcomer').waitFor();
+    await otherClient.delete('/a/newcomer');
+    await getTreeRow(page, '/a/newcomer').waitFor({ state: 'detached' });
   });
 
-  test('the leader is killed: the roles change, the session stays, writing goes on', async () => {
-    const { page } = open;
-    await panel(page, 'Cluster');
+  test('shows the new roles, keeps the session and accepts writes after the leader is killed', async () => {
+    const { page } = opened;
+    await openBottomPanel(page, 'Cluster');
     const leader = await ensemble.leader();
-    const roleOf = async (server: ServerHandle): Promise<string> =>
-      (await serverRow(page, server.connectString).textContent()) ?? '';
+    const readRowText = async (server: ServerHandle): Promise<string> =>
+      (await getClusterServerRow(page, server.connectString).textContent()) ?? '';
     await eventually(async () => {
-      expect(await roleOf(leader)).toMatch(/leader/);
-      const rest = ensemble.servers.filter(({ id }) => id !== leader.id);
-      for (const server of rest) expect(await roleOf(server)).toMatch(/follower/);
+      expect(await readRowText(leader)).toMatch(/leader/);
+      const followers = ensemble.servers.filter(({ id }) => id !== leader.id);
+      for (const server of followers) expect(await readRowText(server)).toMatch(/follower/);
     });
-    await shot(page, 'cluster-three');
-    const session = await sessionShown(page);
+    await captureScreenshot(page, 'cluster-three');
+    const session = await readDisplayedSessionId(page);
     expect(session).toMatch(/^0x[0-9a-f]+$/);
 
     await leader.kill();
-    const next = await ensemble.leader();
+    const newLeader = await ensemble.leader();
     await eventually(async () => {
-      expect(await roleOf(next)).toMatch(/leader/);
-      expect(await roleOf(leader)).toMatch(/down/);
+      expect(await readRowText(newLeader)).toMatch(/leader/);
+      expect(await readRowText(leader)).toMatch(/down/);
       expect(await page.getByRole('region', { name: 'Panel' }).textContent()).toContain('2 of 3 up');
     }, 30_000);
-    await isConnected(page);
-    expect(await sessionShown(page)).toBe(session);
-    expect(await statusLine(page).textContent()).not.toContain(leader.connectString);
-    await shot(page, 'cluster-leader-killed');
+    await waitUntilConnected(page);
+    expect(await readDisplayedSessionId(page)).toBe(session);
+    expect(await getStatusLine(page).textContent()).not.toContain(leader.connectString);
+    await captureScreenshot(page, 'cluster-leader-killed');
 
-    await paste(page, '/a/b', '{"after": "the election"}');
-    // A write that falls into the election is refused, honestly, and stays an edit: then it is saved again.
+    await pasteIntoEditor(page, '/a/b', '{"after": "the election"}');
+    // A write during the election fails and the edit stays unsaved, so retry the save.
     await eventually(async () => {
-      if (await saveButton(page, '/a/b').isEnabled()) await saveButton(page, '/a/b').click();
-      await edited(page, '/a/b').waitFor({ state: 'detached', timeout: 3_000 });
+      if (await getSaveButton(page, '/a/b').isEnabled()) await getSaveButton(page, '/a/b').click();
+      await getEditedBadge(page, '/a/b').waitFor({ state: 'detached', timeout: 3_000 });
     }, 30_000);
-    // Our witness may still be looking for a server.
-    const written = await eventually(async () => other.get('/a/b'), 30_000);
+    // The kazoo client may still be reconnecting.
+    const written = await eventually(async () => otherClient.get('/a/b'), 30_000);
     expect(written.data.toString('utf8')).toBe('{"after": "the election"}');
-    expect(open.complaints).toEqual([]);
+    expect(opened.complaints).toEqual([]);
   });
 
-  test('with the cluster panel closed, servers that end and come back are told in the tab, the status line and on the start page, and heard once', async () => {
-    const { page } = open;
-    await panel(page, 'Feed');
-    const news = page.locator('[data-health-news]');
-    await news.getByText('orders: 2 of 3 up: one more failure stops it').waitFor({ state: 'attached' });
-    const heard: string[] = [];
-    await page.exposeFunction('hear', (text: string) => heard.push(text));
-    await news.evaluate((element) => {
+  test('with the cluster panel closed, shows server failures in the tab, status line and start page, and announces each once', async () => {
+    const { page } = opened;
+    await openBottomPanel(page, 'Feed');
+    const liveRegion = page.locator('[data-health-news]');
+    await liveRegion.getByText('orders: 2 of 3 up: one more failure stops it').waitFor({ state: 'attached' });
+    const announcements: string[] = [];
+    await page.exposeFunction('hear', (text: string) => announcements.push(text));
+    await liveRegion.evaluate((element) => {
       new MutationObserver(() =>
         (window as unknown as { hear(text: string | null): void }).hear(element.textContent),
       ).observe(element, { childList: true, characterData: true, subtree: true });
     });
     const tab = page.getByRole('tab', { name: 'orders' });
     await tab.getByText('2 of 3 up').waitFor();
-    await statusLine(page).getByText('2 of 3 up: one more failure stops it').waitFor();
+    await getStatusLine(page).getByText('2 of 3 up: one more failure stops it').waitFor();
     const dead = ensemble.servers.find(({ running }) => !running) as ServerHandle;
     await dead.start();
     await tab.getByText('3 of 3 up').waitFor({ timeout: 30_000 });
-    await statusLine(page).getByText('3 of 3 up', { exact: true }).waitFor();
-    await eventually(() => expect(heard).toEqual(['orders: 3 of 3 up']));
+    await getStatusLine(page).getByText('3 of 3 up', { exact: true }).waitFor();
+    await eventually(() => expect(announcements).toEqual(['orders: 3 of 3 up']));
     await Promise.all(ensemble.servers.slice(1).map((server) => server.kill()));
     await tab.getByText('no majority').waitFor({ timeout: 30_000 });
-    await statusLine(page).getByText('1 of 3 up: no majority, nothing can be written').waitFor();
+    await getStatusLine(page).getByText('1 of 3 up: no majority, nothing can be written').waitFor();
     await page.getByRole('alert').getByText('1 of 3 up: no majority, nothing can be written').waitFor();
-    // The last server may be asked before it has missed the others.
-    const between = 'orders: It serves, but only 1 of 3 can be reached from here';
+    // The app may poll the last server before that server notices that the others are gone.
+    const transientAnnouncement = 'orders: It serves, but only 1 of 3 can be reached from here';
     await eventually(() =>
-      expect(heard.filter((text, at) => at !== 1 || text !== between)).toEqual([
+      expect(announcements.filter((text, index) => index !== 1 || text !== transientAnnouncement)).toEqual([
         'orders: 3 of 3 up',
         'orders: 1 of 3 up: no majority, nothing can be written',
       ]),
     );
     expect(await page.title()).toMatch(/^⚠ no majority · /);
-    await shot(page, 'no-majority');
+    await captureScreenshot(page, 'no-majority');
     await page.getByRole('button', { name: 'Start page' }).click();
     await page
       .getByRole('row', { name: 'orders' })
       .getByText('1 of 3 up: no majority, nothing can be written')
       .waitFor();
-    await shot(page, 'no-majority-start');
-    expect(open.complaints).toEqual([]);
+    await captureScreenshot(page, 'no-majority-start');
+    expect(opened.complaints).toEqual([]);
   });
 });

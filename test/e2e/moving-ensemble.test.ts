@@ -1,62 +1,62 @@
 /**
- * An ensemble as containers have it: its servers know each other by names that this machine does not, it gets other
- * servers, and it loses its quorum. What the app says of it, and the ways that it offers.
+ * Tests the app's messages and fixes for an ensemble in containers: its host names do not resolve on this machine, its
+ * membership changes, and it loses its quorum.
  */
 
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Profile } from '../../src/app/contract/connections.ts';
-import { prepareReconfigurable, reconfig, type Reconfigurable } from '../support/reconfigurable.ts';
-import { describeWith } from '../support/requirements.ts';
+import type { ConnectionProfile } from '../../src/app/contract/connections.ts';
+import { prepareReconfigurableEnsemble, reconfigureWithKazoo, type ReconfigurableEnsemble } from '../support/reconfigurable.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { startApp, type WebApp } from './support/app.ts';
-import { gallery, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
-import { eventually, isConnected, panel, toast } from './support/workbench.ts';
+import { startWebApp, type WebAppProcess } from './support/app.ts';
+import { captureScreenshotVariants, openAppPage, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
+import { eventually, waitUntilConnected, openBottomPanel, getToast } from './support/workbench.ts';
 
-/** Never to be found, wherever the test runs (RFC 2606). */
+/** Returns a host name that never resolves (RFC 2606). */
 const nameOf = (id: number): string => `zk-${id}.invalid`;
 
-describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemble of containers', () => {
-  let group: Reconfigurable;
-  let app: WebApp;
-  let open: OpenPage;
-  /** The server that the app is on, and the other one, after one has left. */
-  let left: [here: number, other: number] = [1, 2];
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemble of containers', () => {
+  let ensemble: ReconfigurableEnsemble;
+  let app: WebAppProcess;
+  let opened: AppPage;
+  /** The ids of the two servers that remain after the reconfig. The app is connected to the first. */
+  let remainingIds: [here: number, other: number] = [1, 2];
 
   beforeAll(async () => {
-    group = await prepareReconfigurable({
+    ensemble = await prepareReconfigurableEnsemble({
       kinds: ['apache', 'apache', 'apache'],
       members: 3,
       nameOf,
       jvm: ['-Dreadonlymode.enabled=true'],
       config: { localSessionsEnabled: 'true', localSessionsUpgradingEnabled: 'true' },
     });
-    await Promise.all(group.servers.map((server) => server.start()));
-    app = await startApp(connectString(1, 2, 3), { name: 'orders', canBeReadOnly: true });
-    open = await openPage(app.url, { height: 900 });
+    await Promise.all(ensemble.servers.map((server) => server.start()));
+    app = await startWebApp(connectString(1, 2, 3), { name: 'orders', canBeReadOnly: true });
+    opened = await openAppPage(app.url, { height: 900 });
   }, 120_000);
   afterAll(async () => {
-    await open?.close();
+    await opened?.close();
     await app?.stop();
-    await group?.[Symbol.asyncDispose]();
+    await ensemble?.[Symbol.asyncDispose]();
   });
-  shotWhenFailed(() => open.page);
+  captureScreenshotOnFailure(() => opened.page);
 
-  const server = (id: number): ServerHandle => group.servers[id - 1] as ServerHandle;
+  const server = (id: number): ServerHandle => ensemble.servers[id - 1] as ServerHandle;
   const connectString = (...ids: number[]): string => ids.map((id) => server(id).connectString).join();
-  const saved = async (): Promise<Profile> => (await (await app.api()).call('profiles.list', {}))[0] as Profile;
-  const news = (page: Page, text: string | RegExp) =>
+  const readSavedProfile = async (): Promise<ConnectionProfile> => (await (await app.api()).call('profiles.list', {}))[0] as ConnectionProfile;
+  const panelNotice = (page: Page, text: string | RegExp) =>
     page.getByRole('region', { name: 'Panel' }).getByRole('status').filter({ hasText: text });
 
-  test('names that lead nowhere from here are told once, and get addresses in the settings', async () => {
-    const { page } = open;
-    await isConnected(page);
-    const note = toast(page, 'names that this machine does not know');
-    await note.waitFor();
-    await panel(page, 'Cluster');
-    await news(page, 'zk-1.invalid, zk-2.invalid, zk-3.invalid').waitFor();
-    await gallery(app, page, 'ensemble-unknown-names');
-    await news(page, 'zk-1.invalid').getByRole('button', { name: 'Enter the addresses…' }).click();
+  test('reports unresolvable host names once, and lets the user map them to addresses', async () => {
+    const { page } = opened;
+    await waitUntilConnected(page);
+    const warningToast = getToast(page, 'names that this machine does not know');
+    await warningToast.waitFor();
+    await openBottomPanel(page, 'Cluster');
+    await panelNotice(page, 'zk-1.invalid, zk-2.invalid, zk-3.invalid').waitFor();
+    await captureScreenshotVariants(app, page, 'ensemble-unknown-names');
+    await panelNotice(page, 'zk-1.invalid').getByRole('button', { name: 'Enter the addresses…' }).click();
 
     const dialog = page.getByRole('dialog', { name: 'Edit connection' });
     const field = dialog.getByLabel('Addresses of servers');
@@ -64,55 +64,58 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemble of contain
       expect(await field.evaluate((element) => element === document.activeElement)).toBe(true),
     );
     expect(await field.inputValue()).toBe([1, 2, 3].map((id) => `${nameOf(id)} = 127.0.0.1`).join('\n'));
-    await gallery(app, page, 'ensemble-addresses');
+    await captureScreenshotVariants(app, page, 'ensemble-addresses');
     await dialog.getByRole('button', { name: 'Save and open' }).click();
     await dialog.waitFor({ state: 'detached' });
-    await isConnected(page);
-    expect((await saved()).access.addresses).toEqual(
+    await waitUntilConnected(page);
+    expect((await readSavedProfile()).access.addresses).toEqual(
       [1, 2, 3].map((id) => ({ name: nameOf(id), address: '127.0.0.1' })),
     );
-    await news(page, 'zk-1.invalid').waitFor({ state: 'detached' });
-    await note.waitFor({ state: 'detached' });
+    await panelNotice(page, 'zk-1.invalid').waitFor({ state: 'detached' });
+    await warningToast.waitFor({ state: 'detached' });
   });
 
-  /** The ids of the server that the app is on, and of the others; the leader first among these, if it is not that one. */
-  async function places(): Promise<[here: number, other: number, spare: number]> {
+  /**
+   * Returns the id of the server that the app is connected to, then the two other ids. The last one is never the
+   * leader.
+   */
+  async function getServerIds(): Promise<[here: number, other: number, spare: number]> {
     const [state] = await (await app.api()).call('connections.list', {});
-    const here = group.servers.find(({ connectString: address }) => address === state?.server)?.id as number;
-    const others = group.servers.filter(({ id }) => id !== here);
+    const currentId = ensemble.servers.find(({ connectString: address }) => address === state?.server)?.id as number;
+    const others = ensemble.servers.filter(({ id }) => id !== currentId);
     const modes = await Promise.all(others.map((one) => one.mode()));
-    const [other, spare] = (modes[1] === 'leader' ? others.reverse() : others).map(({ id }) => id) as [number, number];
-    return [here, other, spare];
+    const [otherId, spareId] = (modes[1] === 'leader' ? others.reverse() : others).map(({ id }) => id) as [number, number];
+    return [currentId, otherId, spareId];
   }
 
-  test('one that left is told, and one click saves the servers as they are', async () => {
-    const { page } = open;
-    const [here, other, spare] = await places();
-    await reconfig(server(here), '', String(spare));
-    const told = news(page, `Gone: ${connectString(spare)}`);
-    await told.waitFor();
-    await gallery(app, page, 'ensemble-other-servers');
-    await told.getByRole('button', { name: 'Take over into the connection' }).click();
-    await told.waitFor({ state: 'detached' });
-    expect((await saved()).connectString).toBe(connectString(...[here, other].sort()));
-    await isConnected(page);
-    await server(spare).kill();
-    left = [here, other];
+  test('reports a removed server, and updates the saved connection with one click', async () => {
+    const { page } = opened;
+    const [currentId, otherId, spareId] = await getServerIds();
+    await reconfigureWithKazoo(server(currentId), '', String(spareId));
+    const notice = panelNotice(page, `Gone: ${connectString(spareId)}`);
+    await notice.waitFor();
+    await captureScreenshotVariants(app, page, 'ensemble-other-servers');
+    await notice.getByRole('button', { name: 'Take over into the connection' }).click();
+    await notice.waitFor({ state: 'detached' });
+    expect((await readSavedProfile()).connectString).toBe(connectString(...[currentId, otherId].sort()));
+    await waitUntilConnected(page);
+    await server(spareId).kill();
+    remainingIds = [currentId, otherId];
   });
 
-  test('without a quorum it can be read, and written again as soon as there is one', async () => {
-    const { page } = open;
-    const [here, other] = left;
-    await server(other).kill();
-    await eventually(async () => expect(await server(here).mode()).toBe('read-only'));
-    // Sessions are a server's own where one without a quorum gives any, and it forgets them when it loses the quorum: the
-    // app gets a new one by itself.
+  test('is read-only without a quorum, and accepts writes again when the quorum returns', async () => {
+    const { page } = opened;
+    const [currentId, otherId] = remainingIds;
+    await server(otherId).kill();
+    await eventually(async () => expect(await server(currentId).mode()).toBe('read-only'));
+    // A server without a quorum has only local sessions, and it drops them when it loses the quorum. The app opens a
+    // new session automatically.
     await page.getByRole('alert').filter({ hasText: 'This server has lost its quorum' }).waitFor();
     await page.getByRole('treeitem', { name: 'zookeeper' }).waitFor();
-    await gallery(app, page, 'ensemble-read-only');
-    await server(other).start();
-    await toast(page, 'orders: the ensemble takes writes again.').waitFor({ timeout: 40_000 });
-    await isConnected(page);
-    await gallery(app, page, 'ensemble-writes-again');
+    await captureScreenshotVariants(app, page, 'ensemble-read-only');
+    await server(otherId).start();
+    await getToast(page, 'orders: the ensemble takes writes again.').waitFor({ timeout: 40_000 });
+    await waitUntilConnected(page);
+    await captureScreenshotVariants(app, page, 'ensemble-writes-again');
   }, 90_000);
 });

@@ -1,38 +1,41 @@
-/** An export opened like an ensemble, in the browser: its tree and nodes, what it does not offer, and the way back to an ensemble. */
+/**
+ * Tests browsing an export file like an ensemble: its tree and znodes, the disabled actions, and copying to an
+ * ensemble.
+ */
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { describeWith } from '../support/requirements.ts';
-import { faintTexts, axeFindings } from './support/accessible.ts';
-import { startApp, type WebApp } from './support/app.ts';
-import { closePages, gallery, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { findLowContrastTexts, findAxeViolations } from './support/accessible.ts';
+import { startWebApp, type WebAppProcess } from './support/app.ts';
+import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
 import {
-  choose,
+  selectDropdownOption,
   eventually,
-  expand,
-  goTo,
-  isConnected,
-  jobDone,
-  node,
-  part,
-  row,
-  rowMenu,
-  waitForText,
+  expandTreeRow,
+  navigateToNode,
+  waitUntilConnected,
+  waitForJobAndOpenDetail,
+  getNodeView,
+  selectNodeTab,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  waitForEditorText,
 } from './support/workbench.ts';
 
-describeWith(['chromium'], 'an opened file', () => {
-  let app: WebApp;
-  let open: OpenPage;
+describeWithPrerequisites(['chromium'], 'an opened file', () => {
+  let app: WebAppProcess;
+  let opened: AppPage;
   let file: string;
 
-  shotWhenFailed(() => open?.page);
+  captureScreenshotOnFailure(() => opened?.page);
   beforeAll(async () => {
-    app = await startApp(null);
-    open = await openPage(app.url);
-    await isConnected(open.page);
+    app = await startWebApp(null);
+    opened = await openAppPage(app.url);
+    await waitUntilConnected(opened.page);
     file = join(app.home, 'sample.jsonl.gz');
     const api = await app.api();
     const [state] = await api.call('connections.list', {});
@@ -71,7 +74,7 @@ describeWith(['chromium'], 'an opened file', () => {
     );
   });
   afterAll(async () => {
-    await closePages();
+    await closeAppPages();
     await app?.stop();
   });
 
@@ -84,8 +87,8 @@ describeWith(['chromium'], 'an opened file', () => {
     return dialog;
   }
 
-  test('damage is told with its line', async () => {
-    const { page } = open;
+  test('reports the line number if the file is corrupt', async () => {
+    const { page } = opened;
     const damaged = join(app.home, 'damaged.jsonl');
     writeFileSync(
       damaged,
@@ -93,61 +96,61 @@ describeWith(['chromium'], 'an opened file', () => {
     );
     const dialog = await openFile(page, damaged);
     await dialog.getByText(/line \d+: no JSON object/).waitFor();
-    await gallery(app, page, 'file-damaged');
+    await captureScreenshotVariants(app, page, 'file-damaged');
     await dialog.getByRole('button', { name: 'Cancel' }).click();
   });
 
-  test('shows its tree and its nodes, and offers nothing that a file cannot do', async () => {
-    const { page } = open;
+  test('shows its tree and znodes, and offers no action that needs a server', async () => {
+    const { page } = opened;
     await openFile(page, file);
     await page.getByRole('tab', { name: 'sample.jsonl.gz', selected: true }).waitFor();
     await page.getByText('A file cannot be edited or watched.').waitFor();
-    await expand(page, '/greeting');
-    await row(page, '/greeting/child').waitFor();
-    await goTo(page, '/greeting');
-    await waitForText(page, '/greeting', '"hello": "file"');
+    await expandTreeRow(page, '/greeting');
+    await getTreeRow(page, '/greeting/child').waitFor();
+    await navigateToNode(page, '/greeting');
+    await waitForEditorText(page, '/greeting', '"hello": "file"');
     expect(await page.getByText(/Too large/).count()).toBe(0);
-    const parts = page.getByRole('tablist', { name: 'Parts of the node' }).getByRole('tab');
-    expect(await parts.allTextContents()).toEqual(['Children1', 'Data', 'Stat', 'ACL']);
-    await gallery(app, page, 'file-node');
-    expect(await faintTexts(page)).toEqual([]);
-    expect(await axeFindings(page)).toEqual([]);
-    await part(page, 'Stat');
-    await node(page, '/greeting').getByText('czxid', { exact: true }).waitFor();
-    await part(page, 'ACL');
-    await node(page, '/greeting').getByText('anyone').first().waitFor();
-    await gallery(app, page, 'file-acl');
-    await row(page, '/greeting').click({ button: 'right' });
+    const tabs = page.getByRole('tablist', { name: 'Parts of the node' }).getByRole('tab');
+    expect(await tabs.allTextContents()).toEqual(['Children1', 'Data', 'Stat', 'ACL']);
+    await captureScreenshotVariants(app, page, 'file-node');
+    expect(await findLowContrastTexts(page)).toEqual([]);
+    expect(await findAxeViolations(page)).toEqual([]);
+    await selectNodeTab(page, 'Stat');
+    await getNodeView(page, '/greeting').getByText('czxid', { exact: true }).waitFor();
+    await selectNodeTab(page, 'ACL');
+    await getNodeView(page, '/greeting').getByText('anyone').first().waitFor();
+    await captureScreenshotVariants(app, page, 'file-acl');
+    await getTreeRow(page, '/greeting').click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Copy to…' }).waitFor();
     expect(await page.getByRole('menuitem', { name: /Delete|Watch|Create|Import|Export|Move/ }).count()).toBe(0);
     await page.keyboard.press('Escape');
     await page.getByRole('textbox', { name: /^Filter/ }).fill('greet');
-    await row(page, '/greeting').waitFor();
+    await getTreeRow(page, '/greeting').waitFor();
     await page.getByRole('textbox', { name: /^Filter/ }).fill('');
-    expect(open.complaints).toEqual([]);
+    expect(opened.complaints).toEqual([]);
   });
 
-  test('a part of it is copied to an ensemble, after a preview', async () => {
-    const { page } = open;
-    await rowMenu(page, '/greeting', 'Copy to…');
-    const copying = page.getByRole('dialog', { name: 'Copy greeting' });
-    await choose(copying, 'Connection', 'Local ensemble');
-    await copying.getByRole('combobox', { name: 'Path' }).fill('/from-file');
-    await gallery(app, page, 'file-copy');
-    await copying.getByRole('button', { name: 'Preview' }).click();
-    await copying.getByRole('button', { name: 'Copy 2 nodes' }).click();
-    // What comes out of a file is an import.
-    await jobDone(page, 'Import');
+  test('copies a subtree to an ensemble after a preview', async () => {
+    const { page } = opened;
+    await clickTreeRowMenuItem(page, '/greeting', 'Copy to…');
+    const copyDialog = page.getByRole('dialog', { name: 'Copy greeting' });
+    await selectDropdownOption(copyDialog, 'Connection', 'Local ensemble');
+    await copyDialog.getByRole('combobox', { name: 'Path' }).fill('/from-file');
+    await captureScreenshotVariants(app, page, 'file-copy');
+    await copyDialog.getByRole('button', { name: 'Preview' }).click();
+    await copyDialog.getByRole('button', { name: 'Copy 2 nodes' }).click();
+    // A copy from a file runs as an import job.
+    await waitForJobAndOpenDetail(page, 'Import');
     await page.getByRole('tab', { name: 'Local ensemble' }).click();
-    await row(page, '/from-file').waitFor();
+    await getTreeRow(page, '/from-file').waitFor();
   });
 
-  test('is closed like a connection, and stays closed', async () => {
-    const { page } = open;
+  test('closes like a connection, and stays closed after a reload', async () => {
+    const { page } = opened;
     await page.getByTitle('Close sample.jsonl.gz').click();
     await page.getByRole('tab', { name: 'sample.jsonl.gz' }).waitFor({ state: 'detached' });
     await page.reload();
-    await isConnected(page);
+    await waitUntilConnected(page);
     expect(await page.getByRole('tab', { name: 'sample.jsonl.gz' }).count()).toBe(0);
   });
 });

@@ -1,34 +1,34 @@
-/** Somebody who wants to know what a lock does takes one, lets a second client wait for it, and crashes. */
+/** Tests the playground: the user acquires a lock, lets a second client wait for it, and simulates a crash. */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
-import { describeWith } from '../support/requirements.ts';
-import { axeFindings, faintTexts } from './support/accessible.ts';
-import { startApp, type WebApp } from './support/app.ts';
-import { closePages, gallery, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
-import { isConnected } from './support/workbench.ts';
+import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { findAxeViolations, findLowContrastTexts } from './support/accessible.ts';
+import { startWebApp, type WebAppProcess } from './support/app.ts';
+import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
+import { waitUntilConnected } from './support/workbench.ts';
 
-describeWith(['chromium'], 'trying a lock', () => {
-  let servers: ServersHandle;
-  let app: WebApp;
-  let open: OpenPage;
+describeWithPrerequisites(['chromium'], 'trying a lock', () => {
+  let servers: ServerGroupHandle;
+  let app: WebAppProcess;
+  let opened: AppPage;
 
-  shotWhenFailed(() => open?.page);
+  captureScreenshotOnFailure(() => opened?.page);
   beforeAll(async () => {
-    // A crashed client is given up soon, and not before it was looked at.
+    // The crashed client's session must expire soon, but not before the test has checked the waiting state.
     servers = await startEmbeddedStandalone({ config: { maxSessionTimeout: '4000' } });
-    app = await startApp(servers.connectString);
-    open = await openPage(app.url, { width: 1280, height: 720 });
+    app = await startWebApp(servers.connectString);
+    opened = await openAppPage(app.url, { width: 1280, height: 720 });
   });
   afterAll(async () => {
-    await closePages();
+    await closeAppPages();
     await app?.stop();
     await servers?.stopAll();
   });
 
-  test('the second client waits, and has the lock when the session of the crashed one has ended; the view Locks shows it', async () => {
-    const { page } = open;
-    await isConnected(page);
+  test('passes the lock to the waiting client when the crashed holder\'s session expires, as the Locks view shows', async () => {
+    const { page } = opened;
+    await waitUntilConnected(page);
     await page.keyboard.press('Control+Shift+P');
     await page.keyboard.type('Show who holds locks');
     await page.keyboard.press('Enter');
@@ -40,9 +40,9 @@ describeWith(['chromium'], 'trying a lock', () => {
     await second.getByRole('button', { name: 'Take the lock' }).click();
     await second.getByText(/1 client comes first$/).waitFor();
     await page.getByRole('heading', { name: '1 lock held, 1 client waits' }).waitFor();
-    await gallery(app, page, 'practice');
-    expect(await faintTexts(page)).toEqual([]);
-    expect(await axeFindings(page)).toEqual([]);
+    await captureScreenshotVariants(app, page, 'practice');
+    expect(await findLowContrastTexts(page)).toEqual([]);
+    expect(await findAxeViolations(page)).toEqual([]);
 
     await you.getByRole('button', { name: 'Crash' }).click();
     await you.getByText(/^Crashed\. The servers end the session/).waitFor();

@@ -1,56 +1,55 @@
 /**
- * The way to a production ensemble, as a person goes it: only port 22 of a bastion is open, the servers behind it demand
- * TLS and a login, and their certificates name the servers. From a colleague's pasted text to the tree; and of all the
- * passwords on that way, none stands where it should not.
+ * Tests connecting to a production ensemble behind an SSH bastion, where the servers require TLS and SASL and their
+ * certificates are checked by host name. It starts from pasted client settings, and checks that no password leaks.
  */
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { NETTY, pemStores, portOpens } from '../interop/tls-support.ts';
+import { NETTY_FACTORY_CONFIG, createPemStoreConfig, waitForOpenPort } from '../interop/tls-support.ts';
 import { startApacheStandalone } from '../support/apache.ts';
-import { PASSPHRASE, startBastion, type BastionServer } from '../support/bastion.ts';
-import { Authority, type Certificate } from '../support/certificates.ts';
-import { filesBelow, leaksIn, watchProcesses, type Trace } from '../support/leaks.ts';
+import { BASTION_KEY_PASSPHRASE, startBastion, type BastionServer } from '../support/bastion.ts';
+import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
+import { readFilesRecursively, findPasswordLeaks, captureProcessInfo, type CapturedOutput } from '../support/leaks.ts';
 import { freePort } from '../support/ports.ts';
-import { temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { startApp, type WebApp } from './support/app.ts';
-import { gallery, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
-import { isConnected } from './support/workbench.ts';
+import { createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { startWebApp, type WebAppProcess } from './support/app.ts';
+import { captureScreenshotVariants, openAppPage, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
+import { waitUntilConnected } from './support/workbench.ts';
 
-const NAME = 'zk-1.orders.internal';
-const ANN = 'of the orders';
-const KEY = 'of the key of alice';
-const EVE = 'of eve, typed later';
-const VAULT = 'of all the others';
+const SERVER_HOST = 'zk-1.orders.internal';
+const SASL_PASSWORD = 'of the orders';
+const CLIENT_KEY_PASSWORD = 'of the key of alice';
+const DIGEST_PASSWORD = 'of eve, typed later';
+const VAULT_PASSPHRASE = 'of all the others';
 
-describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production ensemble behind a bastion', () => {
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production ensemble behind a bastion', () => {
   let bastion: BastionServer;
-  let servers: ServersHandle;
-  let app: WebApp;
-  let open: OpenPage;
-  let authority: Authority;
-  let alice: Certificate;
-  let processes: ReturnType<typeof watchProcesses>;
-  /** What the page was sent, and from where it was loaded. */
-  const sent: Trace[] = [];
+  let servers: ServerGroupHandle;
+  let app: WebAppProcess;
+  let opened: AppPage;
+  let rootCa: TestCertificateAuthority;
+  let alice: TestCertificate;
+  let processes: ReturnType<typeof captureProcessInfo>;
+  /** The URLs that the page requested and the WebSocket frames that it received. */
+  const pageTraffic: CapturedOutput[] = [];
   let securePort = 0;
 
   beforeAll(async () => {
-    authority = new Authority('/O=Orders/CN=Orders Root CA');
-    alice = authority.issue({ subject: '/CN=alice', password: KEY });
-    const issuing = new Authority('/O=Orders/CN=Orders Issuing CA', authority);
-    const server = issuing.issue({ subject: `/CN=${NAME}`, names: `DNS:${NAME}`, days: 16 });
-    writeFileSync(server.pemFile, `\n${issuing.own.certificate}`, { flag: 'a' });
-    const jaas = join(temporaryDirectory('zooscope-jaas-'), 'jaas.conf');
-    writeFileSync(jaas, `Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann="${ANN}"; };`);
+    rootCa = new TestCertificateAuthority('/O=Orders/CN=Orders Root CA');
+    alice = rootCa.issue({ subject: '/CN=alice', password: CLIENT_KEY_PASSWORD });
+    const issuingCa = new TestCertificateAuthority('/O=Orders/CN=Orders Issuing CA', rootCa);
+    const server = issuingCa.issue({ subject: `/CN=${SERVER_HOST}`, names: `DNS:${SERVER_HOST}`, days: 16 });
+    writeFileSync(server.pemFile, `\n${issuingCa.own.certificate}`, { flag: 'a' });
+    const jaas = join(createTemporaryDirectory('zooscope-jaas-'), 'jaas.conf');
+    writeFileSync(jaas, `Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann="${SASL_PASSWORD}"; };`);
     securePort = await freePort();
     const config = {
-      ...NETTY,
-      ...pemStores(authority, server),
+      ...NETTY_FACTORY_CONFIG,
+      ...createPemStoreConfig(rootCa, server),
       secureClientPort: String(securePort),
       'ssl.clientAuth': 'none',
       'authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
@@ -62,46 +61,46 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
         jvm: [`-Djava.security.auth.login.config=${jaas}`, '-Dzookeeper.sessionRequireClientSASLAuth=true'],
       }),
     ]);
-    await portOpens('127.0.0.1', securePort);
-    bastion.host('bastion', { key: 'locked', known: 'nothing' });
+    await waitForOpenPort('127.0.0.1', securePort);
+    bastion.addHost('bastion', { key: 'locked', known: 'nothing' });
     process.env['ZOOSCOPE_SSH_CONFIG'] = bastion.configFile;
-    process.env['ZOOSCOPE_PASSPHRASE'] = VAULT;
-    processes = watchProcesses(/zooscope\.js serve/);
-    app = await startApp(null);
-    open = await openPage(app.url, { height: 900 });
-    const note = (where: string, text: string | Buffer): void => void sent.push({ where, bytes: Buffer.from(text) });
-    open.page.on('request', (request) => note('an address', request.url()));
-    open.page.on('websocket', (socket) =>
-      socket.on('framereceived', ({ payload }) => note('what the page was sent', payload)),
+    process.env['ZOOSCOPE_PASSPHRASE'] = VAULT_PASSPHRASE;
+    processes = captureProcessInfo(/zooscope\.js serve/);
+    app = await startWebApp(null);
+    opened = await openAppPage(app.url, { height: 900 });
+    const recordTraffic = (where: string, text: string | Buffer): void => void pageTraffic.push({ where, bytes: Buffer.from(text) });
+    opened.page.on('request', (request) => recordTraffic('an address', request.url()));
+    opened.page.on('websocket', (socket) =>
+      socket.on('framereceived', ({ payload }) => recordTraffic('what the page was sent', payload)),
     );
-    // With its key, which it has when it shows something.
-    await open.page.getByRole('button', { name: 'Start page' }).waitFor({ timeout: 60_000 });
-    await open.page.reload();
+    // Reload so that the WebSocket is recorded, but only after the page has rendered and therefore has its key.
+    await opened.page.getByRole('button', { name: 'Start page' }).waitFor({ timeout: 60_000 });
+    await opened.page.reload();
   }, 120_000);
   afterAll(async () => {
     delete process.env['ZOOSCOPE_SSH_CONFIG'];
     delete process.env['ZOOSCOPE_PASSPHRASE'];
-    await open?.close();
+    await opened?.close();
     await app?.stop();
     await servers?.stopAll();
     await bastion?.stop();
   });
-  shotWhenFailed(() => open.page);
+  captureScreenshotOnFailure(() => opened.page);
 
-  /** What somebody sends who has the settings of a client at hand. */
-  const message = (): string =>
+  /** Returns client properties and a JAAS section, as a colleague might send them. */
+  const formatClientSettings = (): string =>
     [
-      `zookeeper.connect=${NAME}:${securePort}`,
+      `zookeeper.connect=${SERVER_HOST}:${securePort}`,
       'zookeeper.ssl.client.enable=true',
-      `zookeeper.ssl.truststore.location=${authority.own.certificateFile}`,
+      `zookeeper.ssl.truststore.location=${rootCa.own.certificateFile}`,
       `zookeeper.ssl.keystore.location=${alice.pemFile}`,
-      `zookeeper.ssl.keystore.password=${KEY}`,
+      `zookeeper.ssl.keystore.password=${CLIENT_KEY_PASSWORD}`,
       'group.id=orders',
       '',
       'Client {',
       '  org.apache.zookeeper.server.auth.DigestLoginModule required',
       '  username="ann"',
-      `  password="${ANN}";`,
+      `  password="${SASL_PASSWORD}";`,
       '};',
     ].join('\n');
 
@@ -110,78 +109,78 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
     await page.keyboard.press('ControlOrMeta+v');
   }
 
-  test('from a pasted text to the tree', async () => {
-    const { page } = open;
+  test('connects and shows the tree from pasted client settings', async () => {
+    const { page } = opened;
     await page.getByRole('button', { name: 'Start page' }).click();
     await page.getByRole('button', { name: 'New connection' }).first().click();
     const dialog = page.getByRole('dialog', { name: 'New connection' });
     await dialog.getByText('or paste a client’s settings').waitFor();
     await dialog.getByLabel('Servers', { exact: true }).fill('');
-    await paste(page, message());
+    await paste(page, formatClientSettings());
     await dialog
       .getByText(
         /Taken from what you pasted: 1 server, TLS, trusted authorities, a certificate, the login of ann, 2 passwords/,
       )
       .waitFor();
-    expect(await dialog.getByLabel('Servers', { exact: true }).inputValue()).toBe(`${NAME}:${securePort}`);
+    expect(await dialog.getByLabel('Servers', { exact: true }).inputValue()).toBe(`${SERVER_HOST}:${securePort}`);
     await dialog.getByRole('radio', { name: 'Production' }).click();
     expect(await dialog.getByRole('checkbox', { name: 'Read-only' }).isChecked()).toBe(true);
     await dialog.getByRole('radio', { name: 'SSH' }).click();
     await dialog.getByLabel('SSH host').fill('bastion');
     await dialog.getByRole('button', { name: 'Advanced' }).click();
-    await dialog.getByLabel('Addresses of servers').fill(`${NAME} = 127.0.0.1`);
+    await dialog.getByLabel('Addresses of servers').fill(`${SERVER_HOST} = 127.0.0.1`);
     await dialog.getByRole('button', { name: 'Test', exact: true }).click();
 
     await page.getByText(bastion.fingerprint).waitFor();
-    await gallery(app, page, 'production-host-key');
+    await captureScreenshotVariants(app, page, 'production-host-key');
     await page.getByRole('button', { name: 'Trust it and connect' }).click();
-    await page.getByRole('textbox', { name: /^Passphrase of/ }).fill(PASSPHRASE);
+    await page.getByRole('textbox', { name: /^Passphrase of/ }).fill(BASTION_KEY_PASSPHRASE);
     await page.keyboard.press('Enter');
     await dialog.getByText('Everything works.').waitFor({ timeout: 30_000 });
     await dialog.getByText('signed by Orders Issuing CA').waitFor();
-    await gallery(app, page, 'production-tested');
+    await captureScreenshotVariants(app, page, 'production-tested');
     await dialog.getByRole('button', { name: 'Save and open' }).click();
-    await isConnected(page);
+    await waitUntilConnected(page);
     await page.getByRole('treeitem', { name: 'zookeeper' }).waitFor();
   });
 
-  test('mistakes on the way are named where they are made, with the way on', async () => {
-    const { page } = open;
+  test('names each misconfiguration at the step where it occurs, and offers a fix', async () => {
+    const { page } = opened;
     await page.getByRole('button', { name: 'Start page' }).click();
     await page.getByRole('row', { name: /orders/ }).click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Edit…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Edit' });
     const steps = dialog.getByRole('region', { name: 'Test' });
-    /** @returns puts it right again */
-    const tried = async (field: string, text: string, told: RegExp, name: string): Promise<() => Promise<void>> => {
+    /** @returns A function that restores the field's previous value. */
+    const testWithBadValue = async (field: string, text: string, expectedMessage: RegExp, name: string): Promise<() => Promise<void>> => {
       const input = dialog.getByLabel(field, { exact: true }).last();
       const before = await input.inputValue();
       await input.fill(text);
       await dialog.getByRole('button', { name: /^Test/ }).click();
-      await steps.getByText(told).first().waitFor();
-      await gallery(app, page, `mistake-${name}`);
+      await steps.getByText(expectedMessage).first().waitFor();
+      await captureScreenshotVariants(app, page, `mistake-${name}`);
       return () => input.fill(before);
     };
-    const changed = bastion.host('changed', { known: 'other' });
+    const changed = bastion.addHost('changed', { known: 'other' });
     await (
-      await tried('SSH host', changed, /The key of the SSH host has changed/, 'host-key')
+      await testWithBadValue('SSH host', changed, /The key of the SSH host has changed/, 'host-key')
     )();
     await (
-      await tried('Password', 'of somebody else', /password/, 'login')
+      await testWithBadValue('Password', 'of somebody else', /password/, 'login')
     )();
-    await tried(
+    await testWithBadValue(
       'Trusted authorities',
-      new Authority().own.certificateFile,
+      new TestCertificateAuthority().own.certificateFile,
       /Nobody you trust has signed it/,
       'authority',
     );
-    await dialog.getByRole('button', { name: `Accept for ${NAME}:${securePort}` }).click();
+    await dialog.getByRole('button', { name: `Accept for ${SERVER_HOST}:${securePort}` }).click();
     await dialog.getByRole('button', { name: /^Test/ }).click();
     await steps.getByText('with a certificate that you accepted').waitFor();
     await steps.getByText('It works, with a warning.').waitFor();
-    await gallery(app, page, 'mistake-accepted');
-    // Taken back, and saved with a mistake.
-    await dialog.getByRole('button', { name: `No longer accept the certificate of ${NAME}:${securePort}` }).click();
+    await captureScreenshotVariants(app, page, 'mistake-accepted');
+    // Withdraw the accepted certificate, and save the connection with the wrong CA.
+    await dialog.getByRole('button', { name: `No longer accept the certificate of ${SERVER_HOST}:${securePort}` }).click();
     await dialog.getByRole('button', { name: 'Save and open' }).click();
     const banner = page
       .getByRole('alert')
@@ -189,28 +188,28 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
       .or(page.getByRole('alert').filter({ hasText: 'is not trusted' }));
     await banner.getByRole('button', { name: 'Reopen' }).waitFor();
     expect(await banner.textContent()).not.toContain('cannot be reached');
-    await gallery(app, page, 'mistake-opened');
+    await captureScreenshotVariants(app, page, 'mistake-opened');
     await banner.getByRole('button', { name: 'Edit the connection…' }).click();
-    await dialog.getByLabel('Trusted authorities').fill(authority.own.certificateFile);
+    await dialog.getByLabel('Trusted authorities').fill(rootCa.own.certificateFile);
     await dialog.getByRole('button', { name: 'Save and open' }).click();
-    await isConnected(page);
+    await waitUntilConnected(page);
     await page.getByRole('treeitem', { name: 'zookeeper' }).waitFor();
   });
 
-  test('no password stands in a file, a log, an address, the list of processes or the page', async () => {
-    const { page } = open;
+  test('leaks no password to a file, a log, a URL, the process list or the page', async () => {
+    const { page } = opened;
     const api = await app.api();
     const [profile] = (await api.call('profiles.list', {})).filter(({ connectString }) =>
-      connectString.startsWith(NAME),
+      connectString.startsWith(SERVER_HOST),
     );
     const [connection] = (await api.call('connections.list', {})).filter(({ profileId }) => profileId === profile?.id);
     const { connectionId } = connection as { connectionId: string };
     await api.call('profiles.save', {
       ...(profile as NonNullable<typeof profile>),
       readOnly: false,
-      auth: [{ id: null, scheme: 'digest', user: 'eve', secret: EVE }],
+      auth: [{ id: null, scheme: 'digest', user: 'eve', secret: DIGEST_PASSWORD }],
     });
-    await api.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'eve', secret: EVE });
+    await api.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'eve', secret: DIGEST_PASSWORD });
     const data = new TextEncoder().encode('x');
     await api.call('node.create', {
       connectionId,
@@ -243,13 +242,13 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
       .toBe('done');
     const requests = await api.call('requests.history', { connectionId, afterSeq: 0 });
     expect(requests.length).toBeGreaterThan(3);
-    const shown = await page.evaluate(() =>
+    const pageState = await page.evaluate(() =>
       JSON.stringify([document.documentElement.outerHTML, { ...localStorage }, { ...sessionStorage }, location.href]),
     );
-    // Seen from outside, for the files are whole once it has ended.
+    // Stop the app first, because its files are complete only after it has exited.
     await app.end();
 
-    const files = filesBelow(app.home);
+    const files = readFilesRecursively(app.home);
     expect(files.map(({ where }) => where.replace(app.home, ''))).toEqual(
       expect.arrayContaining([
         expect.stringMatching(/^.secrets/),
@@ -257,21 +256,21 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
         expect.stringMatching(/^.history/),
       ]),
     );
-    const processTraces = processes.seen();
+    const processTraces = processes.stop();
     expect(processTraces.map(({ where }) => where)).toContainEqual(
       expect.stringMatching(/^the environment of \S*ssh /),
     );
-    const everything = [
+    const allTraces = [
       ...files,
-      ...sent,
+      ...pageTraffic,
       ...processTraces,
-      { where: 'the page', bytes: Buffer.from(shown) },
-      { where: 'what was printed', bytes: Buffer.from(app.printed()) },
+      { where: 'the page', bytes: Buffer.from(pageState) },
+      { where: 'what was printed', bytes: Buffer.from(app.getOutput()) },
     ];
-    // What may be known is found in each of them.
-    const known = leaksIn([NAME], everything).join('\n');
+    // As a control, the search must find the host name, which is not secret, in each of these sources.
+    const hostNameMatches = findPasswordLeaks([SERVER_HOST], allTraces).join('\n');
     for (const where of ['profiles.json', 'exports', 'what the page was sent', 'the page'])
-      expect(known).toContain(where);
-    expect(leaksIn([ANN, KEY, EVE, VAULT, PASSPHRASE], everything)).toStrictEqual([]);
+      expect(hostNameMatches).toContain(where);
+    expect(findPasswordLeaks([SASL_PASSWORD, CLIENT_KEY_PASSWORD, DIGEST_PASSWORD, VAULT_PASSPHRASE, BASTION_KEY_PASSPHRASE], allTraces)).toStrictEqual([]);
   });
 });

@@ -1,15 +1,18 @@
-/** Finding, changing many, space and quotas in the browser, on an Apache server. `ZOOSCOPE_SEARCH_NODES=50000` makes the tree larger. */
+/**
+ * Tests search, bulk edit, space usage and quotas in the browser, on an Apache server. `ZOOSCOPE_SEARCH_NODES=50000`
+ * makes the tree larger.
+ */
 
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
-import { describeWith } from '../support/requirements.ts';
-import { axeFindings } from './support/accessible.ts';
-import { gallery } from './support/browser.ts';
-import { useSuite } from './support/suite.ts';
-import { eventually, expand, isConnected, node, row, rowMenu, toast } from './support/workbench.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { findAxeViolations } from './support/accessible.ts';
+import { captureScreenshotVariants } from './support/browser.ts';
+import { useBrowserSuite } from './support/suite.ts';
+import { eventually, expandTreeRow, waitUntilConnected, getNodeView, getTreeRow, clickTreeRowMenuItem, getToast } from './support/workbench.ts';
 
-const TREE = `
+const CREATE_TREE_SCRIPT = `
 from kazoo.security import make_digest_acl
 for path in ['/config', '/jobs', '/blobs']:
     zk.create(path)
@@ -26,20 +29,20 @@ zk.create('/blobs/a.json', b'{"port": 1}')
 zk.create('/blobs/b.json', b'{"port":1}')
 zk.create('/closed', b'x', acl=[make_digest_acl('a', 'b', all=True)])
 `;
-const ORIGINAL = '# main\r\ndb.host = db-7\r\ndb.password = hunter2\r\n';
+const ORIGINAL_VALUE = '# main\r\ndb.host = db-7\r\ndb.password = hunter2\r\n';
 const PATHS = Array.from({ length: 30 }, (_, app) => `/config/app-${String(app).padStart(2, '0')}/db.properties`);
 
-describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () => {
-  const suite = useSuite();
-  beforeAll(async () => void (await suite.other.run(TREE, Number(process.env['ZOOSCOPE_SEARCH_NODES'] ?? 1_500))));
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () => {
+  const suite = useBrowserSuite();
+  beforeAll(async () => void (await suite.other.run(CREATE_TREE_SCRIPT, Number(process.env['ZOOSCOPE_SEARCH_NODES'] ?? 1_500))));
 
   const view = (page: Page, name: string): Locator => page.getByRole('region', { name, exact: true });
-  const values = (paths: readonly string[]): Promise<string[]> =>
+  const readValues = (paths: readonly string[]): Promise<string[]> =>
     Promise.all(paths.map(async (path) => (await suite.other.get(path)).data.toString()));
 
-  test('a property is changed in 30 nodes while another client changes one: nothing is lost, and it is undone as one', async () => {
+  test('a bulk edit of 30 znodes preserves another client\'s concurrent change, and is undone as one operation', async () => {
     const { page, app } = await suite.open(undefined, { environment: 'production' });
-    await isConnected(page);
+    await waitUntilConnected(page);
     await page.keyboard.press('ControlOrMeta+Shift+F');
     const search = view(page, 'Search');
     const field = search.getByRole('combobox', { name: 'Filter' });
@@ -47,9 +50,9 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () 
     await field.fill('size > lots');
     await field.press('Enter');
     await search.getByRole('alert').getByText('Expected a size').waitFor();
-    await gallery(app, page, 'search-mistake');
+    await captureScreenshotVariants(app, page, 'search-mistake');
     await field.fill('v');
-    await gallery(app, page, 'search-start');
+    await captureScreenshotVariants(app, page, 'search-start');
     await field.press('Tab');
     await page.keyboard.type('db-7\n');
     await search.getByText(/^Went through .* nodes/).waitFor({ timeout: 60_000 });
@@ -62,99 +65,99 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () 
     ]);
     expect(readFileSync(await download.path(), 'utf8')).toBe(`${PATHS.join('\n')}\n`);
     await search.getByRole('checkbox', { name: 'Choose all' }).click();
-    await gallery(app, page, 'search-results');
-    expect(await axeFindings(page)).toEqual([]);
+    await captureScreenshotVariants(app, page, 'search-results');
+    expect(await findAxeViolations(page)).toEqual([]);
 
     const dialog = page.getByRole('dialog');
-    await suite.other.set(PATHS[2]!, ORIGINAL);
+    await suite.other.set(PATHS[2]!, ORIGINAL_VALUE);
     await search.getByRole('listbox', { name: 'What was found' }).press('Delete');
     await dialog.getByText(`is skipped. Search again to check it: ${PATHS[2]}`).waitFor();
     await dialog.getByText('app-00/db.properties').waitFor();
-    await gallery(app, page, 'search-delete');
+    await captureScreenshotVariants(app, page, 'search-delete');
     await dialog.getByRole('button', { name: 'Cancel' }).click();
     await search.getByRole('button', { name: 'Change values…' }).click();
     await dialog.getByRole('radio', { name: 'Set a property' }).click();
     await dialog.getByLabel('Key, such as').fill('db.host');
     await dialog.getByLabel('New value').fill('db-8');
-    const go = dialog.getByRole('button', { name: 'Change 30 nodes' });
-    expect(await go.isDisabled()).toBe(true);
+    const confirmButton = dialog.getByRole('button', { name: 'Change 30 nodes' });
+    expect(await confirmButton.isDisabled()).toBe(true);
     await dialog.getByLabel('Type “orders” to confirm').fill('orders');
-    const before = PATHS.map((_, at) => (at === 11 ? `${ORIGINAL}pool = 9\r\n` : ORIGINAL));
+    const before = PATHS.map((_, index) => (index === 11 ? `${ORIGINAL_VALUE}pool = 9\r\n` : ORIGINAL_VALUE));
     await suite.other.set(PATHS[11]!, before[11]!);
-    await go.click();
+    await confirmButton.click();
     await dialog.getByText('1 node was changed since it was shown').waitFor();
-    expect(await values(PATHS)).toEqual(before);
-    await gallery(app, page, 'search-change');
-    await go.click();
-    await toast(page, 'Changed 30 nodes').waitFor();
+    expect(await readValues(PATHS)).toEqual(before);
+    await captureScreenshotVariants(app, page, 'search-change');
+    await confirmButton.click();
+    await getToast(page, 'Changed 30 nodes').waitFor();
     await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).click();
-    expect(await values(PATHS)).toEqual(before.map((value) => value.replace('db-7', 'db-8')));
+    expect(await readValues(PATHS)).toEqual(before.map((value) => value.replace('db-7', 'db-8')));
     expect(await suite.other.run('result = len({zk.exists(path).mzxid for path in args})', PATHS)).toBe(1);
     await dialog.getByRole('textbox').fill('config');
     await dialog.getByRole('button', { name: 'Undo', exact: true }).click();
-    await eventually(async () => expect(await values(PATHS)).toEqual(before));
+    await eventually(async () => expect(await readValues(PATHS)).toEqual(before));
   });
 
-  test('nodes are chosen in the tree, found by a few letters, measured and given a quota', async () => {
+  test('bulk edits a tree selection, finds a znode by fuzzy name, measures space and sets a quota', async () => {
     const { page, app } = await suite.open(undefined, { environment: 'development' });
     const dialog = page.getByRole('dialog');
-    await expand(page, '/blobs');
-    await row(page, '/blobs/a.json').click();
+    await expandTreeRow(page, '/blobs');
+    await getTreeRow(page, '/blobs/a.json').click();
     await page.getByRole('button', { name: 'Favourite' }).click();
-    await row(page, '/blobs/b.json').click({ modifiers: ['ControlOrMeta'] });
-    await rowMenu(page, '/blobs/b.json', 'Change values…');
+    await getTreeRow(page, '/blobs/b.json').click({ modifiers: ['ControlOrMeta'] });
+    await clickTreeRowMenuItem(page, '/blobs/b.json', 'Change values…');
     await dialog.getByRole('radio', { name: 'Set a JSON field' }).click();
     await dialog.getByLabel('Field, such as').fill('port');
     await dialog.getByLabel('New value').fill('2');
     await dialog.getByRole('button', { name: 'Change 2 nodes' }).click();
     await dialog.waitFor({ state: 'detached' });
-    expect(await values(['/blobs/a.json', '/blobs/b.json'])).toEqual(['{"port": 2}', '{"port":2}']);
+    expect(await readValues(['/blobs/a.json', '/blobs/b.json'])).toEqual(['{"port": 2}', '{"port":2}']);
     await page
       .getByRole('toolbar', { name: /chosen rows/ })
       .getByRole('button', { name: 'More actions' })
       .click();
     await page.getByRole('menuitem', { name: 'Set ACL…' }).click();
     await dialog.getByRole('checkbox', { name: /write/i }).click();
-    await gallery(app, page, 'many-acl');
+    await captureScreenshotVariants(app, page, 'many-acl');
     await dialog.getByRole('button', { name: 'Change 2 nodes' }).click();
     await dialog.waitFor({ state: 'detached' });
     expect((await suite.other.getAcl('/blobs/b.json')).acl).toMatchObject([{ perms: 29 }]);
-    await rowMenu(page, '/blobs/b.json', 'Change values…');
+    await clickTreeRowMenuItem(page, '/blobs/b.json', 'Change values…');
     await dialog.getByLabel('Find').fill('port');
     await dialog.getByRole('button', { name: 'Change 2 nodes' }).click();
     await dialog.getByText('1 node was refused and is left out').waitFor();
     await dialog.getByRole('button', { name: 'Change 1 node' }).waitFor();
-    await gallery(app, page, 'many-refused');
+    await captureScreenshotVariants(app, page, 'many-refused');
     await dialog.getByRole('button', { name: 'Cancel' }).click();
     await dialog.waitFor({ state: 'detached' });
 
     await page.keyboard.press('ControlOrMeta+p');
     await dialog.getByRole('option', { name: '/blobs/a.json Favourite' }).waitFor();
     await dialog.getByRole('combobox').fill('bjsn');
-    await gallery(app, page, 'go-to-name');
+    await captureScreenshotVariants(app, page, 'go-to-name');
     await page.keyboard.press('Enter');
-    await node(page, '/blobs/b.json').waitFor();
+    await getNodeView(page, '/blobs/b.json').waitFor();
     await page.keyboard.press('ControlOrMeta+p');
     await dialog.getByRole('combobox').fill('db-7');
     await page.keyboard.press('Enter');
     await view(page, 'Search').getByText('No node has such a name').waitFor({ timeout: 60_000 });
     await view(page, 'Search').getByText('Only names were looked at.', { exact: true }).waitFor();
-    await gallery(app, page, 'search-none');
+    await captureScreenshotVariants(app, page, 'search-none');
     await page.getByRole('button', { name: 'Look for it in values' }).click();
     await view(page, 'Search')
       .getByRole('option', { name: /db\.properties/ })
       .first()
       .click();
-    await node(page, PATHS[0]!).waitFor();
+    await getNodeView(page, PATHS[0]!).waitFor();
 
     await page.getByRole('button', { name: 'Space', exact: true }).click();
     const space = view(page, 'Space');
     await space.getByText('/blobs/catalogue holds 900 kB: 86% of jute.maxbuffer').waitFor();
     await space.getByRole('button', { name: '/blobs', exact: true }).click();
-    await gallery(app, page, 'space');
+    await captureScreenshotVariants(app, page, 'space');
     await space.getByRole('button', { name: 'Quota of /blobs…' }).click();
     await dialog.getByLabel('Bytes, hard limit').fill('1 MB');
-    await gallery(app, page, 'quota');
+    await captureScreenshotVariants(app, page, 'quota');
     await dialog.getByRole('button', { name: 'Save' }).click();
     await space.getByText('900 kB of 1 MB, hard').waitFor();
     await space
@@ -162,7 +165,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () 
       .getByRole('button', { name: 'Go in' })
       .click();
     await space.getByRole('heading', { name: '900 kB in 4 nodes' }).waitFor();
-    await gallery(app, page, 'space-within');
-    expect(await axeFindings(page)).toEqual([]);
+    await captureScreenshotVariants(app, page, 'space-within');
+    expect(await findAxeViolations(page)).toEqual([]);
   });
 });

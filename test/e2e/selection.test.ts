@@ -1,14 +1,17 @@
-/** Actions in the window affect exactly the selected znodes, and apply once. Runs on an Apache server. */
+/** Tests on an Apache server that UI actions affect exactly the selected znodes, and are applied once. */
 
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
-import { describeWith } from '../support/requirements.ts';
-import { gallery } from './support/browser.ts';
-import { useSuite } from './support/suite.ts';
-import { expand, isConnected, jobDone, row, rowMenu, toast } from './support/workbench.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { captureScreenshotVariants } from './support/browser.ts';
+import { useBrowserSuite } from './support/suite.ts';
+import { expandTreeRow, waitUntilConnected, waitForJobAndOpenDetail, getTreeRow, clickTreeRowMenuItem, getToast } from './support/workbench.ts';
 
-/** Forwards to a server, but closes the connection instead of delivering the first reply after `marker` was sent. */
+/**
+ * Starts a proxy that closes the connection instead of delivering the first reply after a request that contains
+ * `marker`.
+ */
 async function startReplyDropper(port: number, marker: string): Promise<{ address: string; dropped: () => boolean }> {
   let state: 'waiting' | 'sent' | 'dropped' = 'waiting';
   const sockets: Socket[] = [];
@@ -40,7 +43,7 @@ async function startReplyDropper(port: number, marker: string): Promise<{ addres
 }
 
 async function searchAndSelectAll(page: Page, filter: string, hits: number): Promise<Locator> {
-  await isConnected(page);
+  await waitUntilConnected(page);
   await page.keyboard.press('ControlOrMeta+Shift+F');
   const search = page.getByRole('region', { name: 'Search', exact: true });
   await search.getByRole('combobox', { name: 'Filter' }).fill(filter);
@@ -51,12 +54,12 @@ async function searchAndSelectAll(page: Page, filter: string, hits: number): Pro
   return search;
 }
 
-describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions on a selection', () => {
-  const suite = useSuite();
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions on a selection', () => {
+  const suite = useBrowserSuite();
   const create = (nodes: Record<string, string>): Promise<unknown> =>
     suite.other.run('for path, value in args.items(): zk.create(path, value.encode(), makepath=True)', nodes);
-  const children = (path: string): Promise<unknown> => suite.other.run('result = sorted(zk.get_children(args))', path);
-  const value = async (path: string): Promise<string> => (await suite.other.get(path)).data.toString();
+  const listChildren = (path: string): Promise<unknown> => suite.other.run('result = sorted(zk.get_children(args))', path);
+  const readValue = async (path: string): Promise<string> => (await suite.other.get(path)).data.toString();
 
   test('copying and deleting search results leaves out descendants that did not match', async () => {
     await create({ '/jobs/done': 'old', '/jobs/done/1': 'old', '/jobs/done/2': 'old', '/jobs/done/3': 'old' });
@@ -68,11 +71,11 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions on a selection
 
     await search.getByRole('button', { name: /^Copy to/ }).click();
     await dialog.getByRole('combobox', { name: 'Path' }).fill('/jobs/archive');
-    await gallery(app, page, 'selection-copy');
+    await captureScreenshotVariants(app, page, 'selection-copy');
     await dialog.getByRole('button', { name: 'Preview' }).click();
     await dialog.getByRole('button', { name: 'Copy 6 nodes' }).click();
-    await jobDone(page, 'Copy');
-    expect(await children('/jobs/archive/done')).toEqual(['1', '2', '3', 'fresh']);
+    await waitForJobAndOpenDetail(page, 'Copy');
+    expect(await listChildren('/jobs/archive/done')).toEqual(['1', '2', '3', 'fresh']);
 
     await page.locator('header .tab').first().click();
     await suite.other.set('/jobs/done/3', 'running again');
@@ -82,53 +85,53 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions on a selection
       .getByRole('option', { name: /^Delete/ })
       .first()
       .click();
-    const deleting = page.getByRole('dialog', { name: /^Delete/ });
+    const deleteDialog = page.getByRole('dialog', { name: /^Delete/ });
     await page.getByRole('dialog', { name: 'Delete 3 nodes of jobs?' }).waitFor();
-    await deleting.getByText(/has descendants that are not being deleted: \/jobs\/done$/).waitFor();
-    await deleting.getByText(/changed after the search .*: \/jobs\/done\/3$/).waitFor();
-    await gallery(app, page, 'selection-delete');
-    await deleting.getByRole('button', { name: 'Delete 3 nodes' }).click();
-    await toast(page, 'Deleted 3 nodes of /jobs').waitFor();
-    expect(await children('/jobs/done')).toEqual(['3', 'fresh', 'late']);
+    await deleteDialog.getByText(/has descendants that are not being deleted: \/jobs\/done$/).waitFor();
+    await deleteDialog.getByText(/changed after the search .*: \/jobs\/done\/3$/).waitFor();
+    await captureScreenshotVariants(app, page, 'selection-delete');
+    await deleteDialog.getByRole('button', { name: 'Delete 3 nodes' }).click();
+    await getToast(page, 'Deleted 3 nodes of /jobs').waitFor();
+    expect(await listChildren('/jobs/done')).toEqual(['3', 'fresh', 'late']);
 
     await search.getByRole('button', { name: 'Search again' }).click();
     await search.getByRole('heading', { name: '1 found' }).waitFor();
     await search.getByRole('checkbox', { name: 'Choose all' }).click();
     await search.getByRole('listbox').press('Delete');
-    await deleting.getByText('There is nothing to delete.').waitFor();
-    await gallery(app, page, 'selection-delete-nothing');
-    await deleting.getByRole('checkbox', { name: 'Also delete descendants that are not selected' }).click();
-    await deleting.getByText(/^This includes 3 descendants that are not selected: \S+, \S+, \S+$/).waitFor();
-    await gallery(app, page, 'selection-delete-descendants');
-    await deleting.getByRole('button', { name: 'Delete 4 nodes' }).click();
-    await toast(page, 'Deleted 4 nodes of /jobs').waitFor();
-    expect(await children('/jobs')).toEqual(['archive']);
+    await deleteDialog.getByText('There is nothing to delete.').waitFor();
+    await captureScreenshotVariants(app, page, 'selection-delete-nothing');
+    await deleteDialog.getByRole('checkbox', { name: 'Also delete descendants that are not selected' }).click();
+    await deleteDialog.getByText(/^This includes 3 descendants that are not selected: \S+, \S+, \S+$/).waitFor();
+    await captureScreenshotVariants(app, page, 'selection-delete-descendants');
+    await deleteDialog.getByRole('button', { name: 'Delete 4 nodes' }).click();
+    await getToast(page, 'Deleted 4 nodes of /jobs').waitFor();
+    expect(await listChildren('/jobs')).toEqual(['archive']);
   });
 
   test('keys in the tree and the buttons of Compare act on the selected rows, not on the highlighted one', async () => {
     await create({ '/sides/a/x': '1', '/sides/a/y': '1', '/sides/b/x': '2', '/sides/b/y': '2' });
     const { page, app } = await suite.open(undefined, { environment: 'development' });
     const dialog = page.getByRole('dialog');
-    await expand(page, '/sides');
-    await row(page, '/sides/a').click();
-    await row(page, '/sides/b').click({ modifiers: ['ControlOrMeta'] });
-    await row(page, '/sides/b').click({ modifiers: ['ControlOrMeta'] });
+    await expandTreeRow(page, '/sides');
+    await getTreeRow(page, '/sides/a').click();
+    await getTreeRow(page, '/sides/b').click({ modifiers: ['ControlOrMeta'] });
+    await getTreeRow(page, '/sides/b').click({ modifiers: ['ControlOrMeta'] });
     await page.keyboard.press('F2');
     expect(await dialog.getByRole('textbox').inputValue()).toBe('a');
     await dialog.getByRole('button', { name: 'Cancel' }).click();
 
     await page.getByRole('tree').press('Escape');
-    await rowMenu(page, '/sides/a', 'Compare with…');
+    await clickTreeRowMenuItem(page, '/sides/a', 'Compare with…');
     await dialog.getByRole('combobox', { name: 'Path' }).fill('/sides/b');
     await dialog.getByRole('button', { name: 'Compare', exact: true }).click();
     await page.getByRole('button', { name: 'Make A like B' }).waitFor();
     await page.getByRole('checkbox', { name: 'Choose y' }).click();
     expect(await page.getByRole('button', { name: 'Make A like B' }).count()).toBe(0);
-    await gallery(app, page, 'selection-compare');
+    await captureScreenshotVariants(app, page, 'selection-compare');
     await page.getByRole('button', { name: 'Apply 1 difference to A…' }).click();
     await dialog.getByRole('button', { name: 'Apply 1 change' }).click();
-    await jobDone(page, 'Copy');
-    expect([await value('/sides/a/x'), await value('/sides/a/y')]).toEqual(['1', '2']);
+    await waitForJobAndOpenDetail(page, 'Copy');
+    expect([await readValue('/sides/a/x'), await readValue('/sides/a/y')]).toEqual(['1', '2']);
   });
 
   test('a bulk replacement whose reply is lost is applied once and reported as done', async () => {
@@ -139,8 +142,8 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions on a selection
     await search.getByRole('button', { name: 'Change values…' }).click();
     await page.getByRole('dialog').getByLabel('Replace by').fill('db-2');
     await page.getByRole('dialog').getByRole('button', { name: 'Change 2 nodes' }).click();
-    await toast(page, 'Changed 2 nodes').waitFor();
+    await getToast(page, 'Changed 2 nodes').waitFor();
     expect(proxy.dropped()).toBe(true);
-    expect([await value('/apps/a'), await value('/apps/b')]).toEqual(['host=db-2\r\n', 'host=db-2\r\n']);
+    expect([await readValue('/apps/a'), await readValue('/apps/b')]).toEqual(['host=db-2\r\n', 'host=db-2\r\n']);
   });
 });

@@ -1,24 +1,26 @@
-/** Imports and copies on Apache ZooKeeper: ACL warnings, temporary ACLs after a kill, and undo of created znodes. */
+/**
+ * Tests imports and copies on Apache ZooKeeper: ACL warnings, temporary ACLs after a kill, and undo of created znodes.
+ */
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { cli, endOf, killAt } from '../interop/transfer-support.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith } from '../support/requirements.ts';
-import { gallery } from './support/browser.ts';
-import { useSuite } from './support/suite.ts';
-import { choose, eventually, isConnected, row, rowMenu, toast } from './support/workbench.ts';
+import { runCliCommand, parseFinalJsonReport, killCliAfterNodes } from '../interop/transfer-support.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { captureScreenshotVariants } from './support/browser.ts';
+import { useBrowserSuite } from './support/suite.ts';
+import { selectDropdownOption, eventually, waitUntilConnected, getTreeRow, clickTreeRowMenuItem, getToast } from './support/workbench.ts';
 
 const OPEN = { perms: 31, scheme: 'world', id: 'anyone' };
 const READ_ONLY = { ...OPEN, perms: 1 };
 const LOOPBACK = { perms: 31, scheme: 'ip', id: '127.0.0.0/8' };
 
-describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe transfers', () => {
-  const suite = useSuite();
-  const options = { home: temporaryDirectory(), auth: null };
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe transfers', () => {
+  const suite = useBrowserSuite();
+  const options = { home: createTemporaryDirectory(), auth: null };
   const address = (): string => `127.0.0.1:${suite.server.clientPort}`;
-  const aclAt = async (path: string): Promise<unknown> => (await suite.other.getAcl(path)).acl;
+  const readAcl = async (path: string): Promise<unknown> => (await suite.other.getAcl(path)).acl;
   afterAll(() => removeTemporaryDirectory(options.home));
 
   test('a killed copy opens nothing to the world, and a new run replaces its temporary ACL', async () => {
@@ -28,15 +30,15 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe transfers', () =>
     for (let i = 0; i < 60; i++) await other.create(`/private/frozen/n${i}`);
     await other.setAcl('/private/frozen', [READ_ONLY]);
     const copy = ['copy', address(), '/private', address(), '/killed'];
-    expect(await killAt(3, options, ...copy, '--rate', '5')).toBe(true);
-    expect(await aclAt('/killed')).toEqual([LOOPBACK]);
-    expect(await aclAt('/killed/frozen')).toEqual([READ_ONLY, { perms: 20, scheme: 'ip', id: '127.0.0.1' }]);
+    expect(await killCliAfterNodes(3, options, ...copy, '--rate', '5')).toBe(true);
+    expect(await readAcl('/killed')).toEqual([LOOPBACK]);
+    expect(await readAcl('/killed/frozen')).toEqual([READ_ONLY, { perms: 20, scheme: 'ip', id: '127.0.0.1' }]);
 
-    const rerun = await cli(options, ...copy, '--policy', 'skip', '--json');
+    const rerun = await runCliCommand(options, ...copy, '--policy', 'skip', '--json');
     expect(rerun.code).toBe(0);
     expect(rerun.err).toContain('cannot be undone');
-    expect(endOf(rerun)['warnings']).toEqual([{ kind: 'lockout', count: 1, paths: ['/killed/frozen'] }]);
-    expect(await aclAt('/killed/frozen')).toEqual([READ_ONLY]);
+    expect(parseFinalJsonReport(rerun)['warnings']).toEqual([{ kind: 'lockout', count: 1, paths: ['/killed/frozen'] }]);
+    expect(await readAcl('/killed/frozen')).toEqual([READ_ONLY]);
     expect(await other.children('/killed/frozen')).toHaveLength(60);
   });
 
@@ -44,10 +46,10 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe transfers', () =>
     const file = join(options.home, 'taken.jsonl');
     writeFileSync(file, 'old');
     const command = ['export', address(), '/', '-o', file];
-    const dryRun = await cli(options, ...command, '--dry-run');
+    const dryRun = await runCliCommand(options, ...command, '--dry-run');
     expect([dryRun.code, dryRun.err]).toEqual([2, expect.stringContaining('--overwrite-file')]);
-    const homeless = await cli({ ...options, home: file }, ...command, '--json');
-    expect([homeless.code, endOf(homeless)['state']]).toEqual([2, 'refused']);
+    const unwritableHome = await runCliCommand({ ...options, home: file }, ...command, '--json');
+    expect([unwritableHome.code, parseFinalJsonReport(unwritableHome)['state']]).toEqual([2, 'refused']);
   });
 
   test('a preview warns about ACLs, and undo deletes what the copy created', async () => {
@@ -58,24 +60,24 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe transfers', () =>
     await other.create('/from/frozen', 'v', { acl: [READ_ONLY] });
     await other.create('/to', '', { acl: [LOOPBACK] });
     const { page, app } = await suite.open();
-    await isConnected(page);
-    await row(page, '/from').waitFor();
-    await rowMenu(page, '/from', 'Copy to…');
+    await waitUntilConnected(page);
+    await getTreeRow(page, '/from').waitFor();
+    await clickTreeRowMenuItem(page, '/from', 'Copy to…');
     const dialog = page.getByRole('dialog', { name: 'Copy from' });
     await dialog.getByRole('combobox', { name: 'Path' }).fill('/to');
-    await choose(dialog, 'A node that is there and differs', 'is overwritten');
+    await selectDropdownOption(dialog, 'A node that is there and differs', 'is overwritten');
     await dialog.getByRole('button', { name: 'Preview' }).click();
     await dialog.getByText('The ACL of 1 node locks this session out: /to/frozen.').waitFor();
     await dialog.getByText('Access widens on 1 existing node: /to.').waitFor();
     await dialog.getByText('undo may fail for the znodes in the warning above').waitFor();
-    await gallery(app, page, 'transfer-warnings');
+    await captureScreenshotVariants(app, page, 'transfer-warnings');
     await dialog.getByRole('button', { name: 'Copy 4 nodes' }).click();
-    await toast(page, 'Copied 4 nodes').waitFor();
+    await getToast(page, 'Copied 4 nodes').waitFor();
     await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Show' }).click();
-    await gallery(app, page, 'transfer-warnings-job');
+    await captureScreenshotVariants(app, page, 'transfer-warnings-job');
     await page.getByRole('button', { name: 'Show in History' }).click();
     await page.getByRole('button', { name: /^Undo/ }).first().click();
     await page.getByRole('dialog').getByRole('button', { name: /^Undo/ }).click();
-    await eventually(async () => expect([await other.children('/to'), await aclAt('/to')]).toEqual([[], [LOOPBACK]]));
+    await eventually(async () => expect([await other.children('/to'), await readAcl('/to')]).toEqual([[], [LOOPBACK]]));
   });
 });

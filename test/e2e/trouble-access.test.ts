@@ -1,47 +1,50 @@
-/** What may not be done: refused credentials, locked nodes, a root that cannot be read, a connection that only reads. */
+/**
+ * Tests how the UI handles denied access: rejected credentials, unreadable znodes, an unreadable root and read-only
+ * mode.
+ */
 
 import { expect, test } from 'vitest';
-import { describeWith } from '../support/requirements.ts';
-import { shot } from './support/browser.ts';
-import { useSuite } from './support/suite.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { captureScreenshot } from './support/browser.ts';
+import { useBrowserSuite } from './support/suite.ts';
 import {
-  editor,
-  expand,
-  fillConnection,
-  goTo,
-  isConnected,
-  node,
-  noteBelow,
-  part,
-  row,
-  saveButton,
-  statusLine,
-  waitForText,
+  getValueEditor,
+  expandTreeRow,
+  fillConnectionDialog,
+  navigateToNode,
+  waitUntilConnected,
+  getNodeView,
+  getChildrenPlaceholderRow,
+  selectNodeTab,
+  getTreeRow,
+  getSaveButton,
+  getStatusLine,
+  waitForEditorText,
 } from './support/workbench.ts';
 
-const KEEPER = { perms: 31, scheme: 'auth', id: '' };
-const BY_BOB = { perms: 31, scheme: 'digest', id: 'bob:9E0rf2K3eEvmsKk8Lz1uHyOHYxo=' };
-const ANYONE = { perms: 31, scheme: 'world', id: 'anyone' };
+const CREATOR_ACL_ENTRY = { perms: 31, scheme: 'auth', id: '' };
+const BOB_ACL_ENTRY = { perms: 31, scheme: 'digest', id: 'bob:9E0rf2K3eEvmsKk8Lz1uHyOHYxo=' };
+const OPEN_ACL_ENTRY = { perms: 31, scheme: 'world', id: 'anyone' };
 
-describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'what may not be done', () => {
-  const suite = useSuite();
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'what may not be done', () => {
+  const suite = useBrowserSuite();
 
-  test('a wrong password: the node is locked until the right one is added, there', async () => {
+  test('a znode is unreadable with a wrong password until the right one is added from its view', async () => {
     const { other } = suite;
-    await other.create('/secret', 'gold', { acl: [KEEPER] });
+    await other.create('/secret', 'gold', { acl: [CREATOR_ACL_ENTRY] });
     const auth = [{ id: null, scheme: 'digest', user: 'keeper', secret: 'wrong' }];
     const { page, app } = await suite.open(undefined, { auth });
-    await goTo(page, '/secret');
+    await navigateToNode(page, '/secret');
     await page.getByText('No permission to read the data').waitFor();
-    await shot(page, 'trouble-wrong-password');
-    // Where the ACL is locked too, there is no way to it from here.
+    await captureScreenshot(page, 'trouble-wrong-password');
+    // The ACL is unreadable too, so the view offers no button to show it.
     await page.getByText('and may not see its ACL either').waitFor();
     expect(await page.getByRole('button', { name: 'Show the ACL' }).count()).toBe(0);
-    await part(page, 'Stat');
+    await selectNodeTab(page, 'Stat');
     await page.getByRole('tabpanel', { name: 'Stat' }).getByRole('button', { name: 'Add credentials…' }).waitFor();
-    await part(page, 'ACL');
+    await selectNodeTab(page, 'ACL');
     await page.getByText('No permission to read the ACL').waitFor();
-    await shot(page, 'trouble-wrong-password-acl');
+    await captureScreenshot(page, 'trouble-wrong-password-acl');
 
     await page.getByRole('button', { name: 'Add credentials…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Add credentials' });
@@ -49,121 +52,121 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'what may not be done',
     await dialog.getByLabel('Password', { exact: true }).fill('of keys');
     await dialog.getByRole('button', { name: 'Add', exact: true }).click();
     await dialog.getByText('/secret is still locked.').waitFor();
-    await shot(page, 'trouble-add-credentials');
+    await captureScreenshot(page, 'trouble-add-credentials');
     await dialog.getByLabel('Password', { exact: true }).fill('of-keys');
     await dialog.getByRole('checkbox', { name: 'Replace the saved password' }).click();
     await dialog.getByRole('button', { name: 'Add', exact: true }).click();
     await dialog.waitFor({ state: 'detached' });
     await page.getByRole('table', { name: 'ACL of /secret' }).waitFor();
-    await part(page, 'Data');
+    await selectNodeTab(page, 'Data');
     await page.getByRole('button', { name: 'Show secrets' }).click();
-    await waitForText(page, '/secret', 'gold');
-    // In the place of the wrong one, and no reason for another session.
+    await waitForEditorText(page, '/secret', 'gold');
+    // The new password replaces the wrong one in the profile, and the connection does not need a new session.
     const api = await app.api();
     expect((await api.call('profiles.list', {}))[0]?.auth).toMatchObject([{ user: 'keeper', hasSecret: true }]);
     expect((await api.call('connections.list', {}))[0]?.outdated).toBe(false);
   });
 
-  test('credentials that the server refuses end the session, in the test and in the workbench', async () => {
+  test('rejected credentials are reported in the workbench and in the connection test', async () => {
     const auth = [{ id: null, scheme: 'nosuchscheme', user: '', secret: 'x' }];
     const { page } = await suite.open(undefined, { auth });
     const alert = page.getByRole('alert').filter({ hasText: 'The server refused the credentials' });
     await alert.waitFor();
-    await shot(page, 'trouble-auth-failed');
+    await captureScreenshot(page, 'trouble-auth-failed');
     await alert.getByRole('button', { name: 'Edit the connection…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Edit connection' });
     await dialog.getByRole('button', { name: 'Test' }).click();
     await dialog.getByText('It fails here: Authenticate.').waitFor();
-    await shot(page, 'trouble-auth-failed-test');
+    await captureScreenshot(page, 'trouble-auth-failed-test');
     await dialog.getByRole('button', { name: 'Remove these credentials' }).click();
     await dialog.getByRole('button', { name: 'Save', exact: true }).click();
     await alert.getByRole('button', { name: 'Reopen' }).click();
-    await isConnected(page);
+    await waitUntilConnected(page);
   });
 
-  test('a server that is not there: the test says which layer failed', async () => {
+  test('the connection test shows the failing step for each unreachable server', async () => {
     const { page } = await suite.open();
-    const dialog = await fillConnection(page, { name: 'gone', connectString: 'no-such-host.invalid:2181,127.0.0.1:1' });
+    const dialog = await fillConnectionDialog(page, { name: 'gone', connectString: 'no-such-host.invalid:2181,127.0.0.1:1' });
     await dialog.getByRole('button', { name: 'Test' }).click();
     await dialog.getByText(/^It fails here/).waitFor();
     const region = dialog.getByRole('region', { name: 'Test' });
     expect(await region.getByText('The host name is not known').count()).toBe(1);
     expect(await region.getByText('Nothing answers at this address').count()).toBe(1);
-    await shot(page, 'trouble-unreachable-test');
+    await captureScreenshot(page, 'trouble-unreachable-test');
   });
 
-  test('a chroot that does not exist is named, and created there', async () => {
+  test('a missing chroot is reported and can be created from the banner', async () => {
     const { page } = await suite.open(`${suite.server.connectString}/team/app`);
     const banner = page.getByRole('alert').filter({ hasText: 'The chroot /team/app does not exist' });
     await banner.waitFor();
-    await shot(page, 'trouble-chroot');
+    await captureScreenshot(page, 'trouble-chroot');
     await banner.getByRole('button', { name: 'Create it' }).click();
     await banner.waitFor({ state: 'detached' });
-    await isConnected(page);
+    await waitUntilConnected(page);
     await suite.other.create('/team/app/first', '');
-    await row(page, '/first').waitFor();
+    await getTreeRow(page, '/first').waitFor();
   });
 
-  test('an unreadable root: any other path still opens', async () => {
+  test('other paths still open when the root is unreadable', async () => {
     const { other } = suite;
     await other.create('/open', '');
     await other.create('/open/door', 'come in');
-    await other.setAcl('/', [KEEPER]);
+    await other.setAcl('/', [CREATOR_ACL_ENTRY]);
     try {
       const { page } = await suite.open();
       await page.getByText('The root cannot be listed').waitFor();
       await page.getByText('Nothing that Zooscope knows by name, in what this session may read.').waitFor();
-      await goTo(page, '/open/door');
-      await waitForText(page, '/open/door', 'come in');
-      await row(page, '/open/door').waitFor();
-      await shot(page, 'trouble-unreadable-root');
-      await noteBelow(page, '/').getByRole('button', { name: 'Open a path' }).click();
-      const quick = page.getByRole('dialog', { name: 'Go to path' }).getByRole('combobox');
-      await quick.fill('/open');
-      await quick.press('Enter');
-      await node(page, '/open').waitFor();
-      await row(page, '/open').waitFor();
+      await navigateToNode(page, '/open/door');
+      await waitForEditorText(page, '/open/door', 'come in');
+      await getTreeRow(page, '/open/door').waitFor();
+      await captureScreenshot(page, 'trouble-unreadable-root');
+      await getChildrenPlaceholderRow(page, '/').getByRole('button', { name: 'Open a path' }).click();
+      const pathField = page.getByRole('dialog', { name: 'Go to path' }).getByRole('combobox');
+      await pathField.fill('/open');
+      await pathField.press('Enter');
+      await getNodeView(page, '/open').waitFor();
+      await getTreeRow(page, '/open').waitFor();
     } finally {
-      await other.setAcl('/', [ANYONE]);
+      await other.setAcl('/', [OPEN_ACL_ENTRY]);
     }
   });
 
-  test('an unreadable child is shown as locked, its siblings whole', async () => {
+  test('an unreadable child is shown as locked, and its siblings are unaffected', async () => {
     const { other } = suite;
     await other.create('/mixed', '');
     for (const name of ['a', 'b', 'd', 'e']) await other.create(`/mixed/${name}`, name);
-    await other.create('/mixed/c', 'hidden', { acl: [BY_BOB] });
+    await other.create('/mixed/c', 'hidden', { acl: [BOB_ACL_ENTRY] });
     await other.create('/mixed/a/below', '');
     const { page } = await suite.open();
-    await expand(page, '/mixed');
-    for (const name of ['a', 'b', 'c', 'd', 'e']) await row(page, `/mixed/${name}`).waitFor();
-    await row(page, '/mixed/c').getByLabel('Locked').waitFor();
-    expect(await row(page, '/mixed/b').getByLabel('Locked').count()).toBe(0);
-    await row(page, '/mixed/c').click();
+    await expandTreeRow(page, '/mixed');
+    for (const name of ['a', 'b', 'c', 'd', 'e']) await getTreeRow(page, `/mixed/${name}`).waitFor();
+    await getTreeRow(page, '/mixed/c').getByLabel('Locked').waitFor();
+    expect(await getTreeRow(page, '/mixed/b').getByLabel('Locked').count()).toBe(0);
+    await getTreeRow(page, '/mixed/c').click();
     await page.getByText('No permission to read the data').waitFor();
     await page.getByRole('tree').press('ArrowRight');
-    await noteBelow(page, '/mixed/c').getByText('No permission to list the children').waitFor();
-    await row(page, '/mixed/d').waitFor();
-    await shot(page, 'trouble-locked-child');
-    await expand(page, '/mixed/a');
-    await row(page, '/mixed/a/below').waitFor();
+    await getChildrenPlaceholderRow(page, '/mixed/c').getByText('No permission to list the children').waitFor();
+    await getTreeRow(page, '/mixed/d').waitFor();
+    await captureScreenshot(page, 'trouble-locked-child');
+    await expandTreeRow(page, '/mixed/a');
+    await getTreeRow(page, '/mixed/a/below').waitFor();
   });
 
-  test('a read-only connection offers no writes, and refuses them below the interface', async () => {
+  test('a read-only connection offers no writes in the UI, and the backend rejects them too', async () => {
     const { other } = suite;
     await other.create('/look', 'but do not touch');
     const { page, app } = await suite.open(undefined, { readOnly: true, environment: 'production' });
-    await isConnected(page);
-    await statusLine(page).getByText('Read-only').waitFor();
-    await goTo(page, '/look');
-    await waitForText(page, '/look', 'but do not touch');
-    expect(await saveButton(page, '/look').count()).toBe(0);
-    await editor(page, '/look').focus();
+    await waitUntilConnected(page);
+    await getStatusLine(page).getByText('Read-only').waitFor();
+    await navigateToNode(page, '/look');
+    await waitForEditorText(page, '/look', 'but do not touch');
+    expect(await getSaveButton(page, '/look').count()).toBe(0);
+    await getValueEditor(page, '/look').focus();
     await page.keyboard.type('x');
     await page.getByText('This connection is read-only.').first().waitFor();
-    await shot(page, 'trouble-read-only');
+    await captureScreenshot(page, 'trouble-read-only');
     expect(await other.get('/look')).toMatchObject({ data: Buffer.from('but do not touch') });
-    await row(page, '/look').click({ button: 'right' });
+    await getTreeRow(page, '/look').click({ button: 'right' });
     for (const command of ['Create a child…', 'Delete…']) {
       expect(await page.getByRole('menuitem', { name: command }).getAttribute('aria-disabled')).toBe('true');
     }
@@ -181,22 +184,22 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'what may not be done',
     expect((await other.get('/look')).stat.version).toBe(0);
   });
 
-  test('a production connection is marked, and asks for the name before it deletes', async () => {
+  test('a production connection is marked, and requires the typed name before a delete', async () => {
     const { other } = suite;
     await other.create('/prod', '');
     await other.create('/prod/child', '');
     const { page } = await suite.open(undefined, { environment: 'production' });
     await page.getByRole('note').getByText('Production: orders').waitFor();
-    await row(page, '/prod').click({ button: 'right' });
+    await getTreeRow(page, '/prod').click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Delete…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Delete prod?' });
     const confirm = dialog.getByRole('button', { name: 'Delete 2 nodes' });
     await confirm.waitFor();
     expect(await confirm.isDisabled()).toBe(true);
-    await shot(page, 'delete-production');
+    await captureScreenshot(page, 'delete-production');
     await dialog.getByLabel('Type “prod” to confirm').fill('prod');
     await confirm.click();
-    await row(page, '/prod').waitFor({ state: 'detached' });
+    await getTreeRow(page, '/prod').waitFor({ state: 'detached' });
     expect(await other.exists('/prod')).toBeNull();
   });
 });

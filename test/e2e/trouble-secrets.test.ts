@@ -1,20 +1,20 @@
-/** The app was ended, and with it the passwords that it had no keychain for. */
+/** Tests a restart of the app without a keychain, after which the passwords from the previous run are not available. */
 
 import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { describeWith } from '../support/requirements.ts';
-import { startApp, type WebApp } from './support/app.ts';
-import { gallery, openPage, type OpenPage } from './support/browser.ts';
-import { useSuite } from './support/suite.ts';
-import { goTo, isConnected, waitForText } from './support/workbench.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { startWebApp, type WebAppProcess } from './support/app.ts';
+import { captureScreenshotVariants, openAppPage, type AppPage } from './support/browser.ts';
+import { useBrowserSuite } from './support/suite.ts';
+import { navigateToNode, waitUntilConnected, waitForEditorText } from './support/workbench.ts';
 
-const KEEPER = { perms: 31, scheme: 'auth', id: '' };
+const CREATOR_ACL_ENTRY = { perms: 31, scheme: 'auth', id: '' };
 
-describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'passwords that were lost', () => {
-  const suite = useSuite();
-  let before: WebApp;
-  let app: WebApp;
-  let open: OpenPage;
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'passwords that were lost', () => {
+  const suite = useBrowserSuite();
+  let previousApp: WebAppProcess;
+  let app: WebAppProcess;
+  let opened: AppPage;
 
   beforeEach(async () => {
     const { connectString } = suite.server;
@@ -22,67 +22,67 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'passwords that were lo
       { id: null, scheme: 'digest', user: 'keeper', secret: 'of-keys' },
       { id: null, scheme: 'digest', user: 'reader', secret: 'x' },
     ];
-    before = await startApp(connectString, { name: 'orders', environment: 'production', auth });
-    await before.end();
-    app = await startApp(connectString, {}, before.home);
-    open = await openPage(app.url);
+    previousApp = await startWebApp(connectString, { name: 'orders', environment: 'production', auth });
+    await previousApp.end();
+    app = await startWebApp(connectString, {}, previousApp.home);
+    opened = await openAppPage(app.url);
   });
   afterEach(async () => {
-    const { complaints } = open;
-    await open.close();
+    const { complaints } = opened;
+    await opened.close();
     await app.stop();
-    await before.stop();
+    await previousApp.stop();
     expect(complaints).toEqual([]);
   });
-  const question = (page: Page) => page.getByRole('dialog', { name: 'Log in to “orders”' });
+  const loginDialog = (page: Page) => page.getByRole('dialog', { name: 'Log in to “orders”' });
 
-  test('are asked for before the connection is opened, and the locked node can be read', async () => {
-    await suite.other.create('/vault', 'gold', { acl: [KEEPER] });
-    const { page } = open;
-    await question(page).getByLabel('Password of keeper').waitFor();
-    expect(await question(page).getByLabel('Password of reader').count()).toBe(1);
-    await gallery(app, page, 'trouble-secrets-asked');
-    await question(page).getByLabel('Password of keeper').fill('of-keys');
+  test('are requested before the connection opens, and give access to a protected znode', async () => {
+    await suite.other.create('/vault', 'gold', { acl: [CREATOR_ACL_ENTRY] });
+    const { page } = opened;
+    await loginDialog(page).getByLabel('Password of keeper').waitFor();
+    expect(await loginDialog(page).getByLabel('Password of reader').count()).toBe(1);
+    await captureScreenshotVariants(app, page, 'trouble-secrets-asked');
+    await loginDialog(page).getByLabel('Password of keeper').fill('of-keys');
     await page.keyboard.press('Enter');
-    await isConnected(page);
-    await goTo(page, '/vault');
-    await waitForText(page, '/vault', 'gold');
+    await waitUntilConnected(page);
+    await navigateToNode(page, '/vault');
+    await waitForEditorText(page, '/vault', 'gold');
   });
 
-  test('given up, nothing is opened; the dialog of the connection says that they are not stored; without them it opens on request', async () => {
-    const { page } = open;
-    await question(page).getByRole('button', { name: 'Cancel' }).click();
+  test('are shown as not stored after the prompt is cancelled, and the user can connect without them', async () => {
+    const { page } = opened;
+    await loginDialog(page).getByRole('button', { name: 'Cancel' }).click();
     const row = page.getByRole('row').filter({ hasText: 'orders' });
     await row.click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Edit…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Edit connection' });
     await dialog.getByPlaceholder('Not stored; will be asked for').first().waitFor();
-    await gallery(app, page, 'trouble-secrets-edited');
+    await captureScreenshotVariants(app, page, 'trouble-secrets-edited');
     await dialog.getByRole('button', { name: 'Save and open' }).click();
-    await question(page).getByRole('button', { name: 'Connect without logging in' }).click();
-    await isConnected(page);
+    await loginDialog(page).getByRole('button', { name: 'Connect without logging in' }).click();
+    await waitUntilConnected(page);
   });
 
-  test('that are locked under a passphrase can be unlocked later than they were asked for', async () => {
+  test('can be unlocked from the login prompt after the first passphrase prompt was dismissed', async () => {
     const { connectString } = suite.server;
     process.env['ZOOSCOPE_PASSPHRASE'] = 'opens all';
-    const first = await startApp(connectString, {
+    const first = await startWebApp(connectString, {
       name: 'orders',
       auth: [{ id: null, scheme: 'digest', user: 'keeper', secret: 'of-keys' }],
     });
     delete process.env['ZOOSCOPE_PASSPHRASE'];
     await first.end();
-    const locked = await startApp(connectString, {}, first.home);
-    const window = await openPage(locked.url);
-    const { page } = window;
+    const locked = await startWebApp(connectString, {}, first.home);
+    const lockedPage = await openAppPage(locked.url);
+    const { page } = lockedPage;
     await page.getByRole('button', { name: 'Not now' }).click();
-    await question(page).getByText('The saved passwords are locked.').waitFor();
-    await gallery(locked, page, 'trouble-secrets-locked');
-    await question(page).getByRole('button', { name: 'Unlock…' }).click();
+    await loginDialog(page).getByText('The saved passwords are locked.').waitFor();
+    await captureScreenshotVariants(locked, page, 'trouble-secrets-locked');
+    await loginDialog(page).getByRole('button', { name: 'Unlock…' }).click();
     await page.getByLabel('Passphrase', { exact: true }).fill('opens all');
     await page.keyboard.press('Enter');
-    await isConnected(page);
-    await window.close();
+    await waitUntilConnected(page);
+    await lockedPage.close();
     await locked.stop();
     await first.stop();
   });

@@ -1,38 +1,38 @@
-/** What stands around an open node: start page, commands, paths, languages, themes, and what is kept. */
+/** Tests the app shell: the start page, commands, path navigation, languages, themes and restored layout. */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { describeWith } from '../support/requirements.ts';
-import { startApp, type WebApp } from './support/app.ts';
-import { closePages, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { startWebApp, type WebAppProcess } from './support/app.ts';
+import { closeAppPages, openAppPage, captureScreenshot, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
 import {
-  choose,
+  selectDropdownOption,
   eventually,
-  expand,
-  fillConnection,
-  isConnected,
-  node,
-  panel,
-  row,
-  rowMenu,
+  expandTreeRow,
+  fillConnectionDialog,
+  waitUntilConnected,
+  getNodeView,
+  openBottomPanel,
+  getTreeRow,
+  clickTreeRowMenuItem,
 } from './support/workbench.ts';
 
-describeWith(['chromium'], 'the shell', () => {
-  let app: WebApp;
-  let open: OpenPage;
+describeWithPrerequisites(['chromium'], 'the shell', () => {
+  let app: WebAppProcess;
+  let opened: AppPage;
 
-  shotWhenFailed(() => open?.page);
+  captureScreenshotOnFailure(() => opened?.page);
   beforeAll(async () => {
-    app = await startApp(null);
-    open = await openPage(app.url);
-    await isConnected(open.page);
+    app = await startWebApp(null);
+    opened = await openAppPage(app.url);
+    await waitUntilConnected(opened.page);
   });
   afterAll(async () => {
-    await closePages();
+    await closeAppPages();
     await app?.stop();
   });
 
-  test('the palette finds a command by words, shows its keys and runs it', async () => {
-    const { page } = open;
+  test('the palette finds a command by keywords, shows its shortcut and runs it', async () => {
+    const { page } = opened;
     await page.keyboard.press('Control+Shift+P');
     const palette = page.getByRole('dialog', { name: 'Commands' });
     await palette.getByRole('option', { name: 'Go to path… Ctrl+P' }).waitFor();
@@ -41,18 +41,18 @@ describeWith(['chromium'], 'the shell', () => {
     await palette.getByRole('combobox').press('Enter');
     await palette.waitFor({ state: 'detached' });
     expect(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme)).toBe('dark');
-    await shot(page, 'shell-dark');
+    await captureScreenshot(page, 'shell-dark');
   });
 
-  test('the menus of the desktop stand behind one button: by keys alone, with keys and states, and back to where one was', async () => {
-    const { page } = open;
-    await row(page, '/readme').click();
+  test('the application menu works by keyboard, shows shortcuts and checked states, and restores the focus', async () => {
+    const { page } = opened;
+    await getTreeRow(page, '/readme').click();
     const focused = (): Promise<string | undefined> =>
       page.evaluate(() => (document.activeElement as HTMLElement | null)?.outerHTML.slice(0, 80));
     const before = await focused();
     await page.keyboard.press('F10');
     await page.getByRole('menuitem', { name: 'File', exact: true }).waitFor();
-    await shot(page, 'shell-menu');
+    await captureScreenshot(page, 'shell-menu');
     await page.keyboard.press('Escape');
     await eventually(async () => expect(await focused()).toBe(before));
     await page.keyboard.press('F10');
@@ -65,8 +65,8 @@ describeWith(['chromium'], 'the shell', () => {
     );
   });
 
-  test('going to a path completes it from the children of what is typed', async () => {
-    const { page } = open;
+  test('the Go to path dialog completes a path from the children of its parent', async () => {
+    const { page } = opened;
     await page.keyboard.press('Control+p');
     const field = page.getByRole('dialog', { name: 'Go to path' }).getByRole('combobox');
     await field.fill('/conf');
@@ -76,13 +76,13 @@ describeWith(['chromium'], 'the shell', () => {
     await page.getByRole('option', { name: '/config/app', exact: true }).waitFor();
     await field.press('ArrowDown');
     await field.press('Enter');
-    await node(page, '/config/app').waitFor();
-    await row(page, '/config/app').waitFor();
-    expect(await row(page, '/config/app').getAttribute('aria-selected')).toBe('true');
+    await getNodeView(page, '/config/app').waitFor();
+    await getTreeRow(page, '/config/app').waitFor();
+    expect(await getTreeRow(page, '/config/app').getAttribute('aria-selected')).toBe('true');
   });
 
-  test('a path that cannot be is refused where it is typed', async () => {
-    const { page } = open;
+  test('the path bar rejects an invalid path', async () => {
+    const { page } = opened;
     const bar = page.getByRole('navigation', { name: 'Path' }).getByRole('combobox', { name: 'Path' });
     await bar.fill('/a/../b');
     await page.getByRole('alert').getByText('must not hold the name ..').waitFor();
@@ -90,46 +90,46 @@ describeWith(['chromium'], 'the shell', () => {
     expect(await bar.inputValue()).toBe('/config/app');
   });
 
-  test('back, forward and up lead through what was visited', async () => {
-    const { page } = open;
-    await row(page, '/readme').click();
-    await node(page, '/readme').waitFor();
+  test('back, forward and up navigate between znodes', async () => {
+    const { page } = opened;
+    await getTreeRow(page, '/readme').click();
+    await getNodeView(page, '/readme').waitFor();
     await page.keyboard.press('Alt+ArrowLeft');
-    await node(page, '/config/app').waitFor();
+    await getNodeView(page, '/config/app').waitFor();
     await page.keyboard.press('Alt+ArrowRight');
-    await node(page, '/readme').waitFor();
+    await getNodeView(page, '/readme').waitFor();
     await page.keyboard.press('Alt+ArrowUp');
     await page.getByRole('tablist', { name: 'Open nodes' }).getByRole('tab', { name: '/', selected: true }).waitFor();
   });
 
-  test('keys of an input method run no command and close no dialog; a missing parent is named', async () => {
-    const { page } = open;
-    const browserKeys = await page.context().newCDPSession(page);
-    const whileComposing = async (key: string): Promise<void> => {
-      await browserKeys.send('Input.imeSetComposition', { text: 'pei', selectionStart: 3, selectionEnd: 3 });
-      await browserKeys.send('Input.dispatchKeyEvent', {
+  test('keys during IME composition run no command and close no dialog, and a missing parent is reported', async () => {
+    const { page } = opened;
+    const cdpSession = await page.context().newCDPSession(page);
+    const pressDuringComposition = async (key: string): Promise<void> => {
+      await cdpSession.send('Input.imeSetComposition', { text: 'pei', selectionStart: 3, selectionEnd: 3 });
+      await cdpSession.send('Input.dispatchKeyEvent', {
         type: 'rawKeyDown',
         key,
         code: key,
         windowsVirtualKeyCode: 229,
       });
-      await browserKeys.send('Input.insertText', { text: '配' });
+      await cdpSession.send('Input.insertText', { text: '配' });
     };
     await page.keyboard.press('F1');
     const palette = page.getByRole('dialog', { name: 'Commands' }).getByRole('combobox');
     await palette.and(page.locator(':focus')).waitFor();
-    await whileComposing('Enter');
+    await pressDuringComposition('Enter');
     expect(await palette.inputValue()).toBe('配');
     await palette.press('Escape');
 
-    await rowMenu(page, '/', 'Create a child');
+    await clickTreeRowMenuItem(page, '/', 'Create a child');
     const dialog = page.getByRole('dialog', { name: 'Create a node' });
     await dialog.getByRole('textbox', { name: 'Data' }).focus();
-    await whileComposing('Escape');
+    await pressDuringComposition('Escape');
     await dialog.locator('.view-line').getByText('配').waitFor();
     const path = dialog.getByRole('textbox', { name: 'Path' });
     await path.fill('/nowhere/');
-    await whileComposing('Escape');
+    await pressDuringComposition('Escape');
     expect(await path.inputValue()).toBe('/nowhere/配');
     await path.press('Enter');
     await dialog.getByText('/nowhere does not exist. Tick “Create missing parents”').waitFor();
@@ -141,28 +141,28 @@ describeWith(['chromium'], 'the shell', () => {
     await dialog.waitFor({ state: 'detached' });
   });
 
-  test('a page loaded anew looks as it was left', async () => {
-    const { page } = open;
-    await expand(page, '/queue');
-    await row(page, '/readme').dblclick();
-    await panel(page, 'Requests');
-    const kept = (): Promise<string> => page.evaluate(() => Object.values(localStorage).join());
+  test('a reload restores the tabs, the panel and the expanded rows', async () => {
+    const { page } = opened;
+    await expandTreeRow(page, '/queue');
+    await getTreeRow(page, '/readme').dblclick();
+    await openBottomPanel(page, 'Requests');
+    const readLocalStorage = (): Promise<string> => page.evaluate(() => Object.values(localStorage).join());
     await eventually(async () =>
-      expect(await kept()).toMatch(/"tabs":\[[^\]]*"\/readme".*"panel":"requests".*"expanded":\[[^\]]*"\/queue"/),
+      expect(await readLocalStorage()).toMatch(/"tabs":\[[^\]]*"\/readme".*"panel":"requests".*"expanded":\[[^\]]*"\/queue"/),
     );
     await page.reload();
-    await node(page, '/readme').waitFor();
+    await getNodeView(page, '/readme').waitFor();
     await page.locator('[data-key="/queue"][aria-expanded="true"]').waitFor();
     await page.getByRole('tab', { name: 'Requests', selected: true }).waitFor();
   });
 
-  test('everything speaks Chinese when told to, at once', async () => {
-    const { page } = open;
+  test('switching to Chinese translates the UI immediately', async () => {
+    const { page } = opened;
     await page.getByRole('button', { name: 'Settings' }).click();
     await page.getByRole('menuitemcheckbox', { name: '简体中文' }).click();
     await page.getByRole('tab', { name: '集群' }).waitFor();
     expect(await page.evaluate(() => document.documentElement.lang)).toBe('zh-CN');
-    await shot(page, 'shell-chinese');
+    await captureScreenshot(page, 'shell-chinese');
     await page.getByRole('button', { name: '起始页' }).click();
     await page.getByRole('heading', { name: '本地服务器' }).waitFor();
     const english = await page
@@ -174,9 +174,9 @@ describeWith(['chromium'], 'the shell', () => {
     await page.getByRole('heading', { name: 'Local servers' }).waitFor();
   });
 
-  test('the connection dialog says what is wrong beside the field, and loses nothing unasked', async () => {
-    const { page } = open;
-    const dialog = await fillConnection(page, { name: '', connectString: 'zk1:2181,zk2:99999' });
+  test('the connection dialog shows errors next to their fields, and asks before discarding input', async () => {
+    const { page } = opened;
+    const dialog = await fillConnectionDialog(page, { name: '', connectString: 'zk1:2181,zk2:99999' });
     await dialog.getByRole('button', { name: 'Save', exact: true }).click();
     await dialog.getByText('The port of “zk2:99999” must be a number from 1 to 65535.').waitFor();
     await eventually(async () =>
@@ -194,14 +194,14 @@ describeWith(['chromium'], 'the shell', () => {
     await dialog.getByLabel('Name', { exact: true }).fill('orders');
     await dialog.getByRole('button', { name: 'Advanced' }).click();
     await dialog.getByLabel('Group').fill('Shop');
-    // The colour follows the environment until one is chosen.
+    // The colour follows the environment until the user selects one.
     await dialog.getByRole('radio', { name: 'Staging' }).click();
     await dialog.getByRole('radio', { name: 'Yellow', checked: true }).waitFor();
     await dialog.getByRole('radio', { name: 'Pink' }).click();
     await dialog.getByRole('radio', { name: 'Development' }).click();
     await dialog.getByRole('radio', { name: 'Pink', checked: true }).waitFor();
     await dialog.getByRole('region', { name: 'Login' }).getByRole('button', { name: 'Add credentials' }).click();
-    await choose(dialog, 'Scheme', 'digest');
+    await selectDropdownOption(dialog, 'Scheme', 'digest');
     await dialog.getByLabel('User').fill('ann');
     await dialog.getByLabel('Password').fill('secret');
     await dialog.getByRole('button', { name: 'Save', exact: true }).click();
@@ -210,7 +210,7 @@ describeWith(['chromium'], 'the shell', () => {
   });
 
   test('a saved password is never shown again', async () => {
-    const { page } = open;
+    const { page } = opened;
     const saved = page.getByRole('row', { name: /orders/ });
     await saved.getByRole('button', { name: 'More actions' }).click();
     await page.getByRole('menuitem', { name: 'Edit…' }).click();
@@ -222,8 +222,8 @@ describeWith(['chromium'], 'the shell', () => {
     await dialog.waitFor({ state: 'detached' });
   });
 
-  test('connections are searched, duplicated and removed', async () => {
-    const { page } = open;
+  test('saved connections can be filtered, duplicated and removed', async () => {
+    const { page } = opened;
     const rows = page
       .getByRole('region', { name: 'Connections' })
       .getByRole('row')
@@ -237,7 +237,7 @@ describeWith(['chromium'], 'the shell', () => {
     await eventually(async () => expect(await rows.count()).toBe(2));
     await page.getByRole('searchbox', { name: 'Filter by name, group or server' }).fill('shop copy');
     await eventually(async () => expect(await rows.count()).toBe(1));
-    await shot(page, 'start-page-search');
+    await captureScreenshot(page, 'start-page-search');
     await rows.first().getByRole('button', { name: 'More actions' }).click();
     await page.getByRole('menuitem', { name: 'Remove…' }).click();
     await page
@@ -249,5 +249,5 @@ describeWith(['chromium'], 'the shell', () => {
     await eventually(async () => expect(await rows.count()).toBe(1));
   });
 
-  test('the browser had nothing to complain about', () => expect(open.complaints).toEqual([]));
+  test('the browser console has no errors or warnings', () => expect(opened.complaints).toEqual([]));
 });

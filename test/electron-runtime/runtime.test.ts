@@ -2,11 +2,11 @@
 
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { describeWith, requireParts } from '../support/requirements.ts';
+import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
 
-describeWith(['electron'], 'the electron-runtime suite', () => {
+describeWithPrerequisites(['electron'], 'the electron-runtime suite', () => {
   test('runs its tests in Electron, with BoringSSL', () => {
-    expect(process.versions['electron']).toBe(requireParts('electron').electron.version);
+    expect(process.versions['electron']).toBe(requirePrerequisites('electron').electron.version);
     expect(process.features).toMatchObject({ openssl_is_boringssl: true });
   });
 

@@ -1,40 +1,43 @@
-/** ACL writes of the window on Apache ZooKeeper: the preview matches the job, and lost replies are resolved. */
+/**
+ * Tests the UI's ACL writes on Apache ZooKeeper: a job writes what its preview shows, and the app resolves lost
+ * replies.
+ */
 
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
-import { aclKey, type AclChangeMode } from '../../src/core/model/acl-change.ts';
+import { toCanonicalAclKey, type AclChangeMode } from '../../src/core/model/acl-change.ts';
 import { formatAcl, parseAcl, type Acl } from '../../src/core/model/acl.ts';
-import { buildAclPreview, buildSetAclWork, countZnodes } from '../../src/app/view/stores/acl-preview.ts';
-import { apacheHas } from '../support/apache-releases.ts';
+import { buildAclPreview, buildSetAclJobSpec, countZnodes } from '../../src/app/view/stores/acl-preview.ts';
+import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { startApacheStandalone } from '../support/apache.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 import { startSetAclProxy, type SetAclProxy } from '../support/set-acl-proxy.ts';
-import { bytes, readyClient } from './client-support.ts';
-import { startApp, until, type RealApp } from './services-app.ts';
+import { toUtf8Bytes, connectTestClient } from './client-support.ts';
+import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
 const BOB = 'digest:bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=';
 const OTHER = 'digest:user:smGaoVKd/cQkjm7b88GyorAUz20=';
 const OPEN = 'world:anyone:cdrwa';
 const acl = (...entries: string[]): Acl[] => entries.map((entry) => parseAcl(entry) as Acl);
 
-describeWith(['java', 'zookeeper'], 'the ACL editor', () => {
-  let servers: ServersHandle;
+describeWithPrerequisites(['java', 'zookeeper'], 'the ACL editor', () => {
+  let servers: ServerGroupHandle;
   let proxy: SetAclProxy;
-  let witness: ZooKeeper;
-  let app: RealApp;
+  let otherClient: ZooKeeper;
+  let app: InteropTestApp;
   let connectionId: string;
 
   beforeAll(async () => {
     servers = await startApacheStandalone();
     proxy = await startSetAclProxy(Number(servers.connectString.split(':')[1]));
-    app = startApp();
+    app = startInteropApp();
     const auth = [{ id: null, scheme: 'digest', user: 'bob', secret: 'bobsecret' }];
     connectionId = await app.open(proxy.connectString, { auth, sessionTimeoutMs: 30_000 });
   });
   beforeEach(async () => {
-    witness = await readyClient(servers.connectString);
-    for (const login of ['bob:bobsecret', 'user:pass']) await witness.addAuth('digest', bytes(login));
+    otherClient = await connectTestClient(servers.connectString);
+    for (const login of ['bob:bobsecret', 'user:pass']) await otherClient.addAuth('digest', toUtf8Bytes(login));
   });
   afterAll(async () => {
     await app?.close();
@@ -42,21 +45,21 @@ describeWith(['java', 'zookeeper'], 'the ACL editor', () => {
     await servers?.stopAll();
   });
 
-  const create = (path: string, ...entries: string[]) => witness.create(path, null, { acl: acl(...entries) });
+  const create = (path: string, ...entries: string[]) => otherClient.create(path, null, { acl: acl(...entries) });
   const scan = (path: string) => app.call('acl.scan', { connectionId, path, jobId: path });
   const listHistory = async (path: string) =>
     (await app.call('history.list', { profileId: null, path, below: true, from: 0, count: 10 })).operations;
   const waitForJob = (jobId: string) =>
-    until('the job ends', async () => {
+    waitForValue('the job ends', async () => {
       return (await app.call('jobs.list', {})).find((job) => job.jobId === jobId && job.endedAtMs !== null);
     });
 
   async function readState(path: string): Promise<{ acl: string; aversion: number }> {
-    const result = await witness.getACL(path);
+    const result = await otherClient.getACL(path);
     return { acl: result.acl.map(formatAcl).join(), aversion: result.stat.aversion };
   }
 
-  async function save(path: string, ...entries: string[]) {
+  async function buildSaveParams(path: string, ...entries: string[]) {
     const { stat } = await app.call('acl.read', { connectionId, path });
     const shown = { czxid: stat.czxid, ctime: stat.ctime };
     return { connectionId, path, acl: acl(...entries), aversion: stat.aversion, shown };
@@ -83,11 +86,11 @@ describeWith(['java', 'zookeeper'], 'the ACL editor', () => {
     const included = preview.groups.filter(({ paths }) => !paths.includes(`${path}/excluded`));
     expect(countZnodes(included)).toBe(changeCount);
 
-    const work = buildSetAclWork({ connectionId, path }, change, included);
+    const work = buildSetAclJobSpec({ connectionId, path }, change, included);
     const job = await app.call('jobs.write', { connectionId, work, previewId: null, nodesPerSecondMax: null });
     expect((await waitForJob(job.jobId)).counts).toMatchObject({ change: changeCount, fail: 0 });
     for (const { paths, after } of included) {
-      for (const each of paths) expect(aclKey((await witness.getACL(each)).acl)).toBe(aclKey(after));
+      for (const each of paths) expect(toCanonicalAclKey((await otherClient.getACL(each)).acl)).toBe(toCanonicalAclKey(after));
     }
     for (const name of ['excluded', 'masked', 'unreadable']) {
       expect(await readState(`${path}/${name}`)).toMatchObject({ aversion: 0 });
@@ -95,8 +98,8 @@ describeWith(['java', 'zookeeper'], 'the ACL editor', () => {
   });
 
   test('a scan fails for a missing znode and for the system subtree', async () => {
-    expect(await app.fail('acl.scan', { connectionId, path: '/nowhere', jobId: '' })).toMatchObject({ code: 'NoNode' });
-    const failure = await app.fail('acl.scan', { connectionId, path: '/zookeeper', jobId: '' });
+    expect(await app.callExpectingFailure('acl.scan', { connectionId, path: '/nowhere', jobId: '' })).toMatchObject({ code: 'NoNode' });
+    const failure = await app.callExpectingFailure('acl.scan', { connectionId, path: '/zookeeper', jobId: '' });
     expect(failure).toMatchObject({ code: 'SystemPath' });
   });
 
@@ -108,11 +111,11 @@ describeWith(['java', 'zookeeper'], 'the ACL editor', () => {
   ])('a save whose %s is lost is applied once and reported as written (%s ACL)', async (lose, name, entries) => {
     const path = `/lost-${name}`;
     await create(path, OPEN);
-    const params = await save(path, ...entries);
+    const params = await buildSaveParams(path, ...entries);
     proxy.failOnce({ lose });
     // If even `exists` is denied, the app cannot find out whether its write was applied.
-    if (name === 'unreadable' && apacheHas('existsNeedsRead'))
-      expect(await app.fail('acl.write', params)).toMatchObject({ code: 'ConnectionLoss', retrySafe: false });
+    if (name === 'unreadable' && installedApacheHasChange('existsNeedsRead'))
+      expect(await app.callExpectingFailure('acl.write', params)).toMatchObject({ code: 'ConnectionLoss', retrySafe: false });
     else expect(await app.call('acl.write', params)).toMatchObject({ kind: 'written' });
     expect(await readState(path)).toMatchObject({ aversion: 1 });
     expect(await listHistory(path)).toHaveLength(1);
@@ -120,8 +123,8 @@ describeWith(['java', 'zookeeper'], 'the ACL editor', () => {
 
   test('a lost save that another client overtakes is a conflict and leaves nothing to undo', async () => {
     await create('/overtaken', OPEN);
-    const params = await save('/overtaken', 'auth::cdrwa');
-    proxy.failOnce({ lose: 'request', meanwhile: () => witness.setACL('/overtaken', acl('world:anyone:ra'), 0) });
+    const params = await buildSaveParams('/overtaken', 'auth::cdrwa');
+    proxy.failOnce({ lose: 'request', meanwhile: () => otherClient.setACL('/overtaken', acl('world:anyone:ra'), 0) });
     expect(await app.call('acl.write', params)).toMatchObject({ kind: 'conflict' });
     expect(await readState('/overtaken')).toEqual({ acl: 'world:anyone:ra', aversion: 1 });
     expect(await listHistory('/overtaken')).toEqual([]);
@@ -129,9 +132,9 @@ describeWith(['java', 'zookeeper'], 'the ACL editor', () => {
 
   test('a save whose reply is lost and which another client overwrites is reported as unknown', async () => {
     await create('/overwritten', OPEN);
-    const params = await save('/overwritten', `${BOB}:cdrwa`);
-    proxy.failOnce({ lose: 'reply', meanwhile: () => witness.setACL('/overwritten', acl(OPEN), 1) });
-    expect(await app.fail('acl.write', params)).toMatchObject({ code: 'ConnectionLoss', retrySafe: false });
+    const params = await buildSaveParams('/overwritten', `${BOB}:cdrwa`);
+    proxy.failOnce({ lose: 'reply', meanwhile: () => otherClient.setACL('/overwritten', acl(OPEN), 1) });
+    expect(await app.callExpectingFailure('acl.write', params)).toMatchObject({ code: 'ConnectionLoss', retrySafe: false });
     expect(await readState('/overwritten')).toEqual({ acl: OPEN, aversion: 2 });
   });
 
@@ -140,7 +143,7 @@ describeWith(['java', 'zookeeper'], 'the ACL editor', () => {
     await create('/bulk', OPEN);
     const created = await Promise.all(paths.map((path) => create(path, OPEN)));
     const nodes = created.map(({ path, stat }) => ({ path, aversion: 0, czxid: stat.czxid }));
-    const masked = await app.fail('bulkEdit.writeAcl', { connectionId, acl: acl('digest:bob:x:cdrwa'), nodes });
+    const masked = await app.callExpectingFailure('bulkEdit.writeAcl', { connectionId, acl: acl('digest:bob:x:cdrwa'), nodes });
     expect(masked).toMatchObject({ code: 'MaskedAcl' });
 
     proxy.failOnce({ lose: 'reply', after: 20 });

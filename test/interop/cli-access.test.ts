@@ -1,6 +1,7 @@
 /**
- * The command line on the way to a production ensemble: Apache's server demands TLS with a client certificate and a login
- * by SASL, and only a bastion reaches it. By options, by a saved connection, and with questions at a terminal.
+ * Tests the CLI against a production-like setup: an Apache server that requires TLS with a client certificate and SASL
+ * authentication, behind an SSH bastion. The credentials come from options, from a saved connection or from terminal
+ * prompts.
  */
 
 import { spawnSync } from 'node:child_process';
@@ -9,50 +10,50 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '../../src/core/base/logger.ts';
-import { direct } from '../../src/app/contract/access.ts';
+import { createDirectAccess } from '../../src/app/contract/access.ts';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '../../src/app/contract/connections.ts';
 import { openAppSecrets } from '../../src/app/node/app-secrets.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { nodeStore } from '../../src/platform/files/node-store.ts';
-import { createProfiles } from '../../src/app/service/profiles/profiles-service.ts';
-import { CLI, zooscope } from '../e2e/hosts-support.ts';
+import { createJsonFileStore } from '../../src/platform/files/node-store.ts';
+import { createProfilesService } from '../../src/app/service/profiles/profiles-service.ts';
+import { CLI_LAUNCHER_PATH, spawnCli } from '../e2e/hosts-support.ts';
 import { startApacheStandalone } from '../support/apache.ts';
-import { PASSPHRASE, startBastion, type BastionServer } from '../support/bastion.ts';
-import { Authority, type Certificate } from '../support/certificates.ts';
+import { BASTION_KEY_PASSPHRASE, startBastion, type BastionServer } from '../support/bastion.ts';
+import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
 import { freePort } from '../support/ports.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith, requireParts } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { NETTY, pemStores, portOpens } from './tls-support.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { NETTY_FACTORY_CONFIG, createPemStoreConfig, waitForOpenPort } from './tls-support.ts';
 
-const AT_TERMINAL = fileURLToPath(new URL('../support/at_terminal.py', import.meta.url));
-const KEY = 'open sesame';
-const ANN = 'of the orders';
-const VAULT = 'for the file';
+const TERMINAL_SCRIPT = fileURLToPath(new URL('../support/at_terminal.py', import.meta.url));
+const KEY_PASSWORD = 'open sesame';
+const SASL_PASSWORD = 'of the orders';
+const VAULT_PASSPHRASE = 'for the file';
 
-describeWith(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a production ensemble', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a production ensemble', () => {
   let home: string;
-  let authority: Authority;
-  let alice: Certificate;
-  let group: ServersHandle;
+  let ca: TestCertificateAuthority;
+  let alice: TestCertificate;
+  let group: ServerGroupHandle;
   let bastion: BastionServer;
-  let secure = '';
+  let secureAddress = '';
   let options: string[] = [];
   let passwords: Record<string, string> = {};
 
   beforeAll(async () => {
-    home = temporaryDirectory();
-    authority = new Authority();
-    alice = authority.issue({ subject: '/CN=alice', password: KEY });
-    const server = authority.issue({ subject: '/CN=server', names: 'DNS:localhost,IP:127.0.0.1' });
-    const jaas = authority.file(
+    home = createTemporaryDirectory();
+    ca = new TestCertificateAuthority();
+    alice = ca.issue({ subject: '/CN=alice', password: KEY_PASSWORD });
+    const server = ca.issue({ subject: '/CN=server', names: 'DNS:localhost,IP:127.0.0.1' });
+    const jaas = ca.file(
       'jaas.conf',
-      `Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann="${ANN}"; };`,
+      `Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann="${SASL_PASSWORD}"; };`,
     );
     const port = await freePort();
     const config = {
-      ...NETTY,
-      ...pemStores(authority, server),
+      ...NETTY_FACTORY_CONFIG,
+      ...createPemStoreConfig(ca, server),
       secureClientPort: String(port),
       'authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
     };
@@ -63,19 +64,19 @@ describeWith(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a p
       }),
       startBastion(),
     ]);
-    await portOpens('127.0.0.1', port);
-    secure = `127.0.0.1:${port}`;
-    bastion.host('bastion', { key: 'locked' });
-    options = ['--ca', authority.own.certificateFile, '--cert', alice.pemFile, '--sasl', 'ann', '--ssh', 'bastion'];
-    // As Notepad saves it.
-    writeFileSync(join(home, 'sasl'), `\ufeff${ANN}\r\n`);
+    await waitForOpenPort('127.0.0.1', port);
+    secureAddress = `127.0.0.1:${port}`;
+    bastion.addHost('bastion', { key: 'locked' });
+    options = ['--ca', ca.own.certificateFile, '--cert', alice.pemFile, '--sasl', 'ann', '--ssh', 'bastion'];
+    // Notepad saves files with a byte order mark and CRLF.
+    writeFileSync(join(home, 'sasl'), `\ufeff${SASL_PASSWORD}\r\n`);
     passwords = {
-      ZOOSCOPE_CERT_PASSWORD: KEY,
+      ZOOSCOPE_CERT_PASSWORD: KEY_PASSWORD,
       ZOOSCOPE_SASL_PASSWORD_FILE: join(home, 'sasl'),
-      ZOOSCOPE_SSH_PASSWORD: PASSPHRASE,
+      ZOOSCOPE_SSH_PASSWORD: BASTION_KEY_PASSPHRASE,
     };
-    await save({ name: 'orders', readOnly: true });
-    await save({ name: 'payments', group: 'shop' });
+    await saveConnection({ name: 'orders', readOnly: true });
+    await saveConnection({ name: 'payments', group: 'shop' });
   }, 60_000);
   afterAll(async () => {
     await group?.stopAll();
@@ -84,12 +85,12 @@ describeWith(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a p
   });
 
   /** Saves a connection with all its passwords, as the app does. */
-  async function save(draft: Partial<ProfileDraft>): Promise<void> {
+  async function saveConnection(draft: Partial<ProfileDraft>): Promise<void> {
     const vault = openAppSecrets({ dataDirectory: home, logger: silentLogger });
-    if (!existsSync(join(home, 'secrets'))) await vault.keeping.keep({ kind: 'passphrase', passphrase: VAULT });
-    else await vault.keeping.unlock(VAULT);
-    const profiles = createProfiles(
-      nodeStore(join(home, 'profiles.json')),
+    if (!existsSync(join(home, 'secrets'))) await vault.keeping.keep({ kind: 'passphrase', passphrase: VAULT_PASSPHRASE });
+    else await vault.keeping.unlock(VAULT_PASSPHRASE);
+    const profiles = createProfilesService(
+      createJsonFileStore(join(home, 'profiles.json')),
       vault,
       nodeRandom,
       { add: () => undefined, list: () => [] },
@@ -99,15 +100,15 @@ describeWith(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a p
       ...PROFILE_DEFAULTS,
       auth: [],
       id: null,
-      connectString: secure,
+      connectString: secureAddress,
       ...draft,
       access: {
-        ...direct(),
+        ...createDirectAccess(),
         ssh: { destination: 'bastion', port: null },
         sasl: { mechanism: 'DIGEST-MD5', user: 'ann' },
-        tls: { trustFile: authority.own.certificateFile, certificateFile: alice.pemFile, keyFile: null, accepted: [] },
+        tls: { trustFile: ca.own.certificateFile, certificateFile: alice.pemFile, keyFile: null, accepted: [] },
       },
-      accessSecrets: { certificateFile: KEY, sasl: ANN, ssh: PASSPHRASE },
+      accessSecrets: { certificateFile: KEY_PASSWORD, sasl: SASL_PASSWORD, ssh: BASTION_KEY_PASSPHRASE },
     });
   }
 
@@ -115,25 +116,25 @@ describeWith(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a p
     argv: readonly string[],
     env: Record<string, string> = {},
   ): Promise<{ code: number | string; out: string; err: string }> => {
-    const command = zooscope(home, argv, { ZOOSCOPE_KEYCHAIN: 'no', ZOOSCOPE_SSH_CONFIG: bastion.configFile, ...env });
+    const command = spawnCli(home, argv, { ZOOSCOPE_KEYCHAIN: 'no', ZOOSCOPE_SSH_CONFIG: bastion.configFile, ...env });
     const code = await command.ended;
     return { code, out: command.out(), err: command.err() };
   };
-  /** The exit code and the words of one that does not begin. */
-  const refused = async (argv: readonly string[], env: Record<string, string> = {}): Promise<string> => {
+  /** Runs a command that is expected to fail, and returns its exit code and error output. */
+  const runExpectingFailure = async (argv: readonly string[], env: Record<string, string> = {}): Promise<string> => {
     const { code, err } = await run(argv, env);
     // A command that takes more than a moment also prints progress lines, which depend on the machine's speed.
     return `${code} ${err.replace(/^zooscope: \d+ nodes, .*\n/gm, '')}`;
   };
 
-  test('options lead there, with passwords of the environment and of a file', async () => {
+  test('connects with options, and reads passwords from the environment and from a file', async () => {
     const file = join(home, 'options.jsonl');
-    const done = await run(['export', secure, '/zookeeper', '-o', file, '--quiet', ...options], passwords);
+    const done = await run(['export', secureAddress, '/zookeeper', '-o', file, '--quiet', ...options], passwords);
     expect(done).toMatchObject({ code: 0, err: '' });
     expect(readFileSync(file, 'utf8')).toContain('config');
   });
 
-  test('without the login that servers demand, nothing looks fine or empty; a wrong one is no trouble of the network', async () => {
+  test('reports a missing or wrong SASL login as a login failure, not as an empty result or a network error', async () => {
     const { connectString } = group;
     expect(await run(['check', connectString])).toMatchObject({
       code: 3,
@@ -146,20 +147,20 @@ describeWith(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a p
         err: expect.stringContaining('demand a login: say --sasl'),
       });
     const wrong = { ZOOSCOPE_SASL_PASSWORD: 'another' };
-    expect(await refused(['du', connectString, '--sasl', 'ann'], wrong)).toContain('zooscope: the login failed: ');
-    expect(await refused(['sh', '--sasl', 'ann', connectString, 'ls', '/'], wrong)).toContain('The login failed: ');
+    expect(await runExpectingFailure(['du', connectString, '--sasl', 'ann'], wrong)).toContain('zooscope: the login failed: ');
+    expect(await runExpectingFailure(['sh', '--sasl', 'ann', connectString, 'ls', '/'], wrong)).toContain('The login failed: ');
   });
 
-  test('saved connections are listed as a table, and exported without their passwords', async () => {
+  test('lists saved connections as a table, and exports them without their passwords', async () => {
     const [head = '', ...rows] = (await run(['connections', 'list'])).out.trimEnd().split('\n');
-    expect(rows.map((row) => row.indexOf(secure))).toEqual([head.indexOf('SERVERS'), head.indexOf('SERVERS')]);
+    expect(rows.map((row) => row.indexOf(secureAddress))).toEqual([head.indexOf('SERVERS'), head.indexOf('SERVERS')]);
     const { out } = await run(['connections', 'export']);
-    expect(['payments', KEY, ANN, PASSPHRASE].filter((text) => out.includes(text))).toEqual(['payments']);
+    expect(['payments', KEY_PASSWORD, SASL_PASSWORD, BASTION_KEY_PASSPHRASE].filter((text) => out.includes(text))).toEqual(['payments']);
   });
 
   describe('a saved connection replaces the connect string, the options and the passwords', () => {
     const file = (): string => join(home, 'saved.jsonl');
-    const targetOptions = (): string[] => options.map((word) => word.replace(/^--\w+$/, '$&-to'));
+    const targetOptions = (): string[] => options.map((arg) => arg.replace(/^--\w+$/, '$&-to'));
 
     // Each command works on the result of the previous one.
     test.each<[string, () => string[]]>([
@@ -167,48 +168,48 @@ describeWith(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a p
       ['import', () => ['import', file(), '/copy', '--connection', 'payments']],
       ['diff with a file', () => ['diff', file(), '/copy', '--connection', 'payments']],
       ['copy', () => ['copy', '/copy', '/second', '--connection', 'shop/payments']],
-      ['move', () => ['move', '/second', secure, '/third', '--connection-from', 'payments', ...targetOptions()]],
+      ['move', () => ['move', '/second', secureAddress, '/third', '--connection-from', 'payments', ...targetOptions()]],
       ['diff of two subtrees', () => ['diff', '/copy', '/third', '--connection', 'payments']],
       ['delete', () => ['delete', '/third', '--recursive', '--yes', '--connection', 'payments']],
     ])(
       'in %s',
       async (_command, argv) => {
-        const env = { ZOOSCOPE_PASSPHRASE: VAULT, ...passwords };
+        const env = { ZOOSCOPE_PASSPHRASE: VAULT_PASSPHRASE, ...passwords };
         expect(await run([...argv(), '--quiet'], env)).toMatchObject({ code: 0, err: '' });
       },
       60_000,
     );
   });
 
-  test('what is wrong is said at once, with what to do', async () => {
-    const argv = ['export', secure, '/zookeeper', '-o', join(home, 'none.jsonl')];
+  test('reports each TLS, SASL and SSH problem immediately, with the next step', async () => {
+    const argv = ['export', secureAddress, '/zookeeper', '-o', join(home, 'none.jsonl')];
     const [ca = '', trust = ''] = options;
-    expect(await refused(argv)).toMatch(/^3 .*takes TLS alone.*say --tls/);
-    expect(await refused([...argv, '--tls'])).toMatch(/^3 .*not trusted.*--ca FILE/);
-    expect(await refused([...argv, ca, new Authority().own.certificateFile])).toMatch(/^3 .*not trusted.*--ca FILE/);
-    expect(await refused([...argv, ca, trust])).toMatch(/^3 .*asks for a client certificate.*--cert FILE/);
-    expect(await refused([...argv, ...options], { ...passwords, ZOOSCOPE_CERT_PASSWORD: '' })).toMatch(
+    expect(await runExpectingFailure(argv)).toMatch(/^3 .*takes TLS alone.*say --tls/);
+    expect(await runExpectingFailure([...argv, '--tls'])).toMatch(/^3 .*not trusted.*--ca FILE/);
+    expect(await runExpectingFailure([...argv, ca, new TestCertificateAuthority().own.certificateFile])).toMatch(/^3 .*not trusted.*--ca FILE/);
+    expect(await runExpectingFailure([...argv, ca, trust])).toMatch(/^3 .*asks for a client certificate.*--cert FILE/);
+    expect(await runExpectingFailure([...argv, ...options], { ...passwords, ZOOSCOPE_CERT_PASSWORD: '' })).toMatch(
       /^2 .*password of .*\.pem is needed: set ZOOSCOPE_CERT_PASSWORD/,
     );
-    expect(await refused([...argv, ...options], { ...passwords, ZOOSCOPE_CERT_PASSWORD: 'other' })).toMatch(
+    expect(await runExpectingFailure([...argv, ...options], { ...passwords, ZOOSCOPE_CERT_PASSWORD: 'other' })).toMatch(
       /^2 .*the password is wrong.*ZOOSCOPE_CERT_PASSWORD/,
     );
-    expect(await refused([...argv, ...options], { ...passwords, ZOOSCOPE_SASL_PASSWORD: 'other' })).toMatch(
+    expect(await runExpectingFailure([...argv, ...options], { ...passwords, ZOOSCOPE_SASL_PASSWORD: 'other' })).toMatch(
       /^3 .*ann.*password/,
     );
-    expect(await refused([...argv, ...options], { ...passwords, ZOOSCOPE_SSH_PASSWORD: 'other' })).toMatch(
+    expect(await runExpectingFailure([...argv, ...options], { ...passwords, ZOOSCOPE_SSH_PASSWORD: 'other' })).toMatch(
       /^3 .*SSH to bastion: the passphrase that was given is not that of the key/,
     );
-    expect(await refused([...argv, ...options], { ...passwords, ZOOSCOPE_SSH_PASSWORD: '' })).toMatch(
+    expect(await runExpectingFailure([...argv, ...options], { ...passwords, ZOOSCOPE_SSH_PASSWORD: '' })).toMatch(
       /^3 .*has a passphrase.*set ZOOSCOPE_SSH_PASSWORD/,
     );
   }, 90_000);
 
-  test('an SSH host that is down is waited for by its name', async () => {
-    bastion.host('down', { port: await freePort() });
-    const command = zooscope(
+  test('names an unreachable SSH host once while waiting for it', async () => {
+    bastion.addHost('down', { port: await freePort() });
+    const command = spawnCli(
       home,
-      ['export', secure, '/zookeeper', '-o', join(home, 'none.jsonl'), '--tls', '--ssh', 'down'],
+      ['export', secureAddress, '/zookeeper', '-o', join(home, 'none.jsonl'), '--tls', '--ssh', 'down'],
       { ZOOSCOPE_SSH_CONFIG: bastion.configFile },
     );
     await vi.waitFor(() => expect(command.err()).toMatch(/^zooscope: waiting: SSH to down: .*refused the connection/), {
@@ -220,53 +221,53 @@ describeWith(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a p
     expect(command.err().match(/SSH to down/g)).toHaveLength(1);
   }, 40_000);
 
-  test('saved connections: one that is not there, one that may only be read, passwords that are locked', async () => {
+  test('explains the failure when a saved connection is unknown, read-only or has locked passwords', async () => {
     const file = join(home, 'options.jsonl');
-    expect(await refused(['export', '/x', '-o', file, '--connection', 'ordres'])).toMatch(/^2 .*did you mean 'orders'/);
-    expect(await refused(['export', secure, '/x', '-o', file, '--connection', 'orders'])).toMatch(
+    expect(await runExpectingFailure(['export', '/x', '-o', file, '--connection', 'ordres'])).toMatch(/^2 .*did you mean 'orders'/);
+    expect(await runExpectingFailure(['export', secureAddress, '/x', '-o', file, '--connection', 'orders'])).toMatch(
       /^2 .*leave one of them out/,
     );
-    expect(await refused(['serve', '--connection', 'paymnets'])).toMatch(/^1 .*did you mean 'shop\/payments'/);
-    expect(await refused(['import', file, '/copy', '--connection', 'orders'], { ZOOSCOPE_PASSPHRASE: VAULT })).toMatch(
+    expect(await runExpectingFailure(['serve', '--connection', 'paymnets'])).toMatch(/^1 .*did you mean 'shop\/payments'/);
+    expect(await runExpectingFailure(['import', file, '/copy', '--connection', 'orders'], { ZOOSCOPE_PASSPHRASE: VAULT_PASSPHRASE })).toMatch(
       /^2 .*'orders' is read-only/,
     );
-    expect(await refused(['export', '/x', '-o', file, '--connection', 'orders'])).toMatch(
+    expect(await runExpectingFailure(['export', '/x', '-o', file, '--connection', 'orders'])).toMatch(
       /^2 .*ZOOSCOPE_PASSPHRASE_FILE/,
     );
   });
 
-  test('whoever is at the terminal is asked, once for both sides, and does not show what is typed', async () => {
-    const { python } = requireParts('kazoo').kazoo;
-    const atTerminal = (questions: readonly (readonly [string, string])[], argv: readonly string[]): string => {
+  test('prompts at a terminal once for both sides of a diff, and does not echo passwords', async () => {
+    const { python } = requirePrerequisites('kazoo').kazoo;
+    const runAtTerminal = (questions: readonly (readonly [string, string])[], argv: readonly string[]): string => {
       const env = {
         ...process.env,
         ZOOSCOPE_HOME: home,
         ZOOSCOPE_KEYCHAIN: 'no',
         ZOOSCOPE_SSH_CONFIG: bastion.configFile,
       };
-      const command = [AT_TERMINAL, JSON.stringify(questions), process.execPath, CLI, ...argv];
+      const command = [TERMINAL_SCRIPT, JSON.stringify(questions), process.execPath, CLI_LAUNCHER_PATH, ...argv];
       const { status, stdout } = spawnSync(python, command, { env, encoding: 'utf8' });
       return `${status} ${stdout}`;
     };
-    const typed = atTerminal(
+    const typed = runAtTerminal(
       [
-        ['SASL user ann', ANN],
-        ['password of .*pem', KEY],
+        ['SASL user ann', SASL_PASSWORD],
+        ['password of .*pem', KEY_PASSWORD],
         ['Enter passphrase for key', 'wrong'],
-        ['not accepted', PASSPHRASE],
+        ['not accepted', BASTION_KEY_PASSPHRASE],
       ],
-      ['diff', secure, '/zookeeper', secure, '/zookeeper', ...options],
+      ['diff', secureAddress, '/zookeeper', secureAddress, '/zookeeper', ...options],
     );
-    const saved = atTerminal(
+    const saved = runAtTerminal(
       [
         ['The passphrase of the saved', 'wrong'],
-        ['The passphrase of the saved', VAULT],
+        ['The passphrase of the saved', VAULT_PASSPHRASE],
       ],
       ['diff', '/zookeeper', '/zookeeper', '--connection', 'payments'],
     );
-    for (const shown of [typed, saved]) {
-      expect(shown).toMatch(/^0 /);
-      for (const secret of [ANN, KEY, PASSPHRASE, VAULT]) expect(shown).not.toContain(secret);
+    for (const output of [typed, saved]) {
+      expect(output).toMatch(/^0 /);
+      for (const secret of [SASL_PASSWORD, KEY_PASSWORD, BASTION_KEY_PASSPHRASE, VAULT_PASSPHRASE]) expect(output).not.toContain(secret);
     }
   }, 60_000);
 });

@@ -1,4 +1,7 @@
-/** Exit codes and messages of the built command: failing output, typed passwords and production servers. */
+/**
+ * Tests the exit codes and messages of the built CLI for unwritable output, passwords in arguments and production
+ * servers.
+ */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -6,19 +9,19 @@ import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '../../src/app/contract/connections.ts';
-import { CLI } from '../e2e/hosts-support.ts';
-import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
+import { CLI_LAUNCHER_PATH } from '../e2e/hosts-support.ts';
+import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 
 /** Limits files to one block, which makes a longer write fail partway, as on a disk that is nearly full. */
 const SMALL_DISK = 'ulimit -f 1;';
 
 let home: string;
-let servers: ServersHandle;
+let servers: ServerGroupHandle;
 
 /** Runs a shell line in which `zooscope` is the built command and `$ZK` is the server. */
-async function shell(line: string): Promise<{ code: number; err: string }> {
-  const env = { ...process.env, ZOOSCOPE_HOME: home, ZK: servers.connectString, NODE: process.execPath, CLI };
+async function runShell(line: string): Promise<{ code: number; err: string }> {
+  const env = { ...process.env, ZOOSCOPE_HOME: home, ZK: servers.connectString, NODE: process.execPath, CLI: CLI_LAUNCHER_PATH };
   const script = `set -o pipefail; zooscope() { "$NODE" "$CLI" "$@"; }; ${line}`;
   const child = spawn('bash', ['-c', script], { cwd: home, env, stdio: ['ignore', 'ignore', 'pipe'] });
   let err = '';
@@ -28,7 +31,7 @@ async function shell(line: string): Promise<{ code: number; err: string }> {
 }
 
 beforeAll(async () => {
-  home = temporaryDirectory();
+  home = createTemporaryDirectory();
   servers = await startEmbeddedStandalone();
   const common = { ...PROFILE_DEFAULTS, labId: null, lastOpenedMs: null, connectString: servers.connectString };
   const profiles = [
@@ -52,30 +55,30 @@ describe.runIf(existsSync('/dev/full'))('when output cannot be written', () => {
     'server --help',
     'sh --help',
     'sh $ZK ls /',
-  ])('%s fails and says so once', async (command) => {
-    const { code, err } = await shell(`zooscope ${command} > /dev/full`);
+  ])('%s fails and reports the error once', async (command) => {
+    const { code, err } = await runShell(`zooscope ${command} > /dev/full`);
     expect(code).not.toBe(0);
     expect(err.match(/standard output: /g), err).toHaveLength(1);
   });
 
-  test('a last write that fits only partly is a failure', async () => {
-    const result = await shell(`${SMALL_DISK} zooscope --help > help.txt`);
+  test('a partial last write makes the command fail', async () => {
+    const result = await runShell(`${SMALL_DISK} zooscope --help > help.txt`);
     expect(result).toEqual({ code: 1, err: expect.stringContaining('EFBIG') });
   });
 
   test('a command without output succeeds', async () => {
-    expect((await shell('zooscope find $ZK / --name absent > /dev/full')).code).toBe(0);
+    expect((await runShell('zooscope find $ZK / --name absent > /dev/full')).code).toBe(0);
   });
 
-  test('a closed pipe is quiet', async () => {
-    expect(await shell('zooscope rules | true')).toEqual({ code: 0, err: '' });
+  test('a closed pipe causes no error message', async () => {
+    expect(await runShell('zooscope rules | true')).toEqual({ code: 0, err: '' });
   });
 
   test('a failed export of connections keeps the old file and leaves no new one', async () => {
     writeFileSync(join(home, 'team.json'), 'old');
     const before = readdirSync(home);
     for (const output of ['team.json --overwrite-file', 'new.json']) {
-      expect((await shell(`${SMALL_DISK} zooscope connections export -o ${output}`)).code).toBe(1);
+      expect((await runShell(`${SMALL_DISK} zooscope connections export -o ${output}`)).code).toBe(1);
     }
     expect(readFileSync(join(home, 'team.json'), 'utf8')).toBe('old');
     expect(readdirSync(home)).toEqual(before);
@@ -87,7 +90,7 @@ test.each([
   ['serve --connect=zk://bob:hunter2@$ZK', 'cannot contain a user or password'],
   ['diff bob:hunter2@$ZK $ZK / --json >&2', 'bob:***@'],
 ])('%s does not print the password', async (command, message) => {
-  const { err } = await shell(`zooscope ${command}`);
+  const { err } = await runShell(`zooscope ${command}`);
   expect(err).toContain(message);
   expect(err).not.toContain('hunter2');
 });
@@ -99,12 +102,12 @@ describe('servers that are saved as production', () => {
     'copy $ZK /a $ZK /c',
     'delete $ZK /c --recursive --yes',
   ])('%s warns once and still runs', async (command) => {
-    const { code, err } = await shell(`zooscope ${command}`);
+    const { code, err } = await runShell(`zooscope ${command}`);
     expect(code, err).toBe(0);
     expect(err.match(/warning: .* read-only production connection 'orders-prod'/g), err).toHaveLength(1);
   });
 
-  test('reading does not warn', async () => {
-    expect(await shell('zooscope sh $ZK ls /')).toEqual({ code: 0, err: '' });
+  test('a read command does not warn', async () => {
+    expect(await runShell('zooscope sh $ZK ls /')).toEqual({ code: 0, err: '' });
   });
 });

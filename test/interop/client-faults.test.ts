@@ -1,4 +1,4 @@
-/** The client on bad networks: a fault proxy in front of a real server. */
+/** Tests the client on an unreliable network, with a fault proxy in front of a real server. */
 
 import { createServer, type AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -6,67 +6,67 @@ import { ConnectionLostError, SessionExpiredError, WireError } from '../../src/c
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { AddWatchMode } from '../../src/core/model/watch.ts';
 import type { StateChange } from '../../src/core/client/api.ts';
-import { fourLetterWord } from '../../src/core/client/four-letter.ts';
+import { sendFourLetterCommand } from '../../src/core/client/four-letter.ts';
 import { probeHandshake, probeSocket } from '../support/probe.ts';
-import { topologies, type ServersHandle } from '../support/embedded.ts';
+import { SERVER_TOPOLOGIES, type ServerGroupHandle } from '../support/embedded.ts';
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
 import { connectRaw } from '../support/raw-client.ts';
 import {
-  bytes,
-  codeOf,
+  toUtf8Bytes,
+  getErrorCode,
   describeTopology,
   nodeClock,
-  openClient,
-  readyClient,
-  recorder,
-  text,
-  transport,
-  until,
+  openTestClient,
+  connectTestClient,
+  createWatchRecorder,
+  fromUtf8Bytes,
+  testTransport,
+  waitForCondition,
 } from './client-support.ts';
 
-for (const topology of topologies.filter((each) => each.serverCount === 1)) {
+for (const topology of SERVER_TOPOLOGIES.filter((each) => each.serverCount === 1)) {
   describeTopology(topology, () => {
-    let servers: ServersHandle;
-    let at: string;
+    let servers: ServerGroupHandle;
+    let connectString: string;
     let next = 0;
-    const fresh = (): string => `/f/n${next++}`;
-    const proxyTo = (): Promise<FaultProxy> => startFaultProxy({ port: servers.server(1).clientPort });
+    const nextPath = (): string => `/f/n${next++}`;
+    const startProxy = (): Promise<FaultProxy> => startFaultProxy({ port: servers.server(1).clientPort });
 
     beforeAll(async () => {
       servers = await topology.start();
-      at = servers.connectString;
-      const root = openClient(at);
-      await root.create('/f', bytes('f'));
+      connectString = servers.connectString;
+      const root = openTestClient(connectString);
+      await root.create('/f', toUtf8Bytes('f'));
       await root.close();
     }, 120_000);
     afterAll(() => servers?.stopAll());
 
-    test('tiny chunks each way change nothing', async () => {
-      await using proxy = await proxyTo();
+    test('works when the stream is split into tiny chunks in both directions', async () => {
+      await using proxy = await startProxy();
       proxy.setChunking({ bytes: 3, pauseMs: 0 });
-      const zk = await readyClient(proxy.connectString);
-      const path = fresh();
-      await zk.create(path, bytes('some data'));
-      const seen = recorder();
-      const answers = await Promise.all([
-        zk.getData(path, { watch: seen.watcher }),
+      const zk = await connectTestClient(proxy.connectString);
+      const path = nextPath();
+      await zk.create(path, toUtf8Bytes('some data'));
+      const watched = createWatchRecorder();
+      const replies = await Promise.all([
+        zk.getData(path, { watch: watched.watcher }),
         zk.getChildren('/f'),
         zk.setData(path, null, 0),
       ]);
-      expect(text(answers[0].data)).toBe('some data');
-      expect(answers[1].children).toContain(path.slice(3));
-      expect(seen.lines).toEqual([`NodeDataChanged ${path}`]);
+      expect(fromUtf8Bytes(replies[0].data)).toBe('some data');
+      expect(replies[1].children).toContain(path.slice(3));
+      expect(watched.lines).toEqual([`NodeDataChanged ${path}`]);
     });
 
     test('reads are pipelined: many are sent before the first reply arrives', async () => {
-      await using proxy = await proxyTo();
-      const zk = await readyClient(proxy.connectString);
+      await using proxy = await startProxy();
+      const zk = await connectTestClient(proxy.connectString);
       proxy.blackhole('toClient');
       const bytesBefore = proxy.counters().bytesToServer;
       const reads = Promise.all(Array.from({ length: 2_000 }, () => zk.exists('/f')));
       // A request has a length, an xid, an opcode, the path with its length, and the watch flag.
       const requestBytes = 4 + 4 + 4 + (4 + '/f'.length) + 1;
-      await until(
+      await waitForCondition(
         '100 requests reach the server',
         () => proxy.counters().bytesToServer - bytesBefore >= 100 * requestBytes,
       );
@@ -74,17 +74,17 @@ for (const topology of topologies.filter((each) => each.serverCount === 1)) {
       expect(await reads).toHaveLength(2_000);
     });
 
-    test('a cut: what was sent is lost, the session and its ephemerals live on, watches fire once', async () => {
-      await using proxy = await proxyTo();
-      const zk = await readyClient(proxy.connectString, { inFlightMax: 1 });
-      const writer = await readyClient(at);
-      const path = fresh();
+    test('after a disconnect, pending requests fail, the session and its ephemerals survive, and watches fire once', async () => {
+      await using proxy = await startProxy();
+      const zk = await connectTestClient(proxy.connectString, { inFlightMax: 1 });
+      const writer = await connectTestClient(connectString);
+      const path = nextPath();
       await zk.create(path, null, { mode: CreateMode.EPHEMERAL });
       const id = zk.sessionId;
-      const data = recorder();
-      const child = recorder();
-      const exist = recorder();
-      const recursive = recorder();
+      const data = createWatchRecorder();
+      const child = createWatchRecorder();
+      const exist = createWatchRecorder();
+      const recursive = createWatchRecorder();
       await zk.getData(path, { watch: data.watcher });
       await zk.getChildren('/f', { watch: child.watcher });
       await zk.exists(`${path}-later`, { watch: exist.watcher });
@@ -94,22 +94,22 @@ for (const topology of topologies.filter((each) => each.serverCount === 1)) {
 
       await proxy.refuse();
       proxy.blackhole('toClient');
-      const sent = zk.setData(path, bytes('perhaps'), -1);
+      const sent = zk.setData(path, toUtf8Bytes('perhaps'), -1);
       const unsent = zk.getData(path);
-      await until('the request is on its way', () => zk.load.inFlight === 1);
+      await waitForCondition('the request is on its way', () => zk.load.inFlight === 1);
       proxy.cut();
       const errors = await Promise.all([sent, unsent].map((each) => each.catch((caught: unknown) => caught)));
       expect(errors.every((error) => error instanceof ConnectionLostError)).toBe(true);
       expect(errors.map((error) => (error as ConnectionLostError).retrySafe)).toEqual([false, true]);
       expect(zk.state).toBe('connecting');
 
-      // While away: everything that is watched changes.
-      await writer.setData(path, bytes('away'), -1);
+      // Change every watched znode while the client is disconnected.
+      await writer.setData(path, toUtf8Bytes('away'), -1);
       await writer.create(`${path}-later`, null);
       const queued = zk.getData(path);
       await proxy.heal();
       await zk.ready();
-      expect(text((await queued).data)).toBe('away');
+      expect(fromUtf8Bytes((await queued).data)).toBe('away');
       expect(zk.sessionId).toBe(id);
       expect(changes.map((change) => change.state).filter((state, i, all) => state !== all[i - 1])).toEqual([
         'connecting',
@@ -120,39 +120,39 @@ for (const topology of topologies.filter((each) => each.serverCount === 1)) {
         ['NodeChildrenChanged /f'],
         [`NodeCreated ${path}-later`],
       ]);
-      // Persistent watches learn nothing of the time away, and everything afterwards.
+      // Persistent watches miss the changes made during the disconnect, but report all later ones.
       const missed = recursive.lines.length;
-      await writer.setData(path, bytes('back'), -1);
-      await until('recursive', () => recursive.lines.length > missed);
+      await writer.setData(path, toUtf8Bytes('back'), -1);
+      await waitForCondition('recursive', () => recursive.lines.length > missed);
       expect(recursive.lines.at(-1)).toBe(`NodeDataChanged ${path}`);
       expect(data.lines).toHaveLength(1);
     });
 
-    test('a reply cut in the middle of its frame is no reply', async () => {
-      await using proxy = await proxyTo();
-      const zk = await readyClient(proxy.connectString);
-      const path = fresh();
+    test('fails a request with ConnectionLoss when its reply is cut off mid-frame', async () => {
+      await using proxy = await startProxy();
+      const zk = await connectTestClient(proxy.connectString);
+      const path = nextPath();
       await zk.create(path, new Uint8Array(200_000));
       proxy.setChunking({ bytes: 1_000, pauseMs: 20 });
       const before = proxy.counters().bytesToClient;
       const read = zk.getData(path);
-      await until('a part came', () => proxy.counters().bytesToClient > before + 5_000);
+      await waitForCondition('a part came', () => proxy.counters().bytesToClient > before + 5_000);
       proxy.setChunking(undefined);
       proxy.cut();
       await expect(read).rejects.toBeInstanceOf(ConnectionLostError);
       expect((await zk.getData(path)).data).toHaveLength(200_000);
     });
 
-    test('silence: the connection is given up after two thirds of the timeout, and the next one serves', async () => {
-      await using proxy = await proxyTo();
-      const zk = await readyClient(proxy.connectString, { sessionTimeoutMs: 3_000 });
+    test('drops a silent connection after two thirds of the session timeout, and reconnects', async () => {
+      await using proxy = await startProxy();
+      const zk = await connectTestClient(proxy.connectString, { sessionTimeoutMs: 3_000 });
       const id = zk.sessionId;
       const changes: StateChange[] = [];
       zk.stateChanges.on((change) => changes.push(change));
       const start = Date.now();
       proxy.blackhole();
-      const asked = zk.getData('/f');
-      await expect(asked).rejects.toBeInstanceOf(ConnectionLostError);
+      const request = zk.getData('/f');
+      await expect(request).rejects.toBeInstanceOf(ConnectionLostError);
       const tookMs = Date.now() - start;
       expect(tookMs).toBeGreaterThan(900);
       expect(tookMs).toBeLessThan(3_000);
@@ -161,10 +161,10 @@ for (const topology of topologies.filter((each) => each.serverCount === 1)) {
       expect(zk.sessionId).toBe(id);
     });
 
-    test('half-open: an attempt is given up, the next one serves', async () => {
-      await using proxy = await proxyTo();
+    test('abandons a half-open connection attempt, and connects on a later one', async () => {
+      await using proxy = await startProxy();
       await proxy.halfOpen();
-      const zk = openClient(proxy.connectString, { connectTimeoutMs: 300 });
+      const zk = openTestClient(proxy.connectString, { connectTimeoutMs: 300 });
       const changes: StateChange[] = [];
       zk.stateChanges.on((change) => changes.push(change));
       await proxy.whenAccepted(2);
@@ -174,15 +174,15 @@ for (const topology of topologies.filter((each) => each.serverCount === 1)) {
       expect((await zk.exists('/f')).stat).not.toBeNull();
     });
 
-    test('garbage in the stream drops the connection, not the session', async () => {
-      await using proxy = await proxyTo();
-      const zk = await readyClient(proxy.connectString);
+    test('drops the connection but keeps the session when the stream contains garbage', async () => {
+      await using proxy = await startProxy();
+      const zk = await connectTestClient(proxy.connectString);
       const id = zk.sessionId;
       const changes: StateChange[] = [];
       zk.stateChanges.on((change) => changes.push(change));
       for (const garbage of ['ffffffff', '00000010000000630000000000000001000000000000', '00000004000000ff']) {
         proxy.inject(Buffer.from(garbage, 'hex'));
-        await until('the drop', () => changes.some((change) => change.state === 'connecting'));
+        await waitForCondition('the drop', () => changes.some((change) => change.state === 'connecting'));
         await zk.ready();
         expect(zk.sessionId).toBe(id);
         expect((await zk.exists('/f')).stat).not.toBeNull();
@@ -190,29 +190,29 @@ for (const topology of topologies.filter((each) => each.serverCount === 1)) {
       }
     });
 
-    test('away for longer than the session: what waits is given up, and the next server says that the session is over', async () => {
-      await using proxy = await proxyTo();
-      const zk = await readyClient(proxy.connectString, { sessionTimeoutMs: 1_500 });
-      const seen = recorder();
-      await zk.getData('/f', { watch: seen.watcher });
+    test('after an outage longer than the session timeout, fails queued requests and learns of the expiry from the server', async () => {
+      await using proxy = await startProxy();
+      const zk = await connectTestClient(proxy.connectString, { sessionTimeoutMs: 1_500 });
+      const watched = createWatchRecorder();
+      await zk.getData('/f', { watch: watched.watcher });
       await proxy.refuse();
       proxy.cut();
-      await until('lost', () => zk.state === 'connecting');
+      await waitForCondition('lost', () => zk.state === 'connecting');
       await expect(zk.getData('/f')).rejects.toThrow(/no server could be reached/);
       expect(zk.state).toBe('connecting');
-      await until(
+      await waitForCondition(
         'the server has closed the session',
         async () => !(await servers.server(1).fourLetterWord('dump')).includes(zk.sessionId.toString(16)),
       );
       await proxy.heal();
-      await until('the watcher is told', () => seen.lines.length === 1);
+      await waitForCondition('the watcher is told', () => watched.lines.length === 1);
       expect(zk.state).toBe('expired');
-      expect(seen.lines).toEqual(['None -']);
+      expect(watched.lines).toEqual(['None -']);
     });
 
-    test('a session that expired meanwhile is known by the handshake', async () => {
-      await using proxy = await proxyTo();
-      const zk = await readyClient(proxy.connectString, { sessionTimeoutMs: 20_000 });
+    test('detects in the handshake that the session ended during the disconnect', async () => {
+      await using proxy = await startProxy();
+      const zk = await connectTestClient(proxy.connectString, { sessionTimeoutMs: 20_000 });
       await proxy.refuse();
       proxy.cut();
       const raw = await connectRaw(servers.server(1).host, servers.server(1).clientPort);
@@ -225,73 +225,73 @@ for (const topology of topologies.filter((each) => each.serverCount === 1)) {
       expect(zk.state).toBe('expired');
     });
 
-    test('many watches are registered again in several requests', async () => {
-      await using proxy = await proxyTo();
-      const zk = await readyClient(proxy.connectString);
-      const writer = await readyClient(at);
-      const seen = recorder();
+    test('splits the re-registration of many watches into several setWatches requests', async () => {
+      await using proxy = await startProxy();
+      const zk = await connectTestClient(proxy.connectString);
+      const writer = await connectTestClient(connectString);
+      const watched = createWatchRecorder();
       const count = 3_000;
       const name = (i: number): string => `/f/${'long'.repeat(20)}-${i}`;
-      await Promise.all(Array.from({ length: count }, (_, i) => zk.exists(name(i), { watch: seen.watcher })));
+      await Promise.all(Array.from({ length: count }, (_, i) => zk.exists(name(i), { watch: watched.watcher })));
       const operations: string[] = [];
       zk.requests.on((record) => operations.push(record.operation));
       proxy.cut();
-      await until('reconnected', () => operations.filter((each) => each === 'setWatches').length >= 3);
+      await waitForCondition('reconnected', () => operations.filter((each) => each === 'setWatches').length >= 3);
       expect(operations).not.toContain('setWatches2');
       await writer.create(name(0), null);
       await writer.create(name(count - 1), null);
-      await until('both fired', () => seen.lines.length === 2);
-      expect(seen.lines).toEqual([`NodeCreated ${name(0)}`, `NodeCreated ${name(count - 1)}`]);
+      await waitForCondition('both fired', () => watched.lines.length === 2);
+      expect(watched.lines).toEqual([`NodeCreated ${name(0)}`, `NodeCreated ${name(count - 1)}`]);
     });
 
-    test('a server that is started again on its data takes the session back', async () => {
-      const zk = await readyClient(at, { sessionTimeoutMs: 10_000 });
-      const path = fresh();
-      await zk.create(path, bytes('kept'), { mode: CreateMode.EPHEMERAL });
-      const seen = recorder();
-      await zk.getData(path, { watch: seen.watcher });
+    test('keeps its session when the server restarts with the same data', async () => {
+      const zk = await connectTestClient(connectString, { sessionTimeoutMs: 10_000 });
+      const path = nextPath();
+      await zk.create(path, toUtf8Bytes('kept'), { mode: CreateMode.EPHEMERAL });
+      const watched = createWatchRecorder();
+      await zk.getData(path, { watch: watched.watcher });
       const id = zk.sessionId;
       await servers.server(1).kill();
-      await until('lost', () => zk.state === 'connecting');
+      await waitForCondition('lost', () => zk.state === 'connecting');
       await servers.server(1).start();
-      expect(text((await zk.getData(path)).data)).toBe('kept');
+      expect(fromUtf8Bytes((await zk.getData(path)).data)).toBe('kept');
       expect(zk.sessionId).toBe(id);
       await zk.setData(path, null, -1);
       await zk.sync(path);
-      expect(seen.lines).toEqual([`NodeDataChanged ${path}`]);
+      expect(watched.lines).toEqual([`NodeDataChanged ${path}`]);
     });
 
-    test('four-letter words and probes', async () => {
+    test('four-letter commands and probes succeed on a server, and fail on a dead or silent port', async () => {
       const { host, clientPort: port } = servers.server(1);
       const options = { timeoutMs: 3_000 };
-      expect(await fourLetterWord(transport, nodeClock, { host, port }, 'srvr')).toMatch(/^Mode: standalone$/m);
-      expect(await fourLetterWord(transport, nodeClock, { host, port }, 'isro')).toBe('rw');
-      expect((await probeSocket(transport, nodeClock, { host, port }, options)).tookMs).toBeGreaterThan(0);
-      const shaken = await probeHandshake(
-        transport,
+      expect(await sendFourLetterCommand(testTransport, nodeClock, { host, port }, 'srvr')).toMatch(/^Mode: standalone$/m);
+      expect(await sendFourLetterCommand(testTransport, nodeClock, { host, port }, 'isro')).toBe('rw');
+      expect((await probeSocket(testTransport, nodeClock, { host, port }, options)).tookMs).toBeGreaterThan(0);
+      const handshake = await probeHandshake(
+        testTransport,
         nodeClock,
         { host, port },
         { ...options, sessionTimeoutMs: 4_000 },
       );
-      expect(shaken).toMatchObject({ sessionTimeoutMs: 4_000, readOnly: false });
-      expect(shaken.sessionId).not.toBe(0n);
+      expect(handshake).toMatchObject({ sessionTimeoutMs: 4_000, readOnly: false });
+      expect(handshake.sessionId).not.toBe(0n);
 
       const dead = { host, port: 1 };
-      const refused = await fourLetterWord(transport, nodeClock, dead, 'srvr').catch((caught: unknown) => caught);
+      const refused = await sendFourLetterCommand(testTransport, nodeClock, dead, 'srvr').catch((caught: unknown) => caught);
       expect(refused).toMatchObject({ code: 'ConnectionLoss', retrySafe: true });
-      await using proxy = await proxyTo();
+      await using proxy = await startProxy();
       await proxy.halfOpen();
-      const silent = await fourLetterWord(transport, nodeClock, proxy, 'srvr', { timeoutMs: 200 }).catch(
+      const silent = await sendFourLetterCommand(testTransport, nodeClock, proxy, 'srvr', { timeoutMs: 200 }).catch(
         (caught: unknown) => caught,
       );
       expect(silent).toMatchObject({ code: 'ConnectionLoss', retrySafe: false });
-      expect(await codeOf(fourLetterWord(transport, nodeClock, { host, port }, 'mntr', { bytesMax: 10 }))).toBe(
+      expect(await getErrorCode(sendFourLetterCommand(testTransport, nodeClock, { host, port }, 'mntr', { bytesMax: 10 }))).toBe(
         'Malformed',
       );
-      const control = new AbortController();
-      const cancelled = fourLetterWord(transport, nodeClock, proxy, 'srvr', { signal: control.signal });
-      control.abort();
-      expect(await codeOf(cancelled)).toBe('Cancelled');
+      const controller = new AbortController();
+      const cancelled = sendFourLetterCommand(testTransport, nodeClock, proxy, 'srvr', { signal: controller.signal });
+      controller.abort();
+      expect(await getErrorCode(cancelled)).toBe('Cancelled');
     });
   });
 }
@@ -300,21 +300,21 @@ test.each([
   ['HTTP', 'HTTP/1.1 400 Bad Request\r\n\r\n', /127\.0\.0\.1:\d+ does not speak ZooKeeper \(a frame of \d+ bytes/],
   ['TLS', '\u0015\u0003\u0003\u0000\u0002\u0002\u0046', /does not speak ZooKeeper \(it seems to expect TLS\)/],
   ['a short frame', '\u0000\u0000\u0000\u0004abcd', /does not speak ZooKeeper \(truncated/],
-])('a peer that speaks %s is named as no ZooKeeper at once', async (_name, answer, message) => {
+])('immediately reports that a peer that sends %s is not ZooKeeper', async (_name, response, message) => {
   const server = createServer((socket) => {
     socket.on('error', () => {});
-    socket.once('data', () => socket.write(Buffer.from(answer, 'latin1')));
+    socket.once('data', () => socket.write(Buffer.from(response, 'latin1')));
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
   try {
-    const zk = openClient(`127.0.0.1:${port}`);
+    const zk = openTestClient(`127.0.0.1:${port}`);
     const reason = await new Promise<string | null>((resolve) =>
       zk.stateChanges.on((change) => resolve(change.reason)),
     );
     expect(reason).toMatch(message);
     const probe = probeHandshake(
-      transport,
+      testTransport,
       nodeClock,
       { host: '127.0.0.1', port },
       { timeoutMs: 2_000, sessionTimeoutMs: 4_000 },
@@ -327,8 +327,8 @@ test.each([
   }
 });
 
-test('a server that refuses a session by a reply header is quoted', async () => {
-  // What Apache 3.8.0 answers when it is read-only and has no local sessions.
+test('reports the reason when a server refuses a session with a reply header', async () => {
+  // Apache 3.8.0 sends this reply when it is read-only and has no local sessions.
   const refusal = Buffer.from('00000010000000000000000000000000ffffff89', 'hex');
   const server = createServer((socket) => {
     socket.on('error', () => {});
@@ -336,11 +336,11 @@ test('a server that refuses a session by a reply header is quoted', async () => 
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
-  const zk = openClient(`127.0.0.1:${port}`, { canBeReadOnly: true });
+  const zk = openTestClient(`127.0.0.1:${port}`, { canBeReadOnly: true });
   const reason = await new Promise<string | null>((resolve) => zk.stateChanges.on((change) => resolve(change.reason)));
   expect(reason).toContain('the server refused a session: this server is read-only');
   const probe = probeHandshake(
-    transport,
+    testTransport,
     nodeClock,
     { host: '127.0.0.1', port },
     { timeoutMs: 2_000, sessionTimeoutMs: 4_000 },

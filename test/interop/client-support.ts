@@ -1,6 +1,6 @@
 /**
- * Clients for tests, over Node's real sockets and clock. In: a connect string. Out: clients that are ended after
- * each test, watchers that remember, and waiting for a condition instead of for a time.
+ * Provides ZooKeeper clients on real sockets that are closed after each test, watchers that record their events, and
+ * polling for a condition.
  */
 
 import { existsSync } from 'node:fs';
@@ -8,77 +8,77 @@ import { afterEach, describe } from 'vitest';
 import type { ClientOptions, WatchedEvent, Watcher, ZooKeeper } from '../../src/core/client/api.ts';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { ZooError } from '../../src/core/model/errors.ts';
-import { eventName } from '../../src/core/model/watch.ts';
+import { getWatchEventName } from '../../src/core/model/watch.ts';
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { installNodeText } from '../../src/platform/runtime/node-text.ts';
-import { nodeTransport } from '../../src/platform/network/node-transport.ts';
-import { embeddedEntry, type Topology } from '../support/embedded.ts';
-import { describeWith, partsAreMandatory } from '../support/requirements.ts';
+import { installNodeTextRoutines } from '../../src/platform/runtime/node-text.ts';
+import { createNodeTcpTransport } from '../../src/platform/network/node-transport.ts';
+import { getEmbeddedServerEntry, type ServerTopology } from '../support/embedded.ts';
+import { describeWithPrerequisites, arePrerequisitesMandatory } from '../support/requirements.ts';
 
-installNodeText();
+installNodeTextRoutines();
 
-export const transport = nodeTransport({ random: nodeRandom });
+export const testTransport = createNodeTcpTransport({ random: nodeRandom });
 export { nodeClock, nodeRandom };
 
-const open = new Set<ZooKeeper>();
+const openClients = new Set<ZooKeeper>();
 
 afterEach(async () => {
-  await Promise.all([...open].map((client) => client.close()));
-  open.clear();
+  await Promise.all([...openClients].map((client) => client.close()));
+  openClients.clear();
 });
 
-/** A client that has begun to connect; ended after the test. */
-export function openClient(connectString: string, options: Partial<ClientOptions> = {}): ZooKeeper {
+/** Creates a client without waiting for its session. The client is closed after the test. */
+export function openTestClient(connectString: string, options: Partial<ClientOptions> = {}): ZooKeeper {
   const client = connectZooKeeper({
     connectString,
     sessionTimeoutMs: 8_000,
-    transport,
+    transport: testTransport,
     clock: nodeClock,
     random: nodeRandom,
     ...options,
   });
-  open.add(client);
+  openClients.add(client);
   return client;
 }
 
-/** The same, connected. */
-export async function readyClient(connectString: string, options: Partial<ClientOptions> = {}): Promise<ZooKeeper> {
-  const client = openClient(connectString, options);
+/** Creates a client and waits until it has a session. The client is closed after the test. */
+export async function connectTestClient(connectString: string, options: Partial<ClientOptions> = {}): Promise<ZooKeeper> {
+  const client = openTestClient(connectString, options);
   await client.ready();
   return client;
 }
 
-/** Resolves when the condition holds. */
-export async function until(what: string, condition: () => unknown, timeoutMs = 20_000): Promise<void> {
+/** Polls until the condition is truthy, and throws if it is not within the timeout. */
+export async function waitForCondition(description: string, condition: () => unknown, timeoutMs = 20_000): Promise<void> {
   const deadline = Date.now() + timeoutMs;
   for (;;) {
     if ((await condition()) as boolean) return;
-    if (Date.now() > deadline) throw new Error(`not within ${timeoutMs} ms: ${what}`);
+    if (Date.now() > deadline) throw new Error(`not within ${timeoutMs} ms: ${description}`);
     await new Promise((resolve) => setTimeout(resolve, 10));
   }
 }
 
-export interface Recorder {
+export interface WatchRecorder {
   readonly watcher: Watcher;
   readonly events: WatchedEvent[];
-  /** `NodeCreated /path`, in order. */
+  /** The events in order, each formatted like `NodeCreated /path`. */
   readonly lines: string[];
 }
 
-/** A watcher that remembers what it was told. */
-export function recorder(): Recorder {
+/** Creates a watcher that records every event it receives. */
+export function createWatchRecorder(): WatchRecorder {
   const events: WatchedEvent[] = [];
   const lines: string[] = [];
   const watcher = (event: WatchedEvent): void => {
     events.push(event);
-    lines.push(`${eventName(event.type)} ${event.path ?? '-'}`);
+    lines.push(`${getWatchEventName(event.type)} ${event.path ?? '-'}`);
   };
   return { watcher, events, lines };
 }
 
-/** The code of the ZooError that the promise rejects with, or `fulfilled`. */
-export async function codeOf(promise: Promise<unknown>): Promise<string> {
+/** Returns the code of the ZooError that the promise rejects with, or `fulfilled` if it resolves. */
+export async function getErrorCode(promise: Promise<unknown>): Promise<string> {
   try {
     await promise;
     return 'fulfilled';
@@ -88,15 +88,18 @@ export async function codeOf(promise: Promise<unknown>): Promise<string> {
   }
 }
 
-export const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
-export const text = (data: Uint8Array | null): string | null => (data === null ? null : new TextDecoder().decode(data));
+export const toUtf8Bytes = (fromUtf8Bytes: string): Uint8Array => new TextEncoder().encode(fromUtf8Bytes);
+export const fromUtf8Bytes = (data: Uint8Array | null): string | null => (data === null ? null : new TextDecoder().decode(data));
 
-/** `describe` for a topology: the embedded server also needs a build. */
-export function describeTopology(topology: Topology, body: () => void): void {
-  if (topology.kind === 'embedded' && !existsSync(embeddedEntry()) && !partsAreMandatory()) {
-    process.stderr.write(`skipped: client on the ${topology.name} server (no ${embeddedEntry()}: npm run build)\n`);
+/**
+ * Declares a test suite for one server topology. The embedded server is skipped if it has not been built, unless
+ * prerequisites are mandatory.
+ */
+export function describeTopology(topology: ServerTopology, body: () => void): void {
+  if (topology.kind === 'embedded' && !existsSync(getEmbeddedServerEntry()) && !arePrerequisitesMandatory()) {
+    process.stderr.write(`skipped: client on the ${topology.name} server (no ${getEmbeddedServerEntry()}: npm run build)\n`);
     describe.skip(topology.name, body);
     return;
   }
-  describeWith(topology.parts, topology.name, body);
+  describeWithPrerequisites(topology.prerequisites, topology.name, body);
 }

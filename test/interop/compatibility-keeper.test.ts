@@ -1,32 +1,35 @@
-/** The compatibility suite on the stand-ins for ClickHouse Keeper, and what only Keeper needs. */
+/**
+ * Runs the compatibility suite on the fake ClickHouse Keeper servers, and tests the behavior that is specific to
+ * Keeper.
+ */
 
 import { describe, expect, test } from 'vitest';
-import type { TransferWork } from '../../src/app/contract/jobs.ts';
+import type { TransferJobSpec } from '../../src/app/contract/jobs.ts';
 import type { Feature } from '../../src/core/model/capabilities.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
-import { startKeeper } from '../support/keeper.ts';
+import { startFakeKeeper } from '../support/keeper.ts';
 import { KEEPER_RELEASES } from '../support/keeper/releases.ts';
 import { defineCompatibilityTests } from './compatibility-suite.ts';
-import { openConsole } from './console-support.ts';
-import { startApp, until } from './services-app.ts';
+import { openTestConsole } from './console-support.ts';
+import { startInteropApp, waitForValue } from './services-app.ts';
 
-const NEW_LACKS: Feature[] = [
+const MISSING_IN_NEW_KEEPER: Feature[] = [
   ...(['containers', 'ttl', 'reconfig', 'getEphemerals', 'getAllChildrenNumber', 'whoAmI'] as const),
   ...(['sasl', 'quotas', 'hardQuotas', 'otherAclSchemes', 'combinedOpenAcl'] as const),
 ];
-const OLD_LACKS: Feature[] = [
-  ...NEW_LACKS,
+const MISSING_IN_OLD_KEEPER: Feature[] = [
+  ...MISSING_IN_NEW_KEEPER,
   ...(['create2', 'removeWatches', 'persistentWatches', 'mixedWatchModes', 'restrictedWorldAcl'] as const),
 ];
 
-describe.each(['old', 'new'] as const)('the stand-in for the %s ClickHouse Keeper', (release) => {
+describe.each(['old', 'new'] as const)('the fake of the %s ClickHouse Keeper', (release) => {
   defineCompatibilityTests({
     version: KEEPER_RELEASES[release].version,
     systemPath: '/keeper',
     roles: ['leader', 'follower', 'follower'],
-    lacks: release === 'old' ? OLD_LACKS : NEW_LACKS,
+    lacks: release === 'old' ? MISSING_IN_OLD_KEEPER : MISSING_IN_NEW_KEEPER,
     async start() {
-      const keeper = await startKeeper(release, { servers: 3 });
+      const keeper = await startFakeKeeper(release, { servers: 3 });
       const listUnknownOperations = () => keeper.unknownOperations;
       return { connectString: keeper.connectString, stopAll: () => keeper.stopAll(), listUnknownOperations };
     },
@@ -36,14 +39,14 @@ describe.each(['old', 'new'] as const)('the stand-in for the %s ClickHouse Keepe
 describe('ClickHouse Keeper', () => {
   test('a subtree with null values moves from ZooKeeper to Keeper and back', async () => {
     await using zookeeper = await startEmbeddedStandalone();
-    await using keeper = await startKeeper('old');
-    await using app = startApp();
-    const here = await app.open(zookeeper.connectString);
-    const there = await app.open(keeper.connectString, { name: 'keeper' });
+    await using keeper = await startFakeKeeper('old');
+    await using app = startInteropApp();
+    const zookeeperId = await app.open(zookeeper.connectString);
+    const keeperId = await app.open(keeper.connectString, { name: 'keeper' });
     const znode = { kind: 'persistent', data: null, acl: null, ttlMs: null, parents: true } as const;
-    await app.call('node.create', { connectionId: here, path: '/tree/leaf', ...znode });
+    await app.call('node.create', { connectionId: zookeeperId, path: '/tree/leaf', ...znode });
     const side = (connectionId: string) => ({ kind: 'live', connectionId, path: '/tree' }) as const;
-    const run = async (work: TransferWork) => {
+    const run = async (work: TransferJobSpec) => {
       const { jobId } = await (work.kind === 'compare'
         ? app.call('jobs.read', { work, dryRun: false })
         : app.call('jobs.write', {
@@ -53,25 +56,25 @@ describe('ClickHouse Keeper', () => {
             nodesPerSecondMax: null,
           }));
       const jobs = () => app.call('jobs.list', {});
-      return until('the job ends', async () =>
+      return waitForValue('the job ends', async () =>
         (await jobs()).find((job) => job.jobId === jobId && job.endedAtMs !== null),
       );
     };
     const options = { path: '/tree', ephemerals: false, acl: true, policy: 'stop' } as const;
-    await run({ kind: 'write', from: side(here), connectionId: there, ...options, removeExtra: false, only: null });
-    const compared = await run({ kind: 'compare', a: side(here), b: side(there), ephemerals: false, acl: true });
+    await run({ kind: 'write', from: side(zookeeperId), connectionId: keeperId, ...options, removeExtra: false, only: null });
+    const compared = await run({ kind: 'compare', a: side(zookeeperId), b: side(keeperId), ephemerals: false, acl: true });
     expect(compared.counts).toMatchObject({ same: 2, change: 0 });
     const done = { state: 'done', failure: null, counts: { remove: 2, fail: 0 } };
-    expect(await run({ kind: 'move', from: side(here), connectionId: there, ...options })).toMatchObject(done);
-    expect(await run({ kind: 'move', from: side(there), connectionId: here, ...options })).toMatchObject(done);
+    expect(await run({ kind: 'move', from: side(zookeeperId), connectionId: keeperId, ...options })).toMatchObject(done);
+    expect(await run({ kind: 'move', from: side(keeperId), connectionId: zookeeperId, ...options })).toMatchObject(done);
     expect(keeper.unknownOperations).toEqual([]);
   });
 
   test('the console treats the commands that change the cluster as writes', async () => {
-    await using keeper = await startKeeper('new');
-    await using app = startApp();
-    const readOnly = openConsole(app, await app.open(keeper.connectString, { name: 'read-only', readOnly: true }));
-    const writable = openConsole(app, await app.open(keeper.connectString));
+    await using keeper = await startFakeKeeper('new');
+    await using app = startInteropApp();
+    const readOnly = openTestConsole(app, await app.open(keeper.connectString, { name: 'read-only', readOnly: true }));
+    const writable = openTestConsole(app, await app.open(keeper.connectString));
     const warnings = { rcvr: 'can lose committed writes', rqld: 'leader', ydld: 'leader', csnp: 'snapshot' };
     for (const [command, warning] of Object.entries(warnings)) {
       expect((await readOnly.type(`flwc ${command}`, 'y')).error).toContain('read-only');
@@ -85,14 +88,14 @@ describe('ClickHouse Keeper', () => {
   });
 
   test('the app opens a new session on another member when its server stops', async () => {
-    await using keeper = await startKeeper('old', { servers: 3 });
-    await using app = startApp();
+    await using keeper = await startFakeKeeper('old', { servers: 3 });
+    await using app = startInteropApp();
     const connectionId = await app.open(keeper.connectString);
     await app.call('watches.add', { connectionId, path: '/', kind: 'children' });
     const readState = async () => (await app.call('connections.list', {}))[0]!;
     const before = await readState();
     await keeper.members.find((member) => member.connectString === before.server)!.stop();
-    await until('a new session has the watch', async () => {
+    await waitForValue('a new session has the watch', async () => {
       const { state, sessionId } = await readState();
       const [watch] = await app.call('watches.list', { connectionId });
       return state === 'connected' && sessionId !== before.sessionId && watch?.ended === null;

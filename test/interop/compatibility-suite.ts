@@ -1,20 +1,20 @@
-/** What a user does with the app, the console and the library, run unchanged against each supported server. */
+/** Defines tests of the app, the console and the library that run unchanged against each supported server. */
 
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
-import type { TransferJob, TransferWork } from '../../src/app/contract/jobs.ts';
+import type { TransferJob, TransferJobSpec } from '../../src/app/contract/jobs.ts';
 import * as library from '../../src/hosts/library/client.ts';
 import { formatAcl, parseAcl } from '../../src/core/model/acl.ts';
-import { FEATURES, type Feature } from '../../src/core/model/capabilities.ts';
-import { temporaryDirectory } from '../support/process-guard.ts';
-import { text } from '../unit/services/harness.ts';
-import { memoryLogs } from '../unit/services/memory-logs.ts';
-import { openConsole } from './console-support.ts';
-import { startApp, until, type RealApp } from './services-app.ts';
-import { cliWell } from './transfer-support.ts';
+import { SERVER_FEATURES, type Feature } from '../../src/core/model/capabilities.ts';
+import { createTemporaryDirectory } from '../support/process-guard.ts';
+import { toBytes } from '../unit/services/harness.ts';
+import { createMemoryLogFolder } from '../unit/services/memory-logs.ts';
+import { openTestConsole } from './console-support.ts';
+import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
+import { runCliExpectingSuccess } from './transfer-support.ts';
 
 export interface ServerUnderTest {
   readonly connectString: string;
-  /** The evidence that the server has received an operation that it does not know. */
+  /** Returns evidence of each operation that the server received but does not support. */
   listUnknownOperations(): readonly string[];
   stopAll(): Promise<void>;
 }
@@ -23,17 +23,20 @@ export interface CompatibilityTarget {
   readonly version: string;
   readonly systemPath: string;
   readonly roles: readonly string[];
-  /** Written out by the caller, so that the capability table is not compared with itself. */
+  /**
+   * The features that the server lacks. The caller lists them explicitly, so that the capability table is not compared
+   * with itself.
+   */
   readonly lacks: readonly Feature[];
   start(): Promise<ServerUnderTest>;
 }
 
 /** An open connection of the app, with shorthands for the steps that several tests share. */
-class User {
-  readonly app: RealApp;
+class AppUser {
+  readonly app: InteropTestApp;
   readonly connectionId: string;
 
-  constructor(app: RealApp, connectionId: string) {
+  constructor(app: InteropTestApp, connectionId: string) {
     this.app = app;
     this.connectionId = connectionId;
   }
@@ -43,7 +46,7 @@ class User {
   }
 
   create(path: string, value: string | null, kind: 'persistent' | 'ephemeralSequential' = 'persistent') {
-    const data = value === null ? null : text(value);
+    const data = value === null ? null : toBytes(value);
     return this.app.call('node.create', { ...this.at(path), kind, data, acl: null, ttlMs: null, parents: true });
   }
 
@@ -58,12 +61,12 @@ class User {
 
   async waitFor({ jobId }: TransferJob): Promise<TransferJob> {
     const isEnded = (job: TransferJob): boolean => job.jobId === jobId && job.endedAtMs !== null;
-    const job = await until('the job ends', async () => (await this.app.call('jobs.list', {})).find(isEnded));
+    const job = await waitForValue('the job ends', async () => (await this.app.call('jobs.list', {})).find(isEnded));
     expect(job).toMatchObject({ state: 'done', failure: null, sessionsLost: 0, counts: { fail: 0 } });
     return job;
   }
 
-  async runJob(work: TransferWork): Promise<TransferJob> {
+  async runJob(work: TransferJobSpec): Promise<TransferJob> {
     const { app, connectionId } = this;
     const isRead = work.kind === 'export' || work.kind === 'compare';
     const started = isRead
@@ -82,22 +85,22 @@ class User {
   }
 }
 
-interface Context {
+interface SuiteContext {
   readonly target: CompatibilityTarget;
   server: ServerUnderTest;
-  user: User;
+  user: AppUser;
 }
 
-const TAKING = { ephemerals: false, acl: true };
+const TRANSFER_OPTIONS = { ephemerals: false, acl: true };
 
 export function defineCompatibilityTests(target: CompatibilityTarget): void {
-  const context = { target } as Context;
+  const context = { target } as SuiteContext;
 
   beforeAll(async () => {
     context.server = await target.start();
     const messenger = { post: vi.fn(), hmacSha256: vi.fn(), run: vi.fn() };
-    const app = startApp(undefined, undefined, undefined, undefined, { folder: memoryLogs(), messenger });
-    context.user = new User(app, await app.open(context.server.connectString, { sessionTimeoutMs: 60_000 }));
+    const app = startInteropApp(undefined, undefined, undefined, undefined, { folder: createMemoryLogFolder(), messenger });
+    context.user = new AppUser(app, await app.open(context.server.connectString, { sessionTimeoutMs: 60_000 }));
   });
   afterAll(async () => {
     await context.user?.app.close();
@@ -110,7 +113,7 @@ export function defineCompatibilityTests(target: CompatibilityTarget): void {
     expect(feed.filter(({ kind }) => kind === 'gap')).toEqual([]);
   });
 
-  describe('the window', () => {
+  describe('the UI', () => {
     defineEditingTests(context);
     defineReadingTests(context);
     defineTransferTests(context);
@@ -118,13 +121,13 @@ export function defineCompatibilityTests(target: CompatibilityTarget): void {
   describe('scripts', () => defineScriptingTests(context));
 }
 
-function defineEditingTests(context: Context): void {
+function defineEditingTests(context: SuiteContext): void {
   test('creates znodes with parents, and undoes an edit and a create', async () => {
     const { user } = context;
     const created = await user.create('/edit/a/b', 'one');
     expect(created.createdParents).toEqual(['/edit', '/edit/a']);
     expect(created.stat).toEqual((await user.app.call('node.stat', user.at('/edit/a/b')))?.stat);
-    await user.app.call('node.write', { ...user.at('/edit/a/b'), data: text('two'), version: 0, shown: created.stat });
+    await user.app.call('node.write', { ...user.at('/edit/a/b'), data: toBytes('two'), version: 0, shown: created.stat });
     expect(await user.read('/edit/a/b')).toBe('two');
     await user.undoLast('/edit');
     expect(await user.read('/edit/a/b')).toBe('one');
@@ -170,7 +173,7 @@ function defineEditingTests(context: Context): void {
   });
 }
 
-function defineReadingTests(context: Context): void {
+function defineReadingTests(context: SuiteContext): void {
   test('browses, searches and measures the tree', async () => {
     const { user, target } = context;
     const { app, connectionId } = user;
@@ -187,7 +190,7 @@ function defineReadingTests(context: Context): void {
     expect(await app.call('tree.countNodes', user.at('/find'))).toEqual({ nodes });
     const walk = { connectionId, walkId: 'walk', nodesPerSecondMax: null };
     await app.call('search.run', { ...walk, filter: 'value needle', zoneMinutes: 0 });
-    expect(app.told('search.progress').flatMap(({ hits }) => hits.map((hit) => hit.path))).toEqual(['/find/a/b']);
+    expect(app.getEvents('search.progress').flatMap(({ hits }) => hits.map((hit) => hit.path))).toEqual(['/find/a/b']);
     expect((await app.call('search.measure', { ...walk, path: '/find', sample: false })).total.nodes).toBe(4);
     const { settings } = await app.call('configuration.read', { ...user.at('/'), nodesMax: 1_000 });
     expect(settings.filter((setting) => setting.path.startsWith(target.systemPath))).toEqual([]);
@@ -204,7 +207,7 @@ function defineReadingTests(context: Context): void {
     const lacksPersistent = target.lacks.includes('persistentWatches');
     const failure = { code: 'Unimplemented', message: expect.stringContaining('does not support persistent watches') };
     expect(recursive).toMatchObject(lacksPersistent ? { failure } : { ok: true });
-    await app.call('node.write', { ...user.at('/watched/a'), data: text('two'), version: 0 });
+    await app.call('node.write', { ...user.at('/watched/a'), data: toBytes('two'), version: 0 });
     await user.create('/watched/a/b', null);
     const watches = await app.call('watches.list', { connectionId });
     const counts = Object.fromEntries(watches.map(({ kind, events }) => [kind, events]));
@@ -225,9 +228,9 @@ function defineReadingTests(context: Context): void {
   });
 }
 
-function defineTransferTests(context: Context): void {
-  const exportWork = (user: User, path: string, file: string): TransferWork => ({
-    ...{ kind: 'export', ...user.at(path), ...TAKING },
+function defineTransferTests(context: SuiteContext): void {
+  const exportWork = (user: AppUser, path: string, file: string): TransferJobSpec => ({
+    ...{ kind: 'export', ...user.at(path), ...TRANSFER_OPTIONS },
     ...{ file, compression: 'none', overwriteFile: false },
   });
 
@@ -238,22 +241,22 @@ function defineTransferTests(context: Context): void {
     );
     const file = { kind: 'file', file: '/exports/source.jsonl', below: '' } as const;
     expect(await user.runJob(exportWork(user, '/source', file.file))).toMatchObject({ nodes: 16, changed: 0 });
-    const writing = { ...TAKING, policy: 'stop' } as const;
+    const writeOptions = { ...TRANSFER_OPTIONS, policy: 'stop' } as const;
     const imported = await user.runJob({
       kind: 'write',
       from: file,
       ...user.at('/copy'),
-      ...writing,
+      ...writeOptions,
       removeExtra: false,
       only: null,
     });
     expect(imported.counts.create).toBe(16);
-    await user.runJob({ kind: 'move', from: { kind: 'live', ...user.at('/copy') }, ...user.at('/moved'), ...writing });
+    await user.runJob({ kind: 'move', from: { kind: 'live', ...user.at('/copy') }, ...user.at('/moved'), ...writeOptions });
     const compared = await user.runJob({
       kind: 'compare',
       a: file,
       b: { kind: 'live', ...user.at('/moved') },
-      ...TAKING,
+      ...TRANSFER_OPTIONS,
     });
     expect(compared.counts).toMatchObject({ same: 16, change: 0, create: 0, remove: 0 });
   });
@@ -267,14 +270,14 @@ function defineTransferTests(context: Context): void {
       target.systemPath,
     ]);
     const preview = { ...user.at(target.systemPath), limit: 100, jobId: 'j' };
-    expect((await user.app.fail('node.deletePreview', preview)).code).toBe('BadPath');
+    expect((await user.app.callExpectingFailure('node.deletePreview', preview)).code).toBe('BadPath');
   });
 }
 
-function defineScriptingTests(context: Context): void {
+function defineScriptingTests(context: SuiteContext): void {
   test('the console writes and undoes, and names what the server lacks', async () => {
     const { user, target } = context;
-    const shell = openConsole(user.app, user.connectionId);
+    const shell = openTestConsole(user.app, user.connectionId);
     await shell.ok('create /shell one');
     await shell.ok('txn "create /shell/a x" "set /shell two"');
     await shell.ok('cp /shell /shell-copy true');
@@ -311,14 +314,14 @@ function defineScriptingTests(context: Context): void {
       await lock.release();
       await (await second).release();
       const queue = library.openQueue(client, '/queue');
-      await queue.put(text('job'));
+      await queue.put(toBytes('job'));
       await (await queue.take()).done();
       expect([await library.count(client, '/runs', 2n), await library.count(client, '/runs', 3n)]).toEqual([2n, 5n]);
       await library.register(client, '/services', 'api', { address: '127.0.0.1', port: 80 });
       expect((await client.getChildren('/services/api')).children).toHaveLength(1);
       const { features, version } = await client.identifyServer();
       expect(version).toBe(target.version);
-      expect(FEATURES.filter((feature) => features[feature] !== 'yes').sort()).toEqual([...target.lacks].sort());
+      expect(SERVER_FEATURES.filter((feature) => features[feature] !== 'yes').sort()).toEqual([...target.lacks].sort());
       expect(changes).toEqual([]);
     } finally {
       await client.close();
@@ -327,13 +330,13 @@ function defineScriptingTests(context: Context): void {
 
   test('the command line exports, imports, lists locks and checks health', async () => {
     const { user, server } = context;
-    const options = { home: temporaryDirectory(), auth: null };
+    const options = { home: createTemporaryDirectory(), auth: null };
     const file = `${options.home}/tree.jsonl`;
     await user.create('/cli/a', 'value');
-    await cliWell(options, 'export', server.connectString, '/cli', '-o', file);
-    await cliWell(options, 'import', file, server.connectString, '/cli-copy');
+    await runCliExpectingSuccess(options, 'export', server.connectString, '/cli', '-o', file);
+    await runCliExpectingSuccess(options, 'import', file, server.connectString, '/cli-copy');
     expect(await user.read('/cli-copy/a')).toBe('value');
-    await cliWell(options, 'locks', server.connectString, '/cli');
-    await cliWell(options, 'check', server.connectString, '--fail-on', 'wrong');
+    await runCliExpectingSuccess(options, 'locks', server.connectString, '/cli');
+    await runCliExpectingSuccess(options, 'check', server.connectString, '--fail-on', 'wrong');
   });
 }

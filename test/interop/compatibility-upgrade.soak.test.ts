@@ -1,36 +1,38 @@
-/** The client during rolling upgrades of a real Apache ensemble, when its members support different operations. */
+/**
+ * Tests the client during rolling upgrades of a real Apache ensemble, while its members support different operations.
+ */
 
 import { expect, test } from 'vitest';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { AddWatchMode, EventType } from '../../src/core/model/watch.ts';
 import { resolveApacheEngine, startApacheReleaseEnsemble } from '../support/apache-maven.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { readyClient, until } from './client-support.ts';
+import { connectTestClient, waitForCondition } from './client-support.ts';
 
 const config = { forceSync: 'no', initLimit: '120', syncLimit: '60', maxSessionTimeout: '120000' };
 
 /** Connects to one member, with a connect string that lists all of them. */
-function connectTo(servers: ServersHandle, first: ServerHandle): Promise<ZooKeeper> {
+function connectTo(servers: ServerGroupHandle, first: ServerHandle): Promise<ZooKeeper> {
   const ordered = [first, ...servers.servers.filter((server) => server !== first)];
   const options = { keepServerOrder: true, sessionTimeoutMs: 120_000 };
-  return readyClient(ordered.map((server) => server.connectString).join(','), options);
+  return connectTestClient(ordered.map((server) => server.connectString).join(','), options);
 }
 
-async function upgrade(servers: ServersHandle, server: ServerHandle, version: string): Promise<void> {
+async function upgrade(servers: ServerGroupHandle, server: ServerHandle, version: string): Promise<void> {
   await server.stop();
-  server.become(await resolveApacheEngine(version));
+  server.switchEngine(await resolveApacheEngine(version));
   await server.start();
   await Promise.all(servers.servers.map((each) => each.waitServing()));
 }
 
-function expectNoUnknownOperation(servers: ServersHandle): void {
+function expectNoUnknownOperation(servers: ServerGroupHandle): void {
   for (const server of servers.servers) expect(server.log()).not.toMatch(/packet at server of|Unsupported Txn/);
 }
 
-describeWith(['java', 'maven'], 'a rolling upgrade', () => {
+describeWithPrerequisites(['java', 'maven'], 'a rolling upgrade', () => {
   test('from 3.4 to 3.5: create works through every member, and containers wait for the last one', async () => {
     // A 3.4 member may have logs but no snapshot yet, which 3.5 otherwise refuses to load (ZOOKEEPER-3056).
     const jvm = ['-Dzookeeper.snapshot.trust.empty=true'];
@@ -60,7 +62,7 @@ describeWith(['java', 'maven'], 'a rolling upgrade', () => {
     await client.addWatch('/a', AddWatchMode.PERSISTENT, ({ type }) => events.push(type));
     await client.exists('/b', { watch: ({ type }) => events.push(type) });
     await follower!.stop();
-    await until('the persistent watch ends', () => events.length > 0, 60_000);
+    await waitForCondition('the persistent watch ends', () => events.length > 0, 60_000);
     await client.create('/b', null);
     expect(events).toEqual([EventType.PersistentWatchRemoved, EventType.NodeCreated]);
     await expect(client.getEphemerals('/')).rejects.toThrow('ZooKeeper 3.5.10 does not support getEphemerals');

@@ -1,12 +1,12 @@
-/** The compatibility suite on one Apache release of each minor line. docs/servers.md has the results. */
+/** Runs the compatibility suite on one Apache release of each minor version. docs/servers.md has the results. */
 
 import { expect, test } from 'vitest';
 import type { Feature } from '../../src/core/model/capabilities.ts';
 import { startApacheRelease } from '../support/apache-maven.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { bySuite } from '../support/soak.ts';
-import { readyClient, until } from './client-support.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { connectTestClient, waitForCondition } from './client-support.ts';
 import { defineCompatibilityTests } from './compatibility-suite.ts';
 
 const BEFORE_3_9: Feature[] = ['mixedWatchModes'];
@@ -30,14 +30,14 @@ const MISSING_FEATURES: Readonly<Record<string, readonly Feature[]>> = {
   '3.10.0': [],
 };
 
-const findUnknownOperations = (servers: ServersHandle): string[] =>
+const findUnknownOperations = (servers: ServerGroupHandle): string[] =>
   servers
     .server(1)
     .log()
     .match(/packet at server of (unknown )?type.*/g) ?? [];
 
-for (const version of bySuite({ regular: ['3.4.14', '3.9.7'], soak: Object.keys(MISSING_FEATURES) })) {
-  describeWith(['java', 'maven'], `Apache ZooKeeper ${version}`, () => {
+for (const version of pickForSuite({ regular: ['3.4.14', '3.9.7'], soak: Object.keys(MISSING_FEATURES) })) {
+  describeWithPrerequisites(['java', 'maven'], `Apache ZooKeeper ${version}`, () => {
     defineCompatibilityTests({
       version,
       systemPath: '/zookeeper',
@@ -52,14 +52,14 @@ for (const version of bySuite({ regular: ['3.4.14', '3.9.7'], soak: Object.keys(
   });
 }
 
-describeWith(['java', 'maven'], 'the check of the compatibility suite', () => {
+describeWithPrerequisites(['java', 'maven'], 'the check of the compatibility suite', () => {
   test('notices that 3.4 received create2 and closed the connection', async () => {
     await using servers = await startApacheRelease('3.4.14');
-    const client = await readyClient(servers.connectString, { knownServer: { product: 'zookeeper', version: '3.9' } });
+    const client = await connectTestClient(servers.connectString, { knownServer: { product: 'zookeeper', version: '3.9' } });
     const states: string[] = [];
     client.stateChanges.on(({ state }) => states.push(state));
     await expect(client.create('/a', null)).rejects.toMatchObject({ code: 'Unimplemented' });
-    await until('the connection drops', () => states.includes('connecting'));
+    await waitForCondition('the connection drops', () => states.includes('connecting'));
     expect(findUnknownOperations(servers)).toHaveLength(1);
   });
 });

@@ -1,14 +1,14 @@
 /** A differential test: the same lines go to Apache's zkCli and to the console, and the trees are compared. */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { below, seededRandom } from '../../src/core/base/random.ts';
-import { asCommand } from '../../src/core/model/as-command.ts';
+import { randomIntBelow, createSeededRandom } from '../../src/core/base/random.ts';
+import { consoleCommandFormatters } from '../../src/core/model/as-command.ts';
 import { startApacheStandalone } from '../support/apache.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { openConsole, type TestConsole } from './console-support.ts';
-import { startApp } from './services-app.ts';
-import { runCliScript } from './zkcli.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { openTestConsole, type TestConsole } from './console-support.ts';
+import { startInteropApp } from './services-app.ts';
+import { runZkCliCommands } from './zkcli.ts';
 
 const SEED = Number(process.env['ZOOSCOPE_SEED'] ?? 31);
 const RANDOM_LINES = Number(process.env['ZOOSCOPE_LINES'] ?? 200);
@@ -34,27 +34,30 @@ const EXAMPLES = [
   "'a\u2028b'",
 ];
 
-/** Each line writes one child of `/ID`, so that its effect can be compared by itself. */
+/**
+ * Generates command lines. Each line writes one child of its own parent `/ID`, so that its effect can be compared
+ * separately.
+ */
 function generateLines(): string[] {
-  const random = seededRandom(SEED);
+  const random = createSeededRandom(SEED);
   const noise = (maxLength: number): string =>
-    Array.from({ length: 1 + below(random, maxLength) }, () => PIECES[below(random, PIECES.length)]).join('');
+    Array.from({ length: 1 + randomIntBelow(random, maxLength) }, () => PIECES[randomIntBelow(random, PIECES.length)]).join('');
   const tails = EXAMPLES.flatMap((value) => [`create ID/new ${value}`, `set ID/old ${value}`]);
   tails.push(String.raw`create ID/a\u0020b x`, 'create "ID/a b" x', 'create ID/new "-s"', 'delete ID/old extra');
   while (tails.length < EXAMPLES.length * 2 + RANDOM_LINES) {
     // zkCli 3.8 ignores a version after the value, while the console checks it as zkCli 3.4 did.
     const value = noise(7).replace(/(?<=[\s'"])1+(?=[\s'"]*$)/, 'a');
     const name = noise(3).replace(/[😀\u0085\t\f]/gu, 'c');
-    tails.push([`create ID/new ${value}`, `set ID/old ${value}`, `create ID/n${name} x`][below(random, 3)]!);
+    tails.push([`create ID/new ${value}`, `set ID/old ${value}`, `create ID/n${name} x`][randomIntBelow(random, 3)]!);
   }
   return tails.map((line, index) => line.replace('ID', `/${index}`));
 }
 
-describeWith(['java', 'zookeeper'], 'console quoting compared with zkCli', () => {
-  const app = startApp();
+describeWithPrerequisites(['java', 'zookeeper'], 'console quoting compared with zkCli', () => {
+  const app = startInteropApp();
   const lines = generateLines();
   const untouched = 'old="old"';
-  let server: ServersHandle;
+  let server: ServerGroupHandle;
   let admin: TestConsole;
   let expected: string[];
 
@@ -67,13 +70,13 @@ describeWith(['java', 'zookeeper'], 'console quoting compared with zkCli', () =>
 
   /** Returns the names and values below each parent. */
   async function readTree(connectionId: string): Promise<string[]> {
-    const { ok } = openConsole(app, connectionId);
+    const { ok } = openTestConsole(app, connectionId);
     const states: string[][] = lines.map(() => []);
     for (const listed of await ok('ls -R --json /')) {
       const { path } = JSON.parse(listed) as { path: string };
       const [, index, name] = path.split('/');
       if (name === undefined) continue;
-      const [read = ''] = await ok(asCommand.on('get --json', [path]));
+      const [read = ''] = await ok(consoleCommandFormatters.on('get --json', [path]));
       states[Number(index)]?.push(`${name}=${JSON.stringify((JSON.parse(read) as { data: unknown }).data)}`);
     }
     return states.map((state) => state.join(' '));
@@ -81,9 +84,9 @@ describeWith(['java', 'zookeeper'], 'console quoting compared with zkCli', () =>
 
   beforeAll(async () => {
     server = await startApacheStandalone({ config: { forceSync: 'no' } });
-    admin = openConsole(app, await app.open(server.connectString, { name: 'admin' }));
+    admin = openTestConsole(app, await app.open(server.connectString, { name: 'admin' }));
     const connect = await prepare('/zkcli');
-    await runCliScript(connect, lines);
+    await runZkCliCommands(connect, lines);
     expected = await readTree(await app.open(connect, { name: 'zkcli' }));
   });
   afterAll(async () => {
@@ -93,7 +96,7 @@ describeWith(['java', 'zookeeper'], 'console quoting compared with zkCli', () =>
 
   test('with zkCli quoting, every line has the same effect as in zkCli', async () => {
     const connectionId = await app.open(await prepare('/exact'), { name: 'exact' });
-    const { ok, type } = openConsole(app, connectionId);
+    const { ok, type } = openTestConsole(app, connectionId);
     await ok('quoting zkcli');
     for (const line of lines) await type(line);
     const actual = await readTree(connectionId);
@@ -103,7 +106,7 @@ describeWith(['java', 'zookeeper'], 'console quoting compared with zkCli', () =>
 
   test('by default, a line that zkCli accepts causes a warning if its effect differs', async () => {
     const connectionId = await app.open(await prepare('/default'), { name: 'default' });
-    const { type } = openConsole(app, connectionId);
+    const { type } = openTestConsole(app, connectionId);
     const printed = [];
     for (const line of lines) printed.push(await type(line));
     const actual = await readTree(connectionId);

@@ -1,20 +1,23 @@
-/** The console's writes keep bytes, warn before access widens or undo is impossible, and survive lost replies. */
+/**
+ * Tests that the console's writes preserve bytes, warn before access widens or undo is impossible, and survive lost
+ * replies.
+ */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { openConsole, type TestConsole } from './console-support.ts';
-import { startApp, until } from './services-app.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { openTestConsole, type TestConsole } from './console-support.ts';
+import { startInteropApp, waitForValue } from './services-app.ts';
 
-describeWith(['java', 'zookeeper'], 'safe writes in the console', () => {
-  const app = startApp();
-  let server: ServersHandle;
+describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', () => {
+  const app = startInteropApp();
+  let server: ServerGroupHandle;
   let main: TestConsole;
   beforeAll(async () => {
     server = await startApacheStandalone();
-    main = openConsole(app, await app.open(server.connectString, { name: 'main' }));
+    main = openTestConsole(app, await app.open(server.connectString, { name: 'main' }));
   });
   afterAll(async () => {
     await app.close();
@@ -95,13 +98,13 @@ describeWith(['java', 'zookeeper'], 'safe writes in the console', () => {
     const proxy = await startFaultProxy({ port: Number(server.connectString.split(':').at(-1)) });
     try {
       const connectionId = await app.open(`127.0.0.1:${proxy.port}`, { name: 'lossy', environment: 'production' });
-      const lossy = openConsole(app, connectionId);
+      const lossy = openTestConsole(app, connectionId);
       await main.ok('create /lost {"list":[]}');
       const appending = lossy.type('json_append /lost list 1', () => {
         proxy.blackhole('toClient');
         return Promise.resolve('y');
       });
-      await until('the write', async () => (await main.ok('get /lost'))[0] === '{"list":[1]}');
+      await waitForValue('the write', async () => (await main.ok('get /lost'))[0] === '{"list":[1]}');
       proxy.cut();
       await proxy.heal();
       expect((await appending).error).toContain('may have taken effect');

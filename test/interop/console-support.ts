@@ -1,38 +1,38 @@
-/** A console of the window, as a test types into it. */
+/** Lets a test type commands into the app's console and read the output. */
 
 import type { ConsoleLine } from '../../src/features/console/contract.ts';
-import type { RealApp } from './services-app.ts';
+import type { InteropTestApp } from './services-app.ts';
 
-export interface Printed {
-  /** Results, a line each. */
+export interface ConsoleOutput {
+  /** The results, one per line. */
   readonly data: string[];
-  /** Notes, differences and questions. */
+  /** The notes, diffs and prompts, joined by line breaks. */
   readonly notes: string;
   readonly error: string | null;
 }
 
-/** An answer, or what happens while the question stands and gives one. */
-type Answer = string | (() => Promise<string>);
+/** The answer to a prompt, or a function that runs while the prompt is open and returns the answer. */
+type PromptAnswer = string | (() => Promise<string>);
 
 export interface TestConsole {
-  /** A question without an answer is declined. */
-  type(text: string, ...answers: Answer[]): Promise<Printed>;
-  /** The results of what must succeed; every question gets a yes. */
+  /** Runs the text and answers its prompts in order. A prompt that has no answer is declined. */
+  type(text: string, ...answers: PromptAnswer[]): Promise<ConsoleOutput>;
+  /** Runs the text, confirms every prompt and returns the results. Throws if a command fails. */
   ok(text: string): Promise<string[]>;
   complete(text: string): Promise<string[]>;
   readonly events: string[];
   readonly ids: { readonly consoleId: string; readonly connectionId: string };
 }
 
-let consoles = 0;
+let consoleCount = 0;
 
-export function openConsole(app: RealApp, connectionId: string): TestConsole {
-  const ids = { consoleId: `console-${++consoles}`, connectionId };
+export function openTestConsole(app: InteropTestApp, connectionId: string): TestConsole {
+  const ids = { consoleId: `console-${++consoleCount}`, connectionId };
   const events: string[] = [];
   let lines: ConsoleLine[] = [];
-  let waiting: Answer[] = [];
+  let pendingAnswers: PromptAnswer[] = [];
   let answering = false;
-  const texts = (all: readonly ConsoleLine[], ...kinds: string[]): string[] =>
+  const getLineTexts = (all: readonly ConsoleLine[], ...kinds: string[]): string[] =>
     all
       .filter(({ kind }) => kinds.includes(kind))
       .flatMap(({ parts }) =>
@@ -41,26 +41,26 @@ export function openConsole(app: RealApp, connectionId: string): TestConsole {
           .join('')
           .split('\n'),
       );
-  async function answer(next: Answer = ''): Promise<void> {
+  async function answer(next: PromptAnswer = ''): Promise<void> {
     answering = true;
-    const given = await (typeof next === 'string' ? Promise.resolve(next) : next());
+    const resolved = await (typeof next === 'string' ? Promise.resolve(next) : next());
     answering = false;
-    await app.call('console.answer', { ...ids, answer: given });
+    await app.call('console.answer', { ...ids, answer: resolved });
   }
   app.services.events.on((event) => {
     if (event.name !== 'console.output' || event.payload.consoleId !== ids.consoleId) return;
     lines.push(...event.payload.lines);
-    events.push(...texts(event.payload.lines, 'event'));
-    if (event.payload.question !== null && !answering) void answer(waiting.shift());
+    events.push(...getLineTexts(event.payload.lines, 'event'));
+    if (event.payload.question !== null && !answering) void answer(pendingAnswers.shift());
   });
-  async function type(text: string, ...answers: Answer[]): Promise<Printed> {
+  async function type(text: string, ...answers: PromptAnswer[]): Promise<ConsoleOutput> {
     lines = [];
-    waiting = answers;
+    pendingAnswers = answers;
     await app.call('console.run', { ...ids, text, language: 'en' });
     return {
-      data: texts(lines, 'data'),
-      notes: texts(lines, 'note', 'removed', 'added').join('\n'),
-      error: texts(lines, 'error').join('\n') || null,
+      data: getLineTexts(lines, 'data'),
+      notes: getLineTexts(lines, 'note', 'removed', 'added').join('\n'),
+      error: getLineTexts(lines, 'error').join('\n') || null,
     };
   }
   return {

@@ -1,25 +1,25 @@
-/** The console's `undo` prints the JSON objects that scripts rely on, and says why it is incomplete. */
+/** Tests that the console's `undo` prints the JSON objects that scripts rely on, and explains an incomplete undo. */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { openConsole, type TestConsole } from './console-support.ts';
-import { startApp, until } from './services-app.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { openTestConsole, type TestConsole } from './console-support.ts';
+import { startInteropApp, waitForValue } from './services-app.ts';
 
 const NO_COUNTS = { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 };
 const restored = (path: string, counts: Partial<typeof NO_COUNTS>) => ({ path, ...NO_COUNTS, ...counts });
 const deleted = (path: unknown, count: number) => ({ path, deleted: count, left: 0 });
 const parseLines = (lines: readonly string[]): unknown[] => lines.map((line): unknown => JSON.parse(line));
 
-describeWith(['java', 'zookeeper'], 'undo in the console', () => {
-  const app = startApp();
-  let server: ServersHandle;
+describeWithPrerequisites(['java', 'zookeeper'], 'undo in the console', () => {
+  const app = startInteropApp();
+  let server: ServerGroupHandle;
   let main: TestConsole;
   beforeAll(async () => {
     server = await startApacheStandalone();
-    main = openConsole(app, await app.open(server.connectString, { name: 'main' }));
+    main = openTestConsole(app, await app.open(server.connectString, { name: 'main' }));
     await main.ok('create /src 1; create /src/a 2; create /one 1');
   });
   afterAll(async () => {
@@ -45,7 +45,7 @@ describeWith(['java', 'zookeeper'], 'undo in the console', () => {
 
   test('a created znode that another client has changed is counted in "left" and named', async () => {
     await main.ok('create /shared 1');
-    await openConsole(app, main.ids.connectionId).ok('set /shared 2');
+    await openTestConsole(app, main.ids.connectionId).ok('set /shared 2');
     expect(parseLines((await main.type('undo --json')).data)).toEqual([
       { path: '/shared', deleted: 0, left: 1, notRestored: [{ path: '/shared', reason: 'changed' }] },
     ]);
@@ -53,12 +53,12 @@ describeWith(['java', 'zookeeper'], 'undo in the console', () => {
 
   test('after a lost reply, undo does not blame another client, and its advice works', async () => {
     await using proxy = await startFaultProxy({ port: Number(server.connectString.split(':').at(-1)) });
-    const lossy = openConsole(app, await app.open(proxy.connectString, { name: 'lossy', environment: 'production' }));
+    const lossy = openTestConsole(app, await app.open(proxy.connectString, { name: 'lossy', environment: 'production' }));
     const sending = lossy.type("txn 'create /lost 1' 'set /one lost'", () => {
       proxy.blackhole('toClient');
       return Promise.resolve('y');
     });
-    await until('the transaction', async () => (await main.ok('get /one'))[0] === 'lost');
+    await waitForValue('the transaction', async () => (await main.ok('get /one'))[0] === 'lost');
     proxy.cut();
     await proxy.heal();
     await sending;

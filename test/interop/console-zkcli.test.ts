@@ -1,28 +1,34 @@
-/** zkCli's transcript, typed into zkCli on one Apache server and into the console on another: the same results, refusals and events. */
+/**
+ * Runs the same scripts in zkCli on one Apache server and in the console on another, and compares results, errors and
+ * events.
+ */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { openConsole } from './console-support.ts';
-import { startApp } from './services-app.ts';
-import { cliScripts } from './zkcli-scripts.ts';
-import { runCliScript } from './zkcli.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { openTestConsole } from './console-support.ts';
+import { startInteropApp } from './services-app.ts';
+import { ZKCLI_SCRIPTS } from './zkcli-scripts.ts';
+import { runZkCliCommands } from './zkcli.ts';
 
-/** Where the console is meant to differ (docs/console.md); console.test.ts has these. */
-const MEANT = new Set([
+/**
+ * The commands for which the console differs from zkCli on purpose (see docs/console.md). The main console tests cover
+ * them.
+ */
+const INTENDED_DIFFERENCES = new Set([
   'create n',
   'get n',
   'sync n',
   'create /acl3 data world:anyone:xyz',
   'setquota -n 1 /zookeeper',
   'addauth nonsense x',
-  // zkCli 3.8 has not yet these flags.
+  // zkCli 3.8 does not have these flags yet.
   'get -b /n/data',
   'get -x /n/data',
   'removewatches /w -p',
   'removewatches /w -r',
-  // Of the program itself.
+  // These commands concern the shell itself, not ZooKeeper.
   'bogus',
   'ls -?',
   'history',
@@ -32,22 +38,24 @@ const MEANT = new Set([
   'version',
   'help',
 ]);
-/** zkCli's refusals that the console begins with the same words. */
-const ANSWER =
+/** Matches the zkCli errors for which the console's message starts with the same text. */
+const SHARED_ERROR_PREFIX =
   /^(Node does not exist|Node already exists|Node not empty|Insufficient permission|version No is not valid|Acl is not valid(?! : null)|Ephemerals cannot|Quota has exceeded|Arguments are not valid|Not connected)/;
-const OTHER_REFUSAL =
+const OTHER_ERROR =
   /Exception|KeeperErrorCode|must |cannot be|does not exist|has a (parent|child)|^Invalid path|not valid|out of range|^\w+ (\[-|path$|path \[)/;
 
-/** Each client takes other steps to the same end, so that zxids differ. */
-const masked = (lines: readonly string[]): string[] =>
+/**
+ * Masks zxids, times and session ids. Zxids differ because the two clients use different requests for the same result.
+ */
+const maskVolatileFields = (lines: readonly string[]): string[] =>
   lines
     .filter((line) => line !== '' && !line.startsWith('[Warning]'))
     .map((line) => line.replace(/^(.time|.Zxid) = .*/, '$1').replace(/^(ephemeralOwner) = (?!0x0$).*/, '$1'));
-const eventOf = (line: string): string => line.replace(/ zxid:.*/, '');
+const stripZxid = (line: string): string => line.replace(/ zxid:.*/, '');
 
-describeWith(['java', 'zookeeper'], 'the console beside zkCli', () => {
-  let groups: ServersHandle[] = [];
-  const app = startApp();
+describeWithPrerequisites(['java', 'zookeeper'], 'the console beside zkCli', () => {
+  let groups: ServerGroupHandle[] = [];
+  const app = startInteropApp();
   beforeAll(async () => {
     const jvm = [
       '-Dzookeeper.extendedTypesEnabled=true',
@@ -65,25 +73,25 @@ describeWith(['java', 'zookeeper'], 'the console beside zkCli', () => {
     await Promise.all(groups.map((group) => group.stopAll()));
   });
 
-  test.each(cliScripts)('$name', async (script) => {
-    // Without -m, zkCli takes the mode of the addWatch before, against its own help.
+  test.each(ZKCLI_SCRIPTS)('$name', async (script) => {
+    // Without -m, zkCli reuses the mode of the previous addWatch, although its help says otherwise.
     const commands = script.commands
-      .filter((command) => !MEANT.has(command))
+      .filter((command) => !INTENDED_DIFFERENCES.has(command))
       .map((command) => command.replace('addWatch /', 'addWatch -m PERSISTENT_RECURSIVE /'));
     const [theirServer = '', ourServer = ''] = groups.map(({ connectString }) => connectString);
-    const theirs = await runCliScript(theirServer, commands);
-    const ours = openConsole(app, await app.open(ourServer, { name: script.name }));
-    for (const [at, command] of commands.entries()) {
-      const printed = command.startsWith('connect') ? [] : masked(theirs.outputs[at + 1]!.slice(1));
+    const theirs = await runZkCliCommands(theirServer, commands);
+    const ours = openTestConsole(app, await app.open(ourServer, { name: script.name }));
+    for (const [index, command] of commands.entries()) {
+      const printed = command.startsWith('connect') ? [] : maskVolatileFields(theirs.outputs[index + 1]!.slice(1));
       const { data, error } = await ours.type(command.replace('{server}', ourServer), 'y');
-      const answer = ANSWER.exec(printed.at(-1) ?? '')?.[1];
-      if (answer !== undefined) expect.soft(error ?? '', command).toContain(answer);
-      else if (OTHER_REFUSAL.test(printed.at(-1) ?? '')) expect.soft(error, command).not.toBeNull();
-      else expect.soft({ data: masked(data), error }, command).toEqual({ data: printed, error: null });
+      const errorPrefix = SHARED_ERROR_PREFIX.exec(printed.at(-1) ?? '')?.[1];
+      if (errorPrefix !== undefined) expect.soft(error ?? '', command).toContain(errorPrefix);
+      else if (OTHER_ERROR.test(printed.at(-1) ?? '')) expect.soft(error, command).not.toBeNull();
+      else expect.soft({ data: maskVolatileFields(data), error }, command).toEqual({ data: printed, error: null });
     }
     await ours.ok('sync /; close');
     const changes = (events: readonly string[]): string[] =>
-      events.filter((event) => event.includes('type:Node')).map(eventOf);
+      events.filter((event) => event.includes('type:Node')).map(stripZxid);
     expect(changes(ours.events)).toEqual(changes(theirs.events));
   });
 });

@@ -1,4 +1,7 @@
-/** The console's engine on an Apache server: the forms that tutorials teach, zk_shell's commands, and its safety. */
+/**
+ * Tests the console on an Apache server: the command forms that tutorials use, zk_shell's commands, and its safety
+ * checks.
+ */
 
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,25 +10,25 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { encodeUtf8 } from '../../src/core/base/text.ts';
 import type { ProfileDraft } from '../../src/app/contract/connections.ts';
-import { ANYONE, OPEN_ACL } from '../../src/core/model/acl.ts';
-import { nodeExportFiles } from '../../src/platform/transfer/export-files.ts';
-import { ALL_COMMANDS } from '../../src/features/console/service/commands/table.ts';
+import { WORLD_ANYONE_ID, OPEN_ACL } from '../../src/core/model/acl.ts';
+import { createNodeExportFiles } from '../../src/platform/transfer/export-files.ts';
+import { ALL_CONSOLE_COMMANDS } from '../../src/features/console/service/commands/table.ts';
 import { startApacheStandalone } from '../support/apache.ts';
-import { prepareReconfigurable } from '../support/reconfigurable.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { memoryTransfer } from '../unit/services/memory-logs.ts';
-import { openConsole, type TestConsole } from './console-support.ts';
-import { draftFor, startApp, until } from './services-app.ts';
+import { prepareReconfigurableEnsemble } from '../support/reconfigurable.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { createMemoryTransferPorts } from '../unit/services/memory-logs.ts';
+import { openTestConsole, type TestConsole } from './console-support.ts';
+import { createProfileDraft, startInteropApp, waitForValue } from './services-app.ts';
 
-describeWith(['java', 'zookeeper'], 'the console', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
   const folder = mkdtempSync(join(tmpdir(), 'zooscope-console-'));
-  const app = startApp(undefined, { ...memoryTransfer(), files: nodeExportFiles(folder) });
-  let group: ServersHandle;
+  const app = startInteropApp(undefined, { ...createMemoryTransferPorts(), files: createNodeExportFiles(folder) });
+  let group: ServerGroupHandle;
   let other: TestConsole;
   let opened = 0;
   const open = async (draft: Partial<ProfileDraft> = {}): Promise<TestConsole> =>
-    openConsole(app, await app.open(group.connectString, { name: `zk-${++opened}`, ...draft }));
+    openTestConsole(app, await app.open(group.connectString, { name: `zk-${++opened}`, ...draft }));
   beforeAll(async () => {
     group = await startApacheStandalone({
       config: { '4lw.commands.whitelist': 'srvr,mntr,cons,dump,ruok,stat,srst', maxClientCnxns: '0' },
@@ -38,7 +41,7 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     rmSync(folder, { recursive: true });
   });
 
-  test('a tutorial for 3.4, typed as it stands', async () => {
+  test('runs the commands of a 3.4 tutorial unchanged', async () => {
     const { ok, type, events } = await open();
     expect(await ok('[zk: localhost:2181(CONNECTED) 0] create /zk_test my_data world:anyone:cdrwa')).toEqual([
       'Created /zk_test',
@@ -60,7 +63,7 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     ]);
   });
 
-  test('children are deleted by a pattern only where that is asked for', async () => {
+  test('deletes children by pattern only with --name', async () => {
     const { ok, type } = await open();
     await ok('create -p /wild/test-1/a; create /wild/test-2; create /wild/keep; create /wild/*; deleteall /wild/*');
     expect(await type('deleteall /wild/*')).toMatchObject({
@@ -79,12 +82,12 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     ['create /hint x ip:10.0.0.*:r', '10.0.0.0/24'],
     ['create /hint x x509:CN=a:r', 'authProvider'],
     ['set /hint -f file', '@FILE'],
-  ])('%s is refused with the way that works', async (command, way) => {
+  ])('rejects %s and suggests a form that works', async (command, hint) => {
     const { error, notes } = await other.type(command);
-    expect(`${error} ${notes}`).toContain(way);
+    expect(`${error} ${notes}`).toContain(hint);
   });
 
-  test('below a parent that may only be read: no half copy, the reason, and nothing in History', async () => {
+  test('a denied write under a read-only parent gives the reason, and leaves no partial copy or History entry', async () => {
     const { ok, type } = await open();
     await ok('create -p /guarded/z; setAcl /guarded world:anyone:r,username_password:foo:foo:cdrwa');
     expect((await type('cp /guarded /half true true', 'y')).error).toContain('Nothing was written');
@@ -98,7 +101,7 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     ]);
   });
 
-  test('a copy says when the next sequential name will clash, and an export when it holds secrets', async () => {
+  test('warns when a copy makes the next sequential name collide, and when an export contains secrets', async () => {
     const { ok, type } = await open();
     await ok('create -p -s /line/n-; create -s /line/n- password=x');
     expect((await type('cp -r /line /line2', 'y')).notes).not.toContain('Sequence');
@@ -109,7 +112,7 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     expect((await type(`cp -r /line json://${folder}/line.jsonl`)).notes).toContain('secrets, in /line/n-0000000001.');
   });
 
-  test('zk_shell: moving about, searching, counting, scripts', async () => {
+  test('supports zk_shell\'s navigation, search, count and scripting commands', async () => {
     const { ok } = await open();
     await ok(
       'create /z/a/b Hello false false true; cd /z; create e "" ephemeral=true; create a/member_ x false true; cd a; cd -',
@@ -154,7 +157,7 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     ]);
   });
 
-  test('JSON is changed at one place, within its layers', async () => {
+  test('changes only the given JSON field, and keeps the value\'s encoding layers', async () => {
     const { ok, type } = await open();
     await ok(
       `create -p -b /j/a ${gzipSync('{"id": 9007199254740993, "v": ["a", "b"]}\n').toString('base64')}; create /j/b {"db":{"port":5}}; create /j/c no`,
@@ -194,7 +197,7 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     });
   });
 
-  test('every kind of write is taken back, newest first', async () => {
+  test('undoes every kind of write, newest first', async () => {
     const { ok, type } = await open();
     await other.ok('create -p /u/a/b 1; create /u/c 2');
     const state = (): Promise<string[]> => other.ok('getAcl -R /u; grep /u .+; ls -R /zookeeper/quota');
@@ -225,13 +228,13 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     expect((await type('undo')).error).toContain('no write to take back');
   });
 
-  test('what somebody else wrote is not lost: not since the read, the question, the preview or the write', async () => {
+  test('does not overwrite another client\'s change made after a read, a prompt, a preview or a write', async () => {
     const { ok, type, ids } = await open({ environment: 'production' });
     // While it is saved as production, every other connection to this server counts as production too.
     onTestFinished(async () => {
       const connections = await app.call('connections.list', {});
       const { profileId } = connections.find(({ connectionId }) => connectionId === ids.connectionId)!;
-      await app.call('profiles.save', draftFor(group.connectString, { id: profileId, name: 'former production' }));
+      await app.call('profiles.save', createProfileDraft(group.connectString, { id: profileId, name: 'former production' }));
     });
     await ok('create -p /v/a old; create /v/b; get /v/a');
     await other.ok('set /v/a theirs');
@@ -239,10 +242,10 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
       /version 0 then, 1 now.\n- theirs\n\+ mine\n.*\n.* is production/,
     );
     expect((await type('set --yes /v/a mine')).error).toContain('Nothing was written');
-    const meanwhile = (answer: string) => () => other.ok('set /v/a later').then(() => answer);
-    expect((await type('set /v/a mine', meanwhile('y'))).error).toContain('version No is not valid');
+    const overwriteThenAnswer = (answer: string) => () => other.ok('set /v/a later').then(() => answer);
+    expect((await type('set /v/a mine', overwriteThenAnswer('y'))).error).toContain('version No is not valid');
     expect((await type('deleteall /v', 'y')).error).toBe('Nothing was written.');
-    expect((await type('deleteall /v', meanwhile('v'))).error).toContain('2 nodes');
+    expect((await type('deleteall /v', overwriteThenAnswer('v'))).error).toContain('2 nodes');
     expect(await ok('ls /v; get /v/a; set /v/a mine')).toEqual(['[a]', 'later']);
     await other.ok('set /v/a last');
     const { error } = await type('undo', 'y');
@@ -252,7 +255,7 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     ]);
   });
 
-  test('read-only and a dry run send no write, whatever the command', async () => {
+  test('sends no write for any command on a read-only connection or in a dry run', async () => {
     await other.ok('create -p /r/a {"v":[1]}; setquota -n 9 /r');
     const readOnly = await open();
     const dry = await open();
@@ -260,7 +263,7 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     const { profileId } = (await app.call('connections.list', {})).find(
       ({ connectionId }) => connectionId === readOnly.ids.connectionId,
     )!;
-    await app.call('profiles.save', draftFor(group.connectString, { id: profileId, name: 'looking', readOnly: true }));
+    await app.call('profiles.save', createProfileDraft(group.connectString, { id: profileId, name: 'looking', readOnly: true }));
     const zxid = await other.ok('srvr --match Zxid');
     const writes = [
       'create /r/n',
@@ -296,7 +299,7 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     }
     expect(await other.ok('srvr --match Zxid')).toEqual(zxid);
     expect(
-      ALL_COMMANDS.filter(
+      ALL_CONSOLE_COMMANDS.filter(
         ({ name, command }) => command.needs === 'write' && !writes.some((write) => write.startsWith(`${name} `)),
       ).map(({ name }) => name),
     ).toEqual(['edit']);
@@ -317,12 +320,12 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     ['connect 127.0.0.1:1', 'reaches only'],
     ['wchs', 'No answer'],
     ['fill /a x 99999999999', 'jute.maxbuffer'],
-  ])('%s is refused', async (text, why) => {
-    expect((await other.type(text)).error).toContain(why);
+  ])('rejects %s', async (text, message) => {
+    expect((await other.type(text)).error).toContain(message);
     expect((await other.ok('ls -1 /')).filter((name) => ['a', 'never'].includes(name))).toEqual([]);
   });
 
-  test('values and subtrees go to files and come back', async () => {
+  test('copies values and subtrees to files and back', async () => {
     const { ok, type } = await open();
     const value = join(folder, 'value');
     const tree = join(folder, 'tree.jsonl');
@@ -340,17 +343,17 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     });
   });
 
-  test('watches that stay, and a command that is cancelled', async () => {
+  test('keeps long-running watches, and stops a cancelled command', async () => {
     const { ok, events, ids } = await open();
     await ok('create /w; create /w2; watch start /w; child_watch /w2 true; create /w/a; set /w/a 1; create /w2/x');
     expect(await ok('watch stats /w; watch stop /w')).toEqual(['/w/a: 2']);
-    await until('the children', () => events.includes('/w2: 1 [x]'));
+    await waitForValue('the children', () => events.includes('/w2: 1 [x]'));
     const tail = app.dispatcher.call('tail', 'console.run', {
       ...ids,
       text: 'tail /w; create /w/never',
       language: 'en',
     });
-    await until('a change', () =>
+    await waitForValue('a change', () =>
       other.ok('set /w/a 2').then(() => events.some((event) => event.endsWith('NodeDataChanged  /w/a'))),
     );
     app.dispatcher.cancel('tail');
@@ -358,7 +361,7 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     expect(await ok('ls /w; session_info watches')).toEqual(['[a]', 'watches=1']);
   });
 
-  test('completion gives words that name the node', async () => {
+  test('completes commands, options and paths, with valid quoting', async () => {
     const { ok, complete } = await open();
     await ok('create -p /c/deep/er; create "/c/it\'s here" found; cd /c');
     expect([
@@ -368,11 +371,11 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
       await complete('ls /; ls deep/'),
       await complete('set deep '),
     ]).toEqual([['getAcl', 'getAllChildrenNumber'], ['--decode', '--dry-run'], ['/c/deep/'], ['deep/er'], []]);
-    for (const begun of ['i', '"/c/i', "'i"])
-      expect(await ok(`get ${(await complete(`get ${begun}`))[0]}`)).toEqual(['found']);
+    for (const prefix of ['i', '"/c/i', "'i"])
+      expect(await ok(`get ${(await complete(`get ${prefix}`))[0]}`)).toEqual(['found']);
   });
 
-  test("its session has the window's credentials, harms the window's in no way, and ends with the connection", async () => {
+  test('uses the connection\'s credentials in a separate session, which ends with the connection', async () => {
     await other.ok('create /own; create /locked secret username_password:ann:pw:cdrwa');
     const {
       ok,
@@ -387,10 +390,10 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     expect((await app.call('node.stat', { connectionId, path: '/own' }))?.stat.numChildren).toBe(0);
     await ok('connect; create -e /own/e');
     await app.call('connections.close', { connectionId });
-    await until('the ephemeral to go', async () => (await other.ok('ls /own'))[0] === '[]');
+    await waitForValue('the ephemeral to go', async () => (await other.ok('ls /own'))[0] === '[]');
   });
 
-  test('what was done by mouse, copied as commands, does the same', async () => {
+  test('reproduces UI actions from the commands in the activity feed', async () => {
     const {
       ok,
       ids: { connectionId },
@@ -403,7 +406,7 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
         kind: 'persistent',
         ttlMs: null,
         parents: true,
-        acl: [{ perms: 19, id: ANYONE }],
+        acl: [{ perms: 19, id: WORLD_ANYONE_ID }],
       });
     await create("/m/it's; here", encodeUtf8('@a "b"\r\n-c\\').slice());
     await create('/m/bytes', null);
@@ -412,22 +415,22 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     await app.call('node.rename', { connectionId, path: '/m/bytes', to: '/m/renamed' });
     const commands = (): string[] =>
       app
-        .told('feed.entries')
+        .getEvents('feed.entries')
         .flat()
         .flatMap(({ command }) => command ?? []);
-    await until('the feed', () => commands().length === 5);
+    await waitForValue('the feed', () => commands().length === 5);
     await ok(`mv /m /by-mouse\n${commands().join('\n')}`);
     expect(await ok('diff /m /by-mouse; ls /m')).toEqual(["[it's; here, renamed]"]);
   });
 
-  test('a member leaves and joins, in the words of both shells', async () => {
-    await using ensemble = await prepareReconfigurable({ kinds: ['apache', 'apache', 'apache'], members: 3 });
+  test('removes and adds a member with the reconfig syntax of zk_shell and of zkCli', async () => {
+    await using ensemble = await prepareReconfigurableEnsemble({ kinds: ['apache', 'apache', 'apache'], members: 3 });
     await Promise.all(ensemble.servers.map((server) => server.start()));
-    const { ok, type } = openConsole(
+    const { ok, type } = openTestConsole(
       app,
       await app.open(ensemble.servers.map(({ connectString }) => connectString).join(), { name: 'three' }),
     );
-    const roles = await until('all to serve', async () =>
+    const roles = await waitForValue('all to serve', async () =>
       type('chkzk verbose=true').then(({ data, error }) => (error === null ? data : null)),
     );
     const [leader, follower] = ['leader', 'follower'].map(

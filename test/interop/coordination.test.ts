@@ -1,24 +1,27 @@
 /**
- * Locks and their like as kazoo's and Curator's own clients make them on an Apache server: who we say has one is who believes to have it,
- * while it changes; a deadlock; a holder whose process was killed.
+ * Tests the inspection of locks and other recipes that kazoo and Curator create on an Apache server. The reported
+ * holders must match the clients' own view while they change. Also covers a deadlock and a killed holder.
  */
 
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import type { Coordination } from '../../src/features/coordination/contract.ts';
-import { below, seededRandom } from '../../src/core/base/random.ts';
-import { newInstance } from '../../src/features/coordination/view/services/new-instance.ts';
-import { zooscope } from '../e2e/hosts-support.ts';
+import type { DetectedRecipe } from '../../src/features/coordination/contract.ts';
+import { randomIntBelow, createSeededRandom } from '../../src/core/base/random.ts';
+import { buildServiceInstanceNode } from '../../src/features/coordination/view/services/new-instance.ts';
+import { spawnCli } from '../e2e/hosts-support.ts';
 import { startApacheStandalone } from '../support/apache.ts';
-import { startCurator, type Curator } from '../support/curator.ts';
+import { startCuratorProgram, type CuratorProgram } from '../support/curator.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { guarded } from '../unit/recipes/nodes.ts';
-import { startApp, type RealApp } from './services-app.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { toProtectedName } from '../unit/recipes/nodes.ts';
+import { startInteropApp, type InteropTestApp } from './services-app.ts';
 
-/** Clients in one process, each with a session of its own. `later` runs what blocks in a thread. */
-const CLIENTS = `
+/**
+ * A Python script that starts several kazoo clients in one process, each with its own session. `later` runs a blocking
+ * call in a thread.
+ */
+const CLIENTS_SCRIPT = `
 import threading, time
 clients = {}
 def client(name):
@@ -37,27 +40,27 @@ for name in args['names']:
     client(name)
 `;
 
-async function zooscopeRun(
+async function runCli(
   home: string,
   ...argv: string[]
 ): Promise<{ code: number | string; out: string; err: string }> {
-  const run = zooscope(home, argv);
+  const run = spawnCli(home, argv);
   const code = await run.ended;
   return { code, out: run.out(), err: run.err() };
 }
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'locks on a real server', () => {
-  let group: ServersHandle;
-  let app: RealApp;
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'locks on a real server', () => {
+  let group: ServerGroupHandle;
+  let app: InteropTestApp;
   let kazoo: KazooClient;
   let connectionId = '';
 
   beforeAll(async () => {
     group = await startApacheStandalone();
-    app = startApp();
+    app = startInteropApp();
     kazoo = await startKazoo(group.connectString);
     connectionId = await app.open(group.connectString);
-    await kazoo.run(CLIENTS, { hosts: group.connectString, names: ['a', 'b', 'c', 'd'] });
+    await kazoo.run(CLIENTS_SCRIPT, { hosts: group.connectString, names: ['a', 'b', 'c', 'd'] });
   });
   afterAll(async () => {
     await kazoo?.kill();
@@ -65,19 +68,19 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'locks on a real server', () => {
     await group?.stopAll();
   });
 
-  const read = async (path: string): Promise<Coordination | undefined> =>
+  const read = async (path: string): Promise<DetectedRecipe | undefined> =>
     (await app.call('coordination.read', { connectionId, path, watch: false }))?.found[0];
-  const line = (one: Coordination | undefined): unknown => [
-    one?.holders.map(({ who }) => who),
-    one?.waiting.map(({ who }) => who),
+  const getHoldersAndWaiters = (result: DetectedRecipe | undefined): unknown => [
+    result?.holders.map(({ who }) => who),
+    result?.waiting.map(({ who }) => who),
   ];
 
-  test('holder and queue are those that the clients believe in, while they come and go', async () => {
+  test('reports the same holder and waiters as the clients while they acquire and release', async () => {
     await kazoo.run("locks = {name: each.Lock('/locks/nightly', identifier=name) for name, each in clients.items()}");
-    const random = seededRandom(5);
+    const random = createSeededRandom(5);
     for (let round = 0; round < 12; round++) {
-      const name = 'abcd'[below(random, 4)] as string;
-      // Who has it gives it back, who waits gives up, and who does neither asks for it.
+      const name = 'abcd'[randomIntBelow(random, 4)] as string;
+      // A holder releases the lock, a waiter cancels, and any other client requests it.
       await kazoo.run(
         `
 lock = locks[args]
@@ -93,22 +96,22 @@ time.sleep(0.1)
       );
       await vi.waitFor(
         async () => {
-          const believed = (await kazoo.run(
+          const clientView = (await kazoo.run(
             "result = [[name for name, lock in locks.items() if lock.is_acquired], locks['a'].contenders()]",
           )) as [string[], string[]];
           const found = await read('/locks/nightly');
           expect(
             [...(found?.holders ?? []), ...(found?.waiting ?? [])].map(({ who }) => who),
             `round ${round}`,
-          ).toStrictEqual(believed[1]);
-          expect(found?.holders.map(({ who }) => who) ?? []).toStrictEqual(believed[0]);
+          ).toStrictEqual(clientView[1]);
+          expect(found?.holders.map(({ who }) => who) ?? []).toStrictEqual(clientView[0]);
         },
         { timeout: 10_000 },
       );
     }
   });
 
-  test("each of kazoo's recipes is told as what it is, with its holders", async () => {
+  test('identifies each kazoo recipe and its holders', async () => {
     await kazoo.run(`
 import datetime
 a, b, c = clients['a'], clients['b'], clients['c']
@@ -124,8 +127,8 @@ lease = a.NonBlockingLease('/leases', datetime.timedelta(minutes=5), 'a')
 wait_for_children(keep[2].lock_path, 1); wait_for_children('/locks/rw', 3); wait_for_children('/election/main', 1)
 `);
     const { found, findings } = await app.call('coordination.find', { connectionId, path: null });
-    const told = Object.fromEntries(found.map((one) => [one.path, [one.kind, ...(line(one) as unknown[]), one.limit]]));
-    expect(told).toMatchObject({
+    const byPath = Object.fromEntries(found.map((result) => [result.path, [result.kind, ...(getHoldersAndWaiters(result) as unknown[]), result.limit]]));
+    expect(byPath).toMatchObject({
       '/semaphores/s': ['semaphore', expect.arrayContaining(['a', 'b']), ['c'], 2],
       '/locks/rw': ['readWriteLock', ['a', 'b'], ['c'], null],
       '/election/main': ['election', ['a'], [], 1],
@@ -142,7 +145,7 @@ wait_for_children(keep[2].lock_path, 1); wait_for_children('/locks/rw', 3); wait
     });
   });
 
-  test('a planted deadlock, and a search finds it where nobody looks unasked', async () => {
+  test('a search finds a deadlock outside the well-known lock paths', async () => {
     await kazoo.run(`
 first, second = clients['a'].Lock('/jobs/orders/1', 'a'), clients['b'].Lock('/jobs/stock/1', 'b')
 first.acquire(); second.acquire()
@@ -167,15 +170,15 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
     ]);
   });
 
-  test('the command line tells the same: a table, one queue, and a lock a line as JSON', async () => {
-    const home = temporaryDirectory();
+  test('the CLI prints the same findings as a table, as a single queue and as JSON lines', async () => {
+    const home = createTemporaryDirectory();
     try {
-      const all = await zooscopeRun(home, 'locks', group.connectString);
+      const all = await runCli(home, 'locks', group.connectString);
       // The scan of this small tree also finds the locks below /jobs, which is not a well-known path.
       expect(all).toMatchObject({ code: 0, err: expect.stringMatching(/^deadlock: .* at \/jobs\/.*\[inferred\]\n$/) });
       expect(all.out).toMatch(/^\/locks\/rw +read-write lock +a and 1 more +127\.0\.0\.1:\d+ +\d+ s +1 +\d+ s$/m);
-      // Below a chroot, in a search of everything.
-      const jobs = await zooscopeRun(home, 'locks', `${group.connectString}/jobs`, '/', '--json');
+      // Search the whole tree below a chroot.
+      const jobs = await runCli(home, 'locks', `${group.connectString}/jobs`, '/', '--json');
       expect(jobs).toMatchObject({
         code: 0,
         err: expect.stringMatching(
@@ -185,8 +188,8 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
       const [orders, stock] = jobs.out
         .trim()
         .split('\n')
-        .map((line) => JSON.parse(line) as Record<string, unknown>);
-      const somebody = (who: string): unknown =>
+        .map((getHoldersAndWaiters) => JSON.parse(getHoldersAndWaiters) as Record<string, unknown>);
+      const matchParticipant = (who: string): unknown =>
         expect.objectContaining({
           who,
           node: expect.stringMatching(/^\/\w+\/1\/\w+__lock__\d{10}$/),
@@ -196,16 +199,16 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
       expect(orders).toMatchObject({
         path: '/orders/1',
         kind: 'lock',
-        holder: somebody('a'),
-        waiting: [somebody('b')],
+        holder: matchParticipant('a'),
+        waiting: [matchParticipant('b')],
         findings: ['deadlock'],
       });
-      expect(stock).toMatchObject({ path: '/stock/1', holder: somebody('b'), waiting: [somebody('a')] });
-      const one = await zooscopeRun(home, 'locks', group.connectString, '/locks/rw');
-      expect(one.out).toMatch(
+      expect(stock).toMatchObject({ path: '/stock/1', holder: matchParticipant('b'), waiting: [matchParticipant('a')] });
+      const result = await runCli(home, 'locks', group.connectString, '/locks/rw');
+      expect(result.out).toMatch(
         /^\/locks\/rw: read-write lock\nPLACE .*\nhas it +a +read .*\nhas it +b +read .*\n1 +c +write /,
       );
-      expect(await zooscopeRun(home, 'locks', group.connectString, '/nowhere')).toMatchObject({
+      expect(await runCli(home, 'locks', group.connectString, '/nowhere')).toMatchObject({
         code: 1,
         out: '',
         err: 'zooscope: /nowhere does not exist\n',
@@ -215,37 +218,37 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
     }
   });
 
-  test("a holder that was killed, under Curator's names: told with its end, after which the next one has it", async () => {
+  test('reports when a killed holder of a Curator-style lock expires, and then reports the next holder', async () => {
     const victim = await startKazoo(group.connectString, { timeoutSeconds: 4 });
     const ephemeral = { ephemeral: true, sequence: true, makepath: true };
-    await victim.create(`/locks/report/${guarded(9, 'lock-')}`, 'worker-7', ephemeral);
-    await kazoo.create(`/locks/report/${guarded(1, 'lock-')}`, 'worker-4', ephemeral);
-    expect(line(await read('/locks/report'))).toStrictEqual([['worker-7'], ['worker-4']]);
+    await victim.create(`/locks/report/${toProtectedName(9, 'lock-')}`, 'worker-7', ephemeral);
+    await kazoo.create(`/locks/report/${toProtectedName(1, 'lock-')}`, 'worker-4', ephemeral);
+    expect(getHoldersAndWaiters(await read('/locks/report'))).toStrictEqual([['worker-7'], ['worker-4']]);
     await victim.kill();
     const report = await vi.waitFor(
       async () => {
-        const now = await app.call('coordination.read', { connectionId, path: '/locks/report', watch: false });
-        expect(now?.findings).toMatchObject([
+        const current = await app.call('coordination.read', { connectionId, path: '/locks/report', watch: false });
+        expect(current?.findings).toMatchObject([
           { code: 'holderGone', facts: { who: 'worker-7', next: 'worker-4', waiting: 1 } },
         ]);
-        return now;
+        return current;
       },
       { timeout: 15_000 },
     );
     const endsInMs = Number(report?.findings[0]?.facts['expiresAtMs']) - Date.now();
     expect(endsInMs).toBeGreaterThan(-1_500);
     expect(endsInMs).toBeLessThan(6_000);
-    await vi.waitFor(async () => expect(line(await read('/locks/report'))).toStrictEqual([['worker-4'], []]), {
+    await vi.waitFor(async () => expect(getHoldersAndWaiters(await read('/locks/report'))).toStrictEqual([['worker-4'], []]), {
       timeout: 15_000,
     });
   });
 
-  describeWith(['curator'], "Curator's own recipes", () => {
-    let curator: Curator;
-    const soon = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 15_000, interval: 20 });
+  describeWithPrerequisites(['curator'], "Curator's own recipes", () => {
+    let curator: CuratorProgram;
+    const eventually = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 15_000, interval: 20 });
     beforeAll(async () => {
-      curator = startCurator(group.connectString);
-      await curator.ask('holders', 'a', '/');
+      curator = startCuratorProgram(group.connectString);
+      await curator.send('holders', 'a', '/');
     });
     afterAll(() => curator?.kill());
 
@@ -257,19 +260,19 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
       ['/c/first', 'election', ['latch']],
       ['/c/leader', 'election', ['selector']],
     ])(
-      '%s, %s: the holders are those who believe so, and one that comes back stands last',
+      '%s (%s): reports the same holders as the clients, and a returning client waits last',
       async (path, kind, recipes) => {
-        let asked: string[] = [];
+        let contenders: string[] = [];
         for (const [step, name] of [...'abcdaabc'].entries()) {
-          const leaves = asked.includes(name);
-          await curator.ask(leaves ? 'release' : (recipes[step % recipes.length] as string), name, path);
-          asked = leaves ? asked.filter((each) => each !== name) : [...asked, name];
-          await soon(async () => {
-            const believed = await curator.ask('holders', name, path);
+          const leaves = contenders.includes(name);
+          await curator.send(leaves ? 'release' : (recipes[step % recipes.length] as string), name, path);
+          contenders = leaves ? contenders.filter((each) => each !== name) : [...contenders, name];
+          await eventually(async () => {
+            const clientView = await curator.send('holders', name, path);
             const found = await read(path);
-            expect([found?.kind, line(found)]).toStrictEqual([
+            expect([found?.kind, getHoldersAndWaiters(found)]).toStrictEqual([
               kind,
-              [asked.filter((each) => believed.includes(each)), asked.filter((each) => !believed.includes(each))],
+              [contenders.filter((each) => clientView.includes(each)), contenders.filter((each) => !clientView.includes(each))],
             ]);
           });
         }
@@ -280,17 +283,17 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
       ['member', 'group'],
       ['barrier', 'barrier'],
       ['queue', 'queue'],
-    ])('%s is told as %s', async (recipe, kind) => {
-      for (const name of 'ab') await curator.ask(recipe, name, `/c/${recipe}`);
-      await soon(async () => {
+    ])('identifies %s as %s', async (recipe, kind) => {
+      for (const name of 'ab') await curator.send(recipe, name, `/c/${recipe}`);
+      await eventually(async () => {
         const found = await read(`/c/${recipe}`);
-        expect([found?.kind, (line(found) as string[][]).flat().sort()]).toStrictEqual([kind, ['a', 'b']]);
+        expect([found?.kind, (getHoldersAndWaiters(found) as string[][]).flat().sort()]).toStrictEqual([kind, ['a', 'b']]);
       });
     });
 
-    test('we read its instance, and it finds one that was registered by hand', async () => {
-      await curator.ask('service', 'a', '/c');
-      await soon(async () =>
+    test('the app reads Curator\'s service instance, and Curator finds a manually registered one', async () => {
+      await curator.send('service', 'a', '/c');
+      await eventually(async () =>
         expect(await read('/c/pay')).toMatchObject({
           kind: 'service',
           madeBy: 'Curator',
@@ -298,9 +301,9 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
         }),
       );
       const { path = '', value = '' } =
-        newInstance({ folder: '/c/pay', address: 'legacy:8080', lasting: true }, Date.now()) ?? {};
+        buildServiceInstanceNode({ folder: '/c/pay', address: 'legacy:8080', lasting: true }, Date.now()) ?? {};
       await kazoo.create(path, value);
-      expect(await curator.ask('instances', 'b', '/c')).toStrictEqual(['a:1', 'legacy:8080']);
+      expect(await curator.send('instances', 'b', '/c')).toStrictEqual(['a:1', 'legacy:8080']);
     });
   });
 });

@@ -1,4 +1,7 @@
-/** Directories written under load and kills: the tree of a moment is the one that Apache's own code has at that zxid. */
+/**
+ * Writes data directories under load and kills their servers. The tree that we rebuild at a zxid must equal the tree
+ * that Apache's code rebuilds.
+ */
 
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -10,41 +13,41 @@ import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
 import type { DataTree } from '../../src/server/tree/data-tree.ts';
-import { appDataDisk } from '../../src/features/data-dir/node/app-data-disk.ts';
+import { createAppDataDirFileSystem } from '../../src/features/data-dir/node/app-data-disk.ts';
 import { OPEN_ACL } from '../../src/core/model/acl.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { joinPath } from '../../src/core/model/zpath.ts';
-import { formatId } from '../../src/core/model/zxid.ts';
-import { findChanges } from '../../src/features/data-dir/core/changes.ts';
+import { formatHexId } from '../../src/core/model/zxid.ts';
+import { searchTxnLogs } from '../../src/features/data-dir/core/changes.ts';
 import { DataDir } from '../../src/features/data-dir/core/data-dir.ts';
-import { treeAt } from '../../src/features/data-dir/core/moments.ts';
-import { quickJava, startApacheEnsemble, startApacheStandalone } from '../support/apache.ts';
+import { rebuildTreeAtZxid } from '../../src/features/data-dir/core/moments.ts';
+import { getFastStartJvmOptions, startApacheEnsemble, startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
-import { describeWith, requireParts } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { bySuite } from '../support/soak.ts';
-import { bytes, readyClient, until } from './client-support.ts';
-import { allNodeKinds } from './disk-support.ts';
+import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { toUtf8Bytes, connectTestClient, waitForCondition } from './client-support.ts';
+import { EXTENDED_TYPES_JVM_OPTIONS } from './disk-support.ts';
 
-const MOMENTS = Number(process.env['ZOOSCOPE_MOMENTS'] ?? bySuite({ regular: 10, soak: 40 }));
-const IS_LONG = MOMENTS > 40;
-const WRITES_PER_LIFE = IS_LONG ? 2_000 : bySuite({ regular: 1_000, soak: 2_000 });
-const watch = { signal: new AbortController().signal };
+const SAMPLED_ZXIDS = Number(process.env['ZOOSCOPE_MOMENTS'] ?? pickForSuite({ regular: 10, soak: 40 }));
+const IS_LONG = SAMPLED_ZXIDS > 40;
+const WRITES_PER_RUN = IS_LONG ? 2_000 : pickForSuite({ regular: 1_000, soak: 2_000 });
+const taskOptions = { signal: new AbortController().signal };
 
 let state = Number(process.env['ZOOSCOPE_SEED'] ?? 1);
-const below = (bound: number): number => (state = (state * 48_271) % 0x7fff_ffff) % bound;
+const randomBelow = (bound: number): number => (state = (state * 48_271) % 0x7fff_ffff) % bound;
 
-/** Few names, so that nodes come and go while a snapshot is written. */
-function write(client: ZooKeeper): Promise<unknown> {
-  const path = Array.from({ length: 1 + below(3) }, () => `/节${below(7)}`).join('');
-  const data = below(9) === 0 ? null : bytes('x'.repeat(below(300)));
+/** Sends one random write. It uses few names, so that znodes are created and deleted while a snapshot is written. */
+function writeRandomly(client: ZooKeeper): Promise<unknown> {
+  const path = Array.from({ length: 1 + randomBelow(3) }, () => `/节${randomBelow(7)}`).join('');
+  const data = randomBelow(9) === 0 ? null : toUtf8Bytes('x'.repeat(randomBelow(300)));
   const writes = [
     () => client.create(path, data),
     () => client.create(path, data, { mode: CreateMode.CONTAINER }),
     () => client.create(`${path}-`, data, { mode: CreateMode.EPHEMERAL_SEQUENTIAL }),
     () => client.create(path, data, { mode: CreateMode.PERSISTENT_WITH_TTL, ttlMs: 500n }),
     () => client.setData(path, data, -1),
-    () => client.setACL(path, [...OPEN_ACL, { perms: 1, id: { scheme: 'ip', id: `10.0.0.${below(200)}` } }], -1),
+    () => client.setACL(path, [...OPEN_ACL, { perms: 1, id: { scheme: 'ip', id: `10.0.0.${randomBelow(200)}` } }], -1),
     () => client.delete(path, -1),
     () =>
       client.multi([
@@ -52,28 +55,28 @@ function write(client: ZooKeeper): Promise<unknown> {
         { type: 1, request: { path, data, acl: [...OPEN_ACL], flags: 0 } },
       ]),
   ];
-  return (writes[below(writes.length)] as () => Promise<unknown>)();
+  return (writes[randomBelow(writes.length)] as () => Promise<unknown>)();
 }
 
-async function killUnderLoad({ servers, connectString }: ServersHandle): Promise<void> {
-  const clients = await Promise.all([0, 1, 2].map(() => readyClient(connectString)));
+async function killUnderLoad({ servers, connectString }: ServerGroupHandle): Promise<void> {
+  const clients = await Promise.all([0, 1, 2].map(() => connectTestClient(connectString)));
   let done = 0;
   const load = clients.flatMap((client) =>
     Array.from({ length: 12 }, async () => {
       for (; client.state === 'connected'; done++)
-        await write(client).catch(() => new Promise((next) => void setImmediate(next)));
+        await writeRandomly(client).catch(() => new Promise((next) => void setImmediate(next)));
     }),
   );
-  await until('half of the writes', () => done > WRITES_PER_LIFE / 2, 90_000);
+  await waitForCondition('half of the writes', () => done > WRITES_PER_RUN / 2, 90_000);
   await clients[0]?.close();
-  await until('the writes', () => done > WRITES_PER_LIFE, 90_000);
+  await waitForCondition('the writes', () => done > WRITES_PER_RUN, 90_000);
   await Promise.all(servers.map((server) => server.kill()));
   for (const client of clients) client.abandon();
   await Promise.all(load);
 }
 
-/** As TreesAt.java. */
-function hashOf(tree: DataTree, path = '/', hash = createHash('sha256')): typeof hash {
+/** Hashes a tree with the same algorithm as TreesAt.java. */
+function hashTree(tree: DataTree, path = '/', hash = createHash('sha256')): typeof hash {
   const node = tree.node(path);
   if (node === undefined || path === '/zookeeper') return hash;
   const fields: unknown[] = [
@@ -83,18 +86,18 @@ function hashOf(tree: DataTree, path = '/', hash = createHash('sha256')): typeof
     node.acl.map(({ perms, id }) => [perms, id.scheme, id.id]),
   ];
   hash.update(`[${fields.flat(2).join(', ')}]`).update(node.data ?? '');
-  for (const name of tree.children(path)?.toSorted() ?? []) hashOf(tree, joinPath(path, name), hash);
+  for (const name of tree.children(path)?.toSorted() ?? []) hashTree(tree, joinPath(path, name), hash);
   return hash;
 }
 
-const options = (...more: string[]): { jvm: string[] } => ({
+const options = (...properties: string[]): { jvm: string[] } => ({
   jvm: [
-    ...allNodeKinds,
+    ...EXTENDED_TYPES_JVM_OPTIONS,
     '-Dznode.container.checkIntervalMs=200',
-    ...['snapCount=400', 'preAllocSize=64', ...more].map((each) => `-Dzookeeper.${each}`),
+    ...['snapCount=400', 'preAllocSize=64', ...properties].map((each) => `-Dzookeeper.${each}`),
   ],
 });
-const WRITERS: readonly (readonly [string, () => Promise<ServersHandle>])[] = [
+const WRITERS: readonly (readonly [string, () => Promise<ServerGroupHandle>])[] = [
   ['Apache, gz', () => startApacheStandalone(options('snapshot.compression.method=gz'))],
   ['ours, snappy', () => startEmbeddedStandalone(options('snapshot.compression.method=snappy'))],
   [
@@ -104,40 +107,40 @@ const WRITERS: readonly (readonly [string, () => Promise<ServersHandle>])[] = [
   ['three of Apache', () => startApacheEnsemble({ servers: 3, ...options() })],
 ];
 
-describeWith(['java', 'zookeeper'], 'the tree of a moment', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'the tree of a moment', () => {
   it.each(IS_LONG ? WRITERS : WRITERS.slice(0, 2))(
-    '%s',
-    async (_name, begin) => {
-      const group = await begin();
+    'matches Apache\'s tree for files written by: %s',
+    async (_name, startGroup) => {
+      const group = await startGroup();
       const home = await mkdtemp(join(tmpdir(), 'zooscope-moments-'));
       try {
-        for (let life = 0; life < (IS_LONG ? 4 : 2); life++) {
-          if (life > 0) await Promise.all(group.servers.map((server) => server.start()));
+        for (let run = 0; run < (IS_LONG ? 4 : 2); run++) {
+          if (run > 0) await Promise.all(group.servers.map((server) => server.start()));
           await killUnderLoad(group);
         }
         const folder = join(group.servers.at(-1)?.dataDir ?? '', 'version-2');
-        const dir = await DataDir.open(await appDataDisk(home).open(folder, watch.signal), watch.signal);
+        const dir = await DataDir.open(await createAppDataDirFileSystem(home).open(folder, taskOptions.signal), taskOptions.signal);
         const logged: bigint[] = [];
-        for await (const { header } of findChanges(dir, {}, watch)) logged.push(header.zxid);
-        // Right behind its name a snapshot is at its fuzziest.
+        for await (const { header } of searchTxnLogs(dir, {}, taskOptions)) logged.push(header.zxid);
+        // A snapshot is at its fuzziest right after the zxid in its file name.
         const zxids = new Set(dir.snapshots.map(({ zxid }) => zxid + 1n).filter((zxid) => logged.includes(zxid)));
         expect(zxids.size).toBeGreaterThan(2);
-        for (const wanted = Math.min(logged.length, zxids.size + MOMENTS); zxids.size < wanted;)
-          zxids.add(logged[below(logged.length)] ?? 0n);
-        const { java, zookeeper } = requireParts('java', 'zookeeper');
+        for (const targetCount = Math.min(logged.length, zxids.size + SAMPLED_ZXIDS); zxids.size < targetCount;)
+          zxids.add(logged[randomBelow(logged.length)] ?? 0n);
+        const { java, zookeeper } = requirePrerequisites('java', 'zookeeper');
         const program = fileURLToPath(new URL('../support/TreesAt.java', import.meta.url));
         const { stdout } = await promisify(execFile)(
           java.command,
-          [...quickJava(), ...allNodeKinds, '-cp', zookeeper.classpath, program, folder, ...[...zxids].map(String)],
+          [...getFastStartJvmOptions(), ...EXTENDED_TYPES_JVM_OPTIONS, '-cp', zookeeper.classpath, program, folder, ...[...zxids].map(String)],
           { maxBuffer: 1e8 },
         );
-        const wrong: string[] = [];
+        const mismatches: string[] = [];
         for (const zxid of zxids) {
-          const { tree, precision } = await treeAt(dir, zxid, watch);
-          if (precision !== 'exact' || !stdout.includes(`tree ${zxid} ${hashOf(tree).digest('base64')}`))
-            wrong.push(`${formatId(zxid)} ${precision}`);
+          const { tree, precision } = await rebuildTreeAtZxid(dir, zxid, taskOptions);
+          if (precision !== 'exact' || !stdout.includes(`tree ${zxid} ${hashTree(tree).digest('base64')}`))
+            mismatches.push(`${formatHexId(zxid)} ${precision}`);
         }
-        expect(wrong).toEqual([]);
+        expect(mismatches).toEqual([]);
       } finally {
         await group.stopAll();
         await rm(home, { recursive: true });

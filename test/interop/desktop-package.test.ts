@@ -1,6 +1,6 @@
 /**
- * The contents of the app's archive in a desktop package. electron-builder packs it around a stand-in for the Electron
- * binary, so that this needs no Electron. test/desktop/packed.test.ts runs the real packages.
+ * Tests the contents of the app archive in a desktop package. electron-builder packages it with a fake Electron binary,
+ * so that Electron is not needed. The desktop suite runs the real packages.
  */
 
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -8,33 +8,36 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, w
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { restoreExtraCaCertificates } from '../support/registry.ts';
-import { describeWith } from '../support/requirements.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 
 const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
 
-/** Stands before the fuses in Electron's program, followed by their version and number; from @electron/fuses. */
-const FUSES_BEGIN = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX';
-const MOST_ARCHIVE_BYTES = 13_000_000;
+/**
+ * The sentinel that precedes the fuses in the Electron binary (from @electron/fuses). The fuse version and count follow
+ * it.
+ */
+const FUSE_SENTINEL = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX';
+const MAX_ARCHIVE_BYTES = 13_000_000;
 const HAS_DPKG = spawnSync('dpkg-deb', ['--version']).status === 0;
 
 restoreExtraCaCertificates();
 
-describeWith(['registry'], 'a desktop package', () => {
+describeWithPrerequisites(['registry'], 'a desktop package', () => {
   let folder: string;
-  /** As it would be installed, with its archive unpacked. */
+  /** The directory of the app as it would be installed, but with its archive extracted. */
   let installed: string;
   let archive: string;
   let archiveBytes: number;
 
-  /** The folder that electron-builder takes for Electron's. */
-  function standIn(): string {
+  /** Creates the directory that electron-builder uses as the Electron distribution. */
+  function createFakeElectron(): string {
     const dist = join(folder, 'electron');
     mkdirSync(join(dist, 'resources'), { recursive: true });
-    const fuses = [Buffer.from(FUSES_BEGIN), Buffer.from([1, 8]), Buffer.from('00000000\n')];
+    const fuses = [Buffer.from(FUSE_SENTINEL), Buffer.from([1, 8]), Buffer.from('00000000\n')];
     writeFileSync(join(dist, 'electron'), Buffer.concat(fuses), { mode: 0o755 });
-    // An archive without files: the sizes of its head, each in the head of the one around it.
+    // Write an empty asar archive. Its header starts with four nested size fields.
     const files = '{"files":{}}';
     const sizes = Buffer.from(Uint32Array.of(4, files.length + 8, files.length + 4, files.length).buffer);
     writeFileSync(join(dist, 'resources', 'default_app.asar'), Buffer.concat([sizes, Buffer.from(files)]));
@@ -42,22 +45,22 @@ describeWith(['registry'], 'a desktop package', () => {
   }
 
   beforeAll(() => {
-    folder = temporaryDirectory();
-    const made = spawnSync(
+    folder = createTemporaryDirectory();
+    const result = spawnSync(
       process.execPath,
       [
         join(REPOSITORY, 'scripts/package-desktop.mjs'),
         '--linux',
         HAS_DPKG ? 'deb' : 'dir',
         '--x64',
-        `-c.electronDist=${standIn()}`,
+        `-c.electronDist=${createFakeElectron()}`,
         // These are the arguments of the release workflow. Nothing is uploaded.
         ...'--publish never -c.publish.provider=github -c.publish.owner=example -c.publish.repo=zooscope'.split(' '),
         `-c.directories.output=${join(folder, 'dist')}`,
       ],
       { encoding: 'utf8', env: { ...process.env, ELECTRON_BUILDER_COMPRESSION_LEVEL: '1' } },
     );
-    expect(made.status, made.stdout + made.stderr).toBe(0);
+    expect(result.status, result.stdout + result.stderr).toBe(0);
     installed = join(folder, 'dist', 'linux-unpacked');
     archive = join(installed, 'resources', 'app.asar');
     archiveBytes = readFileSync(archive).length;
@@ -72,13 +75,13 @@ describeWith(['registry'], 'a desktop package', () => {
   });
   afterAll(() => removeTemporaryDirectory(folder));
 
-  const filesIn = (of: string): string[] =>
-    readdirSync(of, { recursive: true, withFileTypes: true })
+  const listFiles = (directory: string): string[] =>
+    readdirSync(directory, { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile())
-      .map((entry) => relative(of, join(entry.parentPath, entry.name)));
+      .map((entry) => relative(directory, join(entry.parentPath, entry.name)));
 
-  test('has the built app, docs and licences, and nothing that it was made of', () => {
-    expect(archiveBytes).toBeLessThan(MOST_ARCHIVE_BYTES);
+  test('contains the built app, docs and licences, and no sources', () => {
+    expect(archiveBytes).toBeLessThan(MAX_ARCHIVE_BYTES);
     expect(readdirSync(archive).sort()).toEqual([
       'LICENSE',
       'README.md',
@@ -89,7 +92,7 @@ describeWith(['registry'], 'a desktop package', () => {
       'package.json',
       'resources',
     ]);
-    const files = filesIn(archive);
+    const files = listFiles(archive);
     expect(files).toEqual(
       expect.arrayContaining([
         'bin/zooscope.js',
@@ -113,16 +116,16 @@ describeWith(['registry'], 'a desktop package', () => {
     );
     expect(files.filter((file) => /^node_modules\/(argparse|js-yaml\/(bin|dist))\//.test(file))).toEqual([]);
     expect(readdirSync(join(archive, 'node_modules/@napi-rs'))).toEqual(['keyring', 'keyring-linux-x64-gnu']);
-    expect(filesIn(`${archive}.unpacked`)).toContainEqual(expect.stringMatching(/\.node$/));
+    expect(listFiles(`${archive}.unpacked`)).toContainEqual(expect.stringMatching(/\.node$/));
   });
 
-  test('has Kerberos where the checkout has it', () => {
+  test('contains the Kerberos binary if the checkout has it', () => {
     const binary = 'node_modules/kerberos/build/Release/kerberos.node';
     expect(existsSync(join(`${archive}.unpacked`, binary))).toBe(existsSync(join(REPOSITORY, binary)));
   });
 
-  test('has the licence of every package that comes as it is', () => {
-    const packages = filesIn(join(archive, 'node_modules'))
+  test('contains the licence of every unbundled package', () => {
+    const packages = listFiles(join(archive, 'node_modules'))
       .filter((file) => /^(@[^/]+\/)?[^/]+\/package\.json$/.test(file))
       .map(dirname);
     expect(packages).toContain('electron-updater');
@@ -133,11 +136,12 @@ describeWith(['registry'], 'a desktop package', () => {
     ).toEqual([]);
   });
 
-  test('runs as plain Node where it is asked to, and otherwise only its own archive', () => {
+  test('has fuses that allow running as Node, and otherwise load only its own archive', () => {
     const program = readFileSync(join(installed, 'zooscope-desktop'), 'latin1');
-    const at = program.indexOf(FUSES_BEGIN) + FUSES_BEGIN.length + 2;
-    // runAsNode, cookies encrypted, NODE_OPTIONS, --inspect, archive checked, archive only, a snapshot of its own, file: as http:
-    expect(program.slice(at, at + 8)).toBe('11001100');
+    const offset = program.indexOf(FUSE_SENTINEL) + FUSE_SENTINEL.length + 2;
+    // The fuses in order: RunAsNode, cookie encryption, NODE_OPTIONS, --inspect, asar integrity validation, load only
+    // from asar, process-specific V8 snapshot, extra privileges for file: URLs.
+    expect(program.slice(offset, offset + 8)).toBe('11001100');
   });
 
   test.runIf(HAS_DPKG)('is a compressed deb that names its update source', () => {
@@ -162,7 +166,7 @@ describeWith(['registry'], 'a desktop package', () => {
     expect(output).toBe('fpm -t rpm --rpm-os linux\n');
   });
 
-  test('has the updater, with all that it needs', () => {
+  test('contains the updater and all its dependencies', () => {
     const electron = join(archive, 'node_modules/electron');
     mkdirSync(electron);
     writeFileSync(join(electron, 'index.js'), `exports.app = { getVersion: () => '1.0.0' };`);

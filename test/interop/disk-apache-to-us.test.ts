@@ -1,23 +1,23 @@
-/** Apache's server writes a data directory, by itself or killed; our code recovers it and must have the same tree. */
+/** Apache's server writes a data directory and is stopped or killed. Our code must recover the same tree from it. */
 
 import { expect, test } from 'vitest';
-import { formatId, parseId } from '../../src/core/model/zxid.ts';
-import { encode } from '../../src/core/wire/jute/encode.ts';
+import { formatHexId, parseHexId } from '../../src/core/model/zxid.ts';
+import { encodeJute } from '../../src/core/wire/jute/encode.ts';
 import { CreateRequest } from '../../src/core/wire/operations/create.ts';
 import { CreateTtlRequest } from '../../src/core/wire/operations/create-ttl.ts';
 import { OPEN_ACL } from '../../src/core/model/acl.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { connectRaw } from '../support/raw-client.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { bySuite } from '../support/soak.ts';
-import { allNodeKinds, metricsOf, recoverDirectory, walkDatabase, walkWithKazoo } from './disk-support.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { EXTENDED_TYPES_JVM_OPTIONS, readMntrMetrics, recoverDataDir, readDatabaseTree, readTreeWithKazoo } from './disk-support.ts';
 
 const auth = [['digest', 'bob:bobsecret']] as const;
 
-/** A little of everything, then many small changes by a seeded generator. */
-const workload = `
+/** A kazoo script that uses each kind of operation once, and then makes many small seeded random changes. */
+const WORKLOAD_SCRIPT = `
 import random
 from kazoo.exceptions import KazooException
 random.seed(args["seed"])
@@ -79,56 +79,56 @@ for n in range(args["steps"]):
 result = len(paths)
 `;
 
-async function everyKindOfNode(apache: ServersHandle, kazoo: KazooClient): Promise<void> {
-  await kazoo.run(workload, { seed: 7, steps: bySuite({ regular: 800, soak: 1500 }) });
+async function createAllNodeKinds(apache: ServerGroupHandle, kazoo: KazooClient): Promise<void> {
+  await kazoo.run(WORKLOAD_SCRIPT, { seed: 7, steps: pickForSuite({ regular: 800, soak: 1500 }) });
   const [server] = apache.servers;
   if (server === undefined) throw new Error('no server');
   const raw = await connectRaw(server.host, server.clientPort);
   await raw.connectSession({ timeoutMs: 10_000 });
   const container = { path: '/container', data: Buffer.from('c'), acl: [...OPEN_ACL], flags: 4 };
-  expect((await raw.request(19, encode(CreateRequest, container))).err).toBe(0);
-  const lasting = { path: '/ttl', data: null, acl: [...OPEN_ACL], flags: 5, ttl: 3_600_000n };
-  expect((await raw.request(21, encode(CreateTtlRequest, lasting))).err).toBe(0);
+  expect((await raw.request(19, encodeJute(CreateRequest, container))).err).toBe(0);
+  const ttlRequest = { path: '/ttl', data: null, acl: [...OPEN_ACL], flags: 5, ttl: 3_600_000n };
+  expect((await raw.request(21, encodeJute(CreateTtlRequest, ttlRequest))).err).toBe(0);
   const closed = await raw.request(-11);
   expect(closed.err).toBe(0);
   raw.destroy();
 }
 
-describeWith(['java', 'zookeeper', 'kazoo'], "Apache's data directory, recovered by our code", () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "Apache's data directory, recovered by our code", () => {
   // Apache's server writes nothing on SIGTERM, so a stop leaves the same files as a kill.
-  const kills = ['killed', 'killed, after a restart'];
-  test.each(bySuite({ regular: kills, soak: ['stopped', ...kills] }))('%s', async (how) => {
-    await using apache = await startApacheStandalone({ jvm: allNodeKinds });
+  const killCases = ['killed', 'killed, after a restart'];
+  test.each(pickForSuite({ regular: killCases, soak: ['stopped', ...killCases] }))('has the same tree when the server was %s', async (shutdown) => {
+    await using apache = await startApacheStandalone({ jvm: EXTENDED_TYPES_JVM_OPTIONS });
     const server = apache.server(1);
-    // It may wait for two thirds of its session when it meets a server that is not ready yet.
+    // kazoo may wait for two thirds of its session timeout if it connects to a server that is not ready yet.
     const kazoo = await startKazoo(apache.connectString, { auth, timeoutSeconds: 40 });
-    await everyKindOfNode(apache, kazoo);
-    if (how.endsWith('restart')) {
+    await createAllNodeKinds(apache, kazoo);
+    if (shutdown.endsWith('restart')) {
       await server.kill();
       await server.start();
       await kazoo.run(
         'from kazoo.retry import KazooRetry\nKazooRetry(max_tries=60, delay=0.1, backoff=1)(zk.create, "/after", b"1")',
       );
     }
-    const seen = await walkWithKazoo(kazoo);
+    const apacheTree = await readTreeWithKazoo(kazoo);
     const session = kazoo.sessionId;
-    const lastZxid = parseId(/^Zxid: (\S+)/m.exec(await server.fourLetterWord('srvr'))?.[1] ?? '');
+    const lastZxid = parseHexId(/^Zxid: (\S+)/m.exec(await server.fourLetterWord('srvr'))?.[1] ?? '');
     const history = (await server.fourLetterWord('hash'))
       .trim()
       .split('\n')
       .filter((line) => line !== '');
-    const metrics = await metricsOf(server);
+    const metrics = await readMntrMetrics(server);
     await kazoo.kill();
-    if (how === 'stopped') await server.stop();
+    if (shutdown === 'stopped') await server.stop();
     else await server.kill();
 
-    const { target, zxid, txnsReplayed } = await recoverDirectory(server.dataDir);
-    const ours = walkDatabase(target);
-    expect([...ours.keys()].sort()).toEqual([...seen.keys()].sort());
-    for (const [path, node] of seen) expect(ours.get(path), path).toEqual(node);
+    const { target, zxid, txnsReplayed } = await recoverDataDir(server.dataDir);
+    const ours = readDatabaseTree(target);
+    expect([...ours.keys()].sort()).toEqual([...apacheTree.keys()].sort());
+    for (const [path, node] of apacheTree) expect(ours.get(path), path).toEqual(node);
     expect(zxid).toBe(lastZxid);
     expect(target.digestMismatches, `first at ${target.firstMismatch ?? 'none'}`).toBe(0);
-    if (how !== 'killed, after a restart') {
+    if (shutdown !== 'killed, after a restart') {
       expect(txnsReplayed).toBe(Number(zxid));
       expect(target.digestHistory.map((entry) => `${entry.zxid.toString(16)}: ${entry.digest}`)).toEqual(history);
       expect(history.length).toBeGreaterThan(5);
@@ -136,7 +136,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], "Apache's data directory, recovered
     expect(target.tree.nodeCount).toBe(Number(metrics.get('znode_count')));
     expect(target.tree.ephemeralCount).toBe(Number(metrics.get('ephemerals_count')));
     expect(target.tree.dataBytes).toBe(Number(metrics.get('approximate_data_size')));
-    expect(target.sessions.has(session), formatId(session)).toBe(true);
+    expect(target.sessions.has(session), formatHexId(session)).toBe(true);
     expect(target.sessions.size).toBe(1);
     expect(target.tree.ephemeralsOf(session)).toContain('/eph');
     expect([...target.tree.containers()]).toEqual(['/container']);

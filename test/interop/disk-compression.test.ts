@@ -1,75 +1,77 @@
-/** Compressed snapshots both ways: each server starts from what the other has written while it was serving. */
+/**
+ * Tests compressed snapshots in both directions: each server starts from the files that the other wrote while serving.
+ */
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
-import { temporaryDirectory } from '../support/process-guard.ts';
+import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { connectRaw } from '../support/raw-client.ts';
-import { describeWith } from '../support/requirements.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { metricsOf, recoverDirectory } from './disk-support.ts';
-import { ask } from './server-conversation.ts';
+import { readMntrMetrics, recoverDataDir } from './disk-support.ts';
+import { requestBody } from './server-conversation.ts';
 
 const NODES = 300;
-/** One 32 KiB block of snappy does not hold it. */
+/** The values add up to more than one 32 KiB snappy block. */
 const VALUE = 'some value that can be packed, '.repeat(20);
 
-async function fill(server: ServerHandle, name: string): Promise<void> {
+async function createNodes(server: ServerHandle, name: string): Promise<void> {
   const client = await connectRaw(server.host, server.clientPort);
   await client.connectSession({ timeoutMs: 10_000 });
   for (let i = 0; i < NODES; i++)
-    expect((await client.request(1, ask.create(`/${name}${i}`, `${VALUE}${i}`))).err).toBe(0);
+    expect((await client.request(1, requestBody.create(`/${name}${i}`, `${VALUE}${i}`))).err).toBe(0);
   expect((await client.request(-11)).err).toBe(0);
   client.destroy();
 }
 
-const packed = (dataDir: string, kind: string): string[] =>
-  readdirSync(join(dataDir, 'version-2')).filter((name) => name.startsWith('snapshot.') && name.endsWith(`.${kind}`));
+const listCompressedSnapshots = (dataDir: string, codec: string): string[] =>
+  readdirSync(join(dataDir, 'version-2')).filter((name) => name.startsWith('snapshot.') && name.endsWith(`.${codec}`));
 
-async function untilPacked(dataDir: string, kind: string): Promise<void> {
-  for (const deadline = Date.now() + 20_000; packed(dataDir, kind).length === 0;) {
+async function waitForCompressedSnapshot(dataDir: string, codec: string): Promise<void> {
+  for (const deadline = Date.now() + 20_000; listCompressedSnapshots(dataDir, codec).length === 0;) {
     if (Date.now() > deadline) throw new Error('no snapshot was written');
     await new Promise((resolve) => setTimeout(resolve, 20));
   }
 }
 
-describeWith(['java', 'zookeeper'], 'compressed snapshots', () => {
-  test.each(['gz', 'snappy'])('%s by Apache, read by ours', async (kind) => {
-    await using apache = await startApacheStandalone({ jvm: [`-Dzookeeper.snapshot.compression.method=${kind}`] });
+describeWithPrerequisites(['java', 'zookeeper'], 'compressed snapshots', () => {
+  test.each(['gz', 'snappy'])('our server reads a %s snapshot written by Apache', async (codec) => {
+    await using apache = await startApacheStandalone({ jvm: [`-Dzookeeper.snapshot.compression.method=${codec}`] });
     const server = apache.server(1);
-    await fill(server, 'a');
-    // At its next start it writes one of everything.
+    await createNodes(server, 'a');
+    // Apache's server writes a full snapshot when it starts.
     await server.restart();
-    const metrics = await metricsOf(server);
+    const metrics = await readMntrMetrics(server);
     const zxid = /^Zxid: (\S+)/m.exec(await server.fourLetterWord('srvr'))?.[1];
     await server.kill();
-    const recovered = await recoverDirectory(server.dataDir);
-    expect(recovered.snapshot).toBe(`snapshot.${zxid?.slice(2)}.${kind}`);
+    const recovered = await recoverDataDir(server.dataDir);
+    expect(recovered.snapshot).toBe(`snapshot.${zxid?.slice(2)}.${codec}`);
     expect(recovered).toMatchObject({ txnsReplayed: 0, zxid: BigInt(zxid ?? 0) });
     expect(recovered.target.tree.nodeCount).toBe(Number(metrics.get('znode_count')));
     expect(recovered.target.tree.dataBytes).toBe(Number(metrics.get('approximate_data_size')));
     expect(recovered.target.digestMismatches).toBe(0);
   });
 
-  test.each(['gz', 'snappy'])('%s by ours, read by Apache', async (kind) => {
-    const dataDir = temporaryDirectory();
-    const config = { 'snapshot.compression.method': kind, snapCount: '200' };
+  test.each(['gz', 'snappy'])('Apache reads a %s snapshot written by our server', async (codec) => {
+    const dataDir = createTemporaryDirectory();
+    const config = { 'snapshot.compression.method': codec, snapCount: '200' };
     await using ours = await startEmbeddedStandalone({ dataDir, config });
-    await fill(ours.server(1), 'o');
-    await untilPacked(dataDir, kind);
-    const before = await metricsOf(ours.server(1));
+    await createNodes(ours.server(1), 'o');
+    await waitForCompressedSnapshot(dataDir, codec);
+    const before = await readMntrMetrics(ours.server(1));
     await ours.server(1).stop();
     await using apache = await startApacheStandalone({ dataDir });
     const server = apache.server(1);
-    const after = await metricsOf(server);
+    const after = await readMntrMetrics(server);
     for (const key of ['znode_count', 'approximate_data_size', 'global_sessions'])
       expect(after.get(key), key).toBe(before.get(key));
     expect(after.get('digest_mismatches_count')).toBe('0');
-    expect(server.log()).toMatch(new RegExp(`Reading snapshot .*/snapshot\\.\\w+\\.${kind}`));
-    await fill(server, 'more');
+    expect(server.log()).toMatch(new RegExp(`Reading snapshot .*/snapshot\\.\\w+\\.${codec}`));
+    await createNodes(server, 'more');
     await server.kill();
-    expect((await recoverDirectory(dataDir)).target.tree.nodeCount).toBe(Number(before.get('znode_count')) + NODES);
+    expect((await recoverDataDir(dataDir)).target.tree.nodeCount).toBe(Number(before.get('znode_count')) + NODES);
   });
 });

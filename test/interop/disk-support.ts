@@ -1,39 +1,39 @@
-/** For tests that pass data directories between Apache's server and our code. */
+/** Helpers for tests that pass data directories between Apache's server and our code. */
 
 import { join } from 'node:path';
-import { recover, type Recovered } from '../../src/server/log/recovery.ts';
+import { recoverFromDataDir, type RecoveryResult } from '../../src/server/log/recovery.ts';
 import { ZkDatabase } from '../../src/server/tree/zk-database.ts';
-import type { Storage } from '../../src/server/log/storage.ts';
+import type { DataDirStorage } from '../../src/server/log/storage.ts';
 import type { Stat } from '../../src/core/model/stat.ts';
-import { nodeStorage } from '../../src/platform/server/node-storage.ts';
+import { openNodeStorage } from '../../src/platform/server/node-storage.ts';
 import { SnapshotCodecs } from '../../src/server/log/compression.ts';
 import { nodeGzip } from '../../src/platform/runtime/node-gzip.ts';
 import type { KazooAcl, KazooClient } from '../support/kazoo.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 
-export interface SeenNode {
+export interface ComparableZnode {
   readonly data: string | null;
   readonly acl: readonly KazooAcl[];
   readonly stat: Readonly<Record<string, string>>;
   readonly children: readonly string[];
 }
 
-export const newDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true });
+export const createTestDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true });
 
-export const codecs = new SnapshotCodecs(nodeGzip);
+export const snapshotCodecs = new SnapshotCodecs(nodeGzip);
 
-/** Java properties under which Apache takes every kind of node. */
-export const allNodeKinds = ['-Dzookeeper.extendedTypesEnabled=true'];
+/** The JVM options that make Apache's server accept every kind of znode, including TTL znodes. */
+export const EXTENDED_TYPES_JVM_OPTIONS = ['-Dzookeeper.extendedTypesEnabled=true'];
 
-export function storageOf(dataDir: string): Promise<Storage> {
-  return nodeStorage(join(dataDir, 'version-2'));
+export function openDataDirStorage(dataDir: string): Promise<DataDirStorage> {
+  return openNodeStorage(join(dataDir, 'version-2'));
 }
 
-export async function recoverDirectory(dataDir: string): Promise<Recovered<ZkDatabase>> {
-  return recover(await storageOf(dataDir), { newTarget: newDatabase, codecs });
+export async function recoverDataDir(dataDir: string): Promise<RecoveryResult<ZkDatabase>> {
+  return recoverFromDataDir(await openDataDirStorage(dataDir), { newTarget: createTestDatabase, codecs: snapshotCodecs });
 }
 
-const walkScript = `
+const WALK_SCRIPT = `
 def seen(path):
     data, stat = zk.get(path)
     acl, _ = zk.get_acls(path)
@@ -47,23 +47,23 @@ while todo:
     todo += [path.rstrip("/") + "/" + name for name in result[path]["children"]]
 `;
 
-/** The whole tree as kazoo sees it; the session needs the right to read everything. */
-export async function walkWithKazoo(kazoo: KazooClient): Promise<Map<string, SeenNode>> {
-  const raw = (await kazoo.run(walkScript)) as Record<
+/** Reads the whole tree through kazoo, by path. The session needs permission to read every znode. */
+export async function readTreeWithKazoo(kazoo: KazooClient): Promise<Map<string, ComparableZnode>> {
+  const raw = (await kazoo.run(WALK_SCRIPT)) as Record<
     string,
     { data: Buffer | null; stat: Record<string, unknown>; acl: KazooAcl[]; children: string[] }
   >;
   return new Map(
     Object.entries(raw).map(([path, { data, stat, acl, children }]) => [
       path,
-      { data: data === null ? null : data.toString('base64'), stat: asText(stat), acl, children },
+      { data: data === null ? null : data.toString('base64'), stat: stringifyFields(stat), acl, children },
     ]),
   );
 }
 
-/** The same of our tree. */
-export function walkDatabase(database: ZkDatabase): Map<string, SeenNode> {
-  const out = new Map<string, SeenNode>();
+/** Reads the whole tree of our database, in the same form as `readTreeWithKazoo`. */
+export function readDatabaseTree(database: ZkDatabase): Map<string, ComparableZnode> {
+  const out = new Map<string, ComparableZnode>();
   const todo = ['/'];
   for (let path = todo.pop(); path !== undefined; path = todo.pop()) {
     const node = database.tree.node(path);
@@ -71,7 +71,7 @@ export function walkDatabase(database: ZkDatabase): Map<string, SeenNode> {
     if (node === undefined) throw new Error(`no node ${path}`);
     out.set(path, {
       data: node.data === null ? null : Buffer.from(node.data).toString('base64'),
-      stat: asText(database.tree.stat(path) as Stat),
+      stat: stringifyFields(database.tree.stat(path) as Stat),
       acl: node.acl.map(({ perms, id }) => ({ perms, scheme: id.scheme, id: id.id })),
       children,
     });
@@ -80,12 +80,12 @@ export function walkDatabase(database: ZkDatabase): Map<string, SeenNode> {
   return out;
 }
 
-function asText(stat: object): Record<string, string> {
+function stringifyFields(stat: object): Record<string, string> {
   return Object.fromEntries(Object.entries(stat).map(([key, value]) => [key, String(value)]));
 }
 
-/** The numbers of `mntr`, by key without its prefix. */
-export async function metricsOf(server: ServerHandle): Promise<ReadonlyMap<string, string>> {
+/** Returns the values of `mntr`, keyed by metric name without the `zk_` prefix. */
+export async function readMntrMetrics(server: ServerHandle): Promise<ReadonlyMap<string, string>> {
   const lines = (await server.fourLetterWord('mntr')).split('\n');
   return new Map(
     lines.map((line) => line.split('\t')).map(([key = '', value = '']) => [key.replace(/^zk_/, ''), value]),

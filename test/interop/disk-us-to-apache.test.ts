@@ -1,56 +1,58 @@
-/** Our code writes a data directory; Apache's server starts on it, must have the same tree, and goes on with it. */
+/**
+ * Our code writes a data directory. Apache's server must start on it, serve the same tree and accept further writes.
+ */
 
 import { expect, test } from 'vitest';
-import { seededRandom } from '../../src/core/base/random.ts';
-import type { Compression } from '../../src/server/log/compression.ts';
-import { purge } from '../../src/server/log/purge.ts';
+import { createSeededRandom } from '../../src/core/base/random.ts';
+import type { SnapshotCompression } from '../../src/server/log/compression.ts';
+import { purgeOldDataFiles } from '../../src/server/log/purge.ts';
 import { writeSnapshot } from '../../src/server/log/snapshot-writer.ts';
 import { TxnLog } from '../../src/server/log/txn-log.ts';
 import type { ZkDatabase } from '../../src/server/tree/zk-database.ts';
 import { encodeTransaction } from '../../src/server/txn/transaction-codec.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo } from '../support/kazoo.ts';
-import { temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith } from '../support/requirements.ts';
-import { bySuite } from '../support/soak.ts';
-import { TxnMaker } from '../unit/ensemble/tree/txn-maker.ts';
+import { createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { RandomTxnGenerator } from '../unit/ensemble/tree/txn-maker.ts';
 import {
-  allNodeKinds,
-  codecs,
-  metricsOf,
-  newDatabase,
-  recoverDirectory,
-  storageOf,
-  walkDatabase,
-  walkWithKazoo,
+  EXTENDED_TYPES_JVM_OPTIONS,
+  snapshotCodecs,
+  readMntrMetrics,
+  createTestDatabase,
+  recoverDataDir,
+  openDataDirStorage,
+  readDatabaseTree,
+  readTreeWithKazoo,
 } from './disk-support.ts';
 
 const auth = [['digest', 'super:admin']] as const;
-/** Apache's super user, who reads everything. */
-const superUser = '-Dzookeeper.DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=';
-const jvm = [...allNodeKinds, superUser, '-Dznode.container.checkIntervalMs=3600000'];
+/** Defines Apache's super user, who can read every znode. */
+const SUPER_USER_OPTION = '-Dzookeeper.DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=';
+const jvm = [...EXTENDED_TYPES_JVM_OPTIONS, SUPER_USER_OPTION, '-Dznode.container.checkIntervalMs=3600000'];
 
-/** Applies a transaction and logs it with the digest it gave. */
-function commit(database: ZkDatabase, log: TxnLog, maker: TxnMaker): void {
+/** Applies the next generated transaction, and logs it with the resulting digest. */
+function commit(database: ZkDatabase, log: TxnLog, maker: RandomTxnGenerator): void {
   const txn = maker.next();
   database.apply(txn);
   const digest = txn.body.type === -1 ? null : database.tree.digest;
   log.append(encodeTransaction({ ...txn, digest }), txn.header.zxid);
 }
 
-/** A few thousand transactions over several logs, with snapshots that were written while they went on. */
-async function writeDirectory(dataDir: string, seed: number, compression: Compression): Promise<ZkDatabase> {
-  const form = { compression, codecs };
-  const storage = await storageOf(dataDir);
-  const database = newDatabase();
-  await writeSnapshot(storage, database.snapshot(), () => Promise.resolve(), form);
+/** Writes a few thousand transactions in several logs, with snapshots taken while transactions continue. */
+async function writeDirectory(dataDir: string, seed: number, compression: SnapshotCompression): Promise<ZkDatabase> {
+  const format = { compression, codecs: snapshotCodecs };
+  const storage = await openDataDirStorage(dataDir);
+  const database = createTestDatabase();
+  await writeSnapshot(storage, database.snapshot(), () => Promise.resolve(), format);
   const log = new TxnLog(storage, { preallocateBytes: 64 * 1024 });
-  const maker = new TxnMaker(seededRandom(seed), database.tree, { nodesMax: 1500, dataBytesMax: 2000 });
+  const maker = new RandomTxnGenerator(createSeededRandom(seed), database.tree, { nodesMax: 1500, dataBytesMax: 2000 });
   for (let round = 0; round < 5; round++) {
     for (let i = 0; i < 800; i++) commit(database, log, maker);
     await log.sync();
     log.roll();
-    // Some 20 transactions between any two chunks: as fuzzy as it gets.
+    // Commit 20 transactions between any two chunks, to make the snapshot as fuzzy as possible.
     await writeSnapshot(
       storage,
       database.snapshot(),
@@ -58,18 +60,18 @@ async function writeDirectory(dataDir: string, seed: number, compression: Compre
         for (let i = 0; i < 20; i++) commit(database, log, maker);
         await log.sync();
       },
-      form,
+      format,
     );
-    await purge(storage, 3);
+    await purgeOldDataFiles(storage, 3);
   }
   for (let i = 0; i < 300; i++) commit(database, log, maker);
   await log.close();
   return database;
 }
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'our data directory, served by Apache', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'our data directory, served by Apache', () => {
   // In the regular suite, disk-compression.test.ts has Apache read our compressed snapshots.
-  const variants = bySuite<[number, Compression][]>({
+  const variants = pickForSuite<[number, SnapshotCompression][]>({
     regular: [[1, 'none']],
     soak: [
       [1, 'none'],
@@ -77,36 +79,37 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'our data directory, served by Apac
       [3, 'snappy'],
     ],
   });
-  test.each(variants)('seed %i, compression: %s', async (seed, compression) => {
-    const dataDir = temporaryDirectory();
+  test.each(variants)('has the same tree and accepts writes (seed %i, compression %s)', async (seed, compression) => {
+    const dataDir = createTemporaryDirectory();
     const database = await writeDirectory(dataDir, seed, compression);
-    const again = await recoverDirectory(dataDir);
-    expect(walkDatabase(again.target)).toEqual(walkDatabase(database));
-    expect(again.target.digestMismatches).toBe(0);
-    expect(again.zxid).toBe(database.tree.lastZxid);
+    const recovered = await recoverDataDir(dataDir);
+    expect(readDatabaseTree(recovered.target)).toEqual(readDatabaseTree(database));
+    expect(recovered.target.digestMismatches).toBe(0);
+    expect(recovered.zxid).toBe(database.tree.lastZxid);
 
-    // The sessions in our log expire at the next tick after their timeout, which must not come under the comparison.
+    // The sessions in our log expire at the first tick after their timeout. A long tick keeps that from happening
+    // during the comparison.
     await using apache = await startApacheStandalone({ dataDir, jvm, config: { tickTime: '86400000' } });
     const server = apache.server(1);
     const kazoo = await startKazoo(apache.connectString, { auth, timeoutSeconds: 240 });
-    const seen = await walkWithKazoo(kazoo);
-    const ours = walkDatabase(database);
-    expect([...seen.keys()].sort()).toEqual([...ours.keys()].sort());
-    for (const [path, node] of ours) expect(seen.get(path), path).toEqual(node);
+    const apacheTree = await readTreeWithKazoo(kazoo);
+    const ours = readDatabaseTree(database);
+    expect([...apacheTree.keys()].sort()).toEqual([...ours.keys()].sort());
+    for (const [path, node] of ours) expect(apacheTree.get(path), path).toEqual(node);
     await kazoo.create('/written-by-apache', 'x');
     await kazoo.delete('/written-by-apache');
-    const metrics = await metricsOf(server);
+    const metrics = await readMntrMetrics(server);
     expect(metrics.get('digest_mismatches_count')).toBe('0');
     expect(metrics.get('znode_count')).toBe(String(database.tree.nodeCount));
     expect(metrics.get('ephemerals_count')).toBe(String(database.tree.ephemeralCount));
-    expect(metrics.get('approximate_data_size')).toBe(String(again.target.tree.dataBytes));
+    expect(metrics.get('approximate_data_size')).toBe(String(recovered.target.tree.dataBytes));
     expect(metrics.get('global_sessions')).toBe(String(database.sessions.size + 1));
     await kazoo.kill();
     await server.kill();
 
-    const back = await recoverDirectory(dataDir);
-    expect(back.target.digestMismatches).toBe(0);
-    expect(back.zxid).toBe(database.tree.lastZxid + 3n);
-    expect(back.target.tree.nodeCount).toBe(database.tree.nodeCount);
+    const afterApache = await recoverDataDir(dataDir);
+    expect(afterApache.target.digestMismatches).toBe(0);
+    expect(afterApache.zxid).toBe(database.tree.lastZxid + 3n);
+    expect(afterApache.target.tree.nodeCount).toBe(database.tree.nodeCount);
   });
 });

@@ -1,24 +1,27 @@
-/** What members of an ensemble tell of themselves, on each role, beside Apache's: the AdminServer's commands and the four-letter words. */
+/**
+ * Compares the output of the AdminServer commands and the four-letter commands with Apache's, for each role in an
+ * ensemble.
+ */
 
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { freePorts } from '../support/ports.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { Places, type Role } from './ensemble-places.ts';
-import { startWithLeader3 } from './quorum-support.ts';
-import { ask } from './server-conversation.ts';
+import { EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-places.ts';
+import { startEnsembleLedByServer3 } from './quorum-support.ts';
+import { requestBody } from './server-conversation.ts';
 
-const ROLES: readonly Role[] = ['leader', 'first', 'second', 'observer'];
+const ROLES: readonly EnsembleScenarioRole[] = ['leader', 'first', 'second', 'observer'];
 const SERVERS = 4;
 const CREATE = 1;
 const GET_DATA = 4;
 const EPHEMERAL = 1;
 /** The clients send no pings, so that the servers are idle. Their sessions must outlast all tests. */
-const SESSION_MS = 600_000;
+const SESSION_TIMEOUT_MS = 600_000;
 
-const COMMANDS = [
+const ADMIN_COMMANDS = [
   'configuration',
   'connections',
   'dump',
@@ -38,10 +41,10 @@ const COMMANDS = [
   'watch_summary',
   'zabstate',
 ];
-const WORDS = ['conf', 'cons', 'dump', 'gtmk', 'hash', 'isro', 'ruok', 'srvr', 'stat', 'wchc', 'wchp', 'wchs'];
+const FOUR_LETTER_COMMANDS = ['conf', 'cons', 'dump', 'gtmk', 'hash', 'isro', 'ruok', 'srvr', 'stat', 'wchc', 'wchp', 'wchs'];
 
-/** Figures that 3.8.0 does not have yet, or has only once there is something to count. */
-const NEWER: ReadonlySet<string> = new Set([
+/** The metrics that 3.8.0 does not have yet, or reports only once there is something to count. */
+const NEWER_METRICS: ReadonlySet<string> = new Set([
   'zk_auth_failed_count',
   'zk_ttl_node_deleted_count',
   'zk_snapshot_error_count',
@@ -49,84 +52,84 @@ const NEWER: ReadonlySet<string> = new Set([
   'zk_snapshot_rate_limited_count',
   'zk_restore_rate_limited_count',
   'zk_restore_error_count',
-  ...['avg', 'min', 'max', 'cnt', 'sum'].map((what) => `zk_${what}_restore_time`),
+  ...['avg', 'min', 'max', 'cnt', 'sum'].map((aggregate) => `zk_${aggregate}_restore_time`),
 ]);
-/** Figures that only some roles have. */
-const OF_ROLES =
+/** Matches the metrics that only some roles report. */
+const ROLE_SPECIFIC_METRICS =
   /^zk_(server_state|peer_state|quorum_size|learners|leader_uptime|pending_syncs|(global|local)_sessions|observer_master_id|synced_.*|.*_proposal_size)$/;
 
-class Side {
+class ComparedEnsemble {
   readonly name: string;
-  readonly group: ServersHandle;
+  readonly group: ServerGroupHandle;
   readonly adminPorts: readonly number[];
-  places: Places | null = null;
-  /** What stands for each port and session of this side. */
-  readonly #names = new Map<string, string>();
+  context: EnsembleScenarioContext | null = null;
+  /** Maps each port and session id of this ensemble to a placeholder that is the same in both ensembles. */
+  readonly #placeholders = new Map<string, string>();
 
-  constructor(name: string, group: ServersHandle, adminPorts: readonly number[]) {
+  constructor(name: string, group: ServerGroupHandle, adminPorts: readonly number[]) {
     this.name = name;
     this.group = group;
     this.adminPorts = adminPorts;
   }
 
-  static async start(kind: 'apache' | 'embedded'): Promise<Side> {
+  static async start(kind: 'apache' | 'embedded'): Promise<ComparedEnsemble> {
     const adminPorts = await freePorts(SERVERS);
-    const members = adminPorts.map((port, at) => ({
+    const members = adminPorts.map((port, index) => ({
       kind,
-      observer: at === SERVERS - 1,
+      observer: index === SERVERS - 1,
       config: { 'admin.serverPort': String(port) },
     }));
-    const group = await startWithLeader3(members, {
+    const group = await startEnsembleLedByServer3(members, {
       config: {
         'admin.enableServer': 'true',
         'admin.serverAddress': '127.0.0.1',
         tickTime: '2000',
         maxClientCnxns: '60',
-        maxSessionTimeout: String(SESSION_MS),
+        maxSessionTimeout: String(SESSION_TIMEOUT_MS),
       },
     });
-    const side = new Side(kind, group, adminPorts);
+    const side = new ComparedEnsemble(kind, group, adminPorts);
     await side.#prepare();
     return side;
   }
 
-  /** Each server has a client with an ephemeral node and a watch. */
+  /** Connects one client to each server, and gives it an ephemeral znode and a watch. */
   async #prepare(): Promise<void> {
-    this.places = await Places.of(this.group);
-    const [any] = this.group.servers;
-    for (const [, sid = '', quorum = '', election = ''] of readFileSync(any?.configFile ?? '', 'utf8').matchAll(
+    this.context = await EnsembleScenarioContext.discover(this.group);
+    const [firstServer] = this.group.servers;
+    for (const [, sid = '', quorum = '', election = ''] of readFileSync(firstServer?.configFile ?? '', 'utf8').matchAll(
       /^server\.(\d)=.*?:(\d+):(\d+)/gm,
     )) {
-      this.#names.set(quorum, `QUORUM-${sid}`).set(election, `ELECTION-${sid}`);
+      this.#placeholders.set(quorum, `QUORUM-${sid}`).set(election, `ELECTION-${sid}`);
     }
-    for (const { id, clientPort } of this.group.servers) this.#names.set(String(clientPort), `CLIENT-${id}`);
+    for (const { id, clientPort } of this.group.servers) this.#placeholders.set(String(clientPort), `CLIENT-${id}`);
     for (const role of ROLES) {
-      const client = await this.places.join(role, role, { timeoutMs: SESSION_MS });
-      await client.do(CREATE, ask.create(`/of-${role}`, 'x', EPHEMERAL));
-      await client.do(GET_DATA, ask.read(`/of-${role}`, true));
+      const client = await this.context.openSession(role, role, { timeoutMs: SESSION_TIMEOUT_MS });
+      await client.request(CREATE, requestBody.create(`/of-${role}`, 'x', EPHEMERAL));
+      await client.request(GET_DATA, requestBody.read(`/of-${role}`, true));
       const { sessionId } = client;
-      this.#names
+      this.#placeholders
         .set(BigInt(sessionId).toString(), `SESSION-${role}`)
         .set(BigInt.asUintN(64, BigInt(sessionId)).toString(16), `SESSION-${role}`);
     }
-    await this.places.settle();
+    await this.context.waitForSync();
   }
 
-  at(role: Role): ServerHandle {
-    return (this.places as Places).at(role);
+  getServer(role: EnsembleScenarioRole): ServerHandle {
+    return (this.context as EnsembleScenarioContext).getServer(role);
   }
 
-  async command(role: Role, command: string): Promise<string> {
-    const response = await fetch(`http://127.0.0.1:${this.adminPorts[this.at(role).id - 1]}/commands/${command}`);
-    return this.#named(await response.text());
+  async runAdminCommand(role: EnsembleScenarioRole, command: string): Promise<string> {
+    const response = await fetch(`http://127.0.0.1:${this.adminPorts[this.getServer(role).id - 1]}/commands/${command}`);
+    return this.#insertPlaceholders(await response.text());
   }
 
-  async word(role: Role, word: string): Promise<string> {
-    return this.#named(await this.at(role).fourLetterWord(word));
+  async runFourLetterCommand(role: EnsembleScenarioRole, word: string): Promise<string> {
+    return this.#insertPlaceholders(await this.getServer(role).fourLetterWord(word));
   }
 
-  #named(text: string): string {
-    return text.replace(/[0-9a-f]{4,}/g, (word) => this.#names.get(word) ?? word);
+  #insertPlaceholders(text: string): string {
+    return text.replace(/[0-9a-f]{4,}/g, (word) => this.#placeholders.get(word) ?? word);
   }
 
   async stop(): Promise<void> {
@@ -134,14 +137,17 @@ class Side {
   }
 }
 
-/** Places, times, sizes, versions: what must differ. Zxids are those of equal histories, but for their epochs. */
+/**
+ * Masks the paths, addresses, times, sizes and versions that always differ. The zxids come from equal histories, but
+ * their epochs can differ.
+ */
 const MASKS: readonly (readonly [RegExp, string])[] = [
   [
     /("(?:data_dir|data_log_dir|remote_socket_address|established|last_response_time|last_latency|min_latency|avg_latency|max_latency|timestamp|data_dir_size|log_dir_size|uptime|last_buffer_size|min_buffer_size|max_buffer_size|packets_sent|packets_received|last_cxid|last_operation|queued_packets_size|requests|num_alive_client_connections|fsync_threshold_exceed_count|max_file_descriptor_count)" : )[^,\n]*/g,
     '$1#',
   ],
   [/"(last_zxid|last_processed_zxid|zab_epoch|zab_counter|zxid)" : [^,\n]*/g, '"$1" : #'],
-  // Moments at which nothing expires are left out: Apache's server keeps those that have passed.
+  // Remove empty expiry buckets, because Apache's server keeps the ones that have passed.
   [/^ *"\d{5,}" : \[ \],?\n/gm, ''],
   [/("version" : ").*/g, '$1#'],
   [/^(dataDir|dataLogDir|dataDirSize|dataLogSize)=.*$/gm, '$1=#'],
@@ -156,30 +162,30 @@ const MASKS: readonly (readonly [RegExp, string])[] = [
   [/ip: \/127\.0\.0\.1:\d+ sessionId: /g, 'ip: # sessionId: '],
 ];
 
-/** Sessions that expire together do so by chance of when they began. */
+/** Matches the expiry buckets. Which sessions share a bucket depends on when they started. */
 const EXPIRY_FIELD = /"expiry_time_to_session_ids" : \{[^}]*\}/;
 
-function masked(text: string): string {
+function maskVolatileFields(text: string): string {
   const sessions = (EXPIRY_FIELD.exec(text)?.[0] ?? '').match(/SESSION-\w+/g)?.sort() ?? [];
   return MASKS.reduce(
-    (so, [pattern, by]) => so.replace(pattern, by),
+    (result, [pattern, replacement]) => result.replace(pattern, replacement),
     text.replace(EXPIRY_FIELD, `"expiry_time_to_session_ids" : ${sessions.join(' ')}`),
   ).replace(/^expire\n/gm, '');
 }
-const inOrder = (text: string): string =>
-  masked(text)
+const normalizeOutput = (text: string): string =>
+  maskVolatileFields(text)
     .split('\n')
     .map((line) => line.replace(/,$/, ''))
     .sort()
     .join('\n');
 
-describeWith(['java', 'zookeeper'], 'what members tell of themselves, beside Apache’s', () => {
-  let apache: Side;
-  let ours: Side;
+describeWithPrerequisites(['java', 'zookeeper'], 'what members tell of themselves, beside Apache’s', () => {
+  let apache: ComparedEnsemble;
+  let ours: ComparedEnsemble;
 
   beforeAll(async () => {
-    apache = await Side.start('apache');
-    ours = await Side.start('embedded');
+    apache = await ComparedEnsemble.start('apache');
+    ours = await ComparedEnsemble.start('embedded');
   }, 120_000);
   afterAll(async () => {
     await apache?.stop();
@@ -187,21 +193,21 @@ describeWith(['java', 'zookeeper'], 'what members tell of themselves, beside Apa
   });
 
   for (const role of ROLES) {
-    test.each(COMMANDS)(`${role}: the command %s`, async (command) => {
-      expect(inOrder(await ours.command(role, command))).toBe(inOrder(await apache.command(role, command)));
+    test.each(ADMIN_COMMANDS)(`${role}: the AdminServer command %s matches`, async (command) => {
+      expect(normalizeOutput(await ours.runAdminCommand(role, command))).toBe(normalizeOutput(await apache.runAdminCommand(role, command)));
     });
 
-    test.each(WORDS)(`${role}: the word %s`, async (word) => {
-      expect(inOrder(await ours.word(role, word))).toBe(inOrder(await apache.word(role, word)));
+    test.each(FOUR_LETTER_COMMANDS)(`${role}: the four-letter command %s matches`, async (word) => {
+      expect(normalizeOutput(await ours.runFourLetterCommand(role, word))).toBe(normalizeOutput(await apache.runFourLetterCommand(role, word)));
     });
 
-    test(`${role}: the word mntr`, async () => {
+    test(`${role}: mntr reports the same metrics`, async () => {
       const keys = (text: string): Set<string> =>
         new Set(text.split('\n').map((line) => line.split('\t')[0] as string));
-      const theirs = keys(await apache.word(role, 'mntr'));
-      const own = keys(await ours.word(role, 'mntr'));
-      expect([...own].filter((key) => !theirs.has(key) && !NEWER.has(key))).toEqual([]);
-      expect([...theirs].filter((key) => !own.has(key) && OF_ROLES.test(key))).toEqual([]);
+      const apacheKeys = keys(await apache.runFourLetterCommand(role, 'mntr'));
+      const ourKeys = keys(await ours.runFourLetterCommand(role, 'mntr'));
+      expect([...ourKeys].filter((key) => !apacheKeys.has(key) && !NEWER_METRICS.has(key))).toEqual([]);
+      expect([...apacheKeys].filter((key) => !ourKeys.has(key) && ROLE_SPECIFIC_METRICS.test(key))).toEqual([]);
     });
   }
 });

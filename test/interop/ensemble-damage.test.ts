@@ -1,6 +1,6 @@
 /**
- * A member of an ensemble whose data is damaged, or whose disk is full: it says what is wrong and what to do and
- * changes nothing, while the others go on; and when what it says is done, it has everything again.
+ * Tests an ensemble member with damaged data or a full disk. The member must report the problem and the fix without
+ * changing its files, while the others keep serving. After the fix, it must have all the data again.
  */
 
 import { readFileSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
@@ -8,120 +8,120 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { embeddedLauncher, type ServerHandle } from '../support/embedded.ts';
 import { startKazoo } from '../support/kazoo.ts';
-import { describeWith } from '../support/requirements.ts';
-import { startServers, type ServersHandle } from '../support/server-group.ts';
-import type { Launcher } from '../support/server-process.ts';
-import { expectEqualTrees, until, waitForSameZxid, writeSome } from './ensemble-support.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
+import type { ServerLauncher } from '../support/server-process.ts';
+import { expectEqualTrees, pollUntil, waitForSameZxid, createZnodesOnServer } from './ensemble-support.ts';
 
-/** So much room is left in the largest file. */
-const ROOM_KB = 300;
-/** Servers whose files may not grow past a limit, in KB. */
-const cramped = new Map<string, number>();
+/** How much the largest file may still grow. */
+const FREE_KB = 300;
+/** The file size limit in KB of each limited server, by config file. */
+const fileSizeLimits = new Map<string, number>();
 
-/** As the disk would, the system refuses what goes past the limit. */
-const launcher: Launcher = (configFile, jvm) => {
+/** Starts a server under its file size limit, so that larger writes fail as on a full disk. */
+const launcher: ServerLauncher = (configFile, jvm) => {
   const { command, args } = embeddedLauncher(configFile, jvm);
-  const kb = cramped.get(configFile);
+  const kb = fileSizeLimits.get(configFile);
   return kb !== undefined
     ? { command: '/bin/bash', args: ['-c', `ulimit -f ${kb}; exec "$0" "$@"`, command, ...args] }
     : { command, args };
 };
 
-const folderOf = ({ dataDir }: ServerHandle): string => join(dataDir, 'version-2');
+const getVersionDir = ({ dataDir }: ServerHandle): string => join(dataDir, 'version-2');
 
-function newest(server: ServerHandle, prefix: string): string {
-  const names = readdirSync(folderOf(server)).filter((name) => name.startsWith(prefix));
+function findNewestFile(server: ServerHandle, prefix: string): string {
+  const names = readdirSync(getVersionDir(server)).filter((name) => name.startsWith(prefix));
   const [name = ''] = names.sort((a, b) => b.length - a.length || (a < b ? 1 : -1));
-  return join(folderOf(server), name);
+  return join(getVersionDir(server), name);
 }
 
-function everyLog(server: ServerHandle): string[] {
-  return readdirSync(folderOf(server))
+function listLogFiles(server: ServerHandle): string[] {
+  return readdirSync(getVersionDir(server))
     .filter((name) => name.startsWith('log.'))
-    .map((name) => join(folderOf(server), name));
+    .map((name) => join(getVersionDir(server), name));
 }
 
-/** Where the entry with this text in it lies; the file of it. */
-function placeOf(server: ServerHandle, text: string): { readonly file: string; readonly at: number } {
-  for (const file of everyLog(server)) {
-    const at = readFileSync(file).indexOf(text);
-    if (at >= 0) return { file, at };
+/** Returns the log file that contains the text, and the offset of the text in it. */
+function findInLogs(server: ServerHandle, text: string): { readonly file: string; readonly at: number } {
+  for (const file of listLogFiles(server)) {
+    const offset = readFileSync(file).indexOf(text);
+    if (offset >= 0) return { file, at: offset };
   }
   throw new Error(`${text} is in no log of server ${server.id}`);
 }
 
-function change(file: string, at: number, bytes: readonly number[]): void {
+function overwriteBytes(file: string, offset: number, bytes: readonly number[]): void {
   const content = readFileSync(file);
-  content.set(bytes, at);
+  content.set(bytes, offset);
   writeFileSync(file, content);
 }
 
-/** Without the zeros behind a log, which are only room. */
-function contentOf(server: ServerHandle): unknown {
-  return readdirSync(folderOf(server))
+/** Returns the names and contents of the data files, without the trailing zeros that preallocation adds to logs. */
+function readDataFiles(server: ServerHandle): unknown {
+  return readdirSync(getVersionDir(server))
     .filter((name) => !name.endsWith('.sock'))
     .sort()
     .map((name) => {
-      const bytes = readFileSync(join(folderOf(server), name));
+      const bytes = readFileSync(join(getVersionDir(server), name));
       const end = bytes.findLastIndex((byte) => byte !== 0) + 1;
       return [name, bytes.subarray(0, end).toString('base64')];
     });
 }
 
-interface Damage {
+interface DamageCase {
   readonly name: string;
-  spoil(server: ServerHandle): void;
+  damage(server: ServerHandle): void;
   readonly says: RegExp;
 }
 
-const COPY = /[Ee]mpty this server’s version-2 and let it copy the data from the others/;
+const RESYNC_ADVICE = /[Ee]mpty this server’s version-2 and let it copy the data from the others/;
 
-const DAMAGES: readonly Damage[] = [
+const DAMAGE_CASES: readonly DamageCase[] = [
   {
     name: 'a byte in the middle of its log',
-    spoil: (server) => {
-      const { file, at } = placeOf(server, '/kept/n00040');
-      change(file, at, [0xff]);
+    damage: (server) => {
+      const { file, at: offset } = findInLogs(server, '/kept/n00040');
+      overwriteBytes(file, offset, [0xff]);
     },
-    says: new RegExp(`log\\.[0-9a-f]+ is damaged at byte \\d+.*${COPY.source}`),
+    says: new RegExp(`log\\.[0-9a-f]+ is damaged at byte \\d+.*${RESYNC_ADVICE.source}`),
   },
   {
     name: 'no snapshot left',
-    spoil: (server) => {
-      for (const name of readdirSync(folderOf(server)))
-        if (name.startsWith('snapshot.')) rmSync(join(folderOf(server), name));
+    damage: (server) => {
+      for (const name of readdirSync(getVersionDir(server)))
+        if (name.startsWith('snapshot.')) rmSync(join(getVersionDir(server), name));
     },
-    says: new RegExp(`transaction logs \\(from log\\.[0-9a-f]+\\) but no snapshot.*${COPY.source}`),
+    says: new RegExp(`transaction logs \\(from log\\.[0-9a-f]+\\) but no snapshot.*${RESYNC_ADVICE.source}`),
   },
   {
     name: 'its only snapshot cut short',
-    spoil: (server) => {
-      const kept = newest(server, 'snapshot.');
-      truncateSync(kept, 100);
-      for (const name of readdirSync(folderOf(server)))
-        if (name.startsWith('snapshot.') && !kept.endsWith(name)) rmSync(join(folderOf(server), name));
+    damage: (server) => {
+      const snapshot = findNewestFile(server, 'snapshot.');
+      truncateSync(snapshot, 100);
+      for (const name of readdirSync(getVersionDir(server)))
+        if (name.startsWith('snapshot.') && !snapshot.endsWith(name)) rmSync(join(getVersionDir(server), name));
     },
-    says: new RegExp(`snapshot\\.[0-9a-f]+ was not written to its end.*${COPY.source}`),
+    says: new RegExp(`snapshot\\.[0-9a-f]+ was not written to its end.*${RESYNC_ADVICE.source}`),
   },
   {
     name: 'letters in currentEpoch',
-    spoil: (server) => writeFileSync(join(folderOf(server), 'currentEpoch'), 'one'),
-    says: new RegExp(`currentEpoch holds "one", which is no epoch.*${COPY.source}`),
+    damage: (server) => writeFileSync(join(getVersionDir(server), 'currentEpoch'), 'one'),
+    says: new RegExp(`currentEpoch holds "one", which is no epoch.*${RESYNC_ADVICE.source}`),
   },
   {
     name: 'nothing in acceptedEpoch',
-    spoil: (server) => writeFileSync(join(folderOf(server), 'acceptedEpoch'), ''),
-    says: new RegExp(`acceptedEpoch holds "", which is no epoch.*${COPY.source}`),
+    damage: (server) => writeFileSync(join(getVersionDir(server), 'acceptedEpoch'), ''),
+    says: new RegExp(`acceptedEpoch holds "", which is no epoch.*${RESYNC_ADVICE.source}`),
   },
   {
     name: 'a currentEpoch that it never accepted',
-    spoil: (server) => writeFileSync(join(folderOf(server), 'currentEpoch'), '77'),
-    says: new RegExp(`acceptedEpoch says \\d+, and currentEpoch 77, which is later.*${COPY.source}`),
+    damage: (server) => writeFileSync(join(getVersionDir(server), 'currentEpoch'), '77'),
+    says: new RegExp(`acceptedEpoch says \\d+, and currentEpoch 77, which is later.*${RESYNC_ADVICE.source}`),
   },
 ];
 
-describeWith(['kazoo'], 'a member of three', () => {
-  let servers: ServersHandle;
+describeWithPrerequisites(['kazoo'], 'a member of three', () => {
+  let servers: ServerGroupHandle;
   let written = 0;
   beforeAll(async () => {
     const member = { kind: 'embedded', launcher } as const;
@@ -131,132 +131,132 @@ describeWith(['kazoo'], 'a member of three', () => {
       quorum: true,
       config: { preAllocSize: '64' },
     });
-    await writeSome(await servers.leader(), '/kept', 100);
+    await createZnodesOnServer(await servers.leader(), '/kept', 100);
   });
   afterAll(() => servers?.stopAll());
-  /** One that failed is no reason for the next ones to fail. */
+  /** Restore the ensemble, so that one failed test does not fail the following ones. */
   afterEach(async () => {
-    cramped.clear();
+    fileSizeLimits.clear();
     for (const server of servers.servers.filter(({ running }) => !running)) {
-      rmSync(folderOf(server), { recursive: true, force: true });
+      rmSync(getVersionDir(server), { recursive: true, force: true });
       writeFileSync(join(server.dataDir, 'myid'), `${server.id}\n`);
       await server.start();
     }
   });
 
   async function follower(): Promise<ServerHandle> {
-    await until('there are two followers', async () => (await servers.followers()).length === 2);
+    await pollUntil('there are two followers', async () => (await servers.followers()).length === 2);
     await waitForSameZxid(servers.servers);
     return (await servers.followers())[0] as ServerHandle;
   }
 
-  const goOn = async (): Promise<void> => writeSome(await servers.leader(), `/meanwhile${++written}`, 20);
+  const writeMore = async (): Promise<void> => createZnodesOnServer(await servers.leader(), `/meanwhile${++written}`, 20);
 
-  /** What it has printed since. */
-  async function refusal(server: ServerHandle): Promise<string> {
+  /** Starts the server, waits for it to exit, and returns what it logged in the meantime. */
+  async function startExpectingFailure(server: ServerHandle): Promise<string> {
     const before = server.log().length;
     await server.start({ waitServing: false });
-    await until('it has ended', () => !server.running);
+    await pollUntil('it has ended', () => !server.running);
     return server.log().slice(before);
   }
 
-  test.each(DAMAGES)(
-    '$name: it does not start, says why, changes nothing; the others go on; emptied, it has everything',
-    async ({ spoil, says }) => {
+  test.each(DAMAGE_CASES)(
+    'with $name, refuses to start with a reason, changes no file, and resyncs once its directory is emptied',
+    async ({ damage, says: expectedMessage }) => {
       const victim = await follower();
       await victim.stop();
-      spoil(victim);
-      const spoilt = contentOf(victim);
-      expect(await refusal(victim)).toMatch(says);
-      expect(contentOf(victim)).toEqual(spoilt);
-      await goOn();
-      rmSync(folderOf(victim), { recursive: true });
+      damage(victim);
+      const damagedFiles = readDataFiles(victim);
+      expect(await startExpectingFailure(victim)).toMatch(expectedMessage);
+      expect(readDataFiles(victim)).toEqual(damagedFiles);
+      await writeMore();
+      rmSync(getVersionDir(victim), { recursive: true });
       await victim.start();
       await expectEqualTrees(servers);
     },
   );
 
-  test('a log that ends within an entry, as a crash leaves it: it starts, and what is missing comes from the leader', async () => {
+  test('starts with a log that a crash cut off mid-entry, and gets the rest from the leader', async () => {
     const victim = await follower();
-    await goOn();
+    await writeMore();
     await waitForSameZxid(servers.servers);
     await victim.kill();
-    const { file, at } = placeOf(victim, `/meanwhile${written}/n00019`);
-    // Of the last entry some bytes were never written.
-    const end = readFileSync(file).indexOf(0x42, at);
-    expect(end).toBeGreaterThan(at);
-    truncateSync(file, at + 5);
+    const { file, at: offset } = findInLogs(victim, `/meanwhile${written}/n00019`);
+    // Simulate a last entry that was only partly written.
+    const end = readFileSync(file).indexOf(0x42, offset);
+    expect(end).toBeGreaterThan(offset);
+    truncateSync(file, offset + 5);
     await victim.start();
     expect(victim.log()).toContain('the unfinished end of a log is cut off');
     await expectEqualTrees(servers);
   });
 
-  test('the files of epochs are gone: it takes them from its log', async () => {
+  test('derives missing epoch files from its log', async () => {
     const victim = await follower();
     await victim.stop();
-    for (const name of ['acceptedEpoch', 'currentEpoch']) rmSync(join(folderOf(victim), name));
+    for (const name of ['acceptedEpoch', 'currentEpoch']) rmSync(join(getVersionDir(victim), name));
     await victim.start();
     await expectEqualTrees(servers);
   });
 
-  test('everything is gone, and what it had acknowledged is in the others: it comes back', async () => {
+  test('resyncs from the others after losing all its data', async () => {
     const victim = await follower();
     await victim.kill();
-    rmSync(folderOf(victim), { recursive: true });
-    await goOn();
+    rmSync(getVersionDir(victim), { recursive: true });
+    await writeMore();
     await victim.start();
     await expectEqualTrees(servers);
   });
 
-  test('a myid of nobody, of another, and none: it says so, and the others do not mind', async () => {
+  test('reports an unknown, invalid, duplicate or missing myid, while the others keep serving', async () => {
     const victim = await follower();
     const other = (await servers.leader()).id;
     await victim.stop();
     const file = join(victim.dataDir, 'myid');
     writeFileSync(file, '9\n');
-    expect(await refusal(victim)).toMatch(/myid says server 9, and there is no server\.9 in the configuration/);
+    expect(await startExpectingFailure(victim)).toMatch(/myid says server 9, and there is no server\.9 in the configuration/);
     writeFileSync(file, 'two\n');
-    expect(await refusal(victim)).toMatch(/myid holds "two"; a number from 0 to 255 is needed/);
+    expect(await startExpectingFailure(victim)).toMatch(/myid holds "two"; a number from 0 to 255 is needed/);
     writeFileSync(file, `${other}\n`);
-    expect(await refusal(victim)).toMatch(/EADDRINUSE|is taken|in use/);
+    expect(await startExpectingFailure(victim)).toMatch(/EADDRINUSE|is taken|in use/);
     rmSync(file);
-    expect(await refusal(victim)).toMatch(/myid is not there: it has to hold the number of this server/);
-    await goOn();
+    expect(await startExpectingFailure(victim)).toMatch(/myid is not there: it has to hold the number of this server/);
+    await writeMore();
     writeFileSync(file, `${victim.id}\n`);
     await victim.start();
     await expectEqualTrees(servers);
   });
 
   test.each(['follower', 'leader'] as const)(
-    'the disk of a %s is full: it ends and says why, the others go on, and with room it has everything',
+    'exits with a reason when its disk is full as a %s, and catches up once there is space',
     async (role) => {
       const victim = role === 'leader' ? await servers.leader() : await follower();
       await victim.stop();
-      const sizes = readdirSync(folderOf(victim)).map((name) => statSync(join(folderOf(victim), name)).size);
-      cramped.set(victim.configFile, Math.ceil(Math.max(...sizes) / 1024) + ROOM_KB);
+      const sizes = readdirSync(getVersionDir(victim)).map((name) => statSync(join(getVersionDir(victim), name)).size);
+      fileSizeLimits.set(victim.configFile, Math.ceil(Math.max(...sizes) / 1024) + FREE_KB);
       await victim.start();
-      if (role === 'leader') await untilLeads(victim);
-      await writeUntilEnded(victim);
+      if (role === 'leader') await makeLeader(victim);
+      await writeUntilExit(victim);
       expect(victim.log()).toMatch(/the server stops: [^\n]*cannot be written: [^\n]*EFBIG/);
-      await goOn();
-      cramped.delete(victim.configFile);
+      await writeMore();
+      fileSizeLimits.delete(victim.configFile);
       await victim.start();
       await expectEqualTrees(servers);
     },
   );
 
-  /** The others are restarted until this one leads. */
-  async function untilLeads(wanted: ServerHandle): Promise<void> {
+  /** Restarts each other leader until the target server is elected. */
+  async function makeLeader(target: ServerHandle): Promise<void> {
     for (;;) {
       const leader = await servers.leader();
-      if (leader === wanted) return;
+      if (leader === target) return;
       await leader.restart();
       await expectEqualTrees(servers);
     }
   }
 
-  /** Everything that is answered must be there. */
-  async function writeUntilEnded(victim: ServerHandle): Promise<void> {
+  /** Writes until the server exits, and checks that every acknowledged write exists. */
+  async function writeUntilExit(victim: ServerHandle): Promise<void> {
     const kazoo = await startKazoo(
       servers.servers
         .filter((server) => server !== victim)
@@ -265,20 +265,20 @@ describeWith(['kazoo'], 'a member of three', () => {
     );
     const prefix = `/filled${++written}`;
     await kazoo.create(prefix, '');
-    let made = 0;
-    for (; victim.running; made++) {
+    let created = 0;
+    for (; victim.running; created++) {
       try {
-        await kazoo.create(`${prefix}/n${made}`, 'v'.repeat(20_000));
+        await kazoo.create(`${prefix}/n${created}`, 'v'.repeat(20_000));
       } catch {
-        // The leader is gone, and another is being elected.
+        // The leader has exited, and an election is in progress.
         break;
       }
     }
-    await until('it has ended', () => !victim.running);
-    await until('another leads', async () =>
+    await pollUntil('it has ended', () => !victim.running);
+    await pollUntil('another leads', async () =>
       (await Promise.all(servers.servers.map((server) => server.mode()))).includes('leader'),
     );
-    for (let i = 0; i < made; i++) expect(await kazoo.exists(`${prefix}/n${i}`), `n${i}`).not.toBeNull();
+    for (let i = 0; i < created; i++) expect(await kazoo.exists(`${prefix}/n${i}`), `n${i}`).not.toBeNull();
     await kazoo.close();
   }
 });

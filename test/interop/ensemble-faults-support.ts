@@ -1,28 +1,31 @@
 /**
- * Clients that fight over a few nodes while the servers under them are killed, paused and cut off, and the judgement
- * of what they were answered. ZOOSCOPE_KILLS: so many rounds instead of a few; ZOOSCOPE_SEED: other choices.
+ * Runs clients that contend for a few znodes while their servers are killed, paused and partitioned, and verifies the
+ * replies. ZOOSCOPE_KILLS sets the number of rounds, and ZOOSCOPE_SEED sets the random seed.
  */
 
 import { expect } from 'vitest';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
-import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../src/core/base/random.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { ZooError } from '../../src/core/model/errors.ts';
 import type { Stat } from '../../src/core/model/stat.ts';
-import { explainHistory, type Action, type Operation } from '../support/history/linearise.ts';
-import { complainOfOrder, type Answered } from '../support/history/orders.ts';
-import { complainOfPresence, type Ephemeral, type Listing } from '../support/history/presence.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import { findLinearizabilityViolation, type RegisterAction, type RegisterOperation } from '../support/history/linearise.ts';
+import { findOrderViolations, type CompletedRequest } from '../support/history/orders.ts';
+import { findEphemeralViolations, type EphemeralNodeRecord, type ChildListingRecord } from '../support/history/presence.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { bytes, openClient, text } from './client-support.ts';
-import { expectEqualTrees, figure, until } from './ensemble-support.ts';
+import { toUtf8Bytes, openTestClient, fromUtf8Bytes } from './client-support.ts';
+import { expectEqualTrees, readMntrMetric, pollUntil } from './ensemble-support.ts';
 
-export const SEED = Number(process.env['ZOOSCOPE_SEED'] ?? 1);
-/** @param few how many rounds there are when nobody asks for more */
-export const rounds = (few: number): number => Number(process.env['ZOOSCOPE_KILLS'] ?? few);
+export const FAULT_SEED = Number(process.env['ZOOSCOPE_SEED'] ?? 1);
+/** Returns the number of fault rounds: ZOOSCOPE_KILLS if it is set, otherwise the default. */
+export const getFaultRounds = (defaultRounds: number): number => Number(process.env['ZOOSCOPE_KILLS'] ?? defaultRounds);
 
-/** A dead leader is noticed within a second. Sessions may be long, so that a client can wait for a paused server. */
-export const FAULT_CONFIG = {
+/**
+ * With these settings, a dead leader is detected within a second. Long sessions are allowed, so that a client can wait
+ * for a paused server.
+ */
+export const FAULT_TEST_CONFIG = {
   tickTime: '200',
   initLimit: '30',
   syncLimit: '5',
@@ -32,47 +35,51 @@ export const FAULT_CONFIG = {
 };
 
 const REGISTERS = ['/r0', '/r1', '/r2'] as const;
-const NUMBERED = '/numbered';
-const EPHEMERALS = '/ephemerals';
-/** Between two requests of a client, so that histories stay short enough to be judged. */
+const SEQUENTIAL_PARENT = '/numbered';
+const EPHEMERAL_PARENT = '/ephemerals';
+/** The pause between two requests of a client. It keeps the histories short enough to verify. */
 const PAUSE_MS = 4;
-/** Stays with one server, however long that is silent. */
-const PATIENT_MS = 60_000;
-/** Goes to another server soon. */
-const QUICK_MS = 4_000;
-const ROAMING = 3;
+/** The session timeout of clients that stay with one server, even while it is silent. */
+const PINNED_SESSION_TIMEOUT_MS = 60_000;
+/** The session timeout of clients that soon move to another server. */
+const ROAMING_SESSION_TIMEOUT_MS = 4_000;
+const ROAMING_CLIENTS = 3;
 
-export interface Load {
-  /** Operations that were answered. */
+export interface ContendedWorkload {
+  /** The number of operations that got a reply. */
   readonly answered: number;
-  /** Writes acknowledged so far: it grows as long as there is a quorum. */
+  /** The number of acknowledged writes. It grows as long as there is a quorum. */
   readonly written: number;
-  /** Resolves when so many more writes are acknowledged. */
-  goesOn(): Promise<void>;
-  /** Joins the fight: reads everything behind a sync, on connections that stand. Not awaited by anybody until the end. */
-  ask(clients: readonly ZooKeeper[]): void;
-  /** Ends the clients, half of them without a word, and judges everything. @returns what was judged, for a person */
-  judge(): Promise<string>;
+  /** Resolves when 20 more writes have been acknowledged. */
+  waitForProgress(): Promise<void>;
+  /** Makes these connected clients sync and read every register. The results are awaited only in `stopAndVerify`. */
+  startSyncedReads(clients: readonly ZooKeeper[]): void;
+  /**
+   * Stops the clients, abandons some sessions without closing them, and verifies the history.
+   *
+   * @returns A readable summary of what was verified.
+   */
+  stopAndVerify(): Promise<string>;
 }
 
 interface Session {
   readonly zk: ZooKeeper;
-  readonly ephemeral: Ephemeral;
+  readonly ephemeral: EphemeralNodeRecord;
 }
 
-interface Wish {
+interface SequentialCreate {
   readonly id: string;
-  /** Where it was made; null: nobody knows whether it was. */
+  /** The path of the created znode, or null if the outcome is unknown. */
   path: string | null;
 }
 
-/** Everything that was asked and answered. */
-class Ledger {
-  readonly operations = new Map<string, Operation[]>(REGISTERS.map((path) => [path, []]));
-  readonly answers: Answered[] = [];
-  readonly wishes: Wish[] = [];
-  readonly ephemerals: Ephemeral[] = [];
-  readonly listings: Listing[] = [];
+/** Records every request of the workload and its outcome. */
+class OperationHistory {
+  readonly operations = new Map<string, RegisterOperation[]>(REGISTERS.map((path) => [path, []]));
+  readonly replies: CompletedRequest[] = [];
+  readonly sequentialCreates: SequentialCreate[] = [];
+  readonly ephemerals: EphemeralNodeRecord[] = [];
+  readonly listings: ChildListingRecord[] = [];
   unknown = 0;
   written = 0;
 }
@@ -80,35 +87,35 @@ class Ledger {
 const now = (): number => performance.now();
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** One client after the other, each when the session before it is over. */
-class Player {
+/** Sends random operations, and opens a new session whenever the current one ends. */
+class WorkloadClient {
   readonly #name: string;
   readonly #connect: () => ZooKeeper;
   readonly #random: Random;
-  readonly #ledger: Ledger;
-  readonly #known = new Map<string, number>();
+  readonly #history: OperationHistory;
+  readonly #knownVersions = new Map<string, number>();
   readonly sessions: Session[] = [];
   #count = 0;
   #stopping = false;
   readonly done: Promise<void>;
 
-  constructor(name: string, connect: () => ZooKeeper, random: Random, ledger: Ledger) {
+  constructor(name: string, connect: () => ZooKeeper, random: Random, history: OperationHistory) {
     this.#name = name;
     this.#connect = connect;
     this.#random = random;
-    this.#ledger = ledger;
-    this.done = this.#play();
+    this.#history = history;
+    this.done = this.#run();
   }
 
   stop(): void {
     this.#stopping = true;
   }
 
-  async #play(): Promise<void> {
+  async #run(): Promise<void> {
     while (!this.#stopping) {
       const session = await this.#open();
       while (!this.#stopping && session.zk.failure === null) {
-        await this.#move(session);
+        await this.#runRandomOperation(session);
         await sleep(PAUSE_MS);
       }
     }
@@ -120,31 +127,31 @@ class Player {
     const ephemeral = { name, createdMs: Infinity, aliveMs: 0 };
     const session = { zk, ephemeral };
     this.sessions.push(session);
-    this.#ledger.ephemerals.push(ephemeral);
-    const made = await answered(zk.create(`${EPHEMERALS}/${name}`, null, { mode: CreateMode.EPHEMERAL }));
-    if (made !== null && 'value' in made) Object.assign(ephemeral, { createdMs: now() });
+    this.#history.ephemerals.push(ephemeral);
+    const created = await settleRequest(zk.create(`${EPHEMERAL_PARENT}/${name}`, null, { mode: CreateMode.EPHEMERAL }));
+    if (created !== null && 'value' in created) Object.assign(ephemeral, { createdMs: now() });
     return session;
   }
 
-  async #move(session: Session): Promise<void> {
+  async #runRandomOperation(session: Session): Promise<void> {
     const calledMs = now();
-    const path = REGISTERS[below(this.#random, REGISTERS.length)] as string;
-    const dice = below(this.#random, 10);
+    const path = REGISTERS[randomIntBelow(this.#random, REGISTERS.length)] as string;
+    const roll = randomIntBelow(this.#random, 10);
     let isAlive: boolean;
-    if (dice < 4) isAlive = await this.#write(session.zk, path);
-    else if (dice < 6) isAlive = await this.#readBehindSync(session.zk, path);
-    else if (dice < 8) isAlive = await this.#read(session.zk, path);
-    else if (dice < 9) isAlive = await this.#number(session.zk);
+    if (roll < 4) isAlive = await this.#write(session.zk, path);
+    else if (roll < 6) isAlive = await this.#syncAndRead(session.zk, path);
+    else if (roll < 8) isAlive = await this.#read(session.zk, path);
+    else if (roll < 9) isAlive = await this.#createSequential(session.zk);
     else isAlive = await this.#list(session.zk);
     if (isAlive) session.ephemeral.aliveMs = calledMs;
   }
 
   async #write(zk: ZooKeeper, path: string): Promise<boolean> {
-    const known = this.#known.get(path);
-    const expects = known === undefined || below(this.#random, 3) === 0 ? null : known;
+    const known = this.#knownVersions.get(path);
+    const expects = known === undefined || randomIntBelow(this.#random, 3) === 0 ? null : known;
     const value = `${this.#name}.${++this.#count}`;
     const calledMs = now();
-    const result = await answered(zk.setData(path, bytes(value), expects ?? -1));
+    const result = await settleRequest(zk.setData(path, toUtf8Bytes(value), expects ?? -1));
     if (result === null) return false;
     const answeredMs = 'unknown' in result ? Infinity : now();
     const outcome =
@@ -153,58 +160,58 @@ class Player {
         : 'refused' in result
           ? ({ kind: 'badVersion' } as const)
           : ({ kind: 'written', version: result.value.stat.version } as const);
-    this.#note(path, calledMs, answeredMs, { kind: 'write', value, expects, outcome });
+    this.#recordOperation(path, calledMs, answeredMs, { kind: 'write', value, expects, outcome });
     if ('value' in result) {
-      this.#ledger.written++;
-      this.#answered(path, calledMs, result.value.stat, result.value.reply.zxid, 'write');
+      this.#history.written++;
+      this.#recordReply(path, calledMs, result.value.stat, result.value.reply.zxid, 'write');
     } else if ('unknown' in result) {
-      this.#ledger.unknown++;
+      this.#history.unknown++;
     } else {
-      this.#known.delete(path);
+      this.#knownVersions.delete(path);
     }
     return 'value' in result;
   }
 
-  async #readBehindSync(zk: ZooKeeper, path: string): Promise<boolean> {
-    const stat = await readBehindSync(zk, path, `${this.#name}-${this.sessions.length}`, this.#ledger);
-    if (stat !== null) this.#known.set(path, stat.version);
+  async #syncAndRead(zk: ZooKeeper, path: string): Promise<boolean> {
+    const stat = await syncAndRead(zk, path, `${this.#name}-${this.sessions.length}`, this.#history);
+    if (stat !== null) this.#knownVersions.set(path, stat.version);
     return stat !== null;
   }
 
   async #read(zk: ZooKeeper, path: string): Promise<boolean> {
     const calledMs = now();
-    const result = await answered(zk.getData(path));
+    const result = await settleRequest(zk.getData(path));
     if (result === null || !('value' in result)) return false;
-    this.#answered(path, calledMs, result.value.stat, result.value.reply.zxid, 'read');
+    this.#recordReply(path, calledMs, result.value.stat, result.value.reply.zxid, 'read');
     return true;
   }
 
-  async #number(zk: ZooKeeper): Promise<boolean> {
-    const wish: Wish = { id: `${this.#name}.${++this.#count}`, path: null };
-    const result = await answered(
-      zk.create(`${NUMBERED}/n-`, bytes(wish.id), { mode: CreateMode.PERSISTENT_SEQUENTIAL }),
+  async #createSequential(zk: ZooKeeper): Promise<boolean> {
+    const create: SequentialCreate = { id: `${this.#name}.${++this.#count}`, path: null };
+    const result = await settleRequest(
+      zk.create(`${SEQUENTIAL_PARENT}/n-`, toUtf8Bytes(create.id), { mode: CreateMode.PERSISTENT_SEQUENTIAL }),
     );
     if (result === null) return false;
-    this.#ledger.wishes.push(wish);
-    if ('value' in result) wish.path = result.value.path;
+    this.#history.sequentialCreates.push(create);
+    if ('value' in result) create.path = result.value.path;
     return 'value' in result;
   }
 
   async #list(zk: ZooKeeper): Promise<boolean> {
     const calledMs = now();
-    const [synced, result] = await Promise.all([answered(zk.sync(EPHEMERALS)), answered(zk.getChildren(EPHEMERALS))]);
+    const [synced, result] = await Promise.all([settleRequest(zk.sync(EPHEMERAL_PARENT)), settleRequest(zk.getChildren(EPHEMERAL_PARENT))]);
     if (synced === null || result === null || !('value' in synced) || !('value' in result)) return false;
-    this.#ledger.listings.push({ calledMs, answeredMs: now(), names: new Set(result.value.children) });
+    this.#history.listings.push({ calledMs, answeredMs: now(), names: new Set(result.value.children) });
     return true;
   }
 
-  #note(path: string, calledMs: number, answeredMs: number, action: Action): void {
-    this.#ledger.operations.get(path)?.push({ client: this.#name, calledMs, answeredMs, action });
+  #recordOperation(path: string, calledMs: number, answeredMs: number, action: RegisterAction): void {
+    this.#history.operations.get(path)?.push({ client: this.#name, calledMs, answeredMs, action });
   }
 
-  #answered(path: string, calledMs: number, { version }: Stat, zxid: bigint, kind: Answered['kind']): void {
-    this.#known.set(path, version);
-    this.#ledger.answers.push({
+  #recordReply(path: string, calledMs: number, { version }: Stat, zxid: bigint, kind: CompletedRequest['kind']): void {
+    this.#knownVersions.set(path, version);
+    this.#history.replies.push({
       client: `${this.#name}-${this.sessions.length}`,
       calledMs,
       answeredMs: now(),
@@ -216,18 +223,21 @@ class Player {
   }
 }
 
-/** Both are sent at once, so that nothing of another connection comes between. */
-async function readBehindSync(zk: ZooKeeper, path: string, client: string, ledger: Ledger): Promise<Stat | null> {
+/**
+ * Sends a sync and a read together, so that both use the same connection. Returns null if either fails or the client
+ * reconnects.
+ */
+async function syncAndRead(zk: ZooKeeper, path: string, client: string, history: OperationHistory): Promise<Stat | null> {
   const calledMs = now();
   const connection = zk.server;
-  const [synced, result] = await Promise.all([answered(zk.sync(path)), answered(zk.getData(path))]);
+  const [synced, result] = await Promise.all([settleRequest(zk.sync(path)), settleRequest(zk.getData(path))]);
   if (synced === null || result === null || !('value' in synced) || !('value' in result) || connection !== zk.server)
     return null;
   const { data, stat, reply } = result.value;
   const answeredMs = now();
-  const saw = { version: stat.version, value: text(data) ?? '' };
-  ledger.operations.get(path)?.push({ client, calledMs, answeredMs, action: { kind: 'read', saw } });
-  ledger.answers.push({
+  const saw = { version: stat.version, value: fromUtf8Bytes(data) ?? '' };
+  history.operations.get(path)?.push({ client, calledMs, answeredMs, action: { kind: 'read', saw } });
+  history.replies.push({
     client,
     calledMs,
     answeredMs,
@@ -239,142 +249,145 @@ async function readBehindSync(zk: ZooKeeper, path: string, client: string, ledge
   return stat;
 }
 
-type Result<T> = { readonly value: T } | { readonly refused: string } | { readonly unknown: true };
+type RequestOutcome<T> = { readonly value: T } | { readonly refused: string } | { readonly unknown: true };
 
-/** null: it certainly had no effect, since it was never sent. */
-async function answered<T>(call: Promise<T>): Promise<Result<T> | null> {
+/** Classifies the outcome of a request. Returns null if the request was never sent and so had no effect. */
+async function settleRequest<T>(call: Promise<T>): Promise<RequestOutcome<T> | null> {
   try {
     return { value: await call };
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;
     if (error.code === 'BadVersion') return { refused: error.code };
     if (error.kind === 'weather') return error.retrySafe ? null : { unknown: true };
-    // A client that has ended sends nothing.
+    // A closed client sends nothing.
     if (error.kind === 'usage' && error.code === 'Closed') return null;
     throw error;
   }
 }
 
-/** Starts clients: one that stays with each server, and some that go where there is an answer. */
-export async function startLoad(servers: ServersHandle): Promise<Load> {
-  const setup = openClient(servers.connectString);
-  for (const path of [...REGISTERS, NUMBERED, EPHEMERALS]) await setup.create(path, bytes(''));
+/** Starts the workload, with one client pinned to each server and a few that can move between servers. */
+export async function startContendedWorkload(servers: ServerGroupHandle): Promise<ContendedWorkload> {
+  const setup = openTestClient(servers.connectString);
+  for (const path of [...REGISTERS, SEQUENTIAL_PARENT, EPHEMERAL_PARENT]) await setup.create(path, toUtf8Bytes(''));
   await setup.close();
-  const ledger = new Ledger();
-  const players = [
-    ...servers.servers.map(({ id, connectString }) => player(`patient${id}`, connectString, PATIENT_MS, id)),
-    ...Array.from({ length: ROAMING }, (_, index) =>
-      player(`quick${index}`, servers.connectString, QUICK_MS, 100 + index),
+  const history = new OperationHistory();
+  const workloadClients = [
+    ...servers.servers.map(({ id, connectString }) => createClient(`patient${id}`, connectString, PINNED_SESSION_TIMEOUT_MS, id)),
+    ...Array.from({ length: ROAMING_CLIENTS }, (_, index) =>
+      createClient(`quick${index}`, servers.connectString, ROAMING_SESSION_TIMEOUT_MS, 100 + index),
     ),
   ];
-  function player(name: string, connectString: string, sessionTimeoutMs: number, seed: number): Player {
-    const connect = (): ZooKeeper => openClient(connectString, { sessionTimeoutMs, connectTimeoutMs: 1_000 });
-    return new Player(name, connect, seededRandom(SEED * 1000 + seed), ledger);
+  function createClient(name: string, connectString: string, sessionTimeoutMs: number, seed: number): WorkloadClient {
+    const connect = (): ZooKeeper => openTestClient(connectString, { sessionTimeoutMs, connectTimeoutMs: 1_000 });
+    return new WorkloadClient(name, connect, createSeededRandom(FAULT_SEED * 1000 + seed), history);
   }
-  const asked: Promise<Stat | null>[] = [];
+  const pendingReads: Promise<Stat | null>[] = [];
   return {
     get answered() {
-      return ledger.answers.length;
+      return history.replies.length;
     },
     get written() {
-      return ledger.written;
+      return history.written;
     },
-    async goesOn() {
-      const target = ledger.written + 20;
-      await until('writes are acknowledged', () => ledger.written >= target, 60_000);
+    async waitForProgress() {
+      const target = history.written + 20;
+      await pollUntil('writes are acknowledged', () => history.written >= target, 60_000);
     },
-    ask(clients) {
+    startSyncedReads(clients) {
       for (const [index, zk] of clients.entries()) {
-        for (const path of REGISTERS) asked.push(readBehindSync(zk, path, `asked${asked.length}.${index}`, ledger));
+        for (const path of REGISTERS) pendingReads.push(syncAndRead(zk, path, `asked${pendingReads.length}.${index}`, history));
       }
     },
-    async judge() {
-      const stats = await Promise.all(asked);
-      const line = await judge(servers, players, ledger);
-      return `${line}; ${stats.filter((stat) => stat !== null).length} of ${stats.length} reads were answered by who had been silent`;
+    async stopAndVerify() {
+      const stats = await Promise.all(pendingReads);
+      const summary = await stopAndVerifyHistory(servers, workloadClients, history);
+      return `${summary}; ${stats.filter((stat) => stat !== null).length} of ${stats.length} reads were answered by who had been silent`;
     },
   };
 }
 
-async function judge(servers: ServersHandle, players: readonly Player[], ledger: Ledger): Promise<string> {
-  for (const player of players) player.stop();
-  await Promise.all(players.map(({ done }) => done));
-  for (const [index, { sessions }] of players.entries()) {
-    // Patient sessions would take a minute to expire.
+async function stopAndVerifyHistory(servers: ServerGroupHandle, workloadClients: readonly WorkloadClient[], history: OperationHistory): Promise<string> {
+  for (const createClient of workloadClients) createClient.stop();
+  await Promise.all(workloadClients.map(({ done }) => done));
+  for (const [index, { sessions }] of workloadClients.entries()) {
+    // Always close the sessions of pinned clients, because they would take a minute to expire.
     for (const { zk } of sessions)
       await (index % 2 === 0 || index < servers.servers.length ? zk.close() : zk.abandon());
   }
-  const reader = openClient(servers.connectString);
-  await until(
+  const reader = openTestClient(servers.connectString);
+  await pollUntil(
     'all ephemerals are gone',
     async () => {
       await reader.sync('/');
-      const { children } = await reader.getChildren(EPHEMERALS);
-      ledger.listings.push({ calledMs: now(), answeredMs: now(), names: new Set(children) });
+      const { children } = await reader.getChildren(EPHEMERAL_PARENT);
+      history.listings.push({ calledMs: now(), answeredMs: now(), names: new Set(children) });
       return children.length === 0;
     },
     90_000,
   );
-  for (const path of REGISTERS) await lastRead(reader, path, ledger);
-  for (const [path, operations] of ledger.operations)
-    expect(explainHistory({ version: 0, value: '' }, operations), path).toBeNull();
-  expect(complainOfOrder(ledger.answers)).toEqual([]);
-  expect(complainOfPresence(ledger.ephemerals, inOrder(ledger.listings))).toEqual([]);
-  await judgeNumbered(reader, ledger);
+  for (const path of REGISTERS) await recordFinalRead(reader, path, history);
+  for (const [path, operations] of history.operations)
+    expect(findLinearizabilityViolation({ version: 0, value: '' }, operations), path).toBeNull();
+  expect(findOrderViolations(history.replies)).toEqual([]);
+  expect(findEphemeralViolations(history.ephemerals, selectNonOverlapping(history.listings))).toEqual([]);
+  await verifySequentialNodes(reader, history);
   await reader.close();
   await expectEqualTrees(servers);
-  const operations = [...ledger.operations.values()].reduce((sum, { length }) => sum + length, 0);
+  const operations = [...history.operations.values()].reduce((sum, { length }) => sum + length, 0);
   return (
-    `${ledger.answers.length} answers and ${operations} operations in order (${ledger.written} writes, ${ledger.unknown} of unknown outcome), ` +
-    `${ledger.wishes.length} numbered nodes, ${ledger.listings.length} listings of ${ledger.ephemerals.length} ephemerals`
+    `${history.replies.length} answers and ${operations} operations in order (${history.written} writes, ${history.unknown} of unknown outcome), ` +
+    `${history.sequentialCreates.length} numbered nodes, ${history.listings.length} listings of ${history.ephemerals.length} ephemerals`
   );
 }
 
-async function lastRead(reader: ZooKeeper, path: string, ledger: Ledger): Promise<void> {
+async function recordFinalRead(reader: ZooKeeper, path: string, history: OperationHistory): Promise<void> {
   const calledMs = now();
   await reader.sync(path);
   const { data, stat } = await reader.getData(path);
-  const saw = { version: stat.version, value: text(data) ?? '' };
-  ledger.operations
+  const saw = { version: stat.version, value: fromUtf8Bytes(data) ?? '' };
+  history.operations
     .get(path)
     ?.push({ client: 'at the end', calledMs, answeredMs: now(), action: { kind: 'read', saw } });
 }
 
-/** Those that do not overlap: of others nobody knows which was first. */
-function inOrder(listings: readonly Listing[]): Listing[] {
-  const kept: Listing[] = [];
-  for (const one of [...listings].sort((a, b) => a.calledMs - b.calledMs)) {
-    const last = kept.at(-1);
-    if (last === undefined || last.answeredMs < one.calledMs) kept.push(one);
+/** Returns listings that do not overlap in time, because the order of overlapping listings is unknown. */
+function selectNonOverlapping(listings: readonly ChildListingRecord[]): ChildListingRecord[] {
+  const selected: ChildListingRecord[] = [];
+  for (const listing of [...listings].sort((a, b) => a.calledMs - b.calledMs)) {
+    const last = selected.at(-1);
+    if (last === undefined || last.answeredMs < listing.calledMs) selected.push(listing);
   }
-  return kept;
+  return selected;
 }
 
-/** Each was made once and is where it was said to be, or its outcome was unknown and it was made at most once. */
-async function judgeNumbered(reader: ZooKeeper, { wishes }: Ledger): Promise<void> {
-  const { children } = await reader.getChildren(NUMBERED);
-  const made = new Map<string, string>();
+/**
+ * Checks that each acknowledged create exists exactly once, at its reported path, and that each create with an unknown
+ * outcome exists at most once.
+ */
+async function verifySequentialNodes(reader: ZooKeeper, { sequentialCreates }: OperationHistory): Promise<void> {
+  const { children } = await reader.getChildren(SEQUENTIAL_PARENT);
+  const created = new Map<string, string>();
   for (const child of children) {
-    const path = `${NUMBERED}/${child}`;
-    const id = text((await reader.getData(path)).data) ?? '';
-    expect(made.get(id), `${id} was made twice`).toBeUndefined();
-    made.set(id, path);
+    const path = `${SEQUENTIAL_PARENT}/${child}`;
+    const id = fromUtf8Bytes((await reader.getData(path)).data) ?? '';
+    expect(created.get(id), `${id} was made twice`).toBeUndefined();
+    created.set(id, path);
   }
-  for (const { id, path } of wishes) if (path !== null) expect(made.get(id), `${id} was acknowledged`).toBe(path);
-  const asked = new Set(wishes.map(({ id }) => id));
+  for (const { id, path } of sequentialCreates) if (path !== null) expect(created.get(id), `${id} was acknowledged`).toBe(path);
+  const pendingReads = new Set(sequentialCreates.map(({ id }) => id));
   expect(
-    [...made.keys()].filter((id) => !asked.has(id)),
+    [...created.keys()].filter((id) => !pendingReads.has(id)),
     'nobody asked for them',
   ).toEqual([]);
 }
 
-/** The running server that leads and is none of these. */
-export async function anotherLeads(servers: ServersHandle, not: readonly ServerHandle[]): Promise<ServerHandle> {
+/** Waits until a running server that is not one of the excluded servers is the leader, and returns it. */
+export async function waitForOtherLeader(servers: ServerGroupHandle, excluded: readonly ServerHandle[]): Promise<ServerHandle> {
   let found: ServerHandle | undefined;
-  await until(
+  await pollUntil(
     'another server leads',
     async () => {
-      const others = servers.servers.filter((server) => server.running && !not.includes(server));
+      const others = servers.servers.filter((server) => server.running && !excluded.includes(server));
       const modes = await Promise.all(others.map((server) => server.mode()));
       found = others[modes.indexOf('leader')];
       return found !== undefined;
@@ -384,15 +397,15 @@ export async function anotherLeads(servers: ServersHandle, not: readonly ServerH
   return found as ServerHandle;
 }
 
-/** One leads, and all others are in step with it. */
-export async function allInStep(servers: ServersHandle): Promise<void> {
-  await until(
+/** Waits until one server is the leader and all others are synced followers. */
+export async function waitForSyncedFollowers(servers: ServerGroupHandle): Promise<void> {
+  await pollUntil(
     'one leads and all others follow',
     async () => {
       const modes = await Promise.all(servers.servers.map((server) => server.mode()));
       const leader = servers.servers[modes.indexOf('leader')];
       if (leader === undefined || modes.filter((mode) => mode === 'follower').length !== modes.length - 1) return false;
-      return (await figure(leader, 'zk_synced_followers')) === modes.length - 1;
+      return (await readMntrMetric(leader, 'zk_synced_followers')) === modes.length - 1;
     },
     60_000,
   );

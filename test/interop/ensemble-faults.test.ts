@@ -1,46 +1,46 @@
 /**
- * Real processes, sockets and disks under clients that fight over the same nodes, while leaders are killed, servers
- * are paused past syncLimit, and members are cut off from each other. What the clients were answered must be the
- * history of a single copy. ZOOSCOPE_KILLS=100 makes it long; ZOOSCOPE_SEED makes other choices.
+ * Tests real server processes under contending clients while leaders are killed, servers are paused past syncLimit and
+ * members are partitioned. The replies must be consistent with a single copy of the data. Set ZOOSCOPE_KILLS=100 for a
+ * long run, and ZOOSCOPE_SEED for another seed.
  */
 
 import { test } from 'vitest';
-import { below, seededRandom } from '../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom } from '../../src/core/base/random.ts';
 import { embeddedLauncher, type ServerHandle } from '../support/embedded.ts';
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
-import { describeWith } from '../support/requirements.ts';
-import { startServers, type ServersHandle } from '../support/server-group.ts';
-import { readyClient } from './client-support.ts';
-import { figure, until } from './ensemble-support.ts';
-import { allInStep, anotherLeads, FAULT_CONFIG, rounds, SEED, startLoad } from './ensemble-faults-support.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
+import { connectTestClient } from './client-support.ts';
+import { readMntrMetric, pollUntil } from './ensemble-support.ts';
+import { waitForSyncedFollowers, waitForOtherLeader, FAULT_TEST_CONFIG, getFaultRounds, FAULT_SEED, startContendedWorkload } from './ensemble-faults-support.ts';
 
 const LONG_MS = 60_000;
 const ROUND_MS = 60_000;
 
-function start(between?: (from: number, to: number, port: number) => Promise<number>): Promise<ServersHandle> {
+function startEnsemble(between?: (from: number, to: number, port: number) => Promise<number>): Promise<ServerGroupHandle> {
   const member = { kind: 'embedded', launcher: embeddedLauncher } as const;
   return startServers({
     name: 'three of ours',
     members: [member, member, member],
     quorum: true,
-    config: FAULT_CONFIG,
+    config: FAULT_TEST_CONFIG,
     ...(between === undefined ? {} : { between }),
   });
 }
 
-const tell = (what: string, judged: string): void => void process.stderr.write(`${what}: ${judged}\n`);
+const printSummary = (label: string, summary: string): void => void process.stderr.write(`${label}: ${summary}\n`);
 
-/** What stands between the members: one proxy for each way to each port. */
-class Cables {
+/** The fault proxies between the members: one for each connecting member and each target port. */
+class PeerProxies {
   readonly #proxies: { readonly from: number; readonly to: number; readonly proxy: FaultProxy }[] = [];
 
-  readonly lay = async (from: number, to: number, port: number): Promise<number> => {
+  readonly addProxy = async (from: number, to: number, port: number): Promise<number> => {
     const proxy = await startFaultProxy({ port });
     this.#proxies.push({ from, to, proxy });
     return proxy.port;
   };
 
-  /** Nothing gets through from or to a member; what is there stays open and silent. */
+  /** Drops all traffic to and from a member. Existing connections stay open but silent. */
   async isolate(id: number): Promise<void> {
     for (const { from, to, proxy } of this.#proxies) {
       if (from !== id && to !== id) continue;
@@ -49,11 +49,11 @@ class Cables {
     }
   }
 
-  /** What a member says is not heard, or what others say to it; nobody connects anew. */
-  async silence(id: number, what: 'its words' | 'words to it'): Promise<void> {
+  /** Drops either the traffic that a member sends or the traffic that it receives. New connections get no response. */
+  async dropOneDirection(id: number, label: 'its words' | 'words to it'): Promise<void> {
     for (const { from, to, proxy } of this.#proxies) {
       if (from !== id && to !== id) continue;
-      proxy.blackhole((from === id) === (what === 'its words') ? 'toServer' : 'toClient');
+      proxy.blackhole((from === id) === (label === 'its words') ? 'toServer' : 'toClient');
       await proxy.halfOpen();
     }
   }
@@ -62,7 +62,7 @@ class Cables {
     await Promise.all(this.#proxies.map(({ proxy }) => proxy.heal()));
   }
 
-  /** All connections end, and new ones may be made. */
+  /** Closes all connections of a member, and allows new ones. */
   cut(id: number): void {
     for (const { from, to, proxy } of this.#proxies) if (from === id || to === id) proxy.cut();
   }
@@ -72,113 +72,113 @@ class Cables {
   }
 }
 
-describeWith(['kazoo'], 'three servers under clients that fight over the same nodes', () => {
-  const kills = rounds(4);
+describeWithPrerequisites(['kazoo'], 'three servers under clients that fight over the same nodes', () => {
+  const kills = getFaultRounds(4);
   test(
-    `the leader is killed ${kills} times, and now and then again before it serves`,
+    `stay consistent when the leader is killed ${kills} times, sometimes again while it restarts`,
     async () => {
-      await using servers = await start();
-      const load = await startLoad(servers);
-      const random = seededRandom(SEED);
+      await using servers = await startEnsemble();
+      const workload = await startContendedWorkload(servers);
+      const random = createSeededRandom(FAULT_SEED);
       for (let round = 0; round < kills; round++) {
         const leader = await servers.leader(LONG_MS);
-        await load.goesOn();
+        await workload.waitForProgress();
         await leader.kill();
-        if (below(random, 2) === 0) await load.goesOn();
+        if (randomIntBelow(random, 2) === 0) await workload.waitForProgress();
         await leader.start({ waitServing: false });
-        if (below(random, 3) === 0) {
+        if (randomIntBelow(random, 3) === 0) {
           await leader.kill();
           await leader.start({ waitServing: false });
         }
-        await allInStep(servers);
+        await waitForSyncedFollowers(servers);
       }
-      await load.goesOn();
-      tell(`${kills} leaders killed`, await load.judge());
+      await workload.waitForProgress();
+      printSummary(`${kills} leaders killed`, await workload.stopAndVerify());
     },
     LONG_MS + kills * ROUND_MS,
   );
 
-  const pauses = rounds(3);
+  const pauses = getFaultRounds(3);
   test(
-    `servers are paused past syncLimit and go on, ${pauses} times`,
+    `stay consistent when servers are paused past syncLimit and resumed ${pauses} times`,
     async () => {
-      await using servers = await start();
-      const load = await startLoad(servers);
+      await using servers = await startEnsemble();
+      const workload = await startContendedWorkload(servers);
       for (let round = 0; round < pauses; round++) {
-        await load.goesOn();
+        await workload.waitForProgress();
         const leader = await servers.leader(LONG_MS);
         const [follower] = (await servers.followers()) as [ServerHandle];
-        const which = (['the leader', 'a follower', 'both'] as const)[(round + SEED - 1) % 3];
+        const which = (['the leader', 'a follower', 'both'] as const)[(round + FAULT_SEED - 1) % 3];
         const paused = which === 'the leader' ? [leader] : which === 'a follower' ? [follower] : [follower, leader];
-        // Asked while the server is silent, and answered, if at all, when it goes on.
-        const patient = await Promise.all(
+        // These clients send reads while their server is paused. Any reply arrives after the server resumes.
+        const pinnedClients = await Promise.all(
           paused.flatMap(({ connectString }) =>
-            [0, 1, 2].map(() => readyClient(connectString, { sessionTimeoutMs: LONG_MS })),
+            [0, 1, 2].map(() => connectTestClient(connectString, { sessionTimeoutMs: LONG_MS })),
           ),
         );
         await Promise.all(paused.map((server) => server.pause()));
-        if (which === 'the leader') await anotherLeads(servers, paused);
+        if (which === 'the leader') await waitForOtherLeader(servers, paused);
         else if (which === 'a follower')
-          await until('the leader has noticed', async () => (await figure(leader, 'zk_synced_followers')) === 1);
+          await pollUntil('the leader has noticed', async () => (await readMntrMetric(leader, 'zk_synced_followers')) === 1);
         else
-          await until(
+          await pollUntil(
             'the third one has noticed',
             async () =>
               (
-                await Promise.all(servers.servers.filter((one) => !paused.includes(one)).map((one) => one.mode()))
+                await Promise.all(servers.servers.filter((server) => !paused.includes(server)).map((server) => server.mode()))
               ).every((mode) => mode === undefined),
             LONG_MS,
           );
-        if (which !== 'both') await load.goesOn();
-        load.ask(patient);
-        await until('they have asked', () => patient.every((zk) => zk.load.queued === 0));
+        if (which !== 'both') await workload.waitForProgress();
+        workload.startSyncedReads(pinnedClients);
+        await pollUntil('they have asked', () => pinnedClients.every((zk) => zk.load.queued === 0));
         for (const server of paused) server.resume();
-        await allInStep(servers);
+        await waitForSyncedFollowers(servers);
       }
-      await load.goesOn();
-      tell(`${pauses} pauses`, await load.judge());
+      await workload.waitForProgress();
+      printSummary(`${pauses} pauses`, await workload.stopAndVerify());
     },
     LONG_MS + pauses * ROUND_MS,
   );
 
-  const cuts = rounds(5);
+  const cuts = getFaultRounds(5);
   test(
-    `a member is cut off from the others and found again, ${cuts} times`,
+    `stay consistent when a member is partitioned and reconnected ${cuts} times`,
     async () => {
-      const cables = new Cables();
-      await using servers = await start(cables.lay);
-      const load = await startLoad(servers);
+      const peerProxies = new PeerProxies();
+      await using servers = await startEnsemble(peerProxies.addProxy);
+      const workload = await startContendedWorkload(servers);
       for (let round = 0; round < cuts; round++) {
-        await load.goesOn();
+        await workload.waitForProgress();
         const leader = await servers.leader(LONG_MS);
         const [follower] = (await servers.followers()) as [ServerHandle];
-        switch ((round + SEED - 1) % 5) {
+        switch ((round + FAULT_SEED - 1) % 5) {
           case 0:
-            await cables.isolate(leader.id);
-            await anotherLeads(servers, [leader]);
+            await peerProxies.isolate(leader.id);
+            await waitForOtherLeader(servers, [leader]);
             break;
           case 1:
-            await cables.silence(leader.id, 'its words');
-            await anotherLeads(servers, [leader]);
+            await peerProxies.dropOneDirection(leader.id, 'its words');
+            await waitForOtherLeader(servers, [leader]);
             break;
           case 2:
-            await cables.silence(leader.id, 'words to it');
-            await anotherLeads(servers, [leader]);
+            await peerProxies.dropOneDirection(leader.id, 'words to it');
+            await waitForOtherLeader(servers, [leader]);
             break;
           case 3:
-            await cables.isolate(follower.id);
-            await until('the leader has noticed', async () => (await figure(leader, 'zk_synced_followers')) === 1);
+            await peerProxies.isolate(follower.id);
+            await pollUntil('the leader has noticed', async () => (await readMntrMetric(leader, 'zk_synced_followers')) === 1);
             break;
           default:
-            cables.cut(leader.id);
+            peerProxies.cut(leader.id);
         }
-        await load.goesOn();
-        await cables.heal();
-        await allInStep(servers);
+        await workload.waitForProgress();
+        await peerProxies.heal();
+        await waitForSyncedFollowers(servers);
       }
-      await load.goesOn();
-      tell(`${cuts} cuts`, await load.judge());
-      await cables.close();
+      await workload.waitForProgress();
+      printSummary(`${cuts} cuts`, await workload.stopAndVerify());
+      await peerProxies.close();
     },
     LONG_MS + cuts * ROUND_MS,
   );

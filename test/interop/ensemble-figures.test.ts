@@ -1,6 +1,6 @@
 /**
- * The figures of `mntr` beside Apache's, of a server alone and of each role: which there are, and what they count when
- * the same things happen in an ensemble of each kind.
+ * Compares the `mntr` metrics with Apache's, for a standalone server and for each role: which metrics exist, and what
+ * they count for the same events.
  */
 
 import { rmSync } from 'node:fs';
@@ -8,15 +8,15 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { Places, type Role } from './ensemble-places.ts';
-import { figure, until } from './ensemble-support.ts';
-import { startWithLeader3, votersAndObserver } from './quorum-support.ts';
-import { ask } from './server-conversation.ts';
+import { EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-places.ts';
+import { readMntrMetric, pollUntil } from './ensemble-support.ts';
+import { startEnsembleLedByServer3, createThreeVotersAndObserver } from './quorum-support.ts';
+import { requestBody } from './server-conversation.ts';
 
-const ROLES: readonly Role[] = ['leader', 'first', 'second', 'observer'];
+const ROLES: readonly EnsembleScenarioRole[] = ['leader', 'first', 'second', 'observer'];
 const SERVERS = 4;
 const CREATE = 1;
 const DELETE = 2;
@@ -24,8 +24,8 @@ const GET = 4;
 const SET = 5;
 const CHILDREN = 8;
 
-/** Figures that 3.8.0 does not have yet, or has only once there is something to count. */
-const NEWER: ReadonlySet<string> = new Set([
+/** The metrics that 3.8.0 does not have yet, or reports only once there is something to count. */
+const NEWER_METRICS: ReadonlySet<string> = new Set([
   'auth_failed_count',
   'ttl_node_deleted_count',
   'snapshot_error_count',
@@ -36,22 +36,25 @@ const NEWER: ReadonlySet<string> = new Set([
   'restore_time',
 ]);
 
-/** What docs/server-configuration.md says is not there, by group. */
-const ABSENT: readonly RegExp[] = [
-  // Netty and the JVM
+/** The metrics that docs/server-configuration.md lists as not reported, by group. */
+const OMITTED_METRICS: readonly RegExp[] = [
+  // Metrics of Netty and the JVM.
   /^(netty_queued_buffer_capacity|jvm_pause_time_ms|non_mtls_(local|remote)_conn_count|cnxn_closed_without_zk_server_running|insecure_admin_count|socket_closing_time)$/,
-  // threads and the queues between them
+  // Metrics of Apache's threads and the queues between them.
   /^(prep_process.*|proposal_process_time|close_session_prep_time|sync_process.*|.*commit_?proc.*|commit_process_time|.*session_queue.*|session_queues_drained|request_commit_queued|unrecoverable_error_count)$/,
   /^((local|server)_write_committed_time_ms|(read|write)_final_proc_time_ms|write_batch_time_in_commit_processor|request_throttle_queue_time_ms|learner_request_processor_queue_size|skip_learner_request_to_next_processor_count)$/,
   /^(om_(proposal|commit)_process_time_ms|learner_handler_qp_(size|time_ms)|outstanding_changes_(queued|removed)|stale_replies)$/,
-  // caches of replies, the cleaner of dead watchers, the ensemble authentication of clients
+  // Metrics of the response caches, the dead watcher cleaner and the ensemble authentication of clients.
   /^(response_packet_.*cache_.*|.*dead_watcher.*|ensemble_auth_(success|fail|skip))$/,
-  // what is not counted here
+  // Other values that our server does not measure.
   /^(.*(read|write)_per_namespace|connection_token_deficit|proposal_ack_creation_latency|commit_propagation_latency)$/,
 ];
 
-/** The figures of each distribution count as one, and so do those that are kept for each server. */
-function groups(mntr: string): Set<string> {
+/**
+ * Returns the metric names in `mntr` output. All aggregates of one distribution count as one name, and so do per-server
+ * metrics.
+ */
+function listMetricFamilies(mntr: string): Set<string> {
   const keys = mntr
     .split('\n')
     .map((line) => line.split('\t')[0] ?? '')
@@ -66,16 +69,16 @@ function groups(mntr: string): Set<string> {
   );
 }
 
-function expectSameFigures(ours: string, apache: string): void {
-  const own = groups(ours);
-  const theirs = groups(apache);
-  expect([...own].filter((key) => !theirs.has(key) && !NEWER.has(key))).toEqual([]);
-  expect([...theirs].filter((key) => !own.has(key) && !ABSENT.some((pattern) => pattern.test(key)))).toEqual([]);
-  expect([...own].filter((key) => ABSENT.some((pattern) => pattern.test(key)))).toEqual([]);
+function expectSameMetrics(ours: string, apache: string): void {
+  const own = listMetricFamilies(ours);
+  const theirs = listMetricFamilies(apache);
+  expect([...own].filter((key) => !theirs.has(key) && !NEWER_METRICS.has(key))).toEqual([]);
+  expect([...theirs].filter((key) => !own.has(key) && !OMITTED_METRICS.some((pattern) => pattern.test(key)))).toEqual([]);
+  expect([...own].filter((key) => OMITTED_METRICS.some((pattern) => pattern.test(key)))).toEqual([]);
 }
 
-/** What must be the same number in the same role when the same things happen. */
-const COUNTED = [
+/** The counters that must be equal for the same role after the same events. */
+const COMPARED_COUNTERS = [
   'looking_count',
   'diff_count',
   'snap_count',
@@ -110,77 +113,83 @@ const COUNTED = [
   ].flatMap((name) => [`cnt_${name}`, `sum_${name}`]),
 ];
 
-/** A server that comes back may have to look a second time, of either kind: these are only told as 0 or more. */
-const ROUNDS: ReadonlySet<string> = new Set(['looking_count', 'cnt_election_time']);
+/**
+ * A restarted server of either kind may need a second election round, so these counters are compared only as zero or
+ * non-zero.
+ */
+const ELECTION_COUNTERS: ReadonlySet<string> = new Set(['looking_count', 'cnt_election_time']);
 
-type Figures = Readonly<Record<string, number>>;
+type Counters = Readonly<Record<string, number>>;
 
-async function counted(server: ServerHandle): Promise<Figures> {
+async function readCounters(server: ServerHandle): Promise<Counters> {
   const found = new Map(
     (await server.fourLetterWord('mntr')).split('\n').map((line) => line.split('\t') as [string, string]),
   );
-  return Object.fromEntries(COUNTED.map((name) => [name, Number(found.get(`zk_${name}`))]));
+  return Object.fromEntries(COMPARED_COUNTERS.map((name) => [name, Number(found.get(`zk_${name}`))]));
 }
 
-/** What has become more, by role; nothing else. A server that was started again has counted from 0. */
-type Growth = Readonly<Partial<Record<Role, Figures>>>;
+/** The increase of each counter that changed, by role. A restarted server counts from 0. */
+type CounterIncreases = Readonly<Partial<Record<EnsembleScenarioRole, Counters>>>;
 
-class Side {
-  readonly group: ServersHandle;
-  readonly places: Places;
-  #before = new Map<Role, Figures>();
+class ComparedEnsemble {
+  readonly group: ServerGroupHandle;
+  readonly context: EnsembleScenarioContext;
+  #before = new Map<EnsembleScenarioRole, Counters>();
 
-  private constructor(group: ServersHandle, places: Places) {
+  private constructor(group: ServerGroupHandle, context: EnsembleScenarioContext) {
     this.group = group;
-    this.places = places;
+    this.context = context;
   }
 
-  /** Only what is in memory is sent by DIFF: how much of the log is worth it is for each kind to say. */
-  static async start(kind: 'apache' | 'embedded'): Promise<Side> {
-    const group = await startWithLeader3(votersAndObserver(kind), { jvm: ['-Dzookeeper.snapshotSizeFactor=-1'] });
-    return new Side(group, await Places.of(group));
+  /**
+   * Starts an ensemble that sends a DIFF only from memory, because each implementation decides for itself how much of
+   * the log is worth sending.
+   */
+  static async start(kind: 'apache' | 'embedded'): Promise<ComparedEnsemble> {
+    const group = await startEnsembleLedByServer3(createThreeVotersAndObserver(kind), { jvm: ['-Dzookeeper.snapshotSizeFactor=-1'] });
+    return new ComparedEnsemble(group, await EnsembleScenarioContext.discover(group));
   }
 
-  async begin(): Promise<void> {
-    await this.places.settle();
-    for (const role of ROLES) this.#before.set(role, await counted(this.places.at(role)));
+  async recordBaseline(): Promise<void> {
+    await this.context.waitForSync();
+    for (const role of ROLES) this.#before.set(role, await readCounters(this.context.getServer(role)));
   }
 
-  /** Stops a server, does something to it, and starts it again. */
-  async again(role: Role, meanwhile: (server: ServerHandle) => void = () => undefined): Promise<void> {
-    const server = this.places.at(role);
+  /** Stops a server, runs the callback on it, and starts it again. */
+  async restart(role: EnsembleScenarioRole, meanwhile: (server: ServerHandle) => void = () => undefined): Promise<void> {
+    const server = this.context.getServer(role);
     await server.stop();
     meanwhile(server);
     await server.start();
     this.#before.set(role, {});
   }
 
-  async growth(): Promise<Growth> {
-    await this.places.settle();
-    const out: Partial<Record<Role, Figures>> = {};
+  async readIncreases(): Promise<CounterIncreases> {
+    await this.context.waitForSync();
+    const out: Partial<Record<EnsembleScenarioRole, Counters>> = {};
     for (const role of ROLES) {
       const before = this.#before.get(role) ?? {};
-      const now = await counted(this.places.at(role));
-      const more = COUNTED.map((name) => [name, (now[name] ?? NaN) - (before[name] ?? 0)] as const).filter(
-        ([, by]) => by !== 0,
+      const now = await readCounters(this.context.getServer(role));
+      const more = COMPARED_COUNTERS.map((name) => [name, (now[name] ?? NaN) - (before[name] ?? 0)] as const).filter(
+        ([, increase]) => increase !== 0,
       );
-      out[role] = Object.fromEntries(more.map(([name, by]) => [name, ROUNDS.has(name) ? Math.min(by, 1) : by]));
+      out[role] = Object.fromEntries(more.map(([name, increase]) => [name, ELECTION_COUNTERS.has(name) ? Math.min(increase, 1) : increase]));
     }
     return out;
   }
 }
 
-type Happening = (side: Side) => Promise<void>;
+type Scenario = (ensemble: ComparedEnsemble) => Promise<void>;
 
-/** The same on both sides, and what is certain of it. */
-const HAPPENINGS: readonly (readonly [string, Happening, Growth])[] = [
+/** The scenarios that run on both ensembles, each with the counter increases that it must cause. */
+const SCENARIOS: readonly (readonly [string, Scenario, CounterIncreases])[] = [
   [
     'writes at every server',
-    async ({ places }) => {
+    async ({ context }) => {
       for (const role of ROLES) {
-        const talker = await places.join(role, role);
-        await talker.do(CREATE, ask.create(`/of-${role}`, 'x'));
-        await talker.do(SET, ask.setData('/nobody', 'x'));
+        const client = await context.openSession(role, role);
+        await client.request(CREATE, requestBody.create(`/of-${role}`, 'x'));
+        await client.request(SET, requestBody.setData('/nobody', 'x'));
       }
     },
     {
@@ -191,21 +200,21 @@ const HAPPENINGS: readonly (readonly [string, Happening, Growth])[] = [
   ],
   [
     'watches that fire',
-    async ({ places }) => {
-      const writer = await places.join('w', 'leader');
-      const one = await places.join('a', 'first');
-      const other = await places.join('b', 'first');
-      await writer.do(CREATE, ask.create('/watched', 'x'));
-      await places.settle();
+    async ({ context }) => {
+      const writer = await context.openSession('w', 'leader');
+      const one = await context.openSession('a', 'first');
+      const other = await context.openSession('b', 'first');
+      await writer.request(CREATE, requestBody.create('/watched', 'x'));
+      await context.waitForSync();
       for (const watcher of [one, other]) {
-        await watcher.do(GET, ask.read('/watched', true));
-        await watcher.do(CHILDREN, ask.read('/watched', true));
+        await watcher.request(GET, requestBody.read('/watched', true));
+        await watcher.request(CHILDREN, requestBody.read('/watched', true));
       }
-      await writer.do(SET, ask.setData('/watched', 'y'));
-      await writer.do(CREATE, ask.create('/watched/below', 'x'));
-      await places.settle();
-      await one.do(GET, ask.read('/watched/below', true));
-      await writer.do(DELETE, ask.delete('/watched/below'));
+      await writer.request(SET, requestBody.setData('/watched', 'y'));
+      await writer.request(CREATE, requestBody.create('/watched/below', 'x'));
+      await context.waitForSync();
+      await one.request(GET, requestBody.read('/watched/below', true));
+      await writer.request(DELETE, requestBody.delete('/watched/below'));
     },
     {
       first: {
@@ -220,27 +229,27 @@ const HAPPENINGS: readonly (readonly [string, Happening, Growth])[] = [
   ],
   [
     'a session that moves to another follower',
-    async ({ places }) => {
-      const talker = await places.join('a', 'first');
-      await places.settle();
-      talker.raw.destroy();
-      await places.rejoin(talker, 'second');
+    async ({ context }) => {
+      const client = await context.openSession('a', 'first');
+      await context.waitForSync();
+      client.raw.destroy();
+      await context.resumeSession(client, 'second');
     },
     { leader: { revalidate_count: 1 }, second: { connection_revalidate_count: 1 } },
   ],
   [
     'a session that moves to the leader, which need not ask',
-    async ({ places }) => {
-      const talker = await places.join('a', 'first');
-      await places.settle();
-      talker.raw.destroy();
-      await places.rejoin(talker, 'leader');
+    async ({ context }) => {
+      const client = await context.openSession('a', 'first');
+      await context.waitForSync();
+      client.raw.destroy();
+      await context.resumeSession(client, 'leader');
     },
     { leader: { connection_revalidate_count: 1 } },
   ],
   [
     'a follower that is started again',
-    (side) => side.again('first'),
+    (ensemble) => ensemble.restart('first'),
     {
       leader: { diff_count: 1, cnt_inflight_diff_count: 2, sum_inflight_diff_count: 1 },
       first: { looking_count: 1, cnt_follower_sync_time: 1 },
@@ -248,12 +257,12 @@ const HAPPENINGS: readonly (readonly [string, Happening, Growth])[] = [
   ],
   [
     'an observer that is started again',
-    (side) => side.again('observer'),
+    (ensemble) => ensemble.restart('observer'),
     { leader: { diff_count: 1 }, observer: { looking_count: 1, cnt_observer_sync_time: 1 } },
   ],
   [
     'a follower that has lost everything',
-    (side) => side.again('second', ({ dataDir }) => rmSync(join(dataDir, 'version-2'), { recursive: true })),
+    (ensemble) => ensemble.restart('second', ({ dataDir }) => rmSync(join(dataDir, 'version-2'), { recursive: true })),
     {
       leader: { snap_count: 1, cnt_inflight_snap_count: 2, sum_inflight_snap_count: 1 },
       second: { looking_count: 1, cnt_follower_sync_time: 1 },
@@ -261,70 +270,70 @@ const HAPPENINGS: readonly (readonly [string, Happening, Growth])[] = [
   ],
 ];
 
-describeWith(['java', 'zookeeper'], 'the figures of members, beside Apache’s', () => {
-  let apache: Side;
-  let ours: Side;
+describeWithPrerequisites(['java', 'zookeeper'], 'the figures of members, beside Apache’s', () => {
+  let apache: ComparedEnsemble;
+  let ours: ComparedEnsemble;
   beforeAll(async () => {
-    apache = await Side.start('apache');
-    ours = await Side.start('embedded');
+    apache = await ComparedEnsemble.start('apache');
+    ours = await ComparedEnsemble.start('embedded');
   }, 120_000);
   afterAll(async () => {
     await apache?.group.stopAll();
     await ours?.group.stopAll();
   });
 
-  test.each(HAPPENINGS)(
-    '%s',
-    async (_, happen, certain) => {
-      for (const side of [apache, ours]) {
-        await side.begin();
-        await happen(side);
-        await side.places.leave();
+  test.each(SCENARIOS)(
+    'count the same for %s',
+    async (_, runScenario, expected) => {
+      for (const ensemble of [apache, ours]) {
+        await ensemble.recordBaseline();
+        await runScenario(ensemble);
+        await ensemble.context.endScenario();
       }
-      await until('Apache’s have counted it', () => apache.growth().then((growth) => contains(growth, certain)));
-      const theirs = await apache.growth();
-      expect(theirs).toMatchObject(certain);
-      await expect.poll(() => ours.growth(), { timeout: 10_000 }).toEqual(theirs);
+      await pollUntil('Apache’s have counted it', () => apache.readIncreases().then((increases) => hasAtLeast(increases, expected)));
+      const theirs = await apache.readIncreases();
+      expect(theirs).toMatchObject(expected);
+      await expect.poll(() => ours.readIncreases(), { timeout: 10_000 }).toEqual(theirs);
     },
     60_000,
   );
 
-  test.each(ROLES)('%s: the same figures are there', async (role) => {
-    expectSameFigures(
-      await ours.places.at(role).fourLetterWord('mntr'),
-      await apache.places.at(role).fourLetterWord('mntr'),
+  test.each(ROLES)('%s: reports the same metric names', async (role) => {
+    expectSameMetrics(
+      await ours.context.getServer(role).fourLetterWord('mntr'),
+      await apache.context.getServer(role).fourLetterWord('mntr'),
     );
   });
 
-  test('srst begins them anew, and the sizes of proposals too', async () => {
-    for (const side of [apache, ours]) {
-      const leader = side.places.at('leader');
-      expect(await figure(leader, 'zk_max_proposal_size')).toBeGreaterThan(0);
+  test('srst resets the counters and the proposal sizes', async () => {
+    for (const ensemble of [apache, ours]) {
+      const leader = ensemble.context.getServer('leader');
+      expect(await readMntrMetric(leader, 'zk_max_proposal_size')).toBeGreaterThan(0);
       expect(await leader.fourLetterWord('srst')).toContain('Server stats reset.');
       expect(
-        Object.values(await counted(leader)).filter((value) => value !== 0),
+        Object.values(await readCounters(leader)).filter((value) => value !== 0),
         leader.kind,
       ).toEqual([]);
-      expect(await figure(leader, 'zk_max_proposal_size'), leader.kind).toBe(-1);
-      expect(await figure(leader, 'zk_cnt_fsynctime'), leader.kind).toBe(0);
-      expect(await figure(leader, 'zk_cnt_updatelatency'), leader.kind).toBe(0);
+      expect(await readMntrMetric(leader, 'zk_max_proposal_size'), leader.kind).toBe(-1);
+      expect(await readMntrMetric(leader, 'zk_cnt_fsynctime'), leader.kind).toBe(0);
+      expect(await readMntrMetric(leader, 'zk_cnt_updatelatency'), leader.kind).toBe(0);
     }
   });
 
-  test('a new leader: each was without one once', async () => {
-    for (const side of [apache, ours]) {
-      await side.begin();
-      await side.places.at('leader').kill();
-      const leader = await side.group.leader();
-      const left = ROLES.map((role) => side.places.at(role)).filter(({ running }) => running);
-      for (const server of left) await server.waitServing();
+  test('after a leader change, each member counts one more period of unavailability', async () => {
+    for (const ensemble of [apache, ours]) {
+      await ensemble.recordBaseline();
+      await ensemble.context.getServer('leader').kill();
+      const leader = await ensemble.group.leader();
+      const survivors = ROLES.map((role) => ensemble.context.getServer(role)).filter(({ running }) => running);
+      for (const server of survivors) await server.waitServing();
       expect(leader.id).toBe(2);
-      // Those that stayed since they were started again have one more than then.
-      for (const server of left) {
-        expect(await figure(server, 'zk_cnt_unavailable_time'), `${server.kind} ${server.id}`).toBe(2);
-        expect(await figure(server, 'zk_looking_count')).toBeGreaterThanOrEqual(2);
-        expect(await figure(server, 'zk_cnt_leader_unavailable_time')).toBe(server.id === 2 ? 1 : 0);
-        const elections = await figure(server, 'zk_cnt_election_time');
+      // Each surviving server has two such periods: one from its last start, and one from this election.
+      for (const server of survivors) {
+        expect(await readMntrMetric(server, 'zk_cnt_unavailable_time'), `${server.kind} ${server.id}`).toBe(2);
+        expect(await readMntrMetric(server, 'zk_looking_count')).toBeGreaterThanOrEqual(2);
+        expect(await readMntrMetric(server, 'zk_cnt_leader_unavailable_time')).toBe(server.id === 2 ? 1 : 0);
+        const elections = await readMntrMetric(server, 'zk_cnt_election_time');
         if (server.id === SERVERS) expect(elections).toBe(0);
         else expect(elections).toBeGreaterThanOrEqual(2);
       }
@@ -332,33 +341,33 @@ describeWith(['java', 'zookeeper'], 'the figures of members, beside Apache’s',
   }, 60_000);
 });
 
-/** Whether at least so much has been counted. */
-function contains(growth: Growth, certain: Growth): boolean {
+/** Whether every counter has increased by at least the expected amount. */
+function hasAtLeast(increases: CounterIncreases, expected: CounterIncreases): boolean {
   return ROLES.every((role) =>
-    Object.entries(certain[role] ?? {}).every(([name, more]) => (growth[role]?.[name] ?? 0) >= more),
+    Object.entries(expected[role] ?? {}).every(([name, more]) => (increases[role]?.[name] ?? 0) >= more),
   );
 }
 
-describeWith(['java', 'zookeeper'], 'the figures of a server alone, beside Apache’s', () => {
-  describe('when it is started again', () => {
-    test('the same are there, and what it read from its disk is counted', async () => {
-      const seen: Figures[] = [];
+describeWithPrerequisites(['java', 'zookeeper'], 'the figures of a server alone, beside Apache’s', () => {
+  describe('after a restart', () => {
+    test('have the same names, and count what was loaded from disk', async () => {
+      const counters: Counters[] = [];
       const texts: string[] = [];
       for (const servers of [await startApacheStandalone(), await startEmbeddedStandalone()]) {
         try {
           const server = servers.server(1);
-          const places = new Places(new Map<Role, ServerHandle>([['leader', server]]));
-          const talker = await places.join('a', 'leader');
-          for (const name of ['a', 'b', 'c']) await talker.do(CREATE, ask.create(`/${name}`, 'x'));
-          await places.leave();
+          const context = new EnsembleScenarioContext(new Map<EnsembleScenarioRole, ServerHandle>([['leader', server]]));
+          const client = await context.openSession('a', 'leader');
+          for (const name of ['a', 'b', 'c']) await client.request(CREATE, requestBody.create(`/${name}`, 'x'));
+          await context.endScenario();
           await server.restart();
           texts.push(await server.fourLetterWord('mntr'));
-          seen.push(await counted(server));
+          counters.push(await readCounters(server));
         } finally {
           await servers.stopAll();
         }
       }
-      const [theirs = {}, own = {}] = seen;
+      const [theirs = {}, own = {}] = counters;
       expect(theirs).toMatchObject({
         cnt_dbinittime: 1,
         cnt_startup_snap_load_time: 1,
@@ -366,7 +375,7 @@ describeWith(['java', 'zookeeper'], 'the figures of a server alone, beside Apach
         sum_startup_txns_loaded: 5,
       });
       expect(own).toEqual(theirs);
-      expectSameFigures(texts[1] ?? '', texts[0] ?? '');
+      expectSameMetrics(texts[1] ?? '', texts[0] ?? '');
     }, 60_000);
   });
 });

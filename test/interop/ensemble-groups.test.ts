@@ -1,20 +1,23 @@
-/** Groups and weights (hierarchical quorums): who may elect and commit, in ensembles of Apache's servers, of ours, and of both. */
+/**
+ * Tests hierarchical quorums (groups and weights): which servers can elect and commit, in Apache, embedded and mixed
+ * ensembles.
+ */
 
 import { expect, test } from 'vitest';
 import { startMixedEnsemble } from '../support/embedded.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { bySuite } from '../support/soak.ts';
-import { expectEqualTrees, until, writeSome } from './ensemble-support.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { expectEqualTrees, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
 
-type Kinds = readonly ('apache' | 'embedded')[];
+type ServerKinds = readonly ('apache' | 'embedded')[];
 
-/** Two of {1, 2, 3} and server 4 are a quorum. */
+/** A quorum needs two of servers 1, 2 and 3, and also server 4. */
 const GROUPS = { 'group.1': '1:2:3', 'group.2': '4' };
-/** Server 3 alone is a quorum, and so is no set without it; server 2 may not lead. */
+/** Server 3 alone is a quorum, and no set without it is one. Server 2 has weight 0 and cannot lead. */
 const WEIGHTS = { 'group.1': '1:2:3', 'weight.1': '1', 'weight.2': '0', 'weight.3': '2' };
 
-const FOUR = bySuite<readonly Kinds[]>({
+const FOUR_SERVER_CASES = pickForSuite<readonly ServerKinds[]>({
   regular: [['embedded', 'apache', 'apache', 'embedded']],
   soak: [
     ['apache', 'apache', 'apache', 'apache'],
@@ -23,7 +26,7 @@ const FOUR = bySuite<readonly Kinds[]>({
     ['embedded', 'apache', 'apache', 'embedded'],
   ],
 });
-const THREE = bySuite<readonly Kinds[]>({
+const THREE_SERVER_CASES = pickForSuite<readonly ServerKinds[]>({
   regular: [['embedded', 'apache', 'embedded']],
   soak: [
     ['apache', 'apache', 'apache'],
@@ -33,50 +36,50 @@ const THREE = bySuite<readonly Kinds[]>({
   ],
 });
 
-const named = (all: readonly Kinds[]): [string, Kinds][] => all.map((kinds) => [kinds.join(', '), kinds]);
+const withTitles = (all: readonly ServerKinds[]): [string, ServerKinds][] => all.map((kinds) => [kinds.join(', '), kinds]);
 
-const modes = (servers: ServersHandle, ids: readonly number[]): Promise<(string | undefined)[]> =>
+const readModes = (servers: ServerGroupHandle, ids: readonly number[]): Promise<(string | undefined)[]> =>
   Promise.all(ids.map((id) => servers.server(id).mode()));
 
-/** A write through one server is committed. */
-async function writes(servers: ServersHandle, id: number, path: string): Promise<void> {
-  await writeSome(servers.server(id), path, 1);
+/** Checks that a write through the given server is committed. */
+async function expectWriteCommits(servers: ServerGroupHandle, id: number, path: string): Promise<void> {
+  await createZnodesOnServer(servers.server(id), path, 1);
 }
 
-async function nobodyServes(servers: ServersHandle, ids: readonly number[]): Promise<void> {
-  await until(`none of ${ids.join()} serves`, async () =>
-    (await modes(servers, ids)).every((mode) => mode === undefined),
+async function waitUntilNoneServes(servers: ServerGroupHandle, ids: readonly number[]): Promise<void> {
+  await pollUntil(`none of ${ids.join()} serves`, async () =>
+    (await readModes(servers, ids)).every((mode) => mode === undefined),
   );
 }
 
-describeWith(['java', 'zookeeper'], 'a quorum of groups', () => {
-  test.each(named(FOUR))('%s: most of each group', async (_name, kinds) => {
+describeWithPrerequisites(['java', 'zookeeper'], 'a quorum of groups', () => {
+  test.each(withTitles(FOUR_SERVER_CASES))('%s: needs a majority in each group', async (_name, kinds) => {
     await using servers = await startMixedEnsemble(kinds, { config: GROUPS });
-    await writes(servers, 1, '/all');
+    await expectWriteCommits(servers, 1, '/all');
     await servers.server(3).kill();
-    await writes(servers, 2, '/three-of-four');
+    await expectWriteCommits(servers, 2, '/three-of-four');
     await servers.server(3).start();
-    // Most of the servers are left, but nobody of the second group.
+    // A majority of the servers remains, but none of the second group.
     await servers.server(4).kill();
-    await nobodyServes(servers, [1, 2, 3]);
+    await waitUntilNoneServes(servers, [1, 2, 3]);
     await servers.server(4).start();
-    await writes(servers, 4, '/again');
+    await expectWriteCommits(servers, 4, '/again');
     await expectEqualTrees(servers);
   });
 
-  test.each(named(THREE))('%s: most of the weight', async (_name, kinds) => {
+  test.each(withTitles(THREE_SERVER_CASES))('%s: needs a majority of the weight', async (_name, kinds) => {
     await using servers = await startMixedEnsemble(kinds, { config: WEIGHTS });
-    expect(await modes(servers, [2])).toEqual(['follower']);
-    await writes(servers, 2, '/all');
+    expect(await readModes(servers, [2])).toEqual(['follower']);
+    await expectWriteCommits(servers, 2, '/all');
     await Promise.all([1, 2].map((id) => servers.server(id).kill()));
-    await writes(servers, 3, '/the-heavy-one-alone');
-    expect(await modes(servers, [3])).toEqual(['leader']);
+    await expectWriteCommits(servers, 3, '/the-heavy-one-alone');
+    expect(await readModes(servers, [3])).toEqual(['leader']);
     await Promise.all([1, 2].map((id) => servers.server(id).start()));
     await servers.server(3).kill();
-    // Two of three are left, with a third of the weight.
-    await nobodyServes(servers, [1, 2]);
+    // Two of the three servers remain, but they have only a third of the weight.
+    await waitUntilNoneServes(servers, [1, 2]);
     await servers.server(3).start();
-    await writes(servers, 1, '/again');
+    await expectWriteCommits(servers, 1, '/again');
     await expectEqualTrees(servers);
   });
 });

@@ -1,20 +1,23 @@
-/** Transactions that are longer than what members take for a packet: they must not cost an ensemble its quorum (ZOOKEEPER-4306). */
+/**
+ * Tests that a transaction larger than the packet limit of the members does not cost the ensemble its quorum
+ * (ZOOKEEPER-4306).
+ */
 
 import { expect, test } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { bySuite } from '../support/soak.ts';
-import { expectEqualTrees, expectNoMismatch, figure, until } from './ensemble-support.ts';
-import { startWithLeader3, type Kind } from './quorum-support.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { expectEqualTrees, expectNoDigestMismatch, readMntrMetric, pollUntil } from './ensemble-support.ts';
+import { startEnsembleLedByServer3, type ServerImplementation } from './quorum-support.ts';
 
-/** Either way the paths add up to 3 MB, three times jute.maxbuffer. */
-const SESSION_NODES = bySuite({ regular: 4_000, soak: 40_000 });
+/** In both suites the paths add up to about 3 MB, which is three times jute.maxbuffer. */
+const SESSION_NODES = pickForSuite({ regular: 4_000, soak: 40_000 });
 const NAME_LENGTH = 2_800_000 / SESSION_NODES;
 const NODES_PER_MULTI = SESSION_NODES / 40;
 
-/** Many ephemerals with long names, made through a follower. The session is closed when this resolves. */
-async function comeAndGo(servers: ServersHandle, leaderId: number): Promise<void> {
+/** Creates many ephemerals with long names through a follower, and then closes the session. */
+async function createEphemeralsAndClose(servers: ServerGroupHandle, leaderId: number): Promise<void> {
   const follower = servers.servers.find(({ id }) => id !== leaderId);
   const kazoo = await startKazoo(follower?.connectString ?? '');
   await kazoo.create('/e', 'x');
@@ -26,32 +29,32 @@ for part in range(${SESSION_NODES / NODES_PER_MULTI}):
     t.commit()
 `);
   const leader = await servers.leader();
-  await until('they are there', async () => (await figure(leader, 'zk_ephemerals_count')) === SESSION_NODES);
+  await pollUntil('they are there', async () => (await readMntrMetric(leader, 'zk_ephemerals_count')) === SESSION_NODES);
   await kazoo.close();
 }
 
-const epochOf = async (servers: ServersHandle): Promise<string> =>
+const readEpoch = async (servers: ServerGroupHandle): Promise<string> =>
   /^Zxid: 0x(\w+)\w{8}$/m.exec(await (await servers.leader()).fourLetterWord('srvr'))?.[1] ?? '';
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'a session with more ephemerals than a transaction can name', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a session with more ephemerals than a transaction can name', () => {
   test.each([
     ['ours', ['embedded', 'embedded', 'embedded']],
     ['two of Apache’s that follow ours', ['apache', 'apache', 'embedded']],
   ] as const)(
-    'is closed, and nobody elects anew: %s',
-    async (_who, kinds: readonly Kind[]) => {
-      await using servers = await startWithLeader3(kinds);
+    'is closed without a new election: %s',
+    async (_title, kinds: readonly ServerImplementation[]) => {
+      await using servers = await startEnsembleLedByServer3(kinds);
       const leader = await servers.leader();
-      const epoch = await epochOf(servers);
-      await comeAndGo(servers, leader.id);
-      await until('they are gone everywhere', async () =>
-        (await Promise.all(servers.servers.map((server) => figure(server, 'zk_ephemerals_count')))).every(
+      const epoch = await readEpoch(servers);
+      await createEphemeralsAndClose(servers, leader.id);
+      await pollUntil('they are gone everywhere', async () =>
+        (await Promise.all(servers.servers.map((server) => readMntrMetric(server, 'zk_ephemerals_count')))).every(
           (count) => count === 0,
         ),
       );
-      expect(await epochOf(servers)).toBe(epoch);
+      expect(await readEpoch(servers)).toBe(epoch);
       await expectEqualTrees(servers);
-      await expectNoMismatch(servers);
+      await expectNoDigestMismatch(servers);
     },
     180_000,
   );

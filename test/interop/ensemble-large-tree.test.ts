@@ -1,6 +1,7 @@
 /**
- * A tree that is too large to be put in line at one moment of it: it is sent while it changes, over a connection so slow
- * that it takes longer than initLimit. The learner has the same in the end, and no digest is taken for wrong meanwhile.
+ * Tests a snapshot that is too large for the leader to queue at one point in time. The leader sends it while the tree
+ * changes, over a connection so slow that it takes longer than initLimit. The learner must end with the same tree and
+ * report no digest mismatch.
  */
 
 import { rmSync } from 'node:fs';
@@ -10,25 +11,25 @@ import { expect, test } from 'vitest';
 import { embeddedLauncher } from '../support/embedded.ts';
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
 import { startKazoo } from '../support/kazoo.ts';
-import { describeWith } from '../support/requirements.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers } from '../support/server-group.ts';
-import { bySuite } from '../support/soak.ts';
-import { expectEqualTrees, figure, until } from './ensemble-support.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { expectEqualTrees, readMntrMetric, pollUntil } from './ensemble-support.ts';
 
-const NODES = bySuite({ regular: 90, soak: 110 });
+const NODES = pickForSuite({ regular: 90, soak: 110 });
 const NODE_BYTES = 1_000_000;
-/** What the leader puts in line at once. */
-const AT_ONCE_BYTES = 64 * 1024 * 1024;
+/** The amount of snapshot data that the leader queues in one step. */
+const MAX_QUEUED_SNAPSHOT_BYTES = 64 * 1024 * 1024;
 /** At this rate less than 64 MB pass within SLOW_MS, however fast the machine is. */
-const SLOW = { bytes: 64 * 1024, pauseMs: 30 };
+const SLOW_CHUNKING = { bytes: 64 * 1024, pauseMs: 30 };
 /**
  * How long the connection is slow. It is fast again for the end of the tree, because the leader cannot see the progress
  * of bytes that wait in the proxy and in the kernel.
  */
 const SLOW_MS = 22_000;
 
-describeWith(['kazoo'], 'a tree of more than 64 MB', () => {
-  test('is sent while it changes', async () => {
+describeWithPrerequisites(['kazoo'], 'a tree of more than 64 MB', () => {
+  test('is sent to a slow learner while it changes', async () => {
     const proxies: { readonly from: number; readonly to: number; readonly proxy: FaultProxy }[] = [];
     const between = async (from: number, to: number, port: number): Promise<number> => {
       const proxy = await startFaultProxy({ port });
@@ -60,8 +61,8 @@ for i in range(args['nodes']):
       { nodes: NODES, bytes: NODE_BYTES },
     );
     rmSync(join(victim.dataDir, 'version-2'), { recursive: true });
-    for (const { from, to, proxy } of proxies) if (from === victim.id && to === leader.id) proxy.setChunking(SLOW);
-    const snapshotsBefore = await figure(leader, 'zk_snap_count');
+    for (const { from, to, proxy } of proxies) if (from === victim.id && to === leader.id) proxy.setChunking(SLOW_CHUNKING);
+    const snapshotsBefore = await readMntrMetric(leader, 'zk_snap_count');
     const bytesSent = (): number =>
       proxies.reduce((sum, { from, proxy }) => sum + (from === victim.id ? proxy.counters().bytesToClient : 0), 0);
     await victim.start({ waitServing: false });
@@ -81,7 +82,7 @@ thread = threading.Thread(target=change)
 thread.start()`,
       { nodes: NODES },
     );
-    await until('the leader sends its tree', () => bytesSent() > NODE_BYTES);
+    await pollUntil('the leader sends its tree', () => bytesSent() > NODE_BYTES);
     await delay(SLOW_MS);
     for (const { proxy } of proxies) proxy.setChunking(undefined);
     await victim.waitServing();
@@ -90,8 +91,8 @@ state['stop'] = True
 thread.join()
 result = state['count']`);
     expect(changes).toBeGreaterThan(50);
-    expect(bytesSent()).toBeGreaterThan(AT_ONCE_BYTES * 1.3);
-    expect(await figure(leader, 'zk_snap_count'), 'the first transfer succeeds').toBe(snapshotsBefore + 1);
+    expect(bytesSent()).toBeGreaterThan(MAX_QUEUED_SNAPSHOT_BYTES * 1.3);
+    expect(await readMntrMetric(leader, 'zk_snap_count'), 'the first transfer succeeds').toBe(snapshotsBefore + 1);
     await expectEqualTrees(servers);
     await Promise.all(proxies.map(({ proxy }) => proxy.close()));
   });

@@ -1,30 +1,30 @@
-/** `zooscope ensemble --engine apache`, and the same directory under one engine and then the other. */
+/** Tests `zooscope ensemble --engine apache`, and switching the engine on the same directory. */
 
 import { mkdirSync, readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith, requireParts } from '../support/requirements.ts';
-import { bySuite } from '../support/soak.ts';
+import { createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
+import { pickForSuite } from '../support/soak.ts';
 import {
-  equalTree,
-  isRunning,
-  launch,
-  processesOf,
-  untilNothingRuns,
-  write,
-  type Launcher,
-  type Tree,
+  readIdenticalTree,
+  isProcessRunning,
+  launchEnsemble,
+  findProcessesUsingDirectory,
+  waitForProcessesToExit,
+  writeSampleZnodes,
+  type EnsembleLauncherProcess,
+  type LaunchedEnsembleTree,
 } from './ensemble-launcher-support.ts';
-import { until } from './ensemble-support.ts';
+import { pollUntil } from './ensemble-support.ts';
 
-const start = (dir: string, engine: 'embedded' | 'apache', ...more: string[]): Launcher =>
-  launch(['--dir', dir, '--engine', engine, '--json', ...more]);
+const start = (dir: string, engine: 'embedded' | 'apache', ...extraArgs: string[]): EnsembleLauncherProcess =>
+  launchEnsemble(['--dir', dir, '--engine', engine, '--json', ...extraArgs]);
 
 type Round = readonly [engine: 'embedded' | 'apache', prefix: string];
 
-/** The engines in turn. Servers are killed after writing under a `/killed` prefix, and stopped otherwise. */
-const ROUNDS = bySuite<readonly Round[]>({
+/** The sequence of engines. The servers are killed after they write under a `/killed` prefix, and stopped otherwise. */
+const ROUNDS = pickForSuite<readonly Round[]>({
   regular: [
     ['apache', '/from-apache'],
     ['embedded', '/killed-us'],
@@ -40,25 +40,25 @@ const ROUNDS = bySuite<readonly Round[]>({
   ],
 });
 
-describeWith(['java', 'zookeeper', 'kazoo'], "zooscope ensemble with Apache's servers", () => {
-  test('what grew under one engine goes on under the other, and back, with equal trees on all servers', async () => {
-    const dir = temporaryDirectory();
-    let tree: Tree | null = null;
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "zooscope ensemble with Apache's servers", () => {
+  test('keeps the same tree on all servers when the engine is switched back and forth', async () => {
+    const dir = createTemporaryDirectory();
+    let tree: LaunchedEnsembleTree | null = null;
     for (const [engine, prefix] of ROUNDS) {
       await using launcher = start(dir, engine, ...(tree === null ? ['--client-port', '0', '--observers', '1'] : []));
       const ready = await launcher.ready();
       expect(ready.servers.map((server) => server.engine)).toEqual([engine, engine, engine, engine]);
-      if (tree !== null) expect(await equalTree(ready)).toEqual(tree);
-      await write(ready.connect, prefix);
-      tree = await equalTree(ready);
-      // A killed server leaves its log as it is.
+      if (tree !== null) expect(await readIdenticalTree(ready)).toEqual(tree);
+      await writeSampleZnodes(ready.connect, prefix);
+      tree = await readIdenticalTree(ready);
+      // A killed server does not close its log cleanly.
       if (!prefix.startsWith('/killed')) {
         expect(await launcher.stop()).toMatchObject({ code: 0, err: '' });
       } else {
         for (const { pid } of ready.servers) process.kill(pid, 'SIGKILL');
         expect(await launcher.ended).toMatchObject({ code: 1 });
       }
-      expect(processesOf(dir)).toEqual([]);
+      expect(findProcessesUsingDirectory(dir)).toEqual([]);
     }
     expect(Object.keys(tree ?? {})).toEqual(expect.arrayContaining(ROUNDS.map(([, prefix]) => `${prefix}/n00039`)));
   });
@@ -67,10 +67,10 @@ describeWith(['java', 'zookeeper', 'kazoo'], "zooscope ensemble with Apache's se
     ['embedded', 'apache', '3'],
     ['apache', 'embedded', '1'],
   ] as const)(
-    'the sample tree, with a node of every kind, grown under %s, is the same under %s',
+    'serves the sample tree created under %s unchanged under %s',
     async (from, to, servers) => {
-      const dir = temporaryDirectory();
-      let tree: Tree | null = null;
+      const dir = createTemporaryDirectory();
+      let tree: LaunchedEnsembleTree | null = null;
       for (const engine of [from, to]) {
         await using launcher = start(
           dir,
@@ -78,9 +78,9 @@ describeWith(['java', 'zookeeper', 'kazoo'], "zooscope ensemble with Apache's se
           ...(tree === null ? ['--servers', servers, '--client-port', '0', '--sample'] : []),
         );
         const ready = await launcher.ready();
-        const here = await equalTree(ready);
-        if (tree !== null) expect(here).toEqual(tree);
-        tree = here;
+        const currentTree = await readIdenticalTree(ready);
+        if (tree !== null) expect(currentTree).toEqual(tree);
+        tree = currentTree;
         expect(await launcher.stop()).toMatchObject({ code: 0, err: '' });
       }
       expect(Object.keys(tree ?? {})).toEqual(
@@ -99,25 +99,25 @@ describeWith(['java', 'zookeeper', 'kazoo'], "zooscope ensemble with Apache's se
     },
   );
 
-  test('killed, the launcher leaves no Java behind, neither at work nor while it starts', async () => {
-    const dir = temporaryDirectory();
-    const working = start(dir, 'apache', '--client-port', '0');
-    const { servers } = await working.ready();
-    expect(servers.every(({ pid }) => isRunning(pid))).toBe(true);
-    working.kill('SIGKILL');
-    await untilNothingRuns(dir);
+  test('leaves no Java process when the launcher is killed, whether running or starting', async () => {
+    const dir = createTemporaryDirectory();
+    const running = start(dir, 'apache', '--client-port', '0');
+    const { servers } = await running.ready();
+    expect(servers.every(({ pid }) => isProcessRunning(pid))).toBe(true);
+    running.kill('SIGKILL');
+    await waitForProcessesToExit(dir);
 
     const starting = start(dir, 'apache');
-    await until('one is started', () => processesOf(dir, 'QuorumPeerMain').length > 0);
+    await pollUntil('one is started', () => findProcessesUsingDirectory(dir, 'QuorumPeerMain').length > 0);
     starting.kill('SIGKILL');
-    await untilNothingRuns(dir);
+    await waitForProcessesToExit(dir);
   });
 
-  test('a chosen folder is taken in the layout of a release', async () => {
-    const { zookeeper } = requireParts('zookeeper');
-    const home = temporaryDirectory();
+  test('accepts a --zookeeper folder with the layout of a release', async () => {
+    const { zookeeper } = requirePrerequisites('zookeeper');
+    const home = createTemporaryDirectory();
     mkdirSync(join(home, 'lib'));
-    // Whatever the test machine has, put together as in a release: one folder with all jars.
+    // Arrange the installed jars as in a release, all in one folder.
     const folders = [...new Set(zookeeper.classpath.split(':').map((part) => part.replace(/\/[^/]*$/, '')))];
     for (const folder of folders) {
       for (const name of readdirSync(folder))
@@ -129,14 +129,14 @@ describeWith(['java', 'zookeeper', 'kazoo'], "zooscope ensemble with Apache's se
         )
           symlinkSync(join(folder, name), join(home, 'lib', name));
     }
-    const dir = temporaryDirectory();
+    const dir = createTemporaryDirectory();
     // The other tests pass JVMFLAGS for a faster start. This one runs Java with the launcher's own options only.
-    await using launcher = launch(
+    await using launcher = launchEnsemble(
       ['--dir', dir, '--engine', 'apache', '--json', '--servers', '1', '--client-port', '0', '--zookeeper', home],
       { env: { JVMFLAGS: '' } },
     );
     const ready = await launcher.ready();
     expect(ready.servers).toHaveLength(1);
-    await write(ready.connect, '/x');
+    await writeSampleZnodes(ready.connect, '/x');
   });
 });

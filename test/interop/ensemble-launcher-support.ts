@@ -1,20 +1,20 @@
-/** `zooscope ensemble` as a process of its own: started, read, killed; and what processes it leaves. */
+/** Runs `zooscope ensemble` as a child process, reads its output, and finds the processes that it leaves behind. */
 
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
-import { quickJava } from '../support/apache.ts';
+import { getFastStartJvmOptions } from '../support/apache.ts';
 import { guardProcess } from '../support/process-guard.ts';
-import { runKazoo, startKazoo } from '../support/kazoo.ts';
-import { fourLetterWord } from '../support/raw-client.ts';
-import { until } from './ensemble-support.ts';
+import { runKazooScript, startKazoo } from '../support/kazoo.ts';
+import { sendFourLetterCommand } from '../support/raw-client.ts';
+import { pollUntil } from './ensemble-support.ts';
 
-/** The built command; ZOOSCOPE_CLI names another. */
-export const CLI = process.env['ZOOSCOPE_CLI'] ?? fileURLToPath(new URL('../../bin/zooscope.js', import.meta.url));
+/** The path of the built CLI. ZOOSCOPE_CLI overrides it. */
+export const CLI_PATH = process.env['ZOOSCOPE_CLI'] ?? fileURLToPath(new URL('../../bin/zooscope.js', import.meta.url));
 
-export interface LaunchedServer {
+export interface LaunchedServerInfo {
   readonly id: number;
   readonly pid: number;
   readonly client: string;
@@ -22,59 +22,59 @@ export interface LaunchedServer {
   readonly engine: 'embedded' | 'apache';
 }
 
-/** The line of `--json`. */
-export interface Ready {
+/** The line that `--json` prints when the ensemble is ready. */
+export interface LauncherReadyInfo {
   readonly connect: string;
-  readonly servers: readonly LaunchedServer[];
+  readonly servers: readonly LaunchedServerInfo[];
 }
 
-export interface Ended {
-  /** The exit code, or the signal. */
+export interface LauncherExitResult {
+  /** The exit code, or the name of the signal that ended the process. */
   readonly code: number | string;
   readonly out: string;
   readonly err: string;
 }
 
-export interface Launcher extends AsyncDisposable {
+export interface EnsembleLauncherProcess extends AsyncDisposable {
   readonly pid: number;
-  readonly ended: Promise<Ended>;
-  /** What it said on standard error. */
+  readonly ended: Promise<LauncherExitResult>;
+  /** Returns the standard error output so far. */
   err(): string;
-  /** The line of JSON. @throws when it ends before */
-  ready(): Promise<Ready>;
+  /** Waits for the `--json` line and parses it. Throws if the launcher exits first. */
+  ready(): Promise<LauncherReadyInfo>;
   kill(signal: NodeJS.Signals): void;
-  /** SIGTERM, and its end. */
-  stop(): Promise<Ended>;
+  /** Sends SIGTERM and waits for the launcher to exit. */
+  stop(): Promise<LauncherExitResult>;
 }
 
-export interface LaunchOptions {
+export interface EnsembleLaunchOptions {
   readonly env?: Readonly<Record<string, string>>;
-  /** Bash before the launcher's own command. */
+  /** A Bash command that runs in the same shell before the launcher, such as `ulimit`. */
   readonly before?: string;
 }
 
-/** Starts a launcher. */
-export function launch(args: readonly string[], { env = {}, before }: LaunchOptions = {}): Launcher {
-  const line = [process.execPath, CLI, 'ensemble', ...args];
+/** Starts `zooscope ensemble` with the given arguments. */
+export function launchEnsemble(args: readonly string[], { env = {}, before }: EnsembleLaunchOptions = {}): EnsembleLauncherProcess {
+  const argv = [process.execPath, CLI_PATH, 'ensemble', ...args];
   const [command = '', ...rest] =
-    before === undefined ? line : ['/bin/bash', '-c', `${before}; exec "$0" "$@"`, ...line];
+    before === undefined ? argv : ['/bin/bash', '-c', `${before}; exec "$0" "$@"`, ...argv];
   const child = spawn(command, rest, {
-    env: { ...process.env, JVMFLAGS: quickJava().join(' '), ...env },
+    env: { ...process.env, JVMFLAGS: getFastStartJvmOptions().join(' '), ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   guardProcess(child);
   let out = '';
   let err = '';
-  let over: Ended | null = null;
+  let result: LauncherExitResult | null = null;
   child.stdout.setEncoding('utf8').on('data', (text: string) => (out += text));
   child.stderr.setEncoding('utf8').on('data', (text: string) => (err += text));
-  const ended = new Promise<Ended>((resolve) => {
+  const ended = new Promise<LauncherExitResult>((resolve) => {
     child.once('close', (code, signal) => {
-      over = { code: code ?? signal ?? 'gone', out, err };
-      resolve(over);
+      result = { code: code ?? signal ?? 'gone', out, err };
+      resolve(result);
     });
   });
-  const stop = async (): Promise<Ended> => {
+  const stop = async (): Promise<LauncherExitResult> => {
     child.kill('SIGTERM');
     return ended;
   };
@@ -83,9 +83,9 @@ export function launch(args: readonly string[], { env = {}, before }: LaunchOpti
     ended,
     err: () => err,
     async ready() {
-      await until('the launcher is ready', () => out.includes('\n') || over !== null, 100_000);
-      if (!out.includes('\n')) throw new Error(`the launcher ended: ${JSON.stringify(over)}`);
-      return JSON.parse(out.slice(0, out.indexOf('\n'))) as Ready;
+      await pollUntil('the launcher is ready', () => out.includes('\n') || result !== null, 100_000);
+      if (!out.includes('\n')) throw new Error(`the launcher ended: ${JSON.stringify(result)}`);
+      return JSON.parse(out.slice(0, out.indexOf('\n'))) as LauncherReadyInfo;
     },
     kill: (signal) => void child.kill(signal),
     stop,
@@ -93,12 +93,12 @@ export function launch(args: readonly string[], { env = {}, before }: LaunchOpti
   };
 }
 
-/** Runs it to its end. */
-export const launchToEnd = (args: readonly string[], options?: LaunchOptions): Promise<Ended> =>
-  launch(args, options).ended;
+/** Starts the launcher and waits until it exits. */
+export const runLauncherUntilExit = (args: readonly string[], options?: EnsembleLaunchOptions): Promise<LauncherExitResult> =>
+  launchEnsemble(args, options).ended;
 
-/** Whether it runs; one that waits only to be collected does not. */
-export function isRunning(pid: number): boolean {
+/** Whether the process is running. A zombie does not count as running. */
+export function isProcessRunning(pid: number): boolean {
   try {
     process.kill(pid, 0);
   } catch {
@@ -108,17 +108,21 @@ export function isRunning(pid: number): boolean {
   return !existsSync(stat) || !/^\d+ \(.*\) [ZX]/s.test(readFileSync(stat, 'utf8'));
 }
 
-/** Every process whose command line names the directory, the guard's as well. @param word only those that name it too */
-export function processesOf(directory: string, word = ''): number[] {
-  return commandLines()
-    .filter(([pid, line]) => line.includes(directory) && line.includes(word) && isRunning(pid))
+/**
+ * Returns the pids of all processes whose command line contains the directory, including the guard process.
+ *
+ * @param substring Text that the command line must also contain.
+ */
+export function findProcessesUsingDirectory(directory: string, substring = ''): number[] {
+  return listCommandLines()
+    .filter(([pid, argv]) => argv.includes(directory) && argv.includes(substring) && isProcessRunning(pid))
     .map(([pid]) => pid);
 }
 
-function commandLines(): [number, string][] {
+function listCommandLines(): [number, string][] {
   if (!existsSync('/proc/self/cmdline')) {
     const { stdout } = spawnSync('ps', ['-Ao', 'pid=,command='], { encoding: 'utf8' });
-    return stdout.split('\n').map((line) => [Number.parseInt(line, 10), line]);
+    return stdout.split('\n').map((argv) => [Number.parseInt(argv, 10), argv]);
   }
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
@@ -131,31 +135,31 @@ function commandLines(): [number, string][] {
     });
 }
 
-/** Waits until nothing that has to do with the directory runs. */
-export function untilNothingRuns(directory: string): Promise<void> {
-  return until(`no process of ${directory} runs`, () => processesOf(directory).length === 0, 20_000);
+/** Waits until no process has the directory in its command line. */
+export function waitForProcessesToExit(directory: string): Promise<void> {
+  return pollUntil(`no process of ${directory} runs`, () => findProcessesUsingDirectory(directory).length === 0, 20_000);
 }
 
-/** The one that says it leads, or stands alone; waits for it. */
-export async function leaderOf({ servers }: Ready): Promise<LaunchedServer> {
-  let leader: LaunchedServer | undefined;
-  await until('somebody leads', async () => {
+/** Waits until a server reports the mode leader or standalone, and returns that server. */
+export async function waitForLaunchedLeader({ servers }: LauncherReadyInfo): Promise<LaunchedServerInfo> {
+  let leader: LaunchedServerInfo | undefined;
+  await pollUntil('somebody leads', async () => {
     for (const server of servers) {
-      const { host, port } = addressOf(server);
-      const text = await fourLetterWord(host, port, 'srvr', 1_000).catch(() => '');
+      const { host, port } = parseClientAddress(server);
+      const text = await sendFourLetterCommand(host, port, 'srvr', 1_000).catch(() => '');
       if (/^Mode: (leader|standalone)/m.test(text)) leader = server;
     }
     return leader !== undefined;
   });
-  return leader as LaunchedServer;
+  return leader as LaunchedServerInfo;
 }
 
-function addressOf({ client }: LaunchedServer): { host: string; port: number } {
+function parseClientAddress({ client }: LaunchedServerInfo): { host: string; port: number } {
   const [host = '', port = ''] = client.split(':');
   return { host, port: Number(port) };
 }
 
-const TREES = `
+const READ_TREES_SCRIPT = `
 def walk(zk, path, out):
     data, stat = zk.get(path)
     acl, _ = zk.get_acls(path)
@@ -178,21 +182,23 @@ def tree_of(hosts):
 
 result = [tree_of(hosts) for hosts in args]`;
 
-/** Every node by its path, with data, stat and ACL; each member writes /zookeeper/config for itself. */
-export type Tree = Readonly<Record<string, unknown>>;
+/**
+ * The data, stat and ACL of every znode, by path. It excludes /zookeeper/config, which each member writes for itself.
+ */
+export type LaunchedEnsembleTree = Readonly<Record<string, unknown>>;
 
-/** The trees of all servers, which have to be equal. @returns the one tree */
-export async function equalTree({ servers }: Ready): Promise<Tree> {
-  const trees = (await runKazoo(
-    TREES,
+/** Reads the tree of every server, checks that all are equal, and returns that tree. */
+export async function readIdenticalTree({ servers }: LauncherReadyInfo): Promise<LaunchedEnsembleTree> {
+  const trees = (await runKazooScript(
+    READ_TREES_SCRIPT,
     servers.map(({ client }) => client),
-  )) as Tree[];
+  )) as LaunchedEnsembleTree[];
   const [first = {}, ...others] = trees;
   for (const other of others) expect(other).toEqual(first);
   return first;
 }
 
-const WRITE = `
+const WRITE_SCRIPT = `
 zk.ensure_path(args['prefix'])
 handles = [zk.create_async('%s/n%05d' % (args['prefix'], i), b'x' * (i % 300)) for i in range(args['count'])]
 for handle in handles: handle.get(30)
@@ -201,11 +207,11 @@ zk.delete(args['prefix'] + '/n00001')
 zk.create(args['prefix'] + '/numbered-', b'', sequence=True)
 result = len(handles)`;
 
-/** Makes, changes and deletes nodes. */
-export async function write(connect: string, prefix: string, count = 40): Promise<void> {
+/** Creates, updates and deletes znodes below the prefix. */
+export async function writeSampleZnodes(connect: string, prefix: string, count = 40): Promise<void> {
   const kazoo = await startKazoo(connect);
   try {
-    await kazoo.run(WRITE, { prefix, count });
+    await kazoo.run(WRITE_SCRIPT, { prefix, count });
   } finally {
     await kazoo.close();
   }

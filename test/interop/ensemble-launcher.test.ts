@@ -1,4 +1,7 @@
-/** `zooscope ensemble` with our own servers: what it makes, how it stops, what is left when it is killed. */
+/**
+ * Tests `zooscope ensemble` with embedded servers: the files that it creates, how it stops, and what remains when it is
+ * killed.
+ */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -6,28 +9,28 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
-import { guardProcess, temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith } from '../support/requirements.ts';
+import { guardProcess, createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import {
-  CLI,
-  equalTree,
-  isRunning,
-  launch,
-  leaderOf,
-  processesOf,
-  untilNothingRuns,
-  write,
-  type Ready,
+  CLI_PATH,
+  readIdenticalTree,
+  isProcessRunning,
+  launchEnsemble,
+  waitForLaunchedLeader,
+  findProcessesUsingDirectory,
+  waitForProcessesToExit,
+  writeSampleZnodes,
+  type LauncherReadyInfo,
 } from './ensemble-launcher-support.ts';
-import { until } from './ensemble-support.ts';
+import { pollUntil } from './ensemble-support.ts';
 
-const anywhere = ['--client-port', '0', '--json'];
-const expectAllGone = ({ servers }: Ready): void => expect(servers.filter(({ pid }) => isRunning(pid))).toEqual([]);
+const ANY_PORT_ARGS = ['--client-port', '0', '--json'];
+const expectAllExited = ({ servers }: LauncherReadyInfo): void => expect(servers.filter(({ pid }) => isProcessRunning(pid))).toEqual([]);
 
-describeWith(['kazoo'], 'zooscope ensemble', () => {
-  test('three servers and two observers, each with standard files; SIGTERM stops them, and another start goes on', async () => {
-    const dir = join(temporaryDirectory(), 'made for it');
-    const first = launch(['--servers', '3', '--observers', '2', '--dir', dir, ...anywhere]);
+describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
+  test('runs three servers and two observers with standard files, stops on SIGTERM, and restarts with the same data', async () => {
+    const dir = join(createTemporaryDirectory(), 'made for it');
+    const first = launchEnsemble(['--servers', '3', '--observers', '2', '--dir', dir, ...ANY_PORT_ARGS]);
     const ready = await first.ready();
     expect(Object.keys(ready)).toEqual(['connect', 'servers']);
     const port = Number(ready.servers[0]?.client.split(':')[1]);
@@ -42,7 +45,7 @@ describeWith(['kazoo'], 'zooscope ensemble', () => {
     );
     expect(ready.connect).toBe(ready.servers.map(({ client }) => client).join(','));
     for (const { id, pid, config } of ready.servers) {
-      expect(isRunning(pid)).toBe(true);
+      expect(isProcessRunning(pid)).toBe(true);
       expect(readFileSync(join(dir, `server-${id}`, 'data', 'myid'), 'utf8')).toBe(`${id}\n`);
       const text = readFileSync(config, 'utf8');
       expect(text).toContain(
@@ -51,82 +54,82 @@ describeWith(['kazoo'], 'zooscope ensemble', () => {
       expect(text.match(/^server\.\d=127\.0\.0\.1:\d+:\d+(:observer)?$/gm)).toHaveLength(5);
       expect(text.includes('peerType=observer')).toBe(id > 3);
     }
-    await write(ready.connect, '/kept');
-    const before = await equalTree(ready);
+    await writeSampleZnodes(ready.connect, '/kept');
+    const before = await readIdenticalTree(ready);
     expect(await first.stop()).toEqual({ code: 0, out: `${JSON.stringify(ready)}\n`, err: '' });
-    expectAllGone(ready);
-    expect(processesOf(dir)).toEqual([]);
+    expectAllExited(ready);
+    expect(findProcessesUsingDirectory(dir)).toEqual([]);
 
-    await using second = launch(['--dir', dir, '--json']);
+    await using second = launchEnsemble(['--dir', dir, '--json']);
     const again = await second.ready();
     expect(again.connect).toBe(ready.connect);
-    expect(await equalTree(again)).toEqual(before);
+    expect(await readIdenticalTree(again)).toEqual(before);
   });
 
-  test('killed, it leaves no server; started again at once, it goes on with everything that was answered', async () => {
-    const dir = temporaryDirectory();
-    const first = launch(['--dir', dir, ...anywhere]);
+  test('leaves no server when killed, and keeps all acknowledged writes after an immediate restart', async () => {
+    const dir = createTemporaryDirectory();
+    const first = launchEnsemble(['--dir', dir, ...ANY_PORT_ARGS]);
     const ready = await first.ready();
-    await write(ready.connect, '/kept', 300);
+    await writeSampleZnodes(ready.connect, '/kept', 300);
     const paused = ready.servers[1]?.pid ?? 0;
-    // It cannot hear that it should end.
+    // A stopped process cannot handle a request to exit.
     process.kill(paused, 'SIGSTOP');
-    const family = processesOf(dir);
-    expect(family.length).toBeGreaterThan(4);
+    const launchedPids = findProcessesUsingDirectory(dir);
+    expect(launchedPids.length).toBeGreaterThan(4);
     first.kill('SIGKILL');
     expect((await first.ended).code).toBe('SIGKILL');
 
-    await using second = launch(['--dir', dir, '--json']);
+    await using second = launchEnsemble(['--dir', dir, '--json']);
     const again = await second.ready();
-    expectAllGone(ready);
-    expect(family.filter(isRunning)).toEqual([]);
-    expect(Object.keys(await equalTree(again))).toContain('/kept/n00299');
+    expectAllExited(ready);
+    expect(launchedPids.filter(isProcessRunning)).toEqual([]);
+    expect(Object.keys(await readIdenticalTree(again))).toContain('/kept/n00299');
   });
 
-  test('killed before anything works, it leaves nothing either', async () => {
-    const dir = temporaryDirectory();
-    const starting = launch(['--dir', dir, ...anywhere]);
-    await until('the servers are started', () => processesOf(dir).length >= 4);
+  test('leaves no process when killed during startup', async () => {
+    const dir = createTemporaryDirectory();
+    const starting = launchEnsemble(['--dir', dir, ...ANY_PORT_ARGS]);
+    await pollUntil('the servers are started', () => findProcessesUsingDirectory(dir).length >= 4);
     starting.kill('SIGKILL');
     await starting.ended;
-    await untilNothingRuns(dir);
+    await waitForProcessesToExit(dir);
   });
 
-  test('a guard that is killed is replaced', async () => {
-    const dir = temporaryDirectory();
-    const launcher = launch(['--servers', '1', '--dir', dir, ...anywhere]);
+  test('replaces a killed guard process', async () => {
+    const dir = createTemporaryDirectory();
+    const launcher = launchEnsemble(['--servers', '1', '--dir', dir, ...ANY_PORT_ARGS]);
     const ready = await launcher.ready();
-    const guards = (): number[] => processesOf(dir, 'ensemble-guard');
+    const guards = (): number[] => findProcessesUsingDirectory(dir, 'ensemble-guard');
     const [guard = 0] = guards();
     process.kill(guard, 'SIGKILL');
-    await until('there is another', () => guards().some((pid) => pid !== guard));
+    await pollUntil('there is another', () => guards().some((pid) => pid !== guard));
     process.kill(ready.servers[0]?.pid ?? 0, 'SIGSTOP');
     launcher.kill('SIGKILL');
-    await untilNothingRuns(dir);
+    await waitForProcessesToExit(dir);
   });
 
-  test('a guard kills what does not end when it is told to', async () => {
-    const deaf = spawn('/bin/sh', ['-c', 'trap "" TERM; echo deaf; while :; do sleep 1; done'], {
+  test('the guard kills a process that ignores SIGTERM', async () => {
+    const stubborn = spawn('/bin/sh', ['-c', 'trap "" TERM; echo deaf; while :; do sleep 1; done'], {
       stdio: ['ignore', 'pipe', 'ignore'],
     });
-    guardProcess(deaf);
-    await once(deaf.stdout, 'data');
-    const guard = spawn(process.execPath, [CLI, 'ensemble-guard', temporaryDirectory(), String(deaf.pid)], {
+    guardProcess(stubborn);
+    await once(stubborn.stdout, 'data');
+    const guard = spawn(process.execPath, [CLI_PATH, 'ensemble-guard', createTemporaryDirectory(), String(stubborn.pid)], {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
     guardProcess(guard);
-    const gone = once(deaf, 'exit');
+    const exited = once(stubborn, 'exit');
     expect(String(((await once(guard.stdout, 'data')) as unknown[])[0])).toBe('ready\n');
     guard.stdin.end();
-    expect(await gone).toEqual([null, 'SIGKILL']);
+    expect(await exited).toEqual([null, 'SIGKILL']);
   });
 
-  test("one server stands alone, in the app's own folder unless another is named, with a sample tree that is planted once", async () => {
-    const home = temporaryDirectory();
+  test('runs a single server standalone in the default directory, and creates the sample tree only once', async () => {
+    const home = createTemporaryDirectory();
     const dir = join(home, 'ensembles', 'servers-1');
-    const args = ['--servers', '1', '--sample', ...anywhere];
+    const args = ['--servers', '1', '--sample', ...ANY_PORT_ARGS];
     const options = { env: { ZOOSCOPE_HOME: home } };
-    const first = launch(args, options);
+    const first = launchEnsemble(args, options);
     const ready = await first.ready();
     expect(ready.servers.map(({ config }) => config)).toEqual([join(dir, 'server-1', 'zoo.cfg')]);
     expect(readFileSync(join(dir, 'server-1', 'zoo.cfg'), 'utf8')).not.toMatch(/^server\./m);
@@ -146,43 +149,43 @@ describeWith(['kazoo'], 'zooscope ensemble', () => {
       /^count=201,bytes=/,
     );
     expect((await first.stop()).err).toBe('');
-    await using second = launch(args, options);
+    await using second = launchEnsemble(args, options);
     await using other = await startKazoo((await second.ready()).connect);
     expect(await other.children('/queue')).toHaveLength(3);
     expect(second.err()).toBe('zooscope: the sample tree was planted before\n');
   });
 
-  test('a leader that is killed is told of, and the rest goes on; the end of the last one ends it', async () => {
-    const dir = temporaryDirectory();
-    const launcher = launch(['--dir', dir, ...anywhere]);
+  test('reports a killed leader while the others keep serving, and exits after the last server', async () => {
+    const dir = createTemporaryDirectory();
+    const launcher = launchEnsemble(['--dir', dir, ...ANY_PORT_ARGS]);
     const ready = await launcher.ready();
-    const leader = await leaderOf(ready);
+    const leader = await waitForLaunchedLeader(ready);
     await using kazoo = await startKazoo(ready.connect);
     await kazoo.create('/mine', 'x', { ephemeral: true });
     process.kill(leader.pid, 'SIGKILL');
-    await until('it is told', () => launcher.err().endsWith('\n'));
+    await pollUntil('it is told', () => launcher.err().endsWith('\n'));
     expect(launcher.err()).toBe(
       `zooscope: server ${leader.id} (pid ${leader.pid}) ended by itself: signal SIGKILL; its log: ${join(dir, `server-${leader.id}`, 'server.log')}. ` +
         '2 of 3 run on, and it is not started again\n',
     );
-    await write(
+    await writeSampleZnodes(
       ready.servers
         .filter((server) => server !== leader)
         .map(({ client }) => client)
         .join(','),
       '/after',
     );
-    await until('the session goes on', async () => (await kazoo.exists('/mine').catch(() => null)) !== null);
+    await pollUntil('the session goes on', async () => (await kazoo.exists('/mine').catch(() => null)) !== null);
     expect((await kazoo.get('/mine')).stat.ephemeralOwner).toBe(String(kazoo.sessionId));
 
-    for (const { pid } of ready.servers) if (isRunning(pid)) process.kill(pid, 'SIGKILL');
+    for (const { pid } of ready.servers) if (isProcessRunning(pid)) process.kill(pid, 'SIGKILL');
     const { code, err } = await launcher.ended;
     expect(code).toBe(1);
     expect(err).toMatch(
       /these are no majority, and serve nothing until others are started\nzooscope: [^\n]*\. No server runs any more\n$/,
     );
 
-    await using again = launch(['--dir', dir, '--json']);
-    expect(Object.keys(await equalTree(await again.ready()))).toContain('/after/n00039');
+    await using again = launchEnsemble(['--dir', dir, '--json']);
+    expect(Object.keys(await readIdenticalTree(await again.ready()))).toContain('/after/n00039');
   });
 });

@@ -1,12 +1,12 @@
-/** The load that other tests rely on: what is lost, invented or changed behind its back, it finds. */
+/** Tests that the kazoo workload, which other tests rely on, detects lost, unexpected and modified znodes. */
 
 import { expect, test } from 'vitest';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { startKazoo } from '../support/kazoo.ts';
-import { describeWith } from '../support/requirements.ts';
-import { startLoad } from './ensemble-load.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { startKazooWorkload } from './ensemble-load.ts';
 
-/** What somebody does behind the backs of the clients, and what is said of it. */
+/** Scripts that change the tree without the workload's knowledge, each with the problem that must be reported. */
 const TAMPERINGS: readonly (readonly [string, RegExp])[] = [
   [
     `
@@ -28,16 +28,16 @@ zk.set('/load/numbered/' + name, b'x')`,
   ["zk.set('/load/w1/counter', b'x')", /^client 1: its counter is b'x' at \d+, of/],
 ];
 
-describeWith(['kazoo'], 'the load', () => {
-  test('finds each thing that was done behind its back, and nothing else', async () => {
+describeWithPrerequisites(['kazoo'], 'the load', () => {
+  test('reports every outside change, and nothing else', async () => {
     await using servers = await startEmbeddedStandalone();
-    await using load = await startLoad(servers.connectString, 2);
-    await load.goesOn(60);
-    await load.stop();
-    expect((await load.compare()).problems).toEqual([]);
+    await using workload = await startKazooWorkload(servers.connectString, 2);
+    await workload.waitForProgress(60);
+    await workload.stop();
+    expect((await workload.compare()).problems).toEqual([]);
     await using other = await startKazoo(servers.connectString);
     for (const [script] of TAMPERINGS) await other.run(script);
-    const { problems } = await load.compare();
+    const { problems } = await workload.compare();
     for (const [script, problem] of TAMPERINGS) expect(problems, script).toContainEqual(expect.stringMatching(problem));
     expect(problems).toHaveLength(TAMPERINGS.length);
   });

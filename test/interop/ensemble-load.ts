@@ -1,65 +1,65 @@
-/** Several kazoo clients that keep an ensemble busy, and know in the end what has to be there: ensemble_load.py. */
+/** Runs several kazoo clients (ensemble_load.py) that keep an ensemble busy and track what the tree must contain. */
 
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { bySuite } from '../support/soak.ts';
-import { expectEqualDigests, expectEqualTrees, until } from './ensemble-support.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { expectEqualDigests, expectEqualTrees, pollUntil } from './ensemble-support.ts';
 
-/** What became of the load. */
-export interface LoadReport {
-  /** Whatever was lost, invented, or read out of order: a sentence each. */
+/** The result of verifying the workload. */
+export interface KazooWorkloadReport {
+  /** One sentence for each lost write, unexpected znode or out-of-order read. */
   readonly problems: readonly string[];
   readonly answered: number;
-  /** Requests whose connection was gone before the answer came. */
+  /** The number of requests whose connection closed before the reply arrived. */
   readonly interrupted: number;
-  /** Sessions that ended before their clients. */
+  /** The number of sessions that ended before their clients closed them. */
   readonly lost: number;
-  /** Changes that clients heard of by their watches. */
+  /** The number of changes that the clients saw through watches. */
   readonly watched: number;
 }
 
-export interface EnsembleLoad extends AsyncDisposable {
-  /** Waits until every client had so many answers more. @throws when a client found something wrong */
-  goesOn(answers?: number): Promise<void>;
-  /** Ends the work; the sessions stay open. */
+export interface KazooWorkload extends AsyncDisposable {
+  /** Waits until every client has received this many more replies. Throws if a client has found a problem. */
+  waitForProgress(replies?: number): Promise<void>;
+  /** Stops sending requests. The sessions stay open. */
   stop(): Promise<void>;
-  /** What one server has, beside what the clients were told. After `stop`. */
-  compare(): Promise<LoadReport>;
+  /** Compares the tree of one server with the replies that the clients received. Call it after `stop`. */
+  compare(): Promise<KazooWorkloadReport>;
   /**
-   * Stops the load, and compares what clients were told with what is there: in one server by their journals, then
-   * all servers with one another, by their trees and by their digests; closes the sessions, whose nodes must go, and
-   * removes the rest.
+   * Stops the workload and checks one server against the clients' journals. It then checks that all servers have equal
+   * trees and digests. Finally it closes the sessions, checks that their ephemerals are deleted, and removes the other
+   * znodes.
    */
-  finish(servers: ServersHandle): Promise<LoadReport>;
+  finish(servers: ServerGroupHandle): Promise<KazooWorkloadReport>;
 }
 
-const PYTHON = readFileSync(new URL('ensemble_load.py', import.meta.url), 'utf8');
-const PAUSE_SECONDS = bySuite({ regular: 0.05, soak: 0.004 });
+const WORKLOAD_SCRIPT = readFileSync(new URL('ensemble_load.py', import.meta.url), 'utf8');
+const PAUSE_SECONDS = pickForSuite({ regular: 0.05, soak: 0.004 });
 
-/** Begins the load. Sessions last as long as the ensemble allows, 20 s at most. */
-export async function startLoad(connectString: string, clients = 4): Promise<EnsembleLoad> {
+/** Starts the workload. Its sessions request a timeout of 20 s, which the ensemble may reduce. */
+export async function startKazooWorkload(connectString: string, clients = 4): Promise<KazooWorkload> {
   const kazoo = await startKazoo(connectString);
-  await kazoo.run(`${PYTHON}\nload = Load(args['hosts'], args['clients'], 20.0, args['pause'])`, {
+  await kazoo.run(`${WORKLOAD_SCRIPT}\nload = Load(args['hosts'], args['clients'], 20.0, args['pause'])`, {
     hosts: connectString,
     clients,
     pause: PAUSE_SECONDS,
   });
-  const answered = async (): Promise<number[]> => {
+  const readReplyCounts = async (): Promise<number[]> => {
     expect(await kazoo.run('result = load.found()')).toEqual([]);
     return (await kazoo.run('result = load.answered()')) as number[];
   };
   const stop = async (): Promise<void> => void (await kazoo.run('load.stop()'));
-  const compare = async (): Promise<LoadReport> => (await kazoo.run('result = load.compare()')) as LoadReport;
+  const compare = async (): Promise<KazooWorkloadReport> => (await kazoo.run('result = load.compare()')) as KazooWorkloadReport;
   return {
     stop,
     compare,
-    async goesOn(answers = 30) {
-      const before = await answered();
-      await until(
+    async waitForProgress(replies = 30) {
+      const before = await readReplyCounts();
+      await pollUntil(
         'every client goes on',
-        async () => (await answered()).every((count, index) => count >= (before[index] ?? 0) + answers),
+        async () => (await readReplyCounts()).every((count, index) => count >= (before[index] ?? 0) + replies),
         60_000,
       );
     },

@@ -1,19 +1,22 @@
-/** Local sessions on members: the same conversations with three of Apache's servers and an observer, with ours, and with mixtures. */
+/**
+ * Tests local sessions by running the same scenarios on three Apache voters with an observer, on embedded servers, and
+ * on mixed ensembles.
+ */
 
-import { bySuite } from '../support/soak.ts';
-import { ALL_MIXTURES, holdEverywhere, SMALL_MIXTURES } from './ensemble-talks.ts';
-import { LOCAL_TALKS, UPGRADE_TALKS } from './local-session-talks.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { ALL_MIXED_ENSEMBLES, defineEnsembleComparisonTests, SMALL_MIXED_ENSEMBLES } from './ensemble-talks.ts';
+import { LOCAL_SESSION_SCENARIOS, SESSION_UPGRADE_SCENARIOS } from './local-session-talks.ts';
 
-holdEverywhere('local sessions', {
+defineEnsembleComparisonTests('local sessions', {
   name: 'with upgrades',
   options: { config: { localSessionsEnabled: 'true', localSessionsUpgradingEnabled: 'true' } },
-  talks: [...LOCAL_TALKS, ...UPGRADE_TALKS],
-  mixtures: bySuite({ regular: SMALL_MIXTURES, soak: ALL_MIXTURES }),
+  scenarios: [...LOCAL_SESSION_SCENARIOS, ...SESSION_UPGRADE_SCENARIOS],
+  mixedEnsembles: pickForSuite({ regular: SMALL_MIXED_ENSEMBLES, soak: ALL_MIXED_ENSEMBLES }),
 });
 
-holdEverywhere('local sessions', {
+defineEnsembleComparisonTests('local sessions', {
   name: 'without upgrades',
   options: { config: { localSessionsEnabled: 'true' } },
-  talks: LOCAL_TALKS,
-  mixtures: bySuite({ regular: [], soak: ALL_MIXTURES }),
+  scenarios: LOCAL_SESSION_SCENARIOS,
+  mixedEnsembles: pickForSuite({ regular: [], soak: ALL_MIXED_ENSEMBLES }),
 });

@@ -1,20 +1,20 @@
-/** Ensembles of our servers, of Apache's, and of both: one history, whoever leads. */
+/** Tests that embedded, Apache and mixed ensembles keep one history, whichever server leads. */
 
 import { expect, test } from 'vitest';
 import { startMixedEnsemble } from '../support/embedded.ts';
 import { startKazoo } from '../support/kazoo.ts';
-import { describeWith } from '../support/requirements.ts';
-import { bySuite } from '../support/soak.ts';
-import { expectEqualTrees, treeOf, until, writeSome } from './ensemble-support.ts';
-import { startWithLeader3 } from './quorum-support.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { expectEqualTrees, readServerTree, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
+import { startEnsembleLedByServer3 } from './quorum-support.ts';
 
-type Kinds = readonly ('apache' | 'embedded')[];
+type ServerKinds = readonly ('apache' | 'embedded')[];
 
-const WITH_ONE_JVM: readonly Kinds[] = [
+const WITH_ONE_JVM: readonly ServerKinds[] = [
   ['apache', 'embedded', 'embedded'],
   ['embedded', 'embedded', 'apache'],
 ];
-const ALL = bySuite<readonly Kinds[]>({
+const ENSEMBLE_CASES = pickForSuite<readonly ServerKinds[]>({
   regular: WITH_ONE_JVM,
   soak: [
     ...WITH_ONE_JVM,
@@ -28,13 +28,13 @@ const ALL = bySuite<readonly Kinds[]>({
 /** The session must outlast an election on a busy machine. */
 const config = { maxSessionTimeout: '40000' };
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'an ensemble of three, or five', () => {
-  test.each(ALL.map((kinds) => [kinds.join(', '), kinds] as const))(
-    '%s: writes, a lost leader, a lost follower, and back',
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an ensemble of three, or five', () => {
+  test.each(ENSEMBLE_CASES.map((kinds) => [kinds.join(', '), kinds] as const))(
+    '%s: keeps equal trees through writes and the loss and return of the leader and of a follower',
     async (_name, kinds) => {
-      await using servers = await (kinds.length === 3 ? startWithLeader3 : startMixedEnsemble)(kinds, { config });
+      await using servers = await (kinds.length === 3 ? startEnsembleLedByServer3 : startMixedEnsemble)(kinds, { config });
       const leader = await servers.leader();
-      for (const server of servers.servers) await writeSome(server, `/through/${server.id}`, 50);
+      for (const server of servers.servers) await createZnodesOnServer(server, `/through/${server.id}`, 50);
       await expectEqualTrees(servers);
 
       const session = await startKazoo(servers.connectString, { timeoutSeconds: 40 });
@@ -42,7 +42,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'an ensemble of three, or five', ()
       await leader.kill();
       const next = await servers.leader();
       expect(next.id).not.toBe(leader.id);
-      await writeSome(next, '/second-epoch', 50);
+      await createZnodesOnServer(next, '/second-epoch', 50);
       expect((await session.get('/mine')).stat.ephemeralOwner).toBe(String(session.sessionId));
       await leader.start();
       await leader.waitServing();
@@ -50,13 +50,13 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'an ensemble of three, or five', ()
 
       const [follower] = (await servers.followers()).filter(({ id }) => id !== leader.id);
       await follower?.kill();
-      await writeSome(next, '/without-one', bySuite({ regular: 100, soak: 700 }));
+      await createZnodesOnServer(next, '/without-one', pickForSuite({ regular: 100, soak: 700 }));
       await follower?.start();
       await follower?.waitServing();
       await expectEqualTrees(servers);
       await session.close();
-      await until('the ephemeral is gone everywhere', async () => {
-        const trees = await Promise.all(servers.servers.map((server) => treeOf(server)));
+      await pollUntil('the ephemeral is gone everywhere', async () => {
+        const trees = await Promise.all(servers.servers.map((server) => readServerTree(server)));
         return trees.every((tree) => !('/mine' in tree));
       });
     },

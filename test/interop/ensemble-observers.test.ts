@@ -1,60 +1,60 @@
-/** Observers among servers of both kinds: they serve clients, live through a change of the leader, and become voters. */
+/** Tests observers in mixed ensembles: they serve clients, survive a leader change and catch up after a restart. */
 
 import { expect, test } from 'vitest';
-import { startObservedEnsemble, type ServerHandle } from '../support/embedded.ts';
+import { startEnsembleWithObserver, type ServerHandle } from '../support/embedded.ts';
 import { startKazoo } from '../support/kazoo.ts';
-import { describeWith } from '../support/requirements.ts';
-import { bySuite } from '../support/soak.ts';
-import { startLoad } from './ensemble-load.ts';
-import { expectNoMismatch, until, writeSome } from './ensemble-support.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { startKazooWorkload } from './ensemble-load.ts';
+import { expectNoDigestMismatch, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
 
-type Kind = ServerHandle['kind'];
+type ServerKind = ServerHandle['kind'];
 
-/** Those that vote, then the observer. */
-const CASES: readonly (readonly [string, readonly Kind[], Kind])[] = [
+/** Each case has a title, the kinds of the voters, and the kind of the observer. */
+const CASES: readonly (readonly [string, readonly ServerKind[], ServerKind])[] = [
   ['ours observes Apache’s', ['apache', 'apache', 'apache'], 'embedded'],
   ['Apache’s observes ours', ['embedded', 'embedded', 'embedded'], 'apache'],
 ];
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'an observer', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an observer', () => {
   test.each(CASES)(
-    '%s: sessions on it, a lost leader, a restart with little missed and with much',
+    '%s: keeps its sessions through a leader change, and through restarts after few and many missed writes',
     async (_name, voters, kind) => {
-      await using servers = await startObservedEnsemble(voters, kind, { config: { maxSessionTimeout: '40000' } });
+      await using servers = await startEnsembleWithObserver(voters, kind, { config: { maxSessionTimeout: '40000' } });
       const observer = servers.servers.at(-1) as ServerHandle;
       expect(await observer.mode()).toBe('observer');
-      await using load = await startLoad(observer.connectString, 3);
-      await load.goesOn();
+      await using workload = await startKazooWorkload(observer.connectString, 3);
+      await workload.waitForProgress();
 
-      await using elsewhere = await startKazoo((await servers.leader()).connectString);
-      await elsewhere.create('/watched', '1');
-      await using here = await startKazoo(observer.connectString, { timeoutSeconds: 40 });
-      await here.run("zk.sync('/watched')");
-      await here.watch('/watched', 'data');
-      await elsewhere.set('/watched', '2');
-      await until('the observer tells of it', () =>
-        here.events.some(({ type, path }) => type === 'CHANGED' && path === '/watched'),
+      await using leaderClient = await startKazoo((await servers.leader()).connectString);
+      await leaderClient.create('/watched', '1');
+      await using observerClient = await startKazoo(observer.connectString, { timeoutSeconds: 40 });
+      await observerClient.run("zk.sync('/watched')");
+      await observerClient.watch('/watched', 'data');
+      await leaderClient.set('/watched', '2');
+      await pollUntil('the observer tells of it', () =>
+        observerClient.events.some(({ type, path }) => type === 'CHANGED' && path === '/watched'),
       );
-      await here.create('/mine', '', { ephemeral: true });
+      await observerClient.create('/mine', '', { ephemeral: true });
 
       const leader = await servers.leader();
       await leader.kill();
       expect((await servers.leader()).id).not.toBe(leader.id);
-      await load.goesOn();
-      expect((await here.get('/mine')).stat.ephemeralOwner).toBe(String(here.sessionId));
+      await workload.waitForProgress();
+      expect((await observerClient.get('/mine')).stat.ephemeralOwner).toBe(String(observerClient.sessionId));
       await leader.start();
 
       await observer.restart();
-      await load.goesOn();
+      await workload.waitForProgress();
       await observer.kill();
-      await writeSome(await servers.leader(), '/missed', bySuite({ regular: 600, soak: 1_500 }));
+      await createZnodesOnServer(await servers.leader(), '/missed', pickForSuite({ regular: 600, soak: 1_500 }));
       await observer.start();
       expect(await observer.mode()).toBe('observer');
-      await load.goesOn();
-      await until('the session is back', async () => (await here.exists('/mine').catch(() => null)) !== null);
-      expect((await here.get('/mine')).stat.ephemeralOwner).toBe(String(here.sessionId));
-      await expectNoMismatch(servers);
-      expect((await load.finish(servers)).lost).toBe(0);
+      await workload.waitForProgress();
+      await pollUntil('the session is back', async () => (await observerClient.exists('/mine').catch(() => null)) !== null);
+      expect((await observerClient.get('/mine')).stat.ephemeralOwner).toBe(String(observerClient.sessionId));
+      await expectNoDigestMismatch(servers);
+      expect((await workload.finish(servers)).lost).toBe(0);
     },
   );
 });

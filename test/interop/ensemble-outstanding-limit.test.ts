@@ -1,73 +1,73 @@
 /**
- * globalOutstandingLimit in an ensemble, beside Apache's: voters have it together, an observer has all of it. What a
- * server takes in while nobody answers is seen in `outstanding_requests`.
+ * Compares globalOutstandingLimit in an ensemble with Apache's: the voters share the limit, and an observer gets all of
+ * it. `outstanding_requests` shows how many requests a server accepts while it cannot commit.
  */
 
 import { expect, test } from 'vitest';
 import { connectRaw, jute } from '../support/raw-client.ts';
-import { describeWith } from '../support/requirements.ts';
-import { Places, type Role } from './ensemble-places.ts';
-import { figure, until } from './ensemble-support.ts';
-import { startWithLeader3, votersAndObserver } from './quorum-support.ts';
-import { ask } from './server-conversation.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-places.ts';
+import { readMntrMetric, pollUntil } from './ensemble-support.ts';
+import { startEnsembleLedByServer3, createThreeVotersAndObserver } from './quorum-support.ts';
+import { requestBody } from './server-conversation.ts';
 
 const LIMIT = 60;
-const ASKED = 150;
+const REQUEST_COUNT = 150;
 const CREATE = 1;
-/** Three voters: the leader and its followers take half each. */
-const SHARED = LIMIT / 2;
-const ROLES: readonly (readonly [Role, number])[] = [
-  ['leader', SHARED],
-  ['first', SHARED],
+/** With three voters, the leader and each follower get half of the limit. */
+const VOTER_LIMIT = LIMIT / 2;
+const ROLES: readonly (readonly [EnsembleScenarioRole, number])[] = [
+  ['leader', VOTER_LIMIT],
+  ['first', VOTER_LIMIT],
   ['observer', LIMIT],
 ];
 
-/** How many requests of one client each server takes in while the others are stopped. */
-async function takenIn(kind: 'apache' | 'embedded'): Promise<ReadonlyMap<Role, number>> {
-  const taken = new Map<Role, number>();
-  const group = await startWithLeader3(votersAndObserver(kind), {
-    // Nobody is to be given up while it is stopped.
+/** Returns how many requests of one client each server accepts while the other servers are paused. */
+async function countAcceptedRequests(kind: 'apache' | 'embedded'): Promise<ReadonlyMap<EnsembleScenarioRole, number>> {
+  const accepted = new Map<EnsembleScenarioRole, number>();
+  const group = await startEnsembleLedByServer3(createThreeVotersAndObserver(kind), {
+    // A long syncLimit keeps paused servers in the quorum.
     config: { tickTime: '2000', syncLimit: '30', globalOutstandingLimit: String(LIMIT) },
   });
   try {
-    const places = await Places.of(group);
+    const context = await EnsembleScenarioContext.discover(group);
     for (const [role, limit] of ROLES) {
-      const server = places.at(role);
+      const server = context.getServer(role);
       const raw = await connectRaw(server.host, server.clientPort);
       await raw.connectSession({ timeoutMs: 40_000 });
-      await places.settle();
+      await context.waitForSync();
       const others = group.servers.filter(({ id }) => id !== server.id);
       await Promise.all(others.map((other) => other.pause()));
       try {
-        for (let at = 0; at < ASKED; at++)
-          raw.sendFrame(Buffer.concat([jute.int(at + 1), jute.int(CREATE), ask.create(`/${role}-${at}`, 'x')]));
+        for (let index = 0; index < REQUEST_COUNT; index++)
+          raw.sendFrame(Buffer.concat([jute.int(index + 1), jute.int(CREATE), requestBody.create(`/${role}-${index}`, 'x')]));
         let before = -1;
         let now = 0;
-        await until('no more are taken in', async () => {
+        await pollUntil('no more are taken in', async () => {
           before = now;
-          now = await figure(server, 'zk_outstanding_requests');
+          now = await readMntrMetric(server, 'zk_outstanding_requests');
           return now === before && now > limit;
         });
-        taken.set(role, now);
+        accepted.set(role, now);
       } finally {
         for (const other of others) other.resume();
       }
       raw.destroy();
-      await places.settle();
+      await context.waitForSync();
     }
-    return taken;
+    return accepted;
   } finally {
     await group.stopAll();
   }
 }
 
-describeWith(['java', 'zookeeper'], 'globalOutstandingLimit among members, beside Apache’s', () => {
-  test('the leader and its followers take in their share, an observer as much as all of them', async () => {
-    const apache = await takenIn('apache');
-    const ours = await takenIn('embedded');
+describeWithPrerequisites(['java', 'zookeeper'], 'globalOutstandingLimit among members, beside Apache’s', () => {
+  test('a voter accepts its share of the limit, and an observer accepts the whole limit', async () => {
+    const apache = await countAcceptedRequests('apache');
+    const ours = await countAcceptedRequests('embedded');
     for (const [role, limit] of ROLES) {
       expect(ours.get(role), role).toBe(limit + 1);
-      // Apache's first stage may have as many that the others have not counted yet.
+      // Apache's first request stage can hold the same number again, which the later stages have not counted yet.
       expect(apache.get(role), role).toBeGreaterThan(limit);
       expect(apache.get(role), role).toBeLessThanOrEqual(2 * (limit + 1));
     }

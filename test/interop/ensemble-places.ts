@@ -1,146 +1,148 @@
 /**
- * Conversations with a whole ensemble: who leads and who follows is the same for every ensemble that is compared, and
- * what is written down names servers by their role.
+ * Runs protocol scenarios against a whole ensemble. The transcript names servers by role instead of by id, so that
+ * different ensembles can be compared.
  */
 
 import { connectRaw, type RawConnectOptions } from '../support/raw-client.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { ask, Talker } from './server-conversation.ts';
-import { figure, until, waitForSameZxid } from './ensemble-support.ts';
+import { requestBody, RecordingClient } from './server-conversation.ts';
+import { readMntrMetric, pollUntil, waitForSameZxid } from './ensemble-support.ts';
 
-export type Role = 'leader' | 'first' | 'second' | 'observer';
+export type EnsembleScenarioRole = 'leader' | 'first' | 'second' | 'observer';
 
 /**
- * The timeout of a global session that a conversation uses and then lets expire. It leaves a busy machine time for the
- * requests in between. Reconnecting with a shorter timeout is no alternative: every Apache learner reports the timeout
- * of a new session to the leader with its next ping (LearnerSessionTracker.commitSession), which may undo the change.
+ * The timeout of a global session that a scenario uses and then lets expire. It leaves a busy machine time for the
+ * requests in between. Reconnecting with a shorter timeout would not work: every Apache learner reports the timeout of
+ * a new session to the leader with its next ping (LearnerSessionTracker.commitSession), which may undo the change.
  */
-export const EXPIRING_TIMEOUT_MS = 3_000;
-/** The connection that is left goes on counting as well. */
-const XIDS_BETWEEN = 100;
+export const EXPIRING_SESSION_TIMEOUT_MS = 3_000;
+/** The number of xids that a resumed session skips, because its old connection may still send requests. */
+const XID_GAP = 100;
 const CREATE = 1;
 const CLOSE = -11;
-/** Of a zxid: what is below its epoch, which an election more would change. */
-const COUNTER = 0xffff_ffffn;
-const ID_SHIFT = 56n;
+/** Selects the counter of a zxid. The epoch is dropped, because an extra election would change it. */
+const ZXID_COUNTER_MASK = 0xffff_ffffn;
+const SERVER_ID_SHIFT = 56n;
 
-/** The roles of a running ensemble, and what was said there. */
-export class Places {
+/** Gives a scenario access to the servers of a running ensemble by role, and records its transcript. */
+export class EnsembleScenarioContext {
   readonly lines: string[] = [];
-  /** Where the history stood when a conversation began. */
-  #base = 0n;
-  readonly #servers: ReadonlyMap<Role, ServerHandle>;
-  readonly #talkers = new Map<Talker, Role>();
+  /** The zxid counter at the start of the current scenario. */
+  #baseZxid = 0n;
+  readonly #servers: ReadonlyMap<EnsembleScenarioRole, ServerHandle>;
+  readonly #clients = new Map<RecordingClient, EnsembleScenarioRole>();
 
-  constructor(servers: ReadonlyMap<Role, ServerHandle>) {
+  constructor(servers: ReadonlyMap<EnsembleScenarioRole, ServerHandle>) {
     this.#servers = servers;
   }
 
-  /** Looks who is what; followers in the order of their ids. */
-  static async of(group: ServersHandle): Promise<Places> {
+  /** Finds the role of each server. The followers are `first` and `second`, in the order of their ids. */
+  static async discover(group: ServerGroupHandle): Promise<EnsembleScenarioContext> {
     const leader = await group.leader();
-    const roles = new Map<Role, ServerHandle>([['leader', leader]]);
+    const roles = new Map<EnsembleScenarioRole, ServerHandle>([['leader', leader]]);
     for (const server of group.servers) {
       await server.waitServing();
       const mode = await server.mode();
       if (mode === 'follower') roles.set(roles.has('first') ? 'second' : 'first', server);
       if (mode === 'observer') roles.set('observer', server);
     }
-    // Before the first transaction of an epoch its servers tell different zxids.
+    // Write once, because the servers report different zxids until the first transaction of an epoch.
     const raw = await connectRaw(leader.host, leader.clientPort);
     await raw.connectSession();
-    await raw.request(CREATE, ask.create('/begun', 'x'));
+    await raw.request(CREATE, requestBody.create('/begun', 'x'));
     await raw.request(CLOSE);
-    return new Places(roles);
+    return new EnsembleScenarioContext(roles);
   }
 
-  get roles(): Role[] {
+  get roles(): EnsembleScenarioRole[] {
     return [...this.#servers.keys()].sort();
   }
 
-  at(role: Role): ServerHandle {
+  getServer(role: EnsembleScenarioRole): ServerHandle {
     const server = this.#servers.get(role);
     if (server === undefined) throw new Error(`no ${role} here`);
     return server;
   }
 
-  note(text: string): void {
+  record(text: string): void {
     this.lines.push(text);
   }
 
-  /** From here on zxids are written down as counted from where the history stands. */
-  async begin(): Promise<void> {
-    this.#base = (await waitForSameZxid([...this.#servers.values()])) & COUNTER;
+  /** Starts a new transcript. Its zxids are recorded relative to the current zxid. */
+  async beginScenario(): Promise<void> {
+    this.#baseZxid = (await waitForSameZxid([...this.#servers.values()])) & ZXID_COUNTER_MASK;
     this.lines.length = 0;
   }
 
-  /** A connection with a session, at a server that has seen everything so far. */
-  async join(name: string, role: Role, options: RawConnectOptions = {}): Promise<Talker> {
-    const { host, clientPort } = this.at(role);
-    const talker = new Talker(`${name}@${role}`, await connectRaw(host, clientPort), this.lines);
-    this.#talkers.set(talker, role);
-    await talker.connect(options);
-    if (talker.sessionId !== 0n && options.sessionId === undefined)
-      this.note(`${talker.name}: its id is of the ${this.#ownerOf(talker.sessionId)}`);
-    return talker;
+  /** Opens a session on the server with the given role. */
+  async openSession(name: string, role: EnsembleScenarioRole, options: RawConnectOptions = {}): Promise<RecordingClient> {
+    const { host, clientPort } = this.getServer(role);
+    const client = new RecordingClient(`${name}@${role}`, await connectRaw(host, clientPort), this.lines);
+    this.#clients.set(client, role);
+    await client.connect(options);
+    if (client.sessionId !== 0n && options.sessionId === undefined)
+      this.record(`${client.name}: its id is of the ${this.#findSessionOwner(client.sessionId)}`);
+    return client;
   }
 
   /**
-   * The same session over another connection. As a client does it goes on counting its requests: servers know an answer
-   * by session and number, and would take one connection's for the other's.
+   * Resumes a session on a new connection. Like a real client, it continues the xid sequence: servers match replies by
+   * session and xid, and would otherwise confuse the requests of the two connections.
    */
-  async rejoin(before: Talker, role: Role, options: RawConnectOptions = {}): Promise<Talker> {
-    const [name = ''] = before.name.split('@');
-    const { sessionId, password } = before;
-    const after = await this.join(name, role, { sessionId, password, ...options });
-    after.xid = before.xid + XIDS_BETWEEN;
-    return after;
+  async resumeSession(previous: RecordingClient, role: EnsembleScenarioRole, options: RawConnectOptions = {}): Promise<RecordingClient> {
+    const [name = ''] = previous.name.split('@');
+    const { sessionId, password } = previous;
+    const resumed = await this.openSession(name, role, { sessionId, password, ...options });
+    resumed.xid = previous.xid + XID_GAP;
+    return resumed;
   }
 
-  #ownerOf(sessionId: bigint): Role | undefined {
-    const id = Number(BigInt.asUintN(8, sessionId >> ID_SHIFT));
+  #findSessionOwner(sessionId: bigint): EnsembleScenarioRole | undefined {
+    const id = Number(BigInt.asUintN(8, sessionId >> SERVER_ID_SHIFT));
     return [...this.#servers].find(([, server]) => server.id === id)?.[0];
   }
 
-  /** Waits until everything that was decided is known everywhere. */
-  async settle(): Promise<void> {
+  /** Waits until all servers have applied every committed transaction. */
+  async waitForSync(): Promise<void> {
     await waitForSameZxid([...this.#servers.values()]);
   }
 
-  /** Waits for a figure of `mntr`, and writes it down. */
-  async expectFigure(role: Role, name: string, value: number): Promise<void> {
-    await until(`${name} is ${value} at the ${role}`, async () => (await figure(this.at(role), name)) === value);
-    this.note(`${role}: ${name} ${value}`);
+  /** Waits until a `mntr` metric has the given value, and records it. */
+  async expectMetric(role: EnsembleScenarioRole, name: string, value: number): Promise<void> {
+    await pollUntil(`${name} is ${value} at the ${role}`, async () => (await readMntrMetric(this.getServer(role), name)) === value);
+    this.record(`${role}: ${name} ${value}`);
   }
 
-  /** Ends what is left, and gives what was said since it began. */
-  async leave(): Promise<string[]> {
-    const said = this.lines.splice(0);
+  /** Closes the remaining sessions, and returns the transcript of the scenario. */
+  async endScenario(): Promise<string[]> {
+    const transcript = this.lines.splice(0);
     // Only the latest connection of a session may close it. A second close would be a transaction as well.
-    const latest = new Map([...this.#talkers.keys()].map((talker) => [talker.sessionId, talker]));
+    const latest = new Map([...this.#clients.keys()].map((client) => [client.sessionId, client]));
     latest.delete(0n);
-    for (const talker of latest.values()) {
-      // A session that outlived its connection would expire during a later conversation and change its zxids.
-      const owner = talker.raw.socket.destroyed ? await this.rejoin(talker, this.#talkers.get(talker) as Role) : talker;
-      if (owner.sessionId !== 0n) await owner.do(CLOSE);
+    for (const client of latest.values()) {
+      // A session that outlived its connection would expire during a later scenario and change its zxids.
+      const owner = client.raw.socket.destroyed ? await this.resumeSession(client, this.#clients.get(client) as EnsembleScenarioRole) : client;
+      if (owner.sessionId !== 0n) await owner.request(CLOSE);
     }
-    for (const talker of this.#talkers.keys()) talker.raw.destroy();
-    this.#talkers.clear();
-    return said.map((line) => fromBase(line, this.#base));
+    for (const client of this.#clients.keys()) client.raw.destroy();
+    this.#clients.clear();
+    return transcript.map((line) => makeZxidsRelative(line, this.#baseZxid));
   }
 }
 
-/** Zxids as `zxid n` and in stats, counted from a base. */
-function fromBase(line: string, base: bigint): string {
+/** Rewrites the zxids in a transcript line, including those in stats, as offsets from the base. */
+function makeZxidsRelative(line: string, base: bigint): string {
   return line.replace(
     /\b(zxid |[cmp])(\d{9,})\b/g,
-    (_, name: string, zxid: string) => `${name}+${(BigInt(zxid) & COUNTER) - base}`,
+    (_, name: string, zxid: string) => `${name}+${(BigInt(zxid) & ZXID_COUNTER_MASK) - base}`,
   );
 }
 
-/** Stops whoever else leads, until this server does. Of servers that have the same, the greatest id wins. */
-export async function letLead(group: ServersHandle, id: number): Promise<void> {
+/**
+ * Restarts each other leader until the given server is elected. Among servers with the same zxid, the highest id wins.
+ */
+export async function makeServerLeader(group: ServerGroupHandle, id: number): Promise<void> {
   for (;;) {
     const leader = await group.leader();
     if (leader.id === id) break;

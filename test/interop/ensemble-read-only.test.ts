@@ -1,6 +1,6 @@
 /**
- * Read-only mode: two members of one ensemble, Apache's and ours, that lost their quorum answer the same questions
- * alike; and what clients make of it.
+ * Tests read-only mode. An Apache member and an embedded member of one ensemble lose their quorum, and must then give
+ * the same replies to raw clients, kazoo and zkCli.
  */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -8,19 +8,19 @@ import { apacheLauncher } from '../support/apache.ts';
 import { embeddedLauncher } from '../support/embedded.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { freePorts } from '../support/ports.ts';
-import { connectRaw, connectRequestPayload } from '../support/raw-client.ts';
-import { describeWith } from '../support/requirements.ts';
-import { startServers, type ServersHandle } from '../support/server-group.ts';
+import { connectRaw, encodeConnectPayload } from '../support/raw-client.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { figure, mergeExpiryBuckets, until } from './ensemble-support.ts';
-import { askEverything, comeBack, goneWithQuorum, knock } from './read-only-talk.ts';
-import { ask, Room, type Talker } from './server-conversation.ts';
-import { runCliOnce } from './zkcli.ts';
+import { readMntrMetric, mergeExpiryBuckets, pollUntil } from './ensemble-support.ts';
+import { sendEveryOperation, resumeReadOnlySession, resumeAfterQuorumReturns, tryReadOnlyHandshakes } from './read-only-talk.ts';
+import { requestBody, ScenarioRecorder, type RecordingClient } from './server-conversation.ts';
+import { runZkCliOnce } from './zkcli.ts';
 
-const READ_ONLY = ['-Dreadonlymode.enabled=true'];
+const READ_ONLY_JVM_OPTIONS = ['-Dreadonlymode.enabled=true'];
 
-/** Server 1 is Apache's, all others are ours; 1 and 2 stay when the others go. */
-async function startFive(localSessions: boolean, adminPorts: readonly number[] = []): Promise<ServersHandle> {
+/** Starts five servers: server 1 is Apache's, and the others are ours. The tests kill all but servers 1 and 2. */
+async function startFiveServers(localSessions: boolean, adminPorts: readonly number[] = []): Promise<ServerGroupHandle> {
   const admin = (i: number): Record<string, string> =>
     adminPorts[i] === undefined ? {} : { 'admin.enableServer': 'true', 'admin.serverPort': String(adminPorts[i]) };
   const ours = { kind: 'embedded', launcher: embeddedLauncher } as const;
@@ -28,14 +28,14 @@ async function startFive(localSessions: boolean, adminPorts: readonly number[] =
     name: 'five',
     quorum: true,
     members: [
-      // Without local sessions Apache's server answers a connect request with a bare header of -119.
+      // Without local sessions, Apache's server answers a connect request with only a reply header and error -119.
       {
         kind: 'apache',
         launcher: apacheLauncher,
-        jvm: READ_ONLY,
+        jvm: READ_ONLY_JVM_OPTIONS,
         config: { ...admin(0), localSessionsEnabled: String(localSessions) },
       },
-      { ...ours, jvm: READ_ONLY, config: admin(1) },
+      { ...ours, jvm: READ_ONLY_JVM_OPTIONS, config: admin(1) },
       ours,
       ours,
       ours,
@@ -43,15 +43,16 @@ async function startFive(localSessions: boolean, adminPorts: readonly number[] =
   });
 }
 
-/** The same words of both, but for what is a server's own. */
-function masked(text: string): string[] {
+/** Masks the values in four-letter command output that are specific to one server. */
+function maskServerDetails(text: string): string[] {
   return mergeExpiryBuckets(text)
     .split('\n')
     .map((line) =>
       line
         .replace(/^Zookeeper version: .*/, 'Zookeeper version: (version)')
         .replace(/^(Latency .*): .*/, '$1: (ms)')
-        // Apache's server never forgets a request that it refused, and counts in its requests of before.
+        // Apache's server keeps counting rejected requests as outstanding, and includes its requests from before
+        // read-only mode.
         .replace(/^(Received|Sent|Outstanding): \d+/, '$1: (n)')
         .replace(/^(clientPort|dataDir|dataDirSize|dataLogDir|dataLogSize|serverId|electionPort|quorumPort)=.*/, '$1=')
         .replace(/0x[0-9a-f]{10,}/, '(session)')
@@ -61,98 +62,98 @@ function masked(text: string): string[] {
 
 /** Waits until the server has dropped the connections of earlier tests. The one that remains is the query itself. */
 async function waitUntilIdle(server: ServerHandle): Promise<void> {
-  await until(`server ${server.id} has no other connection`, async () =>
+  await pollUntil(`server ${server.id} has no other connection`, async () =>
     /^Connections Sets \(\d+\)\/\(1\):$/m.test(await server.fourLetterWord('dump')),
   );
 }
 
-async function becomesReadOnly(server: ServerHandle): Promise<void> {
-  await until(`server ${server.id} is read-only`, async () => (await server.fourLetterWord('isro')) === 'ro');
+async function waitForReadOnly(server: ServerHandle): Promise<void> {
+  await pollUntil(`server ${server.id} is read-only`, async () => (await server.fourLetterWord('isro')) === 'ro');
 }
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'a minority in read-only mode', () => {
-  let servers: ServersHandle;
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a minority in read-only mode', () => {
+  let servers: ServerGroupHandle;
   let apache: ServerHandle;
   let ours: ServerHandle;
-  let writer: Talker;
+  let writer: RecordingClient;
   let adminPorts: readonly number[];
 
-  const both = async (talk: (room: Room) => Promise<void>): Promise<void> => {
-    const heard: (readonly string[])[] = [];
+  const expectSameTranscript = async (scenario: (recorder: ScenarioRecorder) => Promise<void>): Promise<void> => {
+    const transcripts: (readonly string[])[] = [];
     for (const { host, clientPort } of [apache, ours]) {
-      const room = new Room(host, clientPort);
-      await talk(room);
-      await room.leave();
-      heard.push(room.lines);
+      const recorder = new ScenarioRecorder(host, clientPort);
+      await scenario(recorder);
+      await recorder.closeAll();
+      transcripts.push(recorder.lines);
     }
-    expect(heard[1]).toEqual(heard[0]);
-    expect(heard[1]?.length).toBeGreaterThan(0);
+    expect(transcripts[1]).toEqual(transcripts[0]);
+    expect(transcripts[1]?.length).toBeGreaterThan(0);
   };
 
-  const parted = async (): Promise<void> => {
+  const loseQuorum = async (): Promise<void> => {
     for (const id of [3, 4, 5]) await servers.server(id).kill();
-    for (const server of [apache, ours]) await becomesReadOnly(server);
+    for (const server of [apache, ours]) await waitForReadOnly(server);
   };
 
   beforeAll(async () => {
     adminPorts = await freePorts(2);
-    servers = await startFive(true, adminPorts);
+    servers = await startFiveServers(true, adminPorts);
     apache = servers.server(1);
     ours = servers.server(2);
-    const room = new Room(ours.host, ours.clientPort);
-    writer = await room.join('writer');
-    for (const path of ['/r', '/r/a', '/r/b']) await writer.do(1, ask.create(path, path));
-    await writer.do(1, ask.create('/r-ephemeral', 'x', 1));
-    await until(
+    const recorder = new ScenarioRecorder(ours.host, ours.clientPort);
+    writer = await recorder.openSession('writer');
+    for (const path of ['/r', '/r/a', '/r/b']) await writer.request(1, requestBody.create(path, path));
+    await writer.request(1, requestBody.create('/r-ephemeral', 'x', 1));
+    await pollUntil(
       'both have it',
       async () =>
         /^Zxid: (.*)$/m.exec(await apache.fourLetterWord('srvr'))?.[1] === `0x${writer.lastZxid.toString(16)}`,
     );
-    await parted();
+    await loseQuorum();
   }, 120_000);
 
   afterAll(() => servers.stopAll());
 
-  test('refuses whoever may not read only, and whoever has seen more', () =>
-    both((room) => knock(room, writer.lastZxid)));
+  test('rejects clients that do not allow read-only mode or have seen a later zxid', () =>
+    expectSameTranscript((recorder) => tryReadOnlyHandshakes(recorder, writer.lastZxid)));
 
-  test('answers every read, and no write', () => both(askEverything));
+  test('answers every read and rejects every write', () => expectSameTranscript(sendEveryOperation));
 
-  test('keeps sessions of its own', () => both(comeBack));
+  test('manages its own sessions', () => expectSameTranscript(resumeReadOnlySession));
 
-  test('takes no session of the ensemble', () =>
-    both(async (room) => {
+  test('rejects a session of the ensemble', () =>
+    expectSameTranscript(async (recorder) => {
       const { sessionId, password } = writer;
-      const talker = await room.enter('writer');
-      expect(await talker.connect({ readOnly: true, sessionId, password })).toBe(false);
+      const client = await recorder.openConnection('writer');
+      expect(await client.connect({ readOnly: true, sessionId, password })).toBe(false);
     }));
 
   test('expires its sessions', () =>
-    both(async (room) => {
-      const talker = await room.join('silent', { readOnly: true, timeoutMs: 1_000 });
-      await talker.closed();
-      // The connection may go before the session.
-      const server = servers.servers.find(({ clientPort }) => clientPort === room.port) as ServerHandle;
-      await until('its session is gone', async () => (await figure(server, 'zk_local_sessions')) === 0);
-      const { sessionId, password } = talker;
-      const again = await room.join('again', { readOnly: true, timeoutMs: 1_000, sessionId, password });
-      await again.closed();
+    expectSameTranscript(async (recorder) => {
+      const client = await recorder.openSession('silent', { readOnly: true, timeoutMs: 1_000 });
+      await client.waitForClose();
+      // The connection may close before the session expires.
+      const server = servers.servers.find(({ clientPort }) => clientPort === recorder.port) as ServerHandle;
+      await pollUntil('its session is gone', async () => (await readMntrMetric(server, 'zk_local_sessions')) === 0);
+      const { sessionId, password } = client;
+      const again = await recorder.openSession('again', { readOnly: true, timeoutMs: 1_000, sessionId, password });
+      await again.waitForClose();
     }));
 
-  test.each(['stat', 'srvr', 'conf', 'isro', 'ruok', 'wchs', 'dump'])('says the same to %s', async (word) => {
-    const said: string[][] = [];
+  test.each(['stat', 'srvr', 'conf', 'isro', 'ruok', 'wchs', 'dump'])('gives the same output for %s', async (command) => {
+    const outputs: string[][] = [];
     for (const server of [apache, ours]) {
       await waitUntilIdle(server);
-      const room = new Room(server.host, server.clientPort);
-      await room.join('reader', { readOnly: true });
-      const lines = masked(await server.fourLetterWord(word));
-      said.push(word === 'dump' ? lines.sort() : lines);
-      await room.leave();
+      const recorder = new ScenarioRecorder(server.host, server.clientPort);
+      await recorder.openSession('reader', { readOnly: true });
+      const lines = maskServerDetails(await server.fourLetterWord(command));
+      outputs.push(command === 'dump' ? lines.sort() : lines);
+      await recorder.closeAll();
     }
-    expect(said[1]).toEqual(said[0]);
+    expect(outputs[1]).toEqual(outputs[0]);
   });
 
-  test('shows the same in mntr', async () => {
+  test('reports the same metrics in mntr', async () => {
     const keys = [
       'server_state',
       'global_sessions',
@@ -162,26 +163,26 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a minority in read-only mode', () 
       'peer_state',
       'quorum_size',
     ];
-    const said: unknown[] = [];
+    const outputs: unknown[] = [];
     for (const server of [apache, ours]) {
       await waitUntilIdle(server);
-      const room = new Room(server.host, server.clientPort);
-      await room.join('reader', { readOnly: true });
+      const recorder = new ScenarioRecorder(server.host, server.clientPort);
+      await recorder.openSession('reader', { readOnly: true });
       const text = await server.fourLetterWord('mntr');
-      said.push(keys.map((key) => new RegExp(`^zk_${key}\\t(\\S+)$`, 'm').exec(text)?.[1]));
-      await room.leave();
+      outputs.push(keys.map((key) => new RegExp(`^zk_${key}\\t(\\S+)$`, 'm').exec(text)?.[1]));
+      await recorder.closeAll();
     }
-    expect(said[1]).toEqual(said[0]);
-    expect(said[1]).toEqual(['read-only', '1', '1', '9', '1', undefined, undefined]);
+    expect(outputs[1]).toEqual(outputs[0]);
+    expect(outputs[1]).toEqual(['read-only', '1', '1', '9', '1', undefined, undefined]);
   });
 
   test.each(['is_read_only', 'leader', 'voting_view', 'zabstate'])(
-    'shows the same in AdminServer’s %s',
+    'gives the same output for the AdminServer command %s',
     async (command) => {
-      const [of, own] = await Promise.all(
+      const [apacheOutput, ourOutput] = await Promise.all(
         adminPorts.map(async (port) => (await fetch(`http://127.0.0.1:${port}/commands/${command}`)).json() as unknown),
       );
-      expect(own).toEqual(of);
+      expect(ourOutput).toEqual(apacheOutput);
     },
   );
 
@@ -197,53 +198,53 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a minority in read-only mode', () 
     }
     const reports = [];
     for (const server of [apache, ours])
-      reports.push((await runCliOnce(server.connectString, ['-r', 'get', '/r/a'])).outputs);
+      reports.push((await runZkCliOnce(server.connectString, ['-r', 'get', '/r/a'])).outputs);
     expect(reports[1]).toEqual(reports[0]);
     expect(JSON.stringify(reports[1])).toContain('/r/a');
   });
 
-  test('ends all that when there is a quorum again, and its writer goes on', async () => {
-    const readers: Talker[] = [];
+  test('ends its read-only sessions when the quorum returns, and resumes the earlier writer\'s session', async () => {
+    const readers: RecordingClient[] = [];
     for (const { host, clientPort } of [apache, ours])
-      readers.push(await new Room(host, clientPort).join('reader', { readOnly: true, timeoutMs: 10_000 }));
+      readers.push(await new ScenarioRecorder(host, clientPort).openSession('reader', { readOnly: true, timeoutMs: 10_000 }));
     const pings = setInterval(() => readers.forEach((reader) => reader.send(11, Buffer.alloc(0), -2)), 500);
     await Promise.all([3, 4, 5].map((id) => servers.server(id).start()));
     await Promise.all(readers.map((reader) => reader.raw.closed));
     clearInterval(pings);
     await Promise.all(servers.servers.map((server) => server.waitServing()));
-    const heard: (readonly string[])[] = [];
+    const transcripts: (readonly string[])[] = [];
     for (const [i, server] of [apache, ours].entries()) {
       expect(await server.fourLetterWord('isro')).toBe('rw');
-      const room = new Room(server.host, server.clientPort);
-      await goneWithQuorum(room, readers[i] as Talker);
-      heard.push(room.lines);
+      const recorder = new ScenarioRecorder(server.host, server.clientPort);
+      await resumeAfterQuorumReturns(recorder, readers[i] as RecordingClient);
+      transcripts.push(recorder.lines);
     }
-    expect(heard[1]).toEqual(heard[0]);
-    const back = await new Room(ours.host, ours.clientPort).enter('writer');
+    expect(transcripts[1]).toEqual(transcripts[0]);
+    const resumed = await new ScenarioRecorder(ours.host, ours.clientPort).openConnection('writer');
     expect(
-      await back.connect({ sessionId: writer.sessionId, password: writer.password, lastZxidSeen: writer.lastZxid }),
+      await resumed.connect({ sessionId: writer.sessionId, password: writer.password, lastZxidSeen: writer.lastZxid }),
     ).toBe(true);
-    expect(back.sessionId).toBe(writer.sessionId);
-    back.raw.destroy();
+    expect(resumed.sessionId).toBe(writer.sessionId);
+    resumed.raw.destroy();
   });
 });
 
-describeWith(['java', 'zookeeper'], 'a minority in read-only mode without local sessions', () => {
-  test('Apache’s server has no session to give; ours has', async () => {
-    await using servers = await startFive(false);
+describeWithPrerequisites(['java', 'zookeeper'], 'a minority in read-only mode without local sessions', () => {
+  test('Apache\'s server refuses sessions, and ours accepts them', async () => {
+    await using servers = await startFiveServers(false);
     const apache = servers.server(1);
     const ours = servers.server(2);
     for (const id of [3, 4, 5]) await servers.server(id).kill();
-    for (const server of [apache, ours]) await becomesReadOnly(server);
+    for (const server of [apache, ours]) await waitForReadOnly(server);
     const client = await connectRaw(apache.host, apache.clientPort);
-    client.sendFrame(connectRequestPayload({ readOnly: true }));
+    client.sendFrame(encodeConnectPayload({ readOnly: true }));
     const frame = await client.readFrame();
     expect([frame.length, frame.readInt32BE(12)]).toEqual([16, -119]);
     client.destroy();
-    const room = new Room(ours.host, ours.clientPort);
-    const reader = await room.join('reader', { readOnly: true });
-    await reader.do(4, ask.read('/'));
-    expect(room.lines.at(-1)).toContain('err 0');
-    await room.leave();
+    const recorder = new ScenarioRecorder(ours.host, ours.clientPort);
+    const reader = await recorder.openSession('reader', { readOnly: true });
+    await reader.request(4, requestBody.read('/'));
+    expect(recorder.lines.at(-1)).toContain('err 0');
+    await recorder.closeAll();
   });
 });

@@ -1,39 +1,42 @@
 /**
- * Members of a mixed ensemble killed, stopped and started again by chance, for as long as one likes, under load.
+ * Randomly kills, stops and restarts the members of a mixed ensemble under load.
  *
- * ZOOSCOPE_SOAK_SECONDS makes each case longer, ZOOSCOPE_SEED another; ZOOSCOPE_SOAK_KINDS=apache,apache,apache takes
- * another ensemble, such as one of Apache's alone for comparison.
+ * ZOOSCOPE_SOAK_SECONDS extends each case, and ZOOSCOPE_SEED sets the seed. ZOOSCOPE_SOAK_KINDS selects another
+ * ensemble, such as `apache,apache,apache` for comparison.
  */
 
 import { expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
-import { startMixedEnsemble, type ServerHandle, type ServersHandle } from '../support/embedded.ts';
-import { describeWith } from '../support/requirements.ts';
-import { startLoad, type LoadReport } from './ensemble-load.ts';
-import { expectNoMismatch } from './ensemble-support.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../src/core/base/random.ts';
+import { startMixedEnsemble, type ServerHandle, type ServerGroupHandle } from '../support/embedded.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { startKazooWorkload, type KazooWorkloadReport } from './ensemble-load.ts';
+import { expectNoDigestMismatch } from './ensemble-support.ts';
 
-type Kinds = readonly ('apache' | 'embedded')[];
+type ServerKinds = readonly ('apache' | 'embedded')[];
 
 const seed = Number(process.env['ZOOSCOPE_SEED'] ?? 1);
 const soakMs = Number(process.env['ZOOSCOPE_SOAK_SECONDS'] ?? 0) * 1000;
-const ROUNDS_MIN = 4;
-/** Then the load is compared and begins anew: a tree that is not compared proves nothing, and a large one takes long. */
-const LEG_ROUNDS = 12;
-const asked = process.env['ZOOSCOPE_SOAK_KINDS']?.split(',') as Kinds | undefined;
-const CASES: readonly Kinds[] =
-  asked === undefined
+const MIN_ROUNDS = 4;
+/**
+ * After this many rounds, the workload is verified and restarted. An unverified tree proves nothing, and a large one
+ * takes long to verify.
+ */
+const ROUNDS_PER_WORKLOAD = 12;
+const requestedKinds = process.env['ZOOSCOPE_SOAK_KINDS']?.split(',') as ServerKinds | undefined;
+const CASES: readonly ServerKinds[] =
+  requestedKinds === undefined
     ? [
         ['apache', 'apache', 'embedded'],
         ['embedded', 'apache', 'embedded'],
       ]
-    : [asked];
+    : [requestedKinds];
 
-/** Two at once leave no majority for a while. */
-async function victims(servers: ServersHandle, random: Random): Promise<readonly ServerHandle[]> {
+/** Picks the servers to take down. If it picks two, the ensemble has no majority for a while. */
+async function pickVictims(servers: ServerGroupHandle, random: Random): Promise<readonly ServerHandle[]> {
   const leader = await servers.leader();
   const others = servers.servers.filter(({ id }) => id !== leader.id);
-  const other = others[below(random, others.length)] as ServerHandle;
-  switch (below(random, 4)) {
+  const other = others[randomIntBelow(random, others.length)] as ServerHandle;
+  switch (randomIntBelow(random, 4)) {
     case 0:
       return [leader, other];
     case 1:
@@ -43,33 +46,33 @@ async function victims(servers: ServersHandle, random: Random): Promise<readonly
   }
 }
 
-async function round(servers: ServersHandle, random: Random, goesOn: () => Promise<void>): Promise<void> {
-  const down = await victims(servers, random);
-  const clean = below(random, 2) === 0;
+async function runRound(servers: ServerGroupHandle, random: Random, waitForProgress: () => Promise<void>): Promise<void> {
+  const down = await pickVictims(servers, random);
+  const clean = randomIntBelow(random, 2) === 0;
   await Promise.all(down.map((server) => (clean ? server.stop() : server.kill())));
-  if (down.length === 1) await goesOn();
+  if (down.length === 1) await waitForProgress();
   await Promise.all(down.map((server) => server.start()));
-  await goesOn();
-  await expectNoMismatch(servers);
+  await waitForProgress();
+  await expectNoDigestMismatch(servers);
 }
 
-describeWith(['java', 'zookeeper', 'kazoo'], `members that come and go by chance (seed ${seed})`, () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], `members that come and go by chance (seed ${seed})`, () => {
   test.each(CASES.map((kinds) => [kinds.join(', '), kinds] as const))(
-    '%s',
+    '%s: loses no acknowledged write',
     { timeout: soakMs * 2 + 180_000 },
     async (_name, kinds) => {
-      const random = seededRandom(seed);
+      const random = createSeededRandom(seed);
       await using servers = await startMixedEnsemble(kinds, { config: { maxSessionTimeout: '40000' } });
-      const until = Date.now() + soakMs;
+      const deadline = Date.now() + soakMs;
       let rounds = 0;
-      const reports: LoadReport[] = [];
+      const reports: KazooWorkloadReport[] = [];
       do {
-        await using load = await startLoad(servers.connectString);
-        await load.goesOn();
-        for (let left = soakMs === 0 ? ROUNDS_MIN : LEG_ROUNDS; left > 0; left--, rounds++)
-          await round(servers, random, () => load.goesOn(20));
-        reports.push(await load.finish(servers));
-      } while (Date.now() < until);
+        await using workload = await startKazooWorkload(servers.connectString);
+        await workload.waitForProgress();
+        for (let remaining = soakMs === 0 ? MIN_ROUNDS : ROUNDS_PER_WORKLOAD; remaining > 0; remaining--, rounds++)
+          await runRound(servers, random, () => workload.waitForProgress(20));
+        reports.push(await workload.finish(servers));
+      } while (Date.now() < deadline);
       const sum = (name: 'answered' | 'interrupted' | 'lost' | 'watched'): number =>
         reports.reduce((all, report) => all + report[name], 0);
       if (soakMs > 0)

@@ -1,12 +1,12 @@
-/** Sessions that move between servers, compared with an Apache ensemble. */
+/** Compares sessions that move between servers with the same sessions on an Apache ensemble. */
 
-import { bySuite } from '../support/soak.ts';
-import { ALL_MIXTURES, holdEverywhere, SMALL_MIXTURES } from './ensemble-talks.ts';
-import { MOVE_TALKS } from './session-move-talks.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { ALL_MIXED_ENSEMBLES, defineEnsembleComparisonTests, SMALL_MIXED_ENSEMBLES } from './ensemble-talks.ts';
+import { SESSION_MOVE_SCENARIOS } from './session-move-talks.ts';
 
-holdEverywhere('members', {
+defineEnsembleComparisonTests('members', {
   name: 'sessions that move',
   options: {},
-  talks: MOVE_TALKS,
-  mixtures: bySuite({ regular: SMALL_MIXTURES, soak: ALL_MIXTURES }),
+  scenarios: SESSION_MOVE_SCENARIOS,
+  mixedEnsembles: pickForSuite({ regular: SMALL_MIXED_ENSEMBLES, soak: ALL_MIXED_ENSEMBLES }),
 });

@@ -1,33 +1,33 @@
-/** Settings of members that change what can be seen from outside: where they listen, and how a learner is brought up to date. */
+/** Tests member settings with visible effects: which addresses members listen on, and how a learner is synchronized. */
 
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { expect, test } from 'vitest';
 import { startMixedEnsemble } from '../support/embedded.ts';
-import { describeWith } from '../support/requirements.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { expectEqualTrees, writeSome } from './ensemble-support.ts';
+import { expectEqualTrees, createZnodesOnServer } from './ensemble-support.ts';
 
-/** Another address of this machine than the one in the server lines. */
-const ELSEWHERE = '127.0.0.2';
+/** A local address that differs from the one in the `server.N` lines. */
+const OTHER_ADDRESS = '127.0.0.2';
 
-const answers = (port: number): Promise<boolean> =>
+const acceptsConnections = (port: number): Promise<boolean> =>
   new Promise((resolve) => {
-    const socket = connect({ host: ELSEWHERE, port });
+    const socket = connect({ host: OTHER_ADDRESS, port });
     socket.on('connect', () => resolve(true)).on('error', () => resolve(false));
     socket.on('connect', () => socket.destroy());
   });
 
-function electionPortOf({ id, configFile }: ServerHandle): number {
+function readElectionPort({ id, configFile }: ServerHandle): number {
   return Number(new RegExp(`^server\\.${id}=[^:]*:\\d+:(\\d+)`, 'm').exec(readFileSync(configFile, 'utf8'))?.[1]);
 }
 
-/** Server 2 is Apache's and has no weight, so it never leads: it tells in its log how it was brought up to date. */
+/** Server 2 is Apache's and has weight 0, so it never leads. Its log shows how it was synchronized. */
 const KINDS = ['embedded', 'apache', 'embedded'] as const;
 const WEIGHTS = { 'group.1': '1:2:3', 'weight.1': '1', 'weight.2': '0', 'weight.3': '1' };
 
-/** How often the server was sent a snapshot, or transactions, since it was started last. */
-function snapshotsTaken(
+/** Counts the SNAP and DIFF synchronizations in the server's log after the given offset. */
+function countSyncs(
   server: ServerHandle,
   logBefore: number,
 ): { readonly snapshots: number; readonly diffs: number } {
@@ -38,7 +38,7 @@ function snapshotsTaken(
   };
 }
 
-describeWith(['java', 'zookeeper'], 'settings of members', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'settings of members', () => {
   test.each([
     ['by default', {}, false, { snapshots: 0, diffs: 1 }],
     [
@@ -47,21 +47,21 @@ describeWith(['java', 'zookeeper'], 'settings of members', () => {
       true,
       { snapshots: 1, diffs: 0 },
     ],
-  ] as const)('%s', async (_name, config, everywhere, taken) => {
+  ] as const)('listen on the expected addresses and sync by the expected method %s', async (_name, config, listensOnAllIps, expectedSyncs) => {
     await using servers = await startMixedEnsemble(KINDS, {
       config: { ...config, ...WEIGHTS, 'leader.maxConcurrentSnapSyncs': '1', commitLogCount: '600' },
     });
-    expect(await Promise.all(servers.servers.map((server) => answers(electionPortOf(server))))).toEqual([
-      everywhere,
-      everywhere,
-      everywhere,
+    expect(await Promise.all(servers.servers.map((server) => acceptsConnections(readElectionPort(server))))).toEqual([
+      listensOnAllIps,
+      listensOnAllIps,
+      listensOnAllIps,
     ]);
-    await writeSome(servers.server(1), '/some', 20);
+    await createZnodesOnServer(servers.server(1), '/some', 20);
     const apache = servers.server(2);
     await apache.kill();
     const before = apache.log().length;
     await apache.start();
-    expect(snapshotsTaken(apache, before)).toEqual(taken);
+    expect(countSyncs(apache, before)).toEqual(expectedSyncs);
     await expectEqualTrees(servers);
   });
 });

@@ -1,64 +1,66 @@
-/** Whole trees of several servers, compared; and what their `mntr` says of them. */
+/** Helpers that compare the trees and digests of several servers, and read their `mntr` metrics. */
 
 import { expect } from 'vitest';
-import type { ServersHandle } from '../support/server-group.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { PlainSession, type ZnodeSummary } from '../support/plain-session.ts';
 
-/** Everything below `/`, but for the node of the configuration, which each member writes for itself. */
-export async function treeOf(server: ServerHandle): Promise<Record<string, ZnodeSummary>> {
+/** Reads a server's whole tree, except /zookeeper/config, which each member writes for itself. */
+export async function readServerTree(server: ServerHandle): Promise<Record<string, ZnodeSummary>> {
   await using session = await PlainSession.open(server);
   await session.sync();
   return await session.readTree();
 }
 
-/** All servers serve, have the same tree, and none saw a digest that was not its own. */
-export async function expectEqualTrees(servers: ServersHandle): Promise<void> {
+/** Checks that all servers are serving, have the same tree, and have seen no digest mismatch. */
+export async function expectEqualTrees(servers: ServerGroupHandle): Promise<void> {
   for (const server of servers.servers) await server.waitServing();
-  const [first, ...others] = await Promise.all(servers.servers.map((server) => treeOf(server)));
+  const [first, ...others] = await Promise.all(servers.servers.map((server) => readServerTree(server)));
   for (const other of others) expect(other).toEqual(first);
-  await expectNoMismatch(servers);
+  await expectNoDigestMismatch(servers);
 }
 
-/** No running server has seen a digest that was not its own, but for what Apache's servers do to digests: `excused`. */
-export async function expectNoMismatch(servers: ServersHandle): Promise<void> {
+/** Checks that no running server has counted a digest mismatch, except where `mayReportFalseMismatch` applies. */
+export async function expectNoDigestMismatch(servers: ServerGroupHandle): Promise<void> {
   for (const server of servers.servers) {
-    if (!server.running || excused(server, servers)) continue;
-    expect(await figure(server, 'zk_digest_mismatches_count'), `server ${server.id}, ${server.kind}`).toBe(0);
+    if (!server.running || mayReportFalseMismatch(server, servers)) continue;
+    expect(await readMntrMetric(server, 'zk_digest_mismatches_count'), `server ${server.id}, ${server.kind}`).toBe(0);
   }
 }
 
-/** What an Apache server says of its log when a transaction is in it again. */
-const WRITTEN_TWICE = /\(highestZxid\) > \d+\(next log\)/;
-/** What an Apache leader says when it sends its tree. */
-const SENDS_TREE = /Sending snapshot last zxid/;
+/** Matches the message that Apache's server logs when its transaction log contains a transaction twice. */
+const DUPLICATE_TXN_MESSAGE = /\(highestZxid\) > \d+\(next log\)/;
+/** Matches the message that an Apache leader logs when it sends a snapshot. */
+const SNAPSHOT_SENT_MESSAGE = /Sending snapshot last zxid/;
 
 /**
- * Whether a server may count digests as wrong although its tree is right.
+ * Whether a server may count digest mismatches although its tree is correct. There are two causes.
  *
- * Apache's followers write transactions again when they live through a change of the leader under load, in ensembles
- * of their own as well. The next start counts digests as wrong while it replays them; as a leader it may give
- * such digests to others. And a tree that Apache's leader sends while it goes on writing has some of what
- * comes after: until the learner has caught up with that, digests are not those of the leader. Trees are compared all
- * the same.
+ * Apache's followers log some transactions twice during a leader change under load, even in pure Apache ensembles. On
+ * the next start they count mismatches during replay, and as leaders they may pass those digests on.
+ *
+ * A snapshot that Apache's leader sends during writes is fuzzy, so the learner's digests differ from the leader's until
+ * it has caught up.
+ *
+ * The tests still compare the trees in both cases.
  */
-function excused(server: ServerHandle, { servers }: ServersHandle): boolean {
-  const apache = servers.filter(({ kind }) => kind === 'apache').map((one) => one.log());
+function mayReportFalseMismatch(server: ServerHandle, { servers }: ServerGroupHandle): boolean {
+  const apacheLogs = servers.filter(({ kind }) => kind === 'apache').map((other) => other.log());
   return server.kind === 'apache'
-    ? wroteTwice(server)
-    : apache.some((log) => WRITTEN_TWICE.test(log) || SENDS_TREE.test(log));
+    ? hasLoggedDuplicateTxn(server)
+    : apacheLogs.some((log) => DUPLICATE_TXN_MESSAGE.test(log) || SNAPSHOT_SENT_MESSAGE.test(log));
 }
 
-/** Whether Apache's server has found a transaction in its log again. */
-export function wroteTwice(server: ServerHandle): boolean {
-  return server.kind === 'apache' && WRITTEN_TWICE.test(server.log());
+/** Whether the server is Apache's and has reported a duplicate transaction in its log. */
+export function hasLoggedDuplicateTxn(server: ServerHandle): boolean {
+  return server.kind === 'apache' && DUPLICATE_TXN_MESSAGE.test(server.log());
 }
 
-/** Servers list the digest of every 128th transaction: what two of them list must be the same. */
-export async function expectEqualDigests(servers: ServersHandle): Promise<void> {
-  const sound = servers.servers.filter((server) => !excused(server, servers));
+/** Checks that the servers agree on the digests that `hash` lists, which are those of every 128th transaction. */
+export async function expectEqualDigests(servers: ServerGroupHandle): Promise<void> {
+  const reliable = servers.servers.filter((server) => !mayReportFalseMismatch(server, servers));
   const lists = await Promise.all(
-    sound.map(
+    reliable.map(
       async (server) =>
         new Map(
           [...(await server.fourLetterWord('hash')).matchAll(/^([0-9a-f]+): (\S+)$/gm)].map(
@@ -75,8 +77,8 @@ export async function expectEqualDigests(servers: ServersHandle): Promise<void> 
   }
 }
 
-/** A figure of `mntr`; NaN when it is not there. */
-export async function figure(server: ServerHandle, name: string): Promise<number> {
+/** Returns the value of one `mntr` metric, or NaN if the server does not report it. */
+export async function readMntrMetric(server: ServerHandle, name: string): Promise<number> {
   const text = await server.fourLetterWord('mntr');
   return Number(new RegExp(`^${name}\\t(\\S+)$`, 'm').exec(text)?.[1] ?? Number.NaN);
 }
@@ -97,22 +99,22 @@ export function mergeExpiryBuckets(dump: string): string {
   );
 }
 
-export async function until(
-  what: string,
+export async function pollUntil(
+  description: string,
   condition: () => boolean | Promise<boolean>,
   timeoutMs = 30_000,
 ): Promise<void> {
   const deadline = Date.now() + timeoutMs;
   // Most conditions query servers, which costs them CPU time, so a long wait polls less often.
   for (let pauseMs = 10; !(await condition()); pauseMs = Math.min(pauseMs * 1.5, 150)) {
-    if (Date.now() > deadline) throw new Error(`not within ${timeoutMs} ms: ${what}`);
+    if (Date.now() > deadline) throw new Error(`not within ${timeoutMs} ms: ${description}`);
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
   }
 }
 
-/** Creates nodes through one server, pipelined. */
-export async function writeSome(at: ServerHandle, prefix: string, count: number): Promise<void> {
-  await using session = await PlainSession.open(at);
+/** Creates `count` znodes below the prefix through one server, with pipelined requests. */
+export async function createZnodesOnServer(server: ServerHandle, prefix: string, count: number): Promise<void> {
+  await using session = await PlainSession.open(server);
   await session.ensurePath(prefix);
   await Promise.all(
     Array.from({ length: count }, (_, index) =>
@@ -124,14 +126,14 @@ export async function writeSome(at: ServerHandle, prefix: string, count: number)
 /** Waits until all these servers have applied the same transactions, and returns their last zxid. */
 export async function waitForSameZxid(servers: readonly ServerHandle[]): Promise<bigint> {
   let zxids: bigint[] = [];
-  await until('all servers have the same zxid', async () => {
-    zxids = await Promise.all(servers.map((server) => zxidOf(server)));
+  await pollUntil('all servers have the same zxid', async () => {
+    zxids = await Promise.all(servers.map((server) => readLastZxid(server)));
     return !zxids.includes(-1n) && new Set(zxids).size === 1;
   });
   return zxids[0] as bigint;
 }
 
-/** The last zxid that a server has applied, or -1 if it is not serving. */
-export async function zxidOf(server: ServerHandle): Promise<bigint> {
+/** Returns the last zxid that a server has applied, or -1 if it is not serving. */
+export async function readLastZxid(server: ServerHandle): Promise<bigint> {
   return BigInt(/^Zxid: (\S+)$/m.exec(await server.fourLetterWord('srvr'))?.[1] ?? -1);
 }

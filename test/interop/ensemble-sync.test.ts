@@ -1,44 +1,44 @@
-/** How a member that was away is brought up to date: DIFF, TRUNC and SNAP, by our leader and by Apache's. */
+/** Tests how a returning member is synchronized with DIFF, TRUNC and SNAP, by our leader and by Apache's. */
 
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { PlainSession } from '../support/plain-session.ts';
-import { describeWith } from '../support/requirements.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { bySuite } from '../support/soak.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { pickForSuite } from '../support/soak.ts';
 import { writeSnapshot } from '../../src/server/log/snapshot-writer.ts';
-import { codecs, recoverDirectory, storageOf } from './disk-support.ts';
-import { expectEqualTrees, treeOf, until, waitForSameZxid, writeSome } from './ensemble-support.ts';
-import { startWithLeader3 } from './quorum-support.ts';
+import { snapshotCodecs, recoverDataDir, openDataDirStorage } from './disk-support.ts';
+import { expectEqualTrees, readServerTree, pollUntil, waitForSameZxid, createZnodesOnServer } from './ensemble-support.ts';
+import { startEnsembleLedByServer3 } from './quorum-support.ts';
 
-type Kinds = readonly ('apache' | 'embedded')[];
+type ServerKinds = readonly ('apache' | 'embedded')[];
 
 /** Starts an ensemble that server 3 leads. All servers have the same zxid, so server 2 wins the next election. */
-async function start(kinds: Kinds): Promise<ServersHandle> {
+async function startEnsemble(kinds: ServerKinds): Promise<ServerGroupHandle> {
   // Small log files are cheap to search. An expiring session would add a transaction and turn a TRUNC into a SNAP.
   const config = { preAllocSize: '64', minSessionTimeout: '200000', maxSessionTimeout: '200000' };
-  const servers = await startWithLeader3(kinds, { jvm, config });
-  await writeSome(servers.server(3), '/before', 20);
+  const servers = await startEnsembleLedByServer3(kinds, { jvm, config });
+  await createZnodesOnServer(servers.server(3), '/before', 20);
   await waitForSameZxid(servers.servers);
   return servers;
 }
 
 /**
- * Proposals that the leader has in its log and nobody else has. The others are paused meanwhile, and then, like the
- * leader, killed: what lies in their sockets they would still read and take for theirs.
+ * Creates proposals that only the leader has logged. The other servers are paused meanwhile and then killed like the
+ * leader, because they would otherwise read the proposals from their sockets and log them.
  */
-async function leaveUncommitted(servers: ServersHandle, leader: ServerHandle): Promise<void> {
+async function createUncommittedProposals(servers: ServerGroupHandle, leader: ServerHandle): Promise<void> {
   const others = servers.servers.filter((server) => server !== leader);
   await using session = await PlainSession.open(leader);
   await session.create('/committed', 'x');
-  await until('all servers have logged /committed', () =>
+  await pollUntil('all servers have logged /committed', () =>
     servers.servers.every((server) => hasLogged(server, '/committed')),
   );
   await Promise.all(others.map((other) => other.pause()));
   const unanswered = Promise.allSettled(LOST_PATHS.map((path) => session.create(path, 'x')));
-  await until('the leader has logged the proposals', () => LOST_PATHS.every((path) => hasLogged(leader, path)));
+  await pollUntil('the leader has logged the proposals', () => LOST_PATHS.every((path) => hasLogged(leader, path)));
   await leader.kill();
   await unanswered;
   await Promise.all(
@@ -59,121 +59,125 @@ function hasLogged({ dataDir }: ServerHandle, path: string): boolean {
   );
 }
 
-/** Apache's leader tells of a TRUNC at this level. */
+/** Apache's leader logs a TRUNC only at debug level. */
 const jvm = ['-Dorg.slf4j.simpleLogger.log.org.apache.zookeeper.server.quorum.LearnerHandler=debug'];
 
-/** What Apache's server says of a synchronisation, the learner and then the leader (Learner, LearnerHandler). */
-const WORDS = [
+/**
+ * The log messages of Apache's server for each sync method: first the learner's (Learner), then the leader's
+ * (LearnerHandler).
+ */
+const SYNC_MESSAGES = [
   ['DIFF', /Getting a diff from the leader|Sending DIFF zxid=\S+ +for peer sid: 3/g],
   ['TRUNC', /Truncating log to get in sync|Sending TRUNC to follower \S+ for peer sid:3/g],
   ['SNAP', /Getting a snapshot from leader|Sending snapshot last zxid/g],
 ] as const;
 
 /**
- * Starts server 3, which follows server 2, and waits until all are equal.
+ * Restarts server 3, which follows server 2, and waits until all trees are equal.
  *
- * @returns how it was brought up to date, as the Apache server of the two says; nothing when both are ours
+ * @returns The sync methods in the log of whichever of the two is Apache's, or an empty list if both are ours.
  */
-async function comeBack(servers: ServersHandle): Promise<readonly string[]> {
-  const witness = [servers.server(2), servers.server(3)].find(({ kind }) => kind === 'apache');
-  const before = witness?.log().length ?? 0;
+async function restartAndReadSyncMethods(servers: ServerGroupHandle): Promise<readonly string[]> {
+  const apacheServer = [servers.server(2), servers.server(3)].find(({ kind }) => kind === 'apache');
+  const before = apacheServer?.log().length ?? 0;
   await servers.server(3).restart();
   await expectEqualTrees(servers);
-  const said = witness?.log().slice(before) ?? '';
-  return WORDS.filter(([, words]) => said.match(words) !== null).map(([way]) => way);
+  const loggedSync = apacheServer?.log().slice(before) ?? '';
+  return SYNC_MESSAGES.filter(([, pattern]) => loggedSync.match(pattern) !== null).map(([method]) => method);
 }
 
-type Case = readonly [string, Kinds];
+type SyncCase = readonly [string, ServerKinds];
 
 /** In each case, server 2 will lead server 3. Server 1 only completes the quorum. */
-const OURS: Case = ['ours leads ours', ['embedded', 'embedded', 'embedded']];
-const OURS_LEADS: Case = [
+const OURS: SyncCase = ['ours leads ours', ['embedded', 'embedded', 'embedded']];
+const OURS_LEADS: SyncCase = [
   'ours leads Apache’s',
-  [bySuite<Kinds[number]>({ regular: 'embedded', soak: 'apache' }), 'embedded', 'apache'],
+  [pickForSuite<ServerKinds[number]>({ regular: 'embedded', soak: 'apache' }), 'embedded', 'apache'],
 ];
-const APACHE_LEADS: Case = ['Apache’s leads ours', ['embedded', 'apache', 'embedded']];
-const CASES = bySuite({ regular: [OURS_LEADS, APACHE_LEADS], soak: [OURS, OURS_LEADS, APACHE_LEADS] });
+const APACHE_LEADS: SyncCase = ['Apache’s leads ours', ['embedded', 'apache', 'embedded']];
+const CASES = pickForSuite({ regular: [OURS_LEADS, APACHE_LEADS], soak: [OURS, OURS_LEADS, APACHE_LEADS] });
 
-const said = (kinds: Kinds, way: string): readonly string[] => (kinds.slice(1).includes('apache') ? [way] : []);
+const loggedSync = (kinds: ServerKinds, method: string): readonly string[] => (kinds.slice(1).includes('apache') ? [method] : []);
 
-/** Most of the tree, so that it is in pieces when it comes, and nothing larger is behind it. */
+/** This value makes up most of the tree, so the snapshot arrives in several chunks, and nothing larger follows it. */
 const LARGE_BYTES = 1_000_000;
 
-async function writeOne(at: ServerHandle, bytes: number): Promise<void> {
-  await using session = await PlainSession.open(at);
+async function createLargeNode(server: ServerHandle, bytes: number): Promise<void> {
+  await using session = await PlainSession.open(server);
   await session.create('/large', 'x'.repeat(bytes));
 }
 
-describeWith(['java', 'zookeeper'], 'a member that was away', () => {
-  test.each(CASES)('%s: everything, a few transactions, and many', async (_name, kinds) => {
-    await using servers = await start(kinds);
-    const away = servers.server(3);
-    await away.kill();
+describeWithPrerequisites(['java', 'zookeeper'], 'a member that was away', () => {
+  test.each(CASES)('%s: gets a SNAP after losing its data, and a DIFF after missing few or many transactions', async (_name, kinds) => {
+    await using servers = await startEnsemble(kinds);
+    const learner = servers.server(3);
+    await learner.kill();
     const leader = await servers.leader();
     expect(leader.id).toBe(2);
-    await writeOne(leader, LARGE_BYTES);
-    rmSync(join(away.dataDir, 'version-2'), { recursive: true });
-    // It serves before anybody asks for anything: behind the tree comes only what a leader says by itself.
-    expect(await comeBack(servers)).toEqual(said(kinds, 'SNAP'));
+    await createLargeNode(leader, LARGE_BYTES);
+    rmSync(join(learner.dataDir, 'version-2'), { recursive: true });
+    // The learner must start serving without any client traffic, when only the leader's own packets follow the
+    // snapshot.
+    expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'SNAP'));
 
-    await away.kill();
-    await writeSome(leader, '/few', 20);
-    expect(await comeBack(servers)).toEqual(said(kinds, 'DIFF'));
+    await learner.kill();
+    await createZnodesOnServer(leader, '/few', 20);
+    expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
 
-    await away.kill();
+    await learner.kill();
     // The leader keeps 500 transactions in memory, so it must read these from its log.
-    await writeSome(leader, '/many', bySuite({ regular: 600, soak: 1500 }));
-    expect(await comeBack(servers)).toEqual(said(kinds, 'DIFF'));
+    await createZnodesOnServer(leader, '/many', pickForSuite({ regular: 600, soak: 1500 }));
+    expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
 
-    expect(await comeBack(servers)).toEqual(said(kinds, 'DIFF'));
+    expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
     expect((await servers.leader()).id).toBe(2);
   });
 
   test.each([
     ...CASES.map(([name, kinds]) => [`${name}: what only a lost leader had is cut off`, kinds, false] as const),
     // The leader chooses between TRUNC and SNAP. For a learner, this is a SNAP like the one in the test above.
-    ...bySuite({ regular: [OURS_LEADS], soak: CASES }).map(
+    ...pickForSuite({ regular: [OURS_LEADS], soak: CASES }).map(
       ([name, kinds]) => [`${name}: what only a lost leader had gives way to what came after`, kinds, true] as const,
     ),
-  ])('%s', async (_name, kinds, meanwhile) => {
-    await using servers = await start(kinds);
-    const lost = servers.server(3);
-    await leaveUncommitted(servers, lost);
+  ])('%s', async (_name, kinds, writeMeanwhile) => {
+    await using servers = await startEnsemble(kinds);
+    const oldLeader = servers.server(3);
+    await createUncommittedProposals(servers, oldLeader);
     const leader = await servers.leader();
     expect(leader.id).toBe(2);
-    if (meanwhile) await writeSome(leader, '/meanwhile', 20);
-    // A log is not cut back over the beginning of an epoch (LearnerHandler.queueCommittedProposals).
-    expect(await comeBack(servers)).toEqual(said(kinds, meanwhile ? 'SNAP' : 'TRUNC'));
-    const paths = Object.keys(await treeOf(lost));
+    if (writeMeanwhile) await createZnodesOnServer(leader, '/meanwhile', 20);
+    // A TRUNC never crosses an epoch boundary (LearnerHandler.queueCommittedProposals).
+    expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, writeMeanwhile ? 'SNAP' : 'TRUNC'));
+    const paths = Object.keys(await readServerTree(oldLeader));
     expect(paths).toContain('/committed');
     expect(paths.filter((path) => LOST_PATHS.includes(path))).toEqual([]);
-    await writeSome(lost, '/after', 20);
-    expect(await comeBack(servers)).toEqual(said(kinds, 'DIFF'));
+    await createZnodesOnServer(oldLeader, '/after', 20);
+    expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
   });
 
-  test.each(bySuite({ regular: [APACHE_LEADS], soak: [OURS, APACHE_LEADS] }))(
-    '%s: when every snapshot of ours has what must be cut off, it takes the leader’s tree',
+  test.each(pickForSuite({ regular: [APACHE_LEADS], soak: [OURS, APACHE_LEADS] }))(
+    '%s: requests a SNAP when all its snapshots contain transactions that must be truncated',
     async (_name, kinds) => {
-      await using servers = await start(kinds);
-      const lost = servers.server(3);
-      await leaveUncommitted(servers, lost);
+      await using servers = await startEnsemble(kinds);
+      const oldLeader = servers.server(3);
+      await createUncommittedProposals(servers, oldLeader);
       expect((await servers.leader()).id).toBe(2);
-      await onlyNewSnapshots(lost);
-      await lost.start();
-      expect(lost.log()).toContain('its tree is asked for');
+      await replaceSnapshotsWithLatest(oldLeader);
+      await oldLeader.start();
+      expect(oldLeader.log()).toContain('its tree is asked for');
       await expectEqualTrees(servers);
-      await writeSome(lost, '/after', 20);
-      await lost.restart();
+      await createZnodesOnServer(oldLeader, '/after', 20);
+      await oldLeader.restart();
       await expectEqualTrees(servers);
     },
   );
 });
 
-/** As if its last snapshot had been taken at the very end, and the ones before had been purged. */
-async function onlyNewSnapshots({ dataDir }: ServerHandle): Promise<void> {
-  const { target } = await recoverDirectory(dataDir);
-  const storage = await storageOf(dataDir);
+/** Replaces all snapshots with one of the latest state, as if the older ones had been purged. */
+async function replaceSnapshotsWithLatest({ dataDir }: ServerHandle): Promise<void> {
+  const { target } = await recoverDataDir(dataDir);
+  const storage = await openDataDirStorage(dataDir);
   const old = (await storage.list()).filter((name) => name.startsWith('snapshot.'));
-  await writeSnapshot(storage, target.snapshot(), () => Promise.resolve(), { compression: 'none', codecs });
+  await writeSnapshot(storage, target.snapshot(), () => Promise.resolve(), { compression: 'none', codecs: snapshotCodecs });
   for (const name of old) await storage.remove(name);
 }

@@ -9,39 +9,39 @@ import { cpSync, existsSync, mkdirSync, readdirSync, statSync, symlinkSync, writ
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { appFiles } from '../../src/app/node/app-files.ts';
-import { addressIn, zooscope } from '../e2e/hosts-support.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
-import { enterWeb } from '../support/web-page.ts';
+import { locateAppFiles } from '../../src/app/node/app-files.ts';
+import { parsePrintedUrl, spawnCli } from '../e2e/hosts-support.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { logInToWebHost } from '../support/web-page.ts';
 import { restoreExtraCaCertificates } from '../support/registry.ts';
-import { describeWith } from '../support/requirements.ts';
-import { bySuite, isSoak } from '../support/soak.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { pickForSuite, isSoak } from '../support/soak.ts';
 
 const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
 const NODE_22 = '22.24.0';
-/** With the packages inside, some of which are the editor's. */
-const PACKED_BYTES_MAX = 4_000_000;
+/** The limit includes the bundled packages, such as those of the editor. */
+const MAX_TARBALL_BYTES = 4_000_000;
 
-/** A machine that neither fetches nor compiles the optional package kerberos. */
-const NO_COMPILER = {
+/** Simulates a machine that can neither download nor compile the optional kerberos package. */
+const NO_COMPILER_ENV = {
   npm_config_build_from_source: 'true',
   npm_config_nodedir: dirname(dirname(process.execPath)),
   CXX: 'false',
 };
 
-/** These requests to the registry have no bearing on what is installed. */
-const QUIET_NPM = { npm_config_audit: 'false', npm_config_fund: 'false', npm_config_update_notifier: 'false' };
+/** Disables registry requests that do not affect what is installed. */
+const QUIET_NPM_ENV = { npm_config_audit: 'false', npm_config_fund: 'false', npm_config_update_notifier: 'false' };
 /** An install from a git URL runs `npm ci`, the build and the TypeScript compiler, which takes minutes on a busy machine. */
 const GIT_INSTALL_TIMEOUT_MS = 900_000;
 
 restoreExtraCaCertificates();
 
-describeWith(['registry'], 'installed by npm', () => {
+describeWithPrerequisites(['registry'], 'installed by npm', () => {
   let folder: string;
-  /** What would be committed, in a folder of its own: packing changes files for a moment. */
+  /** A copy of the files that git would commit. It is separate because `npm pack` changes files temporarily. */
   let checkout: string;
-  let packed: string;
-  let newerPath: string;
+  let tarball: string;
+  let npm12Path: string;
 
   const run = (
     command: string,
@@ -52,17 +52,17 @@ describeWith(['registry'], 'installed by npm', () => {
     execFileSync(command, args, {
       cwd,
       encoding: 'utf8',
-      env: { ...process.env, ...NO_COMPILER, ...QUIET_NPM, ...env },
+      env: { ...process.env, ...NO_COMPILER_ENV, ...QUIET_NPM_ENV, ...env },
       stdio: ['ignore', 'pipe', 'pipe'],
     });
-  const empty = (name: string): string => {
+  const createEmptyDir = (name: string): string => {
     mkdirSync(join(folder, name));
     return join(folder, name);
   };
 
   beforeAll(() => {
-    folder = temporaryDirectory();
-    checkout = empty('checkout');
+    folder = createTemporaryDirectory();
+    checkout = createEmptyDir('checkout');
     const files = run('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], REPOSITORY)
       .split('\0')
       .filter((file) => file !== '' && existsSync(join(REPOSITORY, file)));
@@ -77,14 +77,14 @@ describeWith(['registry'], 'installed by npm', () => {
     );
     symlinkSync(join(REPOSITORY, 'node_modules'), join(checkout, 'node_modules'));
     const [{ filename }] = JSON.parse(run('npm', ['pack', '--json', '--silent'], checkout)) as [{ filename: string }];
-    packed = join(checkout, filename);
-    if (isSoak) newerPath = installNpm12();
+    tarball = join(checkout, filename);
+    if (isSoak) npm12Path = installNpm12();
   });
   afterAll(() => removeTemporaryDirectory(folder));
 
   /** Returns a PATH that finds npm 12 and the Node that it needs. */
   function installNpm12(): string {
-    const newer = empty('newer');
+    const newer = createEmptyDir('newer');
     writeFileSync(join(newer, 'package.json'), '{}');
     const node = `node-${process.platform === 'win32' ? 'win' : process.platform}-${process.arch}`;
     run('npm', ['install', '--silent', '--ignore-scripts', `${node}@${NODE_22}`, 'npm@12'], newer);
@@ -93,11 +93,11 @@ describeWith(['registry'], 'installed by npm', () => {
     );
   }
 
-  const homeOf = (prefix: string): string => join(prefix, 'lib', 'node_modules', 'zooscope');
+  const getPackageDir = (prefix: string): string => join(prefix, 'lib', 'node_modules', 'zooscope');
 
-  test('the packed file has the built app, docs and licences, and nothing that it was made of', () => {
-    expect(statSync(packed).size).toBeLessThan(PACKED_BYTES_MAX);
-    const names = run('tar', ['tzf', packed], folder)
+  test('the tarball contains the built app, docs and licences, and no sources', () => {
+    expect(statSync(tarball).size).toBeLessThan(MAX_TARBALL_BYTES);
+    const names = run('tar', ['tzf', tarball], folder)
       .split('\n')
       .map((name) => name.replace(/^package\//, ''));
     expect(names).toEqual(
@@ -117,14 +117,14 @@ describeWith(['registry'], 'installed by npm', () => {
     expect(run('git', ['status', '--porcelain', 'package.json'], checkout)).toBe('');
   });
 
-  test.each(bySuite({ regular: ['11'], soak: ['11', '12'] }))(
-    'from the packed file, by npm %s: it serves, has an ensemble, and exports from it',
+  test.each(pickForSuite({ regular: ['11'], soak: ['11', '12'] }))(
+    'after npm %s installs the tarball, serve, ensemble, export and import work',
     async (npm) => {
-      const prefix = empty(`packed-${npm}`);
-      const path = npm === '12' ? newerPath : (process.env['PATH'] ?? '');
-      const said = run('npm', ['install', '--global', '--prefix', prefix, packed], folder, { PATH: path });
-      expect(said).toMatch(/added \d+ packages?/);
-      expect(readdirSync(homeOf(prefix)).sort()).toEqual([
+      const prefix = createEmptyDir(`packed-${npm}`);
+      const path = npm === '12' ? npm12Path : (process.env['PATH'] ?? '');
+      const output = run('npm', ['install', '--global', '--prefix', prefix, tarball], folder, { PATH: path });
+      expect(output).toMatch(/added \d+ packages?/);
+      expect(readdirSync(getPackageDir(prefix)).sort()).toEqual([
         'LICENSE',
         'README.md',
         'bin',
@@ -135,20 +135,20 @@ describeWith(['registry'], 'installed by npm', () => {
         'resources',
       ]);
 
-      const home = empty(`home-${npm}`);
+      const home = createEmptyDir(`home-${npm}`);
       const cli = { PATH: path, ZOOSCOPE_KEYCHAIN: 'no' };
-      const program = join(homeOf(prefix), 'bin', 'zooscope.js');
-      const serving = zooscope(home, ['serve', '--port', '0'], cli, program);
-      await expect.poll(() => addressIn(serving.out()), { timeout: 20_000 }).toBeDefined();
-      const address = addressIn(serving.out()) as string;
-      const { cookie } = await enterWeb(address);
+      const program = join(getPackageDir(prefix), 'bin', 'zooscope.js');
+      const serving = spawnCli(home, ['serve', '--port', '0'], cli, program);
+      await expect.poll(() => parsePrintedUrl(serving.out()), { timeout: 20_000 }).toBeDefined();
+      const address = parsePrintedUrl(serving.out()) as string;
+      const { cookie } = await logInToWebHost(address);
       expect(await (await fetch(new URL(address).origin, { headers: { cookie } })).text()).toContain(
         '<title>Zooscope</title>',
       );
       serving.child.kill('SIGTERM');
       expect(await serving.ended).toBe(0);
 
-      const ensemble = zooscope(
+      const ensemble = spawnCli(
         home,
         ['ensemble', '--servers', '1', '--client-port', '0', '--dir', join(home, 'ensemble'), '--json'],
         cli,
@@ -157,13 +157,13 @@ describeWith(['registry'], 'installed by npm', () => {
       await expect.poll(ensemble.out, { timeout: 20_000 }).toContain('\n');
       const { connect } = JSON.parse(ensemble.out()) as { connect: string };
       const file = join(home, 'all.jsonl');
-      const good = async (...args: readonly string[]): Promise<void> => {
-        const done = zooscope(home, [...args, '--quiet'], cli, program);
+      const expectSuccess = async (...args: readonly string[]): Promise<void> => {
+        const done = spawnCli(home, [...args, '--quiet'], cli, program);
         expect(await done.ended, done.err()).toBe(0);
       };
-      await good('export', connect, '/', '-o', file);
-      await good('import', file, connect, '/written');
-      await good('export', connect, '/written', '-o', `${file}.gz`);
+      await expectSuccess('export', connect, '/', '-o', file);
+      await expectSuccess('import', file, connect, '/written');
+      await expectSuccess('export', connect, '/written', '-o', `${file}.gz`);
       ensemble.child.kill('SIGTERM');
       expect(await ensemble.ended).toBe(0);
     },
@@ -175,14 +175,14 @@ describeWith(['registry'], 'installed by npm', () => {
     ['11', []],
     ['12', ['--allow-git=root']],
   ])(
-    'from a git address, by npm %s',
+    'npm %s installs the app from a git URL',
     (npm, options) => {
-      const prefix = empty(`git-${npm}`);
-      const env = npm === '12' ? { PATH: newerPath } : {};
+      const prefix = createEmptyDir(`git-${npm}`);
+      const env = npm === '12' ? { PATH: npm12Path } : {};
       run('npm', ['install', '--global', '--prefix', prefix, ...options, `git+file://${checkout}`], folder, env);
-      const program = join(homeOf(prefix), 'bin', 'zooscope.js');
-      expect(run(process.execPath, [program, '--version'], dirname(program))).toBe(`${appFiles(REPOSITORY).version}\n`);
-      expect(existsSync(join(homeOf(prefix), 'out', 'renderer', 'index.html'))).toBe(true);
+      const program = join(getPackageDir(prefix), 'bin', 'zooscope.js');
+      expect(run(process.execPath, [program, '--version'], dirname(program))).toBe(`${locateAppFiles(REPOSITORY).version}\n`);
+      expect(existsSync(join(getPackageDir(prefix), 'out', 'renderer', 'index.html'))).toBe(true);
     },
     GIT_INSTALL_TIMEOUT_MS,
   );

@@ -7,12 +7,12 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { JAAS_PROPERTIES, JAAS_SAMPLES } from '../support/jaas-samples.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith, requireParts } from '../support/requirements.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
 
-describeWith(['java'], 'the JAAS samples', () => {
+describeWithPrerequisites(['java'], 'the JAAS samples', () => {
   test('have the user and password that Java reads', async () => {
-    const folder = temporaryDirectory('jaas-');
+    const folder = createTemporaryDirectory('jaas-');
     onTestFinished(() => removeTemporaryDirectory(folder));
     const files = JAAS_SAMPLES.map(([, text], index) => {
       const file = join(folder, `${index}.conf`);
@@ -21,7 +21,7 @@ describeWith(['java'], 'the JAAS samples', () => {
     });
     const program = fileURLToPath(new URL('../support/JaasLogins.java', import.meta.url));
     const args = ['-XX:TieredStopAtLevel=1', JAAS_PROPERTIES, program, ...files];
-    const { stdout } = await promisify(execFile)(requireParts('java').java.command, args);
+    const { stdout } = await promisify(execFile)(requirePrerequisites('java').java.command, args);
     const logins = stdout
       .trim()
       .split(/\r?\n/)

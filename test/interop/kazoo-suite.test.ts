@@ -1,5 +1,6 @@
 /**
- * kazoo's own test suite with Apache's servers and with ours, one and three: no test that passes there fails here.
+ * Runs kazoo's own test suite on Apache's servers and on ours, standalone and as an ensemble of three. A test that
+ * passes with Apache must pass with ours.
  *
  * kazoo-suite-<servers>.expected.json records each test's outcome and duration with Apache 3.8.0. Our server must pass
  * every test recorded as passed. The remaining tests run on a standalone Apache server, and our server must also pass
@@ -15,22 +16,22 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { startApacheEnsemble, startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedEnsemble, startEmbeddedStandalone } from '../support/embedded.ts';
-import { describeWith, findPart, has } from '../support/requirements.ts';
+import { describeWithPrerequisites, findPrerequisite, hasPrerequisites } from '../support/requirements.ts';
 import { isSoak } from '../support/soak.ts';
-import { listKazooTests, runKazooTests, type ClusterStarter, type Outcome } from './kazoo-suite.ts';
+import { listKazooTests, runKazooTests, type KazooClusterStarter, type KazooTestOutcome } from './kazoo-suite.ts';
 
-interface Expected {
+interface RecordedResults {
   readonly kazoo: string;
   readonly zookeeper: string;
-  /** Outcome and seconds by test. */
-  readonly tests: Readonly<Record<string, readonly [Outcome['outcome'], number]>>;
+  /** The outcome and the duration in seconds, by test id. */
+  readonly tests: Readonly<Record<string, readonly [KazooTestOutcome['outcome'], number]>>;
 }
 
 const recording = process.env['ZOOSCOPE_KAZOO_RECORD'] === '1';
 const only = process.env['ZOOSCOPE_KAZOO_ONLY'] ?? '';
-const asked = process.env['ZOOSCOPE_KAZOO_SERVERS'];
-/** Clusters at once; most of their time is spent waiting. */
-const width = { apache: { 1: recording ? 6 : 1, 3: 3 }, embedded: { 1: 4, 3: 4 } } as const;
+const requestedSize = process.env['ZOOSCOPE_KAZOO_SERVERS'];
+/** The number of clusters that run concurrently, by server kind and cluster size. The tests mostly wait. */
+const CONCURRENCY = { apache: { 1: recording ? 6 : 1, 3: 3 }, embedded: { 1: 4, 3: 4 } } as const;
 
 /** These modules repeat test_client and test_lock with other Python event loops. The server sees the same requests. */
 const REPEATED_MODULES = ['test_eventlet_handler', 'test_gevent_handler'];
@@ -54,19 +55,19 @@ function isSelected(id: string): boolean {
   return isSoak || !(REPEATED_MODULES.includes(moduleOf(id)) || TIMING_DEPENDENT_TESTS.includes(id));
 }
 
-type Size = 1 | 3;
-type Kind = keyof typeof width;
+type ClusterSize = 1 | 3;
+type ServerKind = keyof typeof CONCURRENCY;
 
 /**
- * As kazoo's harness configures its servers. Its test of the read-only mode fails with three of Apache's, which since
- * 3.7 refuse there a session that began in the ensemble.
+ * The settings that kazoo's harness gives its servers. kazoo's read-only test fails with three Apache servers, because
+ * since 3.7 a read-only server refuses a session that started in the ensemble.
  */
-const harness = { 'authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider' };
+const HARNESS_CONFIG = { 'authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider' };
 
-function starter(kind: Kind, servers: Size): ClusterStarter {
-  return (wish) => {
-    const config = { ...wish.config, ...harness };
-    const jvm = [...wish.jvm, '-Dreadonlymode.enabled=true', ...(kind === 'apache' ? ['-Dfile.encoding=UTF-8'] : [])];
+function createClusterStarter(kind: ServerKind, servers: ClusterSize): KazooClusterStarter {
+  return (options) => {
+    const config = { ...options.config, ...HARNESS_CONFIG };
+    const jvm = [...options.jvm, '-Dreadonlymode.enabled=true', ...(kind === 'apache' ? ['-Dfile.encoding=UTF-8'] : [])];
     if (servers === 1)
       return kind === 'apache' ? startApacheStandalone({ config, jvm }) : startEmbeddedStandalone({ config, jvm });
     return kind === 'apache'
@@ -75,36 +76,36 @@ function starter(kind: Kind, servers: Size): ClusterStarter {
   };
 }
 
-interface Run {
-  readonly kind: Kind;
-  readonly servers: Size;
+interface SuiteRun {
+  readonly kind: ServerKind;
+  readonly servers: ClusterSize;
   readonly tests: readonly string[];
-  readonly known: Expected;
+  readonly known: RecordedResults;
 }
 
-function runAll({ kind, servers, tests, known }: Run): Promise<Map<string, Outcome>> {
+function runAll({ kind, servers, tests, known }: SuiteRun): Promise<Map<string, KazooTestOutcome>> {
   const seconds = (id: string): number => (known.tests[id]?.[1] ?? 1) + 0.05;
-  return runKazooTests(starter(kind, servers), tests, width[kind][servers], seconds);
+  return runKazooTests(createClusterStarter(kind, servers), tests, CONCURRENCY[kind][servers], seconds);
 }
 
-function whatFailed(ids: readonly string[], outcomes: ReadonlyMap<string, Outcome>): string[] {
+function describeFailures(ids: readonly string[], outcomes: ReadonlyMap<string, KazooTestOutcome>): string[] {
   return ids.flatMap((id) => {
     const outcome = outcomes.get(id);
     return outcome?.outcome === 'passed' ? [] : [`${id}: ${outcome?.outcome}\n${outcome?.detail}`];
   });
 }
 
-const expectedFile = (servers: Size): string =>
+const expectedFile = (servers: ClusterSize): string =>
   fileURLToPath(new URL(`kazoo-suite-${servers}.expected.json`, import.meta.url));
-const readExpected = (servers: Size): Expected => JSON.parse(readFileSync(expectedFile(servers), 'utf8')) as Expected;
+const readExpected = (servers: ClusterSize): RecordedResults => JSON.parse(readFileSync(expectedFile(servers), 'utf8')) as RecordedResults;
 
-async function record(servers: Size): Promise<void> {
+async function recordResults(servers: ClusterSize): Promise<void> {
   const { version, tests } = await listKazooTests();
-  const outcomes = await runAll({ kind: 'apache', servers, tests, known: nothingKnown });
+  const outcomes = await runAll({ kind: 'apache', servers, tests, known: NO_RESULTS });
   const lines = [...outcomes.values()]
     .sort((a, b) => (a.test < b.test ? -1 : 1))
     .map(({ test: id, outcome, seconds }) => `    ${JSON.stringify(id)}: ["${outcome}", ${seconds}]`);
-  const head = { kazoo: version, zookeeper: findPart('zookeeper')?.version ?? '' };
+  const head = { kazoo: version, zookeeper: findPrerequisite('zookeeper')?.version ?? '' };
   const text = `${JSON.stringify(head, null, 2).slice(0, -2)},\n  "tests": {\n${lines.join(',\n')}\n  }\n}\n`;
   writeFileSync(expectedFile(servers), text);
 }
@@ -113,28 +114,28 @@ function moduleOf(id: string): string {
   return id.slice(0, id.indexOf('.'));
 }
 
-const nothingKnown: Expected = { kazoo: '', zookeeper: '', tests: {} };
-const sizes: readonly Size[] = asked === undefined ? [1, 3] : [asked === '3' ? 3 : 1];
+const NO_RESULTS: RecordedResults = { kazoo: '', zookeeper: '', tests: {} };
+const sizes: readonly ClusterSize[] = requestedSize === undefined ? [1, 3] : [requestedSize === '3' ? 3 : 1];
 
-// Not a skipped test, but another job: there is nothing to compare while a list is made.
+// Recording replaces the comparison, because there are no results to compare with while they are being recorded.
 if (recording) {
-  describeWith(['java', 'zookeeper', 'kazoo'], "kazoo's test suite", () => {
-    test.each(sizes)('is recorded with %d of Apache’s servers', record, 1_200_000);
+  describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "kazoo's test suite", () => {
+    test.each(sizes)('is recorded with %d of Apache’s servers', recordResults, 1_200_000);
   });
 }
 
 describe.each(recording ? [] : sizes)("kazoo's test suite with %d of our servers", (servers) =>
-  describeWith(['kazoo'], 'has what it has with Apache’s', () => {
+  describeWithPrerequisites(['kazoo'], 'has what it has with Apache’s', () => {
     const known = readExpected(servers);
     const recorded = Object.entries(known.tests).flatMap(([id, [outcome]]) =>
       outcome === 'passed' && isSelected(id) ? [id] : [],
     );
     const passing = new Set(recorded);
-    let outcomes = new Map<string, Outcome>();
+    let outcomes = new Map<string, KazooTestOutcome>();
 
     beforeAll(async () => {
       const tests = (await listKazooTests()).tests.filter(isSelected);
-      if ((servers === 1 || asked === '3') && has('java', 'zookeeper')) {
+      if ((servers === 1 || requestedSize === '3') && hasPrerequisites('java', 'zookeeper')) {
         // A test that the record lists as passed is required of our server whatever Apache does with it today.
         const others = tests.filter((id) => !passing.has(id));
         const apache = await runAll({ kind: 'apache', servers, tests: others, known });
@@ -147,12 +148,12 @@ describe.each(recording ? [] : sizes)("kazoo's test suite with %d of our servers
       // Another version of kazoo may lack some tests.
       const ran = [...passing].filter((id) => moduleOf(id) === module && outcomes.has(id));
       expect(ran.length).toBeGreaterThan(0);
-      expect(whatFailed(ran, outcomes)).toEqual([]);
+      expect(describeFailures(ran, outcomes)).toEqual([]);
     });
 
-    test('what the record does not have', () => {
+    test('tests that are missing from the record', () => {
       expect(
-        whatFailed(
+        describeFailures(
           [...passing].filter((id) => known.tests[id] === undefined),
           outcomes,
         ),

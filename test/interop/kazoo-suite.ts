@@ -1,8 +1,7 @@
 /**
- * kazoo's own test suite against servers of any kind.
- * In: how to start a server, which tests. Out: the outcome of each test.
- * How: kazoo_suite.py runs the tests and asks us over its pipes to start, stop and restart servers. Several such
- * processes run at once, each with a server of its own, because most of the suite's time is spent waiting.
+ * Runs kazoo's own test suite against servers of any kind, and returns the outcome of each test. kazoo_suite.py runs
+ * the tests, and sends requests over its pipes to start, stop and restart servers. Several of these processes run
+ * concurrently, each with its own servers, because the suite mostly waits.
  */
 
 import { spawn } from 'node:child_process';
@@ -10,31 +9,31 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
-import { requireParts } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { requirePrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 
-const suiteFile = fileURLToPath(new URL('kazoo_suite.py', import.meta.url));
+const SUITE_SCRIPT = fileURLToPath(new URL('kazoo_suite.py', import.meta.url));
 
-/** What kazoo's harness wants its servers to be. */
-export interface ClusterWish {
+/** The server configuration that kazoo's harness requests. */
+export interface KazooClusterOptions {
   readonly config: Readonly<Record<string, string>>;
-  /** Java options, among them the JAAS file when there is one. */
+  /** The JVM options, including the JAAS file if there is one. */
   readonly jvm: readonly string[];
 }
 
-export type ClusterStarter = (wish: ClusterWish) => Promise<ServersHandle>;
+export type KazooClusterStarter = (options: KazooClusterOptions) => Promise<ServerGroupHandle>;
 
-export interface Outcome {
-  /** Such as `test_lock.KazooLockTests.test_lock`. */
+export interface KazooTestOutcome {
+  /** The test id, such as `test_lock.KazooLockTests.test_lock`. */
   readonly test: string;
   readonly outcome: 'passed' | 'failed' | 'skipped';
   readonly seconds: number;
-  /** A Python traceback, or why it was skipped. */
+  /** The Python traceback of a failure, or the reason for a skip. */
   readonly detail: string;
 }
 
-interface Message {
+interface SuiteMessage {
   readonly ask?: 'cluster' | 'start' | 'stop';
   readonly server?: number;
   readonly config?: readonly string[];
@@ -46,7 +45,7 @@ interface Message {
   readonly done?: boolean;
 }
 
-/** The ids of all tests of the installed kazoo, and its version. */
+/** Returns the version of the installed kazoo and the ids of all its tests. */
 export async function listKazooTests(): Promise<{ readonly version: string; readonly tests: readonly string[] }> {
   let version = '';
   let tests: readonly string[] = [];
@@ -59,73 +58,75 @@ export async function listKazooTests(): Promise<{ readonly version: string; read
 }
 
 /**
- * Runs these tests, divided over several processes. A test that its process never got to, because the process
- * ended, counts as failed.
+ * Runs the tests in several processes. A test counts as failed if its process exits before running it.
  *
- * @param expectedSeconds how long a test takes, for a fair division
+ * @param expectedSeconds Returns the expected duration of a test, which is used to balance the processes.
  */
 export async function runKazooTests(
-  start: ClusterStarter,
+  start: KazooClusterStarter,
   tests: readonly string[],
   processes: number,
   expectedSeconds: (test: string) => number,
-): Promise<Map<string, Outcome>> {
-  const outcomes = new Map<string, Outcome>();
+): Promise<Map<string, KazooTestOutcome>> {
+  const outcomes = new Map<string, KazooTestOutcome>();
   await Promise.all(
-    divide(tests, processes, expectedSeconds).map(async (share) => {
-      const complaint = await runShare(start, share, (outcome) => outcomes.set(outcome.test, outcome));
-      for (const test of share) {
+    splitIntoShards(tests, processes, expectedSeconds).map(async (shard) => {
+      const stderrTail = await runShard(start, shard, (outcome) => outcomes.set(outcome.test, outcome));
+      for (const test of shard) {
         if (!outcomes.has(test))
-          outcomes.set(test, { test, outcome: 'failed', seconds: 0, detail: `not run: ${complaint}` });
+          outcomes.set(test, { test, outcome: 'failed', seconds: 0, detail: `not run: ${stderrTail}` });
       }
     }),
   );
   return outcomes;
 }
 
-/** SASL tests change the servers for all that follow, so they come last and stay together. */
-function divide(tests: readonly string[], parts: number, seconds: (test: string) => number): string[][] {
-  const shares = Array.from({ length: Math.min(parts, tests.length) }, () => ({ seconds: 0, tests: [] as string[] }));
+/**
+ * Splits the tests into shards of similar duration. SASL tests reconfigure the servers for all later tests, so they run
+ * last and in one shard.
+ */
+function splitIntoShards(tests: readonly string[], shardCount: number, seconds: (test: string) => number): string[][] {
+  const shards = Array.from({ length: Math.min(shardCount, tests.length) }, () => ({ seconds: 0, tests: [] as string[] }));
   const sasl = tests.filter((test) => test.startsWith('test_sasl.'));
   const others = tests.filter((test) => !sasl.includes(test)).sort((a, b) => seconds(b) - seconds(a));
-  const first = shares[0];
+  const first = shards[0];
   if (first !== undefined) first.seconds += sasl.reduce((sum, test) => sum + seconds(test), 0);
   for (const test of others) {
-    const lightest = shares.reduce((least, share) => (share.seconds < least.seconds ? share : least));
+    const lightest = shards.reduce((least, shard) => (shard.seconds < least.seconds ? shard : least));
     lightest.seconds += seconds(test);
     lightest.tests.push(test);
   }
-  return shares
-    .map((share, index) => [...share.tests.sort(), ...(index === 0 ? sasl : [])])
-    .filter((share) => share.length > 0);
+  return shards
+    .map((shard, index) => [...shard.tests.sort(), ...(index === 0 ? sasl : [])])
+    .filter((shard) => shard.length > 0);
 }
 
-/** @returns what the process printed last, for tests it never got to */
-async function runShare(
-  start: ClusterStarter,
-  share: readonly string[],
-  onOutcome: (outcome: Outcome) => void,
+/** Runs one shard, and returns the end of the process's error output, which explains any tests that did not run. */
+async function runShard(
+  start: KazooClusterStarter,
+  shard: readonly string[],
+  onOutcome: (outcome: KazooTestOutcome) => void,
 ): Promise<string> {
-  const directory = temporaryDirectory('zooscope-kazoo-');
-  let cluster: ServersHandle | undefined;
-  const answer = async (message: Message): Promise<unknown> => {
-    if (message.test !== undefined) onOutcome(message as unknown as Outcome);
+  const directory = createTemporaryDirectory('zooscope-kazoo-');
+  let cluster: ServerGroupHandle | undefined;
+  const handleMessage = async (message: SuiteMessage): Promise<unknown> => {
+    if (message.test !== undefined) onOutcome(message as unknown as KazooTestOutcome);
     if (message.ask === 'start') await cluster?.server(message.server ?? 1).start();
     if (message.ask === 'stop') await cluster?.server(message.server ?? 1).stop();
     if (message.ask !== 'cluster') return null;
     await cluster?.stopAll();
-    cluster = await start(wishOf(message, directory));
+    cluster = await start(toClusterOptions(message, directory));
     return cluster.servers.map((server) => server.connectString);
   };
   try {
-    return await runSuiteProcess(share, answer);
+    return await runSuiteProcess(shard, handleMessage);
   } finally {
     await cluster?.stopAll();
     removeTemporaryDirectory(directory);
   }
 }
 
-function wishOf(message: Message, directory: string): ClusterWish {
+function toClusterOptions(message: SuiteMessage, directory: string): KazooClusterOptions {
   const jvm = [...(message.properties ?? [])];
   if (typeof message.jaas === 'string') {
     mkdirSync(directory, { recursive: true });
@@ -134,27 +135,27 @@ function wishOf(message: Message, directory: string): ClusterWish {
     jvm.push(`-Djava.security.auth.login.config=${file}`);
   }
   const entries = (message.config ?? []).map((entry): [string, string] => {
-    const at = entry.indexOf('=');
-    return [entry.slice(0, at), entry.slice(at + 1)];
+    const separator = entry.indexOf('=');
+    return [entry.slice(0, separator), entry.slice(separator + 1)];
   });
-  // The harness of kazoo runs its servers with this tick; its tests wait accordingly.
+  // kazoo's harness runs its servers with this tickTime, and its tests assume it.
   return { config: { tickTime: '2000', ...Object.fromEntries(entries) }, jvm };
 }
 
-function runSuiteProcess(args: readonly string[], answer: (message: Message) => Promise<unknown>): Promise<string> {
-  const { python } = requireParts('kazoo').kazoo;
+function runSuiteProcess(args: readonly string[], handleMessage: (message: SuiteMessage) => Promise<unknown>): Promise<string> {
+  const { python } = requirePrerequisites('kazoo').kazoo;
   const env = { ...process.env, ZOOKEEPER_VERSION: '3.8.0', PYTHONDONTWRITEBYTECODE: '1' };
-  const child = spawn(python, ['-u', suiteFile, ...args], { stdio: ['pipe', 'pipe', 'pipe'], env });
+  const child = spawn(python, ['-u', SUITE_SCRIPT, ...args], { stdio: ['pipe', 'pipe', 'pipe'], env });
   guardProcess(child);
-  let complaints = '';
+  let stderrTail = '';
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    complaints = (complaints + text).slice(-4_000);
+    stderrTail = (stderrTail + text).slice(-4_000);
   });
   child.stdin.on('error', () => {});
   const reply = (line: string): void => void child.stdin.write(`${line}\n`);
   createInterface({ input: child.stdout }).on('line', (line) => {
-    const message = JSON.parse(line) as Message;
-    const done = answer(message);
+    const message = JSON.parse(line) as SuiteMessage;
+    const done = handleMessage(message);
     if (message.ask === undefined) return;
     done.then(
       (ok) => reply(JSON.stringify({ ok })),
@@ -163,6 +164,6 @@ function runSuiteProcess(args: readonly string[], answer: (message: Message) => 
   });
   return new Promise((resolve, reject) => {
     child.once('error', reject);
-    child.once('close', () => resolve(complaints.trim()));
+    child.once('close', () => resolve(stderrTail.trim()));
   });
 }

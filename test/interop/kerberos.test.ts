@@ -1,4 +1,4 @@
-/** Logins by Kerberos from the command line: MIT's KDC, Apache's servers, and each thing that goes wrong with them. */
+/** Tests Kerberos logins of the CLI with the MIT KDC and Apache's servers, including each kind of failure. */
 
 import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -6,58 +6,58 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
-import { keytabPrincipals } from '../../src/platform/kerberos/keytab.ts';
-import { nodeKerberos } from '../../src/platform/kerberos/node-kerberos.ts';
+import { listKeytabPrincipals } from '../../src/platform/kerberos/keytab.ts';
+import { createNodeKerberos } from '../../src/platform/kerberos/node-kerberos.ts';
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { nodeTransport } from '../../src/platform/network/node-transport.ts';
-import { zooscope } from '../e2e/hosts-support.ts';
+import { createNodeTcpTransport } from '../../src/platform/network/node-transport.ts';
+import { spawnCli } from '../e2e/hosts-support.ts';
 import { startBastion } from '../support/bastion.ts';
-import { Authority } from '../support/certificates.ts';
+import { TestCertificateAuthority } from '../support/certificates.ts';
 import { freePort } from '../support/ports.ts';
-import { krb5Conf, REALM, shiftedClock, startKerberosServer, startRealm, type Realm } from '../support/realm.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { NETTY, pemStores, portOpens } from './tls-support.ts';
+import { formatKrb5Conf, KERBEROS_REALM, createClockOffsetEnv, startKerberosServer, startKerberosRealm, type KerberosRealm } from '../support/realm.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { NETTY_FACTORY_CONFIG, createPemStoreConfig, waitForOpenPort } from './tls-support.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
-describeWith(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 'Kerberos on the command line', () => {
-  let realm: Realm;
-  let authority: Authority;
-  let server: ServersHandle;
-  let ahead: ServersHandle;
+describeWithPrerequisites(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 'Kerberos on the command line', () => {
+  let realm: KerberosRealm;
+  let ca: TestCertificateAuthority;
+  let server: ServerGroupHandle;
+  let skewedServer: ServerGroupHandle;
   let securePort = 0;
-  const named = ({ connectString }: ServersHandle): string => connectString.replace('127.0.0.1', 'localhost');
+  const toLocalhost = ({ connectString }: ServerGroupHandle): string => connectString.replace('127.0.0.1', 'localhost');
 
   beforeAll(async () => {
-    realm = await startRealm();
+    realm = await startKerberosRealm();
     realm.kinit();
     realm.kinit('short', '2s');
-    authority = new Authority();
+    ca = new TestCertificateAuthority();
     securePort = await freePort();
-    const stores = pemStores(authority, authority.issue({ subject: '/CN=server', names: 'DNS:localhost' }));
-    [server, ahead] = await Promise.all([
+    const stores = createPemStoreConfig(ca, ca.issue({ subject: '/CN=server', names: 'DNS:localhost' }));
+    [server, skewedServer] = await Promise.all([
       startKerberosServer(realm, {
-        ...NETTY,
+        ...NETTY_FACTORY_CONFIG,
         ...stores,
         secureClientPort: String(securePort),
         'ssl.clientAuth': 'none',
       }),
-      startKerberosServer(realm, {}, shiftedClock('+20m')),
+      startKerberosServer(realm, {}, createClockOffsetEnv('+20m')),
     ]);
-    await portOpens('127.0.0.1', securePort);
+    await waitForOpenPort('127.0.0.1', securePort);
   }, 120_000);
-  afterAll(() => Promise.all([server?.stopAll(), ahead?.stopAll(), realm?.stop()]));
+  afterAll(() => Promise.all([server?.stopAll(), skewedServer?.stopAll(), realm?.stop()]));
 
-  /** @returns `read`, or what the command complains of */
-  async function read(
+  /** Runs `find` with the options. Returns `read` if it succeeds, and its error output otherwise. */
+  async function tryRead(
     options: readonly string[],
     env: Record<string, string> = {},
-    connect = named(server),
+    connect = toLocalhost(server),
     program?: string,
   ): Promise<string> {
-    const run = zooscope(
+    const run = spawnCli(
       realm.file('home'),
       ['find', connect, '/zookeeper', '--name', 'quota', '--timeout', '40', ...options],
       { ...realm.env, ...env },
@@ -66,103 +66,103 @@ describeWith(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 'Kerberos on 
     return (await run.ended) === 0 && run.out().includes('/zookeeper/quota') ? 'read' : run.err();
   }
 
-  test('with the ticket of kinit', async () => {
-    expect(await read(['--kerberos'])).toBe('read');
+  test('logs in with a ticket from kinit', async () => {
+    expect(await tryRead(['--kerberos'])).toBe('read');
   });
 
-  test('with a keytab and a krb5.conf of its own, which leave no ticket behind', async () => {
-    writeFileSync(realm.file('closed.conf'), krb5Conf(await freePort()));
+  test('logs in with a keytab and a separate krb5.conf, and leaves no ticket cache', async () => {
+    writeFileSync(realm.file('closed.conf'), formatKrb5Conf(await freePort()));
     const env = { KRB5CCNAME: realm.file('untouched'), KRB5_CONFIG: realm.file('closed.conf') };
-    expect(await read(['--keytab', realm.file('anna.keytab'), '--krb5-conf', realm.env.KRB5_CONFIG], env)).toBe('read');
+    expect(await tryRead(['--keytab', realm.file('anna.keytab'), '--krb5-conf', realm.env.KRB5_CONFIG], env)).toBe('read');
     expect(existsSync(env.KRB5CCNAME)).toBe(false);
-    expect(await read(['--keytab', realm.file('anna.keytab')], env)).toContain('the KDC does not answer');
+    expect(await tryRead(['--keytab', realm.file('anna.keytab')], env)).toContain('the KDC does not answer');
   });
 
-  test('through SSH and TLS', async ({ onTestFinished }) => {
+  test('logs in through SSH and TLS', async ({ onTestFinished }) => {
     const bastion = await startBastion();
     onTestFinished(() => bastion.stop());
-    const options = ['--kerberos', '--ssh', bastion.host('bastion'), '--ca', authority.own.certificateFile];
-    expect(await read(options, { ZOOSCOPE_SSH_CONFIG: bastion.configFile }, `localhost:${securePort}`)).toBe('read');
+    const options = ['--kerberos', '--ssh', bastion.addHost('bastion'), '--ca', ca.own.certificateFile];
+    expect(await tryRead(options, { ZOOSCOPE_SSH_CONFIG: bastion.configFile }, `localhost:${securePort}`)).toBe('read');
   });
 
-  test('a server that is called otherwise than its principal needs that said', async () => {
-    expect(await read(['--kerberos'], {}, server.connectString)).toContain(
-      `the KDC does not know the server zookeeper/127.0.0.1@${REALM}`,
+  test('needs --server-principal when the host name differs from the server\'s principal', async () => {
+    expect(await tryRead(['--kerberos'], {}, server.connectString)).toContain(
+      `the KDC does not know the server zookeeper/127.0.0.1@${KERBEROS_REALM}`,
     );
-    expect(await read(['--server-principal', `zookeeper/localhost@${REALM}`], {}, server.connectString)).toBe('read');
+    expect(await tryRead(['--server-principal', `zookeeper/localhost@${KERBEROS_REALM}`], {}, server.connectString)).toBe('read');
   });
 
-  test('a wrong realm', async () => {
-    expect(await read(['--server-principal', 'zookeeper/_HOST@WRONG.TEST'])).toContain(
+  test('reports a wrong realm', async () => {
+    expect(await tryRead(['--server-principal', 'zookeeper/_HOST@WRONG.TEST'])).toContain(
       'the realm WRONG.TEST is not known or not trusted',
     );
-    expect(await read(['--keytab', realm.file('anna.keytab'), '--principal', 'anna@WRONG.TEST'])).toContain(
-      `no key for anna@WRONG.TEST, only for anna@${REALM}`,
+    expect(await tryRead(['--keytab', realm.file('anna.keytab'), '--principal', 'anna@WRONG.TEST'])).toContain(
+      `no key for anna@WRONG.TEST, only for anna@${KERBEROS_REALM}`,
     );
   });
 
-  test('no ticket, that of somebody else, and one that has expired', async () => {
-    expect(await read(['--kerberos'], { KRB5CCNAME: realm.file('empty') })).toContain(
+  test('reports a missing ticket, another user\'s ticket and an expired ticket', async () => {
+    expect(await tryRead(['--kerberos'], { KRB5CCNAME: realm.file('empty') })).toContain(
       'there is no Kerberos ticket: run kinit',
     );
-    expect(await read(['--principal', 'bob'])).toContain('there is no Kerberos ticket for bob');
+    expect(await tryRead(['--principal', 'bob'])).toContain('there is no Kerberos ticket for bob');
     await expect
-      .poll(() => read(['--kerberos'], { KRB5CCNAME: realm.file('short') }), { timeout: 20_000 })
+      .poll(() => tryRead(['--kerberos'], { KRB5CCNAME: realm.file('short') }), { timeout: 20_000 })
       .toContain('the Kerberos ticket has expired: run kinit');
   });
 
-  test('a keytab that cannot be read, is none, or is out of date: the ticket does not stand in for it', async () => {
-    expect(await read(['--keytab', realm.file('gone')])).toContain('gone cannot be read: there is no such file');
-    expect(await read(['--keytab', realm.env.KRB5_CONFIG])).toContain('is no keytab, or is damaged');
+  test('reports an unreadable, invalid or outdated keytab, and does not fall back to the ticket', async () => {
+    expect(await tryRead(['--keytab', realm.file('gone')])).toContain('gone cannot be read: there is no such file');
+    expect(await tryRead(['--keytab', realm.env.KRB5_CONFIG])).toContain('is no keytab, or is damaged');
     for (const query of ['addprinc -randkey old', `ktadd -k ${realm.file('old.keytab')} old`, 'cpw -randkey old'])
       realm.admin(query);
-    expect(await read(['--keytab', realm.file('old.keytab')])).toContain(
-      `the KDC does not take the key of old@${REALM}`,
+    expect(await tryRead(['--keytab', realm.file('old.keytab')])).toContain(
+      `the KDC does not take the key of old@${KERBEROS_REALM}`,
     );
   });
 
-  test('a keytab that is cut off anywhere names nobody else', () => {
+  test('reads no wrong principal from a keytab truncated at any byte', () => {
     const bytes = readFileSync(realm.file('server.keytab'));
-    const names = [...bytes.keys()].flatMap((end) => keytabPrincipals(bytes.subarray(0, end + 1)) ?? []);
-    expect(new Set(names)).toEqual(new Set([`zookeeper/localhost@${REALM}`]));
+    const names = [...bytes.keys()].flatMap((end) => listKeytabPrincipals(bytes.subarray(0, end + 1)) ?? []);
+    expect(new Set(names)).toEqual(new Set([`zookeeper/localhost@${KERBEROS_REALM}`]));
   });
 
-  test('a server whose clock is off is named, and passed over where there is another', async ({ onTestFinished }) => {
-    expect(await read(['--kerberos'], {}, named(ahead))).toContain(`the clock of ${named(ahead)} is 20 minutes ahead`);
-    // A session of the one is not known to the other, which a new client does not mind.
-    const sasl = nodeKerberos(ROOT).login(
+  test('reports a server with clock skew, and skips it if another server is available', async ({ onTestFinished }) => {
+    expect(await tryRead(['--kerberos'], {}, toLocalhost(skewedServer))).toContain(`the clock of ${toLocalhost(skewedServer)} is 20 minutes ahead`);
+    // The two standalone servers do not share sessions, which does not matter for a new client.
+    const sasl = createNodeKerberos(ROOT).login(
       { principal: null, keytab: realm.file('anna.keytab'), serverPrincipal: null, configFile: realm.env.KRB5_CONFIG },
       false,
     );
     const client = connectZooKeeper({
-      connectString: `${named(ahead)},${named(server)}`,
+      connectString: `${toLocalhost(skewedServer)},${toLocalhost(server)}`,
       keepServerOrder: true,
       sasl,
-      transport: nodeTransport({ random: nodeRandom }),
+      transport: createNodeTcpTransport({ random: nodeRandom }),
       clock: nodeClock,
       random: nodeRandom,
     });
     onTestFinished(() => client.close());
-    expect(await client.whoAmI()).toContainEqual({ authScheme: 'sasl', user: `anna@${REALM}` });
+    expect(await client.whoAmI()).toContainEqual({ authScheme: 'sasl', user: `anna@${KERBEROS_REALM}` });
   });
 
-  test('a KDC that keeps silent is given up', async ({ onTestFinished }) => {
+  test('times out when the KDC does not respond', async ({ onTestFinished }) => {
     const silent = createServer((socket) => socket.on('error', () => undefined).resume());
     onTestFinished(() => void silent.close());
     await once(silent.listen(0, '127.0.0.1'), 'listening');
-    writeFileSync(realm.file('silent.conf'), krb5Conf((silent.address() as AddressInfo).port));
-    expect(await read(['--keytab', realm.file('anna.keytab'), '--krb5-conf', realm.file('silent.conf')])).toContain(
+    writeFileSync(realm.file('silent.conf'), formatKrb5Conf((silent.address() as AddressInfo).port));
+    expect(await tryRead(['--keytab', realm.file('anna.keytab'), '--krb5-conf', realm.file('silent.conf')])).toContain(
       'the KDC does not answer',
     );
   });
 
-  test('without the optional package, that is named with its command', async () => {
-    const bare = realm.file('node_modules/zooscope');
+  test('names the missing optional package and the command that installs it', async () => {
+    const installDir = realm.file('node_modules/zooscope');
     for (const part of ['package.json', 'bin', 'out/main'])
-      cpSync(join(ROOT, part), join(bare, part), { recursive: true, filter: (file) => !file.endsWith('.map') });
-    const said = await read(['--kerberos'], { NODE_PATH: '' }, named(server), join(bare, 'bin/zooscope.js'));
-    expect(said).toContain(
-      `the optional package kerberos is missing or not built: run "npm install --omit=dev" in ${bare}`,
+      cpSync(join(ROOT, part), join(installDir, part), { recursive: true, filter: (file) => !file.endsWith('.map') });
+    const output = await tryRead(['--kerberos'], { NODE_PATH: '' }, toLocalhost(server), join(installDir, 'bin/zooscope.js'));
+    expect(output).toContain(
+      `the optional package kerberos is missing or not built: run "npm install --omit=dev" in ${installDir}`,
     );
   });
 });

@@ -1,6 +1,7 @@
 /**
- * Local servers and the end of the app, as real processes: those that stay go on and are found again, the others end,
- * also when the app is killed; and what only looks like one of them is left alone. Needs a build.
+ * Tests what happens to local ensembles, as real processes, when the app exits or is killed. An ensemble that is set to
+ * keep running survives and is found again, and the others stop. A process that only looks like one of the servers is
+ * not touched. Needs a build.
  */
 
 import { spawn } from 'node:child_process';
@@ -8,44 +9,44 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
-import type { Lab, LabOptions } from '../../src/features/local-ensemble/contract.ts';
-import { processFacts } from '../../src/platform/processes/process-facts.ts';
+import type { LocalEnsembleInfo, LocalEnsembleOptions } from '../../src/features/local-ensemble/contract.ts';
+import { queryProcessInfo } from '../../src/platform/processes/process-facts.ts';
 import type { Api } from '../../src/app/view/api/api-client.ts';
-import { startApp, type WebApp } from '../e2e/support/app.ts';
-import { zooscope } from '../e2e/hosts-support.ts';
-import { quickJava } from '../support/apache.ts';
-import { labOptions } from '../support/lab-options.ts';
-import { guardPid, guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith } from '../support/requirements.ts';
-import { launch } from './ensemble-launcher-support.ts';
-import { until } from './services-app.ts';
+import { startWebApp, type WebAppProcess } from '../e2e/support/app.ts';
+import { spawnCli } from '../e2e/hosts-support.ts';
+import { getFastStartJvmOptions } from '../support/apache.ts';
+import { createLocalEnsembleOptions } from '../support/lab-options.ts';
+import { guardPid, guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { launchEnsemble } from './ensemble-launcher-support.ts';
+import { waitForValue } from './services-app.ts';
 
 let home: string;
-let app: WebApp | null = null;
-const untie: (() => void)[] = [];
+let app: WebAppProcess | null = null;
+const guardReleases: (() => void)[] = [];
 
 beforeAll(() => {
-  home = temporaryDirectory();
-  vi.stubEnv('JVMFLAGS', quickJava().join(' '));
+  home = createTemporaryDirectory();
+  vi.stubEnv('JVMFLAGS', getFastStartJvmOptions().join(' '));
 });
 afterEach(async () => {
-  // Nothing of one test is left for the next.
-  if (app === null) await begin();
+  // Remove all ensembles, so that the next test starts clean.
+  if (app === null) await launchApp();
   const api = await app!.api();
   for (const { labId, name } of await api.call('localEnsemble.list', {}))
     await api.call('localEnsemble.remove', { labId, typedName: name });
   await app!.end();
   app = null;
-  for (const each of untie.splice(0)) each();
+  for (const each of guardReleases.splice(0)) each();
 }, 60_000);
 afterAll(() => {
   vi.unstubAllEnvs();
   removeTemporaryDirectory(home);
 });
 
-/** An app on the same home; nothing listens where it connects to. */
-async function begin(): Promise<Api> {
-  app = await startApp('127.0.0.1:1', {}, home);
+/** Starts the app on the shared home directory. Its saved connection points to a closed port. */
+async function launchApp(): Promise<Api> {
+  app = await startWebApp('127.0.0.1:1', {}, home);
   return app.api();
 }
 
@@ -59,20 +60,20 @@ async function endApp(): Promise<void> {
   app = null;
 }
 
-async function make(api: Api, options: Partial<LabOptions>): Promise<Lab> {
-  const lab = await api.call('localEnsemble.create', labOptions(options));
-  for (const pid of pidsOf(lab)) untie.push(guardPid(pid));
-  return lab;
+async function createEnsemble(api: Api, options: Partial<LocalEnsembleOptions>): Promise<LocalEnsembleInfo> {
+  const ensemble = await api.call('localEnsemble.create', createLocalEnsembleOptions(options));
+  for (const pid of listPids(ensemble)) guardReleases.push(guardPid(pid));
+  return ensemble;
 }
 
-const pidsOf = ({ servers }: Lab): number[] => servers.flatMap(({ pid }) => pid ?? []);
-const runs = async (pid: number): Promise<boolean> => (await processFacts(pid)) !== null;
-const running = async (pids: readonly number[]): Promise<number> =>
-  (await Promise.all(pids.map(runs))).filter(Boolean).length;
-const labOf = async (api: Api, labId: string): Promise<Lab> =>
-  (await api.call('localEnsemble.list', {})).find((lab) => lab.labId === labId)!;
-const rolesOf = (lab: Lab): string =>
-  lab.servers
+const listPids = ({ servers }: LocalEnsembleInfo): number[] => servers.flatMap(({ pid }) => pid ?? []);
+const isAlive = async (pid: number): Promise<boolean> => (await queryProcessInfo(pid)) !== null;
+const countAlive = async (pids: readonly number[]): Promise<number> =>
+  (await Promise.all(pids.map(isAlive))).filter(Boolean).length;
+const findEnsemble = async (api: Api, labId: string): Promise<LocalEnsembleInfo> =>
+  (await api.call('localEnsemble.list', {})).find((ensemble) => ensemble.labId === labId)!;
+const formatRoles = (ensemble: LocalEnsembleInfo): string =>
+  ensemble.servers
     .map(({ role }) => role)
     .toSorted()
     .join();
@@ -81,116 +82,116 @@ test.each([
   ['ends', endApp],
   ['is killed', killApp],
 ])(
-  'the app %s: an ensemble that stays goes on with its sessions, and is found again; the other ends',
+  'when the app %s, an ensemble set to keep running survives and is found again, and the other one stops',
   async (_how, finish) => {
-    const before = await begin();
-    const stays = await make(before, { name: 'stays', servers: 3, stays: true });
-    const ends = await make(before, { name: 'ends' });
+    const before = await launchApp();
+    const stays = await createEnsemble(before, { name: 'stays', servers: 3, stays: true });
+    const temporary = await createEnsemble(before, { name: 'ends' });
     await finish();
-    await until('the other has ended', async () => (await running(pidsOf(ends))) === 0);
-    expect(await running(pidsOf(stays))).toBe(3);
+    await waitForValue('the other has ended', async () => (await countAlive(listPids(temporary))) === 0);
+    expect(await countAlive(listPids(stays))).toBe(3);
 
-    const after = await begin();
-    const found = await labOf(after, stays.labId);
+    const after = await launchApp();
+    const found = await findEnsemble(after, stays.labId);
     expect(found).toMatchObject({ state: 'running', stays: true, connectString: stays.connectString });
-    expect(pidsOf(found)).toEqual(pidsOf(stays));
-    expect(await labOf(after, ends.labId)).toMatchObject({ state: 'stopped', stays: false });
-    await until('their roles', async () => rolesOf(await labOf(after, stays.labId)) === 'follower,follower,leader');
+    expect(listPids(found)).toEqual(listPids(stays));
+    expect(await findEnsemble(after, temporary.labId)).toMatchObject({ state: 'stopped', stays: false });
+    await waitForValue('their roles', async () => formatRoles(await findEnsemble(after, stays.labId)) === 'follower,follower,leader');
 
-    // Everything that can be done with one that was started here.
+    // A rediscovered ensemble must support every operation of one that this app started.
     const { connectionId } = await after.call('connections.open', { profileId: stays.profileId });
-    await until('connected', async () =>
+    await waitForValue('connected', async () =>
       (await after.call('connections.list', {})).some(
         (each) => each.connectionId === connectionId && each.state === 'connected',
       ),
     );
-    expect(pidsOf(await labOf(after, stays.labId))).toEqual(pidsOf(stays));
-    const [first, second] = pidsOf(stays);
+    expect(listPids(await findEnsemble(after, stays.labId))).toEqual(listPids(stays));
+    const [first, second] = listPids(stays);
     await after.call('localEnsemble.pauseServer', { labId: stays.labId, serverId: 1 });
-    await until('it is paused', async () => (await processFacts(first!))?.paused === true);
+    await waitForValue('it is paused', async () => (await queryProcessInfo(first!))?.paused === true);
     await after.call('localEnsemble.resumeServer', { labId: stays.labId, serverId: 1 });
     const killed = await after.call('localEnsemble.killServer', { labId: stays.labId, serverId: 1 });
     expect(killed.servers[0]).toMatchObject({ state: 'killed', pid: null });
-    expect(await runs(first!)).toBe(false);
+    expect(await isAlive(first!)).toBe(false);
     const restarted = await after.call('localEnsemble.restartServer', { labId: stays.labId, serverId: 2 });
-    for (const pid of pidsOf(restarted)) untie.push(guardPid(pid));
+    for (const pid of listPids(restarted)) guardReleases.push(guardPid(pid));
     expect(restarted.servers[1]!.pid).not.toBe(second);
     const stopped = await after.call('localEnsemble.stop', { labId: stays.labId });
     expect(stopped).toMatchObject({ state: 'stopped', failure: null });
-    expect(await running([...pidsOf(stays), ...pidsOf(restarted)])).toBe(0);
+    expect(await countAlive([...listPids(stays), ...listPids(restarted)])).toBe(0);
   },
   120_000,
 );
 
-test('the choice counts at once, in both directions, also for one that was found', async () => {
-  const api = await begin();
-  const lab = await make(api, { name: 'later' });
-  expect(await api.call('localEnsemble.setStays', { labId: lab.labId, stays: true })).toMatchObject({ stays: true });
+test('changing the keep-running setting takes effect immediately, also for a rediscovered ensemble', async () => {
+  const api = await launchApp();
+  const ensemble = await createEnsemble(api, { name: 'later' });
+  expect(await api.call('localEnsemble.setStays', { labId: ensemble.labId, stays: true })).toMatchObject({ stays: true });
   await killApp();
-  const again = await begin();
-  expect(pidsOf(await labOf(again, lab.labId))).toEqual(pidsOf(lab));
-  await again.call('localEnsemble.setStays', { labId: lab.labId, stays: false });
+  const again = await launchApp();
+  expect(listPids(await findEnsemble(again, ensemble.labId))).toEqual(listPids(ensemble));
+  await again.call('localEnsemble.setStays', { labId: ensemble.labId, stays: false });
   await killApp();
-  await until('it has ended', async () => (await running(pidsOf(lab))) === 0);
-  expect(await labOf(await begin(), lab.labId)).toMatchObject({ state: 'stopped', stays: false });
+  await waitForValue('it has ended', async () => (await countAlive(listPids(ensemble))) === 0);
+  expect(await findEnsemble(await launchApp(), ensemble.labId)).toMatchObject({ state: 'stopped', stays: false });
 }, 60_000);
 
-test('a server that is paused when the app ends is found paused, and goes on', async () => {
-  const api = await begin();
-  const lab = await make(api, { stays: true });
-  await api.call('localEnsemble.pauseServer', { labId: lab.labId, serverId: 1 });
+test('a server that is paused when the app exits is found paused and can be resumed', async () => {
+  const api = await launchApp();
+  const ensemble = await createEnsemble(api, { stays: true });
+  await api.call('localEnsemble.pauseServer', { labId: ensemble.labId, serverId: 1 });
   await endApp();
-  const again = await begin();
-  expect((await labOf(again, lab.labId)).servers).toMatchObject([{ state: 'paused', pid: pidsOf(lab)[0] }]);
-  await again.call('localEnsemble.resumeServer', { labId: lab.labId, serverId: 1 });
-  await until('it serves', async () => rolesOf(await labOf(again, lab.labId)) === 'standalone');
+  const again = await launchApp();
+  expect((await findEnsemble(again, ensemble.labId)).servers).toMatchObject([{ state: 'paused', pid: listPids(ensemble)[0] }]);
+  await again.call('localEnsemble.resumeServer', { labId: ensemble.labId, serverId: 1 });
+  await waitForValue('it serves', async () => formatRoles(await findEnsemble(again, ensemble.labId)) === 'standalone');
 }, 60_000);
 
-test('one that ends while no app looks is stopped at the next start; a process that has its number now is left alone', async () => {
-  const api = await begin();
-  const lab = await make(api, { stays: true });
-  const file = join(lab.dataDir, 'server-1', 'running.json');
+test('a server that died while the app was closed shows as stopped, and a process that reuses its pid is not touched', async () => {
+  const api = await launchApp();
+  const ensemble = await createEnsemble(api, { stays: true });
+  const file = join(ensemble.dataDir, 'server-1', 'running.json');
   const record = JSON.parse(readFileSync(file, 'utf8')) as object;
   await endApp();
-  process.kill(pidsOf(lab)[0]!, 'SIGKILL');
-  await until('it has ended', async () => !(await runs(pidsOf(lab)[0]!)));
+  process.kill(listPids(ensemble)[0]!, 'SIGKILL');
+  await waitForValue('it has ended', async () => !(await isAlive(listPids(ensemble)[0]!)));
   const other = spawn(
     process.execPath,
-    ['-e', 'console.log("up"); setInterval(() => {}, 1e6)', '--', join(lab.dataDir, 'server-1', 'zoo.cfg')],
+    ['-e', 'console.log("up"); setInterval(() => {}, 1e6)', '--', join(ensemble.dataDir, 'server-1', 'zoo.cfg')],
     { stdio: ['ignore', 'pipe', 'ignore'] },
   );
   guardProcess(other);
   await once(other.stdout, 'data');
   writeFileSync(file, JSON.stringify({ ...record, pid: other.pid }));
-  const again = await begin();
-  expect(await labOf(again, lab.labId)).toMatchObject({ state: 'stopped', servers: [{ state: 'stopped', pid: null }] });
-  const started = await again.call('localEnsemble.start', { labId: lab.labId });
-  for (const pid of pidsOf(started)) untie.push(guardPid(pid));
-  await again.call('localEnsemble.stop', { labId: lab.labId });
-  expect(await runs(other.pid ?? 0)).toBe(true);
+  const again = await launchApp();
+  expect(await findEnsemble(again, ensemble.labId)).toMatchObject({ state: 'stopped', servers: [{ state: 'stopped', pid: null }] });
+  const started = await again.call('localEnsemble.start', { labId: ensemble.labId });
+  for (const pid of listPids(started)) guardReleases.push(guardPid(pid));
+  await again.call('localEnsemble.stop', { labId: ensemble.labId });
+  expect(await isAlive(other.pid ?? 0)).toBe(true);
   other.kill('SIGKILL');
 }, 60_000);
 
-test('a second app on the same home, and the launcher on the same directory, are refused and touch nothing', async () => {
-  const api = await begin();
-  const lab = await make(api, { name: 'mine', servers: 3, stays: true });
-  const second = zooscope(home, ['serve', '--port', '0']);
+test('a second app on the same home and a launcher on the same directory are refused and change nothing', async () => {
+  const api = await launchApp();
+  const ensemble = await createEnsemble(api, { name: 'mine', servers: 3, stays: true });
+  const second = spawnCli(home, ['serve', '--port', '0']);
   expect(await second.ended).not.toBe(0);
   expect(second.err()).toContain('already running');
-  expect(await running(pidsOf(lab))).toBe(3);
-  expect(await labOf(api, lab.labId)).toMatchObject({ state: 'running' });
+  expect(await countAlive(listPids(ensemble))).toBe(3);
+  expect(await findEnsemble(api, ensemble.labId)).toMatchObject({ state: 'running' });
   await endApp();
-  const launcher = await launch(['--dir', lab.dataDir, '--client-port', '0', '--json']).ended;
+  const launcher = await launchEnsemble(['--dir', ensemble.dataDir, '--client-port', '0', '--json']).ended;
   expect([launcher.code, launcher.out]).toEqual([2, '']);
-  expect(launcher.err).toContain(`server 1 runs already (pid ${pidsOf(lab)[0]})`);
-  expect(await running(pidsOf(lab))).toBe(3);
+  expect(launcher.err).toContain(`server 1 runs already (pid ${listPids(ensemble)[0]})`);
+  expect(await countAlive(listPids(ensemble))).toBe(3);
 }, 60_000);
 
-describeWith(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
-  test('runs the same ensemble: chosen, switched to and back with its data; killed with the app or staying', async () => {
-    const api = await begin();
-    const lab = await make(api, { name: 'moved', servers: 3, sampleTree: true });
-    const { labId, profileId } = lab;
+describeWithPrerequisites(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
+  test('runs an existing ensemble with its data, follows the keep-running setting, and can be switched back', async () => {
+    const api = await launchApp();
+    const ensemble = await createEnsemble(api, { name: 'moved', servers: 3, sampleTree: true });
+    const { labId, profileId } = ensemble;
     expect((await api.call('localEnsemble.findApache', { zookeeper: null })).zookeeper).toMatchObject({
       version: expect.stringMatching(/^3\./),
     });
@@ -206,14 +207,14 @@ describeWith(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
       state: 'stopped',
     });
     const java = await api.call('localEnsemble.start', { labId });
-    for (const pid of pidsOf(java)) untie.push(guardPid(pid));
+    for (const pid of listPids(java)) guardReleases.push(guardPid(pid));
     expect(
-      (await Promise.all(pidsOf(java).map((pid) => processFacts(pid)))).every((facts) =>
-        facts?.command.includes('QuorumPeerMain'),
+      (await Promise.all(listPids(java).map((pid) => queryProcessInfo(pid)))).every((info) =>
+        info?.command.includes('QuorumPeerMain'),
       ),
     ).toBe(true);
     const { connectionId } = await api.call('connections.open', { profileId });
-    await until('connected', async () =>
+    await waitForValue('connected', async () =>
       (await api.call('connections.list', {})).some(
         (each) => each.connectionId === connectionId && each.state === 'connected',
       ),
@@ -224,22 +225,22 @@ describeWith(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
     expect((await api.call('localEnsemble.files', { labId, serverId: 1 })).log).toContain('QuorumPeer');
     await api.call('localEnsemble.setStays', { labId, stays: true });
     await killApp();
-    expect(await running(pidsOf(java))).toBe(3);
+    expect(await countAlive(listPids(java))).toBe(3);
 
-    const again = await begin();
-    expect(pidsOf(await labOf(again, labId))).toEqual(pidsOf(java));
+    const again = await launchApp();
+    expect(listPids(await findEnsemble(again, labId))).toEqual(listPids(java));
     await again.call('localEnsemble.setStays', { labId, stays: false });
     await killApp();
-    await until('they have ended', async () => (await running(pidsOf(java))) === 0);
+    await waitForValue('they have ended', async () => (await countAlive(listPids(java))) === 0);
 
-    const last = await begin();
+    const last = await launchApp();
     expect(await last.call('localEnsemble.setEngine', { labId, engine: 'embedded', zookeeper: null })).toMatchObject({
       engine: 'embedded',
     });
-    const back = await last.call('localEnsemble.start', { labId });
-    for (const pid of pidsOf(back)) untie.push(guardPid(pid));
+    const embedded = await last.call('localEnsemble.start', { labId });
+    for (const pid of listPids(embedded)) guardReleases.push(guardPid(pid));
     const opened = await last.call('connections.open', { profileId });
-    await until('connected', async () =>
+    await waitForValue('connected', async () =>
       (await last.call('connections.list', {})).some((each) => each.state === 'connected'),
     );
     expect(

@@ -1,24 +1,24 @@
 /**
- * Every code block of the README and docs/ is taken from its page and run, in the way that its language says; so are the
- * tables of examples. What cannot run here stands with its reason in support/manual/expected.ts.
+ * Runs every code block of the README and docs/ according to its language, and also the tables of examples.
+ * MANUAL_EXPECTATIONS lists the commands that cannot run here, each with its reason.
  */
 
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { direct } from '../../src/app/contract/access.ts';
-import { KEY_TABLES } from '../../src/server/config/keys/keys.ts';
-import { nodeLogFolder } from '../../src/platform/transfer/log-folder.ts';
-import { accessFormOf, accessOfForm } from '../../src/app/view/components/connection/access-form.ts';
+import { createDirectAccess } from '../../src/app/contract/access.ts';
+import { CONFIG_KEY_GROUPS } from '../../src/server/config/keys/keys.ts';
+import { createNodeLogFolder } from '../../src/platform/transfer/log-folder.ts';
+import { toAccessForm, formToAccessSettings } from '../../src/app/view/components/connection/access-form.ts';
 import { startEmbeddedEnsemble, startEmbeddedStandalone } from '../support/embedded.ts';
-import { openDesk, type Desk } from '../support/manual/desk.ts';
-import { beginningOf, EXPECTED } from '../support/manual/expected.ts';
-import { blockIn, BLOCKS, commandsOf, spansBelow, spansOf, type Block } from '../support/manual/pages.ts';
-import { startStandIns, type StandIns } from '../support/manual/stand-ins.ts';
+import { createManualSandbox, type ManualSandbox } from '../support/manual/desk.ts';
+import { findExpectationKey, MANUAL_EXPECTATIONS } from '../support/manual/expected.ts';
+import { findFirstCodeBlock, MANUAL_CODE_BLOCKS, extractShellCommands, listCodeSpansInColumn, listCodeSpans, type ManualCodeBlock } from '../support/manual/pages.ts';
+import { startManualFixtures, type ManualFixtures } from '../support/manual/stand-ins.ts';
 import { freePort } from '../support/ports.ts';
-import { describeWith } from '../support/requirements.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 
-/** A line of output without what differs from run to run: addresses, ids, times, folders, the width of columns. */
-const shapeOf = (line: string): string =>
+/** Masks the parts of an output line that differ between runs: addresses, ids, times, folders and column widths. */
+const normalizeLine = (line: string): string =>
   line
     .trim()
     .replace(/"[^"]*\/server-/g, '"/server-')
@@ -28,28 +28,28 @@ const shapeOf = (line: string): string =>
     .replace(/ +/g, ' ')
     .trim();
 
-async function runCommands(desk: Desk, block: Block): Promise<void> {
-  expect(commandsOf(block)).not.toEqual([]);
-  for (const { line, prints } of commandsOf(block)) {
-    const expected = EXPECTED[beginningOf(line) ?? ''] ?? expect.unreachable(`no row for: ${line}`);
+async function runCommands(sandbox: ManualSandbox, block: ManualCodeBlock): Promise<void> {
+  expect(extractShellCommands(block)).not.toEqual([]);
+  for (const { line, prints } of extractShellCommands(block)) {
+    const expected = MANUAL_EXPECTATIONS[findExpectationKey(line) ?? ''] ?? expect.unreachable(`no row for: ${line}`);
     if ('why' in expected) {
-      desk.write('line.sh', line);
-      await desk.run('bash -n line.sh');
+      sandbox.write('line.sh', line);
+      await sandbox.run('bash -n line.sh');
       continue;
     }
-    const printed = await desk.run(line, expected);
-    for (const shown of prints) expect.soft(printed.split('\n').map(shapeOf), printed).toContain(shapeOf(shown));
+    const printed = await sandbox.run(line, expected);
+    for (const documented of prints) expect.soft(printed.split('\n').map(normalizeLine), printed).toContain(normalizeLine(documented));
   }
 }
 
-/** As if the app had seen the client that docs/sessions.md asks for. */
+/** Writes a session record, as if the app had seen the client that docs/sessions.md looks up. */
 async function rememberSession({
   folder,
   standIns: {
     server: { connectString: server },
   },
-}: Desk): Promise<void> {
-  const log = nodeLogFolder(join(folder, 'home/sessions')).log('today');
+}: ManualSandbox): Promise<void> {
+  const log = createNodeLogFolder(join(folder, 'home/sessions')).log('today');
   await log.append([
     JSON.stringify({
       session: '0x2000a1f3c5e0003',
@@ -62,10 +62,12 @@ async function rememberSession({
   await log.close();
 }
 
-/** Servers start on these lines of zoo.cfg, with a folder and ports of their own, and take a write. */
-async function runZooCfg(desk: Desk, text: string): Promise<void> {
-  const lines = desk.standIns
-    .within(text)
+/**
+ * Starts servers with these zoo.cfg lines, but with their own directory and ports, and checks that they accept a write.
+ */
+async function runZooCfg(sandbox: ManualSandbox, text: string): Promise<void> {
+  const lines = sandbox.standIns
+    .substitute(text)
     .replace('=2281', `=${await freePort()}`)
     .trim()
     .split('\n');
@@ -74,90 +76,90 @@ async function runZooCfg(desk: Desk, text: string): Promise<void> {
     clientPort: _port,
     ...config
   } = Object.fromEntries(lines.map((line) => line.split('=') as [string, string]));
-  expect(KEY_TABLES.flat().map(({ key }) => key)).toEqual(expect.arrayContaining(Object.keys(config)));
-  desk.write('jaas.conf', blockIn('jaas'));
-  const jvm = text.includes('Sasl') ? [`-Djava.security.auth.login.config=${desk.folder}/jaas.conf`] : [];
+  expect(CONFIG_KEY_GROUPS.flat().map(({ key }) => key)).toEqual(expect.arrayContaining(Object.keys(config)));
+  sandbox.write('jaas.conf', findFirstCodeBlock('jaas'));
+  const jvm = text.includes('Sasl') ? [`-Djava.security.auth.login.config=${sandbox.folder}/jaas.conf`] : [];
   const group = await (text.includes('quorum')
     ? startEmbeddedEnsemble({ servers: 2, config, jvm })
     : startEmbeddedStandalone({ config }));
   onTestFinished(() => group.stopAll());
   const secure = config['secureClientPort'];
-  await desk.run(
+  await sandbox.run(
     `zooscope sh ${secure === undefined ? group.connectString : `127.0.0.1:${secure} --ca authority.pem --cert me.p12`} create /a`,
     { says: /\/a/ },
   );
-  for (const word of config['4lw.commands.whitelist']?.split(',') ?? [])
-    expect(await group.server(1).fourLetterWord(word), word).not.toMatch(/^$|not in the whitelist/);
+  for (const command of config['4lw.commands.whitelist']?.split(',') ?? [])
+    expect(await group.server(1).fourLetterWord(command), command).not.toMatch(/^$|not in the whitelist/);
 }
 
-type Runner = (desk: Desk, block: Block) => unknown;
+type BlockRunner = (sandbox: ManualSandbox, block: ManualCodeBlock) => unknown;
 
-/** The block is saved under a name, and a command uses it. */
-const asFile =
-  (name: string, line: string, says: RegExp): Runner =>
-  (desk, { text }) => {
-    desk.write(name, text);
-    return desk.run(line, { says });
+/** Creates a runner that saves the block as a file and runs a command that uses the file. */
+const createFileRunner =
+  (name: string, line: string, expectedOutput: RegExp): BlockRunner =>
+  (sandbox, { text }) => {
+    sandbox.write(name, text);
+    return sandbox.run(line, { says: expectedOutput });
   };
 
-/** By language; by language and page where the language does not tell what it is. */
-const RUNNERS: Readonly<Record<string, Runner>> = {
+/** The runners, keyed by language, or by language and page where the language alone is ambiguous. */
+const RUNNERS: Readonly<Record<string, BlockRunner>> = {
   sh: runCommands,
   yaml: runCommands,
-  console: (desk, block) => rememberSession(desk).then(() => runCommands(desk, block)),
-  properties: (desk, { text }) => runZooCfg(desk, text),
-  'jaas docs/tls.md': (desk) =>
-    runZooCfg(desk, BLOCKS.find(({ text }) => text.includes('quorum.auth.serverRequireSasl'))!.text),
-  connect: asFile('hosts', 'zooscope sh "$(cat hosts)" ls /', /\[config\]/),
-  // Nothing here is a month old: the opposite has to find the node.
-  filter: asFile(
+  console: (sandbox, block) => rememberSession(sandbox).then(() => runCommands(sandbox, block)),
+  properties: (sandbox, { text }) => runZooCfg(sandbox, text),
+  'jaas docs/tls.md': (sandbox) =>
+    runZooCfg(sandbox, MANUAL_CODE_BLOCKS.find(({ text }) => text.includes('quorum.auth.serverRequireSasl'))!.text),
+  connect: createFileRunner('hosts', 'zooscope sh "$(cat hosts)" ls /', /\[config\]/),
+  // No test znode is a month old, so the second command inverts that condition to find the znode.
+  filter: createFileRunner(
     'filter',
     'zooscope find zk1 / "$(cat filter)" --quiet; zooscope find zk1 / "$(sed "s/ not / /" filter)" --quiet',
     /^\/config\/db\.properties\n$/,
   ),
-  lab: asFile('a.lab', 'zooscope lab run a.lab', /steps passed/),
-  'zk docs/coming-from.md': asFile('a.zk', 'zooscope sh zk1 -f a.zk', /^hello\n.*dataVersion = 2/ms),
-  'js docs/client.md': asFile(
+  lab: createFileRunner('a.lab', 'zooscope lab run a.lab', /steps passed/),
+  'zk docs/coming-from.md': createFileRunner('a.zk', 'zooscope sh zk1 -f a.zk', /^hello\n.*dataVersion = 2/ms),
+  'js docs/client.md': createFileRunner(
     'a.mjs',
     'zooscope sh zk1 create /own; ZK=zk1/own node a.mjs',
     /is held\nworking on to: anna\nruns so far: 1/,
   ),
-  'json docs/writing-a-lens.md': asFile(
+  'json docs/writing-a-lens.md': createFileRunner(
     'home/lenses/canal.json',
-    spansOf('docs/writing-a-lens.md').find((span) => span.includes('--lens canal'))!,
+    listCodeSpans('docs/writing-a-lens.md').find((span) => span.includes('--lens canal'))!,
     /Nobody runs/,
   ),
-  'json docs/sharing-connections.md': asFile(
+  'json docs/sharing-connections.md': createFileRunner(
     'a.json',
     'zooscope connections import a.json; zooscope connections export -o b.json; cat b.json',
     /"namespace": "orders"/,
   ),
-  // In base64 its hosts are not replaced, which would spoil its checksum.
-  jsonl: (desk, { text }) =>
-    desk.run(`base64 -d <<< ${btoa(text)} | zooscope import - zk9 /example`, {
+  // Pass the text as base64, because replacing its host names would break its checksum.
+  jsonl: (sandbox, { text }) =>
+    sandbox.run(`base64 -d <<< ${btoa(text)} | zooscope import - zk9 /example`, {
       check: 'zooscope sh zk9 ls /example',
       says: /\[config, queue\]/,
     }),
-  async rules(desk, { text }) {
-    desk.write('a.rules', text);
-    await desk.run('zooscope watch zk1 --rules a.rules --test');
-    expect(desk.standIns.posted).toContain('/hooks/abc');
+  async rules(sandbox, { text }) {
+    sandbox.write('a.rules', text);
+    await sandbox.run('zooscope watch zk1 --rules a.rules --test');
+    expect(sandbox.standIns.posted).toContain('/hooks/abc');
   },
-  // Only read, as the dialog does: they lead to other machines.
-  addresses(_desk, { text }) {
-    expect(accessFormOf(accessOfForm({ ...accessFormOf(direct()), addresses: text })).addresses).toBe(text.trim());
+  // These addresses point to other machines, so only parse them as the dialog does.
+  addresses(_sandbox, { text }) {
+    expect(toAccessForm(formToAccessSettings({ ...toAccessForm(createDirectAccess()), addresses: text })).addresses).toBe(text.trim());
   },
 };
 
-describeWith(['shell', 'openssl', 'sshd', 'kubectl', 'java', 'zookeeper'], 'the examples of the manual', () => {
-  let standIns: StandIns;
+describeWithPrerequisites(['shell', 'openssl', 'sshd', 'kubectl', 'java', 'zookeeper'], 'the examples of the manual', () => {
+  let fixtures: ManualFixtures;
   beforeAll(async () => {
-    standIns = await startStandIns();
+    fixtures = await startManualFixtures();
   });
-  afterAll(() => standIns?.stop());
+  afterAll(() => fixtures?.stop());
 
-  // A synopsis is no example: tooling/manual.test.ts checks its options.
-  const blocks = BLOCKS.filter(({ language }) => language !== 'synopsis');
+  // A synopsis cannot be run. The manual's tooling test checks its options.
+  const blocks = MANUAL_CODE_BLOCKS.filter(({ language }) => language !== 'synopsis');
   test.each(blocks.map((block) => [block.page, block.text.split('\n')[0]!.slice(0, 50), block] as const))(
     '%s: %s',
     async (page, _start, block) => {
@@ -165,29 +167,29 @@ describeWith(['shell', 'openssl', 'sshd', 'kubectl', 'java', 'zookeeper'], 'the 
         RUNNERS[`${block.language} ${page}`] ??
         RUNNERS[block.language] ??
         expect.unreachable(`nothing runs a block in the language "${block.language}"`);
-      await runner(openDesk(standIns), block);
+      await runner(createManualSandbox(fixtures), block);
     },
   );
 
-  test('the table of filters', async () => {
-    const filters = spansBelow('docs/filter.md', 'example');
+  test('every filter in the table of examples is accepted', async () => {
+    const filters = listCodeSpansInColumn('docs/filter.md', 'example');
     expect(filters.length).toBeGreaterThan(30);
-    const desk = openDesk(standIns);
-    desk.write('filter', filters.map((filter) => `(${filter})`).join(' or '));
-    await desk.run('zooscope find zk1 / "$(cat filter)"', { says: /db\.properties/ });
+    const sandbox = createManualSandbox(fixtures);
+    sandbox.write('filter', filters.map((filter) => `(${filter})`).join(' or '));
+    await sandbox.run('zooscope find zk1 / "$(cat filter)"', { says: /db\.properties/ });
   });
 
-  test('the table of path rules', async () => {
-    const desk = openDesk(standIns);
-    desk.write('a.rules', spansBelow('docs/alarm-rules.md', 'example').join('\n'));
-    await desk.run('zooscope check zk1 --rules a.rules', { exitCode: 3, says: /\/services\/payment/ });
+  test('every path rule in the table of examples is accepted', async () => {
+    const sandbox = createManualSandbox(fixtures);
+    sandbox.write('a.rules', listCodeSpansInColumn('docs/alarm-rules.md', 'example').join('\n'));
+    await sandbox.run('zooscope check zk1 --rules a.rules', { exitCode: 3, says: /\/services\/payment/ });
   });
 
-  test('the table of values in the console', async () => {
-    const desk = openDesk(standIns);
-    const lines = spansBelow('docs/console.md', 'type').filter((line) => !line.startsWith('zooscope'));
-    desk.write('file', 'of a file');
-    desk.write('a.zk', ['quoting shell', 'create /a', ...lines.flatMap((line) => [line, 'get /a'])].join('\n'));
-    await desk.run('echo piped | zooscope sh zk9 -f a.zk', { says: /\{"port": 8080\}\nof a file\npiped\n.*@home/s });
+  test('the console stores the values that its table of examples shows', async () => {
+    const sandbox = createManualSandbox(fixtures);
+    const lines = listCodeSpansInColumn('docs/console.md', 'type').filter((line) => !line.startsWith('zooscope'));
+    sandbox.write('file', 'of a file');
+    sandbox.write('a.zk', ['quoting shell', 'create /a', ...lines.flatMap((line) => [line, 'get /a'])].join('\n'));
+    await sandbox.run('echo piped | zooscope sh zk9 -f a.zk', { says: /\{"port": 8080\}\nof a file\npiped\n.*@home/s });
   });
 });

@@ -1,27 +1,30 @@
-/** Observers that go to followers instead of the leader: ours to ours, ours to Apache's, Apache's to ours. */
+/**
+ * Tests observers that connect to a follower (an observer master) instead of the leader, in each combination of
+ * Apache's servers and ours.
+ */
 
 import { beforeAll, expect, test } from 'vitest';
-import { Authority } from '../support/certificates.ts';
+import { TestCertificateAuthority } from '../support/certificates.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { freePort } from '../support/ports.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { bySuite, isSoak } from '../support/soak.ts';
-import { expectEqualTrees, figure, treeOf, until, writeSome } from './ensemble-support.ts';
-import { quorumStores, startWithLeader3, type Keys, type Kind } from './quorum-support.ts';
+import { pickForSuite, isSoak } from '../support/soak.ts';
+import { expectEqualTrees, readMntrMetric, readServerTree, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
+import { createQuorumTlsConfig, startEnsembleLedByServer3, type ZooCfgEntries, type ServerImplementation } from './quorum-support.ts';
 
-describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers of followers', () => {
-  let authority: Authority;
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers of followers', () => {
+  let ca: TestCertificateAuthority;
 
   beforeAll(() => {
-    authority = new Authority();
+    ca = new TestCertificateAuthority();
   });
 
-  /** Three voters and observers, each on an address of its own, with one port for all followers that take observers. */
-  async function start(voters: readonly Kind[], observers: readonly Kind[], config: Keys = {}): Promise<ServersHandle> {
+  /** Starts three voters and the observers, each on its own loopback address, all with the same observerMasterPort. */
+  async function startEnsemble(voters: readonly ServerImplementation[], observers: readonly ServerImplementation[], config: ZooCfgEntries = {}): Promise<ServerGroupHandle> {
     const port = await freePort();
-    return startWithLeader3(
+    return startEnsembleLedByServer3(
       [...voters, ...observers].map((kind, index) => ({
         kind,
         observer: index >= voters.length,
@@ -31,27 +34,27 @@ describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers of followers'
     );
   }
 
-  /** Through which server an observer goes. */
-  const masterOf = (observer: ServerHandle): Promise<number> => figure(observer, 'zk_observer_master_id');
+  /** Returns the id of the server that the observer is connected to. */
+  const readObserverMasterId = (observer: ServerHandle): Promise<number> => readMntrMetric(observer, 'zk_observer_master_id');
 
-  const failovers: [string, readonly Kind[], Kind, Kind][] = [
+  const failovers: [string, readonly ServerImplementation[], ServerImplementation, ServerImplementation][] = [
     ["Apache's at ours, which follow Apache's", ['embedded', 'embedded', 'apache'], 'apache', 'apache'],
     ["ours at Apache's, which follow ours", ['apache', 'apache', 'embedded'], 'embedded', 'embedded'],
   ];
   if (isSoak) failovers.push(['ours at ours', ['embedded', 'embedded', 'embedded'], 'embedded', 'embedded']);
   test.each(failovers)(
-    '%s: writes, syncs, sessions, ephemerals, and the next server when one is lost',
-    async (_name, voters, leads, watches) => {
-      await using servers = await start(voters, [watches]);
+    '%s: serves writes, syncs and ephemerals, and fails over to the other follower',
+    async (_name, voters, leaderKind, observerKind) => {
+      await using servers = await startEnsemble(voters, [observerKind]);
       const leader = await servers.leader();
-      expect(leader.kind).toBe(leads);
+      expect(leader.kind).toBe(leaderKind);
       const observer = servers.server(4);
       await observer.waitServing();
-      const master = servers.server(await masterOf(observer));
+      const master = servers.server(await readObserverMasterId(observer));
       expect(master.id).not.toBe(leader.id);
-      expect(await figure(leader, 'zk_synced_observers')).toBe(0);
-      await writeSome(leader, '/by-leader', 100);
-      await writeSome(observer, '/by-observer', 100);
+      expect(await readMntrMetric(leader, 'zk_synced_observers')).toBe(0);
+      await createZnodesOnServer(leader, '/by-leader', 100);
+      await createZnodesOnServer(observer, '/by-observer', 100);
       await expectEqualTrees(servers);
 
       const session = await startKazoo(observer.connectString, { timeoutSeconds: 40 });
@@ -59,12 +62,12 @@ describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers of followers'
         await session.create('/mine', 'x', { ephemeral: true });
         await session.run("zk.sync('/mine')\nresult = True");
         await master.kill();
-        await writeSome(await servers.leader(), '/meanwhile', 30);
-        await until('it goes to the other follower', async () => {
-          const next = await masterOf(observer);
+        await createZnodesOnServer(await servers.leader(), '/meanwhile', 30);
+        await pollUntil('it goes to the other follower', async () => {
+          const next = await readObserverMasterId(observer);
           return next > 0 && next !== master.id;
         });
-        // The session was alive all the time: its pings and its return go by way of followers.
+        // The session must have stayed alive, although its pings and its revalidation go through followers.
         expect((await session.get('/mine')).stat.ephemeralOwner).toBe(String(session.sessionId));
         await session.create('/later', 'y');
       } finally {
@@ -72,44 +75,44 @@ describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers of followers'
       }
       await master.start();
       await expectEqualTrees(servers);
-      await until('the ephemeral is gone everywhere', async () => {
-        const trees = await Promise.all(servers.servers.map((server) => treeOf(server)));
+      await pollUntil('the ephemeral is gone everywhere', async () => {
+        const trees = await Promise.all(servers.servers.map((server) => readServerTree(server)));
         return trees.every((tree) => !('/mine' in tree));
       });
     },
   );
 
-  test.each<[string, readonly Kind[], Kind]>([
+  test.each<[string, readonly ServerImplementation[], ServerImplementation]>([
     ['ours at ours', ['embedded', 'embedded', 'embedded'], 'embedded'],
     ["Apache's at ours", ['embedded', 'embedded', 'embedded'], 'apache'],
   ])(
-    '%s is brought up to date after it was away: by the whole tree, by what is in memory, by the log',
+    '%s catches up after few and after many missed writes',
     async (_name, voters, kind) => {
-      await using servers = await start(voters, [kind]);
+      await using servers = await startEnsemble(voters, [kind]);
       const observer = servers.server(4);
-      for (const count of bySuite({ regular: [20, 600], soak: [20, 200, 2000] })) {
+      for (const count of pickForSuite({ regular: [20, 600], soak: [20, 200, 2000] })) {
         await observer.kill();
-        await writeSome(await servers.leader(), `/away-${count}`, count);
+        await createZnodesOnServer(await servers.leader(), `/away-${count}`, count);
         await observer.start();
-        expect(await masterOf(observer)).not.toBe((await servers.leader()).id);
+        expect(await readObserverMasterId(observer)).not.toBe((await servers.leader()).id);
         await expectEqualTrees(servers);
       }
     },
   );
 
-  test('over TLS, as the leader port is', async () => {
-    await using servers = await start(['embedded', 'embedded', 'embedded'], ['embedded', 'apache'], {
+  test('connect over TLS when sslQuorum is enabled', async () => {
+    await using servers = await startEnsemble(['embedded', 'embedded', 'embedded'], ['embedded', 'apache'], {
       sslQuorum: 'true',
-      ...quorumStores(authority, 'IP:127.0.0.1,IP:127.0.0.2,IP:127.0.0.3,IP:127.0.0.4,IP:127.0.0.5'),
+      ...createQuorumTlsConfig(ca, 'IP:127.0.0.1,IP:127.0.0.2,IP:127.0.0.3,IP:127.0.0.4,IP:127.0.0.5'),
     });
     const leader = await servers.leader();
     for (const id of [4, 5]) {
-      expect(await masterOf(servers.server(id))).not.toBe(leader.id);
-      await writeSome(servers.server(id), `/by-${id}`, 20);
+      expect(await readObserverMasterId(servers.server(id))).not.toBe(leader.id);
+      await createZnodesOnServer(servers.server(id), `/by-${id}`, 20);
     }
     await expectEqualTrees(servers);
     const synced = await Promise.all(
-      (await servers.followers()).map((follower) => figure(follower, 'zk_synced_observers')),
+      (await servers.followers()).map((follower) => readMntrMetric(follower, 'zk_synced_observers')),
     );
     expect(synced.reduce((sum, each) => sum + each, 0)).toBe(2);
   });

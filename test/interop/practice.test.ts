@@ -1,20 +1,20 @@
-/** Locks and their like, tried out from the app by two clients beside each other, on a real server. */
+/** Tests the playground on a real server: two clients of the app try locks and other recipes side by side. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { PracticeClient, PracticeWho } from '../../src/features/playground/contract.ts';
-import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
-import { text } from '../unit/services/harness.ts';
-import { startApp, until, type RealApp } from './services-app.ts';
+import type { PlaygroundClientInfo, PlaygroundClientId } from '../../src/features/playground/contract.ts';
+import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
+import { toBytes } from '../unit/services/harness.ts';
+import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
-describe('practice', () => {
-  let servers: ServersHandle;
-  let app: RealApp;
+describe('the playground', () => {
+  let servers: ServerGroupHandle;
+  let app: InteropTestApp;
   let connectionId: string;
 
   beforeAll(async () => {
-    // A crashed client is given up soon.
+    // A short session timeout makes a crashed client expire quickly.
     servers = await startEmbeddedStandalone({ config: { maxSessionTimeout: '2000' } });
-    app = startApp();
+    app = startInteropApp();
     connectionId = await app.open(servers.connectString, { environment: 'local' });
   });
   afterAll(async () => {
@@ -22,34 +22,34 @@ describe('practice', () => {
     await servers?.stopAll();
   });
 
-  const lastOf = (recipe: PracticeClient['recipe'], who: PracticeWho): PracticeClient | undefined =>
+  const getLatestState = (recipe: PlaygroundClientInfo['recipe'], who: PlaygroundClientId): PlaygroundClientInfo | undefined =>
     app
-      .told('playground.changed')
+      .getEvents('playground.changed')
       .at(-1)
       ?.clients.find((each) => each.recipe === recipe && each.who === who);
-  const becomes = (
-    recipe: PracticeClient['recipe'],
-    who: PracticeWho,
-    state: PracticeClient['state'],
-  ): Promise<PracticeClient> =>
-    until(`${who}: ${state}`, () => {
-      const client = lastOf(recipe, who);
+  const waitForState = (
+    recipe: PlaygroundClientInfo['recipe'],
+    who: PlaygroundClientId,
+    state: PlaygroundClientInfo['state'],
+  ): Promise<PlaygroundClientInfo> =>
+    waitForValue(`${who}: ${state}`, () => {
+      const client = getLatestState(recipe, who);
       return client?.state === state ? client : null;
     });
-  const begin = (recipe: 'lock' | 'election' | 'queue' | 'service', who: PracticeWho, path: string): Promise<null> =>
+  const startRecipe = (recipe: 'lock' | 'election' | 'queue' | 'service', who: PlaygroundClientId, path: string): Promise<null> =>
     app.call('playground.begin', { connectionId, recipe, who, path, name: who });
-  const children = async (path: string): Promise<number> =>
+  const countChildren = async (path: string): Promise<number> =>
     (await app.call('node.read', { connectionId, path, watch: false })).stat.numChildren;
 
-  test('the one who waits gets the lock of a crashed one when its session ends, with a larger fence', async () => {
-    await begin('lock', 'you', '/locks/try');
-    const first = await becomes('lock', 'you', 'has');
-    await begin('lock', 'second', '/locks/try');
-    expect(await becomes('lock', 'second', 'waits')).toMatchObject({ ahead: 1, sessionTimeoutMs: 2_000 });
+  test('passes the lock of a crashed client to the waiter when the session expires, with a larger fencing token', async () => {
+    await startRecipe('lock', 'you', '/locks/try');
+    const first = await waitForState('lock', 'you', 'has');
+    await startRecipe('lock', 'second', '/locks/try');
+    expect(await waitForState('lock', 'second', 'waits')).toMatchObject({ ahead: 1, sessionTimeoutMs: 2_000 });
     const {
-      found: [seen],
+      found: [lock],
     } = await app.call('coordination.find', { connectionId, path: null });
-    expect(seen).toMatchObject({
+    expect(lock).toMatchObject({
       path: '/locks/try',
       kind: 'lock',
       holders: [{ who: 'you', session: first.session }],
@@ -57,25 +57,25 @@ describe('practice', () => {
     });
 
     await app.call('playground.crash', { connectionId, recipe: 'lock', who: 'you' });
-    const crashed = await becomes('lock', 'you', 'crashed');
-    expect(await children('/locks/try')).toBe(2);
-    const next = await becomes('lock', 'second', 'has');
+    const crashed = await waitForState('lock', 'you', 'crashed');
+    expect(await countChildren('/locks/try')).toBe(2);
+    const next = await waitForState('lock', 'second', 'has');
     expect(next.sinceMs - crashed.sinceMs).toBeGreaterThan(500);
     expect(next.fence).toBeGreaterThan(first.fence as bigint);
-    await becomes('lock', 'you', 'over');
+    await waitForState('lock', 'you', 'over');
 
     await app.call('playground.end', { connectionId, recipe: 'lock', who: 'second' });
-    expect(lastOf('lock', 'second')).toMatchObject({ state: 'idle', session: null });
-    expect(await children('/locks/try')).toBe(0);
+    expect(getLatestState('lock', 'second')).toMatchObject({ state: 'idle', session: null });
+    expect(await countChildren('/locks/try')).toBe(0);
   });
 
-  test('an election: whoever withdraws lets the next one lead; a node that somebody deletes is told as that', async () => {
-    await begin('election', 'you', '/election/try');
-    await becomes('election', 'you', 'has');
-    await begin('election', 'second', '/election/try');
-    await becomes('election', 'second', 'waits');
+  test('elects the next candidate when the leader withdraws, and reports a candidate whose znode is deleted', async () => {
+    await startRecipe('election', 'you', '/election/try');
+    await waitForState('election', 'you', 'has');
+    await startRecipe('election', 'second', '/election/try');
+    await waitForState('election', 'second', 'waits');
     await app.call('playground.end', { connectionId, recipe: 'election', who: 'you' });
-    const { node } = await becomes('election', 'second', 'has');
+    const { node } = await waitForState('election', 'second', 'has');
     const { token } = await app.call('node.deletePreview', {
       connectionId,
       path: node as string,
@@ -83,49 +83,49 @@ describe('practice', () => {
       jobId: 'preview',
     });
     await app.call('node.delete', { connectionId, path: node as string, token, jobId: 'delete' });
-    await becomes('election', 'second', 'deleted');
+    await waitForState('election', 'second', 'deleted');
   });
 
-  test('a queue gives an entry to one of two, and counting loses nothing', async () => {
-    await begin('queue', 'second', '/queue/try');
-    await becomes('queue', 'second', 'waits');
+  test('gives a queue entry to one client, and loses no counter increment', async () => {
+    await startRecipe('queue', 'second', '/queue/try');
+    await waitForState('queue', 'second', 'waits');
     await app.call('playground.put', { connectionId, who: 'you', path: '/queue/try', text: 'mail to Anna' });
-    expect(await becomes('queue', 'second', 'has')).toMatchObject({ entry: 'mail to Anna' });
+    expect(await waitForState('queue', 'second', 'has')).toMatchObject({ entry: 'mail to Anna' });
     await app.call('playground.end', { connectionId, recipe: 'queue', who: 'second' });
-    expect(await children('/queue/try/entries')).toBe(0);
+    expect(await countChildren('/queue/try/entries')).toBe(0);
 
     await Promise.all(
       (['you', 'second', 'you', 'second'] as const).map((who) =>
         app.call('playground.count', { connectionId, who, path: '/counters/try' }),
       ),
     );
-    expect([lastOf('counter', 'you')?.number, lastOf('counter', 'second')?.number]).toContain(4n);
+    expect([getLatestState('counter', 'you')?.number, getLatestState('counter', 'second')?.number]).toContain(4n);
     await app.call('node.create', {
       connectionId,
       path: '/words',
       kind: 'persistent',
-      data: text('ten'),
+      data: toBytes('ten'),
       acl: null,
       ttlMs: null,
       parents: false,
     });
     await app.call('playground.count', { connectionId, who: 'you', path: '/words' });
-    expect(lastOf('counter', 'you')?.failure).toMatchObject({ code: 'NotANumber' });
+    expect(getLatestState('counter', 'you')?.failure).toMatchObject({ code: 'NotANumber' });
   });
 
-  test('what is not marked as local is refused, and all ends with the connection', async () => {
-    await begin('service', 'you', '/services/try');
-    await becomes('service', 'you', 'has');
+  test('refuses a connection that is not marked as local, and stops its clients when the connection closes', async () => {
+    await startRecipe('service', 'you', '/services/try');
+    await waitForState('service', 'you', 'has');
     const other = await app.open(`${servers.connectString}/services`, { environment: 'development' });
     expect(
-      await app.fail('playground.begin', { connectionId: other, recipe: 'lock', who: 'you', path: '/l', name: '' }),
+      await app.callExpectingFailure('playground.begin', { connectionId: other, recipe: 'lock', who: 'you', path: '/l', name: '' }),
     ).toMatchObject({ code: 'NotLocal' });
-    expect(await app.fail('playground.count', { connectionId: other, who: 'you', path: '/l' })).toMatchObject({
+    expect(await app.callExpectingFailure('playground.count', { connectionId: other, who: 'you', path: '/l' })).toMatchObject({
       code: 'NotLocal',
     });
     await app.call('connections.close', { connectionId });
-    const list = async (): Promise<number> =>
+    const countInstances = async (): Promise<number> =>
       (await app.call('node.read', { connectionId: other, path: '/try', watch: false })).stat.numChildren;
-    await until('the instance is gone', async () => (await list()) === 0);
+    await waitForValue('the instance is gone', async () => (await countInstances()) === 0);
   });
 });

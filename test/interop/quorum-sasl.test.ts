@@ -1,123 +1,125 @@
-/** Members of an ensemble that prove to each other who they are: ours, Apache's, and both; and who cannot. */
+/**
+ * Tests SASL authentication between the members of embedded, Apache and mixed ensembles, including rejected members.
+ */
 
 import { beforeAll, expect, test } from 'vitest';
 import { join } from 'node:path';
 import { writeFileSync } from 'node:fs';
-import { Authority } from '../support/certificates.ts';
-import { temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith } from '../support/requirements.ts';
+import { TestCertificateAuthority } from '../support/certificates.ts';
+import { createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { isSoak } from '../support/soak.ts';
-import { expectEqualTrees, until, writeSome } from './ensemble-support.ts';
+import { expectEqualTrees, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
 import {
-  quorumStores,
-  setKeys,
-  startMembers,
-  startWithLeader3,
-  type Keys,
-  type Kind,
-  type MemberOf,
+  createQuorumTlsConfig,
+  updateZooCfg,
+  startQuorumMembers,
+  startEnsembleLedByServer3,
+  type ZooCfgEntries,
+  type ServerImplementation,
+  type QuorumMemberOptions,
 } from './quorum-support.ts';
 
-const OPTIONAL = {
+const SASL_OPTIONAL = {
   'quorum.auth.enableSasl': 'true',
   'quorum.auth.learnerRequireSasl': 'false',
   'quorum.auth.serverRequireSasl': 'false',
 };
-const PROVING = { ...OPTIONAL, 'quorum.auth.learnerRequireSasl': 'true' };
-const DEMANDED = { ...PROVING, 'quorum.auth.serverRequireSasl': 'true' };
+const SASL_REQUIRED_BY_LEARNER = { ...SASL_OPTIONAL, 'quorum.auth.learnerRequireSasl': 'true' };
+const SASL_REQUIRED = { ...SASL_REQUIRED_BY_LEARNER, 'quorum.auth.serverRequireSasl': 'true' };
 
-const MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule required';
+const LOGIN_MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule required';
 
-describeWith(['java', 'zookeeper', 'openssl'], 'SASL between members', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between members', () => {
   let directory: string;
-  const jaas = (name: string, user: string, password: string): string[] => {
+  const writeJaasFile = (name: string, user: string, password: string): string[] => {
     const file = join(directory, `${name}.jaas`);
     writeFileSync(
       file,
       [
-        `QuorumServer {\n  ${MODULE}\n  user_member="se\\"cret";\n};`,
-        `QuorumLearner {\n  ${MODULE}\n  username="${user}"\n  password="${password}";\n};`,
+        `QuorumServer {\n  ${LOGIN_MODULE}\n  user_member="se\\"cret";\n};`,
+        `QuorumLearner {\n  ${LOGIN_MODULE}\n  username="${user}"\n  password="${password}";\n};`,
         '',
       ].join('\n'),
     );
     return [`-Djava.security.auth.login.config=${file}`];
   };
-  let right: string[];
-  // Since 3.9.4 Apache's members prove nothing by DIGEST-MD5 otherwise; older ones, and ours, pass over the key.
-  const member = (kind: Kind, config: Keys, jvm = right): MemberOf => ({
+  let validLogin: string[];
+  // Since 3.9.4, Apache's members use DIGEST-MD5 only with fips-mode off. Older releases and our server ignore the key.
+  const member = (kind: ServerImplementation, config: ZooCfgEntries, jvm = validLogin): QuorumMemberOptions => ({
     kind,
     config: { 'fips-mode': 'false', ...config },
     jvm,
   });
 
   beforeAll(() => {
-    directory = temporaryDirectory('zooscope-jaas-');
-    right = jaas('right', 'member', 'se\\"cret');
+    directory = createTemporaryDirectory('zooscope-jaas-');
+    validLogin = writeJaasFile('right', 'member', 'se\\"cret');
   });
 
   // Our server leads Apache's in the tests below.
-  const mixtures: [Kind, readonly Kind[]][] = [['apache', ['embedded', 'embedded', 'apache']]];
+  const mixtures: [ServerImplementation, readonly ServerImplementation[]][] = [['apache', ['embedded', 'embedded', 'apache']]];
   if (isSoak)
     mixtures.push(
       ['embedded', ['apache', 'embedded', 'embedded']],
       ['embedded', ['embedded', 'embedded', 'embedded']],
       ['embedded', ['apache', 'apache', 'embedded']],
     );
-  test.each(mixtures)('%s leads %j, everybody proves who it is', async (kind, kinds) => {
-    await using servers = await startWithLeader3(kinds.map((own) => member(own, DEMANDED)));
+  test.each(mixtures)('%s leads %j with SASL required', async (kind, kinds) => {
+    await using servers = await startEnsembleLedByServer3(kinds.map((memberKind) => member(memberKind, SASL_REQUIRED)));
     const leader = await servers.leader();
     expect(leader.kind).toBe(kind);
-    for (const server of servers.servers) await writeSome(server, `/through/${server.id}`, 50);
+    for (const server of servers.servers) await createZnodesOnServer(server, `/through/${server.id}`, 50);
     await expectEqualTrees(servers);
     expect((await servers.leader()).id).toBe(leader.id);
   });
 
-  test('over TLS as well', async () => {
-    const authority = new Authority();
-    await using servers = await startWithLeader3(
+  test('works together with TLS', async () => {
+    const ca = new TestCertificateAuthority();
+    await using servers = await startEnsembleLedByServer3(
       (['embedded', 'apache', 'embedded'] as const).map((kind) =>
-        member(kind, { ...DEMANDED, sslQuorum: 'true', ...quorumStores(authority) }),
+        member(kind, { ...SASL_REQUIRED, sslQuorum: 'true', ...createQuorumTlsConfig(ca) }),
       ),
     );
-    await writeSome(servers.server(1), '/through', 20);
+    await createZnodesOnServer(servers.server(1), '/through', 20);
     await expectEqualTrees(servers);
   });
 
-  test('an ensemble comes to it one server after the other, and serves all the time', async () => {
-    await using servers = await startMembers(
+  test('can be enabled by rolling restarts while the ensemble keeps serving', async () => {
+    await using servers = await startQuorumMembers(
       (['embedded', 'apache', 'embedded'] as const).map((kind) => member(kind, {})),
     );
-    await writeSome(await servers.leader(), '/before', 20);
-    for (const [number, step] of [OPTIONAL, PROVING, DEMANDED].entries()) {
+    await createZnodesOnServer(await servers.leader(), '/before', 20);
+    for (const [number, step] of [SASL_OPTIONAL, SASL_REQUIRED_BY_LEARNER, SASL_REQUIRED].entries()) {
       for (const server of servers.servers) {
-        setKeys(server, step);
+        updateZooCfg(server, step);
         await server.stop();
-        await writeSome(await servers.leader(), `/step-${number}/without-${server.id}`, 20);
+        await createZnodesOnServer(await servers.leader(), `/step-${number}/without-${server.id}`, 20);
         await server.start();
       }
     }
     await expectEqualTrees(servers);
   });
 
-  test.each<[string, Kind]>([
+  test.each<[string, ServerImplementation]>([
     ['ours', 'embedded'],
     ['Apache', 'apache'],
-  ])('%s with a wrong password is not let in by ours, and both sides say so', async (_name, kind) => {
-    const wrong = jaas('wrong', 'member', 'guess');
-    await using servers = await startMembers(
-      [member('embedded', DEMANDED), member('embedded', DEMANDED), member(kind, DEMANDED, wrong)],
+  ])('our servers reject a member (%s) with a wrong password, and both sides log the reason', async (_name, kind) => {
+    const invalidLogin = writeJaasFile('wrong', 'member', 'guess');
+    await using servers = await startQuorumMembers(
+      [member('embedded', SASL_REQUIRED), member('embedded', SASL_REQUIRED), member(kind, SASL_REQUIRED, invalidLogin)],
       { waitServing: false },
     );
-    await until(
+    await pollUntil(
       'two have a leader',
       async () => (await servers.server(1).mode()) !== undefined && (await servers.server(2).mode()) !== undefined,
     );
-    await until('they say it', () =>
+    await pollUntil('they say it', () =>
       /an election connection is closed: the password does not fit/.test(
         servers.server(1).log() + servers.server(2).log(),
       ),
     );
-    await until('it says so itself', () =>
+    await pollUntil('it says so itself', () =>
       (kind === 'apache' ? /Authentication failed against server/ : /it does not believe this server/).test(
         servers.server(3).log(),
       ),
@@ -126,79 +128,79 @@ describeWith(['java', 'zookeeper', 'openssl'], 'SASL between members', () => {
     expect(servers.server(3).log()).not.toContain('guess');
   });
 
-  test('ours with a wrong password is not let in by Apache, and one that proves nothing neither', async () => {
-    const wrong = jaas('wrong', 'nobody', 'guess');
-    await using servers = await startMembers(
-      [member('apache', DEMANDED), member('apache', DEMANDED), member('embedded', DEMANDED, wrong)],
+  test('Apache\'s servers reject our member with a wrong password or without SASL', async () => {
+    const invalidLogin = writeJaasFile('wrong', 'nobody', 'guess');
+    await using servers = await startQuorumMembers(
+      [member('apache', SASL_REQUIRED), member('apache', SASL_REQUIRED), member('embedded', SASL_REQUIRED, invalidLogin)],
       { waitServing: false },
     );
-    await until(
+    await pollUntil(
       'two have a leader',
       async () => (await servers.server(1).mode()) !== undefined && (await servers.server(2).mode()) !== undefined,
     );
-    await until('it says so itself', () =>
+    await pollUntil('it says so itself', () =>
       /it does not believe this server|the server does not know the password/.test(servers.server(3).log()),
     );
     expect(await servers.server(3).mode()).toBeUndefined();
-    setKeys(servers.server(3), {
+    updateZooCfg(servers.server(3), {
       'quorum.auth.enableSasl': 'false',
       'quorum.auth.learnerRequireSasl': 'false',
       'quorum.auth.serverRequireSasl': 'false',
     });
     await servers.server(3).restart({ waitServing: false });
-    await until('Apache says it', () =>
+    await pollUntil('Apache says it', () =>
       /Learner not trying to authenticate/.test(servers.server(1).log() + servers.server(2).log()),
     );
     expect(await servers.server(3).mode()).toBeUndefined();
     expect(servers.server(3).running).toBe(true);
   });
 
-  test.each<[string, Kind]>([
+  test.each<[string, ServerImplementation]>([
     ['ours', 'embedded'],
     ['Apache', 'apache'],
-  ])('%s without any proof is let in where none is demanded, and not where one is', async (_name, kind) => {
-    await using servers = await startMembers([
-      member('embedded', OPTIONAL),
-      member('embedded', OPTIONAL),
+  ])('a member (%s) without SASL is accepted while SASL is optional, and rejected once it is required', async (_name, kind) => {
+    await using servers = await startQuorumMembers([
+      member('embedded', SASL_OPTIONAL),
+      member('embedded', SASL_OPTIONAL),
       member(kind, {}),
     ]);
-    await writeSome(servers.server(3), '/through', 20);
+    await createZnodesOnServer(servers.server(3), '/through', 20);
     await expectEqualTrees(servers);
     for (const id of [1, 2]) {
-      setKeys(servers.server(id), DEMANDED);
+      updateZooCfg(servers.server(id), SASL_REQUIRED);
       await servers.server(id).stop();
     }
     for (const id of [1, 2]) await servers.server(id).start({ waitServing: false });
-    await until(
+    await pollUntil(
       'two have a leader',
       async () => (await servers.server(1).mode()) !== undefined && (await servers.server(2).mode()) !== undefined,
     );
-    await until('they say it', () =>
+    await pollUntil('they say it', () =>
       /does not prove who it is/.test(servers.server(1).log() + servers.server(2).log()),
     );
     expect(await servers.server(3).mode()).toBeUndefined();
   });
 
   test.each([
-    ['no JAAS file', DEMANDED, [], /java\.security\.auth\.login\.config must name a JAAS file/],
+    ['no JAAS file', SASL_REQUIRED, [], /java\.security\.auth\.login\.config must name a JAAS file/],
     [
       'no such section',
-      { ...DEMANDED, 'quorum.auth.server.saslLoginContext': 'Other' },
+      { ...SASL_REQUIRED, 'quorum.auth.server.saslLoginContext': 'Other' },
       null,
       /there is no section Other in the JAAS file/,
     ],
     [
       'Kerberos',
-      { ...DEMANDED, 'quorum.auth.kerberos.servicePrincipal': 'zkquorum/_HOST' },
+      { ...SASL_REQUIRED, 'quorum.auth.kerberos.servicePrincipal': 'zkquorum/_HOST' },
       null,
       /quorum\.auth\.kerberos\.servicePrincipal=zkquorum\/_HOST: not supported/,
     ],
-  ])('%s: does not start, and says why', async (_name, config, jvm, line) => {
-    await using servers = await startMembers(
-      [member('embedded', config, jvm ?? right), member('embedded', config, jvm ?? right)],
+  ])('%s: the server refuses to start and logs the reason', async (_name, config, jvm, expectedMessage) => {
+    await using servers = await startQuorumMembers(
+      [member('embedded', config, jvm ?? validLogin), member('embedded', config, jvm ?? validLogin)],
       { waitServing: false },
     );
     await servers.server(2).kill();
-    await until('it says it and ends', () => line.test(servers.server(1).log()) && !servers.server(1).running);
+    await pollUntil('it says it and ends', () => expectedMessage.test(servers.server(1).log()) && !servers.server(1).running);
   });
 });

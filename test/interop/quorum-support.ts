@@ -1,35 +1,38 @@
-/** Ensembles whose members are told different things, and what is done to them one after the other. */
+/**
+ * Helpers that start ensembles whose members have different settings, and that change those settings for rolling
+ * restarts.
+ */
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { apacheLauncher } from '../support/apache.ts';
-import type { Authority } from '../support/certificates.ts';
+import type { TestCertificateAuthority } from '../support/certificates.ts';
 import { embeddedLauncher } from '../support/embedded.ts';
-import { startServers, type ServersHandle } from '../support/server-group.ts';
+import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 
-export type Kind = ServerHandle['kind'];
-export type Keys = Readonly<Record<string, string>>;
+export type ServerImplementation = ServerHandle['kind'];
+export type ZooCfgEntries = Readonly<Record<string, string>>;
 
-export interface MemberOf {
-  readonly kind: Kind;
+export interface QuorumMemberOptions {
+  readonly kind: ServerImplementation;
   readonly observer?: boolean;
   readonly quorumHost?: string;
-  readonly config?: Keys;
+  readonly config?: ZooCfgEntries;
   readonly jvm?: readonly string[];
 }
 
-export interface MembersOptions {
-  readonly config?: Keys;
+export interface QuorumStartOptions {
+  readonly config?: ZooCfgEntries;
   readonly jvm?: readonly string[];
   readonly waitServing?: boolean;
 }
 
-/** An ensemble, its members in id order. */
-export function startMembers(
-  members: readonly (MemberOf | Kind)[],
-  options: MembersOptions = {},
-): Promise<ServersHandle> {
+/** Starts an ensemble with these members, in id order. */
+export function startQuorumMembers(
+  members: readonly (QuorumMemberOptions | ServerImplementation)[],
+  options: QuorumStartOptions = {},
+): Promise<ServerGroupHandle> {
   const specs = members.map((member) => (typeof member === 'string' ? { kind: member } : member));
   return startServers({
     name: specs.map(({ kind }) => kind).join(', '),
@@ -46,11 +49,11 @@ export function startMembers(
  * Starts an ensemble of three voters, plus any observers, in which server 3 is the leader. Server 2 is paused until
  * the election is over. Servers 1 and 3 are then the only quorum, and the higher id wins however slowly they start.
  */
-export async function startWithLeader3(
-  members: readonly (MemberOf | Kind)[],
-  options: Omit<MembersOptions, 'waitServing'> = {},
-): Promise<ServersHandle> {
-  const servers = await startMembers(members, { ...options, waitServing: false });
+export async function startEnsembleLedByServer3(
+  members: readonly (QuorumMemberOptions | ServerImplementation)[],
+  options: Omit<QuorumStartOptions, 'waitServing'> = {},
+): Promise<ServerGroupHandle> {
+  const servers = await startQuorumMembers(members, { ...options, waitServing: false });
   try {
     await servers.server(2).pause();
     await servers.server(3).waitServing();
@@ -64,24 +67,27 @@ export async function startWithLeader3(
   }
 }
 
-/** Three voters and an observer, all of one kind. */
-export function votersAndObserver(kind: Kind): MemberOf[] {
+/** Returns the members of an ensemble of three voters and an observer, all of one kind. */
+export function createThreeVotersAndObserver(kind: ServerImplementation): QuorumMemberOptions[] {
   return [{ kind }, { kind }, { kind }, { kind, observer: true }];
 }
 
-/** Writes keys into a server's zoo.cfg, over those that are there; it reads them when it starts the next time. */
-export function setKeys(server: ServerHandle, keys: Keys): void {
-  const names = Object.keys(keys);
-  const kept = readFileSync(server.configFile, 'utf8')
+/** Adds or replaces entries in a server's zoo.cfg. They take effect at the server's next start. */
+export function updateZooCfg(server: ServerHandle, entries: ZooCfgEntries): void {
+  const names = Object.keys(entries);
+  const otherLines = readFileSync(server.configFile, 'utf8')
     .split('\n')
     .filter((line) => line !== '' && !names.some((name) => line.startsWith(`${name}=`)));
-  writeFileSync(server.configFile, [...kept, ...names.map((name) => `${name}=${keys[name]}`), ''].join('\n'));
+  writeFileSync(server.configFile, [...otherLines, ...names.map((name) => `${name}=${entries[name]}`), ''].join('\n'));
 }
 
-/** Keys of TLS between members: a certificate for 127.0.0.1 that the authority signs, in PEM files. */
-export function quorumStores(authority: Authority, names = 'IP:127.0.0.1'): Keys {
+/**
+ * Returns the zoo.cfg entries for TLS between members: PEM stores with a certificate that the CA issues for the given
+ * names.
+ */
+export function createQuorumTlsConfig(ca: TestCertificateAuthority, names = 'IP:127.0.0.1'): ZooCfgEntries {
   return {
-    'ssl.quorum.keyStore.location': authority.issue({ subject: '/CN=member', names }).pemFile,
-    'ssl.quorum.trustStore.location': authority.file('trust.pem', authority.own.certificate),
+    'ssl.quorum.keyStore.location': ca.issue({ subject: '/CN=member', names }).pemFile,
+    'ssl.quorum.trustStore.location': ca.file('trust.pem', ca.own.certificate),
   };
 }

@@ -1,24 +1,27 @@
-/** TLS between the members of an ensemble: ours, Apache's, and both; coming to it, and those who do not take part. */
+/**
+ * Tests TLS between the members of embedded, Apache and mixed ensembles, including the rolling migration to TLS and
+ * rejected members.
+ */
 
 import { copyFileSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
-import { Authority } from '../support/certificates.ts';
-import { describeWith } from '../support/requirements.ts';
+import { TestCertificateAuthority } from '../support/certificates.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { isSoak } from '../support/soak.ts';
-import { expectEqualTrees, until, writeSome } from './ensemble-support.ts';
-import { quorumStores, setKeys, startMembers, startWithLeader3, type Kind } from './quorum-support.ts';
+import { expectEqualTrees, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
+import { createQuorumTlsConfig, updateZooCfg, startQuorumMembers, startEnsembleLedByServer3, type ServerImplementation } from './quorum-support.ts';
 
-const ON = { sslQuorum: 'true' };
+const QUORUM_TLS_ON = { sslQuorum: 'true' };
 
-describeWith(['java', 'zookeeper', 'openssl'], 'TLS between members', () => {
-  let authority: Authority;
+describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members', () => {
+  let ca: TestCertificateAuthority;
 
   beforeAll(() => {
-    authority = new Authority();
+    ca = new TestCertificateAuthority();
   });
 
   // Our server leads Apache's in the tests below.
-  const mixtures: [Kind, readonly Kind[]][] = [['apache', ['embedded', 'embedded', 'apache']]];
+  const mixtures: [ServerImplementation, readonly ServerImplementation[]][] = [['apache', ['embedded', 'embedded', 'apache']]];
   if (isSoak) {
     mixtures.push(
       ['embedded', ['apache', 'embedded', 'embedded']],
@@ -27,67 +30,67 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS between members', () => {
       ['apache', ['embedded', 'apache', 'apache']],
     );
   }
-  test.each(mixtures)('%s leads %j over TLS alone', async (kind, kinds) => {
-    await using servers = await startWithLeader3(
-      kinds.map((own) => ({ kind: own, config: { ...ON, ...quorumStores(authority) } })),
+  test.each(mixtures)('%s leads %j over TLS only', async (kind, kinds) => {
+    await using servers = await startEnsembleLedByServer3(
+      kinds.map((memberKind) => ({ kind: memberKind, config: { ...QUORUM_TLS_ON, ...createQuorumTlsConfig(ca) } })),
     );
     const leader = await servers.leader();
     expect(leader.kind).toBe(kind);
-    for (const server of servers.servers) await writeSome(server, `/through/${server.id}`, 50);
+    for (const server of servers.servers) await createZnodesOnServer(server, `/through/${server.id}`, 50);
     await expectEqualTrees(servers);
     expect((await servers.leader()).id).toBe(leader.id);
   });
 
-  const upgraded: [string, readonly Kind[]][] = [['of both', ['embedded', 'apache', 'embedded']]];
+  const upgraded: [string, readonly ServerImplementation[]][] = [['of both', ['embedded', 'apache', 'embedded']]];
   if (isSoak) upgraded.push(['of ours', ['embedded', 'embedded', 'embedded']]);
   test.each(upgraded)(
-    'an ensemble %s goes from the clear to TLS alone, one server after the other, and serves all the time',
+    'an ensemble %s migrates from plaintext to TLS by rolling restarts, and keeps serving',
     async (_name, kinds) => {
-      await using servers = await startMembers(kinds.map((kind) => ({ kind })));
-      await writeSome(await servers.leader(), '/before', 50);
+      await using servers = await startQuorumMembers(kinds.map((kind) => ({ kind })));
+      await createZnodesOnServer(await servers.leader(), '/before', 50);
       const steps = [
         { sslQuorum: 'false', portUnification: 'true' },
         { sslQuorum: 'true', portUnification: 'true' },
         { sslQuorum: 'true', portUnification: 'false' },
       ];
-      const stores = servers.servers.map(() => quorumStores(authority));
+      const stores = servers.servers.map(() => createQuorumTlsConfig(ca));
       for (const [number, step] of steps.entries()) {
         for (const [index, server] of servers.servers.entries()) {
-          setKeys(server, { ...stores[index], ...step });
+          updateZooCfg(server, { ...stores[index], ...step });
           await server.stop();
-          // A quorum is left while one is away.
-          await writeSome(await servers.leader(), `/step-${number}/without-${server.id}`, 20);
+          // The other two servers keep the quorum while this one is down.
+          await createZnodesOnServer(await servers.leader(), `/step-${number}/without-${server.id}`, 20);
           await server.start();
         }
       }
       await expectEqualTrees(servers);
-      // Nobody speaks in the clear any more, so a server that does is alone.
+      // No member accepts plaintext any more, so a member that uses it is isolated.
       const [first] = servers.servers;
-      setKeys(first!, { sslQuorum: 'false', portUnification: 'false' });
+      updateZooCfg(first!, { sslQuorum: 'false', portUnification: 'false' });
       await first!.restart({ waitServing: false });
-      await until('it says what is wrong', () => servers.servers.some(({ log }) => /speaks in the clear/.test(log())));
+      await pollUntil('it says what is wrong', () => servers.servers.some(({ log }) => /speaks in the clear/.test(log())));
       expect(await first!.mode()).toBeUndefined();
-      await writeSome(await servers.leader(), '/after', 20);
+      await createZnodesOnServer(await servers.leader(), '/after', 20);
     },
   );
 
-  test('a server in the clear among those with TLS, and the reverse: a line on each side that says so, and no storm', async () => {
-    const config = { ...ON, ...quorumStores(authority) };
-    await using servers = await startMembers(
+  test('a plaintext member among TLS members is logged on both sides, without flooding the logs', async () => {
+    const config = { ...QUORUM_TLS_ON, ...createQuorumTlsConfig(ca) };
+    await using servers = await startQuorumMembers(
       [{ kind: 'embedded', config }, { kind: 'embedded', config }, { kind: 'embedded' }],
       { waitServing: false },
     );
     const [first, second, plain] = servers.servers;
-    await until(
+    await pollUntil(
       'two have a leader',
       async () => (await first!.mode()) !== undefined && (await second!.mode()) !== undefined,
     );
-    await until('those with TLS say it', () =>
+    await pollUntil('those with TLS say it', () =>
       /a server is not let in.*speaks in the clear/.test(first!.log() + second!.log()),
     );
-    // Once they have a leader they call nobody any more; one that looks for it calls everybody.
+    // Members that have a leader open no election connections, so restart one to make it connect to all others.
     await second!.restart();
-    await until('the one in the clear says it', () => /begins a TLS handshake/.test(plain!.log()));
+    await pollUntil('the one in the clear says it', () => /begins a TLS handshake/.test(plain!.log()));
     expect(await plain!.mode()).toBeUndefined();
     for (const server of servers.servers) {
       expect(server.running).toBe(true);
@@ -95,112 +98,112 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS between members', () => {
         server
           .log()
           .split('\n')
-          .filter((line) => /not let in|cannot be called|election connection is closed/.test(line)).length,
+          .filter((expectedMessage) => /not let in|cannot be called|election connection is closed/.test(expectedMessage)).length,
       ).toBeLessThan(20);
     }
   });
 
-  test('Apache in the clear among ours with TLS is said, and ours in the clear among Apache with TLS', async () => {
-    const config = { ...ON, ...quorumStores(authority) };
-    await using ours = await startMembers(
+  test('our servers log the mismatch with a plaintext Apache member, and with Apache members that use TLS', async () => {
+    const config = { ...QUORUM_TLS_ON, ...createQuorumTlsConfig(ca) };
+    await using ours = await startQuorumMembers(
       [{ kind: 'embedded', config }, { kind: 'embedded', config }, { kind: 'apache' }],
       { waitServing: false },
     );
-    await until(
+    await pollUntil(
       'ours serve',
       async () => (await ours.server(1).mode()) !== undefined && (await ours.server(2).mode()) !== undefined,
     );
-    await until('ours say it', () =>
+    await pollUntil('ours say it', () =>
       /a server is not let in.*speaks in the clear/.test(ours.server(1).log() + ours.server(2).log()),
     );
     await ours.stopAll();
-    await using theirs = await startMembers(
+    await using theirs = await startQuorumMembers(
       [{ kind: 'apache', config }, { kind: 'apache', config }, { kind: 'embedded' }],
       { waitServing: false },
     );
-    await until(
+    await pollUntil(
       'Apache serves',
       async () => (await theirs.server(1).mode()) !== undefined && (await theirs.server(2).mode()) !== undefined,
     );
-    await until('ours says it', () => /begins a TLS handshake/.test(theirs.server(3).log()));
+    await pollUntil('ours says it', () => /begins a TLS handshake/.test(theirs.server(3).log()));
     expect(theirs.server(3).running).toBe(true);
   });
 
-  test('a certificate of another authority, of another host, of no time: not let in, either way', async () => {
-    const stranger = new Authority('/CN=Somebody else');
-    const good = { ...ON, ...quorumStores(authority) };
+  test('rejects a member whose certificate is from another CA, for another host, or expired', async () => {
+    const otherCa = new TestCertificateAuthority('/CN=Somebody else');
+    const good = { ...QUORUM_TLS_ON, ...createQuorumTlsConfig(ca) };
     const bad: readonly (readonly [string, Record<string, string>, RegExp])[] = [
       [
         'another authority',
         {
           ...good,
-          'ssl.quorum.keyStore.location': stranger.issue({ subject: '/CN=x', names: 'IP:127.0.0.1' }).pemFile,
+          'ssl.quorum.keyStore.location': otherCa.issue({ subject: '/CN=x', names: 'IP:127.0.0.1' }).pemFile,
         },
         /not trusted/,
       ],
-      ['another host', { ...good, ...quorumStores(authority, 'DNS:elsewhere.example') }, /not that of 127\.0\.0\.1/],
+      ['another host', { ...good, ...createQuorumTlsConfig(ca, 'DNS:elsewhere.example') }, /not that of 127\.0\.0\.1/],
       [
         'run out',
         {
           ...good,
-          'ssl.quorum.keyStore.location': authority.issue({ subject: '/CN=x', names: 'IP:127.0.0.1', days: -1 })
+          'ssl.quorum.keyStore.location': ca.issue({ subject: '/CN=x', names: 'IP:127.0.0.1', days: -1 })
             .pemFile,
         },
         /not trusted.*EXPIRED/,
       ],
     ];
-    await using servers = await startMembers(['embedded', 'embedded', 'embedded'], { config: good });
+    await using servers = await startQuorumMembers(['embedded', 'embedded', 'embedded'], { config: good });
     const rejected = servers.server(3);
-    for (const [what, config, line] of bad) {
+    for (const [label, config, expectedMessage] of bad) {
       await rejected.stop();
       for (const id of [1, 2]) await servers.server(id).waitServing();
-      setKeys(rejected, config);
+      updateZooCfg(rejected, config);
       await rejected.start({ waitServing: false });
-      await until(`${what}: said`, () => line.test(servers.server(1).log() + servers.server(2).log()));
-      expect(await servers.server(3).mode(), what).toBeUndefined();
+      await pollUntil(`${label}: said`, () => expectedMessage.test(servers.server(1).log() + servers.server(2).log()));
+      expect(await servers.server(3).mode(), label).toBeUndefined();
     }
   });
 
-  test('the name of a host in place of its address, PKCS#12, one protocol and suite, and no look at names where that is off', async () => {
-    const member = authority.issue({ subject: '/CN=localhost' });
+  test('works with a host name in the certificate, PKCS#12, a fixed protocol and cipher suite, or hostname verification off', async () => {
+    const member = ca.issue({ subject: '/CN=localhost' });
     const p12 = {
-      ...ON,
-      'ssl.quorum.keyStore.location': authority.pkcs12(member, 'secret', 'key'),
+      ...QUORUM_TLS_ON,
+      'ssl.quorum.keyStore.location': ca.pkcs12(member, 'secret', 'key'),
       'ssl.quorum.keyStore.password': 'secret',
-      'ssl.quorum.trustStore.location': quorumStores(authority)['ssl.quorum.trustStore.location'] ?? '',
+      'ssl.quorum.trustStore.location': createQuorumTlsConfig(ca)['ssl.quorum.trustStore.location'] ?? '',
       'ssl.quorum.enabledProtocols': 'TLSv1.2',
       'ssl.quorum.ciphersuites': 'TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384',
     };
-    const nameless = {
-      ...ON,
-      ...quorumStores(authority, 'DNS:elsewhere.example'),
+    const withoutHostnameCheck = {
+      ...QUORUM_TLS_ON,
+      ...createQuorumTlsConfig(ca, 'DNS:elsewhere.example'),
       'ssl.quorum.hostnameVerification': 'false',
     };
-    for (const config of [p12, nameless]) {
-      await using servers = await startWithLeader3([
+    for (const config of [p12, withoutHostnameCheck]) {
+      await using servers = await startEnsembleLedByServer3([
         { kind: 'embedded', config },
         { kind: 'apache', config },
         { kind: 'embedded', config },
       ]);
-      await writeSome(servers.server(2), '/through', 20);
+      await createZnodesOnServer(servers.server(2), '/through', 20);
       await expectEqualTrees(servers);
     }
   });
 
-  test('keys that are put in place of others are used without a restart', async () => {
+  test('reloads replaced key files without a restart', async () => {
     vi.stubEnv('ZOOSCOPE_LOG', 'info');
-    const first = quorumStores(authority);
-    const file = authority.file('changing.pem');
+    const first = createQuorumTlsConfig(ca);
+    const file = ca.file('changing.pem');
     copyFileSync(first['ssl.quorum.keyStore.location'] ?? '', file);
-    const config = { ...ON, ...first, 'ssl.quorum.keyStore.location': file, sslQuorumReloadCertFiles: 'true' };
-    await using servers = await startMembers(
+    const config = { ...QUORUM_TLS_ON, ...first, 'ssl.quorum.keyStore.location': file, sslQuorumReloadCertFiles: 'true' };
+    await using servers = await startQuorumMembers(
       ['embedded', 'embedded', 'embedded'].map(() => ({ kind: 'embedded', config })),
     );
-    copyFileSync(authority.issue({ subject: '/CN=member', names: 'IP:127.0.0.1' }).pemFile, file);
-    await until('all have read it', () => servers.servers.every(({ log }) => log().includes('read anew')));
+    copyFileSync(ca.issue({ subject: '/CN=member', names: 'IP:127.0.0.1' }).pemFile, file);
+    await pollUntil('all have read it', () => servers.servers.every(({ log }) => log().includes('read anew')));
     const leader = await servers.leader();
     await leader.restart();
-    await writeSome(leader, '/after', 20);
+    await createZnodesOnServer(leader, '/after', 20);
     await expectEqualTrees(servers);
     vi.unstubAllEnvs();
   });

@@ -1,20 +1,20 @@
-/** The library's recipes on Apache ZooKeeper, behind a proxy that drops replies and connections. */
+/** Tests the library's recipes on Apache ZooKeeper, behind a proxy that drops replies and connections. */
 
 import { setImmediate } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
-import { ANYONE, Perms } from '../../src/core/model/acl.ts';
-import { count } from '../../src/core/recipes/client/counter.ts';
-import { takeLock } from '../../src/core/recipes/client/lock.ts';
+import { WORLD_ANYONE_ID, Perms } from '../../src/core/model/acl.ts';
+import { addToCounter } from '../../src/core/recipes/client/counter.ts';
+import { acquireLock } from '../../src/core/recipes/client/lock.ts';
 import { openQueue } from '../../src/core/recipes/client/queue.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { bytes, codeOf, nodeRandom, readyClient, text, until } from './client-support.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { toUtf8Bytes, getErrorCode, nodeRandom, connectTestClient, fromUtf8Bytes, waitForCondition } from './client-support.ts';
 
-describeWith(['java', 'zookeeper'], 'recipes after a lost reply or a disconnect', () => {
-  let servers: ServersHandle;
+describeWithPrerequisites(['java', 'zookeeper'], 'recipes after a lost reply or a disconnect', () => {
+  let servers: ServerGroupHandle;
   let proxy: FaultProxy;
   let direct: ZooKeeper;
   let proxied: ZooKeeper;
@@ -26,9 +26,9 @@ describeWith(['java', 'zookeeper'], 'recipes after a lost reply or a disconnect'
     await servers?.stopAll();
   });
   beforeEach(async () => {
-    direct = await readyClient(servers.connectString);
+    direct = await connectTestClient(servers.connectString);
     proxy = await startFaultProxy({ port: Number(servers.connectString.split(':')[1]) });
-    proxied = await readyClient(`127.0.0.1:${proxy.port}`, { sessionTimeoutMs: 30_000 });
+    proxied = await connectTestClient(`127.0.0.1:${proxy.port}`, { sessionTimeoutMs: 30_000 });
   });
   afterEach(async () => {
     await proxied.close();
@@ -36,18 +36,18 @@ describeWith(['java', 'zookeeper'], 'recipes after a lost reply or a disconnect'
   });
 
   const depsFor = (client: ZooKeeper) => ({ client, random: nodeRandom });
-  const childrenOf = async (path: string) => (await direct.getChildren(path)).children.toSorted();
+  const listChildren = async (path: string) => (await direct.getChildren(path)).children.toSorted();
 
   async function disconnect(): Promise<void> {
     await proxy.reset();
     proxy.cut();
-    await until('the client notices the disconnect', () => proxied.state === 'connecting');
+    await waitForCondition('the client notices the disconnect', () => proxied.state === 'connecting');
   }
 
   /** Drops the reply to a put, and lets a worker finish the entry before the producer reconnects. */
   async function putWithLostReply(path: string): Promise<string> {
     proxy.blackhole('toClient');
-    const outcome = codeOf(openQueue(depsFor(proxied), path).put(bytes('job')));
+    const outcome = getErrorCode(openQueue(depsFor(proxied), path).put(toUtf8Bytes('job')));
     const entry = await openQueue(depsFor(direct), path).take();
     await entry.done();
     await disconnect();
@@ -58,20 +58,20 @@ describeWith(['java', 'zookeeper'], 'recipes after a lost reply or a disconnect'
   async function createQueue(path: string, perms: number): Promise<void> {
     await direct.create(path, null);
     for (const name of ['entries', 'taken']) await direct.create(`${path}/${name}`, null);
-    await direct.setACL(path, [{ perms, id: ANYONE }], -1);
+    await direct.setACL(path, [{ perms, id: WORLD_ANYONE_ID }], -1);
   }
 
   test('put enqueues once when a worker finishes the entry before the producer reconnects', async () => {
     await createQueue('/once', Perms.ALL);
     expect(await putWithLostReply('/once')).toBe('fulfilled');
     await proxied.sync('/');
-    expect(await childrenOf('/once/entries')).toEqual([]);
-    expect(await childrenOf('/once')).toEqual(['entries', 'taken']);
+    expect(await listChildren('/once/entries')).toEqual([]);
+    expect(await listChildren('/once')).toEqual(['entries', 'taken']);
   });
 
   test('put reports a lost reply instead of repeating it when the ACL allows no receipt', async () => {
     await createQueue('/no-receipt', Perms.READ);
-    await openQueue(depsFor(proxied), '/no-receipt').put(bytes('first'));
+    await openQueue(depsFor(proxied), '/no-receipt').put(toUtf8Bytes('first'));
     await (await openQueue(depsFor(direct), '/no-receipt').take()).done();
 
     // The first reply refuses the receipt, so the reply to drop is that of the second transaction.
@@ -80,37 +80,37 @@ describeWith(['java', 'zookeeper'], 'recipes after a lost reply or a disconnect'
       if (operations.length === 1) proxy.blackhole('toClient');
       return multi(operations, options);
     };
-    const outcome = codeOf(openQueue(depsFor(proxied), '/no-receipt').put(bytes('second')));
+    const outcome = getErrorCode(openQueue(depsFor(proxied), '/no-receipt').put(toUtf8Bytes('second')));
     await (await openQueue(depsFor(direct), '/no-receipt').take()).done();
     await disconnect();
     await proxy.heal();
     expect(await outcome).toBe('ConnectionLoss');
-    expect(await childrenOf('/no-receipt/entries')).toEqual([]);
+    expect(await listChildren('/no-receipt/entries')).toEqual([]);
   });
 
   test('count succeeds without DELETE permission, and receipts do not pile up', async () => {
-    await direct.create('/counter', null, { acl: [{ perms: Perms.ALL & ~Perms.DELETE, id: ANYONE }] });
-    const add = () => count(depsFor(proxied), '/counter', 1n);
+    await direct.create('/counter', null, { acl: [{ perms: Perms.ALL & ~Perms.DELETE, id: WORLD_ANYONE_ID }] });
+    const add = () => addToCounter(depsFor(proxied), '/counter', 1n);
     expect(await add()).toBe(1n);
     // The receipt is deleted in the background. This round trip waits for the server to refuse that.
     await proxied.sync('/');
     await setImmediate();
     expect([await add(), await add()]).toEqual([2n, 3n]);
-    expect(text((await direct.getData('/counter')).data)).toBe('3');
-    expect(await childrenOf('/counter')).toHaveLength(1);
+    expect(fromUtf8Bytes((await direct.getData('/counter')).data)).toBe('3');
+    expect(await listChildren('/counter')).toHaveLength(1);
   });
 
   test.each([
     ['was deleted', true, ['unsure', 'lost']],
     ['survived', false, ['unsure', 'held']],
   ])('a lock whose znode %s during a disconnect reports only true states', async (_what, deleted, expected) => {
-    const lock = await takeLock(depsFor(proxied), '/lock');
+    const lock = await acquireLock(depsFor(proxied), '/lock');
     const states: string[] = [];
     lock.onChange((state) => states.push(state));
     await disconnect();
     if (deleted) await direct.delete(lock.path, -1);
     await proxy.heal();
-    await until('the lock has a definite state', () => lock.hold !== 'unsure');
+    await waitForCondition('the lock has a definite state', () => lock.hold !== 'unsure');
     await proxied.sync('/');
     expect(states).toEqual(expected);
   });

@@ -5,14 +5,17 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as library from '../../src/hosts/library/client.ts';
-import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
+import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { freePort } from '../support/ports.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { findMissingFacts, listJsonFacts } from '../support/released-interface/recording.ts';
 
 const REPOSITORY = join(import.meta.dirname, '../..');
 
-/** These run in order. ZK is the server, CLOSED is a closed port, and a word in backticks may contain spaces. */
+/**
+ * The commands run in order. ZK is the server, CLOSED is a closed port, and an argument in backticks may contain
+ * spaces.
+ */
 const COMMANDS = [
   'export ZK /app -o app.jsonl --json',
   'export ZK /app -o app.jsonl --json',
@@ -67,13 +70,13 @@ const COMMANDS = [
   'sh ZK --json --yes -c `mv /app /undone` -c undo',
 ];
 
-let servers: ServersHandle;
+let servers: ServerGroupHandle;
 let directory: string;
 let zk: library.ZooKeeper;
 
 beforeAll(async () => {
   servers = await startEmbeddedStandalone({ config: { '4lw.commands.whitelist': '*' } });
-  directory = temporaryDirectory();
+  directory = createTemporaryDirectory();
   zk = await library.connect(servers.connectString);
 });
 
@@ -94,7 +97,7 @@ function runCli(args: readonly string[]): Promise<{ exitCode: number | null; std
   });
 }
 
-/** The output is either one JSON document or one document per line. */
+/** Parses output that is either one JSON document or one document per line. */
 function parseDocuments(stdout: string): unknown[] {
   try {
     return [JSON.parse(stdout)];
@@ -124,10 +127,10 @@ test('each command keeps its exit code, its JSON keys and their types', async ()
 
   const facts: string[] = [];
   for (const [index, command] of COMMANDS.entries()) {
-    const words = [...command.matchAll(/`([^`]*)`|\S+/g)].map(([word, quoted]) => quoted ?? word);
-    const { exitCode, stdout } = await runCli(words.map((word) => addresses.get(word) ?? word));
-    const keys = words.includes('--json') ? parseDocuments(stdout).flatMap((value) => listJsonFacts(value)) : [];
-    facts.push(`#${index} ${command} exits with ${exitCode}`, ...keys.map((key) => `#${index} ${words[0]} ${key}`));
+    const args = [...command.matchAll(/`([^`]*)`|\S+/g)].map(([arg, quoted]) => quoted ?? arg);
+    const { exitCode, stdout } = await runCli(args.map((arg) => addresses.get(arg) ?? arg));
+    const keys = args.includes('--json') ? parseDocuments(stdout).flatMap((value) => listJsonFacts(value)) : [];
+    facts.push(`#${index} ${command} exits with ${exitCode}`, ...keys.map((key) => `#${index} ${args[0]} ${key}`));
   }
   expect(findMissingFacts('commands', facts)).toEqual([]);
 });

@@ -1,19 +1,19 @@
-/** Creating znodes on an Apache server: inherited ACLs, masked ACLs, lost replies and undo. */
+/** Tests creating znodes on an Apache server: inherited ACLs, masked ACLs, lost replies and undo. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Params } from '../../src/app/contract/contract.ts';
+import type { CommandParams } from '../../src/app/contract/contract.ts';
 import { CREATOR_ALL_ACL, OPEN_ACL, formatAcl } from '../../src/core/model/acl.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startCreateFaultProxy, type CreateFaultProxy } from '../support/create-fault-proxy.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { text } from '../unit/services/harness.ts';
-import { openConsole, type TestConsole } from './console-support.ts';
-import { startApp } from './services-app.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { toBytes } from '../unit/services/harness.ts';
+import { openTestConsole, type TestConsole } from './console-support.ts';
+import { startInteropApp } from './services-app.ts';
 
-describeWith(['java', 'zookeeper'], 'creating znodes', () => {
-  const app = startApp();
-  let apache: ServersHandle;
+describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
+  const app = startInteropApp();
+  let apache: ServerGroupHandle;
   let proxy: CreateFaultProxy;
   /** The connection under test, logged in as bob. */
   let connectionId: string;
@@ -22,8 +22,8 @@ describeWith(['java', 'zookeeper'], 'creating znodes', () => {
   let admin: TestConsole;
   const ids = { bob: '', alice: '' };
 
-  const node = (path: string, more: Partial<Params<'node.create'>> = {}): Params<'node.create'> => {
-    return { connectionId, path, kind: 'persistent', data: text('x'), acl: null, ttlMs: null, parents: true, ...more };
+  const createParams = (path: string, overrides: Partial<CommandParams<'node.create'>> = {}): CommandParams<'node.create'> => {
+    return { connectionId, path, kind: 'persistent', data: toBytes('x'), acl: null, ttlMs: null, parents: true, ...overrides };
   };
 
   async function readAcl(path: string): Promise<string> {
@@ -44,8 +44,8 @@ describeWith(['java', 'zookeeper'], 'creating znodes', () => {
     proxy = await startCreateFaultProxy(Number(apache.connectString.split(':')[1]));
     connectionId = await app.open(proxy.connectString, { name: 'bob', sessionTimeoutMs: 30_000 });
     await app.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'b' });
-    bob = openConsole(app, connectionId);
-    admin = openConsole(app, await app.open(apache.connectString, { name: 'admin' }));
+    bob = openTestConsole(app, connectionId);
+    admin = openTestConsole(app, await app.open(apache.connectString, { name: 'admin' }));
     await admin.ok('addauth digest bob:b; addauth digest alice:a');
     ids.bob = `digest:${(await app.call('acl.digest', { user: 'bob', password: 'b' })).id}`;
     ids.alice = `digest:${(await app.call('acl.digest', { user: 'alice', password: 'a' })).id}`;
@@ -58,9 +58,9 @@ describeWith(['java', 'zookeeper'], 'creating znodes', () => {
     await apache?.stopAll();
   });
 
-  describe('in the window', () => {
+  describe('in the UI', () => {
     test('a znode and its parents inherit the ACL, and undo deletes all of them', async () => {
-      await app.call('node.create', node('/own/a/b'));
+      await app.call('node.create', createParams('/own/a/b'));
       expect([await readAcl('/own/a'), await readAcl('/own/a/b')]).toEqual(['bob:cdrwa', 'bob:cdrwa']);
       const [id] = (await bob.ok('undo --list /own/a'))[0]?.split(' ') ?? [];
       await bob.ok(`undo ${id}`);
@@ -68,27 +68,27 @@ describeWith(['java', 'zookeeper'], 'creating znodes', () => {
     });
 
     test('the parents of an open znode keep the protection of the ancestor', async () => {
-      await app.call('node.create', node('/own/c/d', { acl: [...OPEN_ACL] }));
+      await app.call('node.create', createParams('/own/c/d', { acl: [...OPEN_ACL] }));
       expect([await readAcl('/own/c'), await readAcl('/own/c/d')]).toEqual(['bob:cdrwa', 'world,anyone:cdrwa']);
     });
 
     test('the parents of a protected znode stay usable by other clients below an open ancestor', async () => {
-      await app.call('node.create', node('/new/secret', { acl: [...CREATOR_ALL_ACL] }));
+      await app.call('node.create', createParams('/new/secret', { acl: [...CREATOR_ALL_ACL] }));
       expect([await readAcl('/new'), await readAcl('/new/secret')]).toEqual(['world,anyone:cdrwa', 'bob:cdrwa']);
     });
 
     test('a masked digest that must be the session’s own is written with its real hash', async () => {
-      await app.call('node.create', node('/limited/a/b'));
+      await app.call('node.create', createParams('/limited/a/b'));
       const { data } = await app.call('node.read', { connectionId, path: '/limited/a/b', watch: false });
-      expect(data).toEqual(text('x'));
+      expect(data).toEqual(toBytes('x'));
     });
 
     test('the masked digest of another user is never written, and dropping it needs consent', async () => {
-      const open = node('/shared/a/b', { acl: [...OPEN_ACL] });
+      const open = createParams('/shared/a/b', { acl: [...OPEN_ACL] });
       const masked = [{ perms: 31, id: { scheme: 'digest', id: 'alice:x' } }];
-      const own = node('/shared/a/b', { acl: [...CREATOR_ALL_ACL] });
-      for (const refused of [node('/shared/a'), open, own, node('/shared/a', { acl: masked })]) {
-        expect(await app.fail('node.create', refused)).toMatchObject({ code: 'MaskedAcl' });
+      const own = createParams('/shared/a/b', { acl: [...CREATOR_ALL_ACL] });
+      for (const refused of [createParams('/shared/a'), open, own, createParams('/shared/a', { acl: masked })]) {
+        expect(await app.callExpectingFailure('node.create', refused)).toMatchObject({ code: 'MaskedAcl' });
       }
       expect(await admin.ok('ls /shared')).toEqual(['[]']);
       await app.call('node.create', { ...open, acceptParentFallback: true });
@@ -97,7 +97,7 @@ describeWith(['java', 'zookeeper'], 'creating znodes', () => {
 
     test('the rest of a path inherits from a stricter parent that another client creates first', async () => {
       proxy.loseNext('reply', () => admin.ok(`create /race/b x ${ids.bob}:cdrwa`));
-      await app.call('node.create', node('/race/b/c/d'));
+      await app.call('node.create', createParams('/race/b/c/d'));
       expect([await readAcl('/race/b/c'), await readAcl('/race/b/c/d')]).toEqual(['bob:cdrwa', 'bob:cdrwa']);
     });
 
@@ -125,13 +125,13 @@ describeWith(['java', 'zookeeper'], 'creating znodes', () => {
     });
   });
 
-  describe('after a lost reply in the window', () => {
+  describe('after a lost reply in the UI', () => {
     test.each(['persistent', 'persistentSequential', 'ephemeralSequential'] as const)(
       'a %s znode is found and exists once',
       async (kind) => {
         await admin.ok(`create /${kind}`);
         proxy.loseNext('reply');
-        const { path, recovered } = await app.call('node.create', node(`/${kind}/n`, { kind }));
+        const { path, recovered } = await app.call('node.create', createParams(`/${kind}/n`, { kind }));
         expect(recovered).toBe(true);
         expect(await admin.ok(`ls /${kind}`)).toEqual([`[${path.split('/').at(-1)}]`]);
       },
@@ -140,7 +140,7 @@ describeWith(['java', 'zookeeper'], 'creating znodes', () => {
     test('a request that never arrived is reported as safe to retry', async () => {
       await admin.ok('create /never');
       proxy.loseNext('request');
-      const failure = await app.fail('node.create', node('/never/n', { kind: 'persistentSequential' }));
+      const failure = await app.callExpectingFailure('node.create', createParams('/never/n', { kind: 'persistentSequential' }));
       expect(failure).toMatchObject({ code: 'ConnectionLoss', retrySafe: true });
     });
 
@@ -150,14 +150,14 @@ describeWith(['java', 'zookeeper'], 'creating znodes', () => {
     ])('the outcome is unknown if another client has %s the znode', async (name, command) => {
       await admin.ok(`create /${name}`);
       proxy.loseNext('reply', () => admin.ok(command));
-      const failure = await app.fail('node.create', node(`/${name}/n`, { kind: 'persistentSequential' }));
+      const failure = await app.callExpectingFailure('node.create', createParams(`/${name}/n`, { kind: 'persistentSequential' }));
       expect(failure).toMatchObject({ code: 'ConnectionLoss', retrySafe: false });
     });
 
     test('an equal znode that existed before is not mistaken for the new one', async () => {
       await admin.ok('create /before x');
       proxy.loseNext('reply');
-      expect(await app.fail('node.create', node('/before'))).toMatchObject({ code: 'NodeExists' });
+      expect(await app.callExpectingFailure('node.create', createParams('/before'))).toMatchObject({ code: 'NodeExists' });
     });
   });
 
@@ -178,7 +178,7 @@ describeWith(['java', 'zookeeper'], 'creating znodes', () => {
     test('create -p asks if the ACL is masked, and refuses if it has nothing to offer', async () => {
       expect((await bob.type('create -p /shared/p/q x', 'n')).notes).toContain('may lock out other users');
       expect((await admin.type('stat /shared/p')).error).toContain('does not exist');
-      const anonymous = openConsole(app, await app.open(apache.connectString, { name: 'anonymous' }));
+      const anonymous = openTestConsole(app, await app.open(apache.connectString, { name: 'anonymous' }));
       expect((await anonymous.type('create -p /drop/p/q x', 'y')).error).toContain('cannot inherit the ACL of /drop');
     });
 

@@ -1,18 +1,20 @@
-/** Search, space, changes to many and quotas on an Apache server, with kazoo and zkCli as witnesses. */
+/**
+ * Tests search, space usage, bulk edit and quotas on an Apache server, and verifies the results with kazoo and zkCli.
+ */
 
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { zooscope } from '../e2e/hosts-support.ts';
+import { spawnCli } from '../e2e/hosts-support.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { startApp, until, type RealApp } from './services-app.ts';
-import { runCliOnce } from './zkcli.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
+import { runZkCliOnce } from './zkcli.ts';
 
-const TREE = `
+const TREE_SCRIPT = `
 from kazoo.security import make_digest_acl
 for path in ['/big', '/app', '/closed', '/q/a/b']:
     zk.ensure_path(path)
@@ -27,23 +29,23 @@ zk.create('/app/pool.json', b'{"hosts": ["db-7"]}')
 zk.create('/app/live', b'', ephemeral=True)
 zk.create('/closed/secret', b'db-7', acl=[make_digest_acl('a', 'b', all=True)])
 `;
-const SEVENS = Array.from({ length: 30 }, (_, group) => `/big/g${String(group).padStart(2, '0')}/n007`);
+const DB7_PATHS = Array.from({ length: 30 }, (_, group) => `/big/g${String(group).padStart(2, '0')}/n007`);
 const NO_LIMITS = { count: null, bytes: null, countHardLimit: null, byteHardLimit: null };
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a real server', () => {
-  let group: ServersHandle;
-  let app: RealApp;
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a real server', () => {
+  let group: ServerGroupHandle;
+  let app: InteropTestApp;
   let kazoo: KazooClient;
   let connectionId = '';
   let home = '';
 
   beforeAll(async () => {
     group = await startApacheStandalone({ config: { enforceQuota: 'true' } });
-    app = startApp();
+    app = startInteropApp();
     kazoo = await startKazoo(group.connectString);
-    home = temporaryDirectory('search');
+    home = createTemporaryDirectory('search');
     connectionId = await app.open(group.connectString);
-    await kazoo.run(TREE);
+    await kazoo.run(TREE_SCRIPT);
   });
   afterAll(async () => {
     await kazoo?.close();
@@ -52,22 +54,22 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a rea
     removeTemporaryDirectory(home);
   });
 
-  const asked = (filter: string, nodesPerSecondMax: number | null = null) => ({
+  const searchParams = (filter: string, nodesPerSecondMax: number | null = null) => ({
     connectionId,
     walkId: filter,
     filter,
     zoneMinutes: 0,
     nodesPerSecondMax,
   });
-  const eventsOf = (walkId: string) => app.told('search.progress').filter((event) => event.walkId === walkId);
+  const getProgressEvents = (walkId: string) => app.getEvents('search.progress').filter((event) => event.walkId === walkId);
   const search = async (filter: string) => ({
-    ...(await app.call('search.run', asked(filter))),
-    paths: eventsOf(filter).flatMap(({ hits }) => hits.map(({ path }) => path)),
+    ...(await app.call('search.run', searchParams(filter))),
+    paths: getProgressEvents(filter).flatMap(({ hits }) => hits.map(({ path }) => path)),
   });
   const measure = (path: string, sample: boolean) =>
     app.call('search.measure', { connectionId, walkId: 'space', nodesPerSecondMax: null, path, sample });
-  async function cli(...argv: string[]): Promise<{ code: number | string; out: string; err: string }> {
-    const run = zooscope(home, argv);
+  async function runCli(...argv: string[]): Promise<{ code: number | string; out: string; err: string }> {
+    const run = spawnCli(home, argv);
     return { code: await run.ended, out: run.out(), err: run.err() };
   }
   async function undoNewest(): Promise<void> {
@@ -80,52 +82,52 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a rea
       indexes: null,
       conflicts: 'leave',
     });
-    await until('undone', () =>
+    await waitForValue('undone', () =>
       app
-        .told('history.operation')
+        .getEvents('history.operation')
         .some(({ operationId, state }) => operationId === newest!.operationId && state === 'undone'),
     );
   }
 
-  test('values are found, and what may not be read is named', async () => {
+  test('finds values, and lists the znodes that it cannot read', async () => {
     expect(await search('value db-7')).toMatchObject({
-      paths: ['/app/pool.json', ...SEVENS],
+      paths: ['/app/pool.json', ...DB7_PATHS],
       unreadablePaths: ['/closed/secret'],
     });
   });
 
-  test('nothing is read that the filter has decided', async () => {
+  test('reads no value that the filter does not need', async () => {
     expect(await search('below /big/g01 name n00? value db-7')).toMatchObject({ nodes: 401, values: 10, found: 1 });
     expect(await search('not below /big size > 512 kB')).toMatchObject({ nodes: 10, values: 0, paths: ['/app/large'] });
   });
 
-  test('owners by machine, and ACLs; what no server tells is refused', async () => {
+  test('filters by owner address and by ACL, and rejects a filter on znode kinds that servers do not report', async () => {
     expect((await search('below /app owner 127.0.0.1')).paths).toEqual(['/app/live']);
     expect((await search('below /q acl world can write')).paths).toEqual(['/q', '/q/a', '/q/a/b']);
-    expect((await app.fail('search.run', asked('kind container'))).code).toBe('KindsUnknown');
-    expect((await app.fail('search.run', asked('below /nowhere'))).code).toBe('NoNode');
+    expect((await app.callExpectingFailure('search.run', searchParams('kind container'))).code).toBe('KindsUnknown');
+    expect((await app.callExpectingFailure('search.run', searchParams('below /nowhere'))).code).toBe('NoNode');
   });
 
-  test('it stands still while paused, goes on at another pace, and tells no more hits than the window keeps', async () => {
+  test('pauses, resumes at another rate, and emits no more hits than the UI keeps', async () => {
     const walkId = 'below /big';
-    const running = app.call('search.run', asked(walkId, 100));
-    await until('a first hit', () => eventsOf(walkId).some(({ hits }) => hits.length > 0));
+    const running = app.call('search.run', searchParams(walkId, 100));
+    await waitForValue('a first hit', () => getProgressEvents(walkId).some(({ hits }) => hits.length > 0));
     await app.call('search.steer', { walkId, paused: true, nodesPerSecondMax: null });
     await delay(700);
-    expect(eventsOf(walkId).at(-1)?.counts.nodes).toBeLessThan(1_000);
+    expect(getProgressEvents(walkId).at(-1)?.counts.nodes).toBeLessThan(1_000);
     await app.call('search.steer', { walkId, paused: false, nodesPerSecondMax: null });
-    expect([(await running).found, eventsOf(walkId).flatMap(({ hits }) => hits).length]).toEqual([12_031, 10_000]);
+    expect([(await running).found, getProgressEvents(walkId).flatMap(({ hits }) => hits).length]).toEqual([12_031, 10_000]);
   });
 
-  test('it ends with its connection', async () => {
-    const own = await app.open(group.connectString, { name: 'other' });
-    const running = app.fail('search.run', { ...asked('slow', 10), connectionId: own });
-    await until('under way', () => eventsOf('slow').some(({ counts }) => counts.nodes > 0));
-    await app.call('connections.close', { connectionId: own });
+  test('cancels a search when its connection closes', async () => {
+    const otherId = await app.open(group.connectString, { name: 'other' });
+    const running = app.callExpectingFailure('search.run', { ...searchParams('slow', 10), connectionId: otherId });
+    await waitForValue('under way', () => getProgressEvents('slow').some(({ counts }) => counts.nodes > 0));
+    await app.call('connections.close', { connectionId: otherId });
     expect((await running).kind).toBe('cancelled');
   });
 
-  test('space is counted, and a sample of a tenth says the same of an even tree', async () => {
+  test('measures space, and a 10% sample of a uniform tree gives the same total', async () => {
     const whole = await measure('/big', false);
     const sample = await measure('/big', true);
     expect(whole).toMatchObject({ estimated: false, total: { nodes: 12_031, bytes: 120_000 } });
@@ -138,33 +140,33 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a rea
     });
   });
 
-  test('an ACL for many is not written over a change of somebody else, and is undone as one', async () => {
+  test('a bulk ACL write does not overwrite another client\'s change, and is undone as one operation', async () => {
     const acl = [{ perms: 17, id: { scheme: 'world', id: 'anyone' } }];
-    const shown = async () =>
-      (await app.call('bulkEdit.read', { connectionId, paths: SEVENS, part: 'acl' })).nodes.flatMap((node) =>
+    const readAclVersions = async () =>
+      (await app.call('bulkEdit.read', { connectionId, paths: DB7_PATHS, part: 'acl' })).nodes.flatMap((node) =>
         node.kind === 'acl' ? [{ path: node.path, aversion: node.stat.aversion, czxid: node.stat.czxid }] : [],
       );
-    const perms = (): Promise<unknown> =>
-      kazoo.run('result = list({zk.get_acls(path)[0][0].perms for path in args})', SEVENS);
-    const nodes = await shown();
-    await kazoo.setAcl(SEVENS[3]!, (await kazoo.getAcl(SEVENS[3]!)).acl);
+    const readPerms = (): Promise<unknown> =>
+      kazoo.run('result = list({zk.get_acls(path)[0][0].perms for path in args})', DB7_PATHS);
+    const nodes = await readAclVersions();
+    await kazoo.setAcl(DB7_PATHS[3]!, (await kazoo.getAcl(DB7_PATHS[3]!)).acl);
     expect(await app.call('bulkEdit.writeAcl', { connectionId, acl, nodes })).toMatchObject({
       written: 0,
-      changed: [SEVENS[3]],
+      changed: [DB7_PATHS[3]],
     });
-    expect(await app.call('bulkEdit.writeAcl', { connectionId, acl, nodes: await shown() })).toMatchObject({
+    expect(await app.call('bulkEdit.writeAcl', { connectionId, acl, nodes: await readAclVersions() })).toMatchObject({
       written: 30,
       refused: [],
     });
-    expect(await perms()).toEqual([17]);
+    expect(await readPerms()).toEqual([17]);
     await undoNewest();
-    expect(await perms()).toEqual([31]);
+    expect(await readPerms()).toEqual([31]);
     await app.call('bulkEdit.writeAcl', {
       connectionId,
       acl: [{ ...acl[0]!, perms: 15 }],
-      nodes: (await shown()).slice(0, 1),
+      nodes: (await readAclVersions()).slice(0, 1),
     });
-    expect(await app.call('bulkEdit.writeAcl', { connectionId, acl, nodes: await shown() })).toMatchObject({
+    expect(await app.call('bulkEdit.writeAcl', { connectionId, acl, nodes: await readAclVersions() })).toMatchObject({
       written: 29,
       refused: [{ code: 'NoAuth' }],
     });
@@ -174,81 +176,81 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a rea
     await undoNewest();
   });
 
-  test('chosen nodes are deleted in one transaction; one that was changed since stays', async () => {
-    const at = { connectionId, path: '/big', jobId: 'delete' };
+  test('deletes selected znodes in one transaction, and keeps one that changed after the preview', async () => {
+    const target = { connectionId, path: '/big', jobId: 'delete' };
     const preview = async (): Promise<string> =>
-      (await app.call('node.deletePreview', { ...at, only: ['g00/n007', 'g01/n007'], limit: 100 })).token;
-    expect((await app.call('node.delete', { ...at, token: await preview() })).deleted).toBe(2);
+      (await app.call('node.deletePreview', { ...target, only: ['g00/n007', 'g01/n007'], limit: 100 })).token;
+    expect((await app.call('node.delete', { ...target, token: await preview() })).deleted).toBe(2);
     expect(await kazoo.run('result = zk.exists("/big/g00").pzxid == zk.exists("/big/g01").pzxid')).toBe(true);
     await undoNewest();
     const token = await preview();
     await kazoo.set('/big/g01/n007', 'host=db-7\n');
-    expect(await app.call('node.delete', { ...at, token })).toMatchObject({
+    expect(await app.call('node.delete', { ...target, token })).toMatchObject({
       deleted: 1,
       left: [{ path: '/big/g01/n007' }],
     });
-    expect(app.told('history.operation').at(-1)).toMatchObject({ kind: 'delete', nodes: 1 });
+    expect(app.getEvents('history.operation').at(-1)).toMatchObject({ kind: 'delete', nodes: 1 });
     await undoNewest();
   });
 
-  test('a quota is enforced by the server and read by zkCli; none lies within another; its removal is undone', async () => {
-    const at = { connectionId, path: '/q/a' };
+  test('writes a quota that the server enforces and zkCli reads, refuses nested quotas, and undoes a removal', async () => {
+    const target = { connectionId, path: '/q/a' };
     const limits = { ...NO_LIMITS, bytes: 500, countHardLimit: 2 };
-    const quotas = async () => (await app.call('quotas.list', { connectionId, path: '/' })).quotas;
-    await app.call('quotas.write', { ...at, limits, shown: null });
-    // Not by kazoo 2.8, which hangs on this answer.
-    expect(JSON.stringify(await runCliOnce(group.connectString, ['create', '/q/a/c']))).toMatch(/quota has exceeded/i);
-    expect(JSON.stringify(await runCliOnce(group.connectString, ['listquota', '/q/a']))).toMatch(
+    const listQuotas = async () => (await app.call('quotas.list', { connectionId, path: '/' })).quotas;
+    await app.call('quotas.write', { ...target, limits, shown: null });
+    // Use zkCli, because kazoo 2.8 hangs on the QuotaExceeded error.
+    expect(JSON.stringify(await runZkCliOnce(group.connectString, ['create', '/q/a/c']))).toMatch(/quota has exceeded/i);
+    expect(JSON.stringify(await runZkCliOnce(group.connectString, ['listquota', '/q/a']))).toMatch(
       /bytes=500.*countHardLimit=2/,
     );
-    expect(await quotas()).toMatchObject([{ path: '/q/a', limits, used: { count: 2, bytes: 0 } }]);
+    expect(await listQuotas()).toMatchObject([{ path: '/q/a', limits, used: { count: 2, bytes: 0 } }]);
     for (const path of ['/q', '/q/a/b'])
-      expect((await app.fail('quotas.write', { connectionId, path, limits, shown: null })).message).toContain(
+      expect((await app.callExpectingFailure('quotas.write', { connectionId, path, limits, shown: null })).message).toContain(
         '/q/a has a quota',
       );
-    expect((await app.fail('quotas.write', { ...at, limits, shown: 1n })).code).toBe('BadVersion');
+    expect((await app.callExpectingFailure('quotas.write', { ...target, limits, shown: 1n })).code).toBe('BadVersion');
     await app.call('quotas.write', {
-      ...at,
+      ...target,
       limits: { ...limits, countHardLimit: 3 },
-      shown: (await quotas())[0]!.mzxid,
+      shown: (await listQuotas())[0]!.mzxid,
     });
     await kazoo.create('/q/a/c');
-    await app.call('quotas.write', { ...at, limits: NO_LIMITS, shown: (await quotas())[0]!.mzxid });
+    await app.call('quotas.write', { ...target, limits: NO_LIMITS, shown: (await listQuotas())[0]!.mzxid });
     expect(await kazoo.run('result = zk.get_children("/zookeeper/quota")')).toEqual([]);
-    expect(await quotas()).toEqual([]);
+    expect(await listQuotas()).toEqual([]);
     await undoNewest();
-    expect(await quotas()).toMatchObject([{ limits: { countHardLimit: 3 }, used: { count: 3 } }]);
+    expect(await listQuotas()).toMatchObject([{ limits: { countHardLimit: 3 }, used: { count: 3 } }]);
   });
 
-  test('find prints a path a line, and says by its exit code whether it saw all', async () => {
+  test('find prints one path per line, and its exit code says whether it could read everything', async () => {
     const { connectString } = group;
     expect(
-      await cli('find', connectString, '/big', '--name', 'n00*', '--value', 'db-7', '--limit', '2', '--quiet'),
-    ).toEqual({ code: 0, out: `${SEVENS[0]}\n${SEVENS[1]}\n`, err: '' });
+      await runCli('find', connectString, '/big', '--name', 'n00*', '--value', 'db-7', '--limit', '2', '--quiet'),
+    ).toEqual({ code: 0, out: `${DB7_PATHS[0]}\n${DB7_PATHS[1]}\n`, err: '' });
     expect(
-      JSON.parse((await cli('find', connectString, '/app', 'value $.hosts[0] = db-7', '--json')).out),
+      JSON.parse((await runCli('find', connectString, '/app', 'value $.hosts[0] = db-7', '--json')).out),
     ).toMatchObject({ path: '/app/pool.json', stat: { dataLength: 19, ephemeralOwner: '0x0' } });
-    expect(await cli('find', connectString, '/closed', 'value x')).toMatchObject({
+    expect(await runCli('find', connectString, '/closed', 'value x')).toMatchObject({
       code: 1,
       out: '',
       err: expect.stringContaining('/closed/secret'),
     });
-    expect(await cli('find', connectString, '/', 'size > lots')).toMatchObject({
+    expect(await runCli('find', connectString, '/', 'size > lots')).toMatchObject({
       code: 2,
       err: expect.stringContaining('  size > lots\n         ^^^^'),
     });
   });
 
-  test('find and du go through an export as through its ensemble', async () => {
+  test('find and du work on an export file as on a live ensemble', async () => {
     const file = join(home, 'app.jsonl');
-    await cli('export', group.connectString, '/app', '-o', file);
-    expect((await cli('find', '--file', file, '/', '--value', 'db-7')).out).toBe('/pool.json\n');
-    expect(JSON.parse((await cli('du', '--file', file, '--depth', '0', '--json')).out)).toMatchObject({
+    await runCli('export', group.connectString, '/app', '-o', file);
+    expect((await runCli('find', '--file', file, '/', '--value', 'db-7')).out).toBe('/pool.json\n');
+    expect(JSON.parse((await runCli('du', '--file', file, '--depth', '0', '--json')).out)).toMatchObject({
       path: '/',
       bytes: 900_019,
       nodes: 3,
     });
-    expect(await cli('du', group.connectString, '/app')).toMatchObject({
+    expect(await runCli('du', group.connectString, '/app')).toMatchObject({
       code: 0,
       out: expect.stringMatching(/\/app\n.*\/app\/large\n/),
       err: expect.stringContaining('86% of jute.maxbuffer'),

@@ -1,17 +1,20 @@
-/** The AdminServer's commands beside Apache's: the same fields in the same order, and the same values where they can be. */
+/**
+ * Compares the AdminServer's commands with Apache's: the same fields in the same order, and the same values wherever
+ * possible.
+ */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
-import { apacheHas } from '../support/apache-releases.ts';
+import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { freePort } from '../support/ports.ts';
-import { describeWith, findPart } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import { describeWithPrerequisites, findPrerequisite } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 
-interface Side {
+interface ComparedServer {
   readonly name: 'apache' | 'embedded';
-  readonly servers: ServersHandle;
+  readonly servers: ServerGroupHandle;
   readonly kazoo: KazooClient;
   readonly url: string;
 }
@@ -62,32 +65,33 @@ const COMMANDS = [
   'nosuch',
 ];
 
-/** What must differ: places, times, sizes on disk, versions, and how many bytes replies had. */
-const VOLATILE =
+/** Matches the fields that always differ, such as paths, addresses, times, sizes on disk, versions and reply sizes. */
+const VOLATILE_FIELDS =
   /^(\s*"(?:client_port|data_dir|data_log_dir|remote_socket_address|established|last_response_time|last_latency|min_latency|avg_latency|max_latency|datadir_size|logdir_size|timestamp|version|data_dir_size|log_dir_size|uptime|initial_configuration|last_buffer_size|min_buffer_size|max_buffer_size|session_id|packets_sent|packets_received|max_client_cnxns|digest|fsync_threshold_exceed_count)" : ).*?(,?)$/gm;
 
 /**
- * Jackson takes a bean's fields in whatever order the virtual machine gives them; of `dump` the moments without a session
- * are left out, which Apache's server keeps until they have passed.
+ * The commands whose output is sorted before the comparison, because Jackson writes a bean's fields in the order that
+ * the JVM returns them. For `dump`, empty expiry buckets are also removed, which Apache's server keeps until they have
+ * passed.
  */
-const UNORDERED: ReadonlySet<string> = new Set(['dump', 'server_stats', 'srvr', 'stats', 'stat', 'hash']);
-const sorted = (text: string): string =>
-  masked(text)
+const UNORDERED_COMMANDS: ReadonlySet<string> = new Set(['dump', 'server_stats', 'srvr', 'stats', 'stat', 'hash']);
+const maskAndSort = (text: string): string =>
+  maskVolatileFields(text)
     .split('\n')
     .map((line) => line.replace(/,$/, ''))
     .filter((line) => line.trim() !== '"#" : [ ]')
     .sort()
     .join('\n');
 
-function masked(text: string): string {
+function maskVolatileFields(text: string): string {
   return text
-    .replace(VOLATILE, '$1#$2')
+    .replace(VOLATILE_FIELDS, '$1#$2')
     .replace(/"\d{5,}" : /g, '"#" : ')
     .replace(/\[ (\d{10,}(, )?)+ \]/g, '[ # ]');
 }
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'the AdminServer beside Apache’s', () => {
-  const sides: Side[] = [];
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the AdminServer beside Apache’s', () => {
+  const sides: ComparedServer[] = [];
 
   beforeAll(async () => {
     for (const name of ['apache', 'embedded'] as const) {
@@ -106,7 +110,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the AdminServer beside Apache’s'
       await kazoo.watch('/a', 'data');
       await kazoo.watch('/', 'children');
       for (let i = 0; i < 260; i++) await kazoo.set('/a', 'x');
-      // Apache's server goes on counting a connection whose watches have all fired.
+      // Set the watch again, because Apache's server still counts a connection whose watches have all fired.
       await kazoo.watch('/a', 'data');
       sides.push({ name, servers, kazoo, url: `http://127.0.0.1:${port}/commands` });
     }
@@ -118,75 +122,76 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the AdminServer beside Apache’s'
     }
   });
 
-  const ask = async (
-    { url }: Side,
+  const fetchCommand = async (
+    { url }: ComparedServer,
     command: string,
   ): Promise<{ status: number; type: string | null; text: string }> => {
     const response = await fetch(`${url}${command === '' ? '' : `/${command}`}`);
     return { status: response.status, type: response.headers.get('content-type'), text: await response.text() };
   };
-  const both = async (command: string) => Promise.all(sides.map((side) => ask(side, command)));
+  const fetchFromBoth = async (command: string) => Promise.all(sides.map((side) => fetchCommand(side, command)));
 
-  test.each(COMMANDS)('%s', async (command) => {
-    // These tell the last operation, which is a ping of whichever client has been idle for long enough.
+  test.each(COMMANDS)('%s gives the same response', async (command) => {
+    // These commands show the last operation, which would otherwise be a ping from whichever client was idle long
+    // enough.
     if (command === 'connections' || command === 'cons') await Promise.all(sides.map(({ kazoo }) => kazoo.get('/a')));
-    const [apache, ours] = await both(command);
+    const [apache, ours] = await fetchFromBoth(command);
     expect(ours?.status).toBe(apache?.status);
     expect(ours?.type).toBe(apache?.type);
-    const form = UNORDERED.has(command) ? sorted : masked;
-    expect(form(ours?.text ?? '')).toBe(form(apache?.text ?? ''));
+    const normalize = UNORDERED_COMMANDS.has(command) ? maskAndSort : maskVolatileFields;
+    expect(normalize(ours?.text ?? '')).toBe(normalize(apache?.text ?? ''));
   });
 
-  test('the list of commands', async () => {
-    const [apache, ours] = await both('');
+  test('lists the same commands', async () => {
+    const [apache, ours] = await fetchFromBoth('');
     const links = (text = ''): string[] =>
       text
         .trimEnd()
         .split('\n<br/>')
         .map((link) => link.trim());
     const newer = ['restore', 'snapshot'].map((name) => `<a href="/commands/${name}">${name}</a>`);
-    expect(links(ours?.text).filter((link) => apacheHas('stateCommands') || !newer.includes(link))).toEqual(
+    expect(links(ours?.text).filter((link) => installedApacheHasChange('stateCommands') || !newer.includes(link))).toEqual(
       links(apache?.text),
     );
     expect(links(ours?.text)).toEqual(expect.arrayContaining(newer));
   });
 
-  test('session ids keep their digits', async () => {
+  test('prints session ids without losing precision', async () => {
     for (const side of sides) {
-      const { text } = await ask(side, 'connections');
+      const { text } = await fetchCommand(side, 'connections');
       const [, id] = /"session_id" : (\d+)/.exec(text) ?? [];
-      const dump = await ask(side, 'dump');
+      const dump = await fetchCommand(side, 'dump');
       expect(dump.text).toContain(`"${id}" : [ "/a/e" ]`);
       expect(Number.isSafeInteger(Number(id))).toBe(false);
     }
   });
 
-  test('monitor: what ours tells, Apache’s tells by the same name and form', async () => {
-    const [apache, ours] = await both('monitor');
+  test('monitor reports only metrics that Apache\'s has, with the same names and formats', async () => {
+    const [apache, ours] = await fetchFromBoth('monitor');
     const fields = (text: string): Map<string, string> =>
       new Map(
         [...text.matchAll(/^ {2}"([^"]+)" : (.*?),?$/gm)].map(([, name, value]) => [name as string, value as string]),
       );
     const theirs = fields(apache?.text ?? '');
-    const form = (value: string): string => value.replace(/\d+/g, '9');
+    const normalize = (value: string): string => value.replace(/\d+/g, '9');
     for (const [name, value] of fields(ours?.text ?? '')) {
-      if (NEWER.has(name)) continue;
+      if (NEWER_METRICS.has(name)) continue;
       expect([...theirs.keys()], name).toContain(name);
       const isText = value.startsWith('"');
       if (!isText)
-        expect(form(value).replace('9.9', '9').length, name).toBe(
-          form(theirs.get(name) ?? '').replace('9.9', '9').length,
+        expect(normalize(value).replace('9.9', '9').length, name).toBe(
+          normalize(theirs.get(name) ?? '').replace('9.9', '9').length,
         );
     }
   });
 
-  test('environment and system properties name what this machine is', async () => {
+  test('environment reports the server version, and system_properties succeeds', async () => {
     for (const side of sides) {
-      const environment = JSON.parse((await ask(side, 'environment')).text) as Record<string, string>;
+      const environment = JSON.parse((await fetchCommand(side, 'environment')).text) as Record<string, string>;
       expect(environment).toMatchObject({ command: 'environment', error: null });
-      const release = side.name === 'embedded' ? '3.9.5' : (findPart('zookeeper')?.version ?? '');
+      const release = side.name === 'embedded' ? '3.9.5' : (findPrerequisite('zookeeper')?.version ?? '');
       expect(environment['zookeeper.version']?.startsWith(`${release}-`), environment['zookeeper.version']).toBe(true);
-      expect(JSON.parse((await ask(side, 'system_properties')).text)).toMatchObject({
+      expect(JSON.parse((await fetchCommand(side, 'system_properties')).text)).toMatchObject({
         command: 'system_properties',
         error: null,
       });
@@ -198,11 +203,11 @@ const STATE_COUNTERS = [
   'snapshot_rate_limited_count',
   'restore_rate_limited_count',
   'restore_error_count',
-  ...['avg', 'min', 'max', 'cnt', 'sum'].map((what) => `${what}_restore_time`),
+  ...['avg', 'min', 'max', 'cnt', 'sum'].map((aggregate) => `${aggregate}_restore_time`),
 ];
 
-/** Counters that 3.8.0 does not have yet, or has only elsewhere. */
-const NEWER: ReadonlySet<string> = new Set([
+/** The counters that 3.8.0 does not have yet, or reports only elsewhere. */
+const NEWER_METRICS: ReadonlySet<string> = new Set([
   'auth_failed_count',
   'ttl_node_deleted_count',
   'snapshot_error_count',
@@ -210,8 +215,8 @@ const NEWER: ReadonlySet<string> = new Set([
   ...STATE_COUNTERS,
 ]);
 
-describeWith(['kazoo'], 'the metrics port', () => {
-  test('gives every figure once, with its type, and counts what is done', async () => {
+describeWithPrerequisites(['kazoo'], 'the metrics port', () => {
+  test('serves each metric once with its type, and counts operations', async () => {
     const port = await freePort();
     const servers = await startEmbeddedStandalone({
       config: {
@@ -249,11 +254,11 @@ describeWith(['kazoo'], 'the metrics port', () => {
     }
   });
 
-  test('a port in use does not keep the server from serving', async () => {
+  test('the server still serves clients when the admin port is in use', async () => {
     const first = await startEmbeddedStandalone({ config: {} });
-    const taken = /:(\d+)$/.exec(first.connectString)?.[1] ?? '';
+    const usedPort = /:(\d+)$/.exec(first.connectString)?.[1] ?? '';
     const second = await startEmbeddedStandalone({
-      config: { 'admin.enableServer': 'true', 'admin.serverPort': taken, 'admin.serverAddress': '127.0.0.1' },
+      config: { 'admin.enableServer': 'true', 'admin.serverPort': usedPort, 'admin.serverAddress': '127.0.0.1' },
     });
     try {
       const kazoo = await startKazoo(second.connectString);

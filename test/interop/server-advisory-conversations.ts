@@ -1,10 +1,13 @@
-/** Compares our fixes for Apache's advisories with Apache's own, on the releases that have them. */
+/**
+ * Protocol scenarios that compare our fixes for Apache's security advisories with Apache's own, on the releases that
+ * have them.
+ */
 
-import { apacheHas } from '../support/apache-releases.ts';
+import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { jute } from '../support/raw-client.ts';
-import { ask, type Conversation } from './server-conversation.ts';
+import { requestBody, type ServerScenario } from './server-conversation.ts';
 
-export const VALID_QUOTAS = [
+export const VALID_QUOTA_VALUES = [
   '',
   ',',
   'count=2,bytes=-1',
@@ -13,7 +16,7 @@ export const VALID_QUOTAS = [
   'count==x',
   'count=9223372036854775807,bytes=-9223372036854775808',
 ];
-export const MALFORMED_QUOTAS = [
+export const MALFORMED_QUOTA_VALUES = [
   null,
   'x',
   'count=',
@@ -24,52 +27,52 @@ export const MALFORMED_QUOTAS = [
   'count=9223372036854775808',
 ];
 
-const replayedEvents: Conversation = {
+const replayedEvents: ServerScenario = {
   name: 'events replayed for znodes that the client cannot read',
-  async hold(room) {
-    const a = await room.join('a');
-    await a.do(1, ask.create('/replay-open', ''));
-    await a.do(1, ask.create('/replay-secret', '', 0, jute.vector([jute.acl(30, 'world', 'anyone')])));
+  async run(recorder) {
+    const a = await recorder.openSession('a');
+    await a.request(1, requestBody.create('/replay-open', ''));
+    await a.request(1, requestBody.create('/replay-secret', '', 0, jute.vector([jute.acl(30, 'world', 'anyone')])));
     const paths = ['/replay-open', '/replay-secret', '/replay-missing'];
-    await a.do(101, ask.setWatches(0n, paths, paths, paths));
-    await a.do(2, ask.delete('/replay-open'));
-    await a.do(2, ask.delete('/replay-secret'));
+    await a.request(101, requestBody.setWatches(0n, paths, paths, paths));
+    await a.request(2, requestBody.delete('/replay-open'));
+    await a.request(2, requestBody.delete('/replay-secret'));
   },
 };
 
-const malformedQuotas: Conversation = {
+const malformedQuotas: ServerScenario = {
   name: 'malformed quota znodes',
-  async hold(room) {
-    const a = await room.join('a');
-    await a.do(1, ask.create('/zookeeper/quota/checked', 'x'));
+  async run(recorder) {
+    const a = await recorder.openSession('a');
+    await a.request(1, requestBody.create('/zookeeper/quota/checked', 'x'));
     for (const name of ['zookeeper_limits', 'zookeeper_stats']) {
       const path = `/zookeeper/quota/checked/${name}`;
-      await a.do(1, ask.create(`/zookeeper/quota/${name}`, 'count=1'));
-      await a.do(1, ask.create(path, 'x'));
-      await a.do(14, ask.multi([1, ask.create(path, 'x')]));
-      await a.do(1, ask.create(path, 'count=1'));
-      await a.do(5, ask.setData(path, 'x', 99));
-      for (const data of [...MALFORMED_QUOTAS, ...VALID_QUOTAS]) await a.do(5, ask.setData(path, data));
-      await a.do(2, ask.delete(path));
+      await a.request(1, requestBody.create(`/zookeeper/quota/${name}`, 'count=1'));
+      await a.request(1, requestBody.create(path, 'x'));
+      await a.request(14, requestBody.multi([1, requestBody.create(path, 'x')]));
+      await a.request(1, requestBody.create(path, 'count=1'));
+      await a.request(5, requestBody.setData(path, 'x', 99));
+      for (const data of [...MALFORMED_QUOTA_VALUES, ...VALID_QUOTA_VALUES]) await a.request(5, requestBody.setData(path, data));
+      await a.request(2, requestBody.delete(path));
     }
-    await a.do(2, ask.delete('/zookeeper/quota/checked'));
+    await a.request(2, requestBody.delete('/zookeeper/quota/checked'));
   },
 };
 
 /** Only unit tests cover the size limit: the small Apache server of these tests closes the connection at 64 MiB. */
-const largeMultiReads: Conversation = {
+const largeMultiReads: ServerScenario = {
   name: 'multiReads with too many operations',
-  async hold(room) {
-    const a = await room.join('a');
-    const readOften = (path: string, count: number): Buffer =>
-      ask.multi(...Array.from({ length: count }, () => [4, ask.read(path)] as const));
-    await a.do(22, readOften('/missing', 1000));
-    await a.do(22, readOften('/missing', 1001));
+  async run(recorder) {
+    const a = await recorder.openSession('a');
+    const repeatRead = (path: string, count: number): Buffer =>
+      requestBody.multi(...Array.from({ length: count }, () => [4, requestBody.read(path)] as const));
+    await a.request(22, repeatRead('/missing', 1000));
+    await a.request(22, repeatRead('/missing', 1001));
   },
 };
 
-export const advisoryConversations: readonly Conversation[] = [
+export const SECURITY_ADVISORY_SCENARIOS: readonly ServerScenario[] = [
   replayedEvents,
-  ...(apacheHas('validatesQuotas') ? [malformedQuotas] : []),
-  ...(apacheHas('multiReadLimits') ? [largeMultiReads] : []),
+  ...(installedApacheHasChange('validatesQuotas') ? [malformedQuotas] : []),
+  ...(installedApacheHasChange('multiReadLimits') ? [largeMultiReads] : []),
 ];

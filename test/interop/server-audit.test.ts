@@ -1,83 +1,83 @@
-/** The audit log beside Apache's: the same operations give the same lines. */
+/** Compares the audit log with Apache's: the same operations must produce the same lines. */
 
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
-import { apacheHas } from '../support/apache-releases.ts';
+import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { jute } from '../support/raw-client.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { ask, open, Room } from './server-conversation.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { requestBody, ENCODED_OPEN_ACL, ScenarioRecorder } from './server-conversation.ts';
 
 const config = { 'audit.enable': 'true', tickTime: '2000' };
 const jvm = ['-Dzookeeper.DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs='];
-const owners = jute.vector([jute.acl(31, 'auth', ''), jute.acl(1, 'world', 'anyone')]);
+const CREATOR_ACL = jute.vector([jute.acl(31, 'auth', ''), jute.acl(1, 'world', 'anyone')]);
 
-/** Lines of requests that end within their path, or behind it. */
-const UNREADABLE = /operation=create\tznode_type|znode=\/cut-off/;
+/** Matches the audit lines of requests that are truncated within their path or right after it. */
+const TRUNCATED_REQUEST_LINE = /operation=create\tznode_type|znode=\/cut-off/;
 
-/** Everything that is audited, done well and badly, and some that is not. */
-async function act(servers: ServersHandle): Promise<void> {
+/** Runs every audited operation, both successfully and with errors, and some operations that are not audited. */
+async function runOperations(servers: ServerGroupHandle): Promise<void> {
   const { host, clientPort } = servers.server(1);
-  const room = new Room(host, clientPort);
-  const a = await room.join('a');
-  for (const [at, flags] of [0, 1, 2, 3, 4, 9].entries()) await a.do(1, ask.create(`/n${at}`, 'x', flags));
-  await a.do(15, ask.create('/two', 'x'));
-  await a.do(19, ask.create('/container', 'x', 4));
-  await a.do(1, ask.create('/n0', 'x'));
-  await a.do(1, ask.create('/no/parent', 'x'));
-  await a.do(1, ask.create('', 'x'));
-  await a.do(5, ask.setData('/n0', 'y'));
-  await a.do(5, ask.setData('/n0', 'y', 7));
-  await a.do(5, ask.setData('/missing', 'y'));
-  await a.do(2, ask.delete('/two', 3));
-  await a.do(2, ask.delete('/two'));
-  await a.do(2, ask.delete('/zookeeper'));
-  await a.do(7, ask.setAcl('/n0', jute.vector([jute.acl(5, 'world', 'anyone'), jute.acl(26, 'ip', '10.0.0.0/8')])));
-  await a.do(7, ask.setAcl('/n0', open, 3));
-  await a.do(
+  const recorder = new ScenarioRecorder(host, clientPort);
+  const a = await recorder.openSession('a');
+  for (const [index, flags] of [0, 1, 2, 3, 4, 9].entries()) await a.request(1, requestBody.create(`/n${index}`, 'x', flags));
+  await a.request(15, requestBody.create('/two', 'x'));
+  await a.request(19, requestBody.create('/container', 'x', 4));
+  await a.request(1, requestBody.create('/n0', 'x'));
+  await a.request(1, requestBody.create('/no/parent', 'x'));
+  await a.request(1, requestBody.create('', 'x'));
+  await a.request(5, requestBody.setData('/n0', 'y'));
+  await a.request(5, requestBody.setData('/n0', 'y', 7));
+  await a.request(5, requestBody.setData('/missing', 'y'));
+  await a.request(2, requestBody.delete('/two', 3));
+  await a.request(2, requestBody.delete('/two'));
+  await a.request(2, requestBody.delete('/zookeeper'));
+  await a.request(7, requestBody.setAcl('/n0', jute.vector([jute.acl(5, 'world', 'anyone'), jute.acl(26, 'ip', '10.0.0.0/8')])));
+  await a.request(7, requestBody.setAcl('/n0', ENCODED_OPEN_ACL, 3));
+  await a.request(
     14,
-    ask.multi(
-      [1, ask.create('/m', 'x')],
-      [1, ask.create('/m/s', 'x', 2)],
-      [15, ask.create('/m/e', 'x', 1)],
-      [5, ask.setData('/m', 'z')],
-      [13, ask.pathInt('/m', 1)],
-      [2, ask.delete('/m/e')],
+    requestBody.multi(
+      [1, requestBody.create('/m', 'x')],
+      [1, requestBody.create('/m/s', 'x', 2)],
+      [15, requestBody.create('/m/e', 'x', 1)],
+      [5, requestBody.setData('/m', 'z')],
+      [13, requestBody.pathInt('/m', 1)],
+      [2, requestBody.delete('/m/e')],
     ),
   );
-  await a.do(14, ask.multi([5, ask.setData('/m', 'z')], [2, ask.delete('/missing')], [5, ask.setData('/m', 'z')]));
-  await a.do(14, ask.multi());
-  await a.do(14, Buffer.from([0, 0, 0, 1]));
-  await a.do(1, Buffer.from([0, 0, 0, 1]));
-  for (const type of [1, 2, 5, 7]) await a.do(type, jute.string('/cut-off'));
-  await a.do(4, ask.read('/m'));
-  await a.do(
+  await a.request(14, requestBody.multi([5, requestBody.setData('/m', 'z')], [2, requestBody.delete('/missing')], [5, requestBody.setData('/m', 'z')]));
+  await a.request(14, requestBody.multi());
+  await a.request(14, Buffer.from([0, 0, 0, 1]));
+  await a.request(1, Buffer.from([0, 0, 0, 1]));
+  for (const type of [1, 2, 5, 7]) await a.request(type, jute.string('/cut-off'));
+  await a.request(4, requestBody.read('/m'));
+  await a.request(
     16,
     Buffer.concat([jute.string(null), jute.string(null), jute.string('server.1=x:1:2;3'), jute.long(-1n)]),
   );
-  const b = await room.join('b');
-  await b.do(100, ask.auth('digest', 'bob:bobsecret'), -4);
-  await b.do(100, ask.auth('digest', 'super:admin'), -4);
-  await b.do(1, ask.create('/of-bob', 'x', 1, owners));
-  await b.do(7, ask.setAcl('/of-bob', owners));
-  const c = await room.join('c');
-  await c.do(5, ask.setData('/of-bob', 'x'));
-  await c.do(1, ask.create('/of-c', 'x', 1));
-  // Deleted before its session ends, and within one that does.
-  await a.do(2, ask.delete('/n1'));
-  await b.do(-11);
-  await room.leave();
+  const b = await recorder.openSession('b');
+  await b.request(100, requestBody.auth('digest', 'bob:bobsecret'), -4);
+  await b.request(100, requestBody.auth('digest', 'super:admin'), -4);
+  await b.request(1, requestBody.create('/of-bob', 'x', 1, CREATOR_ACL));
+  await b.request(7, requestBody.setAcl('/of-bob', CREATOR_ACL));
+  const c = await recorder.openSession('c');
+  await c.request(5, requestBody.setData('/of-bob', 'x'));
+  await c.request(1, requestBody.create('/of-c', 'x', 1));
+  // One ephemeral is deleted explicitly, and another is deleted when its session closes.
+  await a.request(2, requestBody.delete('/n1'));
+  await b.request(-11);
+  await recorder.closeAll();
 }
 
-/** What follows the logger's name: Debian's server prints it to its console. */
-const linesOf = (text: string): string[] =>
+/** Returns the text after the logger's name in each audit line. Debian's server prints these lines to its console. */
+const extractAuditLines = (text: string): string[] =>
   text.split('\n').flatMap((line) => /Slf4jAuditLogger(?: -|:) (.*)$/.exec(line)?.[1] ?? []);
 
-/** Sessions by the order in which they come. */
-function masked(lines: readonly string[]): string[] {
+/** Replaces each session id with its index in order of first appearance. */
+function maskSessionIds(lines: readonly string[]): string[] {
   const sessions: string[] = [];
   return lines.map((line) =>
     line.replace(/session=(0x[0-9a-f]+)/, (_all, id: string) => {
@@ -87,19 +87,19 @@ function masked(lines: readonly string[]): string[] {
   );
 }
 
-describeWith(['java', 'zookeeper'], 'the audit log beside Apache’s', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'the audit log beside Apache’s', () => {
   test('has the same lines', async () => {
     const apache = await startApacheStandalone({ config, jvm });
     const ours = await startEmbeddedStandalone({ config, jvm });
     try {
-      await Promise.all([act(apache), act(ours)]);
+      await Promise.all([runOperations(apache), runOperations(ours)]);
       await Promise.all([apache.server(1).stop(), ours.server(1).stop()]);
-      const theirs = masked(linesOf(apache.server(1).log()));
+      const apacheLines = maskSessionIds(extractAuditLines(apache.server(1).log()));
       const file = readFileSync(join(ours.server(1).dataDir, 'zookeeper_audit.log'), 'utf8');
-      expect(theirs.length).toBeGreaterThan(30);
-      const own = masked(linesOf(file));
-      expect(own.filter((line) => UNREADABLE.test(line))).toHaveLength(4);
-      expect(own.filter((line) => apacheHas('auditsUnreadable') || !UNREADABLE.test(line))).toEqual(theirs);
+      expect(apacheLines.length).toBeGreaterThan(30);
+      const ourLines = maskSessionIds(extractAuditLines(file));
+      expect(ourLines.filter((line) => TRUNCATED_REQUEST_LINE.test(line))).toHaveLength(4);
+      expect(ourLines.filter((line) => installedApacheHasChange('auditsUnreadable') || !TRUNCATED_REQUEST_LINE.test(line))).toEqual(apacheLines);
       for (const line of file.trimEnd().split('\n')) {
         expect(line).toMatch(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3} (INFO|ERROR) audit\.Slf4jAuditLogger: /);
         expect(line.includes(' ERROR ')).toBe(line.endsWith('result=failure'));
@@ -111,23 +111,23 @@ describeWith(['java', 'zookeeper'], 'the audit log beside Apache’s', () => {
   });
 });
 
-describeWith([], 'the audit log', () => {
-  test('is off unless it is asked for, and takes no line ends from requests', async () => {
+describeWithPrerequisites([], 'the audit log', () => {
+  test('is off by default, and escapes line breaks and tabs in requests', async () => {
     const off = await startEmbeddedStandalone();
     const on = await startEmbeddedStandalone({ config });
     try {
       for (const servers of [off, on]) {
         const { host, clientPort } = servers.server(1);
-        const room = new Room(host, clientPort);
-        const a = await room.join('a');
-        await a.do(1, ask.create('/x\nsession=0x0\tuser=root', 'x'));
-        await room.leave();
+        const recorder = new ScenarioRecorder(host, clientPort);
+        const a = await recorder.openSession('a');
+        await a.request(1, requestBody.create('/x\nsession=0x0\tuser=root', 'x'));
+        await recorder.closeAll();
         await servers.server(1).stop();
       }
       expect(readdirSync(off.server(1).dataDir)).not.toContain('zookeeper_audit.log');
       const file = join(on.server(1).dataDir, 'zookeeper_audit.log');
       expect(existsSync(file)).toBe(true);
-      const lines = linesOf(readFileSync(file, 'utf8'));
+      const lines = extractAuditLines(readFileSync(file, 'utf8'));
       expect(lines.map((line) => line.split('\t').at(-1))).toEqual([
         'result=success',
         'result=failure',

@@ -1,24 +1,24 @@
 /**
- * Other people's clients with our server: a full tour with zkCli, whose words must be those that it says to Apache's
- * server, and with kazoo, including its recipes, which stand on sequence numbers, watches and ephemerals.
+ * Tests third-party clients against our server. zkCli must print the same output as with Apache's server. kazoo must
+ * work, including its recipes, which depend on sequence numbers, watches and ephemerals.
  */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { quickJava, SILENT_LOGGING, startApacheStandalone } from '../support/apache.ts';
-import { startEmbeddedStandalone, type ServerHandle, type ServersHandle } from '../support/embedded.ts';
+import { getFastStartJvmOptions, SILENT_LOGGING_JVM_OPTIONS, startApacheStandalone } from '../support/apache.ts';
+import { startEmbeddedStandalone, type ServerHandle, type ServerGroupHandle } from '../support/embedded.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { connectRaw } from '../support/raw-client.ts';
-import { describeWith, requireParts } from '../support/requirements.ts';
-import { ask } from './server-conversation.ts';
+import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
+import { requestBody } from './server-conversation.ts';
 
 const jvm = ['-Dzookeeper.extendedTypesEnabled=true'];
-/** digest of bob:bobsecret */
+/** The digest id of bob:bobsecret. */
 const BOB = 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=';
 
-const TOUR = `create /p data
+const ZKCLI_SCRIPT = `create /p data
 create -s /p/s- x
 create -e /p/e y
 create -e -s /p/es- z
@@ -73,12 +73,15 @@ get /zookeeper/config
 quit
 `;
 
-/** What zkCli says to the tour, with times left out; events may come between the lines of an answer. */
-async function zkCliTour(server: ServerHandle): Promise<string[]> {
-  const { java, zookeeper } = requireParts('java', 'zookeeper');
+/**
+ * Runs the script in zkCli and returns its output with times masked. The lines are sorted, because watch events can
+ * appear in the middle of a reply.
+ */
+async function runZkCliScript(server: ServerHandle): Promise<string[]> {
+  const { java, zookeeper } = requirePrerequisites('java', 'zookeeper');
   const cli = spawn(java.command, [
-    ...quickJava(),
-    ...SILENT_LOGGING,
+    ...getFastStartJvmOptions(),
+    ...SILENT_LOGGING_JVM_OPTIONS,
     '-cp',
     zookeeper.classpath,
     'org.apache.zookeeper.ZooKeeperMain',
@@ -88,7 +91,7 @@ async function zkCliTour(server: ServerHandle): Promise<string[]> {
   let out = '';
   cli.stdout.setEncoding('utf8').on('data', (text: string) => (out += text));
   cli.stderr.setEncoding('utf8').on('data', (text: string) => (out += text));
-  cli.stdin.end(TOUR);
+  cli.stdin.end(ZKCLI_SCRIPT);
   await once(cli, 'close');
   return out
     .replaceAll(server.connectString, 'SERVER')
@@ -99,11 +102,11 @@ async function zkCliTour(server: ServerHandle): Promise<string[]> {
     .sort();
 }
 
-describeWith(['java', 'zookeeper'], 'zkCli', () => {
-  test('says the same of both servers', async () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'zkCli', () => {
+  test('prints the same output for both servers', async () => {
     const groups = await Promise.all([startApacheStandalone({ jvm }), startEmbeddedStandalone({ jvm })]);
     try {
-      const [apache, embedded] = await Promise.all(groups.map((group) => zkCliTour(group.server(1))));
+      const [apache, embedded] = await Promise.all(groups.map((group) => runZkCliScript(group.server(1))));
       expect(embedded).toEqual(apache);
       expect(apache?.length).toBeGreaterThan(120);
     } finally {
@@ -112,8 +115,8 @@ describeWith(['java', 'zookeeper'], 'zkCli', () => {
   });
 });
 
-describeWith(['kazoo'], 'kazoo', () => {
-  let group: ServersHandle;
+describeWithPrerequisites(['kazoo'], 'kazoo', () => {
+  let group: ServerGroupHandle;
   beforeAll(async () => {
     group = await startEmbeddedStandalone({ jvm });
   });
@@ -124,21 +127,21 @@ describeWith(['kazoo'], 'kazoo', () => {
     expect(await kazoo.create('/kz/a/b', 'deep', { makepath: true })).toBe('/kz/a/b');
     expect(await kazoo.create('/kz/seq-', '', { sequence: true })).toBe('/kz/seq-0000000001');
     expect(await kazoo.create('/kz/eph', '', { ephemeral: true })).toBe('/kz/eph');
-    const own = await kazoo.create('/kz/own', 'mine', { acl: [{ perms: 31, scheme: 'digest', id: BOB }] });
-    expect((await kazoo.getAcl(own)).acl).toEqual([{ perms: 31, scheme: 'digest', id: BOB }]);
+    const protectedPath = await kazoo.create('/kz/own', 'mine', { acl: [{ perms: 31, scheme: 'digest', id: BOB }] });
+    expect((await kazoo.getAcl(protectedPath)).acl).toEqual([{ perms: 31, scheme: 'digest', id: BOB }]);
     expect((await kazoo.set('/kz/a', 'x', 0)).version).toBe(1);
     await expect(kazoo.set('/kz/a', 'y', 0)).rejects.toThrow('BadVersionError');
     await expect(kazoo.delete('/kz/a')).rejects.toThrow('NotEmptyError');
     await expect(kazoo.create('/kz/a')).rejects.toThrow('NodeExistsError');
     expect(await kazoo.children('/kz')).toEqual(['a', 'eph', 'own', 'seq-0000000001']);
     expect((await kazoo.exists('/kz/eph'))?.ephemeralOwner).toBe(String(kazoo.sessionId));
-    await using stranger = await startKazoo(group.connectString);
-    await expect(stranger.get('/kz/own')).rejects.toThrow('NoAuthError');
-    await expect(stranger.exists('/kz/own')).rejects.toThrow('NoAuthError');
+    await using anonymous = await startKazoo(group.connectString);
+    await expect(anonymous.get('/kz/own')).rejects.toThrow('NoAuthError');
+    await expect(anonymous.exists('/kz/own')).rejects.toThrow('NoAuthError');
     await kazoo.delete('/kz', { recursive: true });
   });
 
-  test('makes transactions, all or nothing', async () => {
+  test('commits transactions atomically', async () => {
     await using kazoo = await startKazoo(group.connectString);
     const result = await kazoo.run(`
 t = zk.transaction()
@@ -157,7 +160,7 @@ result = [[str(item) if isinstance(item, str) else type(item).__name__ for item 
     ]);
   });
 
-  test('hears of changes once for each watch', async () => {
+  test('receives one event for each watch', async () => {
     await using watcher = await startKazoo(group.connectString);
     await using changer = await startKazoo(group.connectString);
     await changer.create('/watched', 'x');
@@ -206,7 +209,7 @@ result = [len(done), zk.Counter('/counter').value, taken, leaders, zk.get_childr
     expect(result).toEqual([40, 40, ['0', '1', '2', '3', '4'], [['one']], []]);
   });
 
-  test('keeps its session and its ephemerals through a cut connection', async () => {
+  test('keeps its session and its ephemerals after a disconnect', async () => {
     await using proxy = await startFaultProxy({ port: group.server(1).clientPort });
     await using kazoo = await startKazoo(`${proxy.host}:${proxy.port}`, { timeoutSeconds: 10 });
     await kazoo.create('/kept', '', { ephemeral: true });
@@ -225,7 +228,7 @@ for _ in range(200):
 });
 
 describe('sessions', () => {
-  test('expire between their timeout and a tick more, and take their ephemerals with them', async () => {
+  test('expire within one tick after their timeout, and their ephemerals are deleted', async () => {
     await using group = await startEmbeddedStandalone({ config: { tickTime: '200' } });
     const server = group.server(1);
     const silent = await connectRaw(server.host, server.clientPort);
@@ -233,16 +236,16 @@ describe('sessions', () => {
     await watcher.connectSession({ timeoutMs: 4_000 });
     const { timeoutMs } = await silent.connectSession({ timeoutMs: 600 });
     expect(timeoutMs).toBe(600);
-    expect((await silent.request(1, ask.create('/mine', '', 1))).err).toBe(0);
-    const lastWord = performance.now();
-    await watcher.request(3, ask.read('/mine', true));
+    expect((await silent.request(1, requestBody.create('/mine', '', 1))).err).toBe(0);
+    const lastRequestMs = performance.now();
+    await watcher.request(3, requestBody.read('/mine', true));
     const event = await watcher.readFrame();
-    const tookMs = performance.now() - lastWord;
+    const tookMs = performance.now() - lastRequestMs;
     expect(event.readInt32BE(16)).toBe(2);
     expect(tookMs).toBeGreaterThan(550);
     expect(tookMs).toBeLessThan(600 + 200 + 400);
     await silent.closed;
-    expect((await watcher.request(3, ask.read('/mine'))).err).toBe(-101);
+    expect((await watcher.request(3, requestBody.read('/mine'))).err).toBe(-101);
     watcher.destroy();
   });
 
@@ -251,7 +254,7 @@ describe('sessions', () => {
     const server = group.server(1);
     const before = await connectRaw(server.host, server.clientPort);
     const session = await before.connectSession({ timeoutMs: 8_000 });
-    await before.request(1, ask.create('/mine', '', 1));
+    await before.request(1, requestBody.create('/mine', '', 1));
     await server.kill();
     await server.start();
     const after = await connectRaw(server.host, server.clientPort);
@@ -261,11 +264,11 @@ describe('sessions', () => {
       password: session.password,
     });
     expect(again.sessionId).toBe(session.sessionId);
-    expect((await after.request(3, ask.read('/mine'))).err).toBe(0);
+    expect((await after.request(3, requestBody.read('/mine'))).err).toBe(0);
     expect((await after.request(-11)).err).toBe(0);
     const other = await connectRaw(server.host, server.clientPort);
     await other.connectSession();
-    expect((await other.request(3, ask.read('/mine'))).err).toBe(-101);
+    expect((await other.request(3, requestBody.read('/mine'))).err).toBe(-101);
     other.destroy();
   });
 });

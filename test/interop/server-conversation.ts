@@ -1,29 +1,29 @@
 /**
- * A conversation in hand-made frames, written down so that two servers' can be compared: each reply as one line, with
- * what differs from run to run (session ids, times) replaced. Zxids stay: they must be equal as well.
- * Must hold: no dependency on src/, which is what is judged.
+ * Records protocol scenarios made of raw frames, so that the transcripts of two servers can be compared. Each reply
+ * becomes one line, without the values that differ between runs (session ids, times). Zxids are kept and must be equal
+ * too. This file must not import the code under test.
  */
 
-import { apacheHas } from '../support/apache-releases.ts';
+import { installedApacheHasChange } from '../support/apache-releases.ts';
 import {
   connectRaw,
-  connectRequestPayload,
+  encodeConnectPayload,
   jute,
   type RawClient,
   type RawConnectOptions,
 } from '../support/raw-client.ts';
 
-export const open = jute.vector([jute.acl(31, 'world', 'anyone')]);
+export const ENCODED_OPEN_ACL = jute.vector([jute.acl(31, 'world', 'anyone')]);
 
-/** Which operations a multi has, by its body: what it is answered depends on them. */
-const partsOf = new WeakMap<Uint8Array, readonly number[]>();
+/** The opcodes of each multi request, keyed by its body. They are needed to format its reply. */
+const multiOpcodes = new WeakMap<Uint8Array, readonly number[]>();
 
-/** Request bodies, by operation. */
-export const ask = {
-  create: (path: string | null, data: string | null, flags = 0, acl: Uint8Array = open) =>
+/** Functions that encode the body of a request, one for each kind of operation. */
+export const requestBody = {
+  create: (path: string | null, data: string | null, flags = 0, acl: Uint8Array = ENCODED_OPEN_ACL) =>
     Buffer.concat([jute.string(path), jute.string(data), acl, jute.int(flags)]),
   createTtl: (path: string, ttl: bigint, flags = 5) =>
-    Buffer.concat([jute.string(path), jute.string('x'), open, jute.int(flags), jute.long(ttl)]),
+    Buffer.concat([jute.string(path), jute.string('x'), ENCODED_OPEN_ACL, jute.int(flags), jute.long(ttl)]),
   delete: (path: string, version = -1) => Buffer.concat([jute.string(path), jute.int(version)]),
   setData: (path: string, data: string | null, version = -1) =>
     Buffer.concat([jute.string(path), jute.string(data), jute.int(version)]),
@@ -36,7 +36,7 @@ export const ask = {
       ...ops.flatMap(([type, part]) => [multiHeader(type, false), part]),
       multiHeader(-1, true),
     ]);
-    partsOf.set(
+    multiOpcodes.set(
       body,
       ops.map(([type]) => type),
     );
@@ -53,42 +53,42 @@ function multiHeader(type: number, done: boolean): Buffer {
 }
 
 const PING = 11;
-/** What every ping is answered with, whatever its own xid. */
+/** The xid of every ping reply, whatever the xid of the request was. */
 const PING_XID = -2;
 
-class Cursor {
+class ReplyFormatter {
   readonly bytes: Buffer;
-  readonly #asked: readonly number[];
-  at = 0;
+  readonly #multiOpcodes: readonly number[];
+  offset = 0;
 
-  /** @param asked of a multi's answer: the operations of its parts */
-  constructor(bytes: Buffer, asked: readonly number[] = []) {
+  /** @param opcodes For the reply to a multi, the opcodes of its operations. */
+  constructor(bytes: Buffer, opcodes: readonly number[] = []) {
     this.bytes = bytes;
-    this.#asked = asked;
+    this.#multiOpcodes = opcodes;
   }
 
   int(): number {
-    this.at += 4;
-    return this.bytes.readInt32BE(this.at - 4);
+    this.offset += 4;
+    return this.bytes.readInt32BE(this.offset - 4);
   }
 
   long(): bigint {
-    this.at += 8;
-    return this.bytes.readBigInt64BE(this.at - 8);
+    this.offset += 8;
+    return this.bytes.readBigInt64BE(this.offset - 8);
   }
 
   text(): string {
     const length = this.int();
     if (length < 0) return 'null';
-    this.at += length;
-    return JSON.stringify(this.bytes.toString('latin1', this.at - length, this.at));
+    this.offset += length;
+    return JSON.stringify(this.bytes.toString('latin1', this.offset - length, this.offset));
   }
 
   names(): string[] {
     return Array.from({ length: this.int() }, () => this.text());
   }
 
-  /** Children come in no order that a client may count on. */
+  /** Reads a list of children and sorts it, because ZooKeeper does not guarantee their order. */
   list(): string {
     return `[${this.names().sort().join(' ')}]`;
   }
@@ -97,11 +97,11 @@ class Cursor {
     return `[${Array.from({ length: this.int() }, () => `${this.int()}:${this.text()}:${this.text()}`).join(' ')}]`;
   }
 
-  /** Times are left out, owners only told as there or not. */
+  /** Formats a stat without its times. For the ephemeral owner, it shows only whether there is one. */
   stat(): string {
     const czxid = this.long();
     const mzxid = this.long();
-    this.at += 16;
+    this.offset += 16;
     const version = this.int();
     const cversion = this.int();
     const aversion = this.int();
@@ -116,12 +116,13 @@ class Cursor {
     const parts: string[] = [];
     for (;;) {
       const type = this.int();
-      const done = this.bytes[this.at++] !== 0;
+      const done = this.bytes[this.offset++] !== 0;
       const err = this.int();
       if (done) return `<${parts.join('; ')}>`;
       const part = this.part(type);
-      // Where Apache's server answers a create2 as a create, neither side's stat is written down.
-      const asCreate = type === 15 && this.#asked[parts.length] === 15 && !apacheHas('create2InMulti');
+      // Older Apache releases answer a create2 in a multi like a create. With those releases, omit the stat for both
+      // servers.
+      const asCreate = type === 15 && this.#multiOpcodes[parts.length] === 15 && !installedApacheHasChange('create2InMulti');
       parts.push(asCreate ? `1/${err} ${part.split(' {')[0]}` : `${type}/${err} ${part}`.trim());
     }
   }
@@ -169,22 +170,22 @@ class Cursor {
   }
 
   rest(): string {
-    const from = this.at;
-    this.at = this.bytes.length;
+    const from = this.offset;
+    this.offset = this.bytes.length;
     return this.bytes.subarray(from).toString('hex');
   }
 }
 
-/** One connection whose conversation is written down. */
-export class Talker {
+/** A raw client connection that records every reply in a transcript. */
+export class RecordingClient {
   readonly name: string;
   readonly #lines: string[];
   readonly raw: RawClient;
   sessionId = 0n;
   password: Buffer = Buffer.alloc(16);
-  /** The last transaction that an answer told of, as a client remembers it. */
+  /** The last zxid seen in a reply, as a real client tracks it. */
   lastZxid = 0n;
-  /** Of the last request. */
+  /** The xid of the last request. */
   xid = 0;
   readonly #multis = new Map<number, readonly number[]>();
 
@@ -194,13 +195,13 @@ export class Talker {
     this.#lines = lines;
   }
 
-  note(text: string): void {
+  record(text: string): void {
     this.#lines.push(`${this.name}: ${text}`);
   }
 
-  /** The handshake. @returns false when the server closed instead of answering */
+  /** Performs the handshake. Returns false if the server closes the connection instead of replying. */
   async connect(options: RawConnectOptions = {}): Promise<boolean> {
-    this.raw.sendFrame(connectRequestPayload({ timeoutMs: 30_000, ...options }));
+    this.raw.sendFrame(encodeConnectPayload({ timeoutMs: 30_000, ...options }));
     try {
       const frame = await this.raw.readFrame();
       const version = frame.readInt32BE(0);
@@ -209,101 +210,101 @@ export class Talker {
       this.password = frame.subarray(20, 36);
       const same = options.sessionId === undefined || options.sessionId === this.sessionId;
       const kind = this.sessionId === 0n ? 'none' : same ? 'session' : 'another session';
-      this.note(`connected v${version} ${timeoutMs} ms ${kind} tail ${frame.subarray(36).toString('hex')}`);
+      this.record(`connected v${version} ${timeoutMs} ms ${kind} tail ${frame.subarray(36).toString('hex')}`);
       return true;
     } catch {
-      this.note('closed instead of an answer to the connect request');
+      this.record('closed instead of an answer to the connect request');
       return false;
     }
   }
 
-  /** Sends without waiting. */
+  /** Sends a request without waiting for the reply, and returns its xid. */
   send(type: number, body: Uint8Array = Buffer.alloc(0), xid?: number): number {
-    const own = xid ?? ++this.xid;
-    this.#multis.set(own, partsOf.get(body) ?? []);
-    this.raw.sendFrame(Buffer.concat([jute.int(own), jute.int(type), body]));
-    return own;
+    const requestXid = xid ?? ++this.xid;
+    this.#multis.set(requestXid, multiOpcodes.get(body) ?? []);
+    this.raw.sendFrame(Buffer.concat([jute.int(requestXid), jute.int(type), body]));
+    return requestXid;
   }
 
-  /** Reads one frame and writes it down. @returns its xid, or null when the connection ended */
-  async hear(type: number): Promise<number | null> {
+  /** Reads and records one frame. Returns its xid, or null if the connection closed or the read timed out. */
+  async readReply(type: number): Promise<number | null> {
     let frame: Buffer;
     try {
       frame = await this.raw.readFrame();
     } catch (error) {
-      this.note(/within/.test(String(error)) ? 'silence' : 'closed');
+      this.record(/within/.test(String(error)) ? 'silence' : 'closed');
       return null;
     }
     const xid = frame.readInt32BE(0);
-    const body = new Cursor(frame.subarray(16), this.#multis.get(xid));
+    const body = new ReplyFormatter(frame.subarray(16), this.#multis.get(xid));
     this.#multis.delete(xid);
     if (xid > 0 && frame.readBigInt64BE(4) > 0n) this.lastZxid = frame.readBigInt64BE(4);
     if (xid === -1) {
-      const zxid = apacheHas('zxidInEvents') ? frame.readBigInt64BE(4) : 'of nobody';
-      this.note(`event ${body.int()} state ${body.int()} ${body.text()} zxid ${zxid}`);
+      const zxid = installedApacheHasChange('zxidInEvents') ? frame.readBigInt64BE(4) : 'of nobody';
+      this.record(`event ${body.int()} state ${body.int()} ${body.text()} zxid ${zxid}`);
     } else {
       const rest = body.body(type);
-      const left = body.bytes.length - body.at;
-      this.note(
-        `op ${type} xid ${xid} zxid ${frame.readBigInt64BE(4)} err ${frame.readInt32BE(12)} ${rest}${left > 0 ? ` +${left}` : ''}`.trim(),
+      const extraBytes = body.bytes.length - body.offset;
+      this.record(
+        `op ${type} xid ${xid} zxid ${frame.readBigInt64BE(4)} err ${frame.readInt32BE(12)} ${rest}${extraBytes > 0 ? ` +${extraBytes}` : ''}`.trim(),
       );
     }
     return xid;
   }
 
-  /** Sends a request and writes down everything until its reply. */
-  async do(type: number, body: Uint8Array = Buffer.alloc(0), xid?: number): Promise<void> {
-    const own = this.send(type, body, xid);
+  /** Sends a request, and records all frames up to and including its reply. */
+  async request(type: number, body: Uint8Array = Buffer.alloc(0), xid?: number): Promise<void> {
+    const requestXid = this.send(type, body, xid);
     for (;;) {
-      const heard = await this.hear(type);
-      if (heard === own || heard === null || (type === PING && heard === PING_XID)) return;
+      const replyXid = await this.readReply(type);
+      if (replyXid === requestXid || replyXid === null || (type === PING && replyXid === PING_XID)) return;
     }
   }
 
-  /** Waits for the server to close. */
-  async closed(): Promise<void> {
-    while ((await this.hear(-1)) !== null);
+  /** Records frames until the server closes the connection. */
+  async waitForClose(): Promise<void> {
+    while ((await this.readReply(-1)) !== null);
   }
 }
 
-/** Where conversations take place. */
-export class Room {
+/** Opens recording clients on one server, and collects their shared transcript. */
+export class ScenarioRecorder {
   readonly host: string;
   readonly port: number;
   readonly lines: string[] = [];
-  readonly #talkers: Talker[] = [];
+  readonly #clients: RecordingClient[] = [];
 
   constructor(host: string, port: number) {
     this.host = host;
     this.port = port;
   }
 
-  /** A connection with no session yet. */
-  async enter(name: string): Promise<Talker> {
-    const talker = new Talker(name, await connectRaw(this.host, this.port), this.lines);
-    this.#talkers.push(talker);
-    return talker;
+  /** Opens a connection without a handshake. */
+  async openConnection(name: string): Promise<RecordingClient> {
+    const client = new RecordingClient(name, await connectRaw(this.host, this.port), this.lines);
+    this.#clients.push(client);
+    return client;
   }
 
-  /** A connection with a session. */
-  async join(name: string, options: RawConnectOptions = {}): Promise<Talker> {
-    const talker = await this.enter(name);
-    await talker.connect(options);
-    return talker;
+  /** Opens a connection and performs the handshake. */
+  async openSession(name: string, options: RawConnectOptions = {}): Promise<RecordingClient> {
+    const client = await this.openConnection(name);
+    await client.connect(options);
+    return client;
   }
 
-  /** A session's ephemerals must be gone before the next conversation begins. */
-  async leave(): Promise<void> {
-    for (const talker of this.#talkers.splice(0)) {
-      if (!talker.raw.socket.destroyed && talker.sessionId !== 0n) await talker.do(-11);
-      talker.raw.destroy();
+  /** Closes all sessions and connections, so that their ephemerals are deleted before the next scenario starts. */
+  async closeAll(): Promise<void> {
+    for (const client of this.#clients.splice(0)) {
+      if (!client.raw.socket.destroyed && client.sessionId !== 0n) await client.request(-11);
+      client.raw.destroy();
     }
   }
 }
 
-export interface Conversation {
+export interface ServerScenario {
   readonly name: string;
-  /** Both servers count transactions in their own ways from here on; it has to be the last. */
+  /** Whether the zxids of the two servers diverge in this scenario. Such a scenario must run last. */
   readonly ownZxids?: boolean;
-  hold(room: Room): Promise<void>;
+  run(recorder: ScenarioRecorder): Promise<void>;
 }

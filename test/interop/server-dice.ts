@@ -1,10 +1,10 @@
-/** Chance for conversations: the same from the same seed, everywhere. */
+/** Provides seeded random choices for protocol scenarios. A seed gives the same sequence on every machine. */
 
 /** An opcode and the body of its request. */
-export type Asked = readonly [number, Uint8Array];
+export type OpcodeAndBody = readonly [number, Uint8Array];
 
-/** xorshift32: the same numbers everywhere. */
-function chance(seed: number): (bound: number) => number {
+/** Returns a seeded generator of integers below a bound. */
+function createXorshift32(seed: number): (bound: number) => number {
   let state = seed * 0x9e3779b1 || 1;
   return (bound) => {
     state ^= state << 13;
@@ -14,11 +14,11 @@ function chance(seed: number): (bound: number) => number {
   };
 }
 
-export class Dice {
+export class ScenarioRandom {
   readonly below: (bound: number) => number;
 
   constructor(seed: number) {
-    this.below = chance(seed);
+    this.below = createXorshift32(seed);
   }
 
   pick<T>(items: readonly T[]): T {

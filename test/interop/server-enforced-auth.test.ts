@@ -1,19 +1,19 @@
 /**
- * Servers that demand authentication before anything else, Apache's and ours: what each request is answered with until
- * then, what is enough, and what a login that fails comes to. And what is refused at the start.
+ * Compares servers that enforce authentication, Apache's and ours: the reply to each request before authentication,
+ * which credentials are sufficient, the result of a failed login, and which settings prevent startup.
  */
 
 import { writeFileSync } from 'node:fs';
 import { join as joinPath } from 'node:path';
 import { expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
-import { Authority } from '../support/certificates.ts';
+import { TestCertificateAuthority } from '../support/certificates.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
-import { temporaryDirectory } from '../support/process-guard.ts';
+import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { connectRaw, jute, type RawClient } from '../support/raw-client.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { createWith, join, keysOf, pemStores, say, startPair, tryJoin } from './tls-support.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { encodeCreateWithAcl, openTlsRawSession, toTlsClientOptions, createPemStoreConfig, sendAndSummarize, startTlsServerPair, describeSessionAttempt } from './tls-support.ts';
 
 const CREATE = 1;
 const EXISTS = 3;
@@ -23,56 +23,56 @@ const AUTH = 100;
 const SASL = 102;
 const WHO_AM_I = 107;
 
-const auth = (scheme: string, credential: string): Buffer =>
+const encodeAuth = (scheme: string, credential: string): Buffer =>
   Buffer.concat([jute.int(0), jute.string(scheme), jute.string(credential)]);
-const exists = Buffer.concat([jute.string('/'), jute.bool(false)]);
+const EXISTS_BODY = Buffer.concat([jute.string('/'), jute.bool(false)]);
 
-/** What a client asks for, each time on a connection of its own. */
-const conversations: Readonly<Record<string, (client: RawClient) => Promise<string[]>>> = {
-  'a read': async (client) => [await say(client, EXISTS, exists), await say(client, EXISTS, exists)],
-  'a write': async (client) => [await say(client, CREATE, createWith('/x', 'world', 'anyone'))],
-  'a ping': async (client) => [await say(client, PING, Buffer.alloc(0), -2)],
-  whoAmI: async (client) => [await say(client, WHO_AM_I)],
-  'a goodbye': async (client) => [await say(client, CLOSE)],
-  'an unknown operation': async (client) => [await say(client, 77)],
+/** The requests of each scenario. Every scenario uses its own connection. */
+const SCENARIOS: Readonly<Record<string, (client: RawClient) => Promise<string[]>>> = {
+  'a read': async (client) => [await sendAndSummarize(client, EXISTS, EXISTS_BODY), await sendAndSummarize(client, EXISTS, EXISTS_BODY)],
+  'a write': async (client) => [await sendAndSummarize(client, CREATE, encodeCreateWithAcl('/x', 'world', 'anyone'))],
+  'a ping': async (client) => [await sendAndSummarize(client, PING, Buffer.alloc(0), -2)],
+  whoAmI: async (client) => [await sendAndSummarize(client, WHO_AM_I)],
+  'a goodbye': async (client) => [await sendAndSummarize(client, CLOSE)],
+  'an unknown operation': async (client) => [await sendAndSummarize(client, 77)],
   'a digest first': async (client) => [
-    await say(client, AUTH, auth('digest', 'bob:secret'), -4),
-    await say(client, EXISTS, exists),
-    await say(client, WHO_AM_I),
+    await sendAndSummarize(client, AUTH, encodeAuth('digest', 'bob:secret'), -4),
+    await sendAndSummarize(client, EXISTS, EXISTS_BODY),
+    await sendAndSummarize(client, WHO_AM_I),
   ],
   'a wrong scheme first': async (client) => [
-    await say(client, AUTH, auth('nosuch', 'x'), -4),
-    await say(client, EXISTS, exists),
+    await sendAndSummarize(client, AUTH, encodeAuth('nosuch', 'x'), -4),
+    await sendAndSummarize(client, EXISTS, EXISTS_BODY),
   ],
   'an address first': async (client) => [
-    await say(client, AUTH, auth('ip', ''), -4),
-    await say(client, EXISTS, exists),
+    await sendAndSummarize(client, AUTH, encodeAuth('ip', ''), -4),
+    await sendAndSummarize(client, EXISTS, EXISTS_BODY),
   ],
   'a bad SASL login first': async (client) => [
-    (await say(client, SASL, jute.string(''))).replace(/\d+ bytes/, 'bytes'),
-    await say(client, SASL, jute.string('nonsense')),
-    await say(client, EXISTS, exists),
+    (await sendAndSummarize(client, SASL, jute.string(''))).replace(/\d+ bytes/, 'bytes'),
+    await sendAndSummarize(client, SASL, jute.string('nonsense')),
+    await sendAndSummarize(client, EXISTS, EXISTS_BODY),
   ],
   'no SASL token first': async (client) => [
-    await say(client, SASL, jute.string(null)),
-    await say(client, EXISTS, exists),
+    await sendAndSummarize(client, SASL, jute.string(null)),
+    await sendAndSummarize(client, EXISTS, EXISTS_BODY),
   ],
 };
 
-async function converse(group: ServersHandle): Promise<string[]> {
+async function runScenarios(group: ServerGroupHandle): Promise<string[]> {
   const { host, clientPort } = group.server(1);
   const out: string[] = [];
-  for (const [name, talk] of Object.entries(conversations)) {
+  for (const [name, scenario] of Object.entries(SCENARIOS)) {
     const client = await connectRaw(host, clientPort);
     await client.connectSession();
-    out.push(`${name}: ${(await talk(client)).join(', ')}`);
+    out.push(`${name}: ${(await scenario(client)).join(', ')}`);
     client.destroy();
   }
   return out;
 }
 
-function jaasFile(): string {
-  const file = joinPath(temporaryDirectory('zooscope-jaas-'), 'jaas.conf');
+function writeJaasFile(): string {
+  const file = joinPath(createTemporaryDirectory('zooscope-jaas-'), 'jaas.conf');
   writeFileSync(file, 'Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_bob="plain"; };\n');
   return file;
 }
@@ -94,45 +94,45 @@ const variants: readonly { name: string; config: Record<string, string>; jvm?: s
   { name: 'ip, which everybody has', config: { 'enforce.auth.enabled': 'true', 'enforce.auth.schemes': 'ip' } },
 ];
 
-describeWith(
+describeWithPrerequisites(
   ['java', 'zookeeper', 'openssl'],
   'enforced authentication, Apache ZooKeeper beside the embedded server',
   () => {
-    test.each(variants)('$name', async ({ config, withJaas }) => {
-      const jvm = withJaas === true ? [`-Djava.security.auth.login.config=${jaasFile()}`] : [];
-      // Words are no requests: a server may be asked how it is.
+    test.each(variants)('both give the same replies with $name', async ({ config, withJaas }) => {
+      const jvm = withJaas === true ? [`-Djava.security.auth.login.config=${writeJaasFile()}`] : [];
+      // Four-letter commands need no authentication, so the startup check still works.
       const groups = await Promise.all([
         startApacheStandalone({ config, jvm }),
         startEmbeddedStandalone({ config, jvm }),
       ]);
       try {
-        const [apache, ours] = await Promise.all(groups.map(converse));
+        const [apache, ours] = await Promise.all(groups.map(runScenarios));
         expect(ours).toEqual(apache);
       } finally {
         await Promise.all(groups.map((group) => group.stopAll()));
       }
     });
 
-    test('a certificate', async () => {
-      const authority = new Authority();
-      const own = authority.issue({ subject: '/CN=localhost' });
-      const alice = authority.issue({ subject: '/CN=alice' });
+    test('both accept only clients with a certificate when x509 is enforced', async () => {
+      const ca = new TestCertificateAuthority();
+      const serverCertificate = ca.issue({ subject: '/CN=localhost' });
+      const alice = ca.issue({ subject: '/CN=alice' });
       const config = {
-        ...pemStores(authority, own),
+        ...createPemStoreConfig(ca, serverCertificate),
         'ssl.clientAuth': 'want',
         'enforce.auth.enabled': 'true',
         'enforce.auth.schemes': 'x509',
       };
-      const pair = await startPair({ config });
+      const pair = await startTlsServerPair({ config });
       try {
         const [apache, ours] = await Promise.all(
           pair.map(async (server) => {
-            const out = [await tryJoin(server, keysOf(alice))];
-            const anonymous = await join(server, {});
-            out.push(await say(anonymous, EXISTS, exists));
+            const out = [await describeSessionAttempt(server, toTlsClientOptions(alice))];
+            const anonymous = await openTlsRawSession(server, {});
+            out.push(await sendAndSummarize(anonymous, EXISTS, EXISTS_BODY));
             const plain = await connectRaw(server.host, server.plainPort);
             await plain.connectSession();
-            out.push(await say(plain, EXISTS, exists));
+            out.push(await sendAndSummarize(plain, EXISTS, EXISTS_BODY));
             anonymous.destroy();
             plain.destroy();
             return out;
@@ -144,7 +144,7 @@ describeWith(
       }
     });
 
-    test('an eager check of ACLs is one of ensembles: a server alone decides in its turn, and spends a zxid on it', async () => {
+    test('a standalone server ignores enableEagerACLCheck, and uses a zxid for a denied write', async () => {
       const config = { enableEagerACLCheck: 'true' };
       const groups = await Promise.all([startApacheStandalone({ config }), startEmbeddedStandalone({ config })]);
       try {
@@ -153,9 +153,9 @@ describeWith(
             const client = await connectRaw(group.server(1).host, group.server(1).clientPort);
             await client.connectSession();
             const bodies = [
-              createWith('/closed', 'world', 'anyone', 1),
-              createWith('/closed/x', 'world', 'anyone'),
-              createWith('/bad', 'nosuch', 'x'),
+              encodeCreateWithAcl('/closed', 'world', 'anyone', 1),
+              encodeCreateWithAcl('/closed/x', 'world', 'anyone'),
+              encodeCreateWithAcl('/bad', 'nosuch', 'x'),
             ];
             const out: string[] = [];
             for (const body of bodies) {
@@ -176,9 +176,9 @@ describeWith(
     test.each([
       ['no scheme', { 'enforce.auth.enabled': 'true' }, 'zookeeper.enforce.auth.schemes'],
       ['a scheme that is not there', { 'enforce.auth.enabled': 'true', 'enforce.auth.schemes': 'digest,sasl' }, 'sasl'],
-    ])('%s: neither server starts', async (_name, config, named) => {
+    ])('%s: neither server starts', async (_name, config, expectedMessage) => {
       for (const start of [startApacheStandalone, startEmbeddedStandalone]) {
-        await expect(start({ config })).rejects.toThrow(named);
+        await expect(start({ config })).rejects.toThrow(expectedMessage);
       }
     });
   },

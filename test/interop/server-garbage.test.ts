@@ -1,59 +1,59 @@
 /**
- * Captured requests, spoiled, over sockets against the running server: it lives, its other clients notice nothing, and
- * when the senders are gone so is everything that they made it hold.
+ * Sends mutated copies of captured requests to a running server. The server must survive, keep serving its other
+ * clients, and release all resources of the senders when they disconnect.
  */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../src/core/base/random.ts';
 import { startEmbeddedStandalone, type ServerHandle } from '../support/embedded.ts';
-import { framed, mutate } from '../support/mutate.ts';
-import { connectRaw, connectRequestPayload, type RawClient } from '../support/raw-client.ts';
-import { bytesOf, loadVectors } from '../unit/wire/vectors.ts';
-import { metricsOf } from './disk-support.ts';
-import { ask } from './server-conversation.ts';
+import { addFuzzedLengthPrefix, mutateFrame } from '../support/mutate.ts';
+import { connectRaw, encodeConnectPayload, type RawClient } from '../support/raw-client.ts';
+import { getFrameBytes, loadCapturedFrames } from '../unit/wire/vectors.ts';
+import { readMntrMetrics } from './disk-support.ts';
+import { requestBody } from './server-conversation.ts';
 
-/** So many the server must have taken apart: what lies behind a frame that ended its connection does not count. */
+/** The number of frames that the server must parse. Frames sent after one that closed the connection do not count. */
 const FRAMES = Number(process.env['ZOOSCOPE_FRAMES'] ?? 10_000);
-const MS_A_FRAME = 5;
-const PER_CONNECTION = 25;
-const AT_ONCE = 8;
-/** Connections made between two looks at the count. */
-const AT_A_TIME = 160;
-const GROWTH_BYTES_MAX = 80 * 1024 * 1024;
+const TIMEOUT_MS_PER_FRAME = 5;
+const FRAMES_PER_CONNECTION = 25;
+const CONCURRENT_CONNECTIONS = 8;
+/** The number of connections between two checks of the frame count. */
+const CONNECTIONS_PER_BATCH = 160;
+const MAX_GROWTH_BYTES = 80 * 1024 * 1024;
 const PING = 11;
 const PAUSE_MS = 3;
 
-const requests = loadVectors()
+const requests = loadCapturedFrames()
   .filter(({ direction }) => direction === 'request')
-  .map(bytesOf);
+  .map(getFrameBytes);
 
-/** One bad client: a session, some spoiled frames, and whatever comes back is thrown away. */
-async function spoil(server: ServerHandle, random: Random): Promise<void> {
+/** Opens a session, sends some mutated frames, and discards all replies. */
+async function sendMutatedFrames(server: ServerHandle, random: Random): Promise<void> {
   const client = await connectRaw(server.host, server.clientPort);
   client.socket.on('error', () => undefined);
   client.socket.resume();
-  const hello = connectRequestPayload({ timeoutMs: 1000 });
-  client.sendBytes(framed(random, below(random, 10) === 0 ? mutate(random, hello, requests) : hello));
-  for (let i = 0; i < PER_CONNECTION && !client.socket.destroyed; i++) {
-    const request = requests[below(random, requests.length)] as Uint8Array;
-    client.sendBytes(framed(random, mutate(random, request, requests)));
+  const handshake = encodeConnectPayload({ timeoutMs: 1000 });
+  client.sendBytes(addFuzzedLengthPrefix(random, randomIntBelow(random, 10) === 0 ? mutateFrame(random, handshake, requests) : handshake));
+  for (let i = 0; i < FRAMES_PER_CONNECTION && !client.socket.destroyed; i++) {
+    const request = requests[randomIntBelow(random, requests.length)] as Uint8Array;
+    client.sendBytes(addFuzzedLengthPrefix(random, mutateFrame(random, request, requests)));
   }
-  // Half of them say goodbye by leaving, half by saying no more.
-  if (below(random, 2) === 0) client.destroy();
+  // Half of the clients destroy their socket, and the other half only close its sending side.
+  if (randomIntBelow(random, 2) === 0) client.destroy();
   else client.socket.end();
   await client.closed;
 }
 
-/** A client like any other, which asks all the time. */
-class Bystander {
-  asked = 0;
-  over = false;
+/** A well-behaved client that sends requests continuously. */
+class HealthyClient {
+  requestCount = 0;
+  isStopped = false;
 
   async run(client: RawClient): Promise<void> {
-    while (!this.over) {
+    while (!this.isStopped) {
       const reply =
-        this.asked++ % 2 === 0 ? await client.request(3, ask.read('/')) : await client.request(PING, undefined, -2);
+        this.requestCount++ % 2 === 0 ? await client.request(3, requestBody.read('/')) : await client.request(PING, undefined, -2);
       if (reply.err !== 0) throw new Error(`the other client got ${reply.err}`);
       await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
     }
@@ -67,15 +67,15 @@ const residentBytes = (pid: number | undefined): number =>
 
 const openFiles = (pid: number | undefined): number => readdirSync(`/proc/${pid}/fd`).length;
 
-/** Frames taken of those who spoil them. */
-const framesTaken = async (server: ServerHandle, bystander: Bystander): Promise<number> =>
-  Number((await metricsOf(server)).get('packets_received')) - bystander.asked;
+/** Returns the number of frames that the server has received from the fuzzing clients. */
+const countFuzzedFrames = async (server: ServerHandle, healthyClient: HealthyClient): Promise<number> =>
+  Number((await readMntrMetrics(server)).get('packets_received')) - healthyClient.requestCount;
 
-async function untilQuiet(server: ServerHandle): Promise<ReadonlyMap<string, string>> {
+async function waitUntilIdle(server: ServerHandle): Promise<ReadonlyMap<string, string>> {
   const deadline = Date.now() + 30_000;
   for (;;) {
-    const metrics = await metricsOf(server);
-    // The other client, and the connection that asks.
+    const metrics = await readMntrMetrics(server);
+    // Only the healthy client and the `mntr` connection may remain.
     if (metrics.get('global_sessions') === '1' && Number(metrics.get('num_alive_connections')) <= 2) return metrics;
     if (Date.now() > deadline)
       throw new Error(
@@ -86,43 +86,43 @@ async function untilQuiet(server: ServerHandle): Promise<ReadonlyMap<string, str
 }
 
 test(
-  'spoiled requests cost their own connection only',
+  'malformed requests affect only their own connection',
   async () => {
     await using group = await startEmbeddedStandalone({ config: { maxClientCnxns: '0', tickTime: '200' } });
     const server = group.server(1);
     const other = await connectRaw(server.host, server.clientPort);
     const session = await other.connectSession({ timeoutMs: 4000 });
-    const bystander = new Bystander();
-    const watching = bystander.run(other);
-    const round = async (seed: number, frames: number): Promise<void> => {
-      const random = seededRandom(seed);
-      const enough = (await framesTaken(server, bystander)) + frames;
-      while ((await framesTaken(server, bystander)) < enough) {
-        for (let i = 0; i < AT_A_TIME; i += AT_ONCE)
-          await Promise.all(Array.from({ length: AT_ONCE }, () => spoil(server, random)));
+    const healthyClient = new HealthyClient();
+    const watching = healthyClient.run(other);
+    const runRound = async (seed: number, frames: number): Promise<void> => {
+      const random = createSeededRandom(seed);
+      const target = (await countFuzzedFrames(server, healthyClient)) + frames;
+      while ((await countFuzzedFrames(server, healthyClient)) < target) {
+        for (let i = 0; i < CONNECTIONS_PER_BATCH; i += CONCURRENT_CONNECTIONS)
+          await Promise.all(Array.from({ length: CONCURRENT_CONNECTIONS }, () => sendMutatedFrames(server, random)));
       }
     };
-    await round(1, FRAMES / 4);
-    await untilQuiet(server);
+    await runRound(1, FRAMES / 4);
+    await waitUntilIdle(server);
     const before = { bytes: residentBytes(server.pid), files: openFiles(server.pid) };
-    await round(2, FRAMES / 2);
-    await round(3, FRAMES / 4);
-    await untilQuiet(server);
+    await runRound(2, FRAMES / 2);
+    await runRound(3, FRAMES / 4);
+    await waitUntilIdle(server);
     const after = { bytes: residentBytes(server.pid), files: openFiles(server.pid) };
-    expect(after.bytes - before.bytes).toBeLessThan(GROWTH_BYTES_MAX);
-    // A log or a snapshot may be open in one of the two moments.
+    expect(after.bytes - before.bytes).toBeLessThan(MAX_GROWTH_BYTES);
+    // A log or snapshot file may be open during only one of the two measurements.
     expect(after.files).toBeLessThanOrEqual(before.files + 1);
     console.log(
-      `${await framesTaken(server, bystander)} frames, resident ${mib(before.bytes)} to ${mib(after.bytes)} MiB, open files ${before.files} to ${after.files}`,
+      `${await countFuzzedFrames(server, healthyClient)} frames, resident ${mib(before.bytes)} to ${mib(after.bytes)} MiB, open files ${before.files} to ${after.files}`,
     );
-    bystander.over = true;
+    healthyClient.isStopped = true;
     await watching;
-    expect(bystander.asked).toBeGreaterThan(100);
+    expect(healthyClient.requestCount).toBeGreaterThan(100);
     expect(session.timeoutMs).toBe(4000);
     other.destroy();
     expect(server.running).toBe(true);
     await server.restart();
-    expect((await metricsOf(server)).get('digest_mismatches_count')).toBe('0');
+    expect((await readMntrMetrics(server)).get('digest_mismatches_count')).toBe('0');
   },
-  60_000 + FRAMES * MS_A_FRAME,
+  60_000 + FRAMES * TIMEOUT_MS_PER_FRAME,
 );

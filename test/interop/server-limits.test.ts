@@ -1,18 +1,18 @@
-/** What servers do not take on, Apache's and ours: too many clients, too many handshakes, too much at once. */
+/** Compares the limits of Apache's server and ours on connections, concurrent handshakes and large requests. */
 
 import { connect, type Socket } from 'node:net';
 import { expect, test } from 'vitest';
-import { Authority } from '../support/certificates.ts';
-import { connectRaw, connectRawTls, fourLetterWord, jute, type RawClient } from '../support/raw-client.ts';
-import { describeWith } from '../support/requirements.ts';
-import { keysOf, pemStores, startPair, tryJoin, type PairOptions, type TlsServer } from './tls-support.ts';
+import { TestCertificateAuthority } from '../support/certificates.ts';
+import { connectRaw, connectRawTls, sendFourLetterCommand, jute, type RawClient } from '../support/raw-client.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { toTlsClientOptions, createPemStoreConfig, startTlsServerPair, describeSessionAttempt, type TlsServerPairOptions, type TlsTestServer } from './tls-support.ts';
 
 const CREATE = 1;
 
-/** A create request of so many bytes in all, after the length. */
-function requestOf(bytes: number): Buffer {
+/** Returns a create request of exactly this many bytes, not counting the length prefix. */
+function createRequestOfSize(bytes: number): Buffer {
   const open = jute.vector([jute.acl(31, 'world', 'anyone')]);
-  const made = (fill: number): Buffer =>
+  const encode = (fill: number): Buffer =>
     Buffer.concat([
       jute.int(1),
       jute.int(CREATE),
@@ -21,11 +21,11 @@ function requestOf(bytes: number): Buffer {
       open,
       jute.int(0),
     ]);
-  return made(bytes - made(0).length);
+  return encode(bytes - encode(0).length);
 }
 
-async function compare(options: PairOptions, use: (server: TlsServer) => Promise<string[]>): Promise<string[]> {
-  const pair = await startPair(options);
+async function expectSameOnBoth(options: TlsServerPairOptions, use: (server: TlsTestServer) => Promise<string[]>): Promise<string[]> {
+  const pair = await startTlsServerPair(options);
   try {
     const [apache, ours] = await Promise.all(pair.map(use));
     expect(ours).toEqual(apache);
@@ -35,15 +35,18 @@ async function compare(options: PairOptions, use: (server: TlsServer) => Promise
   }
 }
 
-/** `joined`, and the connection stays open; or `refused`. */
-async function enter(
-  { host, plainPort }: TlsServer,
-  guests: RawClient[],
+/**
+ * Tries to open a session, and returns `joined`, `expired` or `refused`. The connection is added to `clients` and stays
+ * open.
+ */
+async function tryOpenSession(
+  { host, plainPort }: TlsTestServer,
+  clients: RawClient[],
   session?: { sessionId: bigint; password: Buffer },
 ): Promise<string> {
   try {
     const client = await connectRaw(host, plainPort);
-    guests.push(client);
+    clients.push(client);
     const { timeoutMs } = await client.connectSession(session ?? {});
     return timeoutMs > 0 ? 'joined' : 'expired';
   } catch {
@@ -51,22 +54,22 @@ async function enter(
   }
 }
 
-describeWith(['java', 'zookeeper', 'openssl'], 'limits, Apache ZooKeeper beside the embedded server', () => {
-  const authority = new Authority();
-  const own = authority.issue({ subject: '/CN=localhost' });
-  const alice = authority.issue({ subject: '/CN=alice' });
+describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'limits, Apache ZooKeeper beside the embedded server', () => {
+  const ca = new TestCertificateAuthority();
+  const serverCertificate = ca.issue({ subject: '/CN=localhost' });
+  const alice = ca.issue({ subject: '/CN=alice' });
 
-  test('large requests', async () => {
-    const seen = await compare(
+  test('both close the connection for a request above largeRequestMaxBytes', async () => {
+    const results = await expectSameOnBoth(
       { config: { largeRequestThreshold: '1000', largeRequestMaxBytes: '3000' }, securePort: false },
       async (server) => {
         const out: string[] = [];
         for (const bytes of [900, 1008, 2999, 3000, 3001, 100_000]) {
           const client = await connectRaw(server.host, server.plainPort);
           await client.connectSession();
-          // Refused by the length alone.
+          // The length prefix alone causes the rejection.
           if (bytes > 3000) client.sendBytes(jute.int(bytes));
-          else client.sendFrame(requestOf(bytes));
+          else client.sendFrame(createRequestOfSize(bytes));
           out.push(
             `${bytes}: ${await client.readFrame().then(
               (frame) => `err ${frame.readInt32BE(12)}`,
@@ -78,76 +81,77 @@ describeWith(['java', 'zookeeper', 'openssl'], 'limits, Apache ZooKeeper beside 
         return out;
       },
     );
-    expect(seen.map((line) => line.includes('err'))).toEqual([true, true, true, true, false, false]);
+    expect(results.map((line) => line.includes('err'))).toEqual([true, true, true, true, false, false]);
   });
 
   test.each([
     ['tokens', { connection_throttle_tokens: '3' }],
     ['tokens by weight', { connection_throttle_tokens: '2', connection_throttle_weight_enabled: 'true' }],
-  ])('a throttle of connections: %s', async (_name, config) => {
+  ])('both throttle new connections (%s)', async (_name, config) => {
     const jvm = Object.entries({ ...config, connection_throttle_fill_time: '600000' }).map(
       ([key, value]) => `-Dzookeeper.${key}=${value}`,
     );
-    const seen = await compare({ config: {}, jvm, securePort: false }, async (server) => {
-      const guests: RawClient[] = [];
+    const results = await expectSameOnBoth({ config: {}, jvm, securePort: false }, async (server) => {
+      const clients: RawClient[] = [];
       const first = await connectRaw(server.host, server.plainPort);
       const session = await first.connectSession();
-      guests.push(first);
+      clients.push(first);
       const out = [
-        await enter(server, guests, session),
-        await enter(server, guests),
-        await enter(server, guests),
-        await enter(server, guests),
+        await tryOpenSession(server, clients, session),
+        await tryOpenSession(server, clients),
+        await tryOpenSession(server, clients),
+        await tryOpenSession(server, clients),
       ];
-      for (const guest of guests) guest.destroy();
+      for (const client of clients) client.destroy();
       return out;
     });
-    expect(seen).toContain('joined');
-    expect(seen).toContain('refused');
+    expect(results).toContain('joined');
+    expect(results).toContain('refused');
   });
 
-  test('maxClientCnxns counts for each port by itself', async () => {
-    const seen = await compare({ config: { ...pemStores(authority, own), maxClientCnxns: '2' } }, async (server) => {
-      const guests: RawClient[] = [];
+  test('both apply maxClientCnxns to each port separately', async () => {
+    const results = await expectSameOnBoth({ config: { ...createPemStoreConfig(ca, serverCertificate), maxClientCnxns: '2' } }, async (server) => {
+      const clients: RawClient[] = [];
       const out: string[] = [];
-      // The connections that asked whether the server is up may be counted for a moment.
+      // The connections of the startup check may still be counted for a moment.
       await expect
         .poll(() =>
-          fourLetterWord(server.host, server.plainPort, 'stat').then((text) => text.match(/^ \/.*$/gm)?.length),
+          sendFourLetterCommand(server.host, server.plainPort, 'stat').then((text) => text.match(/^ \/.*$/gm)?.length),
         )
         .toBe(1);
-      for (let i = 0; i < 3; i++) out.push(await enter(server, guests));
+      for (let i = 0; i < 3; i++) out.push(await tryOpenSession(server, clients));
       for (let i = 0; i < 3; i++) {
-        const guest = await connectRawTls(server.host, server.securePort, keysOf(alice)).catch(() => null);
-        if (guest === null) {
+        const client = await connectRawTls(server.host, server.securePort, toTlsClientOptions(alice)).catch(() => null);
+        if (client === null) {
           out.push('refused');
           continue;
         }
-        guests.push(guest);
+        clients.push(client);
         out.push(
-          await guest.connectSession().then(
+          await client.connectSession().then(
             () => 'joined',
             () => 'refused',
           ),
         );
       }
-      for (const guest of guests) guest.destroy();
+      for (const client of clients) client.destroy();
       return out;
     });
-    expect(seen).toEqual(['joined', 'joined', 'refused', 'joined', 'joined', 'refused']);
+    expect(results).toEqual(['joined', 'joined', 'refused', 'joined', 'joined', 'refused']);
   });
 
-  test('handshakes under way', async () => {
+  test('both limit the number of outstanding TLS handshakes', async () => {
     const jvm = ['-Dzookeeper.netty.server.outstandingHandshake.limit=2'];
-    // Without the unified port Apache's server reads the limit before it knows that a port is secure, and forgets it.
-    const config = { ...pemStores(authority, own), 'client.portUnification': 'true' };
-    const seen = await compare({ config, jvm }, async (server) => {
-      const entry = (): Promise<string> => tryJoin(server, keysOf(alice));
-      // The first handshake takes a Java server so long that others overtake it.
-      expect(await entry()).toContain('joined');
+    // Without port unification, Apache's server reads the limit before it knows that a port is secure, and then ignores
+    // it.
+    const config = { ...createPemStoreConfig(ca, serverCertificate), 'client.portUnification': 'true' };
+    const results = await expectSameOnBoth({ config, jvm }, async (server) => {
+      const tryTlsSession = (): Promise<string> => describeSessionAttempt(server, toTlsClientOptions(alice));
+      // Warm up the Java server, whose first handshake is so slow that later ones overtake it.
+      expect(await tryTlsSession()).toContain('joined');
       let silent: Socket[] = [];
-      const besiege = (): void => {
-        // One that lost its place to somebody who came at the same time comes again.
+      const fillHandshakeSlots = (): void => {
+        // Replace any socket that was rejected because a concurrent connection took its slot.
         silent = silent.filter((socket) => !socket.destroyed);
         while (silent.length < 2)
           silent.push(
@@ -156,27 +160,27 @@ describeWith(['java', 'zookeeper', 'openssl'], 'limits, Apache ZooKeeper beside 
               .resume(),
           );
       };
-      // Apache's figure of handshakes under way leaves those of the secure port out, so they are felt for.
+      // Apache's metric of outstanding handshakes excludes the secure port, so probe until a connection is refused.
       await expect
         .poll(
           () => {
-            besiege();
-            return entry();
+            fillHandshakeSlots();
+            return tryTlsSession();
           },
           { timeout: 8_000 },
         )
         .toBe('refused');
       const out = ['refused'];
       silent[0]?.destroy();
-      await expect.poll(entry, { timeout: 8_000 }).not.toBe('refused');
-      out.push(await entry(), await tryJoin(server, null, server.plainPort));
+      await expect.poll(tryTlsSession, { timeout: 8_000 }).not.toBe('refused');
+      out.push(await tryTlsSession(), await describeSessionAttempt(server, null, server.plainPort));
       silent[1]?.destroy();
       const exceeded = /^zk_tls_handshake_exceeded\t(\d+)/m.exec(
-        await fourLetterWord(server.host, server.plainPort, 'mntr'),
+        await sendFourLetterCommand(server.host, server.plainPort, 'mntr'),
       )?.[1];
       expect(Number(exceeded)).toBeGreaterThan(0);
       return out;
     });
-    expect(seen).toEqual(['refused', 'joined as x509:CN=alice ip:127.0.0.1', 'joined as ip:127.0.0.1']);
+    expect(results).toEqual(['refused', 'joined as x509:CN=alice ip:127.0.0.1', 'joined as ip:127.0.0.1']);
   });
 });

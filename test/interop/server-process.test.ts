@@ -1,4 +1,4 @@
-/** The server as a program: its command line, its directories, its signals, and how fast it is there. */
+/** Tests the server as a process: its command line, directories, signal handling and startup time. */
 
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -7,10 +7,10 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { embeddedEntry } from '../support/embedded.ts';
+import { getEmbeddedServerEntry } from '../support/embedded.ts';
 import { freePort } from '../support/ports.ts';
-import { connectRaw, fourLetterWord, jute } from '../support/raw-client.ts';
-import { ask } from './server-conversation.ts';
+import { connectRaw, sendFourLetterCommand, jute } from '../support/raw-client.ts';
+import { requestBody } from './server-conversation.ts';
 
 let directory = '';
 const children: ChildProcess[] = [];
@@ -23,15 +23,15 @@ afterEach(() => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-interface Run {
+interface ServerRun {
   readonly child: ChildProcess;
   readonly out: () => string;
   readonly err: () => string;
   readonly ended: Promise<number | null>;
 }
 
-function run(...args: readonly string[]): Run {
-  const child = spawn(process.execPath, [embeddedEntry(), ...args], { stdio: ['pipe', 'pipe', 'pipe'] });
+function runServer(...args: readonly string[]): ServerRun {
+  const child = spawn(process.execPath, [getEmbeddedServerEntry(), ...args], { stdio: ['pipe', 'pipe', 'pipe'] });
   children.push(child);
   let out = '';
   let err = '';
@@ -41,13 +41,13 @@ function run(...args: readonly string[]): Run {
   return { child, out: () => out, err: () => err, ended };
 }
 
-function config(port: number, more: Readonly<Record<string, string>> = {}): string {
+function writeConfig(port: number, overrides: Readonly<Record<string, string>> = {}): string {
   const file = join(directory, 'zoo.cfg');
   const keys = {
     tickTime: '500',
     dataDir: join(directory, 'data').replaceAll('\\', '/'),
     clientPort: String(port),
-    ...more,
+    ...overrides,
   };
   writeFileSync(
     file,
@@ -58,10 +58,10 @@ function config(port: number, more: Readonly<Record<string, string>> = {}): stri
   return file;
 }
 
-const serving = (server: Run): Promise<unknown> => expect.poll(server.out, { timeout: 10_000 }).toContain('serving on');
+const waitUntilServing = (server: ServerRun): Promise<unknown> => expect.poll(server.out, { timeout: 10_000 }).toContain('serving on');
 
-/** One line on standard error, exit code 2, nothing on standard output. */
-async function expectRefused(server: Run, message: RegExp): Promise<void> {
+/** Checks that the server exits with code 2, one line on standard error and no standard output. */
+async function expectRefused(server: ServerRun, message: RegExp): Promise<void> {
   expect(await server.ended).toBe(2);
   expect(server.err()).toMatch(message);
   expect(server.err().trim().split('\n')).toHaveLength(1);
@@ -69,10 +69,10 @@ async function expectRefused(server: Run, message: RegExp): Promise<void> {
 }
 
 describe('the command line', () => {
-  test('says where it serves, and ends cleanly when told to', async () => {
+  test('prints its address, and exits cleanly on SIGTERM', async () => {
     const port = await freePort();
-    const server = run(config(port, { clientPortAddress: '127.0.0.1' }));
-    await serving(server);
+    const server = runServer(writeConfig(port, { clientPortAddress: '127.0.0.1' }));
+    await waitUntilServing(server);
     expect(server.out()).toBe(`serving on 127.0.0.1:${port}, data in ${join(directory, 'data', 'version-2')}\n`);
     server.child.kill('SIGTERM');
     expect(await server.ended).toBe(0);
@@ -86,7 +86,7 @@ describe('the command line', () => {
     ['-D without a name', ['-D', '=x', 'a'], /-D needs name=value/],
     ['a missing file', ['/nowhere/zoo.cfg'], /cannot be read.*nowhere/],
   ])('refuses %s', async (_what, args, message) => {
-    await expectRefused(run(...args), message);
+    await expectRefused(runServer(...args), message);
   });
 
   test.each([
@@ -108,11 +108,11 @@ describe('the command line', () => {
     ['snapCount', 'x', /zookeeper\.snapCount=x/],
     ['standaloneEnabled', 'maybe', /standaloneEnabled=maybe/],
   ])('refuses %s=%s', async (key, value, message) => {
-    await expectRefused(run(config(await freePort(), { [key]: value })), message);
+    await expectRefused(runServer(writeConfig(await freePort(), { [key]: value })), message);
   });
 
   test.each(['zoo.cfg', 'a dynamic file'])(
-    'takes the client port of the only server from its line in %s, as in the configuration of the Docker image',
+    'reads a single server\'s client port from its server line in %s, as the Docker image configures it',
     async (where) => {
       const port = await freePort();
       const spare = await freePort();
@@ -124,150 +124,150 @@ describe('the command line', () => {
       mkdirSync(join(directory, 'data'));
       writeFileSync(join(directory, 'data', 'myid'), '1\n');
       writeFileSync(file, base);
-      const server = run(file);
-      await serving(server);
+      const server = runServer(file);
+      await waitUntilServing(server);
       expect(server.out()).toContain(`serving on 127.0.0.1:${port}, `);
       server.child.kill('SIGTERM');
       expect(await server.ended).toBe(0);
       writeFileSync(file, `${base}clientPort=${spare}\n`);
       await expectRefused(
-        run(file),
+        runServer(file),
         new RegExp(`clientPort=${spare}: server\\.1 says that clients come to 127\\.0\\.0\\.1, port ${port}`),
       );
     },
   );
 
-  test('takes Java properties', async () => {
+  test('accepts Java system properties', async () => {
     const port = await freePort();
     // The digest of super:admin.
     const digest = 'zookeeper.DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=';
-    const server = run('-D', digest, '-Dzookeeper.4lw.commands.whitelist=ruok', config(port));
-    await serving(server);
-    expect(await fourLetterWord('127.0.0.1', port, 'ruok')).toBe('imok');
-    expect(await fourLetterWord('127.0.0.1', port, 'stat')).toBe(
+    const server = runServer('-D', digest, '-Dzookeeper.4lw.commands.whitelist=ruok', writeConfig(port));
+    await waitUntilServing(server);
+    expect(await sendFourLetterCommand('127.0.0.1', port, 'ruok')).toBe('imok');
+    expect(await sendFourLetterCommand('127.0.0.1', port, 'stat')).toBe(
       'stat is not executed because it is not in the whitelist.\n',
     );
     const client = await connectRaw('127.0.0.1', port);
     await client.connectSession();
     const noAcl = jute.vector([jute.acl(0, 'world', 'anyone')]);
-    await client.request(1, ask.create('/locked', 'x', 0, noAcl));
-    expect((await client.request(4, ask.read('/locked'))).err).toBe(-102);
-    expect((await client.request(100, ask.auth('digest', 'super:admin'), -4)).err).toBe(0);
-    expect((await client.request(4, ask.read('/locked'))).err).toBe(0);
+    await client.request(1, requestBody.create('/locked', 'x', 0, noAcl));
+    expect((await client.request(4, requestBody.read('/locked'))).err).toBe(-102);
+    expect((await client.request(100, requestBody.auth('digest', 'super:admin'), -4)).err).toBe(0);
+    expect((await client.request(4, requestBody.read('/locked'))).err).toBe(0);
     client.destroy();
   });
 });
 
 describe('directories and ports', () => {
-  test('a port in use', async () => {
+  test('refuses a port that is in use', async () => {
     const taken = createServer();
     await new Promise<void>((resolve) => taken.listen(0, () => resolve()));
     const { port } = taken.address() as { port: number };
-    await expectRefused(run(config(port)), new RegExp(`cannot listen on port ${port}: it is in use`));
+    await expectRefused(runServer(writeConfig(port)), new RegExp(`cannot listen on port ${port}: it is in use`));
     taken.close();
   });
 
-  test('a directory that another server has', async () => {
+  test('refuses a directory that another server is using', async () => {
     const first = await freePort();
     const second = await freePort();
-    const server = run(config(first));
-    await serving(server);
-    await expectRefused(run(config(second)), /another server is using this directory/);
+    const server = runServer(writeConfig(first));
+    await waitUntilServing(server);
+    await expectRefused(runServer(writeConfig(second)), /another server is using this directory/);
     server.child.kill('SIGKILL');
     await server.ended;
-    // What the killed one left behind keeps nobody out.
-    const next = run(config(second));
-    await serving(next);
+    // The lock that the killed server left behind must not block a new server.
+    const next = runServer(writeConfig(second));
+    await waitUntilServing(next);
   });
 
-  test('a directory that cannot be used', async () => {
+  test('refuses a dataDir that cannot be created', async () => {
     writeFileSync(join(directory, 'file'), '');
     await expectRefused(
-      run(config(await freePort(), { dataDir: join(directory, 'file', 'below') })),
+      runServer(writeConfig(await freePort(), { dataDir: join(directory, 'file', 'below') })),
       /dataDir=.*below/,
     );
   });
 
-  test('a damaged log', async () => {
+  test('refuses a damaged log', async () => {
     const port = await freePort();
     const data = join(directory, 'data', 'version-2');
     mkdirSync(data, { recursive: true });
     writeFileSync(join(data, 'log.1'), Buffer.from('not a log at all'));
-    const server = run(config(port));
+    const server = runServer(writeConfig(port));
     await expectRefused(server, /log\.1|snapshot/);
   });
 
-  test('a relative directory is warned of, unless it says that it is meant', async () => {
+  test('warns about a relative directory, unless it starts with ./', async () => {
     const dataDir = relative(process.cwd(), join(directory, '~', 'zk'));
-    const server = run(config(await freePort(), { dataDir, dataLogDir: `./${dataDir}-log` }));
-    await serving(server);
+    const server = runServer(writeConfig(await freePort(), { dataDir, dataLogDir: `./${dataDir}-log` }));
+    await waitUntilServing(server);
     expect(server.err()).toMatch(/^zooscope: warn: dataDir is relative, .* leadsTo="[^"]*~[\\/]+zk"\n$/);
   });
 
-  test('the log may have a directory of its own', async () => {
-    const server = run(config(await freePort(), { dataLogDir: join(directory, 'logs').replaceAll('\\', '/') }));
-    await serving(server);
+  test('supports a separate dataLogDir', async () => {
+    const server = runServer(writeConfig(await freePort(), { dataLogDir: join(directory, 'logs').replaceAll('\\', '/') }));
+    await waitUntilServing(server);
     expect(readdirSync(join(directory, 'data', 'version-2'))).toEqual(['snapshot.0']);
     expect(existsSync(join(directory, 'logs', 'version-2'))).toBe(true);
   });
 });
 
-describe('starting and ending', () => {
-  test('the first answer comes soon after the start', async () => {
+describe('startup and shutdown', () => {
+  test('answers soon after it starts', async () => {
     const port = await freePort();
-    const file = config(port);
+    const file = writeConfig(port);
     const times: number[] = [];
-    const bare: number[] = [];
+    const nodeStartTimes: number[] = [];
     for (let i = 0; i < 5; i++) {
       const before = performance.now();
       spawnSync(process.execPath, ['-e', '0']);
-      bare.push(performance.now() - before);
+      nodeStartTimes.push(performance.now() - before);
       const started = performance.now();
-      const server = run(file);
+      const server = runServer(file);
       for (;;) {
-        const answer = await fourLetterWord('127.0.0.1', port, 'srvr', 1_000).catch(() => '');
-        if (answer.startsWith('Zookeeper version')) break;
+        const response = await sendFourLetterCommand('127.0.0.1', port, 'srvr', 1_000).catch(() => '');
+        if (response.startsWith('Zookeeper version')) break;
         await new Promise((resolve) => setTimeout(resolve, 2));
       }
       times.push(performance.now() - started);
       server.child.kill('SIGTERM');
       expect(await server.ended).toBe(0);
     }
-    // Against the start of Node alone, which a busy machine delays as much.
-    expect(Math.min(...times) / Math.min(...bare)).toBeLessThan(15);
+    // Compare with the startup of bare Node, which a busy machine delays just as much.
+    expect(Math.min(...times) / Math.min(...nodeStartTimes)).toBeLessThan(15);
   });
 
-  test('a stop loses nothing that was answered, and ends open connections', async () => {
+  test('a clean stop keeps every acknowledged write, and closes open connections', async () => {
     const port = await freePort();
-    const file = config(port);
-    const first = run(file);
-    await serving(first);
+    const file = writeConfig(port);
+    const first = runServer(file);
+    await waitUntilServing(first);
     const client = await connectRaw('127.0.0.1', port);
     await client.connectSession();
     for (let i = 0; i < 200; i++)
-      client.sendFrame(Buffer.concat([jute.int(i + 1), jute.int(1), ask.create(`/n${i}`, '')]));
-    let answered = 0;
+      client.sendFrame(Buffer.concat([jute.int(i + 1), jute.int(1), requestBody.create(`/n${i}`, '')]));
+    let acknowledged = 0;
     const reading = (async () => {
       for (;;) {
         await client.readFrame();
-        answered++;
+        acknowledged++;
       }
     })().catch(() => undefined);
-    await expect.poll(() => answered).toBeGreaterThan(0);
+    await expect.poll(() => acknowledged).toBeGreaterThan(0);
     first.child.kill('SIGTERM');
     expect(await first.ended).toBe(0);
     await reading;
-    const second = run(file);
-    await serving(second);
+    const second = runServer(file);
+    await waitUntilServing(second);
     const after = await connectRaw('127.0.0.1', port);
     await after.connectSession();
-    for (let i = 0; i < answered; i++) expect((await after.request(3, ask.read(`/n${i}`))).err).toBe(0);
+    for (let i = 0; i < acknowledged; i++) expect((await after.request(3, requestBody.read(`/n${i}`))).err).toBe(0);
     after.destroy();
   });
 
-  test('it goes with its parent when it is asked to', async () => {
-    const server = run('--exit-with-parent', config(await freePort()));
-    await serving(server);
+  test('with --exit-with-parent, exits when its standard input closes', async () => {
+    const server = runServer('--exit-with-parent', writeConfig(await freePort()));
+    await waitUntilServing(server);
     server.child.stdin?.end();
     expect(await server.ended).toBe(0);
   });

@@ -1,9 +1,12 @@
-/** Conversations by chance: two connections, a handful of paths, every operation, the same for both servers. */
+/**
+ * Generates random protocol scenarios with two connections, a few paths and every operation. Both servers get the same
+ * requests.
+ */
 
-import { apacheHas } from '../support/apache-releases.ts';
+import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { jute } from '../support/raw-client.ts';
-import { Dice, type Asked } from './server-dice.ts';
-import { ask, open, type Conversation, type Room, type Talker } from './server-conversation.ts';
+import { ScenarioRandom, type OpcodeAndBody } from './server-dice.ts';
+import { requestBody, ENCODED_OPEN_ACL, type ServerScenario, type ScenarioRecorder, type RecordingClient } from './server-conversation.ts';
 
 const PATHS = [
   '/',
@@ -22,9 +25,9 @@ const PATHS = [
   '',
 ];
 const ACLS = [
-  open,
-  open,
-  open,
+  ENCODED_OPEN_ACL,
+  ENCODED_OPEN_ACL,
+  ENCODED_OPEN_ACL,
   jute.vector([jute.acl(1, 'world', 'anyone')]),
   jute.vector([jute.acl(31, 'auth', '')]),
   jute.vector([jute.acl(6, 'world', 'anyone'), jute.acl(31, 'ip', '127.0.0.1')]),
@@ -32,86 +35,92 @@ const ACLS = [
   jute.vector([jute.acl(31, 'digest', 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U='), jute.acl(4, 'world', 'anyone')]),
 ];
 
-class PathDice extends Dice {
+class RandomRequestGenerator extends ScenarioRandom {
   path(): string {
     return this.pick(PATHS);
   }
 
-  /** @param inMulti where older servers judge flags that there are not in another way */
-  write(inMulti = false): Asked {
+  /**
+   * Returns a random write.
+   *
+   * @param inMulti Whether it is part of a multi, where older servers handle unknown flags differently.
+   */
+  write(inMulti = false): OpcodeAndBody {
     switch (this.below(7)) {
       case 0:
       case 1:
         return [
           1,
-          ask.create(
+          requestBody.create(
             this.path(),
             this.data(),
-            this.pick([0, 0, 0, 1, 2, 3, inMulti && !apacheHas('create2InMulti') ? 0 : 9]),
+            this.pick([0, 0, 0, 1, 2, 3, inMulti && !installedApacheHasChange('create2InMulti') ? 0 : 9]),
             this.pick(ACLS),
           ),
         ];
       case 2:
-        return [15, ask.create(this.path(), this.data(), this.pick([0, 2]), open)];
+        return [15, requestBody.create(this.path(), this.data(), this.pick([0, 2]), ENCODED_OPEN_ACL)];
       case 3:
-        return [2, ask.delete(this.path(), this.version())];
+        return [2, requestBody.delete(this.path(), this.version())];
       case 4:
-        return [13, ask.pathInt(this.path(), this.version())];
+        return [13, requestBody.pathInt(this.path(), this.version())];
       default:
-        return [5, ask.setData(this.path(), this.data(), this.version())];
+        return [5, requestBody.setData(this.path(), this.data(), this.version())];
     }
   }
 
   /**
-   * @param lasting whether this connection's watches last: up to 3.8 one way of watching a path takes the place of
-   *   the other, so no connection mixes them
+   * Returns a random request of any kind.
+   *
+   * @param usesPersistentWatches Whether this connection sets persistent instead of one-shot watches. No connection
+   *   mixes them, because up to 3.8 one kind replaces the other on the same path.
    */
-  any(lasting: boolean): Asked {
+  any(usesPersistentWatches: boolean): OpcodeAndBody {
     const path = this.path();
     switch (this.below(12)) {
       case 0:
-        return [14, ask.multi(...Array.from({ length: this.below(4) }, () => this.write(true)))];
+        return [14, requestBody.multi(...Array.from({ length: this.below(4) }, () => this.write(true)))];
       case 1:
-        return [7, ask.setAcl(path, this.pick(ACLS), this.version())];
+        return [7, requestBody.setAcl(path, this.pick(ACLS), this.version())];
       case 2:
-        return lasting ? [106, ask.pathInt(path, 0)] : [this.pick([3, 4, 8, 12]), ask.read(path, true)];
+        return usesPersistentWatches ? [106, requestBody.pathInt(path, 0)] : [this.pick([3, 4, 8, 12]), requestBody.read(path, true)];
       case 3:
-        return [this.pick([3, 4, 8, 12]), ask.read(path)];
+        return [this.pick([3, 4, 8, 12]), requestBody.read(path)];
       case 4:
-        // Up to 3.8 checkWatches (17) is also true of watches that other connections have.
-        return [18, ask.pathInt(path.startsWith('/') ? path : '/', 3)];
+        // Avoid checkWatches (17), because up to 3.8 it also succeeds for the watches of other connections.
+        return [18, requestBody.pathInt(path.startsWith('/') ? path : '/', 3)];
       case 5:
-        return [this.pick([6, 9, 103]), ask.path(path)];
+        return [this.pick([6, 9, 103]), requestBody.path(path)];
       case 6:
-        // '' has one descendant more than '/': the root's other name.
-        return [104, ask.path(path === '' ? '/' : path)];
+        // Avoid the empty path: it is an alias of the root, but reports one more descendant than '/'.
+        return [104, requestBody.path(path === '' ? '/' : path)];
       case 7:
-        return [22, ask.multi([4, ask.read(path)], [8, ask.read(this.path())])];
+        return [22, requestBody.multi([4, requestBody.read(path)], [8, requestBody.read(this.path())])];
       default: {
         const write = this.write();
-        // A check outside a multi ruins the log of older servers.
-        return write[0] === 13 ? [19, ask.create(path, 'c', 4)] : write;
+        // A check outside a multi corrupts the log of older servers.
+        return write[0] === 13 ? [19, requestBody.create(path, 'c', 4)] : write;
       }
     }
   }
 }
 
-async function both(talkers: readonly Talker[]): Promise<void> {
-  for (const talker of talkers) await talker.do(11);
+async function pingAll(clients: readonly RecordingClient[]): Promise<void> {
+  for (const client of clients) await client.request(11);
 }
 
-/** After each request both sides say what they heard of it. */
-export function randomConversation(seed: number, requests: number): Conversation {
+/** Creates a scenario of random requests. After each request, both clients send a ping to record their watch events. */
+export function createRandomRequestScenario(seed: number, requests: number): ServerScenario {
   return {
     name: `by chance, seed ${seed}`,
-    async hold(room: Room) {
-      const dice = new PathDice(seed);
-      const talkers = [await room.join('a'), await room.join('b')];
-      await talkers[1]?.do(100, ask.auth('digest', 'bob:bobsecret'), -4);
+    async run(recorder: ScenarioRecorder) {
+      const generator = new RandomRequestGenerator(seed);
+      const clients = [await recorder.openSession('a'), await recorder.openSession('b')];
+      await clients[1]?.request(100, requestBody.auth('digest', 'bob:bobsecret'), -4);
       for (let i = 0; i < requests; i++) {
-        const who = dice.below(2);
-        await talkers[who]?.do(...dice.any(who === 0));
-        await both(talkers);
+        const clientIndex = generator.below(2);
+        await clients[clientIndex]?.request(...generator.any(clientIndex === 0));
+        await pingAll(clients);
       }
     },
   };

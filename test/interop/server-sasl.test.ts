@@ -1,6 +1,6 @@
 /**
- * SASL DIGEST-MD5 with Apache's server and with ours: good and bad logins get the same answers, give the same
- * identities, and keep or lose the connection alike.
+ * Compares SASL DIGEST-MD5 on Apache's server and ours. Valid and invalid logins must get the same replies and
+ * identities, and must keep or lose the connection alike.
  */
 
 import { createHash } from 'node:crypto';
@@ -8,17 +8,17 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
-import { digestMd5Login } from '../../src/core/client/sasl.ts';
+import { createDigestMd5Login } from '../../src/core/client/sasl.ts';
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
-import { nodeDigests } from '../../src/platform/runtime/node-digests.ts';
+import { nodeMessageDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { nodeTransport } from '../../src/platform/network/node-transport.ts';
+import { createNodeTcpTransport } from '../../src/platform/network/node-transport.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
-import { temporaryDirectory } from '../support/process-guard.ts';
+import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { connectRaw, jute, type RawClient } from '../support/raw-client.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 
 const SASL = 102;
 const CREATE = 1;
@@ -26,7 +26,7 @@ const GET_DATA = 4;
 const AUTH = 100;
 const WHO_AM_I = 107;
 
-const jaas = `
+const JAAS_CONFIG = `
 // Users of the test.
 Other { some.other.Module optional x=y; };
 Server {
@@ -39,24 +39,24 @@ Server {
     user_λ="λόγος";
 };`;
 
-type Fields = Record<string, string>;
+type Directives = Record<string, string>;
 
-interface Attempt {
+interface LoginAttempt {
   readonly name: string;
   readonly user: string;
   readonly password: string;
-  /** Changes the response's directives before they are sent; the response value is computed before that. */
-  readonly change?: (fields: Fields) => Fields;
-  /** Sent in place of the directives. */
-  readonly raw?: (fields: Fields) => string;
+  /** Changes the directives before they are sent, but after the response value has been computed. */
+  readonly change?: (fields: Directives) => Directives;
+  /** Returns the text to send in place of the directives. */
+  readonly raw?: (fields: Directives) => string;
   readonly initial?: string;
 }
 
 const bob = { user: 'bob', password: 'plain' };
-const without = (name: string) => (fields: Fields) =>
+const without = (name: string) => (fields: Directives) =>
   Object.fromEntries(Object.entries(fields).filter(([key]) => key !== name));
 
-const attempts: readonly Attempt[] = [
+const attempts: readonly LoginAttempt[] = [
   { name: 'a good login', ...bob },
   { name: 'a quoted password', user: 'alice', password: 'it\'s "quoted"' },
   { name: 'a password with a space', user: 'super', password: 'super secret' },
@@ -82,16 +82,16 @@ const attempts: readonly Attempt[] = [
   { name: 'an unknown directive', ...bob, change: (fields) => ({ ...fields, extra: 'x' }) },
   { name: 'maxbuf', ...bob, change: (fields) => ({ ...fields, maxbuf: '65536' }) },
   { name: 'a quoted count', ...bob, change: (fields) => ({ ...fields, qop: '"auth"' }) },
-  { name: 'blanks and commas', ...bob, raw: (fields) => `, ${joined(fields, ' ,\t')} ,` },
-  { name: 'a directive twice', ...bob, raw: (fields) => `${joined(fields)},username="bob"` },
-  { name: 'an open quote', ...bob, raw: (fields) => `${joined(fields)},extra="x` },
+  { name: 'blanks and commas', ...bob, raw: (fields) => `, ${joinDirectives(fields, ' ,\t')} ,` },
+  { name: 'a directive twice', ...bob, raw: (fields) => `${joinDirectives(fields)},username="bob"` },
+  { name: 'an open quote', ...bob, raw: (fields) => `${joinDirectives(fields)},extra="x` },
   { name: 'nonsense', ...bob, raw: () => 'nonsense' },
   { name: 'nothing', ...bob, raw: () => '' },
-  { name: 'too much', ...bob, raw: (fields) => `${joined(fields)},extra="${'x'.repeat(5_000)}"` },
+  { name: 'too much', ...bob, raw: (fields) => `${joinDirectives(fields)},extra="${'x'.repeat(5_000)}"` },
   { name: 'an initial response', ...bob, initial: 'hello' },
 ];
 
-function joined(fields: Fields, separator = ','): string {
+function joinDirectives(fields: Directives, separator = ','): string {
   return Object.entries(fields)
     .map(([key, value]) => `${key}=${value}`)
     .join(separator);
@@ -103,23 +103,23 @@ function md5(...parts: readonly (string | Uint8Array)[]): Buffer {
   return hash.digest();
 }
 
-function quoted(text: string): string {
+function quote(text: string): string {
   return `"${text.replace(/["\\]/g, '\\$&')}"`;
 }
 
-/** The directives of an honest client (RFC 2831), and what the server must prove itself with. */
-function respond(challenge: string, { user, password }: Attempt): { fields: Fields; rspauth: string } {
+/** Returns the directives of a correct client (RFC 2831), and the `rspauth` value that the server must reply with. */
+function createDigestResponse(challenge: string, { user, password }: LoginAttempt): { fields: Directives; rspauth: string } {
   const nonce = /nonce="([^"]*)"/.exec(challenge)?.[1] ?? '';
   const cnonce = 'c0ffee';
   const uri = 'zookeeper/zk-sasl-md5';
-  const login = `${user}:zk-sasl-md5:${password}`;
-  const narrow = [...login].every((char) => (char.codePointAt(0) ?? 0) < 0x100);
-  const secret = md5(md5(Buffer.from(login, narrow ? 'latin1' : 'utf8')), `:${nonce}:${cnonce}`).toString('hex');
+  const connectWithRawLogin = `${user}:zk-sasl-md5:${password}`;
+  const isLatin1 = [...connectWithRawLogin].every((char) => (char.codePointAt(0) ?? 0) < 0x100);
+  const secret = md5(md5(Buffer.from(connectWithRawLogin, isLatin1 ? 'latin1' : 'utf8')), `:${nonce}:${cnonce}`).toString('hex');
   const value = (method: string): string =>
     md5(`${secret}:${nonce}:00000001:${cnonce}:auth:${md5(`${method}:${uri}`).toString('hex')}`).toString('hex');
   const fields = {
     charset: 'utf-8',
-    username: quoted(user),
+    username: quote(user),
     realm: '"zk-sasl-md5"',
     nonce: `"${nonce}"`,
     nc: '00000001',
@@ -131,13 +131,13 @@ function respond(challenge: string, { user, password }: Attempt): { fields: Fiel
   return { fields, rspauth: `rspauth=${value('')}` };
 }
 
-function tokenIn(body: Buffer): string {
+function parseToken(body: Buffer): string {
   if (body.length === 0) return 'no body';
   return body.readInt32BE(0) < 0 ? 'null' : body.subarray(4).toString('utf8');
 }
 
-/** Sends a request; what came of it in one line, and the token. */
-async function say(client: RawClient, opcode: number, body: Uint8Array): Promise<{ line: string; body: Buffer }> {
+/** Sends a request, and returns a one-line summary of the outcome and the reply body. */
+async function sendRequest(client: RawClient, opcode: number, body: Uint8Array): Promise<{ line: string; body: Buffer }> {
   try {
     const reply = await client.request(opcode, body);
     return { line: `err ${reply.err} zxid ${opcode === CREATE ? 'any' : reply.zxid}`, body: reply.body };
@@ -146,51 +146,51 @@ async function say(client: RawClient, opcode: number, body: Uint8Array): Promise
   }
 }
 
-function identitiesIn(body: Buffer): string[] {
+function parseIdentities(body: Buffer): string[] {
   const texts: string[] = [];
-  for (let at = 4; at < body.length;) {
-    const length = body.readInt32BE(at);
-    texts.push(body.toString('utf8', at + 4, at + 4 + length));
-    at += 4 + length;
+  for (let offset = 4; offset < body.length;) {
+    const length = body.readInt32BE(offset);
+    texts.push(body.toString('utf8', offset + 4, offset + 4 + length));
+    offset += 4 + length;
   }
   return texts;
 }
 
-/** Logs in and tells what happened, with what no two runs share left out. */
-async function tryLogin(server: ServersHandle, attempt: Attempt): Promise<string[]> {
+/** Attempts a login and returns a transcript, without the values that differ between runs. */
+async function tryLogin(server: ServerGroupHandle, attempt: LoginAttempt): Promise<string[]> {
   const { host, clientPort } = server.server(1);
   const client = await connectRaw(host, clientPort);
   try {
     await client.connectSession();
-    const challenged = await say(client, SASL, jute.string(attempt.initial ?? ''));
-    const challenge = tokenIn(challenged.body);
-    const { fields, rspauth } = respond(challenge, attempt);
-    const text = attempt.raw?.(fields) ?? joined(attempt.change?.(fields) ?? fields);
-    const answered = await say(client, SASL, jute.string(text));
-    const token = tokenIn(answered.body);
-    const who = await say(client, WHO_AM_I, Buffer.alloc(0));
+    const challengeReply = await sendRequest(client, SASL, jute.string(attempt.initial ?? ''));
+    const challenge = parseToken(challengeReply.body);
+    const { fields, rspauth } = createDigestResponse(challenge, attempt);
+    const text = attempt.raw?.(fields) ?? joinDirectives(attempt.change?.(fields) ?? fields);
+    const responseReply = await sendRequest(client, SASL, jute.string(text));
+    const token = parseToken(responseReply.body);
+    const who = await sendRequest(client, WHO_AM_I, Buffer.alloc(0));
     return [
-      challenged.line,
+      challengeReply.line,
       challenge.replace(/nonce="[^"]+"/, 'nonce'),
-      answered.line,
+      responseReply.line,
       token === rspauth ? 'the right proof' : token.replace(/=[0-9a-f]{32}$/, '=(another proof)'),
       who.line,
-      ...identitiesIn(who.body),
+      ...parseIdentities(who.body),
     ];
   } finally {
     client.destroy();
   }
 }
 
-async function login(server: ServersHandle, user: string, password: string): Promise<RawClient> {
+async function connectWithRawLogin(server: ServerGroupHandle, user: string, password: string): Promise<RawClient> {
   const client = await connectRaw(server.server(1).host, server.server(1).clientPort);
   await client.connectSession();
-  const { body } = await say(client, SASL, jute.string(''));
-  await say(client, SASL, jute.string(joined(respond(tokenIn(body), { name: '', user, password }).fields)));
+  const { body } = await sendRequest(client, SASL, jute.string(''));
+  await sendRequest(client, SASL, jute.string(joinDirectives(createDigestResponse(parseToken(body), { name: '', user, password }).fields)));
   return client;
 }
 
-function create(path: string, scheme: string, id: string, perms = 31): Buffer {
+function encodeCreate(path: string, scheme: string, id: string, perms = 31): Buffer {
   return Buffer.concat([
     jute.string(path),
     jute.string('data'),
@@ -199,37 +199,37 @@ function create(path: string, scheme: string, id: string, perms = 31): Buffer {
   ]);
 }
 
-/** What SASL ids in ACLs do: which are valid, and who gets at what. */
-async function useAcls(server: ServersHandle): Promise<string[]> {
-  const bobs = await login(server, 'bob', 'plain');
-  const alices = await login(server, 'alice', 'it\'s "quoted"');
+/** Records which SASL ids are valid in ACLs, and which users can read the znodes. */
+async function exerciseAcls(server: ServerGroupHandle): Promise<string[]> {
+  const bobClient = await connectWithRawLogin(server, 'bob', 'plain');
+  const aliceClient = await connectWithRawLogin(server, 'alice', 'it\'s "quoted"');
   try {
     const out: string[] = [];
     const ids = ['', 'bob', 'a/b', 'a@b', 'a/b@c', 'a/b/c@d', 'a@b@c', '@', '@b', 'a@', ' ', 'a b', 'everybody'];
-    for (const [at, id] of ids.entries())
-      out.push(`${id}: ${(await say(bobs, CREATE, create(`/sasl-${at}`, 'sasl', id))).line}`);
-    out.push((await say(bobs, CREATE, create('/own', 'auth', ''))).line);
-    for (const client of [bobs, alices]) {
+    for (const [offset, id] of ids.entries())
+      out.push(`${id}: ${(await sendRequest(bobClient, CREATE, encodeCreate(`/sasl-${offset}`, 'sasl', id))).line}`);
+    out.push((await sendRequest(bobClient, CREATE, encodeCreate('/own', 'auth', ''))).line);
+    for (const client of [bobClient, aliceClient]) {
       for (const path of ['/own', '/sasl-1', `/sasl-${ids.indexOf('everybody')}`, '/sasl-0']) {
         out.push(
-          `${path} ${(await say(client, GET_DATA, Buffer.concat([jute.string(path), jute.bool(false)]))).line.slice(0, 8)}`,
+          `${path} ${(await sendRequest(client, GET_DATA, Buffer.concat([jute.string(path), jute.bool(false)]))).line.slice(0, 8)}`,
         );
       }
     }
-    out.push((await say(bobs, AUTH, Buffer.concat([jute.int(0), jute.string('sasl'), jute.string('bob')]))).line);
+    out.push((await sendRequest(bobClient, AUTH, Buffer.concat([jute.int(0), jute.string('sasl'), jute.string('bob')]))).line);
     return out;
   } finally {
-    bobs.destroy();
-    alices.destroy();
+    bobClient.destroy();
+    aliceClient.destroy();
   }
 }
 
-/** Opens a session with a login. @returns who it is there, or why there is none */
-async function logIn(server: ServersHandle, user: string, password: string): Promise<string> {
-  const sasl = digestMd5Login({ digests: nodeDigests, random: nodeRandom, user, password });
+/** Logs in with our client. Returns the session's identities, or the error message. */
+async function loginWithOurClient(server: ServerGroupHandle, user: string, password: string): Promise<string> {
+  const sasl = createDigestMd5Login({ digests: nodeMessageDigests, random: nodeRandom, user, password });
   const client = connectZooKeeper({
     connectString: server.connectString,
-    transport: nodeTransport({ random: nodeRandom }),
+    transport: createNodeTcpTransport({ random: nodeRandom }),
     clock: nodeClock,
     random: nodeRandom,
     sasl,
@@ -272,13 +272,13 @@ const variants = [
   { name: 'without a JAAS file', config: provider, jvm: [], withFile: false, failsAreRefused: false },
 ];
 
-describeWith(['java', 'zookeeper'], 'SASL with Apache ZooKeeper and with the embedded server', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'SASL with Apache ZooKeeper and with the embedded server', () => {
   describe.each(variants)('$name', ({ config, jvm, withFile, failsAreRefused }) => {
-    let running: ServersHandle[] = [];
+    let running: ServerGroupHandle[] = [];
 
     beforeAll(async () => {
-      const file = join(temporaryDirectory('zooscope-jaas-'), 'jaas.conf');
-      writeFileSync(file, jaas);
+      const file = join(createTemporaryDirectory('zooscope-jaas-'), 'jaas.conf');
+      writeFileSync(file, JAAS_CONFIG);
       const properties = [...jvm, ...(withFile ? [`-Djava.security.auth.login.config=${file}`] : [])];
       // Zxids are compared, so the sessions that earlier attempts abandon must not expire during the run.
       const withLongSessions = { ...config, tickTime: '600000' };
@@ -289,20 +289,20 @@ describeWith(['java', 'zookeeper'], 'SASL with Apache ZooKeeper and with the emb
     });
     afterAll(() => Promise.all(running.map((group) => group.stopAll())));
 
-    test.each(attempts)('$name', async (attempt) => {
+    test.each(attempts)('both servers respond alike to $name', async (attempt) => {
       const [apache, embedded] = await Promise.all(running.map((server) => tryLogin(server, attempt)));
       expect(embedded).toEqual(apache);
     });
 
-    // Apache's servers share one callback handler among all connections: an unknown user's login is checked against
-    // the password of whoever logged in before, and an empty name ends in an exception and a closed connection.
-    const strangers = [
+    // Apache's servers share one callback handler among all connections. They check an unknown user against the
+    // password of the previous login, and an empty name causes an exception and a closed connection.
+    const unknownUsers = [
       ['nobody', 'plain'],
       ['', 'plain'],
       ['', ''],
     ] as const;
     if (failsAreRefused)
-      test.each(strangers)('ours refuses %j with %j', async (user, password) => {
+      test.each(unknownUsers)('our server rejects the user %j with the password %j', async (user, password) => {
         const [, embedded] = running;
         if (embedded === undefined) throw new Error('no embedded server');
         await tryLogin(embedded, { name: '', user: 'bob', password: 'plain' });
@@ -313,27 +313,27 @@ describeWith(['java', 'zookeeper'], 'SASL with Apache ZooKeeper and with the emb
         ]);
       });
 
-    test('our client logs in, or says why it cannot', async () => {
-      const offers = withFile && !jvm.some((each) => each.endsWith('=Nowhere'));
+    test('our client logs in, or reports why it cannot', async () => {
+      const offersDigest = withFile && !jvm.some((each) => each.endsWith('=Nowhere'));
       for (const server of running) {
-        // The password of `super` is another one in one variant, and Apache's servers let unknown users in.
+        // Skip two users: one variant changes the password of `super`, and Apache's servers accept unknown users.
         const logins = attempts.filter(
           ({ change, raw, initial, user }) =>
             (change ?? raw ?? initial) === undefined && !['nobody', 'super'].includes(user),
         );
         for (const { user, password } of logins) {
-          const told = await logIn(server, user, password);
-          if (!offers) expect(told).toMatch(/takes no logins by DIGEST-MD5: it has no Server section/);
+          const result = await loginWithOurClient(server, user, password);
+          if (!offersDigest) expect(result).toMatch(/takes no logins by DIGEST-MD5: it has no Server section/);
           else if (password === 'wrong')
-            expect(told).toMatch(/the login of bob was refused .* the password is another/);
-          // Without its provider a server knows the name, and does not tell it.
-          else expect(told).toContain(config === provider ? `sasl:${user}` : 'sasl:');
+            expect(result).toMatch(/the login of bob was refused .* the password is another/);
+          // Without the SASL provider, a server accepts the user but does not report the name.
+          else expect(result).toContain(config === provider ? `sasl:${user}` : 'sasl:');
         }
       }
     });
 
-    test('ids in ACLs', async () => {
-      const [apache, embedded] = await Promise.all(running.map(useAcls));
+    test('both servers handle SASL ids in ACLs alike', async () => {
+      const [apache, embedded] = await Promise.all(running.map(exerciseAcls));
       expect(embedded).toEqual(apache);
     });
   });

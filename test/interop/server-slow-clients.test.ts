@@ -1,38 +1,40 @@
 /**
- * Clients that cost a server memory by what they do not do, against the running server: those that ask and never read
- * the answers, those that begin a frame and never end it, those that say nothing. Others notice nothing, and the
- * server's memory stays bounded.
+ * Tests a running server with clients that could exhaust its memory: they never read replies, never finish a frame, or
+ * send nothing. Other clients must be unaffected, and the server's memory must stay bounded.
  */
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { startEmbeddedStandalone, type ServerHandle } from '../support/embedded.ts';
 import { connectRaw, jute, parseReply, type RawClient } from '../support/raw-client.ts';
-import { metricsOf } from './disk-support.ts';
-import { ask } from './server-conversation.ts';
+import { readMntrMetrics } from './disk-support.ts';
+import { requestBody } from './server-conversation.ts';
 
 const MIB = 1024 * 1024;
 const VALUE_BYTES = 900_000;
-const SLOW = 10;
-/** For each of them: 450 MB of answers, were they all made. */
+const SLOW_CLIENTS = 10;
+/** The requests per slow client. Their replies would total 450 MB if the server produced them all. */
 const REQUESTS = 500;
 const READ_AFTERWARDS = 30;
-const IDLE = 300;
+const IDLE_CLIENTS = 300;
 const PING = 11;
-/** What one slow client may hold: a mebibyte and the answer that goes beyond it, twice over for the collector. */
-const GROWTH_BYTES_MAX = 120 * MIB;
+/**
+ * Each slow client may hold one mebibyte plus the reply that exceeds it. The limit doubles that to allow for garbage
+ * collection.
+ */
+const MAX_GROWTH_BYTES = 120 * MIB;
 
 const residentBytes = (pid: number | undefined): number =>
   Number(/VmRSS:\s+(\d+) kB/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0) * 1024;
 
-async function join(server: ServerHandle, timeoutMs = 20_000): Promise<RawClient> {
+async function openSession(server: ServerHandle, timeoutMs = 20_000): Promise<RawClient> {
   const client = await connectRaw(server.host, server.clientPort);
   await client.connectSession({ timeoutMs });
   return client;
 }
 
-/** Answers that the server has made for these clients. */
-async function answersFor(server: ServerHandle, clients: readonly RawClient[]): Promise<number> {
+/** Returns the number of replies that the server has produced for these clients. */
+async function countRepliesSent(server: ServerHandle, clients: readonly RawClient[]): Promise<number> {
   const ports = new Set(clients.map(({ socket }) => String(socket.localPort)));
   const lines = (await server.fourLetterWord('cons')).split('\n').map((line) => /:(\d+)\[.*sent=(\d+)/.exec(line));
   return lines.reduce(
@@ -41,8 +43,8 @@ async function answersFor(server: ServerHandle, clients: readonly RawClient[]): 
   );
 }
 
-/** Until it stays as it is. */
-async function untilSteady(read: () => Promise<number>): Promise<number> {
+/** Polls until the value stops changing, and returns it. */
+async function waitForStableValue(read: () => Promise<number>): Promise<number> {
   for (let before = -1, same = 0; ;) {
     const now = await read();
     same = now === before ? same + 1 : 0;
@@ -52,27 +54,27 @@ async function untilSteady(read: () => Promise<number>): Promise<number> {
   }
 }
 
-test('answers that nobody reads are not made', async () => {
+test('the server stops producing replies for a client that does not read them', async () => {
   await using group = await startEmbeddedStandalone({ config: { tickTime: '2000' } });
   const server = group.server(1);
-  const other = await join(server);
-  expect((await other.request(1, ask.create('/large', 'x'.repeat(VALUE_BYTES)))).err).toBe(0);
-  expect((await other.request(4, ask.read('/large'))).err).toBe(0);
+  const other = await openSession(server);
+  expect((await other.request(1, requestBody.create('/large', 'x'.repeat(VALUE_BYTES)))).err).toBe(0);
+  expect((await other.request(4, requestBody.read('/large'))).err).toBe(0);
   const before = residentBytes(server.pid);
-  const slow = await Promise.all(Array.from({ length: SLOW }, () => join(server)));
+  const slow = await Promise.all(Array.from({ length: SLOW_CLIENTS }, () => openSession(server)));
   for (const client of slow) {
     client.socket.pause();
     for (let xid = 1; xid <= REQUESTS; xid++)
-      client.sendFrame(Buffer.concat([jute.int(xid), jute.int(4), ask.read('/large')]));
+      client.sendFrame(Buffer.concat([jute.int(xid), jute.int(4), requestBody.read('/large')]));
   }
-  const made = await untilSteady(async () => {
-    // Meanwhile somebody else is served.
-    expect((await other.request(5, ask.setData('/', 'busy'))).err).toBe(0);
+  const repliesSent = await waitForStableValue(async () => {
+    // Another client must still be served meanwhile.
+    expect((await other.request(5, requestBody.setData('/', 'busy'))).err).toBe(0);
     expect((await other.request(PING, undefined, -2)).err).toBe(0);
-    return answersFor(server, slow);
+    return countRepliesSent(server, slow);
   });
-  expect(made).toBeLessThan((SLOW * REQUESTS) / 5);
-  expect(residentBytes(server.pid) - before).toBeLessThan(GROWTH_BYTES_MAX);
+  expect(repliesSent).toBeLessThan((SLOW_CLIENTS * REQUESTS) / 5);
+  expect(residentBytes(server.pid) - before).toBeLessThan(MAX_GROWTH_BYTES);
   const [first] = slow as [RawClient, ...RawClient[]];
   first.socket.resume();
   for (let xid = 1; xid <= READ_AFTERWARDS; xid++) {
@@ -84,24 +86,24 @@ test('answers that nobody reads are not made', async () => {
   other.destroy();
 });
 
-test('frames that are begun and never ended, and silence, cost little and end', async () => {
+test('incomplete frames and silent connections use little memory and are closed', async () => {
   await using group = await startEmbeddedStandalone({
     config: { maxClientCnxns: '0', 'nio.sessionlessCnxnTimeout': '1500' },
   });
   const server = group.server(1);
-  const other = await join(server);
+  const other = await openSession(server);
   const before = residentBytes(server.pid);
-  const idle = await Promise.all(Array.from({ length: IDLE }, () => connectRaw(server.host, server.clientPort)));
+  const idle = await Promise.all(Array.from({ length: IDLE_CLIENTS }, () => connectRaw(server.host, server.clientPort)));
   for (const [i, { socket }] of idle.entries()) {
     socket.on('error', () => undefined);
-    // Nothing, half a length, or the length of a large frame with a few bytes of it.
+    // Send nothing, half a length prefix, or the length of a large frame with only its first bytes.
     if (i % 3 === 1) socket.write(Buffer.of(0, 0));
     if (i % 3 === 2) socket.write(Buffer.concat([jute.int(1_000_000), Buffer.alloc(100)]));
   }
-  expect(Number((await metricsOf(server)).get('num_alive_connections'))).toBeGreaterThan(IDLE);
-  expect(residentBytes(server.pid) - before).toBeLessThan(GROWTH_BYTES_MAX / 2);
+  expect(Number((await readMntrMetrics(server)).get('num_alive_connections'))).toBeGreaterThan(IDLE_CLIENTS);
+  expect(residentBytes(server.pid) - before).toBeLessThan(MAX_GROWTH_BYTES / 2);
   await Promise.all(idle.map(({ closed }) => closed));
-  expect((await other.request(3, ask.read('/'))).err).toBe(0);
-  expect(Number((await metricsOf(server)).get('num_alive_connections'))).toBeLessThanOrEqual(2);
+  expect((await other.request(3, requestBody.read('/'))).err).toBe(0);
+  expect(Number((await readMntrMetrics(server)).get('num_alive_connections'))).toBeLessThanOrEqual(2);
   other.destroy();
 });

@@ -1,4 +1,7 @@
-/** The AdminServer's `snapshot` and `restore`: out of one server and into another, through crashes, and with Apache's files. */
+/**
+ * Tests the AdminServer's `snapshot` and `restore` commands: between two servers, across crashes, and with Apache's
+ * files.
+ */
 
 import { connect } from 'node:net';
 import { readFileSync, readdirSync, writeFileSync, mkdirSync } from 'node:fs';
@@ -8,20 +11,20 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { freePort } from '../support/ports.ts';
-import { temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { metricsOf, walkWithKazoo, type SeenNode } from './disk-support.ts';
+import { createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { readMntrMetrics, readTreeWithKazoo, type ComparableZnode } from './disk-support.ts';
 
 const AUTH = { authorization: 'digest admin:secret' };
 
-interface Administered {
-  readonly servers: ServersHandle;
+interface AdminTestServer {
+  readonly servers: ServerGroupHandle;
   readonly kazoo: KazooClient;
   readonly url: string;
 }
 
-async function start(config: Record<string, string> = {}): Promise<Administered> {
+async function startServer(config: Record<string, string> = {}): Promise<AdminTestServer> {
   const port = await freePort();
   const servers = await startEmbeddedStandalone({
     config: {
@@ -38,12 +41,12 @@ async function start(config: Record<string, string> = {}): Promise<Administered>
   return { servers, kazoo, url: `http://127.0.0.1:${port}/commands` };
 }
 
-async function stop({ kazoo, servers }: Administered): Promise<void> {
+async function stopServer({ kazoo, servers }: AdminTestServer): Promise<void> {
   await kazoo.kill();
   await servers.stopAll();
 }
 
-async function plant(kazoo: KazooClient): Promise<void> {
+async function createSampleNodes(kazoo: KazooClient): Promise<void> {
   await kazoo.create('/kept', 'of the snapshot');
   await kazoo.create('/kept/e', 'mine', { ephemeral: true });
   await kazoo.create('/kept/acl', 'x', { acl: [{ perms: 1, scheme: 'world', id: 'anyone' }] });
@@ -54,10 +57,10 @@ async function plant(kazoo: KazooClient): Promise<void> {
 const restore = (url: string, body: Uint8Array, headers: Record<string, string> = AUTH): Promise<Response> =>
   fetch(`${url}/restore`, { method: 'POST', body: new Uint8Array(body), headers });
 
-async function walk(connectString: string): Promise<Map<string, SeenNode>> {
+async function readTree(connectString: string): Promise<Map<string, ComparableZnode>> {
   const kazoo = await startKazoo(connectString);
   try {
-    return await walkWithKazoo(kazoo);
+    return await readTreeWithKazoo(kazoo);
   } finally {
     await kazoo.close();
   }
@@ -72,46 +75,46 @@ async function takeSnapshot(url: string): Promise<{ bytes: Buffer; zxid: bigint 
   return { bytes, zxid: BigInt(response.headers.get('last_zxid') ?? '') };
 }
 
-describeWith(['kazoo'], 'snapshot and restore', () => {
-  test('a state moves to another server, durably, and clients come back to it', async () => {
-    const from = await start();
-    const to = await start();
+describeWithPrerequisites(['kazoo'], 'snapshot and restore', () => {
+  test('moves the state to another server durably, and clients can connect to it', async () => {
+    const from = await startServer();
+    const to = await startServer();
     try {
-      await plant(from.kazoo);
-      const there = await walkWithKazoo(from.kazoo);
+      await createSampleNodes(from.kazoo);
+      const sourceTree = await readTreeWithKazoo(from.kazoo);
       const { bytes, zxid } = await takeSnapshot(from.url);
       await to.kazoo.create('/lost', 'x');
       const seen = await to.kazoo.run('zk.create("/lost/2"); result = zk.last_zxid');
-      const answer = await restore(to.url, bytes);
-      expect(answer.status).toBe(200);
-      const { last_zxid: lastZxid, command, error } = JSON.parse(await answer.text()) as Record<string, unknown>;
+      const restoreResponse = await restore(to.url, bytes);
+      expect(restoreResponse.status).toBe(200);
+      const { last_zxid: lastZxid, command, error } = JSON.parse(await restoreResponse.text()) as Record<string, unknown>;
       expect([command, error]).toEqual(['restore', null]);
       expect(BigInt(lastZxid as number) >= zxid && BigInt(lastZxid as number) > BigInt(seen as number)).toBe(true);
       // The other server's session is in the snapshot and holds its ephemeral until it expires.
-      expect(await walk(to.servers.connectString)).toEqual(there);
+      expect(await readTree(to.servers.connectString)).toEqual(sourceTree);
       const again = await startKazoo(to.servers.connectString);
       await again.create('/after', 'x');
       await again.close();
 
       await to.servers.server(1).kill();
       await to.servers.server(1).start();
-      const kept = await walk(to.servers.connectString);
-      expect(kept.has('/after')).toBe(true);
-      expect(kept.has('/lost')).toBe(false);
-      for (const [path, node] of there) if (path !== '/') expect(kept.get(path), path).toEqual(node);
+      const restoredTree = await readTree(to.servers.connectString);
+      expect(restoredTree.has('/after')).toBe(true);
+      expect(restoredTree.has('/lost')).toBe(false);
+      for (const [path, node] of sourceTree) if (path !== '/') expect(restoredTree.get(path), path).toEqual(node);
     } finally {
-      await stop(from);
-      await stop(to);
+      await stopServer(from);
+      await stopServer(to);
     }
   });
 
-  test('an older snapshot never takes a client back before what it has seen', async () => {
-    const server = await start();
+  test('restoring an older snapshot does not move the zxid behind what a client has seen', async () => {
+    const server = await startServer();
     try {
-      await plant(server.kazoo);
+      await createSampleNodes(server.kazoo);
       const { bytes } = await takeSnapshot(server.url);
       await server.kazoo.create('/later', 'x');
-      // This client's session is in the snapshot: it goes on, and sees what there was.
+      // This client's session is in the snapshot, so it survives and sees the restored state.
       expect((await restore(server.url, bytes)).status).toBe(200);
       expect(
         await server.kazoo.run(`
@@ -121,32 +124,32 @@ result = zk.retry(zk.exists, "/later")
       ).toBeNull();
       expect(await server.kazoo.run('result = zk.retry(zk.get, "/kept/e")[0]')).toEqual(Buffer.from('mine'));
     } finally {
-      await stop(server);
+      await stopServer(server);
     }
   });
 
-  test('what is no snapshot changes nothing', async () => {
-    const server = await start({ 'zooscope.restoreBytesMax': '400000' });
+  test('an invalid or oversized snapshot changes nothing', async () => {
+    const server = await startServer({ 'zooscope.restoreBytesMax': '400000' });
     try {
-      await plant(server.kazoo);
+      await createSampleNodes(server.kazoo);
       const { bytes } = await takeSnapshot(server.url);
-      const spoilt = Buffer.from(bytes);
-      spoilt.writeUInt8(spoilt.readUInt8(700) ^ 1, 700);
-      for (const body of [Buffer.alloc(0), Buffer.from('nonsense'), bytes.subarray(0, 5000), spoilt]) {
+      const corrupted = Buffer.from(bytes);
+      corrupted.writeUInt8(corrupted.readUInt8(700) ^ 1, 700);
+      for (const body of [Buffer.alloc(0), Buffer.from('nonsense'), bytes.subarray(0, 5000), corrupted]) {
         expect((await restore(server.url, body)).status).toBe(500);
       }
       await server.kazoo.create('/big/too', 'y'.repeat(300_000));
       expect((await restore(server.url, (await takeSnapshot(server.url)).bytes)).status).toBe(413);
-      expect((await metricsOf(server.servers.server(1))).get('restore_error_count')).toBe('5');
-      // Nobody was even disconnected.
+      expect((await readMntrMetrics(server.servers.server(1))).get('restore_error_count')).toBe('5');
+      // The client must not even have been disconnected.
       expect((await server.kazoo.get('/kept')).data.toString()).toBe('changed');
     } finally {
-      await stop(server);
+      await stopServer(server);
     }
   });
 
-  test('a snapshot that never comes whole does not keep the server from stopping', async () => {
-    const server = await start();
+  test('an incomplete upload does not keep the server from stopping', async () => {
+    const server = await startServer();
     const url = new URL(server.url);
     const sender = connect({ host: url.hostname, port: Number(url.port) });
     try {
@@ -154,11 +157,11 @@ result = zk.retry(zk.exists, "/later")
       sender.write(
         `POST /commands/restore HTTP/1.1\r\nHost: x\r\nAuthorization: ${AUTH.authorization}\r\nContent-Length: 1000\r\n\r\nZKSN`,
       );
-      // Asked after it: by now the restore is waiting for more.
+      // Once this later request is answered, the restore is waiting for the rest of its body.
       expect((await fetch(`${server.url}/ruok`)).status).toBe(200);
       await server.kazoo.kill();
       await server.servers.server(1).stop();
-      // One that had to be killed would have left its lock.
+      // A server that had to be killed would have left its lock socket.
       expect(readdirSync(server.servers.server(1).dataDir)).not.toContain('instance.sock');
     } finally {
       sender.destroy();
@@ -166,29 +169,29 @@ result = zk.retry(zk.exists, "/later")
     }
   });
 
-  test('who may not, gets neither', async () => {
-    const server = await start({ 'admin.rateLimiterIntervalInMS': '3600000' });
-    const ask = (headers: Record<string, string>): Promise<Response> =>
+  test('rejects requests that are unauthenticated, unauthorized or rate-limited', async () => {
+    const server = await startServer({ 'admin.rateLimiterIntervalInMS': '3600000' });
+    const requestSnapshot = (headers: Record<string, string>): Promise<Response> =>
       fetch(`${server.url}/snapshot?streaming=false`, { headers });
     try {
-      const told: [number, unknown][] = [];
+      const results: [number, unknown][] = [];
       for (const authorization of ['', 'digest', 'world anyone', 'nosuch x', 'digest a b']) {
-        const response = await ask(authorization === '' ? {} : { authorization });
-        told.push([response.status, JSON.parse(await response.text())]);
+        const response = await requestSnapshot(authorization === '' ? {} : { authorization });
+        results.push([response.status, JSON.parse(await response.text())]);
       }
-      const said = (error: string): [number, unknown] => [401, { command: 'snapshot', error }];
-      expect(told).toEqual([
-        said('Auth info is missing for the command'),
-        ...Array<unknown>(4).fill(said('Not authenticated')),
+      const unauthorized = (error: string): [number, unknown] => [401, { command: 'snapshot', error }];
+      expect(results).toEqual([
+        unauthorized('Auth info is missing for the command'),
+        ...Array<unknown>(4).fill(unauthorized('Not authenticated')),
       ]);
       expect((await fetch(`${server.url}/restore`, { headers: AUTH })).status).toBe(405);
       expect((await fetch(`${server.url}/snapshot`, { headers: AUTH, method: 'POST' })).status).toBe(405);
 
-      // An address is as good as a password.
-      const taken = await ask({ authorization: 'ip' });
-      expect([taken.status, await taken.text()]).toEqual([200, '{\n  "command" : "snapshot",\n  "error" : null\n}']);
-      expect((await ask(AUTH)).status).toBe(429);
-      expect((await metricsOf(server.servers.server(1))).get('snapshot_rate_limited_count')).toBe('1');
+      // The `ip` scheme authenticates without a password.
+      const accepted = await requestSnapshot({ authorization: 'ip' });
+      expect([accepted.status, await accepted.text()]).toEqual([200, '{\n  "command" : "snapshot",\n  "error" : null\n}']);
+      expect((await requestSnapshot(AUTH)).status).toBe(429);
+      expect((await readMntrMetrics(server.servers.server(1))).get('snapshot_rate_limited_count')).toBe('1');
 
       await server.kazoo.setAcl('/', [{ perms: 30, scheme: 'world', id: 'anyone' }]);
       const forbidden = await restore(server.url, Buffer.alloc(0));
@@ -197,7 +200,7 @@ result = zk.retry(zk.exists, "/later")
         { command: 'restore', error: 'Not authorized' },
       ]);
     } finally {
-      await stop(server);
+      await stopServer(server);
     }
   });
 
@@ -205,32 +208,32 @@ result = zk.retry(zk.exists, "/later")
     ['admin.snapshot.enabled', 503, 500],
     ['admin.restore.enabled', 200, 503],
     ['serializeLastProcessedZxid.enabled', 500, 500],
-  ])('%s=false', async (key, snapshot, restored) => {
-    const server = await start({ [key]: 'false' });
+  ])('responds with the expected error status when %s=false', async (key, snapshot, restored) => {
+    const server = await startServer({ [key]: 'false' });
     try {
       expect((await fetch(`${server.url}/snap`, { headers: AUTH })).status).toBe(snapshot);
       expect((await fetch(`${server.url}/rest`, { headers: AUTH, method: 'POST' })).status).toBe(restored);
     } finally {
-      await stop(server);
+      await stopServer(server);
     }
   });
 });
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'snapshots that go to and from Apache’s server', () => {
-  test('Apache’s server starts on ours, and ours restores Apache’s', async () => {
-    const ours = await start();
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'snapshots that go to and from Apache’s server', () => {
+  test('Apache\'s server starts from our snapshot, and our server restores Apache\'s', async () => {
+    const ours = await startServer();
     try {
-      await plant(ours.kazoo);
+      await createSampleNodes(ours.kazoo);
       const { bytes, zxid } = await takeSnapshot(ours.url);
-      const there = await walkWithKazoo(ours.kazoo);
-      const dataDir = temporaryDirectory();
+      const sourceTree = await readTreeWithKazoo(ours.kazoo);
+      const dataDir = createTemporaryDirectory();
       mkdirSync(join(dataDir, 'version-2'));
       writeFileSync(join(dataDir, 'version-2', `snapshot.${zxid.toString(16)}`), bytes);
       await using apache = await startApacheStandalone({ dataDir, config: { tickTime: '60000' } });
-      expect(await walk(apache.connectString)).toEqual(there);
+      expect(await readTree(apache.connectString)).toEqual(sourceTree);
       const kazoo = await startKazoo(apache.connectString, { timeoutSeconds: 240 });
       await kazoo.create('/of-apache', 'x');
-      const seen = await walkWithKazoo(kazoo);
+      const seen = await readTreeWithKazoo(kazoo);
       await kazoo.kill();
       await apache.server(1).stop();
       await apache.server(1).start();
@@ -240,15 +243,15 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'snapshots that go to and from Apac
           .sort((a, b) => Number.parseInt(a.slice(9), 16) - Number.parseInt(b.slice(9), 16))
           .at(-1) ?? '';
       expect((await restore(ours.url, readFileSync(join(dataDir, 'version-2', newest)))).status).toBe(200);
-      expect(await walk(ours.servers.connectString)).toEqual(seen);
+      expect(await readTree(ours.servers.connectString)).toEqual(seen);
     } finally {
-      await stop(ours);
+      await stopServer(ours);
     }
   });
 
-  test('Apache’s server starts on the directory of a server that restored', async () => {
-    const dataDir = temporaryDirectory();
-    const from = await start();
+  test('Apache\'s server starts on our data directory after a restore', async () => {
+    const dataDir = createTemporaryDirectory();
+    const from = await startServer();
     const port = await freePort();
     const to = await startEmbeddedStandalone({
       dataDir,
@@ -260,7 +263,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'snapshots that go to and from Apac
       },
     });
     try {
-      await plant(from.kazoo);
+      await createSampleNodes(from.kazoo);
       const before = await startKazoo(to.connectString);
       await before.create('/lost', 'x');
       await before.kill();
@@ -268,14 +271,14 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'snapshots that go to and from Apac
       expect((await restore(`http://127.0.0.1:${port}/commands`, bytes)).status).toBe(200);
       const kazoo = await startKazoo(to.connectString, { timeoutSeconds: 240 });
       await kazoo.create('/after', 'x');
-      const seen = await walkWithKazoo(kazoo);
+      const seen = await readTreeWithKazoo(kazoo);
       await kazoo.kill();
       await to.server(1).kill();
       await using apache = await startApacheStandalone({ dataDir, config: { tickTime: '60000' } });
-      expect(await walk(apache.connectString)).toEqual(seen);
-      expect((await metricsOf(apache.server(1))).get('digest_mismatches_count')).toBe('0');
+      expect(await readTree(apache.connectString)).toEqual(seen);
+      expect((await readMntrMetrics(apache.server(1))).get('digest_mismatches_count')).toBe('0');
     } finally {
-      await stop(from);
+      await stopServer(from);
       await to.stopAll();
     }
   });

@@ -1,35 +1,34 @@
 /**
- * What the keys of TLS change, on Apache's server and on ours alike: clients that may or need not show certificates,
- * one port for TLS and for the clear, PKCS#12 stores, passwords in files, protocols and cipher suites. And other
- * people's clients: kazoo and zkCli over TLS.
+ * Compares the TLS settings of Apache's server and ours: optional client certificates, port unification, PKCS#12
+ * stores, password files, protocols and cipher suites. Also tests kazoo and zkCli over TLS.
  */
 
 import { expect, test } from 'vitest';
 import type { ConnectionOptions, TLSSocket } from 'node:tls';
 import { apacheLauncher } from '../support/apache.ts';
-import { Authority, type Certificate } from '../support/certificates.ts';
+import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
 import { embeddedLauncher } from '../support/embedded.ts';
-import { runKazoo } from '../support/kazoo.ts';
+import { runKazooScript } from '../support/kazoo.ts';
 import { freePorts } from '../support/ports.ts';
-import { connectRaw, connectRawTls, fourLetterWord, jute, type RawClient } from '../support/raw-client.ts';
-import { describeWith } from '../support/requirements.ts';
+import { connectRaw, connectRawTls, sendFourLetterCommand, jute, type RawClient } from '../support/raw-client.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers } from '../support/server-group.ts';
-import { runCliOnce } from './zkcli.ts';
+import { runZkCliOnce } from './zkcli.ts';
 import {
-  createWith,
-  keysOf,
-  NETTY,
-  onBoth,
-  pemStores,
-  say,
-  startPair,
-  tryJoin,
-  type PairOptions,
-  type TlsServer,
+  encodeCreateWithAcl,
+  toTlsClientOptions,
+  NETTY_FACTORY_CONFIG,
+  runOnBothServers,
+  createPemStoreConfig,
+  sendAndSummarize,
+  startTlsServerPair,
+  describeSessionAttempt,
+  type TlsServerPairOptions,
+  type TlsTestServer,
 } from './tls-support.ts';
 
-async function withPair<T>(options: PairOptions, use: (pair: TlsServer[]) => Promise<T>): Promise<T> {
-  const pair = await startPair(options);
+async function withPair<T>(options: TlsServerPairOptions, use: (pair: TlsTestServer[]) => Promise<T>): Promise<T> {
+  const pair = await startTlsServerPair(options);
   try {
     return await use(pair);
   } finally {
@@ -37,8 +36,8 @@ async function withPair<T>(options: PairOptions, use: (pair: TlsServer[]) => Pro
   }
 }
 
-/** The protocol and the suite that come about, or that none does. */
-async function handshake({ host, securePort }: TlsServer, options: ConnectionOptions): Promise<string> {
+/** Returns the negotiated protocol and cipher suite, or `refused`. */
+async function negotiate({ host, securePort }: TlsTestServer, options: ConnectionOptions): Promise<string> {
   try {
     const client = await connectRawTls(host, securePort, options);
     const socket = client.socket as TLSSocket;
@@ -50,22 +49,22 @@ async function handshake({ host, securePort }: TlsServer, options: ConnectionOpt
   }
 }
 
-describeWith(['java', 'zookeeper', 'openssl'], 'keys of TLS, Apache ZooKeeper beside the embedded server', () => {
-  const authority = new Authority();
-  const own = authority.issue({ subject: '/CN=localhost', names: 'DNS:localhost,IP:127.0.0.1' });
-  const alice = authority.issue({ subject: '/CN=alice' });
-  const other = new Authority('/CN=Elsewhere').issue({ subject: '/CN=alice' });
+describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'keys of TLS, Apache ZooKeeper beside the embedded server', () => {
+  const ca = new TestCertificateAuthority();
+  const serverCertificate = ca.issue({ subject: '/CN=localhost', names: 'DNS:localhost,IP:127.0.0.1' });
+  const alice = ca.issue({ subject: '/CN=alice' });
+  const untrusted = new TestCertificateAuthority('/CN=Elsewhere').issue({ subject: '/CN=alice' });
 
-  test.each(['want', 'none'])('ssl.clientAuth=%s', async (clientAuth) => {
-    await withPair({ config: { ...pemStores(authority, own), 'ssl.clientAuth': clientAuth } }, async (pair) => {
-      const [apache, ours] = await onBoth(pair, async (server) => {
+  test.each(['want', 'none'])('both accept the same clients with ssl.clientAuth=%s', async (clientAuth) => {
+    await withPair({ config: { ...createPemStoreConfig(ca, serverCertificate), 'ssl.clientAuth': clientAuth } }, async (pair) => {
+      const [apache, ours] = await runOnBothServers(pair, async (server) => {
         const out: string[] = [];
-        for (const options of [keysOf(alice), {}, keysOf(other), null]) out.push(await tryJoin(server, options));
+        for (const options of [toTlsClientOptions(alice), {}, toTlsClientOptions(untrusted), null]) out.push(await describeSessionAttempt(server, options));
         return out;
       });
       expect(ours).toEqual(apache);
       expect(ours?.[1]).toBe('joined as ip:127.0.0.1');
-      // A goodbye ends connections over TLS too, those whose handshake is not over included.
+      // Stopping a server must also close TLS connections, including those with an unfinished handshake.
       for (const server of pair) {
         const client = await connectRawTls(server.host, server.securePort, {});
         await client.connectSession();
@@ -77,14 +76,14 @@ describeWith(['java', 'zookeeper', 'openssl'], 'keys of TLS, Apache ZooKeeper be
     });
   });
 
-  test('one port for both, and a port for TLS beside it', async () => {
-    await withPair({ config: { ...pemStores(authority, own), 'client.portUnification': 'true' } }, async (pair) => {
-      const [apache, ours] = await onBoth(pair, async (server) => {
+  test('both accept TLS and plaintext on a unified port, and only TLS on the secure port', async () => {
+    await withPair({ config: { ...createPemStoreConfig(ca, serverCertificate), 'client.portUnification': 'true' } }, async (pair) => {
+      const [apache, ours] = await runOnBothServers(pair, async (server) => {
         const out: string[] = [];
         for (const port of [server.plainPort, server.securePort]) {
-          for (const options of [keysOf(alice), {}, null]) out.push(await tryJoin(server, options, port));
+          for (const options of [toTlsClientOptions(alice), {}, null]) out.push(await describeSessionAttempt(server, options, port));
         }
-        out.push(await fourLetterWord(server.host, server.plainPort, 'ruok'));
+        out.push(await sendFourLetterCommand(server.host, server.plainPort, 'ruok'));
         return out;
       });
       expect(ours).toEqual(apache);
@@ -92,22 +91,22 @@ describeWith(['java', 'zookeeper', 'openssl'], 'keys of TLS, Apache ZooKeeper be
     });
   });
 
-  test('PKCS#12 stores with their password in a file, one protocol, one suite', async () => {
+  test('both load PKCS#12 stores and a password file, and restrict protocols and cipher suites alike', async () => {
     const config = {
-      'ssl.keyStore.location': authority.pkcs12(own, 'key password', 'key'),
-      'ssl.keyStore.passwordPath': authority.file('key.password', 'key password\n'),
-      'ssl.trustStore.location': authority.file('trust.p12'),
+      'ssl.keyStore.location': ca.pkcs12(serverCertificate, 'key password', 'key'),
+      'ssl.keyStore.passwordPath': ca.file('key.password', 'key password\n'),
+      'ssl.trustStore.location': ca.file('trust.p12'),
       'ssl.trustStore.password': 'trust password',
       'ssl.enabledProtocols': 'TLSv1.2',
       'ssl.ciphersuites': 'TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA256',
     };
-    authority.keytool([
+    ca.keytool([
       '-importcert',
       '-noprompt',
       '-alias',
       'authority',
       '-file',
-      authority.own.certificateFile,
+      ca.own.certificateFile,
       '-keystore',
       config['ssl.trustStore.location'],
       '-storetype',
@@ -116,12 +115,12 @@ describeWith(['java', 'zookeeper', 'openssl'], 'keys of TLS, Apache ZooKeeper be
       'trust password',
     ]);
     await withPair({ config }, async (pair) => {
-      const [apache, ours] = await onBoth(pair, async (server) => {
-        const out = [await tryJoin(server, keysOf(alice)), await tryJoin(server, keysOf(other))];
-        out.push(await handshake(server, keysOf(alice)));
-        out.push(await handshake(server, { ...keysOf(alice), minVersion: 'TLSv1.3' }));
-        out.push(await handshake(server, { ...keysOf(alice), ciphers: 'ECDHE-ECDSA-AES128-SHA256' }));
-        out.push(await handshake(server, { ...keysOf(alice), ciphers: 'ECDHE-ECDSA-AES128-GCM-SHA256' }));
+      const [apache, ours] = await runOnBothServers(pair, async (server) => {
+        const out = [await describeSessionAttempt(server, toTlsClientOptions(alice)), await describeSessionAttempt(server, toTlsClientOptions(untrusted))];
+        out.push(await negotiate(server, toTlsClientOptions(alice)));
+        out.push(await negotiate(server, { ...toTlsClientOptions(alice), minVersion: 'TLSv1.3' }));
+        out.push(await negotiate(server, { ...toTlsClientOptions(alice), ciphers: 'ECDHE-ECDSA-AES128-SHA256' }));
+        out.push(await negotiate(server, { ...toTlsClientOptions(alice), ciphers: 'ECDHE-ECDSA-AES128-GCM-SHA256' }));
         return out;
       });
       expect(ours).toEqual(apache);
@@ -135,61 +134,61 @@ describeWith(['java', 'zookeeper', 'openssl'], 'keys of TLS, Apache ZooKeeper be
   }, 60_000);
 });
 
-describeWith(['java', 'zookeeper', 'openssl'], 'TLS to a quorum of Apache’s servers and of ours', () => {
-  test('an owner is the same on every member, whoever leads', async () => {
-    const authority = new Authority();
-    const own = authority.issue({ subject: '/CN=localhost' });
-    const alice = authority.issue({ subject: '/CN=alice' });
-    const bob = authority.issue({ subject: '/CN=bob' });
+describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS to a quorum of Apache’s servers and of ours', () => {
+  test('have the same x509 identity on every member', async () => {
+    const ca = new TestCertificateAuthority();
+    const serverCertificate = ca.issue({ subject: '/CN=localhost' });
+    const alice = ca.issue({ subject: '/CN=alice' });
+    const bob = ca.issue({ subject: '/CN=bob' });
     const kinds = ['apache', 'embedded', 'embedded'] as const;
     const ports = await freePorts(kinds.length);
     const group = await startServers({
       name: 'mixed over TLS',
       quorum: true,
-      config: { ...NETTY, ...pemStores(authority, own) },
-      members: kinds.map((kind, at) => ({
+      config: { ...NETTY_FACTORY_CONFIG, ...createPemStoreConfig(ca, serverCertificate) },
+      members: kinds.map((kind, index) => ({
         kind,
         launcher: kind === 'apache' ? apacheLauncher : embeddedLauncher,
-        config: { secureClientPort: String(ports[at]) },
+        config: { secureClientPort: String(ports[index]) },
       })),
     });
     try {
-      const clients = await Promise.all(ports.map((port) => joinAt(port, alice)));
-      const strangers = await Promise.all(ports.map((port) => joinAt(port, bob)));
-      for (const [at, client] of clients.entries()) {
-        expect(await say(client, 1, createWith(`/own-${at}`, 'auth', ''))).toContain('err 0');
+      const clients = await Promise.all(ports.map((port) => openTlsSession(port, alice)));
+      const bobClients = await Promise.all(ports.map((port) => openTlsSession(port, bob)));
+      for (const [index, client] of clients.entries()) {
+        expect(await sendAndSummarize(client, 1, encodeCreateWithAcl(`/own-${index}`, 'auth', ''))).toContain('err 0');
       }
-      const read = (at: number): Buffer => Buffer.concat([jute.string(`/own-${at}`), jute.bool(false)]);
-      for (const [place, client] of clients.entries()) {
+      const read = (index: number): Buffer => Buffer.concat([jute.string(`/own-${index}`), jute.bool(false)]);
+      for (const [member, client] of clients.entries()) {
         await client.request(9, jute.string('/'));
-        await strangers[place]?.request(9, jute.string('/'));
-        for (const at of ports.keys()) {
-          expect(await say(client, 4, read(at)), `member ${place + 1}, node ${at}`).toContain('err 0');
-          expect(await say(strangers[place] as RawClient, 4, read(at))).toContain('err -102');
+        await bobClients[member]?.request(9, jute.string('/'));
+        for (const index of ports.keys()) {
+          expect(await sendAndSummarize(client, 4, read(index)), `member ${member + 1}, node ${index}`).toContain('err 0');
+          expect(await sendAndSummarize(bobClients[member] as RawClient, 4, read(index))).toContain('err -102');
         }
       }
-      for (const client of [...clients, ...strangers]) client.destroy();
+      for (const client of [...clients, ...bobClients]) client.destroy();
     } finally {
       await group.stopAll();
     }
   }, 90_000);
 
-  async function joinAt(port: number, who: Certificate): Promise<RawClient> {
-    const client = await connectRawTls('127.0.0.1', port, keysOf(who));
+  async function openTlsSession(port: number, certificate: TestCertificate): Promise<RawClient> {
+    const client = await connectRawTls('127.0.0.1', port, toTlsClientOptions(certificate));
     await client.connectSession();
     return client;
   }
 });
 
-describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'other clients over TLS', () => {
-  test('kazoo and zkCli', async () => {
-    const authority = new Authority();
-    const own = authority.issue({ subject: '/CN=localhost', names: 'DNS:localhost,IP:127.0.0.1' });
-    const alice = authority.issue({ subject: '/O=Zoo/CN=alice' });
-    const stores = pemStores(authority, own);
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'openssl'], 'other clients over TLS', () => {
+  test('kazoo and zkCli get the same results from both servers', async () => {
+    const ca = new TestCertificateAuthority();
+    const serverCertificate = ca.issue({ subject: '/CN=localhost', names: 'DNS:localhost,IP:127.0.0.1' });
+    const alice = ca.issue({ subject: '/O=Zoo/CN=alice' });
+    const stores = createPemStoreConfig(ca, serverCertificate);
     await withPair({ config: stores }, async (pair) => {
-      const [apache, ours] = await onBoth(pair, async ({ host, securePort }) => {
-        const kazoo = await runKazoo(
+      const [apache, ours] = await runOnBothServers(pair, async ({ host, securePort }) => {
+        const kazoo = await runKazooScript(
           `
 zk = KazooClient(hosts=args["hosts"], use_ssl=True, certfile=args["cert"], keyfile=args["key"], ca=args["ca"], verify_certs=True)
 zk.start(timeout=20)
@@ -202,10 +201,10 @@ zk.stop()
             hosts: `${host}:${securePort}`,
             cert: alice.certificateFile,
             key: alice.keyFile,
-            ca: authority.own.certificateFile,
+            ca: ca.own.certificateFile,
           },
         );
-        const cli = await runCliOnce(
+        const cli = await runZkCliOnce(
           `${host}:${securePort}`,
           ['getAcl', '/mine'],
           [

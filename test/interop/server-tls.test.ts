@@ -1,24 +1,24 @@
 /**
- * The port for TLS of Apache's server and of ours, with the same certificates: who gets in, who they are then, what
- * their identities open, and what four-letter words say on either port.
+ * Compares the TLS port of Apache's server and ours with the same certificates: which clients are accepted, their
+ * identities, what those identities can access, and the output of four-letter commands on each port.
  */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { Authority, type Certificate, type IssueOptions } from '../support/certificates.ts';
-import { connectRaw, connectRawTls, fourLetterWord, jute } from '../support/raw-client.ts';
+import { TestCertificateAuthority, type TestCertificate, type CertificateIssueOptions } from '../support/certificates.ts';
+import { connectRaw, connectRawTls, sendFourLetterCommand, jute } from '../support/raw-client.ts';
 import { freePorts } from '../support/ports.ts';
-import { describeWith } from '../support/requirements.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import {
-  createWith,
-  identities,
-  join,
-  keysOf,
-  onBoth,
-  pemStores,
-  say,
-  startPair,
-  tryJoin,
-  type TlsServer,
+  encodeCreateWithAcl,
+  readWhoAmIIdentities,
+  openTlsRawSession,
+  toTlsClientOptions,
+  runOnBothServers,
+  createPemStoreConfig,
+  sendAndSummarize,
+  startTlsServerPair,
+  describeSessionAttempt,
+  type TlsTestServer,
 } from './tls-support.ts';
 
 const CREATE = 1;
@@ -26,8 +26,8 @@ const GET_DATA = 4;
 const GET_ACL = 6;
 const AUTH = 100;
 
-/** Owners whose names show how Java writes them. */
-const owners: readonly IssueOptions[] = [
+/** Certificate subjects that exercise how Java formats distinguished names. */
+const SUBJECTS: readonly CertificateIssueOptions[] = [
   { subject: '/CN=alice' },
   { subject: '/C=DE/ST=Bayern/L=München/O=Größe GmbH/OU=R&D/OU=Zoo/CN=alice' },
   { subject: '/O=Test/OU=a+CN=al,ice#é' },
@@ -46,85 +46,86 @@ const owners: readonly IssueOptions[] = [
 ];
 const SUPER_USER = 'CN=boss,O=Zooscope tests';
 
-describeWith(['java', 'zookeeper', 'openssl'], 'TLS with Apache ZooKeeper and with the embedded server', () => {
-  const authority = new Authority();
-  const stranger = new Authority('/O=Elsewhere/CN=Other authority');
-  const issue = (options: IssueOptions): Certificate => authority.issue(options);
+describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS with Apache ZooKeeper and with the embedded server', () => {
+  const ca = new TestCertificateAuthority();
+  const otherCa = new TestCertificateAuthority('/O=Elsewhere/CN=Other authority');
+  const issue = (options: CertificateIssueOptions): TestCertificate => ca.issue(options);
   const own = issue({ subject: '/CN=localhost', names: 'DNS:localhost,IP:127.0.0.1' });
-  const boss = issue({ subject: '/O=Zooscope tests/CN=boss' });
-  let pair: TlsServer[] = [];
+  const superUser = issue({ subject: '/O=Zooscope tests/CN=boss' });
+  let pair: TlsTestServer[] = [];
   let adminPorts: number[] = [];
 
   beforeAll(async () => {
     adminPorts = await freePorts(2);
-    pair = await startPair({
+    pair = await startTlsServerPair({
       configOf: (name) => ({
         'admin.enableServer': 'true',
         'admin.serverAddress': '127.0.0.1',
         'admin.serverPort': String(adminPorts[name === 'apache' ? 0 : 1]),
-        // What 3.8.0 speaks by itself. 3.9.5 speaks 1.3 alone, and a test takes up a session of 1.2.
+        // TLS 1.2 is the default of 3.8.0. Release 3.9.5 offers only TLS 1.3 by default, but one test resumes a TLS 1.2
+        // session.
         ...(name === 'apache' ? { 'ssl.enabledProtocols': 'TLSv1.2' } : {}),
       }),
       // `stat` reports the zxid, so the sessions that earlier tests abandon must not expire during the run.
-      config: { tickTime: '600000', ...pemStores(authority, own), 'X509AuthenticationProvider.superUser': SUPER_USER },
+      config: { tickTime: '600000', ...createPemStoreConfig(ca, own), 'X509AuthenticationProvider.superUser': SUPER_USER },
       jvm: ['-Dfile.encoding=UTF-8'],
     });
   }, 60_000);
   afterAll(() => Promise.all(pair.map(({ group }) => group.stopAll())));
 
-  test.each(owners)('the owner of a certificate: $subject $stringMask', async (options) => {
+  test.each(SUBJECTS)('both derive the same identity from the subject $subject $stringMask', async (options) => {
     const certificate = issue(options);
-    const [apache, ours] = await onBoth(pair, async (server) => {
-      const client = await join(server, keysOf(certificate));
-      const who = await identities(client);
+    const [apache, ours] = await runOnBothServers(pair, async (server) => {
+      const client = await openTlsRawSession(server, toTlsClientOptions(certificate));
+      const clientIdentities = await readWhoAmIIdentities(client);
       await client.request(
         CREATE,
-        createWith(`/own-${options.subject.replaceAll('/', '_').replaceAll('\\', '')}`, 'auth', ''),
+        encodeCreateWithAcl(`/own-${options.subject.replaceAll('/', '_').replaceAll('\\', '')}`, 'auth', ''),
       );
       client.destroy();
-      return who;
+      return clientIdentities;
     });
     expect(ours).toEqual(apache);
     expect(ours?.join()).toContain('x509:');
   });
 
-  test('what identities open', async () => {
+  test('both grant the same access to x509 identities', async () => {
     const alice = issue({ subject: '/O=Zoo/CN=alice' });
     const bob = issue({ subject: '/O=Zoo/CN=bob' });
-    const [apache, ours] = await onBoth(pair, async (server) => {
-      const [a, b, top] = await Promise.all([alice, bob, boss].map((one) => join(server, keysOf(one))));
+    const [apache, ours] = await runOnBothServers(pair, async (server) => {
+      const [a, b, superClient] = await Promise.all([alice, bob, superUser].map((certificate) => openTlsRawSession(server, toTlsClientOptions(certificate))));
       const plain = await connectRaw(server.host, server.plainPort);
       await plain.connectSession();
-      if (a === undefined || b === undefined || top === undefined) throw new Error('not joined');
-      const out = [await identities(a), await identities(top)].flat();
-      out.push(await say(a, CREATE, createWith('/alice', 'auth', '')));
+      if (a === undefined || b === undefined || superClient === undefined) throw new Error('not joined');
+      const out = [await readWhoAmIIdentities(a), await readWhoAmIIdentities(superClient)].flat();
+      out.push(await sendAndSummarize(a, CREATE, encodeCreateWithAcl('/alice', 'auth', '')));
       out.push((await a.request(GET_ACL, jute.string('/alice'))).body.toString('latin1').slice(0, 40));
       out.push(
-        await say(a, CREATE, createWith('/bob', 'x509', 'CN=bob,O=Zoo')),
-        await say(a, CREATE, createWith('/spaced', 'x509', 'CN=alice, O=Zoo')),
+        await sendAndSummarize(a, CREATE, encodeCreateWithAcl('/bob', 'x509', 'CN=bob,O=Zoo')),
+        await sendAndSummarize(a, CREATE, encodeCreateWithAcl('/spaced', 'x509', 'CN=alice, O=Zoo')),
       );
       for (const path of ['/alice', '/bob', '/spaced']) {
-        for (const client of [a, b, top, plain])
+        for (const client of [a, b, superClient, plain])
           out.push(
-            `${path} ${(await say(client, GET_DATA, Buffer.concat([jute.string(path), jute.bool(false)]))).slice(0, 16)}`,
+            `${path} ${(await sendAndSummarize(client, GET_DATA, Buffer.concat([jute.string(path), jute.bool(false)]))).slice(0, 16)}`,
           );
       }
       out.push(
-        await say(a, AUTH, Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]), -4),
-        ...(await identities(a)),
+        await sendAndSummarize(a, AUTH, Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]), -4),
+        ...(await readWhoAmIIdentities(a)),
       );
-      out.push(await say(plain, CREATE, createWith('/plain', 'auth', '')));
+      out.push(await sendAndSummarize(plain, CREATE, encodeCreateWithAcl('/plain', 'auth', '')));
       out.push(
-        await say(plain, AUTH, Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]), -4),
-        await say(plain, GET_DATA),
+        await sendAndSummarize(plain, AUTH, Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]), -4),
+        await sendAndSummarize(plain, GET_DATA),
       );
-      for (const client of [a, b, top, plain]) client.destroy();
+      for (const client of [a, b, superClient, plain]) client.destroy();
       return out.map((line) => line.replaceAll('\0', ''));
     });
     expect(ours).toEqual(apache);
   });
 
-  test('which names may stand in an ACL', async () => {
+  test('both accept the same distinguished names in an ACL', async () => {
     const names = [
       '',
       'CN=a',
@@ -154,73 +155,73 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS with Apache ZooKeeper and wi
       'CN=a<b',
       'CN=é',
     ];
-    const [apache, ours] = await onBoth(pair, async (server) => {
-      const client = await join(server, keysOf(boss));
+    const [apache, ours] = await runOnBothServers(pair, async (server) => {
+      const client = await openTlsRawSession(server, toTlsClientOptions(superUser));
       const out: string[] = [];
-      for (const [at, name] of names.entries())
-        out.push(`${name}: ${await say(client, CREATE, createWith(`/name-${at}`, 'x509', name))}`);
+      for (const [index, name] of names.entries())
+        out.push(`${name}: ${await sendAndSummarize(client, CREATE, encodeCreateWithAcl(`/name-${index}`, 'x509', name))}`);
       client.destroy();
       return out;
     });
     expect(ours).toEqual(apache);
   });
 
-  test('who does not get in', async () => {
+  test('both reject the same clients', async () => {
     const good = issue({ subject: '/CN=good' });
-    const chain = new Authority('/CN=A chain of its own');
-    const visitors = {
-      good: keysOf(good),
+    const chain = new TestCertificateAuthority('/CN=A chain of its own');
+    const candidates = {
+      good: toTlsClientOptions(good),
       'without a certificate': {},
-      'of another authority': keysOf(stranger.issue({ subject: '/CN=good' })),
-      'signed by itself': keysOf(chain.own),
-      'out of date': keysOf(issue({ subject: '/CN=old', days: -1 })),
-      'made for servers': keysOf(issue({ subject: '/CN=server', usage: 'serverAuth' })),
-      'made for clients': keysOf(issue({ subject: '/CN=client', usage: 'clientAuth' })),
+      'of another authority': toTlsClientOptions(otherCa.issue({ subject: '/CN=good' })),
+      'signed by itself': toTlsClientOptions(chain.own),
+      'out of date': toTlsClientOptions(issue({ subject: '/CN=old', days: -1 })),
+      'made for servers': toTlsClientOptions(issue({ subject: '/CN=server', usage: 'serverAuth' })),
+      'made for clients': toTlsClientOptions(issue({ subject: '/CN=client', usage: 'clientAuth' })),
       'in the clear': null,
     };
-    const [apache, ours] = await onBoth(pair, async (server) => {
+    const [apache, ours] = await runOnBothServers(pair, async (server) => {
       const out: string[] = [];
-      for (const [name, options] of Object.entries(visitors)) out.push(`${name}: ${await tryJoin(server, options)}`);
+      for (const [name, options] of Object.entries(candidates)) out.push(`${name}: ${await describeSessionAttempt(server, options)}`);
       return out;
     });
     expect(ours).toEqual(apache);
     expect(ours?.filter((line) => line.includes('joined'))).toHaveLength(2);
     for (const { group, name } of pair) {
-      expect(await tryJoin(pair.find((server) => server.name === name) as TlsServer, keysOf(good))).toContain('joined');
+      expect(await describeSessionAttempt(pair.find((server) => server.name === name) as TlsTestServer, toTlsClientOptions(good))).toContain('joined');
       expect(group.server(1).log()).not.toContain('PRIVATE KEY');
     }
   });
 
-  test('a session taken up again over TLS has its identity again', async () => {
+  test('a session that is resumed over TLS keeps its identity', async () => {
     const alice = issue({ subject: '/CN=again' });
-    const [apache, ours] = await onBoth(pair, async (server) => {
+    const [apache, ours] = await runOnBothServers(pair, async (server) => {
       const tickets: Buffer[] = [];
-      const first = await connectRawTls(server.host, server.securePort, { ...keysOf(alice), maxVersion: 'TLSv1.2' });
+      const first = await connectRawTls(server.host, server.securePort, { ...toTlsClientOptions(alice), maxVersion: 'TLSv1.2' });
       first.socket.on('session', (ticket: Buffer) => tickets.push(ticket));
       const { sessionId, password } = await first.connectSession();
       const ticket = tickets[0] ?? (first.socket as unknown as { getSession(): Buffer | undefined }).getSession();
       first.destroy();
       const second = await connectRawTls(server.host, server.securePort, {
-        ...keysOf(alice),
+        ...toTlsClientOptions(alice),
         maxVersion: 'TLSv1.2',
         ...(ticket === undefined ? {} : { session: ticket }),
       });
       const again = await second.connectSession({ sessionId, password });
-      const out = [again.sessionId === sessionId, await identities(second)];
+      const out = [again.sessionId === sessionId, await readWhoAmIIdentities(second)];
       second.destroy();
       return out;
     });
     expect(ours).toEqual(apache);
   });
 
-  test('the AdminServer tells the ports apart', async () => {
+  test('the AdminServer lists plaintext and secure connections separately', async () => {
     const client = issue({ subject: '/CN=admin' });
     const own =
       /"(remote_socket_address|session_id|established|last_response_time|last_zxid|\w*latency|packets_\w+|last_cxid|last_operation)" : .*/g;
-    const [apache, ours] = await onBoth(pair, async (server) => {
+    const [apache, ours] = await runOnBothServers(pair, async (server) => {
       const plain = await connectRaw(server.host, server.plainPort);
       await plain.connectSession();
-      const secure = await join(server, keysOf(client));
+      const secure = await openTlsRawSession(server, toTlsClientOptions(client));
       const port = adminPorts[server.name === 'apache' ? 0 : 1];
       const text = await (await fetch(`http://127.0.0.1:${port}/commands/connections`)).text();
       const conf = await (await fetch(`http://127.0.0.1:${port}/commands/configuration`)).text();
@@ -233,27 +234,27 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS with Apache ZooKeeper and wi
     expect(ours?.slice(1, 3)).toEqual([1, 1]);
   });
 
-  test('four-letter words on either port', async () => {
+  test('four-letter commands give the same output on each port', async () => {
     const alice = issue({ subject: '/CN=words' });
-    const masked = (text: string): string =>
+    const maskNumbers = (text: string): string =>
       text
         .replace(/:\d+\[[^\n]*/g, ':(a connection)')
         .replace(/\d+(\.\d+)?/g, '9')
         .replace(/(version: |built on ).*/g, '$1');
-    const [apache, ours] = await onBoth(pair, async (server) => {
-      const client = await join(server, keysOf(alice));
+    const [apache, ours] = await runOnBothServers(pair, async (server) => {
+      const client = await openTlsRawSession(server, toTlsClientOptions(alice));
       const plain = await connectRaw(server.host, server.plainPort);
       await plain.connectSession();
       const out: string[] = [];
-      for (const word of ['ruok', 'cons', 'stat', 'conf', 'isro', 'crst']) {
-        const asker = await connectRawTls(server.host, server.securePort, keysOf(alice));
+      for (const command of ['ruok', 'cons', 'stat', 'conf', 'isro', 'crst']) {
+        const commandClient = await connectRawTls(server.host, server.securePort, toTlsClientOptions(alice));
         const chunks: Buffer[] = [];
-        asker.socket.on('data', (chunk: Buffer) => chunks.push(chunk));
-        asker.sendBytes(Buffer.from(word));
-        await asker.closed;
-        out.push(`TLS ${word}: ${masked(Buffer.concat(chunks).toString())}`);
-        if (word !== 'conf')
-          out.push(`plain ${word}: ${masked(await fourLetterWord(server.host, server.plainPort, word))}`);
+        commandClient.socket.on('data', (chunk: Buffer) => chunks.push(chunk));
+        commandClient.sendBytes(Buffer.from(command));
+        await commandClient.closed;
+        out.push(`TLS ${command}: ${maskNumbers(Buffer.concat(chunks).toString())}`);
+        if (command !== 'conf')
+          out.push(`plain ${command}: ${maskNumbers(await sendFourLetterCommand(server.host, server.plainPort, command))}`);
       }
       client.destroy();
       plain.destroy();

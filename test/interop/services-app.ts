@@ -1,92 +1,98 @@
-/** The services on this machine's real sockets and clock, called through the dispatcher the way a view calls them. */
+/**
+ * Starts the app's services on real sockets and the real clock, and calls them through the dispatcher as the UI does.
+ */
 
 import * as v from 'valibot';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '../../src/app/contract/connections.ts';
-import type { CommandName, EventName, EventPayload, Params, Result } from '../../src/app/contract/contract.ts';
+import type { CommandName, EventName, EventPayload, CommandParams, CommandResult } from '../../src/app/contract/contract.ts';
 import type { Failure } from '../../src/app/contract/shapes.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';
-import { CONFIG_PATH } from '../../src/core/model/zpath.ts';
-import { createDispatcher, type Dispatcher } from '../../src/app/node/dispatcher.ts';
-import { nodeConsoleMachine } from '../../src/features/console/node/console-machine.ts';
-import { nodeLockStore } from '../../src/features/comparisons/node/lock-stores.ts';
+import { CONFIG_NODE_PATH } from '../../src/core/model/zpath.ts';
+import { createCallDispatcher, type CallDispatcher } from '../../src/app/node/dispatcher.ts';
+import { createNodeConsoleMachine } from '../../src/features/console/node/console-machine.ts';
+import { openExternalLockStore } from '../../src/features/comparisons/node/lock-stores.ts';
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
-import { nodeDigests } from '../../src/platform/runtime/node-digests.ts';
+import { nodeMessageDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeHash } from '../../src/platform/runtime/node-hash.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { nodeResolver } from '../../src/platform/network/node-resolver.ts';
-import { nodeTransport } from '../../src/platform/network/node-transport.ts';
-import { nodeWays } from '../../src/platform/routes/node-way.ts';
-import type { LocalServers } from '../../src/features/local-ensemble/service/ports.ts';
-import type { Store, TransferPorts } from '../../src/app/service/ports.ts';
-import type { Services } from '../../src/app/service/services.ts';
+import { createNodeResolver } from '../../src/platform/network/node-resolver.ts';
+import { createNodeTcpTransport } from '../../src/platform/network/node-transport.ts';
+import { createNodeRouteFactory } from '../../src/platform/routes/node-way.ts';
+import type { LocalServerManager } from '../../src/features/local-ensemble/service/ports.ts';
+import type { DocumentStore, TransferPorts } from '../../src/app/service/ports.ts';
+import type { AppServices } from '../../src/app/service/services.ts';
 import { readFile } from 'node:fs/promises';
-import { memoryTransfer } from '../unit/services/memory-logs.ts';
-import { fakeLocalServers, memorySecrets, memoryStore } from '../unit/services/harness.ts';
+import { createMemoryTransferPorts } from '../unit/services/memory-logs.ts';
+import { createFakeLocalServers, createMemorySecretStore, createMemoryStore } from '../unit/services/harness.ts';
 import { createTestServices, type TestPorts } from '../support/features.ts';
 
-export interface RealApp {
-  readonly services: Services;
-  readonly dispatcher: Dispatcher;
+export interface InteropTestApp {
+  readonly services: AppServices;
+  readonly dispatcher: CallDispatcher;
   readonly ports: TestPorts;
-  call<N extends CommandName>(name: N, params: Params<N>): Promise<Result<N>>;
-  fail<N extends CommandName>(name: N, params: Params<N>): Promise<Failure>;
-  told<N extends EventName>(name: N): EventPayload<N>[];
-  /** Opens a new profile and waits until it is connected. */
+  call<N extends CommandName>(name: N, params: CommandParams<N>): Promise<CommandResult<N>>;
+  callExpectingFailure<N extends CommandName>(name: N, params: CommandParams<N>): Promise<Failure>;
+  getEvents<N extends EventName>(name: N): EventPayload<N>[];
+  /** Saves and opens a new profile, waits until it is connected, and returns the connection id. */
   open(connectString: string, draft?: Partial<ProfileDraft>): Promise<string>;
-  /** The requests of a connection since it opened, as `operation`; without the read of the ensemble's configuration. */
-  operations(connectionId: string): Promise<string[]>;
+  /** Returns the operation names of all requests of a connection, except the read of the ensemble's configuration. */
+  listOperations(connectionId: string): Promise<string[]>;
   close(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
 }
 
-export function draftFor(connectString: string, draft: Partial<ProfileDraft> = {}): ProfileDraft {
+export function createProfileDraft(connectString: string, draft: Partial<ProfileDraft> = {}): ProfileDraft {
   return { ...PROFILE_DEFAULTS, auth: [], id: null, name: 'interop', sessionTimeoutMs: 8_000, connectString, ...draft };
 }
 
-/** Waits for a condition, asking often. */
-export async function until<T>(what: string, ask: () => T | Promise<T>, timeoutMs = 20_000): Promise<NonNullable<T>> {
+/** Polls until the function returns something other than null, undefined or false, and returns that value. */
+export async function waitForValue<T>(description: string, read: () => T | Promise<T>, timeoutMs = 20_000): Promise<NonNullable<T>> {
   const deadline = Date.now() + timeoutMs;
   for (;;) {
-    const value = await ask();
+    const value = await read();
     if (value !== null && value !== undefined && value !== false) return value;
-    if (Date.now() > deadline) throw new Error(`${what}: not within ${timeoutMs} ms`);
+    if (Date.now() > deadline) throw new Error(`${description}: not within ${timeoutMs} ms`);
     await new Promise((resolve) => setTimeout(resolve, 20));
   }
 }
 
-/** @param openStore what an earlier app left; empty stores where it is left out */
-export function startApp(
-  localServers: LocalServers = fakeLocalServers(),
-  transfer: TransferPorts = memoryTransfer(),
+/**
+ * Starts the services, with fakes for the ports that are not given.
+ *
+ * @param openStore Provides the stores that an earlier app left. By default, the stores are empty.
+ */
+export function startInteropApp(
+  localServers: LocalServerManager = createFakeLocalServers(),
+  transfer: TransferPorts = createMemoryTransferPorts(),
   openStore?: TestPorts['openStore'],
-  openWay?: TestPorts['openWay'],
+  openWay?: TestPorts['openRoute'],
   monitoring?: TestPorts['monitoring'],
   dataDisk?: TestPorts['dataDisk'],
-): RealApp {
-  const stores: Record<string, Store> = {};
+): InteropTestApp {
+  const stores: Record<string, DocumentStore> = {};
   const ports: TestPorts = {
     app: { version: '0.0.0', host: 'web', platform: process.platform, serversMayStay: true, zstd: true },
-    openStore: openStore ?? ((name) => (stores[name] ??= memoryStore())),
-    secrets: memorySecrets(),
+    openStore: openStore ?? ((name) => (stores[name] ??= createMemoryStore())),
+    secrets: createMemorySecretStore(),
     localServers,
-    transport: nodeTransport({ random: nodeRandom }),
-    openWay: openWay ?? nodeWays({ random: nodeRandom }),
-    openLockStore: nodeLockStore,
-    consoleMachine: { ...nodeConsoleMachine({ dataDirectory: '.', folder: '.' }), histories: memoryTransfer().history },
-    resolver: nodeResolver(),
+    transport: createNodeTcpTransport({ random: nodeRandom }),
+    openRoute: openWay ?? createNodeRouteFactory({ random: nodeRandom }),
+    openLockStore: openExternalLockStore,
+    consoleMachine: { ...createNodeConsoleMachine({ dataDirectory: '.', folder: '.' }), histories: createMemoryTransferPorts().history },
+    resolver: createNodeResolver(),
     hash: nodeHash,
-    digests: nodeDigests,
+    digests: nodeMessageDigests,
     clock: nodeClock,
     random: nodeRandom,
     logger: silentLogger,
     transfer,
-    sessionsFolder: memoryTransfer().sessions,
+    sessionsFolder: createMemoryTransferPorts().sessions,
     ...(dataDisk && { dataDisk }),
     ...(monitoring && { monitoring }),
     readResource: (name) => readFile(new URL(`../../resources/${name}`, import.meta.url), 'utf8'),
   };
   const services = createTestServices(ports);
-  const dispatcher = createDispatcher(services);
+  const dispatcher = createCallDispatcher(services);
   const events: { name: string; payload: unknown }[] = [];
   dispatcher.onEvent((name, payload) => events.push({ name, payload }));
   let calls = 0;
@@ -94,35 +100,35 @@ export function startApp(
     dispatcher.close();
     await services.close();
   };
-  const app: RealApp = {
+  const app: InteropTestApp = {
     services,
     dispatcher,
     ports,
-    async call<N extends CommandName>(name: N, params: Params<N>) {
+    async call<N extends CommandName>(name: N, params: CommandParams<N>) {
       const outcome = await dispatcher.call(`call-${++calls}`, name, params);
       if (!outcome.ok) throw new Error(`${name} failed: ${outcome.failure.code}: ${outcome.failure.message}`);
-      return v.parse(services.commands[name].result as never, outcome.value) as Result<N>;
+      return v.parse(services.commands[name].result as never, outcome.value) as CommandResult<N>;
     },
-    async fail(name, params) {
+    async callExpectingFailure(name, params) {
       const outcome = await dispatcher.call(`call-${++calls}`, name, params);
       if (outcome.ok) throw new Error(`${name} should have failed`);
       return outcome.failure;
     },
-    told: <N extends EventName>(name: N) =>
+    getEvents: <N extends EventName>(name: N) =>
       events.filter((event) => event.name === name).map((event) => event.payload as EventPayload<N>),
     async open(connectString, draft = {}) {
-      const { id } = await app.call('profiles.save', draftFor(connectString, draft));
+      const { id } = await app.call('profiles.save', createProfileDraft(connectString, draft));
       const { connectionId } = await app.call('connections.open', { profileId: id });
-      await until('connected', async () =>
+      await waitForValue('connected', async () =>
         (await app.call('connections.list', {})).some(
           (each) => each.connectionId === connectionId && each.state.startsWith('connected'),
         ),
       );
       return connectionId;
     },
-    async operations(connectionId) {
+    async listOperations(connectionId) {
       return (await app.call('requests.history', { connectionId, afterSeq: 0 })).flatMap(({ operation, path }) =>
-        path === CONFIG_PATH ? [] : operation,
+        path === CONFIG_NODE_PATH ? [] : operation,
       );
     },
     close,

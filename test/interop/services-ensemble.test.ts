@@ -1,42 +1,42 @@
-/** The use cases on three real Apache ZooKeeper servers: roles, lag, and a leader that dies. */
+/** Tests the app's services on three real Apache ZooKeeper servers: roles, lag, and the loss of the leader. */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheEnsemble } from '../support/apache.ts';
-import { describeWith, requireParts } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { text } from '../unit/services/harness.ts';
-import { startApp, until, type RealApp } from './services-app.ts';
+import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { toBytes } from '../unit/services/harness.ts';
+import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
-describeWith(['java', 'zookeeper'], 'services on three Apache servers', () => {
-  let apache: ServersHandle;
-  let app: RealApp;
+describeWithPrerequisites(['java', 'zookeeper'], 'services on three Apache servers', () => {
+  let apache: ServerGroupHandle;
+  let app: InteropTestApp;
 
   beforeAll(async () => {
-    // srvr alone is what servers allow by default.
+    // By default, servers allow only `srvr`.
     apache = await startApacheEnsemble({
       servers: 3,
       config: { '4lw.commands.whitelist': 'srvr', maxSessionTimeout: '60000' },
     });
-    app = startApp();
+    app = startInteropApp();
   });
   afterAll(async () => {
     await app?.close();
     await apache?.stopAll();
   });
 
-  test('roles, epochs, lag; the leader dies: roles change, the session and its data survive', async () => {
+  test('reports roles, epochs and lag, and keeps the session and its data when the leader is killed', async () => {
     await app.call('settings.set', { clusterPollMs: 200 });
     const connectionId = await app.open(apache.connectString);
-    const at = { connectionId, path: '/survives' };
+    const target = { connectionId, path: '/survives' };
     await app.call('node.create', {
-      ...at,
+      ...target,
       kind: 'ephemeral',
-      data: text('before'),
+      data: toBytes('before'),
       acl: null,
       ttlMs: null,
       parents: false,
     });
-    await app.call('watches.add', { ...at, kind: 'persistent' });
+    await app.call('watches.add', { ...target, kind: 'persistent' });
 
     const status = await app.call('cluster.status', { connectionId });
     expect(status.servers.map(({ role }) => role).sort()).toEqual(['follower', 'follower', 'leader']);
@@ -44,7 +44,7 @@ describeWith(['java', 'zookeeper'], 'services on three Apache servers', () => {
     for (const server of status.servers) {
       expect(server).toMatchObject({
         reach: 'up',
-        version: requireParts('zookeeper').zookeeper.version,
+        version: requirePrerequisites('zookeeper').zookeeper.version,
         refused: ['mntr'],
         failure: null,
         watchCount: null,
@@ -61,11 +61,11 @@ describeWith(['java', 'zookeeper'], 'services on three Apache servers', () => {
     const leader = await apache.leader();
     expect(leaderRow?.server).toBe(leader.connectString);
     await leader.kill();
-    const after = await until(
+    const after = await waitForValue(
       'a new leader in the panel',
       () =>
         app
-          .told('cluster.changed')
+          .getEvents('cluster.changed')
           .findLast(({ servers }) =>
             servers.some(({ role, server }) => role === 'leader' && server !== leader.connectString),
           ),
@@ -79,41 +79,41 @@ describeWith(['java', 'zookeeper'], 'services on three Apache servers', () => {
     const newEpoch = after.servers.find(({ role }) => role === 'leader')?.epoch ?? 0;
     expect(newEpoch).toBeGreaterThanOrEqual(leaderRow?.epoch ?? 0);
 
-    const now = await until('connected again', async () => {
+    const reconnected = await waitForValue('connected again', async () => {
       const [each] = await app.call('connections.list', {});
       return each?.state === 'connected' && each.server !== leader.connectString ? each : null;
     });
-    expect(now.sessionId).toBe(state?.sessionId);
-    expect((await app.call('node.read', { ...at, watch: false })).data).toEqual(text('before'));
-    expect(await app.call('node.write', { ...at, data: text('after'), version: 0 })).toMatchObject({ kind: 'written' });
-    await until('the watch', async () =>
+    expect(reconnected.sessionId).toBe(state?.sessionId);
+    expect((await app.call('node.read', { ...target, watch: false })).data).toEqual(toBytes('before'));
+    expect(await app.call('node.write', { ...target, data: toBytes('after'), version: 0 })).toMatchObject({ kind: 'written' });
+    await waitForValue('the watch', async () =>
       (await app.call('feed.history', { connectionId, afterSeq: 0 })).find(({ type }) => type === 'NodeDataChanged'),
     );
     expect((await app.call('watches.list', { connectionId }))[0]).toMatchObject({ path: '/survives', ended: null });
 
     await leader.start();
-    await until(
+    await waitForValue(
       'three servers up again',
       () =>
         app
-          .told('cluster.changed')
+          .getEvents('cluster.changed')
           .at(-1)
           ?.servers.every(({ reach }) => reach === 'up'),
       40_000,
     );
     await app.call('cluster.watch', { connectionId, on: false });
-    const atOnce = app.told('cluster.changed');
-    expect(new Set(atOnce.map(({ atMs }) => atMs)).size).toBeGreaterThan(3);
+    const statusEvents = app.getEvents('cluster.changed');
+    expect(new Set(statusEvents.map(({ atMs }) => atMs)).size).toBeGreaterThan(3);
     await app.call('connections.close', { connectionId });
   }, 180_000);
 
-  test('without a quorum the rest says so; requests wait, and the session goes on when the quorum is back', async () => {
+  test('reports a lost quorum, holds requests, and resumes the session when the quorum returns', async () => {
     // A request waits only as long as the session timeout, which must therefore cover the restart of two JVMs.
     const connectionId = await app.open(apache.connectString, { sessionTimeoutMs: 60_000 });
     const leader = await apache.leader();
     const [survivor, ...others] = apache.servers.filter((server) => server !== leader);
     await Promise.all([leader, ...others].map((server) => server.kill()));
-    const status = await until(
+    const status = await waitForValue(
       'the survivor is silent',
       async () => {
         const { servers } = await app.call('cluster.status', { connectionId });
@@ -122,7 +122,7 @@ describeWith(['java', 'zookeeper'], 'services on three Apache servers', () => {
       40_000,
     );
     expect(status.failure?.message).toContain('not serving requests: it has no leader');
-    await until('connecting', async () => (await app.call('connections.list', {}))[0]?.state === 'connecting');
+    await waitForValue('connecting', async () => (await app.call('connections.list', {}))[0]?.state === 'connecting');
     const before = (await app.call('connections.list', {}))[0]?.sessionId;
     const waiting = app.call('node.stat', { connectionId, path: '/' });
     await Promise.all([leader, ...others].map((server) => server.start()));

@@ -1,27 +1,30 @@
-/** Local servers as the app makes them: processes of the built embedded server, the sample tree, an end by force. */
+/**
+ * Tests the single local servers that the app creates as processes of the built embedded server: the sample tree, and
+ * recovery after a kill.
+ */
 
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { builtLocalServers, labOptions } from '../support/lab-options.ts';
+import { createBuiltLocalServers, createLocalEnsembleOptions } from '../support/lab-options.ts';
 import { freePort } from '../support/ports.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
-import { memoryStore, text } from '../unit/services/harness.ts';
-import { startApp, until, type RealApp } from './services-app.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { createMemoryStore, toBytes } from '../unit/services/harness.ts';
+import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
 let directory: string;
-let app: RealApp;
+let app: InteropTestApp;
 
 beforeAll(() => {
-  directory = temporaryDirectory();
-  app = startApp(builtLocalServers(directory));
+  directory = createTemporaryDirectory();
+  app = startInteropApp(createBuiltLocalServers(directory));
 });
 afterAll(async () => {
   await app?.close();
   removeTemporaryDirectory(directory);
 });
 
-const alive = (pid: number): boolean => {
+const isAlive = (pid: number): boolean => {
   try {
     return process.kill(pid, 0);
   } catch {
@@ -29,13 +32,13 @@ const alive = (pid: number): boolean => {
   }
 };
 
-test('one server with the sample tree; killed, it has failed, and comes back with its data', async () => {
-  const { profileId } = await app.call('localEnsemble.create', labOptions({ sampleTree: true }));
+test('a killed server with the sample tree is reported as failed, and restarts with its data', async () => {
+  const { profileId } = await app.call('localEnsemble.create', createLocalEnsembleOptions({ sampleTree: true }));
   const [server] = await app.call('localEnsemble.list', {});
   const { labId } = server!;
   const { pid } = server!.servers[0]!;
   expect(server).toMatchObject({ state: 'running', profileId });
-  expect(alive(pid!)).toBe(true);
+  expect(isAlive(pid!)).toBe(true);
 
   const { connectionId } = await app.call('connections.open', { profileId });
   const wide = await app.call('tree.children', { connectionId, path: '/samples/wide', wideAbove: 20_000, watch: true });
@@ -51,7 +54,7 @@ test('one server with the sample tree; killed, it has failed, and comes back wit
   const written = await app.call('node.write', {
     connectionId,
     path: '/readme',
-    data: text('mine'),
+    data: toBytes('mine'),
     version: readme.stat.version,
   });
   expect(written.kind).toBe('written');
@@ -59,24 +62,24 @@ test('one server with the sample tree; killed, it has failed, and comes back wit
   expect(status.servers).toMatchObject([{ reach: 'up', role: 'standalone', lag: 0, current: true, refused: [] }]);
 
   process.kill(pid!, 'SIGKILL');
-  const failed = await until('failed', async () =>
+  const failed = await waitForValue('failed', async () =>
     (await app.call('localEnsemble.list', {})).find(({ state }) => state === 'failed'),
   );
   expect(failed).toMatchObject({
     servers: [{ state: 'failed', pid: null }],
     failure: { code: 'LocalServerFailed', hint: 'hint.localServer' },
   });
-  await until('connecting', async () => (await app.call('connections.list', {}))[0]?.state === 'connecting');
+  await waitForValue('connecting', async () => (await app.call('connections.list', {}))[0]?.state === 'connecting');
 
-  const again = await app.call('localEnsemble.start', { labId });
-  expect(again).toMatchObject({ state: 'running', connectString: server!.connectString });
-  expect(again.servers[0]!.pid).not.toBe(pid);
-  expect((await app.call('node.read', { connectionId, path: '/readme', watch: false })).data).toEqual(text('mine'));
+  const restarted = await app.call('localEnsemble.start', { labId });
+  expect(restarted).toMatchObject({ state: 'running', connectString: server!.connectString });
+  expect(restarted.servers[0]!.pid).not.toBe(pid);
+  expect((await app.call('node.read', { connectionId, path: '/readme', watch: false })).data).toEqual(toBytes('mine'));
   expect((await app.call('connections.list', {}))[0]?.state).toBe('connected');
 
   const stopped = await app.call('localEnsemble.stop', { labId });
   expect(stopped).toMatchObject({ state: 'stopped', servers: [{ pid: null }], failure: null });
-  expect(alive(again.servers[0]!.pid!)).toBe(false);
+  expect(isAlive(restarted.servers[0]!.pid!)).toBe(false);
   await app.call('connections.close', { connectionId });
   // Opening the connection of a stopped server starts it.
   const reopened = await app.call('connections.open', { profileId });
@@ -86,10 +89,10 @@ test('one server with the sample tree; killed, it has failed, and comes back wit
     (await app.call('node.stat', { connectionId: reopened.connectionId, path: '/samples/wide' }))?.stat.numChildren,
   ).toBe(200);
   await app.services.close();
-  expect(alive(running[0]!.servers[0]!.pid!)).toBe(false);
+  expect(isAlive(running[0]!.servers[0]!.pid!)).toBe(false);
 }, 60_000);
 
-test('a server that an earlier release made, in the directory itself, still opens', async () => {
+test('a server that an earlier release created without a server-1 subdirectory still opens', async () => {
   const dir = join(directory, 'servers', 'old');
   mkdirSync(join(dir, 'data'), { recursive: true });
   const port = await freePort();
@@ -98,20 +101,20 @@ test('a server that an earlier release made, in the directory itself, still open
     `tickTime=2000\ndataDir=${join(dir, 'data')}\nclientPort=${port}\nclientPortAddress=127.0.0.1\n4lw.commands.whitelist=*\nadmin.enableServer=false\n`,
   );
   const stores = {
-    profiles: memoryStore(),
-    settings: memoryStore(),
-    lab: memoryStore({
+    profiles: createMemoryStore(),
+    settings: createMemoryStore(),
+    lab: createMemoryStore({
       kind: 'document',
       value: { schema: 1, servers: [{ labId: 'old', name: 'of old', dir, profileId: '' }] },
     }),
   };
-  await using later = startApp(builtLocalServers(directory), undefined, (name) => stores[name as keyof typeof stores]);
-  expect(await later.call('localEnsemble.list', {})).toMatchObject([
+  await using laterApp = startInteropApp(createBuiltLocalServers(directory), undefined, (name) => stores[name as keyof typeof stores]);
+  expect(await laterApp.call('localEnsemble.list', {})).toMatchObject([
     { name: 'of old', state: 'stopped', connectString: `127.0.0.1:${port}` },
   ]);
-  const { profileId } = await later.call('localEnsemble.start', { labId: 'old' });
-  const { connectionId } = await later.call('connections.open', { profileId });
-  await later.call('node.create', {
+  const { profileId } = await laterApp.call('localEnsemble.start', { labId: 'old' });
+  const { connectionId } = await laterApp.call('connections.open', { profileId });
+  await laterApp.call('node.create', {
     connectionId,
     path: '/a',
     kind: 'persistent',
@@ -120,9 +123,9 @@ test('a server that an earlier release made, in the directory itself, still open
     ttlMs: null,
     parents: false,
   });
-  expect((await later.call('cluster.status', { connectionId })).servers).toMatchObject([
+  expect((await laterApp.call('cluster.status', { connectionId })).servers).toMatchObject([
     { reach: 'up', role: 'standalone' },
   ]);
-  await later.call('localEnsemble.remove', { labId: 'old', typedName: 'of old' });
+  await laterApp.call('localEnsemble.remove', { labId: 'old', typedName: 'of old' });
   expect(existsSync(dir)).toBe(false);
 }, 30_000);

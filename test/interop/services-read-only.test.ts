@@ -1,70 +1,71 @@
-/** What the app shows and does when the ensemble has lost its quorum, and its last server is read-only. */
+/** Tests what the app shows and does when the ensemble has lost its quorum and its last server is read-only. */
 
 import { expect, test } from 'vitest';
-import { direct } from '../../src/app/contract/access.ts';
+import { createDirectAccess } from '../../src/app/contract/access.ts';
 import type { ProfileDraft } from '../../src/app/contract/connections.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { nodeWays } from '../../src/platform/routes/node-way.ts';
+import { createNodeRouteFactory } from '../../src/platform/routes/node-way.ts';
 import { apacheLauncher } from '../support/apache.ts';
 import { embeddedLauncher } from '../support/embedded.ts';
-import { Authority } from '../support/certificates.ts';
+import { TestCertificateAuthority } from '../support/certificates.ts';
 import { freePorts } from '../support/ports.ts';
-import { describeWith } from '../support/requirements.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { text } from '../unit/services/harness.ts';
-import { startApp, until } from './services-app.ts';
-import { NETTY, pemStores } from './tls-support.ts';
+import { toBytes } from '../unit/services/harness.ts';
+import { startInteropApp, waitForValue } from './services-app.ts';
+import { NETTY_FACTORY_CONFIG, createPemStoreConfig } from './tls-support.ts';
 
-const READ_ONLY = ['-Dreadonlymode.enabled=true'];
+const READ_ONLY_JVM_OPTIONS = ['-Dreadonlymode.enabled=true'];
 const KINDS = {
-  // Apache's server gives no read-only session without local ones.
+  // Apache's server accepts read-only sessions only if local sessions are enabled.
   apache: {
     kind: 'apache',
     launcher: apacheLauncher,
-    jvm: READ_ONLY,
+    jvm: READ_ONLY_JVM_OPTIONS,
     config: { localSessionsEnabled: 'true', localSessionsUpgradingEnabled: 'true' },
   },
-  ours: { kind: 'embedded', launcher: embeddedLauncher, jvm: READ_ONLY, config: {} },
+  ours: { kind: 'embedded', launcher: embeddedLauncher, jvm: READ_ONLY_JVM_OPTIONS, config: {} },
 } as const;
 
-interface Access {
+interface ConnectionSetup {
   readonly config: (id: number) => Record<string, string>;
   readonly nameOf: (server: ServerHandle) => string;
   readonly access: ProfileDraft['access'];
 }
 
-const plain: Access = { config: () => ({}), nameOf: (server) => server.connectString, access: direct() };
+const plain: ConnectionSetup = { config: () => ({}), nameOf: (server) => server.connectString, access: createDirectAccess() };
 
-async function secured(): Promise<Access> {
-  const authority = new Authority();
-  const certificate = authority.issue({
+async function createTlsSetup(): Promise<ConnectionSetup> {
+  const ca = new TestCertificateAuthority();
+  const certificate = ca.issue({
     subject: '/CN=server',
     names: 'DNS:zk1.example,DNS:zk2.example,DNS:zk3.example',
   });
   const ports = await freePorts(3);
   return {
     config: (id) => ({
-      ...NETTY,
-      ...pemStores(authority, certificate),
+      ...NETTY_FACTORY_CONFIG,
+      ...createPemStoreConfig(ca, certificate),
       'ssl.clientAuth': 'none',
       secureClientPort: String(ports[id - 1]),
     }),
     nameOf: ({ id }) => `zk${id}.example:2281`,
     access: {
-      ...direct(),
-      tls: { trustFile: authority.own.certificateFile, certificateFile: null, keyFile: null, accepted: [] },
+      ...createDirectAccess(),
+      tls: { trustFile: ca.own.certificateFile, certificateFile: null, keyFile: null, accepted: [] },
       addresses: ports.map((port, index) => ({ name: `ZK${index + 1}.example`, address: `127.0.0.1:${port}` })),
     },
   };
 }
 
-describeWith(['java', 'zookeeper', 'openssl'], 'the app on what is left of an ensemble', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on what is left of an ensemble', () => {
   test.each(['apache', 'ours'] as const)(
-    '%s: it says so, reads, and refuses to write, until there is a quorum again',
+    '%s: reports read-only mode, allows reads and refuses writes until the quorum returns',
     async (kind) => {
-      // Apache's over TLS, by names that only the connection knows: the search for a server that writes must go the same way.
-      const { config, nameOf, access } = kind === 'apache' ? await secured() : plain;
+      // Apache's servers use TLS and host names that only this connection maps, so the search for a writable server
+      // must use the same route.
+      const { config, nameOf, access } = kind === 'apache' ? await createTlsSetup() : plain;
       const member = KINDS[kind];
       const members = [1, 2, 3].map((id) => ({
         ...member,
@@ -74,34 +75,35 @@ describeWith(['java', 'zookeeper', 'openssl'], 'the app on what is left of an en
       const names = [1, 2, 3].map((id) => nameOf(servers.server(id)));
       // The session has to outlive the outage, however long servers take to start.
       const draft = { canBeReadOnly: true, access, sessionTimeoutMs: 60_000 };
-      await using app = startApp(undefined, undefined, undefined, nodeWays({ random: nodeRandom }));
+      await using app = startInteropApp(undefined, undefined, undefined, createNodeRouteFactory({ random: nodeRandom }));
       await app.call('settings.set', { clusterPollMs: 200 });
-      const stateOf = async (id: string) =>
+      const readConnection = async (id: string) =>
         (await app.call('connections.list', {})).find((each) => each.connectionId === id);
-      const before = await app.open(names.join(), draft);
-      const kept = { path: '/kept', acl: null, ttlMs: null, parents: false } as const;
-      await app.call('node.create', { connectionId: before, ...kept, kind: 'persistent', data: text('x') });
-      // With an ephemeral the session is the ensemble's, and no server's own.
-      await app.call('node.create', { connectionId: before, ...kept, path: '/mine', kind: 'ephemeral', data: null });
-      // Whoever is left must have it: a follower may be a moment behind.
-      await until('all have it', async () => {
-        const { servers: rows } = await app.call('cluster.status', { connectionId: before });
+      const earlierId = await app.open(names.join(), draft);
+      const createParams = { path: '/kept', acl: null, ttlMs: null, parents: false } as const;
+      await app.call('node.create', { connectionId: earlierId, ...createParams, kind: 'persistent', data: toBytes('x') });
+      // Creating an ephemeral upgrades the local session to a global one.
+      await app.call('node.create', { connectionId: earlierId, ...createParams, path: '/mine', kind: 'ephemeral', data: null });
+      // A follower may lag briefly, so wait until the surviving server is sure to have the znodes.
+      await waitForValue('all have it', async () => {
+        const { servers: rows } = await app.call('cluster.status', { connectionId: earlierId });
         return new Set(rows.map(({ zxid }) => zxid)).size === 1 && rows[0]?.zxid != null;
       });
-      const sessionId = (await stateOf(before))?.sessionId;
+      const sessionId = (await readConnection(earlierId))?.sessionId;
       await Promise.all([1, 3].map((id) => servers.server(id).kill()));
-      // One that led takes a moment to see that it is alone, and takes sessions until then.
-      await until('who is left knows it', async () => (await servers.server(2).mode()) === 'read-only');
+      // A former leader needs a moment to notice that it has lost the quorum, and accepts sessions until then.
+      await waitForValue('who is left knows it', async () => (await servers.server(2).mode()) === 'read-only');
 
       const connectionId = await app.open(names.join(), draft);
-      const at = { connectionId, path: '/kept' };
-      expect(await stateOf(connectionId)).toMatchObject({ state: 'connectedReadOnly', server: names[1] });
-      // No read-only server takes up a session of the ensemble: it waits for the quorum, and keeps what it has.
-      expect(await stateOf(before)).toMatchObject({ state: 'connecting', sessionId });
-      expect((await app.call('node.read', { ...at, watch: false })).data).toEqual(text('x'));
-      // It has no leader to catch up with.
-      expect(await app.fail('node.read', { ...at, watch: false, newest: true })).toMatchObject({ code: 'NotReadOnly' });
-      expect(await app.fail('node.write', { ...at, data: text('y'), version: 0 })).toMatchObject({
+      const target = { connectionId, path: '/kept' };
+      expect(await readConnection(connectionId)).toMatchObject({ state: 'connectedReadOnly', server: names[1] });
+      // A read-only server does not resume a global session, so the earlier connection keeps its session id and waits
+      // for the quorum.
+      expect(await readConnection(earlierId)).toMatchObject({ state: 'connecting', sessionId });
+      expect((await app.call('node.read', { ...target, watch: false })).data).toEqual(toBytes('x'));
+      // A read with `newest` needs a sync, which fails without a leader.
+      expect(await app.callExpectingFailure('node.read', { ...target, watch: false, newest: true })).toMatchObject({ code: 'NotReadOnly' });
+      expect(await app.callExpectingFailure('node.write', { ...target, data: toBytes('y'), version: 0 })).toMatchObject({
         layer: 'session',
         code: 'NotReadOnly',
         hint: 'hint.noQuorum',
@@ -115,23 +117,23 @@ describeWith(['java', 'zookeeper', 'openssl'], 'the app on what is left of an en
       expect(rows.find(({ current }) => current)?.server).toBe(names[1]);
 
       await Promise.all([1, 3].map((id) => servers.server(id).start()));
-      await until(
+      await waitForValue(
         'both connected',
         async () => (await app.call('connections.list', {})).every(({ state }) => state === 'connected'),
         40_000,
       );
-      expect((await stateOf(before))?.sessionId).toBe(sessionId);
-      expect(await app.call('node.write', { ...at, data: text('y'), version: 0 })).toMatchObject({ kind: 'written' });
-      expect(await app.call('node.read', { ...at, watch: false, newest: true })).toMatchObject({
-        data: text('y'),
+      expect((await readConnection(earlierId))?.sessionId).toBe(sessionId);
+      expect(await app.call('node.write', { ...target, data: toBytes('y'), version: 0 })).toMatchObject({ kind: 'written' });
+      expect(await app.call('node.read', { ...target, watch: false, newest: true })).toMatchObject({
+        data: toBytes('y'),
         newest: true,
       });
-      const asked = await app.call('requests.history', { connectionId, afterSeq: 0 });
-      expect(asked.slice(-2).map(({ operation, result }) => [operation, result])).toEqual([
+      const requests = await app.call('requests.history', { connectionId, afterSeq: 0 });
+      expect(requests.slice(-2).map(({ operation, result }) => [operation, result])).toEqual([
         ['sync', 'Ok'],
         ['getData', 'Ok'],
       ]);
-      await until('no server is read-only', async () =>
+      await waitForValue('no server is read-only', async () =>
         (await app.call('cluster.status', { connectionId })).servers.every(
           ({ role }) => role === 'leader' || role === 'follower',
         ),

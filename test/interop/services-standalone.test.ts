@@ -1,28 +1,28 @@
-/** The use cases on one real Apache ZooKeeper server, with kazoo as the other client where something changes meanwhile. */
+/** Tests the app's services on one real Apache ZooKeeper server. kazoo makes the concurrent changes. */
 
 import { createServer, type AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { seededRandom } from '../../src/core/base/random.ts';
+import { createSeededRandom } from '../../src/core/base/random.ts';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import type { ProfileDraft } from '../../src/app/contract/connections.ts';
-import { ANYONE, OPEN_ACL, Perms } from '../../src/core/model/acl.ts';
+import { WORLD_ANYONE_ID, OPEN_ACL, Perms } from '../../src/core/model/acl.ts';
 import { parseSampleTree, writeSampleTree } from '../../src/features/local-ensemble/service/sample-tree.ts';
-import { apacheHas } from '../support/apache-releases.ts';
+import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
 import { freePort } from '../support/ports.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { bySuite } from '../support/soak.ts';
-import { text } from '../unit/services/harness.ts';
-import { draftFor, startApp, until, type RealApp } from './services-app.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { toBytes } from '../unit/services/harness.ts';
+import { createProfileDraft, startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', () => {
-  let apache: ServersHandle;
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', () => {
+  let apache: ServerGroupHandle;
   let other: KazooClient;
-  let app: RealApp;
-  const sessions = async (): Promise<number> => {
+  let app: InteropTestApp;
+  const countSessions = async (): Promise<number> => {
     const dump = await apache.servers[0]!.fourLetterWord('dump');
     return Number(/Session Sets \(\d+\)\/\((\d+)\)/.exec(dump)?.[1]);
   };
@@ -33,7 +33,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
       config: { forceSync: 'no' },
     });
     other = await startKazoo(apache.connectString);
-    app = startApp();
+    app = startInteropApp();
   });
   afterAll(async () => {
     await app?.close();
@@ -41,16 +41,16 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     await apache?.stopAll();
   });
 
-  test("edit: written over the version shown; another client's change is a conflict; deleted is gone", async () => {
+  test('a write checks the displayed version, and reports a conflict or a deleted znode', async () => {
     const connectionId = await app.open(apache.connectString);
     await other.create('/edit', 'one');
     const shown = await app.call('node.read', { connectionId, path: '/edit', watch: true });
-    expect(shown.data).toEqual(text('one'));
+    expect(shown.data).toEqual(toBytes('one'));
     await other.set('/edit', 'theirs');
-    await until('stale', () => app.told('tree.stale').find(({ path, what }) => path === '/edit' && what === 'data'));
-    const write = { connectionId, path: '/edit', data: text('mine'), version: shown.stat.version };
+    await waitForValue('stale', () => app.getEvents('tree.stale').find(({ path, what }) => path === '/edit' && what === 'data'));
+    const write = { connectionId, path: '/edit', data: toBytes('mine'), version: shown.stat.version };
     const conflict = await app.call('node.write', write);
-    expect(conflict).toMatchObject({ kind: 'conflict', current: { data: text('theirs'), stat: { version: 1 } } });
+    expect(conflict).toMatchObject({ kind: 'conflict', current: { data: toBytes('theirs'), stat: { version: 1 } } });
     expect(await app.call('node.write', { ...write, version: 1 })).toMatchObject({
       kind: 'written',
       stat: { version: 2 },
@@ -61,7 +61,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     await app.call('connections.close', { connectionId });
   });
 
-  test('all seven kinds of nodes, with missing parents', async () => {
+  test('creates all seven kinds of znodes, with missing parents', async () => {
     const connectionId = await app.open(apache.connectString);
     const create = (
       path: string,
@@ -78,7 +78,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
         connectionId,
         path,
         kind,
-        data: text(kind),
+        data: toBytes(kind),
         acl: null,
         ttlMs: kind.startsWith('ttl') ? 60_000n : null,
         parents: true,
@@ -98,41 +98,41 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     expect(await other.exists('/kinds/e')).toBeNull();
   });
 
-  test('credentials: what bob locked is locked, his password opens it, a wrong one does not', async () => {
+  test('a znode protected by a digest ACL opens with the right password only', async () => {
     const connectionId = await app.open(apache.connectString);
     const { id } = await app.call('acl.digest', { user: 'bob', password: 'bobsecret' });
     const acl = [{ perms: Perms.ALL, id: { scheme: 'digest', id } }];
     const plain = { connectionId, kind: 'persistent', ttlMs: null, parents: true } as const;
-    await app.call('node.create', { ...plain, path: '/auth/locked', data: text('secret'), acl });
-    await app.call('node.create', { ...plain, path: '/auth/open', data: text('open'), acl: null });
+    await app.call('node.create', { ...plain, path: '/auth/locked', data: toBytes('secret'), acl });
+    await app.call('node.create', { ...plain, path: '/auth/open', data: toBytes('open'), acl: null });
     const paths = ['/auth/locked', '/auth/open', '/auth/none'];
-    const rows = () => app.call('tree.stats', { connectionId, paths });
-    const lockedRow = [true, apacheHas('existsNeedsRead') ? 'NoAuth' : null];
-    expect((await rows()).map(({ locked, error }) => [locked, error])).toEqual([
+    const readStats = () => app.call('tree.stats', { connectionId, paths });
+    const lockedRow = [true, installedApacheHasChange('existsNeedsRead') ? 'NoAuth' : null];
+    expect((await readStats()).map(({ locked, error }) => [locked, error])).toEqual([
       lockedRow,
       [false, null],
       [null, 'NoNode'],
     ]);
-    expect(await app.fail('node.read', { connectionId, path: '/auth/locked', watch: false })).toMatchObject({
+    expect(await app.callExpectingFailure('node.read', { connectionId, path: '/auth/locked', watch: false })).toMatchObject({
       code: 'NoAuth',
       layer: 'permission',
       hint: 'hint.addAuth',
       path: '/auth/locked',
     });
-    expect((await app.fail('acl.read', { connectionId, path: '/auth/locked' })).code).toBe('NoAuth');
+    expect((await app.callExpectingFailure('acl.read', { connectionId, path: '/auth/locked' })).code).toBe('NoAuth');
 
-    // The server ends a connection over a scheme that it does not know, and this session goes on.
+    // The server closes a connection that uses an unknown scheme, but the app's session must survive.
     expect(
-      (await app.fail('connections.addAuth', { connectionId, scheme: 'digets', user: '', secret: 'bob:bobsecret' }))
+      (await app.callExpectingFailure('connections.addAuth', { connectionId, scheme: 'digets', user: '', secret: 'bob:bobsecret' }))
         .code,
     ).toBe('AuthFailed');
     await app.call('connections.addAuth', { connectionId, scheme: 'ip', user: '', secret: 'x' });
     await app.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'wrong' });
-    expect((await rows())[0]?.locked).toBe(true);
+    expect((await readStats())[0]?.locked).toBe(true);
     await app.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'bobsecret' });
-    expect((await rows())[0]?.locked).toBe(false);
+    expect((await readStats())[0]?.locked).toBe(false);
     expect((await app.call('node.read', { connectionId, path: '/auth/locked', watch: false })).data).toEqual(
-      text('secret'),
+      toBytes('secret'),
     );
     const value = await app.call('acl.read', { connectionId, path: '/auth/locked' });
     expect(value).toMatchObject({ acl, masked: false, rights: { read: true, admin: true } });
@@ -140,7 +140,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     await app.call('connections.close', { connectionId });
   });
 
-  test('ACLs: masked without ADMIN, a conflict, what the server makes of auth entries', async () => {
+  test('masks ACLs without ADMIN permission, expands auth entries and reports conflicts', async () => {
     const connectionId = await app.open(apache.connectString);
     const { id } = await app.call('acl.digest', { user: 'ann', password: 'a' });
     const shared = [
@@ -156,15 +156,15 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
       ttlMs: null,
       parents: false,
     });
-    const blind = await app.call('acl.read', { connectionId, path: '/acl' });
-    expect(blind).toMatchObject({ masked: true, rights: { read: true, write: false, admin: false } });
-    expect(blind.acl[0]?.id.id).toBe('ann:x');
-    expect((await app.fail('acl.write', { connectionId, path: '/acl', acl: blind.acl, aversion: 0 })).code).toBe(
+    const withoutAccess = await app.call('acl.read', { connectionId, path: '/acl' });
+    expect(withoutAccess).toMatchObject({ masked: true, rights: { read: true, write: false, admin: false } });
+    expect(withoutAccess.acl[0]?.id.id).toBe('ann:x');
+    expect((await app.callExpectingFailure('acl.write', { connectionId, path: '/acl', acl: withoutAccess.acl, aversion: 0 })).code).toBe(
       'MaskedAcl',
     );
     expect(
       (
-        await app.fail('acl.write', {
+        await app.callExpectingFailure('acl.write', {
           connectionId,
           path: '/acl',
           acl: [...OPEN_ACL].map((entry) => ({ ...entry })),
@@ -184,7 +184,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
       current: { stat: { aversion: 1 } },
     });
     expect(
-      await app.fail('acl.write', {
+      await app.callExpectingFailure('acl.write', {
         connectionId,
         path: '/acl',
         acl: [{ perms: 31, id: { scheme: 'nonsense', id: 'x' } }],
@@ -200,14 +200,14 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
   test('a read-only connection sends no write', async () => {
     const connectionId = await app.open(apache.connectString, { readOnly: true });
     await other.create('/guarded', 'one');
-    const failure = await app.fail('node.write', { connectionId, path: '/guarded', data: text('x'), version: 0 });
+    const failure = await app.callExpectingFailure('node.write', { connectionId, path: '/guarded', data: toBytes('x'), version: 0 });
     expect(failure).toMatchObject({ kind: 'denied', code: 'ReadOnlyConnection' });
-    expect(await app.operations(connectionId)).toEqual([]);
+    expect(await app.listOperations(connectionId)).toEqual([]);
     expect((await other.get('/guarded')).data.toString()).toBe('one');
     await app.call('connections.close', { connectionId });
   });
 
-  test('a deletion takes what the preview showed, and leaves what changed meanwhile', async () => {
+  test('a delete removes what the preview showed, and keeps znodes that changed since', async () => {
     const connectionId = await app.open(apache.connectString);
     for (const path of ['/gone/a/1', '/gone/a/2', '/gone/b', '/gone/c'])
       await other.create(path, path, { makepath: true });
@@ -233,7 +233,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     await app.call('connections.close', { connectionId });
   });
 
-  test('what may be deleted and not read goes, and what may be created below such a node comes', async () => {
+  test('can delete an unreadable znode, and create a child below one', async () => {
     const owner = await app.open(apache.connectString);
     const connectionId = await app.open(apache.connectString);
     await app.call('connections.addAuth', { connectionId: owner, scheme: 'digest', user: 'bob', secret: 'b' });
@@ -241,7 +241,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
       perms: Perms.ALL,
       id: { scheme: 'digest', id: (await app.call('acl.digest', { user: 'bob', password: 'b' })).id },
     };
-    const create = { kind: 'persistent', data: text('x'), ttlMs: null, parents: true } as const;
+    const create = { kind: 'persistent', data: toBytes('x'), ttlMs: null, parents: true } as const;
     await app.call('node.create', { ...create, connectionId: owner, path: '/hidden', acl: [...OPEN_ACL] });
     for (const path of ['/hidden/one', '/hidden/full'])
       await app.call('node.create', { ...create, connectionId: owner, path, acl: [bob] });
@@ -250,7 +250,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
       ...create,
       connectionId: owner,
       path: '/drop',
-      acl: [bob, { perms: Perms.CREATE, id: ANYONE }],
+      acl: [bob, { perms: Perms.CREATE, id: WORLD_ANYONE_ID }],
     });
 
     const created = await app.call('node.create', { ...create, connectionId, path: '/drop/a', acl: [...OPEN_ACL] });
@@ -261,9 +261,9 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
       limit: 100,
       jobId: 'p',
     });
-    // A server that shows their Stat shows that one of them has children, too.
+    // If the server allows `exists` on unreadable znodes, the preview can see that one of them has children.
     expect(shown).toMatchObject(
-      apacheHas('existsNeedsRead') ? { nodes: 3, staying: 0, unseen: 2 } : { nodes: 1, staying: 2, unseen: 0 },
+      installedApacheHasChange('existsNeedsRead') ? { nodes: 3, staying: 0, unseen: 2 } : { nodes: 1, staying: 2, unseen: 0 },
     );
     const outcome = await app.call('node.delete', { connectionId, path: '/hidden', token, jobId: 'd' });
     expect(outcome).toMatchObject({ deleted: 1, leftCount: 2 });
@@ -273,41 +273,41 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
 
   test('a wide znode is listed only on request, and 5,000 znodes are deleted with a bounded pipeline', async () => {
     // Both sizes make a listing that is longer than jute.maxbuffer.
-    const wide = bySuite({ regular: { count: 21_000, digits: 48 }, soak: { count: 100_000, digits: 8 } });
+    const wide = pickForSuite({ regular: { count: 21_000, digits: 48 }, soak: { count: 100_000, digits: 8 } });
     const { transport, clock } = app.ports;
-    const maker = connectZooKeeper({
+    const writer = connectZooKeeper({
       connectString: apache.connectString,
       transport,
       clock,
-      random: seededRandom(7),
+      random: createSeededRandom(7),
       queuedMax: 200_000,
     });
     const create = (path: string) => ({
       type: 15 as const,
       request: { path, data: null, acl: [...OPEN_ACL], flags: 0 },
     });
-    await maker.multi([create('/wide'), create('/narrow')]);
+    await writer.multi([create('/wide'), create('/narrow')]);
     const batches = (parent: string, count: number) =>
       Array.from({ length: count / 1_000 }, (_, batch) =>
-        maker.multi(
+        writer.multi(
           Array.from({ length: 1_000 }, (_, n) =>
             create(`${parent}/child-${String(batch * 1_000 + n).padStart(wide.digits, '0')}`),
           ),
         ),
       );
     await Promise.all([...batches('/wide', wide.count), ...batches('/narrow', 5_000)]);
-    await maker.close();
+    await writer.close();
 
     const connectionId = await app.open(apache.connectString);
     expect(
       await app.call('tree.children', { connectionId, path: '/wide', wideAbove: 20_000, watch: false }),
     ).toMatchObject({ kind: 'wide', count: wide.count });
-    expect(await app.operations(connectionId)).toEqual(['exists']);
+    expect(await app.listOperations(connectionId)).toEqual(['exists']);
     const listed = await app.call('tree.children', { connectionId, path: '/wide', wideAbove: 200_000, watch: true });
     expect(listed).toMatchObject({ kind: 'listed', count: wide.count });
-    // The answer of Apache's server is over its own jute.maxbuffer, which its own clients refuse.
+    // This reply exceeds the server's own jute.maxbuffer, so Apache's clients would reject it.
     expect((listed as { names: Uint8Array }).names.length).toBeGreaterThan(1_048_575);
-    expect((await app.operations(connectionId)).length).toBe(2);
+    expect((await app.listOperations(connectionId)).length).toBe(2);
 
     const { token, nodes } = await app.call('node.deletePreview', {
       connectionId,
@@ -321,45 +321,45 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     await app.call('connections.close', { connectionId });
   }, 180_000);
 
-  test('watches: old and new values; they survive a lost connection, and the gap is shown', async () => {
+  test('watches report old and new values, survive a disconnect, and mark the gap in the feed', async () => {
     await using proxy = await startFaultProxy({ port: apache.servers[0]!.clientPort });
     const connectionId = await app.open(proxy.connectString);
     await other.create('/watched', 'one');
     const { watchId } = await app.call('watches.add', { connectionId, path: '/watched', kind: 'persistent' });
     await other.create('/below', '');
     const recursive = await app.call('watches.add', { connectionId, path: '/below', kind: 'recursive' });
-    const seen = async (type: string, path: string) =>
-      until(`${type} ${path}`, async () =>
+    const waitForFeedEntry = async (type: string, path: string) =>
+      waitForValue(`${type} ${path}`, async () =>
         (await app.call('feed.history', { connectionId, afterSeq: 0 })).findLast(
           (entry) => entry.type === type && entry.path === path,
         ),
       );
     await other.set('/watched', 'two');
-    expect(await seen('NodeDataChanged', '/watched')).toMatchObject({
+    expect(await waitForFeedEntry('NodeDataChanged', '/watched')).toMatchObject({
       watchId,
-      before: text('one'),
-      after: text('two'),
+      before: toBytes('one'),
+      after: toBytes('two'),
     });
     await other.create('/watched/child', 'x');
     await other.create('/below/child', 'x');
-    expect(await seen('NodeCreated', '/below/child')).toMatchObject({ watchId: recursive.watchId });
-    expect(await seen('NodeChildrenChanged', '/watched')).toMatchObject({ watchId });
+    expect(await waitForFeedEntry('NodeCreated', '/below/child')).toMatchObject({ watchId: recursive.watchId });
+    expect(await waitForFeedEntry('NodeChildrenChanged', '/watched')).toMatchObject({ watchId });
 
-    const stateOf = async () =>
+    const readConnection = async () =>
       (await app.call('connections.list', {})).find((each) => each.connectionId === connectionId);
-    const before = await stateOf();
+    const before = await readConnection();
     proxy.cut();
-    await until('gap', async () =>
+    await waitForValue('gap', async () =>
       (await app.call('feed.history', { connectionId, afterSeq: 0 })).find(({ kind }) => kind === 'gap'),
     );
-    await until('back', async () => (await stateOf())?.state === 'connected');
-    expect((await stateOf())?.sessionId).toBe(before?.sessionId);
-    // The watches are set again just after the session is back.
-    await until('its watches are there', async () =>
+    await waitForValue('back', async () => (await readConnection())?.state === 'connected');
+    expect((await readConnection())?.sessionId).toBe(before?.sessionId);
+    // The watches are registered again shortly after the reconnect.
+    await waitForValue('its watches are there', async () =>
       (await apache.servers[0]!.fourLetterWord('wchp')).includes('/below'),
     );
     await other.set('/below/child', 'after the gap');
-    expect(await seen('NodeDataChanged', '/below/child')).toMatchObject({ watchId: recursive.watchId });
+    expect(await waitForFeedEntry('NodeDataChanged', '/below/child')).toMatchObject({ watchId: recursive.watchId });
 
     await app.call('watches.remove', { connectionId, watchId });
     await app.call('watches.remove', { connectionId, watchId: recursive.watchId });
@@ -369,15 +369,15 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     await app.call('connections.close', { connectionId });
   });
 
-  test('a persistent watch outlives reads that watch the same path, as the tree and a tab make them', async () => {
+  test('a persistent watch survives one-shot watches that the tree and an editor tab set on the same path', async () => {
     const connectionId = await app.open(apache.connectString);
     await other.create('/both', '0');
     const { watchId } = await app.call('watches.add', { connectionId, path: '/both', kind: 'persistent' });
-    if (apacheHas('watchKinds')) {
+    if (installedApacheHasChange('watchKinds')) {
       const second = await app.call('watches.add', { connectionId, path: '/both', kind: 'recursive' });
       await app.call('watches.remove', { connectionId, watchId: second.watchId });
     } else
-      expect((await app.fail('watches.add', { connectionId, path: '/both', kind: 'recursive' })).code).toBe(
+      expect((await app.callExpectingFailure('watches.add', { connectionId, path: '/both', kind: 'recursive' })).code).toBe(
         'WatchConflict',
       );
     for (let round = 1; round <= 3; round++) {
@@ -385,24 +385,24 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
       await app.call('tree.children', { connectionId, path: '/both', wideAbove: null, watch: true });
       await other.set('/both', String(round));
       await other.create(`/both/${round}`, '');
-      await until(`round ${round}`, async () => {
+      await waitForValue(`round ${round}`, async () => {
         const feed = await app.call('feed.history', { connectionId, afterSeq: 0 });
         return feed.filter((entry) => entry.watchId === watchId).length === round * 2;
       });
     }
-    await until('both told as stale', () => {
-      const whats = new Set(
+    await waitForValue('both told as stale', () => {
+      const staleKinds = new Set(
         app
-          .told('tree.stale')
+          .getEvents('tree.stale')
           .filter(({ path }) => path === '/both')
           .map(({ what }) => what),
       );
-      return whats.has('data') && whats.has('children');
+      return staleKinds.has('data') && staleKinds.has('children');
     });
     await app.call('connections.close', { connectionId });
   });
 
-  test('the sample tree, as a newcomer finds it', async () => {
+  test('writes the sample tree, which the demo user can read', async () => {
     const { transport, clock, random, hash, readResource } = app.ports;
     const client = connectZooKeeper({ connectString: apache.connectString, transport, clock, random });
     await writeSampleTree(client, await parseSampleTree(await readResource('sample-tree.json'), hash));
@@ -413,65 +413,65 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
       auth: [{ id: null, scheme: 'digest', user: 'demo', secret: 'demo' }],
     });
     expect((await app.call('node.read', { connectionId, path: '/samples/protected', watch: false })).data).toEqual(
-      text('only demo reads this'),
+      toBytes('only demo reads this'),
     );
     expect((await app.call('node.read', { connectionId, path: '/samples/null', watch: false })).data).toBeNull();
     expect((await app.call('node.read', { connectionId, path: '/samples/empty', watch: false })).data).toEqual(
-      text(''),
+      toBytes(''),
     );
     await app.call('connections.close', { connectionId });
   });
 
   test('the connection test says which layer failed, and leaves no session', async () => {
     const port = apache.servers[0]!.clientPort;
-    const walk = async (connectString: string, draft: Partial<ProfileDraft> = {}) => {
+    const runConnectionTest = async (connectString: string, draft: Partial<ProfileDraft> = {}) => {
       const steps = await app.call('profiles.test', {
         testId: 't',
-        draft: draftFor(connectString, { connectTimeoutMs: 1_500, ...draft }),
+        draft: createProfileDraft(connectString, { connectTimeoutMs: 1_500, ...draft }),
       });
       return steps.map(({ step, outcome, failure }) =>
         [step, outcome, ...(failure === null ? [] : [failure.code])].join(' '),
       );
     };
-    const before = await sessions();
-    expect(await walk(apache.connectString)).toEqual(['name ok', 'socket ok', 'session ok', 'auth skipped', 'root ok']);
-    expect(await walk(`no-such-host.invalid:${port}`)).toEqual([
+    const before = await countSessions();
+    expect(await runConnectionTest(apache.connectString)).toEqual(['name ok', 'socket ok', 'session ok', 'auth skipped', 'root ok']);
+    expect(await runConnectionTest(`no-such-host.invalid:${port}`)).toEqual([
       'name failed NameNotFound',
       'socket skipped',
       'session skipped',
       'auth skipped',
       'root skipped',
     ]);
-    expect(await walk(`127.0.0.1:${await freePort()}`)).toEqual([
+    expect(await runConnectionTest(`127.0.0.1:${await freePort()}`)).toEqual([
       'name ok',
       'socket failed SocketFailed',
       'session skipped',
       'auth skipped',
       'root skipped',
     ]);
-    expect((await walk(`no-such-host.invalid:1,localhost:${port}`)).slice(-3)).toEqual([
+    expect((await runConnectionTest(`no-such-host.invalid:1,localhost:${port}`)).slice(-3)).toEqual([
       'session ok',
       'auth skipped',
       'root ok',
     ]);
 
-    const stranger = createServer((socket) =>
+    const httpServer = createServer((socket) =>
       socket.on('error', () => undefined).on('data', () => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n')),
     );
-    await new Promise<void>((resolve) => stranger.listen(0, '127.0.0.1', resolve));
-    expect(await walk(`127.0.0.1:${(stranger.address() as AddressInfo).port}`)).toEqual([
+    await new Promise<void>((resolve) => httpServer.listen(0, '127.0.0.1', resolve));
+    expect(await runConnectionTest(`127.0.0.1:${(httpServer.address() as AddressInfo).port}`)).toEqual([
       'name ok',
       'socket ok',
       'session failed SpeaksHttp',
       'auth skipped',
       'root skipped',
     ]);
-    stranger.close();
+    httpServer.close();
 
     expect(
-      await walk(apache.connectString, { auth: [{ id: null, scheme: 'nonsense', user: '', secret: 'x' }] }),
+      await runConnectionTest(apache.connectString, { auth: [{ id: null, scheme: 'nonsense', user: '', secret: 'x' }] }),
     ).toEqual(['name ok', 'socket ok', 'session ok', 'auth failed AuthFailed', 'root skipped']);
-    expect(await walk(`${apache.connectString}/no/such/chroot`)).toEqual([
+    expect(await runConnectionTest(`${apache.connectString}/no/such/chroot`)).toEqual([
       'name ok',
       'socket ok',
       'session ok',
@@ -482,28 +482,28 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     const connectionId = await app.open(apache.connectString, {
       auth: [{ id: null, scheme: 'digest', user: 'root', secret: 'r' }],
     });
-    const own = [{ perms: Perms.ALL, id: { scheme: 'auth', id: '' } }];
-    const closed = await app.call('acl.write', { connectionId, path: '/', acl: own, aversion: 0 });
+    const creatorAcl = [{ perms: Perms.ALL, id: { scheme: 'auth', id: '' } }];
+    const closed = await app.call('acl.write', { connectionId, path: '/', acl: creatorAcl, aversion: 0 });
     expect(closed.kind).toBe('written');
-    expect(await walk(apache.connectString)).toEqual([
+    expect(await runConnectionTest(apache.connectString)).toEqual([
       'name ok',
       'socket ok',
       'session ok',
       'auth skipped',
       'root warning NoAuth',
     ]);
-    const right = [{ id: null, scheme: 'digest', user: 'root', secret: 'r' }];
-    expect((await walk(apache.connectString, { auth: right })).slice(-2)).toEqual(['auth ok', 'root ok']);
-    const wrong = [{ id: null, scheme: 'digest', user: 'root', secret: 'wrong' }];
-    expect((await walk(apache.connectString, { auth: wrong })).slice(-2)).toEqual(['auth ok', 'root warning NoAuth']);
+    const validAuth = [{ id: null, scheme: 'digest', user: 'root', secret: 'r' }];
+    expect((await runConnectionTest(apache.connectString, { auth: validAuth })).slice(-2)).toEqual(['auth ok', 'root ok']);
+    const invalidAuth = [{ id: null, scheme: 'digest', user: 'root', secret: 'wrong' }];
+    expect((await runConnectionTest(apache.connectString, { auth: invalidAuth })).slice(-2)).toEqual(['auth ok', 'root warning NoAuth']);
 
-    // An unreadable root stops nothing below it.
-    const blind = await app.open(apache.connectString);
+    // An unreadable root does not prevent access to the znodes below it.
+    const withoutAccess = await app.open(apache.connectString);
     expect(
-      (await app.fail('tree.children', { connectionId: blind, path: '/', wideAbove: null, watch: false })).code,
+      (await app.callExpectingFailure('tree.children', { connectionId: withoutAccess, path: '/', wideAbove: null, watch: false })).code,
     ).toBe('NoAuth');
     expect(
-      await app.call('tree.children', { connectionId: blind, path: '/samples', wideAbove: null, watch: false }),
+      await app.call('tree.children', { connectionId: withoutAccess, path: '/samples', wideAbove: null, watch: false }),
     ).toMatchObject({ kind: 'listed' });
     await app.call('acl.write', {
       connectionId,
@@ -512,8 +512,9 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
       aversion: 1,
     });
     await app.call('connections.close', { connectionId });
-    await app.call('connections.close', { connectionId: blind });
-    // A server that refuses credentials ends the connection; only that session is left to its timeout.
-    await until('the sessions are over', async () => (await sessions()) === before);
+    await app.call('connections.close', { connectionId: withoutAccess });
+    // A server closes the connection when it rejects credentials, so that one session must time out. All others are
+    // closed.
+    await waitForValue('the sessions are over', async () => (await countSessions()) === before);
   });
 });

@@ -1,8 +1,8 @@
-/** Conversations about sessions that go from server to server: taken over, come back, lost, closed, expired. */
+/** Protocol scenarios for sessions that move between servers: takeover, return, server loss, close and expiry. */
 
-import { EXPIRING_TIMEOUT_MS, type Places, type Role } from './ensemble-places.ts';
-import type { Talk } from './ensemble-talks.ts';
-import { ask, open, type Talker } from './server-conversation.ts';
+import { EXPIRING_SESSION_TIMEOUT_MS, type EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-places.ts';
+import type { EnsembleScenario } from './ensemble-talks.ts';
+import { requestBody, ENCODED_OPEN_ACL, type RecordingClient } from './server-conversation.ts';
 
 const CREATE = 1;
 const DELETE = 2;
@@ -20,189 +20,203 @@ const PING = 11;
 const EPHEMERAL = 1;
 const PING_INTERVAL_MS = 200;
 /** Without pings the session would expire within its timeout plus one tick. */
-const PINGING_MS = EXPIRING_TIMEOUT_MS + 1_000;
+const PING_DURATION_MS = EXPIRING_SESSION_TIMEOUT_MS + 1_000;
 
-/** Sees what others did. A leader answers a sync of its own clients before it has applied what its followers have. */
-async function catchUp(places: Places, talker: Talker): Promise<void> {
-  await places.settle();
-  await talker.do(SYNC, ask.path('/'));
+/**
+ * Makes the writes of other clients visible to this client. A sync is not enough: a leader answers a sync from its own
+ * client before it has applied what its followers have applied.
+ */
+async function catchUp(context: EnsembleScenarioContext, client: RecordingClient): Promise<void> {
+  await context.waitForSync();
+  await client.request(SYNC, requestBody.path('/'));
 }
 
-async function goneEverywhere(places: Places, role: Role, other: Role, path: string): Promise<void> {
-  await places.expectFigure(role, 'zk_global_sessions', 0);
-  await places.expectFigure(other, 'zk_global_sessions', 0);
-  for (const at of [role, other]) {
-    const seer = await places.join('seer', at);
-    await seer.do(EXISTS, ask.read(path));
+async function recordSessionEnded(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole, path: string): Promise<void> {
+  await context.expectMetric(role, 'zk_global_sessions', 0);
+  await context.expectMetric(other, 'zk_global_sessions', 0);
+  for (const serverRole of [role, other]) {
+    const reader = await context.openSession('seer', serverRole);
+    await reader.request(EXISTS, requestBody.read(path));
   }
 }
 
-/** A, B, and A again: whoever does not speak for the session any more is not listened to. */
-async function thereAndBack(places: Places, role: Role, other: Role): Promise<void> {
-  const first = await places.join('a', role);
-  await first.do(CREATE, ask.create('/e', 'x', EPHEMERAL));
-  await places.settle();
-  const moved = await places.rejoin(first, other);
-  await moved.do(GET, ask.read('/e'));
-  first.send(CREATE, ask.create('/never', 'x'));
-  await first.closed();
-  await moved.do(MULTI, ask.multi([1, ask.create('/f', 'x', EPHEMERAL)], [5, ask.setData('/e', 'y')]));
-  await places.settle();
-  const back = await places.rejoin(first, role);
-  await back.do(EPHEMERALS, ask.path('/'));
-  moved.send(MULTI, ask.multi([1, ask.create('/never', 'x', EPHEMERAL)]));
-  await moved.closed();
-  await catchUp(places, back);
-  await back.do(CHILDREN, ask.read('/'));
-  await back.do(CLOSE);
-  await back.closed();
-  await goneEverywhere(places, role, other, '/f');
+/**
+ * Moves a session from one server to another and back. Writes on a connection that no longer owns the session must be
+ * rejected.
+ */
+async function moveAndMoveBack(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+  const first = await context.openSession('a', role);
+  await first.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
+  await context.waitForSync();
+  const moved = await context.resumeSession(first, other);
+  await moved.request(GET, requestBody.read('/e'));
+  first.send(CREATE, requestBody.create('/never', 'x'));
+  await first.waitForClose();
+  await moved.request(MULTI, requestBody.multi([1, requestBody.create('/f', 'x', EPHEMERAL)], [5, requestBody.setData('/e', 'y')]));
+  await context.waitForSync();
+  const back = await context.resumeSession(first, role);
+  await back.request(EPHEMERALS, requestBody.path('/'));
+  moved.send(MULTI, requestBody.multi([1, requestBody.create('/never', 'x', EPHEMERAL)]));
+  await moved.waitForClose();
+  await catchUp(context, back);
+  await back.request(CHILDREN, requestBody.read('/'));
+  await back.request(CLOSE);
+  await back.waitForClose();
+  await recordSessionEnded(context, role, other, '/f');
 }
 
-/** Each is asked over the connection that was left, which a server that has a leader does not know for reads. */
-const LEFT: readonly (readonly [string, number, Uint8Array])[] = [
-  ['a read', EXISTS, ask.read('/')],
+/**
+ * The requests to send on the old connection after the session has moved. For reads, a learner does not know that the
+ * session has moved.
+ */
+const STALE_CONNECTION_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
+  ['a read', EXISTS, requestBody.read('/')],
   ['a ping', PING, Buffer.alloc(0)],
-  ['a sync', SYNC, ask.path('/')],
-  ['a watch that is set again', SET_WATCHES, ask.setWatches(0n, [], [], [])],
-  ['create', CREATE, ask.create('/never', 'x')],
-  ['an ephemeral node', CREATE2, ask.create('/never', 'x', EPHEMERAL)],
-  ['delete', DELETE, ask.delete('/none')],
-  ['setData', SET, ask.setData('/', 'x')],
-  ['setACL', 7, ask.setAcl('/', open)],
-  ['multi', MULTI, ask.multi([1, ask.create('/never', 'x')], [13, ask.delete('/none', 3)])],
-  ['multi of nothing', MULTI, ask.multi()],
+  ['a sync', SYNC, requestBody.path('/')],
+  ['a watch that is set again', SET_WATCHES, requestBody.setWatches(0n, [], [], [])],
+  ['create', CREATE, requestBody.create('/never', 'x')],
+  ['an ephemeral node', CREATE2, requestBody.create('/never', 'x', EPHEMERAL)],
+  ['delete', DELETE, requestBody.delete('/none')],
+  ['setData', SET, requestBody.setData('/', 'x')],
+  ['setACL', 7, requestBody.setAcl('/', ENCODED_OPEN_ACL)],
+  ['multi', MULTI, requestBody.multi([1, requestBody.create('/never', 'x')], [13, requestBody.delete('/none', 3)])],
+  ['multi of nothing', MULTI, requestBody.multi()],
   ['what cannot be read', CREATE, Buffer.of(0, 0)],
 ];
 
-const left = ([name, type, body]: (typeof LEFT)[number]): Talk => ({
+const createStaleConnectionScenario = ([name, type, body]: (typeof STALE_CONNECTION_REQUESTS)[number]): EnsembleScenario => ({
   name: `over the connection that was left: ${name}`,
-  async hold(places, role, other) {
-    const first = await places.join('a', role);
-    await places.settle();
-    const moved = await places.rejoin(first, other);
-    await moved.do(CREATE, ask.create('/e', 'x', EPHEMERAL));
-    await places.settle();
+  async run(context, role, other) {
+    const first = await context.openSession('a', role);
+    await context.waitForSync();
+    const moved = await context.resumeSession(first, other);
+    await moved.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
+    await context.waitForSync();
     first.send(type, body);
-    await first.hear(type);
+    await first.readReply(type);
     first.raw.destroy();
     await first.raw.closed;
-    await catchUp(places, moved);
-    await moved.do(CHILDREN, ask.read('/'));
+    await catchUp(context, moved);
+    await moved.request(CHILDREN, requestBody.read('/'));
   },
 });
 
-/** The end of the session is the end of whoever still holds a connection for it. */
-async function closedElsewhere(places: Places, role: Role, other: Role): Promise<void> {
-  const first = await places.join('a', role);
-  await places.settle();
-  const moved = await places.rejoin(first, other);
-  await moved.do(CREATE, ask.create('/e', 'x', EPHEMERAL));
-  await moved.do(CLOSE);
-  await moved.closed();
-  await first.closed();
-  await places.settle();
-  const gone = await places.rejoin(first, role);
-  await gone.closed();
+/** Closing a session also closes its old connection on another server. */
+async function closeOnNewConnection(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+  const first = await context.openSession('a', role);
+  await context.waitForSync();
+  const moved = await context.resumeSession(first, other);
+  await moved.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
+  await moved.request(CLOSE);
+  await moved.waitForClose();
+  await first.waitForClose();
+  await context.waitForSync();
+  const closedSession = await context.resumeSession(first, role);
+  await closedSession.waitForClose();
 }
 
-/** Closing over the connection that was left is no question of who owns the session. */
-async function closedByWhoWasLeft(places: Places, role: Role, other: Role): Promise<void> {
-  const first = await places.join('a', role);
-  await places.settle();
-  const moved = await places.rejoin(first, other);
-  await moved.do(CREATE, ask.create('/e', 'x', EPHEMERAL));
-  await first.do(CLOSE);
-  await first.closed();
-  await moved.closed();
-  await goneEverywhere(places, role, other, '/e');
+/** A session can be closed on its old connection, because closeSession does not check the owner. */
+async function closeOnStaleConnection(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+  const first = await context.openSession('a', role);
+  await context.waitForSync();
+  const moved = await context.resumeSession(first, other);
+  await moved.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
+  await first.request(CLOSE);
+  await first.waitForClose();
+  await moved.waitForClose();
+  await recordSessionEnded(context, role, other, '/e');
 }
 
-async function badPassword(places: Places, role: Role, other: Role): Promise<void> {
-  const first = await places.join('a', role);
-  await places.settle();
-  const thief = await places.join('thief', other, { sessionId: first.sessionId, password: Buffer.alloc(16, 7) });
-  await thief.closed();
-  await first.do(CREATE, ask.create('/e', 'x', EPHEMERAL));
-  const nobody = await places.join('nobody', other, { sessionId: 0x1234n, password: Buffer.alloc(16) });
-  await nobody.closed();
+async function resumeWithWrongPassword(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+  const first = await context.openSession('a', role);
+  await context.waitForSync();
+  const impostor = await context.openSession('thief', other, { sessionId: first.sessionId, password: Buffer.alloc(16, 7) });
+  await impostor.waitForClose();
+  await first.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
+  const unknownSession = await context.openSession('nobody', other, { sessionId: 0x1234n, password: Buffer.alloc(16) });
+  await unknownSession.waitForClose();
 }
 
-/** The leader alone decides when: a client that is connected and silent hears nothing, and is cut off. */
-async function silent(places: Places, role: Role, other: Role): Promise<void> {
-  const watcher = await places.join('watcher', other);
-  const quiet = await places.join('quiet', role, { timeoutMs: EXPIRING_TIMEOUT_MS });
-  await quiet.do(CREATE, ask.create('/e', 'x', EPHEMERAL));
-  await quiet.do(CREATE, ask.create('/f', 'x', EPHEMERAL));
-  await catchUp(places, watcher);
-  await watcher.do(EXISTS, ask.read('/e', true));
-  await quiet.closed();
-  await watcher.hear(-1);
-  await watcher.do(CHILDREN, ask.read('/'));
-  await places.settle();
-  const back = await places.rejoin(quiet, other);
-  await back.closed();
+/**
+ * Only the leader expires sessions. A connected but silent client gets no notification, and its connection is closed.
+ */
+async function expireSilentSession(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+  const watcher = await context.openSession('watcher', other);
+  const quiet = await context.openSession('quiet', role, { timeoutMs: EXPIRING_SESSION_TIMEOUT_MS });
+  await quiet.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
+  await quiet.request(CREATE, requestBody.create('/f', 'x', EPHEMERAL));
+  await catchUp(context, watcher);
+  await watcher.request(EXISTS, requestBody.read('/e', true));
+  await quiet.waitForClose();
+  await watcher.readReply(-1);
+  await watcher.request(CHILDREN, requestBody.read('/'));
+  await context.waitForSync();
+  const back = await context.resumeSession(quiet, other);
+  await back.waitForClose();
 }
 
-/** Kept alive by pings through a server that has a leader, for longer than its timeout. */
-async function pinging(places: Places, role: Role, other: Role): Promise<void> {
-  const seer = await places.join('b', other);
-  const talker = await places.join('a', role, { timeoutMs: EXPIRING_TIMEOUT_MS });
-  await talker.do(CREATE, ask.create('/e', 'x', EPHEMERAL));
+/** Pings through a learner keep a session alive for longer than its timeout. */
+async function keepAliveWithPings(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+  const reader = await context.openSession('b', other);
+  const client = await context.openSession('a', role, { timeoutMs: EXPIRING_SESSION_TIMEOUT_MS });
+  await client.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
   const from = Date.now();
-  while (Date.now() - from < PINGING_MS) {
-    talker.send(PING, Buffer.alloc(0), -2);
-    await talker.raw.readFrame();
+  while (Date.now() - from < PING_DURATION_MS) {
+    client.send(PING, Buffer.alloc(0), -2);
+    await client.raw.readFrame();
     await new Promise((resolve) => setTimeout(resolve, PING_INTERVAL_MS));
   }
-  await seer.do(SYNC, ask.path('/'));
-  await seer.do(EXISTS, ask.read('/e'));
+  await reader.request(SYNC, requestBody.path('/'));
+  await reader.request(EXISTS, requestBody.read('/e'));
 }
 
-/** The server dies; its client comes back elsewhere with what it had, and later stays away. */
-async function serverDies(places: Places, role: Role, other: Role): Promise<void> {
+/**
+ * Kills the client's server. The client resumes its session and watch on another server, and later lets the session
+ * expire.
+ */
+async function resumeAfterServerKill(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
   if (role === 'leader') return;
-  const first = await places.join('a', role, { timeoutMs: 2 * EXPIRING_TIMEOUT_MS });
-  await first.do(CREATE, ask.create('/e', 'x', EPHEMERAL));
-  await first.do(GET, ask.read('/e', true));
-  const watcher = await places.join('watcher', other);
-  await catchUp(places, watcher);
-  await places.at(role).kill();
+  const first = await context.openSession('a', role, { timeoutMs: 2 * EXPIRING_SESSION_TIMEOUT_MS });
+  await first.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
+  await first.request(GET, requestBody.read('/e', true));
+  const watcher = await context.openSession('watcher', other);
+  await catchUp(context, watcher);
+  await context.getServer(role).kill();
   await first.raw.closed;
-  const back = await places.rejoin(first, other, { timeoutMs: EXPIRING_TIMEOUT_MS });
-  await back.do(SET_WATCHES, ask.setWatches(first.lastZxid, ['/e'], [], []));
-  await watcher.do(SET, ask.setData('/e', 'y'));
-  await back.hear(-1);
-  await back.do(MULTI, ask.multi([1, ask.create('/f', 'x', EPHEMERAL)], [2, ask.delete('/e')]));
-  await watcher.do(EXISTS, ask.read('/f', true));
+  const back = await context.resumeSession(first, other, { timeoutMs: EXPIRING_SESSION_TIMEOUT_MS });
+  await back.request(SET_WATCHES, requestBody.setWatches(first.lastZxid, ['/e'], [], []));
+  await watcher.request(SET, requestBody.setData('/e', 'y'));
+  await back.readReply(-1);
+  await back.request(MULTI, requestBody.multi([1, requestBody.create('/f', 'x', EPHEMERAL)], [2, requestBody.delete('/e')]));
+  await watcher.request(EXISTS, requestBody.read('/f', true));
   back.raw.destroy();
-  await watcher.hear(-1);
-  await watcher.do(CHILDREN, ask.read('/'));
-  await places.at(role).start();
-  await places.at(role).waitServing();
-  await places.settle();
-  const late = await places.rejoin(back, role);
-  await late.closed();
+  await watcher.readReply(-1);
+  await watcher.request(CHILDREN, requestBody.read('/'));
+  await context.getServer(role).start();
+  await context.getServer(role).waitServing();
+  await context.waitForSync();
+  const late = await context.resumeSession(back, role);
+  await late.waitForClose();
 }
 
-/** A new timeout may be asked for at every server. */
-async function newTimeout(places: Places, role: Role, other: Role): Promise<void> {
-  const first = await places.join('a', role);
-  await places.settle();
-  const moved = await places.rejoin(first, other, { timeoutMs: 20_000 });
-  await moved.do(EXISTS, ask.read('/'));
-  const longer = await places.rejoin(moved, role, { timeoutMs: 1_000_000 });
-  await longer.do(EXISTS, ask.read('/'));
+/** A client can negotiate a new timeout on each server that it moves to. */
+async function renegotiateTimeout(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+  const first = await context.openSession('a', role);
+  await context.waitForSync();
+  const moved = await context.resumeSession(first, other, { timeoutMs: 20_000 });
+  await moved.request(EXISTS, requestBody.read('/'));
+  const longer = await context.resumeSession(moved, role, { timeoutMs: 1_000_000 });
+  await longer.request(EXISTS, requestBody.read('/'));
 }
 
-export const MOVE_TALKS: readonly Talk[] = [
-  { name: 'there and back', hold: thereAndBack },
-  ...LEFT.map(left),
-  { name: 'closed elsewhere', hold: closedElsewhere },
-  { name: 'closed by who was left', hold: closedByWhoWasLeft },
-  { name: 'a wrong password', hold: badPassword },
-  { name: 'silent', hold: silent },
-  { name: 'pinging', hold: pinging },
-  { name: 'another timeout', hold: newTimeout },
-  { name: 'the server dies', hold: serverDies },
+export const SESSION_MOVE_SCENARIOS: readonly EnsembleScenario[] = [
+  { name: 'there and back', run: moveAndMoveBack },
+  ...STALE_CONNECTION_REQUESTS.map(createStaleConnectionScenario),
+  { name: 'closed elsewhere', run: closeOnNewConnection },
+  { name: 'closed by who was left', run: closeOnStaleConnection },
+  { name: 'a wrong password', run: resumeWithWrongPassword },
+  { name: 'silent', run: expireSilentSession },
+  { name: 'pinging', run: keepAliveWithPings },
+  { name: 'another timeout', run: renegotiateTimeout },
+  { name: 'the server dies', run: resumeAfterServerKill },
 ];

@@ -1,4 +1,7 @@
-/** `zooscope sessions` and `who` beside real servers: with Apache's default settings, and with every word allowed. */
+/**
+ * Tests `zooscope sessions` and `zooscope who` on real servers, both with Apache's default whitelist and with all
+ * four-letter commands allowed.
+ */
 
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
@@ -8,21 +11,21 @@ import { silentLogger } from '../../src/core/base/logger.ts';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
-import { formatId } from '../../src/core/model/zxid.ts';
-import { readCommandLine } from '../../src/hosts/cli/command-line.ts';
-import { runLook } from '../../src/features/sessions/cli/run-look.ts';
+import { formatHexId } from '../../src/core/model/zxid.ts';
+import { parseCliArguments } from '../../src/hosts/cli/command-line.ts';
+import { runEnsembleQueryCommand } from '../../src/features/sessions/cli/run-look.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { nodeClock, nodeRandom, transport } from './client-support.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { nodeClock, nodeRandom, testTransport } from './client-support.ts';
 
 const terminal = {
   isTty: false,
   ask: () => Promise.resolve(null),
   askHidden: () => Promise.resolve(null),
-  say: () => undefined,
+  print: () => undefined,
 };
 
 /** Accepts connections and never replies, like a paused server. Returns its address. */
@@ -37,19 +40,19 @@ async function startSilentServer(): Promise<string> {
   return `127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-describeWith(['java', 'zookeeper'], 'who is connected', () => {
-  const home = temporaryDirectory();
-  let group: ServersHandle;
-  let open: ServersHandle;
+describeWithPrerequisites(['java', 'zookeeper'], 'who is connected', () => {
+  const home = createTemporaryDirectory();
+  let defaultServer: ServerGroupHandle;
+  let permissiveServer: ServerGroupHandle;
   const clients: ZooKeeper[] = [];
-  let shy = 0n;
-  let frank = 0n;
+  let defaultSessionId = 0n;
+  let permissiveSessionId = 0n;
 
-  async function look(...argv: string[]): Promise<{ exitCode: number; out: string; err: string }> {
-    const command = readCommandLine(argv, '0');
+  async function runCommand(...argv: string[]): Promise<{ exitCode: number; out: string; err: string }> {
+    const command = parseCliArguments(argv, '0');
     if (command.kind !== 'look') throw new TypeError(JSON.stringify(command));
     const printed = { out: '', err: '' };
-    const exitCode = await runLook({
+    const exitCode = await runEnsembleQueryCommand({
       command,
       dataDirectory: home,
       env: {},
@@ -62,11 +65,11 @@ describeWith(['java', 'zookeeper'], 'who is connected', () => {
     return { exitCode, ...printed };
   }
 
-  async function worker(connectString: string): Promise<bigint> {
+  async function startWorker(connectString: string): Promise<bigint> {
     const client = connectZooKeeper({
       connectString,
       sessionTimeoutMs: 8_000,
-      transport,
+      transport: testTransport,
       clock: nodeClock,
       random: nodeRandom,
     });
@@ -78,58 +81,58 @@ describeWith(['java', 'zookeeper'], 'who is connected', () => {
   }
 
   beforeAll(async () => {
-    [group, open] = await Promise.all([
+    [defaultServer, permissiveServer] = await Promise.all([
       startApacheStandalone({ config: { '4lw.commands.whitelist': 'srvr' } }),
       startEmbeddedStandalone(),
     ]);
-    shy = await worker(group.connectString);
-    frank = await worker(open.connectString);
+    defaultSessionId = await startWorker(defaultServer.connectString);
+    permissiveSessionId = await startWorker(permissiveServer.connectString);
   });
 
   afterAll(async () => {
     await Promise.all(clients.map((client) => client.close()));
-    await Promise.all([group.stopAll(), open.stopAll()]);
+    await Promise.all([defaultServer.stopAll(), permissiveServer.stopAll()]);
     removeTemporaryDirectory(home);
   });
 
-  test("by default Apache's server tells little: the owner is known by its node, and the missing line is named", async () => {
-    const { exitCode, out, err } = await look('sessions', group.connectString);
+  test('with the default whitelist, identify an owner by its znode and print the zoo.cfg line to add', async () => {
+    const { exitCode, out, err } = await runCommand('sessions', defaultServer.connectString);
     expect(exitCode).toBe(0);
-    expect(out).toMatch(new RegExp(`${formatId(shy)}  worker-3  +unknown  +${group.connectString}  +1\\n`));
+    expect(out).toMatch(new RegExp(`${formatHexId(defaultSessionId)}  worker-3  +unknown  +${defaultServer.connectString}  +1\\n`));
     expect(err).toContain('4lw.commands.whitelist=srvr,ruok,mntr,cons,dump,wchs');
-    expect((await look('who', group.connectString, '/locks/lock-1')).out).toContain(
-      `unknown; created on ${group.connectString}`,
+    expect((await runCommand('who', defaultServer.connectString, '/locks/lock-1')).out).toContain(
+      `unknown; created on ${defaultServer.connectString}`,
     );
   });
 
-  test("where words are allowed it is the client's address, with all that is its own", async () => {
-    const lines = (await look('sessions', open.connectString, '--json')).out
+  test('with all commands allowed, show the client\'s address and ephemerals', async () => {
+    const lines = (await runCommand('sessions', permissiveServer.connectString, '--json')).out
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line) as Record<string, unknown>);
-    const client = lines.find(({ session }) => session === formatId(frank));
-    expect(client).toMatchObject({ who: 'worker-3', server: open.connectString, connected: true, ephemerals: 1 });
+    const client = lines.find(({ session }) => session === formatHexId(permissiveSessionId));
+    expect(client).toMatchObject({ who: 'worker-3', server: permissiveServer.connectString, connected: true, ephemerals: 1 });
     expect(client?.['address']).toMatch(/^127\.0\.0\.1:\d+$/);
-    expect((await look('who', open.connectString, '/locks/lock-1', '--watches')).out).toContain(
+    expect((await runCommand('who', permissiveServer.connectString, '/locks/lock-1', '--watches')).out).toContain(
       String(client?.['address']),
     );
-    expect((await look('who', open.connectString, formatId(frank))).out).toContain('owns      /locks/lock-1');
+    expect((await runCommand('who', permissiveServer.connectString, formatHexId(permissiveSessionId))).out).toContain('owns      /locks/lock-1');
   });
 
   test('a command reaches the responding server although two others are silent', { timeout: 60_000 }, async () => {
-    const connect = [await startSilentServer(), await startSilentServer(), open.connectString].join(',');
+    const connect = [await startSilentServer(), await startSilentServer(), permissiveServer.connectString].join(',');
     // Clients shuffle their servers, so several run concurrently to make it likely that one starts with a silent server.
-    const results = await Promise.all(Array.from({ length: 6 }, () => look('who', connect, '/locks')));
+    const results = await Promise.all(Array.from({ length: 6 }, () => runCommand('who', connect, '/locks')));
     for (const { exitCode, err } of results) expect(exitCode, err).toBe(0);
   });
 
-  test('a node of nobody, a node that is not there, a session that has ended', async () => {
-    expect((await look('who', open.connectString, '/locks')).out).toContain('does not keep who made it');
-    expect(await look('who', open.connectString, '/nothing')).toMatchObject({
+  test('explain a znode without an owner, a missing znode and an ended session', async () => {
+    expect((await runCommand('who', permissiveServer.connectString, '/locks')).out).toContain('does not keep who made it');
+    expect(await runCommand('who', permissiveServer.connectString, '/nothing')).toMatchObject({
       exitCode: 1,
       err: 'zooscope: /nothing does not exist\n',
     });
-    expect(await look('who', open.connectString, '0x77')).toMatchObject({
+    expect(await runCommand('who', permissiveServer.connectString, '0x77')).toMatchObject({
       exitCode: 1,
       err: 'zooscope: there is no session 0x77: it has ended\n',
     });

@@ -1,18 +1,18 @@
-/** Proves the test support itself against real Apache ZooKeeper servers. */
+/** Tests the test helpers themselves against real Apache ZooKeeper servers. */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheEnsemble, startApacheStandalone } from '../support/apache.ts';
-import type { ServersHandle } from '../support/embedded.ts';
+import type { ServerGroupHandle } from '../support/embedded.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
-import { runKazoo, startKazoo } from '../support/kazoo.ts';
+import { runKazooScript, startKazoo } from '../support/kazoo.ts';
 import { connectRaw, jute } from '../support/raw-client.ts';
-import { describeWith } from '../support/requirements.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 
-const exists = 3;
-const rootExists = Buffer.concat([jute.string('/'), jute.bool(false)]);
+const EXISTS = 3;
+const ROOT_EXISTS_BODY = Buffer.concat([jute.string('/'), jute.bool(false)]);
 
-describeWith(['java', 'zookeeper'], 'Apache standalone', () => {
-  let apache: ServersHandle;
+describeWithPrerequisites(['java', 'zookeeper'], 'Apache standalone', () => {
+  let apache: ServerGroupHandle;
 
   beforeAll(async () => {
     apache = await startApacheStandalone();
@@ -26,7 +26,7 @@ describeWith(['java', 'zookeeper'], 'Apache standalone', () => {
     const raw = await connectRaw(first().host, first().clientPort);
     const session = await raw.connectSession({ timeoutMs: 4_000 });
     expect(session).toMatchObject({ timeoutMs: 4_000, readOnly: false });
-    expect((await raw.request(exists, rootExists)).err).toBe(0);
+    expect((await raw.request(EXISTS, ROOT_EXISTS_BODY)).err).toBe(0);
     raw.destroy();
     await raw.closed;
   });
@@ -61,15 +61,15 @@ describeWith(['java', 'zookeeper'], 'Apache standalone', () => {
 
     proxy.setLatency(60);
     const before = performance.now();
-    await raw.request(exists, rootExists);
+    await raw.request(EXISTS, ROOT_EXISTS_BODY);
     expect(performance.now() - before).toBeGreaterThan(115);
     proxy.setLatency(0);
 
     proxy.blackhole('toClient');
-    const held = raw.request(exists, rootExists);
+    const pending = raw.request(EXISTS, ROOT_EXISTS_BODY);
     await expect(raw.readFrame(100)).rejects.toThrow('no frame within');
     await proxy.heal();
-    expect((await held).err).toBe(0);
+    expect((await pending).err).toBe(0);
 
     proxy.inject(Buffer.from('ffffffff', 'hex'));
     await raw.closed;
@@ -90,8 +90,8 @@ describeWith(['java', 'zookeeper'], 'Apache standalone', () => {
     await expect(startApacheStandalone({ config: { tickTime: 'often' } })).rejects.toThrow(/Invalid config/);
   }, 60_000);
 
-  describeWith(['kazoo'], 'kazoo', () => {
-    test('is another client', async () => {
+  describeWithPrerequisites(['kazoo'], 'kazoo', () => {
+    test('reads, writes, watches and runs scripts', async () => {
       await using kazoo = await startKazoo(apache.connectString);
       await kazoo.create('/other/child', 'text', { makepath: true });
       await kazoo.watch('/other', 'children');
@@ -101,9 +101,9 @@ describeWith(['java', 'zookeeper'], 'Apache standalone', () => {
       await expect(kazoo.set('/nowhere', '')).rejects.toMatchObject({ kazooType: 'NoNodeError' });
       await kazoo.delete('/other', { recursive: true });
       expect(await kazoo.exists('/other')).toBeNull();
-      // Told by another thread than the answers.
+      // kazoo delivers events on another thread than replies, so poll for them.
       await expect.poll(() => kazoo.events).toContainEqual({ type: 'CHILD', state: 'CONNECTED', path: '/other' });
-      expect(await runKazoo('result = {"sum": sum(args), "raw": b"ab"}', [1, 2])).toEqual({
+      expect(await runKazooScript('result = {"sum": sum(args), "raw": b"ab"}', [1, 2])).toEqual({
         sum: 3,
         raw: Buffer.from('ab'),
       });
@@ -111,8 +111,8 @@ describeWith(['java', 'zookeeper'], 'Apache standalone', () => {
   });
 });
 
-describeWith(['java', 'zookeeper'], 'Apache ensemble', () => {
-  test('when the leader dies the others choose a new one', async () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'Apache ensemble', () => {
+  test('elects a new leader when the leader is killed', async () => {
     await using apache = await startApacheEnsemble({ servers: 3, observers: 1 });
     const leader = await apache.leader();
     expect((await apache.followers()).length).toBe(2);

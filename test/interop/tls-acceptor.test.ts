@@ -1,77 +1,80 @@
-/** The door of a port for TLS: who comes in, as whom, and that nobody stays at it for ever. */
+/**
+ * Tests the acceptor of a TLS port: which clients it accepts, with which identity, and that no handshake can stay open
+ * forever.
+ */
 
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { connect as connectTls, type ConnectionOptions, type TLSSocket } from 'node:tls';
 import { afterEach, beforeAll, expect, test } from 'vitest';
-import { seededRandom } from '../../src/core/base/random.ts';
+import { createSeededRandom } from '../../src/core/base/random.ts';
 import { readTlsSettings } from '../../src/server/config/tls-settings.ts';
-import type { HandshakeGate, Listener, TlsListening } from '../../src/server/clients/listener.ts';
-import { certificateOwner } from '../../src/server/processors/auth/x509/principal-name.ts';
-import { nodeListen } from '../../src/platform/server/node-listener.ts';
-import { tlsDoor } from '../../src/platform/tls/tls-door.ts';
-import { Authority, type Certificate } from '../support/certificates.ts';
-import { describeWith } from '../support/requirements.ts';
+import type { TlsHandshakeGate, SocketListener, TlsListenOptions } from '../../src/server/clients/listener.ts';
+import { readCertificateSubject } from '../../src/server/processors/auth/x509/principal-name.ts';
+import { listenTcpWithNode } from '../../src/platform/server/node-listener.ts';
+import { createTlsAcceptor } from '../../src/platform/tls/tls-door.ts';
+import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 
-describeWith(['openssl'], 'the door of a port for TLS', () => {
-  let authority: Authority;
-  let own: Certificate;
-  let alice: Certificate;
-  let listener: Listener | null = null;
-  const open: Socket[] = [];
+describeWithPrerequisites(['openssl'], 'the door of a port for TLS', () => {
+  let ca: TestCertificateAuthority;
+  let serverCertificate: TestCertificate;
+  let alice: TestCertificate;
+  let listener: SocketListener | null = null;
+  const openSockets: Socket[] = [];
 
   beforeAll(() => {
-    authority = new Authority();
-    own = authority.issue({ subject: '/CN=localhost' });
-    alice = authority.issue({ subject: '/CN=alice' });
+    ca = new TestCertificateAuthority();
+    serverCertificate = ca.issue({ subject: '/CN=localhost' });
+    alice = ca.issue({ subject: '/CN=alice' });
   });
   afterEach(async () => {
-    for (const socket of open.splice(0)) socket.destroy();
+    for (const socket of openSockets.splice(0)) socket.destroy();
     await listener?.close();
     listener = null;
   });
 
-  interface Door {
+  interface TestListener {
     readonly port: number;
-    /** How each handshake ended; null: well. */
-    readonly ends: (string | null)[];
-    /** Who came in: an owner, `anonymous`, or `in the clear`. */
-    readonly guests: string[];
+    /** The failure reason of each finished handshake, or null for a success. */
+    readonly handshakeResults: (string | null)[];
+    /** For each accepted client, its certificate subject, `anonymous` or `in the clear`. */
+    readonly acceptedClients: string[];
     readonly received: string[];
     readonly reloads: (string | null)[];
   }
 
-  async function openDoor(keys: Record<string, string> = {}, more: Partial<TlsListening> = {}): Promise<Door> {
+  async function startListener(keys: Record<string, string> = {}, overrides: Partial<TlsListenOptions> = {}): Promise<TestListener> {
     const settings = readTlsSettings(
       new Map(
         Object.entries({
-          'ssl.keyStore.location': own.pemFile,
-          'ssl.trustStore.location': authority.file('trust.pem', authority.own.certificate),
+          'ssl.keyStore.location': serverCertificate.pemFile,
+          'ssl.trustStore.location': ca.file('trust.pem', ca.own.certificate),
           ...keys,
         }).map(([key, value]) => [`zookeeper.${key}`, value]),
       ),
     );
-    const door: Omit<Door, 'port'> = { ends: [], guests: [], received: [], reloads: [] };
-    const handshakes: HandshakeGate = {
+    const acceptor: Omit<TestListener, 'port'> = { handshakeResults: [], acceptedClients: [], received: [], reloads: [] };
+    const handshakes: TlsHandshakeGate = {
       begin: () => true,
-      end: (_address, failed) => void door.ends.push(failed),
-      reloaded: (failed) => void door.reloads.push(failed),
+      end: (_address, failed) => void acceptor.handshakeResults.push(failed),
+      onCertificatesReloaded: (failed) => void acceptor.reloads.push(failed),
     };
-    listener = await nodeListen(
-      { host: '127.0.0.1', port: 0, backlog: -1, tls: { settings, plainToo: false, handshakes, ...more } },
+    listener = await listenTcpWithNode(
+      { host: '127.0.0.1', port: 0, backlog: -1, tls: { settings, plainToo: false, handshakes, ...overrides } },
       (socket) => {
         const certificate = socket.tls?.certificate;
-        door.guests.push(
+        acceptor.acceptedClients.push(
           socket.tls === undefined
             ? 'in the clear'
             : certificate == null
               ? 'anonymous'
-              : (certificateOwner(certificate) ?? '?'),
+              : (readCertificateSubject(certificate) ?? '?'),
         );
         return {
           onData(chunk) {
-            door.received.push(new TextDecoder().decode(chunk));
+            acceptor.received.push(new TextDecoder().decode(chunk));
             socket.write(chunk);
           },
           onDrain: () => undefined,
@@ -79,81 +82,84 @@ describeWith(['openssl'], 'the door of a port for TLS', () => {
         };
       },
     );
-    return { ...door, port: listener.port };
+    return { ...acceptor, port: listener.port };
   }
 
-  function come(port: number, options: ConnectionOptions | null): Socket {
+  function connectClient(port: number, options: ConnectionOptions | null): Socket {
     const socket =
       options === null
         ? connect(port, '127.0.0.1')
         : connectTls({ port, host: '127.0.0.1', rejectUnauthorized: false, ...options });
     socket.on('error', () => undefined);
-    open.push(socket);
+    openSockets.push(socket);
     return socket;
   }
 
-  const closed = (socket: Socket): Promise<void> =>
+  const waitForClose = (socket: Socket): Promise<void> =>
     new Promise((resolve) => void socket.once('close', () => resolve()));
-  const keys = (of: Certificate): ConnectionOptions => ({ key: of.key, cert: of.certificate });
+  const keys = (certificate: TestCertificate): ConnectionOptions => ({ key: certificate.key, cert: certificate.certificate });
   const echo = async (socket: Socket, text: string): Promise<string> => {
     socket.write(text);
     return String(((await once(socket, 'data')) as [Uint8Array])[0]);
   };
 
   test.each(['TLSv1.2', 'TLSv1.3'] as const)(
-    '%s: a session of TLS taken up again has the same owner',
+    '%s: a resumed TLS session keeps the client\'s identity',
     async (version) => {
-      const door = await openDoor();
+      const acceptor = await startListener();
       const options = { ...keys(alice), minVersion: version, maxVersion: version };
-      const first = come(door.port, options) as TLSSocket;
+      const first = connectClient(acceptor.port, options) as TLSSocket;
       let ticket: Buffer | undefined;
       first.on('session', (session) => {
         ticket = session;
       });
       expect(await echo(first, 'hello')).toBe('hello');
       await expect.poll(() => ticket).toBeDefined();
-      const second = come(door.port, { ...options, ...(ticket === undefined ? {} : { session: ticket }) }) as TLSSocket;
+      const second = connectClient(acceptor.port, { ...options, ...(ticket === undefined ? {} : { session: ticket }) }) as TLSSocket;
       expect(await echo(second, 'again')).toBe('again');
       expect(second.isSessionReused()).toBe(true);
-      expect(door.guests).toEqual(['CN=alice', 'CN=alice']);
-      expect(door.ends).toEqual([null, null]);
+      expect(acceptor.acceptedClients).toEqual(['CN=alice', 'CN=alice']);
+      expect(acceptor.handshakeResults).toEqual([null, null]);
     },
   );
 
-  const NAME = '/O=Zooscope tests/CN=everybody';
+  const SHARED_SUBJECT = '/O=Zooscope tests/CN=everybody';
 
-  /** As Apache's gencerts.sh makes them: all of one name, RSA keys, and version 1 unless there are extensions. */
-  function namesake(file: string, signer: string | null, extensions = ''): { key: Buffer; cert: Buffer } {
+  /**
+   * Issues a certificate as Apache's gencerts.sh does: with one shared subject, an RSA key, and X.509 version 1 unless
+   * it has extensions.
+   */
+  function issueWithSharedSubject(file: string, signer: string | null, extensions = ''): { key: Buffer; cert: Buffer } {
     const [key = '', request = '', certificate = ''] = ['key', 'csr', 'crt'].map((end) =>
-      authority.file(`${file}.${end}`),
+      ca.file(`${file}.${end}`),
     );
-    authority.openssl(['req', '-new', '-newkey', 'rsa:2048', '-nodes', '-keyout', key, '-subj', NAME, '-out', request]);
-    const by =
+    ca.openssl(['req', '-new', '-newkey', 'rsa:2048', '-nodes', '-keyout', key, '-subj', SHARED_SUBJECT, '-out', request]);
+    const signerArgs =
       signer === null
         ? ['-signkey', key]
-        : ['-CA', authority.file(`${signer}.crt`), '-CAkey', authority.file(`${signer}.key`), '-CAcreateserial'];
-    const more = extensions === '' ? [] : ['-extfile', authority.file(`${file}.ext`, extensions)];
-    authority.openssl(['x509', '-req', '-in', request, ...by, ...more, '-out', certificate]);
+        : ['-CA', ca.file(`${signer}.crt`), '-CAkey', ca.file(`${signer}.key`), '-CAcreateserial'];
+    const overrides = extensions === '' ? [] : ['-extfile', ca.file(`${file}.ext`, extensions)];
+    ca.openssl(['x509', '-req', '-in', request, ...signerArgs, ...overrides, '-out', certificate]);
     return { key: readFileSync(key), cert: readFileSync(certificate) };
   }
 
-  test('a client of the name of its authority is let in where nothing but the signature is to be judged', async () => {
-    namesake('root', null);
-    const forger = namesake('forger', null);
-    const door = await openDoor({
-      'ssl.trustStore.location': authority.file('root.crt'),
+  test('accepts a client with the same subject as its CA only if the signature is valid and it has no extensions', async () => {
+    issueWithSharedSubject('root', null);
+    const forger = issueWithSharedSubject('forger', null);
+    const acceptor = await startListener({
+      'ssl.trustStore.location': ca.file('root.crt'),
       'ssl.trustStore.type': 'PEM',
     });
-    expect(await echo(come(door.port, namesake('client', 'root')), 'hello')).toBe('hello');
-    expect(door.guests).toEqual(['CN=everybody,O=Zooscope tests']);
+    expect(await echo(connectClient(acceptor.port, issueWithSharedSubject('client', 'root')), 'hello')).toBe('hello');
+    expect(acceptor.acceptedClients).toEqual(['CN=everybody,O=Zooscope tests']);
     const others = [
-      namesake('forged', 'forger'),
+      issueWithSharedSubject('forged', 'forger'),
       forger,
-      namesake('limited', 'root', 'authorityKeyIdentifier=none\nsubjectKeyIdentifier=none\nbasicConstraints=CA:FALSE'),
+      issueWithSharedSubject('limited', 'root', 'authorityKeyIdentifier=none\nsubjectKeyIdentifier=none\nbasicConstraints=CA:FALSE'),
     ];
-    for (const guest of others) await closed(come(door.port, guest));
+    for (const client of others) await waitForClose(connectClient(acceptor.port, client));
     await expect
-      .poll(() => door.ends)
+      .poll(() => acceptor.handshakeResults)
       .toEqual([
         null,
         expect.stringContaining('none of the trusted authorities'),
@@ -162,47 +168,47 @@ describeWith(['openssl'], 'the door of a port for TLS', () => {
       ]);
   });
 
-  test('what does not begin as TLS is sent away with a reason', async () => {
-    const door = await openDoor();
-    const plain = come(door.port, null);
+  test('rejects a client that does not start with TLS, and reports the reason', async () => {
+    const acceptor = await startListener();
+    const plain = connectClient(acceptor.port, null);
     // BoringSSL replies with an alert, and a socket with unread data does not close.
     plain.resume();
     plain.write('\0\0\0\x2d and so on');
-    await closed(plain);
-    await expect.poll(() => door.ends).toHaveLength(1);
-    expect(door.ends[0]).toMatch(
+    await waitForClose(plain);
+    await expect.poll(() => acceptor.handshakeResults).toHaveLength(1);
+    expect(acceptor.handshakeResults[0]).toMatch(
       /wrong version number|http request|packet length too long|bad record|unknown protocol/,
     );
-    expect(door.guests).toEqual([]);
+    expect(acceptor.acceptedClients).toEqual([]);
   });
 
-  test('half a handshake, and none at all, end with the connection', async () => {
-    const door = await openDoor();
-    const silent = come(door.port, null);
-    const half = come(door.port, null);
+  test('reports a failed handshake when a silent or partial client disconnects', async () => {
+    const acceptor = await startListener();
+    const silent = connectClient(acceptor.port, null);
+    const half = connectClient(acceptor.port, null);
     await once(half, 'connect');
     half.write(Uint8Array.from([0x16, 3, 1, 2, 0, 1, 0]));
     silent.destroy();
     half.destroy();
-    await expect.poll(() => door.ends).toHaveLength(2);
-    expect(door.ends).not.toContain(null);
+    await expect.poll(() => acceptor.handshakeResults).toHaveLength(2);
+    expect(acceptor.handshakeResults).not.toContain(null);
   });
 
-  test('a handshake that goes on and on is cut off', async () => {
-    const ends: (string | null)[] = [];
+  test('times out a handshake that never finishes', async () => {
+    const handshakeResults: (string | null)[] = [];
     const settings = readTlsSettings(
       new Map([
-        ['zookeeper.ssl.keyStore.location', own.pemFile],
+        ['zookeeper.ssl.keyStore.location', serverCertificate.pemFile],
         ['zookeeper.ssl.clientAuth', 'none'],
       ]),
     );
-    const handshakes: HandshakeGate = {
+    const handshakes: TlsHandshakeGate = {
       begin: () => true,
-      end: (_address, failed) => void ends.push(failed),
-      reloaded: () => undefined,
+      end: (_address, failed) => void handshakeResults.push(failed),
+      onCertificatesReloaded: () => undefined,
     };
-    const options = { key: own.key, cert: own.certificate };
-    const door = tlsDoor(
+    const options = { key: serverCertificate.key, cert: serverCertificate.certificate };
+    const acceptor = createTlsAcceptor(
       { settings, plainToo: false, handshakes },
       options,
       () => {
@@ -210,74 +216,74 @@ describeWith(['openssl'], 'the door of a port for TLS', () => {
       },
       { handshakeMs: 200 },
     );
-    const server = createServer((socket) => door.take(socket)).listen(0, '127.0.0.1');
+    const server = createServer((socket) => acceptor.accept(socket)).listen(0, '127.0.0.1');
     await once(server, 'listening');
-    const slow = come((server.address() as AddressInfo).port, null);
+    const slow = connectClient((server.address() as AddressInfo).port, null);
     await once(slow, 'connect');
     slow.write(Uint8Array.from([0x16, 3, 1, 2, 0]));
     const drip = setInterval(() => slow.write('\x01'), 20);
-    await closed(slow);
+    await waitForClose(slow);
     clearInterval(drip);
-    await expect.poll(() => ends).toEqual(['it took too long']);
+    await expect.poll(() => handshakeResults).toEqual(['it took too long']);
     server.close();
   });
 
-  test('keys that are replaced count for those who come after; what cannot be used changes nothing', async () => {
-    const store = authority.file('renewed.pem', readFileSync(own.pemFile, 'utf8'));
-    const door = await openDoor({ 'ssl.keyStore.location': store, 'client.certReload': 'true' });
-    const nameOf = async (): Promise<string | undefined> => {
-      const socket = come(door.port, keys(alice)) as TLSSocket;
+  test('uses a replaced key store for new connections, and ignores an invalid replacement', async () => {
+    const store = ca.file('renewed.pem', readFileSync(serverCertificate.pemFile, 'utf8'));
+    const acceptor = await startListener({ 'ssl.keyStore.location': store, 'client.certReload': 'true' });
+    const readServerSubject = async (): Promise<string | undefined> => {
+      const socket = connectClient(acceptor.port, keys(alice)) as TLSSocket;
       await once(socket, 'secureConnect');
       return socket.getPeerX509Certificate()?.subject;
     };
-    const early = come(door.port, keys(alice));
+    const early = connectClient(acceptor.port, keys(alice));
     expect(await echo(early, 'early')).toBe('early');
-    expect(await nameOf()).toBe('CN=localhost');
-    const next = authority.issue({ subject: '/CN=renewed' });
-    authority.file('renewed.pem', next.key + next.certificate);
-    await expect.poll(() => door.reloads, { timeout: 5_000 }).toEqual([null]);
-    expect(await nameOf()).toBe('CN=renewed');
-    authority.file('renewed.pem', 'nothing');
-    await expect.poll(() => door.reloads, { timeout: 5_000 }).toHaveLength(2);
-    expect(door.reloads[1]).toMatch(/it is neither PEM nor PKCS#12 nor JKS$/);
-    expect(await nameOf()).toBe('CN=renewed');
+    expect(await readServerSubject()).toBe('CN=localhost');
+    const next = ca.issue({ subject: '/CN=renewed' });
+    ca.file('renewed.pem', next.key + next.certificate);
+    await expect.poll(() => acceptor.reloads, { timeout: 5_000 }).toEqual([null]);
+    expect(await readServerSubject()).toBe('CN=renewed');
+    ca.file('renewed.pem', 'nothing');
+    await expect.poll(() => acceptor.reloads, { timeout: 5_000 }).toHaveLength(2);
+    expect(acceptor.reloads[1]).toMatch(/it is neither PEM nor PKCS#12 nor JKS$/);
+    expect(await readServerSubject()).toBe('CN=renewed');
     expect(await echo(early, 'still here')).toBe('still here');
   });
 
-  test('hundreds who talk nonsense leave the door as it was', async () => {
-    const door = await openDoor({}, {});
-    const random = seededRandom(11);
-    const crowd = Array.from({ length: 300 }, () => {
-      const socket = come(door.port, null);
+  test('keeps working after 300 connections that send random bytes', async () => {
+    const acceptor = await startListener({}, {});
+    const random = createSeededRandom(11);
+    const connections = Array.from({ length: 300 }, () => {
+      const socket = connectClient(acceptor.port, null);
       const bytes = Uint8Array.from({ length: 1 + (random.uint32() % 400) }, () => random.uint32() & 0xff);
-      // Half of them begin as a handshake does.
+      // Half of the connections start like a TLS handshake.
       if (random.uint32() % 2 === 0) bytes.set([0x16, 3, 1].slice(0, bytes.length));
       socket.end(bytes);
-      return closed(socket.resume());
+      return waitForClose(socket.resume());
     });
-    await Promise.all(crowd);
-    await expect.poll(() => door.ends.length).toBe(300);
-    expect(door.ends).not.toContain(null);
-    expect(await echo(come(door.port, keys(alice)), 'hello')).toBe('hello');
-    expect(door.guests).toEqual(['CN=alice']);
+    await Promise.all(connections);
+    await expect.poll(() => acceptor.handshakeResults.length).toBe(300);
+    expect(acceptor.handshakeResults).not.toContain(null);
+    expect(await echo(connectClient(acceptor.port, keys(alice)), 'hello')).toBe('hello');
+    expect(acceptor.acceptedClients).toEqual(['CN=alice']);
   });
 
-  test('closing the port sends away who is still at the door', async () => {
-    const door = await openDoor();
-    const silent = come(door.port, null);
+  test('closes unfinished handshakes when the listener closes', async () => {
+    const acceptor = await startListener();
+    const silent = connectClient(acceptor.port, null);
     await once(silent, 'connect');
     await expect
       .poll(async () => {
         await listener?.close();
-        return door.ends.length;
+        return acceptor.handshakeResults.length;
       })
       .toBe(1);
-    if (!silent.destroyed) await closed(silent);
+    if (!silent.destroyed) await waitForClose(silent);
   });
 
-  test('a gate that is shut lets nobody begin', async () => {
+  test('starts no handshake when the handshake gate refuses it', async () => {
     const refused: string[] = [];
-    const door = await openDoor(
+    const acceptor = await startListener(
       {},
       {
         handshakes: {
@@ -288,35 +294,35 @@ describeWith(['openssl'], 'the door of a port for TLS', () => {
           end: () => {
             throw new Error('never begun');
           },
-          reloaded: () => undefined,
+          onCertificatesReloaded: () => undefined,
         },
       },
     );
-    await closed(come(door.port, keys(alice)));
+    await waitForClose(connectClient(acceptor.port, keys(alice)));
     expect(refused).toEqual(['127.0.0.1']);
   });
 
-  test('one port for both: the first byte decides, and saying nothing is no way to stay', async () => {
-    const door = await openDoor(
+  test('on a unified port, detects TLS from the first byte and times out a silent client', async () => {
+    const acceptor = await startListener(
       { 'ssl.handshakeDetectionTimeoutMillis': '300', 'ssl.clientAuth': 'want' },
       { plainToo: true },
     );
-    expect(await echo(come(door.port, null), 'in the clear')).toBe('in the clear');
-    expect(await echo(come(door.port, keys(alice)), 'over TLS')).toBe('over TLS');
-    expect(await echo(come(door.port, {}), 'nameless')).toBe('nameless');
-    expect(door.guests).toEqual(['in the clear', 'CN=alice', 'anonymous']);
-    await closed(come(door.port, null));
-    await expect.poll(() => door.ends).toEqual([null, null, null, 'nothing came in time']);
+    expect(await echo(connectClient(acceptor.port, null), 'in the clear')).toBe('in the clear');
+    expect(await echo(connectClient(acceptor.port, keys(alice)), 'over TLS')).toBe('over TLS');
+    expect(await echo(connectClient(acceptor.port, {}), 'nameless')).toBe('nameless');
+    expect(acceptor.acceptedClients).toEqual(['in the clear', 'CN=alice', 'anonymous']);
+    await waitForClose(connectClient(acceptor.port, null));
+    await expect.poll(() => acceptor.handshakeResults).toEqual([null, null, null, 'nothing came in time']);
   });
 
-  test('a byte at a time is enough to tell', async () => {
-    const door = await openDoor({}, { plainToo: true });
-    const slow = come(door.port, null);
+  test('on a unified port, accepts plaintext that arrives one byte at a time', async () => {
+    const acceptor = await startListener({}, { plainToo: true });
+    const slow = connectClient(acceptor.port, null);
     await once(slow, 'connect');
     for (const char of 'ruok') {
       slow.write(char);
       await new Promise((resolve) => setImmediate(resolve));
     }
-    await expect.poll(() => door.received.join('')).toBe('ruok');
+    await expect.poll(() => acceptor.received.join('')).toBe('ruok');
   });
 });

@@ -1,7 +1,7 @@
-/** How `ssl.ciphersuites` becomes the options of a TLS context, in each runtime. */
+/** Tests how `ssl.ciphersuites` is converted to TLS context options in each runtime. */
 
 import { expect, test } from 'vitest';
-import { readPortTls } from '../../src/server/config/tls-settings.ts';
+import { readCommonTlsSettings } from '../../src/server/config/tls-settings.ts';
 import { USES_BORINGSSL } from '../../src/platform/runtime/crypto-library.ts';
 import { planCipherSuites } from '../../src/platform/tls/cipher-suites.ts';
 
@@ -11,7 +11,7 @@ test('a quorum suite that the runtime lacks is reported under its key and its Ja
     ['zookeeper.ssl.quorum.keyStore.location', 'member.pem'],
     ['zookeeper.ssl.quorum.ciphersuites', `TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, ${cbc}`],
   ]);
-  const { options, warnings } = planCipherSuites(readPortTls(properties, 'ssl.quorum.'));
+  const { options, warnings } = planCipherSuites(readCommonTlsSettings(properties, 'ssl.quorum.'));
   const warning = `ssl.quorum.ciphersuites: the desktop app does not support ${cbc}. The server uses the other listed suites.`;
   expect(warnings).toEqual(USES_BORINGSSL ? [warning] : []);
   expect(options).toMatchObject({ minVersion: 'TLSv1.2', maxVersion: 'TLSv1.2' });

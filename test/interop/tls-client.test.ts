@@ -1,34 +1,37 @@
-/** TLS to servers of Node's: what is told of their certificates, which of them are taken, and how it ends when it does not work. */
+/**
+ * Tests the TLS client against Node's servers: what it reports about certificates, which ones it accepts, and how it
+ * reports failures.
+ */
 
 import { connect, createServer as createPlainServer, type Server, type Socket } from 'node:net';
 import { createServer, type TlsOptions } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { WayFailure, WayStep } from '../../src/core/client/transport.ts';
-import { direct, type Access, type TlsAccess } from '../../src/app/contract/access.ts';
-import type { CertificateReport } from '../../src/core/model/certificate.ts';
+import type { RouteFailure, RouteStep } from '../../src/core/client/transport.ts';
+import { createDirectAccess, type AccessSettings, type TlsAccess } from '../../src/app/contract/access.ts';
+import type { TlsHandshakeReport } from '../../src/core/model/certificate.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { nodeWays } from '../../src/platform/routes/node-way.ts';
-import { Looks } from '../../src/platform/routes/first-words.ts';
-import { tcpDial } from '../../src/platform/routes/tcp-dial.ts';
-import { tlsDial } from '../../src/platform/routes/tls/tls-dial.ts';
-import { TlsFiles } from '../../src/platform/routes/tls/tls-files.ts';
-import type { Way } from '../../src/app/service/ports.ts';
-import { Authority, type Certificate } from '../support/certificates.ts';
-import { describeWith } from '../support/requirements.ts';
+import { createNodeRouteFactory } from '../../src/platform/routes/node-way.ts';
+import { ProtocolProber } from '../../src/platform/routes/first-words.ts';
+import { createTcpDialer } from '../../src/platform/routes/tcp-dial.ts';
+import { createTlsDialer } from '../../src/platform/routes/tls/tls-dial.ts';
+import { TlsCredentialsLoader } from '../../src/platform/routes/tls/tls-files.ts';
+import type { ConnectionRoute } from '../../src/app/service/ports.ts';
+import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 
 const ACCESS: TlsAccess = { trustFile: null, certificateFile: null, keyFile: null, accepted: [] };
 const NAMES = 'DNS:localhost,IP:127.0.0.1';
 const servers: Server[] = [];
 
-/** On a free port. */
+/** Listens on a free port and returns it. */
 async function listen(server: Server): Promise<number> {
   servers.push(server);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return (server.address() as { readonly port: number }).port;
 }
 
-/** Answers everything with the same word, as a server does with `ruok`. */
-function secured(
+/** Starts a TLS server and returns its port. By default, it answers any data with `imok`. */
+function startTlsServer(
   options: TlsOptions,
   onSocket: (socket: Socket) => void = (socket) => socket.on('data', () => socket.end('imok')),
 ): Promise<number> {
@@ -40,55 +43,55 @@ function secured(
   return listen(server);
 }
 
-const plain = (onSocket: (socket: Socket) => void): Promise<number> =>
+const startPlainServer = (onSocket: (socket: Socket) => void): Promise<number> =>
   listen(createPlainServer((socket) => onSocket(socket.on('error', () => undefined))));
 
-interface Outcome {
+interface RuokOutcome {
   readonly text: string;
-  readonly steps: readonly WayStep[];
-  readonly report: CertificateReport | undefined;
+  readonly steps: readonly RouteStep[];
+  readonly report: TlsHandshakeReport | undefined;
   readonly reason: string | null;
-  readonly failure: WayFailure | undefined;
+  readonly failure: RouteFailure | undefined;
   readonly code: string | undefined;
 }
 
-describeWith(['openssl'], 'TLS to a server', () => {
-  let authority: Authority;
-  let server: Certificate;
-  const ways: Way[] = [];
+describeWithPrerequisites(['openssl'], 'TLS to a server', () => {
+  let ca: TestCertificateAuthority;
+  let server: TestCertificate;
+  const routes: ConnectionRoute[] = [];
 
   beforeAll(() => {
-    authority = new Authority();
-    server = authority.issue({ subject: '/O=Zoo/CN=server', names: NAMES });
+    ca = new TestCertificateAuthority();
+    server = ca.issue({ subject: '/O=Zoo/CN=server', names: NAMES });
   });
   afterAll(() => {
-    for (const way of ways) way.close();
-    for (const one of servers) one.close();
+    for (const route of routes) route.close();
+    for (const listener of servers) listener.close();
   });
 
-  function way(tls: Partial<TlsAccess> | null, access: Partial<Access> = {}): Way {
+  function route(tls: Partial<TlsAccess> | null, access: Partial<AccessSettings> = {}): ConnectionRoute {
     const settings =
       tls === null
         ? null
-        : { trustFile: authority.own.certificateFile, certificateFile: null, keyFile: null, accepted: [], ...tls };
-    const made = nodeWays({ random: nodeRandom })({
+        : { trustFile: ca.own.certificateFile, certificateFile: null, keyFile: null, accepted: [], ...tls };
+    const created = createNodeRouteFactory({ random: nodeRandom })({
       name: 'test',
-      access: { ...direct(), tls: settings, ...access },
+      access: { ...createDirectAccess(), tls: settings, ...access },
       secrets: {},
     });
-    ways.push(made);
-    return made;
+    routes.push(created);
+    return created;
   }
 
-  /** Says `ruok` and hears what comes until the end. */
-  function ask(
+  /** Sends `ruok`, and collects the reply and the connection steps until the connection closes. */
+  function sendRuok(
     port: number,
     tls: Partial<TlsAccess> | null = {},
-    { host = '127.0.0.1', ...access }: Partial<Access> & { host?: string } = {},
-  ): Promise<Outcome> {
-    const { transport } = way(tls, access);
+    { host = '127.0.0.1', ...access }: Partial<AccessSettings> & { host?: string } = {},
+  ): Promise<RuokOutcome> {
+    const { transport } = route(tls, access);
     return new Promise((resolve) => {
-      const steps: WayStep[] = [];
+      const steps: RouteStep[] = [];
       let text = '';
       const connection = transport.connect(
         { host, port },
@@ -99,14 +102,14 @@ describeWith(['openssl'], 'TLS to a server', () => {
             text += new TextDecoder().decode(chunk);
           },
           onClose: (reason, failure) => {
-            const told = steps.find((step) => step.layer === 'tls');
+            const reported = steps.find((step) => step.layer === 'tls');
             resolve({
               text,
               steps,
               reason,
               failure,
               code: failure?.code,
-              report: told?.layer === 'tls' ? told.report : undefined,
+              report: reported?.layer === 'tls' ? reported.report : undefined,
             });
           },
         },
@@ -114,31 +117,31 @@ describeWith(['openssl'], 'TLS to a server', () => {
     });
   }
 
-  const own = ({ key, certificate }: Certificate): TlsOptions => ({ key, cert: certificate });
+  const toServerOptions = ({ key, certificate }: TestCertificate): TlsOptions => ({ key, cert: certificate });
 
-  test.each(['TLSv1.2', 'TLSv1.3'] as const)('%s: everything of the certificates is told', async (version) => {
-    const port = await secured({ ...own(server), minVersion: version, maxVersion: version });
-    const { text, report, reason } = await ask(port);
+  test.each(['TLSv1.2', 'TLSv1.3'] as const)('%s: reports all details of the server\'s certificate', async (version) => {
+    const port = await startTlsServer({ ...toServerOptions(server), minVersion: version, maxVersion: version });
+    const { text, report, reason } = await sendRuok(port);
     expect([text, reason]).toEqual(['imok', null]);
     expect(report).toMatchObject({ host: '127.0.0.1', protocol: version, problem: null, accepted: false });
     expect(report?.chain).toHaveLength(1);
-    const [told] = report?.chain ?? [];
-    expect(told).toMatchObject({
+    const [reported] = report?.chain ?? [];
+    expect(reported).toMatchObject({
       subject: 'server',
       names: ['localhost', '127.0.0.1'],
       issuer: 'Authority',
       pem: server.certificate,
     });
-    expect(told?.fingerprint).toMatch(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/);
-    expect((told?.untilMs ?? 0) - (told?.fromMs ?? 0)).toBe(30 * 86_400_000);
+    expect(reported?.fingerprint).toMatch(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/);
+    expect((reported?.untilMs ?? 0) - (reported?.fromMs ?? 0)).toBe(30 * 86_400_000);
   });
 
-  test('the name that was asked for counts, and goes to the server, wherever it is', async () => {
-    const asked: string[] = [];
-    const port = await secured({
-      ...own(authority.issue({ subject: '/CN=x', names: 'DNS:*.zoo.example' })),
+  test('verifies the requested host name and sends it as SNI, even when it is mapped to another address', async () => {
+    const sniNames: string[] = [];
+    const port = await startTlsServer({
+      ...toServerOptions(ca.issue({ subject: '/CN=x', names: 'DNS:*.zoo.example' })),
       SNICallback: (name, done) => {
-        asked.push(name);
+        sniNames.push(name);
         done(null);
       },
     });
@@ -146,157 +149,158 @@ describeWith(['openssl'], 'TLS to a server', () => {
       { name: 'zk1.zoo.example', address: '127.0.0.1' },
       { name: 'zk9.example:2281', address: `127.0.0.1:${port}` },
     ];
-    expect((await ask(port, {}, { host: 'zk1.zoo.example', addresses })).text).toBe('imok');
-    const { code, reason, report } = await ask(2281, {}, { host: 'zk9.example', addresses });
+    expect((await sendRuok(port, {}, { host: 'zk1.zoo.example', addresses })).text).toBe('imok');
+    const { code, reason, report } = await sendRuok(2281, {}, { host: 'zk9.example', addresses });
     expect([code, report?.problem]).toEqual(['CertificateName', 'name']);
     expect(reason).toMatch(/is for \*\.zoo\.example and not for zk9\.example/);
-    expect((await ask(port)).code).toBe('CertificateName');
-    expect(asked).toEqual(['zk1.zoo.example', 'zk9.example']);
+    expect((await sendRuok(port)).code).toBe('CertificateName');
+    expect(sniNames).toEqual(['zk1.zoo.example', 'zk9.example']);
   });
 
-  test.each<[string, () => Certificate, string, RegExp]>([
+  test.each<[string, () => TestCertificate, string, RegExp]>([
     [
       'expired',
-      () => authority.issue({ subject: '/CN=server', names: NAMES, days: -1 }),
+      () => ca.issue({ subject: '/CN=server', names: NAMES, days: -1 }),
       'CertificateExpired',
       /ended on \d{4}-\d\d-\d\d: it has to be renewed/,
     ],
     [
       'notYetValid',
-      () => authority.issue({ subject: '/CN=server', names: NAMES, from: '20600101' }),
+      () => ca.issue({ subject: '/CN=server', names: NAMES, from: '20600101' }),
       'CertificateNotYetValid',
       /begins on 2060-01-01: look at the clocks/,
     ],
     [
       'untrusted',
-      () => new Authority('/CN=Mallory').issue({ subject: '/CN=server', names: NAMES }),
+      () => new TestCertificateAuthority('/CN=Mallory').issue({ subject: '/CN=server', names: NAMES }),
       'CertificateUntrusted',
       /Mallory/,
     ],
     [
       'untrusted',
-      () => new Authority('/CN=Mallory').issue({ subject: '/CN=server', names: NAMES, days: -1 }),
+      () => new TestCertificateAuthority('/CN=Mallory').issue({ subject: '/CN=server', names: NAMES, days: -1 }),
       'CertificateUntrusted',
       /Mallory/,
     ],
-    ['selfSigned', () => new Authority('/CN=127.0.0.1').own, 'CertificateSelfSigned', /compare its fingerprint/],
+    ['selfSigned', () => new TestCertificateAuthority('/CN=127.0.0.1').own, 'CertificateSelfSigned', /compare its fingerprint/],
   ])(
-    '%s is told and refused, and taken when that certificate is accepted for that server',
-    async (problem, make, code, clause) => {
-      const certificate = make();
-      const port = await secured(own(certificate));
-      const refused = await ask(port);
+    'reports and rejects a certificate that is %s, unless the user accepted it for that server',
+    async (problem, issueCertificate, code, expectedReason) => {
+      const certificate = issueCertificate();
+      const port = await startTlsServer(toServerOptions(certificate));
+      const refused = await sendRuok(port);
       expect(refused).toMatchObject({
         code,
         text: '',
         report: { problem, accepted: false },
         failure: { layer: 'tls', report: { problem } },
       });
-      expect(refused.reason).toMatch(clause);
+      expect(refused.reason).toMatch(expectedReason);
 
       const fingerprint = refused.report?.chain[0]?.fingerprint ?? '';
-      const accepted = await ask(port, { accepted: [{ server: `127.0.0.1:${port}`, fingerprint }] });
+      const accepted = await sendRuok(port, { accepted: [{ server: `127.0.0.1:${port}`, fingerprint }] });
       expect(accepted).toMatchObject({ text: 'imok', report: { problem, accepted: true } });
       for (const other of [
         { server: `localhost:${port}`, fingerprint },
         { server: `127.0.0.1:${port + 1}`, fingerprint },
         { server: `127.0.0.1:${port}`, fingerprint: server.certificate },
       ])
-        expect((await ask(port, { accepted: [other] })).code).toBe(code);
+        expect((await sendRuok(port, { accepted: [other] })).code).toBe(code);
     },
   );
 
-  test('an intermediate authority that the server forgot', async () => {
-    const between = new Authority('/CN=Between', authority);
-    const leaf = between.issue({ subject: '/CN=server', names: NAMES });
-    const forgotten = await ask(await secured(own(leaf)));
-    expect(forgotten.code).toBe('CertificateUntrusted');
-    expect(forgotten.reason).toMatch(/does not send the certificate of Between.*the server has to send it too/);
-    const whole = await ask(await secured({ key: leaf.key, cert: leaf.certificate + between.own.certificate }));
-    expect([whole.text, whole.report?.chain.map(({ subject }) => subject)]).toEqual(['imok', ['server', 'Between']]);
-    expect((await ask(await secured(own(leaf)), { trustFile: between.own.certificateFile })).text).toBe('imok');
+  test('explains a missing intermediate CA, and connects if the server sends it or the client trusts it', async () => {
+    const intermediary = new TestCertificateAuthority('/CN=Between', ca);
+    const leaf = intermediary.issue({ subject: '/CN=server', names: NAMES });
+    const withoutIntermediate = await sendRuok(await startTlsServer(toServerOptions(leaf)));
+    expect(withoutIntermediate.code).toBe('CertificateUntrusted');
+    expect(withoutIntermediate.reason).toMatch(/does not send the certificate of Between.*the server has to send it too/);
+    const withFullChain = await sendRuok(await startTlsServer({ key: leaf.key, cert: leaf.certificate + intermediary.own.certificate }));
+    expect([withFullChain.text, withFullChain.report?.chain.map(({ subject }) => subject)]).toEqual(['imok', ['server', 'Between']]);
+    expect((await sendRuok(await startTlsServer(toServerOptions(leaf)), { trustFile: intermediary.own.certificateFile })).text).toBe('imok');
   });
 
-  describe.each(['TLSv1.2', 'TLSv1.3'] as const)('%s: a server that wants a certificate', (version) => {
-    const demands = (): TlsOptions => ({
-      ...own(server),
-      ca: authority.own.certificate,
+  describe.each(['TLSv1.2', 'TLSv1.3'] as const)('%s: with a server that requires a client certificate', (version) => {
+    const requireClientCertificate = (): TlsOptions => ({
+      ...toServerOptions(server),
+      ca: ca.own.certificate,
       requestCert: true,
       minVersion: version,
       maxVersion: version,
     });
 
-    test('gets one', async () => {
-      const alice = authority.issue({ subject: '/CN=alice' });
-      const port = await secured({ ...demands(), rejectUnauthorized: true });
-      expect((await ask(port, { certificateFile: alice.pemFile })).text).toBe('imok');
-      expect((await ask(port, { certificateFile: alice.certificateFile, keyFile: alice.keyFile })).text).toBe('imok');
+    test('connects with a trusted certificate', async () => {
+      const alice = ca.issue({ subject: '/CN=alice' });
+      const port = await startTlsServer({ ...requireClientCertificate(), rejectUnauthorized: true });
+      expect((await sendRuok(port, { certificateFile: alice.pemFile })).text).toBe('imok');
+      expect((await sendRuok(port, { certificateFile: alice.certificateFile, keyFile: alice.keyFile })).text).toBe('imok');
     });
 
-    test('refuses others, in the handshake or by closing without a word', async () => {
-      const mallory = new Authority('/CN=Mallory').issue({ subject: '/CN=mallory' });
+    test('reports a missing or rejected certificate, whether the server sends an alert or just closes', async () => {
+      const mallory = new TestCertificateAuthority('/CN=Mallory').issue({ subject: '/CN=mallory' });
       const ports = [
-        await secured({ ...demands(), rejectUnauthorized: true }),
-        await secured({ ...demands(), rejectUnauthorized: false }, (socket) => socket.destroy()),
+        await startTlsServer({ ...requireClientCertificate(), rejectUnauthorized: true }),
+        await startTlsServer({ ...requireClientCertificate(), rejectUnauthorized: false }, (socket) => socket.destroy()),
       ];
       for (const port of ports) {
-        const none = await ask(port);
+        const none = await sendRuok(port);
         expect([none.code, none.report?.problem]).toEqual(['ClientCertificateNeeded', null]);
-        expect((await ask(port, { certificateFile: mallory.pemFile })).code).toBe('ClientCertificateRefused');
+        expect((await sendRuok(port, { certificateFile: mallory.pemFile })).code).toBe('ClientCertificateRefused');
       }
     });
   });
 
-  test('a port of the other kind, in both directions', async () => {
-    const answering = await plain((socket) =>
+  test('detects TLS sent to a plaintext port, and plaintext sent to a TLS port', async () => {
+    const answering = await startPlainServer((socket) =>
       socket.on('data', (bytes: Buffer) => socket.end(bytes.toString().startsWith('ruok') ? 'imok' : '')),
     );
-    expect((await ask(answering)).code).toBe('SpeaksPlain');
-    expect((await ask(await plain((socket) => socket.end('SSH-2.0-OpenSSH_9\r\n')))).code).toBe('SpeaksPlain');
-    expect((await ask(await secured(own(server)), null)).code).toBe('SpeaksTls');
+    expect((await sendRuok(answering)).code).toBe('SpeaksPlain');
+    expect((await sendRuok(await startPlainServer((socket) => socket.end('SSH-2.0-OpenSSH_9\r\n')))).code).toBe('SpeaksPlain');
+    expect((await sendRuok(await startTlsServer(toServerOptions(server)), null)).code).toBe('SpeaksTls');
   });
 
-  test('a port that speaks HTTP, however it answers to what is none', async () => {
-    const atOnce = (socket: Socket): void =>
+  test('detects an HTTP server, however it responds to a non-HTTP request', async () => {
+    const replyImmediately = (socket: Socket): void =>
       void socket.once('data', () => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
-    // Go's and Python's wait for the end of a line; the second sends a page alone.
-    const byLine =
-      (answer: string) =>
+    // The HTTP servers of Go and Python wait for the end of a line. Python's then sends only an HTML page, without a
+    // status line.
+    const replyAfterLine =
+      (response: string) =>
       (socket: Socket): void =>
         void socket.on('data', (bytes: Buffer) => {
-          if (bytes.includes('\n')) socket.end(answer);
+          if (bytes.includes('\n')) socket.end(response);
         });
     const outcomes = await Promise.all([
-      ask(await plain(atOnce), null),
-      ask(await plain(atOnce)),
-      ask(await secured(own(server), atOnce)),
-      ask(await plain(byLine('HTTP/1.1 400 Bad Request\r\n\r\n')), null),
-      ask(await plain(byLine('<!DOCTYPE HTML>\n')), null),
+      sendRuok(await startPlainServer(replyImmediately), null),
+      sendRuok(await startPlainServer(replyImmediately)),
+      sendRuok(await startTlsServer(toServerOptions(server), replyImmediately)),
+      sendRuok(await startPlainServer(replyAfterLine('HTTP/1.1 400 Bad Request\r\n\r\n')), null),
+      sendRuok(await startPlainServer(replyAfterLine('<!DOCTYPE HTML>\n')), null),
     ]);
     expect(outcomes.map(({ code, text }) => [code, text])).toEqual(outcomes.map(() => ['SpeaksHttp', '']));
   });
 
-  test('who closes in the clear for another reason is not taken for TLS', async () => {
-    const { reason, failure } = await ask(await plain((socket) => socket.on('data', () => socket.end())), null);
+  test('does not mistake a plaintext server that closes for another reason for a TLS port', async () => {
+    const { reason, failure } = await sendRuok(await startPlainServer((socket) => socket.on('data', () => socket.end())), null);
     expect([reason, failure]).toEqual([null, undefined]);
-    // A port for both kinds, of a server that has no quorum: it answers to the words, and gives no session.
-    const both = await plain((socket) =>
+    // Simulate a unified port on a server without a quorum, which answers four-letter commands but opens no session.
+    const both = await startPlainServer((socket) =>
       socket.once('data', (bytes: Buffer) => {
         socket.end(
           bytes[0] === 0x16 ? Buffer.of(0x15, 3, 3, 0, 2, 2, 40) : bytes.toString() === 'ruok\n' ? 'imok' : '',
         );
       }),
     );
-    expect((await ask(both, null)).code).toBeUndefined();
+    expect((await sendRuok(both, null)).code).toBeUndefined();
   });
 
-  test('one short look is enough for a while', async () => {
+  test('probes a port only once for repeated failed connections', async () => {
     let calls = 0;
-    const port = await plain((socket) => {
+    const port = await startPlainServer((socket) => {
       calls++;
       socket.on('data', () => socket.end());
     });
-    const { transport } = way(null);
+    const { transport } = route(null);
     const attempt = (): Promise<void> =>
       new Promise((resolve) => {
         const connection = transport.connect(
@@ -312,23 +316,23 @@ describeWith(['openssl'], 'TLS to a server', () => {
     expect(calls).toBe(6);
   });
 
-  test('a server that is silent in the handshake costs bounded time', async () => {
-    const port = await plain(() => undefined);
-    const { files, settings } = { files: new TlsFiles(ACCESS, {}), settings: ACCESS };
-    const stream = tlsDial({
-      dial: tcpDial({ random: nodeRandom }),
+  test('times out when the server is silent during the handshake', async () => {
+    const port = await startPlainServer(() => undefined);
+    const { files, settings } = { files: new TlsCredentialsLoader(ACCESS, {}), settings: ACCESS };
+    const stream = createTlsDialer({
+      dial: createTcpDialer({ random: nodeRandom }),
       files,
       settings,
-      looks: new Looks(),
+      prober: new ProtocolProber(),
       handshakeMs: 50,
     })({ host: '127.0.0.1', port }, () => undefined);
     const error = await new Promise((resolve) => stream.once('error', resolve));
     expect(error).toMatchObject({ failure: { code: 'TlsTimeout' } });
   });
 
-  test('the end of a way ends its connections, and there are no new ones', async () => {
-    const port = await secured(own(server), () => undefined);
-    const { transport, close } = way({});
+  test('closing a route closes its connections and refuses new ones', async () => {
+    const port = await startTlsServer(toServerOptions(server), () => undefined);
+    const { transport, close } = route({});
     const open = (onOpen: () => void): Promise<string | null> =>
       new Promise((resolve) => {
         transport.connect({ host: '127.0.0.1', port }, { onOpen, onData: () => undefined, onClose: resolve });
@@ -337,27 +341,27 @@ describeWith(['openssl'], 'TLS to a server', () => {
     expect(await open(() => undefined)).toBe('the connection was closed here');
   });
 
-  test('a connection that is reset ends at once', async () => {
-    const port = await secured(own(server), (socket) => socket.write('hello'));
+  test('reports a connection reset immediately', async () => {
+    const port = await startTlsServer(toServerOptions(server), (socket) => socket.write('hello'));
     let reset = (): void => undefined;
-    const between = await plain((socket) => {
+    const intermediary = await startPlainServer((socket) => {
       reset = () => socket.resetAndDestroy();
-      const onward = connect(port, '127.0.0.1').on('error', () => undefined);
-      socket.pipe(onward).pipe(socket);
+      const upstream = connect(port, '127.0.0.1').on('error', () => undefined);
+      socket.pipe(upstream).pipe(socket);
     });
     const reason = await new Promise((resolve) => {
-      way({}).transport.connect(
-        { host: '127.0.0.1', port: between },
+      route({}).transport.connect(
+        { host: '127.0.0.1', port: intermediary },
         { onOpen: () => undefined, onData: () => reset(), onClose: resolve },
       );
     });
     expect(reason).toBe('the connection was reset');
   });
 
-  test('new files count from the next connection on', async () => {
-    const port = await secured(own(server));
-    const trustFile = authority.file('changing.pem', new Authority('/CN=Mallory').own.certificate);
-    const { transport } = way({ trustFile });
+  test('uses a changed trust file for the next connection', async () => {
+    const port = await startTlsServer(toServerOptions(server));
+    const trustFile = ca.file('changing.pem', new TestCertificateAuthority('/CN=Mallory').own.certificate);
+    const { transport } = route({ trustFile });
     const code = (): Promise<string> =>
       new Promise((resolve) => {
         const connection = transport.connect(
@@ -373,7 +377,7 @@ describeWith(['openssl'], 'TLS to a server', () => {
         );
       });
     expect(await code()).toBe('CertificateUntrusted');
-    authority.file('changing.pem', `${authority.own.certificate}\n`);
+    ca.file('changing.pem', `${ca.own.certificate}\n`);
     expect(await code()).toBe('open');
   });
 });

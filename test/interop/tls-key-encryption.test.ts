@@ -4,10 +4,10 @@ import { getCiphers, getHashes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { Unreadable } from '../../src/platform/key-files/contents.ts';
-import { identityOf, readKeyFile } from '../../src/platform/key-files/key-file.ts';
+import { findKeyWithChain, readKeyFile } from '../../src/platform/key-files/key-file.ts';
 import { USES_BORINGSSL } from '../../src/platform/runtime/crypto-library.ts';
-import { Authority, type Certificate } from '../support/certificates.ts';
-import { describeWith } from '../support/requirements.ts';
+import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 
 const PASSWORD = 'pässword 密码';
 const LEGACY = ['-provider', 'legacy', '-provider', 'default'];
@@ -18,25 +18,25 @@ const LEGACY_SCHEMES = [
   'PBE-MD5-RC2-64',
 ];
 
-describeWith(['openssl'], 'encrypted private keys', () => {
-  let authority: Authority;
-  let alice: Certificate;
+describeWithPrerequisites(['openssl'], 'encrypted private keys', () => {
+  let ca: TestCertificateAuthority;
+  let alice: TestCertificate;
 
   beforeAll(() => {
-    authority = new Authority();
-    alice = authority.issue({ subject: '/CN=alice' });
+    ca = new TestCertificateAuthority();
+    alice = ca.issue({ subject: '/CN=alice' });
   });
 
   function encrypt(command: string, { keyFile } = alice): Uint8Array {
-    const file = authority.file('encrypted.key');
-    authority.openssl([...command.split(' '), ...LEGACY, '-in', keyFile, '-passout', `pass:${PASSWORD}`, '-out', file]);
+    const file = ca.file('encrypted.key');
+    ca.openssl([...command.split(' '), ...LEGACY, '-in', keyFile, '-passout', `pass:${PASSWORD}`, '-out', file]);
     return readFileSync(file);
   }
 
-  /** Returns the key in PEM, or the error's text behind its kind. */
+  /** Returns the key in PEM format, or the error message prefixed with its kind (`password` or `file`). */
   function read(file: Uint8Array, password: string | null, { certificate } = alice): string {
     try {
-      return identityOf(readKeyFile(file, password).keys, [certificate]).key;
+      return findKeyWithChain(readKeyFile(file, password).keys, [certificate]).key;
     } catch (error) {
       if (!(error instanceof Unreadable)) throw error;
       return `${error.password ? 'password' : 'file'}: ${error.message}`;
@@ -66,14 +66,14 @@ describeWith(['openssl'], 'encrypted private keys', () => {
 
   test('RSA, P-521 and Ed25519 keys are read', () => {
     for (const keyType of ['RSA', 'P-521', 'Ed25519'] as const) {
-      const owner = authority.issue({ subject: '/CN=bob', keyType });
+      const owner = ca.issue({ subject: '/CN=bob', keyType });
       expectReadable(encrypt(`${PKCS8} -v2prf hmacWithSHA512`, owner), owner);
       if (keyType === 'RSA') expectReadable(encrypt('rsa -traditional -des3', owner), owner);
     }
   });
 
   test.each([...LEGACY_SCHEMES, 'AES-192-CBC', 'DES-EDE3-CBC'])('a PKCS#12 file with %s is read', (scheme) => {
-    const file = authority.pkcs12(alice, PASSWORD, 'key', [...LEGACY, '-keypbe', scheme, '-certpbe', scheme]);
+    const file = ca.pkcs12(alice, PASSWORD, 'key', [...LEGACY, '-keypbe', scheme, '-certpbe', scheme]);
     expectReadable(readFileSync(file));
   });
 
@@ -101,8 +101,8 @@ describeWith(['openssl'], 'encrypted private keys', () => {
     ['RSA-PSS', 'RSA-PSS'],
     ['secp256k1', 'EC 1.3.132.0.10'],
   ] as const)('a key of the type %s is read on Node, and its type is named in Electron', (keyType, name) => {
-    const owner = authority.issue({ subject: '/CN=bob', keyType });
-    const store = authority.pkcs12(owner, PASSWORD, 'key');
+    const owner = ca.issue({ subject: '/CN=bob', keyType });
+    const store = ca.pkcs12(owner, PASSWORD, 'key');
     const expected = USES_BORINGSSL ? `file: its key is of the type ${name}, which the desktop app` : 'PRIVATE KEY';
     for (const file of [readFileSync(owner.keyFile), encrypt(PKCS8, owner), readFileSync(store)])
       expect(read(file, PASSWORD, owner)).toContain(expected);

@@ -1,16 +1,19 @@
-/** The embedded server applies `digestAlg` and `ssl.ciphersuites`, or says at startup what it cannot apply. */
+/**
+ * Tests that the embedded server applies `digestAlg` and `ssl.ciphersuites`, or reports at startup what it cannot
+ * apply.
+ */
 
 import { execFile, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { connect } from 'node:tls';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { USES_BORINGSSL } from '../../src/platform/runtime/crypto-library.ts';
-import { Authority, type Certificate } from '../support/certificates.ts';
-import { embeddedEntry, startEmbeddedStandalone, type ServerHandle } from '../support/embedded.ts';
+import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
+import { getEmbeddedServerEntry, startEmbeddedStandalone, type ServerHandle } from '../support/embedded.ts';
 import { freePort } from '../support/ports.ts';
 import { connectRaw, jute } from '../support/raw-client.ts';
-import { describeWith, requireParts } from '../support/requirements.ts';
-import { createWith, portOpens } from './tls-support.ts';
+import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
+import { encodeCreateWithAcl, waitForOpenPort } from './tls-support.ts';
 
 type Config = Record<string, string>;
 
@@ -18,13 +21,13 @@ const DIGEST_ALG = 'DigestAuthenticationProvider.digestAlg';
 const ECDHE = 'TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256';
 const DHE = 'TLS_DHE_RSA_WITH_AES_128_GCM_SHA256';
 
-describeWith(['openssl'], 'the algorithms of the embedded server', () => {
-  let authority: Authority;
-  let own: Certificate;
+describeWithPrerequisites(['openssl'], 'the algorithms of the embedded server', () => {
+  let ca: TestCertificateAuthority;
+  let serverCertificate: TestCertificate;
 
   beforeAll(() => {
-    authority = new Authority();
-    own = authority.issue({ subject: '/CN=server', keyType: 'RSA' });
+    ca = new TestCertificateAuthority();
+    serverCertificate = ca.issue({ subject: '/CN=server', keyType: 'RSA' });
   });
 
   async function start(config: Config): Promise<ServerHandle> {
@@ -35,9 +38,9 @@ describeWith(['openssl'], 'the algorithms of the embedded server', () => {
 
   /** Runs a server that must not start, and returns its exit code and error message. */
   function startRejected(config: Config): string {
-    const lines = Object.entries({ dataDir: authority.file('data'), clientPort: '0', ...config });
-    const file = authority.file('zoo.cfg', lines.map((line) => `${line.join('=')}\n`).join(''));
-    const { status, stderr } = spawnSync(process.execPath, [embeddedEntry(), file], { timeout: 20_000 });
+    const lines = Object.entries({ dataDir: ca.file('data'), clientPort: '0', ...config });
+    const file = ca.file('zoo.cfg', lines.map((line) => `${line.join('=')}\n`).join(''));
+    const { status, stderr } = spawnSync(process.execPath, [getEmbeddedServerEntry(), file], { timeout: 20_000 });
     return `${status} ${stderr.toString()}`;
   }
 
@@ -54,8 +57,8 @@ describeWith(['openssl'], 'the algorithms of the embedded server', () => {
       onTestFinished(() => client.destroy());
       await client.connectSession();
       await client.request(100, Buffer.concat([jute.int(0), jute.string('digest'), jute.string('bob:secret')]), -4);
-      const hex = authority.openssl(['dgst', '-sha3-256', '-r'], 'bob:secret').slice(0, 64);
-      await client.request(1, createWith('/bob', 'digest', `bob:${Buffer.from(hex, 'hex').toString('base64')}`));
+      const hex = ca.openssl(['dgst', '-sha3-256', '-r'], 'bob:secret').slice(0, 64);
+      await client.request(1, encodeCreateWithAcl('/bob', 'digest', `bob:${Buffer.from(hex, 'hex').toString('base64')}`));
       expect((await client.request(4, Buffer.concat([jute.string('/bob'), jute.bool(false)]))).err).toBe(0);
     });
   });
@@ -63,20 +66,23 @@ describeWith(['openssl'], 'the algorithms of the embedded server', () => {
   describe('ssl.ciphersuites', () => {
     const createConfig = (port: number, suites: string): Config => ({
       secureClientPort: String(port),
-      'ssl.keyStore.location': own.pemFile,
+      'ssl.keyStore.location': serverCertificate.pemFile,
       'ssl.clientAuth': 'none',
       'ssl.ciphersuites': suites,
     });
 
-    /** `negotiate` returns the suite that OpenSSL's client gets with the given options. */
+    /**
+     * Starts a server with these suites. The returned `negotiate` gives the suite that OpenSSL's client gets with the
+     * given options.
+     */
     async function startWithSuites(suites: string) {
       const port = await freePort();
       const server = await start(createConfig(port, suites));
-      await portOpens(server.host, port);
+      await waitForOpenPort(server.host, port);
       const negotiate = (...options: string[]): Promise<string | undefined> =>
         new Promise((resolve) => {
           const args = ['s_client', '-connect', `${server.host}:${port}`, ...options];
-          execFile(requireParts('openssl').openssl.command, args, (_error, stdout) =>
+          execFile(requirePrerequisites('openssl').openssl.command, args, (_error, stdout) =>
             resolve(/Cipher is (\S+)/.exec(stdout)?.[1]),
           ).stdin?.end();
         });

@@ -1,54 +1,54 @@
-/** Pairs of servers that speak TLS, Apache's and ours, with the same configuration; and who comes to them. */
+/** Helpers that start Apache's server and ours with the same TLS configuration, and connect raw clients to them. */
 
 import { startApacheStandalone } from '../support/apache.ts';
-import type { Authority, Certificate } from '../support/certificates.ts';
+import type { TestCertificateAuthority, TestCertificate } from '../support/certificates.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { freePort } from '../support/ports.ts';
 import { connectRaw, connectRawTls, jute, type RawClient } from '../support/raw-client.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ConnectionOptions } from 'node:tls';
 
-/** Only this factory of Apache's knows TLS. */
-export const NETTY = { serverCnxnFactory: 'org.apache.zookeeper.server.NettyServerCnxnFactory' } as const;
+/** Selects Netty, the only connection factory of Apache's server that supports TLS. */
+export const NETTY_FACTORY_CONFIG = { serverCnxnFactory: 'org.apache.zookeeper.server.NettyServerCnxnFactory' } as const;
 
-export interface TlsServer {
+export interface TlsTestServer {
   readonly name: 'apache' | 'embedded';
-  readonly group: ServersHandle;
+  readonly group: ServerGroupHandle;
   readonly host: string;
   readonly plainPort: number;
   readonly securePort: number;
 }
 
-export interface PairOptions {
+export interface TlsServerPairOptions {
   readonly config: Readonly<Record<string, string>>;
-  /** What only one of both is told. */
-  readonly configOf?: (name: TlsServer['name']) => Readonly<Record<string, string>>;
+  /** Returns additional settings for only one of the two servers. */
+  readonly configOf?: (name: TlsTestServer['name']) => Readonly<Record<string, string>>;
   readonly jvm?: readonly string[];
-  /** False: no secureClientPort. */
+  /** If false, the servers get no secureClientPort. */
   readonly securePort?: boolean;
 }
 
-/** Apache's server and ours, each with a port for TLS, started at the same time. */
-export function startPair(options: PairOptions): Promise<TlsServer[]> {
+/** Starts Apache's server and ours concurrently, each with a TLS port. Apache's is first in the result. */
+export function startTlsServerPair(options: TlsServerPairOptions): Promise<TlsTestServer[]> {
   return Promise.all(
     (['apache', 'embedded'] as const).map(async (name) => {
       const securePort = await freePort();
       const config = {
-        ...NETTY,
+        ...NETTY_FACTORY_CONFIG,
         ...(options.securePort === false ? {} : { secureClientPort: String(securePort) }),
         ...options.config,
         ...options.configOf?.(name),
       };
       const start = name === 'apache' ? startApacheStandalone : startEmbeddedStandalone;
       const group = await start({ config, jvm: options.jvm ?? [] });
-      // Servers open it after the port in the clear, on which they were asked whether they serve.
-      if (options.securePort !== false) await portOpens(group.server(1).host, securePort);
+      // Servers open the secure port after the plaintext port, which is the only one that the startup check uses.
+      if (options.securePort !== false) await waitForOpenPort(group.server(1).host, securePort);
       return { name, group, host: group.server(1).host, plainPort: group.server(1).clientPort, securePort };
     }),
   );
 }
 
-export async function portOpens(host: string, port: number): Promise<void> {
+export async function waitForOpenPort(host: string, port: number): Promise<void> {
   for (const deadline = Date.now() + 10_000; ;) {
     try {
       (await connectRaw(host, port)).destroy();
@@ -60,24 +60,26 @@ export async function portOpens(host: string, port: number): Promise<void> {
   }
 }
 
-/** What each of both gives, Apache's first. */
-export function onBoth<T>(pair: readonly TlsServer[], ask: (server: TlsServer) => Promise<T>): Promise<T[]> {
-  return Promise.all(pair.map(ask));
+/** Runs the action on both servers concurrently, and returns the results with Apache's first. */
+export function runOnBothServers<T>(pair: readonly TlsTestServer[], action: (server: TlsTestServer) => Promise<T>): Promise<T[]> {
+  return Promise.all(pair.map(action));
 }
 
-export const keysOf = ({ key, certificate }: Certificate): ConnectionOptions => ({ key, cert: certificate });
+export const toTlsClientOptions = ({ key, certificate }: TestCertificate): ConnectionOptions => ({ key, cert: certificate });
 
-/** Keys of a PEM key store and a PEM trust store. */
-export function pemStores(authority: Authority, server: Certificate): Record<string, string> {
+/**
+ * Returns the zoo.cfg entries for a PEM key store with the server's certificate and a PEM trust store with the CA's.
+ */
+export function createPemStoreConfig(ca: TestCertificateAuthority, server: TestCertificate): Record<string, string> {
   return {
     'ssl.keyStore.location': server.pemFile,
-    'ssl.trustStore.location': authority.file('trust.pem', authority.own.certificate),
+    'ssl.trustStore.location': ca.file('trust.pem', ca.own.certificate),
   };
 }
 
-/** A session over TLS, or what kept it from coming about. */
-export async function join(
-  server: TlsServer,
+/** Opens a session over TLS. Throws if the TLS or session handshake fails. */
+export async function openTlsRawSession(
+  server: TlsTestServer,
   options: ConnectionOptions,
   port = server.securePort,
 ): Promise<RawClient> {
@@ -86,9 +88,12 @@ export async function join(
   return client;
 }
 
-/** `joined`, or `refused` wherever on the way that was. */
-export async function tryJoin(
-  server: TlsServer,
+/**
+ * Tries to open a session, in plaintext if `options` is null. Returns `joined as` with its identities, or `refused` if
+ * any step fails.
+ */
+export async function describeSessionAttempt(
+  server: TlsTestServer,
   options: ConnectionOptions | null,
   port = server.securePort,
 ): Promise<string> {
@@ -97,7 +102,7 @@ export async function tryJoin(
       options === null ? await connectRaw(server.host, port) : await connectRawTls(server.host, port, options);
     try {
       await client.connectSession();
-      return `joined as ${(await identities(client)).join(' ')}`;
+      return `joined as ${(await readWhoAmIIdentities(client)).join(' ')}`;
     } finally {
       client.destroy();
     }
@@ -106,20 +111,20 @@ export async function tryJoin(
   }
 }
 
-/** The identities that whoAmI tells, as `scheme:user`. */
-export async function identities(client: RawClient): Promise<string[]> {
+/** Returns the identities that whoAmI reports, each as `scheme:user`. */
+export async function readWhoAmIIdentities(client: RawClient): Promise<string[]> {
   const { body } = await client.request(107);
   const texts: string[] = [];
-  for (let at = 4; at < body.length;) {
-    const length = body.readInt32BE(at);
-    texts.push(body.toString('utf8', at + 4, at + 4 + length));
-    at += 4 + length;
+  for (let offset = 4; offset < body.length;) {
+    const length = body.readInt32BE(offset);
+    texts.push(body.toString('utf8', offset + 4, offset + 4 + length));
+    offset += 4 + length;
   }
   return texts.flatMap((text, index) => (index % 2 === 0 ? [`${text}:${texts[index + 1]}`] : []));
 }
 
-/** A request's outcome in one line: the error, or that the connection went. */
-export async function say(
+/** Sends a request. Returns a one-line summary with the error code, or `closed` if the connection closes. */
+export async function sendAndSummarize(
   client: RawClient,
   opcode: number,
   body: Uint8Array = Buffer.alloc(0),
@@ -133,5 +138,5 @@ export async function say(
   }
 }
 
-export const createWith = (path: string, scheme: string, id: string, perms = 31): Buffer =>
+export const encodeCreateWithAcl = (path: string, scheme: string, id: string, perms = 31): Buffer =>
   Buffer.concat([jute.string(path), jute.string('data'), jute.vector([jute.acl(perms, scheme, id)]), jute.int(0)]);

@@ -1,4 +1,4 @@
-/** Webhooks over HTTPS. The tests run the CLI, because Node reads additional CA certificates only at startup. */
+/** Tests webhooks over HTTPS. The tests run the CLI, because Node reads additional CA certificates only at startup. */
 
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
@@ -6,19 +6,19 @@ import { createServer, type ServerOptions } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { TLS_ALGORITHMS } from '../../src/platform/runtime/crypto-library.ts';
-import { Authority, type KeyType } from '../support/certificates.ts';
+import { TLS_ALGORITHM_OPTIONS } from '../../src/platform/runtime/crypto-library.ts';
+import { TestCertificateAuthority, type KeyType } from '../support/certificates.ts';
 import { freePort } from '../support/ports.ts';
-import { describeWith } from '../support/requirements.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 
 const CLI = fileURLToPath(new URL('../../out/main/cli.js', import.meta.url));
 
 /** Sends a test alert to a new HTTPS server. Returns the CLI's messages and the credentials of each request. */
 async function sendTestAlert(keyType: KeyType, { trusted = true, tls = {} as ServerOptions } = {}) {
-  const authority = new Authority();
-  const { key, certificate: cert } = authority.issue({ subject: '/CN=hooks', names: 'IP:127.0.0.1', keyType });
+  const ca = new TestCertificateAuthority();
+  const { key, certificate: cert } = ca.issue({ subject: '/CN=hooks', names: 'IP:127.0.0.1', keyType });
   const credentials: (string | undefined)[] = [];
-  const server = createServer({ ...TLS_ALGORITHMS, ...tls, key, cert }, (request, response) => {
+  const server = createServer({ ...TLS_ALGORITHM_OPTIONS, ...tls, key, cert }, (request, response) => {
     credentials.push(request.headers.authorization);
     response.end('ok');
   });
@@ -28,8 +28,8 @@ async function sendTestAlert(keyType: KeyType, { trusted = true, tls = {} as Ser
   const args = [CLI, 'watch', `127.0.0.1:${await freePort()}`, '--webhook', url, '--test'];
   const env = {
     ...process.env,
-    ZOOSCOPE_HOME: authority.file('home'),
-    NODE_EXTRA_CA_CERTS: trusted ? authority.own.certificateFile : '',
+    ZOOSCOPE_HOME: ca.file('home'),
+    NODE_EXTRA_CA_CERTS: trusted ? ca.own.certificateFile : '',
   };
   const messages = await new Promise<string>((resolve) => {
     execFile(process.execPath, args, { env }, (_error, _stdout, stderr) => resolve(stderr));
@@ -37,7 +37,7 @@ async function sendTestAlert(keyType: KeyType, { trusted = true, tls = {} as Ser
   return { messages, credentials };
 }
 
-describeWith(['openssl'], 'a webhook over HTTPS', () => {
+describeWithPrerequisites(['openssl'], 'a webhook over HTTPS', () => {
   test.each<KeyType>(['P-521', 'Ed25519'])('reaches a server with a %s certificate', async (keyType) => {
     const { messages, credentials } = await sendTestAlert(keyType);
     expect(messages).toContain('the test reached 1 of 1');

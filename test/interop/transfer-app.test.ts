@@ -1,22 +1,25 @@
-/** Jobs, the journal and undo through the app's own door, on a real Apache server, with kazoo as the other client. */
+/**
+ * Tests transfer jobs, the journal and undo through the app's calls, on a real Apache server with kazoo as the other
+ * client.
+ */
 
 import { setMaxListeners } from 'node:events';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { AnyTransferWork, TransferJob } from '../../src/app/contract/jobs.ts';
+import type { AnyTransferJobSpec, TransferJob } from '../../src/app/contract/jobs.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { fakeLocalServers, text } from '../unit/services/harness.ts';
-import { memoryTransfer } from '../unit/services/memory-logs.ts';
-import { startApp, until, type RealApp } from './services-app.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { createFakeLocalServers, toBytes } from '../unit/services/harness.ts';
+import { createMemoryTransferPorts } from '../unit/services/memory-logs.ts';
+import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'transfers of the app on Apache', () => {
-  let apache: ServersHandle;
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers of the app on Apache', () => {
+  let apache: ServerGroupHandle;
   let other: KazooClient;
 
   beforeAll(async () => {
-    // As the hosts do: one call may have many requests under way.
+    // Raise the listener limit as the hosts do, because one call may have many requests in flight.
     setMaxListeners(1_000);
     apache = await startApacheStandalone({
       jvm: ['-Dzookeeper.extendedTypesEnabled=true'],
@@ -29,15 +32,15 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'transfers of the app on Apache', (
     await apache?.stopAll();
   });
 
-  const ended = (app: RealApp, jobId: string): Promise<TransferJob> =>
-    until('the job ends', async () =>
+  const waitForJob = (app: InteropTestApp, jobId: string): Promise<TransferJob> =>
+    waitForValue('the job ends', async () =>
       (await app.call('jobs.list', {})).find((job) => job.jobId === jobId && job.endedAtMs !== null),
     );
-  const taking = { ephemerals: false, acl: true };
+  const transferOptions = { ephemerals: false, acl: true };
 
-  async function makeTree(app: RealApp, connectionId: string, top: string, children: number): Promise<void> {
+  async function createTree(app: InteropTestApp, connectionId: string, root: string, children: number): Promise<void> {
     const plain = { connectionId, kind: 'persistent', acl: null, ttlMs: null, parents: true } as const;
-    await app.call('node.create', { ...plain, path: top, data: text('top') });
+    await app.call('node.create', { ...plain, path: root, data: toBytes('top') });
     // One transaction is much cheaper than a journaled call per znode, and creating the tree is not under test.
     await other.run(
       `
@@ -48,15 +51,15 @@ for i in range(10):
 for i in range(count):
     transaction.create('%s/n%d/leaf-%d' % (top, i % 10, i), b'value %d' % i)
 assert not any(isinstance(each, Exception) for each in transaction.commit())`,
-      [top, children],
+      [root, children],
     );
   }
 
-  /** Every path below, with its data. */
-  async function snapshot(app: RealApp, connectionId: string, top: string): Promise<string[]> {
+  /** Returns every path in the subtree with its data, sorted. */
+  async function readTree(app: InteropTestApp, connectionId: string, root: string): Promise<string[]> {
     const { token, sample } = await app.call('node.deletePreview', {
       connectionId,
-      path: top,
+      path: root,
       limit: 10_000,
       jobId: 'count',
     });
@@ -70,11 +73,11 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     return out.sort();
   }
 
-  test('a recursive delete of 1,000 nodes is undone', async () => {
-    await using app = startApp();
+  test('undoes a recursive delete of 1,000 znodes', async () => {
+    await using app = startInteropApp();
     const connectionId = await app.open(apache.connectString);
-    await makeTree(app, connectionId, '/undo', 1_000);
-    const before = await snapshot(app, connectionId, '/undo');
+    await createTree(app, connectionId, '/undo', 1_000);
+    const before = await readTree(app, connectionId, '/undo');
     const { token } = await app.call('node.deletePreview', { connectionId, path: '/undo', limit: 10_000, jobId: 'j' });
     expect(await app.call('node.delete', { connectionId, path: '/undo', token, jobId: 'j' })).toMatchObject({
       deleted: 1_011,
@@ -97,40 +100,40 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     expect(page.entries[0]).toMatchObject({ index: 1_000, action: 'delete', kind: 'persistent', undone: false });
 
     const { jobId } = await app.call('history.undo', { connectionId, operationId, indexes: null, conflicts: 'leave' });
-    expect(await ended(app, jobId)).toMatchObject({
+    expect(await waitForJob(app, jobId)).toMatchObject({
       state: 'done',
       nodes: 1_011,
       counts: { create: 1_011, leave: 0, fail: 0 },
     });
-    expect(await snapshot(app, connectionId, '/undo')).toEqual(before);
+    expect(await readTree(app, connectionId, '/undo')).toEqual(before);
     expect(
       (
         await app.call('history.list', { profileId: null, path: '/undo', below: false, from: 0, count: 10 })
       ).operations.find((each) => each.operationId === operationId),
     ).toMatchObject({ state: 'undone' });
-    // Nothing is left to be done the second time.
+    // A second undo must have nothing to do.
     const again = await app.call('history.undo', { connectionId, operationId, indexes: null, conflicts: 'leave' });
-    expect(await ended(app, again.jobId)).toMatchObject({ counts: { same: 1_011, create: 0 } });
+    expect(await waitForJob(app, again.jobId)).toMatchObject({ counts: { same: 1_011, create: 0 } });
   });
 
-  test('a save is undone; what somebody else wrote since is left, or overwritten when that is chosen', async () => {
-    await using app = startApp();
+  test('undoes a save, and keeps a later change by another client unless overwrite is chosen', async () => {
+    await using app = startInteropApp();
     const connectionId = await app.open(apache.connectString);
     await other.create('/save', 'one');
-    await app.call('node.write', { connectionId, path: '/save', data: text('two'), version: 0 });
+    await app.call('node.write', { connectionId, path: '/save', data: toBytes('two'), version: 0 });
     const [saved] = (
       await app.call('history.list', { profileId: null, path: '/save', below: false, from: 0, count: 10 })
     ).operations;
     expect(saved).toMatchObject({ kind: 'setData', nodes: 1, bytes: 3 });
     const operationId = saved!.operationId;
-    expect((await app.call('history.value', { operationId, index: 0 })).data).toEqual(text('one'));
+    expect((await app.call('history.value', { operationId, index: 0 })).data).toEqual(toBytes('one'));
 
     await other.set('/save', 'theirs');
     const undo = (conflicts: 'leave' | 'overwrite') =>
       app.call('history.undo', { connectionId, operationId, indexes: null, conflicts });
-    expect(await ended(app, (await undo('leave')).jobId)).toMatchObject({ counts: { leave: 1, change: 0 } });
+    expect(await waitForJob(app, (await undo('leave')).jobId)).toMatchObject({ counts: { leave: 1, change: 0 } });
     expect((await other.get('/save')).data.toString()).toBe('theirs');
-    expect(await ended(app, (await undo('overwrite')).jobId)).toMatchObject({ counts: { leave: 0, change: 1 } });
+    expect(await waitForJob(app, (await undo('overwrite')).jobId)).toMatchObject({ counts: { leave: 0, change: 1 } });
     expect((await other.get('/save')).data.toString()).toBe('one');
 
     // The undo overwrote "theirs", and can itself be undone.
@@ -138,19 +141,19 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       await app.call('history.list', { profileId: null, path: '/save', below: false, from: 0, count: 10 })
     ).operations;
     expect(undone).toMatchObject({ kind: 'undo' });
-    const back = await app.call('history.undo', {
+    const redo = await app.call('history.undo', {
       connectionId,
       operationId: undone!.operationId,
       indexes: null,
       conflicts: 'leave',
     });
-    expect(await ended(app, back.jobId)).toMatchObject({ counts: { change: 1 } });
+    expect(await waitForJob(app, redo.jobId)).toMatchObject({ counts: { change: 1 } });
     expect((await other.get('/save')).data.toString()).toBe('theirs');
   });
 
-  test('an ACL is put back; a refused write leaves nothing in History; a full disk refuses the write', async () => {
-    const transfer = memoryTransfer();
-    await using app = startApp(fakeLocalServers(), transfer);
+  test('undoes an ACL change, records no History entry for a conflict, and refuses writes when the disk is full', async () => {
+    const transfer = createMemoryTransferPorts();
+    await using app = startInteropApp(createFakeLocalServers(), transfer);
     const connectionId = await app.open(apache.connectString);
     await other.create('/rights', 'one');
     const acl = [{ perms: 17, id: { scheme: 'world', id: 'anyone' } }];
@@ -164,11 +167,11 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       indexes: null,
       conflicts: 'leave',
     });
-    expect(await ended(app, jobId)).toMatchObject({ counts: { change: 1 } });
+    expect(await waitForJob(app, jobId)).toMatchObject({ counts: { change: 1 } });
     expect((await app.call('acl.read', { connectionId, path: '/rights' })).acl).toMatchObject([{ perms: 31 }]);
 
     const { total } = await app.call('history.list', { profileId: null, path: null, below: false, from: 0, count: 10 });
-    expect(await app.call('node.write', { connectionId, path: '/rights', data: text('x'), version: 7 })).toMatchObject({
+    expect(await app.call('node.write', { connectionId, path: '/rights', data: toBytes('x'), version: 7 })).toMatchObject({
       kind: 'conflict',
     });
     expect(
@@ -176,7 +179,7 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     ).toBe(total);
 
     transfer.history.failFrom = transfer.history.appends;
-    expect(await app.fail('node.write', { connectionId, path: '/rights', data: text('x'), version: 0 })).toMatchObject({
+    expect(await app.callExpectingFailure('node.write', { connectionId, path: '/rights', data: toBytes('x'), version: 0 })).toMatchObject({
       code: 'FileFailed',
       hint: 'hint.checkDisk',
     });
@@ -190,23 +193,23 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     expect(await other.exists('/rights')).not.toBeNull();
   });
 
-  test('export, compare, delete, import; the preview tells what the job then does', async () => {
-    await using app = startApp();
+  test('exports, compares and imports a subtree, and the import does what its preview showed', async () => {
+    await using app = startInteropApp();
     const connectionId = await app.open(apache.connectString);
-    await makeTree(app, connectionId, '/round', 200);
-    const before = await snapshot(app, connectionId, '/round');
+    await createTree(app, connectionId, '/round', 200);
+    const before = await readTree(app, connectionId, '/round');
     const file = '/exports/round.jsonl';
-    const exportWork: AnyTransferWork = {
+    const exportWork: AnyTransferJobSpec = {
       kind: 'export',
       connectionId,
       path: '/round',
-      ...taking,
+      ...transferOptions,
       file,
       compression: 'none',
       overwriteFile: false,
     };
     const exported = await app.call('jobs.read', { work: exportWork, dryRun: false });
-    expect(await ended(app, exported.jobId)).toMatchObject({ state: 'done', nodes: 211, changed: 0 });
+    expect(await waitForJob(app, exported.jobId)).toMatchObject({ state: 'done', nodes: 211, changed: 0 });
     expect(await app.call('files.info', { file })).toMatchObject({ format: 'zooscope', root: '/round' });
 
     await other.set('/round/n3/leaf-3', 'changed');
@@ -214,8 +217,8 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     await other.create('/round/new', 'extra');
     const a = { kind: 'live', connectionId, path: '/round' } as const;
     const b = { kind: 'file', file, below: '' } as const;
-    const compared = await app.call('jobs.read', { work: { kind: 'compare', a, b, ...taking }, dryRun: false });
-    const comparison = await ended(app, compared.jobId);
+    const compared = await app.call('jobs.read', { work: { kind: 'compare', a, b, ...transferOptions }, dryRun: false });
+    const comparison = await waitForJob(app, compared.jobId);
     expect(comparison).toMatchObject({ state: 'done', counts: { create: 1, change: 1, remove: 1 } });
     const { items } = await app.call('jobs.items', {
       jobId: comparison.jobId,
@@ -229,22 +232,22 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       'remove new',
     ]);
     const difference = await app.call('jobs.difference', { jobId: comparison.jobId, path: 'n3/leaf-3' });
-    expect([difference.a?.data, difference.b?.data]).toEqual([text('changed'), text('value 3')]);
+    expect([difference.a?.data, difference.b?.data]).toEqual([toBytes('changed'), toBytes('value 3')]);
 
-    const write: AnyTransferWork = {
+    const write: AnyTransferJobSpec = {
       kind: 'write',
       from: b,
       connectionId,
       path: '/round',
-      ...taking,
+      ...transferOptions,
       policy: 'overwrite',
       removeExtra: true,
       only: null,
     };
-    const preview = await ended(app, (await app.call('jobs.read', { work: write, dryRun: true })).jobId);
+    const preview = await waitForJob(app, (await app.call('jobs.read', { work: write, dryRun: true })).jobId);
     expect(preview.counts).toMatchObject({ create: 1, change: 1, remove: 1 });
     expect((await other.get('/round/n3/leaf-3')).data.toString()).toBe('changed');
-    const imported = await ended(
+    const imported = await waitForJob(
       app,
       (
         await app.call('jobs.write', {
@@ -257,32 +260,32 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     );
     expect(imported).toMatchObject({ state: 'done', counts: { create: 1, change: 1, remove: 1, fail: 0, leave: 0 } });
     expect(imported.operationId).not.toBeNull();
-    expect(await snapshot(app, connectionId, '/round')).toEqual(before);
+    expect(await readTree(app, connectionId, '/round')).toEqual(before);
 
-    // What the import overwrote and removed comes back.
+    // Undo restores what the import overwrote and removed.
     const undo = await app.call('history.undo', {
       connectionId,
       operationId: imported.operationId!,
       indexes: null,
       conflicts: 'leave',
     });
-    expect(await ended(app, undo.jobId)).toMatchObject({ state: 'done', counts: { change: 1, create: 1 } });
+    expect(await waitForJob(app, undo.jobId)).toMatchObject({ state: 'done', counts: { change: 1, create: 1 } });
     expect((await other.get('/round/n3/leaf-3')).data.toString()).toBe('changed');
     expect((await other.get('/round/new')).data.toString()).toBe('extra');
   });
 
-  test('a job of a closed app is interrupted, and goes on in the next one', async () => {
-    const transfer = memoryTransfer();
-    const first = startApp(fakeLocalServers(), transfer);
+  test('marks the job of a closed app as interrupted, and resumes it in the next app', async () => {
+    const transfer = createMemoryTransferPorts();
+    const first = startInteropApp(createFakeLocalServers(), transfer);
     const stores = first.ports.openStore;
     const connectionId = await first.open(apache.connectString);
-    await makeTree(first, connectionId, '/long', 300);
-    const work: AnyTransferWork = {
+    await createTree(first, connectionId, '/long', 300);
+    const work: AnyTransferJobSpec = {
       kind: 'write',
       from: { kind: 'live', connectionId, path: '/long' },
       connectionId,
       path: '/long-copy',
-      ...taking,
+      ...transferOptions,
       policy: 'stop',
       removeExtra: false,
       only: null,
@@ -293,37 +296,37 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       previewId: null,
       nodesPerSecondMax: 100,
     });
-    await until('some are copied', () =>
-      first.told('jobs.changed').find((job) => job.jobId === jobId && job.nodes > 20),
+    await waitForValue('some are copied', () =>
+      first.getEvents('jobs.changed').find((job) => job.jobId === jobId && job.nodes > 20),
     );
-    // As a crash would leave it: what the disk had at this moment, and nothing written down at the end.
+    // Simulate a crash: keep the files as they are now, without anything that the app writes on close.
     const disk = new Map([...transfer.jobs.files].map(([name, lines]) => [name, [...lines]]));
     await first.close();
     transfer.jobs.files.clear();
     for (const [name, lines] of disk) transfer.jobs.files.set(name, lines);
 
-    await using second = startApp(fakeLocalServers(), transfer, stores);
+    await using second = startInteropApp(createFakeLocalServers(), transfer, stores);
     expect((await second.call('jobs.list', {})).find((job) => job.jobId === jobId)).toMatchObject({
       state: 'interrupted',
       resumable: true,
     });
     await second.call('jobs.control', { jobId, action: 'resume' });
-    expect(await ended(second, jobId)).toMatchObject({ state: 'done', counts: { fail: 0, leave: 0 } });
+    expect(await waitForJob(second, jobId)).toMatchObject({ state: 'done', counts: { fail: 0, leave: 0 } });
     const again = (await second.call('connections.list', {}))[0]!.connectionId;
-    const from = await snapshot(second, again, '/long');
-    const to = await snapshot(second, again, '/long-copy');
+    const from = await readTree(second, again, '/long');
+    const to = await readTree(second, again, '/long-copy');
     expect(to.map((line) => line.replace('/long-copy', '/long'))).toEqual(from);
   });
 
-  test('ACLs of a subtree are set, and put back; a subtree is moved, and brought back', async () => {
-    await using app = startApp();
+  test('undoes an ACL change of a subtree, and a move of a subtree', async () => {
+    await using app = startInteropApp();
     const connectionId = await app.open(apache.connectString);
-    await makeTree(app, connectionId, '/rights-below', 40);
+    await createTree(app, connectionId, '/rights-below', 40);
     const acl = [
       { perms: 31, id: { scheme: 'world', id: 'anyone' } },
       { perms: 1, id: { scheme: 'ip', id: '10.0.0.0/8' } },
     ];
-    const setAcl: AnyTransferWork = {
+    const setAcl: AnyTransferJobSpec = {
       kind: 'setAcl',
       connectionId,
       path: '/rights-below',
@@ -331,14 +334,14 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       acl,
       mode: 'replace',
     };
-    const set = await ended(
+    const set = await waitForJob(
       app,
       (await app.call('jobs.write', { connectionId, work: setAcl, previewId: null, nodesPerSecondMax: null }))
         .jobId,
     );
     expect(set).toMatchObject({ state: 'done', counts: { change: 51, fail: 0 } });
     expect((await other.getAcl('/rights-below/n3/leaf-3')).acl).toHaveLength(2);
-    const undone = await ended(
+    const undone = await waitForJob(
       app,
       (
         await app.call('history.undo', {
@@ -352,25 +355,25 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     expect(undone.counts).toMatchObject({ change: 51, leave: 0, fail: 0 });
     expect((await other.getAcl('/rights-below/n3/leaf-3')).acl).toHaveLength(1);
 
-    const before = await snapshot(app, connectionId, '/rights-below');
-    const move: AnyTransferWork = {
+    const before = await readTree(app, connectionId, '/rights-below');
+    const move: AnyTransferJobSpec = {
       kind: 'move',
       from: { kind: 'live', connectionId, path: '/rights-below' },
       connectionId,
       path: '/moved-away',
-      ...taking,
+      ...transferOptions,
       policy: 'stop',
     };
-    const moved = await ended(
+    const moved = await waitForJob(
       app,
       (await app.call('jobs.write', { connectionId, work: move, previewId: null, nodesPerSecondMax: null })).jobId,
     );
     expect(moved).toMatchObject({ state: 'done', counts: { create: 51, fail: 0, leave: 0 } });
     expect(await other.exists('/rights-below')).toBeNull();
     expect(
-      (await snapshot(app, connectionId, '/moved-away')).map((line) => line.replace('/moved-away', '/rights-below')),
+      (await readTree(app, connectionId, '/moved-away')).map((line) => line.replace('/moved-away', '/rights-below')),
     ).toEqual(before);
-    await ended(
+    await waitForJob(
       app,
       (
         await app.call('history.undo', {
@@ -381,23 +384,23 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
         })
       ).jobId,
     );
-    expect(await snapshot(app, connectionId, '/rights-below')).toEqual(before);
+    expect(await readTree(app, connectionId, '/rights-below')).toEqual(before);
   });
 
-  test('what cannot be done is refused by name, and nothing is begun', async () => {
-    await using app = startApp();
+  test('refuses invalid jobs and job actions with a specific error code', async () => {
+    await using app = startInteropApp();
     const connectionId = await app.open(apache.connectString);
-    await makeTree(app, connectionId, '/busy', 300);
-    const exportTo = (file: string): AnyTransferWork => ({
+    await createTree(app, connectionId, '/busy', 300);
+    const exportTo = (file: string): AnyTransferJobSpec => ({
       kind: 'export',
       connectionId,
       path: '/busy',
-      ...taking,
+      ...transferOptions,
       file,
       compression: 'none',
       overwriteFile: false,
     });
-    expect((await app.fail('jobs.read', { work: exportTo('relative.jsonl') as never, dryRun: false })).code).toBe(
+    expect((await app.callExpectingFailure('jobs.read', { work: exportTo('relative.jsonl') as never, dryRun: false })).code).toBe(
       'BadFileName',
     );
     const nowhere = await app.call('jobs.read', {
@@ -405,20 +408,20 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
         kind: 'compare',
         a: { kind: 'file', file: '/nowhere', below: '' },
         b: { kind: 'live', connectionId, path: '/busy' },
-        ...taking,
+        ...transferOptions,
       },
       dryRun: false,
     });
-    expect(await ended(app, nowhere.jobId)).toMatchObject({
+    expect(await waitForJob(app, nowhere.jobId)).toMatchObject({
       state: 'stopped',
       failure: { code: 'FileFailed', hint: 'hint.checkDisk' },
     });
-    const intoItself: AnyTransferWork = {
+    const intoItself: AnyTransferJobSpec = {
       kind: 'write',
       from: { kind: 'live', connectionId, path: '/busy' },
       connectionId,
       path: '/busy/n1',
-      ...taking,
+      ...transferOptions,
       policy: 'skip',
       removeExtra: false,
       only: null,
@@ -429,13 +432,13 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       previewId: null,
       nodesPerSecondMax: null,
     });
-    expect(await ended(app, refused.jobId)).toMatchObject({
+    expect(await waitForJob(app, refused.jobId)).toMatchObject({
       state: 'stopped',
       failure: { code: 'IntoItself' },
       counts: { create: 0 },
     });
 
-    const slow = (i: number): AnyTransferWork => ({ ...intoItself, path: `/busy-copy-${i}` }) as AnyTransferWork;
+    const slow = (i: number): AnyTransferJobSpec => ({ ...intoItself, path: `/busy-copy-${i}` }) as AnyTransferJobSpec;
     const running: string[] = [];
     for (let i = 0; i < 4; i++)
       running.push(
@@ -449,33 +452,33 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
         ).jobId,
       );
     expect(
-      await app.fail('jobs.write', { connectionId, work: slow(4) as never, previewId: null, nodesPerSecondMax: 5 }),
+      await app.callExpectingFailure('jobs.write', { connectionId, work: slow(4) as never, previewId: null, nodesPerSecondMax: 5 }),
     ).toMatchObject({ code: 'TooManyJobs', reason: { key: 'reason.limit.jobs', params: { most: 4 } } });
-    expect((await app.fail('jobs.control', { jobId: running[0]!, action: 'forget' })).code).toBe('JobRuns');
+    expect((await app.callExpectingFailure('jobs.control', { jobId: running[0]!, action: 'forget' })).code).toBe('JobRuns');
     for (const jobId of running) await app.call('jobs.control', { jobId, action: 'cancel' });
-    for (const jobId of running) expect(await ended(app, jobId)).toMatchObject({ state: 'cancelled', resumable: true });
+    for (const jobId of running) expect(await waitForJob(app, jobId)).toMatchObject({ state: 'cancelled', resumable: true });
     await app.call('jobs.control', { jobId: running[0]!, action: 'forget' });
-    expect((await app.fail('jobs.control', { jobId: running[0]!, action: 'resume' })).code).toBe('UnknownJob');
+    expect((await app.callExpectingFailure('jobs.control', { jobId: running[0]!, action: 'resume' })).code).toBe('UnknownJob');
   });
 
-  test('a read-only connection is written to by no job, in whatever place', async () => {
-    await using app = startApp();
+  test('no job writes to a read-only connection, whether it is the source or the target', async () => {
+    await using app = startInteropApp();
     const connectionId = await app.open(apache.connectString, { name: 'writable' });
     const readOnly = await app.open(apache.connectString, { name: 'locked', readOnly: true });
-    const move: AnyTransferWork = {
+    const move: AnyTransferJobSpec = {
       kind: 'move',
       from: { kind: 'live', connectionId: readOnly, path: '/save' },
       connectionId,
       path: '/moved',
-      ...taking,
+      ...transferOptions,
       policy: 'stop',
     };
     expect(
-      (await app.fail('jobs.write', { connectionId, work: move, previewId: null, nodesPerSecondMax: null })).code,
+      (await app.callExpectingFailure('jobs.write', { connectionId, work: move, previewId: null, nodesPerSecondMax: null })).code,
     ).toBe('ReadOnlyConnection');
-    const remove: AnyTransferWork = { kind: 'delete', connectionId: readOnly, path: '/save', ...taking };
+    const remove: AnyTransferJobSpec = { kind: 'delete', connectionId: readOnly, path: '/save', ...transferOptions };
     expect(
-      (await app.fail('jobs.write', { connectionId, work: remove, previewId: null, nodesPerSecondMax: null })).code,
+      (await app.callExpectingFailure('jobs.write', { connectionId, work: remove, previewId: null, nodesPerSecondMax: null })).code,
     ).toBe('InvalidParams');
     expect(await other.exists('/save')).not.toBeNull();
   });

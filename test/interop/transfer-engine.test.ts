@@ -1,25 +1,28 @@
-/** The job engine on real servers: every kind of node there and back, bad weather, limits, two jobs at once. */
+/**
+ * Tests the transfer engine on real servers: round trips of every kind of znode, network faults, size limits and
+ * concurrent jobs.
+ */
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { seededRandom, below } from '../../src/core/base/random.ts';
+import { createSeededRandom, randomIntBelow } from '../../src/core/base/random.ts';
 import { encodeUtf8 } from '../../src/core/base/text.ts';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import type { Acl, Id } from '../../src/core/model/acl.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
-import { fileExportInput } from '../../src/platform/transfer/export-input.ts';
-import { fileExportOutput } from '../../src/platform/transfer/export-output.ts';
-import type { EndpointSource } from '../../src/core/transfer/endpoint.ts';
-import type { KindTeller } from '../../src/core/transfer/source.ts';
-import { ALONE_FIRST } from '../../src/core/transfer/write/create-groups.ts';
-import { topologies, type ServersHandle } from '../support/embedded.ts';
+import { createFileExportInput } from '../../src/platform/transfer/export-input.ts';
+import { createFileExportOutput } from '../../src/platform/transfer/export-output.ts';
+import type { JobSessionProvider } from '../../src/core/transfer/endpoint.ts';
+import type { NodeKindResolver } from '../../src/core/transfer/source.ts';
+import { SINGLE_CREATES_BEFORE_BATCHING } from '../../src/core/transfer/write/create-groups.ts';
+import { SERVER_TOPOLOGIES, type ServerGroupHandle } from '../support/embedded.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
-import { bySuite } from '../support/soak.ts';
-import { itemsAt, liveAt, MemoryLog, runJob, startJob } from '../unit/transfer/engine-support.ts';
-import { describeTopology, nodeClock, nodeRandom, readyClient, transport, until } from './client-support.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { listOutcomesAt, createLiveSide, MemoryAppendLog, runJob, startJob } from '../unit/transfer/engine-support.ts';
+import { describeTopology, nodeClock, nodeRandom, connectTestClient, testTransport, waitForCondition } from './client-support.ts';
 
 const JVM = [
   '-Dzookeeper.extendedTypesEnabled=true',
@@ -36,10 +39,10 @@ interface SourceOptions {
   readonly requestBytesMax?: number;
 }
 
-function sourceOf(
+function createEndpointSource(
   connectString: string,
   { identities = [], sessionTimeoutMs = 8_000, requestBytesMax = 1_048_575 }: SourceOptions = {},
-): EndpointSource {
+): JobSessionProvider {
   return {
     name: connectString,
     open: () =>
@@ -47,7 +50,7 @@ function sourceOf(
         connectZooKeeper({
           connectString,
           sessionTimeoutMs,
-          transport,
+          transport: testTransport,
           clock: nodeClock,
           random: nodeRandom,
           auth: identities.length > 0 ? [SECRET] : [],
@@ -59,8 +62,8 @@ function sourceOf(
   };
 }
 
-/** A subtree, read by the plainest means: path to data, ACL and owner. */
-async function dump(client: ZooKeeper, root: string): Promise<Map<string, string>> {
+/** Reads a subtree with plain client calls. Maps each relative path to its data and ACL. */
+async function dumpSubtree(client: ZooKeeper, root: string): Promise<Map<string, string>> {
   const out = new Map<string, string>();
   const visit = async (path: string): Promise<void> => {
     const [{ data, stat }, { acl }] = await Promise.all([client.getData(path), client.getACL(path)]);
@@ -104,14 +107,14 @@ const ACLS: readonly (readonly Acl[])[] = [
   ],
 ];
 
-/** Names and data of any kind, deep and wide, values just under the limit. */
-async function uglyTree(client: ZooKeeper, root: string): Promise<void> {
-  const random = seededRandom(5);
+/** Creates a deep and wide tree with unusual names, all kinds of data, and values just below the size limit. */
+async function createEdgeCaseTree(client: ZooKeeper, root: string): Promise<void> {
+  const random = createSeededRandom(5);
   await client.create(root, encodeUtf8('root'));
-  const making: Promise<unknown>[] = [];
+  const creates: Promise<unknown>[] = [];
   const parents = [root];
   for (let i = 0; i < 600; i++) {
-    const parent = parents[below(random, Math.min(parents.length, 40))] as string;
+    const parent = parents[randomIntBelow(random, Math.min(parents.length, 40))] as string;
     const path = `${parent}/${NAMES[i % NAMES.length] as string}-${i}`;
     const kind = i % 7;
     const data =
@@ -119,69 +122,69 @@ async function uglyTree(client: ZooKeeper, root: string): Promise<void> {
         ? null
         : kind === 1
           ? new Uint8Array(0)
-          : Uint8Array.from({ length: below(random, 300) }, () => below(random, 256));
-    making.push(client.create(path, data, { acl: ACLS[below(random, ACLS.length)] as readonly Acl[] }));
+          : Uint8Array.from({ length: randomIntBelow(random, 300) }, () => randomIntBelow(random, 256));
+    creates.push(client.create(path, data, { acl: ACLS[randomIntBelow(random, ACLS.length)] as readonly Acl[] }));
     parents.push(path);
   }
   let deep = `${root}/deep`;
-  for (let i = 0; i < 60; i++, deep += '/d') making.push(client.create(deep, encodeUtf8(String(i))));
-  for (let i = 0; i < bySuite({ regular: 1, soak: 3 }); i++)
-    making.push(client.create(`${root}/big-${i}`, new Uint8Array(1_048_000 - i).fill(i + 1)));
-  await Promise.all(making);
+  for (let i = 0; i < 60; i++, deep += '/d') creates.push(client.create(deep, encodeUtf8(String(i))));
+  for (let i = 0; i < pickForSuite({ regular: 1, soak: 3 }); i++)
+    creates.push(client.create(`${root}/big-${i}`, new Uint8Array(1_048_000 - i).fill(i + 1)));
+  await Promise.all(creates);
 }
 
 const CUTS = 6;
-const write = { policy: 'skip', removeExtra: false, only: null } as const;
+const WRITE_OPTIONS = { policy: 'skip', removeExtra: false, only: null } as const;
 
 /** The regular suite has transfers on an Apache ensemble in transfer-roundtrip.test.ts. */
-const APACHE = bySuite({ regular: 'Apache standalone', soak: 'Apache 3 nodes' });
+const APACHE = pickForSuite({ regular: 'Apache standalone', soak: 'Apache 3 nodes' });
 
-for (const topology of topologies.filter(({ name, kind }) => kind === 'embedded' || name === APACHE)) {
+for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'embedded' || name === APACHE)) {
   describeTopology(topology, () => {
-    let servers: ServersHandle;
+    let servers: ServerGroupHandle;
     let folder: string;
     let client: ZooKeeper;
     /** The contents of /ugly. The first test restores them, and only the last one moves them away. */
     let before: Map<string, string>;
-    const mine = (): EndpointSource => sourceOf(servers.connectString, { identities: [USER] });
-    const connect = async (): Promise<ZooKeeper> => readyClient(servers.connectString, { auth: [SECRET] });
+    const createUserSource = (): JobSessionProvider => createEndpointSource(servers.connectString, { identities: [USER] });
+    const connect = async (): Promise<ZooKeeper> => connectTestClient(servers.connectString, { auth: [SECRET] });
 
     beforeAll(async () => {
       servers = await topology.start({ jvm: JVM, config: { forceSync: 'no' } });
       folder = await mkdtemp(join(tmpdir(), 'transfer-engine-'));
       client = await connect();
-      await uglyTree(client, '/ugly');
-      before = await dump(client, '/ugly');
+      await createEdgeCaseTree(client, '/ugly');
+      before = await dumpSubtree(client, '/ugly');
     });
     afterAll(async () => {
       await servers?.stopAll();
       await rm(folder, { recursive: true, force: true });
     });
 
-    test('export, delete, import: every byte and ACL is back', async () => {
+    test('export, delete and import restore every byte and ACL', async () => {
       client = await connect();
       const file = join(folder, 'ugly.jsonl.gz');
-      const to = fileExportOutput({ file, compression: 'gzip', overwrite: false });
-      const exported = await runJob({ kind: 'export', from: liveAt(mine(), '/ugly'), to });
+      const to = createFileExportOutput({ file, compression: 'gzip', overwrite: false });
+      const exported = await runJob({ kind: 'export', from: createLiveSide(createUserSource(), '/ugly'), to });
       expect(exported.end).toMatchObject({ state: 'done', changed: 0 });
       expect(exported.end.progress).toMatchObject({ nodes: before.size, nodesTotal: before.size });
-      const deleted = await runJob({ kind: 'delete', at: liveAt(mine(), '/ugly') });
+      const deleted = await runJob({ kind: 'delete', at: createLiveSide(createUserSource(), '/ugly') });
       expect(deleted.end.progress.counts).toMatchObject({ remove: before.size, fail: 0, leave: 0 });
       expect(deleted.images).toHaveLength(before.size);
       expect((await client.exists('/ugly')).stat).toBeNull();
-      const input = fileExportInput(file);
+      const input = createFileExportInput(file);
       const imported = await runJob({
         kind: 'write',
         from: { kind: 'file', input, below: '' },
-        to: liveAt(mine(), '/ugly'),
-        ...write,
+        to: createLiveSide(createUserSource(), '/ugly'),
+        ...WRITE_OPTIONS,
       });
       expect(imported.end.progress.counts).toMatchObject({ create: before.size, fail: 0, leave: 0 });
-      expect(await dump(client, '/ugly')).toEqual(before);
+      expect(await dumpSubtree(client, '/ugly')).toEqual(before);
       const compared = await runJob({
         kind: 'compare',
         a: { kind: 'file', input, below: '' },
-        b: liveAt(mine(), '/ugly'),
+        b: createLiveSide(createUserSource(), '/ugly'),
       });
       expect(compared.end.progress.counts).toEqual({
         create: 0,
@@ -193,28 +196,28 @@ for (const topology of topologies.filter(({ name, kind }) => kind === 'embedded'
       });
     });
 
-    test('a session without credentials carries closed nodes over, and closes them behind it', async () => {
+    test('a session without credentials can import protected znodes, and they end up with their ACLs', async () => {
       client = await connect();
       for (const path of ['/closed', '/closed/a', '/closed/a/b'])
         await client.create(path, encodeUtf8(path), { acl: [{ perms: 31, id: USER }] });
       const file = join(folder, 'closed.jsonl');
       await runJob({
         kind: 'export',
-        from: liveAt(mine(), '/closed'),
-        to: fileExportOutput({ file, compression: 'none', overwrite: false }),
+        from: createLiveSide(createUserSource(), '/closed'),
+        to: createFileExportOutput({ file, compression: 'none', overwrite: false }),
       });
       const work = {
         kind: 'write',
-        from: { kind: 'file', input: fileExportInput(file), below: '' },
-        to: liveAt(sourceOf(servers.connectString), '/closed2'),
-        ...write,
+        from: { kind: 'file', input: createFileExportInput(file), below: '' },
+        to: createLiveSide(createEndpointSource(servers.connectString), '/closed2'),
+        ...WRITE_OPTIONS,
       } as const;
       const { end } = await runJob(work);
       expect(end.progress.counts).toMatchObject({ create: 3, fail: 0 });
-      expect(await dump(client, '/closed2')).toEqual(await dump(client, '/closed'));
+      expect(await dumpSubtree(client, '/closed2')).toEqual(await dumpSubtree(client, '/closed'));
     });
 
-    test('the protocol does not tell containers and TTL nodes; where something else does they are made again as such', async () => {
+    test('recreates containers and TTL znodes when their kinds come from outside the protocol', async () => {
       client = await connect();
       await client.create('/kinds', null);
       await client.create('/kinds/container', null, { mode: CreateMode.CONTAINER });
@@ -222,40 +225,41 @@ for (const topology of topologies.filter(({ name, kind }) => kind === 'embedded'
       await client.create('/kinds/ttl', encodeUtf8('t'), { mode: CreateMode.PERSISTENT_WITH_TTL, ttlMs: 3_600_000n });
       for (const path of ['/kinds/container', '/kinds/ttl'])
         expect((await client.exists(path)).stat?.ephemeralOwner).toBe(0n);
-      const teller: KindTeller = {
+      const kindResolver: NodeKindResolver = {
         kindOf: (path) => {
           if (path === '/kinds/container') return { kind: 'container', ttlMs: null };
           return path === '/kinds/ttl' ? { kind: 'ttl', ttlMs: 300n } : null;
         },
       };
-      const from = { ...liveAt(mine(), '/kinds'), kinds: teller };
-      const { end } = await runJob({ kind: 'write', from, to: liveAt(mine(), '/kinds2'), ...write });
+      const from = { ...createLiveSide(createUserSource(), '/kinds'), kinds: kindResolver };
+      const { end } = await runJob({ kind: 'write', from, to: createLiveSide(createUserSource(), '/kinds2'), ...WRITE_OPTIONS });
       expect(end.progress.counts).toMatchObject({ create: 4, fail: 0 });
-      // A TTL node goes by itself, and a container when its last child has gone.
+      // The server deletes a TTL znode when it expires, and a container when its last child is deleted.
       await client.delete('/kinds2/container/child', -1);
-      await until('both are gone', async () => (await client.getChildren('/kinds2')).children.length === 0);
+      await waitForCondition('both are gone', async () => (await client.getChildren('/kinds2')).children.length === 0);
     });
 
-    test('what is longer than the target takes is not sent', async () => {
+    test('does not send a znode that exceeds the target\'s request size limit', async () => {
       client = await connect();
       await client.create('/long', null);
       await client.create('/long/just', new Uint8Array(1_048_575 - 100));
       const { items, end } = await runJob({
         kind: 'write',
-        from: liveAt(mine(), '/long'),
-        to: liveAt(mine(), `/${'l'.repeat(200)}`),
-        ...write,
+        from: createLiveSide(createUserSource(), '/long'),
+        to: createLiveSide(createUserSource(), `/${'l'.repeat(200)}`),
+        ...WRITE_OPTIONS,
       });
-      expect(itemsAt(items, 'just')).toEqual(['fail tooBig']);
+      expect(listOutcomesAt(items, 'just')).toEqual(['fail tooBig']);
       expect(end).toMatchObject({ state: 'done', progress: { sessionsLost: 0 } });
     });
 
-    test('connections cut again and again: nothing is lost, nothing is done twice', async () => {
+    test('loses nothing and repeats nothing when the connection is cut repeatedly', async () => {
       client = await connect();
       const port = servers.servers[0]?.clientPort as number;
       await using proxy = await startFaultProxy({ port });
-      const through = (): EndpointSource => sourceOf(proxy.connectString, { identities: [USER] });
-      // Each job meets a row of cuts, quicker than it gets through: without an end to them it takes minutes.
+      const proxiedSource = (): JobSessionProvider => createEndpointSource(proxy.connectString, { identities: [USER] });
+      // The cuts come faster than a job can progress, so their number is limited. Otherwise the test would take
+      // minutes.
       let cutsLeft = CUTS;
       const cutting = setInterval(() => {
         // Only a cut that hits a connection counts, so that a slow reconnect does not use them up.
@@ -263,74 +267,74 @@ for (const topology of topologies.filter(({ name, kind }) => kind === 'embedded'
       }, 60);
       try {
         const copy = await runJob(
-          { kind: 'write', from: liveAt(through(), '/ugly'), to: liveAt(through(), '/cut'), ...write },
+          { kind: 'write', from: createLiveSide(proxiedSource(), '/ugly'), to: createLiveSide(proxiedSource(), '/cut'), ...WRITE_OPTIONS },
           {},
-          { log: new MemoryLog() },
+          { log: new MemoryAppendLog() },
         );
         expect(copy.end).toMatchObject({ state: 'done', progress: { counts: { create: before.size, fail: 0 } } });
-        expect(await dump(client, '/cut')).toEqual(before);
+        expect(await dumpSubtree(client, '/cut')).toEqual(before);
         cutsLeft = CUTS;
-        const gone = await runJob({ kind: 'delete', at: liveAt(through(), '/cut') });
-        expect(gone.end.progress.counts).toMatchObject({ remove: before.size, leave: 0, fail: 0 });
+        const deleted = await runJob({ kind: 'delete', at: createLiveSide(proxiedSource(), '/cut') });
+        expect(deleted.end.progress.counts).toMatchObject({ remove: before.size, leave: 0, fail: 0 });
       } finally {
         clearInterval(cutting);
       }
       expect(proxy.counters().accepted).toBeGreaterThan(5);
     });
 
-    test('an expired session is replaced, and the job goes on', async () => {
+    test('replaces an expired session and continues the job', async () => {
       client = await connect();
       const port = servers.servers[0]?.clientPort as number;
       await using proxy = await startFaultProxy({ port });
-      const through = sourceOf(proxy.connectString, { identities: [USER], sessionTimeoutMs: 1_000 });
+      const proxiedSource = createEndpointSource(proxy.connectString, { identities: [USER], sessionTimeoutMs: 1_000 });
       const marker = '/alive-while-the-session-is';
       const opened: ZooKeeper[] = [];
-      const watched: EndpointSource = {
-        ...through,
-        open: async () => (opened.push(await through.open()), opened[opened.length - 1] as ZooKeeper),
+      const watched: JobSessionProvider = {
+        ...proxiedSource,
+        open: async () => (opened.push(await proxiedSource.open()), opened[opened.length - 1] as ZooKeeper),
       };
       const { job } = startJob(
-        { kind: 'write', from: liveAt(watched, '/ugly'), to: liveAt(watched, '/expired'), ...write },
+        { kind: 'write', from: createLiveSide(watched, '/ugly'), to: createLiveSide(watched, '/expired'), ...WRITE_OPTIONS },
         { nodesPerSecondMax: 100 },
       );
       const running = job.run();
-      await until('it is on its way', () => job.progress.nodes > 50);
+      await waitForCondition('it is on its way', () => job.progress.nodes > 50);
       await opened[0]?.create(marker, null, { mode: CreateMode.EPHEMERAL });
       const sessions = proxy.counters().accepted;
       await proxy.refuse();
       proxy.cut();
-      await until('it waits', () => job.progress.state === 'waiting');
-      // The server forgets the session when it has not heard of it for its time-out: then its ephemeral goes.
-      await until('the session has expired', async () => (await client.exists(marker)).stat === null);
+      await waitForCondition('it waits', () => job.progress.state === 'waiting');
+      // The marker is ephemeral, so its deletion shows that the server has expired the session.
+      await waitForCondition('the session has expired', async () => (await client.exists(marker)).stat === null);
       await proxy.heal();
       job.setNodesPerSecondMax(null);
       const end = await running;
       expect(end.state).toBe('done');
       expect(end.progress.sessionsLost).toBeGreaterThanOrEqual(1);
       expect(proxy.counters().accepted).toBeGreaterThan(sessions);
-      expect(await dump(client, '/expired')).toEqual(before);
+      expect(await dumpSubtree(client, '/expired')).toEqual(before);
     });
 
-    test('two jobs on one subtree: both end, and what is there is what both wanted', async () => {
+    test('two concurrent jobs on one subtree both finish with the expected result', async () => {
       client = await connect();
       const work = () =>
-        ({ kind: 'write', from: liveAt(mine(), '/ugly'), to: liveAt(mine(), '/twice'), ...write }) as const;
+        ({ kind: 'write', from: createLiveSide(createUserSource(), '/ugly'), to: createLiveSide(createUserSource(), '/twice'), ...WRITE_OPTIONS }) as const;
       const [one, two] = await Promise.all([runJob(work()), runJob(work())]);
       expect(one.end.state).toBe('done');
       expect(two.end.state).toBe('done');
-      expect(await dump(client, '/twice')).toEqual(before);
+      expect(await dumpSubtree(client, '/twice')).toEqual(before);
       expect(one.end.progress.counts.fail + two.end.progress.counts.fail).toBe(0);
       const [a, b] = await Promise.all([
-        runJob({ kind: 'delete', at: liveAt(mine(), '/twice') }),
-        runJob({ kind: 'delete', at: liveAt(mine(), '/twice') }),
+        runJob({ kind: 'delete', at: createLiveSide(createUserSource(), '/twice') }),
+        runJob({ kind: 'delete', at: createLiveSide(createUserSource(), '/twice') }),
       ]);
       expect(a.end.progress.counts.fail + b.end.progress.counts.fail).toBe(0);
       expect((await client.exists('/twice')).stat).toBeNull();
     });
 
-    test('small leaves go in groups; of one that is refused, all but the node in the way are made', async () => {
+    test('batches small leaves, and creates all but the conflicting znode when a batch fails', async () => {
       client = await connect();
-      const leaves = ALONE_FIRST + 500;
+      const leaves = SINGLE_CREATES_BEFORE_BATCHING + 500;
       await client.create('/leaves', null);
       await Promise.all(
         Array.from({ length: leaves }, (_, n) =>
@@ -345,32 +349,32 @@ for (const topology of topologies.filter(({ name, kind }) => kind === 'embedded'
           void session.create(ops[1]!.request.path, encodeUtf8('in the way'));
           return multi(ops);
         });
-      const from = liveAt(mine(), '/leaves');
+      const from = createLiveSide(createUserSource(), '/leaves');
       const copied = await runJob({
         kind: 'write',
         from,
-        to: liveAt({ ...mine(), open: () => Promise.resolve(session) }, '/grouped'),
-        ...write,
+        to: createLiveSide({ ...createUserSource(), open: () => Promise.resolve(session) }, '/grouped'),
+        ...WRITE_OPTIONS,
       });
       expect(copied.end.progress.counts).toMatchObject({ create: leaves, leave: 1, fail: 0 });
       await client.sync('/');
       const read = (root: string): Promise<string[]> =>
-        Promise.all(Array.from({ length: leaves }, async (_, n) => (await dump(client, `${root}/${n}`)).get('')!));
-      const wanted = await read('/leaves');
-      const made = await read('/grouped');
-      expect(made.filter((text, n) => text !== wanted[n])).toEqual([`${btoa('in the way')} ${JSON.stringify([OPEN])}`]);
+        Promise.all(Array.from({ length: leaves }, async (_, n) => (await dumpSubtree(client, `${root}/${n}`)).get('')!));
+      const expected = await read('/leaves');
+      const actual = await read('/grouped');
+      expect(actual.filter((text, n) => text !== expected[n])).toEqual([`${btoa('in the way')} ${JSON.stringify([OPEN])}`]);
     });
 
-    test('a move arrives whole before its source goes', async () => {
+    test('a move copies the whole subtree and then deletes the source', async () => {
       client = await connect();
       const { end } = await runJob({
         kind: 'move',
-        from: liveAt(mine(), '/ugly'),
-        to: liveAt(mine(), '/moved'),
+        from: createLiveSide(createUserSource(), '/ugly'),
+        to: createLiveSide(createUserSource(), '/moved'),
         policy: 'stop',
       });
       expect(end).toMatchObject({ state: 'done', failure: null });
-      expect(await dump(client, '/moved')).toEqual(before);
+      expect(await dumpSubtree(client, '/moved')).toEqual(before);
       expect((await client.exists('/ugly')).stat).toBeNull();
     });
   });

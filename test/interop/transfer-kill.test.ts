@@ -1,57 +1,63 @@
-/** `kill -9` in the middle, then `--resume`: the end is the same as without. */
+/**
+ * Tests that a transfer killed with `kill -9` and continued with `--resume` has the same result as an uninterrupted
+ * one.
+ */
 
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { bySuite } from '../support/soak.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { pickForSuite } from '../support/soak.ts';
 import {
-  cliWell,
-  differences,
-  endOf,
+  runCliExpectingSuccess,
+  diffTreeDumps,
+  parseFinalJsonReport,
   FAULT_TREE_SHAPE,
-  killAt,
-  plantUgly,
-  startUglyStandalone,
-  walk,
-  type CliOptions,
+  killCliAfterNodes,
+  createEdgeCaseTreeOnServer,
+  startEdgeCaseStandalone,
+  dumpSubtreeWithKazoo,
+  type CliProcessOptions,
 } from './transfer-support.ts';
 
 interface KillPlan {
-  /** The size of the tree. */
+  /** The number of znodes in the tree. */
   readonly nodes: number;
-  /** Znodes per second. It leaves at least a second between a kill point and the end of the job. */
+  /** The rate limit in znodes per second. It leaves at least a second between a kill point and the end of the job. */
   readonly rate: number;
   /** The command is killed when it reports that this many znodes are done. */
   readonly killPoints: readonly number[];
 }
 
 const SOAK: KillPlan = { nodes: 4_000, rate: 1_200, killPoints: [1, 1_500, 2_500] };
-/** Kills a resumed run too. An export writes its first checkpoint after 1,000 znodes, where an import starts batching. */
-const LARGE = bySuite<KillPlan>({ regular: { nodes: 1_800, rate: 300, killPoints: [550, 1_100] }, soak: SOAK });
-/** A job that changes znodes writes a checkpoint every 500 of them. */
-const SMALL = bySuite<KillPlan>({ regular: { nodes: 800, rate: 100, killPoints: [530] }, soak: SOAK });
+/**
+ * This plan also kills a resumed run. An export writes its first checkpoint after 1,000 znodes, which is also where an
+ * import starts batching.
+ */
+const LARGE = pickForSuite<KillPlan>({ regular: { nodes: 1_800, rate: 300, killPoints: [550, 1_100] }, soak: SOAK });
+/** A job that changes znodes writes a checkpoint after every 500 znodes. */
+const SMALL = pickForSuite<KillPlan>({ regular: { nodes: 800, rate: 100, killPoints: [530] }, soak: SOAK });
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'a command that is killed', () => {
-  let servers: ServersHandle;
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a command that is killed', () => {
+  let servers: ServerGroupHandle;
   let connect: string;
   let folder: string;
   let before: string[];
   let small: string[];
   /** An uninterrupted export of /ugly, which no test changes. */
-  let whole: string;
+  let referenceExport: string;
   beforeAll(async () => {
-    folder = temporaryDirectory();
-    servers = await startUglyStandalone();
+    folder = createTemporaryDirectory();
+    servers = await startEdgeCaseStandalone();
     connect = servers.connectString;
-    await plantUgly(servers, { nodes: LARGE.nodes, ...FAULT_TREE_SHAPE });
-    await plantUgly(servers, { nodes: SMALL.nodes, ...FAULT_TREE_SHAPE, root: '/small' });
-    before = await walk(connect, '/ugly');
-    small = await walk(connect, '/small');
-    whole = join(folder, 'whole');
-    await cliWell({ home: folder }, 'export', connect, '/ugly', '-o', whole);
+    await createEdgeCaseTreeOnServer(servers, { nodes: LARGE.nodes, ...FAULT_TREE_SHAPE });
+    await createEdgeCaseTreeOnServer(servers, { nodes: SMALL.nodes, ...FAULT_TREE_SHAPE, root: '/small' });
+    before = await dumpSubtreeWithKazoo(connect, '/ugly');
+    small = await dumpSubtreeWithKazoo(connect, '/small');
+    referenceExport = join(folder, 'whole');
+    await runCliExpectingSuccess({ home: folder }, 'export', connect, '/ugly', '-o', referenceExport);
   });
   afterAll(async () => {
     await servers?.stopAll();
@@ -61,66 +67,66 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a command that is killed', () => {
   const createHome = (): string => mkdtempSync(join(folder, 'home-'));
 
   /** Kills the command at each kill point and resumes it, then lets it finish. */
-  async function killedAndResumed(
+  async function killAndResume(
     { rate, killPoints }: KillPlan,
-    options: CliOptions,
+    options: CliProcessOptions,
     ...args: readonly string[]
   ): Promise<void> {
     let kills = 0;
     for (const point of killPoints) {
-      if (!(await killAt(point, options, ...args, '--rate', String(rate), '--resume'))) break;
+      if (!(await killCliAfterNodes(point, options, ...args, '--rate', String(rate), '--resume'))) break;
       kills++;
     }
     expect(kills).toBeGreaterThanOrEqual(Math.min(2, killPoints.length));
     // In a soak run, the command may finish before the third kill point.
-    if (kills === killPoints.length) await cliWell(options, ...args, '--resume');
+    if (kills === killPoints.length) await runCliExpectingSuccess(options, ...args, '--resume');
   }
 
-  test.concurrent.each([[''], ['.gz']])('export%s', async (ending) => {
+  test.concurrent.each([[''], ['.gz']])('export%s', async (extension) => {
     const home = createHome();
-    const file = join(home, `killed${ending}`);
-    await killedAndResumed(LARGE, { home }, 'export', connect, '/ugly', '-o', file);
-    const diff = endOf(await cliWell({ home }, 'diff', file, whole, '--json'));
+    const file = join(home, `killed${extension}`);
+    await killAndResume(LARGE, { home }, 'export', connect, '/ugly', '-o', file);
+    const diff = parseFinalJsonReport(await runCliExpectingSuccess({ home }, 'diff', file, referenceExport, '--json'));
     expect(diff.progress.counts).toMatchObject({ same: before.length });
-    if (ending !== '') return;
-    const nodesOf = (path: string): string[] => readFileSync(path, 'utf8').split('\n').slice(1, -2);
-    expect(nodesOf(file)).toStrictEqual(nodesOf(whole));
+    if (extension !== '') return;
+    const readNodeLines = (path: string): string[] => readFileSync(path, 'utf8').split('\n').slice(1, -2);
+    expect(readNodeLines(file)).toStrictEqual(readNodeLines(referenceExport));
   });
 
   test.concurrent('import', async () => {
     const home = createHome();
-    await killedAndResumed(LARGE, { home }, 'import', whole, connect, '/imported');
-    expect(differences(before, await walk(connect, '/imported'))).toStrictEqual([]);
+    await killAndResume(LARGE, { home }, 'import', referenceExport, connect, '/imported');
+    expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/imported'))).toStrictEqual([]);
   });
 
   test.concurrent('copy', async () => {
     const home = createHome();
-    await killedAndResumed(SMALL, { home }, 'copy', connect, '/small', connect, '/copied');
-    expect(differences(small, await walk(connect, '/copied'))).toStrictEqual([]);
+    await killAndResume(SMALL, { home }, 'copy', connect, '/small', connect, '/copied');
+    expect(diffTreeDumps(small, await dumpSubtreeWithKazoo(connect, '/copied'))).toStrictEqual([]);
   });
 
   test.concurrent('move', async () => {
     const home = createHome();
-    await cliWell({ home }, 'copy', connect, '/small', connect, '/source');
-    await killedAndResumed(SMALL, { home }, 'move', connect, '/source', connect, '/moved');
-    expect(differences(small, await walk(connect, '/moved'))).toStrictEqual([]);
-    await expect(walk(connect, '/source')).rejects.toThrow(/NoNode/);
+    await runCliExpectingSuccess({ home }, 'copy', connect, '/small', connect, '/source');
+    await killAndResume(SMALL, { home }, 'move', connect, '/source', connect, '/moved');
+    expect(diffTreeDumps(small, await dumpSubtreeWithKazoo(connect, '/moved'))).toStrictEqual([]);
+    await expect(dumpSubtreeWithKazoo(connect, '/source')).rejects.toThrow(/NoNode/);
   });
 
   test.concurrent('delete', async () => {
     const home = createHome();
-    await cliWell({ home }, 'copy', connect, '/small', connect, '/doomed');
-    await killedAndResumed(SMALL, { home }, 'delete', connect, '/doomed', '--recursive', '--yes');
-    await expect(walk(connect, '/doomed')).rejects.toThrow(/NoNode/);
-    expect(differences(small, await walk(connect, '/small'))).toStrictEqual([]);
+    await runCliExpectingSuccess({ home }, 'copy', connect, '/small', connect, '/doomed');
+    await killAndResume(SMALL, { home }, 'delete', connect, '/doomed', '--recursive', '--yes');
+    await expect(dumpSubtreeWithKazoo(connect, '/doomed')).rejects.toThrow(/NoNode/);
+    expect(diffTreeDumps(small, await dumpSubtreeWithKazoo(connect, '/small'))).toStrictEqual([]);
   });
 
-  test.concurrent('an import over other nodes', async () => {
+  test.concurrent('import over existing znodes', async () => {
     const home = createHome();
     const file = join(home, 'file');
-    await cliWell({ home }, 'export', connect, '/small', '-o', file);
-    await plantUgly(servers, { nodes: SMALL.nodes, ...FAULT_TREE_SHAPE, root: '/mixed', seed: 2 });
-    await killedAndResumed(
+    await runCliExpectingSuccess({ home }, 'export', connect, '/small', '-o', file);
+    await createEdgeCaseTreeOnServer(servers, { nodes: SMALL.nodes, ...FAULT_TREE_SHAPE, root: '/mixed', seed: 2 });
+    await killAndResume(
       SMALL,
       { home },
       'import',
@@ -131,6 +137,6 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a command that is killed', () => {
       'overwrite',
       '--remove-extra',
     );
-    expect(differences(small, await walk(connect, '/mixed'))).toStrictEqual([]);
+    expect(diffTreeDumps(small, await dumpSubtreeWithKazoo(connect, '/mixed'))).toStrictEqual([]);
   });
 });

@@ -1,32 +1,32 @@
 /**
- * Containers and TTL nodes, which clients cannot tell from others: with a data directory at hand they come back as what
- * they were. Apache's own SnapshotFormatter says whether they did.
+ * Tests transfers of containers and TTL znodes, which clients cannot distinguish from persistent ones. With a data
+ * directory, an export preserves their kinds. Apache's SnapshotFormatter verifies the result.
  */
 
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
-import { quickJava } from '../support/apache.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith, requireParts } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import { getFastStartJvmOptions } from '../support/apache.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { cli, cliWell, differences, plantUgly, startUglyStandalone, walk } from './transfer-support.ts';
+import { runCliCommand, runCliExpectingSuccess, diffTreeDumps, createEdgeCaseTreeOnServer, startEdgeCaseStandalone, dumpSubtreeWithKazoo } from './transfer-support.ts';
 
-/** Owners of all nodes, by path, as Apache's tool prints them from the newest snapshot. */
-function ownersOnDisk(server: ServerHandle): Map<string, string> {
-  const { java, zookeeper } = requireParts('java', 'zookeeper');
+/** Returns the ephemeralOwner of every znode by path, as SnapshotFormatter prints it from the newest snapshot. */
+function readOwnersFromSnapshot(server: ServerHandle): Map<string, string> {
+  const { java, zookeeper } = requirePrerequisites('java', 'zookeeper');
   const folder = join(server.dataDir, 'version-2');
-  const zxidOf = (name: string): bigint => BigInt(`0x${name.split('.')[1] ?? '0'}`);
+  const parseZxid = (name: string): bigint => BigInt(`0x${name.split('.')[1] ?? '0'}`);
   const newest =
     readdirSync(folder)
       .filter((name) => name.startsWith('snapshot.'))
-      .sort((a, b) => (zxidOf(a) < zxidOf(b) ? -1 : 1))
+      .sort((a, b) => (parseZxid(a) < parseZxid(b) ? -1 : 1))
       .at(-1) ?? '';
   const { stdout, stderr } = spawnSync(
     java.command,
-    [...quickJava(), '-cp', zookeeper.classpath, 'org.apache.zookeeper.server.SnapshotFormatter', join(folder, newest)],
+    [...getFastStartJvmOptions(), '-cp', zookeeper.classpath, 'org.apache.zookeeper.server.SnapshotFormatter', join(folder, newest)],
     {
       encoding: 'utf8',
       maxBuffer: 64 * 1024 * 1024,
@@ -43,26 +43,26 @@ function ownersOnDisk(server: ServerHandle): Map<string, string> {
   return owners;
 }
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'containers and TTL nodes', () => {
-  let servers: ServersHandle;
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'containers and TTL nodes', () => {
+  let servers: ServerGroupHandle;
   let server: ServerHandle;
   let connect: string;
   let home: string;
   let before: string[];
   beforeAll(async () => {
-    servers = await startUglyStandalone();
+    servers = await startEdgeCaseStandalone();
     server = servers.server(1);
     connect = servers.connectString;
-    await plantUgly(servers, { nodes: 300, depth: 20, big: 0 });
-    before = await walk(connect, '/ugly');
+    await createEdgeCaseTreeOnServer(servers, { nodes: 300, depth: 20, big: 0 });
+    before = await dumpSubtreeWithKazoo(connect, '/ugly');
   });
   afterAll(() => servers.stopAll());
   beforeEach(() => {
-    home = temporaryDirectory();
+    home = createTemporaryDirectory();
   });
   afterEach(() => removeTemporaryDirectory(home));
 
-  const kindsIn = (file: string): string[] =>
+  const readKinds = (file: string): string[] =>
     readFileSync(file, 'utf8')
       .split('\n')
       .filter((line) => line.includes('"kind":'))
@@ -71,25 +71,25 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'containers and TTL nodes', () => {
         return `${path} ${kind} ${ttlMs ?? ''}`;
       });
 
-  test('are persistent by the protocol, and themselves with a data directory, all the way', async () => {
+  test('export as persistent by default, and keep their kinds through a round trip with --data-dir', async () => {
     const file = join(home, 'a');
-    await cliWell({ home }, 'export', connect, '/ugly', '-o', file);
-    expect(kindsIn(file)).toStrictEqual([]);
+    await runCliExpectingSuccess({ home }, 'export', connect, '/ugly', '-o', file);
+    expect(readKinds(file)).toStrictEqual([]);
 
     const exact = join(home, 'b');
-    await cliWell({ home }, 'export', connect, '/ugly', '-o', exact, '--data-dir', server.dataDir);
-    const kinds = kindsIn(exact);
+    await runCliExpectingSuccess({ home }, 'export', connect, '/ugly', '-o', exact, '--data-dir', server.dataDir);
+    const kinds = readKinds(exact);
     expect(kinds.filter((line) => line.includes(' container '))).toHaveLength(3);
     expect(kinds.filter((line) => line.endsWith(' ttl 2592000000'))).toHaveLength(3);
 
-    await cliWell({ home }, 'delete', connect, '/ugly', '--recursive', '--yes');
-    await cliWell({ home }, 'import', exact, connect, '/ugly');
-    expect(differences(before, await walk(connect, '/ugly'))).toStrictEqual([]);
-    await cliWell({ home }, 'diff', exact, connect, '/ugly');
+    await runCliExpectingSuccess({ home }, 'delete', connect, '/ugly', '--recursive', '--yes');
+    await runCliExpectingSuccess({ home }, 'import', exact, connect, '/ugly');
+    expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/ugly'))).toStrictEqual([]);
+    await runCliExpectingSuccess({ home }, 'diff', exact, connect, '/ugly');
 
-    // From the log, then from the snapshot that a start writes.
+    // The first export reads the kinds from the log. The second reads them from the snapshot that the restart writes.
     for (const name of ['c', 'd']) {
-      await cliWell(
+      await runCliExpectingSuccess(
         { home },
         'export',
         connect,
@@ -99,10 +99,10 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'containers and TTL nodes', () => {
         '--data-dir',
         join(server.dataDir, 'version-2'),
       );
-      expect(kindsIn(join(home, name))).toStrictEqual(kinds);
+      expect(readKinds(join(home, name))).toStrictEqual(kinds);
       await server.restart();
     }
-    const owners = ownersOnDisk(server);
+    const owners = readOwnersFromSnapshot(server);
     const stored = [...owners].filter(([path, owner]) => path.startsWith('/ugly') && BigInt(owner) !== 0n);
     expect(stored.map(([path]) => path.slice('/ugly/'.length)).sort()).toStrictEqual(
       kinds.map((line) => line.split(/ (?:container|ttl) \d*$/)[0]).sort(),
@@ -114,12 +114,12 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'containers and TTL nodes', () => {
     }
   });
 
-  test('a folder that is no data directory is refused', async () => {
+  test('--data-dir refuses a folder that is not a data directory', async () => {
     await expect(
-      cli({ home }, 'export', connect, '/ugly', '-o', join(home, 'x'), '--data-dir', home),
+      runCliCommand({ home }, 'export', connect, '/ugly', '-o', join(home, 'x'), '--data-dir', home),
     ).resolves.toMatchObject({ code: 2, err: expect.stringContaining(home) });
     await expect(
-      cli({ home }, 'export', connect, '/ugly', '-o', join(home, 'x'), '--data-dir', join(home, 'none')),
+      runCliCommand({ home }, 'export', connect, '/ugly', '-o', join(home, 'x'), '--data-dir', join(home, 'none')),
     ).resolves.toMatchObject({ code: 2, err: expect.stringContaining('ENOENT') });
   });
 });

@@ -1,6 +1,6 @@
 /**
- * A subtree of everything that can stand in one goes to a file and comes back; kazoo says whether it is the same. The
- * tree is small by default; ZOOSCOPE_UGLY_NODES=100000 plants a large one.
+ * Exports and imports a subtree of edge cases, and verifies the result with kazoo. The tree is small by default;
+ * ZOOSCOPE_UGLY_NODES=100000 creates a large one.
  */
 
 import { createHash } from 'node:crypto';
@@ -9,28 +9,31 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { bySuite } from '../support/soak.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { pickForSuite } from '../support/soak.ts';
 import {
-  cli,
-  cliWell,
-  differences,
-  endOf,
-  plantUgly,
-  startUglyEnsemble,
-  startUglyStandalone,
-  walk,
+  runCliCommand,
+  runCliExpectingSuccess,
+  diffTreeDumps,
+  parseFinalJsonReport,
+  createEdgeCaseTreeOnServer,
+  startEdgeCaseEnsemble,
+  startEdgeCaseStandalone,
+  dumpSubtreeWithKazoo,
 } from './transfer-support.ts';
 
-const NODES = Number(process.env['ZOOSCOPE_UGLY_NODES'] ?? bySuite({ regular: 700, soak: 3_000 }));
-const BIG_VALUES = NODES >= 100_000 ? 20 : bySuite({ regular: 2, soak: 4 });
-const MINUTES = 60_000;
-const TIME = 3 * MINUTES + (NODES / 1000) * 6_000;
+const NODES = Number(process.env['ZOOSCOPE_UGLY_NODES'] ?? pickForSuite({ regular: 700, soak: 3_000 }));
+const BIG_VALUES = NODES >= 100_000 ? 20 : pickForSuite({ regular: 2, soak: 4 });
+const MINUTE_MS = 60_000;
+const TIMEOUT_MS = 3 * MINUTE_MS + (NODES / 1000) * 6_000;
 
-/** The lines of a file's nodes, kinds included, without what the server gives anew: a digest of them. */
-function nodesIn(file: string): { readonly count: number; readonly kinds: number; readonly digest: string } {
+/**
+ * Returns counts and a digest of an export's znode lines. The digest includes the kinds but not the stats, which the
+ * server assigns again.
+ */
+function summarizeExport(file: string): { readonly count: number; readonly kinds: number; readonly digest: string } {
   const lines = readFileSync(file, 'utf8')
     .split('\n')
     .slice(1, -2)
@@ -42,35 +45,38 @@ function nodesIn(file: string): { readonly count: number; readonly kinds: number
   };
 }
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on an Apache ensemble', () => {
-  let servers: ServersHandle;
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the ugly tree on an Apache ensemble', () => {
+  let servers: ServerGroupHandle;
   let connect: string;
-  /** One server. When kazoo and the command both use it, kazoo cannot read from a follower that lags behind. */
+  /**
+   * The address of one server. When kazoo and the command both use it, kazoo cannot read from a follower that lags
+   * behind.
+   */
   let member: string;
   let home: string;
   let before: string[];
 
   beforeAll(async () => {
-    servers = await startUglyEnsemble(bySuite({ regular: 2, soak: 3 }));
+    servers = await startEdgeCaseEnsemble(pickForSuite({ regular: 2, soak: 3 }));
     connect = servers.connectString;
     member = servers.server(1).connectString;
-    await plantUgly(servers, { nodes: NODES, big: BIG_VALUES });
-    before = await walk(connect, '/ugly');
+    await createEdgeCaseTreeOnServer(servers, { nodes: NODES, big: BIG_VALUES });
+    before = await dumpSubtreeWithKazoo(connect, '/ugly');
     expect(before.length).toBeGreaterThanOrEqual(NODES);
-  }, TIME);
+  }, TIMEOUT_MS);
   afterAll(() => servers.stopAll());
   beforeEach(() => {
-    home = temporaryDirectory();
+    home = createTemporaryDirectory();
   });
   afterEach(() => removeTemporaryDirectory(home));
 
   test(
-    'export, delete, import: every byte, ACL and kind is back',
+    'export, delete and import restore every byte, ACL and kind',
     async () => {
       const file = join(home, 'ugly.jsonl');
       const { dataDir } = await servers.leader();
-      const exported = endOf(
-        await cliWell({ home }, 'export', connect, '/ugly', '-o', file, '--data-dir', dataDir, '--json'),
+      const exported = parseFinalJsonReport(
+        await runCliExpectingSuccess({ home }, 'export', connect, '/ugly', '-o', file, '--data-dir', dataDir, '--json'),
       );
       expect(exported).toMatchObject({
         state: 'done',
@@ -78,66 +84,66 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on an Apache ensembl
         progress: { counts: { create: before.length, fail: 0, leave: 0 } },
       });
 
-      await cliWell({ home }, 'delete', connect, '/ugly', '--recursive', '--yes');
-      await expect(walk(connect, '/ugly')).rejects.toThrow(/NoNode/);
-      await cliWell({ home }, 'import', file, connect, '/ugly');
-      expect(differences(before, await walk(connect, '/ugly'))).toStrictEqual([]);
+      await runCliExpectingSuccess({ home }, 'delete', connect, '/ugly', '--recursive', '--yes');
+      await expect(dumpSubtreeWithKazoo(connect, '/ugly')).rejects.toThrow(/NoNode/);
+      await runCliExpectingSuccess({ home }, 'import', file, connect, '/ugly');
+      expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/ugly'))).toStrictEqual([]);
 
-      const again = endOf(await cliWell({ home }, 'import', file, connect, '/ugly', '--json'));
+      const again = parseFinalJsonReport(await runCliExpectingSuccess({ home }, 'import', file, connect, '/ugly', '--json'));
       expect(again.progress.counts).toMatchObject({ same: before.length, create: 0, change: 0 });
-      expect(endOf(await cliWell({ home }, 'diff', file, connect, '/ugly', '--json')).progress.counts).toMatchObject({
+      expect(parseFinalJsonReport(await runCliExpectingSuccess({ home }, 'diff', file, connect, '/ugly', '--json')).progress.counts).toMatchObject({
         same: before.length,
       });
-      await cliWell({ home }, 'export', connect, '/ugly', '-o', `${file}.again`, '--data-dir', dataDir);
-      expect(nodesIn(`${file}.again`)).toStrictEqual(nodesIn(file));
+      await runCliExpectingSuccess({ home }, 'export', connect, '/ugly', '-o', `${file}.again`, '--data-dir', dataDir);
+      expect(summarizeExport(`${file}.again`)).toStrictEqual(summarizeExport(file));
       expect(readdirSync(join(home, 'transfers'))).toStrictEqual([]);
     },
-    TIME,
+    TIMEOUT_MS,
   );
 
   test(
-    'compressed, onto another path, and compared',
+    'is equal after a compressed export and an import to another path',
     async () => {
       const file = join(home, 'ugly.jsonl.gz');
-      await cliWell({ home }, 'export', connect, '/ugly', '-o', file);
+      await runCliExpectingSuccess({ home }, 'export', connect, '/ugly', '-o', file);
       expect(gunzipSync(readFileSync(file)).length).toBeGreaterThan(statSync(file).size);
-      const dry = endOf(await cliWell({ home }, 'import', file, connect, '/other', '--dry-run', '--json'));
+      const dry = parseFinalJsonReport(await runCliExpectingSuccess({ home }, 'import', file, connect, '/other', '--dry-run', '--json'));
       expect(dry.progress.counts).toMatchObject({ create: before.length });
-      await expect(walk(connect, '/other')).rejects.toThrow(/NoNode/);
-      await cliWell({ home }, 'import', file, connect, '/other');
-      expect(differences(before, await walk(connect, '/other'))).toStrictEqual([]);
-      await cliWell({ home }, 'diff', connect, '/ugly', connect, '/other');
-      await cliWell({ home }, 'delete', connect, '/other', '--recursive', '--yes');
+      await expect(dumpSubtreeWithKazoo(connect, '/other')).rejects.toThrow(/NoNode/);
+      await runCliExpectingSuccess({ home }, 'import', file, connect, '/other');
+      expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/other'))).toStrictEqual([]);
+      await runCliExpectingSuccess({ home }, 'diff', connect, '/ugly', connect, '/other');
+      await runCliExpectingSuccess({ home }, 'delete', connect, '/other', '--recursive', '--yes');
     },
-    TIME,
+    TIMEOUT_MS,
   );
 
   test(
-    'copied, and moved, within and between ensembles',
+    'is equal after a copy within the ensemble and a move to another one',
     async () => {
-      await cliWell({ home }, 'copy', connect, '/ugly', connect, '/copy');
-      expect(differences(before, await walk(connect, '/copy'))).toStrictEqual([]);
-      const other = await bySuite({ regular: startUglyStandalone, soak: startUglyEnsemble })();
+      await runCliExpectingSuccess({ home }, 'copy', connect, '/ugly', connect, '/copy');
+      expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/copy'))).toStrictEqual([]);
+      const other = await pickForSuite({ regular: startEdgeCaseStandalone, soak: startEdgeCaseEnsemble })();
       try {
-        await cliWell({ home }, 'move', connect, '/copy', other.connectString, '/moved');
-        expect(differences(before, await walk(other.connectString, '/moved'))).toStrictEqual([]);
-        await expect(walk(connect, '/copy')).rejects.toThrow(/NoNode/);
+        await runCliExpectingSuccess({ home }, 'move', connect, '/copy', other.connectString, '/moved');
+        expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(other.connectString, '/moved'))).toStrictEqual([]);
+        await expect(dumpSubtreeWithKazoo(connect, '/copy')).rejects.toThrow(/NoNode/);
       } finally {
         await other.stopAll();
       }
     },
-    TIME,
+    TIMEOUT_MS,
   );
 
-  describe('what is said of single nodes', () => {
-    test('a dry run of a deletion counts, and leaves everything', async () => {
-      const dry = await cliWell({ home }, 'delete', connect, '/ugly/kinds', '--recursive', '--dry-run');
+  describe('reports on individual znodes', () => {
+    test('a dry run of a delete lists the znodes and deletes nothing', async () => {
+      const dry = await runCliExpectingSuccess({ home }, 'delete', connect, '/ugly/kinds', '--recursive', '--dry-run');
       expect(dry.out).toMatch(/remove {3}\/ugly\/kinds\/container 0\/child/);
-      expect(differences(before, await walk(connect, '/ugly'))).toStrictEqual([]);
+      expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/ugly'))).toStrictEqual([]);
     });
 
-    // Everything would be found to have arrived, and then be deleted where it is.
-    test('a move onto itself by the name of another server of the ensemble is refused', async () => {
+    // Otherwise the move would find every znode at the target already, and then delete the source.
+    test('a move onto itself through another server of the same ensemble is refused', async () => {
       const [first = '', second = ''] = connect.split(',');
       await using zk = await startKazoo(connect, { auth: [['digest', 'super:secret']] });
       await zk.create('/self', 'root');
@@ -147,20 +153,20 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on an Apache ensembl
         [second, first, '/self/a/new'],
         [first, `${second}/self`, '/a/new'],
       ] as const) {
-        const moved = await cli({ home }, 'move', from, '/self', to, path, '--policy', 'overwrite');
+        const moved = await runCliCommand({ home }, 'move', from, '/self', to, path, '--policy', 'overwrite');
         expect(moved).toMatchObject({ code: 2, err: expect.stringContaining('the source') });
       }
-      expect(await walk(connect, '/self')).toHaveLength(2);
+      expect(await dumpSubtreeWithKazoo(connect, '/self')).toHaveLength(2);
     });
 
-    test('policies, extra nodes and differences', async () => {
+    test('diff lists the differences, and import applies each conflict policy', async () => {
       await using zk = await startKazoo(member, { auth: [['digest', 'super:secret']] });
       await zk.create('/small', 'root');
       await zk.create('/small/a', 'one');
       await zk.create('/small/b', Buffer.alloc(0));
       const file = join(home, 'small.jsonl');
-      await cliWell({ home }, 'export', member, '/small', '-o', file);
-      await expect(cli({ home }, 'export', member, '/small', '-o', file)).resolves.toMatchObject({
+      await runCliExpectingSuccess({ home }, 'export', member, '/small', '-o', file);
+      await expect(runCliCommand({ home }, 'export', member, '/small', '-o', file)).resolves.toMatchObject({
         code: 2,
         err: expect.stringContaining('there already'),
       });
@@ -168,42 +174,42 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on an Apache ensembl
       await zk.create('/small/extra', 'x');
       await zk.delete('/small/b');
 
-      const diff = await cli({ home }, 'diff', file, member, '/small');
+      const diff = await runCliCommand({ home }, 'diff', file, member, '/small');
       expect(diff).toMatchObject({
         code: 1,
         out: expect.stringContaining('differs    /a  data\nonly in A  /b\nonly in B  /extra\n'),
       });
-      await expect(cli({ home }, 'import', file, member, '/small')).resolves.toMatchObject({
+      await expect(runCliCommand({ home }, 'import', file, member, '/small')).resolves.toMatchObject({
         code: 3,
         out: expect.stringContaining('failed   /small/a'),
       });
       expect((await zk.get('/small/a')).data.toString()).toBe('two');
-      await cliWell({ home }, 'import', file, member, '/small', '--policy', 'skip');
+      await runCliExpectingSuccess({ home }, 'import', file, member, '/small', '--policy', 'skip');
       expect((await zk.get('/small/a')).data.toString()).toBe('two');
       expect((await zk.get('/small/b')).data).toHaveLength(0);
-      await expect(cli({ home }, 'import', file, member, '/small', '--policy', 'unchanged')).resolves.toMatchObject({
+      await expect(runCliCommand({ home }, 'import', file, member, '/small', '--policy', 'unchanged')).resolves.toMatchObject({
         code: 1,
         out: expect.stringContaining('left     /small/a  changed'),
       });
-      await cliWell({ home }, 'import', file, member, '/small', '--policy', 'overwrite', '--remove-extra');
+      await runCliExpectingSuccess({ home }, 'import', file, member, '/small', '--policy', 'overwrite', '--remove-extra');
       expect((await zk.get('/small/a')).data.toString()).toBe('one');
       expect(await zk.children('/small')).toStrictEqual(['a', 'b']);
-      await cliWell({ home }, 'diff', member, '/small', file);
+      await runCliExpectingSuccess({ home }, 'diff', member, '/small', file);
     });
 
-    test('ephemerals and /zookeeper are left out, and the report says so', async () => {
+    test('ephemerals are skipped by default, and the report says so', async () => {
       await using zk = await startKazoo(member, { auth: [['digest', 'super:secret']] });
       await zk.create('/eph', 'x');
       await zk.create('/eph/mine', 'y', { ephemeral: true });
       const file = join(home, 'eph.jsonl');
-      const exported = endOf(await cliWell({ home }, 'export', member, '/eph', '-o', file, '--json'));
+      const exported = parseFinalJsonReport(await runCliExpectingSuccess({ home }, 'export', member, '/eph', '-o', file, '--json'));
       expect(exported.progress.leftOut).toMatchObject({ ephemeral: 1 });
-      const { code, out } = await cli({ home }, 'delete', member, '/eph', '--recursive', '--yes');
+      const { code, out } = await runCliCommand({ home }, 'delete', member, '/eph', '--recursive', '--yes');
       expect(code, out).toBe(1);
       expect(await zk.exists('/eph/mine')).not.toBeNull();
     });
 
-    test("zk_shell's and zkui's exports", async () => {
+    test('import reads the export formats of zk_shell and zkui', async () => {
       await using zk = await startKazoo(member, { auth: [['digest', 'super:secret']] });
       await zk.create('/foreign', 'kept');
       const zkui = join(home, 'zkui.txt');
@@ -211,7 +217,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on an Apache ensembl
         zkui,
         '#App Config Dashboard (ACD) dump created on :Mon\n/foreign/app=url=jdbc:a=b\n/foreign/app=two=1\\n2\n',
       );
-      await cliWell({ home }, 'import', zkui, member, '/');
+      await runCliExpectingSuccess({ home }, 'import', zkui, member, '/');
       expect((await zk.get('/foreign')).data.toString()).toBe('kept');
       expect((await zk.get('/foreign/app/url')).data.toString()).toBe('jdbc:a=b');
       expect((await zk.get('/foreign/app/two')).data.toString()).toBe('1\n2');
@@ -227,7 +233,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on an Apache ensembl
           4,
         ),
       );
-      await cliWell({ home }, 'import', zkShell, member, '/foreign/shell', '--part', '/foreign');
+      await runCliExpectingSuccess({ home }, 'import', zkShell, member, '/foreign/shell', '--part', '/foreign');
       expect((await zk.get('/foreign/shell/b')).data).toStrictEqual(Buffer.of(0, 1));
       expect((await zk.getAcl('/foreign/shell/b')).acl).toStrictEqual([{ perms: 1, scheme: 'world', id: 'anyone' }]);
       expect(await zk.exists('/foreign/shell/b/c d')).not.toBeNull();
@@ -235,7 +241,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on an Apache ensembl
 
     test('a damaged file is refused before anything is written', async () => {
       const file = join(home, 'ugly.jsonl');
-      await cliWell({ home }, 'export', connect, '/ugly/kinds', '-o', file);
+      await runCliExpectingSuccess({ home }, 'export', connect, '/ugly/kinds', '-o', file);
       const text = readFileSync(file, 'utf8');
       for (const [damaged, reason] of [
         [text.slice(0, -100), /line \d+: truncated/],
@@ -243,13 +249,13 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on an Apache ensembl
         [text.replace('container 0', 'container 9'), /line \d+:/],
       ] as const) {
         writeFileSync(file, damaged);
-        await expect(cli({ home }, 'import', file, connect, '/damaged')).resolves.toMatchObject({
+        await expect(runCliCommand({ home }, 'import', file, connect, '/damaged')).resolves.toMatchObject({
           code: 2,
           out: '',
           err: expect.stringMatching(reason),
         });
       }
-      await expect(walk(connect, '/damaged')).rejects.toThrow(/NoNode/);
+      await expect(dumpSubtreeWithKazoo(connect, '/damaged')).rejects.toThrow(/NoNode/);
     });
   });
 });

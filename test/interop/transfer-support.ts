@@ -1,6 +1,6 @@
 /**
- * Transfers through the command line, on real servers: the ugly tree planted, the command run, and what another client
- * then sees. Needs the parts `java`, `zookeeper` and `kazoo`.
+ * Helpers for testing CLI transfers on real servers: they create a tree of edge cases, run commands, and read the
+ * result with another client. They need the prerequisites `java`, `zookeeper` and `kazoo`.
  */
 
 import { spawn, type ChildProcess } from 'node:child_process';
@@ -9,99 +9,103 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { startApacheEnsemble, startApacheStandalone } from '../support/apache.ts';
 import { guardProcess } from '../support/process-guard.ts';
-import { requireParts } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { bySuite } from '../support/soak.ts';
+import { requirePrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { pickForSuite } from '../support/soak.ts';
 
-const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
-const CLI = process.env['ZOOSCOPE_CLI'] ?? at('../../bin/zooscope.js');
+const resolvePath = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+const CLI = process.env['ZOOSCOPE_CLI'] ?? resolvePath('../../bin/zooscope.js');
 
-/** Who may do anything: reads ACLs unmasked, as a backup would. */
-export const SUPER = 'digest:super:secret';
+/** The credentials of the super user, who can read every znode and unmasked ACLs, as a backup needs to. */
+export const SUPER_USER_AUTH = 'digest:super:secret';
 
-/** What makes a server take every kind of node and every scheme of ACL. @param password of the user `super` */
-export const uglyServer = (password = 'secret'): string[] => [
+/**
+ * Returns the JVM options that make a server accept every kind of znode and every ACL scheme.
+ *
+ * @param password The password of the user `super`.
+ */
+export const getEdgeCaseJvmOptions = (password = 'secret'): string[] => [
   '-Dzookeeper.extendedTypesEnabled=true',
   `-Dzookeeper.DigestAuthenticationProvider.superDigest=super:${createHash('sha1').update(`super:${password}`).digest('base64')}`,
   '-Dzookeeper.authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
   '-Dzookeeper.authProvider.2=org.apache.zookeeper.server.auth.X509AuthenticationProvider',
 ];
 
-/** No test cuts the power, so the servers need not wait for fsync. */
-export const NO_FSYNC = { forceSync: 'no' };
+/** No test simulates a power loss, so the servers need not wait for fsync. */
+export const NO_FSYNC_CONFIG = { forceSync: 'no' };
 
-export const startUglyEnsemble = (servers = 3): Promise<ServersHandle> =>
-  startApacheEnsemble({ servers, jvm: uglyServer(), config: NO_FSYNC });
-export const startUglyStandalone = (): Promise<ServersHandle> =>
-  startApacheStandalone({ jvm: uglyServer(), config: NO_FSYNC });
+export const startEdgeCaseEnsemble = (servers = 3): Promise<ServerGroupHandle> =>
+  startApacheEnsemble({ servers, jvm: getEdgeCaseJvmOptions(), config: NO_FSYNC_CONFIG });
+export const startEdgeCaseStandalone = (): Promise<ServerGroupHandle> =>
+  startApacheStandalone({ jvm: getEdgeCaseJvmOptions(), config: NO_FSYNC_CONFIG });
 
-/** How a program ended. */
-export interface Ended {
-  /** The exit code, or the signal. */
+/** The exit status and output of a finished process. */
+export interface CliExitResult {
+  /** The exit code, or the name of the signal that ended the process. */
   readonly code: number | string;
   readonly out: string;
   readonly err: string;
 }
 
-export interface Running {
+export interface RunningCliProcess {
   readonly child: ChildProcess;
-  readonly ended: Promise<Ended>;
+  readonly ended: Promise<CliExitResult>;
 }
 
-function run(command: string, args: readonly string[], env: Readonly<Record<string, string>> = {}): Running {
+function spawnProcess(command: string, args: readonly string[], env: Readonly<Record<string, string>> = {}): RunningCliProcess {
   const child = spawn(command, args, { env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
   guardProcess(child);
   let out = '';
   let err = '';
   child.stdout.setEncoding('utf8').on('data', (text: string) => (out += text));
   child.stderr.setEncoding('utf8').on('data', (text: string) => (err += text));
-  const ended = new Promise<Ended>((resolve) => {
+  const result = new Promise<CliExitResult>((resolve) => {
     child.once('close', (code, signal) => resolve({ code: code ?? signal ?? 'gone', out, err }));
   });
-  return { child, ended };
+  return { child, ended: result };
 }
 
-export interface CliOptions {
-  /** The app's directory. */
+export interface CliProcessOptions {
+  /** The app's data directory (ZOOSCOPE_HOME). */
   readonly home: string;
-  /** Default SUPER; null for none. */
+  /** The value of ZOOSCOPE_AUTH. It defaults to the super user's credentials, and null means no credentials. */
   readonly auth?: string | null;
-  /** Longest file that it may write, kB, as the shell's `ulimit -f` (blocks of 1024 bytes). */
+  /** The maximum size of a file that the command may write, in blocks of 1,024 bytes (`ulimit -f`). */
   readonly fileKbMax?: number;
 }
 
-/** Starts a transfer command. */
-export function start({ home, auth = SUPER, fileKbMax }: CliOptions, ...args: readonly string[]): Running {
+/** Starts a CLI command without waiting for it. */
+export function spawnCliCommand({ home, auth = SUPER_USER_AUTH, fileKbMax }: CliProcessOptions, ...args: readonly string[]): RunningCliProcess {
   const env = { ZOOSCOPE_HOME: home, ...(auth === null ? {} : { ZOOSCOPE_AUTH: auth }) };
-  if (fileKbMax === undefined) return run(process.execPath, [CLI, ...args], env);
-  return run('/bin/bash', ['-c', `ulimit -f ${fileKbMax}; exec "$0" "$@"`, process.execPath, CLI, ...args], env);
+  if (fileKbMax === undefined) return spawnProcess(process.execPath, [CLI, ...args], env);
+  return spawnProcess('/bin/bash', ['-c', `ulimit -f ${fileKbMax}; exec "$0" "$@"`, process.execPath, CLI, ...args], env);
 }
 
-/** Runs a transfer command to its end. */
-export function cli(options: CliOptions, ...args: readonly string[]): Promise<Ended> {
-  return start(options, ...args).ended;
+/** Runs a CLI command until it exits. */
+export function runCliCommand(options: CliProcessOptions, ...args: readonly string[]): Promise<CliExitResult> {
+  return spawnCliCommand(options, ...args).ended;
 }
 
-/** Runs one to its end, which must be a good one. */
-export async function cliWell(options: CliOptions, ...args: readonly string[]): Promise<Ended> {
-  const ended = await cli(options, ...args);
-  if (ended.code !== 0)
-    throw new Error(`${args.join(' ')} ended with ${ended.code}\n${ended.out.slice(-3000)}\n${ended.err.slice(-3000)}`);
-  return ended;
+/** Runs a CLI command, and throws unless it exits with code 0. */
+export async function runCliExpectingSuccess(options: CliProcessOptions, ...args: readonly string[]): Promise<CliExitResult> {
+  const result = await runCliCommand(options, ...args);
+  if (result.code !== 0)
+    throw new Error(`${args.join(' ')} ended with ${result.code}\n${result.out.slice(-3000)}\n${result.err.slice(-3000)}`);
+  return result;
 }
 
 /**
- * Runs one with --json and kills it (SIGKILL) when so many nodes are through.
+ * Runs a CLI command with --json, and sends SIGKILL when it has processed this many znodes.
  *
- * @returns whether it was killed; false when it came to its end before
+ * @returns True if it was killed, or false if it finished first.
  */
-export async function killAt(nodes: number, options: CliOptions, ...args: readonly string[]): Promise<boolean> {
-  const running = start(options, ...args, '--json');
+export async function killCliAfterNodes(nodes: number, options: CliProcessOptions, ...args: readonly string[]): Promise<boolean> {
+  const running = spawnCliCommand(options, ...args, '--json');
   let killed = false;
   const lines = createInterface({ input: running.child.stdout as NodeJS.ReadableStream });
   lines.on('line', (line) => {
-    const told = JSON.parse(line) as { readonly type: string; readonly nodes?: number };
-    if (killed || told.type !== 'progress' || (told.nodes ?? 0) < nodes) return;
+    const report = JSON.parse(line) as { readonly type: string; readonly nodes?: number };
+    if (killed || report.type !== 'progress' || (report.nodes ?? 0) < nodes) return;
     killed = running.child.kill('SIGKILL');
   });
   const { code, err } = await running.ended;
@@ -110,7 +114,7 @@ export async function killAt(nodes: number, options: CliOptions, ...args: readon
   return false;
 }
 
-export interface TreeShape {
+export interface EdgeCaseTreeOptions {
   readonly nodes: number;
   readonly root?: string;
   readonly seed?: number;
@@ -123,16 +127,16 @@ export interface TreeShape {
  * The deep chain and the 1 MB values make up half the cost of a transfer. transfer-roundtrip.test.ts always has them,
  * while the tests of faults have them only in a soak run.
  */
-export const FAULT_TREE_SHAPE = bySuite({ regular: { depth: 20, big: 0 }, soak: { depth: 200, big: 2 } });
+export const FAULT_TREE_SHAPE = pickForSuite({ regular: { depth: 20, big: 0 }, soak: { depth: 200, big: 2 } });
 
-/** Plants the ugly tree. */
-export async function plantUgly(
-  { servers }: ServersHandle,
-  { nodes, root = '/ugly', seed = 1, depth = 200, big = 2, ttl = true }: TreeShape,
+/** Creates a tree of edge cases (unusual names, values, ACLs and znode kinds) through the first server. */
+export async function createEdgeCaseTreeOnServer(
+  { servers }: ServerGroupHandle,
+  { nodes, root = '/ugly', seed = 1, depth = 200, big = 2, ttl = true }: EdgeCaseTreeOptions,
 ): Promise<void> {
   const [first] = servers;
   const args = [
-    at('../../scripts/ugly-tree.mjs'),
+    resolvePath('../../scripts/ugly-tree.mjs'),
     '--connect',
     `${first?.host}:${first?.clientPort}`,
     '--root',
@@ -146,23 +150,27 @@ export async function plantUgly(
     '--big',
     String(big),
     '--auth',
-    SUPER,
+    SUPER_USER_AUTH,
     ...(ttl ? ['--ttl'] : []),
   ];
-  const { code, err } = await run(process.execPath, args).ended;
+  const { code, err } = await spawnProcess(process.execPath, args).ended;
   if (code !== 0) throw new Error(`the tree was not planted: ${err}`);
 }
 
-/** Every node as kazoo sees it, a line each. @param connect an ensemble or one server */
-export async function walk(connect: string, root: string, auth = SUPER): Promise<string[]> {
-  const { kazoo } = requireParts('kazoo');
-  const { code, out, err } = await run(kazoo.python, [at('../support/kazoo_walk.py'), connect, root, auth]).ended;
+/**
+ * Reads a subtree with kazoo, and returns one line per znode.
+ *
+ * @param connect The connect string of an ensemble or of one server.
+ */
+export async function dumpSubtreeWithKazoo(connect: string, root: string, auth = SUPER_USER_AUTH): Promise<string[]> {
+  const { kazoo } = requirePrerequisites('kazoo');
+  const { code, out, err } = await spawnProcess(kazoo.python, [resolvePath('../support/kazoo_walk.py'), connect, root, auth]).ended;
   if (code !== 0) throw new Error(`the walk failed: ${err.slice(-2000)}`);
   return out.trimEnd().split('\n');
 }
 
-/** In what two walks differ, few lines of it; empty when in nothing. */
-export function differences(before: readonly string[], after: readonly string[]): string[] {
+/** Returns the first 20 lines that differ between two dumps, or an empty list if they are equal. */
+export function diffTreeDumps(before: readonly string[], after: readonly string[]): string[] {
   const old = new Set(before);
   const now = new Set(after);
   const out = [
@@ -172,8 +180,8 @@ export function differences(before: readonly string[], after: readonly string[])
   return out.slice(0, 20);
 }
 
-/** The last line of a JSON report. */
-export function endOf({ out }: Ended): Record<string, unknown> & {
+/** Parses the last line of a command's `--json` output, which is its final report. */
+export function parseFinalJsonReport({ out }: CliExitResult): Record<string, unknown> & {
   readonly progress: {
     readonly counts: Record<string, number>;
     readonly leftOut: Record<string, number>;

@@ -1,6 +1,6 @@
 /**
- * Servers behind a bastion: a real sshd, a real Apache server, and the app's services in between. What a person does is
- * done by their commands.
+ * Tests servers behind an SSH bastion, with a real sshd, a real Apache server and the app's services. The tests act as
+ * the user through the app's calls.
  */
 
 import { execFileSync, spawn } from 'node:child_process';
@@ -10,31 +10,31 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
-import { direct } from '../../src/app/contract/access.ts';
+import { createDirectAccess } from '../../src/app/contract/access.ts';
 import type { ProfileDraft } from '../../src/app/contract/connections.ts';
-import type { Question } from '../../src/app/contract/questions.ts';
-import { PASSPHRASE, startBastion, type BastionServer, type HostEntry } from '../support/bastion.ts';
+import type { RoutePrompt } from '../../src/app/contract/questions.ts';
+import { BASTION_KEY_PASSPHRASE, startBastion, type BastionServer, type SshHostEntry } from '../support/bastion.ts';
 import { startPasswordBastion } from '../support/password-bastion.ts';
 import { startApacheStandalone } from '../support/apache.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
-import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { nodeWays } from '../../src/platform/routes/node-way.ts';
-import { sshTunnels } from '../../src/platform/routes/ssh/ssh-route.ts';
-import { draftFor, startApp, until, type RealApp } from './services-app.ts';
+import { createNodeRouteFactory } from '../../src/platform/routes/node-way.ts';
+import { createSshTunnelOpener } from '../../src/platform/routes/ssh/ssh-route.ts';
+import { createProfileDraft, startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
-describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
   let bastion: BastionServer;
-  let servers: ServersHandle;
-  let app: RealApp;
+  let servers: ServerGroupHandle;
+  let app: InteropTestApp;
   /** The temporary directory of this file's tunnels. Other test files open tunnels at the same time. */
   let tunnelDirectory: string;
-  const folders = (): string[] => readdirSync(tunnelDirectory).filter((name) => /^zooscope-\w{6}$/.test(name));
+  const listTunnelFolders = (): string[] => readdirSync(tunnelDirectory).filter((name) => /^zooscope-\w{6}$/.test(name));
 
   beforeAll(async () => {
     // The prefix is short because the path of a Unix socket is limited to about 100 bytes.
-    tunnelDirectory = temporaryDirectory('ssh-');
+    tunnelDirectory = createTemporaryDirectory('ssh-');
     [bastion, servers] = await Promise.all([startBastion(), startApacheStandalone()]);
     vi.stubEnv('TMPDIR', tunnelDirectory);
   }, 60_000);
@@ -46,156 +46,156 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
   });
   afterEach(async () => {
     await app?.close();
-    await until('nothing is left behind', () => folders().length === 0 && processes().length === 0, 5_000);
+    await waitForValue('nothing is left behind', () => listTunnelFolders().length === 0 && listTunnelProcesses().length === 0, 5_000);
   });
 
-  /** Whatever runs with the bastion's configuration, or through a socket of ours. */
-  const processes = (): string[] =>
+  /** Lists the processes that use the bastion's configuration or one of this file's tunnel sockets. */
+  const listTunnelProcesses = (): string[] =>
     execFileSync('ps', ['-wweo', 'pid,args'], { encoding: 'utf8' })
       .split('\n')
       .filter((line) => line.includes(bastion.configFile) || line.includes(`${tunnelDirectory}/zooscope-`));
 
-  const begin = (shares = true): void => {
-    const openTunnel = sshTunnels({
+  const startAppWithTunnels = (sharesLogin = true): void => {
+    const openTunnel = createSshTunnelOpener({
       ssh: { program: 'ssh', configFile: bastion.configFile },
       node: { command: process.execPath },
       folders: [],
-      shares,
+      shares: sharesLogin,
     });
-    app = startApp(undefined, undefined, undefined, nodeWays({ random: nodeRandom, openTunnel }));
+    app = startInteropApp(undefined, undefined, undefined, createNodeRouteFactory({ random: nodeRandom, openTunnel }));
   };
-  const asked = async (): Promise<Question> =>
-    until('a question', async () => (await app.call('questions.list', {}))[0]);
-  const reasonOf = (code: RegExp): Promise<string> =>
-    until(`the reason ${code.source}`, async () => {
+  const waitForQuestion = async (): Promise<RoutePrompt> =>
+    waitForValue('a question', async () => (await app.call('questions.list', {}))[0]);
+  const waitForReason = (code: RegExp): Promise<string> =>
+    waitForValue(`the reason ${code.source}`, async () => {
       const reason = (await app.call('connections.list', {}))[0]?.reason ?? '';
       return code.test(reason) ? reason : null;
     });
   const openThrough = async (destination: string, draft: Partial<ProfileDraft> = {}): Promise<string> => {
-    const access = { ...direct(), ssh: { destination, port: null } };
+    const access = { ...createDirectAccess(), ssh: { destination, port: null } };
     const profile = await app.call(
       'profiles.save',
-      draftFor(servers.connectString, { name: destination, access, ...draft }),
+      createProfileDraft(servers.connectString, { name: destination, access, ...draft }),
     );
     return (await app.call('connections.open', { profileId: profile.id })).connectionId;
   };
-  const connected = (): Promise<unknown> =>
-    until('connected', async () => (await app.call('connections.list', {}))[0]?.state === 'connected');
+  const waitForConnected = (): Promise<unknown> =>
+    waitForValue('connected', async () => (await app.call('connections.list', {}))[0]?.state === 'connected');
 
   test.each([
     ['one login for all', true],
     ['a login each, as on Windows', false],
   ])(
-    'a passphrase is asked once for the session and four-letter words: %s',
-    async (_, shares) => {
-      begin(shares);
-      const logins = bastion.logins();
-      const connectionId = await openThrough(bastion.host(`locked-${shares}`, { key: 'locked' }));
-      const question = await asked();
+    'prompts for a passphrase once for both the session and four-letter commands: %s',
+    async (_, sharesLogin) => {
+      startAppWithTunnels(sharesLogin);
+      const logins = bastion.countLogins();
+      const connectionId = await openThrough(bastion.addHost(`locked-${sharesLogin}`, { key: 'locked' }));
+      const question = await waitForQuestion();
       expect(question).toMatchObject({
         kind: 'passphrase',
-        connection: `locked-${shares}`,
+        connection: `locked-${sharesLogin}`,
         about: `${bastion.folder}/locked`,
         refused: false,
       });
       await app.call('questions.answer', { id: question.id, answer: 'wrong', keep: false });
-      const again = await until('asked again', async () =>
+      const again = await waitForValue('asked again', async () =>
         (await app.call('questions.list', {})).find(({ id }) => id !== question.id),
       );
       expect(again.refused).toBe(true);
-      await app.call('questions.answer', { id: again.id, answer: PASSPHRASE, keep: true });
-      await connected();
+      await app.call('questions.answer', { id: again.id, answer: BASTION_KEY_PASSPHRASE, keep: true });
+      await waitForConnected();
       const status = await app.call('cluster.status', { connectionId });
       expect(status.servers[0]).toMatchObject({ reach: 'up', role: 'standalone' });
-      if (shares) expect(bastion.logins() - logins).toBe(1);
+      if (sharesLogin) expect(bastion.countLogins() - logins).toBe(1);
       expect((await app.call('profiles.list', {}))[0]?.keptSecrets).toEqual(['ssh']);
-      expect(app.told('questions.changed').length).toBe(4);
+      expect(app.getEvents('questions.changed').length).toBe(4);
     },
     60_000,
   );
 
-  test('an unknown host is shown with its fingerprint, and remembered by ssh when it is trusted', async () => {
-    begin();
-    const name = bastion.host('unknown', { known: 'nothing' });
+  test('shows the fingerprint of an unknown host, and ssh remembers the host once it is trusted', async () => {
+    startAppWithTunnels();
+    const name = bastion.addHost('unknown', { known: 'nothing' });
     await openThrough(name);
-    const question = await asked();
+    const question = await waitForQuestion();
     expect(question).toMatchObject({
       kind: 'hostKey',
       fingerprint: { keyType: 'ED25519', value: bastion.fingerprint },
       canKeep: false,
     });
     await app.call('questions.answer', { id: question.id, answer: 'yes', keep: false });
-    await connected();
-    expect(readFileSync(bastion.knownHosts(name), 'utf8')).toContain('ssh-ed25519');
+    await waitForConnected();
+    expect(readFileSync(bastion.getKnownHostsFile(name), 'utf8')).toContain('ssh-ed25519');
   }, 60_000);
 
-  test('a login that ended while somebody was being asked begins again, and asks again', async () => {
-    begin();
-    await openThrough(bastion.host('slow', { key: 'locked' }));
-    const first = await asked();
+  test('restarts a login that ended during a prompt, and prompts again', async () => {
+    startAppWithTunnels();
+    await openThrough(bastion.addHost('slow', { key: 'locked' }));
+    const first = await waitForQuestion();
     await app.call('questions.answer', { id: first.id, answer: 'wrong', keep: false });
-    const second = await until('asked again', async () =>
+    const second = await waitForValue('asked again', async () =>
       (await app.call('questions.list', {})).find(({ id }) => id !== first.id),
     );
-    // As when the host has waited for too long (LoginGraceTime).
-    for (const line of processes())
+    // Kill ssh to simulate a host that gave up waiting (LoginGraceTime).
+    for (const line of listTunnelProcesses())
       if (line.includes('ControlMaster')) process.kill(Number.parseInt(line, 10), 'SIGKILL');
-    const third = await until(
+    const third = await waitForValue(
       'asked anew',
       async () => (await app.call('questions.list', {})).find(({ id }) => id !== second.id),
       30_000,
     );
-    await app.call('questions.answer', { id: third.id, answer: PASSPHRASE, keep: false });
-    await connected();
+    await app.call('questions.answer', { id: third.id, answer: BASTION_KEY_PASSPHRASE, keep: false });
+    await waitForConnected();
   });
 
-  test('an answer that comes after the host has closed is that of the next login', async () => {
-    await using patient = Object.assign(await startBastion('LoginGraceTime 2'), {
-      [Symbol.asyncDispose]: () => patient.stop(),
+  test('uses an answer that arrives after the host has disconnected for the next login', async () => {
+    await using shortGraceBastion = Object.assign(await startBastion('LoginGraceTime 2'), {
+      [Symbol.asyncDispose]: () => shortGraceBastion.stop(),
     });
-    const openTunnel = sshTunnels({
-      ssh: { program: 'ssh', configFile: patient.configFile },
+    const openTunnel = createSshTunnelOpener({
+      ssh: { program: 'ssh', configFile: shortGraceBastion.configFile },
       node: { command: process.execPath },
       folders: [],
       shares: true,
     });
-    app = startApp(undefined, undefined, undefined, nodeWays({ random: nodeRandom, openTunnel }));
-    await openThrough(patient.host('late', { key: 'locked' }));
-    const question = await asked();
-    // It closes without a word in its log.
+    app = startInteropApp(undefined, undefined, undefined, createNodeRouteFactory({ random: nodeRandom, openTunnel }));
+    await openThrough(shortGraceBastion.addHost('late', { key: 'locked' }));
+    const question = await waitForQuestion();
+    // Wait for a fixed time, because sshd logs nothing when it closes the connection.
     await delay(3_000);
-    await app.call('questions.answer', { id: question.id, answer: PASSPHRASE, keep: false });
-    await connected();
+    await app.call('questions.answer', { id: question.id, answer: BASTION_KEY_PASSPHRASE, keep: false });
+    await waitForConnected();
     expect(await app.call('questions.list', {})).toEqual([]);
     await app.close();
   });
 
-  test('a person who gives up is not asked again until the connection is opened again', async () => {
-    begin();
-    const connectionId = await openThrough(bastion.host('given-up', { known: 'nothing' }));
-    await app.call('questions.answer', { id: (await asked()).id, answer: null, keep: false });
-    await reasonOf(/host key .* was not accepted/);
+  test('does not prompt again after the user cancels, until the connection is reopened', async () => {
+    startAppWithTunnels();
+    const connectionId = await openThrough(bastion.addHost('given-up', { known: 'nothing' }));
+    await app.call('questions.answer', { id: (await waitForQuestion()).id, answer: null, keep: false });
+    await waitForReason(/host key .* was not accepted/);
     await new Promise((resolve) => setTimeout(resolve, 2_500));
     expect(await app.call('questions.list', {})).toEqual([]);
     const { profileId } = (await app.call('connections.list', {}))[0] ?? { profileId: '' };
     await app.call('connections.close', { connectionId });
     await app.call('connections.open', { profileId });
-    expect((await asked()).kind).toBe('hostKey');
+    expect((await waitForQuestion()).kind).toBe('hostKey');
   }, 60_000);
 
-  test('whoever is asked may take longer than a connection may; a test of the connection asks, too', async () => {
-    begin();
-    const name = bastion.host('slow', { key: 'locked' });
-    const draft = draftFor(servers.connectString, {
+  test('lets a prompt take longer than the connect timeout, also in a connection test', async () => {
+    startAppWithTunnels();
+    const name = bastion.addHost('slow', { key: 'locked' });
+    const draft = createProfileDraft(servers.connectString, {
       name,
-      access: { ...direct(), ssh: { destination: name, port: null } },
+      access: { ...createDirectAccess(), ssh: { destination: name, port: null } },
       connectTimeoutMs: 1_000,
     });
     const tested = app.call('profiles.test', { testId: 't', draft });
-    const first = await asked();
+    const first = await waitForQuestion();
     expect(first.canKeep).toBe(false);
     await new Promise((resolve) => setTimeout(resolve, 1_500));
-    await app.call('questions.answer', { id: first.id, answer: PASSPHRASE, keep: false });
+    await app.call('questions.answer', { id: first.id, answer: BASTION_KEY_PASSPHRASE, keep: false });
     const steps = await tested;
     expect(steps.map(({ step, outcome }) => `${step} ${outcome}`)).toEqual([
       'tunnel ok',
@@ -205,40 +205,40 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
       'root ok',
     ]);
     expect(steps[0]?.detail).toMatch(/@127.0.0.1:\d+ \(publickey\)/);
-    // Whoever has just logged in for the test is not asked again.
+    // The user has just logged in for the connection test, and must not be prompted again.
     const connectionId = await openThrough(name, draft);
-    await connected();
+    await waitForConnected();
     expect(await app.call('questions.list', {})).toEqual([]);
     const reasons = app
-      .told('connections.changed')
+      .getEvents('connections.changed')
       .filter((state) => state.connectionId === connectionId)
       .map(({ reason }) => reason);
     expect(new Set(reasons)).toEqual(new Set([null]));
   }, 60_000);
 
-  test('a kept password is tried once and replaced when it is refused; a code is asked for each time', async () => {
-    begin();
+  test('tries a saved password once and replaces it when rejected, and prompts for a one-time code every time', async () => {
+    startAppWithTunnels();
     const host = await startPasswordBastion(join(bastion.folder, 'host'), 'right', '123456');
     try {
-      const name = bastion.host('password', { port: host.port, more: ['PubkeyAuthentication no'] });
+      const name = bastion.addHost('password', { port: host.port, more: ['PubkeyAuthentication no'] });
       const connectionId = await openThrough(name, { accessSecrets: { ssh: 'old' } });
-      const question = await asked();
+      const question = await waitForQuestion();
       expect(question).toMatchObject({ kind: 'password', refused: true, canKeep: true });
       await app.call('questions.answer', { id: question.id, answer: 'right', keep: true });
-      const code = await until('the code', async () =>
+      const code = await waitForValue('the code', async () =>
         (await app.call('questions.list', {})).find(({ kind }) => kind === 'code'),
       );
       expect(code.text).toContain('Verification code');
       await app.call('questions.answer', { id: code.id, answer: '123456', keep: false });
-      await connected();
+      await waitForConnected();
       expect(host.given).toEqual(['old', 'right', '123456']);
       const { profileId } = (await app.call('connections.list', {}))[0] ?? { profileId: '' };
       await app.call('connections.close', { connectionId });
       await app.call('connections.open', { profileId });
-      const again = await asked();
+      const again = await waitForQuestion();
       expect(again.kind).toBe('code');
       await app.call('questions.answer', { id: again.id, answer: '123456', keep: false });
-      await connected();
+      await waitForConnected();
       expect(host.given.slice(3)).toEqual(['right', '123456']);
     } finally {
       await app.close();
@@ -251,40 +251,40 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
     ['separate logins', false],
   ] as const;
 
-  test.each(MODES)('a passphrase that two hops need is asked once, and not again later: %s', async (_, shares) => {
-    begin(shares);
-    const jump = bastion.host(`key-jump-${shares}`, { key: 'locked' });
+  test.each(MODES)('prompts only once for a passphrase that two hops need: %s', async (_, sharesLogin) => {
+    startAppWithTunnels(sharesLogin);
+    const jump = bastion.addHost(`key-jump-${sharesLogin}`, { key: 'locked' });
     await using target = Object.assign(await startBastion(), { [Symbol.asyncDispose]: () => target.stop() });
     appendFileSync(join(target.folder, 'authorized'), readFileSync(join(bastion.folder, 'locked.pub')));
-    const name = bastion.host(`key-target-${shares}`, {
+    const name = bastion.addHost(`key-target-${sharesLogin}`, {
       key: 'locked',
       port: target.port,
       more: [`ProxyJump ${jump}`],
     });
-    target.host('any');
-    copyFileSync(target.knownHosts('any'), bastion.knownHosts(name));
+    target.addHost('any');
+    copyFileSync(target.getKnownHostsFile('any'), bastion.getKnownHostsFile(name));
     const connectionId = await openThrough(name);
-    await app.call('questions.answer', { id: (await asked()).id, answer: PASSPHRASE, keep: true });
-    await connected();
+    await app.call('questions.answer', { id: (await waitForQuestion()).id, answer: BASTION_KEY_PASSPHRASE, keep: true });
+    await waitForConnected();
     expect((await app.call('cluster.status', { connectionId })).servers[0]?.reach).toBe('up');
-    expect(app.told('questions.changed').length).toBe(2);
+    expect(app.getEvents('questions.changed').length).toBe(2);
     expect((await app.call('profiles.list', {}))[0]?.keptSecrets).toEqual(['ssh']);
     await app.close();
   });
 
   test.each([
-    ['the passphrase of the key is not sent', PASSPHRASE, ['right']],
+    ['the passphrase of the key is not sent', BASTION_KEY_PASSPHRASE, ['right']],
     ['another secret is tried as the password', 'old', ['old', 'right']],
   ])('when a host rejects the key and asks for a password, %s', async (_, secret, expected) => {
-    begin();
+    startAppWithTunnels();
     const host = await startPasswordBastion(join(bastion.folder, 'host'), 'right', null);
     try {
-      const name = bastion.host(`rejects-key-${expected.length}`, { key: 'locked', port: host.port });
+      const name = bastion.addHost(`rejects-key-${expected.length}`, { key: 'locked', port: host.port });
       await openThrough(name, { accessSecrets: { ssh: secret } });
-      const question = await asked();
+      const question = await waitForQuestion();
       expect(question.kind).toBe('password');
       await app.call('questions.answer', { id: question.id, answer: 'right', keep: false });
-      await connected();
+      await waitForConnected();
       expect(host.given).toEqual(expected);
     } finally {
       await app.close();
@@ -292,27 +292,27 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
     }
   });
 
-  test.each(MODES)('a saved password goes to the destination, never to a jump host: %s', async (_, shares) => {
-    begin(shares);
+  test.each(MODES)('a saved password goes to the destination, never to a jump host: %s', async (_, sharesLogin) => {
+    startAppWithTunnels(sharesLogin);
     const hostKey = join(bastion.folder, 'host');
     // Both hosts have the same user and address, so ssh words their prompts identically.
     const jump = await startPasswordBastion(hostKey, 'for-jump', null);
     const target = await startPasswordBastion(hostKey, 'for-target', null);
     try {
       const more = ['PubkeyAuthentication no'];
-      const first = bastion.host(`password-jump-${shares}`, { port: jump.port, more });
-      const name = bastion.host(`password-target-${shares}`, {
+      const first = bastion.addHost(`password-jump-${sharesLogin}`, { port: jump.port, more });
+      const name = bastion.addHost(`password-target-${sharesLogin}`, {
         port: target.port,
         more: [...more, `ProxyJump ${first}`],
       });
       const connectionId = await openThrough(name, { accessSecrets: { ssh: 'for-target' } });
-      const question = await asked();
+      const question = await waitForQuestion();
       expect(question).toMatchObject({ kind: 'password', refused: false, canKeep: false });
       await app.call('questions.answer', { id: question.id, answer: 'for-jump', keep: true });
-      await connected();
+      await waitForConnected();
       expect((await app.call('cluster.status', { connectionId })).servers[0]?.reach).toBe('up');
       expect([new Set(jump.given), new Set(target.given)]).toEqual([new Set(['for-jump']), new Set(['for-target'])]);
-      expect(app.told('questions.changed').length).toBe(2);
+      expect(app.getEvents('questions.changed').length).toBe(2);
     } finally {
       await app.close();
       jump.stop();
@@ -320,18 +320,18 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
     }
   });
 
-  test.each(MODES)('ssh ends with its connection despite ForkAfterAuthentication: %s', async (_, shares) => {
-    begin(shares);
+  test.each(MODES)('ssh ends with its connection despite ForkAfterAuthentication: %s', async (_, sharesLogin) => {
+    startAppWithTunnels(sharesLogin);
     const more = ['ForkAfterAuthentication yes'];
-    const jump = bastion.host(`fork-jump-${shares}`, { more });
-    await openThrough(bastion.host(`fork-${shares}`, { more: [...more, `ProxyJump ${jump}`] }));
-    await connected();
-    expect(processes()).not.toEqual([]);
+    const jump = bastion.addHost(`fork-jump-${sharesLogin}`, { more });
+    await openThrough(bastion.addHost(`fork-${sharesLogin}`, { more: [...more, `ProxyJump ${jump}`] }));
+    await waitForConnected();
+    expect(listTunnelProcesses()).not.toEqual([]);
     await app.close();
-    await until('every ssh has ended', () => processes().length === 0);
+    await waitForValue('every ssh has ended', () => listTunnelProcesses().length === 0);
   });
 
-  test('nothing is left of a tunnel when the app is killed', async () => {
+  test('leaves no tunnel process or folder when the app is killed', async () => {
     const outDir = join(bastion.folder, 'holder');
     const entry = fileURLToPath(new URL('../support/tunnel-holder.ts', import.meta.url));
     await build({
@@ -342,50 +342,50 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
     const [server] = servers.connectString.split(',');
     const child = spawn(
       process.execPath,
-      [join(outDir, 'holder.mjs'), bastion.configFile, bastion.host('killed'), server?.split(':')[1] ?? ''],
+      [join(outDir, 'holder.mjs'), bastion.configFile, bastion.addHost('killed'), server?.split(':')[1] ?? ''],
       { stdio: ['ignore', 'pipe', 'inherit'] },
     );
     await new Promise((resolve) => child.stdout.once('data', resolve).once('end', resolve));
-    expect(folders()).toHaveLength(1);
-    expect(processes().length).toBeGreaterThan(1);
+    expect(listTunnelFolders()).toHaveLength(1);
+    expect(listTunnelProcesses().length).toBeGreaterThan(1);
     child.kill('SIGKILL');
   }, 60_000);
 
-  test('a question ends with its connection', async () => {
-    begin();
-    const connectionId = await openThrough(bastion.host('closed', { key: 'locked' }));
-    await asked();
+  test('withdraws a prompt when its connection closes', async () => {
+    startAppWithTunnels();
+    const connectionId = await openThrough(bastion.addHost('closed', { key: 'locked' }));
+    await waitForQuestion();
     await app.call('connections.close', { connectionId });
     expect(await app.call('questions.list', {})).toEqual([]);
   });
 
-  test.each<[string, HostEntry, RegExp]>([
+  test.each<[string, SshHostEntry, RegExp]>([
     ['changed', { known: 'other' }, /host key has changed.*known-changed:1.*ssh-keygen .*-R/],
     ['stranger', { key: 'stranger' }, /login of .* was refused \(tried: key .*stranger; the host takes: publickey\)/],
     ['fenced', { key: 'fenced' }, /does not allow to go on to 127\.0\.0\.1:\d+/],
     ['nobody', { port: 1 }, /refused the connection: no SSH server listens on port 1/],
   ])(
-    'what goes wrong is said: %s',
+    'reports the reason for a failure: %s',
     async (name, entry, reason) => {
-      begin();
-      await openThrough(bastion.host(name, entry));
-      await reasonOf(reason);
+      startAppWithTunnels();
+      await openThrough(bastion.addHost(name, entry));
+      await waitForReason(reason);
     },
     30_000,
   );
 
-  test('a tunnel that is cut comes back by itself, with the answers it had, and the session goes on', async () => {
-    begin();
-    const connectionId = await openThrough(bastion.host('cut', { key: 'locked' }));
-    await app.call('questions.answer', { id: (await asked()).id, answer: PASSPHRASE, keep: false });
-    await connected();
+  test('reopens a cut tunnel with the earlier answers, and keeps the session', async () => {
+    startAppWithTunnels();
+    const connectionId = await openThrough(bastion.addHost('cut', { key: 'locked' }));
+    await app.call('questions.answer', { id: (await waitForQuestion()).id, answer: BASTION_KEY_PASSPHRASE, keep: false });
+    await waitForConnected();
     const session = (await app.call('connections.list', {}))[0]?.sessionId;
-    const logins = bastion.logins();
-    const master = processes().find((line) => line.includes('ControlMaster=yes') && !line.includes('zooscope-tunnel'));
+    const logins = bastion.countLogins();
+    const master = listTunnelProcesses().find((line) => line.includes('ControlMaster=yes') && !line.includes('zooscope-tunnel'));
     process.kill(Number(master?.trim().split(' ')[0]), 'SIGKILL');
-    await until('another login', () => bastion.logins() > logins);
-    await connected();
-    const states = app.told('connections.changed').filter((state) => state.connectionId === connectionId);
+    await waitForValue('another login', () => bastion.countLogins() > logins);
+    await waitForConnected();
+    const states = app.getEvents('connections.changed').filter((state) => state.connectionId === connectionId);
     expect(states.map(({ state }) => state)).toContain('connecting');
     expect(states.at(-1)?.sessionId).toBe(session);
     expect(await app.call('questions.list', {})).toEqual([]);

@@ -1,24 +1,24 @@
-/** zooscope.cmd of the Windows package, in Wine's cmd.exe. Node for Windows takes the place of Zooscope.exe. */
+/** Tests zooscope.cmd of the Windows package in Wine's cmd.exe. Node for Windows takes the place of Zooscope.exe. */
 
 import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { describeWith } from '../support/requirements.ts';
-import { startWine, WINDOWS_NODE, type Wine } from '../support/wine.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { startWine, WINDOWS_NODE_PATH, type WineEnvironment } from '../support/wine.ts';
 
 const INSTALLED = 'C:\\Program Files\\Zooscope';
 const REPORTER = `console.log(JSON.stringify([process.env.ELECTRON_RUN_AS_NODE, ...process.argv.slice(2)]));
 process.exitCode = 3;`;
 
-describeWith(['wine'], 'the command of the Windows package', () => {
-  let wine: Wine;
+describeWithPrerequisites(['wine'], 'the command of the Windows package', () => {
+  let wine: WineEnvironment;
   beforeAll(async () => {
     wine = await startWine();
     const directory = wine.hostPath(INSTALLED);
     mkdirSync(join(directory, 'resources/app.asar/bin'), { recursive: true });
     writeFileSync(join(directory, 'resources/app.asar/bin/zooscope.js'), REPORTER);
     cpSync(join(import.meta.dirname, '../../build/bin'), join(directory, 'resources/bin'), { recursive: true });
-    symlinkSync(wine.hostPath(WINDOWS_NODE), join(directory, 'Zooscope.exe'));
+    symlinkSync(wine.hostPath(WINDOWS_NODE_PATH), join(directory, 'Zooscope.exe'));
   });
   afterAll(() => wine.stop());
 

@@ -1,24 +1,24 @@
-/** The backend and its child processes on Node for Windows, under Wine. */
+/** Tests the backend and its child processes on Node for Windows, under Wine. */
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import type { Lab } from '../../src/features/local-ensemble/contract.ts';
-import { accepts } from '../../src/platform/processes/node-processes.ts';
+import type { LocalEnsembleInfo } from '../../src/features/local-ensemble/contract.ts';
+import { isLoopbackPortOpen } from '../../src/platform/processes/node-processes.ts';
 import { createApi, type Api } from '../../src/app/view/api/api-client.ts';
-import { webSocketLink } from '../../src/app/view/api/websocket-link.ts';
-import { addressIn } from '../e2e/hosts-support.ts';
-import { closePages, openPage, shot } from '../e2e/support/browser.ts';
-import { labOptions } from '../support/lab-options.ts';
+import { createWebSocketLink } from '../../src/app/view/api/websocket-link.ts';
+import { parsePrintedUrl } from '../e2e/hosts-support.ts';
+import { closeAppPages, openAppPage, captureScreenshot } from '../e2e/support/browser.ts';
+import { createLocalEnsembleOptions } from '../support/lab-options.ts';
 import { freePort } from '../support/ports.ts';
-import { describeWith } from '../support/requirements.ts';
-import { enterWeb, linkOptions } from '../support/web-page.ts';
-import { startWine, WINDOWS_LAUNCHER, WINDOWS_NODE, WINDOWS_WORK, type Wine } from '../support/wine.ts';
-import { until } from './services-app.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { logInToWebHost, createWebSocketLinkOptions } from '../support/web-page.ts';
+import { startWine, WINDOWS_LAUNCHER_PATH, WINDOWS_NODE_PATH, WINDOWS_WORK_DIR, type WineEnvironment } from '../support/wine.ts';
+import { waitForValue } from './services-app.ts';
 
-const WITHIN_MS = 90_000;
+const TIMEOUT_MS = 90_000;
 
-describeWith(['wine'], 'child processes on Node for Windows', () => {
-  let wine: Wine;
+describeWithPrerequisites(['wine'], 'child processes on Node for Windows', () => {
+  let wine: WineEnvironment;
   beforeAll(async () => {
     wine = await startWine();
   });
@@ -26,10 +26,10 @@ describeWith(['wine'], 'child processes on Node for Windows', () => {
 
   async function serve(): Promise<{ html: string; api: Api; kill: () => Promise<void> }> {
     const args = ['serve', '--port', String(await freePort()), '--connect', `127.0.0.1:${await freePort()}`];
-    const app = wine.start([WINDOWS_NODE, WINDOWS_LAUNCHER, ...args]);
-    const url = await until('the app prints its address', () => addressIn(app.stdout()), WITHIN_MS);
-    const page = await enterWeb(url);
-    const api = createApi(webSocketLink(linkOptions(url, () => page)));
+    const app = wine.start([WINDOWS_NODE_PATH, WINDOWS_LAUNCHER_PATH, ...args]);
+    const url = await waitForValue('the app prints its address', () => parsePrintedUrl(app.stdout()), TIMEOUT_MS);
+    const page = await logInToWebHost(url);
+    const api = createApi(createWebSocketLink(createWebSocketLinkOptions(url, () => page)));
     const kill = async (): Promise<void> => {
       api.close();
       await app.kill();
@@ -39,15 +39,15 @@ describeWith(['wine'], 'child processes on Node for Windows', () => {
     return { html: await response.text(), api, kill };
   }
 
-  const isListening = (lab: Lab): Promise<boolean> => accepts(lab.servers[0]!.clientPort);
+  const isListening = (ensemble: LocalEnsembleInfo): Promise<boolean> => isLoopbackPortOpen(ensemble.servers[0]!.clientPort);
 
   test('serve delivers the UI, and only the server that is set to keep running survives a crash', async () => {
     const first = await serve();
     expect(first.html).toContain('<script');
-    const kept = await first.api.call('localEnsemble.create', labOptions({ name: 'kept', stays: true }));
-    const temporary = await first.api.call('localEnsemble.create', labOptions({ name: 'temporary' }));
+    const kept = await first.api.call('localEnsemble.create', createLocalEnsembleOptions({ name: 'kept', stays: true }));
+    const temporary = await first.api.call('localEnsemble.create', createLocalEnsembleOptions({ name: 'temporary' }));
     await first.kill();
-    await until('the guard ends the other server', async () => !(await isListening(temporary)), WITHIN_MS);
+    await waitForValue('the guard ends the other server', async () => !(await isListening(temporary)), TIMEOUT_MS);
     expect(await isListening(kept)).toBe(true);
 
     // Wine has no PowerShell, so this also covers a computer whose policy blocks it.
@@ -58,22 +58,22 @@ describeWith(['wine'], 'child processes on Node for Windows', () => {
     expect(await isListening(kept)).toBe(false);
   });
 
-  describeWith(['chromium'], 'in a browser', () => {
+  describeWithPrerequisites(['chromium'], 'in a browser', () => {
     test('the lab runs three servers, and offers Kill but not Pause', async () => {
-      const args = [WINDOWS_NODE, WINDOWS_LAUNCHER, 'serve', '--port', String(await freePort())];
-      const app = wine.start(args, { env: { ZOOSCOPE_HOME: `${WINDOWS_WORK}\\first start` } });
+      const args = [WINDOWS_NODE_PATH, WINDOWS_LAUNCHER_PATH, 'serve', '--port', String(await freePort())];
+      const app = wine.start(args, { env: { ZOOSCOPE_HOME: `${WINDOWS_WORK_DIR}\\first start` } });
       onTestFinished(async () => {
-        await closePages();
+        await closeAppPages();
         await app.kill();
       });
-      const { page } = await openPage(
-        await until('the app prints its address', () => addressIn(app.stdout()), WITHIN_MS),
+      const { page } = await openAppPage(
+        await waitForValue('the app prints its address', () => parsePrintedUrl(app.stdout()), TIMEOUT_MS),
       );
-      page.setDefaultTimeout(WITHIN_MS);
+      page.setDefaultTimeout(TIMEOUT_MS);
       for (const name of ['Learn how it works', 'Open the lab'])
         await page.getByRole('button', { name, exact: true }).click();
       await page.getByRole('heading', { name: '3 of 3 servers serve' }).waitFor();
-      await shot(page, 'windows-lab');
+      await captureScreenshot(page, 'windows-lab');
       const card = page.getByRole('group', { name: 'Server 1' });
       expect(await card.getByRole('button', { name: 'Pause' }).count()).toBe(0);
       await card.getByRole('button', { name: 'Kill' }).click();
@@ -82,14 +82,14 @@ describeWith(['wine'], 'child processes on Node for Windows', () => {
   });
 
   test('a lab script starts a batch file from PATH with its exact arguments, and cannot pause', async () => {
-    const tools = `${WINDOWS_WORK}\\my tools`;
+    const tools = `${WINDOWS_WORK_DIR}\\my tools`;
     const write = (file: string, text: string): void => writeFileSync(wine.hostPath(file), text);
     mkdirSync(wine.hostPath(tools));
     write(`${tools}\\record.cmd`, '@node "%~dp0record.cjs" %*\r\n');
     write(`${tools}\\record.cjs`, 'require("fs").writeFileSync("args.json", JSON.stringify(process.argv.slice(2)))');
     const args = ['test', 'a b', '中文', 'a&b|c>d', '(x^y)', '', 'k=v,w', 'say "a"', 'D:\\a b\\'];
     const script = ['servers 2', `exec record ${args.map((arg) => `'${arg}'`).join(' ')}`, 'pause 1'];
-    write(`${WINDOWS_WORK}\\test.lab`, script.join('\r\n'));
+    write(`${WINDOWS_WORK_DIR}\\test.lab`, script.join('\r\n'));
 
     const { code, stdout, stderr } = await wine.zooscope(['lab', 'run', 'test.lab'], {
       env: { WINEPATH: `${tools};C:\\nodejs` },
@@ -97,6 +97,6 @@ describeWith(['wine'], 'child processes on Node for Windows', () => {
     expect(stdout + stderr).toContain('Windows cannot pause a process: use cut 1 and heal 1');
     expect(stdout + stderr).not.toContain('is paused');
     expect(code).toBe(1);
-    expect(JSON.parse(readFileSync(wine.hostPath(`${WINDOWS_WORK}\\args.json`), 'utf8'))).toEqual(args);
+    expect(JSON.parse(readFileSync(wine.hostPath(`${WINDOWS_WORK_DIR}\\args.json`), 'utf8'))).toEqual(args);
   });
 });

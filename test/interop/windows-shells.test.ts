@@ -1,44 +1,44 @@
-/** File names, pipes and SSH prompts on Node for Windows, under Wine. */
+/** Tests file names, pipes and SSH prompts on Node for Windows, under Wine. */
 
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'vite';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
-import { describeWith } from '../support/requirements.ts';
+import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import {
   startWine,
-  WINDOWS_LAUNCHER,
-  WINDOWS_NODE,
-  WINDOWS_WORK,
-  type Wine,
+  WINDOWS_LAUNCHER_PATH,
+  WINDOWS_NODE_PATH,
+  WINDOWS_WORK_DIR,
+  type WineEnvironment,
   type WineResult,
 } from '../support/wine.ts';
 
 const { raw } = String;
 const SUPPORT = join(import.meta.dirname, '../support');
 
-/** Connects a program to pipes, as PowerShell does, and passes the bytes on. */
-const THROUGH_PIPES = `
+/** A script that connects a program to pipes, as PowerShell does, and forwards its output. */
+const PIPE_SCRIPT = `
 const input = process.env.PIPED_INPUT;
 const { status, stdout, stderr } = require('child_process').spawnSync(process.execPath, process.argv.slice(1), { input });
 process.stdout.write(stdout);
 process.stderr.write(stderr);
 process.exitCode = status;`;
 
-describeWith(['wine'], 'shells on Windows', () => {
-  let wine: Wine;
-  let servers: ServersHandle;
+describeWithPrerequisites(['wine'], 'shells on Windows', () => {
+  let wine: WineEnvironment;
+  let servers: ServerGroupHandle;
   beforeAll(async () => {
     [wine, servers] = await Promise.all([startWine(), startEmbeddedStandalone()]);
   });
   afterAll(() => Promise.all([wine.stop(), servers.stopAll()]));
 
-  const workFile = (name: string): string => wine.hostPath(`${WINDOWS_WORK}\\${name}`);
+  const workFile = (name: string): string => wine.hostPath(`${WINDOWS_WORK_DIR}\\${name}`);
   const runScript = (...lines: string[]): Promise<WineResult> =>
     wine.zooscope(['sh', servers.connectString, '--yes'], { input: lines.join('\r\n') });
   const runInPowerShell = (args: readonly string[], input = ''): Promise<WineResult> =>
-    wine.node(['-e', THROUGH_PIPES, WINDOWS_LAUNCHER, ...args], {
+    wine.node(['-e', PIPE_SCRIPT, WINDOWS_LAUNCHER_PATH, ...args], {
       env: { PIPED_INPUT: input, PSModulePath: raw`C:\Users\me\Documents\WindowsPowerShell\Modules` },
     });
 
@@ -99,9 +99,9 @@ describeWith(['wine'], 'shells on Windows', () => {
     });
     fs.copyFileSync(join(SUPPORT, 'win32-ssh-mock.cjs'), workFile('mock.cjs'));
     // Like a desktop app that is installed in a Chinese user folder, this executable is not on PATH.
-    const app = `${WINDOWS_WORK}\\程序\\Zooscope.exe`;
+    const app = `${WINDOWS_WORK_DIR}\\程序\\Zooscope.exe`;
     fs.mkdirSync(dirname(wine.hostPath(app)));
-    fs.symlinkSync(wine.hostPath(WINDOWS_NODE), wine.hostPath(app));
+    fs.symlinkSync(wine.hostPath(WINDOWS_NODE_PATH), wine.hostPath(app));
     const hostKey =
       "The authenticity of host 'jump (127.0.0.1)' can't be established.\nED25519 key fingerprint is SHA256:abc+/1.\n" +
       'Are you sure you want to continue connecting (yes/no/[fingerprint])?';
@@ -117,7 +117,7 @@ describeWith(['wine'], 'shells on Windows', () => {
       return { questions: JSON.parse(stdout) as unknown, answers: answers.map((line) => JSON.parse(line) as unknown) };
     };
 
-    const first = await logIn(WINDOWS_NODE, hops, 'first.log');
+    const first = await logIn(WINDOWS_NODE_PATH, hops, 'first.log');
     expect(first.questions).toMatchObject([
       { kind: 'hostKey', text: hostKey, fingerprint: { keyType: 'ED25519', value: 'SHA256:abc+/1' } },
       { kind: 'password', canKeep: false },
@@ -132,7 +132,8 @@ describeWith(['wine'], 'shells on Windows', () => {
     ]);
     expect(fs.existsSync(workFile('written.txt'))).toBe(false);
 
-    // The same process asks again after a wrong answer, so only its pid tells that the first answer was refused.
+    // The same ssh process prompts again after a wrong answer, so only its pid shows that the first answer was
+    // rejected.
     const second = await logIn(app, { jump: [password, password], target: [password] }, 'second.log');
     expect(second.questions).toMatchObject([{ refused: false }, { refused: true }]);
     expect(second.answers).toEqual([

@@ -1,19 +1,19 @@
-/** The command line on Node for Windows, under Wine: three local servers, the console, History and transfers. */
+/** Tests the CLI on Node for Windows, under Wine: a local ensemble, the console, History and transfers. */
 
 import { appendFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { UNDO_ID_LENGTH } from '../../src/features/console/service/writing/record.ts';
 import { canListen } from '../support/ports.ts';
-import { describeWith } from '../support/requirements.ts';
-import { startWine, WINDOWS_WORK, type Wine, type WineResult } from '../support/wine.ts';
-import type { Ready } from './ensemble-launcher-support.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { startWine, WINDOWS_WORK_DIR, type WineEnvironment, type WineResult } from '../support/wine.ts';
+import type { LauncherReadyInfo } from './ensemble-launcher-support.ts';
 
-const ENSEMBLE = `${WINDOWS_WORK}\\本地 Ensemble`;
+const ENSEMBLE = `${WINDOWS_WORK_DIR}\\本地 Ensemble`;
 
-describeWith(['wine'], 'the command line on Node for Windows', () => {
-  let wine: Wine;
-  let ready: Ready;
-  const hostPath = (name: string): string => wine.hostPath(`${WINDOWS_WORK}\\${name}`);
+describeWithPrerequisites(['wine'], 'the command line on Node for Windows', () => {
+  let wine: WineEnvironment;
+  let ready: LauncherReadyInfo;
+  const hostPath = (name: string): string => wine.hostPath(`${WINDOWS_WORK_DIR}\\${name}`);
   const runConsole = (...lines: string[]): Promise<WineResult> =>
     wine.zooscope(['sh', ready.connect], { input: lines.join('\n') });
 
@@ -22,7 +22,7 @@ describeWith(['wine'], 'the command line on Node for Windows', () => {
     const options = ['--servers', '3', '--dir', ENSEMBLE, '--client-port', '0', '--json', '--detach'];
     const { code, stdout, stderr } = await wine.zooscope(['ensemble', ...options]);
     expect(code, stderr).toBe(0);
-    ready = JSON.parse(stdout) as Ready;
+    ready = JSON.parse(stdout) as LauncherReadyInfo;
   });
   afterAll(() => wine.stop());
 
@@ -66,7 +66,7 @@ describeWith(['wine'], 'the command line on Node for Windows', () => {
 
   test('an export replaces a file, and an import restores the subtree', async () => {
     await runConsole('create /source 根', 'create /source/子 数据');
-    const file = `${WINDOWS_WORK}\\导出 1.jsonl`;
+    const file = `${WINDOWS_WORK_DIR}\\导出 1.jsonl`;
     appendFileSync(wine.hostPath(file), 'an older file');
     expect(await wine.zooscope(['export', ready.connect, '/source', '-o', file, '--overwrite-file'])).toMatchObject({
       code: 0,

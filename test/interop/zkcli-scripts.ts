@@ -1,15 +1,15 @@
 /**
- * What is typed into Apache's command line client: every command it has, with the flags that a server standing alone
- * can serve, right and wrong. `{server}` stands for the server's address. The scripts run in this order on a fresh
- * server, so that zxids are the same everywhere.
+ * Scripts for Apache's zkCli. They use every command, with valid and invalid forms of each flag that a standalone
+ * server supports. `{server}` is replaced with the server's address. The scripts run in this order on a new server, so
+ * that the zxids are the same on every server.
  */
 
-export interface CliScript {
+export interface ZkCliScript {
   readonly name: string;
   readonly commands: readonly string[];
 }
 
-const nodes: CliScript = {
+const nodes: ZkCliScript = {
   name: 'create, get, set, ls, stat, delete',
   commands: [
     'ls /',
@@ -114,7 +114,7 @@ const nodes: CliScript = {
   ],
 };
 
-const deep: CliScript = {
+const deep: ZkCliScript = {
   name: 'what is left of a session, and subtrees',
   commands: [
     'create /d',
@@ -141,7 +141,7 @@ const deep: CliScript = {
   ],
 };
 
-const acls: CliScript = {
+const acls: ZkCliScript = {
   name: 'getAcl, setAcl, addauth, whoami',
   commands: [
     'whoami',
@@ -238,7 +238,7 @@ const acls: CliScript = {
   ],
 };
 
-const watches: CliScript = {
+const watches: ZkCliScript = {
   name: 'watches',
   commands: [
     'create /w',
@@ -328,7 +328,7 @@ const watches: CliScript = {
   ],
 };
 
-const quotas: CliScript = {
+const quotas: ZkCliScript = {
   name: 'setquota, listquota, delquota',
   commands: [
     'create /q',
@@ -412,7 +412,7 @@ const quotas: CliScript = {
   ],
 };
 
-const session: CliScript = {
+const session: ZkCliScript = {
   name: 'session and built-in commands',
   commands: [
     'stat /zookeeper',
@@ -454,10 +454,10 @@ const session: CliScript = {
   ],
 };
 
-export const cliScripts: readonly CliScript[] = [nodes, deep, acls, watches, quotas, session];
+export const ZKCLI_SCRIPTS: readonly ZkCliScript[] = [nodes, deep, acls, watches, quotas, session];
 
-/** Commands given on the command line; what they leave is their exit code too. */
-export const cliOneShots: readonly (readonly string[])[] = [
+/** Commands that are passed to zkCli as arguments. Their exit codes are compared too. */
+export const ZKCLI_ONE_SHOT_COMMANDS: readonly (readonly string[])[] = [
   ['create', '/shot', 'data'],
   ['get', '/shot'],
   ['get', '/missing'],

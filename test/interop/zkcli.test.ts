@@ -1,32 +1,35 @@
-/** Apache's command line client prints the same with our server as with Apache's. */
+/** Tests that Apache's zkCli prints the same output with our server as with Apache's. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { startApacheEnsemble, startApacheStandalone } from '../support/apache.ts';
-import { apacheHas } from '../support/apache-releases.ts';
-import { startEmbeddedEnsemble, startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
-import { describeWith } from '../support/requirements.ts';
-import { bySuite } from '../support/soak.ts';
-import { letLead } from './ensemble-places.ts';
-import { cliOneShots, cliScripts } from './zkcli-scripts.ts';
-import { runCliOnce, runCliScript, type CliReport } from './zkcli.ts';
+import { installedApacheHasChange } from '../support/apache-releases.ts';
+import { startEmbeddedEnsemble, startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { makeServerLeader } from './ensemble-places.ts';
+import { ZKCLI_ONE_SHOT_COMMANDS, ZKCLI_SCRIPTS } from './zkcli-scripts.ts';
+import { runZkCliOnce, runZkCliCommands, type ZkCliReport } from './zkcli.ts';
 
-/** Debian's 3.8.0 has not yet the later rule for exists. */
-const asApache = [`-Dzookeeper.zooscope.existsNeedsRead=${apacheHas('existsNeedsRead')}`];
+/**
+ * Debian's 3.8.0 does not yet require READ permission for exists, so our server is configured to match the installed
+ * release.
+ */
+const MATCH_APACHE_OPTIONS = [`-Dzookeeper.zooscope.existsNeedsRead=${installedApacheHasChange('existsNeedsRead')}`];
 
 /** Each one-shot command starts a JVM, and none of them behaves differently on an ensemble. */
-const oneShotsFor = (members: number): typeof cliOneShots =>
-  members === 1 ? cliOneShots : bySuite({ regular: [], soak: cliOneShots });
+const selectOneShots = (members: number): typeof ZKCLI_ONE_SHOT_COMMANDS =>
+  members === 1 ? ZKCLI_ONE_SHOT_COMMANDS : pickForSuite({ regular: [], soak: ZKCLI_ONE_SHOT_COMMANDS });
 
-/** Gives the scripts to one server, one after the other. */
-async function runScripts(server: string, oneShots: typeof cliOneShots): Promise<Map<string, CliReport>> {
-  const reports = new Map<string, CliReport>();
-  for (const { name, commands } of cliScripts) reports.set(name, await runCliScript(server, commands));
-  for (const command of oneShots) reports.set(command.join(' '), await runCliOnce(server, command));
+/** Runs all scripts and one-shot commands on one server, in order. */
+async function runScripts(server: string, oneShots: typeof ZKCLI_ONE_SHOT_COMMANDS): Promise<Map<string, ZkCliReport>> {
+  const reports = new Map<string, ZkCliReport>();
+  for (const { name, commands } of ZKCLI_SCRIPTS) reports.set(name, await runZkCliCommands(server, commands));
+  for (const command of oneShots) reports.set(command.join(' '), await runZkCliOnce(server, command));
   return reports;
 }
 
-/** The members' ports are each ensemble's own, and so is how often it had to elect before its first client came. */
-function withoutPorts(outputs: CliReport['outputs'] | undefined): CliReport['outputs'] | undefined {
+/** Masks the ports and epochs. Each ensemble has its own ports, and may have held a different number of elections. */
+function maskPortsAndEpochs(outputs: ZkCliReport['outputs'] | undefined): ZkCliReport['outputs'] | undefined {
   return outputs?.map((lines) =>
     lines.map((line) =>
       line.replace(/127\.0\.0\.1:\d+:\d+/g, '(ports)').replace(/\b(0x|version=)[1-9]([\da-f]{8})\b/g, '$1(epoch)$2'),
@@ -34,12 +37,12 @@ function withoutPorts(outputs: CliReport['outputs'] | undefined): CliReport['out
   );
 }
 
-describe.each([1, 3])('zkCli with %d of Apache’s servers, and with as many of ours:', (members) =>
-  describeWith(['java', 'zookeeper'], 'the same is printed', () => {
-    const oneShots = oneShotsFor(members);
-    let running: ServersHandle[] = [];
-    let apache = new Map<string, CliReport>();
-    let embedded = new Map<string, CliReport>();
+describe.each([1, 3])('zkCli with %d Apache or embedded servers', (members) =>
+  describeWithPrerequisites(['java', 'zookeeper'], 'the same is printed', () => {
+    const oneShots = selectOneShots(members);
+    let running: ServerGroupHandle[] = [];
+    let apache = new Map<string, ZkCliReport>();
+    let embedded = new Map<string, ZkCliReport>();
 
     beforeAll(async () => {
       const config = { tickTime: '2000', reconfigEnabled: 'true', enforceQuota: 'true' };
@@ -52,11 +55,11 @@ describe.each([1, 3])('zkCli with %d of Apache’s servers, and with as many of 
           ? startApacheEnsemble({ servers: members, config, jvm: [...jvm, '-Dfile.encoding=UTF-8'] })
           : startApacheStandalone({ config, jvm: [...jvm, '-Dfile.encoding=UTF-8'] }),
         members > 1
-          ? startEmbeddedEnsemble({ servers: members, config, jvm: [...jvm, ...asApache] })
-          : startEmbeddedStandalone({ config, jvm: [...jvm, ...asApache] }),
+          ? startEmbeddedEnsemble({ servers: members, config, jvm: [...jvm, ...MATCH_APACHE_OPTIONS] })
+          : startEmbeddedStandalone({ config, jvm: [...jvm, ...MATCH_APACHE_OPTIONS] }),
       ]);
-      // A script changes the address of server 2, which must not be the one that leads.
-      if (members > 1) for (const group of running) await letLead(group, 3);
+      // A script changes the address of server 2, so that server must not be the leader.
+      if (members > 1) for (const group of running) await makeServerLeader(group, 3);
       const servers = running.map((group) => group.server(1).connectString);
       [apache, embedded] = (await Promise.all(servers.map((server) => runScripts(server, oneShots)))) as [
         typeof apache,
@@ -65,10 +68,10 @@ describe.each([1, 3])('zkCli with %d of Apache’s servers, and with as many of 
     });
     afterAll(() => Promise.all(running.map((group) => group.stopAll())));
 
-    test.each(cliScripts.map(({ name, commands }) => ({ name, commands })))('$name', ({ name, commands }) => {
+    test.each(ZKCLI_SCRIPTS.map(({ name, commands }) => ({ name, commands })))('$name', ({ name, commands }) => {
       const theirs = apache.get(name);
       expect(theirs?.outputs.length).toBe(commands.length + 2);
-      expect(withoutPorts(embedded.get(name)?.outputs)).toEqual(withoutPorts(theirs?.outputs));
+      expect(maskPortsAndEpochs(embedded.get(name)?.outputs)).toEqual(maskPortsAndEpochs(theirs?.outputs));
       expect(embedded.get(name)?.events).toEqual(theirs?.events);
     });
 

@@ -1,33 +1,34 @@
 /**
- * Apache's command line client, org.apache.zookeeper.ZooKeeperMain, fed with commands.
- * In: a server, a script. Out: what it printed for each command, and the watch events in their order.
- * How: after each command comes `printwatches`, which the client answers by itself, connected or not; its output ends
- * the command's.
+ * Runs commands in Apache's zkCli (org.apache.zookeeper.ZooKeeperMain), and collects the output of each command and the
+ * watch events. Each command is followed by `printwatches`, which zkCli answers locally even when disconnected, so its
+ * output marks the end of the previous command's.
  */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { quickJava, SILENT_LOGGING } from '../support/apache.ts';
+import { getFastStartJvmOptions, SILENT_LOGGING_JVM_OPTIONS } from '../support/apache.ts';
 import { guardProcess } from '../support/process-guard.ts';
-import { requireParts } from '../support/requirements.ts';
+import { requirePrerequisites } from '../support/requirements.ts';
 
-export interface CliReport {
-  /** The command, then its output. */
+export interface ZkCliReport {
+  /** For each command, the command itself followed by its output lines. */
   readonly outputs: readonly (readonly string[])[];
-  /** The client prints them on another thread, in between; only their order among themselves is certain. */
+  /**
+   * The watch events. zkCli prints them from another thread, so only their order relative to each other is reliable.
+   */
   readonly events: readonly string[];
   readonly exitCode: number | null;
 }
 
-/** Runs a script in one client. `{server}` in a command becomes the address. */
-export async function runCliScript(server: string, commands: readonly string[]): Promise<CliReport> {
+/** Runs the commands in one zkCli process. `{server}` in a command is replaced with the server's address. */
+export async function runZkCliCommands(server: string, commands: readonly string[]): Promise<ZkCliReport> {
   const lines = commands.flatMap((command) => [command.replaceAll('{server}', server), 'printwatches']);
-  const { text, exitCode } = await runCli(server, [], `printwatches\n${lines.join('\n')}\nquit\n`);
-  const masked = text.map((line) => masks(line, server));
-  const events = sortRemovals(masked.filter((line) => isEvent(line) && !isOfState(line)));
+  const { text, exitCode } = await spawnZkCli(server, [], `printwatches\n${lines.join('\n')}\nquit\n`);
+  const masked = text.map((line) => maskLine(line, server));
+  const events = sortRemovals(masked.filter((line) => isEvent(line) && !isStateEvent(line)));
   const outputs: string[][] = [['(start)']];
   for (const line of masked) {
-    // Some commands end what they print without a new line.
+    // Some commands do not end their output with a line break.
     const end = line.search(/printwatches is o(n|ff)$/);
     const rest = end < 0 ? line : line.slice(0, end);
     if (rest !== '' && rest !== 'WATCHER::' && !isEvent(rest)) outputs.at(-1)?.push(rest);
@@ -36,14 +37,18 @@ export async function runCliScript(server: string, commands: readonly string[]):
   return { outputs, events, exitCode };
 }
 
-/** Runs one command given as arguments. @param jvm Java options, such as those of a client that speaks TLS */
-export async function runCliOnce(
+/**
+ * Runs zkCli with one command given as arguments.
+ *
+ * @param jvm Additional JVM options, such as those for TLS.
+ */
+export async function runZkCliOnce(
   server: string,
   command: readonly string[],
   jvm: readonly string[] = [],
-): Promise<CliReport> {
-  const { text, exitCode } = await runCli(server, command, '', jvm);
-  const masked = text.map((line) => masks(line, server)).filter((line) => line !== '' && line !== 'WATCHER::');
+): Promise<ZkCliReport> {
+  const { text, exitCode } = await spawnZkCli(server, command, '', jvm);
+  const masked = text.map((line) => maskLine(line, server)).filter((line) => line !== '' && line !== 'WATCHER::');
   return { outputs: [[command.join(' '), ...masked.filter((line) => !isEvent(line))]], events: [], exitCode };
 }
 
@@ -51,27 +56,32 @@ function isEvent(line: string): boolean {
   return line.startsWith('WatchedEvent ');
 }
 
-/** What one command removes, the client reports in any order; removals that follow each other are put in one. */
+/**
+ * Sorts each run of consecutive watch removal events, because zkCli reports the removals of one command in any order.
+ */
 function sortRemovals(events: readonly string[]): readonly string[] {
   const isRemoval = (event: string): boolean => event.includes('WatchRemoved ');
   const out: string[] = [];
-  for (let at = 0; at < events.length;) {
-    let end = at;
+  for (let index = 0; index < events.length;) {
+    let end = index;
     while (end < events.length && isRemoval(events[end] ?? '')) end++;
-    if (end === at) out.push(events[at++] ?? '');
-    else out.push(...events.slice(at, end).sort());
-    at = Math.max(at, end);
+    if (end === index) out.push(events[index++] ?? '');
+    else out.push(...events.slice(index, end).sort());
+    index = Math.max(index, end);
   }
   return out;
 }
 
-/** Connected, closed: each connection has a thread for its events, and the client ends without waiting for them. */
-function isOfState(line: string): boolean {
+/**
+ * Whether the line is a connection state event. These events are unreliable: each connection has its own event thread,
+ * and zkCli exits without waiting for it.
+ */
+function isStateEvent(line: string): boolean {
   return line.includes(' type:None ');
 }
 
-/** Times, the ids of sessions and the address are the server's own; zxids are not: they must agree. */
-function masks(line: string, server: string): string {
+/** Masks the times, session ids and port, which differ between servers. Zxids are kept, because they must be equal. */
+function maskLine(line: string, server: string): string {
   const port = server.slice(server.lastIndexOf(':') + 1);
   return line
     .replace(/^([cm]time) = .*/, '$1 = (time)')
@@ -79,18 +89,18 @@ function masks(line: string, server: string): string {
     .replaceAll(port, '(port)');
 }
 
-async function runCli(
+async function spawnZkCli(
   server: string,
   command: readonly string[],
   input: string,
   jvm: readonly string[] = [],
 ): Promise<{ text: string[]; exitCode: number | null }> {
-  const { java, zookeeper } = requireParts('java', 'zookeeper');
+  const { java, zookeeper } = requirePrerequisites('java', 'zookeeper');
   const args = [
-    ...quickJava(),
+    ...getFastStartJvmOptions(),
     '-Dfile.encoding=UTF-8',
     '-Dsun.jnu.encoding=UTF-8',
-    ...SILENT_LOGGING,
+    ...SILENT_LOGGING_JVM_OPTIONS,
     ...jvm,
     '-cp',
     zookeeper.classpath,

@@ -5,24 +5,24 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { RECORDINGS_FOLDER } from '../support/products/scene.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 import { Chdb, CHDB_VERSION } from './clickhouse/chdb.ts';
-import { ClickHouseCluster, REPLICAS, type ReplicaName } from './clickhouse/cluster.ts';
-import { listCommands, waitForCommand, waitForFinding, waitForNoFindings } from './support/advice.ts';
+import { ClickHouseCluster, CLICKHOUSE_REPLICAS, type ReplicaName } from './clickhouse/cluster.ts';
+import { listSuggestedCommands, waitForSuggestedCommand, waitForFinding, waitForNoFindings } from './support/advice.ts';
 import { waitFor } from './support/processes.ts';
-import { Recorder } from './support/recorder.ts';
+import { ProductRecorder } from './support/recorder.ts';
 
 const TABLES = '/clickhouse/tables/01';
 /** The lens waits 5 minutes before it reports a replica as behind or inactive. */
 const LONG_WAIT_MS = 420_000;
 
-let servers: ServersHandle;
+let servers: ServerGroupHandle;
 let cluster: ClickHouseCluster;
 let chdb: Chdb;
-let recorder: Recorder;
+let recorder: ProductRecorder;
 
-const openRecorder = (product: string, root: string): Promise<Recorder> =>
-  Recorder.open({
+const openRecorder = (product: string, root: string): Promise<ProductRecorder> =>
+  ProductRecorder.open({
     connectString: servers.connectString,
     product,
     name: 'clickhouse',
@@ -33,7 +33,7 @@ beforeAll(async () => {
   servers = await startApacheStandalone({ config: { maxSessionTimeout: '60000', forceSync: 'no' } });
   cluster = await ClickHouseCluster.prepare(servers.connectString);
   chdb = await Chdb.start(servers.connectString);
-  await Promise.all(REPLICAS.map((name) => cluster.start(name)));
+  await Promise.all(CLICKHOUSE_REPLICAS.map((name) => cluster.start(name)));
   recorder = await openRecorder(`ClickHouse ${await cluster.sql('ch1', 'SELECT version()')}`, '/clickhouse');
 });
 
@@ -68,7 +68,7 @@ async function record(scenario: string, problems: readonly string[]): Promise<vo
 
 test('a cluster with only an ON CLUSTER queue has no tables', async () => {
   await cluster.sql('ch1', 'CREATE DATABASE IF NOT EXISTS default ON CLUSTER shop');
-  expect(await cluster.sql('ch1', await waitForCommand(recorder, 'noTables'))).toBe('');
+  expect(await cluster.sql('ch1', await waitForSuggestedCommand(recorder, 'noTables'))).toBe('');
 });
 
 test('inserts, a mutation, DDL and a rolling restart cause no warning', async () => {
@@ -83,7 +83,7 @@ test('inserts, a mutation, DDL and a rolling restart cause no warning', async ()
   const operate = async (): Promise<void> => {
     await delay(15_000);
     await cluster.sql('ch1', 'ALTER TABLE load DELETE WHERE id = 1');
-    for (const name of REPLICAS) {
+    for (const name of CLICKHOUSE_REPLICAS) {
       await cluster.stop(name);
       await waitForFinding(recorder, 'maybeRestarting');
       await delay(10_000);
@@ -103,7 +103,7 @@ test('inserts, a mutation, DDL and a rolling restart cause no warning', async ()
 test('a long queue of recent entries is only a note', async () => {
   await cluster.sql('ch2', 'SYSTEM STOP FETCHES default.load');
   await insert('ch1', 'load', 110);
-  expect(await cluster.sql('ch2', await waitForCommand(recorder, 'catchingUp'))).toContain('GET_PART');
+  expect(await cluster.sql('ch2', await waitForSuggestedCommand(recorder, 'catchingUp'))).toContain('GET_PART');
   await recorder.waitForProblems([]);
   await cluster.sql('ch1', 'DROP TABLE default.load ON CLUSTER shop');
 });
@@ -126,8 +126,8 @@ test('SYSTEM RESTART REPLICA reactivates a replica on a running server', async (
   ] as const;
   for (const [table, code] of cases) {
     await recorder.client.delete(`${TABLES}/${table}/replicas/ch2/is_active`, -1);
-    expect(listCommands(await waitForFinding(recorder, code))).toEqual([`SYSTEM RESTART REPLICA default.${table}`]);
-    await cluster.sql('ch2', await waitForCommand(recorder, code));
+    expect(listSuggestedCommands(await waitForFinding(recorder, code))).toEqual([`SYSTEM RESTART REPLICA default.${table}`]);
+    await cluster.sql('ch2', await waitForSuggestedCommand(recorder, code));
     await waitForNoFindings(recorder);
   }
 });
@@ -136,7 +136,7 @@ test('a replica that does not fetch is behind after 5 minutes', async () => {
   await cluster.sql('ch2', 'SYSTEM STOP FETCHES default.events');
   await insert('ch1', 'events', 3);
   await record('queued', ['behind']);
-  expect(await cluster.sql('ch2', await waitForCommand(recorder, 'behind'))).toContain('GET_PART');
+  expect(await cluster.sql('ch2', await waitForSuggestedCommand(recorder, 'behind'))).toContain('GET_PART');
   // The finding oldMutation needs a day to appear, so only its query is run here.
   await cluster.sql('ch1', 'ALTER TABLE events DELETE WHERE id = 0');
   const listMutations = () => cluster.sql('ch2', 'SELECT * FROM system.mutations WHERE NOT is_done');
@@ -153,7 +153,7 @@ test('a server that stays down leaves inactive and lost replicas, an offline tab
   const create = "CREATE TABLE default.users ON CLUSTER shop (note String DEFAULT 'not-for-all-eyes') ENGINE = Memory";
   await cluster.sql('ch1', create, 'distributed_ddl_task_timeout=0');
   await record('broken', ['abandoned', 'ddlWaits', 'inactive', 'lost']);
-  expect(await cluster.sql('ch1', await waitForCommand(recorder, 'ddlWaits'))).toMatch(/^shop\t127\.0\.0\.1\t\d+\t1$/m);
+  expect(await cluster.sql('ch1', await waitForSuggestedCommand(recorder, 'ddlWaits'))).toMatch(/^shop\t127\.0\.0\.1\t\d+\t1$/m);
   await cluster.start('ch2');
   await waitForNoFindings(recorder);
   await waitForEqualRows('events');
@@ -163,7 +163,7 @@ test('a server that stays down leaves inactive and lost replicas, an offline tab
 test('the suggested SYSTEM DROP REPLICA removes a lost replica and keeps the table', async () => {
   await cluster.stop('ch2');
   await insert('ch1', 'visits', 12);
-  const command = await waitForCommand(recorder, 'lost');
+  const command = await waitForSuggestedCommand(recorder, 'lost');
   // The statement must run on a server that has the table. chDB refuses to join while an old release is the leader.
   await cluster.stop('ch1');
   const options = 'SETTINGS index_granularity_bytes = 0';
@@ -197,7 +197,7 @@ test('the suggested statements restore missing metadata', async () => {
   await current.record('current-layout', []);
   for (const path of ['metadata', 'replicas/chdb/log_pointer']) {
     await current.client.delete(`${root}/orders/${path}`, -1);
-    const commands = listCommands(await waitForFinding(current, 'metadataMissing'));
+    const commands = listSuggestedCommands(await waitForFinding(current, 'metadataMissing'));
     expect(commands).toHaveLength(2);
     // A replica writes its table's name only when it first becomes active, so these commands contain a placeholder for
     // the name.

@@ -5,25 +5,25 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { CoordinationReport } from '../../src/features/coordination/contract.ts';
-import { isBreakable } from '../../src/features/coordination/view/locks/lock-rows.ts';
-import { startApp, type RealApp } from '../interop/services-app.ts';
+import type { RecipeReport } from '../../src/features/coordination/contract.ts';
+import { isLockBreakable } from '../../src/features/coordination/view/locks/lock-rows.ts';
+import { startInteropApp, type InteropTestApp } from '../interop/services-app.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo } from '../support/kazoo.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 import { listFindings } from '../unit/services/coordination/report.ts';
 import { CURATOR_VERSION, prepareCurator, type CuratorProcess } from './curator/launcher.ts';
 import { waitFor } from './support/processes.ts';
-import { Recorder } from './support/recorder.ts';
+import { ProductRecorder } from './support/recorder.ts';
 
 const POLL = { timeout: 120_000, interval: 1_000 };
 
-let server: ServersHandle;
-let app: RealApp;
+let server: ServerGroupHandle;
+let app: InteropTestApp;
 let connectionId = '';
 let startCurator: (name: string) => CuratorProcess;
 let curator: CuratorProcess;
-let recorder: Recorder;
+let recorder: ProductRecorder;
 
 beforeAll(async () => {
   server = await startApacheStandalone({
@@ -32,7 +32,7 @@ beforeAll(async () => {
   });
   startCurator = await prepareCurator(server.connectString);
   curator = startCurator('clients');
-  app = startApp();
+  app = startInteropApp();
   connectionId = await app.open(server.connectString);
   recorder = await openRecorder('/healthy');
 });
@@ -44,14 +44,14 @@ afterAll(async () => {
   await server?.stopAll();
 });
 
-const openRecorder = (path: string): Promise<Recorder> =>
-  Recorder.open({
+const openRecorder = (path: string): Promise<ProductRecorder> =>
+  ProductRecorder.open({
     connectString: server.connectString,
     product: `Curator ${CURATOR_VERSION}`,
     name: 'curator',
     paths: [path],
   });
-const find = (path: string | null): Promise<CoordinationReport> =>
+const find = (path: string | null): Promise<RecipeReport> =>
   app.call('coordination.find', { connectionId, path });
 const listHolders = (path: string): Promise<string[]> => curator.run('holders', '-', path);
 
@@ -68,7 +68,7 @@ async function join(path: string, steps: string, process = curator): Promise<voi
 }
 
 /** Waits for exactly these findings below /SCENARIO, and records that subtree. */
-async function expectFailure(scenario: string, findings: readonly string[]): Promise<CoordinationReport> {
+async function expectFailure(scenario: string, findings: readonly string[]): Promise<RecipeReport> {
   await expect.poll(async () => listFindings(await find(`/${scenario}`)), POLL).toEqual(findings);
   const subtree = await openRecorder(`/${scenario}`);
   await subtree.record(scenario, [], findings).finally(() => subtree.close());
@@ -77,7 +77,7 @@ async function expectFailure(scenario: string, findings: readonly string[]): Pro
 
 /** Deletes the znode of the first holder, as the "Break lock" action in the UI does. */
 async function breakLock(path: string): Promise<void> {
-  const [lock] = (await find(path)).found.filter(isBreakable);
+  const [lock] = (await find(path)).found.filter(isLockBreakable);
   await recorder.client.delete(lock!.holders[0]!.node, -1);
 }
 

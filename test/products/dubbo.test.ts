@@ -7,10 +7,10 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { resolveClasspath } from '../support/maven.ts';
 import { freePort } from '../support/ports.ts';
-import { temporaryDirectory } from '../support/process-guard.ts';
+import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { startCommandJvm, type CommandJvm } from './support/command-jvm.ts';
 import { compileJava } from './support/processes.ts';
-import { Recorder } from './support/recorder.ts';
+import { ProductRecorder } from './support/recorder.ts';
 
 const VERSION = '3.3.5';
 /** Dubbo replaces a loopback address with 0.0.0.0, but it accepts a name that resolves to one. */
@@ -20,7 +20,7 @@ const ORDERS = '/dubbo/com.shop.OrderService';
 let zookeeper: Awaited<ReturnType<typeof startApacheStandalone>>;
 let classpath: string;
 let dubbo: CommandJvm;
-let recorder: Recorder;
+let recorder: ProductRecorder;
 let groupOption = '';
 const running = new Set<string>();
 const ports = new Map<string, number>();
@@ -28,7 +28,7 @@ const ports = new Map<string, number>();
 const run = (line: string, jvm = dubbo) => jvm.run(...line.split(' '));
 
 function startJvm(name: string): CommandJvm {
-  const home = temporaryDirectory();
+  const home = createTemporaryDirectory();
   writeFileSync(join(home, 'hosts'), `127.0.0.1 localhost ${HOST} ${hostname()}\n`);
   const properties = [
     `user.home=${home}`,
@@ -46,7 +46,7 @@ function startJvm(name: string): CommandJvm {
 async function useRegistry(group: string | null): Promise<void> {
   groupOption = group === null ? '' : `registryGroup=${group}`;
   const root = `/${group ?? 'dubbo'}`;
-  recorder = await Recorder.open({
+  recorder = await ProductRecorder.open({
     connectString: zookeeper.connectString,
     product: `Dubbo ${VERSION}`,
     name: 'dubbo',

@@ -2,8 +2,8 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { listProblems } from '../support/products/problems.ts';
-import { readCodes, readCommands } from './hadoop/launcher.ts';
-import { CLIENT_RETRIES, prepareHBase, type HBaseCluster } from './hbase/cluster.ts';
+import { readFindingCodes, readSuggestedCommands } from './hadoop/launcher.ts';
+import { HBASE_CLIENT_RETRIES, prepareHBase, type HBaseCluster } from './hbase/cluster.ts';
 import { waitFor } from './support/processes.ts';
 
 const START_MASTER = 'hbase-daemon.sh start master';
@@ -35,7 +35,7 @@ async function locate(): Promise<{ master: string; meta: string }> {
 
 /** Waits until the lens reports exactly these findings, including notes. */
 async function waitForCodes(...codes: string[]): Promise<void> {
-  const read = async () => (await readCodes(hbase.recorder)).sort();
+  const read = async () => (await readFindingCodes(hbase.recorder)).sort();
   await expect.poll(read, { timeout: 180_000, interval: 500 }).toEqual(codes.sort());
 }
 
@@ -46,7 +46,7 @@ async function record(scenario: string, findings: string[], says: unknown = null
 
 /** Runs a command that the lens suggests for this finding. */
 async function followAdvice(code: string, index = 0): Promise<string> {
-  return hbase.run((await readCommands(hbase.recorder, code))[index] ?? '');
+  return hbase.run((await readSuggestedCommands(hbase.recorder, code))[index] ?? '');
 }
 
 /** Stops the active master, starts a new one, and waits until the backup has taken over. */
@@ -69,7 +69,7 @@ describe('HBase 2.6', () => {
 
   test('a healthy cluster has no findings, and its switches are not in ZooKeeper', async () => {
     await waitForCodes('noBackupMaster');
-    expect(await readCommands(hbase.recorder, 'noBackupMaster')).toEqual([START_MASTER]);
+    expect(await readSuggestedCommands(hbase.recorder, 'noBackupMaster')).toEqual([START_MASTER]);
     await start('master');
     await hbase.run('put');
     await hbase.run('balance_switch false');
@@ -111,8 +111,8 @@ describe('HBase 2.6', () => {
     await record('meta-missing', ['metaMissing']);
     await hbase.configure({ 'hbase.client.retries.number': 1 });
     await expect(hbase.run('put')).rejects.toThrow(/meta/i);
-    await hbase.configure({ 'hbase.client.retries.number': CLIENT_RETRIES });
-    expect(await readCommands(hbase.recorder, 'metaMissing')).toEqual(['hbase-daemon.sh restart master']);
+    await hbase.configure({ 'hbase.client.retries.number': HBASE_CLIENT_RETRIES });
+    expect(await readSuggestedCommands(hbase.recorder, 'metaMissing')).toEqual(['hbase-daemon.sh restart master']);
     await hbase.run(`stop ${master}`);
     await waitUntilInitialized(backup);
     await start('master');
@@ -141,7 +141,7 @@ describe('HBase 2.6', () => {
     await hbase.run(`stop ${meta}`);
     await waitForCodes('noMaster', 'metaOnDeadServer', 'peerDisabled', 'unclaimedQueues');
     await record('meta-server-down', ['metaOnDeadServer', 'noMaster', 'peerDisabled'], { meta });
-    expect(await readCommands(hbase.recorder, 'noMaster')).toEqual([START_MASTER]);
+    expect(await readSuggestedCommands(hbase.recorder, 'noMaster')).toEqual([START_MASTER]);
     await start('master');
     await waitForCodes('peerDisabled');
     await hbase.run('put');
@@ -158,7 +158,7 @@ describe('HBase 2.6', () => {
       return /^meta(NotOpen|OnDeadServer),noRegionServers$/.test(codes.join()) ? codes : null;
     });
     if (problems.includes('metaNotOpen')) await record('no-region-servers', problems);
-    expect(await readCommands(hbase.recorder, 'noRegionServers')).toEqual([START_REGION_SERVER]);
+    expect(await readSuggestedCommands(hbase.recorder, 'noRegionServers')).toEqual([START_REGION_SERVER]);
     await start('regionserver');
     await waitForCodes();
     await waitFor('a write', async () => (await hbase.run('put')) === '');
@@ -171,7 +171,7 @@ describe('HBase 2.6', () => {
       async () => (await list('rs')).length + (await list('backup-masters')).length === 0,
     );
     await record('shut-down', ['shutDown']);
-    expect(await readCommands(hbase.recorder, 'shutDown')).toEqual([START_MASTER, START_REGION_SERVER]);
+    expect(await readSuggestedCommands(hbase.recorder, 'shutDown')).toEqual([START_MASTER, START_REGION_SERVER]);
     const master = await start('master');
     await start('regionserver');
     await waitUntilInitialized(master);

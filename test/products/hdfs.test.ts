@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { freePort } from '../support/ports.ts';
-import { temporaryDirectory } from '../support/process-guard.ts';
-import { HADOOP_VERSION, readCodes, readCommands, startHadoop, type Launcher } from './hadoop/launcher.ts';
+import { createTemporaryDirectory } from '../support/process-guard.ts';
+import { HADOOP_VERSION, readFindingCodes, readSuggestedCommands, startHadoop, type HadoopLauncher } from './hadoop/launcher.ts';
 import { waitFor } from './support/processes.ts';
-import { Recorder } from './support/recorder.ts';
+import { ProductRecorder } from './support/recorder.ts';
 
 const LOCK = '/hadoop-ha/lake/ActiveStandbyElectorLock';
 const GET_STATES = 'hdfs haadmin -ns lake -getAllServiceState';
@@ -17,8 +17,8 @@ const START_ZKFC = 'hdfs --daemon start zkfc';
 const FAILING_FENCER = 'shell(sleep 3; false)';
 
 let zooKeeper: Awaited<ReturnType<typeof startApacheStandalone>>;
-let hadoop: Launcher;
-let recorder: Recorder;
+let hadoop: HadoopLauncher;
+let recorder: ProductRecorder;
 
 const createAddress = async (): Promise<string> => `127.0.0.1:${await freePort()}`;
 
@@ -39,7 +39,7 @@ async function record(scenario: string, findings: string[]): Promise<void> {
 beforeAll(async () => {
   zooKeeper = await startApacheStandalone({ config: { maxSessionTimeout: '60000' } });
   hadoop = await startHadoop('hdfs');
-  const folder = temporaryDirectory();
+  const folder = createTemporaryDirectory();
   const journal = await createAddress();
   await hadoop.configure({
     'hadoop.tmp.dir': folder,
@@ -74,7 +74,7 @@ beforeAll(async () => {
   cpSync(join(folder, 'nn1'), join(folder, 'nn2'), { recursive: true });
   await hadoop.run('hdfs zkfc -formatZK');
   for (const id of ['nn1', 'nn2']) await hadoop.run(`start namenode ${id}`);
-  recorder = await Recorder.open({
+  recorder = await ProductRecorder.open({
     connectString: zooKeeper.connectString,
     product: `Hadoop ${HADOOP_VERSION}`,
     name: 'hdfs',
@@ -91,7 +91,7 @@ afterAll(async () => {
 test('without a ZKFC both NameNodes stay in standby, until one is started', async () => {
   await record('formatted', ['noCandidate']);
   expect(await readStates()).toEqual(['standby', 'standby']);
-  expect(await readCommands(recorder, 'noCandidate')).toEqual([GET_STATES, START_ZKFC]);
+  expect(await readSuggestedCommands(recorder, 'noCandidate')).toEqual([GET_STATES, START_ZKFC]);
   await hadoop.run('start zkfc nn1');
   await waitForStates('active', 'standby');
   await hadoop.run('start zkfc nn2');
@@ -122,7 +122,7 @@ test('a NameNode stays active when all ZKFCs stop', async () => {
   await record('controllers-stopped', ['noSuccessor']);
   expect(await readStates()).toEqual(['active', 'standby']);
   expect(await hadoop.run('mkdir /without-controllers')).toBe('true');
-  expect(await readCommands(recorder, 'noSuccessor')).toEqual([GET_STATES, START_ZKFC]);
+  expect(await readSuggestedCommands(recorder, 'noSuccessor')).toEqual([GET_STATES, START_ZKFC]);
   await hadoop.run('start zkfc nn1');
   await recorder.waitForProblems([]);
 });
@@ -134,7 +134,7 @@ test('a persistent lock keeps both NameNodes in standby, until it is deleted', a
   for (const id of ['nn1', 'nn2']) await hadoop.run(`start zkfc ${id}`);
   await waitForStates('standby', 'standby');
   await record('persistent-lock', ['persistentLock']);
-  expect(await readCommands(recorder, 'persistentLock')).toEqual([`delete ${LOCK}`]);
+  expect(await readSuggestedCommands(recorder, 'persistentLock')).toEqual([`delete ${LOCK}`]);
   await recorder.client.delete(LOCK, -1);
   await waitFor('an active NameNode', async () => (await readStates()).includes('active'));
   await recorder.waitForProblems([]);
@@ -150,7 +150,7 @@ test('failed fencing is always reported, and a last fencing method that succeeds
   // attempts.
   const attempts = new Set<bigint>();
   await waitFor('the next fencing attempt', async () => {
-    seen.add((await readCodes(recorder)).join());
+    seen.add((await readFindingCodes(recorder)).join());
     const { stat } = await recorder.client.exists(LOCK);
     return stat !== null && attempts.add(stat.czxid).size > 1;
   });

@@ -7,7 +7,7 @@ import { resolveClasspath } from '../support/maven.ts';
 import { RECORDINGS_FOLDER } from '../support/products/scene.ts';
 import { compileLauncher, startCommandJvm, type CommandJvm } from './support/command-jvm.ts';
 import { waitFor } from './support/processes.ts';
-import { Recorder } from './support/recorder.ts';
+import { ProductRecorder } from './support/recorder.ts';
 
 const VERSION = '1.4.3';
 const CLUSTER = 'helix-shop';
@@ -16,7 +16,7 @@ const [NODE1, NODE2, NODE3] = NODES;
 
 let zookeeper: Awaited<ReturnType<typeof startApacheStandalone>>;
 let helix: CommandJvm;
-let recorder: Recorder;
+let recorder: ProductRecorder;
 
 const run = (line: string) => helix.run(...line.split(' '));
 const admin = (args: string) => run(`helix-admin.sh --zkSvr ${zookeeper.connectString} ${args}`);
@@ -58,7 +58,7 @@ beforeAll(async () => {
   const { connectString } = zookeeper;
   helix = startCommandJvm('helix', classpath, ['HelixLauncher', connectString, CLUSTER]);
   const lens = { id: 'helix', root: `/${CLUSTER}` };
-  recorder = await Recorder.open({ connectString, product: `Helix ${VERSION}`, name: 'helix', lens });
+  recorder = await ProductRecorder.open({ connectString, product: `Helix ${VERSION}`, name: 'helix', lens });
   await admin(`--addCluster ${CLUSTER}`);
   for (const node of NODES) await admin(`--addNode ${CLUSTER} ${node}`);
   await admin(`--addResource ${CLUSTER} orders 3 MasterSlave`);

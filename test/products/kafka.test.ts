@@ -2,25 +2,25 @@
 
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { kafka as lens } from '../../src/features/lenses/core/kafka/lens.ts';
+import { kafkaLens as lens } from '../../src/features/lenses/core/kafka/lens.ts';
 import { MINUTE_MS } from '../../src/features/lenses/core/kit/phrases.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { listProblems } from '../support/products/problems.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { BROKER_IDS, CONTROLLER_ID, KAFKA_VERSION, KafkaCluster, type Properties } from './kafka/cluster.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { BROKER_IDS, KRAFT_CONTROLLER_ID, KAFKA_VERSION, KafkaCluster, type KafkaProperties } from './kafka/cluster.ts';
 import { waitFor } from './support/processes.ts';
-import { findByCode, listCommands, readLens, type ReadingOptions } from './support/readings.ts';
-import { Recorder } from './support/recorder.ts';
+import { getFindingByCode, listCommandsOfFinding, readLens, type ReadLensOptions } from './support/readings.ts';
+import { ProductRecorder } from './support/recorder.ts';
 
 const ROOT = '/kafka';
 const LATER = { afterMs: 11 * MINUTE_MS };
 const POLL = { timeout: 90_000, interval: 500 };
 
-let zookeeper: ServersHandle;
-let recorder: Recorder;
+let zookeeper: ServerGroupHandle;
+let recorder: ProductRecorder;
 let kafka: KafkaCluster;
 
-const read = (options?: ReadingOptions) => readLens(recorder.client, lens, ROOT, options);
+const read = (options?: ReadLensOptions) => readLens(recorder.client, lens, ROOT, options);
 const listCodes = async () => (await read())?.findings.map(({ code }) => code);
 const exists = async (path: string) => (await recorder.client.exists(`${ROOT}/${path}`)).stat !== null;
 const waitForLastingProblems = (codes: readonly string[]) =>
@@ -40,7 +40,7 @@ async function deleteTopic(name: string): Promise<void> {
 
 /** Restarts each broker under load, and expects no warning or error at any time. */
 async function expectQuietRollingRestart(
-  configure: (id: number) => Properties,
+  configure: (id: number) => KafkaProperties,
   whileStopped?: (id: number) => unknown,
 ) {
   await kafka.jvm.run('startLoad', BROKER_IDS.map((id) => kafka.address(id)).join(), 'orders');
@@ -61,7 +61,7 @@ beforeAll(async () => {
   zookeeper = await startApacheStandalone({ config: { maxSessionTimeout: '60000' } });
   const { connectString } = zookeeper;
   const product = `Kafka ${KAFKA_VERSION}`;
-  recorder = await Recorder.open({ connectString, product, name: 'kafka', lens: { id: 'kafka', root: ROOT } });
+  recorder = await ProductRecorder.open({ connectString, product, name: 'kafka', lens: { id: 'kafka', root: ROOT } });
   kafka = await KafkaCluster.create(`${connectString}${ROOT}`);
   for (const id of BROKER_IDS) await kafka.start(id);
   await kafka.createTopic('orders', '1:2:3,2:3:1,3:1:2', 2);
@@ -91,7 +91,7 @@ test('a rolling restart under load causes only notes, and a preferred leader ele
     () => ({}),
     (id) => id === 3 && record('restarting', []),
   );
-  await kafka.runCommand(listCommands(await read(), 'notPreferred')[0]);
+  await kafka.runCommand(listCommandsOfFinding(await read(), 'notPreferred')[0]);
   await expect.poll(listCodes, POLL).toEqual(['loopback']);
 });
 
@@ -108,7 +108,7 @@ test('two stopped brokers put partitions under min.insync.replicas', async () =>
   await kafka.stop(3);
   await kafka.stop(2);
   await recorder.waitForProblems(['belowMinIsr', 'brokerGone', 'underReplicated']);
-  const [command] = listCommands(await read(), 'belowMinIsr');
+  const [command] = listCommandsOfFinding(await read(), 'belowMinIsr');
   // The leader learns the new ISR from the controller, shortly after ZooKeeper does.
   await expect.poll(async () => (await kafka.runCommand(command)).match(/Isr: 1\s/g), POLL).toHaveLength(3);
   expect(await kafka.produce('orders', 1)).toBe('NotEnoughReplicasException');
@@ -126,7 +126,7 @@ test('an offline partition keeps its messages if its last leader returns, but no
     expect(await kafka.produce('ledger', 5)).toBe('acknowledged');
     await kafka.stop(2);
     // No replica is running, so there is nothing to elect.
-    await expect.poll(async () => listCommands(await read(), 'offline'), POLL).toEqual([]);
+    await expect.poll(async () => listCommandsOfFinding(await read(), 'offline'), POLL).toEqual([]);
     await kafka.start(3);
     await recorder.waitForProblems(['brokerGone', 'offline', 'underReplicated']);
   };
@@ -138,7 +138,7 @@ test('an offline partition keeps its messages if its last leader returns, but no
   await expect.poll(() => kafka.countMessages('ledger'), POLL).toBe(5);
 
   await leaveOnlyOutdatedReplica();
-  await kafka.runCommand(listCommands(await read(), 'offline')[0]);
+  await kafka.runCommand(listCommandsOfFinding(await read(), 'offline')[0]);
   expect(await listCodes()).not.toContain('offline');
   await expect.poll(() => kafka.countMessages('ledger'), POLL).toBe(5);
   await kafka.start(2);
@@ -162,8 +162,8 @@ test('a lost broker blocks deletions and reassignments to it, and an empty repla
 
   // Moving a partition away from the lost broker is not stuck.
   const report = await read(LATER);
-  expect(findByCode(report, 'moveStuck').paths).toEqual([`${ROOT}/brokers/topics/arriving/partitions/0/state`]);
-  const [list, cancel] = listCommands(report, 'moveStuck');
+  expect(getFindingByCode(report, 'moveStuck').paths).toEqual([`${ROOT}/brokers/topics/arriving/partitions/0/state`]);
+  const [list, cancel] = listCommandsOfFinding(report, 'moveStuck');
   expect(await kafka.runCommand(list)).toMatch(/arriving-0: .*adding: 3/);
   await kafka.runCommand(cancel?.replace('FILE', plan));
   await waitForLastingProblems(['brokerGone', 'deletionBlocked', 'underReplicated']);
@@ -171,7 +171,7 @@ test('a lost broker blocks deletions and reassignments to it, and an empty repla
   await deleteTopic('arriving');
   await kafka.runCommand(cancel?.replace('FILE', leavingPlan));
   await kafka.deleteTopic('leaving');
-  expect(findByCode(await read(LATER), 'brokerGone').steps.map((step) => step.destructive)).toEqual([false, true]);
+  expect(getFindingByCode(await read(LATER), 'brokerGone').steps.map((step) => step.destructive)).toEqual([false, true]);
   kafka.eraseData(3);
   await kafka.start(3);
   await waitUntilHealthy();
@@ -193,8 +193,8 @@ test('a failed log directory leaves a partition under-replicated and delays a de
   await kafka.deleteTopic('scratch');
   await waitForLastingProblems(['deletionSlow', 'underReplicated']);
   const report = await read(LATER);
-  const [logDirs, reassignments] = listCommands(report, 'deletionSlow');
-  expect(await kafka.runCommand(listCommands(report, 'underReplicated')[0])).toContain('KafkaStorageException');
+  const [logDirs, reassignments] = listCommandsOfFinding(report, 'deletionSlow');
+  expect(await kafka.runCommand(listCommandsOfFinding(report, 'underReplicated')[0])).toContain('KafkaStorageException');
   expect(await kafka.runCommand(logDirs)).toContain('KafkaStorageException');
   expect(await kafka.runCommand(reassignments)).toContain('No partition reassignments');
   await recorder.record('disk-failed', []);
@@ -216,11 +216,11 @@ test('the session of a killed broker holds its id until it expires', async () =>
   await jvm.process.stop('SIGKILL');
   const connections = await zookeeper.server(1).fourLetterWord('cons');
   const isConnected = (session: bigint) => connections.includes(`sid=0x${session.toString(16)}`);
-  const owners: ReadingOptions['owners'] = (sessions) =>
+  const owners: ReadLensOptions['owners'] = (sessions) =>
     Promise.resolve(
       new Map(sessions.map((id) => [id, { address: null, connected: isConnected(id), expiresAtMs: null }])),
     );
-  expect(findByCode(await read({ owners }), 'staleSession').paths).toEqual([`${ROOT}/brokers/ids/3`]);
+  expect(getFindingByCode(await read({ owners }), 'staleSession').paths).toEqual([`${ROOT}/brokers/ids/3`]);
   await expect(kafka.start(3)).rejects.toThrow('NodeExists');
   await waitForLastingProblems(['brokerGone', 'underReplicated']);
   await kafka.start(3);
@@ -240,7 +240,7 @@ test('a stopped cluster has no controller, and persistent copies of its registra
   await kafka.start(2);
   await expect(kafka.start(3)).rejects.toThrow('NodeExists');
   expect(await readEpoch()).toBe(epoch);
-  const persistent = findByCode(await read(), 'persistent');
+  const persistent = getFindingByCode(await read(), 'persistent');
   expect(persistent.paths.toSorted()).toEqual(paths.toSorted());
   for (const path of persistent.paths) await recorder.client.delete(path, -1);
   await kafka.start(3);
@@ -250,20 +250,20 @@ test('a stopped cluster has no controller, and persistent copies of its registra
 
 test('a migration to KRaft causes no warning or error', async () => {
   const quorum = {
-    'controller.quorum.voters': `${CONTROLLER_ID}@${kafka.address(CONTROLLER_ID)}`,
+    'controller.quorum.voters': `${KRAFT_CONTROLLER_ID}@${kafka.address(KRAFT_CONTROLLER_ID)}`,
     'controller.listener.names': 'CONTROLLER',
   };
   const migrating = { ...quorum, 'zookeeper.metadata.migration.enable': true };
   const controller = {
     ...quorum,
     'process.roles': 'controller',
-    listeners: `CONTROLLER://${kafka.address(CONTROLLER_ID)}`,
+    listeners: `CONTROLLER://${kafka.address(KRAFT_CONTROLLER_ID)}`,
   };
   const readJson = async (path: string) =>
-    JSON.parse(Buffer.from((await recorder.client.getData(`${ROOT}/${path}`)).data ?? []).toString()) as Properties;
-  const file = kafka.writeProperties(CONTROLLER_ID, { ...controller, ...migrating });
+    JSON.parse(Buffer.from((await recorder.client.getData(`${ROOT}/${path}`)).data ?? []).toString()) as KafkaProperties;
+  const file = kafka.writeProperties(KRAFT_CONTROLLER_ID, { ...controller, ...migrating });
   await kafka.runCommand(`kafka-storage.sh format --cluster-id=${(await readJson('cluster/id'))['id']} -c ${file}`);
-  await kafka.start(CONTROLLER_ID, { ...controller, ...migrating });
+  await kafka.start(KRAFT_CONTROLLER_ID, { ...controller, ...migrating });
 
   await expectQuietRollingRestart(() => ({ ...migrating, 'inter.broker.protocol.version': '3.9' }));
   await waitFor('the migration', async () => Number((await readJson('migration'))['kraft_metadata_offset']) > 0);
@@ -273,8 +273,8 @@ test('a migration to KRaft causes no warning or error', async () => {
   await record('migration', []);
 
   await expectQuietRollingRestart(() => ({ ...quorum, 'process.roles': 'broker', 'zookeeper.connect': undefined }));
-  await kafka.stop(CONTROLLER_ID);
-  await kafka.start(CONTROLLER_ID, { ...controller, 'zookeeper.connect': undefined });
+  await kafka.stop(KRAFT_CONTROLLER_ID);
+  await kafka.start(KRAFT_CONTROLLER_ID, { ...controller, 'zookeeper.connect': undefined });
   await kafka.createTopic('after-migration', '1:2:3');
   expect(await exists('brokers/topics/after-migration')).toBe(false);
   await record('migrated', []);

@@ -5,22 +5,22 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { MEMBERS, PATRONI_VERSION, PatroniCluster, type MemberName } from './patroni/cluster.ts';
-import { listCommands, waitForCommand, waitForFinding, waitForNoFindings } from './support/advice.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { PATRONI_MEMBERS, PATRONI_VERSION, PatroniCluster, type PatroniMemberName } from './patroni/cluster.ts';
+import { listSuggestedCommands, waitForSuggestedCommand, waitForFinding, waitForNoFindings } from './support/advice.ts';
 import { waitFor } from './support/processes.ts';
-import { Recorder } from './support/recorder.ts';
+import { ProductRecorder } from './support/recorder.ts';
 
 const ROOT = '/service/orders';
 const FOLLOWING = /following a leader/;
 const LEADING = /the leader with the lock/;
 
-let servers: ServersHandle;
+let servers: ServerGroupHandle;
 let cluster: PatroniCluster;
-let recorder: Recorder;
+let recorder: ProductRecorder;
 
-const openRecorder = (root: string): Promise<Recorder> =>
-  Recorder.open({
+const openRecorder = (root: string): Promise<ProductRecorder> =>
+  ProductRecorder.open({
     connectString: servers.connectString,
     product: `Patroni ${PATRONI_VERSION}`,
     name: 'patroni',
@@ -53,17 +53,17 @@ async function record(scenario: string, problems: readonly string[]): Promise<vo
   await recorder.record(scenario, problems, await cluster.list());
 }
 
-async function waitForStreaming(...names: MemberName[]): Promise<void> {
+async function waitForStreaming(...names: PatroniMemberName[]): Promise<void> {
   for (const name of names)
     await waitFor(`${name} to stream`, async () => (await readText(`members/${name}`)).includes('"streaming"'));
 }
 
-async function startReplica(name: MemberName): Promise<void> {
+async function startReplica(name: PatroniMemberName): Promise<void> {
   await cluster.start(name).waitForLog(FOLLOWING);
   await waitForStreaming(name);
 }
 
-async function switchOverTo(name: MemberName, ...replicas: MemberName[]): Promise<void> {
+async function switchOverTo(name: PatroniMemberName, ...replicas: PatroniMemberName[]): Promise<void> {
   if ((await readText('leader')) !== name) await cluster.shell(`patronictl switchover --force --candidate ${name}`);
   await waitFor(`${name} to lead`, async () => (await readText(`members/${name}`)).includes('"primary"'));
   await waitForStreaming(...replicas);
@@ -109,9 +109,9 @@ test('write load, a rolling restart and switchovers cause no warning', async () 
       await delay(45_000);
       await waitForOutdatedReport();
       await recorder.record('loaded', []);
-      for (const name of MEMBERS) await cluster.shell(`patronictl restart orders ${name} --force`);
-      for (const name of MEMBERS.toReversed()) {
-        await waitForStreaming(...MEMBERS.filter((each) => each !== 'pg1' && each !== name));
+      for (const name of PATRONI_MEMBERS) await cluster.shell(`patronictl restart orders ${name} --force`);
+      for (const name of PATRONI_MEMBERS.toReversed()) {
+        await waitForStreaming(...PATRONI_MEMBERS.filter((each) => each !== 'pg1' && each !== name));
         await cluster.stop(name);
         await startReplica(name);
       }
@@ -132,10 +132,10 @@ test('a scheduled switchover is cancelled and a pending restart is done by the s
   const { sync_standby: standby } = JSON.parse(await readText('sync')) as { sync_standby: string };
   await cluster.shell(`patronictl switchover --force --candidate ${standby} --scheduled 2099-01-01T03:00+00:00`);
   await record('scheduled', []);
-  await cluster.shell(await waitForCommand(recorder, 'scheduled'));
+  await cluster.shell(await waitForSuggestedCommand(recorder, 'scheduled'));
   const { problems } = await recorder.collectProblems(async () => {
-    for (const name of MEMBERS)
-      await cluster.shell(await waitForCommand(recorder, 'pendingRestart', name), ['now', 'y', '']);
+    for (const name of PATRONI_MEMBERS)
+      await cluster.shell(await waitForSuggestedCommand(recorder, 'pendingRestart', name), ['now', 'y', '']);
     await waitForNoFindings(recorder);
   });
   expect(problems).toEqual([]);
@@ -163,7 +163,7 @@ test('a paused cluster does not fail over until it is resumed', async () => {
   await record('paused', ['paused']);
   await cluster.pgCtl('pg2', 'stop');
   await record('paused-without-leader', ['pausedWithoutLeader']);
-  await cluster.shell(await waitForCommand(recorder, 'pausedWithoutLeader'));
+  await cluster.shell(await waitForSuggestedCommand(recorder, 'pausedWithoutLeader'));
   await waitForNoFindings(recorder);
   await switchOverTo('pg2', 'pg1', 'pg3');
 });
@@ -172,10 +172,10 @@ test('a replica that was promoted manually is a second primary until the cluster
   await cluster.shell('patronictl pause --wait');
   await cluster.pgCtl('pg3', 'promote');
   await record('second-primary', ['paused', 'secondPrimary']);
-  await cluster.shell(await waitForCommand(recorder, 'paused'));
+  await cluster.shell(await waitForSuggestedCommand(recorder, 'paused'));
   await waitFor('pg3 to be demoted', async () => (await cluster.sql('select pg_is_in_recovery()', 'pg3')) === 't');
   await cluster.writeWal(3e6);
-  await cluster.shell(await waitForCommand(recorder, 'lagging', 'reinit orders pg3'), ['y']);
+  await cluster.shell(await waitForSuggestedCommand(recorder, 'lagging', 'reinit orders pg3'), ['y']);
   await waitForStreaming('pg3');
   await waitForNoFindings(recorder);
 });
@@ -188,7 +188,7 @@ test('a streaming replica that lags is reported without advice to erase it', asy
   try {
     await cluster.writeWal(5e6);
     await record('lagging', ['lagging']);
-    expect(listCommands(await waitForFinding(recorder, 'lagging'))).toEqual([]);
+    expect(listSuggestedCommands(await waitForFinding(recorder, 'lagging'))).toEqual([]);
   } finally {
     process.kill(receiver, 'SIGCONT');
   }
@@ -199,7 +199,7 @@ test('a replica that cannot start is rebuilt by the suggested command', async ()
   await cluster.stop('pg3');
   rmSync(join(cluster.dataFolder('pg3'), 'pg_notify'), { recursive: true });
   cluster.start('pg3');
-  const command = await waitForCommand(recorder, 'notRunning', 'reinit orders pg3');
+  const command = await waitForSuggestedCommand(recorder, 'notRunning', 'reinit orders pg3');
   await cluster.shell(command, ['y', 'y']);
   await waitForStreaming('pg3');
   await waitForNoFindings(recorder);
@@ -216,7 +216,7 @@ test('a replica whose WAL is gone stays on its old timeline until it is rebuilt'
   await cluster.sql('checkpoint');
   cluster.start('pg3');
   await record('stuck', ['lagging', 'oldTimeline']);
-  await cluster.shell(await waitForCommand(recorder, 'oldTimeline', 'reinit orders pg3'), ['y']);
+  await cluster.shell(await waitForSuggestedCommand(recorder, 'oldTimeline', 'reinit orders pg3'), ['y']);
   await waitForStreaming('pg3');
   await waitForNoFindings(recorder);
 });
@@ -243,7 +243,7 @@ test('when every replica is too far behind, starting the previous leader helps',
 
 test('when every replica is too far behind, the suggested failover promotes the most advanced one', async () => {
   await loseLeaderWithLaggingReplicas();
-  await cluster.shell(await waitForCommand(recorder, 'nobodyFit'), ['y']);
+  await cluster.shell(await waitForSuggestedCommand(recorder, 'nobodyFit'), ['y']);
   await waitForStreaming('pg3');
   await waitForNoFindings(recorder);
   expect(await readText('leader')).toBe('pg1');
@@ -282,7 +282,7 @@ test('the command for a Citus group selects that group', async () => {
   for (const name of ['config', 'initialize']) await createZnode(`${root}/${name}`, await readText(name));
   await createZnode(`${root}/failover`, '{"member":"pg1","scheduled_at":"2099-01-01T03:00:00+00:00"}');
   const group = await openRecorder(root);
-  await cluster.shell(await waitForCommand(group, 'scheduled', 'sharded --group 1'));
+  await cluster.shell(await waitForSuggestedCommand(group, 'scheduled', 'sharded --group 1'));
   expect((await group.readLive())?.findings.map(({ code }) => code)).toEqual(['noMembers']);
   await group.close();
 });
@@ -292,7 +292,7 @@ test('a member without data waits for a bootstrap until the cluster is removed',
   const member = cluster.start('pg1');
   await member.waitForLog(/waiting for leader to bootstrap/);
   await record('wiped', ['waitsForBootstrap']);
-  await cluster.shell(await waitForCommand(recorder, 'waitsForBootstrap'), ['orders', 'Yes I am aware']);
+  await cluster.shell(await waitForSuggestedCommand(recorder, 'waitsForBootstrap'), ['orders', 'Yes I am aware']);
   await member.waitForLog(LEADING);
   await recorder.waitForProblems(['noSuccessor']);
 });

@@ -3,24 +3,24 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { MINUTE_MS } from '../../src/features/lenses/core/kit/phrases.ts';
-import { solr as lens } from '../../src/features/lenses/core/solr/lens.ts';
+import { solrLens as lens } from '../../src/features/lenses/core/solr/lens.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { listProblems } from '../support/products/problems.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { CONFIG_FOLDER, SOLR_VERSION, SolrCloud } from './solr/cloud.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { SOLR_CONFIG_FOLDER, SOLR_VERSION, SolrCloud } from './solr/cloud.ts';
 import { waitFor } from './support/processes.ts';
-import { findByCode, listCommands, readLens, type ReadingOptions } from './support/readings.ts';
-import { Recorder } from './support/recorder.ts';
+import { getFindingByCode, listCommandsOfFinding, readLens, type ReadLensOptions } from './support/readings.ts';
+import { ProductRecorder } from './support/recorder.ts';
 
 const ROOT = '/solr';
 const LATER = { afterMs: 6 * MINUTE_MS };
 const POLL = { timeout: 150_000, interval: 500 };
 
-let zookeeper: ServersHandle;
-let recorder: Recorder;
+let zookeeper: ServerGroupHandle;
+let recorder: ProductRecorder;
 let solr: SolrCloud;
 
-const read = (options?: ReadingOptions) => readLens(recorder.client, lens, ROOT, options);
+const read = (options?: ReadLensOptions) => readLens(recorder.client, lens, ROOT, options);
 const listCodes = async () => (await read())?.findings.map(({ code }) => code);
 const readData = async (path: string) => Buffer.from((await recorder.client.getData(`${ROOT}/${path}`)).data ?? []);
 const waitForLastingProblems = (codes: readonly string[]) =>
@@ -61,7 +61,7 @@ beforeAll(async () => {
   zookeeper = await startApacheStandalone({ config: { maxSessionTimeout: '120000' } });
   const { connectString } = zookeeper;
   const product = `Solr ${SOLR_VERSION}`;
-  recorder = await Recorder.open({ connectString, product, name: 'solr', lens: { id: 'solr', root: ROOT } });
+  recorder = await ProductRecorder.open({ connectString, product, name: 'solr', lens: { id: 'solr', root: ROOT } });
   await recorder.client.create(ROOT, null);
   solr = await SolrCloud.create(`${connectString}${ROOT}`);
   for (const node of [1, 2, 3]) await solr.start(node);
@@ -139,7 +139,7 @@ test.each([
   const documents = await solr.countDocuments('reviews');
   const timeouts = countTimeouts();
   await leaveOnlyOutdatedReplica(`lost-${isForced}`);
-  if (isForced) await solr.runCommand(listCommands(await read(LATER), 'noLeader')[0]);
+  if (isForced) await solr.runCommand(listCommandsOfFinding(await read(LATER), 'noLeader')[0]);
   await waitForLastingProblems(['nodeGone']);
   expect(countTimeouts() - timeouts).toBe(isForced ? 0 : 1);
   expect(await solr.countDocuments('reviews')).toBe(documents);
@@ -151,11 +151,11 @@ test.each([
 });
 
 test('the suggested commands move a replica, repair an alias and restore a config set', async () => {
-  await solr.runCommand(`bin/solr zk upconfig -n shop -d ${CONFIG_FOLDER} -z ${zookeeper.connectString}${ROOT}`);
+  await solr.runCommand(`bin/solr zk upconfig -n shop -d ${SOLR_CONFIG_FOLDER} -z ${zookeeper.connectString}${ROOT}`);
   expect(await listCodes()).toEqual(['unusedConfig']);
   await solr.createCollection('twins', [2], { replicationFactor: '2', 'collection.configName': 'shop' });
   await waitForLastingProblems(['sameNode']);
-  await solr.runCommand(listCommands(await read(), 'sameNode')[0]?.replace('NODE', solr.nodeName(3)));
+  await solr.runCommand(listCommandsOfFinding(await read(), 'sameNode')[0]?.replace('NODE', solr.nodeName(3)));
   await waitUntilHealthy();
 
   // Solr refuses to delete a collection that an alias names, so only an edit or a restore breaks an alias.
@@ -172,9 +172,9 @@ test('the suggested commands move a replica, repair an alias and restore a confi
   await expect(solr.countDocuments('catalog')).rejects.toThrow('missing');
 
   const report = await read();
-  await solr.runCommand(listCommands(report, 'brokenAlias')[0]?.replace('COLLECTIONS', 'twins'));
-  const [upload] = listCommands(report, 'noConfig');
-  await solr.runCommand(upload?.replace('FOLDER', CONFIG_FOLDER).replace('HOST:2181', zookeeper.connectString));
+  await solr.runCommand(listCommandsOfFinding(report, 'brokenAlias')[0]?.replace('COLLECTIONS', 'twins'));
+  const [upload] = listCommandsOfFinding(report, 'noConfig');
+  await solr.runCommand(upload?.replace('FOLDER', SOLR_CONFIG_FOLDER).replace('HOST:2181', zookeeper.connectString));
   await restart(3);
   await waitUntilHealthy();
   expect(await solr.countDocuments('catalog')).toBe(0);
@@ -210,10 +210,10 @@ test('a hung node blocks the overseer election, and its replica is replaced afte
   await solr.call('DELETESTATUS', 'flush=true');
   await recorder.waitForProblems(['nodeGone']);
   await record('crashed', ['nodeGone']);
-  expect(findByCode(await read(), 'nodeGone').text).toMatchObject({ en: expect.stringContaining('(1 of 1)') });
+  expect(getFindingByCode(await read(), 'nodeGone').text).toMatchObject({ en: expect.stringContaining('(1 of 1)') });
 
   await solr.start(2);
-  for (const command of listCommands(await read(), 'nodeGone')) await solr.runCommand(command);
+  for (const command of listCommandsOfFinding(await read(), 'nodeGone')) await solr.runCommand(command);
   await waitUntilHealthy();
   expect((await solr.listReplicas()).map(({ state }) => state)).toEqual(['active', 'active']);
   expect(await solr.countDocuments('orders')).toBe(1);

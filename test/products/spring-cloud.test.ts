@@ -4,10 +4,10 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { resolveClasspath } from '../support/maven.ts';
 import { freePorts } from '../support/ports.ts';
-import { recorded } from '../support/products/scene.ts';
-import { searchTree, toTree } from '../unit/services/coordination/report.ts';
+import { loadRecording } from '../support/products/scene.ts';
+import { findRecipesInTree, sceneToMemoryTree } from '../unit/services/coordination/report.ts';
 import { compileLauncher, startCommandJvm, type CommandJvm } from './support/command-jvm.ts';
-import { Recorder } from './support/recorder.ts';
+import { ProductRecorder } from './support/recorder.ts';
 
 const VERSION = '4.3.0';
 const BOOT_VERSION = '3.5.0';
@@ -15,7 +15,7 @@ const BOOT_VERSION = '3.5.0';
 let zookeeper: Awaited<ReturnType<typeof startApacheStandalone>>;
 let classpath: string;
 let spring: CommandJvm;
-let recorder: Recorder;
+let recorder: ProductRecorder;
 let ports: number[];
 
 const run = (line: string, jvm = spring) => jvm.run(...line.split(' '));
@@ -32,7 +32,7 @@ async function record(scenario: string, indexes: readonly number[]): Promise<str
   const expected = indexes.length === 0 ? ['none'] : indexes.map((index) => `127.0.0.1:${ports[index]}`);
   await expect.poll(async () => Object.keys(await choose()).sort(), { timeout: 30_000 }).toEqual(expected.sort());
   await recorder.record(scenario, [], await choose());
-  const { findings } = await searchTree(toTree(recorded(`spring-cloud-${scenario}`).scene));
+  const { findings } = await findRecipesInTree(sceneToMemoryTree(loadRecording(`spring-cloud-${scenario}`).scene));
   return findings.map(({ code, tone }) => `${code} ${tone}`);
 }
 
@@ -48,7 +48,7 @@ beforeAll(async () => {
   zookeeper = await startApacheStandalone({ config: { maxSessionTimeout: '60000' } });
   const { connectString } = zookeeper;
   const product = `Spring Cloud Zookeeper ${VERSION}`;
-  recorder = await Recorder.open({ connectString, product, name: 'spring-cloud', paths: ['/services'] });
+  recorder = await ProductRecorder.open({ connectString, product, name: 'spring-cloud', paths: ['/services'] });
   ports = await freePorts(2);
   spring = startJvm('spring-cloud');
   await run('start web spring.main.web-application-type=none spring.cloud.zookeeper.discovery.register=false');

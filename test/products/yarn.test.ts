@@ -6,10 +6,10 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { OPEN_ACL } from '../../src/core/model/acl.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { freePort } from '../support/ports.ts';
-import { temporaryDirectory } from '../support/process-guard.ts';
-import { HADOOP_VERSION, readCodes, readCommands, startHadoop, type Launcher } from './hadoop/launcher.ts';
+import { createTemporaryDirectory } from '../support/process-guard.ts';
+import { HADOOP_VERSION, readFindingCodes, readSuggestedCommands, startHadoop, type HadoopLauncher } from './hadoop/launcher.ts';
 import { waitFor } from './support/processes.ts';
-import { Recorder } from './support/recorder.ts';
+import { ProductRecorder } from './support/recorder.ts';
 
 const ELECTION = '/yarn-leader-election/batch';
 const APPS = '/rmstore/ZKRMStateRoot/RMAppRoot';
@@ -17,8 +17,8 @@ const GET_STATES = 'yarn rmadmin -getAllServiceState';
 const ADDRESSES = ['', 'scheduler.', 'resource-tracker.', 'admin.', 'webapp.', 'webapp.https.'];
 
 let zooKeeper: Awaited<ReturnType<typeof startApacheStandalone>>;
-let hadoop: Launcher;
-let recorder: Recorder;
+let hadoop: HadoopLauncher;
+let recorder: ProductRecorder;
 
 const start = (id: string) => hadoop.run(`start resourcemanager ${id}`);
 const stop = (id: string) => hadoop.run(`stop resourcemanager ${id}`);
@@ -51,7 +51,7 @@ beforeAll(async () => {
   zooKeeper = await startApacheStandalone({ config: { maxSessionTimeout: '60000' } });
   hadoop = await startHadoop('yarn');
   await hadoop.configure({
-    'hadoop.tmp.dir': temporaryDirectory(),
+    'hadoop.tmp.dir': createTemporaryDirectory(),
     'hadoop.zk.address': zooKeeper.connectString,
     'hadoop.zk.timeout-ms': 60_000,
     'hadoop.zk.num-retries': 1,
@@ -78,7 +78,7 @@ beforeAll(async () => {
   await start('rm1');
   await waitForStates('active', 'Failed');
   await start('rm2');
-  recorder = await Recorder.open({
+  recorder = await ProductRecorder.open({
     connectString: zooKeeper.connectString,
     product: `Hadoop ${HADOOP_VERSION}`,
     name: 'yarn',
@@ -113,7 +113,7 @@ test('a rolling restart under load causes no warning', async () => {
   });
   expect(problems).toEqual([]);
   expect(readings).toBeGreaterThan(5);
-  expect(await readCodes(recorder)).toEqual([]);
+  expect(await readFindingCodes(recorder)).toEqual([]);
   expect(await readStoredCount()).toMatchObject({ en: '4 applications' });
   await record('healthy', []);
 });
@@ -121,7 +121,7 @@ test('a rolling restart under load causes no warning', async () => {
 test('stopping both ResourceManagers is an error', async () => {
   for (const id of ['rm2', 'rm1']) await stop(id);
   await record('stopped', ['noManager']);
-  expect(await readCommands(recorder, 'noManager')).toEqual([GET_STATES, 'yarn --daemon start resourcemanager']);
+  expect(await readSuggestedCommands(recorder, 'noManager')).toEqual([GET_STATES, 'yarn --daemon start resourcemanager']);
   await start('rm1');
   await waitForStates('active', 'Failed');
   await recorder.waitForProblems([]);
@@ -136,7 +136,7 @@ test('a persistent lock keeps the ResourceManager in standby, until it is delete
   await waitForStates('standby', 'Failed');
   await record('persistent-lock', ['persistentLock']);
 
-  expect(await readCommands(recorder, 'persistentLock')).toEqual([`delete ${lock}`]);
+  expect(await readSuggestedCommands(recorder, 'persistentLock')).toEqual([`delete ${lock}`]);
   await recorder.client.delete(lock, -1);
   await waitForStates('active', 'Failed');
 });
@@ -146,7 +146,7 @@ test('an invalid scheduler configuration stops a failover, until it is corrected
   const file = join(hadoop.classes, 'capacity-scheduler.xml');
   writeFileSync(file, '<configuration/>');
   await stop('rm1');
-  await waitFor('the failed activation', async () => (await readCodes(recorder)).includes('activationFails'));
+  await waitFor('the failed activation', async () => (await readFindingCodes(recorder)).includes('activationFails'));
   await waitForStates('Failed', 'standby');
   expect(hadoop.process.readLog()).toContain('RM could not transition to Active');
   await stop('rm2');
@@ -154,7 +154,7 @@ test('an invalid scheduler configuration stops a failover, until it is corrected
   rmSync(file);
   await start('rm1');
   await waitForStates('active', 'Failed');
-  expect(await readCodes(recorder)).toEqual([]);
+  expect(await readFindingCodes(recorder)).toEqual([]);
 });
 
 test('a damaged application stops the recovery, until it is removed', async () => {
@@ -162,8 +162,8 @@ test('a damaged application stops the recovery, until it is removed', async () =
   await stop('rm1');
   await recorder.client.setData(`${APPS}/${id}`, Buffer.from('damaged'), -1);
   for (const each of ['rm1', 'rm2']) await start(each);
-  await waitFor('the failed recovery', async () => (await readCodes(recorder)).includes('recoveryFails'));
-  const [, remove = ''] = await readCommands(recorder, 'recoveryFails');
+  await waitFor('the failed recovery', async () => (await readFindingCodes(recorder)).includes('recoveryFails'));
+  const [, remove = ''] = await readSuggestedCommands(recorder, 'recoveryFails');
   await waitForStates('standby', 'standby');
   expect(hadoop.process.readLog()).toContain('Failed to load/recover state');
   for (const each of ['rm1', 'rm2']) await stop(each);
@@ -172,7 +172,7 @@ test('a damaged application stops the recovery, until it is removed', async () =
   await hadoop.run(remove.replace('APPLICATION_ID', id));
   await start('rm1');
   await waitForStates('active', 'Failed');
-  expect(await readCodes(recorder)).toEqual([]);
+  expect(await readFindingCodes(recorder)).toEqual([]);
 });
 
 test('a lower max-completed-applications shrinks the store, and a split index is counted', async () => {
@@ -204,13 +204,13 @@ test('a large application is harmless, and one above the limit is rejected', asy
   await start('rm1');
   await expect(hadoop.run('submit 1100000')).rejects.toThrow('zk-max-znode-size');
   const id = await hadoop.run('submit 1000000');
-  expect(await readCodes(recorder)).toEqual(['largeApplication']);
+  expect(await readFindingCodes(recorder)).toEqual(['largeApplication']);
   await stop('rm1');
   await start('rm1');
   await waitForStates('active', 'Failed');
   // The final state no longer contains the launch context.
   await hadoop.run(`kill ${id} 60000`);
-  expect(await readCodes(recorder)).toEqual([]);
+  expect(await readFindingCodes(recorder)).toEqual([]);
   await stop('rm1');
 });
 
@@ -225,13 +225,13 @@ test('31,000 names stop the recovery, until jute.maxbuffer is raised', async () 
       paths.map((path) => ({ type: 1, request: { path, data: null, acl: [...OPEN_ACL], flags: 0 } })),
     );
   }
-  expect(await readCodes(recorder)).toContain('manyApplications');
+  expect(await readFindingCodes(recorder)).toContain('manyApplications');
   await start('rm1');
   await hadoop.process.waitForLog(/Packet len \d+ is out of range/);
-  await waitFor('the failed recovery', async () => (await readCodes(recorder)).includes('recoveryFails'));
+  await waitFor('the failed recovery', async () => (await readFindingCodes(recorder)).includes('recoveryFails'));
   await stop('rm1');
   await hadoop.run('property jute.maxbuffer 4000000');
   await start('rm1');
   await waitForStates('active', 'Failed');
-  expect(await readCodes(recorder)).toEqual(['manyApplications']);
+  expect(await readFindingCodes(recorder)).toEqual(['manyApplications']);
 });

@@ -8,23 +8,23 @@ import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { connect } from '../../src/hosts/library/client.ts';
-import { prometheusRules } from '../../src/features/health/core/exports/prometheus-rules.ts';
-import { DEFAULT_RULES } from '../../src/features/health/core/rules/rules.ts';
+import { formatPrometheusRules } from '../../src/features/health/core/exports/prometheus-rules.ts';
+import { DEFAULT_ALERT_RULES } from '../../src/features/health/core/rules/rules.ts';
 import { createApacheLauncher } from '../support/apache.ts';
 import { resolveApacheClasspath, startApacheRelease, startApacheReleaseEnsemble } from '../support/apache-maven.ts';
 import { resolveClasspath } from '../support/maven.ts';
 import { runLiveCheckup } from '../support/monitoring/live-checkup.ts';
 import { freePorts } from '../support/ports.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
-import { startServers, type ServersHandle } from '../support/server-group.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
 import { JVM_OPTIONS } from './support/processes.ts';
-import { Recorder } from './support/recorder.ts';
+import { ProductRecorder } from './support/recorder.ts';
 
 const TIMEOUT_MS = 900_000;
 const EMPTY = new Uint8Array();
 
-async function openLens(group: ServersHandle, version: string): Promise<Recorder> {
-  const recorder = await Recorder.open({
+async function openLens(group: ServerGroupHandle, version: string): Promise<ProductRecorder> {
+  const recorder = await ProductRecorder.open({
     connectString: group.connectString,
     product: `ZooKeeper ${version}`,
     name: 'zookeeper',
@@ -34,7 +34,7 @@ async function openLens(group: ServersHandle, version: string): Promise<Recorder
   return recorder;
 }
 
-async function listFindings(recorder: Recorder): Promise<string[] | undefined> {
+async function listFindings(recorder: ProductRecorder): Promise<string[] | undefined> {
   return (await recorder.readLive())?.findings.map(({ code, confidence }) => `${code} ${confidence}`);
 }
 
@@ -56,14 +56,14 @@ test.each([
 
 /** Checks that the exported election query evaluates to `value` for these successive `mntr` replies of each server. */
 function expectElections(release: string, readings: readonly (readonly string[])[], value: number): void {
-  const rules = prometheusRules(DEFAULT_RULES, { release, job: 'zk', packetBytesMax: 1e6 });
+  const rules = formatPrometheusRules(DEFAULT_ALERT_RULES, { release, job: 'zk', packetBytesMax: 1e6 });
   const expr = /ZooKeeperElections\n +expr: '(.*) > 3'/.exec(rules)?.[1];
   const input_series = (readings[0] ?? []).map((_reply, server) => ({
     series: `election_time_count{job="zk",instance="${server}"}`,
     values: readings.map((replies) => `${/zk_cnt_election_time\t(\d+)/.exec(replies[server] ?? '')?.[1]}x9`).join(' '),
   }));
   const promql_expr_test = [{ expr, eval_time: '15m', exp_samples: [{ labels: '{job="zk"}', value }] }];
-  const folder = temporaryDirectory();
+  const folder = createTemporaryDirectory();
   onTestFinished(() => removeTemporaryDirectory(folder));
   const suite = join(folder, 'suite.yml');
   writeFileSync(suite, JSON.stringify({ tests: [{ interval: '1m', input_series, promql_expr_test }] }));
@@ -141,7 +141,7 @@ test(
       return new Set(['up', ...((await response.text()).match(/^\w+/gm) ?? [])]);
     };
     const scraped = await scrape();
-    const rules = prometheusRules(DEFAULT_RULES, { release: '3.9', job: 'zk', packetBytesMax: 1e6 });
+    const rules = formatPrometheusRules(DEFAULT_ALERT_RULES, { release: '3.9', job: 'zk', packetBytesMax: 1e6 });
     expect(rules.match(/\w+(?=\{job="zk")/g)?.filter((name) => !scraped.has(name))).toEqual([]);
     await (await group.followers())[0]?.kill();
     // The no-leader alert depends on the absence of this metric.

@@ -5,10 +5,10 @@
 
 import type { Page } from 'playwright-core';
 import { en } from '../support/messages.ts';
-import { connect, goTo, part, paste, row, waitForText } from '../e2e/support/workbench.ts';
-import type { ServersHandle } from '../support/server-group.ts';
+import { createAndOpenConnection, navigateToNode, selectNodeTab, pasteIntoEditor, getTreeRow, waitForEditorText } from '../e2e/support/workbench.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
 
-export interface Visit {
+export interface ScreenContext {
   readonly page: Page;
   /** The data directory of one of the ensemble's servers. */
   readonly dataDir: string;
@@ -16,30 +16,30 @@ export interface Visit {
    * An Apache server with default settings: it allows only the four-letter command `srvr`, and has no application
    * znodes.
    */
-  readonly bare: ServersHandle;
+  readonly bare: ServerGroupHandle;
 }
 
-type Step = (visit: Visit) => Promise<unknown>;
+type Step = (context: ScreenContext) => Promise<unknown>;
 
 const { command, view } = en;
-const VALUE = '/config/app/features.json';
+const SAMPLE_NODE_PATH = '/config/app/features.json';
 
-const run =
+const runCommand =
   (name: string): Step =>
   async ({ page }) => {
     await page.keyboard.press('F1');
     await page.getByRole('dialog').getByRole('combobox').fill(name);
     await page.getByRole('option', { name }).first().click();
   };
-const press =
+const clickButton =
   (name: string | RegExp): Step =>
   ({ page }) =>
     page.getByRole('button', { name, exact: true }).last().click();
-const pick =
+const selectRadio =
   (name: string): Step =>
   ({ page }) =>
     page.getByRole('radio', { name }).click();
-const see =
+const waitForVisibleText =
   (text: string | RegExp): Step =>
   ({ page }) =>
     page.getByText(text).first().waitFor();
@@ -47,30 +47,30 @@ const fill =
   (label: string, text: string): Step =>
   ({ page }) =>
     page.getByLabel(label, { exact: true }).last().fill(text);
-const key =
+const pressKey =
   (name: string): Step =>
   ({ page }) =>
     page.keyboard.press(name);
-const open =
+const openNode =
   (path: string): Step =>
   ({ page }) =>
-    goTo(page, path);
-const tab =
+    navigateToNode(page, path);
+const openTab =
   (name: string): Step =>
   ({ page }) =>
-    part(page, name);
-const firstRow: Step = ({ page }) => page.locator('[data-row]').first().click();
-const dialog = (name: string): Step[] => [
-  run(name),
+    selectNodeTab(page, name);
+const clickFirstRow: Step = ({ page }) => page.locator('[data-row]').first().click();
+const openDialog = (name: string): Step[] => [
+  runCommand(name),
   ({ page }) => page.getByRole('dialog').getByRole('button').first().waitFor(),
 ];
 const search = (filter: string): Step[] => [
-  run(en.search.view.search.show),
+  runCommand(en.search.view.search.show),
   fill(en.search.field, filter),
-  key('Enter'),
-  see(/^Went through/),
+  pressKey('Enter'),
+  waitForVisibleText(/^Went through/),
 ];
-const chooseAll: Step = ({ page }) => page.getByRole('checkbox', { name: en.common.chooseAll }).check();
+const selectAll: Step = ({ page }) => page.getByRole('checkbox', { name: en.common.chooseAll }).check();
 
 /**
  * The steps for each screen, by group. Within a group, each screen starts where the previous one ended, after any
@@ -78,127 +78,127 @@ const chooseAll: Step = ({ page }) => page.getByRole('checkbox', { name: en.comm
  */
 export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly Step[]>>>> = {
   views: {
-    overview: [run(view.overview.show), see('holds it')],
-    health: [run(en.health.view.health.show), press(en.health.checkup.run), see(/^Of \d+ points/)],
-    rules: [press(en.health.rules.open), see(en.health.rules.about)],
-    sessions: [run(en.sessions.view.sessions.show), firstRow],
-    locks: [run(en.coordination.view.locks.show), firstRow],
-    services: [run(en.coordination.view.services.show), firstRow],
-    register: [press(en.coordination.services.register.open)],
-    configuration: [run(en.configuration.view.configuration.show), firstRow],
-    space: [run(en.search.view.space.show), see(en.search.space.tables.subtrees)],
-    products: [run(en.lenses.view.products.show), see(en.lenses.own)],
-    product: [firstRow, see(en.lenses.whatToDo)],
+    overview: [runCommand(view.overview.show), waitForVisibleText('holds it')],
+    health: [runCommand(en.health.view.health.show), clickButton(en.health.checkup.run), waitForVisibleText(/^Of \d+ points/)],
+    rules: [clickButton(en.health.rules.open), waitForVisibleText(en.health.rules.about)],
+    sessions: [runCommand(en.sessions.view.sessions.show), clickFirstRow],
+    locks: [runCommand(en.coordination.view.locks.show), clickFirstRow],
+    services: [runCommand(en.coordination.view.services.show), clickFirstRow],
+    register: [clickButton(en.coordination.services.register.open)],
+    configuration: [runCommand(en.configuration.view.configuration.show), clickFirstRow],
+    space: [runCommand(en.search.view.space.show), waitForVisibleText(en.search.space.tables.subtrees)],
+    products: [runCommand(en.lenses.view.products.show), waitForVisibleText(en.lenses.own)],
+    product: [clickFirstRow, waitForVisibleText(en.lenses.whatToDo)],
   },
   search: {
-    start: [run(en.search.view.search.show), see(en.search.oftenAsked)],
+    start: [runCommand(en.search.view.search.show), waitForVisibleText(en.search.oftenAsked)],
     nothing: search('nowhere'),
-    hits: [...search('value true'), chooseAll],
-    change: [press(en.bulkEdit.changeValues), fill(en.bulkEdit.replace.value, 'false')],
+    hits: [...search('value true'), selectAll],
+    change: [clickButton(en.bulkEdit.changeValues), fill(en.bulkEdit.replace.value, 'false')],
   },
   node: {
-    children: [open('/samples'), see('binary')],
-    binary: [open('/samples/binary'), tab('Data')],
-    packed: [open('/samples/compressed.json.gz'), see('inside')],
-    denied: [open('/samples/protected')],
-    missing: [open('/nowhere')],
-    data: [open(VALUE), ({ page }) => waitForText(page, VALUE, '{')],
-    stat: [tab('Stat')],
-    acl: [tab('ACL'), see(en.node.acl.rights)],
-    watch: [tab('Watch')],
+    children: [openNode('/samples'), waitForVisibleText('binary')],
+    binary: [openNode('/samples/binary'), openTab('Data')],
+    packed: [openNode('/samples/compressed.json.gz'), waitForVisibleText('inside')],
+    denied: [openNode('/samples/protected')],
+    missing: [openNode('/nowhere')],
+    data: [openNode(SAMPLE_NODE_PATH), ({ page }) => waitForEditorText(page, SAMPLE_NODE_PATH, '{')],
+    stat: [openTab('Stat')],
+    acl: [openTab('ACL'), waitForVisibleText(en.node.acl.rights)],
+    watch: [openTab('Watch')],
     history: [
-      tab('Data'),
-      ({ page }) => paste(page, VALUE, '{"cart": true}'),
-      key('ControlOrMeta+s'),
-      tab('History'),
-      see(en.history.was),
+      openTab('Data'),
+      ({ page }) => pasteIntoEditor(page, SAMPLE_NODE_PATH, '{"cart": true}'),
+      pressKey('ControlOrMeta+s'),
+      openTab('History'),
+      waitForVisibleText(en.history.was),
     ],
-    menu: [({ page }) => row(page, VALUE).click({ button: 'right' })],
+    menu: [({ page }) => getTreeRow(page, SAMPLE_NODE_PATH).click({ button: 'right' })],
   },
   acl: {
-    subtree: [open('/config'), run(command.setAclBelow), see(/znodes scanned/)],
+    subtree: [openNode('/config'), runCommand(command.setAclBelow), waitForVisibleText(/znodes scanned/)],
     lockout: [
       ({ page }) => page.getByRole('checkbox', { name: 'Admin for entry 1' }).click(),
-      see(/^You lose ADMIN on/),
+      waitForVisibleText(/^You lose ADMIN on/),
     ],
-    cancelled: [press(en.common.cancel)],
+    cancelled: [clickButton(en.common.cancel)],
   },
   dialogs: {
-    create: [open('/config/app'), ...dialog(command.createChild)],
-    rename: dialog(command.renameNode),
-    delete: [...dialog(command.deleteNode), see(/^Deletes/)],
-    quota: dialog(en.quotas.command.editQuota),
-    export: dialog(en.transfer.command.exportNode),
-    import: dialog(en.transfer.command.importNode),
+    create: [openNode('/config/app'), ...openDialog(command.createChild)],
+    rename: openDialog(command.renameNode),
+    delete: [...openDialog(command.deleteNode), waitForVisibleText(/^Deletes/)],
+    quota: openDialog(en.quotas.command.editQuota),
+    export: openDialog(en.transfer.command.exportNode),
+    import: openDialog(en.transfer.command.importNode),
     preview: [
-      ...dialog(en.transfer.command.copyNode),
+      ...openDialog(en.transfer.command.copyNode),
       fill('Path', '/copied'),
-      press('Preview'),
-      see(en.transfer.preview.undoable),
+      clickButton('Preview'),
+      waitForVisibleText(en.transfer.preview.undoable),
     ],
-    connection: dialog(command.newConnection),
-    sharing: dialog(command.importConnections),
-    settings: dialog(command.settings),
-    palette: [key('F1')],
-    path: [key('ControlOrMeta+p')],
+    connection: openDialog(command.newConnection),
+    sharing: openDialog(command.importConnections),
+    settings: openDialog(command.settings),
+    palette: [pressKey('F1')],
+    path: [pressKey('ControlOrMeta+p')],
   },
   panels: {
-    feed: [run(view.feed.show)],
-    cluster: [run(view.cluster.show)],
-    requests: [run(view.requests.show)],
-    console: [run(en.console.view.console.show), fill(en.console.input, 'ls /config/app'), key('Enter')],
-    practice: [run(en.playground.view.practice.show), press(en.playground.begin.lock)],
-    closed: [run(command.togglePanel)],
+    feed: [runCommand(view.feed.show)],
+    cluster: [runCommand(view.cluster.show)],
+    requests: [runCommand(view.requests.show)],
+    console: [runCommand(en.console.view.console.show), fill(en.console.input, 'ls /config/app'), pressKey('Enter')],
+    practice: [runCommand(en.playground.view.practice.show), clickButton(en.playground.begin.lock)],
+    closed: [runCommand(command.togglePanel)],
   },
   pages: {
     exported: [
-      open('/services'),
-      ...dialog(en.transfer.command.exportNode),
-      press('Export'),
-      see(/Exported .* Left out/),
+      openNode('/services'),
+      ...openDialog(en.transfer.command.exportNode),
+      clickButton('Export'),
+      waitForVisibleText(/Exported .* Left out/),
     ],
     jobs: [
-      open('/config/app'),
-      ...dialog(en.transfer.command.compareNode),
+      openNode('/config/app'),
+      ...openDialog(en.transfer.command.compareNode),
       fill('Path', '/services'),
-      press('Compare'),
-      see('only in A'),
+      clickButton('Compare'),
+      waitForVisibleText('only in A'),
     ],
-    history: [run(command.showHistory)],
-    start: [run(command.startPage)],
-    ensemble: dialog(en.localEnsemble.command.startLocalEnsemble),
+    history: [runCommand(command.showHistory)],
+    start: [runCommand(command.startPage)],
+    ensemble: openDialog(en.localEnsemble.command.startLocalEnsemble),
   },
   files: {
-    open: dialog(command.openFile),
+    open: openDialog(command.openFile),
     overview: [
-      ...dialog(command.openFile),
-      (visit) => fill(en.jobs.form.file, visit.dataDir)(visit),
-      press('Open'),
-      see(en.dataDir.health.starts),
+      ...openDialog(command.openFile),
+      (context) => fill(en.jobs.form.file, context.dataDir)(context),
+      clickButton('Open'),
+      waitForVisibleText(en.dataDir.health.starts),
     ],
-    changes: [run(en.dataDir.view.changes.show), firstRow],
-    life: [open(VALUE), tab('Life')],
+    changes: [runCommand(en.dataDir.view.changes.show), clickFirstRow],
+    life: [openNode(SAMPLE_NODE_PATH), openTab('Life')],
   },
   bare: {
     overview: [
-      run(command.startPage),
+      runCommand(command.startPage),
       ({ page, bare }) =>
-        connect(page, { name: 'orders', connectString: bare.connectString, environment: 'Production' }),
-      see(en.overview.livesNothing),
+        createAndOpenConnection(page, { name: 'orders', connectString: bare.connectString, environment: 'Production' }),
+      waitForVisibleText(en.overview.livesNothing),
     ],
-    health: [run(en.health.view.health.show)],
-    sessions: [run(en.sessions.view.sessions.show), see(en.sessions.setting.title)],
-    locks: [run(en.coordination.view.locks.show), see(en.coordination.locks.title.noneUsual)],
-    services: [run(en.coordination.view.services.show), see(en.coordination.services.title.noneUsual)],
-    configuration: [run(en.configuration.view.configuration.show)],
-    space: [run(en.search.view.space.show)],
-    lost: [({ bare }) => bare.servers[0]!.kill(), run(view.overview.show), see(en.status.verdict.singleDown)],
-    failing: [run(en.lenses.view.products.show), ({ page }) => page.locator('.page .error-note').waitFor()],
+    health: [runCommand(en.health.view.health.show)],
+    sessions: [runCommand(en.sessions.view.sessions.show), waitForVisibleText(en.sessions.setting.title)],
+    locks: [runCommand(en.coordination.view.locks.show), waitForVisibleText(en.coordination.locks.title.noneUsual)],
+    services: [runCommand(en.coordination.view.services.show), waitForVisibleText(en.coordination.services.title.noneUsual)],
+    configuration: [runCommand(en.configuration.view.configuration.show)],
+    space: [runCommand(en.search.view.space.show)],
+    lost: [({ bare }) => bare.servers[0]!.kill(), runCommand(view.overview.show), waitForVisibleText(en.status.verdict.singleDown)],
+    failing: [runCommand(en.lenses.view.products.show), ({ page }) => page.locator('.page .error-note').waitFor()],
   },
   lab: {
-    protocols: [run(en.comparisons.view.comparisons.show), see(en.comparisons.names.paxos)],
-    locks: [pick(en.comparisons.locks.name)],
-    closed: [run(en.lab.view.lab.show)],
-    open: [press(en.lab.open), see('3 of 3 servers serve')],
+    protocols: [runCommand(en.comparisons.view.comparisons.show), waitForVisibleText(en.comparisons.names.paxos)],
+    locks: [selectRadio(en.comparisons.locks.name)],
+    closed: [runCommand(en.lab.view.lab.show)],
+    open: [clickButton(en.lab.open), waitForVisibleText('3 of 3 servers serve')],
   },
 };

@@ -8,53 +8,53 @@ import { expect } from 'vitest';
 import { decodeTransaction } from '../../src/server/txn/transaction-codec.ts';
 import type { Transaction } from '../../src/server/txn/transaction.ts';
 import type { TreeReader } from '../../src/server/tree/tree-reader.ts';
-import { formatId } from '../../src/core/model/zxid.ts';
-import { SimpleTree } from '../unit/ensemble/tree/simple-tree.ts';
+import { formatHexId } from '../../src/core/model/zxid.ts';
+import { ReferenceDataTree } from '../unit/ensemble/tree/simple-tree.ts';
 import { walkTree } from '../unit/ensemble/tree/walk.ts';
 
 /** Thrown when the server violates a guarantee. Any other error indicates a bug in the simulation. */
-export class BrokenPromise extends Error {
+export class InvariantViolation extends Error {
   override readonly name = 'BrokenPromise';
 }
 
-export class Oracle {
-  #lineage: Transaction[] = [];
-  readonly #toldSessions = new Set<bigint>();
+export class DurabilityOracle {
+  #transactions: Transaction[] = [];
+  readonly #acknowledgedSessions = new Set<bigint>();
   /** The highest zxid that any client has seen in a reply. */
-  told = 0n;
+  lastAcknowledgedZxid = 0n;
 
   /** Records the entries that are being appended to a transaction log. `bytes` is in the format of the log file. */
-  appended(bytes: Uint8Array): void {
+  recordAppend(bytes: Uint8Array): void {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     for (let at = 0; at < bytes.length;) {
       const length = view.getInt32(at + 8);
-      this.#lineage.push(decodeTransaction(bytes.slice(at + 12, at + 12 + length)));
+      this.#transactions.push(decodeTransaction(bytes.slice(at + 12, at + 12 + length)));
       at += length + 13;
     }
   }
 
   /** Records that a client received this session id. */
-  tellSession(sessionId: bigint): void {
-    this.#toldSessions.add(sessionId);
+  recordAcknowledgedSession(sessionId: bigint): void {
+    this.#acknowledgedSessions.add(sessionId);
   }
 
   get length(): number {
-    return this.#lineage.length;
+    return this.#transactions.length;
   }
 
   /** Records that a client saw a reply with this zxid. */
-  tell(zxid: bigint): void {
-    if (zxid > this.told) this.told = zxid;
+  recordAcknowledgedZxid(zxid: bigint): void {
+    if (zxid > this.lastAcknowledgedZxid) this.lastAcknowledgedZxid = zxid;
   }
 
   transaction(zxid: bigint): Transaction | undefined {
     // Zxids start at 1 and have no gaps.
-    return this.#lineage[Number(zxid) - 1];
+    return this.#transactions[Number(zxid) - 1];
   }
 
   /** Whether the history still contains a closeSession transaction for this session. */
   wasClosed(sessionId: bigint): boolean {
-    return this.#lineage.some(({ header }) => header.type === -11 && header.sessionId === sessionId);
+    return this.#transactions.some(({ header }) => header.type === -11 && header.sessionId === sessionId);
   }
 
   /**
@@ -63,17 +63,17 @@ export class Oracle {
    *
    * @throws InvariantViolation with a message that names the violated guarantee.
    */
-  recovered(tree: TreeReader, sessions: readonly bigint[], mismatches: number): void {
+  verifyRecovery(tree: TreeReader, sessions: readonly bigint[], mismatches: number): void {
     const zxid = tree.lastZxid;
-    if (zxid < this.told)
-      throw new BrokenPromise(`a client was told of ${formatId(this.told)}, but only ${formatId(zxid)} came back`);
-    if (zxid > BigInt(this.#lineage.length))
-      throw new BrokenPromise(`${formatId(zxid)} came back, which was never written`);
-    this.#lineage = this.#lineage.slice(0, Number(zxid));
-    const { model, open, made } = this.#replayed();
-    for (const session of this.#toldSessions) {
-      if (!made.has(session))
-        throw new BrokenPromise(`session ${formatId(session)} was given to a client, and its beginning is lost`);
+    if (zxid < this.lastAcknowledgedZxid)
+      throw new InvariantViolation(`a client was told of ${formatHexId(this.lastAcknowledgedZxid)}, but only ${formatHexId(zxid)} came back`);
+    if (zxid > BigInt(this.#transactions.length))
+      throw new InvariantViolation(`${formatHexId(zxid)} came back, which was never written`);
+    this.#transactions = this.#transactions.slice(0, Number(zxid));
+    const { model, open, made: created } = this.#replay();
+    for (const session of this.#acknowledgedSessions) {
+      if (!created.has(session))
+        throw new InvariantViolation(`session ${formatHexId(session)} was given to a client, and its beginning is lost`);
     }
     try {
       expect(tree.digest).toBe(model.digest());
@@ -83,22 +83,22 @@ export class Oracle {
       expect([...tree.sessionsWithEphemerals()].sort()).toEqual([...model.ephemerals.keys()].sort());
       for (const session of tree.sessionsWithEphemerals()) expect(open.has(session)).toBe(true);
     } catch (error) {
-      throw new BrokenPromise(`what came back is not the state after ${formatId(zxid)}: ${String(error)}`);
+      throw new InvariantViolation(`what came back is not the state after ${formatHexId(zxid)}: ${String(error)}`);
     }
   }
 
-  #replayed(): { model: SimpleTree; open: Set<bigint>; made: Set<bigint> } {
-    const model = new SimpleTree();
+  #replay(): { model: ReferenceDataTree; open: Set<bigint>; made: Set<bigint> } {
+    const model = new ReferenceDataTree();
     const open = new Set<bigint>();
-    const made = new Set<bigint>();
-    for (const txn of this.#lineage) {
+    const created = new Set<bigint>();
+    for (const txn of this.#transactions) {
       model.apply(txn);
       if (txn.body.type === -10) {
         open.add(txn.header.sessionId);
-        made.add(txn.header.sessionId);
+        created.add(txn.header.sessionId);
       }
       if (txn.body.type === -11) open.delete(txn.header.sessionId);
     }
-    return { model, open, made };
+    return { model, open, made: created };
   }
 }

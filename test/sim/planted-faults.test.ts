@@ -1,36 +1,36 @@
 /** Checks that the simulation can fail at all: it must detect each of these deliberately injected faults. */
 
 import { describe, expect, test } from 'vitest';
-import { ANY_VIOLATION, brokenPromises } from './first-broken.ts';
-import { simulate } from './world.ts';
+import { ANY_VIOLATION, findViolationsBySeed } from './first-broken.ts';
+import { runStandaloneSimulation } from './world.ts';
 
 describe('the simulation detects', () => {
   test('a server that acknowledges writes without fsync (forceSync=no)', async () => {
-    const broken = await brokenPromises(30, { config: { forceSync: 'no' } }, /a client was told of/);
-    expect([...broken.values()].some((what) => what.includes('a client was told of'))).toBe(true);
+    const violations = await findViolationsBySeed(30, { config: { forceSync: 'no' } }, /a client was told of/);
+    expect([...violations.values()].some((message) => message.includes('a client was told of'))).toBe(true);
   });
 
   test('a disk whose fsync does nothing', async () => {
-    expect((await brokenPromises(30, { faults: { lyingSync: true } }, ANY_VIOLATION)).size).toBeGreaterThan(0);
+    expect((await findViolationsBySeed(30, { faults: { lyingSync: true } }, ANY_VIOLATION)).size).toBeGreaterThan(0);
   });
 
   test('a recovery that trusts the data that a failed fsync left in the page cache', async () => {
-    expect((await brokenPromises(600, { faults: { forgetsDoubt: true } }, ANY_VIOLATION)).size).toBeGreaterThan(0);
+    expect((await findViolationsBySeed(600, { faults: { forgetsDoubt: true } }, ANY_VIOLATION)).size).toBeGreaterThan(0);
   });
 
   test('a deleted transaction log, because the server refuses to start and names the problem', async () => {
-    const broken = [...(await brokenPromises(40, { faults: { losesLogs: true } })).values()];
-    expect(broken.length).toBeGreaterThan(5);
-    for (const what of broken)
-      expect(what).toMatch(
+    const violations = [...(await findViolationsBySeed(40, { faults: { losesLogs: true } })).values()];
+    expect(violations.length).toBeGreaterThan(5);
+    for (const message of violations)
+      expect(message).toMatch(
         /it does not start again: StorageError: .*(transactions are missing|needs the transactions|is damaged)/,
       );
   });
 });
 
 test('the simulation produces the same run for the same seed', async () => {
-  const one = await simulate({ seed: 77, steps: 600 });
-  const two = await simulate({ seed: 77, steps: 600 });
+  const one = await runStandaloneSimulation({ seed: 77, steps: 600 });
+  const two = await runStandaloneSimulation({ seed: 77, steps: 600 });
   expect({ ...one, disk: null }).toEqual({ ...two, disk: null });
   expect([...one.disk.files].map(([name, { view }]) => [name, Buffer.from(view).toString('base64')])).toEqual(
     [...two.disk.files].map(([name, { view }]) => [name, Buffer.from(view).toString('base64')]),

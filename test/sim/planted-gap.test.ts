@@ -4,7 +4,7 @@
  */
 
 import { expect, test, vi } from 'vitest';
-import { brokenPromises } from './first-broken.ts';
+import { findViolationsBySeed } from './first-broken.ts';
 
 vi.mock('../../src/server/log/log-format.ts', async (original) => ({
   ...(await original<object>()),
@@ -12,8 +12,8 @@ vi.mock('../../src/server/log/log-format.ts', async (original) => ({
 }));
 
 test('the simulation detects a recovery that ignores a gap in the transaction log', async () => {
-  const broken = [
-    ...(await brokenPromises(60, { faults: { losesLogs: true } }, /what came back is not the state/)).values(),
+  const violations = [
+    ...(await findViolationsBySeed(60, { faults: { losesLogs: true } }, /what came back is not the state/)).values(),
   ];
-  expect(broken.some((what) => what.includes('what came back is not the state'))).toBe(true);
+  expect(violations.some((message) => message.includes('what came back is not the state'))).toBe(true);
 });

@@ -4,7 +4,7 @@
  * same run.
  */
 
-import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../src/core/base/random.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
@@ -13,11 +13,11 @@ import type { ClientSocket, SocketHandler } from '../../src/server/clients/liste
 import { parseZooCfg } from '../../src/server/config/zoo-cfg.ts';
 import { StandaloneServer } from '../../src/server/server.ts';
 import { ConnectionLostError, SessionExpiredError } from '../../src/core/model/errors.ts';
-import { nodeDigests } from '../../src/platform/runtime/node-digests.ts';
+import { nodeMessageDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../src/platform/runtime/node-gzip.ts';
-import type { Parts } from '../../src/core/recipes/client/steady.ts';
-import { FakeClock, settle } from '../unit/client/fake-clock.ts';
-import type { Accept } from './sim-client.ts';
+import type { RecipeDeps } from '../../src/core/recipes/client/steady.ts';
+import { FakeClock, flushPromises } from '../unit/client/fake-clock.ts';
+import type { SocketAcceptor } from './sim-client.ts';
 import { SimDisk } from './sim-disk.ts';
 
 const TICK_MS = 500;
@@ -27,7 +27,7 @@ const SESSION_MS = 3_000;
  * One simulated connection. Data from each end is queued until the simulation delivers it, or is lost when the
  * connection drops.
  */
-class Cable implements Connection, ClientSocket {
+class SimConnection implements Connection, ClientSocket {
   readonly remoteAddress = '127.0.0.1';
   readonly remotePort = 5555;
   readonly bufferedBytes = 0;
@@ -66,7 +66,7 @@ class Cable implements Connection, ClientSocket {
   }
 
   /** Performs one step: opens the connection, or delivers one queued chunk. */
-  step(random: Random, accept: Accept | null): void {
+  step(random: Random, accept: SocketAcceptor | null): void {
     if (this.over) return;
     if (!this.#opened) {
       this.#handler = accept?.(this) ?? null;
@@ -76,7 +76,7 @@ class Cable implements Connection, ClientSocket {
       return;
     }
     const [queue, deliver] =
-      below(random, 2) === 0
+      randomIntBelow(random, 2) === 0
         ? ([this.#toServer, (bytes: Uint8Array) => this.#handler?.onData(bytes)] as const)
         : ([this.#toClient, (bytes: Uint8Array) => this.#events.onData(bytes)] as const);
     const next = queue.shift();
@@ -88,48 +88,48 @@ class Cable implements Connection, ClientSocket {
     this.#end(true);
   }
 
-  #end(tellClient: boolean): void {
+  #end(notifyClient: boolean): void {
     if (this.over) return;
     this.over = true;
     this.#toServer = [];
     this.#toClient = [];
     queueMicrotask(() => {
       this.#handler?.onClose();
-      if (tellClient) this.#events.onClose('the connection was cut');
+      if (notifyClient) this.#events.onClose('the connection was cut');
     });
   }
 }
 
-class Wires implements Transport {
-  all: Cable[] = [];
+class SimTransport implements Transport {
+  all: SimConnection[] = [];
   connect(_address: ServerAddress, events: ConnectionEvents): Connection {
-    const cable = new Cable(events);
-    this.all.push(cable);
-    return cable.near;
+    const connection = new SimConnection(events);
+    this.all.push(connection);
+    return connection.near;
   }
 }
 
 /**
  * The work of one simulated client, which runs in a loop. After a session is lost, the next iteration gets a new one.
  */
-export type Actor = (parts: Parts, world: RecipesWorld) => Promise<void>;
+export type RecipeActor = (parts: RecipeDeps, world: RecipesSimulation) => Promise<void>;
 
-export class RecipesWorld {
+export class RecipesSimulation {
   readonly random: Random;
   readonly clock = new FakeClock();
   readonly disk: SimDisk;
-  readonly #wires = new Wires();
+  readonly #transport = new SimTransport();
   readonly #deferred: (() => void)[] = [];
-  #accept: Accept | null = null;
+  #accept: SocketAcceptor | null = null;
   #server: StandaloneServer | null = null;
-  #broken: unknown = null;
+  #failure: unknown = null;
   /** Whether the simulation has stopped injecting faults. */
-  #healing = false;
+  #faultsStopped = false;
   sessionsLost = 0;
   cuts = 0;
 
   constructor(seed: number) {
-    this.random = seededRandom(seed);
+    this.random = createSeededRandom(seed);
     this.disk = new SimDisk(this.random);
   }
 
@@ -138,28 +138,28 @@ export class RecipesWorld {
    *
    * @param verify Checks the final state, using its own session.
    */
-  async run(steps: number, actors: readonly Actor[], judge: Actor = () => Promise.resolve()): Promise<void> {
+  async run(steps: number, actors: readonly RecipeActor[], verify: RecipeActor = () => Promise.resolve()): Promise<void> {
     const starting = this.#start();
-    while (this.#server === null && this.#broken === null) await this.#turn();
+    while (this.#server === null && this.#failure === null) await this.#step();
     await starting;
-    const running = actors.map((actor) => this.#live(actor));
+    const running = actors.map((actor) => this.#runActor(actor));
     let ended = false;
     const all = Promise.all(running)
-      .then(() => this.#judge(judge))
+      .then(() => this.#runVerification(verify))
       .then(
         () => (ended = true),
-        (error: unknown) => (this.#broken = error),
+        (error: unknown) => (this.#failure = error),
       );
-    for (let at = 0; at < steps && this.#broken === null; at++) await this.#turn();
-    this.#healing = true;
-    for (let at = 0; at < 40_000 && !ended && this.#broken === null; at++) await this.#turn();
-    if (this.#broken !== null) throw this.#broken as Error;
+    for (let at = 0; at < steps && this.#failure === null; at++) await this.#step();
+    this.#faultsStopped = true;
+    for (let at = 0; at < 40_000 && !ended && this.#failure === null; at++) await this.#step();
+    if (this.#failure !== null) throw this.#failure as Error;
     if (!ended) throw new Error('they do not come to an end');
     await all;
   }
 
   /** Whether the server still tracks the session. */
-  lives(session: bigint): boolean {
+  isSessionAlive(session: bigint): boolean {
     return (
       this.#server?.view.sessionBuckets().some((bucket) => bucket.sessions.some((each) => each === session)) ?? false
     );
@@ -172,22 +172,22 @@ export class RecipesWorld {
   #connect(): ZooKeeper {
     return connectZooKeeper({
       connectString: 'a:1',
-      transport: this.#wires,
+      transport: this.#transport,
       clock: this.clock,
       random: this.random,
       sessionTimeoutMs: SESSION_MS,
     });
   }
 
-  async #judge(judge: Actor): Promise<void> {
+  async #runVerification(verify: RecipeActor): Promise<void> {
     const client = this.#connect();
-    await judge({ client, random: this.random }, this);
+    await verify({ client, random: this.random }, this);
     await client.close();
   }
 
-  async #live(actor: Actor): Promise<void> {
+  async #runActor(actor: RecipeActor): Promise<void> {
     let client = this.#connect();
-    while (!this.#healing) {
+    while (!this.#faultsStopped) {
       try {
         await actor({ client, random: this.random }, this);
       } catch (error) {
@@ -200,39 +200,39 @@ export class RecipesWorld {
     await client.close();
   }
 
-  async #turn(): Promise<void> {
+  async #step(): Promise<void> {
     const { random } = this;
-    const dice = below(random, 1000);
-    const cables = (this.#wires.all = this.#wires.all.filter(({ over }) => !over));
-    const cable = cables[below(random, Math.max(1, cables.length))];
-    if (dice < 250 && this.disk.waiting > 0) this.disk.step();
-    else if (dice < 400 && this.#deferred.length > 0) this.#deferred.shift()?.();
-    else if (dice < 900) cable?.step(random, this.#accept);
-    else if (dice < 985 || this.#healing) await this.clock.advance(below(random, 60));
-    else if (dice < 997 && cable !== undefined) {
+    const roll = randomIntBelow(random, 1000);
+    const connections = (this.#transport.all = this.#transport.all.filter(({ over }) => !over));
+    const connection = connections[randomIntBelow(random, Math.max(1, connections.length))];
+    if (roll < 250 && this.disk.waiting > 0) this.disk.step();
+    else if (roll < 400 && this.#deferred.length > 0) this.#deferred.shift()?.();
+    else if (roll < 900) connection?.step(random, this.#accept);
+    else if (roll < 985 || this.#faultsStopped) await this.clock.advance(randomIntBelow(random, 60));
+    else if (roll < 997 && connection !== undefined) {
       this.cuts++;
-      cable.cut();
-    } else if (dice >= 997) await this.#silence(cable);
-    await settle();
+      connection.cut();
+    } else if (roll >= 997) await this.#silence(connection);
+    await flushPromises();
   }
 
   /**
    * Delivers nothing on one connection for twice the session timeout, and then drops it. The other connections keep
    * working.
    */
-  async #silence(cable: Cable | undefined): Promise<void> {
-    if (cable === undefined) return;
-    const others = this.#wires.all.filter((each) => each !== cable);
+  async #silence(connection: SimConnection | undefined): Promise<void> {
+    if (connection === undefined) return;
+    const others = this.#transport.all.filter((each) => each !== connection);
     for (let passed = 0; passed < 2 * SESSION_MS; passed += 200) {
       await this.clock.advance(200);
       for (let at = 0; at < 12 * others.length; at++) {
         others[at % others.length]?.step(this.random, this.#accept);
         if (this.disk.waiting > 0) this.disk.step();
         this.#deferred.shift()?.();
-        await settle();
+        await flushPromises();
       }
     }
-    cable.cut();
+    connection.cut();
   }
 
   async #start(): Promise<void> {
@@ -244,7 +244,7 @@ export class RecipesWorld {
       clock: this.clock,
       random: this.random,
       logger: silentLogger,
-      digests: nodeDigests,
+      digests: nodeMessageDigests,
       gzip: nodeGzip,
       snapshots: storage,
       logs: storage,
@@ -253,7 +253,7 @@ export class RecipesWorld {
       defer: (fn: () => void) => void this.#deferred.push(fn),
       host: { environment: () => [], openFiles: () => null, formatDate: String },
       listenHttp: () => Promise.reject(new Error('no HTTP here')),
-      listen: (_options: unknown, accept: Accept) => {
+      listen: (_options: unknown, accept: SocketAcceptor) => {
         this.#accept = accept;
         return Promise.resolve({ host: '127.0.0.1', port: 2181, close: () => Promise.resolve() });
       },
@@ -261,10 +261,10 @@ export class RecipesWorld {
     try {
       this.#server = await StandaloneServer.start(environment, {
         config,
-        onFailure: (error) => void (this.#broken = error),
+        onFailure: (error) => void (this.#failure = error),
       });
     } catch (error) {
-      this.#broken = error;
+      this.#failure = error;
     }
   }
 }

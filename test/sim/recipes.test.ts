@@ -4,16 +4,16 @@
  */
 
 import { expect, test, vi } from 'vitest';
-import { below } from '../../src/core/base/random.ts';
+import { randomIntBelow } from '../../src/core/base/random.ts';
 import { decodeUtf8, encodeUtf8 } from '../../src/core/base/text.ts';
-import { count } from '../../src/core/recipes/client/counter.ts';
-import { standForElection, takeLock } from '../../src/core/recipes/client/lock.ts';
-import type { Held } from '../../src/core/recipes/client/place.ts';
-import { openQueue, type QueueEntry } from '../../src/core/recipes/client/queue.ts';
-import { register } from '../../src/core/recipes/client/registration.ts';
-import { reading } from '../../src/core/recipes/client/steady.ts';
-import { bySuite } from '../support/soak.ts';
-import { RecipesWorld, type Actor } from './recipes-world.ts';
+import { addToCounter } from '../../src/core/recipes/client/counter.ts';
+import { joinElection, acquireLock } from '../../src/core/recipes/client/lock.ts';
+import type { Lock } from '../../src/core/recipes/client/place.ts';
+import { openQueue, type DistributedQueueEntry } from '../../src/core/recipes/client/queue.ts';
+import { registerService } from '../../src/core/recipes/client/registration.ts';
+import { retryOnConnectionLoss } from '../../src/core/recipes/client/steady.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { RecipesSimulation, type RecipeActor } from './recipes-world.ts';
 
 // The number of seeds decides how long a simulation takes. This limit only ends one that hangs.
 vi.setConfig({ testTimeout: 3_600_000 });
@@ -22,14 +22,14 @@ const only = process.env['ZOOSCOPE_SEED'];
 const seeds =
   only === undefined
     ? Array.from(
-        { length: Number(process.env['ZOOSCOPE_SEEDS'] ?? bySuite({ regular: 4, soak: 40 })) },
+        { length: Number(process.env['ZOOSCOPE_SEEDS'] ?? pickForSuite({ regular: 4, soak: 40 })) },
         (_, at) => at + 1,
       )
     : [Number(only)];
 const STEPS = 6_000;
 
 /** Runs every seed, and adds the seed to the message of any error. */
-async function everySeed(run: (seed: number) => Promise<void>): Promise<void> {
+async function forEachSeed(run: (seed: number) => Promise<void>): Promise<void> {
   for (const seed of seeds) {
     await run(seed).catch((error: unknown) => {
       throw new Error(`seed ${seed}: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
@@ -38,36 +38,36 @@ async function everySeed(run: (seed: number) => Promise<void>): Promise<void> {
 }
 
 test.each([
-  ['a lock', takeLock],
+  ['a lock', acquireLock],
   [
     'a leader',
-    async (...args: Parameters<typeof takeLock>) => {
-      const candidate = await standForElection(...args);
+    async (...args: Parameters<typeof acquireLock>) => {
+      const candidate = await joinElection(...args);
       await candidate.leads();
       return candidate;
     },
   ],
 ] as const)(
   '%s has at most one holder with a live session, and each new holder gets a larger fencing token',
-  async (_name, take) => {
+  async (_name, acquire) => {
     let taken = 0;
     let cuts = 0;
     let lost = 0;
-    await everySeed(async (seed) => {
-      const world = new RecipesWorld(seed);
-      const holders = new Map<Held, bigint>();
+    await forEachSeed(async (seed) => {
+      const world = new RecipesSimulation(seed);
+      const holders = new Map<Lock, bigint>();
       let fence = 0n;
-      const actor: Actor = async (parts) => {
-        const held = await take(parts, '/locks/one', {});
+      const actor: RecipeActor = async (parts) => {
+        const held = await acquire(parts, '/locks/one', {});
         for (const [other, session] of holders) {
-          if (other.hold !== 'released' && world.lives(session))
+          if (other.hold !== 'released' && world.isSessionAlive(session))
             throw new TypeError(`two have it: ${other.path} and ${held.path}`);
         }
         if (held.fence <= fence) throw new TypeError('a fence that does not grow');
         fence = held.fence;
         holders.set(held, parts.client.sessionId);
         taken++;
-        await world.pause(below(world.random, 400));
+        await world.pause(randomIntBelow(world.random, 400));
         await held.release();
         holders.delete(held);
       };
@@ -82,28 +82,28 @@ test.each([
   },
 );
 
-const nameOf = ({ data }: QueueEntry): string => decodeUtf8(data ?? new Uint8Array(0));
+const nameOf = ({ data }: DistributedQueueEntry): string => decodeUtf8(data ?? new Uint8Array(0));
 
 test('every queue entry is enqueued once and finished, even when replies and workers are lost', async () => {
   let sum = 0;
-  await everySeed(async (seed) => {
-    const world = new RecipesWorld(seed);
+  await forEachSeed(async (seed) => {
+    const world = new RecipesSimulation(seed);
     const put: string[] = [];
     const done = new Set<string>();
     /** The znode that each name was delivered in. A second znode with the same name means that `put` ran twice. */
     const paths = new Map<string, string>();
-    const checkUnique = (entry: QueueEntry): void => {
+    const checkUnique = (entry: DistributedQueueEntry): void => {
       expect(paths.get(nameOf(entry)) ?? entry.path).toBe(entry.path);
       paths.set(nameOf(entry), entry.path);
     };
-    let named = 0;
-    const producer: Actor = async (parts) => {
-      const name = `${named++}`;
+    let nextName = 0;
+    const producer: RecipeActor = async (parts) => {
+      const name = `${nextName++}`;
       await openQueue(parts, '/queue').put(encodeUtf8(name));
       put.push(name);
       await world.pause(50);
     };
-    const worker: Actor = async (parts) => {
+    const worker: RecipeActor = async (parts) => {
       const stop = new AbortController();
       const timer = world.clock.after(2_000, () => stop.abort());
       const entry = await openQueue(parts, '/queue')
@@ -115,14 +115,14 @@ test('every queue entry is enqueued once and finished, even when replies and wor
       timer();
       if (entry === null) return;
       checkUnique(entry);
-      await world.pause(below(world.random, 100));
+      await world.pause(randomIntBelow(world.random, 100));
       // The entry now counts as processed, although another worker may still receive it again.
       done.add(nameOf(entry));
       await entry.done();
     };
     // A final client takes the entries that the workers left. No entry may be lost, and an entry whose producer lost
     // its session may or may not exist.
-    const drain: Actor = async (parts) => {
+    const drain: RecipeActor = async (parts) => {
       const queue = openQueue(parts, '/queue');
       while ((await parts.client.getChildren('/queue/entries')).children.length > 0) {
         const entry = await queue.take();
@@ -139,24 +139,24 @@ test('every queue entry is enqueued once and finished, even when replies and wor
 });
 
 test('a deregistered service instance stays deleted, even if it was re-registering at that time', async () => {
-  await everySeed(async (seed) => {
-    const world = new RecipesWorld(seed);
-    let named = 0;
-    const actor: Actor = async (parts) => {
+  await forEachSeed(async (seed) => {
+    const world = new RecipesSimulation(seed);
+    let nextName = 0;
+    const actor: RecipeActor = async (parts) => {
       const { client } = parts;
-      const { path, close } = await register(
+      const { path, close } = await registerService(
         parts,
         '/services',
         'mail',
-        { id: `${named++}`, address: 'h', port: 1 },
+        { id: `${nextName++}`, address: 'h', port: 1 },
         0,
       );
       await client.delete(path, -1).catch(() => undefined);
-      await world.pause(below(world.random, 200));
-      if (below(world.random, 2) === 0) client.reconnect();
+      await world.pause(randomIntBelow(world.random, 200));
+      if (randomIntBelow(world.random, 2) === 0) client.reconnect();
       await close();
       await world.pause(200);
-      if ((await reading(parts, undefined, () => client.exists(path))).stat !== null)
+      if ((await retryOnConnectionLoss(parts, undefined, () => client.exists(path))).stat !== null)
         throw new TypeError(`${path} is still there`);
     };
     await world.run(STEPS, [actor]);
@@ -164,21 +164,21 @@ test('a deregistered service instance stays deleted, even if it was re-registeri
 });
 
 test('a counter applies each addition exactly once', async () => {
-  await everySeed(async (seed) => {
-    const world = new RecipesWorld(seed);
-    let sure = 0n;
+  await forEachSeed(async (seed) => {
+    const world = new RecipesSimulation(seed);
+    let confirmed = 0n;
     let lost = 0n;
-    const actor: Actor = async (parts) => {
+    const actor: RecipeActor = async (parts) => {
       lost++;
-      await count(parts, '/counter', 1n);
+      await addToCounter(parts, '/counter', 1n);
       lost--;
-      sure++;
+      confirmed++;
       await world.pause(20);
     };
     let counted = 0n;
-    await world.run(STEPS, [actor, actor, actor], async (parts) => void (counted = await count(parts, '/counter', 0n)));
+    await world.run(STEPS, [actor, actor, actor], async (parts) => void (counted = await addToCounter(parts, '/counter', 0n)));
     // An addition whose session was lost may or may not have been applied.
-    expect(counted >= sure && counted <= sure + lost, `${counted} counted, ${sure} sure, ${lost} lost`).toBe(true);
-    expect(sure > 5n).toBe(true);
+    expect(counted >= confirmed && counted <= confirmed + lost, `${counted} counted, ${confirmed} sure, ${lost} lost`).toBe(true);
+    expect(confirmed > 5n).toBe(true);
   });
 });

@@ -3,14 +3,14 @@
  * file system allows. It can also make them fail, or crash the process while they are pending.
  */
 
-import { below, type Random } from '../../src/core/base/random.ts';
-import type { Storage, StorageFile } from '../../src/server/log/storage.ts';
+import { randomIntBelow, type Random } from '../../src/core/base/random.ts';
+import type { DataDirStorage, StorageFile } from '../../src/server/log/storage.ts';
 import { SimFile } from './sim-file.ts';
 
 interface Operation {
   run(): void;
   /** Applies the partial effect that the operation may have if the process is killed while it is pending. */
-  leaveHalf(random: Random): void;
+  applyPartially(random: Random): void;
 }
 
 export interface DiskFaults {
@@ -47,7 +47,7 @@ export class SimDisk {
 
   /** Runs one randomly chosen pending operation. */
   step(): void {
-    const [operation] = this.#queue.splice(below(this.#random, this.#queue.length), 1);
+    const [operation] = this.#queue.splice(randomIntBelow(this.#random, this.#queue.length), 1);
     operation?.run();
   }
 
@@ -55,52 +55,52 @@ export class SimDisk {
    * Simulates the death of the process. Its pending operations take effect partially or not at all. The page cache
    * survives.
    */
-  killed(): void {
-    for (const operation of this.#queue) operation.leaveHalf(this.#random);
+  onProcessKilled(): void {
+    for (const operation of this.#queue) operation.applyPartially(this.#random);
     this.#queue = [];
   }
 
   powerCut(): void {
-    this.killed();
+    this.onProcessKilled();
     for (const file of this.files.values()) file.powerCut(this.#random);
     const logs = [...this.files.keys()].filter((name) => name.startsWith('log.'));
     // Never delete the newest log that has entries, because recovery cannot detect that it ever existed.
     if (this.#faults.losesLogs === true && logs.length > 2)
-      this.files.delete(logs[below(this.#random, logs.length - 2)] as string);
+      this.files.delete(logs[randomIntBelow(this.#random, logs.length - 2)] as string);
   }
 
   /** Returns the storage interface for a new process, and removes the unfinished files of earlier processes. */
-  open(): Storage {
+  open(): DataDirStorage {
     for (const name of [...this.files.keys()]) if (name.startsWith('unfinished-')) this.files.delete(name);
     return {
-      list: () => this.#soon(() => [...this.files.keys()]),
-      read: (name) => this.#soon(() => this.#file(name).view.slice()),
-      readTail: (name, bytes) => this.#soon(() => this.#file(name).view.slice(-bytes)),
+      list: () => this.#enqueue(() => [...this.files.keys()]),
+      read: (name) => this.#enqueue(() => this.#file(name).view.slice()),
+      readTail: (name, bytes) => this.#enqueue(() => this.#file(name).view.slice(-bytes)),
       stream: (name, from = 0) => this.#stream(name, from),
-      size: (name) => this.#soon(() => this.#file(name).view.length),
+      size: (name) => this.#enqueue(() => this.#file(name).view.length),
       create: (name, first) =>
-        this.#soon(
+        this.#enqueue(
           () => {
             if (this.files.has(name)) throw new Error(`EEXIST ${name}`);
-            this.#mustFit();
+            this.#throwIfFull();
             this.files.set(name, SimFile.of(first));
-            return this.#handle(name, first.length);
+            return this.#createHandle(name, first.length);
           },
           () => this.files.set(name, SimFile.of(first)),
         ),
-      writeWhole: async (name, parts) => {
+      writeAtomically: async (name, parts) => {
         const all: Uint8Array[] = [];
         for await (const part of parts) all.push(part.slice());
         const put = (): void => {
           this.files.set(name, SimFile.of(Buffer.concat(all)));
         };
-        return this.#soon(() => {
-          this.#mustFit();
+        return this.#enqueue(() => {
+          this.#throwIfFull();
           put();
         }, put);
       },
       truncate: (name, bytes, doubtful = bytes) =>
-        this.#soon(() => {
+        this.#enqueue(() => {
           const file = this.#file(name);
           file.resize(bytes);
           if (this.#faults.forgetsDoubt !== true) file.write(doubtful, file.view.slice(doubtful));
@@ -108,14 +108,14 @@ export class SimDisk {
           this.#sync(file);
         }),
       remove: (name) =>
-        this.#soon(
+        this.#enqueue(
           () => void this.files.delete(name),
           () => void this.files.delete(name),
         ),
     };
   }
 
-  #handle(name: string, start: number): StorageFile {
+  #createHandle(name: string, start: number): StorageFile {
     let end = start;
     const file = this.#file(name);
     return {
@@ -123,18 +123,18 @@ export class SimDisk {
         this.onAppend(name, bytes);
         const at = end;
         end += bytes.length;
-        const some = (): void => file.write(at, bytes.subarray(0, below(this.#random, bytes.length + 1)));
-        return this.#soon(() => {
+        const writePrefix = (): void => file.write(at, bytes.subarray(0, randomIntBelow(this.#random, bytes.length + 1)));
+        return this.#enqueue(() => {
           if (this.full) {
-            some();
+            writePrefix();
             throw new Error('ENOSPC: no space left on device');
           }
           file.write(at, bytes);
-        }, some);
+        }, writePrefix);
       },
-      sync: () => this.#soon(() => this.#sync(file)),
+      sync: () => this.#enqueue(() => this.#sync(file)),
       preallocate: (bytes) =>
-        this.#soon(() => {
+        this.#enqueue(() => {
           if (bytes > file.view.length) file.resize(bytes);
         }),
       close: () => Promise.resolve(),
@@ -144,13 +144,13 @@ export class SimDisk {
   #sync(file: SimFile): void {
     if (this.badSyncs > 0) {
       this.badSyncs--;
-      file.syncBadly(this.#random);
+      file.failSync(this.#random);
       throw new Error('EIO: i/o error, fdatasync');
     }
     if (this.#faults.lyingSync !== true) file.sync();
   }
 
-  #mustFit(): void {
+  #throwIfFull(): void {
     if (this.full) throw new Error('ENOSPC: no space left on device');
   }
 
@@ -161,12 +161,12 @@ export class SimDisk {
   }
 
   async *#stream(name: string, from: number): AsyncIterableIterator<Uint8Array> {
-    const bytes = await this.#soon(() => this.#file(name).view.slice());
-    const piece = 100 + below(this.#random, 3000);
-    for (let at = from; at < bytes.length; at += piece) yield bytes.slice(at, at + piece);
+    const bytes = await this.#enqueue(() => this.#file(name).view.slice());
+    const chunkBytes = 100 + randomIntBelow(this.#random, 3000);
+    for (let at = from; at < bytes.length; at += chunkBytes) yield bytes.slice(at, at + chunkBytes);
   }
 
-  #soon<T>(run: () => T, leaveHalf: () => void = () => undefined): Promise<T> {
+  #enqueue<T>(run: () => T, applyPartially: () => void = () => undefined): Promise<T> {
     return new Promise((resolve, reject) => {
       this.#queue.push({
         run: () => {
@@ -176,8 +176,8 @@ export class SimDisk {
             reject(error as Error);
           }
         },
-        leaveHalf: (random) => {
-          if (below(random, 2) === 0) leaveHalf();
+        applyPartially: (random) => {
+          if (randomIntBelow(random, 2) === 0) applyPartially();
         },
       });
       this.onWaiting();

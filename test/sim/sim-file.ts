@@ -3,7 +3,7 @@
  * differ in sectors that were written but not synced, and a power cut may keep or lose each of those sectors.
  */
 
-import { below, type Random } from '../../src/core/base/random.ts';
+import { randomIntBelow, type Random } from '../../src/core/base/random.ts';
 
 export const SECTOR_BYTES = 512;
 
@@ -55,30 +55,30 @@ export class SimFile {
    * Simulates a failed fsync. Only some dirty sectors reach the disk, but all are marked clean, as operating systems
    * do.
    */
-  syncBadly(random: Random): void {
-    this.#reach(random);
+  failSync(random: Random): void {
+    this.#persistSomeSectors(random);
     this.#dirty.clear();
     this.#lengthDirty = false;
   }
 
   /** Simulates a power cut. Each unsynced sector is kept or lost independently. */
   powerCut(random: Random): void {
-    this.#reach(random);
+    this.#persistSomeSectors(random);
     this.view = this.durable.slice();
     this.#dirty.clear();
     this.#lengthDirty = false;
   }
 
-  #reach(random: Random): void {
-    const keepLength = !this.#lengthDirty || below(random, 3) > 0;
+  #persistSomeSectors(random: Random): void {
+    const keepLength = !this.#lengthDirty || randomIntBelow(random, 3) > 0;
     const length = keepLength ? this.view.length : this.durable.length;
     const next = new Uint8Array(length);
     next.set(this.durable.subarray(0, length));
     // The loss rate, in sixteenths, varies from none to all. Low rates matter most, because a single lost sector is the
     // worst case.
-    const loss = [0, 1, 4, 8, 15, 16][below(random, 6)] as number;
+    const loss = [0, 1, 4, 8, 15, 16][randomIntBelow(random, 6)] as number;
     for (const sector of this.#dirty) {
-      if (below(random, 16) < loss) continue;
+      if (randomIntBelow(random, 16) < loss) continue;
       const from = sector * SECTOR_BYTES;
       if (from < length) next.set(this.view.subarray(from, Math.min(from + SECTOR_BYTES, length)), from);
     }

@@ -7,14 +7,14 @@
  */
 
 import { expect, test, vi } from 'vitest';
-import { bySuite } from '../support/soak.ts';
-import { simulate } from './world.ts';
+import { pickForSuite } from '../support/soak.ts';
+import { runStandaloneSimulation } from './world.ts';
 
 // The number of seeds decides how long a simulation takes. This limit only ends one that hangs.
 vi.setConfig({ testTimeout: 3_600_000 });
 
-const only = process.env['ZOOSCOPE_SEED'];
-const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? bySuite({ regular: 12, soak: 1_500 }));
+const onlySeed = process.env['ZOOSCOPE_SEED'];
+const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickForSuite({ regular: 12, soak: 1_500 }));
 const PARTS = 4;
 const STEPS = 400;
 
@@ -23,18 +23,18 @@ test.each(Array.from({ length: PARTS }, (_, part) => part))('a standalone server
   let answers = 0;
   let steps = 0;
   const seeds =
-    only === undefined
+    onlySeed === undefined
       ? Array.from({ length: Math.ceil(count / PARTS) }, (_, i) => part + 1 + i * PARTS)
       : part === 0
-        ? [Number(only)]
+        ? [Number(onlySeed)]
         : [];
   for (const seed of seeds) {
-    const report = await simulate({ seed, steps: STEPS });
+    const report = await runStandaloneSimulation({ seed, steps: STEPS });
     crashes += report.crashes;
     answers += report.answers;
     steps += report.steps;
   }
-  if (only !== undefined) return;
+  if (onlySeed !== undefined) return;
   // Check that the runs had enough activity to be meaningful.
   expect(crashes).toBeGreaterThan(seeds.length * 2);
   expect(answers).toBeGreaterThan(seeds.length * 30);

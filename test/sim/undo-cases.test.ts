@@ -3,16 +3,16 @@
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../src/core/base/text.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
-import { text } from '../unit/services/harness.ts';
-import { ALICE, BOB, OPEN, toAcl } from './undo/choices.ts';
-import { UndoWorld } from './undo/world.ts';
+import { toBytes } from '../unit/services/harness.ts';
+import { ALICE_DIGEST_ID, BOB_DIGEST_ID, OPEN_ACL_TEXT, toAcl } from './undo/choices.ts';
+import { UndoSimulation } from './undo/world.ts';
 
 type Conflicts = 'leave' | 'overwrite';
 
 async function setUp(znodes: Readonly<Record<string, string>>) {
-  const world = await UndoWorld.start();
+  const world = await UndoSimulation.start();
   const { other, connectionId } = world;
-  const create = (path: string, acl = OPEN, mode: CreateMode = CreateMode.PERSISTENT, data = `old ${path}`) =>
+  const create = (path: string, acl = OPEN_ACL_TEXT, mode: CreateMode = CreateMode.PERSISTENT, data = `old ${path}`) =>
     world.run(other.create(path, encodeUtf8(data), { acl: toAcl(acl), mode }));
   for (const [path, acl] of Object.entries(znodes)) await create(path, acl);
   const newest = async (): Promise<string> => {
@@ -29,8 +29,8 @@ async function setUp(znodes: Readonly<Record<string, string>>) {
 }
 
 test('the console warns before deleting an ephemeral znode, and its undo fails and names the znode', async () => {
-  const { world, create } = await setUp({ '/t': OPEN });
-  await create('/t/e', OPEN, CreateMode.EPHEMERAL);
+  const { world, create } = await setUp({ '/t': OPEN_ACL_TEXT });
+  await create('/t/e', OPEN_ACL_TEXT, CreateMode.EPHEMERAL);
   expect((await world.runConsole('delete /t/e')).output).toMatch(/cannot be undone\.[^]*\[y\/N\] y$/);
   const { failed, output } = await world.runConsole('undo');
   expect(failed).toBe(true);
@@ -38,7 +38,7 @@ test('the console warns before deleting an ephemeral znode, and its undo fails a
 });
 
 test('a znode whose ACL was masked is not recreated, and neither is a parent for its children', async () => {
-  const { world, newest, undo, paths } = await setUp({ '/t': `world:anyone:cdrw,${BOB}:a`, '/t/a': OPEN });
+  const { world, newest, undo, paths } = await setUp({ '/t': `world:anyone:cdrw,${BOB_DIGEST_ID}:a`, '/t/a': OPEN_ACL_TEXT });
   await world.runConsole('deleteall /t');
   const operationId = await newest();
   const { entries } = await world.call('history.entries', { operationId, from: 0, count: 10 });
@@ -48,14 +48,14 @@ test('a znode whose ACL was masked is not recreated, and neither is a parent for
 });
 
 test('a save is refused if the znode has become unreadable', async () => {
-  const { world } = await setUp({ '/t': `world:anyone:w,${BOB}:cdrwa` });
-  const params = { connectionId: world.connectionId, path: '/t', data: text('new'), version: 0 };
+  const { world } = await setUp({ '/t': `world:anyone:w,${BOB_DIGEST_ID}:cdrwa` });
+  const params = { connectionId: world.connectionId, path: '/t', data: toBytes('new'), version: 0 };
   await expect(world.call('node.write', params)).rejects.toThrow('NotUndoable');
   expect(world.tree.get('/t')?.data).toBe('old /t');
 });
 
 test('a value that was damaged on disk is reported, and the other entries keep their numbers', async () => {
-  const { world, newest, undo, paths } = await setUp({ '/t': OPEN, '/t/a': OPEN, '/t/b': OPEN });
+  const { world, newest, undo, paths } = await setUp({ '/t': OPEN_ACL_TEXT, '/t/a': OPEN_ACL_TEXT, '/t/b': OPEN_ACL_TEXT });
   await world.runConsole('deleteall /t');
   const operationId = await newest();
   const lines = world.transfer.history.files.get(`${operationId}.log`) as string[];
@@ -67,7 +67,7 @@ test('a value that was damaged on disk is reported, and the other entries keep t
 });
 
 test('a second undo does not repeat the entries that the first one restored', async () => {
-  const { world, newest, undo, paths } = await setUp({ '/t': OPEN, '/t/a': OPEN, '/t/b': OPEN });
+  const { world, newest, undo, paths } = await setUp({ '/t': OPEN_ACL_TEXT, '/t/a': OPEN_ACL_TEXT, '/t/b': OPEN_ACL_TEXT });
   await world.runConsole('deleteall /t');
   const operationId = await newest();
   await undo(operationId, [0, 1]);
@@ -77,32 +77,32 @@ test('a second undo does not repeat the entries that the first one restored', as
 });
 
 test('overwriting an open znode restricts its ACL before it restores the secret', async () => {
-  const { world, create, newest, undo } = await setUp({ '/t': `${ALICE}:cdrwa` });
+  const { world, create, newest, undo } = await setUp({ '/t': `${ALICE_DIGEST_ID}:cdrwa` });
   await world.runConsole('delete /t');
-  await create('/t', OPEN, CreateMode.PERSISTENT, 'theirs');
+  await create('/t', OPEN_ACL_TEXT, CreateMode.PERSISTENT, 'theirs');
   const start = world.changes.length;
   expect(await undo(await newest(), null, 'overwrite')).toEqual([]);
   const states = world.changes.slice(start).map(({ after }) => [after?.data, after?.acl]);
   expect(states).toEqual([
-    ['theirs', `${ALICE}:cdrwa`],
-    ['old /t', `${ALICE}:cdrwa`],
+    ['theirs', `${ALICE_DIGEST_ID}:cdrwa`],
+    ['old /t', `${ALICE_DIGEST_ID}:cdrwa`],
   ]);
 });
 
 test('undoing a copy restores a wider ACL only after it has removed the copied secret', async () => {
-  const { world, newest, undo } = await setUp({ '/secret': `${ALICE}:cdrwa`, '/t': OPEN });
+  const { world, newest, undo } = await setUp({ '/secret': `${ALICE_DIGEST_ID}:cdrwa`, '/t': OPEN_ACL_TEXT });
   await world.runConsole('cp -f /secret /t');
   const start = world.changes.length;
   expect(await undo(await newest())).toEqual([]);
   const states = world.changes.slice(start).map(({ after }) => [after?.data, after?.acl]);
   expect(states).toEqual([
-    ['old /t', `${ALICE}:cdrwa`],
-    ['old /t', OPEN],
+    ['old /t', `${ALICE_DIGEST_ID}:cdrwa`],
+    ['old /t', OPEN_ACL_TEXT],
   ]);
 });
 
 test('an overwriting undo whose reply is lost does not overwrite a later write', async () => {
-  const { world, newest, undo } = await setUp({ '/t': OPEN });
+  const { world, newest, undo } = await setUp({ '/t': OPEN_ACL_TEXT });
   await world.runConsole('set /t new');
   const operationId = await newest();
   world.beforeWrite = () => {
@@ -115,10 +115,10 @@ test('an overwriting undo whose reply is lost does not overwrite a later write',
 });
 
 test('undoing a rename deletes the copy only if the original is restored', async () => {
-  const { world, create, newest, undo, paths } = await setUp({ '/t': OPEN, '/t/a': OPEN });
+  const { world, create, newest, undo, paths } = await setUp({ '/t': OPEN_ACL_TEXT, '/t/a': OPEN_ACL_TEXT });
   await world.call('node.rename', { connectionId: world.connectionId, path: '/t/a', to: '/t/b' });
   const operationId = await newest();
-  await create('/t/a', OPEN, CreateMode.PERSISTENT, 'theirs');
+  await create('/t/a', OPEN_ACL_TEXT, CreateMode.PERSISTENT, 'theirs');
   expect(await undo(operationId)).toEqual(['a exists', 'b sourceNotRestored']);
   await world.run(world.other.delete('/t/a', -1));
   expect(await undo(operationId)).toEqual([]);
@@ -137,7 +137,7 @@ test('a created container is deleted by undo, and is a container again when that
 });
 
 test('a set without a version succeeds with a warning on a znode that changes constantly', async () => {
-  const { world } = await setUp({ '/t': OPEN });
+  const { world } = await setUp({ '/t': OPEN_ACL_TEXT });
   world.beforeWrite = async () => {
     await world.run(world.other.setData('/t', encodeUtf8('theirs'), -1), 'other');
     return 'none' as const;
@@ -149,7 +149,7 @@ test('a set without a version succeeds with a warning on a znode that changes co
 });
 
 test('a txn that sets a znode and uses its path as a sequential prefix is undone completely', async () => {
-  const { world, newest, undo, paths } = await setUp({ '/t': OPEN });
+  const { world, newest, undo, paths } = await setUp({ '/t': OPEN_ACL_TEXT });
   await world.runConsole('txn "create -s /t x" "set /t new"');
   expect(await undo(await newest())).toEqual([]);
   expect(paths()).toEqual(['/t']);
@@ -157,7 +157,7 @@ test('a txn that sets a znode and uses its path as a sequential prefix is undone
 });
 
 test('an undo whose create is lost does not claim an identical znode that was already there', async () => {
-  const { world, create, newest, undo } = await setUp({ '/t': OPEN });
+  const { world, create, newest, undo } = await setUp({ '/t': OPEN_ACL_TEXT });
   await world.runConsole('delete /t');
   const operationId = await newest();
   await create('/t');

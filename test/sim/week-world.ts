@@ -5,21 +5,21 @@
 
 import { queryObjects } from 'node:v8';
 import { silentLogger } from '../../src/core/base/logger.ts';
-import { seededRandom } from '../../src/core/base/random.ts';
+import { createSeededRandom } from '../../src/core/base/random.ts';
 import type { Connection, ConnectionEvents } from '../../src/core/client/transport.ts';
-import type { CommandName, Params, Result } from '../../src/app/contract/contract.ts';
+import type { CommandName, CommandParams, CommandResult } from '../../src/app/contract/contract.ts';
 import type { SocketHandler } from '../../src/server/clients/listener.ts';
 import { parseZooCfg } from '../../src/server/config/zoo-cfg.ts';
 import { StandaloneServer } from '../../src/server/server.ts';
-import { createDispatcher } from '../../src/app/node/dispatcher.ts';
-import { nodeDigests } from '../../src/platform/runtime/node-digests.ts';
+import { createCallDispatcher } from '../../src/app/node/dispatcher.ts';
+import { nodeMessageDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../src/platform/runtime/node-gzip.ts';
 import type { LogFolder } from '../../src/app/service/ports.ts';
-import type { Services } from '../../src/app/service/services.ts';
-import { FakeClock, settle } from '../unit/client/fake-clock.ts';
-import { createHarness } from '../unit/services/harness.ts';
-import { memoryLogs, type MemoryLogs } from '../unit/services/memory-logs.ts';
-import type { Accept } from './sim-client.ts';
+import type { AppServices } from '../../src/app/service/services.ts';
+import { FakeClock, flushPromises } from '../unit/client/fake-clock.ts';
+import { createServiceHarness } from '../unit/services/harness.ts';
+import { createMemoryLogFolder, type MemoryLogFolder } from '../unit/services/memory-logs.ts';
+import type { SocketAcceptor } from './sim-client.ts';
 import { SimDisk } from './sim-disk.ts';
 import { createTestServices, type TestPorts } from '../support/features.ts';
 
@@ -32,36 +32,36 @@ const ZOO_CFG = [
   'autopurge.purgeInterval=1',
   '4lw.commands.whitelist=*',
 ];
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
 /** One simulated UI window that calls the app's services. */
-export interface AppWindow {
+export interface SimulatedWindow {
   /**
    * Advances the simulated time until the call returns.
    *
    * @throws Error if the call fails.
    */
-  call<N extends CommandName>(name: N, params: Params<N>): Promise<Result<N>>;
+  call<N extends CommandName>(name: N, params: CommandParams<N>): Promise<CommandResult<N>>;
   close(): void;
 }
 
-export class WeekWorld {
+export class LongRunSimulation {
   readonly clock = new FakeClock();
-  readonly services: Services;
+  readonly services: AppServices;
   /** The messages that the app has logged at the error level. */
   readonly errors: string[] = [];
-  readonly #random = seededRandom(1);
+  readonly #random = createSeededRandom(1);
   readonly #disk = new SimDisk(this.#random);
   readonly #storage = this.#disk.open();
-  readonly #folders = new Map<string, MemoryLogs>();
+  readonly #folders = new Map<string, MemoryLogFolder>();
   readonly #openLogs = new Set<object>();
   /** One function for each open connection, which drops that connection. */
-  readonly #cables = new Set<() => void>();
-  #accept: Accept | null = null;
+  readonly #connectionClosers = new Set<() => void>();
+  #accept: SocketAcceptor | null = null;
   #serial = 0;
 
   constructor() {
-    const fakes: { -readonly [Name in keyof TestPorts]: TestPorts[Name] } = { ...createHarness().ports };
+    const fakes: { -readonly [Name in keyof TestPorts]: TestPorts[Name] } = { ...createServiceHarness().ports };
     delete fakes.openClient;
     delete fakes.askServer;
     delete fakes.askAdmin;
@@ -72,25 +72,25 @@ export class WeekWorld {
       transport: { connect: ({ port }, events) => this.#connect(port, events) },
       transfer: {
         ...fakes.transfer,
-        jobs: this.#folder('jobs'),
-        history: this.#folder('history'),
+        jobs: this.#createFolder('jobs'),
+        history: this.#createFolder('history'),
       },
-      sessionsFolder: this.#folder('sessions'),
+      sessionsFolder: this.#createFolder('sessions'),
       monitoring: {
-        folder: this.#folder('health'),
-        messenger: { post: () => Promise.resolve({ status: 200, body: '' }), hmacSha256: () => '', run: settle },
+        folder: this.#createFolder('health'),
+        messenger: { post: () => Promise.resolve({ status: 200, body: '' }), hmacSha256: () => '', run: flushPromises },
       },
     });
   }
 
   startServer(): Promise<StandaloneServer> {
-    return this.finish(
+    return this.runUntilSettled(
       StandaloneServer.start(
         {
           clock: this.clock,
           random: this.#random,
           logger: silentLogger,
-          digests: nodeDigests,
+          digests: nodeMessageDigests,
           gzip: nodeGzip,
           snapshots: this.#storage,
           logs: this.#storage,
@@ -101,7 +101,7 @@ export class WeekWorld {
           listenHttp: () => Promise.reject(new Error('no HTTP here')),
           listen: (_options, accept) => {
             this.#accept = accept;
-            return Promise.resolve({ host: '127.0.0.1', port: 2181, close: settle });
+            return Promise.resolve({ host: '127.0.0.1', port: 2181, close: flushPromises });
           },
         },
         { config: parseZooCfg(ZOO_CFG.join('\n')), onFailure: (error) => void this.errors.push(String(error)) },
@@ -109,57 +109,57 @@ export class WeekWorld {
     );
   }
 
-  openWindow(): AppWindow {
-    const door = createDispatcher(this.services);
-    door.onEvent(() => undefined);
+  openWindow(): SimulatedWindow {
+    const dispatcher = createCallDispatcher(this.services);
+    dispatcher.onEvent(() => undefined);
     return {
-      call: async <N extends CommandName>(name: N, params: Params<N>) => {
-        const outcome = await this.finish(door.call(`call-${++this.#serial}`, name, params));
+      call: async <N extends CommandName>(name: N, params: CommandParams<N>) => {
+        const outcome = await this.runUntilSettled(dispatcher.call(`call-${++this.#serial}`, name, params));
         if (!outcome.ok) throw new Error(`${name}: ${outcome.failure.message}`);
-        return outcome.value as Result<N>;
+        return outcome.value as CommandResult<N>;
       },
-      close: () => door.close(),
+      close: () => dispatcher.close(),
     };
   }
 
   /** Advances the simulated time until `work` settles. */
-  async finish<T>(work: Promise<T>): Promise<T> {
+  async runUntilSettled<T>(work: Promise<T>): Promise<T> {
     let ended = false;
     void Promise.allSettled([work]).then(() => (ended = true));
-    const untilMs = this.clock.nowMs + PATIENCE_MS;
-    while (!ended && this.clock.nowMs < untilMs) await this.pass(10);
-    if (!ended) throw new Error(`no end within ${PATIENCE_MS} ms`);
+    const untilMs = this.clock.nowMs + TIMEOUT_MS;
+    while (!ended && this.clock.nowMs < untilMs) await this.advance(10);
+    if (!ended) throw new Error(`no end within ${TIMEOUT_MS} ms`);
     return work;
   }
 
-  async pass(ms: number): Promise<void> {
-    for (let leftMs = ms; leftMs > 0; leftMs -= 1_000) {
-      await this.clock.advance(Math.min(leftMs, 1_000));
+  async advance(ms: number): Promise<void> {
+    for (let remainingMs = ms; remainingMs > 0; remainingMs -= 1_000) {
+      await this.clock.advance(Math.min(remainingMs, 1_000));
       while (this.#disk.waiting > 0) {
         this.#disk.step();
-        await settle();
+        await flushPromises();
       }
     }
   }
 
   /** Drops every connection, and refuses new ones for `ms` milliseconds. */
-  async outage(ms: number): Promise<void> {
+  async simulateOutage(ms: number): Promise<void> {
     const accept = this.#accept;
     this.#accept = null;
-    for (const cut of this.#cables) cut();
-    await this.pass(ms);
+    for (const cut of this.#connectionClosers) cut();
+    await this.advance(ms);
     this.#accept = accept;
   }
 
-  handles(): { timers: number; connections: number; openLogs: number } {
-    return { timers: this.clock.timers, connections: this.#cables.size, openLogs: this.#openLogs.size };
+  countHandles(): { timers: number; connections: number; openLogs: number } {
+    return { timers: this.clock.timers, connections: this.#connectionClosers.size, openLogs: this.#openLogs.size };
   }
 
   /** Returns the files of the app and of the server, as `folder/name`. */
-  async files(): Promise<string[]> {
-    const ofServer = await this.finish(this.#storage.list());
+  async listFiles(): Promise<string[]> {
+    const serverFiles = await this.runUntilSettled(this.#storage.list());
     return [
-      ...ofServer.map((name) => `server/${name}`),
+      ...serverFiles.map((name) => `server/${name}`),
       ...[...this.#folders].flatMap(([folder, { files }]) => [...files.keys()].map((name) => `${folder}/${name}`)),
     ];
   }
@@ -168,7 +168,7 @@ export class WeekWorld {
    * Measures the heap after a garbage collection. A leaked listener, call or connection retains functions or promises,
    * so those are counted.
    */
-  heap(): { functions: number; promises: number; bytes: number } {
+  measureHeap(): { functions: number; promises: number; bytes: number } {
     return {
       functions: queryObjects(Function, { format: 'count' }),
       promises: queryObjects(Promise, { format: 'count' }),
@@ -179,8 +179,8 @@ export class WeekWorld {
   /**
    * Creates an in-memory log folder. As on a real disk, a log counts as open from its first append until it is closed.
    */
-  #folder(name: string): LogFolder {
-    const folder = memoryLogs();
+  #createFolder(name: string): LogFolder {
+    const folder = createMemoryLogFolder();
     this.#folders.set(name, folder);
     return {
       ...folder,
@@ -198,24 +198,24 @@ export class WeekWorld {
   #connect(port: number, events: ConnectionEvents): Connection {
     let server: SocketHandler | null = null;
     let client: ConnectionEvents | null = events;
-    const soon = (happen: () => void): void => void Promise.resolve().then(() => this.#cables.has(cut) && happen());
+    const defer = (action: () => void): void => void Promise.resolve().then(() => this.#connectionClosers.has(cut) && action());
     const send = (bytes: Uint8Array, to: Pick<SocketHandler, 'onData'> | null): void => {
       const copy = bytes.slice();
-      soon(() => (to === server || to === client ? to?.onData(copy) : undefined));
+      defer(() => (to === server || to === client ? to?.onData(copy) : undefined));
     };
     const cut = (): void =>
-      soon(() => {
-        this.#cables.delete(cut);
+      defer(() => {
+        this.#connectionClosers.delete(cut);
         server?.onClose();
         client?.onClose(server === null ? 'connection refused' : null);
       });
-    this.#cables.add(cut);
-    soon(() => {
-      const place = { remoteAddress: '127.0.0.1', remotePort: 1_024 + (++this.#serial % 60_000), bufferedBytes: 0 };
+    this.#connectionClosers.add(cut);
+    defer(() => {
+      const address = { remoteAddress: '127.0.0.1', remotePort: 1_024 + (++this.#serial % 60_000), bufferedBytes: 0 };
       if (port === 2181)
         server =
           this.#accept?.({
-            ...place,
+            ...address,
             write: (bytes) => send(bytes, client),
             pause() {},
             resume() {},

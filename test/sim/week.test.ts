@@ -8,37 +8,37 @@
 import { setMaxListeners } from 'node:events';
 import { expect, test } from 'vitest';
 import type { TransferJob } from '../../src/app/contract/jobs.ts';
-import { DAY, MINUTE, SECOND } from '../../src/features/health/core/units.ts';
-import { draftOf, text } from '../unit/services/harness.ts';
-import { WeekWorld, type AppWindow } from './week-world.ts';
+import { MS_PER_DAY, MS_PER_MINUTE, MS_PER_SECOND } from '../../src/features/health/core/units.ts';
+import { createProfileDraft, toBytes } from '../unit/services/harness.ts';
+import { LongRunSimulation, type SimulatedWindow } from './week-world.ts';
 
-const AWAKE_MS = Number(process.env['ZOOSCOPE_AWAKE_MINUTES'] ?? 0) * MINUTE;
-const VISITS_A_DAY = 12;
+const AWAKE_MS = Number(process.env['ZOOSCOPE_AWAKE_MINUTES'] ?? 0) * MS_PER_MINUTE;
+const VISITS_PER_DAY = 12;
 /**
  * Allows for compiled code, the event feed and request log (which are not full yet), and the downsampled metrics, whose
  * files are on the heap in this test.
  */
-const GROWTH_BYTES_MAX = 4_000_000;
-const PLAIN = { kind: 'persistent', acl: null, ttlMs: null, parents: true } as const;
-const TAKING = { ephemerals: false, acl: true };
+const MAX_HEAP_GROWTH_BYTES = 4_000_000;
+const CREATE_OPTIONS = { kind: 'persistent', acl: null, ttlMs: null, parents: true } as const;
+const EXPORT_OPTIONS = { ephemerals: false, acl: true };
 
-const world = new WeekWorld();
+const world = new LongRunSimulation();
 
-async function jobDone(window: AppWindow, { jobId }: TransferJob): Promise<void> {
-  await world.pass(3 * SECOND);
+async function expectJobDone(window: SimulatedWindow, { jobId }: TransferJob): Promise<void> {
+  await world.advance(3 * MS_PER_SECOND);
   expect((await window.call('jobs.list', {})).find((job) => job.jobId === jobId)?.state).toBe('done');
 }
 
-async function connected(window: AppWindow, connectionId: string): Promise<void> {
-  await world.pass(15 * SECOND);
+async function expectConnected(window: SimulatedWindow, connectionId: string): Promise<void> {
+  await world.advance(15 * MS_PER_SECOND);
   const state = async () =>
     (await window.call('connections.list', {})).find((each) => each.connectionId === connectionId)?.state;
   if ((await state()) === 'expired') await window.call('connections.reopen', { connectionId });
-  await world.pass(SECOND);
+  await world.advance(MS_PER_SECOND);
   expect(await state()).toBe('connected');
 }
 
-async function look(window: AppWindow, connectionId: string, path: string): Promise<void> {
+async function useReadFeatures(window: SimulatedWindow, connectionId: string, path: string): Promise<void> {
   const walk = { connectionId, walkId: path, nodesPerSecondMax: null };
   await window.call('cluster.watch', { connectionId, on: true, seldom: true });
   await window.call('tree.children', { connectionId, path, wideAbove: null, watch: true });
@@ -53,11 +53,11 @@ async function look(window: AppWindow, connectionId: string, path: string): Prom
 }
 
 /** Exercises the write features on znodes below `path`, and deletes those znodes at the end. */
-async function work(window: AppWindow, connectionId: string, path: string): Promise<void> {
+async function useWriteFeatures(window: SimulatedWindow, connectionId: string, path: string): Promise<void> {
   const top = { connectionId, path };
   const leaf = { connectionId, path: `${path}/a` };
   const { watchId } = await window.call('watches.add', { ...top, kind: 'recursive' });
-  await window.call('node.create', { ...leaf, ...PLAIN, data: text('one') });
+  await window.call('node.create', { ...leaf, ...CREATE_OPTIONS, data: toBytes('one') });
   await window.call('node.read', { ...leaf, watch: true });
   await window.call('console.run', {
     connectionId,
@@ -65,13 +65,13 @@ async function work(window: AppWindow, connectionId: string, path: string): Prom
     text: `create -e ${path}/e x; get -w ${path}/e; set ${path}/e y`,
     language: 'en',
   });
-  await window.call('node.write', { ...leaf, data: text('two'), version: 0 });
-  await look(window, connectionId, path);
+  await window.call('node.write', { ...leaf, data: toBytes('two'), version: 0 });
+  await useReadFeatures(window, connectionId, path);
 
   const {
     operations: [saved],
   } = await window.call('history.list', { profileId: null, path: leaf.path, below: false, from: 0, count: 1 });
-  await jobDone(
+  await expectJobDone(
     window,
     await window.call('history.undo', {
       connectionId,
@@ -81,10 +81,10 @@ async function work(window: AppWindow, connectionId: string, path: string): Prom
     }),
   );
   const file = '/exports/week.jsonl';
-  await jobDone(
+  await expectJobDone(
     window,
     await window.call('jobs.read', {
-      work: { kind: 'export', ...top, ...TAKING, file, compression: 'none', overwriteFile: true },
+      work: { kind: 'export', ...top, ...EXPORT_OPTIONS, file, compression: 'none', overwriteFile: true },
       dryRun: false,
     }),
   );
@@ -96,21 +96,21 @@ async function work(window: AppWindow, connectionId: string, path: string): Prom
   await window.call('watches.remove', { connectionId, watchId });
 }
 
-async function liveVisit(visit: number, standing: string, profileId: string): Promise<void> {
+async function simulateVisit(visit: number, monitoredConnectionId: string, profileId: string): Promise<void> {
   const beginMs = world.clock.nowMs;
   const window = world.openWindow();
   const { connectionId } = await window.call('connections.open', { profileId });
-  await connected(window, standing);
-  await work(window, standing, `/standing-${visit}`);
-  await work(window, connectionId, `/passing-${visit}`);
+  await expectConnected(window, monitoredConnectionId);
+  await useWriteFeatures(window, monitoredConnectionId, `/standing-${visit}`);
+  await useWriteFeatures(window, connectionId, `/passing-${visit}`);
   // Alternate between an outage that is shorter than the session timeout and one that is longer.
-  await world.outage(visit % 2 === 0 ? 3 * SECOND : 40 * SECOND);
-  if (visit % 3 !== 0) await connected(window, connectionId);
+  await world.simulateOutage(visit % 2 === 0 ? 3 * MS_PER_SECOND : 40 * MS_PER_SECOND);
+  if (visit % 3 !== 0) await expectConnected(window, connectionId);
   await window.call('connections.close', { connectionId });
-  await connected(window, standing);
+  await expectConnected(window, monitoredConnectionId);
   window.close();
-  await world.pass(beginMs + AWAKE_MS - world.clock.nowMs);
-  world.clock.freeze(beginMs + DAY / VISITS_A_DAY - world.clock.nowMs);
+  await world.advance(beginMs + AWAKE_MS - world.clock.nowMs);
+  world.clock.freeze(beginMs + MS_PER_DAY / VISITS_PER_DAY - world.clock.nowMs);
 }
 
 test('a week of use does not increase the number of timers, connections or files, or the memory', async () => {
@@ -119,40 +119,40 @@ test('a week of use does not increase the number of timers, connections or files
   const server = await world.startServer();
   const window = world.openWindow();
   const save = async (name: string) =>
-    (await window.call('profiles.save', draftOf({ name, connectString: '127.0.0.1:2181' }))).id;
+    (await window.call('profiles.save', createProfileDraft({ name, connectString: '127.0.0.1:2181' }))).id;
   const { connectionId } = await window.call('connections.open', { profileId: await save('standing') });
-  const passing = await save('passing');
+  const temporaryProfileId = await save('passing');
   await window.call('watches.add', { connectionId, path: '/', kind: 'recursive' });
   await window.call('health.saveRules', { connectionId, rules: 'probe on' });
 
-  const liveDays = async (from: number, to: number) => {
-    for (let visit = from * VISITS_A_DAY; visit < to * VISITS_A_DAY; visit++)
-      await liveVisit(visit, connectionId, passing);
-    await connected(window, connectionId);
+  const simulateDays = async (from: number, to: number) => {
+    for (let visit = from * VISITS_PER_DAY; visit < to * VISITS_PER_DAY; visit++)
+      await simulateVisit(visit, connectionId, temporaryProfileId);
+    await expectConnected(window, connectionId);
     // History is meant to grow, up to limits that a week does not reach. The journal's own tests cover those limits.
     await window.call('history.forget', { operationIds: null });
-    return { handles: world.handles(), heap: world.heap(), files: await world.files() };
+    return { handles: world.countHandles(), heap: world.measureHeap(), files: await world.listFiles() };
   };
   // After three days, the job list has reached its maximum length.
-  const early = await liveDays(0, 3);
-  const late = await liveDays(3, 7);
+  const early = await simulateDays(0, 3);
+  const late = await simulateDays(3, 7);
 
   expect(late.handles).toEqual(early.handles);
-  const moreFiles = (names: RegExp): number =>
+  const countAddedFiles = (names: RegExp): number =>
     late.files.filter((name) => names.test(name)).length - early.files.filter((name) => names.test(name)).length;
-  expect(moreFiles(/^jobs|^history|\.raw\./)).toBe(0);
+  expect(countAddedFiles(/^jobs|^history|\.raw\./)).toBe(0);
   // The server's files accumulate only between two automatic purges.
-  expect(moreFiles(/^server/)).toBeLessThanOrEqual(2);
+  expect(countAddedFiles(/^server/)).toBeLessThanOrEqual(2);
   // Session records and each connection's downsampled metrics and events are stored in daily files, which are retained
   // for one or five weeks.
-  expect(moreFiles(/^sessions|^health/)).toBeLessThanOrEqual(4 * 5);
+  expect(countAddedFiles(/^sessions|^health/)).toBeLessThanOrEqual(4 * 5);
   // Allow fewer than one additional object per day. A leak would add at least one per visit.
   expect(late.heap.functions - early.heap.functions).toBeLessThan(4);
   expect(late.heap.promises - early.heap.promises).toBeLessThan(4);
-  expect(late.heap.bytes - early.heap.bytes).toBeLessThan(GROWTH_BYTES_MAX);
+  expect(late.heap.bytes - early.heap.bytes).toBeLessThan(MAX_HEAP_GROWTH_BYTES);
 
-  await world.finish(world.services.close());
-  await world.finish(server.stop());
+  await world.runUntilSettled(world.services.close());
+  await world.runUntilSettled(server.stop());
   expect(world.errors).toEqual([]);
-  expect(world.handles()).toMatchObject({ timers: 0, connections: 0 });
+  expect(world.countHandles()).toMatchObject({ timers: 0, connections: 0 });
 });

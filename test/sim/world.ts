@@ -3,18 +3,18 @@
  * any two steps, the process may be killed or lose power. The same seed gives the same run.
  */
 
-import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../src/core/base/random.ts';
 import type { Clock } from '../../src/core/base/clock.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';
 import { parseZooCfg } from '../../src/server/config/zoo-cfg.ts';
 import { StandaloneServer } from '../../src/server/server.ts';
-import { nodeDigests } from '../../src/platform/runtime/node-digests.ts';
+import { nodeMessageDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../src/platform/runtime/node-gzip.ts';
-import { BrokenPromise, Oracle } from './oracle.ts';
-import { SimClient, type Accept } from './sim-client.ts';
+import { InvariantViolation, DurabilityOracle } from './oracle.ts';
+import { SimClient, type SocketAcceptor } from './sim-client.ts';
 import { SimDisk, type DiskFaults } from './sim-disk.ts';
 
-export interface WorldOptions {
+export interface StandaloneSimulationOptions {
   readonly seed: number;
   readonly steps: number;
   readonly faults?: DiskFaults;
@@ -22,7 +22,7 @@ export interface WorldOptions {
   readonly config?: Readonly<Record<string, string>>;
 }
 
-export interface RunReport {
+export interface StandaloneSimulationReport {
   readonly steps: number;
   readonly crashes: number;
   readonly answers: number;
@@ -30,10 +30,10 @@ export interface RunReport {
   readonly disk: SimDisk;
 }
 
-const CLIENTS = 3;
+const CLIENT_COUNT = 3;
 const TICK_MS = 500;
 /** The number of steps, after the faults stop, within which the server must recover. */
-const HEALING_STEPS = 4000;
+const MAX_RECOVERY_STEPS = 4000;
 
 /** A clock that advances only when a simulation step moves it. */
 class SimClock implements Clock {
@@ -70,44 +70,44 @@ class SimClock implements Clock {
 }
 
 /** The state of one server process, from its start until it crashes. */
-interface Life {
-  accept: Accept | null;
+interface ServerProcess {
+  accept: SocketAcceptor | null;
   deferred: (() => void)[];
   /** The error with which the process stopped by itself, or null. */
   failure: unknown;
   over: boolean;
 }
 
-class World {
+class StandaloneSimulation {
   readonly #random: Random;
-  readonly #options: WorldOptions;
+  readonly #options: StandaloneSimulationOptions;
   readonly #clock = new SimClock();
-  readonly #oracle = new Oracle();
+  readonly #oracle = new DurabilityOracle();
   readonly #clients: SimClient[];
   readonly #config;
   readonly disk: SimDisk;
-  #life: Life | null = null;
+  #process: ServerProcess | null = null;
   #crashes = 0;
   #steps = 0;
-  #healing = false;
-  #broken: unknown = null;
+  #faultsStopped = false;
+  #failure: unknown = null;
 
-  constructor(options: WorldOptions) {
+  constructor(options: StandaloneSimulationOptions) {
     this.#options = options;
-    this.#random = seededRandom(options.seed);
+    this.#random = createSeededRandom(options.seed);
     this.disk = new SimDisk(this.#random, options.faults);
-    this.disk.onAppend = (_name, bytes) => this.#oracle.appended(bytes);
+    this.disk.onAppend = (_name, bytes) => this.#oracle.recordAppend(bytes);
     this.#clients = Array.from(
-      { length: CLIENTS },
+      { length: CLIENT_COUNT },
       () => new SimClient(this.#random, this.#oracle, () => this.#clock.nowMs),
     );
     const keys = {
       tickTime: String(TICK_MS),
       dataDir: '/data',
       clientPort: '2181',
-      preAllocSize: String([0, 0, 4, 16][below(this.#random, 4)]),
-      snapCount: String([5, 20, 60, 1000][below(this.#random, 4)]),
-      'snapshot.compression.method': below(this.#random, 3) === 0 ? 'snappy' : '',
+      preAllocSize: String([0, 0, 4, 16][randomIntBelow(this.#random, 4)]),
+      snapCount: String([5, 20, 60, 1000][randomIntBelow(this.#random, 4)]),
+      'snapshot.compression.method': randomIntBelow(this.#random, 3) === 0 ? 'snappy' : '',
       ...options.config,
     };
     this.#config = parseZooCfg(
@@ -117,16 +117,16 @@ class World {
     );
   }
 
-  async run(): Promise<RunReport> {
-    for (; this.#steps < this.#options.steps; this.#steps++) await this.#turn();
-    this.#healing = true;
+  async run(): Promise<StandaloneSimulationReport> {
+    for (; this.#steps < this.#options.steps; this.#steps++) await this.#stepAndSettle();
+    this.#faultsStopped = true;
     this.disk.full = false;
     this.disk.badSyncs = 0;
     const answersBefore = this.#answers;
-    for (let i = 0; i < HEALING_STEPS && this.#answers < answersBefore + 20; i++) await this.#turn();
-    if (this.#answers < answersBefore + 20) throw new BrokenPromise('the server does not come to life again');
+    for (let i = 0; i < MAX_RECOVERY_STEPS && this.#answers < answersBefore + 20; i++) await this.#stepAndSettle();
+    if (this.#answers < answersBefore + 20) throw new InvariantViolation('the server does not come to life again');
     this.#crash(true);
-    for (let i = 0; i < HEALING_STEPS && this.#life?.accept == null; i++) await this.#turn();
+    for (let i = 0; i < MAX_RECOVERY_STEPS && this.#process?.accept == null; i++) await this.#stepAndSettle();
     return {
       steps: this.#steps,
       crashes: this.#crashes,
@@ -140,41 +140,41 @@ class World {
     return this.#clients.reduce((sum, { answered }) => sum + answered, 0);
   }
 
-  async #turn(): Promise<void> {
+  async #stepAndSettle(): Promise<void> {
     this.#step();
     // Let all promise callbacks run that do not depend on the disk, the clock or a client.
     await new Promise((resolve) => setImmediate(resolve));
-    if (this.#broken !== null) throw this.#broken as Error;
+    if (this.#failure !== null) throw this.#failure as Error;
   }
 
   #step(): void {
-    if (this.#life === null || this.#life.failure !== null) {
+    if (this.#process === null || this.#process.failure !== null) {
       this.#crash(false);
-      this.#begin();
+      this.#startServer();
       return;
     }
-    const life = this.#life;
-    const dice = below(this.#random, 1000);
-    if (dice < 400 && this.disk.waiting > 0) this.disk.step();
-    else if (dice < 600 && life.deferred.length > 0) life.deferred.shift()?.();
-    else if (dice < 960) this.#client(life);
-    else if (dice < 990)
+    const serverProcess = this.#process;
+    const roll = randomIntBelow(this.#random, 1000);
+    if (roll < 400 && this.disk.waiting > 0) this.disk.step();
+    else if (roll < 600 && serverProcess.deferred.length > 0) serverProcess.deferred.shift()?.();
+    else if (roll < 960) this.#stepClient(serverProcess);
+    else if (roll < 990)
       this.#clock.advance(
-        below(this.#random, 40) === 0 ? below(this.#random, 20 * TICK_MS) : below(this.#random, TICK_MS),
+        randomIntBelow(this.#random, 40) === 0 ? randomIntBelow(this.#random, 20 * TICK_MS) : randomIntBelow(this.#random, TICK_MS),
       );
-    else if (!this.#healing) this.#disturb();
+    else if (!this.#faultsStopped) this.#injectFault();
   }
 
-  #client({ accept }: Life): void {
-    const client = this.#clients[below(this.#random, CLIENTS)] as SimClient;
+  #stepClient({ accept }: ServerProcess): void {
+    const client = this.#clients[randomIntBelow(this.#random, CLIENT_COUNT)] as SimClient;
     if (accept === null) return;
     if (!client.connected) client.connect(accept);
-    else if (!this.#healing && below(this.#random, 200) === 0) client.disconnect();
-    else client.act();
+    else if (!this.#faultsStopped && randomIntBelow(this.#random, 200) === 0) client.disconnect();
+    else client.sendRandomRequest();
   }
 
-  #disturb(): void {
-    switch (below(this.#random, 6)) {
+  #injectFault(): void {
+    switch (randomIntBelow(this.#random, 6)) {
       case 0:
       case 1:
         this.#crash(true);
@@ -183,84 +183,84 @@ class World {
         this.#crash(false);
         break;
       case 3:
-        this.disk.badSyncs = 1 + below(this.#random, 2);
+        this.disk.badSyncs = 1 + randomIntBelow(this.#random, 2);
         break;
       default:
-        this.disk.full = !this.disk.full && below(this.#random, 3) === 0;
+        this.disk.full = !this.disk.full && randomIntBelow(this.#random, 3) === 0;
     }
   }
 
   #crash(power: boolean): void {
-    if (this.#life !== null) this.#life.over = true;
-    this.#life = null;
+    if (this.#process !== null) this.#process.over = true;
+    this.#process = null;
     this.#clock.timers = [];
     if (power) this.disk.powerCut();
-    else this.disk.killed();
-    for (const client of this.#clients) client.lost();
+    else this.disk.onProcessKilled();
+    for (const client of this.#clients) client.resetConnection();
     this.#crashes++;
   }
 
-  #begin(): void {
-    const life: Life = { accept: null, deferred: [], failure: null, over: false };
-    this.#life = life;
+  #startServer(): void {
+    const serverProcess: ServerProcess = { accept: null, deferred: [], failure: null, over: false };
+    this.#process = serverProcess;
     const storage = this.disk.open();
-    let accept: Accept | null = null;
+    let accept: SocketAcceptor | null = null;
     const environment = {
       clock: this.#clock,
       random: this.#random,
       logger: silentLogger,
-      digests: nodeDigests,
+      digests: nodeMessageDigests,
       gzip: nodeGzip,
       snapshots: storage,
       logs: storage,
       snapshotDirectory: '/data/version-2',
       logDirectory: '/data/version-2',
-      defer: (fn: () => void) => void life.deferred.push(fn),
+      defer: (fn: () => void) => void serverProcess.deferred.push(fn),
       host: { environment: () => [], openFiles: () => null, formatDate: String },
       listenHttp: () => Promise.reject(new Error('no HTTP here')),
-      listen: (_options: unknown, own: Accept) => {
+      listen: (_options: unknown, own: SocketAcceptor) => {
         accept = own;
         return Promise.resolve({ host: '127.0.0.1', port: 2181, close: () => Promise.resolve() });
       },
     };
     const fail = (error: unknown): void => {
-      life.failure = error;
+      serverProcess.failure = error;
     };
     StandaloneServer.start(environment, { config: this.#config, onFailure: fail }).then(
       (server) => {
-        if (life.over) return;
-        this.#judge(server);
-        life.accept = accept;
+        if (serverProcess.over) return;
+        this.#verifyRecovery(server);
+        serverProcess.accept = accept;
       },
       (error: unknown) => {
-        if (life.over) return;
+        if (serverProcess.over) return;
         // A full or failing disk may prevent the start. Any other error is a violation, because the simulation does not
         // corrupt synced data.
         if (/ENOSPC|EIO/.test(String(error))) fail(error);
         else
-          this.#broken =
-            error instanceof BrokenPromise ? error : new BrokenPromise(`it does not start again: ${String(error)}`);
+          this.#failure =
+            error instanceof InvariantViolation ? error : new InvariantViolation(`it does not start again: ${String(error)}`);
       },
     );
   }
 
-  #judge({ view }: StandaloneServer): void {
+  #verifyRecovery({ view }: StandaloneServer): void {
     try {
       const sessions = view.sessionBuckets().flatMap((bucket) => bucket.sessions);
-      this.#oracle.recovered(view.tree, sessions, view.digestMismatches);
+      this.#oracle.verifyRecovery(view.tree, sessions, view.digestMismatches);
     } catch (error) {
-      this.#broken = error;
+      this.#failure = error;
     }
   }
 }
 
 /** @throws InvariantViolation with the seed in its message if the server violates a guarantee. */
-export async function simulate(options: WorldOptions): Promise<RunReport> {
+export async function runStandaloneSimulation(options: StandaloneSimulationOptions): Promise<StandaloneSimulationReport> {
   try {
-    return await new World(options).run();
+    return await new StandaloneSimulation(options).run();
   } catch (error) {
-    const what = error instanceof Error ? error.message : String(error);
-    const again = `seed ${options.seed} (again: ZOOSCOPE_SEED=${options.seed} npx vitest run test/sim/standalone.test.ts): ${what}`;
-    throw error instanceof BrokenPromise ? new BrokenPromise(again) : new Error(again, { cause: error });
+    const message = error instanceof Error ? error.message : String(error);
+    const messageWithSeed = `seed ${options.seed} (again: ZOOSCOPE_SEED=${options.seed} npx vitest run test/sim/standalone.test.ts): ${message}`;
+    throw error instanceof InvariantViolation ? new InvariantViolation(messageWithSeed) : new Error(messageWithSeed, { cause: error });
   }
 }

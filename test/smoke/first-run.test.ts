@@ -5,18 +5,18 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { decodeUtf8 } from '../../src/core/base/text.ts';
 import type { Api } from '../../src/app/view/api/api-client.ts';
-import type { WebApp } from '../e2e/support/app.ts';
-import { temporaryDirectory } from '../support/process-guard.ts';
+import type { WebAppProcess } from '../e2e/support/app.ts';
+import { createTemporaryDirectory } from '../support/process-guard.ts';
 
-const appDirectory = temporaryDirectory();
+const appDirectory = createTemporaryDirectory();
 // These modules read the variable when they are loaded.
 process.env['ZOOSCOPE_CLI'] = join(appDirectory, 'out', 'main', 'cli.js');
-const { zooscope } = await import('../e2e/hosts-support.ts');
-const { startApp } = await import('../e2e/support/app.ts');
+const { spawnCli } = await import('../e2e/hosts-support.ts');
+const { startWebApp } = await import('../e2e/support/app.ts');
 
-const PATIENCE = { timeout: 30_000, interval: 100 };
+const WAIT_OPTIONS = { timeout: 30_000, interval: 100 };
 
-let app: WebApp;
+let app: WebAppProcess;
 let api: Api;
 let connectionId: string;
 let hosts: string;
@@ -26,17 +26,17 @@ beforeAll(async () => {
     join(import.meta.dirname, '../../scripts/testing/build-smoke-app.mjs'),
     appDirectory,
   ]);
-  app = await startApp(null);
+  app = await startWebApp(null);
   api = await app.api();
   const [profile] = await api.call('profiles.list', {});
   hosts = profile!.connectString;
   ({ connectionId } = await api.call('connections.open', { profileId: profile!.id }));
-  await vi.waitFor(() => api.call('node.stat', { connectionId, path: '/' }), PATIENCE);
+  await vi.waitFor(() => api.call('node.stat', { connectionId, path: '/' }), WAIT_OPTIONS);
 });
 afterAll(() => app?.stop());
 
 async function runCommand(...args: string[]): Promise<string> {
-  const run = zooscope(app.home, args);
+  const run = spawnCli(app.home, args);
   expect(await run.ended, run.err()).toBe(0);
   return run.out();
 }
@@ -45,7 +45,7 @@ test('the first start elects one leader among three local servers', async () => 
   await vi.waitFor(async () => {
     const { servers } = await api.call('cluster.status', { connectionId });
     expect(servers.map(({ role }) => role).sort()).toEqual(['follower', 'follower', 'leader']);
-  }, PATIENCE);
+  }, WAIT_OPTIONS);
 });
 
 test('a value saved through the app survives an export and an import on the command line', async () => {
@@ -53,7 +53,7 @@ test('a value saved through the app survives an export and an import on the comm
   // The app's session may be on a server that has not applied the create yet.
   const { stat } = await vi.waitFor(
     () => api.call('node.read', { connectionId, path: '/smoke', watch: false }),
-    PATIENCE,
+    WAIT_OPTIONS,
   );
   const saved = await api.call('node.write', {
     connectionId,
@@ -68,7 +68,7 @@ test('a value saved through the app survives an export and an import on the comm
   await runCommand('import', file, hosts, '/smoke-copy');
   const copy = await vi.waitFor(
     () => api.call('node.read', { connectionId, path: '/smoke-copy', watch: false }),
-    PATIENCE,
+    WAIT_OPTIONS,
   );
   expect(decodeUtf8(copy.data!)).toBe('配置');
 });

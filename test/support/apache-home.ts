@@ -3,12 +3,12 @@
 import { copyFileSync, mkdirSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
 import { resolveApacheClasspath } from './apache-maven.ts';
-import { temporaryDirectory } from './process-guard.ts';
+import { createTemporaryDirectory } from './process-guard.ts';
 
 export async function setup(): Promise<void> {
   const version = process.env['ZOOKEEPER_VERSION'];
   if (version === undefined || version === '') return;
-  const home = temporaryDirectory();
+  const home = createTemporaryDirectory();
   mkdirSync(join(home, 'lib'));
   for (const jar of (await resolveApacheClasspath(version)).split(delimiter)) {
     copyFileSync(jar, join(home, 'lib', basename(jar)));

@@ -1,15 +1,15 @@
 /** Starts any Apache ZooKeeper release from Maven Central, with the libraries that its binary distribution contains. */
 
 import {
-  commonSpec,
+  toCommonGroupSpec,
   createApacheLauncher,
-  ensembleMembers,
-  type EnsembleOptions,
-  type StandaloneOptions,
+  createMemberSpecs,
+  type TestEnsembleOptions,
+  type TestStandaloneOptions,
 } from './apache.ts';
 import { resolveClasspath } from './maven.ts';
-import { startServers, type ServersHandle } from './server-group.ts';
-import type { Engine } from './server-process.ts';
+import { startServers, type ServerGroupHandle } from './server-group.ts';
+import type { ServerEngine } from './server-process.ts';
 
 /**
  * The server's POM marks these libraries as provided. `from` and `to` are the first and last minor versions that ship
@@ -45,17 +45,17 @@ export function resolveApacheClasspath(version: string): Promise<string> {
  * Returns the engine that runs an Apache release, for use as a member in `startServers` or as the target of a rolling
  * upgrade.
  */
-export async function resolveApacheEngine(version: string): Promise<Engine> {
+export async function resolveApacheEngine(version: string): Promise<ServerEngine> {
   return { kind: 'apache', launcher: createApacheLauncher(await resolveApacheClasspath(version)) };
 }
 
-export async function startApacheRelease(version: string, options: StandaloneOptions = {}): Promise<ServersHandle> {
+export async function startApacheRelease(version: string, options: TestStandaloneOptions = {}): Promise<ServerGroupHandle> {
   const { dataDir } = options;
   const member = { ...(await resolveApacheEngine(version)), ...(dataDir === undefined ? {} : { dataDir }) };
-  return startServers({ ...commonSpec(options), name: `Apache ${version}`, quorum: false, members: [member] });
+  return startServers({ ...toCommonGroupSpec(options), name: `Apache ${version}`, quorum: false, members: [member] });
 }
 
-export async function startApacheReleaseEnsemble(version: string, options: EnsembleOptions): Promise<ServersHandle> {
-  const members = ensembleMembers(await resolveApacheEngine(version), options);
-  return startServers({ ...commonSpec(options), name: `Apache ${version} ensemble`, quorum: true, members });
+export async function startApacheReleaseEnsemble(version: string, options: TestEnsembleOptions): Promise<ServerGroupHandle> {
+  const members = createMemberSpecs(await resolveApacheEngine(version), options);
+  return startServers({ ...toCommonGroupSpec(options), name: `Apache ${version} ensemble`, quorum: true, members });
 }

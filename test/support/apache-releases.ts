@@ -4,9 +4,9 @@
  * release line, and `by` names the Apache class that introduced it.
  */
 
-import { findPart } from './requirements.ts';
+import { findPrerequisite } from './requirements.ts';
 
-const CHANGES = {
+const APACHE_CHANGES = {
   /** A watch event carries the zxid of the transaction that caused it. Earlier releases send -1. */
   zxidInEvents: { since: ['3.9.0'], by: 'WatchedEvent' },
   /** `exists` requires the READ permission. */
@@ -34,23 +34,23 @@ const CHANGES = {
   stateCommands: { since: ['3.9.0'], by: 'Commands' },
 } as const satisfies Readonly<Record<string, { readonly since: readonly string[]; readonly by: string }>>;
 
-export type ApacheChange = keyof typeof CHANGES;
+export type ApacheBehaviorChange = keyof typeof APACHE_CHANGES;
 
 /** Whether the Apache server that is installed on this machine has the change. */
-export function apacheHas(change: ApacheChange): boolean {
-  return releaseHas(findPart('zookeeper')?.version ?? '', change);
+export function installedApacheHasChange(change: ApacheBehaviorChange): boolean {
+  return releaseHasChange(findPrerequisite('zookeeper')?.version ?? '', change);
 }
 
 /** @param release A version such as `3.8.0`. Any suffix after a dash is ignored. */
-export function releaseHas(release: string, change: ApacheChange): boolean {
-  const { since } = CHANGES[change];
-  const [line, patch] = placeOf(release);
-  const firsts = since.map(placeOf);
-  return firsts.some(([first, from]) => line === first && patch >= from) || firsts.every(([first]) => line > first);
+export function releaseHasChange(release: string, change: ApacheBehaviorChange): boolean {
+  const { since } = APACHE_CHANGES[change];
+  const [line, patch] = parseRelease(release);
+  const firstReleases = since.map(parseRelease);
+  return firstReleases.some(([first, from]) => line === first && patch >= from) || firstReleases.every(([first]) => line > first);
 }
 
 /** Returns the release line (major and minor version) as one comparable number, and the patch version. */
-function placeOf(release: string): readonly [line: number, patch: number] {
+function parseRelease(release: string): readonly [line: number, patch: number] {
   const [major = 0, minor = 0, patch = 0] = (release.split('-')[0] ?? '').split('.').map(Number);
   return [major * 1000 + minor, patch];
 }

@@ -4,11 +4,11 @@
  */
 
 import { fileURLToPath } from 'node:url';
-import { requireParts } from './requirements.ts';
-import { startServers, type MemberSpec, type ServersHandle } from './server-group.ts';
-import type { Launcher } from './server-process.ts';
+import { requirePrerequisites } from './requirements.ts';
+import { startServers, type ServerGroupMemberSpec, type ServerGroupHandle } from './server-group.ts';
+import type { ServerLauncher } from './server-process.ts';
 
-export interface StandaloneOptions {
+export interface TestStandaloneOptions {
   /**
    * Settings for zoo.cfg that override the defaults (tickTime 500, all four-letter commands enabled, no AdminServer).
    */
@@ -21,7 +21,7 @@ export interface StandaloneOptions {
   readonly waitServing?: boolean;
 }
 
-export interface EnsembleOptions {
+export interface TestEnsembleOptions {
   readonly servers: number;
   /** The number of observers in addition to `servers`. They get the highest server ids. */
   readonly observers?: number;
@@ -34,7 +34,7 @@ export interface EnsembleOptions {
 }
 
 /** JVM options that disable zkCli's logging, for both Debian's logging backend and that of an Apache release. */
-export const SILENT_LOGGING = [
+export const SILENT_LOGGING_JVM_OPTIONS = [
   '-Dorg.slf4j.simpleLogger.defaultLogLevel=off',
   `-Dlogback.configurationFile=${fileURLToPath(new URL('silent-logback.xml', import.meta.url))}`,
 ];
@@ -43,23 +43,23 @@ export const SILENT_LOGGING = [
  * Returns options that speed up the start of a short-lived JVM with ZooKeeper's classpath. The JVM silently ignores a
  * class data sharing archive that does not match.
  */
-export function quickJava(): string[] {
+export function getFastStartJvmOptions(): string[] {
   const archive = process.env['ZOOSCOPE_JAVA_CLASSES'];
   const shared = archive === undefined ? [] : [`-XX:SharedArchiveFile=${archive}`, '-Xlog:cds*=off'];
   return ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData', ...shared];
 }
 
 /** Builds the command line of the installed Apache server, for `startServers` and mixed ensembles. */
-export const apacheLauncher: Launcher = (configFile, jvm) =>
-  createApacheLauncher(requireParts('zookeeper').zookeeper.classpath)(configFile, jvm);
+export const apacheLauncher: ServerLauncher = (configFile, jvm) =>
+  createApacheLauncher(requirePrerequisites('zookeeper').zookeeper.classpath)(configFile, jvm);
 
 /** Returns a launcher for the Apache server on the given classpath. */
-export function createApacheLauncher(classpath: string): Launcher {
+export function createApacheLauncher(classpath: string): ServerLauncher {
   return (configFile, jvm) => ({
-    command: requireParts('java').java.command,
+    command: requirePrerequisites('java').java.command,
     args: [
       '-Xmx256m',
-      ...quickJava(),
+      ...getFastStartJvmOptions(),
       // Debian's package logs through slf4j-simple, and an Apache release through logback or log4j. All are configured
       // to log to the console, which is redirected to the log file.
       '-Dorg.slf4j.simpleLogger.showDateTime=true',
@@ -78,9 +78,9 @@ export function createApacheLauncher(classpath: string): Launcher {
 }
 
 /** Starts a standalone Apache ZooKeeper server. */
-export function startApacheStandalone(options: StandaloneOptions = {}): Promise<ServersHandle> {
+export function startApacheStandalone(options: TestStandaloneOptions = {}): Promise<ServerGroupHandle> {
   return startServers({
-    ...commonSpec(options),
+    ...toCommonGroupSpec(options),
     name: 'Apache standalone',
     quorum: false,
     members: [
@@ -94,17 +94,17 @@ export function startApacheStandalone(options: StandaloneOptions = {}): Promise<
 }
 
 /** Starts an Apache ZooKeeper ensemble and waits until every server serves clients. */
-export function startApacheEnsemble(options: EnsembleOptions): Promise<ServersHandle> {
+export function startApacheEnsemble(options: TestEnsembleOptions): Promise<ServerGroupHandle> {
   return startServers({
-    ...commonSpec(options),
+    ...toCommonGroupSpec(options),
     name: `Apache, ${options.servers} servers`,
     quorum: true,
-    members: ensembleMembers({ kind: 'apache', launcher: apacheLauncher }, options),
+    members: createMemberSpecs({ kind: 'apache', launcher: apacheLauncher }, options),
   });
 }
 
 /** Returns one copy of `member` for each voter and then each observer, each with its own data directory. */
-export function ensembleMembers(member: MemberSpec, options: EnsembleOptions): MemberSpec[] {
+export function createMemberSpecs(member: ServerGroupMemberSpec, options: TestEnsembleOptions): ServerGroupMemberSpec[] {
   const count = options.servers + (options.observers ?? 0);
   return Array.from({ length: count }, (_, index) => {
     const dataDir = options.dataDirs?.[index];
@@ -113,7 +113,7 @@ export function ensembleMembers(member: MemberSpec, options: EnsembleOptions): M
 }
 
 /** Returns the fields of a server group's specification that come directly from the options. */
-export function commonSpec(options: StandaloneOptions | EnsembleOptions): {
+export function toCommonGroupSpec(options: TestStandaloneOptions | TestEnsembleOptions): {
   config: Readonly<Record<string, string>>;
   jvm: readonly string[];
   waitServing: boolean;

@@ -9,12 +9,12 @@ import { connect } from 'node:net';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from './ports.ts';
-import { requireParts } from './requirements.ts';
+import { requirePrerequisites } from './requirements.ts';
 
-export const PASSPHRASE = 'correct horse';
+export const BASTION_KEY_PASSPHRASE = 'correct horse';
 
 /** The settings of one Host entry in the ssh client configuration. */
-export interface HostEntry {
+export interface SshHostEntry {
   /**
    * The key to log in with: `plain` has no restrictions, `locked` needs BASTION_KEY_PASSPHRASE, `fenced` may not
    * forward ports, and `stranger` is not authorized.
@@ -34,22 +34,22 @@ export interface BastionServer {
   /** The fingerprint of the host key, as ssh-keygen prints it. */
   readonly fingerprint: string;
   /** Adds a Host entry to the ssh client configuration, and returns its name. */
-  host(name: string, entry?: HostEntry): string;
-  knownHosts(name: string): string;
+  addHost(name: string, entry?: SshHostEntry): string;
+  getKnownHostsFile(name: string): string;
   /** Returns the number of successful logins so far. */
-  logins(): number;
+  countLogins(): number;
   log(): string;
   stop(): Promise<void>;
 }
 
 /** @param more Additional lines for sshd_config. */
 export async function startBastion(...more: readonly string[]): Promise<BastionServer> {
-  const { sshd } = requireParts('sshd');
+  const { sshd } = requirePrerequisites('sshd');
   const folder = mkdtempSync(join(tmpdir(), 'bastion-'));
   const keygen = (name: string, passphrase = ''): void =>
     void execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', passphrase, '-C', name, '-f', join(folder, name)]);
   for (const name of ['host', 'other', 'plain', 'fenced', 'stranger']) keygen(name);
-  keygen('locked', PASSPHRASE);
+  keygen('locked', BASTION_KEY_PASSPHRASE);
   const publicKey = (name: string): string => readFileSync(join(folder, `${name}.pub`), 'utf8').trim();
   writeFileSync(
     join(folder, 'authorized'),
@@ -77,27 +77,27 @@ export async function startBastion(...more: readonly string[]): Promise<BastionS
   if (userInfo().uid === 0) mkdirSync('/run/sshd', { recursive: true, mode: 0o755 });
   const logFile = join(folder, 'log');
   const child = spawn(sshd.command, ['-D', '-f', join(folder, 'sshd_config'), '-E', logFile], { stdio: 'ignore' });
-  const gone = new Promise<void>((resolve) => child.once('close', () => resolve()).once('error', () => resolve()));
+  const exited = new Promise<void>((resolve) => child.once('close', () => resolve()).once('error', () => resolve()));
   const log = (): string => readFileSync(logFile, 'utf8');
   const deadline = Date.now() + 20_000;
-  while (!(await accepts(port))) {
+  while (!(await isListening(port))) {
     if (Date.now() > deadline || child.exitCode !== null) throw new Error(`sshd does not listen: ${log()}`);
     await new Promise((resolve) => setTimeout(resolve, 30));
   }
   const configFile = join(folder, 'ssh_config');
   writeFileSync(configFile, '');
-  const knownHosts = (name: string): string => join(folder, `known-${name}`);
+  const getKnownHostsFile = (name: string): string => join(folder, `known-${name}`);
   return {
     folder,
     port,
     configFile,
-    knownHosts,
+    getKnownHostsFile,
     log,
     fingerprint:
       execFileSync('ssh-keygen', ['-l', '-f', join(folder, 'host.pub')], { encoding: 'utf8' }).split(' ')[1] ?? '',
-    host(name, { key = 'plain', known = 'right', port: at = port, more = [] } = {}) {
-      const keyOf = known === 'right' ? publicKey('host') : publicKey('other');
-      writeFileSync(knownHosts(name), known === 'nothing' ? '' : `[127.0.0.1]:${at} ${keyOf}\n`);
+    addHost(name, { key = 'plain', known = 'right', port: at = port, more = [] } = {}) {
+      const knownKey = known === 'right' ? publicKey('host') : publicKey('other');
+      writeFileSync(getKnownHostsFile(name), known === 'nothing' ? '' : `[127.0.0.1]:${at} ${knownKey}\n`);
       const lines = [
         ...more,
         'HostName 127.0.0.1',
@@ -105,22 +105,22 @@ export async function startBastion(...more: readonly string[]): Promise<BastionS
         `IdentityFile ${folder}/${key}`,
         'IdentitiesOnly yes',
         'IdentityAgent none',
-        `UserKnownHostsFile ${knownHosts(name)}`,
+        `UserKnownHostsFile ${getKnownHostsFile(name)}`,
         'GlobalKnownHostsFile /dev/null',
       ];
       writeFileSync(configFile, `Host ${name}\n${lines.map((line) => `  ${line}\n`).join('')}`, { flag: 'a' });
       return name;
     },
-    logins: () => (log().match(/^Accepted publickey/gm) ?? []).length,
+    countLogins: () => (log().match(/^Accepted publickey/gm) ?? []).length,
     async stop() {
       child.kill();
-      await gone;
+      await exited;
       rmSync(folder, { recursive: true, force: true });
     },
   };
 }
 
-function accepts(port: number): Promise<boolean> {
+function isListening(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect({ host: '127.0.0.1', port });
     socket.once('connect', () => resolve(true)).once('error', () => resolve(false));

@@ -6,10 +6,10 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { temporaryDirectory } from './process-guard.ts';
-import { requireParts } from './requirements.ts';
+import { createTemporaryDirectory } from './process-guard.ts';
+import { requirePrerequisites } from './requirements.ts';
 
-export interface Certificate {
+export interface TestCertificate {
   /** The private key and the certificate as PEM text. */
   readonly key: string;
   readonly certificate: string;
@@ -32,7 +32,7 @@ const KEY_TYPES = {
 };
 export type KeyType = keyof typeof KEY_TYPES;
 
-export interface IssueOptions {
+export interface CertificateIssueOptions {
   /** The subject in OpenSSL's format, such as `/O=Test/CN=alice`. A `+` joins the attributes of a multi-valued RDN. */
   readonly subject: string;
   /**
@@ -61,28 +61,28 @@ export interface IssueOptions {
   readonly from?: string;
 }
 
-export class Authority {
+export class TestCertificateAuthority {
   readonly directory: string;
-  readonly own: Certificate;
+  readonly own: TestCertificate;
   #count = 0;
 
   /** @param parent The CA that signs this CA's certificate. Without it, the certificate is self-signed. */
-  constructor(subject = '/O=Zooscope tests/CN=Authority', above?: Authority, keyType: KeyType = 'P-256') {
-    this.directory = temporaryDirectory('zooscope-tls-');
+  constructor(subject = '/O=Zooscope tests/CN=Authority', parent?: TestCertificateAuthority, keyType: KeyType = 'P-256') {
+    this.directory = createTemporaryDirectory('zooscope-tls-');
     this.own =
-      above === undefined
-        ? this.#make({ subject, signs: true, keyType }, null)
-        : above.issue({ subject, signs: true, keyType });
+      parent === undefined
+        ? this.#createCertificate({ subject, signs: true, keyType }, null)
+        : parent.issue({ subject, signs: true, keyType });
   }
 
   /** Creates a certificate that is signed by this CA. */
-  issue(options: IssueOptions): Certificate {
-    return this.#make(options, this.own);
+  issue(options: CertificateIssueOptions): TestCertificate {
+    return this.#createCertificate(options, this.own);
   }
 
   /** Runs openssl in the CA's directory. */
   openssl(args: readonly string[], input = ''): string {
-    const { command } = requireParts('openssl').openssl;
+    const { command } = requirePrerequisites('openssl').openssl;
     return execFileSync(command, args, {
       cwd: this.directory,
       encoding: 'utf8',
@@ -93,7 +93,7 @@ export class Authority {
 
   /** Runs the keytool of the Java installation. */
   keytool(args: readonly string[]): void {
-    const { command } = requireParts('java').java;
+    const { command } = requirePrerequisites('java').java;
     execFileSync(command.replace(/java([^/\\]*)$/, 'keytool$1'), args, {
       cwd: this.directory,
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -112,16 +112,16 @@ export class Authority {
    *
    * @param more Additional options for `openssl pkcs12`.
    */
-  pkcs12(of: Certificate, password: string, what: 'key' | 'certificates', more: readonly string[] = []): string {
+  pkcs12(certificate: TestCertificate, password: string, contents: 'key' | 'certificates', more: readonly string[] = []): string {
     this.#count++;
     const file = this.file(`store-${this.#count}.p12`);
     const source =
-      what === 'key' ? ['-inkey', of.keyFile, '-in', of.certificateFile] : ['-nokeys', '-in', of.certificateFile];
+      contents === 'key' ? ['-inkey', certificate.keyFile, '-in', certificate.certificateFile] : ['-nokeys', '-in', certificate.certificateFile];
     this.openssl(['pkcs12', '-export', ...source, '-out', file, '-passout', `pass:${password}`, ...more]);
     return file;
   }
 
-  #make(options: IssueOptions, signer: Certificate | null): Certificate {
+  #createCertificate(options: CertificateIssueOptions, signer: TestCertificate | null): TestCertificate {
     this.#count++;
     const at = (end: string): string => this.file(`${this.#count}${end}`);
     const keyFile = at('.key');
@@ -148,7 +148,7 @@ export class Authority {
       ].join('\n'),
     );
     const request = at('.csr');
-    const phrase = options.password === undefined ? [] : ['-passin', `pass:${options.password}`];
+    const passphraseArgs = options.password === undefined ? [] : ['-passin', `pass:${options.password}`];
     this.openssl([
       'req',
       '-new',
@@ -158,7 +158,7 @@ export class Authority {
       config,
       '-key',
       keyFile,
-      ...phrase,
+      ...passphraseArgs,
       '-subj',
       options.subject,
       '-out',
@@ -186,7 +186,7 @@ export class Authority {
         certificateFile,
       ]);
     } else {
-      this.#signFrom(options.from, signer ?? this.own, { request, config, certificateFile });
+      this.#signWithStartDate(options.from, signer ?? this.own, { request, config, certificateFile });
     }
     const key = readFileSync(keyFile, 'utf8');
     const certificate = readFileSync(certificateFile, 'utf8');
@@ -195,9 +195,9 @@ export class Authority {
   }
 
   /** Signs with `openssl ca`, because `openssl x509` always starts the validity period today. */
-  #signFrom(
+  #signWithStartDate(
     day: string,
-    signer: Certificate,
+    signer: TestCertificate,
     files: { readonly request: string; readonly config: string; readonly certificateFile: string },
   ): void {
     const config = this.file(

@@ -3,6 +3,6 @@
 import { startJavaProgram, type JavaProgram } from './java-program.ts';
 
 /** A Java process whose commands each name an action, the client that performs it, and a path. */
-export type Curator = JavaProgram;
+export type CuratorProgram = JavaProgram;
 
-export const startCurator = (connectString: string): Curator => startJavaProgram('CuratorClients.java', connectString);
+export const startCuratorProgram = (connectString: string): CuratorProgram => startJavaProgram('CuratorClients.java', connectString);

@@ -5,18 +5,18 @@
 
 import { gzipSync } from 'node:zlib';
 import {
-  createBody,
+  buildCreateTxnBody,
   encodeForeignLog,
-  encodeLog,
-  LOGS,
-  SNAPSHOTS,
-  zxidAt,
-  type MemberFiles,
+  encodeTxnLog,
+  LOG_FILE_NAMES,
+  SNAPSHOT_FILE_NAMES,
+  toEpochOneZxid,
+  type DataDirFixture,
 } from './data-dir-files.ts';
 
 export interface DataDirCase {
   readonly title: string;
-  readonly damage: (files: MemberFiles) => void;
+  readonly damage: (files: DataDirFixture) => void;
   /**
    * The expected verdict as text: `starts` or `fails`, then the confidence, then the reasons of the problems, and after
    * `>` the remedies.
@@ -26,13 +26,13 @@ export interface DataDirCase {
   readonly varies?: true;
 }
 
-const [OLD_LOG, MIDDLE_LOG, LAST_LOG] = LOGS;
-const [, SNAPSHOT] = SNAPSHOTS;
+const [OLD_LOG, MIDDLE_LOG, LAST_LOG] = LOG_FILE_NAMES;
+const [, SNAPSHOT] = SNAPSHOT_FILE_NAMES;
 
 const dataEnd = (log: Buffer): number => log.findLastIndex((byte) => byte !== 0) + 1;
 const flipValue = (file: Buffer): Buffer =>
   file.fill(0x62, file.indexOf('aaaa', 3_000), file.indexOf('aaaa', 3_000) + 1);
-const closeSession = (bytes: number) => (files: MemberFiles) =>
+const closeSession = (bytes: number) => (files: DataDirFixture) =>
   files.append({ type: -11, paths: Array.from({ length: bytes / 1_000 }, (_, at) => `/${at}`.padEnd(996, 'e')) });
 
 const define = (title: string, expected: string, damage: DataDirCase['damage'], varies?: 'varies'): DataDirCase => ({
@@ -48,7 +48,7 @@ const SIZES = [
   define('a large closeSession that a snapshot and a new log have superseded', 'starts confirmed', (files) => {
     closeSession(2_400_000)(files);
     files.write('snapshot.100000031', files.encodeSnapshot());
-    files.write('log.100000031', encodeLog([]));
+    files.write('log.100000031', encodeTxnLog([]));
   }),
   define(
     'a large closeSession in the last log before the snapshot',
@@ -61,7 +61,7 @@ const SIZES = [
   define(
     'a value of 3 MB, which proves a raised limit',
     'starts inferred mayBeTooLarge',
-    (files) => files.append(createBody('/app/large', 3_000_000)),
+    (files) => files.append(buildCreateTxnBody('/app/large', 3_000_000)),
     'varies',
   ),
 ];
@@ -85,7 +85,7 @@ const LOG_DAMAGE = [
   ),
   define('zeros that end a log which the snapshot covers', 'starts confirmed logDamaged gapBeforeSnapshot', (files) =>
     files.change(OLD_LOG, (log) =>
-      log.fill(0, encodeLog(files.txns.slice(0, 4), 0).length, encodeLog(files.txns.slice(0, 4), 12).length),
+      log.fill(0, encodeTxnLog(files.txns.slice(0, 4), 0).length, encodeTxnLog(files.txns.slice(0, 4), 12).length),
     ),
   ),
   define('zeros that end the last log early', 'fails confirmed logDamaged > resync repairedCopy', (files) =>
@@ -99,7 +99,7 @@ const LOG_DAMAGE = [
     'a lost sector within the last transaction',
     'fails confirmed logTornRejected > resync repairedCopy',
     (files) => {
-      files.append(createBody('/app/last', 4_000));
+      files.append(buildCreateTxnBody('/app/last', 4_000));
       files.change(LAST_LOG, (log) => log.fill(0, dataEnd(log) - 2_000, dataEnd(log) - 900));
     },
   ),
@@ -117,7 +117,7 @@ const LOG_DAMAGE = [
   define('a last log of zeros', 'fails confirmed logEmpty > repairedCopy', (files) =>
     files.write('log.100000031', Buffer.alloc(4_096)),
   ),
-  define('a last log with only a header', 'starts confirmed', (files) => files.write('log.100000031', encodeLog([]))),
+  define('a last log with only a header', 'starts confirmed', (files) => files.write('log.100000031', encodeTxnLog([]))),
   define('a check outside a multi', 'fails confirmed checkEntry > resync repairedCopy', (files) =>
     files.append({ type: 13, path: '/app', version: 0 }),
   ),
@@ -128,11 +128,11 @@ const SNAPSHOT_DAMAGE = [
   define(
     'no snapshot, but all logs',
     'fails inferred noSnapshotFullLog > repairedCopy',
-    (files) => files.remove(...SNAPSHOTS),
+    (files) => files.remove(...SNAPSHOT_FILE_NAMES),
     'varies',
   ),
   define('no snapshot, and purged logs', 'fails confirmed noSnapshot > resync restoreSnapshot', (files) =>
-    files.remove(...SNAPSHOTS, OLD_LOG),
+    files.remove(...SNAPSHOT_FILE_NAMES, OLD_LOG),
   ),
   define('an unfinished snapshot', 'starts confirmed snapshotDamaged', (files) =>
     files.change(SNAPSHOT, (file) => file.subarray(0, 3_000)),
@@ -149,9 +149,9 @@ const SNAPSHOT_DAMAGE = [
     },
   ),
   define('a snapshot that is ahead of the logs', 'fails confirmed logsEndEarly > resync repairedCopy', (files) => {
-    files.append(createBody('/app/late'));
+    files.append(buildCreateTxnBody('/app/late'));
     files.write('snapshot.100000030', files.encodeSnapshot());
-    files.write(LAST_LOG, encodeLog(files.txns.slice(32, -1)));
+    files.write(LAST_LOG, encodeTxnLog(files.txns.slice(32, -1)));
   }),
 ];
 
@@ -206,12 +206,12 @@ const NAMES = [
     files.remove(OLD_LOG);
   }),
   define('a log of another ensemble', 'fails inferred conflictRead', (files) =>
-    files.write('log.100000015', encodeForeignLog(zxidAt(0x15), 100)),
+    files.write('log.100000015', encodeForeignLog(toEpochOneZxid(0x15), 100)),
   ),
   define('a log without transactions that hides an earlier one', 'fails confirmed shadowed > repairedCopy', (files) => {
-    files.write(OLD_LOG, encodeLog(files.txns));
+    files.write(OLD_LOG, encodeTxnLog(files.txns));
     files.remove(MIDDLE_LOG, LAST_LOG);
-    files.write('log.100000005', encodeLog([]));
+    files.write('log.100000005', encodeTxnLog([]));
   }),
   define('logs in dataDir although dataLogDir is set', 'fails confirmed misplaced', (files) =>
     files.write('../logs/version-2/.keep', ''),

@@ -2,22 +2,22 @@
 
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { logEntry, logHeader } from '../../src/server/log/log-format.ts';
-import { snapshotChunks } from '../../src/server/log/snapshot-writer.ts';
+import { encodeLogEntry, encodeLogHeader } from '../../src/server/log/log-format.ts';
+import { serializeSnapshotFile } from '../../src/server/log/snapshot-writer.ts';
 import { ZkDatabase } from '../../src/server/tree/zk-database.ts';
 import { encodeTransaction } from '../../src/server/txn/transaction-codec.ts';
 import type { Transaction, TxnBody } from '../../src/server/txn/transaction.ts';
 import { OPEN_ACL } from '../../src/core/model/acl.ts';
 
 /** Returns the zxid with this counter in epoch 1. */
-export const zxidAt = (counter: number): bigint => 0x1_0000_0000n + BigInt(counter);
-export const LOGS = ['log.100000001', 'log.100000011', 'log.100000021'] as const;
-export const SNAPSHOTS = ['snapshot.0', 'snapshot.100000010'] as const;
+export const toEpochOneZxid = (counter: number): bigint => 0x1_0000_0000n + BigInt(counter);
+export const LOG_FILE_NAMES = ['log.100000001', 'log.100000011', 'log.100000021'] as const;
+export const SNAPSHOT_FILE_NAMES = ['snapshot.0', 'snapshot.100000010'] as const;
 const TXNS_PER_LOG = 16;
 const TYPE_OFFSET = 28;
 const START_MS = 1_700_000_000_000;
 
-export const createBody = (path: string, bytes = 600): TxnBody => ({
+export const buildCreateTxnBody = (path: string, bytes = 600): TxnBody => ({
   type: 1,
   path,
   data: new Uint8Array(bytes).fill(0x61),
@@ -43,15 +43,15 @@ function encodeAnyTransaction({ header, body, digest }: Transaction): Uint8Array
 }
 
 /** Encodes a transaction log with preallocated zeros after its entries. */
-export const encodeLog = (txns: readonly Transaction[], zeros = 200_000): Buffer =>
-  Buffer.concat([logHeader(), ...txns.map((txn) => logEntry(encodeAnyTransaction(txn))), Buffer.alloc(zeros)]);
+export const encodeTxnLog = (txns: readonly Transaction[], zeros = 200_000): Buffer =>
+  Buffer.concat([encodeLogHeader(), ...txns.map((txn) => encodeLogEntry(encodeAnyTransaction(txn))), Buffer.alloc(zeros)]);
 
 /** Encodes a transaction log that belongs to another ensemble. */
 export const encodeForeignLog = (firstZxid: bigint, count: number, atMs = START_MS + 5): Buffer =>
-  encodeLog(
+  encodeTxnLog(
     Array.from({ length: count }, (_, index) => ({
       header: { sessionId: 99n, cxid: index, zxid: firstZxid + BigInt(index), timeMs: BigInt(atMs + index), type: 1 },
-      body: createBody(`/foreign-${index}`),
+      body: buildCreateTxnBody(`/foreign-${index}`),
       digest: null,
     })),
   );
@@ -60,7 +60,7 @@ export const encodeForeignLog = (firstZxid: bigint, count: number, atMs = START_
  * A data directory with three logs of 16 transactions each, which create /app and its children. A snapshot precedes
  * each of the first two logs.
  */
-export class MemberFiles {
+export class DataDirFixture {
   readonly dataDir: string;
   readonly txns: Transaction[] = [];
   readonly #database: ZkDatabase;
@@ -71,18 +71,18 @@ export class MemberFiles {
     this.dataDir = dataDir;
     this.#hasDigests = hasDigests;
     this.#database = new ZkDatabase({ extendedTypes: false, digestEnabled: hasDigests });
-    for (const [index, log] of LOGS.entries()) {
-      const snapshot = SNAPSHOTS[index];
+    for (const [index, log] of LOG_FILE_NAMES.entries()) {
+      const snapshot = SNAPSHOT_FILE_NAMES[index];
       if (snapshot !== undefined) this.write(snapshot, this.encodeSnapshot());
       for (let count = 0; count < TXNS_PER_LOG; count++)
-        this.#apply(createBody(this.txns.length === 0 ? '/app' : `/app/${this.txns.length}`));
-      this.write(log, encodeLog(this.txns.slice(-TXNS_PER_LOG)));
+        this.#apply(buildCreateTxnBody(this.txns.length === 0 ? '/app' : `/app/${this.txns.length}`));
+      this.write(log, encodeTxnLog(this.txns.slice(-TXNS_PER_LOG)));
     }
     for (const name of ['../myid', 'currentEpoch', 'acceptedEpoch']) this.write(name, '1');
   }
 
   get lastZxid(): bigint {
-    return zxidAt(this.txns.length);
+    return toEpochOneZxid(this.txns.length);
   }
 
   get children(): number {
@@ -119,18 +119,18 @@ export class MemberFiles {
   /** Adds a transaction to the last log. */
   append(body: TxnBody): void {
     this.#apply(body);
-    this.write(LOGS[2], encodeLog(this.txns.slice(2 * TXNS_PER_LOG)));
+    this.write(LOG_FILE_NAMES[2], encodeTxnLog(this.txns.slice(2 * TXNS_PER_LOG)));
   }
 
   /** Encodes a snapshot of the current state. */
   encodeSnapshot(): Buffer {
-    return Buffer.concat([...snapshotChunks(this.#database.snapshot())]);
+    return Buffer.concat([...serializeSnapshotFile(this.#database.snapshot())]);
   }
 
   #apply(body: TxnBody): void {
     const counter = this.txns.length + 1;
     const timeMs = BigInt(START_MS + counter * 1_000);
-    const header = { sessionId: 7n, cxid: counter, zxid: zxidAt(counter), timeMs, type: body.type };
+    const header = { sessionId: 7n, cxid: counter, zxid: toEpochOneZxid(counter), timeMs, type: body.type };
     this.#database.replay({ header, body, digest: null });
     this.txns.push({ header, body, digest: this.#hasDigests ? this.#database.tree.digest : null });
   }

@@ -6,29 +6,29 @@
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
 import { NodeElectionNetwork } from '../../src/platform/server/node-election-network.ts';
 import type { Logger } from '../../src/core/base/logger.ts';
-import { ElectionPeer, type ElectionInput } from '../../src/server/replication/election/election-peer.ts';
-import type { Outcome } from '../../src/server/replication/election/election-effects.ts';
-import type { Standing } from '../../src/server/replication/election/fast-leader-election.ts';
-import type { Membership } from '../../src/server/replication/quorum/membership.ts';
+import { ElectionStateMachine, type ElectionInput } from '../../src/server/replication/election/election-peer.ts';
+import type { ElectionOutcome } from '../../src/server/replication/election/election-effects.ts';
+import type { LocalHistoryState } from '../../src/server/replication/election/fast-leader-election.ts';
+import type { EnsembleMembership } from '../../src/server/replication/quorum/membership.ts';
 import { ElectionFrameDecoder } from '../../src/core/wire/quorum/election-frame.ts';
-import { decodeNotification, type Notification } from '../../src/core/wire/quorum/notification.ts';
+import { decodeElectionNotification, type ElectionNotification } from '../../src/core/wire/quorum/notification.ts';
 
 export interface ElectionHostOptions {
   readonly sid: bigint;
-  readonly membership: Membership;
+  readonly membership: EnsembleMembership;
   readonly multiAddress?: boolean;
   readonly maxIntervalMs?: number;
 }
 
 export interface ElectionHost {
-  readonly peer: ElectionPeer;
-  readonly outcomes: readonly Outcome[];
+  readonly peer: ElectionStateMachine;
+  readonly outcomes: readonly ElectionOutcome[];
   readonly logged: readonly string[];
   /** The notifications that arrived on connections that this server opened. */
-  readonly heard: readonly Notification[];
-  look(standing: Standing): void;
+  readonly heard: readonly ElectionNotification[];
+  startElection(candidateState: LocalHistoryState): void;
   /** Resolves with the outcome of the election that was started last. */
-  outcome(timeoutMs?: number): Promise<Outcome>;
+  waitForOutcome(timeoutMs?: number): Promise<ElectionOutcome>;
   close(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
 }
@@ -38,12 +38,12 @@ export async function startElectionHost(options: ElectionHostOptions): Promise<E
   const { sid, membership } = options;
   const own = membership.members.get(sid)?.addresses[0];
   if (own === undefined) throw new Error(`no server ${sid} in the membership`);
-  const outcomes: Outcome[] = [];
-  const heard: Notification[] = [];
+  const outcomes: ElectionOutcome[] = [];
+  const heard: ElectionNotification[] = [];
   const logged: string[] = [];
   const opened = new Map<number, ElectionFrameDecoder>();
   const logger: Logger = { log: (_level, message) => logged.push(message) };
-  const peer = new ElectionPeer({
+  const peer = new ElectionStateMachine({
     sid,
     logger,
     memberships: { current: membership, lastSeen: membership },
@@ -61,14 +61,14 @@ export async function startElectionHost(options: ElectionHostOptions): Promise<E
   const step = (input: ElectionInput): void => {
     if (closed) return;
     if (input.kind === 'connected') opened.set(input.link, new ElectionFrameDecoder());
-    if (input.kind === 'data') heard.push(...(opened.get(input.link)?.push(input.bytes) ?? []).map(decodeNotification));
+    if (input.kind === 'data') heard.push(...(opened.get(input.link)?.push(input.bytes) ?? []).map(decodeElectionNotification));
     const { network: effects, outcome } = peer.step(input, nodeClock.monotonicMs());
     network.perform(effects);
     if (outcome !== null) outcomes.push(outcome);
     cancel();
-    const due = peer.deadlineMs;
-    if (due !== null)
-      cancel = nodeClock.after(Math.max(0, due - nodeClock.monotonicMs()), () => step({ kind: 'tick' }));
+    const deadlineMs = peer.deadlineMs;
+    if (deadlineMs !== null)
+      cancel = nodeClock.after(Math.max(0, deadlineMs - nodeClock.monotonicMs()), () => step({ kind: 'tick' }));
   };
   const network = new NodeElectionNetwork(step);
   await network.listen(own.host, own.electionPort);
@@ -84,11 +84,11 @@ export async function startElectionHost(options: ElectionHostOptions): Promise<E
     heard,
     logged,
     close,
-    look(standing) {
+    startElection(candidateState) {
       expected = outcomes.length + 1;
-      step({ kind: 'look', standing });
+      step({ kind: 'look', standing: candidateState });
     },
-    async outcome(timeoutMs = 30_000) {
+    async waitForOutcome(timeoutMs = 30_000) {
       const deadline = Date.now() + timeoutMs;
       while (Date.now() < deadline) {
         const outcome = outcomes[expected - 1];

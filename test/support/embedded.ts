@@ -9,28 +9,28 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import {
   apacheLauncher,
-  commonSpec,
-  ensembleMembers,
+  toCommonGroupSpec,
+  createMemberSpecs,
   startApacheEnsemble,
   startApacheStandalone,
-  type EnsembleOptions,
-  type StandaloneOptions,
+  type TestEnsembleOptions,
+  type TestStandaloneOptions,
 } from './apache.ts';
-import type { PartName } from './requirements.ts';
-import { startServers, type ServersHandle } from './server-group.ts';
-import type { Engine, Launcher } from './server-process.ts';
+import type { PrerequisiteName } from './requirements.ts';
+import { startServers, type ServerGroupHandle } from './server-group.ts';
+import type { ServerEngine, ServerLauncher } from './server-process.ts';
 
-export type { ServersHandle } from './server-group.ts';
+export type { ServerGroupHandle } from './server-group.ts';
 export type { ServerHandle } from './server-process.ts';
 
 /** Returns the path of the built server's entry point. The environment variable ZOOSCOPE_SERVER overrides it. */
-export function embeddedEntry(): string {
+export function getEmbeddedServerEntry(): string {
   return process.env['ZOOSCOPE_SERVER'] ?? fileURLToPath(new URL('../../out/main/server.js', import.meta.url));
 }
 
 /** Builds the command line of the embedded server. Only the JVM options of the form `-Dname=value` are passed on. */
-export const embeddedLauncher: Launcher = (configFile, jvm) => {
-  const entry = embeddedEntry();
+export const embeddedLauncher: ServerLauncher = (configFile, jvm) => {
+  const entry = getEmbeddedServerEntry();
   if (!existsSync(entry)) throw new Error(`${entry} is not there: build the app first (npm run build)`);
   return {
     command: process.execPath,
@@ -39,9 +39,9 @@ export const embeddedLauncher: Launcher = (configFile, jvm) => {
 };
 
 /** Starts a standalone embedded server. */
-export function startEmbeddedStandalone(options: StandaloneOptions = {}): Promise<ServersHandle> {
+export function startEmbeddedStandalone(options: TestStandaloneOptions = {}): Promise<ServerGroupHandle> {
   return startServers({
-    ...commonSpec(options),
+    ...toCommonGroupSpec(options),
     name: 'embedded standalone',
     quorum: false,
     members: [
@@ -55,84 +55,84 @@ export function startEmbeddedStandalone(options: StandaloneOptions = {}): Promis
 }
 
 /** Starts an ensemble of embedded servers and waits until every server serves clients. */
-export function startEmbeddedEnsemble(options: EnsembleOptions): Promise<ServersHandle> {
+export function startEmbeddedEnsemble(options: TestEnsembleOptions): Promise<ServerGroupHandle> {
   return startServers({
-    ...commonSpec(options),
+    ...toCommonGroupSpec(options),
     name: `embedded, ${options.servers} servers`,
     quorum: true,
-    members: ensembleMembers({ kind: 'embedded', launcher: embeddedLauncher }, options),
+    members: createMemberSpecs({ kind: 'embedded', launcher: embeddedLauncher }, options),
   });
 }
 
 /** The Apache and the embedded implementation by kind, for tests that switch a server from one to the other. */
-export const engines: Readonly<Record<Engine['kind'], Engine>> = {
+export const SERVER_ENGINES: Readonly<Record<ServerEngine['kind'], ServerEngine>> = {
   apache: { kind: 'apache', launcher: apacheLauncher },
   embedded: { kind: 'embedded', launcher: embeddedLauncher },
 };
 
 /** Starts an ensemble that mixes Apache and embedded servers. `kinds` lists them in server id order. */
 export function startMixedEnsemble(
-  kinds: readonly Engine['kind'][],
-  options: Omit<EnsembleOptions, 'servers' | 'observers'> = {},
-): Promise<ServersHandle> {
+  kinds: readonly ServerEngine['kind'][],
+  options: Omit<TestEnsembleOptions, 'servers' | 'observers'> = {},
+): Promise<ServerGroupHandle> {
   return startServers({
-    ...commonSpec({ ...options, servers: kinds.length }),
+    ...toCommonGroupSpec({ ...options, servers: kinds.length }),
     name: `mixed: ${kinds.join(', ')}`,
     quorum: true,
     members: kinds.map((kind, index) => {
       const dataDir = options.dataDirs?.[index];
-      return { ...engines[kind], ...(dataDir === undefined ? {} : { dataDir }) };
+      return { ...SERVER_ENGINES[kind], ...(dataDir === undefined ? {} : { dataDir }) };
     }),
   });
 }
 
 /** Starts an ensemble of the given voters, in server id order, and one observer with the highest id. */
-export function startObservedEnsemble(
-  voters: readonly Engine['kind'][],
-  observer: Engine['kind'],
-  options: Pick<EnsembleOptions, 'config' | 'jvm'> = {},
-): Promise<ServersHandle> {
+export function startEnsembleWithObserver(
+  voters: readonly ServerEngine['kind'][],
+  observer: ServerEngine['kind'],
+  options: Pick<TestEnsembleOptions, 'config' | 'jvm'> = {},
+): Promise<ServerGroupHandle> {
   return startServers({
-    ...commonSpec({ ...options, servers: voters.length }),
+    ...toCommonGroupSpec({ ...options, servers: voters.length }),
     name: `${voters.join(', ')}, observed by ${observer}`,
     quorum: true,
-    members: [...voters.map((kind) => engines[kind]), { ...engines[observer], observer: true }],
+    members: [...voters.map((kind) => SERVER_ENGINES[kind]), { ...SERVER_ENGINES[observer], observer: true }],
   });
 }
 
-export interface TopologyOptions {
+export interface ServerTopologyOptions {
   readonly config?: Readonly<Record<string, string>>;
   readonly jvm?: readonly string[];
 }
 
-export interface Topology {
+export interface ServerTopology {
   readonly name: string;
   /** The test prerequisites of this topology, to be passed to `describeWithPrerequisites`. */
-  readonly parts: readonly PartName[];
+  readonly prerequisites: readonly PrerequisiteName[];
   readonly kind: 'apache' | 'embedded';
   readonly serverCount: number;
-  start(options?: TopologyOptions): Promise<ServersHandle>;
+  start(options?: ServerTopologyOptions): Promise<ServerGroupHandle>;
 }
 
 /** The server setups that the shared client tests run against. */
-export const topologies: readonly Topology[] = [
+export const SERVER_TOPOLOGIES: readonly ServerTopology[] = [
   {
     name: 'Apache standalone',
-    parts: ['java', 'zookeeper'],
+    prerequisites: ['java', 'zookeeper'],
     kind: 'apache',
     serverCount: 1,
     start: (options) => startApacheStandalone(options),
   },
   {
     name: 'Apache 3 nodes',
-    parts: ['java', 'zookeeper'],
+    prerequisites: ['java', 'zookeeper'],
     kind: 'apache',
     serverCount: 3,
     start: (options) => startApacheEnsemble({ ...options, servers: 3 }),
   },
   {
     name: 'embedded standalone',
-    parts: [],
+    prerequisites: [],
     kind: 'embedded',
     serverCount: 1,
     start: (options) => startEmbeddedStandalone(options),

@@ -2,7 +2,7 @@
 
 import type { ClusterStatus, ServerStatus } from '../../src/app/contract/cluster.ts';
 
-function server(name: string, fields: Partial<ServerStatus>): ServerStatus {
+function createServerStatus(name: string, fields: Partial<ServerStatus>): ServerStatus {
   return {
     server: name,
     reach: 'up',
@@ -32,16 +32,16 @@ function server(name: string, fields: Partial<ServerStatus>): ServerStatus {
   };
 }
 
-export function fakeCluster(connectionId: string): ClusterStatus {
+export function createFakeClusterStatus(connectionId: string): ClusterStatus {
   return {
     connectionId,
     atMs: Date.now(),
     members: null,
     takesWrites: true,
     servers: [
-      server('zk1.orders.internal:2181', { role: 'leader', syncedFollowers: 2, connections: 31 }),
-      server('zk2.orders.internal:2181', { current: true, lag: 2, counter: 1_232 }),
-      server('zk3.orders.internal:2181', {
+      createServerStatus('zk1.orders.internal:2181', { role: 'leader', syncedFollowers: 2, connections: 31 }),
+      createServerStatus('zk2.orders.internal:2181', { current: true, lag: 2, counter: 1_232 }),
+      createServerStatus('zk3.orders.internal:2181', {
         reach: 'down',
         role: null,
         version: null,

@@ -4,7 +4,7 @@ import type { ClientSession } from '../../src/features/sessions/contract.ts';
 
 const nowMs = (): number => Date.now();
 
-const client = (session: bigint, of: Partial<ClientSession>): ClientSession => ({
+const createSession = (session: bigint, overrides: Partial<ClientSession>): ClientSession => ({
   session,
   who: null,
   whoFromPath: false,
@@ -25,11 +25,11 @@ const client = (session: bigint, of: Partial<ClientSession>): ClientSession => (
   watches: null,
   last: null,
   own: false,
-  ...of,
+  ...overrides,
 });
 
-export const fakeClients = (): ClientSession[] => [
-  client(0x1000a1f3c5e0041n, {
+export const createFakeClientSessions = (): ClientSession[] => [
+  createSession(0x1000a1f3c5e0041n, {
     who: 'worker-7',
     says: '10.0.5.21',
     server: null,
@@ -42,7 +42,7 @@ export const fakeClients = (): ClientSession[] => [
     ephemerals: 1,
     nodes: ['/locks/nightly-report/lock-0000000412'],
   }),
-  client(0x1000a1f3c5e0003n, {
+  createSession(0x1000a1f3c5e0003n, {
     who: 'Kafka broker 1',
     whoFromPath: true,
     address: '10.0.4.11:43122',
@@ -51,5 +51,5 @@ export const fakeClients = (): ClientSession[] => [
     ephemerals: 2,
     nodes: ['/brokers/ids/1', '/controller'],
   }),
-  client(0x1000a1f3c5e0007n, { address: '10.0.9.4:60218', own: true }),
+  createSession(0x1000a1f3c5e0007n, { address: '10.0.9.4:60218', own: true }),
 ];

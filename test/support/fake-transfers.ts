@@ -1,11 +1,11 @@
 /** Sample transfer jobs and their items, for unit tests. */
 
-import type { AnyTransferWork, TransferAction, TransferItem, TransferJob } from '../../src/app/contract/jobs.ts';
+import type { AnyTransferJobSpec, TransferAction, TransferItem, TransferJob } from '../../src/app/contract/jobs.ts';
 
-const taking = { ephemerals: false, acl: true };
+const transferOptions = { ephemerals: false, acl: true };
 
 /** Returns a transfer job that is in progress. */
-export function fakeJob(jobId: string, work: AnyTransferWork, change: Partial<TransferJob> = {}): TransferJob {
+export function createFakeTransferJob(jobId: string, work: AnyTransferJobSpec, overrides: Partial<TransferJob> = {}): TransferJob {
   return {
     jobId,
     work,
@@ -35,7 +35,7 @@ export function fakeJob(jobId: string, work: AnyTransferWork, change: Partial<Tr
     failure: null,
     resumable: false,
     operationId: null,
-    ...change,
+    ...overrides,
   };
 }
 
@@ -50,45 +50,45 @@ const ended = {
 } as const;
 
 /** Returns a typical job list, with a running, an interrupted and two finished jobs. */
-export function fakeJobs(): TransferJob[] {
-  const exportWork: AnyTransferWork = {
+export function createFakeTransferJobs(): TransferJob[] {
+  const exportWork: AnyTransferJobSpec = {
     kind: 'export',
     connectionId: 'c1',
     path: '/services',
-    ...taking,
+    ...transferOptions,
     file: '/home/ann/zooscope-exports/orders-services-2026-11-21.jsonl.gz',
     compression: 'gzip',
     overwriteFile: false,
   };
-  const copyWork: AnyTransferWork = {
+  const copyWork: AnyTransferJobSpec = {
     kind: 'write',
     from: { kind: 'live', connectionId: 'c1', path: '/config' },
     connectionId: 'c2',
     path: '/config',
-    ...taking,
+    ...transferOptions,
     policy: 'unchanged',
     removeExtra: false,
     only: null,
   };
-  const compareWork: AnyTransferWork = {
+  const compareWork: AnyTransferJobSpec = {
     kind: 'compare',
     a: { kind: 'live', connectionId: 'c1', path: '/config' },
     b: { kind: 'live', connectionId: 'c2', path: '/config' },
-    ...taking,
+    ...transferOptions,
   };
-  const importWork: AnyTransferWork = {
+  const importWork: AnyTransferJobSpec = {
     kind: 'write',
     from: { kind: 'file', file: '/home/ann/zooscope-exports/orders-services-2026-11-18.jsonl.gz', below: '' },
     connectionId: 'c2',
     path: '/services',
-    ...taking,
+    ...transferOptions,
     policy: 'overwrite',
     removeExtra: true,
     only: null,
   };
   return [
-    fakeJob('j1', exportWork),
-    fakeJob('j0', importWork, {
+    createFakeTransferJob('j1', exportWork),
+    createFakeTransferJob('j0', importWork, {
       state: 'interrupted',
       resumable: true,
       startedAtMs: Date.now() - 50_000_000,
@@ -102,7 +102,7 @@ export function fakeJobs(): TransferJob[] {
       counts: { create: 29_600, change: 500, remove: 0, same: 12, leave: 0, fail: 0 },
       operationId: 'o1',
     }),
-    fakeJob('j2', copyWork, {
+    createFakeTransferJob('j2', copyWork, {
       ...ended,
       toName: 'orders-staging',
       nodes: 1_204,
@@ -115,7 +115,7 @@ export function fakeJobs(): TransferJob[] {
       operationId: 'o1',
       sessionsLost: 1,
     }),
-    fakeJob('j3', compareWork, {
+    createFakeTransferJob('j3', compareWork, {
       ...ended,
       toName: 'orders-staging',
       nodes: 640,
@@ -127,7 +127,7 @@ export function fakeJobs(): TransferJob[] {
   ];
 }
 
-const item = (path: string, action: TransferAction, change: Partial<TransferItem> = {}): TransferItem => ({
+const createItem = (path: string, action: TransferAction, overrides: Partial<TransferItem> = {}): TransferItem => ({
   path,
   action,
   differences: action === 'change' ? ['data'] : [],
@@ -135,28 +135,28 @@ const item = (path: string, action: TransferAction, change: Partial<TransferItem
   message: null,
   kind: 'persistent',
   dataLength: 320,
-  ...change,
+  ...overrides,
 });
 
 /** Returns the per-znode results that the job reports. */
-export function fakeItems(job: TransferJob): TransferItem[] {
+export function createFakeTransferItems(job: TransferJob): TransferItem[] {
   if (job.work.kind === 'compare' || job.dryRun) {
     return [
-      item('database', 'change', { differences: ['data', 'acl'] }),
-      item('database/replicas', 'create'),
-      item('features/checkout/new-cart', 'create', { dataLength: 0 }),
-      item('features/checkout/old-cart', 'remove'),
-      item('features/search', 'change'),
-      item('limits', 'change', { differences: ['acl'] }),
+      createItem('database', 'change', { differences: ['data', 'acl'] }),
+      createItem('database/replicas', 'create'),
+      createItem('features/checkout/new-cart', 'create', { dataLength: 0 }),
+      createItem('features/checkout/old-cart', 'remove'),
+      createItem('features/search', 'change'),
+      createItem('limits', 'change', { differences: ['acl'] }),
     ];
   }
-  const many = Array.from({ length: 14 }, (_, i) =>
-    item(`services/payments/instance-${i}`, 'leave', { reason: 'changed', dataLength: 1_200 }),
+  const skipped = Array.from({ length: 14 }, (_, i) =>
+    createItem(`services/payments/instance-${i}`, 'leave', { reason: 'changed', dataLength: 1_200 }),
   );
   return [
-    ...many,
-    item('secrets/vault', 'fail', { reason: 'NoAuth', message: 'not authenticated: /config/secrets/vault' }),
-    item('services/big', 'fail', { reason: 'tooBig', dataLength: 1_400_000 }),
-    item('tokens', 'fail', { reason: 'aclMasked' }),
+    ...skipped,
+    createItem('secrets/vault', 'fail', { reason: 'NoAuth', message: 'not authenticated: /config/secrets/vault' }),
+    createItem('services/big', 'fail', { reason: 'tooBig', dataLength: 1_400_000 }),
+    createItem('tokens', 'fail', { reason: 'aclMasked' }),
   ];
 }

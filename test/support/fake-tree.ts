@@ -1,16 +1,16 @@
 /** An in-memory tree of znodes for unit tests of the UI. */
 
-import type { RowStat } from '../../src/app/contract/nodes.ts';
+import type { TreeRowStat } from '../../src/app/contract/nodes.ts';
 import type { InferOutput } from 'valibot';
 import type { Acl } from '../../src/core/model/acl.ts';
 import type { Stat } from '../../src/core/model/stat.ts';
-import { nodeName, parentPath, pathLineage } from '../../src/core/model/zpath.ts';
+import { nodeName, parentPath, listPathsFromRoot } from '../../src/core/model/zpath.ts';
 
-export interface FakeNode {
+export interface FakeZnode {
   data: Uint8Array<ArrayBuffer> | null;
   acl: Acl[];
   stat: Stat;
-  readonly children: Map<string, FakeNode>;
+  readonly children: Map<string, FakeZnode>;
   /** Whether the session lacks permission to read this znode. */
   locked: boolean;
   /** The error code with which listing the children of this znode fails, or null if it succeeds. */
@@ -20,15 +20,15 @@ export interface FakeNode {
 const OPEN: Acl[] = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }];
 const BEGAN_MS = 1_790_000_000_000n;
 
-export class FakeTree {
-  readonly root: FakeNode;
+export class FakeZnodeTree {
+  readonly root: FakeZnode;
   zxid = 0x7_0000_0000n;
 
   constructor() {
     this.root = this.#newNode(null, 0n);
   }
 
-  #newNode(data: Uint8Array<ArrayBuffer> | null, owner: bigint): FakeNode {
+  #newNode(data: Uint8Array<ArrayBuffer> | null, owner: bigint): FakeZnode {
     this.zxid += 1n;
     const at = BEGAN_MS + (this.zxid & 0xff_ffffn) * 1000n;
     const stat: Stat = {
@@ -47,30 +47,30 @@ export class FakeTree {
     return { data, acl: OPEN, stat, children: new Map(), locked: false, failsWith: null };
   }
 
-  find(path: string): FakeNode | undefined {
-    let node: FakeNode | undefined = this.root;
-    for (const part of pathLineage(path).slice(1)) node = node?.children.get(nodeName(part));
+  find(path: string): FakeZnode | undefined {
+    let node: FakeZnode | undefined = this.root;
+    for (const part of listPathsFromRoot(path).slice(1)) node = node?.children.get(nodeName(part));
     return node;
   }
 
   /** Creates a znode and any missing parents. */
-  put(path: string, data: string | Uint8Array<ArrayBuffer> | null = null, owner = 0n): FakeNode {
+  put(path: string, data: string | Uint8Array<ArrayBuffer> | null = null, owner = 0n): FakeZnode {
     const bytes = typeof data === 'string' ? new TextEncoder().encode(data) : data;
     const parent = parentPath(path);
     if (parent === null) return this.root;
-    const above = this.find(parent) ?? this.put(parent);
+    const parentNode = this.find(parent) ?? this.put(parent);
     const node = this.#newNode(bytes, owner);
-    above.children.set(nodeName(path), node);
-    above.stat = {
-      ...above.stat,
-      numChildren: above.children.size,
-      cversion: above.stat.cversion + 1,
+    parentNode.children.set(nodeName(path), node);
+    parentNode.stat = {
+      ...parentNode.stat,
+      numChildren: parentNode.children.size,
+      cversion: parentNode.stat.cversion + 1,
       pzxid: this.zxid,
     };
     return node;
   }
 
-  setData(path: string, data: Uint8Array<ArrayBuffer> | null): FakeNode | undefined {
+  setData(path: string, data: Uint8Array<ArrayBuffer> | null): FakeZnode | undefined {
     const node = this.find(path);
     if (node === undefined) return undefined;
     this.zxid += 1n;
@@ -86,18 +86,18 @@ export class FakeTree {
   }
 
   remove(path: string): void {
-    const above = this.find(parentPath(path) ?? '/');
-    if (above?.children.delete(nodeName(path)) !== true) return;
+    const parentNode = this.find(parentPath(path) ?? '/');
+    if (parentNode?.children.delete(nodeName(path)) !== true) return;
     this.zxid += 1n;
-    above.stat = {
-      ...above.stat,
-      numChildren: above.children.size,
-      cversion: above.stat.cversion + 1,
+    parentNode.stat = {
+      ...parentNode.stat,
+      numChildren: parentNode.children.size,
+      cversion: parentNode.stat.cversion + 1,
       pzxid: this.zxid,
     };
   }
 
-  rowStat(path: string): InferOutput<typeof RowStat> {
+  rowStat(path: string): InferOutput<typeof TreeRowStat> {
     const node = this.find(path);
     if (node === undefined) return { stat: null, locked: null, error: 'NoNode' };
     return { stat: node.stat, locked: node.locked, error: null };
@@ -107,7 +107,7 @@ export class FakeTree {
    * Encodes the names of a znode's children as a jute vector. The names are shuffled, because a server returns them in
    * no particular order.
    */
-  vectorOf(node: FakeNode): Uint8Array<ArrayBuffer> {
+  encodeChildNames(node: FakeZnode): Uint8Array<ArrayBuffer> {
     const names = [...node.children.keys()].map((name) => new TextEncoder().encode(name));
     const shuffled = names.map((_, i) => names[(i * 7919) % names.length] as Uint8Array<ArrayBuffer>);
     const use = names.length % 7919 === 0 ? names : shuffled;

@@ -6,32 +6,32 @@
 import { connect, type Socket } from 'node:net';
 import type { FaultDirection } from './fault-proxy.ts';
 
-export interface LinkSettings {
+export interface ProxyLinkSettings {
   latencyMs: { readonly toServer: number; readonly toClient: number };
   chunking: { readonly bytes: number; readonly pauseMs?: number } | undefined;
 }
 
-const queuedBytesMax = 8 * 1024 * 1024;
+const MAX_QUEUED_BYTES = 8 * 1024 * 1024;
 
 /** One client connection and, after `connectUpstream`, the matching connection to the server. */
 export class ProxyLink {
   readonly #client: Socket;
-  readonly #lanes: { readonly toServer: Lane; readonly toClient: Lane };
+  readonly #lanes: { readonly toServer: OneWayQueue; readonly toClient: OneWayQueue };
   readonly #onClosed: () => void;
   #server: Socket | undefined;
   #destroyed = false;
 
   constructor(
     client: Socket,
-    settings: LinkSettings,
-    counted: { toServer: number; toClient: number },
+    settings: ProxyLinkSettings,
+    byteCounts: { toServer: number; toClient: number },
     onClosed: () => void,
   ) {
     this.#client = client;
     this.#onClosed = onClosed;
     this.#lanes = {
-      toServer: new Lane(settings, 'toServer', counted),
-      toClient: new Lane(settings, 'toClient', counted),
+      toServer: new OneWayQueue(settings, 'toServer', byteCounts),
+      toClient: new OneWayQueue(settings, 'toClient', byteCounts),
     };
     this.#lanes.toServer.readFrom(client);
     this.#lanes.toClient.writeTo(client);
@@ -92,16 +92,16 @@ export class ProxyLink {
   }
 }
 
-interface Piece {
+interface QueuedChunk {
   readonly bytes: Buffer | 'end';
   readonly dueAt: number;
 }
 
-class Lane {
-  readonly #settings: LinkSettings;
+class OneWayQueue {
+  readonly #settings: ProxyLinkSettings;
   readonly #direction: FaultDirection;
-  readonly #counted: { toServer: number; toClient: number };
-  readonly #queue: Piece[] = [];
+  readonly #byteCounts: { toServer: number; toClient: number };
+  readonly #queue: QueuedChunk[] = [];
   #queuedBytes = 0;
   #source: Socket | undefined;
   #target: Socket | undefined;
@@ -110,17 +110,17 @@ class Lane {
   #stopped = false;
   held = false;
 
-  constructor(settings: LinkSettings, direction: FaultDirection, counted: { toServer: number; toClient: number }) {
+  constructor(settings: ProxyLinkSettings, direction: FaultDirection, byteCounts: { toServer: number; toClient: number }) {
     this.#settings = settings;
     this.#direction = direction;
-    this.#counted = counted;
+    this.#byteCounts = byteCounts;
   }
 
   readFrom(source: Socket): void {
     this.#source = source;
     source.on('data', (bytes: Buffer) => {
       this.#queuedBytes += bytes.length;
-      if (this.#queuedBytes > queuedBytesMax) source.pause();
+      if (this.#queuedBytes > MAX_QUEUED_BYTES) source.pause();
       this.#enqueue(bytes);
     });
     source.once('end', () => this.#enqueue('end'));
@@ -144,7 +144,7 @@ class Lane {
   release(): void {
     this.held = false;
     // Releasing also ends the latency, so all queued chunks are due immediately.
-    for (const [index, piece] of this.#queue.entries()) this.#queue[index] = { bytes: piece.bytes, dueAt: 0 };
+    for (const [index, chunk] of this.#queue.entries()) this.#queue[index] = { bytes: chunk.bytes, dueAt: 0 };
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#pump();
@@ -153,7 +153,7 @@ class Lane {
   inject(bytes: Uint8Array): void {
     const target = this.#target;
     if (target === undefined || !target.writable) return;
-    this.#counted[this.#direction] += bytes.length;
+    this.#byteCounts[this.#direction] += bytes.length;
     target.write(bytes);
   }
 
@@ -176,28 +176,28 @@ class Lane {
   #pump(): void {
     while (!this.#stopped && !this.held && !this.#waitingForDrain && this.#timer === undefined) {
       const target = this.#target;
-      const piece = this.#queue[0];
-      if (target === undefined || piece === undefined) return;
-      const waitMs = piece.dueAt - performance.now();
+      const chunk = this.#queue[0];
+      if (target === undefined || chunk === undefined) return;
+      const waitMs = chunk.dueAt - performance.now();
       // Timers may fire a fraction of a millisecond early.
       if (waitMs > 0.5) return this.#pumpLater(waitMs);
-      this.#write(piece, target);
+      this.#write(chunk, target);
     }
   }
 
-  #write(piece: Piece, target: Socket): void {
-    if (piece.bytes === 'end' || !target.writable) {
+  #write(chunk: QueuedChunk, target: Socket): void {
+    if (chunk.bytes === 'end' || !target.writable) {
       this.#queue.shift();
-      if (piece.bytes === 'end') target.end();
-      else this.#consumed(piece.bytes.length);
+      if (chunk.bytes === 'end') target.end();
+      else this.#consumed(chunk.bytes.length);
       return;
     }
     const { chunking } = this.#settings;
-    const part = chunking === undefined ? piece.bytes : piece.bytes.subarray(0, chunking.bytes);
-    const rest = piece.bytes.subarray(part.length);
+    const part = chunking === undefined ? chunk.bytes : chunk.bytes.subarray(0, chunking.bytes);
+    const rest = chunk.bytes.subarray(part.length);
     if (rest.length === 0) this.#queue.shift();
-    else this.#queue[0] = { bytes: rest, dueAt: piece.dueAt };
-    this.#counted[this.#direction] += part.length;
+    else this.#queue[0] = { bytes: rest, dueAt: chunk.dueAt };
+    this.#byteCounts[this.#direction] += part.length;
     this.#waitingForDrain = !target.write(part);
     this.#consumed(part.length);
     if (chunking !== undefined) this.#pumpLater(chunking.pauseMs ?? 1);
@@ -205,7 +205,7 @@ class Lane {
 
   #consumed(bytes: number): void {
     this.#queuedBytes -= bytes;
-    if (this.#queuedBytes <= queuedBytesMax) this.#source?.resume();
+    if (this.#queuedBytes <= MAX_QUEUED_BYTES) this.#source?.resume();
   }
 
   #pumpLater(ms: number): void {

@@ -7,7 +7,7 @@
  */
 
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import { ProxyLink, type LinkSettings } from './fault-proxy-link.ts';
+import { ProxyLink, type ProxyLinkSettings } from './fault-proxy-link.ts';
 
 export type FaultDirection = 'toServer' | 'toClient';
 
@@ -15,7 +15,7 @@ export type FaultDirection = 'toServer' | 'toClient';
  * How the proxy treats a new connection. `forward` is normal operation, and the other modes are described at the
  * FaultProxy methods of the same name.
  */
-export type AdmissionMode = 'forward' | 'refuse' | 'reset' | 'halfOpen';
+export type ProxyAdmissionMode = 'forward' | 'refuse' | 'reset' | 'halfOpen';
 
 export interface FaultProxyCounters {
   /** The number of connections accepted since the start, in any mode. */
@@ -67,7 +67,7 @@ export interface FaultProxy {
 }
 
 interface ProxyState {
-  mode: AdmissionMode;
+  mode: ProxyAdmissionMode;
   accepted: number;
   upstream: { host: string; port: number };
   closed: boolean;
@@ -86,8 +86,8 @@ export async function startFaultProxy(upstream: {
     upstream: { host: upstream.host ?? host, port: upstream.port },
     closed: false,
   };
-  const settings: LinkSettings = { latencyMs: { toServer: 0, toClient: 0 }, chunking: undefined };
-  const counted = { toServer: 0, toClient: 0 };
+  const settings: ProxyLinkSettings = { latencyMs: { toServer: 0, toClient: 0 }, chunking: undefined };
+  const byteCounts = { toServer: 0, toClient: 0 };
   const links = new Set<ProxyLink>();
   const acceptWaiters = new Set<() => void>();
 
@@ -97,7 +97,7 @@ export async function startFaultProxy(upstream: {
       client.on('error', () => {});
       client.resetAndDestroy();
     } else {
-      const link = new ProxyLink(client, settings, counted, () => links.delete(link));
+      const link = new ProxyLink(client, settings, byteCounts, () => links.delete(link));
       links.add(link);
       if (state.mode === 'forward') link.connectUpstream(state.upstream);
     }
@@ -106,7 +106,7 @@ export async function startFaultProxy(upstream: {
   let server: Server | undefined = await listen(0, onConnection);
   const { port } = server.address() as AddressInfo;
 
-  const setMode = async (mode: AdmissionMode): Promise<void> => {
+  const setMode = async (mode: ProxyAdmissionMode): Promise<void> => {
     if (state.closed) throw new Error('the fault proxy is closed');
     state.mode = mode;
     if (mode === 'refuse') {
@@ -165,8 +165,8 @@ export async function startFaultProxy(upstream: {
     counters: () => ({
       accepted: state.accepted,
       open: links.size,
-      bytesToServer: counted.toServer,
-      bytesToClient: counted.toClient,
+      bytesToServer: byteCounts.toServer,
+      bytesToClient: byteCounts.toClient,
     }),
     whenAccepted: (count, timeoutMs = 10_000) => waitUntil(() => state.accepted >= count, acceptWaiters, timeoutMs),
     close,

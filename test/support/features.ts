@@ -1,7 +1,7 @@
 /** The backend with its features, on ports that a test supplies. src/hosts/features.ts is the list for real hosts. */
 
-import type { LogFolder, Ports } from '../../src/app/service/ports.ts';
-import { createServices, type Services } from '../../src/app/service/services.ts';
+import type { LogFolder, PlatformPorts } from '../../src/app/service/ports.ts';
+import { createServices, type AppServices } from '../../src/app/service/services.ts';
 import { createBulkEditFeature } from '../../src/features/bulk-edit/service/register.ts';
 import { createComparisonsFeature } from '../../src/features/comparisons/service/register.ts';
 import { createConfigurationFeature } from '../../src/features/configuration/service/register.ts';
@@ -17,22 +17,22 @@ import { createPlaygroundFeature } from '../../src/features/playground/service/r
 import { createQuotasFeature } from '../../src/features/quotas/service/register.ts';
 import { createSearchFeature } from '../../src/features/search/service/register.ts';
 import { createSessionsFeature } from '../../src/features/sessions/service/register.ts';
-import type { OpenLockStore } from '../../src/features/comparisons/service/lock-store.ts';
-import type { ConsoleMachine } from '../../src/features/console/service/ports.ts';
-import type { DataDisk } from '../../src/features/data-dir/core/ports.ts';
+import type { LockStoreFactory } from '../../src/features/comparisons/service/lock-store.ts';
+import type { ConsoleEnvironment } from '../../src/features/console/service/ports.ts';
+import type { DataDirFileSystem } from '../../src/features/data-dir/core/ports.ts';
 import type { MonitoringPorts } from '../../src/features/health/service/ports.ts';
 import type { LocalEnsemblePorts } from '../../src/features/local-ensemble/service/ports.ts';
 
 /** The ports of the app and of the features. */
-export interface TestPorts extends Ports, LocalEnsemblePorts {
-  readonly consoleMachine: ConsoleMachine;
+export interface TestPorts extends PlatformPorts, LocalEnsemblePorts {
+  readonly consoleMachine: ConsoleEnvironment;
   readonly sessionsFolder: LogFolder;
-  readonly dataDisk?: DataDisk;
+  readonly dataDisk?: DataDirFileSystem;
   readonly monitoring?: MonitoringPorts;
-  readonly openLockStore?: OpenLockStore;
+  readonly openLockStore?: LockStoreFactory;
 }
 
-export function createTestServices(ports: TestPorts): Services {
+export function createTestServices(ports: TestPorts): AppServices {
   return createServices(ports, [
     createSessionsFeature(ports.sessionsFolder),
     createQuotasFeature(),

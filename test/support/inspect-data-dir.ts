@@ -2,15 +2,15 @@
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Inspection } from '../../src/features/data-dir/contract.ts';
-import { appDataDisk } from '../../src/features/data-dir/node/app-data-disk.ts';
+import type { DataDirInspection } from '../../src/features/data-dir/contract.ts';
+import { createAppDataDirFileSystem } from '../../src/features/data-dir/node/app-data-disk.ts';
 import { DataDir } from '../../src/features/data-dir/core/data-dir.ts';
 
-export const watch = { signal: new AbortController().signal };
+export const NEVER_CANCELLED = { signal: new AbortController().signal };
 
 /** @param home The folder in which indexes are stored. */
-export async function openDataDir(home: string, path: string): Promise<DataDir> {
-  return DataDir.open(await appDataDisk(home).open(path, watch.signal), watch.signal);
+export async function openTestDataDir(home: string, path: string): Promise<DataDir> {
+  return DataDir.open(await createAppDataDirFileSystem(home).open(path, NEVER_CANCELLED.signal), NEVER_CANCELLED.signal);
 }
 
 /**
@@ -26,7 +26,7 @@ export function writeZooCfg(dataDir: string, ...more: readonly string[]): string
 }
 
 /** Formats the result of an inspection in the form of DataDirCase.expected. */
-export function summariseVerdict({ starts, confidence, problems, remedies }: Inspection): string {
+export function summarizeVerdict({ starts, confidence, problems, remedies }: DataDirInspection): string {
   const words = [starts ? 'starts' : 'fails', confidence, ...problems.map(({ reason }) => reason)];
   return [...words, ...(remedies.length === 0 ? [] : ['>', ...remedies])].join(' ');
 }

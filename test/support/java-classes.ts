@@ -6,15 +6,15 @@
 
 import { join } from 'node:path';
 import { apacheLauncher } from './apache.ts';
-import { temporaryDirectory } from './process-guard.ts';
-import { has, partsAreMandatory } from './requirements.ts';
+import { createTemporaryDirectory } from './process-guard.ts';
+import { hasPrerequisites, arePrerequisitesMandatory } from './requirements.ts';
 import { startServers } from './server-group.ts';
 
 export async function setup(): Promise<void> {
   // Two suites of one run share the archive.
   if (process.env['ZOOSCOPE_JAVA_CLASSES'] !== undefined) return;
-  if (!partsAreMandatory() || !has('java', 'zookeeper')) return;
-  const archive = join(temporaryDirectory(), 'zookeeper.jsa');
+  if (!arePrerequisitesMandatory() || !hasPrerequisites('java', 'zookeeper')) return;
+  const archive = join(createTemporaryDirectory(), 'zookeeper.jsa');
   const member = { kind: 'apache', launcher: apacheLauncher } as const;
   const leader = { ...member, jvm: ['-XX:+IgnoreUnrecognizedVMOptions', `-XX:ArchiveClassesAtExit=${archive}`] };
   const servers = await startServers({ name: 'Apache, for its classes', quorum: true, members: [member, leader] });

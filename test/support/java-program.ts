@@ -8,7 +8,7 @@ import { delimiter } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { guardProcess } from './process-guard.ts';
-import { requireParts } from './requirements.ts';
+import { requirePrerequisites } from './requirements.ts';
 
 export interface JavaProgram {
   /**
@@ -17,13 +17,13 @@ export interface JavaProgram {
    * @returns The space-separated fields of the reply.
    * @throws Error if the process has exited.
    */
-  ask(...words: string[]): Promise<string[]>;
+  send(...args: string[]): Promise<string[]>;
   kill(): void;
 }
 
 /** Starts the program with `jars`, Curator and ZooKeeper on its classpath, in that order. */
 export function startJavaProgram(file: string, connectString: string, ...jars: string[]): JavaProgram {
-  const { java, zookeeper, curator } = requireParts('java', 'zookeeper', 'curator');
+  const { java, zookeeper, curator } = requirePrerequisites('java', 'zookeeper', 'curator');
   const source = fileURLToPath(new URL(file, import.meta.url));
   const classpath = [...jars, curator.classpath, zookeeper.classpath].join(delimiter);
   const child = spawn(java.command, [
@@ -40,8 +40,8 @@ export function startJavaProgram(file: string, connectString: string, ...jars: s
   child.stdin.on('error', (error) => (log += error.message));
   const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
   return {
-    async ask(...words) {
-      child.stdin.write(`${words.join(' ')}\n`);
+    async send(...args) {
+      child.stdin.write(`${args.join(' ')}\n`);
       for (let line = await lines.next(); line.done !== true; line = await lines.next()) {
         if (line.value.startsWith('= ')) return line.value.trim().split(' ').slice(1);
       }

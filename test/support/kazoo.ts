@@ -10,7 +10,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { guardProcess } from './process-guard.ts';
-import { requireParts } from './requirements.ts';
+import { requirePrerequisites } from './requirements.ts';
 
 const driverFile = fileURLToPath(new URL('kazoo_driver.py', import.meta.url));
 
@@ -109,7 +109,7 @@ export interface KazooClient {
  * Runs a Python script in a new process, with `KazooClient` and `args` in scope, and returns the value of its variable
  * `result`. Bytes are returned as Buffers.
  */
-export async function runKazoo(script: string, args: KazooValue = null): Promise<unknown> {
+export async function runKazooScript(script: string, args: KazooValue = null): Promise<unknown> {
   const driver = startDriver();
   try {
     return await driver.call('run', { script, args });
@@ -133,10 +133,10 @@ export async function startKazoo(connectString: string, options: KazooStartOptio
     await driver.kill();
     throw error;
   }
-  return kazooClient(driver, BigInt(session.sessionId));
+  return createKazooClient(driver, BigInt(session.sessionId));
 }
 
-function kazooClient(driver: KazooDriver, sessionId: bigint): KazooClient {
+function createKazooClient(driver: KazooDriver, sessionId: bigint): KazooClient {
   const close = async (): Promise<void> => {
     try {
       if (driver.running()) await driver.call('close', {});
@@ -148,8 +148,8 @@ function kazooClient(driver: KazooDriver, sessionId: bigint): KazooClient {
     sessionId,
     events: driver.events,
     create: (path, data = '', options = {}) =>
-      driver.call('create', { path, data: bytesOf(data), ...(options as KazooRecord) }) as Promise<string>,
-    set: (path, data, version = -1) => driver.call('set', { path, data: bytesOf(data), version }) as Promise<KazooStat>,
+      driver.call('create', { path, data: toBytes(data), ...(options as KazooRecord) }) as Promise<string>,
+    set: (path, data, version = -1) => driver.call('set', { path, data: toBytes(data), version }) as Promise<KazooStat>,
     delete: async (path, options = {}) => {
       await driver.call('delete', { path, ...options });
     },
@@ -178,23 +178,23 @@ interface KazooDriver {
   kill(): Promise<void>;
 }
 
-interface Pending {
+interface PendingCall {
   readonly resolve: (value: unknown) => void;
   readonly reject: (error: Error) => void;
 }
 
 function startDriver(): KazooDriver {
-  const { python } = requireParts('kazoo').kazoo;
+  const { python } = requirePrerequisites('kazoo').kazoo;
   const child = spawn(python, ['-u', driverFile], { stdio: ['pipe', 'pipe', 'pipe'] });
   guardProcess(child);
-  const pending = new Map<number, Pending>();
+  const pending = new Map<number, PendingCall>();
   const events: KazooEvent[] = [];
   let nextId = 1;
-  let complaints = '';
+  let stderrTail = '';
   let ended = false;
 
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    complaints = (complaints + text).slice(-4_000);
+    stderrTail = (stderrTail + text).slice(-4_000);
   });
   child.stdin.on('error', () => {});
   createInterface({ input: child.stdout }).on('line', (line) => {
@@ -213,7 +213,7 @@ function startDriver(): KazooDriver {
   });
   const finish = (): void => {
     ended = true;
-    for (const { reject } of pending.values()) reject(new KazooError('ProcessEnded', complaints.trim()));
+    for (const { reject } of pending.values()) reject(new KazooError('ProcessEnded', stderrTail.trim()));
     pending.clear();
   };
   child.once('error', finish);
@@ -223,7 +223,7 @@ function startDriver(): KazooDriver {
     events,
     running: () => !ended,
     call(op, args) {
-      if (ended) return Promise.reject(new KazooError('ProcessEnded', complaints.trim()));
+      if (ended) return Promise.reject(new KazooError('ProcessEnded', stderrTail.trim()));
       const id = nextId++;
       return new Promise((resolve, reject) => {
         pending.set(id, { resolve, reject });
@@ -239,7 +239,7 @@ function startDriver(): KazooDriver {
   };
 }
 
-function bytesOf(data: string | Uint8Array): Uint8Array {
+function toBytes(data: string | Uint8Array): Uint8Array {
   return typeof data === 'string' ? Buffer.from(data, 'utf8') : data;
 }
 

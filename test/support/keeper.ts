@@ -5,19 +5,19 @@
 
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
-import { encodeFrame, FrameDecoder, part } from '../../src/core/wire/framing.ts';
-import { decode } from '../../src/core/wire/jute/encode.ts';
-import { operationName } from '../../src/core/wire/operations.ts';
-import { ConnectRequest, ConnectResponse, PASSWORD_BYTES } from '../../src/core/wire/records/connect.ts';
-import { answerFourLetterCommand, DEFAULT_COMMANDS, type MemberState } from './keeper/four-letter.ts';
+import { encodeFrame, FrameDecoder, framePart } from '../../src/core/wire/framing.ts';
+import { decodeJute } from '../../src/core/wire/jute/encode.ts';
+import { getOperationName } from '../../src/core/wire/operations.ts';
+import { ConnectRequest, ConnectResponse, SESSION_PASSWORD_BYTES } from '../../src/core/wire/records/connect.ts';
+import { answerFourLetterCommand, DEFAULT_KEEPER_COMMANDS, type KeeperMemberState } from './keeper/four-letter.ts';
 import { KEEPER_RELEASES, type KeeperRelease, type KeeperReleaseName } from './keeper/releases.ts';
-import { KeeperSession } from './keeper/session.ts';
-import { KeeperStorage, type TreeEvent } from './keeper/storage.ts';
+import { FakeKeeperSession } from './keeper/session.ts';
+import { FakeKeeperStorage, type KeeperTreeEvent } from './keeper/storage.ts';
 import { freePorts } from './ports.ts';
 
 export type { KeeperReleaseName };
 
-export interface KeeperOptions {
+export interface FakeKeeperOptions {
   /** The number of members. The default is 1. The first running member is the leader. */
   readonly servers?: number;
   /** The allowed four-letter commands. The default is Keeper's own list, which does not include `dump`. */
@@ -26,7 +26,7 @@ export interface KeeperOptions {
 
 const REJECTED_PROTOCOL_VERSION = 42;
 
-export class KeeperMember {
+export class FakeKeeperMember {
   readonly id: number;
   readonly host = '127.0.0.1';
   readonly port: number;
@@ -35,7 +35,7 @@ export class KeeperMember {
   lag = 0;
   readonly #server;
 
-  constructor(id: number, port: number, accept: (member: KeeperMember, socket: Socket) => void) {
+  constructor(id: number, port: number, accept: (member: FakeKeeperMember, socket: Socket) => void) {
     this.id = id;
     this.port = port;
     this.#server = createServer((socket) => {
@@ -65,10 +65,10 @@ export class KeeperMember {
   }
 }
 
-export class KeeperCluster {
+export class FakeKeeperCluster {
   readonly release: KeeperRelease;
-  readonly storage: KeeperStorage;
-  readonly members: readonly KeeperMember[];
+  readonly storage: FakeKeeperStorage;
+  readonly members: readonly FakeKeeperMember[];
   /**
    * The unknown operations that caused a member to close a connection. The list stays empty for a compatible client.
    */
@@ -76,15 +76,15 @@ export class KeeperCluster {
   /** Every four-letter command that the cluster has received. */
   readonly receivedCommands: string[] = [];
   readonly #commands: readonly string[];
-  readonly #sessions = new Set<KeeperSession>();
+  readonly #sessions = new Set<FakeKeeperSession>();
   #lastSessionId = 0n;
 
   constructor(release: KeeperRelease, ports: readonly number[], commands: readonly string[]) {
     this.release = release;
     this.#commands = commands;
-    this.members = ports.map((port, index) => new KeeperMember(index + 1, port, this.#accept));
+    this.members = ports.map((port, index) => new FakeKeeperMember(index + 1, port, this.#accept));
     const config = this.members.map(({ id, host }) => `server.${id}=${host}:${9233 + id};participant;1\n`);
-    this.storage = new KeeperStorage(release, config.join(''));
+    this.storage = new FakeKeeperStorage(release, config.join(''));
   }
 
   get connectString(): string {
@@ -99,7 +99,7 @@ export class KeeperCluster {
     return this.stopAll();
   }
 
-  #describe(member: KeeperMember): MemberState {
+  #describe(member: FakeKeeperMember): KeeperMemberState {
     const running = this.members.filter((each) => each.running);
     const allSessions = [...this.#sessions];
     return {
@@ -116,9 +116,9 @@ export class KeeperCluster {
     };
   }
 
-  readonly #accept = (member: KeeperMember, socket: Socket): void => {
+  readonly #accept = (member: FakeKeeperMember, socket: Socket): void => {
     const decoder = new FrameDecoder();
-    let session: KeeperSession | null = null;
+    let session: FakeKeeperSession | null = null;
     socket.on('data', (chunk: Buffer) => {
       const command = session === null ? /^[a-z]{4}/.exec(chunk.toString('latin1', 0, 4))?.[0] : undefined;
       if (command !== undefined) {
@@ -128,31 +128,31 @@ export class KeeperCluster {
       }
       decoder.push(chunk, (payload) => {
         if (!socket.writable) return;
-        if (session === null) session = this.#greet(member, socket, decode(ConnectRequest, payload));
+        if (session === null) session = this.#openSession(member, socket, decodeJute(ConnectRequest, payload));
         else session.receive(payload);
         if (session !== null && socket.writableEnded) this.#endSession(session);
       });
     });
   };
 
-  #greet(member: KeeperMember, socket: Socket, request: ConnectRequest): KeeperSession | null {
+  #openSession(member: FakeKeeperMember, socket: Socket, request: ConnectRequest): FakeKeeperSession | null {
     const { hasLeader } = this.#describe(member);
     const timeoutMs = Math.min(Math.max(request.timeoutMs, 10_000), 100_000);
     const sessionId = hasLeader ? ++this.#lastSessionId : -1n;
     const protocolVersion = hasLeader ? 0 : REJECTED_PROTOCOL_VERSION;
-    const password = new Uint8Array(PASSWORD_BYTES);
+    const password = new Uint8Array(SESSION_PASSWORD_BYTES);
     socket.write(
-      encodeFrame(part(ConnectResponse, { protocolVersion, timeoutMs, sessionId, password, readOnly: null })),
+      encodeFrame(framePart(ConnectResponse, { protocolVersion, timeoutMs, sessionId, password, readOnly: null })),
     );
     if (!hasLeader) {
       socket.end();
       return null;
     }
-    const session = new KeeperSession(sessionId, socket, timeoutMs, {
+    const session = new FakeKeeperSession(sessionId, socket, timeoutMs, {
       release: this.release,
       storage: this.storage,
       broadcast: this.#broadcast,
-      onUnknownOperation: (opcode) => this.unknownOperations.push(operationName(opcode)),
+      onUnknownOperation: (opcode) => this.unknownOperations.push(getOperationName(opcode)),
     });
     this.#sessions.add(session);
     // A real Keeper keeps the ephemeral znodes of a broken connection until the session timeout has passed.
@@ -160,21 +160,21 @@ export class KeeperCluster {
     return session;
   }
 
-  #endSession(session: KeeperSession): void {
+  #endSession(session: FakeKeeperSession): void {
     if (!this.#sessions.delete(session)) return;
     const { storage } = this;
     const deleteEphemerals = () => storage.listEphemerals(session.id).forEach((path) => storage.delete(path, -1, null));
     this.#broadcast(storage.transact(deleteEphemerals).events);
   }
 
-  readonly #broadcast = (events: readonly TreeEvent[]): void => {
+  readonly #broadcast = (events: readonly KeeperTreeEvent[]): void => {
     for (const event of events) for (const session of this.#sessions) session.notify(event);
   };
 }
 
-export async function startKeeper(release: KeeperReleaseName, options: KeeperOptions = {}): Promise<KeeperCluster> {
-  const { servers = 1, commands = DEFAULT_COMMANDS } = options;
-  const cluster = new KeeperCluster(KEEPER_RELEASES[release], await freePorts(servers), commands);
+export async function startFakeKeeper(release: KeeperReleaseName, options: FakeKeeperOptions = {}): Promise<FakeKeeperCluster> {
+  const { servers = 1, commands = DEFAULT_KEEPER_COMMANDS } = options;
+  const cluster = new FakeKeeperCluster(KEEPER_RELEASES[release], await freePorts(servers), commands);
   await Promise.all(cluster.members.map((member) => member.start()));
   return cluster;
 }

@@ -10,12 +10,12 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
-import { serveForwarding } from './kube-forwarding.ts';
+import { servePortForward } from './kube-forwarding.ts';
 import { freePort } from './ports.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from './process-guard.ts';
-import { requireParts } from './requirements.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from './process-guard.ts';
+import { requirePrerequisites } from './requirements.ts';
 
-export interface KubeApi {
+export interface FakeKubeApi {
   /**
    * The environment variables that point kubectl at this API. The kubeconfig has the contexts `shop` (the current one),
    * `down` (nothing listens) and `expired` (returns 401).
@@ -28,7 +28,7 @@ export interface KubeApi {
   stop(): void;
 }
 
-type Answer = readonly [status: number, body: object];
+type ApiResponse = readonly [status: number, body: object];
 
 const labels = { app: 'zk' };
 const SERVICE = {
@@ -50,17 +50,17 @@ const DISCOVERY: Readonly<Record<string, object>> = {
   '/api/v1': { kind: 'APIResourceList', groupVersion: 'v1', resources: [resource('Pod'), resource('Service')] },
 };
 
-const refusal = (code: number, reason: string, message: string): Answer => [
+const createErrorResponse = (code: number, reason: string, message: string): ApiResponse => [
   code,
   { apiVersion: 'v1', kind: 'Status', status: 'Failure', code, reason, message },
 ];
 
-function answerTo(path: string, pods: KubeApi['pods']): Answer {
-  if (path.startsWith('/expired')) return refusal(401, 'Unauthorized', 'Unauthorized');
+function getResponse(path: string, pods: FakeKubeApi['pods']): ApiResponse {
+  if (path.startsWith('/expired')) return createErrorResponse(401, 'Unauthorized', 'Unauthorized');
   if (DISCOVERY[path] !== undefined) return [200, DISCOVERY[path]];
   const [namespace, kind, name] = path.split('/').slice(4);
   if (namespace === 'vault')
-    return refusal(
+    return createErrorResponse(
       403,
       'Forbidden',
       `${kind} is forbidden: User "anna" cannot get resource "${kind}" in the namespace "vault"`,
@@ -82,15 +82,15 @@ function answerTo(path: string, pods: KubeApi['pods']): Answer {
   if (name === undefined)
     return [200, { apiVersion: 'v1', kind: kind === 'services' ? 'ServiceList' : 'PodList', metadata: {}, items }];
   const found = items.find(({ metadata }) => metadata.name === name);
-  return found === undefined ? refusal(404, 'NotFound', `${kind} "${name}" not found`) : [200, found];
+  return found === undefined ? createErrorResponse(404, 'NotFound', `${kind} "${name}" not found`) : [200, found];
 }
 
 /** @param ports One port on 127.0.0.1 for each pod. */
-export async function startKubeApi(ports: readonly number[]): Promise<KubeApi> {
-  const pods: KubeApi['pods'] = new Map(ports.map((port, index) => [`zk-${index}`, port]));
+export async function startFakeKubeApi(ports: readonly number[]): Promise<FakeKubeApi> {
+  const pods: FakeKubeApi['pods'] = new Map(ports.map((port, index) => [`zk-${index}`, port]));
   const forwards = new Map<Duplex, string>();
   const server = createServer(({ url = '' }, response) => {
-    const [status, body] = answerTo(url.split('?')[0] ?? '', pods);
+    const [status, body] = getResponse(url.split('?')[0] ?? '', pods);
     response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
   });
   server.on('upgrade', ({ url = '', headers }, socket) => {
@@ -103,7 +103,7 @@ export async function startKubeApi(ports: readonly number[]): Promise<KubeApi> {
     const pod = url.split('/')[6] ?? '';
     const port = pods.get(pod);
     forwards.set(socket, pod);
-    serveForwarding(socket, typeof port === 'number' ? port : null);
+    servePortForward(socket, typeof port === 'number' ? port : null);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -112,7 +112,7 @@ export async function startKubeApi(ports: readonly number[]): Promise<KubeApi> {
     expired: `${address}/expired`,
     down: `http://127.0.0.1:${await freePort()}`,
   });
-  const folder = temporaryDirectory('zooscope-kube-');
+  const folder = createTemporaryDirectory('zooscope-kube-');
   writeFileSync(
     join(folder, 'config'),
     JSON.stringify({
@@ -127,7 +127,7 @@ export async function startKubeApi(ports: readonly number[]): Promise<KubeApi> {
     env: {
       KUBECONFIG: join(folder, 'config'),
       KUBECACHEDIR: join(folder, 'cache'),
-      ZOOSCOPE_KUBECTL: requireParts('kubectl').kubectl.command,
+      ZOOSCOPE_KUBECTL: requirePrerequisites('kubectl').kubectl.command,
     },
     pods,
     forwards,

@@ -13,19 +13,19 @@ const RST_STREAM = 0x80030003;
 const PING = 0x80030006;
 const CONTROL = 0x80000000;
 const FIN = 1;
-const HEAD_BYTES = 8;
+const HEADER_BYTES = 8;
 const ZLIB_START = Buffer.from('7801', 'hex');
 /** An empty header list: a count of 0 in a stored deflate block, followed by a flush. */
 const NO_HEADERS = Buffer.from('000400fbff00000000' + '000000ffff', 'hex');
 const REFUSED = 'error forwarding port 2181 to pod: dial tcp4 127.0.0.1:2181: connect: connection refused';
 
 /** @param port The target port on 127.0.0.1, or null to simulate a pod in which nothing listens. */
-export function serveForwarding(socket: Duplex, port: number | null): void {
+export function servePortForward(socket: Duplex, port: number | null): void {
   const streams = new Map<number, Socket>();
   let start = ZLIB_START;
-  const send = (word: number, flags: number, body: Buffer = Buffer.alloc(0)): void => {
-    const head = Buffer.alloc(HEAD_BYTES);
-    head.writeUInt32BE(word);
+  const send = (frameId: number, flags: number, body: Buffer = Buffer.alloc(0)): void => {
+    const head = Buffer.alloc(HEADER_BYTES);
+    head.writeUInt32BE(frameId);
     head.writeUInt32BE(flags * 2 ** 24 + body.length, 4);
     socket.write(Buffer.concat([head, body]));
   };
@@ -44,11 +44,11 @@ export function serveForwarding(socket: Duplex, port: number | null): void {
     else if (flags === FIN) stream.end(body);
     else stream.write(body);
   };
-  const onFrame = (word: number, flags: number, body: Buffer): void => {
-    if (word < CONTROL) onData(word, flags, body);
-    else if (word === PING) send(PING, 0, body);
-    else if (word === RST_STREAM) streams.get(body.readUInt32BE())?.destroy();
-    else if (word === SYN_STREAM) {
+  const onFrame = (frameId: number, flags: number, body: Buffer): void => {
+    if (frameId < CONTROL) onData(frameId, flags, body);
+    else if (frameId === PING) send(PING, 0, body);
+    else if (frameId === RST_STREAM) streams.get(body.readUInt32BE())?.destroy();
+    else if (frameId === SYN_STREAM) {
       send(SYN_REPLY, 0, Buffer.concat([body.subarray(0, 4), start, NO_HEADERS]));
       start = Buffer.alloc(0);
     }
@@ -56,9 +56,9 @@ export function serveForwarding(socket: Duplex, port: number | null): void {
   let unread = Buffer.alloc(0);
   socket.on('data', (chunk: Buffer) => {
     unread = Buffer.concat([unread, chunk]);
-    while (unread.length >= HEAD_BYTES && unread.length >= HEAD_BYTES + unread.readUIntBE(5, 3)) {
-      const end = HEAD_BYTES + unread.readUIntBE(5, 3);
-      onFrame(unread.readUInt32BE(), unread.readUInt8(4), unread.subarray(HEAD_BYTES, end));
+    while (unread.length >= HEADER_BYTES && unread.length >= HEADER_BYTES + unread.readUIntBE(5, 3)) {
+      const end = HEADER_BYTES + unread.readUIntBE(5, 3);
+      onFrame(unread.readUInt32BE(), unread.readUInt8(4), unread.subarray(HEADER_BYTES, end));
       unread = unread.subarray(end);
     }
   });

@@ -1,17 +1,17 @@
 /** Default options for creating a local ensemble in tests, and the launcher of its server processes. */
 
 import { join } from 'node:path';
-import type { LabOptions } from '../../src/features/local-ensemble/contract.ts';
-import { appFiles } from '../../src/app/node/app-files.ts';
-import { guardOf } from '../../src/features/local-ensemble/node/guard-command.ts';
-import { localServers } from '../../src/features/local-ensemble/node/local-servers.ts';
-import type { LocalServers } from '../../src/features/local-ensemble/service/ports.ts';
-import { embeddedEntry } from './embedded.ts';
+import type { LocalEnsembleOptions } from '../../src/features/local-ensemble/contract.ts';
+import { locateAppFiles } from '../../src/app/node/app-files.ts';
+import { createGuardCommand } from '../../src/features/local-ensemble/node/guard-command.ts';
+import { createLocalServers } from '../../src/features/local-ensemble/node/local-servers.ts';
+import type { LocalServerManager } from '../../src/features/local-ensemble/service/ports.ts';
+import { getEmbeddedServerEntry } from './embedded.ts';
 
 /**
  * By default, describes one standalone embedded server on any port, which has no sample tree and stops with the app.
  */
-export function labOptions(options: Partial<LabOptions> = {}): LabOptions {
+export function createLocalEnsembleOptions(options: Partial<LocalEnsembleOptions> = {}): LocalEnsembleOptions {
   return {
     name: null,
     servers: 1,
@@ -30,13 +30,13 @@ export function labOptions(options: Partial<LabOptions> = {}): LabOptions {
  *
  * @param directory The directory that holds all files of the servers.
  */
-export function builtLocalServers(directory: string): LocalServers {
-  const files = appFiles(import.meta.dirname);
-  const guard = guardOf(files.cliEntry);
-  return localServers({
+export function createBuiltLocalServers(directory: string): LocalServerManager {
+  const files = locateAppFiles(import.meta.dirname);
+  const guard = createGuardCommand(files.cliEntry);
+  return createLocalServers({
     directory: join(directory, 'servers'),
     command: process.execPath,
-    entry: embeddedEntry(),
+    entry: getEmbeddedServerEntry(),
     guard,
     guardDirectory: directory,
   });

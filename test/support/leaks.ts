@@ -6,23 +6,23 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 
-export interface Trace {
+export interface CapturedOutput {
   /** A description of where the bytes came from, which is used in the failure message. */
   readonly where: string;
   readonly bytes: Buffer;
 }
 
 /** Returns one message for each occurrence of a password, in the form `"..." as base64 in ...`. */
-export function leaksIn(passwords: readonly string[], traces: readonly Trace[]): string[] {
-  const wanted = passwords.flatMap((password) => formsOf(password).map((form) => ({ password, ...form })));
-  return traces.flatMap(({ where, bytes }) =>
-    wanted
+export function findPasswordLeaks(passwords: readonly string[], outputs: readonly CapturedOutput[]): string[] {
+  const needles = passwords.flatMap((password) => listEncodings(password).map((form) => ({ password, ...form })));
+  return outputs.flatMap(({ where, bytes }) =>
+    needles
       .filter(({ form }) => bytes.includes(form))
       .map(({ password, name }) => `"${password}" as ${name} in ${where}`),
   );
 }
 
-function formsOf(password: string): { readonly name: string; readonly form: Buffer }[] {
+function listEncodings(password: string): { readonly name: string; readonly form: Buffer }[] {
   const plain = Buffer.from(password);
   const text = {
     text: password,
@@ -47,7 +47,7 @@ function formsOf(password: string): { readonly name: string; readonly form: Buff
 }
 
 /** Reads every file below a folder, and decompresses the files that are gzipped. */
-export function filesBelow(folder: string): Trace[] {
+export function readFilesRecursively(folder: string): CapturedOutput[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => {
@@ -64,29 +64,29 @@ export function filesBelow(folder: string): Trace[] {
  * @param exemptCommands Matches the command lines of processes whose environment the test itself has set. Their
  *   environment is not captured.
  */
-export function watchProcesses(given: RegExp): { seen(): Trace[] } {
+export function captureProcessInfo(exemptCommands: RegExp): { stop(): CapturedOutput[] } {
   const seen = new Map<string, Buffer>();
   // A descendant stays in this set after its parent has exited.
   const pids = new Set([String(process.pid)]);
-  const look = (): void => {
+  const poll = (): void => {
     for (const pid of pids) {
       try {
         for (const child of listChildren(pid)) pids.add(child);
         const line = readFileSync(`/proc/${pid}/cmdline`);
         const where = line.toString().replaceAll('\0', ' ').slice(0, 200);
         seen.set(`the list of processes: ${where}`, line);
-        if (!given.test(where)) seen.set(`the environment of ${where}`, readFileSync(`/proc/${pid}/environ`));
+        if (!exemptCommands.test(where)) seen.set(`the environment of ${where}`, readFileSync(`/proc/${pid}/environ`));
       } catch {
         // The process has exited meanwhile, or its environment is not readable.
         if (!existsSync(`/proc/${pid}`)) pids.delete(pid);
       }
     }
   };
-  const timer = setInterval(look, 25);
+  const timer = setInterval(poll, 25);
   return {
-    seen() {
+    stop() {
       clearInterval(timer);
-      look();
+      poll();
       return [...seen].map(([where, bytes]) => ({ where, bytes }));
     },
   };

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { catalogs, type Messages } from '../../src/app/view/i18n/messages.ts';
-import type { Same } from '../../src/app/view/i18n/same.ts';
+import type { TranslationOf } from '../../src/app/view/i18n/same.ts';
 // This import brings in the namespaces that the features declare.
 import type {} from '../../src/hosts/renderer/features.ts';
 
@@ -15,4 +15,4 @@ for (const feature of readdirSync(FEATURES)) {
 }
 
 export const en = catalogs.en as Messages;
-export const zhCn = catalogs['zh-CN'] as Same<Messages>;
+export const zhCn = catalogs['zh-CN'] as TranslationOf<Messages>;

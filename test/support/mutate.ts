@@ -3,9 +3,9 @@
  * the same mutations.
  */
 
-import { below, type Random } from '../../src/core/base/random.ts';
+import { randomIntBelow, type Random } from '../../src/core/base/random.ts';
 
-const INTERESTING = [0, 1, -1, 0x7f, 0x80, 0xff, 0x7fff_ffff, -0x8000_0000, 0xfffff, 0x100000, 1000, 65536];
+const BOUNDARY_VALUES = [0, 1, -1, 0x7f, 0x80, 0xff, 0x7fff_ffff, -0x8000_0000, 0xfffff, 0x100000, 1000, 65536];
 
 /**
  * Applies one to four random mutations: flipping a bit, replacing a byte, writing a boundary value, truncating,
@@ -13,27 +13,27 @@ const INTERESTING = [0, 1, -1, 0x7f, 0x80, 0xff, 0x7fff_ffff, -0x8000_0000, 0xff
  *
  * @param others The frames from which parts may be spliced in.
  */
-export function mutate(random: Random, frame: Uint8Array, others: readonly Uint8Array[]): Uint8Array {
+export function mutateFrame(random: Random, frame: Uint8Array, others: readonly Uint8Array[]): Uint8Array {
   let bytes = Buffer.from(frame);
-  for (let n = 1 + below(random, 4); n > 0; n--) bytes = change(random, bytes, others);
+  for (let n = 1 + randomIntBelow(random, 4); n > 0; n--) bytes = applyMutation(random, bytes, others);
   return bytes;
 }
 
-function change(random: Random, bytes: Buffer<ArrayBuffer>, others: readonly Uint8Array[]): Buffer<ArrayBuffer> {
-  if (bytes.length === 0) return Buffer.from([below(random, 256)]);
-  const at = below(random, bytes.length);
-  switch (below(random, 8)) {
+function applyMutation(random: Random, bytes: Buffer<ArrayBuffer>, others: readonly Uint8Array[]): Buffer<ArrayBuffer> {
+  if (bytes.length === 0) return Buffer.from([randomIntBelow(random, 256)]);
+  const at = randomIntBelow(random, bytes.length);
+  switch (randomIntBelow(random, 8)) {
     case 0:
-      bytes[at] = (bytes[at] as number) ^ (1 << below(random, 8));
+      bytes[at] = (bytes[at] as number) ^ (1 << randomIntBelow(random, 8));
       return bytes;
     case 1:
-      bytes[at] = below(random, 256);
+      bytes[at] = randomIntBelow(random, 256);
       return bytes;
     case 2:
     case 3:
       if (bytes.length >= 4)
         bytes.writeInt32BE(
-          (INTERESTING[below(random, INTERESTING.length)] as number) | 0,
+          (BOUNDARY_VALUES[randomIntBelow(random, BOUNDARY_VALUES.length)] as number) | 0,
           Math.min(at, bytes.length - 4),
         );
       return bytes;
@@ -42,22 +42,22 @@ function change(random: Random, bytes: Buffer<ArrayBuffer>, others: readonly Uin
     case 5:
       return Buffer.concat([
         bytes.subarray(0, at),
-        Buffer.alloc(below(random, 40), below(random, 256)),
+        Buffer.alloc(randomIntBelow(random, 40), randomIntBelow(random, 256)),
         bytes.subarray(at),
       ]);
     case 6: {
-      const other = others[below(random, others.length)] as Uint8Array;
-      return Buffer.concat([bytes.subarray(0, at), other.subarray(below(random, other.length + 1))]);
+      const other = others[randomIntBelow(random, others.length)] as Uint8Array;
+      return Buffer.concat([bytes.subarray(0, at), other.subarray(randomIntBelow(random, other.length + 1))]);
     }
     default:
-      return Buffer.concat([bytes.subarray(0, at), bytes.subarray(Math.min(bytes.length, at + 1 + below(random, 8)))]);
+      return Buffer.concat([bytes.subarray(0, at), bytes.subarray(Math.min(bytes.length, at + 1 + randomIntBelow(random, 8)))]);
   }
 }
 
 /** Prefixes the payload with its length. One time in 50, the length is deliberately wrong. */
-export function framed(random: Random, payload: Uint8Array): Buffer {
+export function addFuzzedLengthPrefix(random: Random, payload: Uint8Array): Buffer {
   const length = Buffer.alloc(4);
-  const lie = below(random, 50) === 0;
-  length.writeInt32BE(lie ? (INTERESTING[below(random, INTERESTING.length)] as number) | 0 : payload.length);
+  const useWrongLength = randomIntBelow(random, 50) === 0;
+  length.writeInt32BE(useWrongLength ? (BOUNDARY_VALUES[randomIntBelow(random, BOUNDARY_VALUES.length)] as number) | 0 : payload.length);
   return Buffer.concat([length, payload]);
 }

@@ -24,14 +24,14 @@ export async function startPasswordBastion(
   code: string | null,
 ): Promise<PasswordBastion> {
   const given: string[] = [];
-  const judge = (context: AuthContext, known: { password: boolean }): void => {
+  const authenticate = (context: AuthContext, verified: { password: boolean }): void => {
     if (context.method === 'password') {
       given.push(context.password);
-      known.password = context.password === password;
-      if (known.password && code === null) context.accept();
+      verified.password = context.password === password;
+      if (verified.password && code === null) context.accept();
       // A correct password is reported as a partial success, because the code is still required.
-      else context.reject(known.password ? ['keyboard-interactive'] : ['password'], known.password);
-    } else if (context.method === 'keyboard-interactive' && known.password) {
+      else context.reject(verified.password ? ['keyboard-interactive'] : ['password'], verified.password);
+    } else if (context.method === 'keyboard-interactive' && verified.password) {
       context.prompt([{ prompt: 'Verification code: ', echo: false }], ([answer = '']) => {
         given.push(answer);
         if (answer === code) context.accept();
@@ -42,9 +42,9 @@ export async function startPasswordBastion(
   const clients = new Set<Connection>();
   const server = new ssh2.Server({ hostKeys: [readFileSync(keyFile)] }, (client) => {
     clients.add(client);
-    const known = { password: false };
+    const verified = { password: false };
     client.on('error', () => undefined).on('close', () => clients.delete(client));
-    client.on('authentication', (context) => judge(context, known));
+    client.on('authentication', (context) => authenticate(context, verified));
     client.on('tcpip', (accept, reject, { destIP, destPort }) => {
       const socket = connect({ host: destIP, port: destPort });
       socket.once('error', () => reject());

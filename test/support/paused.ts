@@ -5,15 +5,15 @@
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
-import { processFacts } from '../../src/platform/processes/process-facts.ts';
+import { queryProcessInfo } from '../../src/platform/processes/process-facts.ts';
 
 const POLL_MS = 2;
-const WITHIN_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 
 /** Sends SIGSTOP, and waits until all threads of the process have stopped. */
 export async function pauseProcess(pid: number): Promise<void> {
   process.kill(pid, 'SIGSTOP');
-  const deadline = Date.now() + WITHIN_MS;
+  const deadline = Date.now() + TIMEOUT_MS;
   while (!(await isPaused(pid))) {
     if (Date.now() > deadline) throw new Error(`process ${pid} does not stop`);
     await delay(POLL_MS);
@@ -22,13 +22,13 @@ export async function pauseProcess(pid: number): Promise<void> {
 
 async function isPaused(pid: number): Promise<boolean> {
   const threads = `/proc/${pid}/task`;
-  if (!existsSync(threads)) return (await processFacts(pid))?.paused === true;
+  if (!existsSync(threads)) return (await queryProcessInfo(pid))?.paused === true;
   // According to proc(5), the state is the field after the name in parentheses.
-  return readdirSync(threads).every((thread) => /^[^]*\) [Tt]/.test(statOf(`${threads}/${thread}/stat`)));
+  return readdirSync(threads).every((thread) => /^[^]*\) [Tt]/.test(readThreadStat(`${threads}/${thread}/stat`)));
 }
 
 /** Reads the stat file of a thread. A thread that has exited in the meantime is reported as stopped. */
-function statOf(file: string): string {
+function readThreadStat(file: string): string {
   try {
     return readFileSync(file, 'utf8');
   } catch {

@@ -5,14 +5,14 @@
 
 import type { Clock } from '../../src/core/base/clock.ts';
 import { ConnectionLostError, WireError } from '../../src/core/model/errors.ts';
-import { encodeFrame, FrameDecoder, part } from '../../src/core/wire/framing.ts';
-import { closeSession } from '../../src/core/wire/operations/session.ts';
-import { ConnectRequest, PASSWORD_BYTES } from '../../src/core/wire/records/connect.ts';
+import { encodeFrame, FrameDecoder, framePart } from '../../src/core/wire/framing.ts';
+import { CLOSE_SESSION_OPERATION } from '../../src/core/wire/operations/session.ts';
+import { ConnectRequest, SESSION_PASSWORD_BYTES } from '../../src/core/wire/records/connect.ts';
 import { RequestHeader } from '../../src/core/wire/records/headers.ts';
 import { formatServer } from '../../src/core/client/connect-string.ts';
 import { readHandshake } from '../../src/core/client/handshake.ts';
-import { FIRST_FRAME_BYTES_MAX, notZooKeeper } from '../../src/core/client/link.ts';
-import { ask, type OneShotOptions } from '../../src/core/client/one-shot.ts';
+import { MAX_HANDSHAKE_FRAME_BYTES, describeNonZooKeeperPeer } from '../../src/core/client/link.ts';
+import { runOneShotRequest, type OneShotOptions } from '../../src/core/client/one-shot.ts';
 import type { ServerAddress, Transport } from '../../src/core/client/transport.ts';
 
 /**
@@ -28,12 +28,12 @@ export function probeSocket(
   options: OneShotOptions,
 ): Promise<{ readonly tookMs: number }> {
   const startMs = clock.monotonicMs();
-  return ask(transport, clock, address, options, ({ succeed }) => ({
+  return runOneShotRequest(transport, clock, address, options, ({ succeed }) => ({
     opened: () => succeed({ tookMs: clock.monotonicMs() - startMs }),
   }));
 }
 
-export interface HandshakeProbe {
+export interface HandshakeProbeResult {
   /** The time from the start of the connect until the handshake response, in milliseconds. */
   readonly tookMs: number;
   /** The session timeout that the server granted. */
@@ -42,7 +42,7 @@ export interface HandshakeProbe {
   readonly readOnly: boolean;
 }
 
-export interface HandshakeOptions extends OneShotOptions {
+export interface HandshakeProbeOptions extends OneShotOptions {
   readonly sessionTimeoutMs: number;
   readonly canBeReadOnly?: boolean;
 }
@@ -58,23 +58,23 @@ export function probeHandshake(
   transport: Transport,
   clock: Clock,
   address: ServerAddress,
-  options: HandshakeOptions,
-): Promise<HandshakeProbe> {
+  options: HandshakeProbeOptions,
+): Promise<HandshakeProbeResult> {
   const startMs = clock.monotonicMs();
-  return ask<HandshakeProbe>(transport, clock, address, options, ({ write, succeed, fail }) => {
-    const decoder = new FrameDecoder(FIRST_FRAME_BYTES_MAX);
-    let probe: HandshakeProbe | null = null;
+  return runOneShotRequest<HandshakeProbeResult>(transport, clock, address, options, ({ write, succeed, fail }) => {
+    const decoder = new FrameDecoder(MAX_HANDSHAKE_FRAME_BYTES);
+    let probe: HandshakeProbeResult | null = null;
     const onFrame = (payload: Uint8Array): void => {
       if (probe !== null) {
         succeed(probe);
         return;
       }
-      const answer = readHandshake(payload);
-      if (answer.kind === 'refused') {
-        fail(new ConnectionLostError(`${formatServer(address)}: ${answer.reason}`, true));
+      const handshake = readHandshake(payload);
+      if (handshake.kind === 'refused') {
+        fail(new ConnectionLostError(`${formatServer(address)}: ${handshake.reason}`, true));
         return;
       }
-      const { response } = answer;
+      const { response } = handshake;
       probe = {
         tookMs: clock.monotonicMs() - startMs,
         sessionTimeoutMs: response.timeoutMs,
@@ -82,16 +82,16 @@ export function probeHandshake(
         readOnly: response.readOnly === true,
       };
       // Close the session explicitly, or the server would keep it until it expires.
-      write(encodeFrame(part(RequestHeader, { xid: 1, type: closeSession.code })));
+      write(encodeFrame(framePart(RequestHeader, { xid: 1, type: CLOSE_SESSION_OPERATION.code })));
     };
     return {
-      opened: () => write(greeting(options)),
+      opened: () => write(encodeConnectRequest(options)),
       data(chunk) {
         try {
           decoder.push(chunk, onFrame);
         } catch (error) {
           if (!(error instanceof WireError)) throw error;
-          fail(new WireError(notZooKeeper(formatServer(address), error.message, chunk)));
+          fail(new WireError(describeNonZooKeeperPeer(formatServer(address), error.message, chunk)));
         }
       },
       ended(reason) {
@@ -105,14 +105,14 @@ export function probeHandshake(
   });
 }
 
-function greeting(options: HandshakeOptions): Uint8Array {
+function encodeConnectRequest(options: HandshakeProbeOptions): Uint8Array {
   return encodeFrame(
-    part(ConnectRequest, {
+    framePart(ConnectRequest, {
       protocolVersion: 0,
       lastZxidSeen: 0n,
       timeoutMs: options.sessionTimeoutMs,
       sessionId: 0n,
-      password: new Uint8Array(PASSWORD_BYTES),
+      password: new Uint8Array(SESSION_PASSWORD_BYTES),
       readOnly: options.canBeReadOnly ?? false,
     }),
   );

@@ -11,7 +11,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-const guardScript = `
+const GUARD_SCRIPT = `
 const { rmSync } = require('node:fs')
 for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => {})
 const pids = new Set(), dirs = new Set()
@@ -41,10 +41,10 @@ const directories = new Set<string>();
 let guard: ChildProcess | undefined;
 
 /** Creates a temporary directory that is removed at the latest when this process exits. */
-export function temporaryDirectory(prefix = 'zooscope-test-'): string {
+export function createTemporaryDirectory(prefix = 'zooscope-test-'): string {
   const directory = mkdtempSync(join(tmpdir(), prefix));
   directories.add(directory);
-  tell('add', 'dir', directory);
+  notifyGuard('add', 'dir', directory);
   return directory;
 }
 
@@ -52,7 +52,7 @@ export function temporaryDirectory(prefix = 'zooscope-test-'): string {
 export function removeTemporaryDirectory(directory: string): void {
   rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
   directories.delete(directory);
-  tell('remove', 'dir', directory);
+  notifyGuard('remove', 'dir', directory);
 }
 
 /** Ensures that the child process is killed when this process exits. */
@@ -60,10 +60,10 @@ export function guardProcess(child: ChildProcess): void {
   const pid = child.pid;
   if (pid === undefined) return;
   pids.add(pid);
-  tell('add', 'pid', pid);
+  notifyGuard('add', 'pid', pid);
   child.once('exit', () => {
     pids.delete(pid);
-    tell('remove', 'pid', pid);
+    notifyGuard('remove', 'pid', pid);
   });
 }
 
@@ -74,21 +74,21 @@ export function guardProcess(child: ChildProcess): void {
  */
 export function guardPid(pid: number): () => void {
   pids.add(pid);
-  tell('add', 'pid', pid);
+  notifyGuard('add', 'pid', pid);
   return () => {
     pids.delete(pid);
-    tell('remove', 'pid', pid);
+    notifyGuard('remove', 'pid', pid);
   };
 }
 
-function tell(verb: 'add' | 'remove', kind: 'pid' | 'dir', value: number | string): void {
+function notifyGuard(verb: 'add' | 'remove', kind: 'pid' | 'dir', value: number | string): void {
   guard ??= startGuard();
   guard.stdin?.write(`${JSON.stringify([verb, kind, value])}\n`);
 }
 
 function startGuard(): ChildProcess {
   // The guard is detached, so that a Ctrl-C for the test run does not end it before it has cleaned up.
-  const child = spawn(process.execPath, ['-e', guardScript], { stdio: ['pipe', 'ignore', 'ignore'], detached: true });
+  const child = spawn(process.execPath, ['-e', GUARD_SCRIPT], { stdio: ['pipe', 'ignore', 'ignore'], detached: true });
   child.unref();
   child.stdin?.on('error', () => {});
   const pipe = child.stdin as unknown as { unref?: () => void } | null;

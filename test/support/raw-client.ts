@@ -6,17 +6,17 @@
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls, type ConnectionOptions } from 'node:tls';
 
-const replyTimeoutMs = 10_000;
+const REPLY_TIMEOUT_MS = 10_000;
 
 /** Sends a four-letter command and returns the whole reply. Rejects if the server does not reply in time. */
-export function fourLetterWord(host: string, port: number, word: string, timeoutMs = 3_000): Promise<string> {
+export function sendFourLetterCommand(host: string, port: number, command: string, timeoutMs = 3_000): Promise<string> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
     const socket = connect({ host, port });
     const timer = setTimeout(() => {
-      socket.destroy(new Error(`no answer to ${word} from ${host}:${port} within ${timeoutMs} ms`));
+      socket.destroy(new Error(`no answer to ${command} from ${host}:${port} within ${timeoutMs} ms`));
     }, timeoutMs);
-    socket.on('connect', () => socket.write(word));
+    socket.on('connect', () => socket.write(command));
     socket.on('data', (chunk: Buffer) => chunks.push(chunk));
     socket.on('error', (error) => {
       clearTimeout(timer);
@@ -101,7 +101,7 @@ export async function connectRaw(host: string, port: number): Promise<RawClient>
     socket.once('connect', resolve);
     socket.once('error', reject);
   });
-  return rawClientOver(socket);
+  return createRawClient(socket);
 }
 
 /**
@@ -115,11 +115,11 @@ export async function connectRawTls(host: string, port: number, options: Connect
     socket.once('error', reject);
     socket.once('close', () => reject(new Error('the connection was closed during the handshake')));
   });
-  return rawClientOver(socket);
+  return createRawClient(socket);
 }
 
 /** Encodes the payload of a connect request. */
-export function connectRequestPayload(options: RawConnectOptions = {}): Buffer {
+export function encodeConnectPayload(options: RawConnectOptions = {}): Buffer {
   const { timeoutMs = 10_000, sessionId = 0n, password = Buffer.alloc(16), lastZxidSeen = 0n } = options;
   const readOnly = options.readOnly ?? false;
   return Buffer.concat([
@@ -132,17 +132,17 @@ export function connectRequestPayload(options: RawConnectOptions = {}): Buffer {
   ]);
 }
 
-function rawClientOver(socket: Socket): RawClient {
-  const frames = frameQueue(socket);
+function createRawClient(socket: Socket): RawClient {
+  const frames = createFrameQueue(socket);
   let nextXid = 1;
   const client: RawClient = {
     socket,
     closed: new Promise((resolve) => socket.once('close', () => resolve())),
     sendBytes: (bytes) => void socket.write(bytes),
     sendFrame: (payload) => void socket.write(Buffer.concat([jute.int(payload.length), payload])),
-    readFrame: (timeoutMs = replyTimeoutMs) => frames.next(timeoutMs),
+    readFrame: (timeoutMs = REPLY_TIMEOUT_MS) => frames.next(timeoutMs),
     async connectSession(options) {
-      client.sendFrame(connectRequestPayload(options));
+      client.sendFrame(encodeConnectPayload(options));
       return parseConnectResponse(await client.readFrame());
     },
     async request(opcode, body = Buffer.alloc(0), xid = nextXid++) {
@@ -182,7 +182,7 @@ interface Waiter {
   readonly timer: NodeJS.Timeout;
 }
 
-function frameQueue(socket: Socket): { next(timeoutMs: number): Promise<Buffer> } {
+function createFrameQueue(socket: Socket): { next(timeoutMs: number): Promise<Buffer> } {
   const ready: Buffer[] = [];
   const waiting: Waiter[] = [];
   let pending: Buffer = Buffer.alloc(0);

@@ -6,16 +6,16 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { portOpens } from '../interop/tls-support.ts';
+import { waitForOpenPort } from '../interop/tls-support.ts';
 import { apacheLauncher } from './apache.ts';
 import { freePort } from './ports.ts';
-import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from './process-guard.ts';
-import { requireParts } from './requirements.ts';
-import { startServers, type ServersHandle } from './server-group.ts';
+import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from './process-guard.ts';
+import { requirePrerequisites } from './requirements.ts';
+import { startServers, type ServerGroupHandle } from './server-group.ts';
 
-export const REALM = 'ORDERS.TEST';
+export const KERBEROS_REALM = 'ORDERS.TEST';
 
-export interface Realm {
+export interface KerberosRealm {
   /**
    * The environment variables that select the realm's krb5.conf and its ticket cache `tickets`, which is initially
    * empty.
@@ -35,8 +35,8 @@ export interface Realm {
 }
 
 /** Returns a krb5.conf whose KDC is at this port on 127.0.0.1. */
-export const krb5Conf = (port: number): string => `[libdefaults]
-default_realm = ${REALM}
+export const formatKrb5Conf = (port: number): string => `[libdefaults]
+default_realm = ${KERBEROS_REALM}
 dns_lookup_kdc = false
 dns_lookup_realm = false
 dns_uri_lookup = false
@@ -45,17 +45,17 @@ rdns = false
 qualify_shortname = ""
 udp_preference_limit = 1
 [realms]
-${REALM} = {
+${KERBEROS_REALM} = {
   kdc = 127.0.0.1:${port}
 }
 `;
 
 /** Starts a realm with the principals `anna` and `zookeeper/localhost`. */
-export async function startRealm(): Promise<Realm> {
-  const folder = temporaryDirectory('zooscope-realm-');
+export async function startKerberosRealm(): Promise<KerberosRealm> {
+  const folder = createTemporaryDirectory('zooscope-realm-');
   const file = (name: string): string => join(folder, name);
   const port = await freePort();
-  writeFileSync(file('krb5.conf'), krb5Conf(port));
+  writeFileSync(file('krb5.conf'), formatKrb5Conf(port));
   writeFileSync(
     file('kdc.conf'),
     [
@@ -63,7 +63,7 @@ export async function startRealm(): Promise<Realm> {
       `kdc_listen = 127.0.0.1:${port}`,
       `kdc_tcp_listen = 127.0.0.1:${port}`,
       '[realms]',
-      `${REALM} = {`,
+      `${KERBEROS_REALM} = {`,
       `database_name = ${file('principals')}`,
       `key_stash_file = ${file('stash')}`,
       '}',
@@ -89,8 +89,8 @@ export async function startRealm(): Promise<Realm> {
   }
   const kdc = spawn('/usr/sbin/krb5kdc', ['-n'], { ...options, stdio: 'ignore' });
   guardProcess(kdc);
-  const gone = new Promise((resolve) => kdc.once('close', resolve));
-  await portOpens('127.0.0.1', port);
+  const exited = new Promise((resolve) => kdc.once('close', resolve));
+  await waitForOpenPort('127.0.0.1', port);
   return {
     env,
     file,
@@ -101,16 +101,16 @@ export async function startRealm(): Promise<Realm> {
     },
     async stop() {
       kdc.kill();
-      await gone;
+      await exited;
       removeTemporaryDirectory(folder);
     },
   };
 }
 
 /** Returns the environment variables that shift the wall clock of a process by an offset such as `+20m`. */
-export const shiftedClock = (by: string): Record<string, string> => ({
-  LD_PRELOAD: requireParts('kerberos').kerberos.faketime,
-  FAKETIME: by,
+export const createClockOffsetEnv = (offset: string): Record<string, string> => ({
+  LD_PRELOAD: requirePrerequisites('kerberos').kerberos.faketime,
+  FAKETIME: offset,
   FAKETIME_DONT_FAKE_MONOTONIC: '1',
   FAKETIME_FORCE_MONOTONIC_FIX: '0',
 });
@@ -120,11 +120,11 @@ export const shiftedClock = (by: string): Record<string, string> => ({
  * clients.
  */
 export function startKerberosServer(
-  realm: Realm,
+  realm: KerberosRealm,
   config: Readonly<Record<string, string>> = {},
   env: Readonly<Record<string, string>> = {},
-): Promise<ServersHandle> {
-  const login = `useKeyTab=true storeKey=true isInitiator=false keyTab="${realm.file('server.keytab')}" principal="zookeeper/localhost@${REALM}"`;
+): Promise<ServerGroupHandle> {
+  const login = `useKeyTab=true storeKey=true isInitiator=false keyTab="${realm.file('server.keytab')}" principal="zookeeper/localhost@${KERBEROS_REALM}"`;
   writeFileSync(realm.file('jaas.conf'), `Server { com.sun.security.auth.module.Krb5LoginModule required ${login}; };`);
   return startServers({
     name: 'Apache with Kerberos',

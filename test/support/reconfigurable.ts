@@ -9,18 +9,18 @@ import { apacheLauncher } from './apache.ts';
 import { embeddedLauncher } from './embedded.ts';
 import { startKazoo } from './kazoo.ts';
 import { freePorts } from './ports.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from './process-guard.ts';
-import { createServerProcess, type Engine, type ServerHandle } from './server-process.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from './process-guard.ts';
+import { createServerProcess, type ServerEngine, type ServerHandle } from './server-process.ts';
 
-export type Kind = Engine['kind'];
-export type Role = 'participant' | 'observer';
+export type ServerEngineKind = ServerEngine['kind'];
+export type EnsembleMemberRole = 'participant' | 'observer';
 
-export interface ReconfigurableSpec {
-  readonly kinds: readonly Kind[];
+export interface ReconfigurableEnsembleSpec {
+  readonly kinds: readonly ServerEngineKind[];
   /** The number of servers in the initial configuration. The remaining servers join later. */
   readonly members: number;
   /** The role of the servers that join later. The default is participant. */
-  readonly newcomer?: Role;
+  readonly newcomer?: EnsembleMemberRole;
   /**
    * Returns the host name of a server in the configuration. The default is 127.0.0.1. Only Apache's servers can resolve
    * other names.
@@ -31,26 +31,26 @@ export interface ReconfigurableSpec {
   readonly jvm?: readonly string[];
 }
 
-export interface Reconfigurable {
+export interface ReconfigurableEnsemble {
   readonly servers: readonly ServerHandle[];
   /** Returns the `server.N=…` line of a server, as it appears in a dynamic configuration. */
-  line(id: number, role?: Role): string;
+  formatServerLine(id: number, role?: EnsembleMemberRole): string;
   [Symbol.asyncDispose](): Promise<void>;
 }
 
 /** Writes the servers' files. The caller must start the servers. */
-export async function prepareReconfigurable({
+export async function prepareReconfigurableEnsemble({
   kinds,
   members,
   newcomer = 'participant',
   nameOf = () => '127.0.0.1',
   config = {},
   jvm = [],
-}: ReconfigurableSpec): Promise<Reconfigurable> {
+}: ReconfigurableEnsembleSpec): Promise<ReconfigurableEnsemble> {
   const ports = await freePorts(kinds.length * 3);
-  const directory = temporaryDirectory();
+  const directory = createTemporaryDirectory();
   const ids = kinds.map((_, index) => index + 1);
-  const line = (id: number, role: Role = 'participant'): string => {
+  const formatServerLine = (id: number, role: EnsembleMemberRole = 'participant'): string => {
     const [client, quorum, election] = ports.slice((id - 1) * 3, id * 3);
     return `server.${id}=${nameOf(id)}:${quorum}:${election}:${role};${nameOf(id)}:${client}`;
   };
@@ -76,7 +76,7 @@ export async function prepareReconfigurable({
       ...config,
     };
     const dynamic = join(home, 'zoo.cfg.dynamic');
-    writeFileSync(dynamic, `${known.map((one) => line(one, one > members ? newcomer : 'participant')).join('\n')}\n`);
+    writeFileSync(dynamic, `${known.map((one) => formatServerLine(one, one > members ? newcomer : 'participant')).join('\n')}\n`);
     const configFile = join(home, 'zoo.cfg');
     writeFileSync(
       configFile,
@@ -97,7 +97,7 @@ export async function prepareReconfigurable({
   });
   return {
     servers,
-    line,
+    formatServerLine,
     async [Symbol.asyncDispose]() {
       await Promise.all(servers.map((server) => server.kill()));
       removeTemporaryDirectory(directory);
@@ -112,8 +112,8 @@ export async function prepareReconfigurable({
  * @param leaving The ids of the leaving servers, separated by commas.
  * @returns The new configuration.
  */
-export async function reconfig(at: ServerHandle, joining: string, leaving: string): Promise<string> {
-  const kazoo = await startKazoo(at.connectString);
+export async function reconfigureWithKazoo(server: ServerHandle, joining: string, leaving: string): Promise<string> {
+  const kazoo = await startKazoo(server.connectString);
   try {
     return String(
       await kazoo.run(

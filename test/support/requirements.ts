@@ -11,7 +11,7 @@ import { describe, test } from 'vitest';
 import { findElectron, type ElectronRelease } from './electron.ts';
 import { findWine, type WineInstallation } from './find-wine.ts';
 
-export type PartName =
+export type PrerequisiteName =
   | 'java'
   | 'maven'
   | 'zookeeper'
@@ -32,46 +32,46 @@ export type PartName =
   | 'kubectl'
   | 'registry';
 
-export interface JavaPart {
+export interface JavaPrerequisite {
   readonly command: string;
 }
 
-export interface ZooKeeperPart {
+export interface ZooKeeperPrerequisite {
   /** The classpath for `java -cp`, including a logger that writes to the console. */
   readonly classpath: string;
   /** The version from the jar's file name, such as `3.8.0`. It is empty if the name contains no version. */
   readonly version: string;
 }
 
-export interface ChromiumPart {
+export interface ChromiumPrerequisite {
   readonly executable: string;
 }
 
-export interface KazooPart {
+export interface KazooPrerequisite {
   readonly python: string;
 }
 
-export interface OpensslPart {
+export interface OpensslPrerequisite {
   readonly command: string;
 }
 
 /** The path of sshd. This prerequisite also guarantees that ssh and ssh-keygen are installed. */
-export interface SshdPart {
+export interface SshdPrerequisite {
   readonly command: string;
 }
 
-export interface Parts {
-  readonly java: JavaPart;
+export interface Prerequisites {
+  readonly java: JavaPrerequisite;
   /** Maven, which downloads other ZooKeeper releases. */
   readonly maven: object;
-  readonly zookeeper: ZooKeeperPart;
-  readonly chromium: ChromiumPart;
+  readonly zookeeper: ZooKeeperPrerequisite;
+  readonly chromium: ChromiumPrerequisite;
   /** An unpacked Electron release for Linux. */
   readonly electron: ElectronRelease;
   /** An X server, a window manager and the tools that drive them. */
   readonly desktop: object;
   readonly wine: WineInstallation;
-  readonly kazoo: KazooPart;
+  readonly kazoo: KazooPrerequisite;
   /** Curator's jars, without those of ZooKeeper. */
   readonly curator: { readonly classpath: string };
   /** The Java libraries for compression and binary formats. */
@@ -80,9 +80,9 @@ export interface Parts {
   readonly redis: object;
   /** The shell tools that the manual's examples use. */
   readonly shell: object;
-  readonly openssl: OpensslPart;
+  readonly openssl: OpensslPrerequisite;
   readonly promtool: { readonly command: string };
-  readonly sshd: SshdPart;
+  readonly sshd: SshdPrerequisite;
   /**
    * MIT's KDC with its tools, the compiled npm package `kerberos`, and libfaketime, which shifts the clock of a
    * process.
@@ -93,7 +93,7 @@ export interface Parts {
   readonly registry: object;
 }
 
-const hints: Readonly<Record<PartName, string>> = {
+const INSTALL_HINTS: Readonly<Record<PrerequisiteName, string>> = {
   java: 'Java not found (put java on PATH or set JAVA_HOME; on Debian: apt install default-jre-headless)',
   maven: 'Maven not found (put mvn on PATH; on Debian: apt install maven)',
   zookeeper: 'Apache ZooKeeper not found (set ZOOKEEPER_HOME to an unpacked release; on Debian: apt install zookeeper)',
@@ -118,16 +118,16 @@ const hints: Readonly<Record<PartName, string>> = {
     'kazoo not found (needs /usr/bin/python3 with kazoo, or set KAZOO_PYTHON; on Debian: apt install python3-kazoo)',
 };
 
-const finders: { readonly [Name in PartName]: () => Parts[Name] | undefined } = {
+const FINDERS: { readonly [Name in PrerequisiteName]: () => Prerequisites[Name] | undefined } = {
   java: findJava,
-  maven: () => (onPath('mvn').length > 0 ? {} : undefined),
+  maven: () => (findOnPath('mvn').length > 0 ? {} : undefined),
   zookeeper: findZooKeeper,
   chromium: findChromium,
   electron: findElectron,
   desktop: () =>
     'Xvfb openbox xdotool wmctrl xprop xclip dbus-daemon gdbus dunst gnome-keyring-daemon'
       .split(' ')
-      .every((name) => onPath(name).length > 0)
+      .every((name) => findOnPath(name).length > 0)
       ? {}
       : undefined,
   wine: findWine,
@@ -136,9 +136,9 @@ const finders: { readonly [Name in PartName]: () => Parts[Name] | undefined } = 
   codecs: () => findJars(['zstd-jni', 'lz4-java', 'snappy-java', 'msgpack-core', 'protobuf']),
   sqlite: () => (spawnSync('sqlite3', ['--version']).status === 0 ? {} : undefined),
   redis: () => (spawnSync('redis-server', ['--version']).status === 0 ? {} : undefined),
-  shell: () => (['bash', 'jq', 'curl', 'sha256sum'].every((name) => onPath(name).length > 0) ? {} : undefined),
+  shell: () => (['bash', 'jq', 'curl', 'sha256sum'].every((name) => findOnPath(name).length > 0) ? {} : undefined),
   openssl: findOpenssl,
-  promtool: () => onPath('promtool').map((command) => ({ command }))[0],
+  promtool: () => findOnPath('promtool').map((command) => ({ command }))[0],
   sshd: findSshd,
   kerberos: findKerberos,
   kubectl: findKubectl,
@@ -146,24 +146,24 @@ const finders: { readonly [Name in PartName]: () => Parts[Name] | undefined } = 
     spawnSync('npm', ['ping'], { stdio: 'ignore', shell: process.platform === 'win32' }).status === 0 ? {} : undefined,
 };
 
-const found = new Map<PartName, Parts[PartName] | undefined>();
-const printed = new Set<PartName>();
+const found = new Map<PrerequisiteName, Prerequisites[PrerequisiteName] | undefined>();
+const printed = new Set<PrerequisiteName>();
 
 /** Returns the location of a prerequisite, or undefined if it is missing. The result is cached for the process. */
-export function findPart<Name extends PartName>(name: Name): Parts[Name] | undefined {
-  if (!found.has(name)) found.set(name, finders[name]());
-  return found.get(name) as Parts[Name] | undefined;
+export function findPrerequisite<Name extends PrerequisiteName>(name: Name): Prerequisites[Name] | undefined {
+  if (!found.has(name)) found.set(name, FINDERS[name]());
+  return found.get(name) as Prerequisites[Name] | undefined;
 }
 
 /**
  * Whether all named prerequisites are installed. Prints an installation hint for each missing one, once per process.
  */
-export function has(...names: PartName[]): boolean {
-  const missing = names.filter((name) => findPart(name) === undefined);
+export function hasPrerequisites(...names: PrerequisiteName[]): boolean {
+  const missing = names.filter((name) => findPrerequisite(name) === undefined);
   for (const name of missing) {
     if (printed.has(name)) continue;
     printed.add(name);
-    process.stderr.write(`skipped: ${hints[name]}\n`);
+    process.stderr.write(`skipped: ${INSTALL_HINTS[name]}\n`);
   }
   return missing.length === 0;
 }
@@ -173,18 +173,18 @@ export function has(...names: PartName[]): boolean {
  *
  * @throws Error with an installation hint for the first one that is missing.
  */
-export function requireParts<Name extends PartName>(...names: Name[]): Pick<Parts, Name> {
-  const parts: Partial<Parts> = {};
+export function requirePrerequisites<Name extends PrerequisiteName>(...names: Name[]): Pick<Prerequisites, Name> {
+  const prerequisites: Partial<Prerequisites> = {};
   for (const name of names) {
-    const part = findPart(name);
-    if (part === undefined) throw new Error(hints[name]);
-    Object.assign(parts, { [name]: part });
+    const prerequisite = findPrerequisite(name);
+    if (prerequisite === undefined) throw new Error(INSTALL_HINTS[name]);
+    Object.assign(prerequisites, { [name]: prerequisite });
   }
-  return parts as Pick<Parts, Name>;
+  return prerequisites as Pick<Prerequisites, Name>;
 }
 
 /** Whether a missing prerequisite must fail the run instead of skipping tests, which is the case with CI=true. */
-export function partsAreMandatory(): boolean {
+export function arePrerequisitesMandatory(): boolean {
   const ci = process.env['CI']?.toLowerCase();
   return ci === 'true' || ci === '1';
 }
@@ -193,13 +193,13 @@ export function partsAreMandatory(): boolean {
  * A `describe` for tests that need external prerequisites. If one is missing, the suite is skipped with an installation
  * hint, or fails with CI=true.
  */
-export function describeWith(names: readonly PartName[], title: string, body: () => void): void {
-  if (has(...names)) {
+export function describeWithPrerequisites(names: readonly PrerequisiteName[], title: string, body: () => void): void {
+  if (hasPrerequisites(...names)) {
     describe(title, body);
-  } else if (partsAreMandatory()) {
+  } else if (arePrerequisitesMandatory()) {
     describe(title, () => {
       test(`has the prerequisites ${names.join(', ')}`, () => {
-        requireParts(...names);
+        requirePrerequisites(...names);
       });
     });
   } else {
@@ -207,9 +207,9 @@ export function describeWith(names: readonly PartName[], title: string, body: ()
   }
 }
 
-function findJava(): JavaPart | undefined {
+function findJava(): JavaPrerequisite | undefined {
   const home = process.env['JAVA_HOME'];
-  const candidates = [...(home ? [join(home, 'bin', executableName('java'))] : []), ...onPath('java')];
+  const candidates = [...(home ? [join(home, 'bin', executableName('java'))] : []), ...findOnPath('java')];
   for (const command of candidates.filter(isExecutable)) {
     // On macOS, /usr/bin/java may be a stub that only offers a download, so run the command to check it.
     if (process.platform !== 'darwin' || spawnSync(command, ['-version'], { stdio: 'ignore' }).status === 0)
@@ -218,11 +218,11 @@ function findJava(): JavaPart | undefined {
   return undefined;
 }
 
-function findZooKeeper(): ZooKeeperPart | undefined {
+function findZooKeeper(): ZooKeeperPrerequisite | undefined {
   const home = process.env['ZOOKEEPER_HOME'];
   if (home) {
     const lib = join(home, 'lib');
-    const version = jarVersion(lib);
+    const version = readJarVersion(lib);
     // JLine is excluded, because it makes zkCli echo its input.
     const jars =
       version === undefined
@@ -236,10 +236,10 @@ function findZooKeeper(): ZooKeeperPart | undefined {
   // The AdminServer needs servlet-api and the TLS port needs netty-codec, but Debian's zookeeper.jar references
   // neither.
   jars.push(join(debian, 'servlet-api.jar'), join(debian, 'netty-codec.jar'));
-  return { classpath: jars.join(delimiter), version: jarVersion(debian) ?? '' };
+  return { classpath: jars.join(delimiter), version: readJarVersion(debian) ?? '' };
 }
 
-function jarVersion(directory: string): string | undefined {
+function readJarVersion(directory: string): string | undefined {
   if (!existsSync(directory)) return undefined;
   for (const file of readdirSync(directory)) {
     const match = /^zookeeper-(\d+\.\d+\.\d+.*)\.jar$/.exec(file);
@@ -248,18 +248,18 @@ function jarVersion(directory: string): string | undefined {
   return undefined;
 }
 
-function findChromium(): ChromiumPart | undefined {
-  const given = process.env['CHROMIUM_PATH'];
+function findChromium(): ChromiumPrerequisite | undefined {
+  const configured = process.env['CHROMIUM_PATH'];
   // The headless shell comes first because it needs less CPU than the full browser.
   const names = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
-  const candidates = [...(given ? [given] : []), ...names.flatMap(onPath)];
+  const candidates = [...(configured ? [configured] : []), ...names.flatMap(findOnPath)];
   const executable = candidates.find(isExecutable);
   return executable === undefined ? undefined : { executable };
 }
 
-function findKazoo(): KazooPart | undefined {
-  const given = process.env['KAZOO_PYTHON'];
-  const candidates = [...(given ? [given] : []), '/usr/bin/python3', ...onPath('python3')];
+function findKazoo(): KazooPrerequisite | undefined {
+  const configured = process.env['KAZOO_PYTHON'];
+  const candidates = [...(configured ? [configured] : []), '/usr/bin/python3', ...findOnPath('python3')];
   for (const python of candidates) {
     if (!isExecutable(python)) continue;
     if (spawnSync(python, ['-c', 'import kazoo'], { stdio: 'ignore' }).status === 0) return { python };
@@ -267,7 +267,7 @@ function findKazoo(): KazooPart | undefined {
   return undefined;
 }
 
-function findCurator(): Parts['curator'] | undefined {
+function findCurator(): Prerequisites['curator'] | undefined {
   return findJars([
     'curator-client',
     'curator-framework',
@@ -285,20 +285,20 @@ function findJars(names: readonly string[]): { classpath: string } | undefined {
   return jars.every((jar) => existsSync(jar)) ? { classpath: jars.join(delimiter) } : undefined;
 }
 
-function findOpenssl(): OpensslPart | undefined {
-  const [command] = onPath('openssl');
+function findOpenssl(): OpensslPrerequisite | undefined {
+  const [command] = findOnPath('openssl');
   return command === undefined ? undefined : { command };
 }
 
-function findSshd(): SshdPart | undefined {
+function findSshd(): SshdPrerequisite | undefined {
   // The PATH of an unprivileged user often lacks /usr/sbin.
-  const command = [...onPath('sshd'), '/usr/sbin/sshd', '/usr/bin/sshd'].find(isExecutable);
-  return command === undefined || onPath('ssh').length === 0 || onPath('ssh-keygen').length === 0
+  const command = [...findOnPath('sshd'), '/usr/sbin/sshd', '/usr/bin/sshd'].find(isExecutable);
+  return command === undefined || findOnPath('ssh').length === 0 || findOnPath('ssh-keygen').length === 0
     ? undefined
     : { command };
 }
 
-function findKerberos(): Parts['kerberos'] | undefined {
+function findKerberos(): Prerequisites['kerberos'] | undefined {
   if (!['/usr/sbin/krb5kdc', '/usr/sbin/kadmin.local'].every(isExecutable)) return undefined;
   const faketime = readdirSync('/usr/lib')
     .map((folder) => `/usr/lib/${folder}/faketime/libfaketimeMT.so.1`)
@@ -309,12 +309,12 @@ function findKerberos(): Parts['kerberos'] | undefined {
   return faketime !== undefined && loads ? { faketime } : undefined;
 }
 
-function findKubectl(): Parts['kubectl'] | undefined {
-  const command = [process.env['ZOOSCOPE_KUBECTL'] ?? '', ...onPath('kubectl')].find(isExecutable);
+function findKubectl(): Prerequisites['kubectl'] | undefined {
+  const command = [process.env['ZOOSCOPE_KUBECTL'] ?? '', ...findOnPath('kubectl')].find(isExecutable);
   return command === undefined ? undefined : { command };
 }
 
-function onPath(name: string): string[] {
+function findOnPath(name: string): string[] {
   const directories = (process.env['PATH'] ?? '').split(delimiter).filter((directory) => directory !== '');
   return directories.map((directory) => join(directory, executableName(name))).filter(isExecutable);
 }

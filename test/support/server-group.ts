@@ -7,11 +7,11 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts } from './ports.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from './process-guard.ts';
-import { createServerProcess, type Launcher, type ServerHandle } from './server-process.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from './process-guard.ts';
+import { createServerProcess, type ServerLauncher, type ServerHandle } from './server-process.ts';
 
 /** A running ensemble or standalone server, of either Apache or embedded servers. */
-export interface ServersHandle {
+export interface ServerGroupHandle {
   readonly name: string;
   /** The addresses of all servers, separated by commas. */
   readonly connectString: string;
@@ -29,9 +29,9 @@ export interface ServersHandle {
   [Symbol.asyncDispose](): Promise<void>;
 }
 
-export interface MemberSpec {
+export interface ServerGroupMemberSpec {
   readonly kind: 'apache' | 'embedded';
-  readonly launcher: Launcher;
+  readonly launcher: ServerLauncher;
   /** Whether the server is an observer. The default is a participant. */
   readonly observer?: boolean;
   /** Settings for this server's zoo.cfg that override those of the group. */
@@ -44,9 +44,9 @@ export interface MemberSpec {
   readonly dataDir?: string;
 }
 
-export interface GroupSpec {
+export interface ServerGroupSpec {
   readonly name: string;
-  readonly members: readonly MemberSpec[];
+  readonly members: readonly ServerGroupMemberSpec[];
   /** Whether to write `server.N` lines and myid files, even if there is only one member. */
   readonly quorum: boolean;
   readonly config?: Readonly<Record<string, string>>;
@@ -62,7 +62,7 @@ export interface GroupSpec {
 
 const host = '127.0.0.1';
 
-const commonConfig: Readonly<Record<string, string>> = {
+const DEFAULT_CONFIG: Readonly<Record<string, string>> = {
   tickTime: '500',
   initLimit: '20',
   syncLimit: '10',
@@ -71,8 +71,8 @@ const commonConfig: Readonly<Record<string, string>> = {
   '4lw.commands.whitelist': '*',
 };
 
-interface Placed {
-  readonly member: MemberSpec;
+interface MemberWithPorts {
+  readonly member: ServerGroupMemberSpec;
   readonly id: number;
   readonly clientPort: number;
   readonly quorumPort: number;
@@ -80,14 +80,14 @@ interface Placed {
 }
 
 /** Starts the servers and waits until all of them serve clients. */
-export async function startServers(spec: GroupSpec): Promise<ServersHandle> {
-  const directory = temporaryDirectory();
+export async function startServers(spec: ServerGroupSpec): Promise<ServerGroupHandle> {
+  const directory = createTemporaryDirectory();
   try {
-    const placed = await place(spec.members);
+    const membersWithPorts = await withPorts(spec.members);
     const servers = await Promise.all(
-      placed.map(async (one) => prepare(spec, one, spec.quorum ? await serverLines(spec, one, placed) : [], directory)),
+      membersWithPorts.map(async (one) => prepareServer(spec, one, spec.quorum ? await serverLines(spec, one, membersWithPorts) : [], directory)),
     );
-    const group = groupOf(spec.name, servers, directory);
+    const group = createGroupHandle(spec.name, servers, directory);
     try {
       await Promise.all(servers.map((server) => server.start({ waitServing: spec.waitServing ?? true })));
     } catch (error) {
@@ -101,7 +101,7 @@ export async function startServers(spec: GroupSpec): Promise<ServersHandle> {
   }
 }
 
-async function place(members: readonly MemberSpec[]): Promise<Placed[]> {
+async function withPorts(members: readonly ServerGroupMemberSpec[]): Promise<MemberWithPorts[]> {
   const ports = await freePorts(members.length * 3);
   return members.map((member, index) => {
     const [clientPort, quorumPort, electionPort] = ports.slice(index * 3, index * 3 + 3);
@@ -116,7 +116,7 @@ async function place(members: readonly MemberSpec[]): Promise<Placed[]> {
  * its initial election message would announce its real address, and peers would connect back past the proxy. Peers
  * ignore a wildcard address.
  */
-function serverLines({ between }: GroupSpec, from: Placed, all: readonly Placed[]): Promise<string[]> {
+function serverLines({ between }: ServerGroupSpec, from: MemberWithPorts, all: readonly MemberWithPorts[]): Promise<string[]> {
   return Promise.all(
     all.map(async ({ id, member, quorumPort, electionPort }) => {
       const role = member.observer === true ? ':observer' : '';
@@ -128,16 +128,16 @@ function serverLines({ between }: GroupSpec, from: Placed, all: readonly Placed[
   );
 }
 
-function prepare(spec: GroupSpec, place: Placed, serverLines: readonly string[], directory: string): ServerHandle {
-  const { member, id, clientPort } = place;
+function prepareServer(spec: ServerGroupSpec, withPorts: MemberWithPorts, serverLines: readonly string[], directory: string): ServerHandle {
+  const { member, id, clientPort } = withPorts;
   const home = join(directory, `server-${id}`);
   const dataDir = member.dataDir ?? join(home, 'data');
   mkdirSync(home, { recursive: true });
   mkdirSync(dataDir, { recursive: true });
   if (serverLines.length > 0) writeFileSync(join(dataDir, 'myid'), `${id}\n`);
   const config: Record<string, string> = {
-    ...commonConfig,
-    dataDir: forConfig(dataDir),
+    ...DEFAULT_CONFIG,
+    dataDir: toConfigPath(dataDir),
     clientPort: String(clientPort),
     clientPortAddress: host,
     ...(member.observer === true ? { peerType: 'observer' } : {}),
@@ -160,12 +160,12 @@ function prepare(spec: GroupSpec, place: Placed, serverLines: readonly string[],
 }
 
 /** Replaces backslashes, because zoo.cfg is a Java properties file, in which a backslash starts an escape sequence. */
-function forConfig(path: string): string {
+function toConfigPath(path: string): string {
   return path.replaceAll('\\', '/');
 }
 
-function groupOf(name: string, servers: readonly ServerHandle[], directory: string): ServersHandle {
-  const inMode = async (wanted: readonly string[]): Promise<ServerHandle[]> => {
+function createGroupHandle(name: string, servers: readonly ServerHandle[], directory: string): ServerGroupHandle {
+  const findServersInMode = async (wanted: readonly string[]): Promise<ServerHandle[]> => {
     const modes = await Promise.all(servers.map(async (server) => (server.running ? server.mode() : undefined)));
     return servers.filter((_, index) => wanted.includes(modes[index] ?? ''));
   };
@@ -185,13 +185,13 @@ function groupOf(name: string, servers: readonly ServerHandle[], directory: stri
     async leader(timeoutMs = 20_000) {
       const deadline = Date.now() + timeoutMs;
       while (Date.now() < deadline) {
-        const [leader] = await inMode(['leader', 'standalone']);
+        const [leader] = await findServersInMode(['leader', 'standalone']);
         if (leader !== undefined) return leader;
         await new Promise((resolve) => setTimeout(resolve, 50));
       }
       throw new Error(`no leader in ${name} within ${timeoutMs} ms`);
     },
-    followers: () => inMode(['follower']),
+    followers: () => findServersInMode(['follower']),
     stopAll,
     [Symbol.asyncDispose]: stopAll,
   };

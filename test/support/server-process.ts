@@ -9,10 +9,10 @@ import { closeSync, openSync, readFileSync, existsSync } from 'node:fs';
 import { once } from 'node:events';
 import { pauseProcess } from './paused.ts';
 import { guardProcess } from './process-guard.ts';
-import { fourLetterWord } from './raw-client.ts';
+import { sendFourLetterCommand } from './raw-client.ts';
 
 /** Turns a configuration file and `-Dname=value` properties into a command line. */
-export type Launcher = (configFile: string, jvm: readonly string[]) => LaunchCommand;
+export type ServerLauncher = (configFile: string, jvm: readonly string[]) => LaunchCommand;
 
 export interface LaunchCommand {
   readonly command: string;
@@ -20,7 +20,7 @@ export interface LaunchCommand {
   readonly env?: Readonly<Record<string, string>>;
 }
 
-export interface StartOptions {
+export interface ServerStartOptions {
   /**
    * If false, the start returns as soon as the process is running. Use that for a server without a quorum, which never
    * serves. The default is true.
@@ -30,15 +30,15 @@ export interface StartOptions {
 }
 
 /** A server implementation (Apache or embedded) and its launcher. */
-export interface Engine {
+export interface ServerEngine {
   readonly kind: 'apache' | 'embedded';
-  readonly launcher: Launcher;
+  readonly launcher: ServerLauncher;
 }
 
 /** Controls one server process in a test. */
 export interface ServerHandle {
   readonly id: number;
-  readonly kind: Engine['kind'];
+  readonly kind: ServerEngine['kind'];
   readonly host: string;
   readonly clientPort: number;
   /** The `host:port` address of this server only. */
@@ -48,7 +48,7 @@ export interface ServerHandle {
   /** The process id, or undefined while the server is not running. */
   readonly pid: number | undefined;
   readonly running: boolean;
-  start(options?: StartOptions): Promise<void>;
+  start(options?: ServerStartOptions): Promise<void>;
   /** Sends SIGTERM, and then SIGKILL if the server does not exit in time. Also works on a paused server. */
   stop(): Promise<void>;
   /** Sends SIGKILL, so the server neither shuts down cleanly nor flushes its data. */
@@ -58,17 +58,17 @@ export interface ServerHandle {
   /** Resumes a paused server with SIGCONT. */
   resume(): void;
   /** Stops the server if it is running, and starts it with the same data, configuration and ports. */
-  restart(options?: StartOptions): Promise<void>;
+  restart(options?: ServerStartOptions): Promise<void>;
   /**
    * Makes the next start use this implementation, with the same data and configuration.
    *
    * @throws Error if the server is running.
    */
-  become(engine: Engine): void;
+  switchEngine(engine: ServerEngine): void;
   /** Returns everything that the server has printed. */
   log(): string;
   /** Sends a four-letter command and returns the reply. */
-  fourLetterWord(word: string, timeoutMs?: number): Promise<string>;
+  fourLetterWord(command: string, timeoutMs?: number): Promise<string>;
   /**
    * Returns `standalone`, `leader`, `follower`, `observer` or `read-only`, or undefined if the server is not serving.
    */
@@ -80,7 +80,7 @@ export interface ServerHandle {
   waitServing(timeoutMs?: number): Promise<void>;
 }
 
-export interface ServerSpec extends Engine {
+export interface ServerProcessSpec extends ServerEngine {
   readonly id: number;
   readonly clientPort: number;
   readonly dataDir: string;
@@ -90,37 +90,37 @@ export interface ServerSpec extends Engine {
 }
 
 const host = '127.0.0.1';
-const startTimeoutMs = 40_000;
-const stopTimeoutMs = 8_000;
-const minPollMs = 25;
-const maxPollMs = 100;
+const START_TIMEOUT_MS = 40_000;
+const STOP_TIMEOUT_MS = 8_000;
+const MIN_POLL_MS = 25;
+const MAX_POLL_MS = 100;
 
 /** Returns a handle for a server, without starting it. */
-export function createServerProcess(spec: ServerSpec): ServerHandle {
+export function createServerProcess(spec: ServerProcessSpec): ServerHandle {
   let child: ChildProcess | undefined;
-  let engine: Engine = spec;
-  const alive = (): boolean => child !== undefined && child.exitCode === null && child.signalCode === null;
+  let engine: ServerEngine = spec;
+  const isAlive = (): boolean => child !== undefined && child.exitCode === null && child.signalCode === null;
   const log = (): string => (existsSync(spec.logFile) ? readFileSync(spec.logFile, 'utf8') : '');
 
-  const failure = (what: string): Error => {
+  const failure = (problem: string): Error => {
     const tail = log().split('\n').slice(-40).join('\n');
     return new Error(
-      `${engine.kind} server ${spec.id} (${host}:${spec.clientPort}) ${what}. The end of its log:\n${tail}`,
+      `${engine.kind} server ${spec.id} (${host}:${spec.clientPort}) ${problem}. The end of its log:\n${tail}`,
     );
   };
   const end = async (signal: NodeJS.Signals): Promise<void> => {
     const ending = child;
-    if (ending === undefined || !alive()) return;
+    if (ending === undefined || !isAlive()) return;
     const exit = once(ending, 'exit');
     ending.kill(signal);
     // A paused process handles SIGTERM only after it is resumed. SIGKILL takes effect immediately.
     if (signal !== 'SIGKILL') ending.kill('SIGCONT');
-    const timer = setTimeout(() => ending.kill('SIGKILL'), stopTimeoutMs);
+    const timer = setTimeout(() => ending.kill('SIGKILL'), STOP_TIMEOUT_MS);
     await exit;
     clearTimeout(timer);
   };
   const runningPid = (signal: NodeJS.Signals): number => {
-    if (child?.pid === undefined || !alive()) throw failure(`is not running, cannot send ${signal}`);
+    if (child?.pid === undefined || !isAlive()) throw failure(`is not running, cannot send ${signal}`);
     return child.pid;
   };
 
@@ -135,13 +135,13 @@ export function createServerProcess(spec: ServerSpec): ServerHandle {
     dataDir: spec.dataDir,
     configFile: spec.configFile,
     get pid() {
-      return alive() ? child?.pid : undefined;
+      return isAlive() ? child?.pid : undefined;
     },
     get running() {
-      return alive();
+      return isAlive();
     },
     async start(options = {}) {
-      if (alive()) throw failure('is already running');
+      if (isAlive()) throw failure('is already running');
       child = launch({ ...spec, ...engine });
       await once(child, 'spawn');
       guardProcess(child);
@@ -155,27 +155,27 @@ export function createServerProcess(spec: ServerSpec): ServerHandle {
       await handle.stop();
       await handle.start(options);
     },
-    become(next) {
-      if (alive()) throw failure('is running, and cannot change its engine');
+    switchEngine(next) {
+      if (isAlive()) throw failure('is running, and cannot change its engine');
       engine = next;
     },
     log,
-    fourLetterWord: (word, timeoutMs) => fourLetterWord(host, spec.clientPort, word, timeoutMs),
+    fourLetterWord: (command, timeoutMs) => sendFourLetterCommand(host, spec.clientPort, command, timeoutMs),
     async mode() {
       try {
-        return /^Mode: (\S+)/m.exec(await fourLetterWord(host, spec.clientPort, 'srvr', 1_000))?.[1];
+        return /^Mode: (\S+)/m.exec(await sendFourLetterCommand(host, spec.clientPort, 'srvr', 1_000))?.[1];
       } catch {
         return undefined;
       }
     },
-    async waitServing(timeoutMs = startTimeoutMs) {
+    async waitServing(timeoutMs = START_TIMEOUT_MS) {
       const startedAt = Date.now();
       while (Date.now() < startedAt + timeoutMs) {
-        if (!alive())
+        if (!isAlive())
           throw failure(`ended with ${child?.exitCode ?? child?.signalCode ?? 'no process'} before it served`);
         if ((await handle.mode()) !== undefined) return;
         // Each probe costs the server CPU time, so a slow start is probed less often.
-        const pollMs = Math.min(maxPollMs, minPollMs + (Date.now() - startedAt) / 10);
+        const pollMs = Math.min(MAX_POLL_MS, MIN_POLL_MS + (Date.now() - startedAt) / 10);
         await new Promise((resolve) => setTimeout(resolve, pollMs));
       }
       throw failure(`did not serve within ${timeoutMs} ms`);
@@ -184,7 +184,7 @@ export function createServerProcess(spec: ServerSpec): ServerHandle {
   return handle;
 }
 
-function launch(spec: ServerSpec): ChildProcess {
+function launch(spec: ServerProcessSpec): ChildProcess {
   const { command, args, env } = spec.launcher(spec.configFile, spec.jvm);
   const output = openSync(spec.logFile, 'a');
   try {

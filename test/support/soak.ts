@@ -7,6 +7,6 @@
 export const isSoak = process.env['ZOOSCOPE_SOAK'] === '1';
 
 /** Picks a size, a number of seeds or a list of variants for the kind of run. */
-export function bySuite<T>(values: { readonly regular: T; readonly soak: T }): T {
+export function pickForSuite<T>(values: { readonly regular: T; readonly soak: T }): T {
   return isSoak ? values.soak : values.regular;
 }

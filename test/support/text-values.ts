@@ -4,11 +4,11 @@
  */
 
 import { deflateSync, gzipSync } from 'node:zlib';
-import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
-import type { LayerName } from '../../src/core/values/layers.ts';
-import { encodeValue, openValue } from '../../src/core/values/open-value.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../src/core/base/random.ts';
+import type { ValueLayerName } from '../../src/core/values/layers.ts';
+import { encodeValueLayers, decodeValueLayers } from '../../src/core/values/open-value.ts';
 
-export interface TextValue {
+export interface TextValueSample {
   readonly title: string;
   readonly stored: Buffer;
   /** Whether all lines end with LF, or all with CRLF. The UI edits only such values as text. */
@@ -17,7 +17,7 @@ export interface TextValue {
   /** The bytes inside the compression layers after the final `port=2181` has become `port=2182`. */
   readonly expected: Buffer;
   /** Removes the compression layers that the value must still have. */
-  unpack(stored: Uint8Array): Buffer;
+  decompress(stored: Uint8Array): Buffer;
 }
 
 interface Encoding {
@@ -32,15 +32,15 @@ const hex = (...texts: string[]): Buffer[] => texts.map((text) => Buffer.from(te
 const latin1 = (text: string): Buffer => Buffer.from(text, 'latin1');
 const UNICODE_WORDS = ['订单服务', '\ufffd', '😀', 'e\u0301', '\u2028', '\u0085', 'a\ufeffb', '\t ', '\u00a0'];
 
-function unicode(name: string, encode: Encoding['encode'], markCounts: readonly number[]): Encoding {
+function createUnicodeEncoding(name: string, encode: Encoding['encode'], markCounts: readonly number[]): Encoding {
   return { name, encode, markCounts, words: UNICODE_WORDS.map(encode) };
 }
 
 const ENCODINGS: readonly Encoding[] = [
-  unicode('UTF-8', (text) => Buffer.from(text), [0, 1]),
-  unicode('UTF-8', (text) => Buffer.from(text), [2, 3]),
-  unicode('UTF-16LE', (text) => Buffer.from(text, 'utf16le'), [0, 1, 2, 3]),
-  unicode('UTF-16BE', (text) => Buffer.from(text, 'utf16le').swap16(), [0, 1, 2, 3]),
+  createUnicodeEncoding('UTF-8', (text) => Buffer.from(text), [0, 1]),
+  createUnicodeEncoding('UTF-8', (text) => Buffer.from(text), [2, 3]),
+  createUnicodeEncoding('UTF-16LE', (text) => Buffer.from(text, 'utf16le'), [0, 1, 2, 3]),
+  createUnicodeEncoding('UTF-16BE', (text) => Buffer.from(text, 'utf16le').swap16(), [0, 1, 2, 3]),
   // Each of the next three lists ends with two codes that decode to the same character.
   { name: 'GBK', encode: latin1, markCounts: [0], words: hex('b6a9b5a5b7fecef1', 'c5e4d6c3', '80', 'a2e3') },
   { name: 'Big5', encode: latin1, markCounts: [0], words: hex('ad71b3e6aa41b0c8', 'b35d', 'a451', 'a2cc') },
@@ -48,7 +48,7 @@ const ENCODINGS: readonly Encoding[] = [
   { name: 'Latin-1', encode: latin1, markCounts: [0], words: [latin1('Größe'), latin1('café')] },
 ];
 const LINE_ENDINGS = [['\n'], ['\r\n'], ['\n'], ['\r\n'], ['\r'], ['\n', '\r\n', '\r']];
-const PACKINGS: readonly (readonly LayerName[])[] = [
+const COMPRESSION_LAYERS: readonly (readonly ValueLayerName[])[] = [
   [],
   [],
   [],
@@ -61,22 +61,22 @@ const PACKINGS: readonly (readonly LayerName[])[] = [
   ['base64', 'gzip'],
 ];
 
-const pick = <T>(random: Random, items: readonly T[]): T => items[below(random, items.length)] as T;
+const pick = <T>(random: Random, items: readonly T[]): T => items[randomIntBelow(random, items.length)] as T;
 
-function pack(bytes: Buffer, name: LayerName): Buffer {
+function compress(bytes: Buffer, name: ValueLayerName): Buffer {
   if (name === 'gzip') return gzipSync(bytes);
   if (name === 'deflate') return deflateSync(bytes);
-  return name === 'base64' ? Buffer.from(bytes.toString('base64')) : Buffer.from(encodeValue([name], bytes));
+  return name === 'base64' ? Buffer.from(bytes.toString('base64')) : Buffer.from(encodeValueLayers([name], bytes));
 }
 
 /** Consecutive seeds cycle through the encodings. The last line is `port=2181`, with or without a line ending. */
-export function randomTextValue(seed: number): TextValue {
-  const random = seededRandom(seed);
+export function createRandomTextValue(seed: number): TextValueSample {
+  const random = createSeededRandom(seed);
   const { name, encode, markCounts, words } = ENCODINGS[seed % ENCODINGS.length] as Encoding;
   const marks = pick(random, markCounts);
   const endings = pick(random, LINE_ENDINGS);
-  const packings = pick(random, PACKINGS);
-  const lines = Array.from({ length: 3 + below(random, 4) }, (_, index) => [
+  const layers = pick(random, COMPRESSION_LAYERS);
+  const lines = Array.from({ length: 3 + randomIntBelow(random, 4) }, (_, index) => [
     encode(`service.name.${index}=`),
     ...words.slice(0, 1),
     encode(' '),
@@ -87,13 +87,13 @@ export function randomTextValue(seed: number): TextValue {
   const withPort = (port: number): Buffer =>
     Buffer.concat([encode('\ufeff'.repeat(marks)), ...lines.flat(), encode(`port=${port}${end}`)]);
   return {
-    title: `seed ${seed}: ${[...packings, name].join(' > ')}, ${marks} marks, ${JSON.stringify(endings)}`,
-    stored: packings.reduceRight(pack, withPort(2181)),
+    title: `seed ${seed}: ${[...layers, name].join(' > ')}, ${marks} marks, ${JSON.stringify(endings)}`,
+    stored: layers.reduceRight(compress, withPort(2181)),
     hasUniformLineEndings: endings.length === 1 && endings[0] !== '\r',
     endsWithLineEnding: end !== '',
     expected: withPort(2182),
-    unpack(stored) {
-      const { bytes, stopped } = openValue(stored, { layers: packings });
+    decompress(stored) {
+      const { bytes, stopped } = decodeValueLayers(stored, { layers: layers });
       if (stopped !== null) throw stopped;
       return Buffer.from(bytes);
     },

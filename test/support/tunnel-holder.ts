@@ -3,10 +3,10 @@
  * host and the target port behind that host.
  */
 
-import { sshTunnels } from '../../src/platform/routes/ssh/ssh-route.ts';
+import { createSshTunnelOpener } from '../../src/platform/routes/ssh/ssh-route.ts';
 
 const [, , configFile = '', destination = '', port = ''] = process.argv;
-const openTunnel = sshTunnels({
+const openTunnel = createSshTunnelOpener({
   ssh: { program: 'ssh', configFile },
   node: { command: process.execPath },
   folders: [],

@@ -6,9 +6,9 @@
 import childProcess from 'node:child_process';
 import { once } from 'node:events';
 import { syncBuiltinESMExports } from 'node:module';
-import { direct } from '../../src/app/contract/access.ts';
-import { sshHost, sshTunnels } from '../../src/platform/routes/ssh/ssh-route.ts';
-import type { WayQuestion } from '../../src/app/service/ports.ts';
+import { createDirectAccess } from '../../src/app/contract/access.ts';
+import { createLocalSshEnvironment, createSshTunnelOpener } from '../../src/platform/routes/ssh/ssh-route.ts';
+import type { RoutePromptRequest } from '../../src/app/service/ports.ts';
 
 const [mock = '', askpassNode = ''] = process.argv.slice(2);
 
@@ -21,10 +21,10 @@ for (const name of ['spawn', 'execFile'] as const) {
 }
 syncBuiltinESMExports();
 
-const questions: WayQuestion[] = [];
-const route = sshTunnels({ ...sshHost(process.cwd()), node: { command: askpassNode } })({
+const questions: RoutePromptRequest[] = [];
+const route = createSshTunnelOpener({ ...createLocalSshEnvironment(process.cwd()), node: { command: askpassNode } })({
   name: 'target',
-  access: { ...direct(), ssh: { destination: 'target', port: null } },
+  access: { ...createDirectAccess(), ssh: { destination: 'target', port: null } },
   secrets: { ssh: 'saved' },
   ask: (question) => Promise.resolve({ text: `回答 ${questions.push(question)}`, keep: false }),
 });

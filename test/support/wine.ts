@@ -9,19 +9,19 @@ import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from './process-guard.ts';
-import { requireParts } from './requirements.ts';
+import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from './process-guard.ts';
+import { requirePrerequisites } from './requirements.ts';
 
 const execute = promisify(execFile);
 const REPOSITORY = join(import.meta.dirname, '../..');
 const APP_FILES = ['package.json', 'bin', 'resources', 'out/main', 'out/renderer'];
 
-export const WINDOWS_NODE = 'C:\\nodejs\\node.exe';
+export const WINDOWS_NODE_PATH = 'C:\\nodejs\\node.exe';
 /** The space and the Chinese characters are deliberate: they break code that quotes or decodes paths wrongly. */
-export const WINDOWS_APP = 'C:\\应用 程序\\zooscope';
-export const WINDOWS_LAUNCHER = `${WINDOWS_APP}\\bin\\zooscope.js`;
+export const WINDOWS_APP_DIR = 'C:\\应用 程序\\zooscope';
+export const WINDOWS_LAUNCHER_PATH = `${WINDOWS_APP_DIR}\\bin\\zooscope.js`;
 /** The default working directory. The app's data folder is `home` inside it. */
-export const WINDOWS_WORK = 'C:\\我的 文件';
+export const WINDOWS_WORK_DIR = 'C:\\我的 文件';
 
 export interface WineOptions {
   readonly env?: Readonly<Record<string, string>>;
@@ -45,7 +45,7 @@ export interface WineProcess {
   kill(): Promise<WineResult>;
 }
 
-export interface Wine {
+export interface WineEnvironment {
   /** Converts a path on drive C: to the corresponding path on this machine. */
   hostPath(windowsPath: string): string;
   /** Starts a Windows program. */
@@ -58,34 +58,34 @@ export interface Wine {
   stop(): Promise<void>;
 }
 
-export async function startWine(): Promise<Wine> {
-  const { nodeDirectory, templateDirectory } = requireParts('wine').wine;
+export async function startWine(): Promise<WineEnvironment> {
+  const { nodeDirectory, templateDirectory } = requirePrerequisites('wine').wine;
   if (!fs.existsSync(templateDirectory)) await createTemplate(templateDirectory);
-  const prefix = temporaryDirectory('zooscope-wine-');
+  const prefix = createTemporaryDirectory('zooscope-wine-');
   const hostPath = (path: string): string => join(prefix, 'drive_c', ...path.split('\\').slice(1));
   copyTemplate(templateDirectory, prefix);
-  fs.symlinkSync(nodeDirectory, dirname(hostPath(WINDOWS_NODE)));
-  fs.mkdirSync(hostPath(WINDOWS_WORK));
+  fs.symlinkSync(nodeDirectory, dirname(hostPath(WINDOWS_NODE_PATH)));
+  fs.mkdirSync(hostPath(WINDOWS_WORK_DIR));
   for (const file of APP_FILES) {
     const filter = (source: string): boolean => !source.endsWith('.map');
-    fs.cpSync(join(REPOSITORY, file), join(hostPath(WINDOWS_APP), file), { recursive: true, filter });
+    fs.cpSync(join(REPOSITORY, file), join(hostPath(WINDOWS_APP_DIR), file), { recursive: true, filter });
   }
   const stop = await startServer(prefix);
 
   let count = 0;
-  const start: Wine['start'] = (command, options = {}) =>
+  const start: WineEnvironment['start'] = (command, options = {}) =>
     startProgram(command, {
       input: options.input ?? '',
       streams: join(prefix, `process-${++count}`),
-      cwd: hostPath(options.cwd ?? WINDOWS_WORK),
-      env: { ...createEnvironment(prefix), ZOOSCOPE_HOME: `${WINDOWS_WORK}\\home`, ...options.env },
+      cwd: hostPath(options.cwd ?? WINDOWS_WORK_DIR),
+      env: { ...createEnvironment(prefix), ZOOSCOPE_HOME: `${WINDOWS_WORK_DIR}\\home`, ...options.env },
     });
-  const node: Wine['node'] = (args, options) => start([WINDOWS_NODE, ...args], options).exited;
+  const node: WineEnvironment['node'] = (args, options) => start([WINDOWS_NODE_PATH, ...args], options).exited;
   return {
     hostPath,
     start,
     node,
-    zooscope: (args, options) => node([WINDOWS_LAUNCHER, ...args], options),
+    zooscope: (args, options) => node([WINDOWS_LAUNCHER_PATH, ...args], options),
     stop: async () => {
       await stop();
       removeTemporaryDirectory(prefix);

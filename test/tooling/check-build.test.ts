@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { judge, workspaceWith } from './workspace.ts';
+import { runCheckScript, createTempWorkspace } from './workspace.ts';
 
-const built = {
+const VALID_BUILD = {
   'out/main/main.js': "import { app } from 'electron';\nimport './chunks/shared.js';\n",
   'out/main/cli.js': "import 'node:fs';\nimport './chunks/shared.js';\n",
   'out/main/server.js': '',
@@ -12,8 +12,8 @@ const built = {
   'out/renderer/index.html': '',
 };
 
-test('accepts entries that need nothing installed', () => {
-  expect(judge('check-build.mjs', workspaceWith(built)).exitCode).toBe(0);
+test('accepts entry points that import only allowed packages', () => {
+  expect(runCheckScript('check-build.mjs', createTempWorkspace(VALID_BUILD)).exitCode).toBe(0);
 });
 
 test.each([
@@ -32,8 +32,8 @@ test.each([
     { 'out/main/cli.js': "import './chunks/none.js';\n" },
     'out/main/chunks/none.js: missing',
   ],
-])('refuses %s', (_what, changes, complaint) => {
-  const verdict = judge('check-build.mjs', workspaceWith({ ...built, ...changes }));
-  expect(verdict.output).toContain(complaint);
-  expect(verdict.exitCode).toBe(1);
+])('rejects %s', (_what, changes, problem) => {
+  const result = runCheckScript('check-build.mjs', createTempWorkspace({ ...VALID_BUILD, ...changes }));
+  expect(result.output).toContain(problem);
+  expect(result.exitCode).toBe(1);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judge, workspaceWith } from './workspace.ts';
+import { runCheckScript, createTempWorkspace } from './workspace.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -8,8 +8,8 @@ const script = new URL('../../scripts/check-layers.mjs', import.meta.url).href;
 const { checkLayers } = (await import(script)) as { checkLayers(root: string): { problems: string[] } };
 
 /** Calls the check directly, because each new process needs a second to load TypeScript. */
-const findProblems = (files: Files): string[] => checkLayers(workspaceWith(files)).problems;
-const runScript = (files: Files) => judge('check-layers.mjs', workspaceWith(files));
+const findProblems = (files: Files): string[] => checkLayers(createTempWorkspace(files)).problems;
+const runScript = (files: Files) => runCheckScript('check-layers.mjs', createTempWorkspace(files));
 
 const empty = 'export {};\n';
 const component = (code: string): string => `<script setup lang="ts">\n${code}\n</script>`;

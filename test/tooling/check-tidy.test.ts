@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judge, workspaceWith } from './workspace.ts';
+import { runCheckScript, createTempWorkspace } from './workspace.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -8,21 +8,21 @@ const script = new URL('../../scripts/check-tidy.mjs', import.meta.url).href;
 const { checkTidy } = (await import(script)) as { checkTidy(root: string): { problems: string[] } };
 
 /** Calls the check directly, because each new process needs a second to load TypeScript. */
-const findProblems = (files: Files): string[] => checkTidy(workspaceWith(files)).problems;
-const runScript = (files: Files) => judge('check-tidy.mjs', workspaceWith(files));
+const findProblems = (files: Files): string[] => checkTidy(createTempWorkspace(files)).problems;
+const runScript = (files: Files) => runCheckScript('check-tidy.mjs', createTempWorkspace(files));
 
-const functionOf = (lines: number): string => `export function long(): void {\n${'  void 0;\n'.repeat(lines - 2)}}\n`;
+const generateFunction = (lines: number): string => `export function long(): void {\n${'  void 0;\n'.repeat(lines - 2)}}\n`;
 
 describe('check-tidy', () => {
-  test('accepts what keeps the rules, at their limits', () => {
-    const verdict = runScript({
-      'src/core/base/long-file.ts': `${functionOf(70)}${'export {};\n'.repeat(330)}`,
+  test('accepts sources that are exactly at the limits', () => {
+    const result = runScript({
+      'src/core/base/long-file.ts': `${generateFunction(70)}${'export {};\n'.repeat(330)}`,
       'src/core/model/stat.ts':
         'export interface Stat { readonly Date: string }\nexport const at = (stat: Stat) => stat.Date;\n',
       'src/app/view/pages/NodePage.vue': '<script lang="ts">\nexport default {};\n</script>\n',
       'src/hosts/main.ts': 'export const now = Date.now();\n',
     });
-    expect(verdict).toEqual({ exitCode: 0, output: 'tidy: 4 files\n' });
+    expect(result).toEqual({ exitCode: 0, output: 'tidy: 4 files\n' });
   });
 
   test.each([
@@ -35,13 +35,13 @@ describe('check-tidy', () => {
     [
       'a function of 71 lines',
       'src/core/base/a.ts',
-      `\n${functionOf(71)}`,
+      `\n${generateFunction(71)}`,
       'src/core/base/a.ts:2: function long has 71 lines, at most 70',
     ],
     [
       'a long function in a component',
       'src/app/view/pages/A.vue',
-      `<script setup lang="ts">\n${functionOf(71)}</script>\n`,
+      `<script setup lang="ts">\n${generateFunction(71)}</script>\n`,
       'src/app/view/pages/A.vue:2: function long has 71 lines',
     ],
     [
@@ -84,13 +84,13 @@ describe('check-tidy', () => {
       'export const any = () => Math.random();\n',
       'Math.random: take a Random',
     ],
-  ])('refuses %s', (_what, file, text, complaint) => {
-    expect(findProblems({ [file]: text })).toEqual([expect.stringContaining(complaint)]);
+  ])('rejects %s', (_what, file, text, problem) => {
+    expect(findProblems({ [file]: text })).toEqual([expect.stringContaining(problem)]);
   });
 
-  test('the script prints each problem and exits with 1', () => {
-    const verdict = runScript({ 'src/core/base/a.ts': functionOf(71) });
-    expect(verdict).toEqual({
+  test('prints each problem and exits with 1', () => {
+    const result = runScript({ 'src/core/base/a.ts': generateFunction(71) });
+    expect(result).toEqual({
       exitCode: 1,
       output: 'src/core/base/a.ts:1: function long has 71 lines, at most 70\ntidy: 1 problem\n',
     });

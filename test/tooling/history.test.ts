@@ -1,128 +1,128 @@
-/** The judges of histories: they pass sound ones and catch planted faults. */
+/** Tests that the linearizability and ordering checkers accept valid histories and detect injected faults. */
 
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../src/core/base/random.ts';
-import { explainHistory, type Action, type Operation, type Register } from '../support/history/linearise.ts';
-import { complainOfOrder, type Answered } from '../support/history/orders.ts';
-import { complainOfPresence, type Listing } from '../support/history/presence.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../src/core/base/random.ts';
+import { findLinearizabilityViolation, type RegisterAction, type RegisterOperation, type RegisterState } from '../support/history/linearise.ts';
+import { findOrderViolations, type CompletedRequest } from '../support/history/orders.ts';
+import { findEphemeralViolations, type ChildListingRecord } from '../support/history/presence.ts';
 
-const START: Register = { version: 0, value: 'start' };
+const INITIAL_REGISTER: RegisterState = { version: 0, value: 'start' };
 
-const op = (client: string, calledMs: number, answeredMs: number, action: Action): Operation => ({
+const op = (client: string, calledMs: number, answeredMs: number, action: RegisterAction): RegisterOperation => ({
   client,
   calledMs,
   answeredMs,
   action,
 });
-const wrote = (value: string, version: number, expects: number | null = null): Action => ({
+const successfulWrite = (value: string, version: number, expects: number | null = null): RegisterAction => ({
   kind: 'write',
   value,
   expects,
   outcome: { kind: 'written', version },
 });
-const refused = (value: string, expects: number): Action => ({
+const rejectedWrite = (value: string, expects: number): RegisterAction => ({
   kind: 'write',
   value,
   expects,
   outcome: { kind: 'badVersion' },
 });
-const perhaps = (value: string, expects: number | null = null): Action => ({
+const indeterminateWrite = (value: string, expects: number | null = null): RegisterAction => ({
   kind: 'write',
   value,
   expects,
   outcome: { kind: 'unknown' },
 });
-const saw = (version: number, value: string): Action => ({ kind: 'read', saw: { version, value } });
+const readResult = (version: number, value: string): RegisterAction => ({ kind: 'read', saw: { version, value } });
 
-describe('sound histories', () => {
-  test.each<readonly [string, readonly Operation[]]>([
+describe('the linearizability checker accepts', () => {
+  test.each<readonly [string, readonly RegisterOperation[]]>([
     [
       'one after the other',
       [
-        op('a', 0, 1, wrote('x', 1)),
-        op('b', 2, 3, saw(1, 'x')),
-        op('b', 4, 5, wrote('y', 2, 1)),
-        op('a', 6, 7, refused('z', 1)),
+        op('a', 0, 1, successfulWrite('x', 1)),
+        op('b', 2, 3, readResult(1, 'x')),
+        op('b', 4, 5, successfulWrite('y', 2, 1)),
+        op('a', 6, 7, rejectedWrite('z', 1)),
       ],
     ],
     [
       'overlapping, answered the other way round',
-      [op('a', 0, 10, wrote('x', 2)), op('b', 1, 9, wrote('y', 1)), op('c', 11, 12, saw(2, 'x'))],
+      [op('a', 0, 10, successfulWrite('x', 2)), op('b', 1, 9, successfulWrite('y', 1)), op('c', 11, 12, readResult(2, 'x'))],
     ],
     [
       'a read beside a write sees either',
-      [op('a', 0, 10, wrote('x', 1)), op('b', 1, 2, saw(0, 'start')), op('b', 3, 4, saw(1, 'x'))],
+      [op('a', 0, 10, successfulWrite('x', 1)), op('b', 1, 2, readResult(0, 'start')), op('b', 3, 4, readResult(1, 'x'))],
     ],
-    ['a lost connection: it took effect', [op('a', 0, Infinity, perhaps('x')), op('b', 5, 6, saw(1, 'x'))]],
-    ['a lost connection: it did not', [op('a', 0, Infinity, perhaps('x')), op('b', 5, 6, saw(0, 'start'))]],
+    ['a lost connection: it took effect', [op('a', 0, Infinity, indeterminateWrite('x')), op('b', 5, 6, readResult(1, 'x'))]],
+    ['a lost connection: it did not', [op('a', 0, Infinity, indeterminateWrite('x')), op('b', 5, 6, readResult(0, 'start'))]],
     [
       'a lost connection: it took effect late',
-      [op('a', 0, Infinity, perhaps('x')), op('b', 5, 6, saw(0, 'start')), op('b', 7, 8, saw(1, 'x'))],
+      [op('a', 0, Infinity, indeterminateWrite('x')), op('b', 5, 6, readResult(0, 'start')), op('b', 7, 8, readResult(1, 'x'))],
     ],
     [
       'two that nobody saw, and a version that shows one of them',
       [
-        op('a', 0, Infinity, perhaps('x')),
-        op('b', 1, Infinity, perhaps('y')),
-        op('c', 5, 6, wrote('z', 2)),
-        op('c', 7, 8, saw(2, 'z')),
+        op('a', 0, Infinity, indeterminateWrite('x')),
+        op('b', 1, Infinity, indeterminateWrite('y')),
+        op('c', 5, 6, successfulWrite('z', 2)),
+        op('c', 7, 8, readResult(2, 'z')),
       ],
     ],
-  ])('%s', (_name, history) => {
-    expect(explainHistory(START, history)).toBeNull();
+  ])('%s', (_name, generateHistory) => {
+    expect(findLinearizabilityViolation(INITIAL_REGISTER, generateHistory)).toBeNull();
   });
 });
 
-describe('planted faults', () => {
-  test.each<readonly [string, readonly Operation[]]>([
-    ['a stale read behind a sync', [op('a', 0, 1, wrote('x', 1)), op('b', 2, 3, saw(0, 'start'))]],
+describe('the linearizability checker rejects', () => {
+  test.each<readonly [string, readonly RegisterOperation[]]>([
+    ['a stale read behind a sync', [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, 3, readResult(0, 'start'))]],
     [
       'a read that goes back',
-      [op('a', 0, 10, wrote('x', 1)), op('b', 1, 2, saw(1, 'x')), op('c', 3, 4, saw(0, 'start'))],
+      [op('a', 0, 10, successfulWrite('x', 1)), op('b', 1, 2, readResult(1, 'x')), op('c', 3, 4, readResult(0, 'start'))],
     ],
-    ['a lost write', [op('a', 0, 1, wrote('x', 1)), op('b', 2, 3, wrote('y', 1))]],
+    ['a lost write', [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, 3, successfulWrite('y', 1))]],
     [
       'a lost write, told by a later read',
-      [op('a', 0, 1, wrote('x', 1)), op('b', 2, 3, wrote('y', 2)), op('c', 4, 5, saw(1, 'x'))],
+      [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, 3, successfulWrite('y', 2)), op('c', 4, 5, readResult(1, 'x'))],
     ],
-    ['writes in another order than the clock', [op('a', 0, 1, wrote('x', 2)), op('b', 2, 3, wrote('y', 1))]],
-    ['one write twice', [op('a', 0, 1, wrote('x', 1)), op('b', 2, 3, saw(2, 'x'))]],
+    ['writes in another order than the clock', [op('a', 0, 1, successfulWrite('x', 2)), op('b', 2, 3, successfulWrite('y', 1))]],
+    ['one write twice', [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, 3, readResult(2, 'x'))]],
     [
       'an unknown write twice',
-      [op('a', 0, Infinity, perhaps('x')), op('b', 2, 3, saw(1, 'x')), op('b', 4, 5, saw(2, 'x'))],
+      [op('a', 0, Infinity, indeterminateWrite('x')), op('b', 2, 3, readResult(1, 'x')), op('b', 4, 5, readResult(2, 'x'))],
     ],
-    ['a value that nobody wrote', [op('b', 2, 3, saw(1, 'ghost'))]],
-    ['an unknown write before it was called', [op('b', 0, 1, saw(1, 'x')), op('a', 2, Infinity, perhaps('x'))]],
-    ['a conditional write over another version', [op('a', 0, 1, wrote('x', 1)), op('b', 2, 3, wrote('y', 2, 0))]],
-    ['a refusal though the version was right', [op('a', 0, 1, wrote('x', 1)), op('b', 2, 3, refused('y', 1))]],
+    ['a value that nobody wrote', [op('b', 2, 3, readResult(1, 'ghost'))]],
+    ['an unknown write before it was called', [op('b', 0, 1, readResult(1, 'x')), op('a', 2, Infinity, indeterminateWrite('x'))]],
+    ['a conditional write over another version', [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, 3, successfulWrite('y', 2, 0))]],
+    ['a refusal though the version was right', [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, 3, rejectedWrite('y', 1))]],
     [
       'an unknown conditional write that could not take effect',
-      [op('a', 0, 1, wrote('x', 1)), op('b', 2, Infinity, perhaps('y', 0)), op('c', 4, 5, saw(2, 'y'))],
+      [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, Infinity, indeterminateWrite('y', 0)), op('c', 4, 5, readResult(2, 'y'))],
     ],
-  ])('%s', (_name, history) => {
-    expect(explainHistory(START, history)).toMatch(/none of these can be next/);
+  ])('%s', (_name, generateHistory) => {
+    expect(findLinearizabilityViolation(INITIAL_REGISTER, generateHistory)).toMatch(/none of these can be next/);
   });
 });
 
-/** A history that a single copy made, by chance: answers come late, some never. */
-function history(random: Random, length: number): Operation[] {
-  const operations: Operation[] = [];
-  let state = START;
-  for (let at = 1; at <= length; at++) {
-    const nowMs = at * 10;
-    const span = (): number => below(random, 60);
-    const calledMs = nowMs - span();
-    const answeredMs = nowMs + span();
-    const client = `c${at % 6}`;
-    const value = `v${at}`;
-    const dice = below(random, 10);
-    if (dice < 4) {
-      operations.push(op(client, calledMs, answeredMs, saw(state.version, state.value)));
-    } else if (dice === 4) {
-      operations.push(op(client, calledMs, answeredMs, refused(value, state.version + 1)));
-    } else if (dice === 5) {
-      operations.push(op(client, calledMs, Infinity, perhaps(value)));
-      if (below(random, 2) === 0) state = { version: state.version + 1, value };
+/** Generates a random linearizable history. Replies are delayed, and some never arrive. */
+function generateHistory(random: Random, length: number): RegisterOperation[] {
+  const operations: RegisterOperation[] = [];
+  let state = INITIAL_REGISTER;
+  for (let step = 1; step <= length; step++) {
+    const nowMs = step * 10;
+    const randomLatency = (): number => randomIntBelow(random, 60);
+    const calledMs = nowMs - randomLatency();
+    const answeredMs = nowMs + randomLatency();
+    const client = `c${step % 6}`;
+    const value = `v${step}`;
+    const roll = randomIntBelow(random, 10);
+    if (roll < 4) {
+      operations.push(op(client, calledMs, answeredMs, readResult(state.version, state.value)));
+    } else if (roll === 4) {
+      operations.push(op(client, calledMs, answeredMs, rejectedWrite(value, state.version + 1)));
+    } else if (roll === 5) {
+      operations.push(op(client, calledMs, Infinity, indeterminateWrite(value)));
+      if (randomIntBelow(random, 2) === 0) state = { version: state.version + 1, value };
     } else {
       state = { version: state.version + 1, value };
       operations.push(
@@ -130,7 +130,7 @@ function history(random: Random, length: number): Operation[] {
           client,
           calledMs,
           answeredMs,
-          wrote(value, state.version, below(random, 2) === 0 ? null : state.version - 1),
+          successfulWrite(value, state.version, randomIntBelow(random, 2) === 0 ? null : state.version - 1),
         ),
       );
     }
@@ -138,37 +138,36 @@ function history(random: Random, length: number): Operation[] {
   return operations;
 }
 
-test('long histories by chance are passed, and each with one stale read is caught', () => {
+test('long random histories are accepted, and rejected after one stale read is added', () => {
   for (let seed = 1; seed <= 40; seed++) {
-    const operations = history(seededRandom(seed), 400);
-    expect(explainHistory(START, operations), `seed ${seed}`).toBeNull();
+    const operations = generateHistory(createSeededRandom(seed), 400);
+    expect(findLinearizabilityViolation(INITIAL_REGISTER, operations), `seed ${seed}`).toBeNull();
     const early = operations.find(({ action }) => action.kind === 'read');
     if (early === undefined) throw new Error('no read');
     expect(
-      explainHistory(START, [...operations, { ...early, calledMs: 4500, answeredMs: 4501 }]),
+      findLinearizabilityViolation(INITIAL_REGISTER, [...operations, { ...early, calledMs: 4500, answeredMs: 4501 }]),
       `seed ${seed}`,
     ).not.toBeNull();
   }
 });
 
-/** Tries every order. */
-function hasOrder(state: Register, left: readonly Operation[]): boolean {
-  if (left.every(({ answeredMs }) => answeredMs === Infinity)) return true;
-  const deadlineMs = Math.min(...left.map(({ answeredMs }) => answeredMs));
-  return left.some((one) => {
+function isLinearizableByBruteForce(state: RegisterState, remaining: readonly RegisterOperation[]): boolean {
+  if (remaining.every(({ answeredMs }) => answeredMs === Infinity)) return true;
+  const deadlineMs = Math.min(...remaining.map(({ answeredMs }) => answeredMs));
+  return remaining.some((one) => {
     if (one.calledMs > deadlineMs) return false;
-    const next = after(state, one.action);
+    const next = applyAction(state, one.action);
     return (
       next !== null &&
-      hasOrder(
+      isLinearizableByBruteForce(
         next,
-        left.filter((other) => other !== one),
+        remaining.filter((other) => other !== one),
       )
     );
   });
 }
 
-function after({ version, value }: Register, action: Action): Register | null {
+function applyAction({ version, value }: RegisterState, action: RegisterAction): RegisterState | null {
   if (action.kind === 'read')
     return action.saw.version === version && action.saw.value === value ? { version, value } : null;
   const { expects, outcome } = action;
@@ -178,13 +177,13 @@ function after({ version, value }: Register, action: Action): Register | null {
   return takesEffect && agrees ? { version: version + 1, value: action.value } : null;
 }
 
-/** One time or version of it changed. */
-function spoilt(random: Random, operations: readonly Operation[]): Operation[] {
-  const at = below(random, operations.length);
+/** Randomly shifts the version or the start time of one operation, which may make the history invalid. */
+function mutateHistory(random: Random, operations: readonly RegisterOperation[]): RegisterOperation[] {
+  const step = randomIntBelow(random, operations.length);
   return operations.map((one, index) => {
-    if (index !== at) return one;
+    if (index !== step) return one;
     const { action } = one;
-    const shift = below(random, 3) - 1;
+    const shift = randomIntBelow(random, 3) - 1;
     if (action.kind === 'read')
       return { ...one, action: { kind: 'read', saw: { ...action.saw, version: action.saw.version + shift } } };
     if (action.outcome.kind === 'written')
@@ -193,91 +192,91 @@ function spoilt(random: Random, operations: readonly Operation[]): Operation[] {
   });
 }
 
-test('short histories, sound and spoilt, are judged as by trying every order', () => {
+test('the checker agrees with brute force on short valid and invalid histories', () => {
   const verdicts = { sound: 0, spoilt: 0 };
   for (let seed = 1; seed <= 3000; seed++) {
-    const random = seededRandom(seed);
-    const operations = spoilt(random, history(random, 7));
-    const sound = hasOrder(START, operations);
-    expect(explainHistory(START, operations) === null, `seed ${seed}`).toBe(sound);
-    verdicts[sound ? 'sound' : 'spoilt']++;
+    const random = createSeededRandom(seed);
+    const operations = mutateHistory(random, generateHistory(random, 7));
+    const isValid = isLinearizableByBruteForce(INITIAL_REGISTER, operations);
+    expect(findLinearizabilityViolation(INITIAL_REGISTER, operations) === null, `seed ${seed}`).toBe(isValid);
+    verdicts[isValid ? 'sound' : 'spoilt']++;
   }
   expect(Math.min(verdicts.sound, verdicts.spoilt)).toBeGreaterThan(300);
 });
 
-describe('the order over all nodes', () => {
-  const answer = (
+describe('the checker of the order across znodes', () => {
+  const createReply = (
     client: string,
     calledMs: number,
     answeredMs: number,
     zxid: bigint,
-    kind: Answered['kind'],
+    kind: CompletedRequest['kind'],
     version: number,
     path = '/a',
-  ): Answered => ({ client, calledMs, answeredMs, zxid, kind, version, path });
+  ): CompletedRequest => ({ client, calledMs, answeredMs, zxid, kind, version, path });
 
-  test('a sound one has no complaint', () => {
+  test('accepts a valid history', () => {
     expect(
-      complainOfOrder([
-        answer('a', 0, 1, 1n, 'write', 1),
-        answer('b', 2, 3, 2n, 'write', 1, '/b'),
-        answer('a', 4, 5, 2n, 'syncedRead', 1),
-        answer('c', 4, 5, 0n, 'read', 0),
+      findOrderViolations([
+        createReply('a', 0, 1, 1n, 'write', 1),
+        createReply('b', 2, 3, 2n, 'write', 1, '/b'),
+        createReply('a', 4, 5, 2n, 'syncedRead', 1),
+        createReply('c', 4, 5, 0n, 'read', 0),
       ]),
     ).toEqual([]);
   });
 
-  test.each<readonly [string, RegExp, readonly Answered[]]>([
+  test.each<readonly [string, RegExp, readonly CompletedRequest[]]>([
     [
       'a read behind a sync from before an acknowledged write of another node',
       /called after/,
-      [answer('a', 0, 1, 5n, 'write', 1, '/b'), answer('b', 2, 3, 4n, 'syncedRead', 0)],
+      [createReply('a', 0, 1, 5n, 'write', 1, '/b'), createReply('b', 2, 3, 4n, 'syncedRead', 0)],
     ],
     [
       'a write that is ordered before one that was acknowledged',
       /called after/,
-      [answer('a', 0, 1, 5n, 'write', 1, '/b'), answer('b', 2, 3, 4n, 'write', 1)],
+      [createReply('a', 0, 1, 5n, 'write', 1, '/b'), createReply('b', 2, 3, 4n, 'write', 1)],
     ],
     [
       'one transaction acknowledged to two',
       /are the same/,
-      [answer('a', 0, 5, 4n, 'write', 1, '/b'), answer('b', 2, 3, 4n, 'write', 1)],
+      [createReply('a', 0, 5, 4n, 'write', 1, '/b'), createReply('b', 2, 3, 4n, 'write', 1)],
     ],
-    ['one version made twice', /are the same/, [answer('a', 0, 5, 4n, 'write', 1), answer('b', 2, 3, 5n, 'write', 1)]],
+    ['one version made twice', /are the same/, [createReply('a', 0, 5, 4n, 'write', 1), createReply('b', 2, 3, 5n, 'write', 1)]],
     [
       'a client that goes back in time',
       /an older state/,
-      [answer('a', 0, 1, 4n, 'read', 0), answer('a', 2, 3, 3n, 'read', 0, '/b')],
+      [createReply('a', 0, 1, 4n, 'read', 0), createReply('a', 2, 3, 3n, 'read', 0, '/b')],
     ],
     [
       'a client that does not see its own write',
       /an older version/,
-      [answer('a', 0, 1, 4n, 'write', 3), answer('a', 2, 3, 4n, 'read', 2)],
+      [createReply('a', 0, 1, 4n, 'write', 3), createReply('a', 2, 3, 4n, 'read', 2)],
     ],
-  ])('%s', (_name, complaint, answers) => {
-    expect(complainOfOrder(answers).join()).toMatch(complaint);
+  ])('rejects %s', (_name, expectedProblem, replies) => {
+    expect(findOrderViolations(replies).join()).toMatch(expectedProblem);
   });
 });
 
-describe('ephemerals', () => {
-  const listing = (at: number, ...names: string[]): Listing => ({
-    calledMs: at,
-    answeredMs: at + 1,
+describe('the checker of ephemeral znodes', () => {
+  const listing = (step: number, ...names: string[]): ChildListingRecord => ({
+    calledMs: step,
+    answeredMs: step + 1,
     names: new Set(names),
   });
 
-  test('there while the session lives, gone once', () => {
+  test('requires a znode to exist while its session is alive, and never to reappear', () => {
     const one = { name: 'e', createdMs: 5, aliveMs: 20 };
     expect(
-      complainOfPresence(
+      findEphemeralViolations(
         [one],
         [listing(0), listing(6, 'e'), listing(18, 'e'), listing(30, 'e'), listing(40), listing(50)],
       ),
     ).toEqual([]);
-    expect(complainOfPresence([one], [listing(6, 'e'), listing(30), listing(40, 'e')])).toEqual([
+    expect(findEphemeralViolations([one], [listing(6, 'e'), listing(30), listing(40, 'e')])).toEqual([
       expect.stringContaining('is there again'),
     ]);
-    expect(complainOfPresence([one], [listing(6, 'e'), listing(12), listing(30)])).toEqual([
+    expect(findEphemeralViolations([one], [listing(6, 'e'), listing(12), listing(30)])).toEqual([
       expect.stringContaining('its session lives'),
     ]);
   });

@@ -1,7 +1,7 @@
-/** A search that finds nothing proves something only if it finds what is there. */
+/** Tests the password leak detector. An empty result in other tests proves something only if it can find real leaks. */
 
 import { expect, test } from 'vitest';
-import { leaksIn } from '../support/leaks.ts';
+import { findPasswordLeaks } from '../support/leaks.ts';
 
 const PASSWORD = 'über "the" hill & away';
 
@@ -14,12 +14,12 @@ test.each<readonly [string, string]>([
   ...['', 'a', 'ab', 'ann:'].map(
     (before) => ['base64', Buffer.from(`${before}${PASSWORD}!`).toString('base64')] as const,
   ),
-])('finds it as %s', (name, text) => {
-  expect(leaksIn([PASSWORD, 'another'], [{ where: 'a file', bytes: Buffer.from(text) }])).toContain(
+])('finds a password encoded as %s', (name, text) => {
+  expect(findPasswordLeaks([PASSWORD, 'another'], [{ where: 'a file', bytes: Buffer.from(text) }])).toContain(
     `"${PASSWORD}" as ${name} in a file`,
   );
 });
 
-test('finds nothing where there is nothing', () => {
-  expect(leaksIn([PASSWORD], [{ where: 'a file', bytes: Buffer.from('over the hill') }])).toStrictEqual([]);
+test('reports no leak in unrelated text', () => {
+  expect(findPasswordLeaks([PASSWORD], [{ where: 'a file', bytes: Buffer.from('over the hill') }])).toStrictEqual([]);
 });

@@ -1,137 +1,137 @@
-/** docs/limits.md says what the code does. */
+/** Checks that the limits in docs/limits.md match the constants in the code. */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { CONNECTION_FILE_BYTES_MAX, CONNECTIONS_IN_FILE_MAX } from '../../src/app/contract/connection-files.ts';
-import { IN_FLIGHT_MAX_DEFAULT, QUEUED_MAX_DEFAULT } from '../../src/core/client/engine.ts';
-import { BYTES_MAX_DEFAULT } from '../../src/core/client/four-letter.ts';
-import { REPLY_BYTES_MAX } from '../../src/core/client/link.ts';
-import { CONSOLE_LINES_MAX } from '../../src/features/console/contract.ts';
-import { FEED_ENTRIES_MAX, REQUEST_ENTRIES_MAX } from '../../src/app/contract/watches.ts';
-import { VIEW_FRAME_BYTES_MAX } from '../../src/app/contract/wire-api.ts';
-import { VIEWS_MAX } from '../../src/hosts/web/web-host.ts';
-import { BOUNDS, type Bound } from '../../src/features/lenses/core/kit/reader.ts';
-import { LENS_BYTES_MAX, LENS_FILES_MAX } from '../../src/features/lenses/node/lens-folder.ts';
-import { CONNECT_STRING_MAX } from '../../src/core/model/connect-string.ts';
-import { DELETION_RUNS_MAX } from '../../src/features/data-dir/core/log/deletion-runs.ts';
-import { DEEDS_NODES_MAX } from '../../src/features/data-dir/core/put-back.ts';
-import { CONNECTIONS_MAX } from '../../src/app/service/connections/connections-service.ts';
-import { COMPLETED_CHILDREN_MAX } from '../../src/features/console/service/completer.ts';
-import { PLANNED_MAX } from '../../src/features/console/service/writing/many-nodes.ts';
-import { FIND_REQUESTS_MAX } from '../../src/features/coordination/service/finder.ts';
-import { MANY_BYTES_MAX, MANY_NODES_MAX } from '../../src/features/bulk-edit/contract.ts';
-import { HITS_MAX } from '../../src/features/search/contract.ts';
-import { FILTER_LENGTH_MAX } from '../../src/core/filter/parse-filter.ts';
-import { EVENTS_MAX } from '../../src/features/health/core/history/timeline.ts';
-import { PATH_RULES_MAX, RECEIVERS_MAX, RULES_BYTES_MAX } from '../../src/features/health/core/rules/rules-file.ts';
-import { RULE_NODES_MAX } from '../../src/features/health/service/path-rules.ts';
-import { QUOTA_FOLDERS_MAX } from '../../src/features/quotas/service/quota-handlers.ts';
-import { SAMPLE_NODES_MAX } from '../../src/features/search/service/sample-space.ts';
-import { WALKS_MAX } from '../../src/features/search/service/walks.ts';
-import { FOUND_MAX } from '../../src/features/coordination/service/search.ts';
-import { HISTORY_BYTES_MAX, HISTORY_OPERATIONS_MAX } from '../../src/app/service/history/journal.ts';
-import { EVENTS_FILE_BYTES_MAX } from '../../src/features/lab/core/timeline/events-file.ts';
-import { EVENTS_KEPT, TURNS_KEPT } from '../../src/features/lab/core/timeline/kept-events.ts';
-import { SCRIPT_CHARS_MAX } from '../../src/features/lab/core/script/parse.ts';
-import { ACTORS_MAX } from '../../src/features/lab/service/steps/actors.ts';
-import { MEMBERS_MAX } from '../../src/features/lab/service/steps/faults.ts';
-import { LABS_MAX } from '../../src/features/local-ensemble/service/local-ensembles.ts';
-import { RENAMED_NODES_MAX } from '../../src/app/service/nodes/rename.ts';
-import { SESSIONS_MAX } from '../../src/features/sessions/service/report.ts';
-import { FILES_MAX } from '../../src/app/service/sources/opened-files.ts';
-import { ITEMS_MAX } from '../../src/app/service/jobs/job-items.ts';
-import { RUNNING_MAX } from '../../src/app/service/jobs/transfer-service.ts';
-import { WATCHES_MAX } from '../../src/app/service/watches/watches-service.ts';
-import { INDEXED_NODES_MAX } from '../../src/core/transfer/format/index-file.ts';
-import { FOREIGN_BYTES_MAX } from '../../src/core/transfer/foreign/bytes.ts';
-import { WINDOW_MAX } from '../../src/core/transfer/pace.ts';
-import { LAYERS_MAX, UNPACKED_AMONG_MANY_BYTES_MAX, UNPACKED_BYTES_MAX } from '../../src/core/values/open-value.ts';
-import { READ_BYTES_MAX } from '../../src/core/values/readers.ts';
-import { NESTING_MAX } from '../../src/core/values/readers/reader.ts';
-import { UNPACKED_TOGETHER_BYTES_MAX } from '../../src/features/bulk-edit/view/preview-rows.ts';
-import { TABLE_UNITS_MAX } from '../../src/app/view/editor/value/json-tables.ts';
-import { DELETE_NODES_MAX } from '../../src/app/view/stores/node-jobs.ts';
-import { NODES_FIRST } from '../../src/features/configuration/view/setting-reading.ts';
-import { JUTE_MAX_BUFFER_DEFAULT } from '../../src/core/wire/framing.ts';
-import { ACL_SCAN_GROUPS_MAX, ACL_SCAN_NODES_MAX } from '../../src/app/contract/acl-editor.ts';
-import { CONCURRENT_SCANS_MAX } from '../../src/app/service/acl/acl-editor-handlers.ts';
-import { PATHS_PER_GROUP_MAX } from '../../src/app/service/acl/scan-acls.ts';
+import { MAX_CONNECTION_FILE_BYTES, MAX_CONNECTIONS_PER_FILE } from '../../src/app/contract/connection-files.ts';
+import { DEFAULT_MAX_IN_FLIGHT, DEFAULT_MAX_QUEUED_REQUESTS } from '../../src/core/client/engine.ts';
+import { DEFAULT_MAX_COMMAND_RESPONSE_BYTES } from '../../src/core/client/four-letter.ts';
+import { MAX_REPLY_BYTES } from '../../src/core/client/link.ts';
+import { MAX_CONSOLE_LINES } from '../../src/features/console/contract.ts';
+import { MAX_EVENT_FEED_ENTRIES, MAX_REQUEST_LOG_ENTRIES } from '../../src/app/contract/watches.ts';
+import { MAX_RENDERER_FRAME_BYTES } from '../../src/app/contract/wire-api.ts';
+import { MAX_BROWSER_CLIENTS } from '../../src/hosts/web/web-host.ts';
+import { LENS_READ_BUDGETS, type LensReadBudget } from '../../src/features/lenses/core/kit/reader.ts';
+import { MAX_LENS_FILE_BYTES, MAX_LENS_FILES } from '../../src/features/lenses/node/lens-folder.ts';
+import { MAX_CONNECT_STRING_LENGTH } from '../../src/core/model/connect-string.ts';
+import { MAX_DELETION_RUNS } from '../../src/features/data-dir/core/log/deletion-runs.ts';
+import { MAX_SESSION_UNDO_NODES } from '../../src/features/data-dir/core/put-back.ts';
+import { MAX_OPEN_CONNECTIONS } from '../../src/app/service/connections/connections-service.ts';
+import { MAX_CHILDREN_FOR_COMPLETION } from '../../src/features/console/service/completer.ts';
+import { MAX_PLANNED_DELETIONS } from '../../src/features/console/service/writing/many-nodes.ts';
+import { MAX_RECIPE_FIND_REQUESTS } from '../../src/features/coordination/service/finder.ts';
+import { MAX_BULK_EDIT_BYTES, MAX_BULK_EDIT_NODES } from '../../src/features/bulk-edit/contract.ts';
+import { MAX_SEARCH_HITS } from '../../src/features/search/contract.ts';
+import { MAX_FILTER_LENGTH } from '../../src/core/filter/parse-filter.ts';
+import { MAX_HEALTH_EVENTS } from '../../src/features/health/core/history/timeline.ts';
+import { MAX_PATH_RULES, MAX_ALERT_RECEIVERS, MAX_RULES_FILE_BYTES } from '../../src/features/health/core/rules/rules-file.ts';
+import { MAX_NODES_PER_PATH_RULE } from '../../src/features/health/service/path-rules.ts';
+import { MAX_LISTED_QUOTA_NODES } from '../../src/features/quotas/service/quota-handlers.ts';
+import { MAX_SPACE_SAMPLE_NODES } from '../../src/features/search/service/sample-space.ts';
+import { MAX_CONCURRENT_SCANS } from '../../src/features/search/service/walks.ts';
+import { MAX_FOUND_RECIPES } from '../../src/features/coordination/service/search.ts';
+import { MAX_HISTORY_BYTES, MAX_HISTORY_OPERATIONS } from '../../src/app/service/history/journal.ts';
+import { MAX_EVENTS_FILE_BYTES } from '../../src/features/lab/core/timeline/events-file.ts';
+import { MAX_RECENT_LAB_EVENTS, MAX_OLDER_ENSEMBLE_EVENTS } from '../../src/features/lab/core/timeline/kept-events.ts';
+import { MAX_LAB_SCRIPT_CHARS } from '../../src/features/lab/core/script/parse.ts';
+import { MAX_LAB_ACTORS } from '../../src/features/lab/service/steps/actors.ts';
+import { MAX_LAB_MEMBERS } from '../../src/features/lab/service/steps/faults.ts';
+import { MAX_LOCAL_ENSEMBLES } from '../../src/features/local-ensemble/service/local-ensembles.ts';
+import { MAX_RENAME_NODES } from '../../src/app/service/nodes/rename.ts';
+import { MAX_REPORTED_SESSIONS } from '../../src/features/sessions/service/report.ts';
+import { MAX_OPEN_FILES } from '../../src/app/service/sources/opened-files.ts';
+import { MAX_JOB_ITEMS } from '../../src/app/service/jobs/job-items.ts';
+import { MAX_RUNNING_JOBS } from '../../src/app/service/jobs/transfer-service.ts';
+import { MAX_USER_WATCHES } from '../../src/app/service/watches/watches-service.ts';
+import { MAX_INDEXED_NODES } from '../../src/core/transfer/format/index-file.ts';
+import { MAX_IN_MEMORY_EXPORT_BYTES } from '../../src/core/transfer/foreign/bytes.ts';
+import { MAX_REQUEST_WINDOW } from '../../src/core/transfer/pace.ts';
+import { MAX_VALUE_LAYERS, MAX_BULK_DECODED_VALUE_BYTES, MAX_DECODED_VALUE_BYTES } from '../../src/core/values/open-value.ts';
+import { MAX_BINARY_DECODE_BYTES } from '../../src/core/values/readers.ts';
+import { MAX_DECODE_DEPTH } from '../../src/core/values/readers/reader.ts';
+import { MAX_PREVIEW_DECODED_BYTES } from '../../src/features/bulk-edit/view/preview-rows.ts';
+import { MAX_JSON_TABLE_TEXT_LENGTH } from '../../src/app/view/editor/value/json-tables.ts';
+import { MAX_DELETE_PREVIEW_NODES } from '../../src/app/view/stores/node-jobs.ts';
+import { DEFAULT_CONFIG_NODE_LIMIT } from '../../src/features/configuration/view/setting-reading.ts';
+import { DEFAULT_JUTE_MAX_BUFFER } from '../../src/core/wire/framing.ts';
+import { MAX_ACL_SCAN_GROUPS, MAX_ACL_SCAN_NODES } from '../../src/app/contract/acl-editor.ts';
+import { MAX_CONCURRENT_ACL_SCANS } from '../../src/app/service/acl/acl-editor-handlers.ts';
+import { MAX_PATHS_PER_ACL_GROUP } from '../../src/app/service/acl/scan-acls.ts';
 import { MAX_RECORDED_SCRIPT_CREATES } from '../../src/features/console/service/commands/writing.ts';
 import { MAX_RECORDED_CREATES } from '../../src/core/transfer/write/created-journal.ts';
 
-const number = (value: number): string => value.toLocaleString('en');
-const mebibytes = (bytes: number): string => `${number(bytes / 1024 ** 2)} MiB`;
-const lensBound = ({ requests, bytes, children }: Bound): string =>
-  `${number(requests)} requests, ${bytes / 1e6} MB, ${number(children)} children of a node`;
+const formatNumber = (value: number): string => value.toLocaleString('en');
+const formatMebibytes = (bytes: number): string => `${formatNumber(bytes / 1024 ** 2)} MiB`;
+const formatLensLimits = ({ requests, bytes, children }: LensReadBudget): string =>
+  `${formatNumber(requests)} requests, ${bytes / 1e6} MB, ${formatNumber(children)} children of a node`;
 
-/** The second column of each row, by its first words. */
+/** The expected second column of each table row, keyed by the first column. */
 const LIMITS: Readonly<Record<string, string>> = {
-  'open connections': number(CONNECTIONS_MAX),
+  'open connections': formatNumber(MAX_OPEN_CONNECTIONS),
   'ACL preview of a subtree': [
-    `${number(ACL_SCAN_NODES_MAX)} znodes`,
-    `${number(ACL_SCAN_GROUPS_MAX)} different ACLs`,
-    `${CONCURRENT_SCANS_MAX} scans at a time`,
+    `${formatNumber(MAX_ACL_SCAN_NODES)} znodes`,
+    `${formatNumber(MAX_ACL_SCAN_GROUPS)} different ACLs`,
+    `${MAX_CONCURRENT_ACL_SCANS} scans at a time`,
   ].join(', '),
-  'paths listed for one group of an ACL preview': number(PATHS_PER_GROUP_MAX),
-  'created znodes that History records': `${number(MAX_RECORDED_CREATES)} for a job, ${MAX_RECORDED_SCRIPT_CREATES} for a console script`,
-  'opened files': number(FILES_MAX),
-  'deletions listed of a data directory': number(DELETION_RUNS_MAX),
-  'nodes of a session that the window puts back': number(DEEDS_NODES_MAX),
-  'nodes of a file that is browsed': number(INDEXED_NODES_MAX),
-  'windows of `serve`': number(VIEWS_MAX),
-  'unpacked value of an open node': mebibytes(UNPACKED_BYTES_MAX),
-  'unpacked value in a search or a change of many': mebibytes(UNPACKED_AMONG_MANY_BYTES_MAX),
-  'unpacked values of one change together': mebibytes(UNPACKED_TOGETHER_BYTES_MAX),
-  'layers of a value': number(LAYERS_MAX),
-  'binary format that is read as JSON': `${mebibytes(READ_BYTES_MAX)}, ${NESTING_MAX} levels`,
-  'JSON that is offered as a table': `${number(TABLE_UNITS_MAX)} characters`,
-  'jobs that run at once': number(RUNNING_MAX),
-  'nodes of a job that are listed singly': number(ITEMS_MAX),
-  'watches of yours on one connection': number(WATCHES_MAX),
-  'nodes that a deletion counts and deletes by itself': number(DELETE_NODES_MAX),
-  'nodes that are renamed in one transaction': number(RENAMED_NODES_MAX),
-  'requests of a look for locks at the usual paths': number(FIND_REQUESTS_MAX),
-  'requests of a look for products': `${number(BOUNDS.glance.requests)} unasked, ${number(BOUNDS.search.requests)} in a search`,
-  'first reading of a product': lensBound(BOUNDS.first),
-  'reading all of a product': lensBound(BOUNDS.all),
-  'lenses of your own': `${LENS_FILES_MAX} files of ${LENS_BYTES_MAX / 1_000} kB`,
-  'locks that a search keeps': number(FOUND_MAX),
-  'nodes that the configuration view looks at unasked': number(NODES_FIRST),
-  'nodes of one `deleteall` in the console': number(PLANNED_MAX),
-  'children that the console completes': number(COMPLETED_CHILDREN_MAX),
-  "lines that the console's panel shows": number(CONSOLE_LINES_MAX),
-  'searches and measurings that run at once': number(WALKS_MAX),
-  filter: `${number(FILTER_LENGTH_MAX)} characters`,
-  'hits that the window lists': number(HITS_MAX),
-  'one change of values or ACLs': `${number(MANY_NODES_MAX)} nodes, ${mebibytes(MANY_BYTES_MAX)}`,
-  'nodes that a sample of Space reads': number(SAMPLE_NODES_MAX),
-  'folders of quotas that one look lists': number(QUOTA_FOLDERS_MAX),
-  "another program's export, or an edited one that has to be sorted": mebibytes(FOREIGN_BYTES_MAX),
-  'nodes that a path rule reads': number(RULE_NODES_MAX),
-  'rules for alarms': `${number(RULES_BYTES_MAX)} bytes, ${PATH_RULES_MAX} path rules, ${RECEIVERS_MAX} webhooks and as many commands`,
-  'events of Health for one connection': number(EVENTS_MAX),
-  'file of connections': `${mebibytes(CONNECTION_FILE_BYTES_MAX)}, ${number(CONNECTIONS_IN_FILE_MAX)} connections`,
-  'local ensembles': number(LABS_MAX),
-  'servers in the lab': `${MEMBERS_MAX} that vote, ${MEMBERS_MAX} observers`,
-  'script of the lab': `${number(SCRIPT_CHARS_MAX)} characters, ${ACTORS_MAX} clients and programs`,
-  'events that the lab keeps': `${number(EVENTS_KEPT)}, and before them ${number(TURNS_KEPT)} of elections and faults`,
-  'file of events that the lab opens': mebibytes(EVENTS_FILE_BYTES_MAX),
-  'what a window sends the app at once, such as a value': mebibytes(VIEW_FRAME_BYTES_MAX),
-  'sessions that are listed': number(SESSIONS_MAX),
-  History: `${mebibytes(HISTORY_BYTES_MAX)}, ${number(HISTORY_OPERATIONS_MAX)} operations`,
-  'rows of the feed, and of the requests, of one connection': number(Math.max(FEED_ENTRIES_MAX, REQUEST_ENTRIES_MAX)),
-  'connect string': `${number(CONNECT_STRING_MAX)} characters`,
-  request: `${number(JUTE_MAX_BUFFER_DEFAULT)} bytes, or the connection's \`jute.maxbuffer\``,
-  "reply, such as the names of a node's children": mebibytes(REPLY_BYTES_MAX),
-  'answer to a four-letter word': mebibytes(BYTES_MAX_DEFAULT),
-  'requests of a session that are under way': number(IN_FLIGHT_MAX_DEFAULT),
-  'requests that wait': number(QUEUED_MAX_DEFAULT),
-  'requests of a job that are under way': number(WINDOW_MAX),
+  'paths listed for one group of an ACL preview': formatNumber(MAX_PATHS_PER_ACL_GROUP),
+  'created znodes that History records': `${formatNumber(MAX_RECORDED_CREATES)} for a job, ${MAX_RECORDED_SCRIPT_CREATES} for a console script`,
+  'opened files': formatNumber(MAX_OPEN_FILES),
+  'deletions listed of a data directory': formatNumber(MAX_DELETION_RUNS),
+  'nodes of a session that the window puts back': formatNumber(MAX_SESSION_UNDO_NODES),
+  'nodes of a file that is browsed': formatNumber(MAX_INDEXED_NODES),
+  'windows of `serve`': formatNumber(MAX_BROWSER_CLIENTS),
+  'unpacked value of an open node': formatMebibytes(MAX_DECODED_VALUE_BYTES),
+  'unpacked value in a search or a change of many': formatMebibytes(MAX_BULK_DECODED_VALUE_BYTES),
+  'unpacked values of one change together': formatMebibytes(MAX_PREVIEW_DECODED_BYTES),
+  'layers of a value': formatNumber(MAX_VALUE_LAYERS),
+  'binary format that is read as JSON': `${formatMebibytes(MAX_BINARY_DECODE_BYTES)}, ${MAX_DECODE_DEPTH} levels`,
+  'JSON that is offered as a table': `${formatNumber(MAX_JSON_TABLE_TEXT_LENGTH)} characters`,
+  'jobs that run at once': formatNumber(MAX_RUNNING_JOBS),
+  'nodes of a job that are listed singly': formatNumber(MAX_JOB_ITEMS),
+  'watches of yours on one connection': formatNumber(MAX_USER_WATCHES),
+  'nodes that a deletion counts and deletes by itself': formatNumber(MAX_DELETE_PREVIEW_NODES),
+  'nodes that are renamed in one transaction': formatNumber(MAX_RENAME_NODES),
+  'requests of a look for locks at the usual paths': formatNumber(MAX_RECIPE_FIND_REQUESTS),
+  'requests of a look for products': `${formatNumber(LENS_READ_BUDGETS.glance.requests)} unasked, ${formatNumber(LENS_READ_BUDGETS.search.requests)} in a search`,
+  'first reading of a product': formatLensLimits(LENS_READ_BUDGETS.first),
+  'reading all of a product': formatLensLimits(LENS_READ_BUDGETS.all),
+  'lenses of your own': `${MAX_LENS_FILES} files of ${MAX_LENS_FILE_BYTES / 1_000} kB`,
+  'locks that a search keeps': formatNumber(MAX_FOUND_RECIPES),
+  'nodes that the configuration view looks at unasked': formatNumber(DEFAULT_CONFIG_NODE_LIMIT),
+  'nodes of one `deleteall` in the console': formatNumber(MAX_PLANNED_DELETIONS),
+  'children that the console completes': formatNumber(MAX_CHILDREN_FOR_COMPLETION),
+  "lines that the console's panel shows": formatNumber(MAX_CONSOLE_LINES),
+  'searches and measurings that run at once': formatNumber(MAX_CONCURRENT_SCANS),
+  filter: `${formatNumber(MAX_FILTER_LENGTH)} characters`,
+  'hits that the window lists': formatNumber(MAX_SEARCH_HITS),
+  'one change of values or ACLs': `${formatNumber(MAX_BULK_EDIT_NODES)} nodes, ${formatMebibytes(MAX_BULK_EDIT_BYTES)}`,
+  'nodes that a sample of Space reads': formatNumber(MAX_SPACE_SAMPLE_NODES),
+  'folders of quotas that one look lists': formatNumber(MAX_LISTED_QUOTA_NODES),
+  "another program's export, or an edited one that has to be sorted": formatMebibytes(MAX_IN_MEMORY_EXPORT_BYTES),
+  'nodes that a path rule reads': formatNumber(MAX_NODES_PER_PATH_RULE),
+  'rules for alarms': `${formatNumber(MAX_RULES_FILE_BYTES)} bytes, ${MAX_PATH_RULES} path rules, ${MAX_ALERT_RECEIVERS} webhooks and as many commands`,
+  'events of Health for one connection': formatNumber(MAX_HEALTH_EVENTS),
+  'file of connections': `${formatMebibytes(MAX_CONNECTION_FILE_BYTES)}, ${formatNumber(MAX_CONNECTIONS_PER_FILE)} connections`,
+  'local ensembles': formatNumber(MAX_LOCAL_ENSEMBLES),
+  'servers in the lab': `${MAX_LAB_MEMBERS} that vote, ${MAX_LAB_MEMBERS} observers`,
+  'script of the lab': `${formatNumber(MAX_LAB_SCRIPT_CHARS)} characters, ${MAX_LAB_ACTORS} clients and programs`,
+  'events that the lab keeps': `${formatNumber(MAX_RECENT_LAB_EVENTS)}, and before them ${formatNumber(MAX_OLDER_ENSEMBLE_EVENTS)} of elections and faults`,
+  'file of events that the lab opens': formatMebibytes(MAX_EVENTS_FILE_BYTES),
+  'what a window sends the app at once, such as a value': formatMebibytes(MAX_RENDERER_FRAME_BYTES),
+  'sessions that are listed': formatNumber(MAX_REPORTED_SESSIONS),
+  History: `${formatMebibytes(MAX_HISTORY_BYTES)}, ${formatNumber(MAX_HISTORY_OPERATIONS)} operations`,
+  'rows of the feed, and of the requests, of one connection': formatNumber(Math.max(MAX_EVENT_FEED_ENTRIES, MAX_REQUEST_LOG_ENTRIES)),
+  'connect string': `${formatNumber(MAX_CONNECT_STRING_LENGTH)} characters`,
+  request: `${formatNumber(DEFAULT_JUTE_MAX_BUFFER)} bytes, or the connection's \`jute.maxbuffer\``,
+  "reply, such as the names of a node's children": formatMebibytes(MAX_REPLY_BYTES),
+  'answer to a four-letter word': formatMebibytes(DEFAULT_MAX_COMMAND_RESPONSE_BYTES),
+  'requests of a session that are under way': formatNumber(DEFAULT_MAX_IN_FLIGHT),
+  'requests that wait': formatNumber(DEFAULT_MAX_QUEUED_REQUESTS),
+  'requests of a job that are under way': formatNumber(MAX_REQUEST_WINDOW),
 };
 
-test('every limit of the manual is that of the code', () => {
+test('every documented limit matches its constant in the code', () => {
   const text = readFileSync(join(import.meta.dirname, '../../docs/limits.md'), 'utf8');
-  const rows = [...text.matchAll(/^\| (.+?) \| (.+?) \|/gm)].map(([, what = '', most = '']) => [what, most] as const);
+  const rows = [...text.matchAll(/^\| (.+?) \| (.+?) \|/gm)].map(([, what = '', limit = '']) => [what, limit] as const);
   expect(Object.fromEntries(rows.filter(([what]) => !['what', '---'].includes(what)))).toEqual(LIMITS);
 });

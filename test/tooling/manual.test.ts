@@ -1,99 +1,102 @@
-/** What the README and docs/ name is there: pages, headings, commands, options, buttons. Their examples run in interop/manual-examples.test.ts. */
+/**
+ * Checks that the pages, headings, commands, options and buttons that the README and docs/ mention exist.
+ * manual-examples.test.ts runs their examples.
+ */
 
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { appFiles } from '../../src/app/node/app-files.ts';
-import { readCommandLine } from '../../src/hosts/cli/command-line.ts';
+import { locateAppFiles } from '../../src/app/node/app-files.ts';
+import { parseCliArguments } from '../../src/hosts/cli/command-line.ts';
 import { en } from '../support/messages.ts';
-import { beginningOf, EXPECTED } from '../support/manual/expected.ts';
-import { BLOCKS, commandsOf, PAGES, REPOSITORY, spansOf, tokensOf } from '../support/manual/pages.ts';
+import { findExpectationKey, MANUAL_EXPECTATIONS } from '../support/manual/expected.ts';
+import { MANUAL_CODE_BLOCKS, extractShellCommands, MANUAL_PAGES, REPOSITORY_ROOT, listCodeSpans, readMarkdownTokens } from '../support/manual/pages.ts';
 
-const COMMANDS = BLOCKS.flatMap(commandsOf);
+const COMMANDS = MANUAL_CODE_BLOCKS.flatMap(extractShellCommands);
 
-const linksOf = (page: string): { file: string; anchor: string | undefined }[] =>
-  [...tokensOf(page, 'link'), ...tokensOf(page, 'image')]
+const listLinks = (page: string): { file: string; anchor: string | undefined }[] =>
+  [...readMarkdownTokens(page, 'link'), ...readMarkdownTokens(page, 'image')]
     .filter(({ href }) => !/^https?:/.test(href))
     .map(({ href }) => href.split('#'))
     .map(([file, anchor]) => ({ file: file ? join(dirname(page), file) : page, anchor }));
 
-/** As GitHub makes them. */
-const anchorsOf = (page: string): string[] =>
-  tokensOf(page, 'heading').map(({ text }) =>
+/** Returns the anchors of a page's headings, as GitHub generates them. */
+const listAnchors = (page: string): string[] =>
+  readMarkdownTokens(page, 'heading').map(({ text }) =>
     text
       .toLowerCase()
       .replace(/[^\w -]/g, '')
       .replaceAll(' ', '-'),
   );
 
-/** What the command line prints without running anything: help, or a mistake. */
-function answerTo(words: readonly string[]): { readonly out: string; readonly err: string } {
-  const command = readCommandLine(words, '');
+/** Returns the help text or usage error that the CLI prints for these arguments, without running the command. */
+function getParserOutput(args: readonly string[]): { readonly out: string; readonly err: string } {
+  const command = parseCliArguments(args, '');
   return command.kind === 'end' ? command : { out: '', err: '' };
 }
 
-test('every link leads somewhere', () => {
-  const links = PAGES.flatMap((page) => linksOf(page).map((link) => ({ page, ...link })));
+test('every relative link points to an existing file and heading', () => {
+  const links = MANUAL_PAGES.flatMap((page) => listLinks(page).map((link) => ({ page, ...link })));
   expect(
     links.filter(
       ({ file, anchor }) =>
-        !existsSync(join(REPOSITORY, file)) || (anchor !== undefined && !anchorsOf(file).includes(anchor)),
+        !existsSync(join(REPOSITORY_ROOT, file)) || (anchor !== undefined && !listAnchors(file).includes(anchor)),
     ),
   ).toEqual([]);
 });
 
-test('the table of contents has every page, and that of commands every command', () => {
-  const listed = linksOf('docs/README.md').map(({ file }) => file);
-  expect(PAGES.filter((page) => !listed.includes(page))).toEqual(['README.md', 'docs/README.md']);
-  const verbs = spansOf('docs/command-line.md').map((span) => span.replace('zooscope ', '').split(' ')[0]);
+test('the table of contents lists every page, and the command reference lists every command', () => {
+  const listed = listLinks('docs/README.md').map(({ file }) => file);
+  expect(MANUAL_PAGES.filter((page) => !listed.includes(page))).toEqual(['README.md', 'docs/README.md']);
+  const subcommands = listCodeSpans('docs/command-line.md').map((span) => span.replace('zooscope ', '').split(' ')[0]);
   expect(
-    answerTo(['--help'])
+    getParserOutput(['--help'])
       .out.match(/(?<=^ {2})[a-z]+/gm)
-      ?.filter((verb) => !verbs.includes(verb)),
+      ?.filter((subcommand) => !subcommands.includes(subcommand)),
   ).toEqual([]);
 });
 
-test('every block names its language, every command has a row that expects something, and no row is left over', () => {
-  expect(BLOCKS.filter(({ language }) => language === '')).toEqual([]);
+test('every code block has a language, every example command has an expectation, and no expectation is unused', () => {
+  expect(MANUAL_CODE_BLOCKS.filter(({ language }) => language === '')).toEqual([]);
   expect(
     COMMANDS.filter(({ line, prints }) => {
-      const row = EXPECTED[beginningOf(line) ?? ''];
+      const row = MANUAL_EXPECTATIONS[findExpectationKey(line) ?? ''];
       if (row === undefined) return true;
-      return 'why' in row ? !existsSync(join(REPOSITORY, row.by ?? '')) : row.says === undefined && prints.length === 0;
+      return 'why' in row ? !existsSync(join(REPOSITORY_ROOT, row.by ?? '')) : row.says === undefined && prints.length === 0;
     }),
   ).toEqual([]);
-  expect(Object.keys(EXPECTED).filter((key) => !COMMANDS.some(({ line }) => beginningOf(line) === key))).toEqual([]);
+  expect(Object.keys(MANUAL_EXPECTATIONS).filter((key) => !COMMANDS.some(({ line }) => findExpectationKey(line) === key))).toEqual([]);
 });
 
-test('each command is understood as it is printed, with its own hosts and moments', () => {
+test('every example command parses exactly as it is written', () => {
   const calls = COMMANDS.flatMap(({ line }) => line.match(/(?<=(^|\| |\()zooscope )('.*?'|[^|<>)\n])+/gm) ?? []);
   expect(calls.length).toBeGreaterThan(50);
   for (const call of calls)
     expect
-      .soft(answerTo(call.match(/'.*?'|".*?"|\S+/g)!.map((word) => word.replace(/^(['"])(.*)\1$/, '$2'))).err, call)
+      .soft(getParserOutput(call.match(/'.*?'|".*?"|\S+/g)!.map((word) => word.replace(/^(['"])(.*)\1$/, '$2'))).err, call)
       .toBe('');
 });
 
-test('commands in sentences, tables and synopses have the options that stand with them', () => {
-  const synopses = BLOCKS.filter(({ language }) => language === 'synopsis').flatMap(({ text }) => text.split('\n'));
-  for (const line of [...PAGES.flatMap(spansOf), ...synopses]) {
-    // `server` reads its own words.
-    const verb = /^zooscope (?!server)(connections \w+|\w+)/.exec(line)?.[1];
-    if (verb === undefined) continue;
-    const known = answerTo([...verb.split(' '), '--help']).out.match(/--[\w-]+/g);
+test('every option in an inline command or synopsis exists for that command', () => {
+  const synopses = MANUAL_CODE_BLOCKS.filter(({ language }) => language === 'synopsis').flatMap(({ text }) => text.split('\n'));
+  for (const line of [...MANUAL_PAGES.flatMap(listCodeSpans), ...synopses]) {
+    // `zooscope server` parses its own arguments, so it is excluded.
+    const subcommand = /^zooscope (?!server)(connections \w+|\w+)/.exec(line)?.[1];
+    if (subcommand === undefined) continue;
+    const known = getParserOutput([...subcommand.split(' '), '--help']).out.match(/--[\w-]+/g);
     expect.soft(known, line).toEqual(expect.arrayContaining(['--help', ...(line.match(/--[\w-]+/g) ?? [])]));
   }
 });
 
-test('buttons and menu items that open a dialog are called as in the window', () => {
+test('the names of buttons and menu items that open a dialog match the UI', () => {
   const texts = JSON.stringify(en).replace(/\{\w+\}/g, 'n');
-  const named = PAGES.flatMap((page) =>
-    [...tokensOf(page, 'strong'), ...tokensOf(page, 'em')].map(({ text }) => ({ page, text })),
+  const mentionedLabels = MANUAL_PAGES.flatMap((page) =>
+    [...readMarkdownTokens(page, 'strong'), ...readMarkdownTokens(page, 'em')].map(({ text }) => ({ page, text })),
   ).filter(({ text }) => /\w…$/.test(text));
-  expect(named.length).toBeGreaterThan(20);
-  expect(named.filter(({ text }) => !texts.includes(text))).toEqual([]);
+  expect(mentionedLabels.length).toBeGreaterThan(20);
+  expect(mentionedLabels.filter(({ text }) => !texts.includes(text))).toEqual([]);
 });
 
-test('the packed file has the name of this version', () => {
-  expect(spansOf('docs/install.md')).toContain(`npm install --global zooscope-${appFiles(REPOSITORY).version}.tgz`);
+test('the install instructions use the tarball name of the current version', () => {
+  expect(listCodeSpans('docs/install.md')).toContain(`npm install --global zooscope-${locateAppFiles(REPOSITORY_ROOT).version}.tgz`);
 });

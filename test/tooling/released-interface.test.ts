@@ -1,4 +1,7 @@
-/** Everything that commit 30fd990d declared still exists. test/interop/released-interface.test.ts runs the commands. */
+/**
+ * Checks that the public interface of commit 30fd990d still exists. The interop test of the same name runs the
+ * commands.
+ */
 
 import { expect, expectTypeOf, test } from 'vitest';
 import type * as client from '../../src/hosts/library/client.ts';

@@ -21,14 +21,14 @@ interface Summary {
 const script = new URL('../../scripts/testing/summary.mjs', import.meta.url).href;
 const { selectFilesToRetry, mergeRetry, summarize } = (await import(script)) as Summary;
 
-function file(path: string, states: Record<string, string>, overrides: object = {}): object {
+function createFileResult(path: string, states: Record<string, string>, overrides: object = {}): object {
   const tests = Object.entries(states).map(([name, state]) => ({ name, state, errors: [] }));
   return { path, suite: 'interop', durationMs: 0, tests, errors: [], ...overrides };
 }
 
-const runOf = (...files: object[]): Run => ({ files, errors: [] });
+const createRun = (...files: object[]): Run => ({ files, errors: [] });
 
-function report({ run, flaky = [] }: { run: Run; flaky?: object[] }, failedStages: string[] = []) {
+function summarizeRun({ run, flaky = [] }: { run: Run; flaky?: object[] }, failedStages: string[] = []) {
   const { text, passed } = summarize({ run, flaky, stageMs: new Map([['build', 61_400]]), failedStages });
   const lines = text.split('\n').map((line) => line.trim());
   return { lines, passed, flaky: lines.filter((line) => line.startsWith('flaky')), last: lines.at(-1) };
@@ -37,22 +37,22 @@ function report({ run, flaky = [] }: { run: Run; flaky?: object[] }, failedStage
 describe('retries', () => {
   test('only failed server and browser files are retried', () => {
     const suites = ['unit', 'unit-isolated', 'extended', 'smoke', 'interop', 'e2e'];
-    const files = suites.map((suite) => file(suite, { one: 'failed' }, { suite }));
-    expect(selectFilesToRetry(runOf(...files, file('fine', { one: 'passed' })))).toEqual(['interop', 'e2e']);
+    const files = suites.map((suite) => createFileResult(suite, { one: 'failed' }, { suite }));
+    expect(selectFilesToRetry(createRun(...files, createFileResult('fine', { one: 'passed' })))).toEqual(['interop', 'e2e']);
   });
 
   test('nothing is retried when more than eight files fail', () => {
-    const files = Array.from({ length: 9 }, (_, index) => file(`f${index}`, { one: 'failed' }));
-    expect(selectFilesToRetry(runOf(...files))).toEqual([]);
+    const files = Array.from({ length: 9 }, (_, index) => createFileResult(`f${index}`, { one: 'failed' }));
+    expect(selectFilesToRetry(createRun(...files))).toEqual([]);
   });
 
-  test('what passes only on retry is listed as flaky directly above the last line', () => {
-    const first = runOf(
-      file('a', { stable: 'passed', racy: 'failed' }),
-      file('hook', { any: 'skipped' }, { errors: ['no server'] }),
+  test('a test that passes only on retry is listed as flaky directly above the last line', () => {
+    const first = createRun(
+      createFileResult('a', { stable: 'passed', racy: 'failed' }),
+      createFileResult('hook', { any: 'skipped' }, { errors: ['no server'] }),
     );
-    const retry = runOf(file('a', { stable: 'passed', racy: 'passed' }), file('hook', { any: 'passed' }));
-    const { lines, passed } = report(mergeRetry(first, retry));
+    const retry = createRun(createFileResult('a', { stable: 'passed', racy: 'passed' }), createFileResult('hook', { any: 'passed' }));
+    const { lines, passed } = summarizeRun(mergeRetry(first, retry));
     expect(lines.slice(-3)).toEqual([
       'flaky (passed on retry): a > racy',
       'flaky (passed on retry): hook',
@@ -63,36 +63,36 @@ describe('retries', () => {
   });
 
   test.each([
-    ['fails again', [file('a', { one: 'failed' })]],
-    ['is skipped because a hook fails', [file('a', { one: 'skipped' }, { errors: ['no server'] })]],
+    ['fails again', [createFileResult('a', { one: 'failed' })]],
+    ['is skipped because a hook fails', [createFileResult('a', { one: 'skipped' }, { errors: ['no server'] })]],
     ['is missing from the retry', []],
   ])('a test that %s fails the run and is not called flaky', (_case, retried) => {
-    const merged = mergeRetry(runOf(file('a', { one: 'failed' })), runOf(...retried));
-    expect(report(merged)).toMatchObject({ passed: false, flaky: [] });
+    const merged = mergeRetry(createRun(createFileResult('a', { one: 'failed' })), createRun(...retried));
+    expect(summarizeRun(merged)).toMatchObject({ passed: false, flaky: [] });
   });
 
   test('a successful retry does not hide an error that belongs to no file', () => {
-    const first = { files: [file('a', { one: 'failed' })], errors: ['a worker crashed'] };
-    const merged = mergeRetry(first, runOf(file('a', { one: 'passed' })));
-    expect(report(merged)).toMatchObject({ passed: false, last: 'tests: 1 passed, 1 failed, 0 skipped' });
+    const first = { files: [createFileResult('a', { one: 'failed' })], errors: ['a worker crashed'] };
+    const merged = mergeRetry(first, createRun(createFileResult('a', { one: 'passed' })));
+    expect(summarizeRun(merged)).toMatchObject({ passed: false, last: 'tests: 1 passed, 1 failed, 0 skipped' });
   });
 });
 
 describe('the summary', () => {
   test('a failed check counts as a failure', () => {
-    expect(report({ run: runOf(file('a', { one: 'passed', two: 'skipped' })) }, ['lint'])).toMatchObject({
+    expect(summarizeRun({ run: createRun(createFileResult('a', { one: 'passed', two: 'skipped' })) }, ['lint'])).toMatchObject({
       passed: false,
       last: 'tests: 1 passed, 1 failed, 1 skipped',
     });
   });
 
   test('a run without tests fails', () => {
-    expect(report({ run: runOf() })).toMatchObject({ passed: false, last: 'tests: 0 passed, 1 failed, 0 skipped' });
+    expect(summarizeRun({ run: createRun() })).toMatchObject({ passed: false, last: 'tests: 0 passed, 1 failed, 0 skipped' });
   });
 
   test('it lists each stage, each suite and the ten slowest files', () => {
-    const files = Array.from({ length: 12 }, (_, i) => file(`f${i}`, { one: 'passed' }, { durationMs: i * 1000 }));
-    const { lines } = report({ run: runOf(...files) });
+    const files = Array.from({ length: 12 }, (_, i) => createFileResult(`f${i}`, { one: 'passed' }, { durationMs: i * 1000 }));
+    const { lines } = summarizeRun({ run: createRun(...files) });
     expect(lines).toContain('61 s  build');
     expect(lines).toContain('66 s  interop: 12 passed, 0 failed, 0 skipped');
     const slowest = lines.filter((line) => / s {2}f\d+$/.test(line));

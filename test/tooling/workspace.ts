@@ -1,22 +1,19 @@
-/**
- * A small repository in a temporary folder for the checkers to judge. In: files by path.
- * Out: what a checker printed and how it ended. Must hold: the folder is gone after the test.
- */
+/** Creates small temporary repositories, and runs the check scripts on them. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 
-export interface Verdict {
+export interface CheckScriptResult {
   readonly exitCode: number | null;
   readonly output: string;
 }
 
 const repository = join(import.meta.dirname, '..', '..');
 
-/** Writes the files below a new folder and returns its path. */
-export function workspaceWith(files: Readonly<Record<string, string>>): string {
+/** Writes the files to a new temporary folder and returns its path. The folder is removed after the test. */
+export function createTempWorkspace(files: Readonly<Record<string, string>>): string {
   const root = mkdtempSync(join(tmpdir(), 'zooscope-tooling-'));
   onTestFinished(() => rmSync(root, { recursive: true, force: true }));
   for (const [path, text] of Object.entries(files)) {
@@ -26,8 +23,8 @@ export function workspaceWith(files: Readonly<Record<string, string>>): string {
   return root;
 }
 
-/** Runs one of the scripts over a folder, as `npm run check` does over the repository. */
-export function judge(script: string, root: string, ...options: readonly string[]): Verdict {
+/** Runs a check script on a folder, in the same way as `npm run check` runs it on the repository. */
+export function runCheckScript(script: string, root: string, ...options: readonly string[]): CheckScriptResult {
   const run = spawnSync(process.execPath, [join(repository, 'scripts', script), '--root', root, ...options], {
     encoding: 'utf8',
   });

@@ -3,22 +3,22 @@
 import { resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
 import { errorMessage } from '../../core/base/thrown.ts';
-import { readVisible } from '../../core/model/visible-text.ts';
-import { connectProblem, readConnectString } from '../../core/model/connect-string.ts';
-import { pathProblem } from '../../core/model/zpath.ts';
-import { linesOf } from '../node/password-file.ts';
-import { namesFiles } from './server-files/words.ts';
+import { unescapeDisplayText } from '../../core/model/visible-text.ts';
+import { formatConnectStringProblem, tryParseConnectString } from '../../core/model/connect-string.ts';
+import { describeInvalidPath } from '../../core/model/zpath.ts';
+import { readPasswordFileLines } from '../node/password-file.ts';
+import { looksLikeDataDirPath } from './server-files/words.ts';
 
-/** Stands where the connect string of a saved connection comes. */
+/** Takes the place of the connect string in the arguments when a saved connection is used. */
 export const SAVED = '(saved)';
 
-/** Credentials as an auth packet carries them. */
-export interface AuthText {
+/** Credentials in the form that ZooKeeper's auth packet uses. */
+export interface AuthArgument {
   readonly scheme: string;
   readonly credentials: string;
 }
 
-const REQUEST_BYTES_MAX = 0x7fff_ffff;
+const MAX_REQUEST_BYTES = 0x7fff_ffff;
 
 /**
  * Parses a connect string. Its chroot may contain the escapes that Zooscope uses for display.
@@ -26,10 +26,10 @@ const REQUEST_BYTES_MAX = 0x7fff_ffff;
  * @returns The connect string in the form that every ZooKeeper client accepts.
  * @throws InvalidArgumentError if the connect string is invalid.
  */
-export function readConnect(text: string): string {
-  const reading = readConnectString(readVisible(text));
-  if (reading.ok) return reading.text;
-  throw new InvalidArgumentError(`${connectProblem(reading.fault)}.`);
+export function parseConnectArgument(text: string): string {
+  const parsed = tryParseConnectString(unescapeDisplayText(text));
+  if (parsed.ok) return parsed.text;
+  throw new InvalidArgumentError(`${formatConnectStringProblem(parsed.fault)}.`);
 }
 
 /**
@@ -38,9 +38,9 @@ export function readConnect(text: string): string {
  *
  * @throws InvalidArgumentError if the connect string is invalid.
  */
-export function readSource(text: string): string {
+export function parseSourceArgument(text: string): string {
   if (text === SAVED) return text;
-  return namesFiles(text) ? resolve(text) : readConnect(text);
+  return looksLikeDataDirPath(text) ? resolve(text) : parseConnectArgument(text);
 }
 
 /**
@@ -48,9 +48,9 @@ export function readSource(text: string): string {
  *
  * @throws InvalidArgumentError if the path is invalid.
  */
-export function readPath(text: string): string {
-  const path = readVisible(text);
-  const problem = pathProblem(path);
+export function parsePathArgument(text: string): string {
+  const path = unescapeDisplayText(text);
+  const problem = describeInvalidPath(path);
   if (problem !== null) throw new InvalidArgumentError(`'${text}': ${problem}.`);
   return path;
 }
@@ -60,7 +60,7 @@ export function readPath(text: string): string {
  *
  * @throws InvalidArgumentError if a value is malformed. The message does not include the value.
  */
-export function readAuths(texts: readonly string[]): readonly AuthText[] {
+export function parseAuthArguments(texts: readonly string[]): readonly AuthArgument[] {
   return texts.map((text) => {
     const at = text.indexOf(':');
     const scheme = text.slice(0, at);
@@ -75,16 +75,16 @@ export function readAuths(texts: readonly string[]): readonly AuthText[] {
  *
  * @throws InvalidArgumentError if the file cannot be read or a line is malformed.
  */
-export function readAuthVariable(env: Readonly<Record<string, string | undefined>>, name: string): readonly AuthText[] {
+export function readAuthFromEnv(env: Readonly<Record<string, string | undefined>>, name: string): readonly AuthArgument[] {
   const value = env[name] ?? '';
   const file = env[`${name}_FILE`] ?? '';
-  const lines = value !== '' || file === '' ? value.split(/\r?\n/) : linesOfFile(file);
-  return readAuths(lines.filter((line) => line !== ''));
+  const lines = value !== '' || file === '' ? value.split(/\r?\n/) : readAuthFile(file);
+  return parseAuthArguments(lines.filter((line) => line !== ''));
 }
 
-function linesOfFile(file: string): readonly string[] {
+function readAuthFile(file: string): readonly string[] {
   try {
-    return linesOf(file, 'the file that it names');
+    return readPasswordFileLines(file, 'the file that it names');
   } catch (error) {
     throw new InvalidArgumentError(errorMessage(error));
   }
@@ -95,7 +95,7 @@ function linesOfFile(file: string): readonly string[] {
  *
  * @throws InvalidArgumentError if the text is not a positive number.
  */
-export function readRate(text: string): number {
+export function parseRateArgument(text: string): number {
   const rate = Number(text);
   if (!/^\d{1,9}(\.\d+)?$/.test(text) || rate <= 0)
     throw new InvalidArgumentError('It must be a number of nodes a second, above 0.');
@@ -107,7 +107,7 @@ export function readRate(text: string): number {
  *
  * @throws InvalidArgumentError if the text is not a number of at least 0.1.
  */
-export function readSeconds(text: string): number {
+export function parseSecondsToMs(text: string): number {
   const seconds = Number(text);
   if (!/^\d{1,6}(\.\d+)?$/.test(text) || seconds < 0.1)
     throw new InvalidArgumentError('It must be a number of seconds.');
@@ -115,15 +115,15 @@ export function readSeconds(text: string): number {
 }
 
 /** @throws InvalidArgumentError if the text is not the name of a conflict policy. */
-export function readBytes(text: string): number {
+export function parseByteLimitArgument(text: string): number {
   const bytes = Number(text);
-  if (!/^\d{1,10}$/.test(text) || bytes < 1024 || bytes > REQUEST_BYTES_MAX)
-    throw new InvalidArgumentError(`It must be a number of bytes from 1024 to ${REQUEST_BYTES_MAX}.`);
+  if (!/^\d{1,10}$/.test(text) || bytes < 1024 || bytes > MAX_REQUEST_BYTES)
+    throw new InvalidArgumentError(`It must be a number of bytes from 1024 to ${MAX_REQUEST_BYTES}.`);
   return bytes;
 }
 
 /** Accepts 0, which stands for any free port. @throws InvalidArgumentError */
-export function readPort(text: string): number {
+export function parsePort(text: string): number {
   const port = Number(text);
   if (!/^\d{1,5}$/.test(text) || port > 65_535) throw new InvalidArgumentError('It must be a number from 0 to 65535.');
   return port;

@@ -4,11 +4,11 @@
 
 import type { CancelSignal } from '../../core/base/signal.ts';
 import { nodeClock } from '../../platform/runtime/node-clock.ts';
-import { Endpoint } from '../../core/transfer/endpoint.ts';
-import type { OneEnsemble } from './one-ensemble.ts';
+import { TransferEndpoint } from '../../core/transfer/endpoint.ts';
+import type { CliEnsembleConnection } from './one-ensemble.ts';
 
-export function endpointOf({ connect, client, requestBytesMax }: OneEnsemble, signal: CancelSignal): Endpoint {
-  return new Endpoint(
+export function toTransferEndpoint({ connect, client, requestBytesMax }: CliEnsembleConnection, signal: CancelSignal): TransferEndpoint {
+  return new TransferEndpoint(
     {
       name: connect,
       requestBytesMax,

@@ -1,19 +1,19 @@
 /** Formats the command list in the help, and the one-line message for a usage error. */
 
 import type { Command } from 'commander';
-import { connectProblem } from '../../core/model/connect-string.ts';
-import { oneLine } from '../../core/model/visible-text.ts';
-import { NO_PASSWORDS } from './access/access-options.ts';
+import { formatConnectStringProblem } from '../../core/model/connect-string.ts';
+import { toSingleLine } from '../../core/model/visible-text.ts';
+import { PASSWORD_OPTION_ADVICE } from './access/access-options.ts';
 import type { CommandSyntax, ParsedCommand } from './registration.ts';
 
-const LOGIN_PROBLEM = connectProblem({ what: 'login', entry: '' });
+const LOGIN_PROBLEM = formatConnectStringProblem({ what: 'login', entry: '' });
 const LOGIN_ADVICE = 'Set ZOOSCOPE_AUTH=digest:USER:PASSWORD, or use --sasl USER or --connection NAME.';
 
 /**
  * Groups the commands in the help by purpose. Only their names are listed, without arguments, so that the list fits in
  * a terminal.
  */
-export function groupCommands(program: Command, syntaxes: readonly CommandSyntax<ParsedCommand>[]): void {
+export function groupCommandsInHelp(program: Command, syntaxes: readonly CommandSyntax<ParsedCommand>[]): void {
   for (const { group, names } of syntaxes) {
     for (const command of program.commands) if (names.includes(command.name())) command.helpGroup(group);
   }
@@ -23,17 +23,17 @@ export function groupCommands(program: Command, syntaxes: readonly CommandSyntax
 }
 
 /** @param known The names of all commands. */
-export function unknownCommand(word: string, known: readonly CommandSyntax<ParsedCommand>[]): string {
-  const [alternative] = known.flatMap((syntax) => syntax.suggestAlternative?.(word) ?? []);
+export function formatUnknownCommandError(name: string, known: readonly CommandSyntax<ParsedCommand>[]): string {
+  const [alternative] = known.flatMap((syntax) => syntax.suggestAlternative?.(name) ?? []);
   const advice = alternative ?? `there are ${known.flatMap(({ names }) => names).join(', ')}`;
-  return `zooscope: unknown command '${oneLine(word)}'; ${advice}\n`;
+  return `zooscope: unknown command '${toSingleLine(name)}'; ${advice}\n`;
 }
 
 /**
  * Formats a parser error as one line. If arguments are missing or there are too many, the command's usage is appended.
  */
-export function mistakeText(command: Command, complaint: string): string {
-  const text = withoutPassword(complaint)
+export function formatUsageError(command: Command, parserError: string): string {
+  const text = redactPasswordOption(parserError)
     .replace(/^error: /, 'zooscope: ')
     .replace('\n(Did', ' (did');
   if (text.includes(LOGIN_PROBLEM)) return `${text.trimEnd()} ${LOGIN_ADVICE}\n`;
@@ -45,8 +45,8 @@ export function mistakeText(command: Command, complaint: string): string {
  * Rewrites the error for an unknown option such as `--password`. It drops the value, which may be a password, and
  * explains how to provide passwords.
  */
-const withoutPassword = (text: string): string =>
+const redactPasswordOption = (text: string): string =>
   text.replace(
     /unknown option '(-[\w-]*(?:pass|pwd|secret)[\w-]*)[^]*/i,
-    (_text, name: string) => `unknown option '${name}'. ${NO_PASSWORDS}\n`,
+    (_text, name: string) => `unknown option '${name}'. ${PASSWORD_OPTION_ADVICE}\n`,
   );

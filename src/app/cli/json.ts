@@ -1,7 +1,7 @@
 /** Formats an object as one line of JSON. As in all CLI reports, 64-bit ids become hexadecimal strings. */
 
-import { jsonText } from '../../core/model/report-json.ts';
+import { formatJsonLine } from '../../core/model/report-json.ts';
 
 export function jsonLine(fields: Readonly<Record<string, unknown>>): string {
-  return `${jsonText(fields)}\n`;
+  return `${formatJsonLine(fields)}\n`;
 }

@@ -5,13 +5,13 @@ import { delimiter, isAbsolute, join } from 'node:path';
 import { isExecutable } from '../../platform/files/executable.ts';
 
 /** The result of running a program. `code` is null if the program could not be started or was killed by a signal. */
-export interface ProgramEnd {
+export interface ProgramExit {
   readonly code: number | null;
   readonly signal: string | null;
   readonly ranMs: number;
 }
 
-export interface RunOptions {
+export interface RunProgramOptions {
   /** `quiet` hides the program's output. `shared` lets the program inherit this process's standard streams. */
   readonly output: 'quiet' | 'shared';
   /** Receives the standard error of a quiet program. */
@@ -23,7 +23,7 @@ export interface RunOptions {
   readonly without?: readonly string[];
 }
 
-export interface Machine {
+export interface HostSystem {
   /** The value of `process.platform`. */
   readonly platform: string;
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -34,7 +34,7 @@ export interface Machine {
    */
   find(name: string): string | null;
   /** Runs a program and waits for it to exit. */
-  run(command: string, args: readonly string[], options: RunOptions): Promise<ProgramEnd>;
+  run(command: string, args: readonly string[], options: RunProgramOptions): Promise<ProgramExit>;
   /**
    * Starts a detached program without waiting for it.
    *
@@ -44,24 +44,24 @@ export interface Machine {
 }
 
 /** Returns the implementation for the real operating system. */
-export function thisMachine(): Machine {
+export function createHostSystem(): HostSystem {
   const { platform, env } = process;
   return {
     platform,
     env,
-    find: (name) => candidates(name, platform, env).find(isExecutable) ?? null,
-    run,
-    start,
+    find: (name) => listCandidatePaths(name, platform, env).find(isExecutable) ?? null,
+    run: runProgram,
+    start: startDetached,
   };
 }
 
 /** Whether a graphical display is available. */
-export function hasDisplay({ platform, env }: Pick<Machine, 'platform' | 'env'>): boolean {
+export function hasDisplay({ platform, env }: Pick<HostSystem, 'platform' | 'env'>): boolean {
   if (platform === 'darwin' || platform === 'win32') return true;
   return [env['DISPLAY'], env['WAYLAND_DISPLAY']].some((name) => name !== undefined && name !== '');
 }
 
-function candidates(name: string, platform: string, env: Machine['env']): string[] {
+function listCandidatePaths(name: string, platform: string, env: HostSystem['env']): string[] {
   if (isAbsolute(name)) return [name];
   const file = platform === 'win32' ? `${name}.exe` : name;
   return (env['PATH'] ?? '')
@@ -70,13 +70,13 @@ function candidates(name: string, platform: string, env: Machine['env']): string
     .map((folder) => join(folder, file));
 }
 
-function run(
+function runProgram(
   command: string,
   args: readonly string[],
-  { output, onStderr, env: addedEnv, signal, without = [] }: RunOptions,
-): Promise<ProgramEnd> {
+  { output, onStderr, env: addedEnv, signal, without = [] }: RunProgramOptions,
+): Promise<ProgramExit> {
   return new Promise((resolve) => {
-    const began = performance.now();
+    const startMs = performance.now();
     const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !without.includes(name)));
     const child = spawn(command, args, {
       env: { ...env, ...addedEnv },
@@ -87,7 +87,7 @@ function run(
     child.stderr?.setEncoding('utf8').on('data', (text: string) => onStderr?.(text));
     const end = (code: number | null, name: string | null): void => {
       signal?.removeEventListener('abort', stop);
-      resolve({ code, signal: name, ranMs: performance.now() - began });
+      resolve({ code, signal: name, ranMs: performance.now() - startMs });
     };
     signal?.addEventListener('abort', stop);
     if (signal?.aborted) stop();
@@ -96,7 +96,7 @@ function run(
   });
 }
 
-function start(command: string, args: readonly string[]): Promise<boolean> {
+function startDetached(command: string, args: readonly string[]): Promise<boolean> {
   return new Promise((resolve) => {
     const child = spawn(command, args, { stdio: 'ignore', detached: true });
     child.once('error', () => resolve(false));

@@ -3,13 +3,13 @@
  * quoted as a bad connect string, a missing file or an unknown command, so it is masked on the stream itself.
  */
 
-import { maskLogins } from '../../core/model/connect-string.ts';
+import { maskEmbeddedPasswords } from '../../core/model/connect-string.ts';
 import { maskCredentials, maskUnknownOption } from '../../core/model/mask-credentials.ts';
 
 /** Lists each password with its delimiters, because a short password alone also occurs in ordinary words. */
 function listReplacements(argv: readonly string[]): (readonly [secret: string, mask: string])[] {
   return argv.flatMap((argument) => {
-    if (maskLogins(argument) === argument) return [];
+    if (maskEmbeddedPasswords(argument) === argument) return [];
     const login = /:(?!\/\/)[^]*@/.exec(argument)?.[0];
     const parameter = /[?&]password=[^&]+/i.exec(argument)?.[0];
     return [

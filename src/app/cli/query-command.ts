@@ -1,11 +1,11 @@
 /** Declares a query: a command that reads from one ensemble, prints an answer and changes nothing. */
 
 import { InvalidArgumentError, type Command, type Option } from 'commander';
-import { namesConnection } from './access/access-options.ts';
-import type { Environment } from './access/passwords.ts';
+import { hasConnectionOption } from './access/access-options.ts';
+import type { EnvironmentVariables } from './access/passwords.ts';
 import { SAVED } from './arguments.ts';
-import { lookTextOf, sharedOptions, type LookText, type OneEnsembleOptions } from './one-ensemble-options.ts';
-import { namesFiles } from './server-files/words.ts';
+import { lookTextOf, createEnsembleTargetOptions, type EnsembleTargetArguments, type OneEnsembleOptions } from './one-ensemble-options.ts';
+import { looksLikeDataDirPath } from './server-files/words.ts';
 
 const MORE = '\nNothing is changed. Exit codes: 0 told, 1 not known, 2 wrong use, 130 interrupted. More in docs/';
 
@@ -26,25 +26,25 @@ export interface QueryDefinition<Options, Task> {
 /** @param argv a saved connection in it replaces the `<connect>` argument */
 export function addQueryCommand<Options extends OneEnsembleOptions, Task>(
   program: Command,
-  choose: (task: Task, at: LookText) => void,
+  choose: (task: Task, at: EnsembleTargetArguments) => void,
   argv: readonly string[],
-  env: Environment,
+  env: EnvironmentVariables,
   query: QueryDefinition<Options, Task>,
 ): void {
   const { name, argument = '', acceptsFiles = false } = query;
-  const saved = namesConnection(argv);
+  const saved = hasConnectionOption(argv);
   const command = program
     .command(`${name} ${saved ? '' : '<connect> '}${argument}`.trim())
     .description(query.description)
     .allowExcessArguments(false)
     .addHelpText('after', `${MORE}${query.page}.\n`);
-  for (const option of [...query.options, ...sharedOptions()])
+  for (const option of [...query.options, ...createEnsembleTargetOptions()])
     if (acceptsFiles || option.long !== '--at') command.addOption(option);
   command.action(() => {
     const options = command.opts<Options>();
     const [connect = '', word = ''] = saved ? [SAVED, ...command.args] : command.args;
     try {
-      if (!acceptsFiles && namesFiles(connect))
+      if (!acceptsFiles && looksLikeDataDirPath(connect))
         throw new InvalidArgumentError(`${name} asks running servers; of files, zooscope log tells who did what.`);
       choose(query.readTask(word, options), lookTextOf(connect, options, env));
     } catch (error) {

@@ -1,7 +1,7 @@
 /** What a feature's cli/register.ts exports. src/hosts/cli/features.ts lists these registrations. */
 
 import type { Command } from 'commander';
-import type { Environment } from './access/passwords.ts';
+import type { EnvironmentVariables } from './access/passwords.ts';
 import type { RunContext } from './run-context.ts';
 
 /** The headings in `zooscope --help` that several features share. A feature may also use a heading of its own. */
@@ -29,7 +29,7 @@ export interface CommandSyntax<Parsed extends ParsedCommand> {
    *
    * @param argv all arguments, for a command whose positional arguments depend on its options
    */
-  define(program: Command, choose: (command: Parsed) => void, argv: readonly string[], env: Environment): void;
+  define(program: Command, choose: (command: Parsed) => void, argv: readonly string[], env: EnvironmentVariables): void;
   /** Rewrites the arguments before they are parsed, if they begin with one of `names`. */
   rewriteArguments?(argv: readonly string[]): readonly string[];
   /** Returns what to type instead of an unknown command, if this feature offers it in another form. */

@@ -2,11 +2,11 @@
 
 import { homedir } from 'node:os';
 import type { Logger } from '../../core/base/logger.ts';
-import { dataDirectory } from '../../platform/files/data-directory.ts';
-import type { AppFiles } from '../node/app-files.ts';
-import { logLevelOf, streamLogger } from '../node/stream-logger.ts';
-import type { Environment } from './access/passwords.ts';
-import { printer, processTerminal, type Terminal } from './terminal.ts';
+import { resolveAppDataDirectory } from '../../platform/files/data-directory.ts';
+import type { AppFilePaths } from '../node/app-files.ts';
+import { parseLogLevel, createStreamLogger } from '../node/stream-logger.ts';
+import type { EnvironmentVariables } from './access/passwords.ts';
+import { createSafePrinter, createProcessTerminal, type Terminal } from './terminal.ts';
 
 export const EXIT_FAILED = 1;
 
@@ -19,22 +19,22 @@ interface CommandDeps {
 
 export interface RunContext {
   readonly deps: CommandDeps;
-  readonly files: AppFiles;
+  readonly files: AppFilePaths;
   /** The environment including its passwords, which have been removed from `process.env`. */
-  readonly env: Environment;
+  readonly env: EnvironmentVariables;
 }
 
 export const streams = {
   stdout: (text: string): void => void process.stdout.write(text),
   stderr: (text: string): void => void process.stderr.write(text),
 };
-export const stdout = printer(streams.stdout);
-export const stderr = printer(streams.stderr);
+export const stdout = createSafePrinter(streams.stdout);
+export const stderr = createSafePrinter(streams.stderr);
 
-export function createRunContext(files: AppFiles, env: Environment): RunContext {
+export function createRunContext(files: AppFilePaths, env: EnvironmentVariables): RunContext {
   const deps: CommandDeps = {
-    dataDirectory: dataDirectory({ env: process.env, platform: process.platform, home: homedir() }),
-    logger: streamLogger(stderr, logLevelOf(process.env['ZOOSCOPE_LOG'])),
+    dataDirectory: resolveAppDataDirectory({ env: process.env, platform: process.platform, home: homedir() }),
+    logger: createStreamLogger(stderr, parseLogLevel(process.env['ZOOSCOPE_LOG'])),
     stdout,
     stderr,
   };
@@ -42,7 +42,7 @@ export function createRunContext(files: AppFiles, env: Environment): RunContext 
 }
 
 interface ClientDeps extends CommandDeps {
-  readonly env: Environment;
+  readonly env: EnvironmentVariables;
   readonly terminal: Terminal;
 }
 
@@ -50,7 +50,7 @@ interface ClientDeps extends CommandDeps {
 export const createClientDeps = ({ deps, env }: RunContext): ClientDeps => ({
   ...deps,
   env,
-  terminal: processTerminal(),
+  terminal: createProcessTerminal(),
 });
 
 /**

@@ -1,6 +1,6 @@
 /** Runs a command as the main program of this process, and exits with its exit code. */
 
-import { clearRunAsNode } from '../../platform/processes/run-as-node.ts';
+import { clearRunAsNodeEnv } from '../../platform/processes/run-as-node.ts';
 import { watchStandardOutput } from '../node/standard-output.ts';
 import { maskArgumentsOn } from './mask-arguments.ts';
 import { protectStandardOutput } from './windows-pipes.ts';
@@ -9,8 +9,8 @@ import { protectStandardOutput } from './windows-pipes.ts';
  * @param run Receives the arguments and returns the exit code. If it throws, the process ends with an unhandled
  *   rejection.
  */
-export function runProcess(run: (argv: readonly string[]) => Promise<number>): void {
-  clearRunAsNode();
+export function runAsMainProcess(run: (argv: readonly string[]) => Promise<number>): void {
+  clearRunAsNodeEnv();
   const argv = process.argv.slice(2);
   const finish = watchStandardOutput();
   protectStandardOutput();

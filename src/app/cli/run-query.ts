@@ -1,20 +1,23 @@
 /** Runs a query (see query-command.ts): opens the ensemble, closes it, and turns failures into exit codes. */
 
 import { setMaxListeners } from 'node:events';
-import { isThere } from '../../core/client/presence.ts';
+import { znodeExists } from '../../core/client/presence.ts';
 import { CancelledError, KeeperError, UsageError, ZooError } from '../../core/model/errors.ts';
-import { oneLine, visible } from '../../core/model/visible-text.ts';
-import { installNodeText } from '../../platform/runtime/node-text.ts';
+import { toSingleLine, escapeForDisplay } from '../../core/model/visible-text.ts';
+import { installNodeTextRoutines } from '../../platform/runtime/node-text.ts';
 import { EXIT_USAGE, signalExitCode } from '../node/exit-codes.ts';
-import type { OneEnsemble, OpenParts } from './one-ensemble.ts';
+import type { CliEnsembleConnection, OpenEnsembleDeps } from './one-ensemble.ts';
 
-export const EXIT_NOT_KNOWN = 1;
-/** Each request that is under way listens to the signal; Node suspects a leak above 10. */
-const SIGNAL_LISTENERS_MAX = 1_000;
+export const EXIT_UNKNOWN = 1;
+/**
+ * Each request in flight adds a listener to the abort signal, and by default Node warns about a leak above 10
+ * listeners.
+ */
+const MAX_SIGNAL_LISTENERS = 1_000;
 
-export type Say = (message: string) => void;
+export type PrintMessage = (message: string) => void;
 
-export interface QueryDeps extends OpenParts {
+export interface QueryDeps extends OpenEnsembleDeps {
   readonly stdout: (text: string) => void;
   readonly signal: AbortSignal;
 }
@@ -25,23 +28,23 @@ interface Query<Ensemble> {
   readonly readsNodes: boolean;
   open(): Promise<Ensemble>;
   /** @param say prints one line on standard error @returns the exit code */
-  answer(ensemble: Ensemble, say: Say): Promise<number>;
+  answer(ensemble: Ensemble, say: PrintMessage): Promise<number>;
 }
 
 /** @returns the exit code */
-export async function runQuery<Ensemble extends OneEnsemble>(
+export async function runQuery<Ensemble extends CliEnsembleConnection>(
   { stderr, signal }: QueryDeps,
   query: Query<Ensemble>,
 ): Promise<number> {
-  installNodeText();
-  setMaxListeners(SIGNAL_LISTENERS_MAX, signal);
-  const say = (message: string): void => stderr(`zooscope: ${oneLine(message)}\n`);
+  installNodeTextRoutines();
+  setMaxListeners(MAX_SIGNAL_LISTENERS, signal);
+  const say = (message: string): void => stderr(`zooscope: ${toSingleLine(message)}\n`);
   try {
     const ensemble = await query.open();
     try {
       if (query.readsNodes && (await lacksChroot(ensemble, signal))) {
-        say(`the chroot ${visible(ensemble.client.chroot)} does not exist`);
-        return EXIT_NOT_KNOWN;
+        say(`the chroot ${escapeForDisplay(ensemble.client.chroot)} does not exist`);
+        return EXIT_UNKNOWN;
       }
       const exitCode = await query.answer(ensemble, say);
       return signal.aborted ? signalExitCode('SIGINT') : exitCode;
@@ -55,14 +58,17 @@ export async function runQuery<Ensemble extends OneEnsemble>(
     const { path } = query;
     say(
       error instanceof KeeperError && error.code === 'NoNode' && path !== null
-        ? `${visible(path)} does not exist`
+        ? `${escapeForDisplay(path)} does not exist`
         : error.message,
     );
-    return error instanceof UsageError ? EXIT_USAGE : EXIT_NOT_KNOWN;
+    return error instanceof UsageError ? EXIT_USAGE : EXIT_UNKNOWN;
   }
 }
 
-/** Below a chroot that does not exist nothing is found, which would look like an answer. Sessions are told without nodes. */
-async function lacksChroot({ client, stands }: OneEnsemble, signal: AbortSignal): Promise<boolean> {
-  return stands && client.chroot !== '' && !(await isThere(client, '/', { signal }));
+/**
+ * Returns whether the task reads znodes and the chroot does not exist. Without this check, the empty result would look
+ * like a valid one. Listing sessions does not depend on the chroot.
+ */
+async function lacksChroot({ client, stands }: CliEnsembleConnection, signal: AbortSignal): Promise<boolean> {
+  return stands && client.chroot !== '' && !(await znodeExists(client, '/', { signal }));
 }

@@ -1,19 +1,19 @@
 /** Quotes arguments of the commands that are printed for the user to paste into their own shell. */
 
-import { quoteWord } from '../../core/model/command-words.ts';
-import { visible } from '../../core/model/visible-text.ts';
+import { quoteCommandArgument } from '../../core/model/command-words.ts';
+import { escapeForDisplay } from '../../core/model/visible-text.ts';
 
 /** Double quotes work in every shell, but POSIX shells still expand `$`, backticks and `!` inside them. */
 export function quoteFileName(name: string, platform: string = process.platform): string {
   // A Windows program reads a backslash before the closing quote as an escape.
   if (platform === 'win32') return `"${name.replace(/\\$/, '\\.')}"`;
-  return /[$`!"\\\p{C}]/u.test(name) ? quoteWord(name) : `"${name}"`;
+  return /[$`!"\\\p{C}]/u.test(name) ? quoteCommandArgument(name) : `"${name}"`;
 }
 
 /** Quotes a file name only if it needs quotes. */
 export function quoteFileArgument(name: string, platform: string = process.platform): string {
   if (isPlain(name)) return name;
-  return platform !== 'win32' && visible(name) === name ? singleQuote(name) : quoteFileName(name, platform);
+  return platform !== 'win32' && escapeForDisplay(name) === name ? singleQuote(name) : quoteFileName(name, platform);
 }
 
 /**
@@ -22,8 +22,8 @@ export function quoteFileArgument(name: string, platform: string = process.platf
  */
 export function quoteZnodePath(path: string, platform: string = process.platform): string {
   if (isPlain(path)) return path;
-  if (platform !== 'win32') return singleQuote(visible(path));
-  return /["$`%!^&|<>“”„]|\\$/.test(path) ? 'PATH' : `"${visible(path)}"`;
+  if (platform !== 'win32') return singleQuote(escapeForDisplay(path));
+  return /["$`%!^&|<>“”„]|\\$/.test(path) ? 'PATH' : `"${escapeForDisplay(path)}"`;
 }
 
 const isPlain = (text: string): boolean => /^[\w./-]+$/.test(text);

@@ -1,6 +1,9 @@
 /** Formats rows as an aligned table for a terminal. */
 
-/** Columns as wide as their longest cell; one that says nothing in any row is left out. */
+/**
+ * Formats rows as a text table. Each column is as wide as its longest cell. A column that is empty in every row is
+ * omitted.
+ */
 export function table(heads: readonly string[], rows: readonly (readonly string[])[]): string {
   const used = heads.map((_head, column) => column).filter((column) => rows.some((row) => row[column] !== ''));
   const widths = new Map(
@@ -20,7 +23,7 @@ export function table(heads: readonly string[], rows: readonly (readonly string[
     .join('');
 }
 
-/** Letters of Chinese, Japanese and Korean take two columns of a terminal. */
+/** Matches Chinese, Japanese and Korean characters, which are two columns wide in a terminal. */
 const WIDE = /[\u2e80-\ua4cf\uac00-\ud7a3\uff01-\uff60]/g;
 const columnsOf = (text: string): number => text.length + (text.match(WIDE)?.length ?? 0);
 const padded = (text: string, columns: number): string => text + ' '.repeat(Math.max(0, columns - columnsOf(text)));

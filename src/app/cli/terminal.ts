@@ -3,7 +3,7 @@
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
 import { onCancel, type CancelSignal } from '../../core/base/signal.ts';
-import { harmless } from '../../core/model/visible-text.ts';
+import { escapeControlCharacters } from '../../core/model/visible-text.ts';
 
 export interface Terminal {
   /** Whether the terminal is interactive, so that the user can be prompted. */
@@ -13,10 +13,10 @@ export interface Terminal {
    *
    * @param signal Cancels the prompt.
    */
-  ask(question: string, over?: CancelSignal): Promise<string | null>;
+  ask(question: string, signal?: CancelSignal): Promise<string | null>;
   /** Prompts for one line like `ask`, but does not echo the input. Use this for passwords. */
-  askHidden(question: string, over?: CancelSignal): Promise<string | null>;
-  say(text: string): void;
+  askHidden(question: string, signal?: CancelSignal): Promise<string | null>;
+  print(text: string): void;
 }
 
 /**
@@ -25,35 +25,35 @@ export interface Terminal {
  *
  * @param write Writes to the output stream.
  */
-export const printer =
+export const createSafePrinter =
   (write: (text: string) => void) =>
   (text: string): void =>
-    write(harmless(text));
+    write(escapeControlCharacters(text));
 
 /** Returns the terminal of this process. Prompts are written to standard error. */
-export function processTerminal(): Terminal {
+export function createProcessTerminal(): Terminal {
   return {
     isTty: process.stdin.isTTY && process.stderr.isTTY,
-    ask: (question, over) => askLine(harmless(question), false, over),
-    askHidden: (question, over) => askLine(harmless(question), true, over),
-    say: printer((text) => void process.stderr.write(text)),
+    ask: (question, signal) => promptLine(escapeControlCharacters(question), false, signal),
+    askHidden: (question, signal) => promptLine(escapeControlCharacters(question), true, signal),
+    print: createSafePrinter((text) => void process.stderr.write(text)),
   };
 }
 
-function askLine(question: string, hidden: boolean, over: CancelSignal | undefined): Promise<string | null> {
+function promptLine(question: string, hidden: boolean, signal: CancelSignal | undefined): Promise<string | null> {
   return new Promise((resolve) => {
     // Readline echoes input to its output stream, so a password prompt uses a stream that discards everything.
-    const nowhere = new Writable({ write: (_chunk, _encoding, done) => done() });
+    const discard = new Writable({ write: (_chunk, _encoding, done) => done() });
     const lines = createInterface({
       input: process.stdin,
-      output: hidden ? nowhere : process.stderr,
+      output: hidden ? discard : process.stderr,
       terminal: true,
       historySize: 0,
     });
     // Show the prompt only after readline has disabled the terminal's own echo. Otherwise a password that is pasted
     // immediately would be visible.
     if (hidden) process.stderr.write(question);
-    const stop = onCancel(over, () => lines.close());
+    const stop = onCancel(signal, () => lines.close());
     lines.once('SIGINT', () => lines.close());
     lines.once('close', () => {
       stop();

@@ -3,19 +3,19 @@
 const UNITS = ['bytes', 'kB', 'MB', 'GB', 'TB'];
 
 /** Formats a number with thousands separators, for example `12,345`. */
-export function countText(count: number): string {
+export function formatCount(count: number): string {
   return Math.round(count)
     .toString()
     .replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
 /** Formats a number of znodes, for example `1 node` or `2 nodes`. */
-export function nodesText(count: number): string {
-  return `${countText(count)} ${count === 1 ? 'node' : 'nodes'}`;
+export function formatNodeCount(count: number): string {
+  return `${formatCount(count)} ${count === 1 ? 'node' : 'nodes'}`;
 }
 
 /** Formats a size in powers of 1000, for example `512 bytes` or `1.5 MB`. */
-export function bytesText(bytes: number): string {
+export function formatByteSize(bytes: number): string {
   if (bytes === 1) return '1 byte';
   let value = bytes;
   let unit = 0;
@@ -23,15 +23,15 @@ export function bytesText(bytes: number): string {
     value /= 1000;
     unit++;
   }
-  return `${unit === 0 ? countText(value) : value.toFixed(1)} ${UNITS[unit] ?? ''}`;
+  return `${unit === 0 ? formatCount(value) : value.toFixed(1)} ${UNITS[unit] ?? ''}`;
 }
 
 /** Formats a duration, for example `0:07`, `12:34` or `1:02:03`. */
-export function timeText(ms: number): string {
+export function formatElapsedTime(ms: number): string {
   const seconds = Math.max(0, Math.round(ms / 1000));
-  const two = (value: number): string => value.toString().padStart(2, '0');
+  const padTwo = (value: number): string => value.toString().padStart(2, '0');
   const hours = Math.floor(seconds / 3600);
-  const rest = `${hours > 0 ? two(Math.floor(seconds / 60) % 60) : Math.floor(seconds / 60)}:${two(seconds % 60)}`;
+  const rest = `${hours > 0 ? padTwo(Math.floor(seconds / 60) % 60) : Math.floor(seconds / 60)}:${padTwo(seconds % 60)}`;
   return hours > 0 ? `${hours}:${rest}` : rest;
 }
 
@@ -43,8 +43,8 @@ const AGE_UNITS = [
   [SECOND, 's'],
 ] as const;
 
-/** `3 d`, `12 min`, `0 s`. */
-export function ageText(ms: number): string {
+/** Formats a duration in its largest unit, for example `3 d`, `12 min` or `0 s`. */
+export function formatCoarseDuration(ms: number): string {
   const [size, unit] = AGE_UNITS.find(([each]) => ms >= each) ?? [SECOND, 's'];
   return `${Math.max(0, Math.floor(ms / size))} ${unit}`;
 }

@@ -1,7 +1,7 @@
 /** Shows the prompts of an SSH route (host key, password and so on) on the terminal. */
 
 import { onCancel, type CancelSignal } from '../../core/base/signal.ts';
-import type { AskPerson, WayAnswer, WayQuestion } from '../service/ports.ts';
+import type { RoutePrompter, RoutePromptAnswer, RoutePromptRequest } from '../service/ports.ts';
 import type { Terminal } from './terminal.ts';
 
 /**
@@ -10,28 +10,28 @@ import type { Terminal } from './terminal.ts';
  *
  * @returns undefined if there is no terminal. A route that needs a prompt then fails immediately, with instructions.
  */
-export function terminalAsker(terminal: Terminal): AskPerson | undefined {
+export function createTerminalRoutePrompter(terminal: Terminal): RoutePrompter | undefined {
   if (!terminal.isTty) return undefined;
   let last: Promise<unknown> = Promise.resolve();
   return (question, signal) => {
-    if (question.kind === 'notice') return notice(terminal, question, signal);
-    const answer = last.then(() => (signal.aborted ? null : put(terminal, question, signal)));
+    if (question.kind === 'notice') return showNotice(terminal, question, signal);
+    const answer = last.then(() => (signal.aborted ? null : promptOnTerminal(terminal, question, signal)));
     last = answer;
     return answer;
   };
 }
 
-async function put(
+async function promptOnTerminal(
   terminal: Terminal,
-  { kind, through, text, refused }: WayQuestion,
+  { kind, through, text, refused }: RoutePromptRequest,
   signal: CancelSignal,
-): Promise<WayAnswer | null> {
-  const again = refused ? 'This was not accepted. ' : '';
-  const asked = `${again}SSH to ${through} asks:\n${text} `;
+): Promise<RoutePromptAnswer | null> {
+  const retryPrefix = refused ? 'This was not accepted. ' : '';
+  const prompt = `${retryPrefix}SSH to ${through} asks:\n${text} `;
   const answer =
     kind === 'hostKey' || kind === 'confirm'
-      ? await terminal.ask(asked, signal)
-      : await terminal.askHidden(asked, signal);
+      ? await terminal.ask(prompt, signal)
+      : await terminal.askHidden(prompt, signal);
   return answer === null ? null : { text: answer, keep: false };
 }
 
@@ -39,8 +39,8 @@ async function put(
  * Shows a notice that needs no input, such as a request to touch a security key. The promise resolves when ssh
  * continues.
  */
-function notice(terminal: Terminal, { through, text }: WayQuestion, signal: CancelSignal): Promise<null> {
-  terminal.say(`SSH to ${through}: ${text}\n`);
+function showNotice(terminal: Terminal, { through, text }: RoutePromptRequest, signal: CancelSignal): Promise<null> {
+  terminal.print(`SSH to ${through}: ${text}\n`);
   return new Promise((resolve) => {
     onCancel(signal, () => resolve(null));
   });

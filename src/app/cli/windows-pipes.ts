@@ -11,9 +11,9 @@ import { escapeNonAscii } from '../../core/model/report-json.ts';
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The shell that is probably at the other end of a pipe on Windows. */
-export type PipePeer = 'powershell5' | 'powershell7' | 'unknown';
+export type WindowsPipePeer = 'powershell5' | 'powershell7' | 'unknown';
 
-const OVERRIDE = 'Set ZOOSCOPE_RAW_PIPES=1 if the pipe keeps bytes unchanged';
+const OVERRIDE_HINT = 'Set ZOOSCOPE_RAW_PIPES=1 if the pipe keeps bytes unchanged';
 const OUTPUT_WARNING =
   'the output is not ASCII, and PowerShell may garble it. Write it to a file with -o FILE, use --json, or run the command in cmd';
 const LOST_CHARACTERS = 'Windows PowerShell replaces non-ASCII characters in a pipe with "?"';
@@ -24,7 +24,7 @@ const LOST_CHARACTERS = 'Windows PowerShell replaces non-ASCII characters in a p
  *
  * @returns null if pipes pass bytes through unchanged.
  */
-export function guessPipePeer(platform: string, env: Environment): PipePeer | null {
+export function guessPipePeer(platform: string, env: Environment): WindowsPipePeer | null {
   if (platform !== 'win32' || env['ZOOSCOPE_RAW_PIPES'] === '1') return null;
   const folders = (env['PSModulePath'] ?? '').split(';').filter((folder) => !/\\Program Files/i.test(folder));
   if (folders.some((folder) => /\\PowerShell\\Modules\\?$/i.test(folder))) return 'powershell7';
@@ -32,11 +32,11 @@ export function guessPipePeer(platform: string, env: Environment): PipePeer | nu
 }
 
 /** @returns null unless the stream is a pipe on Windows. The `<` and `>` of cmd pass the file itself, not a pipe. */
-export function findPipePeer(stream: { readonly isTTY?: boolean }): PipePeer | null {
+export function findPipePeer(stream: { readonly isTTY?: boolean }): WindowsPipePeer | null {
   return stream.isTTY !== true && stream instanceof Socket ? guessPipePeer(process.platform, process.env) : null;
 }
 
-const printWarning = (text: string): void => void process.stderr.write(`zooscope: warning: ${text}. ${OVERRIDE}.\n`);
+const printWarning = (text: string): void => void process.stderr.write(`zooscope: warning: ${text}. ${OVERRIDE_HINT}.\n`);
 
 function isJson(text: string): boolean {
   try {
@@ -50,7 +50,7 @@ function isJson(text: string): boolean {
  * Creates a filter for each chunk of output. JSON reports are escaped to ASCII, which every code page preserves and
  * every parser reads as the same data. Text and raw values cannot be escaped, so they cause one warning in PowerShell.
  */
-export function createOutputFilter(peer: PipePeer, warn = printWarning): <T>(chunk: T) => T | string {
+export function createOutputFilter(peer: WindowsPipePeer, warn = printWarning): <T>(chunk: T) => T | string {
   let shouldWarn = peer !== 'unknown';
   return (chunk) => {
     const isText = typeof chunk === 'string';
@@ -91,7 +91,7 @@ export async function* checkPipedInput(
     // A single non-ASCII byte proves that the pipe is not limited to ASCII.
     mayBeLossy &&= isAscii(chunk);
     if (mayBeLossy && chunk.includes('??')) {
-      const advice = `Pass the file by name instead. ${OVERRIDE}`;
+      const advice = `Pass the file by name instead. ${OVERRIDE_HINT}`;
       throw new UsageError('FileFailed', `standard input contains "??", and ${LOST_CHARACTERS}. ${advice}`);
     }
     if (mayBeLossy && shouldWarn && chunk.includes('?')) {

@@ -2,23 +2,23 @@
 
 import { open, rm, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { systemCode } from '../../core/base/thrown.ts';
-import { isStream, saveFile } from '../../platform/files/save-file.ts';
-import { fileFailure } from '../../platform/files/file-failure.ts';
-import { writtenPlace } from '../../platform/transfer/regular-file.ts';
+import { getSystemErrorCode } from '../../core/base/thrown.ts';
+import { isDeviceOrPipe, saveFileSafely } from '../../platform/files/save-file.ts';
+import { toFileError } from '../../platform/files/file-failure.ts';
+import { resolveWriteTarget } from '../../platform/transfer/regular-file.ts';
 
 /** @throws UsageError FileFailed if the write fails, or if the file exists and `overwrite` is false. */
 export async function writeOutputFile(name: string, content: string | Uint8Array, overwrite = true): Promise<void> {
   const data = Buffer.from(content);
   try {
-    if (overwrite && (await isStream(resolve(name)))) return await writeFile(name, data);
-    const file = await writtenPlace(resolve(name), name);
+    if (overwrite && (await isDeviceOrPipe(resolve(name)))) return await writeFile(name, data);
+    const file = await resolveWriteTarget(resolve(name), name);
     await createFile(file, data).catch((error: unknown) => {
-      if (!overwrite || systemCode(error) !== 'EEXIST') throw error;
-      return saveFile(file, data);
+      if (!overwrite || getSystemErrorCode(error) !== 'EEXIST') throw error;
+      return saveFileSafely(file, data);
     });
   } catch (error) {
-    throw fileFailure(name, error);
+    throw toFileError(name, error);
   }
 }
 

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { KerberosAccess, KubernetesAccess } from './access.ts';
-import { command } from './define.ts';
+import { defineCommand } from './define.ts';
 
 /** The Kerberos identity that a login would use. The fields are empty if it cannot be determined without logging in. */
 export const KerberosIdentity = v.object({
@@ -19,18 +19,18 @@ export const KubeContext = v.object({ name: v.string(), namespace: v.string(), c
 export type KubeContext = v.InferOutput<typeof KubeContext>;
 
 /** A Kubernetes service, or a set of related pods, that exposes a ZooKeeper port. */
-export const KubeServers = v.object({
+export const KubeServerGroup = v.object({
   kind: v.picklist(['service', 'pods']),
   name: v.string(),
   servers: v.array(v.string()),
 });
-export type KubeServers = v.InferOutput<typeof KubeServers>;
+export type KubeServerGroup = v.InferOutput<typeof KubeServerGroup>;
 
 export const accessLookupCommands = {
   /** Reads the ticket cache or the keytab without contacting the KDC. */
-  'access.kerberosIdentity': command('read', KerberosAccess, KerberosIdentity),
+  'access.kerberosIdentity': defineCommand('read', KerberosAccess, KerberosIdentity),
   /** Lists the contexts in the kubeconfig without contacting a cluster. */
-  'access.kubeContexts': command('read', KubernetesAccess, v.array(KubeContext)),
+  'access.kubeContexts': defineCommand('read', KubernetesAccess, v.array(KubeContext)),
   /** Lists the ZooKeeper pods and services in the namespace. The call can be cancelled. */
-  'access.kubeServers': command('read', KubernetesAccess, v.array(KubeServers)),
+  'access.kubeServers': defineCommand('read', KubernetesAccess, v.array(KubeServerGroup)),
 };

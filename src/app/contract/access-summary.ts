@@ -3,9 +3,9 @@
 import type { ProfileDraft } from './connections.ts';
 
 /** Returns one line for each route and authentication method, including every local file that it would use. */
-export function accessSummary({ access, auth }: Pick<ProfileDraft, 'access' | 'auth'>): string[] {
+export function summarizeConnectionAccess({ access, auth }: Pick<ProfileDraft, 'access' | 'auth'>): string[] {
   const { tls, sasl, ssh, kerberos, kubernetes, addresses } = access;
-  const parts = [
+  const entries = [
     ssh && ['SSH', ssh.port === null ? ssh.destination : `${ssh.destination}:${ssh.port}`],
     kubernetes && ['Kubernetes', kubernetes.context, kubernetes.namespace, kubernetes.kubeconfig],
     tls && ['TLS', tls.trustFile, tls.certificateFile, tls.keyFile],
@@ -14,5 +14,5 @@ export function accessSummary({ access, auth }: Pick<ProfileDraft, 'access' | 'a
     ...auth.map(({ scheme, user }) => [scheme, user]),
     ...addresses.map(({ name, address }) => [name, '=', address]),
   ];
-  return parts.flatMap((words) => words?.filter((word) => word !== null && word !== '').join(' ') ?? []);
+  return entries.flatMap((fields) => fields?.filter((field) => field !== null && field !== '').join(' ') ?? []);
 }

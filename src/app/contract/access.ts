@@ -4,18 +4,18 @@
  */
 
 import * as v from 'valibot';
-import { DNS_LABEL } from '../../core/model/cluster-names.ts';
-import { SERVER_PRINCIPAL } from '../../core/model/principal.ts';
+import { DNS_LABEL_PATTERN } from '../../core/model/cluster-names.ts';
+import { SERVER_PRINCIPAL_PATTERN } from '../../core/model/principal.ts';
 
 /** An absolute path on the machine that runs the backend. */
-const File = v.pipe(v.string(), v.minLength(1));
+const FilePathSchema = v.pipe(v.string(), v.minLength(1));
 
 export const TlsAccess = v.object({
   /** The file of trusted CA certificates (PEM, PKCS#12 or JKS). Null selects the system's trust store. */
-  trustFile: v.nullable(File),
+  trustFile: v.nullable(FilePathSchema),
   /** The client certificate file (PEM, PKCS#12 or JKS). It also contains the private key unless `keyFile` is set. */
-  certificateFile: v.nullable(File),
-  keyFile: v.nullable(File),
+  certificateFile: v.nullable(FilePathSchema),
+  keyFile: v.nullable(FilePathSchema),
   /** Server certificates that the user accepted although they failed validation. Each applies to one server. */
   accepted: v.array(v.object({ server: v.string(), fingerprint: v.string() })),
 });
@@ -25,25 +25,25 @@ export const SaslAccess = v.object({ mechanism: v.picklist(['DIGEST-MD5']), user
 export type SaslAccess = v.InferOutput<typeof SaslAccess>;
 
 /** A value that is passed to an external program, so it must not contain control characters. */
-const Argument = v.pipe(v.string(), v.regex(/^\P{Cc}{1,4096}$/u));
+const ProgramArgumentSchema = v.pipe(v.string(), v.regex(/^\P{Cc}{1,4096}$/u));
 
 export const KerberosAccess = v.object({
   /** The client principal. Null selects the principal of the cached ticket, or the first one in the keytab. */
-  principal: v.nullable(Argument),
+  principal: v.nullable(ProgramArgumentSchema),
   /** The keytab file. Null selects the ticket cache. */
-  keytab: v.nullable(Argument),
+  keytab: v.nullable(ProgramArgumentSchema),
   /** The server principal, as `service[/host][@REALM]`. Null selects `zookeeper` with each server's host name. */
-  serverPrincipal: v.nullable(v.pipe(v.string(), v.regex(SERVER_PRINCIPAL))),
+  serverPrincipal: v.nullable(v.pipe(v.string(), v.regex(SERVER_PRINCIPAL_PATTERN))),
   /** The path of a krb5.conf file. Null selects the system's file. */
-  configFile: v.nullable(Argument),
+  configFile: v.nullable(ProgramArgumentSchema),
 });
 export type KerberosAccess = v.InferOutput<typeof KerberosAccess>;
 
 /** The settings for connecting through kubectl. A null field selects kubectl's default. */
 export const KubernetesAccess = v.object({
-  context: v.nullable(Argument),
-  namespace: v.nullable(v.pipe(v.string(), v.regex(DNS_LABEL))),
-  kubeconfig: v.nullable(Argument),
+  context: v.nullable(ProgramArgumentSchema),
+  namespace: v.nullable(v.pipe(v.string(), v.regex(DNS_LABEL_PATTERN))),
+  kubeconfig: v.nullable(ProgramArgumentSchema),
 });
 export type KubernetesAccess = v.InferOutput<typeof KubernetesAccess>;
 
@@ -58,38 +58,38 @@ export type SshAccess = v.InferOutput<typeof SshAccess>;
 /**
  * Maps a server's name to its address, for a name that this machine cannot resolve or resolves to the wrong address.
  */
-export const KnownAddress = v.object({
+export const AddressOverride = v.object({
   /** The name that the ensemble uses: `host`, or `host:port` to override only that port. */
   name: v.pipe(v.string(), v.minLength(1)),
   /** The address to connect to: `host`, or `host:port` if the port also differs. */
   address: v.pipe(v.string(), v.minLength(1)),
 });
-export type KnownAddress = v.InferOutput<typeof KnownAddress>;
+export type AddressOverride = v.InferOutput<typeof AddressOverride>;
 
-export const Access = v.object({
+export const AccessSettings = v.object({
   tls: v.nullable(TlsAccess),
   sasl: v.nullable(SaslAccess),
   ssh: v.nullable(SshAccess),
-  addresses: v.array(KnownAddress),
+  addresses: v.array(AddressOverride),
   /** Used instead of `sasl`. */
   kerberos: v.optional(KerberosAccess),
   /** Used instead of `ssh`. */
   kubernetes: v.optional(KubernetesAccess),
 });
-export type Access = v.InferOutput<typeof Access>;
+export type AccessSettings = v.InferOutput<typeof AccessSettings>;
 
 /** Returns the access settings for a plain TCP connection. */
-export const direct = (): Access => ({ tls: null, sasl: null, ssh: null, addresses: [] });
+export const createDirectAccess = (): AccessSettings => ({ tls: null, sasl: null, ssh: null, addresses: [] });
 
 /** Returns whether the connection goes through SSH or kubectl, so that its server names belong to another network. */
-export const isTunnelled = ({ ssh, kubernetes }: Access): boolean => ssh !== null || kubernetes !== undefined;
+export const isTunnelled = ({ ssh, kubernetes }: AccessSettings): boolean => ssh !== null || kubernetes !== undefined;
 
 /** Returns a key that identifies the Kubernetes cluster and namespace, or undefined if Kubernetes is not used. */
-export const networkOf = ({ kubernetes }: Access): string | undefined =>
+export const getKubernetesNetworkKey = ({ kubernetes }: AccessSettings): string | undefined =>
   kubernetes && JSON.stringify([kubernetes.kubeconfig, kubernetes.context, kubernetes.namespace]);
 
 /** The server's certificate chain and its validation result, as seen in a TLS handshake. */
-export const CertificateReportShape = v.object({
+export const CertificateReportSchema = v.object({
   host: v.string(),
   protocol: v.string(),
   chain: v.array(
@@ -108,6 +108,6 @@ export const CertificateReportShape = v.object({
 });
 
 /** The names of the passwords in the access settings: one for each TLS file, one for SASL and one for SSH. */
-export const ACCESS_SECRETS = ['trustFile', 'certificateFile', 'keyFile', 'sasl', 'ssh'] as const;
-export const AccessSecretName = v.picklist(ACCESS_SECRETS);
+export const ACCESS_SECRET_NAMES = ['trustFile', 'certificateFile', 'keyFile', 'sasl', 'ssh'] as const;
+export const AccessSecretName = v.picklist(ACCESS_SECRET_NAMES);
 export type AccessSecretName = v.InferOutput<typeof AccessSecretName>;

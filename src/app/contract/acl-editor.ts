@@ -4,46 +4,46 @@
  */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
-import { AclShape, ConnectionRef, Count, ZPath } from './shapes.ts';
+import { defineCommand } from './define.ts';
+import { AclSchema, ConnectionRefSchema, CountSchema, NodePathSchema } from './shapes.ts';
 
-export const ACL_SCAN_NODES_MAX = 1_000_000;
-export const ACL_SCAN_GROUPS_MAX = 5_000;
+export const MAX_ACL_SCAN_NODES = 1_000_000;
+export const MAX_ACL_SCAN_GROUPS = 5_000;
 
 /** A count of znodes, with the first few of their paths in tree order. */
-const PathSample = v.object({ count: Count, paths: v.array(ZPath) });
+const PathSample = v.object({ count: CountSchema, paths: v.array(NodePathSchema) });
 export type PathSample = v.InferOutput<typeof PathSample>;
 
-export const AclScan = v.object({
-  scanned: Count,
+export const AclScanResult = v.object({
+  scanned: CountSchema,
   /** One group for each distinct ACL. The order of entries does not matter. */
-  groups: v.array(v.object({ acl: v.array(AclShape), ...PathSample.entries })),
+  groups: v.array(v.object({ acl: v.array(AclSchema), ...PathSample.entries })),
   /** Znodes whose digest hashes the server hides, because the session lacks ADMIN. */
   masked: PathSample,
   /** Znodes whose ACL or children the session cannot read. Their descendants are not scanned. */
   unreadable: PathSample,
   /** Znodes in excluded subtrees, in total and for each path. They belong to no other group. */
-  excluded: v.object({ count: Count, subtrees: v.array(v.object({ path: ZPath, count: Count })) }),
+  excluded: v.object({ count: CountSchema, subtrees: v.array(v.object({ path: NodePathSchema, count: CountSchema })) }),
   /** The limit that ended the scan early, or null if the scan is complete. */
   exceeded: v.nullable(v.picklist(['nodes', 'groups'])),
 });
-export type AclScan = v.InferOutput<typeof AclScan>;
+export type AclScanResult = v.InferOutput<typeof AclScanResult>;
 
-const Identity = AclShape.entries.id;
+const IdentitySchema = AclSchema.entries.id;
 
 export const aclEditorCommands = {
   /**
    * Reads the ACLs of a znode and its descendants in a separate session. Emits `node.progress` and can be cancelled.
    */
-  'acl.scan': command(
+  'acl.scan': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), path: ZPath, jobId: v.string(), excludePaths: v.optional(v.array(ZPath)) }),
-    AclScan,
+    v.object({ connectionId: v.string(), path: NodePathSchema, jobId: v.string(), excludePaths: v.optional(v.array(NodePathSchema)) }),
+    AclScanResult,
   ),
   /** Returns the identities of the session. `SessionIdentities` describes the fields. */
-  'acl.identities': command(
+  'acl.identities': defineCommand(
     'read',
-    ConnectionRef,
-    v.object({ own: v.array(Identity), reported: v.nullable(v.array(Identity)) }),
+    ConnectionRefSchema,
+    v.object({ own: v.array(IdentitySchema), reported: v.nullable(v.array(IdentitySchema)) }),
   ),
 };

@@ -1,9 +1,9 @@
 /** Defines the calls for the app's version information, settings and notices. */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
+import { defineCommand } from './define.ts';
 
-export const AppInfo = v.object({
+export const AppInfoSchema = v.object({
   version: v.string(),
   host: v.picklist(['electron', 'web']),
   platform: v.string(),
@@ -17,7 +17,7 @@ export const AppInfo = v.object({
   startFile: v.optional(v.string()),
 });
 
-export const Settings = v.object({
+export const AppSettings = v.object({
   theme: v.picklist(['system', 'light', 'dark']),
   language: v.picklist(['system', 'en', 'zh-CN']),
   /** Whether the tree uses taller rows. */
@@ -31,9 +31,9 @@ export const Settings = v.object({
   /** The interval at which each server's status is polled, in ms. Zero disables automatic polling. */
   clusterPollMs: v.pipe(v.number(), v.integer(), v.minValue(0)),
 });
-export type Settings = v.InferOutput<typeof Settings>;
+export type AppSettings = v.InferOutput<typeof AppSettings>;
 
-export const DEFAULT_SETTINGS: Settings = {
+export const DEFAULT_APP_SETTINGS: AppSettings = {
   theme: 'system',
   language: 'system',
   comfortable: false,
@@ -47,7 +47,7 @@ export const DEFAULT_SETTINGS: Settings = {
  * A message for the user that is not the result of a call, for example about an unreadable settings file or a missing
  * keychain.
  */
-export const Notice = v.object({
+export const AppNotice = v.object({
   id: v.string(),
   atMs: v.number(),
   level: v.picklist(['info', 'warning', 'error']),
@@ -55,14 +55,14 @@ export const Notice = v.object({
   code: v.string(),
   message: v.string(),
 });
-export type Notice = v.InferOutput<typeof Notice>;
+export type AppNotice = v.InferOutput<typeof AppNotice>;
 
 export const appCommands = {
-  'app.info': command('read', v.object({}), AppInfo),
+  'app.info': defineCommand('read', v.object({}), AppInfoSchema),
   /** Returns up to 100 notices raised since the app started, oldest first. */
-  'app.notices': command('read', v.object({}), v.array(Notice)),
-  'settings.get': command('read', v.object({}), Settings),
-  'settings.set': command('admin', v.partial(Settings), Settings),
+  'app.notices': defineCommand('read', v.object({}), v.array(AppNotice)),
+  'settings.get': defineCommand('read', v.object({}), AppSettings),
+  'settings.set': defineCommand('admin', v.partial(AppSettings), AppSettings),
 };
 
-export const appEvents = { 'settings.changed': Settings, 'app.notice': Notice };
+export const appEvents = { 'settings.changed': AppSettings, 'app.notice': AppNotice };

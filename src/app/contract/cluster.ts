@@ -1,11 +1,11 @@
 /** Defines the calls that poll the status of each server in a connect string. */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
-import { ConnectionRef, FailureShape, Id64 } from './shapes.ts';
+import { defineCommand } from './define.ts';
+import { ConnectionRefSchema, FailureSchema, Int64Schema } from './shapes.ts';
 
 /** `zooscope` is the embedded server, which reports the ZooKeeper release that it is compatible with. */
-const ServerProduct = v.picklist(['zookeeper', 'keeper', 'zooscope']);
+const ServerProductSchema = v.picklist(['zookeeper', 'keeper', 'zooscope']);
 
 export const ServerStatus = v.object({
   /** The server's `host:port`, as written in the connect string. */
@@ -18,12 +18,12 @@ export const ServerStatus = v.object({
   reach: v.picklist(['up', 'silent', 'down', 'unknown']),
   /** Why a silent server reported no status. Absent if it refused `srvr` or has no leader. */
   silence: v.optional(v.picklist(['timeout', 'closed', 'unparsed'])),
-  product: v.optional(ServerProduct),
+  product: v.optional(ServerProductSchema),
   role: v.nullable(v.picklist(['leader', 'follower', 'observer', 'standalone', 'read-only'])),
   /** Whether the server was an observer the last time that it reported a role. */
   observes: v.boolean(),
   version: v.nullable(v.string()),
-  zxid: v.nullable(Id64),
+  zxid: v.nullable(Int64Schema),
   /** The epoch of `zxid`. Null for ClickHouse Keeper, whose zxid is a plain counter. */
   epoch: v.nullable(v.number()),
   counter: v.nullable(v.number()),
@@ -56,20 +56,20 @@ export const ServerStatus = v.object({
   /** Whether this connection's session is connected to this server. */
   current: v.boolean(),
   atMs: v.number(),
-  failure: v.nullable(FailureShape),
+  failure: v.nullable(FailureSchema),
 });
 export type ServerStatus = v.InferOutput<typeof ServerStatus>;
 
 /** A server that is listed in the ensemble's configuration. */
 export const ClusterMember = v.object({
-  id: Id64,
+  id: Int64Schema,
   /** Whether the member votes. False for an observer. */
   votes: v.boolean(),
   /** The matching server in the connect string. Null if there is none or it cannot be determined. */
   server: v.nullable(v.string()),
   /** The member's group in a hierarchical quorum. Null if all votes have the same weight. */
-  group: v.nullable(Id64),
-  weight: Id64,
+  group: v.nullable(Int64Schema),
+  weight: Int64Schema,
 });
 export type ClusterMember = v.InferOutput<typeof ClusterMember>;
 
@@ -91,14 +91,14 @@ export const clusterCommands = {
    * Queries each server once to find the addresses of members whose names do not resolve on this machine. An address is
    * empty if no server reports it.
    */
-  'cluster.places': command('read', ConnectionRef, v.array(v.object({ name: v.string(), address: v.string() }))),
+  'cluster.places': defineCommand('read', ConnectionRefSchema, v.array(v.object({ name: v.string(), address: v.string() }))),
   /** Polls every server once, immediately. */
-  'cluster.status': command('read', ConnectionRef, ClusterStatus),
+  'cluster.status': defineCommand('read', ConnectionRefSchema, ClusterStatus),
   /**
    * Starts or stops polling, and emits the results as `cluster.changed`. By default it reads all metrics at the
    * interval in the settings. With `seldom`, it only checks which servers are up, a few times a minute.
    */
-  'cluster.watch': command(
+  'cluster.watch': defineCommand(
     'read',
     v.object({ connectionId: v.string(), on: v.boolean(), seldom: v.optional(v.boolean()) }),
     v.null(),

@@ -1,17 +1,17 @@
 /** Defines the calls for saved connections (profiles) and open connections. */
 
 import * as v from 'valibot';
-import { ACCESS_SECRETS, Access, AccessSecretName, CertificateReportShape, direct } from './access.ts';
-import { command } from './define.ts';
-import { ConnectionRef, Count, FailureShape, Id64 } from './shapes.ts';
-import { StillSource } from './sources.ts';
+import { ACCESS_SECRET_NAMES, AccessSettings, AccessSecretName, CertificateReportSchema, createDirectAccess } from './access.ts';
+import { defineCommand } from './define.ts';
+import { ConnectionRefSchema, CountSchema, FailureSchema, Int64Schema } from './shapes.ts';
+import { FileSourceInfo } from './sources.ts';
 
-export const COLOURS = ['grey', 'red', 'orange', 'yellow', 'green', 'teal', 'blue', 'purple', 'pink'] as const;
-export const ENVIRONMENTS = ['production', 'staging', 'development', 'local'] as const;
-export type ProfileEnvironment = (typeof ENVIRONMENTS)[number];
+export const PROFILE_COLOURS = ['grey', 'red', 'orange', 'yellow', 'green', 'teal', 'blue', 'purple', 'pink'] as const;
+export const PROFILE_ENVIRONMENTS = ['production', 'staging', 'development', 'local'] as const;
+export type ProfileEnvironment = (typeof PROFILE_ENVIRONMENTS)[number];
 
 /** One addAuth credential of a profile, without its secret. */
-export const AuthEntry = v.object({
+export const AuthEntrySchema = v.object({
   id: v.string(),
   scheme: v.string(),
   /** The user name, for the digest scheme. */
@@ -20,39 +20,39 @@ export const AuthEntry = v.object({
   hasSecret: v.boolean(),
 });
 
-const ms = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+const millisecondsSchema = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 
-export const Profile = v.object({
+export const ConnectionProfile = v.object({
   id: v.string(),
   name: v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(200)),
   group: v.nullable(v.string()),
-  colour: v.picklist(COLOURS),
-  environment: v.picklist(ENVIRONMENTS),
+  colour: v.picklist(PROFILE_COLOURS),
+  environment: v.picklist(PROFILE_ENVIRONMENTS),
   readOnly: v.boolean(),
   connectString: v.pipe(v.string(), v.trim(), v.minLength(1)),
-  sessionTimeoutMs: ms(1_000, 3_600_000),
-  connectTimeoutMs: ms(100, 600_000),
+  sessionTimeoutMs: millisecondsSchema(1_000, 3_600_000),
+  connectTimeoutMs: millisecondsSchema(100, 600_000),
   /** Whether the client may connect to a read-only server that has lost its quorum. */
   canBeReadOnly: v.boolean(),
   /** The servers' jute.maxbuffer, in bytes. */
   juteMaxBuffer: v.pipe(v.number(), v.integer(), v.minValue(1024)),
-  auth: v.array(AuthEntry),
+  auth: v.array(AuthEntrySchema),
   /** Profiles saved by older releases lack this field, and default to plain TCP. */
-  access: v.optional(Access, direct),
+  access: v.optional(AccessSettings, createDirectAccess),
   /** The passwords of the access settings that are stored. */
   keptSecrets: v.optional(v.array(AccessSecretName), () => []),
   /** The ID of the local ensemble that this profile connects to, or null for any other profile. */
   labId: v.nullable(v.string()),
   lastOpenedMs: v.nullable(v.number()),
 });
-export type Profile = v.InferOutput<typeof Profile>;
+export type ConnectionProfile = v.InferOutput<typeof ConnectionProfile>;
 
 /**
  * A profile as the connection dialog submits it. `id` is null for a new profile. An omitted secret keeps its stored
  * value, and a null secret deletes it.
  */
 export const ProfileDraft = v.object({
-  ...v.omit(Profile, ['id', 'auth', 'keptSecrets', 'labId', 'lastOpenedMs']).entries,
+  ...v.omit(ConnectionProfile, ['id', 'auth', 'keptSecrets', 'labId', 'lastOpenedMs']).entries,
   id: v.nullable(v.string()),
   auth: v.array(
     v.object({
@@ -78,10 +78,10 @@ export const PROFILE_DEFAULTS = {
   canBeReadOnly: false,
   juteMaxBuffer: 1_048_575,
   auth: [],
-  access: direct(),
+  access: createDirectAccess(),
 } as const;
 
-export const SessionState = v.picklist([
+export const SessionStateSchema = v.picklist([
   'connecting',
   'connected',
   'connectedReadOnly',
@@ -91,7 +91,7 @@ export const SessionState = v.picklist([
 ]);
 
 /** The differences between the ensemble's current configuration and the saved connect string. */
-export const EnsembleNews = v.object({
+export const EnsembleMembershipDiff = v.object({
   /** A connect string for the current members. Null if the saved one is up to date or the members are unknown. */
   connectString: v.nullable(v.string()),
   /**
@@ -102,10 +102,10 @@ export const EnsembleNews = v.object({
   /** The member host names that do not resolve on this machine and have no address override. */
   unknownNames: v.array(v.string()),
 });
-export type EnsembleNews = v.InferOutput<typeof EnsembleNews>;
+export type EnsembleMembershipDiff = v.InferOutput<typeof EnsembleMembershipDiff>;
 
 /** The number of a session's ephemeral znodes, with the first few paths. */
-const Ephemerals = v.object({ count: Count, first: v.array(v.string()) });
+const EphemeralSampleSchema = v.object({ count: CountSchema, first: v.array(v.string()) });
 
 /**
  * The state of an open connection or an open file, both of which support the same read calls. An expired session is
@@ -115,11 +115,11 @@ const Ephemerals = v.object({ count: Count, first: v.array(v.string()) });
 export const ConnectionState = v.object({
   connectionId: v.string(),
   /** Describes the open file and its capabilities. Absent for a live ensemble. */
-  source: v.optional(StillSource),
+  source: v.optional(FileSourceInfo),
   profileId: v.string(),
   name: v.string(),
-  colour: v.picklist(COLOURS),
-  environment: v.picklist(ENVIRONMENTS),
+  colour: v.picklist(PROFILE_COLOURS),
+  environment: v.picklist(PROFILE_ENVIRONMENTS),
   /** The name of another saved connection that marks these servers as production. `environment` is then production. */
   productionAlias: v.optional(v.string()),
   readOnly: v.boolean(),
@@ -134,13 +134,13 @@ export const ConnectionState = v.object({
    * The servers that the session may connect to. The list follows the ensemble's configuration if that is available.
    */
   servers: v.array(v.string()),
-  ensemble: EnsembleNews,
-  state: SessionState,
+  ensemble: EnsembleMembershipDiff,
+  state: SessionStateSchema,
   /** The server to which the session is connected, or was last connected. */
   server: v.nullable(v.string()),
-  sessionId: Id64,
+  sessionId: Int64Schema,
   sessionTimeoutMs: v.number(),
-  lastZxid: Id64,
+  lastZxid: Int64Schema,
   /** The cause of the current state. */
   reason: v.nullable(v.string()),
   sinceMs: v.number(),
@@ -153,27 +153,27 @@ export const ConnectionState = v.object({
    */
   needsPerson: v.boolean(),
   /** The ephemeral znodes that were created through this connection and deleted when its session expired. */
-  lostEphemerals: v.optional(Ephemerals),
-  load: v.object({ inFlight: Count, queued: Count, watches: Count }),
-  totals: v.object({ requests: Count, bytesOut: Count, bytesIn: Count }),
+  lostEphemerals: v.optional(EphemeralSampleSchema),
+  load: v.object({ inFlight: CountSchema, queued: CountSchema, watches: CountSchema }),
+  totals: v.object({ requests: CountSchema, bytesOut: CountSchema, bytesIn: CountSchema }),
 });
 export type ConnectionState = v.InferOutput<typeof ConnectionState>;
 
 /** Describes what is lost if the session is closed. A new session does not restore it. */
-export const SessionEnding = v.object({
+export const SessionCloseImpact = v.object({
   /**
    * The session's ephemeral znodes. Servers before 3.6 cannot list them, so only those created through this connection
    * are counted there.
    */
-  ephemerals: Ephemerals,
+  ephemerals: EphemeralSampleSchema,
   outdated: v.boolean(),
 });
-export type SessionEnding = v.InferOutput<typeof SessionEnding>;
+export type SessionCloseImpact = v.InferOutput<typeof SessionCloseImpact>;
 
-export const TEST_STEPS = ['tunnel', 'kubernetes', 'name', 'socket', 'tls', 'session', 'auth', 'root'] as const;
+export const CONNECTION_TEST_STEPS = ['tunnel', 'kubernetes', 'name', 'socket', 'tls', 'session', 'auth', 'root'] as const;
 
 /** The message of a connection test step, as a translation key and its parameters. */
-const TestSaid = v.object({
+const ConnectionTestMessage = v.object({
   key: v.picklist([
     'address',
     'connected',
@@ -194,30 +194,30 @@ const TestSaid = v.object({
   ]),
   values: v.record(v.string(), v.union([v.string(), v.number()])),
 });
-export type TestSaid = v.InferOutput<typeof TestSaid>;
+export type ConnectionTestMessage = v.InferOutput<typeof ConnectionTestMessage>;
 
 /** The result for one layer of a connection test. The layers up to `tls` have one result per server. */
-export const TestStep = v.object({
-  step: v.picklist(TEST_STEPS),
+export const ConnectionTestStep = v.object({
+  step: v.picklist(CONNECTION_TEST_STEPS),
   server: v.nullable(v.string()),
   outcome: v.picklist(['running', 'ok', 'warning', 'failed', 'skipped']),
   /** Null while the step is running, or if `detail` is the whole message. */
-  said: v.nullable(TestSaid),
+  said: v.nullable(ConnectionTestMessage),
   /** Text that is not translated: addresses, a protocol name, or an external program's error message. */
   detail: v.string(),
-  failure: v.nullable(FailureShape),
+  failure: v.nullable(FailureSchema),
   tookMs: v.nullable(v.number()),
   /** The certificate that the server presented in the `tls` step, even if it was rejected. */
-  certificate: v.optional(CertificateReportShape),
+  certificate: v.optional(CertificateReportSchema),
 });
-export type TestStep = v.InferOutput<typeof TestStep>;
+export type ConnectionTestStep = v.InferOutput<typeof ConnectionTestStep>;
 
 /** A secret that a profile needs to open a session but that is not stored. Every `kind` needs a label in the UI. */
-export const Need = v.object({
+export const RequiredSecret = v.object({
   /** Identifies the secret within its profile. */
   id: v.string(),
   /** `auth` is an addAuth credential. Any other value names a password of the access settings. */
-  kind: v.picklist(['auth', ...ACCESS_SECRETS]),
+  kind: v.picklist(['auth', ...ACCESS_SECRET_NAMES]),
   /** The authentication scheme if `kind` is `auth`, and otherwise empty. */
   scheme: v.string(),
   /** The user name if `kind` is `auth` or `sasl`, and otherwise empty. */
@@ -225,23 +225,23 @@ export const Need = v.object({
   /** Whether the user has entered or skipped this secret since the app started, so that a session can be opened. */
   answered: v.boolean(),
 });
-export type Need = v.InferOutput<typeof Need>;
+export type RequiredSecret = v.InferOutput<typeof RequiredSecret>;
 
-export const WRITE_PERMIT_MINUTES = 10;
+export const TEMPORARY_WRITE_ACCESS_MINUTES = 10;
 
 export const connectionCommands = {
-  'profiles.list': command('read', v.object({}), v.array(Profile)),
-  'profiles.save': command('admin', ProfileDraft, Profile),
-  'profiles.remove': command('admin', v.object({ id: v.string() }), v.null()),
+  'profiles.list': defineCommand('read', v.object({}), v.array(ConnectionProfile)),
+  'profiles.save': defineCommand('admin', ProfileDraft, ConnectionProfile),
+  'profiles.remove': defineCommand('admin', v.object({ id: v.string() }), v.null()),
   /** Tests the connection layer by layer. Emits `profiles.testStep` for each step and can be cancelled. */
-  'profiles.test': command('read', v.object({ testId: v.string(), draft: ProfileDraft }), v.array(TestStep)),
+  'profiles.test': defineCommand('read', v.object({ testId: v.string(), draft: ProfileDraft }), v.array(ConnectionTestStep)),
   /** Lists the secrets that the profile needs but does not store. */
-  'connections.needs': command('read', v.object({ profileId: v.string() }), v.array(Need)),
+  'connections.needs': defineCommand('read', v.object({ profileId: v.string() }), v.array(RequiredSecret)),
   /**
    * Supplies the secrets that `connections.needs` listed. A null secret is skipped. Secrets are held in memory only:
    * until the app exits if `keep` is true, and otherwise until the connection is closed.
    */
-  'connections.give': command(
+  'connections.give': defineCommand(
     'admin',
     v.object({
       profileId: v.string(),
@@ -255,39 +255,39 @@ export const connectionCommands = {
    * Like every call that opens a session, it fails with SecretsMissing, which names the profile, if a required secret
    * is missing.
    */
-  'connections.open': command('admin', v.object({ profileId: v.string() }), ConnectionState),
-  'connections.close': command('admin', ConnectionRef, v.null()),
+  'connections.open': defineCommand('admin', v.object({ profileId: v.string() }), ConnectionState),
+  'connections.close': defineCommand('admin', ConnectionRefSchema, v.null()),
   /**
    * Replaces the session with a new one that uses the saved settings. The `connectionId` is unchanged, and the user's
    * watches are set again.
    */
-  'connections.reopen': command('admin', ConnectionRef, ConnectionState),
+  'connections.reopen': defineCommand('admin', ConnectionRefSchema, ConnectionState),
   /** Creates the chroot znode and its missing ancestors, then opens a new session. */
-  'connections.makeChroot': command('write', ConnectionRef, ConnectionState),
+  'connections.makeChroot': defineCommand('write', ConnectionRefSchema, ConnectionState),
   /**
    * Grants or revokes write access on a read-only connection. Access lasts for TEMPORARY_WRITE_ACCESS_MINUTES, and the
    * saved profile does not change.
    */
-  'connections.allowWrites': command(
+  'connections.allowWrites': defineCommand(
     'admin',
-    v.object({ ...ConnectionRef.entries, allowed: v.boolean() }),
+    v.object({ ...ConnectionRefSchema.entries, allowed: v.boolean() }),
     ConnectionState,
   ),
   /** Reports what would be lost if the session were closed. */
-  'connections.ending': command('read', ConnectionRef, SessionEnding),
-  'connections.list': command('read', v.object({}), v.array(ConnectionState)),
+  'connections.ending': defineCommand('read', ConnectionRefSchema, SessionCloseImpact),
+  'connections.list': defineCommand('read', v.object({}), v.array(ConnectionState)),
   /**
    * Opens an export for browsing, or returns its connection if it is already open. The call reads the whole file first,
    * emits `connections.openingFile` and can be cancelled. `edited` allows a file whose checksum and counts do not
    * match.
    */
-  'connections.openFile': command(
+  'connections.openFile': defineCommand(
     'admin',
     v.object({ file: v.string(), edited: v.optional(v.boolean()) }),
     ConnectionState,
   ),
   /** Adds credentials to the current session. */
-  'connections.addAuth': command(
+  'connections.addAuth': defineCommand(
     'admin',
     v.object({ connectionId: v.string(), scheme: v.string(), user: v.string(), secret: v.string() }),
     v.null(),
@@ -295,10 +295,10 @@ export const connectionCommands = {
 };
 
 export const connectionEvents = {
-  'profiles.changed': v.array(Profile),
-  'profiles.testStep': v.object({ testId: v.string(), index: v.number(), step: TestStep }),
+  'profiles.changed': v.array(ConnectionProfile),
+  'profiles.testStep': v.object({ testId: v.string(), index: v.number(), step: ConnectionTestStep }),
   'connections.changed': ConnectionState,
-  'connections.closed': ConnectionRef,
+  'connections.closed': ConnectionRefSchema,
   /** Reports how many znodes have been read from a file that is being opened. */
-  'connections.openingFile': v.object({ file: v.string(), nodes: Count }),
+  'connections.openingFile': v.object({ file: v.string(), nodes: CountSchema }),
 };

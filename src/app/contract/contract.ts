@@ -7,7 +7,7 @@ import { appCommands, appEvents } from './app.ts';
 import { clusterCommands, clusterEvents } from './cluster.ts';
 import { connectionFileCommands } from './connection-files.ts';
 import { connectionCommands, connectionEvents } from './connections.ts';
-import type { ParamsOf, ResultOf } from './define.ts';
+import type { InferCommandParams, InferCommandResult } from './define.ts';
 import { historyCommands, historyEvents } from './history.ts';
 import { nodeCommands, nodeEvents } from './nodes.ts';
 import { questionCommands, questionEvents } from './questions.ts';
@@ -54,6 +54,6 @@ export interface Events extends Readonly<typeof APP_EVENTS> {}
 
 export type CommandName = keyof Commands;
 export type EventName = keyof Events;
-export type Params<N extends CommandName> = ParamsOf<Commands[N]>;
-export type Result<N extends CommandName> = ResultOf<Commands[N]>;
+export type CommandParams<N extends CommandName> = InferCommandParams<Commands[N]>;
+export type CommandResult<N extends CommandName> = InferCommandResult<Commands[N]>;
 export type EventPayload<N extends EventName> = InferOutput<Events[N]>;

@@ -2,7 +2,7 @@
 
 import type { BaseIssue, BaseSchema, InferOutput } from 'valibot';
 
-export type Schema<T = unknown> = BaseSchema<unknown, T, BaseIssue<unknown>>;
+export type ContractSchema<T = unknown> = BaseSchema<unknown, T, BaseIssue<unknown>>;
 
 /**
  * The access level of a command.
@@ -10,18 +10,18 @@ export type Schema<T = unknown> = BaseSchema<unknown, T, BaseIssue<unknown>>;
  * - `write`: changes an ensemble, and is rejected on a read-only connection.
  * - `admin`: changes the app (settings, profiles, local servers), or opens or closes a connection.
  */
-export type Access = 'read' | 'write' | 'admin';
+export type CommandAccess = 'read' | 'write' | 'admin';
 
-export interface Command<P extends Schema = Schema, R extends Schema = Schema> {
-  readonly access: Access;
+export interface CommandDefinition<P extends ContractSchema = ContractSchema, R extends ContractSchema = ContractSchema> {
+  readonly access: CommandAccess;
   /** The parameters of a write command always include its `connectionId`. */
   readonly params: P;
   readonly result: R;
 }
 
-export function command<P extends Schema, R extends Schema>(access: Access, params: P, result: R): Command<P, R> {
+export function defineCommand<P extends ContractSchema, R extends ContractSchema>(access: CommandAccess, params: P, result: R): CommandDefinition<P, R> {
   return { access, params, result };
 }
 
-export type ParamsOf<C> = C extends Command<infer P, Schema> ? InferOutput<P> : never;
-export type ResultOf<C> = C extends Command<Schema, infer R> ? InferOutput<R> : never;
+export type InferCommandParams<C> = C extends CommandDefinition<infer P, ContractSchema> ? InferOutput<P> : never;
+export type InferCommandResult<C> = C extends CommandDefinition<ContractSchema, infer R> ? InferOutput<R> : never;

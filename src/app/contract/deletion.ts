@@ -1,18 +1,18 @@
 /** Defines the calls for deleting znodes. A preview creates a plan, and the deletion executes that plan. */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
-import { Count, FailureShape, Id64, ZPath } from './shapes.ts';
+import { defineCommand } from './define.ts';
+import { CountSchema, FailureSchema, Int64Schema, NodePathSchema } from './shapes.ts';
 
-const SELECTED_MAX = 100_000;
-const target = { connectionId: v.string(), path: ZPath };
+const MAX_SELECTED_NODES = 100_000;
+const targetFields = { connectionId: v.string(), path: NodePathSchema };
 
 /** A selected znode as the user saw it, for example in search results. */
-export const ExpectedNode = v.object({ path: ZPath, czxid: Id64, version: v.number(), aversion: v.number() });
-export type ExpectedNode = v.InferOutput<typeof ExpectedNode>;
+export const ExpectedNodeVersion = v.object({ path: NodePathSchema, czxid: Int64Schema, version: v.number(), aversion: v.number() });
+export type ExpectedNodeVersion = v.InferOutput<typeof ExpectedNodeVersion>;
 
 /** How a plan differs from the selection that it was made for. Paths are absolute. */
-export const SelectionSummary = v.object({
+export const DeleteSelectionSummary = v.object({
   /** Selected znodes that are skipped because they differ from `expected`. */
   changed: v.array(v.string()),
   /** Selected znodes that are skipped because a descendant is not deleted. */
@@ -20,60 +20,60 @@ export const SelectionSummary = v.object({
   /** Whether a blocked znode has unselected descendants, which `descendants: true` would add to the plan. */
   canIncludeDescendants: v.boolean(),
   /** How many selected znodes no longer exist. */
-  missing: Count,
+  missing: CountSchema,
   /** The number of planned znodes that are unselected descendants. `unselectedSample` lists the first few. */
-  unselected: Count,
+  unselected: CountSchema,
   unselectedSample: v.array(v.string()),
 });
-export type SelectionSummary = v.InferOutput<typeof SelectionSummary>;
+export type DeleteSelectionSummary = v.InferOutput<typeof DeleteSelectionSummary>;
 
 /** Describes what a deletion would remove. It is computed without reading any values. */
 export const DeletePreview = v.object({
-  path: ZPath,
+  path: NodePathSchema,
   /** The selected znodes, relative to `path`. The znode at `path` is not deleted. */
   only: v.optional(v.array(v.string())),
   /** How the plan differs from the selection in `only`. */
-  selection: v.optional(SelectionSummary),
+  selection: v.optional(DeleteSelectionSummary),
   /** The number of znodes that will be deleted. */
-  nodes: Count,
-  bytes: Count,
-  ephemerals: Count,
+  nodes: CountSchema,
+  bytes: CountSchema,
+  ephemerals: CountSchema,
   /** The number of znodes that will remain because their children, or a descendant's children, cannot be listed. */
-  staying: Count,
+  staying: CountSchema,
   /**
    * The number of planned znodes whose version cannot be read. They are deleted even if they change after the preview.
    */
-  unseen: Count,
+  unseen: CountSchema,
   /** How many of the planned znodes cannot be read, so that History cannot record them. Absent if none. */
-  unrecorded: v.optional(Count),
+  unrecorded: v.optional(CountSchema),
   /** How many of the planned znodes have masked digest hashes, so that History lacks their ACL. Absent if none. */
-  maskedAcls: v.optional(Count),
+  maskedAcls: v.optional(CountSchema),
   /** The znodes whose children could not be listed. */
   unreadable: v.array(v.string()),
   /** Whether the subtree has more znodes than `limit`. A truncated preview cannot be executed. */
   truncated: v.boolean(),
   /** The first few planned znodes, with parents before their children. */
-  sample: v.array(v.object({ path: v.string(), ephemeral: v.boolean(), dataLength: Count, version: v.number() })),
+  sample: v.array(v.object({ path: v.string(), ephemeral: v.boolean(), dataLength: CountSchema, version: v.number() })),
   /** Identifies this preview. The deletion requires the token, so that it removes only what the user saw. */
   token: v.string(),
 });
 export type DeletePreview = v.InferOutput<typeof DeletePreview>;
 
 export const DeleteOutcome = v.object({
-  deleted: Count,
+  deleted: CountSchema,
   /**
    * The skipped znodes, each with its reason: it changed or gained children after the preview, or the server refused.
    */
-  left: v.array(v.object({ path: v.string(), failure: FailureShape })),
+  left: v.array(v.object({ path: v.string(), failure: FailureSchema })),
   cancelled: v.boolean(),
   /** The total number of skipped or failed znodes. Present if `left` is truncated. */
-  leftCount: v.optional(Count),
+  leftCount: v.optional(CountSchema),
   /** The number of znodes that were not attempted because the deletion was cancelled or stopped. */
-  untouched: v.optional(Count),
+  untouched: v.optional(CountSchema),
   /** The error that stopped the deletion early, such as a lost connection or an expired session. */
-  stopped: v.optional(v.nullable(FailureShape)),
+  stopped: v.optional(v.nullable(FailureSchema)),
   /** How many planned znodes another client deleted first. Absent if none. */
-  alreadyGone: v.optional(Count),
+  alreadyGone: v.optional(CountSchema),
   /**
    * Znodes whose reply was lost and that could not be checked afterwards. They may have been deleted. Absent if none.
    */
@@ -83,18 +83,18 @@ export type DeleteOutcome = v.InferOutput<typeof DeleteOutcome>;
 
 export const deletionCommands = {
   /** Scans the subtree with limited concurrency and plans its deletion. Emits `node.progress` and can be cancelled. */
-  'node.deletePreview': command(
+  'node.deletePreview': defineCommand(
     'read',
     v.object({
-      ...target,
-      only: v.optional(v.pipe(v.array(v.string()), v.minLength(1), v.maxLength(SELECTED_MAX))),
+      ...targetFields,
+      only: v.optional(v.pipe(v.array(v.string()), v.minLength(1), v.maxLength(MAX_SELECTED_NODES))),
       /**
        * If false, a znode in `only` that has unselected descendants is skipped. By default they are deleted with it.
        */
       descendants: v.optional(v.boolean()),
       /** A znode of `only` that was modified or recreated since the user saw it is skipped. */
-      expected: v.optional(v.pipe(v.array(ExpectedNode), v.maxLength(SELECTED_MAX))),
-      limit: Count,
+      expected: v.optional(v.pipe(v.array(ExpectedNodeVersion), v.maxLength(MAX_SELECTED_NODES))),
+      limit: CountSchema,
       jobId: v.string(),
     }),
     DeletePreview,
@@ -103,5 +103,5 @@ export const deletionCommands = {
    * Deletes the previewed znodes, children first, each with the version that the preview read. The call can be
    * cancelled.
    */
-  'node.delete': command('write', v.object({ ...target, token: v.string(), jobId: v.string() }), DeleteOutcome),
+  'node.delete': defineCommand('write', v.object({ ...targetFields, token: v.string(), jobId: v.string() }), DeleteOutcome),
 };

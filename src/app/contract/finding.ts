@@ -5,7 +5,7 @@
 
 import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
-import { Id64, ZPath } from './shapes.ts';
+import { Int64Schema, NodePathSchema } from './shapes.ts';
 
 export const Finding = v.object({
   /** Identifies the kind of problem. */
@@ -14,8 +14,8 @@ export const Finding = v.object({
   tone: v.picklist(['wrong', 'risky', 'note']),
   confidence: v.picklist(CONFIDENCE_LEVELS),
   subject: v.variant('kind', [
-    v.object({ kind: v.literal('node'), path: ZPath }),
-    v.object({ kind: v.literal('session'), session: Id64 }),
+    v.object({ kind: v.literal('node'), path: NodePathSchema }),
+    v.object({ kind: v.literal('session'), session: Int64Schema }),
     v.object({ kind: v.literal('server'), server: v.string() }),
   ]),
   /**
@@ -24,7 +24,7 @@ export const Finding = v.object({
    */
   facts: v.record(v.string(), v.union([v.string(), v.number()])),
   /** The related znodes. The meaning of their order depends on `code`. */
-  paths: v.array(ZPath),
+  paths: v.array(NodePathSchema),
   /** The offered action: `open` shows the subject. `delete` deletes it, and only a confirmed finding may offer it. */
   repair: v.nullable(v.picklist(['delete', 'open'])),
 });

@@ -4,7 +4,7 @@
  * `FailureTable`.
  */
 
-export const HINTS = [
+export const FAILURE_HINT_KEYS = [
   /** The host name does not resolve. Check the spelling, the VPN and DNS. */
   'hint.checkName',
   /** Nothing is listening at the address. Check the host, the port, the firewall and whether the server is running. */
@@ -88,4 +88,4 @@ export const HINTS = [
   'hint.report',
 ] as const;
 
-export type Hint = (typeof HINTS)[number];
+export type FailureHintKey = (typeof FAILURE_HINT_KEYS)[number];

@@ -4,8 +4,8 @@
  */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
-import { Count, ZPath } from './shapes.ts';
+import { defineCommand } from './define.ts';
+import { CountSchema, NodePathSchema } from './shapes.ts';
 import { TransferJob, TransferNode } from './jobs.ts';
 
 /** One user action in the undo journal, such as a save, an ACL change, a deletion or a transfer job. */
@@ -17,15 +17,15 @@ export const HistoryOperation = v.object({
   profileId: v.string(),
   kind: v.picklist(['setData', 'setAcl', 'delete', 'transfer', 'undo', 'create']),
   /** The affected znode, or the root of the affected subtree. */
-  path: ZPath,
+  path: NodePathSchema,
   /** Set if the operation affected only the descendants of `path`. */
   below: v.optional(v.literal(true)),
   /** The new path, if the operation was a rename. The journal holds the znodes at the old path. */
-  renamedTo: v.optional(ZPath),
+  renamedTo: v.optional(NodePathSchema),
   /** The `TransferJobKind` of a transfer. Operations recorded by older releases lack it. */
   job: v.optional(v.string()),
-  nodes: Count,
-  bytes: Count,
+  nodes: CountSchema,
+  bytes: CountSchema,
   /**
    * - `kept`: the operation was journaled, but it is unknown whether it ran, for example after a crash.
    * - `partly`: an undo restored only some of its znodes.
@@ -36,10 +36,10 @@ export type HistoryOperation = v.InferOutput<typeof HistoryOperation>;
 
 export const HistoryEntry = v.object({
   /** The zero-based position of the entry in its operation. */
-  index: Count,
-  path: ZPath,
+  index: CountSchema,
+  path: NodePathSchema,
   action: v.picklist(['setData', 'setAcl', 'delete', 'create']),
-  dataLength: Count,
+  dataLength: CountSchema,
   kind: v.picklist(['persistent', 'ephemeral', 'container', 'ttl']),
   undone: v.boolean(),
   /** Why undo cannot restore this entry. Absent if it can. */
@@ -52,42 +52,42 @@ export const historyCommands = {
    * Lists operations, newest first. A null `profileId` matches all connections. `path` matches operations that affected
    * that znode or, with `below`, its subtree.
    */
-  'history.list': command(
+  'history.list': defineCommand(
     'read',
     v.object({
       profileId: v.nullable(v.string()),
-      path: v.nullable(ZPath),
+      path: v.nullable(NodePathSchema),
       below: v.boolean(),
-      from: Count,
-      count: v.pipe(Count, v.maxValue(500)),
+      from: CountSchema,
+      count: v.pipe(CountSchema, v.maxValue(500)),
     }),
-    v.object({ operations: v.array(HistoryOperation), total: Count, bytesOnDisk: Count }),
+    v.object({ operations: v.array(HistoryOperation), total: CountSchema, bytesOnDisk: CountSchema }),
   ),
-  'history.entries': command(
+  'history.entries': defineCommand(
     'read',
-    v.object({ operationId: v.string(), from: Count, count: v.pipe(Count, v.maxValue(500)) }),
+    v.object({ operationId: v.string(), from: CountSchema, count: v.pipe(CountSchema, v.maxValue(500)) }),
     /** `damaged` counts the entries that can no longer be read, and is absent if there are none. */
-    v.object({ entries: v.array(HistoryEntry), total: Count, damaged: v.optional(Count) }),
+    v.object({ entries: v.array(HistoryEntry), total: CountSchema, damaged: v.optional(CountSchema) }),
   ),
   /** Returns a znode as it was before the operation. */
-  'history.value': command('read', v.object({ operationId: v.string(), index: Count }), TransferNode),
+  'history.value': defineCommand('read', v.object({ operationId: v.string(), index: CountSchema }), TransferNode),
   /**
    * Starts a job that undoes the entries in `indexes`, or all entries if it is null. A znode that has changed since the
    * operation is skipped and reported if `conflicts` is `leave`. With `overwrite`, it is overwritten using its current
    * version.
    */
-  'history.undo': command(
+  'history.undo': defineCommand(
     'write',
     v.object({
       connectionId: v.string(),
       operationId: v.string(),
-      indexes: v.nullable(v.array(Count)),
+      indexes: v.nullable(v.array(CountSchema)),
       conflicts: v.picklist(['leave', 'overwrite']),
     }),
     TransferJob,
   ),
   /** Permanently deletes the given operations from the journal, or all operations if `operationIds` is null. */
-  'history.forget': command('admin', v.object({ operationIds: v.nullable(v.array(v.string())) }), v.object({})),
+  'history.forget': defineCommand('admin', v.object({ operationIds: v.nullable(v.array(v.string())) }), v.object({})),
 };
 
 export const historyEvents = {

@@ -4,26 +4,26 @@
  */
 
 import * as v from 'valibot';
-import { WARNING_KINDS } from '../../core/model/job-warnings.ts';
-import { command } from './define.ts';
-import { AclShape, Count, Data, FailureShape, Id64, StatShape, ZPath } from './shapes.ts';
+import { JOB_WARNING_KINDS } from '../../core/model/job-warnings.ts';
+import { defineCommand } from './define.ts';
+import { AclSchema, CountSchema, NodeDataSchema, FailureSchema, Int64Schema, StatSchema, NodePathSchema } from './shapes.ts';
 
 /** Selects the changes that one session made at or below a path, in a server's transaction logs. */
-export const SessionDeeds = v.object({
-  session: Id64,
-  path: ZPath,
-  firstZxid: v.optional(Id64),
-  lastZxid: v.optional(Id64),
+export const SessionChangeSelector = v.object({
+  session: Int64Schema,
+  path: NodePathSchema,
+  firstZxid: v.optional(Int64Schema),
+  lastZxid: v.optional(Int64Schema),
   onlyDeletions: v.boolean(),
 });
-export type SessionDeeds = v.InferOutput<typeof SessionDeeds>;
+export type SessionChangeSelector = v.InferOutput<typeof SessionChangeSelector>;
 
-const LiveRef = v.object({ kind: v.literal('live'), connectionId: v.string(), path: ZPath });
+const LiveSideSchema = v.object({ kind: v.literal('live'), connectionId: v.string(), path: NodePathSchema });
 /**
  * A file on the backend machine, given by its absolute path. `below` is the relative path of a subtree in it, or empty
  * for the whole file.
  */
-const FileRef = v.object({
+const FileSideSchema = v.object({
   kind: v.literal('file'),
   file: v.string(),
   below: v.string(),
@@ -32,84 +32,84 @@ const FileRef = v.object({
   /**
    * Present for a data directory. Selects the tree at this zxid, or the znodes as they were before a session's changes.
    */
-  at: v.optional(v.union([Id64, SessionDeeds])),
+  at: v.optional(v.union([Int64Schema, SessionChangeSelector])),
 });
-export const TransferSide = v.variant('kind', [LiveRef, FileRef]);
+export const TransferSide = v.variant('kind', [LiveSideSchema, FileSideSchema]);
 export type TransferSide = v.InferOutput<typeof TransferSide>;
 
-export const TransferPolicy = v.picklist(['skip', 'unchanged', 'overwrite', 'stop']);
-export type TransferPolicy = v.InferOutput<typeof TransferPolicy>;
+export const TransferConflictPolicy = v.picklist(['skip', 'unchanged', 'overwrite', 'stop']);
+export type TransferConflictPolicy = v.InferOutput<typeof TransferConflictPolicy>;
 
-const Choice = v.object({ path: v.string(), below: v.boolean(), ifMissing: v.optional(v.boolean()) });
+const SelectedPathSchema = v.object({ path: v.string(), below: v.boolean(), ifMissing: v.optional(v.boolean()) });
 
 /** The subtree that a job writes to. For an export, it is the subtree that the job reads. */
-const target = { connectionId: v.string(), path: ZPath };
-const taking = { ephemerals: v.boolean(), acl: v.boolean() };
+const targetFields = { connectionId: v.string(), path: NodePathSchema };
+const includeFields = { ephemerals: v.boolean(), acl: v.boolean() };
 
-export const ExportWork = v.object({
+export const ExportJobSpecSchema = v.object({
   kind: v.literal('export'),
-  ...target,
-  ...taking,
+  ...targetFields,
+  ...includeFields,
   file: v.string(),
   compression: v.picklist(['none', 'gzip', 'zstd']),
   overwriteFile: v.boolean(),
   /** The backend sets this field if `connectionId` refers to a data directory. */
-  from: v.optional(FileRef),
+  from: v.optional(FileSideSchema),
   /** The file format. The default is Zooscope's own format, which is lossless. */
   format: v.optional(v.picklist(['zkui'])),
   /** Exports only the root znode and these descendants. By default the whole subtree is exported. */
-  only: v.optional(v.pipe(v.array(Choice), v.minLength(1), v.maxLength(100_000))),
+  only: v.optional(v.pipe(v.array(SelectedPathSchema), v.minLength(1), v.maxLength(100_000))),
 });
-export const CompareWork = v.object({ kind: v.literal('compare'), a: TransferSide, b: TransferSide, ...taking });
+export const CompareJobSpecSchema = v.object({ kind: v.literal('compare'), a: TransferSide, b: TransferSide, ...includeFields });
 /**
  * Specifies an import, a copy, or the application of selected differences. `only` holds the relative paths of the
  * selected znodes.
  */
-export const WriteWork = v.object({
+export const WriteJobSpecSchema = v.object({
   kind: v.literal('write'),
   from: TransferSide,
-  ...target,
-  ...taking,
-  policy: TransferPolicy,
+  ...targetFields,
+  ...includeFields,
+  policy: TransferConflictPolicy,
   removeExtra: v.boolean(),
-  only: v.nullable(v.pipe(v.array(Choice), v.maxLength(100_000))),
+  only: v.nullable(v.pipe(v.array(SelectedPathSchema), v.maxLength(100_000))),
 });
-export const MoveWork = v.object({
+export const MoveJobSpecSchema = v.object({
   kind: v.literal('move'),
-  from: LiveRef,
-  ...target,
-  ...taking,
-  policy: TransferPolicy,
+  from: LiveSideSchema,
+  ...targetFields,
+  ...includeFields,
+  policy: TransferConflictPolicy,
 });
-export const DeleteWork = v.object({ kind: v.literal('delete'), ...target, ...taking });
-export const SetAclWork = v.object({
+export const DeleteJobSpecSchema = v.object({ kind: v.literal('delete'), ...targetFields, ...includeFields });
+export const SetAclJobSpecSchema = v.object({
   kind: v.literal('setAcl'),
-  ...target,
-  ...taking,
-  acl: v.pipe(v.array(AclShape), v.minLength(1)),
+  ...targetFields,
+  ...includeFields,
+  acl: v.pipe(v.array(AclSchema), v.minLength(1)),
   mode: v.picklist(['replace', 'add', 'remove']),
   /** The current ACLs that the user approved. A znode with any other ACL is skipped with reason `aclChanged`. */
-  onlyIfAcl: v.optional(v.array(v.array(AclShape))),
+  onlyIfAcl: v.optional(v.array(v.array(AclSchema))),
   /** Absolute paths that are left unchanged, each with its descendants. */
-  excludePaths: v.optional(v.array(ZPath)),
+  excludePaths: v.optional(v.array(NodePathSchema)),
 });
 /** An undo also runs as a job. `history.undo` starts it, and it is listed with the other jobs. */
-const UndoWork = v.object({ kind: v.literal('undo'), ...target, operationId: v.string() });
+const UndoJobSpecSchema = v.object({ kind: v.literal('undo'), ...targetFields, operationId: v.string() });
 
-export const TransferWork = v.variant('kind', [ExportWork, CompareWork, WriteWork, MoveWork, DeleteWork, SetAclWork]);
-export type TransferWork = v.InferOutput<typeof TransferWork>;
-const AnyWork = v.variant('kind', [ExportWork, CompareWork, WriteWork, MoveWork, DeleteWork, SetAclWork, UndoWork]);
-export type AnyTransferWork = v.InferOutput<typeof AnyWork>;
+export const TransferJobSpec = v.variant('kind', [ExportJobSpecSchema, CompareJobSpecSchema, WriteJobSpecSchema, MoveJobSpecSchema, DeleteJobSpecSchema, SetAclJobSpecSchema]);
+export type TransferJobSpec = v.InferOutput<typeof TransferJobSpec>;
+const AnyJobSpecSchema = v.variant('kind', [ExportJobSpecSchema, CompareJobSpecSchema, WriteJobSpecSchema, MoveJobSpecSchema, DeleteJobSpecSchema, SetAclJobSpecSchema, UndoJobSpecSchema]);
+export type AnyTransferJobSpec = v.InferOutput<typeof AnyJobSpecSchema>;
 
 export const TransferAction = v.picklist(['create', 'change', 'remove', 'same', 'leave', 'fail']);
 export type TransferAction = v.InferOutput<typeof TransferAction>;
-export const TransferCounts = v.object({
-  create: Count,
-  change: Count,
-  remove: Count,
-  same: Count,
-  leave: Count,
-  fail: Count,
+export const TransferCountsSchema = v.object({
+  create: CountSchema,
+  change: CountSchema,
+  remove: CountSchema,
+  same: CountSchema,
+  leave: CountSchema,
+  fail: CountSchema,
 });
 
 export const TransferItem = v.object({
@@ -128,8 +128,8 @@ export const TransferItem = v.object({
   reason: v.nullable(v.string()),
   message: v.nullable(v.string()),
   kind: v.picklist(['persistent', 'ephemeral', 'container', 'ttl']),
-  dataLength: Count,
-  warnings: v.optional(v.array(v.picklist(WARNING_KINDS))),
+  dataLength: CountSchema,
+  warnings: v.optional(v.array(v.picklist(JOB_WARNING_KINDS))),
 });
 export type TransferItem = v.InferOutput<typeof TransferItem>;
 
@@ -148,11 +148,11 @@ export const TransferState = v.picklist([
 ]);
 export type TransferState = v.InferOutput<typeof TransferState>;
 
-const TransferWarning = v.object({ kind: v.picklist(WARNING_KINDS), count: Count, paths: v.array(v.string()) });
+const TransferWarningSchema = v.object({ kind: v.picklist(JOB_WARNING_KINDS), count: CountSchema, paths: v.array(v.string()) });
 
 export const TransferJob = v.object({
   jobId: v.string(),
-  work: AnyWork,
+  work: AnyJobSpecSchema,
   dryRun: v.boolean(),
   /**
    * The names of the source and target connections. They are stored so that they can be shown after the connections
@@ -164,26 +164,26 @@ export const TransferJob = v.object({
   phase: v.picklist(['checking', 'running', 'verifying', 'removing', 'finished']),
   startedAtMs: v.number(),
   endedAtMs: v.nullable(v.number()),
-  nodes: Count,
-  nodesTotal: v.nullable(Count),
-  bytes: Count,
-  counts: TransferCounts,
-  leftOut: v.record(v.string(), Count),
+  nodes: CountSchema,
+  nodesTotal: v.nullable(CountSchema),
+  bytes: CountSchema,
+  counts: TransferCountsSchema,
+  leftOut: v.record(v.string(), CountSchema),
   nodesPerSecond: v.number(),
   nodesPerSecondMax: v.nullable(v.number()),
   remainingMs: v.nullable(v.number()),
   elapsedMs: v.number(),
-  requests: Count,
+  requests: CountSchema,
   latencyMs: v.nullable(v.number()),
-  sessionsLost: Count,
+  sessionsLost: CountSchema,
   at: v.nullable(v.string()),
   /**
    * The number of znodes that changed during the scan. If it is not zero, the export or copy is not a consistent
    * snapshot.
    */
-  changed: Count,
-  zxidBefore: v.nullable(Id64),
-  zxidAfter: v.nullable(Id64),
+  changed: CountSchema,
+  zxidBefore: v.nullable(Int64Schema),
+  zxidAfter: v.nullable(Int64Schema),
   /** Warnings about znodes that were transferred successfully, each with the first affected path. */
   cautions: v.optional(
     v.array(
@@ -196,8 +196,8 @@ export const TransferJob = v.object({
     ),
   ),
   /** Effects on access and on undo that the user should know about; see JobWarning. */
-  warnings: v.optional(v.array(TransferWarning)),
-  failure: v.nullable(FailureShape),
+  warnings: v.optional(v.array(TransferWarningSchema)),
+  failure: v.nullable(FailureSchema),
   resumable: v.boolean(),
   /** The History operation that can undo this job. Null if the job wrote nothing. */
   operationId: v.nullable(v.string()),
@@ -206,33 +206,33 @@ export type TransferJob = v.InferOutput<typeof TransferJob>;
 
 /** A znode on one side of a comparison. */
 export const TransferNode = v.object({
-  data: Data,
+  data: NodeDataSchema,
   /** The znode's ACL, or null if it is unknown. */
-  acl: v.nullable(v.array(AclShape)),
+  acl: v.nullable(v.array(AclSchema)),
   aclMasked: v.boolean(),
   kind: v.picklist(['persistent', 'ephemeral', 'container', 'ttl']),
   ttlMs: v.nullable(v.bigint()),
-  stat: v.nullable(StatShape),
+  stat: v.nullable(StatSchema),
 });
 export type TransferNode = v.InferOutput<typeof TransferNode>;
 
 /** The metadata at the start of an export file. */
 export const ExportFileInfo = v.object({
   file: v.string(),
-  bytes: Count,
+  bytes: CountSchema,
   format: v.picklist(['zooscope', 'zk_shell', 'zkui', 'zoonavigator']),
   source: v.nullable(v.string()),
   root: v.nullable(v.string()),
   atMs: v.nullable(v.number()),
-  zxid: v.nullable(Id64),
+  zxid: v.nullable(Int64Schema),
 });
 export type ExportFileInfo = v.InferOutput<typeof ExportFileInfo>;
 
 export const transferCommands = {
   /** Starts a job that does not write to an ensemble: an export, a comparison, or a dry run of any job. */
-  'jobs.read': command(
+  'jobs.read': defineCommand(
     'read',
-    v.object({ work: TransferWork, dryRun: v.boolean(), nodesPerSecondMax: v.optional(v.nullable(v.number())) }),
+    v.object({ work: TransferJobSpec, dryRun: v.boolean(), nodesPerSecondMax: v.optional(v.nullable(v.number())) }),
     TransferJob,
   ),
   /**
@@ -240,71 +240,71 @@ export const transferCommands = {
    * also be writable. `previewId` identifies the dry run that the user saw. The conflict policy applies to each znode
    * that has changed since then.
    */
-  'jobs.write': command(
+  'jobs.write': defineCommand(
     'write',
     v.object({
       connectionId: v.string(),
-      work: TransferWork,
+      work: TransferJobSpec,
       previewId: v.nullable(v.string()),
       nodesPerSecondMax: v.nullable(v.number()),
     }),
     TransferJob,
   ),
   /** Lists the jobs. Running jobs come first, and newer jobs come before older ones. */
-  'jobs.list': command('read', v.object({}), v.array(TransferJob)),
+  'jobs.list': defineCommand('read', v.object({}), v.array(TransferJob)),
   /**
    * Returns a page of a job's report or preview, in tree order. A null `actions` matches all items. If the job had too
    * many items to store, `cutAt` is the number that were stored.
    */
-  'jobs.items': command(
+  'jobs.items': defineCommand(
     'read',
     v.object({
       jobId: v.string(),
       actions: v.nullable(v.array(TransferAction)),
-      from: Count,
-      count: v.pipe(Count, v.maxValue(1_000)),
+      from: CountSchema,
+      count: v.pipe(CountSchema, v.maxValue(1_000)),
     }),
-    v.object({ items: v.array(TransferItem), total: Count, cutAt: v.optional(Count) }),
+    v.object({ items: v.array(TransferItem), total: CountSchema, cutAt: v.optional(CountSchema) }),
   ),
   /**
    * Reads the current state of one znode on both sides of a comparison. For a preview, `a` is the source and `b` is the
    * target.
    */
-  'jobs.difference': command(
+  'jobs.difference': defineCommand(
     'read',
     v.object({ jobId: v.string(), path: v.string() }),
     v.object({ a: v.nullable(TransferNode), b: v.nullable(TransferNode) }),
   ),
   /** Pauses, resumes, cancels or removes a job. `resume` also continues a stopped, cancelled or interrupted job. */
-  'jobs.control': command(
+  'jobs.control': defineCommand(
     'admin',
     v.object({ jobId: v.string(), action: v.picklist(['pause', 'resume', 'cancel', 'forget']) }),
     v.object({}),
   ),
-  'jobs.setRate': command(
+  'jobs.setRate': defineCommand(
     'admin',
     v.object({ jobId: v.string(), nodesPerSecondMax: v.nullable(v.number()) }),
     v.object({}),
   ),
   /** Suggests an unused file name in the exports folder, based on the znode's name. */
-  'files.suggestName': command(
+  'files.suggestName': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), path: ZPath }),
+    v.object({ connectionId: v.string(), path: NodePathSchema }),
     v.object({ file: v.string() }),
   ),
   /** Lists up to 200 files in the exports folder, newest first. */
-  'files.list': command(
+  'files.list': defineCommand(
     'read',
     v.object({}),
-    v.object({ folder: v.string(), files: v.array(v.object({ file: v.string(), bytes: Count, atMs: v.number() })) }),
+    v.object({ folder: v.string(), files: v.array(v.object({ file: v.string(), bytes: CountSchema, atMs: v.number() })) }),
   ),
   /**
    * Reads the header of an export file.
    * @throws UsageError with code BadExport or FileFailed.
    */
-  'files.info': command('read', v.object({ file: v.string() }), ExportFileInfo),
+  'files.info': defineCommand('read', v.object({ file: v.string() }), ExportFileInfo),
   /** Opens the system's file dialog. `supported` is false in a browser, where the user must type the path. */
-  'files.choose': command(
+  'files.choose': defineCommand(
     'admin',
     v.object({ mode: v.picklist(['open', 'folder', 'save']), suggested: v.nullable(v.string()) }),
     v.object({
@@ -321,18 +321,18 @@ export const transferEvents = {
   'jobs.forgotten': v.object({ jobId: v.string() }),
 };
 
-export type JobKind = Exclude<AnyTransferWork['kind'], 'write'> | 'import' | 'copy' | 'putBack';
+export type TransferJobKind = Exclude<AnyTransferJobSpec['kind'], 'write'> | 'import' | 'copy' | 'putBack';
 
 /**
  * Returns the kind under which a job is displayed. A write job is a copy if it reads an ensemble, an import if it reads
  * an export, and a restore (`putBack`) if it reads a data directory.
  */
-export function kindOfWork(work: AnyTransferWork): JobKind {
+export function getTransferJobKind(work: AnyTransferJobSpec): TransferJobKind {
   if (work.kind !== 'write') return work.kind;
   if (work.from.kind === 'live') return 'copy';
   return work.from.at === undefined ? 'import' : 'putBack';
 }
 
 /** Counts the znodes that a job has created, changed or removed. A moved znode counts once. */
-export const nodesWritten = ({ work, counts: { create, change, remove } }: TransferJob): number =>
+export const countWrittenNodes = ({ work, counts: { create, change, remove } }: TransferJob): number =>
   work.kind === 'move' ? Math.max(create + change, remove) : create + change + remove;

@@ -1,37 +1,37 @@
 /** Defines the calls that list, read and write znodes and their ACLs. */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
+import { defineCommand } from './define.ts';
 import { deletionCommands } from './deletion.ts';
-import { AclShape, Bytes, Count, CreatePath, Data, Id64, ReadInfo, StatShape, Version, ZPath } from './shapes.ts';
+import { AclSchema, BytesSchema, CountSchema, CreatePathSchema, NodeDataSchema, Int64Schema, ReadOrigin, StatSchema, NodeVersionSchema, NodePathSchema } from './shapes.ts';
 
 export { DeleteOutcome, DeletePreview } from './deletion.ts';
 
-const at = { connectionId: v.string(), path: ZPath };
+const nodeRefFields = { connectionId: v.string(), path: NodePathSchema };
 
 /**
  * The children of a znode. `names` is the jute vector from the server (a count, then each name's length and UTF-8
  * bytes), copied once and not parsed.
  */
-export const Children = v.variant('kind', [
-  v.object({ kind: v.literal('listed'), count: Count, names: Bytes, stat: StatShape, read: ReadInfo }),
+export const ChildListResult = v.variant('kind', [
+  v.object({ kind: v.literal('listed'), count: CountSchema, names: BytesSchema, stat: StatSchema, read: ReadOrigin }),
   /** The znode has more children than `wideAbove`, so they were not listed. */
-  v.object({ kind: v.literal('wide'), count: Count, stat: StatShape, read: ReadInfo }),
+  v.object({ kind: v.literal('wide'), count: CountSchema, stat: StatSchema, read: ReadOrigin }),
 ]);
-export type Children = v.InferOutput<typeof Children>;
+export type ChildListResult = v.InferOutput<typeof ChildListResult>;
 
 /** The Stat of a row in the tree, or the error that prevented reading it, such as NoNode or NoAuth. */
-export const RowStat = v.object({
-  stat: v.nullable(StatShape),
+export const TreeRowStat = v.object({
+  stat: v.nullable(StatSchema),
   /** Whether this session is denied access to the znode's data or children. Null if unknown. */
   locked: v.nullable(v.boolean()),
   error: v.nullable(v.string()),
 });
-export type RowStat = v.InferOutput<typeof RowStat>;
+export type TreeRowStat = v.InferOutput<typeof TreeRowStat>;
 
 /** A znode's Stat and a one-line preview of its value, for a row in a list. */
-export const Brief = v.object({
-  ...RowStat.entries,
+export const NodeBrief = v.object({
+  ...TreeRowStat.entries,
   value: v.variant('kind', [
     /** The value as a single line of text, truncated if necessary. */
     v.object({
@@ -49,30 +49,30 @@ export const Brief = v.object({
   /** The encodings that were removed to get the text, such as `base64 › gzip`. */
   layers: v.optional(v.string()),
 });
-export type Brief = v.InferOutput<typeof Brief>;
+export type NodeBrief = v.InferOutput<typeof NodeBrief>;
 
-export const NodeValue = v.object({
-  path: ZPath,
-  data: Data,
-  stat: StatShape,
-  read: ReadInfo,
+export const NodeReadResult = v.object({
+  path: NodePathSchema,
+  data: NodeDataSchema,
+  stat: StatSchema,
+  read: ReadOrigin,
   /** Set if the source does not store Stats. Only the size fields of `stat` are then valid. */
   noStat: v.optional(v.literal(true)),
   /** Set if the server had synced with the leader before the read. */
   newest: v.optional(v.literal(true)),
 });
-export type NodeValue = v.InferOutput<typeof NodeValue>;
+export type NodeReadResult = v.InferOutput<typeof NodeReadResult>;
 
-export const WriteOutcome = v.variant('kind', [
-  v.object({ kind: v.literal('written'), stat: StatShape, read: ReadInfo }),
+export const NodeWriteOutcome = v.variant('kind', [
+  v.object({ kind: v.literal('written'), stat: StatSchema, read: ReadOrigin }),
   /** Nothing was written because the version did not match. `current` is the znode's current state. */
-  v.object({ kind: v.literal('conflict'), current: NodeValue }),
+  v.object({ kind: v.literal('conflict'), current: NodeReadResult }),
   /** Nothing was written because the znode no longer exists. */
   v.object({ kind: v.literal('gone') }),
 ]);
-export type WriteOutcome = v.InferOutput<typeof WriteOutcome>;
+export type NodeWriteOutcome = v.InferOutput<typeof NodeWriteOutcome>;
 
-export const NODE_KINDS = [
+export const NODE_CREATE_MODES = [
   'persistent',
   'ephemeral',
   'persistentSequential',
@@ -85,24 +85,24 @@ export const NODE_KINDS = [
 /** Describes the subtree that a rename would move. */
 export const RenamePreview = v.object({
   /** The number of znodes, including the renamed znode itself. */
-  nodes: Count,
+  nodes: CountSchema,
   /** The number of ephemeral znodes. They belong to their sessions, so they cannot be moved to the new path. */
-  ephemerals: Count,
+  ephemerals: CountSchema,
   /** Whether the znode itself is ephemeral, in which case it cannot be renamed. */
   itself: v.boolean(),
   /** The number of znodes that this session cannot read, and therefore cannot copy. */
-  unreadable: Count,
+  unreadable: CountSchema,
   /** Whether the rename fits in one transaction. Otherwise it needs a transfer job. */
   atOnce: v.boolean(),
 });
 export type RenamePreview = v.InferOutput<typeof RenamePreview>;
 
-export const RIGHTS = ['create', 'delete', 'read', 'write', 'admin'] as const;
+export const NODE_PERMISSION_NAMES = ['create', 'delete', 'read', 'write', 'admin'] as const;
 /**
  * This session's permissions on a znode, derived from its known identities. Null means that a permission cannot be
  * determined.
  */
-export const Rights = v.object({
+export const EffectivePermissionsSchema = v.object({
   read: v.nullable(v.boolean()),
   write: v.nullable(v.boolean()),
   create: v.nullable(v.boolean()),
@@ -110,11 +110,11 @@ export const Rights = v.object({
   admin: v.nullable(v.boolean()),
 });
 
-export const AclValue = v.object({
-  path: ZPath,
-  acl: v.array(AclShape),
-  stat: StatShape,
-  rights: Rights,
+export const AclReadResult = v.object({
+  path: NodePathSchema,
+  acl: v.array(AclSchema),
+  stat: StatSchema,
+  rights: EffectivePermissionsSchema,
   /** This session's identities, as `scheme:id`. Null if the server cannot report them (before 3.7). */
   identities: v.nullable(v.array(v.string())),
   /**
@@ -122,132 +122,132 @@ export const AclValue = v.object({
    * them, so it is rejected.
    */
   masked: v.boolean(),
-  read: ReadInfo,
+  read: ReadOrigin,
 });
-export type AclValue = v.InferOutput<typeof AclValue>;
+export type AclReadResult = v.InferOutput<typeof AclReadResult>;
 
-export const AclOutcome = v.variant('kind', [
-  v.object({ kind: v.literal('written'), value: AclValue }),
-  v.object({ kind: v.literal('conflict'), current: AclValue }),
+export const AclWriteResult = v.variant('kind', [
+  v.object({ kind: v.literal('written'), value: AclReadResult }),
+  v.object({ kind: v.literal('conflict'), current: AclReadResult }),
   v.object({ kind: v.literal('gone') }),
 ]);
 
-const ParentAcls = v.array(v.object({ path: ZPath, acl: v.array(AclShape) }));
+const ParentAclsSchema = v.array(v.object({ path: NodePathSchema, acl: v.array(AclSchema) }));
 
-export const CreatePlan = v.object({
+export const NodeCreatePlan = v.object({
   /** The parent, or the nearest znode above it that exists. */
-  ancestor: ZPath,
+  ancestor: NodePathSchema,
   /** The ACL of `ancestor`, or null if the session may not read it. */
-  ancestorAcl: v.nullable(v.array(AclShape)),
+  ancestorAcl: v.nullable(v.array(AclSchema)),
   /** The missing parents, topmost first. */
-  missing: v.array(ZPath),
+  missing: v.array(NodePathSchema),
   /** The identities of the session. `SessionIdentities` describes the fields. */
-  identities: v.object({ own: v.array(AclShape.entries.id), reported: v.nullable(v.array(AclShape.entries.id)) }),
+  identities: v.object({ own: v.array(AclSchema.entries.id), reported: v.nullable(v.array(AclSchema.entries.id)) }),
   /** The ACL of the deleted znode when it was last read. */
-  lastKnown: v.nullable(v.object({ acl: v.array(AclShape), czxid: Id64, aversion: Version })),
+  lastKnown: v.nullable(v.object({ acl: v.array(AclSchema), czxid: Int64Schema, aversion: NodeVersionSchema })),
   /** The last ACLs that were read from the missing parents of the deleted znode. */
-  previousParents: v.optional(ParentAcls),
+  previousParents: v.optional(ParentAclsSchema),
 });
-export type CreatePlan = v.InferOutput<typeof CreatePlan>;
+export type NodeCreatePlan = v.InferOutput<typeof NodeCreatePlan>;
 
 /**
  * Identifies the znode that the user saw. A version alone cannot distinguish it from a recreated znode or from one on
  * another ensemble.
  */
-const Shown = v.optional(v.object({ czxid: Id64, ctime: Id64 }));
+const NodeIdentitySchema = v.optional(v.object({ czxid: Int64Schema, ctime: Int64Schema }));
 
 export const nodeCommands = {
   /**
    * Lists the children with one getChildren2, or sends only an exists if there are more than `wideAbove`. `watch` also
    * sets a child watch.
    */
-  'tree.children': command('read', v.object({ ...at, wideAbove: v.nullable(Count), watch: v.boolean() }), Children),
+  'tree.children': defineCommand('read', v.object({ ...nodeRefFields, wideAbove: v.nullable(CountSchema), watch: v.boolean() }), ChildListResult),
   /** Counts the znodes at and below a path with one request. The count is null if the source does not support this. */
-  'tree.countNodes': command(
+  'tree.countNodes': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), path: ZPath }),
-    v.object({ nodes: v.nullable(Count) }),
+    v.object({ connectionId: v.string(), path: NodePathSchema }),
+    v.object({ nodes: v.nullable(CountSchema) }),
   ),
   /**
    * Reads the Stats of up to 500 visible rows with pipelined requests, and returns them in request order. The call can
    * be cancelled.
    */
-  'tree.stats': command(
+  'tree.stats': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), paths: v.pipe(v.array(ZPath), v.maxLength(500)) }),
-    v.array(RowStat),
+    v.object({ connectionId: v.string(), paths: v.pipe(v.array(NodePathSchema), v.maxLength(500)) }),
+    v.array(TreeRowStat),
   ),
   /** Reads the Stats and short values of up to 100 znodes. */
-  'node.briefs': command(
+  'node.briefs': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), paths: v.pipe(v.array(ZPath), v.maxLength(100)) }),
-    v.array(Brief),
+    v.object({ connectionId: v.string(), paths: v.pipe(v.array(NodePathSchema), v.maxLength(100)) }),
+    v.array(NodeBrief),
   ),
   /**
    * Reads the data and Stat. `watch` also sets a data watch. A normal read may be stale. With `newest`, the server
    * first syncs with the leader, which requires a quorum.
    */
-  'node.read': command('read', v.object({ ...at, watch: v.boolean(), newest: v.optional(v.boolean()) }), NodeValue),
-  'node.stat': command('read', v.object(at), v.nullable(v.object({ stat: StatShape, read: ReadInfo }))),
+  'node.read': defineCommand('read', v.object({ ...nodeRefFields, watch: v.boolean(), newest: v.optional(v.boolean()) }), NodeReadResult),
+  'node.stat': defineCommand('read', v.object(nodeRefFields), v.nullable(v.object({ stat: StatSchema, read: ReadOrigin }))),
   /**
    * Writes the data if `version` matches. Version -1 (any) is rejected: to overwrite after a conflict, pass the version
    * from the conflict.
    */
-  'node.write': command(
+  'node.write': defineCommand(
     'write',
-    v.object({ ...at, data: Data, version: v.pipe(Version, v.minValue(0)), shown: Shown }),
-    WriteOutcome,
+    v.object({ ...nodeRefFields, data: NodeDataSchema, version: v.pipe(NodeVersionSchema, v.minValue(0)), shown: NodeIdentitySchema }),
+    NodeWriteOutcome,
   ),
-  'node.create': command(
+  'node.create': defineCommand(
     'write',
     v.object({
       connectionId: v.string(),
-      path: CreatePath,
-      kind: v.picklist(NODE_KINDS),
-      data: Data,
+      path: CreatePathSchema,
+      kind: v.picklist(NODE_CREATE_MODES),
+      data: NodeDataSchema,
       /** Null inherits the ACL of the nearest existing ancestor, and fails if that is masked or unreadable. */
-      acl: v.nullable(v.pipe(v.array(AclShape), v.minLength(1))),
+      acl: v.nullable(v.pipe(v.array(AclSchema), v.minLength(1))),
       ttlMs: v.nullable(v.bigint()),
       /** Creates missing parents first, as persistent znodes with the ACL that `inheritAcl` gives. */
       parents: v.boolean(),
       /** The user has agreed to the fallback ACL for parents whose inherited ACL is masked or unreadable. */
       acceptParentFallback: v.optional(v.boolean()),
       /** The ACLs to restore on missing parents. See `restoreParentAcls`. */
-      previousParents: v.optional(ParentAcls),
+      previousParents: v.optional(ParentAclsSchema),
     }),
     v.object({
       path: v.string(),
-      stat: StatShape,
-      read: ReadInfo,
+      stat: StatSchema,
+      read: ReadOrigin,
       createdParents: v.array(v.string()),
       /** The reply was lost, and a matching znode was found afterwards. */
       recovered: v.optional(v.boolean()),
     }),
   ),
   /** Reads what decides the ACLs of a new child of `parent`. `deleted` names a child that is being recreated. */
-  'node.createPlan': command(
+  'node.createPlan': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), parent: ZPath, deleted: v.optional(ZPath) }),
-    CreatePlan,
+    v.object({ connectionId: v.string(), parent: NodePathSchema, deleted: v.optional(NodePathSchema) }),
+    NodeCreatePlan,
   ),
   ...deletionCommands,
   /** Scans the subtree for a rename, up to the size that one transaction can hold. */
-  'node.renamePreview': command('read', v.object(at), RenamePreview),
+  'node.renamePreview': defineCommand('read', v.object(nodeRefFields), RenamePreview),
   /**
    * Renames a subtree by copying and deleting it in one transaction. `to` is the full new path, which must have the
    * same parent.
    */
-  'node.rename': command('write', v.object({ ...at, to: ZPath }), v.object({ nodes: Count })),
-  'acl.read': command('read', v.object(at), AclValue),
-  'acl.write': command(
+  'node.rename': defineCommand('write', v.object({ ...nodeRefFields, to: NodePathSchema }), v.object({ nodes: CountSchema })),
+  'acl.read': defineCommand('read', v.object(nodeRefFields), AclReadResult),
+  'acl.write': defineCommand(
     'write',
-    v.object({ ...at, acl: v.pipe(v.array(AclShape), v.minLength(1)), aversion: Version, shown: Shown }),
-    AclOutcome,
+    v.object({ ...nodeRefFields, acl: v.pipe(v.array(AclSchema), v.minLength(1)), aversion: NodeVersionSchema, shown: NodeIdentitySchema }),
+    AclWriteResult,
   ),
   /** Computes the ID of a digest ACL entry: `user:base64(sha1(user:password))`. */
-  'acl.digest': command('read', v.object({ user: v.string(), password: v.string() }), v.object({ id: v.string() })),
+  'acl.digest': defineCommand('read', v.object({ user: v.string(), password: v.string() }), v.object({ id: v.string() })),
 };
 
 export const nodeEvents = {
-  'node.progress': v.object({ jobId: v.string(), done: Count, total: v.nullable(Count) }),
+  'node.progress': v.object({ jobId: v.string(), done: CountSchema, total: v.nullable(CountSchema) }),
 };

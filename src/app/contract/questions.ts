@@ -4,7 +4,7 @@
  */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
+import { defineCommand } from './define.ts';
 
 /**
  * The kinds of prompt.
@@ -13,13 +13,13 @@ import { command } from './define.ts';
  * - `notice`: needs no input and closes automatically, such as "touch the security key".
  * - `code`: any other input, usually a one-time code.
  */
-export const QUESTION_KINDS = ['password', 'passphrase', 'pin', 'code', 'hostKey', 'confirm', 'notice'] as const;
+export const ROUTE_PROMPT_KINDS = ['password', 'passphrase', 'pin', 'code', 'hostKey', 'confirm', 'notice'] as const;
 
-export const Question = v.object({
+export const RoutePrompt = v.object({
   id: v.string(),
   /** The name of the connection that is being opened. */
   connection: v.string(),
-  kind: v.picklist(QUESTION_KINDS),
+  kind: v.picklist(ROUTE_PROMPT_KINDS),
   /** The tunnel's destination, as the user entered it. */
   through: v.string(),
   /** The subject of the prompt: `user@host`, a key file, or the host whose key must be confirmed. */
@@ -32,19 +32,19 @@ export const Question = v.object({
   /** Whether the answer may be stored for later use. */
   canKeep: v.boolean(),
 });
-export type Question = v.InferOutput<typeof Question>;
+export type RoutePrompt = v.InferOutput<typeof RoutePrompt>;
 
-const QuestionRef = v.object({ id: v.string() });
+const PromptRefSchema = v.object({ id: v.string() });
 
 export const questionCommands = {
-  'questions.list': command('read', v.object({}), v.array(Question)),
+  'questions.list': defineCommand('read', v.object({}), v.array(RoutePrompt)),
   /** Claims a prompt for the calling UI. Returns false if another UI is showing it or it is no longer pending. */
-  'questions.take': command('admin', QuestionRef, v.boolean()),
+  'questions.take': defineCommand('admin', PromptRefSchema, v.boolean()),
   /**
    * Answers a prompt. A null answer cancels the connection attempt. The call is ignored if the prompt is no longer
    * pending.
    */
-  'questions.answer': command(
+  'questions.answer': defineCommand(
     'admin',
     v.object({ id: v.string(), answer: v.nullable(v.string()), keep: v.boolean() }),
     v.null(),
@@ -55,5 +55,5 @@ export const questionEvents = {
   /**
    * Lists the pending prompts. Emitted when a prompt starts or ends, and when the UI that was showing one disconnects.
    */
-  'questions.changed': v.array(Question),
+  'questions.changed': v.array(RoutePrompt),
 };

@@ -1,24 +1,24 @@
 /** The counters of a scan of a subtree. */
 
 import * as v from 'valibot';
-import { Count } from './shapes.ts';
+import { CountSchema } from './shapes.ts';
 
-export const WalkCounts = v.object({
-  nodes: Count,
-  found: Count,
+export const ScanCounts = v.object({
+  nodes: CountSchema,
+  found: CountSchema,
   /** The number of values that were read. */
-  values: Count,
+  values: CountSchema,
   /** The number of unreadable znodes, which may hide matches or children. `unreadablePaths` lists the first few. */
-  unreadable: Count,
+  unreadable: CountSchema,
   unreadablePaths: v.array(v.string()),
   /** The number of compressed values that were too large or too corrupt to search, and the path of the first one. */
-  unopened: v.optional(v.object({ count: Count, path: v.string() })),
+  unopened: v.optional(v.object({ count: CountSchema, path: v.string() })),
   /**
    * The number of ephemeral znodes that were skipped because their owner's address is unknown, and the path of the
    * first one.
    */
-  ownerUnknown: v.optional(v.object({ count: Count, path: v.string() })),
+  ownerUnknown: v.optional(v.object({ count: CountSchema, path: v.string() })),
 });
-export type WalkCounts = v.InferOutput<typeof WalkCounts>;
+export type ScanCounts = v.InferOutput<typeof ScanCounts>;
 
-export const noCounts = (): WalkCounts => ({ nodes: 0, found: 0, values: 0, unreadable: 0, unreadablePaths: [] });
+export const noCounts = (): ScanCounts => ({ nodes: 0, found: 0, values: 0, unreadable: 0, unreadablePaths: [] });

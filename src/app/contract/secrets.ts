@@ -1,7 +1,7 @@
 /** Defines the calls that show and change where passwords are stored. */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
+import { defineCommand } from './define.ts';
 
 /**
  * The ways to store passwords.
@@ -9,13 +9,13 @@ import { command } from './define.ts';
  * - `passphrase`: in a file whose encryption key is protected by a passphrase.
  * - `memory`: in memory, until the app exits.
  */
-export const SECRET_KINDS = ['keychain', 'passphrase', 'memory'] as const;
+export const SECRET_STORAGE_KINDS = ['keychain', 'passphrase', 'memory'] as const;
 
 /**
  * The exact storage locations, for the hint beside a password field. `desktopKeychain` means that only the desktop app
  * can decrypt the passwords.
  */
-export const SECRET_PLACES = [
+export const SECRET_STORAGE_LOCATIONS = [
   'macKeychain',
   'windowsKeychain',
   'linuxKeychain',
@@ -24,9 +24,9 @@ export const SECRET_PLACES = [
   'memory',
 ] as const;
 
-export const SecretsState = v.object({
-  kind: v.picklist(SECRET_KINDS),
-  place: v.picklist(SECRET_PLACES),
+export const SecretStorageState = v.object({
+  kind: v.picklist(SECRET_STORAGE_KINDS),
+  place: v.picklist(SECRET_STORAGE_LOCATIONS),
   /**
    * False if there is no keychain and the user has not chosen an alternative yet. Until then, passwords are held in
    * memory.
@@ -39,27 +39,27 @@ export const SecretsState = v.object({
   /** Why the system keychain is unavailable, or null if it is available. */
   keychainProblem: v.nullable(v.string()),
 });
-export type SecretsState = v.InferOutput<typeof SecretsState>;
+export type SecretStorageState = v.InferOutput<typeof SecretStorageState>;
 
-const Passphrase = v.pipe(v.string(), v.minLength(1), v.maxLength(1_000));
+const PassphraseSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(1_000));
 
 /** A request to change how passwords are stored. Existing passwords are moved to the new storage. */
-export const SecretsWish = v.object({
-  kind: v.picklist(SECRET_KINDS),
+export const SecretStorageRequest = v.object({
+  kind: v.picklist(SECRET_STORAGE_KINDS),
   /** The new passphrase, if `kind` is `passphrase`. */
-  passphrase: v.optional(Passphrase),
+  passphrase: v.optional(PassphraseSchema),
   /** The current passphrase, if one is set. */
-  current: v.optional(Passphrase),
+  current: v.optional(PassphraseSchema),
   /** Discards the passwords under the current passphrase, for a user who has forgotten it. */
   anew: v.optional(v.boolean()),
 });
-export type SecretsWish = v.InferOutput<typeof SecretsWish>;
+export type SecretStorageRequest = v.InferOutput<typeof SecretStorageRequest>;
 
 export const secretCommands = {
-  'secrets.state': command('read', v.object({}), SecretsState),
+  'secrets.state': defineCommand('read', v.object({}), SecretStorageState),
   /** Unlocks the stored passwords. With a null passphrase, waiting operations continue without them. */
-  'secrets.unlock': command('admin', v.object({ passphrase: v.nullable(Passphrase) }), SecretsState),
-  'secrets.keep': command('admin', SecretsWish, SecretsState),
+  'secrets.unlock': defineCommand('admin', v.object({ passphrase: v.nullable(PassphraseSchema) }), SecretStorageState),
+  'secrets.keep': defineCommand('admin', SecretStorageRequest, SecretStorageState),
 };
 
-export const secretEvents = { 'secrets.changed': SecretsState };
+export const secretEvents = { 'secrets.changed': SecretStorageState };

@@ -1,66 +1,66 @@
 /** Defines the schemas of the values that many commands and events share. */
 
 import * as v from 'valibot';
-import { createPathProblem, pathProblem } from '../../core/model/zpath.ts';
+import { describeInvalidCreatePath, describeInvalidPath } from '../../core/model/zpath.ts';
 
 /**
  * A 64-bit value such as a zxid or session ID. It remains a bigint over both Electron IPC and the WebSocket's
  * MessagePack.
  */
-export const Id64 = v.bigint();
+export const Int64Schema = v.bigint();
 
-export const Bytes = v.instance(Uint8Array);
+export const BytesSchema = v.instance(Uint8Array);
 
 /** A znode's data. ZooKeeper distinguishes null data from empty data. */
-export const Data = v.nullable(Bytes);
+export const NodeDataSchema = v.nullable(BytesSchema);
 
-export const ZPath = v.pipe(
+export const NodePathSchema = v.pipe(
   v.string(),
-  v.check((path) => pathProblem(path) === null, 'not a valid path'),
+  v.check((path) => describeInvalidPath(path) === null, 'not a valid path'),
 );
 
 /**
  * The path of a znode to create. A sequential znode's path may end in a slash, because the server appends the sequence
  * number.
  */
-export const CreatePath = v.pipe(
+export const CreatePathSchema = v.pipe(
   v.string(),
-  v.check((path) => pathProblem(path) === null || createPathProblem(path, true) === null, 'not a valid path'),
+  v.check((path) => describeInvalidPath(path) === null || describeInvalidCreatePath(path, true) === null, 'not a valid path'),
 );
 
-export const Count = v.pipe(v.number(), v.integer(), v.minValue(0));
-export const Version = v.pipe(v.number(), v.integer(), v.minValue(-1));
+export const CountSchema = v.pipe(v.number(), v.integer(), v.minValue(0));
+export const NodeVersionSchema = v.pipe(v.number(), v.integer(), v.minValue(-1));
 
-export const StatShape = v.object({
-  czxid: Id64,
-  mzxid: Id64,
-  ctime: Id64,
-  mtime: Id64,
+export const StatSchema = v.object({
+  czxid: Int64Schema,
+  mzxid: Int64Schema,
+  ctime: Int64Schema,
+  mtime: Int64Schema,
   version: v.number(),
   cversion: v.number(),
   aversion: v.number(),
-  ephemeralOwner: Id64,
+  ephemeralOwner: Int64Schema,
   dataLength: v.number(),
   numChildren: v.number(),
-  pzxid: Id64,
+  pzxid: Int64Schema,
 });
 
-export const AclShape = v.object({
+export const AclSchema = v.object({
   perms: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(31)),
   id: v.object({ scheme: v.string(), id: v.string() }),
 });
 
 /** The server, zxid and time at which a value was read. */
-export const ReadInfo = v.object({
+export const ReadOrigin = v.object({
   server: v.string(),
-  zxid: Id64,
+  zxid: Int64Schema,
   /** The time of the read, in Unix ms. */
   atMs: v.number(),
 });
-export type ReadInfo = v.InferOutput<typeof ReadInfo>;
+export type ReadOrigin = v.InferOutput<typeof ReadOrigin>;
 
 /** Identifies an open connection. */
-export const ConnectionRef = v.object({ connectionId: v.string() });
+export const ConnectionRefSchema = v.object({ connectionId: v.string() });
 
 /** The layer in which a failure occurred. The layers are listed in the order in which a request passes through them. */
 export const FailureLayer = v.picklist([
@@ -79,7 +79,7 @@ export const FailureLayer = v.picklist([
 export type FailureLayer = v.InferOutput<typeof FailureLayer>;
 
 /** An error, serialized with all its details for the UI. */
-export const FailureShape = v.object({
+export const FailureSchema = v.object({
   /**
    * The category: a server error (`answer`), a usage error, a transient error (`weather`), a cancellation, a call that
    * the dispatcher rejected (`denied`), or a bug in Zooscope.
@@ -99,4 +99,4 @@ export const FailureShape = v.object({
    */
   reason: v.optional(v.object({ key: v.string(), params: v.record(v.string(), v.union([v.string(), v.number()])) })),
 });
-export type Failure = v.InferOutput<typeof FailureShape>;
+export type Failure = v.InferOutput<typeof FailureSchema>;

@@ -5,10 +5,10 @@
 
 import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
-import { Count, Id64 } from './shapes.ts';
+import { CountSchema, Int64Schema } from './shapes.ts';
 
 /** The operations that a source supports in addition to listing and reading znodes. */
-export const SourceAbilities = v.object({
+export const SourceCapabilities = v.object({
   write: v.boolean(),
   /** Whether the source reports changes through watches. */
   watch: v.boolean(),
@@ -17,40 +17,40 @@ export const SourceAbilities = v.object({
   /** Whether the source has servers that can be queried for their roles, sessions and metrics. */
   servers: v.boolean(),
 });
-export type SourceAbilities = v.InferOutput<typeof SourceAbilities>;
+export type SourceCapabilities = v.InferOutput<typeof SourceCapabilities>;
 
-export const ENSEMBLE_ABILITIES: SourceAbilities = { write: true, watch: true, acls: true, servers: true };
+export const LIVE_ENSEMBLE_CAPABILITIES: SourceCapabilities = { write: true, watch: true, acls: true, servers: true };
 
 /**
  * How accurately a tree was reconstructed from a data directory.
  * - `about`: the snapshot contains parts of later transactions, or the digest does not match.
  * - `partial`: no snapshot precedes this point, so the tree has only the znodes that the logs mention.
  */
-export const Precision = v.picklist(['exact', 'about', 'partial']);
-export type Precision = v.InferOutput<typeof Precision>;
+export const ReconstructionPrecision = v.picklist(['exact', 'about', 'partial']);
+export type ReconstructionPrecision = v.InferOutput<typeof ReconstructionPrecision>;
 
 /** Describes an export or a data directory on the backend machine, as it was when it was opened. */
-export const StillSource = v.object({
+export const FileSourceInfo = v.object({
   kind: v.literal('file'),
-  can: SourceAbilities,
+  can: SourceCapabilities,
   /** The absolute path of the file or directory. */
   file: v.string(),
-  bytes: Count,
+  bytes: CountSchema,
   format: v.picklist(['zooscope', 'zk_shell', 'zkui', 'zoonavigator', 'dataDir']),
   /** Present for a data directory. `nodes`, `atMs` and `zxid` then describe the selected point in time. */
   dataDir: v.optional(
     v.object({
-      snapshots: Count,
-      logs: Count,
-      precision: Precision,
+      snapshots: CountSchema,
+      logs: CountSchema,
+      precision: ReconstructionPrecision,
       openedMs: v.number(),
       /** Logs that may be from another server or ensemble. */
       suspectLogs: v.array(
         v.object({
           name: v.string(),
           other: v.string(),
-          firstZxid: Id64,
-          lastZxid: Id64,
+          firstZxid: Int64Schema,
+          lastZxid: Int64Schema,
           confidence: v.picklist(CONFIDENCE_LEVELS),
         }),
       ),
@@ -58,7 +58,7 @@ export const StillSource = v.object({
       suspectSource: v.nullable(v.string()),
     }),
   ),
-  nodes: Count,
+  nodes: CountSchema,
   /**
    * The ensemble from which the file was exported, and in `root` the exported path. Each is null if the file does not
    * record it.
@@ -66,6 +66,6 @@ export const StillSource = v.object({
   from: v.nullable(v.string()),
   root: v.nullable(v.string()),
   atMs: v.nullable(v.number()),
-  zxid: v.nullable(Id64),
+  zxid: v.nullable(Int64Schema),
 });
-export type StillSource = v.InferOutput<typeof StillSource>;
+export type FileSourceInfo = v.InferOutput<typeof FileSourceInfo>;

@@ -1,20 +1,20 @@
 /** Defines the calls for the user's watches, and for a connection's live event feed and request log. */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
-import { ConnectionRef, Count, Data, Id64, ZPath } from './shapes.ts';
+import { defineCommand } from './define.ts';
+import { ConnectionRefSchema, CountSchema, NodeDataSchema, Int64Schema, NodePathSchema } from './shapes.ts';
 
 export const WATCH_KINDS = ['data', 'children', 'exists', 'persistent', 'recursive'] as const;
 
 export const WatchInfo = v.object({
   watchId: v.string(),
   connectionId: v.string(),
-  path: ZPath,
+  path: NodePathSchema,
   kind: v.picklist(WATCH_KINDS),
   /** Whether the watch ends after its first event. */
   oneShot: v.boolean(),
   setAtMs: v.number(),
-  events: Count,
+  events: CountSchema,
   /**
    * Why the watch has ended, although it is still listed: its session expired, or it was a one-shot watch and fired.
    */
@@ -32,9 +32,9 @@ export type WatchInfo = v.InferOutput<typeof WatchInfo>;
  * An entry in the event feed. `seq` is consecutive within a connection. A `gap` entry means that the connection was
  * lost, so watch events may have been missed.
  */
-export const FeedEntry = v.object({
+export const EventFeedEntry = v.object({
   connectionId: v.string(),
-  seq: Count,
+  seq: CountSchema,
   atMs: v.number(),
   kind: v.picklist(['watch', 'session', 'gap', 'write']),
   /**
@@ -43,7 +43,7 @@ export const FeedEntry = v.object({
    */
   type: v.string(),
   path: v.nullable(v.string()),
-  zxid: v.nullable(Id64),
+  zxid: v.nullable(Int64Schema),
   server: v.nullable(v.string()),
   detail: v.nullable(v.string()),
   /** The user's watch that fired. Null for the watches that the app sets on expanded rows and open tabs. */
@@ -51,59 +51,59 @@ export const FeedEntry = v.object({
   /** The kind of the watch. It is recorded here because a one-shot watch no longer exists after its event. */
   watchKind: v.optional(v.picklist(WATCH_KINDS)),
   /** The old and new data of a watched znode that changed, if both were read. Each is at most 4 kB. */
-  before: v.optional(Data),
-  after: v.optional(Data),
+  before: v.optional(NodeDataSchema),
+  after: v.optional(NodeDataSchema),
   /** The console command that is equivalent to this write. */
   command: v.optional(v.string()),
 });
-export type FeedEntry = v.InferOutput<typeof FeedEntry>;
+export type EventFeedEntry = v.InferOutput<typeof EventFeedEntry>;
 
 /** The number of most recent feed entries that are retained for each connection. */
-export const FEED_ENTRIES_MAX = 5_000;
+export const MAX_EVENT_FEED_ENTRIES = 5_000;
 
-export const RequestEntry = v.object({
+export const RequestLogEntry = v.object({
   connectionId: v.string(),
-  seq: Count,
+  seq: CountSchema,
   atMs: v.number(),
   operation: v.string(),
   path: v.nullable(v.string()),
-  bytesOut: Count,
-  bytesIn: Count,
+  bytesOut: CountSchema,
+  bytesIn: CountSchema,
   latencyMs: v.nullable(v.number()),
   /** `Ok`, or the name of the error. */
   result: v.string(),
-  zxid: v.nullable(Id64),
+  zxid: v.nullable(Int64Schema),
   server: v.nullable(v.string()),
 });
-export type RequestEntry = v.InferOutput<typeof RequestEntry>;
+export type RequestLogEntry = v.InferOutput<typeof RequestLogEntry>;
 
-export const REQUEST_ENTRIES_MAX = 5_000;
+export const MAX_REQUEST_LOG_ENTRIES = 5_000;
 
 export const watchCommands = {
-  'watches.add': command(
+  'watches.add': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), path: ZPath, kind: v.picklist(WATCH_KINDS) }),
+    v.object({ connectionId: v.string(), path: NodePathSchema, kind: v.picklist(WATCH_KINDS) }),
     WatchInfo,
   ),
-  'watches.remove': command('read', v.object({ connectionId: v.string(), watchId: v.string() }), v.null()),
-  'watches.list': command('read', ConnectionRef, v.array(WatchInfo)),
-  'feed.history': command('read', v.object({ connectionId: v.string(), afterSeq: v.number() }), v.array(FeedEntry)),
-  'requests.history': command(
+  'watches.remove': defineCommand('read', v.object({ connectionId: v.string(), watchId: v.string() }), v.null()),
+  'watches.list': defineCommand('read', ConnectionRefSchema, v.array(WatchInfo)),
+  'feed.history': defineCommand('read', v.object({ connectionId: v.string(), afterSeq: v.number() }), v.array(EventFeedEntry)),
+  'requests.history': defineCommand(
     'read',
     v.object({ connectionId: v.string(), afterSeq: v.number() }),
-    v.array(RequestEntry),
+    v.array(RequestLogEntry),
   ),
 };
 
 /** Entries are emitted in batches, at most a few times per second, so that a burst of events cannot overload the UI. */
 export const watchEvents = {
-  'feed.entries': v.array(FeedEntry),
-  'requests.entries': v.array(RequestEntry),
+  'feed.entries': v.array(EventFeedEntry),
+  'requests.entries': v.array(RequestLogEntry),
   'watches.changed': v.object({ connectionId: v.string(), watches: v.array(WatchInfo) }),
   /** Tells the UI to read a znode again. Emitted when a watch fires that was set by a read call with `watch`. */
   'tree.stale': v.object({
     connectionId: v.string(),
-    path: ZPath,
+    path: NodePathSchema,
     what: v.picklist(['data', 'children', 'deleted', 'created']),
   }),
 };

@@ -1,14 +1,14 @@
 /** Defines the calls between the desktop host's window and its renderer. They are not used in a browser. */
 
 import * as v from 'valibot';
-import { command } from './define.ts';
-import { Bytes, Count } from './shapes.ts';
+import { defineCommand } from './define.ts';
+import { BytesSchema, CountSchema } from './shapes.ts';
 
 /**
  * A request to show something that came from outside the renderer, such as a URL or a file. The renderer displays it
  * but takes no action without the user.
  */
-export const Arrival = v.variant('kind', [
+export const OpenRequest = v.variant('kind', [
   /** A `zk://host:port/path` link, which fills in the dialog for a new connection. */
   v.object({ kind: v.literal('link'), link: v.string() }),
   /** An export file that was opened with the app or dropped on its window. It is opened for browsing. */
@@ -16,16 +16,16 @@ export const Arrival = v.variant('kind', [
   /** The user clicked a desktop notification about this job. */
   v.object({ kind: v.literal('job'), jobId: v.string() }),
   /** The previous renderer crashed. `edits` is the number of unsaved edits that it had. */
-  v.object({ kind: v.literal('crash'), edits: Count }),
+  v.object({ kind: v.literal('crash'), edits: CountSchema }),
 ]);
-export type Arrival = v.InferOutput<typeof Arrival>;
+export type OpenRequest = v.InferOutput<typeof OpenRequest>;
 
 /** The renderer's response to `window.closing`. `asking` means that it is prompting the user and will respond again. */
-export const LeaveAnswer = v.picklist(['asking', 'stay', 'leave']);
-export type LeaveAnswer = v.InferOutput<typeof LeaveAnswer>;
+export const WindowCloseResponse = v.picklist(['asking', 'stay', 'leave']);
+export type WindowCloseResponse = v.InferOutput<typeof WindowCloseResponse>;
 
 /** A UI command as it appears in the native menu. */
-export const MenuEntry = v.object({
+export const NativeMenuItem = v.object({
   command: v.string(),
   label: v.string(),
   /** The keyboard shortcut, in the notation of the UI's command table, such as `Mod+Shift+P`. */
@@ -34,15 +34,15 @@ export const MenuEntry = v.object({
   /** Whether this radio item is selected. Null for a normal menu item. */
   chosen: v.nullable(v.boolean()),
 });
-export type MenuEntry = v.InferOutput<typeof MenuEntry>;
+export type NativeMenuItem = v.InferOutput<typeof NativeMenuItem>;
 
 /** A native menu of UI commands. Separators are drawn between the groups. */
-export const PageMenu = v.object({
+export const NativeMenuDefinition = v.object({
   name: v.picklist(['file', 'node', 'view', 'go', 'help']),
   label: v.string(),
-  groups: v.array(v.array(MenuEntry)),
+  groups: v.array(v.array(NativeMenuItem)),
 });
-export type PageMenu = v.InferOutput<typeof PageMenu>;
+export type NativeMenuDefinition = v.InferOutput<typeof NativeMenuDefinition>;
 
 /** A request for the system's open dialog. `current` is the path that the field already holds. */
 export const PathRequest = v.object({ kind: v.picklist(['file', 'folder']), title: v.string(), current: v.string() });
@@ -50,24 +50,24 @@ export type PathRequest = v.InferOutput<typeof PathRequest>;
 
 export const windowCommands = {
   /** Returns the pending open requests, oldest first, and removes them from the queue. */
-  'window.arrivals': command('admin', v.object({}), v.array(Arrival)),
+  'window.arrivals': defineCommand('admin', v.object({}), v.array(OpenRequest)),
   /** Restores and focuses the desktop app's window. Other hosts ignore it. */
-  'window.activate': command('read', v.object({}), v.object({})),
+  'window.activate': defineCommand('read', v.object({}), v.object({})),
   /** Responds to `window.closing`. */
-  'window.leave': command('admin', v.object({ answer: LeaveAnswer }), v.object({})),
+  'window.leave': defineCommand('admin', v.object({ answer: WindowCloseResponse }), v.object({})),
   /** Reveals the app's log file in the system's file manager. `shown` is false if this host has no log file. */
-  'window.showLogs': command('read', v.object({}), v.object({ shown: v.boolean() })),
+  'window.showLogs': defineCommand('read', v.object({}), v.object({ shown: v.boolean() })),
   /**
    * Returns details of the app and the machine for a support request, without secrets. `text` is null if this host does
    * not provide them.
    */
-  'window.details': command('read', v.object({}), v.object({ text: v.nullable(v.string()) })),
+  'window.details': defineCommand('read', v.object({}), v.object({ text: v.nullable(v.string()) })),
   /** Shows the system's open dialog. `path` is null if the user cancels or the host has no dialogs. */
-  'window.choosePath': command('admin', PathRequest, v.object({ path: v.nullable(v.string()) })),
+  'window.choosePath': defineCommand('admin', PathRequest, v.object({ path: v.nullable(v.string()) })),
   /** Writes bytes to a file that the user selects. `saved` is false if the user cancels. @throws UsageError FileFailed */
-  'window.saveFile': command('admin', v.object({ name: v.string(), bytes: Bytes }), v.object({ saved: v.boolean() })),
+  'window.saveFile': defineCommand('admin', v.object({ name: v.string(), bytes: BytesSchema }), v.object({ saved: v.boolean() })),
   /** Reads a page of the manual, named without its extension. `markdown` is null if the host has no manual. */
-  'window.manualPage': command(
+  'window.manualPage': defineCommand(
     'read',
     v.object({ page: v.pipe(v.string(), v.regex(/^[\w-]+$/)) }),
     v.object({ markdown: v.nullable(v.string()) }),
@@ -76,9 +76,9 @@ export const windowCommands = {
    * Reports the number of unsaved edits whenever it changes, so that the host knows it even if the renderer crashes or
    * hangs.
    */
-  'window.unsaved': command('admin', v.object({ edits: Count }), v.object({})),
+  'window.unsaved': defineCommand('admin', v.object({ edits: CountSchema }), v.object({})),
   /** Replaces the native menus. The labels are already translated. */
-  'window.menus': command('admin', v.object({ menus: v.array(PageMenu) }), v.object({})),
+  'window.menus': defineCommand('admin', v.object({ menus: v.array(NativeMenuDefinition) }), v.object({})),
 };
 
 export const windowEvents = {

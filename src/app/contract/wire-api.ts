@@ -6,29 +6,29 @@
 
 import type { Failure } from './shapes.ts';
 
-export type CallOutcome =
+export type RpcCallOutcome =
   { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly failure: Failure };
 
 /** The functions that the backend exposes to the UI. */
-export interface HostFunctions {
-  call(callId: string, command: string, params: unknown): Promise<CallOutcome>;
+export interface BackendRpcFunctions {
+  call(callId: string, command: string, params: unknown): Promise<RpcCallOutcome>;
   /** Cancels a running call. An unknown or finished call is ignored. */
   cancel(callId: string): void;
 }
 
 /** The functions that the UI exposes to the backend. */
-export interface ViewFunctions {
+export interface RendererRpcFunctions {
   event(name: string, payload: unknown): void;
 }
 
 /** The URL path at which the web host accepts WebSocket connections. */
-export const SOCKET_PATH = '/socket';
+export const WEBSOCKET_URL_PATH = '/socket';
 
 /** The URL path at which a page checks its access key. The web host responds with 204, or 401 if the key is unknown. */
-export const SESSION_PATH = '/session';
+export const SESSION_CHECK_URL_PATH = '/session';
 
 /** The URL path at which a newly admitted page exchanges the one-time code in its URL fragment for an access key. */
-export const KEY_PATH = '/key';
+export const KEY_EXCHANGE_URL_PATH = '/key';
 
 /**
  * The URL path for transferring files to and from the web host's exports folder.
@@ -38,26 +38,26 @@ export const KEY_PATH = '/key';
  *
  * Errors are returned as plain text with status 409.
  */
-export const FILES_PATH = '/files';
+export const FILE_TRANSFER_URL_PATH = '/files';
 
 /**
  * The prefix of the URL fragment that carries a page's one-time entry code. Browsers never send the fragment to a
  * server.
  */
-export const ENTRY_HASH = '#entry=';
+export const ENTRY_CODE_HASH_PREFIX = '#entry=';
 
 /** Formats the Authorization header with which a page sends its access key or entry code. */
-export const bearer = (secret: string): string => `Bearer ${secret}`;
+export const formatBearerHeader = (secret: string): string => `Bearer ${secret}`;
 
 /** The WebSocket subprotocol. The page offers it first, and the host never selects another one. */
 const SOCKET_PROTOCOL = 'zooscope';
-const KEY_PROTOCOL = 'zooscope.key.';
+const KEY_PROTOCOL_PREFIX = 'zooscope.key.';
 
 /**
  * Builds the subprotocols that a page offers, one of which carries its access key. Browsers allow no custom headers in
  * a WebSocket handshake, and a key in the URL could appear in logs.
  */
-export const socketProtocols = (key: string): string[] => [SOCKET_PROTOCOL, `${KEY_PROTOCOL}${key}`];
+export const buildWebSocketProtocols = (key: string): string[] => [SOCKET_PROTOCOL, `${KEY_PROTOCOL_PREFIX}${key}`];
 
 /**
  * Extracts the access key from the offered subprotocols. Returns null unless they have the form that
@@ -65,23 +65,23 @@ export const socketProtocols = (key: string): string[] => [SOCKET_PROTOCOL, `${K
  *
  * @param header The Sec-WebSocket-Protocol header.
  */
-export function keyOfProtocols(header: string): string | null {
-  const [speaks, key, ...others] = header.split(',').map((name) => name.trim());
-  if (speaks !== SOCKET_PROTOCOL || key === undefined || others.length > 0) return null;
-  return key.startsWith(KEY_PROTOCOL) ? key.slice(KEY_PROTOCOL.length) : null;
+export function parseWebSocketProtocolKey(header: string): string | null {
+  const [protocol, key, ...others] = header.split(',').map((name) => name.trim());
+  if (protocol !== SOCKET_PROTOCOL || key === undefined || others.length > 0) return null;
+  return key.startsWith(KEY_PROTOCOL_PREFIX) ? key.slice(KEY_PROTOCOL_PREFIX.length) : null;
 }
 
 /** The maximum size of a message from the UI, in bytes. A larger message closes the UI's connection. */
-export const VIEW_FRAME_BYTES_MAX = 64 * 1024 * 1024;
+export const MAX_RENDERER_FRAME_BYTES = 64 * 1024 * 1024;
 
 /** The global name under which Electron's preload script exposes its bridge to the renderer. */
-export const BRIDGE_NAME = 'zooscope';
+export const PRELOAD_BRIDGE_NAME = 'zooscope';
 
 /**
  * The API that Electron's preload script exposes to the renderer. It sends and receives frames, and resolves the paths
  * of dropped files.
  */
-export interface ViewBridge {
+export interface PreloadBridge {
   /** Starts a new connection to the backend for this page, and ends any connection from an earlier `open`. */
   open(): void;
   send(frame: unknown): void;

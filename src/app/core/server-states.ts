@@ -1,8 +1,8 @@
 /** The English name of each server state, for the UI and the CLI. */
 
-import type { ServerState } from './cluster/ensemble-status.ts';
+import type { ServerAvailability } from './cluster/ensemble-status.ts';
 
-export const SERVER_STATES = {
+export const SERVER_STATE_LABELS = {
   up: 'up',
   noQuorum: 'not in a quorum',
   unknown: 'state unknown',
@@ -11,4 +11,4 @@ export const SERVER_STATES = {
   down: 'down',
   unreachable: 'unreachable',
   pending: 'not queried yet',
-} satisfies Record<ServerState, string>;
+} satisfies Record<ServerAvailability, string>;

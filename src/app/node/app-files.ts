@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { invariant } from '../../core/base/invariant.ts';
 
-export interface AppFiles {
+export interface AppFilePaths {
   readonly root: string;
   readonly version: string;
   /** The directory of the built renderer. */
@@ -25,12 +25,12 @@ export interface AppFiles {
  *
  * @param from The caller's `import.meta.dirname`.
  */
-export function appFiles(from: string): AppFiles {
+export function locateAppFiles(from: string): AppFilePaths {
   let root = from;
   while (!existsSync(join(root, 'package.json'))) {
-    const above = dirname(root);
-    invariant(above !== root, `no package.json above ${from}`);
-    root = above;
+    const parent = dirname(root);
+    invariant(parent !== root, `no package.json above ${from}`);
+    root = parent;
   }
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string };
   const main = join(root, 'out', 'main');

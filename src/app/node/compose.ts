@@ -8,55 +8,55 @@ import { setMaxListeners } from 'node:events';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Logger } from '../../core/base/logger.ts';
-import type { Access } from '../contract/access.ts';
+import type { AccessSettings } from '../contract/access.ts';
 import type { ProfileEnvironment } from '../contract/connections.ts';
 import { CancelledError, UsageError } from '../../core/model/errors.ts';
-import { homeFolder } from '../../platform/files/home-folder.ts';
-import { takeInstanceLock } from '../../platform/files/instance-lock.ts';
-import { nodeKerberos } from '../../platform/kerberos/node-kerberos.ts';
+import { nodeHomeFolder } from '../../platform/files/home-folder.ts';
+import { acquireInstanceLock } from '../../platform/files/instance-lock.ts';
+import { createNodeKerberos } from '../../platform/kerberos/node-kerberos.ts';
 import { nodeClock } from '../../platform/runtime/node-clock.ts';
-import { nodeDigests } from '../../platform/runtime/node-digests.ts';
+import { nodeMessageDigests } from '../../platform/runtime/node-digests.ts';
 import { nodeHash } from '../../platform/runtime/node-hash.ts';
 import { nodeRandom } from '../../platform/runtime/node-random.ts';
-import { nodeResolver } from '../../platform/network/node-resolver.ts';
-import { nodeStore } from '../../platform/files/node-store.ts';
-import { installNodeText } from '../../platform/runtime/node-text.ts';
-import { nodeTransport } from '../../platform/network/node-transport.ts';
-import { kubectlLookups } from '../../platform/routes/kubernetes/lookups.ts';
-import { nodeWays } from '../../platform/routes/node-way.ts';
-import { sshHost, sshTunnels } from '../../platform/routes/ssh/ssh-route.ts';
-import { nodeExportFiles } from '../../platform/transfer/export-files.ts';
-import { nodeLogFolder } from '../../platform/transfer/log-folder.ts';
-import { hasZstd } from '../../platform/transfer/zstd-members.ts';
+import { createNodeResolver } from '../../platform/network/node-resolver.ts';
+import { createJsonFileStore } from '../../platform/files/node-store.ts';
+import { installNodeTextRoutines } from '../../platform/runtime/node-text.ts';
+import { createNodeTcpTransport } from '../../platform/network/node-transport.ts';
+import { kubectlDiscovery } from '../../platform/routes/kubernetes/lookups.ts';
+import { createNodeRouteFactory } from '../../platform/routes/node-way.ts';
+import { createLocalSshEnvironment, createSshTunnelOpener } from '../../platform/routes/ssh/ssh-route.ts';
+import { createNodeExportFiles } from '../../platform/transfer/export-files.ts';
+import { createNodeLogFolder } from '../../platform/transfer/log-folder.ts';
+import { isZstdSupported } from '../../platform/transfer/zstd-members.ts';
 import { nodeTransferTools } from '../../platform/transfer/tools.ts';
-import type { AccessSecrets, AppFacts, ExportFiles, HostWindow, Ports, SecretStore } from '../service/ports.ts';
-import type { StartChoice } from '../service/shell/app-service.ts';
-import type { WindowDesk } from '../service/shell/window-desk.ts';
-import { createServices, type Services } from '../service/services.ts';
-import type { AppFiles } from './app-files.ts';
-import { createDispatcher } from './dispatcher.ts';
+import type { AccessSecrets, AppRuntimeInfo, ExportFileSystem, HostWindow, PlatformPorts, SecretStore } from '../service/ports.ts';
+import type { StartupTarget } from '../service/shell/app-service.ts';
+import type { WindowBridge } from '../service/shell/window-desk.ts';
+import { createServices, type AppServices } from '../service/services.ts';
+import type { AppFilePaths } from './app-files.ts';
+import { createCallDispatcher } from './dispatcher.ts';
 import type { NodeContext, NodeFeature } from './features.ts';
-import type { OpenDoor } from './view-session.ts';
+import type { DispatcherFactory } from './view-session.ts';
 
-export interface AppOptions {
-  readonly host: AppFacts['host'];
+export interface ComposeAppOptions {
+  readonly host: AppRuntimeInfo['host'];
   readonly features: readonly NodeFeature[];
-  readonly files: AppFiles;
+  readonly files: AppFilePaths;
   readonly dataDirectory: string;
   readonly secrets: SecretStore;
   readonly logger: Logger;
   /** The environment variables that make `process.execPath` run as plain Node for server processes. */
   readonly serverEnv?: Readonly<Record<string, string>>;
   /** Shows the system's file dialog. Omitted if the host has none. */
-  readonly chooseFile?: ExportFiles['choose'];
+  readonly chooseFile?: ExportFileSystem['choose'];
   readonly window?: HostWindow;
 }
 
 /** Additional options for what the app opens at startup. */
-export interface StartWay {
+export interface StartupOptions {
   /** The name of a saved connection to open instead of a connect string. */
   readonly connection?: string;
-  readonly access?: Access;
+  readonly access?: AccessSettings;
   /**
    * The environment to assign if the connect string has no saved connection yet. If omitted, the services choose the
    * default.
@@ -70,9 +70,9 @@ export interface StartWay {
   readonly file?: string;
 }
 
-export interface App {
-  readonly openDoor: OpenDoor;
-  readonly window: WindowDesk;
+export interface ComposedApp {
+  readonly openDoor: DispatcherFactory;
+  readonly window: WindowBridge;
   /** The default folder for exports. */
   readonly exportFolder: string;
   /**
@@ -82,15 +82,15 @@ export interface App {
    * @param connect The connect string to open. If null, the first run creates a local ensemble with the sample tree.
    * @throws UsageError UnknownProfile or AmbiguousProfile if the named connection cannot be identified.
    */
-  chooseStart(connect: string | null, way?: StartWay): Promise<void>;
+  selectStartupTarget(connect: string | null, startup?: StartupOptions): Promise<void>;
   /** Closes all sessions, stops the servers and releases the instance lock. Safe to call twice. */
   close(): Promise<void>;
 }
 
-const SIGNAL_LISTENERS_MAX = 1_000;
+const MAX_SIGNAL_LISTENERS = 1_000;
 
 /** The time allowed for sessions to close and servers to stop. After that, the exit of the process ends them. */
-const CLOSE_WITHIN_MS = 12_000;
+const CLOSE_TIMEOUT_MS = 12_000;
 
 /**
  * Takes the instance lock and creates the services.
@@ -98,32 +98,32 @@ const CLOSE_WITHIN_MS = 12_000;
  * @throws UsageError AlreadyRunning if another process is using the data directory.
  * @throws A system error if the directory cannot be created.
  */
-export async function composeApp(options: AppOptions): Promise<App> {
+export async function composeApp(options: ComposeAppOptions): Promise<ComposedApp> {
   const { dataDirectory, logger } = options;
-  const lock = await takeInstanceLock(dataDirectory);
+  const lock = await acquireInstanceLock(dataDirectory);
   if (lock === null) {
     throw new UsageError(
       'AlreadyRunning',
       `Zooscope is already running on ${dataDirectory} (ZOOSCOPE_HOME names another directory)`,
     );
   }
-  installNodeText();
+  installNodeTextRoutines();
   // One call can have hundreds of requests in flight that all listen to its signal. By default Node warns about a leak
   // above 10 listeners.
-  setMaxListeners(SIGNAL_LISTENERS_MAX);
-  const context: NodeContext = { ...options, exportFolder: exportFolder() };
+  setMaxListeners(MAX_SIGNAL_LISTENERS);
+  const context: NodeContext = { ...options, exportFolder: getExportFolder() };
   const services = createServices(
-    portsOf(options),
+    createPorts(options),
     options.features.map((createFeature) => createFeature(context)),
   );
   let closing: Promise<void> | null = null;
   return {
-    openDoor: () => createDispatcher(services),
+    openDoor: () => createCallDispatcher(services),
     window: services.window,
-    exportFolder: exportFolder(),
-    chooseStart: (connect, way = {}) => chooseStart(services, connect, way, logger),
+    exportFolder: getExportFolder(),
+    selectStartupTarget: (connect, startup = {}) => selectStartupTarget(services, connect, startup, logger),
     close() {
-      closing ??= within(CLOSE_WITHIN_MS, services.close())
+      closing ??= waitAtMost(CLOSE_TIMEOUT_MS, services.close())
         .catch((error: unknown) => logger.log('warn', `closing did not go well: ${String(error)}`))
         .then(() => lock.release());
       return closing;
@@ -135,60 +135,60 @@ export async function composeApp(options: AppOptions): Promise<App> {
  * Local servers cannot outlive an AppImage, because its executable is on a file system that is unmounted when the app
  * exits.
  */
-const mayStay = (env: Readonly<Record<string, string | undefined>>): boolean => (env['APPIMAGE'] ?? '') === '';
+const canServersOutliveApp = (env: Readonly<Record<string, string | undefined>>): boolean => (env['APPIMAGE'] ?? '') === '';
 
-function portsOf({ host, files, dataDirectory, secrets, logger, serverEnv, chooseFile, window }: AppOptions): Ports {
+function createPorts({ host, files, dataDirectory, secrets, logger, serverEnv, chooseFile, window }: ComposeAppOptions): PlatformPorts {
   return {
     app: {
       version: files.version,
       host,
       platform: process.platform,
-      serversMayStay: mayStay(process.env),
-      zstd: hasZstd,
+      serversMayStay: canServersOutliveApp(process.env),
+      zstd: isZstdSupported,
     },
-    openStore: (name) => nodeStore(join(dataDirectory, `${name}.json`)),
+    openStore: (name) => createJsonFileStore(join(dataDirectory, `${name}.json`)),
     secrets,
-    transport: nodeTransport({ random: nodeRandom }),
-    openWay: nodeWays({ random: nodeRandom, openTunnel: sshTunnels(sshHost(dataDirectory, serverEnv)) }),
-    kerberos: nodeKerberos(files.root),
-    kubernetes: kubectlLookups,
-    home: homeFolder,
-    resolver: nodeResolver(),
+    transport: createNodeTcpTransport({ random: nodeRandom }),
+    openRoute: createNodeRouteFactory({ random: nodeRandom, openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory, serverEnv)) }),
+    kerberos: createNodeKerberos(files.root),
+    kubernetes: kubectlDiscovery,
+    home: nodeHomeFolder,
+    resolver: createNodeResolver(),
     hash: nodeHash,
-    digests: nodeDigests,
+    digests: nodeMessageDigests,
     clock: nodeClock,
     random: nodeRandom,
     logger,
     transfer: {
       tools: nodeTransferTools,
-      files: nodeExportFiles(exportFolder(), chooseFile),
-      jobs: nodeLogFolder(join(dataDirectory, 'jobs')),
-      history: nodeLogFolder(join(dataDirectory, 'history')),
+      files: createNodeExportFiles(getExportFolder(), chooseFile),
+      jobs: createNodeLogFolder(join(dataDirectory, 'jobs')),
+      history: createNodeLogFolder(join(dataDirectory, 'history')),
     },
     ...(window === undefined ? {} : { window }),
   };
 }
 
 /** Returns the default folder for exports, which ZOOSCOPE_EXPORTS can override. */
-function exportFolder(): string {
-  const own = process.env['ZOOSCOPE_EXPORTS'];
-  return own === undefined || own === '' ? join(homedir(), 'zooscope-exports') : resolve(own);
+function getExportFolder(): string {
+  const configured = process.env['ZOOSCOPE_EXPORTS'];
+  return configured === undefined || configured === '' ? join(homedir(), 'zooscope-exports') : resolve(configured);
 }
 
-async function chooseStart(
-  services: Services,
+async function selectStartupTarget(
+  services: AppServices,
   connect: string | null,
-  { connection, access, environment, onFirstRun, secrets = {}, file }: StartWay,
+  { connection, access, environment, onFirstRun, secrets = {}, file }: StartupOptions,
   logger: Logger,
 ): Promise<void> {
-  if (file !== undefined) return services.setStart({ profileId: null, file });
-  const named = connection === undefined ? null : await services.profileNamed(connection);
-  const choose = async (begins: () => void): Promise<StartChoice> => {
+  if (file !== undefined) return services.setStartupTarget({ profileId: null, file });
+  const namedProfileId = connection === undefined ? null : await services.getProfileIdByName(connection);
+  const choose = async (onServersStarting: () => void): Promise<StartupTarget> => {
     try {
       const profileId =
-        named ??
-        (connect === null ? await services.firstRun(begins) : await services.profileFor(connect, access, environment));
-      if (profileId !== null) services.handIn(profileId, secrets);
+        namedProfileId ??
+        (connect === null ? await services.createFirstRunEnsemble(onServersStarting) : await services.findOrCreateProfile(connect, access, environment));
+      if (profileId !== null) services.provideStartupSecrets(profileId, secrets);
       return { profileId, file: null };
     } catch (error) {
       if (!(error instanceof CancelledError))
@@ -196,15 +196,15 @@ async function chooseStart(
       return { profileId: null, file: null };
     }
   };
-  return new Promise((goOn) => {
-    services.setStart(choose(() => goOn(onFirstRun?.())).finally(goOn));
+  return new Promise((proceed) => {
+    services.setStartupTarget(choose(() => proceed(onFirstRun?.())).finally(proceed));
   });
 }
 
-function within(ms: number, work: Promise<void>): Promise<void> {
+function waitAtMost(ms: number, work: Promise<void>): Promise<void> {
   let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<void>((resolve) => {
+  const timeout = new Promise<void>((resolve) => {
     timer = setTimeout(resolve, ms);
   });
-  return Promise.race([work, late]).finally(() => clearTimeout(timer));
+  return Promise.race([work, timeout]).finally(() => clearTimeout(timer));
 }

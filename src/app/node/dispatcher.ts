@@ -6,20 +6,20 @@
 
 import { setMaxListeners } from 'node:events';
 import * as v from 'valibot';
-import type { CommandName, Params } from '../contract/contract.ts';
-import type { Command } from '../contract/define.ts';
+import type { CommandName, CommandParams } from '../contract/contract.ts';
+import type { CommandDefinition } from '../contract/define.ts';
 import type { Failure } from '../contract/shapes.ts';
-import type { CallOutcome } from '../contract/wire-api.ts';
-import type { Caller, CallContext, Handler } from '../service/context.ts';
-import { makeFailure, toFailure } from '../service/failure.ts';
-import type { Services } from '../service/services.ts';
+import type { RpcCallOutcome } from '../contract/wire-api.ts';
+import type { Caller, CallContext, CommandHandler } from '../service/context.ts';
+import { createFailure, toFailure } from '../service/failure.ts';
+import type { AppServices } from '../service/services.ts';
 
 /** The maximum number of concurrent calls from one renderer. Further calls are rejected. */
-const CALLS_AT_ONCE_MAX = 1_000;
+const MAX_CONCURRENT_CALLS = 1_000;
 
-export interface Dispatcher {
+export interface CallDispatcher {
   /** Runs a call. Errors are returned in the outcome, so the promise never rejects. */
-  call(callId: string, command: string, params: unknown): Promise<CallOutcome>;
+  call(callId: string, command: string, params: unknown): Promise<RpcCallOutcome>;
   /** Cancels a running call. An unknown or finished call is ignored. */
   cancel(callId: string): void;
   /**
@@ -32,7 +32,7 @@ export interface Dispatcher {
   close(): void;
 }
 
-export interface DispatcherOptions {
+export interface CallDispatcherOptions {
   readonly callsAtOnceMax?: number;
 }
 
@@ -40,31 +40,31 @@ export interface DispatcherOptions {
  * Creates the dispatcher for one renderer. Renderers that share a dispatcher count as one caller for resources that are
  * tied to a caller's lifetime.
  */
-export function createDispatcher(services: Services, options: DispatcherOptions = {}): Dispatcher {
-  const callsAtOnceMax = options.callsAtOnceMax ?? CALLS_AT_ONCE_MAX;
+export function createCallDispatcher(services: AppServices, options: CallDispatcherOptions = {}): CallDispatcher {
+  const maxConcurrentCalls = options.callsAtOnceMax ?? MAX_CONCURRENT_CALLS;
   const running = new Map<string, AbortController>();
   const stopListening = new Set<() => void>();
-  const { caller, gone } = createCaller();
+  const { caller, gone: notifyGone } = createCaller();
   let closed = false;
 
-  const refuse = (callId: string): Failure | null => {
-    if (closed) return makeFailure('cancelled', 'Cancelled', 'the view has gone');
-    if (running.has(callId)) return makeFailure('usage', 'DuplicateCall', `call ${callId} is already running`);
-    if (running.size >= callsAtOnceMax) {
-      return makeFailure('denied', 'TooManyCalls', `${running.size} calls are running already`);
+  const checkCanStart = (callId: string): Failure | null => {
+    if (closed) return createFailure('cancelled', 'Cancelled', 'the view has gone');
+    if (running.has(callId)) return createFailure('usage', 'DuplicateCall', `call ${callId} is already running`);
+    if (running.size >= maxConcurrentCalls) {
+      return createFailure('denied', 'TooManyCalls', `${running.size} calls are running already`);
     }
     return null;
   };
   return {
     async call(callId, name, params) {
-      const refused = refuse(callId) ?? authorise(services, name, params);
-      if (refused !== null) return { ok: false, failure: refused };
+      const rejection = checkCanStart(callId) ?? authorize(services, name, params);
+      if (rejection !== null) return { ok: false, failure: rejection };
       const abort = new AbortController();
       // Every request in flight listens to this signal. By default Node warns about a leak above 10 listeners.
       setMaxListeners(Infinity, abort.signal);
       running.set(callId, abort);
       try {
-        return await carryOut(services, name as CommandName, params, { signal: abort.signal, caller });
+        return await invokeHandler(services, name as CommandName, params, { signal: abort.signal, caller });
       } finally {
         running.delete(callId);
       }
@@ -82,7 +82,7 @@ export function createDispatcher(services: Services, options: DispatcherOptions 
       closed = true;
       for (const stop of stopListening) stop();
       for (const abort of running.values()) abort.abort();
-      gone();
+      notifyGone();
     },
   };
 }
@@ -91,51 +91,51 @@ export function createDispatcher(services: Services, options: DispatcherOptions 
  * Returns the failure that rejects a call, or null if the call is allowed. The parameters are not validated yet, so the
  * decision uses only the connection id.
  */
-function authorise(services: Services, name: string, params: unknown): Failure | null {
+function authorize(services: AppServices, name: string, params: unknown): Failure | null {
   if (!Object.hasOwn(services.commands, name))
-    return makeFailure('usage', 'UnknownCommand', `there is no command ${name}`);
+    return createFailure('usage', 'UnknownCommand', `there is no command ${name}`);
   const { access } = services.commands[name as CommandName];
   if (access !== 'write') return null;
   const connectionId = connectionIdOf(params);
-  if (connectionId === null) return makeFailure('usage', 'InvalidParams', 'connectionId: a write names its connection');
+  if (connectionId === null) return createFailure('usage', 'InvalidParams', 'connectionId: a write names its connection');
   const guard = services.guard(connectionId);
-  if (guard === null) return makeFailure('usage', 'UnknownConnection', `there is no open connection ${connectionId}`);
+  if (guard === null) return createFailure('usage', 'UnknownConnection', `there is no open connection ${connectionId}`);
   if (!guard.readOnly) return null;
-  return makeFailure('denied', 'ReadOnlyConnection', `the connection is read-only: ${name} is refused`, pathOf(params));
+  return createFailure('denied', 'ReadOnlyConnection', `the connection is read-only: ${name} is refused`, pathOf(params));
 }
 
-async function carryOut(
-  services: Services,
+async function invokeHandler(
+  services: AppServices,
   name: CommandName,
   params: unknown,
   context: CallContext,
-): Promise<CallOutcome> {
-  const command: Command = services.commands[name];
+): Promise<RpcCallOutcome> {
+  const command: CommandDefinition = services.commands[name];
   const checked = v.safeParse(command.params, params);
   if (!checked.success) {
     const [issue] = checked.issues;
     const field = v.getDotPath(issue) ?? 'params';
-    return { ok: false, failure: makeFailure('usage', 'InvalidParams', `${field}: ${issue.message}`, pathOf(params)) };
+    return { ok: false, failure: createFailure('usage', 'InvalidParams', `${field}: ${issue.message}`, pathOf(params)) };
   }
   try {
     // The casts are safe, because the schema of this same command has just validated the parameters.
-    const handler = services.handlers[name] as Handler<CommandName>;
-    return { ok: true, value: await handler(checked.output as Params<typeof name>, context) };
+    const handler = services.handlers[name] as CommandHandler<CommandName>;
+    return { ok: true, value: await handler(checked.output as CommandParams<typeof name>, context) };
   } catch (error) {
-    const failure = asOf(command, toFailure(error, pathOf(params)));
+    const failure = adjustRetryHint(command, toFailure(error, pathOf(params)));
     if (failure.kind === 'bug') services.logger.log('error', `${name} failed by a bug: ${failure.message}`, { error });
     return { ok: false, failure };
   }
 }
 
-function textField(params: unknown, field: string): string | null {
+function getStringField(params: unknown, field: string): string | null {
   if (typeof params !== 'object' || params === null || !Object.hasOwn(params, field)) return null;
   const value = (params as Readonly<Record<string, unknown>>)[field];
   return typeof value === 'string' ? value : null;
 }
 
-const connectionIdOf = (params: unknown): string | null => textField(params, 'connectionId');
-const pathOf = (params: unknown): string | null => textField(params, 'path');
+const connectionIdOf = (params: unknown): string | null => getStringField(params, 'connectionId');
+const pathOf = (params: unknown): string | null => getStringField(params, 'path');
 
 function createCaller(): { readonly caller: Caller; readonly gone: () => void } {
   const listeners = new Set<() => void>();
@@ -159,7 +159,7 @@ function createCaller(): { readonly caller: Caller; readonly gone: () => void } 
 /**
  * Marks a failed read as safe to retry. A read changes nothing, so the user does not need to check its effect first.
  */
-function asOf(command: Command, failure: Failure): Failure {
+function adjustRetryHint(command: CommandDefinition, failure: Failure): Failure {
   const isRead = command.access === 'read' && failure.hint === 'hint.lookThenRetry';
   return isRead ? { ...failure, hint: 'hint.retry', retrySafe: true } : failure;
 }

@@ -2,13 +2,13 @@
 
 import type { Logger } from '../../core/base/logger.ts';
 import type { BackendFeature } from '../service/feature.ts';
-import type { AppFacts } from '../service/ports.ts';
-import type { AppFiles } from './app-files.ts';
+import type { AppRuntimeInfo } from '../service/ports.ts';
+import type { AppFilePaths } from './app-files.ts';
 
 /** What a feature needs to know about the host to create its Node adapters. */
 export interface NodeContext {
-  readonly host: AppFacts['host'];
-  readonly files: AppFiles;
+  readonly host: AppRuntimeInfo['host'];
+  readonly files: AppFilePaths;
   readonly dataDirectory: string;
   readonly exportFolder: string;
   readonly logger: Logger;

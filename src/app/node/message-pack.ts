@@ -4,7 +4,7 @@
  */
 
 import { Decoder, Encoder } from '@msgpack/msgpack';
-import { ownBytes } from './own-bytes.ts';
+import { unshareByteArrays } from './own-bytes.ts';
 
 const decoder = new Decoder({ useBigInt64: true });
 
@@ -12,7 +12,7 @@ const decoder = new Decoder({ useBigInt64: true });
  * Encodes one frame. Each call uses a new encoder, because an encoder retains the largest buffer that it has ever
  * needed.
  */
-export function encodeFrame(frame: unknown): Uint8Array {
+export function encodeMessagePackFrame(frame: unknown): Uint8Array {
   return new Encoder({ useBigInt64: true, ignoreUndefined: true }).encodeSharedRef(frame);
 }
 
@@ -21,9 +21,9 @@ export function encodeFrame(frame: unknown): Uint8Array {
  *
  * @returns null if the bytes are not exactly one well-formed value.
  */
-export function decodeFrame(bytes: Uint8Array): unknown {
+export function decodeMessagePackFrame(bytes: Uint8Array): unknown {
   try {
-    return ownBytes(decoder.decode(bytes));
+    return unshareByteArrays(decoder.decode(bytes));
   } catch {
     return null;
   }

@@ -4,7 +4,7 @@
  */
 
 /** No value in the contract is nested more deeply than this. */
-const DEPTH_MAX = 64;
+const MAX_DEPTH = 64;
 
 /**
  * Returns an equal value in which every byte array is a plain Uint8Array that fills its own buffer. Objects and arrays
@@ -12,40 +12,40 @@ const DEPTH_MAX = 64;
  *
  * @throws RangeError if the value is nested too deeply.
  */
-export function ownBytes(value: unknown): unknown {
-  return own(value, 0);
+export function unshareByteArrays(value: unknown): unknown {
+  return unshare(value, 0);
 }
 
-function own(value: unknown, depth: number): unknown {
+function unshare(value: unknown, depth: number): unknown {
   if (typeof value !== 'object' || value === null) return value;
-  if (value instanceof Uint8Array) return ownArray(value);
-  if (depth >= DEPTH_MAX) throw new RangeError(`nested deeper than ${DEPTH_MAX}`);
-  return Array.isArray(value) ? ownItems(value, depth) : ownMembers(value as Record<string, unknown>, depth);
+  if (value instanceof Uint8Array) return unshareBytes(value);
+  if (depth >= MAX_DEPTH) throw new RangeError(`nested deeper than ${MAX_DEPTH}`);
+  return Array.isArray(value) ? unshareItems(value, depth) : unshareMembers(value as Record<string, unknown>, depth);
 }
 
-function ownArray(bytes: Uint8Array): Uint8Array {
+function unshareBytes(bytes: Uint8Array): Uint8Array {
   const plain = Object.getPrototypeOf(bytes) === Uint8Array.prototype;
   return plain && bytes.byteLength === bytes.buffer.byteLength ? bytes : Uint8Array.from(bytes);
 }
 
-function ownItems(items: readonly unknown[], depth: number): readonly unknown[] {
+function unshareItems(items: readonly unknown[], depth: number): readonly unknown[] {
   let copy: unknown[] | null = null;
   items.forEach((item, index) => {
-    const owned = own(item, depth + 1);
-    if (owned === item) return;
+    const unshared = unshare(item, depth + 1);
+    if (unshared === item) return;
     copy ??= [...items];
-    copy[index] = owned;
+    copy[index] = unshared;
   });
   return copy ?? items;
 }
 
-function ownMembers(members: Record<string, unknown>, depth: number): Record<string, unknown> {
+function unshareMembers(members: Record<string, unknown>, depth: number): Record<string, unknown> {
   let copy: Record<string, unknown> | null = null;
   for (const key of Object.keys(members)) {
-    const owned = own(members[key], depth + 1);
-    if (owned === members[key]) continue;
+    const unshared = unshare(members[key], depth + 1);
+    if (unshared === members[key]) continue;
     copy ??= { ...members };
-    copy[key] = owned;
+    copy[key] = unshared;
   }
   return copy ?? members;
 }

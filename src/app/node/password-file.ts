@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { decodeTextFile } from '../../core/base/text-file.ts';
 import { errorMessage } from '../../core/base/thrown.ts';
 import { UsageError } from '../../core/model/errors.ts';
-import { oneLine } from '../../core/model/visible-text.ts';
+import { toSingleLine } from '../../core/model/visible-text.ts';
 
 /**
  * Reads the lines of a small file in UTF-8, or in another encoding that editors and PowerShell produce.
@@ -12,17 +12,17 @@ import { oneLine } from '../../core/model/visible-text.ts';
  * @param label Identifies the file in error messages.
  * @throws UsageError FileFailed if the file cannot be read.
  */
-export function linesOf(file: string, what: string): readonly string[] {
+export function readPasswordFileLines(file: string, label: string): readonly string[] {
   let bytes: Buffer;
   try {
     bytes = readFileSync(file);
   } catch (error) {
-    throw new UsageError('FileFailed', `${what}: ${errorMessage(error)}`);
+    throw new UsageError('FileFailed', `${label}: ${errorMessage(error)}`);
   }
   const { text, encoding } = decodeTextFile(bytes);
   // Latin-1 is only a guess, because a password has no natural-language text from which to infer the encoding.
   if (encoding === 'latin-1') {
-    process.stderr.write(`zooscope: warning: ${oneLine(file)} is not UTF-8 and is read as Latin-1; save it as UTF-8\n`);
+    process.stderr.write(`zooscope: warning: ${toSingleLine(file)} is not UTF-8 and is read as Latin-1; save it as UTF-8\n`);
   }
   return text.split(/\r?\n/);
 }
@@ -32,9 +32,9 @@ export function linesOf(file: string, what: string): readonly string[] {
  *
  * @throws UsageError FileFailed if the file cannot be read or its first line is empty.
  */
-export function firstLineOf(file: string, what: string): string {
-  const [line = ''] = linesOf(file, what);
+export function readPasswordFile(file: string, label: string): string {
+  const [line = ''] = readPasswordFileLines(file, label);
   if (line === '')
-    throw new UsageError('FileFailed', `${what}: the first line of ${file} is empty; the password has to stand there`);
+    throw new UsageError('FileFailed', `${label}: the first line of ${file} is empty; the password has to stand there`);
   return line;
 }

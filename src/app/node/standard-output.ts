@@ -1,12 +1,12 @@
 /** Makes a failed write to standard output fail the process. A reader that closes the pipe is not a failure. */
 
 import { fstatSync, writeSync } from 'node:fs';
-import { systemCode } from '../../core/base/thrown.ts';
-import { fileFailure } from '../../platform/files/file-failure.ts';
+import { getSystemErrorCode } from '../../core/base/thrown.ts';
+import { toFileError } from '../../platform/files/file-failure.ts';
 
 const EXIT_FAILED = 1;
 const STDOUT = 1;
-const READER_LEFT = new Set(['EPIPE', 'ECONNRESET', 'ERR_STREAM_DESTROYED']);
+const PIPE_CLOSED_CODES = new Set(['EPIPE', 'ECONNRESET', 'ERR_STREAM_DESTROYED']);
 
 /**
  * Starts watching standard output for write errors.
@@ -19,7 +19,7 @@ export function watchStandardOutput(): (exitCode: number) => Promise<number> {
   let failure: Error | null = null;
   let isReported = false;
   const report = (): void => {
-    const { message } = fileFailure('standard output', failure, 'the output is incomplete');
+    const { message } = toFileError('standard output', failure, 'the output is incomplete');
     if (!isReported) stderr.write(`zooscope: ${message}\n`);
     isReported = true;
   };
@@ -27,7 +27,7 @@ export function watchStandardOutput(): (exitCode: number) => Promise<number> {
   // There is nowhere left to report a failure of standard error.
   stderr.on('error', () => undefined);
   stdout.on('error', (error: Error) => {
-    if (failure !== null || READER_LEFT.has(systemCode(error))) return;
+    if (failure !== null || PIPE_CLOSED_CODES.has(getSystemErrorCode(error))) return;
     failure = error;
     // A command with its own error listener reports the error itself. If that command still returns 0, the error is
     // reported at exit.

@@ -14,9 +14,9 @@ export interface StaticFile {
   readonly immutable: boolean;
 }
 
-export type StaticFiles = ReadonlyMap<string, StaticFile>;
+export type StaticFileTable = ReadonlyMap<string, StaticFile>;
 
-const TYPES: Readonly<Record<string, string>> = {
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.mjs': 'text/javascript; charset=utf-8',
@@ -33,22 +33,22 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** Matches the `name-hash.ext` files that Vite writes to assets/. */
-const HASHED = /^\/assets\/.+-[\w-]{8,}\.\w+$/;
+const HASHED_ASSET_PATTERN = /^\/assets\/.+-[\w-]{8,}\.\w+$/;
 
 /**
  * Builds the table for a folder. The path `/` maps to its index.html.
  *
  * @throws A system error if the folder cannot be read.
  */
-export async function listStaticFiles(folder: string): Promise<StaticFiles> {
+export async function listStaticFiles(folder: string): Promise<StaticFileTable> {
   const files = new Map<string, StaticFile>();
   for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
     // Symbolic links are skipped, because they could point outside the folder.
     if (!entry.isFile()) continue;
     const file = join(entry.parentPath, entry.name);
     const path = `/${relative(folder, file).split(sep).join('/')}`;
-    const type = TYPES[extname(entry.name).toLowerCase()];
-    if (type !== undefined) files.set(path, { file, type, immutable: HASHED.test(path) });
+    const type = CONTENT_TYPES[extname(entry.name).toLowerCase()];
+    if (type !== undefined) files.set(path, { file, type, immutable: HASHED_ASSET_PATTERN.test(path) });
   }
   const index = files.get('/index.html');
   if (index !== undefined) files.set('/', index);

@@ -5,23 +5,23 @@
 
 import * as v from 'valibot';
 
-const CallId = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
-const RequestId = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
+const CallIdSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
+const RequestIdSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 
 /** A birpc request for one of the host's two functions, `call` or `cancel`. A renderer never sends responses. */
-const ViewFrame = v.variant('m', [
+const RendererFrame = v.variant('m', [
   v.strictObject({
     t: v.literal('q'),
     m: v.literal('call'),
-    a: v.strictTuple([CallId, v.pipe(v.string(), v.maxLength(64)), v.unknown()]),
-    i: RequestId,
+    a: v.strictTuple([CallIdSchema, v.pipe(v.string(), v.maxLength(64)), v.unknown()]),
+    i: RequestIdSchema,
   }),
-  v.strictObject({ t: v.literal('q'), m: v.literal('cancel'), a: v.strictTuple([CallId]) }),
+  v.strictObject({ t: v.literal('q'), m: v.literal('cancel'), a: v.strictTuple([CallIdSchema]) }),
 ]);
-export type ViewFrame = v.InferOutput<typeof ViewFrame>;
+export type RendererFrame = v.InferOutput<typeof RendererFrame>;
 
 /** Returns the validated frame, or null if a renderer is not allowed to send it. */
-export function readViewFrame(value: unknown): ViewFrame | null {
-  const parsed = v.safeParse(ViewFrame, value);
+export function parseRendererFrame(value: unknown): RendererFrame | null {
+  const parsed = v.safeParse(RendererFrame, value);
   return parsed.success ? parsed.output : null;
 }

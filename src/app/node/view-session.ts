@@ -8,12 +8,12 @@ import { createBirpc } from 'birpc';
 import type { Logger } from '../../core/base/logger.ts';
 import { errorMessage } from '../../core/base/thrown.ts';
 import type { Failure } from '../contract/shapes.ts';
-import type { CallOutcome, HostFunctions, ViewFunctions } from '../contract/wire-api.ts';
-import { ownBytes } from './own-bytes.ts';
-import { readViewFrame } from './view-frames.ts';
+import type { RpcCallOutcome, BackendRpcFunctions, RendererRpcFunctions } from '../contract/wire-api.ts';
+import { unshareByteArrays } from './own-bytes.ts';
+import { parseRendererFrame } from './view-frames.ts';
 
 /** The host's end of the channel to a renderer. `send` does nothing after either side has closed the channel. */
-export interface ViewChannel {
+export interface RendererChannel {
   /**
    * @param kind Whether the frame is a response or an event. A channel may disconnect a renderer that does not keep up
    *   with events.
@@ -26,8 +26,8 @@ export interface ViewChannel {
 }
 
 /** The dispatcher methods that are needed to serve a renderer. */
-export interface CallDoor {
-  call(callId: string, command: string, params: unknown): Promise<CallOutcome>;
+export interface RendererDispatcher {
+  call(callId: string, command: string, params: unknown): Promise<RpcCallOutcome>;
   cancel(callId: string): void;
   /**
    * Subscribes to the app's events.
@@ -40,7 +40,7 @@ export interface CallDoor {
 }
 
 /** Creates the dispatcher for a newly connected renderer. */
-export type OpenDoor = () => CallDoor;
+export type DispatcherFactory = () => RendererDispatcher;
 
 /**
  * Serves a renderer until its channel closes.
@@ -48,27 +48,27 @@ export type OpenDoor = () => CallDoor;
  * @param logger Receives reports of malformed frames, and of errors thrown by the dispatcher. Such an error is a bug,
  *   because a dispatcher returns failures as values.
  */
-export function serveView(channel: ViewChannel, openDoor: OpenDoor, logger: Logger): void {
-  const door = openDoor();
+export function serveRenderer(channel: RendererChannel, createDispatcher: DispatcherFactory, logger: Logger): void {
+  const dispatcher = createDispatcher();
   let open = true;
 
-  const call: HostFunctions['call'] = async (callId, command, params) => {
+  const call: BackendRpcFunctions['call'] = async (callId, command, params) => {
     try {
-      return ownBytes(await door.call(callId, command, params)) as CallOutcome;
+      return unshareByteArrays(await dispatcher.call(callId, command, params)) as RpcCallOutcome;
     } catch (error) {
       const message = errorMessage(error);
       logger.log('error', `the call ${command} threw: ${message}`);
-      return { ok: false, failure: bug(message) };
+      return { ok: false, failure: createBugFailure(message) };
     }
   };
-  const cancel: HostFunctions['cancel'] = (callId) => door.cancel(callId);
+  const cancel: BackendRpcFunctions['cancel'] = (callId) => dispatcher.cancel(callId);
 
   let receive: (frame: unknown) => void = () => undefined;
-  const rpc = createBirpc<ViewFunctions, HostFunctions>(
+  const rpc = createBirpc<RendererRpcFunctions, BackendRpcFunctions>(
     { call, cancel },
     {
       post: (frame) => {
-        if (open) channel.send(frame, isAnswer(frame) ? 'answer' : 'event');
+        if (open) channel.send(frame, isResponseFrame(frame) ? 'answer' : 'event');
       },
       on: (listener) => {
         receive = listener;
@@ -84,14 +84,14 @@ export function serveView(channel: ViewChannel, openDoor: OpenDoor, logger: Logg
     },
   );
 
-  const stopEvents = door.onEvent((name, payload) => {
-    void rpc.event.asEvent(name, ownBytes(payload)).catch((error: unknown) => {
+  const stopEvents = dispatcher.onEvent((name, payload) => {
+    void rpc.event.asEvent(name, unshareByteArrays(payload)).catch((error: unknown) => {
       logger.log('error', `the event ${name} could not be sent to the view: ${String(error)}`);
     });
   });
   channel.onFrame((value) => {
     if (!open) return;
-    const frame = readViewFrame(value);
+    const frame = parseRendererFrame(value);
     if (frame === null) {
       logger.log('warn', 'a view sent a malformed frame and was cut off');
       channel.close('malformed frame');
@@ -102,13 +102,13 @@ export function serveView(channel: ViewChannel, openDoor: OpenDoor, logger: Logg
   channel.onClose(() => {
     open = false;
     stopEvents();
-    door.close();
+    dispatcher.close();
     rpc.$close();
   });
 }
 
-const isAnswer = (frame: unknown): boolean => (frame as { readonly t?: unknown }).t === 's';
+const isResponseFrame = (frame: unknown): boolean => (frame as { readonly t?: unknown }).t === 's';
 
-function bug(message: string): Failure {
+function createBugFailure(message: string): Failure {
   return { kind: 'bug', code: 'Bug', message, layer: 'app', hint: 'hint.report', path: null, retrySafe: false };
 }

@@ -2,12 +2,12 @@
 
 import type { CancelSignal } from '../../core/base/signal.ts';
 import type { SaslLogin } from '../../core/client/sasl.ts';
-import type { KerberosIdentity, KubeContext, KubeServers } from '../contract/access-lookups.ts';
+import type { KerberosIdentity, KubeContext, KubeServerGroup } from '../contract/access-lookups.ts';
 import type { KerberosAccess, KubernetesAccess } from '../contract/access.ts';
 
-export type { KerberosAccess, KerberosIdentity, KubeContext, KubernetesAccess, KubeServers };
+export type { KerberosAccess, KerberosIdentity, KubeContext, KubernetesAccess, KubeServerGroup };
 
-export interface Kerberos {
+export interface KerberosPort {
   /**
    * @param foreignNames Whether the local DNS cannot resolve the server names. If so, the names are used exactly as
    *   written.
@@ -17,23 +17,23 @@ export interface Kerberos {
 }
 
 /** Looks up Kubernetes contexts and servers. Both methods throw CancelledError, or UsageError with a KubernetesCode. */
-export interface Kubernetes {
+export interface KubernetesPort {
   contexts(access: KubernetesAccess, signal: CancelSignal): Promise<KubeContext[]>;
-  servers(access: KubernetesAccess, signal: CancelSignal): Promise<KubeServers[]>;
+  servers(access: KubernetesAccess, signal: CancelSignal): Promise<KubeServerGroup[]>;
 }
 
-export interface HomeFolder {
+export interface HomeFolderPort {
   /** Replaces a leading `~/` with the home directory. Other paths are returned unchanged. */
   expand(path: string): string;
   /** Replaces a leading home directory with `~/`. */
   abbreviate(path: string): string;
   /** @throws UsageError FileFailed if the file cannot be read or is larger than `maxBytes`. */
-  read(path: string, bytesMax: number): Promise<Uint8Array>;
+  read(path: string, maxBytes: number): Promise<Uint8Array>;
 }
 
 /** The optional platform interfaces for connections. A host omits those that it does not support. */
 export interface AccessPorts {
-  readonly kerberos?: Kerberos;
-  readonly kubernetes?: Kubernetes;
-  readonly home?: HomeFolder;
+  readonly kerberos?: KerberosPort;
+  readonly kubernetes?: KubernetesPort;
+  readonly home?: HomeFolderPort;
 }

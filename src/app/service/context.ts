@@ -2,7 +2,7 @@
 
 import type { Unsubscribe } from '../../core/base/emitter.ts';
 import type { CancelSignal } from '../../core/base/signal.ts';
-import type { CommandName, EventName, EventPayload, Params, Result } from '../contract/contract.ts';
+import type { CommandName, EventName, EventPayload, CommandParams, CommandResult } from '../contract/contract.ts';
 
 /** The renderer that makes a call. Subscriptions and other resources that it requested end when it disconnects. */
 export interface Caller {
@@ -15,16 +15,16 @@ export interface CallContext {
   readonly caller: Caller;
 }
 
-export type Handler<N extends CommandName> = (
-  params: Params<N>,
+export type CommandHandler<N extends CommandName> = (
+  params: CommandParams<N>,
   context: CallContext,
-) => Promise<Result<N>> | Result<N>;
-export type Handlers = { readonly [N in CommandName]: Handler<N> };
+) => Promise<CommandResult<N>> | CommandResult<N>;
+export type CommandHandlers = { readonly [N in CommandName]: CommandHandler<N> };
 /** The handlers for a subset of the commands, as provided by one service. */
-export type HandlersOf<N extends CommandName> = Pick<Handlers, N>;
+export type HandlersOf<N extends CommandName> = Pick<CommandHandlers, N>;
 
 /** Emits an event to all connected renderers. */
-export type Tell = <N extends EventName>(name: N, payload: EventPayload<N>) => void;
+export type EmitEvent = <N extends EventName>(name: N, payload: EventPayload<N>) => void;
 
 export type ServiceEvent = {
   readonly [N in EventName]: { readonly name: N; readonly payload: EventPayload<N> };

@@ -2,7 +2,7 @@
 
 import type { CommandName, Commands, Events } from '../contract/contract.ts';
 import type { FailureTable } from '../contract/failures.ts';
-import type { Handlers, HandlersOf } from './context.ts';
+import type { CommandHandlers, HandlersOf } from './context.ts';
 import type { ServiceGraph } from './service-graph.ts';
 
 /** The backend of one feature. Features are activated in order, so each may use the services of earlier ones. */
@@ -10,7 +10,7 @@ export interface BackendFeature {
   readonly commands: Partial<Commands>;
   readonly events?: Partial<Events>;
   readonly failures?: FailureTable;
-  readonly activate: (app: ServiceGraph) => Partial<Handlers>;
+  readonly activate: (app: ServiceGraph) => Partial<CommandHandlers>;
 }
 
 interface FeatureDefinition<N extends CommandName> {

@@ -1,11 +1,11 @@
 /** The points in the app's life cycle at which features can run their own code. */
 
-import type { Profile } from '../contract/connections.ts';
+import type { ConnectionProfile } from '../contract/connections.ts';
 
 /** When a shutdown task runs, relative to the closing of the connections. The tasks of one phase run concurrently. */
 export type ShutdownPhase = 'beforeConnections' | 'withConnections' | 'afterConnections';
 
-type BeforeConnectHook = (profile: Profile) => Promise<Profile>;
+type BeforeConnectHook = (profile: ConnectionProfile) => Promise<ConnectionProfile>;
 type FirstRunHook = () => Promise<string>;
 
 export class AppHooks {
@@ -28,11 +28,11 @@ export class AppHooks {
     this.#shutdownTasks.push({ phase, run });
   }
 
-  get firstRun(): FirstRunHook | null {
+  get createFirstRunEnsemble(): FirstRunHook | null {
     return this.#firstRun;
   }
 
-  async runBeforeConnect(saved: Profile): Promise<Profile> {
+  async runBeforeConnect(saved: ConnectionProfile): Promise<ConnectionProfile> {
     let profile = saved;
     for (const hook of this.#beforeConnect) profile = await hook(profile);
     return profile;

@@ -11,33 +11,33 @@ import type { Logger } from '../../core/base/logger.ts';
 import type { MessageDigests } from '../../core/base/message-digests.ts';
 import type { Random } from '../../core/base/random.ts';
 import type { CancelSignal } from '../../core/base/signal.ts';
-import type { Access, AccessSecretName } from '../contract/access.ts';
-import type { Question } from '../contract/questions.ts';
-import type { SecretsState, SecretsWish } from '../contract/secrets.ts';
+import type { AccessSettings, AccessSecretName } from '../contract/access.ts';
+import type { RoutePrompt } from '../contract/questions.ts';
+import type { SecretStorageState, SecretStorageRequest } from '../contract/secrets.ts';
 import type {
-  AppendLog,
+  AppendOnlyLog,
   ExportCompression,
   ExportInput,
   ExportOutput,
-  TransferTools,
+  TransferPlatformUtils,
 } from '../../core/transfer/ports.ts';
 import type { HostWindow } from './window-ports.ts';
 import type { AccessPorts } from './access-ports.ts';
 
-export type { SecretsState, SecretsWish };
+export type { SecretStorageState, SecretStorageRequest };
 
 /** The result of loading a document from its store. */
-export type Stored =
+export type DocumentLoadResult =
   | { readonly kind: 'none' }
   | { readonly kind: 'document'; readonly value: unknown }
   /** The file exists but is not valid JSON. */
   | { readonly kind: 'damaged'; readonly reason: string };
 
 /** Stores one JSON document. Values must be plain JSON, without bigints or byte arrays. */
-export interface Store {
+export interface DocumentStore {
   /** The path of the store's file, for error messages. */
   readonly name?: string;
-  load(): Promise<Stored>;
+  load(): Promise<DocumentLoadResult>;
   /** Replaces the document atomically, so a crash leaves either the old or the new version. */
   save(value: unknown): Promise<void>;
   /**
@@ -57,31 +57,31 @@ export interface SecretStore {
   /** Deletes a secret. A missing key is ignored. */
   remove(key: string): Promise<void>;
   /** Omitted if secrets are only held in memory, so that there is nothing to configure. */
-  readonly keeping?: SecretKeeping;
+  readonly keeping?: SecretStorageControl;
 }
 
 /** Lets the user unlock the saved secrets and choose where they are stored. */
-export interface SecretKeeping {
-  state(): Promise<SecretsState>;
+export interface SecretStorageControl {
+  state(): Promise<SecretStorageState>;
   /** Fires on state changes and passphrase requests. Without a listener, the user is never prompted. */
-  readonly changed: Event<SecretsState>;
+  readonly changed: Event<SecretStorageState>;
   /** Unlocks the secrets for this run. Null declines the prompt. @throws UsageError WrongPassphrase. */
-  unlock(passphrase: string | null): Promise<SecretsState>;
+  unlock(passphrase: string | null): Promise<SecretStorageState>;
   /** Moves all secrets or none. @throws UsageError WrongPassphrase, SecretsLocked, KeychainFailed, StoreFailed. */
-  keep(wish: SecretsWish): Promise<SecretsState>;
+  keep(request: SecretStorageRequest): Promise<SecretStorageState>;
 }
 
-export type Lookup =
+export type DnsLookupResult =
   | { readonly ok: true; readonly addresses: readonly string[] }
   /** @property code The system's error code, such as ENOTFOUND. */
   | { readonly ok: false; readonly code: string; readonly reason: string };
 
 /** Resolves host names to addresses through the operating system. A lookup never rejects. */
-export interface Resolver {
-  lookup(host: string): Promise<Lookup>;
+export interface DnsResolver {
+  lookup(host: string): Promise<DnsLookupResult>;
 }
 
-export interface Hash {
+export interface Sha1Hasher {
   /** Returns the 20-byte SHA-1 digest. */
   sha1(bytes: Uint8Array): Uint8Array | Promise<Uint8Array>;
 }
@@ -89,7 +89,7 @@ export interface Hash {
 /** A folder of append-only logs. Log names consist of letters, digits, dots and dashes. */
 export interface LogFolder {
   /** Returns the log with this name. Its file is created when the first line is appended. */
-  log(name: string): AppendLog;
+  log(name: string): AppendOnlyLog;
   /** @throws UsageError FileFailed if the folder cannot be read. */
   names(): Promise<readonly string[]>;
   /** Permanently deletes a log. A missing log is ignored. @throws UsageError FileFailed. */
@@ -97,7 +97,7 @@ export interface LogFolder {
 }
 
 /** Reads and writes the export files on this machine. All file names are absolute paths. */
-export interface ExportFiles {
+export interface ExportFileSystem {
   /** The default folder for exports. */
   readonly folder: string;
   input(file: string): ExportInput;
@@ -126,13 +126,13 @@ export interface ExportFiles {
 
 /** The storage for jobs, export files and the undo journal. */
 export interface TransferPorts {
-  readonly tools: TransferTools;
-  readonly files: ExportFiles;
+  readonly tools: TransferPlatformUtils;
+  readonly files: ExportFileSystem;
   readonly jobs: LogFolder;
   readonly history: LogFolder;
 }
 
-export interface AppFacts {
+export interface AppRuntimeInfo {
   readonly version: string;
   readonly host: 'electron' | 'web';
   /** The value of `process.platform`. */
@@ -145,7 +145,7 @@ export interface AppFacts {
 
 export type { HostWindow };
 
-export interface AskOptions {
+export interface ServerCommandOptions {
   readonly timeoutMs: number;
   readonly signal?: CancelSignal | undefined;
   /** The transport of the server's connection. Defaults to plain TCP. */
@@ -153,14 +153,14 @@ export interface AskOptions {
 }
 
 /** Sends a four-letter or AdminServer command to one server, without a session, and returns the reply. */
-export type AskServer = (server: ServerAddress, word: string, options: AskOptions) => Promise<string>;
+export type ServerCommandSender = (server: ServerAddress, command: string, options: ServerCommandOptions) => Promise<string>;
 
 export type AccessSecrets = Readonly<Partial<Record<AccessSecretName, string>>>;
 
 /** A prompt that a route needs to show. The prompt service adds the id and the connection name. */
-export type WayQuestion = Omit<Question, 'id' | 'connection'>;
+export type RoutePromptRequest = Omit<RoutePrompt, 'id' | 'connection'>;
 
-export interface WayAnswer {
+export interface RoutePromptAnswer {
   readonly text: string;
   /** Whether the user wants the answer saved if it is accepted. */
   readonly keep: boolean;
@@ -172,16 +172,16 @@ export interface WayAnswer {
  * @param signal Cancels the prompt.
  * @returns null if the user dismisses the prompt or it is cancelled.
  */
-export type AskPerson = (question: WayQuestion, signal: CancelSignal) => Promise<WayAnswer | null>;
+export type RoutePrompter = (question: RoutePromptRequest, signal: CancelSignal) => Promise<RoutePromptAnswer | null>;
 
 /** The settings and secrets that are needed to open the route to a connection's servers. */
-export interface WaySettings {
+export interface RouteSettings {
   /** The connection's name, which is shown in prompts. */
   readonly name: string;
-  readonly access: Access;
+  readonly access: AccessSettings;
   readonly secrets: AccessSecrets;
   /** Prompts the user. Omitted if there is no user who could answer. */
-  readonly ask?: AskPerson;
+  readonly ask?: RoutePrompter;
   /** Saves a password that was accepted and that the user chose to save. */
   readonly keepSecret?: (name: AccessSecretName, secret: string) => void;
 }
@@ -190,22 +190,22 @@ export interface WaySettings {
  * The route to the servers of one connection. All traffic to them uses its transport, so sessions, four-letter commands
  * and tests share one tunnel.
  */
-export interface Way {
+export interface ConnectionRoute {
   readonly transport: Transport;
   /** Releases the route's tunnels and ends its open connections. Safe to call twice. */
   close(): void;
 }
 
-export interface Ports extends AccessPorts {
-  readonly app: AppFacts;
-  readonly openStore: (name: string) => Store;
+export interface PlatformPorts extends AccessPorts {
+  readonly app: AppRuntimeInfo;
+  readonly openStore: (name: string) => DocumentStore;
   readonly secrets: SecretStore;
   /** The plain TCP transport, for local servers and for connections without access settings. */
   readonly transport: Transport;
   /** Prepares a route, which opens its files and tunnels on first use. If omitted, plain TCP is used. */
-  readonly openWay?: (settings: WaySettings) => Way;
-  readonly resolver: Resolver;
-  readonly hash: Hash;
+  readonly openRoute?: (settings: RouteSettings) => ConnectionRoute;
+  readonly resolver: DnsResolver;
+  readonly hash: Sha1Hasher;
   readonly digests: MessageDigests;
   readonly clock: Clock;
   readonly random: Random;
@@ -215,7 +215,7 @@ export interface Ports extends AccessPorts {
   /** Opens a session. Defaults to `connectZooKeeper`, and tests inject a fake. */
   readonly openClient?: (options: ClientOptions) => ZooKeeper;
   /** Sends a four-letter command. Defaults to the client's implementation, and tests inject a fake. */
-  readonly askServer?: AskServer;
+  readonly askServer?: ServerCommandSender;
   /** Sends an AdminServer command. Defaults to the client's implementation, and tests inject a fake. */
-  readonly askAdmin?: AskServer;
+  readonly askAdmin?: ServerCommandSender;
 }

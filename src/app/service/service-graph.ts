@@ -2,31 +2,31 @@
 
 import type { Emitter, Event } from '../../core/base/emitter.ts';
 import { connectZooKeeper } from '../../core/client/connect-zookeeper.ts';
-import { adminCommand } from '../../core/client/admin-command.ts';
-import { fourLetterWord } from '../../core/client/four-letter.ts';
-import type { IdentityParts } from './acl/identities.ts';
-import { createSettings } from './shell/app-service.ts';
-import { createNotices } from './shell/notices.ts';
-import { createWindowDesk } from './shell/window-desk.ts';
-import { createCluster } from './cluster/cluster-service.ts';
-import { createConnections } from './connections/connections-service.ts';
-import type { ServiceEvent, Tell } from './context.ts';
-import type { HandlerParts } from './handlers.ts';
-import { Journal } from './history/journal.ts';
-import type { AskServer, Ports } from './ports.ts';
-import { RecentLogins } from './connection-test/recent-logins.ts';
-import { createNeeds } from './profiles/needs.ts';
-import { createProfiles } from './profiles/profiles-service.ts';
-import { createQuestions } from './questions/questions-service.ts';
-import { Sources } from './sources/sources.ts';
-import { TransferService } from './jobs/transfer-service.ts';
+import { sendAdminServerCommand } from '../../core/client/admin-command.ts';
+import { sendFourLetterCommand } from '../../core/client/four-letter.ts';
+import type { IdentityDeps } from './acl/identities.ts';
+import { createSettingsService } from './shell/app-service.ts';
+import { createNoticeService } from './shell/notices.ts';
+import { createWindowBridge } from './shell/window-desk.ts';
+import { createClusterService } from './cluster/cluster-service.ts';
+import { createConnectionsService } from './connections/connections-service.ts';
+import type { ServiceEvent, EmitEvent } from './context.ts';
+import type { HandlerDeps } from './handlers.ts';
+import { UndoJournal } from './history/journal.ts';
+import type { ServerCommandSender, PlatformPorts } from './ports.ts';
+import { RecentSshLogins } from './connection-test/recent-logins.ts';
+import { createRequiredSecretsService } from './profiles/needs.ts';
+import { createProfilesService } from './profiles/profiles-service.ts';
+import { createRoutePromptService } from './questions/questions-service.ts';
+import { NodeSourceRegistry } from './sources/sources.ts';
+import { JobService } from './jobs/transfer-service.ts';
 import { createJob } from '../../core/transfer/job.ts';
-import { setWatchesAgain } from './watches/watches-service.ts';
+import { restoreUserWatches } from './watches/watches-service.ts';
 import { AppHooks } from './hooks.ts';
 import { ServiceRegistry } from './service-registry.ts';
 
 /** The app's services, which each feature receives when it is activated. */
-export interface ServiceGraph extends Omit<HandlerParts, 'start'> {
+export interface ServiceGraph extends Omit<HandlerDeps, 'start'> {
   readonly events: Event<ServiceEvent>;
   readonly hooks: AppHooks;
   readonly registry: ServiceRegistry;
@@ -38,7 +38,7 @@ type CoreServices = Pick<
   | 'ports'
   | 'openClient'
   | 'askServer'
-  | 'tell'
+  | 'emit'
   | 'notices'
   | 'settings'
   | 'profiles'
@@ -49,57 +49,57 @@ type CoreServices = Pick<
   | 'connections'
 >;
 
-export function createServiceGraph(ports: Ports, events: Emitter<ServiceEvent>): ServiceGraph {
-  const tell: Tell = (name, payload) => events.emit({ name, payload } as ServiceEvent);
+export function createServiceGraph(ports: PlatformPorts, events: Emitter<ServiceEvent>): ServiceGraph {
+  const emit: EmitEvent = (name, payload) => events.emit({ name, payload } as ServiceEvent);
   const hooks = new AppHooks();
-  const core = createCoreServices(ports, tell, hooks);
+  const core = createCoreServices(ports, emit, hooks);
   const { openClient, askServer, notices, settings, connections } = core;
-  const journal = journalOf(ports, tell);
-  const jobParts = { ports, openClient, askServer, askAdmin: adminAskerOf(ports), connections, journal };
-  const transfers = new TransferService({
-    ...jobParts,
+  const journal = createJournal(ports, emit);
+  const jobDeps = { ports, openClient, askServer, askAdmin: createAdminCommandSender(ports), connections, journal };
+  const transfers = new JobService({
+    ...jobDeps,
     notices,
-    tell,
+    emit,
     createJob,
     pastTree: (...side) => sources.files.pastTree(...side),
   });
-  const cluster = createCluster({ ports, askServer, connections, settings, tell });
+  const cluster = createClusterService({ ports, askServer, connections, settings, emit });
   // A change of the session makes the cluster service poll before its next round is due.
   events.on((event) => {
-    if (event.name === 'connections.changed') cluster.sessionTold(event.payload);
+    if (event.name === 'connections.changed') cluster.onConnectionStateChanged(event.payload);
   });
-  const identityParts: IdentityParts = { hash: ports.hash, logger: ports.logger };
-  const sources = new Sources({ ...identityParts, ports, connections, tell });
+  const identityDeps: IdentityDeps = { hash: ports.hash, logger: ports.logger };
+  const sources = new NodeSourceRegistry({ ...identityDeps, ports, connections, emit });
   const registry = new ServiceRegistry();
-  return { ...core, ...jobParts, identityParts, sources, transfers, cluster, events, hooks, registry };
+  return { ...core, ...jobDeps, identityParts: identityDeps, sources, transfers, cluster, events, hooks, registry };
 }
 
-function createCoreServices(ports: Ports, tell: Tell, hooks: AppHooks): CoreServices {
+function createCoreServices(ports: PlatformPorts, emit: EmitEvent, hooks: AppHooks): CoreServices {
   const { clock, random, logger, secrets } = ports;
   const openClient = ports.openClient ?? connectZooKeeper;
-  const askServer = ports.askServer ?? askerOf(ports);
-  const notices = createNotices(clock, random, logger, tell);
-  const settings = createSettings(ports.openStore('settings'), notices, tell);
-  const profiles = createProfiles(ports.openStore('profiles'), secrets, random, notices, tell);
-  const needs = createNeeds(secrets);
-  const questions = createQuestions(random, tell);
-  const logins = new RecentLogins(clock);
-  const window = createWindowDesk(clock, tell, ports.window);
-  const connections = createConnections({
+  const askServer = ports.askServer ?? createFourLetterSender(ports);
+  const notices = createNoticeService(clock, random, logger, emit);
+  const settings = createSettingsService(ports.openStore('settings'), notices, emit);
+  const profiles = createProfilesService(ports.openStore('profiles'), secrets, random, notices, emit);
+  const needs = createRequiredSecretsService(secrets);
+  const questions = createRoutePromptService(random, emit);
+  const logins = new RecentSshLogins(clock);
+  const window = createWindowBridge(clock, emit, ports.window);
+  const connections = createConnectionsService({
     ports,
     openClient,
     profiles,
     needs,
     questions,
-    tell,
+    emit,
     beforeOpen: (profile) => hooks.runBeforeConnect(profile),
-    afterReopen: setWatchesAgain,
+    afterReopen: restoreUserWatches,
   });
   return {
     ports,
     openClient,
     askServer,
-    tell,
+    emit,
     notices,
     settings,
     profiles,
@@ -112,26 +112,26 @@ function createCoreServices(ports: Ports, tell: Tell, hooks: AppHooks): CoreServ
 }
 
 /** Creates the undo journal and emits its changes to all renderers. */
-function journalOf({ clock, random, logger, transfer }: Ports, tell: Tell): Journal {
-  return new Journal({
+function createJournal({ clock, random, logger, transfer }: PlatformPorts, emit: EmitEvent): UndoJournal {
+  return new UndoJournal({
     clock,
     random,
     logger,
     folder: transfer.history,
     base64: transfer.tools.base64,
-    onChanged: (operation) => tell('history.operation', operation),
+    onChanged: (operation) => emit('history.operation', operation),
     onForgotten: (operationIds) =>
-      tell('history.forgotten', { operationIds: operationIds === null ? null : [...operationIds] }),
+      emit('history.forgotten', { operationIds: operationIds === null ? null : [...operationIds] }),
   });
 }
 
-function askerOf({ transport, clock }: Ports): AskServer {
-  return (server, word, options) => fourLetterWord(options.transport ?? transport, clock, server, word, options);
+function createFourLetterSender({ transport, clock }: PlatformPorts): ServerCommandSender {
+  return (server, command, options) => sendFourLetterCommand(options.transport ?? transport, clock, server, command, options);
 }
 
-function adminAskerOf({ transport, clock, askAdmin }: Ports): AskServer {
+function createAdminCommandSender({ transport, clock, askAdmin }: PlatformPorts): ServerCommandSender {
   return (
     askAdmin ??
-    ((server, command, options) => adminCommand(options.transport ?? transport, clock, server, command, options))
+    ((server, command, options) => sendAdminServerCommand(options.transport ?? transport, clock, server, command, options))
   );
 }

@@ -6,19 +6,19 @@
 import { Emitter, type Event } from '../../core/base/emitter.ts';
 import { InvariantError } from '../../core/base/invariant.ts';
 import type { Logger } from '../../core/base/logger.ts';
-import { direct, type Access } from '../contract/access.ts';
+import { createDirectAccess, type AccessSettings } from '../contract/access.ts';
 import { PROFILE_DEFAULTS, type ProfileEnvironment } from '../contract/connections.ts';
 import { APP_COMMANDS, APP_EVENTS, type Commands, type Events } from '../contract/contract.ts';
-import type { StartChoice } from './shell/app-service.ts';
-import type { WindowDesk } from './shell/window-desk.ts';
-import type { Handlers, ServiceEvent } from './context.ts';
+import type { StartupTarget } from './shell/app-service.ts';
+import type { WindowBridge } from './shell/window-desk.ts';
+import type { CommandHandlers, ServiceEvent } from './context.ts';
 import { registerFailures } from './failure.ts';
 import type { BackendFeature } from './feature.ts';
-import { allHandlers } from './handlers.ts';
-import type { AccessSecrets, Ports } from './ports.ts';
-import { plainConnectString, readConnectString } from '../../core/model/connect-string.ts';
+import { createAllHandlers } from './handlers.ts';
+import type { AccessSecrets, PlatformPorts } from './ports.ts';
+import { normalizeConnectString, tryParseConnectString } from '../../core/model/connect-string.ts';
 import { isLoopback } from '../../core/model/server-names.ts';
-import { profileByName, profileReaching } from './profiles/by-name.ts';
+import { getProfileByName, findProfileByTarget } from './profiles/by-name.ts';
 import type { ProfilesService } from './profiles/profiles-service.ts';
 import { createServiceGraph } from './service-graph.ts';
 
@@ -27,26 +27,26 @@ export interface ConnectionGuard {
   readonly readOnly: boolean;
 }
 
-export interface Services {
+export interface AppServices {
   /** The schemas of the calls and events of the app and of its registered features. */
   readonly commands: Commands;
   readonly eventSchemas: Events;
-  readonly handlers: Handlers;
+  readonly handlers: CommandHandlers;
   readonly events: Event<ServiceEvent>;
   /** The logger to which the dispatcher reports bugs. */
   readonly logger: Logger;
   /** The bridge to the native window. Only hosts that have a window use it. */
-  readonly window: WindowDesk;
+  readonly window: WindowBridge;
   /** Returns the guard for a connection, or null if the connection is not open. */
   guard(connectionId: string): ConnectionGuard | null;
   /**
    * Runs the first-run hook if no connection is saved yet.
    *
-   * @param begins called before it does
+   * @param onStarting called before it does
    * @returns the profile to open, or null when there are saved connections
    * @throws UsageError LocalServerFailed, ...
    */
-  firstRun(begins?: () => void): Promise<string | null>;
+  createFirstRunEnsemble(onStarting?: () => void): Promise<string | null>;
   /**
    * Finds the saved connection for the CLI's `--connect` option, or saves a new one.
    *
@@ -54,48 +54,48 @@ export interface Services {
    *   machine.
    * @returns The profile id.
    */
-  profileFor(connectString: string, access?: Access, environment?: ProfileEnvironment): Promise<string>;
+  findOrCreateProfile(connectString: string, access?: AccessSettings, environment?: ProfileEnvironment): Promise<string>;
   /**
    * Returns the id of the saved connection with this name.
    *
    * @throws UsageError UnknownProfile or AmbiguousProfile.
    */
-  profileNamed(name: string): Promise<string>;
+  getProfileIdByName(name: string): Promise<string>;
   /** Provides passwords for a connection that were passed when the app started. They are not stored. */
-  handIn(profileId: string, secrets: AccessSecrets): void;
+  provideStartupSecrets(profileId: string, secrets: AccessSecrets): void;
   /** Sets what the UI opens at startup. If this is a promise, `app.info` waits for it. */
-  setStart(start: StartChoice | Promise<StartChoice>): void;
+  setStartupTarget(start: StartupTarget | Promise<StartupTarget>): void;
   /** Closes every session and stops every local server. Safe to call twice. */
   close(): Promise<void>;
 }
 
-export function createServices(ports: Ports, features: readonly BackendFeature[]): Services {
+export function createServices(ports: PlatformPorts, features: readonly BackendFeature[]): AppServices {
   const { logger, secrets } = ports;
   const events = new Emitter<ServiceEvent>();
-  let start: StartChoice | Promise<StartChoice> = { profileId: null, file: null };
+  let start: StartupTarget | Promise<StartupTarget> = { profileId: null, file: null };
 
   for (const { failures = {} } of features) registerFailures(failures);
   const graph = createServiceGraph(ports, events);
   const { window, sources, profiles, needs, logins, connections, cluster, transfers, hooks } = graph;
-  const appHandlers = allHandlers({ ...graph, start: () => start });
+  const appHandlers = createAllHandlers({ ...graph, start: () => start });
   return {
     commands: merge<Commands>([APP_COMMANDS, ...features.map((feature) => feature.commands)]),
     eventSchemas: merge<Events>([APP_EVENTS, ...features.map((feature) => feature.events ?? {})]),
-    handlers: merge<Handlers>([appHandlers, ...features.map((feature) => feature.activate(graph))]),
+    handlers: merge<CommandHandlers>([appHandlers, ...features.map((feature) => feature.activate(graph))]),
     events,
     logger,
     window,
     guard: (connectionId) => sources.guard(connectionId),
-    async firstRun(begins) {
-      if (hooks.firstRun === null || (await profiles.list()).length > 0) return null;
-      begins?.();
-      return hooks.firstRun();
+    async createFirstRunEnsemble(onStarting) {
+      if (hooks.createFirstRunEnsemble === null || (await profiles.list()).length > 0) return null;
+      onStarting?.();
+      return hooks.createFirstRunEnsemble();
     },
-    profileFor: (connectString, access = direct(), environment = environmentOf(connectString)) =>
-      profileFor(profiles, connectString, access, environment),
-    profileNamed: async (name) => profileByName(await profiles.list(), name).id,
-    handIn: (profileId, secrets) => needs.handIn(profileId, secrets),
-    setStart: (chosen) => void (start = chosen),
+    findOrCreateProfile: (connectString, access = createDirectAccess(), environment = getDefaultEnvironment(connectString)) =>
+      findOrCreateProfile(profiles, connectString, access, environment),
+    getProfileIdByName: async (name) => getProfileByName(await profiles.list(), name).id,
+    provideStartupSecrets: (profileId, secrets) => needs.provideStartupSecrets(profileId, secrets),
+    setStartupTarget: (target) => void (start = target),
     async close() {
       // Decline any pending passphrase prompt, so that the code waiting for it can continue.
       await secrets.keeping?.unlock(null).catch((error: unknown) => logger.log('warn', String(error)));
@@ -120,20 +120,20 @@ function merge<T>(tables: readonly Partial<T>[]): T {
 }
 
 /** Treats an unknown ensemble as production, to be safe, unless all of its servers are on this machine. */
-function environmentOf(connectString: string): ProfileEnvironment {
-  const reading = readConnectString(connectString);
-  return reading.ok && reading.target.servers.every(({ host }) => isLoopback(host)) ? 'local' : 'production';
+function getDefaultEnvironment(connectString: string): ProfileEnvironment {
+  const parsed = tryParseConnectString(connectString);
+  return parsed.ok && parsed.target.servers.every(({ host }) => isLoopback(host)) ? 'local' : 'production';
 }
 
-async function profileFor(
+async function findOrCreateProfile(
   profiles: ProfilesService,
   connectString: string,
-  access: Access,
+  access: AccessSettings,
   environment: ProfileEnvironment,
 ): Promise<string> {
-  const wanted = plainConnectString(connectString);
-  const present = profileReaching(await profiles.list(), wanted, access);
-  if (present !== undefined) return present.id;
+  const wanted = normalizeConnectString(connectString);
+  const existing = findProfileByTarget(await profiles.list(), wanted, access);
+  if (existing !== undefined) return existing.id;
   const saved = await profiles.save({
     ...PROFILE_DEFAULTS,
     auth: [],

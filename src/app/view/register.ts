@@ -10,7 +10,7 @@ registerView('overview', {
   order: 10,
   icon: Gauge,
   place: 'tab',
-  when: (state) => hasServers(state) || isDataDir(state),
+  isAvailable: (state) => hasServers(state) || isDataDir(state),
   component: defineAsyncComponent(() => import('./components/workbench/HomeView.vue')),
 });
 
@@ -20,7 +20,7 @@ registerView('feed', {
   order: 130,
   icon: Activity,
   place: 'panel',
-  when: hasServers,
+  isAvailable: hasServers,
   component: defineAsyncComponent(() => import('./components/panels/FeedPanel.vue')),
 });
 
@@ -30,7 +30,7 @@ registerView('cluster', {
   order: 140,
   icon: Network,
   place: 'panel',
-  when: hasServers,
+  isAvailable: hasServers,
   component: defineAsyncComponent(() => import('./components/panels/ClusterPanel.vue')),
 });
 
@@ -40,6 +40,6 @@ registerView('requests', {
   order: 150,
   icon: ScrollText,
   place: 'panel',
-  when: hasServers,
+  isAvailable: hasServers,
   component: defineAsyncComponent(() => import('./components/panels/RequestsPanel.vue')),
 });

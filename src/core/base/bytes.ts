@@ -1,6 +1,6 @@
 /** Utility functions for byte arrays. */
 
-export const NO_BYTES: Uint8Array = new Uint8Array(0);
+export const EMPTY_BYTES: Uint8Array = new Uint8Array(0);
 
 /** Copies all parts into one new array. */
 export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
@@ -17,7 +17,7 @@ export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
 
 /** Joins the parts into one array. Returns a view without copying if the parts are adjacent in the same buffer. */
 export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
-  const first = parts[0] ?? NO_BYTES;
+  const first = parts[0] ?? EMPTY_BYTES;
   if (parts.length <= 1) return first;
   const { buffer, byteOffset } = first;
   let end = byteOffset;
@@ -54,7 +54,7 @@ export function fromHex(text: string): Uint8Array {
 }
 
 /** Yields the contents of a byte stream without its first `count` bytes. */
-export async function* bytesBehind(count: number, chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* skipLeadingBytes(count: number, chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let left = count;
   for await (const chunk of chunks) {
     if (left < chunk.length) yield left === 0 ? chunk : chunk.subarray(left);
@@ -63,4 +63,4 @@ export async function* bytesBehind(count: number, chunks: AsyncIterable<Uint8Arr
 }
 
 /** Returns a DataView over the same memory, for reading and writing fixed-width numbers. */
-export const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+export const toDataView = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);

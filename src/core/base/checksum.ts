@@ -6,7 +6,7 @@ import { encodeUtf8 } from './text.ts';
 
 const ADLER_MODULUS = 65521;
 /** The maximum number of bytes that can be summed between two modulo operations while the sums stay below 2^31. */
-const ADLER_RUN_BYTES = 3800;
+const ADLER_BLOCK_BYTES = 3800;
 
 /**
  * Computes the Adler-32 checksum (RFC 1950), continuing from the checksum `start`.
@@ -17,7 +17,7 @@ export function adler32(bytes: Uint8Array, start = 1): number {
   let a = start & 0xffff;
   let b = start >>> 16;
   for (let at = 0; at < bytes.length;) {
-    const end = Math.min(at + ADLER_RUN_BYTES, bytes.length);
+    const end = Math.min(at + ADLER_BLOCK_BYTES, bytes.length);
     for (; at + 4 <= end; at += 4) {
       const first = (a + (bytes[at] as number)) | 0;
       const second = (first + (bytes[at + 1] as number)) | 0;
@@ -54,12 +54,12 @@ function makeCrcTables(): Int32Array {
 
 type Crc32 = (bytes: Uint8Array, start: number) => number;
 /** For inputs shorter than this, the overhead of the native call outweighs its speed. */
-const RUNTIME_FROM_BYTES = 192;
-let runtimeCrc32: Crc32 | null = null;
+const MIN_NATIVE_CRC_BYTES = 192;
+let nativeCrc32: Crc32 | null = null;
 
 /** Installs a hardware-accelerated CRC-32 for long inputs. Pass null to use only the JavaScript implementation. */
-export function useCrc32(routine: Crc32 | null): void {
-  runtimeCrc32 = routine;
+export function setNativeCrc32(implementation: Crc32 | null): void {
+  nativeCrc32 = implementation;
 }
 
 /**
@@ -68,8 +68,8 @@ export function useCrc32(routine: Crc32 | null): void {
  * @returns An unsigned 32-bit integer.
  */
 export function crc32(bytes: Uint8Array, start = 0, from = 0, to = bytes.length): number {
-  if (to - from >= RUNTIME_FROM_BYTES && runtimeCrc32 !== null)
-    return runtimeCrc32(bytes.subarray(from, to), start >>> 0);
+  if (to - from >= MIN_NATIVE_CRC_BYTES && nativeCrc32 !== null)
+    return nativeCrc32(bytes.subarray(from, to), start >>> 0);
   const t = CRC_TABLES;
   let c = ~start;
   let i = from;

@@ -21,13 +21,13 @@ export const DerTag = {
 
 const MULTI_BYTE_TAG = 0x1f;
 const LONG_LENGTH = 0x80;
-const LENGTH_BYTES_MAX = 4;
+const MAX_LENGTH_BYTES = 4;
 
 /**
  * Reads the element at offset `at`. Returns null if the element is truncated, or if it uses an unsupported feature: a
  * tag number above 30 or an indefinite length.
  */
-export function derElement(bytes: Uint8Array, at = 0): DerElement | null {
+export function readDerElement(bytes: Uint8Array, at = 0): DerElement | null {
   const tag = bytes[at];
   const first = bytes[at + 1];
   if (tag === undefined || first === undefined || (tag & MULTI_BYTE_TAG) === MULTI_BYTE_TAG) return null;
@@ -35,7 +35,7 @@ export function derElement(bytes: Uint8Array, at = 0): DerElement | null {
   let length = first;
   if (first >= LONG_LENGTH) {
     const count = first - LONG_LENGTH;
-    if (count === 0 || count > LENGTH_BYTES_MAX || start + count > bytes.length) return null;
+    if (count === 0 || count > MAX_LENGTH_BYTES || start + count > bytes.length) return null;
     length = 0;
     for (let i = 0; i < count; i++) length = length * 256 + (bytes[start++] as number);
   }
@@ -44,11 +44,11 @@ export function derElement(bytes: Uint8Array, at = 0): DerElement | null {
 }
 
 /** Reads a sequence of consecutive elements. Returns null unless the whole input consists of valid elements. */
-export function derElements(contents: Uint8Array): readonly DerElement[] | null {
+export function readDerElements(contents: Uint8Array): readonly DerElement[] | null {
   const out: DerElement[] = [];
   let at = 0;
   while (at < contents.length) {
-    const element = derElement(contents, at);
+    const element = readDerElement(contents, at);
     if (element === null) return null;
     out.push(element);
     at += element.bytes.length;
@@ -57,7 +57,7 @@ export function derElements(contents: Uint8Array): readonly DerElement[] | null 
 }
 
 /** Decodes the contents of an object identifier to dotted notation. Returns null if the contents are truncated. */
-export function derOid(contents: Uint8Array): string | null {
+export function decodeDerOid(contents: Uint8Array): string | null {
   const parts: bigint[] = [];
   let value = 0n;
   for (const [at, byte] of contents.entries()) {

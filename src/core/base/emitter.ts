@@ -13,10 +13,10 @@ export class Emitter<T> implements Event<T> {
 
   on(listener: (value: T) => void): Unsubscribe {
     // Wrap the listener, so that adding the same function twice creates two independent subscriptions.
-    const own = (value: T): void => listener(value);
-    this.#listeners = [...this.#listeners, own];
+    const subscription = (value: T): void => listener(value);
+    this.#listeners = [...this.#listeners, subscription];
     return () => {
-      this.#listeners = this.#listeners.filter((entry) => entry !== own);
+      this.#listeners = this.#listeners.filter((entry) => entry !== subscription);
     };
   }
 

@@ -3,11 +3,11 @@
  * ordered by hash bucket, and by insertion order within a bucket.
  */
 
-const FIRST_BINS = 16;
-const LOAD = 0.75;
+const DEFAULT_CAPACITY = 16;
+const LOAD_FACTOR = 0.75;
 
 /** Computes the same value as Java's `String.hashCode`. */
-export function javaHashOfText(text: string): number {
+export function javaStringHashCode(text: string): number {
   let hash = 0;
   for (let i = 0; i < text.length; i++) hash = (Math.imul(31, hash) + text.charCodeAt(i)) | 0;
   return hash;
@@ -18,10 +18,10 @@ export function javaHashOfText(text: string): number {
  *
  * @param from The initial number of buckets.
  */
-export function binsOfHashMap(count: number, from = FIRST_BINS): number {
-  let bins = from;
-  while (count > bins * LOAD) bins *= 2;
-  return bins;
+export function computeHashMapCapacity(count: number, from = DEFAULT_CAPACITY): number {
+  let capacity = from;
+  while (count > capacity * LOAD_FACTOR) capacity *= 2;
+  return capacity;
 }
 
 /**
@@ -30,12 +30,12 @@ export function binsOfHashMap(count: number, from = FIRST_BINS): number {
  * @param items The items in insertion order.
  * @param capacity The number of buckets, which must be a power of two.
  */
-export function inHashOrder<T>(items: readonly T[], hashOf: (item: T) => number, bins: number): T[] {
-  const placed = items.map((item) => {
+export function sortInJavaHashOrder<T>(items: readonly T[], hashOf: (item: T) => number, capacity: number): T[] {
+  const bucketed = items.map((item) => {
     const hash = hashOf(item);
-    return { item, bin: (hash ^ (hash >>> 16)) & (bins - 1) };
+    return { item, bin: (hash ^ (hash >>> 16)) & (capacity - 1) };
   });
-  return placed.sort((a, b) => a.bin - b.bin).map(({ item }) => item);
+  return bucketed.sort((a, b) => a.bin - b.bin).map(({ item }) => item);
 }
 
 /**
@@ -44,9 +44,9 @@ export function inHashOrder<T>(items: readonly T[], hashOf: (item: T) => number,
  *
  * @param cloned The items of the original set, in insertion order.
  */
-export function inOrderOfClone(cloned: readonly string[], more: readonly string[] = []): string[] {
-  let bins = 1;
-  while (bins < Math.floor(cloned.length / LOAD + 1)) bins *= 2;
-  const original = inHashOrder(cloned, javaHashOfText, binsOfHashMap(cloned.length));
-  return inHashOrder([...original, ...more], javaHashOfText, binsOfHashMap(cloned.length + more.length, bins));
+export function sortLikeClonedHashSet(cloned: readonly string[], added: readonly string[] = []): string[] {
+  let capacity = 1;
+  while (capacity < Math.floor(cloned.length / LOAD_FACTOR + 1)) capacity *= 2;
+  const original = sortInJavaHashOrder(cloned, javaStringHashCode, computeHashMapCapacity(cloned.length));
+  return sortInJavaHashOrder([...original, ...added], javaStringHashCode, computeHashMapCapacity(cloned.length + added.length, capacity));
 }

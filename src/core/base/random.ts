@@ -10,15 +10,15 @@ export interface Random {
  *
  * @param bound An integer from 1 to 2^32.
  */
-export function below(random: Random, bound: number): number {
+export function randomIntBelow(random: Random, bound: number): number {
   return Math.floor((random.uint32() / 0x1_0000_0000) * bound);
 }
 
 /** Returns a copy of the list in random order (Fisher-Yates shuffle). */
-export function shuffled<T>(random: Random, items: readonly T[]): T[] {
+export function toShuffled<T>(random: Random, items: readonly T[]): T[] {
   const out = [...items];
   for (let i = out.length - 1; i > 0; i--) {
-    const j = below(random, i + 1);
+    const j = randomIntBelow(random, i + 1);
     const swap = out[i] as T;
     out[i] = out[j] as T;
     out[j] = swap;
@@ -31,7 +31,7 @@ export function shuffled<T>(random: Random, items: readonly T[]): T[] {
  *
  * @param seed Any integer.
  */
-export function seededRandom(seed: number): Random {
+export function createSeededRandom(seed: number): Random {
   let state = seed | 0;
   return {
     uint32() {

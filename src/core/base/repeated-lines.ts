@@ -2,11 +2,11 @@
 
 import type { Logger } from './logger.ts';
 
-const AGAIN_AFTER_MS = 60_000;
+const REPEAT_INTERVAL_MS = 60_000;
 /** This limit leaves room for all ensemble members plus some hosts that connect by mistake. */
-const REMEMBERED_MAX = 256;
+const MAX_SUBJECTS = 256;
 
-export class RepeatedLines {
+export class DeduplicatingLogger {
   readonly #logger: Logger;
   readonly #nowMs: () => number;
   readonly #last = new Map<string, { readonly text: string; readonly atMs: number }>();
@@ -19,20 +19,20 @@ export class RepeatedLines {
   /** Logs a warning, unless the previous warning for this subject was identical and is less than a minute old. */
   warn(subject: string, message: string, fields: Readonly<Record<string, unknown>>): void {
     const text = `${message} ${Object.values(fields).map(String).join(' ')}`;
-    const before = this.#last.get(subject);
+    const previous = this.#last.get(subject);
     const now = this.#nowMs();
-    if (before !== undefined && before.text === text && now - before.atMs < AGAIN_AFTER_MS) return;
+    if (previous !== undefined && previous.text === text && now - previous.atMs < REPEAT_INTERVAL_MS) return;
     this.#last.delete(subject);
     this.#last.set(subject, { text, atMs: now });
     for (const [oldest] of this.#last) {
-      if (this.#last.size <= REMEMBERED_MAX) break;
+      if (this.#last.size <= MAX_SUBJECTS) break;
       this.#last.delete(oldest);
     }
     this.#logger.log('warn', message, fields);
   }
 
   /** Marks the subject's problem as resolved, so that its next warning is always logged. */
-  over(subject: string): void {
+  reset(subject: string): void {
     this.#last.delete(subject);
   }
 }

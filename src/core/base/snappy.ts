@@ -4,13 +4,13 @@
  */
 
 const HASH_BITS = 14;
-const MATCH_BYTES_MIN = 4;
-const COPY_BYTES_MAX = 64;
-const SHORT_COPY_OFFSET_MAX = 2048;
+const MIN_MATCH_BYTES = 4;
+const MAX_COPY_BYTES = 64;
+const MAX_SHORT_COPY_OFFSET = 2048;
 /**
  * The maximum uncompressed size of a block. With this limit, every offset fits in a copy element with a 2-byte offset.
  */
-export const SNAPPY_BLOCK_BYTES_MAX = 65_535;
+export const MAX_SNAPPY_BLOCK_BYTES = 65_535;
 
 const LITERAL = 0;
 const COPY_1 = 1;
@@ -27,27 +27,27 @@ export class SnappyError extends Error {
  * @param maxBytes The largest uncompressed size to accept.
  * @throws SnappyError if the block is corrupt.
  */
-export function snappyUnpack(block: Uint8Array, bytesMax: number): Uint8Array {
+export function decompressSnappyBlock(block: Uint8Array, maxBytes: number): Uint8Array {
   let at = 0;
   const next = (): number => {
     const byte = block[at++];
     if (byte === undefined) throw new SnappyError('a snappy block is cut short');
     return byte;
   };
-  const little = (bytes: number): number => {
+  const readLittleEndian = (bytes: number): number => {
     let value = 0;
     for (let i = 0; i < bytes; i++) value += next() * 2 ** (8 * i);
     return value;
   };
-  const length = varint(next);
-  if (length > bytesMax) throw new SnappyError(`a snappy block of ${length} bytes`);
+  const length = readVarint(next);
+  if (length > maxBytes) throw new SnappyError(`a snappy block of ${length} bytes`);
   const out = new Uint8Array(length);
   let end = 0;
   while (at < block.length) {
     const tag = next();
     if ((tag & 3) === LITERAL) {
       const code = tag >>> 2;
-      const count = (code < 60 ? code : little(code - 59)) + 1;
+      const count = (code < 60 ? code : readLittleEndian(code - 59)) + 1;
       if (at + count > block.length || end + count > length) throw new SnappyError('a snappy literal is too long');
       out.set(block.subarray(at, at + count), end);
       at += count;
@@ -55,8 +55,8 @@ export function snappyUnpack(block: Uint8Array, bytesMax: number): Uint8Array {
       continue;
     }
     const short = (tag & 3) === COPY_1;
-    const count = short ? ((tag >>> 2) & 7) + MATCH_BYTES_MIN : (tag >>> 2) + 1;
-    const offset = short ? ((tag >>> 5) << 8) + next() : little((tag & 3) === COPY_2 ? 2 : 4);
+    const count = short ? ((tag >>> 2) & 7) + MIN_MATCH_BYTES : (tag >>> 2) + 1;
+    const offset = short ? ((tag >>> 5) << 8) + next() : readLittleEndian((tag & 3) === COPY_2 ? 2 : 4);
     if (offset === 0 || offset > end || end + count > length) throw new SnappyError('a snappy copy from nowhere');
     // Copy byte by byte, because the source may overlap the destination. Snappy encodes repeated bytes that way.
     for (let i = 0; i < count; i++, end++) out[end] = out[end - offset] as number;
@@ -65,7 +65,7 @@ export function snappyUnpack(block: Uint8Array, bytesMax: number): Uint8Array {
   return out;
 }
 
-function varint(next: () => number): number {
+function readVarint(next: () => number): number {
   let value = 0;
   for (let shift = 0; shift < 35; shift += 7) {
     const byte = next();
@@ -80,14 +80,14 @@ function varint(next: () => number): number {
  *
  * @throws SnappyError if the input is longer than MAX_SNAPPY_BLOCK_BYTES.
  */
-export function snappyPack(bytes: Uint8Array): Uint8Array {
-  if (bytes.length > SNAPPY_BLOCK_BYTES_MAX) throw new SnappyError(`${bytes.length} bytes are too many for a block`);
-  const out = new Writer(bytes);
+export function compressSnappyBlock(bytes: Uint8Array): Uint8Array {
+  if (bytes.length > MAX_SNAPPY_BLOCK_BYTES) throw new SnappyError(`${bytes.length} bytes are too many for a block`);
+  const out = new BlockWriter(bytes);
   const seen = new Uint16Array(1 << HASH_BITS);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let from = 0;
   let at = 1;
-  while (at + MATCH_BYTES_MIN <= bytes.length) {
+  while (at + MIN_MATCH_BYTES <= bytes.length) {
     const word = view.getUint32(at, true);
     const slot = Math.imul(word, 0x1e35a7bd) >>> (32 - HASH_BITS);
     const candidate = seen[slot] as number;
@@ -97,7 +97,7 @@ export function snappyPack(bytes: Uint8Array): Uint8Array {
       at += 1 + ((at - from) >>> 5);
       continue;
     }
-    let end = at + MATCH_BYTES_MIN;
+    let end = at + MIN_MATCH_BYTES;
     while (end < bytes.length && bytes[end] === bytes[candidate + end - at]) end++;
     out.literal(from, at);
     out.copy(at - candidate, end - at);
@@ -108,7 +108,7 @@ export function snappyPack(bytes: Uint8Array): Uint8Array {
   return out.finish();
 }
 
-class Writer {
+class BlockWriter {
   readonly #from: Uint8Array;
   readonly #out: Uint8Array;
   #at = 0;
@@ -143,9 +143,9 @@ class Writer {
     let left = bytes;
     while (left > 0) {
       // Split the copy so that the last piece has at least MIN_MATCH_BYTES, the minimum length of a short copy.
-      const piece = left > COPY_BYTES_MAX ? Math.min(COPY_BYTES_MAX, left - MATCH_BYTES_MIN) : left;
-      if (piece < 12 && offset < SHORT_COPY_OFFSET_MAX) {
-        this.#put(((offset >>> 8) << 5) | ((piece - MATCH_BYTES_MIN) << 2) | COPY_1);
+      const piece = left > MAX_COPY_BYTES ? Math.min(MAX_COPY_BYTES, left - MIN_MATCH_BYTES) : left;
+      if (piece < 12 && offset < MAX_SHORT_COPY_OFFSET) {
+        this.#put(((offset >>> 8) << 5) | ((piece - MIN_MATCH_BYTES) << 2) | COPY_1);
         this.#put(offset & 0xff);
       } else {
         this.#put(((piece - 1) << 2) | COPY_2);

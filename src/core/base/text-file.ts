@@ -5,7 +5,7 @@
  * and Latin-1 is the fallback. PowerShell's `>` and Windows editors may also add a byte order mark or write UTF-16.
  */
 
-import { encodeUtf8, utf8Text } from './text.ts';
+import { encodeUtf8, decodeUtf8Strict } from './text.ts';
 
 export type TextEncoding = 'utf-8' | 'latin-1' | 'utf-16le' | 'utf-16be';
 
@@ -15,19 +15,19 @@ export interface TextFile {
   readonly encoding: TextEncoding;
 }
 
-const MARK = '\ufeff';
+const BOM = '\ufeff';
 /**
  * The number of arguments passed to one `String.fromCharCode` call. It is far below the limit of any JavaScript engine.
  */
-const PIECE = 4096;
+const MAX_CALL_ARGUMENTS = 4096;
 
 /** Detects the encoding of a complete file and decodes it. */
 export function decodeTextFile(bytes: Uint8Array): TextFile {
-  const utf16 = utf16Of(bytes);
-  if (utf16 !== null) return { text: withoutMark(decodeUtf16(bytes, utf16 === 'utf-16le')), encoding: utf16 };
+  const utf16 = detectUtf16(bytes);
+  if (utf16 !== null) return { text: stripBom(decodeUtf16(bytes, utf16 === 'utf-16le')), encoding: utf16 };
   // Valid UTF-8 can contain U+FFFD itself, so that character does not prove a decoding error.
-  const text = utf8Text(bytes);
-  if (text !== null) return { text: withoutMark(text), encoding: 'utf-8' };
+  const text = decodeUtf8Strict(bytes);
+  if (text !== null) return { text: stripBom(text), encoding: 'utf-8' };
   return { text: decodeLatin1(bytes), encoding: 'latin-1' };
 }
 
@@ -35,7 +35,7 @@ export function decodeTextFile(bytes: Uint8Array): TextFile {
  * Matches a run of non-ASCII characters that is plausible in a Western language: at most three accented letters, with a
  * few symbols before or after them.
  */
-export const WESTERN_RUN = /^[\xa0¡¿«„“‘’]{0,2}[À-ýŠŒŽšœž]{0,3}[\xa0£¥§©®°±²³µ·ªº»½€…“”’•–—™]{0,2}$/;
+export const WESTERN_NON_ASCII_PATTERN = /^[\xa0¡¿«„“‘’]{0,2}[À-ýŠŒŽšœž]{0,3}[\xa0£¥§©®°±²³µ·ªº»½€…“”’•–—™]{0,2}$/;
 
 /**
  * Returns whether text that was decoded as Latin-1 looks like a Western language. GBK, Big5 and Shift_JIS also decode
@@ -44,7 +44,7 @@ export const WESTERN_RUN = /^[\xa0¡¿«„“‘’]{0,2}[À-ýŠŒŽšœž]{0,
 export function isPlausibleLatin1(text: string): boolean {
   for (const { 0: run, index } of text.matchAll(/[^\0-\x7f]+/g)) {
     const isInWord = /[a-z\d]/i.test(text.charAt(index - 1) + text.charAt(index + run.length));
-    if (!WESTERN_RUN.test(run) || (run.length > 1 && !isInWord)) return false;
+    if (!WESTERN_NON_ASCII_PATTERN.test(run) || (run.length > 1 && !isInWord)) return false;
   }
   return true;
 }
@@ -70,7 +70,7 @@ export function encodeTextFile({ text, encoding }: TextFile): Uint8Array {
 /** Decodes Latin-1, which maps each byte to one character. */
 export function decodeLatin1(bytes: Uint8Array): string {
   const parts: string[] = [];
-  for (let at = 0; at < bytes.length; at += PIECE) parts.push(String.fromCharCode(...bytes.subarray(at, at + PIECE)));
+  for (let at = 0; at < bytes.length; at += MAX_CALL_ARGUMENTS) parts.push(String.fromCharCode(...bytes.subarray(at, at + MAX_CALL_ARGUMENTS)));
   return parts.join('');
 }
 
@@ -78,7 +78,7 @@ export function decodeLatin1(bytes: Uint8Array): string {
  * Detects UTF-16 by its byte order mark or, without one, by the zero byte in the first ASCII character. Text in other
  * encodings contains no zero bytes.
  */
-function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
+function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
   const [first, second] = bytes;
   if (first === undefined || second === undefined) return null;
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
@@ -92,4 +92,4 @@ function decodeUtf16(bytes: Uint8Array, littleEndian: boolean): string {
   return units.join('');
 }
 
-const withoutMark = (text: string): string => (text.startsWith(MARK) ? text.slice(1) : text);
+const stripBom = (text: string): string => (text.startsWith(BOM) ? text.slice(1) : text);

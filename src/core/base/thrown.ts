@@ -4,7 +4,7 @@
 export const errorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Returns the error's system code, such as ENOENT, or an empty string if it has none. */
-export function systemCode(error: unknown): string {
+export function getSystemErrorCode(error: unknown): string {
   return error instanceof Error && 'code' in error ? String(error.code) : '';
 }
 

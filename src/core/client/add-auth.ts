@@ -3,12 +3,12 @@
 import { onCancel } from '../base/signal.ts';
 import { CancelledError } from '../model/errors.ts';
 import { AuthPacket } from '../wire/records/headers.ts';
-import { auth as authOperation } from '../wire/operations/session.ts';
+import { AUTH_OPERATION as authOperation } from '../wire/operations/session.ts';
 import type { AuthInfo, CallOptions } from './api.ts';
 import type { CallWaiter } from './call.ts';
-import { checkAuth } from './checks.ts';
-import type { Engine } from './engine.ts';
-import { requestFrame } from './request-frame.ts';
+import { checkAuthArgument } from './checks.ts';
+import type { ClientEngine } from './engine.ts';
+import { encodeRequestFrame } from './request-frame.ts';
 
 /**
  * Resolves when a server accepts the credential, on this connection or a later one.
@@ -16,24 +16,24 @@ import { requestFrame } from './request-frame.ts';
  * @throws AuthFailedError if the server rejects the credential, which also ends the client.
  * @throws UsageError with the code RequestTooLarge or BadArguments.
  */
-export function addAuth(engine: Engine, info: AuthInfo, options: CallOptions): Promise<void> {
+export function addAuth(engine: ClientEngine, info: AuthInfo, options: CallOptions): Promise<void> {
   return new Promise((resolve, reject) => {
-    checkAuth(info);
+    checkAuthArgument(info);
     // This frame only validates the request size. AuthList builds the frame that is sent.
-    requestFrame(authOperation.code, AuthPacket, { type: 0, ...info }, engine.requestBytesMax);
+    encodeRequestFrame(authOperation.code, AuthPacket, { type: 0, ...info }, engine.requestBytesMax);
     if (options.signal?.aborted === true) throw new CancelledError();
-    let unlisten = (): void => undefined;
+    let removeAbortListener = (): void => undefined;
     const waiter: CallWaiter = {
       resolve: () => {
-        unlisten();
+        removeAbortListener();
         resolve();
       },
       reject: (error) => {
-        unlisten();
+        removeAbortListener();
         reject(error);
       },
     };
-    unlisten = onCancel(options.signal, () => engine.cancelAuth(waiter));
+    removeAbortListener = onCancel(options.signal, () => engine.cancelAuth(waiter));
     engine.addAuth(info, waiter);
   });
 }

@@ -8,8 +8,8 @@ import type { Clock } from '../base/clock.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/text.ts';
 import { ConnectionLostError, UsageError, WireError } from '../model/errors.ts';
 import { formatServer } from './connect-string.ts';
-import { BYTES_MAX_DEFAULT } from './four-letter.ts';
-import { ask, type OneShotOptions } from './one-shot.ts';
+import { DEFAULT_MAX_COMMAND_RESPONSE_BYTES } from './four-letter.ts';
+import { runOneShotRequest, type OneShotOptions } from './one-shot.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
 /**
@@ -21,7 +21,7 @@ import type { ServerAddress, Transport } from './transport.ts';
  * @throws UsageError (BadWord) if the command name is invalid.
  * @throws ConnectionLostError or CancelledError if the request does not complete.
  */
-export function adminCommand(
+export function sendAdminServerCommand(
   transport: Transport,
   clock: Clock,
   address: ServerAddress,
@@ -31,7 +31,7 @@ export function adminCommand(
   if (!/^[a-z_]+$/.test(command))
     return Promise.reject(new UsageError('BadWord', `'${command}' is no command of an AdminServer`));
   const server = formatServer(address);
-  return ask<string>(transport, clock, address, options, ({ write, succeed, fail }) => {
+  return runOneShotRequest<string>(transport, clock, address, options, ({ write, succeed, fail }) => {
     const chunks: Uint8Array[] = [];
     let length = 0;
     return {
@@ -40,8 +40,8 @@ export function adminCommand(
       data(chunk) {
         chunks.push(chunk.slice());
         length += chunk.length;
-        if (length > BYTES_MAX_DEFAULT)
-          fail(new WireError(`the answer to ${command} is longer than ${BYTES_MAX_DEFAULT} bytes`));
+        if (length > DEFAULT_MAX_COMMAND_RESPONSE_BYTES)
+          fail(new WireError(`the answer to ${command} is longer than ${DEFAULT_MAX_COMMAND_RESPONSE_BYTES} bytes`));
       },
       ended(reason) {
         const text = reason === null ? decodeUtf8(concatBytes(chunks)) : '';

@@ -6,7 +6,7 @@ import type { Logger } from '../base/logger.ts';
 import type { Random } from '../base/random.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import type { Acl } from '../model/acl.ts';
-import type { ServerCapabilities, ServerEvidence } from '../model/capabilities.ts';
+import type { ServerCapabilities, ServerProbeInfo } from '../model/capabilities.ts';
 import type { CreateMode } from '../model/create-mode.ts';
 import type { ZooError } from '../model/errors.ts';
 import type { Stat } from '../model/stat.ts';
@@ -52,7 +52,7 @@ export interface ClientOptions {
   /** Whether to try the servers in the given order instead of a random order. Defaults to false. */
   readonly keepServerOrder?: boolean;
   /** Describes a server that the caller implements itself, so that the client does not probe it. */
-  readonly knownServer?: ServerEvidence | undefined;
+  readonly knownServer?: ServerProbeInfo | undefined;
   readonly transport: Transport;
   readonly clock: Clock;
   readonly random: Random;

@@ -5,12 +5,12 @@
 
 import { equalBytes } from '../base/bytes.ts';
 import { WireError, type ZooError } from '../model/errors.ts';
-import { encodeFrame, part } from '../wire/framing.ts';
-import { auth as authOperation } from '../wire/operations/session.ts';
-import { AuthPacket, RequestHeader, Xid } from '../wire/records/headers.ts';
+import { encodeFrame, framePart } from '../wire/framing.ts';
+import { AUTH_OPERATION as authOperation } from '../wire/operations/session.ts';
+import { AuthPacket, RequestHeader, ReservedXid } from '../wire/records/headers.ts';
 import type { AuthInfo } from './api.ts';
 import type { CallWaiter } from './call.ts';
-import { Fifo } from './fifo.ts';
+import { FifoQueue } from './fifo.ts';
 
 export interface AuthEntry {
   readonly info: AuthInfo;
@@ -28,14 +28,14 @@ export interface SentAuth {
 
 export class AuthList {
   readonly #entries: AuthEntry[] = [];
-  readonly #sent = new Fifo<SentAuth>();
+  readonly #sent = new FifoQueue<SentAuth>();
 
   /** Stores a credential. Adding a duplicate returns the existing entry. */
   add(info: AuthInfo): AuthEntry {
-    const known = this.#entries.find((each) => sameAuth(each.info, info));
-    if (known !== undefined) return known;
-    const kept = { scheme: info.scheme, auth: info.auth.slice() };
-    const entry: AuthEntry = { info: kept, frame: authFrame(kept), waiters: new Set(), sent: false };
+    const existing = this.#entries.find((each) => isSameAuth(each.info, info));
+    if (existing !== undefined) return existing;
+    const copy = { scheme: info.scheme, auth: info.auth.slice() };
+    const entry: AuthEntry = { info: copy, frame: encodeAuthFrame(copy), waiters: new Set(), sent: false };
     this.#entries.push(entry);
     return entry;
   }
@@ -51,7 +51,7 @@ export class AuthList {
   }
 
   /** Marks the credential as sent and returns the frame to write. */
-  send(entry: AuthEntry, nowMs: number): Uint8Array {
+  markSent(entry: AuthEntry, nowMs: number): Uint8Array {
     this.#sent.push({ entry, sentAtMs: nowMs });
     entry.sent = true;
     return entry.frame;
@@ -62,19 +62,19 @@ export class AuthList {
    *
    * @throws WireError if no auth reply is expected.
    */
-  answered(): SentAuth {
+  takeAcknowledged(): SentAuth {
     const sent = this.#sent.shift();
     if (sent === undefined) throw new WireError('a reply to credentials that were not sent');
     return sent;
   }
 
   /** Forgets the outstanding auth requests. Their credentials are sent again on the next connection. */
-  lost(): void {
+  onConnectionLost(): void {
     this.#sent.drain();
   }
 
   /** Rejects all waiting callers and discards the credentials, because the session has ended. */
-  end(error: () => ZooError): void {
+  rejectAll(error: () => ZooError): void {
     this.#sent.drain();
     for (const entry of this.#entries) {
       for (const waiter of [...entry.waiters]) waiter.reject(error());
@@ -84,13 +84,13 @@ export class AuthList {
   }
 }
 
-function sameAuth(a: AuthInfo, b: AuthInfo): boolean {
+function isSameAuth(a: AuthInfo, b: AuthInfo): boolean {
   return a.scheme === b.scheme && equalBytes(a.auth, b.auth);
 }
 
-function authFrame(info: AuthInfo): Uint8Array {
+function encodeAuthFrame(info: AuthInfo): Uint8Array {
   return encodeFrame(
-    part(RequestHeader, { xid: Xid.AUTH, type: authOperation.code }),
-    part(AuthPacket, { type: 0, scheme: info.scheme, auth: info.auth }),
+    framePart(RequestHeader, { xid: ReservedXid.AUTH, type: authOperation.code }),
+    framePart(AuthPacket, { type: 0, scheme: info.scheme, auth: info.auth }),
   );
 }

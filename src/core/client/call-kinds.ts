@@ -6,114 +6,114 @@ import type { Feature } from '../model/capabilities.ts';
 import { ErrorCode } from '../model/error-code.ts';
 import { WireError } from '../model/errors.ts';
 import type { Stat } from '../model/stat.ts';
-import type { Operation } from '../wire/operation.ts';
-import { Op } from '../wire/operations.ts';
-import { create } from '../wire/operations/create.ts';
-import { create2, type Create2Response } from '../wire/operations/create2.ts';
-import { createContainer } from '../wire/operations/create-container.ts';
-import { createTtl } from '../wire/operations/create-ttl.ts';
-import { deleteNode } from '../wire/operations/delete.ts';
-import { exists } from '../wire/operations/exists.ts';
-import { getAcl } from '../wire/operations/get-acl.ts';
-import { getChildren2 } from '../wire/operations/get-children.ts';
-import { getData } from '../wire/operations/get-data.ts';
-import { multi, multiRead } from '../wire/operations/multi.ts';
-import { getAllChildrenNumber, getEphemerals, whoAmI } from '../wire/operations/queries.ts';
-import { reconfig } from '../wire/operations/reconfig.ts';
-import { setAcl } from '../wire/operations/set-acl.ts';
-import { setData } from '../wire/operations/set-data.ts';
-import { sync } from '../wire/operations/sync.ts';
-import { addWatch, checkWatches, removeWatches, setWatches, setWatches2 } from '../wire/operations/watches.ts';
-import { closeSession } from '../wire/operations/session.ts';
+import type { WireOperation } from '../wire/operation.ts';
+import { OpCode } from '../wire/operations.ts';
+import { CREATE_OPERATION } from '../wire/operations/create.ts';
+import { CREATE2_OPERATION, type Create2Response } from '../wire/operations/create2.ts';
+import { CREATE_CONTAINER_OPERATION } from '../wire/operations/create-container.ts';
+import { CREATE_TTL_OPERATION } from '../wire/operations/create-ttl.ts';
+import { DELETE_OPERATION } from '../wire/operations/delete.ts';
+import { EXISTS_OPERATION } from '../wire/operations/exists.ts';
+import { GET_ACL_OPERATION } from '../wire/operations/get-acl.ts';
+import { GET_CHILDREN2_OPERATION } from '../wire/operations/get-children.ts';
+import { GET_DATA_OPERATION } from '../wire/operations/get-data.ts';
+import { MULTI_OPERATION, MULTI_READ_OPERATION } from '../wire/operations/multi.ts';
+import { GET_ALL_CHILDREN_NUMBER_OPERATION, GET_EPHEMERALS_OPERATION, WHO_AM_I_OPERATION } from '../wire/operations/queries.ts';
+import { RECONFIG_OPERATION } from '../wire/operations/reconfig.ts';
+import { SET_ACL_OPERATION } from '../wire/operations/set-acl.ts';
+import { SET_DATA_OPERATION } from '../wire/operations/set-data.ts';
+import { SYNC_OPERATION } from '../wire/operations/sync.ts';
+import { ADD_WATCH_OPERATION, CHECK_WATCHES_OPERATION, REMOVE_WATCHES_OPERATION, SET_WATCHES_OPERATION, SET_WATCHES2_OPERATION } from '../wire/operations/watches.ts';
+import { CLOSE_SESSION_OPERATION } from '../wire/operations/session.ts';
 import { StatRecord } from '../wire/records/shared.ts';
 import type { MultiResult, ReplyInfo, WithStat } from './api.ts';
-import type { Call, CallKind } from './call.ts';
+import type { ClientCall, CallKind } from './call.ts';
 import { resultsWithoutChroot, withoutChroot } from './chroot.ts';
 import { MultiError } from './multi-error.ts';
 
-type Created = WithStat & { readonly path: string };
-type Data = WithStat & { readonly data: Uint8Array | null };
-type Multi = { readonly results: readonly MultiResult[]; readonly reply: ReplyInfo };
+type CreateResult = WithStat & { readonly path: string };
+type DataResult = WithStat & { readonly data: Uint8Array | null };
+type MultiCallResult = { readonly results: readonly MultiResult[]; readonly reply: ReplyInfo };
 
 /** Maps the opcodes that only some servers support to the feature that they require. */
-export const OPERATION_FEATURES: Readonly<Partial<Record<number, Feature>>> = {
-  [Op.create2]: 'create2',
-  [Op.createContainer]: 'containers',
-  [Op.createTtl]: 'ttl',
-  [Op.reconfig]: 'reconfig',
-  [Op.checkWatches]: 'removeWatches',
-  [Op.removeWatches]: 'removeWatches',
-  [Op.multiRead]: 'multiRead',
-  [Op.addWatch]: 'persistentWatches',
-  [Op.setWatches2]: 'persistentWatches',
-  [Op.getEphemerals]: 'getEphemerals',
-  [Op.getAllChildrenNumber]: 'getAllChildrenNumber',
-  [Op.whoAmI]: 'whoAmI',
+export const REQUIRED_FEATURE_BY_OPCODE: Readonly<Partial<Record<number, Feature>>> = {
+  [OpCode.create2]: 'create2',
+  [OpCode.createContainer]: 'containers',
+  [OpCode.createTtl]: 'ttl',
+  [OpCode.reconfig]: 'reconfig',
+  [OpCode.checkWatches]: 'removeWatches',
+  [OpCode.removeWatches]: 'removeWatches',
+  [OpCode.multiRead]: 'multiRead',
+  [OpCode.addWatch]: 'persistentWatches',
+  [OpCode.setWatches2]: 'persistentWatches',
+  [OpCode.getEphemerals]: 'getEphemerals',
+  [OpCode.getAllChildrenNumber]: 'getAllChildrenNumber',
+  [OpCode.whoAmI]: 'whoAmI',
 };
 
 /** Defines a call whose reply body is decoded with the operation's response codec. */
-function kind<Req, Res, Out>(
-  operation: Operation<Req, Res>,
-  finish: (response: Res, call: Call, reply: ReplyInfo) => Out,
-  recover?: (err: number, call: Call, reply: ReplyInfo) => Out | undefined,
+function defineCallKind<Req, Res, Out>(
+  operation: WireOperation<Req, Res>,
+  finish: (response: Res, call: ClientCall, reply: ReplyInfo) => Out,
+  recover?: (err: number, call: ClientCall, reply: ReplyInfo) => Out | undefined,
 ): CallKind<Out, Req> {
   const { response } = operation;
   invariant(response !== null, `${operation.name} has no body to read`);
-  return unread(operation, (reader, call, reply) => finish(response.read(reader), call, reply), recover);
+  return defineRawCallKind(operation, (reader, call, reply) => finish(response.read(reader), call, reply), recover);
 }
 
 /** Defines a call whose `finish` function decodes the reply body itself, or ignores the body. */
-function unread<Req, Out>(
-  { name, code, request }: Operation<Req>,
+function defineRawCallKind<Req, Out>(
+  { name, code, request }: WireOperation<Req>,
   finish: CallKind<Out>['finish'],
   recover?: CallKind<Out>['recover'],
 ): CallKind<Out, Req> {
-  const feature = OPERATION_FEATURES[code];
+  const feature = REQUIRED_FEATURE_BY_OPCODE[code];
   const base = { name, code, request, finish, features: feature === undefined ? [] : [feature] };
   return recover === undefined ? base : { ...base, recover };
 }
 
 /** Reply bytes point into the socket's reusable buffer, so they must be copied before the caller receives them. */
-const copy = (bytes: Uint8Array | null): Uint8Array | null => (bytes === null ? null : bytes.slice());
+const copyBytes = (bytes: Uint8Array | null): Uint8Array | null => (bytes === null ? null : bytes.slice());
 
-const nothing = (): void => undefined;
-const withStat = ({ stat }: { readonly stat: Stat }, _call: Call, reply: ReplyInfo): WithStat => ({ stat, reply });
+const ignoreBody = (): void => undefined;
+const withStat = ({ stat }: { readonly stat: Stat }, _call: ClientCall, reply: ReplyInfo): WithStat => ({ stat, reply });
 
-const created = ({ path, stat }: Create2Response, call: Call, reply: ReplyInfo): Created => ({
+const toCreateResult = ({ path, stat }: Create2Response, call: ClientCall, reply: ReplyInfo): CreateResult => ({
   path: withoutChroot(call.chroot, path),
   stat,
   reply,
 });
-export const CREATE = kind(create2, created);
-export const CREATE_WITHOUT_STAT = kind(create, ({ path }, call, reply) => ({
+export const CREATE_CALL = defineCallKind(CREATE2_OPERATION, toCreateResult);
+export const CREATE_WITHOUT_STAT_CALL = defineCallKind(CREATE_OPERATION, ({ path }, call, reply) => ({
   path: withoutChroot(call.chroot, path),
   stat: null,
   reply,
 }));
-export const CREATE_CONTAINER = kind(createContainer, created);
-export const CREATE_TTL = kind(createTtl, created);
-export const DELETE = unread(deleteNode, nothing);
+export const CREATE_CONTAINER_CALL = defineCallKind(CREATE_CONTAINER_OPERATION, toCreateResult);
+export const CREATE_TTL_CALL = defineCallKind(CREATE_TTL_OPERATION, toCreateResult);
+export const DELETE_CALL = defineRawCallKind(DELETE_OPERATION, ignoreBody);
 
-export const EXISTS = kind(
-  exists,
+export const EXISTS_CALL = defineCallKind(
+  EXISTS_OPERATION,
   ({ stat }, _call, reply): { readonly stat: Stat | null; readonly reply: ReplyInfo } => ({ stat, reply }),
   (err, _call, reply) => (err === ErrorCode.NoNode ? { stat: null, reply } : undefined),
 );
 
-export const GET_DATA = kind(getData, ({ data, stat }, _call, reply): Data => ({ data: copy(data), stat, reply }));
-export const RECONFIG = kind(reconfig, ({ data, stat }, _call, reply): Data => ({ data: copy(data), stat, reply }));
-export const SET_DATA = kind(setData, withStat);
-export const SET_ACL = kind(setAcl, withStat);
+export const GET_DATA_CALL = defineCallKind(GET_DATA_OPERATION, ({ data, stat }, _call, reply): DataResult => ({ data: copyBytes(data), stat, reply }));
+export const RECONFIG_CALL = defineCallKind(RECONFIG_OPERATION, ({ data, stat }, _call, reply): DataResult => ({ data: copyBytes(data), stat, reply }));
+export const SET_DATA_CALL = defineCallKind(SET_DATA_OPERATION, withStat);
+export const SET_ACL_CALL = defineCallKind(SET_ACL_OPERATION, withStat);
 /** ClickHouse Keeper reports the ACL of an open znode as an empty list, which no server accepts in a write. */
-export const GET_ACL = kind(getAcl, ({ acl, stat }, _call, reply) => ({
+export const GET_ACL_CALL = defineCallKind(GET_ACL_OPERATION, ({ acl, stat }, _call, reply) => ({
   acl: acl.length === 0 ? OPEN_ACL : acl,
   stat,
   reply,
 }));
-export const GET_CHILDREN = kind(getChildren2, ({ children, stat }, _call, reply) => ({ children, stat, reply }));
+export const GET_CHILDREN_CALL = defineCallKind(GET_CHILDREN2_OPERATION, ({ children, stat }, _call, reply) => ({ children, stat, reply }));
 
 /** Validates the lengths of the child names, but does not decode them or allocate strings. */
-export const GET_CHILDREN_RAW = unread(getChildren2, (reader, _call, reply) => {
+export const GET_CHILDREN_RAW_CALL = defineRawCallKind(GET_CHILDREN2_OPERATION, (reader, _call, reply) => {
   const start = reader.offset;
   const count = reader.count(4) ?? 0;
   for (let i = 0; i < count; i++) {
@@ -126,32 +126,32 @@ export const GET_CHILDREN_RAW = unread(getChildren2, (reader, _call, reply) => {
   return { names, count, stat: StatRecord.read(reader), reply };
 });
 
-export const SYNC = kind(sync, (_path, _call, reply) => reply);
+export const SYNC_CALL = defineCallKind(SYNC_OPERATION, (_path, _call, reply) => reply);
 
-export const MULTI = kind(multi, (results, call, reply): Multi => {
-  const failedIndex = results.findIndex((result) => result.type === Op.error && result.err !== ErrorCode.Ok);
+export const MULTI_CALL = defineCallKind(MULTI_OPERATION, (results, call, reply): MultiCallResult => {
+  const failedIndex = results.findIndex((result) => result.type === OpCode.error && result.err !== ErrorCode.Ok);
   const failed = results[failedIndex];
-  if (failed?.type === Op.error) {
+  if (failed?.type === OpCode.error) {
     const path = call.partPaths?.[failedIndex] ?? null;
     throw new MultiError(failed.err, path, resultsWithoutChroot(call.chroot, results), failedIndex);
   }
   return { results: resultsWithoutChroot(call.chroot, results), reply };
 });
 
-export const MULTI_READ = kind(multiRead, (results, _call, reply): Multi => ({
-  results: results.map((each) => (each.type === Op.getData ? { ...each, data: copy(each.data) } : each)),
+export const MULTI_READ_CALL = defineCallKind(MULTI_READ_OPERATION, (results, _call, reply): MultiCallResult => ({
+  results: results.map((each) => (each.type === OpCode.getData ? { ...each, data: copyBytes(each.data) } : each)),
   reply,
 }));
 
-export const ADD_WATCH = unread(addWatch, nothing);
-export const CHECK_WATCHES = unread(checkWatches, nothing);
-export const REMOVE_WATCHES = unread(removeWatches, nothing);
-export const SET_WATCHES = unread(setWatches, nothing);
-export const SET_WATCHES2 = unread(setWatches2, nothing);
-export const CLOSE_SESSION = unread(closeSession, (_reader, _call, reply) => reply);
+export const ADD_WATCH_CALL = defineRawCallKind(ADD_WATCH_OPERATION, ignoreBody);
+export const CHECK_WATCHES_CALL = defineRawCallKind(CHECK_WATCHES_OPERATION, ignoreBody);
+export const REMOVE_WATCHES_CALL = defineRawCallKind(REMOVE_WATCHES_OPERATION, ignoreBody);
+export const SET_WATCHES_CALL = defineRawCallKind(SET_WATCHES_OPERATION, ignoreBody);
+export const SET_WATCHES2_CALL = defineRawCallKind(SET_WATCHES2_OPERATION, ignoreBody);
+export const CLOSE_SESSION_CALL = defineRawCallKind(CLOSE_SESSION_OPERATION, (_reader, _call, reply) => reply);
 
-export const GET_EPHEMERALS = kind(getEphemerals, ({ ephemerals }, call) =>
+export const GET_EPHEMERALS_CALL = defineCallKind(GET_EPHEMERALS_OPERATION, ({ ephemerals }, call) =>
   ephemerals.map((path) => withoutChroot(call.chroot, path)),
 );
-export const GET_ALL_CHILDREN_NUMBER = kind(getAllChildrenNumber, ({ totalNumber }) => totalNumber);
-export const WHO_AM_I = kind(whoAmI, ({ clientInfo }) => clientInfo);
+export const GET_ALL_CHILDREN_NUMBER_CALL = defineCallKind(GET_ALL_CHILDREN_NUMBER_OPERATION, ({ totalNumber }) => totalNumber);
+export const WHO_AM_I_CALL = defineCallKind(WHO_AM_I_OPERATION, ({ clientInfo }) => clientInfo);

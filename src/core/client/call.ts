@@ -3,8 +3,8 @@
 import type { Feature } from '../model/capabilities.ts';
 import type { ZooError } from '../model/errors.ts';
 import type { JuteReader } from '../wire/jute/jute-reader.ts';
-import type { Codec } from '../wire/jute/codec.ts';
-import type { Operation } from '../wire/operation.ts';
+import type { JuteCodec } from '../wire/jute/codec.ts';
+import type { WireOperation } from '../wire/operation.ts';
 import type { ReplyInfo, Watcher } from './api.ts';
 import type { WatchKind } from './zk-watch-manager.ts';
 
@@ -12,9 +12,9 @@ import type { WatchKind } from './zk-watch-manager.ts';
  * Describes an operation and how its reply is converted to a result. All calls of an operation share this object, so a
  * request allocates no closures.
  */
-export interface CallKind<Out, Req = unknown> extends Pick<Operation, 'name' | 'code'> {
+export interface CallKind<Out, Req = unknown> extends Pick<WireOperation, 'name' | 'code'> {
   /** The encoder of the request body, or null if the request has no body. */
-  readonly request: Pick<Codec<Req>, 'write'> | null;
+  readonly request: Pick<JuteCodec<Req>, 'write'> | null;
   /** The server features that the operation requires. It is absent if every server supports the operation. */
   readonly features?: readonly Feature[];
   /**
@@ -23,9 +23,9 @@ export interface CallKind<Out, Req = unknown> extends Pick<Operation, 'name' | '
    * @throws WireError if the body is malformed.
    * @throws ZooError if the body reports a failure.
    */
-  finish(reader: JuteReader, call: Call, reply: ReplyInfo): Out;
+  finish(reader: JuteReader, call: ClientCall, reply: ReplyInfo): Out;
   /** Converts an expected error code to a result. Returns undefined if the code is a real failure. */
-  recover?(err: number, call: Call, reply: ReplyInfo): Out | undefined;
+  recover?(err: number, call: ClientCall, reply: ReplyInfo): Out | undefined;
 }
 
 /** The watch to register when the request succeeds. */
@@ -40,7 +40,7 @@ export interface CallWaiter {
   reject(error: ZooError): void;
 }
 
-export interface CallInit {
+export interface ClientCallInit {
   readonly kind: CallKind<unknown>;
   /** The path as the caller passed it, for error messages and the command log. */
   readonly path: string | null;
@@ -61,7 +61,7 @@ const XID_OFFSET = 4;
 const OPCODE_OFFSET = 8;
 const NO_FEATURES: readonly Feature[] = [];
 
-export class Call {
+export class ClientCall {
   kind: CallKind<unknown>;
   readonly features: readonly Feature[];
   readonly path: string | null;
@@ -77,9 +77,9 @@ export class Call {
   /** The waiting caller, or null once the call is settled. */
   waiter: CallWaiter | null;
   /** Removes the listener from the caller's abort signal. */
-  unlisten: (() => void) | null = null;
+  removeAbortListener: (() => void) | null = null;
 
-  constructor(init: CallInit, waiter: CallWaiter) {
+  constructor(init: ClientCallInit, waiter: CallWaiter) {
     this.kind = init.kind;
     const { features = NO_FEATURES } = init.kind;
     this.features = init.features === undefined ? features : [...features, ...init.features];
@@ -128,8 +128,8 @@ export class Call {
   #settle(): CallWaiter | null {
     const waiter = this.waiter;
     this.waiter = null;
-    this.unlisten?.();
-    this.unlisten = null;
+    this.removeAbortListener?.();
+    this.removeAbortListener = null;
     return waiter;
   }
 }

@@ -4,18 +4,18 @@
  */
 
 import type { Acl } from '../model/acl.ts';
-import { createPathProblem, pathProblem } from '../model/zpath.ts';
-import { isSequential, isTtl, TTL_MS_MAX, type CreateMode } from '../model/create-mode.ts';
+import { describeInvalidCreatePath, describeInvalidPath } from '../model/zpath.ts';
+import { isSequentialMode, isTtlMode, MAX_TTL_MS, type CreateMode } from '../model/create-mode.ts';
 import { KeeperError, UsageError } from '../model/errors.ts';
 import { ErrorCode } from '../model/error-code.ts';
-import { Op } from '../wire/operations.ts';
+import { OpCode } from '../wire/operations.ts';
 import type { AuthInfo, MultiOp } from './api.ts';
 
-const NO_TEXT = 'a path is a string';
+const PATH_NOT_A_STRING = 'a path is a string';
 
 /** @throws UsageError (BadPath) if the path is invalid. */
 export function checkPath(path: string): void {
-  const problem = typeof path === 'string' ? pathProblem(path) : NO_TEXT;
+  const problem = typeof path === 'string' ? describeInvalidPath(path) : PATH_NOT_A_STRING;
   if (problem !== null) throw new UsageError('BadPath', `${problem}: '${path}'`);
 }
 
@@ -25,9 +25,9 @@ export function checkPath(path: string): void {
  * @throws UsageError with the code BadPath or BadArguments.
  */
 export function checkCreatePath(path: string, mode: CreateMode): void {
-  const problem = typeof path === 'string' ? createPathProblem(path, isSequential(mode)) : NO_TEXT;
+  const problem = typeof path === 'string' ? describeInvalidCreatePath(path, isSequentialMode(mode)) : PATH_NOT_A_STRING;
   if (problem !== null) throw new UsageError('BadPath', `${problem}: '${path}'`);
-  if (!Number.isInteger(mode)) throw misfit('a mode is one of CreateMode', mode);
+  if (!Number.isInteger(mode)) throw badArgumentError('a mode is one of CreateMode', mode);
 }
 
 /**
@@ -35,13 +35,13 @@ export function checkCreatePath(path: string, mode: CreateMode): void {
  *
  * @throws UsageError (BadArguments) for any other value.
  */
-export function checkData(data: Uint8Array | null): void {
-  if (data !== null && !isBytes(data)) throw misfit('data is a Uint8Array, such as Buffer.from(text), or null', data);
+export function checkDataArgument(data: Uint8Array | null): void {
+  if (data !== null && !isBytes(data)) throw badArgumentError('data is a Uint8Array, such as Buffer.from(text), or null', data);
 }
 
 /** @throws UsageError (BadArguments) if the credential is not a byte array. */
-export function checkAuth({ auth }: AuthInfo): void {
-  if (!isBytes(auth)) throw misfit("credentials are a Uint8Array, such as Buffer.from('user:password')", auth);
+export function checkAuthArgument({ auth }: AuthInfo): void {
+  if (!isBytes(auth)) throw badArgumentError("credentials are a Uint8Array, such as Buffer.from('user:password')", auth);
 }
 
 /**
@@ -49,14 +49,14 @@ export function checkAuth({ auth }: AuthInfo): void {
  *
  * @throws UsageError (BadArguments) for any other value.
  */
-export function checkAcl(acl: readonly Acl[]): void {
+export function checkAclArgument(acl: readonly Acl[]): void {
   for (const { perms } of acl)
-    if (!Number.isInteger(perms)) throw misfit('the perms of an ACL are a sum of Perms', perms);
+    if (!Number.isInteger(perms)) throw badArgumentError('the perms of an ACL are a sum of Perms', perms);
 }
 
 /** @throws UsageError (BadArguments) if the watcher is not a function. */
-export function checkWatcher(watcher: unknown): void {
-  if (typeof watcher !== 'function') throw misfit('a watch is a function', watcher);
+export function checkWatcherArgument(watcher: unknown): void {
+  if (typeof watcher !== 'function') throw badArgumentError('a watch is a function', watcher);
 }
 
 /**
@@ -65,9 +65,9 @@ export function checkWatcher(watcher: unknown): void {
  *
  * @throws UsageError (BadArguments) for any other value.
  */
-export function checkOptions(options: object): void {
+export function checkOptionsArgument(options: object): void {
   if (typeof options !== 'object' || Array.isArray(options))
-    throw misfit('options are an object, such as { mode }, { acl } or { watch }', options);
+    throw badArgumentError('options are an object, such as { mode }, { acl } or { watch }', options);
 }
 
 /** Also accepts a Uint8Array from another realm, such as Jest's sandbox, where `instanceof` fails. */
@@ -76,7 +76,7 @@ function isBytes(value: unknown): boolean {
 }
 
 /** The message includes only the type of the value, because the value may be a secret. */
-function misfit(rule: string, value: unknown): UsageError {
+function badArgumentError(rule: string, value: unknown): UsageError {
   return new UsageError('BadArguments', `${rule}; given: ${Array.isArray(value) ? 'array' : typeof value}`);
 }
 
@@ -85,7 +85,7 @@ function misfit(rule: string, value: unknown): UsageError {
  *
  * @throws UsageError (BadArguments) for any other value.
  */
-export function checkVersion(version: number): void {
+export function checkVersionArgument(version: number): void {
   if (Number.isInteger(version) && version >= -0x8000_0000 && version <= 0x7fff_ffff) return;
   throw new UsageError('BadArguments', `a version is a whole 32-bit number, or -1 for any: ${version}`);
 }
@@ -96,12 +96,12 @@ export function checkVersion(version: number): void {
  * @throws UsageError (BadTtl) if a TTL mode has no valid TTL, or if another mode has a TTL.
  */
 export function checkTtl(mode: CreateMode, ttlMs: bigint | undefined): bigint {
-  if (!isTtl(mode)) {
+  if (!isTtlMode(mode)) {
     if (ttlMs !== undefined) throw new UsageError('BadTtl', 'only a node of a TTL mode has a time to live');
     return 0n;
   }
-  if (ttlMs === undefined || ttlMs < 1n || ttlMs > TTL_MS_MAX) {
-    throw new UsageError('BadTtl', `a time to live is 1 to ${TTL_MS_MAX} ms`);
+  if (ttlMs === undefined || ttlMs < 1n || ttlMs > MAX_TTL_MS) {
+    throw new UsageError('BadTtl', `a time to live is 1 to ${MAX_TTL_MS} ms`);
   }
   return ttlMs;
 }
@@ -111,20 +111,20 @@ export function checkTtl(mode: CreateMode, ttlMs: bigint | undefined): bigint {
  *
  * @throws UsageError with the code BadPath or BadArguments.
  */
-export function checkParts(ops: readonly MultiOp[]): void {
+export function checkMultiOps(ops: readonly MultiOp[]): void {
   for (const op of ops) {
-    if (op.type === Op.delete || op.type === Op.setData || op.type === Op.check) {
+    if (op.type === OpCode.delete || op.type === OpCode.setData || op.type === OpCode.check) {
       checkPath(op.request.path);
-      checkVersion(op.request.version);
+      checkVersionArgument(op.request.version);
     } else {
       checkCreatePath(op.request.path, op.request.flags as CreateMode);
-      checkAcl(op.request.acl ?? []);
+      checkAclArgument(op.request.acl ?? []);
     }
-    if ('data' in op.request) checkData(op.request.data);
+    if ('data' in op.request) checkDataArgument(op.request.data);
   }
 }
 
 /** Creates the error that the server would return for a watch that this client has not registered. */
-export function noWatcher(path: string): KeeperError {
+export function createNoWatcherError(path: string): KeeperError {
   return new KeeperError(ErrorCode.NoWatcher, path);
 }

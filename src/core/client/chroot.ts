@@ -1,6 +1,6 @@
 /** Converts between client paths and server paths. A server path has the chroot as its prefix. */
 
-import { Op } from '../wire/operations.ts';
+import { OpCode } from '../wire/operations.ts';
 import type { MultiOp, MultiReadOp, MultiResult } from '../wire/operations/multi.ts';
 
 /**
@@ -32,7 +32,7 @@ export function opsWithChroot<Op extends MultiOp | MultiReadOp>(chroot: string, 
 export function resultsWithoutChroot(chroot: string, results: readonly MultiResult[]): readonly MultiResult[] {
   if (chroot === '') return results;
   return results.map((result) =>
-    result.type === Op.create || result.type === Op.create2
+    result.type === OpCode.create || result.type === OpCode.create2
       ? { ...result, path: withoutChroot(chroot, result.path) }
       : result,
   );

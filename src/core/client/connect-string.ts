@@ -1,19 +1,19 @@
 /** Wraps the model's connect string parser for the client, which reports an invalid string by throwing. */
 
-import { connectProblem, readConnectString, type ConnectTarget } from '../model/connect-string.ts';
+import { formatConnectStringProblem, tryParseConnectString, type ParsedConnectString } from '../model/connect-string.ts';
 import { UsageError } from '../model/errors.ts';
 import { formatAddress } from '../model/server-names.ts';
 
 export { formatAddress as formatServer };
 
 /** @throws UsageError (BadConnectString) with a message that describes the problem and how to fix it. */
-export function parseConnectString(text: string): ConnectTarget {
-  const reading = readConnectString(text);
-  if (reading.ok) return reading.target;
-  throw new UsageError('BadConnectString', connectProblem(reading.fault));
+export function parseConnectString(text: string): ParsedConnectString {
+  const parsed = tryParseConnectString(text);
+  if (parsed.ok) return parsed.target;
+  throw new UsageError('BadConnectString', formatConnectStringProblem(parsed.fault));
 }
 
 /** Builds a connect string from a list of servers and a chroot. */
-export function formatConnectString(target: ConnectTarget): string {
+export function formatConnectString(target: ParsedConnectString): string {
   return target.servers.map(formatAddress).join(',') + target.chroot;
 }

@@ -1,11 +1,11 @@
 /** The entry point of the client. */
 
 import { UsageError } from '../model/errors.ts';
-import { JUTE_MAX_BUFFER_DEFAULT } from '../wire/framing.ts';
+import { DEFAULT_JUTE_MAX_BUFFER } from '../wire/framing.ts';
 import type { ClientOptions, ZooKeeper } from './api.ts';
-import { checkAuth } from './checks.ts';
+import { checkAuthArgument } from './checks.ts';
 import { parseConnectString } from './connect-string.ts';
-import { Engine } from './engine.ts';
+import { ClientEngine } from './engine.ts';
 import { ZooKeeperClient } from './zookeeper-client.ts';
 
 /**
@@ -17,14 +17,14 @@ import { ZooKeeperClient } from './zookeeper-client.ts';
  */
 export function connectZooKeeper(options: ClientOptions): ZooKeeper {
   const target = parseConnectString(options.connectString);
-  const requestBytesMax = options.requestBytesMax ?? JUTE_MAX_BUFFER_DEFAULT;
+  const requestBytesMax = options.requestBytesMax ?? DEFAULT_JUTE_MAX_BUFFER;
   checkRange('sessionTimeoutMs', options.sessionTimeoutMs, 1, 0x7fff_ffff);
   checkRange('connectTimeoutMs', options.connectTimeoutMs, 1, 0x7fff_ffff);
   checkRange('inFlightMax', options.inFlightMax, 1, 1_000_000);
   checkRange('queuedMax', options.queuedMax, 1, 10_000_000);
   checkRange('requestBytesMax', requestBytesMax, 1_024, 0x7fff_ffff);
-  for (const info of options.auth ?? []) checkAuth(info);
-  const engine = new Engine(options, target, requestBytesMax);
+  for (const info of options.auth ?? []) checkAuthArgument(info);
+  const engine = new ClientEngine(options, target, requestBytesMax);
   engine.start();
   return new ZooKeeperClient(engine);
 }

@@ -1,6 +1,6 @@
 /** Reconstructs the stat of a new znode on a server without create2. The reply to `create` contains only the path. */
 
-import { isEphemeral, type CreateMode } from '../model/create-mode.ts';
+import { isEphemeralMode, type CreateMode } from '../model/create-mode.ts';
 import type { Stat } from '../model/stat.ts';
 import type { CallOptions, ReplyInfo, ZooKeeper } from './api.ts';
 
@@ -32,7 +32,7 @@ export async function readCreationStat(client: ZooKeeper, znode: CreatedZnode, o
     version: 0,
     cversion: 0,
     aversion: 0,
-    ephemeralOwner: isEphemeral(mode) ? client.sessionId : 0n,
+    ephemeralOwner: isEphemeralMode(mode) ? client.sessionId : 0n,
     dataLength,
     numChildren: 0,
     pzxid: czxid,

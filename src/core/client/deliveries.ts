@@ -9,7 +9,7 @@ import type { Logger } from '../base/logger.ts';
 
 const RESOLVED = Promise.resolve();
 
-export class Deliveries {
+export class EventDispatcher {
   readonly #logger: Logger;
 
   constructor(logger: Logger) {
@@ -17,19 +17,19 @@ export class Deliveries {
   }
 
   /** Runs the callback after all previously settled promises and queued callbacks. Exceptions are caught and logged. */
-  push(tell: () => void): void {
-    void RESOLVED.then(() => this.guard(tell));
+  enqueue(callback: () => void): void {
+    void RESOLVED.then(() => this.runGuarded(callback));
   }
 
   /** Wraps an event so that an exception in one listener does not prevent the other listeners from running. */
-  guarded<T>(event: Event<T>): Event<T> {
-    return { on: (listener) => event.on((value) => this.guard(() => listener(value))) };
+  guardListeners<T>(event: Event<T>): Event<T> {
+    return { on: (listener) => event.on((value) => this.runGuarded(() => listener(value))) };
   }
 
   /** Runs the callback immediately. Exceptions are caught and logged. */
-  guard(tell: () => void): void {
+  runGuarded(callback: () => void): void {
     try {
-      tell();
+      callback();
     } catch (error) {
       this.#logger.log('error', 'a listener threw', { error });
     }

@@ -15,83 +15,83 @@ import {
   type ZooError,
 } from '../model/errors.ts';
 import { KeeperState } from '../model/watch.ts';
-import { encodeFrame, part } from '../wire/framing.ts';
-import { ping } from '../wire/operations/session.ts';
+import { encodeFrame, framePart } from '../wire/framing.ts';
+import { PING_OPERATION } from '../wire/operations/session.ts';
 import { ConnectRequest } from '../wire/records/connect.ts';
-import { RequestHeader, Xid } from '../wire/records/headers.ts';
+import { RequestHeader, ReservedXid } from '../wire/records/headers.ts';
 import type { AuthInfo, CallOptions, ClientOptions } from './api.ts';
-import type { Call, CallWaiter } from './call.ts';
-import type { ConnectTarget } from '../model/connect-string.ts';
+import type { ClientCall, CallWaiter } from './call.ts';
+import type { ParsedConnectString } from '../model/connect-string.ts';
 import { formatServer } from './connect-string.ts';
-import { Deliveries } from './deliveries.ts';
-import { Exchange } from './exchange.ts';
+import { EventDispatcher } from './deliveries.ts';
+import { RequestPipeline } from './exchange.ts';
 import { FeatureGate } from './feature-gate.ts';
-import { Flusher } from './flusher.ts';
-import { goodbyeCall, readSystemZnode, renewalCalls, renewWatches, type RenewalDeps } from './own-calls.ts';
+import { FlushScheduler } from './flusher.ts';
+import { createCloseSessionCall, readSystemZnode, createWatchRenewalCalls, renewWatches, type WatchRenewalDeps } from './own-calls.ts';
 import { readHandshake } from './handshake.ts';
-import { Link } from './link.ts';
-import { Logins, type LoginEnd } from './logins.ts';
+import { FramedConnection } from './link.ts';
+import { SaslAuthenticator, type SaslLoginOutcome } from './logins.ts';
 import { ServerIdentifier } from './server-identifier.ts';
-import { Session, type SessionEffects, type SessionInput } from './session.ts';
-import { isEnded, isServing } from './session-phase.ts';
+import { SessionStateMachine, type SessionEffects, type SessionInput } from './session.ts';
+import { isFinalPhase, isConnectedPhase } from './session-phase.ts';
 import { SessionTimer } from './session-timer.ts';
-import { SESSION_TIMEOUT_MS_DEFAULT } from './session-timing.ts';
-import { StateAnnouncer } from './state-announcer.ts';
+import { DEFAULT_SESSION_TIMEOUT_MS } from './session-timing.ts';
+import { ClientStatePublisher } from './state-announcer.ts';
 import type { ServerAddress } from './transport.ts';
-import { Waiters } from './waiters.ts';
-import { WritableSearch } from './writable-search.ts';
+import { WaiterSet } from './waiters.ts';
+import { WritableServerFinder } from './writable-search.ts';
 
-export const IN_FLIGHT_MAX_DEFAULT = 128;
-export const QUEUED_MAX_DEFAULT = 100_000;
+export const DEFAULT_MAX_IN_FLIGHT = 128;
+export const DEFAULT_MAX_QUEUED_REQUESTS = 100_000;
 
-const PING_FRAME = (): Uint8Array => encodeFrame(part(RequestHeader, { xid: Xid.PING, type: ping.code }));
+const encodePingFrame = (): Uint8Array => encodeFrame(framePart(RequestHeader, { xid: ReservedXid.PING, type: PING_OPERATION.code }));
 const RESOLVED = Promise.resolve();
 
-export class Engine {
-  readonly announcer: StateAnnouncer;
+export class ClientEngine {
+  readonly announcer: ClientStatePublisher;
   readonly identifier: ServerIdentifier;
-  readonly session: Session;
-  readonly exchange: Exchange;
-  readonly deliveries: Deliveries;
+  readonly session: SessionStateMachine;
+  readonly exchange: RequestPipeline;
+  readonly deliveries: EventDispatcher;
   readonly chroot: string;
   readonly requestBytesMax: number;
   readonly #clock: Clock;
   readonly #transport: ClientOptions['transport'];
-  readonly #search: WritableSearch;
+  readonly #search: WritableServerFinder;
   /** The callers that wait for a connection, and the callers that wait for the client to end. */
-  readonly #ready = new Waiters();
-  readonly #ended = new Waiters();
-  readonly #logins: Logins | null;
+  readonly #ready = new WaiterSet();
+  readonly #ended = new WaiterSet();
+  readonly #logins: SaslAuthenticator | null;
   readonly #timer: SessionTimer;
-  readonly #flusher: Flusher;
+  readonly #flusher: FlushScheduler;
   readonly #gate: FeatureGate;
-  readonly #renewal: RenewalDeps;
-  #link: Link | null = null;
+  readonly #renewal: WatchRenewalDeps;
+  #link: FramedConnection | null = null;
   #closing = false;
   #failure: ZooError | null = null;
   #endReason = '';
 
-  constructor(options: ClientOptions, target: ConnectTarget, requestBytesMax: number) {
+  constructor(options: ClientOptions, target: ParsedConnectString, requestBytesMax: number) {
     this.#clock = options.clock;
     const logger = options.logger ?? silentLogger;
     this.#transport = options.transport;
-    this.deliveries = new Deliveries(logger);
-    this.announcer = new StateAnnouncer(this.#clock, logger, this.deliveries);
+    this.deliveries = new EventDispatcher(logger);
+    this.announcer = new ClientStatePublisher(this.#clock, logger, this.deliveries);
     this.#logins =
       options.sasl === undefined
         ? null
-        : new Logins(
+        : new SaslAuthenticator(
             options.sasl,
             (frame) => this.#write(frame),
             (end) => this.#loginEnded(end),
           );
     this.chroot = target.chroot;
     this.requestBytesMax = requestBytesMax;
-    this.session = new Session(
+    this.session = new SessionStateMachine(
       {
         servers: target.servers,
         keepServerOrder: options.keepServerOrder ?? false,
-        sessionTimeoutMs: options.sessionTimeoutMs ?? SESSION_TIMEOUT_MS_DEFAULT,
+        sessionTimeoutMs: options.sessionTimeoutMs ?? DEFAULT_SESSION_TIMEOUT_MS,
         connectTimeoutMs: options.connectTimeoutMs ?? null,
         canBeReadOnly: options.canBeReadOnly ?? false,
         logsIn: this.#logins !== null,
@@ -101,10 +101,10 @@ export class Engine {
       },
       this.#clock.monotonicMs(),
     );
-    this.exchange = new Exchange({
+    this.exchange = new RequestPipeline({
       limits: {
-        inFlightMax: options.inFlightMax ?? IN_FLIGHT_MAX_DEFAULT,
-        queuedMax: options.queuedMax ?? QUEUED_MAX_DEFAULT,
+        inFlightMax: options.inFlightMax ?? DEFAULT_MAX_IN_FLIGHT,
+        queuedMax: options.queuedMax ?? DEFAULT_MAX_QUEUED_REQUESTS,
       },
       chroot: target.chroot,
       clock: this.#clock,
@@ -119,8 +119,8 @@ export class Engine {
     });
     this.#gate = new FeatureGate(this.exchange, this.identifier, () => this.#flush());
     this.#timer = new SessionTimer(this.#clock, () => this.#step({ kind: 'tick' }));
-    this.#flusher = new Flusher(this.exchange.pending, this.#clock, () => this.#flush());
-    this.#search = new WritableSearch(this.#transport, this.#clock, (server) => {
+    this.#flusher = new FlushScheduler(this.exchange.pending, this.#clock, () => this.#flush());
+    this.#search = new WritableServerFinder(this.#transport, this.#clock, (server) => {
       if (this.session.phase === 'connectedReadOnly') this.#step({ kind: 'leaveReadOnly', to: server });
     });
     for (const info of options.auth ?? []) this.exchange.auth.add(info);
@@ -136,8 +136,8 @@ export class Engine {
   }
 
   /** Queues a call, or rejects it if the client has ended or the signal is aborted. */
-  submit(call: Call, signal: CallOptions['signal']): void {
-    if (this.#closing || isEnded(this.session.phase)) {
+  submit(call: ClientCall, signal: CallOptions['signal']): void {
+    if (this.#closing || isFinalPhase(this.session.phase)) {
       call.reject(this.#endError());
       return;
     }
@@ -151,20 +151,20 @@ export class Engine {
       call.reject(error as ZooError);
       return;
     }
-    if (signal !== undefined) call.unlisten = onCancel(signal, () => this.exchange.cancel(call));
-    if (isServing(this.session.phase)) this.#flusher.soon();
+    if (signal !== undefined) call.removeAbortListener = onCancel(signal, () => this.exchange.cancel(call));
+    if (isConnectedPhase(this.session.phase)) this.#flusher.schedule();
   }
 
   /** Sends a credential now and on every new connection. */
   addAuth(info: AuthInfo, waiter: CallWaiter): void {
-    if (this.#closing || isEnded(this.session.phase)) {
+    if (this.#closing || isFinalPhase(this.session.phase)) {
       waiter.reject(this.#endError());
       return;
     }
-    this.#flusher.release();
+    this.#flusher.flushDelayed();
     const entry = this.exchange.auth.add(info);
     entry.waiters.add(waiter);
-    if (this.exchange.sendAuth(entry)) this.session.sent(this.#clock.monotonicMs());
+    if (this.exchange.sendAuth(entry)) this.session.markSent(this.#clock.monotonicMs());
   }
 
   /** Cancels a caller's wait for addAuth. The credential is kept if it has been sent, and discarded otherwise. */
@@ -180,38 +180,38 @@ export class Engine {
   updateServers(servers: readonly ServerAddress[]): void {
     this.#step({ kind: 'servers', servers });
     if (this.session.phase === 'connectedReadOnly') this.#search.start(this.session.servers);
-    this.#leaveWhenIdle();
+    this.#switchServerIfIdle();
   }
 
   /** Whether the client has a connection on which it can send requests. */
   get connected(): boolean {
-    return isServing(this.session.phase);
+    return isConnectedPhase(this.session.phase);
   }
 
   /** Registers the watches on one znode with the server again. The path includes the chroot. */
-  watchAgain(path: string): void {
-    for (const call of renewalCalls(this.#renewal, this.exchange.watches.at(path))) this.submit(call, undefined);
+  renewWatchesAt(path: string): void {
+    for (const call of createWatchRenewalCalls(this.#renewal, this.exchange.watches.at(path))) this.submit(call, undefined);
   }
 
   /** Calls a listener in order with replies and watch events. */
-  tell(listener: () => void): void {
-    this.deliveries.push(listener);
+  dispatch(listener: () => void): void {
+    this.deliveries.enqueue(listener);
   }
 
   /** Resolves once the client is connected. */
   whenReady(options: CallOptions): Promise<void> {
-    if (isServing(this.session.phase) && !this.#closing) return RESOLVED;
-    if (this.#closing || isEnded(this.session.phase)) return Promise.reject(this.#endError());
+    if (isConnectedPhase(this.session.phase) && !this.#closing) return RESOLVED;
+    if (this.#closing || isFinalPhase(this.session.phase)) return Promise.reject(this.#endError());
     return this.#ready.wait(options.signal);
   }
 
   /** Closes the session on the server and ends the client. */
   close(): Promise<void> {
-    if (isEnded(this.session.phase)) return RESOLVED;
+    if (isFinalPhase(this.session.phase)) return RESOLVED;
     const ended = this.#ended.wait(undefined);
     if (!this.#closing) {
       this.#closing = true;
-      this.#flusher.release();
+      this.#flusher.flushDelayed();
       this.#step({ kind: 'close' });
     }
     return ended;
@@ -224,59 +224,59 @@ export class Engine {
   }
 
   /** Discards the current connection and lets the session reconnect. */
-  loseLink(reason: string): void {
-    this.#drop();
+  handleConnectionLoss(reason: string): void {
+    this.#disconnect();
     this.#step({ kind: 'lost', reason });
   }
 
   #step(input: SessionInput): void {
     this.session.lastZxid = this.exchange.lastZxid;
-    this.#carryOut(this.session.step(input, this.#clock.monotonicMs()));
+    this.#applyEffects(this.session.step(input, this.#clock.monotonicMs()));
     this.#timer.arm(this.session.wakeAtMs);
   }
 
-  #carryOut(effects: SessionEffects): void {
-    if (effects.drop === true) this.#drop();
-    if (effects.lose !== undefined) this.#lose(effects.lose);
-    if (effects.change !== undefined) this.announcer.announce(effects.change, this.session.server);
+  #applyEffects(effects: SessionEffects): void {
+    if (effects.drop === true) this.#disconnect();
+    if (effects.lose !== undefined) this.#rejectPending(effects.lose);
+    if (effects.change !== undefined) this.announcer.publish(effects.change, this.session.server);
     if (effects.connect !== undefined) this.#connect(effects.connect);
-    if (effects.greet !== undefined) this.#write(encodeFrame(part(ConnectRequest, effects.greet)));
+    if (effects.greet !== undefined) this.#write(encodeFrame(framePart(ConnectRequest, effects.greet)));
     if (effects.login === true) this.#logIn();
     if (effects.attach === true) this.#attach();
-    if (effects.ping === true) this.#write(PING_FRAME());
-    if (effects.goodbye === true) this.#goodbye();
-    if (isEnded(this.session.phase)) this.#finish();
+    if (effects.ping === true) this.#write(encodePingFrame());
+    if (effects.goodbye === true) this.#sendCloseSession();
+    if (isFinalPhase(this.session.phase)) this.#finish();
   }
 
   #connect(server: ServerAddress): void {
-    const link = new Link(this.#transport, server, {
+    const link = new FramedConnection(this.#transport, server, {
       onOpen: () => this.#step({ kind: 'opened' }),
-      onWaits: (waits) => this.#step({ kind: 'wayWaits', waits }),
-      onHeard: () => {
+      onTunnelWait: (waits) => this.#step({ kind: 'wayWaits', waits }),
+      onChunkStart: () => {
         const nowMs = this.#clock.monotonicMs();
-        this.session.heard(nowMs);
-        this.exchange.heard(nowMs);
+        this.session.markReceived(nowMs);
+        this.exchange.markReceiveTime(nowMs);
       },
-      onFrame: (payload) => this.#received(link, payload),
-      onPause: () => {
-        this.#flusher.ifWorthIt();
-        this.#leaveWhenIdle();
+      onFrame: (payload) => this.#onFrame(link, payload),
+      onChunkEnd: () => {
+        this.#flusher.flushOrDelay();
+        this.#switchServerIfIdle();
       },
-      onGone: (reason) => this.loseLink(reason),
+      onClosed: (reason) => this.handleConnectionLoss(reason),
     });
     this.#link = link;
   }
 
-  #received(link: Link, payload: Uint8Array): void {
+  #onFrame(link: FramedConnection, payload: Uint8Array): void {
     if (this.session.phase === 'greeting') {
-      const answer = readHandshake(payload);
-      if (answer.kind === 'refused') {
-        this.loseLink(`${formatServer(link.server)}: ${answer.reason}`);
+      const handshake = readHandshake(payload);
+      if (handshake.kind === 'refused') {
+        this.handleConnectionLoss(`${formatServer(link.server)}: ${handshake.reason}`);
         return;
       }
-      link.greeted();
-      this.identifier.begin(link.server, answer.product);
-      this.#step({ kind: 'welcomed', response: answer.response });
+      link.markHandshakeDone();
+      this.identifier.begin(link.server, handshake.product);
+      this.#step({ kind: 'welcomed', response: handshake.response });
     } else if (this.session.phase === 'loggingIn') {
       this.#logins?.receive(payload);
     } else if (this.exchange.receive(payload) === 'authRefused') {
@@ -288,18 +288,18 @@ export class Engine {
     if (this.identifier.capabilities.features.sasl === 'no') {
       this.#step({ kind: 'authRefused', reason: 'ClickHouse Keeper does not support SASL authentication' });
     } else {
-      this.#logins?.begin((this.#link as Link).server, this.session.servers.length);
+      this.#logins?.begin((this.#link as FramedConnection).server, this.session.servers.length);
     }
   }
 
-  #loginEnded(end: LoginEnd): void {
-    if (end.kind === 'lost') this.#drop();
+  #loginEnded(end: SaslLoginOutcome): void {
+    if (end.kind === 'lost') this.#disconnect();
     this.#step(end);
   }
 
   /** Sends credentials first, as watches are checked against them, then watches, so that events precede replies. */
   #attach(): void {
-    const link = this.#link as Link;
+    const link = this.#link as FramedConnection;
     this.exchange.attach(link.server, (bytes) => link.write(bytes));
     for (const entry of this.exchange.auth.entries) this.exchange.sendAuth(entry);
     for (const call of renewWatches(this.#renewal, this.identifier.hasOldPeer)) this.submit(call, undefined);
@@ -309,21 +309,21 @@ export class Engine {
   }
 
   /** Leaves a removed server once no requests are pending. Apache's client leaves immediately and loses them. */
-  #leaveWhenIdle(): void {
+  #switchServerIfIdle(): void {
     const { inFlight, queued } = this.exchange.pending;
-    if (this.session.leaves && isServing(this.session.phase) && inFlight + queued === 0) this.#step({ kind: 'idle' });
+    if (this.session.leaves && isConnectedPhase(this.session.phase) && inFlight + queued === 0) this.#step({ kind: 'idle' });
   }
 
-  #goodbye(): void {
-    this.exchange.loseQueued(() => this.#endError());
+  #sendCloseSession(): void {
+    this.exchange.rejectAllQueued(() => this.#endError());
     this.exchange.sendNow(
-      goodbyeCall(() => {
+      createCloseSessionCall(() => {
         if (this.session.phase === 'closing') this.#step({ kind: 'closeAnswered' });
       }),
     );
   }
 
-  #drop(): void {
+  #disconnect(): void {
     this.#logins?.stop();
     this.#search.stop();
     this.identifier.stop();
@@ -333,15 +333,15 @@ export class Engine {
     this.#link = null;
   }
 
-  #lose(lost: { readonly reason: string; readonly unsent: boolean }): void {
-    if (isEnded(this.session.phase)) this.#endReason = lost.reason;
-    this.exchange.loseSent(
+  #rejectPending(lost: { readonly reason: string; readonly unsent: boolean }): void {
+    if (isFinalPhase(this.session.phase)) this.#endReason = lost.reason;
+    this.exchange.rejectAllSent(
       () => new ConnectionLostError(`the connection was lost before the reply came: ${lost.reason}`, true),
     );
     if (!lost.unsent) return;
     // As in Apache's client, a request must not take effect after an earlier request was lost.
-    this.exchange.loseQueued(() =>
-      isEnded(this.session.phase)
+    this.exchange.rejectAllQueued(() =>
+      isFinalPhase(this.session.phase)
         ? this.#endError()
         : new ConnectionLostError(`the connection was lost before the request was sent: ${lost.reason}`, false),
     );
@@ -350,7 +350,7 @@ export class Engine {
   #finish(): void {
     const { phase } = this.session;
     if (phase !== 'closed' && this.#failure === null) this.#failure = this.#endError();
-    this.exchange.auth.end(() => this.#endError());
+    this.exchange.auth.rejectAll(() => this.#endError());
     if (phase === 'closed') this.exchange.watches.takeAll();
     else this.exchange.endWatches(phase === 'expired' ? KeeperState.Expired : KeeperState.AuthFailed);
     this.#ready.rejectAll(() => this.#endError());
@@ -365,14 +365,14 @@ export class Engine {
 
   #write(bytes: Uint8Array): void {
     this.#link?.write(bytes);
-    this.session.sent(this.#clock.monotonicMs());
+    this.session.markSent(this.#clock.monotonicMs());
   }
 
   #flush(): void {
-    if (!isServing(this.session.phase) || this.exchange.pending.queued === 0) return;
+    if (!isConnectedPhase(this.session.phase) || this.exchange.pending.queued === 0) return;
     const nowMs = this.#clock.monotonicMs();
     const { inFlight } = this.exchange.pending;
     this.#gate.flush(nowMs);
-    if (this.exchange.pending.inFlight > inFlight) this.session.sent(nowMs);
+    if (this.exchange.pending.inFlight > inFlight) this.session.markSent(nowMs);
   }
 }

@@ -14,38 +14,38 @@ import { ErrorCode } from '../model/error-code.ts';
 import { AuthFailedError, CancelledError, KeeperError, WireError, ZooError } from '../model/errors.ts';
 import { EventType, type KeeperState } from '../model/watch.ts';
 import { JuteReader } from '../wire/jute/jute-reader.ts';
-import { WatcherEvent, Xid } from '../wire/records/headers.ts';
+import { WatcherEvent, ReservedXid } from '../wire/records/headers.ts';
 import type { ReplyInfo, RequestRecord, WatchedEvent } from './api.ts';
 import { AuthList, type AuthEntry } from './auth-list.ts';
-import type { Call } from './call.ts';
+import type { ClientCall } from './call.ts';
 import { withoutChroot } from './chroot.ts';
-import type { Deliveries } from './deliveries.ts';
-import { PendingCalls, type PendingLimits } from './pending.ts';
-import { requestRecord } from './request-record.ts';
+import type { EventDispatcher } from './deliveries.ts';
+import { PendingCalls, type PendingCallLimits } from './pending.ts';
+import { toRequestRecord } from './request-record.ts';
 import type { ServerAddress } from './transport.ts';
 import { ZkWatchManager } from './zk-watch-manager.ts';
 
 /** Small frames are batched up to roughly this size, because an extra write costs more than copying them. */
-const WRITE_BYTES = 64 * 1024;
+const WRITE_BATCH_BYTES = 64 * 1024;
 
-export interface ExchangeOptions {
-  readonly limits: PendingLimits;
+export interface RequestPipelineOptions {
+  readonly limits: PendingCallLimits;
   readonly chroot: string;
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly deliveries: Deliveries;
+  readonly deliveries: EventDispatcher;
 }
 
 /** The effect of a received frame on the session. */
-export type Told = 'nothing' | 'authRefused';
+export type FrameOutcome = 'nothing' | 'authRefused';
 
-export class Exchange {
+export class RequestPipeline {
   readonly requests = new Emitter<RequestRecord>();
   readonly watchEvents = new Emitter<WatchedEvent>();
   readonly watches = new ZkWatchManager();
   readonly auth = new AuthList();
   readonly pending: PendingCalls;
-  readonly #options: ExchangeOptions;
+  readonly #options: RequestPipelineOptions;
   #send: ((bytes: Uint8Array) => void) | null = null;
   #server: ServerAddress | null = null;
   #nowMs = 0;
@@ -53,7 +53,7 @@ export class Exchange {
   /** The highest zxid seen in any reply. */
   lastZxid = 0n;
 
-  constructor(options: ExchangeOptions) {
+  constructor(options: RequestPipelineOptions) {
     this.#options = options;
     this.pending = new PendingCalls(options.limits);
   }
@@ -63,7 +63,7 @@ export class Exchange {
    *
    * @throws UsageError (QueueFull) if the queue is at its limit.
    */
-  add(call: Call): void {
+  add(call: ClientCall): void {
     this.pending.add(call);
   }
 
@@ -79,7 +79,7 @@ export class Exchange {
    * @param admit Decides whether a call that requires a server feature may be sent.
    * @returns The first call that was not admitted, which stays at the head of the queue, or null.
    */
-  flush(nowMs: number, admit: (call: Call) => boolean): Call | null {
+  flush(nowMs: number, admit: (call: ClientCall) => boolean): ClientCall | null {
     const send = this.#send;
     if (send === null || this.pending.queued === 0) return null;
     let frames: Uint8Array[] = [];
@@ -90,7 +90,7 @@ export class Exchange {
       call.sentAtMs = nowMs;
       frames.push(frame);
       bytes += frame.length;
-      if (bytes >= WRITE_BYTES) {
+      if (bytes >= WRITE_BATCH_BYTES) {
         send(joinBytes(frames));
         frames = [];
         bytes = 0;
@@ -101,28 +101,28 @@ export class Exchange {
   }
 
   /** Rejects a queued call without sending it. */
-  refuse(call: Call, error: ZooError): void {
+  rejectQueued(call: ClientCall, error: ZooError): void {
     if (call.settled) return;
     call.reject(error);
-    this.pending.cancelled();
+    this.pending.noteCancelled();
     this.#record(call, 0, null, error.message, null);
   }
 
   /** Sends an internal request immediately, bypassing the queue and its limits. */
-  sendNow(call: Call): void {
+  sendNow(call: ClientCall): void {
     call.sentAtMs = this.#options.clock.monotonicMs();
-    this.#send?.(this.pending.takeNow(call));
+    this.#send?.(this.pending.markSent(call));
   }
 
   /** Sends a credential if there is a connection, and returns whether it was sent. */
   sendAuth(entry: AuthEntry): boolean {
     if (this.#send === null) return false;
-    this.#send(this.auth.send(entry, this.#options.clock.monotonicMs()));
+    this.#send(this.auth.markSent(entry, this.#options.clock.monotonicMs()));
     return true;
   }
 
   /** Records the arrival time of a chunk, which applies to all replies in that chunk. */
-  heard(nowMs: number): void {
+  markReceiveTime(nowMs: number): void {
     this.#nowMs = nowMs;
     this.#wallMs = this.#options.clock.wallMs();
   }
@@ -132,48 +132,48 @@ export class Exchange {
    *
    * @throws WireError if the frame is malformed or out of order.
    */
-  receive(payload: Uint8Array): Told {
+  receive(payload: Uint8Array): FrameOutcome {
     const reader = new JuteReader(payload);
     const xid = reader.int();
     const zxid = reader.long();
     const err = reader.int();
-    if (xid === Xid.NOTIFICATION) this.#notified(reader, zxid);
-    else if (xid === Xid.AUTH) return this.#authAnswered(err, payload.length);
-    else if (xid !== Xid.PING) this.#answered(xid, zxid, err, reader, payload.length);
+    if (xid === ReservedXid.NOTIFICATION) this.#onNotification(reader, zxid);
+    else if (xid === ReservedXid.AUTH) return this.#onAuthReply(err, payload.length);
+    else if (xid !== ReservedXid.PING) this.#onReply(xid, zxid, err, reader, payload.length);
     return 'nothing';
   }
 
   /** Rejects a call that its caller has cancelled. */
-  cancel(call: Call): void {
+  cancel(call: ClientCall): void {
     if (call.settled) return;
     const sent = call.xid !== 0;
     call.reject(new CancelledError(sent ? 'cancelled; the request was already sent' : 'cancelled', sent));
     if (sent) return;
     call.frame = null;
-    this.pending.cancelled();
+    this.pending.noteCancelled();
     this.#record(call, 0, null, 'cancelled', null);
   }
 
   /** Stops sending after a connection loss, until `attach` is called again. */
   detach(): void {
     this.#send = null;
-    this.auth.lost();
+    this.auth.onConnectionLost();
   }
 
   /** Rejects all requests that have been sent and have no reply yet. */
-  loseSent(error: () => ZooError): void {
-    for (const call of this.pending.takeSent()) this.#lose(call, error);
+  rejectAllSent(error: () => ZooError): void {
+    for (const call of this.pending.takeSent()) this.#rejectCall(call, error);
   }
 
   /** Rejects all requests that are waiting to be sent. */
-  loseQueued(error: () => ZooError): void {
-    for (const call of this.pending.takeQueued()) this.#lose(call, error);
+  rejectAllQueued(error: () => ZooError): void {
+    for (const call of this.pending.takeQueued()) this.#rejectCall(call, error);
   }
 
   /** Notifies every watcher once that the session has ended, and removes all watchers. */
   endWatches(state: KeeperState): void {
     const event: WatchedEvent = { type: EventType.None, state, path: null, zxid: null };
-    for (const watcher of this.watches.takeAll()) this.#options.deliveries.push(() => watcher(event));
+    for (const watcher of this.watches.takeAll()) this.#options.deliveries.enqueue(() => watcher(event));
   }
 
   /**
@@ -183,26 +183,26 @@ export class Exchange {
     for (const { path, watcher } of this.watches.takePersistent()) {
       const type = EventType.PersistentWatchRemoved;
       const event: WatchedEvent = { type, state, path: withoutChroot(this.#options.chroot, path), zxid: null };
-      this.#options.deliveries.push(() => watcher(event));
+      this.#options.deliveries.enqueue(() => watcher(event));
     }
   }
 
-  #lose(call: Call, error: () => ZooError): void {
-    const late = call.settled;
+  #rejectCall(call: ClientCall, error: () => ZooError): void {
+    const wasCancelled = call.settled;
     const failure = error();
     call.reject(failure);
-    this.#record(call, 0, null, late ? 'cancelled' : failure.message, null);
+    this.#record(call, 0, null, wasCancelled ? 'cancelled' : failure.message, null);
   }
 
-  #answered(xid: number, zxid: bigint, err: number, reader: JuteReader, bytes: number): void {
-    const call = this.pending.answered(xid);
+  #onReply(xid: number, zxid: bigint, err: number, reader: JuteReader, bytes: number): void {
+    const call = this.pending.takeForReply(xid);
     if (zxid > this.lastZxid) this.lastZxid = zxid;
     const cancelled = call.settled;
     if (!cancelled) this.#settle(call, zxid, err, reader);
     this.#record(call, bytes, err, cancelled ? 'cancelled' : null, zxid);
   }
 
-  #settle(call: Call, zxid: bigint, err: number, reader: JuteReader): void {
+  #settle(call: ClientCall, zxid: bigint, err: number, reader: JuteReader): void {
     const reply: ReplyInfo = { zxid, server: this.#server as ServerAddress, atMs: this.#wallMs };
     try {
       const value = err === 0 ? call.kind.finish(reader, call, reply) : call.kind.recover?.(err, call, reply);
@@ -210,7 +210,7 @@ export class Exchange {
         call.reject(new KeeperError(err, call.path));
         return;
       }
-      this.#register(call, err);
+      this.#registerWatch(call, err);
       call.resolve(value);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
@@ -221,13 +221,13 @@ export class Exchange {
   }
 
   /** Registers the watch of a successful request. An `exists` request also registers one if the znode is missing. */
-  #register(call: Call, err: number): void {
+  #registerWatch(call: ClientCall, err: number): void {
     if (call.watch === null) return;
     const { kind, watcher } = call.watch;
     this.watches.add(err === ErrorCode.NoNode ? 'exist' : kind, call.serverPath, watcher);
   }
 
-  #notified(reader: JuteReader, zxid: bigint): void {
+  #onNotification(reader: JuteReader, zxid: bigint): void {
     const { type, state, path } = WatcherEvent.read(reader);
     const event: WatchedEvent = {
       type: type as WatchedEvent['type'],
@@ -237,14 +237,14 @@ export class Exchange {
     };
     const watchers = this.watches.fire(type, path);
     const { deliveries } = this.#options;
-    deliveries.push(() => {
-      for (const watcher of watchers) deliveries.guard(() => watcher(event));
+    deliveries.enqueue(() => {
+      for (const watcher of watchers) deliveries.runGuarded(() => watcher(event));
       this.watchEvents.emit(event);
     });
   }
 
-  #authAnswered(err: number, bytes: number): Told {
-    const { entry, sentAtMs } = this.auth.answered();
+  #onAuthReply(err: number, bytes: number): FrameOutcome {
+    const { entry, sentAtMs } = this.auth.takeAcknowledged();
     this.#recordAuth(entry, sentAtMs, bytes, err);
     const waiters = [...entry.waiters];
     entry.waiters.clear();
@@ -257,20 +257,20 @@ export class Exchange {
     return 'authRefused';
   }
 
-  #record(call: Call, bytesIn: number, err: number | null, failure: string | null, zxid: bigint | null): void {
+  #record(call: ClientCall, bytesIn: number, err: number | null, failure: string | null, zxid: bigint | null): void {
     if (this.requests.size === 0) return;
     const latencyMs =
       call.xid === 0 ? null : (err === null ? this.#options.clock.monotonicMs() : this.#nowMs) - call.sentAtMs;
     const atMs = this.#options.clock.wallMs();
-    const record = requestRecord(call, { bytesIn, err, failure, zxid, latencyMs, server: this.#server, atMs });
-    this.#options.deliveries.guard(() => this.requests.emit(record));
+    const record = toRequestRecord(call, { bytesIn, err, failure, zxid, latencyMs, server: this.#server, atMs });
+    this.#options.deliveries.runGuarded(() => this.requests.emit(record));
   }
 
   #recordAuth(entry: AuthEntry, sentAtMs: number, bytesIn: number, err: number): void {
     if (this.requests.size === 0) return;
-    this.#options.deliveries.guard(() =>
+    this.#options.deliveries.runGuarded(() =>
       this.requests.emit({
-        xid: Xid.AUTH,
+        xid: ReservedXid.AUTH,
         operation: 'auth',
         path: null,
         bytesOut: entry.frame.length,

@@ -5,21 +5,21 @@
 
 import { UnsupportedError } from '../model/capabilities.ts';
 import { KeeperError, ZooError } from '../model/errors.ts';
-import type { Call } from './call.ts';
-import { CREATE, CREATE_WITHOUT_STAT } from './call-kinds.ts';
-import type { Exchange } from './exchange.ts';
+import type { ClientCall } from './call.ts';
+import { CREATE_CALL, CREATE_WITHOUT_STAT_CALL } from './call-kinds.ts';
+import type { RequestPipeline } from './exchange.ts';
 import type { ServerIdentifier } from './server-identifier.ts';
 
 export class FeatureGate {
-  readonly #exchange: Exchange;
+  readonly #pipeline: RequestPipeline;
   readonly #identifier: ServerIdentifier;
   readonly #resume: () => void;
   /** The request that is waiting for the running probe. */
-  #waiting: Call | null = null;
+  #waiting: ClientCall | null = null;
 
   /** @param resume Flushes the queue again if the client is still connected. */
-  constructor(exchange: Exchange, identifier: ServerIdentifier, resume: () => void) {
-    this.#exchange = exchange;
+  constructor(pipeline: RequestPipeline, identifier: ServerIdentifier, resume: () => void) {
+    this.#pipeline = pipeline;
     this.#identifier = identifier;
     this.#resume = resume;
   }
@@ -27,7 +27,7 @@ export class FeatureGate {
   /** Sends queued requests until one has to wait, and rejects those that the server does not support. */
   flush(nowMs: number): void {
     for (;;) {
-      const call = this.#exchange.flush(nowMs, this.#admit);
+      const call = this.#pipeline.flush(nowMs, this.#admit);
       if (call === null) return;
       const undecided = call.features.find((feature) => !this.#identifier.canDecide(feature));
       if (undecided !== undefined) {
@@ -36,14 +36,14 @@ export class FeatureGate {
       }
       const missing = this.#findMissing(call);
       if (missing === undefined) continue;
-      this.#exchange.refuse(call, new UnsupportedError(missing, this.#identifier.evidence, call.path));
+      this.#pipeline.rejectQueued(call, new UnsupportedError(missing, this.#identifier.evidence, call.path));
     }
   }
 
-  readonly #admit = (call: Call): boolean => {
+  readonly #admit = (call: ClientCall): boolean => {
     if (!call.features.every((feature) => this.#identifier.canDecide(feature))) return false;
-    if (call.kind === CREATE && this.#identifier.capabilities.features.create2 !== 'yes') {
-      call.replaceKind(CREATE_WITHOUT_STAT);
+    if (call.kind === CREATE_CALL && this.#identifier.capabilities.features.create2 !== 'yes') {
+      call.replaceKind(CREATE_WITHOUT_STAT_CALL);
     }
     return this.#findMissing(call) === undefined;
   };
@@ -51,20 +51,20 @@ export class FeatureGate {
   /**
    * A feature with unknown support is not treated as missing: the caller requested it, and the server is 3.5 or later.
    */
-  #findMissing(call: Call) {
+  #findMissing(call: ClientCall) {
     const { features } = this.#identifier.capabilities;
-    const hasFallback = call.kind === CREATE || call.kind === CREATE_WITHOUT_STAT;
+    const hasFallback = call.kind === CREATE_CALL || call.kind === CREATE_WITHOUT_STAT_CALL;
     return call.features.find((feature) => features[feature] === 'no' && !(hasFallback && feature === 'create2'));
   }
 
-  async #wait(call: Call, probe: Promise<void>): Promise<void> {
+  async #wait(call: ClientCall, probe: Promise<void>): Promise<void> {
     this.#waiting = call;
     try {
       await probe;
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       // The server refuses every request of this session, for example because it requires authentication.
-      if (error instanceof KeeperError) this.#exchange.refuse(call, new KeeperError(error.number, call.path));
+      if (error instanceof KeeperError) this.#pipeline.rejectQueued(call, new KeeperError(error.number, call.path));
     }
     if (this.#waiting === call) this.#waiting = null;
     this.#resume();

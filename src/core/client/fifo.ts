@@ -1,8 +1,8 @@
 /** A first-in, first-out queue whose push and shift take amortized constant time. */
 
-const SWEEP_AT = 1_024;
+const COMPACTION_THRESHOLD = 1_024;
 
-export class Fifo<T> {
+export class FifoQueue<T> {
   #items: (T | undefined)[] = [];
   #head = 0;
 
@@ -22,7 +22,7 @@ export class Fifo<T> {
     if (this.#head === this.#items.length) return undefined;
     const item = this.#items[this.#head];
     this.#items[this.#head++] = undefined;
-    if (this.#head >= SWEEP_AT && this.#head * 2 >= this.#items.length) {
+    if (this.#head >= COMPACTION_THRESHOLD && this.#head * 2 >= this.#items.length) {
       this.#items = this.#items.slice(this.#head);
       this.#head = 0;
     }
@@ -38,7 +38,7 @@ export class Fifo<T> {
   }
 
   /** Removes the items that do not match the predicate. The remaining items keep their order. */
-  keep(test: (item: T) => boolean): void {
-    this.#items = this.drain().filter(test);
+  retain(predicate: (item: T) => boolean): void {
+    this.#items = this.drain().filter(predicate);
   }
 }

@@ -8,19 +8,19 @@ import type { CancelTimer, Clock } from '../base/clock.ts';
 import type { PendingCalls } from './pending.ts';
 
 /** With this many outstanding requests, the server stays busy while new requests are delayed. */
-export const BUSY_FROM = 16;
+export const MIN_IN_FLIGHT_TO_DELAY_FLUSH = 16;
 /** Delayed requests are flushed once their number reaches this fraction of the outstanding requests. */
-const WORTH_SHARE = 1 / 3;
-export const HOLD_MS = 1;
+const FLUSH_RATIO = 1 / 3;
+export const MAX_FLUSH_DELAY_MS = 1;
 
 const RESOLVED = Promise.resolve();
 
-export class Flusher {
+export class FlushScheduler {
   readonly #pending: PendingCalls;
   readonly #clock: Clock;
   readonly #flush: () => void;
-  #due = false;
-  #cancelHold: CancelTimer | null = null;
+  #isScheduled = false;
+  #cancelDelay: CancelTimer | null = null;
 
   /** @param flush Writes the sendable requests if there is a connection. */
   constructor(pending: PendingCalls, clock: Clock, flush: () => void) {
@@ -30,35 +30,35 @@ export class Flusher {
   }
 
   /** Schedules a flush in a microtask, so that all requests queued in this tick are considered together. */
-  soon(): void {
-    if (this.#due) return;
-    this.#due = true;
-    void RESOLVED.then(() => this.ifWorthIt());
+  schedule(): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    void RESOLVED.then(() => this.flushOrDelay());
   }
 
   /** Writes the sendable requests, or delays them if the server is busy and the batch is small. */
-  ifWorthIt(): void {
-    this.#due = false;
+  flushOrDelay(): void {
+    this.#isScheduled = false;
     const { inFlight, sendable } = this.#pending;
     if (sendable === 0) return;
-    if (inFlight < BUSY_FROM || sendable >= inFlight * WORTH_SHARE) this.now();
-    else this.#cancelHold ??= this.#clock.after(HOLD_MS, () => this.now());
+    if (inFlight < MIN_IN_FLIGHT_TO_DELAY_FLUSH || sendable >= inFlight * FLUSH_RATIO) this.flushNow();
+    else this.#cancelDelay ??= this.#clock.after(MAX_FLUSH_DELAY_MS, () => this.flushNow());
   }
 
   /** Writes the sendable requests immediately. */
-  now(): void {
+  flushNow(): void {
     this.stop();
     this.#flush();
   }
 
   /** Writes the delayed requests, if there are any. */
-  release(): void {
-    if (this.#cancelHold !== null) this.now();
+  flushDelayed(): void {
+    if (this.#cancelDelay !== null) this.flushNow();
   }
 
   /** Cancels a delayed flush without writing anything. */
   stop(): void {
-    this.#cancelHold?.();
-    this.#cancelHold = null;
+    this.#cancelDelay?.();
+    this.#cancelDelay = null;
   }
 }

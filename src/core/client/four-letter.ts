@@ -5,12 +5,12 @@ import type { Clock } from '../base/clock.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/text.ts';
 import { ConnectionLostError, UsageError, WireError } from '../model/errors.ts';
 import { formatServer } from './connect-string.ts';
-import { ask, type OneShotOptions } from './one-shot.ts';
+import { runOneShotRequest, type OneShotOptions } from './one-shot.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
-const TIMEOUT_MS_DEFAULT = 3_000;
+const DEFAULT_TIMEOUT_MS = 3_000;
 /** The limit is generous because `dump` and `wchp` return long responses on a busy server. */
-export const BYTES_MAX_DEFAULT = 8 * 1024 * 1024;
+export const DEFAULT_MAX_COMMAND_RESPONSE_BYTES = 8 * 1024 * 1024;
 
 export interface FourLetterOptions extends Partial<OneShotOptions> {
   /** The maximum size of the response. A longer response is rejected. */
@@ -26,25 +26,25 @@ export interface FourLetterOptions extends Partial<OneShotOptions> {
  * @throws UsageError (BadWord) if the command is not four lowercase letters.
  * @throws CancelledError if the signal is aborted.
  */
-export function fourLetterWord(
+export function sendFourLetterCommand(
   transport: Transport,
   clock: Clock,
   address: ServerAddress,
-  word: string,
+  command: string,
   options: FourLetterOptions = {},
 ): Promise<string> {
-  if (!/^[a-z]{4}$/.test(word)) return Promise.reject(new UsageError('BadWord', `'${word}' is no four-letter word`));
-  const bytesMax = options.bytesMax ?? BYTES_MAX_DEFAULT;
-  const limits = { timeoutMs: options.timeoutMs ?? TIMEOUT_MS_DEFAULT, signal: options.signal };
-  return ask<string>(transport, clock, address, limits, ({ write, succeed, fail }) => {
+  if (!/^[a-z]{4}$/.test(command)) return Promise.reject(new UsageError('BadWord', `'${command}' is no four-letter word`));
+  const bytesMax = options.bytesMax ?? DEFAULT_MAX_COMMAND_RESPONSE_BYTES;
+  const limits = { timeoutMs: options.timeoutMs ?? DEFAULT_TIMEOUT_MS, signal: options.signal };
+  return runOneShotRequest<string>(transport, clock, address, limits, ({ write, succeed, fail }) => {
     const chunks: Uint8Array[] = [];
     let length = 0;
     return {
-      opened: () => write(encodeUtf8(word)),
+      opened: () => write(encodeUtf8(command)),
       data(chunk) {
         chunks.push(chunk.slice());
         length += chunk.length;
-        if (length > bytesMax) fail(new WireError(`the answer to ${word} is longer than ${bytesMax} bytes`));
+        if (length > bytesMax) fail(new WireError(`the answer to ${command} is longer than ${bytesMax} bytes`));
       },
       ended(reason) {
         if (reason === null) succeed(decodeUtf8(concatBytes(chunks)));

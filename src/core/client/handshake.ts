@@ -1,12 +1,12 @@
 /** Decodes the server's handshake response. A rejection may arrive in the form of an ordinary reply header. */
 
 import type { ServerProduct } from '../model/capabilities.ts';
-import { errorText } from '../model/error-code.ts';
-import { decode } from '../wire/jute/encode.ts';
+import { describeErrorCode } from '../model/error-code.ts';
+import { decodeJute } from '../wire/jute/encode.ts';
 import { ConnectResponse } from '../wire/records/connect.ts';
 import { ReplyHeader } from '../wire/records/headers.ts';
 
-export type HandshakeAnswer =
+export type HandshakeResult =
   | { readonly kind: 'welcome'; readonly response: ConnectResponse; readonly product: ServerProduct }
   /** @property reason A short, human-readable explanation. */
   | { readonly kind: 'refused'; readonly reason: string };
@@ -21,12 +21,12 @@ const KEEPER_REJECTION = 42;
  *
  * @throws WireError if the frame is neither a ConnectResponse nor such a header.
  */
-export function readHandshake(payload: Uint8Array): HandshakeAnswer {
+export function readHandshake(payload: Uint8Array): HandshakeResult {
   if (payload.length === HEADER_BYTES) {
-    const { xid, err } = decode(ReplyHeader, payload);
-    if (xid === 0 && err < 0) return { kind: 'refused', reason: `the server refused a session: ${errorText(err)}` };
+    const { xid, err } = decodeJute(ReplyHeader, payload);
+    if (xid === 0 && err < 0) return { kind: 'refused', reason: `the server refused a session: ${describeErrorCode(err)}` };
   }
-  const response = decode(ConnectResponse, payload);
+  const response = decodeJute(ConnectResponse, payload);
   if (response.protocolVersion === KEEPER_REJECTION) {
     return { kind: 'refused', reason: 'ClickHouse Keeper refused the session because it has no leader' };
   }

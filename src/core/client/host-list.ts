@@ -3,24 +3,24 @@
  * round-robin order, with a backoff after each round in which all attempts failed.
  */
 
-import { below, shuffled, type Random } from '../base/random.ts';
+import { randomIntBelow, toShuffled, type Random } from '../base/random.ts';
 import { isSameServer } from '../model/server-names.ts';
 import type { ServerAddress } from './transport.ts';
 
 /** The delay after the first failed round of connection attempts. Apache's client uses the same value. */
-export const ROUND_WAIT_MS = 1_000;
+export const INITIAL_RECONNECT_DELAY_MS = 1_000;
 /** The maximum delay between rounds of connection attempts, before jitter is applied. */
-export const ROUND_WAIT_MS_MAX = 5_000;
-const GROWTH = 1.25;
+export const MAX_RECONNECT_DELAY_MS = 5_000;
+const BACKOFF_FACTOR = 1.25;
 /** The delay varies randomly by up to this fraction, so that many clients do not reconnect at the same time. */
 const JITTER = 0.2;
 
-export interface Attempt {
+export interface NextConnectAttempt {
   readonly address: ServerAddress;
   readonly delayMs: number;
 }
 
-export class HostList {
+export class HostProvider {
   /** The servers in the order in which they are tried. */
   #servers: readonly ServerAddress[];
   readonly #random: Random;
@@ -42,11 +42,11 @@ export class HostList {
   }
 
   /** Returns the next server in the rotation and the delay before connecting to it. */
-  next(): Attempt {
+  next(): NextConnectAttempt {
     this.#index = (this.#index + 1) % this.#servers.length;
     let delayMs = 0;
     if (this.#tried === this.#servers.length) {
-      delayMs = this.#roundWaitMs();
+      delayMs = this.#nextBackoffMs();
       this.#tried = 0;
     }
     this.#tried++;
@@ -54,13 +54,13 @@ export class HostList {
   }
 
   /** Resets the backoff after a stable connection. The next round starts with the server after the current one. */
-  held(): void {
+  resetBackoff(): void {
     this.#tried = 0;
     this.#failedRounds = 0;
   }
 
   /** Moves the rotation to the given server, so that `next` returns the server after it. */
-  choose(address: ServerAddress): void {
+  skipTo(address: ServerAddress): void {
     const index = this.#servers.findIndex((server) => isSameServer(server, address));
     if (index >= 0) this.#index = index;
   }
@@ -80,13 +80,13 @@ export class HostList {
   }
 
   #ordered(servers: readonly ServerAddress[]): readonly ServerAddress[] {
-    return this.#keepOrder ? [...servers] : shuffled(this.#random, servers);
+    return this.#keepOrder ? [...servers] : toShuffled(this.#random, servers);
   }
 
-  #roundWaitMs(): number {
-    const base = Math.min(ROUND_WAIT_MS_MAX, ROUND_WAIT_MS * GROWTH ** this.#failedRounds);
+  #nextBackoffMs(): number {
+    const base = Math.min(MAX_RECONNECT_DELAY_MS, INITIAL_RECONNECT_DELAY_MS * BACKOFF_FACTOR ** this.#failedRounds);
     this.#failedRounds = Math.min(this.#failedRounds + 1, 100);
-    const chance = below(this.#random, 2_001) / 1_000 - 1;
-    return Math.round(base * (1 + JITTER * chance));
+    const jitter = randomIntBelow(this.#random, 2_001) / 1_000 - 1;
+    return Math.round(base * (1 + JITTER * jitter));
   }
 }

@@ -10,18 +10,18 @@ import { formatServer } from './connect-string.ts';
 import type { Connection, ServerAddress, Transport } from './transport.ts';
 
 /** A valid handshake response has 36 or 37 bytes. */
-export const FIRST_FRAME_BYTES_MAX = 1_024;
+export const MAX_HANDSHAKE_FRAME_BYTES = 1_024;
 /** This limit fits five million child names of 40 characters each. A longer reply would only exhaust memory. */
-export const REPLY_BYTES_MAX = 256 * 1024 * 1024;
+export const MAX_REPLY_BYTES = 256 * 1024 * 1024;
 /** The first bytes of a TLS alert record and a TLS handshake record. Both are followed by the major version 3. */
 const TLS_RECORD_TYPES: readonly number[] = [0x15, 0x16];
 
-export interface LinkEvents {
+export interface FramedConnectionEvents {
   onOpen(): void;
   /** Called when the tunnel starts or stops waiting for a step that has its own timeout, such as a login. */
-  onWaits(waits: boolean): void;
+  onTunnelWait(waits: boolean): void;
   /** Called before the frames of a received chunk are processed. */
-  onHeard(): void;
+  onChunkStart(): void;
   /**
    * Called for each frame. The payload is valid only during the call.
    *
@@ -29,21 +29,21 @@ export interface LinkEvents {
    */
   onFrame(payload: Uint8Array): void;
   /** Called after all frames of a received chunk have been processed. */
-  onPause(): void;
+  onChunkEnd(): void;
   /** Called when the connection has ended, could not be established, or was closed because of a protocol error. */
-  onGone(reason: string): void;
+  onClosed(reason: string): void;
 }
 
-export class Link {
+export class FramedConnection {
   readonly server: ServerAddress;
-  readonly #events: LinkEvents;
+  readonly #events: FramedConnectionEvents;
   readonly #connection: Connection;
-  readonly #decoder = new FrameDecoder(FIRST_FRAME_BYTES_MAX);
+  readonly #decoder = new FrameDecoder(MAX_HANDSHAKE_FRAME_BYTES);
   readonly #onFrame: (payload: Uint8Array) => void;
-  #greeted = false;
+  #isHandshakeDone = false;
   #closed = false;
 
-  constructor(transport: Transport, server: ServerAddress, events: LinkEvents) {
+  constructor(transport: Transport, server: ServerAddress, events: FramedConnectionEvents) {
     this.server = server;
     this.#events = events;
     this.#onFrame = (payload) => {
@@ -55,21 +55,21 @@ export class Link {
         if (!this.#closed) events.onOpen();
       },
       onStep: (step) => {
-        if (!this.#closed && step.layer === 'tunnel') events.onWaits(step.waits === true);
+        if (!this.#closed && step.layer === 'tunnel') events.onTunnelWait(step.waits === true);
       },
       onData: (chunk) => this.#read(chunk),
       onClose: (reason) => {
         if (this.#closed) return;
         this.#closed = true;
-        events.onGone(`${formatServer(server)}: ${reason ?? 'the server closed the connection'}`);
+        events.onClosed(`${formatServer(server)}: ${reason ?? 'the server closed the connection'}`);
       },
     });
   }
 
   /** Raises the frame size limit, because ordinary replies follow the handshake. */
-  greeted(): void {
-    this.#greeted = true;
-    this.#decoder.limit = REPLY_BYTES_MAX;
+  markHandshakeDone(): void {
+    this.#isHandshakeDone = true;
+    this.#decoder.limit = MAX_REPLY_BYTES;
   }
 
   write(bytes: Uint8Array): void {
@@ -84,27 +84,27 @@ export class Link {
 
   #read(chunk: Uint8Array): void {
     if (this.#closed) return;
-    this.#events.onHeard();
+    this.#events.onChunkStart();
     try {
       this.#decoder.push(chunk, this.#onFrame);
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
       this.close();
-      this.#events.onGone(this.#blame(error.message, chunk));
+      this.#events.onClosed(this.#describeProtocolError(error.message, chunk));
       return;
     }
-    if (!this.#closed) this.#events.onPause();
+    if (!this.#closed) this.#events.onChunkEnd();
   }
 
-  #blame(problem: string, chunk: Uint8Array): string {
+  #describeProtocolError(problem: string, chunk: Uint8Array): string {
     const server = formatServer(this.server);
-    if (this.#greeted) return `${server} sent what is not ZooKeeper's protocol: ${problem}`;
-    return notZooKeeper(server, problem, chunk);
+    if (this.#isHandshakeDone) return `${server} sent what is not ZooKeeper's protocol: ${problem}`;
+    return describeNonZooKeeperPeer(server, problem, chunk);
   }
 }
 
 /** Returns an error message for a peer whose first bytes are not a valid handshake response. */
-export function notZooKeeper(server: string, problem: string, bytes: Uint8Array): string {
+export function describeNonZooKeeperPeer(server: string, problem: string, bytes: Uint8Array): string {
   const tls = TLS_RECORD_TYPES.includes(bytes[0] ?? 0) && bytes[1] === 3;
   return `${server} does not speak ZooKeeper (${tls ? 'it seems to expect TLS' : problem})`;
 }

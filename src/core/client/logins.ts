@@ -3,11 +3,11 @@
  * closed is ignored.
  */
 
-import { ErrorCode, errorText } from '../model/error-code.ts';
+import { ErrorCode, describeErrorCode } from '../model/error-code.ts';
 import { WireError } from '../model/errors.ts';
-import { encodeFrame, part } from '../wire/framing.ts';
+import { encodeFrame, framePart } from '../wire/framing.ts';
 import { JuteReader } from '../wire/jute/jute-reader.ts';
-import { sasl as saslOperation, SaslToken } from '../wire/operations/session.ts';
+import { SASL_OPERATION as saslOperation, SaslToken } from '../wire/operations/session.ts';
 import { ReplyHeader, RequestHeader } from '../wire/records/headers.ts';
 import { formatServer } from './connect-string.ts';
 import type { SaslExchange, SaslLogin, SaslStep } from './sasl.ts';
@@ -15,9 +15,9 @@ import type { SessionInput } from './session.ts';
 import type { ServerAddress } from './transport.ts';
 
 /** The result of a SASL login, as an input for the session state machine. */
-export type LoginEnd = Extract<SessionInput, { kind: 'loggedIn' | 'authRefused' | 'lost' }>;
+export type SaslLoginOutcome = Extract<SessionInput, { kind: 'loggedIn' | 'authRefused' | 'lost' }>;
 
-interface Attempt {
+interface LoginAttempt {
   readonly exchange: SaslExchange;
   readonly server: string;
   readonly serverCount: number;
@@ -26,16 +26,16 @@ interface Attempt {
 }
 
 /** Passes tokens between the SASL mechanism and the server, and decides whether a rejection ends the session. */
-export class Logins {
+export class SaslAuthenticator {
   readonly #login: SaslLogin;
   readonly #write: (frame: Uint8Array) => void;
-  readonly #onEnd: (end: LoginEnd) => void;
+  readonly #onEnd: (end: SaslLoginOutcome) => void;
   /** The servers that have rejected the login since the last successful one. */
   readonly #refusedBy = new Set<string>();
   #hasLoggedIn = false;
-  #attempt: Attempt | null = null;
+  #attempt: LoginAttempt | null = null;
 
-  constructor(login: SaslLogin, write: (frame: Uint8Array) => void, onEnd: (end: LoginEnd) => void) {
+  constructor(login: SaslLogin, write: (frame: Uint8Array) => void, onEnd: (end: SaslLoginOutcome) => void) {
     this.#login = login;
     this.#write = write;
     this.#onEnd = onEnd;
@@ -51,7 +51,7 @@ export class Logins {
       awaitsReply: false,
     };
     this.#attempt = attempt;
-    this.#follow(attempt, attempt.exchange.first());
+    this.#handleStep(attempt, attempt.exchange.first());
   }
 
   /**
@@ -68,13 +68,13 @@ export class Logins {
     attempt.awaitsReply = false;
     // Copy the token, because the payload points into the socket's buffer and the login step may be asynchronous.
     if (err === ErrorCode.Ok)
-      this.#follow(attempt, attempt.exchange.next(SaslToken.read(reader).token?.slice() ?? null));
+      this.#handleStep(attempt, attempt.exchange.next(SaslToken.read(reader).token?.slice() ?? null));
     else if (err === ErrorCode.AuthFailed || err === ErrorCode.SessionClosedRequireSaslAuth)
-      this.#follow(attempt, attempt.exchange.denied());
+      this.#handleStep(attempt, attempt.exchange.denied());
     else
-      this.#follow(attempt, {
+      this.#handleStep(attempt, {
         kind: 'refused',
-        reason: `the login of ${this.#login.user} was refused: ${errorText(err)}`,
+        reason: `the login of ${this.#login.user} was refused: ${describeErrorCode(err)}`,
       });
   }
 
@@ -84,25 +84,25 @@ export class Logins {
     this.#attempt = null;
   }
 
-  #follow(attempt: Attempt, step: SaslStep | Promise<SaslStep>): void {
+  #handleStep(attempt: LoginAttempt, step: SaslStep | Promise<SaslStep>): void {
     if (attempt !== this.#attempt) return;
     if (step instanceof Promise) {
-      void step.then((found) => this.#follow(attempt, found));
+      void step.then((nextStep) => this.#handleStep(attempt, nextStep));
     } else if (step.kind === 'response') {
       attempt.awaitsReply = true;
       this.#write(
         encodeFrame(
-          part(RequestHeader, { xid: ++attempt.xid, type: saslOperation.code }),
-          part(SaslToken, { token: step.token }),
+          framePart(RequestHeader, { xid: ++attempt.xid, type: saslOperation.code }),
+          framePart(SaslToken, { token: step.token }),
         ),
       );
     } else {
       this.stop();
-      this.#onEnd(step.kind === 'done' ? this.#taken() : this.#refused(attempt, step));
+      this.#onEnd(step.kind === 'done' ? this.#onAccepted() : this.#onRejected(attempt, step));
     }
   }
 
-  #taken(): LoginEnd {
+  #onAccepted(): SaslLoginOutcome {
     this.#hasLoggedIn = true;
     this.#refusedBy.clear();
     return { kind: 'loggedIn' };
@@ -112,11 +112,11 @@ export class Logins {
    * Decides whether to retry a rejected login. Each server is tried once. Only a session that has logged in before
    * retries later; a new session reports the failure immediately.
    */
-  #refused({ server, serverCount }: Attempt, { reason, retry }: Extract<SaslStep, { kind: 'refused' }>): LoginEnd {
+  #onRejected({ server, serverCount }: LoginAttempt, { reason, retry }: Extract<SaslStep, { kind: 'refused' }>): SaslLoginOutcome {
     const triesAnother =
       retry === 'elsewhere' && !this.#refusedBy.has(server) && this.#refusedBy.size + 1 < serverCount;
     if (triesAnother) this.#refusedBy.add(server);
-    const waits = retry === 'later' && this.#hasLoggedIn;
-    return { kind: triesAnother || waits ? 'lost' : 'authRefused', reason: `${server}: ${reason}` };
+    const retriesLater = retry === 'later' && this.#hasLoggedIn;
+    return { kind: triesAnother || retriesLater ? 'lost' : 'authRefused', reason: `${server}: ${reason}` };
   }
 }

@@ -13,14 +13,14 @@ export interface OneShotOptions {
 }
 
 /** The event handlers of a one-shot request. The request ends with the first call to `succeed` or `fail`. */
-export interface Question {
+export interface OneShotHandlers {
   opened?(): void;
   data?(chunk: Uint8Array): void;
   /** Called when the server closes the connection. If this handler is absent, the request fails at that point. */
   ended?(reason: string | null): void;
 }
 
-export interface QuestionControls<T> {
+export interface OneShotControls<T> {
   readonly write: (bytes: Uint8Array) => void;
   readonly succeed: (value: T) => void;
   readonly fail: (error: ZooError) => void;
@@ -32,12 +32,12 @@ export interface QuestionControls<T> {
  * @throws ConnectionLostError if the connection fails. Its `retrySafe` is true if no connection was established.
  * @throws CancelledError if the signal is aborted. Errors that a handler passes to `fail` are thrown as well.
  */
-export function ask<T>(
+export function runOneShotRequest<T>(
   transport: Transport,
   clock: Clock,
   address: ServerAddress,
   options: OneShotOptions,
-  question: (controls: QuestionControls<T>) => Question,
+  createHandlers: (controls: OneShotControls<T>) => OneShotHandlers,
 ): Promise<T> {
   const server = formatServer(address);
   return new Promise<T>((resolve, reject) => {
@@ -45,16 +45,16 @@ export function ask<T>(
     let connection: Connection | null = null;
     let opened = false;
     let done = false;
-    const finish = (tell: () => void): void => {
+    const finish = (settle: () => void): void => {
       if (done) return;
       done = true;
       cancelTimer();
-      unlisten();
+      removeAbortListener();
       connection?.close();
-      tell();
+      settle();
     };
     const fail = (error: ZooError): void => finish(() => reject(error));
-    const parts = question({
+    const handlers = createHandlers({
       write: (bytes) => connection?.write(bytes),
       succeed: (value) => finish(() => resolve(value)),
       fail,
@@ -65,7 +65,7 @@ export function ask<T>(
         fail(new ConnectionLostError(`${server}: ${what} within ${options.timeoutMs} ms`, opened));
       });
     let cancelTimer = startTimer();
-    const unlisten = onCancel(options.signal, () => fail(new CancelledError('cancelled', opened)));
+    const removeAbortListener = onCancel(options.signal, () => fail(new CancelledError('cancelled', opened)));
     connection = transport.connect(address, {
       onStep: (step) => {
         if (done || step.layer !== 'tunnel') return;
@@ -74,14 +74,14 @@ export function ask<T>(
       },
       onOpen: () => {
         opened = true;
-        if (!done) parts.opened?.();
+        if (!done) handlers.opened?.();
       },
       onData: (chunk) => {
-        if (!done) parts.data?.(chunk);
+        if (!done) handlers.data?.(chunk);
       },
       onClose: (reason) => {
         if (done) return;
-        if (opened && parts.ended !== undefined) parts.ended(reason);
+        if (opened && handlers.ended !== undefined) handlers.ended(reason);
         else fail(new ConnectionLostError(`${server}: ${reason ?? 'the server closed the connection'}`, opened));
       },
     });

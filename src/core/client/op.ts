@@ -1,7 +1,7 @@
 /** Factory functions for the operations of a `multi`, modelled on Apache's `Op` class. */
 
 import type { MultiOp } from './api.ts';
-import { checkOptions } from './checks.ts';
+import { checkOptionsArgument } from './checks.ts';
 import { OPEN_ACL, type Acl } from '../model/acl.ts';
 import { CreateMode } from '../model/create-mode.ts';
 
@@ -13,7 +13,7 @@ interface CreateOpOptions {
 
 export const Op = {
   create: (path: string, data: Uint8Array | null, options: CreateOpOptions = {}): MultiOp => {
-    checkOptions(options);
+    checkOptionsArgument(options);
     const { mode = CreateMode.PERSISTENT, acl = OPEN_ACL } = options;
     return { type: 1, request: { path, data, acl: [...acl], flags: mode } };
   },

@@ -5,28 +5,28 @@
 
 import { invariant } from '../base/invariant.ts';
 import { UsageError, WireError } from '../model/errors.ts';
-import type { Call } from './call.ts';
-import { Fifo } from './fifo.ts';
+import type { ClientCall } from './call.ts';
+import { FifoQueue } from './fifo.ts';
 
 /** After this value the xid wraps around to 1, as in Apache's client. */
-const XID_MAX = 0x7fff_ffff;
+const MAX_XID = 0x7fff_ffff;
 /** The number of cancelled calls that may stay in the queue before it is compacted. */
-const STALE_MAX = 256;
+const MAX_CANCELLED_IN_QUEUE = 256;
 
-export interface PendingLimits {
+export interface PendingCallLimits {
   readonly inFlightMax: number;
   readonly queuedMax: number;
 }
 
 export class PendingCalls {
-  readonly #limits: PendingLimits;
-  readonly #queued = new Fifo<Call>();
-  readonly #sent = new Fifo<Call>();
-  #stale = 0;
+  readonly #limits: PendingCallLimits;
+  readonly #queued = new FifoQueue<ClientCall>();
+  readonly #sent = new FifoQueue<ClientCall>();
+  #cancelledCount = 0;
   #lastXid: number;
 
   /** @param lastXid The xid after which numbering continues. */
-  constructor(limits: PendingLimits, lastXid = 0) {
+  constructor(limits: PendingCallLimits, lastXid = 0) {
     this.#limits = limits;
     this.#lastXid = lastXid;
   }
@@ -37,7 +37,7 @@ export class PendingCalls {
 
   /** The number of calls that are waiting to be sent, excluding cancelled calls. */
   get queued(): number {
-    return this.#queued.length - this.#stale;
+    return this.#queued.length - this.#cancelledCount;
   }
 
   /** The number of queued calls that can be sent now without exceeding the in-flight limit. */
@@ -46,7 +46,7 @@ export class PendingCalls {
   }
 
   /** @throws UsageError (QueueFull) if the queue is at its limit. */
-  add(call: Call): void {
+  add(call: ClientCall): void {
     if (this.queued >= this.#limits.queuedMax) {
       throw new UsageError('QueueFull', `${this.queued} requests wait to be sent already`);
     }
@@ -54,30 +54,30 @@ export class PendingCalls {
   }
 
   /** Returns the next call that may be sent now, without removing it from the queue. */
-  peekNext(): Call | null {
+  peekNext(): ClientCall | null {
     while (this.#queued.length > 0 && this.#sent.length < this.#limits.inFlightMax) {
-      const call = this.#queued.peek() as Call;
+      const call = this.#queued.peek() as ClientCall;
       if (!call.settled) return call;
       this.#queued.shift();
-      this.#stale--;
+      this.#cancelledCount--;
     }
     return null;
   }
 
   /** Removes the next sendable call from the queue, marks it as sent, and returns it with its frame. */
-  takeNext(): { readonly call: Call; readonly frame: Uint8Array } | null {
+  takeNext(): { readonly call: ClientCall; readonly frame: Uint8Array } | null {
     const call = this.peekNext();
     if (call === null) return null;
     this.#queued.shift();
-    return { call, frame: this.takeNow(call) };
+    return { call, frame: this.markSent(call) };
   }
 
   /**
    * Assigns an xid to the call, marks it as sent and returns its frame. Internal requests call this directly to bypass
    * the queue and its limits.
    */
-  takeNow(call: Call): Uint8Array {
-    this.#lastXid = this.#lastXid >= XID_MAX ? 1 : this.#lastXid + 1;
+  markSent(call: ClientCall): Uint8Array {
+    this.#lastXid = this.#lastXid >= MAX_XID ? 1 : this.#lastXid + 1;
     const frame = call.takeFrame(this.#lastXid);
     invariant(frame !== null, `a request was to be sent twice: ${call.kind.name}, xid ${call.xid}`);
     this.#sent.push(call);
@@ -89,29 +89,29 @@ export class PendingCalls {
    *
    * @throws WireError if the xid is not that of the oldest outstanding call.
    */
-  answered(xid: number): Call {
+  takeForReply(xid: number): ClientCall {
     const call = this.#sent.peek();
     if (call === undefined) throw new WireError(`a reply with xid ${xid} where none is due`);
     if (call.xid !== xid) throw new WireError(`a reply with xid ${xid} where ${call.xid} is due`);
-    return this.#sent.shift() as Call;
+    return this.#sent.shift() as ClientCall;
   }
 
   /** Records that a queued call was cancelled, and compacts the queue if it holds many cancelled calls. */
-  cancelled(): void {
-    this.#stale++;
-    if (this.#stale <= STALE_MAX || this.#stale < this.#queued.length / 2) return;
-    this.#queued.keep((call) => !call.settled);
-    this.#stale = 0;
+  noteCancelled(): void {
+    this.#cancelledCount++;
+    if (this.#cancelledCount <= MAX_CANCELLED_IN_QUEUE || this.#cancelledCount < this.#queued.length / 2) return;
+    this.#queued.retain((call) => !call.settled);
+    this.#cancelledCount = 0;
   }
 
   /** Removes and returns all calls that are waiting for a reply. */
-  takeSent(): Call[] {
+  takeSent(): ClientCall[] {
     return this.#sent.drain();
   }
 
   /** Empties the send queue and returns its calls, excluding cancelled ones. */
-  takeQueued(): Call[] {
-    this.#stale = 0;
+  takeQueued(): ClientCall[] {
+    this.#cancelledCount = 0;
     return this.#queued.drain().filter((call) => !call.settled);
   }
 }

@@ -9,25 +9,25 @@ import { KeeperError } from '../model/errors.ts';
 import type { Stat } from '../model/stat.ts';
 import type { CallOptions, ReplyInfo, ZooKeeper } from './api.ts';
 
-type Asked = Pick<ZooKeeper, 'exists'>;
+type ExistsClient = Pick<ZooKeeper, 'exists'>;
 
 /** @returns The stat, null if the znode does not exist, or undefined if it exists but the session may not read it. */
-export async function statIfShown(
-  client: Asked,
+export async function getStatIfReadable(
+  client: ExistsClient,
   path: string,
   options?: CallOptions,
 ): Promise<Stat | null | undefined> {
   try {
     return (await client.exists(path, options)).stat;
   } catch (error) {
-    if (isRefused(error)) return undefined;
+    if (isNoAuthError(error)) return undefined;
     throw error;
   }
 }
 
 /** Returns whether a znode exists, even if the session may not read it. */
-export async function isThere(client: Asked, path: string, options?: CallOptions): Promise<boolean> {
-  return (await statIfShown(client, path, options)) !== null;
+export async function znodeExists(client: ExistsClient, path: string, options?: CallOptions): Promise<boolean> {
+  return (await getStatIfReadable(client, path, options)) !== null;
 }
 
 /**
@@ -35,7 +35,7 @@ export async function isThere(client: Asked, path: string, options?: CallOptions
  *
  * @throws KeeperError (NoAuth) if the znode exists but the session has neither permission.
  */
-export async function findStat(
+export async function getStatWithAclFallback(
   client: Pick<ZooKeeper, 'exists' | 'getACL'>,
   path: string,
   options?: CallOptions,
@@ -43,7 +43,7 @@ export async function findStat(
   try {
     return await client.exists(path, options);
   } catch (error) {
-    if (!isRefused(error)) throw error;
+    if (!isNoAuthError(error)) throw error;
   }
   try {
     return await client.getACL(path, options);
@@ -54,6 +54,6 @@ export async function findStat(
 }
 
 /** Returns whether the server replied that the session lacks a permission on the znode. */
-export function isRefused(error: unknown): error is KeeperError {
+export function isNoAuthError(error: unknown): error is KeeperError {
   return error instanceof KeeperError && error.number === ErrorCode.NoAuth;
 }

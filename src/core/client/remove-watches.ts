@@ -15,15 +15,15 @@ import { KeeperError } from '../model/errors.ts';
 import { EventType, WatcherType, type KeeperState } from '../model/watch.ts';
 import { KeeperState as State } from '../model/watch.ts';
 import type { CallOptions, WatchedEvent, Watcher } from './api.ts';
-import { Call, type CallKind } from './call.ts';
-import { CHECK_WATCHES, REMOVE_WATCHES } from './call-kinds.ts';
-import { checkPath, noWatcher } from './checks.ts';
+import { ClientCall, type CallKind } from './call.ts';
+import { CHECK_WATCHES_CALL, REMOVE_WATCHES_CALL } from './call-kinds.ts';
+import { checkPath, createNoWatcherError } from './checks.ts';
 import { withChroot } from './chroot.ts';
-import type { Engine } from './engine.ts';
-import { requestFrame } from './request-frame.ts';
+import type { ClientEngine } from './engine.ts';
+import { encodeRequestFrame } from './request-frame.ts';
 import type { WatchKind, ZkWatchManager } from './zk-watch-manager.ts';
 
-const REMOVED: Readonly<Record<WatchKind, EventType>> = {
+const REMOVAL_EVENT_TYPES: Readonly<Record<WatchKind, EventType>> = {
   data: EventType.DataWatchRemoved,
   exist: EventType.DataWatchRemoved,
   child: EventType.ChildWatchRemoved,
@@ -31,12 +31,12 @@ const REMOVED: Readonly<Record<WatchKind, EventType>> = {
   recursive: EventType.PersistentWatchRemoved,
 };
 
-interface Request {
+interface RemovalRequest {
   readonly kind: CallKind<void, { readonly path: string; readonly type: WatcherType }>;
   readonly type: WatcherType;
 }
 
-const REMOVE_ALL: Request = { kind: REMOVE_WATCHES, type: WatcherType.Any };
+const REMOVE_ALL: RemovalRequest = { kind: REMOVE_WATCHES_CALL, type: WatcherType.Any };
 
 /**
  * Removes watchers in the client and on the server. Each removed watcher receives a removal event. With the `local`
@@ -46,7 +46,7 @@ const REMOVE_ALL: Request = { kind: REMOVE_WATCHES, type: WatcherType.Any };
  * @throws KeeperError (NoWatcher) if no watcher matches.
  */
 export function removeWatches(
-  engine: Engine,
+  engine: ClientEngine,
   path: string,
   watch: Watcher | null,
   type: WatcherType,
@@ -56,20 +56,20 @@ export function removeWatches(
     checkPath(path);
     const serverPath = withChroot(engine.chroot, path);
     const { watches } = engine.exchange;
-    if (!watches.has(serverPath, watch, type)) throw noWatcher(path);
+    if (!watches.has(serverPath, watch, type)) throw createNoWatcherError(path);
     const finish = (): void => {
-      removeHere(engine, path, serverPath, watch, type);
+      removeLocally(engine, path, serverPath, watch, type);
       resolve();
     };
     if (options.local === true && !engine.connected) {
       finish();
       return;
     }
-    const send = ({ kind, type: asked }: Request, answered: () => void, refused: (error: Error) => void): void => {
-      const frame = requestFrame(kind.code, kind.request, { path: serverPath, type: asked }, engine.requestBytesMax);
-      const call = new Call(
+    const send = ({ kind, type: requestType }: RemovalRequest, onSuccess: () => void, onError: (error: Error) => void): void => {
+      const frame = encodeRequestFrame(kind.code, kind.request, { path: serverPath, type: requestType }, engine.requestBytesMax);
+      const call = new ClientCall(
         { kind, path, serverPath, chroot: engine.chroot, frame, watch: null },
-        { resolve: answered, reject: refused },
+        { resolve: onSuccess, reject: onError },
       );
       engine.submit(call, options.signal);
     };
@@ -77,44 +77,44 @@ export function removeWatches(
       if (error instanceof UnsupportedError || (options.local === true && !options.signal?.aborted)) finish();
       else reject(error);
     };
-    const requests = requestsFor(watches, serverPath, watch, type);
+    const requests = planRemovalRequests(watches, serverPath, watch, type);
     const next = (): void => {
       const request = requests.shift();
       if (request === undefined) finish();
       else
         send(request, next, (error) =>
-          isUnknownType(error, request) ? send(REMOVE_ALL, finishOld, fail) : fail(error),
+          isUnknownType(error, request) ? send(REMOVE_ALL, finishOnOldServer, fail) : fail(error),
         );
     };
-    const finishOld = (): void => {
+    const finishOnOldServer = (): void => {
       finish();
-      engine.watchAgain(serverPath);
+      engine.renewWatchesAt(serverPath);
     };
     next();
   });
 }
 
-function requestsFor(watches: ZkWatchManager, serverPath: string, watch: Watcher | null, type: WatcherType): Request[] {
+function planRemovalRequests(watches: ZkWatchManager, serverPath: string, watch: Watcher | null, type: WatcherType): RemovalRequest[] {
   if (!watches.hasOthers(serverPath, watch, type)) return [REMOVE_ALL];
-  const leaving = watches.leaving(serverPath, watch, type);
-  const durable = [
-    ...(leaving.includes('persistent') ? [WatcherType.Persistent] : []),
-    ...(leaving.includes('recursive') ? [WatcherType.PersistentRecursive] : []),
+  const emptiedKinds = watches.findKindsEmptiedByRemoval(serverPath, watch, type);
+  const persistentTypes = [
+    ...(emptiedKinds.includes('persistent') ? [WatcherType.Persistent] : []),
+    ...(emptiedKinds.includes('recursive') ? [WatcherType.PersistentRecursive] : []),
   ];
-  if (durable.length > 0) return durable.map((each) => ({ kind: REMOVE_WATCHES, type: each }));
-  return [{ kind: CHECK_WATCHES, type: type >= WatcherType.Persistent ? WatcherType.Any : type }];
+  if (persistentTypes.length > 0) return persistentTypes.map((each) => ({ kind: REMOVE_WATCHES_CALL, type: each }));
+  return [{ kind: CHECK_WATCHES_CALL, type: type >= WatcherType.Persistent ? WatcherType.Any : type }];
 }
 
 /** Servers before 3.9 cannot decode the watcher types of persistent watches (Watcher.WatcherType.fromInt). */
-function isUnknownType(error: Error, { type }: Request): boolean {
+function isUnknownType(error: Error, { type }: RemovalRequest): boolean {
   return type >= WatcherType.Persistent && error instanceof KeeperError && error.number === ErrorCode.MarshallingError;
 }
 
-function removeHere(engine: Engine, path: string, serverPath: string, watch: Watcher | null, type: WatcherType): void {
+function removeLocally(engine: ClientEngine, path: string, serverPath: string, watch: Watcher | null, type: WatcherType): void {
   const state: KeeperState =
     engine.session.state === 'connectedReadOnly' ? State.ConnectedReadOnly : State.SyncConnected;
   for (const { kind, watcher } of engine.exchange.watches.remove(serverPath, watch, type)) {
-    const event: WatchedEvent = { type: REMOVED[kind], state, path, zxid: null };
-    engine.tell(() => watcher(event));
+    const event: WatchedEvent = { type: REMOVAL_EVENT_TYPES[kind], state, path, zxid: null };
+    engine.dispatch(() => watcher(event));
   }
 }

@@ -1,7 +1,7 @@
 /** Encodes a request frame: the length, a header with a placeholder for the xid, and the body. */
 
 import { UsageError } from '../model/errors.ts';
-import type { Codec } from '../wire/jute/codec.ts';
+import type { JuteCodec } from '../wire/jute/codec.ts';
 import { JuteWriter } from '../wire/jute/jute-writer.ts';
 
 /**
@@ -10,7 +10,7 @@ import { JuteWriter } from '../wire/jute/jute-writer.ts';
  */
 const PAGE_BYTES = 16 * 1024;
 /** A new page is allocated when the current one has less free space than this. */
-const MARGIN_BYTES = 1_024;
+const MIN_FREE_BYTES = 1_024;
 
 let page = new JuteWriter(PAGE_BYTES);
 
@@ -19,11 +19,11 @@ let page = new JuteWriter(PAGE_BYTES);
  * @param maxBytes The server's jute.maxbuffer. A payload of exactly this length is allowed.
  * @throws UsageError (RequestTooLarge) if the payload is longer.
  */
-export function requestFrame<T>(
+export function encodeRequestFrame<T>(
   code: number,
-  body: Pick<Codec<T>, 'write'> | null,
+  body: Pick<JuteCodec<T>, 'write'> | null,
   value: T,
-  bytesMax: number,
+  maxBytes: number,
 ): Uint8Array {
   const start = page.length;
   try {
@@ -32,16 +32,16 @@ export function requestFrame<T>(
     page.int(code);
     body?.write(page, value);
     const length = page.length - start - 4;
-    if (length > bytesMax) {
+    if (length > maxBytes) {
       throw new UsageError(
         'RequestTooLarge',
-        `the request has ${length} bytes; the server takes at most ${bytesMax} (jute.maxbuffer)`,
+        `the request has ${length} bytes; the server takes at most ${maxBytes} (jute.maxbuffer)`,
       );
     }
     page.intAt(start, length);
     // Copy the frame if the page had to grow, because the buffer may now be twice as large as its contents.
     return page.length > PAGE_BYTES ? page.viewFrom(start).slice() : page.viewFrom(start);
   } finally {
-    if (page.length > PAGE_BYTES - MARGIN_BYTES) page = new JuteWriter(PAGE_BYTES);
+    if (page.length > PAGE_BYTES - MIN_FREE_BYTES) page = new JuteWriter(PAGE_BYTES);
   }
 }

@@ -7,7 +7,7 @@ import type { MessageDigests } from '../base/message-digests.ts';
 import type { Random } from '../base/random.ts';
 import { UsageError } from '../model/errors.ts';
 import { DigestMd5ClientExchange } from '../wire/sasl/digest-md5-client.ts';
-import { CLIENT_SERVICE } from '../wire/sasl/digest-proof.ts';
+import { CLIENT_SASL_SERVICE } from '../wire/sasl/digest-proof.ts';
 import type { ServerAddress } from './transport.ts';
 
 export type SaslStep =
@@ -54,12 +54,12 @@ export interface DigestMd5Options {
  *
  * @throws UsageError (NoMd5) if this machine does not allow MD5.
  */
-export function digestMd5Login({ digests, random, user, password }: DigestMd5Options): SaslLogin {
+export function createDigestMd5Login({ digests, random, user, password }: DigestMd5Options): SaslLogin {
   if (digests.digest('MD5', new Uint8Array(0)) === null) {
     throw new UsageError('NoMd5', 'this machine does not allow MD5 (FIPS mode), which a login by DIGEST-MD5 needs');
   }
   const mechanism = 'DIGEST-MD5';
-  const unknown: SaslStep = {
+  const badCredentials: SaslStep = {
     kind: 'refused',
     reason: `the login of ${user} was refused (${mechanism}): the user is not known there, or the password is another`,
   };
@@ -67,20 +67,20 @@ export function digestMd5Login({ digests, random, user, password }: DigestMd5Opt
     mechanism,
     user,
     begin() {
-      const exchange = new DigestMd5ClientExchange({ digests, random, service: CLIENT_SERVICE, user, password });
+      const exchange = new DigestMd5ClientExchange({ digests, random, service: CLIENT_SASL_SERVICE, user, password });
       let challenged = false;
       return {
         first: () => ({ kind: 'response', token: new Uint8Array(0) }),
         next(token) {
           // With allowSaslFailedClients, a wrong password only yields a null token and an unauthenticated session.
-          if (token === null) return challenged ? unknown : { kind: 'refused', reason: noMechanism(mechanism) };
+          if (token === null) return challenged ? badCredentials : { kind: 'refused', reason: describeMissingMechanism(mechanism) };
           challenged = true;
           const step = exchange.next(token);
           return step.kind === 'refused'
             ? { kind: 'refused', reason: `the login of ${user} failed: ${step.reason}` }
             : step;
         },
-        denied: () => unknown,
+        denied: () => badCredentials,
       };
     },
   };
@@ -90,7 +90,7 @@ export function digestMd5Login({ digests, random, user, password }: DigestMd5Opt
  * Explains a null first token. Apache's server sends one if it has no JAAS section for the mechanism, or if FIPS mode
  * disables DIGEST-MD5.
  */
-function noMechanism(mechanism: string): string {
+function describeMissingMechanism(mechanism: string): string {
   const fips =
     mechanism === 'DIGEST-MD5'
       ? ', or it runs in FIPS mode, as newer ones do by default, which rules out DIGEST-MD5 (zookeeper.fips-mode=false allows it)'

@@ -8,18 +8,18 @@ import type { CancelSignal } from '../base/signal.ts';
 import {
   compareVersions,
   deriveCapabilities,
-  FEATURE_RULES,
+  FEATURE_SUPPORT_RULES,
   KEEPER_FLAGS_PATH,
-  readSrvrEvidence,
+  parseSrvrProbeInfo,
   type Feature,
   type ServerCapabilities,
-  type ServerEvidence,
+  type ServerProbeInfo,
   type ServerProduct,
 } from '../model/capabilities.ts';
-import { isAnswer, ZooError } from '../model/errors.ts';
-import { CONFIG_PATH } from '../model/zpath.ts';
+import { isKeeperError, ZooError } from '../model/errors.ts';
+import { CONFIG_NODE_PATH } from '../model/zpath.ts';
 import { formatServer } from './connect-string.ts';
-import { fourLetterWord } from './four-letter.ts';
+import { sendFourLetterCommand } from './four-letter.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
 const SRVR_TIMEOUT_MS = 2_000;
@@ -32,8 +32,8 @@ const OLD_PEER_TTL_MS = 60_000;
 type Probe = 'srvr' | 'configZnode' | 'keeperFlags' | 'peers';
 
 /** Returns the next probe that must run before support for the feature is known, or null if no probe is needed. */
-export function chooseProbe(feature: Feature, evidence: ServerEvidence): Probe | null {
-  const { since, keeperFlag, keeperSince, replicated = false } = FEATURE_RULES[feature];
+export function chooseCapabilityProbe(feature: Feature, evidence: ServerProbeInfo): Probe | null {
+  const { since, keeperFlag, keeperSince, replicated = false } = FEATURE_SUPPORT_RULES[feature];
   const { product, version, standalone, configZnode, keeperFlags, oldestPeerVersion } = evidence;
   if (product === 'keeper') {
     if (keeperFlag !== undefined && keeperFlags === undefined) return 'keeperFlags';
@@ -51,14 +51,14 @@ export function chooseProbe(feature: Feature, evidence: ServerEvidence): Probe |
   return deriveCapabilities(evidence).features[feature] === 'no' ? null : 'peers';
 }
 
-export interface IdentifierDeps {
+export interface ServerIdentifierDeps {
   readonly transport: Transport;
   readonly clock: Clock;
   readonly listServers: () => readonly ServerAddress[];
   /** Reads a znode by its server path, bypassing the request queue. */
   readonly readZnode: (path: string) => Promise<Uint8Array | null>;
   /** Describes the server in advance, which disables all probes. */
-  readonly knownServer?: ServerEvidence | undefined;
+  readonly knownServer?: ServerProbeInfo | undefined;
 }
 
 /** The state of one connection. A probe that finishes after the connection has ended changes only this object. */
@@ -66,31 +66,31 @@ class Identification {
   readonly server: ServerAddress | null;
   readonly running = new Map<Probe, Promise<void>>();
   readonly cancellers = new Set<() => void>();
-  evidence: ServerEvidence;
+  evidence: ServerProbeInfo;
   capabilities: ServerCapabilities;
   srvrUnanswered = false;
   ended: boolean;
 
-  constructor(server: ServerAddress | null, evidence: ServerEvidence) {
+  constructor(server: ServerAddress | null, evidence: ServerProbeInfo) {
     this.server = server;
     this.ended = server === null;
     this.evidence = evidence;
     this.capabilities = deriveCapabilities(evidence);
   }
 
-  add(evidence: Partial<ServerEvidence>): void {
+  add(evidence: Partial<ServerProbeInfo>): void {
     this.evidence = { ...this.evidence, ...evidence };
     this.capabilities = deriveCapabilities(this.evidence);
   }
 }
 
 export class ServerIdentifier {
-  readonly #deps: IdentifierDeps;
+  readonly #deps: ServerIdentifierDeps;
   #current: Identification;
   /** This cache outlives connections, so that the client queries an up-to-date ensemble only once. */
   #peers: { readonly oldestPeerVersion: string | null; readonly atMs: number } | null = null;
 
-  constructor(deps: IdentifierDeps) {
+  constructor(deps: ServerIdentifierDeps) {
     this.#deps = deps;
     this.#current = new Identification(null, deps.knownServer ?? { product: 'zookeeper' });
   }
@@ -100,14 +100,14 @@ export class ServerIdentifier {
     return this.#current.capabilities;
   }
 
-  get evidence(): ServerEvidence {
+  get evidence(): ServerProbeInfo {
     return this.#current.evidence;
   }
 
   /** Whether any server in the ensemble is known to run a release without persistent watches. */
   get hasOldPeer(): boolean {
     const oldest = this.#peers?.oldestPeerVersion ?? null;
-    return oldest !== null && compareVersions(oldest, FEATURE_RULES.persistentWatches.since as string) < 0;
+    return oldest !== null && compareVersions(oldest, FEATURE_SUPPORT_RULES.persistentWatches.since as string) < 0;
   }
 
   /** Resets the evidence, because a new connection may lead to a different or upgraded server. */
@@ -131,7 +131,7 @@ export class ServerIdentifier {
       current.evidence = rest;
       current.add({});
     }
-    return chooseProbe(feature, current.evidence) === null;
+    return chooseCapabilityProbe(feature, current.evidence) === null;
   }
 
   /**
@@ -140,7 +140,7 @@ export class ServerIdentifier {
    * @throws ZooError if the session cannot read any znode.
    */
   probeFor(feature: Feature): Promise<void> {
-    const probe = chooseProbe(feature, this.evidence);
+    const probe = chooseCapabilityProbe(feature, this.evidence);
     return probe === null ? Promise.resolve() : this.#run(this.#current, probe);
   }
 
@@ -167,31 +167,31 @@ export class ServerIdentifier {
     return running;
   }
 
-  async #collect(target: Identification, probe: Probe): Promise<Partial<ServerEvidence>> {
+  async #collect(target: Identification, probe: Probe): Promise<Partial<ServerProbeInfo>> {
     if (probe === 'peers') return this.#queryPeers(target);
     if (probe === 'srvr') {
       const reply = await this.#querySrvr(target, target.server as ServerAddress, SRVR_TIMEOUT_MS);
       target.srvrUnanswered = reply === null;
-      return readSrvrEvidence(reply ?? '') ?? { version: null };
+      return parseSrvrProbeInfo(reply ?? '') ?? { version: null };
     }
     try {
-      const data = await this.#deps.readZnode(probe === 'keeperFlags' ? KEEPER_FLAGS_PATH : CONFIG_PATH);
+      const data = await this.#deps.readZnode(probe === 'keeperFlags' ? KEEPER_FLAGS_PATH : CONFIG_NODE_PATH);
       if (probe === 'keeperFlags') return { keeperFlags: data ?? new Uint8Array() };
       return { configZnode: (data?.length ?? 0) === 0 ? 'empty' : 'present' };
     } catch (error) {
-      if (!isAnswer(error, 'NoNode', 'NoAuth')) throw error;
+      if (!isKeeperError(error, 'NoNode', 'NoAuth')) throw error;
       if (probe === 'keeperFlags') return { keeperFlags: new Uint8Array() };
       return { configZnode: error.code === 'NoNode' ? 'missing' : 'present' };
     }
   }
 
-  async #queryPeers(target: Identification): Promise<Partial<ServerEvidence>> {
+  async #queryPeers(target: Identification): Promise<Partial<ServerProbeInfo>> {
     const own = formatServer(target.server as ServerAddress);
     const peers = this.#deps.listServers().filter((server) => formatServer(server) !== own);
     const replies = await Promise.all(
       peers.slice(0, MAX_PEERS).map((server) => this.#querySrvr(target, server, PEER_TIMEOUT_MS)),
     );
-    const versions = replies.flatMap((reply) => readSrvrEvidence(reply ?? '')?.version ?? []);
+    const versions = replies.flatMap((reply) => parseSrvrProbeInfo(reply ?? '')?.version ?? []);
     const oldestPeerVersion = versions.sort(compareVersions)[0] ?? null;
     if (!target.ended) this.#peers = { oldestPeerVersion, atMs: this.#deps.clock.monotonicMs() };
     return { oldestPeerVersion };
@@ -208,7 +208,7 @@ export class ServerIdentifier {
       addEventListener: (_type, listener) => (cancel = listener),
       removeEventListener: () => undefined,
     };
-    const reply = fourLetterWord(transport, clock, server, 'srvr', { timeoutMs, signal });
+    const reply = sendFourLetterCommand(transport, clock, server, 'srvr', { timeoutMs, signal });
     const stopTimer = clock.after(timeoutMs, cancel);
     target.cancellers.add(cancel);
     try {

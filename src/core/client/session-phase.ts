@@ -14,7 +14,7 @@ import type { ClientState } from './api.ts';
  * - `closing`: The client has sent closeSession.
  * - `expired`, `authFailed`, `closed`: These phases are final.
  */
-export type Phase =
+export type SessionPhase =
   | 'resting'
   | 'opening'
   | 'greeting'
@@ -26,7 +26,7 @@ export type Phase =
   | 'authFailed'
   | 'closed';
 
-const LEGAL: Readonly<Record<Phase, readonly Phase[]>> = {
+const ALLOWED_TRANSITIONS: Readonly<Record<SessionPhase, readonly SessionPhase[]>> = {
   resting: ['opening', 'closed'],
   opening: ['greeting', 'resting', 'closed'],
   greeting: ['loggingIn', 'connected', 'connectedReadOnly', 'resting', 'expired', 'closed'],
@@ -40,17 +40,17 @@ const LEGAL: Readonly<Record<Phase, readonly Phase[]>> = {
 };
 
 /** @throws InvariantError if the transition is not allowed. */
-export function checkMove(from: Phase, to: Phase): void {
-  invariant(LEGAL[from].includes(to), `a session cannot go from ${from} to ${to}`);
+export function assertPhaseTransition(from: SessionPhase, to: SessionPhase): void {
+  invariant(ALLOWED_TRANSITIONS[from].includes(to), `a session cannot go from ${from} to ${to}`);
 }
 
 /** Returns whether the session has ended, so that no further transition is possible. */
-export function isEnded(phase: Phase): phase is 'expired' | 'authFailed' | 'closed' {
-  return LEGAL[phase].length === 0;
+export function isFinalPhase(phase: SessionPhase): phase is 'expired' | 'authFailed' | 'closed' {
+  return ALLOWED_TRANSITIONS[phase].length === 0;
 }
 
 /** Returns whether requests may be sent in this phase. */
-export function isServing(phase: Phase): phase is 'connected' | 'connectedReadOnly' {
+export function isConnectedPhase(phase: SessionPhase): phase is 'connected' | 'connectedReadOnly' {
   return phase === 'connected' || phase === 'connectedReadOnly';
 }
 
@@ -59,7 +59,7 @@ export function isServing(phase: Phase): phase is 'connected' | 'connectedReadOn
  *
  * @param previous The current state, which stays unchanged while the session is closing.
  */
-export function publicState(phase: Phase, before: ClientState): ClientState {
+export function toClientState(phase: SessionPhase, previous: ClientState): ClientState {
   if (phase === 'resting' || phase === 'opening' || phase === 'greeting' || phase === 'loggingIn') return 'connecting';
-  return phase === 'closing' ? before : phase;
+  return phase === 'closing' ? previous : phase;
 }

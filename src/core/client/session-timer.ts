@@ -14,7 +14,7 @@ export class SessionTimer {
   readonly #tick: () => void;
   #cancel: CancelTimer | null = null;
   #atMs = Infinity;
-  #graced = false;
+  #usedGracePeriod = false;
 
   constructor(clock: Clock, tick: () => void) {
     this.#clock = clock;
@@ -30,18 +30,18 @@ export class SessionTimer {
     this.#atMs = dueMs;
     if (dueMs === Infinity) return;
     const delayMs = Math.max(0, dueMs - this.#clock.monotonicMs());
-    this.#cancel = this.#clock.after(delayMs, () => this.#woke());
+    this.#cancel = this.#clock.after(delayMs, () => this.#onTimeout());
   }
 
-  #woke(): void {
+  #onTimeout(): void {
     this.#cancel = null;
     const lateMs = this.#clock.monotonicMs() - this.#atMs;
-    if (lateMs > LATE_MS && !this.#graced) {
-      this.#graced = true;
-      this.#cancel = this.#clock.after(LATE_GRACE_MS, () => this.#woke());
+    if (lateMs > LATE_MS && !this.#usedGracePeriod) {
+      this.#usedGracePeriod = true;
+      this.#cancel = this.#clock.after(LATE_GRACE_MS, () => this.#onTimeout());
       return;
     }
-    this.#graced = false;
+    this.#usedGracePeriod = false;
     this.#tick();
   }
 }

@@ -1,21 +1,21 @@
 /** Derives the client's timeouts from the session timeout, as ClientCnxn does. All values are in milliseconds. */
 
-export const SESSION_TIMEOUT_MS_DEFAULT = 30_000;
+export const DEFAULT_SESSION_TIMEOUT_MS = 30_000;
 /** The lower bound of the derived connect timeout. It does not apply to an explicitly configured timeout. */
-const ATTEMPT_MS_MIN = 1_000;
+const MIN_CONNECT_TIMEOUT_MS = 1_000;
 /** The client sends a request or a ping at least this often (ClientCnxn.MAX_SEND_PING_INTERVAL). */
-const PING_MS_MAX = 10_000;
+const MAX_PING_INTERVAL_MS = 10_000;
 /** The maximum wait for the closeSession reply. The server processes the request even if the client stops waiting. */
-const CLOSE_MS_MAX = 5_000;
+const MAX_CLOSE_TIMEOUT_MS = 5_000;
 /** A connection that lasts at least this long does not count as a failed attempt. */
-export const HELD_MS = 1_000;
+export const STABLE_CONNECTION_MS = 1_000;
 
 /**
  * Returns the timeout of a connection attempt. It applies separately to opening the socket and to the handshake.
  *
  * @param negotiatedMs The negotiated session timeout, or 0 before the first handshake.
  */
-export function attemptLimitMs(
+export function getConnectTimeoutMs(
   settings: {
     readonly connectTimeoutMs: number | null;
     readonly sessionTimeoutMs: number;
@@ -25,21 +25,21 @@ export function attemptLimitMs(
 ): number {
   if (settings.connectTimeoutMs !== null) return settings.connectTimeoutMs;
   const timeoutMs = negotiatedMs > 0 ? negotiatedMs : settings.sessionTimeoutMs;
-  return Math.max(ATTEMPT_MS_MIN, Math.floor(timeoutMs / settings.servers.length));
+  return Math.max(MIN_CONNECT_TIMEOUT_MS, Math.floor(timeoutMs / settings.servers.length));
 }
 
 /** Returns how long the client may be idle before it sends a ping. */
-export function pingEveryMs(timeoutMs: number): number {
-  return Math.min(PING_MS_MAX, Math.floor(timeoutMs / 3));
+export function getPingIntervalMs(timeoutMs: number): number {
+  return Math.min(MAX_PING_INTERVAL_MS, Math.floor(timeoutMs / 3));
 }
 
 /** Returns how long the server may be silent before the client drops the connection. */
-export function readLimitMs(timeoutMs: number): number {
+export function getReadTimeoutMs(timeoutMs: number): number {
   return Math.floor((timeoutMs * 2) / 3);
 }
 
 /** Returns how long queued requests wait for a connection before they are rejected. */
-export function patienceMs(timeoutMs: number): number {
+export function getQueueTimeoutMs(timeoutMs: number): number {
   return Math.floor((timeoutMs * 4) / 3);
 }
 
@@ -47,11 +47,11 @@ export function patienceMs(timeoutMs: number): number {
  * Returns the time without contact after which a healthy ensemble has certainly expired the session. Servers round the
  * timeout up to a whole tick, and a tick is at most half of the timeout.
  */
-export function surelyExpiredMs(timeoutMs: number): number {
+export function getCertainExpiryMs(timeoutMs: number): number {
   return timeoutMs * 2;
 }
 
 /** Returns how long the client waits for the reply to closeSession. */
-export function closeLimitMs(timeoutMs: number): number {
-  return Math.min(CLOSE_MS_MAX, timeoutMs);
+export function getCloseTimeoutMs(timeoutMs: number): number {
+  return Math.min(MAX_CLOSE_TIMEOUT_MS, timeoutMs);
 }

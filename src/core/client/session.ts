@@ -8,18 +8,18 @@
 
 import { invariant } from '../base/invariant.ts';
 import type { Random } from '../base/random.ts';
-import { PASSWORD_BYTES, type ConnectRequest, type ConnectResponse } from '../wire/records/connect.ts';
+import { SESSION_PASSWORD_BYTES, type ConnectRequest, type ConnectResponse } from '../wire/records/connect.ts';
 import type { ClientState } from './api.ts';
-import { HostList } from './host-list.ts';
-import { checkMove, isEnded, isServing, publicState, type Phase } from './session-phase.ts';
+import { HostProvider } from './host-list.ts';
+import { assertPhaseTransition, isFinalPhase, isConnectedPhase, toClientState, type SessionPhase } from './session-phase.ts';
 import {
-  attemptLimitMs,
-  closeLimitMs,
-  patienceMs,
-  surelyExpiredMs,
-  HELD_MS,
-  pingEveryMs,
-  readLimitMs,
+  getConnectTimeoutMs,
+  getCloseTimeoutMs,
+  getQueueTimeoutMs,
+  getCertainExpiryMs,
+  STABLE_CONNECTION_MS,
+  getPingIntervalMs,
+  getReadTimeoutMs,
 } from './session-timing.ts';
 import type { ServerAddress } from './transport.ts';
 
@@ -79,17 +79,17 @@ export interface SessionEffects {
   readonly goodbye?: true;
 }
 
-const NONE: SessionEffects = {};
+const NO_EFFECTS: SessionEffects = {};
 
-export class Session {
+export class SessionStateMachine {
   readonly #settings: SessionSettings;
-  readonly #hosts: HostList;
-  #phase: Phase = 'resting';
+  readonly #hosts: HostProvider;
+  #phase: SessionPhase = 'resting';
   #state: ClientState = 'connecting';
   #next: ServerAddress;
   #server: ServerAddress | null = null;
   #sessionId = 0n;
-  #password: Uint8Array = new Uint8Array(PASSWORD_BYTES);
+  #password: Uint8Array = new Uint8Array(SESSION_PASSWORD_BYTES);
   #timeoutMs = 0;
   /** Whether a writable server has confirmed this session. Only then is its id sent to other servers. */
   #confirmed = false;
@@ -97,23 +97,23 @@ export class Session {
   #connectedAtMs = 0;
   /** Whether the current server is read-only. */
   #readOnly = false;
-  #heardAtMs = 0;
+  #receivedAtMs = 0;
   /** The time of the last connection loss, or of the last rejection of queued requests. */
   #waitsSinceMs = 0;
   #sentAtMs = 0;
   /** Whether the current server was removed from the server list, so that the client must switch. */
-  #leaves = false;
+  #mustSwitch = false;
   /** Whether this connection attempt only checks that the session is still alive. */
-  #asks = false;
+  #isProbing = false;
   /** The earliest time for the next check that the session is still alive. */
-  #asksFromMs = Infinity;
+  #nextProbeAtMs = Infinity;
   /** The highest zxid seen in any reply. */
   lastZxid = 0n;
 
   /** Starts in the `resting` phase, with the first connection attempt due immediately. */
   constructor(settings: SessionSettings, nowMs: number) {
     this.#settings = settings;
-    this.#hosts = new HostList(settings.servers, settings.random, settings.keepServerOrder);
+    this.#hosts = new HostProvider(settings.servers, settings.random, settings.keepServerOrder);
     this.#next = this.#hosts.next().address;
     this.#phaseUntilMs = nowMs;
     if (settings.resume === null) return;
@@ -122,7 +122,7 @@ export class Session {
     this.#confirmed = true;
   }
 
-  get phase(): Phase {
+  get phase(): SessionPhase {
     return this.#phase;
   }
   get state(): ClientState {
@@ -137,7 +137,7 @@ export class Session {
   }
   /** Whether the session will switch to another server on the next `idle` input. */
   get leaves(): boolean {
-    return this.#leaves;
+    return this.#mustSwitch;
   }
   get sessionId(): bigint {
     return this.#sessionId;
@@ -151,46 +151,46 @@ export class Session {
   }
 
   /** Records that data arrived from the server. */
-  heard(nowMs: number): void {
-    this.#heardAtMs = nowMs;
+  markReceived(nowMs: number): void {
+    this.#receivedAtMs = nowMs;
   }
 
   /** Records that data was sent to the server. */
-  sent(nowMs: number): void {
+  markSent(nowMs: number): void {
     this.#sentAtMs = nowMs;
   }
 
   /** The time at which the next tick is due, or Infinity if none is needed. */
   get wakeAtMs(): number {
-    if (isEnded(this.#phase)) return Infinity;
-    if (isServing(this.#phase)) return Math.min(this.#pingAtMs(), this.#readUntilMs());
+    if (isFinalPhase(this.#phase)) return Infinity;
+    if (isConnectedPhase(this.#phase)) return Math.min(this.#pingAtMs(), this.#readUntilMs());
     if (this.#phase === 'closing' || this.#phase === 'greeting' || this.#phase === 'loggingIn')
       return this.#phaseUntilMs;
-    return Math.min(this.#phaseUntilMs, this.#patienceEndsMs());
+    return Math.min(this.#phaseUntilMs, this.#queueDeadlineMs());
   }
 
   /** @throws InvariantError if the input is not possible in the current phase. */
   step(input: SessionInput, nowMs: number): SessionEffects {
-    if (isEnded(this.#phase)) return NONE;
+    if (isFinalPhase(this.#phase)) return NO_EFFECTS;
     switch (input.kind) {
       case 'wayWaits':
         if (this.#phase === 'opening') this.#phaseUntilMs = input.waits ? Infinity : nowMs + this.#attemptMs();
-        return NONE;
+        return NO_EFFECTS;
       case 'opened':
-        return this.#opened(nowMs);
+        return this.#onOpen(nowMs);
       case 'welcomed':
-        return this.#welcomed(input.response, nowMs);
+        return this.#onHandshake(input.response, nowMs);
       case 'loggedIn':
         invariant(this.#phase === 'loggingIn', `a login ended while ${this.#phase}`);
         return this.#serve(nowMs);
       case 'lost':
-        return this.#lost(input.reason, nowMs, false);
+        return this.#onLoss(input.reason, nowMs, false);
       case 'leaveReadOnly':
         return this.#leaveReadOnly(input.to, nowMs);
       case 'servers':
         return this.#updateServers(input.servers);
       case 'idle':
-        return this.#leaves ? this.#lost('the ensemble has other servers', nowMs, true) : NONE;
+        return this.#mustSwitch ? this.#onLoss('the ensemble has other servers', nowMs, true) : NO_EFFECTS;
       case 'authRefused':
         return this.#authRefused(input.reason);
       case 'close':
@@ -205,69 +205,69 @@ export class Session {
   }
 
   #tick(nowMs: number): SessionEffects {
-    if (isServing(this.#phase)) {
+    if (isConnectedPhase(this.#phase)) {
       if (nowMs >= this.#readUntilMs()) {
-        return this.#lost(`nothing was heard for ${Math.round(nowMs - this.#heardAtMs)} ms`, nowMs, true);
+        return this.#onLoss(`nothing was heard for ${Math.round(nowMs - this.#receivedAtMs)} ms`, nowMs, true);
       }
-      return nowMs >= this.#pingAtMs() ? { ping: true } : NONE;
+      return nowMs >= this.#pingAtMs() ? { ping: true } : NO_EFFECTS;
     }
     if (this.#phase === 'closing') {
-      return nowMs >= this.#phaseUntilMs ? this.#end('closed', 'closed without an answer') : NONE;
+      return nowMs >= this.#phaseUntilMs ? this.#end('closed', 'closed without an answer') : NO_EFFECTS;
     }
     const answering = this.#phase === 'greeting' || this.#phase === 'loggingIn';
-    if (!answering && nowMs >= this.#patienceEndsMs()) {
+    if (!answering && nowMs >= this.#queueDeadlineMs()) {
       const reason = `no server could be reached for ${Math.round(nowMs - this.#waitsSinceMs)} ms`;
       this.#waitsSinceMs = nowMs;
       return { lose: { reason, unsent: true } };
     }
-    if (nowMs < this.#phaseUntilMs) return NONE;
+    if (nowMs < this.#phaseUntilMs) return NO_EFFECTS;
     if (this.#phase === 'resting') return this.#open(nowMs);
     const what =
       { opening: 'no connection', greeting: 'no answer to the handshake' }[this.#phase as string] ??
       'no answer to the login';
-    return this.#lost(`${what} within ${this.#attemptMs()} ms`, nowMs, true);
+    return this.#onLoss(`${what} within ${this.#attemptMs()} ms`, nowMs, true);
   }
 
   #open(nowMs: number): SessionEffects {
-    this.#move('opening');
+    this.#setPhase('opening');
     this.#server = this.#next;
     this.#phaseUntilMs = nowMs + this.#attemptMs();
     return { connect: this.#next };
   }
 
-  #opened(nowMs: number): SessionEffects {
-    this.#move('greeting');
+  #onOpen(nowMs: number): SessionEffects {
+    this.#setPhase('greeting');
     this.#phaseUntilMs = nowMs + this.#attemptMs();
     return {
       greet: {
         protocolVersion: 0,
-        lastZxidSeen: this.#asks ? 0n : this.lastZxid,
+        lastZxidSeen: this.#isProbing ? 0n : this.lastZxid,
         timeoutMs: this.#settings.sessionTimeoutMs,
         // A session on a read-only server is local, so no other server knows it.
         sessionId: this.#confirmed ? this.#sessionId : 0n,
-        password: this.#confirmed ? this.#password : new Uint8Array(PASSWORD_BYTES),
+        password: this.#confirmed ? this.#password : new Uint8Array(SESSION_PASSWORD_BYTES),
         readOnly: this.#settings.canBeReadOnly,
       },
     };
   }
 
-  #welcomed(response: ConnectResponse, nowMs: number): SessionEffects {
+  #onHandshake(response: ConnectResponse, nowMs: number): SessionEffects {
     invariant(this.#phase === 'greeting', `a handshake was answered while ${this.#phase}`);
     if (response.timeoutMs <= 0) return this.#end('expired', 'the server does not know the session any more');
     // ClickHouse Keeper cannot resume a session. It silently creates a new one instead.
     if (this.#confirmed && response.sessionId !== this.#sessionId)
       return this.#end('expired', 'the server has given another session in its place');
-    if (this.#asks) {
+    if (this.#isProbing) {
       // The probe has renewed the session, so wait until the session can have expired before probing again.
-      this.#asksFromMs = nowMs + surelyExpiredMs(this.#timeoutMs);
-      return this.#lost('a server that has the session may be behind what this client has seen', nowMs, true);
+      this.#nextProbeAtMs = nowMs + getCertainExpiryMs(this.#timeoutMs);
+      return this.#onLoss('a server that has the session may be behind what this client has seen', nowMs, true);
     }
     this.#readOnly = response.readOnly === true;
     this.#sessionId = response.sessionId;
-    this.#password = (response.password ?? new Uint8Array(PASSWORD_BYTES)).slice();
+    this.#password = (response.password ?? new Uint8Array(SESSION_PASSWORD_BYTES)).slice();
     this.#timeoutMs = response.timeoutMs;
     if (!this.#settings.logsIn) return this.#serve(nowMs);
-    this.#move('loggingIn');
+    this.#setPhase('loggingIn');
     this.#phaseUntilMs = nowMs + this.#attemptMs() + (this.#settings.loginExtraMs ?? 0);
     return { login: true };
   }
@@ -276,26 +276,26 @@ export class Session {
     // Confirm only after login: a failed login may close the session, which the next server reports as expired.
     this.#confirmed ||= !this.#readOnly;
     this.#connectedAtMs = nowMs;
-    this.#heardAtMs = nowMs;
+    this.#receivedAtMs = nowMs;
     this.#sentAtMs = nowMs;
-    this.#move(this.#readOnly ? 'connectedReadOnly' : 'connected');
+    this.#setPhase(this.#readOnly ? 'connectedReadOnly' : 'connected');
     return { change: { state: this.#state, reason: null }, attach: true };
   }
 
   /** @param drop Whether the connection is still open and must be closed. */
-  #lost(reason: string, nowMs: number, drop: boolean): SessionEffects {
+  #onLoss(reason: string, nowMs: number, drop: boolean): SessionEffects {
     if (this.#phase === 'closing') return this.#end('closed', 'closed');
-    const wasServing = isServing(this.#phase);
+    const wasServing = isConnectedPhase(this.#phase);
     // Only a stable connection resets the backoff, so a server that keeps disconnecting is not retried in a loop.
-    if (wasServing && nowMs - this.#connectedAtMs >= HELD_MS) this.#hosts.held();
+    if (wasServing && nowMs - this.#connectedAtMs >= STABLE_CONNECTION_MS) this.#hosts.resetBackoff();
     if (wasServing) {
       this.#waitsSinceMs = nowMs;
-      this.#asksFromMs = nowMs + surelyExpiredMs(this.#timeoutMs);
+      this.#nextProbeAtMs = nowMs + getCertainExpiryMs(this.#timeoutMs);
     }
-    this.#asks = !drop && this.#shouldAsk(nowMs);
-    this.#leaves = false;
-    const attempt = this.#asks ? { address: this.#next, delayMs: 0 } : this.#hosts.next();
-    this.#move('resting');
+    this.#isProbing = !drop && this.#shouldProbe(nowMs);
+    this.#mustSwitch = false;
+    const attempt = this.#isProbing ? { address: this.#next, delayMs: 0 } : this.#hosts.next();
+    this.#setPhase('resting');
     this.#next = attempt.address;
     this.#phaseUntilMs = nowMs + attempt.delayMs;
     return {
@@ -310,73 +310,73 @@ export class Session {
    * (ZooKeeperServer.processConnectRequest), so the client would never learn that its session is gone. The client
    * therefore probes once more with zxid 0. It never uses that connection, because the data could be stale.
    */
-  #shouldAsk(nowMs: number): boolean {
+  #shouldProbe(nowMs: number): boolean {
     return (
       this.#phase === 'greeting' &&
-      !this.#asks &&
-      !this.#leaves &&
+      !this.#isProbing &&
+      !this.#mustSwitch &&
       this.#confirmed &&
       this.lastZxid > 0n &&
-      nowMs >= this.#asksFromMs
+      nowMs >= this.#nextProbeAtMs
     );
   }
 
   /** Replaces the server list without interrupting a connection attempt in progress. */
   #updateServers(servers: readonly ServerAddress[]): SessionEffects {
-    const leaves = this.#hosts.update(servers, this.#next);
-    if (this.#phase !== 'resting') this.#leaves = leaves;
-    else if (leaves) this.#next = this.#hosts.next().address;
-    return NONE;
+    const isRemoved = this.#hosts.update(servers, this.#next);
+    if (this.#phase !== 'resting') this.#mustSwitch = isRemoved;
+    else if (isRemoved) this.#next = this.#hosts.next().address;
+    return NO_EFFECTS;
   }
 
   #leaveReadOnly(to: ServerAddress, nowMs: number): SessionEffects {
     invariant(this.#phase === 'connectedReadOnly', `a read-only server is left while ${this.#phase}`);
-    const effects = this.#lost('a server that takes writes was found', nowMs, true);
-    this.#hosts.choose(to);
+    const effects = this.#onLoss('a server that takes writes was found', nowMs, true);
+    this.#hosts.skipTo(to);
     this.#next = to;
     this.#phaseUntilMs = nowMs;
     return effects;
   }
 
   #authRefused(reason: string): SessionEffects {
-    if (this.#phase === 'closing') return NONE;
+    if (this.#phase === 'closing') return NO_EFFECTS;
     return this.#end('authFailed', reason);
   }
 
   #close(nowMs: number): SessionEffects {
-    if (this.#phase === 'closing') return NONE;
-    if (!isServing(this.#phase)) return this.#end('closed', 'closed');
-    this.#move('closing');
-    this.#phaseUntilMs = nowMs + closeLimitMs(this.#timeoutMs);
+    if (this.#phase === 'closing') return NO_EFFECTS;
+    if (!isConnectedPhase(this.#phase)) return this.#end('closed', 'closed');
+    this.#setPhase('closing');
+    this.#phaseUntilMs = nowMs + getCloseTimeoutMs(this.#timeoutMs);
     return { goodbye: true };
   }
 
   #end(phase: 'expired' | 'authFailed' | 'closed', reason: string): SessionEffects {
-    this.#move(phase);
+    this.#setPhase(phase);
     return { drop: true, lose: { reason, unsent: true }, change: { state: this.#state, reason } };
   }
 
-  #move(to: Phase): void {
-    checkMove(this.#phase, to);
+  #setPhase(to: SessionPhase): void {
+    assertPhaseTransition(this.#phase, to);
     this.#phase = to;
-    this.#state = publicState(to, this.#state);
+    this.#state = toClientState(to, this.#state);
   }
 
   #attemptMs(): number {
-    return attemptLimitMs({ ...this.#settings, servers: this.#hosts.servers }, this.#timeoutMs);
+    return getConnectTimeoutMs({ ...this.#settings, servers: this.#hosts.servers }, this.#timeoutMs);
   }
   #pingAtMs(): number {
-    return this.#sentAtMs + pingEveryMs(this.#timeoutMs);
+    return this.#sentAtMs + getPingIntervalMs(this.#timeoutMs);
   }
   #readUntilMs(): number {
-    return this.#heardAtMs + readLimitMs(this.#timeoutMs);
+    return this.#receivedAtMs + getReadTimeoutMs(this.#timeoutMs);
   }
   /**
    * Returns the time at which queued requests are rejected. The session itself continues: sessions do not expire
    * without a quorum, so only a server can report expiry. (Since 3.9.3, Apache's client uses its own clock.)
    */
-  #patienceEndsMs(): number {
+  #queueDeadlineMs(): number {
     // A resumed session has no negotiated timeout until its first handshake completes.
-    return this.#confirmed && this.#timeoutMs > 0 ? this.#waitsSinceMs + patienceMs(this.#timeoutMs) : Infinity;
+    return this.#confirmed && this.#timeoutMs > 0 ? this.#waitsSinceMs + getQueueTimeoutMs(this.#timeoutMs) : Infinity;
   }
 }

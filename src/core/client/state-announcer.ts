@@ -4,27 +4,27 @@ import type { Clock } from '../base/clock.ts';
 import { Emitter } from '../base/emitter.ts';
 import type { Logger } from '../base/logger.ts';
 import type { ClientState, StateChange } from './api.ts';
-import type { Deliveries } from './deliveries.ts';
+import type { EventDispatcher } from './deliveries.ts';
 import type { ServerAddress } from './transport.ts';
 
 /** The maximum number of distinct failure reasons that are published during one outage. */
 const MAX_REASONS = 20;
 
-export class StateAnnouncer {
+export class ClientStatePublisher {
   readonly changes = new Emitter<StateChange>();
   readonly #clock: Clock;
   readonly #logger: Logger;
-  readonly #deliveries: Deliveries;
+  readonly #dispatcher: EventDispatcher;
   readonly #reasons = new Set<string>();
   #previous: ClientState = 'connecting';
 
-  constructor(clock: Clock, logger: Logger, deliveries: Deliveries) {
+  constructor(clock: Clock, logger: Logger, dispatcher: EventDispatcher) {
     this.#clock = clock;
     this.#logger = logger;
-    this.#deliveries = deliveries;
+    this.#dispatcher = dispatcher;
   }
 
-  announce({ state, reason }: Pick<StateChange, 'state' | 'reason'>, server: ServerAddress | null): void {
+  publish({ state, reason }: Pick<StateChange, 'state' | 'reason'>, server: ServerAddress | null): void {
     if (state !== 'connecting') this.#reasons.clear();
     else if (reason !== null) {
       if (this.#reasons.has(reason) || this.#reasons.size >= MAX_REASONS) return;
@@ -33,6 +33,6 @@ export class StateAnnouncer {
     const change: StateChange = { state, previous: this.#previous, server, reason, atMs: this.#clock.wallMs() };
     this.#previous = state;
     this.#logger.log('debug', `session ${state}`, { reason, server });
-    this.#deliveries.push(() => this.changes.emit(change));
+    this.#dispatcher.enqueue(() => this.changes.emit(change));
   }
 }

@@ -1,7 +1,7 @@
 /** The network interface that the client depends on. The platform layer implements it with Node's sockets. */
 
 import type { FailureCode } from '../model/failure-codes.ts';
-import type { CertificateReport } from '../model/certificate.ts';
+import type { TlsHandshakeReport } from '../model/certificate.ts';
 
 /** A connection to one server. It emits no events after `close()` has been called. */
 export interface Connection {
@@ -14,7 +14,7 @@ export interface Connection {
  * A progress report from establishing a connection. Layers report in the order listed here, and layers that the route
  * does not use are skipped.
  */
-export type WayStep =
+export type RouteStep =
   /**
    * @property waits Set while the tunnel waits for a login or a user prompt, which has its own timeout. The caller's
    *   timeout restarts at the next step.
@@ -24,18 +24,18 @@ export type WayStep =
   | { readonly layer: 'name'; readonly addresses: readonly string[] }
   /** @property address The address that accepted the connection. */
   | { readonly layer: 'socket'; readonly address: string }
-  | { readonly layer: 'tls'; readonly report: CertificateReport };
+  | { readonly layer: 'tls'; readonly report: TlsHandshakeReport };
 
 /** Identifies the layer at which a connection attempt failed, for callers that need more than an error message. */
-export interface WayFailure {
-  readonly layer: WayStep['layer'];
+export interface RouteFailure {
+  readonly layer: RouteStep['layer'];
   readonly code: FailureCode;
-  readonly report?: CertificateReport;
+  readonly report?: TlsHandshakeReport;
 }
 
 export interface ConnectionEvents {
   /** Reports connection progress. Only transports that know more than a plain socket call it. */
-  onStep?(step: WayStep): void;
+  onStep?(step: RouteStep): void;
   onOpen(): void;
   /** The transport may reuse the chunk's memory after this call returns. */
   onData(chunk: Uint8Array): void;
@@ -44,7 +44,7 @@ export interface ConnectionEvents {
    *
    * @param reason A short description of the failure, or null if the connection closed normally.
    */
-  onClose(reason: string | null, failure?: WayFailure): void;
+  onClose(reason: string | null, failure?: RouteFailure): void;
 }
 
 export interface Transport {

@@ -8,25 +8,25 @@ interface Waiter {
   reject(error: ZooError): void;
 }
 
-export class Waiters {
+export class WaiterSet {
   readonly #waiting = new Set<Waiter>();
 
   /** Waits for `resolveAll` or `rejectAll`. Rejects with CancelledError if the signal is aborted first. */
   wait(signal: CancelSignal | undefined): Promise<void> {
     return new Promise((resolve, reject) => {
-      let unlisten = (): void => undefined;
+      let removeAbortListener = (): void => undefined;
       const waiter: Waiter = {
         resolve: () => {
-          unlisten();
+          removeAbortListener();
           resolve();
         },
         reject: (error) => {
-          unlisten();
+          removeAbortListener();
           reject(error);
         },
       };
       this.#waiting.add(waiter);
-      unlisten = onCancel(signal, () => {
+      removeAbortListener = onCancel(signal, () => {
         this.#waiting.delete(waiter);
         waiter.reject(new CancelledError());
       });

@@ -1,20 +1,20 @@
 /** Builds the requests that register all watches again on a new connection (SendThread.primeConnection). */
 
 import type { SetWatches2Request } from '../wire/operations/watches.ts';
-import type { WatchKind, Watched } from './zk-watch-manager.ts';
+import type { WatchKind, WatchedPaths } from './zk-watch-manager.ts';
 
 /** A setWatches request is split when its paths reach this size, which is far below any server's limit. */
-export const RENEWAL_BYTES_MAX = 128 * 1024;
+export const MAX_SET_WATCHES_BYTES = 128 * 1024;
 
-export interface RenewalBatch {
+export interface WatchRenewalBatch {
   /** Whether the batch contains persistent watches and therefore needs setWatches2, which older servers lack. */
   readonly persistent: boolean;
   readonly request: SetWatches2Request;
 }
 
-type Lists = Record<WatchKind, string[]>;
+type PathsByKind = Record<WatchKind, string[]>;
 
-const emptyLists = (): Lists => ({ data: [], exist: [], child: [], persistent: [], recursive: [] });
+const emptyLists = (): PathsByKind => ({ data: [], exist: [], child: [], persistent: [], recursive: [] });
 
 /**
  * Splits the watches into as few requests as the size limit allows.
@@ -22,13 +22,13 @@ const emptyLists = (): Lists => ({ data: [], exist: [], child: [], persistent: [
  * @param relativeZxid The last zxid that this client has seen. Watches on znodes that changed since then fire
  *   immediately.
  */
-export function renewalBatches(watches: Watched, relativeZxid: bigint, bytesMax = RENEWAL_BYTES_MAX): RenewalBatch[] {
-  const batches: RenewalBatch[] = [];
+export function buildWatchRenewalBatches(watches: WatchedPaths, relativeZxid: bigint, maxBytes = MAX_SET_WATCHES_BYTES): WatchRenewalBatch[] {
+  const batches: WatchRenewalBatch[] = [];
   let lists = emptyLists();
   let bytes = 0;
   const finish = (): void => {
     if (bytes === 0) return;
-    batches.push(batchOf(lists, relativeZxid));
+    batches.push(toBatch(lists, relativeZxid));
     lists = emptyLists();
     bytes = 0;
   };
@@ -36,7 +36,7 @@ export function renewalBatches(watches: Watched, relativeZxid: bigint, bytesMax 
     for (const path of watches.paths(kind)) {
       // Each UTF-16 code unit takes at most three bytes in UTF-8, and the length prefix takes four.
       const size = path.length * 3 + 4;
-      if (bytes + size > bytesMax) finish();
+      if (bytes + size > maxBytes) finish();
       lists[kind].push(path);
       bytes += size;
     }
@@ -45,7 +45,7 @@ export function renewalBatches(watches: Watched, relativeZxid: bigint, bytesMax 
   return batches;
 }
 
-function batchOf(lists: Lists, relativeZxid: bigint): RenewalBatch {
+function toBatch(lists: PathsByKind, relativeZxid: bigint): WatchRenewalBatch {
   return {
     persistent: lists.persistent.length > 0 || lists.recursive.length > 0,
     request: {

@@ -4,30 +4,30 @@
  */
 
 import type { CancelTimer, Clock } from '../base/clock.ts';
-import { fourLetterWord } from './four-letter.ts';
+import { sendFourLetterCommand } from './four-letter.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
-const FIRST_WAIT_MS = 100;
+const INITIAL_DELAY_MS = 100;
 /** Apache's clients wait up to a minute. This limit is shorter because an interactive user is waiting to write. */
-const WAIT_MS_MAX = 10_000;
-const ANSWER_MS_MAX = 3_000;
-const ANSWER_BYTES_MAX = 16;
+const MAX_DELAY_MS = 10_000;
+const PROBE_TIMEOUT_MS = 3_000;
+const MAX_RESPONSE_BYTES = 16;
 
-export class WritableSearch {
+export class WritableServerFinder {
   readonly #transport: Transport;
   readonly #clock: Clock;
-  readonly #found: (server: ServerAddress) => void;
+  readonly #onFound: (server: ServerAddress) => void;
   #servers: readonly ServerAddress[] = [];
   #next = 0;
-  #waitMs = FIRST_WAIT_MS;
+  #waitMs = INITIAL_DELAY_MS;
   #cancelTimer: CancelTimer | null = null;
   /** Incremented on every stop, so that a response from an earlier search is ignored. */
-  #round = 0;
+  #generation = 0;
 
-  constructor(transport: Transport, clock: Clock, found: (server: ServerAddress) => void) {
+  constructor(transport: Transport, clock: Clock, onFound: (server: ServerAddress) => void) {
     this.#transport = transport;
     this.#clock = clock;
-    this.#found = found;
+    this.#onFound = onFound;
   }
 
   /**
@@ -38,33 +38,33 @@ export class WritableSearch {
   start(servers: readonly ServerAddress[]): void {
     this.stop();
     this.#servers = servers;
-    this.#waitMs = FIRST_WAIT_MS;
-    this.#wait();
+    this.#waitMs = INITIAL_DELAY_MS;
+    this.#scheduleProbe();
   }
 
   stop(): void {
-    this.#round++;
+    this.#generation++;
     this.#cancelTimer?.();
     this.#cancelTimer = null;
   }
 
-  #wait(): void {
-    this.#cancelTimer = this.#clock.after(this.#waitMs, () => this.#ask());
-    this.#waitMs = Math.min(WAIT_MS_MAX, this.#waitMs * 2);
+  #scheduleProbe(): void {
+    this.#cancelTimer = this.#clock.after(this.#waitMs, () => this.#probeNext());
+    this.#waitMs = Math.min(MAX_DELAY_MS, this.#waitMs * 2);
   }
 
-  #ask(): void {
+  #probeNext(): void {
     this.#cancelTimer = null;
-    const round = this.#round;
+    const generation = this.#generation;
     const server = this.#servers[this.#next % this.#servers.length] as ServerAddress;
     this.#next++;
-    const limits = { timeoutMs: ANSWER_MS_MAX, bytesMax: ANSWER_BYTES_MAX };
-    void fourLetterWord(this.#transport, this.#clock, server, 'isro', limits)
+    const limits = { timeoutMs: PROBE_TIMEOUT_MS, bytesMax: MAX_RESPONSE_BYTES };
+    void sendFourLetterCommand(this.#transport, this.#clock, server, 'isro', limits)
       .catch(() => '')
-      .then((answer) => {
-        if (round !== this.#round) return;
-        if (answer === 'rw') this.#found(server);
-        else this.#wait();
+      .then((response) => {
+        if (generation !== this.#generation) return;
+        if (response === 'rw') this.#onFound(server);
+        else this.#scheduleProbe();
       });
   }
 }

@@ -4,7 +4,7 @@
  */
 
 import { EventType, WatcherType } from '../model/watch.ts';
-import { pathLineage } from '../model/zpath.ts';
+import { listPathsFromRoot } from '../model/zpath.ts';
 import type { Watcher } from './api.ts';
 
 /** Identifies the table in which a watcher is registered. */
@@ -20,15 +20,15 @@ const KINDS_OF_TYPE: Readonly<Record<WatcherType, readonly WatchKind[]>> = {
   [WatcherType.PersistentRecursive]: ['recursive'],
 };
 
-type Table = Map<string, Set<Watcher>>;
+type WatchTable = Map<string, Set<Watcher>>;
 
 /** Lists the watched paths for each kind of watch. */
-export interface Watched {
+export interface WatchedPaths {
   paths(kind: WatchKind): Iterable<string>;
 }
 
 export class ZkWatchManager {
-  readonly #tables: Readonly<Record<WatchKind, Table>> = {
+  readonly #tables: Readonly<Record<WatchKind, WatchTable>> = {
     data: new Map(),
     exist: new Map(),
     child: new Map(),
@@ -74,7 +74,7 @@ export class ZkWatchManager {
     }
     this.#collect('persistent', path, out);
     if (this.#tables.recursive.size > 0) {
-      for (const ancestor of pathLineage(path)) this.#collect('recursive', ancestor, out);
+      for (const ancestor of listPathsFromRoot(path)) this.#collect('recursive', ancestor, out);
     }
     return [...out];
   }
@@ -93,17 +93,17 @@ export class ZkWatchManager {
 
   /** Returns whether the path would still have a watcher of any kind after the removal. */
   hasOthers(path: string, watcher: Watcher | null, type: WatcherType): boolean {
-    const going = KINDS_OF_TYPE[type];
+    const removedKinds = KINDS_OF_TYPE[type];
     return WATCH_KINDS.some((kind) => {
       const watchers = this.#tables[kind].get(path);
       if (watchers === undefined) return false;
-      if (!going.includes(kind)) return true;
+      if (!removedKinds.includes(kind)) return true;
       return watcher !== null && (watchers.size > 1 || !watchers.has(watcher));
     });
   }
 
   /** Returns the kinds of watch for which the path would have no watcher left after the removal. */
-  leaving(path: string, watcher: Watcher | null, type: WatcherType): WatchKind[] {
+  findKindsEmptiedByRemoval(path: string, watcher: Watcher | null, type: WatcherType): WatchKind[] {
     return KINDS_OF_TYPE[type].filter((kind) => {
       const watchers = this.#tables[kind].get(path);
       return watchers !== undefined && (watcher === null || (watchers.size === 1 && watchers.has(watcher)));
@@ -137,7 +137,7 @@ export class ZkWatchManager {
   }
 
   /** Returns a view that contains only the watches on the given path. */
-  at(path: string): Watched {
+  at(path: string): WatchedPaths {
     return { paths: (kind) => (this.#tables[kind].has(path) ? [path] : []) };
   }
 

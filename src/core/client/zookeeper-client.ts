@@ -5,8 +5,8 @@
 
 import type { Event } from '../base/emitter.ts';
 import { OPEN_ACL, type Acl } from '../model/acl.ts';
-import { listAclFeatures, type Feature, type ServerCapabilities } from '../model/capabilities.ts';
-import { CreateMode, isContainer, isTtl } from '../model/create-mode.ts';
+import { listFeaturesRequiredByAcl, type Feature, type ServerCapabilities } from '../model/capabilities.ts';
+import { CreateMode, isContainerMode, isTtlMode } from '../model/create-mode.ts';
 import { UsageError, type ZooError } from '../model/errors.ts';
 import type { Stat } from '../model/stat.ts';
 import { AddWatchMode, type WatcherType } from '../model/watch.ts';
@@ -31,46 +31,46 @@ import type {
   ZooKeeper,
 } from './api.ts';
 import { addAuth } from './add-auth.ts';
-import { Call, type CallInit, type CallKind } from './call.ts';
+import { ClientCall, type ClientCallInit, type CallKind } from './call.ts';
 import * as kinds from './call-kinds.ts';
 import {
-  checkAcl,
+  checkAclArgument,
   checkCreatePath,
-  checkData,
-  checkOptions,
-  checkParts,
+  checkDataArgument,
+  checkOptionsArgument,
+  checkMultiOps,
   checkPath,
   checkTtl,
-  checkVersion,
-  checkWatcher,
+  checkVersionArgument,
+  checkWatcherArgument,
 } from './checks.ts';
 import { opsWithChroot, withChroot } from './chroot.ts';
 import { readCreationStat } from './create-stat.ts';
-import type { Engine } from './engine.ts';
-import { requestFrame } from './request-frame.ts';
+import type { ClientEngine } from './engine.ts';
+import { encodeRequestFrame } from './request-frame.ts';
 import { removeWatches } from './remove-watches.ts';
 import type { ServerAddress } from './transport.ts';
 import type { WatchKind } from './zk-watch-manager.ts';
 
 const NO_OPTIONS: CallOptions = {};
 
-type Created = WithStat & { readonly path: string };
-type Data = WithStat & { readonly data: Uint8Array | null };
-type Multi = { readonly results: readonly MultiResult[]; readonly reply: ReplyInfo };
+type CreateResult = WithStat & { readonly path: string };
+type DataResult = WithStat & { readonly data: Uint8Array | null };
+type MultiCallResult = { readonly results: readonly MultiResult[]; readonly reply: ReplyInfo };
 
 export class ZooKeeperClient implements ZooKeeper {
-  readonly #engine: Engine;
+  readonly #engine: ClientEngine;
   readonly chroot: string;
   readonly stateChanges: Event<StateChange>;
   readonly requests: Event<RequestRecord>;
   readonly watchEvents: Event<WatchedEvent>;
 
-  constructor(engine: Engine) {
+  constructor(engine: ClientEngine) {
     this.#engine = engine;
     this.chroot = engine.chroot;
-    this.stateChanges = engine.deliveries.guarded(engine.announcer.changes);
-    this.requests = engine.deliveries.guarded(engine.exchange.requests);
-    this.watchEvents = engine.deliveries.guarded(engine.exchange.watchEvents);
+    this.stateChanges = engine.deliveries.guardListeners(engine.announcer.changes);
+    this.requests = engine.deliveries.guardListeners(engine.exchange.requests);
+    this.watchEvents = engine.deliveries.guardListeners(engine.exchange.watchEvents);
   }
 
   get state(): ClientState {
@@ -114,39 +114,39 @@ export class ZooKeeperClient implements ZooKeeper {
     return this.#engine.whenReady(options);
   }
 
-  create(path: string, data: Uint8Array | null, options: CreateOptions = NO_OPTIONS): Promise<Created> {
+  create(path: string, data: Uint8Array | null, options: CreateOptions = NO_OPTIONS): Promise<CreateResult> {
     const mode = options.mode ?? CreateMode.PERSISTENT;
-    const kind: CallKind<Created, CreateTtlRequest> = isTtl(mode)
-      ? kinds.CREATE_TTL
-      : isContainer(mode)
-        ? kinds.CREATE_CONTAINER
-        : kinds.CREATE;
+    const kind: CallKind<CreateResult, CreateTtlRequest> = isTtlMode(mode)
+      ? kinds.CREATE_TTL_CALL
+      : isContainerMode(mode)
+        ? kinds.CREATE_CONTAINER_CALL
+        : kinds.CREATE_CALL;
     return new Promise((resolve, reject) => {
-      checkOptions(options);
+      checkOptionsArgument(options);
       checkCreatePath(path, mode);
-      checkData(data);
+      checkDataArgument(data);
       const acl = options.acl ?? OPEN_ACL;
-      checkAcl(acl);
+      checkAclArgument(acl);
       const ttl = checkTtl(mode, options.ttlMs);
       const { chroot } = this;
       const serverPath = withChroot(chroot, path);
       const request = { path: serverPath, data, acl: [...acl], flags: mode, ttl };
-      const frame = requestFrame(kind.code, kind.request, request, this.#engine.requestBytesMax);
+      const frame = encodeRequestFrame(kind.code, kind.request, request, this.#engine.requestBytesMax);
       const onCreated = (value: unknown): void => {
-        const created = value as Created | (Omit<Created, 'stat'> & { readonly stat: null });
+        const created = value as CreateResult | (Omit<CreateResult, 'stat'> & { readonly stat: null });
         if (created.stat !== null) return resolve(created);
         const znode = { ...created, mode, dataLength: data?.length ?? 0 };
         resolve(readCreationStat(this, znode, options).then((stat) => ({ ...created, stat })));
       };
-      const init = { kind, path, serverPath, chroot, frame, watch: null, features: listAclFeatures(acl) };
-      this.#engine.submit(new Call(init, { resolve: onCreated, reject }), options.signal);
+      const init = { kind, path, serverPath, chroot, frame, watch: null, features: listFeaturesRequiredByAcl(acl) };
+      this.#engine.submit(new ClientCall(init, { resolve: onCreated, reject }), options.signal);
     });
   }
 
   delete(path: string, version: number, options: CallOptions = NO_OPTIONS): Promise<void> {
-    return this.#call(kinds.DELETE, path, options, (serverPath) => {
+    return this.#call(kinds.DELETE_CALL, path, options, (serverPath) => {
       checkPath(path);
-      checkVersion(version);
+      checkVersionArgument(version);
       return { path: serverPath, version };
     });
   }
@@ -155,11 +155,11 @@ export class ZooKeeperClient implements ZooKeeper {
     path: string,
     options: ReadOptions = NO_OPTIONS,
   ): Promise<{ readonly stat: Stat | null; readonly reply: ReplyInfo }> {
-    return this.#read(kinds.EXISTS, path, options, 'data');
+    return this.#callWithWatch(kinds.EXISTS_CALL, path, options, 'data');
   }
 
-  getData(path: string, options: ReadOptions = NO_OPTIONS): Promise<Data> {
-    return this.#read(kinds.GET_DATA, path, options, 'data');
+  getData(path: string, options: ReadOptions = NO_OPTIONS): Promise<DataResult> {
+    return this.#callWithWatch(kinds.GET_DATA_CALL, path, options, 'data');
   }
 
   setData(
@@ -168,60 +168,60 @@ export class ZooKeeperClient implements ZooKeeper {
     version: number,
     options: CallOptions = NO_OPTIONS,
   ): Promise<WithStat> {
-    return this.#call(kinds.SET_DATA, path, options, (serverPath) => {
+    return this.#call(kinds.SET_DATA_CALL, path, options, (serverPath) => {
       checkPath(path);
-      checkData(data);
-      checkVersion(version);
+      checkDataArgument(data);
+      checkVersionArgument(version);
       return { path: serverPath, data, version };
     });
   }
 
   getACL(path: string, options: CallOptions = NO_OPTIONS): Promise<WithStat & { readonly acl: readonly Acl[] }> {
-    return this.#path(kinds.GET_ACL, path, options);
+    return this.#callWithPath(kinds.GET_ACL_CALL, path, options);
   }
 
   setACL(path: string, acl: readonly Acl[], aversion: number, options: CallOptions = NO_OPTIONS): Promise<WithStat> {
     const build = (serverPath: string) => {
       checkPath(path);
-      checkAcl(acl);
-      checkVersion(aversion);
+      checkAclArgument(acl);
+      checkVersionArgument(aversion);
       return { path: serverPath, acl: [...acl], version: aversion };
     };
-    return this.#call(kinds.SET_ACL, path, options, build, () => ({ features: listAclFeatures(acl) }));
+    return this.#call(kinds.SET_ACL_CALL, path, options, build, () => ({ features: listFeaturesRequiredByAcl(acl) }));
   }
 
   getChildren(
     path: string,
     options: ReadOptions = NO_OPTIONS,
   ): Promise<WithStat & { readonly children: readonly string[] }> {
-    return this.#read(kinds.GET_CHILDREN, path, options, 'child');
+    return this.#callWithWatch(kinds.GET_CHILDREN_CALL, path, options, 'child');
   }
 
   getChildrenRaw(
     path: string,
     options: ReadOptions = NO_OPTIONS,
   ): Promise<WithStat & { readonly names: Uint8Array; readonly count: number }> {
-    return this.#read(kinds.GET_CHILDREN_RAW, path, options, 'child');
+    return this.#callWithWatch(kinds.GET_CHILDREN_RAW_CALL, path, options, 'child');
   }
 
   sync(path: string, options: CallOptions = NO_OPTIONS): Promise<ReplyInfo> {
-    return this.#path(kinds.SYNC, path, options);
+    return this.#callWithPath(kinds.SYNC_CALL, path, options);
   }
 
-  multi(ops: readonly MultiOp[], options: CallOptions = NO_OPTIONS): Promise<Multi> {
+  multi(ops: readonly MultiOp[], options: CallOptions = NO_OPTIONS): Promise<MultiCallResult> {
     const paths = ops.map((op) => op.request.path);
     const build = () => {
-      checkParts(ops);
+      checkMultiOps(ops);
       return opsWithChroot(this.chroot, ops);
     };
-    return this.#call(kinds.MULTI, null, options, build, () => ({
+    return this.#call(kinds.MULTI_CALL, null, options, build, () => ({
       partPaths: paths,
-      features: [...new Set(ops.flatMap(listPartFeatures))],
+      features: [...new Set(ops.flatMap(listOpFeatures))],
     }));
   }
 
-  multiRead(ops: readonly MultiReadOp[], options: CallOptions = NO_OPTIONS): Promise<Multi> {
-    return this.#call(kinds.MULTI_READ, null, options, () => {
+  multiRead(ops: readonly MultiReadOp[], options: CallOptions = NO_OPTIONS): Promise<MultiCallResult> {
+    return this.#call(kinds.MULTI_READ_CALL, null, options, () => {
       for (const op of ops) checkPath(op.request.path);
       const unwatched = ops.map((op): MultiReadOp => ({
         type: op.type,
@@ -234,12 +234,12 @@ export class ZooKeeperClient implements ZooKeeper {
   addWatch(path: string, mode: AddWatchMode, watch: Watcher, options: CallOptions = NO_OPTIONS): Promise<void> {
     const kind: WatchKind = mode === AddWatchMode.PERSISTENT_RECURSIVE ? 'recursive' : 'persistent';
     return this.#call(
-      kinds.ADD_WATCH,
+      kinds.ADD_WATCH_CALL,
       path,
       options,
       (serverPath) => {
         checkPath(path);
-        checkWatcher(watch);
+        checkWatcherArgument(watch);
         return { path: serverPath, mode };
       },
       () => ({ watch: { kind, watcher: watch } }),
@@ -256,20 +256,20 @@ export class ZooKeeperClient implements ZooKeeper {
   }
 
   getEphemerals(prefix: string, options: CallOptions = NO_OPTIONS): Promise<readonly string[]> {
-    return this.#call(kinds.GET_EPHEMERALS, prefix, options, (prefixPath) => {
+    return this.#call(kinds.GET_EPHEMERALS_CALL, prefix, options, (prefixPath) => {
       checkPath(prefix);
       return { prefixPath };
     });
   }
 
   getAllChildrenNumber(path: string, options: CallOptions = NO_OPTIONS): Promise<number> {
-    return this.#path(kinds.GET_ALL_CHILDREN_NUMBER, path, options);
+    return this.#callWithPath(kinds.GET_ALL_CHILDREN_NUMBER_CALL, path, options);
   }
 
   whoAmI(
     options: CallOptions = NO_OPTIONS,
   ): Promise<readonly { readonly authScheme: string; readonly user: string }[]> {
-    return this.#call(kinds.WHO_AM_I, null, options, () => null);
+    return this.#call(kinds.WHO_AM_I_CALL, null, options, () => null);
   }
 
   updateServerList(servers: readonly ServerAddress[]): void {
@@ -277,14 +277,14 @@ export class ZooKeeperClient implements ZooKeeper {
     this.#engine.updateServers(servers);
   }
 
-  getConfig(options: ReadOptions = NO_OPTIONS): Promise<Data> {
+  getConfig(options: ReadOptions = NO_OPTIONS): Promise<DataResult> {
     const { configPath } = this.capabilities;
-    return this.#read(kinds.GET_DATA, configPath, options, 'data', configPath);
+    return this.#callWithWatch(kinds.GET_DATA_CALL, configPath, options, 'data', configPath);
   }
 
-  reconfigure(change: ReconfigChange, options: CallOptions = NO_OPTIONS): Promise<Data> {
+  reconfigure(change: ReconfigChange, options: CallOptions = NO_OPTIONS): Promise<DataResult> {
     const { joiningServers = null, leavingServers = null, newMembers = null, fromConfig = -1n } = change;
-    return this.#call(kinds.RECONFIG, null, options, () => ({
+    return this.#call(kinds.RECONFIG_CALL, null, options, () => ({
       joiningServers,
       leavingServers,
       newMembers,
@@ -301,42 +301,42 @@ export class ZooKeeperClient implements ZooKeeper {
   }
 
   reconnect(): void {
-    if (this.#engine.connected) this.#engine.loseLink('the connection was dropped on request');
+    if (this.#engine.connected) this.#engine.handleConnectionLoss('the connection was dropped on request');
   }
 
   abandon(): void {
     this.#engine.abandon();
   }
 
-  #path<Out>(kind: CallKind<Out, PathRecord>, path: string, options: CallOptions): Promise<Out> {
+  #callWithPath<Out>(kind: CallKind<Out, PathRecord>, path: string, options: CallOptions): Promise<Out> {
     return this.#call(kind, path, options, (serverPath) => {
       checkPath(path);
       return { path: serverPath };
     });
   }
 
-  #read<Out>(
+  #callWithWatch<Out>(
     kind: CallKind<Out, PathWatchRequest>,
     path: string,
     options: ReadOptions,
-    table: WatchKind,
+    watchKind: WatchKind,
     serverPath = withChroot(this.chroot, path),
   ): Promise<Out> {
     const { watch: watcher } = options;
     return new Promise((resolve, reject) => {
       checkPath(path);
-      checkOptions(options);
-      if (watcher !== undefined) checkWatcher(watcher);
-      const frame = requestFrame(
+      checkOptionsArgument(options);
+      if (watcher !== undefined) checkWatcherArgument(watcher);
+      const frame = encodeRequestFrame(
         kind.code,
         kind.request,
         { path: serverPath, watch: watcher !== undefined },
         this.#engine.requestBytesMax,
       );
-      const watch = watcher === undefined ? null : { kind: table, watcher };
+      const watch = watcher === undefined ? null : { kind: watchKind, watcher };
       const waiter = { resolve: resolve as (value: unknown) => void, reject };
       this.#engine.submit(
-        new Call({ kind, path, serverPath, chroot: this.chroot, frame, watch }, waiter),
+        new ClientCall({ kind, path, serverPath, chroot: this.chroot, frame, watch }, waiter),
         options.signal,
       );
     });
@@ -351,14 +351,14 @@ export class ZooKeeperClient implements ZooKeeper {
     path: string | null,
     options: CallOptions,
     build: (serverPath: string) => NoInfer<Req>,
-    describe?: () => Partial<Pick<CallInit, 'watch' | 'partPaths' | 'features'>>,
+    describe?: () => Partial<Pick<ClientCallInit, 'watch' | 'partPaths' | 'features'>>,
   ): Promise<Out> {
     return new Promise((resolve, reject) => {
-      checkOptions(options);
+      checkOptionsArgument(options);
       const serverPath = path === null ? '' : withChroot(this.chroot, path);
-      const frame = requestFrame(kind.code, kind.request, build(serverPath), this.#engine.requestBytesMax);
+      const frame = encodeRequestFrame(kind.code, kind.request, build(serverPath), this.#engine.requestBytesMax);
       const waiter = { resolve: resolve as (value: unknown) => void, reject };
-      const call = new Call(
+      const call = new ClientCall(
         { kind, path, serverPath, chroot: this.chroot, frame, watch: null, ...describe?.() },
         waiter,
       );
@@ -367,7 +367,7 @@ export class ZooKeeperClient implements ZooKeeper {
   }
 }
 
-function listPartFeatures({ type, request }: MultiOp): Feature[] {
-  const feature = kinds.OPERATION_FEATURES[type];
-  return [...(feature === undefined ? [] : [feature]), ...('acl' in request ? listAclFeatures(request.acl ?? []) : [])];
+function listOpFeatures({ type, request }: MultiOp): Feature[] {
+  const feature = kinds.REQUIRED_FEATURE_BY_OPCODE[type];
+  return [...(feature === undefined ? [] : [feature]), ...('acl' in request ? listFeaturesRequiredByAcl(request.acl ?? []) : [])];
 }

@@ -1,16 +1,16 @@
 /** Parses the numbers, sizes, durations and dates that users type. */
 
-import type { Moment } from './filter.ts';
+import type { FilterTimePoint } from './filter.ts';
 
-export type Units = ReadonlyMap<string, number>;
+export type UnitFactors = ReadonlyMap<string, number>;
 
-const units = (rows: Readonly<Record<string, number>>): Units =>
+const toUnitFactors = (rows: Readonly<Record<string, number>>): UnitFactors =>
   new Map(Object.entries(rows).flatMap(([names, factor]) => names.split(' ').map((name) => [name, factor] as const)));
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
-export const COUNTS = units({ '': 1, k: 1e3, m: 1e6 });
-export const SIZES = units({
+export const COUNT_UNITS = toUnitFactors({ '': 1, k: 1e3, m: 1e6 });
+export const SIZE_UNITS = toUnitFactors({
   '': 1,
   'b byte bytes': 1,
   'k kb': 1e3,
@@ -20,7 +20,7 @@ export const SIZES = units({
   mib: 2 ** 20,
   gib: 2 ** 30,
 });
-export const SPANS = units({
+export const DURATION_UNITS = toUnitFactors({
   's sec second seconds': 1_000,
   'm min minute minutes': MINUTE_MS,
   'h hour hours': 60 * MINUTE_MS,
@@ -34,10 +34,10 @@ export const SPANS = units({
  *
  * @returns Null if the number is invalid or the unit is unknown.
  */
-export function readAmount(text: string, known: Units): number | null {
+export function parseAmountWithUnit(text: string, unitFactors: UnitFactors): number | null {
   const [, digits, unit = ''] =
     /^(-?(?:\d{1,3}(?:,\d{3})+|\d+)(?:\.\d+)?)\s*([a-z]*)$/.exec(text.trim().toLowerCase()) ?? [];
-  const factor = known.get(unit);
+  const factor = unitFactors.get(unit);
   return digits === undefined || factor === undefined ? null : Number(digits.replaceAll(',', '')) * factor;
 }
 
@@ -45,7 +45,7 @@ export function readAmount(text: string, known: Units): number | null {
  * Returns the number of days from 1970-01-01 to the first day of a month. The formula starts each year in March, so
  * that the leap day comes last.
  */
-function daysTo(year: number, month: number): number {
+function daysSinceEpoch(year: number, month: number): number {
   const [y, m] = month < 3 ? [year - 1, month + 9] : [year, month - 3];
   return (
     365 * y + Math.floor(y / 4) - Math.floor(y / 100) + Math.floor(y / 400) + Math.floor((153 * m + 2) / 5) - 719_468
@@ -57,14 +57,14 @@ function daysTo(year: number, month: number): number {
  *
  * @returns Null if the date is invalid.
  */
-export function readDate(text: string): Moment | null {
+export function parseDateTime(text: string): FilterTimePoint | null {
   const parts = /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d?):(\d\d)(?::(\d\d(?:\.\d+)?))?)?(Z)?$/i.exec(text);
   if (parts === null) return null;
   const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = parts
     .slice(1, 7)
     .map((part) => Number(part ?? 0));
-  const days = daysTo(year, month) + day - 1;
-  if (month < 1 || month > 12 || day < 1 || days >= daysTo(year, month + 1) || hour > 23 || minute > 59 || second >= 60)
+  const days = daysSinceEpoch(year, month) + day - 1;
+  if (month < 1 || month > 12 || day < 1 || days >= daysSinceEpoch(year, month + 1) || hour > 23 || minute > 59 || second >= 60)
     return null;
   return {
     atMs: days * DAY_MS + (hour * 60 + minute) * MINUTE_MS + Math.round(second * 1_000),

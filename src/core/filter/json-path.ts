@@ -7,13 +7,13 @@ import { parseTree, type Node, type ParseError } from 'jsonc-parser';
 
 export type JsonNode = Node;
 
-export interface JsonStep {
+export interface JsonPathStep {
   /** Null selects every field or array item. */
   readonly key: string | number | null;
   /** Whether the step matches at any depth (`..`). */
   readonly deep: boolean;
 }
-export type JsonPath = readonly JsonStep[];
+export type JsonPath = readonly JsonPathStep[];
 
 const QUOTED_KEY = String.raw`"(?<double>[^"]*)"|'(?<single>[^']*)'`;
 /**
@@ -34,7 +34,7 @@ const BRACKET_STEP = new RegExp(
  */
 export function parseJsonPath(text: string): JsonPath | null {
   const rest = /^\$(?:[.[]|$)/.test(text) ? text.slice(1) : /^[.[]/.test(text) ? text : `.${text}`;
-  const steps: JsonStep[] = [];
+  const steps: JsonPathStep[] = [];
   for (let at = 0; at < rest.length;) {
     const match = matchAt(BRACKET_STEP, rest, at) ?? matchAt(DOT_STEP, rest, at);
     if (match === null) return null;
@@ -55,7 +55,7 @@ function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | n
 export const isDefinitePath = (path: JsonPath): boolean => path.every(({ key, deep }) => key !== null && !deep);
 
 /** Parses JSON into a syntax tree. Returns null unless the text is a single JSON object or array. */
-export function parseJson(text: string): JsonNode | null {
+export function parseJsonTree(text: string): JsonNode | null {
   if (!/^\s*[{[]/.test(text)) return null;
   const errors: ParseError[] = [];
   try {
@@ -69,7 +69,7 @@ export function parseJson(text: string): JsonNode | null {
 }
 
 /** `hosts.0` and `hosts[0]` are the same step: an index in an array, and a key in an object. */
-function membersOf({ type, children = [] }: JsonNode, key: JsonStep['key']): JsonNode[] {
+function selectChildren({ type, children = [] }: JsonNode, key: JsonPathStep['key']): JsonNode[] {
   const text = String(key);
   if (type === 'array') {
     if (key === null) return children;
@@ -81,16 +81,16 @@ function membersOf({ type, children = [] }: JsonNode, key: JsonStep['key']): Jso
 }
 
 /** Returns the values that match a path, in document order. */
-export function fieldsAt(root: JsonNode, path: JsonPath): JsonNode[] {
+export function selectJsonFields(root: JsonNode, path: JsonPath): JsonNode[] {
   let found = [root];
   for (const { key, deep } of path) {
     const from = new Set(found);
-    if (deep) for (const node of from) for (const member of membersOf(node, null)) from.add(member);
-    found = [...from].flatMap((node) => membersOf(node, key));
+    if (deep) for (const node of from) for (const member of selectChildren(node, null)) from.add(member);
+    found = [...from].flatMap((node) => selectChildren(node, key));
   }
   return found.sort((a, b) => a.offset - b.offset);
 }
 
 /** Returns the content of a string without its quotes, or the source text of any other value. */
-export const fieldText = (text: string, { type, value, offset, length }: JsonNode): string =>
+export const getJsonFieldText = (text: string, { type, value, offset, length }: JsonNode): string =>
   type === 'string' ? (value as string) : text.slice(offset, offset + length);

@@ -1,13 +1,13 @@
 /** Provides autocompletion for filters, and suggests an alternative to a filter that has no matches. */
 
-import { visible } from '../model/visible-text.ts';
-import { conditionsOf, FILTER_KINDS, RIGHTS, WHENS, WORDS, type Filter } from './filter.ts';
-import { rootOf } from './matcher.ts';
+import { escapeForDisplay } from '../model/visible-text.ts';
+import { listFilterConditions, FILTER_NODE_KINDS, FILTER_PERMISSION_NAMES, FILTER_TIME_OPERATORS, FILTER_KEYWORD_EXAMPLES, type NodeFilter } from './filter.ts';
+import { getFilterRootPath } from './matcher.ts';
 import { parseFilter } from './parse-filter.ts';
-import type { Expected } from './problem.ts';
-import { asToken, tokensOf } from './tokens.ts';
+import type { ExpectedFilterToken } from './problem.ts';
+import { quoteFilterTextIfNeeded, tokenizeFilter } from './tokens.ts';
 
-export interface Offers {
+export interface FilterCompletions {
   /** The offset of the partial word that a completion replaces. */
   readonly start: number;
   readonly words: readonly string[];
@@ -15,20 +15,20 @@ export interface Offers {
   readonly isPath: boolean;
 }
 
-const CHOICES: Readonly<Partial<Record<Expected, readonly string[]>>> = {
-  condition: Object.keys(WORDS),
-  bracket: Object.keys(WORDS),
-  kind: FILTER_KINDS,
-  when: WHENS,
-  right: RIGHTS,
+const COMPLETIONS: Readonly<Partial<Record<ExpectedFilterToken, readonly string[]>>> = {
+  condition: Object.keys(FILTER_KEYWORD_EXAMPLES),
+  bracket: Object.keys(FILTER_KEYWORD_EXAMPLES),
+  kind: FILTER_NODE_KINDS,
+  when: FILTER_TIME_OPERATORS,
+  right: FILTER_PERMISSION_NAMES,
 };
 
 /**
  * Returns a filter that searches for the same text anywhere in a value. Returns null unless the given filter searches
  * only names or paths, or compares the whole value.
  */
-export function widerFilter(filter: Filter): string | null {
-  const [only, second] = conditionsOf(filter, true).filter(({ on }) => on !== 'below');
+export function suggestBroaderFilter(filter: NodeFilter): string | null {
+  const [only, second] = listFilterConditions(filter, true).filter(({ on }) => on !== 'below');
   if (
     only === undefined ||
     second !== undefined ||
@@ -36,19 +36,19 @@ export function widerFilter(filter: Filter): string | null {
     only.pattern.how !== (only.on === 'value' ? 'equals' : 'contains')
   )
     return null;
-  const root = rootOf(filter);
-  return `${root === '/' ? '' : `below ${asToken(visible(root))} `}value ${asToken(only.pattern.text)}`;
+  const root = getFilterRootPath(filter);
+  return `${root === '/' ? '' : `below ${quoteFilterTextIfNeeded(escapeForDisplay(root))} `}value ${quoteFilterTextIfNeeded(only.pattern.text)}`;
 }
 
 /** @param typed The filter text up to the caret. */
-export function offersFor(typed: string): Offers {
-  const last = tokensOf(typed).at(-1);
+export function getFilterCompletions(typed: string): FilterCompletions {
+  const last = tokenizeFilter(typed).at(-1);
   const start = last?.end === typed.length && last.kind !== 'sign' ? last.start : typed.length;
-  const begun = typed.slice(start).toLowerCase();
+  const prefix = typed.slice(start).toLowerCase();
   const { problem } = parseFilter(typed.slice(0, start));
   const expected = problem === null ? 'condition' : problem.start === start ? problem.expected : null;
-  const words = (expected === null ? [] : (CHOICES[expected] ?? [])).filter(
-    (word) => word.startsWith(begun) && word !== begun,
+  const words = (expected === null ? [] : (COMPLETIONS[expected] ?? [])).filter(
+    (word) => word.startsWith(prefix) && word !== prefix,
   );
   return { start, words, isPath: expected === 'path' };
 }

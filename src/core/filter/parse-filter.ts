@@ -1,60 +1,60 @@
 /** Parses a filter. `not` has the highest precedence, followed by `and` (explicit or implicit), and then `or`. */
 
 import { parseAcl } from '../model/acl.ts';
-import { readVisible } from '../model/visible-text.ts';
-import { pathProblem } from '../model/zpath.ts';
-import { parseId } from '../model/zxid.ts';
-import { COUNTS, readAmount, readDate, SIZES, SPANS, type Units } from './amounts.ts';
+import { unescapeDisplayText } from '../model/visible-text.ts';
+import { describeInvalidPath } from '../model/zpath.ts';
+import { parseHexId } from '../model/zxid.ts';
+import { COUNT_UNITS, parseAmountWithUnit, parseDateTime, SIZE_UNITS, DURATION_UNITS, type UnitFactors } from './amounts.ts';
 import {
-  COMPARISONS,
-  FILTER_KINDS,
-  RIGHTS,
-  WHENS,
-  WORDS,
-  type Bound,
-  type Condition,
-  type Filter,
-  type Moment,
-  type Word,
+  COMPARISON_OPERATORS,
+  FILTER_NODE_KINDS,
+  FILTER_PERMISSION_NAMES,
+  FILTER_TIME_OPERATORS,
+  FILTER_KEYWORD_EXAMPLES,
+  type NumericComparison,
+  type FilterCondition,
+  type NodeFilter,
+  type FilterTimePoint,
+  type FilterKeyword,
 } from './filter.ts';
 import { parseJsonPath } from './json-path.ts';
-import { FilterProblem, type Expected } from './problem.ts';
+import { FilterProblem, type ExpectedFilterToken } from './problem.ts';
 import {
-  containing,
-  equalTo,
-  glob,
-  matching,
-  otherThan,
-  readVisibleGlob,
-  type Span,
+  createContainsPattern,
+  createEqualsPattern,
+  createGlobPattern,
+  createRegexPattern,
+  createNotEqualsPattern,
+  unescapeDisplayedGlob,
+  type TextRange,
   type TextPattern,
 } from './text-pattern.ts';
-import { tokensOf, type Token } from './tokens.ts';
+import { tokenizeFilter, type FilterToken } from './tokens.ts';
 
-export const FILTER_LENGTH_MAX = 2_000;
-const WORD_NAMES = Object.keys(WORDS) as Word[];
+export const MAX_FILTER_LENGTH = 2_000;
+const KEYWORDS = Object.keys(FILTER_KEYWORD_EXAMPLES) as FilterKeyword[];
 /**
  * Keywords and operators of other search tools. The parser rejects them, because as znode names they would silently
  * match nothing.
  */
-const FOREIGN_WORD = /^(?:data|content|text|contains|type|grep|regex|modified|mtime|ctime|older|newer)$/i;
-const FOREIGN_SIGN = /^(?:[|&]+$|!)/;
+const UNSUPPORTED_KEYWORD = /^(?:data|content|text|contains|type|grep|regex|modified|mtime|ctime|older|newer)$/i;
+const UNSUPPORTED_OPERATOR = /^(?:[|&]+$|!)/;
 
-export type FilterReading = {
-  /** The ranges of the keywords in the text, up to the point where parsing stopped. */ readonly words: readonly Span[];
-} & ({ readonly filter: Filter; readonly problem: null } | { readonly filter: null; readonly problem: FilterProblem });
+export type FilterParseResult = {
+  /** The ranges of the keywords in the text, up to the point where parsing stopped. */ readonly words: readonly TextRange[];
+} & ({ readonly filter: NodeFilter; readonly problem: null } | { readonly filter: null; readonly problem: FilterProblem });
 
 /** Parses a filter. An empty text matches every znode. A syntax error is returned in `problem` and never thrown. */
-export function parseFilter(text: string): FilterReading {
-  if (text.length > FILTER_LENGTH_MAX)
+export function parseFilter(text: string): FilterParseResult {
+  if (text.length > MAX_FILTER_LENGTH)
     return {
       words: [],
       filter: null,
-      problem: new FilterProblem('shorter', { start: FILTER_LENGTH_MAX, end: text.length }),
+      problem: new FilterProblem('shorter', { start: MAX_FILTER_LENGTH, end: text.length }),
     };
   const parser = new Parser(text);
   try {
-    return { filter: parser.whole(), problem: null, words: parser.words };
+    return { filter: parser.parse(), problem: null, words: parser.words };
   } catch (error) {
     if (error instanceof FilterProblem) return { filter: null, problem: error, words: parser.words };
     throw error;
@@ -62,35 +62,35 @@ export function parseFilter(text: string): FilterReading {
 }
 
 class Parser {
-  readonly words: Span[] = [];
-  readonly #tokens: readonly Token[];
-  readonly #end: Span;
+  readonly words: TextRange[] = [];
+  readonly #tokens: readonly FilterToken[];
+  readonly #end: TextRange;
   #at = 0;
 
   constructor(text: string) {
-    this.#tokens = tokensOf(text);
+    this.#tokens = tokenizeFilter(text);
     this.#end = { start: text.length, end: text.length };
   }
 
-  whole(): Filter {
+  parse(): NodeFilter {
     if (this.#tokens.length === 0) return { on: 'all', of: [] };
-    const filter = this.#any();
+    const filter = this.#parseOr();
     return this.#next === undefined ? filter : this.#fail('condition');
   }
 
-  get #next(): Token | undefined {
+  get #next(): FilterToken | undefined {
     return this.#tokens[this.#at];
   }
 
   get #atConditionEnd(): boolean {
-    return this.#next === undefined || this.#sees([...WORD_NAMES, 'and', 'or', 'not', '(', ')']) !== undefined;
+    return this.#next === undefined || this.#peek([...KEYWORDS, 'and', 'or', 'not', '(', ')']) !== undefined;
   }
 
-  #fail(expected: Expected, at: Span = this.#next ?? this.#end): never {
+  #fail(expected: ExpectedFilterToken, at: TextRange = this.#next ?? this.#end): never {
     throw new FilterProblem(expected, at);
   }
 
-  #sees<T extends string>(choices: readonly T[]): T | undefined {
+  #peek<T extends string>(choices: readonly T[]): T | undefined {
     const next = this.#next;
     return next?.kind === 'plain' || next?.kind === 'sign'
       ? choices.find((choice) => choice === next.text.toLowerCase())
@@ -98,18 +98,18 @@ class Parser {
   }
 
   #take<T extends string>(choices: readonly T[]): T | undefined {
-    const choice = this.#sees(choices);
+    const choice = this.#peek(choices);
     if (choice !== undefined) this.#at++;
     return choice;
   }
 
-  #takeWord<T extends string>(choices: readonly T[]): T | undefined {
-    if (this.#sees(choices) !== undefined) this.words.push(this.#next as Token);
+  #takeKeyword<T extends string>(choices: readonly T[]): T | undefined {
+    if (this.#peek(choices) !== undefined) this.words.push(this.#next as FilterToken);
     return this.#take(choices);
   }
 
   /** Consumes the next token and converts it with `read`. Fails if `read` returns null. */
-  #read<T>(expected: Expected, read: (text: string, token: Token) => T | null): T {
+  #read<T>(expected: ExpectedFilterToken, read: (text: string, token: FilterToken) => T | null): T {
     const token = this.#next;
     if (token === undefined || token.kind === 'sign') this.#fail(expected);
     if (token.kind === 'unclosed') this.#fail('quote');
@@ -117,151 +117,151 @@ class Parser {
     return read(token.text, token) ?? this.#fail(expected, token);
   }
 
-  #any(): Filter {
-    const of = [this.#all()];
-    while (this.#takeWord(['or'])) of.push(this.#all());
-    return of.length === 1 ? (of[0] as Filter) : { on: 'any', of };
+  #parseOr(): NodeFilter {
+    const of = [this.#parseAnd()];
+    while (this.#takeKeyword(['or'])) of.push(this.#parseAnd());
+    return of.length === 1 ? (of[0] as NodeFilter) : { on: 'any', of };
   }
 
-  #all(): Filter {
-    const of = [this.#one()];
-    while (this.#next !== undefined && !this.#sees(['or', ')'])) {
-      this.#takeWord(['and']);
-      of.push(this.#one());
+  #parseAnd(): NodeFilter {
+    const of = [this.#parsePrimary()];
+    while (this.#next !== undefined && !this.#peek(['or', ')'])) {
+      this.#takeKeyword(['and']);
+      of.push(this.#parsePrimary());
     }
-    return of.length === 1 ? (of[0] as Filter) : { on: 'all', of };
+    return of.length === 1 ? (of[0] as NodeFilter) : { on: 'all', of };
   }
 
-  #one(): Filter {
-    if (this.#takeWord(['not'])) return { on: 'not', of: [this.#one()] };
+  #parsePrimary(): NodeFilter {
+    if (this.#takeKeyword(['not'])) return { on: 'not', of: [this.#parsePrimary()] };
     if (this.#take(['('])) {
-      const inner = this.#any();
+      const inner = this.#parseOr();
       return this.#take([')']) ? inner : this.#fail('bracket');
     }
-    const word = this.#takeWord(WORD_NAMES);
-    return word === undefined ? this.#bare() : this.#condition(word);
+    const word = this.#takeKeyword(KEYWORDS);
+    return word === undefined ? this.#parseBareText() : this.#parseCondition(word);
   }
 
   /** Text without a keyword is matched against znode names, or against paths if it contains a slash. */
-  #bare(): Condition {
+  #parseBareText(): FilterCondition {
     const token = this.#next;
-    if (token === undefined || token.kind === 'sign' || this.#sees(['or', 'and'])) this.#fail('condition');
+    if (token === undefined || token.kind === 'sign' || this.#peek(['or', 'and'])) this.#fail('condition');
     // Other tools use the syntax `name:x`, which would silently match nothing here.
-    const glued =
-      token.kind === 'plain' ? WORD_NAMES.find((word) => token.text.toLowerCase().startsWith(`${word}:`)) : undefined;
-    if (glued !== undefined) this.#fail('condition');
-    if (token.kind === 'plain' && FOREIGN_SIGN.test(token.text)) this.#fail('joining');
+    const keywordWithColon =
+      token.kind === 'plain' ? KEYWORDS.find((word) => token.text.toLowerCase().startsWith(`${word}:`)) : undefined;
+    if (keywordWithColon !== undefined) this.#fail('condition');
+    if (token.kind === 'plain' && UNSUPPORTED_OPERATOR.test(token.text)) this.#fail('joining');
     const on = token.text.includes('/') ? 'path' : 'name';
-    const pattern = this.#pattern(on);
-    const isForeign = token.kind === 'plain' && FOREIGN_WORD.test(token.text) && !this.#atConditionEnd;
-    return isForeign || this.#sees([...COMPARISONS, '~', ...WHENS]) ? this.#fail('word', token) : { on, pattern };
+    const pattern = this.#parsePattern(on);
+    const isUnsupported = token.kind === 'plain' && UNSUPPORTED_KEYWORD.test(token.text) && !this.#atConditionEnd;
+    return isUnsupported || this.#peek([...COMPARISON_OPERATORS, '~', ...FILTER_TIME_OPERATORS]) ? this.#fail('word', token) : { on, pattern };
   }
 
-  #condition(word: Word): Condition {
+  #parseCondition(word: FilterKeyword): FilterCondition {
     if (word === 'kind' || word === 'owner') this.#take(['=']);
     switch (word) {
       case 'name':
       case 'path':
-        return { on: word, pattern: this.#pattern(word) };
+        return { on: word, pattern: this.#parsePattern(word) };
       case 'value':
         return this.#next?.kind === 'plain' && /^\$[.[]/.test(this.#next.text)
-          ? this.#field()
-          : { on: word, pattern: this.#pattern(word) };
+          ? this.#parseField()
+          : { on: word, pattern: this.#parsePattern(word) };
       case 'below':
-        return { on: word, path: this.#read('path', pathOf) };
+        return { on: word, path: this.#read('path', parsePathArgument) };
       case 'kind':
-        return { on: word, kind: this.#take(FILTER_KINDS) ?? this.#fail('kind') };
+        return { on: word, kind: this.#take(FILTER_NODE_KINDS) ?? this.#fail('kind') };
       case 'size':
-        return { on: 'dataLength', bound: this.#bound('size', SIZES) };
+        return { on: 'dataLength', bound: this.#parseComparison('size', SIZE_UNITS) };
       case 'children':
-        return { on: 'numChildren', bound: this.#bound('number', COUNTS) };
+        return { on: 'numChildren', bound: this.#parseComparison('number', COUNT_UNITS) };
       case 'version':
-        return { on: word, bound: this.#bound('number', COUNTS) };
+        return { on: word, bound: this.#parseComparison('number', COUNT_UNITS) };
       case 'changed':
       case 'created':
         return {
           on: word === 'changed' ? 'mtime' : 'ctime',
-          before: (this.#takeWord(WHENS) ?? this.#fail('when')) === 'before',
-          moment: this.#moment(),
+          before: (this.#takeKeyword(FILTER_TIME_OPERATORS) ?? this.#fail('when')) === 'before',
+          moment: this.#parseTimePoint(),
         };
       case 'age':
         return {
           on: 'ctime',
           before: (this.#take(['>', '>=', '<', '<=']) ?? this.#fail('age')).startsWith('>'),
-          moment: { agoMs: this.#amount('age', SPANS) },
+          moment: { agoMs: this.#parseAmount('age', DURATION_UNITS) },
         };
       case 'owner':
-        return this.#read('owner', ownerOf);
+        return this.#read('owner', parseOwnerCondition);
       case 'acl':
-        return this.#acl();
+        return this.#parseAclCondition();
     }
   }
 
-  #acl(): Condition {
+  #parseAclCondition(): FilterCondition {
     const who = this.#read('text', (text) => text);
     const entry = parseAcl(who);
     if (entry !== null) return { on: 'acl', who: `${entry.id.scheme}:${entry.id.id}`, perms: entry.perms };
     return {
       on: 'acl',
       who,
-      perms: this.#takeWord(['can']) ? 1 << RIGHTS.indexOf(this.#take(RIGHTS) ?? this.#fail('right')) : 0,
+      perms: this.#takeKeyword(['can']) ? 1 << FILTER_PERMISSION_NAMES.indexOf(this.#take(FILTER_PERMISSION_NAMES) ?? this.#fail('right')) : 0,
     };
   }
 
-  #pattern(of: 'name' | 'path' | 'value'): TextPattern {
-    const how = this.#take(['=', '!=', '~']) ?? this.#takeWord(['like', 'contains']);
+  #parsePattern(of: 'name' | 'path' | 'value'): TextPattern {
+    const how = this.#take(['=', '!=', '~']) ?? this.#takeKeyword(['like', 'contains']);
     if (how === '~')
       return this.#read('expression', (text, { kind, end }) =>
-        kind === 'plain' && this.#sees(['(']) && this.#next?.start === end ? null : matching(text),
+        kind === 'plain' && this.#peek(['(']) && this.#next?.start === end ? null : createRegexPattern(text),
       );
     if (how === undefined && this.#next?.kind === 'plain' && /^\/.*\\[dsw.].*\/$/.test(this.#next.text))
       this.#fail('expression');
     return this.#read('text', (typed, { kind }) => {
-      const text = of === 'value' ? typed : readVisible(typed);
-      if (how === '=' || how === '!=') return (how === '=' ? equalTo : otherThan)(text);
-      const anyCase = kind === 'plain' && text === text.toLowerCase();
+      const text = of === 'value' ? typed : unescapeDisplayText(typed);
+      if (how === '=' || how === '!=') return (how === '=' ? createEqualsPattern : createNotEqualsPattern)(text);
+      const ignoreCase = kind === 'plain' && text === text.toLowerCase();
       if (how === undefined && kind === 'plain' && of === 'value' && text.includes('*'))
-        return glob(`*${text}*`, anyCase, false);
+        return createGlobPattern(`*${text}*`, ignoreCase, false);
       const isGlob = how === 'like' || (how === undefined && kind === 'plain' && of !== 'value' && /[*?]/.test(text));
-      if (!isGlob) return containing(text, anyCase);
-      return glob(of === 'value' ? typed : readVisibleGlob(typed), anyCase, of === 'path');
+      if (!isGlob) return createContainsPattern(text, ignoreCase);
+      return createGlobPattern(of === 'value' ? typed : unescapeDisplayedGlob(typed), ignoreCase, of === 'path');
     });
   }
 
-  #field(): Condition {
+  #parseField(): FilterCondition {
     const path = this.#read('jsonPath', parseJsonPath);
-    if (this.#sees(['>', '>=', '<', '<='])) return { on: 'field', path, test: this.#bound('number', COUNTS) };
-    return { on: 'field', path, test: this.#atConditionEnd ? null : this.#pattern('value') };
+    if (this.#peek(['>', '>=', '<', '<='])) return { on: 'field', path, test: this.#parseComparison('number', COUNT_UNITS) };
+    return { on: 'field', path, test: this.#atConditionEnd ? null : this.#parsePattern('value') };
   }
 
-  #bound(expected: Expected, units: Units): Bound {
-    return { is: this.#take(COMPARISONS) ?? '=', than: this.#amount(expected, units) };
+  #parseComparison(expected: ExpectedFilterToken, units: UnitFactors): NumericComparison {
+    return { is: this.#take(COMPARISON_OPERATORS) ?? '=', than: this.#parseAmount(expected, units) };
   }
 
-  #amount(expected: Expected, units: Units): number {
-    return this.#read(expected, (text) => readAmount(`${text} ${this.#take([...units.keys()]) ?? ''}`, units));
+  #parseAmount(expected: ExpectedFilterToken, units: UnitFactors): number {
+    return this.#read(expected, (text) => parseAmountWithUnit(`${text} ${this.#take([...units.keys()]) ?? ''}`, units));
   }
 
-  #moment(): Moment {
+  #parseTimePoint(): FilterTimePoint {
     if (!/^\d{4}-/.test(this.#next?.text ?? '')) {
-      const agoMs = this.#amount('moment', SPANS);
+      const agoMs = this.#parseAmount('moment', DURATION_UNITS);
       this.#take(['ago']);
       return { agoMs };
     }
     return this.#read('moment', (day) =>
-      readDate(/^\d\d?:\d\d/.test(this.#next?.text ?? '') ? `${day} ${this.#read('moment', (time) => time)}` : day),
+      parseDateTime(/^\d\d?:\d\d/.test(this.#next?.text ?? '') ? `${day} ${this.#read('moment', (time) => time)}` : day),
     );
   }
 }
 
-function pathOf(text: string): string | null {
-  const path = readVisible(text).replace(/(?<=.)\/$/, '');
-  return pathProblem(path) === null ? path : null;
+function parsePathArgument(text: string): string | null {
+  const path = unescapeDisplayText(text).replace(/(?<=.)\/$/, '');
+  return describeInvalidPath(path) === null ? path : null;
 }
 
-function ownerOf(text: string): Condition | null {
+function parseOwnerCondition(text: string): FilterCondition | null {
   if (/^(?:\d{1,3}(?:\.\d{1,3}){3}|[\da-f]*:[\da-f]*:[\da-f:.]*)$/i.test(text))
     return { on: 'machine', address: text.toLowerCase() };
-  const session = parseId(text);
+  const session = parseHexId(text);
   return session === null ? null : { on: 'session', session };
 }

@@ -1,7 +1,7 @@
 /** Defines the error that describes a syntax error in a filter and its position. */
 
 /** Describes what the parser expected, for CLI messages. The UI has translations under the same keys. */
-export const EXPECTED = {
+export const FILTER_EXPECTATION_MESSAGES = {
   condition: 'a condition, such as name *.json',
   word: 'one of name, value, below, path, kind, size, children, changed, created, age, owner, acl, version',
   joining: 'the words and, or, not',
@@ -21,17 +21,17 @@ export const EXPECTED = {
   right: 'read, write, create, delete or admin',
   shorter: 'at most 2,000 characters',
 } as const;
-export type Expected = keyof typeof EXPECTED;
+export type ExpectedFilterToken = keyof typeof FILTER_EXPECTATION_MESSAGES;
 
 export class FilterProblem extends Error {
   override readonly name = 'FilterProblem';
-  readonly expected: Expected;
+  readonly expected: ExpectedFilterToken;
   /** The range of the error in the text. If the text ends too early, `start` and `end` both equal its length. */
   readonly start: number;
   readonly end: number;
 
-  constructor(expected: Expected, { start, end }: { readonly start: number; readonly end: number }) {
-    super(`expected ${EXPECTED[expected]}`);
+  constructor(expected: ExpectedFilterToken, { start, end }: { readonly start: number; readonly end: number }) {
+    super(`expected ${FILTER_EXPECTATION_MESSAGES[expected]}`);
     this.expected = expected;
     this.start = start;
     this.end = end;

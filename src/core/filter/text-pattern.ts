@@ -4,9 +4,9 @@
  */
 
 import { RE2JS } from 're2js';
-import { readVisible } from '../model/visible-text.ts';
+import { unescapeDisplayText } from '../model/visible-text.ts';
 
-export interface Span {
+export interface TextRange {
   readonly start: number;
   readonly end: number;
 }
@@ -16,15 +16,15 @@ export interface TextPattern {
   /** The pattern as the user typed it. */
   readonly text: string;
   /** Returns the first match, or null if there is none. */
-  find(text: string): Span | null;
+  find(text: string): TextRange | null;
 }
 
 /** Escapes a text so that a regular expression matches it literally. */
-export const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-const whole = (text: string, fits: boolean): Span | null => (fits ? { start: 0, end: text.length } : null);
+export const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+const toFullRange = (text: string, matches: boolean): TextRange | null => (matches ? { start: 0, end: text.length } : null);
 
-export function containing(text: string, anyCase: boolean): TextPattern {
-  const literal = new RegExp(escaped(text), anyCase ? 'iu' : 'u');
+export function createContainsPattern(text: string, ignoreCase: boolean): TextPattern {
+  const literal = new RegExp(escapeRegExp(text), ignoreCase ? 'iu' : 'u');
   return {
     how: 'contains',
     text,
@@ -35,15 +35,15 @@ export function containing(text: string, anyCase: boolean): TextPattern {
   };
 }
 
-export const equalTo = (text: string): TextPattern => ({
+export const createEqualsPattern = (text: string): TextPattern => ({
   how: 'equals',
   text,
-  find: (other) => whole(other, other === text),
+  find: (other) => toFullRange(other, other === text),
 });
-export const otherThan = (text: string): TextPattern => ({
+export const createNotEqualsPattern = (text: string): TextPattern => ({
   how: 'differs',
   text,
-  find: (other) => whole(other, other !== text),
+  find: (other) => toFullRange(other, other !== text),
 });
 
 /**
@@ -51,7 +51,7 @@ export const otherThan = (text: string): TextPattern => ({
  *
  * @returns Null if the text is not valid RE2 syntax.
  */
-export function compileExpression(text: string, flags = RE2JS.MULTILINE): RE2JS | null {
+export function compileRe2Regex(text: string, flags = RE2JS.MULTILINE): RE2JS | null {
   try {
     return RE2JS.compile(text, flags);
   } catch {
@@ -60,8 +60,8 @@ export function compileExpression(text: string, flags = RE2JS.MULTILINE): RE2JS 
 }
 
 /** @returns Null if the text is not valid RE2 syntax. */
-export function matching(text: string): TextPattern | null {
-  const expression = compileExpression(text);
+export function createRegexPattern(text: string): TextPattern | null {
+  const expression = compileRe2Regex(text);
   return (
     expression && {
       how: 'expression',
@@ -78,9 +78,9 @@ export function matching(text: string): TextPattern | null {
  * Decodes the `\uXXXX` escapes with which znode names are displayed. A decoded backslash is doubled, so that it does
  * not escape the next character of the glob.
  */
-export function readVisibleGlob(typed: string): string {
+export function unescapeDisplayedGlob(typed: string): string {
   return typed.replace(/\\u[\da-f]{4}|\\[^]/gi, (piece) => {
-    const character = readVisible(piece);
+    const character = unescapeDisplayText(piece);
     return character === '\\' ? '\\\\' : character;
   });
 }
@@ -92,21 +92,21 @@ export function readVisibleGlob(typed: string): string {
  *   slash may then start at any depth.
  * @returns Null if a character range is reversed, such as `[z-a]`.
  */
-export function glob(text: string, anyCase: boolean, ofPath: boolean): TextPattern | null {
-  const one = ofPath ? '[^/]' : '.';
-  const wild: Readonly<Record<string, string>> = { '/**/': '/(?:.*/)?', '**': '.*', '*': `${one}*`, '?': one };
-  const sourceOf = (part: string): string =>
+export function createGlobPattern(text: string, ignoreCase: boolean, isPath: boolean): TextPattern | null {
+  const one = isPath ? '[^/]' : '.';
+  const wildcards: Readonly<Record<string, string>> = { '/**/': '/(?:.*/)?', '**': '.*', '*': `${one}*`, '?': one };
+  const toRegexSource = (part: string): string =>
     part.replace(/\/\*\*\/|\*\*|\{[^{},]*,[^{}]*\}|\[[!^]?[^\]]+\]|\\?[^]/gu, (piece) => {
       if (piece.length > 2 && piece.startsWith('{'))
-        return `(?:${piece.slice(1, -1).split(',').map(sourceOf).join('|')})`;
+        return `(?:${piece.slice(1, -1).split(',').map(toRegexSource).join('|')})`;
       if (piece.length > 2 && piece.startsWith('['))
         return `[${piece.slice(1, -1).replace(/^!/, '^').replace(/[\\[]/g, '\\$&')}]`;
-      return wild[piece] ?? escaped(piece.length > 1 && piece.startsWith('\\') ? piece.slice(1) : piece);
+      return wildcards[piece] ?? escapeRegExp(piece.length > 1 && piece.startsWith('\\') ? piece.slice(1) : piece);
     });
-  const source = sourceOf(text);
-  const expression = compileExpression(
-    ofPath && !text.startsWith('/') ? `.*/${source}` : source,
-    RE2JS.DOTALL | (anyCase ? RE2JS.CASE_INSENSITIVE : 0),
+  const source = toRegexSource(text);
+  const expression = compileRe2Regex(
+    isPath && !text.startsWith('/') ? `.*/${source}` : source,
+    RE2JS.DOTALL | (ignoreCase ? RE2JS.CASE_INSENSITIVE : 0),
   );
-  return expression && { how: 'glob', text, find: (other) => whole(other, expression.testExact(other)) };
+  return expression && { how: 'glob', text, find: (other) => toFullRange(other, expression.testExact(other)) };
 }

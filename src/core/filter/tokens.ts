@@ -3,7 +3,7 @@
  * autocompletion.
  */
 
-export interface Token {
+export interface FilterToken {
   /** `unclosed` is a quoted string without a closing quote. `sign` is an operator or a parenthesis. */
   readonly kind: 'plain' | 'quoted' | 'unclosed' | 'sign';
   /** The text of the token without its quotes. */
@@ -13,38 +13,38 @@ export interface Token {
 }
 
 /** Curly quotes are accepted, because chat apps and Chinese input methods produce them. */
-const CLOSING: Readonly<Record<string, string>> = { '"': '"', "'": "'", '“': '”', '‘': '’' };
-const SIGN = /[<>!]=|==|[<>=~()]/y;
+const CLOSING_QUOTES: Readonly<Record<string, string>> = { '"': '"', "'": "'", '“': '”', '‘': '’' };
+const OPERATOR = /[<>!]=|==|[<>=~()]/y;
 /**
  * These keywords end at an operator even without whitespace, as in `size>1kB`. Other text, such as `port=2181`, stays
  * one token.
  */
-const BEFORE_SIGN =
+const KEYWORD_BEFORE_OPERATOR =
   /(?:name|path|value|kind|size|children|age|owner|version)(?=[<>=~]|!=)|\$(?=[.[])(?:\[[^\]]*\]|[^\s()<>=~!])+/iy;
 const PLAIN = /[^\s()]+/y;
 
-function foundAt(pattern: RegExp, text: string, at: number): string | undefined {
+function matchAt(pattern: RegExp, text: string, at: number): string | undefined {
   pattern.lastIndex = at;
   return pattern.exec(text)?.[0];
 }
 
-export function tokensOf(text: string): Token[] {
-  const tokens: Token[] = [];
+export function tokenizeFilter(text: string): FilterToken[] {
+  const tokens: FilterToken[] = [];
   for (let start = 0; start < text.length;) {
-    const closing = CLOSING[text.charAt(start)];
-    const token = closing === undefined ? unquotedAt(text, start, tokens.at(-1)) : quotedAt(text, start, closing);
+    const closing = CLOSING_QUOTES[text.charAt(start)];
+    const token = closing === undefined ? readUnquotedToken(text, start, tokens.at(-1)) : readQuotedToken(text, start, closing);
     if (token !== null) tokens.push(token);
     start = token?.end ?? start + 1;
   }
   return tokens;
 }
 
-function unquotedAt(text: string, start: number, before: Token | undefined): Token | null {
-  const sign = foundAt(SIGN, text, start);
+function readUnquotedToken(text: string, start: number, previous: FilterToken | undefined): FilterToken | null {
+  const sign = matchAt(OPERATOR, text, start);
   if (sign !== undefined) return { kind: 'sign', text: sign === '==' ? '=' : sign, start, end: start + sign.length };
   // In `value version=2`, `version=2` is the search text and not a condition.
-  const isSought = before?.kind === 'plain' && /^(?:name|path|value)$/i.test(before.text) && text[start] !== '$';
-  const plain = (isSought ? undefined : foundAt(BEFORE_SIGN, text, start)) ?? foundAt(PLAIN, text, start);
+  const isSearchText = previous?.kind === 'plain' && /^(?:name|path|value)$/i.test(previous.text) && text[start] !== '$';
+  const plain = (isSearchText ? undefined : matchAt(KEYWORD_BEFORE_OPERATOR, text, start)) ?? matchAt(PLAIN, text, start);
   return plain === undefined ? null : { kind: 'plain', text: plain, start, end: start + plain.length };
 }
 
@@ -52,7 +52,7 @@ function unquotedAt(text: string, start: number, before: Token | undefined): Tok
  * A quote inside a quoted string is escaped by doubling it. Backslashes stay literal, for regular expressions and
  * Windows paths.
  */
-function quotedAt(text: string, start: number, closing: string): Token {
+function readQuotedToken(text: string, start: number, closing: string): FilterToken {
   let end = text.indexOf(closing, start + 1);
   while (end >= 0 && text[end + 1] === closing) end = text.indexOf(closing, end + 2);
   if (end < 0) return { kind: 'unclosed', text: text.slice(start + 1), start, end: text.length };
@@ -65,8 +65,8 @@ function quotedAt(text: string, start: number, closing: string): Token {
 }
 
 /** Quotes a text so that a filter reads it as one literal token. */
-export const quoted = (text: string): string => `"${text.replaceAll('"', '""')}"`;
+export const quoteFilterText = (text: string): string => `"${text.replaceAll('"', '""')}"`;
 
 /** Quotes a text for use in a filter, unless it is already a valid single token. */
-export const asToken = (text: string): string =>
-  /^[\p{L}\p{N}/_.*?-][\p{L}\p{N}/_.*?:%@-]*$/u.test(text) && !/^(?:like|contains)$/i.test(text) ? text : quoted(text);
+export const quoteFilterTextIfNeeded = (text: string): string =>
+  /^[\p{L}\p{N}/_.*?-][\p{L}\p{N}/_.*?:%@-]*$/u.test(text) && !/^(?:like|contains)$/i.test(text) ? text : quoteFilterText(text);

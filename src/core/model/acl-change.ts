@@ -1,7 +1,7 @@
 /** Computes the ACL that a change produces, and its consequences for other clients and for the current session. */
 
 import { compareAcls, type AclComparison } from './acl-comparison.ts';
-import { listLogins, rightsOf, type SessionIdentities } from './acl-rights.ts';
+import { listAuthenticatedIdentities, getEffectivePermissions, type SessionIdentities } from './acl-rights.ts';
 import { Perms, type Acl, type Id } from './acl.ts';
 
 export const ACL_CHANGE_MODES = ['replace', 'add', 'remove'] as const;
@@ -16,7 +16,7 @@ export interface AclAssessment extends AclComparison {
 }
 
 /** Returns a key that is equal for ACLs with the same entries, regardless of order and duplicates. */
-export function aclKey(acl: readonly Acl[]): string {
+export function toCanonicalAclKey(acl: readonly Acl[]): string {
   const entries = acl.map(({ perms, id }) => JSON.stringify([id.scheme, id.id, perms]));
   return [...new Set(entries)].sort().join();
 }
@@ -44,7 +44,7 @@ export function applyAclChange(
  * (PrepRequestProcessor.fixupACL). The entry stays if no such identity is known.
  */
 export function resolveAuthEntries(acl: readonly Acl[], identities: SessionIdentities): readonly Acl[] {
-  const ids = listLogins(identities);
+  const ids = listAuthenticatedIdentities(identities);
   if (ids.length === 0) return acl;
   return acl.flatMap((entry) => (entry.id.scheme === 'auth' ? ids.map((id) => ({ perms: entry.perms, id })) : entry));
 }
@@ -57,8 +57,8 @@ export function assessAclChange(
 ): AclAssessment {
   const resolved = resolveAuthEntries(after, identities);
   const comparison = compareAcls(before, resolved);
-  const rightsBefore = rightsOf(before, identities);
-  const rightsAfter = rightsOf(resolved, identities);
+  const rightsBefore = getEffectivePermissions(before, identities);
+  const rightsAfter = getEffectivePermissions(resolved, identities);
   const findLoss = (right: 'admin' | 'read', perm: number): PermissionLoss => {
     const anyoneLosesIt = comparison.lost.some(({ perms }) => (perms & perm) !== 0);
     if (!anyoneLosesIt || rightsBefore[right] === false || rightsAfter[right] === true) return 'none';

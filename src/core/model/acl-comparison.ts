@@ -1,7 +1,7 @@
 /** Compares two ACLs by the access that they grant, to detect a change that widens access. */
 
-import { ANYONE, Perms, equalIds, type Acl, type Id } from './acl.ts';
-import { ipMatches } from './ip-address.ts';
+import { WORLD_ANYONE_ID, Perms, equalIds, type Acl, type Id } from './acl.ts';
+import { matchesIpPattern } from './ip-address.ts';
 
 /** The permissions that each identity gains or loses when one ACL replaces another. */
 export interface AclComparison {
@@ -25,20 +25,20 @@ export function widensAccess(before: readonly Acl[], after: readonly Acl[]): boo
 }
 
 /** The permissions that `acl` certainly grants to every client that matches `id`. */
-export function grantedPerms(acl: readonly Acl[], id: Id): number {
+export function getGrantedPerms(acl: readonly Acl[], id: Id): number {
   return effectiveEntries(acl).reduce((perms, entry) => (covers(entry.id, id) ? perms | entry.perms : perms), 0);
 }
 
 /** A server treats an empty ACL as open (ZooKeeperServer.checkACL). */
 function effectiveEntries(acl: readonly Acl[]): readonly Acl[] {
-  return acl.length === 0 ? [{ perms: Perms.ALL, id: ANYONE }] : acl;
+  return acl.length === 0 ? [{ perms: Perms.ALL, id: WORLD_ANYONE_ID }] : acl;
 }
 
 function findUncoveredEntries(acl: readonly Acl[], other: readonly Acl[]): Acl[] {
   const uncovered = new Map<string, Acl>();
   for (const { perms, id } of effectiveEntries(acl)) {
     const key = `${id.scheme}:${id.id}`;
-    const missing = (perms & ~grantedPerms(other, id)) | (uncovered.get(key)?.perms ?? 0);
+    const missing = (perms & ~getGrantedPerms(other, id)) | (uncovered.get(key)?.perms ?? 0);
     if (missing !== 0) uncovered.set(key, { perms: missing, id });
   }
   return [...uncovered.values()];
@@ -46,10 +46,10 @@ function findUncoveredEntries(acl: readonly Acl[], other: readonly Acl[]): Acl[]
 
 /** Whether every client that matches `inner` also matches `outer`. */
 function covers(outer: Id, inner: Id): boolean {
-  if (equalIds(outer, ANYONE) || equalIds(outer, inner)) return true;
+  if (equalIds(outer, WORLD_ANYONE_ID) || equalIds(outer, inner)) return true;
   if (outer.scheme !== 'ip' || inner.scheme !== 'ip') return false;
   const [address = ''] = inner.id.split('/');
-  return prefixLength(outer.id) <= prefixLength(inner.id) && ipMatches(address, outer.id) === true;
+  return prefixLength(outer.id) <= prefixLength(inner.id) && matchesIpPattern(address, outer.id) === true;
 }
 
 function prefixLength(range: string): number {

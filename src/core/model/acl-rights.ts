@@ -4,7 +4,7 @@
  */
 
 import { Perms, equalIds, type Acl, type Id } from './acl.ts';
-import { ipMatches } from './ip-address.ts';
+import { matchesIpPattern } from './ip-address.ts';
 
 /** What is known about the identities of a session. */
 export interface SessionIdentities {
@@ -20,16 +20,16 @@ export function listCertainIdentities({ own, reported }: SessionIdentities): Id[
 }
 
 /** Whether an `auth` ACL entry expands to this identity (AuthenticationProvider.isAuthenticated). */
-export function isLogin({ scheme }: Id): boolean {
+export function isAuthenticatedIdentity({ scheme }: Id): boolean {
   return scheme !== 'world' && scheme !== 'ip' && scheme !== 'super';
 }
 
 /** The identities that the session has proven with credentials. */
-export function listLogins(session: SessionIdentities): Id[] {
-  return listCertainIdentities(session).filter(isLogin);
+export function listAuthenticatedIdentities(session: SessionIdentities): Id[] {
+  return listCertainIdentities(session).filter(isAuthenticatedIdentity);
 }
 
-export interface Rights {
+export interface EffectivePermissions {
   readonly read: boolean | null;
   readonly write: boolean | null;
   /** The permission to create children. */
@@ -40,7 +40,7 @@ export interface Rights {
 }
 
 /** Returns the permissions that an ACL grants to a session with these identities. */
-export function rightsOf(acl: readonly Acl[], identities: SessionIdentities): Rights {
+export function getEffectivePermissions(acl: readonly Acl[], identities: SessionIdentities): EffectivePermissions {
   const may = (perm: number): boolean | null => permits(acl, perm, identities);
   return {
     read: may(Perms.READ),
@@ -54,23 +54,23 @@ export function rightsOf(acl: readonly Acl[], identities: SessionIdentities): Ri
 function permits(acl: readonly Acl[], perm: number, identities: SessionIdentities): boolean | null {
   // An empty ACL allows everything, and a session with a `super` identity bypasses all checks.
   if (acl.length === 0 || identities.reported?.some((id) => id.scheme === 'super') === true) return true;
-  let unsure = false;
+  let isUncertain = false;
   for (const entry of acl) {
     if ((entry.perms & perm) === 0) continue;
-    const held = holds(entry.id, identities);
-    if (held === true) return true;
-    if (held === null) unsure = true;
+    const matched = hasIdentity(entry.id, identities);
+    if (matched === true) return true;
+    if (matched === null) isUncertain = true;
   }
-  return unsure ? null : false;
+  return isUncertain ? null : false;
 }
 
-function holds(id: Id, identities: SessionIdentities): boolean | null {
+function hasIdentity(id: Id, identities: SessionIdentities): boolean | null {
   if (id.scheme === 'world') return id.id === 'anyone';
   if (identities.own.some((own) => equalIds(own, id))) return true;
-  if (id.scheme === 'digest') return holdsDigest(id, identities);
+  if (id.scheme === 'digest') return hasDigestIdentity(id, identities);
   const reported = identities.reported?.filter((known) => known.scheme === id.scheme);
   if (reported === undefined) return null;
-  if (id.scheme === 'ip') return holdsIp(id.id, reported);
+  if (id.scheme === 'ip') return hasIpIdentity(id.id, reported);
   if (id.scheme === 'sasl' || id.scheme === 'x509') return reported.some((known) => known.id === id.id);
   // A custom authentication provider may use matching rules that the client does not know.
   return reported.length === 0 ? false : null;
@@ -80,14 +80,14 @@ function holds(id: Id, identities: SessionIdentities): boolean | null {
  * Returns null if the session has a digest for the same user, because the hash may be masked or may use an algorithm
  * other than SHA-1.
  */
-function holdsDigest(id: Id, identities: SessionIdentities): boolean | null {
+function hasDigestIdentity(id: Id, identities: SessionIdentities): boolean | null {
   const user = userOf(id.id);
   const known = [...identities.own, ...(identities.reported ?? [])];
   return known.some((other) => other.scheme === 'digest' && userOf(other.id) === user) ? null : false;
 }
 
-function holdsIp(pattern: string, reported: readonly Id[]): boolean | null {
-  const matches = reported.map((known) => ipMatches(known.id, pattern));
+function hasIpIdentity(pattern: string, reported: readonly Id[]): boolean | null {
+  const matches = reported.map((known) => matchesIpPattern(known.id, pattern));
   if (matches.includes(true)) return true;
   return matches.length === 0 || matches.includes(null) ? null : false;
 }

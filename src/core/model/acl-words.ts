@@ -15,7 +15,7 @@ export function splitAclEntries(text: string): { readonly entries: string[]; rea
 }
 
 /** Whether an entry seems to contain a second one, because the first lacks its permissions or has invalid ones. */
-export function looksLikeTwoEntries({ id }: Acl): boolean {
+export function looksLikeTwoAclEntries({ id }: Acl): boolean {
   return id.scheme !== 'x509' && /,\w+:/.test(id.id);
 }
 
@@ -24,7 +24,7 @@ export function joinAclEntries(acl: readonly Acl[]): string {
   const entries = acl.map(formatAcl);
   const joined = entries.join(',');
   const listed = JSON.stringify(entries);
-  const isUnambiguous = JSON.stringify(splitAclEntries(joined).entries) === listed && !acl.some(looksLikeTwoEntries);
+  const isUnambiguous = JSON.stringify(splitAclEntries(joined).entries) === listed && !acl.some(looksLikeTwoAclEntries);
   return isUnambiguous ? joined : listed;
 }
 

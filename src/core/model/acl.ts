@@ -3,7 +3,7 @@
 export const Perms = { READ: 1, WRITE: 2, CREATE: 4, DELETE: 8, ADMIN: 16, ALL: 31 } as const;
 
 /** One of the five permission bits. */
-export type Perm = 1 | 2 | 4 | 8 | 16;
+export type PermissionBit = 1 | 2 | 4 | 8 | 16;
 
 export interface Id {
   /** The authentication scheme, such as world, auth, digest, ip, x509 or sasl. */
@@ -17,21 +17,21 @@ export interface Acl {
   readonly id: Id;
 }
 
-export const ANYONE: Id = { scheme: 'world', id: 'anyone' };
+export const WORLD_ANYONE_ID: Id = { scheme: 'world', id: 'anyone' };
 /** Represents all identities that the connection has authenticated as (ZooDefs.Ids.AUTH_IDS). */
 export const AUTH_ID: Id = { scheme: 'auth', id: '' };
-export const OPEN_ACL: readonly Acl[] = [{ perms: Perms.ALL, id: ANYONE }];
-export const READ_ACL: readonly Acl[] = [{ perms: Perms.READ, id: ANYONE }];
+export const OPEN_ACL: readonly Acl[] = [{ perms: Perms.ALL, id: WORLD_ANYONE_ID }];
+export const READ_ACL: readonly Acl[] = [{ perms: Perms.READ, id: WORLD_ANYONE_ID }];
 export const CREATOR_ALL_ACL: readonly Acl[] = [{ perms: Perms.ALL, id: AUTH_ID }];
 
 /**
  * Whether every server rejects `addAuth` for this scheme and closes the connection. `world` and `auth` have no
  * provider, and SASL uses its own handshake (SASLAuthenticationProvider.handleAuthentication).
  */
-export const takesNoCredentials = (scheme: string): boolean =>
+export const schemeRejectsAddAuth = (scheme: string): boolean =>
   scheme === 'world' || scheme === 'auth' || scheme === 'sasl';
 
-const LETTERS: readonly (readonly [string, number])[] = [
+const PERMISSION_LETTERS: readonly (readonly [string, number])[] = [
   ['c', Perms.CREATE],
   ['d', Perms.DELETE],
   ['r', Perms.READ],
@@ -41,7 +41,7 @@ const LETTERS: readonly (readonly [string, number])[] = [
 
 /** Formats permissions as letters in zkCli's order, `cdrwa`. Returns an empty string if no bit is set. */
 export function formatPerms(perms: number): string {
-  return LETTERS.filter(([, bit]) => (perms & bit) !== 0)
+  return PERMISSION_LETTERS.filter(([, bit]) => (perms & bit) !== 0)
     .map(([letter]) => letter)
     .join('');
 }
@@ -54,7 +54,7 @@ export function formatPerms(perms: number): string {
 export function parsePerms(text: string): number | null {
   let perms = 0;
   for (const char of text) {
-    const found = LETTERS.find(([letter]) => letter === char);
+    const found = PERMISSION_LETTERS.find(([letter]) => letter === char);
     if (found === undefined) return null;
     perms |= found[1];
   }
@@ -98,6 +98,6 @@ export function equalAcls(a: readonly Acl[], b: readonly Acl[]): boolean {
  * Whether the server masked a digest id. A client without ADMIN permission receives `user:x` instead of `user:<hash>`
  * (FinalRequestProcessor). A real hash has at least 20 bytes, so it is never `x`.
  */
-export function isMasked(acl: readonly Acl[]): boolean {
+export function hasMaskedDigest(acl: readonly Acl[]): boolean {
   return acl.some(({ id }) => id.scheme === 'digest' && id.id.endsWith(':x'));
 }

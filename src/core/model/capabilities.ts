@@ -5,7 +5,7 @@
 
 import { Perms, type Acl } from './acl.ts';
 import { ErrorCode } from './error-code.ts';
-import { KeeperError, type Reason } from './errors.ts';
+import { KeeperError, type TranslatableMessage } from './errors.ts';
 
 /** `zookeeper` includes the embedded server. `keeper` is ClickHouse Keeper. */
 export type ServerProduct = 'zookeeper' | 'keeper';
@@ -53,7 +53,7 @@ export const SERVER_TRAITS: Readonly<Record<ServerProduct, ServerTraits>> = {
 
 export const KEEPER_FLAGS_PATH = '/keeper/feature_flags';
 
-export interface FeatureRule {
+export interface FeatureSupportRule {
   /** Completes the sentence "The server does not support …". */
   readonly label: string;
   /** The first ZooKeeper release with this feature. Absent if every supported release has it. */
@@ -90,14 +90,14 @@ const RULES = {
   otherAclSchemes: { label: 'ACL schemes other than world, auth and digest' },
   restrictedWorldAcl: { label: 'world:anyone with limited permissions', keeperSince: '25.7' },
   combinedOpenAcl: { label: 'world:anyone:cdrwa together with other ACL entries', keeperSince: '26.10' },
-} as const satisfies Record<string, FeatureRule>;
+} as const satisfies Record<string, FeatureSupportRule>;
 
 export type Feature = keyof typeof RULES;
-export const FEATURE_RULES: Readonly<Record<Feature, FeatureRule>> = RULES;
-export const FEATURES = Object.keys(RULES) as readonly Feature[];
+export const FEATURE_SUPPORT_RULES: Readonly<Record<Feature, FeatureSupportRule>> = RULES;
+export const SERVER_FEATURES = Object.keys(RULES) as readonly Feature[];
 
 /** What a server has revealed about itself. A field is absent until it has been read. */
-export interface ServerEvidence {
+export interface ServerProbeInfo {
   readonly product: ServerProduct;
   /** The version from `srvr`, such as `3.8.0`. Null if the reply had none. */
   readonly version?: string | null;
@@ -135,22 +135,22 @@ const isBefore = (version: string | null | undefined, other: string): boolean =>
  * Extracts the product, version and mode from a `srvr` reply. Returns null if the server refused the command or is not
  * serving.
  */
-export function readSrvrEvidence(reply: string): ServerEvidence | null {
+export function parseSrvrProbeInfo(reply: string): ServerProbeInfo | null {
   const [, name, version] = /^(Zookeeper|ClickHouse Keeper) version: v?(\d+(?:\.\d+)+)/im.exec(reply) ?? [];
   if (name === undefined || version === undefined) return null;
   const product = name.toLowerCase() === 'zookeeper' ? 'zookeeper' : 'keeper';
   return { product, version, standalone: /^Mode: standalone/m.test(reply) };
 }
 
-export function deriveCapabilities(evidence: ServerEvidence): ServerCapabilities {
+export function deriveCapabilities(evidence: ServerProbeInfo): ServerCapabilities {
   const { product, version = null } = evidence;
   const derive = product === 'keeper' ? deriveKeeperSupport : deriveZooKeeperSupport;
-  const entries = FEATURES.map((feature) => [feature, derive(FEATURE_RULES[feature], evidence)]);
+  const entries = SERVER_FEATURES.map((feature) => [feature, derive(FEATURE_SUPPORT_RULES[feature], evidence)]);
   const features = Object.fromEntries(entries) as Record<Feature, Support>;
   return { product, version, ...SERVER_TRAITS[product], features };
 }
 
-function deriveZooKeeperSupport({ since, replicated }: FeatureRule, evidence: ServerEvidence): Support {
+function deriveZooKeeperSupport({ since, replicated }: FeatureSupportRule, evidence: ServerProbeInfo): Support {
   const { version = null, standalone = false, configZnode, oldestPeerVersion } = evidence;
   if (since === undefined) return 'yes';
   // The config znode is read through the session, so it is more reliable than `srvr`, which a load balancer may route
@@ -162,7 +162,7 @@ function deriveZooKeeperSupport({ since, replicated }: FeatureRule, evidence: Se
   return configZnode === 'empty' && since === '3.5' ? 'yes' : 'unknown';
 }
 
-function deriveKeeperSupport({ keeperFlag, keeperSince }: FeatureRule, evidence: ServerEvidence): Support {
+function deriveKeeperSupport({ keeperFlag, keeperSince }: FeatureSupportRule, evidence: ServerProbeInfo): Support {
   const { version, keeperFlags } = evidence;
   if (keeperSince !== undefined) {
     if (version === undefined) return 'unknown';
@@ -174,7 +174,7 @@ function deriveKeeperSupport({ keeperFlag, keeperSince }: FeatureRule, evidence:
 }
 
 /** The features that a server needs to store this ACL unchanged. */
-export function listAclFeatures(acl: readonly Acl[]): Feature[] {
+export function listFeaturesRequiredByAcl(acl: readonly Acl[]): Feature[] {
   return acl.flatMap(({ id: { scheme }, perms }): Feature[] => {
     if (scheme !== 'world') return scheme === 'auth' || scheme === 'digest' ? [] : ['otherAclSchemes'];
     if (perms !== Perms.ALL) return ['restrictedWorldAcl'];
@@ -185,10 +185,10 @@ export function listAclFeatures(acl: readonly Acl[]): Feature[] {
 const ACL_FEATURES: readonly Feature[] = ['otherAclSchemes', 'restrictedWorldAcl', 'combinedOpenAcl'];
 
 /** Names the server that lacks a feature, such as `ZooKeeper 3.4.14`. It may be another member of the ensemble. */
-export function nameLimitingServer(feature: Feature, evidence: ServerEvidence): string {
+export function describeServerLackingFeature(feature: Feature, evidence: ServerProbeInfo): string {
   const { product, version = null, configZnode, oldestPeerVersion } = evidence;
   if (product === 'keeper') return `ClickHouse Keeper ${version ?? ''}`.trimEnd();
-  const { since = '0' } = FEATURE_RULES[feature];
+  const { since = '0' } = FEATURE_SUPPORT_RULES[feature];
   const older = [version, oldestPeerVersion].find((each) => isBefore(each, since));
   return `ZooKeeper ${older ?? (configZnode === 'missing' ? '3.4' : '')}`.trimEnd();
 }
@@ -199,20 +199,20 @@ export function nameLimitingServer(feature: Feature, evidence: ServerEvidence): 
  */
 export class UnsupportedError extends KeeperError {
   readonly feature: Feature;
-  readonly reason: Reason;
+  readonly reason: TranslatableMessage;
 
-  constructor(feature: Feature, evidence: ServerEvidence, path: string | null = null) {
+  constructor(feature: Feature, evidence: ServerProbeInfo, path: string | null = null) {
     super(ACL_FEATURES.includes(feature) ? ErrorCode.InvalidAcl : ErrorCode.Unimplemented, path);
-    const server = nameLimitingServer(feature, evidence);
+    const server = describeServerLackingFeature(feature, evidence);
     this.feature = feature;
     this.reason = { key: `reason.unsupported.${feature}`, params: { server } };
-    this.message = `${server} does not support ${FEATURE_RULES[feature].label}${describeRemedy(feature, evidence)}`;
+    this.message = `${server} does not support ${FEATURE_SUPPORT_RULES[feature].label}${describeRemedy(feature, evidence)}`;
     if (path !== null) this.message += `: ${path}`;
   }
 }
 
-function describeRemedy(feature: Feature, { product }: ServerEvidence): string {
-  const { since, keeperSince, keeperFlag, replicated } = FEATURE_RULES[feature];
+function describeRemedy(feature: Feature, { product }: ServerProbeInfo): string {
+  const { since, keeperSince, keeperFlag, replicated } = FEATURE_SUPPORT_RULES[feature];
   if (product === 'zookeeper') return ` (${replicated === true ? 'every server needs' : 'needs'} ${since} or later)`;
   if (keeperSince !== undefined) return ` (needs ${keeperSince} or later)`;
   return keeperFlag === undefined ? '' : ' (its feature flag is off)';

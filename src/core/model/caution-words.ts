@@ -1,8 +1,8 @@
 /** Prepares the messages for the warnings of a successful job. The UI, the console and the CLI share this code. */
 
-import { visible } from './visible-text.ts';
+import { escapeForDisplay } from './visible-text.ts';
 
-interface Told {
+interface JobWarningInfo {
   readonly kind: 'secrets' | 'sequence';
   readonly path: string;
   readonly others?: readonly string[] | undefined;
@@ -10,13 +10,13 @@ interface Told {
 }
 
 /** Returns the message key for a warning, and the affected paths formatted for display. */
-export function cautionWords({ kind, path, others = [], more }: Told): {
-  readonly key: Told['kind'] | 'moreSecrets';
+export function getJobWarningMessageParams({ kind, path, others = [], more }: JobWarningInfo): {
+  readonly key: JobWarningInfo['kind'] | 'moreSecrets';
   readonly paths: string;
 } {
   return {
     key: more === true ? 'moreSecrets' : kind,
-    paths: [path, ...others].map((each) => visible(each)).join(', '),
+    paths: [path, ...others].map((each) => escapeForDisplay(each)).join(', '),
   };
 }
 

@@ -1,7 +1,7 @@
 /** Describes a server's TLS certificates for display: names, validity dates, issuers and verification problems. */
 
 /** One certificate in a chain. */
-export interface Certificate {
+export interface CertificateInfo {
   /** The subject's common name, or the full subject if it has no common name. */
   readonly subject: string;
   /** The host names and IP addresses for which the certificate is valid. */
@@ -23,13 +23,13 @@ export interface Certificate {
  */
 export type CertificateProblem = 'name' | 'expired' | 'notYetValid' | 'untrusted' | 'selfSigned' | 'other';
 
-export interface CertificateReport {
+export interface TlsHandshakeReport {
   /** The requested host name, even if the connection went through a tunnel. */
   readonly host: string;
   /** The negotiated protocol, such as `TLSv1.3`. */
   readonly protocol: string;
   /** The server's certificate, followed by its issuers. */
-  readonly chain: readonly Certificate[];
+  readonly chain: readonly CertificateInfo[];
   readonly problem: CertificateProblem | null;
   /** Whether the user has accepted this certificate for this server despite the problem. */
   readonly accepted: boolean;

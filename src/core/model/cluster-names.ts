@@ -1,9 +1,9 @@
 /** Maps a server's host name to a Kubernetes service or pod, following the naming rules of the cluster DNS. */
 
 /** Matches a valid name of a Kubernetes namespace or service (RFC 1123). */
-export const DNS_LABEL = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
+export const DNS_LABEL_PATTERN = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
-export interface ClusterTarget {
+export interface KubernetesTarget {
   readonly kind: 'service' | 'pod';
   readonly name: string;
   /** Null means the namespace that is configured for the connection. */
@@ -14,12 +14,12 @@ export interface ClusterTarget {
  * Returns the services and pods that the host name may refer to, most likely first. The list is empty for an IP
  * address, and for a name that is not valid in cluster DNS.
  */
-export function clusterTargets(host: string): ClusterTarget[] {
+export function guessKubernetesTargets(host: string): KubernetesTarget[] {
   const labels = host.toLowerCase().replace(/\.$/, '').split('.');
-  if (host === 'localhost' || !labels.every((label) => DNS_LABEL.test(label))) return [];
+  if (host === 'localhost' || !labels.every((label) => DNS_LABEL_PATTERN.test(label))) return [];
   const [name = '', second = null, third = null, fourth] = labels;
-  const service = (namespace: string | null): ClusterTarget => ({ kind: 'service', name, namespace });
-  const pod = (namespace: string | null): ClusterTarget => ({ kind: 'pod', name, namespace });
+  const service = (namespace: string | null): KubernetesTarget => ({ kind: 'service', name, namespace });
+  const pod = (namespace: string | null): KubernetesTarget => ({ kind: 'pod', name, namespace });
   if (fourth === 'svc') return [pod(third)];
   if (third === 'svc') return [service(second)];
   if (third !== null) return fourth === undefined ? [pod(third)] : [];

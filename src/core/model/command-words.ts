@@ -4,7 +4,7 @@
  * letter or digit is literal. A `;` inside a word is literal (`server.1=a:2888:3888;2181`). Nothing is expanded.
  */
 
-export interface CommandWord {
+export interface CommandToken {
   readonly text: string;
   /** Whether the token starts unquoted. Only such a token can be a flag or a file reference. */
   readonly plain: boolean;
@@ -14,17 +14,17 @@ export interface CommandWord {
   readonly end: number;
 }
 
-export interface CommandWords {
+export interface TokenizedCommands {
   /** The tokens of each command. The last command is empty if the text ends after a command separator. */
-  readonly commands: readonly (readonly CommandWord[])[];
+  readonly commands: readonly (readonly CommandToken[])[];
   /** The unclosed quote or trailing backslash at the end of the text. Null if the text is complete. */
   readonly open: string | null;
 }
 
 /** Matches whitespace (including Unicode spaces from web pages and input methods), a line continuation or a comment. */
-const GAP = /(?:[ \t\r\u00a0\u3000\ufeff]|\\\r?\n)+|#(?=[\s!#\u4e00-\u9fff]|$)[^\n]*/y;
+const SEPARATOR = /(?:[ \t\r\u00a0\u3000\ufeff]|\\\r?\n)+|#(?=[\s!#\u4e00-\u9fff]|$)[^\n]*/y;
 /** Matches text to skip before a command: a comment, or a prompt that was copied from a tutorial. */
-const LEAD = /#[^\n]*|[$>] |\[zk(?:shell)?: ?[^\]\n]*\]/y;
+const COMMAND_PREFIX = /#[^\n]*|[$>] |\[zk(?:shell)?: ?[^\]\n]*\]/y;
 const WORD_END = /[ \t\r\n\u00a0]|;(?=\s|$)|$/y;
 const ESCAPES: Readonly<Record<string, string>> = {
   n: '\n',
@@ -37,18 +37,18 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '"': '"',
 };
 
-function lengthAt(pattern: RegExp, text: string, at: number): number | null {
+function matchLengthAt(pattern: RegExp, text: string, at: number): number | null {
   pattern.lastIndex = at;
   return pattern.exec(text)?.[0].length ?? null;
 }
 
 /** Splits a text into tokenized commands. A command ends at a line break, or at a `;` at the end of a word. */
-export function splitCommands(text: string): CommandWords {
-  let words: CommandWord[] = [];
+export function tokenizeCommands(text: string): TokenizedCommands {
+  let words: CommandToken[] = [];
   const commands = [words];
   let open: string | null = null;
   for (let at = 0; at < text.length;) {
-    const gap = lengthAt(GAP, text, at) ?? (words.length === 0 ? lengthAt(LEAD, text, at) : null);
+    const gap = matchLengthAt(SEPARATOR, text, at) ?? (words.length === 0 ? matchLengthAt(COMMAND_PREFIX, text, at) : null);
     if (gap !== null) {
       at += gap;
     } else if (text[at] === '\n' || text[at] === ';') {
@@ -72,17 +72,17 @@ export function splitCommands(text: string): CommandWords {
   return { commands, open };
 }
 
-interface Piece {
+interface TokenFragment {
   readonly text: string;
   readonly end: number;
   readonly open: string | null;
 }
 
-function readWord(text: string, start: number): Piece {
-  let at = bracketsEnd(text, start);
+function readWord(text: string, start: number): TokenFragment {
+  let at = findClosingBracketEnd(text, start);
   let word = text.slice(start, at);
-  while (lengthAt(WORD_END, text, at) === null) {
-    const piece = readPiece(text, at);
+  while (matchLengthAt(WORD_END, text, at) === null) {
+    const piece = readFragment(text, at);
     word += piece.text;
     at = piece.end;
     if (piece.open !== null) return { ...piece, text: word };
@@ -100,7 +100,7 @@ const BEFORE_FILE_NAME = /^(?:@|[-\w.]+=|[a-z]+:\/\/)?$/;
 function readWindowsWord(source: string): string {
   let word = '';
   for (let at = 0; at < source.length;) {
-    const piece = readPiece(source, at);
+    const piece = readFragment(source, at);
     const typed = source.slice(at, piece.end);
     const isQuoted = typed.startsWith('"');
     const inner = isQuoted ? typed.slice(1, -1) : typed;
@@ -117,7 +117,7 @@ function readWindowsWord(source: string): string {
  * Returns the offset after the bracket that closes the one at `start`. Returns `start` if there is no opening bracket,
  * or if it is not closed on the same line.
  */
-function bracketsEnd(text: string, start: number): number {
+function findClosingBracketEnd(text: string, start: number): number {
   if (text[start] !== '{' && text[start] !== '[') return start;
   let depth = 0;
   let inString = false;
@@ -131,12 +131,12 @@ function bracketsEnd(text: string, start: number): number {
   return start;
 }
 
-function readPiece(text: string, at: number): Piece {
+function readFragment(text: string, at: number): TokenFragment {
   const char = text.charAt(at);
   const next = text.charAt(at + 1);
   if (char === "'") return readQuoted(text, at + 1, char, null);
   if (char === '"') return readQuoted(text, at + 1, char, (inner) => inner.replace(/\\(["\\$`])|\\\n/g, '$1'));
-  if (char === '$' && next === "'") return readQuoted(text, at + 2, next, unescaped);
+  if (char === '$' && next === "'") return readQuoted(text, at + 2, next, decodeEscapes);
   if (char !== '\\' || /[\p{L}\p{N}]/u.test(next)) return { text: char, end: at + 1, open: null };
   return next === ''
     ? { text: '', end: at + 1, open: char }
@@ -144,7 +144,7 @@ function readPiece(text: string, at: number): Piece {
 }
 
 /** @param unescape Decodes the escapes in the quoted text. Null means that a backslash is an ordinary character. */
-function readQuoted(text: string, start: number, quote: string, unescape: ((inner: string) => string) | null): Piece {
+function readQuoted(text: string, start: number, quote: string, unescape: ((inner: string) => string) | null): TokenFragment {
   let at = start;
   while (at < text.length && text[at] !== quote) at += unescape !== null && text[at] === '\\' ? 2 : 1;
   const inner = text.slice(start, at);
@@ -155,13 +155,13 @@ function readQuoted(text: string, start: number, quote: string, unescape: ((inne
   };
 }
 
-const unescaped = (inner: string): string =>
+const decodeEscapes = (inner: string): string =>
   inner.replace(/\\(x[0-7][\da-fA-F]|u[\da-fA-F]{4}|[^])/g, (whole, code: string) =>
     code.length > 1 ? String.fromCharCode(Number.parseInt(code.slice(1), 16)) : (ESCAPES[code] ?? whole),
   );
 
 /** Quotes a text as a single-line argument that cannot be mistaken for a flag or a file reference. */
-export function quoteWord(text: string): string {
+export function quoteCommandArgument(text: string): string {
   if (/^[\p{L}\p{N}_/.][\p{L}\p{N}_/.:,=+%@-]*$/u.test(text)) return text;
   if (!/['\p{C}\p{Zl}\p{Zp}]/u.test(text)) return `'${text}'`;
   const escape = (unit: string): string =>

@@ -4,18 +4,18 @@
  * is never intended. Ambiguous input is rejected, and parsing takes linear time.
  */
 
-import { addressBytes } from './ip-address.ts';
+import { parseIpAddress } from './ip-address.ts';
 import { splitAddress, type HostPort } from './server-names.ts';
-import { pathFault, pathProblem } from './zpath.ts';
+import { findPathViolation, describeInvalidPath } from './zpath.ts';
 
-export const DEFAULT_PORT = 2181;
+export const DEFAULT_CLIENT_PORT = 2181;
 /**
  * The limit in characters. It allows hundreds of servers with long names; longer input is probably a file that was
  * pasted by mistake.
  */
-export const CONNECT_STRING_MAX = 16_384;
+export const MAX_CONNECT_STRING_LENGTH = 16_384;
 
-export interface ConnectTarget {
+export interface ParsedConnectString {
   /** The servers in input order, without duplicates. */
   readonly servers: readonly HostPort[];
   /** A path such as `/app`, or an empty string if there is no chroot. */
@@ -23,7 +23,7 @@ export interface ConnectTarget {
 }
 
 /** Describes why a connect string is invalid, in a form that can be translated. `entry` is the invalid part. */
-export interface ConnectFault {
+export interface ConnectStringProblem {
   readonly what:
     | 'required'
     | 'tooLong'
@@ -39,67 +39,67 @@ export interface ConnectFault {
   readonly entry: string;
 }
 
-export type ConnectReading =
+export type ConnectStringParseResult =
   | {
       readonly ok: true;
-      readonly target: ConnectTarget;
+      readonly target: ParsedConnectString;
       /**
        * The connect string in the standard form that every ZooKeeper client accepts. Standard input is returned
        * unchanged.
        */
       readonly text: string;
     }
-  | { readonly ok: false; readonly fault: ConnectFault };
+  | { readonly ok: false; readonly fault: ConnectStringProblem };
 
 /**
  * Matches the separators between servers, including full-width Chinese punctuation. A znode name may contain all of
  * them except line breaks.
  */
-const BETWEEN = /[\s,;，；、]+/;
+const SERVER_SEPARATORS = /[\s,;，；、]+/;
 /** Matches zero-width characters, which get copied unnoticed from web pages and chats. */
 const INVISIBLE = /[\u200B\u2060\uFEFF]/g;
-const CLOSING: Readonly<Record<string, string>> = { '"': '"', "'": "'", '`': '`', '“': '”', '‘': '’' };
+const CLOSING_QUOTES: Readonly<Record<string, string>> = { '"': '"', "'": "'", '`': '`', '“': '”', '‘': '’' };
 const HOST = /^[\p{L}\p{N}_](?:[\p{L}\p{M}\p{N}_.-]*[\p{L}\p{M}\p{N}_.])?$/u;
 const SCHEME = /^([a-z][a-z0-9+.-]*):\/\//i;
 /** Mesos, Curator and Dubbo write connect strings as URLs with these schemes. */
 const SCHEMES: ReadonlySet<string> = new Set(['zk', 'zookeeper', 'curator', 'dubbo']);
-const SHOWN_MAX = 100;
+const MAX_QUOTED_LENGTH = 100;
 
 /** Carries a problem out of the parsing helpers. It is always caught within this file. */
-class Refused extends Error {
-  readonly fault: ConnectFault;
+class InvalidConnectString extends Error {
+  readonly fault: ConnectStringProblem;
 
-  constructor(what: ConnectFault['what'], entry = '') {
+  constructor(what: ConnectStringProblem['what'], entry = '') {
     super(what);
     this.fault = {
       what,
-      entry: what === 'chroot' || entry.length <= SHOWN_MAX ? entry : `${entry.slice(0, SHOWN_MAX)}…`,
+      entry: what === 'chroot' || entry.length <= MAX_QUOTED_LENGTH ? entry : `${entry.slice(0, MAX_QUOTED_LENGTH)}…`,
     };
   }
 }
 
 /** One server as the user typed it. `port` is null if it was omitted. */
-interface Entry {
+interface ServerEntry {
   readonly host: string;
   readonly port: number | null;
 }
 
 /** Parses a connect string. Invalid input is reported in the result and does not throw. */
-export function readConnectString(typed: string): ConnectReading {
+export function tryParseConnectString(input: string): ConnectStringParseResult {
   try {
-    return { ok: true, ...read(typed) };
+    return { ok: true, ...parseOrThrow(input) };
   } catch (error) {
-    if (!(error instanceof Refused)) throw error;
+    if (!(error instanceof InvalidConnectString)) throw error;
     const { what, entry } = error.fault;
     // Other problems quote the input, which would print all or part of the password.
-    if (what !== 'tooLong' && hasLogin(typed)) return { ok: false, fault: { what: 'login', entry: '' } };
+    if (what !== 'tooLong' && hasLogin(input)) return { ok: false, fault: { what: 'login', entry: '' } };
     return { ok: false, fault: { what, entry: maskPasswordParameters(entry) } };
   }
 }
 
 /** Whether an invalid connect string starts with `user@` or `user:password@`. A chroot may contain an @ too. */
-function hasLogin(typed: string): boolean {
-  const text = unquoted(typed).normalize('NFKC').replace(SCHEME, '');
+function hasLogin(input: string): boolean {
+  const text = stripQuotes(input).normalize('NFKC').replace(SCHEME, '');
   const at = text.lastIndexOf('@');
   const slash = text.indexOf('/');
   if (at < 0 || slash < 0 || text.indexOf('@') < slash) return at >= 0;
@@ -112,31 +112,31 @@ function hasLogin(typed: string): boolean {
 const maskPasswordParameters = (text: string): string => text.replace(/([?&]password=)[^&\s'"]+/gi, '$1***');
 
 /** Masks the password of `user:password@host`, and of a `password=` parameter, in one argument or line. */
-export function maskLogins(typed: string): string {
-  const text = maskPasswordParameters(typed);
+export function maskEmbeddedPasswords(input: string): string {
+  const text = maskPasswordParameters(input);
   const colon = text.search(/:(?!\/\/)/);
   const at = text.lastIndexOf('@');
   if (colon < 0 || at < colon) return text;
   const start = text.lastIndexOf(' ', colon) + 1;
   const word = text.slice(start, at) + (/^\S*/.exec(text.slice(at))?.[0] ?? '');
-  if (word.startsWith('/') || readConnectString(word).ok) return text;
+  if (word.startsWith('/') || tryParseConnectString(word).ok) return text;
   return `${text.slice(0, colon)}:***${text.slice(at)}`;
 }
 
 /** Returns the standard form of a connect string, for saving and display. An invalid string is only trimmed. */
-export function plainConnectString(typed: string): string {
-  const reading = readConnectString(typed);
-  return reading.ok ? reading.text : typed.trim();
+export function normalizeConnectString(input: string): string {
+  const result = tryParseConnectString(input);
+  return result.ok ? result.text : input.trim();
 }
 
 /** Returns an English clause that describes the problem and how to fix it. */
-export function connectProblem({ what, entry }: ConnectFault): string {
+export function formatConnectStringProblem({ what, entry }: ConnectStringProblem): string {
   switch (what) {
     case 'required':
     case 'noServer':
       return 'a connect string needs at least one server, as in host:port';
     case 'tooLong':
-      return `a connect string has at most ${CONNECT_STRING_MAX} characters, and this has ${entry}`;
+      return `a connect string has at most ${MAX_CONNECT_STRING_LENGTH} characters, and this has ${entry}`;
     case 'url':
       return `this is a URL; a connect string is host:port,host:port/chroot, as in '${entry}'`;
     case 'login':
@@ -150,29 +150,29 @@ export function connectProblem({ what, entry }: ConnectFault): string {
     case 'bracket':
       return `'${entry}': an IPv6 address stands in brackets, as in [::1]:2181`;
     case 'chroot':
-      return `the chroot '${entry}' is not a path: ${pathProblem(entry) ?? ''}`;
+      return `the chroot '${entry}' is not a path: ${describeInvalidPath(entry) ?? ''}`;
     case 'chrootInside':
       return `'${entry}' stands behind the chroot: name all servers first, and the chroot once, at the end`;
   }
 }
 
-function read(typed: string): { readonly target: ConnectTarget; readonly text: string } {
-  if (typed.length > CONNECT_STRING_MAX) throw new Refused('tooLong', String(typed.length));
-  const bare = unquoted(typed);
-  if (bare === '') throw new Refused('required');
-  const text = withoutScheme(bare);
+function parseOrThrow(input: string): { readonly target: ParsedConnectString; readonly text: string } {
+  if (input.length > MAX_CONNECT_STRING_LENGTH) throw new InvalidConnectString('tooLong', String(input.length));
+  const bare = stripQuotes(input);
+  if (bare === '') throw new InvalidConnectString('required');
+  const text = stripUrlScheme(bare);
   const slash = text.search(/[/／]/);
   const path = slash < 0 ? '' : text.slice(slash);
-  const { chroot, more } = readChroot(path.startsWith('／') ? path.replaceAll('／', '/') : path);
-  const entries = new Map<string, Entry>();
-  for (const entry of [...readList(slash < 0 ? text : text.slice(0, slash)), ...more]) {
-    const key = `${entry.host.toLowerCase()} ${entry.port ?? DEFAULT_PORT}`;
+  const { chroot, more } = parseChroot(path.startsWith('／') ? path.replaceAll('／', '/') : path);
+  const entries = new Map<string, ServerEntry>();
+  for (const entry of [...parseServerList(slash < 0 ? text : text.slice(0, slash)), ...more]) {
+    const key = `${entry.host.toLowerCase()} ${entry.port ?? DEFAULT_CLIENT_PORT}`;
     if (!entries.has(key)) entries.set(key, entry);
   }
-  if (entries.size === 0) throw new Refused('noServer');
+  if (entries.size === 0) throw new InvalidConnectString('noServer');
   const servers = [...entries.values()];
   return {
-    target: { servers: servers.map(({ host, port }) => ({ host, port: port ?? DEFAULT_PORT })), chroot },
+    target: { servers: servers.map(({ host, port }) => ({ host, port: port ?? DEFAULT_CLIENT_PORT })), chroot },
     text:
       servers
         .map(({ host, port }) => `${host.includes(':') ? `[${host}]` : host}${port === null ? '' : `:${port}`}`)
@@ -181,54 +181,54 @@ function read(typed: string): { readonly target: ConnectTarget; readonly text: s
 }
 
 /** Removes one pair of enclosing quotes. The Windows shell passes single quotes through to the program. */
-function unquoted(typed: string): string {
-  const text = typed.replace(/^[\s\u200B\u2060]+/, '').trimEnd();
-  const closing = CLOSING[text.charAt(0)];
+function stripQuotes(input: string): string {
+  const text = input.replace(/^[\s\u200B\u2060]+/, '').trimEnd();
+  const closing = CLOSING_QUOTES[text.charAt(0)];
   return closing !== undefined && text.length > 1 && text.endsWith(closing) ? text.slice(1, -1).trim() : text;
 }
 
 /** Extracts the servers and the path from a URL. Dubbo lists additional servers in `?backup=`. */
-function withoutScheme(text: string): string {
+function stripUrlScheme(text: string): string {
   const scheme = SCHEME.exec(text);
   if (scheme === null) return text;
   const rest = text.slice(scheme[0].length);
-  if (!SCHEMES.has((scheme[1] ?? '').toLowerCase())) throw new Refused('url', rest);
-  if (/^[^/]*@/.test(rest)) throw new Refused('login');
+  if (!SCHEMES.has((scheme[1] ?? '').toLowerCase())) throw new InvalidConnectString('url', rest);
+  if (/^[^/]*@/.test(rest)) throw new InvalidConnectString('login');
   const query = rest.indexOf('?');
-  const place = (query < 0 ? rest : rest.slice(0, query)).replace(/([\s,;，；、])(?:zk|zookeeper):\/\//gi, '$1');
+  const address = (query < 0 ? rest : rest.slice(0, query)).replace(/([\s,;，；、])(?:zk|zookeeper):\/\//gi, '$1');
   const backup = query < 0 ? undefined : /[?&]backup=([^&]*)/.exec(rest.slice(query))?.[1];
   return backup === undefined
-    ? place
-    : place.replace(/(?=\/)|$/, `,${backup.replace(/%2c/gi, ',').replace(/%3a/gi, ':')}`);
+    ? address
+    : address.replace(/(?=\/)|$/, `,${backup.replace(/%2c/gi, ',').replace(/%3a/gi, ':')}`);
 }
 
 /**
  * Parses a list of servers. Whitespace separates servers only if every word looks like a server, because the input
  * might be a pasted sentence.
  */
-function readList(listed: string): Entry[] {
+function parseServerList(listed: string): ServerEntry[] {
   // Name resolvers treat full-width letters, digits and punctuation like their ASCII forms (RFC 3491).
   const text = listed.normalize('NFKC').replace(INVISIBLE, '').replace(/。/g, '.');
   return text.split(/[,;、\r\n]/).flatMap((part) => {
     const words = part.split(/\s+/).filter((word) => word !== '');
     if (words.length > 1 && !words.every((word) => /^\[|^[^:.]+[:.]|^localhost$/i.test(word)))
-      throw new Refused('space', words.join(' '));
-    return words.map(readEntry);
+      throw new InvalidConnectString('space', words.join(' '));
+    return words.map(parseServerEntry);
   });
 }
 
-function readEntry(entry: string): Entry {
+function parseServerEntry(entry: string): ServerEntry {
   const found = splitAddress(entry);
   const isV6 =
     found?.bracketed === true &&
     /^[\da-f:.]*:[\da-f:.]*(%[\w.-]+)?$/i.test(found.host) &&
-    addressBytes(found.host) !== null;
-  if (found === null || (!isV6 && (found.bracketed || found.host.includes(':')))) throw new Refused('bracket', entry);
+    parseIpAddress(found.host) !== null;
+  if (found === null || (!isV6 && (found.bracketed || found.host.includes(':')))) throw new InvalidConnectString('bracket', entry);
   const { host, port } = found;
-  if (!isV6 && (!HOST.test(host) || /^\d+$/.test(host))) throw new Refused('host', entry);
+  if (!isV6 && (!HOST.test(host) || /^\d+$/.test(host))) throw new InvalidConnectString('host', entry);
   if (port === null) return { host, port };
   const number = /^\d{1,5}$/.test(port) ? Number(port) : 0;
-  if (number < 1 || number > 65_535) throw new Refused('port', entry);
+  if (number < 1 || number > 65_535) throw new InvalidConnectString('port', entry);
   return { host, port: number };
 }
 
@@ -237,29 +237,29 @@ function readEntry(entry: string): Entry {
  * commas and spaces (`/hbase/rs/host,16020,17`), so a piece counts as a server only if it has a port or the same
  * chroot.
  */
-function readChroot(path: string): { readonly chroot: string; readonly more: readonly Entry[] } {
-  const [first = '', ...others] = path.split(BETWEEN).filter((piece) => piece !== '');
-  const again = others.map((piece) => {
+function parseChroot(path: string): { readonly chroot: string; readonly more: readonly ServerEntry[] } {
+  const [first = '', ...others] = path.split(SERVER_SEPARATORS).filter((piece) => piece !== '');
+  const repeated = others.map((piece) => {
     const slash = piece.indexOf('/');
     return slash < 0
       ? { server: piece, chroot: '' }
-      : { server: piece.slice(0, slash), chroot: withoutEnd(piece.slice(slash)) };
+      : { server: piece.slice(0, slash), chroot: trimTrailingSeparators(piece.slice(slash)) };
   });
-  const chroot = withoutEnd(first);
-  if (again.every((each) => each.server !== '' && each.chroot === chroot)) {
-    return { chroot: checkedChroot(chroot), more: again.flatMap(({ server }) => readList(server)) };
+  const chroot = trimTrailingSeparators(first);
+  if (repeated.every((each) => each.server !== '' && each.chroot === chroot)) {
+    return { chroot: validateChroot(chroot), more: repeated.flatMap(({ server }) => parseServerList(server)) };
   }
-  const inside = again.find(({ server }) => /.[:：]\d{1,5}$/.test(server));
-  if (inside !== undefined) throw new Refused('chrootInside', inside.server);
-  return { chroot: checkedChroot(withoutEnd(path)), more: [] };
+  const inside = repeated.find(({ server }) => /.[:：]\d{1,5}$/.test(server));
+  if (inside !== undefined) throw new InvalidConnectString('chrootInside', inside.server);
+  return { chroot: validateChroot(trimTrailingSeparators(path)), more: [] };
 }
 
-function checkedChroot(chroot: string): string {
-  if (chroot !== '' && pathFault(chroot) !== null) throw new Refused('chroot', chroot);
+function validateChroot(chroot: string): string {
+  if (chroot !== '' && findPathViolation(chroot) !== null) throw new InvalidConnectString('chroot', chroot);
   return chroot;
 }
 
-function withoutEnd(path: string): string {
+function trimTrailingSeparators(path: string): string {
   let end = path.length;
   while (end > 0 && /[\s,;，；、/]/.test(path.charAt(end - 1))) end--;
   return path.slice(0, end);

@@ -17,57 +17,57 @@ export function isCreateMode(flags: number): flags is CreateMode {
   return Number.isInteger(flags) && flags >= 0 && flags <= 6;
 }
 
-export function isSequential(mode: CreateMode): boolean {
+export function isSequentialMode(mode: CreateMode): boolean {
   return mode === 2 || mode === 3 || mode === 6;
 }
 
-export function isEphemeral(mode: CreateMode): boolean {
+export function isEphemeralMode(mode: CreateMode): boolean {
   return mode === 1 || mode === 3;
 }
 
-export function isTtl(mode: CreateMode): boolean {
+export function isTtlMode(mode: CreateMode): boolean {
   return mode === 5 || mode === 6;
 }
 
-export function isContainer(mode: CreateMode): boolean {
+export function isContainerMode(mode: CreateMode): boolean {
   return mode === 4;
 }
 
 /** The maximum time to live: 2^40 - 1 ms (EphemeralType.TTL). */
-export const TTL_MS_MAX = 0xff_ffff_ffffn;
+export const MAX_TTL_MS = 0xff_ffff_ffffn;
 
 /**
  * The `ephemeralOwner` that a server stores for a container znode, as a signed value
  * (EphemeralType.CONTAINER_EPHEMERAL_OWNER).
  */
-export const CONTAINER_OWNER = -0x8000_0000_0000_0000n;
+export const CONTAINER_EPHEMERAL_OWNER = -0x8000_0000_0000_0000n;
 
-const TTL_MARK = 0xff00_0000_0000_0000n;
+const TTL_OWNER_PREFIX = 0xff00_0000_0000_0000n;
 
 /**
  * Returns the `ephemeralOwner` that a server stores for a TTL znode, as a signed value.
  *
  * @param ttlMs A value from 1 to MAX_TTL_MS.
  */
-export function ttlOwner(ttlMs: bigint): bigint {
-  return BigInt.asIntN(64, TTL_MARK | ttlMs);
+export function encodeTtlOwner(ttlMs: bigint): bigint {
+  return BigInt.asIntN(64, TTL_OWNER_PREFIX | ttlMs);
 }
 
-export type OwnerKind = 'none' | 'session' | 'container' | 'ttl';
+export type EphemeralOwnerKind = 'none' | 'session' | 'container' | 'ttl';
 
 /**
  * Determines the kind of znode from its stored `ephemeralOwner`.
  *
  * @param extendedTypes Whether TTL znodes are enabled (zookeeper.extendedTypesEnabled).
  */
-export function ownerKind(owner: bigint, extendedTypes: boolean): OwnerKind {
+export function classifyEphemeralOwner(owner: bigint, extendedTypes: boolean): EphemeralOwnerKind {
   if (owner === 0n) return 'none';
-  if (owner === CONTAINER_OWNER) return 'container';
-  if (extendedTypes && (BigInt.asUintN(64, owner) & TTL_MARK) === TTL_MARK) return 'ttl';
+  if (owner === CONTAINER_EPHEMERAL_OWNER) return 'container';
+  if (extendedTypes && (BigInt.asUintN(64, owner) & TTL_OWNER_PREFIX) === TTL_OWNER_PREFIX) return 'ttl';
   return 'session';
 }
 
 /** Returns the time to live in milliseconds that is encoded in the `ephemeralOwner` of a TTL znode. */
-export function ttlOf(owner: bigint): bigint {
-  return owner & TTL_MS_MAX;
+export function decodeTtlFromOwner(owner: bigint): bigint {
+  return owner & MAX_TTL_MS;
 }

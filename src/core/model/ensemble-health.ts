@@ -5,7 +5,7 @@
  */
 
 import type { Confidence } from './confidence.ts';
-import { hierarchical, majority, type Grouping, type QuorumVerifier } from './quorum.ts';
+import { createHierarchicalVerifier, createMajorityVerifier, type QuorumGroupConfig, type QuorumVerifier } from './quorum.ts';
 
 /**
  * The outcome of asking a server for its state.
@@ -18,12 +18,12 @@ import { hierarchical, majority, type Grouping, type QuorumVerifier } from './qu
  * - unreachable: the server cannot be reached from this machine.
  * - unknown: the server has not been polled yet.
  */
-export type Answer = 'serves' | 'leaderless' | 'mute' | 'hangs' | 'closes' | 'refuses' | 'unreachable' | 'unknown';
+export type ServerProbeOutcome = 'serves' | 'leaderless' | 'mute' | 'hangs' | 'closes' | 'refuses' | 'unreachable' | 'unknown';
 
-export interface ServerFact {
+export interface ServerProbeResult {
   /** The address, as `host:port`. */
   readonly server: string;
-  readonly answer: Answer;
+  readonly answer: ServerProbeOutcome;
   readonly role: 'leader' | 'follower' | 'observer' | 'standalone' | 'read-only' | null;
   /** Whether the server is an observer, according to its own reply or to the configuration. */
   readonly isObserver: boolean;
@@ -35,19 +35,19 @@ export interface ServerFact {
 }
 
 /** A member that is listed in the ensemble's configuration. */
-export interface MemberFact {
+export interface ConfiguredMemberInfo {
   readonly id: bigint;
   readonly votes: boolean;
   /** The address of the polled server that is this member. Null if no match can be determined. */
   readonly server: string | null;
 }
 
-export interface RoundFacts {
-  readonly servers: readonly ServerFact[];
+export interface EnsemblePollResult {
+  readonly servers: readonly ServerProbeResult[];
   /** Null if the configuration is unknown. The polled servers are then assumed to include all voters. */
-  readonly members: readonly MemberFact[] | null;
+  readonly members: readonly ConfiguredMemberInfo[] | null;
   /** The groups and weights of a hierarchical quorum. Null if all votes count equally. */
-  readonly grouping: Grouping | null;
+  readonly grouping: QuorumGroupConfig | null;
   /**
    * Whether a session is connected to a server that accepts writes. That proves a quorum, regardless of the other
    * replies.
@@ -78,7 +78,7 @@ export interface RoundFacts {
  * - none: no server is reachable from here.
  * - unknown: no server has been polled yet.
  */
-export type Verdict =
+export type EnsembleHealthVerdict =
   | 'all'
   | 'brittle'
   | 'stands'
@@ -101,7 +101,7 @@ export type Verdict =
   | 'unknown';
 
 /** An additional remark about specific servers, shown next to the verdict. */
-export interface HealthNote {
+export interface EnsembleHealthNote {
   /**
    * What applies to the listed servers.
    * - unseen: they are unreachable from here, but the leader counts them as in sync.
@@ -115,7 +115,7 @@ export interface HealthNote {
 }
 
 export interface EnsembleHealth {
-  readonly verdict: Verdict;
+  readonly verdict: EnsembleHealthVerdict;
   /**
    * The severity. `warning` means degraded, `bad` means that writes are impossible, and `unknown` means that the state
    * cannot be determined.
@@ -131,12 +131,12 @@ export interface EnsembleHealth {
   readonly more: number;
   /** Whether votes are weighted, so that it matters which server fails. */
   readonly weighed: boolean;
-  readonly notes: readonly HealthNote[];
+  readonly notes: readonly EnsembleHealthNote[];
 }
 
-type Judgement = Omit<EnsembleHealth, 'confidence'>;
+type Assessment = Omit<EnsembleHealth, 'confidence'>;
 
-const UNKNOWN: Judgement = {
+const UNKNOWN: Assessment = {
   verdict: 'unknown',
   tone: 'unknown',
   up: 0,
@@ -147,48 +147,48 @@ const UNKNOWN: Judgement = {
 };
 
 /** These verdicts say that the state could not be determined. */
-const UNDETERMINED: readonly Verdict[] = ['unknown', 'mute', 'singleMute', 'member'];
+const UNDETERMINED: readonly EnsembleHealthVerdict[] = ['unknown', 'mute', 'singleMute', 'member'];
 /** These verdicts only repeat what the servers replied, and draw no conclusion about the quorum. */
-const OBSERVED: readonly Verdict[] = ['single', 'singleDown', 'singleHangs', 'apart', 'none'];
+const OBSERVED: readonly EnsembleHealthVerdict[] = ['single', 'singleDown', 'singleHangs', 'apart', 'none'];
 
 /** Assesses the health of an ensemble from one poll of its servers. */
-export function judgeHealth(facts: RoundFacts): EnsembleHealth {
-  const sorted = sortAnswers(facts);
-  const judgement = judgeQuorum(facts, sorted);
-  return { ...judgement, confidence: rateConfidence(facts, sorted, judgement) };
+export function assessEnsembleHealth(poll: EnsemblePollResult): EnsembleHealth {
+  const groups = groupServersByState(poll);
+  const assessment = assessQuorum(poll, groups);
+  return { ...assessment, confidence: rateConfidence(poll, groups, assessment) };
 }
 
-function judgeQuorum(facts: RoundFacts, seen: Sorted): Judgement {
-  const { servers } = facts;
+function assessQuorum(poll: EnsemblePollResult, groups: ServerGroups): Assessment {
+  const { servers } = poll;
   if (servers.every(({ answer }) => answer === 'unknown')) return UNKNOWN;
-  const named = facts.members?.filter(({ votes }) => votes).length ?? 0;
-  if (!seen.isEnsemble && (seen.alone.length > 0 || servers.length === 1) && named <= 1) return judgeAlone(facts, seen);
-  const serves = seen.quorum.length > 0 || seen.observers.length > 0 || (facts.takesWrites && seen.alone.length === 0);
-  return serves ? judgeServing(facts, seen) : judgeStopped(facts, seen);
+  const configuredVoters = poll.members?.filter(({ votes }) => votes).length ?? 0;
+  if (!groups.isEnsemble && (groups.alone.length > 0 || servers.length === 1) && configuredVoters <= 1) return assessStandalone(poll, groups);
+  const serves = groups.quorum.length > 0 || groups.observers.length > 0 || (poll.takesWrites && groups.alone.length === 0);
+  return serves ? assessServing(poll, groups) : assessLeaderless(poll, groups);
 }
 
-function rateConfidence(facts: RoundFacts, { counted, gone }: Sorted, { verdict, up, all }: Judgement): Confidence {
+function rateConfidence(poll: EnsemblePollResult, { counted, gone }: ServerGroups, { verdict, up, all }: Assessment): Confidence {
   if (UNDETERMINED.includes(verdict)) return 'unknown';
-  if (facts.isLocal || OBSERVED.includes(verdict)) return 'confirmed';
-  if (facts.members === null || verdict === 'adrift') return 'inferred';
+  if (poll.isLocal || OBSERVED.includes(verdict)) return 'confirmed';
+  if (poll.members === null || verdict === 'adrift') return 'inferred';
   if (up === all || verdict === 'seen' || verdict === 'atLeast') return 'confirmed';
   if (counted !== null) return counted > up ? 'inferred' : 'confirmed';
   // Without the leader's count, a server that times out may only be cut off from this machine.
   return gone.every(({ answer, isObserver }) => answer === 'refuses' || isObserver) ? 'confirmed' : 'inferred';
 }
 
-interface Sorted {
+interface ServerGroups {
   /** The leader and the followers. */
-  readonly quorum: readonly ServerFact[];
-  readonly observers: readonly ServerFact[];
-  readonly alone: readonly ServerFact[];
+  readonly quorum: readonly ServerProbeResult[];
+  readonly observers: readonly ServerProbeResult[];
+  readonly alone: readonly ServerProbeResult[];
   /** The voters that are running without a leader. */
-  readonly leaderless: readonly ServerFact[];
+  readonly leaderless: readonly ServerProbeResult[];
   /** The servers that are running but are not part of a quorum. */
-  readonly outside: readonly ServerFact[];
-  readonly mute: readonly ServerFact[];
+  readonly outside: readonly ServerProbeResult[];
+  readonly mute: readonly ServerProbeResult[];
   /** The servers that did not reply. */
-  readonly gone: readonly ServerFact[];
+  readonly gone: readonly ServerProbeResult[];
   readonly isEnsemble: boolean;
   /** Voters that the leader reports as in sync, including itself. Null if no leader reports it. */
   readonly counted: number | null;
@@ -198,10 +198,10 @@ interface Sorted {
   readonly unasked: number;
 }
 
-function sortAnswers({ servers, members }: RoundFacts): Sorted {
-  const serving = (...roles: readonly ServerFact['role'][]): ServerFact[] =>
+function groupServersByState({ servers, members }: EnsemblePollResult): ServerGroups {
+  const serving = (...roles: readonly ServerProbeResult['role'][]): ServerProbeResult[] =>
     servers.filter(({ answer, role }) => answer === 'serves' && roles.includes(role));
-  const answered = (...answers: readonly Answer[]): ServerFact[] =>
+  const answered = (...answers: readonly ServerProbeOutcome[]): ServerProbeResult[] =>
     servers.filter(({ answer }) => answers.includes(answer));
   const quorum = serving('leader', 'follower');
   const observers = serving('observer');
@@ -232,89 +232,89 @@ function sortAnswers({ servers, members }: RoundFacts): Sorted {
   };
 }
 
-function judgeAlone({ servers }: RoundFacts, { alone, gone }: Sorted): Judgement {
-  const made = (verdict: Verdict, tone: EnsembleHealth['tone']): Judgement => ({
+function assessStandalone({ servers }: EnsemblePollResult, { alone, gone }: ServerGroups): Assessment {
+  const withVerdict = (verdict: EnsembleHealthVerdict, tone: EnsembleHealth['tone']): Assessment => ({
     ...UNKNOWN,
     verdict,
     tone,
     up: alone.length,
     all: servers.length,
-    notes: notesOn(gone),
+    notes: buildFailureNotes(gone),
   });
-  if (alone.length > 1) return made('apart', 'bad');
-  if (alone.length === 1) return made('single', servers.length === 1 ? 'good' : 'warning');
+  if (alone.length > 1) return withVerdict('apart', 'bad');
+  if (alone.length === 1) return withVerdict('single', servers.length === 1 ? 'good' : 'warning');
   switch (servers[0]?.answer) {
     case 'leaderless':
-      return made('singleLeaderless', 'bad');
+      return withVerdict('singleLeaderless', 'bad');
     case 'hangs':
-      return { ...made('singleHangs', 'bad'), notes: [] };
+      return { ...withVerdict('singleHangs', 'bad'), notes: [] };
     case 'closes':
     case 'refuses':
     case 'unreachable':
-      return { ...made('singleDown', 'bad'), notes: [] };
+      return { ...withVerdict('singleDown', 'bad'), notes: [] };
     default:
-      return made('singleMute', 'unknown');
+      return withVerdict('singleMute', 'unknown');
   }
 }
 
 /** Assesses an ensemble in which no server reports having a leader. */
-function judgeStopped(facts: RoundFacts, { leaderless, mute, gone, all, unasked, alone }: Sorted): Judgement {
+function assessLeaderless(poll: EnsemblePollResult, { leaderless, mute, gone, all, unasked, alone }: ServerGroups): Assessment {
   const up = leaderless.length + mute.length;
-  const made = (verdict: Verdict, tone: EnsembleHealth['tone']): Judgement => ({
+  const withVerdict = (verdict: EnsembleHealthVerdict, tone: EnsembleHealth['tone']): Assessment => ({
     ...UNKNOWN,
     verdict,
     tone,
     up,
     all,
-    weighed: facts.grouping !== null,
-    notes: [...notesOn(gone), ...note('outside', alone)],
+    weighed: poll.grouping !== null,
+    notes: [...buildFailureNotes(gone), ...toNotes('outside', alone)],
   });
-  if (up === 0) return made(alone.length > 0 ? 'stopped' : 'none', 'bad');
-  if (mute.length > 0) return made('mute', up < all ? 'warning' : 'unknown');
-  const verifier = verifierOf(facts, all);
-  const ids = up === all ? verifier.voters : idsOf(facts, leaderless);
-  if (ids === null) return made('uneven', 'bad');
-  if (verifier.hasQuorum(ids)) return made('electing', 'bad');
-  return unasked > 0 && up + unasked > all / 2 ? made('adrift', 'warning') : made('stopped', 'bad');
+  if (up === 0) return withVerdict(alone.length > 0 ? 'stopped' : 'none', 'bad');
+  if (mute.length > 0) return withVerdict('mute', up < all ? 'warning' : 'unknown');
+  const verifier = createVerifier(poll, all);
+  const ids = up === all ? verifier.voters : findServerIds(poll, leaderless);
+  if (ids === null) return withVerdict('uneven', 'bad');
+  if (verifier.hasQuorum(ids)) return withVerdict('electing', 'bad');
+  return unasked > 0 && up + unasked > all / 2 ? withVerdict('adrift', 'warning') : withVerdict('stopped', 'bad');
 }
 
 /** Assesses an ensemble in which at least one server has a leader. */
-function judgeServing(facts: RoundFacts, sorted: Sorted): Judgement {
-  const { quorum, mute, leaderless, outside, gone, counted, all, unasked } = sorted;
+function assessServing(poll: EnsemblePollResult, groups: ServerGroups): Assessment {
+  const { quorum, mute, leaderless, outside, gone, counted, all, unasked } = groups;
   // A leader counts a follower shortly before that follower serves clients, and keeps counting a hung follower until
   // syncLimit.
   const hung = gone.filter(({ answer, isObserver }) => answer === 'hangs' && !isObserver);
   const up = Math.min(all, Math.max(quorum.length, Math.min(counted ?? 0, all - leaderless.length - hung.length)));
-  const notes = [...notesOfGone(facts, sorted, up), ...note('outside', outside)];
-  const base = { up, all, more: 0, weighed: facts.grouping !== null, notes };
-  const isWhole = notes.length === 0;
-  if (facts.members === null && facts.servers.length === 1)
+  const notes = [...buildMissingServerNotes(poll, groups, up), ...toNotes('outside', outside)];
+  const base = { up, all, more: 0, weighed: poll.grouping !== null, notes };
+  const hasNoNotes = notes.length === 0;
+  if (poll.members === null && poll.servers.length === 1)
     return { ...base, up: 1, all: 1, verdict: 'member', tone: 'unknown' };
   // The leader's count covers the whole ensemble. Without it, only the polled servers are known.
   if (counted === null && up < all && mute.length + unasked > 0) {
     const answering = Math.min(all, up + mute.length);
     // A server that has a leader proves that at least a quorum is up.
-    const quorum = facts.grouping === null ? Math.floor(all / 2) + 1 : 0;
+    const quorum = poll.grouping === null ? Math.floor(all / 2) + 1 : 0;
     if (unasked > 0)
-      return { ...base, verdict: 'atLeast', up: Math.max(answering, quorum), tone: isWhole ? 'good' : 'warning' };
-    return { ...base, verdict: 'mute', up: answering, tone: isWhole ? 'unknown' : 'warning' };
+      return { ...base, verdict: 'atLeast', up: Math.max(answering, quorum), tone: hasNoNotes ? 'good' : 'warning' };
+    return { ...base, verdict: 'mute', up: answering, tone: hasNoNotes ? 'unknown' : 'warning' };
   }
-  const verifier = verifierOf(facts, all);
+  const verifier = createVerifier(poll, all);
   const ids =
     up === all
       ? verifier.voters
       : quorum.length === up
-        ? idsOf(facts, quorum)
-        : facts.grouping === null
-          ? someOf(verifier, up)
+        ? findServerIds(poll, quorum)
+        : poll.grouping === null
+          ? takeVoterIds(verifier, up)
           : null;
   if (ids === null) return { ...base, verdict: 'uneven', tone: 'warning' };
   if (!verifier.hasQuorum(ids))
-    return counted === null && !facts.isLocal
+    return counted === null && !poll.isLocal
       ? { ...base, verdict: 'seen', tone: 'warning' }
       : { ...base, verdict: 'stopped', tone: 'bad' };
-  const more = facts.grouping === null ? ids.size - Math.floor(all / 2) - 1 : failuresStood(verifier, ids);
-  if (up === all) return { ...base, more, verdict: more === 0 ? 'brittle' : 'all', tone: isWhole ? 'good' : 'warning' };
+  const more = poll.grouping === null ? ids.size - Math.floor(all / 2) - 1 : countToleratedFailures(verifier, ids);
+  if (up === all) return { ...base, more, verdict: more === 0 ? 'brittle' : 'all', tone: hasNoNotes ? 'good' : 'warning' };
   return { ...base, more, verdict: more === 0 ? 'last' : 'stands', tone: 'warning' };
 }
 
@@ -322,57 +322,57 @@ function judgeServing(facts: RoundFacts, sorted: Sorted): Judgement {
  * Returns notes about the servers that did not reply: observers first, then voters. If all voters are known to be up,
  * the voters that did not reply are marked `unseen`.
  */
-function notesOfGone({ members }: RoundFacts, { quorum, gone, all }: Sorted, up: number): HealthNote[] {
+function buildMissingServerNotes({ members }: EnsemblePollResult, { quorum, gone, all }: ServerGroups, up: number): EnsembleHealthNote[] {
   const allVotersSeen = members !== null && quorum.length === all;
   const observers = gone.filter(({ isObserver }) => allVotersSeen || isObserver);
-  const voters = gone.filter((fact) => !observers.includes(fact));
-  return [...note('observers', observers), ...(up === all ? note('unseen', voters) : notesOn(voters))];
+  const voters = gone.filter((probe) => !observers.includes(probe));
+  return [...toNotes('observers', observers), ...(up === all ? toNotes('unseen', voters) : buildFailureNotes(voters))];
 }
 
-function notesOn(gone: readonly ServerFact[]): HealthNote[] {
-  const answered = (...answers: readonly Answer[]): ServerFact[] =>
+function buildFailureNotes(gone: readonly ServerProbeResult[]): EnsembleHealthNote[] {
+  const answered = (...answers: readonly ServerProbeOutcome[]): ServerProbeResult[] =>
     gone.filter(({ answer }) => answers.includes(answer));
   return [
-    ...note('hangs', answered('hangs')),
-    ...note('closes', answered('closes')),
-    ...note('unreachable', answered('refuses', 'unreachable')),
+    ...toNotes('hangs', answered('hangs')),
+    ...toNotes('closes', answered('closes')),
+    ...toNotes('unreachable', answered('refuses', 'unreachable')),
   ];
 }
 
-function note(kind: HealthNote['kind'], facts: readonly ServerFact[]): HealthNote[] {
-  return facts.length === 0 ? [] : [{ kind, servers: facts.map(({ server }) => server) }];
+function toNotes(kind: EnsembleHealthNote['kind'], poll: readonly ServerProbeResult[]): EnsembleHealthNote[] {
+  return poll.length === 0 ? [] : [{ kind, servers: poll.map(({ server }) => server) }];
 }
 
 /** Creates a quorum verifier from the configuration. If that is unknown, assumes `all` voters with placeholder ids. */
-function verifierOf({ members, grouping }: RoundFacts, all: number): QuorumVerifier {
-  const named = members?.filter(({ votes }) => votes).map(({ id }) => id) ?? [];
-  const voters = new Set(named.length > 0 ? named : Array.from({ length: all }, (_, index) => BigInt(index)));
-  return grouping === null ? majority(voters) : hierarchical(voters, grouping);
+function createVerifier({ members, grouping }: EnsemblePollResult, all: number): QuorumVerifier {
+  const configuredVoters = members?.filter(({ votes }) => votes).map(({ id }) => id) ?? [];
+  const voters = new Set(configuredVoters.length > 0 ? configuredVoters : Array.from({ length: all }, (_, index) => BigInt(index)));
+  return grouping === null ? createMajorityVerifier(voters) : createHierarchicalVerifier(voters, grouping);
 }
 
 /**
  * Returns the ids of the servers. With equal votes only their number matters, so any ids will do. Returns null if votes
  * are weighted and an id is unknown.
  */
-function idsOf(facts: RoundFacts, servers: readonly ServerFact[]): ReadonlySet<bigint> | null {
-  if (facts.grouping === null) return someOf(verifierOf(facts, servers.length), servers.length);
-  const ids = servers.map(({ server }) => facts.members?.find((member) => member.server === server)?.id);
+function findServerIds(poll: EnsemblePollResult, servers: readonly ServerProbeResult[]): ReadonlySet<bigint> | null {
+  if (poll.grouping === null) return takeVoterIds(createVerifier(poll, servers.length), servers.length);
+  const ids = servers.map(({ server }) => poll.members?.find((member) => member.server === server)?.id);
   return ids.includes(undefined) ? null : new Set(ids as bigint[]);
 }
 
-const someOf = ({ voters }: QuorumVerifier, count: number): ReadonlySet<bigint> => new Set([...voters].slice(0, count));
+const takeVoterIds = ({ voters }: QuorumVerifier, count: number): ReadonlySet<bigint> => new Set([...voters].slice(0, count));
 
 /** Returns how many of these servers can fail together, in any combination, without losing the quorum. */
-function failuresStood(verifier: QuorumVerifier, ids: ReadonlySet<bigint>): number {
-  const alwaysStands = (left: readonly bigint[], gone: number, from: number): boolean => {
-    if (gone === 0) return verifier.hasQuorum(new Set(left));
-    return left.every((_, index) => index < from || alwaysStands(left.toSpliced(index, 1), gone - 1, index));
+function countToleratedFailures(verifier: QuorumVerifier, ids: ReadonlySet<bigint>): number {
+  const alwaysKeepsQuorum = (remaining: readonly bigint[], gone: number, from: number): boolean => {
+    if (gone === 0) return verifier.hasQuorum(new Set(remaining));
+    return remaining.every((_, index) => index < from || alwaysKeepsQuorum(remaining.toSpliced(index, 1), gone - 1, index));
   };
   const all = [...ids];
-  let stood = 0;
-  while (stood < STOOD_MAX && stood < all.length && alwaysStands(all, stood + 1, 0)) stood++;
-  return stood;
+  let tolerated = 0;
+  while (tolerated < MAX_TOLERATED_FAILURES && tolerated < all.length && alwaysKeepsQuorum(all, tolerated + 1, 0)) tolerated++;
+  return tolerated;
 }
 
 /** Counting stops here, because higher values are of little use and the number of combinations grows quickly. */
-const STOOD_MAX = 3;
+const MAX_TOLERATED_FAILURES = 3;

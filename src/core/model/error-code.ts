@@ -37,7 +37,7 @@ export const ErrorCode = {
 
 export type ErrorCodeName = keyof typeof ErrorCode;
 /** The name of a server's error code. An unknown code is named by its number, such as `Error-200`. */
-export type ErrorWord = ErrorCodeName | `Error${number}`;
+export type ServerErrorName = ErrorCodeName | `Error${number}`;
 export type ErrorCode = (typeof ErrorCode)[ErrorCodeName];
 
 const TEXTS: Record<ErrorCodeName, string> = {
@@ -81,12 +81,12 @@ const NAMES = new Map<number, ErrorCodeName>(
 );
 
 /** Returns the name of an error code, or `Error<number>` if the code is unknown. */
-export function errorName(code: number): ErrorWord {
+export function getErrorCodeName(code: number): ServerErrorName {
   return NAMES.get(code) ?? `Error${code}`;
 }
 
 /** Returns an English clause that explains an error code. */
-export function errorText(code: number): string {
+export function describeErrorCode(code: number): string {
   const name = NAMES.get(code);
   return name === undefined ? `the server answered with error ${code}` : TEXTS[name];
 }

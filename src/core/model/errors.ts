@@ -9,18 +9,18 @@
  * Bugs throw InvariantError instead.
  */
 
-import { errorName, errorText, type ErrorCode, type ErrorWord } from './error-code.ts';
-import type { FailureCode, OutsideCode } from './failure-codes.ts';
+import { getErrorCodeName, describeErrorCode, type ErrorCode, type ServerErrorName } from './error-code.ts';
+import type { FailureCode, NonUiErrorCode } from './failure-codes.ts';
 
-export type FailureKind = 'answer' | 'usage' | 'weather' | 'cancelled';
+export type ZooErrorKind = 'answer' | 'usage' | 'weather' | 'cancelled';
 
 export abstract class ZooError extends Error {
-  abstract readonly kind: FailureKind;
+  abstract readonly kind: ZooErrorKind;
   /**
    * A machine-readable identifier: the name of the ZooKeeper error code for server errors, and a Zooscope code
    * otherwise.
    */
-  abstract readonly code: FailureCode | OutsideCode | ErrorWord;
+  abstract readonly code: FailureCode | NonUiErrorCode | ServerErrorName;
   /** True when the request certainly had no effect, so that sending it again is safe. */
   abstract readonly retrySafe: boolean;
 }
@@ -29,25 +29,25 @@ export abstract class ZooError extends Error {
 export class KeeperError extends ZooError {
   override readonly name = 'KeeperError';
   readonly kind = 'answer';
-  readonly code: ErrorWord;
+  readonly code: ServerErrorName;
   readonly retrySafe = true;
   readonly number: number;
   readonly path: string | null;
 
   constructor(number: ErrorCode | number, path: string | null = null) {
-    super(`${errorText(number)}${path === null ? '' : `: ${path}`}`);
+    super(`${describeErrorCode(number)}${path === null ? '' : `: ${path}`}`);
     this.number = number;
-    this.code = errorName(number);
+    this.code = getErrorCodeName(number);
     this.path = path;
   }
 }
 
 /** Whether `error` is a KeeperError with one of the given codes. */
-export const isAnswer = (error: unknown, ...codes: readonly ErrorWord[]): error is KeeperError =>
+export const isKeeperError = (error: unknown, ...codes: readonly ServerErrorName[]): error is KeeperError =>
   error instanceof KeeperError && codes.includes(error.code);
 
 /** An i18n key with its parameters, so that the UI can show a message in the user's language. */
-export interface Reason {
+export interface TranslatableMessage {
   readonly key: string;
   readonly params: Readonly<Record<string, string | number>>;
 }
@@ -60,11 +60,11 @@ export class UsageError extends ZooError {
   override readonly name = 'UsageError';
   readonly kind = 'usage';
   readonly retrySafe = true;
-  readonly code: FailureCode | OutsideCode;
-  readonly reason: Reason | null;
+  readonly code: FailureCode | NonUiErrorCode;
+  readonly reason: TranslatableMessage | null;
 
   /** @param reason The translatable form of `message`. */
-  constructor(code: FailureCode | OutsideCode, message: string, reason: Reason | null = null) {
+  constructor(code: FailureCode | NonUiErrorCode, message: string, reason: TranslatableMessage | null = null) {
     super(message);
     this.code = code;
     this.reason = reason;

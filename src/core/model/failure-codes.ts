@@ -19,9 +19,9 @@ type FeatureFailureCode = { [Feature in keyof FeatureFailures]: keyof FeatureFai
 export type BuiltInFailureCode =
   | Exclude<ErrorCodeName, 'Ok'>
   | ConnectionCode
-  | TunnelCode
-  | KubernetesCode
-  | TlsCode
+  | SshTunnelErrorCode
+  | KubernetesErrorCode
+  | TlsErrorCode
   | RequestCode
   | LocalServerCode
   | FileCode
@@ -43,7 +43,7 @@ type ConnectionCode =
   | 'NoServers';
 
 /** The error codes of SSH tunnels. */
-export type TunnelCode =
+export type SshTunnelErrorCode =
   | 'NoSsh'
   | 'BadDestination'
   | 'BastionUnknown'
@@ -71,10 +71,10 @@ export type TunnelCode =
   | 'NoPrivateFolder';
 
 /** The error codes of connections through kubectl. */
-export type KubernetesCode =
+export type KubernetesErrorCode =
   'NoKubectl' | 'KubeConfig' | 'KubeDenied' | 'KubeNotFound' | 'KubeUnreachable' | 'PodUnreachable' | 'KubectlFailed';
 
-export type TlsCode =
+export type TlsErrorCode =
   | 'CertificateUntrusted'
   | 'CertificateSelfSigned'
   | 'CertificateName'
@@ -158,7 +158,7 @@ type AppCode =
   | 'OtherEnsemble';
 
 /** The error codes that appear only in CLI output or in the server log, and never in the UI. */
-export type OutsideCode =
+export type NonUiErrorCode =
   | 'AlreadyRunning'
   | 'AmbiguousProfile'
   | 'BadOption'

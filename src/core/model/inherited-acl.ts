@@ -1,8 +1,8 @@
 /** Decides which ACL a new znode and its missing parents inherit from their nearest existing ancestor. */
 
-import { grantedPerms, widensAccess } from './acl-comparison.ts';
-import { isLogin } from './acl-rights.ts';
-import { ANYONE, OPEN_ACL, Perms, equalIds, isMasked, type Acl, type Id } from './acl.ts';
+import { getGrantedPerms, widensAccess } from './acl-comparison.ts';
+import { isAuthenticatedIdentity } from './acl-rights.ts';
+import { WORLD_ANYONE_ID, OPEN_ACL, Perms, equalIds, hasMaskedDigest, type Acl, type Id } from './acl.ts';
 
 /**
  * An ACL that is safe to write, or the reason why there is none.
@@ -27,7 +27,7 @@ export function inheritAcl(ancestor: readonly Acl[] | null, identities: readonly
   if (ancestor === null) return { kind: 'unreadable', fallback: suggestAcl([], identities) };
   // Reading the ACL took READ, and the server accepts the create only if the session has CREATE.
   const acl = unmaskAcl(ancestor.length === 0 ? OPEN_ACL : ancestor, identities, [Perms.READ, Perms.CREATE]);
-  return isMasked(acl) ? { kind: 'masked', fallback: suggestAcl(acl, identities) } : { kind: 'known', acl };
+  return hasMaskedDigest(acl) ? { kind: 'masked', fallback: suggestAcl(acl, identities) } : { kind: 'known', acl };
 }
 
 export interface ParentAcl {
@@ -48,7 +48,7 @@ export function restoreParentAcls(
   let acl = inherited;
   return missing.map((path) => {
     const previous = previousParents.find((parent) => parent.path === path)?.acl;
-    if (previous !== undefined && !isMasked(previous) && !widensAccess(acl, previous)) acl = previous;
+    if (previous !== undefined && !hasMaskedDigest(previous) && !widensAccess(acl, previous)) acl = previous;
     return { path, acl };
   });
 }
@@ -70,8 +70,8 @@ export function findParentAclRisks(
   identities: readonly Id[],
 ): ParentAclRisks {
   const dropped = (ancestor ?? [])
-    .filter((entry) => isMasked([entry]) && findOwnDigests(entry.id, identities).length === 0)
-    .filter(({ id, perms }) => (perms & ~grantedPerms(parentAcl, id)) !== 0);
+    .filter((entry) => hasMaskedDigest([entry]) && findOwnDigests(entry.id, identities).length === 0)
+    .filter(({ id, perms }) => (perms & ~getGrantedPerms(parentAcl, id)) !== 0);
   const granted = parentAcl.reduce((all, { perms }) => all | perms, 0);
   return {
     droppedUsers: [...new Set(dropped.map(({ id }) => `digest:${id.id.slice(0, id.id.indexOf(':'))}`))],
@@ -93,7 +93,7 @@ export function unmaskAcl(acl: readonly Acl[], identities: readonly Id[], proven
   const isOnlySource = (entry: Acl, perm: number): boolean =>
     (entry.perms & perm) !== 0 && candidates.every((other) => other === entry || (other.perms & perm) === 0);
   return acl.map((entry) => {
-    if (!isMasked([entry]) || !provenPerms.some((perm) => isOnlySource(entry, perm))) return entry;
+    if (!hasMaskedDigest([entry]) || !provenPerms.some((perm) => isOnlySource(entry, perm))) return entry;
     const [own, ...others] = findOwnDigests(entry.id, identities);
     return own === undefined || others.length > 0 ? entry : { perms: entry.perms, id: own };
   });
@@ -104,7 +104,7 @@ export function unmaskAcl(acl: readonly Acl[], identities: readonly Id[], proven
  * identity is known.
  */
 export function expandAuthEntries(acl: readonly Acl[], identities: readonly Id[]): Acl[] {
-  const logins = identities.filter(isLogin);
+  const logins = identities.filter(isAuthenticatedIdentity);
   return acl.flatMap((entry) =>
     entry.id.scheme === 'auth' && logins.length > 0 ? logins.map((id) => ({ perms: entry.perms, id })) : [entry],
   );
@@ -112,15 +112,15 @@ export function expandAuthEntries(acl: readonly Acl[], identities: readonly Id[]
 
 /** Whether every client may delete the children of a znode with this ACL, whatever their own ACLs are. */
 export function letsEveryoneDelete(acl: readonly Acl[]): boolean {
-  return (grantedPerms(acl, ANYONE) & Perms.DELETE) !== 0;
+  return (getGrantedPerms(acl, WORLD_ANYONE_ID) & Perms.DELETE) !== 0;
 }
 
 /** The entries that grant only what both ACLs grant. The result may be empty, which is not a valid ACL. */
 export function intersectAcls(first: readonly Acl[], second: readonly Acl[]): Acl[] {
   const entries: Acl[] = [];
   for (const { id } of [...first, ...second]) {
-    const perms = grantedPerms(first, id) & grantedPerms(second, id);
-    const granted = entries.length === 0 ? 0 : grantedPerms(entries, id);
+    const perms = getGrantedPerms(first, id) & getGrantedPerms(second, id);
+    const granted = entries.length === 0 ? 0 : getGrantedPerms(entries, id);
     if ((perms & ~granted) !== 0) entries.push({ perms, id });
   }
   return entries;
@@ -129,17 +129,17 @@ export function intersectAcls(first: readonly Acl[], second: readonly Acl[]): Ac
 /** Drops the masked entries of other users, and makes sure that the session can create children if it has a login. */
 function suggestAcl(acl: readonly Acl[], identities: readonly Id[]): readonly Acl[] | null {
   const entries = acl.flatMap((entry) =>
-    isMasked([entry]) ? findOwnDigests(entry.id, identities).map((id) => ({ perms: entry.perms, id })) : [entry],
+    hasMaskedDigest([entry]) ? findOwnDigests(entry.id, identities).map((id) => ({ perms: entry.perms, id })) : [entry],
   );
-  if ((sessionPerms(entries, identities) & Perms.CREATE) === 0) {
-    entries.push(...identities.filter(isLogin).map((id) => ({ perms: Perms.ALL, id })));
+  if ((getSessionPerms(entries, identities) & Perms.CREATE) === 0) {
+    entries.push(...identities.filter(isAuthenticatedIdentity).map((id) => ({ perms: Perms.ALL, id })));
   }
   return entries.length === 0 ? null : entries;
 }
 
 /** The permissions that the session certainly has. An empty list grants nothing here. */
-function sessionPerms(acl: readonly Acl[], identities: readonly Id[]): number {
-  return acl.length === 0 ? 0 : [ANYONE, ...identities].reduce((perms, id) => perms | grantedPerms(acl, id), 0);
+function getSessionPerms(acl: readonly Acl[], identities: readonly Id[]): number {
+  return acl.length === 0 ? 0 : [WORLD_ANYONE_ID, ...identities].reduce((perms, id) => perms | getGrantedPerms(acl, id), 0);
 }
 
 /** The distinct digests of the session that have the user name of `id`. */

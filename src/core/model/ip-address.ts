@@ -4,38 +4,38 @@
  */
 
 /** @returns Null if the address or the pattern cannot be parsed. */
-export function ipMatches(address: string, pattern: string): boolean | null {
+export function matchesIpPattern(address: string, pattern: string): boolean | null {
   const [base = '', bitsText] = pattern.split('/');
-  const wanted = addressBytes(base);
-  const have = addressBytes(address);
-  if (wanted === null || have === null) return null;
-  if (wanted.length !== have.length) return false;
-  const bits = bitsText === undefined ? wanted.length * 8 : Number(bitsText);
-  if (!Number.isInteger(bits) || bits < 0 || bits > wanted.length * 8) return null;
-  return wanted.every((byte, index) => {
-    const left = Math.min(8, Math.max(0, bits - index * 8));
-    const mask = (0xff << (8 - left)) & 0xff;
-    return (byte & mask) === ((have[index] as number) & mask);
+  const patternBytes = parseIpAddress(base);
+  const actualBytes = parseIpAddress(address);
+  if (patternBytes === null || actualBytes === null) return null;
+  if (patternBytes.length !== actualBytes.length) return false;
+  const bits = bitsText === undefined ? patternBytes.length * 8 : Number(bitsText);
+  if (!Number.isInteger(bits) || bits < 0 || bits > patternBytes.length * 8) return null;
+  return patternBytes.every((byte, index) => {
+    const prefixBits = Math.min(8, Math.max(0, bits - index * 8));
+    const mask = (0xff << (8 - prefixBits)) & 0xff;
+    return (byte & mask) === ((actualBytes[index] as number) & mask);
   });
 }
 
 /** Returns the 4 or 16 bytes of an IP address, or null if the text is invalid. A zone id after `%` is ignored. */
-export function addressBytes(text: string): number[] | null {
+export function parseIpAddress(text: string): number[] | null {
   const address = text.split('%')[0] as string;
-  return address.includes(':') ? v6Bytes(address) : v4Bytes(address);
+  return address.includes(':') ? parseIpv6(address) : parseIpv4(address);
 }
 
-function v4Bytes(text: string): number[] | null {
+function parseIpv4(text: string): number[] | null {
   const parts = text.split('.');
   if (parts.length !== 4 || !parts.every((part) => /^\d{1,3}$/.test(part) && Number(part) <= 255)) return null;
   return parts.map(Number);
 }
 
-function v6Bytes(text: string): number[] | null {
+function parseIpv6(text: string): number[] | null {
   const halves = text.split('::');
   if (halves.length > 2) return null;
   const [head, tail] = [halves[0] as string, halves[1]].map((half) =>
-    half === undefined || half === '' ? [] : groupBytes(half),
+    half === undefined || half === '' ? [] : parseIpv6Groups(half),
   );
   if (head === null || tail === null || head === undefined || tail === undefined) return null;
   const missing = 16 - head.length - tail.length;
@@ -43,10 +43,10 @@ function v6Bytes(text: string): number[] | null {
   return [...head, ...new Array<number>(missing).fill(0), ...tail];
 }
 
-function groupBytes(text: string): number[] | null {
+function parseIpv6Groups(text: string): number[] | null {
   const out: number[] = [];
   for (const group of text.split(':')) {
-    const v4 = group.includes('.') ? v4Bytes(group) : null;
+    const v4 = group.includes('.') ? parseIpv4(group) : null;
     if (v4 !== null) out.push(...v4);
     else if (/^[0-9a-fA-F]{1,4}$/.test(group))
       out.push(Number.parseInt(group, 16) >> 8, Number.parseInt(group, 16) & 0xff);

@@ -1,6 +1,6 @@
 /** Defines the warnings about the effects of a job that writes. The UI, the console and the CLI share them. */
 
-import { visible } from './visible-text.ts';
+import { escapeForDisplay } from './visible-text.ts';
 
 /**
  * The kinds of warning.
@@ -11,7 +11,7 @@ import { visible } from './visible-text.ts';
  * - notUndoable: History cannot restore the znode, because the session may not read its data or its whole ACL.
  * - undoLimit: the job creates more znodes than History records.
  */
-export const WARNING_KINDS = [
+export const JOB_WARNING_KINDS = [
   'lockout',
   'possibleLockout',
   'widensAccess',
@@ -19,10 +19,10 @@ export const WARNING_KINDS = [
   'notUndoable',
   'undoLimit',
 ] as const;
-export type WarningKind = (typeof WARNING_KINDS)[number];
+export type JobWarningKind = (typeof JOB_WARNING_KINDS)[number];
 
 export interface JobWarning {
-  readonly kind: WarningKind;
+  readonly kind: JobWarningKind;
   /** The number of affected znodes. */
   readonly count: number;
   /** The absolute paths of the first few affected znodes. */
@@ -31,5 +31,5 @@ export interface JobWarning {
 
 /** Lists the paths of a warning for display. */
 export function formatWarningPaths({ count, paths }: JobWarning): string {
-  return [...paths.map((path) => visible(path)), ...(count > paths.length ? ['…'] : [])].join(', ');
+  return [...paths.map((path) => escapeForDisplay(path)), ...(count > paths.length ? ['…'] : [])].join(', ');
 }

@@ -15,7 +15,7 @@ export interface ChangedLines {
 }
 
 /** If two large texts differ too much, all lines between their common prefix and suffix count as changed. */
-export function changedLines(before: readonly string[], after: readonly string[]): ChangedLines {
+export function findChangedLines(before: readonly string[], after: readonly string[]): ChangedLines {
   let start = 0;
   while (start < before.length && start < after.length && before[start] === after[start]) start++;
   let beforeEnd = before.length;

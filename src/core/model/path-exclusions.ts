@@ -1,8 +1,8 @@
 /** Matches paths against subtrees that the user excluded. The ACL preview and its job share this rule. */
 
-import { pathLineage } from './zpath.ts';
+import { listPathsFromRoot } from './zpath.ts';
 
 /** Returns the excluded paths that are `path` itself or one of its ancestors. All paths are absolute. */
 export function findExclusions(excluded: ReadonlySet<string>, path: string): string[] {
-  return excluded.size === 0 ? [] : pathLineage(path).filter((ancestor) => excluded.has(ancestor));
+  return excluded.size === 0 ? [] : listPathsFromRoot(path).filter((ancestor) => excluded.has(ancestor));
 }

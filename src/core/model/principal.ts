@@ -4,10 +4,10 @@
  */
 
 /** The default value of `zookeeper.sasl.client.username` in Apache's client. */
-export const DEFAULT_SERVICE = 'zookeeper';
+export const DEFAULT_KERBEROS_SERVICE = 'zookeeper';
 
 /** The components are written to a krb5.conf, so they must not contain that file's special characters. */
-export const SERVER_PRINCIPAL = /^([\w.$-]+)(?:\/([\w.-]+))?(?:@([\w.-]+))?$/;
+export const SERVER_PRINCIPAL_PATTERN = /^([\w.$-]+)(?:\/([\w.-]+))?(?:@([\w.-]+))?$/;
 
 export interface ServerPrincipal {
   readonly service: string;
@@ -18,7 +18,7 @@ export interface ServerPrincipal {
 }
 
 /** @param text A text that matches SERVER_PRINCIPAL_PATTERN, or null for the default principal. */
-export function readServerPrincipal(text: string | null): ServerPrincipal {
-  const [, service = DEFAULT_SERVICE, host = null, realm = null] = SERVER_PRINCIPAL.exec(text ?? '') ?? [];
+export function parseServerPrincipal(text: string | null): ServerPrincipal {
+  const [, service = DEFAULT_KERBEROS_SERVICE, host = null, realm = null] = SERVER_PRINCIPAL_PATTERN.exec(text ?? '') ?? [];
   return { service, host: host === '_HOST' ? null : host, realm };
 }

@@ -17,7 +17,7 @@ export interface QuorumVerifier {
 }
 
 /** Creates a verifier that requires more than half of the voters. Non-voters are ignored. */
-export function majority(voters: ReadonlySet<bigint>): QuorumVerifier {
+export function createMajorityVerifier(voters: ReadonlySet<bigint>): QuorumVerifier {
   const half = Math.floor(voters.size / 2);
   return {
     voters,
@@ -31,7 +31,7 @@ export function majority(voters: ReadonlySet<bigint>): QuorumVerifier {
   };
 }
 
-export interface Grouping {
+export interface QuorumGroupConfig {
   /** The members of each group, including observers. */
   readonly groups: ReadonlyMap<bigint, readonly bigint[]>;
   /** The weight of every server that belongs to a group. */
@@ -42,23 +42,23 @@ export interface Grouping {
  * Creates a verifier that requires more than half of the weight in more than half of the groups. Groups with a total
  * weight of 0 are ignored, and divisions round down.
  */
-export function hierarchical(voters: ReadonlySet<bigint>, { groups, weights }: Grouping): QuorumVerifier {
+export function createHierarchicalVerifier(voters: ReadonlySet<bigint>, { groups, weights }: QuorumGroupConfig): QuorumVerifier {
   const weightOf = (sid: bigint): bigint => weights.get(sid) ?? 0n;
   const sum = (sids: Iterable<bigint>): bigint => {
     let total = 0n;
     for (const sid of sids) total += weightOf(sid);
     return total;
   };
-  const weighed = [...groups.values()].map((members) => ({ members: new Set(members), weight: sum(members) }));
-  const counted = weighed.filter(({ weight }) => weight !== 0n);
-  const half = Math.floor(counted.length / 2);
+  const weightedGroups = [...groups.values()].map((members) => ({ members: new Set(members), weight: sum(members) }));
+  const nonZeroGroups = weightedGroups.filter(({ weight }) => weight !== 0n);
+  const half = Math.floor(nonZeroGroups.length / 2);
   return {
     voters,
     isVoter: (sid) => voters.has(sid),
     weightOf,
     hasQuorum(sids) {
       let agreed = 0;
-      for (const { members, weight } of counted) {
+      for (const { members, weight } of nonZeroGroups) {
         const present = [...sids].filter((sid) => members.has(sid) && voters.has(sid));
         if (sum(present) > weight / 2n) agreed++;
       }

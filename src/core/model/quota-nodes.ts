@@ -5,7 +5,7 @@
  */
 
 import { decodeUtf8, encodeUtf8 } from '../base/text.ts';
-import { isWithin } from './zpath.ts';
+import { isInSubtree } from './zpath.ts';
 
 export const QUOTA_ROOT = '/zookeeper/quota';
 /** Maps each zkCli flag to the name of its limit. */
@@ -19,32 +19,32 @@ const LIMITS_NAME = 'zookeeper_limits';
 const STATS_NAME = 'zookeeper_stats';
 
 /** Returns the path of the `zookeeper_limits` znode for a path. */
-export function limitsPath(path: string): string {
+export function getQuotaLimitsPath(path: string): string {
   return `${QUOTA_ROOT}${path}/${LIMITS_NAME}`;
 }
 
 /** Returns the path of the `zookeeper_stats` znode for a path. */
-export function statsPath(path: string): string {
+export function getQuotaStatsPath(path: string): string {
   return `${QUOTA_ROOT}${path}/${STATS_NAME}`;
 }
 
 /** Returns the path to which a `zookeeper_limits` znode applies, or null for any other znode. */
-export function limitedPath(nodePath: string): string | null {
-  return subject(nodePath, LIMITS_NAME);
+export function parseQuotaLimitsPath(nodePath: string): string | null {
+  return extractTargetPath(nodePath, LIMITS_NAME);
 }
 
 /** Returns the path to which a `zookeeper_stats` znode applies, or null for any other znode. */
-export function countedPath(nodePath: string): string | null {
-  return subject(nodePath, STATS_NAME);
+export function parseQuotaStatsPath(nodePath: string): string | null {
+  return extractTargetPath(nodePath, STATS_NAME);
 }
 
 /**
  * Returns the path whose quota is meant when the user selects a znode. A limits or stats znode stands for the path that
  * it describes; any other znode stands for itself.
  */
-export const quotaSubject = (nodePath: string): string => limitedPath(nodePath) ?? countedPath(nodePath) ?? nodePath;
+export const resolveQuotaTargetPath = (nodePath: string): string => parseQuotaLimitsPath(nodePath) ?? parseQuotaStatsPath(nodePath) ?? nodePath;
 
-function subject(nodePath: string, name: string): string | null {
+function extractTargetPath(nodePath: string, name: string): string | null {
   if (!nodePath.startsWith(`${QUOTA_ROOT}/`) || !nodePath.endsWith(`/${name}`)) return null;
   const path = nodePath.slice(QUOTA_ROOT.length, -name.length - 1);
   return path === '' ? null : path;
@@ -65,7 +65,7 @@ export function parseQuota(data: Uint8Array | null): Map<string, number> {
 }
 
 /** Returns the new value of a stats znode after adding `bytes` and `count`, which are negative for removals. */
-export function movedQuota(data: Uint8Array | null, bytes: number, count: number): Uint8Array {
+export function adjustQuotaStats(data: Uint8Array | null, bytes: number, count: number): Uint8Array {
   const values = parseQuota(data);
   values.set('count', (values.get('count') ?? -1) + count);
   values.set('bytes', (values.get('bytes') ?? -1) + bytes);
@@ -73,7 +73,7 @@ export function movedQuota(data: Uint8Array | null, bytes: number, count: number
 }
 
 /** Returns the value of a stats znode with the given usage. */
-export function quotaStats(bytes: number, count: number): Uint8Array {
+export function encodeQuotaStats(bytes: number, count: number): Uint8Array {
   return formatQuota(
     new Map([
       ['count', count],
@@ -96,4 +96,4 @@ export function formatQuota(values: ReadonlyMap<string, number>): Uint8Array {
  * Whether a quota can be set on the path. Servers never check a quota on the root, and zkCli rejects system znodes
  * (SetQuotaCommand).
  */
-export const mayHaveQuota = (path: string): boolean => path !== '/' && !isWithin(path, '/zookeeper');
+export const mayHaveQuota = (path: string): boolean => path !== '/' && !isInSubtree(path, '/zookeeper');

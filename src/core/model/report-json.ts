@@ -1,16 +1,16 @@
 /** Formats the JSON output of the CLI and the console. */
 
-import { formatId } from './zxid.ts';
+import { formatHexId } from './zxid.ts';
 
 /** Znode names may contain these characters, which Node's readline and Python's splitlines treat as line breaks. */
-const SEPARATORS = /[\u2028\u2029]/g;
+const UNICODE_LINE_SEPARATORS = /[\u2028\u2029]/g;
 
 /** Writes the non-ASCII characters of a JSON text as escapes, which does not change the data. */
 export const escapeNonAscii = (json: string): string =>
   json.replace(/[^\0-\x7f]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 /** Returns single-line JSON without a trailing newline. 64-bit ids are written as hex strings. */
-export function jsonText(fields: object): string {
-  const text = JSON.stringify(fields, (_key, value: unknown) => (typeof value === 'bigint' ? formatId(value) : value));
-  return text.replace(SEPARATORS, (each) => `\\u${each.charCodeAt(0).toString(16)}`);
+export function formatJsonLine(fields: object): string {
+  const text = JSON.stringify(fields, (_key, value: unknown) => (typeof value === 'bigint' ? formatHexId(value) : value));
+  return text.replace(UNICODE_LINE_SEPARATORS, (each) => `\\u${each.charCodeAt(0).toString(16)}`);
 }

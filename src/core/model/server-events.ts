@@ -3,10 +3,10 @@
  * plain JSON, with zxids and session ids as hex strings. Server events never contain znode values.
  */
 
-export const EVENTS_VERSION = 1;
+export const SERVER_EVENTS_VERSION = 1;
 
 /** A summary of a transaction or a request. */
-export interface Change {
+export interface OperationSummary {
   readonly zxid?: string;
   readonly op?: string;
   readonly path?: string;
@@ -15,7 +15,7 @@ export interface Change {
 }
 
 /** A packet between two servers. `packet` is Apache's name for the packet type. */
-export interface Packet extends Change {
+export interface QuorumPacketSummary extends OperationSummary {
   readonly packet: string;
   /**
    * For a NOTIFICATION, the proposed leader. `round` is the election round, and `settled` is true if the sender already
@@ -34,7 +34,7 @@ export type MemberRole = 'leader' | 'follower' | 'observer';
  */
 export type VoteReason = 'own' | 'epoch' | 'zxid' | 'id';
 
-export interface VotedFor {
+export interface VoteSummary {
   readonly leader: number;
   readonly zxid: string;
   readonly epoch: number;
@@ -43,12 +43,12 @@ export interface VotedFor {
 export type ServerEvent =
   | { readonly kind: 'started'; readonly version: number }
   | { readonly kind: 'dropped'; readonly count: number }
-  | ({ readonly kind: 'vote'; readonly round: number; readonly why: VoteReason; readonly over?: VotedFor } & VotedFor)
+  | ({ readonly kind: 'vote'; readonly round: number; readonly why: VoteReason; readonly over?: VoteSummary } & VoteSummary)
   | { readonly kind: 'elected'; readonly leader: number; readonly supporters: readonly number[] }
   | { readonly kind: 'serving'; readonly role: MemberRole; readonly epoch: number }
   | { readonly kind: 'ended'; readonly reason: string }
-  | ({ readonly kind: 'sent'; readonly peer: number; readonly cut?: true } & Packet)
-  | ({ readonly kind: 'received'; readonly peer: number } & Packet)
+  | ({ readonly kind: 'sent'; readonly peer: number; readonly cut?: true } & QuorumPacketSummary)
+  | ({ readonly kind: 'received'; readonly peer: number } & QuorumPacketSummary)
   | {
       readonly kind: 'catchUp';
       readonly peer: number;
@@ -56,33 +56,33 @@ export type ServerEvent =
       readonly from: string;
       readonly zxid: string;
       readonly count: number;
-      readonly changes: readonly Change[];
+      readonly changes: readonly OperationSummary[];
     }
-  | ({ readonly kind: 'proposed'; readonly zxid: string } & Change)
+  | ({ readonly kind: 'proposed'; readonly zxid: string } & OperationSummary)
   | { readonly kind: 'logged'; readonly zxid: string }
   | ({
       readonly kind: 'quorum';
       readonly zxid: string;
       readonly acks: readonly number[];
       readonly voters: number;
-    } & Change)
-  | ({ readonly kind: 'request'; readonly session: string; readonly write: boolean } & Change)
+    } & OperationSummary)
+  | ({ readonly kind: 'request'; readonly session: string; readonly write: boolean } & OperationSummary)
   | ({
       readonly kind: 'reply';
       readonly session: string;
       readonly write: boolean;
       readonly ms: number;
       readonly error?: string;
-    } & Change)
+    } & OperationSummary)
   | { readonly kind: 'attached'; readonly session: string }
   | { readonly kind: 'expired'; readonly session: string }
   | { readonly kind: 'watch'; readonly session: string; readonly type: string; readonly path: string };
 
 /** Receives a server's events. If no sink is configured, the server does not create events at all. */
-export type EventSink = (event: ServerEvent) => void;
+export type ServerEventSink = (event: ServerEvent) => void;
 
 /** An event that the Lab records itself, without help from a server. */
-export type OutsideEvent =
+export type LabObservedEvent =
   /** The user or a script ran an action. `verb` is the script verb, and `parties` identifies servers by id. */
   | { readonly kind: 'action'; readonly verb: string; readonly parties: readonly string[]; readonly amount?: number }
   | { readonly kind: 'role'; readonly role: MemberRole | 'looking' }
@@ -96,7 +96,7 @@ export type OutsideEvent =
  * An event with its metadata. `at` is Unix time in fractional milliseconds. `server` is 0 if the event belongs to no
  * server. `seq` increases in order of arrival.
  */
-export type LabEvent = (ServerEvent | OutsideEvent) & {
+export type LabEvent = (ServerEvent | LabObservedEvent) & {
   readonly at: number;
   readonly server: number;
   readonly seq: number;

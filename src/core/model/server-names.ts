@@ -13,7 +13,7 @@ export interface HostPort {
  * Maps a server's `name` to the `address` at which it can be reached. Both are `host` or `host:port`. An IPv6 address
  * needs brackets if a port follows.
  */
-export interface KnownPlace {
+export interface HostAddressOverride {
   readonly name: string;
   readonly address: string;
 }
@@ -33,7 +33,7 @@ export interface EnsembleMember {
   readonly secure: HostPort | null;
 }
 
-export const ANY_HOST: ReadonlySet<string> = new Set(['', '0.0.0.0', '::', '0:0:0:0:0:0:0:0']);
+export const WILDCARD_HOSTS: ReadonlySet<string> = new Set(['', '0.0.0.0', '::', '0:0:0:0:0:0:0:0']);
 
 const MEMBER = /^server\.(\d{1,19})=([^;]+)(?:;([^;]*))?(?:;([^;]*))?$/;
 const ADDRESS = /^(\[[^\]]*\]|[^:]*):\d+:\d+(?::(\w+))?$/;
@@ -44,28 +44,28 @@ const CLIENT = /^(?:(\[[^\]]*\]|[^:]*):)?(\d{1,5})$/;
  *
  * @returns One member, or an empty array if the line is not a valid server line.
  */
-export function readMember(line: string): EnsembleMember[] {
-  const [, id, places = '', client = '', secure = ''] = MEMBER.exec(line) ?? [];
+export function parseMemberConfigLine(line: string): EnsembleMember[] {
+  const [, id, addressList = '', client = '', secure = ''] = MEMBER.exec(line) ?? [];
   if (id === undefined) return [];
-  const addresses = places.split('|').map((place) => ADDRESS.exec(place));
+  const addresses = addressList.split('|').map((addressText) => ADDRESS.exec(addressText));
   return [
     {
       id: BigInt(id),
       votes: !addresses.some((address) => address?.[2]?.toLowerCase() === 'observer'),
-      hosts: addresses.map((address) => plainHost(address?.[1] ?? '')),
-      client: readClient(client),
-      secure: readClient(secure),
+      hosts: addresses.map((address) => normalizeHost(address?.[1] ?? '')),
+      client: parseClientAddress(client),
+      secure: parseClientAddress(secure),
     },
   ];
 }
 
-function readClient(text: string): HostPort | null {
+function parseClientAddress(text: string): HostPort | null {
   const match = CLIENT.exec(text.trim());
-  return match === null ? null : { host: plainHost(match[1] ?? ''), port: Number(match[2]) };
+  return match === null ? null : { host: normalizeHost(match[1] ?? ''), port: Number(match[2]) };
 }
 
 /** Lowercases a host and removes IPv6 brackets. */
-export const plainHost = (host: string): string => host.replace(/^\[|\]$/g, '').toLowerCase();
+export const normalizeHost = (host: string): string => host.replace(/^\[|\]$/g, '').toLowerCase();
 
 /** Whether two addresses have the same port and the same host, ignoring case. Names are not resolved. */
 export function isSameServer(a: HostPort, b: HostPort): boolean {
@@ -73,7 +73,7 @@ export function isSameServer(a: HostPort, b: HostPort): boolean {
 }
 
 /** Whether a host is an IP address, and so needs no DNS lookup. */
-export const isAddress = (host: string): boolean => host.includes(':') || /^\d{1,3}(\.\d{1,3}){3}$/.test(host);
+export const isIpAddress = (host: string): boolean => host.includes(':') || /^\d{1,3}(\.\d{1,3}){3}$/.test(host);
 
 export const isLoopback = (host: string): boolean => /^(localhost|127\.\d+\.\d+\.\d+|::1|0:0:0:0:0:0:0:1)$/i.test(host);
 
@@ -81,15 +81,15 @@ export const isLoopback = (host: string): boolean => /^(localhost|127\.\d+\.\d+\
  * Returns the address at which to reach a server, after applying the user's overrides. An override for a specific port
  * takes precedence over one for the whole host.
  */
-export function placeOf(server: HostPort, known: readonly KnownPlace[]): HostPort {
-  const fitting = known
-    .map(({ name, address }) => ({ name: split(name), address: split(address) }))
+export function applyAddressOverrides(server: HostPort, overrides: readonly HostAddressOverride[]): HostPort {
+  const matching = overrides
+    .map(({ name, address }) => ({ name: parseHostAndPort(name), address: parseHostAndPort(address) }))
     .filter(({ name }) => name.host.toLowerCase() === server.host.toLowerCase());
-  const found = fitting.find(({ name }) => name.port === server.port) ?? fitting.find(({ name }) => name.port === null);
+  const found = matching.find(({ name }) => name.port === server.port) ?? matching.find(({ name }) => name.port === null);
   return found === undefined ? server : { host: found.address.host, port: found.address.port ?? server.port };
 }
 
-function split(text: string): { readonly host: string; readonly port: number | null } {
+function parseHostAndPort(text: string): { readonly host: string; readonly port: number | null } {
   const found = splitAddress(text.trim());
   if (found === null || (found.port !== null && !/^\d+$/.test(found.port))) return { host: text.trim(), port: null };
   return { host: found.host, port: found.port === null ? null : Number(found.port) };

@@ -5,39 +5,39 @@
  */
 
 /** The characters that are invisible or look like a space. */
-const HIDDEN = String.raw`\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\u00a0\u1680\u2000-\u200a\u202f\u205f\u2800\u3000`;
+const INVISIBLE_CHARS = String.raw`\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\u00a0\u1680\u2000-\u200a\u202f\u205f\u2800\u3000`;
 /** Matches spaces that are easy to overlook: at the start or end of a name, or before another space. */
-const BLANK = String.raw`^ |\/ | (?=[ \/]|$)`;
-const ESCAPED = /\\u([\da-fA-F]{4})/g;
-const PLAIN = /^[!-[\]-~]*$/;
-const hidden = new RegExp(`[${HIDDEN}]`, 'u');
-const toShow = new RegExp(String.raw`\\u[\da-fA-F]{4}|${BLANK}|[${HIDDEN}]`, 'gu');
+const AMBIGUOUS_SPACE = String.raw`^ |\/ | (?=[ \/]|$)`;
+const UNICODE_ESCAPE = /\\u([\da-fA-F]{4})/g;
+const PRINTABLE_ASCII = /^[!-[\]-~]*$/;
+const INVISIBLE_PATTERN = new RegExp(`[${INVISIBLE_CHARS}]`, 'u');
+const NEEDS_ESCAPE = new RegExp(String.raw`\\u[\da-fA-F]{4}|${AMBIGUOUS_SPACE}|[${INVISIBLE_CHARS}]`, 'gu');
 /**
  * Matches the characters that can corrupt the display of a whole message. Joiners are allowed, because some scripts and
  * emoji need them.
  */
-const harmful = /[^\P{Cc}\n\t]|[\p{Bidi_Control}\p{Zl}\p{Zp}\u200b\u2060-\u206f\ufeff]/gu;
+const UNSAFE_IN_MESSAGE = /[^\P{Cc}\n\t]|[\p{Bidi_Control}\p{Zl}\p{Zp}\u200b\u2060-\u206f\ufeff]/gu;
 
-function escaped(text: string): string {
+function toUnicodeEscapes(text: string): string {
   let out = '';
   for (let i = 0; i < text.length; i++) out += `\\u${text.charCodeAt(i).toString(16).padStart(4, '0')}`;
   return out;
 }
 
 /** Whether this code unit may be escaped for display. Only the escapes of such code units are decoded again. */
-const isEscapable = (unit: string): boolean => unit === '\\' || unit === ' ' || hidden.test(unit);
+const isEscapable = (unit: string): boolean => unit === '\\' || unit === ' ' || INVISIBLE_PATTERN.test(unit);
 
 /**
  * Escapes the invisible characters in a path, znode name or file name. `unescapeDisplayText` restores the exact
  * original.
  */
-export function visible(text: string): string {
-  if (PLAIN.test(text)) return text;
-  return text.replace(toShow, (found) => {
-    if (found.startsWith('/')) return `/${escaped(found.slice(1))}`;
-    if (found.length < 6) return escaped(found);
+export function escapeForDisplay(text: string): string {
+  if (PRINTABLE_ASCII.test(text)) return text;
+  return text.replace(NEEDS_ESCAPE, (found) => {
+    if (found.startsWith('/')) return `/${toUnicodeEscapes(found.slice(1))}`;
+    if (found.length < 6) return toUnicodeEscapes(found);
     // The name contains a literal `\uXXXX`. Escape its backslash if the sequence would otherwise be decoded.
-    return isEscapable(unitOf(found.slice(2))) ? `${escaped('\\')}${found.slice(1)}` : found;
+    return isEscapable(decodeCodeUnit(found.slice(2))) ? `${toUnicodeEscapes('\\')}${found.slice(1)}` : found;
   });
 }
 
@@ -45,30 +45,30 @@ export function visible(text: string): string {
  * Escapes a value for a table cell. Unlike `escapeForDisplay`, it leaves spaces alone, because users do not need to
  * retype values.
  */
-export const visibleValue = (text: string): string => text.split(' ').map(visible).join(' ');
+export const escapeValueForDisplay = (text: string): string => text.split(' ').map(escapeForDisplay).join(' ');
 
 /** Reverses `escapeForDisplay` on typed or pasted text. All other `\uXXXX` sequences stay unchanged. */
-export function readVisible(text: string): string {
-  return text.replace(ESCAPED, (found, digits: string) => {
-    const unit = unitOf(digits);
+export function unescapeDisplayText(text: string): string {
+  return text.replace(UNICODE_ESCAPE, (found, digits: string) => {
+    const unit = decodeCodeUnit(digits);
     return isEscapable(unit) ? unit : found;
   });
 }
 
 /** Whether the user has typed the name to confirm an action. Both the raw name and its escaped form are accepted. */
-export const isTyped = (typed: string, name: string): boolean => typed === name || readVisible(typed) === name;
+export const matchesTypedConfirmation = (typed: string, name: string): boolean => typed === name || unescapeDisplayText(typed) === name;
 
-const unitOf = (digits: string): string => String.fromCharCode(Number.parseInt(digits, 16));
+const decodeCodeUnit = (digits: string): string => String.fromCharCode(Number.parseInt(digits, 16));
 
 /**
  * Escapes the characters in a message that could control a terminal or reverse the text direction. Newlines, tabs and
  * existing escapes are preserved, and a line of JSON keeps its meaning.
  */
-export function harmless(message: string): string {
-  return message.replace(harmful, escaped);
+export function escapeControlCharacters(message: string): string {
+  return message.replace(UNSAFE_IN_MESSAGE, toUnicodeEscapes);
 }
 
 /** Joins the lines of a message with ` | `, so that external text takes only one line of our output. */
-export function oneLine(message: string): string {
+export function toSingleLine(message: string): string {
   return message.replace(/\s*[\r\n]+\s*/g, ' | ');
 }

@@ -38,6 +38,6 @@ const EVENT_NAMES = new Map<number, EventTypeName>(
 );
 
 /** Returns the name of an event type, or `Event<number>` if the type is unknown. */
-export function eventName(type: number): string {
+export function getWatchEventName(type: number): string {
   return EVENT_NAMES.get(type) ?? `Event${type}`;
 }

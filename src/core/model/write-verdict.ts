@@ -16,13 +16,13 @@ export interface WriteAttempt {
  * - `superseded`: another write took the required version, so the attempt can never be applied.
  * - `unknown`: later writes or a deletion have erased the evidence.
  */
-export type WriteVerdict = 'unchanged' | 'applied' | 'superseded' | 'unknown';
+export type UnconfirmedWriteOutcome = 'unchanged' | 'applied' | 'superseded' | 'unknown';
 
 /** @param current The znode's current state, or null if the znode does not exist or cannot be read. */
-export function judgeWrite(
+export function determineWriteOutcome(
   attempt: WriteAttempt,
   current: { readonly stat: Pick<Stat, 'czxid' | 'version'>; readonly data: Uint8Array | null } | null,
-): WriteVerdict {
+): UnconfirmedWriteOutcome {
   if (current === null || current.stat.czxid !== attempt.czxid) return 'unknown';
   if (current.stat.version === attempt.version) return 'unchanged';
   if (equalData(current.data, attempt.data)) return 'applied';

@@ -1,25 +1,25 @@
 /** Validates and manipulates znode paths. Validation follows PathUtils.validatePath. */
 
 /** The znode that holds the ensemble's configuration (ZooDefs.CONFIG_NODE). */
-export const CONFIG_PATH = '/zookeeper/config';
+export const CONFIG_NODE_PATH = '/zookeeper/config';
 
 const SLASH = 0x2f;
 const DOT = 0x2e;
 
 /** Describes why a path is invalid, in a form that can be translated. */
-export type PathFault =
+export type PathViolation =
   | { readonly kind: 'empty' | 'noSlash' | 'slashAtEnd' | 'emptyName' }
   | { readonly kind: 'dots'; readonly name: string }
   /** The path contains a forbidden UTF-16 code unit. `unit` has the form `U+0000`, and `at` is its zero-based index. */
   | { readonly kind: 'character'; readonly unit: string; readonly at: number };
 
 /** Returns the rule that a path violates, or null if the path is valid. */
-export function pathFault(path: string): PathFault | null {
+export function findPathViolation(path: string): PathViolation | null {
   if (path === '') return { kind: 'empty' };
   if (path[0] !== '/') return { kind: 'noSlash' };
   if (path === '/') return null;
   if (path.endsWith('/')) return { kind: 'slashAtEnd' };
-  if (isPlain(path)) return null;
+  if (isSimpleAsciiPath(path)) return null;
   for (const part of path.slice(1).split('/')) {
     if (part === '') return { kind: 'emptyName' };
     if (part === '.' || part === '..') return { kind: 'dots', name: part };
@@ -35,21 +35,21 @@ export function pathFault(path: string): PathFault | null {
 /**
  * A fast check that covers nearly all paths: only printable ASCII, and no segment that is empty or starts with a dot.
  */
-function isPlain(path: string): boolean {
-  let before = 0;
+function isSimpleAsciiPath(path: string): boolean {
+  let previous = 0;
   for (let i = 0; i < path.length; i++) {
     const unit = path.charCodeAt(i);
     if (unit < 0x20 || unit > 0x7e) return false;
-    if (before === SLASH && (unit === SLASH || unit === DOT)) return false;
-    before = unit;
+    if (previous === SLASH && (unit === SLASH || unit === DOT)) return false;
+    previous = unit;
   }
   return true;
 }
 
 /** Returns an English clause that explains why a path is invalid, or null if the path is valid. */
-export function pathProblem(path: string): string | null {
-  const fault = pathFault(path);
-  switch (fault?.kind) {
+export function describeInvalidPath(path: string): string | null {
+  const violation = findPathViolation(path);
+  switch (violation?.kind) {
     case undefined:
       return null;
     case 'empty':
@@ -61,9 +61,9 @@ export function pathProblem(path: string): string | null {
     case 'emptyName':
       return 'a path must not hold an empty name (//)';
     case 'dots':
-      return `a path must not hold the name ${fault.name}`;
+      return `a path must not hold the name ${violation.name}`;
     case 'character':
-      return `a path must not hold the character ${fault.unit} (at ${fault.at})`;
+      return `a path must not hold the character ${violation.unit} (at ${violation.at})`;
   }
 }
 
@@ -80,8 +80,8 @@ function isForbiddenUnit(unit: number): boolean {
  * Like `describeInvalidPath`, for a path that is about to be created. A sequential path is validated with a suffix
  * appended.
  */
-export function createPathProblem(path: string, sequential: boolean): string | null {
-  return pathProblem(sequential ? `${path}1` : path);
+export function describeInvalidCreatePath(path: string, sequential: boolean): string | null {
+  return describeInvalidPath(sequential ? `${path}1` : path);
 }
 
 /** Returns the path of the parent, or null for the root. */
@@ -101,7 +101,7 @@ export function joinPath(parent: string, name: string): string {
 }
 
 /** Returns the root, every ancestor and the path itself, from the top down. */
-export function pathLineage(path: string): string[] {
+export function listPathsFromRoot(path: string): string[] {
   const out = ['/'];
   if (path === '/') return out;
   let at = 0;
@@ -111,7 +111,7 @@ export function pathLineage(path: string): string[] {
 }
 
 /** Whether `path` is `ancestor` or one of its descendants. */
-export function isWithin(path: string, ancestor: string): boolean {
+export function isInSubtree(path: string, ancestor: string): boolean {
   return ancestor === '/' || path === ancestor || path.startsWith(`${ancestor}/`);
 }
 
@@ -120,7 +120,7 @@ export function isWithin(path: string, ancestor: string): boolean {
  * After the parent's counter overflows, it is a minus sign with nine or ten digits. If a dash before ten digits could
  * be either, it is treated as part of the prefix.
  */
-export function splitSequence(name: string): { readonly prefix: string; readonly sequence: number } | null {
+export function splitSequenceSuffix(name: string): { readonly prefix: string; readonly sequence: number } | null {
   const digits = /\d{10}$/.exec(name)?.[0];
   if (digits !== undefined) {
     const prefix = name.slice(0, -10);
@@ -136,10 +136,10 @@ export function splitSequence(name: string): { readonly prefix: string; readonly
  * Sorts the names of sequential znodes by sequence number, ignoring their prefixes. Names without a sequence number are
  * omitted.
  */
-export function inSequence(names: readonly string[]): string[] {
+export function sortBySequenceNumber(names: readonly string[]): string[] {
   return names
     .flatMap((name) => {
-      const sequence = splitSequence(name)?.sequence;
+      const sequence = splitSequenceSuffix(name)?.sequence;
       return sequence === undefined ? [] : [{ name, sequence }];
     })
     .sort((a, b) => a.sequence - b.sequence)
@@ -147,20 +147,20 @@ export function inSequence(names: readonly string[]): string[] {
 }
 
 /** Formats a signed 32-bit number as the suffix of a sequential znode (`%010d`). */
-export function formatSequence(sequence: number): string {
+export function formatSequenceSuffix(sequence: number): string {
   const text = Math.abs(sequence).toString();
   return sequence < 0 ? `-${text.padStart(9, '0')}` : text.padStart(10, '0');
 }
 
 /** Returns the deepest path whose subtree contains all the given paths. */
-export function topOf(paths: readonly string[]): string {
+export function findCommonAncestor(paths: readonly string[]): string {
   let top = paths[0] ?? '/';
-  while (!paths.every((path) => isWithin(path, top))) top = parentPath(top) ?? '/';
+  while (!paths.every((path) => isInSubtree(path, top))) top = parentPath(top) ?? '/';
   return top;
 }
 
 /** Decodes a URL-encoded znode name, such as `dubbo%3A%2F%2F10.0.0.7`. Returns null if the name is not URL-encoded. */
-export function decodedName(name: string): string | null {
+export function decodeUrlEncodedName(name: string): string | null {
   if (!/%[\da-f]{2}/i.test(name)) return null;
   try {
     return decodeURIComponent(name);

@@ -6,12 +6,12 @@
 export const NO_ZXID = 0n;
 
 /** Returns the epoch of a zxid: its upper 32 bits, unsigned. */
-export function epochOf(zxid: bigint): number {
+export function getZxidEpoch(zxid: bigint): number {
   return Number(BigInt.asUintN(32, zxid >> 32n));
 }
 
 /** Returns the number of a transaction within its epoch: the lower 32 bits of the zxid, unsigned. */
-export function counterOf(zxid: bigint): number {
+export function getZxidCounter(zxid: bigint): number {
   return Number(BigInt.asUintN(32, zxid));
 }
 
@@ -20,7 +20,7 @@ export function makeZxid(epoch: number, counter: number): bigint {
 }
 
 /** Formats a zxid or session id as `0x` followed by unsigned hex digits, as ZooKeeper's tools do. */
-export function formatId(id: bigint): string {
+export function formatHexId(id: bigint): string {
   return `0x${BigInt.asUintN(64, id).toString(16)}`;
 }
 
@@ -28,15 +28,15 @@ export function formatId(id: bigint): string {
  * Matches the usual output of `formatHexId` for a non-negative id. This fast path matters because an export has four
  * ids per znode.
  */
-const PLAIN_ID = /^0x[0-9a-f]{1,15}$/;
+const CANONICAL_ID = /^0x[0-9a-f]{1,15}$/;
 
 /**
  * Parses a zxid or session id in hex. The `0x` prefix is optional.
  *
  * @returns Null if the text is not a 64-bit hex number.
  */
-export function parseId(text: string): bigint | null {
-  if (PLAIN_ID.test(text)) return BigInt(text);
+export function parseHexId(text: string): bigint | null {
+  if (CANONICAL_ID.test(text)) return BigInt(text);
   const match = /^(?:0x)?([0-9a-f]{1,16})$/i.exec(text.trim());
   return match === null ? null : BigInt.asIntN(64, BigInt(`0x${match[1] as string}`));
 }

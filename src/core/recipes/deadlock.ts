@@ -1,6 +1,6 @@
 /** Detects deadlocks between sessions that wait for each other's locks. */
 
-export interface Held {
+export interface LockSessions {
   readonly path: string;
   /** The sessions that hold the lock. */
   readonly holders: readonly bigint[];
@@ -11,7 +11,7 @@ export interface Held {
  * One link in a deadlock cycle. `session` holds the lock `holds` and waits for the lock `waitsFor`, which the next
  * session in the cycle holds.
  */
-export interface Step {
+export interface DeadlockEdge {
   readonly session: bigint;
   readonly holds: string;
   readonly waitsFor: string;
@@ -22,7 +22,7 @@ export interface Step {
  * only one may be reported. A session that waits for its own lock is not a deadlock, because it may have several
  * threads.
  */
-export function findDeadlocks(locks: readonly Held[]): readonly (readonly Step[])[] {
+export function findDeadlocks(locks: readonly LockSessions[]): readonly (readonly DeadlockEdge[])[] {
   const waits = new Map<bigint, { readonly path: string; readonly holder: bigint }[]>();
   for (const { path, holders, waiting } of locks) {
     for (const session of waiting) {
@@ -32,43 +32,43 @@ export function findDeadlocks(locks: readonly Held[]): readonly (readonly Step[]
     }
   }
   const done = new Set<bigint>();
-  const rings: (readonly Step[])[] = [];
+  const cycles: (readonly DeadlockEdge[])[] = [];
   for (const session of waits.keys()) {
     if (done.has(session)) continue;
-    const ring = ringFrom(session, waits);
-    if (ring === null) continue;
-    rings.push(ring);
-    for (const step of ring) done.add(step.session);
+    const cycle = findShortestCycle(session, waits);
+    if (cycle === null) continue;
+    cycles.push(cycle);
+    for (const step of cycle) done.add(step.session);
   }
-  return rings;
+  return cycles;
 }
 
-type Waits = ReadonlyMap<bigint, readonly { readonly path: string; readonly holder: bigint }[]>;
+type WaitForGraph = ReadonlyMap<bigint, readonly { readonly path: string; readonly holder: bigint }[]>;
 
 /** Returns the shortest cycle through a session, or null if there is none. */
-function ringFrom(start: bigint, waits: Waits): readonly Step[] | null {
-  const cameBy = new Map<bigint, { readonly from: bigint; readonly path: string }>();
+function findShortestCycle(start: bigint, waits: WaitForGraph): readonly DeadlockEdge[] | null {
+  const incomingEdges = new Map<bigint, { readonly from: bigint; readonly path: string }>();
   const next = [start];
   for (let at = 0; at < next.length; at++) {
     const session = next[at] as bigint;
     for (const { path, holder } of waits.get(session) ?? []) {
-      if (cameBy.has(holder)) continue;
-      cameBy.set(holder, { from: session, path });
-      if (holder === start) return stepsTo(start, cameBy);
+      if (incomingEdges.has(holder)) continue;
+      incomingEdges.set(holder, { from: session, path });
+      if (holder === start) return buildCycle(start, incomingEdges);
       next.push(holder);
     }
   }
   return null;
 }
 
-function stepsTo(
+function buildCycle(
   start: bigint,
-  cameBy: ReadonlyMap<bigint, { readonly from: bigint; readonly path: string }>,
-): readonly Step[] {
+  incomingEdges: ReadonlyMap<bigint, { readonly from: bigint; readonly path: string }>,
+): readonly DeadlockEdge[] {
   const edges: { readonly from: bigint; readonly path: string }[] = [];
   let session = start;
   do {
-    const edge = cameBy.get(session) as { readonly from: bigint; readonly path: string };
+    const edge = incomingEdges.get(session) as { readonly from: bigint; readonly path: string };
     edges.unshift(edge);
     session = edge.from;
   } while (session !== start);

@@ -4,11 +4,11 @@
  */
 
 import { decodeUtf8 } from '../base/text.ts';
-import { readName } from './names.ts';
-import type { RecipeNode } from './node.ts';
-import { readObject } from './who.ts';
+import { parseRecipeNodeName } from './names.ts';
+import type { RecipeChildNode } from './node.ts';
+import { parseJsonObject } from './who.ts';
 
-export interface Instance {
+export interface DiscoveredServiceInstance {
   /** The library whose format the registration uses. Null for generic JSON. */
   readonly madeBy: 'Curator' | 'Dubbo' | null;
   /** The framework that registered the instance through Curator. */
@@ -26,34 +26,34 @@ export interface Instance {
 }
 
 /** Returns null if the znode is not a service registration. */
-export function readInstance({ name, value }: RecipeNode): Instance | null {
-  if (/^\w+%3A%2F%2F/i.test(name)) return readDubbo(name);
+export function parseServiceInstance({ name, value }: RecipeChildNode): DiscoveredServiceInstance | null {
+  if (/^\w+%3A%2F%2F/i.test(name)) return parseDubboUrl(name);
   if (value == null) return null;
-  const fields = readObject(decodeUtf8(value).trim());
+  const fields = parseJsonObject(decodeUtf8(value).trim());
   if (fields === null) return null;
   if (
     typeof fields['name'] !== 'string' ||
     typeof fields['id'] !== 'string' ||
     !('address' in fields || 'uriSpec' in fields)
   )
-    return readPlain(name, fields);
+    return parseGenericInstance(name, fields);
   const { id, address, port, sslPort, enabled, registrationTimeUTC: at, payload } = fields;
   const framework = identifyFramework(payload);
-  const says = flat(payload);
-  const shown = framework === 'Spring Cloud' ? (sslPort ?? port) : (port ?? sslPort);
+  const attributes = flattenPayload(payload);
+  const displayPort = framework === 'Spring Cloud' ? (sslPort ?? port) : (port ?? sslPort);
   return {
     madeBy: 'Curator',
     framework,
     id,
-    address: `${typeof address === 'string' ? address : ''}${typeof shown === 'number' ? `:${shown}` : ''}`,
+    address: `${typeof address === 'string' ? address : ''}${typeof displayPort === 'number' ? `:${displayPort}` : ''}`,
     // Only Curator's own ServiceProvider reads `enabled`.
-    enabled: framework === 'Spring Cloud' ? isUp(says) : framework === 'Dubbo' || enabled !== false,
+    enabled: framework === 'Spring Cloud' ? isUp(attributes) : framework === 'Dubbo' || enabled !== false,
     registeredMs: typeof at === 'number' ? at : null,
-    says,
+    says: attributes,
   };
 }
 
-function identifyFramework(payload: unknown): Instance['framework'] {
+function identifyFramework(payload: unknown): DiscoveredServiceInstance['framework'] {
   const type = typeof payload === 'object' && payload !== null && '@class' in payload ? payload['@class'] : null;
   if (typeof type !== 'string') return undefined;
   if (type.startsWith('org.springframework.cloud.zookeeper.')) return 'Spring Cloud';
@@ -61,8 +61,8 @@ function identifyFramework(payload: unknown): Instance['framework'] {
 }
 
 /** Spring Cloud's ZookeeperServiceInstanceListSupplier skips an instance with any status other than UP. */
-function isUp(says: Instance['says']): boolean {
-  const [, status = ''] = says.find(([name]) => name === 'metadata.instance_status') ?? [];
+function isUp(attributes: DiscoveredServiceInstance['says']): boolean {
+  const [, status = ''] = attributes.find(([name]) => name === 'metadata.instance_status') ?? [];
   return status.trim() === '' || status.toUpperCase() === 'UP';
 }
 
@@ -70,11 +70,11 @@ function isUp(says: Instance['says']): boolean {
  * Parses custom JSON. Znodes with a known recipe name are excluded, because a lock contender may also store its
  * address.
  */
-function readPlain(
+function parseGenericInstance(
   name: string,
   { address, host = address, port, ...payload }: Readonly<Record<string, unknown>>,
-): Instance | null {
-  if (typeof host !== 'string' || !Number.isInteger(port) || (readName(name)?.row ?? null) !== null) return null;
+): DiscoveredServiceInstance | null {
+  if (typeof host !== 'string' || !Number.isInteger(port) || (parseRecipeNodeName(name)?.row ?? null) !== null) return null;
   // `jmx_port` identifies a Kafka broker. That is a cluster member and not a service, and its `version` field refers to
   // the JSON format.
   if ('jmx_port' in payload) return null;
@@ -84,22 +84,22 @@ function readPlain(
     address: `${host}:${String(port)}`,
     enabled: true,
     registeredMs: null,
-    says: flat(payload),
+    says: flattenPayload(payload),
   };
 }
 
 /** Flattens a payload into pairs of dotted path and value. Java's `@class` fields are omitted. */
-function flat(payload: unknown, above = ''): [string, string][] {
+function flattenPayload(payload: unknown, prefix = ''): [string, string][] {
   if (payload === null || payload === undefined) return [];
   if (typeof payload !== 'object' || Array.isArray(payload))
-    return [[above === '' ? 'payload' : above, typeof payload === 'string' ? payload : JSON.stringify(payload)]];
+    return [[prefix === '' ? 'payload' : prefix, typeof payload === 'string' ? payload : JSON.stringify(payload)]];
   return Object.entries(payload).flatMap(([name, value]) =>
-    name === '@class' ? [] : flat(value, above === '' ? name : `${above}.${name}`),
+    name === '@class' ? [] : flattenPayload(value, prefix === '' ? name : `${prefix}.${name}`),
   );
 }
 
 /** Parses a percent-encoded URL such as `dubbo://10.0.0.1:20880/com.Api?version=1.0`. */
-function readDubbo(name: string): Instance | null {
+function parseDubboUrl(name: string): DiscoveredServiceInstance | null {
   let url: string;
   try {
     url = decodeURIComponent(name);
@@ -107,20 +107,20 @@ function readDubbo(name: string): Instance | null {
     return null;
   }
   const [, address = '', query = ''] = /^\w+:\/\/([^/?]*)[^?]*\??(.*)$/s.exec(url) ?? [];
-  const says = query.split('&').flatMap((pair): [string, string][] => {
+  const attributes = query.split('&').flatMap((pair): [string, string][] => {
     const at = pair.indexOf('=');
     return at < 1 ? [] : [[pair.slice(0, at), pair.slice(at + 1)]];
   });
-  const stamp = Number(says.find(([key]) => key === 'timestamp')?.[1] ?? Number.NaN);
-  const enabled = !says.some(
+  const stamp = Number(attributes.find(([key]) => key === 'timestamp')?.[1] ?? Number.NaN);
+  const enabled = !attributes.some(
     ([key, value]) => (key === 'disabled' && value === 'true') || (key === 'enabled' && value === 'false'),
   );
   return {
     madeBy: 'Dubbo',
-    id: says.find(([key]) => key === 'application')?.[1] ?? '',
+    id: attributes.find(([key]) => key === 'application')?.[1] ?? '',
     address,
     enabled,
     registeredMs: Number.isFinite(stamp) ? stamp : null,
-    says,
+    says: attributes,
   };
 }

@@ -6,9 +6,9 @@
  * and the other products named below.
  */
 
-import { splitSequence } from '../model/zpath.ts';
+import { splitSequenceSuffix } from '../model/zpath.ts';
 
-export type Role =
+export type RecipeNodeRole =
   /** A contender in a wait queue, where the first one holds the lock or leads. */
   | 'exclusive'
   | 'candidate'
@@ -24,10 +24,10 @@ export type Role =
   /** A random id with any purpose. About 1 in 100 ends in ten digits and so looks like a sequential name. */
   | 'id';
 
-export interface NameRow {
+export interface RecipeNamingRule {
   /** The library or product that uses this name. Null if many do. */
   readonly madeBy: string | null;
-  readonly role: Role;
+  readonly role: RecipeNodeRole;
   /**
    * Matches the name without its sequence number and without Curator's protection prefix. In a queue, the captured
    * group is sorted before the sequence number.
@@ -39,57 +39,57 @@ export interface NameRow {
    * Clients only respect znodes with the same naming scheme. A znode with another scheme under the same parent does not
    * block them.
    */
-  readonly tongue: string;
+  readonly namingScheme: string;
   /** Whether the name alone identifies the recipe. A name such as `lock-` or `n_` may also be used for other things. */
   readonly isDistinctive: boolean;
 }
 
-const row = (madeBy: string | null, role: Role, stem: RegExp, sequential: boolean, tongue = madeBy ?? ''): NameRow => ({
+const row = (madeBy: string | null, role: RecipeNodeRole, stem: RegExp, sequential: boolean, namingScheme = madeBy ?? ''): RecipeNamingRule => ({
   madeBy,
   role,
   stem,
   sequential,
   ephemeral: role !== 'item',
-  tongue,
+  namingScheme,
   isDistinctive: true,
 });
 
-const commonRow = (...args: Parameters<typeof row>): NameRow => ({ ...row(...args), isDistinctive: false });
+const genericRule = (...args: Parameters<typeof row>): RecipeNamingRule => ({ ...row(...args), isDistinctive: false });
 
-const NAME_ROWS: readonly NameRow[] = [
-  commonRow('Curator InterProcessMutex', 'exclusive', /^lock-$/, true, 'lock-'),
+const NAMING_RULES: readonly RecipeNamingRule[] = [
+  genericRule('Curator InterProcessMutex', 'exclusive', /^lock-$/, true, 'lock-'),
   // Curator looks for the last `lock-` in a name, and sorts by the rest. ClickHouse's `block-` is not a lock.
-  commonRow(null, 'exclusive', /(?<!(?:^|[^a-z])[bc])lock-$/, true, 'lock-'),
+  genericRule(null, 'exclusive', /(?<!(?:^|[^a-z])[bc])lock-$/, true, 'lock-'),
   row('Curator InterProcessReadWriteLock', 'read', /^__READ__$/, true),
   row('Curator InterProcessReadWriteLock', 'write', /^__WRIT__$/, true),
-  commonRow('Curator LeaderLatch', 'candidate', /^latch-$/, true),
-  commonRow('Curator InterProcessSemaphoreV2', 'lease', /^lease-$/, true),
-  commonRow('Curator DistributedQueue', 'item', /^queue-$/, true),
+  genericRule('Curator LeaderLatch', 'candidate', /^latch-$/, true),
+  genericRule('Curator InterProcessSemaphoreV2', 'lease', /^lease-$/, true),
+  genericRule('Curator DistributedQueue', 'item', /^queue-$/, true),
   row('Curator DistributedPriorityQueue', 'item', /^queue-([01][0-9A-F]{8})$/i, true),
   row('Curator DistributedDelayQueue', 'item', /^queue-\|([0-9A-F]{11})\|$/i, true),
   row('Curator DistributedIdQueue', 'item', /^queue-\|.*\|$/, true),
-  commonRow('Curator SimpleDistributedQueue', 'item', /^qn-$/, true),
+  genericRule('Curator SimpleDistributedQueue', 'item', /^qn-$/, true),
   row('kazoo Lock', 'exclusive', /^[0-9a-f]{32}__lock__$/, true, 'kazoo'),
   row('kazoo ReadLock', 'read', /^[0-9a-f]{32}__rlock__$/, true, 'kazoo'),
   row('kazoo Party', 'member', /^[0-9a-f]{32}__party__$/, false),
-  commonRow('kazoo ShallowParty', 'member', /^[0-9a-f]{32}-.+$/, false),
+  genericRule('kazoo ShallowParty', 'member', /^[0-9a-f]{32}-.+$/, false),
   row('kazoo Queue', 'item', /^entry-(\d{3})-$/, true),
   row('ZooKeeper WriteLock', 'exclusive', /^x-\d+-$/, true),
-  commonRow('ZooKeeper shared lock', 'read', /^(?:.*-)?read-$/, true, 'ZooKeeper'),
-  commonRow('ZooKeeper shared lock', 'write', /^(?:.*-)?write-$/, true, 'ZooKeeper'),
-  commonRow('ZooKeeper LeaderElectionSupport', 'candidate', /^n_$/, true),
+  genericRule('ZooKeeper shared lock', 'read', /^(?:.*-)?read-$/, true, 'ZooKeeper'),
+  genericRule('ZooKeeper shared lock', 'write', /^(?:.*-)?write-$/, true, 'ZooKeeper'),
+  genericRule('ZooKeeper LeaderElectionSupport', 'candidate', /^n_$/, true),
   row('Solr', 'candidate', /^\d+-.*-n_$/, true),
-  commonRow('BookKeeper', 'candidate', /^V_$/, true),
-  commonRow('Mesos', 'candidate', /^(?:json\.)?info_$/, true),
+  genericRule('BookKeeper', 'candidate', /^V_$/, true),
+  genericRule('Mesos', 'candidate', /^(?:json\.)?info_$/, true),
   row('HiveServer2', 'member', /^serverUri=.*;sequence=$/, true),
-  commonRow(null, 'id', /^[0-9a-f]{32}$|^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/, false),
+  genericRule(null, 'id', /^[0-9a-f]{32}$|^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/, false),
   row('Dubbo', 'provider', /^\w+%3A%2F%2F/i, false),
 ];
 
 /**
  * Elections that consist of a single znode, whose creator is the leader. They are identified by the end of the path.
  */
-export const LEADER_NODES: readonly { readonly madeBy: string; readonly path: RegExp }[] = [
+export const LEADER_NODE_PATTERNS: readonly { readonly madeBy: string; readonly path: RegExp }[] = [
   { madeBy: 'Hadoop ActiveStandbyElector', path: /\/ActiveStandbyElectorLock$/ },
   { madeBy: 'Kafka', path: /\/controller$/ },
   { madeBy: 'HBase', path: /\/hbase[^/]*\/master$/ },
@@ -100,20 +100,20 @@ export const LEADER_NODES: readonly { readonly madeBy: string; readonly path: Re
 /**
  * Matches `_c_<uuid>-`, the prefix with which a Curator client finds its own znode after a lost reply (ProtectedUtils).
  */
-const PROTECTION = /^_c_[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}-/;
+const PROTECTION_PREFIX = /^_c_[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}-/;
 
 /** A time in milliseconds, such as the start code in HBase's `host,16020,1700000000001`, is not a sequence number. */
 const TIMESTAMP_SUFFIX = /(?<!\d)1\d{12}$/;
 
 /** Whether the name identifies a library's recipe, even if the znode is not ephemeral. */
-export function isDistinctiveName(name: string): boolean {
-  const row = readName(name)?.row;
-  return row != null && (row.isDistinctive || PROTECTION.test(name));
+export function isDistinctiveRecipeName(name: string): boolean {
+  const row = parseRecipeNodeName(name)?.row;
+  return row != null && (row.isDistinctive || PROTECTION_PREFIX.test(name));
 }
 
-export interface NameReading {
+export interface ParsedRecipeNodeName {
   /** The matching rule, or null for a sequential name that matches no rule. */
-  readonly row: NameRow | null;
+  readonly row: RecipeNamingRule | null;
   /** The sequence number, or null if the name has none. It is negative after the parent's counter has overflowed. */
   readonly sequence: number | null;
   /** A queue item's priority or due time, which is sorted before the sequence number. */
@@ -121,22 +121,22 @@ export interface NameReading {
 }
 
 /** Parses a znode name. Returns null if it neither matches a rule nor has a sequence number. */
-export function readName(name: string): NameReading | null {
-  const own = name.startsWith('_c_') ? name.replace(PROTECTION, '') : name;
-  const unnumbered = readStem(own, false);
-  const split = TIMESTAMP_SUFFIX.test(own) ? null : splitSequence(own);
+export function parseRecipeNodeName(name: string): ParsedRecipeNodeName | null {
+  const unprotected = name.startsWith('_c_') ? name.replace(PROTECTION_PREFIX, '') : name;
+  const unnumbered = matchNamingRule(unprotected, false);
+  const split = TIMESTAMP_SUFFIX.test(unprotected) ? null : splitSequenceSuffix(unprotected);
   if (split === null) return unnumbered === null ? null : { ...unnumbered, sequence: null };
   const { prefix, sequence } = split;
-  const numbered = readStem(prefix, true);
+  const numbered = matchNamingRule(prefix, true);
   if (numbered !== null) return { ...numbered, sequence };
   // A dash before ten digits is a minus sign if the name without the dash matches a rule.
-  const negative = prefix.endsWith('-') ? readStem(prefix.slice(0, -1), true) : null;
+  const negative = prefix.endsWith('-') ? matchNamingRule(prefix.slice(0, -1), true) : null;
   if (negative !== null) return { ...negative, sequence: -sequence };
   return unnumbered === null ? { row: null, sequence, rank: '' } : { ...unnumbered, sequence: null };
 }
 
-function readStem(stem: string, sequential: boolean): Pick<NameReading, 'row' | 'rank'> | null {
-  for (const each of NAME_ROWS) {
+function matchNamingRule(stem: string, sequential: boolean): Pick<ParsedRecipeNodeName, 'row' | 'rank'> | null {
+  for (const each of NAMING_RULES) {
     const match = each.sequential === sequential ? each.stem.exec(stem) : null;
     if (match !== null) return { row: each, rank: match[1] ?? '' };
   }

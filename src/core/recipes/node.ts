@@ -4,22 +4,22 @@ import type { Confidence } from '../model/confidence.ts';
 import type { Stat } from '../model/stat.ts';
 
 /** A child of a recipe's parent znode. An absent field has not been read. */
-export interface RecipeNode {
+export interface RecipeChildNode {
   readonly name: string;
   readonly stat?: Stat | undefined;
   readonly value?: Uint8Array | null | undefined;
 }
 
-export interface Folder {
+export interface RecipeParentNode {
   /** The path also distinguishes an election from a lock when both use the same child names. */
   readonly path: string;
   readonly stat?: Stat | undefined;
   readonly value?: Uint8Array | null | undefined;
-  readonly children: readonly RecipeNode[];
+  readonly children: readonly RecipeChildNode[];
   /**
    * The children of related znodes, keyed by the suffix that is appended to `path`, such as `/leases` or `-__lock__`.
    */
-  readonly beside?: Readonly<Record<string, readonly RecipeNode[]>>;
+  readonly beside?: Readonly<Record<string, readonly RecipeChildNode[]>>;
   /** The keys of `beside` whose znodes do not exist or could not be read. */
   readonly missing?: readonly string[];
 }
@@ -40,7 +40,7 @@ export const RECIPE_KINDS = [
 export type RecipeKind = (typeof RECIPE_KINDS)[number];
 
 /** A participant in a recipe, such as a lock holder or a group member. */
-export interface Place {
+export interface RecognizedParticipant {
   /**
    * The participant's path relative to the parent, such as `/x-lock-0000000001`. It is empty if the parent itself is
    * the participant.
@@ -55,7 +55,7 @@ export interface Place {
   readonly claimsLead: boolean;
 }
 
-export interface Recipe {
+export interface RecognizedRecipe {
   readonly kind: RecipeKind;
   /** Confirmed if the znodes follow a library's recipe, and inferred if they only resemble one. */
   readonly confidence: Confidence;
@@ -65,9 +65,9 @@ export interface Recipe {
    */
   readonly madeBy: string | null;
   /** The current holders, leaders, members or claimed queue items, in order. */
-  readonly holders: readonly Place[];
+  readonly holders: readonly RecognizedParticipant[];
   /** The waiting participants in queue order. For a service, these are its consumers. */
-  readonly waiting: readonly Place[];
+  readonly waiting: readonly RecognizedParticipant[];
   /** The maximum number of concurrent holders, or null if the znodes do not reveal it. */
   readonly limit: number | null;
   /** Whether there are several holders because clients of different libraries ignore each other's znodes. */
@@ -84,7 +84,7 @@ export interface Recipe {
 }
 
 /** The default fields of a recognized recipe, without any participants. */
-export const NOBODY = {
+export const RECIPE_DEFAULTS = {
   confidence: 'inferred',
   madeBy: null,
   holders: [],

@@ -2,7 +2,7 @@
 
 import type { Stat } from '../model/stat.ts';
 
-export interface Numbered {
+export interface SequentialNodeInfo {
   readonly sequence: number;
   readonly stat?: Stat | undefined;
 }
@@ -12,15 +12,15 @@ export interface Numbered {
  * parent's counter (DataTree.createNode). It repeats the highest number, and assigns negative numbers to concurrent
  * creates.
  */
-export const isSpent = ({ sequence }: Numbered): boolean => sequence < 0 || sequence === 0x7fff_ffff;
+export const hasOverflowedSequence = ({ sequence }: SequentialNodeInfo): boolean => sequence < 0 || sequence === 0x7fff_ffff;
 
 /**
  * Sorts znodes by sequence number. The parent's counter is a signed 32-bit integer, so after an overflow the znodes are
  * sorted by czxid instead. If a stat is missing, negative numbers sort last.
  */
-export function inOrder<T extends Numbered>(nodes: readonly T[]): T[] {
-  if (!nodes.some(isSpent)) return nodes.toSorted((a, b) => a.sequence - b.sequence);
-  const known = nodes.every(({ stat }) => stat !== undefined);
-  const place = ({ sequence, stat }: T): bigint => (known && stat !== undefined ? stat.czxid : BigInt(sequence >>> 0));
-  return nodes.toSorted((a, b) => (place(a) < place(b) ? -1 : place(a) > place(b) ? 1 : 0));
+export function sortByCreationOrder<T extends SequentialNodeInfo>(nodes: readonly T[]): T[] {
+  if (!nodes.some(hasOverflowedSequence)) return nodes.toSorted((a, b) => a.sequence - b.sequence);
+  const hasAllStats = nodes.every(({ stat }) => stat !== undefined);
+  const sortKey = ({ sequence, stat }: T): bigint => (hasAllStats && stat !== undefined ? stat.czxid : BigInt(sequence >>> 0));
+  return nodes.toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : sortKey(a) > sortKey(b) ? 1 : 0));
 }

@@ -5,15 +5,15 @@
  */
 
 import { decodeUtf8 } from '../base/text.ts';
-import { readInstance } from './instance.ts';
-import { isEphemeral, isLasting, placeOf, rateParticipants, recogniseLine } from './line.ts';
-import { isDistinctiveName, LEADER_NODES, readName, type NameRow } from './names.ts';
-import { recogniseNameTable, recogniseSequence } from './naming.ts';
-import { NOBODY, type Folder, type Recipe, type RecipeNode } from './node.ts';
-import { inOrder } from './order.ts';
-import { readObject, whoOf } from './who.ts';
+import { parseServiceInstance } from './instance.ts';
+import { isKnownEphemeral, isKnownPersistent, toRecognizedParticipant, rateRecipeConfidence, recognizeLockOrElection } from './line.ts';
+import { isDistinctiveRecipeName, LEADER_NODE_PATTERNS, parseRecipeNodeName, type RecipeNamingRule } from './names.ts';
+import { recognizeNameTable, recognizeIdSequence } from './naming.ts';
+import { RECIPE_DEFAULTS, type RecipeParentNode, type RecognizedRecipe, type RecipeChildNode } from './node.ts';
+import { sortByCreationOrder } from './order.ts';
+import { parseJsonObject, extractParticipantIdentity } from './who.ts';
 
-export interface RecogniseOptions {
+export interface RecognizeRecipeOptions {
   /**
    * The maximum number of concurrent holders, if the user knows it. Curator's original InterProcessSemaphore otherwise
    * looks like a lock.
@@ -21,54 +21,54 @@ export interface RecogniseOptions {
   readonly limit?: number | null;
 }
 
-export function recognise(folder: Folder, { limit = null }: RecogniseOptions = {}): Recipe | null {
+export function recognizeRecipe(folder: RecipeParentNode, { limit = null }: RecognizeRecipeOptions = {}): RecognizedRecipe | null {
   return (
-    leaderNode(folder) ??
-    lease(folder) ??
-    curatorSemaphore(folder) ??
-    lockingQueue(folder) ??
-    dubboInterface(folder) ??
-    doubleBarrier(folder) ??
-    service(folder) ??
-    recogniseLine(folder, limit) ??
-    queue(folder) ??
-    kazooSemaphore(folder) ??
-    members(folder) ??
-    recogniseSequence(folder) ??
-    recogniseNameTable(folder)
+    recognizeLeaderNode(folder) ??
+    recognizeLease(folder) ??
+    recognizeCuratorSemaphore(folder) ??
+    recognizeLockingQueue(folder) ??
+    recognizeDubboInterface(folder) ??
+    recognizeDoubleBarrier(folder) ??
+    recognizeService(folder) ??
+    recognizeLockOrElection(folder, limit) ??
+    recognizeQueue(folder) ??
+    recognizeKazooSemaphore(folder) ??
+    recognizeGroup(folder) ??
+    recognizeIdSequence(folder) ??
+    recognizeNameTable(folder)
   );
 }
 
-function leaderNode({ path, stat, value }: Folder): Recipe | null {
-  const found = LEADER_NODES.find((each) => each.path.test(path));
+function recognizeLeaderNode({ path, stat, value }: RecipeParentNode): RecognizedRecipe | null {
+  const found = LEADER_NODE_PATTERNS.find((each) => each.path.test(path));
   // A znode that has ever had children is an ordinary parent that happens to have this name.
   if (found === undefined || (stat?.cversion ?? 0) !== 0) return null;
   return {
-    ...NOBODY,
+    ...RECIPE_DEFAULTS,
     kind: 'election',
     madeBy: found.madeBy,
     limit: 1,
     // Only the product's lens can decide whether a persistent znode is a problem. Kafka's /controller is persistent
     // during a KRaft migration.
     ephemeral: false,
-    holders: [{ node: '', mode: null, stat: stat ?? null, who: whoOf(value), claimsLead: false }],
+    holders: [{ node: '', mode: null, stat: stat ?? null, who: extractParticipantIdentity(value), claimsLead: false }],
   };
 }
 
 /** Recognizes kazoo's NonBlockingLease: a persistent znode that stores the holder and the expiry time in UTC. */
-function lease({ children }: Folder): Recipe | null {
+function recognizeLease({ children }: RecipeParentNode): RecognizedRecipe | null {
   const node = children.find(({ name }) => name === 'lease_holder');
   if (node === undefined) return null;
-  const { end } = (node.value == null ? null : readObject(decodeUtf8(node.value))) ?? {};
-  const untilMs = typeof end === 'string' ? readUtc(end) : null;
+  const { end } = (node.value == null ? null : parseJsonObject(decodeUtf8(node.value))) ?? {};
+  const untilMs = typeof end === 'string' ? parseUtcTime(end) : null;
   return {
-    ...NOBODY,
+    ...RECIPE_DEFAULTS,
     kind: 'lease',
     confidence: untilMs === null ? 'inferred' : 'confirmed',
     madeBy: 'kazoo NonBlockingLease',
     limit: 1,
     ephemeral: false,
-    holders: [placeOf(node)],
+    holders: [toRecognizedParticipant(node)],
     untilMs,
   };
 }
@@ -77,7 +77,7 @@ function lease({ children }: Folder): Recipe | null {
  * Parses a UTC time such as `2026-01-02T03:04:05` into Unix milliseconds, ignoring any fraction. Returns null if the
  * text is invalid. The day count starts each year in March, so that the leap day comes last.
  */
-function readUtc(text: string): number | null {
+function parseUtcTime(text: string): number | null {
   const match = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)/.exec(text);
   if (match === null) return null;
   const [, year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = match.map(Number);
@@ -90,16 +90,16 @@ function readUtc(text: string): number | null {
 /** The number of days from 0000-03-01 to 1970-01-01. */
 const DAYS_TO_1970 = 719_468;
 
-const hasOnly = (children: readonly RecipeNode[], ...names: readonly string[]): boolean =>
+const hasOnly = (children: readonly RecipeChildNode[], ...names: readonly string[]): boolean =>
   children.length === names.length && children.every(({ name }) => names.includes(name));
 
-const rateNames = (nodes: readonly RecipeNode[]): Recipe['confidence'] =>
-  nodes.some(({ name }) => isDistinctiveName(name)) ? 'confirmed' : 'inferred';
+const rateNames = (nodes: readonly RecipeChildNode[]): RecognizedRecipe['confidence'] =>
+  nodes.some(({ name }) => isDistinctiveRecipeName(name)) ? 'confirmed' : 'inferred';
 
-const ordered = (nodes: readonly RecipeNode[]): RecipeNode[] =>
-  inOrder(
+const sortBySequence = (nodes: readonly RecipeChildNode[]): RecipeChildNode[] =>
+  sortByCreationOrder(
     nodes.flatMap((node) => {
-      const sequence = readName(node.name)?.sequence ?? null;
+      const sequence = parseRecipeNodeName(node.name)?.sequence ?? null;
       return sequence === null ? [] : [{ ...node, sequence }];
     }),
   );
@@ -109,26 +109,26 @@ const ordered = (nodes: readonly RecipeNode[]): RecipeNode[] =>
  * in `leases` before a lease is free. So if there are waiters and more than one lease znode, the last lease znode
  * belongs to the first waiter.
  */
-function curatorSemaphore({ children, beside }: Folder): Recipe | null {
+function recognizeCuratorSemaphore({ children, beside }: RecipeParentNode): RecognizedRecipe | null {
   // `locks` is a container, which the server removes when no client waits.
   const hasLocks = hasOnly(children, 'locks', 'leases');
   if (!hasLocks && !hasOnly(children, 'leases')) return null;
   const leases = beside?.['/leases'];
   const locks = beside?.['/locks'];
-  const base = { ...NOBODY, kind: 'semaphore', madeBy: 'Curator InterProcessSemaphoreV2' } as const;
+  const base = { ...RECIPE_DEFAULTS, kind: 'semaphore', madeBy: 'Curator InterProcessSemaphoreV2' } as const;
   if (leases === undefined || locks === undefined) return { ...base, wants: ['/leases', '/locks'] };
-  if (leases.some(({ name }) => readName(name)?.row?.role !== 'lease')) return null;
+  if (leases.some(({ name }) => parseRecipeNodeName(name)?.row?.role !== 'lease')) return null;
   if (!hasLocks && leases.length === 0) return null;
-  const held = ordered(leases);
-  const line = ordered(locks);
-  const isFull = line.length > 0 && held.length > 1;
-  const settled = line.length > 0 && held.length === 1 ? 1 : 0;
+  const held = sortBySequence(leases);
+  const waiters = sortBySequence(locks);
+  const isFull = waiters.length > 0 && held.length > 1;
+  const settled = waiters.length > 0 && held.length === 1 ? 1 : 0;
   return {
     ...base,
-    confidence: rateParticipants(leases),
+    confidence: rateRecipeConfidence(leases),
     limit: isFull ? held.length - 1 : null,
-    holders: (isFull ? held.slice(0, -1) : held).map((node) => placeOf(node, '/leases')),
-    waiting: line.slice(settled).map((node) => placeOf(node, '/locks')),
+    holders: (isFull ? held.slice(0, -1) : held).map((node) => toRecognizedParticipant(node, '/leases')),
+    waiting: waiters.slice(settled).map((node) => toRecognizedParticipant(node, '/locks')),
   };
 }
 
@@ -136,7 +136,7 @@ function curatorSemaphore({ children, beside }: Folder): Recipe | null {
 const PUT_RECEIPT = /^_c_[-0-9a-f]{36}-put$/;
 
 /** Recognizes kazoo's LockingQueue, which has a znode in `taken` for each claimed entry. */
-function lockingQueue({ children, beside }: Folder): Recipe | null {
+function recognizeLockingQueue({ children, beside }: RecipeParentNode): RecognizedRecipe | null {
   if (
     !hasOnly(
       children.filter(({ name }) => !PUT_RECEIPT.test(name)),
@@ -147,47 +147,47 @@ function lockingQueue({ children, beside }: Folder): Recipe | null {
     return null;
   const entries = beside?.['/entries'];
   const taken = beside?.['/taken'];
-  const base = { ...NOBODY, kind: 'queue', madeBy: 'kazoo LockingQueue', ephemeral: false } as const;
+  const base = { ...RECIPE_DEFAULTS, kind: 'queue', madeBy: 'kazoo LockingQueue', ephemeral: false } as const;
   if (entries === undefined || taken === undefined) return { ...base, wants: ['/entries', '/taken'] };
-  const inWork = new Set(taken.map(({ name }) => name));
+  const claimed = new Set(taken.map(({ name }) => name));
   return {
     ...base,
     confidence: rateNames(entries),
-    holders: ordered(taken).map((node) => placeOf(node, '/taken')),
-    waiting: inQueue(entries.filter(({ name }) => !inWork.has(name))).map((node) => placeOf(node, '/entries')),
+    holders: sortBySequence(taken).map((node) => toRecognizedParticipant(node, '/taken')),
+    waiting: sortQueueItems(entries.filter(({ name }) => !claimed.has(name))).map((node) => toRecognizedParticipant(node, '/entries')),
   };
 }
 
-function doubleBarrier({ children }: Folder): Recipe | null {
+function recognizeDoubleBarrier({ children }: RecipeParentNode): RecognizedRecipe | null {
   const inside = children.filter(({ name }) => name !== 'ready');
   if (inside.length === 0 || inside.length === children.length) return null;
-  if (inside.some((node) => isLasting(node) || readName(node.name)?.sequence != null)) return null;
-  return { ...NOBODY, kind: 'barrier', madeBy: 'DoubleBarrier', holders: inside.map((node) => placeOf(node)) };
+  if (inside.some((node) => isKnownPersistent(node) || parseRecipeNodeName(node.name)?.sequence != null)) return null;
+  return { ...RECIPE_DEFAULTS, kind: 'barrier', madeBy: 'DoubleBarrier', holders: inside.map((node) => toRecognizedParticipant(node)) };
 }
 
 /** Sorts queue items in the order in which they are taken: by priority or due time, and then by sequence number. */
-function inQueue(nodes: readonly RecipeNode[]): RecipeNode[] {
-  const rank = new Map(nodes.map(({ name }) => [name, readName(name)?.rank ?? '']));
-  const of = ({ name }: RecipeNode): string => rank.get(name) ?? '';
-  return ordered(nodes).sort((a, b) => (of(a) < of(b) ? -1 : of(a) > of(b) ? 1 : 0));
+function sortQueueItems(nodes: readonly RecipeChildNode[]): RecipeChildNode[] {
+  const rank = new Map(nodes.map(({ name }) => [name, parseRecipeNodeName(name)?.rank ?? '']));
+  const of = ({ name }: RecipeChildNode): string => rank.get(name) ?? '';
+  return sortBySequence(nodes).sort((a, b) => (of(a) < of(b) ? -1 : of(a) > of(b) ? 1 : 0));
 }
 
-const rowsOf = (children: readonly RecipeNode[], role: NameRow['role']): (NameRow & { node: RecipeNode })[] =>
+const selectByRole = (children: readonly RecipeChildNode[], role: RecipeNamingRule['role']): (RecipeNamingRule & { node: RecipeChildNode })[] =>
   children.flatMap((node) => {
-    const row = readName(node.name)?.row ?? null;
+    const row = parseRecipeNodeName(node.name)?.row ?? null;
     return row?.role === role ? [{ ...row, node }] : [];
   });
 
-function queue({ children }: Folder): Recipe | null {
-  const items = rowsOf(children, 'item');
+function recognizeQueue({ children }: RecipeParentNode): RecognizedRecipe | null {
+  const items = selectByRole(children, 'item');
   if (items.length === 0) return null;
   return {
-    ...NOBODY,
+    ...RECIPE_DEFAULTS,
     kind: 'queue',
     confidence: rateNames(items.map(({ node }) => node)),
     madeBy: items[0]?.madeBy ?? null,
     ephemeral: false,
-    waiting: inQueue(items.map(({ node }) => node)).map((node) => placeOf(node)),
+    waiting: sortQueueItems(items.map(({ node }) => node)).map((node) => toRecognizedParticipant(node)),
   };
 }
 
@@ -197,25 +197,25 @@ const HEX_NAME = /^[0-9a-f]{32}$/;
  * Recognizes kazoo's Semaphore. The parent's value is the maximum number of holders, and waiters queue in a sibling
  * lock znode.
  */
-function kazooSemaphore({ children, value, beside, missing }: Folder): Recipe | null {
-  if (children.length === 0 || !children.every(({ name }) => HEX_NAME.test(name)) || children.some(isLasting))
+function recognizeKazooSemaphore({ children, value, beside, missing }: RecipeParentNode): RecognizedRecipe | null {
+  if (children.length === 0 || !children.every(({ name }) => HEX_NAME.test(name)) || children.some(isKnownPersistent))
     return null;
   const limit = value == null ? Number.NaN : Number(decodeUtf8(value));
   if (value !== undefined && !(Number.isInteger(limit) && limit > 0)) return null;
-  const line = beside?.['-__lock__'];
-  const hasLock = line !== undefined && missing?.includes('-__lock__') !== true;
+  const waiters = beside?.['-__lock__'];
+  const hasLock = waiters !== undefined && missing?.includes('-__lock__') !== true;
   // The holder of the sibling lock is itself waiting for a free lease.
-  const waiting = ordered(line ?? []).map((node) => placeOf(node, '-__lock__'));
+  const waiting = sortBySequence(waiters ?? []).map((node) => toRecognizedParticipant(node, '-__lock__'));
   return {
-    ...NOBODY,
+    ...RECIPE_DEFAULTS,
     kind: 'semaphore',
     // Any registry may use 32 hexadecimal digits as names, so only the sibling lock proves the recipe.
     confidence: hasLock ? 'confirmed' : 'inferred',
     madeBy: 'kazoo Semaphore',
     limit: Number.isInteger(limit) ? limit : null,
-    holders: children.map((node) => placeOf(node)),
+    holders: children.map((node) => toRecognizedParticipant(node)),
     waiting,
-    wants: line === undefined ? ['-__lock__'] : [],
+    wants: waiters === undefined ? ['-__lock__'] : [],
   };
 }
 
@@ -225,19 +225,19 @@ const DUBBO_FOLDERS = ['providers', 'consumers', 'routers', 'configurators'];
  * Recognizes a Dubbo interface, which lists its providers and its consumers under separate children
  * (ZookeeperRegistry).
  */
-function dubboInterface({ path, children, beside }: Folder): Recipe | null {
+function recognizeDubboInterface({ path, children, beside }: RecipeParentNode): RecognizedRecipe | null {
   if (children.length === 0 || !children.every(({ name }) => DUBBO_FOLDERS.includes(name))) return null;
-  const base = { ...NOBODY, kind: 'service', confidence: 'confirmed', madeBy: 'Dubbo' } as const;
+  const base = { ...RECIPE_DEFAULTS, kind: 'service', confidence: 'confirmed', madeBy: 'Dubbo' } as const;
   const providers = beside?.['/providers'];
   const consumers = beside?.['/consumers'];
   if (providers === undefined || consumers === undefined) return { ...base, wants: ['/providers', '/consumers'] };
   const all = [...providers, ...consumers];
-  if (all.length === 0 ? !path.includes('/dubbo/') : all.some((node) => readInstance(node)?.madeBy !== 'Dubbo'))
+  if (all.length === 0 ? !path.includes('/dubbo/') : all.some((node) => parseServiceInstance(node)?.madeBy !== 'Dubbo'))
     return null;
   return {
     ...base,
-    holders: providers.map((node) => placeOf(node, '/providers')),
-    waiting: consumers.map((node) => placeOf(node, '/consumers')),
+    holders: providers.map((node) => toRecognizedParticipant(node, '/providers')),
+    waiting: consumers.map((node) => toRecognizedParticipant(node, '/consumers')),
   };
 }
 
@@ -245,34 +245,34 @@ function dubboInterface({ path, children, beside }: Folder): Recipe | null {
  * Recognizes the instances of a service. Their names may be sequential, so only their values distinguish them from lock
  * contenders.
  */
-function service({ path, children }: Folder): Recipe | null {
-  const instance = children.map(readInstance).find((each) => each !== null);
+function recognizeService({ path, children }: RecipeParentNode): RecognizedRecipe | null {
+  const instance = children.map(parseServiceInstance).find((each) => each !== null);
   // Dubbo uses the same name format for consumers and rules as for providers.
   if (instance?.madeBy === 'Dubbo' && /\/(?:consumers|routers|configurators)$/.test(path)) return null;
   return instance == null
     ? null
     : {
-        ...NOBODY,
+        ...RECIPE_DEFAULTS,
         kind: 'service',
         confidence: instance.madeBy === null ? 'inferred' : 'confirmed',
         madeBy: instance.madeBy,
-        holders: children.map((node) => placeOf(node)),
+        holders: children.map((node) => toRecognizedParticipant(node)),
       };
 }
 
 /** Recognizes a group, whose members are ephemeral children of one parent. */
-function members({ path, children }: Folder): Recipe | null {
-  if (children.every(({ name }) => LEADER_NODES.some((each) => each.path.test(`${path}/${name}`)))) return null;
-  const [named] = rowsOf(children, 'member');
+function recognizeGroup({ path, children }: RecipeParentNode): RecognizedRecipe | null {
+  if (children.every(({ name }) => LEADER_NODE_PATTERNS.some((each) => each.path.test(`${path}/${name}`)))) return null;
+  const [named] = selectByRole(children, 'member');
   if (named !== undefined)
     return {
-      ...NOBODY,
+      ...RECIPE_DEFAULTS,
       kind: 'group',
       confidence: rateNames([named.node]),
       madeBy: named.madeBy,
-      holders: rowsOf(children, 'member').map(({ node }) => placeOf(node)),
+      holders: selectByRole(children, 'member').map(({ node }) => toRecognizedParticipant(node)),
     };
   const isGroup =
-    children.length > 0 && children.every((node) => isEphemeral(node) && readName(node.name)?.row?.role !== 'lease');
-  return isGroup ? { ...NOBODY, kind: 'group', holders: children.map((node) => placeOf(node)) } : null;
+    children.length > 0 && children.every((node) => isKnownEphemeral(node) && parseRecipeNodeName(node.name)?.row?.role !== 'lease');
+  return isGroup ? { ...RECIPE_DEFAULTS, kind: 'group', holders: children.map((node) => toRecognizedParticipant(node)) } : null;
 }

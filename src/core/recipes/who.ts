@@ -6,55 +6,55 @@
 import { decodeUtf8 } from '../base/text.ts';
 
 /** A longer text is probably not just a name. */
-const WHO_LENGTH_MAX = 60;
-const JSON_LENGTH_MAX = 4_096;
+const MAX_IDENTITY_LENGTH = 60;
+const MAX_VALUE_BYTES = 4_096;
 /** The JSON fields that may identify a participant, in order of preference. */
-const NAMING_FIELDS = ['holder', 'name', 'hostname', 'host', 'address', 'id'] as const;
+const IDENTITY_FIELDS = ['holder', 'name', 'hostname', 'host', 'address', 'id'] as const;
 
 /** Returns null if the value contains no short, printable identity. */
-export function whoOf(value: Uint8Array | null | undefined): string | null {
-  if (value == null || value.length === 0 || value.length > JSON_LENGTH_MAX) return null;
+export function extractParticipantIdentity(value: Uint8Array | null | undefined): string | null {
+  if (value == null || value.length === 0 || value.length > MAX_VALUE_BYTES) return null;
   const text = decodeUtf8(value).trim();
-  if (text.startsWith('{')) return whoInJson(text);
+  if (text.startsWith('{')) return extractIdentityFromJson(text);
   // kazoo's Semaphore stores the identifier in its sibling lock as a Python bytes literal (`b'…'`).
-  return short(text.replace(/^b'(.*)'$/, '$1')) ?? whoInRecord(value);
+  return toShortIdentity(text.replace(/^b'(.*)'$/, '$1')) ?? extractIdentityFromProtobuf(value);
 }
 
-const short = (text: string): string | null =>
-  text.length <= WHO_LENGTH_MAX && /^[^\p{C}{\uFFFD]+$/u.test(text) ? text : null;
+const toShortIdentity = (text: string): string | null =>
+  text.length <= MAX_IDENTITY_LENGTH && /^[^\p{C}{\uFFFD]+$/u.test(text) ? text : null;
 
-function whoInJson(text: string): string | null {
-  const fields = readObject(text);
+function extractIdentityFromJson(text: string): string | null {
+  const fields = parseJsonObject(text);
   if (fields === null) return null;
   const broker = fields['brokerid'];
   // During and after a migration, a KRaft controller writes its own id to Kafka's /controller.
   const isKRaft = Number(fields['kraftControllerEpoch']) >= 0;
   if (typeof broker === 'number') return `${isKRaft ? 'KRaft controller' : 'broker'} ${broker}`;
-  const found = NAMING_FIELDS.map((name) => fields[name]).find((field) => typeof field === 'string' && field !== '');
-  return typeof found === 'string' ? short(found) : null;
+  const found = IDENTITY_FIELDS.map((name) => fields[name]).find((field) => typeof field === 'string' && field !== '');
+  return typeof found === 'string' ? toShortIdentity(found) : null;
 }
 
-const LEADING = /^(?:leader|master|primary)$/i;
+const LEADER_ROLE = /^(?:leader|master|primary)$/i;
 
 /**
  * Whether a member's value says that it is the leader, either as a single word or as a JSON field such as Patroni's
  * `role`.
  */
-export function claimsLead(value: Uint8Array | null | undefined): boolean {
-  if (value == null || value.length > JSON_LENGTH_MAX) return false;
+export function valueClaimsLeadership(value: Uint8Array | null | undefined): boolean {
+  if (value == null || value.length > MAX_VALUE_BYTES) return false;
   const text = decodeUtf8(value).trim();
-  if (!text.startsWith('{')) return LEADING.test(text);
-  const { role, state, leader, isLeader } = readObject(text) ?? {};
+  if (!text.startsWith('{')) return LEADER_ROLE.test(text);
+  const { role, state, leader, isLeader } = parseJsonObject(text) ?? {};
   return (
-    leader === true || isLeader === true || [role, state].some((word) => typeof word === 'string' && LEADING.test(word))
+    leader === true || isLeader === true || [role, state].some((word) => typeof word === 'string' && LEADER_ROLE.test(word))
   );
 }
 
 /** Parses a JSON object. Returns null for any other text. */
-export function readObject(text: string): Readonly<Record<string, unknown>> | null {
+export function parseJsonObject(text: string): Readonly<Record<string, unknown>> | null {
   try {
-    const read: unknown = JSON.parse(text);
-    return typeof read === 'object' && read !== null && !Array.isArray(read) ? (read as Record<string, unknown>) : null;
+    const parsed: unknown = JSON.parse(text);
+    return typeof parsed === 'object' && parsed !== null && !Array.isArray(parsed) ? (parsed as Record<string, unknown>) : null;
   } catch {
     return null;
   }
@@ -64,7 +64,7 @@ export function readObject(text: string): Readonly<Record<string, unknown>> | nu
  * Extracts the most useful string from a protobuf record with short strings. That is field 3 (the host) of Hadoop's
  * ActiveNodeInfo, and field 2 (the resource manager id) of YARN's ActiveRMInfoProto.
  */
-function whoInRecord(value: Uint8Array): string | null {
+function extractIdentityFromProtobuf(value: Uint8Array): string | null {
   const texts = new Map<number, string>();
   let at = 0;
   while (at < value.length) {
@@ -77,7 +77,7 @@ function whoInRecord(value: Uint8Array): string | null {
     }
     const length = value[at++] ?? 0x80;
     if (kind !== 2 || key >= 0x80 || length >= 0x80 || at + length > value.length) return null;
-    const text = short(decodeUtf8(value, at, at + length));
+    const text = toShortIdentity(decodeUtf8(value, at, at + length));
     if (text === null) return null;
     texts.set(key >> 3, text);
     at += length;

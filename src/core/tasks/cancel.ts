@@ -11,13 +11,13 @@ export interface CancelSource {
 }
 
 /** @param parent A signal that also cancels the new source. Call `release` to detach from it. */
-export function createCancel(parent?: CancelSignal): CancelSource & { readonly release: () => void } {
-  let aborted = false;
+export function createCancelSource(parent?: CancelSignal): CancelSource & { readonly release: () => void } {
+  let whenAborted = false;
   let reason: unknown;
   let listeners: (() => void)[] = [];
   const signal: CancelSignal = {
     get aborted() {
-      return aborted;
+      return whenAborted;
     },
     get reason() {
       return reason;
@@ -29,13 +29,13 @@ export function createCancel(parent?: CancelSignal): CancelSource & { readonly r
       listeners = listeners.filter((entry) => entry !== listener);
     },
   };
-  const cancel = (why?: unknown): void => {
-    if (aborted) return;
-    aborted = true;
-    reason = why;
-    const told = listeners;
+  const cancel = (cancelReason?: unknown): void => {
+    if (whenAborted) return;
+    whenAborted = true;
+    reason = cancelReason;
+    const pending = listeners;
     listeners = [];
-    for (const listener of told) listener();
+    for (const listener of pending) listener();
   };
   // The parent may live much longer than this source, so the creator must call `release` when its work is done.
   const release = onCancel(parent, () => cancel(parent?.reason));
@@ -57,18 +57,18 @@ export async function withTimeout<T, L>(
   timeoutMs: number,
   signal: CancelSignal | undefined,
   work: (signal: CancelSignal) => Promise<T>,
-  late: L,
+  fallback: L,
 ): Promise<T | L> {
   throwIfCancelled(signal);
-  const source = createCancel(signal);
+  const source = createCancelSource(signal);
   let stopTimer: () => void = () => undefined;
   let stopListening: () => void = () => undefined;
-  const timeUp = new Promise<L>((resolve, reject) => {
-    stopTimer = clock.after(timeoutMs, () => resolve(late));
+  const timeout = new Promise<L>((resolve, reject) => {
+    stopTimer = clock.after(timeoutMs, () => resolve(fallback));
     stopListening = onCancel(signal, () => reject(new CancelledError()));
   });
   try {
-    return await Promise.race([work(source.signal), timeUp]);
+    return await Promise.race([work(source.signal), timeout]);
   } finally {
     stopTimer();
     stopListening();
@@ -82,7 +82,7 @@ export async function withTimeout<T, L>(
  *
  * @throws CancelledError if the signal is aborted first.
  */
-export function pause(clock: Clock, delayMs: number, signal?: CancelSignal): Promise<void> {
+export function cancellableSleep(clock: Clock, delayMs: number, signal?: CancelSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     let stopTimer: () => void = () => undefined;
     const stopListening = onCancel(signal, () => {
@@ -98,7 +98,7 @@ export function pause(clock: Clock, delayMs: number, signal?: CancelSignal): Pro
 }
 
 /** Resolves when the signal is aborted. */
-export function aborted(signal: CancelSignal): Promise<void> {
+export function whenAborted(signal: CancelSignal): Promise<void> {
   return new Promise((resolve) => {
     if (signal.aborted) resolve();
     else signal.addEventListener('abort', () => resolve());
@@ -108,7 +108,7 @@ export function aborted(signal: CancelSignal): Promise<void> {
 /**
  * A `catch` handler that turns a server or network error into null. It rethrows cancellations and unexpected errors.
  */
-export function unlessCancelled(error: unknown): null {
+export function ignoreZooErrorUnlessCancelled(error: unknown): null {
   if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
   return null;
 }

@@ -9,9 +9,9 @@ import { throwIfCancelled } from './cancel.ts';
  * @returns The results in the order of the items.
  * @throws The first error from a task, after which no further task starts, or CancelledError if the signal is aborted.
  */
-export async function mapPooled<T, R>(
+export async function mapWithConcurrency<T, R>(
   items: readonly T[],
-  atOnceMax: number,
+  maxConcurrency: number,
   signal: CancelSignal | undefined,
   task: (item: T, index: number) => Promise<R>,
 ): Promise<R[]> {
@@ -31,6 +31,6 @@ export async function mapPooled<T, R>(
     }
   };
   throwIfCancelled(signal);
-  await Promise.all(Array.from({ length: Math.min(atOnceMax, items.length) }, worker));
+  await Promise.all(Array.from({ length: Math.min(maxConcurrency, items.length) }, worker));
   return results;
 }

@@ -3,11 +3,11 @@
 import type { ExportOutput } from './ports.ts';
 
 /** Wraps an output so that it ignores any data left by an interrupted run. */
-export function anew(output: ExportOutput): ExportOutput {
+export function withoutPartialExport(output: ExportOutput): ExportOutput {
   return {
     name: output.name,
     prefersAscii: output.prefersAscii,
-    kept: () => ({
+    readPartial: () => ({
       [Symbol.asyncIterator]: () => ({ next: () => Promise.resolve({ done: true as const, value: undefined }) }),
     }),
     begin: (bytes) => output.begin(bytes),

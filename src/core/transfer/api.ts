@@ -6,35 +6,35 @@
 import type { Clock } from '../base/clock.ts';
 import type { Acl } from '../model/acl.ts';
 import type { ZooError } from '../model/errors.ts';
-import type { JobWarning, WarningKind } from '../model/job-warnings.ts';
+import type { JobWarning, JobWarningKind } from '../model/job-warnings.ts';
 import type { Stat } from '../model/stat.ts';
-import type { EndpointSource } from './endpoint.ts';
-import type { AppendLog, ExportInput, ExportOutput, TransferTools } from './ports.ts';
-import type { Difference, Kind } from './record.ts';
-import type { KindTeller } from './source.ts';
+import type { JobSessionProvider } from './endpoint.ts';
+import type { AppendOnlyLog, ExportInput, ExportOutput, TransferPlatformUtils } from './ports.ts';
+import type { NodeDifference, NodeKind } from './record.ts';
+import type { NodeKindResolver } from './source.ts';
 
 /** A subtree of a live ensemble. */
-export interface LiveSide {
+export interface LiveSubtreeRef {
   readonly kind: 'live';
-  readonly source: EndpointSource;
+  readonly source: JobSessionProvider;
   /** The absolute path of the subtree, without the chroot. */
   readonly path: string;
   /**
    * Identifies container and TTL znodes, which the protocol reports as persistent (DataNode.copyStat hides their
    * owner).
    */
-  readonly kinds?: KindTeller | null;
+  readonly kinds?: NodeKindResolver | null;
 }
 
 /** An export file or a subtree within one. The file may come from Zooscope or from another tool. */
-export interface FileSide {
+export interface FileSubtreeRef {
   readonly kind: 'file';
   readonly input: ExportInput;
   /** The path of the subtree, relative to the root of the export. Empty for the whole export. */
   readonly below: string;
 }
 
-export type Side = LiveSide | FileSide;
+export type SubtreeRef = LiveSubtreeRef | FileSubtreeRef;
 
 /**
  * What to do with a target znode that already exists and differs.
@@ -44,11 +44,11 @@ export type Side = LiveSide | FileSide;
  * - overwrite: overwrite it, conditional on the version that was read.
  * - stop: end the job.
  */
-export const POLICIES = ['skip', 'unchanged', 'overwrite', 'stop'] as const;
-export type Policy = (typeof POLICIES)[number];
+export const CONFLICT_POLICIES = ['skip', 'unchanged', 'overwrite', 'stop'] as const;
+export type ConflictPolicy = (typeof CONFLICT_POLICIES)[number];
 
 /** A selected znode. `path` is relative to the job's root. If `below` is true, all descendants are selected too. */
-export interface Choice {
+export interface NodeSelection {
   readonly path: string;
   readonly below: boolean;
   /** The znode is only needed as an ancestor: it is created if it is missing, and never modified. */
@@ -62,34 +62,34 @@ export interface Choice {
 export type ExportFormat = 'zkui';
 
 /** Describes what a job should do. */
-export type Work =
+export type JobSpec =
   | {
       readonly kind: 'export';
-      readonly from: LiveSide;
+      readonly from: LiveSubtreeRef;
       readonly to: ExportOutput;
       readonly format?: ExportFormat | undefined;
       /**
        * The znodes to export. Null or absent means all. The root is always included, because every export file has one.
        */
-      readonly only?: readonly Choice[] | null | undefined;
+      readonly only?: readonly NodeSelection[] | null | undefined;
     }
   /** Writes a source to a target. Import, copy, partial restore and applying selected differences all use this kind. */
   | {
       readonly kind: 'write';
-      readonly from: Side;
-      readonly to: LiveSide;
-      readonly policy: Policy;
+      readonly from: SubtreeRef;
+      readonly to: LiveSubtreeRef;
+      readonly policy: ConflictPolicy;
       /** Whether to delete znodes that exist only in the target. Ignored for the policies `skip` and `stop`. */
       readonly removeExtra: boolean;
       /** The znodes to write. Null means all. */
-      readonly only: readonly Choice[] | null;
+      readonly only: readonly NodeSelection[] | null;
     }
   /** Copies the subtree, verifies the copy, and then deletes the source znodes that have not changed since. */
-  | { readonly kind: 'move'; readonly from: LiveSide; readonly to: LiveSide; readonly policy: Policy }
-  | { readonly kind: 'delete'; readonly at: LiveSide }
+  | { readonly kind: 'move'; readonly from: LiveSubtreeRef; readonly to: LiveSubtreeRef; readonly policy: ConflictPolicy }
+  | { readonly kind: 'delete'; readonly at: LiveSubtreeRef }
   | {
       readonly kind: 'setAcl';
-      readonly at: LiveSide;
+      readonly at: LiveSubtreeRef;
       readonly acl: readonly Acl[];
       readonly mode: 'replace' | 'add' | 'remove';
       /** The current ACLs that the user approved. A znode with any other ACL is skipped with reason `aclChanged`. */
@@ -97,7 +97,7 @@ export type Work =
       /** Absolute paths that are left unchanged, each with its descendants. */
       readonly excludePaths?: readonly string[] | undefined;
     }
-  | { readonly kind: 'compare'; readonly a: Side; readonly b: Side };
+  | { readonly kind: 'compare'; readonly a: SubtreeRef; readonly b: SubtreeRef };
 
 export interface JobOptions {
   /** If true, nothing is written to any ensemble or file. The reported items show what would happen. */
@@ -116,8 +116,8 @@ export interface JobOptions {
 }
 
 /** What a job did with a znode, or would do in a dry run. `leave` means that the znode was skipped. */
-export const ITEM_ACTIONS = ['create', 'change', 'remove', 'same', 'leave', 'fail'] as const;
-export type ItemAction = (typeof ITEM_ACTIONS)[number];
+export const JOB_NODE_ACTIONS = ['create', 'change', 'remove', 'same', 'leave', 'fail'] as const;
+export type JobNodeAction = (typeof JOB_NODE_ACTIONS)[number];
 
 /**
  * Why a znode was skipped or failed, or a remark about it. For a failure, this is the server's error code, such as
@@ -131,22 +131,22 @@ export type ItemAction = (typeof ITEM_ACTIONS)[number];
  * - hasChildren: the znode gained children.
  * - tooBig: the znode exceeds the target's jute.maxbuffer.
  */
-export type ItemReason = string;
+export type JobNodeReason = string;
 
-export interface JobItem {
+export interface JobNodeResult {
   /** The path relative to the job's root. */
   readonly path: string;
-  readonly action: ItemAction;
-  readonly differences: readonly Difference[];
-  readonly reason: ItemReason | null;
+  readonly action: JobNodeAction;
+  readonly differences: readonly NodeDifference[];
+  readonly reason: JobNodeReason | null;
   /** A human-readable message from the server or the client. */
   readonly message: string | null;
-  readonly kind: Kind;
+  readonly kind: NodeKind;
   readonly dataLength: number;
-  readonly warnings?: WarningKind[] | undefined;
+  readonly warnings?: JobWarningKind[] | undefined;
 }
 
-export type JobCounts = Readonly<Record<ItemAction, number>>;
+export type JobCounts = Readonly<Record<JobNodeAction, number>>;
 
 /**
  * The state of a job.
@@ -195,7 +195,7 @@ export interface JobProgress {
  * - sequence: a newly created parent will assign sequence numbers that are not higher than those of its copied
  *   children.
  */
-export interface Caution {
+export interface JobNotice {
   readonly kind: 'secrets' | 'sequence';
   /** The absolute path of the first affected znode. */
   readonly path: string;
@@ -205,7 +205,7 @@ export interface Caution {
   readonly more?: true;
 }
 
-export interface JobEnd {
+export interface JobResult {
   readonly state: 'done' | 'stopped' | 'cancelled';
   readonly failure: ZooError | null;
   readonly resumable: boolean;
@@ -215,7 +215,7 @@ export interface JobEnd {
   readonly zxidAfter: bigint | null;
   /** The number of znodes that changed while they were being read. */
   readonly changed: number;
-  readonly cautions?: readonly Caution[];
+  readonly cautions?: readonly JobNotice[];
   readonly warnings?: readonly JobWarning[];
 }
 
@@ -233,7 +233,7 @@ export interface BeforeImage {
   /** Null if the ACL could not be read. */
   readonly acl: readonly Acl[] | null;
   readonly aclMasked: boolean;
-  readonly kind: Kind;
+  readonly kind: NodeKind;
   readonly ttlMs: bigint | null;
   /**
    * Undo requires the znode to have the same czxid. If `after` is unknown, it also requires the version to be exactly
@@ -250,37 +250,37 @@ export interface BeforeImage {
 }
 
 /** Stores before-images. `save` resolves when they are durable, and only then does the job modify the znode. */
-export interface BeforeSink {
-  keep(images: readonly BeforeImage[]): Promise<void>;
+export interface BeforeImageSink {
+  save(images: readonly BeforeImage[]): Promise<void>;
   /** Reports that the write for which an image was saved certainly did not happen. */
-  withdraw?(path: string, action: BeforeImage['action']): void;
+  discard?(path: string, action: BeforeImage['action']): void;
 }
 
 export interface JobDeps {
   readonly clock: Clock;
-  readonly tools: TransferTools;
+  readonly tools: TransferPlatformUtils;
   /** The log from which the job can be resumed. Null means that it cannot be resumed after a crash. */
-  readonly log: AppendLog | null;
+  readonly log: AppendOnlyLog | null;
   /** Receives before-images for undo. Null disables undo. */
-  readonly before: BeforeSink | null;
+  readonly before: BeforeImageSink | null;
   /**
    * Receives the per-znode results in batches. Unchanged znodes are reported only in a dry run or a comparison. A
    * resumed job first repeats the results from its log: those that were skipped, failed or have a reason.
    */
-  readonly onItems: (items: readonly JobItem[]) => void;
+  readonly onItems: (items: readonly JobNodeResult[]) => void;
   /** How long to wait for an unreachable ensemble. The default is DEFAULT_RECONNECT_TIMEOUT_MS. */
   readonly patienceMs?: number | undefined;
   /** Called on every change of state, and otherwise at most four times per second. */
   readonly onProgress: (progress: JobProgress) => void;
 }
 
-export interface Job {
+export interface JobHandle {
   readonly progress: JobProgress;
   /**
    * Runs the job; call it only once. Connection, server and usage errors do not reject the promise. They are returned
    * in `failure`.
    */
-  run(): Promise<JobEnd>;
+  run(): Promise<JobResult>;
   /** Starts no further znodes until `resume` is called. Requests in flight are completed. */
   pause(): void;
   resume(): void;
@@ -290,4 +290,4 @@ export interface Job {
 }
 
 /** Creates a job. If `deps.log` belongs to an interrupted job, the new job resumes it. */
-export type CreateJob = (work: Work, options: JobOptions, deps: JobDeps) => Job;
+export type JobFactory = (spec: JobSpec, options: JobOptions, deps: JobDeps) => JobHandle;

@@ -4,14 +4,14 @@
  */
 
 import { decodeUtf8 } from '../base/text.ts';
-import { holdsSecret } from '../values/secrets.ts';
-import type { Caution } from './api.ts';
-import { absolutePath, isAtOrBelow, parentOf } from './order.ts';
+import { nodeContainsSecret } from '../values/secrets.ts';
+import type { JobNotice } from './api.ts';
+import { toAbsolutePath, isInRelativeSubtree, getRelativeParent } from './order.ts';
 import type { NodeRecord } from './record.ts';
 
 /** Only the start of each value is scanned for secrets, so that the scan does not slow down an export. */
-const LOOKED_AT_BYTES = 4_096;
-const SECRETS_NAMED = 5;
+const MAX_SCANNED_BYTES = 4_096;
+const MAX_LISTED_SECRETS = 5;
 /**
  * Matches the `%010d` suffix (PrepRequestProcessor). The leading zero is required so that Unix timestamps do not match.
  */
@@ -25,7 +25,7 @@ interface NewParent {
   highest: number;
 }
 
-export class Cautions {
+export class JobNoticeCollector {
   /** Holds up to one path more than is listed, to detect that there are more. */
   readonly #secrets: string[] = [];
   #sequence: string | null = null;
@@ -37,18 +37,18 @@ export class Cautions {
    *
    * @param root The path to which the record's path is relative.
    */
-  exported(root: string, { path, data }: NodeRecord): void {
-    if (data === null || this.#secrets.length > SECRETS_NAMED) return;
+  recordExported(root: string, { path, data }: NodeRecord): void {
+    if (data === null || this.#secrets.length > MAX_LISTED_SECRETS) return;
     const name = path === '' ? root : path.slice(path.lastIndexOf('/') + 1);
-    if (holdsSecret(name, decodeUtf8(data, 0, Math.min(data.length, LOOKED_AT_BYTES))))
-      this.#secrets.push(absolutePath(root, path));
+    if (nodeContainsSecret(name, decodeUtf8(data, 0, Math.min(data.length, MAX_SCANNED_BYTES))))
+      this.#secrets.push(toAbsolutePath(root, path));
   }
 
   /** Records that a znode was created, or would be in a dry run. Calls must be in traversal order. */
-  created(root: string, path: string): void {
-    this.#leave(path);
+  recordCreated(root: string, path: string): void {
+    this.#closeParents(path);
     const parent = this.#parents.at(-1);
-    if (parent?.path === parentOf(path)) {
+    if (parent?.path === getRelativeParent(path)) {
       parent.children++;
       parent.highest = Math.max(parent.highest, Number(SEQUENCE_NUMBER.exec(path.slice(-11))?.[0] ?? -1));
     }
@@ -56,16 +56,16 @@ export class Cautions {
   }
 
   /** Returns all notices. Call it when the job has ended. */
-  end(): Caution[] {
-    this.#leave(null);
-    const [path, ...others] = this.#secrets.slice(0, SECRETS_NAMED);
-    const found: Caution[] = [];
+  finish(): JobNotice[] {
+    this.#closeParents(null);
+    const [path, ...others] = this.#secrets.slice(0, MAX_LISTED_SECRETS);
+    const found: JobNotice[] = [];
     if (path !== undefined)
       found.push({
         kind: 'secrets',
         path,
         ...(others.length > 0 && { others }),
-        ...(this.#secrets.length > SECRETS_NAMED && { more: true }),
+        ...(this.#secrets.length > MAX_LISTED_SECRETS && { more: true }),
       });
     if (this.#sequence !== null) found.push({ kind: 'sequence', path: this.#sequence });
     return found;
@@ -76,13 +76,13 @@ export class Cautions {
    *
    * @param currentPath The path that the walk has reached, or null to close all parents.
    */
-  #leave(at: string | null): void {
+  #closeParents(currentPath: string | null): void {
     for (
       let last = this.#parents.at(-1);
-      last !== undefined && (at === null || !isAtOrBelow(at, last.path));
+      last !== undefined && (currentPath === null || !isInRelativeSubtree(currentPath, last.path));
       last = this.#parents.at(-1)
     ) {
-      if (last.highest >= last.children) this.#sequence ??= absolutePath(last.root, last.path);
+      if (last.highest >= last.children) this.#sequence ??= toAbsolutePath(last.root, last.path);
       this.#parents.pop();
     }
   }

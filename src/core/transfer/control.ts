@@ -6,15 +6,15 @@
 import type { CancelTimer, Clock } from '../base/clock.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import { CancelledError } from '../model/errors.ts';
-import { createCancel } from '../tasks/cancel.ts';
+import { createCancelSource } from '../tasks/cancel.ts';
 
 /** The token bucket holds this much time's worth of permits. That keeps a low rate smooth and a high rate cheap. */
-const PORTION_MS = 250;
+const BURST_WINDOW_MS = 250;
 
-export class Control {
+export class JobController {
   readonly #clock: Clock;
   readonly #onChange: () => void;
-  readonly #cancel = createCancel();
+  readonly #cancel = createCancelSource();
   #paused = false;
   #perSecondMax: number | null;
   /** The number of znodes that may be processed now. It is negative if more were taken than were available. */
@@ -25,7 +25,7 @@ export class Control {
   /** @param onChange Called when the job is paused, resumed or cancelled. */
   constructor(clock: Clock, nodesPerSecondMax: number | null, onChange: () => void) {
     this.#clock = clock;
-    this.#perSecondMax = positive(nodesPerSecondMax);
+    this.#perSecondMax = toPositiveOrNull(nodesPerSecondMax);
     this.#filledAtMs = clock.monotonicMs();
     this.#onChange = onChange;
   }
@@ -64,14 +64,14 @@ export class Control {
   }
 
   setNodesPerSecondMax(limit: number | null): void {
-    this.#fill();
-    this.#perSecondMax = positive(limit);
+    this.#refillTokens();
+    this.#perSecondMax = toPositiveOrNull(limit);
     this.#tokens = Math.min(0, this.#tokens);
     this.#wake();
   }
 
   /** Whether the job may proceed without waiting: it is not paused, cancelled or rate-limited. */
-  get open(): boolean {
+  get isUnthrottled(): boolean {
     return !this.#paused && !this.cancelled && this.#perSecondMax === null;
   }
 
@@ -81,7 +81,7 @@ export class Control {
    * @returns The number of znodes allowed, from 1 to `wanted`.
    * @throws CancelledError if the job is cancelled.
    */
-  async grant(wanted: number): Promise<number> {
+  async acquire(wanted: number): Promise<number> {
     for (;;) {
       if (this.cancelled) throw new CancelledError();
       if (this.#paused) {
@@ -89,7 +89,7 @@ export class Control {
         continue;
       }
       if (this.#perSecondMax === null) return wanted;
-      this.#fill();
+      this.#refillTokens();
       if (this.#tokens >= 1) {
         const granted = Math.min(wanted, Math.floor(this.#tokens));
         this.#tokens -= granted;
@@ -99,12 +99,12 @@ export class Control {
     }
   }
 
-  #fill(): void {
+  #refillTokens(): void {
     const nowMs = this.#clock.monotonicMs();
     const perSecond = this.#perSecondMax;
     if (perSecond !== null) {
-      const most = Math.max(1, (perSecond * PORTION_MS) / 1000);
-      this.#tokens = Math.min(most, this.#tokens + ((nowMs - this.#filledAtMs) * perSecond) / 1000);
+      const maxTokens = Math.max(1, (perSecond * BURST_WINDOW_MS) / 1000);
+      this.#tokens = Math.min(maxTokens, this.#tokens + ((nowMs - this.#filledAtMs) * perSecond) / 1000);
     }
     this.#filledAtMs = nowMs;
   }
@@ -133,4 +133,4 @@ export class Control {
   }
 }
 
-const positive = (limit: number | null): number | null => (limit === null || !(limit > 0) ? null : limit);
+const toPositiveOrNull = (limit: number | null): number | null => (limit === null || !(limit > 0) ? null : limit);

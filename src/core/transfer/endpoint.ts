@@ -6,7 +6,7 @@
 import type { Clock } from '../base/clock.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import type { ZooKeeper } from '../client/api.ts';
-import { isThere } from '../client/presence.ts';
+import { znodeExists } from '../client/presence.ts';
 import type { SessionIdentities } from '../model/acl-rights.ts';
 import type { Id } from '../model/acl.ts';
 import { deriveCapabilities, type ServerCapabilities } from '../model/capabilities.ts';
@@ -18,11 +18,11 @@ import {
   UsageError,
   ZooError,
 } from '../model/errors.ts';
-import { pause, throwIfCancelled, withTimeout } from '../tasks/cancel.ts';
-import { Pace, type RequestKind } from './pace.ts';
+import { cancellableSleep, throwIfCancelled, withTimeout } from '../tasks/cancel.ts';
+import { AdaptiveConcurrencyLimiter, type RequestLatencyClass } from './pace.ts';
 
 /** Opens and closes the sessions of a job, and describes the ensemble behind them. */
-export interface EndpointSource {
+export interface JobSessionProvider {
   /** The name for messages and export files: the connect string, without credentials. */
   readonly name: string;
   /**
@@ -45,23 +45,23 @@ export interface EndpointSource {
 }
 
 /** How long a transfer waits for an unreachable ensemble before it gives up. */
-export const PATIENCE_MS = 60_000;
-const PAUSE_MS = 200;
+export const DEFAULT_RECONNECT_TIMEOUT_MS = 60_000;
+const RETRY_DELAY_MS = 200;
 /** If a read loses the connection this many times, the read itself is probably the cause. */
-const TRIES_MAX = 8;
+const MAX_ATTEMPTS = 8;
 
-export interface EndpointOptions {
+export interface TransferEndpointOptions {
   readonly patienceMs?: number | undefined;
   /** Called when the endpoint starts or stops waiting for a connection. */
   readonly onWaiting?: ((waiting: boolean) => void) | undefined;
 }
 
-export class Endpoint {
-  readonly source: EndpointSource;
-  readonly pace: Pace;
+export class TransferEndpoint {
+  readonly source: JobSessionProvider;
+  readonly pace: AdaptiveConcurrencyLimiter;
   readonly clock: Clock;
   readonly signal: CancelSignal;
-  readonly #patienceMs: number;
+  readonly #reconnectTimeoutMs: number;
   readonly #onWaiting: (waiting: boolean) => void;
   #client: ZooKeeper | null = null;
   #connecting: Promise<ZooKeeper> | null = null;
@@ -72,12 +72,12 @@ export class Endpoint {
   /** The number of requests sent. */
   requests = 0;
 
-  constructor(source: EndpointSource, clock: Clock, signal: CancelSignal, options: EndpointOptions = {}) {
+  constructor(source: JobSessionProvider, clock: Clock, signal: CancelSignal, options: TransferEndpointOptions = {}) {
     this.source = source;
-    this.pace = new Pace(clock);
+    this.pace = new AdaptiveConcurrencyLimiter(clock);
     this.clock = clock;
     this.signal = signal;
-    this.#patienceMs = options.patienceMs ?? PATIENCE_MS;
+    this.#reconnectTimeoutMs = options.patienceMs ?? DEFAULT_RECONNECT_TIMEOUT_MS;
     this.#onWaiting = options.onWaiting ?? (() => undefined);
   }
 
@@ -126,19 +126,19 @@ export class Endpoint {
    * Sends an idempotent request, and retries it after transient errors. After MAX_ATTEMPTS, the last transient error is
    * thrown. All other errors of the request and of `client` are thrown immediately.
    */
-  async read<T>(kind: RequestKind, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
-    for (let tries = 1; ; tries++) {
+  async read<T>(kind: RequestLatencyClass, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
+    for (let attempt = 1; ; attempt++) {
       try {
-        return await this.once(kind, request);
+        return await this.sendOnce(kind, request);
       } catch (error) {
-        if (!isPassing(error) || tries >= TRIES_MAX) throw error;
-        if (!isWeather(error) || tries > 2) await pause(this.clock, PAUSE_MS * tries, this.signal);
+        if (!isRetryableError(error) || attempt >= MAX_ATTEMPTS) throw error;
+        if (!isConnectionFailure(error) || attempt > 2) await cancellableSleep(this.clock, RETRY_DELAY_MS * attempt, this.signal);
       }
     }
   }
 
   /** Waits for a connection and sends a request without retrying. Transient errors are thrown like any other. */
-  once<T>(kind: RequestKind, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
+  sendOnce<T>(kind: RequestLatencyClass, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
     const client = this.ready;
     return client === null
       ? this.client().then((connected) => this.#send(connected, kind, request))
@@ -150,13 +150,13 @@ export class Endpoint {
    *
    * @throws ConnectionLostError with `retrySafe` set if there is no connection.
    */
-  now<T>(kind: RequestKind, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
+  sendImmediately<T>(kind: RequestLatencyClass, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
     const client = this.ready;
     if (client === null) return Promise.reject(new ConnectionLostError('there is no connection', false));
     return this.#send(client, kind, request);
   }
 
-  #send<T>(client: ZooKeeper, kind: RequestKind, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
+  #send<T>(client: ZooKeeper, kind: RequestLatencyClass, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
     this.requests++;
     return this.pace.run(kind, () => request(client));
   }
@@ -166,11 +166,11 @@ export class Endpoint {
    *
    * @param path The path for `sync`. It does not need to exist.
    */
-  async syncedZxid(path: string): Promise<bigint> {
+  async getSyncedZxid(path: string): Promise<bigint> {
     return this.read('write', async (client) => {
       // A read-only server rejects `sync`, so its own last zxid is the best available.
       if (client.state === 'connectedReadOnly') {
-        await isThere(client, path);
+        await znodeExists(client, path);
         return client.lastZxid;
       }
       return (await client.sync(path)).zxid;
@@ -199,7 +199,7 @@ export class Endpoint {
   }
 
   /** Returns the number of znodes in a subtree, including its root. Returns null if the server cannot count them. */
-  async countAt(path: string): Promise<number | null> {
+  async countSubtree(path: string): Promise<number | null> {
     if (this.capabilities.features.getAllChildrenNumber !== 'yes') return null;
     return this.read('bulk', (client) => client.getAllChildrenNumber(path)).then(
       (below) => below + 1,
@@ -218,18 +218,18 @@ export class Endpoint {
   }
 
   async #connect(): Promise<ZooKeeper> {
-    const deadlineMs = this.clock.monotonicMs() + this.#patienceMs;
+    const deadlineMs = this.clock.monotonicMs() + this.#reconnectTimeoutMs;
     let why = 'no server answered';
     this.#onWaiting(true);
     try {
       for (;;) {
         throwIfCancelled(this.signal);
-        const leftMs = deadlineMs - this.clock.monotonicMs();
-        if (leftMs <= 0) break;
+        const remainingMs = deadlineMs - this.clock.monotonicMs();
+        if (remainingMs <= 0) break;
         try {
-          const client = await this.#current();
+          const client = await this.#getOrOpenSession();
           const wait = (signal: CancelSignal): Promise<boolean> => client.ready({ signal }).then(() => true);
-          if (await withTimeout(this.clock, leftMs, this.signal, wait, false)) return client;
+          if (await withTimeout(this.clock, remainingMs, this.signal, wait, false)) return client;
         } catch (error) {
           if (error instanceof CancelledError && this.signal.aborted) throw error;
           if (error instanceof AuthFailedError || this.#client?.state === 'authFailed') throw error;
@@ -237,7 +237,7 @@ export class Endpoint {
           // If the provider refused to open a session, report its error. If a session has merely ended, replace it.
           if (error.kind === 'usage' && this.#client === null) throw error;
           why = error.message;
-          await pause(this.clock, PAUSE_MS, this.signal);
+          await cancellableSleep(this.clock, RETRY_DELAY_MS, this.signal);
         }
       }
     } finally {
@@ -245,17 +245,17 @@ export class Endpoint {
     }
     throw new UsageError(
       'Unreachable',
-      `${this.source.name}: not reached within ${Math.round(this.#patienceMs / 1000)} s: ${why}`,
+      `${this.source.name}: not reached within ${Math.round(this.#reconnectTimeoutMs / 1000)} s: ${why}`,
     );
   }
 
-  async #current(): Promise<ZooKeeper> {
-    const former = this.#client;
-    if (former !== null && former.state !== 'expired' && former.state !== 'closed') return former;
-    if (former !== null) {
+  async #getOrOpenSession(): Promise<ZooKeeper> {
+    const previous = this.#client;
+    if (previous !== null && previous.state !== 'expired' && previous.state !== 'closed') return previous;
+    if (previous !== null) {
       this.#client = null;
       this.sessionsLost++;
-      await this.source.close(former).catch(() => undefined);
+      await this.source.close(previous).catch(() => undefined);
     }
     const client = await this.source.open();
     this.#client = client;
@@ -266,12 +266,12 @@ export class Endpoint {
 /**
  * Whether the connection or the session failed. The outcome of the request is unknown unless the error is `retrySafe`.
  */
-export function isWeather(error: unknown): error is ZooError {
+export function isConnectionFailure(error: unknown): error is ZooError {
   return error instanceof ZooError && error.kind === 'weather';
 }
 
 /** The error codes of a server that is temporarily unable to serve. The same request may succeed later. */
-const BUSY = new Set([
+const RETRYABLE_CODES = new Set([
   'ThrottledOp',
   'OperationTimeout',
   'RequestTimeout',
@@ -281,6 +281,6 @@ const BUSY = new Set([
 ]);
 
 /** Whether the same request may succeed if it is retried later. */
-export function isPassing(error: unknown): boolean {
-  return isWeather(error) || (error instanceof KeeperError && BUSY.has(error.code));
+export function isRetryableError(error: unknown): boolean {
+  return isConnectionFailure(error) || (error instanceof KeeperError && RETRYABLE_CODES.has(error.code));
 }

@@ -5,23 +5,23 @@
  */
 
 import { UsageError } from '../model/errors.ts';
-import { formatId, parseId } from '../model/zxid.ts';
-import type { JobItem, JobPhase } from './api.ts';
-import { compareRelative } from './order.ts';
-import type { AppendLog } from './ports.ts';
-import { equalData, type NodeRecord } from './record.ts';
-import { LOGGED_ITEMS_MAX, type ReportState } from './job-report.ts';
+import { formatHexId, parseHexId } from '../model/zxid.ts';
+import type { JobNodeResult, JobPhase } from './api.ts';
+import { compareInTraversalOrder } from './order.ts';
+import type { AppendOnlyLog } from './ports.ts';
+import { isSameNodeData, type NodeRecord } from './record.ts';
+import { MAX_LOGGED_NODE_RESULTS, type JobReportState } from './job-report.ts';
 import { matchesWrittenAcl } from './write/acl-rules.ts';
 
 const LOG_VERSION = 1;
 /** After growing by this much, the log is rewritten without its obsolete lines. */
-const COMPACT_BYTES = 4 * 1024 * 1024;
+const COMPACTION_THRESHOLD_BYTES = 4 * 1024 * 1024;
 
 /**
  * An action on a znode that must wait until all its descendants are processed. `depth` is the znode's depth below the
  * job's root.
  */
-export interface Postponed {
+export interface DeferredNodeAction {
   readonly depth: number;
   readonly act: 'remove' | 'setAcl';
   /** The version that the action requires: the data version for a removal, and the ACL version otherwise. */
@@ -37,20 +37,20 @@ export interface Postponed {
   readonly blocked: boolean;
 }
 
-export interface Checkpoint extends ReportState {
+export interface JobCheckpoint extends JobReportState {
   readonly phase: JobPhase;
   /** Every znode up to this one in traversal order is complete. Null if none is. */
   readonly at: string | null;
   readonly nodes: number;
   readonly bytes: number;
   readonly zxidBefore: string | null;
-  readonly postponed: readonly Postponed[];
+  readonly postponed: readonly DeferredNodeAction[];
   /** For an export, the length of the file content that is complete up to `at`. */
   readonly fileBytes: number | null;
 }
 
 /** Records that the job is about to change a znode, together with the znode's versions at that time. */
-export interface Touch {
+export interface JobWriteIntent {
   readonly path: string;
   /** Null if the job creates the znode. */
   readonly czxid: string | null;
@@ -61,40 +61,40 @@ export interface Touch {
 }
 
 /** The state that an interrupted job left in its log. */
-export interface Resumption {
+export interface JobResumeState {
   /** Whether the log belongs to an interrupted job. False for a new log. */
   readonly begun: boolean;
-  readonly checkpoint: Checkpoint | null;
-  readonly items: readonly JobItem[];
+  readonly checkpoint: JobCheckpoint | null;
+  readonly items: readonly JobNodeResult[];
 }
 
-type Line =
+type LogLine =
   | { readonly job: number; readonly work: string }
-  | { readonly item: JobItem }
-  | { readonly touch: readonly Touch[] }
-  | { readonly checkpoint: Checkpoint };
+  | { readonly item: JobNodeResult }
+  | { readonly touch: readonly JobWriteIntent[] }
+  | { readonly checkpoint: JobCheckpoint };
 
-export class JobLog {
-  readonly #log: AppendLog | null;
-  readonly #work: string;
-  #items: JobItem[] = [];
-  #touches = new Map<string, Touch>();
-  #checkpoint: Checkpoint | null = null;
-  #grown = 0;
-  #busy: Promise<void> = Promise.resolve();
-  #next: { readonly items: readonly JobItem[]; readonly checkpoint: Checkpoint } | null = null;
+export class JobResumeLog {
+  readonly #log: AppendOnlyLog | null;
+  readonly #fingerprint: string;
+  #items: JobNodeResult[] = [];
+  #intents = new Map<string, JobWriteIntent>();
+  #checkpoint: JobCheckpoint | null = null;
+  #bytesSinceCompaction = 0;
+  #writeQueue: Promise<void> = Promise.resolve();
+  #next: { readonly items: readonly JobNodeResult[]; readonly checkpoint: JobCheckpoint } | null = null;
   #failure: { readonly error: unknown } | null = null;
 
   /**
    * @param log Null disables logging.
    * @param work The job's fingerprint, which is equal for identical jobs.
    */
-  constructor(log: AppendLog | null, work: string) {
+  constructor(log: AppendOnlyLog | null, work: string) {
     this.#log = log;
-    this.#work = work;
+    this.#fingerprint = work;
   }
 
-  get keeps(): boolean {
+  get isEnabled(): boolean {
     return this.#log !== null;
   }
 
@@ -103,23 +103,23 @@ export class JobLog {
    *
    * @throws UsageError LogMismatch if the log belongs to another job, or FileFailed if it cannot be read.
    */
-  async open(): Promise<Resumption> {
+  async open(): Promise<JobResumeState> {
     const log = this.#log;
     if (log === null) return { begun: false, checkpoint: null, items: [] };
     let lines = 0;
-    let unsettled: JobItem[] = [];
+    let unsettled: JobNodeResult[] = [];
     for await (const text of log.read()) {
       const line = parseLine(text);
       lines++;
-      if (lines === 1) this.#check(line);
+      if (lines === 1) this.#checkHeader(line);
       else if ('item' in line) unsettled.push(line.item);
-      else if ('touch' in line) for (const touch of line.touch) this.#touches.set(touch.path, touch);
+      else if ('touch' in line) for (const intent of line.touch) this.#intents.set(intent.path, intent);
       else if ('checkpoint' in line) {
-        this.#settle(line.checkpoint, unsettled);
+        this.#applyCheckpoint(line.checkpoint, unsettled);
         unsettled = [];
       }
     }
-    if (lines === 0) await log.append([this.#opening]);
+    if (lines === 0) await log.append([this.#headerLine]);
     return { begun: lines > 0, checkpoint: this.#checkpoint, items: this.#items };
   }
 
@@ -127,20 +127,20 @@ export class JobLog {
    * Whether the job itself had begun to change a znode, and no other client has changed it since. A change by the job
    * leads to the desired state, so any other change must come from another client.
    */
-  isOurs(path: string, now: NodeRecord, want: NodeRecord): boolean {
-    const touch = this.#touches.get(path);
-    if (touch === undefined || now.stat === null) return false;
-    const { czxid, version, aversion } = now.stat;
-    if (touch.czxid === null) return version === 0 && aversion === 0;
-    if (touch.czxid !== formatId(czxid)) return false;
-    const data = version - touch.version;
-    const acl = aversion - touch.aversion;
-    if (data > 1 || acl > 1 || (data === 1 && !equalData(now.data, want.data))) return false;
+  isOwnChange(path: string, current: NodeRecord, desired: NodeRecord): boolean {
+    const intent = this.#intents.get(path);
+    if (intent === undefined || current.stat === null) return false;
+    const { czxid, version, aversion } = current.stat;
+    if (intent.czxid === null) return version === 0 && aversion === 0;
+    if (intent.czxid !== formatHexId(czxid)) return false;
+    const data = version - intent.version;
+    const acl = aversion - intent.aversion;
+    if (data > 1 || acl > 1 || (data === 1 && !isSameNodeData(current.data, desired.data))) return false;
     if (acl !== 1) return true;
-    if (now.acl === null || want.acl === null) return false;
+    if (current.acl === null || desired.acl === null) return false;
     // An interim ACL starts with the wanted entries (buildInterimAcl).
-    const start = { ...now, acl: now.acl.slice(0, want.acl.length) };
-    return matchesWrittenAcl(now, want.acl) || (touch.interim === true && matchesWrittenAcl(start, want.acl));
+    const start = { ...current, acl: current.acl.slice(0, desired.acl.length) };
+    return matchesWrittenAcl(current, desired.acl) || (intent.interim === true && matchesWrittenAcl(start, desired.acl));
   }
 
   /**
@@ -148,10 +148,10 @@ export class JobLog {
    *
    * @throws UsageError FileFailed if the log cannot be written.
    */
-  async touch(touches: readonly Touch[]): Promise<void> {
-    if (this.#log === null || touches.length === 0) return;
-    for (const touch of touches) this.#touches.set(touch.path, touch);
-    await this.#append([JSON.stringify({ touch: touches } satisfies Line)]);
+  async recordIntents(intents: readonly JobWriteIntent[]): Promise<void> {
+    if (this.#log === null || intents.length === 0) return;
+    for (const intent of intents) this.#intents.set(intent.path, intent);
+    await this.#append([JSON.stringify({ touch: intents } satisfies LogLine)]);
   }
 
   /**
@@ -159,7 +159,7 @@ export class JobLog {
    *
    * @param items The results to log for the znodes since the previous checkpoint.
    */
-  checkpoint(checkpoint: Checkpoint, items: readonly JobItem[]): void {
+  checkpoint(checkpoint: JobCheckpoint, items: readonly JobNodeResult[]): void {
     if (this.#log === null) return;
     const waiting = this.#next;
     this.#next = { items: waiting === null ? items : [...waiting.items, ...items], checkpoint };
@@ -172,7 +172,7 @@ export class JobLog {
    * @throws UsageError FileFailed if a write has failed.
    */
   async flush(): Promise<void> {
-    await this.#busy;
+    await this.#writeQueue;
     this.throwFailure();
   }
 
@@ -181,14 +181,14 @@ export class JobLog {
     if (this.#failure !== null) throw this.#failure.error;
   }
 
-  get #opening(): string {
-    return JSON.stringify({ job: LOG_VERSION, work: this.#work } satisfies Line);
+  get #headerLine(): string {
+    return JSON.stringify({ job: LOG_VERSION, work: this.#fingerprint } satisfies LogLine);
   }
 
-  #check(line: Line): void {
+  #checkHeader(line: LogLine): void {
     if (!('job' in line) || line.job !== LOG_VERSION)
       throw new UsageError('LogMismatch', 'this is not the log of a job');
-    if (line.work !== this.#work)
+    if (line.work !== this.#fingerprint)
       throw new UsageError('LogMismatch', 'the interrupted job was another: it cannot be gone on with by this one');
   }
 
@@ -196,11 +196,11 @@ export class JobLog {
    * Makes a checkpoint current and drops the write intents that it covers. Only intents after the checkpoint are needed
    * to resume.
    */
-  #settle(checkpoint: Checkpoint, items: readonly JobItem[]): void {
+  #applyCheckpoint(checkpoint: JobCheckpoint, items: readonly JobNodeResult[]): void {
     this.#checkpoint = checkpoint;
-    for (const item of items) if (this.#items.length < LOGGED_ITEMS_MAX) this.#items.push(item);
-    for (const path of this.#touches.keys()) {
-      if (checkpoint.at !== null && compareRelative(path, checkpoint.at) <= 0) this.#touches.delete(path);
+    for (const item of items) if (this.#items.length < MAX_LOGGED_NODE_RESULTS) this.#items.push(item);
+    for (const path of this.#intents.keys()) {
+      if (checkpoint.at !== null && compareInTraversalOrder(path, checkpoint.at) <= 0) this.#intents.delete(path);
     }
   }
 
@@ -208,12 +208,12 @@ export class JobLog {
     if (this.#next === null) return;
     const { items, checkpoint } = this.#next;
     this.#next = null;
-    this.#settle(checkpoint, items);
+    this.#applyCheckpoint(checkpoint, items);
     const lines = [
-      ...items.map((item) => JSON.stringify({ item } satisfies Line)),
-      JSON.stringify({ checkpoint } satisfies Line),
+      ...items.map((item) => JSON.stringify({ item } satisfies LogLine)),
+      JSON.stringify({ checkpoint } satisfies LogLine),
     ];
-    if (this.#grown > COMPACT_BYTES) await this.#compact();
+    if (this.#bytesSinceCompaction > COMPACTION_THRESHOLD_BYTES) await this.#compact();
     else await this.#write(lines);
   }
 
@@ -223,32 +223,32 @@ export class JobLog {
 
   /** Runs writes one at a time, because resuming depends on the order of the lines. */
   #enqueue(write: () => Promise<void>): Promise<void> {
-    const done = this.#busy.then(write);
-    this.#busy = done.catch((error: unknown) => {
+    const done = this.#writeQueue.then(write);
+    this.#writeQueue = done.catch((error: unknown) => {
       this.#failure ??= { error };
     });
     return done;
   }
 
   async #write(lines: readonly string[]): Promise<void> {
-    for (const line of lines) this.#grown += line.length + 1;
+    for (const line of lines) this.#bytesSinceCompaction += line.length + 1;
     await this.#log?.append(lines);
   }
 
   async #compact(): Promise<void> {
-    const touches = [...this.#touches.values()];
-    const lines = [this.#opening, ...this.#items.map((item) => JSON.stringify({ item } satisfies Line))];
-    if (touches.length > 0) lines.push(JSON.stringify({ touch: touches } satisfies Line));
-    lines.push(JSON.stringify({ checkpoint: this.#checkpoint as Checkpoint } satisfies Line));
-    this.#grown = 0;
+    const intents = [...this.#intents.values()];
+    const lines = [this.#headerLine, ...this.#items.map((item) => JSON.stringify({ item } satisfies LogLine))];
+    if (intents.length > 0) lines.push(JSON.stringify({ touch: intents } satisfies LogLine));
+    lines.push(JSON.stringify({ checkpoint: this.#checkpoint as JobCheckpoint } satisfies LogLine));
+    this.#bytesSinceCompaction = 0;
     await this.#log?.replace(lines);
   }
 }
 
-function parseLine(text: string): Line {
+function parseLine(text: string): LogLine {
   try {
     const value: unknown = JSON.parse(text);
-    if (typeof value === 'object' && value !== null) return value as Line;
+    if (typeof value === 'object' && value !== null) return value as LogLine;
   } catch {
     // The error is thrown below.
   }
@@ -256,13 +256,13 @@ function parseLine(text: string): Line {
 }
 
 /** Captures the versions of a znode just before the job changes it. */
-export function touchOf(path: string, now: NodeRecord | null): Touch {
-  const stat = now?.stat ?? null;
+export function createWriteIntent(path: string, current: NodeRecord | null): JobWriteIntent {
+  const stat = current?.stat ?? null;
   return stat === null
     ? { path, czxid: null, version: 0, aversion: 0 }
-    : { path, czxid: formatId(stat.czxid), version: stat.version, aversion: stat.aversion };
+    : { path, czxid: formatHexId(stat.czxid), version: stat.version, aversion: stat.aversion };
 }
 
-export function zxidOf(text: string | null): bigint | null {
-  return text === null ? null : parseId(text);
+export function parseCheckpointZxid(text: string | null): bigint | null {
+  return text === null ? null : parseHexId(text);
 }

@@ -3,15 +3,15 @@
  * a reason are also saved for the job's log.
  */
 
-import { WARNING_KINDS, type JobWarning, type WarningKind } from '../model/job-warnings.ts';
-import { ITEM_ACTIONS, type ItemAction, type JobCounts, type JobItem } from './api.ts';
+import { JOB_WARNING_KINDS, type JobWarning, type JobWarningKind } from '../model/job-warnings.ts';
+import { JOB_NODE_ACTIONS, type JobNodeAction, type JobCounts, type JobNodeResult } from './api.ts';
 
-const TOLD_AT_ONCE = 200;
+const BATCH_SIZE = 200;
 const MAX_WARNING_PATHS = 3;
 /** The maximum number of per-znode results in a job's log. Further results are only counted. */
-export const LOGGED_ITEMS_MAX = 10_000;
+export const MAX_LOGGED_NODE_RESULTS = 10_000;
 
-export interface ReportState {
+export interface JobReportState {
   readonly counts: JobCounts;
   readonly leftOut: Readonly<Record<string, number>>;
   readonly changed: number;
@@ -19,18 +19,18 @@ export interface ReportState {
   readonly warnings?: readonly JobWarning[];
 }
 
-export class Report {
-  readonly #onItems: (items: readonly JobItem[]) => void;
-  #counts: Record<ItemAction, number> = zeroCounts();
+export class JobReport {
+  readonly #onItems: (items: readonly JobNodeResult[]) => void;
+  #counts: Record<JobNodeAction, number> = zeroCounts();
   #leftOut: Record<string, number> = {};
-  #told: JobItem[] = [];
-  #toLog: JobItem[] = [];
+  #pendingItems: JobNodeResult[] = [];
+  #toLog: JobNodeResult[] = [];
   #logged = 0;
-  #warnings = new Map<WarningKind, JobWarning>();
+  #warnings = new Map<JobWarningKind, JobWarning>();
   /** The number of znodes that changed while they were being read. */
   changed = 0;
 
-  constructor(onItems: (items: readonly JobItem[]) => void) {
+  constructor(onItems: (items: readonly JobNodeResult[]) => void) {
     this.#onItems = onItems;
   }
 
@@ -48,19 +48,19 @@ export class Report {
    *
    * @param leftOut Whether a general rule skipped the znode, as opposed to its own state.
    */
-  add(item: JobItem, leftOut = false): void {
+  add(item: JobNodeResult, leftOut = false): void {
     this.count(item.action, leftOut ? item.reason : null);
-    this.#told.push(item);
-    if (this.#told.length >= TOLD_AT_ONCE) this.flush();
-    const matters = item.action === 'leave' || item.action === 'fail' || item.reason !== null;
-    if (matters && this.#logged < LOGGED_ITEMS_MAX) {
+    this.#pendingItems.push(item);
+    if (this.#pendingItems.length >= BATCH_SIZE) this.flush();
+    const isNotable = item.action === 'leave' || item.action === 'fail' || item.reason !== null;
+    if (isNotable && this.#logged < MAX_LOGGED_NODE_RESULTS) {
       this.#logged++;
       this.#toLog.push(item);
     }
   }
 
   /** Counts a znode without emitting a result. */
-  count(action: ItemAction, leftOut: string | null = null): void {
+  count(action: JobNodeAction, leftOut: string | null = null): void {
     this.#counts[action]++;
     if (leftOut !== null) this.#leftOut[leftOut] = (this.#leftOut[leftOut] ?? 0) + 1;
   }
@@ -70,40 +70,40 @@ export class Report {
    *
    * @param path The znode's absolute path.
    */
-  warn(kind: WarningKind, path: string): void {
+  warn(kind: JobWarningKind, path: string): void {
     const { count, paths } = this.#warnings.get(kind) ?? { count: 0, paths: [] };
     this.#warnings.set(kind, { kind, count: count + 1, paths: count < MAX_WARNING_PATHS ? [...paths, path] : paths });
   }
 
   get warnings(): JobWarning[] {
-    return WARNING_KINDS.flatMap((kind) => this.#warnings.get(kind) ?? []);
+    return JOB_WARNING_KINDS.flatMap((kind) => this.#warnings.get(kind) ?? []);
   }
 
-  get none(): JobCounts {
+  get emptyCounts(): JobCounts {
     return zeroCounts();
   }
 
   /** Emits the queued results. */
   flush(): void {
-    if (this.#told.length === 0) return;
-    const items = this.#told;
-    this.#told = [];
+    if (this.#pendingItems.length === 0) return;
+    const items = this.#pendingItems;
+    this.#pendingItems = [];
     this.#onItems(items);
   }
 
   /** Returns the results that should be logged and were added since the last call. */
-  takeLogged(): JobItem[] {
+  takeItemsToLog(): JobNodeResult[] {
     const items = this.#toLog;
     this.#toLog = [];
     return items;
   }
 
-  get state(): ReportState {
+  get state(): JobReportState {
     return { counts: this.counts, leftOut: this.leftOut, changed: this.changed, warnings: this.warnings };
   }
 
   /** Restores the state of an interrupted job, and emits its logged results again. */
-  restore(state: ReportState, items: readonly JobItem[]): void {
+  restore(state: JobReportState, items: readonly JobNodeResult[]): void {
     this.#counts = { ...zeroCounts(), ...state.counts };
     this.#leftOut = { ...state.leftOut };
     this.changed = state.changed;
@@ -113,6 +113,6 @@ export class Report {
   }
 }
 
-function zeroCounts(): Record<ItemAction, number> {
-  return Object.fromEntries(ITEM_ACTIONS.map((action) => [action, 0])) as Record<ItemAction, number>;
+function zeroCounts(): Record<JobNodeAction, number> {
+  return Object.fromEntries(JOB_NODE_ACTIONS.map((action) => [action, 0])) as Record<JobNodeAction, number>;
 }

@@ -1,46 +1,46 @@
 /** The entry point of the job engine, which turns a job specification into a job that runs once. */
 
 import { ZooError } from '../model/errors.ts';
-import type { CreateJob, Job, JobEnd, JobProgress, Side, Work } from './api.ts';
-import { JobRun } from './run.ts';
-import { runCompare } from './jobs/compare.ts';
-import { runDelete, runSetAcl } from './jobs/delete.ts';
-import { runExport } from './jobs/export.ts';
-import { runZkuiExport } from './jobs/export-zkui.ts';
-import { runMove } from './jobs/move.ts';
-import { runWrite } from './jobs/write.ts';
-import type { Checkpoint } from './job-log.ts';
+import type { JobFactory, JobHandle, JobResult, JobProgress, SubtreeRef, JobSpec } from './api.ts';
+import { JobRunContext } from './run.ts';
+import { runCompareJob } from './jobs/compare.ts';
+import { runDeleteJob, runSetAclJob } from './jobs/delete.ts';
+import { runExportJob } from './jobs/export.ts';
+import { runZkuiExportJob } from './jobs/export-zkui.ts';
+import { runMoveJob } from './jobs/move.ts';
+import { runWriteJob } from './jobs/write.ts';
+import type { JobCheckpoint } from './job-log.ts';
 
 /** Creates a job. It does not connect to anything until `run` is called. */
-export const createJob: CreateJob = (work, options, deps) => {
-  const keeps = !options.dryRun && work.kind !== 'compare';
-  const run = new JobRun(fingerprint(work, options.acl, options.ephemerals), options, deps, keeps);
-  return new EngineJob(work, run, keeps);
+export const createJob: JobFactory = (spec, options, deps) => {
+  const usesLog = !options.dryRun && spec.kind !== 'compare';
+  const run = new JobRunContext(computeFingerprint(spec, options.acl, options.ephemerals), options, deps, usesLog);
+  return new EngineJob(spec, run, usesLog);
 };
 
-class EngineJob implements Job {
-  readonly #work: Work;
-  readonly #run: JobRun;
-  readonly #keeps: boolean;
+class EngineJob implements JobHandle {
+  readonly #spec: JobSpec;
+  readonly #run: JobRunContext;
+  readonly #usesLog: boolean;
 
-  constructor(work: Work, run: JobRun, keeps: boolean) {
-    this.#work = work;
+  constructor(spec: JobSpec, run: JobRunContext, usesLog: boolean) {
+    this.#spec = spec;
     this.#run = run;
-    this.#keeps = keeps;
+    this.#usesLog = usesLog;
   }
 
   get progress(): JobProgress {
     return this.#run.progress;
   }
 
-  async run(): Promise<JobEnd> {
+  async run(): Promise<JobResult> {
     const run = this.#run;
     run.start();
     try {
       const { begun, checkpoint, items } = await run.log.open();
       run.resumed = begun;
       if (checkpoint !== null) run.restore(checkpoint, items);
-      await runWork(run, this.#work, checkpoint);
+      await runJobSpec(run, this.#spec, checkpoint);
       await run.log.flush();
       return await this.#end('done', null);
     } catch (error) {
@@ -69,11 +69,11 @@ class EngineJob implements Job {
     this.#run.control.setNodesPerSecondMax(limit);
   }
 
-  async #end(state: JobEnd['state'], failure: ZooError | null): Promise<JobEnd> {
+  async #end(state: JobResult['state'], failure: ZooError | null): Promise<JobResult> {
     const run = this.#run;
     await run.close(state);
     const resumable =
-      state !== 'done' && this.#keeps && run.log.keeps && !(failure !== null && FINAL.has(failure.code));
+      state !== 'done' && this.#usesLog && run.log.isEnabled && !(failure !== null && NON_RESUMABLE_CODES.has(failure.code));
     return {
       state,
       resumable,
@@ -82,14 +82,14 @@ class EngineJob implements Job {
       zxidBefore: run.zxidBefore,
       zxidAfter: run.zxidAfter,
       changed: run.report.changed,
-      cautions: run.cautions.end(),
+      cautions: run.cautions.finish(),
       warnings: run.report.warnings,
     };
   }
 }
 
 /** These errors would occur again on a second attempt, so the job cannot be resumed. */
-const FINAL = new Set([
+const NON_RESUMABLE_CODES = new Set([
   'SystemPath',
   'RootRefused',
   'IntoItself',
@@ -100,42 +100,42 @@ const FINAL = new Set([
   'NoNode',
 ]);
 
-function runWork(run: JobRun, work: Work, from: Checkpoint | null): Promise<void> {
-  switch (work.kind) {
+function runJobSpec(run: JobRunContext, spec: JobSpec, from: JobCheckpoint | null): Promise<void> {
+  switch (spec.kind) {
     case 'export':
-      return work.format === 'zkui' ? runZkuiExport(run, work) : runExport(run, work, from);
+      return spec.format === 'zkui' ? runZkuiExportJob(run, spec) : runExportJob(run, spec, from);
     case 'write':
-      return runWrite(run, work, from);
+      return runWriteJob(run, spec, from);
     case 'move':
-      return runMove(run, work, from);
+      return runMoveJob(run, spec, from);
     case 'delete':
-      return runDelete(run, work, from);
+      return runDeleteJob(run, spec, from);
     case 'setAcl':
-      return runSetAcl(run, work, from);
+      return runSetAclJob(run, spec, from);
     case 'compare':
-      return runCompare(run, work);
+      return runCompareJob(run, spec);
   }
 }
 
 /** Returns a text that is equal for identical jobs. It prevents a job from resuming another job's log. */
-function fingerprint(work: Work, acl: boolean, ephemerals: boolean): string {
+function computeFingerprint(spec: JobSpec, acl: boolean, ephemerals: boolean): string {
   const options = { acl, ephemerals };
-  switch (work.kind) {
+  switch (spec.kind) {
     case 'export':
       return JSON.stringify({
-        kind: work.kind,
-        from: sideText(work.from),
-        to: work.to.name,
+        kind: spec.kind,
+        from: describeSubtree(spec.from),
+        to: spec.to.name,
         options,
-        format: work.format,
-        only: work.only ?? undefined,
+        format: spec.format,
+        only: spec.only ?? undefined,
       });
     case 'write': {
-      const { policy, removeExtra, only } = work;
+      const { policy, removeExtra, only } = spec;
       return JSON.stringify({
-        kind: work.kind,
-        from: sideText(work.from),
-        to: sideText(work.to),
+        kind: spec.kind,
+        from: describeSubtree(spec.from),
+        to: describeSubtree(spec.to),
         policy,
         removeExtra,
         only,
@@ -144,24 +144,24 @@ function fingerprint(work: Work, acl: boolean, ephemerals: boolean): string {
     }
     case 'move':
       return JSON.stringify({
-        kind: work.kind,
-        from: sideText(work.from),
-        to: sideText(work.to),
-        policy: work.policy,
+        kind: spec.kind,
+        from: describeSubtree(spec.from),
+        to: describeSubtree(spec.to),
+        policy: spec.policy,
         options,
       });
     case 'delete':
-      return JSON.stringify({ kind: work.kind, at: sideText(work.at), options });
+      return JSON.stringify({ kind: spec.kind, at: describeSubtree(spec.at), options });
     case 'setAcl': {
-      const { acl: entries, mode, onlyIfAcl, excludePaths } = work;
-      const at = sideText(work.at);
-      return JSON.stringify({ kind: work.kind, at, acl: entries, mode, options, onlyIfAcl, excludePaths });
+      const { acl: entries, mode, onlyIfAcl, excludePaths } = spec;
+      const at = describeSubtree(spec.at);
+      return JSON.stringify({ kind: spec.kind, at, acl: entries, mode, options, onlyIfAcl, excludePaths });
     }
     case 'compare':
-      return JSON.stringify({ kind: work.kind, a: sideText(work.a), b: sideText(work.b), options });
+      return JSON.stringify({ kind: spec.kind, a: describeSubtree(spec.a), b: describeSubtree(spec.b), options });
   }
 }
 
-function sideText(side: Side): string {
+function describeSubtree(side: SubtreeRef): string {
   return side.kind === 'live' ? `${side.source.name} ${side.path}` : `${side.input.name} ${side.below}`;
 }

@@ -3,15 +3,15 @@
 import type { Clock } from '../base/clock.ts';
 
 /** The rate is averaged over this period. */
-const RATE_MS = 5_000;
-const SAMPLE_MS = 250;
+const RATE_WINDOW_MS = 5_000;
+const SAMPLE_INTERVAL_MS = 250;
 
 interface Sample {
   readonly atMs: number;
   readonly nodes: number;
 }
 
-export class Meter {
+export class JobProgressMeter {
   readonly #clock: Clock;
   readonly #startMs: number;
   #samples: Sample[] = [];
@@ -51,24 +51,24 @@ export class Meter {
   get nodesPerSecond(): number {
     this.#sample();
     const first = this.#samples[0] as Sample;
-    const tookMs = this.#clock.monotonicMs() - first.atMs;
-    return tookMs <= 0 ? 0 : ((this.nodes - first.nodes) * 1000) / tookMs;
+    const elapsedMs = this.#clock.monotonicMs() - first.atMs;
+    return elapsedMs <= 0 ? 0 : ((this.nodes - first.nodes) * 1000) / elapsedMs;
   }
 
   /** The estimated remaining time. Null if the total or the rate is unknown. */
   get remainingMs(): number | null {
     if (this.nodesTotal === null) return null;
-    const left = Math.max(0, this.nodesTotal - this.nodes);
-    if (left === 0) return 0;
+    const remaining = Math.max(0, this.nodesTotal - this.nodes);
+    if (remaining === 0) return 0;
     const rate = this.nodesPerSecond;
-    return rate <= 0 ? null : Math.round((left / rate) * 1000);
+    return rate <= 0 ? null : Math.round((remaining / rate) * 1000);
   }
 
   #sample(): void {
     const nowMs = this.#clock.monotonicMs();
     const last = this.#samples[this.#samples.length - 1] as Sample;
-    if (nowMs - last.atMs < SAMPLE_MS) return;
+    if (nowMs - last.atMs < SAMPLE_INTERVAL_MS) return;
     this.#samples.push({ atMs: nowMs, nodes: this.nodes });
-    while (this.#samples.length > 2 && nowMs - (this.#samples[0] as Sample).atMs > RATE_MS) this.#samples.shift();
+    while (this.#samples.length > 2 && nowMs - (this.#samples[0] as Sample).atMs > RATE_WINDOW_MS) this.#samples.shift();
   }
 }

@@ -5,14 +5,14 @@
  */
 
 /** The znode names from the root of a transfer down to a znode. Empty for the root itself. */
-export type Names = readonly string[];
+export type PathSegments = readonly string[];
 
-export function namesOf(relative: string): Names {
+export function splitRelativePath(relative: string): PathSegments {
   return relative === '' ? [] : relative.split('/');
 }
 
 /** Compares two relative paths. The result is negative if `a` comes first, and zero if they are equal. */
-export function compareRelative(a: string, b: string): number {
+export function compareInTraversalOrder(a: string, b: string): number {
   const shorter = Math.min(a.length, b.length);
   for (let i = 0; i < shorter; i++) {
     const x = a.charCodeAt(i);
@@ -29,24 +29,24 @@ export function compareRelative(a: string, b: string): number {
 const SLASH = 0x2f;
 
 /** Whether `relative` is `ancestor` or one of its descendants. */
-export function isAtOrBelow(relative: string, ancestor: string): boolean {
+export function isInRelativeSubtree(relative: string, ancestor: string): boolean {
   return ancestor === '' || relative === ancestor || relative.startsWith(`${ancestor}/`);
 }
 
 /** Returns the parent of a relative path, or null for the root. */
-export function parentOf(relative: string): string | null {
+export function getRelativeParent(relative: string): string | null {
   if (relative === '') return null;
   const slash = relative.lastIndexOf('/');
   return slash < 0 ? '' : relative.slice(0, slash);
 }
 
-export function absolutePath(root: string, relative: string): string {
+export function toAbsolutePath(root: string, relative: string): string {
   if (relative === '') return root;
   return root === '/' ? `/${relative}` : `${root}/${relative}`;
 }
 
 /** Returns `path` relative to `root`. The path must be in the root's subtree. */
-export function relativePath(root: string, path: string): string {
+export function toRelativePath(root: string, path: string): string {
   if (path === root) return '';
   return path.slice(root === '/' ? 1 : root.length + 1);
 }

@@ -7,24 +7,24 @@
 import type { Clock } from '../base/clock.ts';
 
 /** Groups requests that have similar latency. */
-export type RequestKind = 'read' | 'bulk' | 'write';
+export type RequestLatencyClass = 'read' | 'bulk' | 'write';
 
-const WINDOW_MIN = 4;
-const WINDOW_START = 32;
-export const WINDOW_MAX = 128;
+const MIN_WINDOW = 4;
+const INITIAL_WINDOW = 32;
+export const MAX_REQUEST_WINDOW = 128;
 /** The window grows while the estimated server queue is below QUEUE_LOW, and shrinks when it is above QUEUE_HIGH. */
 const QUEUE_LOW = 24;
 const QUEUE_HIGH = 96;
 /** How long a minimum latency stays valid. It must expire, because servers and network routes change. */
-const BEST_LIFE_MS = 10_000;
+const MIN_LATENCY_LIFETIME_MS = 10_000;
 /** The weight of a new sample in the moving average. */
-const WEIGHT = 0.05;
+const EWMA_WEIGHT = 0.05;
 /** Allows for clock resolution and garbage collection, which should not count as queueing. */
 const NOISE_MS = 1;
 /** The minimum time between two reductions of the window. */
-const SHRINK_EVERY_MS = 100;
+const MIN_SHRINK_INTERVAL_MS = 100;
 
-interface Times {
+interface LatencyStats {
   bestMs: number;
   /** The minimum latency of the previous period, so that a new period does not start without a baseline. */
   formerBestMs: number;
@@ -32,11 +32,11 @@ interface Times {
   usualMs: number;
 }
 
-export class Pace {
+export class AdaptiveConcurrencyLimiter {
   readonly #clock: Clock;
-  readonly #times: Record<RequestKind, Times | null> = { read: null, bulk: null, write: null };
-  #window = WINDOW_START;
-  #windowMax = WINDOW_MAX;
+  readonly #latencies: Record<RequestLatencyClass, LatencyStats | null> = { read: null, bulk: null, write: null };
+  #window = INITIAL_WINDOW;
+  #maxWindow = MAX_REQUEST_WINDOW;
   #inFlight = 0;
   #shrunkAtMs = 0;
   #waiting: (() => void)[] = [];
@@ -47,7 +47,7 @@ export class Pace {
 
   /** The number of requests that may currently be in flight. */
   get window(): number {
-    return Math.max(1, Math.floor(Math.min(this.#window, this.#windowMax)));
+    return Math.max(1, Math.floor(Math.min(this.#window, this.#maxWindow)));
   }
 
   get inFlight(): number {
@@ -60,19 +60,19 @@ export class Pace {
   }
 
   /** Caps the window, however fast the server is. Null restores the default maximum. */
-  limit(requestsMax: number | null): void {
-    this.#windowMax = Math.max(1, Math.min(requestsMax ?? WINDOW_MAX, WINDOW_MAX));
+  setMaxWindow(requestsMax: number | null): void {
+    this.#maxWindow = Math.max(1, Math.min(requestsMax ?? MAX_REQUEST_WINDOW, MAX_REQUEST_WINDOW));
   }
 
   /** Runs a request immediately. The caller must check `hasRoom` first, unless the request cannot wait. */
-  async run<T>(kind: RequestKind, request: () => Promise<T>): Promise<T> {
-    const startMs = this.started();
+  async run<T>(kind: RequestLatencyClass, request: () => Promise<T>): Promise<T> {
+    const startMs = this.beginRequest();
     try {
       const result = await request();
-      this.ended(kind, startMs);
+      this.endRequest(kind, startMs);
       return result;
     } catch (error) {
-      this.ended(null, startMs);
+      this.endRequest(null, startMs);
       throw error;
     }
   }
@@ -82,7 +82,7 @@ export class Pace {
    *
    * @returns The start time to pass to `endRequest`.
    */
-  started(): number {
+  beginRequest(): number {
     this.#inFlight++;
     return this.#clock.monotonicMs();
   }
@@ -92,19 +92,19 @@ export class Pace {
    *
    * @param kind Null if the request's latency should be ignored.
    */
-  ended(kind: RequestKind | null, startMs: number): void {
+  endRequest(kind: RequestLatencyClass | null, startMs: number): void {
     this.#inFlight--;
-    if (kind !== null) this.#learn(kind, startMs);
+    if (kind !== null) this.#recordLatency(kind, startMs);
     if (this.#waiting.length > 0) this.#wake();
   }
 
   /** The moving average latency of small requests. Null before the first response. */
   get latencyMs(): number | null {
-    return (this.#times.read ?? this.#times.write)?.usualMs ?? null;
+    return (this.#latencies.read ?? this.#latencies.write)?.usualMs ?? null;
   }
 
   /** Resolves when the window has room. The caller must check `hasRoom` again before it sends. */
-  async room(): Promise<void> {
+  async waitForRoom(): Promise<void> {
     while (!this.hasRoom) await new Promise<void>((resolve) => this.#waiting.push(resolve));
   }
 
@@ -114,29 +114,29 @@ export class Pace {
     for (const resolve of waiting) resolve();
   }
 
-  #learn(kind: RequestKind, startMs: number): void {
+  #recordLatency(kind: RequestLatencyClass, startMs: number): void {
     const nowMs = this.#clock.monotonicMs();
-    const tookMs = nowMs - startMs;
-    const times = (this.#times[kind] ??= { bestMs: tookMs, formerBestMs: tookMs, bestSinceMs: nowMs, usualMs: tookMs });
-    if (nowMs - times.bestSinceMs > BEST_LIFE_MS) {
+    const latencyMs = nowMs - startMs;
+    const times = (this.#latencies[kind] ??= { bestMs: latencyMs, formerBestMs: latencyMs, bestSinceMs: nowMs, usualMs: latencyMs });
+    if (nowMs - times.bestSinceMs > MIN_LATENCY_LIFETIME_MS) {
       times.formerBestMs = times.bestMs;
-      times.bestMs = tookMs;
+      times.bestMs = latencyMs;
       times.bestSinceMs = nowMs;
     }
-    times.bestMs = Math.min(times.bestMs, tookMs);
-    times.usualMs += (tookMs - times.usualMs) * WEIGHT;
+    times.bestMs = Math.min(times.bestMs, latencyMs);
+    times.usualMs += (latencyMs - times.usualMs) * EWMA_WEIGHT;
     // The latency of a bulk request depends on its size, so it does not indicate queueing.
     if (kind !== 'bulk') this.#adjust(times, nowMs);
   }
 
-  #adjust({ bestMs, formerBestMs, usualMs }: Times, nowMs: number): void {
+  #adjust({ bestMs, formerBestMs, usualMs }: LatencyStats, nowMs: number): void {
     const best = Math.min(bestMs, formerBestMs) + NOISE_MS;
     const queue = this.#inFlight * Math.max(0, 1 - best / usualMs);
-    if (queue > QUEUE_HIGH && nowMs - this.#shrunkAtMs > SHRINK_EVERY_MS) {
-      this.#window = Math.max(WINDOW_MIN, this.#window * 0.8);
+    if (queue > QUEUE_HIGH && nowMs - this.#shrunkAtMs > MIN_SHRINK_INTERVAL_MS) {
+      this.#window = Math.max(MIN_WINDOW, this.#window * 0.8);
       this.#shrunkAtMs = nowMs;
     } else if (queue < QUEUE_LOW && this.#inFlight >= this.window - 1) {
-      this.#window = Math.min(WINDOW_MAX, this.#window + 1 / Math.sqrt(this.#window));
+      this.#window = Math.min(MAX_REQUEST_WINDOW, this.#window + 1 / Math.sqrt(this.#window));
     }
   }
 }

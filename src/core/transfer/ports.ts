@@ -3,25 +3,25 @@
  */
 
 /** An incremental SHA-256 hash. */
-export interface Sha256 {
+export interface Sha256Hasher {
   update(bytes: Uint8Array): void;
   /** Returns the hash as 64 lowercase hex digits. `update` must not be called afterwards. */
   hex(): string;
 }
 
 /** The platform's native Base64 implementation (RFC 4648, with padding). */
-export interface Base64 {
+export interface Base64Codec {
   encode(bytes: Uint8Array): string;
   /** @returns Null if any part of the text is not valid base64. */
   decode(text: string): Uint8Array | null;
 }
 
 /** The platform functions that every transfer uses. */
-export interface TransferTools {
-  readonly sha256: () => Sha256;
-  readonly base64: Base64;
+export interface TransferPlatformUtils {
+  readonly sha256: () => Sha256Hasher;
+  readonly base64: Base64Codec;
   /** Lets other tasks on this thread run. */
-  readonly breathe: () => Promise<void>;
+  readonly yieldToEventLoop: () => Promise<void>;
 }
 
 export type ExportCompression = 'none' | 'gzip' | 'zstd';
@@ -50,7 +50,7 @@ export interface ExportOutput {
    * Streams the output of an interrupted run, which may end in a partial line. The stream is empty if there is no
    * usable output. Call this before the first write.
    */
-  kept(): AsyncIterable<Uint8Array>;
+  readPartial(): AsyncIterable<Uint8Array>;
   /**
    * Starts writing after the first `bytes` uncompressed bytes of the earlier output. 0 starts from scratch.
    *
@@ -83,7 +83,7 @@ export interface ExportOutput {
 }
 
 /** A durable log of text lines. */
-export interface AppendLog {
+export interface AppendOnlyLog {
   /**
    * Streams all lines, except a final line that is incomplete.
    *

@@ -1,20 +1,20 @@
 /** Reads the source or target of a job as a stream of znodes. */
 
 import { CancelledError, UsageError } from '../model/errors.ts';
-import type { Choice, FileSide, LiveSide, Side } from './api.ts';
-import { checkFile } from './format/open.ts';
-import { compareRelative, isAtOrBelow, relativePath } from './order.ts';
-import { withRoot, type JobRun } from './run.ts';
-import { isLeft, type RecordSource, type SourceEntry } from './source.ts';
-import { LiveWalk } from './walk/live-walk.ts';
+import type { NodeSelection, FileSubtreeRef, LiveSubtreeRef, SubtreeRef } from './api.ts';
+import { validateExportFile } from './format/open.ts';
+import { compareInTraversalOrder, isInRelativeSubtree, toRelativePath } from './order.ts';
+import { requireSubtreeRoot, type JobRunContext } from './run.ts';
+import { isSkippedEntry, type NodeRecordSource, type NodeStreamEntry } from './source.ts';
+import { LiveSubtreeWalker } from './walk/live-walk.ts';
 
 /** A subtree that is ready to be read. `nodesTotal` is null if its size is unknown. */
-export interface OpenSide {
-  readonly source: RecordSource;
+export interface OpenedSubtree {
+  readonly source: NodeRecordSource;
   readonly nodesTotal: number | null;
 }
 
-export interface ReadOptions {
+export interface SubtreeReadOptions {
   readonly data: boolean;
   readonly acl: boolean;
   readonly ephemerals: boolean;
@@ -31,65 +31,65 @@ export interface ReadOptions {
  *
  * @throws UsageError BadExport, FileFailed or NotInFile.
  */
-export function openSide(run: JobRun, side: Side, options: ReadOptions): Promise<OpenSide> {
-  return side.kind === 'live' ? openLive(run, side, options) : openFile(run, side);
+export function openSubtree(run: JobRunContext, subtree: SubtreeRef, options: SubtreeReadOptions): Promise<OpenedSubtree> {
+  return subtree.kind === 'live' ? openLive(run, subtree, options) : openFile(run, subtree);
 }
 
-async function openLive(run: JobRun, side: LiveSide, options: ReadOptions): Promise<OpenSide> {
-  const endpoint = run.endpoint(side);
+async function openLive(run: JobRunContext, subtree: LiveSubtreeRef, options: SubtreeReadOptions): Promise<OpenedSubtree> {
+  const endpoint = run.endpoint(subtree);
   await endpoint.prepare();
-  const last = await endpoint.syncedZxid(side.path);
+  const last = await endpoint.getSyncedZxid(subtree.path);
   run.zxidBefore ??= last;
   const since = options.since ?? last;
   const { acl, data, ephemerals } = options;
-  const walk = new LiveWalk(endpoint, side.path, {
+  const walk = new LiveSubtreeWalker(endpoint, subtree.path, {
     acl,
     data,
     ephemerals,
     within: options.within ?? null,
-    kinds: side.kinds ?? null,
+    kinds: subtree.kinds ?? null,
     since,
   });
-  const source: RecordSource = {
+  const source: NodeRecordSource = {
     kinds: walk.kinds,
     acls: walk.acls,
     read: (after) =>
       options.needsRoot === false
         ? walk.read(after)
-        : withRoot(walk.read(after), side.path, options.needsRoot !== 'unread'),
+        : requireSubtreeRoot(walk.read(after), subtree.path, options.needsRoot !== 'unread'),
   };
-  return { source, nodesTotal: await run.countOf(side) };
+  return { source, nodesTotal: await run.countSubtree(subtree) };
 }
 
-async function openFile(run: JobRun, side: FileSide): Promise<OpenSide> {
+async function openFile(run: JobRunContext, subtree: FileSubtreeRef): Promise<OpenedSubtree> {
   run.begin('checking', null);
-  const checked = await checkFile(side.input, run.deps.tools, (nodes) => {
+  const checked = await validateExportFile(subtree.input, run.deps.tools, (nodes) => {
     run.meter.nodes = nodes;
-    run.touch();
+    run.scheduleProgress();
     if (run.control.cancelled) throw new CancelledError();
   });
   const { kinds, acls } = checked.facts;
-  const source: RecordSource = { kinds, acls, read: (after) => partOf(checked.records(), side.below, after) };
-  return { source, nodesTotal: side.below === '' ? checked.nodes : null };
+  const source: NodeRecordSource = { kinds, acls, read: (after) => extractSubtreeEntries(checked.records(), subtree.below, after) };
+  return { source, nodesTotal: subtree.below === '' ? checked.nodes : null };
 }
 
 /**
  * Yields the entries of the subtree `below`, with paths relative to it. If `after` is given, the stream starts after
  * that path.
  */
-export async function* partOf(
-  batches: AsyncIterable<readonly SourceEntry[]>,
+export async function* extractSubtreeEntries(
+  batches: AsyncIterable<readonly NodeStreamEntry[]>,
   below: string,
   after: string | null,
-): AsyncGenerator<readonly SourceEntry[]> {
+): AsyncGenerator<readonly NodeStreamEntry[]> {
   let found = false;
   for await (const batch of batches) {
-    const out: SourceEntry[] = [];
+    const out: NodeStreamEntry[] = [];
     for (const entry of batch) {
-      if (!isAtOrBelow(entry.path, below)) continue;
+      if (!isInRelativeSubtree(entry.path, below)) continue;
       found = true;
-      const path = below === '' ? entry.path : relativePath(below, entry.path);
-      if (after === null || compareRelative(path, after) > 0) out.push(below === '' ? entry : { ...entry, path });
+      const path = below === '' ? entry.path : toRelativePath(below, entry.path);
+      if (after === null || compareInTraversalOrder(path, after) > 0) out.push(below === '' ? entry : { ...entry, path });
     }
     if (out.length > 0) yield out;
   }
@@ -97,43 +97,43 @@ export async function* partOf(
 }
 
 /** Filters a stream to the selected znodes. A null selection keeps everything. */
-export async function* onlyChosen(
-  batches: AsyncIterable<readonly SourceEntry[]>,
-  chosen: readonly Choice[] | null,
-): AsyncGenerator<readonly SourceEntry[]> {
-  if (chosen === null) {
+export async function* filterSelectedEntries(
+  batches: AsyncIterable<readonly NodeStreamEntry[]>,
+  selection: readonly NodeSelection[] | null,
+): AsyncGenerator<readonly NodeStreamEntry[]> {
+  if (selection === null) {
     yield* batches;
     return;
   }
-  const isChosen = chooser(chosen);
-  const leads = leadsTo(chosen);
-  const implied = new Set(chosen.filter(({ ifMissing }) => ifMissing).map(({ path }) => path));
+  const isSelected = createSelectionMatcher(selection);
+  const shouldVisit = createSelectionWalkFilter(selection);
+  const implied = new Set(selection.filter(({ ifMissing }) => ifMissing).map(({ path }) => path));
   for await (const batch of batches) {
     // Keep a skipped ancestor of selected znodes, so that those znodes are not mistaken for missing ones.
-    const out = batch.filter((entry) => isChosen(entry.path) || (isLeft(entry) && leads?.(entry.path) === true));
+    const out = batch.filter((entry) => isSelected(entry.path) || (isSkippedEntry(entry) && shouldVisit?.(entry.path) === true));
     if (out.length > 0)
-      yield out.map((entry) => (implied.has(entry.path) && !isLeft(entry) ? { ...entry, implied: true } : entry));
+      yield out.map((entry) => (implied.has(entry.path) && !isSkippedEntry(entry) ? { ...entry, implied: true } : entry));
   }
 }
 
 /** Returns a predicate that accepts the selected znodes and their ancestors. Returns null if everything is selected. */
-export function leadsTo(chosen: readonly Choice[] | null): ((path: string) => boolean) | null {
-  if (chosen === null) return null;
-  const above = new Set<string>();
-  for (const { path } of chosen)
-    for (let at = path.indexOf('/'); at > 0; at = path.indexOf('/', at + 1)) above.add(path.slice(0, at));
-  const isChosen = chooser(chosen);
-  return (path) => above.has(path) || isChosen(path);
+export function createSelectionWalkFilter(selection: readonly NodeSelection[] | null): ((path: string) => boolean) | null {
+  if (selection === null) return null;
+  const ancestors = new Set<string>();
+  for (const { path } of selection)
+    for (let at = path.indexOf('/'); at > 0; at = path.indexOf('/', at + 1)) ancestors.add(path.slice(0, at));
+  const isSelected = createSelectionMatcher(selection);
+  return (path) => ancestors.has(path) || isSelected(path);
 }
 
 /** Returns a predicate that accepts a znode if it is selected directly or as part of a selected subtree. */
-function chooser(chosen: readonly Choice[]): (path: string) => boolean {
-  const single = new Set(chosen.map(({ path }) => path));
-  const whole = new Set(chosen.filter(({ below }) => below).map(({ path }) => path));
+function createSelectionMatcher(selection: readonly NodeSelection[]): (path: string) => boolean {
+  const single = new Set(selection.map(({ path }) => path));
+  const subtrees = new Set(selection.filter(({ below }) => below).map(({ path }) => path));
   return (path) => {
-    if (single.has(path) || whole.has('')) return true;
+    if (single.has(path) || subtrees.has('')) return true;
     for (let at = path.length; at > 0; at = path.lastIndexOf('/', at - 1)) {
-      if (whole.has(path.slice(0, at))) return true;
+      if (subtrees.has(path.slice(0, at))) return true;
     }
     return false;
   };

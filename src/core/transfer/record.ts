@@ -5,16 +5,16 @@ import { equalAcls, type Acl } from '../model/acl.ts';
 import { CreateMode } from '../model/create-mode.ts';
 import type { Stat } from '../model/stat.ts';
 
-export const KINDS = ['persistent', 'ephemeral', 'container', 'ttl'] as const;
-export type Kind = (typeof KINDS)[number];
+export const NODE_KINDS = ['persistent', 'ephemeral', 'container', 'ttl'] as const;
+export type NodeKind = (typeof NODE_KINDS)[number];
 
 /** The kind of a znode, and its time to live if it is a TTL znode. */
-export interface KindInfo {
-  readonly kind: Kind;
+export interface NodeKindInfo {
+  readonly kind: NodeKind;
   readonly ttlMs: bigint | null;
 }
 
-export interface NodeRecord extends KindInfo {
+export interface NodeRecord extends NodeKindInfo {
   /** The path relative to the root of the transfer. Empty for the root itself. */
   readonly path: string;
   /** The znode's data. Null is distinct from empty data. */
@@ -37,12 +37,12 @@ export interface NodeRecord extends KindInfo {
 }
 
 /** Whether the znode is ephemeral, which is the only kind that a Stat reveals. */
-export function isEphemeralKind({ kind }: KindInfo): boolean {
+export function isEphemeralKind({ kind }: NodeKindInfo): boolean {
   return kind === 'ephemeral';
 }
 
 /** The aspect in which two znodes differ. */
-export type Difference = 'data' | 'acl' | 'kind';
+export type NodeDifference = 'data' | 'acl' | 'kind';
 
 /**
  * Returns the aspects in which two znodes differ. Unknown ACLs are not compared, and masked ACLs are compared without
@@ -50,11 +50,11 @@ export type Difference = 'data' | 'acl' | 'kind';
  *
  * @param kinds Whether both sides know their znode kinds.
  */
-export function differencesOf(a: NodeRecord, b: NodeRecord, kinds: boolean): Difference[] {
-  const out: Difference[] = [];
-  if (!equalData(a.data, b.data)) out.push('data');
-  const mask = a.aclMasked || b.aclMasked ? maskAcl : (acl: readonly Acl[]): readonly Acl[] => acl;
-  if (a.acl !== null && b.acl !== null && !sameAcls(mask(a.acl), mask(b.acl))) out.push('acl');
+export function findNodeDifferences(a: NodeRecord, b: NodeRecord, kinds: boolean): NodeDifference[] {
+  const out: NodeDifference[] = [];
+  if (!isSameNodeData(a.data, b.data)) out.push('data');
+  const mask = a.aclMasked || b.aclMasked ? maskDigestHashes : (acl: readonly Acl[]): readonly Acl[] => acl;
+  if (a.acl !== null && b.acl !== null && !areAclsEquivalent(mask(a.acl), mask(b.acl))) out.push('acl');
   if (kinds ? a.kind !== b.kind || a.ttlMs !== b.ttlMs : isEphemeralKind(a) !== isEphemeralKind(b)) out.push('kind');
   return out;
 }
@@ -63,7 +63,7 @@ export function differencesOf(a: NodeRecord, b: NodeRecord, kinds: boolean): Dif
  * Returns the ACL as the server shows it to a session without ADMIN: digest ids keep their user but lose their hash
  * (ZOOKEEPER-1634).
  */
-export function maskAcl(acl: readonly Acl[]): readonly Acl[] {
+export function maskDigestHashes(acl: readonly Acl[]): readonly Acl[] {
   return acl.map(({ perms, id: { scheme, id } }) => ({
     perms,
     id: { scheme, id: scheme === 'digest' ? id.replace(/:.*$/, ':x') : id },
@@ -71,7 +71,7 @@ export function maskAcl(acl: readonly Acl[]): readonly Acl[] {
 }
 
 /** Whether two values have the same bytes. Null equals only null. */
-export function equalData(a: Uint8Array | null, b: Uint8Array | null): boolean {
+export function isSameNodeData(a: Uint8Array | null, b: Uint8Array | null): boolean {
   return a === null || b === null ? a === b : equalBytes(a, b);
 }
 
@@ -79,24 +79,24 @@ export function equalData(a: Uint8Array | null, b: Uint8Array | null): boolean {
  * Whether both znodes have null or empty data, and at least one has children. Clients create parents with either value,
  * so the difference is meaningless. A znode without a stat is assumed to have children.
  */
-export function areBareFolders(a: Pick<NodeRecord, 'data' | 'stat'>, b: Pick<NodeRecord, 'data' | 'stat'>): boolean {
+export function areBothEmptyParents(a: Pick<NodeRecord, 'data' | 'stat'>, b: Pick<NodeRecord, 'data' | 'stat'>): boolean {
   const hasChildren = ({ stat }: Pick<NodeRecord, 'stat'>): boolean => stat === null || stat.numChildren > 0;
   return (a.data?.length ?? 0) === 0 && (b.data?.length ?? 0) === 0 && (hasChildren(a) || hasChildren(b));
 }
 
 /** Compares ACLs as a server stores them: in order, but without duplicate entries (PrepRequestProcessor.fixupACL). */
-export function sameAcls(a: readonly Acl[], b: readonly Acl[]): boolean {
-  return equalAcls(withoutRepeats(a), withoutRepeats(b));
+export function areAclsEquivalent(a: readonly Acl[], b: readonly Acl[]): boolean {
+  return equalAcls(dedupeAclEntries(a), dedupeAclEntries(b));
 }
 
-export function withoutRepeats(acl: readonly Acl[]): readonly Acl[] {
+export function dedupeAclEntries(acl: readonly Acl[]): readonly Acl[] {
   const key = ({ perms, id }: Acl): string => `${perms}:${id.scheme}:${id.id}`;
   const seen = new Set<string>();
   return acl.filter((entry) => !seen.has(key(entry)) && seen.add(key(entry)) !== undefined);
 }
 
 /** Returns the create mode for a znode kind. It is never sequential, because the copied name already has its suffix. */
-export function modeOf(kind: Kind): CreateMode {
+export function toCreateMode(kind: NodeKind): CreateMode {
   if (kind === 'container') return CreateMode.CONTAINER;
   if (kind === 'ttl') return CreateMode.PERSISTENT_WITH_TTL;
   return kind === 'ephemeral' ? CreateMode.EPHEMERAL : CreateMode.PERSISTENT;

@@ -2,13 +2,13 @@
 
 import type { ZooKeeper } from '../client/api.ts';
 import { UsageError } from '../model/errors.ts';
-import { isWithin } from '../model/zpath.ts';
+import { isInSubtree } from '../model/zpath.ts';
 
-export type SystemScope = Pick<ZooKeeper, 'chroot' | 'capabilities'>;
+export type SystemPathContext = Pick<ZooKeeper, 'chroot' | 'capabilities'>;
 
 /** Whether a path is in the server's own subtree, such as `/zookeeper`. The path is relative to the client's chroot. */
-export function isSystemPath(client: SystemScope, path: string): boolean {
-  return isWithin(`${client.chroot}${path}`, client.capabilities.systemPath);
+export function isSystemPath(client: SystemPathContext, path: string): boolean {
+  return isInSubtree(`${client.chroot}${path}`, client.capabilities.systemPath);
 }
 
 /**
@@ -16,7 +16,7 @@ export function isSystemPath(client: SystemScope, path: string): boolean {
  *
  * @throws UsageError SystemPath if the path is in that subtree.
  */
-export function refuseSystem(client: SystemScope, path: string): void {
+export function throwIfSystemPath(client: SystemPathContext, path: string): void {
   if (isSystemPath(client, path)) {
     throw new UsageError('SystemPath', `${path} belongs to the servers themselves: it is not written to`);
   }
@@ -27,24 +27,24 @@ export function refuseSystem(client: SystemScope, path: string): void {
  *
  * @throws UsageError RootRefused if the path is `/`.
  */
-export function refuseRoot(path: string, what: string): void {
-  if (path === '/') throw new UsageError('RootRefused', `the root cannot be ${what}: choose the nodes below it`);
+export function throwIfRootPath(path: string, action: string): void {
+  if (path === '/') throw new UsageError('RootRefused', `the root cannot be ${action}: choose the nodes below it`);
 }
 
 /** The location of a subtree: a client's servers and chroot, and a path. */
-export interface Place {
+export interface SubtreeLocation {
   readonly client: Pick<ZooKeeper, 'chroot' | 'servers'>;
   readonly path: string;
 }
 
 /** Whether both connect strings contain the same host and port, and so lead to the same ensemble. */
-export function shareServer(a: Place, b: Place): boolean {
+export function haveCommonServer(a: SubtreeLocation, b: SubtreeLocation): boolean {
   const names = new Set(a.client.servers.map(({ host, port }) => `${host}:${port}`));
   return b.client.servers.some(({ host, port }) => names.has(`${host}:${port}`));
 }
 
 /** Returns the path as the server sees it, including the chroot. */
-export const realPath = ({ client, path }: Place): string =>
+export const getPathWithChroot = ({ client, path }: SubtreeLocation): string =>
   path === '/' ? (client.chroot === '' ? '/' : client.chroot) : `${client.chroot}${path}`;
 
 /**
@@ -54,12 +54,12 @@ export const realPath = ({ client, path }: Place): string =>
  * @param removes Whether the job deletes znodes. If so, the source must not be inside the target either.
  * @returns Null if the subtrees do not overlap.
  */
-export function overlapOf(from: Place, to: Place, removes: boolean): string | null {
-  const source = realPath(from);
-  const target = realPath(to);
+export function describeSubtreeOverlap(from: SubtreeLocation, to: SubtreeLocation, removes: boolean): string | null {
+  const source = getPathWithChroot(from);
+  const target = getPathWithChroot(to);
   if (target === source) return `${to.path} is the source itself`;
-  if (isWithin(target, source)) return `${to.path} is below the source ${from.path}`;
-  if (removes && isWithin(source, target))
+  if (isInSubtree(target, source)) return `${to.path} is below the source ${from.path}`;
+  if (removes && isInSubtree(source, target))
     return `the source ${from.path} is below ${to.path}, where nodes would be removed`;
   return null;
 }

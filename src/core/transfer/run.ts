@@ -5,27 +5,27 @@ import { createThrottle, type Throttle } from '../tasks/throttle.ts';
 import type { ZooKeeper } from '../client/api.ts';
 import { CancelledError, KeeperError } from '../model/errors.ts';
 import { ErrorCode } from '../model/error-code.ts';
-import { formatId } from '../model/zxid.ts';
-import type { JobDeps, JobItem, JobOptions, JobPhase, JobProgress, JobState, LiveSide } from './api.ts';
-import { Cautions } from './cautions.ts';
-import { Control } from './control.ts';
-import { Endpoint, type EndpointSource } from './endpoint.ts';
-import { JobLog, zxidOf, type Checkpoint, type Postponed } from './job-log.ts';
-import { Meter } from './meter.ts';
-import { Report } from './job-report.ts';
-import { isLeft, type SourceEntry } from './source.ts';
+import { formatHexId } from '../model/zxid.ts';
+import type { JobDeps, JobNodeResult, JobOptions, JobPhase, JobProgress, JobState, LiveSubtreeRef } from './api.ts';
+import { JobNoticeCollector } from './cautions.ts';
+import { JobController } from './control.ts';
+import { TransferEndpoint, type JobSessionProvider } from './endpoint.ts';
+import { JobResumeLog, parseCheckpointZxid, type JobCheckpoint, type DeferredNodeAction } from './job-log.ts';
+import { JobProgressMeter } from './meter.ts';
+import { JobReport } from './job-report.ts';
+import { isSkippedEntry, type NodeStreamEntry } from './source.ts';
 
-const PROGRESS_EVERY_MS = 250;
+const PROGRESS_INTERVAL_MS = 250;
 
-export class JobRun {
+export class JobRunContext {
   readonly options: JobOptions;
   readonly deps: JobDeps;
-  readonly control: Control;
-  readonly report: Report;
-  readonly cautions = new Cautions();
-  readonly meter: Meter;
-  readonly log: JobLog;
-  readonly #endpoints = new Map<EndpointSource, Endpoint>();
+  readonly control: JobController;
+  readonly report: JobReport;
+  readonly cautions = new JobNoticeCollector();
+  readonly meter: JobProgressMeter;
+  readonly log: JobResumeLog;
+  readonly #endpoints = new Map<JobSessionProvider, TransferEndpoint>();
   readonly #throttle: Throttle;
   #tick: CancelTimer = () => undefined;
   #waiting = 0;
@@ -37,14 +37,14 @@ export class JobRun {
   zxidBefore: bigint | null = null;
   zxidAfter: bigint | null = null;
 
-  constructor(work: string, options: JobOptions, deps: JobDeps, keeps: boolean) {
+  constructor(fingerprint: string, options: JobOptions, deps: JobDeps, usesLog: boolean) {
     this.options = options;
     this.deps = deps;
-    this.control = new Control(deps.clock, options.nodesPerSecondMax, () => this.#tell());
-    this.report = new Report(deps.onItems);
-    this.meter = new Meter(deps.clock);
-    this.log = new JobLog(keeps ? deps.log : null, work);
-    this.#throttle = createThrottle(deps.clock, PROGRESS_EVERY_MS, () => this.#tell());
+    this.control = new JobController(deps.clock, options.nodesPerSecondMax, () => this.#emitProgress());
+    this.report = new JobReport(deps.onItems);
+    this.meter = new JobProgressMeter(deps.clock);
+    this.log = new JobResumeLog(usesLog ? deps.log : null, fingerprint);
+    this.#throttle = createThrottle(deps.clock, PROGRESS_INTERVAL_MS, () => this.#emitProgress());
   }
 
   get state(): JobState {
@@ -56,7 +56,7 @@ export class JobRun {
   get progress(): JobProgress {
     const { meter } = this;
     const endpoints = [...this.#endpoints.values()];
-    const sum = (of: (endpoint: Endpoint) => number): number => endpoints.reduce((total, each) => total + of(each), 0);
+    const sum = (of: (endpoint: TransferEndpoint) => number): number => endpoints.reduce((total, each) => total + of(each), 0);
     const latencies = endpoints.map(({ pace }) => pace.latencyMs).filter((each) => each !== null);
     return {
       state: this.state,
@@ -78,45 +78,45 @@ export class JobRun {
   }
 
   /** Returns the endpoint of a subtree. Subtrees with the same session provider share one endpoint. */
-  endpoint(side: LiveSide): Endpoint {
-    const known = this.#endpoints.get(side.source);
+  endpoint(subtree: LiveSubtreeRef): TransferEndpoint {
+    const known = this.#endpoints.get(subtree.source);
     if (known !== undefined) return known;
-    const endpoint = new Endpoint(side.source, this.deps.clock, this.control.signal, {
+    const endpoint = new TransferEndpoint(subtree.source, this.deps.clock, this.control.signal, {
       patienceMs: this.deps.patienceMs,
       onWaiting: (waiting) => {
         this.#waiting += waiting ? 1 : -1;
         this.#throttle.request();
       },
     });
-    this.#endpoints.set(side.source, endpoint);
+    this.#endpoints.set(subtree.source, endpoint);
     return endpoint;
   }
 
   /** Connects to a subtree's ensemble. Throws the same errors as `TransferEndpoint.prepare`. */
-  prepare(side: LiveSide): Promise<ZooKeeper> {
-    return this.endpoint(side).prepare();
+  prepare(subtree: LiveSubtreeRef): Promise<ZooKeeper> {
+    return this.endpoint(subtree).prepare();
   }
 
   /** Starts a phase and resets the znode count. */
   begin(phase: JobPhase, nodesTotal: number | null, nodes = 0): void {
     this.phase = phase;
     this.meter.begin(nodesTotal, nodes);
-    this.#tell();
+    this.#emitProgress();
   }
 
   /** Returns the number of znodes in a live subtree, or null if the server cannot count them (before 3.6). */
-  countOf(side: LiveSide): Promise<number | null> {
-    return this.endpoint(side).countAt(side.path);
+  countSubtree(subtree: LiveSubtreeRef): Promise<number | null> {
+    return this.endpoint(subtree).countSubtree(subtree.path);
   }
 
   /** Counts one processed znode. */
   count(path: string, bytes: number): void {
     this.meter.count(path, bytes);
-    this.touch();
+    this.scheduleProgress();
   }
 
   /** Schedules a throttled progress update. */
-  touch(): void {
+  scheduleProgress(): void {
     this.#throttle.request();
   }
 
@@ -124,9 +124,9 @@ export class JobRun {
    * A synchronous fast path for `step`, which saves one `await` per znode. If it returns false, the caller must await
    * `step`.
    */
-  stepAtOnce(): boolean {
+  canStepImmediately(): boolean {
     this.log.throwFailure();
-    return this.control.open;
+    return this.control.isUnthrottled;
   }
 
   /**
@@ -135,47 +135,47 @@ export class JobRun {
    * @throws CancelledError if the job is cancelled.
    */
   async step(): Promise<void> {
-    if (!this.control.open) await this.control.grant(1);
+    if (!this.control.isUnthrottled) await this.control.acquire(1);
     this.log.throwFailure();
   }
 
   /** Starts the timer that emits results and progress periodically. */
   start(): void {
-    this.#tick = this.deps.clock.after(PROGRESS_EVERY_MS, () => {
+    this.#tick = this.deps.clock.after(PROGRESS_INTERVAL_MS, () => {
       this.report.flush();
       this.#throttle.request();
       this.start();
     });
   }
 
-  checkpoint(at: string | null, postponed: readonly Postponed[], fileBytes: number | null): void {
-    if (!this.log.keeps) return;
-    const checkpoint: Checkpoint = {
+  checkpoint(at: string | null, postponed: readonly DeferredNodeAction[], fileBytes: number | null): void {
+    if (!this.log.isEnabled) return;
+    const checkpoint: JobCheckpoint = {
       ...this.report.state,
       phase: this.phase,
       at,
       nodes: this.meter.nodes,
       bytes: this.meter.bytes,
-      zxidBefore: this.zxidBefore === null ? null : formatId(this.zxidBefore),
+      zxidBefore: this.zxidBefore === null ? null : formatHexId(this.zxidBefore),
       postponed,
       fileBytes,
     };
-    this.log.checkpoint(checkpoint, this.report.takeLogged());
+    this.log.checkpoint(checkpoint, this.report.takeItemsToLog());
   }
 
   /** Restores the state of an interrupted job. */
-  restore(checkpoint: Checkpoint, items: readonly JobItem[]): void {
+  restore(checkpoint: JobCheckpoint, items: readonly JobNodeResult[]): void {
     this.report.restore(checkpoint, items);
     this.phase = checkpoint.phase;
     this.meter.bytes = checkpoint.bytes;
     this.meter.begin(null, checkpoint.nodes);
     this.meter.at = checkpoint.at;
-    this.zxidBefore = zxidOf(checkpoint.zxidBefore);
+    this.zxidBefore = parseCheckpointZxid(checkpoint.zxidBefore);
   }
 
   /** Resets the restored state, because the output of the interrupted job turned out to be unusable. */
-  forget(): void {
-    this.report.restore({ counts: this.report.none, leftOut: {}, changed: 0 }, []);
+  discardResumeState(): void {
+    this.report.restore({ counts: this.report.emptyCounts, leftOut: {}, changed: 0 }, []);
     this.meter.bytes = 0;
     this.meter.begin(null);
     this.zxidBefore = null;
@@ -187,10 +187,10 @@ export class JobRun {
     this.ended = ended;
     this.report.flush();
     this.#throttle.stop();
-    this.#tell();
+    this.#emitProgress();
   }
 
-  #tell(): void {
+  #emitProgress(): void {
     this.deps.onProgress(this.progress);
   }
 }
@@ -200,14 +200,14 @@ export class JobRun {
  *
  * @throws KeeperError NoNode or NoAuth.
  */
-export async function* withRoot(
-  entries: AsyncIterable<readonly SourceEntry[]>,
+export async function* requireSubtreeRoot(
+  entries: AsyncIterable<readonly NodeStreamEntry[]>,
   path: string,
   readable: boolean,
-): AsyncGenerator<readonly SourceEntry[]> {
+): AsyncGenerator<readonly NodeStreamEntry[]> {
   for await (const batch of entries) {
     const first = batch[0];
-    if (first !== undefined && first.path === '' && isLeft(first)) {
+    if (first !== undefined && first.path === '' && isSkippedEntry(first)) {
       if (first.left === 'vanished') throw new KeeperError(ErrorCode.NoNode, path);
       if (first.left === 'unreadable' && readable) throw new KeeperError(ErrorCode.NoAuth, path);
     }
@@ -216,7 +216,7 @@ export async function* withRoot(
 }
 
 /** Passes the batches through, and requests the next batch while the consumer processes the current one. */
-export async function* ahead<T>(batches: AsyncIterable<T>): AsyncGenerator<T> {
+export async function* prefetchBatches<T>(batches: AsyncIterable<T>): AsyncGenerator<T> {
   const iterator = batches[Symbol.asyncIterator]();
   let next = iterator.next();
   try {
@@ -235,6 +235,6 @@ export async function* ahead<T>(batches: AsyncIterable<T>): AsyncGenerator<T> {
 }
 
 /** Whether the error was caused by cancelling this job. */
-export function isOwnCancel(error: unknown, control: Control): boolean {
+export function isJobCancellation(error: unknown, control: JobController): boolean {
   return control.cancelled && error instanceof CancelledError;
 }

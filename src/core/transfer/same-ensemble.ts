@@ -3,17 +3,17 @@
  * move that mistook its source for the copy would delete the data, so any doubt must result in "same ensemble".
  */
 
-import { statIfShown } from '../client/presence.ts';
+import { getStatIfReadable } from '../client/presence.ts';
 import type { Stat } from '../model/stat.ts';
 import { parentPath } from '../model/zpath.ts';
-import type { LiveSide } from './api.ts';
-import { Endpoint } from './endpoint.ts';
-import { realPath, type Place } from './rules.ts';
+import type { LiveSubtreeRef } from './api.ts';
+import { TransferEndpoint } from './endpoint.ts';
+import { getPathWithChroot, type SubtreeLocation } from './rules.ts';
 
 /** A subtree together with its endpoint. */
-export interface End {
-  readonly endpoint: Endpoint;
-  readonly side: LiveSide;
+export interface ConnectedSubtree {
+  readonly endpoint: TransferEndpoint;
+  readonly side: LiveSubtreeRef;
 }
 
 /**
@@ -24,25 +24,25 @@ export interface End {
  *
  * @param from Must not be connected yet, unless it shares the session of `to`.
  */
-export async function isSameEnsemble(from: End, to: End): Promise<boolean> {
+export async function isSameEnsemble(from: ConnectedSubtree, to: ConnectedSubtree): Promise<boolean> {
   if (from.endpoint === to.endpoint) return true;
-  const before = await zxidOf(to);
+  const before = await readSyncedZxid(to);
   await from.endpoint.prepare();
   if (from.endpoint.capabilities.product !== to.endpoint.capabilities.product) return false;
-  const between = await zxidOf(from);
-  const after = await zxidOf(to);
+  const between = await readSyncedZxid(from);
+  const after = await readSyncedZxid(to);
   if (between !== before) return before < between && between <= after;
   // The zxids are equal, either by coincidence or because sessions are not transactions. Opening another session shows
   // which.
-  await openOne(from);
-  const now = await zxidOf(from);
-  return now === between ? seeTheSame(from, to) : now <= (await zxidOf(to));
+  await openTemporarySession(from);
+  const now = await readSyncedZxid(from);
+  return now === between ? seeSameNode(from, to) : now <= (await readSyncedZxid(to));
 }
 
-const zxidOf = ({ endpoint, side }: End): Promise<bigint> => endpoint.syncedZxid(side.path);
+const readSyncedZxid = ({ endpoint, side }: ConnectedSubtree): Promise<bigint> => endpoint.getSyncedZxid(side.path);
 
-async function openOne({ endpoint: { source, clock, signal } }: End): Promise<void> {
-  const endpoint = new Endpoint(source, clock, signal);
+async function openTemporarySession({ endpoint: { source, clock, signal } }: ConnectedSubtree): Promise<void> {
+  const endpoint = new TransferEndpoint(source, clock, signal);
   try {
     await endpoint.client();
   } finally {
@@ -50,35 +50,35 @@ async function openOne({ endpoint: { source, clock, signal } }: End): Promise<vo
   }
 }
 
-async function seeTheSame(from: End, to: End): Promise<boolean> {
-  const [a, b] = await Promise.all([placeOf(from), placeOf(to)]);
-  const realA = realPath(a);
-  const realB = realPath(b);
+async function seeSameNode(from: ConnectedSubtree, to: ConnectedSubtree): Promise<boolean> {
+  const [a, b] = await Promise.all([getLocation(from), getLocation(to)]);
+  const realA = getPathWithChroot(a);
+  const realB = getPathWithChroot(b);
   // Start with the deeper path, which is the one that can be inside both chroots.
   for (let path: string | null = realA.length > realB.length ? realA : realB; path !== null; path = parentPath(path)) {
-    if (!isWithinReach(a, path) || !isWithinReach(b, path)) return true;
-    const [here, there] = await Promise.all([statAt(from, a, path), statAt(to, b, path)]);
-    if ((here === null) !== (there === null)) return false;
+    if (!isInsideChroot(a, path) || !isInsideChroot(b, path)) return true;
+    const [sourceStat, targetStat] = await Promise.all([readStat(from, a, path), readStat(to, b, path)]);
+    if ((sourceStat === null) !== (targetStat === null)) return false;
     // If the znode is missing on both sides, or hidden from one session, compare its parent instead.
-    if (here && there) return isSame(here, there);
+    if (sourceStat && targetStat) return isSameStat(sourceStat, targetStat);
   }
   return true;
 }
 
-const placeOf = async ({ endpoint, side }: End): Promise<Place> => ({
+const getLocation = async ({ endpoint, side }: ConnectedSubtree): Promise<SubtreeLocation> => ({
   client: await endpoint.client(),
   path: side.path,
 });
 
-const isWithinReach = ({ client: { chroot } }: Place, path: string): boolean =>
+const isInsideChroot = ({ client: { chroot } }: SubtreeLocation, path: string): boolean =>
   path === chroot || path.startsWith(`${chroot}/`);
 
 /** @returns The stat, null if the znode does not exist, or undefined if the session may not see it. */
-function statAt({ endpoint }: End, { client: { chroot } }: Place, path: string): Promise<Stat | null | undefined> {
-  return endpoint.read('read', (client) => statIfShown(client, path === chroot ? '/' : path.slice(chroot.length)));
+function readStat({ endpoint }: ConnectedSubtree, { client: { chroot } }: SubtreeLocation, path: string): Promise<Stat | null | undefined> {
+  return endpoint.read('read', (client) => getStatIfReadable(client, path === chroot ? '/' : path.slice(chroot.length)));
 }
 
-function isSame(a: Stat, b: Stat): boolean {
+function isSameStat(a: Stat, b: Stat): boolean {
   return (
     a.czxid === b.czxid && a.ctime === b.ctime && a.mzxid === b.mzxid && a.mtime === b.mtime && a.pzxid === b.pzxid
   );

@@ -4,8 +4,8 @@
  */
 
 import type { Stat } from '../model/stat.ts';
-import type { ExportInput, TransferTools } from './ports.ts';
-import type { Kind, NodeRecord } from './record.ts';
+import type { ExportInput, TransferPlatformUtils } from './ports.ts';
+import type { NodeKind, NodeRecord } from './record.ts';
 
 /**
  * Why a znode and all its descendants were skipped.
@@ -14,44 +14,44 @@ import type { Kind, NodeRecord } from './record.ts';
  * - unreadable: the session may not read its data, its children or its ACL.
  * - vanished: it was deleted between being listed and being read.
  */
-export const LEFT_REASONS = ['ephemeral', 'system', 'unreadable', 'vanished'] as const;
-export type LeftReason = (typeof LEFT_REASONS)[number];
+export const NODE_SKIP_REASONS = ['ephemeral', 'system', 'unreadable', 'vanished'] as const;
+export type NodeSkipReason = (typeof NODE_SKIP_REASONS)[number];
 
 /** A znode that was not read. It takes the position in the stream that its record would have had. */
-export interface LeftNode {
+export interface SkippedNodeEntry {
   readonly path: string;
-  readonly left: LeftReason;
-  readonly kind: Kind;
+  readonly left: NodeSkipReason;
+  readonly kind: NodeKind;
   /** The server's error message, if there was one. */
   readonly message: string | null;
   /** The stat and ACL, if they could be read although the data could not. */
-  readonly head?: LeftHead;
+  readonly head?: SkippedNodeMetadata;
 }
 
 /** The stat and ACL of a znode whose data cannot be read. */
-export interface LeftHead {
+export interface SkippedNodeMetadata {
   readonly stat: Stat;
   readonly acl: NodeRecord['acl'];
   readonly aclMasked: boolean;
 }
 
-export type SourceEntry = NodeRecord | LeftNode;
+export type NodeStreamEntry = NodeRecord | SkippedNodeEntry;
 
-export function isLeft(entry: SourceEntry): entry is LeftNode {
+export function isSkippedEntry(entry: NodeStreamEntry): entry is SkippedNodeEntry {
   return 'left' in entry;
 }
 
 /** Replaces null values with empty ones, as a server that does not store null would. Otherwise they never compare equal. */
 export async function* replaceNullData(
-  batches: AsyncIterable<readonly SourceEntry[]>,
-): AsyncGenerator<readonly SourceEntry[]> {
+  batches: AsyncIterable<readonly NodeStreamEntry[]>,
+): AsyncGenerator<readonly NodeStreamEntry[]> {
   for await (const batch of batches) {
-    yield batch.map((entry) => (isLeft(entry) || entry.data !== null ? entry : { ...entry, data: new Uint8Array(0) }));
+    yield batch.map((entry) => (isSkippedEntry(entry) || entry.data !== null ? entry : { ...entry, data: new Uint8Array(0) }));
   }
 }
 
 /** A source of znodes. Each batch is limited in both its number of znodes and its data size. */
-export interface RecordSource {
+export interface NodeRecordSource {
   /**
    * Whether the source distinguishes container and TTL znodes from persistent ones. The protocol does not
    * (DataNode.copyStat).
@@ -64,11 +64,11 @@ export interface RecordSource {
    *
    * @throws UsageError BadExport, FileFailed or Unreachable; AuthFailedError; or CancelledError.
    */
-  read(after: string | null): AsyncIterable<readonly SourceEntry[]>;
+  read(after: string | null): AsyncIterable<readonly NodeStreamEntry[]>;
 }
 
 /** The metadata of an export file in any supported format. */
-export interface FileFacts {
+export interface ExportFileInfo {
   readonly format: 'zooscope' | 'zk_shell' | 'zkui' | 'zoonavigator';
   readonly source: string | null;
   readonly root: string | null;
@@ -82,8 +82,8 @@ export interface FileFacts {
 }
 
 /** An export file that has been read completely and conforms to its format. */
-export interface CheckedFile {
-  readonly facts: FileFacts;
+export interface ValidatedExportFile {
+  readonly facts: ExportFileInfo;
   readonly nodes: number;
   readonly bytes: number;
   /**
@@ -100,17 +100,17 @@ export interface CheckedFile {
  * @param onNodes Called with the number of znodes checked so far. It may throw to abort.
  * @throws UsageError BadExport with the line number and the reason, or FileFailed if the file cannot be read.
  */
-export type CheckFile = (
+export type ExportFileValidator = (
   input: ExportInput,
-  tools: TransferTools,
+  tools: TransferPlatformUtils,
   onNodes: (nodes: number) => void,
-) => Promise<CheckedFile>;
+) => Promise<ValidatedExportFile>;
 
 /** Provides the znode kinds that the protocol does not reveal, for example from a local data directory. */
-export interface KindTeller {
+export interface NodeKindResolver {
   /**
    * @param path The absolute path, including the chroot.
    * @returns Null if the znode is unknown.
    */
-  kindOf(path: string, czxid: bigint): { readonly kind: Kind; readonly ttlMs: bigint | null } | null;
+  kindOf(path: string, czxid: bigint): { readonly kind: NodeKind; readonly ttlMs: bigint | null } | null;
 }

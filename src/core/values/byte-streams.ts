@@ -1,13 +1,13 @@
 /** Sequential readers and writers for bytes. Reading past the end or writing past the limit throws ValueError. */
 
-import { viewOf } from '../base/bytes.ts';
-import { ValueError, wellFormed } from './value-error.ts';
+import { toDataView } from '../base/bytes.ts';
+import { ValueError, assertWellFormed } from './value-error.ts';
 
 /** Converts a magic number from a string to bytes, one byte per character. */
-export const magicBytes = (text: string): Uint8Array => Uint8Array.from(text, (char) => char.charCodeAt(0));
+export const toMagicBytes = (text: string): Uint8Array => Uint8Array.from(text, (char) => char.charCodeAt(0));
 
 /** Whether `bytes` contains `magic` at the given offset. */
-export const hasMagic = (bytes: Uint8Array, magic: Uint8Array, at = 0): boolean =>
+export const hasMagicBytes = (bytes: Uint8Array, magic: Uint8Array, at = 0): boolean =>
   bytes[at] === magic[0] && magic.every((byte, index) => bytes[at + index] === byte);
 
 /** Reads a byte array sequentially. */
@@ -20,33 +20,33 @@ export class ByteInput {
     this.at = at;
   }
 
-  get left(): number {
+  get remaining(): number {
     return this.bytes.length - this.at;
   }
 
   byte(): number {
-    wellFormed(this.at < this.bytes.length);
+    assertWellFormed(this.at < this.bytes.length);
     return this.bytes[this.at++] as number;
   }
 
   take(count: number): Uint8Array {
-    wellFormed(count >= 0 && count <= this.left);
+    assertWellFormed(count >= 0 && count <= this.remaining);
     return this.bytes.subarray(this.at, (this.at += count));
   }
 
   view(count: number): DataView {
-    return viewOf(this.take(count));
+    return toDataView(this.take(count));
   }
 
   /** Reads an unsigned little-endian integer of `count` bytes. */
-  little(count: number): number {
+  readUintLE(count: number): number {
     let value = 0;
     for (let index = 0; index < count; index++) value += this.byte() * 256 ** index;
     return value;
   }
 
   /** Reads an unsigned big-endian integer of `count` bytes. */
-  big(count: number): number {
+  readUintBE(count: number): number {
     let value = 0;
     for (let index = 0; index < count; index++) value = value * 256 + this.byte();
     return value;
@@ -56,15 +56,15 @@ export class ByteInput {
   varint(): bigint {
     for (let value = 0n, shift = 0n; ; shift += 7n) {
       const byte = this.byte();
-      wellFormed(shift < 63n || byte <= 1);
+      assertWellFormed(shift < 63n || byte <= 1);
       value |= BigInt(byte & 0x7f) << shift;
       if (byte < 0x80) return value;
     }
   }
 
   /** Consumes `magic` if it comes next, and returns whether it did. */
-  skips(magic: Uint8Array): boolean {
-    const found = hasMagic(this.bytes, magic, this.at);
+  skipMagic(magic: Uint8Array): boolean {
+    const found = hasMagicBytes(this.bytes, magic, this.at);
     if (found) this.at += magic.length;
     return found;
   }
@@ -75,12 +75,12 @@ export class ByteInput {
  * claims.
  */
 export class ByteOutput {
-  readonly #bytesMax: number;
+  readonly #maxBytes: number;
   #bytes = new Uint8Array(64);
   length = 0;
 
-  constructor(bytesMax = Infinity) {
-    this.#bytesMax = bytesMax;
+  constructor(maxBytes = Infinity) {
+    this.#maxBytes = maxBytes;
   }
 
   /** Returns a view of the written bytes, without copying. */
@@ -89,8 +89,8 @@ export class ByteOutput {
   }
 
   /** @throws ValueError if `count` more bytes would exceed the limit. */
-  admit(count: number): void {
-    if (this.length + count > this.#bytesMax) throw new ValueError('tooLarge');
+  checkCapacity(count: number): void {
+    if (this.length + count > this.#maxBytes) throw new ValueError('tooLarge');
   }
 
   byte(value: number): this {
@@ -106,19 +106,19 @@ export class ByteOutput {
     return this;
   }
 
-  little(value: number, count: number): this {
+  readUintLE(value: number, count: number): this {
     for (let index = 0; index < count; index++) this.byte(Math.floor(value / 256 ** index));
     return this;
   }
 
-  big(value: number, count: number): this {
+  readUintBE(value: number, count: number): this {
     for (let index = count - 1; index >= 0; index--) this.byte(Math.floor(value / 256 ** index));
     return this;
   }
 
   /** Copies `count` bytes from `distance` bytes back. The ranges may overlap, which is how LZ77 formats encode runs. */
-  repeat(distance: number, count: number): void {
-    wellFormed(distance > 0 && distance <= this.length);
+  copyBackReference(distance: number, count: number): void {
+    assertWellFormed(distance > 0 && distance <= this.length);
     this.#grow(count);
     const bytes = this.#bytes;
     const end = this.length + count;
@@ -127,15 +127,15 @@ export class ByteOutput {
   }
 
   #grow(count: number): void {
-    this.admit(count);
+    this.checkCapacity(count);
     if (this.length + count <= this.#bytes.length) return;
-    const larger = new Uint8Array(Math.min(this.#bytesMax, Math.max(this.length + count, 2 * this.#bytes.length)));
+    const larger = new Uint8Array(Math.min(this.#maxBytes, Math.max(this.length + count, 2 * this.#bytes.length)));
     larger.set(this.#bytes);
     this.#bytes = larger;
   }
 }
 
 /** Splits bytes into chunks of `size`. The last chunk may be shorter. */
-export function* piecesOf(bytes: Uint8Array, size: number): Generator<Uint8Array> {
+export function* splitIntoChunks(bytes: Uint8Array, size: number): Generator<Uint8Array> {
   for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size);
 }

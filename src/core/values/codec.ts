@@ -5,19 +5,19 @@
  *
  * @throws ValueError if the layer cannot represent the content.
  */
-export type Wrap = (inner: Uint8Array) => Uint8Array;
+export type LayerEncodeFn = (inner: Uint8Array) => Uint8Array;
 
-export interface Unwrapped {
+export interface DecodedLayer {
   readonly inner: Uint8Array;
   /**
    * Encodes new content with the options of the original value, such as its header, checksums, line length or byte
    * order mark.
    */
-  readonly wrap: Wrap;
+  readonly wrap: LayerEncodeFn;
 }
 
 /** Decodes and encodes one layer of a znode value, such as gzip, base64 or GBK. */
-export interface Codec {
+export interface ValueLayerCodec {
   /** The display name, which is not translated. */
   readonly label: string;
   /**
@@ -31,7 +31,7 @@ export interface Codec {
    * Whether to try this codec on a value without the magic number. The attempt is accepted only if the decoded content
    * is recognizable.
    */
-  readonly mayBe?: (bytes: Uint8Array, isText: boolean) => boolean;
+  readonly mayMatch?: (bytes: Uint8Array, isText: boolean) => boolean;
   /**
    * Whether successful decoding alone proves the format, because the format has a checksum or an inner magic number.
    */
@@ -39,9 +39,9 @@ export interface Codec {
   /**
    * For a character encoding, scores how plausible non-UTF-8 bytes are in that encoding. Ordinary text scores about 1.
    */
-  readonly likeness?: (bytes: Uint8Array) => number;
+  readonly scoreLikelihood?: (bytes: Uint8Array) => number;
   /** @throws ValueError if the bytes are malformed or the result exceeds `maxBytes`. */
-  readonly unwrap: (outer: Uint8Array, bytesMax: number) => Unwrapped;
+  readonly unwrap: (outer: Uint8Array, maxBytes: number) => DecodedLayer;
   /** Encodes a new value with default options. */
-  readonly wrap: Wrap;
+  readonly wrap: LayerEncodeFn;
 }

@@ -4,19 +4,19 @@
  */
 
 import { decodeTextFile, isPlausibleLatin1 } from '../base/text-file.ts';
-import { hasControls, plainText, strictText, strictUtf8 } from './charsets/unicode.ts';
-import { LAYERS } from './layers.ts';
-import { closeValue, openValue, type OpenedValue } from './open-value.ts';
-import { orNull } from './value-error.ts';
-import { chainOf } from './value-text.ts';
+import { hasControlCharacters, tryDecodePlainText, tryDecodeText, tryDecodeUtf8 } from './charsets/unicode.ts';
+import { VALUE_LAYER_CODECS } from './layers.ts';
+import { reencodeValueLayers, decodeValueLayers, type DecodedValue } from './open-value.ts';
+import { nullOnValueError } from './value-error.ts';
+import { formatLayerChain } from './value-text.ts';
 
-export interface DecodedInput {
+export interface DecodedTextInput {
   readonly text: string;
   /** The encoding that was assumed because the input is not Unicode. The caller must report it. */
   readonly assumedEncoding: string | null;
 }
 
-export interface EditableText {
+export interface EditableValueText {
   /** The content without its leading byte order marks, which `encode` restores. */
   readonly text: string;
   /** The labels of the layers, as in `gzip › GBK`. Empty for plain UTF-8. */
@@ -28,22 +28,22 @@ export interface EditableText {
    */
   readonly encode: (text: string) => Uint8Array;
   /** Decodes a file that replaces the text. Returns null if its encoding cannot be determined. */
-  readonly decodeInput: (bytes: Uint8Array) => DecodedInput | null;
+  readonly decodeInput: (bytes: Uint8Array) => DecodedTextInput | null;
 }
 
 const LEADING_MARKS = /^\ufeff*/;
 
 /** Returns null if the value does not contain text. */
-export function openEditableText(stored: Uint8Array): EditableText | null {
-  const opened = openValue(stored);
-  const content = plainText(opened.bytes);
+export function openEditableText(stored: Uint8Array): EditableValueText | null {
+  const opened = decodeValueLayers(stored);
+  const content = tryDecodePlainText(opened.bytes);
   if (content === null) return null;
   const text = content.replace(LEADING_MARKS, '');
   const marks = content.slice(0, content.length - text.length);
   return {
     text,
-    layers: chainOf(opened.layers.map(({ name }) => LAYERS[name].label)),
-    encode: (edited) => closeValue(opened, marks + edited),
+    layers: formatLayerChain(opened.layers.map(({ name }) => VALUE_LAYER_CODECS[name].label)),
+    encode: (edited) => reencodeValueLayers(opened, marks + edited),
     decodeInput: (bytes) => decodeInput(opened, bytes),
   };
 }
@@ -51,24 +51,24 @@ export function openEditableText(stored: Uint8Array): EditableText | null {
 /** Decodes UTF-8 or UTF-16 without its leading byte order marks. Returns null for any other bytes. */
 export function decodeUnicodeFile(bytes: Uint8Array): string | null {
   const { encoding } = decodeTextFile(bytes);
-  const utf16 = encoding.startsWith('utf-16') ? strictText(encoding, bytes) : null;
-  const text = utf16 === null || hasControls(utf16) ? strictUtf8(bytes) : utf16;
+  const utf16 = encoding.startsWith('utf-16') ? tryDecodeText(encoding, bytes) : null;
+  const text = utf16 === null || hasControlCharacters(utf16) ? tryDecodeUtf8(bytes) : utf16;
   return text?.replace(LEADING_MARKS, '') ?? null;
 }
 
-function decodeInput({ layers }: OpenedValue, bytes: Uint8Array): DecodedInput | null {
+function decodeInput({ layers }: DecodedValue, bytes: Uint8Array): DecodedTextInput | null {
   const unicode = decodeUnicodeFile(bytes);
   if (unicode !== null) return { text: unicode, assumedEncoding: null };
   const name = layers.at(-1)?.name;
   // Decoding with the value's own legacy encoding stores the input's bytes unchanged.
-  if (name !== undefined && LAYERS[name].kind === 'encoding' && !name.startsWith('utf-16')) {
-    const inner = orNull(() => LAYERS[name].unwrap(bytes, Infinity).inner);
-    const text = inner === null ? null : plainText(inner);
-    if (text !== null) return { text, assumedEncoding: LAYERS[name].label };
+  if (name !== undefined && VALUE_LAYER_CODECS[name].kind === 'encoding' && !name.startsWith('utf-16')) {
+    const inner = nullOnValueError(() => VALUE_LAYER_CODECS[name].unwrap(bytes, Infinity).inner);
+    const text = inner === null ? null : tryDecodePlainText(inner);
+    if (text !== null) return { text, assumedEncoding: VALUE_LAYER_CODECS[name].label };
   }
   const { text, encoding } = decodeTextFile(bytes);
-  const isLatin1 = encoding === 'latin-1' && !hasControls(text) && isPlausibleLatin1(text);
-  return isLatin1 ? { text, assumedEncoding: LAYERS['latin-1'].label } : null;
+  const isLatin1 = encoding === 'latin-1' && !hasControlCharacters(text) && isPlausibleLatin1(text);
+  return isLatin1 ? { text, assumedEncoding: VALUE_LAYER_CODECS['latin-1'].label } : null;
 }
 
 /** Removes the line ending that editors add to a last line that had none. */

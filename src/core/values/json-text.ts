@@ -3,23 +3,23 @@
  * duplicate keys and the order of members.
  */
 
-export type JsonFault =
+export type JsonSyntaxErrorKind =
   'empty' | 'value' | 'string' | 'number' | 'colon' | 'comma' | 'key' | 'end' | 'trailing' | 'deep';
 
-export interface TextProblem<Fault extends string> {
+export interface TextSyntaxProblem<Fault extends string> {
   readonly fault: Fault;
   /** The offset in UTF-16 code units. `line` and `column` give the same position, starting at 1. */
   readonly at: number;
   readonly line: number;
   readonly column: number;
 }
-export type JsonProblem = TextProblem<JsonFault>;
+export type JsonSyntaxProblem = TextSyntaxProblem<JsonSyntaxErrorKind>;
 
-const DEPTH_MAX = 10_000;
+const MAX_DEPTH = 10_000;
 /** The repetition is bounded because an unbounded one overflows the regex stack on a string of about 10 MB. */
 const STRING_CHUNK = /(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})){1,10000}/y;
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\w.+-])/y;
-const WORD = /(?:true|false|null)(?![\w.+-])/y;
+const LITERAL = /(?:true|false|null)(?![\w.+-])/y;
 
 type Expected = 'value' | 'firstValue' | 'key' | 'firstKey' | 'colon' | 'next';
 
@@ -30,15 +30,15 @@ interface Token {
 }
 
 /** Returns the first syntax error in a text, or null if the text is valid JSON. */
-export function jsonProblem(text: string): JsonProblem | null {
-  const fault = walk(text, () => undefined);
-  return fault === null ? null : { ...fault, ...lineAndColumn(text, fault.at) };
+export function findJsonSyntaxProblem(text: string): JsonSyntaxProblem | null {
+  const fault = visitTokens(text, () => undefined);
+  return fault === null ? null : { ...fault, ...offsetToLineColumn(text, fault.at) };
 }
 
 /** Deeper levels are not indented further, because thousands of levels would produce more whitespace than content. */
-const INDENT_DEPTH_MAX = 100;
+const MAX_INDENT_DEPTH = 100;
 
-export const indentOf = (depth: number): string => '  '.repeat(Math.min(depth, INDENT_DEPTH_MAX));
+export const getIndentForDepth = (depth: number): string => '  '.repeat(Math.min(depth, MAX_INDENT_DEPTH));
 
 /**
  * Pretty-prints JSON with an indent of two spaces. Tokens are copied unchanged. Returns null if the text is not valid
@@ -47,26 +47,26 @@ export const indentOf = (depth: number): string => '  '.repeat(Math.min(depth, I
 export function formatJson(text: string, lineBreak = '\n'): string | null {
   const out: string[] = [];
   let depth = 0;
-  let before: Token['kind'] | null = null;
-  const fault = walk(text, ({ kind, start, end }) => {
+  let previous: Token['kind'] | null = null;
+  const fault = visitTokens(text, ({ kind, start, end }) => {
     const opens = kind === '{' || kind === '[';
     const closes = kind === '}' || kind === ']';
     if (closes) depth--;
-    const afterOpen = before === '{' || before === '[';
-    if (closes ? !afterOpen : afterOpen || before === ',') out.push(lineBreak, indentOf(depth));
-    if (before === ':') out.push(' ');
+    const afterOpen = previous === '{' || previous === '[';
+    if (closes ? !afterOpen : afterOpen || previous === ',') out.push(lineBreak, getIndentForDepth(depth));
+    if (previous === ':') out.push(' ');
     out.push(text.slice(start, end));
     if (opens) depth++;
-    before = kind;
+    previous = kind;
   });
   return fault === null ? out.join('') : null;
 }
 
 /** Removes all whitespace between tokens. Returns null if the text is not valid JSON. */
-export const minifyJson = (text: string): string | null => packJson(text, { gap: '', tail: '' });
+export const minifyJson = (text: string): string | null => formatSingleLineJson(text, { gap: '', tail: '' });
 
 /** The whitespace style of single-line JSON. */
-export interface Packing {
+export interface SingleLineJsonStyle {
   /** The text after each colon and comma. Python writes a space, and most other libraries write nothing. */
   readonly gap: string;
   /** The whitespace after the value, such as the newline that `echo` adds. */
@@ -74,35 +74,35 @@ export interface Packing {
 }
 
 /** Formats JSON on one line in the given style. Returns null if the text is not valid JSON. */
-export function packJson(text: string, { gap, tail }: Packing): string | null {
+export function formatSingleLineJson(text: string, { gap, tail }: SingleLineJsonStyle): string | null {
   const out: string[] = [];
-  const fault = walk(text, ({ kind, start, end }) =>
+  const fault = visitTokens(text, ({ kind, start, end }) =>
     out.push(kind === ':' || kind === ',' ? kind + gap : text.slice(start, end)),
   );
   return fault === null ? out.join('') + tail : null;
 }
 
 /** Returns the single-line style that reproduces this text exactly, or null if there is none. */
-export function packingOf(text: string): Packing | null {
+export function detectSingleLineJsonStyle(text: string): SingleLineJsonStyle | null {
   const tail = text.slice(text.trimEnd().length);
   let gap: string | undefined;
-  let fits = true;
+  let matches = true;
   let wantsGap = false;
   let at = 0;
-  const fault = walk(text, ({ kind, start, end }) => {
+  const fault = visitTokens(text, ({ kind, start, end }) => {
     if (wantsGap) gap ??= start === at ? '' : ' ';
-    fits &&= text.slice(at, start) === (wantsGap ? gap : '');
+    matches &&= text.slice(at, start) === (wantsGap ? gap : '');
     wantsGap = kind === ':' || kind === ',';
     at = end;
   });
-  return fault === null && fits ? { gap: gap ?? '', tail } : null;
+  return fault === null && matches ? { gap: gap ?? '', tail } : null;
 }
 
 /**
  * Visits all tokens in order and checks the grammar. It uses an explicit stack, so that deep nesting cannot overflow
  * the call stack.
  */
-function walk(text: string, visit: (token: Token) => void): { fault: JsonFault; at: number } | null {
+function visitTokens(text: string, visit: (token: Token) => void): { fault: JsonSyntaxErrorKind; at: number } | null {
   const stack: ('{' | '[')[] = [];
   let expect: Expected = 'value' as Expected;
   let at = 0;
@@ -111,18 +111,18 @@ function walk(text: string, visit: (token: Token) => void): { fault: JsonFault; 
     const inside = stack.at(-1);
     if ('fault' in token)
       return {
-        fault: (token.fault === 'value' ? misplaced('scalar', expect, inside) : null) ?? token.fault,
+        fault: (token.fault === 'value' ? checkTokenAllowed('scalar', expect, inside) : null) ?? token.fault,
         at: token.at,
       };
-    if (token.kind === 'end') return endFault(text, token.start, stack.length, expect);
-    const fault = misplaced(token.kind, expect, inside);
+    if (token.kind === 'end') return checkEndOfInput(text, token.start, stack.length, expect);
+    const fault = checkTokenAllowed(token.kind, expect, inside);
     if (fault !== null) return { fault, at: token.start };
     visit(token);
     at = token.end;
     switch (token.kind) {
       case '{':
       case '[':
-        if (stack.length === DEPTH_MAX) return { fault: 'deep', at: token.start };
+        if (stack.length === MAX_DEPTH) return { fault: 'deep', at: token.start };
         stack.push(token.kind);
         expect = token.kind === '{' ? 'firstKey' : 'firstValue';
         break;
@@ -143,12 +143,12 @@ function walk(text: string, visit: (token: Token) => void): { fault: JsonFault; 
   }
 }
 
-function endFault(text: string, at: number, open: number, expect: Expected): { fault: JsonFault; at: number } | null {
+function checkEndOfInput(text: string, at: number, open: number, expect: Expected): { fault: JsonSyntaxErrorKind; at: number } | null {
   if (open === 0 && expect === 'next') return null;
   return { fault: text.trim() === '' ? 'empty' : 'end', at };
 }
 
-function misplaced(kind: Token['kind'], expect: Expected, inside: '{' | '[' | undefined): JsonFault | null {
+function checkTokenAllowed(kind: Token['kind'], expect: Expected, inside: '{' | '[' | undefined): JsonSyntaxErrorKind | null {
   switch (expect) {
     case 'colon':
       return kind === ':' ? null : 'colon';
@@ -165,7 +165,7 @@ function misplaced(kind: Token['kind'], expect: Expected, inside: '{' | '[' | un
 }
 
 /** jsonc-parser's scanner is not used here: it is about twice as slow, and far slower on strings with many escapes. */
-function nextToken(text: string, from: number): Token | { fault: JsonFault; at: number } {
+function nextToken(text: string, from: number): Token | { fault: JsonSyntaxErrorKind; at: number } {
   let start = from;
   while (start < text.length && isSpace(text.charCodeAt(start))) start++;
   if (start === text.length) return { kind: 'end', start, end: start };
@@ -177,7 +177,7 @@ function nextToken(text: string, from: number): Token | { fault: JsonFault; at: 
     return end === -1 ? { fault: 'string', at: start } : { kind: 'string', start, end };
   }
   const isNumber = char === '-' || (char >= '0' && char <= '9');
-  const end = matchEnd(isNumber ? NUMBER : WORD, text, start);
+  const end = matchEnd(isNumber ? NUMBER : LITERAL, text, start);
   return end === -1 ? { fault: isNumber ? 'number' : 'value', at: start } : { kind: 'scalar', start, end };
 }
 
@@ -196,7 +196,7 @@ function matchEnd(pattern: RegExp, text: string, from: number): number {
 }
 
 /** Converts an offset to a line and a column, both starting at 1. */
-export function lineAndColumn(text: string, at: number): { readonly line: number; readonly column: number } {
-  const before = text.slice(0, at).split(/\r\n?|\n/);
-  return { line: before.length, column: (before.at(-1) as string).length + 1 };
+export function offsetToLineColumn(text: string, at: number): { readonly line: number; readonly column: number } {
+  const previous = text.slice(0, at).split(/\r\n?|\n/);
+  return { line: previous.length, column: (previous.at(-1) as string).length + 1 };
 }

@@ -3,46 +3,46 @@
  * applied again. To add a layer, implement a codec and list it here.
  */
 
-import { big5, gbk, shiftJis } from './charsets/double-byte.ts';
-import { latin1, windows1252 } from './charsets/single-byte.ts';
-import { utf16be, utf16le } from './charsets/unicode.ts';
-import type { Codec } from './codec.ts';
-import { base64 } from './packings/base64.ts';
-import { deflate, deflateRaw, gzip } from './packings/deflate.ts';
-import { lz4, lz4Java, lz4Raw, lz4Sized } from './packings/lz4.ts';
-import { snappy, snappyFramed, snappyJava } from './packings/snappy.ts';
-import { zstd } from './packings/zstd/frame.ts';
+import { big5Codec, gbkCodec, shiftJisCodec } from './charsets/double-byte.ts';
+import { latin1Codec, windows1252Codec } from './charsets/single-byte.ts';
+import { utf16beCodec, utf16leCodec } from './charsets/unicode.ts';
+import type { ValueLayerCodec } from './codec.ts';
+import { base64LayerCodec } from './packings/base64.ts';
+import { deflateCodec, deflateRawCodec, gzipCodec } from './packings/deflate.ts';
+import { lz4FrameCodec, lz4JavaCodec, lz4RawCodec, lz4SizePrefixedCodec } from './packings/lz4.ts';
+import { snappyRawCodec, snappyFramedCodec, snappyJavaCodec } from './packings/snappy.ts';
+import { zstdCodec } from './packings/zstd/frame.ts';
 import { ValueError } from './value-error.ts';
 
 /** If two layers match equally well, the one listed first wins. */
-export const LAYERS = {
-  gzip,
-  deflate,
-  'deflate-raw': deflateRaw,
-  zstd,
-  lz4,
-  'lz4-java': lz4Java,
-  'lz4-sized': lz4Sized,
-  'lz4-raw': lz4Raw,
-  snappy,
-  'snappy-java': snappyJava,
-  'snappy-framed': snappyFramed,
-  base64,
-  'utf-16be': utf16be,
-  'utf-16le': utf16le,
-  'latin-1': latin1,
-  'windows-1252': windows1252,
-  gbk,
-  big5,
-  'shift-jis': shiftJis,
-} as const satisfies Readonly<Record<string, Codec>>;
+export const VALUE_LAYER_CODECS = {
+  gzip: gzipCodec,
+  deflate: deflateCodec,
+  'deflate-raw': deflateRawCodec,
+  zstd: zstdCodec,
+  lz4: lz4FrameCodec,
+  'lz4-java': lz4JavaCodec,
+  'lz4-sized': lz4SizePrefixedCodec,
+  'lz4-raw': lz4RawCodec,
+  snappy: snappyRawCodec,
+  'snappy-java': snappyJavaCodec,
+  'snappy-framed': snappyFramedCodec,
+  base64: base64LayerCodec,
+  'utf-16be': utf16beCodec,
+  'utf-16le': utf16leCodec,
+  'latin-1': latin1Codec,
+  'windows-1252': windows1252Codec,
+  gbk: gbkCodec,
+  big5: big5Codec,
+  'shift-jis': shiftJisCodec,
+} as const satisfies Readonly<Record<string, ValueLayerCodec>>;
 
-export type LayerName = keyof typeof LAYERS;
-export const LAYER_NAMES = Object.keys(LAYERS) as readonly LayerName[];
+export type ValueLayerName = keyof typeof VALUE_LAYER_CODECS;
+export const VALUE_LAYER_NAMES = Object.keys(VALUE_LAYER_CODECS) as readonly ValueLayerName[];
 
-const bare = (name: string): string => name.toLowerCase().replace(/[-_]/g, '');
-const SPELLINGS = new Map<string, LayerName>([
-  ...LAYER_NAMES.map((name) => [bare(name), name] as const),
+const normalizeName = (name: string): string => name.toLowerCase().replace(/[-_]/g, '');
+const LAYERS_BY_ALIAS = new Map<string, ValueLayerName>([
+  ...VALUE_LAYER_NAMES.map((name) => [normalizeName(name), name] as const),
   ['gz', 'gzip'],
   ['zlib', 'deflate'],
   ['utf16', 'utf-16be'],
@@ -58,13 +58,13 @@ const SPELLINGS = new Map<string, LayerName>([
  *
  * @throws ValueError if a name is unknown.
  */
-export function parseLayerNames(text: string): LayerName[] {
+export function parseValueLayerNames(text: string): ValueLayerName[] {
   return text
     .split(/[\s,+>›]+/)
-    .filter((word) => word !== '' && bare(word) !== 'utf8')
+    .filter((word) => word !== '' && normalizeName(word) !== 'utf8')
     .map((word) => {
-      const name = SPELLINGS.get(bare(word));
-      if (name === undefined) throw new ValueError('unknownLayer', LAYER_NAMES.join(', '), word);
+      const name = LAYERS_BY_ALIAS.get(normalizeName(word));
+      if (name === undefined) throw new ValueError('unknownLayer', VALUE_LAYER_NAMES.join(', '), word);
       return name;
     });
 }

@@ -4,121 +4,121 @@
  */
 
 import { equalBytes } from '../base/bytes.ts';
-import { hasMagic } from './byte-streams.ts';
-import { plainText, utf8Bytes } from './charsets/unicode.ts';
-import type { Unwrapped, Wrap } from './codec.ts';
-import { LAYERS, LAYER_NAMES, type LayerName } from './layers.ts';
-import { hasReaderMagic } from './readers.ts';
-import { ValueError, attempt } from './value-error.ts';
+import { hasMagicBytes } from './byte-streams.ts';
+import { tryDecodePlainText, toUtf8Bytes } from './charsets/unicode.ts';
+import type { DecodedLayer, LayerEncodeFn } from './codec.ts';
+import { VALUE_LAYER_CODECS, VALUE_LAYER_NAMES, type ValueLayerName } from './layers.ts';
+import { hasBinaryFormatMagic } from './readers.ts';
+import { ValueError, catchValueError } from './value-error.ts';
 
 /** The maximum decoded size of a value that is viewed on its own. */
-export const UNPACKED_BYTES_MAX = 16 * 1024 * 1024;
+export const MAX_DECODED_VALUE_BYTES = 16 * 1024 * 1024;
 /** The maximum decoded size of a value that is one of many, as in searches, tables and bulk edits. */
-export const UNPACKED_AMONG_MANY_BYTES_MAX = 4 * 1024 * 1024;
-export const LAYERS_MAX = 6;
-const LIKENESS_MIN = 0.7;
+export const MAX_BULK_DECODED_VALUE_BYTES = 4 * 1024 * 1024;
+export const MAX_VALUE_LAYERS = 6;
+const MIN_LIKELIHOOD = 0.7;
 
 /** A layer that was found on a value, with its encoded (`outer`) and decoded (`inner`) bytes. */
-export interface Layer extends Unwrapped {
-  readonly name: LayerName;
+export interface DetectedValueLayer extends DecodedLayer {
+  readonly name: ValueLayerName;
   readonly outer: Uint8Array;
 }
 
-export interface OpenedValue {
+export interface DecodedValue {
   /** The layers that were removed, outermost first. */
-  readonly layers: readonly Layer[];
+  readonly layers: readonly DetectedValueLayer[];
   /** The content after all these layers were removed. */
   readonly bytes: Uint8Array;
   /** The reason why the next detected or requested layer could not be decoded. Null if decoding was complete. */
   readonly stopped: ValueError | null;
 }
 
-export interface OpenOptions {
+export interface DecodeValueOptions {
   /** The exact layers to decode, outermost first. This disables automatic detection. */
-  readonly layers?: readonly LayerName[] | undefined;
+  readonly layers?: readonly ValueLayerName[] | undefined;
   readonly bytesMax?: number | undefined;
 }
 
 /** Decodes as many layers as possible. Never throws. */
-export function openValue(
+export function decodeValueLayers(
   stored: Uint8Array,
-  { layers: chosen, bytesMax = UNPACKED_BYTES_MAX }: OpenOptions = {},
-): OpenedValue {
-  if (chosen === undefined) return recognised(stored, bytesMax, 0);
-  const layers: Layer[] = [];
+  { layers: requested, bytesMax = MAX_DECODED_VALUE_BYTES }: DecodeValueOptions = {},
+): DecodedValue {
+  if (requested === undefined) return detectLayers(stored, bytesMax, 0);
+  const layers: DetectedValueLayer[] = [];
   let bytes = stored;
-  for (const name of chosen) {
-    const layer = takenOff(name, bytes, bytesMax, layers.length);
-    if (layer instanceof ValueError) return { layers, bytes, stopped: stoppedAt(name, layer, bytesMax) };
+  for (const name of requested) {
+    const layer = tryDecodeLayer(name, bytes, bytesMax, layers.length);
+    if (layer instanceof ValueError) return { layers, bytes, stopped: toLayerError(name, layer, bytesMax) };
     layers.push(layer);
     bytes = layer.inner;
   }
   return { layers, bytes, stopped: null };
 }
 
-function takenOff(name: LayerName, outer: Uint8Array, bytesMax: number, depth: number): Layer | ValueError {
-  if (depth === LAYERS_MAX) return new ValueError('tooDeep');
-  const found = attempt(() => LAYERS[name].unwrap(outer, bytesMax));
+function tryDecodeLayer(name: ValueLayerName, outer: Uint8Array, bytesMax: number, depth: number): DetectedValueLayer | ValueError {
+  if (depth === MAX_VALUE_LAYERS) return new ValueError('tooDeep');
+  const found = catchValueError(() => VALUE_LAYER_CODECS[name].unwrap(outer, bytesMax));
   return found instanceof ValueError ? found : { ...found, name, outer };
 }
 
-const stoppedAt = (name: LayerName, { fault }: ValueError, bytesMax: number): ValueError =>
-  new ValueError(fault, String(fault === 'tooDeep' ? LAYERS_MAX : bytesMax), LAYERS[name].label);
+const toLayerError = (name: ValueLayerName, { fault }: ValueError, bytesMax: number): ValueError =>
+  new ValueError(fault, String(fault === 'tooDeep' ? MAX_VALUE_LAYERS : bytesMax), VALUE_LAYER_CODECS[name].label);
 
 /**
  * Detects layers by their magic numbers, then by trying the formats that have none, and finally by guessing the
  * character encoding.
  */
-function recognised(bytes: Uint8Array, bytesMax: number, depth: number): OpenedValue {
-  const asItIs = { layers: [], bytes, stopped: null };
-  const sure = LAYER_NAMES.find((name) => LAYERS[name].magic !== undefined && hasMagic(bytes, LAYERS[name].magic));
-  const isText = plainText(bytes) !== null;
-  for (const name of sure === undefined || isText
-    ? LAYER_NAMES.filter((other) => LAYERS[other].mayBe?.(bytes, isText))
-    : [sure]) {
-    const layer = takenOff(name, bytes, bytesMax, depth);
-    const proves = name === sure || LAYERS[name].checksummed === true;
+function detectLayers(bytes: Uint8Array, bytesMax: number, depth: number): DecodedValue {
+  const undecoded = { layers: [], bytes, stopped: null };
+  const magicMatch = VALUE_LAYER_NAMES.find((name) => VALUE_LAYER_CODECS[name].magic !== undefined && hasMagicBytes(bytes, VALUE_LAYER_CODECS[name].magic));
+  const isText = tryDecodePlainText(bytes) !== null;
+  for (const name of magicMatch === undefined || isText
+    ? VALUE_LAYER_NAMES.filter((other) => VALUE_LAYER_CODECS[other].mayMatch?.(bytes, isText))
+    : [magicMatch]) {
+    const layer = tryDecodeLayer(name, bytes, bytesMax, depth);
+    const isConclusive = name === magicMatch || VALUE_LAYER_CODECS[name].checksummed === true;
     if (layer instanceof ValueError) {
-      if (name === sure || (proves && layer.fault === 'tooLarge'))
-        return { ...asItIs, stopped: stoppedAt(name, layer, bytesMax) };
+      if (name === magicMatch || (isConclusive && layer.fault === 'tooLarge'))
+        return { ...undecoded, stopped: toLayerError(name, layer, bytesMax) };
       continue;
     }
-    const inside = recognised(layer.inner, bytesMax, depth + 1);
-    if (proves || isKnown(inside)) return { ...inside, layers: [layer, ...inside.layers] };
+    const inside = detectLayers(layer.inner, bytesMax, depth + 1);
+    if (isConclusive || isRecognizable(inside)) return { ...inside, layers: [layer, ...inside.layers] };
   }
-  const encoding = isText ? null : recognisedEncoding(bytes, bytesMax, depth);
-  return encoding === null ? asItIs : { layers: [encoding], bytes: encoding.inner, stopped: null };
+  const encoding = isText ? null : detectEncoding(bytes, bytesMax, depth);
+  return encoding === null ? undecoded : { layers: [encoding], bytes: encoding.inner, stopped: null };
 }
 
 /** Shorter content is not recognized, because a few random bytes can easily look like text. */
-const KNOWN_TEXT_BYTES_MIN = 4;
-const KNOWN_ENCODED_BYTES_MIN = 48;
+const MIN_RECOGNIZED_TEXT_BYTES = 4;
+const MIN_RECOGNIZED_ENCODED_BYTES = 48;
 
-function isKnown({ layers: [first], bytes, stopped }: OpenedValue): boolean {
+function isRecognizable({ layers: [first], bytes, stopped }: DecodedValue): boolean {
   if (first !== undefined)
-    return LAYERS[first.name].kind === 'packing' || first.outer.length >= KNOWN_ENCODED_BYTES_MIN;
+    return VALUE_LAYER_CODECS[first.name].kind === 'packing' || first.outer.length >= MIN_RECOGNIZED_ENCODED_BYTES;
   return (
-    stopped !== null || hasReaderMagic(bytes) || (bytes.length >= KNOWN_TEXT_BYTES_MIN && plainText(bytes) !== null)
+    stopped !== null || hasBinaryFormatMagic(bytes) || (bytes.length >= MIN_RECOGNIZED_TEXT_BYTES && tryDecodePlainText(bytes) !== null)
   );
 }
 
-function recognisedEncoding(bytes: Uint8Array, bytesMax: number, depth: number): Layer | null {
-  const likely = LAYER_NAMES.map((name) => ({ name, likeness: LAYERS[name].likeness?.(bytes) ?? 0 })).filter(
-    ({ likeness }) => likeness >= LIKENESS_MIN,
+function detectEncoding(bytes: Uint8Array, bytesMax: number, depth: number): DetectedValueLayer | null {
+  const likely = VALUE_LAYER_NAMES.map((name) => ({ name, likeness: VALUE_LAYER_CODECS[name].scoreLikelihood?.(bytes) ?? 0 })).filter(
+    ({ likeness }) => likeness >= MIN_LIKELIHOOD,
   );
   for (const { name } of likely.sort((a, b) => b.likeness - a.likeness)) {
-    const layer = takenOff(name, bytes, bytesMax, depth);
-    if (!(layer instanceof ValueError) && plainText(layer.inner) !== null) return layer;
+    const layer = tryDecodeLayer(name, bytes, bytesMax, depth);
+    if (!(layer instanceof ValueError) && tryDecodePlainText(layer.inner) !== null) return layer;
   }
   return null;
 }
 
-const bytesOf = (content: Uint8Array | string): Uint8Array =>
-  typeof content === 'string' ? utf8Bytes(content) : content;
+const toBytes = (content: Uint8Array | string): Uint8Array =>
+  typeof content === 'string' ? toUtf8Bytes(content) : content;
 
-function wrapped(name: LayerName, wrap: Wrap, inner: Uint8Array): Uint8Array {
-  const outer = attempt(() => wrap(inner));
-  if (outer instanceof ValueError) throw new ValueError(outer.fault, outer.detail, LAYERS[name].label);
+function encodeLayer(name: ValueLayerName, wrap: LayerEncodeFn, inner: Uint8Array): Uint8Array {
+  const outer = catchValueError(() => wrap(inner));
+  if (outer instanceof ValueError) throw new ValueError(outer.fault, outer.detail, VALUE_LAYER_CODECS[name].label);
   return outer.slice();
 }
 
@@ -127,10 +127,10 @@ function wrapped(name: LayerName, wrap: Wrap, inner: Uint8Array): Uint8Array {
  *
  * @throws ValueError if the character encoding cannot represent a character.
  */
-export function closeValue({ layers }: Pick<OpenedValue, 'layers'>, content: Uint8Array | string): Uint8Array {
+export function reencodeValueLayers({ layers }: Pick<DecodedValue, 'layers'>, content: Uint8Array | string): Uint8Array {
   return layers.reduceRight(
-    (bytes, { name, inner, outer, wrap }) => (equalBytes(bytes, inner) ? outer : wrapped(name, wrap, bytes)),
-    bytesOf(content),
+    (bytes, { name, inner, outer, wrap }) => (equalBytes(bytes, inner) ? outer : encodeLayer(name, wrap, bytes)),
+    toBytes(content),
   );
 }
 
@@ -139,19 +139,19 @@ export function closeValue({ layers }: Pick<OpenedValue, 'layers'>, content: Uin
  *
  * @throws ValueError if the character encoding cannot represent a character.
  */
-export function encodeValue(names: readonly LayerName[], content: Uint8Array | string): Uint8Array {
-  return names.reduceRight((bytes, name) => wrapped(name, LAYERS[name].wrap, bytes), bytesOf(content));
+export function encodeValueLayers(names: readonly ValueLayerName[], content: Uint8Array | string): Uint8Array {
+  return names.reduceRight((bytes, name) => encodeLayer(name, VALUE_LAYER_CODECS[name].wrap, bytes), toBytes(content));
 }
 
 /**
  * Returns the layers that Zooscope would encode to different bytes than the original writer did, although the content
  * is equal. This encodes each layer once.
  */
-export function inexactLayers({ layers }: Pick<OpenedValue, 'layers'>): LayerName[] {
+export function findNonReproducibleLayers({ layers }: Pick<DecodedValue, 'layers'>): ValueLayerName[] {
   return layers
     .filter(({ inner, outer, wrap }) => {
-      const again = attempt(() => wrap(inner));
-      return again instanceof ValueError || !equalBytes(again, outer);
+      const reencoded = catchValueError(() => wrap(inner));
+      return reencoded instanceof ValueError || !equalBytes(reencoded, outer);
     })
     .map(({ name }) => name);
 }

@@ -3,23 +3,23 @@
  * time.
  */
 
-export const HIDDEN = '••••••';
+export const SECRET_MASK = '••••••';
 /** Matches words that indicate a secret, also as the suffix of a longer word such as `dbpassword` or `keystorepass`. */
-const SECRET =
+const SECRET_NAME_PATTERN =
   /(passwords?|passwd|pwd|passphrase|secrets?|tokens?|credentials?|(api|private|access|secret)key|^(db|key|\w{0,8}store|require)?pass|密码|密钥)\d{0,3}$/;
 
 /**
  * Whether a name, or any segment of a path, indicates a secret value. `key` counts only as the last word, as in
  * `signing.key`.
  */
-export function isSecret(name: string): boolean {
+export function isSecretName(name: string): boolean {
   return name.split('/').some((part) => {
     const words = part
       .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
       .toLowerCase()
       .split(/[^\p{L}\p{N}]+/u)
       .filter((word) => word !== '');
-    return words.some((word) => SECRET.test(word)) || words.at(-1) === 'key' || words.at(-1) === 'keys';
+    return words.some((word) => SECRET_NAME_PATTERN.test(word)) || words.at(-1) === 'key' || words.at(-1) === 'keys';
   });
 }
 
@@ -27,14 +27,14 @@ export function isSecret(name: string): boolean {
  * Matches a name and the syntax before its value: `a=`, `"a": `, `\"a\":` inside a string, `<a>`, `a</name><value>` or
  * `"a" value=`.
  */
-const NAMED =
+const NAME_BEFORE_VALUE =
   /(?<![\p{L}\w.-])([\p{L}\w.-]{1,200})(?:<\/name>\s{0,200}<value>|" value=|\\?["']?[ \t]{0,200}[=:][ \t]{0,200}|(?<=<\1)>)/gu;
 const QUOTED = /"(?:[^"\\\n]|\\.){0,65536}"?|'[^'\n]*'?|\\"[^"\n]*"?|\[[^\]]*\]?|\{\s*"[^}]*\}?/y;
 const IN_ELEMENT = /\s*(?:<!\[CDATA\[.*|[^<\s][^<]*)/y;
 const REST_OF_LINE = /\S.*/y;
 const WORD = /(?:\{\w+\})?[^\s,;}"]+/y;
 /** Matches secrets that are recognizable without a name: the password in a URL, and a PEM private key. */
-const UNNAMED =
+const INLINE_SECRET =
   /(?<=:\/\/[^\s:/@"]{0,200}:)[^\s/@"]+(?=@)|(?<=BEGIN [A-Z ]{0,20}PRIVATE KEY-----\s{0,2})[\w+/\\](?:[\w+/=\\\s:,]|-(?!-)){0,65536}/g;
 
 export interface SecretSpan {
@@ -42,7 +42,7 @@ export interface SecretSpan {
   readonly end: number;
 }
 
-function endOf(pattern: RegExp, text: string, start: number): number | null {
+function matchEnd(pattern: RegExp, text: string, start: number): number | null {
   pattern.lastIndex = start;
   return pattern.test(text) ? pattern.lastIndex : null;
 }
@@ -51,25 +51,25 @@ function endOf(pattern: RegExp, text: string, start: number): number | null {
  * Finds the end of a named value. If the name starts its line, as in properties files and YAML, the value may contain
  * spaces.
  */
-function valueEnd(text: string, nameStart: number, start: number): number | null {
-  if (text[start - 1] === '>') return endOf(IN_ELEMENT, text, start);
+function findValueEnd(text: string, nameStart: number, start: number): number | null {
+  if (text[start - 1] === '>') return matchEnd(IN_ELEMENT, text, start);
   let margin = nameStart;
   while (text[margin - 1] === ' ' || text[margin - 1] === '\t') margin--;
-  if (margin > 0 && text[margin - 1] !== '\n') return endOf(QUOTED, text, start) ?? endOf(WORD, text, start);
+  if (margin > 0 && text[margin - 1] !== '\n') return matchEnd(QUOTED, text, start) ?? matchEnd(WORD, text, start);
   const yamlBlock = new RegExp(`[|>][+-]?(?:\\r?\\n {${nameStart - margin + 1}}.*){1,10000}`, 'y');
-  return endOf(QUOTED, text, start) ?? endOf(yamlBlock, text, start) ?? endOf(REST_OF_LINE, text, start);
+  return matchEnd(QUOTED, text, start) ?? matchEnd(yamlBlock, text, start) ?? matchEnd(REST_OF_LINE, text, start);
 }
 
 /** Returns the ranges of the secrets in a text, sorted and without overlaps. */
-export function secretSpans(text: string): SecretSpan[] {
+export function findSecretSpans(text: string): SecretSpan[] {
   const named: SecretSpan[] = [];
-  for (const { index, 0: lead, 1: name = '' } of text.matchAll(NAMED)) {
-    if (index < (named.at(-1)?.end ?? 0) || !isSecret(name)) continue;
+  for (const { index, 0: lead, 1: name = '' } of text.matchAll(NAME_BEFORE_VALUE)) {
+    if (index < (named.at(-1)?.end ?? 0) || !isSecretName(name)) continue;
     const start = index + lead.length;
-    const end = valueEnd(text, index, start);
+    const end = findValueEnd(text, index, start);
     if (end !== null) named.push({ start, end });
   }
-  const unnamed = Array.from(text.matchAll(UNNAMED), ({ index, 0: secret }) => ({
+  const unnamed = Array.from(text.matchAll(INLINE_SECRET), ({ index, 0: secret }) => ({
     start: index,
     end: index + secret.trimEnd().length,
   }));
@@ -83,27 +83,27 @@ export function secretSpans(text: string): SecretSpan[] {
 }
 
 /** A fast pre-check. Every detectable secret has one of these in or near it, so most texts need no further scan. */
-const SUSPECT = /pass|pwd|secret|token|credential|key|密|@/i;
+const SECRET_HINT = /pass|pwd|secret|token|credential|key|密|@/i;
 
 /** Whether a znode appears to hold a secret, judging by its name or its value. */
-export const holdsSecret = (name: string, text: string): boolean =>
-  (text !== '' && SUSPECT.test(name) && isSecret(name)) || (SUSPECT.test(text) && secretSpans(text).length > 0);
+export const nodeContainsSecret = (name: string, text: string): boolean =>
+  (text !== '' && SECRET_HINT.test(name) && isSecretName(name)) || (SECRET_HINT.test(text) && findSecretSpans(text).length > 0);
 
 const ENCODED_PARAMETER = /(?<=%3F|%26)([\w.-]{1,200})%3D[^/]*?(?=%26|\/|$)/gi;
 const ENCODED_PASSWORD = /(%3A%2F%2F[\w.-]{0,200}%3A)(?:(?!%2F|%3F)[^/]){1,600}(?=%40)/gi;
 
 /** Masks the passwords and tokens in a path whose segments are percent-encoded URLs, as Dubbo's are. */
-export function pathWithoutSecrets(path: string): string {
+export function maskSecretsInPath(path: string): string {
   return path
-    .replace(ENCODED_PASSWORD, `$1${HIDDEN}`)
-    .replace(ENCODED_PARAMETER, (whole, name: string) => (isSecret(name) ? `${name}%3D${HIDDEN}` : whole));
+    .replace(ENCODED_PASSWORD, `$1${SECRET_MASK}`)
+    .replace(ENCODED_PARAMETER, (whole, name: string) => (isSecretName(name) ? `${name}%3D${SECRET_MASK}` : whole));
 }
 
 /** Masks the secrets in a text, such as the `x` in `db.password=x` or `"apiToken": "x"`. */
-export function withoutSecrets(text: string): string {
-  const spans = secretSpans(text);
+export function maskSecretsInText(text: string): string {
+  const spans = findSecretSpans(text);
   return (
-    spans.map(({ start }, at) => text.slice(spans[at - 1]?.end ?? 0, start) + HIDDEN).join('') +
+    spans.map(({ start }, at) => text.slice(spans[at - 1]?.end ?? 0, start) + SECRET_MASK).join('') +
     text.slice(spans.at(-1)?.end ?? 0)
   );
 }

@@ -1,8 +1,8 @@
 /** Defines the error for a value that cannot be decoded or encoded. */
 
-export type ValueFault = 'malformed' | 'tooLarge' | 'tooDeep' | 'dictionary' | 'character' | 'notText' | 'unknownLayer';
+export type ValueErrorKind = 'malformed' | 'tooLarge' | 'tooDeep' | 'dictionary' | 'character' | 'notText' | 'unknownLayer';
 
-const SENTENCES: Readonly<Record<ValueFault, (form: string, detail: string) => string>> = {
+const MESSAGES: Readonly<Record<ValueErrorKind, (form: string, detail: string) => string>> = {
   malformed: (form) => `The value is no ${form}, or it is damaged or cut short.`,
   tooLarge: (form, detail) => `Taking off ${form} gives more than ${detail} bytes, which is the limit.`,
   tooDeep: (form, detail) => `${form} lies below ${detail} other layers, which is the limit.`,
@@ -15,14 +15,14 @@ const SENTENCES: Readonly<Record<ValueFault, (form: string, detail: string) => s
 /** The only error that value codecs and readers throw. */
 export class ValueError extends Error {
   override readonly name = 'ValueError';
-  readonly fault: ValueFault;
+  readonly fault: ValueErrorKind;
   /** The exceeded limit or the unsupported character, depending on `fault`. */
   readonly detail: string;
   /** The label of the layer that failed. Empty until it is known. */
   readonly form: string;
 
-  constructor(fault: ValueFault, detail = '', form = '') {
-    super(SENTENCES[fault](form, detail));
+  constructor(fault: ValueErrorKind, detail = '', form = '') {
+    super(MESSAGES[fault](form, detail));
     this.fault = fault;
     this.detail = detail;
     this.form = form;
@@ -36,12 +36,12 @@ export class ValueError extends Error {
 const MALFORMED = new ValueError('malformed');
 
 /** @throws ValueError if the condition is false, which means that the input is malformed. */
-export function wellFormed(holds: boolean): asserts holds {
-  if (!holds) throw MALFORMED;
+export function assertWellFormed(condition: boolean): asserts condition {
+  if (!condition) throw MALFORMED;
 }
 
 /** Returns the function's result, or the ValueError that it threw. Other errors are bugs and are rethrown. */
-export function attempt<T>(work: () => T): T | ValueError {
+export function catchValueError<T>(work: () => T): T | ValueError {
   try {
     return work();
   } catch (thrown) {
@@ -51,7 +51,7 @@ export function attempt<T>(work: () => T): T | ValueError {
 }
 
 /** Returns the function's result, or null if it threw a ValueError. */
-export function orNull<T>(work: () => T): T | null {
-  const result = attempt(work);
+export function nullOnValueError<T>(work: () => T): T | null {
+  const result = catchValueError(work);
   return result instanceof ValueError ? null : result;
 }

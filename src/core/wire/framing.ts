@@ -2,15 +2,15 @@
  * Encodes and decodes the frames of the client protocol. A frame is a 4-byte payload length followed by the payload.
  */
 
-import { NO_BYTES } from '../base/bytes.ts';
+import { EMPTY_BYTES } from '../base/bytes.ts';
 import { WireError } from '../model/errors.ts';
-import type { Codec } from './jute/codec.ts';
+import type { JuteCodec } from './jute/codec.ts';
 import { JuteWriter } from './jute/jute-writer.ts';
 
 /** The default value of jute.maxbuffer, which is the largest payload that Apache's server accepts. */
-export const JUTE_MAX_BUFFER_DEFAULT = 0xfffff;
+export const DEFAULT_JUTE_MAX_BUFFER = 0xfffff;
 /** The largest value that the length prefix can hold. */
-const FRAME_BYTES_MAX = 0x7fff_ffff;
+const MAX_FRAME_BYTES = 0x7fff_ffff;
 
 /**
  * The buffer of a partial frame starts at no more than this size and grows as data arrives, because the declared length
@@ -20,21 +20,21 @@ const GROWTH_BYTES = 64 * 1024;
 
 export class FrameDecoder {
   #limit: number;
-  readonly #mayCome: ((bytes: number) => boolean) | null;
+  readonly #canAccept: ((bytes: number) => boolean) | null;
   #headLength = 0;
   #head = 0;
   /** The payload length of the current frame, or -1 while its length prefix is being read. */
-  #need = -1;
-  #body: Uint8Array = NO_BYTES;
-  #have = 0;
+  #payloadLength = -1;
+  #body: Uint8Array = EMPTY_BYTES;
+  #receivedBytes = 0;
 
   /**
    * @param limit The maximum payload size in bytes.
    * @param canAccept Called with each payload's length. Returning false rejects the frame as if it exceeded the limit.
    */
-  constructor(limit: number = FRAME_BYTES_MAX, mayCome: ((bytes: number) => boolean) | null = null) {
+  constructor(limit: number = MAX_FRAME_BYTES, canAccept: ((bytes: number) => boolean) | null = null) {
     this.#limit = limit;
-    this.#mayCome = mayCome;
+    this.#canAccept = canAccept;
   }
 
   /** Changes the limit for all frames whose length has not been read yet. */
@@ -44,7 +44,7 @@ export class FrameDecoder {
 
   /** The number of received bytes that belong to an incomplete frame. */
   get pendingBytes(): number {
-    return this.#headLength + this.#have;
+    return this.#headLength + this.#receivedBytes;
   }
 
   /**
@@ -59,17 +59,17 @@ export class FrameDecoder {
     const bytes = new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
     let at = 0;
     while (at < bytes.length) {
-      if (this.#need < 0) {
+      if (this.#payloadLength < 0) {
         at = this.#takeHead(bytes, at);
-        if (this.#need < 0) return;
+        if (this.#payloadLength < 0) return;
       }
-      const take = Math.min(this.#need - this.#have, bytes.length - at);
-      if (take === this.#need) {
+      const take = Math.min(this.#payloadLength - this.#receivedBytes, bytes.length - at);
+      if (take === this.#payloadLength) {
         this.#startFrame();
         onFrame(bytes.subarray(at, at + take));
       } else if (take > 0) {
-        this.#keep(bytes.subarray(at, at + take));
-        if (this.#have === this.#need) onFrame(this.#takeBody());
+        this.#appendToBody(bytes.subarray(at, at + take));
+        if (this.#receivedBytes === this.#payloadLength) onFrame(this.#takeBody());
       }
       at += take;
     }
@@ -85,22 +85,22 @@ export class FrameDecoder {
     if (this.#head < 0 || this.#head > this.#limit) {
       throw new WireError(`a frame of ${this.#head} bytes; the limit is ${this.#limit}`);
     }
-    if (this.#mayCome?.(this.#head) === false)
+    if (this.#canAccept?.(this.#head) === false)
       throw new WireError(`a frame of ${this.#head} bytes, and no room for it now`);
-    this.#need = this.#head;
+    this.#payloadLength = this.#head;
     return at;
   }
 
-  #keep(part: Uint8Array): void {
-    const length = this.#have + part.length;
+  #appendToBody(framePart: Uint8Array): void {
+    const length = this.#receivedBytes + framePart.length;
     if (length > this.#body.length) {
-      const room = Math.min(this.#need, Math.max(length, this.#body.length * 2, GROWTH_BYTES));
-      const body = new Uint8Array(room);
-      body.set(this.#body.subarray(0, this.#have));
+      const capacity = Math.min(this.#payloadLength, Math.max(length, this.#body.length * 2, GROWTH_BYTES));
+      const body = new Uint8Array(capacity);
+      body.set(this.#body.subarray(0, this.#receivedBytes));
       this.#body = body;
     }
-    this.#body.set(part, this.#have);
-    this.#have = length;
+    this.#body.set(framePart, this.#receivedBytes);
+    this.#receivedBytes = length;
   }
 
   #takeBody(): Uint8Array {
@@ -112,9 +112,9 @@ export class FrameDecoder {
   #startFrame(): void {
     this.#headLength = 0;
     this.#head = 0;
-    this.#need = -1;
-    this.#body = NO_BYTES;
-    this.#have = 0;
+    this.#payloadLength = -1;
+    this.#body = EMPTY_BYTES;
+    this.#receivedBytes = 0;
   }
 }
 
@@ -122,7 +122,7 @@ export class FrameDecoder {
 export function encodeFrame(...parts: readonly FramePart[]): Uint8Array {
   const writer = new JuteWriter();
   writer.int(0);
-  for (const part of parts) part(writer);
+  for (const framePart of parts) framePart(writer);
   writer.intAt(0, writer.length - 4);
   return writer.finish();
 }
@@ -131,11 +131,11 @@ export function encodeFrame(...parts: readonly FramePart[]): Uint8Array {
 export type FramePart = (writer: JuteWriter) => void;
 
 /** Returns a frame part that encodes the value with the codec. */
-export function part<T>(codec: Codec<T>, value: T): FramePart {
+export function framePart<T>(codec: JuteCodec<T>, value: T): FramePart {
   return (writer) => codec.write(writer, value);
 }
 
 /** Returns a frame part that writes the bytes unchanged. */
-export function rawPart(bytes: Uint8Array): FramePart {
+export function rawFramePart(bytes: Uint8Array): FramePart {
   return (writer) => writer.raw(bytes);
 }

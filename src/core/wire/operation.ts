@@ -3,30 +3,30 @@
  * required permission, whether it writes, and its label in `cons`.
  */
 
-import type { Perm } from '../model/acl.ts';
-import type { Codec } from './jute/codec.ts';
+import type { PermissionBit } from '../model/acl.ts';
+import type { JuteCodec } from './jute/codec.ts';
 
 /** Whether the permission is checked against the ACL of the znode itself or of its parent. */
-export type PermissionNode = 'node' | 'parent';
+export type PermissionTarget = 'node' | 'parent';
 
-export interface Permission {
+export interface RequiredPermission {
   /** Any one of these permissions is sufficient. */
-  readonly anyOf: readonly Perm[];
-  readonly on: PermissionNode;
+  readonly anyOf: readonly PermissionBit[];
+  readonly on: PermissionTarget;
 }
 
-export interface Operation<Req = unknown, Res = unknown, Code extends number = number> {
+export interface WireOperation<Req = unknown, Res = unknown, Code extends number = number> {
   /** The name in Apache's ZooDefs.OpCode. */
   readonly name: string;
   readonly code: Code;
   /** The codec of the request body, or null if the request has none. */
-  readonly request: Codec<Req> | null;
+  readonly request: JuteCodec<Req> | null;
   /** The codec of the reply body, or null if the reply has none. */
-  readonly response: Codec<Res> | null;
+  readonly response: JuteCodec<Res> | null;
   /** Whether the operation creates a transaction. */
   readonly writes: boolean;
   /** The required permission, or null if the operation needs none. */
-  readonly permission: Permission | null;
+  readonly permission: RequiredPermission | null;
   /** The ZooKeeper release that introduced the operation. */
   readonly since: string;
   /** The short name that `cons` shows (lastOp in FinalRequestProcessor), or `NA` if there is none. */
@@ -34,13 +34,13 @@ export interface Operation<Req = unknown, Res = unknown, Code extends number = n
 }
 
 /** Returns the permissions as a bit mask, of which any one is sufficient. It is 0 if no permission is required. */
-export function permsOf({ permission }: Pick<Operation, 'permission'>): number {
+export function getRequiredPerms({ permission }: Pick<WireOperation, 'permission'>): number {
   return permission?.anyOf.reduce((bits, perm) => bits | perm, 0) ?? 0;
 }
 
 /** An identity function that preserves the exact request, response and opcode types of an operation. */
-export function operation<Req, Res, const Code extends number>(
-  op: Operation<Req, Res, Code>,
-): Operation<Req, Res, Code> {
+export function defineOperation<Req, Res, const Code extends number>(
+  op: WireOperation<Req, Res, Code>,
+): WireOperation<Req, Res, Code> {
   return op;
 }

@@ -4,22 +4,22 @@
  */
 
 import * as v from 'valibot';
-import { command } from '../../app/contract/define.ts';
-import { Count } from '../../app/contract/shapes.ts';
+import { defineCommand } from '../../app/contract/define.ts';
+import { CountSchema } from '../../app/contract/shapes.ts';
 
-export const PROTOCOL_NAMES = ['twoPhase', 'threePhase', 'paxos', 'zab'] as const;
-export type ProtocolName = (typeof PROTOCOL_NAMES)[number];
+export const COMMIT_PROTOCOL_NAMES = ['twoPhase', 'threePhase', 'paxos', 'zab'] as const;
+export type CommitProtocolName = (typeof COMMIT_PROTOCOL_NAMES)[number];
 
 /** The fault that is injected into the leader. The leader recovers later in the run. */
-export const ProtocolFault = v.picklist(['killed', 'cut', 'none']);
-export type ProtocolFault = v.InferOutput<typeof ProtocolFault>;
+export const ProtocolLeaderFault = v.picklist(['killed', 'cut', 'none']);
+export type ProtocolLeaderFault = v.InferOutput<typeof ProtocolLeaderFault>;
 
 /** The outcome of the single write that a run simulates. */
-const Decision = v.picklist(['commit', 'abort']);
-export type ProtocolDecision = v.InferOutput<typeof Decision>;
+const DecisionSchema = v.picklist(['commit', 'abort']);
+export type ProtocolDecision = v.InferOutput<typeof DecisionSchema>;
 
-const Happening = v.picklist([
-  ...Decision.options,
+const EventKindSchema = v.picklist([
+  ...DecisionSchema.options,
   'logged',
   'precommitted',
   'accepted',
@@ -30,92 +30,92 @@ const Happening = v.picklist([
   'cut',
   'back',
 ]);
-export type ProtocolHappening = v.InferOutput<typeof Happening>;
+export type ProtocolEventKind = v.InferOutput<typeof EventKindSchema>;
 
 /** A message or a local event in a simulated run. Machines are numbered 1 to 3. */
 export const ProtocolStep = v.variant('kind', [
-  v.object({ kind: v.literal('message'), from: Count, to: Count, label: v.string(), lost: v.boolean() }),
-  v.object({ kind: v.literal('happening'), machine: Count, what: Happening }),
+  v.object({ kind: v.literal('message'), from: CountSchema, to: CountSchema, label: v.string(), lost: v.boolean() }),
+  v.object({ kind: v.literal('happening'), machine: CountSchema, what: EventKindSchema }),
 ]);
 export type ProtocolStep = v.InferOutput<typeof ProtocolStep>;
 
-export const ProtocolRun = v.object({
+export const ProtocolSimulationResult = v.object({
   /** The number of actions that the leader performed before the fault. `moments` is the total number of its actions. */
-  moment: Count,
-  moments: Count,
-  worstMoment: Count,
+  moment: CountSchema,
+  moments: CountSchema,
+  worstMoment: CountSchema,
   steps: v.array(ProtocolStep),
   /**
    * Each machine's decision while the leader is unavailable. `finally` holds the decisions at the end. Null means
    * undecided.
    */
-  meanwhile: v.array(v.nullable(Decision)),
-  finally: v.array(v.nullable(Decision)),
+  meanwhile: v.array(v.nullable(DecisionSchema)),
+  finally: v.array(v.nullable(DecisionSchema)),
   /** The machines that cannot make progress until the leader recovers. */
-  blocked: v.array(Count),
+  blocked: v.array(CountSchema),
   verdict: v.picklist(['disagrees', 'blocks', 'dropped', 'kept']),
 });
-export type ProtocolRun = v.InferOutput<typeof ProtocolRun>;
+export type ProtocolSimulationResult = v.InferOutput<typeof ProtocolSimulationResult>;
 
-export const LockKind = v.picklist(['table', 'redis', 'zookeeper']);
-export type LockKind = v.InferOutput<typeof LockKind>;
+export const LockBackend = v.picklist(['table', 'redis', 'zookeeper']);
+export type LockBackend = v.InferOutput<typeof LockBackend>;
 
 /**
  * The fault that is injected into the lock holder: it crashes, works for longer than its lease, or pauses for that
  * long.
  */
-export const HolderFate = v.picklist(['dies', 'slow', 'paused']);
-export type HolderFate = v.InferOutput<typeof HolderFate>;
+export const LockHolderFault = v.picklist(['dies', 'slow', 'paused']);
+export type LockHolderFault = v.InferOutput<typeof LockHolderFault>;
 
 /**
  * The result for one lock implementation. Times are in ms since the holder acquired the lock, and are null until the
  * event occurs.
  */
-export const LockTrial = v.object({
-  kind: LockKind,
+export const LockTrialResult = v.object({
+  kind: LockBackend,
   /** The name and version of the program that ran, or null if it was simulated. */
   program: v.nullable(v.string()),
   /** The number of requests that the waiting client sent. */
-  requests: Count,
+  requests: CountSchema,
   enteredMs: v.nullable(v.number()),
   /** Whether the first holder kept working as if it held the lock after the second client had acquired it. */
   twoHolders: v.boolean(),
   /** Whether the first holder was notified that it had lost the lock. */
   holderTold: v.boolean(),
 });
-export type LockTrial = v.InferOutput<typeof LockTrial>;
+export type LockTrialResult = v.InferOutput<typeof LockTrialResult>;
 
-export const LockRace = v.object({
-  leaseMs: Count,
-  holderUntilMs: Count,
-  totalMs: Count,
+export const LockComparisonResult = v.object({
+  leaseMs: CountSchema,
+  holderUntilMs: CountSchema,
+  totalMs: CountSchema,
   elapsedMs: v.number(),
-  trials: v.array(LockTrial),
+  trials: v.array(LockTrialResult),
 });
-export type LockRace = v.InferOutput<typeof LockRace>;
+export type LockComparisonResult = v.InferOutput<typeof LockComparisonResult>;
 
 export const comparisonCommands = {
   /**
    * Simulates a protocol with a fault at `moment`. If `moment` is null, tries every moment and returns the worst
    * outcome.
    */
-  'comparisons.protocol': command(
+  'comparisons.protocol': defineCommand(
     'read',
-    v.object({ protocol: v.picklist(PROTOCOL_NAMES), fault: ProtocolFault, moment: v.nullable(Count) }),
-    ProtocolRun,
+    v.object({ protocol: v.picklist(COMMIT_PROTOCOL_NAMES), fault: ProtocolLeaderFault, moment: v.nullable(CountSchema) }),
+    ProtocolSimulationResult,
   ),
   /**
    * Runs the lock comparison on a local ensemble, which takes several seconds. Emits `comparisons.race` and can be
    * cancelled.
    */
-  'comparisons.locks': command(
+  'comparisons.locks': defineCommand(
     'write',
-    v.object({ connectionId: v.string(), raceId: v.string(), fate: HolderFate }),
-    LockRace,
+    v.object({ connectionId: v.string(), raceId: v.string(), fate: LockHolderFault }),
+    LockComparisonResult,
   ),
 };
 
-export const comparisonEvents = { 'comparisons.race': v.object({ raceId: v.string(), race: LockRace }) };
+export const comparisonEvents = { 'comparisons.race': v.object({ raceId: v.string(), race: LockComparisonResult }) };
 
 declare module '../../app/contract/contract.ts' {
   interface Commands extends Readonly<typeof comparisonCommands> {}

@@ -4,43 +4,43 @@
  */
 
 import * as v from 'valibot';
-import { command } from '../../app/contract/define.ts';
-import { Count, Data, StatShape, ZPath } from '../../app/contract/shapes.ts';
+import { defineCommand } from '../../app/contract/define.ts';
+import { CountSchema, NodeDataSchema, StatSchema, NodePathSchema } from '../../app/contract/shapes.ts';
 
 /** A configuration znode, which is any znode that has a value or has no children. */
-export const Setting = v.object({
-  path: ZPath,
+export const ConfigEntry = v.object({
+  path: NodePathSchema,
   /** Null if this session is not allowed to see the Stat. */
-  stat: v.nullable(StatShape),
+  stat: v.nullable(StatSchema),
   value: v.variant('kind', [
-    v.object({ kind: v.literal('read'), data: Data }),
+    v.object({ kind: v.literal('read'), data: NodeDataSchema }),
     /** The value was not read, because it is too large (`long`) or this session lacks permission (`denied`). */
     v.object({ kind: v.picklist(['long', 'denied']) }),
   ]),
 });
-export type Setting = v.InferOutput<typeof Setting>;
+export type ConfigEntry = v.InferOutput<typeof ConfigEntry>;
 
-export const SettingsReport = v.object({
+export const ConfigEntriesReport = v.object({
   /** The entries, in no particular order. */
-  settings: v.array(Setting),
+  settings: v.array(ConfigEntry),
   /** The number of znodes visited, including those without a value. */
-  nodes: Count,
-  requests: Count,
+  nodes: CountSchema,
+  requests: CountSchema,
   /** Whether the scan stopped at `nodesMax` before it had visited every znode. */
   more: v.boolean(),
   /** The time of the scan, in Unix ms. */
   atMs: v.number(),
 });
-export type SettingsReport = v.InferOutput<typeof SettingsReport>;
+export type ConfigEntriesReport = v.InferOutput<typeof ConfigEntriesReport>;
 
 export const configurationCommands = {
   /**
    * Reads every znode below the path, with two requests per znode and limited concurrency. The call can be cancelled.
    */
-  'configuration.read': command(
+  'configuration.read': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), path: ZPath, nodesMax: v.pipe(Count, v.maxValue(20_000)) }),
-    SettingsReport,
+    v.object({ connectionId: v.string(), path: NodePathSchema, nodesMax: v.pipe(CountSchema, v.maxValue(20_000)) }),
+    ConfigEntriesReport,
   ),
 };
 

@@ -1,54 +1,54 @@
 /** Defines the calls of the UI console. The UI sends command lines and receives their output as events. */
 
 import * as v from 'valibot';
-import { command } from '../../app/contract/define.ts';
-import { Count } from '../../app/contract/shapes.ts';
+import { defineCommand } from '../../app/contract/define.ts';
+import { CountSchema } from '../../app/contract/shapes.ts';
 
 /** The maximum number of characters in one typed or pasted input. */
-export const CONSOLE_INPUT_MAX = 2_000_000;
+export const MAX_CONSOLE_INPUT_LENGTH = 2_000_000;
 
 /** A segment of an output line. A segment with a `path` is a link to that znode. */
-export const ConsolePart = v.object({
+export const ConsoleLineSegment = v.object({
   text: v.string(),
   path: v.optional(v.string()),
   strong: v.optional(v.literal(true)),
 });
-export type ConsolePart = v.InferOutput<typeof ConsolePart>;
+export type ConsoleLineSegment = v.InferOutput<typeof ConsoleLineSegment>;
 
 export const ConsoleLine = v.object({
   kind: v.picklist(['data', 'event', 'note', 'error', 'removed', 'added', 'typed']),
-  parts: v.array(ConsolePart),
+  parts: v.array(ConsoleLineSegment),
 });
 export type ConsoleLine = v.InferOutput<typeof ConsoleLine>;
 
 /** The completions for the last word of the input, which begins at offset `start`. */
-export const ConsoleOffers = v.object({ start: Count, words: v.array(v.string()) });
-export type ConsoleOffers = v.InferOutput<typeof ConsoleOffers>;
+export const ConsoleCompletions = v.object({ start: CountSchema, words: v.array(v.string()) });
+export type ConsoleCompletions = v.InferOutput<typeof ConsoleCompletions>;
 
 /** The maximum number of output lines shown, weighted by `estimateConsoleLineCost`. Older lines are dropped. */
-export const CONSOLE_LINES_MAX = 2_000;
+export const MAX_CONSOLE_LINES = 2_000;
 /** Estimates the cost of rendering a line, as an equivalent number of short lines. */
-export const lineWeight = ({ parts }: ConsoleLine): number =>
+export const estimateConsoleLineCost = ({ parts }: ConsoleLine): number =>
   Math.ceil(parts.reduce((sum, { text }) => sum + 20 + text.length, 1) / 200);
 
 /** The UI chooses `consoleId`. The console exists until that UI disconnects or the connection is closed. */
-const of = { consoleId: v.pipe(v.string(), v.maxLength(100)), connectionId: v.string() };
-const Input = v.pipe(v.string(), v.maxLength(CONSOLE_INPUT_MAX));
+const consoleRefFields = { consoleId: v.pipe(v.string(), v.maxLength(100)), connectionId: v.string() };
+const InputSchema = v.pipe(v.string(), v.maxLength(MAX_CONSOLE_INPUT_LENGTH));
 
 export const consoleCommands = {
   /**
    * Runs the input and can be cancelled. Only the input determines whether the call writes, so the console itself
    * rejects writes on a read-only connection.
    */
-  'console.run': command(
+  'console.run': defineCommand(
     'admin',
-    v.object({ ...of, text: Input, language: v.picklist(['en', 'zh-CN']) }),
+    v.object({ ...consoleRefFields, text: InputSchema, language: v.picklist(['en', 'zh-CN']) }),
     v.object({ directory: v.string() }),
   ),
-  'console.answer': command('admin', v.object({ ...of, answer: Input }), v.null()),
-  'console.complete': command('read', v.object({ ...of, text: Input }), ConsoleOffers),
+  'console.answer': defineCommand('admin', v.object({ ...consoleRefFields, answer: InputSchema }), v.null()),
+  'console.complete': defineCommand('read', v.object({ ...consoleRefFields, text: InputSchema }), ConsoleCompletions),
   /** Returns the command history of this connection, oldest first. */
-  'console.history': command('read', v.object(of), v.array(v.string())),
+  'console.history': defineCommand('read', v.object(consoleRefFields), v.array(v.string())),
 };
 
 export const consoleEvents = {
@@ -56,7 +56,7 @@ export const consoleEvents = {
   'console.output': v.object({
     consoleId: v.string(),
     cleared: v.boolean(),
-    dropped: Count,
+    dropped: CountSchema,
     lines: v.array(ConsoleLine),
     progress: v.nullable(v.string()),
     question: v.nullable(v.string()),

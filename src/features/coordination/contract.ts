@@ -5,16 +5,16 @@
 
 import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
-import { command } from '../../app/contract/define.ts';
+import { defineCommand } from '../../app/contract/define.ts';
 import { Finding } from '../../app/contract/finding.ts';
 import { ConnectionListGap } from '../sessions/contract.ts';
-import { ConnectionRef, Count, Id64, ZPath } from '../../app/contract/shapes.ts';
+import { ConnectionRefSchema, CountSchema, Int64Schema, NodePathSchema } from '../../app/contract/shapes.ts';
 
 /** A client that takes part in a recipe, identified by its znode. A field is null if no server reports it. */
-export const Participant = v.object({
-  node: ZPath,
+export const RecipeParticipantInfo = v.object({
+  node: NodePathSchema,
   /** The session that owns the znode. */
-  session: v.nullable(Id64),
+  session: v.nullable(Int64Schema),
   /** Whether the znode is persistent, and so outlives the client that created it. */
   lasting: v.nullable(v.boolean()),
   /** The client's address, as `host:port`. */
@@ -49,9 +49,9 @@ export const Participant = v.object({
     }),
   ),
 });
-export type Participant = v.InferOutput<typeof Participant>;
+export type RecipeParticipantInfo = v.InferOutput<typeof RecipeParticipantInfo>;
 
-export const COORDINATION_KINDS = [
+export const DETECTED_RECIPE_KINDS = [
   'lock',
   'readWriteLock',
   'semaphore',
@@ -64,36 +64,36 @@ export const COORDINATION_KINDS = [
   'nameTable',
   'sequence',
 ] as const;
-export const Coordination = v.object({
-  path: ZPath,
-  kind: v.picklist(COORDINATION_KINDS),
+export const DetectedRecipe = v.object({
+  path: NodePathSchema,
+  kind: v.picklist(DETECTED_RECIPE_KINDS),
   /** Confirmed if the znodes follow a library's recipe or a lens recognises them, and inferred if they only resemble one. */
   confidence: v.picklist(CONFIDENCE_LEVELS),
   /** The product that owns these znodes. Only its lens judges them and recommends changes. */
-  product: v.nullable(v.object({ lens: v.string(), name: v.string(), root: ZPath })),
+  product: v.nullable(v.object({ lens: v.string(), name: v.string(), root: NodePathSchema })),
   /** The class or product that uses this naming pattern, or null if the pattern is common to many. */
   madeBy: v.nullable(v.string()),
   /** The lock holders, leaders, group members or service providers. The list may be truncated; see `holdersTotal`. */
-  holders: v.array(Participant),
-  holdersTotal: Count,
+  holders: v.array(RecipeParticipantInfo),
+  holdersTotal: CountSchema,
   /** The waiters in queue order, or the consumers of a service. The list may be truncated; see `waitingTotal`. */
-  waiting: v.array(Participant),
-  waitingTotal: Count,
+  waiting: v.array(RecipeParticipantInfo),
+  waitingTotal: CountSchema,
   /** The maximum number of concurrent holders, or null if the znodes do not show it. */
-  limit: v.nullable(Count),
+  limit: v.nullable(CountSchema),
   /** The time at which the lease expires, in Unix ms. */
   untilMs: v.nullable(v.number()),
   /** The average hold time, estimated from the number of znodes ever created here. Null until ten have been created. */
   usualMs: v.nullable(v.number()),
   /** The number that the next sequential znode will get. Present only for a sequence. */
-  nextNumber: v.optional(Count),
+  nextNumber: v.optional(CountSchema),
   /** Present only for a Dubbo interface. Its `holders` are only the providers that registered a URL. */
   dubbo: v.optional(
     v.object({
       /** The running applications that are mapped to the interface. */
       applications: v.array(v.string()),
       /** The number of instances of these applications, or null if it could not be read. */
-      instances: v.nullable(Count),
+      instances: v.nullable(CountSchema),
       /** The confidence that these instances export the interface. */
       exportConfidence: v.picklist(CONFIDENCE_LEVELS),
       /** True if no rules, further instances or mixed protocols affect which provider gets a call. */
@@ -101,16 +101,16 @@ export const Coordination = v.object({
     }),
   ),
 });
-export type Coordination = v.InferOutput<typeof Coordination>;
+export type DetectedRecipe = v.InferOutput<typeof DetectedRecipe>;
 
-export const CoordinationReport = v.object({
-  found: v.array(Coordination),
+export const RecipeReport = v.object({
+  found: v.array(DetectedRecipe),
   findings: v.array(Finding),
   /** The roots of the subtrees that were searched. */
-  places: v.array(ZPath),
+  places: v.array(NodePathSchema),
   /** The znodes that this session is not allowed to read. */
-  unreadable: v.array(ZPath),
-  unreadableTotal: Count,
+  unreadable: v.array(NodePathSchema),
+  unreadableTotal: CountSchema,
   /**
    * The zoo.cfg line that would let the servers report the holders' addresses and connection state. Null if no setting
    * is missing.
@@ -126,48 +126,48 @@ export const CoordinationReport = v.object({
    */
   coverage: v.nullable(v.picklist(['tree', 'ephemerals', 'partial'])),
   /** The number of requests that the search sent. */
-  requests: Count,
+  requests: CountSchema,
   /** Whether the search stopped at its request limit, so that other recipes may exist. */
   more: v.boolean(),
   /** The time of the report, in Unix ms. */
   atMs: v.number(),
 });
-export type CoordinationReport = v.InferOutput<typeof CoordinationReport>;
+export type RecipeReport = v.InferOutput<typeof RecipeReport>;
 
 export const coordinationCommands = {
   /**
    * Searches below `path`. If `path` is null, searches the well-known paths, the paths in `also`, and as much of the
    * tree as 1,000 requests allow.
    */
-  'coordination.find': command(
+  'coordination.find': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), path: v.nullable(ZPath), also: v.optional(v.array(ZPath)) }),
-    CoordinationReport,
+    v.object({ connectionId: v.string(), path: v.nullable(NodePathSchema), also: v.optional(v.array(NodePathSchema)) }),
+    RecipeReport,
   ),
   /**
    * Reads one recipe with up to 1,000 waiters, or returns null if there is none at `path`. With `watch`, `tree.stale`
    * is emitted when its znodes are created or deleted.
    */
-  'coordination.read': command(
+  'coordination.read': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), path: ZPath, watch: v.boolean() }),
-    v.nullable(CoordinationReport),
+    v.object({ connectionId: v.string(), path: NodePathSchema, watch: v.boolean() }),
+    v.nullable(RecipeReport),
   ),
   /** Scans every znode below a path in separate sessions. Emits `coordination.progress` and can be cancelled. */
-  'coordination.search': command(
+  'coordination.search': defineCommand(
     'read',
     v.object({
-      ...ConnectionRef.entries,
-      path: ZPath,
+      ...ConnectionRefSchema.entries,
+      path: NodePathSchema,
       searchId: v.string(),
       nodesPerSecondMax: v.nullable(v.number()),
     }),
-    CoordinationReport,
+    RecipeReport,
   ),
 };
 
 export const coordinationEvents = {
-  'coordination.progress': v.object({ searchId: v.string(), nodes: Count, found: Count }),
+  'coordination.progress': v.object({ searchId: v.string(), nodes: CountSchema, found: CountSchema }),
 };
 
 declare module '../../app/contract/contract.ts' {

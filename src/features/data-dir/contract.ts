@@ -5,13 +5,13 @@
 
 import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
-import { FILE_PROBLEMS, REMEDIES, SKIP_REASONS } from './contract/file-problems.ts';
-import { command } from '../../app/contract/define.ts';
+import { DATA_DIR_PROBLEMS, RECOVERY_ADVICE_MESSAGES, SKIPPED_FILE_MESSAGES } from './contract/file-problems.ts';
+import { defineCommand } from '../../app/contract/define.ts';
 import type { FailureTable } from '../../app/contract/failures.ts';
-import { ConnectionRef, Count, Id64, ZPath } from '../../app/contract/shapes.ts';
-import { SessionDeeds, TransferNode, WriteWork } from '../../app/contract/jobs.ts';
+import { ConnectionRefSchema, CountSchema, Int64Schema, NodePathSchema } from '../../app/contract/shapes.ts';
+import { SessionChangeSelector, TransferNode, WriteJobSpecSchema } from '../../app/contract/jobs.ts';
 
-export const CHANGE_KINDS = [
+export const TXN_CHANGE_KINDS = [
   'create',
   'setData',
   'setACL',
@@ -21,80 +21,80 @@ export const CHANGE_KINDS = [
   'reconfig',
   'error',
 ] as const;
-export type ChangeKind = (typeof CHANGE_KINDS)[number];
-const Kind = v.picklist(CHANGE_KINDS);
+export type TxnChangeKind = (typeof TXN_CHANGE_KINDS)[number];
+const ChangeKindSchema = v.picklist(TXN_CHANGE_KINDS);
 
 /** A filter for logged transactions. Every field that is present must match, and all bounds are inclusive. */
-export const ChangeQuery = v.object({
+export const TxnSearchFilter = v.object({
   /** Matches this znode and, unless `exact` is set, its descendants. */
-  path: v.optional(ZPath),
+  path: v.optional(NodePathSchema),
   exact: v.optional(v.boolean()),
-  session: v.optional(Id64),
-  kinds: v.optional(v.array(Kind)),
-  firstZxid: v.optional(Id64),
-  lastZxid: v.optional(Id64),
+  session: v.optional(Int64Schema),
+  kinds: v.optional(v.array(ChangeKindSchema)),
+  firstZxid: v.optional(Int64Schema),
+  lastZxid: v.optional(Int64Schema),
   sinceMs: v.optional(v.number()),
   untilMs: v.optional(v.number()),
 });
-export type ChangeQuery = v.InferOutput<typeof ChangeQuery>;
+export type TxnSearchFilter = v.InferOutput<typeof TxnSearchFilter>;
 
-const header = { zxid: Id64, atMs: v.number(), session: Id64 };
+const txnHeaderFields = { zxid: Int64Schema, atMs: v.number(), session: Int64Schema };
 
 /** One transaction, with the first few of its operations that match the query. */
-export const LoggedChange = v.object({
-  ...header,
+export const LoggedTransaction = v.object({
+  ...txnHeaderFields,
   multi: v.boolean(),
-  parts: v.array(v.object({ kind: Kind, path: v.nullable(v.string()) })),
-  partsTotal: Count,
+  parts: v.array(v.object({ kind: ChangeKindSchema, path: v.nullable(v.string()) })),
+  partsTotal: CountSchema,
 });
-export type LoggedChange = v.InferOutput<typeof LoggedChange>;
+export type LoggedTransaction = v.InferOutput<typeof LoggedTransaction>;
 
 /** An uninterrupted series of deletions by one session, at or below `path`. */
-export const DeletionRun = v.object({
-  session: Id64,
+export const DeletionBurst = v.object({
+  session: Int64Schema,
   path: v.string(),
-  nodes: Count,
-  firstZxid: Id64,
-  lastZxid: Id64,
+  nodes: CountSchema,
+  firstZxid: Int64Schema,
+  lastZxid: Int64Schema,
   firstMs: v.number(),
   lastMs: v.number(),
 });
-export type DeletionRun = v.InferOutput<typeof DeletionRun>;
+export type DeletionBurst = v.InferOutput<typeof DeletionBurst>;
 
 /** A range of consecutive transactions with no gaps. */
-export const LogSpan = v.object({
-  firstZxid: Id64,
-  lastZxid: Id64,
+export const ContiguousTxnRange = v.object({
+  firstZxid: Int64Schema,
+  lastZxid: Int64Schema,
   firstMs: v.number(),
   lastMs: v.number(),
-  count: Count,
+  count: CountSchema,
 });
-export type LogSpan = v.InferOutput<typeof LogSpan>;
+export type ContiguousTxnRange = v.InferOutput<typeof ContiguousTxnRange>;
 
-export const LogSummary = v.object({
-  spans: v.array(LogSpan),
+export const TxnLogSummary = v.object({
+  spans: v.array(ContiguousTxnRange),
   /** The bursts of deletions, largest first. */
-  deletions: v.array(DeletionRun),
+  deletions: v.array(DeletionBurst),
   /** The start time of each epoch. */
   electionsMs: v.array(v.number()),
 });
-export type LogSummary = v.InferOutput<typeof LogSummary>;
+export type TxnLogSummary = v.InferOutput<typeof TxnLogSummary>;
 
-export const TimeBar = v.object({ count: Count, deleted: Count, closed: Count });
-export type TimeBar = v.InferOutput<typeof TimeBar>;
+export const TxnHistogramBucket = v.object({ count: CountSchema, deleted: CountSchema, closed: CountSchema });
+export type TxnHistogramBucket = v.InferOutput<typeof TxnHistogramBucket>;
 
-export const LifeEvent = v.object({
-  ...header,
-  kind: Kind,
+export const NodeHistoryEvent = v.object({
+  ...txnHeaderFields,
+  kind: ChangeKindSchema,
   /** The fields that changed, if the value is a JSON object. */
   fields: v.array(v.string()),
-  deletion: v.nullable(DeletionRun),
+  deletion: v.nullable(DeletionBurst),
 });
-export type LifeEvent = v.InferOutput<typeof LifeEvent>;
+export type NodeHistoryEvent = v.InferOutput<typeof NodeHistoryEvent>;
 
 /** The client behind a session in the logs. A field is null if no source records it. */
-export const PastSession = v.object({
-  session: Id64,
+export const PastSessionInfo = v.object({
+  session: Int64Schema,
   address: v.nullable(v.string()),
   who: v.nullable(v.string()),
   /**
@@ -105,132 +105,132 @@ export const PastSession = v.object({
   openedMs: v.nullable(v.number()),
   closedMs: v.nullable(v.number()),
 });
-export type PastSession = v.InferOutput<typeof PastSession>;
+export type PastSessionInfo = v.InferOutput<typeof PastSessionInfo>;
 
 /**
  * The number of changes that a session made, by kind, each with the path that contains them all. `more` means that only
  * its newest changes were counted.
  */
-export const SessionTally = v.object({
-  kinds: v.array(v.object({ kind: Kind, count: Count, path: v.string() })),
+export const SessionChangeCounts = v.object({
+  kinds: v.array(v.object({ kind: ChangeKindSchema, count: CountSchema, path: v.string() })),
   more: v.boolean(),
 });
-export type SessionTally = v.InferOutput<typeof SessionTally>;
+export type SessionChangeCounts = v.InferOutput<typeof SessionChangeCounts>;
 
 const keysOf = <Key extends string>(table: Readonly<Record<Key, unknown>>): Key[] => Object.keys(table) as Key[];
-const Confidence = v.picklist(CONFIDENCE_LEVELS);
+const ConfidenceSchema = v.picklist(CONFIDENCE_LEVELS);
 
 /** A file that was found but not used. */
 export const SkippedFile = v.object({
   name: v.string(),
-  reason: v.picklist(keysOf(SKIP_REASONS)),
+  reason: v.picklist(keysOf(SKIPPED_FILE_MESSAGES)),
   /** The log that this file duplicates or contradicts. Empty for any other reason. */
   other: v.string(),
-  confidence: Confidence,
+  confidence: ConfidenceSchema,
 });
 export type SkippedFile = v.InferOutput<typeof SkippedFile>;
 
-export const FileProblem = v.object({
-  code: v.picklist(Object.values(FILE_PROBLEMS).map(({ code }) => code)),
+export const DataDirFileProblem = v.object({
+  code: v.picklist(Object.values(DATA_DIR_PROBLEMS).map(({ code }) => code)),
   /** The cause of the problem, which is more specific than `code`. */
-  reason: v.picklist(keysOf(FILE_PROBLEMS)),
-  confidence: Confidence,
+  reason: v.picklist(keysOf(DATA_DIR_PROBLEMS)),
+  confidence: ConfidenceSchema,
   /** The size of the record, if the problem is an oversized record. */
-  bytes: v.optional(Count),
+  bytes: v.optional(CountSchema),
   /** Whether the problem prevents a server from starting, or makes it start with transactions missing. */
   fatal: v.boolean(),
   file: v.string(),
   detail: v.string(),
 });
-export type FileProblem = v.InferOutput<typeof FileProblem>;
+export type DataDirFileProblem = v.InferOutput<typeof DataDirFileProblem>;
 
-export const Inspection = v.object({
+export const DataDirInspection = v.object({
   files: v.array(
     v.object({
       name: v.string(),
       kind: v.picklist(['snapshot', 'log']),
-      bytes: Count,
+      bytes: CountSchema,
       sound: v.boolean(),
-      firstZxid: Id64,
-      lastZxid: v.nullable(Id64),
+      firstZxid: Int64Schema,
+      lastZxid: v.nullable(Int64Schema),
       /** The number of znodes in a snapshot, or of transactions in a log. */
-      count: Count,
+      count: CountSchema,
     }),
   ),
-  problems: v.array(FileProblem),
+  problems: v.array(DataDirFileProblem),
   /** Whether a server would start from these files without losing transactions. */
   starts: v.boolean(),
   /** The confidence in `starts`. It is `unknown` if only some of the server's files may have been opened. */
-  confidence: Confidence,
+  confidence: ConfidenceSchema,
   /** The suggested remedies. A remedy that can lose data is listed only for a confirmed problem. */
-  remedies: v.array(v.picklist(keysOf(REMEDIES))),
+  remedies: v.array(v.picklist(keysOf(RECOVERY_ADVICE_MESSAGES))),
   skipped: v.array(SkippedFile),
   /** The last consistent state, or null if there is none. `lost` counts the readable transactions that follow it. */
-  whole: v.nullable(v.object({ zxid: Id64, atMs: v.number(), nodes: Count, lost: Count })),
+  whole: v.nullable(v.object({ zxid: Int64Schema, atMs: v.number(), nodes: CountSchema, lost: CountSchema })),
 });
-export type Inspection = v.InferOutput<typeof Inspection>;
+export type DataDirInspection = v.InferOutput<typeof DataDirInspection>;
 
-export const MomentWish = v.variant('to', [
+export const PointInTimeRequest = v.variant('to', [
   v.object({ to: v.literal('newest') }),
-  v.object({ to: v.literal('zxid'), zxid: Id64 }),
+  v.object({ to: v.literal('zxid'), zxid: Int64Schema }),
   v.object({ to: v.literal('time'), atMs: v.number() }),
   /** Moves by one transaction. With `path`, only transactions that change that znode count. */
-  v.object({ to: v.literal('step'), back: v.boolean(), path: v.optional(ZPath) }),
+  v.object({ to: v.literal('step'), back: v.boolean(), path: v.optional(NodePathSchema) }),
 ]);
-export type MomentWish = v.InferOutput<typeof MomentWish>;
+export type PointInTimeRequest = v.InferOutput<typeof PointInTimeRequest>;
 
-export const PutBackWish = v.variant('what', [
-  v.object({ what: v.literal('node'), path: ZPath, below: v.boolean(), zxid: Id64 }),
-  v.object({ what: v.literal('deeds'), deeds: SessionDeeds }),
+export const RestoreRequest = v.variant('what', [
+  v.object({ what: v.literal('node'), path: NodePathSchema, below: v.boolean(), zxid: Int64Schema }),
+  v.object({ what: v.literal('deeds'), deeds: SessionChangeSelector }),
 ]);
-export type PutBackWish = v.InferOutput<typeof PutBackWish>;
+export type RestoreRequest = v.InferOutput<typeof RestoreRequest>;
 
-const of = { connectionId: v.string() };
+const connectionRefFields = { connectionId: v.string() };
 
 export const dataDirCommands = {
   /** Summarizes the logs. Any log that is not yet indexed is indexed first, which emits `dataDir.progress`. */
-  'dataDir.summary': command('read', ConnectionRef, LogSummary),
-  'dataDir.skipped': command('read', ConnectionRef, v.array(SkippedFile)),
-  'dataDir.bars': command('read', v.object({ ...of, sinceMs: v.number(), untilMs: v.number() }), v.array(TimeBar)),
+  'dataDir.summary': defineCommand('read', ConnectionRefSchema, TxnLogSummary),
+  'dataDir.skipped': defineCommand('read', ConnectionRefSchema, v.array(SkippedFile)),
+  'dataDir.bars': defineCommand('read', v.object({ ...connectionRefFields, sinceMs: v.number(), untilMs: v.number() }), v.array(TxnHistogramBucket)),
   /**
    * Moves to another point in time and emits `connections.changed`. Returns false if there is no further transaction to
    * step to.
    */
-  'dataDir.move': command('read', v.object({ ...of, wish: MomentWish }), v.boolean()),
+  'dataDir.move': defineCommand('read', v.object({ ...connectionRefFields, wish: PointInTimeRequest }), v.boolean()),
   /** Returns one page of the matching transactions, newest first. */
-  'dataDir.changes': command(
+  'dataDir.changes': defineCommand(
     'read',
-    v.object({ ...of, query: ChangeQuery }),
-    v.object({ changes: v.array(LoggedChange), more: v.boolean() }),
+    v.object({ ...connectionRefFields, query: TxnSearchFilter }),
+    v.object({ changes: v.array(LoggedTransaction), more: v.boolean() }),
   ),
   /** Returns one page of a znode's history, newest first. */
-  'dataDir.life': command(
+  'dataDir.life': defineCommand(
     'read',
-    v.object({ ...of, path: ZPath, lastZxid: v.optional(Id64) }),
-    v.object({ events: v.array(LifeEvent), more: v.boolean() }),
+    v.object({ ...connectionRefFields, path: NodePathSchema, lastZxid: v.optional(Int64Schema) }),
+    v.object({ events: v.array(NodeHistoryEvent), more: v.boolean() }),
   ),
   /**
    * Returns a znode before and after a transaction. A side is null if the znode did not exist or its state is unknown.
    */
-  'dataDir.difference': command(
+  'dataDir.difference': defineCommand(
     'read',
-    v.object({ ...of, path: ZPath, zxid: Id64 }),
+    v.object({ ...connectionRefFields, path: NodePathSchema, zxid: Int64Schema }),
     v.object({ before: v.nullable(TransferNode), after: v.nullable(TransferNode) }),
   ),
-  'dataDir.session': command('read', v.object({ ...of, session: Id64 }), PastSession),
-  'dataDir.tally': command('read', v.object({ ...of, session: Id64 }), SessionTally),
-  'dataDir.inspect': command('read', ConnectionRef, Inspection),
+  'dataDir.session': defineCommand('read', v.object({ ...connectionRefFields, session: Int64Schema }), PastSessionInfo),
+  'dataDir.tally': defineCommand('read', v.object({ ...connectionRefFields, session: Int64Schema }), SessionChangeCounts),
+  'dataDir.inspect': defineCommand('read', ConnectionRefSchema, DataDirInspection),
   /** Plans the job that restores the requested znodes to the ensemble of connection `targetId`. */
-  'dataDir.planPutBack': command('read', v.object({ ...of, targetId: v.string(), wish: PutBackWish }), WriteWork),
+  'dataDir.planPutBack': defineCommand('read', v.object({ ...connectionRefFields, targetId: v.string(), wish: RestoreRequest }), WriteJobSpecSchema),
   /** Writes the last consistent state to a new or empty folder. */
-  'dataDir.repair': command('admin', v.object({ ...of, folder: v.string() }), v.null()),
+  'dataDir.repair': defineCommand('admin', v.object({ ...connectionRefFields, folder: v.string() }), v.null()),
   /** Starts a local server with the tree at the current point in time. */
-  'dataDir.startLocal': command('admin', ConnectionRef, v.object({ profileId: v.string() })),
+  'dataDir.startLocal': defineCommand('admin', ConnectionRefSchema, v.object({ profileId: v.string() })),
 };
 
 export const dataDirEvents = {
   /** Reports the progress of indexing the logs. `part` is a fraction from 0 to 1. */
-  'dataDir.progress': v.object({ ...of, part: v.number() }),
+  'dataDir.progress': v.object({ ...connectionRefFields, part: v.number() }),
 };
 
 declare module '../../app/contract/contract.ts' {

@@ -2,9 +2,9 @@
 
 import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
-import { command } from '../../app/contract/define.ts';
+import { defineCommand } from '../../app/contract/define.ts';
 import { Finding } from '../../app/contract/finding.ts';
-import { Count } from '../../app/contract/shapes.ts';
+import { CountSchema } from '../../app/contract/shapes.ts';
 
 /**
  * A finding about the listed servers, or about the whole ensemble if `servers` is empty. `facts.unit` is the unit of
@@ -17,7 +17,7 @@ export const HealthFinding = v.object({
 export type HealthFinding = v.InferOutput<typeof HealthFinding>;
 
 /** A finding that has persisted for the duration that its rule requires. */
-export const Alarm = v.object({
+export const HealthAlert = v.object({
   ...HealthFinding.entries,
   /** Identifies the alert for as long as it is firing. */
   key: v.string(),
@@ -26,13 +26,13 @@ export const Alarm = v.object({
   /** The alert is silenced until this time, so no notifications are sent. */
   silentUntilMs: v.nullable(v.number()),
 });
-export type Alarm = v.InferOutput<typeof Alarm>;
+export type HealthAlert = v.InferOutput<typeof HealthAlert>;
 
-export const AlarmNews = v.object({ state: v.picklist(['firing', 'resolved']), atMs: v.number(), alarm: Alarm });
-export type AlarmNews = v.InferOutput<typeof AlarmNews>;
+export const AlertTransition = v.object({ state: v.picklist(['firing', 'resolved']), atMs: v.number(), alarm: HealthAlert });
+export type AlertTransition = v.InferOutput<typeof AlertTransition>;
 
 /** Events stored by older releases have no confidence. Their evidence was not checked, so they load as `inferred`. */
-const StoredFinding = v.object({
+const StoredFindingSchema = v.object({
   ...HealthFinding.entries,
   confidence: v.optional(v.picklist(CONFIDENCE_LEVELS), 'inferred'),
 });
@@ -41,7 +41,7 @@ const StoredFinding = v.object({
 export const HealthEvent = v.variant('kind', [
   v.object({ kind: v.picklist(['down', 'back', 'rejoined']), atMs: v.number(), server: v.string() }),
   v.object({ kind: v.literal('election'), atMs: v.number(), server: v.string(), leaderlessMs: v.nullable(v.number()) }),
-  v.object({ kind: v.picklist(['firing', 'resolved']), atMs: v.number(), finding: StoredFinding }),
+  v.object({ kind: v.picklist(['firing', 'resolved']), atMs: v.number(), finding: StoredFindingSchema }),
   v.object({
     kind: v.literal('majorityLost'),
     atMs: v.number(),
@@ -52,7 +52,7 @@ export const HealthEvent = v.variant('kind', [
 export type HealthEvent = v.InferOutput<typeof HealthEvent>;
 
 /** The metrics and events in a time range. */
-export const HealthSpan = v.object({
+export const HealthTimeSeries = v.object({
   fromMs: v.number(),
   toMs: v.number(),
   servers: v.array(v.string()),
@@ -67,17 +67,17 @@ export const HealthSpan = v.object({
   lines: v.record(v.string(), v.array(v.array(v.nullable(v.number())))),
   events: v.array(HealthEvent),
 });
-export type HealthSpan = v.InferOutput<typeof HealthSpan>;
+export type HealthTimeSeries = v.InferOutput<typeof HealthTimeSeries>;
 
-export const MonitorState = v.object({
+export const HealthMonitorState = v.object({
   connectionId: v.string(),
   /** The time of the latest sample. */
   atMs: v.nullable(v.number()),
   /** The start of the current period that has neither sampling gaps nor alerts. */
   quietSinceMs: v.nullable(v.number()),
-  alarms: v.array(Alarm),
+  alarms: v.array(HealthAlert),
   /** The alerts whose threshold is exceeded, but not yet for the required duration. */
-  pending: v.array(Alarm),
+  pending: v.array(HealthAlert),
   /** The servers that do not report their metrics. */
   withoutFigures: v.array(v.string()),
   /** Enabled rules that cannot fire, because no server reports their metric. */
@@ -87,9 +87,9 @@ export const MonitorState = v.object({
   /** The failures of the monitoring itself. `reason` is not translated. */
   troubles: v.array(v.object({ part: v.picklist(['history', 'rules', 'delivery']), reason: v.string() })),
 });
-export type MonitorState = v.InferOutput<typeof MonitorState>;
+export type HealthMonitorState = v.InferOutput<typeof HealthMonitorState>;
 
-export const CheckupPoint = v.object({
+export const HealthCheckResult = v.object({
   point: v.string(),
   /** The highest severity among the findings, or `fine` or `unknown` if there are none. */
   state: v.picklist(['wrong', 'risky', 'note', 'fine', 'unknown']),
@@ -120,41 +120,41 @@ export const CheckupPoint = v.object({
   confidence: v.picklist(CONFIDENCE_LEVELS),
   findings: v.array(HealthFinding),
 });
-export type CheckupPoint = v.InferOutput<typeof CheckupPoint>;
+export type HealthCheckResult = v.InferOutput<typeof HealthCheckResult>;
 
-export const Checkup = v.object({ atMs: v.number(), requests: Count, points: v.array(CheckupPoint) });
-export type Checkup = v.InferOutput<typeof Checkup>;
+export const HealthCheckReport = v.object({ atMs: v.number(), requests: CountSchema, points: v.array(HealthCheckResult) });
+export type HealthCheckReport = v.InferOutput<typeof HealthCheckReport>;
 
 const connectionId = v.string();
 
 export const monitoringCommands = {
-  'health.state': command('read', v.object({ connectionId }), MonitorState),
+  'health.state': defineCommand('read', v.object({ connectionId }), HealthMonitorState),
   /** Returns a time range of the stored metrics without querying any server. */
-  'health.span': command(
+  'health.span': defineCommand(
     'read',
     v.object({
       connectionId,
       fromMs: v.number(),
       toMs: v.number(),
-      pointsMax: v.pipe(Count, v.minValue(1), v.maxValue(100_000)),
+      pointsMax: v.pipe(CountSchema, v.minValue(1), v.maxValue(100_000)),
     }),
-    HealthSpan,
+    HealthTimeSeries,
   ),
-  'health.check': command('read', v.object({ connectionId }), Checkup),
+  'health.check': defineCommand('read', v.object({ connectionId }), HealthCheckReport),
   /**
    * Replaces the alert rules of a saved connection. A read-only connection never runs the write probe, even if a rule
    * enables it.
    */
-  'health.saveRules': command('admin', v.object({ connectionId, rules: v.string() }), v.null()),
+  'health.saveRules': defineCommand('admin', v.object({ connectionId, rules: v.string() }), v.null()),
   /** Sends a test notification to the receivers in these rules. Returns the errors, untranslated. */
-  'health.testDelivery': command('admin', v.object({ connectionId, rules: v.string() }), v.array(v.string())),
+  'health.testDelivery': defineCommand('admin', v.object({ connectionId, rules: v.string() }), v.array(v.string())),
   /** Silences an alert for `forMs`. Zero ends the silence. */
-  'health.silence': command('admin', v.object({ connectionId, key: v.string(), forMs: Count }), v.null()),
+  'health.silence': defineCommand('admin', v.object({ connectionId, key: v.string(), forMs: CountSchema }), v.null()),
 };
 
 export const monitoringEvents = {
-  'health.changed': MonitorState,
-  'health.news': v.object({ connectionId, desktop: v.boolean(), news: AlarmNews }),
+  'health.changed': HealthMonitorState,
+  'health.news': v.object({ connectionId, desktop: v.boolean(), news: AlertTransition }),
 };
 
 declare module '../../app/contract/contract.ts' {

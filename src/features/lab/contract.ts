@@ -5,34 +5,34 @@
 
 import * as v from 'valibot';
 import type { LabEvent } from '../../core/model/server-events.ts';
-import { command } from '../../app/contract/define.ts';
+import { defineCommand } from '../../app/contract/define.ts';
 import type { FailureTable } from '../../app/contract/failures.ts';
-import { LabServer } from '../local-ensemble/contract.ts';
+import { LocalServerInfo } from '../local-ensemble/contract.ts';
 
-export const StageServer = v.object({
-  ...v.pick(LabServer, ['id', 'observer', 'state', 'clientPort', 'zxid']).entries,
+export const LabServerState = v.object({
+  ...v.pick(LocalServerInfo, ['id', 'observer', 'state', 'clientPort', 'zxid']).entries,
   role: v.picklist(['leader', 'follower', 'observer', 'looking']),
   epoch: v.nullable(v.number()),
   /** The hexadecimal IDs of the sessions that are connected to this server. */
   sessions: v.array(v.string()),
 });
-export type StageServer = v.InferOutput<typeof StageServer>;
+export type LabServerState = v.InferOutput<typeof LabServerState>;
 
 /** A fault on the network link between `a` and `b`, each of which is a server ID or a client name. */
-export const StageLine = v.object({
+export const LabLinkFault = v.object({
   a: v.string(),
   b: v.string(),
   cut: v.boolean(),
   delayMs: v.number(),
   lossPercent: v.number(),
 });
-export type StageLine = v.InferOutput<typeof StageLine>;
+export type LabLinkFault = v.InferOutput<typeof LabLinkFault>;
 
-export const StageState = v.object({
+export const LabSessionState = v.object({
   /** The time at which the lab session was opened. It distinguishes one lab session from the next. */
   openedAt: v.number(),
-  servers: v.array(StageServer),
-  lines: v.array(StageLine),
+  servers: v.array(LabServerState),
+  lines: v.array(LabLinkFault),
   /**
    * The clients that the Lab runs. `server` is the server to which a client is connected, and `waits` is true while it
    * awaits a reply.
@@ -47,28 +47,28 @@ export const StageState = v.object({
   /** The one-based number of the running step, and the total number of steps in the script. */
   step: v.optional(v.object({ n: v.number(), all: v.number() })),
 });
-export type StageState = v.InferOutput<typeof StageState>;
+export type LabSessionState = v.InferOutput<typeof LabSessionState>;
 
-const Event = v.custom<LabEvent>((event) => typeof event === 'object' && event !== null && 'kind' in event);
+const LabEventSchema = v.custom<LabEvent>((event) => typeof event === 'object' && event !== null && 'kind' in event);
 const labId = v.string();
 
 export const stageCommands = {
   /** Restarts the servers behind the proxy. */
-  'lab.open': command('admin', v.object({ labId }), v.null()),
+  'lab.open': defineCommand('admin', v.object({ labId }), v.null()),
   /** Restarts the servers with their original configuration, without the proxy. */
-  'lab.close': command('admin', v.object({ labId }), v.null()),
+  'lab.close': defineCommand('admin', v.object({ labId }), v.null()),
   /** Returns the current state and the events that follow event `after`. Returns null if no lab session is open. */
-  'lab.read': command(
+  'lab.read': defineCommand(
     'read',
     v.object({ labId, after: v.number() }),
-    v.nullable(v.object({ state: StageState, events: v.array(Event) })),
+    v.nullable(v.object({ state: LabSessionState, events: v.array(LabEventSchema) })),
   ),
   /** Runs a script until it ends or a line fails. Scripts run through this call cannot start external programs. */
-  'lab.run': command('admin', v.object({ labId, script: v.string() }), v.null()),
+  'lab.run': defineCommand('admin', v.object({ labId, script: v.string() }), v.null()),
   /**
    * Clears all faults and removes what a walkthrough created. Set `walkthrough` if a new walkthrough is about to begin.
    */
-  'lab.reset': command('admin', v.object({ labId, walkthrough: v.boolean() }), v.null()),
+  'lab.reset': defineCommand('admin', v.object({ labId, walkthrough: v.boolean() }), v.null()),
 };
 
 declare module '../../app/contract/contract.ts' {

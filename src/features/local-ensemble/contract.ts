@@ -4,15 +4,15 @@
  */
 
 import * as v from 'valibot';
-import { command } from '../../app/contract/define.ts';
+import { defineCommand } from '../../app/contract/define.ts';
 import type { FailureTable } from '../../app/contract/failures.ts';
-import { Count, FailureShape, Id64 } from '../../app/contract/shapes.ts';
+import { CountSchema, FailureSchema, Int64Schema } from '../../app/contract/shapes.ts';
 
 /** The server implementations: the embedded server, and Apache ZooKeeper on Java. Both use the same data files. */
-export const LAB_ENGINES = ['embedded', 'apache'] as const;
-export type EngineName = (typeof LAB_ENGINES)[number];
+export const LOCAL_SERVER_ENGINES = ['embedded', 'apache'] as const;
+export type LocalServerEngineName = (typeof LOCAL_SERVER_ENGINES)[number];
 
-export const LabServer = v.object({
+export const LocalServerInfo = v.object({
   /** The server ID from `myid`, starting at 1. */
   id: v.pipe(v.number(), v.integer(), v.minValue(1)),
   /** Whether the server is an observer, which does not vote. */
@@ -24,20 +24,20 @@ export const LabServer = v.object({
    * - `failed`: exited unexpectedly or did not start.
    */
   state: v.picklist(['stopped', 'starting', 'running', 'paused', 'killed', 'failed']),
-  pid: v.nullable(Count),
+  pid: v.nullable(CountSchema),
   /** The client port on 127.0.0.1. It does not change across restarts. */
-  clientPort: Count,
+  clientPort: CountSchema,
   /** The role that the server last reported. Null if it is not serving, for example during an election. */
   role: v.nullable(v.picklist(['leader', 'follower', 'observer', 'standalone', 'read-only'])),
-  zxid: v.nullable(Id64),
-  failure: v.nullable(FailureShape),
+  zxid: v.nullable(Int64Schema),
+  failure: v.nullable(FailureSchema),
 });
-export type LabServer = v.InferOutput<typeof LabServer>;
+export type LocalServerInfo = v.InferOutput<typeof LocalServerInfo>;
 
-export const Lab = v.object({
+export const LocalEnsembleInfo = v.object({
   labId: v.string(),
   name: v.string(),
-  engine: v.picklist(LAB_ENGINES),
+  engine: v.picklist(LOCAL_SERVER_ENGINES),
   /** The Apache ZooKeeper installation folder that the user chose. If null, the app searches for one. */
   zookeeper: v.nullable(v.string()),
   /** Whether the servers keep running after the app exits or crashes. */
@@ -52,35 +52,35 @@ export const Lab = v.object({
   phase: v.nullable(v.picklist(['servers', 'write', 'sample'])),
   /** Lists every server, including stopped ones. Null if the ensemble's files cannot be read. */
   connectString: v.nullable(v.string()),
-  servers: v.array(LabServer),
+  servers: v.array(LocalServerInfo),
   dataDir: v.string(),
   profileId: v.string(),
-  failure: v.nullable(FailureShape),
+  failure: v.nullable(FailureSchema),
 });
-export type Lab = v.InferOutput<typeof Lab>;
+export type LocalEnsembleInfo = v.InferOutput<typeof LocalEnsembleInfo>;
 
-const Name = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(200));
-const Folder = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(4_096));
-const Whole = v.pipe(v.number(), v.integer());
+const NameSchema = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(200));
+const FolderSchema = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(4_096));
+const IntegerSchema = v.pipe(v.number(), v.integer());
 
 /** The options for creating a local ensemble. */
-export const LabOptions = v.object({
+export const LocalEnsembleOptions = v.object({
   /** The ensemble's name. Null selects an unused name. */
-  name: v.nullable(Name),
+  name: v.nullable(NameSchema),
   /** The number of voting servers. A standalone server cannot have observers. */
-  servers: v.pipe(Whole, v.minValue(1), v.maxValue(9)),
-  observers: v.pipe(Whole, v.minValue(0), v.maxValue(9)),
+  servers: v.pipe(IntegerSchema, v.minValue(1), v.maxValue(9)),
+  observers: v.pipe(IntegerSchema, v.minValue(0), v.maxValue(9)),
   /** The first server's client port. The other servers use the ports that follow it. Null selects free ports. */
-  clientPort: v.nullable(v.pipe(Whole, v.minValue(1), v.maxValue(65_535))),
-  engine: v.picklist(LAB_ENGINES),
-  zookeeper: v.nullable(Folder),
+  clientPort: v.nullable(v.pipe(IntegerSchema, v.minValue(1), v.maxValue(65_535))),
+  engine: v.picklist(LOCAL_SERVER_ENGINES),
+  zookeeper: v.nullable(FolderSchema),
   stays: v.boolean(),
   sampleTree: v.boolean(),
 });
-export type LabOptions = v.InferOutput<typeof LabOptions>;
+export type LocalEnsembleOptions = v.InferOutput<typeof LocalEnsembleOptions>;
 
 /** The result of searching for the Java runtime and the Apache ZooKeeper installation. */
-export const ApacheFound = v.object({
+export const ApacheInstallationInfo = v.object({
   java: v.nullable(v.object({ file: v.string(), version: v.nullable(v.string()) })),
   zookeeper: v.nullable(v.object({ folder: v.string(), version: v.nullable(v.string()) })),
   /**
@@ -90,10 +90,10 @@ export const ApacheFound = v.object({
   javaLooked: v.array(v.string()),
   zookeeperLooked: v.array(v.string()),
 });
-export type ApacheFound = v.InferOutput<typeof ApacheFound>;
+export type ApacheInstallationInfo = v.InferOutput<typeof ApacheInstallationInfo>;
 
 /** The configuration and log of one local server, for display. */
-export const LabFiles = v.object({
+export const LocalServerFiles = v.object({
   configFile: v.string(),
   config: v.string(),
   logFile: v.string(),
@@ -102,53 +102,53 @@ export const LabFiles = v.object({
   /** Whether the beginning of the log was omitted from `log`. */
   cut: v.boolean(),
 });
-export type LabFiles = v.InferOutput<typeof LabFiles>;
+export type LocalServerFiles = v.InferOutput<typeof LocalServerFiles>;
 
-const LabRef = v.object({ labId: v.string() });
-const LabServerRef = v.object({ labId: v.string(), serverId: Count });
+const EnsembleRefSchema = v.object({ labId: v.string() });
+const ServerRefSchema = v.object({ labId: v.string(), serverId: CountSchema });
 
 export const labCommands = {
-  'localEnsemble.list': command('read', v.object({}), v.array(Lab)),
+  'localEnsemble.list': defineCommand('read', v.object({}), v.array(LocalEnsembleInfo)),
   /**
    * Creates the servers' files (directories, zoo.cfg and myid), starts the servers, saves a profile and optionally
    * creates the sample tree. Emits `lab.changed` for progress, and resolves when a write has succeeded.
    */
-  'localEnsemble.create': command('admin', LabOptions, Lab),
+  'localEnsemble.create': defineCommand('admin', LocalEnsembleOptions, LocalEnsembleInfo),
   /** Searches for Java and Apache ZooKeeper. `zookeeper` is an installation folder that the user chose. */
-  'localEnsemble.findApache': command('read', v.object({ zookeeper: v.nullable(Folder) }), ApacheFound),
+  'localEnsemble.findApache': defineCommand('read', v.object({ zookeeper: v.nullable(FolderSchema) }), ApacheInstallationInfo),
   /** Sets whether the servers keep running after the app exits. It also applies to servers that are already running. */
-  'localEnsemble.setStays': command('admin', v.object({ labId: v.string(), stays: v.boolean() }), Lab),
+  'localEnsemble.setStays': defineCommand('admin', v.object({ labId: v.string(), stays: v.boolean() }), LocalEnsembleInfo),
   /** Switches the server implementation and keeps the data. It fails while any server is running. */
-  'localEnsemble.setEngine': command(
+  'localEnsemble.setEngine': defineCommand(
     'admin',
-    v.object({ labId: v.string(), engine: v.picklist(LAB_ENGINES), zookeeper: v.nullable(Folder) }),
-    Lab,
+    v.object({ labId: v.string(), engine: v.picklist(LOCAL_SERVER_ENGINES), zookeeper: v.nullable(FolderSchema) }),
+    LocalEnsembleInfo,
   ),
   /** Starts every server that is not running. Resolves when a write has succeeded. */
-  'localEnsemble.start': command('admin', LabRef, Lab),
-  'localEnsemble.stop': command('admin', LabRef, Lab),
+  'localEnsemble.start': defineCommand('admin', EnsembleRefSchema, LocalEnsembleInfo),
+  'localEnsemble.stop': defineCommand('admin', EnsembleRefSchema, LocalEnsembleInfo),
   /** Starts one server. Resolves when it is listening, which may be before it has found the leader. */
-  'localEnsemble.startServer': command('admin', LabServerRef, Lab),
-  'localEnsemble.stopServer': command('admin', LabServerRef, Lab),
+  'localEnsemble.startServer': defineCommand('admin', ServerRefSchema, LocalEnsembleInfo),
+  'localEnsemble.stopServer': defineCommand('admin', ServerRefSchema, LocalEnsembleInfo),
   /** Kills one server with SIGKILL, to simulate a crash. */
-  'localEnsemble.killServer': command('admin', LabServerRef, Lab),
-  'localEnsemble.restartServer': command('admin', LabServerRef, Lab),
+  'localEnsemble.killServer': defineCommand('admin', ServerRefSchema, LocalEnsembleInfo),
+  'localEnsemble.restartServer': defineCommand('admin', ServerRefSchema, LocalEnsembleInfo),
   /** Suspends one server with SIGSTOP, to simulate a long garbage collection pause. Its connections stay open. */
-  'localEnsemble.pauseServer': command('admin', LabServerRef, Lab),
+  'localEnsemble.pauseServer': defineCommand('admin', ServerRefSchema, LocalEnsembleInfo),
   /** Resumes a paused server with SIGCONT. */
-  'localEnsemble.resumeServer': command('admin', LabServerRef, Lab),
+  'localEnsemble.resumeServer': defineCommand('admin', ServerRefSchema, LocalEnsembleInfo),
   /** Returns a server's configuration and the end of its log. */
-  'localEnsemble.files': command('read', LabServerRef, LabFiles),
+  'localEnsemble.files': defineCommand('read', ServerRefSchema, LocalServerFiles),
   /**
    * Stops the ensemble, closes its connections, and deletes its data and profile. `typedName` must match the ensemble's
    * name.
    */
-  'localEnsemble.remove': command('admin', v.object({ labId: v.string(), typedName: v.string() }), v.null()),
+  'localEnsemble.remove': defineCommand('admin', v.object({ labId: v.string(), typedName: v.string() }), v.null()),
   /** Starts or stops polling the servers for their roles. The results are emitted as `lab.changed`. */
-  'localEnsemble.watch': command('read', v.object({ on: v.boolean() }), v.null()),
+  'localEnsemble.watch': defineCommand('read', v.object({ on: v.boolean() }), v.null()),
 };
 
-export const labEvents = { 'localEnsemble.changed': Lab, 'localEnsemble.removed': LabRef };
+export const labEvents = { 'localEnsemble.changed': LocalEnsembleInfo, 'localEnsemble.removed': EnsembleRefSchema };
 
 declare module '../../app/contract/contract.ts' {
   interface Commands extends Readonly<typeof labCommands> {}

@@ -2,12 +2,12 @@
 
 import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
-import { command } from '../../app/contract/define.ts';
-import { ConnectionRef, Count, ZPath } from '../../app/contract/shapes.ts';
+import { defineCommand } from '../../app/contract/define.ts';
+import { ConnectionRefSchema, CountSchema, NodePathSchema } from '../../app/contract/shapes.ts';
 
-const found = { path: ZPath };
+const pathField = { path: NodePathSchema };
 /** The owner of the first sequential znode in a queue, such as a lock holder or an elected leader. */
-const First = v.object({
+const FirstInQueueSchema = v.object({
   /** The owner's name as recorded in the znode, or else the znode's name. */
   who: v.string(),
   /** Whether the znode is ephemeral. A persistent znode remains after its owner has died. */
@@ -16,40 +16,40 @@ const First = v.object({
   confidence: v.picklist(CONFIDENCE_LEVELS),
 });
 
-export const Inhabitant = v.variant('kind', [
+export const DetectedUsage = v.variant('kind', [
   v.object({
     kind: v.literal('locks'),
-    ...found,
+    ...pathField,
     /** Up to three locks, starting with the one that has the most waiters. */
-    locks: v.array(v.object({ name: v.string(), holder: First, waiting: Count })),
+    locks: v.array(v.object({ name: v.string(), holder: FirstInQueueSchema, waiting: CountSchema })),
     /** The number of held locks below the path. Null if not all children could be inspected. */
-    held: v.nullable(Count),
+    held: v.nullable(CountSchema),
   }),
-  v.object({ kind: v.literal('election'), ...found, leader: First, standby: Count }),
+  v.object({ kind: v.literal('election'), ...pathField, leader: FirstInQueueSchema, standby: CountSchema }),
   v.object({
     kind: v.literal('services'),
-    ...found,
-    services: v.array(v.object({ name: v.string(), instances: Count })),
-    more: Count,
+    ...pathField,
+    services: v.array(v.object({ name: v.string(), instances: CountSchema })),
+    more: CountSchema,
   }),
-  v.object({ kind: v.literal('queue'), ...found, waiting: Count }),
-  v.object({ kind: v.literal('config'), ...found, entries: Count }),
+  v.object({ kind: v.literal('queue'), ...pathField, waiting: CountSchema }),
+  v.object({ kind: v.literal('config'), ...pathField, entries: CountSchema }),
   /** Another product, recognised by its znode names. */
-  v.object({ kind: v.literal('product'), ...found, product: v.string() }),
+  v.object({ kind: v.literal('product'), ...pathField, product: v.string() }),
 ]);
-export type Inhabitant = v.InferOutput<typeof Inhabitant>;
+export type DetectedUsage = v.InferOutput<typeof DetectedUsage>;
 
 export const overviewCommands = {
   /** Reads a limited number of well-known paths below the root. It sets no watches. */
-  'overview.inhabitants': command(
+  'overview.inhabitants': defineCommand(
     'read',
-    ConnectionRef,
+    ConnectionRefSchema,
     v.object({
-      inhabitants: v.array(Inhabitant),
+      inhabitants: v.array(DetectedUsage),
       /** The number of children of the root. */
-      children: Count,
+      children: CountSchema,
       /** The inspected paths that this session may not read. */
-      unreadable: v.array(ZPath),
+      unreadable: v.array(NodePathSchema),
     }),
   ),
 };

@@ -4,15 +4,15 @@
  */
 
 import * as v from 'valibot';
-import { command } from '../../app/contract/define.ts';
+import { defineCommand } from '../../app/contract/define.ts';
 import type { FailureTable } from '../../app/contract/failures.ts';
-import { ConnectionRef, Count, FailureShape, Id64, ZPath } from '../../app/contract/shapes.ts';
+import { ConnectionRefSchema, CountSchema, FailureSchema, Int64Schema, NodePathSchema } from '../../app/contract/shapes.ts';
 
-export const PRACTICE_RECIPES = ['lock', 'election', 'queue', 'counter', 'service'] as const;
-export type PracticeRecipe = (typeof PRACTICE_RECIPES)[number];
+export const PLAYGROUND_RECIPES = ['lock', 'election', 'queue', 'counter', 'service'] as const;
+export type PlaygroundRecipe = (typeof PLAYGROUND_RECIPES)[number];
 
-export const PRACTICE_CLIENTS = ['you', 'second'] as const;
-export type PracticeWho = (typeof PRACTICE_CLIENTS)[number];
+export const PLAYGROUND_CLIENT_IDS = ['you', 'second'] as const;
+export type PlaygroundClientId = (typeof PLAYGROUND_CLIENT_IDS)[number];
 
 /**
  * The states of a playground client.
@@ -24,70 +24,70 @@ export type PracticeWho = (typeof PRACTICE_CLIENTS)[number];
  * - `over`: its session has ended, and its znodes were deleted.
  * - `deleted`: another client deleted its znode.
  */
-export const PRACTICE_STATES = ['idle', 'connecting', 'waits', 'has', 'unsure', 'crashed', 'over', 'deleted'] as const;
+export const PLAYGROUND_CLIENT_STATES = ['idle', 'connecting', 'waits', 'has', 'unsure', 'crashed', 'over', 'deleted'] as const;
 
-export const PracticeClient = v.object({
-  recipe: v.picklist(PRACTICE_RECIPES),
-  who: v.picklist(PRACTICE_CLIENTS),
-  state: v.picklist(PRACTICE_STATES),
+export const PlaygroundClientInfo = v.object({
+  recipe: v.picklist(PLAYGROUND_RECIPES),
+  who: v.picklist(PLAYGROUND_CLIENT_IDS),
+  state: v.picklist(PLAYGROUND_CLIENT_STATES),
   /** The time at which the client began to wait, acquired the resource or crashed, in Unix ms. */
   sinceMs: v.number(),
-  path: ZPath,
-  session: v.nullable(Id64),
-  sessionTimeoutMs: Count,
+  path: NodePathSchema,
+  session: v.nullable(Int64Schema),
+  sessionTimeoutMs: CountSchema,
   /** The znode that the client created, or the queue entry that it is processing. */
-  node: v.nullable(ZPath),
+  node: v.nullable(NodePathSchema),
   /** The number of clients ahead of this one. Null if the recipe has no wait queue. */
-  ahead: v.nullable(Count),
+  ahead: v.nullable(CountSchema),
   /** The fencing token of the last lock that the client held. Each later holder gets a larger token. */
-  fence: v.nullable(Id64),
+  fence: v.nullable(Int64Schema),
   /** The content of the queue entry that the client is processing. */
   entry: v.nullable(v.string()),
   /** The counter's value after this client's last increment. */
-  number: v.nullable(Id64),
-  failure: v.nullable(FailureShape),
+  number: v.nullable(Int64Schema),
+  failure: v.nullable(FailureSchema),
 });
-export type PracticeClient = v.InferOutput<typeof PracticeClient>;
+export type PlaygroundClientInfo = v.InferOutput<typeof PlaygroundClientInfo>;
 
 /** The maximum number of playground sessions across all connections. */
-export const PRACTICE_SESSIONS_MAX = 16;
+export const MAX_PLAYGROUND_SESSIONS = 16;
 
-const One = v.object({ ...ConnectionRef.entries, who: v.picklist(PRACTICE_CLIENTS) });
+const ClientRefSchema = v.object({ ...ConnectionRefSchema.entries, who: v.picklist(PLAYGROUND_CLIENT_IDS) });
 /** The recipes in which a client holds something for a period of time. Only the counter is excluded. */
-export const LASTING_RECIPES = ['lock', 'election', 'queue', 'service'] as const;
-const Taker = v.object({ ...One.entries, recipe: v.picklist(LASTING_RECIPES) });
+export const HOLDABLE_PLAYGROUND_RECIPES = ['lock', 'election', 'queue', 'service'] as const;
+const ParticipantRefSchema = v.object({ ...ClientRefSchema.entries, recipe: v.picklist(HOLDABLE_PLAYGROUND_RECIPES) });
 
 /**
  * These commands are rejected unless the connection's environment is `local`. Results and failures are emitted as
  * `practice.changed`.
  */
 export const practiceCommands = {
-  'playground.list': command('read', ConnectionRef, v.array(PracticeClient)),
+  'playground.list': defineCommand('read', ConnectionRefSchema, v.array(PlaygroundClientInfo)),
   /**
    * Requests the lock, joins the election, takes a queue entry or registers the service. `name` is stored in the
    * client's znode to identify it.
    */
-  'playground.begin': command(
+  'playground.begin': defineCommand(
     'write',
-    v.object({ ...Taker.entries, path: ZPath, name: v.pipe(v.string(), v.maxLength(100)) }),
+    v.object({ ...ParticipantRefSchema.entries, path: NodePathSchema, name: v.pipe(v.string(), v.maxLength(100)) }),
     v.null(),
   ),
   /** Releases what the client holds, or stops waiting, and then closes its session. */
-  'playground.end': command('write', Taker, v.null()),
+  'playground.end': defineCommand('write', ParticipantRefSchema, v.null()),
   /** Drops the client's connection without closing its session. */
-  'playground.crash': command('write', Taker, v.null()),
+  'playground.crash': defineCommand('write', ParticipantRefSchema, v.null()),
   /** Adds an entry to a queue. */
-  'playground.put': command(
+  'playground.put': defineCommand(
     'write',
-    v.object({ ...One.entries, path: ZPath, text: v.pipe(v.string(), v.maxLength(1_000)) }),
+    v.object({ ...ClientRefSchema.entries, path: NodePathSchema, text: v.pipe(v.string(), v.maxLength(1_000)) }),
     v.null(),
   ),
   /** Adds 1 to a counter. */
-  'playground.count': command('write', v.object({ ...One.entries, path: ZPath }), v.null()),
+  'playground.count': defineCommand('write', v.object({ ...ClientRefSchema.entries, path: NodePathSchema }), v.null()),
 };
 
 export const practiceEvents = {
-  'playground.changed': v.object({ connectionId: v.string(), clients: v.array(PracticeClient) }),
+  'playground.changed': v.object({ connectionId: v.string(), clients: v.array(PlaygroundClientInfo) }),
 };
 
 declare module '../../app/contract/contract.ts' {

@@ -1,63 +1,63 @@
 /** Defines the read-only scans of a subtree: searching with a filter, and measuring space usage. */
 
 import * as v from 'valibot';
-import { command } from '../../app/contract/define.ts';
+import { defineCommand } from '../../app/contract/define.ts';
 import type { FailureTable } from '../../app/contract/failures.ts';
-import { Count, StatShape, ZPath } from '../../app/contract/shapes.ts';
-import { WalkCounts } from '../../app/contract/scan.ts';
+import { CountSchema, StatSchema, NodePathSchema } from '../../app/contract/shapes.ts';
+import { ScanCounts } from '../../app/contract/scan.ts';
 
 /** The maximum number of hits that a search reports. Further matches are only counted. */
-export const HITS_MAX = 10_000;
+export const MAX_SEARCH_HITS = 10_000;
 
-export const Hit = v.object({
-  path: ZPath,
+export const SearchHit = v.object({
+  path: NodePathSchema,
   /** Null if the source does not store Stats. */
-  stat: v.nullable(StatShape),
+  stat: v.nullable(StatSchema),
   /** The matching text in the value, with the text before and after it on the same line. */
   excerpt: v.nullable(v.object({ before: v.string(), match: v.string(), after: v.string() })),
 });
-export type Hit = v.InferOutput<typeof Hit>;
+export type SearchHit = v.InferOutput<typeof SearchHit>;
 
 /** The size of a znode and its descendants. `bytes` counts only values, as quotas do. */
-export const Subtree = v.object({ path: ZPath, bytes: Count, nodes: Count, ephemerals: Count });
-export type Subtree = v.InferOutput<typeof Subtree>;
+export const SubtreeSize = v.object({ path: NodePathSchema, bytes: CountSchema, nodes: CountSchema, ephemerals: CountSchema });
+export type SubtreeSize = v.InferOutput<typeof SubtreeSize>;
 
 /** The size of something that must fit in a single reply: a znode's value, or the list of its children. */
-export const Bulk = v.object({ path: ZPath, bytes: Count, children: Count });
-export type Bulk = v.InferOutput<typeof Bulk>;
+export const NodeReplySize = v.object({ path: NodePathSchema, bytes: CountSchema, children: CountSchema });
+export type NodeReplySize = v.InferOutput<typeof NodeReplySize>;
 
-export const SpaceReport = v.object({
-  total: Subtree,
+export const SpaceUsageReport = v.object({
+  total: SubtreeSize,
   /**
    * The largest subtrees by bytes and by znode count, with their ancestors. The root of the scan is in `total` instead.
    */
-  subtrees: v.array(Subtree),
-  values: v.array(Bulk),
-  lists: v.array(Bulk),
+  subtrees: v.array(SubtreeSize),
+  values: v.array(NodeReplySize),
+  lists: v.array(NodeReplySize),
   /** Whether the sizes were estimated from a sample of `counts.nodes` znodes. */
   estimated: v.boolean(),
-  counts: WalkCounts,
+  counts: ScanCounts,
 });
-export type SpaceReport = v.InferOutput<typeof SpaceReport>;
+export type SpaceUsageReport = v.InferOutput<typeof SpaceUsageReport>;
 
-const Rate = v.nullable(v.pipe(v.number(), v.minValue(1)));
+const RateLimitSchema = v.nullable(v.pipe(v.number(), v.minValue(1)));
 /** The UI chooses `walkId` and uses it to recognise the scan's events. */
-const walk = { connectionId: v.string(), walkId: v.string(), nodesPerSecondMax: Rate };
+const scanFields = { connectionId: v.string(), walkId: v.string(), nodesPerSecondMax: RateLimitSchema };
 
 export const searchCommands = {
   /** Pauses, resumes or rate-limits a scan. It has no effect on a scan that has finished. */
-  'search.steer': command(
+  'search.steer': defineCommand(
     'read',
-    v.object({ walkId: v.string(), paused: v.boolean(), nodesPerSecondMax: Rate }),
+    v.object({ walkId: v.string(), paused: v.boolean(), nodesPerSecondMax: RateLimitSchema }),
     v.null(),
   ),
   /** Runs a search. All hits are emitted as events before the call resolves. The call can be cancelled. */
-  'search.run': command('read', v.object({ ...walk, filter: v.string(), zoneMinutes: v.number() }), WalkCounts),
+  'search.run': defineCommand('read', v.object({ ...scanFields, filter: v.string(), zoneMinutes: v.number() }), ScanCounts),
   /**
    * Measures a subtree. With `sample`, only some znodes of an ensemble are read; a file is always read completely. The
    * call can be cancelled.
    */
-  'search.measure': command('read', v.object({ ...walk, path: ZPath, sample: v.boolean() }), SpaceReport),
+  'search.measure': defineCommand('read', v.object({ ...scanFields, path: NodePathSchema, sample: v.boolean() }), SpaceUsageReport),
 };
 
 export const searchEvents = {
@@ -65,7 +65,7 @@ export const searchEvents = {
    * Reports a scan's progress. `hits` holds the hits since the previous event. `waiting` is true while the scan waits
    * for a connection.
    */
-  'search.progress': v.object({ walkId: v.string(), counts: WalkCounts, hits: v.array(Hit), waiting: v.boolean() }),
+  'search.progress': v.object({ walkId: v.string(), counts: ScanCounts, hits: v.array(SearchHit), waiting: v.boolean() }),
 };
 
 declare module '../../app/contract/contract.ts' {

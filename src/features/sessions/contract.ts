@@ -4,8 +4,8 @@
  */
 
 import * as v from 'valibot';
-import { command } from '../../app/contract/define.ts';
-import { ConnectionRef, Count, Id64, StatShape, ZPath } from '../../app/contract/shapes.ts';
+import { defineCommand } from '../../app/contract/define.ts';
+import { ConnectionRefSchema, CountSchema, Int64Schema, StatSchema, NodePathSchema } from '../../app/contract/shapes.ts';
 
 /**
  * Why a session that no server lists may still be connected:
@@ -17,17 +17,17 @@ import { ConnectionRef, Count, Id64, StatShape, ZPath } from '../../app/contract
 export const ConnectionListGap = v.picklist(['noList', 'otherPort', 'membersUnknown', 'membersMissing']);
 export type ConnectionListGap = v.InferOutput<typeof ConnectionListGap>;
 
-export const LastSeen = v.object({
+export const SessionLastSeen = v.object({
   address: v.string(),
   server: v.string(),
   who: v.nullable(v.string()),
   /** The time at which the session was last seen at this address. */
   atMs: v.number(),
 });
-export type LastSeen = v.InferOutput<typeof LastSeen>;
+export type SessionLastSeen = v.InferOutput<typeof SessionLastSeen>;
 
 export const ClientSession = v.object({
-  session: Id64,
+  session: Int64Schema,
   /**
    * A name derived from the session's ephemeral znodes, such as `Kafka broker 2` or `worker-3`. Null if they suggest
    * none.
@@ -52,48 +52,48 @@ export const ClientSession = v.object({
   /** The server's abbreviation for the last operation, such as GETD. */
   lastOperation: v.nullable(v.string()),
   /** The number of requests on this connection, including pings. */
-  requests: v.nullable(Count),
+  requests: v.nullable(CountSchema),
   /** The request rate since the previous poll. Null in the first poll. */
   perSecond: v.nullable(v.number()),
   timeoutMs: v.nullable(v.number()),
   /** The time at which the session expires unless the client sends a heartbeat, in Unix ms by this machine's clock. */
   expiresAtMs: v.nullable(v.number()),
   /** The number of the session's ephemeral znodes, or null if unknown. */
-  ephemerals: v.nullable(Count),
+  ephemerals: v.nullable(CountSchema),
   /** False if only a part of the tree was read, so that the session may own more ephemeral znodes. */
   countsAllEphemerals: v.boolean(),
   /** The sorted paths of some of the session's ephemeral znodes. */
   nodes: v.array(v.string()),
   /** The number of the session's data watches when watches were last listed. Null if they have not been listed. */
-  watches: v.nullable(Count),
+  watches: v.nullable(CountSchema),
   /** Where this app last saw the session. Null if it is connected or was never seen. */
-  last: v.nullable(LastSeen),
+  last: v.nullable(SessionLastSeen),
   /** Whether this is the session of the app's own connection. */
   own: v.boolean(),
 });
 export type ClientSession = v.InferOutput<typeof ClientSession>;
 
-export const SessionsServer = v.object({
+export const ServerConnectionSummary = v.object({
   server: v.string(),
   /** The number of client connections, including this app's. Null if the server does not respond. */
-  connections: v.nullable(Count),
+  connections: v.nullable(CountSchema),
   /** The source of the connection list, or null if the server provided none. */
   toldBy: v.nullable(v.picklist(['cons', 'adminServer'])),
   /** The number of data watches on the server, or null if it does not report them. */
-  watches: v.nullable(Count),
+  watches: v.nullable(CountSchema),
   /** The four-letter commands that the server does not allow. */
   refused: v.array(v.string()),
 });
-export type SessionsServer = v.InferOutput<typeof SessionsServer>;
+export type ServerConnectionSummary = v.InferOutput<typeof ServerConnectionSummary>;
 
 export const SessionsReport = v.object({
   connectionId: v.string(),
   atMs: v.number(),
-  servers: v.array(SessionsServer),
+  servers: v.array(ServerConnectionSummary),
   /** The sessions, with disconnected ones first and then the busiest. */
   sessions: v.array(ClientSession),
   /** The number of known sessions that were omitted because the list is too long. */
-  more: Count,
+  more: CountSchema,
   /**
    * How the owners of ephemeral znodes were determined.
    * - `servers`: from `dump`, which lists all of them.
@@ -102,7 +102,7 @@ export const SessionsReport = v.object({
    *   (`dumpLeft`).
    */
   nodesBy: v.nullable(v.picklist(['servers', 'reading'])),
-  looked: v.array(ZPath),
+  looked: v.array(NodePathSchema),
   dumpLeft: v.boolean(),
   gap: v.nullable(ConnectionListGap),
   /** Whether a session that is not in `sessions` has ended. */
@@ -115,9 +115,9 @@ export const SessionsReport = v.object({
 export type SessionsReport = v.InferOutput<typeof SessionsReport>;
 
 /** The sessions that own and watch a znode. */
-export const NodePeople = v.object({
-  path: ZPath,
-  stat: StatShape,
+export const NodeOwnerAndWatchers = v.object({
+  path: NodePathSchema,
+  stat: StatSchema,
   /** The session that owns the znode, or null if the znode is not ephemeral. */
   owner: v.nullable(ClientSession),
   /** The sessions that watch the znode's data, or null if no server reports them. */
@@ -129,7 +129,7 @@ export const NodePeople = v.object({
   /** The zoo.cfg line that would make the missing information available. Null if nothing is missing. */
   setting: v.nullable(v.string()),
 });
-export type NodePeople = v.InferOutput<typeof NodePeople>;
+export type NodeOwnerAndWatchers = v.InferOutput<typeof NodeOwnerAndWatchers>;
 
 export const sessionCommands = {
   /**
@@ -139,7 +139,7 @@ export const sessionCommands = {
    * @property everything Sends `dump` even if its output is expected to be large.
    * @property further Reads up to a few thousand znodes, beyond the well-known paths.
    */
-  'sessions.list': command(
+  'sessions.list': defineCommand(
     'read',
     v.object({
       connectionId: v.string(),
@@ -153,26 +153,26 @@ export const sessionCommands = {
    * Lists all watches on all servers, or returns null if no server allows it. This can slow the servers down, so call
    * it only on the user's request.
    */
-  'sessions.watches': command('read', ConnectionRef, v.nullable(v.object({ atMs: v.number(), watches: Count }))),
+  'sessions.watches': defineCommand('read', ConnectionRefSchema, v.nullable(v.object({ atMs: v.number(), watches: CountSchema }))),
   /** Returns up to 1,000 ephemeral znodes and 1,000 watched paths of a session, from the last poll. */
-  'sessions.belongings': command(
+  'sessions.belongings': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), session: Id64 }),
+    v.object({ connectionId: v.string(), session: Int64Schema }),
     v.object({
       nodes: v.array(v.string()),
       watched: v.nullable(v.array(v.string())),
     }),
   ),
   /** Returns where an ended session was last seen, or null if it was not seen in the past week. */
-  'sessions.remembered': command('read', v.object({ connectionId: v.string(), session: Id64 }), v.nullable(LastSeen)),
+  'sessions.remembered': defineCommand('read', v.object({ connectionId: v.string(), session: Int64Schema }), v.nullable(SessionLastSeen)),
   /**
    * Finds the owner of a znode. With `watchers`, it also queries every server for the znode's watchers, which can slow
    * them down.
    */
-  'sessions.who': command(
+  'sessions.who': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), path: ZPath, watchers: v.boolean() }),
-    NodePeople,
+    v.object({ connectionId: v.string(), path: NodePathSchema, watchers: v.boolean() }),
+    NodeOwnerAndWatchers,
   ),
 };
 

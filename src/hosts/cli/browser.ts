@@ -1,9 +1,9 @@
 /** Opens a URL in an app window of Chromium, Chrome or Edge, or otherwise in the system's default browser. */
 
 import { join } from 'node:path';
-import type { Machine } from '../../app/cli/machine.ts';
+import type { HostSystem } from '../../app/cli/machine.ts';
 
-const ON_LINUX = [
+const LINUX_BROWSERS = [
   'chromium',
   'chromium-browser',
   'google-chrome',
@@ -11,12 +11,12 @@ const ON_LINUX = [
   'microsoft-edge',
   'microsoft-edge-stable',
 ];
-const ON_MAC = [
+const MAC_BROWSERS = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
   '/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge',
 ];
-const ON_WINDOWS = [
+const WINDOWS_BROWSERS = [
   join('Google', 'Chrome', 'Application', 'chrome.exe'),
   join('Microsoft', 'Edge', 'Application', 'msedge.exe'),
 ];
@@ -25,24 +25,24 @@ const ON_WINDOWS = [
  * @param url Other users can see this in the process list, so any secret in it must be single-use.
  * @returns Whether a browser was started.
  */
-export async function openBrowser(machine: Machine, url: string): Promise<boolean> {
-  for (const name of appBrowsers(machine)) {
+export async function openBrowser(machine: HostSystem, url: string): Promise<boolean> {
+  for (const name of listAppModeBrowsers(machine)) {
     const program = machine.find(name);
     if (program !== null && (await machine.start(program, [`--app=${url}`]))) return true;
   }
-  const [name, ...args] = systemOpener(machine.platform);
+  const [name, ...args] = getSystemOpenCommand(machine.platform);
   const program = machine.find(name);
   return program !== null && (await machine.start(program, [...args, url]));
 }
 
-function appBrowsers({ platform, env }: Machine): readonly string[] {
-  if (platform === 'darwin') return ON_MAC;
-  if (platform !== 'win32') return ON_LINUX;
+function listAppModeBrowsers({ platform, env }: HostSystem): readonly string[] {
+  if (platform === 'darwin') return MAC_BROWSERS;
+  if (platform !== 'win32') return LINUX_BROWSERS;
   const folders = [env['ProgramFiles'], env['ProgramFiles(x86)'], env['LOCALAPPDATA']];
-  return ON_WINDOWS.flatMap((file) => folders.flatMap((folder) => (folder === undefined ? [] : [join(folder, file)])));
+  return WINDOWS_BROWSERS.flatMap((file) => folders.flatMap((folder) => (folder === undefined ? [] : [join(folder, file)])));
 }
 
-function systemOpener(platform: string): readonly [string, ...string[]] {
+function getSystemOpenCommand(platform: string): readonly [string, ...string[]] {
   if (platform === 'darwin') return ['open'];
   // Do not use `start`. It is a shell built-in, and the shell would interpret special characters in the URL.
   if (platform === 'win32') return ['rundll32', 'url.dll,FileProtocolHandler'];

@@ -4,8 +4,8 @@
  */
 
 import { join } from 'node:path';
-import { builtCacheOf, CompiledProgram } from '../../platform/processes/code-cache.ts';
+import { getBuildCodeCachePath, CodeCachedScript } from '../../platform/processes/code-cache.ts';
 
 const file = join(import.meta.dirname, 'app.cjs');
 // `require` is available because this file is built as CommonJS, next to the bundle.
-new CompiledProgram(file, builtCacheOf(file)).run(require);
+new CodeCachedScript(file, getBuildCodeCachePath(file)).run(require);

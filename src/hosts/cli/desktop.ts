@@ -6,23 +6,23 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { DESKTOP_FAILED } from '../../app/node/exit-codes.ts';
-import type { AppFiles } from '../../app/node/app-files.ts';
-import { downloadElectron, type DownloadLimits } from './electron-download.ts';
-import { hasDisplay, type Machine } from '../../app/cli/machine.ts';
+import { EXIT_DESKTOP_FAILED } from '../../app/node/exit-codes.ts';
+import type { AppFilePaths } from '../../app/node/app-files.ts';
+import { downloadElectron, type ElectronDownloadLimits } from './electron-download.ts';
+import { hasDisplay, type HostSystem } from '../../app/cli/machine.ts';
 
-export type DesktopEnd =
+export type DesktopLaunchResult =
   | { readonly kind: 'ended'; readonly exitCode: number }
   /** `what` tells the user in one clause why the desktop app is unavailable. */
   | { readonly kind: 'missing'; readonly what: string };
 
-export interface DesktopOptions {
-  readonly machine: Machine;
-  readonly files: AppFiles;
+export interface DesktopLaunchOptions {
+  readonly machine: HostSystem;
+  readonly files: AppFilePaths;
   /** Prints progress messages for slow steps. */
-  readonly tell: (line: string) => void;
+  readonly print: (line: string) => void;
   readonly signal: AbortSignal;
-  readonly downloadLimits?: DownloadLimits;
+  readonly downloadLimits?: ElectronDownloadLimits;
   /** The absolute path of an export file to open. */
   readonly file?: string | undefined;
 }
@@ -31,40 +31,40 @@ export interface DesktopOptions {
  * If the app fails within this time, assume that it never showed a window, for example because the sandbox or a library
  * is missing.
  */
-const NEVER_RAN_MS = 8_000;
+const STARTUP_FAILURE_WINDOW_MS = 8_000;
 const START_FAILED = 'Electron could not open a window';
 
-const missing = (what: string): DesktopEnd => ({ kind: 'missing', what });
+const unavailable = (what: string): DesktopLaunchResult => ({ kind: 'missing', what });
 
 /** Runs the desktop app until it exits, or returns why it cannot be run. */
-export async function runDesktop(options: DesktopOptions): Promise<DesktopEnd> {
+export async function runDesktopApp(options: DesktopLaunchOptions): Promise<DesktopLaunchResult> {
   const { machine, files, signal } = options;
-  if (!hasDisplay(machine)) return missing('there is no display for a window');
-  if (!existsSync(files.desktopEntry)) return missing('the desktop app is not built');
+  if (!hasDisplay(machine)) return unavailable('there is no display for a window');
+  if (!existsSync(files.desktopEntry)) return unavailable('the desktop app is not built');
   const isPackaged = basename(files.root) === 'app.asar';
   if (!isPackaged && !existsSync(join(files.root, 'node_modules', 'electron')))
-    return missing('the desktop app is not in this package (docs/install.md)');
-  const found = isPackaged ? process.execPath : (electronBinary(files, machine.env) ?? (await fetchElectron(options)));
+    return unavailable('the desktop app is not in this package (docs/install.md)');
+  const executable = isPackaged ? process.execPath : (findElectronBinary(files, machine.env) ?? (await fetchElectron(options)));
   if (signal.aborted) return { kind: 'ended', exitCode: 0 };
-  if (found === null) return missing('Electron is not installed');
+  if (executable === null) return unavailable('Electron is not installed');
   // The file is passed as a URL, because the app accepts a plain path only if it has the extension of an export.
   const fileArgs = options.file === undefined ? [] : [pathToFileURL(options.file).href];
   const args = isPackaged ? fileArgs : [files.desktopEntry, ...fileArgs];
   // On Windows, the command of an installed app returns to the prompt immediately.
   if (isPackaged && machine.platform === 'win32')
-    return (await machine.start(found, args)) ? { kind: 'ended', exitCode: 0 } : missing(START_FAILED);
+    return (await machine.start(executable, args)) ? { kind: 'ended', exitCode: 0 } : unavailable(START_FAILED);
   // Terminals inside other Electron apps pass on ELECTRON_RUN_AS_NODE, which would make Electron run as plain Node.
-  const end = await machine.run(found, args, { output: 'shared', signal, without: ['ELECTRON_RUN_AS_NODE'] });
+  const end = await machine.run(executable, args, { output: 'shared', signal, without: ['ELECTRON_RUN_AS_NODE'] });
   if (signal.aborted) return { kind: 'ended', exitCode: 0 };
-  const neverRan = end.code === DESKTOP_FAILED || (end.code !== 0 && end.ranMs < NEVER_RAN_MS);
-  return neverRan ? missing(START_FAILED) : { kind: 'ended', exitCode: end.code ?? 1 };
+  const failedToStart = end.code === EXIT_DESKTOP_FAILED || (end.code !== 0 && end.ranMs < STARTUP_FAILURE_WINDOW_MS);
+  return failedToStart ? unavailable(START_FAILED) : { kind: 'ended', exitCode: end.code ?? 1 };
 }
 
 /**
  * Returns the executable of the `electron` package if it is completely installed. Like the package's install.js, this
  * checks that the `version` file matches the package, and reads the name from path.txt, which is written last.
  */
-function electronBinary({ root }: AppFiles, env: Machine['env']): string | null {
+function findElectronBinary({ root }: AppFilePaths, env: HostSystem['env']): string | null {
   const folder = join(root, 'node_modules', 'electron');
   const override = env['ELECTRON_OVERRIDE_DIST_PATH'];
   try {
@@ -88,10 +88,10 @@ function electronBinary({ root }: AppFiles, env: Machine['env']): string | null 
 }
 
 /** Returns the path of the downloaded executable, or null if the download failed or is disabled. */
-async function fetchElectron({ machine, files, tell, signal, downloadLimits }: DesktopOptions): Promise<string | null> {
+async function fetchElectron({ machine, files, print, signal, downloadLimits }: DesktopLaunchOptions): Promise<string | null> {
   const installer = join(files.root, 'node_modules', 'electron', 'install.js');
   const skipped = (machine.env['ELECTRON_SKIP_BINARY_DOWNLOAD'] ?? '') !== '';
   if (skipped || !existsSync(installer)) return null;
-  await downloadElectron({ machine, installer, print: tell, signal, limits: downloadLimits });
-  return electronBinary(files, machine.env);
+  await downloadElectron({ machine, installer, print: print, signal, limits: downloadLimits });
+  return findElectronBinary(files, machine.env);
 }

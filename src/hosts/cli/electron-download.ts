@@ -3,32 +3,32 @@
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { runAsNodeEnv } from '../../platform/processes/run-as-node.ts';
-import type { Machine } from '../../app/cli/machine.ts';
+import { getRunAsNodeEnv } from '../../platform/processes/run-as-node.ts';
+import type { HostSystem } from '../../app/cli/machine.ts';
 
-export interface DownloadLimits {
+export interface ElectronDownloadLimits {
   readonly progressIntervalMs: number;
   /** The download is abandoned when nothing was written for this long. */
   readonly stallMs: number;
   readonly totalMs: number;
 }
 
-export interface DownloadOptions {
-  readonly machine: Machine;
+export interface ElectronDownloadOptions {
+  readonly machine: HostSystem;
   /** The path of node_modules/electron/install.js, which verifies the checksum of what it downloads. */
   readonly installer: string;
   readonly print: (line: string) => void;
   readonly signal: AbortSignal;
-  readonly limits?: DownloadLimits | undefined;
+  readonly limits?: ElectronDownloadLimits | undefined;
 }
 
-const DEFAULT_LIMITS: DownloadLimits = { progressIntervalMs: 5_000, stallMs: 60_000, totalMs: 1_200_000 };
+const DEFAULT_LIMITS: ElectronDownloadLimits = { progressIntervalMs: 5_000, stallMs: 60_000, totalMs: 1_200_000 };
 
 const HINT =
   'to download from a mirror, set ELECTRON_MIRROR (docs/install.md); to skip the download, set ELECTRON_SKIP_BINARY_DOWNLOAD=1';
 
 /** Runs the installer until it exits. If it fails, the reason is printed. */
-export async function downloadElectron(options: DownloadOptions): Promise<void> {
+export async function downloadElectron(options: ElectronDownloadOptions): Promise<void> {
   const { machine, installer, print, signal, limits = DEFAULT_LIMITS } = options;
   const mirror = machine.env['ELECTRON_MIRROR'] ?? '';
   print(`downloading Electron (about 120 MB, only once)${mirror === '' ? '' : ' from ELECTRON_MIRROR'}`);
@@ -43,7 +43,7 @@ export async function downloadElectron(options: DownloadOptions): Promise<void> 
       signal: AbortSignal.any([signal, progress.abandoned]),
       onStderr: (text) => (stderr += text),
       env: {
-        ...runAsNodeEnv(),
+        ...getRunAsNodeEnv(),
         TMPDIR: directory,
         TEMP: directory,
         // The installer appends the version without a separator.
@@ -63,8 +63,8 @@ export async function downloadElectron(options: DownloadOptions): Promise<void> 
 function watchProgress(
   downloadDirectory: string,
   installDirectory: string,
-  { progressIntervalMs, stallMs, totalMs }: DownloadLimits,
-  print: DownloadOptions['print'],
+  { progressIntervalMs, stallMs, totalMs }: ElectronDownloadLimits,
+  print: ElectronDownloadOptions['print'],
 ): { readonly abandoned: AbortSignal; readonly stop: () => void } {
   const abort = new AbortController();
   const startMs = performance.now();

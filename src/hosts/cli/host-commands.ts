@@ -4,10 +4,10 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { UsageError } from '../../core/model/errors.ts';
-import { ENVIRONMENTS, type ProfileEnvironment } from '../../app/contract/connections.ts';
-import { accessOptions, readAccess, type AccessOptions, type AccessText } from '../../app/cli/access/access-options.ts';
-import { readConnect, readPort } from '../../app/cli/arguments.ts';
-import { thisMachine } from '../../app/cli/machine.ts';
+import { PROFILE_ENVIRONMENTS, type ProfileEnvironment } from '../../app/contract/connections.ts';
+import { createAccessOptions, parseAccessOptions, type RawAccessOptions, type AccessArguments } from '../../app/cli/access/access-options.ts';
+import { parseConnectArgument, parsePort } from '../../app/cli/arguments.ts';
+import { createHostSystem } from '../../app/cli/machine.ts';
 import { HELP_GROUPS, type CliRegistration, type CommandSyntax } from '../../app/cli/registration.ts';
 import { endSignal } from '../../app/cli/run-context.ts';
 
@@ -23,7 +23,7 @@ export interface ServeCommand {
   readonly port: number | null;
   readonly connect: string | null;
   readonly environment?: ProfileEnvironment;
-  readonly access?: AccessText;
+  readonly access?: AccessArguments;
 }
 
 /** `argv` holds the unparsed arguments after `server`. */
@@ -32,7 +32,7 @@ export interface ServerCommand {
   readonly argv: readonly string[];
 }
 
-interface ServeOptions extends AccessOptions {
+interface RawServeOptions extends RawAccessOptions {
   readonly host: string;
   readonly port?: number;
   readonly connect?: string;
@@ -46,8 +46,8 @@ export const openCli: CliRegistration<OpenCommand> = {
   order: 100,
   define: addOpenCommand,
   async run({ file }, { deps, files }) {
-    const { runOpen } = await import('./open.ts');
-    return runOpen({ ...deps, files, signal: endSignal(), machine: thisMachine(), ...fileOf(file) });
+    const { runOpenCommand } = await import('./open.ts');
+    return runOpenCommand({ ...deps, files, signal: endSignal(), machine: createHostSystem(), ...fileOf(file) });
   },
 };
 
@@ -58,8 +58,8 @@ export const serveCli: CliRegistration<ServeCommand> = {
   order: 110,
   define: addServeCommand,
   async run(command, { deps, files, env }) {
-    const { runServe } = await import('./serve.ts');
-    return runServe({ ...deps, ...command, files, env, signal: endSignal() });
+    const { runServeCommand } = await import('./serve.ts');
+    return runServeCommand({ ...deps, ...command, files, env, signal: endSignal() });
   },
 };
 
@@ -102,16 +102,16 @@ function addServeCommand(program: Command, choose: (command: ServeCommand) => vo
     .command('serve')
     .description('serve the app to browsers, and print its address')
     .option('--host <host>', 'name or address to listen on', readHost, '127.0.0.1')
-    .option('--port <port>', 'port to listen on; 0 for any free one', readPort)
-    .option('--connect <hosts>', 'open this ensemble at start: host:port,host:port/chroot', readConnect)
+    .option('--port <port>', 'port to listen on; 0 for any free one', parsePort)
+    .option('--connect <hosts>', 'open this ensemble at start: host:port,host:port/chroot', parseConnectArgument)
     .addOption(
       new Option(
         '--environment <which>',
         'what it is marked as when it is new (production, unless it is on this machine)',
-      ).choices(ENVIRONMENTS),
+      ).choices(PROFILE_ENVIRONMENTS),
     )
     .allowExcessArguments(false)
-    .action(({ host, port, connect, environment, ...options }: ServeOptions) => {
+    .action(({ host, port, connect, environment, ...options }: RawServeOptions) => {
       const marked = environment === undefined ? {} : { environment };
       choose({
         kind: 'serve',
@@ -119,19 +119,19 @@ function addServeCommand(program: Command, choose: (command: ServeCommand) => vo
         port: port ?? null,
         connect: connect ?? null,
         ...marked,
-        ...accessOfServe(serve, connect, options),
+        ...parseServeAccess(serve, connect, options),
       });
     });
-  for (const option of accessOptions(false)) serve.addOption(option);
+  for (const option of createAccessOptions(false)) serve.addOption(option);
 }
 
-function accessOfServe(
+function parseServeAccess(
   serve: Command,
   connect: string | undefined,
-  options: AccessOptions,
-): { readonly access?: AccessText } {
+  options: RawAccessOptions,
+): { readonly access?: AccessArguments } {
   try {
-    const access = readAccess(options, '');
+    const access = parseAccessOptions(options, '');
     if (access === null) return {};
     if (access.connection === null && connect === undefined)
       throw new InvalidArgumentError(

@@ -2,8 +2,8 @@
 
 import { Command, CommanderError } from 'commander';
 import { EXIT_USAGE } from '../../app/node/exit-codes.ts';
-import type { Environment } from '../../app/cli/access/passwords.ts';
-import { groupCommands, mistakeText } from '../../app/cli/guidance.ts';
+import type { EnvironmentVariables } from '../../app/cli/access/passwords.ts';
+import { groupCommandsInHelp, formatUsageError } from '../../app/cli/guidance.ts';
 import { maskUsageError } from '../../app/cli/mask-arguments.ts';
 import type { CommandSyntax, ParsedCommand } from '../../app/cli/registration.ts';
 
@@ -20,7 +20,7 @@ export function parseArguments<Parsed extends ParsedCommand>(
   syntaxes: readonly CommandSyntax<Parsed>[],
   argv: readonly string[],
   version: string,
-  env: Environment,
+  env: EnvironmentVariables,
 ): Parsed | EndCommand | undefined {
   const printed = { out: '', err: '' };
   let command: Parsed | undefined;
@@ -29,7 +29,7 @@ export function parseArguments<Parsed extends ParsedCommand>(
   };
   const program = createProgram(version);
   for (const syntax of syntaxes.toSorted((a, b) => a.order - b.order)) syntax.define(program, choose, argv, env);
-  groupCommands(program, syntaxes);
+  groupCommandsInHelp(program, syntaxes);
   for (const each of [program, ...program.commands.flatMap((verb) => [verb, ...verb.commands])]) {
     each.exitOverride().configureOutput({
       writeOut: (text) => {
@@ -38,7 +38,7 @@ export function parseArguments<Parsed extends ParsedCommand>(
       writeErr: (text) => {
         printed.err += text;
       },
-      outputError: (text, write) => write(mistakeText(each, maskUsageError(text, argv))),
+      outputError: (text, write) => write(formatUsageError(each, maskUsageError(text, argv))),
     });
   }
   const named = syntaxes.find(({ names }) => names.includes(argv[0] ?? ''));

@@ -2,12 +2,12 @@
 
 import { invariant } from '../../core/base/invariant.ts';
 import { isSystemError } from '../../core/base/thrown.ts';
-import { oneLine } from '../../core/model/visible-text.ts';
+import { toSingleLine } from '../../core/model/visible-text.ts';
 import { UsageError } from '../../core/model/errors.ts';
-import { appFiles } from '../../app/node/app-files.ts';
-import { takePasswords } from '../../app/cli/access/passwords.ts';
+import { locateAppFiles } from '../../app/node/app-files.ts';
+import { extractPasswordsFromEnv } from '../../app/cli/access/passwords.ts';
 import { createRunContext, EXIT_FAILED, stderr, stdout } from '../../app/cli/run-context.ts';
-import { readCommandLine, REGISTRATIONS } from './command-line.ts';
+import { parseCliArguments, REGISTRATIONS } from './command-line.ts';
 
 /**
  * Runs the CLI.
@@ -16,11 +16,11 @@ import { readCommandLine, REGISTRATIONS } from './command-line.ts';
  * @returns The exit code, after the command has finished.
  */
 export async function runCli(argv: readonly string[]): Promise<number> {
-  const files = appFiles(import.meta.dirname);
-  const command = readCommandLine(argv, files.version, process.env);
+  const files = locateAppFiles(import.meta.dirname);
+  const command = parseCliArguments(argv, files.version, process.env);
   // `open` leaves the passwords in the environment, because the desktop app may need them. The app does not pass them
   // on.
-  const passwords = command.kind === 'open' ? process.env : takePasswords(process.env);
+  const passwords = command.kind === 'open' ? process.env : extractPasswordsFromEnv(process.env);
   if (command.kind === 'end') {
     stdout(command.out);
     stderr(command.err);
@@ -37,7 +37,7 @@ export async function runCli(argv: readonly string[]): Promise<number> {
     return await registration.run(command, createRunContext(files, passwords));
   } catch (error) {
     if (!(error instanceof UsageError) && !isSystemError(error)) throw error;
-    stderr(`zooscope: ${oneLine(error.message)}\n`);
+    stderr(`zooscope: ${toSingleLine(error.message)}\n`);
     return EXIT_FAILED;
   }
 }

@@ -1,24 +1,24 @@
 /** Runs `zooscope serve`: composes the app, serves it with the web host, prints its address and shuts down cleanly. */
 
 import { join } from 'node:path';
-import { errorMessage, systemCode } from '../../core/base/thrown.ts';
-import { runAsNodeEnv } from '../../platform/processes/run-as-node.ts';
-import { aborted } from '../../core/tasks/cancel.ts';
+import { errorMessage, getSystemErrorCode } from '../../core/base/thrown.ts';
+import { getRunAsNodeEnv } from '../../platform/processes/run-as-node.ts';
+import { whenAborted } from '../../core/tasks/cancel.ts';
 import { isLoopback } from '../web/access.ts';
 import { startWebHost, type WebHost } from '../web/web-host.ts';
-import { accessOf } from '../../app/cli/access/open-access.ts';
-import { givenPasswords, type Environment } from '../../app/cli/access/passwords.ts';
-import type { AccessText } from '../../app/cli/access/access-options.ts';
-import { tellAddress } from './served-address.ts';
+import { toAccessSettings } from '../../app/cli/access/open-access.ts';
+import { readPasswordsFromEnv, type EnvironmentVariables } from '../../app/cli/access/passwords.ts';
+import type { AccessArguments } from '../../app/cli/access/access-options.ts';
+import { publishServedAddress } from './served-address.ts';
 import { openAppSecrets } from '../../app/node/app-secrets.ts';
-import { composeApp, type App, type StartWay } from '../../app/node/compose.ts';
-import type { AppFiles } from '../../app/node/app-files.ts';
+import { composeApp, type ComposedApp, type StartupOptions } from '../../app/node/compose.ts';
+import type { AppFilePaths } from '../../app/node/app-files.ts';
 import type { ProfileEnvironment } from '../../app/contract/connections.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { BACKEND_FEATURES } from '../features.ts';
 
-export interface ServeOptions {
-  readonly files: AppFiles;
+export interface ServeCommandOptions {
+  readonly files: AppFilePaths;
   readonly dataDirectory: string;
   readonly logger: Logger;
   readonly host: string;
@@ -30,9 +30,9 @@ export interface ServeOptions {
   /** The absolute path of an export file to open instead of an ensemble. */
   readonly file?: string;
   /** The access options for `connect`, or the saved connection to open instead. */
-  readonly access?: AccessText;
+  readonly access?: AccessArguments;
   /** The environment variables that may contain passwords. The UI prompts for any that are missing. */
-  readonly env?: Environment;
+  readonly env?: EnvironmentVariables;
   readonly stdout: (line: string) => void;
   readonly stderr: (line: string) => void;
   /** Stops the server. */
@@ -42,12 +42,12 @@ export interface ServeOptions {
 }
 
 /** A fixed port keeps the page's origin the same across runs, so the browser retains the app's local storage. */
-export const USUAL_PORT = 7181;
+export const DEFAULT_WEB_PORT = 7181;
 
-const FIRST_RUN =
+const FIRST_RUN_MESSAGE =
   'zooscope: this is the first start: three servers with a sample tree are started, for you to explore. They stop with Zooscope, and later start only when you open them\n';
 
-const WHY_NOT: Readonly<Record<string, string>> = {
+const LISTEN_ERROR_MESSAGES: Readonly<Record<string, string>> = {
   EADDRINUSE: 'the port is taken',
   EACCES: 'this port needs more rights',
   EADDRNOTAVAIL: 'this machine does not have that address',
@@ -60,7 +60,7 @@ const WHY_NOT: Readonly<Record<string, string>> = {
  * @returns The exit code.
  * @throws UsageError AlreadyRunning if another process is using the data directory.
  */
-export async function runServe(options: ServeOptions): Promise<number> {
+export async function runServeCommand(options: ServeCommandOptions): Promise<number> {
   const { files, dataDirectory, logger, signal } = options;
   const app = await composeApp({
     host: 'web',
@@ -69,7 +69,7 @@ export async function runServe(options: ServeOptions): Promise<number> {
     dataDirectory,
     secrets: openAppSecrets({ dataDirectory, logger }),
     logger,
-    serverEnv: runAsNodeEnv(),
+    serverEnv: getRunAsNodeEnv(),
   });
   try {
     const host = await listen(options, app);
@@ -82,15 +82,15 @@ export async function runServe(options: ServeOptions): Promise<number> {
       }
       // Stop waiting for the startup if a shutdown is requested first.
       await Promise.race([
-        app.chooseStart(options.connect, { ...wayOf(options), onFirstRun: () => options.stderr(FIRST_RUN) }),
-        aborted(signal),
+        app.selectStartupTarget(options.connect, { ...toStartupOptions(options), onFirstRun: () => options.stderr(FIRST_RUN_MESSAGE) }),
+        whenAborted(signal),
       ]);
       if (!signal.aborted) {
-        const takeBack = await tellAddress(dataDirectory, host.url);
+        const removeAddress = await publishServedAddress(dataDirectory, host.url);
         options.stdout(`Zooscope: ${host.url}\n`);
         await options.ready?.(host);
-        await aborted(signal);
-        await takeBack();
+        await whenAborted(signal);
+        await removeAddress();
       }
     } finally {
       await host.close();
@@ -101,31 +101,31 @@ export async function runServe(options: ServeOptions): Promise<number> {
   return 0;
 }
 
-function wayOf({ access, environment, env = {}, file }: ServeOptions): StartWay {
+function toStartupOptions({ access, environment, env = {}, file }: ServeCommandOptions): StartupOptions {
   if (file !== undefined) return { file };
-  const marked = environment === undefined ? {} : { environment };
-  if (access === undefined) return marked;
-  const secrets = givenPasswords(env);
+  const environmentField = environment === undefined ? {} : { environment };
+  if (access === undefined) return environmentField;
+  const secrets = readPasswordsFromEnv(env);
   return access.connection === null
-    ? { ...marked, access: accessOf(access), secrets }
+    ? { ...environmentField, access: toAccessSettings(access), secrets }
     : { connection: access.connection, secrets };
 }
 
-async function listen(options: ServeOptions, { openDoor, exportFolder }: App): Promise<WebHost | null> {
+async function listen(options: ServeCommandOptions, { openDoor, exportFolder }: ComposedApp): Promise<WebHost | null> {
   const { files, host, logger } = options;
   const icon = join(files.resources, 'icon.png');
   const start = (port: number): Promise<WebHost> =>
     startWebHost({ openDoor, folder: files.view, exports: exportFolder, icon, host, port, logger });
   try {
     if (options.port !== null) return await start(options.port);
-    return await start(USUAL_PORT).catch((error: unknown) => {
-      if (systemCode(error) === 'EADDRINUSE') return start(0);
+    return await start(DEFAULT_WEB_PORT).catch((error: unknown) => {
+      if (getSystemErrorCode(error) === 'EADDRINUSE') return start(0);
       throw error;
     });
   } catch (error) {
-    const why = WHY_NOT[systemCode(error)] ?? errorMessage(error);
+    const reason = LISTEN_ERROR_MESSAGES[getSystemErrorCode(error)] ?? errorMessage(error);
     options.stderr(
-      `zooscope: cannot serve on ${host}${options.port === null ? '' : `, port ${options.port}`}: ${why}\n`,
+      `zooscope: cannot serve on ${host}${options.port === null ? '' : `, port ${options.port}`}: ${reason}\n`,
     );
     return null;
   }

@@ -6,7 +6,7 @@
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
-const fileIn = (dataDirectory: string): string => join(dataDirectory, 'address');
+const getAddressFile = (dataDirectory: string): string => join(dataDirectory, 'address');
 
 /**
  * Writes the address file.
@@ -14,15 +14,15 @@ const fileIn = (dataDirectory: string): string => join(dataDirectory, 'address')
  * @param url The app's URL. Only its origin is written, without the token.
  * @returns A function that removes the file.
  */
-export async function tellAddress(dataDirectory: string, url: string): Promise<() => Promise<void>> {
-  const file = fileIn(dataDirectory);
+export async function publishServedAddress(dataDirectory: string, url: string): Promise<() => Promise<void>> {
+  const file = getAddressFile(dataDirectory);
   await writeFile(file, `${process.pid} ${new URL(url).origin}\n`, { mode: 0o600 }).catch(() => undefined);
   return () => rm(file, { force: true }).catch(() => undefined);
 }
 
 /** Returns the address at which the app is being served, or null if none is recorded or its process has exited. */
-export async function toldAddress(dataDirectory: string): Promise<string | null> {
-  const text = await readFile(fileIn(dataDirectory), 'utf8').catch(() => '');
+export async function readServedAddress(dataDirectory: string): Promise<string | null> {
+  const text = await readFile(getAddressFile(dataDirectory), 'utf8').catch(() => '');
   const [, pid = '', origin = ''] = /^(\d+) (http\S+)\n$/.exec(text) ?? [];
   if (pid === '') return null;
   try {

@@ -6,7 +6,7 @@ import type { BrowserWindow } from 'electron';
  * Returns a function that restores the window and focuses it. The function does nothing until the window has first been
  * shown, because the window has no content before that.
  */
-export function createActivator(window: BrowserWindow): () => void {
+export function createWindowActivator(window: BrowserWindow): () => void {
   // isVisible() is not enough, because it is also false for a minimized or hidden window.
   let wasShown = false;
   window.once('show', () => {

@@ -3,34 +3,34 @@
 import { readFile } from 'node:fs/promises';
 import type { CustomScheme } from 'electron';
 import { SECURITY_HEADERS } from '../../app/node/security-headers.ts';
-import type { StaticFiles } from '../../app/node/static-files.ts';
+import type { StaticFileTable } from '../../app/node/static-files.ts';
 
-export const SCHEME = 'app';
+export const APP_SCHEME_NAME = 'app';
 const HOST = 'zooscope';
 
 /** The URL that the window loads at startup. */
-export const START_URL = `${SCHEME}://${HOST}/index.html`;
+export const START_URL = `${APP_SCHEME_NAME}://${HOST}/index.html`;
 
 /**
  * The scheme's privileges, which must be registered before the app is ready. `standard` gives pages an origin, and
  * `secure` makes them a secure context.
  */
 export const APP_SCHEME: CustomScheme = {
-  scheme: SCHEME,
+  scheme: APP_SCHEME_NAME,
   privileges: { standard: true, secure: true, supportFetchAPI: true, corsEnabled: true, codeCache: true },
 };
 
 /** Whether a URL belongs to the app's own renderer. */
-export function isOurPage(url: string): boolean {
+export function isAppPageUrl(url: string): boolean {
   const parsed = URL.canParse(url) ? new URL(url) : null;
-  return parsed?.protocol === `${SCHEME}:` && parsed.host === HOST;
+  return parsed?.protocol === `${APP_SCHEME_NAME}:` && parsed.host === HOST;
 }
 
 /** Creates the protocol handler for the app's scheme. */
-export function appSchemeHandler(files: StaticFiles): (request: Request) => Promise<Response> {
+export function createAppSchemeHandler(files: StaticFileTable): (request: Request) => Promise<Response> {
   return async ({ url, method }) => {
     const file =
-      isOurPage(url) && (method === 'GET' || method === 'HEAD') ? files.get(new URL(url).pathname) : undefined;
+      isAppPageUrl(url) && (method === 'GET' || method === 'HEAD') ? files.get(new URL(url).pathname) : undefined;
     if (file === undefined) return new Response('Nothing here.', { status: 404, headers: { ...SECURITY_HEADERS } });
     const headers = { ...SECURITY_HEADERS, 'Content-Type': file.type, 'Cache-Control': 'no-store' };
     return new Response(method === 'HEAD' ? null : Uint8Array.from(await readFile(file.file)), { headers });

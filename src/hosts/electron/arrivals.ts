@@ -7,7 +7,7 @@
 import { isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { App } from 'electron';
-import type { Arrival } from '../../app/contract/window.ts';
+import type { OpenRequest } from '../../app/contract/window.ts';
 
 /**
  * Extracts the links and export files from command-line arguments, and ignores all other arguments. A plain path must
@@ -16,35 +16,35 @@ import type { Arrival } from '../../app/contract/window.ts';
  *
  * @param workingDirectory The base for relative paths.
  */
-export function arrivalsIn(args: readonly string[], folder: string): Arrival[] {
-  return args.flatMap((arg): Arrival[] => {
+export function parseOpenRequests(args: readonly string[], workingDirectory: string): OpenRequest[] {
+  return args.flatMap((arg): OpenRequest[] => {
     if (/^zk:\/\/[^/]/i.test(arg)) return [{ kind: 'link', link: arg }];
-    if (/^file:/i.test(arg)) return [{ kind: 'file', file: fileOfAddress(arg) }];
+    if (/^file:/i.test(arg)) return [{ kind: 'file', file: fileUrlToPathOrRaw(arg) }];
     const isExport = !arg.startsWith('-') && /\.jsonl(\.gz|\.zst)?$/i.test(arg);
-    return isExport ? [{ kind: 'file', file: isAbsolute(arg) ? arg : join(folder, arg) }] : [];
+    return isExport ? [{ kind: 'file', file: isAbsolute(arg) ? arg : join(workingDirectory, arg) }] : [];
   });
 }
 
 /**
  * Converts a `file:` URL to a path. An invalid URL is returned unchanged, so that the error appears when it is opened.
  */
-function fileOfAddress(address: string): string {
+function fileUrlToPathOrRaw(url: string): string {
   try {
-    return fileURLToPath(address);
+    return fileURLToPath(url);
   } catch {
-    return address;
+    return url;
   }
 }
 
 /**
  * Returns the arguments for relaunching the app: the current ones, with their links and files replaced by `requests`.
  */
-export function argumentsAfter(own: readonly string[], arrived: readonly Arrival[]): string[] {
-  const left = own.filter((arg) => arrivalsIn([arg], '/').length === 0);
+export function buildRelaunchArguments(currentArgs: readonly string[], requests: readonly OpenRequest[]): string[] {
+  const otherArgs = currentArgs.filter((arg) => parseOpenRequests([arg], '/').length === 0);
   return [
-    ...left,
-    ...arrived.flatMap((arrival) =>
-      arrival.kind === 'link' ? [arrival.link] : arrival.kind === 'file' ? [arrival.file] : [],
+    ...otherArgs,
+    ...requests.flatMap((request) =>
+      request.kind === 'link' ? [request.link] : request.kind === 'file' ? [request.file] : [],
     ),
   ];
 }
@@ -55,22 +55,22 @@ export function argumentsAfter(own: readonly string[], arrived: readonly Arrival
  *
  * @returns A function that sets the receiver for the queued requests and all later ones.
  */
-export function collectArrivals(app: App, first: readonly Arrival[]): (give: (arrival: Arrival) => void) => void {
-  const early = [...first];
-  let give = (arrival: Arrival): void => void early.push(arrival);
-  app.on('second-instance', (_event, args, folder) => {
-    for (const arrival of arrivalsIn(args.slice(1), folder)) give(arrival);
+export function collectOpenRequests(app: App, initial: readonly OpenRequest[]): (deliver: (request: OpenRequest) => void) => void {
+  const queued = [...initial];
+  let deliver = (request: OpenRequest): void => void queued.push(request);
+  app.on('second-instance', (_event, args, workingDirectory) => {
+    for (const request of parseOpenRequests(args.slice(1), workingDirectory)) deliver(request);
   });
   app.on('open-url', (event, url) => {
     event.preventDefault();
-    for (const arrival of arrivalsIn([url], '/')) give(arrival);
+    for (const request of parseOpenRequests([url], '/')) deliver(request);
   });
   app.on('open-file', (event, file) => {
     event.preventDefault();
-    give({ kind: 'file', file });
+    deliver({ kind: 'file', file });
   });
   return (next) => {
-    give = next;
-    for (const arrival of early.splice(0)) next(arrival);
+    deliver = next;
+    for (const request of queued.splice(0)) next(request);
   };
 }

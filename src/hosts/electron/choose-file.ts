@@ -8,15 +8,15 @@ import { writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { basename, dirname, extname, isAbsolute, join } from 'node:path';
 import { app, BrowserWindow, dialog, type FileFilter, type OpenDialogOptions } from 'electron';
-import { fileFailure } from '../../platform/files/file-failure.ts';
-import type { ExportFiles, HostWindow } from '../../app/service/ports.ts';
+import { toFileError } from '../../platform/files/file-failure.ts';
+import type { ExportFileSystem, HostWindow } from '../../app/service/ports.ts';
 import { readPortalVersion, systemConfirmsReplace, usesGtk4 } from './replace-prompt.ts';
-import type { Texts } from './texts.ts';
+import type { MainProcessTexts } from './texts.ts';
 
 const EXPORT_EXTENSIONS = ['gz', 'jsonl', 'json', 'txt', 'zst'];
 
 export interface FileDialogs extends Pick<HostWindow, 'choosePath' | 'saveFile'> {
-  readonly chooseExportFile: ExportFiles['choose'];
+  readonly chooseExportFile: ExportFileSystem['choose'];
 }
 
 interface SaveTarget {
@@ -25,7 +25,7 @@ interface SaveTarget {
   readonly replace: boolean;
 }
 
-export function createFileDialogs(texts: () => Texts): FileDialogs {
+export function createFileDialogs(texts: () => MainProcessTexts): FileDialogs {
   let lastDirectory: string | null = null;
   const createFilters = (name: string, extensions: string[]): FileFilter[] => [
     { name, extensions },
@@ -57,7 +57,7 @@ export function createFileDialogs(texts: () => Texts): FileDialogs {
       if (target === null) return false;
       lastDirectory = dirname(target.file);
       await writeFile(target.file, bytes, { flag: target.replace ? 'w' : 'wx' }).catch((error: unknown) => {
-        throw fileFailure(target.file, error);
+        throw toFileError(target.file, error);
       });
       return true;
     },
@@ -65,8 +65,8 @@ export function createFileDialogs(texts: () => Texts): FileDialogs {
 }
 
 /** A dialog can start only at an absolute path. */
-function toDefaultPath(typed: string): { defaultPath?: string } {
-  const trimmed = typed.trim();
+function toDefaultPath(input: string): { defaultPath?: string } {
+  const trimmed = input.trim();
   const path = /^~[\\/]/.test(trimmed) ? join(homedir(), trimmed.slice(2)) : trimmed;
   return isAbsolute(path) ? { defaultPath: path } : {};
 }
@@ -82,7 +82,7 @@ async function showOpenDialog(options: OpenDialogOptions): Promise<string | null
 async function chooseSaveTarget(
   start: { defaultPath?: string },
   filters: FileFilter[],
-  texts: Texts,
+  texts: MainProcessTexts,
 ): Promise<SaveTarget | null> {
   const [window] = BrowserWindow.getAllWindows();
   if (window === undefined) return null;
@@ -98,7 +98,7 @@ async function chooseSaveTarget(
   return chooseSaveTarget({ defaultPath: file }, filters, texts);
 }
 
-async function confirmReplace(window: BrowserWindow, file: string, texts: Texts): Promise<boolean> {
+async function confirmReplace(window: BrowserWindow, file: string, texts: MainProcessTexts): Promise<boolean> {
   const requiredPortalVersion = app.commandLine.getSwitchValue('xdg-portal-required-version');
   if (await systemConfirmsReplace({ platform: process.platform, requiredPortalVersion, readPortalVersion, usesGtk4 }))
     return true;

@@ -6,51 +6,51 @@
 
 import type { EventEmitter } from 'node:events';
 import { dialog, type App, type BrowserWindow } from 'electron';
-import type { WindowDesk } from '../../app/service/shell/window-desk.ts';
-import type { Texts } from './texts.ts';
+import type { WindowBridge } from '../../app/service/shell/window-desk.ts';
+import type { MainProcessTexts } from './texts.ts';
 
-export interface ClosingOptions {
+export interface CloseGuardOptions {
   readonly app: App;
   /** Typed as an EventEmitter because Electron's types do not show that the `shutdown` event can be prevented. */
   readonly powerMonitor: EventEmitter;
-  readonly desk: WindowDesk;
+  readonly desk: WindowBridge;
   /** Returns the number of jobs that would stop if the app exits. */
   readonly jobs: () => number;
-  readonly texts: () => Texts;
+  readonly texts: () => MainProcessTexts;
   /** Restores and focuses the window, so that the user sees a dialog that is attached to it. */
   readonly activate: () => void;
 }
 
-export interface Closing {
+export interface CloseGuard {
   /** Closes the window without asking. Use this if the user has already confirmed. */
-  readonly leave: () => void;
+  readonly forceClose: () => void;
 }
 
 /** Installs the handlers that ask for confirmation before the window closes. */
-export function careForClosing(window: BrowserWindow, options: ClosingOptions): Closing {
+export function guardWindowClose(window: BrowserWindow, options: CloseGuardOptions): CloseGuard {
   const { app, powerMonitor, desk, jobs } = options;
   let allowed = false;
-  let asking = false;
+  let isConfirming = false;
   let signalled = false;
 
-  const leave = (): void => {
+  const forceClose = (): void => {
     allowed = true;
     // Use destroy(), because close() would wait for a renderer that may hang. The app exits with its last window.
     if (!window.isDestroyed()) window.destroy();
   };
-  const ask = async (): Promise<void> => {
+  const confirmClose = async (): Promise<void> => {
     // Repeat the request even if one is pending, because the renderer may have started to hang since then.
-    const answered = desk.mayClose();
-    if (asking) return;
-    asking = true;
-    const answer = await answered;
-    const lost = answer === 'silent' && (desk.unsaved > 0 || jobs() > 0);
-    if (lost) options.activate();
-    const leaves = lost ? await askInItsPlace(window, desk.unsaved, jobs(), options.texts()) : answer !== 'stay';
-    asking = false;
+    const pendingDecision = desk.requestClose();
+    if (isConfirming) return;
+    isConfirming = true;
+    const decision = await pendingDecision;
+    const wouldLoseWork = decision === 'silent' && (desk.unsaved > 0 || jobs() > 0);
+    if (wouldLoseWork) options.activate();
+    const shouldClose = wouldLoseWork ? await confirmCloseNatively(window, desk.unsaved, jobs(), options.texts()) : decision !== 'stay';
+    isConfirming = false;
     signalled = false;
-    if (!leaves) return;
-    if (answer === 'silent') return leave();
+    if (!shouldClose) return;
+    if (decision === 'silent') return forceClose();
     allowed = true;
     window.close();
   };
@@ -58,7 +58,7 @@ export function careForClosing(window: BrowserWindow, options: ClosingOptions): 
   window.on('close', (event) => {
     if (allowed) return;
     event.preventDefault();
-    void ask();
+    void confirmClose();
   });
   window.webContents.on('will-prevent-unload', (event) => {
     if (allowed) event.preventDefault();
@@ -79,11 +79,11 @@ export function careForClosing(window: BrowserWindow, options: ClosingOptions): 
   for (const name of ['SIGINT', 'SIGTERM'] as const) {
     process.on(name, () => {
       // The first signal quits, which opens the prompt. A second one while the prompt is open closes the window.
-      if (signalled) leave();
+      if (signalled) forceClose();
       signalled = true;
     });
   }
-  return { leave };
+  return { forceClose };
 }
 
 /**
@@ -91,11 +91,11 @@ export function careForClosing(window: BrowserWindow, options: ClosingOptions): 
  *
  * @returns Whether to close the window.
  */
-async function askInItsPlace(
+async function confirmCloseNatively(
   window: BrowserWindow,
   edits: number,
   jobs: number,
-  { loses, losesText, close, cancel }: Texts,
+  { loses, losesText, close, cancel }: MainProcessTexts,
 ): Promise<boolean> {
   const options = {
     type: 'warning' as const,

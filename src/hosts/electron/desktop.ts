@@ -19,51 +19,51 @@ import {
 } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
 import { errorMessage } from '../../core/base/thrown.ts';
-import type { Arrival, PageMenu } from '../../app/contract/window.ts';
-import { nodeStore } from '../../platform/files/node-store.ts';
-import type { WindowDesk } from '../../app/service/shell/window-desk.ts';
-import type { AppFiles } from '../../app/node/app-files.ts';
+import type { OpenRequest, NativeMenuDefinition } from '../../app/contract/window.ts';
+import { createJsonFileStore } from '../../platform/files/node-store.ts';
+import type { WindowBridge } from '../../app/service/shell/window-desk.ts';
+import type { AppFilePaths } from '../../app/node/app-files.ts';
 import { openAppSecrets } from '../../app/node/app-secrets.ts';
-import { composeApp, type App } from '../../app/node/compose.ts';
-import { DESKTOP_FAILED } from '../../app/node/exit-codes.ts';
+import { composeApp, type ComposedApp } from '../../app/node/compose.ts';
+import { EXIT_DESKTOP_FAILED } from '../../app/node/exit-codes.ts';
 import { listStaticFiles } from '../../app/node/static-files.ts';
-import type { CallDoor } from '../../app/node/view-session.ts';
-import { createActivator } from './activation.ts';
-import { appSchemeHandler, isOurPage, SCHEME } from './app-scheme.ts';
-import { argumentsAfter, arrivalsIn } from './arrivals.ts';
+import type { RendererDispatcher } from '../../app/node/view-session.ts';
+import { createWindowActivator } from './activation.ts';
+import { createAppSchemeHandler, isAppPageUrl, APP_SCHEME_NAME } from './app-scheme.ts';
+import { buildRelaunchArguments, parseOpenRequests } from './arrivals.ts';
 import { createFileDialogs } from './choose-file.ts';
-import { careForClosing } from './closing.ts';
-import { hostWindow } from './host-window.ts';
-import { openIpcDoor } from './ipc-door.ts';
-import { showJobSigns } from './job-signs.ts';
-import { underWay } from './jobs.ts';
-import { lockDownPages, lockDownSession } from './lock-down.ts';
-import { menuTemplate } from './menu.ts';
-import { followJobs, followSettings } from './own-view.ts';
-import { careForPage } from './page-care.ts';
-import { formerDesktopSecrets, safeStorageKeychain } from './secrets.ts';
-import { textsIn, type Texts } from './texts.ts';
+import { guardWindowClose } from './closing.ts';
+import { createHostWindow } from './host-window.ts';
+import { startIpcServer } from './ipc-door.ts';
+import { createJobIndicators } from './job-signs.ts';
+import { listActiveJobs } from './jobs.ts';
+import { lockDownPages, lockDownElectronSession } from './lock-down.ts';
+import { createAppMenuTemplate } from './menu.ts';
+import { subscribeToJobs, subscribeToSettings } from './own-view.ts';
+import { attachRendererRecovery } from './page-care.ts';
+import { openLegacyDesktopSecrets, createSafeStorageKeychain } from './secrets.ts';
+import { getMainProcessTexts, type MainProcessTexts } from './texts.ts';
 import { offerUpdate } from './updates.ts';
 import { attachWindowMenus } from './window-menus.ts';
-import { makeWindow, showPage } from './window.ts';
+import { createMainWindow, loadStartPage } from './window.ts';
 import { BACKEND_FEATURES } from '../features.ts';
 
-export interface DesktopOptions {
-  readonly files: AppFiles;
+export interface StartDesktopOptions {
+  readonly files: AppFilePaths;
   readonly dataDirectory: string;
   readonly logger: Logger;
   /** The path of the log file. */
   readonly logFile: string;
   /** Sets the receiver for the links and files that the app is asked to open, including those queued since startup. */
-  readonly arrivals: (give: (arrival: Arrival) => void) => void;
+  readonly arrivals: (deliver: (request: OpenRequest) => void) => void;
 }
 
 /**
  * Starts the desktop app. Resolves once the window exists, or when startup has failed and the process is about to exit.
  */
-export async function startDesktop(options: DesktopOptions): Promise<void> {
+export async function startDesktopApp(options: StartDesktopOptions): Promise<void> {
   try {
-    await show(options);
+    await launch(options);
   } catch (error) {
     const message = errorMessage(error);
     options.logger.log('error', message);
@@ -72,104 +72,104 @@ export async function startDesktop(options: DesktopOptions): Promise<void> {
   }
 }
 
-async function show(options: DesktopOptions): Promise<void> {
+async function launch(options: StartDesktopOptions): Promise<void> {
   const { files, dataDirectory, logger } = options;
   logger.log('info', `Zooscope ${files.version} starts`);
   lockDownPages(app, shell, logger);
-  lockDownSession(session.defaultSession);
-  protocol.handle(SCHEME, appSchemeHandler(await listStaticFiles(files.view)));
+  lockDownElectronSession(session.defaultSession);
+  protocol.handle(APP_SCHEME_NAME, createAppSchemeHandler(await listStaticFiles(files.view)));
 
   // The callback is safe, because `texts` is assigned long before the renderer can open a file dialog.
   const composed = await compose(options, () => texts());
-  const closeDoor = openIpcDoor({ ipcMain, openDoor: composed.openDoor, logger, isOurPage });
-  const windowStore = nodeStore(join(dataDirectory, 'window.json'));
-  endCleanly(async () => {
-    closeDoor();
+  const stopIpcServer = startIpcServer({ ipcMain, openDoor: composed.openDoor, logger, isOurPage: isAppPageUrl });
+  const windowStore = createJsonFileStore(join(dataDirectory, 'window.json'));
+  closeBeforeQuit(async () => {
+    stopIpcServer();
     await composed.close();
     // A store runs its operations in order, so this waits until the window's position has been saved.
     await windowStore.load();
   });
-  const own = composed.openDoor();
-  const texts: () => Texts = await speakAsTheApp(own, composed.window);
+  const dispatcher = composed.openDoor();
+  const texts: () => MainProcessTexts = await syncNativeUiWithSettings(dispatcher, composed.window);
 
-  await composed.chooseStart(null);
-  const window = await makeWindow({
+  await composed.selectStartupTarget(null);
+  const window = await createMainWindow({
     preload: files.preload,
     icon: join(files.resources, 'icon.png'),
     store: windowStore,
     logger,
   });
-  const activate = createActivator(window);
-  careForWindow(window, composed, own, { texts, logger, activate });
-  options.arrivals((arrival) => {
-    composed.window.arrive(arrival);
+  const activate = createWindowActivator(window);
+  attachWindowHandlers(window, composed, dispatcher, { texts, logger, activate });
+  options.arrivals((request) => {
+    composed.window.queueOpenRequest(request);
     activate();
   });
-  await showPage(window);
+  await loadStartPage(window);
   void offerUpdate(window, { texts, logger });
 }
 
 interface WindowDeps {
-  readonly texts: () => Texts;
+  readonly texts: () => MainProcessTexts;
   readonly logger: Logger;
   readonly activate: () => void;
 }
 
-function careForWindow(window: BrowserWindow, composed: App, own: CallDoor, deps: WindowDeps): void {
+function attachWindowHandlers(window: BrowserWindow, composed: ComposedApp, dispatcher: RendererDispatcher, deps: WindowDeps): void {
   const { texts, logger, activate } = deps;
-  const desk = composed.window;
-  desk.onActivate(activate);
-  const jobs = followJobs(
-    own,
-    showJobSigns(window, {
+  const bridge = composed.window;
+  bridge.onActivate(activate);
+  const jobs = subscribeToJobs(
+    dispatcher,
+    createJobIndicators(window, {
       texts,
-      onChosen(jobId) {
-        desk.arrive({ kind: 'job', jobId });
+      onNotificationClick(jobId) {
+        bridge.queueOpenRequest({ kind: 'job', jobId });
         activate();
       },
     }),
   );
-  const closing = careForClosing(window, {
+  const closeGuard = guardWindowClose(window, {
     app,
     powerMonitor,
-    desk,
+    desk: bridge,
     texts,
     activate,
-    jobs: () => underWay(jobs()).length,
+    jobs: () => listActiveJobs(jobs()).length,
   });
-  careForPage(window, {
+  attachRendererRecovery(window, {
     texts,
     logger,
     activate,
     onNeverShown(reason) {
       logger.log('error', `the window could not be shown: ${reason}`);
-      void composed.close().finally(() => app.exit(DESKTOP_FAILED));
+      void composed.close().finally(() => app.exit(EXIT_DESKTOP_FAILED));
     },
     onCrashed() {
-      if (desk.unsaved > 0) desk.arrive({ kind: 'crash', edits: desk.unsaved });
-      desk.pageLost();
+      if (bridge.unsaved > 0) bridge.queueOpenRequest({ kind: 'crash', edits: bridge.unsaved });
+      bridge.handleRendererLost();
     },
-    quit: closing.leave,
+    quit: closeGuard.forceClose,
   });
   attachWindowMenus(window, texts);
   app.on('second-instance', (_event, args, folder) => {
     if (!window.isDestroyed()) return activate();
     // This instance is quitting and the second one has already exited, so a new one must open its links and files.
-    app.relaunch({ args: argumentsAfter(process.argv.slice(1), arrivalsIn(args.slice(1), folder)) });
+    app.relaunch({ args: buildRelaunchArguments(process.argv.slice(1), parseOpenRequests(args.slice(1), folder)) });
   });
 }
 
-function compose({ files, dataDirectory, logger, logFile }: DesktopOptions, texts: () => Texts): Promise<App> {
+function compose({ files, dataDirectory, logger, logFile }: StartDesktopOptions, texts: () => MainProcessTexts): Promise<ComposedApp> {
   const { platform } = process;
-  const former = { safeStorage, platform, store: nodeStore(join(dataDirectory, 'secrets.json')), logger };
+  const former = { safeStorage, platform, store: createJsonFileStore(join(dataDirectory, 'secrets.json')), logger };
   const secrets = openAppSecrets({
     dataDirectory,
     logger,
-    otherKeychain: safeStorageKeychain({ safeStorage, platform }),
-    former: formerDesktopSecrets(former),
+    otherKeychain: createSafeStorageKeychain({ safeStorage, platform }),
+    former: openLegacyDesktopSecrets(former),
   });
   const dialogs = createFileDialogs(texts);
-  const window = hostWindow({
+  const window = createHostWindow({
     shell,
     logFile,
     version: files.version,
@@ -195,27 +195,27 @@ function compose({ files, dataDirectory, logger, logFile }: DesktopOptions, text
  *
  * @returns A function that returns the current texts.
  */
-async function speakAsTheApp(own: CallDoor, desk: WindowDesk): Promise<() => Texts> {
-  let texts = textsIn('system', app.getPreferredSystemLanguages());
-  let menus: readonly PageMenu[] = [];
+async function syncNativeUiWithSettings(dispatcher: RendererDispatcher, bridge: WindowBridge): Promise<() => MainProcessTexts> {
+  let texts = getMainProcessTexts('system', app.getPreferredSystemLanguages());
+  let menus: readonly NativeMenuDefinition[] = [];
   const showMenus = (): void =>
     Menu.setApplicationMenu(
       Menu.buildFromTemplate(
-        menuTemplate({
+        createAppMenuTemplate({
           platform: process.platform,
           texts,
           menus,
-          choose: (command) => desk.choose(command),
+          choose: (command) => bridge.runMenuCommand(command),
           sendNativeAction: (action) => Menu.sendActionToFirstResponder(action),
         }),
       ),
     );
-  desk.onMenus((now) => {
+  bridge.onMenus((now) => {
     menus = now;
     showMenus();
   });
-  await followSettings(own, ({ language, theme }) => {
-    texts = textsIn(language, app.getPreferredSystemLanguages());
+  await subscribeToSettings(dispatcher, ({ language, theme }) => {
+    texts = getMainProcessTexts(language, app.getPreferredSystemLanguages());
     nativeTheme.themeSource = theme;
     showMenus();
   });
@@ -223,7 +223,7 @@ async function speakAsTheApp(own: CallDoor, desk: WindowDesk): Promise<() => Tex
 }
 
 /** Delays quitting until `close` has finished. */
-function endCleanly(close: () => Promise<void>): void {
+function closeBeforeQuit(close: () => Promise<void>): void {
   let closed = false;
   app.on('window-all-closed', () => app.quit());
   for (const name of ['SIGINT', 'SIGTERM'] as const) process.on(name, () => app.quit());

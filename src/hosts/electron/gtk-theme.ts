@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
 
-const DarkSettings = v.object({ settings: v.object({ theme: v.literal('dark') }) });
+const DarkSettingsSchema = v.object({ settings: v.object({ theme: v.literal('dark') }) });
 
 /** Selects GTK's built-in dark theme if the saved theme is dark, unless the user has set GTK_THEME. */
 export function applyGtkTheme(platform: string, env: Record<string, string | undefined>, dataDirectory: string): void {
@@ -16,7 +16,7 @@ export function applyGtkTheme(platform: string, env: Record<string, string | und
 
 function isDarkThemeSaved(dataDirectory: string): boolean {
   try {
-    return v.is(DarkSettings, JSON.parse(readFileSync(join(dataDirectory, 'settings.json'), 'utf8')));
+    return v.is(DarkSettingsSchema, JSON.parse(readFileSync(join(dataDirectory, 'settings.json'), 'utf8')));
   } catch {
     // The settings service reports a damaged file later.
     return false;

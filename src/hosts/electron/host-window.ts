@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { release } from 'node:os';
 import { join } from 'node:path';
 import type { Shell } from 'electron';
-import { fileFailure } from '../../platform/files/file-failure.ts';
+import { toFileError } from '../../platform/files/file-failure.ts';
 import type { HostWindow } from '../../app/service/ports.ts';
 
 export interface HostWindowOptions {
@@ -17,7 +17,7 @@ export interface HostWindowOptions {
   readonly dialogs: Pick<HostWindow, 'choosePath' | 'saveFile'>;
 }
 
-export function hostWindow(options: HostWindowOptions): HostWindow {
+export function createHostWindow(options: HostWindowOptions): HostWindow {
   const { shell, logFile, version, language, manualDirectory, dialogs } = options;
   return {
     choosePath: (request) => dialogs.choosePath(request),
@@ -25,7 +25,7 @@ export function hostWindow(options: HostWindowOptions): HostWindow {
     readManualPage(page) {
       const file = join(manualDirectory, `${page}.md`);
       return readFile(file, 'utf8').catch((error: unknown) => {
-        throw fileFailure(file, error);
+        throw toFileError(file, error);
       });
     },
     showLogs: () => shell.showItemInFolder(logFile),

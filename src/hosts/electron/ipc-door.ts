@@ -6,12 +6,12 @@
 
 import type { IpcMain, IpcMainEvent, WebContents } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
-import { serveView, type OpenDoor, type ViewChannel } from '../../app/node/view-session.ts';
-import { CLOSED, FRAME, OPEN } from './channels.ts';
+import { serveRenderer, type DispatcherFactory, type RendererChannel } from '../../app/node/view-session.ts';
+import { IPC_CLOSED_CHANNEL, IPC_FRAME_CHANNEL, IPC_OPEN_CHANNEL } from './channels.ts';
 
-export interface IpcDoorOptions {
+export interface IpcServerOptions {
   readonly ipcMain: IpcMain;
-  readonly openDoor: OpenDoor;
+  readonly openDoor: DispatcherFactory;
   readonly logger: Logger;
   /** Whether a URL belongs to the app's own renderer. */
   readonly isOurPage: (url: string) => boolean;
@@ -24,7 +24,7 @@ interface NavigationStart {
 }
 
 /** The RPC connection of one window. */
-interface Served {
+interface WindowConnection {
   receive(frame: unknown): void;
   end(): void;
 }
@@ -34,34 +34,34 @@ interface Served {
  *
  * @returns A function that stops listening and ends all connections.
  */
-export function openIpcDoor(options: IpcDoorOptions): () => void {
+export function startIpcServer(options: IpcServerOptions): () => void {
   const { ipcMain, openDoor, logger, isOurPage } = options;
-  const served = new Map<number, Served>();
+  const connections = new Map<number, WindowConnection>();
 
-  const trusted = (event: IpcMainEvent): boolean => {
+  const isTrustedSender = (event: IpcMainEvent): boolean => {
     const frame = event.senderFrame;
-    const ours = frame !== null && frame === event.sender.mainFrame && isOurPage(frame.url);
-    if (!ours) logger.log('warn', `a message was refused: it came from ${frame?.url ?? 'a frame that is gone'}`);
-    return ours;
+    const isTrusted = frame !== null && frame === event.sender.mainFrame && isOurPage(frame.url);
+    if (!isTrusted) logger.log('warn', `a message was refused: it came from ${frame?.url ?? 'a frame that is gone'}`);
+    return isTrusted;
   };
   const onOpen = (event: IpcMainEvent): void => {
-    if (!trusted(event)) return;
+    if (!isTrustedSender(event)) return;
     const { sender } = event;
-    served.get(sender.id)?.end();
-    const { view, channel } = windowChannel(sender, isOurPage, () => served.delete(sender.id));
-    served.set(sender.id, view);
-    serveView(channel, openDoor, logger);
+    connections.get(sender.id)?.end();
+    const { view, channel } = createWindowChannel(sender, isOurPage, () => connections.delete(sender.id));
+    connections.set(sender.id, view);
+    serveRenderer(channel, openDoor, logger);
   };
   const onFrame = (event: IpcMainEvent, frame: unknown): void => {
-    if (trusted(event)) served.get(event.sender.id)?.receive(frame);
+    if (isTrustedSender(event)) connections.get(event.sender.id)?.receive(frame);
   };
 
-  ipcMain.on(OPEN, onOpen);
-  ipcMain.on(FRAME, onFrame);
+  ipcMain.on(IPC_OPEN_CHANNEL, onOpen);
+  ipcMain.on(IPC_FRAME_CHANNEL, onFrame);
   return () => {
-    ipcMain.off(OPEN, onOpen);
-    ipcMain.off(FRAME, onFrame);
-    for (const view of [...served.values()]) view.end();
+    ipcMain.off(IPC_OPEN_CHANNEL, onOpen);
+    ipcMain.off(IPC_FRAME_CHANNEL, onFrame);
+    for (const view of [...connections.values()]) view.end();
   };
 }
 
@@ -70,11 +70,11 @@ export function openIpcDoor(options: IpcDoorOptions): () => void {
  *
  * @param onEnded Called once when the channel ends.
  */
-function windowChannel(
+function createWindowChannel(
   contents: WebContents,
   isOurPage: (url: string) => boolean,
-  ended: () => void,
-): { view: Served; channel: ViewChannel } {
+  onEnded: () => void,
+): { view: WindowConnection; channel: RendererChannel } {
   let open = true;
   let receive: (frame: unknown) => void = () => undefined;
   let closed: () => void = () => undefined;
@@ -86,11 +86,11 @@ function windowChannel(
     contents.off('render-process-gone', end);
     contents.off('did-start-navigation', onNavigation);
     contents.off('did-navigate', onNavigated);
-    ended();
+    onEnded();
     closed();
   };
   const close = (reason: string): void => {
-    if (open && !contents.isDestroyed()) contents.send(CLOSED, reason);
+    if (open && !contents.isDestroyed()) contents.send(IPC_CLOSED_CHANNEL, reason);
     end();
   };
   // This also covers a reload. Close the channel when the navigation starts, because the next page may connect before
@@ -107,9 +107,9 @@ function windowChannel(
   contents.on('did-start-navigation', onNavigation);
   contents.on('did-navigate', onNavigated);
 
-  const channel: ViewChannel = {
+  const channel: RendererChannel = {
     send(frame) {
-      if (open && !contents.isDestroyed()) contents.send(FRAME, frame);
+      if (open && !contents.isDestroyed()) contents.send(IPC_FRAME_CHANNEL, frame);
     },
     onFrame(listener) {
       receive = listener;

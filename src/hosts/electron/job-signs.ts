@@ -4,22 +4,22 @@
  */
 
 import { Notification, powerSaveBlocker, type BrowserWindow } from 'electron';
-import { keepsAwake, newlyEnded, placeOf, progressOf, type Jobs } from './jobs.ts';
-import type { Texts } from './texts.ts';
+import { shouldPreventSleep, findFinishedLongJobs, formatJobPath, computeTaskbarProgress, type JobsById } from './jobs.ts';
+import type { MainProcessTexts } from './texts.ts';
 
-export interface JobSignsOptions {
-  readonly texts: () => Texts;
+export interface JobIndicatorOptions {
+  readonly texts: () => MainProcessTexts;
   /** Called when the user clicks the notification of a job. */
-  readonly onChosen: (jobId: string) => void;
+  readonly onNotificationClick: (jobId: string) => void;
 }
 
 /** @returns A listener that must be called whenever the jobs change. */
-export function showJobSigns(
+export function createJobIndicators(
   window: BrowserWindow,
-  { texts, onChosen }: JobSignsOptions,
-): (now: Jobs, before: Jobs) => void {
+  { texts, onNotificationClick }: JobIndicatorOptions,
+): (current: JobsById, previous: JobsById) => void {
   let blocker: number | null = null;
-  let shown = -1;
+  let shownProgress = -1;
   // Hold a reference to each notification. Otherwise it is garbage collected and its click event is lost.
   const notifications = new Set<Notification>();
 
@@ -33,18 +33,18 @@ export function showJobSigns(
   const notify = (jobId: string, title: string, body: string): void => {
     const notification = new Notification({ title, body });
     notifications.add(notification);
-    notification.on('click', () => onChosen(jobId));
+    notification.on('click', () => onNotificationClick(jobId));
     notification.on('close', () => notifications.delete(notification));
     notification.show();
   };
-  return (now, before) => {
-    stayAwake(keepsAwake(now));
+  return (current, previous) => {
+    stayAwake(shouldPreventSleep(current));
     if (window.isDestroyed()) return;
-    const progress = progressOf(now);
-    if (progress !== shown) window.setProgressBar(progress);
-    shown = progress;
+    const progress = computeTaskbarProgress(current);
+    if (progress !== shownProgress) window.setProgressBar(progress);
+    shownProgress = progress;
     if (window.isFocused() || !Notification.isSupported()) return;
-    for (const job of newlyEnded(now, before))
-      notify(job.jobId, job.state === 'done' ? texts().jobDone : texts().jobStopped, placeOf(job));
+    for (const job of findFinishedLongJobs(current, previous))
+      notify(job.jobId, job.state === 'done' ? texts().jobDone : texts().jobStopped, formatJobPath(job));
   };
 }

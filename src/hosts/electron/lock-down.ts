@@ -5,13 +5,13 @@
 
 import type { App, Session, Shell, WebContents } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
-import { isOurPage } from './app-scheme.ts';
+import { isAppPageUrl } from './app-scheme.ts';
 
 /** The sites that the app's links may open in the system browser. */
-const LINKED_HOSTS: ReadonlySet<string> = new Set(['zookeeper.apache.org', 'github.com', 'issues.apache.org']);
+const EXTERNAL_LINK_HOSTS: ReadonlySet<string> = new Set(['zookeeper.apache.org', 'github.com', 'issues.apache.org']);
 
 /** The permissions of the app's own page: copying, pasting into an editor, and showing alert notifications. */
-const PERMISSIONS: ReadonlySet<string> = new Set(['clipboard-sanitized-write', 'clipboard-read', 'notifications']);
+const ALLOWED_PERMISSIONS: ReadonlySet<string> = new Set(['clipboard-sanitized-write', 'clipboard-read', 'notifications']);
 
 const LOCAL_SCHEMES: ReadonlySet<string> = new Set(['app:', 'blob:', 'data:', 'devtools:']);
 
@@ -21,18 +21,18 @@ export function lockDownPages(app: App, shell: Shell, logger: Logger): void {
 }
 
 function lockDownPage(contents: WebContents, shell: Shell, logger: Logger): void {
-  const refuse = (event: { preventDefault(): void }, url: string): void => {
+  const blockNavigation = (event: { preventDefault(): void }, url: string): void => {
     // A reload is a navigation to the page itself.
-    if (isOurPage(url)) return;
+    if (isAppPageUrl(url)) return;
     event.preventDefault();
     logger.log('warn', `a page was not let go to ${url}`);
   };
-  contents.on('will-navigate', (event) => refuse(event, event.url));
-  contents.on('will-redirect', (event) => refuse(event, event.url));
-  contents.on('will-frame-navigate', (event) => refuse(event, event.url));
+  contents.on('will-navigate', (event) => blockNavigation(event, event.url));
+  contents.on('will-redirect', (event) => blockNavigation(event, event.url));
+  contents.on('will-frame-navigate', (event) => blockNavigation(event, event.url));
   contents.on('will-attach-webview', (event) => event.preventDefault());
   contents.setWindowOpenHandler(({ url }) => {
-    if (mayOpenOutside(url)) void shell.openExternal(url).catch(() => undefined);
+    if (isAllowedExternalUrl(url)) void shell.openExternal(url).catch(() => undefined);
     else logger.log('warn', `a link was not opened: ${url}`);
     return { action: 'deny' };
   });
@@ -42,25 +42,25 @@ function lockDownPage(contents: WebContents, shell: Shell, logger: Logger): void
  * Whether a URL may be opened in the system browser. It must use https, name an allowed host, and have no port or
  * credentials.
  */
-export function mayOpenOutside(url: string): boolean {
+export function isAllowedExternalUrl(url: string): boolean {
   if (!URL.canParse(url)) return false;
   const { protocol, hostname, port, username, password } = new URL(url);
-  return protocol === 'https:' && LINKED_HOSTS.has(hostname) && port === '' && username === '' && password === '';
+  return protocol === 'https:' && EXTERNAL_LINK_HOSTS.has(hostname) && port === '' && username === '' && password === '';
 }
 
 /** Restricts the permissions and network access of the Electron session that all windows share. */
-export function lockDownSession(session: Session): void {
+export function lockDownElectronSession(session: Session): void {
   // Without this, Chromium downloads dictionaries from an external host on first start, even though spell checking is
   // off.
   session.setSpellCheckerLanguages([]);
-  session.setPermissionRequestHandler((contents, permission, answer) => {
-    answer(PERMISSIONS.has(permission) && isOurPage(contents.getURL()));
+  session.setPermissionRequestHandler((contents, permission, callback) => {
+    callback(ALLOWED_PERMISSIONS.has(permission) && isAppPageUrl(contents.getURL()));
   });
   session.setPermissionCheckHandler(
-    (_contents, permission, origin) => PERMISSIONS.has(permission) && isOurPage(origin),
+    (_contents, permission, origin) => ALLOWED_PERMISSIONS.has(permission) && isAppPageUrl(origin),
   );
   session.setDevicePermissionHandler(() => false);
-  session.webRequest.onBeforeRequest(({ url }, answer) => {
-    answer({ cancel: !URL.canParse(url) || !LOCAL_SCHEMES.has(new URL(url).protocol) });
+  session.webRequest.onBeforeRequest(({ url }, callback) => {
+    callback({ cancel: !URL.canParse(url) || !LOCAL_SCHEMES.has(new URL(url).protocol) });
   });
 }

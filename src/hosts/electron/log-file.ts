@@ -5,7 +5,7 @@
 import { appendFileSync, mkdirSync, renameSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 
-const BYTES_MAX = 1_000_000;
+const MAX_LOG_BYTES = 1_000_000;
 
 /**
  * Returns a function that appends a line to the log file. When the file exceeds `maxBytes`, it is renamed to end in
@@ -13,12 +13,12 @@ const BYTES_MAX = 1_000_000;
  *
  * @param now Returns the current time.
  */
-export function logFile(file: string, now: () => Date, bytesMax = BYTES_MAX): (line: string) => void {
+export function createLogFileWriter(file: string, now: () => Date, maxBytes = MAX_LOG_BYTES): (line: string) => void {
   const size = (): number => statSync(file, { throwIfNoEntry: false })?.size ?? 0;
   return (line) => {
     try {
       mkdirSync(dirname(file), { recursive: true });
-      if (size() > bytesMax) tryRotate(file);
+      if (size() > maxBytes) tryRotate(file);
       // Write synchronously, because the last lines before a crash are the most important.
       appendFileSync(file, `${now().toISOString()} ${line}`, { mode: 0o600 });
     } catch {

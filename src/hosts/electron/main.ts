@@ -4,18 +4,18 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { app, protocol } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
-import { dataDirectory } from '../../platform/files/data-directory.ts';
+import { resolveAppDataDirectory } from '../../platform/files/data-directory.ts';
 import { importLoginPath } from '../../platform/processes/login-path.ts';
-import { appFiles } from '../../app/node/app-files.ts';
-import { logLevelOf, streamLogger } from '../../app/node/stream-logger.ts';
+import { locateAppFiles } from '../../app/node/app-files.ts';
+import { parseLogLevel, createStreamLogger } from '../../app/node/stream-logger.ts';
 import { APP_SCHEME } from './app-scheme.ts';
-import { arrivalsIn, collectArrivals } from './arrivals.ts';
-import { startDesktop } from './desktop.ts';
+import { parseOpenRequests, collectOpenRequests } from './arrivals.ts';
+import { startDesktopApp } from './desktop.ts';
 import { applyGtkTheme } from './gtk-theme.ts';
-import { logFile } from './log-file.ts';
+import { createLogFileWriter } from './log-file.ts';
 
 const { env, platform } = process;
-const directory = dataDirectory({ env, platform, home: homedir() });
+const directory = resolveAppDataDirectory({ env, platform, home: homedir() });
 
 app.setName('Zooscope');
 // This must match the installed shortcut (appId in build/electron-builder.yml), or Windows shows no notifications.
@@ -30,11 +30,11 @@ process.stderr.on('error', () => undefined);
 
 if (app.requestSingleInstanceLock()) {
   const file = join(directory, 'logs', 'zooscope.log');
-  const toFile = streamLogger(
-    logFile(file, () => new Date()),
+  const toFile = createStreamLogger(
+    createLogFileWriter(file, () => new Date()),
     'info',
   );
-  const toTerminal = streamLogger((line) => void process.stderr.write(line), logLevelOf(env['ZOOSCOPE_LOG']));
+  const toTerminal = createStreamLogger((line) => void process.stderr.write(line), parseLogLevel(env['ZOOSCOPE_LOG']));
   const logger: Logger = {
     log(...report) {
       toFile.log(...report);
@@ -42,10 +42,10 @@ if (app.requestSingleInstanceLock()) {
     },
   };
   importLoginPath({ platform, env, logger });
-  const files = appFiles(import.meta.dirname);
-  const arrivals = collectArrivals(app, arrivalsIn(process.argv.slice(1), process.cwd()));
+  const files = locateAppFiles(import.meta.dirname);
+  const openRequests = collectOpenRequests(app, parseOpenRequests(process.argv.slice(1), process.cwd()));
   // Not awaited: the app becomes ready only after this module has been evaluated (electron/electron#40719).
-  void app.whenReady().then(() => startDesktop({ files, dataDirectory: directory, logger, logFile: file, arrivals }));
+  void app.whenReady().then(() => startDesktopApp({ files, dataDirectory: directory, logger, logFile: file, arrivals: openRequests }));
 } else {
   // Another instance is running. It comes to the front and receives this instance's arguments.
   app.quit();

@@ -4,49 +4,49 @@
  */
 
 import type { ContextMenuParams, MenuItemConstructorOptions } from 'electron';
-import type { MenuEntry, PageMenu } from '../../app/contract/window.ts';
-import type { Texts } from './texts.ts';
+import type { NativeMenuItem, NativeMenuDefinition } from '../../app/contract/window.ts';
+import type { MainProcessTexts } from './texts.ts';
 
 const SEPARATOR: MenuItemConstructorOptions = { type: 'separator' };
 
 /** Alt plus one of these letters opens a menu on Windows and Linux. Alt+W is not available, because it closes a tab. */
-export const MNEMONICS = { file: 'F', edit: 'E', node: 'N', view: 'V', go: 'G', help: 'H' } as const;
+export const MENU_MNEMONICS = { file: 'F', edit: 'E', node: 'N', view: 'V', go: 'G', help: 'H' } as const;
 
-export interface MenuOptions {
+export interface AppMenuOptions {
   /** The value of `process.platform`. macOS has an app menu, and its text fields get their shortcuts from the menu. */
   readonly platform: string;
-  readonly texts: Texts;
+  readonly texts: MainProcessTexts;
   /** The renderer's menus. Empty until the renderer has started. */
-  readonly menus: readonly PageMenu[];
+  readonly menus: readonly NativeMenuDefinition[];
   readonly choose: (command: string) => void;
   /** macOS only: sends an action, such as `undo:`, to the focused control of a native dialog. */
   readonly sendNativeAction: (action: string) => void;
 }
 
 /** Builds the application menu from the native items and the renderer's commands. */
-export function menuTemplate(options: MenuOptions): MenuItemConstructorOptions[] {
+export function createAppMenuTemplate(options: AppMenuOptions): MenuItemConstructorOptions[] {
   const { platform, texts, menus, choose } = options;
   const mac = platform === 'darwin';
   const quit: MenuItemConstructorOptions = { role: 'quit', label: texts.quit };
-  const of = (name: PageMenu['name']): MenuItemConstructorOptions[] =>
-    itemsOf(
+  const itemsFor = (name: NativeMenuDefinition['name']): MenuItemConstructorOptions[] =>
+    toMenuItems(
       menus.find((menu) => menu.name === name),
       choose,
     );
-  const title = (name: keyof typeof MNEMONICS, label: string): string =>
-    mac ? label : addMnemonic(label, MNEMONICS[name]);
+  const title = (name: keyof typeof MENU_MNEMONICS, label: string): string =>
+    mac ? label : addMnemonic(label, MENU_MNEMONICS[name]);
   const windowItems: MenuItemConstructorOptions[] = mac ? [{ role: 'minimize', label: texts.minimize }] : [];
-  const whole: { readonly label: string; readonly items: MenuItemConstructorOptions[] }[] = [
-    { label: 'Zooscope', items: mac ? [...appItems(texts), SEPARATOR, quit] : [] },
-    { label: title('file', texts.file), items: mac ? of('file') : lined(of('file'), [quit]) },
+  const topLevelMenus: { readonly label: string; readonly items: MenuItemConstructorOptions[] }[] = [
+    { label: 'Zooscope', items: mac ? [...createMacAppItems(texts), SEPARATOR, quit] : [] },
+    { label: title('file', texts.file), items: mac ? itemsFor('file') : joinWithSeparator(itemsFor('file'), [quit]) },
     { label: title('edit', texts.edit), items: createEditItems(options) },
-    { label: title('node', labelOf(menus, 'node')), items: of('node') },
-    { label: title('view', texts.view), items: lined(of('view'), sizeItems(texts)) },
-    { label: title('go', labelOf(menus, 'go')), items: of('go') },
+    { label: title('node', getMenuLabel(menus, 'node')), items: itemsFor('node') },
+    { label: title('view', texts.view), items: joinWithSeparator(itemsFor('view'), createZoomItems(texts)) },
+    { label: title('go', getMenuLabel(menus, 'go')), items: itemsFor('go') },
     { label: texts.window, items: windowItems },
-    { label: title('help', labelOf(menus, 'help')), items: of('help') },
+    { label: title('help', getMenuLabel(menus, 'help')), items: itemsFor('help') },
   ];
-  return whole.filter(({ items }) => items.length > 0).map(({ label, items }) => ({ label, submenu: items }));
+  return topLevelMenus.filter(({ items }) => items.length > 0).map(({ label, items }) => ({ label, submenu: items }));
 }
 
 /** A label that does not start with the letter gets it in parentheses, as is usual in Chinese menus. */
@@ -54,7 +54,7 @@ const addMnemonic = (label: string, letter: string): string =>
   label.startsWith(letter) ? `&${label}` : `${label}(&${letter})`;
 
 /** Electron's roles for Undo, Redo and Select All do not reach the editors, so the page runs these three. */
-function createEditItems({ platform, texts, choose, sendNativeAction }: MenuOptions): MenuItemConstructorOptions[] {
+function createEditItems({ platform, texts, choose, sendNativeAction }: AppMenuOptions): MenuItemConstructorOptions[] {
   const createItem = (command: 'undo' | 'redo' | 'selectAll', accelerator: string): MenuItemConstructorOptions => ({
     label: texts[command],
     accelerator,
@@ -74,16 +74,16 @@ function createEditItems({ platform, texts, choose, sendNativeAction }: MenuOpti
   ];
 }
 
-const labelOf = (menus: readonly PageMenu[], name: PageMenu['name']): string =>
+const getMenuLabel = (menus: readonly NativeMenuDefinition[], name: NativeMenuDefinition['name']): string =>
   menus.find((menu) => menu.name === name)?.label ?? '';
 
 /** Concatenates two groups of items with a separator between them. */
-const lined = (
+const joinWithSeparator = (
   first: MenuItemConstructorOptions[],
   second: MenuItemConstructorOptions[],
 ): MenuItemConstructorOptions[] => [...first, ...(first.length > 0 ? [SEPARATOR] : []), ...second];
 
-function sizeItems(texts: Texts): MenuItemConstructorOptions[] {
+function createZoomItems(texts: MainProcessTexts): MenuItemConstructorOptions[] {
   const addShortcut = (item: MenuItemConstructorOptions, key: string): MenuItemConstructorOptions => ({
     ...item,
     accelerator: `CommandOrControl+${key}`,
@@ -107,31 +107,31 @@ function sizeItems(texts: Texts): MenuItemConstructorOptions[] {
   ];
 }
 
-function itemsOf(menu: PageMenu | undefined, choose: (command: string) => void): MenuItemConstructorOptions[] {
-  return (menu?.groups ?? []).map((group) => group.map((entry) => itemOf(entry, choose))).reduce(lined, []);
+function toMenuItems(menu: NativeMenuDefinition | undefined, choose: (command: string) => void): MenuItemConstructorOptions[] {
+  return (menu?.groups ?? []).map((group) => group.map((entry) => toMenuItem(entry, choose))).reduce(joinWithSeparator, []);
 }
 
 /**
  * The shortcut is only displayed, not registered. The renderer handles the keys itself, so a command never runs twice.
  */
-function itemOf(
-  { command, label, keys, enabled, chosen }: MenuEntry,
+function toMenuItem(
+  { command, label, keys, enabled, chosen }: NativeMenuItem,
   choose: (command: string) => void,
 ): MenuItemConstructorOptions {
   return {
     label: label.replaceAll('&', '&&'),
     enabled,
-    ...(keys === null ? {} : { accelerator: acceleratorOf(keys), registerAccelerator: false }),
+    ...(keys === null ? {} : { accelerator: toAccelerator(keys), registerAccelerator: false }),
     ...(chosen === null ? {} : { type: 'radio', checked: chosen }),
     click: () => choose(command),
   };
 }
 
 /** Converts a shortcut from the renderer's notation to an Electron accelerator. */
-const acceleratorOf = (keys: string): string => keys.replace('Mod', 'CommandOrControl').replace('Arrow', '');
+const toAccelerator = (keys: string): string => keys.replace('Mod', 'CommandOrControl').replace('Arrow', '');
 
 /** Returns the standard items of the macOS app menu. */
-function appItems(texts: Texts): MenuItemConstructorOptions[] {
+function createMacAppItems(texts: MainProcessTexts): MenuItemConstructorOptions[] {
   return [
     { role: 'about', label: texts.about },
     SEPARATOR,
@@ -147,9 +147,9 @@ function appItems(texts: Texts): MenuItemConstructorOptions[] {
  * Returns the context menu for a text field or selected text. It is empty for any other target, and is not used where
  * the renderer shows its own menu.
  */
-export function textMenu(
+export function createTextContextMenu(
   { isEditable, selectionText, editFlags }: Pick<ContextMenuParams, 'isEditable' | 'selectionText' | 'editFlags'>,
-  texts: Texts,
+  texts: MainProcessTexts,
 ): MenuItemConstructorOptions[] {
   const copy: MenuItemConstructorOptions = { role: 'copy', label: texts.copy, enabled: editFlags.canCopy };
   if (!isEditable) return selectionText.trim() === '' ? [] : [copy];

@@ -1,17 +1,17 @@
 /** Lets the main process observe the app's settings and jobs through the same contract that the renderer uses. */
 
-import { DEFAULT_SETTINGS, type Settings } from '../../app/contract/app.ts';
+import { DEFAULT_APP_SETTINGS, type AppSettings } from '../../app/contract/app.ts';
 import type { TransferJob } from '../../app/contract/jobs.ts';
-import type { CallDoor } from '../../app/node/view-session.ts';
-import type { Jobs } from './jobs.ts';
+import type { RendererDispatcher } from '../../app/node/view-session.ts';
+import type { JobsById } from './jobs.ts';
 
 /** Calls the listener with the current settings, and again whenever they change. */
-export async function followSettings(door: CallDoor, tell: (settings: Settings) => void): Promise<void> {
-  door.onEvent((name, payload) => {
-    if (name === 'settings.changed') tell(payload as Settings);
+export async function subscribeToSettings(dispatcher: RendererDispatcher, listener: (settings: AppSettings) => void): Promise<void> {
+  dispatcher.onEvent((name, payload) => {
+    if (name === 'settings.changed') listener(payload as AppSettings);
   });
-  const outcome = await door.call('settings', 'settings.get', {});
-  tell(outcome.ok ? (outcome.value as Settings) : DEFAULT_SETTINGS);
+  const outcome = await dispatcher.call('settings', 'settings.get', {});
+  listener(outcome.ok ? (outcome.value as AppSettings) : DEFAULT_APP_SETTINGS);
 }
 
 /**
@@ -21,17 +21,17 @@ export async function followSettings(door: CallDoor, tell: (settings: Settings) 
  * @param listener Receives the current and the previous jobs after each change.
  * @returns A function that returns the current jobs.
  */
-export function followJobs(door: CallDoor, tell: (now: Jobs, before: Jobs) => void): () => Jobs {
-  let jobs: Jobs = new Map();
-  const move = (next: Jobs): void => {
-    const before = jobs;
+export function subscribeToJobs(dispatcher: RendererDispatcher, listener: (current: JobsById, previous: JobsById) => void): () => JobsById {
+  let jobs: JobsById = new Map();
+  const update = (next: JobsById): void => {
+    const previous = jobs;
     jobs = next;
-    tell(next, before);
+    listener(next, previous);
   };
-  door.onEvent((name, payload) => {
+  dispatcher.onEvent((name, payload) => {
     const { jobId } = payload as TransferJob;
-    if (name === 'jobs.changed') move(new Map(jobs).set(jobId, payload as TransferJob));
-    else if (name === 'jobs.forgotten') move(new Map([...jobs].filter(([id]) => id !== jobId)));
+    if (name === 'jobs.changed') update(new Map(jobs).set(jobId, payload as TransferJob));
+    else if (name === 'jobs.forgotten') update(new Map([...jobs].filter(([id]) => id !== jobId)));
   });
   return () => jobs;
 }

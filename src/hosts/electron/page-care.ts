@@ -6,15 +6,15 @@
 import { setImmediate } from 'node:timers/promises';
 import { dialog, type BrowserWindow } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
-import type { Texts } from './texts.ts';
+import type { MainProcessTexts } from './texts.ts';
 
 /** Chromium's error code for a load that was replaced by another one, for example by a reload. */
-const ABORTED = -3;
-const LOADS_MAX = 3;
-const WITHIN_MS = 60_000;
+const ERR_ABORTED = -3;
+const MAX_AUTO_RELOADS = 3;
+const RELOAD_WINDOW_MS = 60_000;
 
-export interface PageCareOptions {
-  readonly texts: () => Texts;
+export interface RendererRecoveryOptions {
+  readonly texts: () => MainProcessTexts;
   readonly logger: Logger;
   /** Called if the very first load of the page fails. */
   readonly onNeverShown: (reason: string) => void;
@@ -27,7 +27,7 @@ export interface PageCareOptions {
 }
 
 /** Handles crashes, hangs and load failures of the window's renderer. Call this before loading the page. */
-export function careForPage(window: BrowserWindow, options: PageCareOptions): void {
+export function attachRendererRecovery(window: BrowserWindow, options: RendererRecoveryOptions): void {
   const { webContents } = window;
   const { logger, onNeverShown } = options;
   let wasShown = false;
@@ -39,14 +39,14 @@ export function careForPage(window: BrowserWindow, options: PageCareOptions): vo
   const recover = async (reason: string): Promise<void> => {
     logger.log('error', `the page failed: ${reason}`);
     const now = performance.now();
-    failures = [...failures.filter((at) => now - at < WITHIN_MS), now];
+    failures = [...failures.filter((at) => now - at < RELOAD_WINDOW_MS), now];
     // Chromium is still cleaning up the old renderer during the event. A reload from inside it crashes the main process.
     await setImmediate();
     if (window.isDestroyed()) return undefined;
-    if (failures.length > LOADS_MAX) {
+    if (failures.length > MAX_AUTO_RELOADS) {
       failures = [];
       options.activate();
-      if (!(await askAfterCrashes(window, options.texts()))) return options.quit();
+      if (!(await confirmReloadAfterCrashes(window, options.texts()))) return options.quit();
     }
     return loadAgain();
   };
@@ -55,7 +55,7 @@ export function careForPage(window: BrowserWindow, options: PageCareOptions): vo
     wasShown = true;
   });
   webContents.on('did-fail-load', (_event, code, description, _url, isMainFrame) => {
-    if (!isMainFrame || code === ABORTED) return;
+    if (!isMainFrame || code === ERR_ABORTED) return;
     const reason = `${description} (${code})`;
     if (wasShown) void recover(reason);
     else onNeverShown(reason);
@@ -66,20 +66,20 @@ export function careForPage(window: BrowserWindow, options: PageCareOptions): vo
     options.onCrashed();
     void recover(`its process ended: ${reason}`);
   });
-  let asking = false;
+  let isPrompting = false;
   window.on('unresponsive', () => {
-    if (asking) return;
-    asking = true;
-    void askWhenHung(window, options.texts()).finally(() => {
-      asking = false;
+    if (isPrompting) return;
+    isPrompting = true;
+    void promptWhileUnresponsive(window, options.texts()).finally(() => {
+      isPrompting = false;
     });
   });
 }
 
 /** @returns Whether the user wants to reload the page. */
-async function askAfterCrashes(
+async function confirmReloadAfterCrashes(
   window: BrowserWindow,
-  { crashed, crashedText, loadAgain, quit }: Texts,
+  { crashed, crashedText, loadAgain, quit }: MainProcessTexts,
 ): Promise<boolean> {
   const buttons = [loadAgain, quit];
   const { response } = await dialog.showMessageBox(window, {
@@ -94,13 +94,13 @@ async function askAfterCrashes(
 }
 
 /** Asks the user whether to wait or reload. The dialog closes automatically if the renderer responds again. */
-async function askWhenHung(
+async function promptWhileUnresponsive(
   window: BrowserWindow,
-  { unresponsive, unresponsiveText, wait, loadAgain }: Texts,
+  { unresponsive, unresponsiveText, wait, loadAgain }: MainProcessTexts,
 ): Promise<void> {
   const abort = new AbortController();
-  const answers = (): void => abort.abort();
-  window.once('responsive', answers);
+  const dismiss = (): void => abort.abort();
+  window.once('responsive', dismiss);
   const { response } = await dialog.showMessageBox(window, {
     type: 'warning',
     message: unresponsive,
@@ -110,7 +110,7 @@ async function askWhenHung(
     cancelId: 0,
     signal: abort.signal,
   });
-  window.off('responsive', answers);
+  window.off('responsive', dismiss);
   // The forced crash triggers the normal crash handling, which reloads the page.
   if (response === 1 && !abort.signal.aborted && !window.isDestroyed()) window.webContents.forcefullyCrashRenderer();
 }

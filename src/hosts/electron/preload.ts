@@ -4,23 +4,23 @@
  */
 
 import { contextBridge, ipcRenderer, webUtils, type IpcRendererEvent } from 'electron';
-import { BRIDGE_NAME, type ViewBridge } from '../../app/contract/wire-api.ts';
-import { CLOSED, FRAME, OPEN } from './channels.ts';
+import { PRELOAD_BRIDGE_NAME, type PreloadBridge } from '../../app/contract/wire-api.ts';
+import { IPC_CLOSED_CHANNEL, IPC_FRAME_CHANNEL, IPC_OPEN_CHANNEL } from './channels.ts';
 
 function listen(channel: string, listener: (value: unknown) => void): () => void {
-  const own = (_event: IpcRendererEvent, value: unknown): void => listener(value);
-  ipcRenderer.on(channel, own);
+  const wrapper = (_event: IpcRendererEvent, value: unknown): void => listener(value);
+  ipcRenderer.on(channel, wrapper);
   return () => {
-    ipcRenderer.off(channel, own);
+    ipcRenderer.off(channel, wrapper);
   };
 }
 
-const bridge: ViewBridge = {
-  open: () => ipcRenderer.send(OPEN),
-  send: (frame) => ipcRenderer.send(FRAME, frame),
-  onFrame: (listener) => listen(FRAME, listener),
-  onClose: (listener) => listen(CLOSED, (reason) => listener(String(reason))),
+const bridge: PreloadBridge = {
+  open: () => ipcRenderer.send(IPC_OPEN_CHANNEL),
+  send: (frame) => ipcRenderer.send(IPC_FRAME_CHANNEL, frame),
+  onFrame: (listener) => listen(IPC_FRAME_CHANNEL, listener),
+  onClose: (listener) => listen(IPC_CLOSED_CHANNEL, (reason) => listener(String(reason))),
   pathOf: (file) => webUtils.getPathForFile(file as File),
 };
 
-contextBridge.exposeInMainWorld(BRIDGE_NAME, bridge);
+contextBridge.exposeInMainWorld(PRELOAD_BRIDGE_NAME, bridge);

@@ -16,7 +16,7 @@ const PORTAL_VERSION_QUERY = [
   'string:version',
 ];
 
-export interface DialogEnvironment {
+export interface SaveDialogEnvironment {
   readonly platform: string;
   /** The value of --xdg-portal-required-version, or an empty string. */
   readonly requiredPortalVersion: string;
@@ -31,7 +31,7 @@ export interface DialogEnvironment {
  * ignores, so the app never passes that option and asks itself. When in doubt this returns false, because asking twice
  * is safer than not asking.
  */
-export async function systemConfirmsReplace(environment: DialogEnvironment): Promise<boolean> {
+export async function systemConfirmsReplace(environment: SaveDialogEnvironment): Promise<boolean> {
   if (environment.platform === 'win32' || environment.platform === 'darwin') return true;
   const required = Math.max(MIN_PORTAL_VERSION, Number(environment.requiredPortalVersion) || 0);
   return (await environment.readPortalVersion()) >= required || environment.usesGtk4();

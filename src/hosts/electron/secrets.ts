@@ -7,11 +7,11 @@ import type { SafeStorage } from 'electron';
 import * as v from 'valibot';
 import type { Logger } from '../../core/base/logger.ts';
 import type { Keychain } from '../../platform/secrets/keychain.ts';
-import type { FormerSecrets } from '../../platform/secrets/vault.ts';
-import type { Store } from '../../app/service/ports.ts';
+import type { LegacySecretStore } from '../../platform/secrets/vault.ts';
+import type { DocumentStore } from '../../app/service/ports.ts';
 
 const VERSION = 1;
-const Document = v.object({ schema: v.literal(VERSION), secrets: v.record(v.string(), v.string()) });
+const LegacySecretsSchema = v.object({ schema: v.literal(VERSION), secrets: v.record(v.string(), v.string()) });
 
 export interface SafeStorageOptions {
   readonly safeStorage: SafeStorage;
@@ -22,7 +22,7 @@ export interface SafeStorageOptions {
 /**
  * Whether safeStorage can only obfuscate data with a publicly known key, which is the case on Linux without a keychain.
  */
-function isObfuscation({ safeStorage, platform }: SafeStorageOptions): boolean {
+function usesObfuscationOnly({ safeStorage, platform }: SafeStorageOptions): boolean {
   return platform === 'linux' && ['basic_text', 'unknown'].includes(safeStorage.getSelectedStorageBackend());
 }
 
@@ -30,34 +30,34 @@ function isObfuscation({ safeStorage, platform }: SafeStorageOptions): boolean {
  * Creates a keychain that is backed by safeStorage. Call this after the app is ready, because the Linux backend is not
  * selected before then.
  */
-export function safeStorageKeychain(options: SafeStorageOptions): Keychain {
+export function createSafeStorageKeychain(options: SafeStorageOptions): Keychain {
   const { safeStorage } = options;
   return {
     by: 'desktop',
-    problem: () =>
+    findProblem: () =>
       Promise.resolve(
-        isObfuscation(options) || !safeStorage.isEncryptionAvailable() ? 'Electron found no keychain' : null,
+        usesObfuscationOnly(options) || !safeStorage.isEncryptionAvailable() ? 'Electron found no keychain' : null,
       ),
-    hold: (key) => Promise.resolve(safeStorage.encryptString(key).toString('base64')),
-    recall: (held) => Promise.resolve(decrypted(safeStorage, held)),
-    forget: () => Promise.resolve(),
+    storeKey: (key) => Promise.resolve(safeStorage.encryptString(key).toString('base64')),
+    loadKey: (ciphertext) => Promise.resolve(tryDecrypt(safeStorage, ciphertext)),
+    deleteKey: () => Promise.resolve(),
   };
 }
 
-export interface FormerOptions extends SafeStorageOptions {
+export interface LegacySecretsOptions extends SafeStorageOptions {
   /** The store for secrets.json. */
-  readonly store: Store;
+  readonly store: DocumentStore;
   readonly logger: Logger;
 }
 
 /** Gives access to the secrets that desktop releases up to 0.1.0 stored. Call this after the app is ready. */
-export function formerDesktopSecrets(options: FormerOptions): FormerSecrets {
+export function openLegacyDesktopSecrets(options: LegacySecretsOptions): LegacySecretStore {
   const { safeStorage, store, logger } = options;
-  if (isObfuscation(options)) safeStorage.setUsePlainTextEncryption(true);
+  if (usesObfuscationOnly(options)) safeStorage.setUsePlainTextEncryption(true);
   const read = async (): Promise<[string, string][]> => {
     const stored = await store.load();
     if (stored.kind === 'none') return [];
-    const document = stored.kind === 'document' ? v.safeParse(Document, stored.value) : null;
+    const document = stored.kind === 'document' ? v.safeParse(LegacySecretsSchema, stored.value) : null;
     if (document?.success) return Object.entries(document.output.secrets);
     logger.log('error', `the stored secrets could not be read; they are kept as ${await store.setAside()}`);
     return [];
@@ -67,7 +67,7 @@ export function formerDesktopSecrets(options: FormerOptions): FormerSecrets {
       const all = await read();
       return new Map(
         all.flatMap(([name, encrypted]) => {
-          const secret = decrypted(safeStorage, encrypted);
+          const secret = tryDecrypt(safeStorage, encrypted);
           // Decryption fails if the keychain's key has changed, for example on a new machine or for a new user.
           if (secret === null)
             logger.log('warn', 'a password of an earlier release can no longer be decrypted; it stays in secrets.json');
@@ -75,15 +75,15 @@ export function formerDesktopSecrets(options: FormerOptions): FormerSecrets {
         }),
       );
     },
-    async forget(names) {
+    async remove(names) {
       const all = await read();
-      const left = all.filter(([name]) => !names.includes(name));
-      if (left.length < all.length) await store.save({ schema: VERSION, secrets: Object.fromEntries(left) });
+      const remaining = all.filter(([name]) => !names.includes(name));
+      if (remaining.length < all.length) await store.save({ schema: VERSION, secrets: Object.fromEntries(remaining) });
     },
   };
 }
 
-function decrypted(safeStorage: SafeStorage, encrypted: string): string | null {
+function tryDecrypt(safeStorage: SafeStorage, encrypted: string): string | null {
   try {
     return safeStorage.decryptString(Buffer.from(encrypted, 'base64'));
   } catch {

@@ -3,9 +3,9 @@
  * other texts belong to the renderer.
  */
 
-import type { Settings } from '../../app/contract/app.ts';
+import type { AppSettings } from '../../app/contract/app.ts';
 
-interface Texts {
+interface MainProcessTexts {
   readonly undo: string;
   readonly redo: string;
   readonly cut: string;
@@ -56,9 +56,9 @@ interface Texts {
   readonly replaceQuestion: (name: string) => string;
   readonly replaceDetail: (directory: string) => string;
 }
-export type { Texts };
+export type { MainProcessTexts };
 
-const en: Texts = {
+const en: MainProcessTexts = {
   undo: 'Undo',
   redo: 'Redo',
   cut: 'Cut',
@@ -116,7 +116,7 @@ const en: Texts = {
   replaceDetail: (directory) => `The file is in ${directory}. Its current contents will be lost.`,
 };
 
-const zhCn: Texts = {
+const zhCn: MainProcessTexts = {
   undo: '撤销',
   redo: '重做',
   cut: '剪切',
@@ -175,7 +175,7 @@ const zhCn: Texts = {
  *
  * @param systemLanguages The system's languages in order of preference.
  */
-export function textsIn(language: Settings['language'], system: readonly string[]): Texts {
+export function getMainProcessTexts(language: AppSettings['language'], systemLanguages: readonly string[]): MainProcessTexts {
   if (language !== 'system') return language === 'en' ? en : zhCn;
-  return /^zh\b/i.test(system[0] ?? '') ? zhCn : en;
+  return /^zh\b/i.test(systemLanguages[0] ?? '') ? zhCn : en;
 }

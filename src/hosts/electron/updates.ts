@@ -9,10 +9,10 @@ import { join } from 'node:path';
 import { dialog, type BrowserWindow } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
 import { errorMessage } from '../../core/base/thrown.ts';
-import type { Texts } from './texts.ts';
+import type { MainProcessTexts } from './texts.ts';
 
 /** The parts of electron-updater that the app uses. Only the desktop packages install that module. */
-export interface Updater {
+export interface AutoUpdater {
   autoDownload: boolean;
   allowPrerelease: boolean;
   logger: unknown;
@@ -25,19 +25,19 @@ export interface Updater {
   downloadUpdate(): Promise<unknown>;
 }
 
-export interface UpdateOptions {
-  readonly texts: () => Texts;
+export interface OfferUpdateOptions {
+  readonly texts: () => MainProcessTexts;
   readonly logger: Logger;
   /** The package's resources directory. Defaults to `process.resourcesPath`. */
   readonly resources?: string;
-  readonly load?: () => Promise<Updater>;
+  readonly load?: () => Promise<AutoUpdater>;
 }
 
 /**
  * Checks once for a newer version, asks the user, and downloads it. Failures are only logged, and the next start tries
  * again.
  */
-export async function offerUpdate(window: BrowserWindow, options: UpdateOptions): Promise<void> {
+export async function offerUpdate(window: BrowserWindow, options: OfferUpdateOptions): Promise<void> {
   const { texts, logger, resources = process.resourcesPath as string | undefined, load = loadUpdater } = options;
   if (resources === undefined || !existsSync(join(resources, 'app-update.yml'))) return;
   try {
@@ -45,12 +45,12 @@ export async function offerUpdate(window: BrowserWindow, options: UpdateOptions)
     updater.autoDownload = false;
     updater.allowPrerelease = false; // Otherwise GitHub never offers a release candidate the final release.
     updater.logger = null; // The default logger writes to the console.
-    const found = await updater.checkForUpdates();
-    if (found?.isUpdateAvailable !== true || window.isDestroyed()) return;
+    const result = await updater.checkForUpdates();
+    if (result?.isUpdateAvailable !== true || window.isDestroyed()) return;
     const { update, updateText, updateEndsServers, install, later } = texts();
     const { response } = await dialog.showMessageBox(window, {
       type: 'info',
-      message: update(found.updateInfo.version),
+      message: update(result.updateInfo.version),
       detail: process.platform === 'win32' ? `${updateText} ${updateEndsServers}` : updateText,
       buttons: [install, later],
       defaultId: 0,
@@ -62,7 +62,7 @@ export async function offerUpdate(window: BrowserWindow, options: UpdateOptions)
   }
 }
 
-async function loadUpdater(): Promise<Updater> {
-  const { default: all } = (await import('electron-updater')) as { default: { autoUpdater: Updater } };
-  return all.autoUpdater;
+async function loadUpdater(): Promise<AutoUpdater> {
+  const { default: updaterModule } = (await import('electron-updater')) as { default: { autoUpdater: AutoUpdater } };
+  return updaterModule.autoUpdater;
 }

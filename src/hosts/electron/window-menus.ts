@@ -1,14 +1,14 @@
 /** Connects the native menus to the window's mouse and keyboard events. */
 
 import { Menu, type BrowserWindow } from 'electron';
-import { MNEMONICS, textMenu } from './menu.ts';
-import type { Texts } from './texts.ts';
+import { MENU_MNEMONICS, createTextContextMenu } from './menu.ts';
+import type { MainProcessTexts } from './texts.ts';
 
 /** Shows a context menu for text, and opens the menu bar on F10. */
-export function attachWindowMenus(window: BrowserWindow, texts: () => Texts): void {
+export function attachWindowMenus(window: BrowserWindow, texts: () => MainProcessTexts): void {
   const { webContents } = window;
   webContents.on('context-menu', (_event, params) => {
-    const items = textMenu(params, texts());
+    const items = createTextContextMenu(params, texts());
     if (items.length > 0) Menu.buildFromTemplate(items).popup({ window });
   });
   if (process.platform === 'darwin') return;
@@ -17,6 +17,6 @@ export function attachWindowMenus(window: BrowserWindow, texts: () => Texts): vo
     event.preventDefault();
     // Electron has no API that opens the menu bar, but it handles a mnemonic that the page does not use.
     for (const step of ['keyDown', 'keyUp'] as const)
-      webContents.sendInputEvent({ type: step, keyCode: MNEMONICS.file, modifiers: ['alt'] });
+      webContents.sendInputEvent({ type: step, keyCode: MENU_MNEMONICS.file, modifiers: ['alt'] });
   });
 }

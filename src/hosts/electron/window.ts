@@ -2,26 +2,26 @@
 
 import { BrowserWindow, nativeTheme, screen } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
-import type { Store } from '../../app/service/ports.ts';
+import type { DocumentStore } from '../../app/service/ports.ts';
 import { START_URL } from './app-scheme.ts';
-import { loadWindowPlace, saveWindowPlace } from './window-state.ts';
+import { loadWindowPlacement, saveWindowPlacement } from './window-state.ts';
 
-export interface WindowOptions {
+export interface MainWindowOptions {
   readonly preload: string;
   readonly icon: string;
   /** The store for the window's position and size. */
-  readonly store: Store;
+  readonly store: DocumentStore;
   readonly logger: Logger;
 }
 
 /** Creates the main window. It stays hidden until the page from `loadStartPage` is ready to show. */
-export async function makeWindow({ preload, icon, store, logger }: WindowOptions): Promise<BrowserWindow> {
-  const place = await loadWindowPlace(
+export async function createMainWindow({ preload, icon, store, logger }: MainWindowOptions): Promise<BrowserWindow> {
+  const placement = await loadWindowPlacement(
     store,
     screen.getAllDisplays().map((display) => display.workArea),
   );
   const window = new BrowserWindow({
-    ...(place.bounds ?? { width: 1280, height: 820 }),
+    ...(placement.bounds ?? { width: 1280, height: 820 }),
     minWidth: 720,
     minHeight: 480,
     show: false,
@@ -45,11 +45,11 @@ export async function makeWindow({ preload, icon, store, logger }: WindowOptions
   });
   window.once('ready-to-show', () => {
     // maximize() also shows the window.
-    if (place.maximized) window.maximize();
+    if (placement.maximized) window.maximize();
     window.show();
   });
   window.on('close', () => {
-    void saveWindowPlace(store, window.getNormalBounds(), window.isMaximized()).catch((error: unknown) => {
+    void saveWindowPlacement(store, window.getNormalBounds(), window.isMaximized()).catch((error: unknown) => {
       logger.log('warn', `the place of the window could not be saved: ${String(error)}`);
     });
   });
@@ -57,6 +57,6 @@ export async function makeWindow({ preload, icon, store, logger }: WindowOptions
 }
 
 /** Loads the renderer. Failures are reported through the window's events, so the promise never rejects. */
-export async function showPage(window: BrowserWindow): Promise<void> {
+export async function loadStartPage(window: BrowserWindow): Promise<void> {
   await window.loadURL(START_URL).catch(() => undefined);
 }

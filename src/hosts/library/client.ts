@@ -7,19 +7,19 @@ import type { Logger } from '../../core/base/logger.ts';
 import type { CancelSignal } from '../../core/base/signal.ts';
 import type { AuthInfo, ZooKeeper } from '../../core/client/api.ts';
 import { connectZooKeeper } from '../../core/client/connect-zookeeper.ts';
-import { direct } from '../../app/contract/access.ts';
+import { createDirectAccess } from '../../app/contract/access.ts';
 import type { Acl } from '../../core/model/acl.ts';
 import { CancelledError } from '../../core/model/errors.ts';
 import { nodeClock } from '../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../platform/runtime/node-random.ts';
-import { installNodeText } from '../../platform/runtime/node-text.ts';
-import { nodeWays } from '../../platform/routes/node-way.ts';
-import { count } from '../../core/recipes/client/counter.ts';
-import { standForElection, takeLock, type Candidate } from '../../core/recipes/client/lock.ts';
-import type { Held, PlaceOptions } from '../../core/recipes/client/place.ts';
-import { openQueue, type Queue } from '../../core/recipes/client/queue.ts';
-import { register, type Instance, type Registration } from '../../core/recipes/client/registration.ts';
-import type { Parts } from '../../core/recipes/client/steady.ts';
+import { installNodeTextRoutines } from '../../platform/runtime/node-text.ts';
+import { createNodeRouteFactory } from '../../platform/routes/node-way.ts';
+import { addToCounter } from '../../core/recipes/client/counter.ts';
+import { joinElection, acquireLock, type ElectionCandidate } from '../../core/recipes/client/lock.ts';
+import type { Lock, LockOptions } from '../../core/recipes/client/place.ts';
+import { openQueue, type DistributedQueue } from '../../core/recipes/client/queue.ts';
+import { registerService, type ServiceInstanceOptions, type ServiceRegistration } from '../../core/recipes/client/registration.ts';
+import type { RecipeDeps } from '../../core/recipes/client/steady.ts';
 
 export type {
   AuthInfo,
@@ -37,9 +37,9 @@ export type {
   WithStat,
   ZooKeeper,
 } from '../../core/client/api.ts';
-export type { Acl, Candidate, Held, Instance, PlaceOptions, Queue, Registration };
-export type { Hold } from '../../core/recipes/client/place.ts';
-export type { QueueEntry } from '../../core/recipes/client/queue.ts';
+export type { Acl, ElectionCandidate as Candidate, Lock as Held, ServiceInstanceOptions as Instance, LockOptions as PlaceOptions, DistributedQueue as Queue, ServiceRegistration as Registration };
+export type { LockState as Hold } from '../../core/recipes/client/place.ts';
+export type { DistributedQueueEntry as QueueEntry } from '../../core/recipes/client/queue.ts';
 export { Op } from '../../core/client/op.ts';
 export { Perms } from '../../core/model/acl.ts';
 export { UnsupportedError } from '../../core/model/capabilities.ts';
@@ -104,10 +104,10 @@ export async function connect(
   connectString: string,
   { tls, signal, ...options }: ConnectOptions = {},
 ): Promise<ZooKeeper> {
-  installNodeText();
+  installNodeTextRoutines();
   const { trustFile = null, certificateFile = null, keyFile = null, passwords = {} } = tls ?? {};
-  const access = { ...direct(), tls: tls === undefined ? null : { trustFile, certificateFile, keyFile, accepted: [] } };
-  const { transport } = nodeWays({ random: nodeRandom })({ name: connectString, access, secrets: passwords });
+  const access = { ...createDirectAccess(), tls: tls === undefined ? null : { trustFile, certificateFile, keyFile, accepted: [] } };
+  const { transport } = createNodeRouteFactory({ random: nodeRandom })({ name: connectString, access, secrets: passwords });
   const client = connectZooKeeper({
     connectString,
     transport,
@@ -117,7 +117,7 @@ export async function connect(
     ...options,
   });
   const reasons: string[] = [];
-  const stopHearing = client.stateChanges.on(({ reason }) => void (reason !== null && reasons.push(reason)));
+  const unsubscribe = client.stateChanges.on(({ reason }) => void (reason !== null && reasons.push(reason)));
   try {
     await client.ready({ signal });
   } catch (error) {
@@ -127,7 +127,7 @@ export async function connect(
       ? new CancelledError(`cancelled before there was a session with ${connectString}: ${why}`)
       : error;
   } finally {
-    stopHearing();
+    unsubscribe();
   }
   return client;
 }
@@ -138,26 +138,26 @@ export interface NodeOptions {
   readonly acl?: readonly Acl[];
 }
 
-const partsOf = (client: ZooKeeper, { acl }: NodeOptions): Parts => ({ client, random: nodeRandom, acl, logger });
+const toRecipeDeps = (client: ZooKeeper, { acl }: NodeOptions): RecipeDeps => ({ client, random: nodeRandom, acl, logger });
 
-const lock = (client: ZooKeeper, path: string, options: PlaceOptions & NodeOptions = {}): Promise<Held> =>
-  takeLock(partsOf(client, options), path, options);
-const stand = (client: ZooKeeper, path: string, options: PlaceOptions & NodeOptions = {}): Promise<Candidate> =>
-  standForElection(partsOf(client, options), path, options);
-const queue = (client: ZooKeeper, path: string, options: NodeOptions = {}): Queue =>
-  openQueue(partsOf(client, options), path);
+const lock = (client: ZooKeeper, path: string, options: LockOptions & NodeOptions = {}): Promise<Lock> =>
+  acquireLock(toRecipeDeps(client, options), path, options);
+const stand = (client: ZooKeeper, path: string, options: LockOptions & NodeOptions = {}): Promise<ElectionCandidate> =>
+  joinElection(toRecipeDeps(client, options), path, options);
+const queue = (client: ZooKeeper, path: string, options: NodeOptions = {}): DistributedQueue =>
+  openQueue(toRecipeDeps(client, options), path);
 const add = (
   client: ZooKeeper,
   path: string,
   by: bigint,
   options: NodeOptions & { readonly signal?: CancelSignal } = {},
-): Promise<bigint> => count(partsOf(client, options), path, by, options);
+): Promise<bigint> => addToCounter(toRecipeDeps(client, options), path, by, options);
 const enlist = (
   client: ZooKeeper,
   base: string,
   service: string,
-  instance: Instance,
+  instance: ServiceInstanceOptions,
   options: NodeOptions = {},
-): Promise<Registration> => register(partsOf(client, options), base, service, instance, Date.now());
+): Promise<ServiceRegistration> => registerService(toRecipeDeps(client, options), base, service, instance, Date.now());
 
 export { add as count, enlist as register, lock as takeLock, queue as openQueue, stand as standForElection };

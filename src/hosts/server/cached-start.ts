@@ -4,8 +4,8 @@
  */
 
 import { join } from 'node:path';
-import { builtCacheOf, CompiledProgram } from '../../platform/processes/code-cache.ts';
+import { getBuildCodeCachePath, CodeCachedScript } from '../../platform/processes/code-cache.ts';
 
 const file = join(import.meta.dirname, 'server.cjs');
 // The server bundle imports only Node's built-in modules.
-new CompiledProgram(file, builtCacheOf(file)).run((name) => process.getBuiltinModule(name));
+new CodeCachedScript(file, getBuildCodeCachePath(file)).run((name) => process.getBuiltinModule(name));

@@ -1,22 +1,22 @@
 /** Checks at startup that the runtime has the algorithms that the configuration names. */
 
-import { NO_BYTES } from '../../core/base/bytes.ts';
+import { EMPTY_BYTES } from '../../core/base/bytes.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { readClientPortSettings } from '../../server/config/client-port-settings.ts';
 import { ConfigError } from '../../server/config/config-error.ts';
 import type { QuorumTlsSettings } from '../../server/config/quorum-tls-settings.ts';
-import { readSettings } from '../../server/config/settings.ts';
+import { readServerSettings } from '../../server/config/settings.ts';
 import type { ZooCfg } from '../../server/config/zoo-cfg.ts';
-import { RUNTIME_NAME } from '../../platform/runtime/crypto-library.ts';
-import { nodeDigests } from '../../platform/runtime/node-digests.ts';
+import { CRYPTO_RUNTIME_LABEL } from '../../platform/runtime/crypto-library.ts';
+import { nodeMessageDigests } from '../../platform/runtime/node-digests.ts';
 import { planCipherSuites } from '../../platform/tls/cipher-suites.ts';
 
 /** @throws ConfigError if digest authentication is enabled and the runtime does not support its algorithm. */
 export function checkDigestAlgorithm({ properties }: ZooCfg): void {
-  const { digestAuthEnabled, digestAlgorithm } = readSettings(properties);
-  if (!digestAuthEnabled || nodeDigests.digest(digestAlgorithm, NO_BYTES) !== null) return;
+  const { digestAuthEnabled, digestAlgorithm } = readServerSettings(properties);
+  if (!digestAuthEnabled || nodeMessageDigests.digest(digestAlgorithm, EMPTY_BYTES) !== null) return;
   throw new ConfigError(
-    `DigestAuthenticationProvider.digestAlg=${digestAlgorithm}: ${RUNTIME_NAME} does not support this algorithm. Use SHA1, SHA-256, SHA-384, SHA-512 or SHA3-256.`,
+    `DigestAuthenticationProvider.digestAlg=${digestAlgorithm}: ${CRYPTO_RUNTIME_LABEL} does not support this algorithm. Use SHA1, SHA-256, SHA-384, SHA-512 or SHA3-256.`,
   );
 }
 

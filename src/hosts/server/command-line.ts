@@ -15,10 +15,10 @@ export interface ServerCommandLine {
   readonly proxyPort?: number;
 }
 
-const FORM = 'zooscope server [-D name=value]... [--exit-with-parent] [--events FILE|tcp:PORT] <zoo.cfg>';
-const USAGE = `usage: ${FORM}`;
+const SYNOPSIS = 'zooscope server [-D name=value]... [--exit-with-parent] [--events FILE|tcp:PORT] <zoo.cfg>';
+const USAGE = `usage: ${SYNOPSIS}`;
 
-export const HELP = `Usage: ${FORM}
+export const SERVER_HELP_TEXT = `Usage: ${SYNOPSIS}
 
 run one embedded ZooKeeper server in the foreground
 
@@ -36,43 +36,43 @@ More in docs/server-configuration.md and docs/server-events.md.`;
  * @returns null if the user asked for help.
  * @throws UsageError with a one-line message if the arguments are invalid.
  */
-export function readServerCommandLine(argv: readonly string[]): ServerCommandLine | null {
+export function parseServerCommandLine(argv: readonly string[]): ServerCommandLine | null {
   const defines = new Map<string, string>();
   const files: string[] = [];
   let exitWithParent = false;
-  const lab: { events?: string; proxyPort?: number } = {};
+  const labOptions: { events?: string; proxyPort?: number } = {};
   for (let i = 0; i < argv.length; i++) {
     const argument = argv[i] as string;
     if (argument === '--help' || argument === '-h') return null;
     if (argument === '--exit-with-parent') {
       exitWithParent = true;
     } else if (argument === '--events') {
-      lab.events = argv[++i] ?? '';
-      if (lab.events === '') throw new UsageError('BadOption', `--events needs a file or tcp:PORT; ${USAGE}`);
+      labOptions.events = argv[++i] ?? '';
+      if (labOptions.events === '') throw new UsageError('BadOption', `--events needs a file or tcp:PORT; ${USAGE}`);
     } else if (argument === '--lab-proxy') {
-      lab.proxyPort = Number.parseInt(argv[++i] ?? '', 10);
-      if (!(lab.proxyPort > 0 && lab.proxyPort <= 65_535))
+      labOptions.proxyPort = Number.parseInt(argv[++i] ?? '', 10);
+      if (!(labOptions.proxyPort > 0 && labOptions.proxyPort <= 65_535))
         throw new UsageError('BadOption', '--lab-proxy needs a port');
     } else if (argument === '-D') {
       i++;
-      define(defines, argv[i] ?? '');
+      addSystemProperty(defines, argv[i] ?? '');
     } else if (argument.startsWith('-D')) {
-      define(defines, argument.slice(2));
+      addSystemProperty(defines, argument.slice(2));
     } else if (argument.startsWith('-') && argument !== '-') {
       throw new UsageError('BadOption', `unknown option ${maskUnknownOption(argument)}; ${USAGE}`);
     } else {
       files.push(argument);
     }
   }
-  const [configFile, ...more] = files;
+  const [configFile, ...extraFiles] = files;
   if (configFile === undefined) throw new UsageError('BadOption', `no configuration file given; ${USAGE}`);
-  if (more.length > 0)
+  if (extraFiles.length > 0)
     throw new UsageError('BadOption', `one configuration file is needed, not ${files.length}; ${USAGE}`);
-  return { configFile, defines, exitWithParent, ...lab };
+  return { configFile, defines, exitWithParent, ...labOptions };
 }
 
 /** As in Java, a property without `=value` is set to an empty string. */
-function define(defines: Map<string, string>, text: string): void {
+function addSystemProperty(defines: Map<string, string>, text: string): void {
   const at = text.indexOf('=');
   const name = at < 0 ? text : text.slice(0, at);
   if (name === '') throw new UsageError('BadOption', `-D needs name=value; ${USAGE}`);

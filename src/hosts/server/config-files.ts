@@ -9,22 +9,22 @@ import { closeSync, existsSync, fsyncSync, openSync, readFileSync, rmSync, statS
 import { resolve } from 'node:path';
 import type { Logger } from '../../core/base/logger.ts';
 import { decodeTextFile, encodeTextFile } from '../../core/base/text-file.ts';
-import type { ConfigFiles } from '../../server/peer/configurations.ts';
-import { formatForFile } from '../../server/replication/quorum/agreed.ts';
+import type { DynamicConfigFiles } from '../../server/peer/configurations.ts';
+import { formatDynamicConfigFile } from '../../server/replication/quorum/agreed.ts';
 import { formatMembership } from '../../server/replication/quorum/membership.ts';
-import type { ServerSpec } from '../../server/replication/quorum/server-spec.ts';
-import { propertyValue } from '../../features/local-ensemble/node/layout.ts';
+import type { QuorumServerSpec } from '../../server/replication/quorum/server-spec.ts';
+import { escapePathForProperties } from '../../features/local-ensemble/node/layout.ts';
 import { renameWithRetrySync } from '../../platform/files/rename.ts';
 
 /** Matches the lines of zoo.cfg that the dynamic file replaces. */
 const MEMBERSHIP_LINE = /^\s*(server\.|group|weight|dynamicConfigFile|peerType)/;
 const CLIENT_LINE = /^\s*(clientPort|clientPortAddress)\s*[=:\s]/;
 const SECURE_CLIENT_LINE = /^\s*(secureClientPort|secureClientPortAddress)\s*[=:\s]/;
-const PERMISSIONS = 0o777;
+const PERMISSION_MASK = 0o777;
 const DYNAMIC_VERSION = /\.dynamic\.([0-9a-f]{1,16})$/i;
 
 /** Returns the configuration version in the name of a dynamic file, or 0 if the name has none. */
-export function versionOfDynamicFile(name: string): bigint {
+export function parseDynamicConfigVersion(name: string): bigint {
   const hex = DYNAMIC_VERSION.exec(name)?.[1];
   return hex === undefined ? 0n : BigInt(`0x${hex}`);
 }
@@ -35,20 +35,20 @@ export function versionOfDynamicFile(name: string): bigint {
  *
  * @param sid The id of the server that the zoo.cfg belongs to.
  */
-export function configFilesOf(file: string, sid: bigint, logger: Logger): ConfigFiles {
+export function createDynamicConfigFiles(file: string, sid: bigint, logger: Logger): DynamicConfigFiles {
   // Use an absolute path, so that the reference to the dynamic file works from any working directory.
   const configFile = resolve(file);
-  const attempt = (what: string, write: () => void, done = 'written'): void => {
+  const attempt = (fileName: string, write: () => void, verb = 'written'): void => {
     try {
       write();
     } catch (error) {
-      logger.log('error', `${what} could not be ${done}`, { error });
+      logger.log('error', `${fileName} could not be ${verb}`, { error });
     }
   };
   const next = `${configFile}.dynamic.next`;
   return {
     saveNext(text) {
-      attempt(next, () => writeWhole(next, text));
+      attempt(next, () => writeFileAtomically(next, text));
     },
     next() {
       let text: string | null = null;
@@ -61,14 +61,14 @@ export function configFilesOf(file: string, sid: bigint, logger: Logger): Config
       );
       return text;
     },
-    forgetNext() {
+    deleteNext() {
       attempt(next, () => rmSync(next, { force: true }), 'removed');
     },
     saveCurrent(membership) {
       const dynamic = `${configFile}.dynamic.${BigInt.asUintN(64, membership.version).toString(16)}`;
       attempt(dynamic, () => {
-        writeWhole(dynamic, formatForFile(membership));
-        nameDynamicFile(configFile, dynamic, membership.members.get(sid));
+        writeFileAtomically(dynamic, formatDynamicConfigFile(membership));
+        updateStaticConfig(configFile, dynamic, membership.members.get(sid));
         if (existsSync(next) && readFileSync(next, 'utf8').trim() === formatMembership(membership).trim()) rmSync(next);
       });
     },
@@ -80,25 +80,25 @@ export function configFilesOf(file: string, sid: bigint, logger: Logger): Config
  *
  * @param ownSpec This server's entry. If it has a client address, the corresponding settings are removed from zoo.cfg.
  */
-function nameDynamicFile(configFile: string, dynamic: string, own: ServerSpec | undefined): void {
+function updateStaticConfig(configFile: string, dynamic: string, ownSpec: QuorumServerSpec | undefined): void {
   const bytes = readFileSync(configFile);
   const before = decodeTextFile(bytes);
   // Preserve the file's permissions, because it may contain passwords.
-  const mode = statSync(configFile).mode & PERMISSIONS;
-  const inside = [
+  const mode = statSync(configFile).mode & PERMISSION_MASK;
+  const movedLinePatterns = [
     MEMBERSHIP_LINE,
-    ...(own?.client == null ? [] : [CLIENT_LINE]),
-    ...(own?.secureClient == null ? [] : [SECURE_CLIENT_LINE]),
+    ...(ownSpec?.client == null ? [] : [CLIENT_LINE]),
+    ...(ownSpec?.secureClient == null ? [] : [SECURE_CLIENT_LINE]),
   ];
-  const kept = before.text.split('\n').filter((line) => !inside.some((kind) => kind.test(line)));
-  while (kept.at(-1) === '') kept.pop();
-  const text = `${[...kept, `dynamicConfigFile=${propertyValue(dynamic)}`].join('\n')}\n`;
-  writeWhole(`${configFile}.bak`, bytes, mode);
-  writeWhole(configFile, encodeTextFile({ ...before, text }), mode);
+  const remainingLines = before.text.split('\n').filter((line) => !movedLinePatterns.some((kind) => kind.test(line)));
+  while (remainingLines.at(-1) === '') remainingLines.pop();
+  const text = `${[...remainingLines, `dynamicConfigFile=${escapePathForProperties(dynamic)}`].join('\n')}\n`;
+  writeFileAtomically(`${configFile}.bak`, bytes, mode);
+  writeFileAtomically(configFile, encodeTextFile({ ...before, text }), mode);
 }
 
 /** Replaces a file atomically, after syncing the new content to disk. */
-function writeWhole(file: string, content: string | Uint8Array, mode?: number): void {
+function writeFileAtomically(file: string, content: string | Uint8Array, mode?: number): void {
   const temporary = `${file}.tmp`;
   const handle = openSync(temporary, 'w', mode);
   try {

@@ -3,22 +3,22 @@
 import { realpath } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { UsageError } from '../../core/model/errors.ts';
-import type { Storage } from '../../server/log/storage.ts';
-import { takeInstanceLock, type InstanceLock } from '../../platform/files/instance-lock.ts';
-import { makeDirectory } from '../../platform/files/make-directory.ts';
-import { nodeStorage } from '../../platform/server/node-storage.ts';
+import type { DataDirStorage } from '../../server/log/storage.ts';
+import { acquireInstanceLock, type InstanceLock } from '../../platform/files/instance-lock.ts';
+import { makeDirectoryRecursive } from '../../platform/files/make-directory.ts';
+import { openNodeStorage } from '../../platform/server/node-storage.ts';
 
-export interface DataDirectories {
-  readonly snapshots: Storage;
+export interface ServerDataDirectories {
+  readonly snapshots: DataDirStorage;
   /** The same object as `snapshots` when both share a directory. */
-  readonly logs: Storage;
+  readonly logs: DataDirStorage;
   readonly snapshotDirectory: string;
   readonly logDirectory: string;
   release(): Promise<void>;
 }
 
 /** The subdirectory of dataDir that holds the files. It is named after the version of their format. */
-const VERSION = 'version-2';
+const VERSION_DIRECTORY = 'version-2';
 
 /**
  * Opens the data directories and locks them for this process, because two servers would corrupt a shared directory.
@@ -30,19 +30,19 @@ export async function openDataDirectories(
   dataDir: string,
   dataLogDir: string,
   onStop: () => void,
-): Promise<DataDirectories> {
+): Promise<ServerDataDirectories> {
   const locks: InstanceLock[] = [];
   const release = async (): Promise<void> => {
     for (const lock of locks.splice(0)) await lock.release();
   };
   try {
-    const data = await takeDirectory('dataDir', dataDir, locks, onStop);
+    const data = await lockDirectory('dataDir', dataDir, locks, onStop);
     const sameDirectory = resolve(dataDir) === resolve(dataLogDir);
-    const log = sameDirectory ? data : await takeDirectory('dataLogDir', dataLogDir, locks, onStop);
-    const snapshots = await nodeStorage(data);
+    const log = sameDirectory ? data : await lockDirectory('dataLogDir', dataLogDir, locks, onStop);
+    const snapshots = await openNodeStorage(data);
     return {
       snapshots,
-      logs: log === data ? snapshots : await nodeStorage(log),
+      logs: log === data ? snapshots : await openNodeStorage(log),
       snapshotDirectory: data,
       logDirectory: log,
       release,
@@ -54,20 +54,20 @@ export async function openDataDirectories(
   }
 }
 
-async function takeDirectory(
+async function lockDirectory(
   key: string,
   directory: string,
   locks: InstanceLock[],
   onStop: () => void,
 ): Promise<string> {
   try {
-    await makeDirectory(directory);
+    await makeDirectoryRecursive(directory);
     const real = await realpath(directory);
-    const lock = await takeInstanceLock(real, onStop);
+    const lock = await acquireInstanceLock(real, onStop);
     if (lock === null)
       throw new UsageError('DataDirLocked', `${key}=${directory}: another server is using this directory`);
     locks.push(lock);
-    return join(real, VERSION);
+    return join(real, VERSION_DIRECTORY);
   } catch (error) {
     if (error instanceof UsageError || !(error instanceof Error)) throw error;
     throw new UsageError('DataDir', `${key}=${directory}: ${error.message}`);

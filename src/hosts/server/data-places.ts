@@ -8,11 +8,11 @@ import { readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { decodeLatin1 } from '../../core/base/text-file.ts';
 import type { Logger } from '../../core/base/logger.ts';
-import { parseProperties } from '../../server/config/properties.ts';
+import { parseJavaProperties } from '../../server/config/properties.ts';
 import type { ZooCfg } from '../../server/config/zoo-cfg.ts';
-import { propertyValue } from '../../features/local-ensemble/node/layout.ts';
+import { escapePathForProperties } from '../../features/local-ensemble/node/layout.ts';
 
-const DATA = /^(snapshot|log)\./;
+const DATA_FILE_PATTERN = /^(snapshot|log)\./;
 
 /**
  * Returns the configuration with dataDir and dataLogDir set to the directories that actually contain the data.
@@ -20,39 +20,39 @@ const DATA = /^(snapshot|log)\./;
  * @param bytes The raw content of zoo.cfg.
  * @param logger Receives a warning for each path that the two servers interpret differently.
  */
-export async function withDataPlaces(config: ZooCfg, bytes: Uint8Array, logger: Logger): Promise<ZooCfg> {
-  const inJava = parseProperties(decodeLatin1(bytes));
-  const placeOf = (key: 'dataDir' | 'dataLogDir'): Promise<string> =>
-    settle(key, config[key], inJava.get(key)?.trim() ?? config[key], logger);
-  const dataDir = await placeOf('dataDir');
+export async function resolveNonAsciiDataDirs(config: ZooCfg, bytes: Uint8Array, logger: Logger): Promise<ZooCfg> {
+  const javaProperties = parseJavaProperties(decodeLatin1(bytes));
+  const resolveDirectory = (key: 'dataDir' | 'dataLogDir'): Promise<string> =>
+    chooseDirectory(key, config[key], javaProperties.get(key)?.trim() ?? config[key], logger);
+  const dataDir = await resolveDirectory('dataDir');
   return {
     ...config,
     dataDir,
-    dataLogDir: config.dataLogDir === config.dataDir ? dataDir : await placeOf('dataLogDir'),
+    dataLogDir: config.dataLogDir === config.dataDir ? dataDir : await resolveDirectory('dataLogDir'),
   };
 }
 
-async function settle(key: string, own: string, theirs: string, logger: Logger): Promise<string> {
-  if (own === theirs) return own;
-  const warn = (what: string, used: string): void => {
+async function chooseDirectory(key: string, ownPath: string, apachePath: string, logger: Logger): Promise<string> {
+  if (ownPath === apachePath) return ownPath;
+  const warn = (detail: string, used: string): void => {
     logger.log(
       'warn',
-      `${key}: Apache's server reads its letters beyond ASCII otherwise. ${what}. Both servers mean ${resolve(used)} with this line: ${key}=${propertyValue(used)}`,
+      `${key}: Apache's server reads its letters beyond ASCII otherwise. ${detail}. Both servers mean ${resolve(used)} with this line: ${key}=${escapePathForProperties(used)}`,
     );
   };
-  if (!(await holdsData(theirs))) {
-    warn(`It would begin an empty tree in ${resolve(theirs)}`, own);
-    return own;
+  if (!(await containsDataFiles(apachePath))) {
+    warn(`It would begin an empty tree in ${resolve(apachePath)}`, ownPath);
+    return ownPath;
   }
-  if (await holdsData(own)) {
-    warn(`There are data in ${resolve(own)}, which are used, and others in ${resolve(theirs)}`, own);
-    return own;
+  if (await containsDataFiles(ownPath)) {
+    warn(`There are data in ${resolve(ownPath)}, which are used, and others in ${resolve(apachePath)}`, ownPath);
+    return ownPath;
   }
-  warn(`Its data in ${resolve(theirs)} are used`, theirs);
-  return theirs;
+  warn(`Its data in ${resolve(apachePath)} are used`, apachePath);
+  return apachePath;
 }
 
-async function holdsData(directory: string): Promise<boolean> {
+async function containsDataFiles(directory: string): Promise<boolean> {
   const names = await readdir(join(directory, 'version-2')).catch(() => []);
-  return names.some((name) => DATA.test(name));
+  return names.some((name) => DATA_FILE_PATTERN.test(name));
 }

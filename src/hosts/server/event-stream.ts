@@ -9,10 +9,10 @@ import { connect } from 'node:net';
 import type { Writable } from 'node:stream';
 import type { Logger } from '../../core/base/logger.ts';
 import { UsageError } from '../../core/model/errors.ts';
-import { EVENTS_VERSION, type EventSink } from '../../core/model/server-events.ts';
-import { fineClock } from '../../platform/runtime/fine-time.ts';
+import { SERVER_EVENTS_VERSION, type ServerEventSink } from '../../core/model/server-events.ts';
+import { createHighResolutionWallClock } from '../../platform/runtime/fine-time.ts';
 
-const WAITING_BYTES_MAX = 4 * 1024 * 1024;
+const MAX_BUFFERED_BYTES = 4 * 1024 * 1024;
 
 /**
  * Opens the event stream and writes the `started` event.
@@ -20,28 +20,28 @@ const WAITING_BYTES_MAX = 4 * 1024 * 1024;
  * @param target A file to append to, or `tcp:PORT` for a listener on 127.0.0.1.
  * @throws UsageError BadOption if the target cannot be opened.
  */
-export async function openEventStream(target: string, server: number, logger: Logger): Promise<EventSink> {
-  const out = await open(target).catch((error: Error) => {
+export async function openServerEventStream(target: string, server: number, logger: Logger): Promise<ServerEventSink> {
+  const out = await openTarget(target).catch((error: Error) => {
     throw new UsageError('BadOption', `--events ${target} cannot be opened: ${error.message}`);
   });
   out.on('error', (error) => logger.log('warn', `the stream of events has ended: ${error.message}`));
-  const now = fineClock();
+  const now = createHighResolutionWallClock();
   let dropped = 0;
-  const tell: EventSink = (event) => {
+  const emit: ServerEventSink = (event) => {
     if (!out.writable) return;
-    if (dropped > 0 || out.writableLength > WAITING_BYTES_MAX) dropped++;
+    if (dropped > 0 || out.writableLength > MAX_BUFFERED_BYTES) dropped++;
     else out.write(`${JSON.stringify({ at: now(), server, ...event })}\n`);
   };
   out.on('drain', () => {
     const count = dropped;
     dropped = 0;
-    if (count > 0) tell({ kind: 'dropped', count });
+    if (count > 0) emit({ kind: 'dropped', count });
   });
-  tell({ kind: 'started', version: EVENTS_VERSION });
-  return tell;
+  emit({ kind: 'started', version: SERVER_EVENTS_VERSION });
+  return emit;
 }
 
-async function open(target: string): Promise<Writable> {
+async function openTarget(target: string): Promise<Writable> {
   if (!target.startsWith('tcp:')) {
     const file = createWriteStream(target, { flags: 'a', mode: 0o600 });
     await once(file, 'ready');

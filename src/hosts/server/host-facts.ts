@@ -2,11 +2,11 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { arch, freemem, homedir, hostname, release, tmpdir, totalmem, type, userInfo } from 'node:os';
-import type { HostFacts } from '../../server/environment.ts';
+import type { ServerHostInfo } from '../../server/environment.ts';
 
 const MIB = 1024 * 1024;
 
-export const hostFacts: HostFacts = {
+export const nodeHostInfo: ServerHostInfo = {
   environment: () => [
     ['host.name', hostname()],
     // Tools that parse Apache's `envi` output expect this key.
@@ -16,7 +16,7 @@ export const hostFacts: HostFacts = {
     ['os.name', type()],
     ['os.arch', arch()],
     ['os.version', release()],
-    ['user.name', userName()],
+    ['user.name', getUserName()],
     ['user.home', homedir()],
     ['user.dir', process.cwd()],
     ['java.io.tmpdir', tmpdir()],
@@ -24,12 +24,12 @@ export const hostFacts: HostFacts = {
     ['os.memory.max', `${Math.floor(totalmem() / MIB)}MB`],
     ['os.memory.total', `${Math.floor(process.memoryUsage.rss() / MIB)}MB`],
   ],
-  openFiles,
+  openFiles: countOpenFiles,
   formatDate,
 };
 
 /** A container may run as a user without an entry in passwd. */
-function userName(): string {
+function getUserName(): string {
   try {
     return userInfo().username;
   } catch {
@@ -41,7 +41,7 @@ function userName(): string {
  * Returns the number of open file descriptors and their limit on Linux. Returns null on other systems, where this would
  * require starting a program.
  */
-function openFiles(): { readonly open: number; readonly max: number } | null {
+function countOpenFiles(): { readonly open: number; readonly max: number } | null {
   try {
     const max = /^Max open files\s+(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1];
     return max === undefined ? null : { open: readdirSync('/proc/self/fd').length, max: Number(max) };

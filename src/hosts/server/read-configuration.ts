@@ -8,28 +8,28 @@ import { decodeTextFile } from '../../core/base/text-file.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { errorMessage } from '../../core/base/thrown.ts';
 import { ConfigError } from '../../server/config/config-error.ts';
-import { checkJaas } from '../../server/config/jaas-file.ts';
+import { validateJaasSyntax } from '../../server/config/jaas-file.ts';
 import { findBackslashProblems } from '../../server/config/path-backslashes.ts';
-import { parseProperties } from '../../server/config/properties.ts';
-import { keysWithComments, withWordOnComments } from '../../server/config/trailing-comments.ts';
+import { parseJavaProperties } from '../../server/config/properties.ts';
+import { findKeysWithTrailingComments, appendTrailingCommentHint } from '../../server/config/trailing-comments.ts';
 import { parseZooCfg, type ZooCfg } from '../../server/config/zoo-cfg.ts';
 import {
   isEnsembleKey,
   readEnsembleConfig,
-  readMembership,
-  readMyId,
-  withClientOfLine,
-  type DynamicConfig,
+  readMembershipFromConfig,
+  parseMyId,
+  applyServerLineClientPorts,
+  type DynamicConfigFile,
   type EnsembleConfig,
 } from '../../server/peer/ensemble-config.ts';
-import type { Membership } from '../../server/replication/quorum/membership.ts';
+import type { EnsembleMembership } from '../../server/replication/quorum/membership.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { readTextFile } from '../../platform/files/text-files.ts';
 import type { ServerCommandLine } from './command-line.ts';
-import { versionOfDynamicFile } from './config-files.ts';
-import { withDataPlaces } from './data-places.ts';
+import { parseDynamicConfigVersion } from './config-files.ts';
+import { resolveNonAsciiDataDirs } from './data-places.ts';
 
-export interface Configuration {
+export interface ServerStartupConfig {
   readonly file: string;
   readonly config: ZooCfg;
   readonly text: string;
@@ -42,26 +42,26 @@ export interface Configuration {
  *
  * @throws UsageError with a one-line message that names the file and the problem.
  */
-export async function readConfiguration(
+export async function readServerConfiguration(
   { configFile, defines }: ServerCommandLine,
   logger: Logger,
-): Promise<Configuration> {
+): Promise<ServerStartupConfig> {
   const bytes = await readFile(configFile).catch((error: unknown) => {
-    throw unreadable('the configuration', error);
+    throw createUnreadableError('the configuration', error);
   });
   const { text } = decodeTextFile(bytes);
   try {
     checkBackslashes(text, configFile, logger);
-    const dynamic = await readDynamic(text);
+    const dynamic = await readDynamicConfig(text);
     const ensemble = readEnsembleConfig(text, dynamic);
-    const read = await withDataPlaces(
+    const parsed = await resolveNonAsciiDataDirs(
       parseZooCfg(text, defines, { elsewhere: isEnsembleKey, portElsewhere: true }),
       bytes,
       logger,
     );
-    const config = ensemble === null ? await withOnlyLine(read, readMembership(text, dynamic)) : read;
+    const config = ensemble === null ? await applySingleServerLine(parsed, readMembershipFromConfig(text, dynamic)) : parsed;
     if (ensemble === null) checkClientPorts(config);
-    for (const key of keysWithComments(text)) {
+    for (const key of findKeysWithTrailingComments(text)) {
       logger.log(
         'warn',
         `${configFile}: what stands behind the # belongs to the value of ${key}: comments have lines of their own`,
@@ -70,7 +70,7 @@ export async function readConfiguration(
     return { file: configFile, config, text, ensemble };
   } catch (error) {
     throw error instanceof ConfigError
-      ? new UsageError('Config', `${configFile}: ${withWordOnComments(error.message)}`)
+      ? new UsageError('Config', `${configFile}: ${appendTrailingCommentHint(error.message)}`)
       : error;
   }
 }
@@ -95,24 +95,24 @@ function checkBackslashes(text: string, configFile: string, logger: Logger): voi
  * @throws UsageError if `myid` is missing or unreadable. For a missing file, the message lists the valid ids.
  * @throws ConfigError if the id or the client ports are invalid.
  */
-export async function readMember(
+export async function readMemberIdentity(
   config: ZooCfg,
   { membership }: EnsembleConfig,
 ): Promise<{ readonly sid: bigint; readonly config: ZooCfg }> {
   const file = join(config.dataDir, 'myid');
   const myid = await readTextFile(file).catch((error: unknown) => {
-    if (!isMissing(error)) throw unreadable(file, error);
+    if (!isMissing(error)) throw createUnreadableError(file, error);
     throw new UsageError(
       'Config',
-      `${file} is not there: it has to hold the number of this server and nothing else, ${numbersOf(membership)}`,
+      `${file} is not there: it has to hold the number of this server and nothing else, ${formatServerIds(membership)}`,
     );
   });
-  const sid = readMyId(myid, membership);
-  const own = await withClientOfLine(config, membership, sid, addressOf);
+  const sid = parseMyId(myid, membership);
+  const memberConfig = await applyServerLineClientPorts(config, membership, sid, resolveAddress);
   // A line written by a newer ZooKeeper version may have client addresses that this server cannot parse. Start anyway,
   // because its vote counts even without clients.
-  if (membership.members.get(sid)?.unreadClients == null) checkClientPorts(own);
-  return { sid, config: own };
+  if (membership.members.get(sid)?.unreadClients == null) checkClientPorts(memberConfig);
+  return { sid, config: memberConfig };
 }
 
 /**
@@ -121,42 +121,42 @@ export async function readMember(
  * @returns Its text, or null if no file is configured.
  * @throws UsageError with the file name and line number if the file cannot be parsed.
  */
-export async function readJaas({ properties }: ZooCfg): Promise<string | null> {
+export async function readJaasConfig({ properties }: ZooCfg): Promise<string | null> {
   const name = 'java.security.auth.login.config';
   const file = properties.get(name);
   if (file === undefined) return null;
   const text = await readTextFile(file).catch((error: unknown) => {
-    throw unreadable(name, error);
+    throw createUnreadableError(name, error);
   });
   try {
-    checkJaas(text);
+    validateJaasSyntax(text);
     return text;
   } catch (error) {
     throw error instanceof ConfigError ? new UsageError('Config', `${file}: ${error.message}`) : error;
   }
 }
 
-const NUMBERS_SHOWN = 9;
+const MAX_LISTED_IDS = 9;
 
 /** Lists the server ids with their addresses, for example `1 for zk1:2888, 2 for zk2:2888`. */
-function numbersOf({ members }: Membership): string {
+function formatServerIds({ members }: EnsembleMembership): string {
   const all = [...members.values()].map(
     ({ sid, addresses: [address] }) =>
       `${sid} for ${address === undefined ? `server.${sid}` : `${address.host}:${address.quorumPort}`}`,
   );
-  return all.length > NUMBERS_SHOWN ? `${all.slice(0, NUMBERS_SHOWN).join(', ')} and so on` : all.join(', ');
+  return all.length > MAX_LISTED_IDS ? `${all.slice(0, MAX_LISTED_IDS).join(', ')} and so on` : all.join(', ');
 }
 
 /**
  * A single `server.` line does not form an ensemble, but it may still define the client address, as it does in
  * ZooKeeper's Docker image.
  */
-async function withOnlyLine(config: ZooCfg, membership: Membership | null): Promise<ZooCfg> {
+async function applySingleServerLine(config: ZooCfg, membership: EnsembleMembership | null): Promise<ZooCfg> {
   const [sid] = membership?.members.keys() ?? [];
   if (membership === null || sid === undefined) return config;
   const myid = await readTextFile(join(config.dataDir, 'myid')).catch(() => null);
   return myid?.trim() === sid.toString() || (myid === null && config.clientPort < 0)
-    ? withClientOfLine(config, membership, sid, addressOf)
+    ? applyServerLineClientPorts(config, membership, sid, resolveAddress)
     : config;
 }
 
@@ -164,23 +164,23 @@ function checkClientPorts({ clientPort, secureClientPort }: ZooCfg): void {
   if (clientPort < 0 && secureClientPort < 0) throw new ConfigError('clientPort is not set');
 }
 
-const addressOf = (host: string): Promise<string> =>
+const resolveAddress = (host: string): Promise<string> =>
   lookup(host).then(
     ({ address }) => address,
     () => host,
   );
 
 /** Reads the file that dynamicConfigFile refers to. Returns null if that setting is absent. */
-async function readDynamic(text: string): Promise<DynamicConfig | null> {
-  const file = parseProperties(text).get('dynamicConfigFile')?.trim();
+async function readDynamicConfig(text: string): Promise<DynamicConfigFile | null> {
+  const file = parseJavaProperties(text).get('dynamicConfigFile')?.trim();
   if (file === undefined) return null;
   const dynamic = await readTextFile(file).catch((error: unknown) => {
-    throw unreadable('dynamicConfigFile', error);
+    throw createUnreadableError('dynamicConfigFile', error);
   });
-  return { text: dynamic, version: versionOfDynamicFile(file) };
+  return { text: dynamic, version: parseDynamicConfigVersion(file) };
 }
 
 const isMissing = (error: unknown): boolean => error instanceof Error && 'code' in error && error.code === 'ENOENT';
 
-const unreadable = (what: string, error: unknown): UsageError =>
-  new UsageError('ConfigFile', `${what} cannot be read: ${errorMessage(error)}`);
+const createUnreadableError = (label: string, error: unknown): UsageError =>
+  new UsageError('ConfigFile', `${label} cannot be read: ${errorMessage(error)}`);

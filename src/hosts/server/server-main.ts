@@ -5,14 +5,14 @@
 
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { useCrc32 } from '../../core/base/checksum.ts';
+import { setNativeCrc32 } from '../../core/base/checksum.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { errorMessage } from '../../core/base/thrown.ts';
-import { harmless, oneLine } from '../../core/model/visible-text.ts';
+import { escapeControlCharacters, toSingleLine } from '../../core/model/visible-text.ts';
 import { ConfigError } from '../../server/config/config-error.ts';
-import { wantsAudit } from '../../server/config/settings.ts';
-import { readQuorumTls } from '../../server/config/quorum-tls-settings.ts';
-import { withWordOnComments } from '../../server/config/trailing-comments.ts';
+import { isAuditEnabled } from '../../server/config/settings.ts';
+import { readQuorumTlsSettings } from '../../server/config/quorum-tls-settings.ts';
+import { appendTrailingCommentHint } from '../../server/config/trailing-comments.ts';
 import type { ZooCfg } from '../../server/config/zoo-cfg.ts';
 import { StorageError } from '../../server/log/storage-error.ts';
 import { QuorumPeer, type QuorumPeerEnvironment, type QuorumPeerOptions } from '../../server/peer/quorum-peer.ts';
@@ -21,23 +21,23 @@ import { StandaloneServer } from '../../server/server.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { openAuditFile, type AuditFile } from '../../platform/server/audit-file.ts';
 import { nodeClock } from '../../platform/runtime/node-clock.ts';
-import { nodeDigests } from '../../platform/runtime/node-digests.ts';
+import { nodeMessageDigests } from '../../platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../platform/runtime/node-gzip.ts';
-import { ListenError, nodeListen } from '../../platform/server/node-listener.ts';
-import { nodeListenHttp } from '../../platform/server/node-http-listener.ts';
-import { nodeQuorumNetwork } from '../../platform/server/node-quorum-network.ts';
+import { ListenError, listenTcpWithNode } from '../../platform/server/node-listener.ts';
+import { listenHttpWithNode } from '../../platform/server/node-http-listener.ts';
+import { createNodeQuorumNetwork } from '../../platform/server/node-quorum-network.ts';
 import { nodeRandom } from '../../platform/runtime/node-random.ts';
-import { installNodeText } from '../../platform/runtime/node-text.ts';
+import { installNodeTextRoutines } from '../../platform/runtime/node-text.ts';
 import { QuorumTls } from '../../platform/tls/quorum-tls.ts';
-import { logLevelOf, streamLogger } from '../../app/node/stream-logger.ts';
+import { parseLogLevel, createStreamLogger } from '../../app/node/stream-logger.ts';
 import { checkDigestAlgorithm, warnAboutCipherSuites } from './check-algorithms.ts';
-import { configFilesOf } from './config-files.ts';
-import { servingLine, waitingLine } from './announcements.ts';
-import { HELP, readServerCommandLine, type ServerCommandLine } from './command-line.ts';
-import { openDataDirectories, type DataDirectories } from './data-directories.ts';
-import { openEventStream } from './event-stream.ts';
-import { hostFacts } from './host-facts.ts';
-import { readConfiguration, readJaas, readMember, type Configuration } from './read-configuration.ts';
+import { createDynamicConfigFiles } from './config-files.ts';
+import { formatServingLine, formatWaitingForQuorumLine } from './announcements.ts';
+import { SERVER_HELP_TEXT, parseServerCommandLine, type ServerCommandLine } from './command-line.ts';
+import { openDataDirectories, type ServerDataDirectories } from './data-directories.ts';
+import { openServerEventStream } from './event-stream.ts';
+import { nodeHostInfo } from './host-facts.ts';
+import { readServerConfiguration, readJaasConfig, readMemberIdentity, type ServerStartupConfig } from './read-configuration.ts';
 
 const EXIT_OK = 0;
 const EXIT_FAILED = 1;
@@ -51,53 +51,53 @@ const EXIT_USAGE = 2;
  */
 export async function serverMain(argv: readonly string[]): Promise<number> {
   try {
-    const line = readServerCommandLine(argv);
-    if (line === null) {
-      process.stdout.write(`${HELP}\n`);
+    const commandLine = parseServerCommandLine(argv);
+    if (commandLine === null) {
+      process.stdout.write(`${SERVER_HELP_TEXT}\n`);
       return EXIT_OK;
     }
-    installNodeText();
-    useCrc32(crc32);
-    const logger = streamLogger((text) => void process.stderr.write(text), logLevelOf(process.env['ZOOSCOPE_LOG']));
-    return await runServer(line, await readConfiguration(line, logger), logger);
+    installNodeTextRoutines();
+    setNativeCrc32(crc32);
+    const logger = createStreamLogger((text) => void process.stderr.write(text), parseLogLevel(process.env['ZOOSCOPE_LOG']));
+    return await runServer(commandLine, await readServerConfiguration(commandLine, logger), logger);
   } catch (error) {
-    if (!isForPeople(error)) throw error;
-    const message = error instanceof ConfigError ? withWordOnComments(error.message) : error.message;
-    process.stderr.write(harmless(`zooscope: ${oneLine(message)}\n`));
+    if (!isUserFacingError(error)) throw error;
+    const message = error instanceof ConfigError ? appendTrailingCommentHint(error.message) : error.message;
+    process.stderr.write(escapeControlCharacters(`zooscope: ${toSingleLine(message)}\n`));
     return EXIT_USAGE;
   }
 }
 
-function isForPeople(error: unknown): error is Error {
+function isUserFacingError(error: unknown): error is Error {
   return [UsageError, ConfigError, StorageError, ListenError].some((kind) => error instanceof kind);
 }
 
-async function runServer(line: ServerCommandLine, configuration: Configuration, logger: Logger): Promise<number> {
+async function runServer(commandLine: ServerCommandLine, configuration: ServerStartupConfig, logger: Logger): Promise<number> {
   const { config, ensemble } = configuration;
   checkDigestAlgorithm(config);
-  const stopped = later<typeof STOP>();
+  const stopped = createDeferred<typeof STOP>();
   const stop = (): void => stopped.settle(STOP);
-  const failed = later<unknown>();
+  const failed = createDeferred<unknown>();
   const directories = await openDataDirectories(resolve(config.dataDir), resolve(config.dataLogDir), stop);
-  warnOfRelative(config, logger);
+  warnAboutRelativeDirs(config, logger);
   const audit = openAudit(config, dirname(directories.logDirectory), logger);
   try {
-    const served = later<void>();
-    const jaas = await readJaas(config);
+    const served = createDeferred<void>();
+    const jaas = await readJaasConfig(config);
     const server = await startServer(
       configuration,
       jaas,
-      { directories, logger, audit, line },
+      { directories, logger, audit, line: commandLine },
       { onFailure: failed.settle, onServing: served.settle },
     );
     // Install the handlers before printing, because a script may stop the server as soon as it reads the first line.
-    hearStop(line.exitWithParent, stop);
-    process.stdout.write(waitingLine(server, ensemble?.membership ?? null) ?? '');
+    listenForShutdown(commandLine.exitWithParent, stop);
+    process.stdout.write(formatWaitingForQuorumLine(server, ensemble?.membership ?? null) ?? '');
     if (ensemble === null) served.settle();
-    void served.promise.then(() => process.stdout.write(servingLine(server, directories.snapshotDirectory)));
-    const why = await Promise.race([stopped.promise, failed.promise]);
-    if (why !== STOP) {
-      process.stderr.write(harmless(`zooscope: the server stops: ${oneLine(errorMessage(why))}\n`));
+    void served.promise.then(() => process.stdout.write(formatServingLine(server, directories.snapshotDirectory)));
+    const stopReason = await Promise.race([stopped.promise, failed.promise]);
+    if (stopReason !== STOP) {
+      process.stderr.write(escapeControlCharacters(`zooscope: the server stops: ${toSingleLine(errorMessage(stopReason))}\n`));
       return EXIT_FAILED;
     }
     await server.stop();
@@ -108,12 +108,12 @@ async function runServer(line: ServerCommandLine, configuration: Configuration, 
   }
 }
 
-interface Later<T> {
+interface Deferred<T> {
   readonly promise: Promise<T>;
   readonly settle: (value: T) => void;
 }
 
-function later<T>(): Later<T> {
+function createDeferred<T>(): Deferred<T> {
   let settle: (value: T) => void = () => undefined;
   const promise = new Promise<T>((resolvePromise) => {
     settle = resolvePromise;
@@ -125,7 +125,7 @@ function later<T>(): Later<T> {
  * Warns about relative data directories, as Apache's VerifyingFileFactory does. They are rarely intended, and `~` and
  * `${HOME}` are not expanded.
  */
-function warnOfRelative({ dataDir, dataLogDir }: ZooCfg, logger: Logger): void {
+function warnAboutRelativeDirs({ dataDir, dataLogDir }: ZooCfg, logger: Logger): void {
   for (const [key, path] of Object.entries({ dataDir, ...(dataLogDir === dataDir ? {} : { dataLogDir }) })) {
     if (isAbsolute(path) || /^\.([\\/]|$)/.test(path)) continue;
     logger.log(
@@ -136,42 +136,42 @@ function warnOfRelative({ dataDir, dataLogDir }: ZooCfg, logger: Logger): void {
   }
 }
 
-interface Places {
+interface StartServerDeps {
   readonly line: ServerCommandLine;
-  readonly directories: DataDirectories;
+  readonly directories: ServerDataDirectories;
   readonly logger: Logger;
   readonly audit: AuditFile | null;
 }
 
 /** Opens the audit log if it is enabled. It is stored in the transaction log directory, next to `version-2`. */
 function openAudit({ properties }: ZooCfg, directory: string, logger: Logger): AuditFile | null {
-  return wantsAudit(properties) ? openAuditFile({ directory, logger }) : null;
+  return isAuditEnabled(properties) ? openAuditFile({ directory, logger }) : null;
 }
 
 /** Callbacks for the server's lifecycle. */
-interface Told {
+interface ServerCallbacks {
   readonly onFailure: (error: unknown) => void;
   /** Called when the server first serves clients. Only an ensemble member calls this. */
   readonly onServing: () => void;
 }
 
 async function startServer(
-  { file, config, text: configText, ensemble }: Configuration,
+  { file, config, text: configText, ensemble }: ServerStartupConfig,
   jaas: string | null,
-  { directories, logger, audit, line }: Places,
-  told: Told,
+  { directories, logger, audit, line: commandLine }: StartServerDeps,
+  callbacks: ServerCallbacks,
 ): Promise<StandaloneServer | QuorumPeer> {
-  const ownId = async (): Promise<number> => (ensemble === null ? 1 : Number((await readMember(config, ensemble)).sid));
+  const ownId = async (): Promise<number> => (ensemble === null ? 1 : Number((await readMemberIdentity(config, ensemble)).sid));
   const environment = {
-    events: line.events === undefined ? undefined : await openEventStream(line.events, await ownId(), logger),
+    events: commandLine.events === undefined ? undefined : await openServerEventStream(commandLine.events, await ownId(), logger),
     clock: nodeClock,
     random: nodeRandom,
     logger,
-    digests: nodeDigests,
+    digests: nodeMessageDigests,
     ...(audit === null ? {} : { audit }),
-    listen: nodeListen,
-    listenHttp: nodeListenHttp,
-    host: hostFacts,
+    listen: listenTcpWithNode,
+    listenHttp: listenHttpWithNode,
+    host: nodeHostInfo,
     gzip: nodeGzip,
     snapshots: directories.snapshots,
     logs: directories.logs,
@@ -181,9 +181,9 @@ async function startServer(
   };
   if (ensemble === null) {
     warnAboutCipherSuites(config, null, logger);
-    return StandaloneServer.start(environment, { config, configText, onFailure: told.onFailure, jaas });
+    return StandaloneServer.start(environment, { config, configText, onFailure: callbacks.onFailure, jaas });
   }
-  return startMember(environment, { config, configText, ...told, jaas }, ensemble, { ...line, configFile: file });
+  return startMember(environment, { config, configText, ...callbacks, jaas }, ensemble, { ...commandLine, configFile: file });
 }
 
 async function startMember(
@@ -192,20 +192,20 @@ async function startMember(
   ensemble: EnsembleConfig,
   { configFile, proxyPort }: ServerCommandLine,
 ): Promise<QuorumPeer> {
-  const { sid, config } = await readMember(options.config, ensemble);
-  const tls = readQuorumTls(config.properties);
+  const { sid, config } = await readMemberIdentity(options.config, ensemble);
+  const tls = readQuorumTlsSettings(config.properties);
   if (proxyPort !== undefined && tls?.callsOverTls === true)
     throw new ConfigError('the lab’s proxy does not carry TLS between servers: switch sslQuorum off');
   warnAboutCipherSuites(config, tls, environment.logger);
-  const quorum = nodeQuorumNetwork(tls === null ? null : await QuorumTls.open(tls, environment.logger), proxyPort);
-  const configFiles = config.reconfigEnabled ? { configFiles: configFilesOf(configFile, sid, environment.logger) } : {};
+  const quorum = createNodeQuorumNetwork(tls === null ? null : await QuorumTls.open(tls, environment.logger), proxyPort);
+  const configFiles = config.reconfigEnabled ? { configFiles: createDynamicConfigFiles(configFile, sid, environment.logger) } : {};
   return QuorumPeer.start({ ...environment, quorum }, { ...options, ...ensemble, ...configFiles, config, sid });
 }
 
 const STOP = Symbol('stop');
 
 /** @param stop Called on SIGTERM, SIGINT or SIGHUP, or when the parent has exited. */
-function hearStop(exitWithParent: boolean, stop: () => void): void {
+function listenForShutdown(exitWithParent: boolean, stop: () => void): void {
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, stop);
   if (!exitWithParent) return;
   if (process.channel !== undefined && process.channel !== null) {

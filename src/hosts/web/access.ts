@@ -12,11 +12,11 @@
  */
 
 import type { IncomingMessage } from 'node:http';
-import { ENTRY_HASH, FILES_PATH, KEY_PATH, SESSION_PATH, bearer, keyOfProtocols } from '../../app/contract/wire-api.ts';
-import { newSecret, sameSecret } from './secret.ts';
-import { Tickets } from './tickets.ts';
+import { ENTRY_CODE_HASH_PREFIX, FILE_TRANSFER_URL_PATH, KEY_EXCHANGE_URL_PATH, SESSION_CHECK_URL_PATH, formatBearerHeader, parseWebSocketProtocolKey } from '../../app/contract/wire-api.ts';
+import { generateSecret, secretsEqual } from './secret.ts';
+import { SingleUseTickets } from './tickets.ts';
 
-export type Verdict =
+export type WebAccessDecision =
   | { readonly kind: 'allowed' }
   /** The token is valid. Set the cookie and redirect to `location`. */
   | { readonly kind: 'enter'; readonly cookie: string; readonly location: string }
@@ -24,31 +24,31 @@ export type Verdict =
   | { readonly kind: 'key'; readonly key: string }
   | { readonly kind: 'refused'; readonly status: 401 | 403; readonly reason: string };
 
-export interface AccessOptions {
+export interface WebAccessOptions {
   /** The host that was passed to listen(). */
   readonly host: string;
   readonly port: number;
 }
 
-const ALLOWED: Verdict = { kind: 'allowed' };
-const UNKNOWN = 'This browser has not been let in yet.';
-const OTHER_NAME =
+const ALLOWED: WebAccessDecision = { kind: 'allowed' };
+const NOT_AUTHENTICATED_MESSAGE = 'This browser has not been let in yet.';
+const WRONG_HOST_MESSAGE =
   'The host name of this address is not one that Zooscope answers to. It does not work behind a reverse proxy: forward its port instead, as ssh -L does.';
-const OTHER_PORT =
+const WRONG_PORT_MESSAGE =
   'The port of this address is not the one that Zooscope listens on. Give a tunnel or a container the same port at both ends; --port chooses it.';
 
-const refused = (status: 401 | 403, reason: string): Verdict => ({ kind: 'refused', status, reason });
+const refused = (status: 401 | 403, reason: string): WebAccessDecision => ({ kind: 'refused', status, reason });
 
-export class Access {
+export class WebAccessControl {
   /** The token for the initial URL. It stays valid while the host runs, so that a second browser can sign in. */
-  readonly token = newSecret();
-  readonly #session = newSecret();
-  readonly #key = newSecret();
-  readonly #options: AccessOptions;
-  readonly #tickets = new Tickets<true>();
-  readonly #codes = new Tickets<true>();
+  readonly token = generateSecret();
+  readonly #session = generateSecret();
+  readonly #key = generateSecret();
+  readonly #options: WebAccessOptions;
+  readonly #tickets = new SingleUseTickets<true>();
+  readonly #codes = new SingleUseTickets<true>();
 
-  constructor(options: AccessOptions) {
+  constructor(options: WebAccessOptions) {
     this.#options = options;
   }
 
@@ -58,7 +58,7 @@ export class Access {
   }
 
   /** Issues a short-lived, single-use token. Use it for a URL that others may see, for example in the process list. */
-  ticket(): string {
+  issueTicket(): string {
     return this.#tickets.issue(true);
   }
 
@@ -67,22 +67,22 @@ export class Access {
    *
    * @param url The parsed request URL. Its base is ignored.
    */
-  request(message: IncomingMessage, url: URL): Verdict {
-    const wrong = this.#wrongHost(message) ?? this.#wrongOrigin(message, false);
-    if (wrong !== null) return wrong;
+  checkRequest(message: IncomingMessage, url: URL): WebAccessDecision {
+    const refusal = this.#checkHost(message) ?? this.#checkOrigin(message, false);
+    if (refusal !== null) return refusal;
     const tokens = url.searchParams.getAll('token');
     if (url.pathname === '/' && tokens.length > 0) {
       const [token = ''] = tokens;
-      const right = tokens.length === 1 && (sameSecret(token, this.token) || this.#tickets.use(token) === true);
-      return right ? this.#enter() : refused(401, 'This address has expired.');
+      const isValid = tokens.length === 1 && (secretsEqual(token, this.token) || this.#tickets.redeem(token) === true);
+      return isValid ? this.#enter() : refused(401, 'This address has expired.');
     }
-    const unknown = this.#wrongCookie(message);
-    if (unknown !== null) return unknown;
-    const proof = message.headers.authorization ?? '';
-    if (url.pathname === KEY_PATH) return this.#keyFor(proof);
+    const cookieRefusal = this.#checkCookie(message);
+    if (cookieRefusal !== null) return cookieRefusal;
+    const authorization = message.headers.authorization ?? '';
+    if (url.pathname === KEY_EXCHANGE_URL_PATH) return this.#exchangeCodeForKey(authorization);
     // A download needs no key, because the browser cannot send one. Its single-use code is checked instead.
-    const needsKey = url.pathname === SESSION_PATH || (url.pathname === FILES_PATH && message.method === 'POST');
-    if (needsKey && !sameSecret(proof, bearer(this.#key))) return refused(401, UNKNOWN);
+    const needsKey = url.pathname === SESSION_CHECK_URL_PATH || (url.pathname === FILE_TRANSFER_URL_PATH && message.method === 'POST');
+    if (needsKey && !secretsEqual(authorization, formatBearerHeader(this.#key))) return refused(401, NOT_AUTHENTICATED_MESSAGE);
     return ALLOWED;
   }
 
@@ -90,42 +90,42 @@ export class Access {
    * Decides whether to allow a WebSocket upgrade. The Origin header is required, because browsers always send it for
    * WebSockets.
    */
-  upgrade(message: IncomingMessage): Verdict {
-    const wrong = this.#wrongHost(message) ?? this.#wrongOrigin(message, true) ?? this.#wrongCookie(message);
-    if (wrong !== null) return wrong;
-    const key = keyOfProtocols(message.headers['sec-websocket-protocol'] ?? '');
-    return key !== null && sameSecret(key, this.#key) ? ALLOWED : refused(401, UNKNOWN);
+  checkUpgrade(message: IncomingMessage): WebAccessDecision {
+    const refusal = this.#checkHost(message) ?? this.#checkOrigin(message, true) ?? this.#checkCookie(message);
+    if (refusal !== null) return refusal;
+    const key = parseWebSocketProtocolKey(message.headers['sec-websocket-protocol'] ?? '');
+    return key !== null && secretsEqual(key, this.#key) ? ALLOWED : refused(401, NOT_AUTHENTICATED_MESSAGE);
   }
 
-  #enter(): Verdict {
-    return { kind: 'enter', cookie: this.#setCookie(), location: `/${ENTRY_HASH}${this.#codes.issue(true)}` };
+  #enter(): WebAccessDecision {
+    return { kind: 'enter', cookie: this.#setCookie(), location: `/${ENTRY_CODE_HASH_PREFIX}${this.#codes.issue(true)}` };
   }
 
-  #keyFor(proof: string): Verdict {
-    const scheme = bearer('');
-    const right = proof.startsWith(scheme) && this.#codes.use(proof.slice(scheme.length)) === true;
-    return right ? { kind: 'key', key: this.#key } : refused(401, UNKNOWN);
+  #exchangeCodeForKey(authorization: string): WebAccessDecision {
+    const scheme = formatBearerHeader('');
+    const isValid = authorization.startsWith(scheme) && this.#codes.redeem(authorization.slice(scheme.length)) === true;
+    return isValid ? { kind: 'key', key: this.#key } : refused(401, NOT_AUTHENTICATED_MESSAGE);
   }
 
-  #wrongCookie(message: IncomingMessage): Verdict | null {
+  #checkCookie(message: IncomingMessage): WebAccessDecision | null {
     const values = cookieValues(message.headers.cookie ?? '', this.cookieName);
-    const right = values.length === 1 && sameSecret(values[0] ?? '', this.#session);
-    return right ? null : refused(401, UNKNOWN);
+    const isValid = values.length === 1 && secretsEqual(values[0] ?? '', this.#session);
+    return isValid ? null : refused(401, NOT_AUTHENTICATED_MESSAGE);
   }
 
   #setCookie(): string {
     return `${this.cookieName}=${this.#session}; Path=/; HttpOnly; SameSite=Strict`;
   }
 
-  #wrongHost(message: IncomingMessage): Verdict | null {
-    const host = hostOf(message.headers.host ?? '');
-    if (host === null || !this.#namesOf(message).has(host.name)) return refused(403, OTHER_NAME);
-    return host.port === this.#options.port ? null : refused(403, OTHER_PORT);
+  #checkHost(message: IncomingMessage): WebAccessDecision | null {
+    const host = parseHostHeader(message.headers.host ?? '');
+    if (host === null || !this.#listAllowedHosts(message).has(host.name)) return refused(403, WRONG_HOST_MESSAGE);
+    return host.port === this.#options.port ? null : refused(403, WRONG_PORT_MESSAGE);
   }
 
-  #wrongOrigin(message: IncomingMessage, needed: boolean): Verdict | null {
+  #checkOrigin(message: IncomingMessage, isRequired: boolean): WebAccessDecision | null {
     const { origin, host } = message.headers;
-    if (origin === undefined && !needed) return null;
+    if (origin === undefined && !isRequired) return null;
     if (origin === `http://${host ?? ''}`) return null;
     return refused(403, 'This request came from another site.');
   }
@@ -134,7 +134,7 @@ export class Access {
    * Returns the accepted host names: the configured host, the connection's local address, and `localhost` for a
    * loopback address.
    */
-  #namesOf(message: IncomingMessage): Set<string> {
+  #listAllowedHosts(message: IncomingMessage): Set<string> {
     const address = (message.socket.localAddress ?? '').replace(/^::ffff:/, '');
     const names = new Set([this.#options.host.toLowerCase(), address.toLowerCase()]);
     if (isLoopback(address)) names.add('localhost');
@@ -148,7 +148,7 @@ export function isLoopback(host: string): boolean {
 }
 
 /** Parses a Host header. The name is returned in lowercase, and an IPv6 address without brackets. */
-function hostOf(header: string): { readonly name: string; readonly port: number } | null {
+function parseHostHeader(header: string): { readonly name: string; readonly port: number } | null {
   const match = /^(?:\[([0-9a-fA-F:.]+)\]|([A-Za-z0-9_.-]+))(?::(\d{1,5}))?$/.exec(header);
   return match === null ? null : { name: (match[1] ?? match[2] ?? '').toLowerCase(), port: Number(match[3] ?? '80') };
 }

@@ -9,22 +9,22 @@ import { link, mkdir, realpath, rm, stat, statfs } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { systemCode } from '../../core/base/thrown.ts';
+import { getSystemErrorCode } from '../../core/base/thrown.ts';
 import { UsageError } from '../../core/model/errors.ts';
-import { fileFailure } from '../../platform/files/file-failure.ts';
+import { toFileError } from '../../platform/files/file-failure.ts';
 import { renameWithRetry } from '../../platform/files/rename.ts';
-import { isDeviceName, isInsideFolder } from '../../platform/files/windows-names.ts';
-import { Tickets } from './tickets.ts';
+import { isWindowsDeviceName, isInsideFolder } from '../../platform/files/windows-names.ts';
+import { SingleUseTickets } from './tickets.ts';
 
-const NAMES_TRIED_MAX = 1_000;
-const NAME_BYTES_MAX = 200;
+const MAX_NAME_ATTEMPTS = 1_000;
+const MAX_NAME_BYTES = 200;
 /** Uploads get the same permissions as exports, because they may contain data that ACLs restrict on the servers. */
 const OWNER_ONLY = 0o600;
 
-export class FileDesk {
+export class BrowserFileTransferHandler {
   readonly #folder: string;
-  readonly #taken = new Tickets<string>();
-  #arrivals = 0;
+  readonly #downloadTickets = new SingleUseTickets<string>();
+  #uploadCount = 0;
 
   /** @param folder The absolute path of the export folder. It is created on the first upload. */
   constructor(folder: string) {
@@ -37,17 +37,17 @@ export class FileDesk {
    * @returns The path of the saved file.
    * @throws UsageError FileFailed if it cannot be saved.
    */
-  async receive(message: IncomingMessage, name: string): Promise<string> {
-    const part = join(this.#folder, `.arriving-${process.pid}-${++this.#arrivals}`);
+  async receiveUpload(message: IncomingMessage, name: string): Promise<string> {
+    const temporaryFile = join(this.#folder, `.arriving-${process.pid}-${++this.#uploadCount}`);
     try {
       await mkdir(this.#folder, { recursive: true });
-      await this.#checkRoom(Number(message.headers['content-length'] ?? 0));
-      await pipeline(message, createWriteStream(part, { flags: 'wx', mode: OWNER_ONLY }));
-      return await this.#name(part, plainName(name));
+      await this.#checkFreeSpace(Number(message.headers['content-length'] ?? 0));
+      await pipeline(message, createWriteStream(temporaryFile, { flags: 'wx', mode: OWNER_ONLY }));
+      return await this.#moveToUniqueName(temporaryFile, sanitizeFileName(name));
     } catch (error) {
-      throw fileFailure(name, error);
+      throw toFileError(name, error);
     } finally {
-      await rm(part, { force: true }).catch(() => undefined);
+      await rm(temporaryFile, { force: true }).catch(() => undefined);
     }
   }
 
@@ -56,15 +56,15 @@ export class FileDesk {
    *
    * @throws UsageError FileFailed if the file is missing or outside the export folder.
    */
-  async offer(file: string): Promise<string> {
+  async issueDownloadCode(file: string): Promise<string> {
     try {
       const [folder, real] = await Promise.all([realpath(this.#folder), realpath(file)]);
       if (!isInsideFolder(folder, real) || !(await stat(real)).isFile()) {
         throw new UsageError('FileFailed', `${file}: only exports in ${this.#folder} can be downloaded`);
       }
-      return this.#taken.issue(real);
+      return this.#downloadTickets.issue(real);
     } catch (error) {
-      throw fileFailure(file, error);
+      throw toFileError(file, error);
     }
   }
 
@@ -73,8 +73,8 @@ export class FileDesk {
    *
    * @returns false if the code is invalid or the file no longer exists.
    */
-  async give(code: string, response: ServerResponse): Promise<boolean> {
-    const file = this.#taken.use(code);
+  async sendDownload(code: string, response: ServerResponse): Promise<boolean> {
+    const file = this.#downloadTickets.redeem(code);
     const found = file === null ? null : await stat(file).catch(() => null);
     if (file === null || found === null) return false;
     response.writeHead(200, {
@@ -85,26 +85,26 @@ export class FileDesk {
     });
     await pipeline(createReadStream(file, { end: Math.max(0, found.size - 1) }), response).catch((error: unknown) => {
       // It is not an error if the browser disconnects during the download.
-      if (systemCode(error) !== 'ERR_STREAM_PREMATURE_CLOSE') throw error;
+      if (getSystemErrorCode(error) !== 'ERR_STREAM_PREMATURE_CLOSE') throw error;
     });
     return true;
   }
 
-  async #checkRoom(bytes: number): Promise<void> {
+  async #checkFreeSpace(bytes: number): Promise<void> {
     const { bavail, bsize } = await statfs(this.#folder);
     if (bytes > bavail * bsize) throw new UsageError('FileFailed', `${this.#folder} has no room for it`);
   }
 
   /** Gives an uploaded file the requested name, with a number appended if that name is in use. */
-  async #name(part: string, wanted: string): Promise<string> {
-    const [, stem = wanted, ending = ''] = /^(.+?)((?:\.[a-z]{1,5}){0,2})$/i.exec(wanted) ?? [];
-    for (let at = 1; at <= NAMES_TRIED_MAX; at++) {
-      const file = join(this.#folder, `${stem}${at === 1 ? '' : `-${at}`}${ending}`);
+  async #moveToUniqueName(temporaryFile: string, wanted: string): Promise<string> {
+    const [, stem = wanted, extension = ''] = /^(.+?)((?:\.[a-z]{1,5}){0,2})$/i.exec(wanted) ?? [];
+    for (let at = 1; at <= MAX_NAME_ATTEMPTS; at++) {
+      const file = join(this.#folder, `${stem}${at === 1 ? '' : `-${at}`}${extension}`);
       try {
-        await link(part, file);
+        await link(temporaryFile, file);
         return file;
       } catch (error) {
-        if (systemCode(error) === 'EEXIST') continue;
+        if (getSystemErrorCode(error) === 'EEXIST') continue;
         // The file system does not support hard links, so check and rename instead. That is not atomic, but a race is
         // unlikely.
         if (
@@ -114,7 +114,7 @@ export class FileDesk {
           )
         )
           continue;
-        await renameWithRetry(part, file);
+        await renameWithRetry(temporaryFile, file);
         return file;
       }
     }
@@ -123,10 +123,10 @@ export class FileDesk {
 }
 
 /** Returns the last segment of a path, changed so that every file system accepts it as a name. */
-function plainName(name: string): string {
+function sanitizeFileName(name: string): string {
   const last = name.slice(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1);
   const plain = last.replace(/[\p{C}:*?"<>|]+/gu, '-').replace(/^[.\s]+|[.\s]+$/g, '');
   let short = '';
-  for (const character of plain) if (Buffer.byteLength(short + character) <= NAME_BYTES_MAX) short += character;
-  return isDeviceName(short) ? `_${short}` : short || 'export';
+  for (const character of plain) if (Buffer.byteLength(short + character) <= MAX_NAME_BYTES) short += character;
+  return isWindowsDeviceName(short) ? `_${short}` : short || 'export';
 }

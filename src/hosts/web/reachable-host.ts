@@ -6,9 +6,9 @@ import { networkInterfaces } from 'node:os';
  * Returns the host to use in a URL. For a wildcard address, returns the first IPv4 address that other machines can
  * reach.
  */
-export function reachableHost(host: string): string {
+export function toReachableHost(host: string): string {
   if (host !== '0.0.0.0' && host !== '::') return host;
   const addresses = Object.values(networkInterfaces()).flatMap((list) => list ?? []);
-  const outside = addresses.find((address) => address.family === 'IPv4' && !address.internal);
-  return outside?.address ?? '127.0.0.1';
+  const external = addresses.find((address) => address.family === 'IPv4' && !address.internal);
+  return external?.address ?? '127.0.0.1';
 }

@@ -3,21 +3,21 @@
  * available to a browser that was refused.
  */
 
-export interface Refusal {
+export interface ErrorPageContent {
   readonly status: number;
   readonly title: string;
   /** One or two sentences of plain text. */
   readonly text: string;
 }
 
-const WHAT_TO_DO = [
+const SIGN_IN_HELP = [
   'Open the address that Zooscope printed where it was started. It holds a new key each time.',
   '请打开 Zooscope 启动时打印的地址；每次启动都会换一把新的密钥。',
 ] as const;
 
 /** Returns a complete HTML page that has no scripts and loads no resources. */
-export function refusalPage({ status, title, text }: Refusal): string {
-  const help = status === 401 || status === 403 ? WHAT_TO_DO : [];
+export function renderErrorPage({ status, title, text }: ErrorPageContent): string {
+  const help = status === 401 || status === 403 ? SIGN_IN_HELP : [];
   return `<!doctype html>
 <html lang="en">
 <head>

@@ -5,13 +5,13 @@ import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 const SECRET_BYTES = 32;
 
 /** Returns a random secret of 43 characters that is safe in a URL, a cookie and a WebSocket subprotocol name. */
-export const newSecret = (): string => randomBytes(SECRET_BYTES).toString('base64url');
+export const generateSecret = (): string => randomBytes(SECRET_BYTES).toString('base64url');
 
 /**
  * Compares two secrets in constant time. It hashes them first, because timingSafeEqual needs equal lengths and a length
  * check would leak information.
  */
-export function sameSecret(given: string, right: string): boolean {
+export function secretsEqual(actual: string, expected: string): boolean {
   const digest = (text: string): Uint8Array => createHash('sha256').update(text).digest();
-  return timingSafeEqual(digest(given), digest(right));
+  return timingSafeEqual(digest(actual), digest(expected));
 }

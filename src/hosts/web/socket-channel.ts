@@ -5,10 +5,10 @@
  */
 
 import { WebSocket, type RawData } from 'ws';
-import { decodeFrame, encodeFrame } from '../../app/node/message-pack.ts';
-import type { ViewChannel } from '../../app/node/view-session.ts';
+import { decodeMessagePackFrame, encodeMessagePackFrame } from '../../app/node/message-pack.ts';
+import type { RendererChannel } from '../../app/node/view-session.ts';
 
-export interface ChannelLimits {
+export interface SocketChannelLimits {
   /** Reading pauses while more than this many bytes are unsent. */
   readonly pauseBytes: number;
   /** The renderer is disconnected if more than this many bytes of events are unsent. */
@@ -17,7 +17,7 @@ export interface ChannelLimits {
   readonly silentMs: number;
 }
 
-export const CHANNEL_LIMITS: ChannelLimits = {
+export const DEFAULT_SOCKET_CHANNEL_LIMITS: SocketChannelLimits = {
   pauseBytes: 8 * 1024 * 1024,
   eventBytesMax: 16 * 1024 * 1024,
   silentMs: 45_000,
@@ -28,7 +28,7 @@ const POLICY_VIOLATION = 1008;
 const TRY_AGAIN_LATER = 1013;
 
 /** Creates a renderer channel on an open WebSocket. */
-export function socketChannel(socket: WebSocket, limits: ChannelLimits = CHANNEL_LIMITS): ViewChannel {
+export function createWebSocketChannel(socket: WebSocket, limits: SocketChannelLimits = DEFAULT_SOCKET_CHANNEL_LIMITS): RendererChannel {
   let unsent = 0;
   let unsentEvents = 0;
 
@@ -37,14 +37,14 @@ export function socketChannel(socket: WebSocket, limits: ChannelLimits = CHANNEL
     socket.resume();
     socket.close(code, reason);
   };
-  watchLife(socket, () => unsent, limits.silentMs);
+  startHeartbeat(socket, () => unsent, limits.silentMs);
   // ws closes the socket itself after an error. The listener only prevents an unhandled error from ending the process.
   socket.on('error', () => undefined);
 
   return {
     send(frame, kind) {
       if (socket.readyState !== WebSocket.OPEN) return;
-      const bytes = encodeFrame(frame);
+      const bytes = encodeMessagePackFrame(frame);
       const eventBytes = kind === 'event' ? bytes.length : 0;
       if (unsentEvents + eventBytes > limits.eventBytesMax) {
         close(TRY_AGAIN_LATER, 'this page did not read its events in time');
@@ -62,7 +62,7 @@ export function socketChannel(socket: WebSocket, limits: ChannelLimits = CHANNEL
     onFrame(listener) {
       socket.on('message', (data, isBinary) => {
         // A text message is treated like undecodable bytes. The null frame makes the session disconnect the renderer.
-        listener(isBinary ? decodeFrame(bytesOf(data)) : null);
+        listener(isBinary ? decodeMessagePackFrame(toBytes(data)) : null);
       });
     },
     onClose: (listener) => void socket.once('close', listener),
@@ -74,7 +74,7 @@ export function socketChannel(socket: WebSocket, limits: ChannelLimits = CHANNEL
  * Pings the renderer periodically and disconnects it if it does not respond. While reading is paused, progress in
  * sending counts as a response.
  */
-function watchLife(socket: WebSocket, unsentBytes: () => number, silentMs: number): void {
+function startHeartbeat(socket: WebSocket, unsentBytes: () => number, silentMs: number): void {
   let alive = true;
   let unsentBefore = 0;
   socket.on('pong', () => {
@@ -85,8 +85,8 @@ function watchLife(socket: WebSocket, unsentBytes: () => number, silentMs: numbe
   });
   const timer = setInterval(() => {
     const unsent = unsentBytes();
-    const moving = socket.isPaused && unsent < unsentBefore;
-    if (!alive && !moving) {
+    const isDraining = socket.isPaused && unsent < unsentBefore;
+    if (!alive && !isDraining) {
       socket.terminate();
       return;
     }
@@ -98,7 +98,7 @@ function watchLife(socket: WebSocket, unsentBytes: () => number, silentMs: numbe
   socket.once('close', () => clearInterval(timer));
 }
 
-function bytesOf(data: RawData): Uint8Array {
+function toBytes(data: RawData): Uint8Array {
   if (Array.isArray(data)) return Buffer.concat(data);
   return data instanceof ArrayBuffer ? new Uint8Array(data) : data;
 }

@@ -1,19 +1,19 @@
 /** Issues short-lived, single-use secrets that each refer to a value. Only the newest tickets are retained. */
 
-import { newSecret, sameSecret } from './secret.ts';
+import { generateSecret, secretsEqual } from './secret.ts';
 
-const GOOD_FOR_MS = 120_000;
-const KEPT_MAX = 16;
+const TICKET_TTL_MS = 120_000;
+const MAX_TICKETS = 16;
 
-export class Tickets<Value> {
+export class SingleUseTickets<Value> {
   /** The unused tickets, each with its value and expiry time. */
-  readonly #open = new Map<string, { readonly value: Value; readonly endsAtMs: number }>();
+  readonly #unused = new Map<string, { readonly value: Value; readonly endsAtMs: number }>();
 
   issue(value: Value): string {
-    const ticket = newSecret();
-    this.#open.set(ticket, { value, endsAtMs: Date.now() + GOOD_FOR_MS });
-    const [oldest] = this.#open.keys();
-    if (this.#open.size > KEPT_MAX && oldest !== undefined) this.#open.delete(oldest);
+    const ticket = generateSecret();
+    this.#unused.set(ticket, { value, endsAtMs: Date.now() + TICKET_TTL_MS });
+    const [oldest] = this.#unused.keys();
+    if (this.#unused.size > MAX_TICKETS && oldest !== undefined) this.#unused.delete(oldest);
     return ticket;
   }
 
@@ -22,10 +22,10 @@ export class Tickets<Value> {
    *
    * @returns Its value, or null if the ticket is unknown or has expired.
    */
-  use(given: string): Value | null {
-    for (const [ticket, { value, endsAtMs }] of this.#open) {
-      if (!sameSecret(given, ticket)) continue;
-      this.#open.delete(ticket);
+  redeem(candidate: string): Value | null {
+    for (const [ticket, { value, endsAtMs }] of this.#unused) {
+      if (!secretsEqual(candidate, ticket)) continue;
+      this.#unused.delete(ticket);
       return Date.now() <= endsAtMs ? value : null;
     }
     return null;

@@ -10,20 +10,20 @@ import type { Duplex } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { WebSocketServer, type WebSocket } from 'ws';
 import type { Logger } from '../../core/base/logger.ts';
-import { FILES_PATH, SESSION_PATH, SOCKET_PATH, VIEW_FRAME_BYTES_MAX } from '../../app/contract/wire-api.ts';
+import { FILE_TRANSFER_URL_PATH, SESSION_CHECK_URL_PATH, WEBSOCKET_URL_PATH, MAX_RENDERER_FRAME_BYTES } from '../../app/contract/wire-api.ts';
 import { SECURITY_HEADERS } from '../../app/node/security-headers.ts';
-import { listStaticFiles, type StaticFile, type StaticFiles } from '../../app/node/static-files.ts';
-import { serveView, type OpenDoor } from '../../app/node/view-session.ts';
+import { listStaticFiles, type StaticFile, type StaticFileTable } from '../../app/node/static-files.ts';
+import { serveRenderer, type DispatcherFactory } from '../../app/node/view-session.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { listenExclusively } from '../../platform/network/listen-exclusively.ts';
-import { Access } from './access.ts';
-import { FileDesk } from './file-desk.ts';
-import { refusalPage } from './refusal-page.ts';
-import { reachableHost } from './reachable-host.ts';
-import { CHANNEL_LIMITS, socketChannel, type ChannelLimits } from './socket-channel.ts';
+import { WebAccessControl } from './access.ts';
+import { BrowserFileTransferHandler } from './file-desk.ts';
+import { renderErrorPage } from './refusal-page.ts';
+import { toReachableHost } from './reachable-host.ts';
+import { DEFAULT_SOCKET_CHANNEL_LIMITS, createWebSocketChannel, type SocketChannelLimits } from './socket-channel.ts';
 
 export interface WebHostOptions {
-  readonly openDoor: OpenDoor;
+  readonly openDoor: DispatcherFactory;
   /** The directory of the built renderer. */
   readonly folder: string;
   /** The folder for uploads and downloads. If omitted, file transfers are disabled. */
@@ -35,7 +35,7 @@ export interface WebHostOptions {
   /** The port to listen on, or 0 for any free port. */
   readonly port: number;
   readonly logger: Logger;
-  readonly limits?: Partial<ChannelLimits>;
+  readonly limits?: Partial<SocketChannelLimits>;
 }
 
 export interface WebHost {
@@ -51,10 +51,10 @@ export interface WebHost {
 }
 
 /** The maximum number of connected browser windows. Further connections are refused. */
-export const VIEWS_MAX = 64;
+export const MAX_BROWSER_CLIENTS = 64;
 /** A WebSocket close code from RFC 6455, section 7.4.1. */
 const GOING_AWAY = 1001;
-const GOODBYE_MS = 500;
+const CLOSE_TIMEOUT_MS = 500;
 
 /**
  * Starts the web host.
@@ -63,7 +63,7 @@ const GOODBYE_MS = 500;
  *   built.
  */
 export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
-  const files = await filesOf(options);
+  const files = await loadStaticFiles(options);
   const server = createServer({
     maxHeaderSize: 16 * 1024,
     requireHostHeader: false,
@@ -71,28 +71,28 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
     requestTimeout: 0,
   });
   const port = await listenExclusively(server, { host: options.host, port: options.port });
-  const access = new Access({ host: options.host, port });
+  const access = new WebAccessControl({ host: options.host, port });
   const sockets = new WebSocketServer({
     noServer: true,
-    maxPayload: VIEW_FRAME_BYTES_MAX,
+    maxPayload: MAX_RENDERER_FRAME_BYTES,
     perMessageDeflate: false,
     clientTracking: true,
   });
-  const limits = { ...CHANNEL_LIMITS, ...options.limits };
-  const site: Site = { access, files, desk: options.exports === undefined ? null : new FileDesk(options.exports) };
+  const limits = { ...DEFAULT_SOCKET_CHANNEL_LIMITS, ...options.limits };
+  const site: Site = { access, files, fileTransfers: options.exports === undefined ? null : new BrowserFileTransferHandler(options.exports) };
 
   server.on('request', (message: IncomingMessage, response: ServerResponse) => {
-    void answer(message, response, site, options.logger);
+    void handleRequest(message, response, site, options.logger);
   });
   server.on('upgrade', (message: IncomingMessage, stream: Duplex, head: Buffer) => {
     stream.on('error', () => stream.destroy());
-    const refusal = upgradeRefusal(message, access, sockets.clients.size);
+    const refusal = checkUpgrade(message, access, sockets.clients.size);
     if (refusal !== null) {
       refuseUpgrade(stream, refusal);
       return;
     }
     sockets.handleUpgrade(message, stream, head, (socket) => {
-      serveView(socketChannel(socket, limits), options.openDoor, options.logger);
+      serveRenderer(createWebSocketChannel(socket, limits), options.openDoor, options.logger);
     });
   });
 
@@ -101,15 +101,15 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
     else stream.destroy();
   });
 
-  const origin = `http://${bracketed(reachableHost(options.host))}:${port}`;
+  const origin = `http://${bracketIpv6(toReachableHost(options.host))}:${port}`;
   return {
     url: `${origin}/?token=${access.token}`,
-    ticketUrl: () => `${origin}/?token=${access.ticket()}`,
+    ticketUrl: () => `${origin}/?token=${access.issueTicket()}`,
     origin,
     port,
     async close() {
       const closed = new Promise<void>((resolve) => server.close(() => resolve()));
-      await sayGoodbye([...sockets.clients]);
+      await closeSockets([...sockets.clients]);
       sockets.close();
       server.closeAllConnections();
       await closed;
@@ -117,14 +117,14 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
   };
 }
 
-async function filesOf({ folder, icon }: WebHostOptions): Promise<StaticFiles> {
+async function loadStaticFiles({ folder, icon }: WebHostOptions): Promise<StaticFileTable> {
   const files = await listStaticFiles(folder);
   if (icon === undefined || files.has('/favicon.ico')) return files;
   return new Map([...files, ['/favicon.ico', { file: icon, type: 'image/png', immutable: false }]]);
 }
 
 /** Closes all WebSockets, and terminates those that do not complete the close handshake in time. */
-async function sayGoodbye(clients: readonly WebSocket[]): Promise<void> {
+async function closeSockets(clients: readonly WebSocket[]): Promise<void> {
   const ends = clients.map((socket) => new Promise<void>((resolve) => socket.once('close', () => resolve())));
   for (const socket of clients) {
     socket.resume();
@@ -132,18 +132,18 @@ async function sayGoodbye(clients: readonly WebSocket[]): Promise<void> {
   }
   const timer = setTimeout(() => {
     for (const socket of clients) socket.terminate();
-  }, GOODBYE_MS);
+  }, CLOSE_TIMEOUT_MS);
   await Promise.all(ends);
   clearTimeout(timer);
 }
 
 interface Site {
-  readonly access: Access;
-  readonly files: StaticFiles;
-  readonly desk: FileDesk | null;
+  readonly access: WebAccessControl;
+  readonly files: StaticFileTable;
+  readonly fileTransfers: BrowserFileTransferHandler | null;
 }
 
-async function answer(message: IncomingMessage, response: ServerResponse, site: Site, logger: Logger): Promise<void> {
+async function handleRequest(message: IncomingMessage, response: ServerResponse, site: Site, logger: Logger): Promise<void> {
   for (const [name, value] of Object.entries(SECURITY_HEADERS)) response.setHeader(name, value);
   response.setHeader('Cache-Control', 'no-store');
   try {
@@ -155,32 +155,32 @@ async function answer(message: IncomingMessage, response: ServerResponse, site: 
   }
 }
 
-async function route(message: IncomingMessage, response: ServerResponse, { access, files, desk }: Site): Promise<void> {
-  const url = parsedUrl(message.url ?? '/');
+async function route(message: IncomingMessage, response: ServerResponse, { access, files, fileTransfers }: Site): Promise<void> {
+  const url = parseRequestTarget(message.url ?? '/');
   if (url === null) return sendPage(message, response, 400, 'Bad address', 'This address cannot be read.');
-  const verdict = access.request(message, url);
-  if (verdict.kind === 'refused') {
-    const title = verdict.status === 401 ? 'Not let in' : 'Refused';
-    return sendPage(message, response, verdict.status, title, verdict.reason);
+  const decision = access.checkRequest(message, url);
+  if (decision.kind === 'refused') {
+    const title = decision.status === 401 ? 'Not let in' : 'Refused';
+    return sendPage(message, response, decision.status, title, decision.reason);
   }
-  if (desk !== null && url.pathname === FILES_PATH && (message.method === 'POST' || url.searchParams.has('code'))) {
-    return exchange(message, response, desk, url.searchParams);
+  if (fileTransfers !== null && url.pathname === FILE_TRANSFER_URL_PATH && (message.method === 'POST' || url.searchParams.has('code'))) {
+    return handleFileTransfer(message, response, fileTransfers, url.searchParams);
   }
   if (message.method !== 'GET' && message.method !== 'HEAD') {
     response.setHeader('Allow', 'GET, HEAD');
     return sendPage(message, response, 405, 'Not possible', 'Only reading is possible here.');
   }
-  if (verdict.kind === 'enter') {
-    response.writeHead(303, { 'Set-Cookie': verdict.cookie, Location: verdict.location }).end();
+  if (decision.kind === 'enter') {
+    response.writeHead(303, { 'Set-Cookie': decision.cookie, Location: decision.location }).end();
     return undefined;
   }
-  if (verdict.kind === 'key') {
+  if (decision.kind === 'key') {
     response
       .writeHead(200, { 'Content-Type': 'text/plain; charset=utf-8' })
-      .end(message.method === 'HEAD' ? undefined : verdict.key);
+      .end(message.method === 'HEAD' ? undefined : decision.key);
     return undefined;
   }
-  if (url.pathname === SESSION_PATH) {
+  if (url.pathname === SESSION_CHECK_URL_PATH) {
     response.writeHead(204).end();
     return undefined;
   }
@@ -190,14 +190,14 @@ async function route(message: IncomingMessage, response: ServerResponse, { acces
 }
 
 /** Handles a request to `FILES_PATH`: an upload, a request for a download code, or a download. */
-async function exchange(
+async function handleFileTransfer(
   message: IncomingMessage,
   response: ServerResponse,
-  desk: FileDesk,
-  asked: URLSearchParams,
+  fileTransfers: BrowserFileTransferHandler,
+  query: URLSearchParams,
 ): Promise<void> {
   if (message.method !== 'POST') {
-    if (await desk.give(asked.get('code') ?? '', response)) return undefined;
+    if (await fileTransfers.sendDownload(query.get('code') ?? '', response)) return undefined;
     return sendPage(
       message,
       response,
@@ -206,10 +206,10 @@ async function exchange(
       'This download was taken already, or its file is gone. Start it again in Zooscope.',
     );
   }
-  const taken = asked.get('take');
+  const fileToDownload = query.get('take');
   response.setHeader('Content-Type', 'text/plain; charset=utf-8');
   try {
-    response.end(taken === null ? await desk.receive(message, asked.get('name') ?? '') : await desk.offer(taken));
+    response.end(fileToDownload === null ? await fileTransfers.receiveUpload(message, query.get('name') ?? '') : await fileTransfers.issueDownloadCode(fileToDownload));
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     // Close the connection to discard the rest of the upload.
@@ -222,7 +222,7 @@ async function exchange(
  * Parses a request target, which must be a path. An absolute URL in the request line is meant for proxies and is
  * rejected.
  */
-function parsedUrl(target: string): URL | null {
+function parseRequestTarget(target: string): URL | null {
   return target.startsWith('/') && URL.canParse(target, 'http://host') ? new URL(`http://host${target}`) : null;
 }
 
@@ -249,7 +249,7 @@ function sendPage(
   text: string,
 ): void {
   response.writeHead(status, { 'Content-Type': 'text/html; charset=utf-8' });
-  response.end(message.method === 'HEAD' ? undefined : refusalPage({ status, title, text }));
+  response.end(message.method === 'HEAD' ? undefined : renderErrorPage({ status, title, text }));
 }
 
 interface UpgradeRefusal {
@@ -257,15 +257,15 @@ interface UpgradeRefusal {
   readonly reason: string;
 }
 
-function upgradeRefusal(message: IncomingMessage, access: Access, views: number): UpgradeRefusal | null {
-  const verdict = access.upgrade(message);
-  if (verdict.kind === 'refused') {
-    return { status: verdict.status === 401 ? '401 Unauthorized' : '403 Forbidden', reason: verdict.reason };
+function checkUpgrade(message: IncomingMessage, access: WebAccessControl, clientCount: number): UpgradeRefusal | null {
+  const decision = access.checkUpgrade(message);
+  if (decision.kind === 'refused') {
+    return { status: decision.status === 401 ? '401 Unauthorized' : '403 Forbidden', reason: decision.reason };
   }
-  if (parsedUrl(message.url ?? '')?.pathname !== SOCKET_PATH)
+  if (parseRequestTarget(message.url ?? '')?.pathname !== WEBSOCKET_URL_PATH)
     return { status: '404 Not Found', reason: 'Nothing here.' };
-  if (views >= VIEWS_MAX)
-    return { status: '503 Service Unavailable', reason: `${VIEWS_MAX} windows are open already.` };
+  if (clientCount >= MAX_BROWSER_CLIENTS)
+    return { status: '503 Service Unavailable', reason: `${MAX_BROWSER_CLIENTS} windows are open already.` };
   return null;
 }
 
@@ -280,4 +280,4 @@ function refuseUpgrade(stream: Duplex, { status, reason }: UpgradeRefusal): void
   stream.end(`HTTP/1.1 ${status}\r\n${lines.join('')}Content-Length: ${Buffer.byteLength(reason)}\r\n\r\n${reason}`);
 }
 
-const bracketed = (host: string): string => (host.includes(':') ? `[${host}]` : host);
+const bracketIpv6 = (host: string): string => (host.includes(':') ? `[${host}]` : host);

@@ -1,26 +1,26 @@
-/** Where the app keeps its documents and its local servers. */
+/** Locates the directory in which the app stores its documents and its local ensembles. */
 
 import { isAbsolute, join, resolve } from 'node:path';
 
-export interface Surroundings {
-  /** process.env */
+export interface UserEnvironment {
+  /** The value of `process.env`. */
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** process.platform */
+  /** The value of `process.platform`. */
   readonly platform: string;
-  /** os.homedir() */
+  /** The value of `os.homedir()`. */
   readonly home: string;
 }
 
 /**
- * The directory, absolute; it may not be there yet. ZOOSCOPE_HOME names it; else it is where the system keeps what
- * programs store: the XDG base directories, macOS's Application Support, Windows' %APPDATA%.
+ * Returns the absolute path of the app's data directory, which may not exist yet. ZOOSCOPE_HOME overrides it. The
+ * default is in the XDG data directory, in Application Support on macOS, or in %APPDATA% on Windows.
  */
-export function dataDirectory({ env, platform, home }: Surroundings): string {
-  const own = env['ZOOSCOPE_HOME'];
-  if (own !== undefined && own !== '') return resolve(own);
+export function resolveAppDataDirectory({ env, platform, home }: UserEnvironment): string {
+  const override = env['ZOOSCOPE_HOME'];
+  if (override !== undefined && override !== '') return resolve(override);
   if (platform === 'darwin') return join(home, 'Library', 'Application Support', 'Zooscope');
   if (platform === 'win32') return join(env['APPDATA'] ?? join(home, 'AppData', 'Roaming'), 'Zooscope');
-  // A relative path in XDG_DATA_HOME is to be ignored, says the specification.
+  // The XDG specification says that a relative path in XDG_DATA_HOME must be ignored.
   const xdg = env['XDG_DATA_HOME'];
   return join(xdg !== undefined && isAbsolute(xdg) ? xdg : join(home, '.local', 'share'), 'zooscope');
 }

@@ -2,7 +2,7 @@
 
 import { accessSync, constants } from 'node:fs';
 
-/** Whether this user may run it. */
+/** Returns whether the current user may execute the file. */
 export function isExecutable(file: string): boolean {
   try {
     accessSync(file, constants.X_OK);

@@ -1,47 +1,56 @@
-/** Bytes of open files, whole: the system may read and write less than it was asked to. */
+/**
+ * Reads and writes complete byte ranges of open files. A single system call may transfer fewer bytes than requested.
+ */
 
 import { open, type FileHandle } from 'node:fs/promises';
 
-/** A large read costs one call and one array. */
-export const CHUNK_BYTES = 256 * 1024;
+/** The chunks are large because each one costs a system call and an allocation. */
+export const FILE_READ_CHUNK_BYTES = 256 * 1024;
 
-/** Reads bytes [at, at + length), or fewer where the file ends. */
-export async function readAt(handle: FileHandle, at: number, length: number): Promise<Uint8Array> {
+/** Reads `length` bytes starting at `position`, or fewer if the file ends first. */
+export async function readFullyAt(handle: FileHandle, position: number, length: number): Promise<Uint8Array> {
   const bytes = new Uint8Array(length);
   let done = 0;
   while (done < length) {
-    const { bytesRead } = await handle.read(bytes, done, length - done, at + done);
+    const { bytesRead } = await handle.read(bytes, done, length - done, position + done);
     if (bytesRead === 0) break;
     done += bytesRead;
   }
   return bytes.subarray(0, done);
 }
 
-/** Writes all of it at a place. @throws the system's error; a part may then be written */
-export async function writeAt(handle: FileHandle, at: number, bytes: Uint8Array): Promise<void> {
+/**
+ * Writes all the bytes starting at `position`.
+ *
+ * @throws The file system's error. Some of the bytes may then have been written.
+ */
+export async function writeFullyAt(handle: FileHandle, position: number, bytes: Uint8Array): Promise<void> {
   let done = 0;
   while (done < bytes.length) {
-    const { bytesWritten } = await handle.write(bytes, done, bytes.length - done, at + done);
+    const { bytesWritten } = await handle.write(bytes, done, bytes.length - done, position + done);
     done += bytesWritten;
   }
 }
 
-/** The bytes of an open file from one place to another, each chunk an array of its own. */
-export async function* chunksOf(
+/** Yields the bytes of an open file from `start` to `end`. Each chunk is a new array, so callers may keep it. */
+export async function* readFileHandleChunks(
   handle: FileHandle,
   end = Number.POSITIVE_INFINITY,
   start = 0,
 ): AsyncGenerator<Uint8Array> {
-  for (let at = start; at < end;) {
-    const chunk = await readAt(handle, at, Math.min(CHUNK_BYTES, end - at));
+  for (let position = start; position < end;) {
+    const chunk = await readFullyAt(handle, position, Math.min(FILE_READ_CHUNK_BYTES, end - position));
     if (chunk.length === 0) return;
-    at += chunk.length;
+    position += chunk.length;
     yield chunk;
   }
 }
 
-/** Makes a name that was given or taken in a folder last. Windows cannot open folders, and needs no such thing. */
-export async function syncFolder(folder: string): Promise<void> {
+/**
+ * Calls fsync on a directory, so that files created, renamed or deleted in it survive a crash. Windows cannot open
+ * directories and does not need this.
+ */
+export async function syncDirectory(folder: string): Promise<void> {
   if (process.platform === 'win32') return;
   const handle = await open(folder, 'r');
   try {

@@ -1,9 +1,9 @@
-/** What the system says of a file that does not do, for people. */
+/** Converts file system errors to messages for the user. */
 
-import { errorMessage, systemCode } from '../../core/base/thrown.ts';
-import { UsageError, type Reason } from '../../core/model/errors.ts';
+import { errorMessage, getSystemErrorCode } from '../../core/base/thrown.ts';
+import { UsageError, type TranslatableMessage } from '../../core/model/errors.ts';
 
-const REASONS: Readonly<Record<string, string>> = {
+const MESSAGES_BY_CODE: Readonly<Record<string, string>> = {
   ENOSPC: 'the disk is full',
   EDQUOT: 'the disk quota is used up',
   EFBIG: 'longer than a file may be here',
@@ -18,8 +18,8 @@ const REASONS: Readonly<Record<string, string>> = {
   EMFILE: 'too many open files',
 };
 
-/** What is no fault of the disk: another file is to be chosen, or its rights are to be changed. */
-const OF_THE_NAME: Readonly<Record<string, string>> = {
+/** The translation keys for errors that the user can fix by choosing another file or changing its permissions. */
+const REASON_KEYS_BY_CODE: Readonly<Record<string, string>> = {
   ENOENT: 'reason.file.missing',
   ELOOP: 'reason.file.missing',
   ENOTDIR: 'reason.file.path',
@@ -29,17 +29,17 @@ const OF_THE_NAME: Readonly<Record<string, string>> = {
 };
 
 /**
- * A failure of the system as FileFailed; one of our own errors as it is.
+ * Converts a file system error to a UsageError with code FileFailed. A UsageError is returned unchanged.
  *
- * @param name the file as a person would name it
- * @param left what is left of the work, one clause; empty for nothing
+ * @param name The file name to show to the user.
+ * @param suffix An optional clause to append, such as advice or the state in which the work was left.
  */
-export function fileFailure(name: string, error: unknown, left = ''): UsageError {
+export function toFileError(name: string, error: unknown, suffix = ''): UsageError {
   if (error instanceof UsageError) return error;
-  const code = systemCode(error);
-  const reason = REASONS[code] ?? errorMessage(error);
-  const detail = code === '' || REASONS[code] === undefined ? reason : `${reason} (${code})`;
-  const key = OF_THE_NAME[code];
-  const why: Reason | null = key === undefined || left !== '' ? null : { key, params: { file: name } };
-  return new UsageError('FileFailed', `${name}: ${detail}${left === '' ? '' : `; ${left}`}`, why);
+  const code = getSystemErrorCode(error);
+  const reason = MESSAGES_BY_CODE[code] ?? errorMessage(error);
+  const detail = code === '' || MESSAGES_BY_CODE[code] === undefined ? reason : `${reason} (${code})`;
+  const key = REASON_KEYS_BY_CODE[code];
+  const why: TranslatableMessage | null = key === undefined || suffix !== '' ? null : { key, params: { file: name } };
+  return new UsageError('FileFailed', `${name}: ${detail}${suffix === '' ? '' : `; ${suffix}`}`, why);
 }

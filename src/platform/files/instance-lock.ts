@@ -1,6 +1,7 @@
 /**
- * One running app for each data directory: two would overwrite each other's documents, and start one local server
- * twice. The lock is a listening socket, so that it goes with the process, however that ends.
+ * A lock that allows only one running app for each data directory. Two apps would overwrite each other's documents and
+ * start the same local server twice. The lock is a listening socket, so it is released whenever the process exits, even
+ * after a crash.
  */
 
 import { createHash } from 'node:crypto';
@@ -10,46 +11,51 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve as resolvePath } from 'node:path';
 import { UsageError } from '../../core/model/errors.ts';
-import { makeDirectory } from './make-directory.ts';
+import { makeDirectoryRecursive } from './make-directory.ts';
 
 export interface InstanceLock {
   release(): Promise<void>;
 }
 
-/** What another process may say to the holder: end what you do here. */
-const STOP_WORD = 'stop\n';
+/** The message with which another process asks the lock holder to stop. */
+const STOP_MESSAGE = 'stop\n';
 
 const OWNER_ONLY_DIRECTORY = 0o700;
-const OTHERS = 0o077;
-/** Bytes of the longest path of a Unix socket that every system takes; of a longer one libuv uses the beginning. */
-const SOCKET_PATH_BYTES_MAX = 100;
-const TRIES = 3;
+const GROUP_AND_OTHER_BITS = 0o077;
+/** The longest Unix socket path that every operating system accepts. libuv silently truncates a longer path. */
+const MAX_SOCKET_PATH_BYTES = 100;
+const MAX_ATTEMPTS = 3;
 
 /**
- * Takes the lock of a directory, which is made if it is not there.
+ * Acquires the lock of a directory, and creates the directory if it is missing.
  *
- * @param onStop called when another process asks the holder to end; without it such a question is turned away
- * @returns null when another process holds it
- * @throws the system's error when the directory cannot be made or written
+ * @param onStop Called when another process asks the holder to stop. Without it, such requests are rejected.
+ * @returns The lock, or null if another process holds it.
+ * @throws The file system's error if the directory cannot be created or written.
  */
-export async function takeInstanceLock(directory: string, onStop?: () => void): Promise<InstanceLock | null> {
-  await makeDirectory(directory, OWNER_ONLY_DIRECTORY);
-  const [first, second] = lockPaths(directory);
+export async function acquireInstanceLock(directory: string, onStop?: () => void): Promise<InstanceLock | null> {
+  await makeDirectoryRecursive(directory, OWNER_ONLY_DIRECTORY);
+  const [preferredPath, fallbackPath] = getLockPaths(directory);
   try {
-    return await takeAt(first, onStop);
+    return await acquireAt(preferredPath, onStop);
   } catch (error) {
-    // Some file systems hold no sockets.
-    if (second === undefined) throw error;
-    await makeOwnDirectory(dirname(second));
-    return takeAt(second, onStop);
+    // Some file systems do not support sockets, so fall back to the temporary directory.
+    if (fallbackPath === undefined) throw error;
+    await ensurePrivateDirectory(dirname(fallbackPath));
+    return acquireAt(fallbackPath, onStop);
   }
 }
 
-/** In a folder for everybody, another user may have taken the name. @throws UsageError BadDataDirectory when somebody has */
-async function makeOwnDirectory(directory: string): Promise<void> {
+/**
+ * Creates a private directory inside the shared temporary directory, where another user may already have taken the
+ * name.
+ *
+ * @throws UsageError with code BadDataDirectory if it belongs to another user or is accessible to others.
+ */
+async function ensurePrivateDirectory(directory: string): Promise<void> {
   await mkdir(directory, { mode: OWNER_ONLY_DIRECTORY }).catch(() => undefined);
-  const found = await lstat(directory);
-  const isOwn = found.isDirectory() && found.uid === process.getuid?.() && (found.mode & OTHERS) === 0;
+  const stats = await lstat(directory);
+  const isOwn = stats.isDirectory() && stats.uid === process.getuid?.() && (stats.mode & GROUP_AND_OTHER_BITS) === 0;
   if (!isOwn)
     throw new UsageError(
       'BadDataDirectory',
@@ -58,52 +64,59 @@ async function makeOwnDirectory(directory: string): Promise<void> {
 }
 
 /**
- * Asks whoever holds the lock of a directory to end, and waits until it has let go.
+ * Asks the process that holds a directory's lock to stop, and waits until the lock is released.
  *
- * @returns `free` when nobody holds it, `deaf` when the holder is none that ends on request
+ * @returns `stopped` on success, `free` if the lock was not held, or `deaf` if the holder does not accept stop
+ *   requests.
  */
-export async function askHolderToStop(directory: string): Promise<'stopped' | 'free' | 'deaf'> {
-  for (const path of lockPaths(directory)) {
+export async function requestLockHolderStop(directory: string): Promise<'stopped' | 'free' | 'deaf'> {
+  for (const path of getLockPaths(directory)) {
     if (!(await isHeld(path))) continue;
-    await tellStop(path);
+    await sendStopRequest(path);
     return (await isHeld(path)) ? 'deaf' : 'stopped';
   }
   return 'free';
 }
 
-/** Whether somebody holds the lock of a directory now. */
-export async function isLocked(directory: string): Promise<boolean> {
-  for (const path of lockPaths(directory)) if (await isHeld(path)) return true;
+/** Returns whether any process currently holds the lock of a directory. */
+export async function isInstanceLockHeld(directory: string): Promise<boolean> {
+  for (const path of getLockPaths(directory)) if (await isHeld(path)) return true;
   return false;
 }
 
-/** Until the other side closes, which a holder that listens does as it lets go. */
-function tellStop(path: string): Promise<void> {
-  return throughShortPath(
+/**
+ * Sends a stop request and waits until the connection closes. A holder that accepts the request closes it when it
+ * releases the lock.
+ */
+function sendStopRequest(path: string): Promise<void> {
+  return withShortPath(
     path,
-    (short) =>
+    (shortPath) =>
       new Promise((resolve) => {
-        const socket = connect(short, () => socket.write(STOP_WORD));
+        const socket = connect(shortPath, () => socket.write(STOP_MESSAGE));
         socket.on('error', () => undefined).once('close', () => resolve());
         socket.resume();
       }),
   );
 }
 
-async function takeAt(path: string, onStop?: () => void): Promise<InstanceLock | null> {
-  for (let tries = 0; tries < TRIES; tries++) {
-    const waiting = new Set<Socket>();
-    const server = await throughShortPath(path, (short) => listen(short, (socket) => hear(socket, waiting, onStop)));
-    if (server !== null) return { release: () => close(server, path, waiting) };
+async function acquireAt(path: string, onStop?: () => void): Promise<InstanceLock | null> {
+  for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
+    const connections = new Set<Socket>();
+    const server = await withShortPath(path, (shortPath) => listen(shortPath, (socket) => handleConnection(socket, connections, onStop)));
+    if (server !== null) return { release: () => close(server, path, connections) };
     if (await isHeld(path)) return null;
-    // Left behind by a process that was killed.
+    // The socket file was left behind by a process that was killed.
     await unlink(path).catch(() => undefined);
   }
   return null;
 }
 
-/** Where the lock may be, the best place first: the same for every process that is given the same directory. */
-function lockPaths(directory: string): readonly [string] | readonly [string, string] {
+/**
+ * Returns the possible socket paths of a directory's lock, in order of preference. Every process computes the same
+ * paths for the same directory.
+ */
+function getLockPaths(directory: string): readonly [string] | readonly [string, string] {
   const key = process.platform === 'win32' ? canonicalizeWindowsPath(directory) : directory;
   const name = `zooscope-${createHash('sha256').update(key).digest('hex').slice(0, 16)}`;
   if (process.platform === 'win32') return [`\\\\.\\pipe\\${name}`];
@@ -113,7 +126,10 @@ function lockPaths(directory: string): readonly [string] | readonly [string, str
   ];
 }
 
-/** Case, slashes, short names and junctions give one directory many spellings, which must share one pipe. */
+/**
+ * Normalizes a Windows path. Case, slashes, short names and junctions give one directory many spellings, and all of
+ * them must map to the same pipe.
+ */
 function canonicalizeWindowsPath(directory: string): string {
   try {
     return realpathSync.native(directory).toLowerCase();
@@ -122,12 +138,15 @@ function canonicalizeWindowsPath(directory: string): string {
   }
 }
 
-const isShort = (path: string): boolean =>
-  process.platform === 'win32' || new TextEncoder().encode(path).length <= SOCKET_PATH_BYTES_MAX;
+const fitsSocketPathLimit = (path: string): boolean =>
+  process.platform === 'win32' || new TextEncoder().encode(path).length <= MAX_SOCKET_PATH_BYTES;
 
-/** A socket deep in the tree is reached by a link to its folder, which is there for the moment of asking alone. */
-async function throughShortPath<T>(path: string, use: (path: string) => Promise<T>): Promise<T> {
-  if (isShort(path)) return use(path);
+/**
+ * Calls `use` with a path that fits the length limit for sockets. A longer path is reached through a temporary symbolic
+ * link to its directory.
+ */
+async function withShortPath<T>(path: string, use: (path: string) => Promise<T>): Promise<T> {
+  if (fitsSocketPathLimit(path)) return use(path);
   const folder = await mkdtemp(join(tmpdir(), 'zooscope-'));
   try {
     const link = join(folder, 'd');
@@ -138,20 +157,24 @@ async function throughShortPath<T>(path: string, use: (path: string) => Promise<
   }
 }
 
-/** Those who only look whether somebody is there leave at once. @param waiting they are let go with the lock */
-function hear(socket: Socket, waiting: Set<Socket>, onStop?: () => void): void {
+/**
+ * Handles a connection to the lock's socket. A process that only probes the lock disconnects immediately.
+ *
+ * @param connections The open connections, which are closed when the lock is released.
+ */
+function handleConnection(socket: Socket, connections: Set<Socket>, onStop?: () => void): void {
   socket.on('error', () => undefined);
   if (onStop === undefined) return void socket.destroy();
-  waiting.add(socket.unref());
-  let said = '';
+  connections.add(socket.unref());
+  let received = '';
   socket
     .setEncoding('utf8')
     .on('data', (text: string) => {
-      said += text;
-      if (said === STOP_WORD) onStop();
-      else if (!STOP_WORD.startsWith(said)) socket.destroy();
+      received += text;
+      if (received === STOP_MESSAGE) onStop();
+      else if (!STOP_MESSAGE.startsWith(received)) socket.destroy();
     })
-    .once('close', () => waiting.delete(socket));
+    .once('close', () => connections.delete(socket));
 }
 
 function listen(path: string, onSocket: (socket: Socket) => void): Promise<Server | null> {
@@ -169,11 +192,11 @@ function listen(path: string, onSocket: (socket: Socket) => void): Promise<Serve
 }
 
 function isHeld(path: string): Promise<boolean> {
-  return throughShortPath(
+  return withShortPath(
     path,
-    (short) =>
+    (shortPath) =>
       new Promise((resolve) => {
-        const socket = connect(short);
+        const socket = connect(shortPath);
         socket.once('connect', () => {
           socket.destroy();
           resolve(true);
@@ -185,11 +208,12 @@ function isHeld(path: string): Promise<boolean> {
   );
 }
 
-async function close(server: Server, path: string, waiting: ReadonlySet<Socket>): Promise<void> {
-  // Node removes the name itself where it was not reached by a link; both before the lock is let go, for afterwards it may be the next one's.
-  if (!isShort(path)) await unlink(path).catch(() => undefined);
+async function close(server: Server, path: string, connections: ReadonlySet<Socket>): Promise<void> {
+  // Node removes the socket file itself unless it was bound through a symbolic link. The file must be removed before
+  // the lock is released, because afterwards it may belong to the next holder.
+  if (!fitsSocketPathLimit(path)) await unlink(path).catch(() => undefined);
   await new Promise<void>((resolve) => {
     server.close(() => resolve());
-    for (const socket of waiting) socket.destroy();
+    for (const socket of connections) socket.destroy();
   });
 }

@@ -1,27 +1,28 @@
-/** Makes a directory with all that leads to it. */
+/** Creates a directory and its missing parents. */
 
 import { mkdir, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 /**
- * As `mkdir` with `recursive` does, but ends where the system says that there is no such thing although there is
- * what should hold it, as below /proc: there Node's own tries for ever.
+ * Works like `mkdir` with `recursive`, but fails if the system reports ENOENT although the parent exists, as it does
+ * below /proc. Node's own implementation retries forever in that case.
  *
- * @param path absolute
- * @param mode of each directory that is made
- * @throws the system's error
+ * @param path An absolute path.
+ * @param mode The mode of each directory that is created.
+ * @throws The file system's error if a directory cannot be created.
  */
-export async function makeDirectory(path: string, mode = 0o777): Promise<void> {
+export async function makeDirectoryRecursive(path: string, mode = 0o777): Promise<void> {
   try {
     await mkdir(path, { mode });
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     const parent = dirname(path);
-    // Windows says EPERM of a drive, and a file system that cannot be written says EROFS, also where the directory is there.
+    // An existing directory does not always give EEXIST: Windows reports EPERM for a drive root, and a read-only file
+    // system reports EROFS.
     if (code !== 'ENOENT' && (await isDirectory(path))) return;
     if (code !== 'ENOENT' || parent === path || (await isDirectory(parent))) throw error;
-    await makeDirectory(parent, mode);
-    await makeDirectory(path, mode);
+    await makeDirectoryRecursive(parent, mode);
+    await makeDirectoryRecursive(path, mode);
   }
 }
 

@@ -1,48 +1,47 @@
 /**
- * JSON documents as files.
- * Must hold: after a crash at any moment there is the old document or the new one; saves of one store come one
- * after the other; nobody else on the machine can read them.
+ * Stores JSON documents in files that only the owner can read. After a crash, a file holds either the old or the new
+ * document. The operations of one store run one at a time.
  */
 
 import { open, readFile, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { decodeTextFile } from '../../core/base/text-file.ts';
-import { errorMessage, systemCode } from '../../core/base/thrown.ts';
-import type { Store, Stored } from '../../app/service/ports.ts';
-import { syncFolder } from './file-bytes.ts';
-import { makeDirectory } from './make-directory.ts';
+import { errorMessage, getSystemErrorCode } from '../../core/base/thrown.ts';
+import type { DocumentStore, DocumentLoadResult } from '../../app/service/ports.ts';
+import { syncDirectory } from './file-bytes.ts';
+import { makeDirectoryRecursive } from './make-directory.ts';
 import { renameWithRetry } from './rename.ts';
 
 const OWNER_ONLY = 0o600;
 const OWNER_ONLY_DIRECTORY = 0o700;
-const NAMES_TRIED_MAX = 10_000;
+const MAX_DAMAGED_FILES = 10_000;
 
 /**
- * A store in one file, made with the first save.
+ * Creates a store for one JSON document. The file is created by the first save.
  *
- * @param file absolute; its directory is made when it is missing
+ * @param file An absolute path. Its directory is created if it is missing.
  */
-export function nodeStore(file: string): Store {
-  let turn: Promise<unknown> = Promise.resolve();
-  const inTurn = <T>(work: () => Promise<T>): Promise<T> => {
-    const mine = turn.then(work);
-    turn = mine.catch(() => undefined);
-    return mine;
+export function createJsonFileStore(file: string): DocumentStore {
+  let queueTail: Promise<unknown> = Promise.resolve();
+  const enqueue = <T>(work: () => Promise<T>): Promise<T> => {
+    const result = queueTail.then(work);
+    queueTail = result.catch(() => undefined);
+    return result;
   };
   return {
     name: file,
-    load: () => inTurn(() => load(file)),
-    save: (value) => inTurn(() => replaceFile(file, `${JSON.stringify(value, null, 2)}\n`)),
-    setAside: () => inTurn(() => setAside(file)),
+    load: () => enqueue(() => load(file)),
+    save: (value) => enqueue(() => replaceFileAtomically(file, `${JSON.stringify(value, null, 2)}\n`)),
+    setAside: () => enqueue(() => moveDamagedFile(file)),
   };
 }
 
-async function load(file: string): Promise<Stored> {
+async function load(file: string): Promise<DocumentLoadResult> {
   let bytes: Uint8Array;
   try {
     bytes = await readFile(file);
   } catch (error) {
-    if (systemCode(error) === 'ENOENT') return { kind: 'none' };
+    if (getSystemErrorCode(error) === 'ENOENT') return { kind: 'none' };
     return { kind: 'damaged', reason: errorMessage(error) };
   }
   const { text, encoding } = decodeTextFile(bytes);
@@ -55,7 +54,10 @@ async function load(file: string): Promise<Stored> {
   }
 }
 
-/** The parser's own message quotes the file's content and gives no line number. */
+/**
+ * Describes a JSON syntax error. The parser's own message is not used, because it quotes the file's content and gives
+ * no line number.
+ */
 function describeJsonError(text: string, message: string): string {
   if (text.trim() === '') return 'it is empty';
   const position = /at position (\d+)/.exec(message)?.[1];
@@ -66,51 +68,51 @@ function describeJsonError(text: string, message: string): string {
 }
 
 /**
- * Puts a file in the place of another as a whole, readable by its owner only.
+ * Replaces a file atomically. The new file is readable only by its owner.
  *
- * @throws the system's error (ENOSPC, EACCES, ...); the old file is then as it was
+ * @throws The file system's error, such as ENOSPC or EACCES. The old file is then unchanged.
  */
-export async function replaceFile(file: string, text: string | Uint8Array): Promise<void> {
+export async function replaceFileAtomically(file: string, text: string | Uint8Array): Promise<void> {
   const directory = dirname(file);
-  await makeDirectory(directory, OWNER_ONLY_DIRECTORY);
-  const fresh = `${file}.new-${process.pid}`;
+  await makeDirectoryRecursive(directory, OWNER_ONLY_DIRECTORY);
+  const temporaryFile = `${file}.new-${process.pid}`;
   try {
-    const handle = await open(fresh, 'w', OWNER_ONLY);
+    const handle = await open(temporaryFile, 'w', OWNER_ONLY);
     try {
       await handle.writeFile(text, 'utf8');
-      // The bytes before the name: else a crash may leave the new name with nothing behind it.
+      // Flush the data before the rename. Otherwise a crash could leave an empty file under the final name.
       await handle.sync();
     } finally {
       await handle.close();
     }
-    await renameWithRetry(fresh, file);
+    await renameWithRetry(temporaryFile, file);
   } catch (error) {
-    // What went wrong first is what matters.
-    await rm(fresh, { force: true }).catch(() => undefined);
+    // Ignore a cleanup failure, so that the original error is reported.
+    await rm(temporaryFile, { force: true }).catch(() => undefined);
     throw error;
   }
-  await syncFolder(directory);
+  await syncDirectory(directory);
 }
 
 /** Moves the file to the first free name `<file>-<n>.bad`. */
-async function setAside(file: string): Promise<string> {
-  for (let n = 1; n <= NAMES_TRIED_MAX; n++) {
-    const place = `${file}-${n}.bad`;
+async function moveDamagedFile(file: string): Promise<string> {
+  for (let n = 1; n <= MAX_DAMAGED_FILES; n++) {
+    const target = `${file}-${n}.bad`;
     try {
-      // Taking the name first: rename would replace what is already there.
-      const handle = await open(place, 'wx', OWNER_ONLY);
+      // Reserve the name first, because a rename would replace an existing file.
+      const handle = await open(target, 'wx', OWNER_ONLY);
       await handle.close();
     } catch (error) {
-      if (systemCode(error) === 'EEXIST') continue;
+      if (getSystemErrorCode(error) === 'EEXIST') continue;
       throw error;
     }
     try {
-      await renameWithRetry(file, place);
+      await renameWithRetry(file, target);
     } catch (error) {
-      await rm(place, { force: true });
+      await rm(target, { force: true });
       throw error;
     }
-    return place;
+    return target;
   }
-  throw new RangeError(`${file}: ${NAMES_TRIED_MAX} damaged files are kept already`);
+  throw new RangeError(`${file}: ${MAX_DAMAGED_FILES} damaged files are kept already`);
 }

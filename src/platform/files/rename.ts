@@ -1,15 +1,21 @@
-/** Renames files. On Windows, a virus scanner, an indexer or another reader makes a rename fail for a moment. */
+/**
+ * Renames files with retries. On Windows, a virus scanner, an indexer or another reader can make a rename fail briefly.
+ */
 
 import { renameSync } from 'node:fs';
 import { rename } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
-import { systemCode } from '../../core/base/thrown.ts';
+import { getSystemErrorCode } from '../../core/base/thrown.ts';
 
 const RETRY_DELAYS_MS = [25, 50, 75, 100, 250, 500];
 
-const isInUse = (error: unknown): boolean => ['EPERM', 'EACCES', 'EBUSY'].includes(systemCode(error));
+const isInUse = (error: unknown): boolean => ['EPERM', 'EACCES', 'EBUSY'].includes(getSystemErrorCode(error));
 
-/** @throws the system's error, after a second if the file stays in use */
+/**
+ * Renames a file, and retries for about a second while the file is in use.
+ *
+ * @throws The file system's error if the rename still fails.
+ */
 export async function renameWithRetry(from: string, to: string): Promise<void> {
   for (const delayMs of RETRY_DELAYS_MS) {
     try {
@@ -22,7 +28,7 @@ export async function renameWithRetry(from: string, to: string): Promise<void> {
   await rename(from, to);
 }
 
-/** Like `renameWithRetry`, but it blocks the thread, and so it retries only on Windows. */
+/** The synchronous version of `renameWithRetry`. It retries only on Windows, because waiting blocks the thread. */
 export function renameWithRetrySync(from: string, to: string, platform: string = process.platform): void {
   for (const delayMs of platform === 'win32' ? RETRY_DELAYS_MS : []) {
     try {

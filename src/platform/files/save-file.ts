@@ -4,25 +4,25 @@ import { randomUUID } from 'node:crypto';
 import type { Stats } from 'node:fs';
 import { open, rename, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { systemCode } from '../../core/base/thrown.ts';
-import { syncFolder } from './file-bytes.ts';
+import { getSystemErrorCode } from '../../core/base/thrown.ts';
+import { syncDirectory } from './file-bytes.ts';
 
 const OWNER_ONLY = 0o600;
 const PERMISSION_BITS = 0o7777;
 
 /** These errors mean that the file cannot be replaced: its directory or owner is protected, or it is a mount point. */
-const CANNOT_REPLACE = new Set(['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EINVAL', 'ENOTSUP']);
+const CANNOT_REPLACE_CODES = new Set(['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EINVAL', 'ENOTSUP']);
 
 /**
  * Replaces a regular file atomically, with the same permissions and owner. A new file is readable only by its owner.
  *
- * @param file an absolute path whose symbolic links are already resolved
- * @throws the system's error
+ * @param file An absolute path whose symbolic links are already resolved.
+ * @throws The file system's error if the file cannot be written.
  */
-export async function saveFile(file: string, data: Uint8Array): Promise<void> {
+export async function saveFileSafely(file: string, data: Uint8Array): Promise<void> {
   // Opening the file for writing also refuses a read-only file, which a rename would silently replace.
   const existing = await open(file, 'r+').catch((error: unknown) => {
-    if (systemCode(error) === 'ENOENT') return null;
+    if (getSystemErrorCode(error) === 'ENOENT') return null;
     throw error;
   });
   if (existing === null) return replaceAtomically(file, data, null);
@@ -32,32 +32,35 @@ export async function saveFile(file: string, data: Uint8Array): Promise<void> {
   try {
     await replaceAtomically(file, data, previous);
   } catch (error) {
-    if (!CANNOT_REPLACE.has(systemCode(error))) throw error;
+    if (!CANNOT_REPLACE_CODES.has(getSystemErrorCode(error))) throw error;
     await overwriteInPlace(file, data);
   }
 }
 
-/** Whether a path names a device, a pipe or an inherited descriptor, none of which may be replaced. */
-export async function isStream(file: string): Promise<boolean> {
+/**
+ * Returns whether a path names a device, a pipe or an inherited file descriptor. These must never be replaced by a
+ * rename.
+ */
+export async function isDeviceOrPipe(file: string): Promise<boolean> {
   if (/^\/(?:dev\/std(?:out|err)|(?:dev|proc\/[^/]+)\/fd\/\d+)$/.test(file)) return true;
-  const found = await stat(file).catch(() => null);
-  return found !== null && (found.isCharacterDevice() || found.isFIFO());
+  const stats = await stat(file).catch(() => null);
+  return stats !== null && (stats.isCharacterDevice() || stats.isFIFO());
 }
 
 async function replaceAtomically(file: string, data: Uint8Array, previous: Stats | null): Promise<void> {
   const temporary = join(dirname(file), `.zooscope-${randomUUID()}.tmp`);
   const handle = await open(temporary, 'wx', OWNER_ONLY);
   try {
-    await writeLike(handle, data, previous).finally(() => handle.close());
+    await writeWithSameOwnerAndMode(handle, data, previous).finally(() => handle.close());
     await rename(temporary, file);
   } catch (error) {
     await rm(temporary, { force: true }).catch(() => undefined);
     throw error;
   }
-  await syncFolder(dirname(file));
+  await syncDirectory(dirname(file));
 }
 
-async function writeLike(handle: FileHandle, data: Uint8Array, previous: Stats | null): Promise<void> {
+async function writeWithSameOwnerAndMode(handle: FileHandle, data: Uint8Array, previous: Stats | null): Promise<void> {
   await handle.writeFile(data);
   if (previous !== null) {
     const { uid, gid } = await handle.stat();
@@ -67,7 +70,10 @@ async function writeLike(handle: FileHandle, data: Uint8Array, previous: Stats |
   await handle.sync();
 }
 
-/** Allocates the additional space first, so that a full disk is noticed before any old byte is overwritten. */
+/**
+ * Overwrites a file without renaming. The additional space is allocated first, so that a full disk is detected before
+ * any old byte is overwritten.
+ */
 async function overwriteInPlace(file: string, data: Uint8Array): Promise<void> {
   const handle = await open(file, 'r+');
   try {

@@ -1,21 +1,28 @@
-/** Small text files that people write by hand: read whatever they were written in, and changed without harm to the rest. */
+/**
+ * Reads and updates small text files that users edit by hand. The encoding is detected when reading and preserved when
+ * writing.
+ */
 
 import { readFile } from 'node:fs/promises';
 import { decodeTextFile, encodeTextFile } from '../../core/base/text-file.ts';
-import { replaceFile } from './node-store.ts';
+import { replaceFileAtomically } from './node-store.ts';
 
-/** The text of a whole file. @throws the system's error */
+/**
+ * Reads a whole text file and detects its encoding.
+ *
+ * @throws The file system's error if the file cannot be read.
+ */
 export async function readTextFile(file: string): Promise<string> {
   return decodeTextFile(await readFile(file)).text;
 }
 
 /**
- * Changes a file as a whole; one that stays the same is not written.
+ * Applies `change` to a file's text and replaces the file atomically. Nothing is written if the text is unchanged.
  *
- * @throws the system's error, and whatever `change` throws; the file is then as it was
+ * @throws The file system's error, or any error from `change`. The file is then unchanged.
  */
-export async function changeTextFile(file: string, change: (text: string) => string): Promise<void> {
+export async function updateTextFile(file: string, change: (text: string) => string): Promise<void> {
   const before = decodeTextFile(await readFile(file));
   const text = change(before.text);
-  if (text !== before.text) await replaceFile(file, encodeTextFile({ ...before, text }));
+  if (text !== before.text) await replaceFileAtomically(file, encodeTextFile({ ...before, text }));
 }

@@ -1,59 +1,70 @@
-/** The settings of a connection as the environment of its login. Must hold: a keytab never touches the person's ticket cache. */
+/**
+ * Converts a connection's Kerberos settings to the environment variables of its login process. A keytab login never
+ * touches the user's ticket cache.
+ */
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { UsageError } from '../../core/model/errors.ts';
 import type { KerberosAccess } from '../../app/service/access-ports.ts';
-import { homeFolder } from '../files/home-folder.ts';
-import { keytabPrincipals } from './keytab.ts';
+import { nodeHomeFolder } from '../files/home-folder.ts';
+import { listKeytabPrincipals } from './keytab.ts';
 
-const FILE_BYTES_MAX = 1024 * 1024;
-const NAMED_MAX = 5;
+const MAX_FILE_BYTES = 1024 * 1024;
+const MAX_PRINCIPALS_IN_MESSAGE = 5;
 
-export interface Credentials {
+export interface KerberosLoginEnvironment {
   readonly env: NodeJS.ProcessEnv;
-  /** Who logs in, then the others of a keytab. Empty: whose ticket it is. */
+  /**
+   * The principal that logs in, followed by the other principals in the keytab. If empty, the default principal of the
+   * ticket cache logs in.
+   */
   readonly principals: string[];
 }
 
-const failure = (message: string): UsageError => new UsageError('KerberosFailed', message);
+const createKerberosError = (message: string): UsageError => new UsageError('KerberosFailed', message);
 
-/** Looks at the files first: the library passes over those that it cannot read. @throws UsageError KerberosFailed */
-export async function credentialsOf({ principal, keytab, configFile }: KerberosAccess): Promise<Credentials> {
+/**
+ * Builds the environment for a login. The keytab and krb5.conf are read here first, because the Kerberos library
+ * silently ignores files that it cannot read.
+ *
+ * @throws UsageError with code KerberosFailed if a file or the principal is invalid.
+ */
+export async function prepareKerberosEnvironment({ principal, keytab, configFile }: KerberosAccess): Promise<KerberosLoginEnvironment> {
   if (process.platform === 'win32' && (principal ?? keytab ?? configFile) !== null) {
-    throw failure('on Windows the login is that of the Windows user: leave principal, keytab and krb5.conf empty');
+    throw createKerberosError('on Windows the login is that of the Windows user: leave principal, keytab and krb5.conf empty');
   }
   const env: NodeJS.ProcessEnv = { ...process.env, LC_ALL: 'C' };
   if (configFile !== null) {
-    await read(configFile, (cause) => `the Kerberos configuration ${configFile} cannot be read: ${cause}`);
-    env['KRB5_CONFIG'] = homeFolder.expand(configFile);
+    await readKerberosFile(configFile, (cause) => `the Kerberos configuration ${configFile} cannot be read: ${cause}`);
+    env['KRB5_CONFIG'] = nodeHomeFolder.expand(configFile);
   }
   if (keytab === null) return { env, principals: principal === null ? [] : [principal] };
-  const all = keytabPrincipals(await read(keytab, (cause) => `the keytab ${keytab} cannot be read: ${cause}`)) ?? [];
-  if (all.length === 0) throw failure(`${keytab} is no keytab, or is damaged: copy it again, as a binary file`);
-  const chosen = all.find((each) => principal === null || each === principal || each.startsWith(`${principal}@`));
-  if (chosen === undefined)
-    throw failure(`the keytab has no key for ${principal ?? ''}, only for ${all.slice(0, NAMED_MAX).join(', ')}`);
+  const availablePrincipals = listKeytabPrincipals(await readKerberosFile(keytab, (cause) => `the keytab ${keytab} cannot be read: ${cause}`)) ?? [];
+  if (availablePrincipals.length === 0) throw createKerberosError(`${keytab} is no keytab, or is damaged: copy it again, as a binary file`);
+  const selected = availablePrincipals.find((each) => principal === null || each === principal || each.startsWith(`${principal}@`));
+  if (selected === undefined)
+    throw createKerberosError(`the keytab has no key for ${principal ?? ''}, only for ${availablePrincipals.slice(0, MAX_PRINCIPALS_IN_MESSAGE).join(', ')}`);
   return {
-    env: { ...env, KRB5_CLIENT_KTNAME: `FILE:${homeFolder.expand(keytab)}`, KRB5CCNAME: 'MEMORY:zooscope' },
-    principals: [...new Set([chosen, ...all])],
+    env: { ...env, KRB5_CLIENT_KTNAME: `FILE:${nodeHomeFolder.expand(keytab)}`, KRB5CCNAME: 'MEMORY:zooscope' },
+    principals: [...new Set([selected, ...availablePrincipals])],
   };
 }
 
-function read(file: string, explain: (cause: string) => string): Promise<Uint8Array> {
-  return homeFolder.read(file, FILE_BYTES_MAX).catch((error: unknown) => {
-    throw failure(explain((error as Error).message));
+function readKerberosFile(file: string, formatMessage: (cause: string) => string): Promise<Uint8Array> {
+  return nodeHomeFolder.read(file, MAX_FILE_BYTES).catch((error: unknown) => {
+    throw createKerberosError(formatMessage((error as Error).message));
   });
 }
 
 /**
- * Makes a host's name count as it is, and in this realm. The library takes `service@host` only, so that is said by a
- * krb5.conf in front of the others.
+ * Disables DNS canonicalization of the host name and maps the host to the given realm. The library accepts only
+ * `service@host`, so these settings go into a temporary krb5.conf that takes precedence over the others.
  *
- * @throws the system's error
+ * @throws The file system's error if the temporary file cannot be written.
  */
-export function pinHost(
+export function pinKerberosHostName(
   env: NodeJS.ProcessEnv,
   host: string,
   realm: string | null,

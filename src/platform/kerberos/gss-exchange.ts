@@ -1,32 +1,35 @@
-/** One login by SASL GSSAPI (RFC 4752). Must hold: it is done only after the server has proved who it is. */
+/** Performs one SASL GSSAPI login (RFC 4752). The login succeeds only after the server has proved its identity. */
 
 import { toBase64 } from '../../core/base/base64.ts';
 import { decodeLatin1 } from '../../core/base/text-file.ts';
 import type { SaslExchange, SaslStep } from '../../core/client/sasl.ts';
-import { readServerPrincipal } from '../../core/model/principal.ts';
+import { parseServerPrincipal } from '../../core/model/principal.ts';
 import type { KerberosAccess } from '../../app/service/access-ports.ts';
-import { credentialsOf, pinHost } from './gss-environment.ts';
-import { gssRefusal, KDC_SILENT, missingLibrary } from './gss-failures.ts';
-import { GssProcess } from './gss-process.ts';
+import { prepareKerberosEnvironment, pinKerberosHostName } from './gss-environment.ts';
+import { explainGssError, KDC_UNREACHABLE_MESSAGE, describeMissingKerberosLibrary } from './gss-failures.ts';
+import { GssHelperProcess } from './gss-process.ts';
 
-export interface KerberosFiles {
-  /** The built gss-main.ts. */
+export interface KerberosHelperPaths {
+  /** The path of the built script of the GSSAPI helper process. */
   readonly entry: string;
-  /** Where the app's packages are installed. */
+  /** The directory in which the app's npm packages are installed. */
   readonly root: string;
 }
 
-export interface GssOptions extends KerberosFiles {
+export interface GssExchangeOptions extends KerberosHelperPaths {
   readonly access: KerberosAccess;
-  /** As the connect string has it. */
+  /** The server's host name as written in the connect string. */
   readonly host: string;
   readonly foreignNames: boolean;
   readonly onUser: (principal: string) => void;
 }
 
-/** Its process begins with the first token, and ends with `close`. */
+/**
+ * The client side of one GSSAPI exchange. Its helper process starts when the first token is requested, and is stopped
+ * by `close`.
+ */
 export class GssExchange implements SaslExchange {
-  readonly #options: GssOptions;
+  readonly #options: GssExchangeOptions;
   readonly #server: {
     readonly name: string;
     readonly target: string;
@@ -35,28 +38,28 @@ export class GssExchange implements SaslExchange {
     readonly pinned: boolean;
   };
   #principal = '';
-  #process: GssProcess | null = null;
+  #process: GssHelperProcess | null = null;
   #removeConfig: (() => void) | undefined;
   #sentLast = false;
   #closed = false;
 
-  constructor(options: GssOptions) {
+  constructor(options: GssExchangeOptions) {
     this.#options = options;
-    const { service, host: fixed, realm } = readServerPrincipal(options.access.serverPrincipal);
-    const host = (fixed ?? options.host).toLowerCase().replace(/\.$/, '');
+    const { service, host: fixedHost, realm } = parseServerPrincipal(options.access.serverPrincipal);
+    const host = (fixedHost ?? options.host).toLowerCase().replace(/\.$/, '');
     const name = `${service}/${host}${realm === null ? '' : `@${realm}`}`;
     const target = process.platform === 'win32' ? name : `${service}@${host}`;
-    this.#server = { name, target, host, realm, pinned: options.foreignNames || fixed !== null || realm !== null };
+    this.#server = { name, target, host, realm, pinned: options.foreignNames || fixedHost !== null || realm !== null };
   }
 
   async first(): Promise<SaslStep> {
     try {
-      const { env, principals } = await credentialsOf(this.#options.access);
+      const { env, principals } = await prepareKerberosEnvironment(this.#options.access);
       if (!this.#closed) {
-        const pinned = this.#server.pinned ? pinHost(env, this.#server.host, this.#server.realm) : undefined;
+        const pinned = this.#server.pinned ? pinKerberosHostName(env, this.#server.host, this.#server.realm) : undefined;
         this.#removeConfig = pinned?.remove;
         this.#principal = principals[0] ?? '';
-        this.#process = new GssProcess(this.#options.entry, pinned?.env ?? env);
+        this.#process = new GssHelperProcess(this.#options.entry, pinned?.env ?? env);
       }
     } catch (error) {
       return { kind: 'refused', reason: (error as Error).message };
@@ -93,12 +96,12 @@ export class GssExchange implements SaslExchange {
   }
 
   async #step(token: string): Promise<SaslStep> {
-    const reply = await this.#process?.ask({ target: this.#server.target, principal: this.#principal, token });
+    const reply = await this.#process?.request({ target: this.#server.target, principal: this.#principal, token });
     if (reply?.kind === 'missing')
-      return { kind: 'refused', reason: missingLibrary(reply.message, this.#options.root) };
+      return { kind: 'refused', reason: describeMissingKerberosLibrary(reply.message, this.#options.root) };
     if (reply?.kind === 'failed')
-      return { kind: 'refused', ...gssRefusal(reply.message, this.#principal, this.#server.name) };
-    if (reply?.kind !== 'token') return { kind: 'refused', reason: KDC_SILENT, retry: 'later' };
+      return { kind: 'refused', ...explainGssError(reply.message, this.#principal, this.#server.name) };
+    if (reply?.kind !== 'token') return { kind: 'refused', reason: KDC_UNREACHABLE_MESSAGE, retry: 'later' };
     if (reply.user !== null) {
       this.#sentLast = true;
       this.#options.onUser(reply.user);

@@ -1,22 +1,22 @@
 /**
- * The process of one Kerberos login. GSSAPI takes keytab, ticket cache and krb5.conf from the environment, and a call that
- * waits for a KDC cannot be cancelled: so each login has a process of its own. It answers once when it has begun, and then
- * each request.
+ * The helper process for one Kerberos login. Each login needs its own process, because GSSAPI reads the keytab, the
+ * ticket cache and krb5.conf from environment variables, and a call that waits for a KDC cannot be cancelled. The
+ * process sends one message at start-up and then one reply for each request.
  */
 
 import type { Context } from 'kerberos';
 import { errorMessage } from '../../core/base/thrown.ts';
 import type { GssReply, GssRequest } from './gss-process.ts';
 
-type Library = typeof import('kerberos');
+type KerberosLibrary = typeof import('kerberos');
 
-/** The bit of RFC 4752 for "no security layer": ZooKeeper has none. */
-const NO_LAYER = 1;
+/** The bit that means "no security layer" in RFC 4752. ZooKeeper does not use a SASL security layer. */
+const NO_SECURITY_LAYER = 1;
 const OFFER_BYTES = 4;
 
 let context: Context | undefined;
 
-async function answer(library: Library, { target, principal, token }: GssRequest): Promise<GssReply> {
+async function handleRequest(library: KerberosLibrary, { target, principal, token }: GssRequest): Promise<GssReply> {
   context ??= await library.initializeClient(target, {
     principal,
     mechOID: library.GSS_MECH_OID_KRB5,
@@ -25,7 +25,7 @@ async function answer(library: Library, { target, principal, token }: GssRequest
   if (!context.contextComplete) return { kind: 'token', token: (await context.step(token)) ?? '', user: null };
   const offer = await context.unwrap(token);
   const layers = atob(offer);
-  if (layers.length !== OFFER_BYTES || (layers.charCodeAt(0) & NO_LAYER) === 0)
+  if (layers.length !== OFFER_BYTES || (layers.charCodeAt(0) & NO_SECURITY_LAYER) === 0)
     return { kind: 'failed', message: 'the server demands a SASL security layer' };
   const user = context.username ?? '';
   return { kind: 'token', token: await context.wrap(offer, { user }), user };
@@ -33,12 +33,12 @@ async function answer(library: Library, { target, principal, token }: GssRequest
 
 const reply = (message: GssReply): void => void process.send?.(message);
 
-// An orderly exit would wait for the thread that waits for the KDC.
+// Use SIGKILL, because a normal exit would wait for the thread that is blocked on the KDC.
 process.once('disconnect', () => process.kill(process.pid, 'SIGKILL'));
 try {
   const library = await import('kerberos');
   process.on('message', (request: GssRequest) => {
-    answer(library, request).then(reply, (error: unknown) => reply({ kind: 'failed', message: errorMessage(error) }));
+    handleRequest(library, request).then(reply, (error: unknown) => reply({ kind: 'failed', message: errorMessage(error) }));
   });
   reply({ kind: 'ready' });
 } catch (error) {

@@ -1,65 +1,68 @@
-/** Starts the process of one login (gss-main.ts) and talks to it. Must hold: every question gets an answer. */
+/**
+ * Starts the helper process of one Kerberos login and exchanges messages with it. Every request gets a reply, even if
+ * the process dies or hangs.
+ */
 
 import { spawn, type ChildProcess } from 'node:child_process';
 
 export interface GssRequest {
-  /** The server, as the system's library names it. */
+  /** The server's principal, in the form that the system's Kerberos library expects. */
   readonly target: string;
-  /** Empty: the default one. */
+  /** The client principal. An empty string selects the default principal. */
   readonly principal: string;
-  /** The server's, in base64; empty at first. */
+  /** The server's token in base64. It is empty in the first request. */
   readonly token: string;
 }
 
 export type GssReply =
   | { readonly kind: 'ready' }
-  /** @property user who has logged in: it comes with the last token */
+  /** The next token for the server. `user` is the authenticated principal, and is set only with the last token. */
   | { readonly kind: 'token'; readonly token: string; readonly user: string | null }
-  /** `missing`: the library cannot be loaded. */
+  /** `missing` means that the Kerberos library could not be loaded. */
   | { readonly kind: 'failed' | 'missing'; readonly message: string }
   | { readonly kind: 'late' };
 
-/** MIT's library would go on for half a minute. */
+/** How long to wait for the KDC. The MIT library would keep trying for half a minute. */
 export const KDC_TIMEOUT_MS = 7_000;
 
-/** Whoever makes one closes it. */
-export class GssProcess {
-  /** Whether the library is there. */
+/** A running GSSAPI helper process. The caller must close it. */
+export class GssHelperProcess {
+  /** Resolves with the first message of the process, which says whether the Kerberos library was loaded. */
   readonly started: Promise<GssReply>;
   readonly #child: ChildProcess;
-  readonly #ended: Promise<GssReply>;
+  readonly #exited: Promise<GssReply>;
 
-  /** @param entry the built gss-main.ts */
+  /** @param entry The path of the built script of the helper process. */
   constructor(entry: string, env: NodeJS.ProcessEnv) {
     this.#child = spawn(process.execPath, [entry], {
       env: { ...env, ELECTRON_RUN_AS_NODE: '1' },
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
       windowsHide: true,
     });
-    this.#ended = new Promise((resolve) => {
+    this.#exited = new Promise((resolve) => {
       this.#child.on('error', ({ message }) => resolve({ kind: 'failed', message }));
       this.#child.once('close', (code, signal) =>
         resolve({ kind: 'failed', message: `its process ended (${signal ?? code})` }),
       );
     });
-    this.started = this.#reply();
+    this.started = this.#nextReply();
   }
 
-  /** One at a time. */
-  async ask(request: GssRequest): Promise<GssReply> {
+  /** Sends a request and waits for the reply. Only one request may be in flight at a time. */
+  async request(request: GssRequest): Promise<GssReply> {
     const start = await this.started;
     if (start.kind !== 'ready') return start;
     this.#child.send(request);
     let timer: NodeJS.Timeout | undefined;
-    const late = new Promise<GssReply>((resolve) => (timer = setTimeout(resolve, KDC_TIMEOUT_MS, { kind: 'late' })));
-    return Promise.race([this.#reply(), late]).finally(() => clearTimeout(timer));
+    const timeout = new Promise<GssReply>((resolve) => (timer = setTimeout(resolve, KDC_TIMEOUT_MS, { kind: 'late' })));
+    return Promise.race([this.#nextReply(), timeout]).finally(() => clearTimeout(timer));
   }
 
   close(): void {
     this.#child.kill('SIGKILL');
   }
 
-  #reply(): Promise<GssReply> {
-    return Promise.race([new Promise<GssReply>((resolve) => this.#child.once('message', resolve)), this.#ended]);
+  #nextReply(): Promise<GssReply> {
+    return Promise.race([new Promise<GssReply>((resolve) => this.#child.once('message', resolve)), this.#exited]);
   }
 }

@@ -1,4 +1,7 @@
-/** What is used of the optional package, which may be missing where this is compiled. Tokens are base64. */
+/**
+ * Declares the parts of the optional `kerberos` package that the app uses, because the package may be missing at
+ * compile time. Tokens are base64 strings.
+ */
 
 declare module 'kerberos' {
   export interface Context {

@@ -1,23 +1,23 @@
-/** Whose keys a keytab has (MIT's file format, version 2). The keys themselves are not looked at. */
+/** Lists the principals in a keytab (MIT file format, version 2). The keys themselves are not read. */
 
 import { decodeUtf8 } from '../../core/base/text.ts';
 
 const MAGIC = 0x0502;
 
-/** @returns each principal once, in the file's order; null for what is no keytab, or one that is cut off */
-export function keytabPrincipals(bytes: Uint8Array): string[] | null {
+/** Returns the distinct principals in file order, or null if the file is not a keytab or is truncated. */
+export function listKeytabPrincipals(bytes: Uint8Array): string[] | null {
   const file = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const principals = new Set<string>();
   try {
     if (file.getUint16(0) !== MAGIC) return null;
-    for (let at = 2; at + 4 <= bytes.length;) {
-      // A negative size is a hole, where an entry was removed.
-      const size = file.getInt32(at);
+    for (let offset = 2; offset + 4 <= bytes.length;) {
+      // A negative size marks a hole left by a removed entry.
+      const size = file.getInt32(offset);
       if (size === 0) break;
-      const end = at + 4 + Math.abs(size);
+      const end = offset + 4 + Math.abs(size);
       if (end > bytes.length) return null;
-      if (size > 0) principals.add(principalOf(bytes.subarray(at + 4, end)));
-      at = end;
+      if (size > 0) principals.add(readEntryPrincipal(bytes.subarray(offset + 4, end)));
+      offset = end;
     }
   } catch (error) {
     if (error instanceof RangeError) return null;
@@ -26,14 +26,18 @@ export function keytabPrincipals(bytes: Uint8Array): string[] | null {
   return [...principals];
 }
 
-/** @throws RangeError */
-function principalOf(entry: Uint8Array): string {
+/**
+ * Reads the principal of one keytab entry.
+ *
+ * @throws RangeError if the entry is truncated.
+ */
+function readEntryPrincipal(entry: Uint8Array): string {
   const view = new DataView(entry.buffer, entry.byteOffset, entry.length);
   const parts: string[] = [];
-  for (let at = 2; parts.length <= view.getUint16(0);) {
-    const end = at + 2 + view.getUint16(at);
-    parts.push(decodeUtf8(entry.subarray(at + 2, end)));
-    at = end;
+  for (let offset = 2; parts.length <= view.getUint16(0);) {
+    const end = offset + 2 + view.getUint16(offset);
+    parts.push(decodeUtf8(entry.subarray(offset + 2, end)));
+    offset = end;
   }
   const [realm = '', ...names] = parts;
   return `${names.join('/')}@${realm}`;

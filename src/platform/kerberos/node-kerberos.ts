@@ -1,19 +1,23 @@
-/** Kerberos by the system's GSSAPI or SSPI, through the optional package `kerberos`. */
+/** Implements Kerberos logins with the system's GSSAPI or SSPI, through the optional `kerberos` package. */
 
 import { join } from 'node:path';
 import { UsageError } from '../../core/model/errors.ts';
-import type { Kerberos, KerberosAccess, KerberosIdentity } from '../../app/service/access-ports.ts';
-import { credentialsOf } from './gss-environment.ts';
-import { GssExchange, type KerberosFiles } from './gss-exchange.ts';
-import { missingLibrary, NO_TICKET, TICKET_EXPIRED } from './gss-failures.ts';
-import { GssProcess, KDC_TIMEOUT_MS } from './gss-process.ts';
-import { readTicket } from './ticket-cache.ts';
+import type { KerberosPort, KerberosAccess, KerberosIdentity } from '../../app/service/access-ports.ts';
+import { prepareKerberosEnvironment } from './gss-environment.ts';
+import { GssExchange, type KerberosHelperPaths } from './gss-exchange.ts';
+import { describeMissingKerberosLibrary, NO_KERBEROS_TICKET_MESSAGE, KERBEROS_TICKET_EXPIRED_MESSAGE } from './gss-failures.ts';
+import { GssHelperProcess, KDC_TIMEOUT_MS } from './gss-process.ts';
+import { readDefaultKerberosTicket } from './ticket-cache.ts';
 
 const PROCESS_START_MS = 3_000;
-const NOBODY: KerberosIdentity = { principals: [], untilMs: null, problem: null };
+const NO_IDENTITY: KerberosIdentity = { principals: [], untilMs: null, problem: null };
 
-/** Nothing is loaded or started before it is used. @param root the folder of the built app */
-export function nodeKerberos(root: string): Kerberos {
+/**
+ * Creates the Kerberos adapter. Nothing is loaded or started until it is first used.
+ *
+ * @param root The root directory of the built app.
+ */
+export function createNodeKerberos(root: string): KerberosPort {
   const files = { root, entry: join(root, 'out', 'main', 'kerberos.js') };
   return {
     login(access, foreignNames) {
@@ -29,28 +33,29 @@ export function nodeKerberos(root: string): Kerberos {
       };
     },
     identity: (access) =>
-      identityOf(access, files).catch((error: unknown) => {
-        if (error instanceof UsageError) return { ...NOBODY, problem: error.message };
+      readIdentity(access, files).catch((error: unknown) => {
+        if (error instanceof UsageError) return { ...NO_IDENTITY, problem: error.message };
         throw error;
       }),
   };
 }
 
-async function identityOf(access: KerberosAccess, { entry, root }: KerberosFiles): Promise<KerberosIdentity> {
-  const { env, principals } = await credentialsOf(access);
-  const library = new GssProcess(entry, env);
-  const start = await library.started.finally(() => library.close());
-  if (start.kind === 'missing') return { ...NOBODY, problem: missingLibrary(start.message, root) };
-  if (access.keytab !== null) return { ...NOBODY, principals };
-  const ticket = await readTicket(env);
-  if (ticket === 'unknown') return NOBODY;
-  if (ticket === 'none') return { ...NOBODY, problem: NO_TICKET };
+async function readIdentity(access: KerberosAccess, { entry, root }: KerberosHelperPaths): Promise<KerberosIdentity> {
+  const { env, principals } = await prepareKerberosEnvironment(access);
+  const helper = new GssHelperProcess(entry, env);
+  const start = await helper.started.finally(() => helper.close());
+  if (start.kind === 'missing') return { ...NO_IDENTITY, problem: describeMissingKerberosLibrary(start.message, root) };
+  if (access.keytab !== null) return { ...NO_IDENTITY, principals };
+  const ticket = await readDefaultKerberosTicket(env);
+  if (ticket === 'unknown') return NO_IDENTITY;
+  if (ticket === 'none') return { ...NO_IDENTITY, problem: NO_KERBEROS_TICKET_MESSAGE };
   const { principal, untilMs } = ticket;
-  // The ticket of somebody else may lie in another cache of the collection.
-  if (access.principal !== null && ![principal, principal.split('@')[0]].includes(access.principal)) return NOBODY;
+  // The default ticket belongs to a different principal. The requested one may be in another cache of the collection,
+  // so its state is unknown.
+  if (access.principal !== null && ![principal, principal.split('@')[0]].includes(access.principal)) return NO_IDENTITY;
   return {
     principals: [principal],
     untilMs,
-    problem: untilMs !== null && untilMs < Date.now() ? TICKET_EXPIRED : null,
+    problem: untilMs !== null && untilMs < Date.now() ? KERBEROS_TICKET_EXPIRED_MESSAGE : null,
   };
 }

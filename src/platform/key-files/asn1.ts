@@ -1,31 +1,33 @@
-/** Accessors for the DER structures in key files. Each throws Unreadable if the expected element is missing. */
+/**
+ * Accessors for the DER structures in key files. They throw an `Unreadable` error if the expected element is missing.
+ */
 
-import { derElements, derOid, DerTag, type DerElement } from '../../core/base/der.ts';
+import { readDerElements, decodeDerOid, DerTag, type DerElement } from '../../core/base/der.ts';
 import { Unreadable } from './contents.ts';
 
-export const createDamagedError = (): Unreadable => new Unreadable('it is cut off or damaged');
+export const createDamagedKeyFileError = (): Unreadable => new Unreadable('it is cut off or damaged');
 
-export function getChildren(
+export function getDerChildren(
   element: DerElement | null | undefined,
-  createError = createDamagedError,
+  createError = createDamagedKeyFileError,
 ): readonly DerElement[] {
-  const children = element == null ? null : derElements(element.contents);
+  const children = element == null ? null : readDerElements(element.contents);
   if (children === null) throw createError();
   return children;
 }
 
-export function getContents(element: DerElement | undefined): Uint8Array {
-  if (element === undefined) throw createDamagedError();
+export function getDerContents(element: DerElement | undefined): Uint8Array {
+  if (element === undefined) throw createDamagedKeyFileError();
   return element.contents;
 }
 
-/** @returns an empty string if the element is not an object identifier */
-export function getOid(element: DerElement | undefined): string {
-  return element?.tag === DerTag.oid ? (derOid(element.contents) ?? '') : '';
+/** Returns the element's object identifier, or an empty string if the element is not one. */
+export function getDerOid(element: DerElement | undefined): string {
+  return element?.tag === DerTag.oid ? (decodeDerOid(element.contents) ?? '') : '';
 }
 
-export function getPositiveInteger(element: DerElement | undefined, max: number): number {
-  const value = getContents(element).reduce((sum, byte) => sum * 256 + byte, 0);
-  if (element?.tag !== DerTag.integer || value < 1 || value > max) throw createDamagedError();
+export function getDerPositiveInteger(element: DerElement | undefined, max: number): number {
+  const value = getDerContents(element).reduce((sum, byte) => sum * 256 + byte, 0);
+  if (element?.tag !== DerTag.integer || value < 1 || value > max) throw createDamagedKeyFileError();
   return value;
 }

@@ -7,8 +7,8 @@ import { createDecipheriv, getCiphers } from 'node:crypto';
 import { concatBytes } from '../../core/base/bytes.ts';
 import { decryptRc2 } from './rc2.ts';
 
-export interface Cipher {
-  /** OpenSSL's name, in lower case. */
+export interface KeyEncryptionCipher {
+  /** The cipher's name in OpenSSL, in lower case. */
   readonly name: string;
   readonly keyBytes: number;
 }
@@ -24,15 +24,15 @@ const KEY_BYTES: Readonly<Record<string, number>> = {
   rc4: 16,
 };
 
-/** @returns null if this runtime cannot decrypt the cipher */
-export function findCipher(name: string): Cipher | null {
+/** Looks up a cipher by its OpenSSL name. Returns null if this runtime cannot decrypt it. */
+export function findCipher(name: string): KeyEncryptionCipher | null {
   if (Object.hasOwn(KEY_BYTES, name)) return { name, keyBytes: KEY_BYTES[name] as number };
   const bits = name === 'sm4-cbc' ? '128' : /^[a-z]+-(128|192|256)-(?:cbc|cfb|ofb|ecb)$/.exec(name)?.[1];
   return bits !== undefined && getCiphers().includes(name) ? { name, keyBytes: Number(bits) / 8 } : null;
 }
 
-/** @returns null if the padding shows that the key is wrong */
-export function decrypt({ name }: Cipher, key: Uint8Array, iv: Uint8Array, encrypted: Uint8Array): Uint8Array | null {
+/** Returns the decrypted bytes, or null if invalid padding shows that the key is wrong. */
+export function decryptWithCipher({ name }: KeyEncryptionCipher, key: Uint8Array, iv: Uint8Array, encrypted: Uint8Array): Uint8Array | null {
   if (name.startsWith('rc2')) return decryptRc2(key, iv, encrypted);
   if (name.startsWith('rc4')) return decryptRc4(key, encrypted);
   try {

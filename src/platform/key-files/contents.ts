@@ -1,11 +1,14 @@
-/** What a file with keys or certificates holds, or why it cannot be used. */
+/** The types and errors that the readers of key and certificate files share. */
 
 import { createPrivateKey, type KeyObject } from 'node:crypto';
 
-/** One clause for a person. Nothing of what the file holds is in it. */
+/**
+ * Thrown if a key or certificate file cannot be read. The message is one clause for the user and never includes the
+ * file's content.
+ */
 export class Unreadable extends Error {
   override readonly name = 'Unreadable';
-  /** Whether another password, or one at all, may help. */
+  /** Whether providing a password, or a different password, may help. */
   readonly password: boolean;
 
   constructor(message: string, { password = false } = {}) {
@@ -14,24 +17,31 @@ export class Unreadable extends Error {
   }
 }
 
-export const WRONG_PASSWORD = 'the password is wrong';
+export const WRONG_PASSWORD_MESSAGE = 'the password is wrong';
 
-export const createWrongPasswordError = (): Unreadable => new Unreadable(WRONG_PASSWORD, { password: true });
+export const createWrongPasswordError = (): Unreadable => new Unreadable(WRONG_PASSWORD_MESSAGE, { password: true });
 
-/** What is in a file: certificates in PEM as they stand in it, and keys, which are only decrypted when they are asked for. */
+/**
+ * The certificates and private keys in a file. The certificates are PEM strings in file order. Each key is decrypted
+ * only when it is requested.
+ */
 export interface KeyFileContents {
   readonly certificates: readonly string[];
-  /** @throws Unreadable */
+  /** One function for each private key. It decrypts the key, and throws `Unreadable` if that fails. */
   readonly keys: readonly (() => KeyObject)[];
 }
 
-/** @param bytes PrivateKeyInfo of PKCS#8. @throws Node's error when they are none */
-export function keyFromDer(bytes: Uint8Array, type: 'pkcs8' | 'pkcs1' | 'sec1' = 'pkcs8'): KeyObject {
-  // Node takes any bytes; its types say Buffer.
+/**
+ * Creates a private key from DER bytes, which are a PKCS#8 PrivateKeyInfo by default.
+ *
+ * @throws Node's crypto error if the bytes are not a key of that type.
+ */
+export function createPrivateKeyFromDer(bytes: Uint8Array, type: 'pkcs8' | 'pkcs1' | 'sec1' = 'pkcs8'): KeyObject {
+  // Node accepts any Uint8Array here, although its type declarations require a Buffer.
   return createPrivateKey({ key: bytes as Buffer, format: 'der', type });
 }
 
-/** As Java's key stores of both kinds have a password: in UTF-16, the higher byte first. */
-export function passwordBytes(password: string): Uint8Array {
+/** Encodes a password as big-endian UTF-16, which both JKS and PKCS#12 use. */
+export function encodePasswordUtf16Be(password: string): Uint8Array {
   return Uint8Array.from(password.split('').flatMap((unit) => [unit.charCodeAt(0) >> 8, unit.charCodeAt(0) & 0xff]));
 }

@@ -1,111 +1,116 @@
 /**
- * Java key stores of the kind JKS, as Java 8 writes them (sun.security.provider.JavaKeyStore and KeyProtector; the
- * format is the same since Java 1.2). Certificates stand in the clear in them, keys do not.
+ * Reads Java key stores in the JKS format, as Java 8 writes them (sun.security.provider.JavaKeyStore and KeyProtector).
+ * The format has not changed since Java 1.2. Certificates are stored in plaintext, and keys are encrypted.
  */
 
 import { createHash, X509Certificate, type KeyObject } from 'node:crypto';
 import { equalBytes } from '../../core/base/bytes.ts';
-import { derElement, derElements, derOid } from '../../core/base/der.ts';
-import { passwordBytes, Unreadable, WRONG_PASSWORD, type KeyFileContents } from './contents.ts';
+import { readDerElement, readDerElements, decodeDerOid } from '../../core/base/der.ts';
+import { encodePasswordUtf16Be, Unreadable, WRONG_PASSWORD_MESSAGE, type KeyFileContents } from './contents.ts';
 import { parsePrivateKey } from './private-key.ts';
 
 export const JKS_MAGIC = 0xfeedfeed;
 const KEY_ENTRY = 1;
 const CERTIFICATE_ENTRY = 2;
-/** Stands between the password and the contents in what the digest at the end is of. */
-const WHITENER = 'Mighty Aphrodite';
+/** The integrity digest at the end of the file is computed over the password, this text and the contents. */
+const INTEGRITY_SALT = 'Mighty Aphrodite';
 const DIGEST_BYTES = 20;
-/** The way in which JKS encrypts keys; JCEKS has another one. */
-const PROTECTOR = '1.3.6.1.4.1.42.2.17.1.1';
+/** Identifies the algorithm with which JKS encrypts keys. JCEKS uses a different one. */
+const KEY_PROTECTOR_OID = '1.3.6.1.4.1.42.2.17.1.1';
 
-const cutOff = (): Unreadable => new Unreadable('it is cut off or damaged');
+const createTruncatedError = (): Unreadable => new Unreadable('it is cut off or damaged');
 
 /**
- * @param password null: the certificates are taken without it, and nothing tells whether they were changed
- * @throws Unreadable
+ * Reads a JKS key store.
+ *
+ * @param password If null, the certificates are read without checking the integrity of the file.
+ * @throws Unreadable if the file is damaged or the password is wrong.
  */
 export function readJks(file: Uint8Array, password: string | null): KeyFileContents {
   const contents = file.subarray(0, Math.max(0, file.length - DIGEST_BYTES));
-  if (password !== null && !equalBytes(digestOf(password, WHITENER, contents), file.subarray(contents.length))) {
-    throw new Unreadable(WRONG_PASSWORD, { password: true });
+  if (password !== null && !equalBytes(computeDigest(password, INTEGRITY_SALT, contents), file.subarray(contents.length))) {
+    throw new Unreadable(WRONG_PASSWORD_MESSAGE, { password: true });
   }
-  const reader = new Reader(contents);
-  reader.int();
-  const version = reader.int();
+  const reader = new DataInputReader(contents);
+  reader.readInt();
+  const version = reader.readInt();
   const certificates: string[] = [];
   const keys: (() => KeyObject)[] = [];
-  for (let left = reader.int(); left > 0; left--) {
-    const kind = reader.int();
+  for (let remaining = reader.readInt(); remaining > 0; remaining--) {
+    const kind = reader.readInt();
     reader.skipText();
-    // When it was put in.
+    // Skip the entry's creation time.
     reader.skip(8);
     if (kind === KEY_ENTRY) {
-      const locked = reader.block();
-      keys.push(() => unlock(locked, password));
-      for (let chain = reader.int(); chain > 0; chain--) certificates.push(reader.certificate(version));
+      const encryptedKey = reader.readBlock();
+      keys.push(() => decryptKey(encryptedKey, password));
+      for (let chain = reader.readInt(); chain > 0; chain--) certificates.push(reader.readCertificate(version));
     } else if (kind === CERTIFICATE_ENTRY) {
-      certificates.push(reader.certificate(version));
+      certificates.push(reader.readCertificate(version));
     } else {
-      throw cutOff();
+      throw createTruncatedError();
     }
   }
   return { certificates, keys };
 }
 
-/** EncryptedPrivateKeyInfo: a salt, the key mixed with a row of digests of the password, and a digest of the key. */
-function unlock(locked: Uint8Array, password: string | null): KeyObject {
-  const [algorithm, octets] = derElements(derElement(locked)?.contents ?? locked) ?? [];
-  const [oid] = derElements(algorithm?.contents ?? locked) ?? [];
-  if (octets === undefined || oid === undefined || derOid(oid.contents) !== PROTECTOR) throw cutOff();
+/**
+ * Decrypts an EncryptedPrivateKeyInfo. It contains a salt, the key XORed with a chain of password digests, and a digest
+ * of the key.
+ */
+function decryptKey(encryptedKey: Uint8Array, password: string | null): KeyObject {
+  const [algorithm, octets] = readDerElements(readDerElement(encryptedKey)?.contents ?? encryptedKey) ?? [];
+  const [oid] = readDerElements(algorithm?.contents ?? encryptedKey) ?? [];
+  if (octets === undefined || oid === undefined || decodeDerOid(oid.contents) !== KEY_PROTECTOR_OID) throw createTruncatedError();
   const salt = octets.contents.subarray(0, DIGEST_BYTES);
   const text = octets.contents.subarray(DIGEST_BYTES, -DIGEST_BYTES);
   const key = new Uint8Array(text.length);
   let mask = salt;
-  for (let at = 0; at < text.length; at++) {
-    if (at % DIGEST_BYTES === 0) mask = digestOf(password ?? '', '', mask);
-    key[at] = (text[at] as number) ^ (mask[at % DIGEST_BYTES] as number);
+  for (let offset = 0; offset < text.length; offset++) {
+    if (offset % DIGEST_BYTES === 0) mask = computeDigest(password ?? '', '', mask);
+    key[offset] = (text[offset] as number) ^ (mask[offset % DIGEST_BYTES] as number);
   }
-  if (!equalBytes(digestOf(password ?? '', '', key), octets.contents.subarray(-DIGEST_BYTES))) {
+  if (!equalBytes(computeDigest(password ?? '', '', key), octets.contents.subarray(-DIGEST_BYTES))) {
     throw new Unreadable('the key has another password than the file', { password: true });
   }
   return parsePrivateKey(key);
 }
 
-/** SHA-1 of the password in UTF-16, a text and bytes. */
-function digestOf(password: string, text: string, bytes: Uint8Array): Uint8Array {
+/** Returns the SHA-1 digest of the UTF-16 password, followed by `text` and `bytes`. */
+function computeDigest(password: string, text: string, bytes: Uint8Array): Uint8Array {
   return new Uint8Array(
-    createHash('sha1').update(passwordBytes(password)).update(text, 'latin1').update(bytes).digest(),
+    createHash('sha1').update(encodePasswordUtf16Be(password)).update(text, 'latin1').update(bytes).digest(),
   );
 }
 
-/** Numbers and texts as Java's DataOutput writes them. */
-class Reader {
+/** Reads numbers and strings in the format of Java's DataOutput. */
+class DataInputReader {
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
-  #at = 0;
+  #offset = 0;
 
   constructor(bytes: Uint8Array) {
     this.#bytes = bytes;
     this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   }
 
-  int(): number {
+  readInt(): number {
     return this.#view.getUint32(this.skip(4));
   }
 
-  /** Aliases, and names of what there is only one of: nothing that matters here. */
+  /** Skips a string. The only strings are aliases and certificate types, and neither is needed. */
   skipText(): void {
     this.skip(this.#view.getUint16(this.skip(2)));
   }
 
-  block(): Uint8Array {
-    return this.#take(this.int());
+  readBlock(): Uint8Array {
+    return this.#readBytes(this.readInt());
   }
 
-  /** Since the second version it is told what kind of certificate it is; there is only one. */
-  certificate(version: number): string {
+  /** Reads a certificate as PEM. Since format version 2, its type comes first, but that is always X.509. */
+  readCertificate(version: number): string {
     if (version >= 2) this.skipText();
-    const bytes = this.block();
+    const bytes = this.readBlock();
     try {
       return new X509Certificate(bytes).toString();
     } catch {
@@ -113,16 +118,16 @@ class Reader {
     }
   }
 
-  /** @returns where it was */
+  /** Skips `count` bytes and returns the offset at which they start. */
   skip(count: number): number {
-    const at = this.#at;
-    if (at + count > this.#bytes.length) throw cutOff();
-    this.#at = at + count;
-    return at;
+    const offset = this.#offset;
+    if (offset + count > this.#bytes.length) throw createTruncatedError();
+    this.#offset = offset + count;
+    return offset;
   }
 
-  #take(count: number): Uint8Array {
-    const at = this.skip(count);
-    return this.#bytes.subarray(at, at + count);
+  #readBytes(count: number): Uint8Array {
+    const offset = this.skip(count);
+    return this.#bytes.subarray(offset, offset + count);
   }
 }

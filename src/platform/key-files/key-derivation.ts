@@ -1,21 +1,23 @@
 /** The password-based key derivations that Node's crypto module does not offer. */
 
 import { hash } from 'node:crypto';
-import { concatBytes, NO_BYTES } from '../../core/base/bytes.ts';
+import { concatBytes, EMPTY_BYTES } from '../../core/base/bytes.ts';
 import { encodeUtf8 } from '../../core/base/text.ts';
-import { passwordBytes } from './contents.ts';
+import { encodePasswordUtf16Be } from './contents.ts';
 
-/** PBKDF1 (RFC 8018, section 5.1). */
+/** Derives a key with PBKDF1 (RFC 8018, section 5.1). */
 export function derivePbkdf1(digest: string, password: string, salt: Uint8Array, iterations: number): Uint8Array {
   let key = concatBytes([encodeUtf8(password), salt]);
   for (let i = 0; i < iterations; i++) key = hash(digest, key, 'buffer');
   return key;
 }
 
-/** OpenSSL's EVP_BytesToKey with MD5 and one iteration, as used by PEM keys with a DEK-Info header. */
+/**
+ * Derives a key with OpenSSL's EVP_BytesToKey, using MD5 and one iteration, as PEM keys with a DEK-Info header require.
+ */
 export function derivePemKey(password: string, salt: Uint8Array, bytes: number): Uint8Array {
-  let key: Uint8Array = NO_BYTES;
-  let block: Uint8Array = NO_BYTES;
+  let key: Uint8Array = EMPTY_BYTES;
+  let block: Uint8Array = EMPTY_BYTES;
   while (key.length < bytes) {
     block = hash('md5', concatBytes([block, encodeUtf8(password), salt]), 'buffer');
     key = concatBytes([key, block]);
@@ -26,34 +28,38 @@ export function derivePemKey(password: string, salt: Uint8Array, bytes: number):
 const HASH_BYTES = 20;
 const BLOCK_BYTES = 64;
 
-/** RFC 7292, appendix B.2, with SHA-1. @param purpose 1 for a key, 2 for an initialization vector */
-export function pkcs12Key(
+/**
+ * Derives key material with SHA-1 as described in RFC 7292, appendix B.2.
+ *
+ * @param purpose 1 for a key, or 2 for an initialization vector.
+ */
+export function derivePkcs12Key(
   password: string,
   salt: Uint8Array,
   iterations: number,
   purpose: number,
   bytes: number,
 ): Uint8Array {
-  const input = concatBytes([filled(salt), filled(passwordBytes(`${password}\0`))]);
-  const out: Uint8Array[] = [];
-  for (let made = 0; made < bytes; made += HASH_BYTES) {
+  const input = concatBytes([repeatToFillBlocks(salt), repeatToFillBlocks(encodePasswordUtf16Be(`${password}\0`))]);
+  const digests: Uint8Array[] = [];
+  for (let produced = 0; produced < bytes; produced += HASH_BYTES) {
     let digest: Uint8Array = hash('sha1', concatBytes([new Uint8Array(BLOCK_BYTES).fill(purpose), input]), 'buffer');
     for (let i = 1; i < iterations; i++) digest = hash('sha1', digest, 'buffer');
-    out.push(digest);
-    const addend = filled(digest);
+    digests.push(digest);
+    const addend = repeatToFillBlocks(digest);
     for (let block = 0; block < input.length; block += BLOCK_BYTES)
       addWithOne(input.subarray(block, block + BLOCK_BYTES), addend);
   }
-  return concatBytes(out).subarray(0, bytes);
+  return concatBytes(digests).subarray(0, bytes);
 }
 
 /** Repeats the bytes to fill a whole number of blocks. */
-function filled(bytes: Uint8Array): Uint8Array {
+function repeatToFillBlocks(bytes: Uint8Array): Uint8Array {
   const length = Math.ceil(bytes.length / BLOCK_BYTES) * BLOCK_BYTES;
   return Uint8Array.from({ length }, (_, at) => bytes[at % bytes.length] as number);
 }
 
-/** block = block + addend + 1, as numbers of 64 bytes. */
+/** Sets `block` to `block + addend + 1`, treating both as 64-byte big-endian integers. */
 function addWithOne(block: Uint8Array, addend: Uint8Array): void {
   let carry = 1;
   for (let at = BLOCK_BYTES - 1; at >= 0; at--) {

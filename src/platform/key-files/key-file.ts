@@ -1,49 +1,54 @@
 /**
- * Files with keys and certificates of any usual kind. What a file is shows in what it holds: names end in anything, and
- * keytool of today writes PKCS#12 into what people call .jks.
+ * Reads key and certificate files in all common formats. The format is detected from the content, because file
+ * extensions are unreliable. For example, current versions of keytool write PKCS#12 into files named .jks.
  */
 
 import { createPublicKey, X509Certificate, type KeyObject } from 'node:crypto';
-import { derElement, derElements, DerTag } from '../../core/base/der.ts';
-import { keyFromDer, Unreadable, type KeyFileContents } from './contents.ts';
+import { readDerElement, readDerElements, DerTag } from '../../core/base/der.ts';
+import { createPrivateKeyFromDer, Unreadable, type KeyFileContents } from './contents.ts';
 import { JKS_MAGIC, readJks } from './jks.ts';
-import { isPem, readPem, textOf } from './pem.ts';
+import { isPem, readPem, decodePemText } from './pem.ts';
 import { readPkcs12 } from './pkcs12.ts';
-import { checkKeyType, decryptPkcs8, requirePassword } from './private-key.ts';
+import { checkKeyTypeSupported, decryptPkcs8, requireKeyPassword } from './private-key.ts';
 
 const JCEKS_MAGIC = 0xcececece;
-const CONVERT =
+const CONVERT_ADVICE =
   'convert it with: keytool -importkeystore -srckeystore FILE -destkeystore FILE.p12 -deststoretype PKCS12';
 
 /**
- * @param password null: none is known
- * @throws Unreadable
+ * Reads a file in PEM, DER, PKCS#12 or JKS format.
+ *
+ * @param password The file's password, or null if none is known.
+ * @throws Unreadable if the format is unsupported, the file is damaged or the password is wrong.
  */
 export function readKeyFile(bytes: Uint8Array, password: string | null): KeyFileContents {
   if (bytes.length === 0) throw new Unreadable('it is empty');
   const magic = bytes.length < 4 ? 0 : new DataView(bytes.buffer, bytes.byteOffset).getUint32(0);
   if (magic === JKS_MAGIC) return readJks(bytes, password);
-  if (magic === JCEKS_MAGIC) throw new Unreadable(`it is a JCEKS key store; ${CONVERT}`);
+  if (magic === JCEKS_MAGIC) throw new Unreadable(`it is a JCEKS key store; ${CONVERT_ADVICE}`);
   if (bytes[0] === DerTag.sequence) return readDer(bytes, password);
-  const text = textOf(bytes);
+  const text = decodePemText(bytes);
   if (isPem(text)) return readPem(text, password);
   throw new Unreadable('it is neither PEM nor PKCS#12 nor JKS');
 }
 
-/** A certificate or a key by itself begins with other elements than PKCS#12 does: the version 3, and contents. */
+/**
+ * Reads a DER file. PKCS#12 starts with the version 3 followed by a sequence, which distinguishes it from a single
+ * certificate or key.
+ */
 function readDer(bytes: Uint8Array, password: string | null): KeyFileContents {
-  const [first, second] = derElements(derElement(bytes)?.contents ?? new Uint8Array([0])) ?? [];
+  const [first, second] = readDerElements(readDerElement(bytes)?.contents ?? new Uint8Array([0])) ?? [];
   if (first === undefined) throw new Unreadable('it is cut off or damaged');
   // An encrypted PKCS#8 key consists of an algorithm identifier and the ciphertext.
   if (first.tag === DerTag.sequence && second?.tag === DerTag.octetString)
-    return { certificates: [], keys: [() => decryptPkcs8(bytes, requirePassword(password))] };
-  if (first.tag === DerTag.sequence) return { certificates: [derCertificate(bytes)], keys: [] };
+    return { certificates: [], keys: [() => decryptPkcs8(bytes, requireKeyPassword(password))] };
+  if (first.tag === DerTag.sequence) return { certificates: [readDerCertificate(bytes)], keys: [] };
   if (first.tag === DerTag.integer && first.contents[0] === 3 && second?.tag === DerTag.sequence)
-    return pkcs12(bytes, password);
-  return { certificates: [], keys: [() => derKey(bytes)] };
+    return readPkcs12WithOptionalPassword(bytes, password);
+  return { certificates: [], keys: [() => readDerKey(bytes)] };
 }
 
-function pkcs12(bytes: Uint8Array, password: string | null): KeyFileContents {
+function readPkcs12WithOptionalPassword(bytes: Uint8Array, password: string | null): KeyFileContents {
   try {
     return readPkcs12(bytes, password ?? '');
   } catch (error) {
@@ -53,7 +58,7 @@ function pkcs12(bytes: Uint8Array, password: string | null): KeyFileContents {
   }
 }
 
-function derCertificate(bytes: Uint8Array): string {
+function readDerCertificate(bytes: Uint8Array): string {
   try {
     return new X509Certificate(bytes).toString();
   } catch {
@@ -61,46 +66,46 @@ function derCertificate(bytes: Uint8Array): string {
   }
 }
 
-function derKey(bytes: Uint8Array): KeyObject {
+function readDerKey(bytes: Uint8Array): KeyObject {
   for (const type of ['pkcs8', 'pkcs1', 'sec1'] as const) {
     try {
-      return keyFromDer(bytes, type);
+      return createPrivateKeyFromDer(bytes, type);
     } catch {
-      // The next kind.
+      // Try the next key format.
     }
   }
-  checkKeyType(bytes);
+  checkKeyTypeSupported(bytes);
   throw new Unreadable('it is neither a key nor PKCS#12');
 }
 
-/** A key with its certificate and those who signed it, in PEM. */
-export interface Identity {
+/** A private key and its certificate chain, in PEM. */
+export interface PemKeyWithChain {
   readonly key: string;
   readonly certificates: readonly string[];
 }
 
 /**
- * The key and the certificate that belong together, of what may be several.
+ * Finds the first key that has a matching certificate, and builds the chain of that certificate.
  *
- * @param certificates of the same file, or of another one
- * @throws Unreadable
+ * @param certificates PEM certificates from the same file as the keys, or from another file.
+ * @throws Unreadable if no key matches a certificate.
  */
-export function identityOf(keys: KeyFileContents['keys'], certificates: readonly string[]): Identity {
+export function findKeyWithChain(keys: KeyFileContents['keys'], certificates: readonly string[]): PemKeyWithChain {
   if (keys.length === 0) throw new Unreadable('it holds no private key');
-  const all = certificates.map((pem) => new X509Certificate(pem));
-  for (const unlock of keys) {
-    const key = unlock();
-    const own = all.find((certificate) => belongs(certificate, key));
-    if (own === undefined) continue;
+  const parsed = certificates.map((pem) => new X509Certificate(pem));
+  for (const decryptKey of keys) {
+    const key = decryptKey();
+    const leaf = parsed.find((certificate) => matchesKey(certificate, key));
+    if (leaf === undefined) continue;
     return {
       key: key.export({ type: 'pkcs8', format: 'pem' }).toString(),
-      certificates: chainOf(own, all).map(String),
+      certificates: buildChain(leaf, parsed).map(String),
     };
   }
   throw new Unreadable('the key does not belong to any of the certificates');
 }
 
-function belongs(certificate: X509Certificate, key: KeyObject): boolean {
+function matchesKey(certificate: X509Certificate, key: KeyObject): boolean {
   try {
     return certificate.publicKey.equals(createPublicKey(key));
   } catch {
@@ -109,11 +114,11 @@ function belongs(certificate: X509Certificate, key: KeyObject): boolean {
   }
 }
 
-/** The certificate, and behind it who signed it, as far as they are there. */
-function chainOf(own: X509Certificate, all: readonly X509Certificate[]): X509Certificate[] {
-  const chain = [own];
-  for (let last = own; ;) {
-    const signer = all.find((other) => !chain.includes(other) && last.checkIssued(other));
+/** Returns the certificate followed by its issuers, for as long as the next issuer is available. */
+function buildChain(leaf: X509Certificate, parsed: readonly X509Certificate[]): X509Certificate[] {
+  const chain = [leaf];
+  for (let last = leaf; ;) {
+    const signer = parsed.find((other) => !chain.includes(other) && last.checkIssued(other));
     if (signer === undefined) return chain;
     chain.push(signer);
     last = signer;

@@ -6,17 +6,17 @@
 
 import { getHashes, pbkdf2Sync, scryptSync } from 'node:crypto';
 import { DerTag, type DerElement } from '../../core/base/der.ts';
-import { RUNTIME_NAME } from '../runtime/crypto-library.ts';
-import { createDamagedError, getChildren, getContents, getOid, getPositiveInteger } from './asn1.ts';
-import { decrypt, findCipher, type Cipher } from './ciphers.ts';
+import { CRYPTO_RUNTIME_LABEL } from '../runtime/crypto-library.ts';
+import { createDamagedKeyFileError, getDerChildren, getDerContents, getDerOid, getDerPositiveInteger } from './asn1.ts';
+import { decryptWithCipher, findCipher, type KeyEncryptionCipher } from './ciphers.ts';
 import { createWrongPasswordError, Unreadable } from './contents.ts';
-import { derivePbkdf1, pkcs12Key } from './key-derivation.ts';
+import { derivePbkdf1, derivePkcs12Key } from './key-derivation.ts';
 
 const PBES2 = '1.2.840.113549.1.5.13';
 const PBKDF2 = '1.2.840.113549.1.5.12';
 const SCRYPT = '1.3.6.1.4.1.11591.4.11';
 
-/** Maps the object identifiers below a prefix, by their last number, to values. */
+/** Builds map entries from object identifiers to values. Each identifier is `prefix` followed by a key of `values`. */
 function mapOids<T>(prefix: string, values: Readonly<Record<number, T>>): [string, T][] {
   return Object.entries(values).map(([last, value]) => [`${prefix}.${last}`, value]);
 }
@@ -71,12 +71,12 @@ const MAX_SCRYPT_BYTES = 256 * 1024 ** 2;
 export class UnsupportedEncryptionError extends Unreadable {
   constructor(algorithm: string) {
     super(
-      `it is encrypted with ${algorithm.toUpperCase()}, which ${RUNTIME_NAME} does not support. Encrypt it with AES-256-CBC instead; for a PEM key, run: openssl pkcs8 -topk8 -v2 aes-256-cbc -in OLD -out NEW`,
+      `it is encrypted with ${algorithm.toUpperCase()}, which ${CRYPTO_RUNTIME_LABEL} does not support. Encrypt it with AES-256-CBC instead; for a PEM key, run: openssl pkcs8 -topk8 -v2 aes-256-cbc -in OLD -out NEW`,
     );
   }
 }
 
-export function requireCipher(name: string): Cipher {
+export function requireCipher(name: string): KeyEncryptionCipher {
   const cipher = findCipher(name);
   if (cipher === null) throw new UnsupportedEncryptionError(name);
   return cipher;
@@ -88,46 +88,47 @@ function requireDigest(name: string): string {
 }
 
 function requireOid(element: DerElement | undefined): string {
-  const oid = getOid(element);
-  if (oid === '') throw createDamagedError();
+  const oid = getDerOid(element);
+  if (oid === '') throw createDamagedKeyFileError();
   return oid;
 }
 
 interface CipherParameters {
-  readonly cipher: Cipher;
+  readonly cipher: KeyEncryptionCipher;
   readonly key: Uint8Array;
   readonly iv: Uint8Array;
 }
 
 /**
- * A wrong password does not always break the padding, so the caller must also check the structure of the result.
+ * Decrypts password-encrypted data. A wrong password does not always break the padding, so the caller must also check
+ * the structure of the result.
  *
- * @param algorithm an AlgorithmIdentifier
- * @throws Unreadable
+ * @param algorithm The AlgorithmIdentifier of the encryption scheme.
+ * @throws Unreadable if the password is wrong, the data is damaged or the scheme is unsupported.
  */
 export function decryptWithPassword(
   algorithm: DerElement | undefined,
   encrypted: Uint8Array,
   password: string,
 ): Uint8Array {
-  const [type, parameters] = getChildren(algorithm);
+  const [type, parameters] = getDerChildren(algorithm);
   const oid = requireOid(type);
   const { cipher, key, iv } =
     oid === PBES2 ? readPbes2(parameters, password) : readLegacyScheme(oid, parameters, password);
-  const plain = decrypt(cipher, key, iv, encrypted);
+  const plain = decryptWithCipher(cipher, key, iv, encrypted);
   if (plain === null) throw createWrongPasswordError();
   return plain;
 }
 
 function readPbes2(parameters: DerElement | undefined, password: string): CipherParameters {
-  const [derivation, scheme] = getChildren(parameters);
-  const [type, cipherParameters] = getChildren(scheme);
+  const [derivation, scheme] = getDerChildren(parameters);
+  const [type, cipherParameters] = getDerChildren(scheme);
   const oid = requireOid(type);
   let name = PBES2_CIPHERS.get(oid) ?? oid;
   let iv = cipherParameters;
   if (name === 'rc2-cbc') {
-    const [version, rc2Iv] = getChildren(cipherParameters);
-    name = RC2_VERSIONS[getPositiveInteger(version, 1024)] ?? 'RC2 of an unusual key length';
+    const [version, rc2Iv] = getDerChildren(cipherParameters);
+    name = RC2_VERSIONS[getDerPositiveInteger(version, 1024)] ?? 'RC2 of an unusual key length';
     iv = rc2Iv;
   }
   const cipher = requireCipher(name);
@@ -135,19 +136,19 @@ function readPbes2(parameters: DerElement | undefined, password: string): Cipher
 }
 
 function derivePbes2Key(derivation: DerElement | undefined, password: string, bytes: number): Uint8Array {
-  const [type, parameters] = getChildren(derivation);
+  const [type, parameters] = getDerChildren(derivation);
   const oid = requireOid(type);
   if (oid !== PBKDF2 && oid !== SCRYPT) throw new UnsupportedEncryptionError(oid);
-  const [salt, ...rest] = getChildren(parameters);
-  if (oid === SCRYPT) return deriveScryptKey(password, getContents(salt), rest, bytes);
+  const [salt, ...rest] = getDerChildren(parameters);
+  if (oid === SCRYPT) return deriveScryptKey(password, getDerContents(salt), rest, bytes);
   const prf = rest.find((element) => element.tag === DerTag.sequence);
-  const prfOid = prf === undefined ? null : requireOid(getChildren(prf)[0]);
+  const prfOid = prf === undefined ? null : requireOid(getDerChildren(prf)[0]);
   const digest = prfOid === null ? 'sha1' : requireDigest(HMAC_DIGESTS.get(prfOid) ?? prfOid);
-  return pbkdf2Sync(password, getContents(salt), getPositiveInteger(rest[0], MAX_ITERATIONS), bytes, digest);
+  return pbkdf2Sync(password, getDerContents(salt), getDerPositiveInteger(rest[0], MAX_ITERATIONS), bytes, digest);
 }
 
 function deriveScryptKey(password: string, salt: Uint8Array, costs: readonly DerElement[], bytes: number): Uint8Array {
-  const [N = 0, r = 0, p = 0] = [0, 1, 2].map((index) => getPositiveInteger(costs[index], 2 ** 32));
+  const [N = 0, r = 0, p = 0] = [0, 1, 2].map((index) => getDerPositiveInteger(costs[index], 2 ** 32));
   if (128 * N * r * p > MAX_SCRYPT_BYTES * 4) throw new UnsupportedEncryptionError(`scrypt (N=${N}, r=${r}, p=${p})`);
   try {
     return scryptSync(password, salt, bytes, { N, r, p, maxmem: MAX_SCRYPT_BYTES });
@@ -160,16 +161,16 @@ function deriveScryptKey(password: string, salt: Uint8Array, costs: readonly Der
 function readLegacyScheme(oid: string, parameters: DerElement | undefined, password: string): CipherParameters {
   const pbes1 = PBES1_SCHEMES.get(oid);
   const cipher = requireCipher(pbes1?.cipher ?? PKCS12_CIPHERS.get(oid) ?? oid);
-  const [saltElement, count] = getChildren(parameters);
-  const salt = getContents(saltElement);
-  const iterations = getPositiveInteger(count, MAX_ITERATIONS);
+  const [saltElement, count] = getDerChildren(parameters);
+  const salt = getDerContents(saltElement);
+  const iterations = getDerPositiveInteger(count, MAX_ITERATIONS);
   if (pbes1 !== undefined) {
     const derived = derivePbkdf1(requireDigest(pbes1.digest), password, salt, iterations);
     return { cipher, key: derived.subarray(0, 8), iv: derived.subarray(8, 16) };
   }
   return {
     cipher,
-    key: pkcs12Key(password, salt, iterations, 1, cipher.keyBytes),
-    iv: pkcs12Key(password, salt, iterations, 2, 8),
+    key: derivePkcs12Key(password, salt, iterations, 1, cipher.keyBytes),
+    iv: derivePkcs12Key(password, salt, iterations, 2, 8),
   };
 }

@@ -1,12 +1,12 @@
 /**
- * The certificates and keys of a PKCS#12 file (RFC 7292), also of a trust store as keytool writes it. Node reads PKCS#12
- * only together with a key, and only one.
+ * Reads the certificates and keys of a PKCS#12 file (RFC 7292), including a trust store written by keytool. Node's own
+ * reader requires a private key and supports only one.
  */
 
 import { X509Certificate, type KeyObject } from 'node:crypto';
 import { concatBytes } from '../../core/base/bytes.ts';
-import { derElement, DerTag, type DerElement } from '../../core/base/der.ts';
-import { getChildren, getContents, getOid } from './asn1.ts';
+import { readDerElement, DerTag, type DerElement } from '../../core/base/der.ts';
+import { getDerChildren, getDerContents, getDerOid } from './asn1.ts';
 import { createWrongPasswordError, Unreadable, type KeyFileContents } from './contents.ts';
 import { decryptWithPassword } from './password-encryption.ts';
 import { decryptPkcs8, parsePrivateKey } from './private-key.ts';
@@ -19,65 +19,72 @@ const OID = {
   certBag: '1.2.840.113549.1.12.10.1.3',
 } as const;
 
-const malformed = (): Unreadable => new Unreadable('it is no PKCS#12 file');
+const createMalformedError = (): Unreadable => new Unreadable('it is no PKCS#12 file');
 
-/** @throws Unreadable */
+/**
+ * Reads all certificates and private keys in a PKCS#12 file.
+ *
+ * @throws Unreadable if the file is damaged or the password is wrong.
+ */
 export function readPkcs12(file: Uint8Array, password: string): KeyFileContents {
-  const bags = contentsOf(file).flatMap((content) => bagsIn(content, password));
+  const bags = readAuthenticatedSafe(file).flatMap((content) => readContentInfoBags(content, password));
   return { certificates: bags.flatMap((bag) => bag.certificate ?? []), keys: bags.flatMap((bag) => bag.key ?? []) };
 }
 
-interface Bag {
+interface SafeBag {
   readonly certificate?: string;
   readonly key?: () => KeyObject;
 }
 
-/** PFX: version, authSafe, mac. authSafe is data that holds a row of contents. */
-function contentsOf(file: Uint8Array): readonly DerElement[] {
-  const [, authSafe] = getChildren(derElement(file));
-  const [type, explicit] = getChildren(authSafe);
-  if (getOid(type) !== OID.data) throw malformed();
-  const [octets] = getChildren(explicit);
-  return getChildren(derElement(getContents(octets)));
+/**
+ * Returns the ContentInfo elements of the file. A PFX consists of version, authSafe and macData, and authSafe wraps the
+ * sequence of those elements.
+ */
+function readAuthenticatedSafe(file: Uint8Array): readonly DerElement[] {
+  const [, authSafe] = getDerChildren(readDerElement(file));
+  const [type, explicit] = getDerChildren(authSafe);
+  if (getDerOid(type) !== OID.data) throw createMalformedError();
+  const [octets] = getDerChildren(explicit);
+  return getDerChildren(readDerElement(getDerContents(octets)));
 }
 
-function bagsIn(content: DerElement, password: string): Bag[] {
-  const [type, explicit] = getChildren(content);
-  const [body] = getChildren(explicit);
-  if (getOid(type) === OID.data) return readBags(getContents(body), password);
-  if (getOid(type) !== OID.encryptedData) return [];
-  const [, info] = getChildren(body);
-  const [, algorithm, encrypted] = getChildren(info);
-  return readBags(decryptWithPassword(algorithm, cipherText(encrypted), password), password);
+function readContentInfoBags(content: DerElement, password: string): SafeBag[] {
+  const [type, explicit] = getDerChildren(content);
+  const [body] = getDerChildren(explicit);
+  if (getDerOid(type) === OID.data) return readBags(getDerContents(body), password);
+  if (getDerOid(type) !== OID.encryptedData) return [];
+  const [, info] = getDerChildren(body);
+  const [, algorithm, encrypted] = getDerChildren(info);
+  return readBags(decryptWithPassword(algorithm, readCiphertext(encrypted), password), password);
 }
 
-/** [0] IMPLICIT OCTET STRING, in one piece or in several. */
-function cipherText(element: DerElement | undefined): Uint8Array {
-  if (element === undefined) throw malformed();
+/** Reads the encrypted content. It is a `[0] IMPLICIT OCTET STRING`, which may be split into several pieces. */
+function readCiphertext(element: DerElement | undefined): Uint8Array {
+  if (element === undefined) throw createMalformedError();
   return element.tag === DerTag.context0
-    ? concatBytes(getChildren(element).map((piece) => piece.contents))
+    ? concatBytes(getDerChildren(element).map((piece) => piece.contents))
     : element.contents;
 }
 
-function readBags(bytes: Uint8Array, password: string): Bag[] {
+function readBags(bytes: Uint8Array, password: string): SafeBag[] {
   // A wrong password yields random bytes instead of one sequence of bags.
-  const bags = derElement(bytes);
+  const bags = readDerElement(bytes);
   if (bags?.tag !== DerTag.sequence || bags.bytes.length !== bytes.length) throw createWrongPasswordError();
-  return getChildren(bags, createWrongPasswordError).flatMap((bag): Bag[] => {
-    const [type, explicit] = getChildren(bag, createWrongPasswordError);
-    const kind = getOid(type);
-    if (kind === OID.certBag) return [{ certificate: certificateOf(getChildren(explicit)[0]) }];
-    if (kind === OID.keyBag) return [{ key: () => parsePrivateKey(getContents(explicit)) }];
+  return getDerChildren(bags, createWrongPasswordError).flatMap((bag): SafeBag[] => {
+    const [type, explicit] = getDerChildren(bag, createWrongPasswordError);
+    const kind = getDerOid(type);
+    if (kind === OID.certBag) return [{ certificate: readCertificateBag(getDerChildren(explicit)[0]) }];
+    if (kind === OID.keyBag) return [{ key: () => parsePrivateKey(getDerContents(explicit)) }];
     if (kind !== OID.shroudedKeyBag) return [];
-    return [{ key: () => decryptPkcs8(getContents(explicit), password) }];
+    return [{ key: () => decryptPkcs8(getDerContents(explicit), password) }];
   });
 }
 
-function certificateOf(bag: DerElement | undefined): string {
-  const [, value] = getChildren(bag);
-  const [octets] = getChildren(value);
+function readCertificateBag(bag: DerElement | undefined): string {
+  const [, value] = getDerChildren(bag);
+  const [octets] = getDerChildren(value);
   try {
-    return new X509Certificate(getContents(octets)).toString();
+    return new X509Certificate(getDerContents(octets)).toString();
   } catch {
     throw new Unreadable('a certificate in it is damaged');
   }

@@ -1,11 +1,11 @@
 /**
- * RC2 in CBC mode, decryption alone (RFC 2268): in PKCS#12 files of Java 8, Windows and older releases of OpenSSL, which
- * encrypt certificates with it. OpenSSL has it no more in what Node brings. It protects nothing, and here it does not have to.
+ * Decrypts RC2 in CBC mode (RFC 2268). Java 8, Windows and older OpenSSL releases use it for the certificates in
+ * PKCS#12 files, but Node's OpenSSL no longer includes it. RC2 is insecure, and is used here only to read such files.
  */
 
 import { fromHex } from '../../core/base/bytes.ts';
 
-/** A permutation that comes from the digits of pi (RFC 2268, section 2). */
+/** A permutation derived from the digits of pi (RFC 2268, section 2). */
 const PI_TABLE = fromHex(
   'd978f9c419ddb5ed28e9fd794aa0d89dc67e37832b76538e624c6488448bfba2179a59f587b34f1361456d8d09817d32bd8f40eb86b77b0bf09521225c6b4e82' +
     '54d66593ce60b21c7356c014a78cf1dc1275ca1f3bbee4d1423dd430a33cb6266fbf0eda4669075727f21d9bbc944303f811c7f690ef3ee706c3d52fc8661ed7' +
@@ -15,32 +15,37 @@ const PI_TABLE = fromHex(
 const TABLE_BYTES = 128;
 const BLOCK_BYTES = 8;
 const ROTATIONS = [1, 2, 3, 5] as const;
-/** Counted from the end: rounds behind which the words are mashed. */
-const MASHED_AFTER: readonly number[] = [5, 11];
+/** The mixing rounds after which a mashing round follows, counted in decryption order. */
+const MASH_AFTER_ROUNDS: readonly number[] = [5, 11];
 const ROUNDS = 16;
 
 /**
- * @param key as many bytes as the cipher's effective bits need
- * @returns null when the padding shows that the key is wrong
+ * Decrypts RC2-CBC data and removes the padding.
+ *
+ * @param key The key. Its length determines the effective key size.
+ * @returns The plaintext, or null if invalid padding shows that the key is wrong.
  */
 export function decryptRc2(key: Uint8Array, iv: Uint8Array, encrypted: Uint8Array): Uint8Array | null {
   if (encrypted.length === 0 || encrypted.length % BLOCK_BYTES !== 0) return null;
-  const words = expand(key);
+  const words = expandKey(key);
   const out = new Uint8Array(encrypted.length);
-  let before = iv;
+  let previousBlock = iv;
   for (let at = 0; at < encrypted.length; at += BLOCK_BYTES) {
     const block = encrypted.subarray(at, at + BLOCK_BYTES);
     const plain = decryptBlock(words, block);
-    for (let i = 0; i < BLOCK_BYTES; i++) out[at + i] = (plain[i] as number) ^ (before[i] as number);
-    before = block;
+    for (let i = 0; i < BLOCK_BYTES; i++) out[at + i] = (plain[i] as number) ^ (previousBlock[i] as number);
+    previousBlock = block;
   }
   const padding = out.at(-1) as number;
   const isPadded = padding >= 1 && padding <= BLOCK_BYTES && out.subarray(-padding).every((byte) => byte === padding);
   return isPadded ? out.subarray(0, -padding) : null;
 }
 
-/** The key over 64 words (section 2). Its effective bits are always whole bytes here, so that no bit has to be masked. */
-function expand(key: Uint8Array): readonly number[] {
+/**
+ * Expands the key to 64 words (RFC 2268, section 2). The effective key size is always a whole number of bytes here, so
+ * no bits need to be masked.
+ */
+function expandKey(key: Uint8Array): readonly number[] {
   const table = new Uint8Array(TABLE_BYTES);
   table.set(key);
   const pi = (index: number): number => PI_TABLE[index & 0xff] as number;
@@ -51,18 +56,18 @@ function expand(key: Uint8Array): readonly number[] {
   return Array.from({ length: TABLE_BYTES / 2 }, (_, i) => at(2 * i) | (at(2 * i + 1) << 8));
 }
 
-/** Sections 4.1 to 4.3. */
+/** Decrypts one block (RFC 2268, sections 4.1 to 4.3). */
 function decryptBlock(words: readonly number[], block: Uint8Array): Uint8Array {
   const r = Array.from({ length: 4 }, (_, i) => (block[2 * i] as number) | ((block[2 * i + 1] as number) << 8));
   const word = (i: number): number => r[i & 3] as number;
   let next = words.length - 1;
   for (let round = 1; round <= ROUNDS; round++) {
     for (let i = 3; i >= 0; i--) {
-      const by = ROTATIONS[i] as number;
-      const turned = ((word(i) >> by) | (word(i) << (16 - by))) & 0xffff;
-      r[i] = (turned - (words[next--] as number) - (word(i - 1) & word(i - 2)) - (~word(i - 1) & word(i - 3))) & 0xffff;
+      const rotation = ROTATIONS[i] as number;
+      const rotated = ((word(i) >> rotation) | (word(i) << (16 - rotation))) & 0xffff;
+      r[i] = (rotated - (words[next--] as number) - (word(i - 1) & word(i - 2)) - (~word(i - 1) & word(i - 3))) & 0xffff;
     }
-    if (!MASHED_AFTER.includes(round)) continue;
+    if (!MASH_AFTER_ROUNDS.includes(round)) continue;
     for (let i = 3; i >= 0; i--) r[i] = (word(i) - (words[word(i - 1) & 63] as number)) & 0xffff;
   }
   return Uint8Array.from(r.flatMap((value) => [value & 0xff, value >> 8]));

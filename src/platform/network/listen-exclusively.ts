@@ -11,28 +11,28 @@ import { BlockList, connect, createServer, isIP, type AddressInfo, type Server }
 import { networkInterfaces } from 'node:os';
 
 export interface ListenAddress {
-  /** A name or an IP address; null means all addresses. */
+  /** A host name or an IP address. Null means all addresses. */
   readonly host: string | null;
-  /** 0 lets the system choose. */
+  /** The port number. 0 lets the operating system choose one. */
   readonly port: number;
   readonly backlog?: number;
 }
 
-/** Has the code of the system's own error, so that callers handle both in the same way. */
+/** Uses the same code as the operating system's error, so that callers can handle both in the same way. */
 class AddressInUseError extends Error {
   override readonly name = 'AddressInUseError';
   readonly code = 'EADDRINUSE';
 }
 
-/** A local listener answers immediately, but Windows can take two seconds to refuse a connection. */
+/** A local listener accepts immediately, but Windows can take two seconds to refuse a connection. */
 const PROBE_TIMEOUT_MS = 250;
 const MAX_AUTOMATIC_PORT_ATTEMPTS = 10;
 
 /**
  * Starts listening, unless another listener already accepts connections on the address.
  *
- * @returns the port
- * @throws the system's error; its code is EADDRINUSE if the address is in use
+ * @returns The port that was bound.
+ * @throws The operating system's error. Its code is EADDRINUSE if the address is in use.
  */
 export async function listenExclusively(
   server: Server,
@@ -43,7 +43,7 @@ export async function listenExclusively(
   // Resolve the name once, so that the probe and the listener use the same address.
   const host = address.host === null || address.host === '' ? null : (await lookup(address.host)).address;
   if (address.port !== 0) return probeAndBind(server, { ...address, host });
-  // The system's own choice can also be a port that another program uses on an overlapping address.
+  // A port chosen by the operating system may also be in use by another program on an overlapping address.
   for (let attempt = 1; ; attempt++) {
     const port = await bindAndClose((scratch) => bind(scratch, { host, port: 0 }));
     try {
@@ -56,10 +56,10 @@ export async function listenExclusively(
 }
 
 /**
- * Checks that a server could listen on the address now, and leaves it free.
+ * Checks that a server could listen on the address now, and leaves the address free.
  *
- * @returns the port
- * @throws as `listenExclusively` does
+ * @returns The port that could be bound.
+ * @throws The same errors as `listenExclusively`.
  */
 export function checkCanListen(address: ListenAddress): Promise<number> {
   return bindAndClose((scratch) => listenExclusively(scratch, address));
@@ -93,8 +93,8 @@ function bind(server: Server, { host, ...options }: ListenAddress): Promise<numb
 }
 
 /**
- * The addresses to probe before binding an IP address. A wildcard is probed through the loopback addresses that it
- * covers. An address of another machine is never probed; binding it fails anyway.
+ * Returns the addresses to probe before binding an IP address. A wildcard is probed through the loopback addresses that
+ * it covers. An address of another machine is never probed, because binding it fails anyway.
  */
 export function findProbeTargets(ip: string | null, listOwnAddresses = listInterfaceAddresses): readonly string[] {
   if (ip === null || includesAddress(['::'], ip)) return ['127.0.0.1', '::1'];
@@ -107,7 +107,7 @@ function listInterfaceAddresses(): readonly string[] {
   return Object.values(networkInterfaces()).flatMap((entries = []) => entries.map(({ address }) => address));
 }
 
-/** Compares by value, because an IPv6 address has many spellings. */
+/** Compares IP addresses by value rather than as text, because an IPv6 address has many spellings. */
 function includesAddress(addresses: readonly string[], ip: string): boolean {
   const familyOf = (address: string): 'ipv4' | 'ipv6' => (isIP(address) === 4 ? 'ipv4' : 'ipv6');
   const list = new BlockList();

@@ -1,37 +1,37 @@
-/** Host names to addresses, as the operating system resolves them. */
+/** Resolves host names to addresses with the operating system's resolver. */
 
 import { lookup } from 'node:dns/promises';
 import { errorMessage } from '../../core/base/thrown.ts';
-import type { Lookup, Resolver } from '../../app/service/ports.ts';
+import type { DnsLookupResult, DnsResolver } from '../../app/service/ports.ts';
 
-/** The system gives up by itself after a while that nobody wants to wait. */
-const GIVE_UP_MS = 10_000;
+/** The operating system has its own timeout, but that is too long for an interactive user. */
+const LOOKUP_TIMEOUT_MS = 10_000;
 
-/** Texts for the codes that people meet; anything else is shown as the system says it. */
-const REASONS: Readonly<Record<string, string>> = {
+/** Messages for the common error codes. Any other error is shown with its original message. */
+const MESSAGES_BY_CODE: Readonly<Record<string, string>> = {
   ENOTFOUND: 'the name is not known',
   EAI_AGAIN: 'the name server did not answer',
   ENODATA: 'the name has no address',
 };
 
-export interface ResolverOptions {
-  /** Stands in for the system's resolver in tests. */
+export interface DnsResolverOptions {
+  /** Replaces the operating system's resolver in tests. */
   readonly resolve?: (host: string) => Promise<readonly { readonly address: string }[]>;
   readonly giveUpMs?: number;
 }
 
-/** The system's resolver; each address once, in the system's order. */
-export function nodeResolver(options: ResolverOptions = {}): Resolver {
-  const { resolve = (host) => lookup(host, { all: true, verbatim: true }), giveUpMs = GIVE_UP_MS } = options;
+/** Creates a resolver that returns each address once, in the operating system's order. */
+export function createNodeResolver(options: DnsResolverOptions = {}): DnsResolver {
+  const { resolve = (host) => lookup(host, { all: true, verbatim: true }), giveUpMs = LOOKUP_TIMEOUT_MS } = options;
   return {
-    async lookup(host): Promise<Lookup> {
+    async lookup(host): Promise<DnsLookupResult> {
       let timer: NodeJS.Timeout | undefined;
-      const late = new Promise<Lookup>((done) => {
+      const timeout = new Promise<DnsLookupResult>((done) => {
         const reason = `no answer within ${giveUpMs} ms`;
         timer = setTimeout(() => done({ ok: false, code: 'ETIMEOUT', reason }), giveUpMs);
       });
       try {
-        return await Promise.race([late, ask(host, resolve)]);
+        return await Promise.race([timeout, lookUpHost(host, resolve)]);
       } finally {
         clearTimeout(timer);
       }
@@ -39,12 +39,12 @@ export function nodeResolver(options: ResolverOptions = {}): Resolver {
   };
 }
 
-async function ask(host: string, resolve: NonNullable<ResolverOptions['resolve']>): Promise<Lookup> {
+async function lookUpHost(host: string, resolve: NonNullable<DnsResolverOptions['resolve']>): Promise<DnsLookupResult> {
   try {
-    const found = await resolve(host);
-    return { ok: true, addresses: [...new Set(found.map(({ address }) => address))] };
+    const entries = await resolve(host);
+    return { ok: true, addresses: [...new Set(entries.map(({ address }) => address))] };
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'UNKNOWN';
-    return { ok: false, code, reason: REASONS[code] ?? errorMessage(error) };
+    return { ok: false, code, reason: MESSAGES_BY_CODE[code] ?? errorMessage(error) };
   }
 }

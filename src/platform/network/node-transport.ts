@@ -1,10 +1,10 @@
-/** Plain TCP as the client's transport. */
+/** The plain TCP transport of the ZooKeeper client. */
 
 import type { Transport } from '../../core/client/transport.ts';
-import { streamTransport } from '../routes/stream-transport.ts';
-import { tcpDial, type TcpOptions } from '../routes/tcp-dial.ts';
+import { createStreamTransport } from '../routes/stream-transport.ts';
+import { createTcpDialer, type TcpDialOptions } from '../routes/tcp-dial.ts';
 
-/** A transport that opens plain TCP connections. */
-export function nodeTransport(options: TcpOptions): Transport {
-  return streamTransport(tcpDial(options));
+/** Creates a transport that opens plain TCP connections. */
+export function createNodeTcpTransport(options: TcpDialOptions): Transport {
+  return createStreamTransport(createTcpDialer(options));
 }

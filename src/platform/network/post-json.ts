@@ -2,11 +2,11 @@
 
 import type { IncomingMessage } from 'node:http';
 import { concatBytes } from '../../core/base/bytes.ts';
-import { TLS_ALGORITHMS } from '../runtime/crypto-library.ts';
+import { TLS_ALGORITHM_OPTIONS } from '../runtime/crypto-library.ts';
 
 const MAX_RESPONSE_BYTES = 16_384;
 
-async function readBeginning(response: IncomingMessage): Promise<string> {
+async function readBodyPrefix(response: IncomingMessage): Promise<string> {
   const chunks: Uint8Array[] = [];
   let length = 0;
   try {
@@ -16,22 +16,25 @@ async function readBeginning(response: IncomingMessage): Promise<string> {
       if (length >= MAX_RESPONSE_BYTES) break;
     }
   } catch {
-    // The status has arrived, so the caller judges the delivery by it and by the part of the body that was read.
+    // Ignore a broken body. The status has already arrived, and the caller can evaluate it together with the partial
+    // body.
   }
   return new TextDecoder().decode(concatBytes(chunks).subarray(0, MAX_RESPONSE_BYTES));
 }
 
 /**
- * @param url its user name and password, if any, are sent as basic authentication
- * @throws Node's error if no response arrives
+ * Posts a JSON body and returns the status and the start of the response body.
+ *
+ * @param url The target URL. Its user name and password, if any, are sent as basic authentication.
+ * @throws Node's error if no response arrives.
  */
 export async function postJson(url: URL, json: string, signal: AbortSignal): Promise<{ status: number; body: string }> {
   const { request } = url.protocol === 'https:' ? await import('node:https') : await import('node:http');
   const headers = { 'content-type': 'application/json', accept: '*/*', 'user-agent': 'Zooscope' };
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    request(url, { ...TLS_ALGORITHMS, method: 'POST', headers, signal }, resolve)
+    request(url, { ...TLS_ALGORITHM_OPTIONS, method: 'POST', headers, signal }, resolve)
       .on('error', reject)
       .end(json);
   });
-  return { status: response.statusCode ?? 0, body: await readBeginning(response) };
+  return { status: response.statusCode ?? 0, body: await readBodyPrefix(response) };
 }

@@ -1,8 +1,8 @@
-/** Addresses as people and ACLs write them. */
+/** Normalizes socket addresses to the form that users and ACLs use. */
 
-const V4_IN_V6 = '::ffff:';
+const IPV4_MAPPED_PREFIX = '::ffff:';
 
-/** An IPv4 address that came in through a socket for IPv6, without what stands in front of it. */
-export function withoutV4Prefix(address: string): string {
-  return address.startsWith(V4_IN_V6) ? address.slice(V4_IN_V6.length) : address;
+/** Removes the `::ffff:` prefix that an IPv4 address has when it arrives through an IPv6 socket. */
+export function stripIpv4MappedPrefix(address: string): string {
+  return address.startsWith(IPV4_MAPPED_PREFIX) ? address.slice(IPV4_MAPPED_PREFIX.length) : address;
 }

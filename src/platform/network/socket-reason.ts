@@ -1,6 +1,6 @@
-/** Why a socket failed, as one clause for a person. */
+/** Converts socket errors to short messages for the user. */
 
-const CLAUSES: Readonly<Record<string, string>> = {
+const MESSAGES_BY_CODE: Readonly<Record<string, string>> = {
   ECONNREFUSED: 'connection refused (nothing listens there)',
   ECONNRESET: 'the connection was reset',
   EPIPE: 'the connection was closed while sending',
@@ -16,15 +16,19 @@ const CLAUSES: Readonly<Record<string, string>> = {
   EAI_NODATA: 'the name has no address',
 };
 
-/** @param error what Node reported, also an AggregateError over several addresses */
-export function socketReason(error: Error): string {
+/**
+ * Describes a socket error in one clause.
+ *
+ * @param error Node's error, which may be an AggregateError for several addresses.
+ */
+export function describeSocketError(error: Error): string {
   const { code } = error as Error & { readonly code?: unknown };
-  const parts = error instanceof AggregateError ? (error.errors as readonly unknown[]) : [];
-  if (parts.length > 0) {
-    const reasons = new Set(parts.map((part) => (part instanceof Error ? socketReason(part) : String(part))));
+  const causes = error instanceof AggregateError ? (error.errors as readonly unknown[]) : [];
+  if (causes.length > 0) {
+    const reasons = new Set(causes.map((cause) => (cause instanceof Error ? describeSocketError(cause) : String(cause))));
     return [...reasons].join('; ');
   }
-  if (typeof code === 'string' && Object.hasOwn(CLAUSES, code)) return CLAUSES[code] as string;
+  if (typeof code === 'string' && Object.hasOwn(MESSAGES_BY_CODE, code)) return MESSAGES_BY_CODE[code] as string;
   if (error.message !== '') return error.message;
   return typeof code === 'string' ? code : 'unknown error';
 }

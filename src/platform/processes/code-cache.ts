@@ -1,7 +1,7 @@
 /**
- * Starts a program of one CommonJS file with what V8 has compiled of it before, which saves up to half of its start;
- * Node has such a cache of its own only from 22 on. Must hold: a cache that is missing, stale, cut, of another Node, or
- * cannot be written costs time and nothing else.
+ * Runs a single-file CommonJS program with the V8 code cache from an earlier run, which saves up to half of the
+ * start-up time. Node has a built-in compile cache only since version 22. If the cache is missing, stale, truncated,
+ * unwritable or from another Node version, the start is slower but still correct.
  */
 
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
@@ -11,12 +11,18 @@ import { crc32 } from 'node:zlib';
 
 const CHECKSUM_BYTES = 4;
 
-/** Where the build leaves the cache of a program. It fits the Node that built, and is in no package. */
-export const builtCacheOf = (program: string): string => `${program}.cache`;
+/**
+ * Returns the path of the code cache that the build writes for a program. That cache matches only the Node version of
+ * the build, so it is not included in any package.
+ */
+export const getBuildCodeCachePath = (program: string): string => `${program}.cache`;
 
-export class CompiledProgram {
+export class CodeCachedScript {
   readonly #file: string;
-  /** V8 checks its own version, and of source and cache only their lengths. */
+  /**
+   * The CRC-32 of the source. It is needed because V8 checks only its own version and the lengths of the source and the
+   * cache.
+   */
   readonly #checksum: number;
   readonly #script: Script;
 
@@ -24,7 +30,7 @@ export class CompiledProgram {
     const source = readFileSync(file);
     this.#file = file;
     this.#checksum = crc32(source);
-    const cachedData = cacheFile === null ? undefined : this.#read(cacheFile);
+    const cachedData = cacheFile === null ? undefined : this.#readCache(cacheFile);
     this.#script = new Script(`(function (require, __filename, __dirname) {${source.toString()}\n})`, {
       filename: file,
       cachedData,
@@ -35,29 +41,29 @@ export class CompiledProgram {
     return this.#script.cachedDataRejected === false;
   }
 
-  /** @param load is its `require` */
+  /** @param load The `require` function that the program receives. */
   run(load: (name: string) => unknown): void {
     (this.#script.runInThisContext() as (...scope: unknown[]) => void)(load, this.#file, dirname(this.#file));
   }
 
-  /** Writes what is compiled by now. */
-  keep(cacheFile: string): void {
+  /** Writes the code that V8 has compiled so far to the cache file. */
+  saveCache(cacheFile: string): void {
     const cache = this.#script.createCachedData();
     const stored = new Uint8Array(cache.length + CHECKSUM_BYTES);
     stored.set(cache);
     new DataView(stored.buffer).setUint32(cache.length, crc32(cache, this.#checksum));
     try {
-      makeFolder(dirname(cacheFile));
+      makeDirectorySync(dirname(cacheFile));
       writeFileSync(`${cacheFile}.new`, stored, { mode: 0o600 });
       renameSync(`${cacheFile}.new`, cacheFile);
     } catch {
-      // The next start compiles again.
+      // Ignore the failure. The next start simply compiles the program again.
     }
   }
 
-  #read(cacheFile: string): Buffer | undefined {
+  #readCache(cacheFile: string): Buffer | undefined {
     try {
-      // It is code: under sudo, that of another user is not run.
+      // The cache is executable code, so ignore one that belongs to another user, as can happen under sudo.
       if (process.getuid !== undefined && statSync(cacheFile).uid !== process.getuid()) return undefined;
       const stored = readFileSync(cacheFile);
       const cache = stored.subarray(0, -CHECKSUM_BYTES);
@@ -68,9 +74,12 @@ export class CompiledProgram {
   }
 }
 
-/** Not by `recursive`: see files/make-directory.ts, which cannot be waited for here. */
-function makeFolder(folder: string): void {
+/**
+ * Creates a directory and its parents synchronously. It avoids the `recursive` option, which can loop forever below
+ * /proc.
+ */
+function makeDirectorySync(folder: string): void {
   if (existsSync(folder) || dirname(folder) === folder) return;
-  makeFolder(dirname(folder));
+  makeDirectorySync(dirname(folder));
   mkdirSync(folder, { mode: 0o700 });
 }

@@ -20,9 +20,9 @@ type ShellResult = { readonly path: string } | { readonly problem: string };
 
 const TIMEOUT_MS = 5_000;
 const MAX_OUTPUT_LENGTH = 65_536;
-/** Homebrew's directories on Apple and Intel processors. They are used if the shell does not report its PATH. */
+/** Homebrew's directories on Apple silicon and on Intel. They are used if the shell does not report its PATH. */
 const FALLBACK_PATH = '/opt/homebrew/bin:/usr/local/bin';
-/** Startup files may print anything, so the PATH is the line after this one. */
+/** The shell prints this marker on the line before the PATH, because its startup files may print other text. */
 const MARKER = 'zooscope-login-path';
 const PATH_PATTERN = new RegExp(`${MARKER}\\n(.*)\\n`);
 
@@ -42,12 +42,15 @@ export function importLoginPath({ platform, env, logger, timeoutMs = TIMEOUT_MS 
   });
 }
 
-/** Resolves when PATH is final. Code that starts a program which the user installed waits for this. Never rejects. */
+/** Resolves when PATH is final. Wait for this before starting a program that the user installed. Never rejects. */
 export function waitForLoginPath(): Promise<void> {
   return pending;
 }
 
-/** Relative entries are dropped, because the app's working directory is not one that the user chose. */
+/**
+ * Joins PATH values and removes duplicates. Relative entries are dropped, because the user did not choose the app's
+ * working directory.
+ */
 function mergePaths(...paths: readonly (string | undefined)[]): string {
   const directories = paths.flatMap((path = '') => path.split(':')).filter((entry) => entry.startsWith('/'));
   return [...new Set(directories)].join(':');

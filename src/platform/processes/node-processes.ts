@@ -1,7 +1,7 @@
 /**
- * Child processes that serve a port on 127.0.0.1.
- * Must hold: a child outlives this process only where that was said. Else it is told by SIGTERM when this process stops
- * it, killed when this process exits on its own, and reads the end of its standard input when this process is killed.
+ * Runs child processes that listen on a port of 127.0.0.1. A child outlives this process only if that is requested.
+ * Otherwise it receives SIGTERM when it is stopped, is killed when this process exits normally, and sees its standard
+ * input close when this process is killed.
  */
 
 import { spawn, type ChildProcess } from 'node:child_process';
@@ -11,35 +11,35 @@ import { connect, type Socket } from 'node:net';
 import { checkCanListen } from '../network/listen-exclusively.ts';
 
 const LOOPBACK = '127.0.0.1';
-const LISTEN_WITHIN_MS = 20_000;
-const POLL_MS = 25;
-/** How long a server has to end by itself before it is killed. */
-export const STOP_WITHIN_MS = 8_000;
+const LISTEN_TIMEOUT_MS = 20_000;
+const POLL_INTERVAL_MS = 25;
+/** How long a server gets to exit after SIGTERM before it is killed. */
+export const SERVER_STOP_TIMEOUT_MS = 8_000;
 const TAIL_BYTES = 4_096;
 const OWNER_ONLY = 0o600;
-const PORT_LOWEST = 20_000;
-const PORT_HIGHEST = 31_999;
-const PORT_TRIES = 40;
+const MIN_PORT = 20_000;
+const MAX_PORT = 31_999;
+const MAX_PORT_ATTEMPTS = 40;
 
-export interface ServerCommand {
+export interface ServerSpawnOptions {
   readonly command: string;
   readonly args: readonly string[];
-  /** Beside this process's own. */
+  /** Variables that are added to the environment of this process. */
   readonly env?: Readonly<Record<string, string>>;
   readonly cwd: string;
-  /** What it prints goes here; begun anew at each start. */
+  /** The file that receives standard output and standard error. It is truncated at each start. */
   readonly logFile: string;
-  /** The port that it is going to listen on. */
+  /** The port on which the server will listen. */
   readonly port: number;
-  /** How long that may take, ms. Default 20,000. */
+  /** How long the server may take to start listening, in milliseconds. The default is 20,000. */
   readonly listenWithinMs?: number;
-  /** Out of reach of what a terminal sends to everything that runs in it; it then ends only as this process says. */
+  /** Starts the server in its own process group, so that signals from the terminal, such as Ctrl+C, do not reach it. */
   readonly ownGroup?: boolean;
-  /** This process ends without it, and does not wait for it. */
+  /** Lets the server keep running after this process exits. This process does not wait for it. */
   readonly outlives?: boolean;
 }
 
-export interface ProcessExit {
+export interface ServerProcessExit {
   readonly code: number | null;
   readonly signal: string | null;
   readonly logTail: string;
@@ -47,32 +47,43 @@ export interface ProcessExit {
 
 export interface ServerProcess {
   readonly pid: number;
-  /** SIGTERM, after a while SIGKILL; resolves when it is gone. Safe to call twice. */
+  /** Sends SIGTERM, and SIGKILL after a timeout. Resolves when the process has exited. Idempotent. */
   stop(): Promise<void>;
-  /** SIGKILL; resolves when it is gone. Safe to call twice. */
+  /** Sends SIGKILL and resolves when the process has exited. Idempotent. */
   kill(): Promise<void>;
-  /** SIGSTOP: it does nothing, and its connections stay. @throws ProcessFailedError where the system has no such signal */
+  /**
+   * Suspends the process with SIGSTOP. Its connections stay open.
+   *
+   * @throws ProcessFailedError on Windows, which has no such signal.
+   */
   pause(): Promise<void>;
-  /** SIGCONT. */
+  /** Resumes a paused process with SIGCONT. */
   resume(): Promise<void>;
 }
 
-/** A process that was started a moment ago; `pid` is 0 when it could not be. */
-export interface StartedProcess extends ServerProcess {
-  /** Resolves when its port accepts connections. Call it once. @throws ProcessFailedError */
-  listening(): Promise<void>;
-  /** A line for its standard input. */
-  tell(line: string): void;
+/** A server process that has just been spawned and may not be listening yet. `pid` is 0 if spawning failed. */
+export interface SpawnedServerProcess extends ServerProcess {
+  /**
+   * Resolves when the server's port accepts connections. Call it only once.
+   *
+   * @throws ProcessFailedError if the process exits or the timeout elapses first.
+   */
+  waitUntilListening(): Promise<void>;
+  /** Writes a line to the standard input of the process. */
+  writeLine(line: string): void;
 }
 
-/** A child ended, or kept silent, before its port accepted connections. The message ends with what it printed last. */
+/**
+ * Thrown if a child process exits or times out before its port accepts connections. The message ends with the last
+ * output of the process.
+ */
 export class ProcessFailedError extends Error {
   override readonly name = 'ProcessFailedError';
   readonly code = 'ProcessFailed';
-  /** How it ended; null: it has not, or was ended from here. */
-  readonly exit: ProcessExit | null;
+  /** The exit status, or null if the process is still running or was stopped by this process. */
+  readonly exit: ServerProcessExit | null;
 
-  constructor(message: string, exit: ProcessExit | null = null) {
+  constructor(message: string, exit: ServerProcessExit | null = null) {
     super(message);
     this.exit = exit;
   }
@@ -83,102 +94,107 @@ const children = new Set<ChildProcess>();
 /**
  * Starts a server and waits until its port accepts connections.
  *
- * @param onExit called once when it ends, also after stop() and after a failed start
- * @throws ProcessFailedError
+ * @param onExit Called once when the process exits, including after `stop()` and after a failed start.
+ * @throws ProcessFailedError if the server does not start.
  */
 export async function startServerProcess(
-  server: ServerCommand,
-  onExit: (exit: ProcessExit) => void,
+  server: ServerSpawnOptions,
+  onExit: (exit: ServerProcessExit) => void,
 ): Promise<ServerProcess> {
   const started = spawnServerProcess(server, onExit);
-  await started.listening();
+  await started.waitUntilListening();
   return started;
 }
 
 /**
- * Starts a server.
+ * Spawns a server without waiting for it to listen.
  *
- * @param onExit called once when it ends, also after stop() and when it could not be started
+ * @param onExit Called once when the process exits, including after `stop()` and if spawning fails.
  */
-export function spawnServerProcess(server: ServerCommand, onExit: (exit: ProcessExit) => void): StartedProcess {
+export function spawnServerProcess(server: ServerSpawnOptions, onExit: (exit: ServerProcessExit) => void): SpawnedServerProcess {
   const child = launch(server);
-  let ended: ProcessExit | null = null;
-  const gone = new Promise<void>((resolve) => {
-    const end = (code: number | null, signal: string | null, note = ''): void => {
-      if (ended !== null) return;
+  let exitInfo: ServerProcessExit | null = null;
+  const exited = new Promise<void>((resolve) => {
+    const recordExit = (code: number | null, signal: string | null, note = ''): void => {
+      if (exitInfo !== null) return;
       children.delete(child);
-      ended = { code, signal, logTail: [tailOf(server.logFile), note].filter((part) => part !== '').join('\n') };
-      onExit(ended);
+      exitInfo = { code, signal, logTail: [readLogTail(server.logFile), note].filter((part) => part !== '').join('\n') };
+      onExit(exitInfo);
       resolve();
     };
-    child.once('exit', (code, signal) => end(code, signal));
-    child.once('error', (error) => end(null, null, error.message));
+    child.once('exit', (code, signal) => recordExit(code, signal));
+    child.once('error', (error) => recordExit(null, null, error.message));
   });
   const stop = async (): Promise<void> => {
     child.kill('SIGTERM');
-    // One that was paused hears it only when it goes on.
+    // A paused process handles SIGTERM only after it resumes.
     if (process.platform !== 'win32') child.kill('SIGCONT');
-    const timer = setTimeout(() => child.kill('SIGKILL'), STOP_WITHIN_MS);
-    await gone;
+    const timer = setTimeout(() => child.kill('SIGKILL'), SERVER_STOP_TIMEOUT_MS);
+    await exited;
     clearTimeout(timer);
   };
   const kill = async (): Promise<void> => {
     child.kill('SIGKILL');
-    await gone;
+    await exited;
   };
   const pause = async (): Promise<void> => {
-    refusePauseOn(process.platform);
+    assertPauseSupported(process.platform);
     child.kill('SIGSTOP');
   };
   const resume = async (): Promise<void> => void child.kill('SIGCONT');
-  const listening = async (): Promise<void> => {
-    const withinMs = server.listenWithinMs ?? LISTEN_WITHIN_MS;
-    const deadline = performance.now() + withinMs;
-    while (!(await accepts(server.port))) {
-      const exit = ended as ProcessExit | null;
+  const waitUntilListening = async (): Promise<void> => {
+    const timeoutMs = server.listenWithinMs ?? LISTEN_TIMEOUT_MS;
+    const deadline = performance.now() + timeoutMs;
+    while (!(await isLoopbackPortOpen(server.port))) {
+      const exit = exitInfo as ServerProcessExit | null;
       if (exit !== null)
-        throw failed(`it ended with ${exit.signal ?? `exit code ${exit.code ?? '?'}`}`, exit.logTail, exit);
+        throw createProcessError(`it ended with ${exit.signal ?? `exit code ${exit.code ?? '?'}`}`, exit.logTail, exit);
       if (performance.now() > deadline) {
         await stop();
-        throw failed(`port ${server.port} did not accept connections within ${withinMs} ms`, tailOf(server.logFile));
+        throw createProcessError(`port ${server.port} did not accept connections within ${timeoutMs} ms`, readLogTail(server.logFile));
       }
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+      await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
     }
   };
-  const tell = (line: string): void => void child.stdin?.write(`${line}\n`);
-  return { pid: child.pid ?? 0, stop, kill, pause, resume, listening, tell };
+  const writeLine = (line: string): void => void child.stdin?.write(`${line}\n`);
+  return { pid: child.pid ?? 0, stop, kill, pause, resume, waitUntilListening, writeLine };
 }
 
-/** @throws ProcessFailedError on a system that cannot pause a process */
-export function refusePauseOn(platform: string): void {
+/**
+ * Checks that the platform can pause a process.
+ *
+ * @throws ProcessFailedError on Windows.
+ */
+export function assertPauseSupported(platform: string): void {
   if (platform === 'win32') throw new ProcessFailedError('Windows cannot pause a process');
 }
 
 /**
- * A port on 127.0.0.1 that nobody listens on: the given one, if it is free; else one below those that systems give
- * to outgoing connections, so that it is still free at the next start.
+ * Returns a free port on 127.0.0.1. If the preferred port is in use, one below the operating system's ephemeral range
+ * is selected, so that it is likely to be free at the next start too.
  *
- * @param preferred 0 for any
+ * @param preferred The port to try first, or 0 for no preference.
  */
-export async function freeLoopbackPort(preferred: number): Promise<number> {
+export async function findFreeLoopbackPort(preferred: number): Promise<number> {
   if (preferred !== 0 && (await tryListen(preferred)) !== null) return preferred;
-  for (let tries = 0; tries < PORT_TRIES; tries++) {
-    const port = randomInt(PORT_LOWEST, PORT_HIGHEST + 1);
+  for (let attempts = 0; attempts < MAX_PORT_ATTEMPTS; attempts++) {
+    const port = randomInt(MIN_PORT, MAX_PORT + 1);
     if ((await tryListen(port)) !== null) return port;
   }
   return (await tryListen(0)) ?? 0;
 }
 
-function launch({ command, args, env, cwd, logFile, ownGroup, outlives }: ServerCommand): ChildProcess {
+function launch({ command, args, env, cwd, logFile, ownGroup, outlives }: ServerSpawnOptions): ChildProcess {
   const output = openSync(logFile, 'w', OWNER_ONLY);
   try {
-    // The end of the pipe to its input tells the child that this process is gone.
+    // Standard input is a pipe, so that the child sees end-of-file when this process is gone.
     const child = spawn(command, args, {
       cwd,
       env: { ...process.env, ...env },
       stdio: ['pipe', output, output],
       windowsHide: true,
-      // Windows kills every child that is not detached when this process ends. A detached one has no console window.
+      // When this process exits, Windows kills every child that is not detached. A detached child has no console
+      // window.
       detached: ownGroup === true || outlives === true,
     });
     child.stdin?.on('error', () => undefined);
@@ -199,8 +215,8 @@ function killChildren(): void {
   for (const child of children) child.kill('SIGKILL');
 }
 
-/** Whether a port on 127.0.0.1 accepts connections. */
-export function accepts(port: number): Promise<boolean> {
+/** Returns whether a port on 127.0.0.1 accepts connections. */
+export function isLoopbackPortOpen(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect({ host: LOOPBACK, port });
     socket.once('connect', () => {
@@ -215,16 +231,19 @@ function tryListen(port: number): Promise<number | null> {
   return checkCanListen({ host: LOOPBACK, port }).catch(() => null);
 }
 
-/** The end of a log, whole lines where there are any; nothing when it cannot be read. */
-export function tailOf(file: string, bytesMax = TAIL_BYTES): string {
+/**
+ * Returns the end of a log file, starting at a line boundary if possible. Returns an empty string if the file cannot be
+ * read.
+ */
+export function readLogTail(file: string, maxBytes = TAIL_BYTES): string {
   try {
     const handle = openSync(file, 'r');
     try {
       const { size } = fstatSync(handle);
-      const bytes = new Uint8Array(Math.min(size, bytesMax));
+      const bytes = new Uint8Array(Math.min(size, maxBytes));
       const read = readSync(handle, bytes, 0, bytes.length, size - bytes.length);
       const text = new TextDecoder().decode(bytes.subarray(0, read));
-      return (size > bytesMax ? text.slice(text.indexOf('\n') + 1) : text).trimEnd();
+      return (size > maxBytes ? text.slice(text.indexOf('\n') + 1) : text).trimEnd();
     } finally {
       closeSync(handle);
     }
@@ -233,6 +252,6 @@ export function tailOf(file: string, bytesMax = TAIL_BYTES): string {
   }
 }
 
-function failed(what: string, tail: string, exit: ProcessExit | null = null): ProcessFailedError {
-  return new ProcessFailedError(tail === '' ? what : `${what}: ${tail}`, exit);
+function createProcessError(message: string, tail: string, exit: ServerProcessExit | null = null): ProcessFailedError {
+  return new ProcessFailedError(tail === '' ? message : `${message}: ${tail}`, exit);
 }

@@ -1,71 +1,75 @@
 /**
- * What process a number means now. Numbers are given anew: whoever wrote one down has to be able to tell whether it
- * still means the same process. In: a number. Out: when it was started and by what command; null for none.
+ * Looks up the start time and the command line of a process. Process ids are reused, so code that stored an id needs
+ * these to check that it still refers to the same process.
  */
 
 import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
-import { systemCode } from '../../core/base/thrown.ts';
-import { locateSystemProgram } from './windows-command.ts';
+import { getSystemErrorCode } from '../../core/base/thrown.ts';
+import { locateWindowsSystemProgram } from './windows-command.ts';
 
-export interface ProcessFacts {
-  /** The same for the whole life of a process, also across exec, and never the same for another of this number. */
+export interface ProcessInfo {
+  /**
+   * An opaque start time. It is constant for the life of a process, even across exec, and differs for any other process
+   * with the same id.
+   */
   readonly started: string;
-  /** With its arguments. */
+  /** The command line, including the arguments. */
   readonly command: string;
-  /** SIGSTOP has come and SIGCONT has not. */
+  /** Whether the process has received SIGSTOP and no SIGCONT since. */
   readonly paused: boolean;
 }
 
-/** The system did not say whether a process exists. This never means that the process has ended. */
+/** Thrown if the operating system gives no information about a process. It never means that the process has exited. */
 export class ProcessQueryError extends Error {
   override readonly name = 'ProcessQueryError';
 }
 
 /** The first start of PowerShell after a boot can take many seconds. */
-const ASK_WITHIN_MS = 15_000;
-/** stat, the time of the start, the command. */
+const QUERY_TIMEOUT_MS = 15_000;
+/** Matches a line of `ps` output with the state, the start time and the command. */
 const PS_LINE = /^\s*(\S+)\s+(\S+\s+\S+\s+\d+\s+[\d:]+\s+\d+)\s+(\S[^]*)$/;
 
 /**
- * Asks the system.
+ * Queries the operating system for a process.
  *
- * @param platform process.platform
- * @returns null if there is no such process, or if it has ended and its parent has not collected it yet
- * @throws ProcessQueryError
+ * @param platform The value of `process.platform`.
+ * @returns Null if there is no such process, or if it is a zombie.
+ * @throws ProcessQueryError if the process exists but cannot be inspected.
  */
-export async function processFacts(pid: number, platform: string = process.platform): Promise<ProcessFacts | null> {
-  // 0 and below are whole groups to the system.
+export async function queryProcessInfo(pid: number, platform: string = process.platform): Promise<ProcessInfo | null> {
+  // Never accept such an id: `kill` treats 0 and negative ids as process groups.
   if (!Number.isSafeInteger(pid) || pid < 2) return null;
-  if (platform === 'linux') return fromProc(pid);
+  if (platform === 'linux') return queryProcFs(pid);
   if (!processExists(pid)) return null;
-  return platform === 'win32' ? fromPowerShell(pid) : fromPs(pid);
+  return platform === 'win32' ? queryPowerShell(pid) : queryPs(pid);
 }
 
-/** Whether any process has this id. Unlike `processFacts`, it starts no program, so it can be polled. */
+/** Returns whether any process has this id. Unlike `queryProcessInfo`, it starts no program, so it can be polled. */
 export function processExists(pid: number): boolean {
   try {
     return process.kill(pid, 0);
   } catch (error) {
-    return systemCode(error) === 'EPERM';
+    return getSystemErrorCode(error) === 'EPERM';
   }
 }
 
-async function fromProc(pid: number): Promise<ProcessFacts | null> {
+async function queryProcFs(pid: number): Promise<ProcessInfo | null> {
   try {
-    const [boot, stat, line] = await Promise.all([
+    const [boot, stat, commandLine] = await Promise.all([
       readFile('/proc/sys/kernel/random/boot_id', 'utf8'),
       readFile(`/proc/${pid}/stat`, 'utf8'),
       readFile(`/proc/${pid}/cmdline`, 'utf8'),
     ]);
-    // proc(5): the name in parentheses may hold anything; state is the field behind it, starttime the 20th from there.
+    // See proc(5). The name in parentheses may contain any character. The state is the first field after it, and
+    // starttime is the 20th.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const [state = ''] = fields;
     const ticks = fields[19];
     if (ticks === undefined || /^[ZXx]/.test(state)) return null;
     return {
       started: `${boot.trim()} ${ticks}`,
-      command: line.replaceAll('\0', ' ').trimEnd(),
+      command: commandLine.replaceAll('\0', ' ').trimEnd(),
       paused: /^[Tt]/.test(state),
     };
   } catch {
@@ -73,7 +77,7 @@ async function fromProc(pid: number): Promise<ProcessFacts | null> {
   }
 }
 
-async function fromPs(pid: number): Promise<ProcessFacts | null> {
+async function queryPs(pid: number): Promise<ProcessInfo | null> {
   // Dates must be in English, but in the plain C locale ps escapes every character that is not ASCII.
   const env = { LC_ALL: '', LC_TIME: 'C', LC_CTYPE: process.platform === 'darwin' ? 'en_US.UTF-8' : 'C.UTF-8' };
   const output = await readOutput('ps', ['-ww', '-o', 'stat=,lstart=,command=', '-p', String(pid)], env);
@@ -84,16 +88,17 @@ async function fromPs(pid: number): Promise<ProcessFacts | null> {
 }
 
 /**
- * Prints the command line as UTF-16 code units, because PowerShell encodes text in the console's code page. It uses
- * only what the constrained language mode of managed computers allows.
+ * Returns a PowerShell script that prints the start time and the command line of a process. The command line is printed
+ * as UTF-16 code units, because PowerShell encodes text in the console's code page. The script also works in the
+ * constrained language mode of managed computers.
  */
-export const createPowerShellQuery = (pid: number): string =>
+export const createPowerShellProcessQuery = (pid: number): string =>
   `$p = Get-CimInstance Win32_Process -Filter 'ProcessId=${pid}'; ` +
   `if ($p) { $p.CreationDate.ToFileTimeUtc(); [int[]][char[]]$p.CommandLine -join ',' }`;
 
-async function fromPowerShell(pid: number): Promise<ProcessFacts | null> {
-  const program = locateSystemProgram('WindowsPowerShell\\v1.0\\powershell.exe', process.env);
-  const output = await readOutput(program, ['-NoProfile', '-NonInteractive', '-Command', createPowerShellQuery(pid)]);
+async function queryPowerShell(pid: number): Promise<ProcessInfo | null> {
+  const program = locateWindowsSystemProgram('WindowsPowerShell\\v1.0\\powershell.exe', process.env);
+  const output = await readOutput(program, ['-NoProfile', '-NonInteractive', '-Command', createPowerShellProcessQuery(pid)]);
   const [, started, units] = /^(\d+)\r?\n([\d,]*)\s*$/.exec(output.replace(/^\uFEFF/, '')) ?? [];
   if (started === undefined) return confirmEnded(pid, 'PowerShell');
   const command = (units?.match(/\d+/g) ?? []).map((unit) => String.fromCharCode(Number(unit))).join('');
@@ -105,9 +110,9 @@ function confirmEnded(pid: number, program: string): null {
   return null;
 }
 
-/** @returns an empty string if the program fails or times out */
+/** Runs a program and returns its standard output, or an empty string if it fails or times out. */
 async function readOutput(command: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<string> {
-  const options = { env: { ...process.env, ...env }, timeout: ASK_WITHIN_MS, windowsHide: true };
+  const options = { env: { ...process.env, ...env }, timeout: QUERY_TIMEOUT_MS, windowsHide: true };
   return new Promise<string>((resolve) => {
     // When a policy blocks the program, execFile throws instead of calling back.
     execFile(command, args, options, (error, stdout) => resolve(error === null ? stdout : ''));

@@ -6,11 +6,11 @@
 const isElectron = (): boolean => process.versions['electron'] !== undefined;
 
 /** Returns the variables that a child process needs to run JavaScript with process.execPath. */
-export function runAsNodeEnv(): Readonly<Record<string, string>> {
+export function getRunAsNodeEnv(): Readonly<Record<string, string>> {
   return isElectron() ? { ELECTRON_RUN_AS_NODE: '1' } : {};
 }
 
 /** Removes the variable that the package's launcher set, so that no child process inherits it. */
-export function clearRunAsNode(): void {
+export function clearRunAsNodeEnv(): void {
   if (isElectron()) delete process.env['ELECTRON_RUN_AS_NODE'];
 }

@@ -7,7 +7,7 @@ import { UsageError } from '../../core/model/errors.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-export interface SpawnPlan {
+export interface SpawnArguments {
   readonly command: string;
   readonly args: readonly string[];
   readonly options: { readonly env: Environment; readonly windowsVerbatimArguments?: true };
@@ -20,21 +20,22 @@ export interface SpawnContext {
   readonly isFile?: (path: string) => boolean;
 }
 
-/** In the order in which cmd.exe tries them. */
+/** The executable extensions, in the order in which cmd.exe tries them. */
 const EXTENSIONS = ['.com', '.exe', '.bat', '.cmd'];
 const LINE_VARIABLE = 'ZOOSCOPE_BATCH_COMMAND';
 
 /**
- * What to pass to `spawn` so that the program receives exactly these arguments. Only a batch file on Windows needs
- * any change.
+ * Returns what to pass to `spawn` so that the program receives exactly these arguments. Only a batch file on Windows
+ * needs any change.
  *
- * @throws UsageError BadArguments if an argument for a batch file contains a line break or a percent sign
+ * @throws UsageError with code BadArguments if an argument for a batch file contains a line break or a percent sign.
  */
-export function planSpawn(command: string, args: readonly string[], context: SpawnContext): SpawnPlan {
+export function prepareSpawnArguments(command: string, args: readonly string[], context: SpawnContext): SpawnArguments {
   const { env, platform } = context;
   const file = platform === 'win32' ? findProgram(command, context) : undefined;
   if (file === undefined || !/\.(bat|cmd)$/i.test(file)) return { command, args, options: { env } };
-  // No quoting protects these: cmd.exe ends the command at a line break, and a batch file may expand %NAME% again.
+  // Quoting cannot protect these characters: cmd.exe ends the command at a line break, and a batch file may expand
+  // %NAME% again.
   if (args.some((arg) => /[%\r\n\0]/.test(arg))) {
     throw new UsageError(
       'BadArguments',
@@ -44,25 +45,30 @@ export function planSpawn(command: string, args: readonly string[], context: Spa
   // The line is passed in a variable, so that cmd.exe does not expand a % in the file's own path.
   const line = [`"${file}"`, ...args.map(quoteBatchArgument)].join(' ');
   return {
-    command: locateSystemProgram('cmd.exe', env),
+    command: locateWindowsSystemProgram('cmd.exe', env),
     args: ['/d', '/v:off', '/s', '/c', `"%${LINE_VARIABLE}%"`],
     options: { env: { ...env, [LINE_VARIABLE]: line }, windowsVerbatimArguments: true },
   };
 }
 
-/** Ends a child. On Windows that includes its descendants, because killing cmd.exe leaves its program running. */
-export function killChild(child: ChildProcess, signal: NodeJS.Signals): void {
+/**
+ * Kills a child process. On Windows its descendants are killed too, because killing cmd.exe leaves its program running.
+ */
+export function killChildProcess(child: ChildProcess, signal: NodeJS.Signals): void {
   if (process.platform !== 'win32') return void child.kill(signal);
-  // Windows reuses the id of a process that has ended.
+  // Do not call taskkill for a child that has exited, because Windows may have reused its id.
   if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
   const args = ['/pid', String(child.pid), '/t', '/f'];
-  execFile(locateSystemProgram('taskkill.exe', process.env), args, { windowsHide: true }, (error) => {
+  execFile(locateWindowsSystemProgram('taskkill.exe', process.env), args, { windowsHide: true }, (error) => {
     if (error !== null) child.kill('SIGKILL');
   });
 }
 
-/** An absolute path, because Windows would otherwise prefer a file of that name in the working directory. */
-export function locateSystemProgram(name: string, env: Environment): string {
+/**
+ * Returns the absolute path of a program in System32. With a bare name, Windows would prefer a file of that name in the
+ * working directory.
+ */
+export function locateWindowsSystemProgram(name: string, env: Environment): string {
   return win32.join(readVariable(env, 'SYSTEMROOT') ?? 'C:\\Windows', 'System32', name);
 }
 
@@ -74,16 +80,22 @@ function findProgram(command: string, { cwd, env, isFile = isExistingFile }: Spa
         .map((folder) => folder.replaceAll('"', ''))
         .filter((folder) => win32.isAbsolute(folder));
   const extensions = EXTENSIONS.includes(win32.extname(command).toLowerCase()) ? [''] : EXTENSIONS;
-  return folders.flatMap((folder) => extensions.map((end) => win32.resolve(folder, command + end))).find(isFile);
+  return folders.flatMap((folder) => extensions.map((extension) => win32.resolve(folder, command + extension))).find(isFile);
 }
 
-/** A doubled quote keeps cmd.exe inside the quoted text, where it ignores & | < > and ^. */
+/**
+ * Quotes an argument for a batch file. Quotes are doubled, which keeps cmd.exe inside the quoted text, where it ignores
+ * & | < > and ^.
+ */
 function quoteBatchArgument(arg: string): string {
   if (/^[\w@+./:\\-]+$/.test(arg)) return arg;
   return `"${arg.replace(/(\\+)(?="|$)/g, '$1$1').replaceAll('"', '""')}"`;
 }
 
-/** A copy of `process.env` is case-sensitive, and Windows spells these names `Path` and `SystemRoot`. */
+/**
+ * Reads a variable regardless of case. A copy of `process.env` is case-sensitive, and Windows spells the names `Path`
+ * and `SystemRoot`.
+ */
 function readVariable(env: Environment, name: string): string | undefined {
   return Object.entries(env).find(([key]) => key.toUpperCase() === name)?.[1];
 }

@@ -1,14 +1,17 @@
-/** The first stretch of the way to a server: a byte stream, by whatever route. What comes on top of it (TLS) is not known here. */
+/**
+ * Defines the lowest layer of a connection to a server: a byte stream over any route. TLS is layered on top by another
+ * module.
+ */
 
 import type { Duplex } from 'node:stream';
-import type { ServerAddress, WayFailure, WayStep } from '../../core/client/transport.ts';
+import type { ServerAddress, RouteFailure, RouteStep } from '../../core/client/transport.ts';
 
-/** Why a stream ended, where more is known than the system's error. */
+/** A connection failure with more detail than the operating system's error provides. */
 export class DialError extends Error {
-  readonly failure: WayFailure;
+  readonly failure: RouteFailure;
 
-  /** @param message one clause for a person */
-  constructor(message: string, failure: WayFailure) {
+  /** @param message A short description for the user, as a single clause. */
+  constructor(message: string, failure: RouteFailure) {
     super(message);
     this.name = 'DialError';
     this.failure = failure;
@@ -16,21 +19,22 @@ export class DialError extends Error {
 }
 
 /**
- * Begins to open a stream. It emits `connect` when it is open, which never happens within this call; a failure destroys
- * it with an error. Destroying it gives the attempt up.
+ * Starts to open a byte stream to a server. The stream emits `connect` when it is open, always asynchronously. A
+ * failure destroys the stream with an error, and destroying it cancels the attempt.
  *
- * @param onStep hears each layer as it is done, before `connect`
- * @param onChunk a dial that can hands it what it reads, in place of `data` events; the chunk is valid only within the call
+ * @param onStep Called as each layer of the connection completes, before `connect`.
+ * @param onChunk If the dialer supports it, receives the incoming data instead of `data` events. The chunk is valid
+ *   only during the call.
  */
-export type Dial = (
+export type StreamDialer = (
   server: ServerAddress,
-  onStep: (step: WayStep) => void,
+  onStep: (step: RouteStep) => void,
   onChunk?: (chunk: Uint8Array) => void,
 ) => Duplex;
 
-/** A dial that holds something open between streams, such as a tunnel. */
-export interface DialRoute {
-  readonly dial: Dial;
-  /** Ends what is open. Safe to call twice. */
+/** A dialer that keeps a resource open between streams, such as a tunnel. */
+export interface ClosableDialer {
+  readonly dial: StreamDialer;
+  /** Closes the resources of the route. Idempotent. */
   close(): void;
 }

@@ -1,175 +1,192 @@
 /**
- * Finds out why a server ends a connection without a word. Apache's server says nothing to somebody who speaks TLS where
- * it does not, or the reverse, and to somebody without a certificate: one short connection of another kind shows it.
- * Must hold: no server is looked at more often than once in a while, however often connections end.
+ * Finds out why a server closes a connection without sending anything. Apache ZooKeeper does that if only one side uses
+ * TLS, or if the client has no certificate. A short probe connection with a different protocol reveals the cause.
+ * Results are cached, so that repeated failures do not cause repeated probes.
  */
 
 import { fromHex } from '../../core/base/bytes.ts';
 import { encodeUtf8 } from '../../core/base/text.ts';
-import type { ServerAddress, Transport, WayFailure } from '../../core/client/transport.ts';
+import type { ServerAddress, Transport, RouteFailure } from '../../core/client/transport.ts';
 import { nodeClock } from '../runtime/node-clock.ts';
-import type { Dial } from './dial.ts';
-import { streamTransport } from './stream-transport.ts';
-
-/** A four-letter word, and a byte more: a port for TLS answers to five bytes that are not TLS by closing. */
-const ARE_YOU_OK = encodeUtf8('ruok\n');
-/**
- * The smallest greeting of TLS 1.2, with one cipher and without the extension that this needs (RFC 5246, 7.4.1.2). Who
- * speaks TLS refuses it at once and in TLS, without any work.
- */
-const TLS_HELLO = fromHex(`160301002d010000290303${'5a'.repeat(32)}000002c02b0100`);
-
-const LOOK_MS = 2_000;
-const REMEMBERED_MS = 120_000;
+import type { StreamDialer } from './dial.ts';
+import { createStreamTransport } from './stream-transport.ts';
 
 /**
- * What came first; `plain`: neither TLS nor HTTP; `end`: the server closed the connection instead; `unknown`: it cannot be
- * reached, or takes its time.
+ * The `ruok` command plus one byte. A TLS port closes the connection once it has received five bytes that are not TLS.
  */
-export type Answer = 'tls' | 'http' | 'plain' | 'end' | 'unknown';
+const RUOK_PROBE = encodeUtf8('ruok\n');
+/**
+ * A minimal TLS 1.2 ClientHello with one cipher suite, but without the extension which that suite needs (RFC 5246,
+ * 7.4.1.2). A TLS server rejects it immediately with an alert and does no expensive work.
+ */
+const TLS_HELLO_PROBE = fromHex(`160301002d010000290303${'5a'.repeat(32)}000002c02b0100`);
 
-/** A record of TLS: an alert or a handshake, and a major version of 3. No answer of ZooKeeper's begins so. */
+const PROBE_TIMEOUT_MS = 2_000;
+const PROBE_CACHE_TTL_MS = 120_000;
+
+/**
+ * How a server responded to a probe. `plain` is a response that is neither TLS nor HTTP. `end` means that the server
+ * closed the connection without a response. `unknown` means that it was unreachable or too slow.
+ */
+export type ProtocolProbeResult = 'tls' | 'http' | 'plain' | 'end' | 'unknown';
+
+/**
+ * Returns whether the bytes start a TLS alert or handshake record with major version 3. No ZooKeeper response starts
+ * that way.
+ */
 export const isTlsRecord = (bytes: Uint8Array): boolean => (bytes[0] === 0x15 || bytes[0] === 0x16) && bytes[1] === 3;
 
-/** The beginning of an answer to what is no request of HTTP: a status line, or a page alone, as to clients of HTTP/0.9. */
-const HTTP = /^(HTTP\/\d|<!DOCTYPE HTML|<html)/i;
-const HTTP_BYTES = 16;
+/**
+ * Matches the start of a web server's response to a request that is not HTTP: a status line, or a bare page as in
+ * HTTP/0.9.
+ */
+const HTTP_RESPONSE_PATTERN = /^(HTTP\/\d|<!DOCTYPE HTML|<html)/i;
+const HTTP_PREFIX_BYTES = 16;
 
-/** What a web server says to whoever does not speak HTTP. No answer of ZooKeeper's begins so. */
-export const isHttp = (bytes: Uint8Array): boolean => HTTP.test(String.fromCharCode(...bytes.subarray(0, HTTP_BYTES)));
+/** Returns whether the bytes start a web server's response. No ZooKeeper response starts that way. */
+export const isHttpResponse = (bytes: Uint8Array): boolean => HTTP_RESPONSE_PATTERN.test(String.fromCharCode(...bytes.subarray(0, HTTP_PREFIX_BYTES)));
 
-/** Looks at servers, and remembers for a while what was seen. */
-export class Looks {
-  readonly #seen = new Map<string, { readonly untilMs: number; readonly answer: Promise<Answer> }>();
+/** Probes which protocol a server's port speaks, and caches the results for a limited time. */
+export class ProtocolProber {
+  readonly #cache = new Map<string, { readonly untilMs: number; readonly answer: Promise<ProtocolProbeResult> }>();
 
-  /** Whether a port takes TLS and nothing else. One that takes both has another reason to be silent. */
-  async wantsTls(dial: Dial, server: ServerAddress): Promise<boolean> {
-    if ((await this.#greet(dial, server)) !== 'tls') return false;
-    return ['end', 'tls'].includes(await this.ask('plain', dial, server));
-  }
-
-  /** Whether a port that says nothing speaks HTTP: many a web server waits for the end of a line, which a handshake does not have. */
-  async speaksHttp(dial: Dial, server: ServerAddress): Promise<boolean> {
-    return (
-      ['http', 'unknown'].includes(await this.#greet(dial, server)) &&
-      (await this.ask('plain', dial, server)) === 'http'
-    );
-  }
-
-  #greet(dial: Dial, server: ServerAddress): Promise<Answer> {
-    return this.#look('greeting', dial, server, TLS_HELLO);
+  /** Returns whether a port accepts only TLS. If it also accepts plaintext, the failure must have another cause. */
+  async requiresTls(dial: StreamDialer, server: ServerAddress): Promise<boolean> {
+    if ((await this.#sendTlsHello(dial, server)) !== 'tls') return false;
+    return ['end', 'tls'].includes(await this.sendRuok('plain', dial, server));
   }
 
   /**
-   * What comes back for a four-letter word.
-   *
-   * @param name of what the dial speaks
+   * Returns whether a silent port is an HTTP server. Many web servers wait for a line break, which the ZooKeeper
+   * handshake does not contain.
    */
-  ask(name: 'plain' | 'secured', dial: Dial, server: ServerAddress): Promise<Answer> {
-    return this.#look(name, dial, server, ARE_YOU_OK);
+  async speaksHttp(dial: StreamDialer, server: ServerAddress): Promise<boolean> {
+    return (
+      ['http', 'unknown'].includes(await this.#sendTlsHello(dial, server)) &&
+      (await this.sendRuok('plain', dial, server)) === 'http'
+    );
   }
 
-  #look(name: string, dial: Dial, { host, port }: ServerAddress, bytes: Uint8Array): Promise<Answer> {
+  #sendTlsHello(dial: StreamDialer, server: ServerAddress): Promise<ProtocolProbeResult> {
+    return this.#probe('greeting', dial, server, TLS_HELLO_PROBE);
+  }
+
+  /**
+   * Sends the `ruok` command and classifies the response.
+   *
+   * @param name Whether `dial` opens plaintext or TLS streams. It is part of the cache key.
+   */
+  sendRuok(name: 'plain' | 'secured', dial: StreamDialer, server: ServerAddress): Promise<ProtocolProbeResult> {
+    return this.#probe(name, dial, server, RUOK_PROBE);
+  }
+
+  #probe(name: string, dial: StreamDialer, { host, port }: ServerAddress, bytes: Uint8Array): Promise<ProtocolProbeResult> {
     const key = `${name} ${host} ${port}`;
     const nowMs = nodeClock.monotonicMs();
-    const known = this.#seen.get(key);
-    if (known !== undefined && known.untilMs > nowMs) return known.answer;
-    const answer = answerTo(bytes, dial, { host, port });
-    this.#seen.set(key, { untilMs: nowMs + REMEMBERED_MS, answer });
+    const cached = this.#cache.get(key);
+    if (cached !== undefined && cached.untilMs > nowMs) return cached.answer;
+    const answer = runProbe(bytes, dial, { host, port });
+    this.#cache.set(key, { untilMs: nowMs + PROBE_CACHE_TTL_MS, answer });
     return answer;
   }
 }
 
-function answerTo(bytes: Uint8Array, dial: Dial, server: ServerAddress): Promise<Answer> {
+function runProbe(bytes: Uint8Array, dial: StreamDialer, server: ServerAddress): Promise<ProtocolProbeResult> {
   return new Promise((resolve) => {
     const stream = dial(server, () => undefined);
-    let asked = false;
+    let wasSent = false;
     const timer = setTimeout(() => {
       resolve('unknown');
       stream.destroy();
-    }, LOOK_MS);
+    }, PROBE_TIMEOUT_MS);
     stream.once('connect', () => {
-      asked = true;
+      wasSent = true;
       stream.write(bytes);
     });
     stream.once('data', (chunk: Buffer) => {
-      resolve(isTlsRecord(chunk) ? 'tls' : isHttp(chunk) ? 'http' : 'plain');
+      resolve(isTlsRecord(chunk) ? 'tls' : isHttpResponse(chunk) ? 'http' : 'plain');
       stream.destroy();
     });
     stream.on('end', () => stream.destroy());
     stream.on('error', () => undefined);
     stream.once('close', () => {
       clearTimeout(timer);
-      resolve(asked ? 'end' : 'unknown');
+      resolve(wasSent ? 'end' : 'unknown');
     });
   });
 }
 
-export interface Explained {
+export interface ConnectionDiagnosis {
   readonly reason: string;
-  readonly failure: WayFailure;
+  readonly failure: RouteFailure;
 }
 
-export const SPEAKS_HTTP: Explained = {
+export const HTTP_PORT_DIAGNOSIS: ConnectionDiagnosis = {
   reason: 'this port speaks HTTP, not ZooKeeper',
   failure: { layer: 'socket', code: 'SpeaksHttp' },
 };
 
-export interface Explaining {
-  /** Asked when a server has ended a connection without a word. Null: there is nothing more to say. */
-  readonly explain: (server: ServerAddress) => Promise<Explained | null>;
-  /** Ask also when a server is silent for this long after the first bytes to it, in ms; null: never. */
+export interface ConnectionDiagnosticHooks {
+  /** Called when a server has closed a connection without sending anything. Resolves to null if no cause is found. */
+  readonly diagnose: (server: ServerAddress) => Promise<ConnectionDiagnosis | null>;
+  /**
+   * The connection is also diagnosed if the server sends nothing for this many milliseconds after the first write. Null
+   * disables that.
+   */
   readonly silentMs: number | null;
-  /** What the first bytes of a server tell. */
-  readonly judge?: (chunk: Uint8Array) => Explained | null;
+  /** Inspects the first bytes from a server, and returns a diagnosis if they belong to another protocol. */
+  readonly checkFirstChunk?: (chunk: Uint8Array) => ConnectionDiagnosis | null;
 }
 
-/** A transport that says more of a connection than that it was closed, where the server never said a word. */
-export function explainingTransport(dial: Dial, { explain, silentMs, judge }: Explaining): Transport {
-  const transport = streamTransport(dial);
+/**
+ * Creates a transport that reports the likely cause when a server closes the connection or stays silent without having
+ * sent anything.
+ */
+export function createDiagnosingTransport(dial: StreamDialer, { diagnose, silentMs, checkFirstChunk }: ConnectionDiagnosticHooks): Transport {
+  const transport = createStreamTransport(dial);
   return {
     connect(server, events) {
-      let said = false;
-      let heard = false;
-      let over = false;
+      let hasSent = false;
+      let hasReceived = false;
+      let isClosed = false;
       let timer: NodeJS.Timeout | undefined;
-      const end = (reason: string | null, failure?: WayFailure): void => {
-        if (over) return;
-        over = true;
+      const end = (reason: string | null, failure?: RouteFailure): void => {
+        if (isClosed) return;
+        isClosed = true;
         clearTimeout(timer);
         connection.close();
         events.onClose(reason, failure);
       };
       const onSilent = (): void => {
-        void explain(server).then((found) => {
-          if (found !== null && !heard) end(found.reason, found.failure);
+        void diagnose(server).then((diagnosis) => {
+          if (diagnosis !== null && !hasReceived) end(diagnosis.reason, diagnosis.failure);
         });
       };
       const connection = transport.connect(server, {
         onStep: (step) => events.onStep?.(step),
         onOpen: () => events.onOpen(),
         onData(chunk) {
-          if (over) return;
-          const found = heard ? null : (judge?.(chunk) ?? null);
-          heard = true;
+          if (isClosed) return;
+          const diagnosis = hasReceived ? null : (checkFirstChunk?.(chunk) ?? null);
+          hasReceived = true;
           clearTimeout(timer);
-          if (found === null) events.onData(chunk);
-          else end(found.reason, found.failure);
+          if (diagnosis === null) events.onData(chunk);
+          else end(diagnosis.reason, diagnosis.failure);
         },
         onClose(reason, failure) {
           clearTimeout(timer);
-          if (heard || !said || failure !== undefined) end(reason, failure);
-          else void explain(server).then((found) => end(found?.reason ?? reason, found?.failure));
+          if (hasReceived || !hasSent || failure !== undefined) end(reason, failure);
+          else void diagnose(server).then((diagnosis) => end(diagnosis?.reason ?? reason, diagnosis?.failure));
         },
       });
       return {
         write(bytes) {
-          if (!said && silentMs !== null) timer = setTimeout(onSilent, silentMs);
-          said = true;
+          if (!hasSent && silentMs !== null) timer = setTimeout(onSilent, silentMs);
+          hasSent = true;
           connection.write(bytes);
         },
         close() {
-          over = true;
+          isClosed = true;
           clearTimeout(timer);
           connection.close();
         },

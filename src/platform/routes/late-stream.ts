@@ -1,10 +1,16 @@
-/** A stream that is handed out before there is anything behind it, as a dial has to (dial.ts). */
+/**
+ * A stream that can be returned before the underlying connection exists, because a dialer must return its stream
+ * synchronously.
+ */
 
 import { Duplex } from 'node:stream';
 import { invariant } from '../../core/base/invariant.ts';
 
-/** Destroying it gives up what is being opened, and ends what is open. */
-export class LateStream extends Duplex {
+/**
+ * A duplex stream whose underlying stream is attached later. Destroying it cancels a pending connection or closes an
+ * open one.
+ */
+export class DeferredStream extends Duplex {
   #inner: Duplex | null = null;
 
   constructor() {
@@ -12,12 +18,12 @@ export class LateStream extends Duplex {
   }
 
   /**
-   * From now on it is this stream, which is open, and `connect` is emitted. A stream that comes after the end is
-   * destroyed.
+   * Attaches the open underlying stream and emits `connect`. If this stream is already destroyed, `inner` is destroyed
+   * too.
    *
-   * @param explain makes more of an error that ends it
+   * @param mapError Converts an error of `inner` to a more informative one.
    */
-  attach(inner: Duplex, explain: (error: Error) => Error = (error) => error): void {
+  attach(inner: Duplex, mapError: (error: Error) => Error = (error) => error): void {
     if (this.destroyed) {
       inner.on('error', () => undefined);
       inner.destroy();
@@ -28,7 +34,7 @@ export class LateStream extends Duplex {
       if (!this.push(chunk)) inner.pause();
     });
     inner.on('end', () => this.push(null));
-    inner.on('error', (error) => this.destroy(explain(error)));
+    inner.on('error', (error) => this.destroy(mapError(error)));
     inner.on('close', () => this.destroy());
     this.emit('connect');
   }

@@ -1,8 +1,8 @@
-/** A dial that knows where some servers are: the addresses that a person has given for their names. */
+/** Wraps a dialer so that it connects to the addresses that the user has configured for certain server names. */
 
-import { placeOf, type KnownPlace } from '../../core/model/server-names.ts';
-import type { Dial } from './dial.ts';
+import { applyAddressOverrides, type HostAddressOverride } from '../../core/model/server-names.ts';
+import type { StreamDialer } from './dial.ts';
 
-export function mappedDial(dial: Dial, addresses: readonly KnownPlace[]): Dial {
-  return addresses.length === 0 ? dial : (server, onStep, onChunk) => dial(placeOf(server, addresses), onStep, onChunk);
+export function withAddressOverrides(dial: StreamDialer, addresses: readonly HostAddressOverride[]): StreamDialer {
+  return addresses.length === 0 ? dial : (server, onStep, onChunk) => dial(applyAddressOverrides(server, addresses), onStep, onChunk);
 }

@@ -1,54 +1,57 @@
 /**
- * The way to the servers of a connection, put together: where servers are, then a tunnel or TCP, then TLS. Files are read
- * and tunnels opened with the first connection.
+ * Builds the route to a connection's servers from three layers: address overrides, then a tunnel or plain TCP, then
+ * TLS. Files are read and tunnels are opened when the first connection is made.
  */
 
 import type { Duplex } from 'node:stream';
 import type { Random } from '../../core/base/random.ts';
 import type { Transport } from '../../core/client/transport.ts';
-import type { Way, WaySettings } from '../../app/service/ports.ts';
-import { DialError, type Dial, type DialRoute } from './dial.ts';
-import { explainingTransport, isHttp, isTlsRecord, Looks, SPEAKS_HTTP, type Explained } from './first-words.ts';
-import { kubectlRoute } from './kubernetes/kubectl-route.ts';
-import { mappedDial } from './mapped-dial.ts';
-import { tcpDial } from './tcp-dial.ts';
-import { LateStream } from './late-stream.ts';
-import { tlsDial } from './tls/tls-dial.ts';
-import { NEEDS_CERTIFICATE, REFUSED_CERTIFICATE, SPEAKS_TLS } from './tls/tls-failures.ts';
-import { TlsFiles, type TlsAccess } from './tls/tls-files.ts';
+import type { ConnectionRoute, RouteSettings } from '../../app/service/ports.ts';
+import { DialError, type StreamDialer, type ClosableDialer } from './dial.ts';
+import { createDiagnosingTransport, isHttpResponse, isTlsRecord, ProtocolProber, HTTP_PORT_DIAGNOSIS, type ConnectionDiagnosis } from './first-words.ts';
+import { createKubectlRoute } from './kubernetes/kubectl-route.ts';
+import { withAddressOverrides } from './mapped-dial.ts';
+import { createTcpDialer } from './tcp-dial.ts';
+import { DeferredStream } from './late-stream.ts';
+import { createTlsDialer } from './tls/tls-dial.ts';
+import { CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS, CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS, TLS_ONLY_PORT_DIAGNOSIS } from './tls/tls-failures.ts';
+import { TlsCredentialsLoader, type TlsAccess } from './tls/tls-files.ts';
 
-export interface NodeWayOptions {
+export interface NodeRouteOptions {
   readonly random: Random;
-  /** Opens the tunnel of a way whose settings have one. Left out: such a way fails and says so. */
-  readonly openTunnel?: (settings: WaySettings) => DialRoute;
+  /** Opens the SSH tunnel for a route that needs one. If it is omitted, such routes fail with an explanatory error. */
+  readonly openTunnel?: (settings: RouteSettings) => ClosableDialer;
 }
 
-/** A server that takes four-letter words answers at once; one with TLS waits for more of them. */
-const SILENT_MS = 500;
+/**
+ * A plaintext port responds to a four-letter command immediately, whereas a TLS port waits for more bytes. After this
+ * much silence, the port is probed.
+ */
+const SILENCE_BEFORE_PROBE_MS = 500;
 
-export function nodeWays(options: NodeWayOptions): (settings: WaySettings) => Way {
+export function createNodeRouteFactory(options: NodeRouteOptions): (settings: RouteSettings) => ConnectionRoute {
   return (settings) => {
     const { tls, addresses } = settings.access;
-    const route = closing(routeOf(settings, options));
-    const dial = mappedDial(route.dial, addresses);
-    const transport = tls === null ? inTheClear(dial) : overTls(dial, tls, settings.secrets);
+    const route = withStreamTracking(createBaseRoute(settings, options));
+    const dial = withAddressOverrides(route.dial, addresses);
+    const transport = tls === null ? createPlaintextTransport(dial) : createTlsTransport(dial, tls, settings.secrets);
     return { transport, close: () => route.close() };
   };
 }
 
-function routeOf(settings: WaySettings, { random, openTunnel }: NodeWayOptions): DialRoute {
-  if (settings.access.kubernetes !== undefined) return kubectlRoute(settings.access.kubernetes);
-  if (settings.access.ssh === null) return { dial: tcpDial({ random }), close: () => undefined };
-  return openTunnel === undefined ? { dial: noTunnel, close: () => undefined } : openTunnel(settings);
+function createBaseRoute(settings: RouteSettings, { random, openTunnel }: NodeRouteOptions): ClosableDialer {
+  if (settings.access.kubernetes !== undefined) return createKubectlRoute(settings.access.kubernetes);
+  if (settings.access.ssh === null) return { dial: createTcpDialer({ random }), close: () => undefined };
+  return openTunnel === undefined ? { dial: rejectingDialer, close: () => undefined } : openTunnel(settings);
 }
 
-/** Ends also what was opened through a route, and opens nothing more. */
-function closing(route: DialRoute): DialRoute {
+/** Wraps a route so that closing it also destroys its open streams and rejects new ones. */
+function withStreamTracking(route: ClosableDialer): ClosableDialer {
   const streams = new Set<Duplex>();
   let closed = false;
   return {
     dial(server, onStep, onChunk) {
-      if (closed) return failed(new DialError('the connection was closed here', { layer: 'socket', code: 'Closed' }));
+      if (closed) return createFailedStream(new DialError('the connection was closed here', { layer: 'socket', code: 'Closed' }));
       const stream = route.dial(server, onStep, onChunk);
       streams.add(stream);
       stream.once('close', () => streams.delete(stream));
@@ -62,38 +65,41 @@ function closing(route: DialRoute): DialRoute {
   };
 }
 
-const failed = (error: DialError): Duplex => new LateStream().destroy(error);
+const createFailedStream = (error: DialError): Duplex => new DeferredStream().destroy(error);
 
-/** Never around the tunnel that somebody has asked for. */
-const noTunnel: Dial = () =>
-  failed(new DialError('this app cannot open SSH tunnels', { layer: 'tunnel', code: 'NoTunnel' }));
+/** Fails every connection. If the user asked for a tunnel, the app must never fall back to a direct connection. */
+const rejectingDialer: StreamDialer = () =>
+  createFailedStream(new DialError('this app cannot open SSH tunnels', { layer: 'tunnel', code: 'NoTunnel' }));
 
-const judgeHttp = (chunk: Uint8Array): Explained | null => (isHttp(chunk) ? SPEAKS_HTTP : null);
+const detectHttp = (chunk: Uint8Array): ConnectionDiagnosis | null => (isHttpResponse(chunk) ? HTTP_PORT_DIAGNOSIS : null);
 
-function inTheClear(dial: Dial): Transport {
-  const looks = new Looks();
-  return explainingTransport(dial, {
-    async explain(server) {
-      if (await looks.wantsTls(dial, server)) return SPEAKS_TLS;
-      return (await looks.speaksHttp(dial, server)) ? SPEAKS_HTTP : null;
+function createPlaintextTransport(dial: StreamDialer): Transport {
+  const prober = new ProtocolProber();
+  return createDiagnosingTransport(dial, {
+    async diagnose(server) {
+      if (await prober.requiresTls(dial, server)) return TLS_ONLY_PORT_DIAGNOSIS;
+      return (await prober.speaksHttp(dial, server)) ? HTTP_PORT_DIAGNOSIS : null;
     },
-    judge: (chunk) => (isTlsRecord(chunk) ? SPEAKS_TLS : judgeHttp(chunk)),
-    silentMs: SILENT_MS,
+    checkFirstChunk: (chunk) => (isTlsRecord(chunk) ? TLS_ONLY_PORT_DIAGNOSIS : detectHttp(chunk)),
+    silentMs: SILENCE_BEFORE_PROBE_MS,
   });
 }
 
-/** Some servers take the handshake of everybody, and close the connection of those who may not come in. */
-function overTls(dial: Dial, settings: TlsAccess, secrets: WaySettings['secrets']): Transport {
-  const looks = new Looks();
-  const files = new TlsFiles(settings, secrets);
-  const secured = tlsDial({ dial, files, settings, looks });
-  return explainingTransport(secured, {
-    async explain(server) {
-      const answer = await looks.ask('secured', secured, server);
-      if (answer !== 'end') return answer === 'http' ? SPEAKS_HTTP : null;
-      return settings.certificateFile === null ? NEEDS_CERTIFICATE : REFUSED_CERTIFICATE;
+/**
+ * Creates a TLS transport. Some servers complete the handshake with any client and then close the connection if the
+ * client certificate is missing or untrusted, so a silent close is diagnosed.
+ */
+function createTlsTransport(dial: StreamDialer, settings: TlsAccess, secrets: RouteSettings['secrets']): Transport {
+  const prober = new ProtocolProber();
+  const files = new TlsCredentialsLoader(settings, secrets);
+  const tlsDialer = createTlsDialer({ dial, files, settings, prober });
+  return createDiagnosingTransport(tlsDialer, {
+    async diagnose(server) {
+      const probeResult = await prober.sendRuok('secured', tlsDialer, server);
+      if (probeResult !== 'end') return probeResult === 'http' ? HTTP_PORT_DIAGNOSIS : null;
+      return settings.certificateFile === null ? CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS : CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS;
     },
-    judge: judgeHttp,
+    checkFirstChunk: detectHttp,
     silentMs: null,
   });
 }

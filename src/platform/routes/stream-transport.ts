@@ -1,21 +1,21 @@
 /**
- * A byte stream as the client's connection. Must hold: nothing is reported within connect() or after close(); onClose
- * comes once.
+ * Adapts a byte stream to the client's connection interface. No event is reported during `connect()` or after
+ * `close()`, and `onClose` is called at most once.
  */
 
-import type { Connection, ConnectionEvents, ServerAddress, Transport, WayFailure } from '../../core/client/transport.ts';
-import { socketReason } from '../network/socket-reason.ts';
-import { DialError, type Dial } from './dial.ts';
+import type { Connection, ConnectionEvents, ServerAddress, Transport, RouteFailure } from '../../core/client/transport.ts';
+import { describeSocketError } from '../network/socket-reason.ts';
+import { DialError, type StreamDialer } from './dial.ts';
 
-/** A transport on the streams of a dial. */
-export function streamTransport(dial: Dial): Transport {
-  return { connect: (address, events) => open(dial, address, events) };
+/** Creates a transport whose connections are the streams that `dial` opens. */
+export function createStreamTransport(dial: StreamDialer): Transport {
+  return { connect: (address, events) => openConnection(dial, address, events) };
 }
 
-function open(dial: Dial, address: ServerAddress, events: ConnectionEvents): Connection {
+function openConnection(dial: StreamDialer, address: ServerAddress, events: ConnectionEvents): Connection {
   let closed = false;
   let reason: string | null = null;
-  let failure: WayFailure | undefined;
+  let failure: RouteFailure | undefined;
   const onChunk = (chunk: Uint8Array): void => {
     if (!closed) events.onData(chunk);
   };
@@ -30,10 +30,10 @@ function open(dial: Dial, address: ServerAddress, events: ConnectionEvents): Con
     if (!closed) events.onOpen();
   });
   stream.on('data', onChunk);
-  // The peer said its last: there is nothing more to say to it either.
+  // The peer has finished sending, so close the whole connection instead of leaving it half-open.
   stream.on('end', () => stream.destroy());
   stream.on('error', (error) => {
-    reason ??= error instanceof DialError ? error.message : socketReason(error);
+    reason ??= error instanceof DialError ? error.message : describeSocketError(error);
     if (error instanceof DialError) failure ??= error.failure;
   });
   stream.on('close', () => {

@@ -1,20 +1,23 @@
-/** TCP by Node's sockets. The name is looked up on each attempt, all its addresses are tried, in a random order. */
+/**
+ * Opens TCP connections with Node's sockets. The host name is resolved for each attempt, and all its addresses are
+ * tried in random order.
+ */
 
 import { lookup as systemLookup, type LookupAddress, type LookupAllOptions } from 'node:dns';
 import { connect, type LookupFunction, type OnReadOpts } from 'node:net';
-import { shuffled, type Random } from '../../core/base/random.ts';
-import type { WayStep } from '../../core/client/transport.ts';
-import type { Dial } from './dial.ts';
+import { toShuffled, type Random } from '../../core/base/random.ts';
+import type { RouteStep } from '../../core/client/transport.ts';
+import type { StreamDialer } from './dial.ts';
 
-export interface TcpOptions {
+export interface TcpDialOptions {
   readonly random: Random;
-  /** How long one of several addresses of a name may take before the next is tried, in ms. Default 2,000. */
+  /** How long to try one address of a host before moving on to the next, in milliseconds. The default is 2,000. */
   readonly addressTimeoutMs?: number;
-  /** Finds all addresses of a name; as the system does where this is left out. */
-  readonly lookup?: LookupAll;
+  /** Resolves all addresses of a host name. The default is the operating system's resolver. */
+  readonly lookup?: DnsLookupAll;
 }
 
-export type LookupAll = (
+export type DnsLookupAll = (
   host: string,
   options: LookupAllOptions,
   callback: (error: NodeJS.ErrnoException | null, addresses: LookupAddress[]) => void,
@@ -22,10 +25,10 @@ export type LookupAll = (
 
 const ADDRESS_TIMEOUT_MS = 2_000;
 const KEEP_ALIVE_MS = 30_000;
-const READ_BYTES = 64 * 1024;
+const READ_BUFFER_BYTES = 64 * 1024;
 
-/** Opens plain TCP connections. */
-export function tcpDial({ random, addressTimeoutMs = ADDRESS_TIMEOUT_MS, lookup = systemLookup }: TcpOptions): Dial {
+/** Creates a dialer that opens plain TCP connections. */
+export function createTcpDialer({ random, addressTimeoutMs = ADDRESS_TIMEOUT_MS, lookup = systemLookup }: TcpDialOptions): StreamDialer {
   return ({ host, port }, onStep, onChunk) => {
     const socket = connect({
       host,
@@ -33,10 +36,10 @@ export function tcpDial({ random, addressTimeoutMs = ADDRESS_TIMEOUT_MS, lookup 
       noDelay: true,
       keepAlive: true,
       keepAliveInitialDelay: KEEP_ALIVE_MS,
-      lookup: shuffledLookup(lookup, random, onStep),
+      lookup: createShuffledLookup(lookup, random, onStep),
       autoSelectFamily: true,
       autoSelectFamilyAttemptTimeout: addressTimeoutMs,
-      ...(onChunk === undefined ? {} : { onread: readingInPlace(onChunk) }),
+      ...(onChunk === undefined ? {} : { onread: createReusedReadBuffer(onChunk) }),
     });
     socket.prependOnceListener('connect', () =>
       onStep({ layer: 'socket', address: `${socket.remoteAddress ?? host}` }),
@@ -45,9 +48,12 @@ export function tcpDial({ random, addressTimeoutMs = ADDRESS_TIMEOUT_MS, lookup 
   };
 }
 
-/** Each read goes into the same memory, and past the stream: new memory for each costs more than a reply's decoding. */
-function readingInPlace(onChunk: (chunk: Uint8Array) => void): OnReadOpts {
-  const buffer = new Uint8Array(READ_BYTES);
+/**
+ * Makes the socket read into one reused buffer and bypass the stream API. Allocating a buffer for each read would cost
+ * more than decoding the reply.
+ */
+function createReusedReadBuffer(onChunk: (chunk: Uint8Array) => void): OnReadOpts {
+  const buffer = new Uint8Array(READ_BUFFER_BYTES);
   return {
     buffer,
     callback(length) {
@@ -57,18 +63,20 @@ function readingInPlace(onChunk: (chunk: Uint8Array) => void): OnReadOpts {
   };
 }
 
-/** All addresses of a name in a random order, so that servers behind one name share the clients. */
-function shuffledLookup(lookup: LookupAll, random: Random, onStep: (step: WayStep) => void): LookupFunction {
+/**
+ * Returns a lookup function that shuffles the addresses of a name, so that clients spread across the servers behind it.
+ */
+function createShuffledLookup(lookup: DnsLookupAll, random: Random, onStep: (step: RouteStep) => void): LookupFunction {
   return (hostname, options, callback) => {
     lookup(hostname, { ...options, all: true }, (error, addresses) => {
       if (error !== null) {
         callback(error, '', 0);
         return;
       }
-      const mixed: LookupAddress[] = shuffled(random, addresses);
-      onStep({ layer: 'name', addresses: mixed.map(({ address }) => address) });
-      const first = mixed[0];
-      if (options.all === true || first === undefined) callback(null, mixed);
+      const shuffledAddresses: LookupAddress[] = toShuffled(random, addresses);
+      onStep({ layer: 'name', addresses: shuffledAddresses.map(({ address }) => address) });
+      const first = shuffledAddresses[0];
+      if (options.all === true || first === undefined) callback(null, shuffledAddresses);
       else callback(null, first.address, first.family);
     });
   };

@@ -1,4 +1,4 @@
-/** Differences between Node's OpenSSL and Electron's BoringSSL. */
+/** Handles the differences between Node's OpenSSL and Electron's BoringSSL. */
 
 import type { SecureContextOptions } from 'node:tls';
 
@@ -6,8 +6,8 @@ import type { SecureContextOptions } from 'node:tls';
 export const USES_BORINGSSL =
   (process.features as { readonly openssl_is_boringssl?: boolean }).openssl_is_boringssl === true;
 
-/** How an error message names the software that lacks an algorithm. */
-export const RUNTIME_NAME = USES_BORINGSSL ? 'the desktop app' : 'this version of Node';
+/** The name of this runtime in error messages about unsupported algorithms. */
+export const CRYPTO_RUNTIME_LABEL = USES_BORINGSSL ? 'the desktop app' : 'this version of Node';
 
 /**
  * BoringSSL implements P-521 and Ed25519, but offers them only on request. These lists are its defaults plus those two
@@ -30,9 +30,9 @@ const BORINGSSL_ALGORITHMS: SecureContextOptions = {
 };
 
 /** Options that every TLS context needs. OpenSSL's own defaults already include these algorithms. */
-export const TLS_ALGORITHMS: SecureContextOptions = USES_BORINGSSL ? BORINGSSL_ALGORITHMS : {};
+export const TLS_ALGORITHM_OPTIONS: SecureContextOptions = USES_BORINGSSL ? BORINGSSL_ALGORITHMS : {};
 
 /** Returns a TLS error's reason in OpenSSL's spelling: "wrong version number" for BoringSSL's WRONG_VERSION_NUMBER. */
-export function getTlsReason({ reason }: Error & { readonly reason?: string }): string | undefined {
+export function getTlsErrorReason({ reason }: Error & { readonly reason?: string }): string | undefined {
   return USES_BORINGSSL ? reason?.replaceAll('_', ' ').toLowerCase() : reason;
 }

@@ -1,7 +1,13 @@
-/** The time of day in fractions of a millisecond, alike in all processes of a machine: packets between them take less than one. */
+/**
+ * A wall clock with sub-millisecond resolution that agrees across all processes of a machine. It is needed because
+ * packets between local processes take less than a millisecond.
+ */
 
-/** @returns a clock in ms since 1970. Making it takes 2 ms, in which it finds where the system's milliseconds begin. */
-export function fineClock(): () => number {
+/**
+ * Returns a clock that gives milliseconds since the Unix epoch. Creating it blocks for 2 ms, to calibrate against the
+ * millisecond ticks of the system clock.
+ */
+export function createHighResolutionWallClock(): () => number {
   let offset = performance.timeOrigin;
   const now = (): number => {
     const before = performance.now();
@@ -10,6 +16,6 @@ export function fineClock(): () => number {
     offset = Math.min(Math.max(offset, wall - after), wall + 1 - before);
     return Math.round((offset + after) * 1_000) / 1_000;
   };
-  for (const began = performance.now(); performance.now() < began + 2;) now();
+  for (const startMs = performance.now(); performance.now() < startMs + 2;) now();
   return now;
 }

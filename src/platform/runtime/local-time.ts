@@ -1,27 +1,27 @@
-/** Moments as the clocks of this machine's time zone show them. What no date can hold stays a number. */
+/** Formats timestamps in this machine's time zone. A value outside the range of `Date` is printed as a plain number. */
 
 const MINUTE_MS = 60_000;
 
-/** Minutes east of Greenwich at that moment. */
-export const zoneMinutes = (atMs = Date.now()): number => -new Date(atMs).getTimezoneOffset();
+/** Returns the local time zone's offset from UTC at the given time, in minutes. It is positive east of Greenwich. */
+export const getUtcOffsetMinutes = (atMs = Date.now()): number => -new Date(atMs).getTimezoneOffset();
 
-function written(atMs: number, write: (clock: string, zone: string) => string): string {
-  const minutes = zoneMinutes(atMs);
+function formatLocal(atMs: number, format: (clock: string, zone: string) => string): string {
+  const minutes = getUtcOffsetMinutes(atMs);
   const shifted = new Date(atMs + minutes * MINUTE_MS);
   if (Number.isNaN(shifted.getTime())) return String(atMs);
   const offset = new Date(Math.abs(minutes) * MINUTE_MS).toISOString().slice(11, 16);
-  return write(shifted.toISOString().slice(0, -1), `${minutes < 0 ? '-' : '+'}${offset}`);
+  return format(shifted.toISOString().slice(0, -1), `${minutes < 0 ? '-' : '+'}${offset}`);
 }
 
-const toSeconds = (clock: string): string => clock.slice(0, -4).replace('T', ' ');
+const truncateToSeconds = (clock: string): string => clock.slice(0, -4).replace('T', ' ');
 
-/** `2026-01-31T16:14:08.250+08:00`, as `--at` reads it. */
-export const localTime = (atMs: number): string =>
-  written(atMs, (clock, zone) => clock + (zone === '+00:00' ? 'Z' : zone));
+/** Formats a time as `2026-01-31T16:14:08.250+08:00`, which `--at` accepts. */
+export const formatLocalIsoTime = (atMs: number): string =>
+  formatLocal(atMs, (clock, zone) => clock + (zone === '+00:00' ? 'Z' : zone));
 
-/** `2026-01-31 16:14:08` */
-export const localClock = (atMs: number): string => written(atMs, toSeconds);
+/** Formats a time as `2026-01-31 16:14:08`. */
+export const formatLocalDateTime = (atMs: number): string => formatLocal(atMs, truncateToSeconds);
 
-/** `2026-01-31 16:14:08 +08:00` */
-export const localClockWithZone = (atMs: number): string =>
-  written(atMs, (clock, zone) => `${toSeconds(clock)} ${zone}`);
+/** Formats a time as `2026-01-31 16:14:08 +08:00`. */
+export const formatLocalDateTimeWithOffset = (atMs: number): string =>
+  formatLocal(atMs, (clock, zone) => `${truncateToSeconds(clock)} ${zone}`);

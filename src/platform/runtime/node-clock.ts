@@ -1,15 +1,15 @@
-/** Node's clocks and timers. */
+/** Implements `Clock` with Node's clocks and timers. */
 
 import type { Clock } from '../../core/base/clock.ts';
 
-/** Node fires a timer above this at once. */
-const TIMER_MS_MAX = 0x7fff_ffff;
+/** Node fires a timer immediately if its delay is larger than this. */
+const MAX_TIMER_DELAY_MS = 0x7fff_ffff;
 
 export const nodeClock: Clock = {
   monotonicMs: () => performance.now(),
   wallMs: () => Date.now(),
   after(delayMs, fn) {
-    const timer = setTimeout(fn, Math.min(delayMs, TIMER_MS_MAX));
+    const timer = setTimeout(fn, Math.min(delayMs, MAX_TIMER_DELAY_MS));
     return () => clearTimeout(timer);
   },
 };

@@ -1,17 +1,21 @@
-/** Gzip for snapshots, by Node's zlib, a few chunks at a time. */
+/** Compresses and decompresses snapshots with Node's zlib, as a stream. */
 
 import { pipeline, Readable, type Transform } from 'node:stream';
 import { createGunzip, createGzip } from 'node:zlib';
-import type { Chunks, StreamCodec } from '../../server/log/stream-codec.ts';
+import type { ByteChunks, CompressionCodec } from '../../server/log/stream-codec.ts';
 
-export const nodeGzip: StreamCodec = {
-  pack: (chunks) => through(chunks, createGzip()),
-  unpack: (chunks) => through(chunks, createGunzip()),
+export const nodeGzip: CompressionCodec = {
+  compress: (chunks) => pipeThrough(chunks, createGzip()),
+  decompress: (chunks) => pipeThrough(chunks, createGunzip()),
 };
 
-/** @throws what the source throws, and zlib's errors for damaged or unfinished input */
-async function* through(chunks: Chunks, transform: Transform): AsyncIterableIterator<Uint8Array> {
-  // A source that fails destroys the transform with its error, and so the loop below throws it.
+/**
+ * Yields the output of a zlib transform. Rethrows errors from the source, and zlib's errors for damaged or truncated
+ * input.
+ */
+async function* pipeThrough(chunks: ByteChunks, transform: Transform): AsyncIterableIterator<Uint8Array> {
+  // The callback can ignore errors. A failing source destroys the transform with its error, so the loop below throws
+  // it.
   pipeline(Readable.from(chunks), transform, () => undefined);
   for await (const chunk of transform as AsyncIterable<Uint8Array>) {
     yield new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.byteLength);

@@ -1,8 +1,8 @@
-/** Digests by Node's crypto. */
+/** Implements `Hash` with Node's crypto module. */
 
 import { createHash } from 'node:crypto';
-import type { Hash } from '../../app/service/ports.ts';
+import type { Sha1Hasher } from '../../app/service/ports.ts';
 
-export const nodeHash: Hash = {
+export const nodeHash: Sha1Hasher = {
   sha1: (bytes) => Uint8Array.from(createHash('sha1').update(bytes).digest()),
 };

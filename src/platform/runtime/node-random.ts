@@ -1,20 +1,23 @@
-/** Chance from the system's cryptographic source, drawn in blocks: one call for each number would be slow. */
+/**
+ * Provides cryptographically secure random numbers. They are generated in blocks, because one call for each number
+ * would be slow.
+ */
 
 import { randomFillSync } from 'node:crypto';
 import type { Random } from '../../core/base/random.ts';
 
-const BLOCK = new Uint32Array(256);
-let next = BLOCK.length;
+const RANDOM_POOL = new Uint32Array(256);
+let next = RANDOM_POOL.length;
 
 export const nodeRandom: Random = {
   uint32() {
-    if (next === BLOCK.length) {
-      randomFillSync(BLOCK);
+    if (next === RANDOM_POOL.length) {
+      randomFillSync(RANDOM_POOL);
       next = 0;
     }
-    const value = BLOCK[next] as number;
-    // A number that was given out stays nowhere.
-    BLOCK[next++] = 0;
+    const value = RANDOM_POOL[next] as number;
+    // Erase the value, so that numbers that were handed out do not remain in memory.
+    RANDOM_POOL[next++] = 0;
     return value;
   },
 };

@@ -1,17 +1,20 @@
-/** Node's UTF-8 routines for long text; they give what the pure ones in base/text.ts give (tested). */
+/**
+ * Node's native UTF-8 encoder and decoder, which are used for long text. They give the same results as the portable
+ * implementations.
+ */
 
-import { useTextRoutines, type TextRoutines } from '../../core/base/text.ts';
+import { setNativeUtf8Codec, type Utf8Codec } from '../../core/base/text.ts';
 
-/** A byte order mark is a character like any other: Java keeps it. */
+/** Keep a byte order mark as an ordinary character, as Java does. */
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 const encoder = new TextEncoder();
 
-export const nodeTextRoutines: TextRoutines = {
+export const nodeTextRoutines: Utf8Codec = {
   decode: (bytes, start, end) => decoder.decode(bytes.subarray(start, end)),
   encode: (text) => encoder.encode(text),
 };
 
-/** Makes all layers use them; called once by each host. */
-export function installNodeText(): void {
-  useTextRoutines(nodeTextRoutines);
+/** Makes all layers use Node's UTF-8 routines. Each host calls this once at start-up. */
+export function installNodeTextRoutines(): void {
+  setNativeUtf8Codec(nodeTextRoutines);
 }

@@ -1,6 +1,6 @@
 /**
- * Keepers of the one key under which the secrets are stored.
- * The system's keychain comes by @napi-rs/keyring, which is optional and loaded on first use.
+ * Stores the master key that encrypts the saved secrets. The operating system's keychain is accessed through the
+ * optional package @napi-rs/keyring, which is loaded on first use.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -9,51 +9,62 @@ import { UsageError } from '../../core/model/errors.ts';
 
 export interface Keychain {
   readonly by: 'keychain' | 'desktop';
-  /** Why it cannot be used; null when it can. */
-  problem(): Promise<string | null>;
-  /** @returns what finds it again, not secret @throws its error when it refuses */
-  hold(key: string): Promise<string>;
-  /** @returns null when it is not there any more @throws its error when it refuses */
-  recall(held: string): Promise<string | null>;
-  forget(held: string): Promise<void>;
+  /** Returns why the keychain cannot be used, or null if it is available. */
+  findProblem(): Promise<string | null>;
+  /**
+   * Stores a key and returns a reference for loading it. The reference is not secret. Throws the keychain's own error
+   * if access is denied.
+   */
+  storeKey(key: string): Promise<string>;
+  /**
+   * Returns the key for a reference, or null if it no longer exists. Throws the keychain's own error if access is
+   * denied.
+   */
+  loadKey(reference: string): Promise<string | null>;
+  deleteKey(reference: string): Promise<void>;
 }
 
 const SERVICE = 'Zooscope';
 const ID_BYTES = 8;
 
-type Library = typeof import('@napi-rs/keyring');
-type Entry = InstanceType<Library['AsyncEntry']>;
+type KeyringLibrary = typeof import('@napi-rs/keyring');
+type Entry = InstanceType<KeyringLibrary['AsyncEntry']>;
 
-/** @param load stood in for by tests */
-export function systemKeychain(
-  load: () => Promise<Pick<Library, 'AsyncEntry'>> = () => import('@napi-rs/keyring'),
+/**
+ * Creates the adapter for the operating system's keychain.
+ *
+ * @param load Loads the keyring library. Tests replace it.
+ */
+export function createSystemKeychain(
+  load: () => Promise<Pick<KeyringLibrary, 'AsyncEntry'>> = () => import('@napi-rs/keyring'),
 ): Keychain {
-  // Without a secret service the library would fall back to the kernel's keyring, which ends with the machine's run.
-  const entry = async (id: string): Promise<Entry> => {
+  // Require the Secret Service on Linux. Otherwise the library would fall back to the kernel keyring, which is lost on
+  // reboot.
+  const openEntry = async (id: string): Promise<Entry> => {
     const { AsyncEntry } = await load().catch((error: unknown) => {
-      throw new UsageError('KeychainFailed', reasonOf(error));
+      throw new UsageError('KeychainFailed', describeError(error));
     });
     return new AsyncEntry(SERVICE, id, { linux: { store: 'secret-service' } });
   };
   let problem: Promise<string | null> | null = null;
   return {
     by: 'keychain',
-    problem: () =>
-      (problem ??= entry('probe')
-        .then((found) => found.getPassword())
-        .then(() => null, reasonOf)),
-    async hold(key) {
+    findProblem: () =>
+      (problem ??= openEntry('probe')
+        .then((probe) => probe.getPassword())
+        .then(() => null, describeError)),
+    async storeKey(key) {
       const id = `key ${randomBytes(ID_BYTES).toString('hex')}`;
-      const made = await entry(id);
-      await made.setPassword(key);
+      const newEntry = await openEntry(id);
+      await newEntry.setPassword(key);
       return id;
     },
-    recall: async (id) => (await entry(id)).getPassword(),
-    forget: async (id) => void (await (await entry(id)).deletePassword()),
+    loadKey: async (id) => (await openEntry(id)).getPassword(),
+    deleteKey: async (id) => void (await (await openEntry(id)).deletePassword()),
   };
 }
 
-function reasonOf(error: unknown): string {
+function describeError(error: unknown): string {
   const missing =
     error instanceof Error &&
     'code' in error &&

@@ -1,6 +1,7 @@
 /**
- * The key of the stored secrets, from where it is kept: a keychain, or under a passphrase that somebody is asked for.
- * Must hold: asked once a run; several that wait for it are one question; what was declined is not asked again by reading.
+ * Obtains the master key of the saved secrets from a keychain, or decrypts it with a passphrase. The user is prompted
+ * at most once per run, and concurrent callers share that prompt. After the user declines, reading a secret does not
+ * prompt again.
  */
 
 import { Buffer } from 'node:buffer';
@@ -8,159 +9,169 @@ import type { Logger } from '../../core/base/logger.ts';
 import { errorMessage } from '../../core/base/thrown.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { Keychain } from './keychain.ts';
-import { lockKey, newKey, unlockKey, type PassphraseLock, type ScryptCost } from './sealing.ts';
-import type { KeyPlace } from './secrets-file.ts';
+import { encryptKeyWithPassphrase, generateMasterKey, decryptKeyWithPassphrase, type PassphraseEncryptedKey, type ScryptCost } from './sealing.ts';
+import type { MasterKeyLocation } from './secrets-file.ts';
 
-export interface KeysOptions {
-  /** The best one first. */
+export interface MasterKeyProviderOptions {
+  /** The available keychains, in order of preference. */
   readonly keychains: readonly Keychain[];
-  /** The passphrase of the environment or a file; null: there is none. */
-  readonly given: () => Promise<string | null>;
+  /** Returns the passphrase from the environment or a file, or null if none is configured. */
+  readonly readPassphrase: () => Promise<string | null>;
   readonly cost: ScryptCost;
   readonly logger: Logger;
-  /** Whether there is somebody to ask. */
-  readonly canAsk: () => boolean;
-  /** A question was put, or is over. */
-  readonly onQuestion: () => void;
+  /** Returns whether a user can be prompted. */
+  readonly canPrompt: () => boolean;
+  /** Called when a passphrase prompt has been opened. */
+  readonly onPromptOpened: () => void;
 }
 
-interface Question {
+interface PendingPrompt {
   readonly answer: Promise<Buffer | null>;
   readonly settle: (key: Buffer | null) => void;
 }
 
-export class Keys {
-  readonly #options: KeysOptions;
-  /** The last one found, and where. */
-  #known: { readonly at: string; readonly key: Buffer } | null = null;
-  #question: Question | null = null;
+export class MasterKeyProvider {
+  readonly #options: MasterKeyProviderOptions;
+  /** The most recently loaded key and the id of its location. */
+  #cached: { readonly at: string; readonly key: Buffer } | null = null;
+  #prompt: PendingPrompt | null = null;
   #declined = false;
-  /** The passphrase of the environment that did not fit, said once. */
-  #misfit: string | null = null;
+  /**
+   * The encrypted key that the configured passphrase failed to unlock. It is remembered so that the warning is logged
+   * only once.
+   */
+  #mismatchedLock: string | null = null;
 
-  constructor(options: KeysOptions) {
+  constructor(options: MasterKeyProviderOptions) {
     this.#options = options;
   }
 
-  get asked(): boolean {
-    return this.#question !== null;
+  get isPromptOpen(): boolean {
+    return this.#prompt !== null;
   }
 
-  isKnown(place: KeyPlace): boolean {
-    return this.#known?.at === addressOf(place);
+  isCached(location: MasterKeyLocation): boolean {
+    return this.#cached?.at === getMasterKeyId(location);
   }
 
   /**
-   * The key. @param insist ask, although the passphrase was declined before
-   * @returns null when it is gone, or nobody gives the passphrase @throws UsageError KeychainFailed
+   * Returns the master key, or null if it is missing or no passphrase was provided.
+   *
+   * @param forcePrompt Prompt even if the user declined before.
+   * @throws UsageError with code KeychainFailed if the keychain denies access.
    */
-  async find(place: KeyPlace, insist: boolean): Promise<Buffer | null> {
-    if (this.#known !== null && this.isKnown(place)) return this.#known.key;
-    if (place.by === 'memory') return null;
+  async getKey(location: MasterKeyLocation, forcePrompt: boolean): Promise<Buffer | null> {
+    if (this.#cached !== null && this.isCached(location)) return this.#cached.key;
+    if (location.by === 'memory') return null;
     const key =
-      place.by === 'passphrase'
-        ? await this.#underPassphrase(place.lock, insist)
-        : await this.#inKeychain(place.by, place.held);
-    if (key !== null) this.remember(place, key);
+      location.by === 'passphrase'
+        ? await this.#loadWithPassphrase(location.lock, forcePrompt)
+        : await this.#loadFromKeychain(location.by, location.held);
+    if (key !== null) this.cacheKey(location, key);
     return key;
   }
 
-  /** Answers the question, or opens what nobody asked for yet. @throws UsageError WrongPassphrase: the question stays */
-  async unlock(place: KeyPlace | null, passphrase: string | null): Promise<void> {
+  /**
+   * Unlocks the key with a passphrase and resolves the open prompt, if there is one. A null passphrase declines the
+   * prompt.
+   *
+   * @throws UsageError with code WrongPassphrase. The prompt then stays open.
+   */
+  async unlock(location: MasterKeyLocation | null, passphrase: string | null): Promise<void> {
     let key: Buffer | null = null;
-    if (passphrase !== null && place?.by === 'passphrase') {
-      key = await unlockKey(place.lock, passphrase);
+    if (passphrase !== null && location?.by === 'passphrase') {
+      key = await decryptKeyWithPassphrase(location.lock, passphrase);
       if (key === null) throw new UsageError('WrongPassphrase', 'this is not the passphrase of the saved passwords');
-      this.remember(place, key);
+      this.cacheKey(location, key);
     }
     this.#declined = key === null;
-    const question = this.#question;
-    this.#question = null;
-    question?.settle(key);
+    const prompt = this.#prompt;
+    this.#prompt = null;
+    prompt?.settle(key);
   }
 
-  /** Makes a key, and gives it to the first keychain that takes it. @returns null when there is none */
-  async intoKeychain(): Promise<{ readonly place: KeyPlace; readonly key: Buffer } | null> {
-    const { keychain } = await this.usable();
+  /** Generates a master key and stores it in the first usable keychain. Returns null if no keychain is usable. */
+  async createInKeychain(): Promise<{ readonly place: MasterKeyLocation; readonly key: Buffer } | null> {
+    const { keychain } = await this.findUsableKeychain();
     if (keychain === null) return null;
-    const key = newKey();
-    const held = await refusing(keychain, () => keychain.hold(key.toString('base64')));
+    const key = generateMasterKey();
+    const held = await withKeychainErrors(keychain, () => keychain.storeKey(key.toString('base64')));
     return { place: { by: keychain.by, held }, key };
   }
 
-  /** Makes a key under a passphrase. */
-  async underNew(passphrase: string): Promise<{ readonly place: KeyPlace; readonly key: Buffer }> {
-    const key = newKey();
-    return { place: { by: 'passphrase', lock: await lockKey(key, passphrase, this.#options.cost) }, key };
+  /** Generates a master key and encrypts it with a passphrase. */
+  async createWithPassphrase(passphrase: string): Promise<{ readonly place: MasterKeyLocation; readonly key: Buffer }> {
+    const key = generateMasterKey();
+    return { place: { by: 'passphrase', lock: await encryptKeyWithPassphrase(key, passphrase, this.#options.cost) }, key };
   }
 
-  /** The first keychain that can be used; else why the system's cannot. */
-  async usable(): Promise<{ readonly keychain: Keychain | null; readonly problem: string | null }> {
+  /** Returns the first usable keychain, if any, and the problem of the first unusable one. */
+  async findUsableKeychain(): Promise<{ readonly keychain: Keychain | null; readonly problem: string | null }> {
     let problem: string | null = null;
     for (const keychain of this.#options.keychains) {
-      const found = await keychain.problem();
-      if (found === null) return { keychain, problem };
-      problem ??= found;
+      const keychainProblem = await keychain.findProblem();
+      if (keychainProblem === null) return { keychain, problem };
+      problem ??= keychainProblem;
     }
     return { keychain: null, problem: problem ?? 'there is none' };
   }
 
-  remember(place: KeyPlace, key: Buffer): void {
-    this.#known = { at: addressOf(place), key };
+  cacheKey(location: MasterKeyLocation, key: Buffer): void {
+    this.#cached = { at: getMasterKeyId(location), key };
   }
 
-  /** Takes a key that nothing is sealed with any more out of its keychain. */
-  async forget(place: KeyPlace): Promise<void> {
-    const keychain = this.#options.keychains.find(({ by }) => by === place.by);
-    if (keychain === undefined || !('held' in place)) return;
+  /** Deletes a master key from its keychain. Call this when no secret is encrypted with the key any more. */
+  async deleteFromKeychain(location: MasterKeyLocation): Promise<void> {
+    const keychain = this.#options.keychains.find(({ by }) => by === location.by);
+    if (keychain === undefined || !('held' in location)) return;
     await keychain
-      .forget(place.held)
+      .deleteKey(location.held)
       .catch((error: unknown) =>
         this.#options.logger.log('warn', `a key that is no longer used stayed in the keychain: ${String(error)}`),
       );
   }
 
-  async #inKeychain(by: Keychain['by'], held: string): Promise<Buffer | null> {
+  async #loadFromKeychain(by: Keychain['by'], held: string): Promise<Buffer | null> {
     const keychain = this.#options.keychains.find((each) => each.by === by);
     if (keychain === undefined)
       throw new UsageError(
         'KeychainFailed',
         'the saved passwords can be opened by the desktop app only: its key is not in a keychain that other programs reach',
       );
-    const text = await refusing(keychain, () => keychain.recall(held));
+    const text = await withKeychainErrors(keychain, () => keychain.loadKey(held));
     return text === null ? null : Buffer.from(text, 'base64');
   }
 
-  async #underPassphrase(lock: PassphraseLock, insist: boolean): Promise<Buffer | null> {
-    const { given, logger, canAsk, onQuestion } = this.#options;
-    const ready = await given();
-    if (ready !== null && this.#misfit !== lock.sealed) {
-      const key = await unlockKey(lock, ready);
+  async #loadWithPassphrase(lock: PassphraseEncryptedKey, forcePrompt: boolean): Promise<Buffer | null> {
+    const { readPassphrase, logger, canPrompt, onPromptOpened } = this.#options;
+    const configuredPassphrase = await readPassphrase();
+    if (configuredPassphrase !== null && this.#mismatchedLock !== lock.sealed) {
+      const key = await decryptKeyWithPassphrase(lock, configuredPassphrase);
       if (key !== null) return key;
-      this.#misfit = lock.sealed;
+      this.#mismatchedLock = lock.sealed;
       logger.log('warn', 'the passphrase of the environment is not that of the saved passwords');
     }
-    if (this.#question !== null) return this.#question.answer;
-    if (!canAsk() || (this.#declined && !insist)) return null;
+    if (this.#prompt !== null) return this.#prompt.answer;
+    if (!canPrompt() || (this.#declined && !forcePrompt)) return null;
     let settle: (key: Buffer | null) => void = () => undefined;
     const answer = new Promise<Buffer | null>((resolve) => {
       settle = resolve;
     });
-    this.#question = { answer, settle };
-    onQuestion();
+    this.#prompt = { answer, settle };
+    onPromptOpened();
     return answer;
   }
 }
 
-/** Names a key, not secret. */
-export const addressOf = (place: KeyPlace): string =>
-  place.by === 'memory' ? '' : place.by === 'passphrase' ? place.lock.sealed : `${place.by} ${place.held}`;
+/** Returns a string that identifies a master key. The string is not secret. */
+export const getMasterKeyId = (location: MasterKeyLocation): string =>
+  location.by === 'memory' ? '' : location.by === 'passphrase' ? location.lock.sealed : `${location.by} ${location.held}`;
 
-async function refusing<T>({ by }: Keychain, work: () => Promise<T>): Promise<T> {
+async function withKeychainErrors<T>({ by }: Keychain, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
-    const who = by === 'desktop' ? "Electron's keychain" : "the system's keychain";
-    throw new UsageError('KeychainFailed', `${who} refused: ${errorMessage(error)}`);
+    const keychainLabel = by === 'desktop' ? "Electron's keychain" : "the system's keychain";
+    throw new UsageError('KeychainFailed', `${keychainLabel} refused: ${errorMessage(error)}`);
   }
 }

@@ -1,9 +1,7 @@
-/** Secrets that end with the process. */
-
 import type { SecretStore } from '../../app/service/ports.ts';
 
-/** Keeps secrets in memory only, whatever the machine has. */
-export function memorySecrets(): SecretStore {
+/** Creates a secret store that keeps secrets in memory only, even if the machine has a keychain. */
+export function createMemorySecretStore(): SecretStore {
   const secrets = new Map<string, string>();
   return {
     get: (key) => Promise.resolve(secrets.get(key) ?? null),

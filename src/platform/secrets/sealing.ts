@@ -1,6 +1,7 @@
 /**
- * Secrets as ciphertext: AES-256-GCM under one key for the file, and that key under a passphrase by scrypt.
- * Must hold: a nonce is never used twice with one key; what was sealed under one name does not open under another.
+ * Encrypts secrets with AES-256-GCM under one master key. That key can in turn be encrypted with a key derived from a
+ * passphrase by scrypt. A nonce is never reused with the same key, and a secret can be decrypted only under the name
+ * with which it was encrypted.
  */
 
 import { Buffer } from 'node:buffer';
@@ -13,63 +14,67 @@ const TAG_BYTES = 16;
 const SALT_BYTES = 16;
 const KEY_NAME = 'key';
 
-/** What scrypt costs: N and r make the memory (128 * N * r bytes), p the time. */
+/** The cost parameters of scrypt. `n` and `r` determine the memory (128 * n * r bytes), and `p` multiplies the time. */
 export interface ScryptCost {
   readonly n: number;
   readonly r: number;
   readonly p: number;
 }
 
-/** 128 MB, about half a second. */
-export const SCRYPT_COST: ScryptCost = { n: 131_072, r: 8, p: 1 };
-/** A damaged file must not take all memory. */
-const SCRYPT_BYTES_MAX = 1024 ** 3;
+/** These parameters need 128 MB and about half a second. */
+export const DEFAULT_SCRYPT_COST: ScryptCost = { n: 131_072, r: 8, p: 1 };
+/** Limits the memory, so that a damaged file with huge parameters cannot exhaust it. */
+const MAX_SCRYPT_BYTES = 1024 ** 3;
 
-/** A key under a passphrase. */
-export interface PassphraseLock extends ScryptCost {
+/** A master key that is encrypted with a passphrase, together with the scrypt parameters. */
+export interface PassphraseEncryptedKey extends ScryptCost {
   readonly salt: string;
   readonly sealed: string;
 }
 
-export const newKey = (): Buffer => randomBytes(KEY_BYTES);
+export const generateMasterKey = (): Buffer => randomBytes(KEY_BYTES);
 
-/** @param name what it belongs to; it opens under the same name only */
-export function seal(key: Buffer, name: string, secret: string | Buffer): string {
+/**
+ * Encrypts a secret and returns it as base64.
+ *
+ * @param name The name of the secret. It is authenticated, so decryption requires the same name.
+ */
+export function encryptSecret(key: Buffer, name: string, secret: string | Buffer): string {
   const nonce = randomBytes(NONCE_BYTES);
   const cipher = createCipheriv(CIPHER, key, nonce).setAAD(Buffer.from(name));
   const bytes = Buffer.concat([cipher.update(secret as string, 'utf8'), cipher.final()]);
   return Buffer.concat([nonce, cipher.getAuthTag(), bytes]).toString('base64');
 }
 
-/** @returns null when it is damaged, or was sealed with another key or under another name */
-export function unseal(key: Buffer, name: string, sealed: string): Buffer | null {
-  const all = Buffer.from(sealed, 'base64');
-  if (all.length < NONCE_BYTES + TAG_BYTES) return null;
-  const decipher = createDecipheriv(CIPHER, key, all.subarray(0, NONCE_BYTES), { authTagLength: TAG_BYTES });
-  decipher.setAAD(Buffer.from(name)).setAuthTag(all.subarray(NONCE_BYTES, NONCE_BYTES + TAG_BYTES));
+/** Decrypts a secret. Returns null if the ciphertext is damaged, or if the key or the name is wrong. */
+export function decryptSecret(key: Buffer, name: string, sealed: string): Buffer | null {
+  const payload = Buffer.from(sealed, 'base64');
+  if (payload.length < NONCE_BYTES + TAG_BYTES) return null;
+  const decipher = createDecipheriv(CIPHER, key, payload.subarray(0, NONCE_BYTES), { authTagLength: TAG_BYTES });
+  decipher.setAAD(Buffer.from(name)).setAuthTag(payload.subarray(NONCE_BYTES, NONCE_BYTES + TAG_BYTES));
   try {
-    return Buffer.concat([decipher.update(all.subarray(NONCE_BYTES + TAG_BYTES)), decipher.final()]);
+    return Buffer.concat([decipher.update(payload.subarray(NONCE_BYTES + TAG_BYTES)), decipher.final()]);
   } catch {
     return null;
   }
 }
 
-/** Puts a key under a passphrase, with a salt of its own. */
-export async function lockKey(key: Buffer, passphrase: string, cost: ScryptCost): Promise<PassphraseLock> {
+/** Encrypts a master key with a passphrase and a new random salt. */
+export async function encryptKeyWithPassphrase(key: Buffer, passphrase: string, cost: ScryptCost): Promise<PassphraseEncryptedKey> {
   const salt = randomBytes(SALT_BYTES);
   const { n, r, p } = cost;
-  return { n, r, p, salt: salt.toString('base64'), sealed: seal(await derive(passphrase, salt, cost), KEY_NAME, key) };
+  return { n, r, p, salt: salt.toString('base64'), sealed: encryptSecret(await deriveKey(passphrase, salt, cost), KEY_NAME, key) };
 }
 
-/** @returns null when it is another passphrase */
-export async function unlockKey(lock: PassphraseLock, passphrase: string): Promise<Buffer | null> {
-  return unseal(await derive(passphrase, Buffer.from(lock.salt, 'base64'), lock), KEY_NAME, lock.sealed);
+/** Decrypts a master key. Returns null if the passphrase is wrong. */
+export async function decryptKeyWithPassphrase(lock: PassphraseEncryptedKey, passphrase: string): Promise<Buffer | null> {
+  return decryptSecret(await deriveKey(passphrase, Buffer.from(lock.salt, 'base64'), lock), KEY_NAME, lock.sealed);
 }
 
-function derive(passphrase: string, salt: Buffer, { n, r, p }: ScryptCost): Promise<Buffer> {
-  const options: ScryptOptions = { N: n, r, p, maxmem: SCRYPT_BYTES_MAX };
+function deriveKey(passphrase: string, salt: Buffer, { n, r, p }: ScryptCost): Promise<Buffer> {
+  const options: ScryptOptions = { N: n, r, p, maxmem: MAX_SCRYPT_BYTES };
   return new Promise((resolve, reject) => {
-    // The same letters typed on two keyboards may come as different code points.
+    // Normalize the passphrase, because different keyboards can produce different code points for the same characters.
     scrypt(passphrase.normalize('NFKC'), salt, KEY_BYTES, options, (error, key) =>
       error === null ? resolve(key) : reject(error),
     );

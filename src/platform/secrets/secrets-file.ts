@@ -1,82 +1,90 @@
 /**
- * The file of the secrets, shared by every process of the app on this machine.
- * Each change is a new file with the next number, `secrets/<n>.json`, which only one process can make; the highest
- * number counts. Must hold: after a crash there is the document before or after a change; two processes that change it
- * at one time lose nothing of each other.
+ * The secrets file, which all processes of the app on this machine share. Each change creates the next numbered file,
+ * `secrets/<n>.json`, which only one process can do. The highest number is the current version. A crash leaves the
+ * document as it was before or after a change, and concurrent changes are never lost.
  */
 
 import { randomBytes } from 'node:crypto';
 import { copyFile, link, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { errorMessage, systemCode } from '../../core/base/thrown.ts';
+import { errorMessage, getSystemErrorCode } from '../../core/base/thrown.ts';
 import { UsageError } from '../../core/model/errors.ts';
-import { replaceFile } from '../files/node-store.ts';
+import { replaceFileAtomically } from '../files/node-store.ts';
 import { renameWithRetry } from '../files/rename.ts';
-import { syncFolder } from '../files/file-bytes.ts';
-import type { PassphraseLock } from './sealing.ts';
+import { syncDirectory } from '../files/file-bytes.ts';
+import type { PassphraseEncryptedKey } from './sealing.ts';
 
-const SCHEMA = 1;
-const TRIES_MAX = 1_000;
-/** Of the last changes, so that a process sees whether its own is among them. */
-const CHANGES_KEPT = 100;
-const NO_LINKS = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EMLINK'];
+const SCHEMA_VERSION = 1;
+const MAX_ATTEMPTS = 1_000;
+/**
+ * The number of recent change ids stored in the file. A process uses them to check that its own change was included.
+ */
+const MAX_CHANGE_IDS = 100;
+const NO_HARD_LINK_CODES = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EMLINK'];
 
-/** Where the key of the secrets is. */
-export type KeyPlace =
-  /** Nothing is to be stored. */
+/** Describes where the master key of the secrets is stored. */
+export type MasterKeyLocation =
+  /** There is no master key, and secrets are never written to disk. */
   | { readonly by: 'memory' }
-  /** `held`: what the keychain finds it by. */
+  /** `held` is the reference with which the keychain finds the key. */
   | { readonly by: 'keychain' | 'desktop'; readonly held: string }
-  | { readonly by: 'passphrase'; readonly lock: PassphraseLock };
+  | { readonly by: 'passphrase'; readonly lock: PassphraseEncryptedKey };
 
 export interface SecretsDocument {
-  readonly key: KeyPlace;
-  /** Sealed, by name. */
+  readonly key: MasterKeyLocation;
+  /** The encrypted secrets, by name. */
   readonly secrets: Readonly<Record<string, string>>;
 }
 
-interface Version {
+interface FileVersion {
   readonly number: number;
   readonly document: SecretsDocument | null;
   readonly changes: readonly string[];
 }
 
 export interface SecretsFile {
-  /** @returns null when there is none yet @throws UsageError StoreFailed when it cannot be read */
+  /**
+   * Returns the current document, or null if there is none yet.
+   *
+   * @throws UsageError with code StoreFailed if the file cannot be read.
+   */
   load(): Promise<SecretsDocument | null>;
   /**
-   * Replaces the document. @param edit called again when another process was faster; null: leave it as it is
-   * @returns what is there now
-   * @throws UsageError StoreFailed; whatever `edit` throws
+   * Updates the document atomically.
+   *
+   * @param edit Returns the new document, or null for no change. It is called again if another process changed the file
+   *   first.
+   * @returns The document after the update.
+   * @throws UsageError with code StoreFailed, or any error from `edit`.
    */
-  change(edit: (now: SecretsDocument | null) => Promise<SecretsDocument | null>): Promise<SecretsDocument | null>;
-  /** Leaves a copy of what is there under a name that nothing replaces. @returns where */
-  keepCopy(): Promise<string>;
+  change(edit: (current: SecretsDocument | null) => Promise<SecretsDocument | null>): Promise<SecretsDocument | null>;
+  /** Copies the current version to a file that later changes do not remove, and returns its path. */
+  createBackup(): Promise<string>;
 }
 
-/** @param folder absolute; made with the first change */
-export function secretsFile(folder: string): SecretsFile {
+/** @param folder An absolute path. The folder is created by the first change. */
+export function openSecretsFile(folder: string): SecretsFile {
   return {
-    load: async () => (await told(() => latest(folder))).document,
+    load: async () => (await withStoreErrors(() => readLatestVersion(folder))).document,
     async change(edit) {
-      for (let tries = 0; tries < TRIES_MAX; tries++) {
-        const now = await told(() => latest(folder));
-        const next = await edit(now.document);
-        if (next === null) return now.document;
-        if (await told(() => add(folder, now, next))) return next;
+      for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
+        const current = await withStoreErrors(() => readLatestVersion(folder));
+        const next = await edit(current.document);
+        if (next === null) return current.document;
+        if (await withStoreErrors(() => writeNextVersion(folder, current, next))) return next;
       }
       throw new UsageError('StoreFailed', 'the passwords could not be saved: other processes change them all the time');
     },
-    async keepCopy() {
-      const { number } = await told(() => latest(folder));
+    async createBackup() {
+      const { number } = await withStoreErrors(() => readLatestVersion(folder));
       const copy = join(folder, `unopened-${number}.json`);
-      await told(() => copyFile(join(folder, `${number}.json`), copy));
+      await withStoreErrors(() => copyFile(join(folder, `${number}.json`), copy));
       return copy;
     },
   };
 }
 
-async function told<T>(work: () => Promise<T>): Promise<T> {
+async function withStoreErrors<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
@@ -85,21 +93,21 @@ async function told<T>(work: () => Promise<T>): Promise<T> {
   }
 }
 
-async function numbers(folder: string): Promise<number[]> {
-  const names = await readdir(folder).catch(absent([] as string[]));
+async function listVersionNumbers(folder: string): Promise<number[]> {
+  const names = await readdir(folder).catch(defaultIfMissing([] as string[]));
   return names.flatMap((name) => (/^\d{1,15}\.json$/.test(name) ? [Number.parseInt(name, 10)] : []));
 }
 
-async function latest(folder: string): Promise<Version> {
+async function readLatestVersion(folder: string): Promise<FileVersion> {
   for (;;) {
-    const number = Math.max(0, ...(await numbers(folder)));
+    const number = Math.max(0, ...(await listVersionNumbers(folder)));
     if (number === 0) return { number, document: null, changes: [] };
     const file = join(folder, `${number}.json`);
-    const text = await readFile(file, 'utf8').catch(absent(null));
-    // Gone meanwhile: there is a newer one.
+    const text = await readFile(file, 'utf8').catch(defaultIfMissing(null));
+    // The file was removed after the listing, so a newer version exists.
     if (text === null) continue;
-    const read = parse(text);
-    if (read !== null) return { number, ...read };
+    const parsed = parse(text);
+    if (parsed !== null) return { number, ...parsed };
     throw new UsageError(
       'StoreFailed',
       `${file} is damaged, or of a newer Zooscope: the passwords in it cannot be read (move it away to begin anew)`,
@@ -107,24 +115,24 @@ async function latest(folder: string): Promise<Version> {
   }
 }
 
-function parse(text: string): Omit<Version, 'number'> | null {
+function parse(text: string): Omit<FileVersion, 'number'> | null {
   try {
     const { schema, changes, key, secrets } = JSON.parse(text) as SecretsDocument & {
       schema: number;
       changes: string[];
     };
-    const whole =
-      schema === SCHEMA &&
+    const isValid =
+      schema === SCHEMA_VERSION &&
       Array.isArray(changes) &&
-      isKeyPlace(key) &&
+      isMasterKeyLocation(key) &&
       Object.values(secrets).every((sealed) => typeof sealed === 'string');
-    return whole ? { document: { key, secrets }, changes } : null;
+    return isValid ? { document: { key, secrets }, changes } : null;
   } catch {
     return null;
   }
 }
 
-function isKeyPlace(key: KeyPlace): boolean {
+function isMasterKeyLocation(key: MasterKeyLocation): boolean {
   if (key.by === 'passphrase')
     return (
       typeof key.lock.salt === 'string' &&
@@ -134,59 +142,61 @@ function isKeyPlace(key: KeyPlace): boolean {
   return key.by === 'memory' || (['keychain', 'desktop'].includes(key.by) && typeof key.held === 'string');
 }
 
-/** @returns false when another process was faster */
-async function add(folder: string, before: Version, document: SecretsDocument): Promise<boolean> {
+/** Writes the next version. Returns false if another process wrote it first. */
+async function writeNextVersion(folder: string, before: FileVersion, document: SecretsDocument): Promise<boolean> {
   const number = before.number + 1;
-  const mine = randomBytes(6).toString('hex');
+  const changeId = randomBytes(6).toString('hex');
   const file = join(folder, `${number}.json`);
-  const fresh = `${file}.${mine}`;
-  const changes = [...before.changes, mine].slice(-CHANGES_KEPT);
+  const temporaryFile = `${file}.${changeId}`;
+  const changes = [...before.changes, changeId].slice(-MAX_CHANGE_IDS);
   try {
-    await replaceFile(fresh, `${JSON.stringify({ schema: SCHEMA, ...document, changes }, null, 2)}\n`);
-    if (!(await takeName(fresh, file))) return false;
+    await replaceFileAtomically(temporaryFile, `${JSON.stringify({ schema: SCHEMA_VERSION, ...document, changes }, null, 2)}\n`);
+    if (!(await publishIfAbsent(temporaryFile, file))) return false;
   } catch (error) {
-    // A faster process tidied up.
-    if (systemCode(error) === 'ENOENT') return false;
+    // Another process wrote this version first and removed our temporary file during its cleanup.
+    if (getSystemErrorCode(error) === 'ENOENT') return false;
     throw error;
   } finally {
-    await rm(fresh, { force: true });
+    await rm(temporaryFile, { force: true });
   }
-  await syncFolder(folder);
-  // The name was free, too, when others went past it long ago and tidied up: then what they wrote does not hold this.
-  const now = await latest(folder);
-  if (now.number > number && !now.changes.includes(mine)) {
+  await syncDirectory(folder);
+  // The name is also free if other processes have already passed this version and removed it. Their newer version then
+  // lacks this change.
+  const current = await readLatestVersion(folder);
+  if (current.number > number && !current.changes.includes(changeId)) {
     await rm(file, { force: true });
     return false;
   }
-  await tidy(folder, number);
+  await removeOldVersions(folder, number);
   return true;
 }
 
-/** Gives a file its name, unless that is taken. */
-async function takeName(fresh: string, file: string): Promise<boolean> {
+/** Gives the temporary file its final name. Returns false if that name already exists. */
+async function publishIfAbsent(temporaryFile: string, file: string): Promise<boolean> {
   try {
-    await link(fresh, file);
+    await link(temporaryFile, file);
   } catch (error) {
-    if (systemCode(error) === 'EEXIST') return false;
-    if (!NO_LINKS.includes(systemCode(error))) throw error;
-    // Some file systems have no links: two processes at the very same moment are not told apart there.
-    if ((await readFile(file).catch(absent(null))) !== null) return false;
-    await renameWithRetry(fresh, file);
+    if (getSystemErrorCode(error) === 'EEXIST') return false;
+    if (!NO_HARD_LINK_CODES.includes(getSystemErrorCode(error))) throw error;
+    // Some file systems have no hard links. This fallback is not atomic, so two simultaneous writers can overwrite each
+    // other.
+    if ((await readFile(file).catch(defaultIfMissing(null))) !== null) return false;
+    await renameWithRetry(temporaryFile, file);
   }
   return true;
 }
 
-/** Removes what came before, and what killed processes left of it. */
-async function tidy(folder: string, number: number): Promise<void> {
+/** Removes older versions, and the temporary files that killed processes left behind. */
+async function removeOldVersions(folder: string, number: number): Promise<void> {
   const old = (await readdir(folder)).filter(
     (name) => /^\d+\.json/.test(name) && name !== `${number}.json` && Number.parseInt(name, 10) <= number,
   );
   await Promise.all(old.map((name) => rm(join(folder, name), { force: true }).catch(() => undefined)));
 }
 
-const absent =
+const defaultIfMissing =
   <T>(value: T) =>
   (error: unknown): T => {
-    if (systemCode(error) === 'ENOENT') return value;
+    if (getSystemErrorCode(error) === 'ENOENT') return value;
     throw error;
   };

@@ -1,103 +1,103 @@
 /**
- * The secrets of every host on this machine: what the desktop app saved, the command line finds.
- * Must hold: nothing is written in the clear; a secret that was stored stays until it is replaced or removed; without a
- * keychain and without a decision of the person, secrets stay in memory.
+ * The secret store that the desktop app and the CLI share on this machine. Secrets are never written in plaintext, and
+ * a stored secret stays until it is replaced or removed. If there is no keychain and no passphrase has been set,
+ * secrets are kept in memory only.
  */
 
 import { Emitter } from '../../core/base/emitter.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { UsageError } from '../../core/model/errors.ts';
-import type { SecretKeeping, SecretsState, SecretStore, SecretsWish } from '../../app/service/ports.ts';
+import type { SecretStorageControl, SecretStorageState, SecretStore, SecretStorageRequest } from '../../app/service/ports.ts';
 import type { Keychain } from './keychain.ts';
-import { addressOf, Keys } from './keys.ts';
-import { SCRYPT_COST, seal, unseal, type ScryptCost } from './sealing.ts';
-import { secretsFile, type KeyPlace, type SecretsDocument, type SecretsFile } from './secrets-file.ts';
+import { getMasterKeyId, MasterKeyProvider } from './keys.ts';
+import { DEFAULT_SCRYPT_COST, encryptSecret, decryptSecret, type ScryptCost } from './sealing.ts';
+import { openSecretsFile, type MasterKeyLocation, type SecretsDocument, type SecretsFile } from './secrets-file.ts';
 
-/** Secrets of an earlier release, which move over. */
-export interface FormerSecrets {
-  /** Those that open. */
+/** The secret store of an earlier release, whose secrets are migrated to the vault. */
+export interface LegacySecretStore {
+  /** Returns the secrets that can be decrypted. */
   load(): Promise<ReadonlyMap<string, string>>;
-  /** Forgets those that have moved. */
-  forget(names: readonly string[]): Promise<void>;
+  /** Removes the named secrets from the old store. */
+  remove(names: readonly string[]): Promise<void>;
 }
 
-export interface VaultOptions {
-  /** Absolute; made with the first secret. */
+export interface SecretVaultOptions {
+  /** An absolute path. The folder is created when the first secret is saved. */
   readonly folder: string;
-  /** process.platform, for the name of the keychain. */
+  /** The value of `process.platform`, which determines the keychain's display name. */
   readonly platform: string;
   readonly keychains: readonly Keychain[];
-  /** The passphrase of the environment or a file; null: there is none. */
-  readonly given: () => Promise<string | null>;
-  readonly former?: FormerSecrets | undefined;
+  /** Returns the passphrase from the environment or a file, or null if none is configured. */
+  readonly readPassphrase: () => Promise<string | null>;
+  readonly former?: LegacySecretStore | undefined;
   readonly logger: Logger;
-  /** Cheaper in tests. */
+  /** The scrypt parameters. Tests use cheaper ones. */
   readonly cost?: ScryptCost | undefined;
 }
 
-export type Vault = SecretStore & { readonly keeping: SecretKeeping };
+export type SecretVault = SecretStore & { readonly keeping: SecretStorageControl };
 
-/** Nothing is opened before the first call. */
-export function openVault(options: VaultOptions): Vault {
-  return new SealedVault(options);
+/** Creates the vault. No file or keychain is accessed until the first call. */
+export function openSecretVault(options: SecretVaultOptions): SecretVault {
+  return new EncryptedVault(options);
 }
 
-interface Made {
-  readonly place: KeyPlace;
+interface CreatedMasterKey {
+  readonly place: MasterKeyLocation;
   readonly key: Buffer;
 }
 
-class SealedVault implements Vault, SecretKeeping {
+class EncryptedVault implements SecretVault, SecretStorageControl {
   readonly keeping = this;
-  readonly changed = new Emitter<SecretsState>();
-  readonly #options: VaultOptions;
+  readonly changed = new Emitter<SecretStorageState>();
+  readonly #options: SecretVaultOptions;
   readonly #file: SecretsFile;
-  readonly #keys: Keys;
+  readonly #keys: MasterKeyProvider;
   #memory = new Map<string, string>();
-  #former: FormerSecrets | null;
-  /** The place for the very first secret, made once however often writing it is tried. */
-  #first: Promise<Made | null> | null = null;
+  #legacy: LegacySecretStore | null;
+  /** The master key for the very first secret. It is created only once, even if the write is retried. */
+  #firstKey: Promise<CreatedMasterKey | null> | null = null;
 
-  constructor(options: VaultOptions) {
-    const { folder, keychains, given, logger, former, cost = SCRYPT_COST } = options;
+  constructor(options: SecretVaultOptions) {
+    const { folder, keychains, readPassphrase, logger, former: legacy, cost = DEFAULT_SCRYPT_COST } = options;
     this.#options = options;
-    this.#file = secretsFile(folder);
-    this.#former = former ?? null;
-    this.#keys = new Keys({
+    this.#file = openSecretsFile(folder);
+    this.#legacy = legacy ?? null;
+    this.#keys = new MasterKeyProvider({
       keychains,
-      given,
+      readPassphrase,
       cost,
       logger,
-      canAsk: () => this.changed.size > 0,
-      onQuestion: () => void this.#tell(),
+      canPrompt: () => this.changed.size > 0,
+      onPromptOpened: () => void this.#emitState(),
     });
   }
 
   async get(name: string): Promise<string | null> {
-    const kept = this.#memory.get(name);
-    if (kept !== undefined) return kept;
-    const former = await this.#moveFormer();
+    const inMemory = this.#memory.get(name);
+    if (inMemory !== undefined) return inMemory;
+    const legacy = await this.#migrateLegacy();
     const document = await this.#file.load();
     const sealed = document?.secrets[name];
-    if (document === null || sealed === undefined) return former.get(name) ?? null;
-    const key = await this.#keys.find(document.key, false).catch((error: unknown) => this.#warn(error));
-    const secret = key === null ? null : unseal(key, name, sealed);
+    if (document === null || sealed === undefined) return legacy.get(name) ?? null;
+    const key = await this.#keys.getKey(document.key, false).catch((error: unknown) => this.#warn(error));
+    const secret = key === null ? null : decryptSecret(key, name, sealed);
     if (key !== null && secret === null)
       this.#options.logger.log('warn', 'a stored password is damaged: it is asked for again');
     return secret?.toString('utf8') ?? null;
   }
 
   async set(name: string, secret: string): Promise<void> {
-    await this.#moveFormer();
-    const now = await this.#put([[name, secret]], true);
+    await this.#migrateLegacy();
+    const now = await this.#store([[name, secret]], true);
     if (now) this.#memory.delete(name);
     else this.#memory.set(name, secret);
-    await this.#tell();
+    await this.#emitState();
   }
 
   async remove(name: string): Promise<void> {
     this.#memory.delete(name);
-    await this.#former?.forget([name]);
+    await this.#legacy?.remove([name]);
     await this.#file.change(async (now) => {
       if (now?.secrets[name] === undefined) return null;
       const { [name]: _gone, ...secrets } = now.secrets;
@@ -105,15 +105,15 @@ class SealedVault implements Vault, SecretKeeping {
     });
   }
 
-  async state(): Promise<SecretsState> {
+  async state(): Promise<SecretStorageState> {
     const document = await this.#file.load();
-    const { keychain, problem } = await this.#keys.usable();
-    const by = document?.key.by ?? (await this.#byItself(keychain));
+    const { keychain, problem } = await this.#keys.findUsableKeychain();
+    const by = document?.key.by ?? (await this.#getDefaultLocation(keychain));
     const place =
       by === 'passphrase'
         ? 'passphraseFile'
         : by === 'keychain'
-          ? keychainName(this.#options.platform)
+          ? getKeychainName(this.#options.platform)
           : by === 'desktop'
             ? 'desktopKeychain'
             : 'memory';
@@ -121,149 +121,163 @@ class SealedVault implements Vault, SecretKeeping {
       kind: by === 'desktop' ? 'keychain' : by,
       place,
       chosen: document !== null || by !== 'memory',
-      locked: document?.key.by === 'passphrase' && !this.#keys.isKnown(document.key),
-      asked: this.#keys.asked,
+      locked: document?.key.by === 'passphrase' && !this.#keys.isCached(document.key),
+      asked: this.#keys.isPromptOpen,
       keychainProblem: keychain === null ? problem : null,
     };
   }
 
-  async unlock(passphrase: string | null): Promise<SecretsState> {
+  async unlock(passphrase: string | null): Promise<SecretStorageState> {
     await this.#keys.unlock(passphrase === null ? null : ((await this.#file.load())?.key ?? null), passphrase);
-    await this.#tell();
+    await this.#emitState();
     return this.state();
   }
 
-  async keep(wish: SecretsWish): Promise<SecretsState> {
-    const made = await this.#make(wish);
+  async keep(request: SecretStorageRequest): Promise<SecretStorageState> {
+    const created = await this.#createMasterKey(request);
     try {
-      await this.#moveAll(wish, made);
+      await this.#moveAll(request, created);
     } catch (error) {
-      if (made !== null) await this.#keys.forget(made.place);
+      if (created !== null) await this.#keys.deleteFromKeychain(created.place);
       throw error;
     }
-    await this.#tell();
+    await this.#emitState();
     return this.state();
   }
 
-  /** @param made where everything goes; null: into memory */
-  async #moveAll({ anew = false, current }: SecretsWish, made: Made | null): Promise<void> {
-    const former = (await this.#former?.load()) ?? new Map<string, string>();
-    let before: KeyPlace = { by: 'memory' };
-    let all = new Map<string, string>();
+  /**
+   * Re-encrypts all secrets under a new master key.
+   *
+   * @param created The new key, or null to keep the secrets in memory only.
+   */
+  async #moveAll({ anew: discardExisting = false, current }: SecretStorageRequest, created: CreatedMasterKey | null): Promise<void> {
+    const legacy = (await this.#legacy?.load()) ?? new Map<string, string>();
+    let before: MasterKeyLocation = { by: 'memory' };
+    let secretsByName = new Map<string, string>();
     await this.#file.change(async (now) => {
       before = now?.key ?? before;
-      all = new Map([...former, ...(now === null || anew ? [] : await this.#open(now, current)), ...this.#memory]);
-      return made === null
+      secretsByName = new Map([...legacy, ...(now === null || discardExisting ? [] : await this.#decryptAll(now, current)), ...this.#memory]);
+      return created === null
         ? { key: { by: 'memory' }, secrets: {} }
-        : { key: made.place, secrets: sealAll(made.key, all) };
+        : { key: created.place, secrets: encryptAll(created.key, secretsByName) };
     });
-    this.#memory = made === null ? all : new Map();
-    if (made !== null) this.#keys.remember(made.place, made.key);
-    await this.#former?.forget([...former.keys()]);
-    await this.#keys.forget(before);
+    this.#memory = created === null ? secretsByName : new Map();
+    if (created !== null) this.#keys.cacheKey(created.place, created.key);
+    await this.#legacy?.remove([...legacy.keys()]);
+    await this.#keys.deleteFromKeychain(before);
   }
 
-  /** What a document holds, opened with the passphrase until now, which a change of it needs. */
-  async #open(document: SecretsDocument, current: string | undefined): Promise<[string, string][]> {
+  /**
+   * Decrypts all secrets in a document. If the document is protected by a passphrase, the current passphrase is
+   * required.
+   */
+  async #decryptAll(document: SecretsDocument, current: string | undefined): Promise<[string, string][]> {
     if (document.key.by === 'passphrase') {
       if (current === undefined) throw new UsageError('SecretsLocked', 'the passphrase until now is needed as well');
       await this.#keys.unlock(document.key, current);
     }
     const names = Object.entries(document.secrets);
     if (names.length === 0) return [];
-    const key = await this.#keys.find(document.key, true);
-    if (key === null) await this.#setAside();
+    const key = await this.#keys.getKey(document.key, true);
+    if (key === null) await this.#backUpUnreadableFile();
     return names.flatMap(([name, text]) => {
-      const secret = key === null ? null : unseal(key, name, text);
+      const secret = key === null ? null : decryptSecret(key, name, text);
       return secret === null ? [] : [[name, secret.toString('utf8')]];
     });
   }
 
-  async #make({ kind, passphrase }: SecretsWish): Promise<Made | null> {
+  async #createMasterKey({ kind, passphrase }: SecretStorageRequest): Promise<CreatedMasterKey | null> {
     if (kind === 'memory') return null;
     if (kind === 'passphrase') {
       if (passphrase === undefined) throw new UsageError('SecretsLocked', 'a passphrase is needed');
-      return this.#keys.underNew(passphrase);
+      return this.#keys.createWithPassphrase(passphrase);
     }
-    const made = await this.#keys.intoKeychain();
-    if (made === null)
+    const created = await this.#keys.createInKeychain();
+    if (created === null)
       throw new UsageError(
         'KeychainFailed',
-        `there is no keychain that can be used: ${(await this.#keys.usable()).problem ?? ''}`,
+        `there is no keychain that can be used: ${(await this.#keys.findUsableKeychain()).problem ?? ''}`,
       );
-    return made;
+    return created;
   }
 
   /**
-   * Stores secrets. @param insist ask for a passphrase that was declined
-   * @returns false when that cannot be: nothing is to be stored, or it is locked and nobody insists
+   * Encrypts and stores secrets.
+   *
+   * @param forcePrompt Prompt for the passphrase even if the user declined before.
+   * @returns False if nothing was stored, because the vault is memory-only, or is locked and `forcePrompt` is false.
    */
-  async #put(entries: readonly (readonly [string, string])[], insist: boolean): Promise<boolean> {
+  async #store(entries: readonly (readonly [string, string])[], forcePrompt: boolean): Promise<boolean> {
     let stored = false;
     const edit = async (document: SecretsDocument | null): Promise<SecretsDocument | null> => {
-      const place = document?.key ?? (await (this.#first ??= this.#makeFirst()))?.place ?? { by: 'memory' };
-      const key = await this.#keys.find(place, insist);
+      const place = document?.key ?? (await (this.#firstKey ??= this.#createFirstKey()))?.place ?? { by: 'memory' };
+      const key = await this.#keys.getKey(place, forcePrompt);
       stored = key !== null;
-      if (key !== null) return { key: place, secrets: { ...document?.secrets, ...sealAll(key, entries) } };
-      if (place.by === 'passphrase' && insist)
+      if (key !== null) return { key: place, secrets: { ...document?.secrets, ...encryptAll(key, entries) } };
+      if (place.by === 'passphrase' && forcePrompt)
         throw new UsageError(
           'SecretsLocked',
           'the saved passwords are locked: without their passphrase no password can be saved',
         );
       if (place.by === 'passphrase' || place.by === 'memory') return null;
-      // The keychain has lost the key, so that nothing opens any more: what is there is put aside, and a new key begins.
-      await this.#setAside();
-      const made = await this.#keys.intoKeychain();
-      stored = made !== null;
-      if (made === null) return null;
-      this.#keys.remember(made.place, made.key);
-      return { key: made.place, secrets: sealAll(made.key, entries) };
+      // The keychain has lost the master key, so the stored secrets cannot be decrypted. Back up the file and start
+      // with a new key.
+      await this.#backUpUnreadableFile();
+      const created = await this.#keys.createInKeychain();
+      stored = created !== null;
+      if (created === null) return null;
+      this.#keys.cacheKey(created.place, created.key);
+      return { key: created.place, secrets: encryptAll(created.key, entries) };
     };
     try {
       const now = await this.#file.change(edit);
-      const first = await this.#first;
-      // Another process made the first one at the same moment.
-      if (first !== null && now !== null && addressOf(first.place) !== addressOf(now.key))
-        await this.#keys.forget(first.place);
+      const first = await this.#firstKey;
+      // Another process created the first master key concurrently, so ours is unused.
+      if (first !== null && now !== null && getMasterKeyId(first.place) !== getMasterKeyId(now.key))
+        await this.#keys.deleteFromKeychain(first.place);
     } finally {
-      this.#first = null;
+      this.#firstKey = null;
     }
     return stored;
   }
 
-  async #makeFirst(): Promise<Made | null> {
-    const given = await this.#options.given();
-    const made = given === null ? await this.#keys.intoKeychain() : await this.#keys.underNew(given);
-    if (made !== null) this.#keys.remember(made.place, made.key);
-    return made;
+  async #createFirstKey(): Promise<CreatedMasterKey | null> {
+    const readPassphrase = await this.#options.readPassphrase();
+    const created = readPassphrase === null ? await this.#keys.createInKeychain() : await this.#keys.createWithPassphrase(readPassphrase);
+    if (created !== null) this.#keys.cacheKey(created.place, created.key);
+    return created;
   }
 
-  async #byItself(keychain: Keychain | null): Promise<KeyPlace['by']> {
-    return (await this.#options.given()) === null ? (keychain?.by ?? 'memory') : 'passphrase';
+  async #getDefaultLocation(keychain: Keychain | null): Promise<MasterKeyLocation['by']> {
+    return (await this.#options.readPassphrase()) === null ? (keychain?.by ?? 'memory') : 'passphrase';
   }
 
-  /** Moves what an earlier release stored, as soon as it can. @returns what has not moved */
-  async #moveFormer(): Promise<ReadonlyMap<string, string>> {
-    const former = this.#former;
-    if (former === null) return new Map();
-    const all = await former.load();
+  /**
+   * Migrates the secrets of an earlier release if that is possible now.
+   *
+   * @returns The secrets that have not been migrated yet.
+   */
+  async #migrateLegacy(): Promise<ReadonlyMap<string, string>> {
+    const legacy = this.#legacy;
+    if (legacy === null) return new Map();
+    const secretsByName = await legacy.load();
     const present = (await this.#file.load())?.secrets ?? {};
-    const missing = [...all].filter(([name]) => present[name] === undefined);
+    const missing = [...secretsByName].filter(([name]) => present[name] === undefined);
     try {
-      if (missing.length > 0 && !(await this.#put(missing, false))) return all;
-      await former.forget([...all.keys()]);
+      if (missing.length > 0 && !(await this.#store(missing, false))) return secretsByName;
+      await legacy.remove([...secretsByName.keys()]);
     } catch (error) {
       this.#warn(error);
-      return all;
+      return secretsByName;
     }
-    this.#former = null;
+    this.#legacy = null;
     return new Map();
   }
 
-  async #setAside(): Promise<void> {
+  async #backUpUnreadableFile(): Promise<void> {
     this.#options.logger.log(
       'error',
-      `the stored passwords cannot be opened any more; they are kept as ${await this.#file.keepCopy()}`,
+      `the stored passwords cannot be opened any more; they are kept as ${await this.#file.createBackup()}`,
     );
   }
 
@@ -273,16 +287,16 @@ class SealedVault implements Vault, SecretKeeping {
     return null;
   }
 
-  async #tell(): Promise<void> {
+  async #emitState(): Promise<void> {
     const state = await this.state().catch((error: unknown) => this.#warn(error));
-    // A question may have been put or answered while the rest was read.
-    if (state !== null) this.changed.emit({ ...state, asked: this.#keys.asked });
+    // Read the prompt state again, because a prompt may have opened or closed while the rest of the state was loaded.
+    if (state !== null) this.changed.emit({ ...state, asked: this.#keys.isPromptOpen });
   }
 }
 
-const sealAll = (key: Buffer, entries: Iterable<readonly [string, string]>): Record<string, string> =>
-  Object.fromEntries([...entries].map(([name, secret]) => [name, seal(key, name, secret)]));
+const encryptAll = (key: Buffer, entries: Iterable<readonly [string, string]>): Record<string, string> =>
+  Object.fromEntries([...entries].map(([name, secret]) => [name, encryptSecret(key, name, secret)]));
 
-function keychainName(platform: string): SecretsState['place'] {
+function getKeychainName(platform: string): SecretStorageState['place'] {
   return platform === 'darwin' ? 'macKeychain' : platform === 'win32' ? 'windowsKeychain' : 'linuxKeychain';
 }

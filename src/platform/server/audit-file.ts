@@ -1,6 +1,6 @@
 /**
- * The audit log as a file that people and log collectors read, in the form and with the sizes of the configuration
- * that comes with Apache's server: `zookeeper_audit.log`, then `.1` to `.10`, the latter the oldest.
+ * Writes the audit log to a file, with the format and the rotation sizes of Apache ZooKeeper's default configuration.
+ * The current file is `zookeeper_audit.log`. Rotated files end in `.1` to `.10`, and `.10` is the oldest.
  */
 
 import { closeSync, existsSync, fstatSync, openSync, renameSync, writeSync } from 'node:fs';
@@ -8,12 +8,12 @@ import { join } from 'node:path';
 import type { Logger } from '../../core/base/logger.ts';
 import type { AuditSink } from '../../server/audit-trail.ts';
 
-const NAME = 'zookeeper_audit.log';
-const FILE_BYTES_MAX = 10 * 1024 * 1024;
-const OLDER_FILES = 10;
+const FILE_NAME = 'zookeeper_audit.log';
+const MAX_FILE_BYTES = 10 * 1024 * 1024;
+const MAX_ROTATED_FILES = 10;
 
 export interface AuditFile extends AuditSink {
-  /** Writes what is left. */
+  /** Flushes the pending lines and closes the file. */
   close(): void;
 }
 
@@ -24,32 +24,35 @@ export interface AuditFileOptions {
 }
 
 /**
- * Opens the file for appending. Lines of one turn are written together; a disk that refuses is told once and costs
- * lines, not the server.
+ * Opens the audit log for appending. Lines from the same event loop iteration are written together. A write error is
+ * logged once and loses lines, but does not stop the server.
  *
- * @throws the system's error when it cannot be opened
+ * @throws The file system's error if the file cannot be opened.
  */
-export function openAuditFile({ directory, logger, fileBytesMax = FILE_BYTES_MAX }: AuditFileOptions): AuditFile {
-  const path = join(directory, NAME);
-  /** null while it could not be opened again: a number that was closed may belong to another file by now. */
+export function openAuditFile({ directory, logger, fileBytesMax = MAX_FILE_BYTES }: AuditFileOptions): AuditFile {
+  const path = join(directory, FILE_NAME);
+  /**
+   * The file descriptor, or null if reopening failed. A closed descriptor must not be kept, because its number may be
+   * reused for another file.
+   */
   let file: number | null = openSync(path, 'a', 0o640);
   let bytes = fstatSync(file).size;
-  let waiting: string[] = [];
-  let refused = false;
+  let pendingLines: string[] = [];
+  let hasLoggedFailure = false;
   let isRotationBlocked = false;
 
-  const shut = (): void => {
-    const open = file;
+  const closeFile = (): void => {
+    const descriptor = file;
     file = null;
-    if (open !== null) closeSync(open);
+    if (descriptor !== null) closeSync(descriptor);
   };
   const reopen = (): number => {
     file = openSync(path, 'a', 0o640);
     bytes = fstatSync(file).size;
     return file;
   };
-  const roll = (): number => {
-    shut();
+  const rotateAndReopen = (): number => {
+    closeFile();
     try {
       rotate(path);
       isRotationBlocked = false;
@@ -61,36 +64,37 @@ export function openAuditFile({ directory, logger, fileBytesMax = FILE_BYTES_MAX
     return reopen();
   };
   const flush = (): void => {
-    if (waiting.length === 0) return;
-    const text = new TextEncoder().encode(waiting.join(''));
-    waiting = [];
+    if (pendingLines.length === 0) return;
+    const text = new TextEncoder().encode(pendingLines.join(''));
+    pendingLines = [];
     try {
-      let to = file ?? reopen();
-      if (bytes > 0 && bytes + text.length > fileBytesMax) to = roll();
-      for (let at = 0; at < text.length;) at += writeSync(to, text, at);
+      let target = file ?? reopen();
+      if (bytes > 0 && bytes + text.length > fileBytesMax) target = rotateAndReopen();
+      for (let offset = 0; offset < text.length;) offset += writeSync(target, text, offset);
       bytes += text.length;
-      refused = false;
+      hasLoggedFailure = false;
     } catch (error) {
-      if (!refused)
+      if (!hasLoggedFailure)
         logger.log('error', 'the audit log cannot be written: lines are lost', { path, reason: String(error) });
-      refused = true;
+      hasLoggedFailure = true;
     }
   };
   return {
     write(line, failed) {
-      if (waiting.push(`${stamp(new Date())} ${failed ? 'ERROR' : 'INFO'} audit.Slf4jAuditLogger: ${line}\n`) === 1)
+      if (pendingLines.push(`${formatTimestamp(new Date())} ${failed ? 'ERROR' : 'INFO'} audit.Slf4jAuditLogger: ${line}\n`) === 1)
         setImmediate(flush);
     },
     close() {
       flush();
-      shut();
+      closeFile();
     },
   };
 }
 
 /**
- * On Windows, a file that a log collector has open cannot be renamed, and then every write tries again. So the current
- * file moves first, and older ones move only up to the first gap: a failed attempt must not push out more of them.
+ * Rotates the log files. On Windows, a file that a log collector has open cannot be renamed, and every write then
+ * retries the rotation. So the current file is renamed first, and older files are shifted only up to the first gap.
+ * That way, failed attempts do not discard old files.
  */
 function rotate(path: string): void {
   if (!existsSync(path)) return;
@@ -99,26 +103,26 @@ function rotate(path: string): void {
   if (!isResumed) renameSync(path, `${path}.0`);
   try {
     let gap = 1;
-    while (gap < OLDER_FILES && existsSync(`${path}.${gap}`)) gap++;
-    for (let age = gap - 1; age >= 0; age--) moveIfThere(`${path}.${age}`, `${path}.${age + 1}`);
+    while (gap < MAX_ROTATED_FILES && existsSync(`${path}.${gap}`)) gap++;
+    for (let age = gap - 1; age >= 0; age--) renameIfExists(`${path}.${age}`, `${path}.${age + 1}`);
   } catch (error) {
     if (!isResumed) renameSync(`${path}.0`, path);
     throw error;
   }
 }
 
-function moveIfThere(from: string, to: string): void {
+function renameIfExists(from: string, target: string): void {
   try {
-    renameSync(from, to);
+    renameSync(from, target);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
   }
 }
 
-/** `2026-11-21 07:40:00,123`, in local time: logback's ISO8601. */
-function stamp(date: Date): string {
-  const two = (value: number): string => String(value).padStart(2, '0');
-  const day = `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())}`;
-  const time = `${two(date.getHours())}:${two(date.getMinutes())}:${two(date.getSeconds())}`;
+/** Formats a local time in Logback's ISO8601 format, for example `2026-11-21 07:40:00,123`. */
+function formatTimestamp(date: Date): string {
+  const padTwo = (value: number): string => String(value).padStart(2, '0');
+  const day = `${date.getFullYear()}-${padTwo(date.getMonth() + 1)}-${padTwo(date.getDate())}`;
+  const time = `${padTwo(date.getHours())}:${padTwo(date.getMinutes())}:${padTwo(date.getSeconds())}`;
   return `${day} ${time},${String(date.getMilliseconds()).padStart(3, '0')}`;
 }

@@ -1,56 +1,57 @@
 /**
- * Elections on Node's TCP sockets, in the clear or over TLS. In: what the election machine wants done on the network. Out: what happened there.
- * Must hold: nothing is told of a connection after its close; after close() no socket, listener or timer is left.
+ * Carries leader election traffic over Node's TCP sockets, in plaintext or over TLS. It performs the network effects
+ * that the election state machine requests, and reports network events back as inputs. No event is reported for a
+ * closed connection, and no socket, listener or timer remains after `close()`.
  */
 
 import { createServer, type Server, type Socket } from 'node:net';
-import type { NetworkEffect, NetworkInput } from '../../server/replication/election/network.ts';
+import type { ElectionNetworkEffect, ElectionNetworkInput } from '../../server/replication/election/network.ts';
 import { listenExclusively } from '../network/listen-exclusively.ts';
 import { ListenError } from './node-listener.ts';
-import { callPeer } from './peer-socket.ts';
+import { connectToPeer } from './peer-socket.ts';
 import type { QuorumTls } from '../tls/quorum-tls.ts';
-import type { TlsDoor } from '../tls/tls-door.ts';
+import type { TlsAcceptor } from '../tls/tls-door.ts';
 
-/** After a goodbye, a peer that neither reads nor closes is cut off. */
+/** After a graceful close has started, the socket is destroyed if the peer has not closed its side within this time. */
 const LINGER_MS = 1_000;
 
-type ConnectEffect = Extract<NetworkEffect, { readonly kind: 'connect' }>;
+type ConnectEffect = Extract<ElectionNetworkEffect, { readonly kind: 'connect' }>;
 
 export class NodeElectionNetwork {
-  readonly #onInput: (input: NetworkInput) => void;
+  readonly #onInput: (input: ElectionNetworkInput) => void;
   readonly #tls: QuorumTls | null;
   readonly #proxyPort: number | undefined;
   readonly #sockets = new Map<number, Socket>();
-  /** Every socket that is not closed yet, those of attempts and goodbyes included. */
-  readonly #open = new Set<Socket>();
+  /** Every socket that is not closed yet, including those that are still connecting or closing. */
+  readonly #allSockets = new Set<Socket>();
   #server: Server | null = null;
-  #door: TlsDoor | null = null;
+  #tlsAcceptor: TlsAcceptor | null = null;
   #nextLink = 1;
   #closed = false;
 
   /**
-   * @param onInput never called from within `perform`
-   * @param tls null: everything in the clear
+   * @param onInput Receives network events. It is never called synchronously from `perform`.
+   * @param tls The quorum TLS configuration, or null for plaintext.
    */
-  constructor(onInput: (input: NetworkInput) => void, tls: QuorumTls | null = null, proxyPort?: number) {
+  constructor(onInput: (input: ElectionNetworkInput) => void, tls: QuorumTls | null = null, proxyPort?: number) {
     this.#proxyPort = proxyPort;
     this.#onInput = onInput;
     this.#tls = tls;
   }
 
   /**
-   * Begins to accept connections on the election port.
+   * Starts accepting connections on the election port.
    *
-   * @param host null for every address of the machine
-   * @throws ListenError
+   * @param host The address to bind, or null for all addresses.
+   * @throws ListenError if the port cannot be bound.
    */
   async listen(host: string | null, port: number): Promise<void> {
     const admit = (socket: Socket): void => {
       if (this.#closed) socket.destroy();
-      else this.#onInput({ kind: 'accepted', link: this.#adopt(socket) });
+      else this.#onInput({ kind: 'accepted', link: this.#register(socket) });
     };
-    this.#door = this.#tls?.door('the election port', admit) ?? null;
-    const server = createServer({ noDelay: true }, this.#door?.take ?? admit);
+    this.#tlsAcceptor = this.#tls?.createAcceptor('the election port', admit) ?? null;
+    const server = createServer({ noDelay: true }, this.#tlsAcceptor?.accept ?? admit);
     this.#server = server;
     await listenExclusively(server, { host, port }).catch((error: unknown) => {
       const { message, code = 'unknown' } = error as NodeJS.ErrnoException;
@@ -60,8 +61,8 @@ export class NodeElectionNetwork {
     if (this.#closed) server.close();
   }
 
-  /** Carries out effects in their order. */
-  perform(effects: readonly NetworkEffect[]): void {
+  /** Performs the effects in order. */
+  perform(effects: readonly ElectionNetworkEffect[]): void {
     for (const effect of effects) {
       switch (effect.kind) {
         case 'connect':
@@ -76,13 +77,13 @@ export class NodeElectionNetwork {
     }
   }
 
-  /** Closes everything, at once. */
+  /** Closes the listener and all sockets immediately. */
   async close(): Promise<void> {
     this.#closed = true;
     const server = this.#server;
-    for (const socket of this.#open) socket.destroy();
+    for (const socket of this.#allSockets) socket.destroy();
     this.#sockets.clear();
-    this.#door?.close();
+    this.#tlsAcceptor?.close();
     if (server !== null) await new Promise<void>((resolve) => server.close(() => resolve()));
   }
 
@@ -90,45 +91,45 @@ export class NodeElectionNetwork {
     const { sid, addresses, timeoutMs } = effect;
     const address = addresses[index];
     if (address === undefined || this.#closed) {
-      this.#tell({ kind: 'connectFailed', sid, reason });
+      this.#emit({ kind: 'connectFailed', sid, reason });
       return;
     }
     const tls = this.#tls?.settings.callsOverTls === true ? this.#tls : null;
-    const attempt = callPeer(
+    const attempt = connectToPeer(
       { to: address, timeoutMs, tls, proxyPort: this.#proxyPort },
       (socket) => {
-        const link = this.#adopt(socket);
-        this.#tell({ kind: 'connected', sid, link });
+        const link = this.#register(socket);
+        this.#emit({ kind: 'connected', sid, link });
       },
-      (failed) => {
-        this.#open.delete(attempt);
-        this.#connect(effect, index + 1, `${address.host}:${address.port}: ${failed}`);
+      (failure) => {
+        this.#allSockets.delete(attempt);
+        this.#connect(effect, index + 1, `${address.host}:${address.port}: ${failure}`);
       },
     );
-    this.#open.add(attempt);
+    this.#allSockets.add(attempt);
   }
 
-  #adopt(socket: Socket): number {
+  #register(socket: Socket): number {
     const link = this.#nextLink++;
-    this.#open.add(socket);
+    this.#allSockets.add(socket);
     this.#sockets.set(link, socket);
     socket.on('error', () => undefined);
     socket.on('data', (chunk) => {
       if (this.#sockets.has(link)) {
-        this.#tell({ kind: 'data', link, bytes: new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.byteLength) });
+        this.#emit({ kind: 'data', link, bytes: new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.byteLength) });
       }
     });
     socket.on('end', () => socket.destroy());
     socket.on('close', () => {
-      this.#open.delete(socket);
-      if (this.#sockets.delete(link)) this.#tell({ kind: 'closed', link });
+      this.#allSockets.delete(socket);
+      if (this.#sockets.delete(link)) this.#emit({ kind: 'closed', link });
     });
     return link;
   }
 
   #write(link: number, bytes: Uint8Array): void {
     this.#sockets.get(link)?.write(bytes, (error) => {
-      if (error == null && this.#sockets.has(link)) this.#tell({ kind: 'flushed', link });
+      if (error == null && this.#sockets.has(link)) this.#emit({ kind: 'flushed', link });
     });
   }
 
@@ -141,9 +142,9 @@ export class NodeElectionNetwork {
     socket.once('close', () => clearTimeout(timer));
   }
 
-  #tell(input: NetworkInput): void {
+  #emit(input: ElectionNetworkInput): void {
     if (this.#closed) return;
-    // A failed attempt may be known while effects are still being carried out.
+    // A connection attempt can fail synchronously inside `perform`, so that failure is reported asynchronously.
     if (input.kind === 'connectFailed') setImmediate(() => this.#closed || this.#onInput(input));
     else this.#onInput(input);
   }

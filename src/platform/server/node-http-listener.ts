@@ -1,6 +1,6 @@
 /**
- * HTTP for administration on Node's server. Bounded: headers, connections, time without a byte. Bodies go through in
- * pieces, both ways, as fast as whoever reads them.
+ * Serves the admin HTTP interface with Node's HTTP server. Header size, connection count and idle time are limited.
+ * Bodies are streamed in both directions with backpressure.
  */
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
@@ -11,24 +11,29 @@ import type { HttpHandler, HttpRequest, HttpResponse, ListenHttp } from '../../s
 import { listenExclusively } from '../network/listen-exclusively.ts';
 import { ListenError } from './node-listener.ts';
 
-const HEADER_BYTES_MAX = 16 * 1024;
-const CONNECTIONS_MAX = 100;
-/** What is sent along and nobody wants is read so far, for the sender to hear the answer. */
-const UNWANTED_BYTES_MAX = 64 * 1024 * 1024;
+const MAX_HEADER_BYTES = 16 * 1024;
+const MAX_CONNECTIONS = 100;
+/** An unused request body is read and discarded up to this size, so that the client can still receive the response. */
+const MAX_DISCARDED_BODY_BYTES = 64 * 1024 * 1024;
 
-/** Serves HTTP on a port. @throws ListenError */
-export const nodeListenHttp: ListenHttp = async ({ host, port, idleTimeoutMs }, handler) => {
-  // A large body may take as long as it likes: what counts is that something comes.
-  const options = { maxHeaderSize: HEADER_BYTES_MAX, keepAliveTimeout: idleTimeoutMs, requestTimeout: 0 };
+/**
+ * Starts an HTTP server on a port.
+ *
+ * @throws ListenError if the port cannot be bound.
+ */
+export const listenHttpWithNode: ListenHttp = async ({ host, port, idleTimeoutMs }, handler) => {
+  // There is no overall request timeout, because a large body can take a long time. Only the idle timeout applies.
+  const options = { maxHeaderSize: MAX_HEADER_BYTES, keepAliveTimeout: idleTimeoutMs, requestTimeout: 0 };
   const server = createServer(options, (request, response) => {
-    // Once the request is in, the sender waits in silence for as long as the work takes.
+    // Suspend the idle timeout after the request is complete, because the client sends nothing while it waits for the
+    // response.
     request.once('end', () => request.socket.setTimeout(0));
     response.once('finish', () => request.socket.setTimeout(idleTimeoutMs));
-    void answer(request, response, handler);
+    void handleRequest(request, response, handler);
   });
-  server.maxConnections = CONNECTIONS_MAX;
+  server.maxConnections = MAX_CONNECTIONS;
   server.setTimeout(idleTimeoutMs);
-  await listening(server, host, port);
+  await bind(server, host, port);
   return {
     port: (server.address() as AddressInfo).port,
     close: () =>
@@ -39,7 +44,7 @@ export const nodeListenHttp: ListenHttp = async ({ host, port, idleTimeoutMs }, 
   };
 };
 
-async function listening(server: Server, host: string | null, port: number): Promise<void> {
+async function bind(server: Server, host: string | null, port: number): Promise<void> {
   await listenExclusively(server, { host, port }).catch((error: unknown) => {
     const { message, code = 'unknown' } = error as NodeJS.ErrnoException;
     const reason = code === 'EADDRINUSE' ? 'it is in use' : message;
@@ -47,17 +52,17 @@ async function listening(server: Server, host: string | null, port: number): Pro
   });
 }
 
-async function answer(request: IncomingMessage, response: ServerResponse, handler: HttpHandler): Promise<void> {
+async function handleRequest(request: IncomingMessage, response: ServerResponse, handler: HttpHandler): Promise<void> {
   request.on('error', () => undefined);
   if (request.method === 'GET' || request.method === 'HEAD') request.resume();
   try {
-    await send(request, response, await handler(requestOf(request)));
+    await send(request, response, await handler(toHttpRequest(request)));
   } catch {
-    // A stream that broke off in the middle must not look like a whole one.
+    // If a streamed response fails midway, destroy the connection so that the response does not look complete.
     if (response.headersSent) response.destroy();
     else response.writeHead(500).end();
   }
-  dropRest(request);
+  discardRemainingBody(request);
 }
 
 async function send(
@@ -65,46 +70,46 @@ async function send(
   response: ServerResponse,
   { status, contentType, headers, body }: HttpResponse,
 ): Promise<void> {
-  const whole = body instanceof Uint8Array;
+  const isBuffered = body instanceof Uint8Array;
   response.writeHead(status, {
     'content-type': contentType,
     'cache-control': 'no-store',
     ...headers,
-    ...(whole ? { 'content-length': body.length } : {}),
+    ...(isBuffered ? { 'content-length': body.length } : {}),
   });
   if (request.method === 'HEAD') response.end();
-  else if (whole) response.end(body);
+  else if (isBuffered) response.end(body);
   else await pipeline(Readable.from(body, { objectMode: false }), response);
 }
 
-function dropRest(request: IncomingMessage): void {
+function discardRemainingBody(request: IncomingMessage): void {
   if (request.readableEnded || request.destroyed) return;
   let bytes = 0;
   request.on('data', (chunk: Uint8Array) => {
     bytes += chunk.length;
-    if (bytes > UNWANTED_BYTES_MAX) request.destroy();
+    if (bytes > MAX_DISCARDED_BODY_BYTES) request.destroy();
   });
 }
 
-function requestOf(request: IncomingMessage): HttpRequest {
+function toHttpRequest(request: IncomingMessage): HttpRequest {
   const { method = 'GET', url = '/', headers, socket } = request;
   const [path = '/', query = ''] = url.split('?', 2);
   return {
     method,
-    path: decoded(path),
+    path: decodePath(path),
     query: new Map(new URLSearchParams(query)),
     authorization: headers.authorization ?? null,
     remoteAddress: (socket.remoteAddress ?? '').replace(/^::ffff:(?=\d+\.)/, ''),
-    body: pieces(request),
+    body: readBodyChunks(request),
   };
 }
 
-/** The body's chunks; a reader that stops early leaves the rest to `dropRest`. */
-async function* pieces(request: IncomingMessage): AsyncIterable<Uint8Array> {
+/** Yields the chunks of the request body. If the reader stops early, `discardRemainingBody` consumes the rest. */
+async function* readBodyChunks(request: IncomingMessage): AsyncIterable<Uint8Array> {
   for await (const chunk of request.iterator({ destroyOnReturn: false })) yield chunk as Uint8Array;
 }
 
-function decoded(path: string): string {
+function decodePath(path: string): string {
   try {
     return decodeURIComponent(path);
   } catch {

@@ -1,30 +1,30 @@
 /**
- * The client port on Node's TCP sockets. What is written to a connection within one turn of the event loop goes to
- * the system in one piece. Must hold: nothing reaches a handler after its onClose.
+ * Implements the client port with Node's TCP sockets. All writes to a connection within one event loop iteration are
+ * combined into one system call. A handler receives no events after its `onClose`.
  */
 
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { errorMessage } from '../../core/base/thrown.ts';
 import type {
   ClientSocket,
-  Listen,
-  Listener,
+  ListenOnPort,
+  SocketListener,
   ListenOptions,
   SocketHandler,
-  TlsListening,
+  TlsListenOptions,
   TlsPeer,
 } from '../../server/clients/listener.ts';
 import { listenExclusively } from '../network/listen-exclusively.ts';
-import { withoutV4Prefix } from '../network/socket-address.ts';
-import { watchStores } from '../tls/store-watch.ts';
-import { loadSecureOptions } from '../tls/stores.ts';
-import { tlsDoor, type TlsDoor } from '../tls/tls-door.ts';
-import { OutgoingBytes } from './outgoing-bytes.ts';
+import { stripIpv4MappedPrefix } from '../network/socket-address.ts';
+import { watchKeyStoreFiles } from '../tls/store-watch.ts';
+import { loadSecureContextOptions } from '../tls/stores.ts';
+import { createTlsAcceptor, type TlsAcceptor } from '../tls/tls-door.ts';
+import { SocketWriteBatcher } from './outgoing-bytes.ts';
 
-/** After a goodbye, a peer that neither reads nor closes is cut off. */
+/** After a graceful close has started, the socket is destroyed if the peer has not closed its side within this time. */
 const LINGER_MS = 1_000;
 
-/** The address cannot be listened on. The message is one line. */
+/** Thrown if an address cannot be bound. The message is a single line. */
 export class ListenError extends Error {
   override readonly name = 'ListenError';
   readonly code: string;
@@ -35,31 +35,36 @@ export class ListenError extends Error {
   }
 }
 
-/** Listens on a TCP port. @throws ListenError, and UsageError when keys or certificates cannot be used */
-export const nodeListen: Listen = async (options, accept) => {
+/**
+ * Listens on a TCP port, with TLS if it is configured.
+ *
+ * @throws ListenError if the port cannot be bound.
+ * @throws UsageError if the keys or certificates cannot be used.
+ */
+export const listenTcpWithNode: ListenOnPort = async (options, accept) => {
   const { tls } = options;
-  const door = tls === undefined ? null : await openDoor(tls, (socket, peer) => carrySocket(socket, accept, peer));
-  return listenWith(options, door === null ? (socket) => carrySocket(socket, accept) : door.take, () => door?.close());
+  const acceptor = tls === undefined ? null : await openTlsAcceptor(tls, (socket, peer) => attachSocketHandler(socket, accept, peer));
+  return listenForSockets(options, acceptor === null ? (socket) => attachSocketHandler(socket, accept) : acceptor.accept, () => acceptor?.close());
 };
 
 /**
- * Listens, and hands on each connection as it comes.
+ * Listens on a TCP port and passes each accepted socket to `onSocket`.
  *
- * @param onClose called when no more connections are to come
- * @throws ListenError
+ * @param onClose Called when the listener closes or fails to bind.
+ * @throws ListenError if the port cannot be bound.
  */
-export async function listenWith(
+export async function listenForSockets(
   options: ListenOptions,
-  take: (socket: Socket) => void,
+  onSocket: (socket: Socket) => void,
   onClose: () => void,
-): Promise<Listener> {
-  const server = createServer({ noDelay: true, pauseOnConnect: false }, take);
+): Promise<SocketListener> {
+  const server = createServer({ noDelay: true, pauseOnConnect: false }, onSocket);
   const { host, backlog } = options;
   try {
     await listenExclusively(server, { host, port: options.port, ...(backlog < 0 ? {} : { backlog }) });
   } catch (error) {
     onClose();
-    throw explain(error as NodeJS.ErrnoException, host, options.port);
+    throw toListenError(error as NodeJS.ErrnoException, host, options.port);
   }
   const { address, port } = server.address() as AddressInfo;
   return {
@@ -73,30 +78,30 @@ export async function listenWith(
   };
 }
 
-/** A door whose keys follow their files, where that is asked for. */
-async function openDoor(tls: TlsListening, admit: (socket: Socket, peer: TlsPeer | null) => void): Promise<TlsDoor> {
+/** Creates a TLS acceptor. If reloading is enabled, it reloads its keys and certificates when their files change. */
+async function openTlsAcceptor(tls: TlsListenOptions, admit: (socket: Socket, peer: TlsPeer | null) => void): Promise<TlsAcceptor> {
   const { settings, handshakes } = tls;
-  const door = tlsDoor(tls, await loadSecureOptions(settings), admit);
-  if (!settings.reload) return door;
+  const acceptor = createTlsAcceptor(tls, await loadSecureContextOptions(settings), admit);
+  if (!settings.reload) return acceptor;
   const files = [settings.keyStore, settings.trustStore].flatMap((store) => (store === null ? [] : [store.location]));
-  const stop = watchStores(files, async () => {
+  const stop = watchKeyStoreFiles(files, async () => {
     try {
-      door.renew(await loadSecureOptions(settings));
-      handshakes.reloaded(null);
+      acceptor.updateCredentials(await loadSecureContextOptions(settings));
+      handshakes.onCertificatesReloaded(null);
     } catch (error) {
-      handshakes.reloaded(errorMessage(error));
+      handshakes.onCertificatesReloaded(errorMessage(error));
     }
   });
   return {
-    ...door,
+    ...acceptor,
     close: () => {
       stop();
-      door.close();
+      acceptor.close();
     },
   };
 }
 
-function explain(error: NodeJS.ErrnoException, host: string | null, port: number): ListenError {
+function toListenError(error: NodeJS.ErrnoException, host: string | null, port: number): ListenError {
   const where = host === null ? `port ${port}` : `${host}, port ${port}`;
   const reasons: Readonly<Record<string, string>> = {
     EADDRINUSE: 'it is in use',
@@ -108,27 +113,31 @@ function explain(error: NodeJS.ErrnoException, host: string | null, port: number
   return new ListenError(`cannot listen on ${where}: ${reasons[code] ?? error.message}`, code);
 }
 
-/** Hands a socket that stands to who wants it. @param peer who came over TLS; null in the clear */
-export function carrySocket(
+/**
+ * Connects an open socket to the handler that `accept` returns, or destroys it if `accept` returns null.
+ *
+ * @param peer The TLS identity of the peer, or null for a plaintext connection.
+ */
+export function attachSocketHandler(
   socket: Socket,
   accept: (socket: ClientSocket) => SocketHandler | null,
   peer: TlsPeer | null = null,
 ): void {
-  const own = new NodeClientSocket(socket, peer);
-  const handler = accept(own);
+  const clientSocket = new NodeClientSocket(socket, peer);
+  const handler = accept(clientSocket);
   if (handler === null) {
     socket.destroy();
     return;
   }
   socket.on('data', (chunk: Uint8Array) => {
-    // A plain view: a Buffer's slice() would not copy.
-    if (!own.closing) handler.onData(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.byteLength));
+    // Pass a plain Uint8Array view, because `slice()` on a Buffer does not copy.
+    if (!clientSocket.closing) handler.onData(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.byteLength));
   });
-  own.drained = () => handler.onDrain();
+  clientSocket.onDrain = () => handler.onDrain();
   socket.on('drain', () => handler.onDrain());
-  // Otherwise Node closes the other half by itself, before an answer that takes a moment.
+  // Without this, Node would close the writing side as soon as the peer closes its own, before a slow reply is sent.
   socket.allowHalfOpen = true;
-  // The peer said its last: unless it waits for an answer, there is nobody any more.
+  // The peer has finished sending. Close the socket, unless the handler still has a reply to send.
   socket.on('end', () => {
     if (handler.onEnd?.() !== true) socket.destroy();
   });
@@ -141,18 +150,18 @@ class NodeClientSocket implements ClientSocket {
   readonly remotePort: number;
   declare readonly tls?: TlsPeer;
   readonly #socket: Socket;
-  readonly #outgoing: OutgoingBytes;
+  readonly #outgoing: SocketWriteBatcher;
   #closing = false;
   #paused = false;
-  /** Called when bytes that had a part in a pause have gone without the socket ever being full. */
-  drained: () => void = () => undefined;
+  /** Called when a paused connection has flushed its batched bytes without ever filling the socket's buffer. */
+  onDrain: () => void = () => undefined;
 
   constructor(socket: Socket, peer: TlsPeer | null) {
-    this.remoteAddress = withoutV4Prefix(socket.remoteAddress ?? '');
+    this.remoteAddress = stripIpv4MappedPrefix(socket.remoteAddress ?? '');
     if (peer !== null) this.tls = peer;
     this.remotePort = socket.remotePort ?? 0;
     this.#socket = socket;
-    this.#outgoing = new OutgoingBytes(socket);
+    this.#outgoing = new SocketWriteBatcher(socket);
   }
 
   get closing(): boolean {
@@ -165,7 +174,7 @@ class NodeClientSocket implements ClientSocket {
 
   write(bytes: Uint8Array): void {
     if (this.#closing) return;
-    if (this.#outgoing.length === 0) process.nextTick(this.#flushTurn);
+    if (this.#outgoing.length === 0) process.nextTick(this.#flushPending);
     this.#outgoing.add(bytes);
   }
 
@@ -186,7 +195,7 @@ class NodeClientSocket implements ClientSocket {
     const socket = this.#socket;
     const timer = setTimeout(() => socket.destroy(), LINGER_MS);
     socket.once('close', () => clearTimeout(timer));
-    // Paused, it would never see the peer's end.
+    // Resume reading, because a paused socket would never see the peer's close.
     socket.resume();
     socket.end();
   }
@@ -196,9 +205,12 @@ class NodeClientSocket implements ClientSocket {
     this.#socket.destroy();
   }
 
-  /** Node says `drain` only after a write that did not go through at once; a pause over our own bytes ends here. */
-  readonly #flushTurn = (): void => {
+  /**
+   * Flushes the batched bytes. Node emits `drain` only after a write that filled its buffer, so a pause caused by
+   * batched bytes alone must be ended here.
+   */
+  readonly #flushPending = (): void => {
     this.#outgoing.flush();
-    if (this.#paused && !this.#closing && !this.#socket.writableNeedDrain) this.drained();
+    if (this.#paused && !this.#closing && !this.#socket.writableNeedDrain) this.onDrain();
   };
 }

@@ -1,27 +1,30 @@
-/** The ports between the members of an ensemble, on Node's TCP sockets, in the clear or over TLS. */
+/** Implements the connections between the members of an ensemble with Node's TCP sockets, in plaintext or over TLS. */
 
 import type { Socket } from 'node:net';
 import type { QuorumNetwork } from '../../server/peer/quorum-network.ts';
 import { NodeElectionNetwork } from './node-election-network.ts';
-import { carrySocket, listenWith } from './node-listener.ts';
-import { callPeer } from './peer-socket.ts';
+import { attachSocketHandler, listenForSockets } from './node-listener.ts';
+import { connectToPeer } from './peer-socket.ts';
 import type { QuorumTls } from '../tls/quorum-tls.ts';
 
-/** More than the members of an ensemble and those who look in by mistake. */
+/** This is enough for all members of an ensemble plus any stray connections. */
 const BACKLOG = 64;
 
-/** @param tls null: everything in the clear; the caller closes it when the network is not used any more */
-export function nodeQuorumNetwork(tls: QuorumTls | null, proxyPort?: number): QuorumNetwork {
-  const callTls = tls?.settings.callsOverTls === true ? tls : null;
+/**
+ * @param tls The quorum TLS configuration, or null for plaintext. The caller closes it when the network is no longer
+ *   used.
+ */
+export function createNodeQuorumNetwork(tls: QuorumTls | null, proxyPort?: number): QuorumNetwork {
+  const outgoingTls = tls?.settings.callsOverTls === true ? tls : null;
   return {
     election: (onInput) => new NodeElectionNetwork(onInput, tls, proxyPort),
     listen({ host, port }, accept) {
-      const admit = (socket: Socket): void => carrySocket(socket, accept);
-      const door = tls?.door('the leader port', admit) ?? null;
-      return listenWith({ host, port, backlog: BACKLOG }, door?.take ?? admit, () => door?.close());
+      const admit = (socket: Socket): void => attachSocketHandler(socket, accept);
+      const acceptor = tls?.createAcceptor('the leader port', admit) ?? null;
+      return listenForSockets({ host, port, backlog: BACKLOG }, acceptor?.accept ?? admit, () => acceptor?.close());
     },
     connect({ to, timeoutMs }, onOpen, onFail) {
-      callPeer({ to, timeoutMs, tls: callTls, proxyPort }, (socket) => carrySocket(socket, onOpen), onFail);
+      connectToPeer({ to, timeoutMs, tls: outgoingTls, proxyPort }, (socket) => attachSocketHandler(socket, onOpen), onFail);
     },
   };
 }

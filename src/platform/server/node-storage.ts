@@ -1,55 +1,61 @@
 /**
- * A data directory on Node's files. Must hold: what `sync` and `writeWhole` resolved survives a power cut, the file's
- * name in its directory included.
+ * Implements the server's storage on the local file system. Once `sync` or `writeWhole` has resolved, the data and the
+ * file's directory entry survive a power failure.
  */
 
 import { constants, writeSync } from 'node:fs';
 import { access, open, readdir, readFile, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { UsageError } from '../../core/model/errors.ts';
-import type { Storage, StorageFile } from '../../server/log/storage.ts';
-import { makeDirectory } from '../files/make-directory.ts';
-import { writeAt } from '../files/file-bytes.ts';
+import type { DataDirStorage, StorageFile } from '../../server/log/storage.ts';
+import { makeDirectoryRecursive } from '../files/make-directory.ts';
+import { writeFullyAt } from '../files/file-bytes.ts';
 import { renameWithRetry } from '../files/rename.ts';
 
-/** Before a file is whole. ZooKeeper reads a name up to its first dot, so this must not begin as a real one does. */
-const UNFINISHED = 'unfinished-';
-/** Whoever reads a log or a snapshot reads every node, whatever its ACL says. */
+/**
+ * The prefix of a file that is still being written. ZooKeeper identifies a file by its name up to the first dot, so a
+ * temporary name must not start like a real one.
+ */
+const TEMPORARY_PREFIX = 'unfinished-';
+/**
+ * The files are private because anyone who can read a log or a snapshot can read every znode, regardless of its ACL.
+ */
 const OWNER_ONLY_DIRECTORY = 0o700;
 const OWNER_ONLY = 0o600;
-const GROUP_READS = 0o040;
-const STREAM_BYTES = 256 * 1024;
+const GROUP_READ_BIT = 0o040;
+const STREAM_CHUNK_BYTES = 256 * 1024;
 /**
- * So much is handed to the system's memory within the call. That takes some microseconds, less than asking another
- * thread to do it; and on a busy machine every such thread that a write waits for makes it wait for its turn. Only
- * the sync, which waits for the disk, has to be elsewhere.
+ * Appends up to this size are written synchronously. Copying to the page cache takes microseconds, which is less than a
+ * hand-off to the thread pool, especially on a busy machine. Only fsync, which waits for the disk, must run on another
+ * thread.
  */
-const WRITTEN_AT_ONCE_BYTES = 128 * 1024;
+const MAX_SYNCHRONOUS_WRITE_BYTES = 128 * 1024;
 
 /**
- * The files of one directory, which is made if it is not there. What an earlier process left unfinished is removed.
- * New files are the owner's alone, or also the group's where the directory is open to it, as for backups.
+ * Opens the storage in a directory, and creates the directory if it is missing. Temporary files from an earlier process
+ * are removed. New files are readable only by the owner, or also by the group if the directory is, for example for
+ * backups.
  *
- * @param directory an absolute path, such as `<dataDir>/version-2`
+ * @param directory An absolute path, such as `<dataDir>/version-2`.
  */
-export async function nodeStorage(directory: string): Promise<Storage> {
-  if (!(await isThere(directory))) {
-    await makeDirectory(dirname(directory));
-    await makeDirectory(directory, OWNER_ONLY_DIRECTORY);
+export async function openNodeStorage(directory: string): Promise<DataDirStorage> {
+  if (!(await pathExists(directory))) {
+    await makeDirectoryRecursive(dirname(directory));
+    await makeDirectoryRecursive(directory, OWNER_ONLY_DIRECTORY);
   }
   for (const name of await readdir(directory)) {
-    if (name.startsWith(UNFINISHED)) await rm(join(directory, name), { force: true });
+    if (name.startsWith(TEMPORARY_PREFIX)) await rm(join(directory, name), { force: true });
   }
-  return new NodeStorage(directory, OWNER_ONLY | ((await stat(directory)).mode & GROUP_READS));
+  return new NodeStorage(directory, OWNER_ONLY | ((await stat(directory)).mode & GROUP_READ_BIT));
 }
 
-const isThere = (path: string): Promise<boolean> =>
+const pathExists = (path: string): Promise<boolean> =>
   access(path).then(
     () => true,
     () => false,
   );
 
-class NodeStorage implements Storage {
+class NodeStorage implements DataDirStorage {
   readonly #directory: string;
   readonly #fileMode: number;
 
@@ -74,13 +80,13 @@ class NodeStorage implements Storage {
       const { size } = await handle.stat();
       const length = Math.min(bytes, size);
       const tail = new Uint8Array(length);
-      let at = 0;
-      while (at < length) {
-        const { bytesRead } = await handle.read(tail, at, length - at, size - length + at);
+      let offset = 0;
+      while (offset < length) {
+        const { bytesRead } = await handle.read(tail, offset, length - offset, size - length + offset);
         if (bytesRead === 0) break;
-        at += bytesRead;
+        offset += bytesRead;
       }
-      return tail.subarray(0, at);
+      return tail.subarray(0, offset);
     } finally {
       await handle.close();
     }
@@ -89,13 +95,13 @@ class NodeStorage implements Storage {
   async *stream(name: string, from = 0): AsyncIterableIterator<Uint8Array> {
     const handle = await open(this.#path(name), constants.O_RDONLY);
     try {
-      for (let at = from; ;) {
-        // A fresh piece each time: the reader may keep views of it.
-        const piece = new Uint8Array(STREAM_BYTES);
-        const { bytesRead } = await handle.read(piece, 0, piece.length, at);
+      for (let offset = from; ;) {
+        // Allocate a new buffer for each chunk, because the reader may keep views of it.
+        const chunk = new Uint8Array(STREAM_CHUNK_BYTES);
+        const { bytesRead } = await handle.read(chunk, 0, chunk.length, offset);
         if (bytesRead === 0) return;
-        at += bytesRead;
-        yield piece.subarray(0, bytesRead);
+        offset += bytesRead;
+        yield chunk.subarray(0, bytesRead);
       }
     } finally {
       await handle.close();
@@ -103,42 +109,43 @@ class NodeStorage implements Storage {
   }
 
   async create(name: string, first: Uint8Array): Promise<StorageFile> {
-    // One server has the directory for itself, so nobody takes the name between the question and the rename.
-    if (await isThere(this.#path(name))) throw new UsageError('FileExists', `${name} is there already`);
-    await this.writeWhole(name, [first]);
+    // The server has exclusive use of the directory, so no other process can create the file between this check and the
+    // rename.
+    if (await pathExists(this.#path(name))) throw new UsageError('FileExists', `${name} is there already`);
+    await this.writeAtomically(name, [first]);
     return new NodeFile(await open(this.#path(name), 'r+'), first.length);
   }
 
-  async writeWhole(name: string, parts: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<void> {
-    const unfinished = this.#path(`${UNFINISHED}${name}`);
-    const handle = await open(unfinished, 'w', this.#fileMode);
+  async writeAtomically(name: string, parts: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<void> {
+    const temporaryFile = this.#path(`${TEMPORARY_PREFIX}${name}`);
+    const handle = await open(temporaryFile, 'w', this.#fileMode);
     try {
-      let at = 0;
+      let offset = 0;
       for await (const part of parts) {
-        await writeAt(handle, at, part);
-        at += part.length;
+        await writeFullyAt(handle, offset, part);
+        offset += part.length;
       }
       await handle.sync();
       await handle.close();
-      await renameWithRetry(unfinished, this.#path(name));
+      await renameWithRetry(temporaryFile, this.#path(name));
     } catch (error) {
       await handle.close().catch(() => undefined);
-      await rm(unfinished, { force: true });
+      await rm(temporaryFile, { force: true });
       throw error;
     }
     await this.#syncDirectory();
   }
 
-  async truncate(name: string, bytes: number, doubtful = bytes): Promise<void> {
+  async truncate(name: string, bytes: number, rewriteFrom = bytes): Promise<void> {
     const handle = await open(this.#path(name), 'r+');
     try {
       await handle.truncate(bytes);
-      const piece = new Uint8Array(Math.max(0, Math.min(STREAM_BYTES, bytes - doubtful)));
-      for (let at = doubtful; at < bytes;) {
-        const { bytesRead } = await handle.read(piece, 0, piece.length, at);
+      const chunk = new Uint8Array(Math.max(0, Math.min(STREAM_CHUNK_BYTES, bytes - rewriteFrom)));
+      for (let offset = rewriteFrom; offset < bytes;) {
+        const { bytesRead } = await handle.read(chunk, 0, chunk.length, offset);
         if (bytesRead === 0) break;
-        await writeAt(handle, at, piece.subarray(0, bytesRead));
-        at += bytesRead;
+        await writeFullyAt(handle, offset, chunk.subarray(0, bytesRead));
+        offset += bytesRead;
       }
       await handle.sync();
     } finally {
@@ -160,7 +167,7 @@ class NodeStorage implements Storage {
   }
 
   async #syncDirectory(): Promise<void> {
-    // Windows cannot open a directory; its file system journals names by itself.
+    // Windows cannot open a directory. Its file system journals directory entries without an explicit sync.
     const handle = await open(this.#directory, constants.O_RDONLY).catch(() => null);
     if (handle === null) return;
     try {
@@ -187,8 +194,8 @@ class NodeFile implements StorageFile {
   }
 
   async append(bytes: Uint8Array): Promise<void> {
-    if (bytes.length <= WRITTEN_AT_ONCE_BYTES) writeAtOnce(this.#handle, bytes, this.#end);
-    else await writeAt(this.#handle, this.#end, bytes);
+    if (bytes.length <= MAX_SYNCHRONOUS_WRITE_BYTES) writeFullySync(this.#handle, bytes, this.#end);
+    else await writeFullyAt(this.#handle, this.#end, bytes);
     this.#end += bytes.length;
   }
 
@@ -205,11 +212,11 @@ class NodeFile implements StorageFile {
   }
 }
 
-function writeAtOnce(handle: FileHandle, bytes: Uint8Array, position: number): void {
-  for (let at = 0; at < bytes.length;) at += writeSync(handle.fd, bytes, at, bytes.length - at, position + at);
+function writeFullySync(handle: FileHandle, bytes: Uint8Array, position: number): void {
+  for (let offset = 0; offset < bytes.length;) offset += writeSync(handle.fd, bytes, offset, bytes.length - offset, position + offset);
 }
 
-/** Some file systems do not sync directories and say so. */
+/** Returns whether the error means that the file system cannot sync directories. */
 function isUnsupported(error: unknown): boolean {
   const code = error instanceof Error && 'code' in error ? error.code : undefined;
   return code === 'EINVAL' || code === 'EPERM' || code === 'EISDIR' || code === 'ENOTSUP';

@@ -1,27 +1,31 @@
 /**
- * What is written to a socket within one turn, gathered in blocks that all sockets share: a busy connection makes no
- * garbage, and a silent one holds no memory. Must hold: a block that the system may still read is not used again.
+ * Batches the writes to a socket within one event loop iteration, using pooled blocks that all sockets share. A busy
+ * connection creates no garbage, and an idle one holds no memory. A block is never reused while the operating system
+ * may still read from it.
  */
 
 import type { Writable } from 'node:stream';
 
-/** Most connections say little, and a watch may have thousands of them speak in one turn. */
-const SMALL = { bytes: 2 * 1024, keptMax: 1024, free: [] as Uint8Array[] };
-const LARGE = { bytes: 64 * 1024, keptMax: 64, free: [] as Uint8Array[] };
+/**
+ * There is a pool of many small blocks, because most connections write little and one watch can notify thousands of
+ * them in the same iteration.
+ */
+const SMALL_POOL = { bytes: 2 * 1024, maxFree: 1024, free: [] as Uint8Array[] };
+const LARGE_POOL = { bytes: 64 * 1024, maxFree: 64, free: [] as Uint8Array[] };
 const NO_BLOCK = new Uint8Array(0);
 
-function takeBlock(bytes: number): Uint8Array {
-  if (bytes > LARGE.bytes) return new Uint8Array(bytes);
-  const size = bytes > SMALL.bytes ? LARGE : SMALL;
-  return size.free.pop() ?? new Uint8Array(size.bytes);
+function acquireBlock(bytes: number): Uint8Array {
+  if (bytes > LARGE_POOL.bytes) return new Uint8Array(bytes);
+  const pool = bytes > SMALL_POOL.bytes ? LARGE_POOL : SMALL_POOL;
+  return pool.free.pop() ?? new Uint8Array(pool.bytes);
 }
 
-function giveBack(block: Uint8Array): void {
-  const size = block.length > SMALL.bytes ? LARGE : SMALL;
-  if (block.length === size.bytes && size.free.length < size.keptMax) size.free.push(block);
+function releaseBlock(block: Uint8Array): void {
+  const pool = block.length > SMALL_POOL.bytes ? LARGE_POOL : SMALL_POOL;
+  if (block.length === pool.bytes && pool.free.length < pool.maxFree) pool.free.push(block);
 }
 
-export class OutgoingBytes {
+export class SocketWriteBatcher {
   readonly #socket: Writable;
   #block: Uint8Array = NO_BLOCK;
   #length = 0;
@@ -30,20 +34,20 @@ export class OutgoingBytes {
     this.#socket = socket;
   }
 
-  /** Bytes that the socket has not been given yet. */
+  /** The number of batched bytes that have not been passed to the socket yet. */
   get length(): number {
     return this.#length;
   }
 
-  /** Takes a copy. */
+  /** Copies the bytes into the batch. */
   add(bytes: Uint8Array): void {
-    if (this.#length + bytes.length > LARGE.bytes) this.flush();
+    if (this.#length + bytes.length > LARGE_POOL.bytes) this.flush();
     const length = this.#length + bytes.length;
     if (length > this.#block.length) {
       const outgrown = this.#block;
-      this.#block = takeBlock(length);
+      this.#block = acquireBlock(length);
       if (this.#length > 0) this.#block.set(outgrown);
-      giveBack(outgrown);
+      releaseBlock(outgrown);
     }
     this.#block.set(bytes, this.#length);
     this.#length = length;
@@ -56,9 +60,9 @@ export class OutgoingBytes {
     this.#block = NO_BLOCK;
     this.#length = 0;
     if (length === 0 || socket.destroyed) return;
-    // Behind a client that does not read, a few bytes must not hold a whole block each.
+    // If the client is not reading, queue an exact-size copy, so that each small write does not hold a whole block.
     const copied = socket.writableLength > 0 && length < block.length;
     socket.write(copied ? block.slice(0, length) : block.subarray(0, length));
-    if (copied || socket.writableLength === 0) giveBack(block);
+    if (copied || socket.writableLength === 0) releaseBlock(block);
   }
 }

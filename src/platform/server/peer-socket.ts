@@ -1,41 +1,45 @@
-/** Connections that this server opens to other members of its ensemble, in the clear or over TLS. */
+/** Opens this server's connections to other members of its ensemble, in plaintext or over TLS. */
 
 import { connect, type Socket } from 'node:net';
-import type { Endpoint } from '../../server/replication/quorum/server-spec.ts';
-import { socksConnect } from '../network/socks.ts';
-import { socketReason } from '../network/socket-reason.ts';
+import type { HostPort } from '../../server/replication/quorum/server-spec.ts';
+import { connectThroughSocks } from '../network/socks.ts';
+import { describeSocketError } from '../network/socket-reason.ts';
 import type { QuorumTls } from '../tls/quorum-tls.ts';
 
-export interface PeerCall {
-  readonly to: Endpoint;
-  /** For the connection and the handshake. */
+export interface PeerConnectOptions {
+  readonly to: HostPort;
+  /** The timeout for connecting, including the TLS handshake. */
   readonly timeoutMs: number;
-  /** null: in the clear. */
+  /** The quorum TLS configuration, or null for plaintext. */
   readonly tls: QuorumTls | null;
-  /** The lab's proxy on 127.0.0.1, for calls in the clear. */
+  /** The port of the Lab's proxy on 127.0.0.1. It is used only for plaintext connections. */
   readonly proxyPort?: number | undefined;
 }
 
-/** One of both is called, once, and not within this call. @returns the socket, to be destroyed by who gives up */
-export function callPeer(
-  { to, timeoutMs, tls, proxyPort }: PeerCall,
+/**
+ * Connects to another member of the ensemble. Exactly one of `onOpen` and `onFail` is called, once and asynchronously.
+ *
+ * @returns The socket. Destroy it to cancel the attempt.
+ */
+export function connectToPeer(
+  { to, timeoutMs, tls, proxyPort }: PeerConnectOptions,
   onOpen: (socket: Socket) => void,
   onFail: (reason: string) => void,
 ): Socket {
-  const whom = `${to.host}:${to.port}`;
+  const peerAddress = `${to.host}:${to.port}`;
   let reason: string | null = null;
-  const give = (failed: string): void => {
+  const fail = (failure: string): void => {
     clearTimeout(timer);
-    if (tls !== null) tls.callFailed(whom, reason ?? failed);
-    onFail(reason ?? failed);
+    if (tls !== null) tls.reportConnectFailure(peerAddress, reason ?? failure);
+    onFail(reason ?? failure);
   };
-  const take = (socket: Socket): void => {
+  const succeed = (socket: Socket): void => {
     clearTimeout(timer);
-    tls?.callStands(whom);
+    tls?.reportConnected(peerAddress);
     onOpen(socket);
   };
   const socket =
-    tls === null ? callInTheClear(to, proxyPort, take, give) : tls.call(to, { onOpen: take, onFail: give });
+    tls === null ? connectPlaintext(to, proxyPort, succeed, fail) : tls.connect(to, { onOpen: succeed, onFail: fail });
   const timer = setTimeout(() => {
     reason = 'it took too long';
     socket.destroy();
@@ -43,8 +47,8 @@ export function callPeer(
   return socket;
 }
 
-function callInTheClear(
-  { host, port }: Endpoint,
+function connectPlaintext(
+  { host, port }: HostPort,
   proxyPort: number | undefined,
   onOpen: (socket: Socket) => void,
   onFail: (reason: string) => void,
@@ -54,20 +58,20 @@ function callInTheClear(
     noDelay: true,
   });
   let reason = 'the connection was closed';
-  const failed = (): void => onFail(reason);
+  const failure = (): void => onFail(reason);
   socket.on('error', (error) => {
-    reason = socketReason(error);
+    reason = describeSocketError(error);
   });
-  socket.once('close', failed);
-  const opened = (): void => {
-    socket.off('close', failed);
+  socket.once('close', failure);
+  const handleOpen = (): void => {
+    socket.off('close', failure);
     onOpen(socket);
   };
   socket.once('connect', () => {
-    if (proxyPort === undefined) opened();
+    if (proxyPort === undefined) handleOpen();
     else
-      socksConnect(socket, host, port).then(
-        () => socket.destroyed || opened(),
+      connectThroughSocks(socket, host, port).then(
+        () => socket.destroyed || handleOpen(),
         (error: Error) => socket.destroy(error),
       );
   });

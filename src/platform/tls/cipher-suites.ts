@@ -2,15 +2,15 @@
 
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import type { TlsVersion } from '../../server/config/tls-names.ts';
-import type { PortTls } from '../../server/config/tls-settings.ts';
+import type { CommonTlsSettings } from '../../server/config/tls-settings.ts';
 import { UsageError } from '../../core/model/errors.ts';
-import { RUNTIME_NAME, USES_BORINGSSL } from '../runtime/crypto-library.ts';
+import { CRYPTO_RUNTIME_LABEL, USES_BORINGSSL } from '../runtime/crypto-library.ts';
 
 const TLS_13_SUITES = ['TLS_AES_128_GCM_SHA256', 'TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256'];
 
 export interface CipherSuitePlan {
   readonly options: SecureContextOptions;
-  /** Where the server will deviate from the setting. */
+  /** Warnings that say where the server will deviate from the setting. */
   readonly warnings: readonly string[];
 }
 
@@ -30,8 +30,12 @@ function limitVersions(versions: readonly TlsVersion[]): SecureContextOptions {
   return { minVersion: lowest, maxVersion: versions.at(-1) ?? lowest };
 }
 
-/** @throws UsageError if none of the listed suites can be used */
-export function planCipherSuites({ ciphers, javaSuiteNames, versions, keyStore }: PortTls): CipherSuitePlan {
+/**
+ * Converts the configured cipher suites and protocol versions to Node's TLS options.
+ *
+ * @throws UsageError if none of the listed suites can be used.
+ */
+export function planCipherSuites({ ciphers, javaSuiteNames, versions, keyStore }: CommonTlsSettings): CipherSuitePlan {
   if (ciphers === null) return { options: limitVersions(versions), warnings: [] };
   const key = keyStore.key.replace('keyStore.location', 'ciphersuites');
   const listed = ciphers.split(':');
@@ -39,19 +43,19 @@ export function planCipherSuites({ ciphers, javaSuiteNames, versions, keyStore }
   const usable = enabled.filter(isAvailable);
   const missing = enabled.filter((suite) => !usable.includes(suite));
   const missingNames = missing.map((suite) => javaSuiteNames?.[listed.indexOf(suite)] ?? suite);
-  const lack = `${RUNTIME_NAME} does not support ${missingNames.join(', ')}`;
+  const unsupportedMessage = `${CRYPTO_RUNTIME_LABEL} does not support ${missingNames.join(', ')}`;
   if (usable.length === 0) {
-    const problem = missing.length > 0 ? lack : `no listed suite belongs to ${versions.join(' or ')}`;
+    const problem = missing.length > 0 ? unsupportedMessage : `no listed suite belongs to ${versions.join(' or ')}`;
     const example = versions.includes('TLSv1.2') ? 'an ECDHE suite with GCM' : 'a TLS 1.3 suite';
     throw new UsageError('Tls', `${key}: ${problem}. Add ${example}.`);
   }
   // Java disables a protocol version that has no listed suite. Node would enable its default suites for TLS 1.3.
   const usableVersions = versions.filter((version) => usable.some((suite) => getVersion(suite) === version));
-  const warnings = missing.length > 0 ? [`${key}: ${lack}. The server uses the other listed suites.`] : [];
+  const warnings = missing.length > 0 ? [`${key}: ${unsupportedMessage}. The server uses the other listed suites.`] : [];
   const unlisted = TLS_13_SUITES.filter((suite) => !usable.includes(suite));
   if (USES_BORINGSSL && usableVersions.includes('TLSv1.3') && unlisted.length > 0) {
     warnings.push(
-      `${key}: ${RUNTIME_NAME} cannot restrict TLS 1.3 suites, so the server also accepts ${unlisted.join(', ')}. To enforce the list, enable only TLSv1.2 or run the server on Node.`,
+      `${key}: ${CRYPTO_RUNTIME_LABEL} cannot restrict TLS 1.3 suites, so the server also accepts ${unlisted.join(', ')}. To enforce the list, enable only TLSv1.2 or run the server on Node.`,
     );
   }
   // OpenSSL never selects a DHE suite unless the server has Diffie-Hellman parameters.

@@ -1,7 +1,7 @@
 /**
- * TLS between the members of an ensemble (QuorumX509Util, UnifiedServerSocket): the keys and certificates of this one,
- * the doors of its ports, and its calls to others. Must hold: who does not get in, or does not answer as it should, is
- * told of in one line, and no peer that tries again and again fills the log.
+ * Implements TLS between the members of an ensemble, like Apache's QuorumX509Util and UnifiedServerSocket. It manages
+ * this server's keys, accepts connections on its ports and connects to peers. Each rejected or failed peer is logged in
+ * one line, and repeats are throttled so that retries cannot flood the log.
  */
 
 import type { Socket } from 'node:net';
@@ -9,31 +9,31 @@ import { connect, type SecureContextOptions, type TLSSocket } from 'node:tls';
 import type { Logger } from '../../core/base/logger.ts';
 import { errorMessage } from '../../core/base/thrown.ts';
 import type { QuorumTlsSettings } from '../../server/config/quorum-tls-settings.ts';
-import type { Endpoint } from '../../server/replication/quorum/server-spec.ts';
-import { getTlsReason } from '../runtime/crypto-library.ts';
+import type { HostPort } from '../../server/replication/quorum/server-spec.ts';
+import { getTlsErrorReason } from '../runtime/crypto-library.ts';
 import { nodeClock } from '../runtime/node-clock.ts';
-import { socketReason } from '../network/socket-reason.ts';
-import { hostProblem } from './host-check.ts';
-import { RepeatedLines } from '../../core/base/repeated-lines.ts';
-import { watchStores } from './store-watch.ts';
-import { loadSecureOptions } from './stores.ts';
-import { tlsDoor, type TlsDoor } from './tls-door.ts';
-import { trustProblem } from './trust.ts';
+import { describeSocketError } from '../network/socket-reason.ts';
+import { verifyPeerHostname } from './host-check.ts';
+import { DeduplicatingLogger } from '../../core/base/repeated-lines.ts';
+import { watchKeyStoreFiles } from './store-watch.ts';
+import { loadSecureContextOptions } from './stores.ts';
+import { createTlsAcceptor, type TlsAcceptor } from './tls-door.ts';
+import { findPeerTrustProblem } from './trust.ts';
 
-const IN_THE_CLEAR = 'it speaks in the clear, and this server takes TLS alone (sslQuorum without portUnification)';
+const PLAINTEXT_REJECTED_MESSAGE = 'it speaks in the clear, and this server takes TLS alone (sslQuorum without portUnification)';
 
-/** TLS on a connection that this server opens; exactly one of both is called, once. */
-export interface TlsCall {
+/** The callbacks for an outgoing TLS connection. Exactly one of them is called, once. */
+export interface TlsConnectCallbacks {
   readonly onOpen: (socket: TLSSocket) => void;
-  /** @param reason one clause for a person; the socket is closed */
+  /** Called with a short description of the failure. The socket is already closed. */
   readonly onFail: (reason: string) => void;
 }
 
 export class QuorumTls {
   readonly settings: QuorumTlsSettings;
   readonly #logger: Logger;
-  readonly #lines: RepeatedLines;
-  readonly #doors = new Set<TlsDoor>();
+  readonly #throttledLog: DeduplicatingLogger;
+  readonly #acceptors = new Set<TlsAcceptor>();
   #options: SecureContextOptions;
   #stopWatching: () => void = () => undefined;
 
@@ -41,53 +41,54 @@ export class QuorumTls {
     this.settings = settings;
     this.#options = options;
     this.#logger = logger;
-    this.#lines = new RepeatedLines(logger, () => nodeClock.monotonicMs());
+    this.#throttledLog = new DeduplicatingLogger(logger, () => nodeClock.monotonicMs());
   }
 
   /**
-   * Reads the files, and goes on watching them where that is asked for (sslQuorumReloadCertFiles).
+   * Loads the key store and the trust store, and watches them for changes if sslQuorumReloadCertFiles is set.
    *
-   * @throws UsageError naming the key and the file that cannot be used
+   * @throws UsageError that names the setting and the file if a store cannot be used.
    */
   static async open(settings: QuorumTlsSettings, logger: Logger): Promise<QuorumTls> {
     const { tls } = settings;
-    const made = new QuorumTls(settings, await loadSecureOptions(tls), logger);
+    const quorumTls = new QuorumTls(settings, await loadSecureContextOptions(tls), logger);
     if (tls.reload) {
       const files = [tls.keyStore, tls.trustStore].flatMap((store) => (store === null ? [] : [store.location]));
-      made.#stopWatching = watchStores(files, () => made.#reload());
+      quorumTls.#stopWatching = watchKeyStoreFiles(files, () => quorumTls.#reload());
     }
-    return made;
+    return quorumTls;
   }
 
   /**
-   * What stands between a port of this server and those who call it.
+   * Creates the TLS acceptor for one of this server's quorum ports.
    *
-   * @param port what it is called in the log
-   * @param admit called with those who may come in
+   * @param port The name of the port in log messages.
+   * @param admit Called with each accepted connection.
    */
-  door(port: string, admit: (socket: Socket) => void): TlsDoor {
+  createAcceptor(port: string, admit: (socket: Socket) => void): TlsAcceptor {
     const { tls, plainToo, checksCallers, reverseLookup } = this.settings;
-    let waiting = 0;
-    const turnAway = (remote: string, reason: string): void => {
-      this.#lines.warn(`${port} ${remote}`, 'a server is not let in', { port, remote, reason });
+    let pendingHandshakes = 0;
+    const logRejection = (remote: string, reason: string): void => {
+      this.#throttledLog.warn(`${port} ${remote}`, 'a server is not let in', { port, remote, reason });
     };
     const handshakes = {
       begin: (remote: string): boolean => {
-        if (waiting >= tls.handshakesMax) {
-          turnAway(remote, 'too many others are waiting');
+        if (pendingHandshakes >= tls.handshakesMax) {
+          logRejection(remote, 'too many others are waiting');
           return false;
         }
-        waiting++;
+        pendingHandshakes++;
         return true;
       },
-      end: (remote: string, failed: string | null): void => {
-        waiting--;
-        if (failed !== null) turnAway(remote, failed);
+      end: (remote: string, failure: string | null): void => {
+        pendingHandshakes--;
+        if (failure !== null) logRejection(remote, failure);
       },
-      reloaded: (): void => undefined,
+      onCertificatesReloaded: (): void => undefined,
     };
-    // The first bytes are looked at in any case: what OpenSSL says of a peer in the clear helps nobody.
-    const door = tlsDoor(
+    // Always detect plaintext from the first byte, even if it is not allowed, because OpenSSL's error for a plaintext
+    // peer is not helpful.
+    const acceptor = createTlsAcceptor(
       { settings: tls, plainToo: true, handshakes },
       this.#options,
       (socket, peer) => {
@@ -95,29 +96,31 @@ export class QuorumTls {
           admit(socket);
           return;
         }
-        turnAway(socket.remoteAddress ?? '', IN_THE_CLEAR);
+        logRejection(socket.remoteAddress ?? '', PLAINTEXT_REJECTED_MESSAGE);
         socket.destroy();
       },
-      checksCallers ? { check: (socket) => this.#problemOf(socket, null, reverseLookup) } : {},
+      checksCallers ? { check: (socket) => this.#verifyHostname(socket, null, reverseLookup) } : {},
     );
-    this.#doors.add(door);
+    this.#acceptors.add(acceptor);
     return {
-      ...door,
+      ...acceptor,
       close: () => {
-        this.#doors.delete(door);
-        door.close();
+        this.#acceptors.delete(acceptor);
+        acceptor.close();
       },
     };
   }
 
-  /** Opens a connection and makes sure who is at its other end. The caller limits the time by destroying the socket. */
-  call({ host, port }: Endpoint, { onOpen, onFail }: TlsCall): TLSSocket {
+  /**
+   * Connects to a peer and verifies its certificate. There is no timeout: the caller destroys the socket to give up.
+   */
+  connect({ host, port }: HostPort, { onOpen, onFail }: TlsConnectCallbacks): TLSSocket {
     const { checksCalled, reverseLookup } = this.settings;
     const context = this.#options;
     const socket = connect({ ...context, host, port, rejectUnauthorized: false, checkServerIdentity: () => undefined });
     socket.setNoDelay(true);
     let settled = false;
-    let answered = false;
+    let isTcpConnected = false;
     const fail = (reason: string): void => {
       if (settled) return;
       settled = true;
@@ -125,21 +128,21 @@ export class QuorumTls {
       onFail(reason);
     };
     socket.once('connect', () => {
-      answered = true;
+      isTcpConnected = true;
     });
     socket.on('error', (error: Error & { readonly reason?: string }) =>
-      fail(answered ? handshakeReason(error) : socketReason(error)),
+      fail(isTcpConnected ? describeHandshakeError(error) : describeSocketError(error)),
     );
     socket.once('close', () =>
-      fail(answered ? 'the connection was closed during the TLS handshake' : 'the connection was closed'),
+      fail(isTcpConnected ? 'the connection was closed during the TLS handshake' : 'the connection was closed'),
     );
     socket.once('secureConnect', () => {
-      const distrust = trustProblem(socket, context);
-      if (distrust !== null) {
-        fail(`the server's certificate is not trusted (${distrust})`);
+      const trustError = findPeerTrustProblem(socket, context);
+      if (trustError !== null) {
+        fail(`the server's certificate is not trusted (${trustError})`);
         return;
       }
-      void (checksCalled ? this.#problemOf(socket, host, reverseLookup) : Promise.resolve(null)).then((problem) => {
+      void (checksCalled ? this.#verifyHostname(socket, host, reverseLookup) : Promise.resolve(null)).then((problem) => {
         if (problem !== null) fail(problem);
         if (settled) return;
         settled = true;
@@ -149,29 +152,29 @@ export class QuorumTls {
     return socket;
   }
 
-  /** A call failed that is tried again and again. */
-  callFailed(whom: string, reason: string): void {
-    this.#lines.warn(`call ${whom}`, 'a server cannot be called over TLS', { server: whom, reason });
+  /** Logs a failed outgoing connection. Repeats are throttled, because the connection is retried continuously. */
+  reportConnectFailure(peerAddress: string, reason: string): void {
+    this.#throttledLog.warn(`call ${peerAddress}`, 'a server cannot be called over TLS', { server: peerAddress, reason });
   }
 
-  callStands(whom: string): void {
-    this.#lines.over(`call ${whom}`);
+  reportConnected(peerAddress: string): void {
+    this.#throttledLog.reset(`call ${peerAddress}`);
   }
 
   close(): void {
     this.#stopWatching();
-    for (const door of this.#doors) door.close();
+    for (const acceptor of this.#acceptors) acceptor.close();
   }
 
-  async #problemOf(socket: TLSSocket, host: string | null, reverseLookup: boolean): Promise<string | null> {
+  async #verifyHostname(socket: TLSSocket, host: string | null, reverseLookup: boolean): Promise<string | null> {
     const certificate = socket.getPeerX509Certificate();
-    return certificate === undefined ? null : hostProblem(certificate, socket.remoteAddress, host, reverseLookup);
+    return certificate === undefined ? null : verifyPeerHostname(certificate, socket.remoteAddress, host, reverseLookup);
   }
 
   async #reload(): Promise<void> {
     try {
-      this.#options = await loadSecureOptions(this.settings.tls);
-      for (const door of this.#doors) door.renew(this.#options);
+      this.#options = await loadSecureContextOptions(this.settings.tls);
+      for (const acceptor of this.#acceptors) acceptor.updateCredentials(this.#options);
       this.#logger.log('info', 'keys and certificates for the ensemble were read anew', {});
     } catch (error) {
       const reason = errorMessage(error);
@@ -182,9 +185,9 @@ export class QuorumTls {
   }
 }
 
-/** What a peer in the clear makes of a greeting in TLS, among others. */
-function handshakeReason(error: Error & { readonly reason?: string }): string {
-  const reason = getTlsReason(error) ?? socketReason(error);
+/** Describes a handshake error, and recognizes the errors caused by a peer that responds in plaintext. */
+function describeHandshakeError(error: Error & { readonly reason?: string }): string {
+  const reason = getTlsErrorReason(error) ?? describeSocketError(error);
   return /wrong version number|packet length too long|unknown protocol/i.test(reason)
     ? 'it does not answer in TLS'
     : `the TLS handshake failed: ${reason}`;

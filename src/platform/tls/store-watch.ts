@@ -1,42 +1,42 @@
-/** Notices that files with keys and certificates are replaced (client.certReload; FileChangeWatcher). */
+/** Detects when key and certificate files are replaced (client.certReload), like Apache's FileChangeWatcher. */
 
 import { watch, type FSWatcher } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 
-/** Whoever replaces a key replaces its certificate in the next moment. */
-const QUIET_MS = 200;
+/** Changes are debounced because a key and its certificate are usually replaced one right after the other. */
+const DEBOUNCE_MS = 200;
 
 /**
- * Watches files through their directories, so that a file which is put in the place of another, or a link that is
- * turned to another directory, is noticed as well.
+ * Watches files through their parent directories. That also detects a file that is replaced by a rename, and a symbolic
+ * link that is pointed elsewhere.
  *
- * @param onChange called after a change, once things are quiet again; never twice at the same time
- * @returns stops watching
+ * @param onChange Called after the changes have settled. Calls never overlap.
+ * @returns A function that stops watching.
  */
-export function watchStores(files: readonly string[], onChange: () => Promise<void>): () => void {
+export function watchKeyStoreFiles(files: readonly string[], onChange: () => Promise<void>): () => void {
   let timer: NodeJS.Timeout | null = null;
   let stopped = false;
-  let working = Promise.resolve();
-  let known = '';
-  const look = async (): Promise<void> => {
-    const now = await fileSignature(files);
-    if (stopped || now === known) return;
-    known = now;
+  let queueTail = Promise.resolve();
+  let lastSignature = '';
+  const checkForChange = async (): Promise<void> => {
+    const signature = await computeFilesSignature(files);
+    if (stopped || signature === lastSignature) return;
+    lastSignature = signature;
     await onChange();
   };
-  const stir = (): void => {
+  const scheduleCheck = (): void => {
     if (stopped) return;
     if (timer !== null) clearTimeout(timer);
     timer = setTimeout(() => {
-      working = working.then(look);
-    }, QUIET_MS);
+      queueTail = queueTail.then(checkForChange);
+    }, DEBOUNCE_MS);
   };
-  working = fileSignature(files).then((first) => {
-    known = first;
+  queueTail = computeFilesSignature(files).then((first) => {
+    lastSignature = first;
   });
   const watchers = [...new Set(files.map((file) => dirname(resolve(file))))].map((directory): FSWatcher =>
-    watch(directory, { persistent: false }, stir).on('error', () => undefined),
+    watch(directory, { persistent: false }, scheduleCheck).on('error', () => undefined),
   );
   return () => {
     stopped = true;
@@ -45,8 +45,8 @@ export function watchStores(files: readonly string[], onChange: () => Promise<vo
   };
 }
 
-/** What changes with a file; a missing one counts as well. */
-export async function fileSignature(files: readonly string[]): Promise<string> {
+/** Returns a string that changes whenever one of the files is modified, replaced, created or deleted. */
+export async function computeFilesSignature(files: readonly string[]): Promise<string> {
   const parts = await Promise.all(
     files.map((file) =>
       stat(file).then(

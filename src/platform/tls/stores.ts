@@ -1,34 +1,37 @@
-/** Keys and certificates from files, as Node's TLS takes them. Nothing of what they hold gets into a message. */
+/**
+ * Loads a server's key store and trust store into options for Node's TLS. Error messages never include the content of
+ * the files.
+ */
 
 import { readFile } from 'node:fs/promises';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import { constants } from 'node:crypto';
 import { UsageError } from '../../core/model/errors.ts';
-import type { StoreSettings, TlsSettings } from '../../server/config/tls-settings.ts';
+import type { KeyStoreSettings, TlsSettings } from '../../server/config/tls-settings.ts';
 import { readTextFile } from '../files/text-files.ts';
 import { Unreadable, type KeyFileContents } from '../key-files/contents.ts';
-import { identityOf, readKeyFile } from '../key-files/key-file.ts';
-import { TLS_ALGORITHMS } from '../runtime/crypto-library.ts';
+import { findKeyWithChain, readKeyFile } from '../key-files/key-file.ts';
+import { TLS_ALGORITHM_OPTIONS } from '../runtime/crypto-library.ts';
 import { planCipherSuites } from './cipher-suites.ts';
 
 /**
- * Reads the files of a port for TLS.
+ * Loads the key store and the trust store of a TLS port.
  *
- * @throws UsageError naming the key and the file that cannot be used, and how to make one that can
+ * @throws UsageError that names the setting, the file and the problem if a store cannot be used.
  */
-export async function loadSecureOptions(settings: TlsSettings): Promise<SecureContextOptions> {
+export async function loadSecureContextOptions(settings: TlsSettings): Promise<SecureContextOptions> {
   const { keyStore, trustStore } = settings;
-  const own = await readKeyStore(keyStore);
+  const identity = await readKeyStore(keyStore);
   const trusted = trustStore === null ? [] : await readTrustStore(trustStore);
   const options: SecureContextOptions = {
-    ...TLS_ALGORITHMS,
+    ...TLS_ALGORITHM_OPTIONS,
     ...planCipherSuites(settings).options,
-    ...own,
-    // An empty list: without one Node would trust the whole world's authorities.
+    ...identity,
+    // Always pass a list, even an empty one. Without it, Node would trust all public CAs.
     ca: trusted,
-    // Whatever is in a Java trust store is trusted by itself, also what somebody else has signed.
+    // Every certificate in a Java trust store is a trust anchor, even if it is not self-signed.
     allowPartialTrustChain: true,
-    // Java refuses renegotiation that a client begins; its order of ciphers is the server's as well.
+    // Like Java, reject client-initiated renegotiation and prefer the server's cipher order.
     secureOptions: constants.SSL_OP_NO_RENEGOTIATION,
     honorCipherOrder: true,
   };
@@ -36,65 +39,71 @@ export async function loadSecureOptions(settings: TlsSettings): Promise<SecureCo
     createSecureContext(options);
     return options;
   } catch (error) {
-    throw unusable(keyStore, `TLS cannot use it (${codeOf(error)})`);
+    throw createStoreError(keyStore, `TLS cannot use it (${getErrorCode(error)})`);
   }
 }
 
-/** The key with its certificates, apart: of a PKCS#12 file as a whole Node would trust whoever has signed the server's own. */
-async function readKeyStore(store: StoreSettings): Promise<SecureContextOptions> {
+/**
+ * Reads the private key and its certificate chain as separate options. Given a whole PKCS#12 file, Node would also
+ * trust the CA that signed the server's certificate.
+ */
+async function readKeyStore(store: KeyStoreSettings): Promise<SecureContextOptions> {
   const { keys, certificates } = await readStore(store);
-  return use(store, () => {
+  return withStoreErrors(store, () => {
     if (keys.length === 0 || certificates.length === 0)
       throw new Unreadable('a private key and its certificates are needed in it');
-    const own = identityOf(keys, certificates);
-    return { key: own.key, cert: own.certificates.join('') };
+    const identity = findKeyWithChain(keys, certificates);
+    return { key: identity.key, cert: identity.certificates.join('') };
   });
 }
 
-async function readTrustStore(store: StoreSettings): Promise<string[]> {
+async function readTrustStore(store: KeyStoreSettings): Promise<string[]> {
   const { certificates } = await readStore(store);
-  if (certificates.length === 0) throw unusable(store, 'no certificate is in it');
+  if (certificates.length === 0) throw createStoreError(store, 'no certificate is in it');
   return [...certificates];
 }
 
-async function readStore(store: StoreSettings): Promise<KeyFileContents> {
+async function readStore(store: KeyStoreSettings): Promise<KeyFileContents> {
   const bytes = await readStoreFile(store);
   const password = await readPassword(store);
-  return use(store, () => readKeyFile(bytes, password === '' ? null : password));
+  return withStoreErrors(store, () => readKeyFile(bytes, password === '' ? null : password));
 }
 
-/** Does something with what a file holds; what is wrong with it is told with its name. */
-function use<T>(store: StoreSettings, make: () => T): T {
+/** Runs `work` and converts an `Unreadable` error to a UsageError that names the store. */
+function withStoreErrors<T>(store: KeyStoreSettings, work: () => T): T {
   try {
-    return make();
+    return work();
   } catch (error) {
-    if (error instanceof Unreadable) throw unusable(store, error.message);
+    if (error instanceof Unreadable) throw createStoreError(store, error.message);
     throw error;
   }
 }
 
-const unusable = ({ key, location }: StoreSettings, reason: string): UsageError =>
+const createStoreError = ({ key, location }: KeyStoreSettings, reason: string): UsageError =>
   new UsageError('Tls', `${key}=${location}: ${reason}`);
 
-async function readStoreFile({ key, location }: StoreSettings): Promise<Buffer> {
+async function readStoreFile({ key, location }: KeyStoreSettings): Promise<Buffer> {
   try {
     return await readFile(location);
   } catch (error) {
-    throw new UsageError('Tls', `${key}=${location}: the file cannot be read (${codeOf(error)})`);
+    throw new UsageError('Tls', `${key}=${location}: the file cannot be read (${getErrorCode(error)})`);
   }
 }
 
-/** One line end behind the password does not count (SecretUtils.readSecret). */
-async function readPassword({ key, password, passwordPath }: StoreSettings): Promise<string> {
+/**
+ * Returns the store's password. One trailing newline in a password file is ignored, as in Apache's
+ * SecretUtils.readSecret.
+ */
+async function readPassword({ key, password, passwordPath }: KeyStoreSettings): Promise<string> {
   if (passwordPath === null) return password;
   try {
     return (await readTextFile(passwordPath)).replace(/\r?\n$/, '');
   } catch (error) {
     throw new UsageError(
       'Tls',
-      `${key.replace('location', 'passwordPath')}=${passwordPath}: the file cannot be read (${codeOf(error)})`,
+      `${key.replace('location', 'passwordPath')}=${passwordPath}: the file cannot be read (${getErrorCode(error)})`,
     );
   }
 }
 
-const codeOf = (error: unknown): string => (error as { readonly code?: string }).code ?? 'unknown error';
+const getErrorCode = (error: unknown): string => (error as { readonly code?: string }).code ?? 'unknown error';

@@ -1,118 +1,127 @@
 /**
- * What stands between a TCP connection and the server on a port for TLS: finds out who comes, in the clear or over
- * TLS, and shows in those who may. Must hold: nobody stays at the door for longer than a handshake takes.
+ * Accepts connections on a TLS port. It detects whether a peer uses TLS or plaintext, performs the handshake, and
+ * passes the accepted connections to the server. A connection that does not finish the handshake in time is closed.
  */
 
 import type { Socket } from 'node:net';
 import { createServer, type SecureContextOptions, type TLSSocket } from 'node:tls';
-import type { TlsListening, TlsPeer } from '../../server/clients/listener.ts';
-import { withoutV4Prefix } from '../network/socket-address.ts';
-import { socketReason } from '../network/socket-reason.ts';
-import { getTlsReason } from '../runtime/crypto-library.ts';
-import { trustProblem } from './trust.ts';
+import type { TlsListenOptions, TlsPeer } from '../../server/clients/listener.ts';
+import { stripIpv4MappedPrefix } from '../network/socket-address.ts';
+import { describeSocketError } from '../network/socket-reason.ts';
+import { getTlsErrorReason } from '../runtime/crypto-library.ts';
+import { findPeerTrustProblem } from './trust.ts';
 
-/** As Netty's, on which Apache's port for TLS stands. */
-const HANDSHAKE_MS = 10_000;
-/** The first byte of a TLS connection: the record type of a handshake (RFC 8446, 5.1). No frame of a client begins so. */
+/** The same default as in Netty, which Apache's TLS port uses. */
+const HANDSHAKE_TIMEOUT_MS = 10_000;
+/**
+ * The first byte of a TLS connection, which is the record type of a handshake (RFC 8446, 5.1). No ZooKeeper client
+ * frame starts with it.
+ */
 const HANDSHAKE_RECORD = 0x16;
 
-export interface TlsDoor {
-  /** A connection has come. */
-  readonly take: (socket: Socket) => void;
-  /** Other keys and certificates for those who come from now on. */
-  readonly renew: (options: SecureContextOptions) => void;
-  /** Sends everybody away who is not in yet. */
+export interface TlsAcceptor {
+  /** Handles a new TCP connection. */
+  readonly accept: (socket: Socket) => void;
+  /** Replaces the keys and certificates for future connections. */
+  readonly updateCredentials: (options: SecureContextOptions) => void;
+  /** Closes all connections that have not been admitted yet. */
   readonly close: () => void;
 }
 
-interface Visitor {
+interface PendingConnection {
   readonly socket: Socket;
-  /** It is over, one way or the other. */
-  settle(failed: string | null, left?: boolean): void;
+  /** Ends the pending state. `failure` is null on success. Only the first call has an effect. */
+  settle(failure: string | null, closedByPeer?: boolean): void;
   reason: string | null;
 }
 
-export interface DoorOptions {
-  /** How long somebody may stand at the door. */
+export interface TlsAcceptorOptions {
+  /** The handshake timeout in milliseconds. */
   readonly handshakeMs?: number;
-  /** What is wrong with somebody whose certificate is trusted; null for nothing. */
+  /**
+   * An additional check for a peer whose certificate is trusted. It returns the reason for rejecting the peer, or null
+   * to accept it.
+   */
   readonly check?: (socket: TLSSocket) => Promise<string | null>;
 }
 
 /**
- * @param options keys and certificates
- * @param admit called with those who may come in, and who they are; null in the clear
+ * Creates the acceptor for a TLS port.
+ *
+ * @param options The server's keys and certificates.
+ * @param admit Called with each accepted connection and the peer's TLS identity, which is null for plaintext.
  */
-export function tlsDoor(
-  { settings, plainToo, handshakes }: TlsListening,
+export function createTlsAcceptor(
+  { settings, plainToo, handshakes }: TlsListenOptions,
   options: SecureContextOptions,
   admit: (socket: Socket, peer: TlsPeer | null) => void,
-  { handshakeMs = HANDSHAKE_MS, check }: DoorOptions = {},
-): TlsDoor {
-  const visitors = new Map<string, Visitor>();
-  // Who has no certificate, or a bad one, is sent away below: a client that is only asked for one may come without.
+  { handshakeMs = HANDSHAKE_TIMEOUT_MS, check }: TlsAcceptorOptions = {},
+): TlsAcceptor {
+  const pendingByKey = new Map<string, PendingConnection>();
+  // Client certificates are checked below and not by Node, because a client may omit its certificate if one is
+  // requested but not required.
   let context = options;
   const server = createServer({ ...options, requestCert: settings.clientAuth !== 'none', rejectUnauthorized: false });
   server.on('secureConnection', (socket) => {
-    const visitor = visitors.get(keyOf(socket));
-    const { peer, refusal } = identify(socket, settings.clientAuth, context);
-    judge(socket, refusal, check, (problem) => {
-      visitor?.settle(problem);
-      if (visitor === undefined || problem !== null || socket.destroyed) socket.destroy();
+    const pending = pendingByKey.get(getConnectionKey(socket));
+    const { peer, refusal } = identifyPeer(socket, settings.clientAuth, context);
+    verifyPeer(socket, refusal, check, (problem) => {
+      pending?.settle(problem);
+      if (pending === undefined || problem !== null || socket.destroyed) socket.destroy();
       else admit(socket, peer);
     });
   });
   server.on('tlsClientError', (error, socket) => {
-    const visitor = visitors.get(keyOf(socket));
-    if (visitor !== undefined) visitor.reason = tlsReason(error);
+    const pending = pendingByKey.get(getConnectionKey(socket));
+    if (pending !== undefined) pending.reason = describeTlsError(error);
     socket.destroy();
   });
 
-  const take = (socket: Socket): void => {
-    // Gone before it was noticed: there is no address to count it under.
-    if (socket.remoteAddress === undefined || !handshakes.begin(withoutV4Prefix(socket.remoteAddress))) {
+  const accept = (socket: Socket): void => {
+    // Drop the socket if it closed before it was accepted and so has no address, or if the handshake limit rejects it.
+    if (socket.remoteAddress === undefined || !handshakes.begin(stripIpv4MappedPrefix(socket.remoteAddress))) {
       socket.on('error', () => undefined);
       socket.destroy();
       return;
     }
-    const address = withoutV4Prefix(socket.remoteAddress);
-    const visitor = welcome(socket, handshakeMs, (failed, left) => {
-      if (visitors.get(key) === visitor) visitors.delete(key);
-      handshakes.end(address, failed, left);
+    const address = stripIpv4MappedPrefix(socket.remoteAddress);
+    const pending = trackPendingConnection(socket, handshakeMs, (failure, closedByPeer) => {
+      if (pendingByKey.get(key) === pending) pendingByKey.delete(key);
+      handshakes.end(address, failure, closedByPeer);
     });
-    const key = keyOf(socket);
-    visitors.set(key, visitor);
+    const key = getConnectionKey(socket);
+    pendingByKey.set(key, pending);
     if (!plainToo) {
       server.emit('connection', socket);
       return;
     }
-    peekFirstByte(visitor, settings.detectionTimeoutMs, (byte) => {
+    peekFirstByte(pending, settings.detectionTimeoutMs, (byte) => {
       if (byte === HANDSHAKE_RECORD) {
         server.emit('connection', socket);
         return;
       }
-      visitor.settle(null);
+      pending.settle(null);
       admit(socket, null);
       socket.resume();
     });
   };
   return {
-    take,
-    renew: (renewed) => {
+    accept,
+    updateCredentials: (renewed) => {
       context = renewed;
       server.setSecureContext(renewed);
     },
     close: () => {
-      for (const { socket } of [...visitors.values()]) socket.destroy();
+      for (const { socket } of [...pendingByKey.values()]) socket.destroy();
     },
   };
 }
 
 /** Reports the first byte without consuming it, and leaves the socket paused. Closes the socket if nothing arrives. */
-function peekFirstByte(visitor: Visitor, timeoutMs: number, onByte: (byte: number | undefined) => void): void {
-  const { socket } = visitor;
+function peekFirstByte(pending: PendingConnection, timeoutMs: number, onByte: (byte: number | undefined) => void): void {
+  const { socket } = pending;
   const timer = setTimeout(() => {
-    visitor.reason ??= 'nothing came in time';
+    pending.reason ??= 'nothing came in time';
     socket.destroy();
   }, timeoutMs);
   socket.once('close', () => clearTimeout(timer));
@@ -124,11 +133,13 @@ function peekFirstByte(visitor: Visitor, timeoutMs: number, onByte: (byte: numbe
   });
 }
 
-/** Says what is wrong with somebody: what is known already, or what a closer look shows. */
-function judge(
+/**
+ * Calls `decide` with the reason for rejecting a peer, or with null. `check` runs only if there is no `refusal` yet.
+ */
+function verifyPeer(
   socket: TLSSocket,
   refusal: string | null,
-  check: DoorOptions['check'],
+  check: TlsAcceptorOptions['check'],
   decide: (problem: string | null) => void,
 ): void {
   if (refusal === null && check === undefined) {
@@ -140,52 +151,55 @@ function judge(
   else decide(refusal);
 }
 
-function welcome(socket: Socket, handshakeMs: number, over: (failed: string | null, left: boolean) => void): Visitor {
+function trackPendingConnection(socket: Socket, handshakeMs: number, onSettled: (failure: string | null, closedByPeer: boolean) => void): PendingConnection {
   let settled = false;
-  const visitor: Visitor = {
+  const pending: PendingConnection = {
     socket,
     reason: null,
-    settle(failed, left = false) {
+    settle(failure, closedByPeer = false) {
       if (settled) return;
       settled = true;
       clearTimeout(timer);
-      over(failed, left);
+      onSettled(failure, closedByPeer);
     },
   };
   const timer = setTimeout(() => {
-    visitor.reason ??= 'it took too long';
+    pending.reason ??= 'it took too long';
     socket.destroy();
   }, handshakeMs);
   socket.on('error', (error) => {
-    visitor.reason ??= socketReason(error);
+    pending.reason ??= describeSocketError(error);
   });
-  socket.once('close', () => visitor.settle(visitor.reason ?? 'the connection was closed', visitor.reason === null));
-  return visitor;
+  socket.once('close', () => pending.settle(pending.reason ?? 'the connection was closed', pending.reason === null));
+  return pending;
 }
 
-/** The socket within a TLS socket has the same ends. */
-const keyOf = ({ remoteAddress, remotePort }: Socket): string => `${remoteAddress} ${remotePort}`;
+/** Identifies a connection by its remote address and port, which a TLS socket shares with its underlying socket. */
+const getConnectionKey = ({ remoteAddress, remotePort }: Socket): string => `${remoteAddress} ${remotePort}`;
 
-/** Like Java's trust manager: a certificate that is shown has to be a good one, also where none is needed. */
-function identify(
+/**
+ * Checks the client certificate. As with Java's trust manager, a presented certificate must be trusted even if none is
+ * required.
+ */
+function identifyPeer(
   socket: TLSSocket,
-  clientAuth: TlsListening['settings']['clientAuth'],
+  clientAuth: TlsListenOptions['settings']['clientAuth'],
   context: SecureContextOptions,
 ): { peer: TlsPeer; refusal: string | null } {
   if (clientAuth === 'none') return { peer: { certificate: null }, refusal: null };
-  const shown = socket.getPeerX509Certificate();
-  if (shown === undefined) {
+  const peerCertificate = socket.getPeerX509Certificate();
+  if (peerCertificate === undefined) {
     return { peer: { certificate: null }, refusal: clientAuth === 'need' ? 'the client shows no certificate' : null };
   }
-  const certificate = new Uint8Array(shown.raw);
-  const problem = trustProblem(socket, context);
+  const certificate = new Uint8Array(peerCertificate.raw);
+  const problem = findPeerTrustProblem(socket, context);
   return {
     peer: { certificate },
     refusal: problem === null ? null : `the client's certificate is not trusted (${problem})`,
   };
 }
 
-/** OpenSSL's reason, without the places in its source. */
-function tlsReason(error: Error & { readonly reason?: string }): string {
-  return getTlsReason(error) ?? socketReason(error);
+/** Returns OpenSSL's reason for an error, without the source locations in its message. */
+function describeTlsError(error: Error & { readonly reason?: string }): string {
+  return getTlsErrorReason(error) ?? describeSocketError(error);
 }

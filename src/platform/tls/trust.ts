@@ -1,55 +1,56 @@
 /**
- * Whether the certificate at the other end is trusted. OpenSSL decides, but for one kind: a certificate whose owner has
- * the name of the authority that signed it, as those of Apache's gencerts.sh. OpenSSL takes it for signed by itself
- * and looks no further; Java looks at the signature, and so does this.
+ * Decides whether a peer's certificate is trusted. OpenSSL's result is used, with one exception: a certificate with the
+ * same subject name as its CA, as Apache's gencerts.sh creates them. OpenSSL treats it as self-signed and stops. Java
+ * checks the signature, and so does this module.
  */
 
 import { X509Certificate } from 'node:crypto';
 import type { SecureContextOptions, TLSSocket } from 'node:tls';
 
 const SELF_SIGNED = 'DEPTH_ZERO_SELF_SIGNED_CERT';
-/** DER: a sequence, and the first field of a certificate that tells its version; one without is of version 1. */
-const SEQUENCE = 0x30;
-const VERSION = 0xa0;
+/** The DER tags of a sequence and of a certificate's version field. A certificate without that field is version 1. */
+const SEQUENCE_TAG = 0x30;
+const VERSION_TAG = 0xa0;
 
 /**
- * @param trusted the context that the handshake had
- * @returns null when it is trusted; or why not, as one clause for a person
+ * Returns null if the peer's certificate is trusted, and otherwise a short reason. The second argument is the context
+ * that the handshake used.
  */
-export function trustProblem(socket: TLSSocket, { ca }: Pick<SecureContextOptions, 'ca'>): string | null {
+export function findPeerTrustProblem(socket: TLSSocket, { ca }: Pick<SecureContextOptions, 'ca'>): string | null {
   if (socket.authorized) return null;
   const reason = String(socket.authorizationError);
-  const shown = socket.getPeerX509Certificate();
-  if (reason !== SELF_SIGNED || shown === undefined || shown.verify(shown.publicKey)) return reason;
+  const peerCertificate = socket.getPeerX509Certificate();
+  if (reason !== SELF_SIGNED || peerCertificate === undefined || peerCertificate.verify(peerCertificate.publicKey)) return reason;
   const authorities = [ca ?? []].flat().map((text) => new X509Certificate(text));
   const now = Date.now();
-  if (!authorities.some((authority) => hasSigned(authority, shown, now)))
+  if (!authorities.some((authority) => hasSigned(authority, peerCertificate, now)))
     return 'none of the trusted authorities of its issuer’s name has signed it';
-  if (!isLasting(shown, now)) return 'CERT_HAS_EXPIRED';
-  // What it may be used for, and all else that could speak against it, stands in extensions, which only OpenSSL judges.
-  return isPlain(shown)
+  if (!isValidAt(peerCertificate, now)) return 'CERT_HAS_EXPIRED';
+  // Accept only certificates without extensions here. Extensions can restrict the use of a certificate, and only
+  // OpenSSL evaluates them.
+  return isVersion1(peerCertificate)
     ? null
     : 'it has the same name as the authority that signed it, which OpenSSL takes for signed by itself; give it a name of its own';
 }
 
-function hasSigned(authority: X509Certificate, shown: X509Certificate, now: number): boolean {
-  // Of version 1 only one that has signed itself counts as an authority, for OpenSSL as here.
-  const maySign = authority.ca || (isPlain(authority) && authority.verify(authority.publicKey));
-  return maySign && isLasting(authority, now) && shown.checkIssued(authority) && shown.verify(authority.publicKey);
+function hasSigned(authority: X509Certificate, peerCertificate: X509Certificate, now: number): boolean {
+  // As in OpenSSL, a version 1 certificate counts as a CA only if it is self-signed.
+  const maySign = authority.ca || (isVersion1(authority) && authority.verify(authority.publicKey));
+  return maySign && isValidAt(authority, now) && peerCertificate.checkIssued(authority) && peerCertificate.verify(authority.publicKey);
 }
 
-function isLasting({ validFrom, validTo }: X509Certificate, now: number): boolean {
+function isValidAt({ validFrom, validTo }: X509Certificate, now: number): boolean {
   return Date.parse(validFrom) <= now && now <= Date.parse(validTo);
 }
 
-/** Of version 1, which has no extensions. */
-function isPlain({ raw }: X509Certificate): boolean {
-  const inner = contentAt(raw, 0);
-  return raw[inner] === SEQUENCE && raw[contentAt(raw, inner)] !== VERSION;
+/** Returns whether a certificate is X.509 version 1, which has no extensions. */
+function isVersion1({ raw }: X509Certificate): boolean {
+  const inner = getContentOffset(raw, 0);
+  return raw[inner] === SEQUENCE_TAG && raw[getContentOffset(raw, inner)] !== VERSION_TAG;
 }
 
-/** Where the content of the element begins that begins there. */
-function contentAt(der: Uint8Array, at: number): number {
-  const length = der[at + 1] ?? 0;
-  return at + 2 + (length < 0x80 ? 0 : length & 0x7f);
+/** Returns the offset of the content of the DER element that starts at `offset`. */
+function getContentOffset(der: Uint8Array, offset: number): number {
+  const length = der[offset + 1] ?? 0;
+  return offset + 2 + (length < 0x80 ? 0 : length & 0x7f);
 }

@@ -1,16 +1,16 @@
 /**
- * Lines in a file that is only ever added to. Must hold: what `append` resolved survives a power cut; a line that was
- * cut off by a crash or a full disk is never seen, nor glued to the next.
+ * An append-only file of text lines. Once `append` has resolved, the lines survive a power failure. A line that was
+ * truncated by a crash or a full disk is never returned and never merged with the next line.
  */
 
 import { open, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { systemCode } from '../../core/base/thrown.ts';
-import type { AppendLog } from '../../core/transfer/ports.ts';
-import { makeDirectory } from '../files/make-directory.ts';
-import { replaceFile } from '../files/node-store.ts';
-import { chunksOf, readAt, syncFolder, writeAt } from '../files/file-bytes.ts';
-import { fileFailure } from '../files/file-failure.ts';
+import { getSystemErrorCode } from '../../core/base/thrown.ts';
+import type { AppendOnlyLog } from '../../core/transfer/ports.ts';
+import { makeDirectoryRecursive } from '../files/make-directory.ts';
+import { replaceFileAtomically } from '../files/node-store.ts';
+import { readFileHandleChunks, readFullyAt, syncDirectory, writeFullyAt } from '../files/file-bytes.ts';
+import { toFileError } from '../files/file-failure.ts';
 
 const LINE_FEED = 0x0a;
 const TAIL_BYTES = 64 * 1024;
@@ -18,51 +18,51 @@ const OWNER_ONLY = 0o600;
 const OWNER_ONLY_FOLDER = 0o700;
 
 /**
- * A log in one file, made with the first line; nobody else on the machine can read it.
+ * Creates a log that is stored in one file, which only the owner can read. The file is created when it is first needed.
  *
- * @param file absolute; its folder is made where there is none
+ * @param file An absolute path. Its directory is created if it is missing.
  */
-export function fileAppendLog(file: string): AppendLog {
+export function createFileAppendLog(file: string): AppendOnlyLog {
   return new FileAppendLog(file);
 }
 
-class FileAppendLog implements AppendLog {
+class FileAppendLog implements AppendOnlyLog {
   readonly #file: string;
   #handle: FileHandle | null = null;
-  /** Up to the end of the last whole line. */
+  /** The length of the file up to the end of the last complete line. */
   #bytes = 0;
-  #turn: Promise<unknown> = Promise.resolve();
+  #queueTail: Promise<unknown> = Promise.resolve();
 
   constructor(file: string) {
     this.#file = file;
   }
 
   async *read(): AsyncGenerator<string> {
-    await this.#turn.catch(() => undefined);
+    await this.#queueTail.catch(() => undefined);
     const handle = await open(this.#file, 'r').catch((error: unknown) => {
-      if (systemCode(error) === 'ENOENT') return null;
-      throw fileFailure(this.#file, error);
+      if (getSystemErrorCode(error) === 'ENOENT') return null;
+      throw toFileError(this.#file, error);
     });
     if (handle === null) return;
     try {
-      yield* linesOf(chunksOf(handle));
+      yield* splitLines(readFileHandleChunks(handle));
     } catch (error) {
-      throw fileFailure(this.#file, error);
+      throw toFileError(this.#file, error);
     } finally {
       await handle.close();
     }
   }
 
   append(lines: readonly string[]): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       if (lines.length === 0) return;
-      const handle = await this.#opened();
+      const handle = await this.#ensureOpen();
       const bytes = new TextEncoder().encode(`${lines.join('\n')}\n`);
       try {
-        await writeAt(handle, this.#bytes, bytes);
+        await writeFullyAt(handle, this.#bytes, bytes);
         await handle.datasync();
       } catch (error) {
-        // What is left of it would be read as a line when the next one came behind it.
+        // Remove the partial write. Otherwise it would be read as part of a line after the next append.
         await handle.truncate(this.#bytes).catch(() => undefined);
         throw error;
       }
@@ -71,73 +71,73 @@ class FileAppendLog implements AppendLog {
   }
 
   replace(lines: readonly string[]): Promise<void> {
-    return this.#inTurn(async () => {
-      await this.#release();
-      await replaceFile(this.#file, lines.map((line) => `${line}\n`).join(''));
+    return this.#enqueue(async () => {
+      await this.#closeHandle();
+      await replaceFileAtomically(this.#file, lines.map((line) => `${line}\n`).join(''));
     });
   }
 
   size(): Promise<number> {
-    return this.#inTurn(async () => {
-      await this.#opened();
+    return this.#enqueue(async () => {
+      await this.#ensureOpen();
       return this.#bytes;
     });
   }
 
   async close(): Promise<void> {
-    await this.#inTurn(() => this.#release()).catch(() => undefined);
+    await this.#enqueue(() => this.#closeHandle()).catch(() => undefined);
   }
 
-  async #opened(): Promise<FileHandle> {
+  async #ensureOpen(): Promise<FileHandle> {
     if (this.#handle !== null) return this.#handle;
     const folder = dirname(this.#file);
-    await makeDirectory(folder, OWNER_ONLY_FOLDER);
+    await makeDirectoryRecursive(folder, OWNER_ONLY_FOLDER);
     const handle = await open(this.#file, 'r+').catch(async (error: unknown) => {
-      if (systemCode(error) !== 'ENOENT') throw error;
-      const made = await open(this.#file, 'w+', OWNER_ONLY);
-      await syncFolder(folder);
-      return made;
+      if (getSystemErrorCode(error) !== 'ENOENT') throw error;
+      const created = await open(this.#file, 'w+', OWNER_ONLY);
+      await syncDirectory(folder);
+      return created;
     });
     this.#handle = handle;
-    this.#bytes = await wholeLineBytes(handle);
+    this.#bytes = await findEndOfLastLine(handle);
     await handle.truncate(this.#bytes);
     return handle;
   }
 
-  async #release(): Promise<void> {
+  async #closeHandle(): Promise<void> {
     const handle = this.#handle;
     this.#handle = null;
     await handle?.close();
   }
 
-  /** One thing after the other, whatever became of the one before. */
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const mine = this.#turn.then(work).catch((error: unknown) => {
-      throw fileFailure(this.#file, error);
+  /** Runs operations one at a time. A failed operation does not block later ones. */
+  #enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.#queueTail.then(work).catch((error: unknown) => {
+      throw toFileError(this.#file, error);
     });
-    this.#turn = mine.catch(() => undefined);
-    return mine;
+    this.#queueTail = result.catch(() => undefined);
+    return result;
   }
 }
 
-/** Up to the last line feed. */
-async function wholeLineBytes(handle: FileHandle): Promise<number> {
+/** Returns the offset just after the file's last line feed, or 0 if there is none. */
+async function findEndOfLastLine(handle: FileHandle): Promise<number> {
   let { size: end } = await handle.stat();
   while (end > 0) {
     const from = Math.max(0, end - TAIL_BYTES);
-    const at = (await readAt(handle, from, end - from)).lastIndexOf(LINE_FEED);
+    const at = (await readFullyAt(handle, from, end - from)).lastIndexOf(LINE_FEED);
     if (at >= 0) return from + at + 1;
     end = from;
   }
   return 0;
 }
 
-async function* linesOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
+async function* splitLines(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
-  let held = '';
+  let partialLine = '';
   for await (const chunk of chunks) {
-    const lines = (held + decoder.decode(chunk, { stream: true })).split('\n');
-    held = lines.pop() ?? '';
+    const lines = (partialLine + decoder.decode(chunk, { stream: true })).split('\n');
+    partialLine = lines.pop() ?? '';
     yield* lines;
   }
 }

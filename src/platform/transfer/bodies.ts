@@ -1,72 +1,77 @@
-/** What stands in the file of an unfinished export, as it is or packed: to be read, cut back and added to. */
+/** Reads, truncates and extends the content of an unfinished export file, which may be uncompressed or compressed. */
 
 import type { FileHandle } from 'node:fs/promises';
 import { concatBytes } from '../../core/base/bytes.ts';
 import type { ExportCompression } from '../../core/transfer/ports.ts';
-import { chunksOf, readAt } from '../files/file-bytes.ts';
-import { gzipMembers } from './gzip-members.ts';
-import { membersOf, packMember, unpackMember, type MemberFormat } from './packed-members.ts';
-import { nodeZstd, zstdMembers } from './zstd-members.ts';
+import { readFileHandleChunks, readFullyAt } from '../files/file-bytes.ts';
+import { gzipMemberFormat } from './gzip-members.ts';
+import { listCompressedMembers, compressMember, decompressMember, type CompressedMemberFormat } from './packed-members.ts';
+import { requireNodeZstd, zstdMemberFormat } from './zstd-members.ts';
 
-export interface Body {
-  /** What is of use of an earlier run, before compression. */
-  kept(handle: FileHandle): AsyncGenerator<Uint8Array>;
+export interface ExportFileCodec {
+  /** Yields the usable content that an earlier run wrote, uncompressed. */
+  readExisting(handle: FileHandle): AsyncGenerator<Uint8Array>;
   /**
-   * Where the file is cut to go on behind the first `bytes` bytes, and what has to be written again behind that.
+   * Determines how to resume after the first `bytes` uncompressed bytes: the length to truncate the file to, and the
+   * bytes to write again after that.
    *
-   * @returns null when fewer are kept
+   * @returns Null if the file holds fewer bytes.
    */
-  cutAt(handle: FileHandle, bytes: number): Promise<{ readonly fileBytes: number; readonly again: Uint8Array } | null>;
-  /** Lines as they stand in the file. */
-  pack(parts: readonly Uint8Array[]): Promise<Uint8Array>;
+  findResumePoint(handle: FileHandle, bytes: number): Promise<{ readonly fileBytes: number; readonly bytesToRewrite: Uint8Array } | null>;
+  /** Encodes lines in the form in which they are stored in the file. */
+  encode(parts: readonly Uint8Array[]): Promise<Uint8Array>;
 }
 
-/** @throws UsageError FileFailed where this Node cannot compress so */
-export function bodyOf(compression: ExportCompression): Body {
-  if (compression === 'none') return plainBody;
-  if (compression === 'gzip') return memberBody(gzipMembers);
-  nodeZstd('write');
-  return memberBody(zstdMembers);
+/**
+ * Returns the codec for a compression format.
+ *
+ * @throws UsageError with code FileFailed if this version of Node does not support the format.
+ */
+export function getExportFileCodec(compression: ExportCompression): ExportFileCodec {
+  if (compression === 'none') return plainCodec;
+  if (compression === 'gzip') return createMemberCodec(gzipMemberFormat);
+  requireNodeZstd('write');
+  return createMemberCodec(zstdMemberFormat);
 }
 
-const plainBody: Body = {
-  async *kept(handle) {
-    const first = await readAt(handle, 0, 4);
-    // Packed by an earlier run, which was asked to.
-    if ([gzipMembers, zstdMembers].some(({ start }) => first.length > 1 && first.every((byte, i) => byte === start[i])))
+const plainCodec: ExportFileCodec = {
+  async *readExisting(handle) {
+    const first = await readFullyAt(handle, 0, 4);
+    // An earlier run wrote this file with compression, so an uncompressed run cannot reuse it.
+    if ([gzipMemberFormat, zstdMemberFormat].some(({ start }) => first.length > 1 && first.every((byte, i) => byte === start[i])))
       return;
-    yield* chunksOf(handle);
+    yield* readFileHandleChunks(handle);
   },
-  async cutAt(handle, bytes) {
+  async findResumePoint(handle, bytes) {
     const { size } = await handle.stat();
-    return size < bytes ? null : { fileBytes: bytes, again: new Uint8Array(0) };
+    return size < bytes ? null : { fileBytes: bytes, bytesToRewrite: new Uint8Array(0) };
   },
-  pack: (parts) => Promise.resolve(concatBytes(parts)),
+  encode: (parts) => Promise.resolve(concatBytes(parts)),
 };
 
-function memberBody(format: MemberFormat): Body {
+function createMemberCodec(format: CompressedMemberFormat): ExportFileCodec {
   return {
-    async *kept(handle) {
-      for await (const member of membersOf(format, handle)) {
-        const bytes = await unpackMember(format, handle, member);
+    async *readExisting(handle) {
+      for await (const member of listCompressedMembers(format, handle)) {
+        const bytes = await decompressMember(format, handle, member);
         if (bytes === null) return;
         yield bytes;
       }
     },
-    async cutAt(handle, bytes) {
-      let plain = 0;
+    async findResumePoint(handle, bytes) {
+      let plainOffset = 0;
       let fileBytes = 0;
-      for await (const member of membersOf(format, handle)) {
-        if (plain + member.plainBytes > bytes) {
-          const inside = await unpackMember(format, handle, member);
-          return inside === null ? null : { fileBytes: member.at, again: inside.slice(0, bytes - plain) };
+      for await (const member of listCompressedMembers(format, handle)) {
+        if (plainOffset + member.uncompressedBytes > bytes) {
+          const memberContent = await decompressMember(format, handle, member);
+          return memberContent === null ? null : { fileBytes: member.offset, bytesToRewrite: memberContent.slice(0, bytes - plainOffset) };
         }
-        plain += member.plainBytes;
-        fileBytes = member.at + member.packedBytes;
-        if (plain === bytes) break;
+        plainOffset += member.uncompressedBytes;
+        fileBytes = member.offset + member.compressedBytes;
+        if (plainOffset === bytes) break;
       }
-      return plain === bytes ? { fileBytes, again: new Uint8Array(0) } : null;
+      return plainOffset === bytes ? { fileBytes, bytesToRewrite: new Uint8Array(0) } : null;
     },
-    pack: (parts) => packMember(format, concatBytes(parts)),
+    encode: (parts) => compressMember(format, concatBytes(parts)),
   };
 }

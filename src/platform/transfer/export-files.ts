@@ -1,33 +1,33 @@
-/** The exports on this machine: the folder where they go unless a person says otherwise, and files anywhere. */
+/** Gives access to the export files on this machine, in the default export folder or at any other path. */
 
 import { readdir, stat } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
-import { systemCode } from '../../core/base/thrown.ts';
-import type { ExportFiles } from '../../app/service/ports.ts';
-import { fileExportInput } from './export-input.ts';
-import { fileExportOutput } from './export-output.ts';
-import { fileFailure } from '../files/file-failure.ts';
+import { getSystemErrorCode } from '../../core/base/thrown.ts';
+import type { ExportFileSystem } from '../../app/service/ports.ts';
+import { createFileExportInput } from './export-input.ts';
+import { createFileExportOutput } from './export-output.ts';
+import { toFileError } from '../files/file-failure.ts';
 
-/** What an export may be called; one that is not whole ends otherwise. */
-const EXPORT_NAME = /\.(jsonl?|txt)(\.gz|\.zst)?$/i;
+/** Matches the names of export files. An unfinished export has a different extension. */
+const EXPORT_NAME_PATTERN = /\.(jsonl?|txt)(\.gz|\.zst)?$/i;
 
 /**
- * @param folder absolute; made with the first export
- * @param choose the system's dialog, where the host has one
+ * @param folder The absolute path of the default export folder. It is created by the first export.
+ * @param showFileDialog Opens the native file dialog, if the host has one.
  */
-export function nodeExportFiles(folder: string, choose?: ExportFiles['choose']): ExportFiles {
+export function createNodeExportFiles(folder: string, showFileDialog?: ExportFileSystem['choose']): ExportFileSystem {
   return {
     folder,
     isAbsolute,
-    input: fileExportInput,
-    output: fileExportOutput,
+    input: createFileExportInput,
+    output: createFileExportOutput,
     async list() {
       const names = await readdir(folder).catch((error: unknown) => {
-        if (systemCode(error) === 'ENOENT') return [];
-        throw fileFailure(folder, error);
+        if (getSystemErrorCode(error) === 'ENOENT') return [];
+        throw toFileError(folder, error);
       });
       const found = await Promise.all(
-        names.filter((name) => EXPORT_NAME.test(name)).map((name) => facts(join(folder, name))),
+        names.filter((name) => EXPORT_NAME_PATTERN.test(name)).map((name) => statExportFile(join(folder, name))),
       );
       return found.filter((file) => file !== null);
     },
@@ -35,7 +35,7 @@ export function nodeExportFiles(folder: string, choose?: ExportFiles['choose']):
       try {
         return (await stat(file)).size;
       } catch (error) {
-        throw fileFailure(file, error);
+        throw toFileError(file, error);
       }
     },
     exists: (file) =>
@@ -43,12 +43,12 @@ export function nodeExportFiles(folder: string, choose?: ExportFiles['choose']):
         () => true,
         () => false,
       ),
-    choose: choose ?? (() => Promise.resolve({ supported: false, file: null })),
+    choose: showFileDialog ?? (() => Promise.resolve({ supported: false, file: null })),
   };
 }
 
-/** Null for what is no file, or went away meanwhile. */
-async function facts(file: string): Promise<{ file: string; bytes: number; atMs: number } | null> {
+/** Returns the size and modification time of a file, or null if it is not a regular file or no longer exists. */
+async function statExportFile(file: string): Promise<{ file: string; bytes: number; atMs: number } | null> {
   const found = await stat(file).catch(() => null);
   return found?.isFile() === true ? { file, bytes: found.size, atMs: found.mtimeMs } : null;
 }

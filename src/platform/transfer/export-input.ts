@@ -1,114 +1,124 @@
-/** An export in a file: as it is, or with gzip (or, where Node has it, zstd) taken off, told by its first bytes. */
+/** Reads an export file. Compression with gzip, or with zstd if Node supports it, is detected from the first bytes. */
 
 import type { FileHandle } from 'node:fs/promises';
 import { Readable, type Transform } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { bytesBehind } from '../../core/base/bytes.ts';
-import { systemCode } from '../../core/base/thrown.ts';
+import { skipLeadingBytes } from '../../core/base/bytes.ts';
+import { getSystemErrorCode } from '../../core/base/thrown.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { ExportInput } from '../../core/transfer/ports.ts';
-import { CHUNK_BYTES, chunksOf, readAt } from '../files/file-bytes.ts';
-import { fileFailure } from '../files/file-failure.ts';
-import { gzipMembers } from './gzip-members.ts';
-import { membersOf, unpackMember, type MemberFormat } from './packed-members.ts';
-import { openRegular } from './regular-file.ts';
-import { nodeZstd, zstdMembers } from './zstd-members.ts';
+import { FILE_READ_CHUNK_BYTES, readFileHandleChunks, readFullyAt } from '../files/file-bytes.ts';
+import { toFileError } from '../files/file-failure.ts';
+import { gzipMemberFormat } from './gzip-members.ts';
+import { listCompressedMembers, decompressMember, type CompressedMemberFormat } from './packed-members.ts';
+import { openRegularFile } from './regular-file.ts';
+import { requireNodeZstd, zstdMemberFormat } from './zstd-members.ts';
 
 const GZIP_MAGIC = [0x1f, 0x8b];
 const ZSTD_MAGIC = [0x28, 0xb5, 0x2f, 0xfd];
 
 /**
- * A file as an export.
+ * Creates an export input that reads a file.
  *
- * @param file absolute, or relative to the process's folder
+ * @param file An absolute path, or a path relative to the working directory.
  */
-export function fileExportInput(file: string): ExportInput {
-  return { name: file, chunks: (from) => unpackedChunks(file, () => openRegular(file), from) };
+export function createFileExportInput(file: string): ExportInput {
+  return { name: file, chunks: (from) => readDecompressedChunks(file, () => openRegularFile(file), from) };
 }
 
-/** What an open file holds, unpacked. @param file as a person would name it @param from as in ExportInput */
-export async function* unpackedChunks(
+/**
+ * Yields the uncompressed content of a file.
+ *
+ * @param file The file name to show in error messages.
+ * @param from The offset in the uncompressed content at which to start.
+ */
+export async function* readDecompressedChunks(
   file: string,
-  opening: () => Promise<FileHandle>,
+  openFile: () => Promise<FileHandle>,
   from = 0,
 ): AsyncGenerator<Uint8Array> {
-  const handle = await opening().catch((error: unknown) => {
-    throw fileFailure(file, error);
+  const handle = await openFile().catch((error: unknown) => {
+    throw toFileError(file, error);
   });
   try {
-    const first = await readAt(handle, 0, ZSTD_MAGIC.length);
-    if (beginsWith(first, GZIP_MAGIC)) {
-      const member = await memberAt(gzipMembers, handle, from);
-      yield* bytesBehind(
+    const first = await readFullyAt(handle, 0, ZSTD_MAGIC.length);
+    if (startsWith(first, GZIP_MAGIC)) {
+      const member = await findMemberAt(gzipMemberFormat, handle, from);
+      yield* skipLeadingBytes(
         from - member.plain,
-        unpacked(handle, createGunzip({ chunkSize: CHUNK_BYTES }), 'gzip', member.at),
+        decompressStream(handle, createGunzip({ chunkSize: FILE_READ_CHUNK_BYTES }), 'gzip', member.at),
       );
-    } else if (beginsWith(first, ZSTD_MAGIC)) {
-      yield* bytesBehind(
+    } else if (startsWith(first, ZSTD_MAGIC)) {
+      yield* skipLeadingBytes(
         from,
-        unpacked(handle, nodeZstd('read').createDecompress({ chunkSize: CHUNK_BYTES }), 'zstd', 0),
+        decompressStream(handle, requireNodeZstd('read').createDecompress({ chunkSize: FILE_READ_CHUNK_BYTES }), 'zstd', 0),
       );
-    } else if (beginsWith(zstdMembers.start, first)) {
-      yield* bytesBehind(from, ownZstd(handle));
+    } else if (startsWith(zstdMemberFormat.start, first)) {
+      yield* skipLeadingBytes(from, readZstdMembers(handle));
     } else {
-      yield* chunksOf(handle, Number.POSITIVE_INFINITY, from);
+      yield* readFileHandleChunks(handle, Number.POSITIVE_INFINITY, from);
     }
   } catch (error) {
-    throw fileFailure(file, error);
+    throw toFileError(file, error);
   } finally {
     await handle.close();
   }
 }
 
-/** Frames as we write them; Node's own stream would end behind the first. */
-async function* ownZstd(handle: FileHandle): AsyncGenerator<Uint8Array> {
-  nodeZstd('read');
+/**
+ * Reads the zstd frames that Zooscope writes, one at a time. Node's own zstd stream would stop after the first frame.
+ */
+async function* readZstdMembers(handle: FileHandle): AsyncGenerator<Uint8Array> {
+  requireNodeZstd('read');
   let end = 0;
-  for await (const member of membersOf(zstdMembers, handle)) {
-    const bytes = await unpackMember(zstdMembers, handle, member);
-    if (bytes === null) throw new UsageError('BadExport', `edited: its zstd is broken behind byte ${member.at}`);
+  for await (const member of listCompressedMembers(zstdMemberFormat, handle)) {
+    const bytes = await decompressMember(zstdMemberFormat, handle, member);
+    if (bytes === null) throw new UsageError('BadExport', `edited: its zstd is broken behind byte ${member.offset}`);
     yield bytes;
-    end = member.at + member.packedBytes;
+    end = member.offset + member.compressedBytes;
   }
   if (end < (await handle.stat()).size) throw new UsageError('BadExport', 'truncated: its zstd ends too early');
 }
 
-/** The last of our members that begins at or before a place, so that what stands before it is not unpacked. */
-async function memberAt(
-  format: MemberFormat,
+/**
+ * Finds the last member that starts at or before an uncompressed offset, so that earlier members need not be
+ * decompressed.
+ */
+async function findMemberAt(
+  format: CompressedMemberFormat,
   handle: FileHandle,
   position: number,
 ): Promise<{ readonly at: number; readonly plain: number }> {
   let found = { at: 0, plain: 0 };
   if (position === 0) return found;
   let plain = 0;
-  for await (const member of membersOf(format, handle)) {
+  for await (const member of listCompressedMembers(format, handle)) {
     if (plain > position) break;
-    found = { at: member.at, plain };
-    plain += member.plainBytes;
+    found = { at: member.offset, plain };
+    plain += member.uncompressedBytes;
   }
   return found;
 }
 
-async function* unpacked(
+async function* decompressStream(
   handle: FileHandle,
-  unpacker: Transform,
+  decompressor: Transform,
   name: string,
   at: number,
 ): AsyncGenerator<Uint8Array> {
-  const source = Readable.from(chunksOf(handle, Number.POSITIVE_INFINITY, at), {
+  const source = Readable.from(readFileHandleChunks(handle, Number.POSITIVE_INFINITY, at), {
     objectMode: false,
-    highWaterMark: CHUNK_BYTES,
+    highWaterMark: FILE_READ_CHUNK_BYTES,
   });
-  source.once('error', (error) => unpacker.destroy(error));
-  source.pipe(unpacker);
+  source.once('error', (error) => decompressor.destroy(error));
+  source.pipe(decompressor);
   try {
-    for await (const chunk of unpacker as AsyncIterable<Uint8Array>) {
-      // A plain view: slice() of a Buffer would not copy.
+    for await (const chunk of decompressor as AsyncIterable<Uint8Array>) {
+      // Yield a plain Uint8Array view, because `slice()` on a Buffer does not copy.
       yield new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.byteLength);
     }
   } catch (error) {
-    const code = systemCode(error);
+    const code = getSystemErrorCode(error);
     if (code === 'Z_BUF_ERROR') throw new UsageError('BadExport', `truncated: its ${name} ends too early`);
     if (/^(Z_|ZSTD_)/.test(code))
       throw new UsageError(
@@ -118,10 +128,10 @@ async function* unpacked(
     throw error;
   } finally {
     source.destroy();
-    unpacker.destroy();
+    decompressor.destroy();
   }
 }
 
-function beginsWith(bytes: ArrayLike<number>, magic: ArrayLike<number>): boolean {
+function startsWith(bytes: ArrayLike<number>, magic: ArrayLike<number>): boolean {
   return magic.length > 0 && bytes.length >= magic.length && Array.from(magic).every((byte, i) => bytes[i] === byte);
 }

@@ -1,222 +1,226 @@
 /**
- * An export being written: under `FILE.part` until it is whole, then under its own name, as one step.
- * Must hold: what `checkpoint` resolved survives a power cut; a file that is there already is replaced only when that
- * was asked for; whatever ends a run leaves FILE.part, with which the next one can go on, and nothing where that holds
- * nothing of use.
+ * Writes an export to `FILE.part` and renames it atomically when it is complete. Once `checkpoint` has resolved, the
+ * data survives a power failure. An existing file is replaced only on request. An interrupted run leaves FILE.part for
+ * resuming, unless it has no useful content.
  */
 
 import { link, open, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { systemCode } from '../../core/base/thrown.ts';
+import { getSystemErrorCode } from '../../core/base/thrown.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { ExportCompression, ExportOutput } from '../../core/transfer/ports.ts';
-import { makeDirectory } from '../files/make-directory.ts';
+import { makeDirectoryRecursive } from '../files/make-directory.ts';
 import { renameWithRetry } from '../files/rename.ts';
-import { bodyOf, type Body } from './bodies.ts';
-import { syncFolder, writeAt } from '../files/file-bytes.ts';
-import { fileFailure } from '../files/file-failure.ts';
-import { openRegular, writtenPlace } from './regular-file.ts';
+import { getExportFileCodec, type ExportFileCodec } from './bodies.ts';
+import { syncDirectory, writeFullyAt } from '../files/file-bytes.ts';
+import { toFileError } from '../files/file-failure.ts';
+import { openRegularFile, resolveWriteTarget } from './regular-file.ts';
 
-/** So much is gathered before it is written, and packed to one member. */
-const GATHERED_BYTES = 1024 * 1024;
-/** What is exported may be open to few on its servers. */
+/** Lines are batched up to this size and then written. With compression, each batch becomes one member. */
+const BATCH_BYTES = 1024 * 1024;
+/** The file is private because the exported znodes may have restrictive ACLs. */
 const OWNER_ONLY = 0o600;
-/** What a file system answers that has no hard links. */
-const NO_LINKS = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EMLINK', 'EXDEV', 'EISDIR', 'EINVAL'];
+/** The error codes with which a file system reports that it has no hard links. */
+const NO_HARD_LINK_CODES = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EMLINK', 'EXDEV', 'EISDIR', 'EINVAL'];
 
-export interface ExportOutputOptions {
+export interface FileExportOutputOptions {
   readonly file: string;
   readonly compression: ExportCompression;
-  /** Whether a file of this name may be replaced. */
+  /** Whether an existing file may be replaced. */
   readonly overwrite: boolean;
 }
 
-/** An export into a file. Its folder is made where there is none. @throws UsageError FileFailed where this Node cannot compress so */
-export function fileExportOutput(options: ExportOutputOptions): ExportOutput {
+/**
+ * Creates an export output that writes to a file. Its directory is created if it is missing.
+ *
+ * @throws UsageError with code FileFailed if this version of Node does not support the compression.
+ */
+export function createFileExportOutput(options: FileExportOutputOptions): ExportOutput {
   return new FileExportOutput(options);
 }
 
-/** Where an export stands until it is whole. */
-export function partOf(file: string): string {
+/** Returns the path to which an export is written until it is complete. */
+export function getPartialExportPath(file: string): string {
   return `${file}.part`;
 }
 
 class FileExportOutput implements ExportOutput {
   readonly name: string;
-  /** Absolute; behind its links as soon as it was looked for. */
+  /** The absolute path of the target. After `#resolveTarget`, its symbolic links are resolved. */
   #file: string;
-  #placed = false;
+  #isResolved = false;
   readonly #overwrite: boolean;
-  readonly #body: Body;
+  readonly #codec: ExportFileCodec;
   #handle: FileHandle | null = null;
-  #at = 0;
-  /** More is in the file than the beginnings of a run that was refused. */
+  #offset = 0;
+  /** Whether the partial file holds data that is worth keeping for a resumed run. */
   #hasContent = false;
-  #gathered: Uint8Array[] = [];
-  #gatheredBytes = 0;
-  /** The writing of what was gathered before, while more is gathered. */
+  #batch: Uint8Array[] = [];
+  #batchBytes = 0;
+  /** The write of the previous batch, which runs while the next batch is collected. */
   #writing: Promise<void> = Promise.resolve();
 
-  constructor({ file, compression, overwrite }: ExportOutputOptions) {
+  constructor({ file, compression, overwrite }: FileExportOutputOptions) {
     this.name = file;
     this.#file = resolve(file);
     this.#overwrite = overwrite;
-    this.#body = bodyOf(compression);
+    this.#codec = getExportFileCodec(compression);
   }
 
-  /** Beside the file itself, since a name is not given across disks. */
-  get #part(): string {
-    return partOf(this.#file);
+  /** The partial file is next to the target, because a rename cannot cross file systems. */
+  get #partialPath(): string {
+    return getPartialExportPath(this.#file);
   }
 
-  async *kept(): AsyncGenerator<Uint8Array> {
-    await this.#doing(() => this.#place());
-    const handle = await openRegular(this.#part).catch((error: unknown) => {
-      if (systemCode(error) === 'ENOENT') return null;
-      throw fileFailure(this.name, error);
+  async *readPartial(): AsyncGenerator<Uint8Array> {
+    await this.#withFileErrors(() => this.#resolveTarget());
+    const handle = await openRegularFile(this.#partialPath).catch((error: unknown) => {
+      if (getSystemErrorCode(error) === 'ENOENT') return null;
+      throw toFileError(this.name, error);
     });
     if (handle === null) return;
     try {
-      yield* this.#body.kept(handle);
+      yield* this.#codec.readExisting(handle);
     } catch (error) {
-      throw fileFailure(this.name, error);
+      throw toFileError(this.name, error);
     } finally {
       await handle.close();
     }
   }
 
   async begin(bytes: number): Promise<void> {
-    await this.#doing(async () => {
-      await this.#place();
-      await this.#refuseExisting();
-      await makeDirectory(dirname(this.#file));
-      // A new file, and not the old one made empty: whoever else may be writing to that does not write into ours.
-      if (bytes === 0) await rm(this.#part, { force: true });
+    await this.#withFileErrors(async () => {
+      await this.#resolveTarget();
+      await this.#rejectExistingFile();
+      await makeDirectoryRecursive(dirname(this.#file));
+      // Create a new file instead of truncating the old one, so that another process that still has the old one open
+      // cannot write into ours.
+      if (bytes === 0) await rm(this.#partialPath, { force: true });
       this.#hasContent = bytes > 0;
-      const handle = await open(this.#part, bytes === 0 ? 'wx+' : 'r+', OWNER_ONLY);
+      const handle = await open(this.#partialPath, bytes === 0 ? 'wx+' : 'r+', OWNER_ONLY);
       this.#handle = handle;
-      if (bytes === 0) await syncFolder(dirname(this.#file));
-      const cut = await this.#body.cutAt(handle, bytes);
-      if (cut === null) throw new UsageError('FileFailed', `${this.#part}: holds less than is to be kept of it`);
+      if (bytes === 0) await syncDirectory(dirname(this.#file));
+      const cut = await this.#codec.findResumePoint(handle, bytes);
+      if (cut === null) throw new UsageError('FileFailed', `${this.#partialPath}: holds less than is to be kept of it`);
       await handle.truncate(cut.fileBytes);
-      this.#at = cut.fileBytes;
-      this.#gather(cut.again);
+      this.#offset = cut.fileBytes;
+      this.#addToBatch(cut.bytesToRewrite);
     });
   }
 
   async write(lines: Uint8Array): Promise<void> {
-    await this.#doing(async () => {
-      this.#gather(lines);
-      if (this.#gatheredBytes >= GATHERED_BYTES) await this.#writeGathered();
+    await this.#withFileErrors(async () => {
+      this.#addToBatch(lines);
+      if (this.#batchBytes >= BATCH_BYTES) await this.#writeBatch();
     });
   }
 
   async checkpoint(): Promise<void> {
-    await this.#doing(() => this.#settle());
+    await this.#withFileErrors(() => this.#flushAndSync());
   }
 
   async finish(): Promise<void> {
-    await this.#doing(async () => {
-      await this.#settle();
-      await this.#refuseOthers();
+    await this.#withFileErrors(async () => {
+      await this.#flushAndSync();
+      await this.#rejectConcurrentExport();
       await this.#handle?.close();
       this.#handle = null;
-      // What stands there may be another thing by now.
-      if (this.#overwrite) await renameWithRetry(this.#part, await writtenPlace(this.#file, this.name));
+      // Check the target again, because it may have been replaced by a link, a pipe or a device in the meantime.
+      if (this.#overwrite) await renameWithRetry(this.#partialPath, await resolveWriteTarget(this.#file, this.name));
       else await this.#publishNew();
-      await syncFolder(dirname(this.#file));
+      await syncDirectory(dirname(this.#file));
     });
   }
 
   async close(): Promise<void> {
     const handle = this.#handle;
     if (handle === null) return;
-    const useless = !this.#hasContent && (await this.#isMine());
-    if (!useless) await this.#settle().catch(() => undefined);
+    const shouldDelete = !this.#hasContent && (await this.#ownsPartialFile());
+    if (!shouldDelete) await this.#flushAndSync().catch(() => undefined);
     this.#handle = null;
     await handle.close().catch(() => undefined);
-    if (useless) await rm(this.#part, { force: true }).catch(() => undefined);
+    if (shouldDelete) await rm(this.#partialPath, { force: true }).catch(() => undefined);
   }
 
-  #gather(lines: Uint8Array): void {
+  #addToBatch(lines: Uint8Array): void {
     if (lines.length === 0) return;
-    this.#gathered.push(lines);
-    this.#gatheredBytes += lines.length;
+    this.#batch.push(lines);
+    this.#batchBytes += lines.length;
   }
 
-  /** Begins to write what was gathered, when what was gathered before is written. */
-  async #writeGathered(): Promise<void> {
+  /** Waits for the previous batch to be written, then starts writing the current batch. */
+  async #writeBatch(): Promise<void> {
     await this.#writing;
-    const parts = this.#gathered;
-    this.#gathered = [];
-    this.#gatheredBytes = 0;
+    const parts = this.#batch;
+    this.#batch = [];
+    this.#batchBytes = 0;
     if (parts.length === 0) return;
     this.#hasContent = true;
-    this.#writing = this.#body.pack(parts).then(async (bytes) => {
+    this.#writing = this.#codec.encode(parts).then(async (bytes) => {
       const handle = this.#handle;
       if (handle === null) throw new UsageError('FileFailed', `${this.name}: not begun`);
-      await writeAt(handle, this.#at, bytes);
-      this.#at += bytes.length;
+      await writeFullyAt(handle, this.#offset, bytes);
+      this.#offset += bytes.length;
     });
-    // Told to whoever comes next.
+    // The error is thrown by the next operation that awaits this write.
     this.#writing.catch(() => undefined);
   }
 
-  async #settle(): Promise<void> {
-    await this.#writeGathered();
+  async #flushAndSync(): Promise<void> {
+    await this.#writeBatch();
     await this.#writing;
     await this.#handle?.sync();
   }
 
-  /** Once: a job writes to one place from its beginning to its end. */
-  async #place(): Promise<void> {
-    if (this.#placed) return;
-    this.#file = await writtenPlace(this.#file, this.name);
-    this.#placed = true;
+  /** Resolves the target path only once, so that a job writes to the same file from start to end. */
+  async #resolveTarget(): Promise<void> {
+    if (this.#isResolved) return;
+    this.#file = await resolveWriteTarget(this.#file, this.name);
+    this.#isResolved = true;
   }
 
-  async #refuseExisting(): Promise<void> {
+  async #rejectExistingFile(): Promise<void> {
     if (this.#overwrite) return;
-    const there = await stat(this.#file).then(
+    const existing = await stat(this.#file).then(
       () => true,
       () => false,
     );
-    if (there) throw new UsageError('FileExists', `${this.name} is there already`);
+    if (existing) throw new UsageError('FileExists', `${this.name} is there already`);
   }
 
-  /** What stands under the name of the part is what was written here. */
-  async #refuseOthers(): Promise<void> {
-    if (!(await this.#isMine())) throw new UsageError('FileFailed', `${this.name}: another export writes to it, too`);
+  /** Throws if the partial file has been replaced by that of another export. */
+  async #rejectConcurrentExport(): Promise<void> {
+    if (!(await this.#ownsPartialFile())) throw new UsageError('FileFailed', `${this.name}: another export writes to it, too`);
   }
 
-  async #isMine(): Promise<boolean> {
-    const mine = await this.#handle?.stat({ bigint: true });
-    const there = await stat(this.#part, { bigint: true }).catch(() => null);
-    return mine?.ino === there?.ino && mine?.dev === there?.dev;
+  async #ownsPartialFile(): Promise<boolean> {
+    const opened = await this.#handle?.stat({ bigint: true });
+    const existing = await stat(this.#partialPath, { bigint: true }).catch(() => null);
+    return opened?.ino === existing?.ino && opened?.dev === existing?.dev;
   }
 
-  /** Gives the name unless another file has got it meanwhile. */
+  /** Gives the partial file its final name, unless another file has taken that name in the meantime. */
   async #publishNew(): Promise<void> {
     try {
-      await link(this.#part, this.#file);
+      await link(this.#partialPath, this.#file);
     } catch (error) {
-      if (systemCode(error) === 'EEXIST')
-        throw new UsageError('FileExists', `${this.name} has come to be meanwhile; the export is ${this.#part}`);
-      if (!NO_LINKS.includes(systemCode(error))) throw error;
-      await this.#refuseExisting();
-      await renameWithRetry(this.#part, this.#file);
+      if (getSystemErrorCode(error) === 'EEXIST')
+        throw new UsageError('FileExists', `${this.name} has come to be meanwhile; the export is ${this.#partialPath}`);
+      if (!NO_HARD_LINK_CODES.includes(getSystemErrorCode(error))) throw error;
+      await this.#rejectExistingFile();
+      await renameWithRetry(this.#partialPath, this.#file);
       return;
     }
-    await rm(this.#part);
+    await rm(this.#partialPath);
   }
 
-  async #doing(work: () => Promise<void>): Promise<void> {
+  async #withFileErrors(work: () => Promise<void>): Promise<void> {
     try {
       await work();
     } catch (error) {
-      const part = this.#file === resolve(this.name) ? partOf(this.name) : this.#part;
-      const left = this.#hasContent ? `${part} holds what was written so far` : '';
-      throw fileFailure(this.name, error, left);
+      const part = this.#file === resolve(this.name) ? getPartialExportPath(this.name) : this.#partialPath;
+      const note = this.#hasContent ? `${part} holds what was written so far` : '';
+      throw toFileError(this.name, error, note);
     }
   }
 }

@@ -1,35 +1,39 @@
-/** A folder of append logs. */
+/** Manages a folder of append-only logs. */
 
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { systemCode } from '../../core/base/thrown.ts';
+import { getSystemErrorCode } from '../../core/base/thrown.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { LogFolder } from '../../app/service/ports.ts';
-import { fileAppendLog } from './append-log.ts';
-import { fileFailure } from '../files/file-failure.ts';
+import { createFileAppendLog } from './append-log.ts';
+import { toFileError } from '../files/file-failure.ts';
 
-const NAME = /^[A-Za-z0-9][A-Za-z0-9.-]*$/;
+const LOG_NAME_PATTERN = /^[A-Za-z0-9][A-Za-z0-9.-]*$/;
 
-/** The logs of a folder; it is made with the first one. @param folder absolute */
-export function nodeLogFolder(folder: string): LogFolder {
-  const fileOf = (name: string): string => {
-    if (!NAME.test(name)) throw new UsageError('FileFailed', `${name}: no name for a log`);
+/**
+ * Gives access to the logs in a folder. The folder is created with the first log.
+ *
+ * @param folder An absolute path.
+ */
+export function createNodeLogFolder(folder: string): LogFolder {
+  const getLogPath = (name: string): string => {
+    if (!LOG_NAME_PATTERN.test(name)) throw new UsageError('FileFailed', `${name}: no name for a log`);
     return join(folder, name);
   };
   return {
-    log: (name) => fileAppendLog(fileOf(name)),
+    log: (name) => createFileAppendLog(getLogPath(name)),
     async names() {
       try {
-        return (await readdir(folder)).filter((name) => NAME.test(name)).sort();
+        return (await readdir(folder)).filter((name) => LOG_NAME_PATTERN.test(name)).sort();
       } catch (error) {
-        if (systemCode(error) === 'ENOENT') return [];
-        throw fileFailure(folder, error);
+        if (getSystemErrorCode(error) === 'ENOENT') return [];
+        throw toFileError(folder, error);
       }
     },
     async remove(name) {
-      const file = fileOf(name);
+      const file = getLogPath(name);
       await rm(file, { force: true }).catch((error: unknown) => {
-        throw fileFailure(file, error);
+        throw toFileError(file, error);
       });
     },
   };

@@ -1,74 +1,76 @@
 /**
- * A compressed file as a row of members, each with its lengths in front, so that what a killed run left can be gone on
- * with behind any of them.
- * Must hold: a member that is not there as a whole is as if it were not there.
+ * Stores a compressed file as a sequence of independent members, each with its lengths in the header. An interrupted
+ * export can then be resumed after any member. An incomplete member is ignored.
  */
 
 import type { FileHandle } from 'node:fs/promises';
-import { readAt } from '../files/file-bytes.ts';
+import { readFullyAt } from '../files/file-bytes.ts';
 
-/** How one kind of compression makes its members. */
-export interface MemberFormat {
-  /** What every member begins with; then come its own length and that of what it holds, 4 bytes each, low byte first. */
+/** Describes how one compression format encodes its members. */
+export interface CompressedMemberFormat {
+  /**
+   * The bytes with which every member starts. They are followed by the member's length and its uncompressed length,
+   * each as a 4-byte little-endian integer.
+   */
   readonly start: readonly number[];
-  /** The compressed bytes that follow the lengths. @param bytes less than 2^32 */
-  pack(bytes: Uint8Array): Promise<Uint8Array>;
-  /** The reverse. @param member whole, from its start. @throws when it is damaged */
-  unpack(member: Uint8Array, plainBytes: number): Promise<Uint8Array>;
+  /** Returns the compressed bytes that follow the header. The input must be shorter than 2^32 bytes. */
+  compress(bytes: Uint8Array): Promise<Uint8Array>;
+  /** Decompresses a whole member, including its header. Throws if the member is damaged. */
+  decompress(member: Uint8Array, plainBytes: number): Promise<Uint8Array>;
 }
 
-export interface Member {
-  /** Where it begins in the file. */
-  readonly at: number;
-  readonly packedBytes: number;
-  readonly plainBytes: number;
+export interface CompressedMemberInfo {
+  /** The position in the file at which the member starts. */
+  readonly offset: number;
+  readonly compressedBytes: number;
+  readonly uncompressedBytes: number;
 }
 
-/** Two lengths of four bytes. */
+/** The size of the two 4-byte length fields. */
 const LENGTHS_BYTES = 8;
 
-/** So many bytes of a member stand before what is compressed. */
-export function headerBytes(format: MemberFormat): number {
+/** Returns the size of a member's header, which precedes the compressed data. */
+export function getMemberHeaderBytes(format: CompressedMemberFormat): number {
   return format.start.length + LENGTHS_BYTES;
 }
 
-/** Packs bytes to one member. @param bytes less than 2^32 */
-export async function packMember(format: MemberFormat, bytes: Uint8Array): Promise<Uint8Array> {
-  const packed = await format.pack(bytes);
-  const header = headerBytes(format);
-  const member = new Uint8Array(header + packed.length);
+/** Compresses bytes into one member. The input must be shorter than 2^32 bytes. */
+export async function compressMember(format: CompressedMemberFormat, bytes: Uint8Array): Promise<Uint8Array> {
+  const compressed = await format.compress(bytes);
+  const header = getMemberHeaderBytes(format);
+  const member = new Uint8Array(header + compressed.length);
   member.set(format.start);
   const view = new DataView(member.buffer);
   view.setUint32(format.start.length, member.length, true);
   view.setUint32(format.start.length + 4, bytes.length, true);
-  member.set(packed, header);
+  member.set(compressed, header);
   return member;
 }
 
-/** The whole members of a file from its beginning, by their headers. */
-export async function* membersOf(format: MemberFormat, handle: FileHandle): AsyncGenerator<Member> {
+/** Yields the complete members of a file in order. Only their headers are read. */
+export async function* listCompressedMembers(format: CompressedMemberFormat, handle: FileHandle): AsyncGenerator<CompressedMemberInfo> {
   const { size } = await handle.stat();
-  const length = headerBytes(format);
-  for (let at = 0; at + length <= size;) {
-    const header = await readAt(handle, at, length);
+  const length = getMemberHeaderBytes(format);
+  for (let offset = 0; offset + length <= size;) {
+    const header = await readFullyAt(handle, offset, length);
     if (!format.start.every((byte, i) => header[i] === byte)) return;
     const view = new DataView(header.buffer, header.byteOffset);
-    const packedBytes = view.getUint32(format.start.length, true);
-    if (packedBytes <= length || at + packedBytes > size) return;
-    yield { at, packedBytes, plainBytes: view.getUint32(format.start.length + 4, true) };
-    at += packedBytes;
+    const compressedBytes = view.getUint32(format.start.length, true);
+    if (compressedBytes <= length || offset + compressedBytes > size) return;
+    yield { offset, compressedBytes, uncompressedBytes: view.getUint32(format.start.length + 4, true) };
+    offset += compressedBytes;
   }
 }
 
-/** What a member holds; null when it is damaged. */
-export async function unpackMember(
-  format: MemberFormat,
+/** Returns the uncompressed content of a member, or null if it is damaged. */
+export async function decompressMember(
+  format: CompressedMemberFormat,
   handle: FileHandle,
-  { at, packedBytes, plainBytes }: Member,
+  { offset, compressedBytes, uncompressedBytes }: CompressedMemberInfo,
 ): Promise<Uint8Array | null> {
   try {
-    const bytes = await format.unpack(await readAt(handle, at, packedBytes), plainBytes);
-    return bytes.length === plainBytes ? new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length) : null;
+    const bytes = await format.decompress(await readFullyAt(handle, offset, compressedBytes), uncompressedBytes);
+    return bytes.length === uncompressedBytes ? new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length) : null;
   } catch {
     return null;
   }

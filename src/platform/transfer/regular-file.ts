@@ -1,69 +1,81 @@
 /**
- * Files that a person names, looked at before anything is done with them. Must hold: nothing waits for whoever stands
- * behind a pipe, since with it waits one of the few threads that all files of a process share; no link, pipe or device
- * is put away for a file.
+ * Checks that a path given by the user is a regular file before it is used. Opening a pipe could block one of the few
+ * threads that handle all file operations of the process. A symbolic link, pipe or device is never replaced by a
+ * regular file.
  */
 
 import { open, readFile, readlink, realpath, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { Stats } from 'node:fs';
-import { systemCode } from '../../core/base/thrown.ts';
+import { getSystemErrorCode } from '../../core/base/thrown.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { findWindowsNameProblem } from '../files/windows-names.ts';
 
-/** As many links one behind the other as Linux follows. */
-const LINKS_MAX = 40;
+/** The same limit on a chain of symbolic links as in Linux. */
+const MAX_SYMLINK_DEPTH = 40;
 
-/** Opens a file for reading. @param file as a person would name it @throws UsageError FileFailed for pipes and devices; the system's error */
-export async function openRegular(file: string): Promise<FileHandle> {
-  refuseOthers(file, await stat(file));
+/**
+ * Opens a regular file for reading.
+ *
+ * @throws UsageError with code FileFailed for a directory, a pipe or a device.
+ * @throws The file system's error if the file cannot be opened.
+ */
+export async function openRegularFile(file: string): Promise<FileHandle> {
+  assertRegularFile(file, await stat(file));
   return open(file, 'r');
 }
 
-/** All of a small file. @throws UsageError FileFailed for pipes and devices; the system's error */
-export async function readRegular(file: string): Promise<Buffer> {
-  refuseOthers(file, await stat(file));
+/**
+ * Reads a whole regular file.
+ *
+ * @throws UsageError with code FileFailed for a directory, a pipe or a device.
+ * @throws The file system's error if the file cannot be read.
+ */
+export async function readRegularFile(file: string): Promise<Buffer> {
+  assertRegularFile(file, await stat(file));
   return readFile(file);
 }
 
 /**
- * Where a file is written that has this name: behind its links, also where nothing is there yet.
+ * Returns the path to write to, following symbolic links even if their target does not exist yet.
  *
- * @param file absolute
- * @param name as a person would name it
- * @throws UsageError FileFailed for what is there and is no file; the system's error
+ * @param file An absolute path.
+ * @param name The file name to show in error messages.
+ * @throws UsageError with code FileFailed if the path exists and is not a regular file, or if Windows does not allow
+ *   the name.
+ * @throws The file system's error if the path cannot be examined.
  */
-export async function writtenPlace(file: string, name: string): Promise<string> {
+export async function resolveWriteTarget(file: string, name: string): Promise<string> {
   const problem = process.platform === 'win32' ? findWindowsNameProblem(file) : null;
   if (problem !== null) {
     const reason = { key: 'reason.file.windowsName', params: { file: name } };
     throw new UsageError('FileFailed', `${name}: ${problem}. Choose another name.`, reason);
   }
-  const there = await stat(file).catch(absent);
-  if (there !== null) {
-    refuseOthers(name, there);
+  const existing = await stat(file).catch(nullIfMissing);
+  if (existing !== null) {
+    assertRegularFile(name, existing);
     return realpath(file);
   }
-  let place = file;
-  for (let links = 0; links < LINKS_MAX; links++) {
-    const to = await readlink(place).catch(() => null);
-    if (to === null) return place;
-    // Folders on the way may be links themselves: what is relative goes from where they lead.
-    place = resolve(await realpath(dirname(place)), to);
+  let current = file;
+  for (let links = 0; links < MAX_SYMLINK_DEPTH; links++) {
+    const linkTarget = await readlink(current).catch(() => null);
+    if (linkTarget === null) return current;
+    // Parent directories may be links too, so resolve a relative target against the real parent directory.
+    current = resolve(await realpath(dirname(current)), linkTarget);
   }
-  return place;
+  return current;
 }
 
-function absent(error: unknown): null {
-  if (systemCode(error) === 'ENOENT') return null;
+function nullIfMissing(error: unknown): null {
+  if (getSystemErrorCode(error) === 'ENOENT') return null;
   throw error;
 }
 
-/** @throws UsageError FileFailed */
-function refuseOthers(file: string, found: Stats): void {
-  if (found.isFile()) return;
-  const what = found.isDirectory() ? 'folder' : 'device';
-  throw new UsageError('FileFailed', `${file}: ${WHAT[what]}`, { key: `reason.file.${what}`, params: { file } });
+/** Throws a UsageError with code FileFailed unless `stats` describes a regular file. */
+function assertRegularFile(file: string, stats: Stats): void {
+  if (stats.isFile()) return;
+  const fileType = stats.isDirectory() ? 'folder' : 'device';
+  throw new UsageError('FileFailed', `${file}: ${MESSAGES_BY_FILE_TYPE[fileType]}`, { key: `reason.file.${fileType}`, params: { file } });
 }
 
-const WHAT = { folder: 'it is a folder (EISDIR)', device: 'it is a pipe or a device, not a file' } as const;
+const MESSAGES_BY_FILE_TYPE = { folder: 'it is a folder (EISDIR)', device: 'it is a pipe or a device, not a file' } as const;

@@ -1,23 +1,24 @@
-/** SHA-256 and base64 by Node, as transfers use them. */
+/** Provides SHA-256 and base64 for transfers, implemented with Node. */
 
 import { Buffer } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
-import type { Base64, TransferTools } from '../../core/transfer/ports.ts';
+import type { Base64Codec, TransferPlatformUtils } from '../../core/transfer/ports.ts';
 
-const base64: Base64 = {
+const base64: Base64Codec = {
   encode: (bytes) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('base64'),
   decode(text) {
     const decoded = Buffer.from(text, 'base64');
-    // Node passes over what is no base64; only what comes out the same is what RFC 4648 calls it, padding included.
+    // Node ignores invalid characters. A round trip accepts only canonical base64 as defined in RFC 4648, including the
+    // padding.
     if (decoded.toString('base64') !== text) return null;
-    // An array of its own: small buffers of Node share their memory.
+    // Copy the bytes, because small Node buffers share a memory pool.
     return new Uint8Array(decoded);
   },
 };
 
-/** What every transfer on this machine uses. */
-export const nodeTransferTools: TransferTools = {
+/** The hashing, base64 and event loop helpers that transfers use on Node. */
+export const nodeTransferTools: TransferPlatformUtils = {
   sha256() {
     const hash = createHash('sha256');
     return {
@@ -26,5 +27,5 @@ export const nodeTransferTools: TransferTools = {
     };
   },
   base64,
-  breathe: () => setImmediate(),
+  yieldToEventLoop: () => setImmediate(),
 };

@@ -1,13 +1,13 @@
 /**
- * Zstandard frames, each behind a skippable frame that holds the lengths (RFC 8878, 3.1): as pzstd writes them. Every
- * zstd reads a row of them as one, except Node's, which ends with the first frame.
+ * Writes Zstandard frames, each preceded by a skippable frame with the lengths (RFC 8878, 3.1), as pzstd does. Every
+ * zstd decoder reads such a sequence as one stream, except Node's, which stops after the first frame.
  */
 
 import { promisify } from 'node:util';
 import * as zlib from 'node:zlib';
 import type { Transform } from 'node:stream';
 import { UsageError } from '../../core/model/errors.ts';
-import { headerBytes, type MemberFormat } from './packed-members.ts';
+import { getMemberHeaderBytes, type CompressedMemberFormat } from './packed-members.ts';
 
 interface NodeZstd {
   readonly compress: (bytes: Uint8Array, options: { params: Record<number, number> }) => Promise<Uint8Array>;
@@ -15,35 +15,36 @@ interface NodeZstd {
   readonly createDecompress: (options: { chunkSize: number }) => Transform;
 }
 
-/** ZSTD_c_checksumFlag: a damaged frame is told by itself. */
+/** Sets ZSTD_c_checksumFlag, so that a damaged frame is detected. */
 const WITH_CHECKSUM = { 201: 1 };
 
-/** The magic number of the first of the skippable frames, and the length of what it holds. */
-const START = [0x50, 0x2a, 0x4d, 0x18, 8, 0, 0, 0];
+/** The first magic number for skippable frames, followed by the length of the frame's content. */
+const SKIPPABLE_FRAME_HEADER = [0x50, 0x2a, 0x4d, 0x18, 8, 0, 0, 0];
 
-export const zstdMembers: MemberFormat = {
-  start: START,
-  pack: (bytes) => nodeZstd('write').compress(bytes, { params: WITH_CHECKSUM }),
-  unpack: (member, plainBytes) =>
-    nodeZstd('read').decompress(member.subarray(headerBytes(zstdMembers)), { maxOutputLength: plainBytes + 1 }),
+export const zstdMemberFormat: CompressedMemberFormat = {
+  start: SKIPPABLE_FRAME_HEADER,
+  compress: (bytes) => requireNodeZstd('write').compress(bytes, { params: WITH_CHECKSUM }),
+  decompress: (member, plainBytes) =>
+    requireNodeZstd('read').decompress(member.subarray(getMemberHeaderBytes(zstdMemberFormat)), { maxOutputLength: plainBytes + 1 }),
 };
 
-/** Whether this Node can read and write it. */
-export const hasZstd = 'zstdCompress' in zlib;
+/** Whether this version of Node can read and write zstd. */
+export const isZstdSupported = 'zstdCompress' in zlib;
 
 /**
- * Node's own zstd, there since Node 22.15 and 23.8; the types that we build with are older.
+ * Returns Node's built-in zstd functions, which exist since Node 22.15 and 23.8. The type declarations that the build
+ * uses do not have them yet.
  *
- * @throws UsageError BadExport (to read) or FileFailed (to write) where this Node has none
+ * @throws UsageError if zstd is unavailable, with code BadExport for reading or FileFailed for writing.
  */
-export function nodeZstd(to: 'read' | 'write'): NodeZstd {
+export function requireNodeZstd(purpose: 'read' | 'write'): NodeZstd {
   const { zstdCompress, zstdDecompress, createZstdDecompress } = zlib as unknown as Partial<
     Record<string, (...args: never) => void>
   >;
   if (zstdCompress === undefined || zstdDecompress === undefined || createZstdDecompress === undefined) {
-    const needs = `zstd needs Node 22.15 or newer (this is ${process.versions.node})`;
-    if (to === 'read') throw new UsageError('BadExport', `${needs}: unpack the file first, or use gzip`);
-    throw new UsageError('FileFailed', `${needs}: use gzip`);
+    const requirement = `zstd needs Node 22.15 or newer (this is ${process.versions.node})`;
+    if (purpose === 'read') throw new UsageError('BadExport', `${requirement}: unpack the file first, or use gzip`);
+    throw new UsageError('FileFailed', `${requirement}: use gzip`);
   }
   return {
     compress: promisify(zstdCompress) as NodeZstd['compress'],

@@ -3,7 +3,7 @@
 import type { AdminView } from './admin-view.ts';
 
 /** A snapshot that was taken on request and can be streamed to the requester. */
-export interface TakenSnapshot {
+export interface SnapshotDownload {
   /** The last transaction that the snapshot is guaranteed to include. */
   readonly zxid: bigint;
   readonly bytes: number;
@@ -16,7 +16,7 @@ export interface AdminControl {
   /** Returns the monotonic time in milliseconds. */
   nowMs(): number;
   /** @throws StorageError if the snapshot cannot be written. */
-  takeSnapshot(): Promise<TakenSnapshot>;
+  takeSnapshot(): Promise<SnapshotDownload>;
   /**
    * Replaces the server's state with a snapshot. All clients are disconnected, and see the snapshot's sessions and
    * znodes when they reconnect.

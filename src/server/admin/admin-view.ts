@@ -1,14 +1,14 @@
 /** The view of a server that admin commands use. It is read-only, except that counters can be reset. */
 
-import type { EnsembleView } from './ensemble-view.ts';
+import type { EnsembleAdminView } from './ensemble-view.ts';
 import type { ConnectionStats, ServerStats } from '../processors/stats.ts';
-import type { ExpiryBucket } from '../processors/sessions.ts';
+import type { SessionExpiryBucket } from '../processors/sessions.ts';
 import type { AccessControl } from '../processors/auth/access-control.ts';
 import type { TreeReader } from '../tree/tree-reader.ts';
 import type { ZxidDigest } from '../txn/snapshot-content.ts';
-import type { ConnectionKey, WatchManagers } from '../watches/watch-managers.ts';
+import type { ConnectionKey, ServerWatchRegistry } from '../watches/watch-managers.ts';
 
-export interface ConnectionView {
+export interface AdminConnectionView {
   readonly key: ConnectionKey;
   readonly remoteAddress: string;
   readonly remotePort: number;
@@ -26,9 +26,9 @@ export interface ConnectionView {
 }
 
 /** The connections that will be closed at the same deadline (in monotonic time) if they stay idle. */
-export interface ConnectionBucket {
+export interface ConnectionExpiryBucket {
   readonly deadlineMs: number;
-  readonly connections: readonly ConnectionView[];
+  readonly connections: readonly AdminConnectionView[];
 }
 
 export interface DirectorySizes {
@@ -38,14 +38,14 @@ export interface DirectorySizes {
 
 export interface AdminView {
   /** The state of the ensemble, or null on a standalone server. */
-  readonly ensemble: EnsembleView | null;
+  readonly ensemble: EnsembleAdminView | null;
   /** One of `standalone`, `leader`, `follower`, `observer` and `read-only`. */
   readonly mode: string;
   readonly stats: ServerStats;
   readonly tree: TreeReader;
   /** Authenticates and authorizes the admin commands that change state. */
   readonly access: AccessControl;
-  readonly watches: WatchManagers;
+  readonly watches: ServerWatchRegistry;
   readonly digestHistory: readonly ZxidDigest[];
   readonly digestMismatches: number;
   readonly outstanding: number;
@@ -60,17 +60,17 @@ export interface AdminView {
   readonly uptimeMs: number;
   /** The trace mask is stored and reported for compatibility, but has no effect on this server. */
   traceMask: bigint;
-  connections(): readonly ConnectionView[];
+  connections(): readonly AdminConnectionView[];
   /** Returns the expiry buckets of the global sessions that this server is responsible for expiring. */
-  sessionBuckets(): readonly ExpiryBucket[];
+  sessionBuckets(): readonly SessionExpiryBucket[];
   /** Returns the expiry buckets of local sessions, or null if local sessions are disabled. */
-  localSessionBuckets(): readonly ExpiryBucket[] | null;
+  localSessionBuckets(): readonly SessionExpiryBucket[] | null;
   /**
    * On a learner, returns the timeout in milliseconds of each global session. Returns null if this server expires the
    * sessions itself.
    */
   knownSessions(): ReadonlyMap<bigint, number> | null;
-  connectionBuckets(): readonly ConnectionBucket[];
+  connectionBuckets(): readonly ConnectionExpiryBucket[];
   directorySizes(): Promise<DirectorySizes>;
   /** Returns the newest snapshot on disk, or null if there is none. */
   lastSnapshot(): Promise<{ readonly zxid: bigint; readonly wallMs: number } | null>;

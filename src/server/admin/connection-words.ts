@@ -1,38 +1,38 @@
 /** Implements the four-letter commands cons, crst, srst and dump (ServerCnxn.dumpConnectionInfo, ExpiryQueue.dump). */
 
-import type { ExpiryBucket } from '../processors/sessions.ts';
-import type { AdminView, ConnectionView } from './admin-view.ts';
-import { hex, lines } from './java-text.ts';
+import type { SessionExpiryBucket } from '../processors/sessions.ts';
+import type { AdminView, AdminConnectionView } from './admin-view.ts';
+import { toUnsignedHex, joinTerminatedLines } from './java-text.ts';
 
 /** The value of Java's SelectionKey.OP_READ. */
-const READING = 1;
+const OP_READ = 1;
 
 /** @param brief Whether to omit the session details, as `stat` does. */
-export function connectionLine(connection: ConnectionView, brief: boolean): string {
+export function formatConnectionLine(connection: AdminConnectionView, brief: boolean): string {
   const { stats, sessionId } = connection;
-  const ops = connection.reading ? READING : 0;
+  const ops = connection.reading ? OP_READ : 0;
   const head = ` /${connection.remoteAddress}:${connection.remotePort}[${ops}]`;
   let inner = `queued=${connection.outstanding},recved=${stats.received},sent=${stats.sent}`;
   if (!brief && sessionId !== 0n) {
-    inner += `,sid=0x${hex(sessionId)},lop=${stats.lastOperation},est=${connection.establishedMs},to=${connection.timeoutMs}`;
+    inner += `,sid=0x${toUnsignedHex(sessionId)},lop=${stats.lastOperation},est=${connection.establishedMs},to=${connection.timeoutMs}`;
     if (stats.lastCxid >= 0) inner += `,lcxid=0x${stats.lastCxid.toString(16)}`;
-    inner += `,lzxid=0x${hex(stats.lastZxid)},lresp=${stats.lastResponseMs},llat=${stats.lastLatencyMs}`;
+    inner += `,lzxid=0x${toUnsignedHex(stats.lastZxid)},lresp=${stats.lastResponseMs},llat=${stats.lastLatencyMs}`;
     inner += `,minlat=${stats.latency.min},avglat=${Math.floor(stats.latency.average)},maxlat=${stats.latency.max}`;
   }
   return `${head}(${inner})`;
 }
 
 /** Returns the connections on the secure or the plaintext client port (ServerCnxnFactory.getConnections). */
-export function connectionsOn(view: AdminView, onSecurePort: boolean): readonly ConnectionView[] {
+export function listConnectionsOnPort(view: AdminView, onSecurePort: boolean): readonly AdminConnectionView[] {
   return view.connections().filter((connection) => connection.onSecurePort === onSecurePort);
 }
 
-export function cons(view: AdminView, onSecurePort: boolean): string {
-  return lines([...connectionsOn(view, onSecurePort).map((connection) => connectionLine(connection, false)), '']);
+export function runConsCommand(view: AdminView, onSecurePort: boolean): string {
+  return joinTerminatedLines([...listConnectionsOnPort(view, onSecurePort).map((connection) => formatConnectionLine(connection, false)), '']);
 }
 
-export function crst(view: AdminView, onSecurePort: boolean): string {
-  for (const connection of connectionsOn(view, onSecurePort)) connection.stats.reset();
+export function runCrstCommand(view: AdminView, onSecurePort: boolean): string {
+  for (const connection of listConnectionsOnPort(view, onSecurePort)) connection.stats.reset();
   return 'Connection stats reset.\n';
 }
 
@@ -40,48 +40,48 @@ export function crst(view: AdminView, onSecurePort: boolean): string {
  * Resets the server statistics. Unlike the AdminServer's `stat_reset`, it also resets a leader's proposal sizes
  * (StatResetCommand, Commands.StatResetCommand).
  */
-export function srst(view: AdminView): string {
+export function runSrstCommand(view: AdminView): string {
   view.stats.reset();
   view.ensemble?.leading?.resetProposalSizes();
   return 'Server stats reset.\n';
 }
 
-export function dump(view: AdminView): string {
+export function runDumpCommand(view: AdminView): string {
   const local = view.localSessionBuckets();
   const known = view.knownSessions();
   const out = ['SessionTracker dump:'];
-  if (local !== null) out.push(...bucketLines(view, 'Local ', local));
-  const mark = local === null ? '' : 'Global ';
-  out.push(...(known === null ? bucketLines(view, mark, view.sessionBuckets()) : knownLines(known)));
+  if (local !== null) out.push(...formatExpiryBuckets(view, 'Local ', local));
+  const prefix = local === null ? '' : 'Global ';
+  out.push(...(known === null ? formatExpiryBuckets(view, prefix, view.sessionBuckets()) : formatGlobalSessions(known)));
   out.push('ephemeral nodes dump:');
   const owners = view.tree.sessionsWithEphemerals();
   out.push(`Sessions with Ephemerals (${owners.length}):`);
-  for (const id of owners) out.push(`0x${hex(id)}:`, ...view.tree.ephemeralsOf(id).map((path) => `\t${path}`));
+  for (const id of owners) out.push(`0x${toUnsignedHex(id)}:`, ...view.tree.ephemeralsOf(id).map((path) => `\t${path}`));
   const connections = view.connectionBuckets();
-  out.push('Connections dump:', `Connections ${sets(connections.map((bucket) => bucket.connections))}`);
+  out.push('Connections dump:', `Connections ${formatBucketCounts(connections.map((bucket) => bucket.connections))}`);
   for (const { deadlineMs, connections: all } of connections) {
     out.push(`${all.length} expire at ${view.formatDate(deadlineMs)}:`);
     for (const { remoteAddress, remotePort, sessionId } of all) {
-      out.push(`\tip: /${remoteAddress}:${remotePort} sessionId: 0x${hex(sessionId)}`);
+      out.push(`\tip: /${remoteAddress}:${remotePort} sessionId: 0x${toUnsignedHex(sessionId)}`);
     }
   }
-  return lines(out);
+  return joinTerminatedLines(out);
 }
 
-function bucketLines(view: AdminView, mark: string, buckets: readonly ExpiryBucket[]): string[] {
+function formatExpiryBuckets(view: AdminView, prefix: string, buckets: readonly SessionExpiryBucket[]): string[] {
   const lists = buckets.flatMap(({ deadlineMs, sessions }) => [
     `${sessions.length} expire at ${view.formatDate(deadlineMs)}:`,
-    ...sessions.map((id) => `\t0x${hex(id)}`),
+    ...sessions.map((id) => `\t0x${toUnsignedHex(id)}`),
   ]);
-  return [`${mark}Session ${sets(buckets.map(({ sessions }) => sessions))}`, ...lists];
+  return [`${prefix}Session ${formatBucketCounts(buckets.map(({ sessions }) => sessions))}`, ...lists];
 }
 
 /** Formats the global sessions as a learner reports them (LearnerSessionTracker.dumpSessions). */
-function knownLines(known: ReadonlyMap<bigint, number>): string[] {
+function formatGlobalSessions(known: ReadonlyMap<bigint, number>): string[] {
   const inOrder = [...known].sort(([a], [b]) => (a < b ? -1 : 1));
-  return [`Global Sessions(${known.size}):`, ...inOrder.map(([id, timeoutMs]) => `0x${hex(id)}\t${timeoutMs}ms`)];
+  return [`Global Sessions(${known.size}):`, ...inOrder.map(([id, timeoutMs]) => `0x${toUnsignedHex(id)}\t${timeoutMs}ms`)];
 }
 
-function sets(buckets: readonly (readonly unknown[])[]): string {
+function formatBucketCounts(buckets: readonly (readonly unknown[])[]): string {
   return `Sets (${buckets.length})/(${buckets.reduce((sum, bucket) => sum + bucket.length, 0)}):`;
 }

@@ -10,7 +10,7 @@ export interface ProposalSizes {
 }
 
 /** The leader's statistics for one observer connection (LearnerHandler.getLearnerHandlerInfo). */
-export interface ObserverView {
+export interface ObserverConnectionView {
   /** The observer's address, as host:port. */
   readonly remote: string;
   readonly sid: bigint;
@@ -25,7 +25,7 @@ export interface ObserverView {
   readonly lastZxid: bigint;
 }
 
-export interface LeadingView {
+export interface LeaderAdminView {
   readonly learners: number;
   readonly syncedFollowers: number;
   readonly syncedObservers: number;
@@ -36,12 +36,12 @@ export interface LeadingView {
   resetProposalSizes(): void;
   readonly uptimeMs: number;
   /** The observers that are synchronized with this leader. */
-  readonly observers: readonly ObserverView[];
+  readonly observers: readonly ObserverConnectionView[];
   /** Resets the statistics of all observer connections. */
   resetObservers(): void;
 }
 
-export interface LearningView {
+export interface LearnerAdminView {
   readonly observer: boolean;
   /** The id of the server that this learner syncs from: the leader or, for an observer, possibly an observer master. */
   readonly master: bigint;
@@ -50,7 +50,7 @@ export interface LearningView {
 }
 
 /** Describes one ensemble member. Addresses have the form host:port. */
-export interface MemberView {
+export interface MemberAdminView {
   readonly sid: bigint;
   readonly role: string;
   readonly quorumAddresses: readonly string[];
@@ -59,10 +59,10 @@ export interface MemberView {
   readonly clientAddress: string;
 }
 
-export interface EnsembleView {
-  readonly voters: readonly MemberView[];
+export interface EnsembleAdminView {
+  readonly voters: readonly MemberAdminView[];
   /** This server's own entry, or null if it is not in the configuration. */
-  readonly own: MemberView | null;
+  readonly own: MemberAdminView | null;
   readonly sid: bigint;
   readonly initLimit: number;
   readonly syncLimit: number;
@@ -75,23 +75,23 @@ export interface EnsembleView {
   /** The id and the quorum address of the current leader. */
   readonly leader: { readonly sid: bigint; readonly host: string; readonly port: number };
   /** The leader's state, or null on a learner. */
-  readonly leading: LeadingView | null;
+  readonly leading: LeaderAdminView | null;
   /** The learner's state, or null on the leader. */
-  readonly learning: LearningView | null;
+  readonly learning: LearnerAdminView | null;
 }
 
 /** The mode that `srvr` reports for a server that is not connected to a quorum. */
-export const READ_ONLY = 'read-only';
+export const READ_ONLY_MODE = 'read-only';
 
 /** Returns the ensemble view, or null if the server is standalone or read-only and so is not part of a quorum. */
-export function quorumOf({
+export function getActiveEnsembleView({
   mode,
   ensemble,
 }: {
   readonly mode: string;
-  readonly ensemble: EnsembleView | null;
-}): EnsembleView | null {
-  return mode === READ_ONLY ? null : ensemble;
+  readonly ensemble: EnsembleAdminView | null;
+}): EnsembleAdminView | null {
+  return mode === READ_ONLY_MODE ? null : ensemble;
 }
 
 type Pair = readonly [string, string | number];
@@ -100,7 +100,7 @@ type Pair = readonly [string, string | number];
 const ELECTION_ALGORITHM = 3;
 
 /** Returns the entries that `conf` prints after the server id. */
-export function ensembleConfiguration(view: EnsembleView): Pair[] {
+export function listEnsembleConfigEntries(view: EnsembleAdminView): Pair[] {
   return [
     ['initLimit', view.initLimit],
     ['syncLimit', view.syncLimit],
@@ -112,13 +112,13 @@ export function ensembleConfiguration(view: EnsembleView): Pair[] {
 }
 
 /** Returns the ensemble metrics of `mntr`, without the `zk_` prefix. */
-export function ensembleFigures(view: EnsembleView, mode: string): Pair[] {
+export function listEnsembleMetrics(view: EnsembleAdminView, mode: string): Pair[] {
   const state: Pair[] = [
-    ['peer_state', `${STATE_WORDS[mode] ?? mode} - broadcast`],
+    ['peer_state', `${PEER_STATE_NAMES[mode] ?? mode} - broadcast`],
     ['quorum_size', view.quorumSize],
   ];
   const { leading } = view;
-  if (leading === null) return [...state, ...learningFigures(view.learning)];
+  if (leading === null) return [...state, ...listLearnerMetrics(view.learning)];
   return [
     ...state,
     ['learners', leading.learners],
@@ -134,20 +134,20 @@ export function ensembleFigures(view: EnsembleView, mode: string): Pair[] {
 }
 
 /** Matches FollowerZooKeeperServer.registerMetrics and ObserverZooKeeperServer.dumpMonitorValues. */
-function learningFigures(learning: LearningView | null): Pair[] {
+function listLearnerMetrics(learning: LearnerAdminView | null): Pair[] {
   if (learning === null) return [];
   if (learning.observer) return [['observer_master_id', String(learning.master)]];
   return learning.syncedObservers === null ? [] : [['synced_observers', learning.syncedObservers]];
 }
 
-const STATE_WORDS: Readonly<Record<string, string>> = {
+const PEER_STATE_NAMES: Readonly<Record<string, string>> = {
   leader: 'leading',
   follower: 'following',
   observer: 'observing',
 };
 
 /** Returns the last line of `srvr` on a leader, or no lines on a learner. */
-export function proposalLine({ leading }: EnsembleView): string[] {
+export function formatProposalSizes({ leading }: EnsembleAdminView): string[] {
   if (leading === null) return [];
   const { last, min, max } = leading.proposalSizes;
   return [`Proposal sizes last/min/max: ${last}/${min}/${max}`];

@@ -1,38 +1,38 @@
 /** Dispatches the four-letter commands and enforces their whitelist (FourLetterCommands, CommandExecutor). */
 
-import { NO_BYTES } from '../../core/base/bytes.ts';
+import { EMPTY_BYTES } from '../../core/base/bytes.ts';
 import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
-import type { AskedWord } from '../processors/admission.ts';
+import type { FourLetterRequest } from '../processors/admission.ts';
 import type { AdminView } from './admin-view.ts';
-import { cons, crst, dump, srst } from './connection-words.ts';
-import { READ_ONLY } from './ensemble-view.ts';
-import { mntr } from './mntr.ts';
-import { conf, dirs, envi, hash, srvr, stat } from './server-words.ts';
-import { wchc, wchp, wchs } from './watch-words.ts';
+import { runConsCommand, runCrstCommand, runDumpCommand, runSrstCommand } from './connection-words.ts';
+import { READ_ONLY_MODE } from './ensemble-view.ts';
+import { runMntrCommand } from './mntr.ts';
+import { runConfCommand, runDirsCommand, runEnviCommand, runHashCommand, runSrvrCommand, runStatCommand } from './server-words.ts';
+import { runWchcCommand, runWchpCommand, runWchsCommand } from './watch-words.ts';
 
-type Word = (view: AdminView, onSecurePort: boolean, rest: Uint8Array) => string | Promise<string>;
+type CommandHandler = (view: AdminView, onSecurePort: boolean, rest: Uint8Array) => string | Promise<string>;
 
 const LONG_BYTES = 8;
 
-const ANSWERS: Readonly<Record<string, Word>> = {
-  conf,
-  cons,
-  crst,
-  dirs,
-  dump,
-  envi,
-  hash,
-  mntr,
-  srst,
-  srvr,
-  stat,
-  wchc,
-  wchp,
-  wchs,
+const HANDLERS: Readonly<Record<string, CommandHandler>> = {
+  conf: runConfCommand,
+  cons: runConsCommand,
+  crst: runCrstCommand,
+  dirs: runDirsCommand,
+  dump: runDumpCommand,
+  envi: runEnviCommand,
+  hash: runHashCommand,
+  mntr: runMntrCommand,
+  srst: runSrstCommand,
+  srvr: runSrvrCommand,
+  stat: runStatCommand,
+  wchc: runWchcCommand,
+  wchp: runWchpCommand,
+  wchs: runWchsCommand,
   ruok: () => 'imok',
-  isro: ({ mode }) => (mode === READ_ONLY ? 'ro' : 'rw'),
+  isro: ({ mode }) => (mode === READ_ONLY_MODE ? 'ro' : 'rw'),
   gtmk: (view) => String(view.traceMask),
-  stmk,
+  stmk: runStmkCommand,
 };
 
 /**
@@ -41,20 +41,20 @@ const ANSWERS: Readonly<Record<string, Word>> = {
  *
  * @param allowed The value of 4lw.commands.whitelist.
  */
-export async function answerWord(
-  { word, rest = NO_BYTES, onSecurePort = false }: AskedWord,
+export async function executeFourLetterCommand(
+  { word, rest = EMPTY_BYTES, onSecurePort = false }: FourLetterRequest,
   view: AdminView,
   allowed: ReadonlySet<string> | 'all',
 ): Promise<string> {
   if (allowed !== 'all' && !allowed.has(word)) return `${word} is not executed because it is not in the whitelist.\n`;
-  return (await ANSWERS[word]?.(view, onSecurePort, rest)) ?? '';
+  return (await HANDLERS[word]?.(view, onSecurePort, rest)) ?? '';
 }
 
 /**
  * Sets the trace mask, which follows the command as a 64-bit integer (NIOServerCnxn.checkFourLetterWord). The response
  * is empty if the mask is incomplete.
  */
-function stmk(view: AdminView, _onSecurePort: boolean, rest: Uint8Array): string {
+function runStmkCommand(view: AdminView, _onSecurePort: boolean, rest: Uint8Array): string {
   if (rest.length < LONG_BYTES) return '';
   view.traceMask = new JuteReader(rest).long();
   return String(view.traceMask);

@@ -3,51 +3,51 @@
  * Only metrics that apply to this server are reported.
  */
 
-import type { Summary } from '../processors/stats.ts';
+import type { AvgMinMaxCounter } from '../processors/stats.ts';
 import type { AdminView } from './admin-view.ts';
-import { ensembleFigures, quorumOf } from './ensemble-view.ts';
-import { javaDouble } from './java-text.ts';
+import { listEnsembleMetrics, getActiveEnsembleView } from './ensemble-view.ts';
+import { formatJavaDouble } from './java-text.ts';
 import { SERVER_VERSION } from './version.ts';
 
-type Figure = readonly [string, string | number];
+type Metric = readonly [string, string | number];
 
 /** A named distribution of values, such as a latency. */
-export interface NamedSummary {
+export interface SummaryMetric {
   readonly name: string;
-  readonly values: Summary;
+  readonly values: AvgMinMaxCounter;
 }
 
 /** Returns all metrics as key-value pairs, without the `zk_` prefix. */
-export function figures(view: AdminView): Figure[] {
-  return [...state(view), ...gauges(view), ...counters(view), ...summaries(view).flatMap(summaryFigures)];
+export function listServerMetrics(view: AdminView): Metric[] {
+  return [...listStateMetrics(view), ...listServerGauges(view), ...listServerCounters(view), ...listServerSummaries(view).flatMap(expandSummary)];
 }
 
-export function mntr(view: AdminView): string {
-  return figures(view)
+export function runMntrCommand(view: AdminView): string {
+  return listServerMetrics(view)
     .map(([key, value]) => `zk_${key}\t${value}\n`)
     .join('');
 }
 
-function state(view: AdminView): Figure[] {
-  const ensemble = quorumOf(view);
+function listStateMetrics(view: AdminView): Metric[] {
+  const ensemble = getActiveEnsembleView(view);
   return [
     ['version', SERVER_VERSION],
     ['server_state', view.mode],
-    ...(ensemble === null ? [] : ensembleFigures(ensemble, view.mode)),
+    ...(ensemble === null ? [] : listEnsembleMetrics(ensemble, view.mode)),
   ];
 }
 
 /** Returns the ensemble metrics that Apache's server registers as gauges. */
-export function quorumGauges(view: AdminView): Figure[] {
-  return state(view).filter(([, value]) => typeof value === 'number');
+export function listQuorumGauges(view: AdminView): Metric[] {
+  return listStateMetrics(view).filter(([, value]) => typeof value === 'number');
 }
 
 /** Returns the metrics whose values can both increase and decrease. */
-export function gauges(view: AdminView): Figure[] {
+export function listServerGauges(view: AdminView): Metric[] {
   const { stats, tree } = view;
   const files = view.openFiles();
   return [
-    ['avg_latency', javaDouble(stats.latency.average)],
+    ['avg_latency', formatJavaDouble(stats.latency.average)],
     ['max_latency', stats.latency.max],
     ['min_latency', stats.latency.min],
     ['packets_received', stats.packetsReceived],
@@ -70,19 +70,19 @@ export function gauges(view: AdminView): Figure[] {
     ['last_client_response_size', stats.replySizes.last],
     ['max_client_response_size', stats.replySizes.max],
     ['min_client_response_size', stats.replySizes.min],
-    ['connection_drop_probability', javaDouble(view.dropChance)],
+    ['connection_drop_probability', formatJavaDouble(view.dropChance)],
     ['outstanding_tls_handshake', view.handshakes],
   ];
 }
 
 /** Returns the metrics whose values only increase. */
-export function counters(view: AdminView): Figure[] {
-  return [...view.stats.counters()].map(([name, count]): Figure => {
+export function listServerCounters(view: AdminView): Metric[] {
+  return [...view.stats.counters()].map(([name, count]): Metric => {
     return [name, name === 'digest_mismatches_count' ? view.digestMismatches : count];
   });
 }
 
-export function summaries({ stats }: AdminView): NamedSummary[] {
+export function listServerSummaries({ stats }: AdminView): SummaryMetric[] {
   return [
     { name: 'fsynctime', values: stats.fsync },
     { name: 'snapshottime', values: stats.snapshots },
@@ -94,16 +94,16 @@ export function summaries({ stats }: AdminView): NamedSummary[] {
 }
 
 /** Returns the sum of all values in a distribution. */
-export function sumOf({ average, count }: Summary): number {
+export function getSummaryTotal({ average, count }: AvgMinMaxCounter): number {
   return Math.round(average * count);
 }
 
-function summaryFigures({ name, values }: NamedSummary): Figure[] {
+function expandSummary({ name, values }: SummaryMetric): Metric[] {
   return [
-    [`avg_${name}`, javaDouble(values.average)],
+    [`avg_${name}`, formatJavaDouble(values.average)],
     [`min_${name}`, values.min],
     [`max_${name}`, values.max],
     [`cnt_${name}`, values.count],
-    [`sum_${name}`, sumOf(values)],
+    [`sum_${name}`, getSummaryTotal(values)],
   ];
 }

@@ -1,44 +1,44 @@
 /** Implements the four-letter commands srvr, stat, conf, envi, dirs and hash (StatCommand, ConfCommand, EnvCommand). */
 
 import type { AdminView } from './admin-view.ts';
-import { connectionLine, connectionsOn } from './connection-words.ts';
-import { ensembleConfiguration, proposalLine, quorumOf, READ_ONLY } from './ensemble-view.ts';
-import { hex, javaDouble, lines } from './java-text.ts';
+import { formatConnectionLine, listConnectionsOnPort } from './connection-words.ts';
+import { listEnsembleConfigEntries, formatProposalSizes, getActiveEnsembleView, READ_ONLY_MODE } from './ensemble-view.ts';
+import { toUnsignedHex, formatJavaDouble, joinTerminatedLines } from './java-text.ts';
 import { SERVER_VERSION } from './version.ts';
 
-function figures(view: AdminView): string[] {
+function formatStatsLines(view: AdminView): string[] {
   const { stats, tree } = view;
   const { latency } = stats;
   return [
-    `Latency min/avg/max: ${latency.min}/${javaDouble(latency.average)}/${latency.max}`,
+    `Latency min/avg/max: ${latency.min}/${formatJavaDouble(latency.average)}/${latency.max}`,
     `Received: ${stats.packetsReceived}`,
     `Sent: ${stats.packetsSent}`,
     `Connections: ${view.connections().length}`,
     `Outstanding: ${view.outstanding}`,
-    `Zxid: 0x${hex(tree.lastZxid)}`,
+    `Zxid: 0x${toUnsignedHex(tree.lastZxid)}`,
     `Mode: ${view.mode}`,
     `Node count: ${tree.nodeCount}`,
-    ...(view.ensemble === null ? [] : proposalLine(view.ensemble)),
+    ...(view.ensemble === null ? [] : formatProposalSizes(view.ensemble)),
   ];
 }
 
-function head({ mode }: AdminView): string[] {
+function formatHeaderLines({ mode }: AdminView): string[] {
   return [
     `Zookeeper version: ${SERVER_VERSION}`,
-    ...(mode === READ_ONLY ? ['READ-ONLY mode; serving only read-only clients'] : []),
+    ...(mode === READ_ONLY_MODE ? ['READ-ONLY mode; serving only read-only clients'] : []),
   ];
 }
 
-export function srvr(view: AdminView): string {
-  return lines([...head(view), ...figures(view)]);
+export function runSrvrCommand(view: AdminView): string {
+  return joinTerminatedLines([...formatHeaderLines(view), ...formatStatsLines(view)]);
 }
 
-export function stat(view: AdminView, onSecurePort: boolean): string {
-  const clients = connectionsOn(view, onSecurePort).map((connection) => connectionLine(connection, true));
-  return lines([...head(view), 'Clients:', ...clients, '', ...figures(view)]);
+export function runStatCommand(view: AdminView, onSecurePort: boolean): string {
+  const clients = listConnectionsOnPort(view, onSecurePort).map((connection) => formatConnectionLine(connection, true));
+  return joinTerminatedLines([...formatHeaderLines(view), 'Clients:', ...clients, '', ...formatStatsLines(view)]);
 }
 
-export async function conf(view: AdminView): Promise<string> {
+export async function runConfCommand(view: AdminView): Promise<string> {
   const sizes = await view.directorySizes();
   const out: string[] = [];
   for (const [key, value] of view.configuration()) {
@@ -47,20 +47,20 @@ export async function conf(view: AdminView): Promise<string> {
     if (key === 'dataLogDir') out.push(`dataLogSize=${sizes.logBytes}`);
   }
   const { ensemble } = view;
-  if (ensemble === null) return lines(out);
-  for (const [key, value] of ensembleConfiguration(ensemble)) out.push(`${key}=${value}`);
-  if (quorumOf(view) === null) return lines(out);
+  if (ensemble === null) return joinTerminatedLines(out);
+  for (const [key, value] of listEnsembleConfigEntries(ensemble)) out.push(`${key}=${value}`);
+  if (getActiveEnsembleView(view) === null) return joinTerminatedLines(out);
   // No newline follows the last line of the membership text.
-  return `${lines([...out, 'membership: '])}${ensemble.membershipText}`;
+  return `${joinTerminatedLines([...out, 'membership: '])}${ensemble.membershipText}`;
 }
 
-export async function dirs(view: AdminView): Promise<string> {
+export async function runDirsCommand(view: AdminView): Promise<string> {
   const sizes = await view.directorySizes();
-  return lines([`datadir_size: ${sizes.dataBytes}`, `logdir_size: ${sizes.logBytes}`]);
+  return joinTerminatedLines([`datadir_size: ${sizes.dataBytes}`, `logdir_size: ${sizes.logBytes}`]);
 }
 
-export function envi(view: AdminView): string {
-  return lines([
+export function runEnviCommand(view: AdminView): string {
+  return joinTerminatedLines([
     'Environment:',
     `zookeeper.version=${SERVER_VERSION}`,
     ...view.environment().map(([key, value]) => `${key}=${value}`),
@@ -68,6 +68,6 @@ export function envi(view: AdminView): string {
 }
 
 /** Lists the recorded tree digests. The server records one for every 128th transaction. */
-export function hash(view: AdminView): string {
-  return lines(view.digestHistory.map(({ zxid, digest }) => `${hex(zxid)}: ${digest}`));
+export function runHashCommand(view: AdminView): string {
+  return joinTerminatedLines(view.digestHistory.map(({ zxid, digest }) => `${toUnsignedHex(zxid)}: ${digest}`));
 }

@@ -4,28 +4,28 @@
  */
 
 import type { AdminView } from './admin-view.ts';
-import { hex, lines } from './java-text.ts';
+import { toUnsignedHex, joinTerminatedLines } from './java-text.ts';
 
-export function wchs(view: AdminView): string {
+export function runWchsCommand(view: AdminView): string {
   const { connections, paths, watches } = view.watches.summary();
-  return lines([`${connections} connections watching ${paths} paths`, `Total watches:${watches}`]);
+  return joinTerminatedLines([`${connections} connections watching ${paths} paths`, `Total watches:${watches}`]);
 }
 
-function sessionIds(view: AdminView): (key: number) => string {
+function createSessionIdLookup(view: AdminView): (key: number) => string {
   const ids = new Map(view.connections().map(({ key, sessionId }) => [key, sessionId]));
-  return (key) => `0x${hex(ids.get(key) ?? 0n)}`;
+  return (key) => `0x${toUnsignedHex(ids.get(key) ?? 0n)}`;
 }
 
-export function wchc(view: AdminView): string {
-  const idOf = sessionIds(view);
+export function runWchcCommand(view: AdminView): string {
+  const idOf = createSessionIdLookup(view);
   const out: string[] = [];
   for (const [key, paths] of view.watches.byConnection()) out.push(idOf(key), ...paths.map((path) => `\t${path}`));
-  return lines([...out, '']);
+  return joinTerminatedLines([...out, '']);
 }
 
-export function wchp(view: AdminView): string {
-  const idOf = sessionIds(view);
+export function runWchpCommand(view: AdminView): string {
+  const idOf = createSessionIdLookup(view);
   const out: string[] = [];
   for (const [path, keys] of view.watches.byPath()) out.push(path, ...keys.map((key) => `\t${idOf(key)}`));
-  return lines([...out, '']);
+  return joinTerminatedLines([...out, '']);
 }

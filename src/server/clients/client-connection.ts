@@ -6,33 +6,33 @@
 
 import type { Id } from '../../core/model/acl.ts';
 import type { ClientSocket, SocketHandler } from './listener.ts';
-import { Admission, type Admitted } from '../processors/admission.ts';
+import { ClientInputDecoder, type ClientInput } from '../processors/admission.ts';
 import { ConnectionStats } from '../processors/stats.ts';
-import { certificateOwner } from '../processors/auth/x509/principal-name.ts';
-import type { DigestMd5Exchange } from '../../core/wire/sasl/digest-md5-server.ts';
+import { readCertificateSubject } from '../processors/auth/x509/principal-name.ts';
+import type { DigestMd5ServerExchange } from '../../core/wire/sasl/digest-md5-server.ts';
 import type { ConnectionKey } from '../watches/watch-managers.ts';
 
 /** The connection stops reading requests while it has more unsent bytes than this. */
-const OUTPUT_BYTES_PAUSE = 1024 * 1024;
+const OUTPUT_HIGH_WATER_BYTES = 1024 * 1024;
 /** The server closes a connection that has more than this many bytes of unsent replies and watch events. */
-const OUTPUT_BYTES_MAX = 256 * 1024 * 1024;
+const MAX_OUTPUT_BUFFER_BYTES = 256 * 1024 * 1024;
 
-export interface ConnectionOwner {
-  admitted(connection: ClientConnection, what: Admitted): void;
-  closed(connection: ClientConnection): void;
+export interface ClientConnectionOwner {
+  onMessage(connection: ClientConnection, message: ClientInput): void;
+  onClosed(connection: ClientConnection): void;
   /** Returns whether the server has too many outstanding requests overall (globalOutstandingLimit). */
-  overloaded(): boolean;
+  isOverloaded(): boolean;
   /** Returns the monotonic time in milliseconds. */
   nowMs(): number;
 }
 
-export interface ConnectionStart {
+export interface ClientConnectionInit {
   readonly key: ConnectionKey;
   readonly socket: ClientSocket;
-  readonly owner: ConnectionOwner;
+  readonly owner: ClientConnectionOwner;
   readonly requestBytesMax: number;
   /** Returns whether the server has room for a request of the given size. */
-  readonly mayCome?: (bytes: number) => boolean;
+  readonly canAcceptRequest?: (bytes: number) => boolean;
   /** The time at which the connection was established, in milliseconds since the Unix epoch. */
   readonly establishedMs: number;
   /** Whether the client connected to secureClientPort. */
@@ -52,7 +52,7 @@ export class ClientConnection implements SocketHandler {
   readonly stats = new ConnectionStats();
   identities: readonly Id[];
   /** The SASL exchange, which is created when the client sends its first token. */
-  saslExchange: DigestMd5Exchange | null = null;
+  saslExchange: DigestMd5ServerExchange | null = null;
   /** The session id, or 0 until the connection has a session. */
   sessionId = 0n;
   timeoutMs = 0;
@@ -64,27 +64,27 @@ export class ClientConnection implements SocketHandler {
   outstanding = 0;
   lastActivityMs: number;
   readonly #socket: ClientSocket;
-  readonly #owner: ConnectionOwner;
-  readonly #admission: Admission;
+  readonly #owner: ClientConnectionOwner;
+  readonly #admission: ClientInputDecoder;
   #ended = false;
-  #gone = false;
+  #isSocketClosed = false;
   #paused = false;
-  #pumping = false;
-  #askedWord = false;
+  #isProcessing = false;
+  #isFourLetterCommand = false;
 
-  constructor(start: ConnectionStart) {
-    const { key, socket, owner } = start;
+  constructor(init: ClientConnectionInit) {
+    const { key, socket, owner } = init;
     this.key = key;
     this.remoteAddress = socket.remoteAddress;
     this.remotePort = socket.remotePort;
-    this.establishedMs = start.establishedMs;
-    this.onSecurePort = start.onSecurePort ?? false;
-    this.certificateOwner = socket.tls?.certificate == null ? null : certificateOwner(socket.tls.certificate);
+    this.establishedMs = init.establishedMs;
+    this.onSecurePort = init.onSecurePort ?? false;
+    this.certificateOwner = socket.tls?.certificate == null ? null : readCertificateSubject(socket.tls.certificate);
     this.identities = [{ scheme: 'ip', id: socket.remoteAddress }];
     this.lastActivityMs = owner.nowMs();
     this.#socket = socket;
     this.#owner = owner;
-    this.#admission = new Admission(start.requestBytesMax, start.mayCome ?? null, start.readOnlyServer);
+    this.#admission = new ClientInputDecoder(init.requestBytesMax, init.canAcceptRequest ?? null, init.readOnlyServer);
   }
 
   get reading(): boolean {
@@ -98,18 +98,18 @@ export class ClientConnection implements SocketHandler {
 
   /** Whether the socket has closed. */
   get gone(): boolean {
-    return this.#gone;
+    return this.#isSocketClosed;
   }
 
   onData(chunk: Uint8Array): void {
     if (this.#ended) return;
     this.lastActivityMs = this.#owner.nowMs();
     this.#admission.push(chunk);
-    this.pump();
+    this.processInput();
   }
 
   onDrain(): void {
-    this.pump();
+    this.processInput();
   }
 
   /**
@@ -117,43 +117,43 @@ export class ClientConnection implements SocketHandler {
    * still wait for the response.
    */
   onEnd(): boolean {
-    return this.#askedWord;
+    return this.#isFourLetterCommand;
   }
 
   onClose(): void {
     this.#ended = true;
-    this.#gone = true;
-    this.#owner.closed(this);
+    this.#isSocketClosed = true;
+    this.#owner.onClosed(this);
   }
 
   /** Processes buffered input until none is left or the connection is throttled. */
-  pump(): void {
-    if (this.#pumping) return;
-    this.#pumping = true;
+  processInput(): void {
+    if (this.#isProcessing) return;
+    this.#isProcessing = true;
     try {
-      while (!this.#ended && !this.#heldUp()) {
+      while (!this.#ended && !this.#isThrottled()) {
         const next = this.#admission.next();
         if (next === null) break;
-        this.#askedWord = next.kind === 'word';
-        this.#owner.admitted(this, next);
+        this.#isFourLetterCommand = next.kind === 'word';
+        this.#owner.onMessage(this, next);
       }
     } finally {
-      this.#pumping = false;
+      this.#isProcessing = false;
     }
-    if (!this.#ended) this.#setPaused(this.#heldUp());
+    if (!this.#ended) this.#setPaused(this.#isThrottled());
   }
 
   /** Records that a request has been answered, and resumes reading if possible. */
-  answered(): void {
+  onRequestAnswered(): void {
     this.outstanding--;
-    if (this.#paused) this.pump();
+    if (this.#paused) this.processInput();
   }
 
   send(frame: Uint8Array): void {
     if (this.#ended) return;
     this.stats.sent++;
     this.#socket.write(frame);
-    if (this.#socket.bufferedBytes > OUTPUT_BYTES_MAX) this.destroy();
+    if (this.#socket.bufferedBytes > MAX_OUTPUT_BUFFER_BYTES) this.destroy();
   }
 
   /** Sends raw bytes, which are not counted as a packet in the statistics. */
@@ -170,14 +170,14 @@ export class ClientConnection implements SocketHandler {
 
   /** Closes the connection immediately. */
   destroy(): void {
-    if (this.#gone) return;
+    if (this.#isSocketClosed) return;
     this.#ended = true;
     this.#socket.destroy();
   }
 
-  #heldUp(): boolean {
-    if (this.connecting || this.#socket.bufferedBytes > OUTPUT_BYTES_PAUSE) return true;
-    return this.outstanding > 0 && this.#owner.overloaded();
+  #isThrottled(): boolean {
+    if (this.connecting || this.#socket.bufferedBytes > OUTPUT_HIGH_WATER_BYTES) return true;
+    return this.outstanding > 0 && this.#owner.isOverloaded();
   }
 
   #setPaused(paused: boolean): void {

@@ -11,23 +11,23 @@ export interface ConnectionLimits {
 }
 
 /** The remote address of a connection, and which client port it connected to. */
-export interface Origin {
+export interface ConnectionOrigin {
   readonly remoteAddress: string;
   readonly onSecurePort: boolean;
 }
 
-const NONE_COMING = { ofAddress: 0, all: 0 };
+const NONE_PENDING = { ofAddress: 0, all: 0 };
 
-const placeOf = ({ remoteAddress, onSecurePort }: Origin): string =>
+const toLimitKey = ({ remoteAddress, onSecurePort }: ConnectionOrigin): string =>
   onSecurePort ? `${remoteAddress} secure` : remoteAddress;
 
-export class ClientConnections {
+export class ClientConnectionRegistry {
   readonly #limits: ConnectionLimits;
   readonly #byKey = new Map<ConnectionKey, ClientConnection>();
   readonly #bySession = new Map<bigint, ClientConnection>();
   readonly #perAddress = new Map<string, number>();
   /** Closed connections whose keys cannot be reused yet, because in-flight requests still refer to them. */
-  readonly #leaving = new Map<ConnectionKey, ClientConnection>();
+  readonly #draining = new Map<ConnectionKey, ClientConnection>();
   readonly #freeKeys: ConnectionKey[] = [];
   #nextKey = 1;
 
@@ -49,10 +49,10 @@ export class ClientConnections {
 
   /** Returns the remote address of a connection that is open or still has requests in flight. */
   addressOf(key: ConnectionKey): string | undefined {
-    return (this.#byKey.get(key) ?? this.#leaving.get(key))?.remoteAddress;
+    return (this.#byKey.get(key) ?? this.#draining.get(key))?.remoteAddress;
   }
 
-  ofSession(sessionId: bigint): ClientConnection | undefined {
+  findBySession(sessionId: bigint): ClientConnection | undefined {
     return this.#bySession.get(sessionId);
   }
 
@@ -62,20 +62,20 @@ export class ClientConnections {
    *
    * @param pending The connections that are still being established: from the same address, and in total.
    */
-  mayAccept(origin: Origin, coming: { readonly ofAddress: number; readonly all: number } = NONE_COMING): boolean {
+  mayAccept(origin: ConnectionOrigin, pending: { readonly ofAddress: number; readonly all: number } = NONE_PENDING): boolean {
     const { perAddress, all } = this.#limits;
-    if (all > 0 && this.#byKey.size + coming.all >= all) return false;
-    return perAddress === 0 || (this.#perAddress.get(placeOf(origin)) ?? 0) + coming.ofAddress < perAddress;
+    if (all > 0 && this.#byKey.size + pending.all >= all) return false;
+    return perAddress === 0 || (this.#perAddress.get(toLimitKey(origin)) ?? 0) + pending.ofAddress < perAddress;
   }
 
-  newKey(): ConnectionKey {
+  allocateKey(): ConnectionKey {
     return this.#freeKeys.pop() ?? this.#nextKey++;
   }
 
   add(connection: ClientConnection): void {
     this.#byKey.set(connection.key, connection);
-    const place = placeOf(connection);
-    this.#perAddress.set(place, (this.#perAddress.get(place) ?? 0) + 1);
+    const limitKey = toLimitKey(connection);
+    this.#perAddress.set(limitKey, (this.#perAddress.get(limitKey) ?? 0) + 1);
   }
 
   /** Makes this connection the current connection of its session. */
@@ -91,11 +91,11 @@ export class ClientConnections {
   remove(connection: ClientConnection): void {
     if (!this.#byKey.delete(connection.key)) return;
     this.detach(connection);
-    const place = placeOf(connection);
-    const left = (this.#perAddress.get(place) ?? 1) - 1;
-    if (left === 0) this.#perAddress.delete(place);
-    else this.#perAddress.set(place, left);
-    if (connection.outstanding > 0) this.#leaving.set(connection.key, connection);
+    const limitKey = toLimitKey(connection);
+    const remaining = (this.#perAddress.get(limitKey) ?? 1) - 1;
+    if (remaining === 0) this.#perAddress.delete(limitKey);
+    else this.#perAddress.set(limitKey, remaining);
+    if (connection.outstanding > 0) this.#draining.set(connection.key, connection);
     else this.#freeKeys.push(connection.key);
   }
 
@@ -105,8 +105,8 @@ export class ClientConnections {
    */
   abandonRequests(): void {
     for (const connection of this.#byKey.values()) connection.outstanding = 0;
-    this.#freeKeys.push(...this.#leaving.keys());
-    this.#leaving.clear();
+    this.#freeKeys.push(...this.#draining.keys());
+    this.#draining.clear();
   }
 
   /**
@@ -114,14 +114,14 @@ export class ClientConnections {
    *
    * @returns The connection, or undefined if it has closed.
    */
-  settle(key: ConnectionKey): ClientConnection | undefined {
+  finishRequest(key: ConnectionKey): ClientConnection | undefined {
     const connection = this.#byKey.get(key);
     if (connection !== undefined) return connection;
-    const leaving = this.#leaving.get(key);
-    if (leaving === undefined) return undefined;
-    leaving.outstanding--;
-    if (leaving.outstanding === 0) {
-      this.#leaving.delete(key);
+    const draining = this.#draining.get(key);
+    if (draining === undefined) return undefined;
+    draining.outstanding--;
+    if (draining.outstanding === 0) {
+      this.#draining.delete(key);
       this.#freeKeys.push(key);
     }
     return undefined;

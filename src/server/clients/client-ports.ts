@@ -4,14 +4,14 @@ import type { Clock } from '../../core/base/clock.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { readClientPortSettings, type ClientPortSettings } from '../config/client-port-settings.ts';
 import type { ZooCfg } from '../config/zoo-cfg.ts';
-import type { ClientConnections } from './client-connections.ts';
-import { Handshakes } from './handshakes.ts';
-import type { ClientSocket, Listen, Listener, SocketHandler, TlsListening } from './listener.ts';
+import type { ClientConnectionRegistry } from './client-connections.ts';
+import { TlsHandshakeLimiter } from './handshakes.ts';
+import type { ClientSocket, ListenOnPort, SocketListener, SocketHandler, TlsListenOptions } from './listener.ts';
 import type { ServerStats } from '../processors/stats.ts';
 
-export interface ClientPortParts {
-  readonly listen: Listen;
-  readonly connections: ClientConnections;
+export interface ClientPortDeps {
+  readonly listen: ListenOnPort;
+  readonly connections: ClientConnectionRegistry;
   readonly stats: ServerStats;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -21,15 +21,15 @@ export interface ClientPortParts {
 export class ClientPorts {
   readonly #config: ZooCfg;
   #settings: ClientPortSettings;
-  readonly #parts: ClientPortParts;
-  readonly #gates: Handshakes[] = [];
-  #plain: Listener | null = null;
-  #secure: Listener | null = null;
+  readonly #deps: ClientPortDeps;
+  readonly #handshakeLimiters: TlsHandshakeLimiter[] = [];
+  #plain: SocketListener | null = null;
+  #secure: SocketListener | null = null;
 
-  private constructor(config: ZooCfg, settings: ClientPortSettings, parts: ClientPortParts) {
+  private constructor(config: ZooCfg, settings: ClientPortSettings, deps: ClientPortDeps) {
     this.#config = config;
     this.#settings = settings;
-    this.#parts = parts;
+    this.#deps = deps;
   }
 
   /**
@@ -37,8 +37,8 @@ export class ClientPorts {
    *
    * @throws UsageError if an address cannot be bound, or if a key or certificate file is unusable.
    */
-  static async open(config: ZooCfg, settings: ClientPortSettings, parts: ClientPortParts): Promise<ClientPorts> {
-    const ports = new ClientPorts(config, settings, parts);
+  static async open(config: ZooCfg, settings: ClientPortSettings, deps: ClientPortDeps): Promise<ClientPorts> {
+    const ports = new ClientPorts(config, settings, deps);
     try {
       if (config.clientPort >= 0)
         ports.#plain = await ports.#listen(config.clientPortAddress, config.clientPort, false);
@@ -59,15 +59,15 @@ export class ClientPorts {
    * @throws UsageError in the same cases as `open`.
    * @throws ConfigError if a TLS port is requested but TLS is not configured.
    */
-  async move(at: { readonly host: string; readonly port: number } | null, secure: boolean): Promise<void> {
-    if (at !== null && secure && this.#settings.tls === null) {
-      this.#settings = readClientPortSettings({ ...this.#config, secureClientPort: at.port });
+  async rebind(address: { readonly host: string; readonly port: number } | null, secure: boolean): Promise<void> {
+    if (address !== null && secure && this.#settings.tls === null) {
+      this.#settings = readClientPortSettings({ ...this.#config, secureClientPort: address.port });
     }
-    const next = at === null ? null : await this.#listen(at.host, at.port, secure);
-    const before = secure ? this.#secure : this.#plain;
+    const next = address === null ? null : await this.#listen(address.host, address.port, secure);
+    const previous = secure ? this.#secure : this.#plain;
     if (secure) this.#secure = next;
     else this.#plain = next;
-    await before?.close();
+    await previous?.close();
   }
 
   /**
@@ -88,7 +88,7 @@ export class ClientPorts {
 
   /** The number of TLS handshakes in progress. */
   get handshakes(): number {
-    return this.#gates.reduce((sum, gate) => sum + gate.outstanding, 0);
+    return this.#handshakeLimiters.reduce((sum, limiter) => sum + limiter.outstanding, 0);
   }
 
   /** Stops accepting connections. Existing connections stay open. */
@@ -96,17 +96,17 @@ export class ClientPorts {
     await Promise.all([this.#plain?.close(), this.#secure?.close()]);
   }
 
-  #listen(host: string | null, port: number, onSecurePort: boolean): Promise<Listener> {
-    const { listen, accept } = this.#parts;
+  #listen(host: string | null, port: number, onSecurePort: boolean): Promise<SocketListener> {
+    const { listen, accept } = this.#deps;
     const { clientPortListenBacklog: backlog } = this.#config;
-    return listen({ port, host, backlog, ...this.#tlsOn(onSecurePort) }, (socket) => accept(socket, onSecurePort));
+    return listen({ port, host, backlog, ...this.#createTlsOptions(onSecurePort) }, (socket) => accept(socket, onSecurePort));
   }
 
-  #tlsOn(onSecurePort: boolean): { tls?: TlsListening } {
+  #createTlsOptions(onSecurePort: boolean): { tls?: TlsListenOptions } {
     const { tls, unified } = this.#settings;
     if (tls === null || (!onSecurePort && !unified)) return {};
-    const handshakes = new Handshakes(tls.handshakesMax, { ...this.#parts, onSecurePort });
-    this.#gates.push(handshakes);
+    const handshakes = new TlsHandshakeLimiter(tls.handshakesMax, { ...this.#deps, onSecurePort });
+    this.#handshakeLimiters.push(handshakes);
     return { tls: { settings: tls, plainToo: !onSecurePort, handshakes } };
   }
 }

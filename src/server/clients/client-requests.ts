@@ -7,182 +7,182 @@ import { encodeUtf8 } from '../../core/base/text.ts';
 import type { Clock } from '../../core/base/clock.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { ErrorCode } from '../../core/model/error-code.ts';
-import { formatId } from '../../core/model/zxid.ts';
-import { encodeFrame, part } from '../../core/wire/framing.ts';
-import { encode } from '../../core/wire/jute/encode.ts';
-import { int } from '../../core/wire/jute/codec.ts';
+import { formatHexId } from '../../core/model/zxid.ts';
+import { encodeFrame, framePart } from '../../core/wire/framing.ts';
+import { encodeJute } from '../../core/wire/jute/encode.ts';
+import { intCodec } from '../../core/wire/jute/codec.ts';
 import { SaslToken } from '../../core/wire/operations/session.ts';
 import { ConnectResponse, type ConnectRequest } from '../../core/wire/records/connect.ts';
 import { ReplyHeader, type AuthPacket } from '../../core/wire/records/headers.ts';
-import { operationLabel } from '../../core/wire/operations.ts';
+import { getOperationLabel } from '../../core/wire/operations.ts';
 import type { ClientConnection } from './client-connection.ts';
-import type { ClientConnections } from './client-connections.ts';
-import type { ClientTap } from './client-tap.ts';
-import type { Guards } from './guards.ts';
-import type { Admitted, AskedWord } from '../processors/admission.ts';
-import { connectResponse, decideAttachment, type AttachFacts } from '../processors/attach.ts';
+import type { ClientConnectionRegistry } from './client-connections.ts';
+import type { ClientEventTap } from './client-tap.ts';
+import type { AdmissionGuards } from './guards.ts';
+import type { ClientInput, FourLetterRequest } from '../processors/admission.ts';
+import { buildConnectResponse, decideConnectRequest, type ConnectContext } from '../processors/attach.ts';
 import type { AccessControl } from '../processors/auth/access-control.ts';
 import type { SaslServer } from '../processors/auth/sasl/sasl-server.ts';
-import { replyFrame } from '../processors/reply/reply-frames.ts';
-import type { Reply, FinalRequestProcessor } from '../processors/reply/final-request-processor.ts';
-import { Op, needsCommit, type Request } from '../processors/request.ts';
-import type { Sessions } from '../processors/sessions.ts';
+import { encodeReplyFrame } from '../processors/reply/reply-frames.ts';
+import type { EncodedReply, FinalRequestProcessor } from '../processors/reply/final-request-processor.ts';
+import { OpCode, needsCommit, type ServerRequest } from '../processors/request.ts';
+import type { ServerSessionStore } from '../processors/sessions.ts';
 import type { ServerStats } from '../processors/stats.ts';
-import type { ApplyResult } from '../tree/tree-reader.ts';
+import type { TxnApplyResult } from '../tree/tree-reader.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
-export interface ClientRequestsParts {
+export interface ClientRequestHandlerDeps {
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly tap: ClientTap | null;
-  readonly connections: ClientConnections;
-  readonly sessions: Sessions;
+  readonly tap: ClientEventTap | null;
+  readonly connections: ClientConnectionRegistry;
+  readonly sessions: ServerSessionStore;
   /** Validates a session with the leader. It is null if `sessions` itself knows which sessions are alive. */
-  readonly revalidate: Revalidate | null;
+  readonly revalidate: RevalidateSession | null;
   readonly access: AccessControl;
   readonly sasl: SaslServer | null;
   readonly finalProcessor: FinalRequestProcessor;
-  readonly guards: Guards;
+  readonly guards: AdmissionGuards;
   readonly stats: ServerStats;
   /** The minimum and maximum session timeout in milliseconds. */
   readonly timeouts: { readonly min: number; readonly max: number };
   readonly lastZxid: () => bigint;
   /** Set on a read-only server, and null otherwise. */
-  readonly readOnly: AttachFacts['readOnly'];
+  readonly readOnly: ConnectContext['readOnly'];
   /** Passes a request to the first request processor. */
-  readonly submit: (request: Request) => void;
+  readonly submit: (request: ServerRequest) => void;
   /** Returns the response to a four-letter command. */
-  readonly answerWord: (asked: AskedWord) => Promise<string>;
+  readonly executeCommand: (command: FourLetterRequest) => Promise<string>;
 }
 
 /** Checks whether a session is still alive, and records that its client is now connected to this server. */
-export type Revalidate = (sessionId: bigint, timeoutMs: number, answer: (valid: boolean) => void) => void;
+export type RevalidateSession = (sessionId: bigint, timeoutMs: number, answer: (valid: boolean) => void) => void;
 
 const NO_BODY = new Uint8Array(0);
-const WORD_BYTES = 4;
+const COMMAND_BYTES = 4;
 
-export class ClientRequests {
-  readonly #parts: ClientRequestsParts;
+export class ClientRequestHandler {
+  readonly #deps: ClientRequestHandlerDeps;
 
-  constructor(parts: ClientRequestsParts) {
-    this.#parts = parts;
+  constructor(parts: ClientRequestHandlerDeps) {
+    this.#deps = parts;
   }
 
   /** Handles one decoded message from a client connection. */
-  admitted(connection: ClientConnection, what: Admitted): void {
-    const { stats } = this.#parts;
-    if (what.kind !== 'close') {
+  handleInput(connection: ClientConnection, input: ClientInput): void {
+    const { stats } = this.#deps;
+    if (input.kind !== 'close') {
       stats.packetsReceived++;
       connection.stats.received++;
     }
-    switch (what.kind) {
+    switch (input.kind) {
       case 'request':
-        this.#request(connection, what.xid, what.type, what.body);
+        this.#request(connection, input.xid, input.type, input.body);
         return;
       case 'connect':
-        this.#connect(connection, what.request);
+        this.#connect(connection, input.request);
         return;
       case 'auth':
-        this.#authenticate(connection, what.xid, what.packet);
+        this.#authenticate(connection, input.xid, input.packet);
         return;
       case 'sasl':
-        this.#sasl(connection, what.xid, what.token);
+        this.#sasl(connection, input.xid, input.token);
         return;
       case 'unknown':
-        if (this.#turnAway(connection, what.xid)) return;
-        this.#send(connection, replyFrame(what.xid, -1n, ErrorCode.Unimplemented));
+        if (this.#rejectUnauthenticated(connection, input.xid)) return;
+        this.#send(connection, encodeReplyFrame(input.xid, -1n, ErrorCode.Unimplemented));
         connection.end();
         return;
       case 'word':
-        stats.count('bytes_received_count', WORD_BYTES);
-        void this.#word(connection, { ...what, onSecurePort: connection.onSecurePort });
+        stats.count('bytes_received_count', COMMAND_BYTES);
+        void this.#runCommand(connection, { ...input, onSecurePort: connection.onSecurePort });
         return;
       case 'close':
-        this.#parts.logger.log('debug', 'connection closed', { remote: connection.remoteAddress, reason: what.reason });
+        this.#deps.logger.log('debug', 'connection closed', { remote: connection.remoteAddress, reason: input.reason });
         connection.destroy();
     }
   }
 
   /** Closes a session that has timed out. */
   expire(sessionId: bigint): void {
-    this.#parts.stats.count('stale_sessions_expired');
-    this.#parts.tap?.session('expired', sessionId);
-    this.#parts.submit(this.#ownRequest(sessionId, Op.closeSession, NO_BODY));
+    this.#deps.stats.count('stale_sessions_expired');
+    this.#deps.tap?.session('expired', sessionId);
+    this.#deps.submit(this.#ownRequest(sessionId, OpCode.closeSession, NO_BODY));
   }
 
   /** Deletes an empty container or an expired TTL znode on the server's own behalf. */
   deleteContainer(path: string): void {
-    this.#parts.stats.count('ttl_node_deleted_count');
-    this.#parts.submit(this.#ownRequest(0n, Op.deleteContainer, encodeUtf8(path)));
+    this.#deps.stats.count('ttl_node_deleted_count');
+    this.#deps.submit(this.#ownRequest(0n, OpCode.deleteContainer, encodeUtf8(path)));
   }
 
   /** Answers a request that needs no transaction: a read, or opening or closing a local session. */
-  answer(request: Request): void {
-    if (request.type === Op.createSession || request.type === Op.closeSession) {
+  answer(request: ServerRequest): void {
+    if (request.type === OpCode.createSession || request.type === OpCode.closeSession) {
       this.#answerSession(request);
       return;
     }
-    const connection = this.#waiting(request);
+    const connection = this.#takeRequester(request);
     if (connection === undefined) return;
-    this.#reply(connection, request, this.#parts.finalProcessor.read(connection.key, request));
+    this.#reply(connection, request, this.#deps.finalProcessor.processRead(connection.key, request));
   }
 
   /** Replies to a write request whose transaction has been applied. */
-  committed(request: Request, result: ApplyResult): void {
-    const connection = this.#waiting(request);
-    if (request.type === Op.createSession) {
-      if (connection !== undefined) this.#opened(connection, request);
+  onCommitted(request: ServerRequest, result: TxnApplyResult): void {
+    const connection = this.#takeRequester(request);
+    if (request.type === OpCode.createSession) {
+      if (connection !== undefined) this.#onCreated(connection, request);
       return;
     }
     if (connection === undefined) return;
-    const reply = this.#parts.finalProcessor.written(request, result);
+    const reply = this.#deps.finalProcessor.processWrite(request, result);
     // The reply header of a multi has no error code, even if one of its operations failed.
-    const moved = result.type === Op.multi && result.parts.some(({ err }) => err === ErrorCode.SessionMoved);
+    const moved = result.type === OpCode.multi && result.parts.some(({ err }) => err === ErrorCode.SessionMoved);
     this.#reply(connection, request, moved ? { ...reply, err: ErrorCode.SessionMoved } : reply);
-    if (request.type === Op.closeSession) connection.end();
+    if (request.type === OpCode.closeSession) connection.end();
   }
 
   /** Accounts for a request that was dropped without being processed. */
-  dropped(request: Request): void {
-    this.#waiting(request)?.answered();
+  onDropped(request: ServerRequest): void {
+    this.#takeRequester(request)?.onRequestAnswered();
   }
 
   /** Updates the session tracker after any transaction, including those from other servers. */
-  applied({ header: { sessionId }, body }: Transaction): void {
-    const { sessions, clock } = this.#parts;
-    if (body.type === Op.createSession) sessions.opened(sessionId, body.timeoutMs, clock.monotonicMs());
-    else if (body.type === Op.closeSession) this.#closed(sessionId);
+  onApplied({ header: { sessionId }, body }: Transaction): void {
+    const { sessions, clock } = this.#deps;
+    if (body.type === OpCode.createSession) sessions.commitSession(sessionId, body.timeoutMs, clock.monotonicMs());
+    else if (body.type === OpCode.closeSession) this.#onSessionClosed(sessionId);
   }
 
   /** Completes the creation or closing of a local session. */
-  #answerSession(request: Request): void {
+  #answerSession(request: ServerRequest): void {
     const { sessionId, type } = request;
-    const connection = this.#waiting(request);
-    if (type === Op.closeSession) {
+    const connection = this.#takeRequester(request);
+    if (type === OpCode.closeSession) {
       if (connection !== undefined) {
-        this.#reply(connection, request, this.#parts.finalProcessor.read(connection.key, request));
+        this.#reply(connection, request, this.#deps.finalProcessor.processRead(connection.key, request));
         connection.end();
       }
-      this.#closed(sessionId);
+      this.#onSessionClosed(sessionId);
     } else if (connection !== undefined) {
-      this.#opened(connection, request);
+      this.#onCreated(connection, request);
     }
   }
 
   #request(connection: ClientConnection, xid: number, type: number, body: Uint8Array): void {
-    const { sessions, stats, clock, guards } = this.#parts;
+    const { sessions, stats, clock, guards } = this.#deps;
     const receivedMs = clock.monotonicMs();
     stats.count('bytes_received_count', body.length + 12);
-    if (this.#turnAway(connection, xid)) return;
+    if (this.#rejectUnauthenticated(connection, xid)) return;
     // Ignore requests of a closing or closed session. Its connection is about to be closed too.
     if (!sessions.touch(connection.sessionId, connection.timeoutMs, receivedMs)) return;
-    if (!guards.largeRequests.take(body.length)) {
+    if (!guards.largeRequests.tryAcquire(body.length)) {
       stats.count('large_requests_rejected');
       connection.destroy();
       return;
     }
     connection.outstanding++;
-    this.#parts.submit({
+    this.#deps.submit({
       connection: connection.key,
       sessionId: connection.sessionId,
       cxid: xid,
@@ -194,31 +194,31 @@ export class ClientRequests {
   }
 
   /** Sends an error and disconnects if authentication is required and the client has not authenticated. */
-  #turnAway(connection: ClientConnection, xid: number): boolean {
-    const { guards, logger } = this.#parts;
-    if (guards.hasProved(connection.identities)) return false;
+  #rejectUnauthenticated(connection: ClientConnection, xid: number): boolean {
+    const { guards, logger } = this.#deps;
+    if (guards.isAuthenticated(connection.identities)) return false;
     logger.log('warn', 'a request before the authentication that is demanded', { remote: connection.remoteAddress });
-    this.#send(connection, replyFrame(xid, 0n, ErrorCode.SessionClosedRequireSaslAuth));
+    this.#send(connection, encodeReplyFrame(xid, 0n, ErrorCode.SessionClosedRequireSaslAuth));
     connection.end();
     return true;
   }
 
   #connect(connection: ClientConnection, request: ConnectRequest): void {
-    const { sessions, connections, clock, stats, timeouts, logger, guards, readOnly } = this.#parts;
-    const fresh = sessions.local === null ? 'global' : 'local';
-    if (!guards.mayJoin(request.sessionId === 0n ? fresh : 'renew', clock.monotonicMs())) {
+    const { sessions, connections, clock, stats, timeouts, logger, guards, readOnly } = this.#deps;
+    const scope = sessions.local === null ? 'global' : 'local';
+    if (!guards.tryAdmitSession(request.sessionId === 0n ? scope : 'renew', clock.monotonicMs())) {
       stats.count('connection_rejected');
       connection.destroy();
       return;
     }
     stats.count('connection_request_count');
-    const facts: AttachFacts = {
-      lastZxid: this.#parts.lastZxid(),
+    const context: ConnectContext = {
+      lastZxid: this.#deps.lastZxid(),
       minTimeoutMs: timeouts.min,
       maxTimeoutMs: timeouts.max,
       readOnly,
     };
-    const decision = decideAttachment(request, facts);
+    const decision = decideConnectRequest(request, context);
     if (decision.kind === 'close') {
       logger.log('info', 'connection closed', { remote: connection.remoteAddress, reason: decision.reason });
       connection.destroy();
@@ -232,16 +232,16 @@ export class ClientRequests {
       sessions.local?.open(connection.sessionId, decision.timeoutMs, nowMs);
       connection.connecting = true;
       connection.outstanding++;
-      this.#parts.submit({
-        ...this.#ownRequest(connection.sessionId, Op.createSession, encode(int, decision.timeoutMs)),
+      this.#deps.submit({
+        ...this.#ownRequest(connection.sessionId, OpCode.createSession, encodeJute(intCodec, decision.timeoutMs)),
         connection: connection.key,
       });
       return;
     }
-    connections.ofSession(decision.sessionId)?.destroy();
+    connections.findBySession(decision.sessionId)?.destroy();
     stats.count('connection_revalidate_count');
     const { sessionId, timeoutMs, passwordFits } = decision;
-    const { revalidate } = this.#parts;
+    const { revalidate } = this.#deps;
     if (!passwordFits || revalidate === null || sessions.local?.has(sessionId) === true) {
       this.#attach(connection, sessionId, passwordFits && sessions.touch(sessionId, timeoutMs, nowMs));
       return;
@@ -250,9 +250,9 @@ export class ClientRequests {
     revalidate(sessionId, timeoutMs, (valid) => {
       connection.connecting = false;
       if (connection.ended) return;
-      if (valid) sessions.confirmed(sessionId, timeoutMs, this.#parts.clock.monotonicMs());
+      if (valid) sessions.onRevalidated(sessionId, timeoutMs, this.#deps.clock.monotonicMs());
       this.#attach(connection, sessionId, valid);
-      connection.pump();
+      connection.processInput();
     });
   }
 
@@ -264,41 +264,41 @@ export class ClientRequests {
       return;
     }
     connection.sessionId = sessionId;
-    this.#parts.connections.attach(connection);
+    this.#deps.connections.attach(connection);
     this.#sendSession(connection);
   }
 
   /** Sends the connect response, now that the new session is durable. */
-  #opened(connection: ClientConnection, request: Request): void {
-    this.#parts.connections.attach(connection);
+  #onCreated(connection: ClientConnection, request: ServerRequest): void {
+    this.#deps.connections.attach(connection);
     connection.connecting = false;
     this.#sendSession(connection);
-    this.#count(connection, request, this.#parts.lastZxid());
-    connection.pump();
+    this.#recordStats(connection, request, this.#deps.lastZxid());
+    connection.processInput();
   }
 
   #sendSession(connection: ClientConnection): void {
-    this.#parts.tap?.session('attached', connection.sessionId);
+    this.#deps.tap?.session('attached', connection.sessionId);
     const session = { id: connection.sessionId, timeoutMs: connection.timeoutMs };
     this.#send(connection, this.#connectFrame(connection, session));
   }
 
-  #connectFrame({ withReadOnly }: ClientConnection, session: Parameters<typeof connectResponse>[0]): Uint8Array {
-    return encodeFrame(part(ConnectResponse, connectResponse(session, withReadOnly, this.#parts.readOnly !== null)));
+  #connectFrame({ withReadOnly }: ClientConnection, session: Parameters<typeof buildConnectResponse>[0]): Uint8Array {
+    return encodeFrame(framePart(ConnectResponse, buildConnectResponse(session, withReadOnly, this.#deps.readOnly !== null)));
   }
 
   /** Removes an ended session and closes its connection, if it still has one. */
-  #closed(sessionId: bigint): void {
-    const { sessions, connections, logger } = this.#parts;
+  #onSessionClosed(sessionId: bigint): void {
+    const { sessions, connections, logger } = this.#deps;
     sessions.remove(sessionId);
-    const holder = connections.ofSession(sessionId);
+    const holder = connections.findBySession(sessionId);
     if (holder === undefined || holder.ended) return;
-    logger.log('info', 'session expired', { session: formatId(sessionId) });
+    logger.log('info', 'session expired', { session: formatHexId(sessionId) });
     holder.end();
   }
 
   #authenticate(connection: ClientConnection, xid: number, packet: AuthPacket): void {
-    const { access, stats, logger } = this.#parts;
+    const { access, stats, logger } = this.#deps;
     const identities = access.authenticate(
       connection.identities,
       packet.scheme,
@@ -309,12 +309,12 @@ export class ClientRequests {
     if (identities === null) {
       stats.count('auth_failed_count');
       logger.log('warn', 'authentication failed', { remote: connection.remoteAddress, scheme: packet.scheme });
-      this.#send(connection, replyFrame(xid, 0n, ErrorCode.AuthFailed));
+      this.#send(connection, encodeReplyFrame(xid, 0n, ErrorCode.AuthFailed));
       connection.end();
       return;
     }
     connection.identities = identities;
-    this.#send(connection, replyFrame(xid, 0n, 0));
+    this.#send(connection, encodeReplyFrame(xid, 0n, 0));
   }
 
   /** Without a configured mechanism, Apache's server replies with a null token. It closes on receiving a null token. */
@@ -324,7 +324,7 @@ export class ClientRequests {
       stats,
       logger,
       guards: { saslRequired },
-    } = this.#parts;
+    } = this.#deps;
     if (token === null) {
       connection.destroy();
       return;
@@ -336,63 +336,63 @@ export class ClientRequests {
         stats.count('auth_failed_count');
         const err = saslRequired ? ErrorCode.SessionClosedRequireSaslAuth : ErrorCode.AuthFailed;
         const header = { xid, zxid: 0n, err };
-        this.#send(connection, encodeFrame(part(ReplyHeader, header), part(SaslToken, { token: null })));
+        this.#send(connection, encodeFrame(framePart(ReplyHeader, header), framePart(SaslToken, { token: null })));
         connection.end();
         return;
       }
     }
     const reply = answer === null || answer.kind === 'refused' ? null : answer.token;
-    this.#send(connection, replyFrame(xid, 0n, 0, SaslToken, { token: reply }));
+    this.#send(connection, encodeReplyFrame(xid, 0n, 0, SaslToken, { token: reply }));
   }
 
-  async #word(connection: ClientConnection, asked: AskedWord): Promise<void> {
-    const text = await this.#parts.answerWord(asked);
-    this.#parts.stats.packetsSent++;
+  async #runCommand(connection: ClientConnection, command: FourLetterRequest): Promise<void> {
+    const text = await this.#deps.executeCommand(command);
+    this.#deps.stats.packetsSent++;
     connection.sendText(encodeUtf8(text));
     connection.end();
   }
 
-  #ownRequest(sessionId: bigint, type: number, body: Uint8Array): Request {
-    const receivedMs = this.#parts.clock.monotonicMs();
+  #ownRequest(sessionId: bigint, type: number, body: Uint8Array): ServerRequest {
+    const receivedMs = this.#deps.clock.monotonicMs();
     return { connection: null, sessionId, cxid: 0, type, body, identities: [], receivedMs };
   }
 
   /** Marks the request as finished and returns its connection, or undefined if there is no open one. */
-  #waiting(request: Request): ClientConnection | undefined {
+  #takeRequester(request: ServerRequest): ClientConnection | undefined {
     if (request.connection === null) return undefined;
-    this.#parts.guards.largeRequests.done(request.body.length);
-    const connection = this.#parts.connections.settle(request.connection);
+    this.#deps.guards.largeRequests.release(request.body.length);
+    const connection = this.#deps.connections.finishRequest(request.connection);
     if (connection?.ended !== true) return connection;
     connection.outstanding--;
     return undefined;
   }
 
-  #reply(connection: ClientConnection, request: Request, reply: Reply): void {
+  #reply(connection: ClientConnection, request: ServerRequest, reply: EncodedReply): void {
     // The session has moved to another server (ZOOKEEPER-710), so close this stale connection.
     if (reply.err === ErrorCode.SessionMoved) {
       connection.end();
       return;
     }
-    const { stats, tap, clock } = this.#parts;
+    const { stats, tap, clock } = this.#deps;
     tap?.reply(request, reply, clock.monotonicMs());
     this.#send(connection, reply.frame);
     stats.replySizes.add(reply.frame.length - 4);
     stats.count('response_bytes', reply.frame.length);
-    this.#count(connection, request, reply.zxid);
+    this.#recordStats(connection, request, reply.zxid);
   }
 
   #send(connection: ClientConnection, frame: Uint8Array): void {
-    this.#parts.stats.packetsSent++;
+    this.#deps.stats.packetsSent++;
     connection.send(frame);
   }
 
   /** Records a reply in the server and connection statistics. */
-  #count(connection: ClientConnection, request: Request, zxid: bigint): void {
-    const { stats, clock } = this.#parts;
+  #recordStats(connection: ClientConnection, request: ServerRequest, zxid: bigint): void {
+    const { stats, clock } = this.#deps;
     const latencyMs = clock.monotonicMs() - request.receivedMs;
     stats.latency.add(latencyMs);
     (needsCommit(request) ? stats.updates : stats.reads).add(latencyMs);
-    connection.stats.answered(operationLabel(request.type), request.cxid, zxid, latencyMs, clock.wallMs());
-    connection.answered();
+    connection.stats.recordReply(getOperationLabel(request.type), request.cxid, zxid, latencyMs, clock.wallMs());
+    connection.onRequestAnswered();
   }
 }

@@ -2,16 +2,16 @@
  * Emits trace events for the clients of this server. Pings are excluded, and only the path is read from a request body.
  */
 
-import { errorName } from '../../core/model/error-code.ts';
+import { getErrorCodeName } from '../../core/model/error-code.ts';
 import { WireError } from '../../core/model/errors.ts';
-import type { Change, EventSink } from '../../core/model/server-events.ts';
-import { eventName, type EventType } from '../../core/model/watch.ts';
-import { formatId } from '../../core/model/zxid.ts';
+import type { OperationSummary, ServerEventSink } from '../../core/model/server-events.ts';
+import { getWatchEventName, type EventType } from '../../core/model/watch.ts';
+import { formatHexId } from '../../core/model/zxid.ts';
 import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
-import { Op, operationName } from '../../core/wire/operations.ts';
-import { needsCommit, type Request } from '../processors/request.ts';
+import { OpCode, getOperationName } from '../../core/wire/operations.ts';
+import { needsCommit, type ServerRequest } from '../processors/request.ts';
 
-function pathOf(body: Uint8Array): { readonly path?: string } {
+function readRequestPath(body: Uint8Array): { readonly path?: string } {
   try {
     const path = new JuteReader(body).ustring();
     return path?.startsWith('/') === true ? { path } : {};
@@ -21,39 +21,39 @@ function pathOf(body: Uint8Array): { readonly path?: string } {
   }
 }
 
-function asked(request: Request): Change & { readonly session: string; readonly write: boolean } {
+function describeRequest(request: ServerRequest): OperationSummary & { readonly session: string; readonly write: boolean } {
   const { sessionId, cxid, type, body } = request;
-  return { session: formatId(sessionId), cxid, op: operationName(type), write: needsCommit(request), ...pathOf(body) };
+  return { session: formatHexId(sessionId), cxid, op: getOperationName(type), write: needsCommit(request), ...readRequestPath(body) };
 }
 
-export class ClientTap {
-  readonly #tell: EventSink;
+export class ClientEventTap {
+  readonly #emit: ServerEventSink;
 
-  constructor(tell: EventSink) {
-    this.#tell = tell;
+  constructor(emit: ServerEventSink) {
+    this.#emit = emit;
   }
 
-  request(request: Request): void {
-    if (request.type !== Op.ping && request.connection !== null) this.#tell({ kind: 'request', ...asked(request) });
+  request(request: ServerRequest): void {
+    if (request.type !== OpCode.ping && request.connection !== null) this.#emit({ kind: 'request', ...describeRequest(request) });
   }
 
-  reply(request: Request, { zxid, err }: { readonly zxid: bigint; readonly err: number }, nowMs: number): void {
-    if (request.type === Op.ping) return;
+  reply(request: ServerRequest, { zxid, err }: { readonly zxid: bigint; readonly err: number }, nowMs: number): void {
+    if (request.type === OpCode.ping) return;
     const ms = Math.round(nowMs - request.receivedMs);
-    this.#tell({
+    this.#emit({
       kind: 'reply',
-      ...asked(request),
-      zxid: formatId(zxid),
+      ...describeRequest(request),
+      zxid: formatHexId(zxid),
       ms,
-      ...(err === 0 ? {} : { error: errorName(err) }),
+      ...(err === 0 ? {} : { error: getErrorCodeName(err) }),
     });
   }
 
   session(kind: 'attached' | 'expired', sessionId: bigint): void {
-    this.#tell({ kind, session: formatId(sessionId) });
+    this.#emit({ kind, session: formatHexId(sessionId) });
   }
 
   watch(sessionId: bigint, { type, path }: { readonly type: EventType; readonly path: string }): void {
-    this.#tell({ kind: 'watch', session: formatId(sessionId), type: eventName(type), path });
+    this.#emit({ kind: 'watch', session: formatHexId(sessionId), type: getWatchEventName(type), path });
   }
 }

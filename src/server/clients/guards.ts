@@ -8,10 +8,10 @@ import type { Id } from '../../core/model/acl.ts';
 import type { SecuritySettings } from '../config/security-settings.ts';
 import type { ThrottleSettings } from '../config/throttle-settings.ts';
 import { ConnectionThrottle } from '../processors/throttle/connection-throttle.ts';
-import { LargeRequests } from '../processors/throttle/large-requests.ts';
+import { LargeRequestLimiter } from '../processors/throttle/large-requests.ts';
 
-export class Guards {
-  readonly largeRequests: LargeRequests;
+export class AdmissionGuards {
+  readonly largeRequests: LargeRequestLimiter;
   readonly #schemes: ReadonlySet<string> | null;
   readonly #weights: ThrottleSettings['connections']['weights'];
   readonly #connections: ConnectionThrottle;
@@ -21,14 +21,14 @@ export class Guards {
     this.#schemes = enforcedSchemes;
     this.#weights = throttle.connections.weights;
     this.#connections = new ConnectionThrottle(throttle.connections, random, nowMs);
-    this.largeRequests = new LargeRequests(throttle.largeRequestBytes, throttle.largeRequestBytesMax);
+    this.largeRequests = new LargeRequestLimiter(throttle.largeRequestBytes, throttle.largeRequestBytesMax);
   }
 
   /**
    * Returns whether these identities satisfy the enforced authentication schemes
    * (AuthenticationHelper.enforceAuthentication).
    */
-  hasProved(identities: readonly Id[]): boolean {
+  isAuthenticated(identities: readonly Id[]): boolean {
     const schemes = this.#schemes;
     return schemes === null || identities.some((id) => schemes.has(id.scheme));
   }
@@ -41,8 +41,8 @@ export class Guards {
   /**
    * Returns whether the throttle allows a session to be created or renewed now (ZooKeeperServer.processConnectRequest).
    */
-  mayJoin(kind: 'global' | 'local' | 'renew', nowMs: number): boolean {
-    return this.#connections.take(this.#weights?.[kind] ?? 1, nowMs);
+  tryAdmitSession(kind: 'global' | 'local' | 'renew', nowMs: number): boolean {
+    return this.#connections.tryAcquire(this.#weights?.[kind] ?? 1, nowMs);
   }
 
   /** The probability, from 0 to 1, that the connection throttle rejects a new session. */

@@ -6,31 +6,31 @@
 
 import type { Clock } from '../../core/base/clock.ts';
 import type { Logger } from '../../core/base/logger.ts';
-import { RepeatedLines } from '../../core/base/repeated-lines.ts';
-import type { ClientConnections } from './client-connections.ts';
-import type { HandshakeGate } from './listener.ts';
+import { DeduplicatingLogger } from '../../core/base/repeated-lines.ts';
+import type { ClientConnectionRegistry } from './client-connections.ts';
+import type { TlsHandshakeGate } from './listener.ts';
 import type { ServerStats } from '../processors/stats.ts';
 
-export interface HandshakeParts {
-  readonly connections: ClientConnections;
+export interface TlsHandshakeLimiterDeps {
+  readonly connections: ClientConnectionRegistry;
   readonly stats: ServerStats;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly onSecurePort: boolean;
 }
 
-export class Handshakes implements HandshakeGate {
+export class TlsHandshakeLimiter implements TlsHandshakeGate {
   readonly #max: number;
-  readonly #parts: HandshakeParts;
-  readonly #lines: RepeatedLines;
+  readonly #deps: TlsHandshakeLimiterDeps;
+  readonly #warnings: DeduplicatingLogger;
   readonly #perAddress = new Map<string, number>();
   #outstanding = 0;
 
   /** @param max The maximum number of concurrent handshakes, or 0 to apply only the connection limits. */
-  constructor(max: number, parts: HandshakeParts) {
+  constructor(max: number, parts: TlsHandshakeLimiterDeps) {
     this.#max = max;
-    this.#parts = parts;
-    this.#lines = new RepeatedLines(parts.logger, () => parts.clock.monotonicMs());
+    this.#deps = parts;
+    this.#warnings = new DeduplicatingLogger(parts.logger, () => parts.clock.monotonicMs());
   }
 
   get outstanding(): number {
@@ -38,9 +38,9 @@ export class Handshakes implements HandshakeGate {
   }
 
   begin(remoteAddress: string): boolean {
-    const { connections, stats, onSecurePort } = this.#parts;
-    const own = this.#perAddress.get(remoteAddress) ?? 0;
-    if (!connections.mayAccept({ remoteAddress, onSecurePort }, { ofAddress: own, all: this.#outstanding })) {
+    const { connections, stats, onSecurePort } = this.#deps;
+    const fromAddress = this.#perAddress.get(remoteAddress) ?? 0;
+    if (!connections.mayAccept({ remoteAddress, onSecurePort }, { ofAddress: fromAddress, all: this.#outstanding })) {
       stats.count('connection_rejected');
       return false;
     }
@@ -49,27 +49,27 @@ export class Handshakes implements HandshakeGate {
       return false;
     }
     this.#outstanding++;
-    this.#perAddress.set(remoteAddress, own + 1);
+    this.#perAddress.set(remoteAddress, fromAddress + 1);
     return true;
   }
 
-  end(remoteAddress: string, failed: string | null, left: boolean): void {
-    const { stats, logger } = this.#parts;
+  end(remoteAddress: string, failure: string | null, closedByPeer: boolean): void {
+    const { stats, logger } = this.#deps;
     this.#outstanding--;
-    const others = (this.#perAddress.get(remoteAddress) ?? 1) - 1;
-    if (others === 0) this.#perAddress.delete(remoteAddress);
-    else this.#perAddress.set(remoteAddress, others);
-    if (failed === null) return;
+    const remaining = (this.#perAddress.get(remoteAddress) ?? 1) - 1;
+    if (remaining === 0) this.#perAddress.delete(remoteAddress);
+    else this.#perAddress.set(remoteAddress, remaining);
+    if (failure === null) return;
     stats.count('unsuccessful_handshake');
     stats.count('auth_failed_count');
-    const fields = { remote: remoteAddress, reason: failed };
-    if (left) logger.log('info', 'TLS handshake failed', fields);
-    else this.#lines.warn(remoteAddress, 'TLS handshake failed', fields);
+    const fields = { remote: remoteAddress, reason: failure };
+    if (closedByPeer) logger.log('info', 'TLS handshake failed', fields);
+    else this.#warnings.warn(remoteAddress, 'TLS handshake failed', fields);
   }
 
-  reloaded(failed: string | null): void {
-    const { logger } = this.#parts;
-    if (failed === null) logger.log('info', 'keys and certificates were read anew', {});
-    else logger.log('error', 'new keys or certificates cannot be used; those from before stay', { reason: failed });
+  onCertificatesReloaded(failure: string | null): void {
+    const { logger } = this.#deps;
+    if (failure === null) logger.log('info', 'keys and certificates were read anew', {});
+    else logger.log('error', 'new keys or certificates cannot be used; those from before stay', { reason: failure });
   }
 }

@@ -51,18 +51,18 @@ export interface ListenOptions {
   /** The listen backlog, or -1 for the system default. */
   readonly backlog: number;
   /** The TLS options, which are absent for a plaintext port. */
-  readonly tls?: TlsListening;
+  readonly tls?: TlsListenOptions;
 }
 
-export interface TlsListening {
+export interface TlsListenOptions {
   readonly settings: TlsSettings;
   /** Whether the port also accepts plaintext clients. The protocol is detected from the first bytes. */
   readonly plainToo: boolean;
-  readonly handshakes: HandshakeGate;
+  readonly handshakes: TlsHandshakeGate;
 }
 
 /** Tracks the TLS handshakes in progress on a port, and can reject new ones. */
-export interface HandshakeGate {
+export interface TlsHandshakeGate {
   /** Called for each new connection. Returning false closes it before the expensive handshake starts. */
   begin(remoteAddress: string): boolean;
   /**
@@ -71,16 +71,16 @@ export interface HandshakeGate {
    * @param failure The reason why the handshake failed, or null if it succeeded.
    * @param closedByPeer Whether the peer disconnected by itself, as a port check does.
    */
-  end(remoteAddress: string, failed: string | null, left: boolean): void;
+  end(remoteAddress: string, failure: string | null, closedByPeer: boolean): void;
   /**
    * Called after the key or certificate files have changed.
    *
    * @param failure The reason why the previous files stay in use, or null if the reload succeeded.
    */
-  reloaded(failed: string | null): void;
+  onCertificatesReloaded(failure: string | null): void;
 }
 
-export interface Listener {
+export interface SocketListener {
   readonly host: string;
   readonly port: number;
   /** Stops accepting connections. Existing connections stay open. */
@@ -93,7 +93,7 @@ export interface Listener {
  *
  * @throws UsageError if the address cannot be bound, or if a key or certificate file is unusable.
  */
-export type Listen = (
+export type ListenOnPort = (
   options: ListenOptions,
   accept: (socket: ClientSocket) => SocketHandler | null,
-) => Promise<Listener>;
+) => Promise<SocketListener>;

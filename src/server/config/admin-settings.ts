@@ -1,11 +1,11 @@
 /** Reads the settings of the AdminServer and the metrics provider (JettyAdminServer, PrometheusMetricsProvider). */
 
 import { ConfigError } from './config-error.ts';
-import { KeyReader } from './keys/key-reader.ts';
-import { parseFlag } from './values.ts';
-import type { Properties } from './zoo-cfg.ts';
+import { ConfigKeyReader } from './keys/key-reader.ts';
+import { parseConfigBoolean } from './values.ts';
+import type { JavaProperties } from './zoo-cfg.ts';
 
-export interface HttpSettings {
+export interface HttpListenSettings {
   /** The address to bind to, or null for all addresses. */
   readonly host: string | null;
   readonly port: number;
@@ -13,7 +13,7 @@ export interface HttpSettings {
 }
 
 /** The settings of the AdminServer's `snapshot` and `restore` commands, which exist since ZooKeeper 3.9. */
-export interface StateCommandSettings {
+export interface SnapshotCommandSettings {
   readonly snapshotEnabled: boolean;
   readonly restoreEnabled: boolean;
   /** The value of serializeLastProcessedZxid.enabled. As in Apache's server, both commands require it. */
@@ -24,9 +24,9 @@ export interface StateCommandSettings {
   readonly restoreBytesMax: number;
 }
 
-export interface AdminServerSettings extends HttpSettings {
+export interface AdminServerSettings extends HttpListenSettings {
   readonly commandUrl: string;
-  readonly stateCommands: StateCommandSettings;
+  readonly stateCommands: SnapshotCommandSettings;
 }
 
 export interface AdminSettings {
@@ -36,60 +36,60 @@ export interface AdminSettings {
    */
   readonly adminServer: AdminServerSettings | null;
   /** Null if the Prometheus endpoint is disabled. */
-  readonly prometheus: HttpSettings | null;
+  readonly prometheus: HttpListenSettings | null;
 }
 
-const PROMETHEUS = '.PrometheusMetricsProvider';
-const IDLE_MS = 30_000;
+const PROMETHEUS_CLASS_SUFFIX = '.PrometheusMetricsProvider';
+const IDLE_TIMEOUT_MS = 30_000;
 /** Flags that enable AdminServer features which this server does not implement. */
-const REFUSED_WHEN_TRUE = ['portUnification', 'forceHttps', 'needClientAuth'];
+const UNSUPPORTED_FLAGS = ['portUnification', 'forceHttps', 'needClientAuth'];
 
 /** @throws ConfigError if a value is invalid. The message names the key. */
-export function readAdminSettings(properties: Properties): AdminSettings {
-  const keys = new KeyReader(properties);
+export function readAdminSettings(properties: JavaProperties): AdminSettings {
+  const keys = new ConfigKeyReader(properties);
   const text = (key: string): string | null => keys.text(key)?.trim() ?? null;
-  for (const name of REFUSED_WHEN_TRUE) {
+  for (const name of UNSUPPORTED_FLAGS) {
     const key = `admin.${name}`;
-    const value = keys.given(key)?.trim() ?? null;
-    if (value !== null && parseFlag(key, value)) throw new ConfigError(`${key}=${value}: not supported yet`);
+    const value = keys.rawValue(key)?.trim() ?? null;
+    if (value !== null && parseConfigBoolean(key, value)) throw new ConfigError(`${key}=${value}: not supported yet`);
   }
   const adminServer = !keys.flag('admin.enableServer')
     ? null
     : {
-        host: hostOf(text('admin.serverAddress')),
-        port: keys.whole('admin.serverPort'),
-        idleTimeoutMs: keys.whole('admin.idleTimeout'),
+        host: toBindHost(text('admin.serverAddress')),
+        port: keys.number('admin.serverPort'),
+        idleTimeoutMs: keys.number('admin.idleTimeout'),
         commandUrl: commandUrl(text('admin.commandURL') ?? ''),
-        stateCommands: readStateCommands(keys),
+        stateCommands: readSnapshotCommandSettings(keys),
       };
   const provider = text('metricsProvider.className');
-  if (provider !== null && !provider.endsWith(PROMETHEUS) && !provider.endsWith('.DefaultMetricsProvider')) {
+  if (provider !== null && !provider.endsWith(PROMETHEUS_CLASS_SUFFIX) && !provider.endsWith('.DefaultMetricsProvider')) {
     throw new ConfigError(
       `metricsProvider.className=${provider}: not supported; there are DefaultMetricsProvider and PrometheusMetricsProvider`,
     );
   }
   const prometheus =
-    provider?.endsWith(PROMETHEUS) === true
+    provider?.endsWith(PROMETHEUS_CLASS_SUFFIX) === true
       ? {
-          host: hostOf(text('metricsProvider.httpHost')),
-          port: keys.whole('metricsProvider.httpPort'),
-          idleTimeoutMs: IDLE_MS,
+          host: toBindHost(text('metricsProvider.httpHost')),
+          port: keys.number('metricsProvider.httpPort'),
+          idleTimeoutMs: IDLE_TIMEOUT_MS,
         }
       : null;
   return { adminServer, prometheus };
 }
 
-function readStateCommands(keys: KeyReader): StateCommandSettings {
+function readSnapshotCommandSettings(keys: ConfigKeyReader): SnapshotCommandSettings {
   return {
     snapshotEnabled: keys.flag('admin.snapshot.enabled'),
     restoreEnabled: keys.flag('admin.restore.enabled'),
     withLastZxid: keys.flag('serializeLastProcessedZxid.enabled'),
-    intervalMs: keys.whole('admin.rateLimiterIntervalInMS'),
-    restoreBytesMax: keys.whole('zooscope.restoreBytesMax'),
+    intervalMs: keys.number('admin.rateLimiterIntervalInMS'),
+    restoreBytesMax: keys.number('zooscope.restoreBytesMax'),
   };
 }
 
-const hostOf = (text: string | null): string | null =>
+const toBindHost = (text: string | null): string | null =>
   text === null || text === '' || text === '0.0.0.0' ? null : text;
 
 function commandUrl(text: string): string {

@@ -3,7 +3,7 @@
  * ignored.
  */
 
-import { KeyReader } from './keys/key-reader.ts';
+import { ConfigKeyReader } from './keys/key-reader.ts';
 import { readTlsSettings, type TlsSettings } from './tls-settings.ts';
 import type { ZooCfg } from './zoo-cfg.ts';
 
@@ -16,7 +16,7 @@ export interface ClientPortSettings {
 
 /** @throws ConfigError if a value is invalid. The message names the key. */
 export function readClientPortSettings(config: Pick<ZooCfg, 'secureClientPort' | 'properties'>): ClientPortSettings {
-  const unified = new KeyReader(config.properties).flag('client.portUnification');
-  const wanted = unified || config.secureClientPort >= 0;
-  return { tls: wanted ? readTlsSettings(config.properties) : null, unified };
+  const unified = new ConfigKeyReader(config.properties).flag('client.portUnification');
+  const usesTls = unified || config.secureClientPort >= 0;
+  return { tls: usesTls ? readTlsSettings(config.properties) : null, unified };
 }

@@ -15,12 +15,12 @@ const DIGEST_MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule';
  * The login modules whose `user_<name>="<password>"` options define users. Apache's server reads these options from any
  * module (SaslServerCallbackHandler), and JAAS files that are shared with Kafka often name Kafka's module.
  */
-const MODULES: ReadonlySet<string> = new Set([
+const SUPPORTED_MODULES: ReadonlySet<string> = new Set([
   DIGEST_MODULE,
   'org.apache.kafka.common.security.plain.PlainLoginModule',
 ]);
-const FLAGS: ReadonlySet<string> = new Set(['required', 'requisite', 'sufficient', 'optional']);
-const USER = 'user_';
+const CONTROL_FLAGS: ReadonlySet<string> = new Set(['required', 'requisite', 'sufficient', 'optional']);
+const USER_PREFIX = 'user_';
 
 /**
  * Reads the users of a JAAS section.
@@ -30,7 +30,7 @@ const USER = 'user_';
  * @returns The passwords by user name, or null if the section does not exist, which disables SASL.
  * @throws ConfigError if the file is malformed or the section names an unsupported module.
  */
-export function saslUsers(
+export function readJaasUsers(
   text: string,
   section: string,
   superPassword: string | null,
@@ -39,8 +39,8 @@ export function saslUsers(
   if (modules === undefined) return null;
   const users = new Map<string, string>();
   for (const { name, options } of modules) {
-    refuseOthers(section, name);
-    for (const [key, value] of options) if (key.startsWith(USER)) users.set(key.slice(USER.length), value);
+    assertSupportedModule(section, name);
+    for (const [key, value] of options) if (key.startsWith(USER_PREFIX)) users.set(key.slice(USER_PREFIX.length), value);
   }
   if (superPassword !== null && users.has('super')) users.set('super', superPassword);
   return users;
@@ -52,10 +52,10 @@ export function saslUsers(
  * @returns The login, or null if the section does not exist.
  * @throws ConfigError if the file is malformed, either option is missing, or the section names an unsupported module.
  */
-export function saslLogin(text: string, section: string): { readonly user: string; readonly password: string } | null {
+export function readJaasLogin(text: string, section: string): { readonly user: string; readonly password: string } | null {
   const modules = parseJaas(text).get(section);
   if (modules === undefined) return null;
-  for (const { name } of modules) refuseOthers(section, name);
+  for (const { name } of modules) assertSupportedModule(section, name);
   const options = modules[0]?.options;
   const user = options?.get('username');
   const password = options?.get('password');
@@ -64,13 +64,13 @@ export function saslLogin(text: string, section: string): { readonly user: strin
   return { user, password };
 }
 
-function refuseOthers(section: string, name: string): void {
-  if (!MODULES.has(name))
+function assertSupportedModule(section: string, name: string): void {
+  if (!SUPPORTED_MODULES.has(name))
     throw new ConfigError(`the JAAS section ${section} names ${name}: only ${DIGEST_MODULE} is supported`);
 }
 
 /** @throws ConfigError with the line number and the problem if the file is malformed. */
-export function checkJaas(text: string): void {
+export function validateJaasSyntax(text: string): void {
   parseJaas(text);
 }
 
@@ -81,12 +81,12 @@ interface Token {
 }
 
 /** Reads the tokens of a JAAS file in sequence. */
-class Tokens {
+class TokenReader {
   readonly #tokens: readonly Token[];
   #at = 0;
 
   constructor(text: string) {
-    this.#tokens = tokensOf(text);
+    this.#tokens = tokenize(text);
   }
 
   get next(): string | undefined {
@@ -95,25 +95,25 @@ class Tokens {
 
   take(): string {
     const token = this.#tokens[this.#at++];
-    if (token === undefined) throw this.#wrong('the file ends in the middle of a section');
+    if (token === undefined) throw this.#syntaxError('the file ends in the middle of a section');
     return token.text;
   }
 
   /** @param description Describes the expected token in the error message, such as `a flag such as required`. */
-  expect(isIt: (text: string) => boolean, what: string): string {
+  expect(matches: (text: string) => boolean, description: string): string {
     const { next } = this;
-    if (next !== undefined && !isIt(next))
-      throw this.#wrong(`${next} stands where ${what} is needed`, this.#tokens[this.#at]);
+    if (next !== undefined && !matches(next))
+      throw this.#syntaxError(`${next} stands where ${description} is needed`, this.#tokens[this.#at]);
     return this.take();
   }
 
-  sign(wanted: '{' | '=' | '}'): void {
-    this.expect((text) => text === wanted, wanted);
+  expectSymbol(symbol: '{' | '=' | '}'): void {
+    this.expect((text) => text === symbol, symbol);
   }
 
   /** A missing semicolon is the most common mistake, so the error points to the line of the preceding token. */
-  semicolon(): void {
-    if (this.next !== ';') throw this.#wrong(`a ; is missing behind ${this.#before?.text ?? ''}`);
+  expectSemicolon(): void {
+    if (this.next !== ';') throw this.#syntaxError(`a ; is missing behind ${this.#before?.text ?? ''}`);
     this.#at++;
   }
 
@@ -121,41 +121,41 @@ class Tokens {
     return this.#tokens[this.#at - 1] ?? this.#tokens.at(-1);
   }
 
-  #wrong(what: string, at = this.#before): ConfigError {
-    return new ConfigError(`line ${at?.line ?? 1} of the JAAS file: ${what}`);
+  #syntaxError(description: string, at = this.#before): ConfigError {
+    return new ConfigError(`line ${at?.line ?? 1} of the JAAS file: ${description}`);
   }
 }
 
 function parseJaas(text: string): Map<string, LoginModule[]> {
-  const tokens = new Tokens(text);
+  const tokens = new TokenReader(text);
   const sections = new Map<string, LoginModule[]>();
   while (tokens.next !== undefined) {
     const section = tokens.take();
-    tokens.sign('{');
+    tokens.expectSymbol('{');
     const modules: LoginModule[] = [];
     while (tokens.next !== '}') modules.push(readModule(tokens));
-    tokens.sign('}');
-    tokens.semicolon();
+    tokens.expectSymbol('}');
+    tokens.expectSemicolon();
     sections.set(section, modules);
   }
   return sections;
 }
 
-function readModule(tokens: Tokens): LoginModule {
+function readModule(tokens: TokenReader): LoginModule {
   const name = tokens.take();
-  tokens.expect((text) => FLAGS.has(text.toLowerCase()), 'a flag such as required');
+  tokens.expect((text) => CONTROL_FLAGS.has(text.toLowerCase()), 'a flag such as required');
   const options = new Map<string, string>();
   while (tokens.next !== ';' && tokens.next !== '}') {
     const key = tokens.take();
-    tokens.sign('=');
-    options.set(key, unquoted(tokens.take()));
+    tokens.expectSymbol('=');
+    options.set(key, unquote(tokens.take()));
   }
-  tokens.semicolon();
+  tokens.expectSemicolon();
   return { name, options };
 }
 
 /** Splits the text into words, quoted strings (with their quotes) and the symbols { } ; =, and drops comments. */
-function tokensOf(text: string): Token[] {
+function tokenize(text: string): Token[] {
   const pattern = /\n|\/\/[^\n]*|\/\*[^]*?\*\/|"(?:[^"\\\n]|\\.)*"|[{};=]|[^\s{};="]+|\S/g;
   const tokens: Token[] = [];
   let line = 1;
@@ -166,7 +166,7 @@ function tokensOf(text: string): Token[] {
   return tokens;
 }
 
-function unquoted(token: string): string {
+function unquote(token: string): string {
   if (!token.startsWith('"')) return token;
   if (token.length < 2) throw new ConfigError('the JAAS file has a quote that is not closed');
   return token.slice(1, -1).replace(/\\(.)/g, '$1');

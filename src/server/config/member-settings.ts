@@ -1,7 +1,7 @@
 /** Reads and validates the system properties that apply to ensemble members (QuorumPeer, Leader, Learner). */
 
-import { KeyReader } from './keys/key-reader.ts';
-import type { Properties } from './zoo-cfg.ts';
+import { ConfigKeyReader } from './keys/key-reader.ts';
+import type { JavaProperties } from './zoo-cfg.ts';
 
 export interface MemberSettings {
   /** Whether the server serves read-only clients while it has no leader (readonlymode.enabled). */
@@ -19,7 +19,7 @@ export interface MemberSettings {
   readonly observerDelayMs: number;
   /** The maximum delay before an observer connects to the leader that it has found (observer.reconnectDelayMs). */
   readonly observerConnectDelayMs: number;
-  readonly sync: SyncSettings;
+  readonly sync: LearnerSyncSettings;
 }
 
 /** The leader election settings of Apache's QuorumCnxManager, FastLeaderElection and Leader. */
@@ -44,7 +44,7 @@ export interface ElectionSettings {
 }
 
 /** The settings that control how a leader synchronizes learners (ZKDatabase, LearnerHandler, LearnerSyncThrottler). */
-export interface SyncSettings {
+export interface LearnerSyncSettings {
   /** The number of committed transactions that are kept in memory (commitLogCount). The minimum is 500. */
   readonly commitLogCount: number;
   /**
@@ -60,7 +60,7 @@ export interface SyncSettings {
   readonly diffsMax: number;
 }
 
-export const SYNC_DEFAULTS: SyncSettings = {
+export const DEFAULT_LEARNER_SYNC_SETTINGS: LearnerSyncSettings = {
   commitLogCount: 500,
   snapshotSizeFactor: null,
   forceSnapshot: false,
@@ -73,34 +73,34 @@ export const SYNC_DEFAULTS: SyncSettings = {
  *
  * @throws ConfigError with a message that names the property and its value.
  */
-export function readMemberSettings(properties: Properties): MemberSettings {
-  const keys = new KeyReader(properties);
-  const whole = (key: string): number => keys.whole(key);
-  const orNull = (value: number, least: number): number | null => (value < least ? null : value);
-  const factor = keys.given('snapshotSizeFactor') === null ? null : keys.whole('snapshotSizeFactor');
+export function readMemberSettings(properties: JavaProperties): MemberSettings {
+  const keys = new ConfigKeyReader(properties);
+  const readNumber = (key: string): number => keys.number(key);
+  const nullIfBelow = (value: number, min: number): number | null => (value < min ? null : value);
+  const factor = keys.rawValue('snapshotSizeFactor') === null ? null : keys.number('snapshotSizeFactor');
   return {
     readOnlyMode: keys.flag('readonlymode.enabled'),
     leaderServes: keys.flag('leaderServes'),
     checksAclsEarly: keys.flag('enableEagerACLCheck'),
-    observerMasterPort: keys.given('observerMasterPort') === null ? null : orNull(whole('observerMasterPort'), 1),
+    observerMasterPort: keys.rawValue('observerMasterPort') === null ? null : nullIfBelow(readNumber('observerMasterPort'), 1),
     election: {
-      connectTimeoutMs: whole('cnxTimeout'),
-      greetingTimeoutMs: orNull(whole('quorumCnxnTimeoutMs'), 1),
-      bindAttempts: whole('electionPortBindRetry'),
-      minIntervalMs: whole('fastleader.minNotificationInterval'),
-      maxIntervalMs: whole('fastleader.maxNotificationInterval'),
-      epochWaitMs: orNull(whole('leader.maxTimeToWaitForEpoch'), 0),
+      connectTimeoutMs: readNumber('cnxTimeout'),
+      greetingTimeoutMs: nullIfBelow(readNumber('quorumCnxnTimeoutMs'), 1),
+      bindAttempts: readNumber('electionPortBindRetry'),
+      minIntervalMs: readNumber('fastleader.minNotificationInterval'),
+      maxIntervalMs: readNumber('fastleader.maxNotificationInterval'),
+      epochWaitMs: nullIfBelow(readNumber('leader.maxTimeToWaitForEpoch'), 0),
     },
-    leaderRetryMs: whole('leaderConnectDelayDuringRetryMs'),
-    observerDelayMs: whole('observer.election.DelayMs'),
-    observerConnectDelayMs: whole('observer.reconnectDelayMs'),
+    leaderRetryMs: readNumber('leaderConnectDelayDuringRetryMs'),
+    observerDelayMs: readNumber('observer.election.DelayMs'),
+    observerConnectDelayMs: readNumber('observer.reconnectDelayMs'),
     sync: {
-      commitLogCount: Math.max(SYNC_DEFAULTS.commitLogCount, whole('commitLogCount')),
+      commitLogCount: Math.max(DEFAULT_LEARNER_SYNC_SETTINGS.commitLogCount, readNumber('commitLogCount')),
       // A factor above 1 is meaningless, so fall back to the default, as Apache's server does.
       snapshotSizeFactor: factor !== null && factor > 1 ? null : factor,
       forceSnapshot: keys.flag('forceSnapshotSync'),
-      snapsMax: whole('leader.maxConcurrentSnapSyncs'),
-      diffsMax: whole('leader.maxConcurrentDiffSyncs'),
+      snapsMax: readNumber('leader.maxConcurrentSnapSyncs'),
+      diffsMax: readNumber('leader.maxConcurrentDiffSyncs'),
     },
   };
 }

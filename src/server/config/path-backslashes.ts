@@ -3,7 +3,7 @@
  * an escape, so `dataDir=D:\zk\data` means `D:zkdata`, in Apache's server too.
  */
 
-import { listRawProperties, parseProperties } from './properties.ts';
+import { listRawProperties, parseJavaProperties } from './properties.ts';
 
 const PATH_KEY = /(?:^data(?:Log)?Dir|^dynamicConfigFile|\.location|Path|\.login\.config|\.dir)$/;
 /** The escapes that java.util.Properties writes itself. */
@@ -24,7 +24,7 @@ export function findBackslashProblems(text: string): BackslashProblem[] {
   return [...listRawProperties(text)].flatMap(([key, raw]) => {
     const unexplained = raw.replace(DELIBERATE_ESCAPE, '');
     if (!PATH_KEY.test(key) || !unexplained.includes('\\')) return [];
-    const value = unexplained.includes('\\u') ? null : (parseProperties(`value=${raw}`).get('value') ?? '').trim();
+    const value = unexplained.includes('\\u') ? null : (parseJavaProperties(`value=${raw}`).get('value') ?? '').trim();
     const result = value === null ? 'cannot be read' : `is read as ${JSON.stringify(value)}`;
     const corrected = raw
       .trim()

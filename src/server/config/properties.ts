@@ -5,14 +5,14 @@
 
 import { ConfigError } from './config-error.ts';
 
-const BLANK = /[ \t\f]/;
+const WHITESPACE = /[ \t\f]/;
 
 /**
  * Parses the text of a properties file. As in Java, the last value of a duplicate key wins.
  *
  * @throws ConfigError if a \u escape is not followed by four hex digits.
  */
-export function parseProperties(text: string): Map<string, string> {
+export function parseJavaProperties(text: string): Map<string, string> {
   const out = new Map<string, string>();
   for (const line of logicalLines(text)) {
     const [key, value] = splitEntry(line);
@@ -46,7 +46,7 @@ function* logicalLines(text: string): Generator<string> {
 
 function trimStart(line: string): string {
   let at = 0;
-  while (at < line.length && BLANK.test(line[at] as string)) at++;
+  while (at < line.length && WHITESPACE.test(line[at] as string)) at++;
   return line.slice(at);
 }
 
@@ -66,7 +66,7 @@ function splitEntry(line: string): [string, string] {
       end += 2;
       continue;
     }
-    if (char === '=' || char === ':' || BLANK.test(char)) break;
+    if (char === '=' || char === ':' || WHITESPACE.test(char)) break;
     end++;
   }
   const key = line.slice(0, end);

@@ -4,8 +4,8 @@
  */
 
 import { ConfigError } from './config-error.ts';
-import { KeyReader } from './keys/key-reader.ts';
-import type { Properties } from './zoo-cfg.ts';
+import { ConfigKeyReader } from './keys/key-reader.ts';
+import type { JavaProperties } from './zoo-cfg.ts';
 
 export interface QuorumSaslSettings {
   /** Whether this server authenticates on its outgoing quorum connections (learnerRequireSasl). */
@@ -25,20 +25,20 @@ const PREFIX = 'quorum.auth.';
  * @returns The settings, or null if `quorum.auth.enableSasl` is off.
  * @throws ConfigError if a value is invalid, or if a key is set without another key that it requires.
  */
-export function readQuorumSasl(properties: Properties): QuorumSaslSettings | null {
-  const keys = new KeyReader(properties, { blankIsUnset: true });
+export function readQuorumSaslSettings(properties: JavaProperties): QuorumSaslSettings | null {
+  const keys = new ConfigKeyReader(properties, { blankIsUnset: true });
   const text = (name: string): string => keys.text(PREFIX + name)?.trim() ?? '';
   const flag = (name: string): boolean => keys.flag(PREFIX + name);
   const enabled = flag('enableSasl');
   const callerProves = flag('learnerRequireSasl');
   const demanded = flag('serverRequireSasl');
-  const needs = (key: string, other: string): never => {
+  const throwMissingPrerequisite = (key: string, other: string): never => {
     throw new ConfigError(`${PREFIX}${key}=true: ${PREFIX}${other} must be true as well`);
   };
-  if (demanded && !enabled) needs('serverRequireSasl', 'enableSasl');
-  if (callerProves && !enabled) needs('learnerRequireSasl', 'enableSasl');
+  if (demanded && !enabled) throwMissingPrerequisite('serverRequireSasl', 'enableSasl');
+  if (callerProves && !enabled) throwMissingPrerequisite('learnerRequireSasl', 'enableSasl');
   // Members that require authentication but do not authenticate themselves could never connect to each other.
-  if (demanded && !callerProves) needs('serverRequireSasl', 'learnerRequireSasl');
+  if (demanded && !callerProves) throwMissingPrerequisite('serverRequireSasl', 'learnerRequireSasl');
   const principal = text('kerberos.servicePrincipal');
   if (principal !== '')
     throw new ConfigError(

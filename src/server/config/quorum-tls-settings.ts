@@ -4,9 +4,9 @@
  */
 
 import { ConfigError } from './config-error.ts';
-import { readPortTls, type TlsSettings } from './tls-settings.ts';
-import { KeyReader } from './keys/key-reader.ts';
-import type { Properties } from './zoo-cfg.ts';
+import { readCommonTlsSettings, type TlsSettings } from './tls-settings.ts';
+import { ConfigKeyReader } from './keys/key-reader.ts';
+import type { JavaProperties } from './zoo-cfg.ts';
 
 export interface QuorumTlsSettings {
   /** These TLS settings always include a trust store. */
@@ -34,35 +34,35 @@ export interface QuorumTlsSettings {
 
 const PREFIX = 'ssl.quorum.';
 /** The limit on concurrent TLS handshakes. No ensemble has more members that connect at the same time. */
-const HANDSHAKES_MAX = 64;
+const MAX_HANDSHAKES = 64;
 /** Flags that enable features which this server does not implement. */
-const REFUSED_WHEN_TRUE = ['crl', 'ocsp'];
+const UNSUPPORTED_FLAGS = ['crl', 'ocsp'];
 
 /**
  * @returns The settings, or null if members use only plaintext connections.
  * @throws ConfigError if a value is invalid. The message names the key.
  */
-export function readQuorumTls(properties: Properties): QuorumTlsSettings | null {
-  const keys = new KeyReader(properties, { blankIsUnset: true });
+export function readQuorumTlsSettings(properties: JavaProperties): QuorumTlsSettings | null {
+  const keys = new ConfigKeyReader(properties, { blankIsUnset: true });
   const flag = (key: string): boolean => keys.flag(key);
   const callsOverTls = flag('sslQuorum');
   const unified = flag('portUnification');
   const reload = flag('sslQuorumReloadCertFiles');
   if (!callsOverTls && !unified) return null;
-  for (const name of REFUSED_WHEN_TRUE) {
+  for (const name of UNSUPPORTED_FLAGS) {
     if (flag(PREFIX + name)) throw new ConfigError(`${PREFIX}${name}=true: not supported`);
   }
   const supplier = properties.get(`zookeeper.${PREFIX}context.supplier.class`);
   if (supplier !== undefined)
     throw new ConfigError(`${PREFIX}context.supplier.class=${supplier}: a Java class cannot be used here`);
-  const port = readPortTls(properties, PREFIX);
+  const port = readCommonTlsSettings(properties, PREFIX);
   if (port.trustStore === null)
     throw new ConfigError(
       `${PREFIX}trustStore.location is not set: no member could show a certificate that is trusted`,
     );
   const checksCalled = flag(`${PREFIX}hostnameVerification`);
   return {
-    tls: { ...port, handshakesMax: HANDSHAKES_MAX, reload },
+    tls: { ...port, handshakesMax: MAX_HANDSHAKES, reload },
     callsOverTls,
     plainToo: unified || !callsOverTls,
     checksCalled,

@@ -4,9 +4,9 @@
  */
 
 import { ConfigError } from './config-error.ts';
-import { KeyReader } from './keys/key-reader.ts';
-import { AUTH_PROVIDER, X509_PROVIDER_CLASS } from './provider-classes.ts';
-import type { Properties } from './zoo-cfg.ts';
+import { ConfigKeyReader } from './keys/key-reader.ts';
+import { AUTH_PROVIDER_KEY_PATTERN, X509_PROVIDER_CLASS } from './provider-classes.ts';
+import type { JavaProperties } from './zoo-cfg.ts';
 
 export interface SecuritySettings {
   /** Whether authProvider.N lists the X.509 provider. If so, ACLs may contain x509 ids even if no port uses TLS. */
@@ -17,15 +17,15 @@ export interface SecuritySettings {
   readonly enforcedSchemes: ReadonlySet<string> | null;
 }
 
-const SCHEMES = 'zookeeper.enforce.auth.schemes';
+const SCHEMES_PROPERTY = 'zookeeper.enforce.auth.schemes';
 
 /** @throws ConfigError if a value is invalid. The message names the property. */
-export function readSecuritySettings(properties: Properties): SecuritySettings {
+export function readSecuritySettings(properties: JavaProperties): SecuritySettings {
   return {
     x509InAcls: [...properties].some(
-      ([name, value]) => AUTH_PROVIDER.test(name) && value.trim() === X509_PROVIDER_CLASS,
+      ([name, value]) => AUTH_PROVIDER_KEY_PATTERN.test(name) && value.trim() === X509_PROVIDER_CLASS,
     ),
-    x509SuperUser: new KeyReader(properties).text('X509AuthenticationProvider.superUser'),
+    x509SuperUser: new ConfigKeyReader(properties).text('X509AuthenticationProvider.superUser'),
     enforcedSchemes: readEnforcedSchemes(properties),
   };
 }
@@ -33,8 +33,8 @@ export function readSecuritySettings(properties: Properties): SecuritySettings {
 /**
  * As in AuthenticationHelper, the legacy sessionRequireClientSASLAuth enforces only SASL and overrides enforce.auth.*.
  */
-function readEnforcedSchemes(properties: Properties): ReadonlySet<string> | null {
-  const keys = new KeyReader(properties, { byProperty: true });
+function readEnforcedSchemes(properties: JavaProperties): ReadonlySet<string> | null {
+  const keys = new ConfigKeyReader(properties, { byProperty: true });
   if (keys.flag('sessionRequireClientSASLAuth')) return new Set(['sasl']);
   if (!keys.flag('enforce.auth.enabled')) return null;
   const schemes = (keys.text('enforce.auth.schemes') ?? '')
@@ -42,7 +42,7 @@ function readEnforcedSchemes(properties: Properties): ReadonlySet<string> | null
     .map((scheme) => scheme.trim())
     .filter((scheme) => scheme !== '');
   if (schemes.length === 0)
-    throw new ConfigError(`zookeeper.enforce.auth.enabled=true: ${SCHEMES} must be set as well`);
+    throw new ConfigError(`zookeeper.enforce.auth.enabled=true: ${SCHEMES_PROPERTY} must be set as well`);
   return new Set(schemes);
 }
 
@@ -57,6 +57,6 @@ export function checkEnforcedSchemes(
 ): void {
   for (const scheme of enforcedSchemes ?? []) {
     if (!isKnown(scheme))
-      throw new ConfigError(`${SCHEMES}: the authentication scheme ${scheme} is not available on this server`);
+      throw new ConfigError(`${SCHEMES_PROPERTY}: the authentication scheme ${scheme} is not available on this server`);
   }
 }

@@ -6,15 +6,15 @@
 import type { Logger } from '../../core/base/logger.ts';
 import { readAdminSettings, type AdminSettings } from './admin-settings.ts';
 import { readClientPortSettings, type ClientPortSettings } from './client-port-settings.ts';
-import { leftOutProperties, refuseMissingParts, unknownProperties } from './known-keys.ts';
+import { findIgnoredSettings, rejectUnsupportedProperties, findUnknownProperties } from './known-keys.ts';
 import { readMemberSettings, type MemberSettings } from './member-settings.ts';
-import { readQuorumSasl, type QuorumSaslSettings } from './quorum-sasl-settings.ts';
-import { readSettings, type Settings } from './settings.ts';
+import { readQuorumSaslSettings, type QuorumSaslSettings } from './quorum-sasl-settings.ts';
+import { readServerSettings, type ServerSettings } from './settings.ts';
 import type { ZooCfg } from './zoo-cfg.ts';
 
 /** The configuration that every server uses. */
 export interface ServerConfig extends ZooCfg {
-  readonly settings: Settings;
+  readonly settings: ServerSettings;
   readonly admin: AdminSettings;
   readonly clientPorts: ClientPortSettings;
 }
@@ -33,11 +33,11 @@ export interface PeerConfig extends ServerConfig {
  */
 export function readServerConfig(cfg: ZooCfg, logger: Logger): ServerConfig {
   const { properties } = cfg;
-  const settings = readSettings(properties);
-  refuseMissingParts(properties);
-  for (const leftOut of leftOutProperties(properties))
-    logger.log('warn', 'a setting is left out: it is for something that this server does not have', { ...leftOut });
-  for (const key of unknownProperties(properties))
+  const settings = readServerSettings(properties);
+  rejectUnsupportedProperties(properties);
+  for (const ignored of findIgnoredSettings(properties))
+    logger.log('warn', 'a setting is left out: it is for something that this server does not have', { ...ignored });
+  for (const key of findUnknownProperties(properties))
     logger.log('warn', 'a key that no server knows is passed over', { key });
   return { ...cfg, settings, admin: readAdminSettings(properties), clientPorts: readClientPortSettings(cfg) };
 }
@@ -49,5 +49,5 @@ export function readServerConfig(cfg: ZooCfg, logger: Logger): ServerConfig {
  */
 export function readPeerConfig(cfg: ZooCfg, logger: Logger): PeerConfig {
   const config = readServerConfig(cfg, logger);
-  return { ...config, member: readMemberSettings(cfg.properties), quorumSasl: readQuorumSasl(cfg.properties) };
+  return { ...config, member: readMemberSettings(cfg.properties), quorumSasl: readQuorumSaslSettings(cfg.properties) };
 }

@@ -1,13 +1,13 @@
 /** Reads and validates the settings that Apache's server takes from Java system properties. */
 
 import { ConfigError } from './config-error.ts';
-import { KeyReader } from './keys/key-reader.ts';
-import { AUTH_PROVIDER, SASL_PROVIDER_CLASS } from './provider-classes.ts';
+import { ConfigKeyReader } from './keys/key-reader.ts';
+import { AUTH_PROVIDER_KEY_PATTERN, SASL_PROVIDER_CLASS } from './provider-classes.ts';
 import { readSecuritySettings, type SecuritySettings } from './security-settings.ts';
 import { readThrottleSettings, type ThrottleSettings } from './throttle-settings.ts';
-import type { Properties } from './zoo-cfg.ts';
+import type { JavaProperties } from './zoo-cfg.ts';
 
-export interface Settings {
+export interface ServerSettings {
   /** The maximum size of a request in bytes (jute.maxbuffer). */
   readonly requestBytesMax: number;
   readonly globalOutstandingLimit: number;
@@ -81,22 +81,22 @@ const KIB = 1024;
  *
  * @throws ConfigError with a message that names the property and its value.
  */
-export function readSettings(properties: Properties): Settings {
-  const keys = new KeyReader(properties, { byProperty: true });
-  const whole = (key: string): number => keys.whole(key);
+export function readServerSettings(properties: JavaProperties): ServerSettings {
+  const keys = new ConfigKeyReader(properties, { byProperty: true });
+  const readNumber = (key: string): number => keys.number(key);
   const flag = (key: string): boolean => keys.flag(key);
   return {
-    requestBytesMax: whole('jute.maxbuffer'),
-    globalOutstandingLimit: whole('globalOutstandingLimit'),
-    connectionsMax: whole('maxCnxns'),
-    sessionlessTimeoutMs: whole('nio.sessionlessCnxnTimeout'),
-    snapCount: Math.max(2, whole('snapCount')),
-    preallocateBytes: whole('preAllocSize') * KIB,
-    logBytesMax: whole('txnLogSizeLimitInKb') * KIB,
+    requestBytesMax: readNumber('jute.maxbuffer'),
+    globalOutstandingLimit: readNumber('globalOutstandingLimit'),
+    connectionsMax: readNumber('maxCnxns'),
+    sessionlessTimeoutMs: readNumber('nio.sessionlessCnxnTimeout'),
+    snapCount: Math.max(2, readNumber('snapCount')),
+    preallocateBytes: readNumber('preAllocSize') * KIB,
+    logBytesMax: readNumber('txnLogSizeLimitInKb') * KIB,
     forceSync: flag('forceSync'),
-    snapshotLogBytes: Math.max(0, whole('snapSizeLimitInKb')) * KIB,
+    snapshotLogBytes: Math.max(0, readNumber('snapSizeLimitInKb')) * KIB,
     snapshotCompression: readCompression(keys.text('snapshot.compression.method') ?? ''),
-    fsyncWarningMs: whole('fsync.warningthresholdms'),
+    fsyncWarningMs: readNumber('fsync.warningthresholdms'),
     snapshotsEndWithZxid: flag('serializeLastProcessedZxid.enabled'),
     trustEmptySnapshot: flag('snapshot.trust.empty'),
     extendedTypes: flag('extendedTypesEnabled'),
@@ -108,7 +108,7 @@ export function readSettings(properties: Properties): Settings {
     digestAlgorithm: keys.text('DigestAuthenticationProvider.digestAlg') ?? '',
     digestAuthEnabled: flag('DigestAuthenticationProvider.enabled'),
     saslInAcls: [...properties].some(
-      ([name, value]) => AUTH_PROVIDER.test(name) && value.trim() === SASL_PROVIDER_CLASS,
+      ([name, value]) => AUTH_PROVIDER_KEY_PATTERN.test(name) && value.trim() === SASL_PROVIDER_CLASS,
     ),
     saslAnyUser: keys.text('letAnySaslUserDoX'),
     saslSuperUsers: new Set(
@@ -117,28 +117,28 @@ export function readSettings(properties: Properties): Settings {
     saslSuperPassword: keys.text('SASLAuthenticationProvider.superPassword'),
     saslSection: keys.text('sasl.serverconfig') ?? '',
     saslFailedMayStay: flag('allowSaslFailedClients'),
-    containerCheckMs: whole('znode.container.checkIntervalMs'),
-    containerDeletesPerMinute: whole('znode.container.maxPerMinute'),
-    containerNeverUsedMs: whole('znode.container.maxNeverUsedIntervalMs'),
-    words: readWords(keys.text('4lw.commands.whitelist'), flag('readonlymode.enabled')),
+    containerCheckMs: readNumber('znode.container.checkIntervalMs'),
+    containerDeletesPerMinute: readNumber('znode.container.maxPerMinute'),
+    containerNeverUsedMs: readNumber('znode.container.maxNeverUsedIntervalMs'),
+    words: readCommandWhitelist(keys.text('4lw.commands.whitelist'), flag('readonlymode.enabled')),
     security: readSecuritySettings(properties),
     throttle: readThrottleSettings(properties),
-    audit: wantsAudit(properties),
+    audit: isAuditEnabled(properties),
     existsNeedsRead: flag('zooscope.existsNeedsRead'),
     eventsNeedRead: flag('zooscope.eventsNeedRead'),
     replayedEventsNeedRead: flag('zooscope.replayedEventsNeedRead'),
-    multiReadMaxOps: whole('multiRead.maxOps'),
-    multiReadMaxResponseBytes: whole('multiRead.maxResponseBytes'),
+    multiReadMaxOps: readNumber('multiRead.maxOps'),
+    multiReadMaxResponseBytes: readNumber('multiRead.maxResponseBytes'),
   };
 }
 
 /** @throws ConfigError if audit.enable is not a valid boolean. */
-export function wantsAudit(properties: Properties): boolean {
-  return new KeyReader(properties, { byProperty: true }).flag('audit.enable');
+export function isAuditEnabled(properties: JavaProperties): boolean {
+  return new ConfigKeyReader(properties, { byProperty: true }).flag('audit.enable');
 }
 
 /** Follows SnapStream.StreamMode, except that an unknown method is an error instead of meaning no compression. */
-function readCompression(text: string): Settings['snapshotCompression'] {
+function readCompression(text: string): ServerSettings['snapshotCompression'] {
   const value = text.trim();
   if (value === '' || value === 'checked') return 'none';
   if (value === 'gz' || value === 'snappy') return value;
@@ -146,10 +146,10 @@ function readCompression(text: string): Settings['snapshotCompression'] {
 }
 
 /** `srvr` is always allowed, and so is `isro` if read-only mode is enabled (FourLetterCommands.isEnabled). */
-function readWords(text: string | null, readOnlyMode: boolean): ReadonlySet<string> | 'all' {
+function readCommandWhitelist(text: string | null, readOnlyMode: boolean): ReadonlySet<string> | 'all' {
   const words = (text ?? '')
     .split(',')
-    .map((word) => word.trim())
-    .filter((word) => word !== '');
+    .map((command) => command.trim())
+    .filter((command) => command !== '');
   return words.includes('*') ? 'all' : new Set([...words, 'srvr', ...(readOnlyMode ? ['isro'] : [])]);
 }

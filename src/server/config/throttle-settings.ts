@@ -1,7 +1,7 @@
 /** Reads the settings for connection and request throttling (BlueThrottle, RequestThrottler). */
 
-import { KeyReader } from './keys/key-reader.ts';
-import type { Properties } from './zoo-cfg.ts';
+import { ConfigKeyReader } from './keys/key-reader.ts';
+import type { JavaProperties } from './zoo-cfg.ts';
 
 /** The settings of the token bucket that limits how fast clients can open sessions. */
 export interface ConnectionThrottleSettings {
@@ -41,20 +41,20 @@ export interface ThrottleSettings {
 }
 
 /** @throws ConfigError with a message that names the invalid property and its value. */
-export function readThrottleSettings(properties: Properties): ThrottleSettings {
-  const keys = new KeyReader(properties, { byProperty: true });
+export function readThrottleSettings(properties: JavaProperties): ThrottleSettings {
+  const keys = new ConfigKeyReader(properties, { byProperty: true });
   return {
     connections: readConnectionThrottle(keys),
     requests: {
-      requestsMax: keys.whole('request_throttle_max_requests'),
-      stallTimeMs: keys.whole('request_throttle_stall_time'),
+      requestsMax: keys.number('request_throttle_max_requests'),
+      stallTimeMs: keys.number('request_throttle_stall_time'),
       dropStale: keys.flag('request_throttle_drop_stale'),
       staleByConnection: keys.flag('request_stale_connection_check'),
       staleByLatency: keys.flag('request_stale_latency_check'),
-      waitTimeMs: keys.whole('throttled_op_wait_time'),
+      waitTimeMs: keys.number('throttled_op_wait_time'),
     },
-    largeRequestBytes: keys.whole('largeRequestThreshold'),
-    largeRequestBytesMax: keys.whole('largeRequestMaxBytes'),
+    largeRequestBytes: keys.number('largeRequestThreshold'),
+    largeRequestBytesMax: keys.number('largeRequestMaxBytes'),
   };
 }
 
@@ -62,25 +62,25 @@ export function readThrottleSettings(properties: Properties): ThrottleSettings {
  * If weights are enabled, the configured token counts are in units of global sessions. An invalid weight is replaced in
  * the same way as in Apache's server.
  */
-function readConnectionThrottle(keys: KeyReader): ConnectionThrottleSettings {
-  const weigh = (name: string, fallback: number, least: number): number => {
-    const weight = keys.whole(`connection_throttle_${name}_session_weight`);
-    return weight <= 0 ? fallback : Math.max(weight, least);
+function readConnectionThrottle(keys: ConfigKeyReader): ConnectionThrottleSettings {
+  const readWeight = (name: string, fallback: number, min: number): number => {
+    const weight = keys.number(`connection_throttle_${name}_session_weight`);
+    return weight <= 0 ? fallback : Math.max(weight, min);
   };
-  const local = keys.whole('connection_throttle_local_session_weight');
-  const global = weigh('global', 3, local);
+  const local = keys.number('connection_throttle_local_session_weight');
+  const global = readWeight('global', 3, local);
   const weights = keys.flag('connection_throttle_weight_enabled')
-    ? { global, local: local <= 0 ? 1 : local, renew: weigh('renew', 2, local) }
+    ? { global, local: local <= 0 ? 1 : local, renew: readWeight('renew', 2, local) }
     : null;
   const perSession = weights === null ? 1 : global;
   return {
     weights,
-    tokens: keys.whole('connection_throttle_tokens') * perSession,
-    fillCount: keys.whole('connection_throttle_fill_count') * perSession,
-    fillTimeMs: keys.whole('connection_throttle_fill_time'),
-    freezeTimeMs: keys.whole('connection_throttle_freeze_time'),
-    dropIncrease: keys.whole('connection_throttle_drop_increase'),
-    dropDecrease: keys.whole('connection_throttle_drop_decrease'),
-    decreaseRatio: keys.whole('connection_throttle_decrease_ratio'),
+    tokens: keys.number('connection_throttle_tokens') * perSession,
+    fillCount: keys.number('connection_throttle_fill_count') * perSession,
+    fillTimeMs: keys.number('connection_throttle_fill_time'),
+    freezeTimeMs: keys.number('connection_throttle_freeze_time'),
+    dropIncrease: keys.number('connection_throttle_drop_increase'),
+    dropDecrease: keys.number('connection_throttle_drop_decrease'),
+    decreaseRatio: keys.number('connection_throttle_decrease_ratio'),
   };
 }

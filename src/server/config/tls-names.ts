@@ -7,7 +7,7 @@ export const TLS_VERSIONS = ['TLSv1.2', 'TLSv1.3'] as const;
 export type TlsVersion = (typeof TLS_VERSIONS)[number];
 
 /** Maps Java's cipher suite names to OpenSSL's. TLS 1.3 suites have the same name in both. */
-const SUITES: ReadonlyMap<string, string> = new Map([
+const OPENSSL_SUITE_NAMES: ReadonlyMap<string, string> = new Map([
   ['TLS_AES_128_GCM_SHA256', 'TLS_AES_128_GCM_SHA256'],
   ['TLS_AES_256_GCM_SHA384', 'TLS_AES_256_GCM_SHA384'],
   ['TLS_CHACHA20_POLY1305_SHA256', 'TLS_CHACHA20_POLY1305_SHA256'],
@@ -47,9 +47,9 @@ const SUITES: ReadonlyMap<string, string> = new Map([
  * @throws ConfigError that names the first unknown suite.
  */
 export function parseCipherSuites(key: string, text: string): string {
-  return names(text)
+  return splitNames(text)
     .map((name) => {
-      const suite = SUITES.get(name);
+      const suite = OPENSSL_SUITE_NAMES.get(name);
       if (suite === undefined)
         throw new ConfigError(`${key}: the cipher suite ${name === '' ? '(none)' : name} is not supported`);
       return suite;
@@ -64,15 +64,15 @@ export function parseCipherSuites(key: string, text: string): string {
  * @throws ConfigError that names the first unsupported version.
  */
 export function parseTlsVersions(key: string, text: string): readonly TlsVersion[] {
-  const given = names(text);
-  for (const name of given) {
+  const requested = splitNames(text);
+  for (const name of requested) {
     if (!(TLS_VERSIONS as readonly string[]).includes(name)) {
       throw new ConfigError(
         `${key}: the protocol ${name === '' ? '(none)' : name} is not supported; there are ${TLS_VERSIONS.join(' and ')}`,
       );
     }
   }
-  return TLS_VERSIONS.filter((version) => given.includes(version));
+  return TLS_VERSIONS.filter((version) => requested.includes(version));
 }
 
-const names = (text: string): string[] => text.split(',').map((name) => name.trim());
+const splitNames = (text: string): string[] => text.split(',').map((name) => name.trim());

@@ -5,13 +5,13 @@
 
 import { ConfigError } from './config-error.ts';
 import { parseCipherSuites, parseTlsVersions, TLS_VERSIONS, type TlsVersion } from './tls-names.ts';
-import { KeyReader } from './keys/key-reader.ts';
+import { ConfigKeyReader } from './keys/key-reader.ts';
 import { X509_PROVIDER_CLASS } from './provider-classes.ts';
-import { parseFlag } from './values.ts';
-import type { Properties } from './zoo-cfg.ts';
+import { parseConfigBoolean } from './values.ts';
+import type { JavaProperties } from './zoo-cfg.ts';
 
 /** The location and password of a key store or trust store. */
-export interface StoreSettings {
+export interface KeyStoreSettings {
   /** The configuration key that specifies the file, for use in error messages. */
   readonly key: string;
   readonly location: string;
@@ -21,9 +21,9 @@ export interface StoreSettings {
 }
 
 export interface TlsSettings {
-  readonly keyStore: StoreSettings;
+  readonly keyStore: KeyStoreSettings;
   /** The trust store, or null if no client certificate is trusted. */
-  readonly trustStore: StoreSettings | null;
+  readonly trustStore: KeyStoreSettings | null;
   /** Whether a client certificate is required, optional or not requested. */
   readonly clientAuth: 'need' | 'want' | 'none';
   /** The enabled TLS versions, as a contiguous range in ascending order. */
@@ -44,30 +44,30 @@ export interface TlsSettings {
 }
 
 const PREFIX = 'zookeeper.ssl.';
-const DETECTION_MS = 5_000;
+const DEFAULT_DETECTION_TIMEOUT_MS = 5_000;
 /** Flags that enable features which this server does not implement. */
-const REFUSED_WHEN_TRUE = ['ssl.crl', 'ssl.ocsp', 'ssl.clientHostnameVerification'];
+const UNSUPPORTED_FLAGS = ['ssl.crl', 'ssl.ocsp', 'ssl.clientHostnameVerification'];
 
 /** The TLS settings that client ports and quorum ports have in common. */
-export type PortTls = Omit<TlsSettings, 'handshakesMax' | 'reload'>;
+export type CommonTlsSettings = Omit<TlsSettings, 'handshakesMax' | 'reload'>;
 
 /**
  * Reads the TLS settings of the client port.
  *
  * @throws ConfigError with a message that names the invalid key.
  */
-export function readTlsSettings(properties: Properties): TlsSettings {
-  refuseUnsupported(properties);
-  const port = readPortTls(properties, 'ssl.');
+export function readTlsSettings(properties: JavaProperties): TlsSettings {
+  rejectUnsupported(properties);
+  const port = readCommonTlsSettings(properties, 'ssl.');
   if (port.clientAuth === 'need' && port.trustStore === null) {
     throw new ConfigError(
       'ssl.trustStore.location is not set: no client could show a certificate that is trusted; set it, or ssl.clientAuth=none',
     );
   }
-  const keys = new KeyReader(properties);
+  const keys = new ConfigKeyReader(properties);
   return {
     ...port,
-    handshakesMax: Math.max(0, keys.whole('netty.server.outstandingHandshake.limit')),
+    handshakesMax: Math.max(0, keys.number('netty.server.outstandingHandshake.limit')),
     reload: keys.flag('client.certReload'),
   };
 }
@@ -78,14 +78,14 @@ export function readTlsSettings(properties: Properties): TlsSettings {
  * @param prefix The prefix of the keys, such as `ssl.`.
  * @throws ConfigError with a message that names the invalid key.
  */
-export function readPortTls(properties: Properties, prefix: string): PortTls {
-  const keys = new KeyReader(properties, { blankIsUnset: true });
+export function readCommonTlsSettings(properties: JavaProperties, prefix: string): CommonTlsSettings {
+  const keys = new ConfigKeyReader(properties, { blankIsUnset: true });
   const get = (name: string): string | null => keys.text(prefix + name)?.trim() ?? null;
   const keyStore = readStore(prefix, 'keyStore', get);
   if (keyStore === null)
     throw new ConfigError(`${prefix}keyStore.location is not set: a port for TLS needs a key and a certificate`);
   const suites = get('ciphersuites');
-  const detectionMs = keys.whole(`${prefix}handshakeDetectionTimeoutMillis`);
+  const detectionMs = keys.number(`${prefix}handshakeDetectionTimeoutMillis`);
   return {
     keyStore,
     trustStore: readStore(prefix, 'trustStore', get),
@@ -93,14 +93,14 @@ export function readPortTls(properties: Properties, prefix: string): PortTls {
     versions: readVersions(prefix, get),
     ciphers: suites === null ? null : parseCipherSuites(`${prefix}ciphersuites`, suites),
     ...(suites === null ? {} : { javaSuiteNames: suites.split(',').map((name) => name.trim()) }),
-    detectionTimeoutMs: detectionMs < 1 ? DETECTION_MS : detectionMs,
+    detectionTimeoutMs: detectionMs < 1 ? DEFAULT_DETECTION_TIMEOUT_MS : detectionMs,
   };
 }
 
-function refuseUnsupported(properties: Properties): void {
-  for (const key of REFUSED_WHEN_TRUE) {
+function rejectUnsupported(properties: JavaProperties): void {
+  for (const key of UNSUPPORTED_FLAGS) {
     const text = properties.get(`zookeeper.${key}`);
-    if (text !== undefined && parseFlag(key, text)) throw new ConfigError(`${key}=${text}: not supported`);
+    if (text !== undefined && parseConfigBoolean(key, text)) throw new ConfigError(`${key}=${text}: not supported`);
   }
   const supplier = properties.get(`${PREFIX}context.supplier.class`);
   if (supplier !== undefined)
@@ -111,15 +111,15 @@ function refuseUnsupported(properties: Properties): void {
   }
   const provider = properties.get(`${PREFIX}authProvider`)?.trim() ?? 'x509';
   if (provider !== 'x509') throw new ConfigError(`ssl.authProvider=${provider}: only x509 is supported`);
-  const own = properties.get('zookeeper.authProvider.x509')?.trim() ?? X509_PROVIDER_CLASS;
-  if (own !== X509_PROVIDER_CLASS) throw new ConfigError(`authProvider.x509=${own}: not supported`);
+  const providerClass = properties.get('zookeeper.authProvider.x509')?.trim() ?? X509_PROVIDER_CLASS;
+  if (providerClass !== X509_PROVIDER_CLASS) throw new ConfigError(`authProvider.x509=${providerClass}: not supported`);
 }
 
 function readStore(
   prefix: string,
   name: 'keyStore' | 'trustStore',
   get: (name: string) => string | null,
-): StoreSettings | null {
+): KeyStoreSettings | null {
   const location = get(`${name}.location`);
   if (location === null) return null;
   checkStoreType(`${prefix}${name}`, get(`${name}.type`));

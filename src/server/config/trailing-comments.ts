@@ -3,20 +3,20 @@
  * value, which the author rarely intends.
  */
 
-import { parseProperties } from './properties.ts';
+import { parseJavaProperties } from './properties.ts';
 
-const COMMENT = /\s#/;
+const TRAILING_COMMENT = /\s#/;
 /** Passwords are exempt from the check, because they may contain any character. */
-const SECRET = /password$/i;
+const PASSWORD_KEY = /password$/i;
 
 /** Returns the keys whose values end in text that looks like a comment. */
-export function keysWithComments(text: string): string[] {
-  return [...parseProperties(text)].flatMap(([key, value]) => (COMMENT.test(value) && !SECRET.test(key) ? [key] : []));
+export function findKeysWithTrailingComments(text: string): string[] {
+  return [...parseJavaProperties(text)].flatMap(([key, value]) => (TRAILING_COMMENT.test(value) && !PASSWORD_KEY.test(key) ? [key] : []));
 }
 
 /** Appends a hint to an error message if the invalid value seems to include a trailing comment. */
-export function withWordOnComments(message: string): string {
-  return COMMENT.test(message)
+export function appendTrailingCommentHint(message: string): string {
+  return TRAILING_COMMENT.test(message)
     ? `${message}. What stands behind a # belongs to the value: comments have lines of their own`
     : message;
 }

@@ -5,20 +5,20 @@
 
 import { ConfigError } from './config-error.ts';
 
-export interface Range {
+export interface IntegerRange {
   readonly min: number;
   readonly max: number;
 }
 
-const INT_MAX = 0x7fff_ffff;
+const MAX_INT32 = 0x7fff_ffff;
 
 /**
  * Parses a decimal integer.
  *
  * @throws ConfigError if the text is not an integer within the range.
  */
-export function parseWhole(key: string, text: string, range: Partial<Range> = {}): number {
-  const { min = -INT_MAX - 1, max = INT_MAX } = range;
+export function parseConfigInteger(key: string, text: string, range: Partial<IntegerRange> = {}): number {
+  const { min = -MAX_INT32 - 1, max = MAX_INT32 } = range;
   const value = text.trim();
   const number = /^[+-]?\d{1,15}$/.test(value) ? Number(value) : Number.NaN;
   if (Number.isNaN(number)) throw new ConfigError(`${key}=${text}: a whole number is needed`);
@@ -32,10 +32,10 @@ export function parseWhole(key: string, text: string, range: Partial<Range> = {}
  *
  * @throws ConfigError if the text is not an integer within the range.
  */
-export function parsePropertyWhole(name: string, text: string, range: Partial<Range> = {}): number {
+export function parseConfigIntegerOrHex(name: string, text: string, range: Partial<IntegerRange> = {}): number {
   const hex = /^\s*([+-]?)(?:0x|#)([0-9a-f]{1,12})\s*$/i.exec(text);
-  if (hex === null) return parseWhole(name, text, range);
-  return parseWhole(name, String(Number.parseInt(`${hex[1]}${hex[2]}`, 16)), range);
+  if (hex === null) return parseConfigInteger(name, text, range);
+  return parseConfigInteger(name, String(Number.parseInt(`${hex[1]}${hex[2]}`, 16)), range);
 }
 
 const UNIT_MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const;
@@ -48,11 +48,11 @@ const UNIT_MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 } as c
  * @returns The duration in milliseconds.
  * @throws ConfigError if the text is not a valid duration.
  */
-export function parseInterval(key: string, text: string, unit: keyof typeof UNIT_MS): number {
-  const [, number = '', given = ''] = /^\s*([+-]?\d{1,10})(ms|[smhd])?\s*$/i.exec(text) ?? [];
+export function parseConfigDurationMs(key: string, text: string, unit: keyof typeof UNIT_MS): number {
+  const [, number = '', suffix = ''] = /^\s*([+-]?\d{1,10})(ms|[smhd])?\s*$/i.exec(text) ?? [];
   if (number === '')
     throw new ConfigError(`${key}=${text}: a whole number is needed, with or without a unit: ms, s, m, h or d`);
-  return parseWhole(key, number) * UNIT_MS[(given === '' ? unit : given.toLowerCase()) as keyof typeof UNIT_MS];
+  return parseConfigInteger(key, number) * UNIT_MS[(suffix === '' ? unit : suffix.toLowerCase()) as keyof typeof UNIT_MS];
 }
 
 /**
@@ -60,7 +60,7 @@ export function parseInterval(key: string, text: string, unit: keyof typeof UNIT
  *
  * @throws ConfigError for any other value.
  */
-export function parseFlag(key: string, text: string): boolean {
+export function parseConfigBoolean(key: string, text: string): boolean {
   const value = text.trim().toLowerCase();
   if (value === 'true') return true;
   if (value === 'false') return false;
@@ -72,7 +72,7 @@ export function parseFlag(key: string, text: string): boolean {
  *
  * @throws ConfigError for any other value.
  */
-export function parseYesNo(key: string, text: string): boolean {
+export function parseConfigYesNo(key: string, text: string): boolean {
   const value = text.trim().toLowerCase();
   if (value === 'yes' || value === 'true') return true;
   if (value === 'no' || value === 'false') return false;
@@ -84,7 +84,7 @@ export function parseYesNo(key: string, text: string): boolean {
  *
  * @throws ConfigError if the text is not a number.
  */
-export function parseDecimal(key: string, text: string): number {
+export function parseConfigDecimal(key: string, text: string): number {
   const value = text.trim();
   if (!/^[+-]?\d{1,15}(\.\d{0,15})?$|^[+-]?\.\d{1,15}$/.test(value))
     throw new ConfigError(`${key}=${text}: a number is needed`);

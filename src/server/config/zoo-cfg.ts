@@ -4,12 +4,12 @@
  */
 
 import { ConfigError } from './config-error.ts';
-import { parseProperties } from './properties.ts';
-import { keyRow } from './keys/keys.ts';
-import { parseFlag, parseInterval, parseWhole } from './values.ts';
+import { parseJavaProperties } from './properties.ts';
+import { getKeyDefinition } from './keys/keys.ts';
+import { parseConfigBoolean, parseConfigDurationMs, parseConfigInteger } from './values.ts';
 
 /** System properties by their Java names, such as `zookeeper.snapCount` and `jute.maxbuffer`. */
-export type Properties = ReadonlyMap<string, string>;
+export type JavaProperties = ReadonlyMap<string, string>;
 
 export interface ZooCfg {
   readonly dataDir: string;
@@ -39,14 +39,14 @@ export interface ZooCfg {
   /** Whether a local session becomes global when it creates an ephemeral znode. If false, that request is rejected. */
   readonly localSessionsUpgradingEnabled: boolean;
   /** The -D properties, overridden by the file's remaining keys, which are stored as `zookeeper.<key>`. */
-  readonly properties: Properties;
+  readonly properties: JavaProperties;
 }
 
 /** Keys for ensembles and for other features that a standalone server does not support. */
-const UNSUPPORTED = new Set(['dynamicConfigFile', 'oraclePath']);
-const UNSUPPORTED_START = ['server.', 'group.', 'weight.'];
+const UNSUPPORTED_KEYS = new Set(['dynamicConfigFile', 'oraclePath']);
+const UNSUPPORTED_PREFIXES = ['server.', 'group.', 'weight.'];
 /** Flags for unsupported features. They are allowed in the file as long as they are false. */
-const UNSUPPORTED_WHEN_TRUE = new Set(['multiAddress.enabled']);
+const UNSUPPORTED_FLAGS = new Set(['multiAddress.enabled']);
 /** Keys that only an ensemble uses. A standalone server still validates their values. */
 const ENSEMBLE_NUMBERS = new Set([
   'initLimit',
@@ -62,11 +62,11 @@ const ENSEMBLE_FLAGS = new Set([
   'multiAddress.reachabilityCheckEnabled',
 ]);
 
-const PORT = { min: 0, max: 65_535 };
-const SNAPSHOTS_KEPT_MIN = 3;
-const INT_MIN = -0x8000_0000;
+const PORT_RANGE = { min: 0, max: 65_535 };
+const MIN_SNAP_RETAIN_COUNT = 3;
+const MIN_INT32 = -0x8000_0000;
 
-class Reader {
+class ZooCfgReader {
   readonly #text: Map<string, string>;
   readonly seen = new Set<string>();
 
@@ -81,16 +81,16 @@ class Reader {
   }
 
   /** Reads an integer. An unset key returns its default, or NaN if it has no default. */
-  whole(key: string, least = keyRow(key).min ?? INT_MIN): number {
-    const text = this.string(key) ?? keyRow(key).standard;
-    return text === null ? Number.NaN : parseWhole(key, text, { min: least });
+  integer(key: string, min = getKeyDefinition(key).min ?? MIN_INT32): number {
+    const text = this.string(key) ?? getKeyDefinition(key).standard;
+    return text === null ? Number.NaN : parseConfigInteger(key, text, { min: min });
   }
 
   flag(key: string): boolean {
-    return parseFlag(key, this.string(key) ?? keyRow(key).standard ?? 'false');
+    return parseConfigBoolean(key, this.string(key) ?? getKeyDefinition(key).standard ?? 'false');
   }
 
-  rest(): [string, string][] {
+  unreadEntries(): [string, string][] {
     return [...this.#text].filter(([key]) => !this.seen.has(key)).map(([key, value]) => [key, value.trim()]);
   }
 }
@@ -111,14 +111,14 @@ export interface ZooCfgOptions {
  */
 export function parseZooCfg(
   text: string,
-  defines: Properties = new Map(),
+  defines: JavaProperties = new Map(),
   { elsewhere = () => false, portElsewhere = false }: ZooCfgOptions = {},
 ): ZooCfg {
-  const reader = new Reader(new Map([...parseProperties(text)].filter(([key]) => !elsewhere(key))));
+  const reader = new ZooCfgReader(new Map([...parseJavaProperties(text)].filter(([key]) => !elsewhere(key))));
   const cfg = readKeys(reader);
   const properties = new Map(defines);
-  for (const [key, value] of reader.rest()) {
-    refuseUnsupported(key, value);
+  for (const [key, value] of reader.unreadEntries()) {
+    rejectUnsupported(key, value);
     properties.set(key.startsWith('zookeeper.') ? key : `zookeeper.${key}`, value);
   }
   checkPorts(cfg, portElsewhere);
@@ -126,18 +126,18 @@ export function parseZooCfg(
 }
 
 /** Returns the keys that zoo.cfg defines itself. All other keys in the file become system properties. */
-export function zooCfgKeys(): readonly string[] {
-  const reader = new Reader(new Map([['dataDir', '/']]));
+export function listNativeZooCfgKeys(): readonly string[] {
+  const reader = new ZooCfgReader(new Map([['dataDir', '/']]));
   readKeys(reader);
-  return [...reader.seen, ...UNSUPPORTED, ...UNSUPPORTED_WHEN_TRUE];
+  return [...reader.seen, ...UNSUPPORTED_KEYS, ...UNSUPPORTED_FLAGS];
 }
 
-function readKeys(reader: Reader): Omit<ZooCfg, 'properties'> {
+function readKeys(reader: ZooCfgReader): Omit<ZooCfg, 'properties'> {
   const dataDir = reader.string('dataDir');
   if (dataDir === null) throw new ConfigError('dataDir is not set');
-  const tickMs = reader.whole('tickTime');
-  const minSessionTimeoutMs = optional(reader.whole('minSessionTimeout'), tickMs * 2);
-  const maxSessionTimeoutMs = optional(reader.whole('maxSessionTimeout'), tickMs * 20);
+  const tickMs = reader.integer('tickTime');
+  const minSessionTimeoutMs = orDefault(reader.integer('minSessionTimeout'), tickMs * 2);
+  const maxSessionTimeoutMs = orDefault(reader.integer('maxSessionTimeout'), tickMs * 20);
   if (minSessionTimeoutMs > maxSessionTimeoutMs) {
     throw new ConfigError(
       `minSessionTimeout=${minSessionTimeoutMs}: must not be above maxSessionTimeout=${maxSessionTimeoutMs}`,
@@ -149,19 +149,19 @@ function readKeys(reader: Reader): Omit<ZooCfg, 'properties'> {
     dataDir,
     dataLogDir: reader.string('dataLogDir') ?? dataDir,
     tickMs,
-    clientPort: portText === null ? -1 : parseWhole('clientPort', portText, PORT),
+    clientPort: portText === null ? -1 : parseConfigInteger('clientPort', portText, PORT_RANGE),
     clientPortAddress: reader.string('clientPortAddress'),
-    secureClientPort: securePortText === null ? -1 : parseWhole('secureClientPort', securePortText, PORT),
+    secureClientPort: securePortText === null ? -1 : parseConfigInteger('secureClientPort', securePortText, PORT_RANGE),
     secureClientPortAddress: reader.string('secureClientPortAddress'),
-    clientPortListenBacklog: reader.whole('clientPortListenBacklog'),
+    clientPortListenBacklog: reader.integer('clientPortListenBacklog'),
     // Like Apache's server, treat negative values as 0, which means no connection limit and no purging.
-    maxClientCnxns: Math.max(0, reader.whole('maxClientCnxns')),
+    maxClientCnxns: Math.max(0, reader.integer('maxClientCnxns')),
     minSessionTimeoutMs,
     maxSessionTimeoutMs,
-    snapRetainCount: Math.max(SNAPSHOTS_KEPT_MIN, reader.whole('autopurge.snapRetainCount')),
+    snapRetainCount: Math.max(MIN_SNAP_RETAIN_COUNT, reader.integer('autopurge.snapRetainCount')),
     purgeIntervalMs: Math.max(
       0,
-      parseInterval('autopurge.purgeInterval', reader.string('autopurge.purgeInterval') ?? '0', 'h'),
+      parseConfigDurationMs('autopurge.purgeInterval', reader.string('autopurge.purgeInterval') ?? '0', 'h'),
     ),
     reconfigEnabled: reader.flag('reconfigEnabled'),
     localSessionsEnabled: reader.flag('localSessionsEnabled'),
@@ -182,15 +182,15 @@ function checkPorts(
 }
 
 /** Returns the fallback if the value is -1, which selects the default. */
-function optional(value: number, fallback: number): number {
+function orDefault(value: number, fallback: number): number {
   return value === -1 ? fallback : value;
 }
 
-function checkEnsembleKeys(reader: Reader): void {
-  for (const key of ENSEMBLE_NUMBERS) reader.whole(key, 0);
+function checkEnsembleKeys(reader: ZooCfgReader): void {
+  for (const key of ENSEMBLE_NUMBERS) reader.integer(key, 0);
   for (const key of ENSEMBLE_FLAGS) reader.flag(key);
   const electionAlg = reader.string('electionAlg');
-  if (electionAlg !== null && parseWhole('electionAlg', electionAlg) !== 3) {
+  if (electionAlg !== null && parseConfigInteger('electionAlg', electionAlg) !== 3) {
     throw new ConfigError(`electionAlg=${electionAlg}: only 3 is supported`);
   }
   const peerType = reader.string('peerType');
@@ -200,12 +200,12 @@ function checkEnsembleKeys(reader: Reader): void {
   throw new ConfigError(`peerType=${peerType}: participant or observer is needed`);
 }
 
-function refuseUnsupported(key: string, value: string): void {
-  if (UNSUPPORTED_WHEN_TRUE.has(key)) {
-    if (parseFlag(key, value)) throw new ConfigError(`${key}=${value}: not supported yet`);
+function rejectUnsupported(key: string, value: string): void {
+  if (UNSUPPORTED_FLAGS.has(key)) {
+    if (parseConfigBoolean(key, value)) throw new ConfigError(`${key}=${value}: not supported yet`);
     return;
   }
-  if (UNSUPPORTED.has(key) || UNSUPPORTED_START.some((start) => key.startsWith(start))) {
+  if (UNSUPPORTED_KEYS.has(key) || UNSUPPORTED_PREFIXES.some((start) => key.startsWith(start))) {
     throw new ConfigError(`${key}: not supported yet`);
   }
 }

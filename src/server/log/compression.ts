@@ -6,32 +6,32 @@
 import { InvariantError } from '../../core/base/invariant.ts';
 import { errorMessage } from '../../core/base/thrown.ts';
 import { WireError, ZooError } from '../../core/model/errors.ts';
-import { compressionOf } from './file-names.ts';
-import { snappyStream, snappyUnstream } from './snappy-stream.ts';
+import { getCompressionExtension } from './file-names.ts';
+import { compressSnappyStream, decompressSnappyStream } from './snappy-stream.ts';
 import { StorageError } from './storage-error.ts';
-import type { Chunks, StreamCodec } from './stream-codec.ts';
+import type { ByteChunks, CompressionCodec } from './stream-codec.ts';
 
 /** The value of snapshot.compression.method. The default is `none`. */
-export type Compression = 'none' | 'gz' | 'snappy';
+export type SnapshotCompression = 'none' | 'gz' | 'snappy';
 
 /** Supports every snapshot compression that Apache's server writes. The host provides the gzip codec. */
 export class SnapshotCodecs {
-  readonly #byEnding: ReadonlyMap<string, StreamCodec>;
+  readonly #byExtension: ReadonlyMap<string, CompressionCodec>;
 
-  constructor(gzip: StreamCodec) {
-    this.#byEnding = new Map([
+  constructor(gzip: CompressionCodec) {
+    this.#byExtension = new Map([
       ['gz', gzip],
-      ['snappy', { pack: snappyStream, unpack: snappyUnstream }],
+      ['snappy', { compress: compressSnappyStream, decompress: decompressSnappyStream }],
     ]);
   }
 
   /** Returns the file extension including its dot, or an empty string if there is no compression. */
-  ending(compression: Compression): string {
+  getExtension(compression: SnapshotCompression): string {
     return compression === 'none' ? '' : `.${compression}`;
   }
 
-  pack(compression: Compression, chunks: Chunks): Chunks {
-    return this.#byEnding.get(compression)?.pack(chunks) ?? chunks;
+  compress(compression: SnapshotCompression, chunks: ByteChunks): ByteChunks {
+    return this.#byExtension.get(compression)?.compress(chunks) ?? chunks;
   }
 
   /**
@@ -40,20 +40,20 @@ export class SnapshotCodecs {
    *
    * @throws StorageError (SnapshotUnsupported) if the extension is unknown.
    */
-  unpack(name: string, chunks: Chunks): Chunks {
-    const ending = compressionOf(name);
-    if (ending === null) return chunks;
-    const codec = this.#byEnding.get(ending);
-    if (codec !== undefined) return asWireErrors(codec.unpack(chunks));
+  decompress(name: string, chunks: ByteChunks): ByteChunks {
+    const extension = getCompressionExtension(name);
+    if (extension === null) return chunks;
+    const codec = this.#byExtension.get(extension);
+    if (codec !== undefined) return asWireErrors(codec.decompress(chunks));
     throw new StorageError(
       'SnapshotUnsupported',
-      `${name} is compressed in a way (${ending}) that this server cannot read`,
+      `${name} is compressed in a way (${extension}) that this server cannot read`,
       name,
     );
   }
 }
 
-async function* asWireErrors(chunks: Chunks): AsyncIterableIterator<Uint8Array> {
+async function* asWireErrors(chunks: ByteChunks): AsyncIterableIterator<Uint8Array> {
   try {
     yield* chunks;
   } catch (error) {

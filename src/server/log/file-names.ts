@@ -3,12 +3,12 @@
  * persistence.Util).
  */
 
-import { formatId } from '../../core/model/zxid.ts';
+import { formatHexId } from '../../core/model/zxid.ts';
 
-const LOG = 'log';
-const SNAPSHOT = 'snapshot';
+const LOG_PREFIX = 'log';
+const SNAPSHOT_PREFIX = 'snapshot';
 
-export interface NamedFile {
+export interface ZxidFile {
   readonly name: string;
   /**
    * For a log, this is its first transaction. For a snapshot, it is the last transaction that is guaranteed to be
@@ -17,33 +17,33 @@ export interface NamedFile {
   readonly zxid: bigint;
 }
 
-export function logName(firstZxid: bigint): string {
-  return `${LOG}.${formatId(firstZxid).slice(2)}`;
+export function formatLogFileName(firstZxid: bigint): string {
+  return `${LOG_PREFIX}.${formatHexId(firstZxid).slice(2)}`;
 }
 
 /** @param extension The extension of a compressed snapshot, including the dot. */
-export function snapshotName(zxid: bigint, ending = ''): string {
-  return `${SNAPSHOT}.${formatId(zxid).slice(2)}${ending}`;
+export function formatSnapshotFileName(zxid: bigint, extension = ''): string {
+  return `${SNAPSHOT_PREFIX}.${formatHexId(zxid).slice(2)}${extension}`;
 }
 
 /** Returns the transaction logs among the file names, oldest first. */
-export function logsOf(names: readonly string[]): NamedFile[] {
-  return filesOf(names, LOG);
+export function filterLogFiles(names: readonly string[]): ZxidFile[] {
+  return filterByPrefix(names, LOG_PREFIX);
 }
 
 /** Returns the snapshots among the file names, including compressed ones, oldest first. */
-export function snapshotsOf(names: readonly string[]): NamedFile[] {
-  return filesOf(names, SNAPSHOT);
+export function filterSnapshotFiles(names: readonly string[]): ZxidFile[] {
+  return filterByPrefix(names, SNAPSHOT_PREFIX);
 }
 
 /** Returns `gz` or `snappy` for a compressed snapshot, and null otherwise (SnapStream.getStreamMode). */
-export function compressionOf(name: string): string | null {
+export function getCompressionExtension(name: string): string | null {
   const extension = name.split('.')[2];
   return extension === undefined || extension === '' ? null : extension;
 }
 
-function filesOf(names: readonly string[], prefix: string): NamedFile[] {
-  const files: NamedFile[] = [];
+function filterByPrefix(names: readonly string[], prefix: string): ZxidFile[] {
+  const files: ZxidFile[] = [];
   for (const name of names) {
     const [kind, hex] = name.split('.');
     // Java parses the zxid as a signed long, so values from 2^63 upward are invalid. A sign is not accepted here.
@@ -60,7 +60,7 @@ function filesOf(names: readonly string[], prefix: string): NamedFile[] {
  *
  * @param logs The logs, oldest first.
  */
-export function logsCovering(logs: readonly NamedFile[], zxid: bigint): readonly NamedFile[] {
+export function selectLogsFromZxid(logs: readonly ZxidFile[], zxid: bigint): readonly ZxidFile[] {
   const start = logs.findLastIndex((log) => log.zxid <= zxid);
   return logs.slice(Math.max(start, 0));
 }

@@ -4,28 +4,28 @@
  * written under a staging name, and the next startup completes the installation.
  */
 
-import { snapshotChunks } from './snapshot-writer.ts';
-import { snapshotName } from './file-names.ts';
-import { removeAfter } from './truncate-log.ts';
+import { serializeSnapshotFile } from './snapshot-writer.ts';
+import { formatSnapshotFileName } from './file-names.ts';
+import { removeHistoryAfter } from './truncate-log.ts';
 import type { SnapshotSource } from '../txn/snapshot-content.ts';
-import type { Storage } from './storage.ts';
+import type { DataDirStorage } from './storage.ts';
 
-const ASIDE = /^received-(snapshot\.([0-9a-f]{1,16}))$/;
+const STAGED_SNAPSHOT_PATTERN = /^received-(snapshot\.([0-9a-f]{1,16}))$/;
 
 /** Writes the snapshot, removes any newer history, and releases the source. */
-export async function installSnapshot(snapshots: Storage, logs: Storage, source: SnapshotSource): Promise<void> {
+export async function installSnapshot(snapshots: DataDirStorage, logs: DataDirStorage, source: SnapshotSource): Promise<void> {
   const { zxid } = source;
-  await snapshots.writeWhole(`received-${snapshotName(zxid)}`, snapshotChunks(source));
-  await finishInstall(snapshots, logs);
+  await snapshots.writeAtomically(`received-${formatSnapshotFileName(zxid)}`, serializeSnapshotFile(source));
+  await finishSnapshotInstall(snapshots, logs);
 }
 
 /** Completes an interrupted snapshot installation. Call it before reading the data directory. */
-export async function finishInstall(snapshots: Storage, logs: Storage): Promise<void> {
-  for (const aside of await snapshots.list()) {
-    const [, name, hex] = ASIDE.exec(aside) ?? [];
+export async function finishSnapshotInstall(snapshots: DataDirStorage, logs: DataDirStorage): Promise<void> {
+  for (const stagedName of await snapshots.list()) {
+    const [, name, hex] = STAGED_SNAPSHOT_PATTERN.exec(stagedName) ?? [];
     if (name === undefined || hex === undefined) continue;
-    await removeAfter(snapshots, logs, BigInt(`0x${hex}`));
-    await snapshots.writeWhole(name, snapshots.stream(aside));
-    await snapshots.remove(aside);
+    await removeHistoryAfter(snapshots, logs, BigInt(`0x${hex}`));
+    await snapshots.writeAtomically(name, snapshots.stream(stagedName));
+    await snapshots.remove(stagedName);
   }
 }

@@ -1,13 +1,13 @@
 /** Collects log entries in one reusable buffer until they are written to the file. */
 
-import { ENTRY_OVERHEAD_BYTES, putLogEntry } from './log-format.ts';
+import { LOG_ENTRY_OVERHEAD_BYTES, writeLogEntry } from './log-format.ts';
 
-const START_BYTES = 16 * 1024;
+const INITIAL_BYTES = 16 * 1024;
 /** `clear` releases a buffer that has grown beyond this size. */
-const KEPT_BYTES_MAX = 512 * 1024;
+const MAX_RETAINED_BYTES = 512 * 1024;
 
-export class LogBatch {
-  #bytes = new Uint8Array(START_BYTES);
+export class TxnLogBatch {
+  #bytes = new Uint8Array(INITIAL_BYTES);
   #view = new DataView(this.#bytes.buffer);
   #length = 0;
   #count = 0;
@@ -24,9 +24,9 @@ export class LogBatch {
 
   /** Appends a copy of an encoded transaction, and returns the size of the resulting entry in bytes. */
   add(txn: Uint8Array): number {
-    const entryBytes = txn.length + ENTRY_OVERHEAD_BYTES;
-    this.#makeRoom(this.#length + entryBytes);
-    this.#length = putLogEntry(this.#bytes, this.#view, this.#length, txn);
+    const entryBytes = txn.length + LOG_ENTRY_OVERHEAD_BYTES;
+    this.#ensureCapacity(this.#length + entryBytes);
+    this.#length = writeLogEntry(this.#bytes, this.#view, this.#length, txn);
     this.#count++;
     return entryBytes;
   }
@@ -34,17 +34,17 @@ export class LogBatch {
   clear(): void {
     this.#length = 0;
     this.#count = 0;
-    if (this.#bytes.length > KEPT_BYTES_MAX) this.#use(new Uint8Array(START_BYTES));
+    if (this.#bytes.length > MAX_RETAINED_BYTES) this.#setBuffer(new Uint8Array(INITIAL_BYTES));
   }
 
-  #makeRoom(bytes: number): void {
+  #ensureCapacity(bytes: number): void {
     if (bytes <= this.#bytes.length) return;
     const grown = new Uint8Array(Math.max(bytes, this.#bytes.length * 2));
     grown.set(this.bytes);
-    this.#use(grown);
+    this.#setBuffer(grown);
   }
 
-  #use(bytes: Uint8Array<ArrayBuffer>): void {
+  #setBuffer(bytes: Uint8Array<ArrayBuffer>): void {
     this.#bytes = bytes;
     this.#view = new DataView(bytes.buffer);
   }

@@ -4,11 +4,11 @@
  */
 
 import { adler32 } from '../../core/base/checksum.ts';
-import { counterOf, epochOf, formatId } from '../../core/model/zxid.ts';
+import { getZxidCounter, getZxidEpoch, formatHexId } from '../../core/model/zxid.ts';
 import { WireError } from '../../core/model/errors.ts';
 import { decodeTransaction } from '../txn/transaction-codec.ts';
 import type { Transaction } from '../txn/transaction.ts';
-import { examineTail } from './log-tail.ts';
+import { diagnoseLogTail } from './log-tail.ts';
 import { StorageError } from './storage-error.ts';
 
 /** The ASCII bytes "ZKLG". */
@@ -16,11 +16,11 @@ const MAGIC = 0x5a4b_4c47;
 const VERSION = 2;
 export const LOG_HEADER_BYTES = 16;
 /** The size of the checksum and length before each transaction, plus the end-of-record byte after it. */
-export const ENTRY_OVERHEAD_BYTES = 13;
-const ENTRY_MARK = 0x42;
+export const LOG_ENTRY_OVERHEAD_BYTES = 13;
+const END_OF_RECORD = 0x42;
 
 /** Encodes the file header: the magic number, the format version and the database id 0. */
-export function logHeader(): Uint8Array {
+export function encodeLogHeader(): Uint8Array {
   const bytes = new Uint8Array(LOG_HEADER_BYTES);
   const view = new DataView(bytes.buffer);
   view.setInt32(0, MAGIC);
@@ -35,24 +35,24 @@ export function logHeader(): Uint8Array {
  * @param txn A non-empty encoded transaction.
  * @returns The offset just after the entry.
  */
-export function putLogEntry(bytes: Uint8Array, view: DataView, at: number, txn: Uint8Array): number {
+export function writeLogEntry(bytes: Uint8Array, view: DataView, at: number, txn: Uint8Array): number {
   view.setUint32(at, 0);
   view.setUint32(at + 4, adler32(txn));
   view.setInt32(at + 8, txn.length);
   bytes.set(txn, at + 12);
-  const end = at + txn.length + ENTRY_OVERHEAD_BYTES;
-  bytes[end - 1] = ENTRY_MARK;
+  const end = at + txn.length + LOG_ENTRY_OVERHEAD_BYTES;
+  bytes[end - 1] = END_OF_RECORD;
   return end;
 }
 
 /** Encodes one log entry into a new array. */
-export function logEntry(txn: Uint8Array): Uint8Array {
-  const bytes = new Uint8Array(txn.length + ENTRY_OVERHEAD_BYTES);
-  putLogEntry(bytes, new DataView(bytes.buffer), 0, txn);
+export function encodeLogEntry(txn: Uint8Array): Uint8Array {
+  const bytes = new Uint8Array(txn.length + LOG_ENTRY_OVERHEAD_BYTES);
+  writeLogEntry(bytes, new DataView(bytes.buffer), 0, txn);
   return bytes;
 }
 
-export interface LogEntry {
+export interface TxnLogEntry {
   readonly txn: Transaction;
   /** The encoded transaction, as a view into the file's bytes. */
   readonly bytes: Uint8Array;
@@ -62,7 +62,7 @@ export interface LogEntry {
 }
 
 /** Describes a transaction log that does not end cleanly. */
-export interface Damage {
+export interface LogCorruption {
   readonly file: string;
   /** The file offset of the first unreadable entry. */
   readonly offset: number;
@@ -74,15 +74,15 @@ export interface Damage {
 }
 
 /** Returns whether the bytes start with a log header, or null if there are too few bytes to decide. */
-export function beginsAsLog(bytes: Uint8Array): boolean | null {
+export function hasLogHeader(bytes: Uint8Array): boolean | null {
   // The header is incomplete if Apache's server crashed right after it created the file.
   if (bytes.length < LOG_HEADER_BYTES) return null;
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength).getInt32(0) === MAGIC;
 }
 
 /** @throws StorageError (LogCorrupt) in every case. */
-export function noLog(name: string): never {
-  throw corrupt({
+export function throwInvalidLogHeader(name: string): never {
+  throw createLogCorruptError({
     file: name,
     offset: 0,
     what: 'it does not begin as a transaction log does',
@@ -92,7 +92,7 @@ export function noLog(name: string): never {
 }
 
 /** Describes where and why the parsing of log entries stopped. */
-export interface Stop {
+export interface LogParseStop {
   /** The file offset of the next entry, or of the unreadable entry. */
   readonly at: number;
   /** The problem, or null if parsing only reached the end of the given bytes. */
@@ -112,22 +112,22 @@ export interface Stop {
  * @param base The file offset of that section.
  * @param fileBytes The size of the whole file.
  */
-export function* entriesIn(bytes: Uint8Array, base: number, fileBytes: number): Generator<LogEntry, Stop, undefined> {
+export function* parseLogEntries(bytes: Uint8Array, base: number, fileBytes: number): Generator<TxnLogEntry, LogParseStop, undefined> {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let at = 0;
-  let need = ENTRY_OVERHEAD_BYTES;
-  const stop = (what: string | null, unknown = false): Stop => ({ at: base + at, what, unknown, need });
-  for (; at + ENTRY_OVERHEAD_BYTES <= bytes.length; need = ENTRY_OVERHEAD_BYTES) {
+  let need = LOG_ENTRY_OVERHEAD_BYTES;
+  const stop = (what: string | null, unknown = false): LogParseStop => ({ at: base + at, what, unknown, need });
+  for (; at + LOG_ENTRY_OVERHEAD_BYTES <= bytes.length; need = LOG_ENTRY_OVERHEAD_BYTES) {
     const length = view.getInt32(at + 8);
     if (length === 0) return stop('there are bytes behind its end');
-    const end = at + length + ENTRY_OVERHEAD_BYTES;
+    const end = at + length + LOG_ENTRY_OVERHEAD_BYTES;
     if (length < 0 || base + end > fileBytes) return stop(`an entry of ${length} bytes`);
     need = end - at;
     if (end > bytes.length) return stop(null);
     const txn = bytes.subarray(at + 12, end - 1);
     if (view.getUint32(at) !== 0 || view.getUint32(at + 4) !== adler32(txn))
       return stop('the checksum of an entry is wrong');
-    if (bytes[end - 1] !== ENTRY_MARK) return stop('the mark behind an entry is missing');
+    if (bytes[end - 1] !== END_OF_RECORD) return stop('the mark behind an entry is missing');
     const decoded = decodeEntry(txn);
     if (typeof decoded === 'string') return stop(`an entry cannot be read: ${decoded}`, true);
     yield { txn: decoded, bytes: txn, offset: base + at, end: base + end };
@@ -143,11 +143,11 @@ export function* entriesIn(bytes: Uint8Array, base: number, fileBytes: number): 
  * @param base The file offset of `rest`.
  * @returns The corruption, or null for a clean end.
  */
-export function damageAt(file: string, { at, what, unknown }: Stop, rest: Uint8Array, base: number): Damage | null {
-  const found = { file, offset: at, what: what ?? 'an entry is cut short' };
-  if (unknown) return { ...found, torn: false, entriesAfter: 0 };
-  const tail = examineTail(rest, at - base);
-  return tail === null ? null : { ...found, ...tail };
+export function classifyLogEnd(file: string, { at, what, unknown }: LogParseStop, rest: Uint8Array, base: number): LogCorruption | null {
+  const location = { file, offset: at, what: what ?? 'an entry is cut short' };
+  if (unknown) return { ...location, torn: false, entriesAfter: 0 };
+  const tail = diagnoseLogTail(rest, at - base);
+  return tail === null ? null : { ...location, ...tail };
 }
 
 /**
@@ -156,11 +156,11 @@ export function damageAt(file: string, { at, what, unknown }: Stop, rest: Uint8A
  *
  * @throws StorageError (LogCorrupt) if the bytes are not a transaction log.
  */
-export function* readLog(name: string, bytes: Uint8Array): Generator<LogEntry, Damage | null, undefined> {
-  if (beginsAsLog(bytes) !== true)
-    return bytes.length < LOG_HEADER_BYTES || bytes.every((byte) => byte === 0) ? null : noLog(name);
-  const stop = yield* entriesIn(bytes.subarray(LOG_HEADER_BYTES), LOG_HEADER_BYTES, bytes.length);
-  return damageAt(name, stop, bytes, 0);
+export function* parseLogBytes(name: string, bytes: Uint8Array): Generator<TxnLogEntry, LogCorruption | null, undefined> {
+  if (hasLogHeader(bytes) !== true)
+    return bytes.length < LOG_HEADER_BYTES || bytes.every((byte) => byte === 0) ? null : throwInvalidLogHeader(name);
+  const stop = yield* parseLogEntries(bytes.subarray(LOG_HEADER_BYTES), LOG_HEADER_BYTES, bytes.length);
+  return classifyLogEnd(name, stop, bytes, 0);
 }
 
 /** @returns The transaction, or an error message if it cannot be decoded. */
@@ -174,7 +174,7 @@ function decodeEntry(bytes: Uint8Array): Transaction | string {
 }
 
 /** Creates the error for a corrupt log, including advice on how to recover. */
-export function corrupt({ file, offset, what, entriesAfter }: Damage): StorageError {
+export function createLogCorruptError({ file, offset, what, entriesAfter }: LogCorruption): StorageError {
   const lost = entriesAfter === 0 ? 'what comes after it' : `${entriesAfter} transactions that come after it`;
   return new StorageError(
     'LogCorrupt',
@@ -187,10 +187,10 @@ export function corrupt({ file, offset, what, entriesAfter }: Damage): StorageEr
 }
 
 /** Creates the error for missing transactions between the zxids `before` and `after`. */
-export function gap(name: string, before: bigint, after: bigint): StorageError {
+export function createLogGapError(name: string, before: bigint, after: bigint): StorageError {
   return new StorageError(
     'LogGap',
-    `transactions are missing: after ${formatId(before)} comes ${formatId(after)} in ${name}. ` +
+    `transactions are missing: after ${formatHexId(before)} comes ${formatHexId(after)} in ${name}. ` +
       'A log or a newer snapshot was removed, or the end of a log was lost. ' +
       'Put the missing files back, or, in an ensemble, empty this server’s version-2 and let it copy from the others.',
     name,
@@ -201,6 +201,6 @@ export function gap(name: string, before: bigint, after: bigint): StorageError {
  * Returns whether `after` can directly follow `before` in the log. Every zxid is logged, so an epoch has no gaps, and
  * its counter starts at 1.
  */
-export function follows(before: bigint, after: bigint): boolean {
-  return epochOf(before) === epochOf(after) ? after === before + 1n : counterOf(after) === 1;
+export function isConsecutiveZxid(before: bigint, after: bigint): boolean {
+  return getZxidEpoch(before) === getZxidEpoch(after) ? after === before + 1n : getZxidCounter(after) === 1;
 }

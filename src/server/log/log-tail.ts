@@ -6,22 +6,22 @@
  * sectors read as zeros.
  */
 
-import { viewOf } from '../../core/base/bytes.ts';
+import { toDataView } from '../../core/base/bytes.ts';
 import { adler32 } from '../../core/base/checksum.ts';
 
 /** A disk writes each sector atomically. */
-export const SECTOR_BYTES = 512;
-const CHECKSUM_AT = 4;
-const LENGTH_AT = 8;
-const TXN_AT = 12;
+export const DISK_SECTOR_BYTES = 512;
+const CHECKSUM_OFFSET = 4;
+const LENGTH_OFFSET = 8;
+const TXN_OFFSET = 12;
 const OVERHEAD_BYTES = 13;
-const MARK = 0x42;
+const END_OF_RECORD = 0x42;
 /** The size of a transaction header. No transaction is shorter. */
-const TXN_BYTES_MIN = 32;
+const MIN_TXN_BYTES = 32;
 /** The log is synced at least once per this many transactions (maxBatchSize in SyncRequestProcessor). */
-export const BATCH_TXNS_MAX = 1000;
+export const MAX_TXNS_PER_SYNC = 1000;
 
-export interface Tail {
+export interface LogTailDiagnosis {
   /** True for an interrupted write, and false for any other corruption. */
   readonly torn: boolean;
   /** The number of intact entries after the corrupt one. */
@@ -32,17 +32,17 @@ export interface Tail {
  * @param at The offset of the first entry that is unreadable or has length 0.
  * @returns The diagnosis, or null for a clean end.
  */
-export function examineTail(bytes: Uint8Array, at: number): Tail | null {
+export function diagnoseLogTail(bytes: Uint8Array, at: number): LogTailDiagnosis | null {
   const dataEnd = lastNonZero(bytes) + 1;
   if (dataEnd <= at) return null;
   const entriesAfter = countEntries(bytes, at + 1);
-  if (entriesAfter > BATCH_TXNS_MAX) return { torn: false, entriesAfter };
-  const claimed = claimedEnd(bytes, at);
+  if (entriesAfter > MAX_TXNS_PER_SYNC) return { torn: false, entriesAfter };
+  const declaredEnd = readDeclaredEnd(bytes, at);
   // Stop at `dataEnd`, so that a corrupt length cannot make preallocated zeros look like a lost sector.
-  if (hasLostSector(bytes, at, Math.min(claimed ?? dataEnd, dataEnd))) return { torn: true, entriesAfter };
+  if (hasLostSector(bytes, at, Math.min(declaredEnd ?? dataEnd, dataEnd))) return { torn: true, entriesAfter };
   // With no entries after it, a short entry is a torn write, unless it is complete and only its length is corrupt.
-  const endedEarly = entriesAfter === 0 && claimed !== null && dataEnd < claimed;
-  return { torn: endedEarly && !isWholeBut(bytes, at, dataEnd), entriesAfter };
+  const endedEarly = entriesAfter === 0 && declaredEnd !== null && dataEnd < declaredEnd;
+  return { torn: endedEarly && !isIntactExceptLength(bytes, at, dataEnd), entriesAfter };
 }
 
 export function isAllZero(bytes: Uint8Array): boolean {
@@ -62,19 +62,19 @@ function lastNonZero(bytes: Uint8Array): number {
 }
 
 /** Returns the end offset that the entry's length field declares, or null if the length is negative. */
-function claimedEnd(bytes: Uint8Array, at: number): number | null {
-  if (at + TXN_AT > bytes.length) return at + TXN_AT + OVERHEAD_BYTES;
-  const length = viewOf(bytes).getInt32(at + LENGTH_AT);
+function readDeclaredEnd(bytes: Uint8Array, at: number): number | null {
+  if (at + TXN_OFFSET > bytes.length) return at + TXN_OFFSET + OVERHEAD_BYTES;
+  const length = toDataView(bytes).getInt32(at + LENGTH_OFFSET);
   return length < 0 ? null : at + length + OVERHEAD_BYTES;
 }
 
 /** Returns whether any sector of the entry contains only zeros, ignoring the bytes before the entry. */
 function hasLostSector(bytes: Uint8Array, at: number, end: number): boolean {
-  for (let sector = Math.floor(at / SECTOR_BYTES) * SECTOR_BYTES; sector < end; sector += SECTOR_BYTES) {
+  for (let sector = Math.floor(at / DISK_SECTOR_BYTES) * DISK_SECTOR_BYTES; sector < end; sector += DISK_SECTOR_BYTES) {
     const from = Math.max(sector, at);
-    const to = Math.min(sector + SECTOR_BYTES, bytes.length);
+    const to = Math.min(sector + DISK_SECTOR_BYTES, bytes.length);
     // The upper half of the checksum is always zero, so zeros there prove nothing.
-    if (to <= at + CHECKSUM_AT) continue;
+    if (to <= at + CHECKSUM_OFFSET) continue;
     if (isZero(bytes, from, to)) return true;
   }
   return false;
@@ -86,21 +86,21 @@ function isZero(bytes: Uint8Array, from: number, to: number): boolean {
 }
 
 /** Returns whether the entry is complete up to its end-of-record byte, so that only its length field is corrupt. */
-function isWholeBut(bytes: Uint8Array, at: number, dataEnd: number): boolean {
-  if (dataEnd - at < TXN_BYTES_MIN + OVERHEAD_BYTES || bytes[dataEnd - 1] !== MARK) return false;
-  return viewOf(bytes).getUint32(at + CHECKSUM_AT) === adler32(bytes.subarray(at + TXN_AT, dataEnd - 1));
+function isIntactExceptLength(bytes: Uint8Array, at: number, dataEnd: number): boolean {
+  if (dataEnd - at < MIN_TXN_BYTES + OVERHEAD_BYTES || bytes[dataEnd - 1] !== END_OF_RECORD) return false;
+  return toDataView(bytes).getUint32(at + CHECKSUM_OFFSET) === adler32(bytes.subarray(at + TXN_OFFSET, dataEnd - 1));
 }
 
 /** Counts the intact entries after an unreadable one by scanning for valid checksums. */
 function countEntries(bytes: Uint8Array, from: number): number {
-  const view = viewOf(bytes);
+  const view = toDataView(bytes);
   let count = 0;
-  for (let at = from; at + OVERHEAD_BYTES + TXN_BYTES_MIN <= bytes.length;) {
-    const length = view.getInt32(at + LENGTH_AT);
+  for (let at = from; at + OVERHEAD_BYTES + MIN_TXN_BYTES <= bytes.length;) {
+    const length = view.getInt32(at + LENGTH_OFFSET);
     const end = at + length + OVERHEAD_BYTES;
-    const looksWhole =
-      length >= TXN_BYTES_MIN && end <= bytes.length && bytes[end - 1] === MARK && view.getUint32(at) === 0;
-    if (looksWhole && view.getUint32(at + CHECKSUM_AT) === adler32(bytes.subarray(at + TXN_AT, end - 1))) {
+    const looksIntact =
+      length >= MIN_TXN_BYTES && end <= bytes.length && bytes[end - 1] === END_OF_RECORD && view.getUint32(at) === 0;
+    if (looksIntact && view.getUint32(at + CHECKSUM_OFFSET) === adler32(bytes.subarray(at + TXN_OFFSET, end - 1))) {
       count++;
       at = end;
     } else {

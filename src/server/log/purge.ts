@@ -4,12 +4,12 @@
  */
 
 import { UsageError } from '../../core/model/errors.ts';
-import type { Storage } from './storage.ts';
-import { compressionOf, logsCovering, logsOf, snapshotsOf, type NamedFile } from './file-names.ts';
-import { endsAsSnapshot, SNAPSHOT_BYTES_MIN } from './snapshot-format.ts';
+import type { DataDirStorage } from './storage.ts';
+import { getCompressionExtension, selectLogsFromZxid, filterLogFiles, filterSnapshotFiles, type ZxidFile } from './file-names.ts';
+import { hasSnapshotEndMarker, MIN_SNAPSHOT_BYTES } from './snapshot-format.ts';
 
 /** The minimum value of autopurge.snapRetainCount. */
-export const SNAPSHOTS_KEPT_MIN = 3;
+export const MIN_SNAP_RETAIN_COUNT = 3;
 
 /**
  * Keeps the newest complete snapshots, all files newer than the oldest of them, and the log that covers that snapshot.
@@ -20,45 +20,45 @@ export const SNAPSHOTS_KEPT_MIN = 3;
  * @returns The names of the removed files.
  * @throws UsageError if `retainCount` is less than 3.
  */
-export async function purge(storage: Storage, keep: number, logs: Storage = storage): Promise<readonly string[]> {
-  if (!Number.isInteger(keep) || keep < SNAPSHOTS_KEPT_MIN) {
-    throw new UsageError('BadRetainCount', `at least ${SNAPSHOTS_KEPT_MIN} snapshots must be kept, not ${keep}`);
+export async function purgeOldDataFiles(storage: DataDirStorage, retainCount: number, logs: DataDirStorage = storage): Promise<readonly string[]> {
+  if (!Number.isInteger(retainCount) || retainCount < MIN_SNAP_RETAIN_COUNT) {
+    throw new UsageError('BadRetainCount', `at least ${MIN_SNAP_RETAIN_COUNT} snapshots must be kept, not ${retainCount}`);
   }
-  const snapshots = snapshotsOf(await storage.list());
-  const oldestKept = await oldestOfNewest(storage, snapshots, keep);
-  if (oldestKept === null) return [];
-  const allLogs = logsOf(await logs.list());
-  const needed = new Set(logsCovering(allLogs, oldestKept.zxid).map(({ name }) => name));
+  const snapshots = filterSnapshotFiles(await storage.list());
+  const oldestRetained = await findOldestRetained(storage, snapshots, retainCount);
+  if (oldestRetained === null) return [];
+  const allLogs = filterLogFiles(await logs.list());
+  const needed = new Set(selectLogsFromZxid(allLogs, oldestRetained.zxid).map(({ name }) => name));
   const removed: string[] = [];
-  for (const { name } of snapshots.filter(({ zxid }) => zxid < oldestKept.zxid)) {
+  for (const { name } of snapshots.filter(({ zxid }) => zxid < oldestRetained.zxid)) {
     await storage.remove(name);
     removed.push(name);
   }
   for (const { name, zxid } of allLogs) {
-    if (zxid >= oldestKept.zxid || needed.has(name)) continue;
+    if (zxid >= oldestRetained.zxid || needed.has(name)) continue;
     await logs.remove(name);
     removed.push(name);
   }
   return removed;
 }
 
-async function oldestOfNewest(
-  storage: Storage,
-  snapshots: readonly NamedFile[],
-  keep: number,
-): Promise<NamedFile | null> {
-  let oldest: NamedFile | null = null;
-  let found = 0;
-  for (let i = snapshots.length - 1; i >= 0 && found < keep; i--) {
-    const snapshot = snapshots[i] as NamedFile;
-    if (!(await isWhole(storage, snapshot.name))) continue;
+async function findOldestRetained(
+  storage: DataDirStorage,
+  snapshots: readonly ZxidFile[],
+  retainCount: number,
+): Promise<ZxidFile | null> {
+  let oldest: ZxidFile | null = null;
+  let completeCount = 0;
+  for (let i = snapshots.length - 1; i >= 0 && completeCount < retainCount; i--) {
+    const snapshot = snapshots[i] as ZxidFile;
+    if (!(await isCompleteSnapshot(storage, snapshot.name))) continue;
     oldest = snapshot;
-    found++;
+    completeCount++;
   }
   return oldest;
 }
 
-async function isWhole(storage: Storage, name: string): Promise<boolean> {
-  if (compressionOf(name) !== null) return (await storage.size(name)) >= SNAPSHOT_BYTES_MIN;
-  return endsAsSnapshot(await storage.readTail(name, SNAPSHOT_BYTES_MIN));
+async function isCompleteSnapshot(storage: DataDirStorage, name: string): Promise<boolean> {
+  if (getCompressionExtension(name) !== null) return (await storage.size(name)) >= MIN_SNAPSHOT_BYTES;
+  return hasSnapshotEndMarker(await storage.readTail(name, MIN_SNAPSHOT_BYTES));
 }

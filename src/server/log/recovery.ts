@@ -5,26 +5,26 @@
  */
 
 import { silentLogger, type Logger } from '../../core/base/logger.ts';
-import { formatId } from '../../core/model/zxid.ts';
-import type { Storage } from './storage.ts';
+import { formatHexId } from '../../core/model/zxid.ts';
+import type { DataDirStorage } from './storage.ts';
 import type { SnapshotTarget } from '../txn/snapshot-content.ts';
-import { compressionOf, logsCovering, logsOf, snapshotsOf, type NamedFile } from './file-names.ts';
+import { getCompressionExtension, selectLogsFromZxid, filterLogFiles, filterSnapshotFiles, type ZxidFile } from './file-names.ts';
 import type { SnapshotCodecs } from './compression.ts';
-import type { Damage } from './log-format.ts';
+import type { LogCorruption } from './log-format.ts';
 import { readLogFile } from './log-reader.ts';
-import { Replay } from './replay.ts';
-import { endsAsSnapshot, SNAPSHOT_BYTES_MIN } from './snapshot-format.ts';
+import { TxnLogReplayer } from './replay.ts';
+import { hasSnapshotEndMarker, MIN_SNAPSHOT_BYTES } from './snapshot-format.ts';
 import { readSnapshot } from './snapshot-reader.ts';
-import { chunksOf, reading, repairing } from './storage-access.ts';
+import { readFileChunks, wrapStorageRead, wrapStorageRepair } from './storage-access.ts';
 import { StorageError } from './storage-error.ts';
 
-export interface RecoverOptions<T extends SnapshotTarget> {
+export interface RecoveryOptions<T extends SnapshotTarget> {
   /** Creates an empty state. It is called again if a snapshot turns out to be corrupt while it is being loaded. */
   readonly newTarget: () => T;
   /** The codecs for reading compressed snapshots. */
   readonly codecs: SnapshotCodecs;
   /** The log storage, if it differs from the snapshot storage (dataLogDir). */
-  readonly logs?: Storage;
+  readonly logs?: DataDirStorage;
   /** Whether to recover from the logs alone if there is no snapshot (snapshot.trust.empty). */
   readonly trustEmpty?: boolean;
   readonly logger?: Logger;
@@ -32,7 +32,7 @@ export interface RecoverOptions<T extends SnapshotTarget> {
   readonly nowMs?: () => number;
 }
 
-export interface Recovered<T> {
+export interface RecoveryResult<T> {
   readonly target: T;
   /** The zxid of the last transaction, or 0 for an empty directory. */
   readonly zxid: bigint;
@@ -47,14 +47,14 @@ export interface Recovered<T> {
 }
 
 /** Recovery tries at most this many snapshots, newest first (FileSnap.deserialize). */
-const SNAPSHOTS_TRIED_MAX = 100;
+const MAX_SNAPSHOTS_TO_TRY = 100;
 
-interface Base<T> {
+interface BaseState<T> {
   readonly target: T;
   readonly zxid: bigint;
   readonly snapshot: string | null;
   /** The newest snapshot, if it was unusable. Its name proves that the transactions up to its zxid exist. */
-  readonly newer: NamedFile | null;
+  readonly newer: ZxidFile | null;
 }
 
 /**
@@ -66,20 +66,20 @@ interface Base<T> {
  *
  * @throws StorageError if snapshots or logs are corrupt, missing or inconsistent.
  */
-export async function recover<T extends SnapshotTarget>(
-  storage: Storage,
-  options: RecoverOptions<T>,
-): Promise<Recovered<T>> {
+export async function recoverFromDataDir<T extends SnapshotTarget>(
+  storage: DataDirStorage,
+  options: RecoveryOptions<T>,
+): Promise<RecoveryResult<T>> {
   const { nowMs = () => 0 } = options;
   const startedMs = nowMs();
   const logStorage = options.logs ?? storage;
   const logger = options.logger ?? silentLogger;
-  const names = await reading(null, storage.list());
-  const logNames = logStorage === storage ? names : await reading(null, logStorage.list());
-  if (logStorage !== storage) checkPlaces(names, logNames);
-  const snapshots = snapshotsOf(names).reverse();
-  const logs = logsOf(logNames);
-  const base = await readNewest(storage, snapshots, logs, options, logger);
+  const names = await wrapStorageRead(null, storage.list());
+  const logNames = logStorage === storage ? names : await wrapStorageRead(null, logStorage.list());
+  if (logStorage !== storage) checkFileLocations(names, logNames);
+  const snapshots = filterSnapshotFiles(names).reverse();
+  const logs = filterLogFiles(logNames);
+  const base = await loadNewestValidSnapshot(storage, snapshots, logs, options, logger);
   const snapshotMs = nowMs() - startedMs;
   if (base === null) {
     return {
@@ -92,22 +92,22 @@ export async function recover<T extends SnapshotTarget>(
       fresh: true,
     };
   }
-  const replay = new Replay(base.target, base.zxid, base.snapshot !== null);
-  for (const { name } of logsCovering(logs, base.zxid)) {
-    replay.ended(name, await readLogFile(logStorage, name, (entry) => replay.entry(name, entry)));
+  const replay = new TxnLogReplayer(base.target, base.zxid, base.snapshot !== null);
+  for (const { name } of selectLogsFromZxid(logs, base.zxid)) {
+    replay.finishFile(name, await readLogFile(logStorage, name, (entry) => replay.replayEntry(name, entry)));
   }
-  const damage = replay.finish(base.snapshot);
-  if (base.newer !== null && base.newer.zxid > replay.zxid) throw behind(base.newer, replay.zxid);
-  if (damage !== null) await cutOff(logStorage, damage, logger);
+  const corruption = replay.finish(base.snapshot);
+  if (base.newer !== null && base.newer.zxid > replay.zxid) throw logBehindSnapshotError(base.newer, replay.zxid);
+  if (corruption !== null) await truncateTornWrite(logStorage, corruption, logger);
   if (replay.lastWhole !== null) {
     const { name, end, doubtful } = replay.lastWhole;
-    await repairing(name, logStorage.truncate(name, end, doubtful));
+    await wrapStorageRepair(name, logStorage.truncate(name, end, doubtful));
   }
   for (const name of replay.hollow) {
     logger.log('warn', 'a log without a whole transaction is removed', { file: name });
-    await repairing(name, logStorage.remove(name));
+    await wrapStorageRepair(name, logStorage.remove(name));
   }
-  logger.log('info', 'data recovered', { snapshot: base.snapshot, txns: replay.count, zxid: formatId(replay.zxid) });
+  logger.log('info', 'data recovered', { snapshot: base.snapshot, txns: replay.count, zxid: formatHexId(replay.zxid) });
   return {
     target: base.target,
     zxid: replay.zxid,
@@ -122,9 +122,9 @@ export async function recover<T extends SnapshotTarget>(
 /**
  * Rejects files in the wrong directory, which would otherwise be ignored (FileTxnSnapLog.checkLogDir, checkSnapDir).
  */
-function checkPlaces(names: readonly string[], logNames: readonly string[]): void {
-  const [log] = logsOf(names);
-  const [snapshot] = snapshotsOf(logNames);
+function checkFileLocations(names: readonly string[], logNames: readonly string[]): void {
+  const [log] = filterLogFiles(names);
+  const [snapshot] = filterSnapshotFiles(logNames);
   if (log !== undefined) {
     throw new StorageError(
       'Misplaced',
@@ -145,10 +145,10 @@ function checkPlaces(names: readonly string[], logNames: readonly string[]): voi
  * Truncates a torn write, so that neither this server nor Apache's encounters it at the next start. If the removed part
  * contains complete, unacknowledged transactions, it is saved to a separate file.
  */
-async function cutOff(storage: Storage, damage: Damage, logger: Logger): Promise<void> {
-  const { file, offset, what, entriesAfter } = damage;
+async function truncateTornWrite(storage: DataDirStorage, corruption: LogCorruption, logger: Logger): Promise<void> {
+  const { file, offset, what, entriesAfter } = corruption;
   if (entriesAfter > 0) {
-    await repairing(file, storage.writeWhole(`torn-end-of-${file}-at-${offset}`, chunksOf(storage, file, offset)));
+    await wrapStorageRepair(file, storage.writeAtomically(`torn-end-of-${file}-at-${offset}`, readFileChunks(storage, file, offset)));
   }
   logger.log('warn', 'the unfinished end of a log is cut off: it was never acknowledged', {
     file,
@@ -156,53 +156,53 @@ async function cutOff(storage: Storage, damage: Damage, logger: Logger): Promise
     what,
     entriesAfter,
   });
-  await repairing(file, storage.truncate(file, offset));
+  await wrapStorageRepair(file, storage.truncate(file, offset));
 }
 
 /**
  * @param snapshots The snapshots, newest first.
  * @returns The loaded state, or null if the directory holds no data.
  */
-async function readNewest<T extends SnapshotTarget>(
-  storage: Storage,
-  snapshots: readonly NamedFile[],
-  logs: readonly NamedFile[],
-  options: RecoverOptions<T>,
+async function loadNewestValidSnapshot<T extends SnapshotTarget>(
+  storage: DataDirStorage,
+  snapshots: readonly ZxidFile[],
+  logs: readonly ZxidFile[],
+  options: RecoveryOptions<T>,
   logger: Logger,
-): Promise<Base<T> | null> {
-  const complaints: StorageError[] = [];
-  for (const { name, zxid } of snapshots.slice(0, SNAPSHOTS_TRIED_MAX)) {
+): Promise<BaseState<T> | null> {
+  const failures: StorageError[] = [];
+  for (const { name, zxid } of snapshots.slice(0, MAX_SNAPSHOTS_TO_TRY)) {
     try {
-      await checkEnd(storage, name);
+      await assertSnapshotComplete(storage, name);
       const target = options.newTarget();
-      await readSnapshot(name, zxid, options.codecs.unpack(name, chunksOf(storage, name)), target);
-      return { target, zxid, snapshot: name, newer: complaints.length === 0 ? null : (snapshots[0] ?? null) };
+      await readSnapshot(name, zxid, options.codecs.decompress(name, readFileChunks(storage, name)), target);
+      return { target, zxid, snapshot: name, newer: failures.length === 0 ? null : (snapshots[0] ?? null) };
     } catch (error) {
       if (!(error instanceof StorageError)) throw error;
       logger.log('warn', 'a snapshot cannot be used', { file: name, reason: error.message });
-      complaints.push(error);
+      failures.push(error);
     }
   }
   // An interrupted first start leaves an incomplete snapshot with zxid 0 and no log.
   const firstStart = logs.length === 0 && snapshots.every(({ zxid }) => zxid === 0n);
-  const [complaint] = complaints;
-  if (complaint !== undefined && !(firstStart && complaint.code === 'SnapshotCorrupt'))
-    throw unusable(complaint, complaints.length);
+  const [failure] = failures;
+  if (failure !== undefined && !(firstStart && failure.code === 'SnapshotCorrupt'))
+    throw noUsableSnapshotError(failure, failures.length);
   if (logs.length === 0) return null;
-  if (options.trustEmpty !== true) throw missing(logs);
+  if (options.trustEmpty !== true) throw snapshotMissingError(logs);
   logger.log('warn', 'there is no snapshot; starting from the logs alone, as told', { first: logs[0]?.name });
   return { target: options.newTarget(), zxid: 0n, snapshot: null, newer: null };
 }
 
 /** Checks the end marker first, which is much cheaper than reading an incomplete snapshot. */
-async function checkEnd(storage: Storage, name: string): Promise<void> {
-  if (compressionOf(name) !== null) return;
-  if (!endsAsSnapshot(await reading(name, storage.readTail(name, SNAPSHOT_BYTES_MIN)))) {
+async function assertSnapshotComplete(storage: DataDirStorage, name: string): Promise<void> {
+  if (getCompressionExtension(name) !== null) return;
+  if (!hasSnapshotEndMarker(await wrapStorageRead(name, storage.readTail(name, MIN_SNAPSHOT_BYTES)))) {
     throw new StorageError('SnapshotCorrupt', `${name} was not written to its end`, name);
   }
 }
 
-function unusable(first: StorageError, count: number): StorageError {
+function noUsableSnapshotError(first: StorageError, count: number): StorageError {
   const rest = count === 1 ? '' : ` (and ${count - 1} older ones)`;
   return new StorageError(
     first.code,
@@ -217,17 +217,17 @@ function unusable(first: StorageError, count: number): StorageError {
  * Creates the error for logs that end before the zxid of an unusable snapshot. Apache's server would start without the
  * missing transactions.
  */
-function behind({ name, zxid }: NamedFile, end: bigint): StorageError {
+function logBehindSnapshotError({ name, zxid }: ZxidFile, end: bigint): StorageError {
   return new StorageError(
     'LogGap',
-    `${name} cannot be used, and without it the data ends at ${formatId(end)}: transactions up to ${formatId(zxid)} are ` +
+    `${name} cannot be used, and without it the data ends at ${formatHexId(end)}: transactions up to ${formatHexId(zxid)} are ` +
       'missing. Put a sound copy of it, or the logs before it, back. Only to go on without those transactions, ' +
       'or in an ensemble, whose other servers have them, move that file away and start again.',
     name,
   );
 }
 
-function missing(logs: readonly NamedFile[]): StorageError {
+function snapshotMissingError(logs: readonly ZxidFile[]): StorageError {
   return new StorageError(
     'SnapshotMissing',
     `there are transaction logs (from ${logs[0]?.name}) but no snapshot, so the beginning may be missing. ` +

@@ -1,12 +1,12 @@
 /** Applies the transactions of consecutive logs to a state. Each is applied exactly once, in order and without gaps. */
 
-import { formatId } from '../../core/model/zxid.ts';
+import { formatHexId } from '../../core/model/zxid.ts';
 import type { SnapshotTarget } from '../txn/snapshot-content.ts';
-import { corrupt, follows, gap, type Damage, type LogEntry } from './log-format.ts';
-import { BATCH_TXNS_MAX } from './log-tail.ts';
+import { createLogCorruptError, isConsecutiveZxid, createLogGapError, type LogCorruption, type TxnLogEntry } from './log-format.ts';
+import { MAX_TXNS_PER_SYNC } from './log-tail.ts';
 import { StorageError } from './storage-error.ts';
 
-export class Replay {
+export class TxnLogReplayer {
   readonly #target: SnapshotTarget;
   /** The zxid of the last transaction in the state. */
   zxid: bigint;
@@ -20,17 +20,17 @@ export class Replay {
    */
   lastWhole: { readonly name: string; readonly doubtful: number; readonly end: number } | null = null;
   /** Whether the next transaction must directly follow `zxid`. It is false at first if there was no snapshot. */
-  #anchored: boolean;
+  #requiresContinuity: boolean;
   /** Corruption found in an earlier log. It is harmless only if the next log continues without a gap. */
-  #damage: Damage | null = null;
+  #corruption: LogCorruption | null = null;
   /** The start offsets of the most recent entries in the current file. `#end` is the offset after the last one. */
-  #begins: number[] = [];
+  #entryOffsets: number[] = [];
   #end = 0;
 
-  constructor(target: SnapshotTarget, zxid: bigint, anchored: boolean) {
+  constructor(target: SnapshotTarget, zxid: bigint, requiresContinuity: boolean) {
     this.#target = target;
     this.zxid = zxid;
-    this.#anchored = anchored;
+    this.#requiresContinuity = requiresContinuity;
   }
 
   /**
@@ -38,33 +38,33 @@ export class Replay {
    *
    * @throws StorageError if transactions are missing before this entry.
    */
-  entry(name: string, { txn, offset, end }: LogEntry): void {
+  replayEntry(name: string, { txn, offset, end }: TxnLogEntry): void {
     this.#end = end;
-    this.#begins.push(offset);
-    if (this.#begins.length > 2 * BATCH_TXNS_MAX) this.#begins.splice(0, BATCH_TXNS_MAX);
-    this.#take(name, txn);
+    this.#entryOffsets.push(offset);
+    if (this.#entryOffsets.length > 2 * MAX_TXNS_PER_SYNC) this.#entryOffsets.splice(0, MAX_TXNS_PER_SYNC);
+    this.#apply(name, txn);
   }
 
   /** Records that a file has been read to its end or to its first unreadable entry. */
-  ended(name: string, damage: Damage | null): void {
-    const doubtful = this.#begins.at(-BATCH_TXNS_MAX) ?? this.#begins[0];
+  finishFile(name: string, corruption: LogCorruption | null): void {
+    const doubtful = this.#entryOffsets.at(-MAX_TXNS_PER_SYNC) ?? this.#entryOffsets[0];
     if (doubtful !== undefined) this.lastWhole = { name, doubtful, end: this.#end };
-    else if (damage === null || damage.torn) this.hollow.push(name);
+    else if (corruption === null || corruption.torn) this.hollow.push(name);
     // Only the latest corruption matters. If a log continued where a corrupt one ended, nothing was lost there.
-    if (damage !== null) this.#damage = damage;
-    this.#begins = [];
+    if (corruption !== null) this.#corruption = corruption;
+    this.#entryOffsets = [];
   }
 
-  #take(name: string, txn: Parameters<SnapshotTarget['replay']>[0]): void {
+  #apply(name: string, txn: Parameters<SnapshotTarget['replay']>[0]): void {
     const { zxid } = txn.header;
     // Skip transactions that the snapshot or an earlier log already contained.
     if (zxid <= this.zxid) return;
-    if (this.#anchored && !follows(this.zxid, zxid))
-      throw this.#damage === null ? gap(name, this.zxid, zxid) : corrupt(this.#damage);
-    this.#damage = null;
+    if (this.#requiresContinuity && !isConsecutiveZxid(this.zxid, zxid))
+      throw this.#corruption === null ? createLogGapError(name, this.zxid, zxid) : createLogCorruptError(this.#corruption);
+    this.#corruption = null;
     this.#target.replay(txn);
     this.zxid = zxid;
-    this.#anchored = true;
+    this.#requiresContinuity = true;
     this.count++;
   }
 
@@ -75,18 +75,18 @@ export class Replay {
    * @returns A torn write that may be truncated, or null.
    * @throws StorageError if the logs end in other corruption, or end before the transactions that the snapshot needs.
    */
-  finish(snapshot: string | null): Damage | null {
-    if (this.#damage !== null && !this.#damage.torn) throw corrupt(this.#damage);
+  finish(snapshot: string | null): LogCorruption | null {
+    if (this.#corruption !== null && !this.#corruption.torn) throw createLogCorruptError(this.#corruption);
     const awaited = this.#target.awaitedDigest;
     if (awaited !== null && snapshot !== null) {
       throw new StorageError(
         'LogGap',
-        `${snapshot} was written while the server was at work and needs the transactions up to ${formatId(awaited.zxid)}, ` +
-          `but the logs end at ${formatId(this.zxid)}. A log is missing, or its end was lost. Put the missing files back, or, ` +
+        `${snapshot} was written while the server was at work and needs the transactions up to ${formatHexId(awaited.zxid)}, ` +
+          `but the logs end at ${formatHexId(this.zxid)}. A log is missing, or its end was lost. Put the missing files back, or, ` +
           'in an ensemble, empty this server’s version-2 and let it copy the data from the others.',
         snapshot,
       );
     }
-    return this.#damage;
+    return this.#corruption;
   }
 }

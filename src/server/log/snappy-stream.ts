@@ -4,9 +4,9 @@
  * the framing format of google/snappy.
  */
 
-import { concatBytes, NO_BYTES } from '../../core/base/bytes.ts';
-import { snappyPack, snappyUnpack, SnappyError } from '../../core/base/snappy.ts';
-import type { Chunks } from './stream-codec.ts';
+import { concatBytes, EMPTY_BYTES } from '../../core/base/bytes.ts';
+import { compressSnappyBlock, decompressSnappyBlock, SnappyError } from '../../core/base/snappy.ts';
+import type { ByteChunks } from './stream-codec.ts';
 
 /** The magic bytes (0x82, "SNAPPY", 0), the format version 1, and the minimum compatible version 1. */
 const HEADER = Uint8Array.of(0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0, 0, 0, 0, 1, 0, 0, 0, 1);
@@ -19,23 +19,23 @@ const MAGIC_BYTES = 8;
 /** The default block size of snappy-java. */
 const BLOCK_BYTES = 32 * 1024;
 /** The largest block size that snappy-java can be configured to write. */
-const BLOCK_BYTES_MAX = 512 * 1024 * 1024;
+const MAX_BLOCK_BYTES = 512 * 1024 * 1024;
 const LENGTH_BYTES = 4;
 
-export async function* snappyStream(chunks: Chunks): AsyncIterableIterator<Uint8Array> {
+export async function* compressSnappyStream(chunks: ByteChunks): AsyncIterableIterator<Uint8Array> {
   yield HEADER;
-  let held: Uint8Array = NO_BYTES;
+  let buffered: Uint8Array = EMPTY_BYTES;
   for await (const chunk of chunks) {
-    held = held.length === 0 ? chunk : concatBytes([held, chunk]);
+    buffered = buffered.length === 0 ? chunk : concatBytes([buffered, chunk]);
     let at = 0;
-    for (; at + BLOCK_BYTES <= held.length; at += BLOCK_BYTES) yield frame(held.subarray(at, at + BLOCK_BYTES));
-    held = held.subarray(at);
+    for (; at + BLOCK_BYTES <= buffered.length; at += BLOCK_BYTES) yield encodeBlock(buffered.subarray(at, at + BLOCK_BYTES));
+    buffered = buffered.subarray(at);
   }
-  if (held.length > 0) yield frame(held);
+  if (buffered.length > 0) yield encodeBlock(buffered);
 }
 
-function frame(plain: Uint8Array): Uint8Array {
-  const block = snappyPack(plain);
+function encodeBlock(uncompressed: Uint8Array): Uint8Array {
+  const block = compressSnappyBlock(uncompressed);
   const out = new Uint8Array(LENGTH_BYTES + block.length);
   new DataView(out.buffer).setInt32(0, block.length);
   out.set(block, LENGTH_BYTES);
@@ -43,28 +43,28 @@ function frame(plain: Uint8Array): Uint8Array {
 }
 
 /** @throws SnappyError if the stream is corrupt or truncated. */
-export async function* snappyUnstream(chunks: Chunks): AsyncIterableIterator<Uint8Array> {
-  let held: Uint8Array = NO_BYTES;
-  let begun = false;
+export async function* decompressSnappyStream(chunks: ByteChunks): AsyncIterableIterator<Uint8Array> {
+  let buffered: Uint8Array = EMPTY_BYTES;
+  let hasReadHeader = false;
   for await (const chunk of chunks) {
-    held = held.length === 0 ? chunk : concatBytes([held, chunk]);
+    buffered = buffered.length === 0 ? chunk : concatBytes([buffered, chunk]);
     let at = 0;
-    while (held.length - at >= LENGTH_BYTES) {
-      const length = new DataView(held.buffer, held.byteOffset + at).getInt32(0);
+    while (buffered.length - at >= LENGTH_BYTES) {
+      const length = new DataView(buffered.buffer, buffered.byteOffset + at).getInt32(0);
       const isHeader = length === HEADER_AS_LENGTH;
-      if (!begun && !isHeader) throw new SnappyError('it does not begin as a snappy stream does');
-      if (!isHeader && (length < 0 || length > BLOCK_BYTES_MAX))
+      if (!hasReadHeader && !isHeader) throw new SnappyError('it does not begin as a snappy stream does');
+      if (!isHeader && (length < 0 || length > MAX_BLOCK_BYTES))
         throw new SnappyError(`a snappy block of ${length} bytes`);
       const bytes = isHeader ? HEADER.length : LENGTH_BYTES + length;
-      if (held.length - at < bytes) break;
-      if (isHeader) checkMagic(held.subarray(at));
-      else yield snappyUnpack(held.subarray(at + LENGTH_BYTES, at + bytes), BLOCK_BYTES_MAX);
-      begun = true;
+      if (buffered.length - at < bytes) break;
+      if (isHeader) checkMagic(buffered.subarray(at));
+      else yield decompressSnappyBlock(buffered.subarray(at + LENGTH_BYTES, at + bytes), MAX_BLOCK_BYTES);
+      hasReadHeader = true;
       at += bytes;
     }
-    held = held.subarray(at);
+    buffered = buffered.subarray(at);
   }
-  if (held.length > 0 || !begun) throw new SnappyError('a snappy stream is cut short');
+  if (buffered.length > 0 || !hasReadHeader) throw new SnappyError('a snappy stream is cut short');
 }
 
 function checkMagic(bytes: Uint8Array): void {

@@ -4,23 +4,23 @@
  */
 
 import { adler32 } from '../../core/base/checksum.ts';
-import { concatBytes, NO_BYTES } from '../../core/base/bytes.ts';
+import { concatBytes, EMPTY_BYTES } from '../../core/base/bytes.ts';
 import { WireError } from '../../core/model/errors.ts';
 import { JuteReader, TruncatedError } from '../../core/wire/jute/jute-reader.ts';
-import type { Chunks } from './stream-codec.ts';
+import type { ByteChunks } from './stream-codec.ts';
 
 /** Signals that the buffer does not hold the whole value yet. Call `fill` and try again. */
-export const MORE = Symbol('more');
+export const NEED_MORE_DATA = Symbol('more');
 
 /** No single value in a snapshot is larger than this, regardless of jute.maxbuffer. */
-const VALUE_BYTES_MAX = 512 * 1024 * 1024;
+const MAX_VALUE_BYTES = 512 * 1024 * 1024;
 
-export class SnapshotFeed {
+export class SnapshotStreamReader {
   readonly #chunks: AsyncIterator<Uint8Array> | Iterator<Uint8Array>;
-  #window: Uint8Array = NO_BYTES;
-  #reader = new JuteReader(NO_BYTES);
+  #window: Uint8Array = EMPTY_BYTES;
+  #reader = new JuteReader(EMPTY_BYTES);
   /** The number of stream bytes that precede the buffered window. */
-  #passed = 0;
+  #windowStart = 0;
   /** The offset in the window up to which the checksum has been computed. */
   #summed = 0;
   #adler = 1;
@@ -28,13 +28,13 @@ export class SnapshotFeed {
   #missing = 1;
   #ended = false;
 
-  constructor(chunks: Chunks) {
+  constructor(chunks: ByteChunks) {
     this.#chunks = Symbol.asyncIterator in chunks ? chunks[Symbol.asyncIterator]() : chunks[Symbol.iterator]();
   }
 
   /** The offset of the next value in the uncompressed stream. */
   get offset(): number {
-    return this.#passed + this.#reader.offset;
+    return this.#windowStart + this.#reader.offset;
   }
 
   /** The number of buffered bytes that have not been read yet. */
@@ -54,7 +54,7 @@ export class SnapshotFeed {
    *
    * @throws WireError if the value is malformed or the stream ends inside it.
    */
-  take<T>(read: (reader: JuteReader) => T): T | typeof MORE {
+  tryRead<T>(read: (reader: JuteReader) => T): T | typeof NEED_MORE_DATA {
     const start = this.#reader.offset;
     try {
       return read(this.#reader);
@@ -62,7 +62,7 @@ export class SnapshotFeed {
       if (!(error instanceof TruncatedError) || this.#ended) throw error;
       this.#reader = new JuteReader(this.#window, start);
       this.#missing = error.missing;
-      return MORE;
+      return NEED_MORE_DATA;
     }
   }
 
@@ -73,9 +73,9 @@ export class SnapshotFeed {
    */
   async next<T>(read: (reader: JuteReader) => T): Promise<T> {
     for (;;) {
-      const value = this.take(read);
-      if (value !== MORE) return value;
-      await this.more();
+      const value = this.tryRead(read);
+      if (value !== NEED_MORE_DATA) return value;
+      await this.fill();
     }
   }
 
@@ -85,13 +85,13 @@ export class SnapshotFeed {
    *
    * @throws WireError if the value would exceed MAX_VALUE_BYTES.
    */
-  async more(): Promise<void> {
+  async fill(): Promise<void> {
     void this.adler;
     const unread = this.#window.subarray(this.#reader.offset);
-    if (unread.length + this.#missing > VALUE_BYTES_MAX)
-      throw new WireError(`a value of more than ${VALUE_BYTES_MAX} bytes`);
-    this.#passed += this.#reader.offset;
-    this.#window = concatBytes([unread, ...(await this.#atLeast(this.#missing))]);
+    if (unread.length + this.#missing > MAX_VALUE_BYTES)
+      throw new WireError(`a value of more than ${MAX_VALUE_BYTES} bytes`);
+    this.#windowStart += this.#reader.offset;
+    this.#window = concatBytes([unread, ...(await this.#readAtLeast(this.#missing))]);
     this.#missing = 1;
     this.#summed = 0;
     this.#reader = new JuteReader(this.#window);
@@ -106,15 +106,15 @@ export class SnapshotFeed {
    * Collects at least `bytes` bytes, or fewer at the end of the stream, so that a large value is not copied again for
    * every chunk.
    */
-  async #atLeast(bytes: number): Promise<readonly Uint8Array[]> {
+  async #readAtLeast(bytes: number): Promise<readonly Uint8Array[]> {
     const chunks: Uint8Array[] = [];
-    for (let have = 0; have < bytes && !this.#ended;) {
+    for (let received = 0; received < bytes && !this.#ended;) {
       const { done, value } = await this.#chunks.next();
       if (done === true) {
         this.#ended = true;
       } else {
         chunks.push(value);
-        have += value.length;
+        received += value.length;
       }
     }
     return chunks;

@@ -5,24 +5,24 @@ export const SNAPSHOT_MAGIC = 0x5a4b_534e;
 export const SNAPSHOT_VERSION = 2;
 export const SNAPSHOT_DBID = -1n;
 /** The path that marks the end of the znode list and the end of every checksum seal. */
-export const END_PATH = '/';
+export const SNAPSHOT_END_MARKER = '/';
 /** The size of a seal, which consists of an Adler-32 checksum (long) and the string "/". */
-export const SEAL_BYTES = 13;
+export const SNAPSHOT_SEAL_BYTES = 13;
 /** The size of the digest section: a zxid (long), the digest version (int) and the digest (long). */
-export const DIGEST_BYTES = 20;
+export const SNAPSHOT_DIGEST_BYTES = 20;
 /** The size of the last processed zxid, which is a long. */
 export const LAST_ZXID_BYTES = 8;
 /** A complete snapshot ends with these bytes, which encode the "/" of its last seal. */
-const LAST_BYTES: readonly number[] = [0, 0, 0, 1, 0x2f];
+const END_MARKER_BYTES: readonly number[] = [0, 0, 0, 1, 0x2f];
 /** Apache's server treats a shorter snapshot file as invalid (SnapStream.isValidCheckedStream). */
-export const SNAPSHOT_BYTES_MIN = 10;
+export const MIN_SNAPSHOT_BYTES = 10;
 
 /**
  * Returns whether a snapshot was written completely.
  *
  * @param tail At least the last 10 bytes of the file.
  */
-export function endsAsSnapshot(tail: Uint8Array): boolean {
-  if (tail.length < SNAPSHOT_BYTES_MIN) return false;
-  return LAST_BYTES.every((byte, i) => tail[tail.length - LAST_BYTES.length + i] === byte);
+export function hasSnapshotEndMarker(tail: Uint8Array): boolean {
+  if (tail.length < MIN_SNAPSHOT_BYTES) return false;
+  return END_MARKER_BYTES.every((byte, i) => tail[tail.length - END_MARKER_BYTES.length + i] === byte);
 }

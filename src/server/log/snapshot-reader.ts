@@ -4,9 +4,9 @@
  * fails.
  */
 
-import { NO_BYTES } from '../../core/base/bytes.ts';
+import { EMPTY_BYTES } from '../../core/base/bytes.ts';
 import { WireError } from '../../core/model/errors.ts';
-import { vector } from '../../core/wire/jute/codec.ts';
+import { defineVectorCodec } from '../../core/wire/jute/codec.ts';
 import type { JuteReader } from '../../core/wire/jute/jute-reader.ts';
 import { AclRecord } from '../../core/wire/records/shared.ts';
 import type {
@@ -16,18 +16,18 @@ import type {
   SnapshotTarget,
   ZxidDigest,
 } from '../txn/snapshot-content.ts';
-import type { Chunks } from './stream-codec.ts';
-import { DIGEST_BYTES, LAST_ZXID_BYTES, SEAL_BYTES, SNAPSHOT_MAGIC } from './snapshot-format.ts';
-import { MORE, SnapshotFeed } from './snapshot-feed.ts';
+import type { ByteChunks } from './stream-codec.ts';
+import { SNAPSHOT_DIGEST_BYTES, LAST_ZXID_BYTES, SNAPSHOT_SEAL_BYTES, SNAPSHOT_MAGIC } from './snapshot-format.ts';
+import { NEED_MORE_DATA, SnapshotStreamReader } from './snapshot-feed.ts';
 import { StorageError } from './storage-error.ts';
 
 const SLASH = 0x2f;
 /** The maximum number of bytes that can follow the first seal. */
-const TAIL_BYTES_MAX = DIGEST_BYTES + LAST_ZXID_BYTES + 2 * SEAL_BYTES;
+const MAX_TRAILER_BYTES = SNAPSHOT_DIGEST_BYTES + LAST_ZXID_BYTES + 2 * SNAPSHOT_SEAL_BYTES;
 
 type SnapshotContent = Pick<SnapshotTarget, 'addSession' | 'addAcl' | 'addNode'>;
 
-const aclList = vector(AclRecord);
+const aclList = defineVectorCodec(AclRecord);
 
 /**
  * Loads a snapshot file into the target.
@@ -36,25 +36,25 @@ const aclList = vector(AclRecord);
  * @param zxid The zxid in the file name.
  * @throws StorageError (SnapshotCorrupt) if the data is invalid. Other errors from the stream are passed on.
  */
-export async function readSnapshot(name: string, zxid: bigint, chunks: Chunks, target: SnapshotTarget): Promise<void> {
-  const feed = new SnapshotFeed(chunks);
+export async function readSnapshot(name: string, zxid: bigint, chunks: ByteChunks, target: SnapshotTarget): Promise<void> {
+  const input = new SnapshotStreamReader(chunks);
   try {
-    const magic = await feed.next((reader) => reader.int());
+    const magic = await input.next((reader) => reader.int());
     if (magic !== SNAPSHOT_MAGIC) throw new WireError('it does not begin as a snapshot does');
-    await feed.next((reader) => [reader.int(), reader.long()]);
-    await readContent(feed, target);
-    await checkSeal(feed);
-    target.finish(zxid, (await readTail(feed)).digest);
+    await input.next((reader) => [reader.int(), reader.long()]);
+    await readSnapshotContent(input, target);
+    await checkSeal(input);
+    target.finish(zxid, (await readTrailer(input)).digest);
   } catch (error) {
     if (!(error instanceof WireError)) throw error;
     throw new StorageError(
       'SnapshotCorrupt',
-      `${name} is damaged at byte ${feed.offset}: ${error.message}`,
+      `${name} is damaged at byte ${input.offset}: ${error.message}`,
       name,
-      feed.offset,
+      input.offset,
     );
   } finally {
-    await feed.close();
+    await input.close();
   }
 }
 
@@ -65,8 +65,8 @@ export async function readSnapshot(name: string, zxid: bigint, chunks: Chunks, t
  * @returns The zxid that the snapshot records (since 3.6) or the newest zxid of its znodes, whichever is higher.
  * @throws StorageError (SnapshotCorrupt) if the data is invalid.
  */
-export async function readNamelessSnapshot(chunks: Chunks, target: SnapshotTarget): Promise<bigint> {
-  const feed = new SnapshotFeed(chunks);
+export async function readUploadedSnapshot(chunks: ByteChunks, target: SnapshotTarget): Promise<bigint> {
+  const input = new SnapshotStreamReader(chunks);
   let newest = 0n;
   const content: SnapshotContent = {
     addSession: (session) => target.addSession(session),
@@ -77,26 +77,26 @@ export async function readNamelessSnapshot(chunks: Chunks, target: SnapshotTarge
     },
   };
   try {
-    const magic = await feed.next((reader) => reader.int());
+    const magic = await input.next((reader) => reader.int());
     if (magic !== SNAPSHOT_MAGIC) throw new WireError('it does not begin as a snapshot does');
-    await feed.next((reader) => [reader.int(), reader.long()]);
-    await readContent(feed, content);
-    await checkSeal(feed);
-    const { digest, lastZxid } = await readTail(feed);
-    const said = lastZxid ?? digest?.zxid ?? 0n;
-    const zxid = said > newest ? said : newest;
+    await input.next((reader) => [reader.int(), reader.long()]);
+    await readSnapshotContent(input, content);
+    await checkSeal(input);
+    const { digest, lastZxid } = await readTrailer(input);
+    const recordedZxid = lastZxid ?? digest?.zxid ?? 0n;
+    const zxid = recordedZxid > newest ? recordedZxid : newest;
     target.finish(zxid, digest);
     return zxid;
   } catch (error) {
     if (!(error instanceof WireError)) throw error;
     throw new StorageError(
       'SnapshotCorrupt',
-      `the snapshot is damaged at byte ${feed.offset}: ${error.message}`,
+      `the snapshot is damaged at byte ${input.offset}: ${error.message}`,
       null,
-      feed.offset,
+      input.offset,
     );
   } finally {
-    await feed.close();
+    await input.close();
   }
 }
 
@@ -105,35 +105,35 @@ export async function readNamelessSnapshot(chunks: Chunks, target: SnapshotTarge
  *
  * @throws WireError if the data is invalid.
  */
-export async function readContent(feed: SnapshotFeed, target: SnapshotContent): Promise<void> {
-  await readEach(feed, await feed.next(countOf), readSession, (session) => target.addSession(session));
-  await readEach(feed, await feed.next(countOf), readAcl, (acl) => target.addAcl(acl));
+export async function readSnapshotContent(input: SnapshotStreamReader, target: SnapshotContent): Promise<void> {
+  await readEach(input, await input.next(readCount), readSession, (session) => target.addSession(session));
+  await readEach(input, await input.next(readCount), readAcl, (acl) => target.addAcl(acl));
   for (;;) {
-    const node = feed.take(readNode);
-    if (node === MORE) await feed.more();
+    const node = input.tryRead(readNode);
+    if (node === NEED_MORE_DATA) await input.fill();
     else if (node === null) return;
     else target.addNode(node);
   }
 }
 
 async function readEach<T>(
-  feed: SnapshotFeed,
+  input: SnapshotStreamReader,
   count: number,
   read: (reader: JuteReader) => T,
   add: (item: T) => void,
 ): Promise<void> {
-  for (let left = count; left > 0;) {
-    const item = feed.take(read);
-    if (item === MORE) {
-      await feed.more();
+  for (let remaining = count; remaining > 0;) {
+    const item = input.tryRead(read);
+    if (item === NEED_MORE_DATA) {
+      await input.fill();
       continue;
     }
     add(item);
-    left--;
+    remaining--;
   }
 }
 
-function countOf(reader: JuteReader): number {
+function readCount(reader: JuteReader): number {
   const count = reader.int();
   if (count < 0) throw new WireError(`a count of ${count}`);
   return count;
@@ -149,7 +149,7 @@ function readAcl(reader: JuteReader): SnapshotAcl {
 
 /** @returns The znode, or null at the end of the znode list. */
 function readNode(reader: JuteReader): SnapshotNode | null {
-  const path = reader.buffer() ?? NO_BYTES;
+  const path = reader.buffer() ?? EMPTY_BYTES;
   if (path.length === 1 && path[0] === SLASH) return null;
   return {
     path,
@@ -168,31 +168,31 @@ function readNode(reader: JuteReader): SnapshotNode | null {
 }
 
 /** Reads the digest and the last zxid. Both are optional, because older servers do not write them. */
-async function readTail(
-  feed: SnapshotFeed,
+async function readTrailer(
+  input: SnapshotStreamReader,
 ): Promise<{ readonly digest: ZxidDigest | null; readonly lastZxid: bigint | null }> {
-  for (let before = -1; feed.remaining <= TAIL_BYTES_MAX && feed.remaining !== before;) {
-    before = feed.remaining;
-    await feed.more();
+  for (let before = -1; input.remaining <= MAX_TRAILER_BYTES && input.remaining !== before;) {
+    before = input.remaining;
+    await input.fill();
   }
   let digest: ZxidDigest | null = null;
   let lastZxid: bigint | null = null;
-  if (feed.remaining >= DIGEST_BYTES + SEAL_BYTES) {
-    digest = await feed.next((reader) => ({ zxid: reader.long(), digestVersion: reader.int(), digest: reader.long() }));
-    await checkSeal(feed);
+  if (input.remaining >= SNAPSHOT_DIGEST_BYTES + SNAPSHOT_SEAL_BYTES) {
+    digest = await input.next((reader) => ({ zxid: reader.long(), digestVersion: reader.int(), digest: reader.long() }));
+    await checkSeal(input);
   }
-  if (feed.remaining > 0) {
-    if (feed.remaining !== LAST_ZXID_BYTES + SEAL_BYTES) throw new WireError(`${feed.remaining} bytes too many`);
-    lastZxid = await feed.next((reader) => reader.long());
-    await checkSeal(feed);
+  if (input.remaining > 0) {
+    if (input.remaining !== LAST_ZXID_BYTES + SNAPSHOT_SEAL_BYTES) throw new WireError(`${input.remaining} bytes too many`);
+    lastZxid = await input.next((reader) => reader.long());
+    await checkSeal(input);
   }
   return { digest, lastZxid };
 }
 
 /** Reads a seal and verifies its checksum against all preceding bytes. */
-async function checkSeal(feed: SnapshotFeed): Promise<void> {
-  const actual = feed.adler;
-  const seal = await feed.next((reader) => ({ expected: reader.long(), end: reader.ustring() }));
+async function checkSeal(input: SnapshotStreamReader): Promise<void> {
+  const actual = input.adler;
+  const seal = await input.next((reader) => ({ expected: reader.long(), end: reader.ustring() }));
   if (seal.expected !== BigInt(actual)) throw new WireError('the checksum is wrong');
   if (seal.end !== '/') throw new WireError('a seal does not end as it should');
 }

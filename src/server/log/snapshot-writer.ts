@@ -5,25 +5,25 @@
 
 import { adler32 } from '../../core/base/checksum.ts';
 import { InvariantError } from '../../core/base/invariant.ts';
-import { ustring, vector } from '../../core/wire/jute/codec.ts';
+import { ustringCodec, defineVectorCodec } from '../../core/wire/jute/codec.ts';
 import { JuteWriter } from '../../core/wire/jute/jute-writer.ts';
 import { AclRecord } from '../../core/wire/records/shared.ts';
-import type { Compression, SnapshotCodecs } from './compression.ts';
-import type { Storage } from './storage.ts';
+import type { SnapshotCompression, SnapshotCodecs } from './compression.ts';
+import type { DataDirStorage } from './storage.ts';
 import { StorageError } from './storage-error.ts';
 import type { SnapshotNode, SnapshotSource } from '../txn/snapshot-content.ts';
-import { snapshotName } from './file-names.ts';
-import { END_PATH, SNAPSHOT_DBID, SNAPSHOT_MAGIC, SNAPSHOT_VERSION } from './snapshot-format.ts';
+import { formatSnapshotFileName } from './file-names.ts';
+import { SNAPSHOT_END_MARKER, SNAPSHOT_DBID, SNAPSHOT_MAGIC, SNAPSHOT_VERSION } from './snapshot-format.ts';
 
 const CHUNK_BYTES = 64 * 1024;
 /** Extra capacity for the entry that pushes a chunk over its target size. */
 const SLACK_BYTES = 4 * 1024;
 const ADLER_START = 1;
 
-const aclList = vector(AclRecord);
+const aclList = defineVectorCodec(AclRecord);
 
 /** Buffers the current chunk and tracks the checksum of all earlier chunks. */
-class Output {
+class ChunkWriter {
   writer = new JuteWriter(CHUNK_BYTES + SLACK_BYTES);
   adler = ADLER_START;
 
@@ -41,14 +41,14 @@ class Output {
   /** Writes a seal: the checksum so far, followed by "/". Call `take` first, so that the checksum is current. */
   seal(): void {
     this.writer.long(BigInt(this.adler));
-    ustring.write(this.writer, END_PATH);
+    ustringCodec.write(this.writer, SNAPSHOT_END_MARKER);
   }
 }
 
 /** Serializes the sections that a snapshot file and a SNAP to a learner have in common: sessions, ACLs and znodes. */
-export function* contentChunks(source: SnapshotSource): IterableIterator<Uint8Array> {
-  const out = new Output();
-  yield* content(out, source);
+export function* serializeSnapshotContent(source: SnapshotSource): IterableIterator<Uint8Array> {
+  const out = new ChunkWriter();
+  yield* writeContent(out, source);
   yield out.take();
 }
 
@@ -57,13 +57,13 @@ export function* contentChunks(source: SnapshotSource): IterableIterator<Uint8Ar
  *
  * @param withLastZxid Whether to append the last zxid, as servers do since 3.9. Older servers ignore it.
  */
-export function* snapshotChunks(source: SnapshotSource, withLastZxid = false): IterableIterator<Uint8Array> {
+export function* serializeSnapshotFile(source: SnapshotSource, withLastZxid = false): IterableIterator<Uint8Array> {
   try {
-    const out = new Output();
+    const out = new ChunkWriter();
     out.writer.int(SNAPSHOT_MAGIC);
     out.writer.int(SNAPSHOT_VERSION);
     out.writer.long(SNAPSHOT_DBID);
-    yield* content(out, source);
+    yield* writeContent(out, source);
     yield out.take();
     out.seal();
     // Read the digest only now, because it must describe the tree after all znodes have been written.
@@ -86,7 +86,7 @@ export function* snapshotChunks(source: SnapshotSource, withLastZxid = false): I
   }
 }
 
-function* content(out: Output, source: SnapshotSource): IterableIterator<Uint8Array> {
+function* writeContent(out: ChunkWriter, source: SnapshotSource): IterableIterator<Uint8Array> {
   out.writer.int(source.sessions.length);
   for (const session of source.sessions) {
     out.writer.long(session.id);
@@ -103,7 +103,7 @@ function* content(out: Output, source: SnapshotSource): IterableIterator<Uint8Ar
     writeNode(out.writer, node);
     if (out.full) yield out.take();
   }
-  ustring.write(out.writer, END_PATH);
+  ustringCodec.write(out.writer, SNAPSHOT_END_MARKER);
 }
 
 function writeNode(writer: JuteWriter, node: SnapshotNode): void {
@@ -122,8 +122,8 @@ function writeNode(writer: JuteWriter, node: SnapshotNode): void {
 }
 
 /** Options that determine the format of a snapshot file. */
-export interface SnapshotForm {
-  readonly compression: Compression;
+export interface SnapshotFormatOptions {
+  readonly compression: SnapshotCompression;
   readonly codecs: SnapshotCodecs;
   /** Whether to append the last zxid (serializeLastProcessedZxid.enabled). Defaults to false. */
   readonly withLastZxid?: boolean;
@@ -139,14 +139,14 @@ export interface SnapshotForm {
  *   transactions.
  */
 export async function writeSnapshot(
-  storage: Storage,
+  storage: DataDirStorage,
   source: SnapshotSource,
-  giveWay: () => Promise<void>,
-  { compression, codecs, withLastZxid = false }: SnapshotForm,
+  yieldToEventLoop: () => Promise<void>,
+  { compression, codecs, withLastZxid = false }: SnapshotFormatOptions,
 ): Promise<string> {
-  const name = snapshotName(source.zxid, codecs.ending(compression));
+  const name = formatSnapshotFileName(source.zxid, codecs.getExtension(compression));
   try {
-    await storage.writeWhole(name, codecs.pack(compression, politely(snapshotChunks(source, withLastZxid), giveWay)));
+    await storage.writeAtomically(name, codecs.compress(compression, yieldBetweenChunks(serializeSnapshotFile(source, withLastZxid), yieldToEventLoop)));
   } catch (error) {
     if (error instanceof InvariantError) throw error;
     throw new StorageError('WriteFailed', `${name} cannot be written: ${String(error)}`, name);
@@ -157,12 +157,12 @@ export async function writeSnapshot(
   return name;
 }
 
-async function* politely(
+async function* yieldBetweenChunks(
   chunks: IterableIterator<Uint8Array>,
-  giveWay: () => Promise<void>,
+  yieldToEventLoop: () => Promise<void>,
 ): AsyncIterableIterator<Uint8Array> {
   for (const chunk of chunks) {
     yield chunk;
-    await giveWay();
+    await yieldToEventLoop();
   }
 }

@@ -1,6 +1,6 @@
 /** Wraps I/O errors in a StorageError that names the affected file. */
 
-import type { Storage } from './storage.ts';
+import type { DataDirStorage } from './storage.ts';
 import { StorageError } from './storage-error.ts';
 
 /**
@@ -9,9 +9,9 @@ import { StorageError } from './storage-error.ts';
  * @param name The file name, or null for the directory itself.
  * @throws StorageError (ReadFailed) if the operation fails.
  */
-export async function reading<T>(name: string | null, answer: Promise<T>): Promise<T> {
+export async function wrapStorageRead<T>(name: string | null, operation: Promise<T>): Promise<T> {
   try {
-    return await answer;
+    return await operation;
   } catch (error) {
     throw new StorageError('ReadFailed', `${name ?? 'the data directory'} cannot be read: ${String(error)}`, name);
   }
@@ -22,9 +22,9 @@ export async function reading<T>(name: string | null, answer: Promise<T>): Promi
  *
  * @throws StorageError (WriteFailed) if the operation fails.
  */
-export async function repairing<T>(name: string, answer: Promise<T>): Promise<T> {
+export async function wrapStorageRepair<T>(name: string, operation: Promise<T>): Promise<T> {
   try {
-    return await answer;
+    return await operation;
   } catch (error) {
     throw new StorageError(
       'WriteFailed',
@@ -40,15 +40,15 @@ export async function repairing<T>(name: string, answer: Promise<T>): Promise<T>
  *
  * @throws StorageError (ReadFailed) on an I/O error.
  */
-export async function* chunksOf(
-  storage: Pick<Storage, 'stream'>,
+export async function* readFileChunks(
+  storage: Pick<DataDirStorage, 'stream'>,
   name: string,
   from = 0,
 ): AsyncIterableIterator<Uint8Array> {
   const chunks = storage.stream(name, from)[Symbol.asyncIterator]();
   try {
     for (;;) {
-      const { done, value } = await reading(name, chunks.next());
+      const { done, value } = await wrapStorageRead(name, chunks.next());
       if (done === true) return;
       yield value;
     }

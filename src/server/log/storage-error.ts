@@ -2,7 +2,7 @@
 
 import { ZooError } from '../../core/model/errors.ts';
 
-export type StorageProblem =
+export type StorageErrorCode =
   /** A log entry is corrupt. */
   | 'LogCorrupt'
   /** Transactions are missing from the sequence in the logs. */
@@ -24,13 +24,13 @@ export class StorageError extends ZooError {
   override readonly name = 'StorageError';
   readonly kind = 'weather';
   readonly retrySafe = false;
-  readonly code: StorageProblem;
+  readonly code: StorageErrorCode;
   /** The name of the affected file, or null if the error does not concern a specific file. */
   readonly file: string | null;
   /** The byte offset in the file, or null if the error concerns the whole file. */
   readonly offset: number | null;
 
-  constructor(code: StorageProblem, message: string, file: string | null = null, offset: number | null = null) {
+  constructor(code: StorageErrorCode, message: string, file: string | null = null, offset: number | null = null) {
     super(message);
     this.code = code;
     this.file = file;

@@ -13,7 +13,7 @@ export interface StorageFile {
   close(): Promise<void>;
 }
 
-export interface Storage {
+export interface DataDirStorage {
   /** Returns the file names in no particular order. */
   list(): Promise<readonly string[]>;
   read(name: string): Promise<Uint8Array>;
@@ -25,14 +25,14 @@ export interface Storage {
    * Creates a new file with its initial bytes, atomically and durably. The file must not exist yet. Atomicity matters
    * because Apache's server cannot start if a log has an incomplete header.
    */
-  create(name: string, first: Uint8Array): Promise<StorageFile>;
+  create(name: string, initialBytes: Uint8Array): Promise<StorageFile>;
   /** Writes a file atomically: it is written under a temporary name, synced and then renamed. */
-  writeWhole(name: string, parts: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<void>;
+  writeAtomically(name: string, parts: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<void>;
   /**
    * Truncates a file and makes the remainder durable. The bytes from `rewriteFrom` onward are written again, because
    * after a failed fsync the operating system may treat unwritten pages as written.
    */
-  truncate(name: string, bytes: number, doubtful?: number): Promise<void>;
+  truncate(name: string, bytes: number, rewriteFrom?: number): Promise<void>;
   remove(name: string): Promise<void>;
   size(name: string): Promise<number>;
   /** Returns the file's modification time in milliseconds since the Unix epoch. Not every storage supports it. */

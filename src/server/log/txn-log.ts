@@ -4,12 +4,12 @@
  */
 
 import { invariant } from '../../core/base/invariant.ts';
-import { formatId } from '../../core/model/zxid.ts';
-import type { Storage, StorageFile } from './storage.ts';
-import { logName } from './file-names.ts';
-import { LogBatch } from './log-batch.ts';
-import { LOG_HEADER_BYTES, logHeader } from './log-format.ts';
-import { BATCH_TXNS_MAX } from './log-tail.ts';
+import { formatHexId } from '../../core/model/zxid.ts';
+import type { DataDirStorage, StorageFile } from './storage.ts';
+import { formatLogFileName } from './file-names.ts';
+import { TxnLogBatch } from './log-batch.ts';
+import { LOG_HEADER_BYTES, encodeLogHeader } from './log-format.ts';
+import { MAX_TXNS_PER_SYNC } from './log-tail.ts';
 import { StorageError } from './storage-error.ts';
 
 export interface TxnLogOptions {
@@ -21,16 +21,16 @@ export interface TxnLogOptions {
   readonly fileBytesMax?: number;
 }
 
-const PREALLOCATE_BYTES = 64 * 1024 * 1024;
+const DEFAULT_PREALLOCATE_BYTES = 64 * 1024 * 1024;
 /** More space is preallocated when less than this is left (FilePadding). */
-const ROOM_LEFT_BYTES = 4096;
+const MIN_FREE_BYTES = 4096;
 
 /** Entries that belong to one file and have not been written to storage yet. */
 interface Segment {
   /** The name of the file to create, or null to continue the current file. */
   readonly begins: string | null;
   /** The batches are synced one by one, because recovery assumes that at most one batch is ever unsynced. */
-  readonly batches: LogBatch[];
+  readonly batches: TxnLogBatch[];
 }
 
 interface OpenFile {
@@ -40,13 +40,13 @@ interface OpenFile {
 }
 
 export class TxnLog {
-  readonly #storage: Storage;
+  readonly #storage: DataDirStorage;
   readonly #preallocateBytes: number;
   readonly #forceSync: boolean;
   readonly #fileBytesMax: number;
-  #waiting: Segment[] = [];
+  #pendingSegments: Segment[] = [];
   /** A batch that has been written and can be reused. */
-  #spare: LogBatch | null = null;
+  #spare: TxnLogBatch | null = null;
   #open: OpenFile | null = null;
   #rolled = true;
   #fileBytes = 0;
@@ -57,9 +57,9 @@ export class TxnLog {
   #next: Promise<void> | null = null;
   #failure: StorageError | null = null;
 
-  constructor(storage: Storage, options: TxnLogOptions = {}) {
+  constructor(storage: DataDirStorage, options: TxnLogOptions = {}) {
     this.#storage = storage;
-    this.#preallocateBytes = options.preallocateBytes ?? PREALLOCATE_BYTES;
+    this.#preallocateBytes = options.preallocateBytes ?? DEFAULT_PREALLOCATE_BYTES;
     this.#forceSync = options.forceSync ?? true;
     this.#fileBytesMax = options.fileBytesMax ?? 0;
   }
@@ -81,7 +81,7 @@ export class TxnLog {
 
   /** Whether all appended transactions are durable. */
   get idle(): boolean {
-    return this.#waiting.length === 0 && this.#running === null;
+    return this.#pendingSegments.length === 0 && this.#running === null;
   }
 
   /**
@@ -92,12 +92,12 @@ export class TxnLog {
    */
   append(bytes: Uint8Array, zxid: bigint): void {
     // Check before calling `invariant`: this is a hot path, and building the messages costs more than the append.
-    if (bytes.length === 0) invariant(false, `an empty transaction ${formatId(zxid)}`);
+    if (bytes.length === 0) invariant(false, `an empty transaction ${formatHexId(zxid)}`);
     if (this.#lastZxid !== null && zxid <= this.#lastZxid)
-      invariant(false, `${formatId(zxid)} logged after ${formatId(this.#lastZxid)}`);
+      invariant(false, `${formatHexId(zxid)} logged after ${formatHexId(this.#lastZxid)}`);
     this.#lastZxid = zxid;
-    if (this.#rolled) this.#begin(logName(zxid));
-    const entryBytes = this.#batch().add(bytes);
+    if (this.#rolled) this.#startSegment(formatLogFileName(zxid));
+    const entryBytes = this.#currentBatch().add(bytes);
     this.#fileBytes += entryBytes;
     this.#bytesAppended += entryBytes;
     if (this.#fileBytesMax > 0 && this.#fileBytes > this.#fileBytesMax) this.#rolled = true;
@@ -138,19 +138,19 @@ export class TxnLog {
     }
   }
 
-  #begin(name: string): void {
+  #startSegment(name: string): void {
     this.#rolled = false;
-    this.#waiting.push({ begins: name, batches: [] });
+    this.#pendingSegments.push({ begins: name, batches: [] });
     this.#fileBytes = LOG_HEADER_BYTES;
   }
 
   /** Returns the batch that receives the next transaction. */
-  #batch(): LogBatch {
-    if (this.#waiting.length === 0) this.#waiting.push({ begins: null, batches: [] });
-    const { batches } = this.#waiting.at(-1) as Segment;
+  #currentBatch(): TxnLogBatch {
+    if (this.#pendingSegments.length === 0) this.#pendingSegments.push({ begins: null, batches: [] });
+    const { batches } = this.#pendingSegments.at(-1) as Segment;
     const last = batches.at(-1);
-    if (last !== undefined && last.count < BATCH_TXNS_MAX) return last;
-    const fresh = this.#spare ?? new LogBatch();
+    if (last !== undefined && last.count < MAX_TXNS_PER_SYNC) return last;
+    const fresh = this.#spare ?? new TxnLogBatch();
     this.#spare = null;
     batches.push(fresh);
     return fresh;
@@ -163,9 +163,9 @@ export class TxnLog {
 
   #start(): Promise<void> {
     if (this.#failure !== null) return Promise.reject(this.#failure);
-    if (this.#waiting.length === 0) return Promise.resolve();
-    const segments = this.#waiting;
-    this.#waiting = [];
+    if (this.#pendingSegments.length === 0) return Promise.resolve();
+    const segments = this.#pendingSegments;
+    this.#pendingSegments = [];
     const running = this.#write(segments).finally(() => {
       this.#running = null;
     });
@@ -176,10 +176,10 @@ export class TxnLog {
   async #write(segments: readonly Segment[]): Promise<void> {
     try {
       for (const segment of segments) {
-        if (segment.begins !== null) await this.#change(segment.begins);
+        if (segment.begins !== null) await this.#switchFile(segment.begins);
         for (const [at, batch] of segment.batches.entries()) {
           if (at > 0 && this.#forceSync) await this.#open?.file.sync();
-          await this.#put(batch.bytes);
+          await this.#appendToFile(batch.bytes);
           batch.clear();
           this.#spare = batch;
         }
@@ -195,31 +195,31 @@ export class TxnLog {
     }
   }
 
-  async #change(name: string): Promise<void> {
-    const before = this.#open;
+  async #switchFile(name: string): Promise<void> {
+    const previous = this.#open;
     this.#open = null;
-    if (before !== null) {
-      if (this.#forceSync) await before.file.sync();
-      await before.file.close();
+    if (previous !== null) {
+      if (this.#forceSync) await previous.file.sync();
+      await previous.file.close();
     }
-    this.#open = { file: await this.#storage.create(name, logHeader()), written: LOG_HEADER_BYTES, size: 0 };
+    this.#open = { file: await this.#storage.create(name, encodeLogHeader()), written: LOG_HEADER_BYTES, size: 0 };
   }
 
-  async #put(bytes: Uint8Array): Promise<void> {
+  async #appendToFile(bytes: Uint8Array): Promise<void> {
     const open = this.#open;
     invariant(open !== null, 'a log entry without a file');
     const end = open.written + bytes.length;
-    await this.#makeRoom(open, end);
+    await this.#preallocate(open, end);
     await open.file.append(bytes);
     open.written = end;
   }
 
-  async #makeRoom(open: OpenFile, end: number): Promise<void> {
+  async #preallocate(open: OpenFile, end: number): Promise<void> {
     const step = this.#preallocateBytes;
-    if (step <= 0 || end + ROOM_LEFT_BYTES < open.size) return;
+    if (step <= 0 || end + MIN_FREE_BYTES < open.size) return;
     // As in Apache's server, the initial size is the header plus one step, and the file then grows in whole steps.
     const base = open.size === 0 ? LOG_HEADER_BYTES : open.size;
-    const steps = Math.max(1, Math.ceil((end + ROOM_LEFT_BYTES - base) / step));
+    const steps = Math.max(1, Math.ceil((end + MIN_FREE_BYTES - base) / step));
     open.size = base + steps * step;
     await open.file.preallocate(open.size);
   }

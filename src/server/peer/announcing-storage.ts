@@ -3,25 +3,25 @@
  * created.
  */
 
-import { epochOf } from '../../core/model/zxid.ts';
-import { logsOf } from '../log/file-names.ts';
-import type { Storage } from '../log/storage.ts';
+import { getZxidEpoch } from '../../core/model/zxid.ts';
+import { filterLogFiles } from '../log/file-names.ts';
+import type { DataDirStorage } from '../log/storage.ts';
 
 /** @param announce Records the epoch on disk. See `EpochFiles.announce`. */
-export function announcing(storage: Storage, announce: (epoch: number) => Promise<void>): Storage {
+export function withEpochAnnouncement(storage: DataDirStorage, announce: (epoch: number) => Promise<void>): DataDirStorage {
   return {
     list: () => storage.list(),
     read: (name) => storage.read(name),
     readTail: (name, bytes) => storage.readTail(name, bytes),
     stream: (name, from) => storage.stream(name, from),
-    writeWhole: (name, parts) => storage.writeWhole(name, parts),
-    truncate: (name, bytes, doubtful) => storage.truncate(name, bytes, doubtful),
+    writeAtomically: (name, parts) => storage.writeAtomically(name, parts),
+    truncate: (name, bytes, rewriteFrom) => storage.truncate(name, bytes, rewriteFrom),
     remove: (name) => storage.remove(name),
     size: (name) => storage.size(name),
-    async create(name, first) {
-      const [log] = logsOf([name]);
-      if (log !== undefined) await announce(epochOf(log.zxid));
-      return storage.create(name, first);
+    async create(name, initialBytes) {
+      const [log] = filterLogFiles([name]);
+      if (log !== undefined) await announce(getZxidEpoch(log.zxid));
+      return storage.create(name, initialBytes);
     },
   };
 }

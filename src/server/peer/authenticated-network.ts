@@ -5,12 +5,12 @@
 
 import type { CancelTimer, Clock } from '../../core/base/clock.ts';
 import type { Logger } from '../../core/base/logger.ts';
-import { RepeatedLines } from '../../core/base/repeated-lines.ts';
+import { DeduplicatingLogger } from '../../core/base/repeated-lines.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
 import type { QuorumNetwork } from './quorum-network.ts';
-import type { AuthEnd, AuthExchange, AuthProgress, PeerAuth } from '../replication/quorum/peer-auth.ts';
+import type { PeerAuthResult, PeerAuthExchange, PeerAuthProgress, PeerAuthenticator } from '../replication/quorum/peer-auth.ts';
 
-export interface AuthenticationParts {
+export interface QuorumAuthDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   /** The timeout for the whole authentication exchange. */
@@ -21,48 +21,48 @@ export interface AuthenticationParts {
  * Wraps a network so that every quorum port connection starts with authentication. The election port authenticates
  * separately, after its initial message.
  */
-export function authenticatedNetwork(
+export function withQuorumAuthentication(
   network: QuorumNetwork,
-  auth: PeerAuth,
-  parts: AuthenticationParts,
+  auth: PeerAuthenticator,
+  parts: QuorumAuthDeps,
 ): QuorumNetwork {
-  const lines = new RepeatedLines(parts.logger, () => parts.clock.monotonicMs());
+  const warnings = new DeduplicatingLogger(parts.logger, () => parts.clock.monotonicMs());
   return {
     election: (onInput) => network.election(onInput),
-    async listen(at, accept) {
-      const waiting = new Set<ProvingHandler>();
-      const listener = await network.listen(at, (socket) => {
-        const handler = new ProvingHandler(socket, auth.called(), parts, accept, (reason) => {
-          lines.warn(`learner ${socket.remoteAddress}`, 'a learner is not let in', {
+    async listen(address, accept) {
+      const pendingHandlers = new Set<AuthenticatingHandler>();
+      const listener = await network.listen(address, (socket) => {
+        const handler = new AuthenticatingHandler(socket, auth.createIncomingExchange(), parts, accept, (reason) => {
+          warnings.warn(`learner ${socket.remoteAddress}`, 'a learner is not let in', {
             remote: socket.remoteAddress,
             reason,
           });
         });
-        waiting.add(handler);
-        handler.decided = () => waiting.delete(handler);
+        pendingHandlers.add(handler);
+        handler.onSettled = () => pendingHandlers.delete(handler);
         return handler;
       });
       return {
         ...listener,
         close: () => {
           // Closing a port waits for all its connections, so drop the unauthenticated ones, which no other code tracks.
-          for (const handler of waiting) handler.abandon();
+          for (const handler of pendingHandlers) handler.abandon();
           return listener.close();
         },
       };
     },
     connect(options, onOpen, onFail) {
-      const { caller } = auth;
-      if (caller === null) {
+      const { createOutgoingExchange } = auth;
+      if (createOutgoingExchange === null) {
         network.connect(options, onOpen, onFail);
         return;
       }
       network.connect(
         options,
         (socket) =>
-          new ProvingHandler(socket, caller(), parts, onOpen, (reason) => {
+          new AuthenticatingHandler(socket, createOutgoingExchange(), parts, onOpen, (reason) => {
             const { host, port } = options.to;
-            lines.warn(`leader ${host}:${port}`, 'a leader does not let this server in', {
+            warnings.warn(`leader ${host}:${port}`, 'a leader does not let this server in', {
               leader: `${host}:${port}`,
               reason,
             });
@@ -75,21 +75,21 @@ export function authenticatedNetwork(
 }
 
 /** Runs the authentication exchange on a connection, and then forwards all events to the real handler. */
-class ProvingHandler implements SocketHandler {
+class AuthenticatingHandler implements SocketHandler {
   readonly #socket: ClientSocket;
-  readonly #exchange: AuthExchange;
+  readonly #exchange: PeerAuthExchange;
   readonly #open: (socket: ClientSocket) => SocketHandler | null;
   readonly #fail: (reason: string) => void;
   readonly #cancelTimer: CancelTimer;
   #inner: SocketHandler | null = null;
-  #over = false;
+  #isSettled = false;
   /** Called when authentication has succeeded, failed or been abandoned. */
-  decided: () => void = () => undefined;
+  onSettled: () => void = () => undefined;
 
   constructor(
     socket: ClientSocket,
-    exchange: AuthExchange,
-    { clock, timeoutMs }: AuthenticationParts,
+    exchange: PeerAuthExchange,
+    { clock, timeoutMs }: QuorumAuthDeps,
     open: (socket: ClientSocket) => SocketHandler | null,
     fail: (reason: string) => void,
   ) {
@@ -97,13 +97,13 @@ class ProvingHandler implements SocketHandler {
     this.#exchange = exchange;
     this.#open = open;
     this.#fail = fail;
-    this.#cancelTimer = clock.after(timeoutMs, () => this.#end(exchange.giveUp('it took too long')));
-    this.#go(exchange.begin());
+    this.#cancelTimer = clock.after(timeoutMs, () => this.#end(exchange.abort('it took too long')));
+    this.#applyProgress(exchange.begin());
   }
 
   onData(chunk: Uint8Array): void {
     if (this.#inner !== null) this.#inner.onData(chunk);
-    else if (!this.#over) this.#go(this.#exchange.push(chunk));
+    else if (!this.#isSettled) this.#applyProgress(this.#exchange.push(chunk));
   }
 
   onDrain(): void {
@@ -112,7 +112,7 @@ class ProvingHandler implements SocketHandler {
 
   onClose(): void {
     if (this.#inner !== null) this.#inner.onClose();
-    else if (!this.#over) {
+    else if (!this.#isSettled) {
       this.#settle();
       this.#fail('the connection was closed before it was known who is there');
     }
@@ -120,24 +120,24 @@ class ProvingHandler implements SocketHandler {
 
   /** Closes the connection without reporting a failure, because the result is no longer needed. */
   abandon(): void {
-    if (this.#over) return;
+    if (this.#isSettled) return;
     this.#settle();
     this.#socket.destroy();
   }
 
   #settle(): void {
-    this.#over = true;
+    this.#isSettled = true;
     this.#cancelTimer();
-    this.decided();
+    this.onSettled();
   }
 
-  #go({ send, end }: AuthProgress): void {
+  #applyProgress({ send, end }: PeerAuthProgress): void {
     for (const bytes of send) this.#socket.write(bytes);
     if (end !== null) this.#end(end);
   }
 
-  #end(end: AuthEnd): void {
-    if (this.#over) return;
+  #end(end: PeerAuthResult): void {
+    if (this.#isSettled) return;
     this.#settle();
     if (!end.passed) {
       // Close gracefully, so that the peer receives the last message, which reports the rejection.

@@ -1,6 +1,6 @@
 /** An asynchronous queue of byte chunks. It reports when it is full, so that the producer can pause. */
 
-const FULL_BYTES = 4 * 1024 * 1024;
+const HIGH_WATER_BYTES = 4 * 1024 * 1024;
 
 export class ByteQueue implements AsyncIterable<Uint8Array> {
   readonly #onFull: (full: boolean) => void;
@@ -18,7 +18,7 @@ export class ByteQueue implements AsyncIterable<Uint8Array> {
     if (chunk.length === 0) return;
     this.#chunks.push(chunk);
     this.#bytes += chunk.length;
-    this.#setFull(this.#bytes > FULL_BYTES);
+    this.#setFull(this.#bytes > HIGH_WATER_BYTES);
     this.#wake();
   }
 
@@ -41,7 +41,7 @@ export class ByteQueue implements AsyncIterable<Uint8Array> {
       const chunk = this.#chunks.shift();
       if (chunk !== undefined) {
         this.#bytes -= chunk.length;
-        this.#setFull(this.#bytes > FULL_BYTES);
+        this.#setFull(this.#bytes > HIGH_WATER_BYTES);
         yield chunk;
       } else if (this.#ended) return;
       else {

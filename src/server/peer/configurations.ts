@@ -8,14 +8,14 @@ import { ErrorCode } from '../../core/model/error-code.ts';
 import { KeeperError } from '../../core/model/errors.ts';
 import { decodeUtf8, encodeUtf8 } from '../../core/base/text.ts';
 import { ConfigError } from '../config/config-error.ts';
-import type { Reconfigure } from '../processors/prepare/prepare-context.ts';
-import type { Memberships } from '../replication/election/memberships.ts';
-import { readAgreed } from '../replication/quorum/agreed.ts';
-import { formatMembership, sameMembership, type Membership } from '../replication/quorum/membership.ts';
-import { nextMembership } from '../replication/quorum/reconfigure.ts';
-import { formatServerSpec, withoutClients, type MemberRole } from '../replication/quorum/server-spec.ts';
+import type { ReconfigHandler } from '../processors/prepare/prepare-context.ts';
+import type { ActiveAndPendingConfigs } from '../replication/election/memberships.ts';
+import { parseMembershipLeniently } from '../replication/quorum/agreed.ts';
+import { formatMembership, isSameMembership, type EnsembleMembership } from '../replication/quorum/membership.ts';
+import { applyMembershipChange } from '../replication/quorum/reconfigure.ts';
+import { formatServerSpec, omitClientAddresses, type MemberRole } from '../replication/quorum/server-spec.ts';
 
-export interface ConfigurationsOptions {
+export interface QuorumConfigTrackerOptions {
   readonly reconfigEnabled: boolean;
   readonly standaloneEnabled: boolean;
   /** Receives a warning if a configuration cannot be fully parsed. Tests may omit it. */
@@ -23,22 +23,22 @@ export interface ConfigurationsOptions {
 }
 
 /** Stores dynamic configuration files next to zoo.cfg, as Apache's server does. */
-export interface ConfigFiles {
+export interface DynamicConfigFiles {
   /** Saves a proposed configuration as `.dynamic.next`. */
   saveNext(text: string): void;
   /** Returns the last proposed configuration that is not active yet, or null if there is none. */
   next(): string | null;
   /** Deletes a proposed configuration that was never committed. */
-  forgetNext(): void;
+  deleteNext(): void;
   /** Saves the active configuration as `.dynamic.<version>` and points zoo.cfg to that file. */
-  saveCurrent(membership: Membership): void;
+  saveCurrent(membership: EnsembleMembership): void;
 }
 
 /** The effect that activating a configuration has on this server. */
-export interface Activation {
+export interface ConfigActivation {
   /** Whether this server must end its epoch, and then follow the designated leader or start an election. */
   readonly major: boolean;
-  readonly previous: Membership;
+  readonly previous: EnsembleMembership;
 }
 
 /**
@@ -50,67 +50,67 @@ export interface Activation {
  * @param next The contents of the `.dynamic.next` file.
  * @param lastZxid The last logged zxid. An unlogged configuration with a version at or below it was never committed.
  */
-export function lastSeenAtStart(logged: string | null, next: string | null, lastZxid: bigint): Membership | null {
+export function findLastSeenConfig(logged: string | null, next: string | null, lastZxid: bigint): EnsembleMembership | null {
   const [fromLog = null, fromFile = null] = [logged, next].map((text) => {
-    const read = text === null ? '' : readAgreed(text);
-    return typeof read === 'string' ? null : read;
+    const parsed = text === null ? '' : parseMembershipLeniently(text);
+    return typeof parsed === 'string' ? null : parsed;
   });
   return fromFile !== null && fromFile.version > lastZxid && fromFile.version > (fromLog?.version ?? 0n)
     ? fromFile
     : fromLog;
 }
 
-export class Configurations {
-  readonly #options: ConfigurationsOptions;
-  readonly #files: ConfigFiles | null;
-  readonly #onChange: (memberships: Memberships) => void;
-  #current: Membership;
-  #lastSeen: Membership;
+export class QuorumConfigTracker {
+  readonly #options: QuorumConfigTrackerOptions;
+  readonly #files: DynamicConfigFiles | null;
+  readonly #onChange: (memberships: ActiveAndPendingConfigs) => void;
+  #current: EnsembleMembership;
+  #lastSeen: EnsembleMembership;
   /** The last configuration that was reported as not fully parsed, so that the warning is not repeated. */
-  #toldOf: Membership | null = null;
+  #lastWarned: EnsembleMembership | null = null;
 
   /** @param lastSeen The last seen configuration from the tree or the disk, or null to use the active one. */
   constructor(
-    current: Membership,
-    lastSeen: Membership | null,
-    options: ConfigurationsOptions,
-    files: ConfigFiles | null,
-    onChange: (memberships: Memberships) => void,
+    current: EnsembleMembership,
+    lastSeen: EnsembleMembership | null,
+    options: QuorumConfigTrackerOptions,
+    files: DynamicConfigFiles | null,
+    onChange: (memberships: ActiveAndPendingConfigs) => void,
   ) {
     this.#current = current;
     this.#lastSeen = lastSeen !== null && lastSeen.version > current.version ? lastSeen : current;
     this.#options = options;
     this.#files = files;
     this.#onChange = onChange;
-    this.#tellUnread();
+    this.#warnIfUnparsed();
   }
 
-  #changed(): void {
-    this.#tellUnread();
+  #notifyChange(): void {
+    this.#warnIfUnparsed();
     this.#onChange(this.memberships);
   }
 
   /** Warns about a configuration that cannot be fully parsed, so the operator knows why this server never leads. */
-  #tellUnread(): void {
-    const which = [this.#lastSeen, this.#current].find(({ unread }) => unread !== null) ?? null;
-    if (which === null || which === this.#toldOf) return;
-    this.#toldOf = which;
+  #warnIfUnparsed(): void {
+    const unparsed = [this.#lastSeen, this.#current].find(({ unread }) => unread !== null) ?? null;
+    if (unparsed === null || unparsed === this.#lastWarned) return;
+    this.#lastWarned = unparsed;
     this.#options.logger?.log(
       'warn',
       'this server follows and does not stand for election: it cannot read all of the configuration that the ensemble has agreed on, which a later version may have made',
-      { problem: which.unread?.problem, version: which.version },
+      { problem: unparsed.unread?.problem, version: unparsed.version },
     );
   }
 
-  get current(): Membership {
+  get current(): EnsembleMembership {
     return this.#current;
   }
 
-  get lastSeen(): Membership {
+  get lastSeen(): EnsembleMembership {
     return this.#lastSeen;
   }
 
-  get memberships(): Memberships {
+  get memberships(): ActiveAndPendingConfigs {
     return { current: this.#current, lastSeen: this.#lastSeen };
   }
 
@@ -124,11 +124,11 @@ export class Configurations {
    * version if reconfigEnabled is off (QuorumPeer.setLastSeenQuorumVerifier), because a restarted leader would forget
    * the version that it gave its followers and then reject them.
    */
-  see(membership: Membership): void {
+  setLastSeen(membership: EnsembleMembership): void {
     if (!this.#options.reconfigEnabled || membership.version <= this.#lastSeen.version) return;
     this.#lastSeen = membership;
     this.#files?.saveNext(formatMembership(membership));
-    this.#changed();
+    this.#notifyChange();
   }
 
   /**
@@ -137,20 +137,20 @@ export class Configurations {
    *
    * @param logged The current data of the config znode, or null if there is none.
    */
-  relearn(logged: Uint8Array | null): void {
+  resetLastSeen(logged: Uint8Array | null): void {
     if (!this.#options.reconfigEnabled) return;
-    const read = logged === null ? null : this.read(decodeUtf8(logged));
-    const seen = read !== null && read.version > this.#current.version ? read : this.#current;
+    const parsed = logged === null ? null : this.parse(decodeUtf8(logged));
+    const seen = parsed !== null && parsed.version > this.#current.version ? parsed : this.#current;
     if (seen.version === this.#lastSeen.version) return;
     this.#lastSeen = seen;
-    this.#files?.forgetNext();
-    this.#changed();
+    this.#files?.deleteNext();
+    this.#notifyChange();
   }
 
   /** Parses a configuration from the leader. Returns null if the text is invalid. */
-  read(text: string): Membership | null {
-    const read = readAgreed(text);
-    return typeof read === 'string' ? null : read;
+  parse(text: string): EnsembleMembership | null {
+    const parsed = parseMembershipLeniently(text);
+    return typeof parsed === 'string' ? null : parsed;
   }
 
   /**
@@ -159,15 +159,15 @@ export class Configurations {
    * @param leader The id of the current leader.
    * @param designated The id of the next leader, or null if an election decides.
    */
-  activate(next: Membership, sid: bigint, leader: bigint, designated: bigint | null): Activation {
+  activate(next: EnsembleMembership, sid: bigint, leader: bigint, designated: bigint | null): ConfigActivation {
     const previous = this.#current;
     if (!this.#options.reconfigEnabled || next.version <= previous.version) return { major: false, previous };
-    this.see(next);
+    this.setLastSeen(next);
     this.#current = next;
     if (this.#lastSeen.version <= next.version) this.#lastSeen = next;
     this.#files?.saveCurrent(next);
-    this.#changed();
-    if (sameMembership({ ...previous, version: next.version - 1n }, next)) return { major: false, previous };
+    this.#notifyChange();
+    if (isSameMembership({ ...previous, version: next.version - 1n }, next)) return { major: false, previous };
     const roleChanged = roleIn(previous, sid) !== roleIn(next, sid);
     const leaderChanged = designated === null ? !keepsLeader(previous, next, leader) : designated !== leader;
     return { major: roleChanged || leaderChanged, previous };
@@ -178,7 +178,7 @@ export class Configurations {
    *
    * @param synced Returns the synchronized servers, which count toward the new configuration's quorum.
    */
-  judge(synced: () => ReadonlySet<bigint>): Reconfigure {
+  createReconfigHandler(synced: () => ReadonlySet<bigint>): ReconfigHandler {
     return (request, zxid) => {
       if (this.pending) throw new KeeperError(ErrorCode.ReconfigInProgress);
       if (request.curConfigId !== -1n && request.curConfigId !== this.#lastSeen.version)
@@ -189,9 +189,9 @@ export class Configurations {
     };
   }
 
-  #next(request: Parameters<Reconfigure>[0], zxid: bigint): Membership {
+  #next(request: Parameters<ReconfigHandler>[0], zxid: bigint): EnsembleMembership {
     try {
-      return nextMembership(this.#lastSeen, request, zxid, this.#options);
+      return applyMembershipChange(this.#lastSeen, request, zxid, this.#options);
     } catch (error) {
       if (error instanceof ConfigError) throw new KeeperError(ErrorCode.BadArguments);
       throw error;
@@ -204,8 +204,8 @@ export class Configurations {
  * voter at the same address. Otherwise the voter with the highest acknowledged zxid is chosen.
  */
 export function designateLeader(
-  next: Membership,
-  previous: Membership,
+  next: EnsembleMembership,
+  previous: EnsembleMembership,
   sid: bigint,
   acked: ReadonlyMap<bigint, bigint>,
 ): bigint {
@@ -225,19 +225,19 @@ export function designateLeader(
  * A server outside the configuration acts as a non-voting follower, so joining or leaving does not end its epoch
  * (QuorumPeer.updateLearnerType).
  */
-function roleIn({ members }: Membership, sid: bigint): MemberRole {
+function roleIn({ members }: EnsembleMembership, sid: bigint): MemberRole {
   return members.get(sid)?.role ?? 'participant';
 }
 
 /** Returns whether the leader is a voter in both configurations and has the same quorum address in both. */
-function keepsLeader(previous: Membership, next: Membership, leader: bigint): boolean {
+function keepsLeader(previous: EnsembleMembership, next: EnsembleMembership, leader: bigint): boolean {
   const [before, after] = [previous, next].map(({ members, verifier }) =>
     verifier.isVoter(leader) ? members.get(leader) : undefined,
   );
   if (before === undefined || after === undefined) return false;
   const quorumAddress = (spec: typeof before): string =>
     formatServerSpec({
-      ...withoutClients(spec),
+      ...omitClientAddresses(spec),
       addresses: spec.addresses.map((one) => ({ ...one, electionPort: 0 })),
     });
   return quorumAddress(before) === quorumAddress(after);

@@ -1,16 +1,16 @@
 /** Creates the leader state machine for one epoch from the server's settings and stored state. */
 
-import { Leader } from '../replication/leader/leader.ts';
+import { LeaderStateMachine } from '../replication/leader/leader.ts';
 import { designateLeader } from './configurations.ts';
-import type { PeerEpochParts } from './peer-epoch.ts';
+import type { PeerEpochDeps } from './peer-epoch.ts';
 
 /** @param configText Returns the configuration to send with NEWLEADER in the given epoch. */
 export function createLeader(
-  { sid, stored, configurations, limits, settings }: PeerEpochParts,
+  { sid, stored, configurations, limits, settings }: PeerEpochDeps,
   configText: (epoch: number) => string,
-): Leader {
+): LeaderStateMachine {
   const { snapshotSizeFactor, forceSnapshot, snapsMax: snap, diffsMax: diff } = settings.sync;
-  return new Leader({
+  return new LeaderStateMachine({
     ...limits,
     sid,
     rule: configurations.current.verifier,

@@ -6,7 +6,7 @@ import type { Clock } from '../../core/base/clock.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import type { ElectionNetwork } from './quorum-network.ts';
 
-export interface ElectionPort {
+export interface ElectionPortOptions {
   /** The address to bind to, or null for all addresses. */
   readonly host: string | null;
   readonly port: number;
@@ -14,12 +14,12 @@ export interface ElectionPort {
   readonly attempts: number;
 }
 
-const BETWEEN_MS = 1_000;
+const BIND_RETRY_MS = 1_000;
 
 /** @throws ListenError if the port is still in use at the last attempt. */
 export async function listenForElections(
   network: ElectionNetwork,
-  { host, port, attempts }: ElectionPort,
+  { host, port, attempts }: ElectionPortOptions,
   { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
 ): Promise<void> {
   for (let attempt = 1; ; attempt++) {
@@ -30,6 +30,6 @@ export async function listenForElections(
       if (attempt === attempts) throw error;
       logger.log('warn', 'the election port cannot be listened on yet', { error, attempt });
     }
-    await new Promise<void>((resolve) => void clock.after(BETWEEN_MS, resolve));
+    await new Promise<void>((resolve) => void clock.after(BIND_RETRY_MS, resolve));
   }
 }

@@ -2,12 +2,12 @@
 
 import type { CancelTimer } from '../../core/base/clock.ts';
 import type { PeerConfig } from '../config/server-config.ts';
-import type { Outcome } from '../replication/election/election-effects.ts';
-import { ElectionPeer, type ElectionInput } from '../replication/election/election-peer.ts';
-import { ELECTION_DEFAULTS, type Standing } from '../replication/election/fast-leader-election.ts';
-import type { Memberships } from '../replication/election/memberships.ts';
-import type { Membership } from '../replication/quorum/membership.ts';
-import type { PeerAuth } from '../replication/quorum/peer-auth.ts';
+import type { ElectionOutcome } from '../replication/election/election-effects.ts';
+import { ElectionStateMachine, type ElectionInput } from '../replication/election/election-peer.ts';
+import { ELECTION_DEFAULTS, type LocalHistoryState } from '../replication/election/fast-leader-election.ts';
+import type { ActiveAndPendingConfigs } from '../replication/election/memberships.ts';
+import type { EnsembleMembership } from '../replication/quorum/membership.ts';
+import type { PeerAuthenticator } from '../replication/quorum/peer-auth.ts';
 import { listenForElections } from './election-port.ts';
 import type { ElectionNetwork } from './quorum-network.ts';
 import type { QuorumPeerEnvironment, QuorumPeerOptions } from './quorum-peer-options.ts';
@@ -16,25 +16,25 @@ export interface ElectionRunnerDeps {
   readonly environment: QuorumPeerEnvironment;
   readonly options: QuorumPeerOptions;
   readonly config: PeerConfig;
-  readonly auth: PeerAuth | undefined;
+  readonly auth: PeerAuthenticator | undefined;
   /** The configurations at startup. Later ones arrive through `setMemberships`. */
-  readonly memberships: Memberships;
+  readonly memberships: ActiveAndPendingConfigs;
 }
 
 export interface ElectionRunnerEvents {
   /** A notification carried a newer configuration. The handler must save it, because messages are sent next. */
-  onAdopted(membership: Membership): void;
+  onAdopted(membership: EnsembleMembership): void;
   /** Called when another server is in the LOOKING state while this server is not. */
   onLooking(sid: bigint): void;
   /** Called when a server switches to a better candidate in an election round that this server has already finished. */
   onVoteChanged(sid: bigint): void;
-  onOutcome(outcome: Outcome): void;
+  onOutcome(outcome: ElectionOutcome): void;
 }
 
 export class ElectionRunner {
   readonly #deps: ElectionRunnerDeps;
   readonly #events: ElectionRunnerEvents;
-  readonly #machine: ElectionPeer;
+  readonly #machine: ElectionStateMachine;
   readonly #network: ElectionNetwork;
   #cancelTick: CancelTimer = () => undefined;
   #stopped = false;
@@ -46,7 +46,7 @@ export class ElectionRunner {
     const { sid, membership, syncLimit } = options;
     const { minIntervalMs, maxIntervalMs, connectTimeoutMs, greetingTimeoutMs } = config.member.election;
     const addresses = membership.members.get(sid)?.addresses ?? [];
-    this.#machine = new ElectionPeer({
+    this.#machine = new ElectionStateMachine({
       ...ELECTION_DEFAULTS,
       minIntervalMs,
       maxIntervalMs,
@@ -75,11 +75,11 @@ export class ElectionRunner {
   }
 
   /** Starts an election with this server's last zxid and current epoch. */
-  start(standing: Standing): void {
-    this.#step({ kind: 'look', standing });
+  start(progress: LocalHistoryState): void {
+    this.#step({ kind: 'look', standing: progress });
   }
 
-  setMemberships(memberships: Memberships): void {
+  setMemberships(memberships: ActiveAndPendingConfigs): void {
     this.#machine.setMemberships(memberships);
   }
 
@@ -88,7 +88,7 @@ export class ElectionRunner {
   }
 
   /** Assumes a role without an election, after a reconfiguration has designated the leader. */
-  assume(state: number, leader: bigint, zxid: bigint): void {
+  assumeRole(state: number, leader: bigint, zxid: bigint): void {
     this.#machine.assume(state, leader, zxid);
   }
 

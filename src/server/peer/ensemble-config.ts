@@ -1,15 +1,15 @@
 /** Reads the parts of zoo.cfg and myid that make a server a member of an ensemble (QuorumPeerConfig). */
 
 import { ConfigError } from '../config/config-error.ts';
-import { parseProperties } from '../config/properties.ts';
-import { parseFlag, parseWhole } from '../config/values.ts';
+import { parseJavaProperties } from '../config/properties.ts';
+import { parseConfigBoolean, parseConfigInteger } from '../config/values.ts';
 import type { ZooCfg } from '../config/zoo-cfg.ts';
-import type { Endpoint } from '../replication/quorum/server-spec.ts';
-import { readAgreedFile } from '../replication/quorum/agreed.ts';
-import { isMembershipKey, parseMembership, withVersion, type Membership } from '../replication/quorum/membership.ts';
+import type { HostPort } from '../replication/quorum/server-spec.ts';
+import { parsePartialDynamicConfigFile } from '../replication/quorum/agreed.ts';
+import { isMembershipKey, parseMembership, withMembershipVersion, type EnsembleMembership } from '../replication/quorum/membership.ts';
 
 export interface EnsembleConfig {
-  readonly membership: Membership;
+  readonly membership: EnsembleMembership;
   /** Both `initLimit` and `syncLimit` are measured in ticks. */
   readonly initLimit: number;
   readonly syncLimit: number;
@@ -27,12 +27,12 @@ export function isEnsembleKey(key: string): boolean {
   return isMembershipKey(key) || key === 'dynamicConfigFile' || key === 'peerType';
 }
 
-const SID_MAX = 255n;
+const MAX_SID = 255n;
 /** The host names that stand for all addresses of the machine. */
-const ANY_HOSTS = new Set(['0.0.0.0', '::']);
+const WILDCARD_HOSTS = new Set(['0.0.0.0', '::']);
 
 /** The contents of the file that dynamicConfigFile points to, and the version in its file name. */
-export interface DynamicConfig {
+export interface DynamicConfigFile {
   readonly text: string;
   readonly version: bigint;
 }
@@ -44,23 +44,23 @@ export interface DynamicConfig {
  * @returns The settings, or null if there are no members or the only member runs standalone (standaloneEnabled).
  * @throws ConfigError with a message that names the key and the problem.
  */
-export function readEnsembleConfig(text: string, dynamic: DynamicConfig | null): EnsembleConfig | null {
-  const entries = parseProperties(text);
+export function readEnsembleConfig(text: string, dynamic: DynamicConfigFile | null): EnsembleConfig | null {
+  const entries = parseJavaProperties(text);
   checkPeerType(entries.get('peerType'));
   const membership = readMembers(entries, dynamic);
-  const standaloneEnabled = flagOf(entries, 'standaloneEnabled', true);
+  const standaloneEnabled = readFlag(entries, 'standaloneEnabled', true);
   if (membership === null || (membership.members.size === 1 && standaloneEnabled)) return null;
   const limit = (key: string): number => {
     const value = entries.get(key)?.trim();
     if (value === undefined) throw new ConfigError(`${key} is not set, which an ensemble needs`);
-    return parseWhole(key, value, { min: 1 });
+    return parseConfigInteger(key, value, { min: 1 });
   };
-  const connectLimit = parseWhole(
+  const connectLimit = parseConfigInteger(
     'connectToLearnerMasterLimit',
     entries.get('connectToLearnerMasterLimit')?.trim() ?? '0',
     { min: 0 },
   );
-  const onAllAddresses = flagOf(entries, 'quorumListenOnAllIPs', false);
+  const onAllAddresses = readFlag(entries, 'quorumListenOnAllIPs', false);
   return {
     membership,
     initLimit: limit('initLimit'),
@@ -78,37 +78,37 @@ export function readEnsembleConfig(text: string, dynamic: DynamicConfig | null):
  * @returns The membership, or null if no members are configured.
  * @throws ConfigError with a message that names the key and the problem.
  */
-export function readMembership(text: string, dynamic: DynamicConfig | null): Membership | null {
-  return readMembers(parseProperties(text), dynamic);
+export function readMembershipFromConfig(text: string, dynamic: DynamicConfigFile | null): EnsembleMembership | null {
+  return readMembers(parseJavaProperties(text), dynamic);
 }
 
 /**
  * As in Apache's server, a dynamic file must contain all membership keys and no other keys
  * (QuorumPeerConfig.parseProperties, parseDynamicConfig).
  */
-function readMembers(entries: ReadonlyMap<string, string>, dynamic: DynamicConfig | null): Membership | null {
-  const agreed = dynamic === null ? null : readAgreedFile(dynamic.text, dynamic.version);
-  if (agreed !== null) return agreed;
-  const there = dynamic === null ? entries : parseProperties(dynamic.text);
+function readMembers(entries: ReadonlyMap<string, string>, dynamic: DynamicConfigFile | null): EnsembleMembership | null {
+  const committed = dynamic === null ? null : parsePartialDynamicConfigFile(dynamic.text, dynamic.version);
+  if (committed !== null) return committed;
+  const memberEntries = dynamic === null ? entries : parseJavaProperties(dynamic.text);
   if (dynamic !== null) {
     const here = [...entries.keys()].find((key) => isMembershipKey(key) && key !== 'version');
     if (here !== undefined) throw new ConfigError(`${here}: with dynamicConfigFile it belongs into that file`);
-    const strange = [...there.keys()].find((key) => !isMembershipKey(key));
-    if (strange !== undefined)
-      throw new ConfigError(`${strange}: stands in the dynamic file, where only server, group, weight and version may`);
+    const unexpectedKey = [...memberEntries.keys()].find((key) => !isMembershipKey(key));
+    if (unexpectedKey !== undefined)
+      throw new ConfigError(`${unexpectedKey}: stands in the dynamic file, where only server, group, weight and version may`);
   }
-  if (![...there.keys()].some(isMembershipKey)) return null;
+  if (![...memberEntries.keys()].some(isMembershipKey)) return null;
   const options = {
-    standaloneEnabled: flagOf(entries, 'standaloneEnabled', true),
-    multiAddress: flagOf(entries, 'multiAddress.enabled', false),
+    standaloneEnabled: readFlag(entries, 'standaloneEnabled', true),
+    multiAddress: readFlag(entries, 'multiAddress.enabled', false),
   };
-  const read = parseMembership(there, options);
-  return dynamic === null ? read : withVersion(read, dynamic.version);
+  const parsed = parseMembership(memberEntries, options);
+  return dynamic === null ? parsed : withMembershipVersion(parsed, dynamic.version);
 }
 
-function flagOf(entries: ReadonlyMap<string, string>, key: string, fallback: boolean): boolean {
+function readFlag(entries: ReadonlyMap<string, string>, key: string, fallback: boolean): boolean {
   const value = entries.get(key)?.trim();
-  return value === undefined ? fallback : parseFlag(key, value);
+  return value === undefined ? fallback : parseConfigBoolean(key, value);
 }
 
 /**
@@ -117,11 +117,11 @@ function flagOf(entries: ReadonlyMap<string, string>, key: string, fallback: boo
  * @param myid The text of the myid file in dataDir.
  * @throws ConfigError if the text is not a valid id, or if no member has that id.
  */
-export function readMyId(myid: string, { members }: Membership): bigint {
+export function parseMyId(myid: string, { members }: EnsembleMembership): bigint {
   const digits = myid.trim();
   const sid = /^\d{1,19}$/.test(digits) ? BigInt(digits) : null;
-  if (sid === null || sid > SID_MAX)
-    throw new ConfigError(`myid holds ${JSON.stringify(digits)}; a number from 0 to ${SID_MAX} is needed`);
+  if (sid === null || sid > MAX_SID)
+    throw new ConfigError(`myid holds ${JSON.stringify(digits)}; a number from 0 to ${MAX_SID} is needed`);
   if (!members.has(sid))
     throw new ConfigError(`myid says server ${sid}, and there is no server.${sid} in the configuration`);
   return sid;
@@ -134,21 +134,21 @@ export function readMyId(myid: string, { members }: Membership): bigint {
  * @param resolveHost Returns a host's IP address, or the host name itself if it cannot be resolved.
  * @throws ConfigError that names both conflicting settings.
  */
-export async function withClientOfLine(
+export async function applyServerLineClientPorts(
   config: ZooCfg,
-  { members }: Membership,
+  { members }: EnsembleMembership,
   sid: bigint,
-  addressOf: (host: string) => Promise<string>,
+  resolveHost: (host: string) => Promise<string>,
 ): Promise<ZooCfg> {
   const { client = null, secureClient = null } = members.get(sid) ?? {};
-  const check = async (key: string, at: Endpoint, port: number, address: string | null): Promise<void> => {
+  const check = async (key: string, endpoint: HostPort, port: number, address: string | null): Promise<void> => {
     if (port < 0) return;
     const sameHost =
-      address === null || ANY_HOSTS.has(address) || (await addressOf(address)) === (await addressOf(at.host));
-    if (port === at.port && sameHost) return;
+      address === null || WILDCARD_HOSTS.has(address) || (await resolveHost(address)) === (await resolveHost(endpoint.host));
+    if (port === endpoint.port && sameHost) return;
     const here = address === null ? '' : ` and ${key}Address=${address}`;
     throw new ConfigError(
-      `${key}=${port}${here}: server.${sid} says that clients come to ${at.host}, port ${at.port}; leave out one of the two`,
+      `${key}=${port}${here}: server.${sid} says that clients come to ${endpoint.host}, port ${endpoint.port}; leave out one of the two`,
     );
   };
   if (client !== null) await check('clientPort', client, config.clientPort, config.clientPortAddress);
@@ -165,7 +165,7 @@ export async function withClientOfLine(
 
 /** Only validates peerType. The role in the server's own `server.N` line takes precedence. */
 function checkPeerType(text: string | undefined): void {
-  const word = text?.trim().toLowerCase() ?? 'participant';
-  if (word !== 'observer' && word !== 'participant')
+  const peerType = text?.trim().toLowerCase() ?? 'participant';
+  if (peerType !== 'observer' && peerType !== 'participant')
     throw new ConfigError(`peerType=${text}: participant or observer is needed`);
 }

@@ -5,26 +5,26 @@
  */
 
 import { decodeUtf8, encodeUtf8 } from '../../core/base/text.ts';
-import { epochOf } from '../../core/model/zxid.ts';
+import { getZxidEpoch } from '../../core/model/zxid.ts';
 import { StorageError } from '../log/storage-error.ts';
-import type { Storage } from '../log/storage.ts';
+import type { DataDirStorage } from '../log/storage.ts';
 
-const ACCEPTED = 'acceptedEpoch';
-const CURRENT = 'currentEpoch';
+const ACCEPTED_EPOCH_FILE = 'acceptedEpoch';
+const CURRENT_EPOCH_FILE = 'currentEpoch';
 /**
  * If the log has a newer epoch than currentEpoch, Apache's server reads the epoch from this file, and refuses to start
  * without it.
  */
-const ANNOUNCED = 'currentEpoch.tmp';
+const ANNOUNCED_EPOCH_FILE = 'currentEpoch.tmp';
 /** A lost acceptedEpoch cannot be derived from other data, so a full resync is the only safe repair. */
-const COPY = 'Empty this server’s version-2 and let it copy the data from the others.';
+const RESYNC_ADVICE = 'Empty this server’s version-2 and let it copy the data from the others.';
 
 export class EpochFiles {
-  readonly #storage: Storage;
+  readonly #storage: DataDirStorage;
   accepted: number;
   current: number;
 
-  private constructor(storage: Storage, accepted: number, current: number) {
+  private constructor(storage: DataDirStorage, accepted: number, current: number) {
     this.#storage = storage;
     this.accepted = accepted;
     this.current = current;
@@ -37,55 +37,55 @@ export class EpochFiles {
    * @param lastZxid The zxid of the last logged transaction.
    * @throws StorageError if a file does not hold a number, or if the epochs are inconsistent.
    */
-  static async open(storage: Storage, lastZxid: bigint): Promise<EpochFiles> {
+  static async open(storage: DataDirStorage, lastZxid: bigint): Promise<EpochFiles> {
     const names = new Set(await storage.list());
-    const logged = epochOf(lastZxid);
-    const current = names.has(CURRENT) ? await read(storage, CURRENT) : logged;
-    const accepted = names.has(ACCEPTED) ? await read(storage, ACCEPTED) : Math.max(current, logged);
+    const logged = getZxidEpoch(lastZxid);
+    const current = names.has(CURRENT_EPOCH_FILE) ? await readEpoch(storage, CURRENT_EPOCH_FILE) : logged;
+    const accepted = names.has(ACCEPTED_EPOCH_FILE) ? await readEpoch(storage, ACCEPTED_EPOCH_FILE) : Math.max(current, logged);
     if (accepted < current) {
       throw new StorageError(
         'LogCorrupt',
-        `acceptedEpoch says ${accepted}, and currentEpoch ${current}, which is later: one of them is damaged. ${COPY}`,
-        ACCEPTED,
+        `acceptedEpoch says ${accepted}, and currentEpoch ${current}, which is later: one of them is damaged. ${RESYNC_ADVICE}`,
+        ACCEPTED_EPOCH_FILE,
       );
     }
     const files = new EpochFiles(storage, accepted, current);
     // The log is ahead of the file if the server stopped while it was synchronizing with a leader.
     if (logged > current) await files.setCurrent(logged);
-    else if (!names.has(CURRENT)) await files.setCurrent(current);
-    if (files.current > files.accepted || !names.has(ACCEPTED))
+    else if (!names.has(CURRENT_EPOCH_FILE)) await files.setCurrent(current);
+    if (files.current > files.accepted || !names.has(ACCEPTED_EPOCH_FILE))
       await files.setAccepted(Math.max(accepted, files.current));
     return files;
   }
 
   async setAccepted(epoch: number): Promise<void> {
-    await write(this.#storage, ACCEPTED, epoch);
+    await writeEpoch(this.#storage, ACCEPTED_EPOCH_FILE, epoch);
     this.accepted = epoch;
   }
 
   async setCurrent(epoch: number): Promise<void> {
-    await write(this.#storage, CURRENT, epoch);
+    await writeEpoch(this.#storage, CURRENT_EPOCH_FILE, epoch);
     this.current = epoch;
-    if ((await this.#storage.list()).includes(ANNOUNCED)) await this.#storage.remove(ANNOUNCED);
+    if ((await this.#storage.list()).includes(ANNOUNCED_EPOCH_FILE)) await this.#storage.remove(ANNOUNCED_EPOCH_FILE);
   }
 
   /** Records a newer epoch in currentEpoch.tmp. Call it before logging the first transaction of that epoch. */
   async announce(epoch: number): Promise<void> {
-    if (epoch > this.current) await write(this.#storage, ANNOUNCED, epoch);
+    if (epoch > this.current) await writeEpoch(this.#storage, ANNOUNCED_EPOCH_FILE, epoch);
   }
 }
 
-async function read(storage: Storage, name: string): Promise<number> {
+async function readEpoch(storage: DataDirStorage, name: string): Promise<number> {
   const text = decodeUtf8(await storage.read(name)).trim();
   const epoch = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
   if (Number.isNaN(epoch))
-    throw new StorageError('LogCorrupt', `${name} holds ${JSON.stringify(text)}, which is no epoch. ${COPY}`, name);
+    throw new StorageError('LogCorrupt', `${name} holds ${JSON.stringify(text)}, which is no epoch. ${RESYNC_ADVICE}`, name);
   return epoch;
 }
 
-async function write(storage: Storage, name: string, epoch: number): Promise<void> {
+async function writeEpoch(storage: DataDirStorage, name: string, epoch: number): Promise<void> {
   try {
-    await storage.writeWhole(name, [encodeUtf8(String(epoch))]);
+    await storage.writeAtomically(name, [encodeUtf8(String(epoch))]);
   } catch (error) {
     throw new StorageError('WriteFailed', `${name} cannot be written: ${String(error)}`, name);
   }

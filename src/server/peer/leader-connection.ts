@@ -7,12 +7,12 @@ import { WireError } from '../../core/model/errors.ts';
 import { QuorumPacketDecoder, type QuorumPacket } from '../../core/wire/quorum/quorum-packet.ts';
 import { SNAPSHOT_SIGNATURE } from '../../core/wire/quorum/packet-types.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
-import { SnapshotFeed } from '../log/snapshot-feed.ts';
-import { readContent } from '../log/snapshot-reader.ts';
+import { SnapshotStreamReader } from '../log/snapshot-feed.ts';
+import { readSnapshotContent } from '../log/snapshot-reader.ts';
 import type { LeaderMessage, LearnerMessage } from '../replication/messages.ts';
 import type { ZkDatabase } from '../tree/zk-database.ts';
 import { ByteQueue } from './byte-queue.ts';
-import { learnerBytes, readLeaderMessage } from './quorum-packet-codec.ts';
+import { encodeLearnerMessage, readLeaderMessage } from './quorum-packet-codec.ts';
 
 export interface LeaderConnectionEvents {
   /** @param tree The database that came with a SNAP message, or null for other messages. */
@@ -25,27 +25,27 @@ export interface LeaderConnectionEvents {
 export class LeaderConnection implements SocketHandler {
   readonly #socket: ClientSocket;
   readonly #newDatabase: () => ZkDatabase;
-  readonly #bufferMax: number;
+  readonly #maxBufferBytes: number;
   readonly #events: LeaderConnectionEvents;
   #decoder: QuorumPacketDecoder;
   /** The buffered bytes of the snapshot that is being received. */
-  #tree: ByteQueue | null = null;
+  #snapshotBytes: ByteQueue | null = null;
   #closed = false;
   #paused = false;
   /** Reading pauses while disk work is pending, or while snapshot data arrives faster than it is parsed. */
-  readonly #reasons = { disk: false, tree: false };
+  readonly #pauseReasons = { disk: false, tree: false };
 
   /** @param maxBufferBytes The maximum size of a buffer field in a packet. */
-  constructor(socket: ClientSocket, newDatabase: () => ZkDatabase, bufferMax: number, events: LeaderConnectionEvents) {
+  constructor(socket: ClientSocket, newDatabase: () => ZkDatabase, maxBufferBytes: number, events: LeaderConnectionEvents) {
     this.#socket = socket;
     this.#newDatabase = newDatabase;
-    this.#bufferMax = bufferMax;
+    this.#maxBufferBytes = maxBufferBytes;
     this.#events = events;
-    this.#decoder = new QuorumPacketDecoder(bufferMax);
+    this.#decoder = new QuorumPacketDecoder(maxBufferBytes);
   }
 
   send(message: LearnerMessage): void {
-    if (!this.#closed) this.#socket.write(learnerBytes(message));
+    if (!this.#closed) this.#socket.write(encodeLearnerMessage(message));
   }
 
   /** Pauses or resumes reading from the leader while the learner waits for the disk. */
@@ -55,17 +55,17 @@ export class LeaderConnection implements SocketHandler {
 
   close(): void {
     this.#closed = true;
-    this.#tree?.end();
+    this.#snapshotBytes?.end();
     this.#socket.destroy();
   }
 
   onData(chunk: Uint8Array): void {
     if (this.#closed) return;
-    if (this.#tree === null) {
+    if (this.#snapshotBytes === null) {
       this.#decode(chunk);
       return;
     }
-    this.#tree.push(chunk);
+    this.#snapshotBytes.push(chunk);
     this.#events.onProgress();
   }
 
@@ -77,9 +77,9 @@ export class LeaderConnection implements SocketHandler {
     if (!this.#closed) this.#fail('the connection is gone');
   }
 
-  #pause(reason: 'disk' | 'tree', is: boolean): void {
-    this.#reasons[reason] = is;
-    const paused = this.#reasons.disk || this.#reasons.tree;
+  #pause(reason: 'disk' | 'tree', isActive: boolean): void {
+    this.#pauseReasons[reason] = isActive;
+    const paused = this.#pauseReasons.disk || this.#pauseReasons.tree;
     if (this.#closed || paused === this.#paused) return;
     this.#paused = paused;
     if (paused) this.#socket.pause();
@@ -88,14 +88,14 @@ export class LeaderConnection implements SocketHandler {
 
   #decode(chunk: Uint8Array): void {
     try {
-      this.#decoder.push(chunk, (packet) => this.#packet(packet));
+      this.#decoder.push(chunk, (packet) => this.#onPacket(packet));
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
       this.#fail(error.message);
     }
   }
 
-  #packet(packet: QuorumPacket): void {
+  #onPacket(packet: QuorumPacket): void {
     if (this.#closed) return;
     const message = readLeaderMessage(packet);
     if (message === null) return;
@@ -104,34 +104,34 @@ export class LeaderConnection implements SocketHandler {
       return;
     }
     const queue = new ByteQueue((full) => this.#pause('tree', full));
-    this.#tree = queue;
+    this.#snapshotBytes = queue;
     this.#decoder.divert({
       take: (bytes) => {
         queue.push(bytes);
         return null;
       },
     });
-    void this.#receiveTree(queue, message.zxid);
+    void this.#receiveSnapshot(queue, message.zxid);
   }
 
-  async #receiveTree(queue: ByteQueue, zxid: bigint): Promise<void> {
+  async #receiveSnapshot(queue: ByteQueue, zxid: bigint): Promise<void> {
     const tree = this.#newDatabase();
-    const feed = new SnapshotFeed(queue);
+    const input = new SnapshotStreamReader(queue);
     try {
-      await readContent(feed, tree);
-      const signature = await feed.next((reader) => reader.ustring());
+      await readSnapshotContent(input, tree);
+      const signature = await input.next((reader) => reader.ustring());
       if (signature !== SNAPSHOT_SIGNATURE) throw new WireError('a snapshot did not end as it should');
       tree.finish(zxid, null);
-      tree.setBetween(true);
+      tree.setFuzzy(true);
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
       if (!this.#closed) this.#fail(error.message);
       return;
     }
     if (this.#closed) return;
-    const rest = feed.take((reader) => reader.rest());
-    this.#tree = null;
-    this.#decoder = new QuorumPacketDecoder(this.#bufferMax);
+    const rest = input.tryRead((reader) => reader.rest());
+    this.#snapshotBytes = null;
+    this.#decoder = new QuorumPacketDecoder(this.#maxBufferBytes);
     this.#pause('tree', false);
     this.#events.onMessage({ kind: 'snap', zxid }, tree);
     if (rest instanceof Uint8Array) this.#decode(rest);

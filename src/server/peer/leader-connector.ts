@@ -4,8 +4,8 @@
  */
 
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
-import type { ObserverMasterPlace } from './observer-masters.ts';
-import type { PeerEpochParts } from './peer-epoch.ts';
+import type { ObserverMasterAddress } from './observer-masters.ts';
+import type { PeerEpochDeps } from './peer-epoch.ts';
 
 /** A newly elected leader starts listening a few milliseconds later, so the first retries come quickly. */
 const EARLY_RETRIES_MS = [5, 10, 20, 40] as const;
@@ -13,7 +13,7 @@ const EARLY_RETRIES_MS = [5, 10, 20, 40] as const;
  * Apache's five attempts, plus the early retries, plus three for an Apache leader, which may finish the election 200 ms
  * after this server (FastLeaderElection.finalizeWait).
  */
-const CONNECT_TRIES = 5 + EARLY_RETRIES_MS.length + 3;
+const MAX_CONNECT_ATTEMPTS = 5 + EARLY_RETRIES_MS.length + 3;
 
 export interface LeaderConnectorEvents {
   onOpen(socket: ClientSocket): SocketHandler;
@@ -21,22 +21,22 @@ export interface LeaderConnectorEvents {
   onFail(reason: string): void;
 }
 
-type CallParts = Pick<
-  PeerEpochParts,
+type LeaderConnectorDeps = Pick<
+  PeerEpochDeps,
   'network' | 'clock' | 'logger' | 'connectTimeoutMs' | 'settings' | 'configurations' | 'observerMasters'
 >;
 
 export class LeaderConnector {
-  readonly #parts: CallParts;
+  readonly #deps: LeaderConnectorDeps;
   readonly #leader: bigint;
   readonly #observer: boolean;
   readonly #events: LeaderConnectorEvents;
   #master: bigint;
   #deadlineMs = 0;
-  #over = false;
+  #stopped = false;
 
-  constructor(parts: CallParts, leader: bigint, observer: boolean, events: LeaderConnectorEvents) {
-    this.#parts = parts;
+  constructor(parts: LeaderConnectorDeps, leader: bigint, observer: boolean, events: LeaderConnectorEvents) {
+    this.#deps = parts;
     this.#leader = leader;
     this.#master = leader;
     this.#observer = observer;
@@ -50,55 +50,55 @@ export class LeaderConnector {
 
   /** Starts connecting with a fresh deadline. */
   begin(): void {
-    const { clock, connectTimeoutMs } = this.#parts;
+    const { clock, connectTimeoutMs } = this.#deps;
     this.#deadlineMs = clock.monotonicMs() + connectTimeoutMs;
-    this.#try(1);
+    this.#connect(1);
   }
 
   /** Stops retrying. If a pending attempt still succeeds, `onOpen` must close the connection. */
   stop(): void {
-    this.#over = true;
+    this.#stopped = true;
   }
 
-  #try(attempt: number): void {
-    const { network, clock } = this.#parts;
-    if (this.#over) return;
-    const place = this.#place();
-    if (place === null) {
+  #connect(attempt: number): void {
+    const { network, clock } = this.#deps;
+    if (this.#stopped) return;
+    const target = this.#chooseTarget();
+    if (target === null) {
       this.#events.onFail(`server ${this.#leader}, which leads, is no member`);
       return;
     }
-    this.#master = place.sid;
+    this.#master = target.sid;
     const timeoutMs = Math.max(1, this.#deadlineMs - clock.monotonicMs());
     network.connect(
-      { to: place.at, timeoutMs },
+      { to: target.at, timeoutMs },
       (socket) => this.#events.onOpen(socket),
-      (reason) => this.#failed(place, reason, attempt),
+      (reason) => this.#onAttemptFailed(target, reason, attempt),
     );
   }
 
-  #failed({ sid }: ObserverMasterPlace, reason: string, attempt: number): void {
+  #onAttemptFailed({ sid }: ObserverMasterAddress, reason: string, attempt: number): void {
     const {
       clock,
       logger,
       settings: { leaderRetryMs },
-    } = this.#parts;
-    if (this.#over) return;
+    } = this.#deps;
+    if (this.#stopped) return;
     logger.log('info', 'the leader cannot be reached', { leader: this.#leader, server: sid, reason, attempt });
     const pauseMs = Math.min(EARLY_RETRIES_MS[attempt - 1] ?? leaderRetryMs, leaderRetryMs);
-    if (attempt >= CONNECT_TRIES || clock.monotonicMs() + pauseMs >= this.#deadlineMs)
+    if (attempt >= MAX_CONNECT_ATTEMPTS || clock.monotonicMs() + pauseMs >= this.#deadlineMs)
       this.#events.onFail('the leader cannot be reached');
-    else clock.after(pauseMs, () => this.#try(attempt + 1));
+    else clock.after(pauseMs, () => this.#connect(attempt + 1));
   }
 
   /**
    * Returns the leader's address or, for an observer, that of the next observer master (QuorumPeer.findLearnerMaster).
    */
-  #place(): ObserverMasterPlace | null {
+  #chooseTarget(): ObserverMasterAddress | null {
     const {
       configurations: { current, lastSeen },
       observerMasters,
-    } = this.#parts;
+    } = this.#deps;
     if (this.#observer && observerMasters !== null) return observerMasters.next(current, this.#leader);
     const address = current.members.get(this.#leader)?.addresses[0] ?? lastSeen.members.get(this.#leader)?.addresses[0];
     return address === undefined ? null : { sid: this.#leader, at: { host: address.host, port: address.quorumPort } };

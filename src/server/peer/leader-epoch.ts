@@ -7,124 +7,124 @@ import { ErrorCode } from '../../core/model/error-code.ts';
 import { makeZxid } from '../../core/model/zxid.ts';
 import type { CancelTimer } from '../../core/base/clock.ts';
 import { decodeUtf8 } from '../../core/base/text.ts';
-import { Op } from '../../core/wire/operations.ts';
+import { OpCode } from '../../core/wire/operations.ts';
 import { LeaderRole } from '../roles/leader-role.ts';
-import type { Listener } from '../clients/listener.ts';
-import { LeaderSessions } from '../processors/leader-sessions.ts';
-import { LocalSessions } from '../processors/local-sessions.ts';
-import { firstSessionId, SessionTracker } from '../processors/session-tracker.ts';
-import type { LeaderEffects, LeaderEvent, Task } from '../replication/effects.ts';
-import { LeaderTap } from '../replication/event-taps.ts';
-import type { Leader } from '../replication/leader/leader.ts';
+import type { SocketListener } from '../clients/listener.ts';
+import { LeaderSessionTracker } from '../processors/leader-sessions.ts';
+import { LocalSessionTracker } from '../processors/local-sessions.ts';
+import { computeFirstSessionId, SessionTracker } from '../processors/session-tracker.ts';
+import type { LeaderEffects, LeaderEvent, ReplicationDiskTask } from '../replication/effects.ts';
+import { LeaderEventTap } from '../replication/event-taps.ts';
+import type { LeaderStateMachine } from '../replication/leader/leader.ts';
 import type { LeaderInput } from '../replication/leader/leader-input.ts';
-import type { ForwardedRequest, LinkId } from '../replication/messages.ts';
-import { formatMembership, withVersion } from '../replication/quorum/membership.ts';
-import { makePrepProcessor } from '../prep-processor-factory.ts';
+import type { ForwardedRequest, LearnerLinkId } from '../replication/messages.ts';
+import { formatMembership, withMembershipVersion } from '../replication/quorum/membership.ts';
+import { createPrepRequestProcessor } from '../prep-processor-factory.ts';
 import { ZooKeeperServer } from '../zookeeper-server.ts';
 import { encodeTransaction } from '../txn/transaction-codec.ts';
 import type { Transaction } from '../txn/transaction.ts';
 import { createLeader } from './create-leader.ts';
 import { LeaderMetrics } from './leader-metrics.ts';
-import { LearnerHandlers } from './learner-handlers.ts';
+import { LearnerAcceptor } from './learner-handlers.ts';
 import { LearnerSyncStats } from './learner-sync-stats.ts';
-import type { Designated, PeerEpoch, PeerEpochParts } from './peer-epoch.ts';
+import type { DesignatedLeader, PeerEpoch, PeerEpochDeps } from './peer-epoch.ts';
 
-const NOBODY: ReadonlySet<bigint> = new Set();
+const NO_VOTERS: ReadonlySet<bigint> = new Set();
 
 export class LeaderEpoch implements PeerEpoch {
-  readonly #parts: PeerEpochParts;
+  readonly #deps: PeerEpochDeps;
   readonly #voters: Set<bigint>;
-  readonly #machine: Leader;
-  readonly #tap: LeaderTap | null;
-  readonly #handlers: LearnerHandlers;
+  readonly #machine: LeaderStateMachine;
+  readonly #tap: LeaderEventTap | null;
+  readonly #handlers: LearnerAcceptor;
   readonly #metrics: LeaderMetrics;
-  #listener: Listener | null = null;
+  #listener: SocketListener | null = null;
   #serving: ZooKeeperServer | null = null;
   #role: LeaderRole | null = null;
-  #sessions: LeaderSessions | null = null;
+  #sessions: LeaderSessionTracker | null = null;
   #cancelTick: CancelTimer = () => undefined;
   #tasks: Promise<void> = Promise.resolve();
   /** The time at which this leader started waiting for followers. */
   #startedMs: number | null = null;
-  #successor: Designated | null = null;
-  readonly #due: LeaderEffects[] = [];
+  #successor: DesignatedLeader | null = null;
+  readonly #effectQueue: LeaderEffects[] = [];
   #performing = false;
-  #over = false;
+  #stopped = false;
 
   /** @param voters The servers that elected this server. */
-  constructor(parts: PeerEpochParts, voters: ReadonlySet<bigint> = NOBODY) {
-    this.#parts = parts;
+  constructor(deps: PeerEpochDeps, voters: ReadonlySet<bigint> = NO_VOTERS) {
+    this.#deps = deps;
     this.#voters = new Set(voters);
-    const { sid, stored, configurations, limits, clock, logger, packetBytesMax: bufferMax } = parts;
+    const { sid, stored, configurations, limits, clock, logger, packetBytesMax: bufferMax } = deps;
     this.#tap =
-      parts.eventSink === undefined
+      deps.eventSink === undefined
         ? null
-        : new LeaderTap(parts.eventSink, sid, () => configurations.current.verifier.voters);
+        : new LeaderEventTap(deps.eventSink, sid, () => configurations.current.verifier.voters);
     const silenceMs = limits.initLimit * limits.tickMs;
-    this.#handlers = new LearnerHandlers(
+    this.#handlers = new LearnerAcceptor(
       {
         clock,
         logger,
         bufferMax,
         silenceMs,
-        syncStats: new LearnerSyncStats(parts.stats),
+        syncStats: new LearnerSyncStats(deps.stats),
         database: () => stored.database,
       },
       {
         onMessage: (link, message) => this.#step({ kind: 'message', link, message, nowMs: this.#nowMs() }),
-        onClosed: (link) => this.#gone(link),
+        onClosed: (link) => this.#onLinkClosed(link),
       },
     );
-    this.#machine = createLeader(parts, (epoch) => this.#configText(epoch));
+    this.#machine = createLeader(deps, (epoch) => this.#configText(epoch));
     this.#metrics = new LeaderMetrics(this.#machine, this.#handlers, clock);
   }
 
   get serving(): ZooKeeperServer | null {
-    return this.#over ? null : this.#serving;
+    return this.#stopped ? null : this.#serving;
   }
 
   start(): void {
     void this.#open();
   }
 
-  durable(zxid: bigint): void {
+  onDurable(zxid: bigint): void {
     this.#step({ kind: 'durable', zxid });
   }
 
   /** Stops waiting for a voter that is LOOKING again and may never connect (Leader.reportLookingSid). */
-  looking(sid: bigint): void {
-    const { epochWaitMs } = this.#parts.settings.election;
+  onPeerLooking(sid: bigint): void {
+    const { epochWaitMs } = this.#deps.settings.election;
     const startedMs = this.#startedMs;
     if (epochWaitMs === null || startedMs === null || this.#machine.epoch !== null || !this.#voters.has(sid)) return;
     if (this.#nowMs() - startedMs <= epochWaitMs) return;
-    this.#parts.stats.count('quit_leading_due_to_disloyal_voter');
+    this.#deps.stats.count('quit_leading_due_to_disloyal_voter');
     this.stop(`server ${sid} elected this one and looks for a leader again`);
   }
 
   /** Gives up if voters switch to a late candidate. Apache's leader would wait alone until initLimit expires. */
-  turned(sid: bigint): void {
+  onVoteChanged(sid: bigint): void {
     if (this.#machine.epoch !== null || !this.#voters.delete(sid)) return;
-    if (!this.#parts.configurations.current.verifier.hasQuorum(this.#voters))
+    if (!this.#deps.configurations.current.verifier.hasQuorum(this.#voters))
       this.stop(`server ${sid} elected this one and has turned to another`);
   }
 
-  stop(reason: string, designated: Designated | null = null): void {
-    if (this.#over) return;
-    this.#over = true;
+  stop(reason: string, designated: DesignatedLeader | null = null): void {
+    if (this.#stopped) return;
+    this.#stopped = true;
     this.#cancelTick();
     this.#handlers.closeAll();
     this.#serving?.stop();
     this.#serving?.closeAll();
-    void this.#windDown(reason, designated);
+    void this.#shutDown(reason, designated);
   }
 
   /** Logged proposals are part of this server's history, so they are applied even if they were not committed. */
-  async #windDown(reason: string, designated: Designated | null): Promise<void> {
-    const { stored, events } = this.#parts;
+  async #shutDown(reason: string, designated: DesignatedLeader | null): Promise<void> {
+    const { stored, events } = this.#deps;
     try {
       await this.#listener?.close();
       await this.#tasks;
-      await stored.settled();
+      await stored.waitUntilDurable();
     } catch (error) {
       events.onFailure(error);
       return;
@@ -134,7 +134,7 @@ export class LeaderEpoch implements PeerEpoch {
   }
 
   async #open(): Promise<void> {
-    const { sid, configurations, network, logger, onAllAddresses } = this.#parts;
+    const { sid, configurations, network, logger, onAllAddresses } = this.#deps;
     const own = configurations.current.members.get(sid)?.addresses[0];
     if (own === undefined) {
       this.stop('this server is no member any more');
@@ -143,14 +143,14 @@ export class LeaderEpoch implements PeerEpoch {
     try {
       this.#listener = await network.listen(
         { host: onAllAddresses ? null : own.host, port: own.quorumPort },
-        (socket) => (this.#over ? null : this.#handlers.accept(socket)),
+        (socket) => (this.#stopped ? null : this.#handlers.accept(socket)),
       );
     } catch (error) {
       logger.log('error', 'the quorum port cannot be listened on', { error });
       this.stop('the quorum port cannot be listened on');
       return;
     }
-    if (this.#over) {
+    if (this.#stopped) {
       await this.#listener.close();
       return;
     }
@@ -159,7 +159,7 @@ export class LeaderEpoch implements PeerEpoch {
     this.#armTick();
   }
 
-  #gone(link: LinkId): void {
+  #onLinkClosed(link: LearnerLinkId): void {
     this.#step({ kind: 'linkClosed', link });
     this.#handOver();
   }
@@ -171,40 +171,40 @@ export class LeaderEpoch implements PeerEpoch {
   }
 
   #armTick(): void {
-    const { clock, limits } = this.#parts;
+    const { clock, limits } = this.#deps;
     this.#cancelTick = clock.after(limits.tickMs / 2, () => {
-      if (this.#over) return;
+      if (this.#stopped) return;
       const nowMs = this.#nowMs();
       for (const link of this.#handlers.tick()) this.#step({ kind: 'progress', link, nowMs });
       this.#step({ kind: 'tick', nowMs });
-      if (!this.#over) this.#armTick();
+      if (!this.#stopped) this.#armTick();
     });
   }
 
   /** Effects are queued, so those of a nested step run after all effects of the current step. */
   #step(input: LeaderInput): void {
-    if (this.#over) return;
-    const wanted = this.#machine.step(input);
-    this.#tap?.step(input, wanted);
-    this.#due.push(wanted);
+    if (this.#stopped) return;
+    const stepEffects = this.#machine.step(input);
+    this.#tap?.step(input, stepEffects);
+    this.#effectQueue.push(stepEffects);
     if (this.#performing) return;
     this.#performing = true;
     try {
-      for (let effects = this.#due.shift(); effects !== undefined; effects = this.#due.shift()) this.#perform(effects);
+      for (let effects = this.#effectQueue.shift(); effects !== undefined; effects = this.#effectQueue.shift()) this.#perform(effects);
     } finally {
       this.#performing = false;
     }
   }
 
   #perform(effects: LeaderEffects): void {
-    const { stored, stats } = this.#parts;
+    const { stored, stats } = this.#deps;
     for (const txn of effects.persist) stored.append(txn);
     stats.count('proposal_count', effects.persist.length);
-    for (const task of effects.tasks) this.#run(task);
+    for (const task of effects.tasks) this.#enqueueTask(task);
     for (const { link, message } of effects.send) this.#handlers.send(link, message);
     for (const step of effects.steps) {
       if (step.kind === 'apply') this.#apply(step.txn);
-      else this.#event(step.event);
+      else this.#onEvent(step.event);
     }
     for (const link of effects.close) this.#handlers.close(link);
     if (effects.close.length > 0) this.#handOver();
@@ -212,17 +212,17 @@ export class LeaderEpoch implements PeerEpoch {
   }
 
   #apply(txn: Transaction): void {
-    const { stats, clock } = this.#parts;
+    const { stats, clock } = this.#deps;
     const role = this.#role;
     // Reconfigurations are not counted in these metrics (Leader.tryToCommit).
-    if (txn.body.type !== Op.reconfig) {
+    if (txn.body.type !== OpCode.reconfig) {
       stats.count('commit_count');
-      stats.since('quorum_ack_latency', txn.header, clock.wallMs());
+      stats.recordLatencySince('quorum_ack_latency', txn.header, clock.wallMs());
     }
-    if (role !== null) this.#serving?.perform({ persist: [], send: [], apply: [role.committed(txn)], answer: [] });
+    if (role !== null) this.#serving?.perform({ persist: [], send: [], apply: [role.onCommitted(txn)], answer: [] });
   }
 
-  #event(event: LeaderEvent): void {
+  #onEvent(event: LeaderEvent): void {
     switch (event.kind) {
       case 'serve':
         this.#serve(event.epoch, event.zxid);
@@ -243,28 +243,28 @@ export class LeaderEpoch implements PeerEpoch {
         this.#activate(event.txn, event.designatedLeader);
         return;
       case 'synced':
-        for (let i = 0; i < event.count; i++) if (this.#role !== null) this.#serving?.perform(this.#role.synced());
+        for (let i = 0; i < event.count; i++) if (this.#role !== null) this.#serving?.perform(this.#role.onSyncReady());
     }
   }
 
   /** The very first leader assigns the initial configuration version, even without followers (ZOOKEEPER-1783). */
-  #giveFirstVersion(epoch: number): void {
-    const { configurations } = this.#parts;
+  #initConfigVersion(epoch: number): void {
+    const { configurations } = this.#deps;
     const { lastSeen } = configurations;
-    if (lastSeen.version === 0n && epoch > 0) configurations.see(withVersion(lastSeen, makeZxid(epoch, 0)));
+    if (lastSeen.version === 0n && epoch > 0) configurations.setLastSeen(withMembershipVersion(lastSeen, makeZxid(epoch, 0)));
   }
 
   #configText(epoch: number): string {
-    const { configurations } = this.#parts;
-    this.#giveFirstVersion(epoch);
+    const { configurations } = this.#deps;
+    this.#initConfigVersion(epoch);
     // A pending configuration is activated when the epoch starts. After that, it must be committed first.
-    const inForce = this.#serving !== null && configurations.current.version !== 0n;
-    return formatMembership(inForce ? configurations.current : configurations.lastSeen);
+    const useCurrent = this.#serving !== null && configurations.current.version !== 0n;
+    return formatMembership(useCurrent ? configurations.current : configurations.lastSeen);
   }
 
   /** A replaced leader commits nothing more. Its epoch ends once its learners have disconnected. */
   #activate({ header: { zxid } }: Transaction, designated: bigint): void {
-    const { configurations, sid, events } = this.#parts;
+    const { configurations, sid, events } = this.#deps;
     configurations.activate(configurations.lastSeen, sid, sid, designated);
     events.onReconfigured();
     if (designated !== sid) this.#successor = { leader: designated, zxid };
@@ -272,11 +272,11 @@ export class LeaderEpoch implements PeerEpoch {
   }
 
   #serve(epoch: number, zxid: bigint): void {
-    const { sid, clock, stored, events, limits, configurations } = this.#parts;
+    const { sid, clock, stored, events, limits, configurations } = this.#deps;
     stored.beginEpoch(zxid);
-    this.#giveFirstVersion(epoch);
+    this.#initConfigVersion(epoch);
     configurations.activate(configurations.lastSeen, sid, sid, sid);
-    const parts = this.#parts.servingParts(sid, {
+    const deps = this.#deps.createServerDeps(sid, {
       leading: () => this.#metrics.view(configurations.current.verifier),
       learning: () => null,
     });
@@ -284,29 +284,29 @@ export class LeaderEpoch implements PeerEpoch {
     const nowMs = this.#nowMs();
     const tracker = new SessionTracker(
       limits.tickMs,
-      firstSessionId(Number(sid), clock.wallMs()),
+      computeFirstSessionId(Number(sid), clock.wallMs()),
       nowMs,
       ErrorCode.SessionExpired,
     );
     for (const [id, timeoutMs] of stored.database.sessions.entries()) tracker.track(id, timeoutMs, nowMs);
-    const local = parts.config.localSessionsEnabled ? new LocalSessions(limits.tickMs, nowMs) : null;
-    const sessions = new LeaderSessions(tracker, local, sid);
+    const local = deps.config.localSessionsEnabled ? new LocalSessionTracker(limits.tickMs, nowMs) : null;
+    const sessions = new LeaderSessionTracker(tracker, local, sid);
     this.#sessions = sessions;
-    this.#serving = new ZooKeeperServer(parts, {
+    this.#serving = new ZooKeeperServer(deps, {
       sessions,
-      checksAclsEarly: this.#parts.settings.checksAclsEarly,
+      checksAclsEarly: this.#deps.settings.checksAclsEarly,
       expires: tracker,
       upgradesSessions: true,
       voters: () => configurations.current.verifier.voters.size,
       revalidate: (sessionId, timeoutMs, answer) => answer(this.#revalidate(sessionId, timeoutMs, 0)),
-      make: (access) => {
+      createRole: (access) => {
         this.#role = new LeaderRole(
-          makePrepProcessor(
-            parts,
+          createPrepRequestProcessor(
+            deps,
             access,
             sessions,
             zxid,
-            configurations.judge(() => this.#machine.synced),
+            configurations.createReconfigHandler(() => this.#machine.synced),
           ),
         );
         return this.#role;
@@ -322,15 +322,15 @@ export class LeaderEpoch implements PeerEpoch {
 
   #propose(txn: Transaction): void {
     this.#metrics.recordProposal(encodeTransaction(txn).length);
-    const { configurations } = this.#parts;
-    if (txn.body.type === Op.reconfig && txn.body.data !== null) {
-      const next = configurations.read(decodeUtf8(txn.body.data));
-      if (next !== null) configurations.see(next);
+    const { configurations } = this.#deps;
+    if (txn.body.type === OpCode.reconfig && txn.body.data !== null) {
+      const next = configurations.parse(decodeUtf8(txn.body.data));
+      if (next !== null) configurations.setLastSeen(next);
     }
     this.#step({ kind: 'propose', txn });
   }
 
-  #forwarded(link: LinkId, { sessionId, cxid, type, body, identities }: ForwardedRequest): void {
+  #forwarded(link: LearnerLinkId, { sessionId, cxid, type, body, identities }: ForwardedRequest): void {
     this.#serving?.submit({
       connection: null,
       sessionId,
@@ -351,22 +351,22 @@ export class LeaderEpoch implements PeerEpoch {
   }
 
   /** Runs disk tasks sequentially, because their order matters. */
-  #run(task: Task): void {
+  #enqueueTask(task: ReplicationDiskTask): void {
     this.#tasks = this.#tasks.then(async () => {
-      if (this.#over) return;
-      const { stored } = this.#parts;
+      if (this.#stopped) return;
+      const { stored } = this.#deps;
       let txns: readonly Transaction[] = [];
       if (task.kind === 'saveAcceptedEpoch') await stored.epochs.setAccepted(task.epoch);
       else if (task.kind === 'saveCurrentEpoch') {
-        await stored.settled();
+        await stored.waitUntilDurable();
         await stored.epochs.setCurrent(task.epoch);
       } else if (task.kind === 'readLog') txns = await stored.readLog(task.from);
       this.#step({ kind: 'done', task, txns });
     });
-    this.#tasks.catch((error: unknown) => this.#parts.events.onFailure(error));
+    this.#tasks.catch((error: unknown) => this.#deps.events.onFailure(error));
   }
 
   #nowMs(): number {
-    return this.#parts.clock.monotonicMs();
+    return this.#deps.clock.monotonicMs();
   }
 }

@@ -1,21 +1,21 @@
 /** The metrics that a leader reports through `mntr` and the AdminServer: learners, proposal sizes and uptime. */
 
 import type { Clock } from '../../core/base/clock.ts';
-import type { LeadingView, ObserverView, ProposalSizes } from '../admin/ensemble-view.ts';
-import type { Leader } from '../replication/leader/leader.ts';
-import type { LinkId, QuorumRule } from '../replication/messages.ts';
-import type { LearnerHandlers } from './learner-handlers.ts';
+import type { LeaderAdminView, ObserverConnectionView, ProposalSizes } from '../admin/ensemble-view.ts';
+import type { LeaderStateMachine } from '../replication/leader/leader.ts';
+import type { LearnerLinkId, QuorumRule } from '../replication/messages.ts';
+import type { LearnerAcceptor } from './learner-handlers.ts';
 
 const NO_SIZES: ProposalSizes = { last: -1, min: -1, max: -1 };
 
 export class LeaderMetrics {
-  readonly #leader: Leader;
-  readonly #handlers: LearnerHandlers;
+  readonly #leader: LeaderStateMachine;
+  readonly #handlers: LearnerAcceptor;
   readonly #clock: Clock;
   #sizes = NO_SIZES;
   #servingSinceMs = 0;
 
-  constructor(leader: Leader, handlers: LearnerHandlers, clock: Clock) {
+  constructor(leader: LeaderStateMachine, handlers: LearnerAcceptor, clock: Clock) {
     this.#leader = leader;
     this.#handlers = handlers;
     this.#clock = clock;
@@ -31,7 +31,7 @@ export class LeaderMetrics {
   }
 
   /** @param verifier The active configuration, which determines the followers that vote. */
-  view(verifier: QuorumRule): LeadingView {
+  view(verifier: QuorumRule): LeaderAdminView {
     const { learners, pendingSyncs } = this.#leader;
     const serving = learners.filter((learner) => learner.serving);
     const followers = serving.filter(({ observer }) => !observer);
@@ -54,7 +54,7 @@ export class LeaderMetrics {
     };
   }
 
-  #observerView(link: LinkId, sid: bigint): ObserverView[] {
+  #observerView(link: LearnerLinkId, sid: bigint): ObserverConnectionView[] {
     const handler = this.#handlers.get(link);
     if (handler === undefined) return [];
     const { remote, establishedMs, queued, counts } = handler;

@@ -5,42 +5,42 @@
 
 import type { CancelTimer } from '../../core/base/clock.ts';
 import { decodeUtf8 } from '../../core/base/text.ts';
-import { CONFIG_PATH } from '../../core/model/zpath.ts';
-import { Op } from '../../core/wire/operations.ts';
-import type { LearningView } from '../admin/ensemble-view.ts';
+import { CONFIG_NODE_PATH } from '../../core/model/zpath.ts';
+import { OpCode } from '../../core/wire/operations.ts';
+import type { LearnerAdminView } from '../admin/ensemble-view.ts';
 import { LearnerRole } from '../roles/learner-role.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
-import { LearnerSessions } from '../processors/learner-sessions.ts';
-import { LocalSessions } from '../processors/local-sessions.ts';
-import { firstSessionId } from '../processors/session-tracker.ts';
-import type { LearnerEffects, LearnerEvent, LearnerStep, Task } from '../replication/effects.ts';
-import { tapLearner } from '../replication/event-taps.ts';
+import { LearnerSessionTracker } from '../processors/learner-sessions.ts';
+import { LocalSessionTracker } from '../processors/local-sessions.ts';
+import { computeFirstSessionId } from '../processors/session-tracker.ts';
+import type { LearnerEffects, LearnerEvent, LearnerStep, ReplicationDiskTask } from '../replication/effects.ts';
+import { emitLearnerStepEvents } from '../replication/event-taps.ts';
 import { StorageError } from '../log/storage-error.ts';
-import { Learner, type LearnerInput } from '../replication/learner/learner.ts';
+import { LearnerStateMachine, type LearnerInput } from '../replication/learner/learner.ts';
 import { ZooKeeperServer } from '../zookeeper-server.ts';
-import type { ForwardedRequest, LeaderMessage, LinkId } from '../replication/messages.ts';
-import type { Membership } from '../replication/quorum/membership.ts';
+import type { ForwardedRequest, LeaderMessage, LearnerLinkId } from '../replication/messages.ts';
+import type { EnsembleMembership } from '../replication/quorum/membership.ts';
 import type { ZkDatabase } from '../tree/zk-database.ts';
 import type { Transaction } from '../txn/transaction.ts';
 import { LeaderConnector } from './leader-connector.ts';
 import { LeaderConnection } from './leader-connection.ts';
 import { ObserverMasterPort } from './observer-master-port.ts';
-import type { Designated, PeerEpoch, PeerEpochParts } from './peer-epoch.ts';
+import type { DesignatedLeader, PeerEpoch, PeerEpochDeps } from './peer-epoch.ts';
 
 /**
  * A learner must accept a transaction of any size from the leader. It is already in the leader's log, so a learner that
  * rejected it could never rejoin (ZOOKEEPER-4306).
  */
-const LEADER_PACKET_BYTES_MAX = 256 * 1024 * 1024;
+const MAX_LEADER_PACKET_BYTES = 256 * 1024 * 1024;
 
 export class LearnerEpoch implements PeerEpoch {
-  readonly #parts: PeerEpochParts;
+  readonly #deps: PeerEpochDeps;
   readonly #leader: bigint;
-  #machine: Learner;
+  #machine: LearnerStateMachine;
   readonly #observer: boolean;
   readonly #revalidating = new Map<bigint, ((valid: boolean) => void)[]>();
   /** The origin of each pending sync request, oldest first: an observer's link, or null for a local client. */
-  readonly #syncs: (LinkId | null)[] = [];
+  readonly #syncs: (LearnerLinkId | null)[] = [];
   #observers: ObserverMasterPort | null = null;
   readonly #connector: LeaderConnector;
   #connection: LeaderConnection | null = null;
@@ -48,33 +48,33 @@ export class LearnerEpoch implements PeerEpoch {
   #syncingSinceMs = 0;
   #received: ZkDatabase | null = null;
   /** Set when the leader's TRUNC cannot be applied, so that a full snapshot is needed. */
-  #wantsTree = false;
+  #needsSnap = false;
   /** The configuration from NEWLEADER, which is activated when serving starts. */
-  #newConfig: Membership | null = null;
-  #sessions: LearnerSessions | null = null;
+  #newConfig: EnsembleMembership | null = null;
+  #sessions: LearnerSessionTracker | null = null;
   #serving: ZooKeeperServer | null = null;
   #role: LearnerRole | null = null;
   #cancelTick: CancelTimer = () => undefined;
   #tasks: Promise<void> = Promise.resolve();
-  #over = false;
+  #stopped = false;
 
-  constructor(parts: PeerEpochParts, leader: bigint, observer: boolean) {
-    this.#parts = parts;
+  constructor(deps: PeerEpochDeps, leader: bigint, observer: boolean) {
+    this.#deps = deps;
     this.#leader = leader;
     this.#observer = observer;
-    this.#connector = new LeaderConnector(parts, leader, observer, {
+    this.#connector = new LeaderConnector(deps, leader, observer, {
       onOpen: (socket) => this.#connected(socket),
       onFail: (reason) => this.stop(reason),
     });
     this.#machine = this.#newMachine();
   }
 
-  #newMachine(): Learner {
-    const { sid, stored, configurations, limits } = this.#parts;
-    return new Learner({
+  #newMachine(): LearnerStateMachine {
+    const { sid, stored, configurations, limits } = this.#deps;
+    return new LearnerStateMachine({
       ...limits,
       sid,
-      wantsTree: this.#wantsTree,
+      wantsTree: this.#needsSnap,
       observer: this.#observer,
       // Do not send the last seen version. If this server was elected but never led, no other server knows it.
       configVersion: configurations.current.version,
@@ -86,39 +86,39 @@ export class LearnerEpoch implements PeerEpoch {
   }
 
   get serving(): ZooKeeperServer | null {
-    return this.#over ? null : this.#serving;
+    return this.#stopped ? null : this.#serving;
   }
 
   start(): void {
-    const { clock, connectDelayMs } = this.#parts;
-    if (connectDelayMs > 0) clock.after(connectDelayMs, () => this.#over || this.#connector.begin());
+    const { clock, connectDelayMs } = this.#deps;
+    if (connectDelayMs > 0) clock.after(connectDelayMs, () => this.#stopped || this.#connector.begin());
     else this.#connector.begin();
     this.#armTick();
   }
 
-  durable(zxid: bigint): void {
+  onDurable(zxid: bigint): void {
     this.#step({ kind: 'durable', zxid });
   }
 
-  stop(reason: string, designated: Designated | null = null): void {
-    if (this.#over) return;
-    this.#over = true;
+  stop(reason: string, designated: DesignatedLeader | null = null): void {
+    if (this.#stopped) return;
+    this.#stopped = true;
     this.#cancelTick();
     this.#connector.stop();
     this.#connection?.close();
     this.#serving?.stop();
     this.#serving?.closeAll();
     const observers = this.#observers?.close() ?? Promise.resolve();
-    void this.#windDown(observers, reason, designated);
+    void this.#shutDown(observers, reason, designated);
   }
 
   /** Logged proposals are part of this server's history, so they are applied even if they were not committed. */
-  async #windDown(observers: Promise<void>, reason: string, designated: Designated | null): Promise<void> {
-    const { stored, events } = this.#parts;
+  async #shutDown(observers: Promise<void>, reason: string, designated: DesignatedLeader | null): Promise<void> {
+    const { stored, events } = this.#deps;
     try {
       await observers;
       await this.#tasks;
-      await stored.settled();
+      await stored.waitUntilDurable();
     } catch (error) {
       events.onFailure(error);
       return;
@@ -128,68 +128,68 @@ export class LearnerEpoch implements PeerEpoch {
   }
 
   #connected(socket: ClientSocket): SocketHandler {
-    const { stored } = this.#parts;
-    const link = new LeaderConnection(socket, () => stored.newDatabase(), LEADER_PACKET_BYTES_MAX, {
+    const { stored } = this.#deps;
+    const link = new LeaderConnection(socket, () => stored.newDatabase(), MAX_LEADER_PACKET_BYTES, {
       onMessage: (message, tree) => {
         if (tree !== null) this.#received = tree;
-        if (this.#machine.serving) this.#count(message);
+        if (this.#machine.serving) this.#recordStats(message);
         this.#step({ kind: 'message', message, nowMs: this.#nowMs() });
       },
       onProgress: () => this.#step({ kind: 'progress', nowMs: this.#nowMs() }),
       onClosed: (reason) => this.stop(reason),
     });
-    if (this.#over) link.close();
+    if (this.#stopped) link.close();
     this.#connection = link;
     this.#step({ kind: 'start', nowMs: this.#nowMs() });
     return link;
   }
 
   /** Counts messages received while serving, except reconfigurations (processPacket in Follower and Observer). */
-  #count(message: LeaderMessage): void {
-    const { stats, clock } = this.#parts;
+  #recordStats(message: LeaderMessage): void {
+    const { stats, clock } = this.#deps;
     if (message.kind === 'proposal') {
       stats.count('learner_proposal_received_count');
-      stats.since('proposal_latency', message.txn.header, clock.wallMs());
+      stats.recordLatencySince('proposal_latency', message.txn.header, clock.wallMs());
     } else if (message.kind === 'commit' || message.kind === 'inform') {
       stats.count('learner_commit_received_count');
     }
   }
 
   #armTick(): void {
-    const { clock, limits } = this.#parts;
+    const { clock, limits } = this.#deps;
     this.#cancelTick = clock.after(limits.tickMs / 2, () => {
-      if (this.#over) return;
+      if (this.#stopped) return;
       if (this.#connection !== null) this.#step({ kind: 'tick', nowMs: this.#nowMs() });
-      if (!this.#over) this.#armTick();
+      if (!this.#stopped) this.#armTick();
     });
   }
 
   #step(input: LearnerInput): void {
-    if (this.#over) return;
+    if (this.#stopped) return;
     const effects = this.#machine.step(input);
-    const { eventSink } = this.#parts;
+    const { eventSink } = this.#deps;
     if (eventSink !== undefined)
-      tapLearner(eventSink, { master: this.#connector.master, observer: this.#observer }, input, effects);
+      emitLearnerStepEvents(eventSink, { master: this.#connector.master, observer: this.#observer }, input, effects);
     this.#perform(effects);
   }
 
   #perform(effects: LearnerEffects): void {
-    const { stored } = this.#parts;
+    const { stored } = this.#deps;
     for (const txn of effects.persist) stored.append(txn);
-    for (const task of effects.tasks) this.#run(task);
+    for (const task of effects.tasks) this.#enqueueTask(task);
     for (const message of effects.send) {
       if (message.kind === 'ackEpoch') this.#syncingSinceMs = this.#nowMs();
       this.#connection?.send(message);
     }
-    for (const step of effects.steps) this.#do(step);
+    for (const step of effects.steps) this.#runStep(step);
     if (effects.ended !== null) this.stop(effects.ended);
     else this.#connection?.pause(this.#machine.waiting);
   }
 
-  #do(step: LearnerStep): void {
-    const { stored } = this.#parts;
+  #runStep(step: LearnerStep): void {
+    const { stored } = this.#deps;
     if (step.kind === 'event') {
-      this.#event(step.event);
+      this.#onEvent(step.event);
       return;
     }
     if (this.#serving === null || this.#role === null) {
@@ -197,12 +197,12 @@ export class LearnerEpoch implements PeerEpoch {
       return;
     }
     stored.committed.add(step.txn);
-    this.#serving.perform({ persist: [], send: [], apply: [this.#role.committed(step.txn)], answer: [] });
+    this.#serving.perform({ persist: [], send: [], apply: [this.#role.onCommitted(step.txn)], answer: [] });
     // A reconfiguration is sent to observers on activation, when the designated leader is known.
-    if (step.txn.body.type !== Op.reconfig) this.#observers?.committed(step.txn, null);
+    if (step.txn.body.type !== OpCode.reconfig) this.#observers?.onCommitted(step.txn, null);
   }
 
-  #event(event: LearnerEvent): void {
+  #onEvent(event: LearnerEvent): void {
     switch (event.kind) {
       case 'serve':
         this.#serve(event.epoch);
@@ -214,40 +214,40 @@ export class LearnerEpoch implements PeerEpoch {
         this.#revalidated(event.sessionId, event.valid);
         return;
       case 'configSeen':
-        this.#newConfig = this.#see(event.config);
+        this.#newConfig = this.#noteConfig(event.config);
         return;
       case 'configProposed':
-        this.#seeTransaction(event.txn);
+        this.#noteConfigTxn(event.txn);
         return;
       case 'activate':
-        this.#observers?.committed(event.txn, event.designatedLeader);
-        this.#activate(this.#seeTransaction(event.txn), {
+        this.#observers?.onCommitted(event.txn, event.designatedLeader);
+        this.#activate(this.#noteConfigTxn(event.txn), {
           leader: event.designatedLeader,
           zxid: event.txn.header.zxid,
         });
     }
   }
 
-  #synced(link: LinkId | null): void {
-    if (link !== null) this.#observers?.synchronised(link);
-    else if (this.#role !== null) this.#serving?.perform(this.#role.synced());
+  #synced(link: LearnerLinkId | null): void {
+    if (link !== null) this.#observers?.onSyncReply(link);
+    else if (this.#role !== null) this.#serving?.perform(this.#role.onSyncReady());
   }
 
-  #see(text: string): Membership | null {
-    const { configurations, logger } = this.#parts;
-    const read = configurations.read(text);
-    if (read === null) logger.log('warn', 'a configuration from the leader cannot be read', { text });
-    else configurations.see(read);
-    return read;
+  #noteConfig(text: string): EnsembleMembership | null {
+    const { configurations, logger } = this.#deps;
+    const parsed = configurations.parse(text);
+    if (parsed === null) logger.log('warn', 'a configuration from the leader cannot be read', { text });
+    else configurations.setLastSeen(parsed);
+    return parsed;
   }
 
-  #seeTransaction({ body }: Transaction): Membership | null {
-    return body.type === Op.reconfig && body.data !== null ? this.#see(decodeUtf8(body.data)) : null;
+  #noteConfigTxn({ body }: Transaction): EnsembleMembership | null {
+    return body.type === OpCode.reconfig && body.data !== null ? this.#noteConfig(decodeUtf8(body.data)) : null;
   }
 
   /** @param designated The next leader, or null if an election decides. */
-  #activate(next: Membership | null, designated: Designated | null): boolean {
-    const { configurations, sid, events } = this.#parts;
+  #activate(next: EnsembleMembership | null, designated: DesignatedLeader | null): boolean {
+    const { configurations, sid, events } = this.#deps;
     if (next === null) return false;
     const { major } = configurations.activate(next, sid, this.#leader, designated?.leader ?? null);
     events.onReconfigured();
@@ -256,27 +256,27 @@ export class LearnerEpoch implements PeerEpoch {
   }
 
   #serve(epoch: number): void {
-    const { sid, clock, stored, events, limits, stats, configurations } = this.#parts;
+    const { sid, clock, stored, events, limits, stats, configurations } = this.#deps;
     if (this.#activate(this.#newConfig, null)) return;
     stats.add(this.#observer ? 'observer_sync_time' : 'follower_sync_time', this.#nowMs() - this.#syncingSinceMs);
     // All transactions that the leader applied while it sent the snapshot have arrived by now.
-    stored.database.setBetween(false);
-    const parts = this.#parts.servingParts(this.#leader, { leading: () => null, learning: () => this.#learning() });
-    const local = parts.config.localSessionsEnabled ? new LocalSessions(limits.tickMs, clock.monotonicMs()) : null;
-    const sessions = new LearnerSessions(
-      firstSessionId(Number(sid), clock.wallMs()),
+    stored.database.setFuzzy(false);
+    const deps = this.#deps.createServerDeps(this.#leader, { leading: () => null, learning: () => this.#learning() });
+    const local = deps.config.localSessionsEnabled ? new LocalSessionTracker(limits.tickMs, clock.monotonicMs()) : null;
+    const sessions = new LearnerSessionTracker(
+      computeFirstSessionId(Number(sid), clock.wallMs()),
       stored.database.sessions.entries(),
       local,
     );
     this.#sessions = sessions;
-    this.#serving = new ZooKeeperServer(parts, {
+    this.#serving = new ZooKeeperServer(deps, {
       sessions,
-      checksAclsEarly: this.#parts.settings.checksAclsEarly,
+      checksAclsEarly: this.#deps.settings.checksAclsEarly,
       expires: null,
       upgradesSessions: true,
       ...(this.#observer ? {} : { voters: () => configurations.current.verifier.voters.size }),
       revalidate: (sessionId, timeoutMs, answer) => this.#revalidate(sessionId, timeoutMs, answer),
-      make: () => {
+      createRole: () => {
         this.#role = new LearnerRole(this.#observer ? 'observer' : 'follower');
         return this.#role;
       },
@@ -287,14 +287,14 @@ export class LearnerEpoch implements PeerEpoch {
       },
     });
     this.#serving.start();
-    if (!this.#observer) this.#takeObservers(epoch, sessions);
+    if (!this.#observer) this.#serveObservers(epoch, sessions);
     events.onServing(epoch);
   }
 
-  #takeObservers(epoch: number, sessions: LearnerSessions): void {
-    const { observerMasterPort } = this.#parts;
+  #serveObservers(epoch: number, sessions: LearnerSessionTracker): void {
+    const { observerMasterPort } = this.#deps;
     if (observerMasterPort === null) return;
-    this.#observers = new ObserverMasterPort(this.#parts, epoch, {
+    this.#observers = new ObserverMasterPort(this.#deps, epoch, {
       forward: (link, request) => this.#forward(link, request),
       revalidate: (sessionId, timeoutMs, answer) => this.#revalidate(sessionId, timeoutMs, answer),
       touch: (sessionId, timeoutMs) => void sessions.touch(sessionId, timeoutMs, this.#nowMs()),
@@ -302,7 +302,7 @@ export class LearnerEpoch implements PeerEpoch {
     this.#observers.open(observerMasterPort);
   }
 
-  #learning(): LearningView {
+  #learning(): LearnerAdminView {
     return {
       observer: this.#observer,
       master: this.#connector.master,
@@ -311,8 +311,8 @@ export class LearnerEpoch implements PeerEpoch {
   }
 
   /** @param link The observer that forwarded the request, or null for a local client. */
-  #forward(link: LinkId | null, request: ForwardedRequest): void {
-    if (request.type === Op.sync) this.#syncs.push(link);
+  #forward(link: LearnerLinkId | null, request: ForwardedRequest): void {
+    if (request.type === OpCode.sync) this.#syncs.push(link);
     this.#step({ kind: 'forward', request });
   }
 
@@ -331,30 +331,30 @@ export class LearnerEpoch implements PeerEpoch {
   }
 
   /** Runs disk tasks sequentially, because their order matters. */
-  #run(task: Task): void {
+  #enqueueTask(task: ReplicationDiskTask): void {
     this.#tasks = this.#tasks.then(async () => {
-      if (this.#over) return;
-      if (!(await this.#work(task))) {
-        this.#askForTree();
+      if (this.#stopped) return;
+      if (!(await this.#runTask(task))) {
+        this.#requestSnap();
         return;
       }
-      const { configurations, stored } = this.#parts;
+      const { configurations, stored } = this.#deps;
       if (task.kind === 'truncate' || task.kind === 'install')
-        configurations.relearn(stored.database.tree.node(CONFIG_PATH)?.data ?? null);
+        configurations.resetLastSeen(stored.database.tree.node(CONFIG_NODE_PATH)?.data ?? null);
       this.#step({ kind: 'done', task });
     });
-    this.#tasks.catch((error: unknown) => this.#parts.events.onFailure(error));
+    this.#tasks.catch((error: unknown) => this.#deps.events.onFailure(error));
   }
 
   /** @returns False if the task is impossible, in which case nothing has changed. */
-  async #work(task: Task): Promise<boolean> {
-    const { stored } = this.#parts;
+  async #runTask(task: ReplicationDiskTask): Promise<boolean> {
+    const { stored } = this.#deps;
     switch (task.kind) {
       case 'saveAcceptedEpoch':
         await stored.epochs.setAccepted(task.epoch);
         return true;
       case 'saveCurrentEpoch':
-        await stored.settled();
+        await stored.waitUntilDurable();
         await stored.epochs.setCurrent(task.epoch);
         return true;
       case 'truncate':
@@ -371,10 +371,10 @@ export class LearnerEpoch implements PeerEpoch {
   }
 
   /** Reconnects for a SNAP sync. The local data is kept until it completes, because a quorum may depend on it. */
-  #askForTree(): void {
-    if (this.#over) return;
-    if (this.#wantsTree) {
-      this.#parts.events.onFailure(
+  #requestSnap(): void {
+    if (this.#stopped) return;
+    if (this.#needsSnap) {
+      this.#deps.events.onFailure(
         new StorageError(
           'SnapshotMissing',
           'the leader wants the end of the log cut off, nothing whole would be left here, and it does not ' +
@@ -383,8 +383,8 @@ export class LearnerEpoch implements PeerEpoch {
       );
       return;
     }
-    this.#wantsTree = true;
-    this.#parts.logger.log(
+    this.#needsSnap = true;
+    this.#deps.logger.log(
       'warn',
       'nothing whole would be left without what the leader wants cut off: its tree is asked for',
     );
@@ -395,6 +395,6 @@ export class LearnerEpoch implements PeerEpoch {
   }
 
   #nowMs(): number {
-    return this.#parts.clock.monotonicMs();
+    return this.#deps.clock.monotonicMs();
   }
 }

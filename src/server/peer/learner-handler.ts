@@ -6,11 +6,11 @@
 import { WireError } from '../../core/model/errors.ts';
 import { QuorumPacketDecoder } from '../../core/wire/quorum/quorum-packet.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
-import { contentChunks } from '../log/snapshot-writer.ts';
+import { serializeSnapshotContent } from '../log/snapshot-writer.ts';
 import type { LeaderMessage, LearnerMessage } from '../replication/messages.ts';
 import type { ZkDatabase } from '../tree/zk-database.ts';
-import type { LearnerSyncStats, SyncWay } from './learner-sync-stats.ts';
-import { leaderBytes, readLearnerMessage, signatureBytes } from './quorum-packet-codec.ts';
+import type { LearnerSyncStats, LearnerSyncMode } from './learner-sync-stats.ts';
+import { encodeLeaderMessage, readLearnerMessage, encodeSnapshotSignature } from './quorum-packet-codec.ts';
 
 /**
  * This much of a snapshot is serialized in one step, at one zxid. The rest of a larger tree is read while it changes.
@@ -23,9 +23,9 @@ const READ_AHEAD_BYTES = 64 * 1024 * 1024;
 const BATCH_BYTES = 4 * 1024 * 1024;
 
 /** Yields all chunks, after taking the first `maxBytes` bytes from the source in one step. */
-function* readAhead(chunks: IterableIterator<Uint8Array>, bytesMax: number): Iterator<Uint8Array> {
+function* readAhead(chunks: IterableIterator<Uint8Array>, maxBytes: number): Iterator<Uint8Array> {
   const ready: Uint8Array[] = [];
-  for (let bytes = 0; bytes < bytesMax;) {
+  for (let bytes = 0; bytes < maxBytes;) {
     const { done, value } = chunks.next();
     if (done === true) break;
     ready.push(value);
@@ -36,7 +36,7 @@ function* readAhead(chunks: IterableIterator<Uint8Array>, bytesMax: number): Ite
 }
 
 /** The traffic counters of a learner connection, which the admin commands report. */
-export interface LinkCounts {
+export interface LearnerConnectionStats {
   packetsReceived: number;
   packetsSent: number;
   requests: number;
@@ -44,7 +44,7 @@ export interface LinkCounts {
   lastZxid: bigint;
 }
 
-const nothingYet = (): LinkCounts => ({ packetsReceived: 0, packetsSent: 0, requests: 0, lastZxid: -1n });
+const createEmptyStats = (): LearnerConnectionStats => ({ packetsReceived: 0, packetsSent: 0, requests: 0, lastZxid: -1n });
 
 export interface LearnerHandlerOptions {
   /** The maximum size in bytes of a buffer field in a packet. */
@@ -65,16 +65,16 @@ export class LearnerHandler implements SocketHandler {
   readonly #events: LearnerHandlerEvents;
   readonly #decoder: QuorumPacketDecoder;
   /** The remaining chunks of the snapshot that is being sent. Other messages are deferred until it is complete. */
-  #tree: Iterator<Uint8Array> | null = null;
-  #behind: LeaderMessage[] = [];
+  #snapshotChunks: Iterator<Uint8Array> | null = null;
+  #deferredMessages: LeaderMessage[] = [];
   #release: () => void = () => undefined;
   #closed = false;
   #drained = false;
   #bufferedBytes = 0;
-  #counts = nothingYet();
+  #counts = createEmptyStats();
   readonly #syncStats: LearnerSyncStats;
   /** The kind of synchronization in progress, or null before it starts and after the learner acknowledges it. */
-  #syncing: SyncWay | null = null;
+  #syncing: LearnerSyncMode | null = null;
   readonly establishedMs: number;
 
   constructor(
@@ -96,34 +96,34 @@ export class LearnerHandler implements SocketHandler {
   }
 
   /** Returns whether any pending output has been sent to the learner since the last call. */
-  hasMoved(): boolean {
+  hasMadeProgress(): boolean {
     const { bufferedBytes } = this.#socket;
-    const moved = this.#drained || bufferedBytes < this.#bufferedBytes;
+    const progressed = this.#drained || bufferedBytes < this.#bufferedBytes;
     this.#drained = false;
     this.#bufferedBytes = bufferedBytes;
-    return moved;
+    return progressed;
   }
 
-  get counts(): Readonly<LinkCounts> {
+  get counts(): Readonly<LearnerConnectionStats> {
     return this.#counts;
   }
 
   /** The unsent output: messages that wait for the snapshot to finish, and bytes in the socket's buffer. */
   get queued(): { readonly packets: number; readonly bytes: number } {
-    return { packets: this.#behind.length, bytes: this.#socket.bufferedBytes };
+    return { packets: this.#deferredMessages.length, bytes: this.#socket.bufferedBytes };
   }
 
   resetCounts(): void {
-    this.#counts = nothingYet();
+    this.#counts = createEmptyStats();
   }
 
   send(message: LeaderMessage): void {
     if (this.#closed) return;
-    if (this.#tree !== null) {
-      this.#behind.push(message);
+    if (this.#snapshotChunks !== null) {
+      this.#deferredMessages.push(message);
       return;
     }
-    this.#socket.write(leaderBytes(message));
+    this.#socket.write(encodeLeaderMessage(message));
     const zxid = 'txn' in message ? message.txn.header.zxid : 'zxid' in message ? message.zxid : 0n;
     this.#counts.packetsSent++;
     if (zxid > 0n) this.#counts.lastZxid = zxid;
@@ -132,7 +132,7 @@ export class LearnerHandler implements SocketHandler {
   }
 
   close(): void {
-    this.#over();
+    this.#cleanUp();
     this.#socket.destroy();
   }
 
@@ -142,7 +142,7 @@ export class LearnerHandler implements SocketHandler {
       this.#decoder.push(chunk, (packet) => {
         const message = readLearnerMessage(packet);
         this.#counts.packetsReceived++;
-        if (message !== null) this.#count(message);
+        if (message !== null) this.#recordReceived(message);
         if (message !== null && !this.#closed) this.#events.onMessage(message);
       });
     } catch (error) {
@@ -160,34 +160,34 @@ export class LearnerHandler implements SocketHandler {
     if (!this.#closed) this.#fail('the connection is gone');
   }
 
-  #beginSync(way: SyncWay): void {
-    this.#syncing = way;
-    this.#syncStats.begun(way);
-    if (way === 'snap') this.#sendTree();
+  #beginSync(mode: LearnerSyncMode): void {
+    this.#syncing = mode;
+    this.#syncStats.recordSyncStart(mode);
+    if (mode === 'snap') this.#sendSnapshot();
   }
 
-  #count({ kind }: LearnerMessage): void {
+  #recordReceived({ kind }: LearnerMessage): void {
     if (kind === 'request') this.#counts.requests++;
-    else if (kind === 'revalidate') this.#syncStats.revalidates();
+    else if (kind === 'revalidate') this.#syncStats.recordRevalidation();
     else if (kind === 'ack' && this.#syncing !== null) {
-      this.#syncStats.acknowledged(this.#syncing);
+      this.#syncStats.recordSyncAcked(this.#syncing);
       this.#syncing = null;
     }
   }
 
-  #sendTree(): void {
+  #sendSnapshot(): void {
     const source = this.#database().snapshot();
-    this.#tree = readAhead(contentChunks(source), READ_AHEAD_BYTES);
+    this.#snapshotChunks = readAhead(serializeSnapshotContent(source), READ_AHEAD_BYTES);
     this.#release = () => source.release();
     this.#pump();
   }
 
   #pump(): void {
     let bytes = 0;
-    while (this.#tree !== null && !this.#closed && (bytes < BATCH_BYTES || this.#socket.bufferedBytes < BATCH_BYTES)) {
-      const { done, value } = this.#tree.next();
+    while (this.#snapshotChunks !== null && !this.#closed && (bytes < BATCH_BYTES || this.#socket.bufferedBytes < BATCH_BYTES)) {
+      const { done, value } = this.#snapshotChunks.next();
       if (done === true) {
-        this.#endTree();
+        this.#finishSnapshot();
         return;
       }
       bytes += value.length;
@@ -195,29 +195,29 @@ export class LearnerHandler implements SocketHandler {
     }
   }
 
-  #endTree(): void {
-    this.#tree = null;
+  #finishSnapshot(): void {
+    this.#snapshotChunks = null;
     this.#release();
-    this.#syncStats.treeSent();
-    this.#socket.write(signatureBytes());
-    const behind = this.#behind;
-    this.#behind = [];
-    for (const message of behind) this.send(message);
+    this.#syncStats.recordSnapshotSent();
+    this.#socket.write(encodeSnapshotSignature());
+    const deferred = this.#deferredMessages;
+    this.#deferredMessages = [];
+    for (const message of deferred) this.send(message);
   }
 
   #fail(reason: string): void {
-    this.#over();
+    this.#cleanUp();
     this.#socket.destroy();
     this.#events.onClosed(reason);
   }
 
-  #over(): void {
+  #cleanUp(): void {
     this.#closed = true;
-    if (this.#syncing !== null) this.#syncStats.left(this.#syncing);
+    if (this.#syncing !== null) this.#syncStats.recordSyncAborted(this.#syncing);
     this.#syncing = null;
-    if (this.#tree === null) return;
-    this.#tree = null;
-    this.#syncStats.treeSent();
+    if (this.#snapshotChunks === null) return;
+    this.#snapshotChunks = null;
+    this.#syncStats.recordSnapshotSent();
     this.#release();
   }
 }

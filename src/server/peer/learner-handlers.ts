@@ -5,14 +5,14 @@
 
 import type { Logger } from '../../core/base/logger.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
-import type { LeaderMessage, LearnerMessage, LinkId } from '../replication/messages.ts';
+import type { LeaderMessage, LearnerMessage, LearnerLinkId } from '../replication/messages.ts';
 import type { ZkDatabase } from '../tree/zk-database.ts';
 import { LearnerHandler, type LearnerHandlerOptions } from './learner-handler.ts';
 
 /** The maximum number of open connections that have not sent a message yet. */
-export const SILENT_MAX = 64;
+export const MAX_SILENT_LEARNER_CONNECTIONS = 64;
 
-export interface LearnerHandlersParts extends Pick<LearnerHandlerOptions, 'bufferMax' | 'syncStats'> {
+export interface LearnerAcceptorDeps extends Pick<LearnerHandlerOptions, 'bufferMax' | 'syncStats'> {
   readonly clock: { wallMs(): number; monotonicMs(): number };
   readonly logger: Logger;
   readonly database: () => ZkDatabase;
@@ -20,22 +20,22 @@ export interface LearnerHandlersParts extends Pick<LearnerHandlerOptions, 'buffe
   readonly silenceMs: number;
 }
 
-export interface LearnerHandlersEvents {
-  onMessage(link: LinkId, message: LearnerMessage): void;
+export interface LearnerAcceptorEvents {
+  onMessage(link: LearnerLinkId, message: LearnerMessage): void;
   /** Called when a connection ends, unless this server closed it with `close`. */
-  onClosed(link: LinkId): void;
+  onClosed(link: LearnerLinkId): void;
 }
 
-export class LearnerHandlers {
-  readonly #parts: LearnerHandlersParts;
-  readonly #events: LearnerHandlersEvents;
-  readonly #handlers = new Map<LinkId, LearnerHandler>();
+export class LearnerAcceptor {
+  readonly #deps: LearnerAcceptorDeps;
+  readonly #events: LearnerAcceptorEvents;
+  readonly #handlers = new Map<LearnerLinkId, LearnerHandler>();
   /** The connections that have not sent a message yet, oldest first, with the deadline of each. */
-  readonly #silent = new Map<LinkId, number>();
-  #next: LinkId = 1;
+  readonly #silent = new Map<LearnerLinkId, number>();
+  #next: LearnerLinkId = 1;
 
-  constructor(parts: LearnerHandlersParts, events: LearnerHandlersEvents) {
-    this.#parts = parts;
+  constructor(parts: LearnerAcceptorDeps, events: LearnerAcceptorEvents) {
+    this.#deps = parts;
     this.#events = events;
   }
 
@@ -44,13 +44,13 @@ export class LearnerHandlers {
     return this.#handlers.size - this.#silent.size;
   }
 
-  get(link: LinkId): LearnerHandler | undefined {
+  get(link: LearnerLinkId): LearnerHandler | undefined {
     return this.#handlers.get(link);
   }
 
   /** Accepts a connection. If too many connections are silent, the oldest silent one is closed. */
   accept(socket: ClientSocket): SocketHandler {
-    const { bufferMax, syncStats, clock, logger, database, silenceMs } = this.#parts;
+    const { bufferMax, syncStats, clock, logger, database, silenceMs } = this.#deps;
     const link = this.#next++;
     const handler: LearnerHandler = new LearnerHandler(
       socket,
@@ -63,7 +63,7 @@ export class LearnerHandlers {
         },
         onClosed: (reason) => {
           logger.log('info', 'a learner is gone', { remote: handler.remote, reason });
-          this.#forget(link);
+          this.#remove(link);
           this.#events.onClosed(link);
         },
       },
@@ -71,17 +71,17 @@ export class LearnerHandlers {
     this.#handlers.set(link, handler);
     this.#silent.set(link, clock.monotonicMs() + silenceMs);
     const [oldest] = this.#silent.keys();
-    if (this.#silent.size > SILENT_MAX && oldest !== undefined) this.close(oldest);
+    if (this.#silent.size > MAX_SILENT_LEARNER_CONNECTIONS && oldest !== undefined) this.close(oldest);
     return handler;
   }
 
-  send(link: LinkId, message: LeaderMessage): void {
+  send(link: LearnerLinkId, message: LeaderMessage): void {
     this.#handlers.get(link)?.send(message);
   }
 
-  close(link: LinkId): void {
+  close(link: LearnerLinkId): void {
     this.#handlers.get(link)?.close();
-    this.#forget(link);
+    this.#remove(link);
   }
 
   closeAll(): void {
@@ -93,13 +93,13 @@ export class LearnerHandlers {
    *
    * @returns The links that have made progress on their pending output since the last tick.
    */
-  tick(): LinkId[] {
-    const nowMs = this.#parts.clock.monotonicMs();
+  tick(): LearnerLinkId[] {
+    const nowMs = this.#deps.clock.monotonicMs();
     for (const [link, dueMs] of this.#silent) if (nowMs >= dueMs) this.close(link);
-    return [...this.#handlers].filter(([, handler]) => handler.hasMoved()).map(([link]) => link);
+    return [...this.#handlers].filter(([, handler]) => handler.hasMadeProgress()).map(([link]) => link);
   }
 
-  #forget(link: LinkId): void {
+  #remove(link: LearnerLinkId): void {
     this.#handlers.delete(link);
     this.#silent.delete(link);
   }

@@ -6,45 +6,45 @@
 import type { ServerStats } from '../processors/stats.ts';
 
 /** `snap` sends a full snapshot. `diff` sends the missing transactions, with or without a preceding TRUNC. */
-export type SyncWay = 'snap' | 'diff';
+export type LearnerSyncMode = 'snap' | 'diff';
 
 export class LearnerSyncStats {
   readonly #stats: ServerStats;
-  readonly #underWay: Record<SyncWay, number> = { snap: 0, diff: 0 };
+  readonly #inFlight: Record<LearnerSyncMode, number> = { snap: 0, diff: 0 };
 
   constructor(stats: ServerStats) {
     this.#stats = stats;
   }
 
   /** Records the start of a sync in `diff_count`, `inflight_diff_count` and `inflight_snap_count`. */
-  begun(way: SyncWay): void {
-    this.#underWay[way]++;
-    this.#note(way);
-    if (way === 'diff') this.#stats.count('diff_count');
+  recordSyncStart(mode: LearnerSyncMode): void {
+    this.#inFlight[mode]++;
+    this.#sampleInFlight(mode);
+    if (mode === 'diff') this.#stats.count('diff_count');
   }
 
   /** Increments `snap_count` when a snapshot has been written completely or abandoned. */
-  treeSent(): void {
+  recordSnapshotSent(): void {
     this.#stats.count('snap_count');
   }
 
   /** Records that the learner has acknowledged the sync. */
-  acknowledged(way: SyncWay): void {
-    this.#underWay[way]--;
-    this.#note(way);
+  recordSyncAcked(mode: LearnerSyncMode): void {
+    this.#inFlight[mode]--;
+    this.#sampleInFlight(mode);
   }
 
   /** Records that the learner disconnected before it acknowledged the sync. */
-  left(way: SyncWay): void {
-    this.#underWay[way]--;
+  recordSyncAborted(mode: LearnerSyncMode): void {
+    this.#inFlight[mode]--;
   }
 
   /** Increments `revalidate_count` when a learner asks whether a session is still alive. */
-  revalidates(): void {
+  recordRevalidation(): void {
     this.#stats.count('revalidate_count');
   }
 
-  #note(way: SyncWay): void {
-    this.#stats.add(way === 'snap' ? 'inflight_snap_count' : 'inflight_diff_count', this.#underWay[way]);
+  #sampleInFlight(mode: LearnerSyncMode): void {
+    this.#stats.add(mode === 'snap' ? 'inflight_snap_count' : 'inflight_diff_count', this.#inFlight[mode]);
   }
 }

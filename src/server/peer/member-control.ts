@@ -4,12 +4,12 @@ import { UsageError } from '../../core/model/errors.ts';
 import type { AdminControl } from '../admin/admin-control.ts';
 import type { AdminView } from '../admin/admin-view.ts';
 import type { ServerEnvironment } from '../environment.ts';
-import type { StoredDatabase } from './stored-database.ts';
+import type { MemberDatabase } from './stored-database.ts';
 
 /** @param view Returns the server's current view, or null while it is not serving. */
-export function memberControl(
+export function createMemberAdminControl(
   { clock, logger, snapshots }: ServerEnvironment,
-  stored: StoredDatabase,
+  stored: MemberDatabase,
   view: () => AdminView | null,
 ): AdminControl {
   return {
@@ -19,7 +19,7 @@ export function memberControl(
     nowMs: () => clock.monotonicMs(),
     warn: (message, reason) => logger.log('warn', message, { reason }),
     takeSnapshot: async () => {
-      const { name, zxid } = await stored.namedSnapshot();
+      const { name, zxid } = await stored.takeAdminSnapshot();
       return { zxid, bytes: await snapshots.size(name), read: () => snapshots.stream(name) };
     },
     // Restoring a single member would make its state diverge from the rest of the ensemble.

@@ -1,22 +1,22 @@
 /** Builds the view of an ensemble member that the admin commands report. */
 
-import type { EnsembleView, LeadingView, LearningView, MemberView } from '../admin/ensemble-view.ts';
-import { formatMembership, type Membership } from '../replication/quorum/membership.ts';
-import type { ServerSpec } from '../replication/quorum/server-spec.ts';
+import type { EnsembleAdminView, LeaderAdminView, LearnerAdminView, MemberAdminView } from '../admin/ensemble-view.ts';
+import { formatMembership, type EnsembleMembership } from '../replication/quorum/membership.ts';
+import type { QuorumServerSpec } from '../replication/quorum/server-spec.ts';
 
-export interface EnsembleFacts {
+export interface EnsembleViewInput {
   readonly sid: bigint;
   readonly initLimit: number;
   readonly syncLimit: number;
-  readonly membership: Membership;
+  readonly membership: EnsembleMembership;
   /** This server's client address as host:port. It is used if its `server.N` line has none. */
   readonly clientAddress: string;
   readonly leader: bigint;
-  readonly leading: LeadingView | null;
-  readonly learning: LearningView | null;
+  readonly leading: LeaderAdminView | null;
+  readonly learning: LearnerAdminView | null;
 }
 
-export function ensembleView({
+export function buildEnsembleAdminView({
   sid,
   initLimit,
   syncLimit,
@@ -25,20 +25,20 @@ export function ensembleView({
   leader,
   leading,
   learning,
-}: EnsembleFacts): EnsembleView {
+}: EnsembleViewInput): EnsembleAdminView {
   const { members, verifier } = membership;
   const own = members.get(sid);
   const ports = own?.addresses[0];
   const address = members.get(leader)?.addresses[0];
-  const shown = (spec: ServerSpec): MemberView => memberView(spec, spec.sid === sid ? clientAddress : '');
+  const toView = (spec: QuorumServerSpec): MemberAdminView => toMemberView(spec, spec.sid === sid ? clientAddress : '');
   return {
     sid,
     initLimit,
     syncLimit,
     leading,
     learning,
-    voters: [...members.values()].filter(({ role }) => role === 'participant').map(shown),
-    own: own === undefined ? null : shown(own),
+    voters: [...members.values()].filter(({ role }) => role === 'participant').map(toView),
+    own: own === undefined ? null : toView(own),
     electionPort: ports?.electionPort ?? -1,
     quorumPort: ports?.quorumPort ?? -1,
     observer: own?.role === 'observer',
@@ -48,12 +48,12 @@ export function ensembleView({
   };
 }
 
-function memberView({ sid, role, addresses, client }: ServerSpec, otherwise: string): MemberView {
+function toMemberView({ sid, role, addresses, client }: QuorumServerSpec, fallbackClientAddress: string): MemberAdminView {
   return {
     sid,
     role,
     quorumAddresses: addresses.map(({ host, quorumPort }) => `${host}:${quorumPort}`),
     electionAddresses: addresses.map(({ host, electionPort }) => `${host}:${electionPort}`),
-    clientAddress: client === null ? otherwise : `${client.host}:${client.port}`,
+    clientAddress: client === null ? fallbackClientAddress : `${client.host}:${client.port}`,
   };
 }

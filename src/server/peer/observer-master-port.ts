@@ -4,36 +4,36 @@
  */
 
 import type { CancelTimer } from '../../core/base/clock.ts';
-import type { Listener } from '../clients/listener.ts';
-import type { LeaderEffects, LeaderEvent, Task } from '../replication/effects.ts';
-import type { ForwardedRequest, LinkId } from '../replication/messages.ts';
+import type { SocketListener } from '../clients/listener.ts';
+import type { LeaderEffects, LeaderEvent, ReplicationDiskTask } from '../replication/effects.ts';
+import type { ForwardedRequest, LearnerLinkId } from '../replication/messages.ts';
 import { ObserverMaster, type ObserverMasterInput } from '../replication/observer-master/observer-master.ts';
 import { formatMembership } from '../replication/quorum/membership.ts';
 import type { Transaction } from '../txn/transaction.ts';
-import { LearnerHandlers } from './learner-handlers.ts';
+import { LearnerAcceptor } from './learner-handlers.ts';
 import { LearnerSyncStats } from './learner-sync-stats.ts';
-import type { PeerEpochParts } from './peer-epoch.ts';
+import type { PeerEpochDeps } from './peer-epoch.ts';
 
 /** Forwards requests from observers to the leader. */
-export interface ObserverRequests {
+export interface ObserverRequestForwarder {
   /** @param link The connection of the observer whose client sent the request. */
-  forward(link: LinkId, request: ForwardedRequest): void;
+  forward(link: LearnerLinkId, request: ForwardedRequest): void;
   revalidate(sessionId: bigint, timeoutMs: number, answer: (valid: boolean) => void): void;
   touch(sessionId: bigint, timeoutMs: number): void;
 }
 
 export class ObserverMasterPort {
-  readonly #parts: PeerEpochParts;
-  readonly #toLeader: ObserverRequests;
+  readonly #deps: PeerEpochDeps;
+  readonly #toLeader: ObserverRequestForwarder;
   readonly #machine: ObserverMaster;
-  readonly #handlers: LearnerHandlers;
-  #opening: Promise<Listener | null> = Promise.resolve(null);
+  readonly #handlers: LearnerAcceptor;
+  #opening: Promise<SocketListener | null> = Promise.resolve(null);
   #cancelTick: CancelTimer = () => undefined;
   #tasks: Promise<void> = Promise.resolve();
-  #over = false;
+  #closed = false;
 
-  constructor(parts: PeerEpochParts, epoch: number, toLeader: ObserverRequests) {
-    this.#parts = parts;
+  constructor(deps: PeerEpochDeps, epoch: number, toLeader: ObserverRequestForwarder) {
+    this.#deps = deps;
     this.#toLeader = toLeader;
     const {
       stored,
@@ -44,9 +44,9 @@ export class ObserverMasterPort {
       logger,
       packetBytesMax: bufferMax,
       settings: { sync },
-    } = parts;
+    } = deps;
     const silenceMs = limits.initLimit * limits.tickMs;
-    this.#handlers = new LearnerHandlers(
+    this.#handlers = new LearnerAcceptor(
       { clock, logger, bufferMax, silenceMs, syncStats: new LearnerSyncStats(stats), database: () => stored.database },
       {
         onMessage: (link, message) => this.#step({ kind: 'message', link, message, nowMs: this.#nowMs() }),
@@ -71,10 +71,10 @@ export class ObserverMasterPort {
 
   /** Starts accepting observers. If the port cannot be opened, the error is logged and this server keeps following. */
   open(port: number): void {
-    const { sid, configurations, network, onAllAddresses, logger } = this.#parts;
+    const { sid, configurations, network, onAllAddresses, logger } = this.#deps;
     const host = onAllAddresses ? null : (configurations.current.members.get(sid)?.addresses[0]?.host ?? null);
     this.#opening = network
-      .listen({ host, port }, (socket) => (this.#over ? null : this.#handlers.accept(socket)))
+      .listen({ host, port }, (socket) => (this.#closed ? null : this.#handlers.accept(socket)))
       .catch((error: unknown) => {
         logger.log('error', 'observerMasterPort cannot be listened on; observers go to other servers', { port, error });
         return null;
@@ -87,18 +87,18 @@ export class ObserverMasterPort {
    *
    * @param designatedLeader The next leader if this is a reconfiguration, and null otherwise.
    */
-  committed(txn: Transaction, designatedLeader: bigint | null): void {
+  onCommitted(txn: Transaction, designatedLeader: bigint | null): void {
     this.#step({ kind: 'committed', txn, designatedLeader });
   }
 
   /** Relays the leader's reply to a sync request that was forwarded for this observer. */
-  synchronised(link: LinkId): void {
+  onSyncReply(link: LearnerLinkId): void {
     this.#step({ kind: 'synced', link });
   }
 
   /** Closes the port and disconnects the observers, which then look for another server. */
   async close(): Promise<void> {
-    this.#over = true;
+    this.#closed = true;
     this.#cancelTick();
     this.#handlers.closeAll();
     await (await this.#opening)?.close();
@@ -106,9 +106,9 @@ export class ObserverMasterPort {
   }
 
   #armTick(): void {
-    const { clock, limits } = this.#parts;
+    const { clock, limits } = this.#deps;
     this.#cancelTick = clock.after(limits.tickMs / 2, () => {
-      if (this.#over) return;
+      if (this.#closed) return;
       const nowMs = this.#nowMs();
       for (const link of this.#handlers.tick()) this.#step({ kind: 'progress', link, nowMs });
       this.#step({ kind: 'tick', nowMs });
@@ -117,17 +117,17 @@ export class ObserverMasterPort {
   }
 
   #step(input: ObserverMasterInput): void {
-    if (!this.#over) this.#perform(this.#machine.step(input));
+    if (!this.#closed) this.#perform(this.#machine.step(input));
   }
 
   #perform({ tasks, send, steps, close }: LeaderEffects): void {
-    for (const task of tasks) this.#run(task);
+    for (const task of tasks) this.#enqueueTask(task);
     for (const { link, message } of send) this.#handlers.send(link, message);
-    for (const step of steps) if (step.kind === 'event') this.#event(step.event);
+    for (const step of steps) if (step.kind === 'event') this.#onEvent(step.event);
     for (const link of close) this.#handlers.close(link);
   }
 
-  #event(event: LeaderEvent): void {
+  #onEvent(event: LeaderEvent): void {
     if (event.kind === 'forwarded') this.#toLeader.forward(event.link, event.request);
     else if (event.kind === 'touched')
       for (const { id, timeoutMs } of event.sessions) this.#toLeader.touch(id, timeoutMs);
@@ -143,16 +143,16 @@ export class ObserverMasterPort {
   }
 
   /** Runs log reads sequentially, like all other disk tasks. */
-  #run(task: Task): void {
+  #enqueueTask(task: ReplicationDiskTask): void {
     if (task.kind !== 'readLog') return;
     this.#tasks = this.#tasks.then(async () => {
-      if (this.#over) return;
-      this.#step({ kind: 'done', task, txns: await this.#parts.stored.readLog(task.from) });
+      if (this.#closed) return;
+      this.#step({ kind: 'done', task, txns: await this.#deps.stored.readLog(task.from) });
     });
-    this.#tasks.catch((error: unknown) => this.#parts.events.onFailure(error));
+    this.#tasks.catch((error: unknown) => this.#deps.events.onFailure(error));
   }
 
   #nowMs(): number {
-    return this.#parts.clock.monotonicMs();
+    return this.#deps.clock.monotonicMs();
   }
 }

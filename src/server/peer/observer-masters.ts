@@ -3,20 +3,20 @@
  * random order. They all use the same observerMasterPort.
  */
 
-import { shuffled, type Random } from '../../core/base/random.ts';
-import type { Membership } from '../replication/quorum/membership.ts';
-import type { Endpoint } from '../replication/quorum/server-spec.ts';
+import { toShuffled, type Random } from '../../core/base/random.ts';
+import type { EnsembleMembership } from '../replication/quorum/membership.ts';
+import type { HostPort } from '../replication/quorum/server-spec.ts';
 
-export interface ObserverMasterPlace {
+export interface ObserverMasterAddress {
   readonly sid: bigint;
-  readonly at: Endpoint;
+  readonly at: HostPort;
 }
 
-export class ObserverMasters {
+export class ObserverMasterSelector {
   readonly #port: number;
   readonly #random: Random;
-  #of: Membership | null = null;
-  #order: readonly ObserverMasterPlace[] = [];
+  #membership: EnsembleMembership | null = null;
+  #order: readonly ObserverMasterAddress[] = [];
   #next = 0;
 
   /** @param port The value of observerMasterPort. */
@@ -29,19 +29,19 @@ export class ObserverMasters {
    * Returns the next server to try. The leader is skipped because it does not listen on that port. (Apache's server
    * tries the leader too.)
    */
-  next(membership: Membership, leader: bigint): ObserverMasterPlace | null {
-    if (membership !== this.#of) this.#shuffle(membership);
+  next(membership: EnsembleMembership, leader: bigint): ObserverMasterAddress | null {
+    if (membership !== this.#membership) this.#shuffle(membership);
     for (let tries = 0; tries < this.#order.length; tries++) {
-      const place = this.#order[this.#next++ % this.#order.length];
-      if (place !== undefined && place.sid !== leader) return place;
+      const candidate = this.#order[this.#next++ % this.#order.length];
+      if (candidate !== undefined && candidate.sid !== leader) return candidate;
     }
     return null;
   }
 
-  #shuffle(membership: Membership): void {
-    this.#of = membership;
+  #shuffle(membership: EnsembleMembership): void {
+    this.#membership = membership;
     this.#next = 0;
-    this.#order = shuffled(
+    this.#order = toShuffled(
       this.#random,
       [...membership.members.values()].flatMap(({ sid, role, addresses }) => {
         const host = addresses[0]?.host;

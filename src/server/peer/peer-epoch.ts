@@ -1,16 +1,16 @@
 /** The interfaces that leader and learner epochs share: their dependencies, their events and their lifecycle. */
 
 import type { Logger } from '../../core/base/logger.ts';
-import type { EventSink } from '../../core/model/server-events.ts';
+import type { ServerEventSink } from '../../core/model/server-events.ts';
 import type { Clock } from '../../core/base/clock.ts';
 import type { MemberSettings } from '../config/member-settings.ts';
-import type { LeadingView, LearningView } from '../admin/ensemble-view.ts';
+import type { LeaderAdminView, LearnerAdminView } from '../admin/ensemble-view.ts';
 import type { ServerStats } from '../processors/stats.ts';
 import type { QuorumNetwork } from './quorum-network.ts';
-import type { Configurations } from './configurations.ts';
-import type { ObserverMasters } from './observer-masters.ts';
-import type { ZooKeeperServer, ZooKeeperServerParts } from '../zookeeper-server.ts';
-import type { StoredDatabase } from './stored-database.ts';
+import type { QuorumConfigTracker } from './configurations.ts';
+import type { ObserverMasterSelector } from './observer-masters.ts';
+import type { ZooKeeperServer, ZooKeeperServerDeps } from '../zookeeper-server.ts';
+import type { MemberDatabase } from './stored-database.ts';
 
 /** The time limits from zoo.cfg. `initLimit` and `syncLimit` are measured in ticks. */
 export interface PeerEpochLimits {
@@ -20,15 +20,15 @@ export interface PeerEpochLimits {
 }
 
 /** The server that a reconfiguration has chosen as the next leader, without an election. */
-export interface Designated {
+export interface DesignatedLeader {
   readonly leader: bigint;
   readonly zxid: bigint;
 }
 
 /** The epoch's state for admin commands. Each function returns null if this server does not have that role. */
-export interface EpochView {
-  readonly leading: () => LeadingView | null;
-  readonly learning: () => LearningView | null;
+export interface EpochAdminView {
+  readonly leading: () => LeaderAdminView | null;
+  readonly learning: () => LearnerAdminView | null;
 }
 
 export interface PeerEpochEvents {
@@ -39,20 +39,20 @@ export interface PeerEpochEvents {
   /**
    * Called when the epoch has shut down and all its data is on disk. An election follows unless a leader is designated.
    */
-  onEnded(reason: string, designated: Designated | null): void;
+  onEnded(reason: string, designated: DesignatedLeader | null): void;
   /** Called when the disk fails. The server must then stop. */
   onFailure(error: unknown): void;
 }
 
-export interface PeerEpochParts {
+export interface PeerEpochDeps {
   readonly sid: bigint;
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly eventSink?: EventSink | undefined;
+  readonly eventSink?: ServerEventSink | undefined;
   readonly network: QuorumNetwork;
-  readonly stored: StoredDatabase;
+  readonly stored: MemberDatabase;
   readonly stats: ServerStats;
-  readonly configurations: Configurations;
+  readonly configurations: QuorumConfigTracker;
   readonly limits: PeerEpochLimits;
   readonly settings: MemberSettings;
   /** The time allowed for connecting to the leader (connectToLearnerMasterLimit). */
@@ -66,9 +66,9 @@ export interface PeerEpochParts {
   /** The port on which a follower serves observers, or null if it does not serve them. */
   readonly observerMasterPort: number | null;
   /** Selects the follower that an observer connects to, or null if observers connect to the leader. */
-  readonly observerMasters: ObserverMasters | null;
+  readonly observerMasters: ObserverMasterSelector | null;
   /** Creates fresh server dependencies, because the database may have been replaced since the last epoch. */
-  servingParts(leader: bigint, standing: EpochView): ZooKeeperServerParts;
+  createServerDeps(leader: bigint, epochView: EpochAdminView): ZooKeeperServerDeps;
   readonly events: PeerEpochEvents;
 }
 
@@ -77,11 +77,11 @@ export interface PeerEpoch {
   readonly serving: ZooKeeperServer | null;
   start(): void;
   /** Called when all transactions up to this zxid are on disk. */
-  durable(zxid: bigint): void;
+  onDurable(zxid: bigint): void;
   /** Called when another server is in the LOOKING state. */
-  looking?(sid: bigint): void;
+  onPeerLooking?(sid: bigint): void;
   /** Called when a server switches to a better candidate in an election that this server has already finished. */
-  turned?(sid: bigint): void;
+  onVoteChanged?(sid: bigint): void;
   /** Ends the epoch. `onEnded` is called when the shutdown is complete. */
-  stop(reason: string, designated?: Designated | null): void;
+  stop(reason: string, designated?: DesignatedLeader | null): void;
 }

@@ -3,34 +3,34 @@
  * simulated network.
  */
 
-import type { ClientSocket, Listener, SocketHandler } from '../clients/listener.ts';
-import type { NetworkEffect, NetworkInput } from '../replication/election/network.ts';
-import type { Endpoint } from '../replication/quorum/server-spec.ts';
+import type { ClientSocket, SocketListener, SocketHandler } from '../clients/listener.ts';
+import type { ElectionNetworkEffect, ElectionNetworkInput } from '../replication/election/network.ts';
+import type { HostPort } from '../replication/quorum/server-spec.ts';
 
 /** Sends and receives messages on the election port. */
 export interface ElectionNetwork {
   /** @throws ListenError if the port cannot be opened. */
   listen(host: string | null, port: number): Promise<void>;
-  perform(effects: readonly NetworkEffect[]): void;
+  perform(effects: readonly ElectionNetworkEffect[]): void;
   close(): Promise<void>;
 }
 
-export interface ConnectOptions {
-  readonly to: Endpoint;
+export interface QuorumConnectOptions {
+  readonly to: HostPort;
   readonly timeoutMs: number;
 }
 
 export interface QuorumNetwork {
   /** @param onInput Receives network events. It is never called synchronously from `perform`. */
-  election(onInput: (input: NetworkInput) => void): ElectionNetwork;
+  election(onInput: (input: ElectionNetworkInput) => void): ElectionNetwork;
   /** @throws ListenError if the port cannot be opened. */
   listen(
-    at: { readonly host: string | null; readonly port: number },
+    address: { readonly host: string | null; readonly port: number },
     accept: (socket: ClientSocket) => SocketHandler | null,
-  ): Promise<Listener>;
+  ): Promise<SocketListener>;
   /** Opens a connection. Exactly one of `onOpen` and `onFail` is called, once. */
   connect(
-    options: ConnectOptions,
+    options: QuorumConnectOptions,
     onOpen: (socket: ClientSocket) => SocketHandler,
     onFail: (reason: string) => void,
   ): void;

@@ -1,10 +1,10 @@
 /** Encodes and decodes the messages that the leader and its learners exchange (QuorumPacket). */
 
 import { JuteWriter } from '../../core/wire/jute/jute-writer.ts';
-import { leaderInfo, leaderPacket, readLeaderPacket, type LeaderPacket } from '../../core/wire/quorum/leader-packets.ts';
-import { learnerPacket, readLearnerPacket } from '../../core/wire/quorum/learner-packets.ts';
-import { LEARNER_PROTOCOL, SNAPSHOT_SIGNATURE } from '../../core/wire/quorum/packet-types.ts';
-import { packetBytes, type QuorumPacket } from '../../core/wire/quorum/quorum-packet.ts';
+import { createLeaderInfoPacket, buildLeaderQuorumPacket, readLeaderPacket, type LeaderPacket } from '../../core/wire/quorum/leader-packets.ts';
+import { buildLearnerQuorumPacket, readLearnerPacket } from '../../core/wire/quorum/learner-packets.ts';
+import { LEARNER_PROTOCOL_VERSION, SNAPSHOT_SIGNATURE } from '../../core/wire/quorum/packet-types.ts';
+import { encodeQuorumPacketNoCopy, type QuorumPacket } from '../../core/wire/quorum/quorum-packet.ts';
 import { QuorumWireError } from '../../core/wire/quorum/quorum-wire-error.ts';
 import type { LeaderMessage, LearnerMessage } from '../replication/messages.ts';
 import { decodeTransaction, encodeTransaction } from '../txn/transaction-codec.ts';
@@ -14,26 +14,26 @@ import type { Transaction } from '../txn/transaction.ts';
  * Encodes a message from the leader. The result is valid only until the next message is encoded. For SNAP, the caller
  * sends the snapshot data afterwards.
  */
-export function leaderBytes(message: LeaderMessage): Uint8Array {
-  return packetBytes(leaderPacket(toPacket(message)));
+export function encodeLeaderMessage(message: LeaderMessage): Uint8Array {
+  return encodeQuorumPacketNoCopy(buildLeaderQuorumPacket(toPacket(message)));
 }
 
 /** Encodes a message from a learner. The result is valid only until the next message is encoded. */
-export function learnerBytes(message: LearnerMessage): Uint8Array {
+export function encodeLearnerMessage(message: LearnerMessage): Uint8Array {
   switch (message.kind) {
     case 'info':
-      return packetBytes(learnerPacket({ ...message, protocolVersion: LEARNER_PROTOCOL }));
+      return encodeQuorumPacketNoCopy(buildLearnerQuorumPacket({ ...message, protocolVersion: LEARNER_PROTOCOL_VERSION }));
     case 'request': {
       const { sessionId, cxid, type, body, identities } = message.request;
-      return packetBytes(learnerPacket({ kind: 'request', sessionId, cxid, type, body, identities }));
+      return encodeQuorumPacketNoCopy(buildLearnerQuorumPacket({ kind: 'request', sessionId, cxid, type, body, identities }));
     }
     default:
-      return packetBytes(learnerPacket(message));
+      return encodeQuorumPacketNoCopy(buildLearnerQuorumPacket(message));
   }
 }
 
 /** Encodes the signature that follows the snapshot data in a SNAP sync. */
-export function signatureBytes(): Uint8Array {
+export function encodeSnapshotSignature(): Uint8Array {
   const writer = new JuteWriter();
   writer.ustring(SNAPSHOT_SIGNATURE);
   return writer.finish();
@@ -45,28 +45,28 @@ export function signatureBytes(): Uint8Array {
  * @throws WireError if the packet is malformed.
  */
 export function readLeaderMessage(packet: QuorumPacket): LeaderMessage | null {
-  const read = readLeaderPacket(packet);
-  if (read === null) return null;
-  switch (read.kind) {
+  const decoded = readLeaderPacket(packet);
+  if (decoded === null) return null;
+  switch (decoded.kind) {
     case 'leaderInfo':
-      return { kind: 'leaderInfo', epoch: read.epoch };
+      return { kind: 'leaderInfo', epoch: decoded.epoch };
     case 'proposal':
     case 'inform':
-      return { kind: read.kind, txn: transactionOf(read.zxid, read.txn) };
+      return { kind: decoded.kind, txn: decodePacketTransaction(decoded.zxid, decoded.txn) };
     case 'informAndActivate':
       return {
         kind: 'informAndActivate',
-        txn: transactionOf(read.zxid, read.txn),
-        designatedLeader: read.designatedLeader,
+        txn: decodePacketTransaction(decoded.zxid, decoded.txn),
+        designatedLeader: decoded.designatedLeader,
       };
     case 'diff':
     case 'trunc':
     case 'snap':
     case 'commit':
     case 'ping':
-      return { kind: read.kind, zxid: read.zxid };
+      return { kind: decoded.kind, zxid: decoded.zxid };
     default:
-      return read;
+      return decoded;
   }
 }
 
@@ -76,10 +76,10 @@ export function readLeaderMessage(packet: QuorumPacket): LeaderMessage | null {
  * @throws WireError if the packet is malformed.
  */
 export function readLearnerMessage(packet: QuorumPacket): LearnerMessage | null {
-  const read = readLearnerPacket(packet);
-  if (read === null) return null;
-  if (read.kind === 'info') {
-    const { observer, acceptedEpoch, sid, configVersion } = read;
+  const decoded = readLearnerPacket(packet);
+  if (decoded === null) return null;
+  if (decoded.kind === 'info') {
+    const { observer, acceptedEpoch, sid, configVersion } = decoded;
     if (sid === null)
       throw new QuorumWireError(
         'PayloadMissing',
@@ -87,15 +87,15 @@ export function readLearnerMessage(packet: QuorumPacket): LearnerMessage | null 
       );
     return { kind: 'info', observer, acceptedEpoch, sid, configVersion };
   }
-  if (read.kind !== 'request') return read;
-  const { sessionId, cxid, type, body, identities } = read;
+  if (decoded.kind !== 'request') return decoded;
+  const { sessionId, cxid, type, body, identities } = decoded;
   return { kind: 'request', request: { sessionId, cxid, type, body, identities: identities ?? [] } };
 }
 
 function toPacket(message: LeaderMessage): LeaderPacket {
   switch (message.kind) {
     case 'leaderInfo':
-      return leaderInfo(message.epoch);
+      return createLeaderInfoPacket(message.epoch);
     case 'proposal':
     case 'inform':
       return { kind: message.kind, zxid: message.txn.header.zxid, txn: encodeTransaction(message.txn) };
@@ -108,7 +108,7 @@ function toPacket(message: LeaderMessage): LeaderPacket {
   }
 }
 
-function transactionOf(zxid: bigint, bytes: Uint8Array): Transaction {
+function decodePacketTransaction(zxid: bigint, bytes: Uint8Array): Transaction {
   // Copy the bytes, because the transaction is retained and a view would keep the whole network buffer alive.
   const txn = decodeTransaction(bytes.slice());
   if (txn.header.zxid !== zxid)

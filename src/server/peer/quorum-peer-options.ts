@@ -3,9 +3,9 @@
 import type { PeerConfig } from '../config/server-config.ts';
 import type { ZooCfg } from '../config/zoo-cfg.ts';
 import type { ServerEnvironment } from '../environment.ts';
-import type { Membership } from '../replication/quorum/membership.ts';
-import type { ConfigFiles } from './configurations.ts';
-import type { PeerEpochParts } from './peer-epoch.ts';
+import type { EnsembleMembership } from '../replication/quorum/membership.ts';
+import type { DynamicConfigFiles } from './configurations.ts';
+import type { PeerEpochDeps } from './peer-epoch.ts';
 import type { QuorumNetwork } from './quorum-network.ts';
 
 export interface QuorumPeerOptions {
@@ -14,7 +14,7 @@ export interface QuorumPeerOptions {
   readonly configText: string;
   readonly jaas: string | null;
   readonly sid: bigint;
-  readonly membership: Membership;
+  readonly membership: EnsembleMembership;
   readonly initLimit: number;
   readonly syncLimit: number;
   /** Defaults to true. */
@@ -24,7 +24,7 @@ export interface QuorumPeerOptions {
   /** Whether the election and quorum ports listen on all addresses. Defaults to false. */
   readonly onAllAddresses?: boolean;
   /** Stores the dynamic configuration files. If absent, configurations are stored only in the tree. */
-  readonly configFiles?: ConfigFiles;
+  readonly configFiles?: DynamicConfigFiles;
   /** Called when the server cannot continue because the disk has failed. It acknowledges nothing after that. */
   readonly onFailure: (error: unknown) => void;
   /** Called once, when the server first has a quorum and starts serving clients. */
@@ -36,7 +36,7 @@ export interface QuorumPeerEnvironment extends ServerEnvironment {
 }
 
 type EpochSettings = Pick<
-  PeerEpochParts,
+  PeerEpochDeps,
   'sid' | 'limits' | 'onAllAddresses' | 'settings' | 'connectTimeoutMs' | 'packetBytesMax' | 'observerMasterPort'
 >;
 

@@ -7,33 +7,33 @@ import { ClientPorts } from '../clients/client-ports.ts';
 import { readPeerConfig, type PeerConfig } from '../config/server-config.ts';
 import type { HttpListener } from '../admin/http/http-exchange.ts';
 import { openAdminPorts } from '../admin-ports.ts';
-import type { EnsembleView } from '../admin/ensemble-view.ts';
-import { below } from '../../core/base/random.ts';
+import type { EnsembleAdminView } from '../admin/ensemble-view.ts';
+import { randomIntBelow } from '../../core/base/random.ts';
 import { decodeUtf8, encodeUtf8 } from '../../core/base/text.ts';
-import { CONFIG_PATH } from '../../core/model/zpath.ts';
-import { ClientConnections } from '../clients/client-connections.ts';
+import { CONFIG_NODE_PATH } from '../../core/model/zpath.ts';
+import { ClientConnectionRegistry } from '../clients/client-connections.ts';
 import { ServerStats } from '../processors/stats.ts';
-import type { Outcome } from '../replication/election/election-effects.ts';
-import { observes, understood } from '../replication/election/memberships.ts';
-import type { PeerAuth } from '../replication/quorum/peer-auth.ts';
+import type { ElectionOutcome } from '../replication/election/election-effects.ts';
+import { isObserver, areConfigsFullyParsed } from '../replication/election/memberships.ts';
+import type { PeerAuthenticator } from '../replication/quorum/peer-auth.ts';
 import { formatMembership } from '../replication/quorum/membership.ts';
-import type { ZooKeeperServer, ZooKeeperServerParts } from '../zookeeper-server.ts';
-import { STATE } from '../../core/wire/quorum/notification.ts';
-import { Availability } from './availability.ts';
+import type { ZooKeeperServer, ZooKeeperServerDeps } from '../zookeeper-server.ts';
+import { PEER_STATE } from '../../core/wire/quorum/notification.ts';
+import { AvailabilityMetrics } from './availability.ts';
 import { ElectionRunner } from './election-runner.ts';
-import { ReconfiguredPorts } from './reconfigured-ports.ts';
-import { memberControl } from './member-control.ts';
-import { ensembleView } from './member-view.ts';
+import { ClientPortUpdater } from './reconfigured-ports.ts';
+import { createMemberAdminControl } from './member-control.ts';
+import { buildEnsembleAdminView } from './member-view.ts';
 import { LeaderEpoch } from './leader-epoch.ts';
 import { LearnerEpoch } from './learner-epoch.ts';
-import { ObserverMasters } from './observer-masters.ts';
+import { ObserverMasterSelector } from './observer-masters.ts';
 import { resolveEpochSettings, type QuorumPeerEnvironment, type QuorumPeerOptions } from './quorum-peer-options.ts';
 import { ReadOnlyServer } from './read-only-server.ts';
-import { securedNetwork } from './secured-network.ts';
-import { StoredDatabase } from './stored-database.ts';
-import { Configurations, lastSeenAtStart } from './configurations.ts';
-import type { Designated, EpochView, PeerEpoch, PeerEpochParts } from './peer-epoch.ts';
-import { turnedAway } from './turned-away.ts';
+import { createSecuredQuorumNetwork } from './secured-network.ts';
+import { MemberDatabase } from './stored-database.ts';
+import { QuorumConfigTracker, findLastSeenConfig } from './configurations.ts';
+import type { DesignatedLeader, EpochAdminView, PeerEpoch, PeerEpochDeps } from './peer-epoch.ts';
+import { createNotServingHandler } from './turned-away.ts';
 
 export type { QuorumPeerEnvironment, QuorumPeerOptions };
 
@@ -45,23 +45,23 @@ export interface QuorumPeerState {
 }
 
 /** No server has this id. */
-const NOBODY = -1n;
-const NO_STANDING: EpochView = { leading: () => null, learning: () => null };
+const NO_SID = -1n;
+const NO_EPOCH_VIEW: EpochAdminView = { leading: () => null, learning: () => null };
 
 export class QuorumPeer {
   readonly #environment: QuorumPeerEnvironment;
   readonly #options: QuorumPeerOptions;
   readonly #config: PeerConfig;
-  readonly #observerMasters: ObserverMasters | null;
+  readonly #observerMasters: ObserverMasterSelector | null;
   readonly #readOnly: ReadOnlyServer;
   readonly #stats: ServerStats;
-  readonly #availability: Availability;
-  readonly #stored: StoredDatabase;
-  readonly #connections: ClientConnections;
-  readonly #configurations: Configurations;
+  readonly #availability: AvailabilityMetrics;
+  readonly #stored: MemberDatabase;
+  readonly #connections: ClientConnectionRegistry;
+  readonly #configurations: QuorumConfigTracker;
   readonly #election: ElectionRunner;
   #ports: ClientPorts | null = null;
-  #reconfiguredPorts: ReconfiguredPorts | null = null;
+  #reconfiguredPorts: ClientPortUpdater | null = null;
   #http: readonly HttpListener[] = [];
   #epoch: PeerEpoch | null = null;
   #stopping = false;
@@ -74,39 +74,39 @@ export class QuorumPeer {
     options: QuorumPeerOptions,
     config: PeerConfig,
     stats: ServerStats,
-    stored: StoredDatabase,
-    auth: PeerAuth | undefined,
+    stored: MemberDatabase,
+    auth: PeerAuthenticator | undefined,
   ) {
     this.#environment = environment;
     this.#options = options;
     this.#config = config;
     this.#stats = stats;
-    this.#availability = new Availability(stats, environment.clock);
+    this.#availability = new AvailabilityMetrics(stats, environment.clock);
     this.#stored = stored;
     const { sid } = options;
     const { observerMasterPort, readOnlyMode } = config.member;
     this.#observerMasters =
-      observerMasterPort === null ? null : new ObserverMasters(observerMasterPort, environment.random);
+      observerMasterPort === null ? null : new ObserverMasterSelector(observerMasterPort, environment.random);
     this.#readOnly = new ReadOnlyServer({
       enabled: readOnlyMode,
       sid,
       tickMs: config.tickMs,
       clock: environment.clock,
       logger: environment.logger,
-      servingParts: () => this.#servingParts(NOBODY, NO_STANDING),
+      createServerDeps: () => this.#serverDeps(NO_SID, NO_EPOCH_VIEW),
     });
     this.#configurations = this.#makeConfigurations();
-    this.#connections = new ClientConnections({
+    this.#connections = new ClientConnectionRegistry({
       perAddress: config.maxClientCnxns,
       all: config.settings.connectionsMax,
     });
     this.#election = new ElectionRunner(
       { environment, options, config, auth, memberships: this.#configurations.memberships },
       {
-        onAdopted: (membership) => this.#configurations.activate(membership, sid, NOBODY, null),
-        onLooking: (other) => this.#epoch?.looking?.(other),
-        onVoteChanged: (other) => this.#epoch?.turned?.(other),
-        onOutcome: (outcome) => this.#begin(outcome),
+        onAdopted: (membership) => this.#configurations.activate(membership, sid, NO_SID, null),
+        onLooking: (other) => this.#epoch?.onPeerLooking?.(other),
+        onVoteChanged: (other) => this.#epoch?.onVoteChanged?.(other),
+        onOutcome: (outcome) => this.#onElected(outcome),
       },
     );
   }
@@ -120,15 +120,15 @@ export class QuorumPeer {
    */
   static async start(environment: QuorumPeerEnvironment, options: QuorumPeerOptions): Promise<QuorumPeer> {
     const config = readPeerConfig(options.config, environment.logger);
-    const { network, auth } = securedNetwork(environment, config, options);
+    const { network, auth } = createSecuredQuorumNetwork(environment, config, options);
     const stats = new ServerStats(config.admin.prometheus !== null);
     let member: QuorumPeer | null = null;
-    const stored = await StoredDatabase.open(
+    const stored = await MemberDatabase.open(
       environment,
       config.settings,
       stats,
       {
-        onDurable: (zxid) => member?.durable(zxid),
+        onDurable: (zxid) => member?.onDurable(zxid),
         onFailure: (error) => options.onFailure(error),
       },
       config.member.sync,
@@ -162,8 +162,8 @@ export class QuorumPeer {
   }
 
   /** Called when all transactions up to this zxid are on disk. */
-  durable(zxid: bigint): void {
-    this.#epoch?.durable(zxid);
+  onDurable(zxid: bigint): void {
+    this.#epoch?.onDurable(zxid);
   }
 
   /** Leaves the ensemble, disconnects the clients and closes the log. */
@@ -171,28 +171,28 @@ export class QuorumPeer {
     if (this.#stopping) return;
     this.#stopping = true;
     this.#election.stop();
-    this.#readOnly.end();
-    const term = this.#epoch;
-    term?.serving?.audit?.stopping();
-    if (term !== null) {
+    this.#readOnly.stop();
+    const epoch = this.#epoch;
+    epoch?.serving?.audit?.logServerStop();
+    if (epoch !== null) {
       await new Promise<void>((resolve) => {
         this.#ended = resolve;
-        term.stop('this server stops');
+        epoch.stop('this server stops');
       });
     }
     await Promise.all([this.#ports?.close(), this.#election.close(), ...this.#http.map((port) => port.close())]);
     await this.#stored.close();
   }
 
-  #makeConfigurations(): Configurations {
+  #makeConfigurations(): QuorumConfigTracker {
     const { membership, standaloneEnabled = true, configFiles = null } = this.#options;
     const { reconfigEnabled } = this.#config;
     const { tree } = this.#stored.database;
-    const logged = tree.node(CONFIG_PATH)?.data ?? null;
+    const logged = tree.node(CONFIG_NODE_PATH)?.data ?? null;
     const lastSeen = reconfigEnabled
-      ? lastSeenAtStart(logged === null ? null : decodeUtf8(logged), configFiles?.next() ?? null, tree.lastZxid)
+      ? findLastSeenConfig(logged === null ? null : decodeUtf8(logged), configFiles?.next() ?? null, tree.lastZxid)
       : null;
-    return new Configurations(
+    return new QuorumConfigTracker(
       membership,
       lastSeen,
       { reconfigEnabled, standaloneEnabled, logger: this.#environment.logger },
@@ -217,21 +217,21 @@ export class QuorumPeer {
         if (this.#stopping) return null;
         const serving = this.#servingClients;
         return serving === null
-          ? turnedAway(socket, (word) => words === 'all' || words.has(word))
+          ? createNotServingHandler(socket, (command) => words === 'all' || words.has(command))
           : serving.accept(socket, onSecurePort);
       },
     });
-    this.#reconfiguredPorts = new ReconfiguredPorts(this.#ports, membership.members.get(sid), logger);
+    this.#reconfiguredPorts = new ClientPortUpdater(this.#ports, membership.members.get(sid), logger);
     this.#http = await openAdminPorts(
       this.#environment,
       config.admin,
-      memberControl(
+      createMemberAdminControl(
         this.#environment,
         this.#stored,
         () => (this.#epoch?.serving ?? this.#readOnly.serving)?.view ?? null,
       ),
     );
-    this.#look();
+    this.#startElection();
   }
 
   /** The server that accepts clients now. A leader accepts none if leaderServes is off (Leader.startZkServer). */
@@ -241,32 +241,32 @@ export class QuorumPeer {
     return serving !== null && !leaderServes && serving.view.mode === 'leader' ? null : serving;
   }
 
-  #look(): void {
+  #startElection(): void {
     if (this.#stopping) return;
-    this.#readOnly.begin();
-    this.#availability.looks();
+    this.#readOnly.onElectionStart();
+    this.#availability.recordElectionStart();
     const { lastLogged: lastZxid, epochs } = this.#stored;
     this.#election.start({ lastZxid, currentEpoch: BigInt(epochs.current) });
   }
 
-  #begin({ state, vote, supporters }: Outcome): void {
+  #onElected({ state, vote, supporters }: ElectionOutcome): void {
     const { logger } = this.#environment;
     logger.log('info', 'a leader is elected', { leader: vote.leader, own: this.#options.sid, round: vote.round });
-    this.#readOnly.end();
+    this.#readOnly.stop();
     this.#beginEpoch(state, vote.leader, supporters);
   }
 
   #beginEpoch(state: number, leader: bigint, voters?: ReadonlySet<bigint>): void {
-    const parts = this.#epochParts();
-    this.#availability.elected(state === STATE.observing);
+    const deps = this.#createEpochDeps();
+    this.#availability.recordElectionEnd(state === PEER_STATE.observing);
     this.#epoch =
-      state === STATE.leading
-        ? new LeaderEpoch(parts, voters)
-        : new LearnerEpoch(parts, leader, state === STATE.observing);
+      state === PEER_STATE.leading
+        ? new LeaderEpoch(deps, voters)
+        : new LearnerEpoch(deps, leader, state === PEER_STATE.observing);
     this.#epoch.start();
   }
 
-  #epochParts(): PeerEpochParts {
+  #createEpochDeps(): PeerEpochDeps {
     const { clock, logger, random, quorum: network } = this.#environment;
     const { observerConnectDelayMs: connectDelayMs } = this.#config.member;
     return {
@@ -275,12 +275,12 @@ export class QuorumPeer {
       logger,
       network,
       eventSink: this.#environment.events,
-      connectDelayMs: this.#observes && connectDelayMs > 0 ? below(random, connectDelayMs) : 0,
+      connectDelayMs: this.#observes && connectDelayMs > 0 ? randomIntBelow(random, connectDelayMs) : 0,
       configurations: this.#configurations,
       stored: this.#stored,
       stats: this.#stats,
       observerMasters: this.#observerMasters,
-      servingParts: (leader, standing) => this.#servingParts(leader, standing),
+      createServerDeps: (leader, epochView) => this.#serverDeps(leader, epochView),
       events: {
         onServing: (epoch) => this.#onServing(epoch),
         onReconfigured: () => this.#reconfigured(),
@@ -292,64 +292,64 @@ export class QuorumPeer {
 
   #onServing(epoch: number): void {
     this.#election.setEpoch(BigInt(epoch));
-    this.#availability.serves(this.#epoch instanceof LeaderEpoch);
+    this.#availability.recordServing(this.#epoch instanceof LeaderEpoch);
     if (this.#served) return;
     this.#served = true;
-    this.#epoch?.serving?.audit?.started();
+    this.#epoch?.serving?.audit?.logServerStart();
     this.#options.onServing?.();
   }
 
-  #onEnded(reason: string, designated: Designated | null): void {
+  #onEnded(reason: string, designated: DesignatedLeader | null): void {
     this.#environment.logger.log('info', 'a term has ended', { reason });
     this.#environment.events?.({ kind: 'ended', reason });
     this.#epoch = null;
     this.#ended();
-    if (designated === null) this.#lookAgain();
-    else this.#follow(designated);
+    if (designated === null) this.#restartElection();
+    else this.#useDesignatedLeader(designated);
   }
 
   /** Observers wait a random delay so as not to flood the election (Observer.waitForObserverElectionDelay). */
-  #lookAgain(): void {
+  #restartElection(): void {
     const { clock, random } = this.#environment;
-    const mostMs = this.#observes ? this.#config.member.observerDelayMs : 0;
-    if (mostMs > 0) clock.after(below(random, mostMs), () => this.#look());
-    else this.#look();
+    const maxDelayMs = this.#observes ? this.#config.member.observerDelayMs : 0;
+    if (maxDelayMs > 0) clock.after(randomIntBelow(random, maxDelayMs), () => this.#startElection());
+    else this.#startElection();
   }
 
   get #observes(): boolean {
-    return observes(this.#configurations.memberships, this.#options.sid);
+    return isObserver(this.#configurations.memberships, this.#options.sid);
   }
 
   /** Skips the election (QuorumPeer.updateServerState), unless this server is designated but cannot lead. */
-  #follow({ leader, zxid }: Designated): void {
+  #useDesignatedLeader({ leader, zxid }: DesignatedLeader): void {
     if (this.#stopping) return;
-    this.#availability.lost();
-    if (leader === this.#options.sid && !understood(this.#configurations.memberships)) {
-      this.#look();
+    this.#availability.recordUnavailable();
+    if (leader === this.#options.sid && !areConfigsFullyParsed(this.#configurations.memberships)) {
+      this.#startElection();
       return;
     }
-    const state = leader === this.#options.sid ? STATE.leading : this.#observes ? STATE.observing : STATE.following;
-    this.#election.assume(state, leader, zxid);
+    const state = leader === this.#options.sid ? PEER_STATE.leading : this.#observes ? PEER_STATE.observing : PEER_STATE.following;
+    this.#election.assumeRole(state, leader, zxid);
     this.#beginEpoch(state, leader);
   }
 
   /** Updates the config znode and the client ports to match the active configuration. */
   #reconfigured(): void {
-    this.#showConfiguration();
+    this.#updateConfigZnode();
     if (!this.#stopping)
-      void this.#reconfiguredPorts?.follow(this.#configurations.current.members.get(this.#options.sid));
+      void this.#reconfiguredPorts?.update(this.#configurations.current.members.get(this.#options.sid));
   }
 
-  #showConfiguration(): void {
+  #updateConfigZnode(): void {
     const { current } = this.#configurations;
     const now = BigInt(Math.floor(this.#environment.clock.wallMs()));
     this.#stored.database.tree.setConfig(encodeUtf8(formatMembership(current)), current.version, now);
   }
 
-  #ensembleView(leader: bigint, { leading, learning }: EpochView): EnsembleView {
+  #ensembleView(leader: bigint, { leading, learning }: EpochAdminView): EnsembleAdminView {
     const { sid, initLimit, syncLimit } = this.#options;
     const clientAddress = `${this.#config.clientPortAddress ?? '0.0.0.0'}:${this.port}`;
-    return ensembleView({
+    return buildEnsembleAdminView({
       sid,
       initLimit,
       syncLimit,
@@ -361,10 +361,10 @@ export class QuorumPeer {
     });
   }
 
-  #servingParts(leader: bigint, standing: EpochView): ZooKeeperServerParts {
+  #serverDeps(leader: bigint, epochView: EpochAdminView): ZooKeeperServerDeps {
     const { configText, jaas } = this.#options;
     const config = this.#config;
-    this.#showConfiguration();
+    this.#updateConfigZnode();
     return {
       environment: this.#environment,
       config,
@@ -375,7 +375,7 @@ export class QuorumPeer {
       stats: this.#stats,
       connections: this.#connections,
       port: () => this.port,
-      ensemble: () => this.#ensembleView(leader, standing),
+      ensemble: () => this.#ensembleView(leader, epochView),
       tls: { port: () => this.securePort, handshakes: () => this.#ports?.handshakes ?? 0 },
       persist: (txn) => this.#stored.append(txn),
     };

@@ -5,13 +5,13 @@
 
 import type { CancelTimer, Clock } from '../../core/base/clock.ts';
 import type { Logger } from '../../core/base/logger.ts';
-import { LearnerSessions } from '../processors/learner-sessions.ts';
-import { LocalSessions } from '../processors/local-sessions.ts';
-import { firstSessionId } from '../processors/session-tracker.ts';
+import { LearnerSessionTracker } from '../processors/learner-sessions.ts';
+import { LocalSessionTracker } from '../processors/local-sessions.ts';
+import { computeFirstSessionId } from '../processors/session-tracker.ts';
 import { ReadOnlyRole } from '../roles/read-only-role.ts';
-import { ZooKeeperServer, type ZooKeeperServerParts } from '../zookeeper-server.ts';
+import { ZooKeeperServer, type ZooKeeperServerDeps } from '../zookeeper-server.ts';
 
-export interface ReadOnlyParts {
+export interface ReadOnlyServerDeps {
   /** The value of readonlymode.enabled. */
   readonly enabled: boolean;
   readonly sid: bigint;
@@ -19,19 +19,19 @@ export interface ReadOnlyParts {
   readonly clock: Clock;
   readonly logger: Logger;
   /** Creates fresh server dependencies, because the database may have been replaced since the last call. */
-  servingParts(): ZooKeeperServerParts;
+  createServerDeps(): ZooKeeperServerDeps;
 }
 
 /** An ordinary election finishes within this time, so read-only mode does not start earlier. */
-const GRACE_MS_MIN = 2_000;
+const MIN_GRACE_PERIOD_MS = 2_000;
 
 export class ReadOnlyServer {
-  readonly #parts: ReadOnlyParts;
+  readonly #deps: ReadOnlyServerDeps;
   #serving: ZooKeeperServer | null = null;
   #cancel: CancelTimer = () => undefined;
 
-  constructor(parts: ReadOnlyParts) {
-    this.#parts = parts;
+  constructor(parts: ReadOnlyServerDeps) {
+    this.#deps = parts;
   }
 
   get serving(): ZooKeeperServer | null {
@@ -39,14 +39,14 @@ export class ReadOnlyServer {
   }
 
   /** Schedules read-only mode to start after the grace period. */
-  begin(): void {
-    const { enabled, clock, tickMs } = this.#parts;
-    this.end();
-    if (enabled) this.#cancel = clock.after(Math.max(GRACE_MS_MIN, tickMs), () => this.#serve());
+  onElectionStart(): void {
+    const { enabled, clock, tickMs } = this.#deps;
+    this.stop();
+    if (enabled) this.#cancel = clock.after(Math.max(MIN_GRACE_PERIOD_MS, tickMs), () => this.#serve());
   }
 
   /** Ends read-only mode and disconnects its clients, because a leader was elected or the server is stopping. */
-  end(): void {
+  stop(): void {
     this.#cancel();
     const serving = this.#serving;
     this.#serving = null;
@@ -55,20 +55,20 @@ export class ReadOnlyServer {
   }
 
   #serve(): void {
-    const { sid, tickMs, clock, logger } = this.#parts;
-    const parts = this.#parts.servingParts();
-    const local = new LocalSessions(tickMs, clock.monotonicMs());
-    this.#serving = new ZooKeeperServer(parts, {
-      sessions: new LearnerSessions(
-        firstSessionId(Number(sid), clock.wallMs()),
-        parts.database.sessions.entries(),
+    const { sid, tickMs, clock, logger } = this.#deps;
+    const deps = this.#deps.createServerDeps();
+    const local = new LocalSessionTracker(tickMs, clock.monotonicMs());
+    this.#serving = new ZooKeeperServer(deps, {
+      sessions: new LearnerSessionTracker(
+        computeFirstSessionId(Number(sid), clock.wallMs()),
+        deps.database.sessions.entries(),
         local,
       ),
       expires: null,
       revalidate: null,
       readOnly: true,
       upgradesSessions: false,
-      make: () => new ReadOnlyRole(),
+      createRole: () => new ReadOnlyRole(),
     });
     this.#serving.start();
     logger.log('info', 'no leader: clients that may read only are served', {});

@@ -5,43 +5,43 @@
 
 import type { Logger } from '../../core/base/logger.ts';
 import type { ClientPorts } from '../clients/client-ports.ts';
-import type { ServerSpec } from '../replication/quorum/server-spec.ts';
+import type { QuorumServerSpec } from '../replication/quorum/server-spec.ts';
 
-const KINDS = [
+const PORT_KINDS = [
   ['client', 'port', false],
   ['secureClient', 'securePort', true],
 ] as const;
 
-export class ReconfiguredPorts {
+export class ClientPortUpdater {
   readonly #ports: ClientPorts;
   readonly #logger: Logger;
   /** The kinds of port whose address came from a `server.N` line. */
-  readonly #fromLine: Set<string>;
-  #moves: Promise<void> = Promise.resolve();
+  readonly #portsFromSpec: Set<string>;
+  #pendingUpdate: Promise<void> = Promise.resolve();
 
   /** @param spec The `server.N` line with which the ports were opened. */
-  constructor(ports: ClientPorts, line: ServerSpec | undefined, logger: Logger) {
+  constructor(ports: ClientPorts, spec: QuorumServerSpec | undefined, logger: Logger) {
     this.#ports = ports;
     this.#logger = logger;
-    this.#fromLine = new Set(KINDS.map(([kind]) => kind).filter((kind) => line !== undefined && line[kind] !== null));
+    this.#portsFromSpec = new Set(PORT_KINDS.map(([kind]) => kind).filter((kind) => spec !== undefined && spec[kind] !== null));
   }
 
   /** Applies updates in sequence. Nothing changes if this server is no longer a member or cannot parse its line. */
-  follow(line: ServerSpec | undefined): Promise<void> {
-    if (line !== undefined && line.unreadClients === null) this.#moves = this.#moves.then(() => this.#follow(line));
-    return this.#moves;
+  update(spec: QuorumServerSpec | undefined): Promise<void> {
+    if (spec !== undefined && spec.unreadClients === null) this.#pendingUpdate = this.#pendingUpdate.then(() => this.#apply(spec));
+    return this.#pendingUpdate;
   }
 
-  async #follow(line: ServerSpec): Promise<void> {
-    for (const [kind, port, secure] of KINDS) {
-      const at = line[kind];
+  async #apply(spec: QuorumServerSpec): Promise<void> {
+    for (const [kind, port, secure] of PORT_KINDS) {
+      const address = spec[kind];
       try {
-        if (at === null) {
-          if (this.#fromLine.delete(kind)) await this.#ports.move(null, secure);
+        if (address === null) {
+          if (this.#portsFromSpec.delete(kind)) await this.#ports.rebind(null, secure);
           continue;
         }
-        if (at.port !== this.#ports[port]) await this.#ports.move(at, secure);
-        this.#fromLine.add(kind);
+        if (address.port !== this.#ports[port]) await this.#ports.rebind(address, secure);
+        this.#portsFromSpec.add(kind);
       } catch (error) {
         this.#logger.log(
           'error',

@@ -3,25 +3,25 @@
  * server proves its identity, and the accepting server proves that it also knows the password.
  */
 
-import { NO_BYTES } from '../../core/base/bytes.ts';
+import { EMPTY_BYTES } from '../../core/base/bytes.ts';
 import { ConfigError } from '../config/config-error.ts';
-import { saslLogin, saslUsers } from '../config/jaas-file.ts';
+import { readJaasLogin, readJaasUsers } from '../config/jaas-file.ts';
 import type { QuorumSaslSettings } from '../config/quorum-sasl-settings.ts';
 import type { ServerEnvironment } from '../environment.ts';
 import { WireError } from '../../core/model/errors.ts';
 import { DigestMd5ClientExchange } from '../../core/wire/sasl/digest-md5-client.ts';
-import { DigestMd5Exchange } from '../../core/wire/sasl/digest-md5-server.ts';
-import { QUORUM_SERVICE } from '../../core/wire/sasl/digest-proof.ts';
-import type { AuthEnd, AuthExchange, AuthProgress, PeerAuth } from '../replication/quorum/peer-auth.ts';
+import { DigestMd5ServerExchange } from '../../core/wire/sasl/digest-md5-server.ts';
+import { QUORUM_SASL_SERVICE } from '../../core/wire/sasl/digest-proof.ts';
+import type { PeerAuthResult, PeerAuthExchange, PeerAuthProgress, PeerAuthenticator } from '../replication/quorum/peer-auth.ts';
 import {
-  AUTH_STATUS,
-  AuthPacketReader,
-  encodeAuthPacket,
-  type AuthPacket,
-  type AuthStatus,
+  QUORUM_AUTH_STATUS,
+  QuorumAuthPacketReader,
+  encodeQuorumAuthPacket,
+  type QuorumAuthPacket,
+  type QuorumAuthStatus,
 } from '../../core/wire/quorum/auth-packet.ts';
 
-const GOES_ON: AuthProgress = { send: [], end: null };
+const IN_PROGRESS: PeerAuthProgress = { send: [], end: null };
 
 /**
  * Creates the authenticator from the zoo.cfg settings and the JAAS file.
@@ -29,28 +29,28 @@ const GOES_ON: AuthProgress = { send: [], end: null };
  * @param jaas The text of the JAAS file, or null if none is configured.
  * @throws ConfigError that names the missing or unsupported section.
  */
-export function saslPeers(
+export function createQuorumSaslAuth(
   settings: QuorumSaslSettings,
   jaas: string | null,
   { random, digests, logger }: Pick<ServerEnvironment, 'random' | 'digests' | 'logger'>,
-): PeerAuth {
-  const { callerProves, demanded, serverSection, learnerSection } = settings;
+): PeerAuthenticator {
+  const { callerProves, demanded: isRequired, serverSection, learnerSection } = settings;
   if (jaas === null)
     throw new ConfigError('quorum.auth.enableSasl=true: java.security.auth.login.config must name a JAAS file');
-  const found = <T>(section: string, what: T | null): T => {
-    if (what === null)
+  const requireSection = <T>(section: string, value: T | null): T => {
+    if (value === null)
       throw new ConfigError(`quorum.auth.enableSasl=true: there is no section ${section} in the JAAS file`);
-    return what;
+    return value;
   };
-  const users = found(serverSection, saslUsers(jaas, serverSection, null));
-  const { user, password } = found(learnerSection, saslLogin(jaas, learnerSection));
-  if (digests.digest('MD5', NO_BYTES) === null)
+  const users = requireSection(serverSection, readJaasUsers(jaas, serverSection, null));
+  const { user, password } = requireSection(learnerSection, readJaasLogin(jaas, learnerSection));
+  if (digests.digest('MD5', EMPTY_BYTES) === null)
     throw new ConfigError('SASL DIGEST-MD5 needs MD5, which this machine refuses');
-  const tools = { random, digests, service: QUORUM_SERVICE };
+  const saslOptions = { random, digests, service: QUORUM_SASL_SERVICE };
   return {
-    caller: callerProves ? () => new CallerExchange(new DigestMd5ClientExchange({ ...tools, user, password })) : null,
-    called: () =>
-      new CalledExchange(new DigestMd5Exchange({ ...tools, users }), demanded, (reason) => {
+    createOutgoingExchange: callerProves ? () => new InitiatorExchange(new DigestMd5ClientExchange({ ...saslOptions, user, password })) : null,
+    createIncomingExchange: () =>
+      new AcceptorExchange(new DigestMd5ServerExchange({ ...saslOptions, users }), isRequired, (reason) => {
         logger.log(
           'warn',
           'a server could not prove who it is, and is let in: quorum.auth.serverRequireSasl is false',
@@ -61,57 +61,57 @@ export function saslPeers(
 }
 
 /** In FIPS mode, Apache's server connects but never starts the exchange (SecurityUtils.createSaslClient). */
-const IN_FIPS_MODE = ". If it is Apache's 3.9.4 or later, it needs fips-mode=false for DIGEST-MD5";
+const FIPS_MODE_HINT = ". If it is Apache's 3.9.4 or later, it needs fips-mode=false for DIGEST-MD5";
 
-const packet = (status: AuthStatus, token: Uint8Array): Uint8Array => encodeAuthPacket({ status, token });
-const failed = (reason: string): AuthEnd => ({ passed: false, reason });
+const packet = (status: QuorumAuthStatus, token: Uint8Array): Uint8Array => encodeQuorumAuthPacket({ status, token });
+const failed = (reason: string): PeerAuthResult => ({ passed: false, reason });
 
 /** The connecting side of the exchange (SaslQuorumAuthLearner.authenticate). */
-class CallerExchange implements AuthExchange {
+class InitiatorExchange implements PeerAuthExchange {
   readonly #sasl: DigestMd5ClientExchange;
-  readonly #reader = new AuthPacketReader();
+  readonly #reader = new QuorumAuthPacketReader();
 
   constructor(sasl: DigestMd5ClientExchange) {
     this.#sasl = sasl;
   }
 
-  begin(): AuthProgress {
-    return { send: [packet(AUTH_STATUS.inProgress, NO_BYTES)], end: null };
+  begin(): PeerAuthProgress {
+    return { send: [packet(QUORUM_AUTH_STATUS.inProgress, EMPTY_BYTES)], end: null };
   }
 
-  push(chunk: Uint8Array): AuthProgress {
+  push(chunk: Uint8Array): PeerAuthProgress {
     this.#reader.push(chunk);
     try {
       const next = this.#reader.next();
-      return next === null ? GOES_ON : this.#answer(next);
+      return next === null ? IN_PROGRESS : this.#handleReply(next);
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
       return { send: [], end: failed(error.message) };
     }
   }
 
-  giveUp(reason: string): AuthEnd {
+  abort(reason: string): PeerAuthResult {
     return failed(`it did not take the proof of who this server is: ${reason}`);
   }
 
-  #answer({ status, token }: AuthPacket): AuthProgress {
-    if (status === AUTH_STATUS.error)
+  #handleReply({ status, token }: QuorumAuthPacket): PeerAuthProgress {
+    if (status === QUORUM_AUTH_STATUS.error)
       return {
         send: [],
         end: failed('it does not believe this server (user or password of the section for learners)'),
       };
-    const answer = this.#sasl.next(token);
-    if (answer.kind === 'refused') return { send: [], end: failed(answer.reason) };
-    if (answer.kind === 'response') {
+    const step = this.#sasl.next(token);
+    if (step.kind === 'refused') return { send: [], end: failed(step.reason) };
+    if (step.kind === 'response') {
       // Reject a success status that arrives before the password has been verified.
-      return status === AUTH_STATUS.success
+      return status === QUORUM_AUTH_STATUS.success
         ? { send: [], end: failed('it asks for no password') }
-        : { send: [packet(AUTH_STATUS.inProgress, answer.token)], end: null };
+        : { send: [packet(QUORUM_AUTH_STATUS.inProgress, step.token)], end: null };
     }
     return {
       send: [],
       end:
-        status === AUTH_STATUS.success
+        status === QUORUM_AUTH_STATUS.success
           ? { passed: true, rest: this.#reader.rest() }
           : failed('it goes on asking after its proof'),
     };
@@ -119,57 +119,57 @@ class CallerExchange implements AuthExchange {
 }
 
 /** The accepting side of the exchange (SaslQuorumAuthServer.authenticate). */
-class CalledExchange implements AuthExchange {
-  readonly #sasl: DigestMd5Exchange;
-  readonly #demanded: boolean;
+class AcceptorExchange implements PeerAuthExchange {
+  readonly #sasl: DigestMd5ServerExchange;
+  readonly #isRequired: boolean;
   readonly #onTolerated: (reason: string) => void;
-  readonly #reader = new AuthPacketReader();
-  #proving = false;
+  readonly #reader = new QuorumAuthPacketReader();
+  #isAuthenticating = false;
 
-  constructor(sasl: DigestMd5Exchange, demanded: boolean, onTolerated: (reason: string) => void) {
+  constructor(sasl: DigestMd5ServerExchange, isRequired: boolean, onTolerated: (reason: string) => void) {
     this.#sasl = sasl;
-    this.#demanded = demanded;
+    this.#isRequired = isRequired;
     this.#onTolerated = onTolerated;
   }
 
-  begin(): AuthProgress {
-    return GOES_ON;
+  begin(): PeerAuthProgress {
+    return IN_PROGRESS;
   }
 
-  push(chunk: Uint8Array): AuthProgress {
+  push(chunk: Uint8Array): PeerAuthProgress {
     this.#reader.push(chunk);
-    if (!this.#proving) {
-      const begins = this.#reader.begins();
-      if (begins === null) return GOES_ON;
+    if (!this.#isAuthenticating) {
+      const begins = this.#reader.nextPacketIsAuth();
+      if (begins === null) return IN_PROGRESS;
       if (!begins)
         return {
           send: [],
-          end: this.#demanded ? failed('it does not prove who it is (quorum.auth.serverRequireSasl)') : this.#pass(),
+          end: this.#isRequired ? failed('it does not prove who it is (quorum.auth.serverRequireSasl)') : this.#pass(),
         };
-      this.#proving = true;
+      this.#isAuthenticating = true;
     }
-    return this.#prove();
+    return this.#processTokens();
   }
 
-  giveUp(reason: string): AuthEnd {
-    if (this.#demanded)
-      return failed(`it does not prove who it is (quorum.auth.serverRequireSasl): ${reason}${IN_FIPS_MODE}`);
+  abort(reason: string): PeerAuthResult {
+    if (this.#isRequired)
+      return failed(`it does not prove who it is (quorum.auth.serverRequireSasl): ${reason}${FIPS_MODE_HINT}`);
     return this.#pass();
   }
 
-  #prove(): AuthProgress {
+  #processTokens(): PeerAuthProgress {
     const send: Uint8Array[] = [];
     try {
       for (let next = this.#reader.next(); next !== null; next = this.#reader.next()) {
-        const answer = this.#sasl.next(next.token);
-        if (answer.kind === 'refused') return this.#refuse(send, answer.reason);
-        if (answer.kind === 'done')
-          return { send: [...send, packet(AUTH_STATUS.success, answer.token)], end: this.#pass() };
-        send.push(packet(AUTH_STATUS.inProgress, answer.token));
+        const step = this.#sasl.next(next.token);
+        if (step.kind === 'refused') return this.#reject(send, step.reason);
+        if (step.kind === 'done')
+          return { send: [...send, packet(QUORUM_AUTH_STATUS.success, step.token)], end: this.#pass() };
+        send.push(packet(QUORUM_AUTH_STATUS.inProgress, step.token));
       }
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
-      return this.#refuse(send, error.message);
+      return this.#reject(send, error.message);
     }
     return { send, end: null };
   }
@@ -177,14 +177,14 @@ class CalledExchange implements AuthExchange {
   /**
    * Sends an error to the peer, which normally disconnects. The connection is still accepted if SASL is not required.
    */
-  #refuse(before: readonly Uint8Array[], reason: string): AuthProgress {
-    const send = [...before, packet(AUTH_STATUS.error, NO_BYTES)];
-    if (this.#demanded) return { send, end: failed(reason) };
+  #reject(before: readonly Uint8Array[], reason: string): PeerAuthProgress {
+    const send = [...before, packet(QUORUM_AUTH_STATUS.error, EMPTY_BYTES)];
+    if (this.#isRequired) return { send, end: failed(reason) };
     this.#onTolerated(reason);
     return { send, end: this.#pass() };
   }
 
-  #pass(): AuthEnd {
+  #pass(): PeerAuthResult {
     return { passed: true, rest: this.#reader.rest() };
   }
 }

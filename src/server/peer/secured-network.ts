@@ -5,25 +5,25 @@
 import type { PeerConfig } from '../config/server-config.ts';
 import type { ServerEnvironment } from '../environment.ts';
 import type { QuorumNetwork } from './quorum-network.ts';
-import type { PeerAuth } from '../replication/quorum/peer-auth.ts';
-import { authenticatedNetwork } from './authenticated-network.ts';
-import { saslPeers } from './sasl-peers.ts';
+import type { PeerAuthenticator } from '../replication/quorum/peer-auth.ts';
+import { withQuorumAuthentication } from './authenticated-network.ts';
+import { createQuorumSaslAuth } from './sasl-peers.ts';
 
-export interface SecuredNetwork {
+export interface SecuredQuorumNetwork {
   /** The network for the quorum and observer master ports, on which every connection starts with authentication. */
   readonly network: QuorumNetwork;
   /** The authenticator for the election port, or undefined if SASL is disabled. */
-  readonly auth: PeerAuth | undefined;
+  readonly auth: PeerAuthenticator | undefined;
 }
 
 /** @throws ConfigError that names the invalid key or JAAS section. */
-export function securedNetwork(
+export function createSecuredQuorumNetwork(
   environment: ServerEnvironment & { readonly quorum: QuorumNetwork },
   { quorumSasl, tickMs }: PeerConfig,
   { initLimit, jaas }: { readonly initLimit: number; readonly jaas: string | null },
-): SecuredNetwork {
+): SecuredQuorumNetwork {
   const { quorum: network, clock, logger } = environment;
   if (quorumSasl === null) return { network, auth: undefined };
-  const auth = saslPeers(quorumSasl, jaas, environment);
-  return { network: authenticatedNetwork(network, auth, { clock, logger, timeoutMs: initLimit * tickMs }), auth };
+  const auth = createQuorumSaslAuth(quorumSasl, jaas, environment);
+  return { network: withQuorumAuthentication(network, auth, { clock, logger, timeoutMs: initLimit * tickMs }), auth };
 }

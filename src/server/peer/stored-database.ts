@@ -3,41 +3,41 @@
  * transactions, and the epoch files. The caller must track the transactions that it has logged but not yet applied.
  */
 
-import { SYNC_DEFAULTS, type SyncSettings } from '../config/member-settings.ts';
-import type { Settings } from '../config/settings.ts';
+import { DEFAULT_LEARNER_SYNC_SETTINGS, type LearnerSyncSettings } from '../config/member-settings.ts';
+import type { ServerSettings } from '../config/settings.ts';
 import type { ServerEnvironment } from '../environment.ts';
 import { openSyncProcessor, type SyncRequestProcessor } from '../sync-request-processor.ts';
 import { SnapshotCodecs } from '../log/compression.ts';
-import { finishInstall, installSnapshot } from '../log/install-snapshot.ts';
-import { readTransactions } from '../log/read-committed.ts';
-import { recover } from '../log/recovery.ts';
-import { snapshotsOf } from '../log/file-names.ts';
-import { truncateAfter } from '../log/truncate-log.ts';
-import { epochOf } from '../../core/model/zxid.ts';
+import { finishSnapshotInstall, installSnapshot } from '../log/install-snapshot.ts';
+import { readLoggedTransactions } from '../log/read-committed.ts';
+import { recoverFromDataDir } from '../log/recovery.ts';
+import { filterSnapshotFiles } from '../log/file-names.ts';
+import { truncateHistoryAfter } from '../log/truncate-log.ts';
+import { getZxidEpoch } from '../../core/model/zxid.ts';
 import type { ServerStats } from '../processors/stats.ts';
 import { CommittedLog } from '../replication/leader/committed-log.ts';
 import { ZkDatabase } from '../tree/zk-database.ts';
 import type { Transaction } from '../txn/transaction.ts';
-import { announcing } from './announcing-storage.ts';
+import { withEpochAnnouncement } from './announcing-storage.ts';
 import { EpochFiles } from './epoch-files.ts';
 
-export interface StoredDatabaseEvents {
+export interface MemberDatabaseEvents {
   onDurable(zxid: bigint): void;
   /** Called when the disk fails. No transaction may be acknowledged after that. */
   onFailure(error: unknown): void;
 }
 
 /** Unless snapshotSizeFactor is set, a leader may read at least this much of its log to sync one learner. */
-const SYNC_BYTES_MIN = 4 * 1024 * 1024;
+const MIN_LOG_SYNC_BYTES = 4 * 1024 * 1024;
 const SNAPSHOT_SIZE_FACTOR = 0.33;
 
-export class StoredDatabase {
+export class MemberDatabase {
   readonly epochs: EpochFiles;
   readonly #environment: ServerEnvironment;
-  readonly #settings: Settings;
-  readonly #sync: SyncSettings;
+  readonly #settings: ServerSettings;
+  readonly #sync: LearnerSyncSettings;
   readonly #stats: ServerStats;
-  readonly #events: StoredDatabaseEvents;
+  readonly #events: MemberDatabaseEvents;
   #database: ZkDatabase;
   #syncProcessor: SyncRequestProcessor;
   #committed: CommittedLog;
@@ -48,11 +48,11 @@ export class StoredDatabase {
 
   private constructor(
     environment: ServerEnvironment,
-    settings: Settings,
-    sync: SyncSettings,
+    settings: ServerSettings,
+    sync: LearnerSyncSettings,
     stats: ServerStats,
-    events: StoredDatabaseEvents,
-    state: State,
+    events: MemberDatabaseEvents,
+    state: RecoveredState,
     epochs: EpochFiles,
   ) {
     this.#sync = sync;
@@ -75,16 +75,16 @@ export class StoredDatabase {
    */
   static async open(
     environment: ServerEnvironment,
-    settings: Settings,
+    settings: ServerSettings,
     stats: ServerStats,
-    events: StoredDatabaseEvents,
-    sync: SyncSettings = SYNC_DEFAULTS,
-  ): Promise<StoredDatabase> {
-    await finishInstall(environment.snapshots, environment.logs);
-    const state = await restore(environment, settings, sync, stats);
+    events: MemberDatabaseEvents,
+    sync: LearnerSyncSettings = DEFAULT_LEARNER_SYNC_SETTINGS,
+  ): Promise<MemberDatabase> {
+    await finishSnapshotInstall(environment.snapshots, environment.logs);
+    const state = await recoverState(environment, settings, sync, stats);
     const epochs = await EpochFiles.open(environment.snapshots, state.database.tree.lastZxid);
-    const stored = new StoredDatabase(environment, settings, sync, stats, events, state, epochs);
-    if (state.fresh) await stored.#syncProcessor.firstSnapshot();
+    const stored = new MemberDatabase(environment, settings, sync, stats, events, state, epochs);
+    if (state.fresh) await stored.#syncProcessor.writeInitialSnapshot();
     return stored;
   }
 
@@ -103,7 +103,7 @@ export class StoredDatabase {
 
   append(txn: Transaction): void {
     const { zxid } = txn.header;
-    if (epochOf(zxid) !== epochOf(this.#logged)) this.#syncProcessor.roll();
+    if (getZxidEpoch(zxid) !== getZxidEpoch(this.#logged)) this.#syncProcessor.roll();
     this.#logged = zxid;
     this.#syncProcessor.append(txn);
   }
@@ -113,8 +113,8 @@ export class StoredDatabase {
    *
    * @throws The disk error if a write has failed. The appended transactions must then not be acknowledged.
    */
-  async settled(): Promise<void> {
-    await this.#syncProcessor.settled();
+  async waitUntilDurable(): Promise<void> {
+    await this.#syncProcessor.waitUntilDurable();
     if (this.#failure !== null) throw this.#failure.reason;
   }
 
@@ -139,7 +139,7 @@ export class StoredDatabase {
    */
   async readLog(from: bigint): Promise<readonly Transaction[]> {
     if (from < this.#floor) return [];
-    const txns = await readTransactions(this.#environment.logs, from, await this.#syncBytesMax());
+    const txns = await readLoggedTransactions(this.#environment.logs, from, await this.#maxLogSyncBytes());
     const first = txns[0]?.header.zxid ?? 0n;
     // After a SNAP sync, the log has a gap before the installed snapshot.
     return first < this.#floor ? [] : txns;
@@ -154,8 +154,8 @@ export class StoredDatabase {
   async truncate(zxid: bigint): Promise<boolean> {
     const { snapshots, logs, gzip } = this.#environment;
     await this.#syncProcessor.close();
-    const done = await truncateAfter(snapshots, logs, zxid, new SnapshotCodecs(gzip));
-    if (done) this.#take(await restore(this.#environment, this.#settings, this.#sync, this.#stats));
+    const done = await truncateHistoryAfter(snapshots, logs, zxid, new SnapshotCodecs(gzip));
+    if (done) this.#replaceState(await recoverState(this.#environment, this.#settings, this.#sync, this.#stats));
     else this.#syncProcessor = this.#openSyncProcessor();
     return done;
   }
@@ -169,7 +169,7 @@ export class StoredDatabase {
     const { snapshots, logs } = this.#environment;
     await this.#syncProcessor.close();
     await installSnapshot(snapshots, logs, database.snapshot());
-    this.#take({
+    this.#replaceState({
       database,
       committed: new CommittedLog(this.#sync.commitLogCount),
       floor: database.tree.lastZxid,
@@ -187,15 +187,15 @@ export class StoredDatabase {
    *
    * @throws StorageError if the snapshot cannot be written.
    */
-  namedSnapshot(): ReturnType<SyncRequestProcessor['namedSnapshot']> {
-    return this.#syncProcessor.namedSnapshot();
+  takeAdminSnapshot(): ReturnType<SyncRequestProcessor['takeAdminSnapshot']> {
+    return this.#syncProcessor.takeAdminSnapshot();
   }
 
   close(): Promise<void> {
     return this.#syncProcessor.close();
   }
 
-  #take(state: State): void {
+  #replaceState(state: RecoveredState): void {
     this.#database = state.database;
     this.#committed = state.committed;
     this.#logged = state.database.tree.lastZxid;
@@ -206,7 +206,7 @@ export class StoredDatabase {
   #openSyncProcessor(): SyncRequestProcessor {
     const state = { database: this.#database, stats: this.#stats };
     // Wrap the storage only for writing. Readers compare the two storage objects to detect a shared directory.
-    const logs = announcing(this.#environment.logs, (epoch) => this.epochs.announce(epoch));
+    const logs = withEpochAnnouncement(this.#environment.logs, (epoch) => this.epochs.announce(epoch));
     return openSyncProcessor({ ...this.#environment, logs }, this.#settings, state, {
       onDurable: (zxid) => this.#events.onDurable(zxid),
       onFailure: (error) => {
@@ -220,30 +220,30 @@ export class StoredDatabase {
    * Returns how much log may be read for a DIFF sync. By default it is a third of the newest snapshot, but at least 4
    * MiB.
    */
-  async #syncBytesMax(): Promise<number> {
+  async #maxLogSyncBytes(): Promise<number> {
     const { snapshotSizeFactor } = this.#sync;
     const { snapshots } = this.#environment;
-    const newest = snapshotsOf(await snapshots.list()).at(-1);
+    const newest = filterSnapshotFiles(await snapshots.list()).at(-1);
     const bytes = newest === undefined ? 0 : await snapshots.size(newest.name);
     return snapshotSizeFactor === null
-      ? Math.max(SYNC_BYTES_MIN, bytes * SNAPSHOT_SIZE_FACTOR)
+      ? Math.max(MIN_LOG_SYNC_BYTES, bytes * SNAPSHOT_SIZE_FACTOR)
       : bytes * snapshotSizeFactor;
   }
 }
 
-interface State {
+interface RecoveredState {
   readonly database: ZkDatabase;
   readonly committed: CommittedLog;
   readonly floor: bigint;
   readonly fresh: boolean;
 }
 
-async function restore(
+async function recoverState(
   environment: ServerEnvironment,
-  settings: Settings,
-  { commitLogCount }: SyncSettings,
+  settings: ServerSettings,
+  { commitLogCount }: LearnerSyncSettings,
   stats: ServerStats,
-): Promise<State> {
+): Promise<RecoveredState> {
   const { snapshots, logs, logger, gzip, clock } = environment;
   let committed = new CommittedLog(commitLogCount);
   let done = false;
@@ -255,7 +255,7 @@ async function restore(
   };
   const codecs = new SnapshotCodecs(gzip);
   const { trustEmptySnapshot: trustEmpty } = settings;
-  const recovered = await recover(snapshots, {
+  const recovered = await recoverFromDataDir(snapshots, {
     newTarget,
     codecs,
     logs,
@@ -265,23 +265,23 @@ async function restore(
   });
   const { target, snapshot, fresh } = recovered;
   done = true;
-  stats.recovered(recovered);
-  const floor = snapshot === null ? 0n : (snapshotsOf([snapshot])[0]?.zxid ?? 0n);
+  stats.recordRecovery(recovered);
+  const floor = snapshot === null ? 0n : (filterSnapshotFiles([snapshot])[0]?.zxid ?? 0n);
   return { database: target, committed, floor, fresh };
 }
 
 function newDatabase(
   { random }: ServerEnvironment,
-  settings: Settings,
+  settings: ServerSettings,
   onReplay?: (txn: Transaction) => void,
 ): ZkDatabase {
   const { extendedTypes, digestEnabled } = settings;
   const options = { extendedTypes, digestEnabled, hashSeed: random.uint32() };
-  return onReplay === undefined ? new ZkDatabase(options) : new ListeningDatabase(options, onReplay);
+  return onReplay === undefined ? new ZkDatabase(options) : new ReplayObservingDatabase(options, onReplay);
 }
 
 /** Reports every replayed transaction, so that the most recent ones can be kept for syncing learners. */
-class ListeningDatabase extends ZkDatabase {
+class ReplayObservingDatabase extends ZkDatabase {
   readonly #onReplay: (txn: Transaction) => void;
 
   constructor(options: ConstructorParameters<typeof ZkDatabase>[0], onReplay: (txn: Transaction) => void) {

@@ -5,34 +5,34 @@
 
 import { encodeUtf8 } from '../../core/base/text.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
-import { WORDS } from '../processors/admission.ts';
+import { FOUR_LETTER_COMMANDS } from '../processors/admission.ts';
 
 /** This message is the same as AbstractFourLetterCommand.ZK_NOT_SERVING. */
 const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests\n';
-const WORD_BYTES = 4;
+const COMMAND_BYTES = 4;
 
 /** @param isAllowed Returns whether a command is in 4lw.commands.whitelist. */
-export function turnedAway(socket: ClientSocket, allowed: (word: string) => boolean): SocketHandler {
-  let begun = '';
+export function createNotServingHandler(socket: ClientSocket, isAllowed: (command: string) => boolean): SocketHandler {
+  let prefix = '';
   return {
     onData(chunk) {
-      for (const byte of chunk.subarray(0, WORD_BYTES - begun.length)) begun += String.fromCharCode(byte);
-      if (begun.length < WORD_BYTES) return;
-      if (WORDS.has(begun))
+      for (const byte of chunk.subarray(0, COMMAND_BYTES - prefix.length)) prefix += String.fromCharCode(byte);
+      if (prefix.length < COMMAND_BYTES) return;
+      if (FOUR_LETTER_COMMANDS.has(prefix))
         socket.write(
           encodeUtf8(
-            allowed(begun) ? answerTo(begun) : `${begun} is not executed because it is not in the whitelist.\n`,
+            isAllowed(prefix) ? getResponse(prefix) : `${prefix} is not executed because it is not in the whitelist.\n`,
           ),
         );
       socket.end();
     },
     onDrain: () => undefined,
-    onEnd: () => begun.length === WORD_BYTES,
+    onEnd: () => prefix.length === COMMAND_BYTES,
     onClose: () => undefined,
   };
 }
 
-function answerTo(word: string): string {
-  if (word === 'ruok') return 'imok';
-  return word === 'isro' ? 'null' : NOT_SERVING;
+function getResponse(command: string): string {
+  if (command === 'ruok') return 'imok';
+  return command === 'isro' ? 'null' : NOT_SERVING;
 }

@@ -7,13 +7,13 @@ import { ConnectRequest } from '../../core/wire/records/connect.ts';
 import { AuthPacket } from '../../core/wire/records/headers.ts';
 import { FrameDecoder } from '../../core/wire/framing.ts';
 import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
-import { OPERATIONS } from '../../core/wire/operations.ts';
+import { OPERATIONS_BY_CODE } from '../../core/wire/operations.ts';
 import { SaslToken } from '../../core/wire/operations/session.ts';
 import { WireError } from '../../core/model/errors.ts';
-import { Op } from './request.ts';
+import { OpCode } from './request.ts';
 
 /** A four-letter command as received from a client. */
-export interface AskedWord {
+export interface FourLetterRequest {
   readonly word: string;
   /** The bytes that followed the command. For `stmk`, they contain the trace mask. */
   readonly rest?: Uint8Array;
@@ -21,8 +21,8 @@ export interface AskedWord {
   readonly onSecurePort?: boolean;
 }
 
-export type Admitted =
-  | ({ readonly kind: 'word' } & AskedWord)
+export type ClientInput =
+  | ({ readonly kind: 'word' } & FourLetterRequest)
   | { readonly kind: 'connect'; readonly request: ConnectRequest }
   | { readonly kind: 'request'; readonly xid: number; readonly type: number; readonly body: Uint8Array }
   | { readonly kind: 'auth'; readonly xid: number; readonly packet: AuthPacket }
@@ -33,7 +33,7 @@ export type Admitted =
   | { readonly kind: 'close'; readonly reason: string };
 
 /** The commands that are recognized in place of the first frame, whether or not they are whitelisted. */
-export const WORDS: ReadonlySet<string> = new Set([
+export const FOUR_LETTER_COMMANDS: ReadonlySet<string> = new Set([
   'conf',
   'cons',
   'crst',
@@ -59,42 +59,42 @@ export const WORDS: ReadonlySet<string> = new Set([
  * Operations that clients must not send. Before 3.8.5, Apache's server corrupts its log on a check outside a multi, and
  * it answers createSession with a second handshake.
  */
-const NOT_FOR_CLIENTS: ReadonlySet<number> = new Set([Op.createSession, Op.deleteContainer, Op.check]);
+const SERVER_ONLY_OPS: ReadonlySet<number> = new Set([OpCode.createSession, OpCode.deleteContainer, OpCode.check]);
 /** A read-only server rejects the other server-only operations in the same way as any write. */
-const NOT_FOR_READERS: ReadonlySet<number> = new Set([Op.createSession]);
+const SERVER_ONLY_OPS_READ_ONLY: ReadonlySet<number> = new Set([OpCode.createSession]);
 
 const HEADER_BYTES = 8;
-const WORD_BYTES = 4;
+const COMMAND_BYTES = 4;
 /** No further input is decoded after one of these kinds. */
-const LAST: ReadonlySet<Admitted['kind']> = new Set(['word', 'unknown', 'close']);
+const FINAL_KINDS: ReadonlySet<ClientInput['kind']> = new Set(['word', 'unknown', 'close']);
 
-export class Admission {
+export class ClientInputDecoder {
   readonly #decoder: FrameDecoder;
-  readonly #unwanted: ReadonlySet<number>;
+  readonly #forbiddenOps: ReadonlySet<number>;
   #first: Uint8Array | null = new Uint8Array(0);
   #frames: Uint8Array[] = [];
   #next = 0;
   #connected = false;
-  #over = false;
-  #broken: string | null = null;
+  #finished = false;
+  #protocolError: string | null = null;
 
   /**
    * @param maxRequestBytes The value of jute.maxbuffer.
    * @param canAcceptRequest Returns whether the server has room for a request of the given size.
    * @param readOnly Whether the server is in read-only mode.
    */
-  constructor(requestBytesMax: number, mayCome: ((bytes: number) => boolean) | null = null, readOnly = false) {
-    this.#unwanted = readOnly ? NOT_FOR_READERS : NOT_FOR_CLIENTS;
-    this.#decoder = new FrameDecoder(requestBytesMax, mayCome);
+  constructor(maxRequestBytes: number, canAcceptRequest: ((bytes: number) => boolean) | null = null, readOnly = false) {
+    this.#forbiddenOps = readOnly ? SERVER_ONLY_OPS_READ_ONLY : SERVER_ONLY_OPS;
+    this.#decoder = new FrameDecoder(maxRequestBytes, canAcceptRequest);
   }
 
   /** Buffers received bytes for `next`. The decoder keeps the chunk, so the caller must not reuse it. */
   push(chunk: Uint8Array): void {
-    if (this.#over || this.#broken !== null) return;
+    if (this.#finished || this.#protocolError !== null) return;
     let bytes = chunk;
     if (this.#first !== null) {
       bytes = this.#first.length === 0 ? chunk : join(this.#first, chunk);
-      if (bytes.length < WORD_BYTES || wordIn(bytes) !== null) {
+      if (bytes.length < COMMAND_BYTES || readCommand(bytes) !== null) {
         this.#first = bytes;
         return;
       }
@@ -104,62 +104,62 @@ export class Admission {
       this.#decoder.push(bytes, (frame) => this.#frames.push(frame));
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
-      this.#broken = error.message;
+      this.#protocolError = error.message;
     }
   }
 
   /** Returns the next message, or null if no complete message is buffered or the connection accepts no more input. */
-  next(): Admitted | null {
-    if (this.#over) return null;
-    const found = this.#find();
-    this.#over = found !== null && LAST.has(found.kind);
-    return found;
+  next(): ClientInput | null {
+    if (this.#finished) return null;
+    const input = this.#decodeNext();
+    this.#finished = input !== null && FINAL_KINDS.has(input.kind);
+    return input;
   }
 
-  #find(): Admitted | null {
+  #decodeNext(): ClientInput | null {
     if (this.#first !== null) {
-      const word = wordIn(this.#first);
-      return word === null ? null : { kind: 'word', word, rest: this.#first.subarray(WORD_BYTES) };
+      const word = readCommand(this.#first);
+      return word === null ? null : { kind: 'word', word, rest: this.#first.subarray(COMMAND_BYTES) };
     }
     const frame = this.#frames[this.#next];
     if (frame === undefined) {
       this.#frames = [];
       this.#next = 0;
-      return this.#broken === null ? null : { kind: 'close', reason: this.#broken };
+      return this.#protocolError === null ? null : { kind: 'close', reason: this.#protocolError };
     }
     this.#next++;
     try {
-      return this.#connected ? requestIn(frame, this.#unwanted) : this.#connectIn(frame);
+      return this.#connected ? decodeRequest(frame, this.#forbiddenOps) : this.#decodeConnect(frame);
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
       return { kind: 'close', reason: error.message };
     }
   }
 
-  #connectIn(frame: Uint8Array): Admitted {
+  #decodeConnect(frame: Uint8Array): ClientInput {
     const request = ConnectRequest.read(new JuteReader(frame));
     this.#connected = true;
     return { kind: 'connect', request };
   }
 }
 
-function requestIn(frame: Uint8Array, unwanted: ReadonlySet<number>): Admitted {
+function decodeRequest(frame: Uint8Array, forbiddenOps: ReadonlySet<number>): ClientInput {
   const reader = new JuteReader(frame);
   const xid = reader.int();
   const type = reader.int();
-  if (type === Op.auth) return { kind: 'auth', xid, packet: AuthPacket.read(reader) };
-  if (type === Op.sasl) {
+  if (type === OpCode.auth) return { kind: 'auth', xid, packet: AuthPacket.read(reader) };
+  if (type === OpCode.sasl) {
     return { kind: 'sasl', xid, token: SaslToken.read(reader).token };
   }
-  const isThere = OPERATIONS.has(type) || NOT_FOR_CLIENTS.has(type);
-  if (!isThere || unwanted.has(type)) return { kind: 'unknown', xid, type };
+  const isKnown = OPERATIONS_BY_CODE.has(type) || SERVER_ONLY_OPS.has(type);
+  if (!isKnown || forbiddenOps.has(type)) return { kind: 'unknown', xid, type };
   return { kind: 'request', xid, type, body: frame.subarray(HEADER_BYTES) };
 }
 
-function wordIn(bytes: Uint8Array): string | null {
-  if (bytes.length < WORD_BYTES) return null;
+function readCommand(bytes: Uint8Array): string | null {
+  if (bytes.length < COMMAND_BYTES) return null;
   const word = String.fromCharCode(bytes[0] as number, bytes[1] as number, bytes[2] as number, bytes[3] as number);
-  return WORDS.has(word) ? word : null;
+  return FOUR_LETTER_COMMANDS.has(word) ? word : null;
 }
 
 function join(a: Uint8Array, b: Uint8Array): Uint8Array {

@@ -1,10 +1,10 @@
 /** Pure functions that decide how to respond to a connect request (ZooKeeperServer.processConnectRequest). */
 
 import type { ConnectRequest, ConnectResponse } from '../../core/wire/records/connect.ts';
-import { PASSWORD_BYTES } from '../../core/wire/records/connect.ts';
-import { isSessionPassword, sessionPassword } from './session-password.ts';
+import { SESSION_PASSWORD_BYTES } from '../../core/wire/records/connect.ts';
+import { isValidSessionPassword, generateSessionPassword } from './session-password.ts';
 
-export interface AttachFacts {
+export interface ConnectContext {
   readonly lastZxid: bigint;
   readonly minTimeoutMs: number;
   readonly maxTimeoutMs: number;
@@ -12,26 +12,26 @@ export interface AttachFacts {
   readonly readOnly: { readonly isEnsembleSession: (sessionId: bigint) => boolean } | null;
 }
 
-export type Attachment =
+export type ConnectDecision =
   /** The client must try another server, because it has seen a newer zxid or needs more than this server can offer. */
   | { readonly kind: 'close'; readonly reason: string }
   | { readonly kind: 'create'; readonly timeoutMs: number }
   /** The session's existing connection is closed first, even if the password is wrong. */
   | { readonly kind: 'attach'; readonly sessionId: bigint; readonly timeoutMs: number; readonly passwordFits: boolean };
 
-export function decideAttachment(request: ConnectRequest, facts: AttachFacts): Attachment {
-  const { readOnly } = facts;
+export function decideConnectRequest(request: ConnectRequest, context: ConnectContext): ConnectDecision {
+  const { readOnly } = context;
   if (readOnly !== null && request.readOnly !== true)
     return { kind: 'close', reason: 'the client may not read only, and this server is read-only' };
-  if (request.lastZxidSeen > facts.lastZxid) {
-    return { kind: 'close', reason: `the client has seen zxid ${request.lastZxidSeen}, this server ${facts.lastZxid}` };
+  if (request.lastZxidSeen > context.lastZxid) {
+    return { kind: 'close', reason: `the client has seen zxid ${request.lastZxidSeen}, this server ${context.lastZxid}` };
   }
-  const timeoutMs = Math.min(Math.max(request.timeoutMs, facts.minTimeoutMs), facts.maxTimeoutMs);
+  const timeoutMs = Math.min(Math.max(request.timeoutMs, context.minTimeoutMs), context.maxTimeoutMs);
   if (request.sessionId === 0n) return { kind: 'create', timeoutMs };
   // Only a leader can validate a global session (ReadOnlyZooKeeperServer.validateSession).
   if (readOnly?.isEnsembleSession(request.sessionId) === true)
     return { kind: 'close', reason: 'the session is the ensemble’s, and this server is read-only' };
-  const passwordFits = isSessionPassword(request.sessionId, request.password);
+  const passwordFits = isValidSessionPassword(request.sessionId, request.password);
   return { kind: 'attach', sessionId: request.sessionId, timeoutMs, passwordFits };
 }
 
@@ -42,7 +42,7 @@ export function decideAttachment(request: ConnectRequest, facts: AttachFacts): A
  * @param withReadOnly Whether the request included the read-only flag. The response includes it only in that case.
  * @param readOnlyServer Whether this server is in read-only mode.
  */
-export function connectResponse(
+export function buildConnectResponse(
   session: { readonly id: bigint; readonly timeoutMs: number } | null,
   withReadOnly: boolean,
   readOnlyServer = false,
@@ -51,7 +51,7 @@ export function connectResponse(
     protocolVersion: 0,
     timeoutMs: session?.timeoutMs ?? 0,
     sessionId: session?.id ?? 0n,
-    password: session === null ? new Uint8Array(PASSWORD_BYTES) : sessionPassword(session.id),
+    password: session === null ? new Uint8Array(SESSION_PASSWORD_BYTES) : generateSessionPassword(session.id),
     readOnly: withReadOnly ? readOnlyServer : null,
   };
 }

@@ -4,35 +4,35 @@
  */
 
 import { InvariantError } from '../../core/base/invariant.ts';
-import type { Request } from './request.ts';
+import type { ServerRequest } from './request.ts';
 
 /** A waiting read, or null as a placeholder for a write that has not been committed yet. */
-type Held = Request | null;
+type QueueEntry = ServerRequest | null;
 
-const NONE: readonly Request[] = [];
+const NO_REQUESTS: readonly ServerRequest[] = [];
 
 export class CommitProcessor {
-  readonly #sessions = new Map<bigint, Held[]>();
-  #held = 0;
+  readonly #sessions = new Map<bigint, QueueEntry[]>();
+  #heldCount = 0;
 
   /** The number of reads that are waiting for a write. */
   get heldReads(): number {
-    return this.#held;
+    return this.#heldCount;
   }
 
   /** Records that the session has submitted a write. */
-  write(sessionId: bigint): void {
+  addPendingWrite(sessionId: bigint): void {
     const queue = this.#sessions.get(sessionId);
     if (queue === undefined) this.#sessions.set(sessionId, [null]);
     else queue.push(null);
   }
 
   /** Returns true if the read can be answered now. Otherwise the read is queued behind the session's pending writes. */
-  read(request: Request): boolean {
+  admitRead(request: ServerRequest): boolean {
     const queue = this.#sessions.get(request.sessionId);
     if (queue === undefined) return true;
     queue.push(request);
-    this.#held++;
+    this.#heldCount++;
     return false;
   }
 
@@ -41,22 +41,22 @@ export class CommitProcessor {
    *
    * @returns The reads that were waiting only for that write, in order.
    */
-  committed(sessionId: bigint): readonly Request[] {
+  onWriteCommitted(sessionId: bigint): readonly ServerRequest[] {
     const queue = this.#sessions.get(sessionId);
     if (queue === undefined || queue[0] !== null)
       throw new InvariantError(`no write of session ${sessionId} is awaited`);
     if (queue.length === 1) {
       this.#sessions.delete(sessionId);
-      return NONE;
+      return NO_REQUESTS;
     }
     const next = queue.indexOf(null, 1);
     if (next === 1) {
       queue.shift();
-      return NONE;
+      return NO_REQUESTS;
     }
-    const released = queue.splice(0, next === -1 ? queue.length : next).slice(1) as Request[];
+    const released = queue.splice(0, next === -1 ? queue.length : next).slice(1) as ServerRequest[];
     if (queue.length === 0) this.#sessions.delete(sessionId);
-    this.#held -= released.length;
+    this.#heldCount -= released.length;
     return released;
   }
 }

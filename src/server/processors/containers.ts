@@ -2,10 +2,10 @@
  * Finds the znodes that the server deletes automatically: emptied containers and expired TTL znodes (ContainerManager).
  */
 
-import { ownerKind, ttlOf } from '../../core/model/create-mode.ts';
-import type { NodeView, TreeReader } from '../tree/tree-reader.ts';
+import { classifyEphemeralOwner, decodeTtlFromOwner } from '../../core/model/create-mode.ts';
+import type { NodeWithData, TreeReader } from '../tree/tree-reader.ts';
 
-export interface ContainerRules {
+export interface ContainerExpiryRules {
   /** How long a container that never had a child is kept, or 0 to keep it forever. */
   readonly neverUsedMs: number;
   readonly extendedTypes: boolean;
@@ -17,9 +17,9 @@ export interface ContainerRules {
  *
  * @param wallMs The current wall-clock time, which is compared with each znode's mtime.
  */
-export function expiredNodes(tree: TreeReader, wallMs: number, rules: ContainerRules): string[] {
+export function findExpiredContainersAndTtlNodes(tree: TreeReader, wallMs: number, rules: ContainerExpiryRules): string[] {
   const out: string[] = [];
-  const age = (node: NodeView): number => wallMs - Number(node.mtime);
+  const age = (node: NodeWithData): number => wallMs - Number(node.mtime);
   for (const path of tree.containers()) {
     const node = tree.node(path);
     if (node === undefined || node.childCount > 0) continue;
@@ -29,8 +29,8 @@ export function expiredNodes(tree: TreeReader, wallMs: number, rules: ContainerR
   for (const path of tree.ttlNodes()) {
     const node = tree.node(path);
     if (node === undefined || node.childCount > 0) continue;
-    if (ownerKind(node.ephemeralOwner, rules.extendedTypes) !== 'ttl') continue;
-    if (age(node) > Number(ttlOf(node.ephemeralOwner))) out.push(path);
+    if (classifyEphemeralOwner(node.ephemeralOwner, rules.extendedTypes) !== 'ttl') continue;
+    if (age(node) > Number(decodeTtlFromOwner(node.ephemeralOwner))) out.push(path);
   }
   return out;
 }

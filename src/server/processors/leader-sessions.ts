@@ -4,9 +4,9 @@
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
-import type { LocalSessions } from './local-sessions.ts';
+import type { LocalSessionTracker } from './local-sessions.ts';
 import type { SessionTracker } from './session-tracker.ts';
-import type { DecidingSessions, ExpiryBucket, Sessions } from './sessions.ts';
+import type { SessionValidator, SessionExpiryBucket, ServerSessionStore } from './sessions.ts';
 
 const SERVER_SHIFT = 56n;
 const SERVER_BITS = 8;
@@ -14,17 +14,17 @@ const SERVER_BITS = 8;
  * This exceeds the number of sessions that can close while one request is in flight, because a member that lags by more
  * than syncLimit loses its leader.
  */
-const CLOSED_MAX = 50_000;
+const MAX_REMEMBERED_CLOSED_SESSIONS = 50_000;
 
-export class LeaderSessions implements Sessions, DecidingSessions {
-  readonly local: LocalSessions | null;
+export class LeaderSessionTracker implements ServerSessionStore, SessionValidator {
+  readonly local: LocalSessionTracker | null;
   readonly #global: SessionTracker;
   readonly #sid: bigint;
   /** The most recently closed global sessions, oldest first. The set stays empty if local sessions are disabled. */
-  readonly #closed = new Set<bigint>();
+  readonly #recentlyClosed = new Set<bigint>();
 
   /** @param sid This server's id, which is the top byte of the session ids that it creates. */
-  constructor(global: SessionTracker, local: LocalSessions | null, sid: bigint) {
+  constructor(global: SessionTracker, local: LocalSessionTracker | null, sid: bigint) {
     this.#global = global;
     this.local = local;
     this.#sid = sid;
@@ -44,20 +44,20 @@ export class LeaderSessions implements Sessions, DecidingSessions {
     this.#global.track(id, timeoutMs, nowMs);
   }
 
-  confirmed(id: bigint, timeoutMs: number, nowMs: number): void {
+  onRevalidated(id: bigint, timeoutMs: number, nowMs: number): void {
     this.touch(id, timeoutMs, nowMs);
   }
 
   /**
    * Also removes the local session, which may have been recreated while the transaction was in flight (commitSession).
    */
-  opened(id: bigint, timeoutMs: number, nowMs: number): void {
-    this.#global.opened(id, timeoutMs, nowMs);
+  commitSession(id: bigint, timeoutMs: number, nowMs: number): void {
+    this.#global.commitSession(id, timeoutMs, nowMs);
     this.local?.remove(id);
   }
 
   /** Starts tracking the session now, so that it cannot expire before its createSession is processed. */
-  upgrading(id: bigint, timeoutMs: number, nowMs: number): void {
+  markUpgrading(id: bigint, timeoutMs: number, nowMs: number): void {
     this.#global.track(id, timeoutMs, nowMs);
   }
 
@@ -91,7 +91,7 @@ export class LeaderSessions implements Sessions, DecidingSessions {
     const local = this.local?.check(id, owner) ?? null;
     if (local !== null && (local !== 0 || !this.#global.has(id))) return local;
     if (this.local === null || this.#global.has(id)) return this.#global.check(id, owner);
-    if (this.#closed.has(id)) return ErrorCode.SessionExpired;
+    if (this.#recentlyClosed.has(id)) return ErrorCode.SessionExpired;
     return BigInt.asUintN(SERVER_BITS, id >> SERVER_SHIFT) === this.#sid ? ErrorCode.SessionExpired : 0;
   }
 
@@ -105,22 +105,22 @@ export class LeaderSessions implements Sessions, DecidingSessions {
   }
 
   remove(id: bigint): void {
-    if (this.local !== null && this.#global.has(id)) this.#remember(id);
+    if (this.local !== null && this.#global.has(id)) this.#rememberClosed(id);
     this.local?.remove(id);
     this.#global.remove(id);
   }
 
-  buckets(): ExpiryBucket[] {
+  buckets(): SessionExpiryBucket[] {
     return this.#global.buckets();
   }
 
-  known(): null {
+  getLeaderManagedSessions(): null {
     return null;
   }
 
-  #remember(id: bigint): void {
-    this.#closed.add(id);
-    const [oldest] = this.#closed;
-    if (this.#closed.size > CLOSED_MAX && oldest !== undefined) this.#closed.delete(oldest);
+  #rememberClosed(id: bigint): void {
+    this.#recentlyClosed.add(id);
+    const [oldest] = this.#recentlyClosed;
+    if (this.#recentlyClosed.size > MAX_REMEMBERED_CLOSED_SESSIONS && oldest !== undefined) this.#recentlyClosed.delete(oldest);
   }
 }

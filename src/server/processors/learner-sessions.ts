@@ -3,11 +3,11 @@
  * only records which ones were active, for the next ping. The learner expires its own local sessions.
  */
 
-import type { LocalSessions } from './local-sessions.ts';
-import type { ExpiryBucket, Sessions } from './sessions.ts';
+import type { LocalSessionTracker } from './local-sessions.ts';
+import type { SessionExpiryBucket, ServerSessionStore } from './sessions.ts';
 
-export class LearnerSessions implements Sessions {
-  readonly local: LocalSessions | null;
+export class LearnerSessionTracker implements ServerSessionStore {
+  readonly local: LocalSessionTracker | null;
   readonly #known: Map<bigint, number>;
   /** Sessions that are being upgraded from local to global and whose createSession has not been committed yet. */
   readonly #upgrading = new Set<bigint>();
@@ -18,7 +18,7 @@ export class LearnerSessions implements Sessions {
    * @param known The global sessions in the database, with their timeouts in milliseconds.
    * @param local The local session tracker, or null if local sessions are disabled.
    */
-  constructor(firstId: bigint, known: Iterable<readonly [bigint, number]>, local: LocalSessions | null = null) {
+  constructor(firstId: bigint, known: Iterable<readonly [bigint, number]>, local: LocalSessionTracker | null = null) {
     this.#known = new Map(known);
     this.#nextId = firstId;
     this.local = local;
@@ -36,13 +36,13 @@ export class LearnerSessions implements Sessions {
     return id;
   }
 
-  confirmed(id: bigint, timeoutMs: number): void {
+  onRevalidated(id: bigint, timeoutMs: number): void {
     this.#known.set(id, timeoutMs);
     this.#touched.set(id, timeoutMs);
   }
 
   /** Also removes the local session, which a reconnecting client may have recreated in the meantime (commitSession). */
-  opened(id: bigint, timeoutMs: number): void {
+  commitSession(id: bigint, timeoutMs: number): void {
     this.#known.set(id, timeoutMs);
     if (this.local === null) return;
     this.#touched.set(id, timeoutMs);
@@ -50,7 +50,7 @@ export class LearnerSessions implements Sessions {
     this.local.remove(id);
   }
 
-  upgrading(id: bigint): void {
+  markUpgrading(id: bigint): void {
     this.#upgrading.add(id);
   }
 
@@ -77,11 +77,11 @@ export class LearnerSessions implements Sessions {
   }
 
   /** Returns no buckets, because the leader tracks the expiry of global sessions. */
-  buckets(): ExpiryBucket[] {
+  buckets(): SessionExpiryBucket[] {
     return [];
   }
 
-  known(): ReadonlyMap<bigint, number> {
+  getLeaderManagedSessions(): ReadonlyMap<bigint, number> {
     return this.#known;
   }
 

@@ -6,9 +6,9 @@
 
 import { ErrorCode } from '../../core/model/error-code.ts';
 import { SessionTracker } from './session-tracker.ts';
-import type { ExpiryBucket, OwnSessions } from './sessions.ts';
+import type { SessionExpiryBucket, LocalSessionStore } from './sessions.ts';
 
-export class LocalSessions implements OwnSessions {
+export class LocalSessionTracker implements LocalSessionStore {
   readonly #tracker: SessionTracker;
   /**
    * The initial timeout of each session in milliseconds. An upgrade uses this value, even if the client has since
@@ -71,7 +71,7 @@ export class LocalSessions implements OwnSessions {
     return this.#tracker.expire(nowMs);
   }
 
-  buckets(): ExpiryBucket[] {
+  buckets(): SessionExpiryBucket[] {
     return this.#tracker.buckets();
   }
 }

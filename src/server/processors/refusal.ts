@@ -9,11 +9,11 @@ import { KeeperError } from '../../core/model/errors.ts';
  * Errors are cached by code, because recipes cause constant rejections and capturing a stack trace costs more than the
  * request.
  */
-const refusals = new Map<number, KeeperError>();
+const errorsByCode = new Map<number, KeeperError>();
 
 /** @throws KeeperError with the given code in every case. */
-export function refuse(code: number): never {
-  const refusal = refusals.get(code) ?? new KeeperError(code);
-  refusals.set(code, refusal);
-  throw refusal;
+export function rejectRequest(code: number): never {
+  const error = errorsByCode.get(code) ?? new KeeperError(code);
+  errorsByCode.set(code, error);
+  throw error;
 }

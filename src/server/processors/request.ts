@@ -2,12 +2,12 @@
 
 import type { Id } from '../../core/model/acl.ts';
 import type { ErrorCode } from '../../core/model/error-code.ts';
-import { Op, OPERATIONS } from '../../core/wire/operations.ts';
+import { OpCode, OPERATIONS_BY_CODE } from '../../core/wire/operations.ts';
 import type { ConnectionKey } from '../watches/watch-managers.ts';
 
-export { Op };
+export { OpCode };
 
-export interface Request {
+export interface ServerRequest {
   /**
    * The connection that receives the reply, or null for an internal request such as session expiry or container
    * cleanup.
@@ -36,20 +36,20 @@ export interface Request {
 }
 
 /** The opcodes that create a transaction: the writes in the operation table, plus the internal deleteContainer. */
-const WRITES: ReadonlySet<number> = new Set([
-  ...[...OPERATIONS.values()].filter(({ writes }) => writes).map(({ code }) => code),
-  Op.deleteContainer,
+const WRITE_OPCODES: ReadonlySet<number> = new Set([
+  ...[...OPERATIONS_BY_CODE.values()].filter(({ writes }) => writes).map(({ code }) => code),
+  OpCode.deleteContainer,
 ]);
 
 /** Returns whether requests with this opcode create a transaction. */
-export function isWrite(type: number): boolean {
-  return WRITES.has(type);
+export function isWriteOpcode(type: number): boolean {
+  return WRITE_OPCODES.has(type);
 }
 
 /**
  * Returns whether the request results in a transaction (CommitProcessor.needCommit). Requests that were already
  * rejected and those that open or close a local session do not.
  */
-export function needsCommit({ type, refusal, local }: Request): boolean {
-  return WRITES.has(type) && refusal === undefined && local !== true;
+export function needsCommit({ type, refusal, local }: ServerRequest): boolean {
+  return WRITE_OPCODES.has(type) && refusal === undefined && local !== true;
 }

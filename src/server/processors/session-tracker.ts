@@ -4,9 +4,9 @@
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
-import type { DecidingSessions, Expiring, ExpiryBucket, Sessions } from './sessions.ts';
+import type { SessionValidator, SessionExpiryQueue, SessionExpiryBucket, ServerSessionStore } from './sessions.ts';
 
-interface Session {
+interface TrackedSession {
   timeoutMs: number;
   /** The deadline of the expiry bucket that contains this session. */
   deadlineMs: number;
@@ -15,7 +15,7 @@ interface Session {
   owner: number | null;
 }
 
-const LONG_MIN = -0x8000_0000_0000_0000n;
+const MIN_INT64 = -0x8000_0000_0000_0000n;
 
 /**
  * Returns a server's first session id, with the server id in the top byte, followed by a timestamp
@@ -24,26 +24,26 @@ const LONG_MIN = -0x8000_0000_0000_0000n;
  * @param serverId The server id, from 0 to 255.
  * @param nowMs Any increasing time. Wall-clock time keeps ids unique across restarts.
  */
-export function firstSessionId(serverId: number, nowMs: number): bigint {
+export function computeFirstSessionId(serverId: number, nowMs: number): bigint {
   const time = BigInt.asUintN(64, BigInt(Math.floor(nowMs)) << 24n) >> 8n;
   const id = BigInt.asIntN(64, time | (BigInt(serverId) << 56n));
   // Skip this value, because it is the ephemeralOwner that marks a container.
-  return id === LONG_MIN ? id + 1n : id;
+  return id === MIN_INT64 ? id + 1n : id;
 }
 
-export class SessionTracker implements Sessions, DecidingSessions, Expiring {
+export class SessionTracker implements ServerSessionStore, SessionValidator, SessionExpiryQueue {
   readonly local = null;
   readonly #tickMs: number;
-  readonly #sessions = new Map<bigint, Session>();
+  readonly #sessions = new Map<bigint, TrackedSession>();
   readonly #buckets = new Map<number, Set<bigint>>();
   #nextId: bigint;
-  readonly #unknown: number;
+  readonly #unknownSessionCode: number;
   #nextDeadlineMs: number;
 
   /** @param unknownSessionCode The error code for a session that is not tracked. A leader uses SessionExpired. */
-  constructor(tickMs: number, firstId: bigint, nowMs: number, unknown: number = ErrorCode.UnknownSession) {
+  constructor(tickMs: number, firstId: bigint, nowMs: number, unknownSessionCode: number = ErrorCode.UnknownSession) {
     this.#tickMs = tickMs;
-    this.#unknown = unknown;
+    this.#unknownSessionCode = unknownSessionCode;
     this.#nextId = firstId;
     this.#nextDeadlineMs = this.#roundUp(nowMs);
   }
@@ -70,16 +70,16 @@ export class SessionTracker implements Sessions, DecidingSessions, Expiring {
     this.touch(id, timeoutMs, nowMs);
   }
 
-  confirmed(id: bigint, timeoutMs: number, nowMs: number): void {
+  onRevalidated(id: bigint, timeoutMs: number, nowMs: number): void {
     this.touch(id, timeoutMs, nowMs);
   }
 
   /** The session is already tracked since its createSession was prepared, unless a different leader prepared it. */
-  opened(id: bigint, timeoutMs: number, nowMs: number): void {
+  commitSession(id: bigint, timeoutMs: number, nowMs: number): void {
     if (!this.#sessions.has(id)) this.track(id, timeoutMs, nowMs);
   }
 
-  upgrading(id: bigint, timeoutMs: number, nowMs: number): void {
+  markUpgrading(id: bigint, timeoutMs: number, nowMs: number): void {
     this.track(id, timeoutMs, nowMs);
   }
 
@@ -108,7 +108,7 @@ export class SessionTracker implements Sessions, DecidingSessions, Expiring {
    */
   check(id: bigint, owner = 0): number {
     const session = this.#sessions.get(id);
-    if (session === undefined) return this.#unknown;
+    if (session === undefined) return this.#unknownSessionCode;
     if (session.closing) return ErrorCode.SessionExpired;
     session.owner ??= owner;
     return session.owner === owner ? 0 : ErrorCode.SessionMoved;
@@ -168,17 +168,17 @@ export class SessionTracker implements Sessions, DecidingSessions, Expiring {
   }
 
   /** Returns the sessions grouped by deadline, earliest first, for the `dump` command. */
-  buckets(): ExpiryBucket[] {
+  buckets(): SessionExpiryBucket[] {
     return [...this.#buckets]
       .sort(([a], [b]) => a - b)
       .map(([deadlineMs, sessions]) => ({ deadlineMs, sessions: [...sessions] }));
   }
 
-  known(): null {
+  getLeaderManagedSessions(): null {
     return null;
   }
 
-  #leaveBucket(id: bigint, session: Session): void {
+  #leaveBucket(id: bigint, session: TrackedSession): void {
     const bucket = this.#buckets.get(session.deadlineMs);
     if (bucket === undefined) return;
     bucket.delete(id);

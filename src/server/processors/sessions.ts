@@ -1,14 +1,14 @@
 /** The session interfaces that the request processors use on a standalone server, a leader or a learner. */
 
 /** A group of sessions that expire at the same time. */
-export interface ExpiryBucket {
+export interface SessionExpiryBucket {
   /** The deadline in monotonic time. */
   readonly deadlineMs: number;
   readonly sessions: readonly bigint[];
 }
 
 /** A set of sessions that this server is responsible for expiring. All times are monotonic milliseconds. */
-export interface Expiring {
+export interface SessionExpiryQueue {
   /** The time at which `expire` should be called next. */
   readonly nextDeadlineMs: number;
   /** Returns the sessions that have timed out, and marks them as closing. */
@@ -16,7 +16,7 @@ export interface Expiring {
 }
 
 /** The local sessions, which only this server knows. */
-export interface OwnSessions extends Expiring {
+export interface LocalSessionStore extends SessionExpiryQueue {
   readonly size: number;
   has(id: bigint): boolean;
   open(id: bigint, timeoutMs: number, nowMs: number): void;
@@ -26,23 +26,23 @@ export interface OwnSessions extends Expiring {
    * @returns Its timeout in milliseconds, or null if it is not a local session.
    */
   upgrade(id: bigint): number | null;
-  buckets(): ExpiryBucket[];
+  buckets(): SessionExpiryBucket[];
 }
 
 /** A server's view of the sessions, whether this server or the leader expires them. */
-export interface Sessions {
+export interface ServerSessionStore {
   /** The number of global sessions. */
   readonly size: number;
   /** The local sessions, or null if local sessions are disabled. */
-  readonly local: OwnSessions | null;
+  readonly local: LocalSessionStore | null;
   /** Returns an unused session id. */
   newId(): bigint;
   /** Called when the leader has confirmed that a reconnecting client's session is alive. */
-  confirmed(id: bigint, timeoutMs: number, nowMs: number): void;
+  onRevalidated(id: bigint, timeoutMs: number, nowMs: number): void;
   /** Called when the session's createSession transaction has been applied. */
-  opened(id: bigint, timeoutMs: number, nowMs: number): void;
+  commitSession(id: bigint, timeoutMs: number, nowMs: number): void;
   /** Called when a createSession has been submitted to replace a local session with a global one. */
-  upgrading(id: bigint, timeoutMs: number, nowMs: number): void;
+  markUpgrading(id: bigint, timeoutMs: number, nowMs: number): void;
   /** Returns 0 if the session may make a request, or else an error code. */
   check(id: bigint): number;
   /**
@@ -53,16 +53,16 @@ export interface Sessions {
   touch(id: bigint, timeoutMs: number, nowMs: number): boolean;
   remove(id: bigint): void;
   /** Returns the global sessions that this server expires, grouped by deadline, earliest first. */
-  buckets(): ExpiryBucket[];
+  buckets(): SessionExpiryBucket[];
   /**
    * On a learner, returns the timeout in milliseconds of each global session. Returns null if this server expires the
    * sessions itself.
    */
-  known(): ReadonlyMap<bigint, number> | null;
+  getLeaderManagedSessions(): ReadonlyMap<bigint, number> | null;
 }
 
 /** The session operations that PrepRequestProcessor needs. `owner` has the same meaning as `ServerRequest.owner`. */
-export interface DecidingSessions {
+export interface SessionValidator {
   track(id: bigint, timeoutMs: number, nowMs: number): void;
   setOwner(id: bigint, owner: number): void;
   /** Returns 0 if the session may make a request, or else an error code. */

@@ -5,7 +5,7 @@
 import { EventType } from '../../core/model/watch.ts';
 
 /** Tracks the minimum, maximum and average of integer samples, like Apache's class of the same name. */
-export class Summary {
+export class AvgMinMaxCounter {
   #min = Number.POSITIVE_INFINITY;
   #max = 0;
   #total = 0;
@@ -13,10 +13,10 @@ export class Summary {
 
   /** Adds a sample. It is rounded down, and a negative value counts as 0. */
   add(value: number): void {
-    const whole = Math.max(0, Math.floor(value));
-    if (whole < this.#min) this.#min = whole;
-    if (whole > this.#max) this.#max = whole;
-    this.#total += whole;
+    const rounded = Math.max(0, Math.floor(value));
+    if (rounded < this.#min) this.#min = rounded;
+    if (rounded > this.#max) this.#max = rounded;
+    this.#total += rounded;
     this.#count++;
   }
 
@@ -45,7 +45,7 @@ export class Summary {
 }
 
 /** The sizes of the last, smallest and largest reply. Each is -1 until the first reply (BufferStats). */
-export class ReplySizes {
+export class ReplySizeStats {
   last = -1;
   min = -1;
   max = -1;
@@ -64,7 +64,7 @@ export class ReplySizes {
 }
 
 /** The names of the counters, as `mntr` reports them without its prefix. */
-export const COUNTERS = [
+export const SERVER_COUNTER_NAMES = [
   'auth_failed_count',
   'bytes_received_count',
   'commit_count',
@@ -99,10 +99,10 @@ export const COUNTERS = [
   'learner_commit_received_count',
   'quit_leading_due_to_disloyal_voter',
 ] as const;
-export type CounterName = (typeof COUNTERS)[number];
+export type ServerCounterName = (typeof SERVER_COUNTER_NAMES)[number];
 
 /** Apache's server stores these counters separately and never resets them (ServerStats). */
-const NEVER_RESET: ReadonlySet<CounterName> = new Set<CounterName>([
+const NEVER_RESET: ReadonlySet<ServerCounterName> = new Set<ServerCounterName>([
   'auth_failed_count',
   'fsync_threshold_exceed_count',
 ]);
@@ -111,7 +111,7 @@ const NEVER_RESET: ReadonlySet<CounterName> = new Set<CounterName>([
  * The names of the distributions, which `mntr` reports with prefixes such as `avg_` and `min_`. Values are in
  * milliseconds unless the name contains `count` or `loaded`.
  */
-export const SUMMARIES = [
+export const SERVER_SUMMARY_NAMES = [
   'dbinittime',
   'startup_snap_load_time',
   'startup_txns_load_time',
@@ -131,10 +131,10 @@ export const SUMMARIES = [
   'node_changed_watch_count',
   'node_children_watch_count',
 ] as const;
-export type SummaryName = (typeof SUMMARIES)[number];
+export type ServerSummaryName = (typeof SERVER_SUMMARY_NAMES)[number];
 
 /** These are the metrics that Apache's WatchManager.triggerWatch updates. */
-const WATCH_SUMMARIES: ReadonlyMap<EventType, SummaryName> = new Map([
+const WATCH_SUMMARIES: ReadonlyMap<EventType, ServerSummaryName> = new Map([
   [EventType.NodeCreated, 'node_created_watch_count'],
   [EventType.NodeDeleted, 'node_deleted_watch_count'],
   [EventType.NodeDataChanged, 'node_changed_watch_count'],
@@ -144,32 +144,32 @@ const WATCH_SUMMARIES: ReadonlyMap<EventType, SummaryName> = new Map([
 export class ServerStats {
   packetsReceived = 0;
   packetsSent = 0;
-  readonly latency = new Summary();
-  readonly reads = new Summary();
-  readonly updates = new Summary();
-  readonly fsync = new Summary();
-  readonly snapshots = new Summary();
-  readonly restores = new Summary();
-  readonly replySizes = new ReplySizes();
-  readonly #counters = new Map<CounterName, number>(COUNTERS.map((name) => [name, 0]));
-  readonly #summaries = new Map<SummaryName, Summary>(SUMMARIES.map((name) => [name, new Summary()]));
-  readonly #figuresStay: boolean;
+  readonly latency = new AvgMinMaxCounter();
+  readonly reads = new AvgMinMaxCounter();
+  readonly updates = new AvgMinMaxCounter();
+  readonly fsync = new AvgMinMaxCounter();
+  readonly snapshots = new AvgMinMaxCounter();
+  readonly restores = new AvgMinMaxCounter();
+  readonly replySizes = new ReplySizeStats();
+  readonly #counters = new Map<ServerCounterName, number>(SERVER_COUNTER_NAMES.map((name) => [name, 0]));
+  readonly #summaries = new Map<ServerSummaryName, AvgMinMaxCounter>(SERVER_SUMMARY_NAMES.map((name) => [name, new AvgMinMaxCounter()]));
+  readonly #keepMetricsOnReset: boolean;
 
   /** @param keepMetricsOnReset Whether `reset` preserves counters and distributions, as Prometheus requires. */
-  constructor(figuresStay = false) {
-    this.#figuresStay = figuresStay;
+  constructor(keepMetricsOnReset = false) {
+    this.#keepMetricsOnReset = keepMetricsOnReset;
   }
 
-  count(name: CounterName, more = 1): void {
-    this.#counters.set(name, (this.#counters.get(name) ?? 0) + more);
+  count(name: ServerCounterName, amount = 1): void {
+    this.#counters.set(name, (this.#counters.get(name) ?? 0) + amount);
   }
 
-  counters(): Iterable<readonly [CounterName, number]> {
+  counters(): Iterable<readonly [ServerCounterName, number]> {
     return this.#counters;
   }
 
   /** Adds a sample to a distribution. */
-  add(name: SummaryName, value: number): void {
+  add(name: ServerSummaryName, value: number): void {
     this.#summaries.get(name)?.add(value);
   }
 
@@ -179,7 +179,7 @@ export class ServerStats {
    *
    * @param wallMs The current time in milliseconds since the Unix epoch.
    */
-  since(name: SummaryName, { timeMs }: { readonly timeMs: bigint }, wallMs: number): void {
+  recordLatencySince(name: ServerSummaryName, { timeMs }: { readonly timeMs: bigint }, wallMs: number): void {
     const latencyMs = wallMs - Number(timeMs);
     if (latencyMs >= 0) this.add(name, latencyMs);
   }
@@ -188,7 +188,7 @@ export class ServerStats {
    * Records the startup metrics of a recovery from disk (FileTxnSnapLog.restore, ZKDatabase.loadDataBase). The replay
    * metrics are skipped if no transaction was replayed.
    */
-  recovered({
+  recordRecovery({
     snapshotMs,
     replayMs,
     txnsReplayed,
@@ -205,12 +205,12 @@ export class ServerStats {
   }
 
   /** Records how many connections an event was delivered to. */
-  watched(type: EventType, watchers: number): void {
+  recordWatchTrigger(type: EventType, watchers: number): void {
     const name = WATCH_SUMMARIES.get(type);
     if (name !== undefined) this.add(name, watchers);
   }
 
-  summaries(): Iterable<readonly [SummaryName, Summary]> {
+  summaries(): Iterable<readonly [ServerSummaryName, AvgMinMaxCounter]> {
     return this.#summaries;
   }
 
@@ -223,8 +223,8 @@ export class ServerStats {
     this.packetsSent = 0;
     this.latency.reset();
     this.replySizes.reset();
-    if (this.#figuresStay) return;
-    for (const name of COUNTERS) if (!NEVER_RESET.has(name)) this.#counters.set(name, 0);
+    if (this.#keepMetricsOnReset) return;
+    for (const name of SERVER_COUNTER_NAMES) if (!NEVER_RESET.has(name)) this.#counters.set(name, 0);
     for (const summary of [
       this.reads,
       this.updates,
@@ -246,10 +246,10 @@ export class ConnectionStats {
   lastZxid = -1n;
   lastResponseMs = 0;
   lastLatencyMs = 0;
-  readonly latency = new Summary();
+  readonly latency = new AvgMinMaxCounter();
 
   /** @param wallMs The current wall-clock time. */
-  answered(operation: string, cxid: number, zxid: bigint, latencyMs: number, wallMs: number): void {
+  recordReply(operation: string, cxid: number, zxid: bigint, latencyMs: number, wallMs: number): void {
     this.lastOperation = operation;
     this.lastCxid = cxid;
     this.lastZxid = zxid;

@@ -4,13 +4,13 @@
  */
 
 import type { Transaction } from '../txn/transaction.ts';
-import type { ForwardedRequest, LeaderMessage, LearnerMessage, LinkId } from './messages.ts';
+import type { ForwardedRequest, LeaderMessage, LearnerMessage, LearnerLinkId } from './messages.ts';
 
 /**
  * An asynchronous disk operation. Work that depends on it waits until the state machine receives a `done` input with
  * the same task object.
  */
-export type Task =
+export type ReplicationDiskTask =
   | { readonly kind: 'saveAcceptedEpoch'; readonly epoch: number }
   /** Writes the current epoch, after all earlier transactions have become durable. */
   | { readonly kind: 'saveCurrentEpoch'; readonly epoch: number }
@@ -18,7 +18,7 @@ export type Task =
    * On the leader, reads the log from the newest transaction at or before `from`. The result is empty if the log does
    * not go back that far.
    */
-  | { readonly kind: 'readLog'; readonly link: LinkId; readonly from: bigint }
+  | { readonly kind: 'readLog'; readonly link: LearnerLinkId; readonly from: bigint }
   /** On a learner, removes all transactions after `zxid` from the log, the snapshots and the tree. */
   | { readonly kind: 'truncate'; readonly zxid: bigint }
   /** On a learner, replaces the whole state with the received snapshot, in memory and on disk. */
@@ -29,11 +29,11 @@ export type LeaderEvent =
   /** The epoch is established and the tree is at `zxid`, so the server can start serving clients. */
   | { readonly kind: 'serve'; readonly epoch: number; readonly zxid: bigint }
   /** A learner has forwarded a request. The host must prepare a transaction and submit it as `propose`. */
-  | { readonly kind: 'forwarded'; readonly link: LinkId; readonly request: ForwardedRequest }
+  | { readonly kind: 'forwarded'; readonly link: LearnerLinkId; readonly request: ForwardedRequest }
   /** A learner has reported activity on these sessions. */
   | { readonly kind: 'touched'; readonly sessions: readonly { readonly id: bigint; readonly timeoutMs: number }[] }
   /** A learner asks whether a session is alive. The host must respond with a `revalidated` input. */
-  | { readonly kind: 'revalidate'; readonly link: LinkId; readonly sessionId: bigint; readonly timeoutMs: number }
+  | { readonly kind: 'revalidate'; readonly link: LearnerLinkId; readonly sessionId: bigint; readonly timeoutMs: number }
   /** A reconfiguration has been committed. */
   | { readonly kind: 'activate'; readonly txn: Transaction; readonly designatedLeader: bigint }
   /** The oldest `count` sync requests from this server's own clients can now be answered. */
@@ -45,11 +45,11 @@ export type LeaderStep =
 
 export interface LeaderEffects {
   readonly persist: readonly Transaction[];
-  readonly tasks: readonly Task[];
-  readonly send: readonly { readonly link: LinkId; readonly message: LeaderMessage }[];
+  readonly tasks: readonly ReplicationDiskTask[];
+  readonly send: readonly { readonly link: LearnerLinkId; readonly message: LeaderMessage }[];
   readonly steps: readonly LeaderStep[];
   /** The links that the host must close. A link that closes for another reason is reported with `linkClosed`. */
-  readonly close: readonly LinkId[];
+  readonly close: readonly LearnerLinkId[];
   /** The reason why this server has stopped leading and must start a new election, or null if it still leads. */
   readonly ended: string | null;
 }
@@ -74,7 +74,7 @@ export type LearnerStep =
 
 export interface LearnerEffects {
   readonly persist: readonly Transaction[];
-  readonly tasks: readonly Task[];
+  readonly tasks: readonly ReplicationDiskTask[];
   readonly send: readonly LearnerMessage[];
   readonly steps: readonly LearnerStep[];
   /** The reason why this server has stopped following and must start a new election, or null if it still follows. */

@@ -7,7 +7,7 @@ import type { Id } from '../../core/model/acl.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
 /** Identifies a learner connection on the leader. A learner that reconnects gets a new id. */
-export type LinkId = number;
+export type LearnerLinkId = number;
 
 /** A recently active session and its timeout, as reported in a learner's ping. */
 export interface TouchedSession {

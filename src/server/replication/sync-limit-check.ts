@@ -11,9 +11,9 @@ export class SyncLimitCheck {
    * @param proposedZxid The last zxid that the server was sent.
    * @returns How long the current target has been outstanding, or 0 if the server is keeping up.
    */
-  behindMs(reached: bigint, wanted: bigint, nowMs: number): number {
-    if (this.#mark !== null && reached < this.#mark.zxid) return nowMs - this.#mark.sinceMs;
-    this.#mark = reached < wanted ? { zxid: wanted, sinceMs: nowMs } : null;
+  measureLagMs(loggedZxid: bigint, proposedZxid: bigint, nowMs: number): number {
+    if (this.#mark !== null && loggedZxid < this.#mark.zxid) return nowMs - this.#mark.sinceMs;
+    this.#mark = loggedZxid < proposedZxid ? { zxid: proposedZxid, sinceMs: nowMs } : null;
     return 0;
   }
 }

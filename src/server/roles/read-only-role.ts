@@ -4,23 +4,23 @@
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
-import { NO_EFFECTS, type Effects, type ServerRole, type RoleInput } from './role.ts';
-import { isWrite, Op } from '../processors/request.ts';
+import { NO_ROLE_EFFECTS, type RoleEffects, type ServerRole, type RoleInput } from './role.ts';
+import { isWriteOpcode, OpCode } from '../processors/request.ts';
 
 /** These operations need no transaction here, because all sessions are local. */
-const OF_SESSIONS: ReadonlySet<number> = new Set([Op.createSession, Op.closeSession]);
+const SESSION_OPS: ReadonlySet<number> = new Set([OpCode.createSession, OpCode.closeSession]);
 /** These operations are not writes, but are rejected too because they need a leader. */
-const REFUSED_TOO: ReadonlySet<number> = new Set([Op.sync]);
+const LEADER_ONLY_OPS: ReadonlySet<number> = new Set([OpCode.sync]);
 
 export class ReadOnlyRole implements ServerRole {
   readonly mode = 'read-only';
   readonly pending = 0;
 
-  step(input: RoleInput): Effects {
-    if (input.kind !== 'request') return NO_EFFECTS;
+  step(input: RoleInput): RoleEffects {
+    if (input.kind !== 'request') return NO_ROLE_EFFECTS;
     const { request } = input;
     const { type } = request;
-    const refused = REFUSED_TOO.has(type) || (isWrite(type) && !OF_SESSIONS.has(type));
-    return { ...NO_EFFECTS, answer: [refused ? { ...request, refusal: ErrorCode.NotReadOnly } : request] };
+    const isRejected = LEADER_ONLY_OPS.has(type) || (isWriteOpcode(type) && !SESSION_OPS.has(type));
+    return { ...NO_ROLE_EFFECTS, answer: [isRejected ? { ...request, refusal: ErrorCode.NotReadOnly } : request] };
   }
 }

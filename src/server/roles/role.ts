@@ -3,38 +3,38 @@
  * answer.
  */
 
-import type { Request } from '../processors/request.ts';
+import type { ServerRequest } from '../processors/request.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
 /** A committed transaction that is ready to be applied. */
-export interface Commit {
+export interface CommittedWrite {
   readonly txn: Transaction;
   /** The local request that is waiting for the transaction, or null if it came from another server. */
-  readonly request: Request | null;
+  readonly request: ServerRequest | null;
   /** The session's reads that were waiting for this write. They are answered right after it, before the next commit. */
-  readonly released: readonly Request[];
+  readonly released: readonly ServerRequest[];
 }
 
 /** A message from a role to the rest of the ensemble. The current epoch delivers it. */
-export type ToEnsemble =
+export type RoleOutboundMessage =
   /** On the leader, proposes a transaction. */
   | { readonly kind: 'propose'; readonly txn: Transaction }
   /** On the leader, requests a call to `onSyncReady` once all earlier proposals have been applied. */
   | { readonly kind: 'sync' }
   /** On a learner, forwards a write or a sync to the leader. */
-  | { readonly kind: 'forward'; readonly request: Request };
+  | { readonly kind: 'forward'; readonly request: ServerRequest };
 
-export interface Effects {
+export interface RoleEffects {
   readonly persist: readonly Transaction[];
-  readonly send: readonly ToEnsemble[];
-  readonly apply: readonly Commit[];
+  readonly send: readonly RoleOutboundMessage[];
+  readonly apply: readonly CommittedWrite[];
   /** The reads that can be answered immediately. */
-  readonly answer: readonly Request[];
+  readonly answer: readonly ServerRequest[];
 }
 
 /** An event that a role processes. */
 export type RoleInput =
-  | { readonly kind: 'request'; readonly request: Request; readonly wallMs: number; readonly monotonicMs: number }
+  | { readonly kind: 'request'; readonly request: ServerRequest; readonly wallMs: number; readonly monotonicMs: number }
   /** All transactions up to this zxid are on disk. */
   | { readonly kind: 'durable'; readonly zxid: bigint }
   /** This transaction has been applied to the tree. */
@@ -45,7 +45,7 @@ export type RoleInput =
  * returns effects.
  */
 export interface ServerRole {
-  step(input: RoleInput): Effects;
+  step(input: RoleInput): RoleEffects;
   /** The number of accepted requests that have not been answered yet. */
   readonly pending: number;
   /** The mode that `srvr` reports. */
@@ -54,4 +54,4 @@ export interface ServerRole {
 
 const NONE: readonly never[] = [];
 
-export const NO_EFFECTS: Effects = { persist: NONE, send: NONE, apply: NONE, answer: NONE };
+export const NO_ROLE_EFFECTS: RoleEffects = { persist: NONE, send: NONE, apply: NONE, answer: NONE };

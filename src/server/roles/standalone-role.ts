@@ -3,15 +3,15 @@
  * and then answered. A read may overtake pending writes, except those of its own session.
  */
 
-import { NO_EFFECTS, type Commit, type Effects, type ServerRole, type RoleInput } from './role.ts';
+import { NO_ROLE_EFFECTS, type CommittedWrite, type RoleEffects, type ServerRole, type RoleInput } from './role.ts';
 import { CommitProcessor } from '../processors/commit-processor.ts';
 import type { PrepRequestProcessor } from '../processors/prepare/prep-request-processor.ts';
-import { isWrite, type Request } from '../processors/request.ts';
+import { isWriteOpcode, type ServerRequest } from '../processors/request.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
 interface InFlight {
   readonly txn: Transaction;
-  readonly request: Request;
+  readonly request: ServerRequest;
 }
 
 export class StandaloneRole implements ServerRole {
@@ -28,38 +28,38 @@ export class StandaloneRole implements ServerRole {
     return this.#inFlight.length + this.#commitProcessor.heldReads;
   }
 
-  step(input: RoleInput): Effects {
+  step(input: RoleInput): RoleEffects {
     switch (input.kind) {
       case 'request':
-        return this.#request(input.request, { wallMs: input.wallMs, monotonicMs: input.monotonicMs });
+        return this.#onRequest(input.request, { wallMs: input.wallMs, monotonicMs: input.monotonicMs });
       case 'durable':
-        return this.#durable(input.zxid);
+        return this.#onDurable(input.zxid);
       case 'applied':
-        this.#prepProcessor.applied(input.zxid);
-        return NO_EFFECTS;
+        this.#prepProcessor.onApplied(input.zxid);
+        return NO_ROLE_EFFECTS;
     }
   }
 
-  #request(request: Request, now: { readonly wallMs: number; readonly monotonicMs: number }): Effects {
-    if (!isWrite(request.type)) {
-      return this.#commitProcessor.read(request) ? { ...NO_EFFECTS, answer: [request] } : NO_EFFECTS;
+  #onRequest(request: ServerRequest, now: { readonly wallMs: number; readonly monotonicMs: number }): RoleEffects {
+    if (!isWriteOpcode(request.type)) {
+      return this.#commitProcessor.admitRead(request) ? { ...NO_ROLE_EFFECTS, answer: [request] } : NO_ROLE_EFFECTS;
     }
     const txn = this.#prepProcessor.prepare(request, now);
-    this.#commitProcessor.write(request.sessionId);
+    this.#commitProcessor.addPendingWrite(request.sessionId);
     this.#inFlight.push({ txn, request });
-    return { ...NO_EFFECTS, persist: [txn] };
+    return { ...NO_ROLE_EFFECTS, persist: [txn] };
   }
 
-  #durable(zxid: bigint): Effects {
+  #onDurable(zxid: bigint): RoleEffects {
     let count = 0;
     while (count < this.#inFlight.length && (this.#inFlight[count] as InFlight).txn.header.zxid <= zxid) count++;
-    if (count === 0) return NO_EFFECTS;
+    if (count === 0) return NO_ROLE_EFFECTS;
     const done = this.#inFlight.splice(0, count);
-    const apply = done.map(({ txn, request }): Commit => ({
+    const apply = done.map(({ txn, request }): CommittedWrite => ({
       txn,
       request,
-      released: this.#commitProcessor.committed(request.sessionId),
+      released: this.#commitProcessor.onWriteCommitted(request.sessionId),
     }));
-    return { ...NO_EFFECTS, apply };
+    return { ...NO_ROLE_EFFECTS, apply };
   }
 }

@@ -4,18 +4,18 @@
  */
 
 import { invariant } from '../../core/base/invariant.ts';
-import { ANYONE, equalAcls, OPEN_ACL, type Acl } from '../../core/model/acl.ts';
+import { WORLD_ANYONE_ID, equalAcls, OPEN_ACL, type Acl } from '../../core/model/acl.ts';
 import type { SnapshotAcl } from '../txn/snapshot-content.ts';
 
 /** The slot of the open ACL (world:anyone with all permissions), which is not reference counted. */
-export const OPEN_SLOT = -1;
+export const OPEN_ACL_SLOT = -1;
 const OPEN_KEY = -1n;
 
 /**
  * A placeholder that grants no permissions. A znode gets it if a fuzzy snapshot lacks its ACL, until the log replay
  * sets the real one.
  */
-const NOBODY: readonly Acl[] = [{ perms: 0, id: ANYONE }];
+const DENY_ALL_ACL: readonly Acl[] = [{ perms: 0, id: WORLD_ANYONE_ID }];
 
 interface Entry {
   readonly key: bigint;
@@ -30,7 +30,7 @@ export class AclCache {
   readonly #keys = new Map<bigint, number>();
   #lastKey = 0n;
   /** The most recently acquired slot. It is checked first, because consecutive creates usually share an ACL. */
-  #recent = OPEN_SLOT;
+  #recent = OPEN_ACL_SLOT;
 
   /** The highest key assigned so far. */
   get lastKey(): bigint {
@@ -42,13 +42,13 @@ export class AclCache {
   }
 
   /** Returns the slot of an ACL and increments its reference count. */
-  take(acl: readonly Acl[]): number {
+  acquire(acl: readonly Acl[]): number {
     const recent = this.#entries[this.#recent];
     if (recent !== undefined && equalAcls(recent.acl, acl)) {
       recent.users++;
       return this.#recent;
     }
-    const slot = this.#slots.get(textOf(acl)) ?? this.#add(++this.#lastKey, acl);
+    const slot = this.#slots.get(toLookupKey(acl)) ?? this.#add(++this.#lastKey, acl);
     this.#entry(slot).users++;
     this.#recent = slot;
     return slot;
@@ -56,18 +56,18 @@ export class AclCache {
 
   /** Decrements the slot's reference count, and removes the ACL if it reaches 0. */
   release(slot: number): void {
-    if (slot === OPEN_SLOT) return;
+    if (slot === OPEN_ACL_SLOT) return;
     const entry = this.#entry(slot);
     entry.users--;
     if (entry.users <= 0) this.#drop(slot, entry);
   }
 
   acl(slot: number): readonly Acl[] {
-    return slot === OPEN_SLOT ? OPEN_ACL : this.#entry(slot).acl;
+    return slot === OPEN_ACL_SLOT ? OPEN_ACL : this.#entry(slot).acl;
   }
 
   key(slot: number): bigint {
-    return slot === OPEN_SLOT ? OPEN_KEY : this.#entry(slot).key;
+    return slot === OPEN_ACL_SLOT ? OPEN_KEY : this.#entry(slot).key;
   }
 
   /** Returns all current ACLs with their keys. */
@@ -81,16 +81,16 @@ export class AclCache {
   }
 
   /** Adds an ACL from a snapshot, with a reference count of 0. */
-  load(piece: SnapshotAcl): void {
-    if (piece.key > this.#lastKey) this.#lastKey = piece.key;
-    if (this.#keys.has(piece.key)) return;
-    this.#add(piece.key, piece.acl);
+  load(snapshotAcl: SnapshotAcl): void {
+    if (snapshotAcl.key > this.#lastKey) this.#lastKey = snapshotAcl.key;
+    if (this.#keys.has(snapshotAcl.key)) return;
+    this.#add(snapshotAcl.key, snapshotAcl.acl);
   }
 
   /** Returns the slot of a key from a snapshot and increments its reference count. */
-  takeKey(key: bigint): number {
-    if (key === OPEN_KEY) return OPEN_SLOT;
-    const slot = this.#keys.get(key) ?? this.#add(key, NOBODY);
+  acquireByKey(key: bigint): number {
+    if (key === OPEN_KEY) return OPEN_ACL_SLOT;
+    const slot = this.#keys.get(key) ?? this.#add(key, DENY_ALL_ACL);
     this.#entry(slot).users++;
     return slot;
   }
@@ -109,7 +109,7 @@ export class AclCache {
     this.#slots.clear();
     this.#keys.clear();
     this.#lastKey = 0n;
-    this.#recent = OPEN_SLOT;
+    this.#recent = OPEN_ACL_SLOT;
   }
 
   #add(key: bigint, acl: readonly Acl[]): number {
@@ -117,7 +117,7 @@ export class AclCache {
     this.#entries[slot] = { key, acl, users: 0 };
     this.#keys.set(key, slot);
     // Do not index the placeholder, so that a real ACL with the same entries gets its own slot.
-    if (acl !== NOBODY) this.#slots.set(textOf(acl), slot);
+    if (acl !== DENY_ALL_ACL) this.#slots.set(toLookupKey(acl), slot);
     return slot;
   }
 
@@ -125,9 +125,9 @@ export class AclCache {
     this.#entries[slot] = undefined;
     this.#free.push(slot);
     this.#keys.delete(entry.key);
-    const text = textOf(entry.acl);
+    const text = toLookupKey(entry.acl);
     if (this.#slots.get(text) === slot) this.#slots.delete(text);
-    if (this.#recent === slot) this.#recent = OPEN_SLOT;
+    if (this.#recent === slot) this.#recent = OPEN_ACL_SLOT;
   }
 
   #entry(slot: number): Entry {
@@ -138,7 +138,7 @@ export class AclCache {
 }
 
 /** Returns a unique string for an ACL. The length prefixes keep schemes and ids unambiguous. */
-function textOf(acl: readonly Acl[]): string {
+function toLookupKey(acl: readonly Acl[]): string {
   let out = '';
   for (const { perms, id } of acl) out += `${perms}:${id.scheme.length}:${id.scheme}:${id.id.length}:${id.id};`;
   return out;

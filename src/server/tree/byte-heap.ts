@@ -4,11 +4,11 @@
  * and long strings get their own array.
  */
 
-import { NO_BYTES } from '../../core/base/bytes.ts';
+import { EMPTY_BYTES } from '../../core/base/bytes.ts';
 import { invariant } from '../../core/base/invariant.ts';
 
 /** A reference to a string in a ByteHeap. 0 is the empty string, and negative values refer to long strings. */
-export type BytesRef = number;
+export type ByteHeapRef = number;
 
 const UNIT_SHIFT = 3;
 const CHUNK_SHIFT = 18;
@@ -16,7 +16,7 @@ const CHUNK_UNITS_SHIFT = CHUNK_SHIFT - UNIT_SHIFT;
 const CHUNK_UNITS_MASK = (1 << CHUNK_UNITS_SHIFT) - 1;
 const CHUNK_BYTES = 1 << CHUNK_SHIFT;
 /** Strings longer than this get their own array. */
-const SHORT_BYTES_MAX = 1024;
+const MAX_SHORT_BYTES = 1024;
 const CLASS_BYTES = classSizes();
 const CLASS_OF_UNITS = classOfUnits();
 
@@ -26,14 +26,14 @@ const CLASS_OF_UNITS = classOfUnits();
  */
 function classSizes(): number[] {
   const sizes: number[] = [];
-  for (let bytes = 8; bytes <= SHORT_BYTES_MAX; bytes += Math.max(8, 2 ** (Math.floor(Math.log2(bytes)) - 3))) {
+  for (let bytes = 8; bytes <= MAX_SHORT_BYTES; bytes += Math.max(8, 2 ** (Math.floor(Math.log2(bytes)) - 3))) {
     sizes.push(bytes);
   }
   return sizes;
 }
 
 function classOfUnits(): Uint8Array {
-  const classes = new Uint8Array((SHORT_BYTES_MAX >> UNIT_SHIFT) + 1);
+  const classes = new Uint8Array((MAX_SHORT_BYTES >> UNIT_SHIFT) + 1);
   for (let units = 0, at = 0; units < classes.length; units++) {
     if (units << UNIT_SHIFT > (CLASS_BYTES[at] as number)) at++;
     classes[units] = at;
@@ -61,11 +61,11 @@ export class ByteHeap {
   }
 
   /** Stores a copy of bytes[from, to). */
-  put(bytes: Uint8Array, from = 0, to = bytes.length): BytesRef {
+  put(bytes: Uint8Array, from = 0, to = bytes.length): ByteHeapRef {
     const length = to - from;
     if (length === 0) return 0;
-    if (length > SHORT_BYTES_MAX) return this.#putLong(bytes.slice(from, to));
-    const ref = this.#take(CLASS_OF_UNITS[(length + 7) >> UNIT_SHIFT] as number);
+    if (length > MAX_SHORT_BYTES) return this.#putLong(bytes.slice(from, to));
+    const ref = this.#allocate(CLASS_OF_UNITS[(length + 7) >> UNIT_SHIFT] as number);
     const chunk = this.chunkOf(ref);
     const at = this.offsetOf(ref);
     if (length === bytes.length) chunk.set(bytes, at);
@@ -78,8 +78,8 @@ export class ByteHeap {
    *
    * @param length The length of the stored string.
    */
-  copy(ref: BytesRef, length: number): Uint8Array {
-    if (length === 0) return NO_BYTES;
+  copy(ref: ByteHeapRef, length: number): Uint8Array {
+    if (length === 0) return EMPTY_BYTES;
     // Long strings are never modified, so they need no copy.
     if (ref < 0) return this.#longOf(ref);
     const at = this.offsetOf(ref);
@@ -87,19 +87,19 @@ export class ByteHeap {
   }
 
   /** Returns a view of the stored bytes, which is valid until the string is freed. */
-  view(ref: BytesRef, length: number): Uint8Array {
-    if (length === 0) return NO_BYTES;
+  view(ref: ByteHeapRef, length: number): Uint8Array {
+    if (length === 0) return EMPTY_BYTES;
     const at = this.offsetOf(ref);
     return this.chunkOf(ref).subarray(at, at + length);
   }
 
   /** Returns the array that contains the string, for comparing it without a copy. */
-  chunkOf(ref: BytesRef): Uint8Array {
-    return ref < 0 ? this.#longOf(ref) : (this.#chunks[ref >>> CHUNK_UNITS_SHIFT] ?? NO_BYTES);
+  chunkOf(ref: ByteHeapRef): Uint8Array {
+    return ref < 0 ? this.#longOf(ref) : (this.#chunks[ref >>> CHUNK_UNITS_SHIFT] ?? EMPTY_BYTES);
   }
 
   /** Returns the string's offset in the array that `chunkOf` returns. */
-  offsetOf(ref: BytesRef): number {
+  offsetOf(ref: ByteHeapRef): number {
     return ref < 0 ? 0 : (ref & CHUNK_UNITS_MASK) << UNIT_SHIFT;
   }
 
@@ -108,7 +108,7 @@ export class ByteHeap {
    *
    * @param length The length of the stored string.
    */
-  free(ref: BytesRef, length: number): void {
+  free(ref: ByteHeapRef, length: number): void {
     if (length === 0) return;
     if (ref < 0) {
       this.#long[-ref - 1] = undefined;
@@ -120,27 +120,27 @@ export class ByteHeap {
     this.#free[sizeClass] = ref;
   }
 
-  #putLong(own: Uint8Array): BytesRef {
+  #putLong(copy: Uint8Array): ByteHeapRef {
     const at = this.#longFree.pop() ?? this.#long.length;
-    this.#long[at] = own;
+    this.#long[at] = copy;
     return -at - 1;
   }
 
-  #longOf(ref: BytesRef): Uint8Array {
+  #longOf(ref: ByteHeapRef): Uint8Array {
     const bytes = this.#long[-ref - 1];
     invariant(bytes !== undefined, `long string ${ref} was freed`);
     return bytes;
   }
 
-  #take(sizeClass: number): BytesRef {
+  #allocate(sizeClass: number): ByteHeapRef {
     const free = this.#free[sizeClass] as number;
     if (free !== 0) {
       this.#free[sizeClass] = readRef(this.chunkOf(free), this.offsetOf(free));
       return free;
     }
     const units = (CLASS_BYTES[sizeClass] as number) >> UNIT_SHIFT;
-    const roomy = this.#chunks.length > 0 && (this.#top & CHUNK_UNITS_MASK) + units <= CHUNK_UNITS_MASK;
-    if (!roomy) {
+    const hasRoom = this.#chunks.length > 0 && (this.#top & CHUNK_UNITS_MASK) + units <= CHUNK_UNITS_MASK;
+    if (!hasRoom) {
       // Leave the first unit of each chunk unused, so that 0 is never a valid reference and the last block needs no
       // special case.
       this.#top = (this.#chunks.length << CHUNK_UNITS_SHIFT) + 1;

@@ -3,8 +3,8 @@
  * all watchers request the same list at once. An entry must be invalidated whenever a child is added or removed.
  */
 
-const LISTS_MAX = 400;
-const BYTES_MAX = 8 * 1024 * 1024;
+const MAX_LISTS = 400;
+const MAX_BYTES = 8 * 1024 * 1024;
 
 export class ChildrenCache {
   /** The lists by parent id, oldest first. */
@@ -16,17 +16,17 @@ export class ChildrenCache {
   }
 
   /** Caches a list that is not cached yet, unless it alone exceeds the size limit. */
-  keep(parent: number, list: Uint8Array): void {
-    if (list.length > BYTES_MAX) return;
+  set(parent: number, list: Uint8Array): void {
+    if (list.length > MAX_BYTES) return;
     this.#lists.set(parent, list);
     this.#bytes += list.length;
     for (const oldest of this.#lists.keys()) {
-      if (this.#lists.size <= LISTS_MAX && this.#bytes <= BYTES_MAX) return;
-      this.forget(oldest);
+      if (this.#lists.size <= MAX_LISTS && this.#bytes <= MAX_BYTES) return;
+      this.invalidate(oldest);
     }
   }
 
-  forget(parent: number): void {
+  invalidate(parent: number): void {
     this.#bytes -= this.#lists.get(parent)?.length ?? 0;
     this.#lists.delete(parent);
   }

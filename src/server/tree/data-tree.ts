@@ -4,15 +4,15 @@
  */
 
 import { invariant } from '../../core/base/invariant.ts';
-import { CONTAINER_OWNER, ttlOwner } from '../../core/model/create-mode.ts';
+import { CONTAINER_EPHEMERAL_OWNER, encodeTtlOwner } from '../../core/model/create-mode.ts';
 import { ErrorCode } from '../../core/model/error-code.ts';
 import type { Stat } from '../../core/model/stat.ts';
-import { CONFIG_PATH } from '../../core/model/zpath.ts';
+import { CONFIG_NODE_PATH } from '../../core/model/zpath.ts';
 import type { Transaction, TxnBody, TxnHeader } from '../txn/transaction.ts';
-import type { Applied, ApplyResult, NodeSummary, NodeView, ServedNode, Tree } from './tree-reader.ts';
+import type { AppliedTxn, TxnApplyResult, NodeSummary, NodeWithData, NodeForReply, MutableTree } from './tree-reader.ts';
 import type { TreeChange } from './changes.ts';
-import { Field, NONE, ROOT, type NodeId } from './node-records.ts';
-import { TreeState, type Moment } from './tree-state.ts';
+import { NodeField, NO_NODE, ROOT_NODE, type NodeRecordId } from './node-records.ts';
+import { TreeState, type TreeChangeContext } from './tree-state.ts';
 
 export interface DataTreeOptions {
   /** Whether TTL znodes are enabled (zookeeper.extendedTypesEnabled). */
@@ -25,9 +25,9 @@ export interface DataTreeOptions {
 
 type CreateBody = Extract<TxnBody, { readonly type: 1 | 15 | 19 | 21 }>;
 
-const NOTHING_DONE: ApplyResult = { type: -1, err: 0 };
+const REPLAY_RESULT: TxnApplyResult = { type: -1, err: 0 };
 
-export class DataTree implements Tree {
+export class DataTree implements MutableTree {
   /** The internal state, which is exposed only for the snapshot loader and the tree scan. */
   readonly state: TreeState;
   /**
@@ -69,60 +69,60 @@ export class DataTree implements Tree {
   }
 
   has(path: string): boolean {
-    return this.state.find(path) !== NONE;
+    return this.state.find(path) !== NO_NODE;
   }
 
-  node(path: string): NodeView | undefined {
+  node(path: string): NodeWithData | undefined {
     const id = this.state.find(path);
-    if (id === NONE) return undefined;
+    if (id === NO_NODE) return undefined;
     const { store } = this.state;
     return {
       data: store.data(id),
       acl: this.state.acl(id),
-      czxid: store.long(id, Field.czxid),
-      mzxid: store.long(id, Field.mzxid),
-      pzxid: store.long(id, Field.pzxid),
-      ctime: store.long(id, Field.ctime),
-      mtime: store.long(id, Field.mtime),
-      version: store.int(id, Field.version),
-      cversion: store.int(id, Field.cversion),
-      aversion: store.int(id, Field.aversion),
-      ephemeralOwner: store.long(id, Field.owner),
-      childCount: store.int(id, Field.childCount),
+      czxid: store.long(id, NodeField.czxid),
+      mzxid: store.long(id, NodeField.mzxid),
+      pzxid: store.long(id, NodeField.pzxid),
+      ctime: store.long(id, NodeField.ctime),
+      mtime: store.long(id, NodeField.mtime),
+      version: store.int(id, NodeField.version),
+      cversion: store.int(id, NodeField.cversion),
+      aversion: store.int(id, NodeField.aversion),
+      ephemeralOwner: store.long(id, NodeField.owner),
+      childCount: store.int(id, NodeField.childCount),
     };
   }
 
   summary(path: string): NodeSummary | undefined {
     const id = this.state.find(path);
-    if (id === NONE) return undefined;
+    if (id === NO_NODE) return undefined;
     const { store } = this.state;
     return {
       path,
       dataBytes: Math.max(store.dataLength(id), 0),
       content: store.content(id),
       acl: this.state.acl(id),
-      czxid: store.long(id, Field.czxid),
-      mzxid: store.long(id, Field.mzxid),
-      pzxid: store.long(id, Field.pzxid),
-      ctime: store.long(id, Field.ctime),
-      mtime: store.long(id, Field.mtime),
-      version: store.int(id, Field.version),
-      cversion: store.int(id, Field.cversion),
-      aversion: store.int(id, Field.aversion),
-      ephemeralOwner: store.long(id, Field.owner),
-      childCount: store.int(id, Field.childCount),
+      czxid: store.long(id, NodeField.czxid),
+      mzxid: store.long(id, NodeField.mzxid),
+      pzxid: store.long(id, NodeField.pzxid),
+      ctime: store.long(id, NodeField.ctime),
+      mtime: store.long(id, NodeField.mtime),
+      version: store.int(id, NodeField.version),
+      cversion: store.int(id, NodeField.cversion),
+      aversion: store.int(id, NodeField.aversion),
+      ephemeralOwner: store.long(id, NodeField.owner),
+      childCount: store.int(id, NodeField.childCount),
       digest: -1,
     };
   }
 
   stat(path: string): Stat | undefined {
     const id = this.state.find(path);
-    return id === NONE ? undefined : this.#stat(id);
+    return id === NO_NODE ? undefined : this.#stat(id);
   }
 
-  served(path: string): ServedNode | undefined {
+  getNodeForReply(path: string): NodeForReply | undefined {
     const id = this.state.find(path);
-    return id === NONE
+    return id === NO_NODE
       ? undefined
       : { path, data: this.state.store.dataView(id), acl: this.state.acl(id), stat: this.#stat(id) };
   }
@@ -135,24 +135,24 @@ export class DataTree implements Tree {
   children(path: string): readonly string[] | undefined {
     const { store } = this.state;
     const parent = this.state.find(path);
-    if (parent === NONE) return undefined;
+    if (parent === NO_NODE) return undefined;
     const names: string[] = [];
-    for (let id = store.firstChild(parent); id !== NONE; id = store.nextSibling(id)) names.push(store.name(id));
+    for (let id = store.firstChild(parent); id !== NO_NODE; id = store.nextSibling(id)) names.push(store.name(id));
     return names;
   }
 
   allChildrenNumber(path: string): number {
     const { store } = this.state;
-    const top = this.state.find(path);
-    if (top === NONE) return 0;
-    if (top === ROOT) return store.count - 1;
+    const subtreeRoot = this.state.find(path);
+    if (subtreeRoot === NO_NODE) return 0;
+    if (subtreeRoot === ROOT_NODE) return store.count - 1;
     let count = -1;
-    for (let id = top; id !== NONE; id = store.nextBelow(id, top)) count++;
+    for (let id = subtreeRoot; id !== NO_NODE; id = store.nextInSubtree(id, subtreeRoot)) count++;
     return count;
   }
 
   ephemeralsOf(sessionId: bigint): readonly string[] {
-    return Array.from(this.state.owners.ofSession(sessionId) ?? [], (id) => this.state.pathOf(id));
+    return Array.from(this.state.owners.getSessionNodes(sessionId) ?? [], (id) => this.state.pathOf(id));
   }
 
   sessionsWithEphemerals(): readonly bigint[] {
@@ -168,15 +168,15 @@ export class DataTree implements Tree {
   }
 
   /** Returns the path itself or its closest ancestor that has a quota (Quotas, PathTrie). */
-  quotaAbove(path: string): string | undefined {
-    return this.state.quotas.above(path);
+  findQuotaRoot(path: string): string | undefined {
+    return this.state.quotas.findQuotaRoot(path);
   }
 
-  apply(txn: Transaction): Applied {
+  apply(txn: Transaction): AppliedTxn {
     const changes: TreeChange[] = [];
-    const moment: Moment = { zxid: txn.header.zxid, timeMs: txn.header.timeMs, changes };
-    const result = this.#apply(txn.header, txn.body, moment);
-    this.#reached(txn.header.zxid);
+    const context: TreeChangeContext = { zxid: txn.header.zxid, timeMs: txn.header.timeMs, changes };
+    const result = this.#apply(txn.header, txn.body, context);
+    this.#advanceZxid(txn.header.zxid);
     return { result, changes };
   }
 
@@ -188,65 +188,65 @@ export class DataTree implements Tree {
    * @param timeMs The current wall-clock time.
    */
   setConfig(text: Uint8Array, version: bigint, timeMs: bigint): void {
-    this.state.setData(CONFIG_PATH, text, -1, { zxid: version, timeMs, changes: null });
+    this.state.setData(CONFIG_NODE_PATH, text, -1, { zxid: version, timeMs, changes: null });
   }
 
   /** Applies a transaction during log replay, without building a result or collecting changes. */
   replay(txn: Transaction): void {
     this.#apply(txn.header, txn.body, { zxid: txn.header.zxid, timeMs: txn.header.timeMs, changes: null });
-    this.#reached(txn.header.zxid);
+    this.#advanceZxid(txn.header.zxid);
   }
 
-  #reached(zxid: bigint): void {
+  #advanceZxid(zxid: bigint): void {
     if (zxid > this.lastZxid) this.lastZxid = zxid;
   }
 
-  #apply(header: TxnHeader, body: TxnBody, moment: Moment): ApplyResult {
+  #apply(header: TxnHeader, body: TxnBody, context: TreeChangeContext): TxnApplyResult {
     switch (body.type) {
       case 1:
       case 15:
       case 19:
       case 21:
-        return this.#create(header, body, moment);
+        return this.#create(header, body, context);
       case 2:
       case 20: {
-        const err = this.state.delete(body.path, moment);
+        const err = this.state.delete(body.path, context);
         return err === 0 ? { type: body.type, err: 0 } : { type: -1, err };
       }
       case 5:
       case 16: {
-        const id = this.state.setData(body.path, body.data, body.version, moment);
-        return this.#changed(body.type, body.path, id, body.data, moment);
+        const id = this.state.setData(body.path, body.data, body.version, context);
+        return this.#toUpdateResult(body.type, body.path, id, body.data, context);
       }
       case 7: {
         const id = this.state.setAcl(body.path, body.acl, body.version);
-        return this.#changed(7, body.path, id, null, moment);
+        return this.#toUpdateResult(7, body.path, id, null, context);
       }
       case 13:
       case -10:
         return { type: body.type, err: 0 };
       case -11:
-        this.#closeSession(header.sessionId, body.paths, moment);
+        this.#closeSession(header.sessionId, body.paths, context);
         return { type: -11, err: 0 };
       case -1:
         return { type: -1, err: body.err };
       case 14:
-        return this.#multi(header, body.parts, moment);
+        return this.#multi(header, body.parts, context);
     }
   }
 
-  #create(header: TxnHeader, body: CreateBody, moment: Moment): ApplyResult {
+  #create(header: TxnHeader, body: CreateBody, context: TreeChangeContext): TxnApplyResult {
     const { path, data, acl, parentCVersion } = body;
-    const owner = ownerOf(header, body);
-    const id = this.state.create({ path, data, acl, owner, parentCVersion }, moment);
+    const owner = getStoredEphemeralOwner(header, body);
+    const id = this.state.create({ path, data, acl, owner, parentCVersion }, context);
     if (id < 0) return { type: -1, err: id };
-    if (moment.changes === null) return NOTHING_DONE;
+    if (context.changes === null) return REPLAY_RESULT;
     return { type: body.type, err: 0, path, stat: this.#stat(id) };
   }
 
-  #changed(type: 5 | 16 | 7, path: string, id: number, data: Uint8Array | null, moment: Moment): ApplyResult {
+  #toUpdateResult(type: 5 | 16 | 7, path: string, id: number, data: Uint8Array | null, context: TreeChangeContext): TxnApplyResult {
     if (id < 0) return { type: -1, err: id };
-    if (moment.changes === null) return NOTHING_DONE;
+    if (context.changes === null) return REPLAY_RESULT;
     return { type, err: 0, path, stat: this.#stat(id), data };
   }
 
@@ -254,12 +254,12 @@ export class DataTree implements Tree {
    * If one operation failed, all results are errors: 0 for earlier operations, its own code, and RuntimeInconsistency
    * for later ones (DataTree.processTxn).
    */
-  #multi(header: TxnHeader, parts: readonly TxnBody[], moment: Moment): ApplyResult {
+  #multi(header: TxnHeader, parts: readonly TxnBody[], context: TreeChangeContext): TxnApplyResult {
     if (!parts.some((part) => part.type === -1)) {
-      return { type: 14, err: 0, parts: parts.map((part) => this.#apply(header, part, moment)) };
+      return { type: 14, err: 0, parts: parts.map((part) => this.#apply(header, part, context)) };
     }
     let failed = false;
-    const results = parts.map((part): ApplyResult => {
+    const results = parts.map((part): TxnApplyResult => {
       if (part.type === -1) {
         failed = true;
         return { type: -1, err: part.err };
@@ -273,40 +273,40 @@ export class DataTree implements Tree {
    * Deletes the listed paths in order, and then any ephemeral znodes that the session still owns
    * (DataTree.killSession).
    */
-  #closeSession(sessionId: bigint, paths: readonly string[] | null, moment: Moment): void {
-    for (const path of paths ?? []) this.state.delete(path, moment);
-    for (const path of this.ephemeralsOf(sessionId)) this.state.delete(path, moment);
+  #closeSession(sessionId: bigint, paths: readonly string[] | null, context: TreeChangeContext): void {
+    for (const path of paths ?? []) this.state.delete(path, context);
+    for (const path of this.ephemeralsOf(sessionId)) this.state.delete(path, context);
   }
 
-  #stat(id: NodeId): Stat {
+  #stat(id: NodeRecordId): Stat {
     const { store } = this.state;
-    const numChildren = store.int(id, Field.childCount);
+    const numChildren = store.int(id, NodeField.childCount);
     return {
-      czxid: store.long(id, Field.czxid),
-      mzxid: store.long(id, Field.mzxid),
-      ctime: store.long(id, Field.ctime),
-      mtime: store.long(id, Field.mtime),
-      version: store.int(id, Field.version),
-      cversion: (store.int(id, Field.cversion) * 2 - numChildren) | 0,
-      aversion: store.int(id, Field.aversion),
-      ephemeralOwner: this.state.owners.shownOwner(store.long(id, Field.owner)),
+      czxid: store.long(id, NodeField.czxid),
+      mzxid: store.long(id, NodeField.mzxid),
+      ctime: store.long(id, NodeField.ctime),
+      mtime: store.long(id, NodeField.mtime),
+      version: store.int(id, NodeField.version),
+      cversion: (store.int(id, NodeField.cversion) * 2 - numChildren) | 0,
+      aversion: store.int(id, NodeField.aversion),
+      ephemeralOwner: this.state.owners.toClientVisibleOwner(store.long(id, NodeField.owner)),
       dataLength: Math.max(store.dataLength(id), 0),
       numChildren,
-      pzxid: store.long(id, Field.pzxid),
+      pzxid: store.long(id, NodeField.pzxid),
     };
   }
 
-  *#paths(ids: Iterable<NodeId>): IterableIterator<string> {
+  *#paths(ids: Iterable<NodeRecordId>): IterableIterator<string> {
     for (const id of [...ids]) {
-      invariant(id !== ROOT, 'the root has an owner');
+      invariant(id !== ROOT_NODE, 'the root has an owner');
       yield this.state.pathOf(id);
     }
   }
 }
 
 /** Returns the `ephemeralOwner` that a create transaction stores. */
-export function ownerOf(header: TxnHeader, body: CreateBody): bigint {
-  if (body.type === 19) return CONTAINER_OWNER;
-  if (body.type === 21) return ttlOwner(body.ttlMs);
+export function getStoredEphemeralOwner(header: TxnHeader, body: CreateBody): bigint {
+  if (body.type === 19) return CONTAINER_EPHEMERAL_OWNER;
+  if (body.type === 21) return encodeTtlOwner(body.ttlMs);
   return body.ephemeral ? header.sessionId : 0n;
 }

@@ -3,10 +3,10 @@
  * allocate no bigint.
  */
 
-const HALF = 0x1_0000_0000;
+const TWO_POW_32 = 0x1_0000_0000;
 const halves = new DataView(new ArrayBuffer(8));
 
-export class DigestSum {
+export class TreeDigestSum {
   readonly enabled: boolean;
   #low = 0;
   #high = 0;
@@ -26,14 +26,14 @@ export class DigestSum {
    * @param removed The znode's previous digest, or 0 if it is new.
    * @param added The znode's new digest, or 0 if it was deleted.
    */
-  move(removed: number, added: number): void {
+  replace(removed: number, added: number): void {
     let low = this.#low + (added - removed);
     if (low < 0) {
-      low += HALF;
-      this.#high = this.#high === 0 ? HALF - 1 : this.#high - 1;
-    } else if (low >= HALF) {
-      low -= HALF;
-      this.#high = this.#high === HALF - 1 ? 0 : this.#high + 1;
+      low += TWO_POW_32;
+      this.#high = this.#high === 0 ? TWO_POW_32 - 1 : this.#high - 1;
+    } else if (low >= TWO_POW_32) {
+      low -= TWO_POW_32;
+      this.#high = this.#high === TWO_POW_32 - 1 ? 0 : this.#high + 1;
     }
     this.#low = low;
   }

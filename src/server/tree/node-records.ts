@@ -13,16 +13,16 @@ import { ChildrenCache } from './children-cache.ts';
 import { RecordSlab } from './record-slab.ts';
 
 /** The index of a znode's record. It is reused after the znode is deleted. */
-export type NodeId = number;
+export type NodeRecordId = number;
 
-export const NONE: NodeId = -1;
-export const ROOT: NodeId = 0;
+export const NO_NODE: NodeRecordId = -1;
+export const ROOT_NODE: NodeRecordId = 0;
 
 /** Field offsets from this value upward belong to the extension record. */
-const MORE = 64;
+const EXT = 64;
 
 /** The byte offsets of a znode's fields. Extension fields are stored only once they differ from their defaults. */
-export const Field = {
+export const NodeField = {
   czxid: 0,
   ctime: 8,
   aclSlot: 16,
@@ -36,8 +36,8 @@ export const Field = {
   childCount: 108,
 } as const;
 
-export type LongField = 0 | 8 | 64 | 72 | 80 | 88;
-export type IntField = 16 | 96 | 100 | 104 | 108;
+export type NodeLongField = 0 | 8 | 64 | 72 | 80 | 88;
+export type NodeIntField = 16 | 96 | 100 | 104 | 108;
 
 const PARENT = 20;
 const NEXT = 24;
@@ -52,15 +52,15 @@ const DATA_BYTES = 44;
 const CONTENT = 48;
 const HASH_NEXT = 52;
 /** The id of the extension record plus one, or 0 if there is none. */
-const MORE_ID = 56;
+const EXT_ID = 56;
 const NODE_BYTES = 60;
 const FIRST = 112;
-const MORE_BYTES = 52;
+const EXT_BYTES = 52;
 
 const CHUNK_SHIFT = 11;
-const BUCKETS_MIN = 1024;
+const MIN_BUCKETS = 1024;
 /** The parent value that marks a freed record. */
-const GONE = -2;
+const FREED = -2;
 const NO_CHILDREN = new Uint8Array(4);
 const listWriter = new JuteWriter();
 
@@ -70,16 +70,16 @@ const digestedView = new DataView(digested.buffer);
 export class NodeRecords {
   readonly #heap = new ByteHeap();
   readonly #nodes = new RecordSlab(NODE_BYTES, CHUNK_SHIFT);
-  readonly #more = new RecordSlab(MORE_BYTES, CHUNK_SHIFT);
+  readonly #ext = new RecordSlab(EXT_BYTES, CHUNK_SHIFT);
   readonly #lists = new ChildrenCache();
   readonly #seed: number;
-  #buckets = new Int32Array(BUCKETS_MIN).fill(NONE);
+  #buckets = new Int32Array(MIN_BUCKETS).fill(NO_NODE);
   #count = 0;
 
   /** @param seed The hash seed, which keeps clients from predicting collisions. */
   constructor(seed: number) {
     this.#seed = seed;
-    this.#blank(NONE);
+    this.#allocate(NO_NODE);
   }
 
   /** The number of znodes, counting the root once. */
@@ -89,223 +89,223 @@ export class NodeRecords {
 
   /** The total size of all buffers. */
   get heldBytes(): number {
-    return this.#nodes.heldBytes + this.#more.heldBytes + this.#buckets.byteLength + this.#heap.heldBytes;
+    return this.#nodes.heldBytes + this.#ext.heldBytes + this.#buckets.byteLength + this.#heap.heldBytes;
   }
 
-  long(id: NodeId, field: LongField): bigint {
-    if (field < MORE) return this.#nodes.long(id, field);
-    const more = this.#nodes.int(id, MORE_ID);
-    if (more !== 0) return this.#more.long(more - 1, field - MORE);
-    if (field === Field.owner) return 0n;
-    return this.#nodes.long(id, field === Field.mtime ? Field.ctime : Field.czxid);
+  long(id: NodeRecordId, field: NodeLongField): bigint {
+    if (field < EXT) return this.#nodes.long(id, field);
+    const ext = this.#nodes.int(id, EXT_ID);
+    if (ext !== 0) return this.#ext.long(ext - 1, field - EXT);
+    if (field === NodeField.owner) return 0n;
+    return this.#nodes.long(id, field === NodeField.mtime ? NodeField.ctime : NodeField.czxid);
   }
 
   /** Set czxid and ctime first, because mzxid, pzxid and mtime default to their values. */
-  setLong(id: NodeId, field: LongField, value: bigint): void {
-    if (field < MORE) this.#nodes.setLong(id, field, value);
-    else if (this.#nodes.int(id, MORE_ID) !== 0 || this.long(id, field) !== value)
-      this.#more.setLong(this.#secondHalf(id), field - MORE, value);
+  setLong(id: NodeRecordId, field: NodeLongField, value: bigint): void {
+    if (field < EXT) this.#nodes.setLong(id, field, value);
+    else if (this.#nodes.int(id, EXT_ID) !== 0 || this.long(id, field) !== value)
+      this.#ext.setLong(this.#ensureExt(id), field - EXT, value);
   }
 
-  int(id: NodeId, field: IntField): number {
-    return field < MORE ? this.#nodes.int(id, field) : this.#moreInt(id, field);
+  int(id: NodeRecordId, field: NodeIntField): number {
+    return field < EXT ? this.#nodes.int(id, field) : this.#extInt(id, field);
   }
 
-  setInt(id: NodeId, field: Exclude<IntField, 108>, value: number): void {
-    if (field < MORE) this.#nodes.setInt(id, field, value);
-    else if (this.#moreInt(id, field) !== value) this.#more.setInt(this.#secondHalf(id), field - MORE, value);
+  setInt(id: NodeRecordId, field: Exclude<NodeIntField, 108>, value: number): void {
+    if (field < EXT) this.#nodes.setInt(id, field, value);
+    else if (this.#extInt(id, field) !== value) this.#ext.setInt(this.#ensureExt(id), field - EXT, value);
   }
 
-  parent(id: NodeId): NodeId {
+  parent(id: NodeRecordId): NodeRecordId {
     return this.#nodes.int(id, PARENT);
   }
 
-  firstChild(id: NodeId): NodeId {
-    const more = this.#nodes.int(id, MORE_ID);
-    return more === 0 ? NONE : this.#more.int(more - 1, FIRST - MORE);
+  firstChild(id: NodeRecordId): NodeRecordId {
+    const ext = this.#nodes.int(id, EXT_ID);
+    return ext === 0 ? NO_NODE : this.#ext.int(ext - 1, FIRST - EXT);
   }
 
   /** Returns the next sibling in creation order, or NO_NODE. */
-  nextSibling(id: NodeId): NodeId {
+  nextSibling(id: NodeRecordId): NodeRecordId {
     return this.#nodes.int(id, NEXT);
   }
 
   /** Returns the next znode in a preorder walk of the subtree at `top`, or NO_NODE after the last one. */
-  nextBelow(id: NodeId, top: NodeId): NodeId {
+  nextInSubtree(id: NodeRecordId, top: NodeRecordId): NodeRecordId {
     const child = this.firstChild(id);
-    if (child !== NONE) return child;
+    if (child !== NO_NODE) return child;
     for (let at = id; at !== top; at = this.parent(at)) {
       const next = this.nextSibling(at);
-      if (next !== NONE) return next;
+      if (next !== NO_NODE) return next;
     }
-    return NONE;
+    return NO_NODE;
   }
 
   /** Returns the child whose name is bytes[from, to), or NO_NODE if there is none. */
-  find(parent: NodeId, bytes: Uint8Array, from: number, to: number): NodeId {
-    let id = this.#buckets[this.#bucket(parent, bytes, from, to)] as NodeId;
-    while (id !== NONE) {
+  find(parent: NodeRecordId, bytes: Uint8Array, from: number, to: number): NodeRecordId {
+    let id = this.#buckets[this.#bucket(parent, bytes, from, to)] as NodeRecordId;
+    while (id !== NO_NODE) {
       if (this.#nodes.int(id, PARENT) === parent && this.#isNamed(id, bytes, from, to)) return id;
       id = this.#nodes.int(id, HASH_NEXT);
     }
-    return NONE;
+    return NO_NODE;
   }
 
   /** Adds a new child as the last sibling. Its fields are 0 and its data is null. The name must not exist yet. */
-  add(parent: NodeId, bytes: Uint8Array, from: number, to: number): NodeId {
+  add(parent: NodeRecordId, bytes: Uint8Array, from: number, to: number): NodeRecordId {
     if (this.#count >= this.#buckets.length) this.#rehash(this.#buckets.length * 2);
-    const id = this.#blank(parent);
+    const id = this.#allocate(parent);
     this.#nodes.setInt(id, NAME, this.#heap.put(bytes, from, to));
     this.#nodes.setInt(id, NAME_BYTES, to - from);
     this.#chain(id, this.#bucket(parent, bytes, from, to));
     this.#linkLast(parent, id);
-    this.#lists.forget(parent);
+    this.#lists.invalidate(parent);
     return id;
   }
 
   /** Removes a znode that has no children. */
-  remove(id: NodeId): void {
-    invariant(this.firstChild(id) === NONE && id !== ROOT, `node ${id} cannot be taken out`);
+  remove(id: NodeRecordId): void {
+    invariant(this.firstChild(id) === NO_NODE && id !== ROOT_NODE, `node ${id} cannot be taken out`);
     this.#unchain(id);
     this.#unlink(id);
-    this.#lists.forget(this.parent(id));
+    this.#lists.invalidate(this.parent(id));
     this.#heap.free(this.#nodes.int(id, NAME), this.#nodes.int(id, NAME_BYTES));
     this.#freeData(id);
-    const more = this.#nodes.int(id, MORE_ID);
-    if (more !== 0) this.#more.free(more - 1);
-    this.#nodes.setInt(id, MORE_ID, 0);
-    this.#nodes.setInt(id, PARENT, GONE);
+    const ext = this.#nodes.int(id, EXT_ID);
+    if (ext !== 0) this.#ext.free(ext - 1);
+    this.#nodes.setInt(id, EXT_ID, 0);
+    this.#nodes.setInt(id, PARENT, FREED);
     this.#count--;
     this.#nodes.free(id);
   }
 
   /** Returns whether the record is currently a child of `parent`. */
-  isChildOf(id: NodeId, parent: NodeId): boolean {
+  isChildOf(id: NodeRecordId, parent: NodeRecordId): boolean {
     return this.#nodes.int(id, PARENT) === parent;
   }
 
-  name(id: NodeId): string {
+  name(id: NodeRecordId): string {
     const ref = this.#nodes.int(id, NAME);
     const at = this.#heap.offsetOf(ref);
     return decodeUtf8(this.#heap.chunkOf(ref), at, at + this.#nodes.int(id, NAME_BYTES));
   }
 
   /** Returns a view of the UTF-8 name, which is valid until the znode is removed. */
-  nameBytes(id: NodeId): Uint8Array {
+  nameBytes(id: NodeRecordId): Uint8Array {
     return this.#heap.view(this.#nodes.int(id, NAME), this.#nodes.int(id, NAME_BYTES));
   }
 
   /** Returns the child names encoded as a Jute vector of strings. The caller must not modify the result. */
-  encodedChildren(parent: NodeId): Uint8Array {
-    const known = this.firstChild(parent) === NONE ? NO_CHILDREN : this.#lists.get(parent);
-    if (known !== undefined) return known;
-    listWriter.int(this.int(parent, Field.childCount));
-    for (let id = this.firstChild(parent); id !== NONE; id = this.nextSibling(id))
+  encodedChildren(parent: NodeRecordId): Uint8Array {
+    const cached = this.firstChild(parent) === NO_NODE ? NO_CHILDREN : this.#lists.get(parent);
+    if (cached !== undefined) return cached;
+    listWriter.int(this.int(parent, NodeField.childCount));
+    for (let id = this.firstChild(parent); id !== NO_NODE; id = this.nextSibling(id))
       listWriter.buffer(this.nameBytes(id));
     const list = listWriter.take();
-    this.#lists.keep(parent, list);
+    this.#lists.set(parent, list);
     return list;
   }
 
   /** Returns the length of the data, or -1 for null data. */
-  dataLength(id: NodeId): number {
+  dataLength(id: NodeRecordId): number {
     return this.#nodes.int(id, DATA_BYTES);
   }
 
   /** Returns a copy of the data that later changes do not affect. */
-  data(id: NodeId): Uint8Array | null {
+  data(id: NodeRecordId): Uint8Array | null {
     const length = this.dataLength(id);
     return length < 0 ? null : this.#heap.copy(this.#nodes.int(id, DATA), length);
   }
 
   /** Returns a view of the data, which is valid until the data is replaced or the znode is removed. */
-  dataView(id: NodeId): Uint8Array | null {
+  dataView(id: NodeRecordId): Uint8Array | null {
     const length = this.dataLength(id);
     return length < 0 ? null : this.#heap.view(this.#nodes.int(id, DATA), length);
   }
 
   /** Stores a copy of the data. */
-  setData(id: NodeId, data: Uint8Array | null): void {
+  setData(id: NodeRecordId, data: Uint8Array | null): void {
     this.#freeData(id);
     this.#nodes.setInt(id, DATA, data === null ? 0 : this.#heap.put(data));
     this.#nodes.setInt(id, DATA_BYTES, data === null ? -1 : data.length);
   }
 
   /** Returns the checksum from `setContent` as an unsigned integer. */
-  content(id: NodeId): number {
+  content(id: NodeRecordId): number {
     return this.#nodes.int(id, CONTENT) >>> 0;
   }
 
   /** Stores the CRC-32 of the path and data, from which `digest` continues. */
-  setContent(id: NodeId, checksum: number): void {
+  setContent(id: NodeRecordId, checksum: number): void {
     this.#nodes.setInt(id, CONTENT, checksum | 0);
   }
 
   /** Computes the unsigned 32-bit digest from the content checksum and the current fields (DigestCalculator). */
-  digest(id: NodeId): number {
+  digest(id: NodeRecordId): number {
     const nodes = this.#nodes;
-    nodes.copyLong(id, Field.czxid, digestedView, 0);
-    nodes.copyLong(id, Field.ctime, digestedView, 24);
-    const half = nodes.int(id, MORE_ID);
-    if (half === 0) {
-      nodes.copyLong(id, Field.czxid, digestedView, 8);
-      nodes.copyLong(id, Field.czxid, digestedView, 16);
-      nodes.copyLong(id, Field.ctime, digestedView, 32);
+    nodes.copyLong(id, NodeField.czxid, digestedView, 0);
+    nodes.copyLong(id, NodeField.ctime, digestedView, 24);
+    const extId = nodes.int(id, EXT_ID);
+    if (extId === 0) {
+      nodes.copyLong(id, NodeField.czxid, digestedView, 8);
+      nodes.copyLong(id, NodeField.czxid, digestedView, 16);
+      nodes.copyLong(id, NodeField.ctime, digestedView, 32);
       digested.fill(0, 40);
     } else {
-      const more = this.#more;
-      more.copyLong(half - 1, Field.mzxid - MORE, digestedView, 8);
-      more.copyLong(half - 1, Field.pzxid - MORE, digestedView, 16);
-      more.copyLong(half - 1, Field.mtime - MORE, digestedView, 32);
-      digestedView.setInt32(40, more.int(half - 1, Field.version - MORE));
-      digestedView.setInt32(44, more.int(half - 1, Field.cversion - MORE));
-      digestedView.setInt32(48, more.int(half - 1, Field.aversion - MORE));
-      more.copyLong(half - 1, Field.owner - MORE, digestedView, 52);
+      const ext = this.#ext;
+      ext.copyLong(extId - 1, NodeField.mzxid - EXT, digestedView, 8);
+      ext.copyLong(extId - 1, NodeField.pzxid - EXT, digestedView, 16);
+      ext.copyLong(extId - 1, NodeField.mtime - EXT, digestedView, 32);
+      digestedView.setInt32(40, ext.int(extId - 1, NodeField.version - EXT));
+      digestedView.setInt32(44, ext.int(extId - 1, NodeField.cversion - EXT));
+      digestedView.setInt32(48, ext.int(extId - 1, NodeField.aversion - EXT));
+      ext.copyLong(extId - 1, NodeField.owner - EXT, digestedView, 52);
     }
     return crc32(digested, this.#nodes.int(id, CONTENT));
   }
 
   /** Reads an extension field. Returns 0 if the znode has no extension record. */
-  #moreInt(id: NodeId, field: number): number {
-    const more = this.#nodes.int(id, MORE_ID);
-    return more === 0 ? 0 : this.#more.int(more - 1, field - MORE);
+  #extInt(id: NodeRecordId, field: number): number {
+    const ext = this.#nodes.int(id, EXT_ID);
+    return ext === 0 ? 0 : this.#ext.int(ext - 1, field - EXT);
   }
 
   /** Returns the id of the znode's extension record, creating it with the default values if necessary. */
-  #secondHalf(id: NodeId): number {
-    const there = this.#nodes.int(id, MORE_ID);
-    if (there !== 0) return there - 1;
-    const more = this.#more.take();
-    const czxid = this.#nodes.long(id, Field.czxid);
-    this.#more.setLong(more, Field.mzxid - MORE, czxid);
-    this.#more.setLong(more, Field.pzxid - MORE, czxid);
-    this.#more.setLong(more, Field.mtime - MORE, this.#nodes.long(id, Field.ctime));
-    this.#more.setInt(more, FIRST - MORE, NONE);
-    this.#nodes.setInt(id, MORE_ID, more + 1);
-    return more;
+  #ensureExt(id: NodeRecordId): number {
+    const extId = this.#nodes.int(id, EXT_ID);
+    if (extId !== 0) return extId - 1;
+    const ext = this.#ext.allocate();
+    const czxid = this.#nodes.long(id, NodeField.czxid);
+    this.#ext.setLong(ext, NodeField.mzxid - EXT, czxid);
+    this.#ext.setLong(ext, NodeField.pzxid - EXT, czxid);
+    this.#ext.setLong(ext, NodeField.mtime - EXT, this.#nodes.long(id, NodeField.ctime));
+    this.#ext.setInt(ext, FIRST - EXT, NO_NODE);
+    this.#nodes.setInt(id, EXT_ID, ext + 1);
+    return ext;
   }
 
-  #blank(parent: NodeId): NodeId {
-    const id = this.#nodes.take();
+  #allocate(parent: NodeRecordId): NodeRecordId {
+    const id = this.#nodes.allocate();
     this.#count++;
     this.#nodes.setInt(id, PARENT, parent);
-    this.#nodes.setInt(id, NEXT, NONE);
-    this.#nodes.setInt(id, PREV, NONE);
+    this.#nodes.setInt(id, NEXT, NO_NODE);
+    this.#nodes.setInt(id, PREV, NO_NODE);
     this.#nodes.setInt(id, DATA_BYTES, -1);
-    this.#nodes.setInt(id, HASH_NEXT, NONE);
+    this.#nodes.setInt(id, HASH_NEXT, NO_NODE);
     return id;
   }
 
-  #freeData(id: NodeId): void {
+  #freeData(id: NodeRecordId): void {
     const length = this.dataLength(id);
     if (length > 0) this.#heap.free(this.#nodes.int(id, DATA), length);
   }
 
-  #linkLast(parent: NodeId, id: NodeId): void {
-    const more = this.#secondHalf(parent);
-    const first = this.#more.int(more, FIRST - MORE);
-    if (first === NONE) {
-      this.#more.setInt(more, FIRST - MORE, id);
+  #linkLast(parent: NodeRecordId, id: NodeRecordId): void {
+    const ext = this.#ensureExt(parent);
+    const first = this.#ext.int(ext, FIRST - EXT);
+    if (first === NO_NODE) {
+      this.#ext.setInt(ext, FIRST - EXT, id);
       this.#nodes.setInt(id, PREV, id);
     } else {
       const last = this.#nodes.int(first, PREV);
@@ -313,23 +313,23 @@ export class NodeRecords {
       this.#nodes.setInt(id, PREV, last);
       this.#nodes.setInt(first, PREV, id);
     }
-    this.#more.setInt(more, Field.childCount - MORE, this.#more.int(more, Field.childCount - MORE) + 1);
+    this.#ext.setInt(ext, NodeField.childCount - EXT, this.#ext.int(ext, NodeField.childCount - EXT) + 1);
   }
 
-  #unlink(id: NodeId): void {
-    const more = this.#secondHalf(this.parent(id));
+  #unlink(id: NodeRecordId): void {
+    const ext = this.#ensureExt(this.parent(id));
     const next = this.nextSibling(id);
     const prev = this.#nodes.int(id, PREV);
-    const first = this.#more.int(more, FIRST - MORE);
-    if (first === id) this.#more.setInt(more, FIRST - MORE, next);
+    const first = this.#ext.int(ext, FIRST - EXT);
+    if (first === id) this.#ext.setInt(ext, FIRST - EXT, next);
     else this.#nodes.setInt(prev, NEXT, next);
-    if (next !== NONE) this.#nodes.setInt(next, PREV, prev);
+    if (next !== NO_NODE) this.#nodes.setInt(next, PREV, prev);
     else if (first !== id) this.#nodes.setInt(first, PREV, prev);
-    this.#more.setInt(more, Field.childCount - MORE, this.#more.int(more, Field.childCount - MORE) - 1);
+    this.#ext.setInt(ext, NodeField.childCount - EXT, this.#ext.int(ext, NodeField.childCount - EXT) - 1);
   }
 
   /** Hashes the name with FNV-1a, seeded with the parent's id. The final mix spreads the low bits. */
-  #bucket(parent: NodeId, bytes: Uint8Array, from: number, to: number): number {
+  #bucket(parent: NodeRecordId, bytes: Uint8Array, from: number, to: number): number {
     let hash = Math.imul(parent ^ this.#seed, 0x9e3779b1) ^ 0x811c9dc5;
     for (let i = from; i < to; i++) hash = Math.imul(hash ^ (bytes[i] as number), 0x01000193);
     hash ^= hash >>> 15;
@@ -338,13 +338,13 @@ export class NodeRecords {
     return hash & (this.#buckets.length - 1);
   }
 
-  #bucketOf(id: NodeId): number {
+  #bucketOf(id: NodeRecordId): number {
     const ref = this.#nodes.int(id, NAME);
     const at = this.#heap.offsetOf(ref);
     return this.#bucket(this.parent(id), this.#heap.chunkOf(ref), at, at + this.#nodes.int(id, NAME_BYTES));
   }
 
-  #isNamed(id: NodeId, bytes: Uint8Array, from: number, to: number): boolean {
+  #isNamed(id: NodeRecordId, bytes: Uint8Array, from: number, to: number): boolean {
     const length = to - from;
     if (this.#nodes.int(id, NAME_BYTES) !== length) return false;
     const ref = this.#nodes.int(id, NAME);
@@ -354,15 +354,15 @@ export class NodeRecords {
     return true;
   }
 
-  #chain(id: NodeId, bucket: number): void {
-    this.#nodes.setInt(id, HASH_NEXT, this.#buckets[bucket] as NodeId);
+  #chain(id: NodeRecordId, bucket: number): void {
+    this.#nodes.setInt(id, HASH_NEXT, this.#buckets[bucket] as NodeRecordId);
     this.#buckets[bucket] = id;
   }
 
-  #unchain(id: NodeId): void {
+  #unchain(id: NodeRecordId): void {
     const bucket = this.#bucketOf(id);
     const next = this.#nodes.int(id, HASH_NEXT);
-    let at = this.#buckets[bucket] as NodeId;
+    let at = this.#buckets[bucket] as NodeRecordId;
     if (at === id) {
       this.#buckets[bucket] = next;
       return;
@@ -372,9 +372,9 @@ export class NodeRecords {
   }
 
   #rehash(size: number): void {
-    this.#buckets = new Int32Array(size).fill(NONE);
+    this.#buckets = new Int32Array(size).fill(NO_NODE);
     for (let id = 1; id < this.#nodes.top; id++) {
-      if (this.#nodes.int(id, PARENT) !== GONE) this.#chain(id, this.#bucketOf(id));
+      if (this.#nodes.int(id, PARENT) !== FREED) this.#chain(id, this.#bucketOf(id));
     }
   }
 }

@@ -1,13 +1,13 @@
 /** Indexes ephemeral znodes by session, and tracks the container and TTL znodes (EphemeralType). */
 
-import { ownerKind } from '../../core/model/create-mode.ts';
-import type { NodeId } from './node-records.ts';
+import { classifyEphemeralOwner } from '../../core/model/create-mode.ts';
+import type { NodeRecordId } from './node-records.ts';
 
-export class OwnerIndex {
-  readonly #bySession = new Map<bigint, Set<NodeId>>();
+export class EphemeralOwnerIndex {
+  readonly #bySession = new Map<bigint, Set<NodeRecordId>>();
   readonly #extendedTypes: boolean;
-  readonly containers = new Set<NodeId>();
-  readonly ttlNodes = new Set<NodeId>();
+  readonly containers = new Set<NodeRecordId>();
+  readonly ttlNodes = new Set<NodeRecordId>();
   #ephemeralCount = 0;
 
   constructor(extendedTypes: boolean) {
@@ -19,38 +19,38 @@ export class OwnerIndex {
   }
 
   /** @param owner The znode's stored ephemeralOwner. */
-  add(id: NodeId, owner: bigint): void {
+  add(id: NodeRecordId, owner: bigint): void {
     if (owner === 0n) return;
-    const kind = ownerKind(owner, this.#extendedTypes);
+    const kind = classifyEphemeralOwner(owner, this.#extendedTypes);
     if (kind === 'container') this.containers.add(id);
     else if (kind === 'ttl') this.ttlNodes.add(id);
     else {
-      const own = this.#bySession.get(owner);
-      if (own === undefined) this.#bySession.set(owner, new Set([id]));
-      else own.add(id);
+      const owned = this.#bySession.get(owner);
+      if (owned === undefined) this.#bySession.set(owner, new Set([id]));
+      else owned.add(id);
       this.#ephemeralCount++;
     }
   }
 
-  remove(id: NodeId, owner: bigint): void {
+  remove(id: NodeRecordId, owner: bigint): void {
     if (owner === 0n) return;
-    const kind = ownerKind(owner, this.#extendedTypes);
+    const kind = classifyEphemeralOwner(owner, this.#extendedTypes);
     if (kind === 'container') this.containers.delete(id);
     else if (kind === 'ttl') this.ttlNodes.delete(id);
     else {
-      const own = this.#bySession.get(owner);
-      if (own?.delete(id) !== true) return;
+      const owned = this.#bySession.get(owner);
+      if (owned?.delete(id) !== true) return;
       this.#ephemeralCount--;
-      if (own.size === 0) this.#bySession.delete(owner);
+      if (owned.size === 0) this.#bySession.delete(owner);
     }
   }
 
   /** Returns the ephemeralOwner that clients see, which is 0 for container and TTL znodes. */
-  shownOwner(owner: bigint): bigint {
-    return owner !== 0n && ownerKind(owner, this.#extendedTypes) === 'session' ? owner : 0n;
+  toClientVisibleOwner(owner: bigint): bigint {
+    return owner !== 0n && classifyEphemeralOwner(owner, this.#extendedTypes) === 'session' ? owner : 0n;
   }
 
-  ofSession(sessionId: bigint): ReadonlySet<NodeId> | undefined {
+  getSessionNodes(sessionId: bigint): ReadonlySet<NodeRecordId> | undefined {
     return this.#bySession.get(sessionId);
   }
 

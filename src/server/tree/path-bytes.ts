@@ -3,11 +3,11 @@
 import { encodeUtf8 } from '../../core/base/text.ts';
 
 const SLASH = 0x2f;
-const START_BYTES = 256;
+const INITIAL_BYTES = 256;
 const SYSTEM_PREFIX = encodeUtf8('/zookeeper/');
 
-export class PathBytes {
-  bytes = new Uint8Array(START_BYTES);
+export class Utf8PathBuffer {
+  bytes = new Uint8Array(INITIAL_BYTES);
   length = 0;
 
   /** Stores a path. The root '/' is stored as the empty path. */
@@ -16,7 +16,7 @@ export class PathBytes {
       this.length = 0;
       return;
     }
-    this.#room(path.length);
+    this.#ensureCapacity(path.length);
     for (let i = 0; i < path.length; i++) {
       const unit = path.charCodeAt(i);
       if (unit >= 0x80) {
@@ -29,7 +29,7 @@ export class PathBytes {
   }
 
   setBytes(path: Uint8Array): void {
-    this.#room(path.length);
+    this.#ensureCapacity(path.length);
     this.bytes.set(path);
     this.length = path.length;
   }
@@ -49,7 +49,7 @@ export class PathBytes {
   }
 
   /** Returns the path's length in UTF-16 code units. A four-byte UTF-8 sequence counts as two. */
-  units(): number {
+  utf16Length(): number {
     let units = 0;
     for (let i = 0; i < this.length; i++) {
       const byte = this.bytes[i] as number;
@@ -60,13 +60,13 @@ export class PathBytes {
 
   /** Appends `/name` to the path. */
   push(name: Uint8Array): void {
-    this.#room(this.length + 1 + name.length);
+    this.#ensureCapacity(this.length + 1 + name.length);
     this.bytes[this.length] = SLASH;
     this.bytes.set(name, this.length + 1);
     this.length += 1 + name.length;
   }
 
-  #room(bytes: number): void {
+  #ensureCapacity(bytes: number): void {
     if (bytes <= this.bytes.length) return;
     const grown = new Uint8Array(Math.max(bytes, this.bytes.length * 2));
     grown.set(this.bytes);

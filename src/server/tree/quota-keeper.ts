@@ -4,62 +4,62 @@
  * setupQuota).
  */
 
-import { NONE, type NodeId, type NodeRecords } from './node-records.ts';
-import { countedPath, limitedPath, movedQuota, QUOTA_ROOT, quotaStats, statsPath } from '../../core/model/quota-nodes.ts';
+import { NO_NODE, type NodeRecordId, type NodeRecords } from './node-records.ts';
+import { parseQuotaStatsPath, parseQuotaLimitsPath, adjustQuotaStats, QUOTA_ROOT, encodeQuotaStats, getQuotaStatsPath } from '../../core/model/quota-nodes.ts';
 import { QuotaPaths } from './quota-paths.ts';
 
-export interface QuotaNodes {
+export interface QuotaNodeSource {
   readonly store: NodeRecords;
-  find(path: string): NodeId;
-  pathOf(id: NodeId): string;
+  find(path: string): NodeRecordId;
+  pathOf(id: NodeRecordId): string;
 }
 
-export class QuotaKeeper {
-  readonly #nodes: QuotaNodes;
+export class QuotaTracker {
+  readonly #nodes: QuotaNodeSource;
   readonly #paths = new QuotaPaths();
 
-  constructor(nodes: QuotaNodes) {
+  constructor(nodes: QuotaNodeSource) {
     this.#nodes = nodes;
   }
 
   /** Returns the path itself or its closest ancestor that has a quota. */
-  above(path: string): string | undefined {
-    return this.#paths.above(path);
+  findQuotaRoot(path: string): string | undefined {
+    return this.#paths.findQuotaRoot(path);
   }
 
   /** @param bytes The data size of the new znode. */
-  created(path: string, bytes: number): void {
-    const limited = limitedPath(path);
+  onCreated(path: string, bytes: number): void {
+    const limited = parseQuotaLimitsPath(path);
     if (limited !== null) this.#paths.add(limited);
-    const counted = countedPath(path);
+    const counted = parseQuotaStatsPath(path);
     if (counted !== null) this.#recount(counted);
-    this.moved(path, bytes, 1);
+    this.updateUsage(path, bytes, 1);
   }
 
   /** @param bytes The data size of the deleted znode. */
-  deleted(path: string, bytes: number): void {
-    const limited = limitedPath(path);
+  onDeleted(path: string, bytes: number): void {
+    const limited = parseQuotaLimitsPath(path);
     if (limited !== null) this.#paths.delete(limited);
-    this.moved(path, -bytes, -1);
+    this.updateUsage(path, -bytes, -1);
   }
 
   /** Adds to the byte and znode counts of the quota that covers the path. Negative values subtract. */
-  moved(path: string, bytes: number, count: number): void {
-    const above = this.#paths.above(path);
-    if (above === undefined) return;
+  updateUsage(path: string, bytes: number, count: number): void {
+    const quotaRoot = this.#paths.findQuotaRoot(path);
+    if (quotaRoot === undefined) return;
     const { store } = this.#nodes;
-    const stats = this.#nodes.find(statsPath(above));
-    if (stats !== NONE) store.setData(stats, movedQuota(store.dataView(stats), bytes, count));
+    const stats = this.#nodes.find(getQuotaStatsPath(quotaRoot));
+    if (stats !== NO_NODE) store.setData(stats, adjustQuotaStats(store.dataView(stats), bytes, count));
   }
 
   /** Finds all limits znodes and recounts their usage. Call it after loading a snapshot. */
-  findAll(): void {
+  rebuild(): void {
     this.#paths.clear();
     const { store } = this.#nodes;
-    const top = this.#nodes.find(QUOTA_ROOT);
+    const subtreeRoot = this.#nodes.find(QUOTA_ROOT);
     // Clients control the depth, so recursion could overflow the stack at every start (compare CVE-2026-115448).
-    for (let id = top; id !== NONE; id = store.nextBelow(id, top)) {
-      const limited = store.firstChild(id) === NONE ? limitedPath(this.#nodes.pathOf(id)) : null;
+    for (let id = subtreeRoot; id !== NO_NODE; id = store.nextInSubtree(id, subtreeRoot)) {
+      const limited = store.firstChild(id) === NO_NODE ? parseQuotaLimitsPath(this.#nodes.pathOf(id)) : null;
       if (limited === null) continue;
       this.#recount(limited);
       this.#paths.add(limited);
@@ -72,15 +72,15 @@ export class QuotaKeeper {
 
   #recount(path: string): void {
     const { store } = this.#nodes;
-    const stats = this.#nodes.find(statsPath(path));
-    if (stats === NONE) return;
-    const top = this.#nodes.find(path);
+    const stats = this.#nodes.find(getQuotaStatsPath(path));
+    if (stats === NO_NODE) return;
+    const subtreeRoot = this.#nodes.find(path);
     let count = 0;
     let bytes = 0;
-    for (let id = top; id !== NONE; id = store.nextBelow(id, top)) {
+    for (let id = subtreeRoot; id !== NO_NODE; id = store.nextInSubtree(id, subtreeRoot)) {
       count++;
       bytes += Math.max(store.dataLength(id), 0);
     }
-    store.setData(stats, quotaStats(bytes, count));
+    store.setData(stats, encodeQuotaStats(bytes, count));
   }
 }

@@ -23,7 +23,7 @@ export class QuotaPaths {
   }
 
   /** Returns the path itself or its closest ancestor that has a quota. */
-  above(path: string): string | undefined {
+  findQuotaRoot(path: string): string | undefined {
     if (this.#paths.size === 0) return undefined;
     for (let at: string | null = path; at !== null && at !== '/'; at = parentPath(at)) {
       if (this.#paths.has(at)) return at;

@@ -1,7 +1,7 @@
 /** A slab allocator for fixed-size records. Records live in large buffers, so they add no garbage collection cost. */
 
 /** The index of a record, starting at 0. It is reused after the record is freed. */
-export type RecordId = number;
+export type SlabRecordId = number;
 
 const NO_RECORD = -1;
 
@@ -11,7 +11,7 @@ export class RecordSlab {
   readonly #mask: number;
   readonly #views: DataView[] = [];
   #top = 0;
-  #freeHead: RecordId = NO_RECORD;
+  #freeHead: SlabRecordId = NO_RECORD;
 
   /**
    * @param recordBytes The record size, which must be a multiple of 4.
@@ -33,7 +33,7 @@ export class RecordSlab {
   }
 
   /** Allocates a record that is filled with zeros. */
-  take(): RecordId {
+  allocate(): SlabRecordId {
     const free = this.#freeHead;
     if (free !== NO_RECORD) {
       this.#freeHead = this.int(free, 0);
@@ -47,32 +47,32 @@ export class RecordSlab {
   }
 
   /** Frees a record. Its first four bytes are overwritten, and the rest is unchanged until it is reused. */
-  free(id: RecordId): void {
+  free(id: SlabRecordId): void {
     this.setInt(id, 0, this.#freeHead);
     this.#freeHead = id;
   }
 
-  int(id: RecordId, field: number): number {
+  int(id: SlabRecordId, field: number): number {
     return (this.#views[id >>> this.#shift] as DataView).getInt32((id & this.#mask) * this.#recordBytes + field);
   }
 
-  setInt(id: RecordId, field: number, value: number): void {
+  setInt(id: SlabRecordId, field: number, value: number): void {
     (this.#views[id >>> this.#shift] as DataView).setInt32((id & this.#mask) * this.#recordBytes + field, value);
   }
 
-  long(id: RecordId, field: number): bigint {
+  long(id: SlabRecordId, field: number): bigint {
     return (this.#views[id >>> this.#shift] as DataView).getBigInt64((id & this.#mask) * this.#recordBytes + field);
   }
 
   /** Copies an 8-byte field to another buffer without allocating a bigint. */
-  copyLong(id: RecordId, field: number, to: DataView, at: number): void {
+  copyLong(id: SlabRecordId, field: number, to: DataView, at: number): void {
     const view = this.#views[id >>> this.#shift] as DataView;
     const from = (id & this.#mask) * this.#recordBytes + field;
     to.setInt32(at, view.getInt32(from));
     to.setInt32(at + 4, view.getInt32(from + 4));
   }
 
-  setLong(id: RecordId, field: number, value: bigint): void {
+  setLong(id: SlabRecordId, field: number, value: bigint): void {
     (this.#views[id >>> this.#shift] as DataView).setBigInt64((id & this.#mask) * this.#recordBytes + field, value);
   }
 }

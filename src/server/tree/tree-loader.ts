@@ -2,21 +2,21 @@
 
 import { WireError } from '../../core/model/errors.ts';
 import type { SnapshotAcl, SnapshotNode } from '../txn/snapshot-content.ts';
-import { Field, NONE, ROOT, type NodeId } from './node-records.ts';
+import { NodeField, NO_NODE, ROOT_NODE, type NodeRecordId } from './node-records.ts';
 import type { TreeState } from './tree-state.ts';
 
 export class TreeLoader {
   readonly #state: TreeState;
-  #begun = false;
-  #rootCame = false;
+  #started = false;
+  #hasRoot = false;
 
   constructor(state: TreeState) {
     this.#state = state;
   }
 
-  addAcl(piece: SnapshotAcl): void {
+  addAcl(acl: SnapshotAcl): void {
     this.#begin();
-    this.#state.acls.load(piece);
+    this.#state.acls.load(acl);
   }
 
   /** @throws WireError if the znode is a duplicate or its parent has not been loaded. */
@@ -25,22 +25,22 @@ export class TreeLoader {
     const { path, store } = this.#state;
     path.setBytes(node.path);
     const id = path.length === 0 ? this.#root() : this.#child();
-    store.setLong(id, Field.czxid, node.czxid);
-    store.setLong(id, Field.ctime, node.ctime);
-    store.setLong(id, Field.mzxid, node.mzxid);
-    store.setLong(id, Field.pzxid, node.pzxid);
-    store.setLong(id, Field.mtime, node.mtime);
-    store.setInt(id, Field.version, node.version);
-    store.setInt(id, Field.cversion, node.cversion);
-    store.setInt(id, Field.aversion, node.aversion);
-    store.setLong(id, Field.owner, node.ephemeralOwner);
-    store.setInt(id, Field.aclSlot, this.#state.acls.takeKey(node.aclKey));
+    store.setLong(id, NodeField.czxid, node.czxid);
+    store.setLong(id, NodeField.ctime, node.ctime);
+    store.setLong(id, NodeField.mzxid, node.mzxid);
+    store.setLong(id, NodeField.pzxid, node.pzxid);
+    store.setLong(id, NodeField.mtime, node.mtime);
+    store.setInt(id, NodeField.version, node.version);
+    store.setInt(id, NodeField.cversion, node.cversion);
+    store.setInt(id, NodeField.aversion, node.aversion);
+    store.setLong(id, NodeField.owner, node.ephemeralOwner);
+    store.setInt(id, NodeField.aclSlot, this.#state.acls.acquireByKey(node.aclKey));
     store.setData(id, node.data);
     this.#state.startDigest(id, node.data);
-    if (id !== ROOT) this.#state.owners.add(id, node.ephemeralOwner);
+    if (id !== ROOT_NODE) this.#state.owners.add(id, node.ephemeralOwner);
     const bytes = node.data === null ? 0 : node.data.length;
     // After loading, Apache counts the root's data twice, because the root is stored as both "" and "/".
-    this.#state.addToSize(id === ROOT ? 1 : path.units(), id === ROOT ? 2 * bytes : bytes);
+    this.#state.addToSize(id === ROOT_NODE ? 1 : path.utf16Length(), id === ROOT_NODE ? 2 * bytes : bytes);
   }
 
   /**
@@ -49,29 +49,29 @@ export class TreeLoader {
    * @throws WireError if the snapshot had no root.
    */
   finish(): void {
-    if (!this.#rootCame) throw new WireError('a snapshot without a root');
+    if (!this.#hasRoot) throw new WireError('a snapshot without a root');
     this.#state.acls.purgeUnused();
-    this.#state.plantSystemNodes();
-    this.#state.quotas.findAll();
+    this.#state.addSystemNodes();
+    this.#state.quotas.rebuild();
   }
 
   #begin(): void {
-    if (!this.#begun) this.#state.clear();
-    this.#begun = true;
+    if (!this.#started) this.#state.clear();
+    this.#started = true;
   }
 
-  #root(): NodeId {
-    if (this.#rootCame) throw new WireError('a snapshot with two roots');
-    this.#rootCame = true;
-    return ROOT;
+  #root(): NodeRecordId {
+    if (this.#hasRoot) throw new WireError('a snapshot with two roots');
+    this.#hasRoot = true;
+    return ROOT_NODE;
   }
 
-  #child(): NodeId {
+  #child(): NodeRecordId {
     const { path, store } = this.#state;
     const slash = path.lastSlash();
-    const parent = slash < 0 || !this.#rootCame ? NONE : this.#state.locate(slash);
-    if (parent === NONE || slash === path.length - 1) throw new WireError('a node whose parent did not come before it');
-    if (store.find(parent, path.bytes, slash + 1, path.length) !== NONE) throw new WireError('a node that comes twice');
+    const parent = slash < 0 || !this.#hasRoot ? NO_NODE : this.#state.locate(slash);
+    if (parent === NO_NODE || slash === path.length - 1) throw new WireError('a node whose parent did not come before it');
+    if (store.find(parent, path.bytes, slash + 1, path.length) !== NO_NODE) throw new WireError('a node that comes twice');
     return store.add(parent, path.bytes, slash + 1, path.length);
   }
 }

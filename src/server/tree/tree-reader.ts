@@ -6,7 +6,7 @@ import type { Transaction } from '../txn/transaction.ts';
 import type { TreeChange } from './changes.ts';
 
 /** The stored fields of a znode: its StatPersisted and its ACL (DataNode). */
-export interface NodeFields {
+export interface PersistedNodeFields {
   readonly acl: readonly Acl[];
   readonly czxid: bigint;
   readonly mzxid: bigint;
@@ -22,12 +22,12 @@ export interface NodeFields {
   readonly childCount: number;
 }
 
-export interface NodeView extends NodeFields {
+export interface NodeWithData extends PersistedNodeFields {
   readonly data: Uint8Array | null;
 }
 
 /** The data of a znode that is needed to answer a read. */
-export interface ServedNode {
+export interface NodeForReply {
   readonly path: string;
   /** A view of the znode's data, which is valid until the next transaction. */
   readonly data: Uint8Array | null;
@@ -36,7 +36,7 @@ export interface ServedNode {
 }
 
 /** A znode's metadata without its data, which is enough to validate a write. */
-export interface NodeSummary extends NodeFields {
+export interface NodeSummary extends PersistedNodeFields {
   /** The path as it was requested. */
   readonly path: string;
   /** The size of the data, which is 0 for null data. */
@@ -50,7 +50,7 @@ export interface NodeSummary extends NodeFields {
 }
 
 /** The result of applying a transaction or one operation of a multi, with the fields that the reply needs. */
-export type ApplyResult =
+export type TxnApplyResult =
   | { readonly type: 1 | 15 | 19 | 21; readonly err: 0; readonly path: string; readonly stat: Stat }
   | {
       readonly type: 5 | 16 | 7;
@@ -60,12 +60,12 @@ export type ApplyResult =
       readonly data: Uint8Array | null;
     }
   | { readonly type: 2 | 20 | 13 | -10 | -11; readonly err: 0 }
-  | { readonly type: 14; readonly err: 0; readonly parts: readonly ApplyResult[] }
+  | { readonly type: 14; readonly err: 0; readonly parts: readonly TxnApplyResult[] }
   /** A failed operation, or a transaction of type error. */
   | { readonly type: -1; readonly err: number };
 
-export interface Applied {
-  readonly result: ApplyResult;
+export interface AppliedTxn {
+  readonly result: TxnApplyResult;
   readonly changes: readonly TreeChange[];
 }
 
@@ -78,12 +78,12 @@ export interface TreeReader {
   readonly dataBytes: number;
   readonly ephemeralCount: number;
   /** Returns a znode with a copy of its data. The path '' also refers to the root. */
-  node(path: string): NodeView | undefined;
+  node(path: string): NodeWithData | undefined;
   /** Returns a znode's metadata. The path '' also refers to the root. */
   summary(path: string): NodeSummary | undefined;
   /** Returns the stat in the form that clients see. */
   stat(path: string): Stat | undefined;
-  served(path: string): ServedNode | undefined;
+  getNodeForReply(path: string): NodeForReply | undefined;
   children(path: string): readonly string[] | undefined;
   /** Returns the child names of an existing znode, encoded as a Jute vector of strings. */
   encodedChildren(path: string): Uint8Array;
@@ -95,7 +95,7 @@ export interface TreeReader {
   ttlNodes(): Iterable<string>;
 }
 
-export interface Tree extends TreeReader {
+export interface MutableTree extends TreeReader {
   /** Applies a transaction without validating it. Replaying a transaction that is already applied changes nothing. */
-  apply(txn: Transaction): Applied;
+  apply(txn: Transaction): AppliedTxn;
 }

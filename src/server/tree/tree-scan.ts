@@ -6,12 +6,12 @@
 
 import { invariant } from '../../core/base/invariant.ts';
 import type { SnapshotAcl, SnapshotNode } from '../txn/snapshot-content.ts';
-import { Field, NONE, ROOT, type NodeId } from './node-records.ts';
-import { PathBytes } from './path-bytes.ts';
+import { NodeField, NO_NODE, ROOT_NODE, type NodeRecordId } from './node-records.ts';
+import { Utf8PathBuffer } from './path-bytes.ts';
 import type { TreeState } from './tree-state.ts';
 
 interface Level {
-  readonly parent: NodeId;
+  readonly parent: NodeRecordId;
   /** The length in bytes of the parent's path. */
   readonly pathLength: number;
   readonly children: Int32Array;
@@ -20,15 +20,15 @@ interface Level {
 
 type ScannedNode = { -readonly [K in keyof SnapshotNode]: SnapshotNode[K] };
 
-export class TreeScan {
+export class FuzzyTreeScan {
   readonly acls: readonly SnapshotAcl[];
   readonly #state: TreeState;
   readonly #zxid: bigint;
   readonly #lastKey: bigint;
   /** The original ACL keys of the znodes whose ACL was replaced during the walk. */
-  readonly #oldKeys = new Map<NodeId, bigint>();
-  readonly #path = new PathBytes();
-  readonly #onAcl = (id: NodeId, oldKey: bigint): void => {
+  readonly #oldKeys = new Map<NodeRecordId, bigint>();
+  readonly #path = new Utf8PathBuffer();
+  readonly #onAcl = (id: NodeRecordId, oldKey: bigint): void => {
     if (oldKey <= this.#lastKey && !this.#oldKeys.has(id)) this.#oldKeys.set(id, oldKey);
   };
 
@@ -49,62 +49,62 @@ export class TreeScan {
   /** Yields every znode. The same object is reused for each one. */
   *nodes(): IterableIterator<SnapshotNode> {
     const { store } = this.#state;
-    const node = blankNode();
+    const node = createEmptyNode();
     this.#path.set('/');
-    yield this.#fill(node, ROOT);
-    const levels = [this.#level(ROOT)];
+    yield this.#fill(node, ROOT_NODE);
+    const levels = [this.#level(ROOT_NODE)];
     while (levels.length > 0) {
       const level = levels[levels.length - 1] as Level;
       if (level.next === level.children.length) {
         levels.pop();
         continue;
       }
-      const id = level.children[level.next++] as NodeId;
+      const id = level.children[level.next++] as NodeRecordId;
       // Skip a znode that was deleted. If its id has been reused, the new znode is newer than the walk.
-      if (!store.isChildOf(id, level.parent) || store.long(id, Field.czxid) > this.#zxid) continue;
+      if (!store.isChildOf(id, level.parent) || store.long(id, NodeField.czxid) > this.#zxid) continue;
       this.#path.length = level.pathLength;
       this.#path.push(store.nameBytes(id));
-      const below = store.firstChild(id) === NONE ? null : this.#level(id);
+      const childLevel = store.firstChild(id) === NO_NODE ? null : this.#level(id);
       yield this.#fill(node, id);
-      if (below !== null) levels.push(below);
+      if (childLevel !== null) levels.push(childLevel);
     }
   }
 
-  #level(parent: NodeId): Level {
+  #level(parent: NodeRecordId): Level {
     const { store } = this.#state;
-    const children = new Int32Array(store.int(parent, Field.childCount));
+    const children = new Int32Array(store.int(parent, NodeField.childCount));
     let at = 0;
-    for (let id = store.firstChild(parent); id !== NONE; id = store.nextSibling(id)) children[at++] = id;
+    for (let id = store.firstChild(parent); id !== NO_NODE; id = store.nextSibling(id)) children[at++] = id;
     return { parent, pathLength: this.#path.length, children, next: 0 };
   }
 
-  #fill(node: ScannedNode, id: NodeId): SnapshotNode {
+  #fill(node: ScannedNode, id: NodeRecordId): SnapshotNode {
     const { store, acls } = this.#state;
-    const key = acls.key(store.int(id, Field.aclSlot));
+    const key = acls.key(store.int(id, NodeField.aclSlot));
     node.path = this.#path.bytes.subarray(0, this.#path.length);
     node.data = store.dataView(id);
     node.aclKey = key <= this.#lastKey ? key : this.#oldKey(id);
-    node.czxid = store.long(id, Field.czxid);
-    node.mzxid = store.long(id, Field.mzxid);
-    node.pzxid = store.long(id, Field.pzxid);
-    node.ctime = store.long(id, Field.ctime);
-    node.mtime = store.long(id, Field.mtime);
-    node.version = store.int(id, Field.version);
-    node.cversion = store.int(id, Field.cversion);
-    node.aversion = store.int(id, Field.aversion);
-    node.ephemeralOwner = store.long(id, Field.owner);
+    node.czxid = store.long(id, NodeField.czxid);
+    node.mzxid = store.long(id, NodeField.mzxid);
+    node.pzxid = store.long(id, NodeField.pzxid);
+    node.ctime = store.long(id, NodeField.ctime);
+    node.mtime = store.long(id, NodeField.mtime);
+    node.version = store.int(id, NodeField.version);
+    node.cversion = store.int(id, NodeField.cversion);
+    node.aversion = store.int(id, NodeField.aversion);
+    node.ephemeralOwner = store.long(id, NodeField.owner);
     return node;
   }
 
   /** Returns the previous ACL key, so that access stays unchanged until the log replay sets the new ACL. */
-  #oldKey(id: NodeId): bigint {
+  #oldKey(id: NodeRecordId): bigint {
     const key = this.#oldKeys.get(id);
     invariant(key !== undefined, `node ${id} has an ACL that nobody set`);
     return key;
   }
 }
 
-function blankNode(): ScannedNode {
+function createEmptyNode(): ScannedNode {
   return {
     path: new Uint8Array(0),
     data: null,

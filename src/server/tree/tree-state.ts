@@ -7,14 +7,14 @@
 import { crc32 } from '../../core/base/checksum.ts';
 import { READ_ACL, type Acl } from '../../core/model/acl.ts';
 import { ErrorCode } from '../../core/model/error-code.ts';
-import { CONFIG_PATH } from '../../core/model/zpath.ts';
-import { AclCache, OPEN_SLOT } from './acl-cache.ts';
+import { CONFIG_NODE_PATH } from '../../core/model/zpath.ts';
+import { AclCache, OPEN_ACL_SLOT } from './acl-cache.ts';
 import type { TreeChange } from './changes.ts';
-import { DigestSum } from './digest-sum.ts';
-import { Field, NodeRecords, NONE, ROOT, type NodeId } from './node-records.ts';
-import { OwnerIndex } from './owner-index.ts';
-import { PathBytes } from './path-bytes.ts';
-import { QuotaKeeper } from './quota-keeper.ts';
+import { TreeDigestSum } from './digest-sum.ts';
+import { NodeField, NodeRecords, NO_NODE, ROOT_NODE, type NodeRecordId } from './node-records.ts';
+import { EphemeralOwnerIndex } from './owner-index.ts';
+import { Utf8PathBuffer } from './path-bytes.ts';
+import { QuotaTracker } from './quota-keeper.ts';
 
 export interface TreeStateOptions {
   readonly extendedTypes: boolean;
@@ -23,7 +23,7 @@ export interface TreeStateOptions {
 }
 
 /** The fully resolved arguments for creating a znode. */
-export interface Creation {
+export interface NodeCreation {
   readonly path: string;
   readonly data: Uint8Array | null;
   readonly acl: readonly Acl[];
@@ -36,7 +36,7 @@ export interface Creation {
 /**
  * The transaction that a change belongs to. `changes` collects the changes for watches, and is null during log replay.
  */
-export interface Moment {
+export interface TreeChangeContext {
   readonly zxid: bigint;
   readonly timeMs: bigint;
   readonly changes: TreeChange[] | null;
@@ -45,35 +45,35 @@ export interface Moment {
 const SLASH = 0x2f;
 const NO_DATA = new Uint8Array(0);
 /** The system znodes, in the order in which they appear in Apache's snapshots. */
-const SYSTEM_PATHS = ['/zookeeper', CONFIG_PATH, '/zookeeper/quota'];
+const SYSTEM_PATHS = ['/zookeeper', CONFIG_NODE_PATH, '/zookeeper/quota'];
 /** Marks a znode that has no digest, because it is excluded or digests are disabled. */
 const UNDIGESTED = -1;
 
 export class TreeState {
   readonly acls = new AclCache();
-  readonly owners: OwnerIndex;
-  readonly quotas: QuotaKeeper;
-  readonly digest: DigestSum;
+  readonly owners: EphemeralOwnerIndex;
+  readonly quotas: QuotaTracker;
+  readonly digest: TreeDigestSum;
   /** The most recently looked up path. */
-  readonly path = new PathBytes();
+  readonly path = new Utf8PathBuffer();
   /** Called with a znode and its ACL key before the ACL is replaced. Running tree scans register here. */
-  readonly aclListeners = new Set<(id: NodeId, oldKey: bigint) => void>();
+  readonly aclListeners = new Set<(id: NodeRecordId, oldKey: bigint) => void>();
   readonly #hashSeed: number;
   #store: NodeRecords;
   #dataBytes = 0;
 
   constructor(options: TreeStateOptions) {
     this.#hashSeed = options.hashSeed;
-    this.owners = new OwnerIndex(options.extendedTypes);
-    this.digest = new DigestSum(options.digestEnabled);
+    this.owners = new EphemeralOwnerIndex(options.extendedTypes);
+    this.digest = new TreeDigestSum(options.digestEnabled);
     this.#store = new NodeRecords(options.hashSeed);
-    this.quotas = new QuotaKeeper(this);
-    this.#store.setInt(ROOT, Field.aclSlot, OPEN_SLOT);
-    this.#store.setData(ROOT, NO_DATA);
+    this.quotas = new QuotaTracker(this);
+    this.#store.setInt(ROOT_NODE, NodeField.aclSlot, OPEN_ACL_SLOT);
+    this.#store.setData(ROOT_NODE, NO_DATA);
     this.path.set('/');
-    this.startDigest(ROOT, NO_DATA);
+    this.startDigest(ROOT_NODE, NO_DATA);
     this.addToSize(1, 0);
-    this.plantSystemNodes();
+    this.addSystemNodes();
   }
 
   get store(): NodeRecords {
@@ -90,17 +90,17 @@ export class TreeState {
   }
 
   /** Returns the znode at the path, or NO_NODE if it does not exist or the path is invalid. */
-  find(path: string): NodeId {
+  find(path: string): NodeRecordId {
     this.path.set(path);
     return this.locate(this.path.length);
   }
 
   /** Returns the znode whose path is the first `end` bytes of `this.path`. */
-  locate(end: number): NodeId {
+  locate(end: number): NodeRecordId {
     const { bytes } = this.path;
-    if (end > 0 && bytes[0] !== SLASH) return NONE;
-    let id: NodeId = ROOT;
-    for (let from = 1; from <= end && id !== NONE;) {
+    if (end > 0 && bytes[0] !== SLASH) return NO_NODE;
+    let id: NodeRecordId = ROOT_NODE;
+    for (let from = 1; from <= end && id !== NO_NODE;) {
       let to = from;
       while (to < end && bytes[to] !== SLASH) to++;
       id = this.#store.find(id, bytes, from, to);
@@ -109,15 +109,15 @@ export class TreeState {
     return id;
   }
 
-  pathOf(id: NodeId): string {
-    if (id === ROOT) return '/';
+  pathOf(id: NodeRecordId): string {
+    if (id === ROOT_NODE) return '/';
     let path = '';
-    for (let at = id; at !== ROOT; at = this.#store.parent(at)) path = `/${this.#store.name(at)}${path}`;
+    for (let at = id; at !== ROOT_NODE; at = this.#store.parent(at)) path = `/${this.#store.name(at)}${path}`;
     return path;
   }
 
-  acl(id: NodeId): readonly Acl[] {
-    return this.acls.acl(this.#store.int(id, Field.aclSlot));
+  acl(id: NodeRecordId): readonly Acl[] {
+    return this.acls.acl(this.#store.int(id, NodeField.aclSlot));
   }
 
   /**
@@ -125,25 +125,25 @@ export class TreeState {
    *
    * @returns The znode's id, or a negative error code: NoNode if the parent is missing, NodeExists if the znode exists.
    */
-  create(creation: Creation, moment: Moment): number {
+  create(creation: NodeCreation, context: TreeChangeContext): number {
     const { path } = this;
     path.set(creation.path);
     const slash = path.lastSlash();
-    const parent = slash < 0 ? NONE : this.locate(slash);
-    if (parent === NONE) return ErrorCode.NoNode;
+    const parent = slash < 0 ? NO_NODE : this.locate(slash);
+    if (parent === NO_NODE) return ErrorCode.NoNode;
     const store = this.#store;
-    const slot = this.acls.take(creation.acl);
+    const slot = this.acls.acquire(creation.acl);
     const existing = store.find(parent, path.bytes, slash + 1, path.length);
-    this.#raiseCVersion(parent, slash, creation.parentCVersion, moment.zxid);
-    if (existing !== NONE) {
+    this.#raiseCVersion(parent, slash, creation.parentCVersion, context.zxid);
+    if (existing !== NO_NODE) {
       this.#replaceAcl(existing, slot);
       return ErrorCode.NodeExists;
     }
-    const id = this.#place(parent, slash, slot, creation, moment);
+    const id = this.#insertNode(parent, slash, slot, creation, context);
     const bytes = creation.data === null ? 0 : creation.data.length;
     this.addToSize(creation.path.length, bytes);
-    this.quotas.created(creation.path, bytes);
-    this.#tell(moment, 'created', creation.path, this.acls.acl(slot), parent);
+    this.quotas.onCreated(creation.path, bytes);
+    this.#recordChange(context, 'created', creation.path, this.acls.acl(slot), parent);
     return id;
   }
 
@@ -153,86 +153,86 @@ export class TreeState {
    *
    * @returns 0, or the error code NoNode.
    */
-  delete(nodePath: string, moment: Moment): number {
+  delete(nodePath: string, context: TreeChangeContext): number {
     const { path } = this;
     path.set(nodePath);
     const slash = path.lastSlash();
-    const parent = slash < 0 ? NONE : this.locate(slash);
-    if (parent === NONE) return ErrorCode.NoNode;
+    const parent = slash < 0 ? NO_NODE : this.locate(slash);
+    if (parent === NO_NODE) return ErrorCode.NoNode;
     const store = this.#store;
-    if (moment.zxid > store.long(parent, Field.pzxid)) {
+    if (context.zxid > store.long(parent, NodeField.pzxid)) {
       const before = this.#digestOf(parent, slash);
-      store.setLong(parent, Field.pzxid, moment.zxid);
-      this.#moveDigest(before, parent);
+      store.setLong(parent, NodeField.pzxid, context.zxid);
+      this.#updateDigest(before, parent);
     }
     const id = store.find(parent, path.bytes, slash + 1, path.length);
-    if (id === NONE) return ErrorCode.NoNode;
+    if (id === NO_NODE) return ErrorCode.NoNode;
     const acl = this.acl(id);
     // Children exist here only during replay, if the fuzzy snapshot holds a later znode with the same path.
-    if (store.firstChild(id) !== NONE) this.#deleteDescendants(id, { ...moment, changes: null });
+    if (store.firstChild(id) !== NO_NODE) this.#deleteDescendants(id, { ...context, changes: null });
     path.set(nodePath);
     const before = this.#digestOf(id, path.length);
-    if (before !== UNDIGESTED) this.digest.move(before, 0);
+    if (before !== UNDIGESTED) this.digest.replace(before, 0);
     const bytes = Math.max(store.dataLength(id), 0);
-    this.owners.remove(id, store.long(id, Field.owner));
-    this.acls.release(store.int(id, Field.aclSlot));
+    this.owners.remove(id, store.long(id, NodeField.owner));
+    this.acls.release(store.int(id, NodeField.aclSlot));
     store.remove(id);
     this.addToSize(-nodePath.length, -bytes);
-    this.quotas.deleted(nodePath, bytes);
-    this.#tell(moment, 'deleted', nodePath, acl, parent);
+    this.quotas.onDeleted(nodePath, bytes);
+    this.#recordChange(context, 'deleted', nodePath, acl, parent);
     return 0;
   }
 
   /** Replaces a znode's data (DataTree.setData). Returns the znode's id, or the error code NoNode. */
-  setData(nodePath: string, data: Uint8Array | null, version: number, moment: Moment): number {
+  setData(nodePath: string, data: Uint8Array | null, version: number, context: TreeChangeContext): number {
     const id = this.find(nodePath);
-    if (id === NONE) return ErrorCode.NoNode;
+    if (id === NO_NODE) return ErrorCode.NoNode;
     const store = this.#store;
     const before = this.#digestOf(id, this.path.length);
-    const grown = (data === null ? 0 : data.length) - Math.max(store.dataLength(id), 0);
+    const sizeDelta = (data === null ? 0 : data.length) - Math.max(store.dataLength(id), 0);
     store.setData(id, data);
-    store.setLong(id, Field.mtime, moment.timeMs);
-    store.setLong(id, Field.mzxid, moment.zxid);
-    store.setInt(id, Field.version, version);
+    store.setLong(id, NodeField.mtime, context.timeMs);
+    store.setLong(id, NodeField.mzxid, context.zxid);
+    store.setInt(id, NodeField.version, version);
     if (before !== UNDIGESTED) {
-      this.digest.move(before, 0);
+      this.digest.replace(before, 0);
       this.startDigest(id, data);
     }
-    this.addToSize(0, grown);
-    this.quotas.moved(nodePath, grown, 0);
-    this.#tell(moment, 'data', nodePath, this.acl(id), ROOT);
+    this.addToSize(0, sizeDelta);
+    this.quotas.updateUsage(nodePath, sizeDelta, 0);
+    this.#recordChange(context, 'data', nodePath, this.acl(id), ROOT_NODE);
     return id;
   }
 
   /** Replaces a znode's ACL (DataTree.setACL). Returns the znode's id, or the error code NoNode. */
   setAcl(nodePath: string, acl: readonly Acl[], version: number): number {
     const id = this.find(nodePath);
-    if (id === NONE) return ErrorCode.NoNode;
+    if (id === NO_NODE) return ErrorCode.NoNode;
     const before = this.#digestOf(id, this.path.length);
-    this.#store.setInt(id, Field.aversion, version);
-    this.#replaceAcl(id, this.acls.take(acl));
-    this.#moveDigest(before, id);
+    this.#store.setInt(id, NodeField.aversion, version);
+    this.#replaceAcl(id, this.acls.acquire(acl));
+    this.#updateDigest(before, id);
     return id;
   }
 
   /** Adds a znode to the tree digest, using its current fields. Its path must be in `this.path`. */
-  startDigest(id: NodeId, data: Uint8Array | null): void {
+  startDigest(id: NodeRecordId, data: Uint8Array | null): void {
     if (!this.digest.enabled || this.path.isSystem(this.path.length)) return;
-    const named = crc32(this.path.bytes, 0, 0, this.path.length);
-    this.#store.setContent(id, data === null ? named : crc32(data, named));
-    this.digest.move(0, this.#store.digest(id));
+    const pathChecksum = crc32(this.path.bytes, 0, 0, this.path.length);
+    this.#store.setContent(id, data === null ? pathChecksum : crc32(data, pathChecksum));
+    this.digest.replace(0, this.#store.digest(id));
   }
 
   /** Creates any missing system znodes (DataTree's constructor and addConfigNode). */
-  plantSystemNodes(): void {
-    const start: Moment = { zxid: 0n, timeMs: 0n, changes: null };
+  addSystemNodes(): void {
+    const initialContext: TreeChangeContext = { zxid: 0n, timeMs: 0n, changes: null };
     for (const path of SYSTEM_PATHS) {
-      if (this.find(path) !== NONE) continue;
+      if (this.find(path) !== NO_NODE) continue;
       const slash = this.path.lastSlash();
-      const creation: Creation = { path, data: NO_DATA, acl: [], owner: 0n, parentCVersion: 0 };
-      this.#place(this.locate(slash), slash, OPEN_SLOT, creation, start);
+      const creation: NodeCreation = { path, data: NO_DATA, acl: [], owner: 0n, parentCVersion: 0 };
+      this.#insertNode(this.locate(slash), slash, OPEN_ACL_SLOT, creation, initialContext);
       this.addToSize(path.length, 0);
-      if (path === CONFIG_PATH) this.setAcl(path, READ_ACL, -1);
+      if (path === CONFIG_NODE_PATH) this.setAcl(path, READ_ACL, -1);
     }
   }
 
@@ -247,56 +247,56 @@ export class TreeState {
   }
 
   /** Deletes children before their parents, without recursion, because clients control the depth. */
-  #deleteDescendants(top: NodeId, moment: Moment): void {
+  #deleteDescendants(top: NodeRecordId, context: TreeChangeContext): void {
     const store = this.#store;
-    const descendants: NodeId[] = [];
-    for (let id = store.firstChild(top); id !== NONE; id = store.nextBelow(id, top)) descendants.push(id);
-    for (const id of descendants.reverse()) this.delete(this.pathOf(id), moment);
+    const descendants: NodeRecordId[] = [];
+    for (let id = store.firstChild(top); id !== NO_NODE; id = store.nextInSubtree(id, top)) descendants.push(id);
+    for (const id of descendants.reverse()) this.delete(this.pathOf(id), context);
   }
 
   /** Inserts the znode whose path is in `this.path` under the given parent. */
-  #place(parent: NodeId, slash: number, slot: number, creation: Creation, moment: Moment): NodeId {
+  #insertNode(parent: NodeRecordId, slash: number, slot: number, creation: NodeCreation, context: TreeChangeContext): NodeRecordId {
     const store = this.#store;
     const id = store.add(parent, this.path.bytes, slash + 1, this.path.length);
     // mzxid, pzxid and mtime default to these values.
-    store.setLong(id, Field.czxid, moment.zxid);
-    store.setLong(id, Field.ctime, moment.timeMs);
-    store.setLong(id, Field.owner, creation.owner);
-    store.setInt(id, Field.aclSlot, slot);
+    store.setLong(id, NodeField.czxid, context.zxid);
+    store.setLong(id, NodeField.ctime, context.timeMs);
+    store.setLong(id, NodeField.owner, creation.owner);
+    store.setInt(id, NodeField.aclSlot, slot);
     store.setData(id, creation.data);
     this.startDigest(id, creation.data);
     this.owners.add(id, creation.owner);
     return id;
   }
 
-  #raiseCVersion(parent: NodeId, slash: number, cversion: number, zxid: bigint): void {
+  #raiseCVersion(parent: NodeRecordId, slash: number, cversion: number, zxid: bigint): void {
     const store = this.#store;
-    const current = store.int(parent, Field.cversion);
+    const current = store.int(parent, NodeField.cversion);
     const next = cversion === -1 ? (current + 1) | 0 : cversion;
     if (next <= current) return;
     const before = this.#digestOf(parent, slash);
-    store.setInt(parent, Field.cversion, next);
-    store.setLong(parent, Field.pzxid, zxid);
-    this.#moveDigest(before, parent);
+    store.setInt(parent, NodeField.cversion, next);
+    store.setLong(parent, NodeField.pzxid, zxid);
+    this.#updateDigest(before, parent);
   }
 
-  #replaceAcl(id: NodeId, slot: number): void {
-    const old = this.#store.int(id, Field.aclSlot);
+  #replaceAcl(id: NodeRecordId, slot: number): void {
+    const old = this.#store.int(id, NodeField.aclSlot);
     for (const listener of this.aclListeners) listener(id, this.acls.key(old));
     this.acls.release(old);
-    this.#store.setInt(id, Field.aclSlot, slot);
+    this.#store.setInt(id, NodeField.aclSlot, slot);
   }
 
   /** Returns the digest of the znode whose path is the first `end` bytes of `this.path`. */
-  #digestOf(id: NodeId, end: number): number {
+  #digestOf(id: NodeRecordId, end: number): number {
     return this.digest.enabled && !this.path.isSystem(end) ? this.#store.digest(id) : UNDIGESTED;
   }
 
-  #moveDigest(before: number, id: NodeId): void {
-    if (before !== UNDIGESTED) this.digest.move(before, this.#store.digest(id));
+  #updateDigest(before: number, id: NodeRecordId): void {
+    if (before !== UNDIGESTED) this.digest.replace(before, this.#store.digest(id));
   }
 
-  #tell(moment: Moment, kind: TreeChange['kind'], path: string, acl: readonly Acl[], parent: NodeId): void {
-    moment.changes?.push({ kind, path, zxid: moment.zxid, acl, parentAcl: this.acl(parent) });
+  #recordChange(context: TreeChangeContext, kind: TreeChange['kind'], path: string, acl: readonly Acl[], parent: NodeRecordId): void {
+    context.changes?.push({ kind, path, zxid: context.zxid, acl, parentAcl: this.acl(parent) });
   }
 }

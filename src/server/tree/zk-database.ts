@@ -3,7 +3,7 @@
  * verified against the digests in those transactions (Apache's ZKDatabase and DataTree.compareDigest).
  */
 
-import { DIGEST_VERSION } from '../txn/tree-digest.ts';
+import { TREE_DIGEST_VERSION } from '../txn/tree-digest.ts';
 import type {
   SnapshotAcl,
   SnapshotNode,
@@ -13,14 +13,14 @@ import type {
   ZxidDigest,
 } from '../txn/snapshot-content.ts';
 import type { Transaction } from '../txn/transaction.ts';
-import type { Applied } from './tree-reader.ts';
+import type { AppliedTxn } from './tree-reader.ts';
 import { DataTree, type DataTreeOptions } from './data-tree.ts';
 import { SessionTable } from './session-table.ts';
 import { TreeLoader } from './tree-loader.ts';
-import { TreeScan } from './tree-scan.ts';
+import { FuzzyTreeScan } from './tree-scan.ts';
 
-const HISTORY_EVERY = 128n;
-const HISTORY_LENGTH = 1024;
+const DIGEST_HISTORY_INTERVAL = 128n;
+const MAX_DIGEST_HISTORY = 1024;
 
 export class ZkDatabase implements SnapshotTarget {
   readonly tree: DataTree;
@@ -34,7 +34,7 @@ export class ZkDatabase implements SnapshotTarget {
    */
   #expected: ZxidDigest | null = null;
   /** Whether the tree may contain effects of transactions that have not been applied yet. */
-  #between = false;
+  #isFuzzy = false;
   #mismatches = 0;
   #firstMismatch: bigint | null = null;
 
@@ -69,8 +69,8 @@ export class ZkDatabase implements SnapshotTarget {
    *
    * @param isFuzzy Pass false once all transactions that may be in the snapshot have been replayed.
    */
-  setBetween(between: boolean): void {
-    this.#between = between;
+  setFuzzy(isFuzzy: boolean): void {
+    this.#isFuzzy = isFuzzy;
   }
 
   /**
@@ -81,17 +81,17 @@ export class ZkDatabase implements SnapshotTarget {
   }
 
   /** Applies a transaction to the sessions and the tree, and verifies the digest. */
-  apply(txn: Transaction): Applied {
+  apply(txn: Transaction): AppliedTxn {
     this.sessions.apply(txn);
     const applied = this.tree.apply(txn);
-    this.#compare(txn);
+    this.#compareDigest(txn);
     return applied;
   }
 
   replay(txn: Transaction): void {
     this.sessions.apply(txn);
     this.tree.replay(txn);
-    this.#compare(txn);
+    this.#compareDigest(txn);
   }
 
   /**
@@ -101,13 +101,13 @@ export class ZkDatabase implements SnapshotTarget {
   snapshot(): SnapshotSource {
     const { tree } = this;
     const zxid = tree.lastZxid;
-    const scan = new TreeScan(tree.state, zxid);
+    const scan = new FuzzyTreeScan(tree.state, zxid);
     return {
       zxid,
       sessions: Array.from(this.sessions.entries(), ([id, timeoutMs]) => ({ id, timeoutMs })),
       acls: scan.acls,
       nodes: () => scan.nodes(),
-      digest: () => (this.#digestEnabled ? this.#digestNow() : null),
+      digest: () => (this.#digestEnabled ? this.#currentDigest() : null),
       lastZxid: () => tree.lastZxid,
       release: () => scan.release(),
     };
@@ -130,38 +130,38 @@ export class ZkDatabase implements SnapshotTarget {
     this.tree.lastZxid = zxid;
     // A digest older than the snapshot's zxid is from the previous epoch. The tree was idle, so nothing is awaited.
     this.#expected = this.#digestEnabled && digest !== null && digest.zxid >= zxid && digest.zxid > 0n ? digest : null;
-    this.#meetExpected(zxid);
+    this.#checkSnapshotDigest(zxid);
   }
 
   /** Before the first transaction the digest is written as 0, which means unknown in Apache's format. */
-  #digestNow(): ZxidDigest {
+  #currentDigest(): ZxidDigest {
     const zxid = this.tree.lastZxid;
-    return { zxid, digestVersion: DIGEST_VERSION, digest: zxid === 0n ? 0n : this.tree.digest };
+    return { zxid, digestVersion: TREE_DIGEST_VERSION, digest: zxid === 0n ? 0n : this.tree.digest };
   }
 
-  #compare(txn: Transaction): void {
-    if (!this.#digestEnabled || this.#between) return;
+  #compareDigest(txn: Transaction): void {
+    if (!this.#digestEnabled || this.#isFuzzy) return;
     const { zxid } = txn.header;
     if (this.#expected !== null) {
-      this.#meetExpected(zxid);
+      this.#checkSnapshotDigest(zxid);
       return;
     }
     const digest = this.tree.digest;
-    if (txn.digest !== null && txn.digest !== digest) this.#mismatch(zxid);
-    if (zxid % HISTORY_EVERY !== 0n) return;
-    this.#history.push({ zxid, digestVersion: DIGEST_VERSION, digest });
-    if (this.#history.length > HISTORY_LENGTH) this.#history.shift();
+    if (txn.digest !== null && txn.digest !== digest) this.#recordMismatch(zxid);
+    if (zxid % DIGEST_HISTORY_INTERVAL !== 0n) return;
+    this.#history.push({ zxid, digestVersion: TREE_DIGEST_VERSION, digest });
+    if (this.#history.length > MAX_DIGEST_HISTORY) this.#history.shift();
   }
 
-  #meetExpected(zxid: bigint): void {
+  #checkSnapshotDigest(zxid: bigint): void {
     const expected = this.#expected;
     if (expected === null || zxid < expected.zxid) return;
     this.#expected = null;
-    const comparable = zxid === expected.zxid && expected.digestVersion === DIGEST_VERSION;
-    if (comparable && expected.digest !== this.tree.digest) this.#mismatch(zxid);
+    const comparable = zxid === expected.zxid && expected.digestVersion === TREE_DIGEST_VERSION;
+    if (comparable && expected.digest !== this.tree.digest) this.#recordMismatch(zxid);
   }
 
-  #mismatch(zxid: bigint): void {
+  #recordMismatch(zxid: bigint): void {
     this.#mismatches++;
     this.#firstMismatch ??= zxid;
   }

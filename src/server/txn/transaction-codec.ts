@@ -6,11 +6,11 @@
 import { invariant } from '../../core/base/invariant.ts';
 import type { Acl } from '../../core/model/acl.ts';
 import { WireError } from '../../core/model/errors.ts';
-import { ustring, vector, type Codec } from '../../core/wire/jute/codec.ts';
+import { ustringCodec, defineVectorCodec, type JuteCodec } from '../../core/wire/jute/codec.ts';
 import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
 import { JuteWriter } from '../../core/wire/jute/jute-writer.ts';
 import { AclRecord } from '../../core/wire/records/shared.ts';
-import { DIGEST_VERSION } from './tree-digest.ts';
+import { TREE_DIGEST_VERSION } from './tree-digest.ts';
 import type { Transaction, TxnBody, TxnHeader } from './transaction.ts';
 
 type TxnPart = Exclude<TxnBody, { readonly type: 14 | -10 | -11 }>;
@@ -18,30 +18,30 @@ type TxnPart = Exclude<TxnBody, { readonly type: 14 | -10 | -11 }>;
 const HEADER_BYTES = 32;
 /** The size of a TxnDigest, which is an int (version) and a long (treeDigest). */
 const DIGEST_BYTES = 12;
-const PART_BYTES_MIN = 8;
+const MIN_PART_BYTES = 8;
 /** Creates from before 3.4.0 have no parentCVersion. This value means that the parent's cversion is incremented. */
 const NO_PARENT_CVERSION = -1;
 
-const aclList: Codec<readonly Acl[]> = vector(AclRecord);
-const pathList: Codec<readonly string[]> = vector(ustring);
+const aclList: JuteCodec<readonly Acl[]> = defineVectorCodec(AclRecord);
+const pathList: JuteCodec<readonly string[]> = defineVectorCodec(ustringCodec);
 
 /** This writer is reused for every transaction. */
 const scratch = new JuteWriter(256);
 
 /** Caches the most recent result, because a leader encodes the same transaction for its log and for each learner. */
-let last: { readonly txn: Transaction; readonly bytes: Uint8Array } | null = null;
+let lastEncoded: { readonly txn: Transaction; readonly bytes: Uint8Array } | null = null;
 
 /** Encodes a transaction for a log entry or a proposal. The caller must not modify the result. */
 export function encodeTransaction(txn: Transaction): Uint8Array {
-  if (last?.txn === txn) return last.bytes;
-  const bytes = transactionBytes(txn).slice();
-  last = { txn, bytes };
+  if (lastEncoded?.txn === txn) return lastEncoded.bytes;
+  const bytes = encodeTransactionNoCopy(txn).slice();
+  lastEncoded = { txn, bytes };
   return bytes;
 }
 
 /** Like `encodeTransaction`, but without a copy. The result is valid only until the next transaction is encoded. */
-export function transactionBytes(txn: Transaction): Uint8Array {
-  if (last?.txn === txn) return last.bytes;
+export function encodeTransactionNoCopy(txn: Transaction): Uint8Array {
+  if (lastEncoded?.txn === txn) return lastEncoded.bytes;
   // Apache's server can never start again once its log contains a check outside a multi (ZOOKEEPER-2623).
   if (txn.body.type === 13) invariant(false, `a check outside a multi must not be logged: zxid ${txn.header.zxid}`);
   if (txn.body.type !== txn.header.type) invariant(false, `header says type ${txn.header.type}, body ${txn.body.type}`);
@@ -54,7 +54,7 @@ export function transactionBytes(txn: Transaction): Uint8Array {
   writer.int(txn.header.type);
   writeBody(writer, txn.body);
   if (txn.digest !== null) {
-    writer.int(DIGEST_VERSION);
+    writer.int(TREE_DIGEST_VERSION);
     writer.long(txn.digest);
   }
   return writer.finish();
@@ -158,7 +158,7 @@ function readBody(bytes: Uint8Array, reader: JuteReader, type: number): TxnBody 
  *
  * @throws WireError if the bytes are shorter than a header.
  */
-export function zxidOf(bytes: Uint8Array): bigint {
+export function readTransactionZxid(bytes: Uint8Array): bigint {
   if (bytes.length < HEADER_BYTES) throw new WireError(`a transaction of ${bytes.length} bytes`);
   return new JuteReader(bytes, 12).long();
 }
@@ -171,11 +171,11 @@ function readDigest(reader: JuteReader): bigint | null {
   const version = reader.int();
   const digest = reader.long();
   // Other digest versions cover different fields, so they cannot be compared.
-  return version === DIGEST_VERSION ? digest : null;
+  return version === TREE_DIGEST_VERSION ? digest : null;
 }
 
 function readMulti(reader: JuteReader): TxnBody {
-  const count = reader.count(PART_BYTES_MIN) ?? 0;
+  const count = reader.count(MIN_PART_BYTES) ?? 0;
   const parts: TxnBody[] = [];
   for (let i = 0; i < count; i++) {
     const type = reader.int();
@@ -195,14 +195,14 @@ function readPart(reader: JuteReader, type: number): TxnPart {
       return readCreate(reader, type);
     case 2:
     case 20:
-      return { type, path: ustring.read(reader) };
+      return { type, path: ustringCodec.read(reader) };
     case 5:
     case 16:
-      return { type, path: ustring.read(reader), data: reader.buffer(), version: reader.int() };
+      return { type, path: ustringCodec.read(reader), data: reader.buffer(), version: reader.int() };
     case 7:
-      return { type, path: ustring.read(reader), acl: aclList.read(reader), version: reader.int() };
+      return { type, path: ustringCodec.read(reader), acl: aclList.read(reader), version: reader.int() };
     case 13:
-      return { type, path: ustring.read(reader), version: reader.int() };
+      return { type, path: ustringCodec.read(reader), version: reader.int() };
     case -1:
       return { type, err: reader.int() };
     default:
@@ -211,7 +211,7 @@ function readPart(reader: JuteReader, type: number): TxnPart {
 }
 
 function readCreate(reader: JuteReader, type: 1 | 15 | 19 | 21): TxnPart {
-  const path = ustring.read(reader);
+  const path = ustringCodec.read(reader);
   const data = reader.buffer();
   const acl = aclList.read(reader);
   if (type === 1 || type === 15) {
@@ -229,6 +229,6 @@ function readCreate(reader: JuteReader, type: 1 | 15 | 19 | 21): TxnPart {
 function readClosedPaths(bytes: Uint8Array, reader: JuteReader): readonly string[] | null {
   if (reader.remaining === 0) return null;
   // The digest version (2) looks like a list length, but 8 bytes could hold only two empty paths, so this is a digest.
-  const digestOnly = reader.remaining === DIGEST_BYTES && new JuteReader(bytes, reader.offset).int() === DIGEST_VERSION;
+  const digestOnly = reader.remaining === DIGEST_BYTES && new JuteReader(bytes, reader.offset).int() === TREE_DIGEST_VERSION;
   return digestOnly ? null : pathList.read(reader);
 }

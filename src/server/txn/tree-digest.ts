@@ -5,7 +5,7 @@
 
 import { crc32, crc32Text } from '../../core/base/checksum.ts';
 
-export const DIGEST_VERSION = 2;
+export const TREE_DIGEST_VERSION = 2;
 
 /**
  * The digest of a tree without user data: the CRC-32 of 60 zero bytes, plus the CRC-32 of "/zookeeper" followed by 60
@@ -14,7 +14,7 @@ export const DIGEST_VERSION = 2;
 export const EMPTY_TREE_DIGEST = 0x51c6_d660n;
 
 /** The fields that a znode's digest covers, in addition to its path and data. */
-export interface DigestFields {
+export interface NodeDigestFields {
   readonly czxid: bigint;
   readonly mzxid: bigint;
   readonly pzxid: bigint;
@@ -33,7 +33,7 @@ const fieldBytes = new Uint8Array(FIELD_BYTES);
 const fieldView = new DataView(fieldBytes.buffer);
 
 /** Paths below /zookeeper/ are excluded, because quota statistics differ between servers. */
-export function isDigested(path: string): boolean {
+export function isIncludedInDigest(path: string): boolean {
   return !path.startsWith('/zookeeper/');
 }
 
@@ -43,9 +43,9 @@ export function isDigested(path: string): boolean {
  *
  * @param path The znode's path. The root may be given as '' or '/'.
  */
-export function contentChecksum(path: string, data: Uint8Array | null): number {
-  const named = path === '/' ? 0 : crc32Text(path);
-  return data === null ? named : crc32(data, named);
+export function computeNodeContentChecksum(path: string, data: Uint8Array | null): number {
+  const pathChecksum = path === '/' ? 0 : crc32Text(path);
+  return data === null ? pathChecksum : crc32(data, pathChecksum);
 }
 
 /**
@@ -53,7 +53,7 @@ export function contentChecksum(path: string, data: Uint8Array | null): number {
  *
  * @returns An unsigned 32-bit integer.
  */
-export function digestOfContent(content: number, fields: DigestFields): number {
+export function computeDigestFromContent(content: number, fields: NodeDigestFields): number {
   fieldView.setBigInt64(0, fields.czxid);
   fieldView.setBigInt64(8, fields.mzxid);
   fieldView.setBigInt64(16, fields.pzxid);
@@ -71,8 +71,8 @@ export function digestOfContent(content: number, fields: DigestFields): number {
  *
  * @returns An unsigned 32-bit integer.
  */
-export function nodeDigest(path: string, data: Uint8Array | null, fields: DigestFields): number {
-  return isDigested(path) ? digestOfContent(contentChecksum(path, data), fields) : 0;
+export function computeNodeDigest(path: string, data: Uint8Array | null, fields: NodeDigestFields): number {
+  return isIncludedInDigest(path) ? computeDigestFromContent(computeNodeContentChecksum(path, data), fields) : 0;
 }
 
 /**
@@ -82,6 +82,6 @@ export function nodeDigest(path: string, data: Uint8Array | null, fields: Digest
  * @param removed The znode's previous digest, or 0 if it is new.
  * @param added The znode's new digest, or 0 if it was deleted.
  */
-export function moveDigest(tree: bigint, removed: number, added: number): bigint {
+export function updateTreeDigest(tree: bigint, removed: number, added: number): bigint {
   return BigInt.asIntN(64, tree + BigInt(added - removed));
 }

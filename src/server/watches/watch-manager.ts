@@ -10,15 +10,15 @@
 export type ConnectionKey = number;
 
 /** The bit flags that describe how a connection watches a path. */
-export const Mode = { ONCE: 1, PERSISTENT: 2, RECURSIVE: 4 } as const;
-export type Mode = (typeof Mode)[keyof typeof Mode];
+export const WatcherMode = { ONCE: 1, PERSISTENT: 2, RECURSIVE: 4 } as const;
+export type WatcherMode = (typeof WatcherMode)[keyof typeof WatcherMode];
 
 const ANY_MODE = 7;
-const MODES = 8;
+const MODE_RADIX = 8;
 
-type Modes = number;
+type ModeMask = number;
 /** Either one connection and its modes packed into a number, or a map for several connections. */
-type Watchers = number | Map<ConnectionKey, Modes>;
+type Watchers = number | Map<ConnectionKey, ModeMask>;
 
 export class WatchManager {
   readonly #watchers = new Map<string, Watchers>();
@@ -39,14 +39,14 @@ export class WatchManager {
     return this.#watchers.size;
   }
 
-  add(connection: ConnectionKey, path: string, mode: Mode): void {
+  add(connection: ConnectionKey, path: string, mode: WatcherMode): void {
     const before = this.#modes(path, connection);
     if ((before & mode) !== 0) return;
     this.#set(path, connection, before, before | mode);
   }
 
   /** Removes a watch mode, or all modes if `mode` is null. Returns whether anything was removed. */
-  remove(connection: ConnectionKey, path: string, mode: Mode | null): boolean {
+  remove(connection: ConnectionKey, path: string, mode: WatcherMode | null): boolean {
     const before = this.#modes(path, connection);
     const after = before & ~(mode ?? ANY_MODE);
     if (after === before) return false;
@@ -55,7 +55,7 @@ export class WatchManager {
   }
 
   /** @param mode The mode to look for, or null to match any mode. */
-  has(connection: ConnectionKey, path: string, mode: Mode | null): boolean {
+  has(connection: ConnectionKey, path: string, mode: WatcherMode | null): boolean {
     return (this.#modes(path, connection) & (mode ?? ANY_MODE)) !== 0;
   }
 
@@ -69,10 +69,10 @@ export class WatchManager {
    */
   fire(path: string): Set<ConnectionKey> | null {
     if (this.#size === 0) return null;
-    const found = new Set<ConnectionKey>();
-    this.#fireAt(path, found);
-    if (this.#recursive > 0) this.#fireAbove(path, found);
-    return found.size === 0 ? null : found;
+    const triggered = new Set<ConnectionKey>();
+    this.#fireAt(path, triggered);
+    if (this.#recursive > 0) this.#fireAbove(path, triggered);
+    return triggered.size === 0 ? null : triggered;
   }
 
   *byConnection(): IterableIterator<readonly [ConnectionKey, readonly string[]]> {
@@ -81,29 +81,29 @@ export class WatchManager {
 
   *byPath(): IterableIterator<readonly [string, readonly ConnectionKey[]]> {
     for (const [path, watchers] of this.#watchers) {
-      yield [path, typeof watchers === 'number' ? [Math.floor(watchers / MODES)] : [...watchers.keys()]];
+      yield [path, typeof watchers === 'number' ? [Math.floor(watchers / MODE_RADIX)] : [...watchers.keys()]];
     }
   }
 
-  #fireAt(path: string, found: Set<ConnectionKey>): void {
+  #fireAt(path: string, triggered: Set<ConnectionKey>): void {
     const watchers = this.#watchers.get(path);
     if (watchers === undefined) return;
     if (typeof watchers === 'number') {
-      found.add(Math.floor(watchers / MODES));
-      this.#use(path, Math.floor(watchers / MODES), watchers % MODES);
+      triggered.add(Math.floor(watchers / MODE_RADIX));
+      this.#consumeOneTimeWatch(path, Math.floor(watchers / MODE_RADIX), watchers % MODE_RADIX);
       return;
     }
     for (const [connection, modes] of [...watchers]) {
-      found.add(connection);
-      this.#use(path, connection, modes);
+      triggered.add(connection);
+      this.#consumeOneTimeWatch(path, connection, modes);
     }
   }
 
-  #use(path: string, connection: ConnectionKey, modes: Modes): void {
-    if ((modes & Mode.ONCE) !== 0) this.#set(path, connection, modes, modes & ~Mode.ONCE);
+  #consumeOneTimeWatch(path: string, connection: ConnectionKey, modes: ModeMask): void {
+    if ((modes & WatcherMode.ONCE) !== 0) this.#set(path, connection, modes, modes & ~WatcherMode.ONCE);
   }
 
-  #fireAbove(path: string, found: Set<ConnectionKey>): void {
+  #fireAbove(path: string, triggered: Set<ConnectionKey>): void {
     for (
       let end = path.lastIndexOf('/');
       end >= 0 && path !== '/';
@@ -112,44 +112,44 @@ export class WatchManager {
       const watchers = this.#watchers.get(end === 0 ? '/' : path.slice(0, end));
       if (watchers === undefined) continue;
       if (typeof watchers === 'number') {
-        if (((watchers % MODES) & Mode.RECURSIVE) !== 0) found.add(Math.floor(watchers / MODES));
+        if (((watchers % MODE_RADIX) & WatcherMode.RECURSIVE) !== 0) triggered.add(Math.floor(watchers / MODE_RADIX));
         continue;
       }
-      for (const [connection, modes] of watchers) if ((modes & Mode.RECURSIVE) !== 0) found.add(connection);
+      for (const [connection, modes] of watchers) if ((modes & WatcherMode.RECURSIVE) !== 0) triggered.add(connection);
     }
   }
 
-  #modes(path: string, connection: ConnectionKey): Modes {
+  #modes(path: string, connection: ConnectionKey): ModeMask {
     const watchers = this.#watchers.get(path);
     if (watchers === undefined) return 0;
     if (typeof watchers !== 'number') return watchers.get(connection) ?? 0;
-    return Math.floor(watchers / MODES) === connection ? watchers % MODES : 0;
+    return Math.floor(watchers / MODE_RADIX) === connection ? watchers % MODE_RADIX : 0;
   }
 
-  #set(path: string, connection: ConnectionKey, before: Modes, after: Modes): void {
-    this.#recursive += ((after & Mode.RECURSIVE) - (before & Mode.RECURSIVE)) / Mode.RECURSIVE;
+  #set(path: string, connection: ConnectionKey, before: ModeMask, after: ModeMask): void {
+    this.#recursive += ((after & WatcherMode.RECURSIVE) - (before & WatcherMode.RECURSIVE)) / WatcherMode.RECURSIVE;
     if (after === 0) this.#unlink(path, connection);
     else this.#link(path, connection, after);
-    if (before === 0) this.#count(path, connection);
+    if (before === 0) this.#indexByConnection(path, connection);
   }
 
-  #link(path: string, connection: ConnectionKey, modes: Modes): void {
+  #link(path: string, connection: ConnectionKey, modes: ModeMask): void {
     const watchers = this.#watchers.get(path);
     if (typeof watchers === 'object') watchers.set(connection, modes);
-    else if (watchers === undefined || Math.floor(watchers / MODES) === connection) {
-      this.#watchers.set(path, connection * MODES + modes);
+    else if (watchers === undefined || Math.floor(watchers / MODE_RADIX) === connection) {
+      this.#watchers.set(path, connection * MODE_RADIX + modes);
     } else {
       this.#watchers.set(
         path,
         new Map([
-          [Math.floor(watchers / MODES), watchers % MODES],
+          [Math.floor(watchers / MODE_RADIX), watchers % MODE_RADIX],
           [connection, modes],
         ]),
       );
     }
   }
 
-  #count(path: string, connection: ConnectionKey): void {
+  #indexByConnection(path: string, connection: ConnectionKey): void {
     this.#size++;
     const paths = this.#paths.get(connection);
     if (paths === undefined) this.#paths.set(connection, new Set([path]));

@@ -6,7 +6,7 @@
 import type { Acl } from '../../core/model/acl.ts';
 import { EventType, WatcherType } from '../../core/model/watch.ts';
 import type { TreeChange } from '../tree/changes.ts';
-import { Mode, WatchManager, type ConnectionKey } from './watch-manager.ts';
+import { WatcherMode, WatchManager, type ConnectionKey } from './watch-manager.ts';
 
 export type { ConnectionKey };
 
@@ -14,10 +14,10 @@ export type { ConnectionKey };
  * `data` is set by getData, `exist` by exists and `child` by getChildren. `persistent` and `recursive` are the two
  * modes of addWatch.
  */
-export type WatchKind = 'data' | 'exist' | 'child' | 'persistent' | 'recursive';
+export type ServerWatchKind = 'data' | 'exist' | 'child' | 'persistent' | 'recursive';
 
 /** A watch event for one connection. */
-export interface WatchNotice {
+export interface WatchNotification {
   readonly connection: ConnectionKey;
   readonly type: EventType;
   readonly path: string;
@@ -31,7 +31,7 @@ export interface WatchNotice {
 }
 
 /** The watches that a client registers again after it reconnects (setWatches, setWatches2). */
-export interface WatchLists {
+export interface SetWatchesLists {
   readonly dataWatches: readonly string[];
   readonly existWatches: readonly string[];
   readonly childWatches: readonly string[];
@@ -40,7 +40,7 @@ export interface WatchLists {
 }
 
 /** The znode lookup that `setWatches` needs. TreeReader satisfies this interface. */
-export interface WatchedNodes {
+export interface NodeStatSource {
   summary(path: string): { readonly mzxid: bigint; readonly pzxid: bigint; readonly acl: readonly Acl[] } | undefined;
 }
 
@@ -51,9 +51,9 @@ export interface WatchSummary {
 }
 
 const NO_ZXID = -1n;
-const NONE: readonly WatchNotice[] = [];
+const NO_NOTIFICATIONS: readonly WatchNotification[] = [];
 
-export class WatchManagers {
+export class ServerWatchRegistry {
   readonly #data = new WatchManager();
   readonly #child = new WatchManager();
   readonly #onFired: (type: EventType, watchers: number) => void;
@@ -63,21 +63,21 @@ export class WatchManagers {
     this.#onFired = onFired;
   }
 
-  add(connection: ConnectionKey, path: string, kind: WatchKind): void {
+  add(connection: ConnectionKey, path: string, kind: ServerWatchKind): void {
     switch (kind) {
       case 'data':
       case 'exist':
-        this.#data.add(connection, path, Mode.ONCE);
+        this.#data.add(connection, path, WatcherMode.ONCE);
         return;
       case 'child':
-        this.#child.add(connection, path, Mode.ONCE);
+        this.#child.add(connection, path, WatcherMode.ONCE);
         return;
       case 'persistent':
-        this.#data.add(connection, path, Mode.PERSISTENT);
-        this.#child.add(connection, path, Mode.PERSISTENT);
+        this.#data.add(connection, path, WatcherMode.PERSISTENT);
+        this.#child.add(connection, path, WatcherMode.PERSISTENT);
         return;
       case 'recursive':
-        this.#data.add(connection, path, Mode.RECURSIVE);
+        this.#data.add(connection, path, WatcherMode.RECURSIVE);
     }
   }
 
@@ -85,14 +85,14 @@ export class WatchManagers {
   remove(connection: ConnectionKey, path: string, type: WatcherType): boolean {
     switch (type) {
       case WatcherType.Children:
-        return this.#child.remove(connection, path, Mode.ONCE);
+        return this.#child.remove(connection, path, WatcherMode.ONCE);
       case WatcherType.Data:
-        return this.#data.remove(connection, path, Mode.ONCE);
+        return this.#data.remove(connection, path, WatcherMode.ONCE);
       case WatcherType.PersistentRecursive:
-        return this.#data.remove(connection, path, Mode.RECURSIVE);
+        return this.#data.remove(connection, path, WatcherMode.RECURSIVE);
       case WatcherType.Persistent:
       case WatcherType.Any: {
-        const mode = type === WatcherType.Any ? null : Mode.PERSISTENT;
+        const mode = type === WatcherType.Any ? null : WatcherMode.PERSISTENT;
         const fromChild = this.#child.remove(connection, path, mode);
         return this.#data.remove(connection, path, mode) || fromChild;
       }
@@ -103,13 +103,13 @@ export class WatchManagers {
   check(connection: ConnectionKey, path: string, type: WatcherType): boolean {
     switch (type) {
       case WatcherType.Children:
-        return this.#child.has(connection, path, Mode.ONCE);
+        return this.#child.has(connection, path, WatcherMode.ONCE);
       case WatcherType.Data:
-        return this.#data.has(connection, path, Mode.ONCE);
+        return this.#data.has(connection, path, WatcherMode.ONCE);
       case WatcherType.Persistent:
-        return this.#data.has(connection, path, Mode.PERSISTENT);
+        return this.#data.has(connection, path, WatcherMode.PERSISTENT);
       case WatcherType.PersistentRecursive:
-        return this.#data.has(connection, path, Mode.RECURSIVE);
+        return this.#data.has(connection, path, WatcherMode.RECURSIVE);
       case WatcherType.Any:
         return this.#child.has(connection, path, null) || this.#data.has(connection, path, null);
     }
@@ -122,24 +122,24 @@ export class WatchManagers {
   }
 
   /** Returns the notifications for a change in delivery order, and removes the one-time watches that it triggers. */
-  trigger(change: TreeChange): readonly WatchNotice[] {
-    if (this.#data.size === 0 && this.#child.size === 0) return NONE;
-    const out: WatchNotice[] = [];
+  trigger(change: TreeChange): readonly WatchNotification[] {
+    if (this.#data.size === 0 && this.#child.size === 0) return NO_NOTIFICATIONS;
+    const out: WatchNotification[] = [];
     const { path, acl, parentAcl } = change;
     switch (change.kind) {
       case 'data':
-        this.#tell(out, this.#data.fire(path), EventType.NodeDataChanged, change, path, acl);
+        this.#addNotifications(out, this.#data.fire(path), EventType.NodeDataChanged, change, path, acl);
         break;
       case 'created':
-        this.#tell(out, this.#data.fire(path), EventType.NodeCreated, change, path, acl);
-        this.#tellParent(out, change, parentAcl);
+        this.#addNotifications(out, this.#data.fire(path), EventType.NodeCreated, change, path, acl);
+        this.#notifyParent(out, change, parentAcl);
         break;
       case 'deleted': {
-        const told = this.#data.fire(path);
-        this.#tell(out, told, EventType.NodeDeleted, change, path, acl);
+        const notified = this.#data.fire(path);
+        this.#addNotifications(out, notified, EventType.NodeDeleted, change, path, acl);
         // Trigger the child watches too, but skip connections that were already notified of this deletion.
-        this.#tell(out, this.#child.fire(path), EventType.NodeDeleted, change, path, acl, told);
-        this.#tellParent(out, change, parentAcl);
+        this.#addNotifications(out, this.#child.fire(path), EventType.NodeDeleted, change, path, acl, notified);
+        this.#notifyParent(out, change, parentAcl);
       }
     }
     return out;
@@ -152,8 +152,8 @@ export class WatchManagers {
    *
    * @param relativeZxid the last transaction the client knows of
    */
-  reset(connection: ConnectionKey, relativeZxid: bigint, lists: WatchLists, nodes: WatchedNodes): WatchNotice[] {
-    const out: WatchNotice[] = [];
+  setWatches(connection: ConnectionKey, relativeZxid: bigint, lists: SetWatchesLists, nodes: NodeStatSource): WatchNotification[] {
+    const out: WatchNotification[] = [];
     const emit = (type: EventType, path: string, acl: readonly Acl[] | null): void => {
       out.push({ connection, type, path, zxid: NO_ZXID, acl });
     };
@@ -199,15 +199,15 @@ export class WatchManagers {
     return this.#data.byPath();
   }
 
-  #tellParent(out: WatchNotice[], change: TreeChange, acl: readonly Acl[]): void {
+  #notifyParent(out: WatchNotification[], change: TreeChange, acl: readonly Acl[]): void {
     if (this.#child.size === 0) return;
     const slash = change.path.lastIndexOf('/');
     const parent = slash <= 0 ? '/' : change.path.slice(0, slash);
-    this.#tell(out, this.#child.fire(parent), EventType.NodeChildrenChanged, change, parent, acl);
+    this.#addNotifications(out, this.#child.fire(parent), EventType.NodeChildrenChanged, change, parent, acl);
   }
 
-  #tell(
-    out: WatchNotice[],
+  #addNotifications(
+    out: WatchNotification[],
     connections: ReadonlySet<ConnectionKey> | null,
     type: EventType,
     change: TreeChange,

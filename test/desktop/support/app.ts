@@ -7,8 +7,8 @@ import { chromium, type Locator, type Page } from 'playwright-core';
 import { PROFILE_DEFAULTS } from '../../../src/app/contract/connections.ts';
 import { eventually } from '../../e2e/support/workbench.ts';
 import { freePort } from '../../support/ports.ts';
-import { temporaryDirectory } from '../../support/process-guard.ts';
-import { requireParts } from '../../support/requirements.ts';
+import { createTemporaryDirectory } from '../../support/process-guard.ts';
+import { requirePrerequisites } from '../../support/requirements.ts';
 import type { DesktopSession } from './session.ts';
 
 const REPOSITORY = join(import.meta.dirname, '../../..');
@@ -25,14 +25,14 @@ let stagedCommand: readonly string[] | undefined;
  */
 export function stageApp(): readonly string[] {
   if (stagedCommand !== undefined) return stagedCommand;
-  const directory = temporaryDirectory('zooscope-staged-');
+  const directory = createTemporaryDirectory('zooscope-staged-');
   chmodSync(directory, 0o755);
   const link = (source: string, target: string): void => {
     mkdirSync(dirname(target), { recursive: true });
     // Hard links fail across file systems.
     if (spawnSync('cp', ['-alT', source, target]).status !== 0) execFileSync('cp', ['-aT', source, target]);
   };
-  link(requireParts('electron').electron.directory, join(directory, 'electron'));
+  link(requirePrerequisites('electron').electron.directory, join(directory, 'electron'));
   for (const file of [...APP_FILES, ...OPTIONAL_PACKAGES].filter((one) => existsSync(join(REPOSITORY, one))))
     link(join(REPOSITORY, file), join(directory, 'app', file));
   stagedCommand = [join(directory, 'electron/electron'), join(directory, 'app')];

@@ -2,27 +2,27 @@
 
 import { randomUUID } from 'node:crypto';
 import type { Page } from 'playwright-core';
-import type { CommandName, Params, Result } from '../../../src/app/contract/contract.ts';
-import type { CallOutcome, ViewBridge } from '../../../src/app/contract/wire-api.ts';
+import type { CommandName, CommandParams, CommandResult } from '../../../src/app/contract/contract.ts';
+import type { RpcCallOutcome, PreloadBridge } from '../../../src/app/contract/wire-api.ts';
 
 declare global {
   /** Exists only in the page, in functions that are passed to `page.evaluate`. */
-  const zooscope: ViewBridge;
+  const zooscope: PreloadBridge;
 }
 
 /** Returns the result of a command, and throws if the command fails. */
 export async function callBackend<Name extends CommandName>(
   page: Page,
   command: Name,
-  params: Params<Name>,
-): Promise<Result<Name>> {
+  params: CommandParams<Name>,
+): Promise<CommandResult<Name>> {
   const id = randomUUID();
   const request: { i: string } & Record<string, unknown> = { t: 'q', m: 'call', a: [id, command, params], i: id };
   const outcome = await page.evaluate(
     (frame) =>
-      new Promise<CallOutcome>((resolve) => {
+      new Promise<RpcCallOutcome>((resolve) => {
         const stopListening = zooscope.onFrame((received) => {
-          const reply = received as { i?: string; r: CallOutcome };
+          const reply = received as { i?: string; r: RpcCallOutcome };
           if (reply.i !== frame.i) return;
           stopListening();
           resolve(reply.r);
@@ -32,5 +32,5 @@ export async function callBackend<Name extends CommandName>(
     request,
   );
   if (!outcome.ok) throw new Error(`${command} failed: ${outcome.failure.message}`);
-  return outcome.value as Result<Name>;
+  return outcome.value as CommandResult<Name>;
 }

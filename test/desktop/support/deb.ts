@@ -3,7 +3,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { partsAreMandatory } from '../../support/requirements.ts';
+import { arePrerequisitesMandatory } from '../../support/requirements.ts';
 
 /** The Vendor field of the deb that the tests build. It distinguishes that package from a contributor's own. */
 export const TEST_VENDOR = 'Zooscope tests';
@@ -17,7 +17,7 @@ const queryDpkg = (...args: readonly string[]): string => spawnSync('dpkg-query'
 
 /** Returns why the deb must not be installed on this machine, or undefined if it may be. */
 export function findInstallObstacle(): string | undefined {
-  if (!partsAreMandatory() && process.env['ZOOSCOPE_INSTALL_DEB'] !== '1')
+  if (!arePrerequisitesMandatory() && process.env['ZOOSCOPE_INSTALL_DEB'] !== '1')
     return 'installing the deb changes the system; set ZOOSCOPE_INSTALL_DEB=1 to allow it (needs root or sudo)';
   if (!existsSync('/var/lib/dpkg/status')) return 'this system does not use dpkg';
   // An interrupted run may have left its package behind, which the next installation replaces.

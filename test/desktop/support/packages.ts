@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 import { chmodSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { temporaryDirectory } from '../../support/process-guard.ts';
+import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { TEST_VENDOR } from './deb.ts';
 
 const { arch, env, platform } = process;
@@ -23,7 +23,7 @@ export interface UnpackedApp {
 /** Returns the directory with this system's packages. Unless they are prebuilt, it builds them without compression. */
 export async function preparePackages(): Promise<string> {
   if (PREBUILT !== undefined) return resolve(PREBUILT);
-  const directory = temporaryDirectory('zooscope-packages-');
+  const directory = createTemporaryDirectory('zooscope-packages-');
   const targets = platform === 'linux' ? ['--linux', 'deb', 'tar.gz'] : ['--dir'];
   const settings = [`-c.directories.output=${directory}`, `-c.deb.vendor=${TEST_VENDOR}`];
   await promisify(execFile)(
@@ -54,7 +54,7 @@ export async function unpackApp(packages: string): Promise<UnpackedApp> {
     return locate(join(packages, `mac${suffix}/Zooscope.app/Contents`), 'MacOS/Zooscope', 'Resources/bin/zooscope');
   if (platform === 'win32')
     return locate(join(packages, `win${suffix}-unpacked`), 'Zooscope.exe', 'resources/bin/zooscope.cmd');
-  const directory = temporaryDirectory('zooscope unpacked-');
+  const directory = createTemporaryDirectory('zooscope unpacked-');
   chmodSync(directory, 0o755);
   await promisify(execFile)('tar', ['-xzf', findPackage(packages, 'tar.gz'), '--strip-components=1', '-C', directory]);
   return locate(directory, 'zooscope-desktop', 'resources/bin/zooscope');

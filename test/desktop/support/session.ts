@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { promisify } from 'node:util';
 import { eventually } from '../../e2e/support/workbench.ts';
-import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../../support/process-guard.ts';
+import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 
 const NOBODY = 65_534;
 /** The account that runs the session's programs. It is empty when the tests themselves do not run as root. */
@@ -41,7 +41,7 @@ done`;
 
 export class DesktopSession {
   /** The desktop user's home directory. */
-  readonly home = temporaryDirectory('zooscope-desktop-');
+  readonly home = createTemporaryDirectory('zooscope-desktop-');
   /** The whole environment of the session's programs. Nothing else is inherited from the test run. */
   readonly env: Record<string, string> = {
     PATH: '/usr/local/bin:/usr/bin:/bin',

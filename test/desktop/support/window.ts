@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { eventually, isConnected } from '../../e2e/support/workbench.ts';
+import { eventually, waitUntilConnected } from '../../e2e/support/workbench.ts';
 import { clickWithMouse, spawnApp, type DesktopApp, type LaunchOptions } from './app.ts';
 import type { DesktopSession } from './session.ts';
 
@@ -46,7 +46,7 @@ export async function runSecondInstance(session: DesktopSession, options: Launch
 /** Opens a saved connection from the start page. */
 export async function openConnection(page: Page, name = 'orders'): Promise<void> {
   await page.getByRole('button', { name }).first().dblclick();
-  await isConnected(page);
+  await waitUntilConnected(page);
 }
 
 /** Clicks a button of the page's open dialog with the real mouse. */

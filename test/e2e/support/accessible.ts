@@ -1,20 +1,20 @@
-/** What can be judged of a page without a person: what axe finds, contrast of texts, whether the focus can be seen. */
+/** Automated accessibility checks: axe rules, text contrast and focus visibility. */
 
 import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 
 /** JPEG is much cheaper to encode than PNG, and equal pixels still give equal bytes. */
-const SCREENSHOT = { animations: 'disabled', type: 'jpeg', quality: 90 } as const;
+const SCREENSHOT_OPTIONS = { animations: 'disabled', type: 'jpeg', quality: 90 } as const;
 
-/** What axe finds wrong on the page, as short descriptions. The editor is Monaco's own. */
-export async function axeFindings(page: Page): Promise<string[]> {
+/** Returns a short description of each axe violation on the page. The third-party Monaco editor is excluded. */
+export async function findAxeViolations(page: Page): Promise<string[]> {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe.source);
   return page.evaluate(async () => {
     const { violations } = await (globalThis as unknown as { axe: { run: typeof axe.run } }).axe.run(
       { exclude: ['.monaco-editor'] },
       {
         resultTypes: ['violations'],
-        // A menu stands over the page and belongs to no part of it.
+        // Menus are overlays outside any landmark region, which this rule would report.
         rules: { region: { enabled: false } },
       },
     );
@@ -24,23 +24,23 @@ export async function axeFindings(page: Page): Promise<string[]> {
   });
 }
 
-/** Texts whose colour stands out too little from what is behind: below 4.5 to 1, or 3 to 1 for what is switched off. */
-export function faintTexts(page: Page): Promise<string[]> {
+/** Returns the visible texts whose contrast ratio is below 4.5:1. Disabled and translucent elements are skipped. */
+export function findLowContrastTexts(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const canvas = document.createElement('canvas').getContext('2d', { willReadFrequently: true });
     if (canvas === null) return ['no canvas'];
-    /** Paints colours over each other and gives what is seen, as three shares of full. */
+    /** Blends the colours in order, and returns the result as RGB values from 0 to 1. */
     const paint = (layers: readonly string[]): number[] => {
       canvas.clearRect(0, 0, 1, 1);
       for (const layer of layers) {
         canvas.fillStyle = layer;
         canvas.fillRect(0, 0, 1, 1);
       }
-      return [...canvas.getImageData(0, 0, 1, 1).data].slice(0, 3).map((part) => part / 255);
+      return [...canvas.getImageData(0, 0, 1, 1).data].slice(0, 3).map((channel) => channel / 255);
     };
-    const luminance = (parts: readonly number[]): number => {
-      const [r = 0, g = 0, b = 0] = parts.map((part) =>
-        part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4,
+    const luminance = (channels: readonly number[]): number => {
+      const [r = 0, g = 0, b = 0] = channels.map((channel) =>
+        channel <= 0.04045 ? channel / 12.92 : ((channel + 0.055) / 1.055) ** 2.4,
       );
       return 0.2126 * r + 0.7152 * g + 0.0722 * b;
     };
@@ -59,16 +59,16 @@ export function faintTexts(page: Page): Promise<string[]> {
         continue;
       const box = element.getBoundingClientRect();
       if (box.width < 2 || box.height < 2) continue;
-      const behind: string[] = [];
+      const backgroundLayers: string[] = [];
       let opacity = 1;
-      for (let at: Element | null = element; at !== null; at = at.parentElement) {
-        const style = getComputedStyle(at);
-        behind.unshift(style.backgroundColor);
+      for (let ancestor: Element | null = element; ancestor !== null; ancestor = ancestor.parentElement) {
+        const style = getComputedStyle(ancestor);
+        backgroundLayers.unshift(style.backgroundColor);
         opacity *= Number(style.opacity);
       }
-      const ground = paint(['white', ...behind]);
-      const ink = paint(['white', ...behind, getComputedStyle(element).color]);
-      const [light, dark] = [luminance(ground), luminance(ink)].sort((a, b) => b - a) as [number, number];
+      const background = paint(['white', ...backgroundLayers]);
+      const foreground = paint(['white', ...backgroundLayers, getComputedStyle(element).color]);
+      const [light, dark] = [luminance(background), luminance(foreground)].sort((a, b) => b - a) as [number, number];
       const contrast = (light + 0.05) / (dark + 0.05);
       if (contrast < 4.5 && opacity === 1)
         found.push(`${contrast.toFixed(2)} ${element.className} ${text.slice(0, 50)}`);
@@ -78,34 +78,34 @@ export function faintTexts(page: Page): Promise<string[]> {
 }
 
 /**
- * Goes through the page with the Tab key, and tells where the focus could not be seen: the page looks the same
- * without it. `seen` says at how many places it could.
+ * Tabs through the page and checks that each focused element looks different without the focus.
  *
- * @param stops at most this many
+ * @param maxStops The maximum number of Tab presses.
+ * @returns The number of elements with a visible focus, and the HTML of those without one.
  */
-export async function unseenFocus(page: Page, stops: number): Promise<{ seen: number; unseen: string[] }> {
+export async function checkFocusVisibility(page: Page, maxStops: number): Promise<{ seen: number; unseen: string[] }> {
   const unseen: string[] = [];
   const visited = new Set<string>();
-  for (let stop = 0; stop < stops; stop++) {
+  for (let stop = 0; stop < maxStops; stop++) {
     await page.keyboard.press('Tab');
-    const what = await page.evaluate(
+    const focusedHtml = await page.evaluate(
       () => (document.activeElement === document.body ? '' : document.activeElement?.outerHTML.slice(0, 200)) ?? '',
     );
-    // Round the end of the page the focus is with the browser.
-    if (what === '' || visited.has(what)) continue;
-    visited.add(what);
-    const withFocus = await page.screenshot(SCREENSHOT);
+    // After the last element, the focus moves to the browser itself and then wraps around.
+    if (focusedHtml === '' || visited.has(focusedHtml)) continue;
+    visited.add(focusedHtml);
+    const withFocus = await page.screenshot(SCREENSHOT_OPTIONS);
     await page.evaluate(() => {
       const active = document.activeElement;
       if (!(active instanceof HTMLElement)) return;
       Reflect.set(globalThis, 'wasActive', active);
       active.blur();
     });
-    const without = await page.screenshot(SCREENSHOT);
+    const withoutFocus = await page.screenshot(SCREENSHOT_OPTIONS);
     await page.evaluate(() =>
       (Reflect.get(globalThis, 'wasActive') as HTMLElement | undefined)?.focus({ preventScroll: true }),
     );
-    if (withFocus.equals(without)) unseen.push(what);
+    if (withFocus.equals(withoutFocus)) unseen.push(focusedHtml);
   }
   return { seen: visited.size - unseen.length, unseen };
 }

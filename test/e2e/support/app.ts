@@ -1,35 +1,36 @@
 /**
- * The app as a person has it: `zooscope serve` in a process of its own, with a data directory of its own.
- * Needs a build. Must hold: the process and what it started end with the test.
+ * Runs `zooscope serve` in its own process with its own data directory. The process and its children end with the test.
  */
 
 import { expect, vi } from 'vitest';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '../../../src/app/contract/connections.ts';
 import { createApi, type Api } from '../../../src/app/view/api/api-client.ts';
-import { webSocketLink } from '../../../src/app/view/api/websocket-link.ts';
+import { createWebSocketLink } from '../../../src/app/view/api/websocket-link.ts';
 import { canListen, freePort } from '../../support/ports.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../../support/process-guard.ts';
-import { enterWeb, linkOptions } from '../../support/web-page.ts';
-import { addressIn, zooscope } from '../hosts-support.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
+import { logInToWebHost, createWebSocketLinkOptions } from '../../support/web-page.ts';
+import { parsePrintedUrl, spawnCli } from '../hosts-support.ts';
 
-export interface WebApp {
-  /** With the token: opens the app in any browser. */
+export interface WebAppProcess {
+  /** The URL that opens the app in any browser. It includes the login token. */
   readonly url: string;
   readonly home: string;
   readonly pid: number;
-  /** All that it has printed. */
-  printed(): string;
-  /** The contract from outside the browser, let in as a page is. */
+  /** Returns the app's stdout and stderr so far. */
+  getOutput(): string;
+  /** Opens an API client outside the browser, logged in like a page. */
   api(): Promise<Api>;
-  /** SIGKILL; resolves when it has ended. */
+  /** Sends SIGKILL, and resolves when the process has exited. */
   kill(): Promise<void>;
-  /** SIGTERM, as Ctrl-C would; resolves with the exit code when it has ended. */
+  /** Sends SIGTERM for a clean shutdown, and resolves with the exit code. */
   end(): Promise<number | string>;
-  /** Ends it and removes its data. */
+  /** Shuts the app down and removes its data directory. */
   stop(): Promise<void>;
 }
 
-/** The ports of apps that have ended. An app on the same port lets `openPage` reuse a page with compiled scripts. */
+/**
+ * The ports of apps that have exited. An app on the same port lets `openAppPage` reuse a page with compiled scripts.
+ */
 const releasedPorts: number[] = [];
 
 async function pickPort(): Promise<number> {
@@ -38,20 +39,21 @@ async function pickPort(): Promise<number> {
 }
 
 /**
- * Starts the app.
+ * Starts `zooscope serve` and waits until it is ready.
  *
- * @param connect opened at the start; null: as on a fresh machine, with an embedded server and the sample tree
- * @param profile over the defaults of what is opened
- * @param earlierHome of an app that has ended; `stop` does not remove it
+ * @param connect The connect string to open at startup. With null, the app creates a local ensemble with the sample
+ *   tree, as on a first run.
+ * @param profile Overrides for the profile that is opened at startup.
+ * @param existingHome The data directory of an earlier app to reuse. `stop` does not remove it.
  */
-export async function startApp(
+export async function startWebApp(
   connect: string | null,
   profile: Partial<ProfileDraft> = {},
-  earlierHome?: string,
-): Promise<WebApp> {
-  const home = earlierHome ?? temporaryDirectory();
+  existingHome?: string,
+): Promise<WebAppProcess> {
+  const home = existingHome ?? createTemporaryDirectory();
   const port = await pickPort();
-  const run = zooscope(home, ['serve', '--port', String(port), ...(connect === null ? [] : ['--connect', connect])]);
+  const run = spawnCli(home, ['serve', '--port', String(port), ...(connect === null ? [] : ['--connect', connect])]);
   void run.ended.then(() => releasedPorts.push(port));
   const apis: Api[] = [];
   const end = async (): Promise<number | string> => {
@@ -61,28 +63,28 @@ export async function startApp(
   };
   const url = await vi.waitFor(
     () => {
-      const address = addressIn(run.out());
+      const address = parsePrintedUrl(run.out());
       expect(address, run.err()).toBeDefined();
       return address as string;
     },
     { timeout: 60_000, interval: 20 },
   );
   if (connect === null) {
-    // It is answered when the servers of a first start are ready.
-    const api = await enter(url);
+    // On a first run, this call returns only when the local servers are ready.
+    const api = await connectApi(url);
     await api.call('app.info', {});
     api.close();
   }
   if (Object.keys(profile).length > 0) {
-    const api = await enter(url);
-    const [made] = await api.call('profiles.list', {});
-    if (made !== undefined)
+    const api = await connectApi(url);
+    const [startupProfile] = await api.call('profiles.list', {});
+    if (startupProfile !== undefined)
       await api.call('profiles.save', {
         ...PROFILE_DEFAULTS,
         auth: [],
-        name: made.name,
-        connectString: made.connectString,
-        id: made.id,
+        name: startupProfile.name,
+        connectString: startupProfile.connectString,
+        id: startupProfile.id,
         ...profile,
       });
     api.close();
@@ -91,9 +93,9 @@ export async function startApp(
     url,
     home,
     pid: run.child.pid ?? 0,
-    printed: () => run.out() + run.err(),
+    getOutput: () => run.out() + run.err(),
     async api() {
-      const api = await enter(url);
+      const api = await connectApi(url);
       apis.push(api);
       return api;
     },
@@ -105,12 +107,12 @@ export async function startApp(
     },
     async stop() {
       await end();
-      if (earlierHome === undefined) removeTemporaryDirectory(home);
+      if (existingHome === undefined) removeTemporaryDirectory(home);
     },
   };
 }
 
-async function enter(url: string): Promise<Api> {
-  const page = await enterWeb(url);
-  return createApi(webSocketLink(linkOptions(url, () => page)));
+async function connectApi(url: string): Promise<Api> {
+  const page = await logInToWebHost(url);
+  return createApi(createWebSocketLink(createWebSocketLinkOptions(url, () => page)));
 }

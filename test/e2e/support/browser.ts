@@ -1,4 +1,4 @@
-/** Chromium without a window, and pages of the app in it. */
+/** Launches headless Chromium and opens pages of the app in it. */
 
 import { mkdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,15 +7,15 @@ import { fileURLToPath } from 'node:url';
 import { chromium, type Browser, type Page } from 'playwright-core';
 import { afterEach } from 'vitest';
 import type { Api } from '../../../src/app/view/api/api-client.ts';
-import { temporaryDirectory } from '../../support/process-guard.ts';
-import { requireParts } from '../../support/requirements.ts';
+import { createTemporaryDirectory } from '../../support/process-guard.ts';
+import { requirePrerequisites } from '../../support/requirements.ts';
 
-const FEATURES_OFF = [
-  // For each window Chromium prepares the popup of its address bar, which takes a second of processor time.
+const DISABLED_FEATURES = [
+  // Chromium prepares the address bar's popup for each window, which takes a second of CPU time.
   'WebUIOmniboxPopup',
   'WebUIOmniboxAimPopup',
   'WebUIOmniboxFullPopup',
-  // Playwright's own, since only the last such list counts.
+  // Playwright's own list is repeated here, because only the last `--disable-features` argument takes effect.
   'AvoidUnnecessaryBeforeUnloadCheckSync',
   'DestroyProfileOnBrowserClose',
   'HttpsUpgrades',
@@ -40,7 +40,7 @@ const V8_FLAGS = [
   '--max-semi-space-size=64',
   '--initial-old-space-size=256',
 ];
-const ARGS = [
+const CHROMIUM_ARGS = [
   '--no-sandbox',
   '--disable-gpu',
   '--disable-software-rasterizer',
@@ -50,46 +50,47 @@ const ARGS = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
-  `--disable-features=${FEATURES_OFF.join()}`,
+  `--disable-features=${DISABLED_FEATURES.join()}`,
 ];
 /** The page events that tests listen to. Their listeners are removed before a page is reused. */
 const TEST_EVENTS = ['console', 'pageerror', 'request', 'websocket'];
 /** The environment before any test has changed it, because the browser may outlive that test. */
 const ENV = { ...process.env };
-const SHOTS = fileURLToPath(new URL('../../../out/screenshots', import.meta.url));
+const SCREENSHOT_DIRECTORY = fileURLToPath(new URL('../../../out/screenshots', import.meta.url));
 
-export interface PageOptions {
+export interface AppPageOptions {
   readonly theme?: 'light' | 'dark';
   readonly width?: number;
   readonly height?: number;
 }
 
-export interface OpenPage {
+export interface AppPage {
   readonly page: Page;
-  /** What the browser complained about: script errors, refused resources. */
+  /** The errors and warnings from the browser console, such as script errors and blocked resources. */
   readonly complaints: readonly string[];
   close(): Promise<void>;
 }
 
 /** Starts a separate browser for a test that manages contexts itself. The caller closes it. */
 export function launchBrowser(): Promise<Browser> {
-  return chromium.launch({ executablePath: requireParts('chromium').chromium.executable, args: ARGS, env: ENV });
+  return chromium.launch({ executablePath: requirePrerequisites('chromium').chromium.executable, args: CHROMIUM_ARGS, env: ENV });
 }
 
 let sharedBrowser: Browser | undefined;
 /**
- * The most recently closed page. Its renderer process still holds the compiled view and editor, which makes the next
- * load from the same origin three times cheaper. `startApp` reuses its port for this reason.
+ * The most recently closed page. Its renderer process still holds the compiled UI and editor, which makes the next load
+ * from the same origin three times cheaper. `startWebApp` reuses its port for this reason.
  */
 let idlePage: Page | undefined;
-const openPages = new Set<OpenPage>();
+const openPages = new Set<AppPage>();
 
-/** The browser behind `openPage`. It exits with the test process, when its pipe closes. */
+/** Returns the browser that `openAppPage` uses. It exits with the test process, when its pipe closes. */
 async function getSharedBrowser(): Promise<Browser> {
   if (sharedBrowser?.isConnected() === true) return sharedBrowser;
-  // Vitest kills its workers before Playwright can remove the profile, so the profile goes into a guarded directory.
+  // Vitest kills its workers before Playwright can remove the browser profile, so the profile goes into a temporary
+  // directory that the process guard removes.
   const systemDirectory = tmpdir();
-  process.env['TMPDIR'] = temporaryDirectory();
+  process.env['TMPDIR'] = createTemporaryDirectory();
   try {
     sharedBrowser = await launchBrowser();
   } finally {
@@ -114,7 +115,7 @@ async function acquirePage(origin: string): Promise<Page> {
 async function releasePage(page: Page, origin: string): Promise<void> {
   let pageToClose: Page | undefined = page;
   try {
-    // The app answers with its static 404 page. Going to `about:blank` would end the renderer process.
+    // The app replies with its static 404 page. Going to `about:blank` would end the renderer process.
     await page.goto(`${origin}/idle`, { timeout: 5_000 });
     await page.evaluate(() => {
       localStorage.clear();
@@ -135,7 +136,7 @@ async function releasePage(page: Page, origin: string): Promise<void> {
  * Opens the app with empty storage and clipboard access, in English unless its settings say otherwise.
  * Close the page before stopping the app, so that it can be reused.
  */
-export async function openPage(url: string, options: PageOptions = {}): Promise<OpenPage> {
+export async function openAppPage(url: string, options: AppPageOptions = {}): Promise<AppPage> {
   const { origin } = new URL(url);
   const page = await acquirePage(origin);
   await page.setViewportSize({ width: options.width ?? 1280, height: options.height ?? 800 });
@@ -146,7 +147,7 @@ export async function openPage(url: string, options: PageOptions = {}): Promise<
     if (message.type() === 'error' || message.type() === 'warning') complaints.push(message.text());
   });
   page.on('pageerror', (error) => complaints.push(error.stack ?? error.message));
-  const opened: OpenPage = {
+  const opened: AppPage = {
     page,
     complaints,
     async close() {
@@ -160,40 +161,42 @@ export async function openPage(url: string, options: PageOptions = {}): Promise<
   return opened;
 }
 
-/** Closes every page that `openPage` has returned. */
-export async function closePages(): Promise<void> {
+/** Closes every page that `openAppPage` has returned. */
+export async function closeAppPages(): Promise<void> {
   for (const opened of openPages) await opened.close();
 }
 
-/** Keeps a picture of the page below out/screenshots, when ZOOSCOPE_SHOTS asks for it. */
-export async function shot(page: Page, name: string): Promise<void> {
+/** Saves a screenshot in out/screenshots if ZOOSCOPE_SHOTS is set. */
+export async function captureScreenshot(page: Page, name: string): Promise<void> {
   if (!process.env['ZOOSCOPE_SHOTS']) return;
-  mkdirSync(SHOTS, { recursive: true });
-  await page.screenshot({ path: join(SHOTS, `${name}.png`), animations: 'disabled', caret: 'initial' });
+  mkdirSync(SCREENSHOT_DIRECTORY, { recursive: true });
+  await page.screenshot({ path: join(SCREENSHOT_DIRECTORY, `${name}.png`), animations: 'disabled', caret: 'initial' });
 }
 
-/** The same page in both themes and both languages, each kept as a picture when ZOOSCOPE_SHOTS asks for it. */
-export async function gallery(app: { api(): Promise<Api> }, page: Page, name: string): Promise<void> {
+/** Saves screenshots of the page in both themes and both languages if ZOOSCOPE_SHOTS is set. */
+export async function captureScreenshotVariants(app: { api(): Promise<Api> }, page: Page, name: string): Promise<void> {
   if (!process.env['ZOOSCOPE_SHOTS']) return;
   const api = await app.api();
   for (const language of ['zh-CN', 'en'] as const) {
     for (const theme of ['dark', 'light'] as const) {
       await api.call('settings.set', { theme, language });
       await page.waitForFunction(
-        ([wanted, lang]) =>
-          document.documentElement.dataset['theme'] === wanted && document.documentElement.lang === lang,
+        ([expectedTheme, lang]) =>
+          document.documentElement.dataset['theme'] === expectedTheme && document.documentElement.lang === lang,
         [theme, language] as const,
       );
-      await shot(page, `${name}.${theme}.${language}`);
+      await captureScreenshot(page, `${name}.${theme}.${language}`);
     }
   }
 }
 
-/** Call in a suite: keeps a picture of the page on which a test failed. */
-export function shotWhenFailed(page: () => Page | undefined): void {
+/**
+ * Registers a hook that saves a screenshot after a failed test if ZOOSCOPE_SHOTS is set. Call it inside a `describe`.
+ */
+export function captureScreenshotOnFailure(page: () => Page | undefined): void {
   afterEach(async ({ task }) => {
     if (task.result?.state !== 'fail') return;
-    await shot(page() as Page, `failed ${task.name}`.replaceAll(/[^a-z0-9]+/gi, '-').slice(0, 80)).catch(
+    await captureScreenshot(page() as Page, `failed ${task.name}`.replaceAll(/[^a-z0-9]+/gi, '-').slice(0, 80)).catch(
       () => undefined,
     );
   });

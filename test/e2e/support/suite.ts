@@ -1,4 +1,6 @@
-/** What the suites of troubles share: one Apache server with a witness beside the app, and for each test its own app. */
+/**
+ * A shared fixture for browser tests: one Apache server and one kazoo client per suite, and a new app for each test.
+ */
 
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
@@ -6,28 +8,33 @@ import type { ProfileDraft } from '../../../src/app/contract/connections.ts';
 import { startApacheStandalone } from '../../support/apache.ts';
 import { startKazoo, type KazooClient } from '../../support/kazoo.ts';
 import type { ServerHandle } from '../../support/server-process.ts';
-import type { ServersHandle } from '../../support/server-group.ts';
-import { startApp, type WebApp } from './app.ts';
-import { openPage, shotWhenFailed, type OpenPage, type PageOptions } from './browser.ts';
+import type { ServerGroupHandle } from '../../support/server-group.ts';
+import { startWebApp, type WebAppProcess } from './app.ts';
+import { openAppPage, captureScreenshotOnFailure, type AppPage, type AppPageOptions } from './browser.ts';
 
-export interface Suite {
+export interface BrowserSuite {
   readonly server: ServerHandle;
-  /** Another client on the same server. */
+  /** A kazoo client on the same server, for changing and checking data independently of the app. */
   readonly other: KazooClient;
-  /** Opens the app on the server, or on what stands before it; ends with the test. */
+  /**
+   * Starts an app and opens its page. It connects to the suite's server unless `connect` gives another address, such as
+   * a proxy. Both are closed after the test.
+   */
   open(
     connect?: string,
     profile?: Partial<ProfileDraft>,
-    options?: PageOptions,
-  ): Promise<{ readonly page: Page; readonly app: WebApp }>;
+    options?: AppPageOptions,
+  ): Promise<{ readonly page: Page; readonly app: WebAppProcess }>;
 }
 
-/** Call in a describe. Fails a test on whose page the browser complained. */
-export function useSuite(): Suite {
-  let servers: ServersHandle;
+/**
+ * Sets up the fixture inside a `describe`. A test fails if its page logs an error or warning to the browser console.
+ */
+export function useBrowserSuite(): BrowserSuite {
+  let servers: ServerGroupHandle;
   let other: KazooClient;
-  const apps: WebApp[] = [];
-  const pages: OpenPage[] = [];
+  const apps: WebAppProcess[] = [];
+  const pages: AppPage[] = [];
 
   beforeAll(async () => {
     servers = await startApacheStandalone();
@@ -38,7 +45,7 @@ export function useSuite(): Suite {
     await servers?.stopAll();
   });
   afterEach(async () => {
-    // A page whose app was ended on purpose goes on trying to reach it.
+    // A page keeps trying to reconnect after a test has stopped its app on purpose, so ignore those errors.
     const complaints = pages
       .flatMap((one) => one.complaints)
       .filter((text) => !text.includes('ERR_CONNECTION_REFUSED'));
@@ -46,7 +53,7 @@ export function useSuite(): Suite {
     for (const app of apps.splice(0)) await app.stop();
     expect(complaints).toEqual([]);
   });
-  shotWhenFailed(() => pages.at(-1)?.page);
+  captureScreenshotOnFailure(() => pages.at(-1)?.page);
 
   return {
     get server() {
@@ -56,9 +63,9 @@ export function useSuite(): Suite {
       return other;
     },
     async open(connect = servers.connectString, profile = {}, options = {}) {
-      const app = await startApp(connect, { name: 'orders', ...profile });
+      const app = await startWebApp(connect, { name: 'orders', ...profile });
       apps.push(app);
-      const opened = await openPage(app.url, options);
+      const opened = await openAppPage(app.url, options);
       pages.push(opened);
       return { page: opened.page, app };
     },

@@ -1,47 +1,47 @@
-/** Runs walkthroughs of the lab in a browser, from the first step to the last, on three real servers. */
+/** Runs the Lab's walkthroughs in a browser, from the first step to the last, on three real servers. */
 
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Walkthrough } from '../../../src/features/lab/core/walkthroughs/walkthrough.ts';
-import { startApp, type WebApp } from './app.ts';
-import { closePages, gallery, openPage, shotWhenFailed } from './browser.ts';
+import { startWebApp, type WebAppProcess } from './app.ts';
+import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshotOnFailure } from './browser.ts';
 
 const TEST_MS = 180_000;
 /** The walkthroughs before this index are about replication. Two files share the list, so that they run in parallel. */
-export const FIRST_RECIPE_INDEX = 6;
+export const FIRST_RECIPE_WALKTHROUGH_INDEX = 6;
 
 /** Registers one test per walkthrough. Call it inside a `describe`. */
-export function testWalkthroughs(walkthroughs: readonly Walkthrough[]): void {
-  let app: WebApp;
+export function defineWalkthroughTests(walkthroughs: readonly Walkthrough[]): void {
+  let app: WebAppProcess;
   let page: Page;
-  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  const clickButton = (name: string) => page.getByRole('button', { name, exact: true }).click();
   const waitForItem = (list: string, text: string) =>
     page.getByRole('list', { name: list }).getByText(text).first().waitFor();
 
-  shotWhenFailed(() => page);
+  captureScreenshotOnFailure(() => page);
   beforeAll(async () => {
-    app = await startApp(null);
-    ({ page } = await openPage(app.url));
+    app = await startWebApp(null);
+    ({ page } = await openAppPage(app.url));
     page.setDefaultTimeout(45_000);
-    await press('Learn how it works');
-    await press('Open the lab');
+    await clickButton('Learn how it works');
+    await clickButton('Open the lab');
     await page.getByRole('heading', { name: '3 of 3 servers serve' }).waitFor();
   }, TEST_MS);
   afterAll(async () => {
-    await closePages();
+    await closeAppPages();
     await app?.stop();
   });
 
   test.each(walkthroughs.map(({ title, steps }) => [title.en, steps.length] as const))(
-    'walkthrough: %s',
+    'completes the walkthrough: %s',
     async (title, steps) => {
       const pane = page.getByRole('complementary', { name: 'Walkthroughs' });
-      await press(title);
+      await clickButton(title);
       try {
         for (let step = 0; step < steps; step++) {
           await pane.getByRole('radio').first().check();
-          if (title.startsWith('A write') && step === 1) await gallery(app, page, 'lab-walkthrough');
-          await press('Try it');
+          if (title.startsWith('A write') && step === 1) await captureScreenshotVariants(app, page, 'lab-walkthrough');
+          await clickButton('Try it');
           await pane.locator('.verdict').nth(step).or(pane.getByText('Begin again')).first().waitFor();
           expect(await page.locator('.page .error-note').allInnerTexts()).toEqual([]);
         }

@@ -5,7 +5,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { temporaryDirectory } from '../../support/process-guard.ts';
+import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { startProcess, type ProductProcess } from '../support/processes.ts';
 import { installPythonPackages } from '../support/python.ts';
 import { formatZooKeeperConfig } from './cluster.ts';
@@ -36,7 +36,7 @@ export class Chdb {
   static async start(connectString: string): Promise<Chdb> {
     // chDB needs its dependencies only for data frames.
     const environment = await installPythonPackages('chdb', ['--no-deps', `chdb-core==${CHDB_VERSION}`]);
-    const cwd = temporaryDirectory();
+    const cwd = createTemporaryDirectory();
     writeFileSync(join(cwd, 'config.xml'), `<clickhouse>${formatZooKeeperConfig(connectString)}</clickhouse>`);
     const env = { AWS_EC2_METADATA_DISABLED: 'true' };
     return new Chdb(startProcess('chdb', join(environment, 'bin', 'python'), ['-c', DRIVER], { cwd, env }));

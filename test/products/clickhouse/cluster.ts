@@ -3,12 +3,12 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts } from '../../support/ports.ts';
-import { temporaryDirectory } from '../../support/process-guard.ts';
+import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { startProcess, waitFor, type ProductProcess } from '../support/processes.ts';
 
 const SERVER = '/usr/sbin/clickhouse-server';
-export const REPLICAS = ['ch1', 'ch2'] as const;
-export type ReplicaName = (typeof REPLICAS)[number];
+export const CLICKHOUSE_REPLICAS = ['ch1', 'ch2'] as const;
+export type ReplicaName = (typeof CLICKHOUSE_REPLICAS)[number];
 
 export function formatZooKeeperConfig(connectString: string): string {
   const [host, port] = connectString.split(':');
@@ -17,7 +17,7 @@ export function formatZooKeeperConfig(connectString: string): string {
 }
 
 export class ClickHouseCluster {
-  readonly #folder = temporaryDirectory();
+  readonly #folder = createTemporaryDirectory();
   readonly #processes = new Map<ReplicaName, ProductProcess>();
   readonly #connectString: string;
   readonly #ports: readonly number[];
@@ -30,7 +30,7 @@ export class ClickHouseCluster {
 
   static async prepare(connectString: string): Promise<ClickHouseCluster> {
     if (!existsSync(SERVER)) throw new Error(`${SERVER} was not found. On Debian, run: apt install clickhouse-server`);
-    return new ClickHouseCluster(connectString, await freePorts(3 * REPLICAS.length));
+    return new ClickHouseCluster(connectString, await freePorts(3 * CLICKHOUSE_REPLICAS.length));
   }
 
   async start(name: ReplicaName): Promise<void> {
@@ -51,7 +51,7 @@ export class ClickHouseCluster {
   }
 
   async close(): Promise<void> {
-    for (const name of REPLICAS) await this.stop(name, 'SIGKILL');
+    for (const name of CLICKHOUSE_REPLICAS) await this.stop(name, 'SIGKILL');
   }
 
   /** @param settings Query settings in the form of a URL query string. */
@@ -66,19 +66,19 @@ export class ClickHouseCluster {
   /** Returns the rows of system.replicas from all running servers. */
   async listReplicas(): Promise<unknown[]> {
     const columns = 'table, replica_name, is_readonly, queue_size, total_replicas, active_replicas';
-    const running = REPLICAS.filter((name) => this.#processes.get(name)?.isRunning);
+    const running = CLICKHOUSE_REPLICAS.filter((name) => this.#processes.get(name)?.isRunning);
     const replies = running.map((name) => this.sql(name, `SELECT ${columns} FROM system.replicas FORMAT JSON`));
     return (await Promise.all(replies)).flatMap((reply) => (JSON.parse(reply) as { data: unknown[] }).data);
   }
 
   #getPorts(name: ReplicaName) {
-    const [http, tcp, interserver] = this.#ports.slice(3 * REPLICAS.indexOf(name));
+    const [http, tcp, interserver] = this.#ports.slice(3 * CLICKHOUSE_REPLICAS.indexOf(name));
     return { http, tcp, interserver };
   }
 
   #formatConfig(name: ReplicaName): string {
     const { http, tcp, interserver } = this.#getPorts(name);
-    const replicas = REPLICAS.map(
+    const replicas = CLICKHOUSE_REPLICAS.map(
       (each) => `<replica><host>127.0.0.1</host><port>${this.#getPorts(each).tcp}</port></replica>`,
     );
     return `<yandex>

@@ -4,13 +4,13 @@ import { mkdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { resolveClasspath } from '../../support/maven.ts';
 import { compileJava, startJava, type ProductProcess } from '../support/processes.ts';
-import type { Recorder } from '../support/recorder.ts';
+import type { ProductRecorder } from '../support/recorder.ts';
 
 export const HADOOP_VERSION = '3.4.3';
 const FOLDER = 'test/products/hadoop';
 const OPENED_PACKAGES = ['java.lang', 'java.nio', 'java.util', 'sun.nio.ch', 'jdk.internal.misc'];
 
-export interface Launcher {
+export interface HadoopLauncher {
   readonly process: ProductProcess;
   /** The first folder of the classpath. A configuration file in this folder overrides those in the libraries. */
   readonly classes: string;
@@ -21,12 +21,12 @@ export interface Launcher {
 }
 
 /** @param mainClass The name of a Java class whose source is in `folder`. */
-export async function startLauncher(
+export async function startHadoopLauncher(
   name: string,
   libraries: string,
   folder: string,
   mainClass: string,
-): Promise<Launcher> {
+): Promise<HadoopLauncher> {
   const classes = await compileJava(libraries, [`${FOLDER}/CommandLoop.java`, `${folder}/${mainClass}.java`]);
   // The HTTP servers of HDFS need these folders, which the jars lack.
   for (const webApp of ['hdfs', 'journal', 'static']) mkdirSync(join(classes, 'webapps', webApp), { recursive: true });
@@ -58,7 +58,7 @@ export async function startLauncher(
   };
 }
 
-export async function startHadoop(name: string): Promise<Launcher> {
+export async function startHadoop(name: string): Promise<HadoopLauncher> {
   const modules = [
     'common',
     'hdfs',
@@ -68,20 +68,20 @@ export async function startHadoop(name: string): Promise<Launcher> {
     'yarn-client',
   ];
   const libraries = await resolveClasspath(modules.map((each) => `org.apache.hadoop:hadoop-${each}:${HADOOP_VERSION}`));
-  return startLauncher(name, libraries, FOLDER, 'HadoopLauncher');
+  return startHadoopLauncher(name, libraries, FOLDER, 'HadoopLauncher');
 }
 
 /**
  * Returns the commands that the lens currently suggests for a finding, so that a test runs exactly what a user would
  * copy.
  */
-export async function readCommands(recorder: Recorder, code: string): Promise<string[]> {
+export async function readSuggestedCommands(recorder: ProductRecorder, code: string): Promise<string[]> {
   const finding = (await recorder.readLive())?.findings.find((each) => each.code === code);
   if (finding === undefined) throw new Error(`The lens does not report ${code}.`);
   return finding.steps.flatMap(({ command }) => command ?? []);
 }
 
 /** Returns the codes of all findings, including notes. */
-export async function readCodes(recorder: Recorder): Promise<string[]> {
+export async function readFindingCodes(recorder: ProductRecorder): Promise<string[]> {
   return (await recorder.readLive())?.findings.map(({ code }) => code) ?? [];
 }

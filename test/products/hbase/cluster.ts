@@ -2,14 +2,14 @@
 
 import { startApacheStandalone } from '../../support/apache.ts';
 import { resolveClasspath } from '../../support/maven.ts';
-import { temporaryDirectory } from '../../support/process-guard.ts';
-import { startLauncher, type Launcher } from '../hadoop/launcher.ts';
-import { Recorder } from '../support/recorder.ts';
+import { createTemporaryDirectory } from '../../support/process-guard.ts';
+import { startHadoopLauncher, type HadoopLauncher } from '../hadoop/launcher.ts';
+import { ProductRecorder } from '../support/recorder.ts';
 
-export const CLIENT_RETRIES = 9;
+export const HBASE_CLIENT_RETRIES = 9;
 
-export interface HBaseCluster extends Launcher {
-  readonly recorder: Recorder;
+export interface HBaseCluster extends HadoopLauncher {
+  readonly recorder: ProductRecorder;
   readonly connectString: string;
   close(): Promise<void>;
 }
@@ -19,8 +19,8 @@ export async function prepareHBase(version: string): Promise<HBaseCluster> {
   const libraries = await resolveClasspath([`org.apache.hbase:hbase-server:${version}-hadoop3`]);
   const zooKeeper = await startApacheStandalone({ config: { maxSessionTimeout: '90000', maxClientCnxns: '0' } });
   const { connectString } = zooKeeper;
-  const launcher = await startLauncher(`hbase-${version}`, libraries, 'test/products/hbase', 'HBaseLauncher');
-  const folder = temporaryDirectory();
+  const launcher = await startHadoopLauncher(`hbase-${version}`, libraries, 'test/products/hbase', 'HBaseLauncher');
+  const folder = createTemporaryDirectory();
   await launcher.configure({
     'hbase.tmp.dir': folder,
     'hbase.rootdir': `file://${folder}/data`,
@@ -43,10 +43,10 @@ export async function prepareHBase(version: string): Promise<HBaseCluster> {
     'hbase.regionserver.metahandler.count': 6,
     'hbase.hregion.memstore.mslab.enabled': false,
     'hbase.netty.worker.count': 1,
-    'hbase.client.retries.number': CLIENT_RETRIES,
+    'hbase.client.retries.number': HBASE_CLIENT_RETRIES,
     'replication.source.maxretriesmultiplier': 3,
   });
-  const recorder = await Recorder.open({
+  const recorder = await ProductRecorder.open({
     connectString,
     product: `HBase ${version}`,
     name: 'hbase',

@@ -6,17 +6,17 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { resolveClasspath } from '../../support/maven.ts';
 import { freePorts } from '../../support/ports.ts';
-import { temporaryDirectory } from '../../support/process-guard.ts';
+import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { compileLauncher, startCommandJvm, type CommandJvm } from '../support/command-jvm.ts';
 
 export const KAFKA_VERSION = '3.9.1';
 export const BROKER_IDS = [1, 2, 3];
-export const CONTROLLER_ID = 3000;
+export const KRAFT_CONTROLLER_ID = 3000;
 
-export type Properties = Readonly<Record<string, string | number | boolean | undefined>>;
+export type KafkaProperties = Readonly<Record<string, string | number | boolean | undefined>>;
 
 /** Small thread pools and buffers keep three brokers cheap. A small fetch size makes replication throttles effective. */
-const COMMON_PROPERTIES: Properties = {
+const COMMON_PROPERTIES: KafkaProperties = {
   'zookeeper.session.timeout.ms': 30_000,
   'auto.leader.rebalance.enable': false,
   'auto.create.topics.enable': false,
@@ -33,7 +33,7 @@ const COMMON_PROPERTIES: Properties = {
 };
 
 export class KafkaCluster {
-  readonly folder = temporaryDirectory();
+  readonly folder = createTemporaryDirectory();
   readonly jvm: CommandJvm;
   readonly #classpath: string;
   readonly #zookeeper: string;
@@ -63,7 +63,7 @@ export class KafkaCluster {
   }
 
   address(id: number): string {
-    return `127.0.0.1:${this.#ports[id === CONTROLLER_ID ? 0 : id]}`;
+    return `127.0.0.1:${this.#ports[id === KRAFT_CONTROLLER_ID ? 0 : id]}`;
   }
 
   logDir(id: number): string {
@@ -71,8 +71,8 @@ export class KafkaCluster {
   }
 
   /** Writes a server.properties and returns its path. An undefined override removes the property. */
-  writeProperties(id: number, overrides: Properties = {}): string {
-    const properties: Properties = {
+  writeProperties(id: number, overrides: KafkaProperties = {}): string {
+    const properties: KafkaProperties = {
       ...COMMON_PROPERTIES,
       'broker.id': id,
       listeners: `PLAINTEXT://${this.address(id)}`,
@@ -86,7 +86,7 @@ export class KafkaCluster {
     return file;
   }
 
-  async start(id: number, overrides: Properties = {}, jvm = this.jvm): Promise<void> {
+  async start(id: number, overrides: KafkaProperties = {}, jvm = this.jvm): Promise<void> {
     await jvm.run('start', id, this.writeProperties(id, overrides));
   }
 

@@ -5,13 +5,13 @@ import { chownSync, cpSync, existsSync, mkdirSync, readdirSync, writeFileSync } 
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { freePorts } from '../../support/ports.ts';
-import { temporaryDirectory } from '../../support/process-guard.ts';
+import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { startProcess, type ProductProcess } from '../support/processes.ts';
 import { installPythonPackages } from '../support/python.ts';
 
 export const PATRONI_VERSION = '4.1.5';
-export const MEMBERS = ['pg1', 'pg2', 'pg3'] as const;
-export type MemberName = (typeof MEMBERS)[number];
+export const PATRONI_MEMBERS = ['pg1', 'pg2', 'pg3'] as const;
+export type PatroniMemberName = (typeof PATRONI_MEMBERS)[number];
 
 const POSTGRESQL_FOLDER = '/usr/lib/postgresql';
 
@@ -32,8 +32,8 @@ function findUnprivilegedUser(): { uid: number; gid: number } | undefined {
 export class PatroniCluster {
   readonly #binaries = findPostgresBinaries();
   readonly #user = findUnprivilegedUser();
-  readonly #folder = temporaryDirectory();
-  readonly #processes = new Map<MemberName, ProductProcess>();
+  readonly #folder = createTemporaryDirectory();
+  readonly #processes = new Map<PatroniMemberName, ProductProcess>();
   readonly #connectString: string;
   readonly #ports: readonly number[];
   #starts = 0;
@@ -44,7 +44,7 @@ export class PatroniCluster {
   }
 
   static async prepare(connectString: string): Promise<PatroniCluster> {
-    const cluster = new PatroniCluster(connectString, await freePorts(2 * MEMBERS.length));
+    const cluster = new PatroniCluster(connectString, await freePorts(2 * PATRONI_MEMBERS.length));
     const folder = cluster.#folder;
     const packages = [`patroni[zookeeper,psycopg2-binary]==${PATRONI_VERSION}`];
     // The cache is in a home folder, which the user postgres may not be able to read.
@@ -60,12 +60,12 @@ export class PatroniCluster {
     return cluster;
   }
 
-  dataFolder(name: MemberName): string {
+  dataFolder(name: PatroniMemberName): string {
     return join(this.#folder, name);
   }
 
   /** @param settings Additional top-level settings for patroni.yml. */
-  start(name: MemberName, settings: object = {}): ProductProcess {
+  start(name: PatroniMemberName, settings: object = {}): ProductProcess {
     const configFile = join(this.#folder, `${name}.yml`);
     writeFileSync(configFile, JSON.stringify({ ...this.#createConfig(name), ...settings }));
     const python = join(this.#folder, 'venv', 'bin', 'python');
@@ -79,7 +79,7 @@ export class PatroniCluster {
     return member;
   }
 
-  async stop(...names: MemberName[]): Promise<void> {
+  async stop(...names: PatroniMemberName[]): Promise<void> {
     for (const name of names) await this.#processes.get(name)?.stop();
   }
 
@@ -107,13 +107,13 @@ export class PatroniCluster {
     return JSON.parse(await this.shell('patronictl list -f json')) as Record<string, string | number>[];
   }
 
-  async pgCtl(name: MemberName, ...args: string[]): Promise<void> {
+  async pgCtl(name: PatroniMemberName, ...args: string[]): Promise<void> {
     await promisify(execFile)(join(this.#binaries, 'pg_ctl'), ['-D', this.dataFolder(name), ...args], this.#options);
   }
 
   /** Runs SQL on one member, or by default on whichever member accepts writes. */
-  async sql(statement: string, name?: MemberName, timeoutMs = 60_000): Promise<string> {
-    const ports = (name === undefined ? MEMBERS : [name]).map((each) => this.#ports[MEMBERS.indexOf(each)]);
+  async sql(statement: string, name?: PatroniMemberName, timeoutMs = 60_000): Promise<string> {
+    const ports = (name === undefined ? PATRONI_MEMBERS : [name]).map((each) => this.#ports[PATRONI_MEMBERS.indexOf(each)]);
     const hosts = ports.map((port) => `127.0.0.1:${port}`).join(',');
     const url = `postgresql://postgres@${hosts}/postgres?target_session_attrs=${name ? 'any' : 'read-write'}`;
     const options = { ...this.#options, timeout: timeoutMs };
@@ -134,10 +134,10 @@ export class PatroniCluster {
     return { ...this.#user, cwd: this.#folder, env };
   }
 
-  #createConfig(name: MemberName): object {
-    const index = MEMBERS.indexOf(name);
+  #createConfig(name: PatroniMemberName): object {
+    const index = PATRONI_MEMBERS.indexOf(name);
     const database = `127.0.0.1:${this.#ports[index]}`;
-    const api = `127.0.0.1:${this.#ports[MEMBERS.length + index]}`;
+    const api = `127.0.0.1:${this.#ports[PATRONI_MEMBERS.length + index]}`;
     return {
       scope: 'orders',
       name,

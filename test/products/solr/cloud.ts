@@ -8,12 +8,12 @@ import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { resolveClasspath } from '../../support/maven.ts';
 import { freePorts } from '../../support/ports.ts';
-import { temporaryDirectory } from '../../support/process-guard.ts';
+import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { compileLauncher, startCommandJvm, type CommandJvm } from '../support/command-jvm.ts';
 import { runJava } from '../support/processes.ts';
 
 export const SOLR_VERSION = '9.10.0';
-export const CONFIG_FOLDER = resolve('test/products/solr/config');
+export const SOLR_CONFIG_FOLDER = resolve('test/products/solr/config');
 const NODE_COUNT = 4;
 
 interface ReplicaStatus {
@@ -33,7 +33,7 @@ interface SolrResponse {
 
 export class SolrCloud {
   readonly jvm: CommandJvm;
-  readonly #folder = temporaryDirectory();
+  readonly #folder = createTemporaryDirectory();
   readonly #classpath: string;
   readonly #zookeeper: string;
   readonly #ports: readonly number[];
@@ -62,7 +62,7 @@ export class SolrCloud {
     return startCommandJvm(name, this.#classpath, [
       `-DzkHost=${this.#zookeeper}`,
       `-DzkClientTimeout=${sessionTimeoutMs}`,
-      `-Dsolr.default.confdir=${CONFIG_FOLDER}`,
+      `-Dsolr.default.confdir=${SOLR_CONFIG_FOLDER}`,
       `-Dsolr.install.dir=${this.#folder}`,
       'SolrLauncher',
     ]);

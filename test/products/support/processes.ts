@@ -6,7 +6,7 @@ import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { guardProcess, temporaryDirectory } from '../../support/process-guard.ts';
+import { guardProcess, createTemporaryDirectory } from '../../support/process-guard.ts';
 
 const LOG_FOLDER = resolve('out/product-logs');
 /** These JVMs are short-lived and share few cores, so start-up time matters more than peak speed. */
@@ -99,7 +99,7 @@ export async function runJava(classpath: string, args: readonly string[]): Promi
 
 /** Compiles launchers once, and returns the folder to add to the classpath. */
 export async function compileJava(classpath: string, sources: readonly string[]): Promise<string> {
-  const folder = temporaryDirectory();
+  const folder = createTemporaryDirectory();
   const jvmOptions = JVM_OPTIONS.map((option) => `-J${option}`);
   await promisify(execFile)('javac', [...jvmOptions, '-proc:none', '-cp', classpath, '-d', folder, ...sources]);
   return folder;

@@ -3,11 +3,11 @@
 import type { LensFinding, LensReport } from '../../../src/features/lenses/contract.ts';
 import type { ZooKeeper } from '../../../src/hosts/library/client.ts';
 import type { Lens } from '../../../src/features/lenses/core/kit/lens.ts';
-import { BOUNDS, Reader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
-import { readProduct } from '../../../src/features/lenses/core/read.ts';
-import { createCancel } from '../../../src/core/tasks/cancel.ts';
+import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
+import { readLensReport } from '../../../src/features/lenses/core/read.ts';
+import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
 
-export interface ReadingOptions {
+export interface ReadLensOptions {
   /** The lens reads the current znodes as if they had stayed unchanged for this long. */
   readonly afterMs?: number;
   readonly owners?: LensSource['owners'];
@@ -17,26 +17,26 @@ export function readLens(
   client: ZooKeeper,
   lens: Lens,
   root: string,
-  { afterMs = 0, owners = () => Promise.resolve(new Map()) }: ReadingOptions = {},
+  { afterMs = 0, owners = () => Promise.resolve(new Map()) }: ReadLensOptions = {},
 ): Promise<LensReport | null> {
   const source: LensSource = {
     stat: async (path) => (await client.exists(path)).stat,
-    names: async (path) => (await client.getChildren(path)).children,
+    listChildren: async (path) => (await client.getChildren(path)).children,
     read: (path) => client.getData(path),
     owners,
     hasEphemerals: true,
     atMs: Date.now() + afterMs,
-    signal: createCancel().signal,
+    signal: createCancelSource().signal,
   };
-  return readProduct(new Reader(source, BOUNDS.first), lens, root);
+  return readLensReport(new LensReader(source, LENS_READ_BUDGETS.first), lens, root);
 }
 
-export function findByCode(report: LensReport | null, code: string): LensFinding {
+export function getFindingByCode(report: LensReport | null, code: string): LensFinding {
   const finding = report?.findings.find((each) => each.code === code);
   if (finding) return finding;
   throw new Error(`The lens reports no ${code}, only: ${report?.findings.map((each) => each.code).join(', ')}.`);
 }
 
 /** Returns the commands that a finding suggests, in order. */
-export const listCommands = (report: LensReport | null, code: string): string[] =>
-  findByCode(report, code).steps.flatMap(({ command }) => command ?? []);
+export const listCommandsOfFinding = (report: LensReport | null, code: string): string[] =>
+  getFindingByCode(report, code).steps.flatMap(({ command }) => command ?? []);

@@ -5,24 +5,24 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { expect } from 'vitest';
 import type { LensReport } from '../../../src/features/lenses/contract.ts';
 import { connect, type ZooKeeper } from '../../../src/hosts/library/client.ts';
-import { BUILT_IN } from '../../../src/features/lenses/core/built-in.ts';
-import { BOUNDS, Reader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
-import { readProduct } from '../../../src/features/lenses/core/read.ts';
-import { isAnswer } from '../../../src/core/model/errors.ts';
+import { BUILT_IN_LENSES } from '../../../src/features/lenses/core/built-in.ts';
+import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
+import { readLensReport } from '../../../src/features/lenses/core/read.ts';
+import { isKeeperError } from '../../../src/core/model/errors.ts';
 import { joinPath } from '../../../src/core/model/zpath.ts';
-import { createCancel } from '../../../src/core/tasks/cancel.ts';
+import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
 import { listProblems } from '../../support/products/problems.ts';
 import {
   RECORDINGS_FOLDER,
-  sourceOf,
-  toScene,
+  createFixtureLensSource,
+  toTreeFixture,
   type RecordedZnode,
   type RecordingHeader,
 } from '../../support/products/scene.ts';
 
 const POLL_INTERVAL_MS = 500;
 
-export interface RecorderOptions {
+export interface ProductRecorderOptions {
   readonly connectString: string;
   /** The product's name and version, such as `Kafka 3.9.2`. */
   readonly product: string;
@@ -34,17 +34,17 @@ export interface RecorderOptions {
   readonly paths?: readonly string[];
 }
 
-export class Recorder {
+export class ProductRecorder {
   readonly client: ZooKeeper;
-  readonly #options: RecorderOptions;
+  readonly #options: ProductRecorderOptions;
 
-  private constructor(client: ZooKeeper, options: RecorderOptions) {
+  private constructor(client: ZooKeeper, options: ProductRecorderOptions) {
     this.client = client;
     this.#options = options;
   }
 
-  static async open(options: RecorderOptions): Promise<Recorder> {
-    return new Recorder(await connect(options.connectString), options);
+  static async open(options: ProductRecorderOptions): Promise<ProductRecorder> {
+    return new ProductRecorder(await connect(options.connectString), options);
   }
 
   close(): Promise<void> {
@@ -55,13 +55,13 @@ export class Recorder {
   readLive(): Promise<LensReport | null> {
     return this.#readReport({
       stat: async (path) => (await this.client.exists(path)).stat,
-      names: async (path) => (await this.client.getChildren(path)).children,
+      listChildren: async (path) => (await this.client.getChildren(path)).children,
       read: (path) => this.client.getData(path),
       owners: () => Promise.resolve(new Map()),
       hasEphemerals: true,
       atMs: Date.now(),
       sleep: delay,
-      signal: createCancel().signal,
+      signal: createCancelSource().signal,
     });
   }
 
@@ -98,7 +98,7 @@ export class Recorder {
     const atMs = Date.now();
     const expected = lens && { lens: lens.id, root: lens.root, findings: findings.toSorted() };
     if (expected) {
-      const report = await this.#readReport(sourceOf(toScene(znodes, atMs)));
+      const report = await this.#readReport(createFixtureLensSource(toTreeFixture(znodes, atMs)));
       expect(listProblems(report), `the findings for ${scenario}`).toEqual(expected.findings);
     }
     const header: RecordingHeader<unknown> = { atMs, product, ...(expected && { expected }), says };
@@ -108,9 +108,9 @@ export class Recorder {
 
   #readReport(source: LensSource): Promise<LensReport | null> {
     const options = this.#options.lens;
-    const lens = BUILT_IN.find(({ id }) => id === options?.id);
+    const lens = BUILT_IN_LENSES.find(({ id }) => id === options?.id);
     if (options === undefined || lens === undefined) throw new Error(`${this.#options.product} has no lens.`);
-    return readProduct(new Reader(source, BOUNDS.first), lens, options.root);
+    return readLensReport(new LensReader(source, LENS_READ_BUDGETS.first), lens, options.root);
   }
 
   async #readSubtree(path: string, sessions: Map<bigint, number>): Promise<RecordedZnode[]> {
@@ -129,7 +129,7 @@ export class Recorder {
         ...below.flat(),
       ];
     } catch (error) {
-      if (isAnswer(error, 'NoNode')) return [];
+      if (isKeeperError(error, 'NoNode')) return [];
       throw error;
     }
   }

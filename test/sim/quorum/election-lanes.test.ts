@@ -4,34 +4,34 @@
  */
 
 import { expect, test } from 'vitest';
-import { marksOf } from '../../../src/features/lab/core/timeline/marks.ts';
-import type { LabEvent, VotedFor } from '../../../src/core/model/server-events.ts';
-import { formatId } from '../../../src/core/model/zxid.ts';
-import { decodeNotification, STATE } from '../../../src/core/wire/quorum/notification.ts';
-import { ElectionWorld } from './election-world.ts';
+import { buildTimelineMarks } from '../../../src/features/lab/core/timeline/marks.ts';
+import type { LabEvent, VoteSummary } from '../../../src/core/model/server-events.ts';
+import { formatHexId } from '../../../src/core/model/zxid.ts';
+import { decodeElectionNotification, PEER_STATE } from '../../../src/core/wire/quorum/notification.ts';
+import { ElectionSimulation } from './election-world.ts';
 
 const SEEDS = 60;
 
-function witnessed(seed: number) {
+function runObservedElection(seed: number) {
   const events: LabEvent[] = [];
-  const stood = new Set<string>();
-  const written: (VotedFor & { server: number; round: number; settled: boolean })[] = [];
-  const world = new ElectionWorld({
+  const candidates = new Set<string>();
+  const written: (VoteSummary & { server: number; round: number; settled: boolean })[] = [];
+  const world = new ElectionSimulation({
     seed,
     witness: (sid) => ({
       event: (event) => void events.push({ ...event, server: Number(sid), at: events.length, seq: events.length }),
-      stands: ({ lastZxid, currentEpoch }) => void stood.add([sid, currentEpoch, formatId(lastZxid)].join()),
-      writes(bytes) {
+      onCandidacy: ({ lastZxid, currentEpoch }) => void candidates.add([sid, currentEpoch, formatHexId(lastZxid)].join()),
+      onWrite(bytes) {
         // An initial message starts with a negative protocol version, and a notification starts with its length.
         if (bytes[0] !== 0) return;
-        const { leader, zxid, peerEpoch, round, state } = decodeNotification(bytes.subarray(4));
+        const { leader, zxid, peerEpoch, round, state } = decodeElectionNotification(bytes.subarray(4));
         written.push({
           server: Number(sid),
           leader: Number(leader),
-          zxid: formatId(zxid),
+          zxid: formatHexId(zxid),
           epoch: Number(peerEpoch),
           round: Number(round),
-          settled: state !== STATE.looking,
+          settled: state !== PEER_STATE.looking,
         });
       },
     }),
@@ -43,7 +43,7 @@ function witnessed(seed: number) {
   return {
     seed: `seed ${seed}`,
     events,
-    stood,
+    stood: candidates,
     written,
     voters,
     trace: world.trace.join('\n'),
@@ -51,8 +51,8 @@ function witnessed(seed: number) {
   };
 }
 
-const runs = Array.from({ length: SEEDS }, (_, at) => witnessed(at + 1));
-const candidate = ({ leader, epoch, zxid }: VotedFor): string => [leader, epoch, zxid].join();
+const runs = Array.from({ length: SEEDS }, (_, at) => runObservedElection(at + 1));
+const toCandidateKey = ({ leader, epoch, zxid }: VoteSummary): string => [leader, epoch, zxid].join();
 
 test('the elected events match the leaders in the trace, and each has a quorum of supporters', () => {
   for (const { seed, events, trace, voters } of runs) {
@@ -69,19 +69,19 @@ test('the elected events match the leaders in the trace, and each has a quorum o
 });
 
 test('every vote on the wire has an event, and every vote event names a state that was on a server’s disk', () => {
-  const ballot = (vote: VotedFor & { server: number; round: number }): string =>
-    [vote.server, vote.round, candidate(vote)].join();
-  for (const { seed, events, votes, written, stood, voters } of runs) {
-    const told = new Set(votes.map(ballot));
+  const toBallotKey = (vote: VoteSummary & { server: number; round: number }): string =>
+    [vote.server, vote.round, toCandidateKey(vote)].join();
+  for (const { seed, events, votes, written, stood: candidates, voters } of runs) {
+    const reported = new Set(votes.map(toBallotKey));
     // A server answers an observer with the last election result, in a message that looks like a vote.
     if (events.every(({ server }) => voters.has(server)))
       expect(
-        written.filter((each) => !each.settled && !told.has(ballot(each))),
+        written.filter((each) => !each.settled && !reported.has(toBallotKey(each))),
         seed,
       ).toEqual([]);
     expect(
       votes.filter(
-        (vote) => !voters.has(vote.server) || !stood.has(candidate(vote)) || !stood.has(candidate(vote.over ?? vote)),
+        (vote) => !voters.has(vote.server) || !candidates.has(toCandidateKey(vote)) || !candidates.has(toCandidateKey(vote.over ?? vote)),
       ),
       seed,
     ).toEqual([]);
@@ -90,7 +90,7 @@ test('every vote on the wire has an event, and every vote event names a state th
 
 test('each vote event gives the correct reason for the vote', () => {
   for (const { seed, votes } of runs) {
-    const untrue = votes.filter(({ why, over, server, leader, epoch, zxid }) => {
+    const incorrect = votes.filter(({ why, over, server, leader, epoch, zxid }) => {
       if (over === undefined) return why !== 'own' || leader !== server;
       if (why === 'epoch') return epoch <= over.epoch;
       return (
@@ -98,7 +98,7 @@ test('each vote event gives the correct reason for the vote', () => {
         (why === 'zxid' ? BigInt(zxid) <= BigInt(over.zxid) : zxid !== over.zxid || leader <= over.leader)
       );
     });
-    expect(untrue, seed).toEqual([]);
+    expect(incorrect, seed).toEqual([]);
   }
   expect(new Set(runs.flatMap(({ votes }) => votes.map(({ why }) => why)))).toEqual(
     new Set(['own', 'epoch', 'zxid', 'id']),
@@ -112,7 +112,7 @@ test('a vote arrow is shown as delivered only if its sender wrote that vote', ()
         [leader, ''].map((named) => [server, named, round, settled].join()),
       ),
     );
-    const arrows = marksOf(events, {}).flatMap(({ event, arrival }) =>
+    const arrows = buildTimelineMarks(events, {}).flatMap(({ event, arrival }) =>
       event.kind === 'sent' && arrival !== undefined ? [event] : [],
     );
     expect(arrows.length, seed).toBeGreaterThan(5);
@@ -126,7 +126,7 @@ test('a vote arrow is shown as delivered only if its sender wrote that vote', ()
 test('an “I vote for” label always names the candidate that the server currently votes for', () => {
   for (const { seed, events } of runs) {
     const votesFor = new Map<number, number>();
-    const untrue = events.filter((event) => {
+    const incorrect = events.filter((event) => {
       if (event.kind === 'vote') votesFor.set(event.server, event.leader);
       return (
         event.kind === 'sent' &&
@@ -135,6 +135,6 @@ test('an “I vote for” label always names the candidate that the server curre
         event.leader !== votesFor.get(event.server)
       );
     });
-    expect(untrue, seed).toEqual([]);
+    expect(incorrect, seed).toEqual([]);
   }
 });

@@ -5,29 +5,29 @@
  */
 
 import { silentLogger } from '../../../src/core/base/logger.ts';
-import { ElectionPeer, type ElectionInput } from '../../../src/server/replication/election/election-peer.ts';
-import type { Outcome } from '../../../src/server/replication/election/election-effects.ts';
-import type { Standing } from '../../../src/server/replication/election/fast-leader-election.ts';
-import type { Memberships } from '../../../src/server/replication/election/memberships.ts';
-import type { NetworkEffect } from '../../../src/server/replication/election/network.ts';
-import type { Membership } from '../../../src/server/replication/quorum/membership.ts';
-import type { EventSink } from '../../../src/core/model/server-events.ts';
-import type { Scheduler } from './scheduler.ts';
-import type { SimHandler, SimNetwork, SimSocket } from './sim-network.ts';
+import { ElectionStateMachine, type ElectionInput } from '../../../src/server/replication/election/election-peer.ts';
+import type { ElectionOutcome } from '../../../src/server/replication/election/election-effects.ts';
+import type { LocalHistoryState } from '../../../src/server/replication/election/fast-leader-election.ts';
+import type { ActiveAndPendingConfigs } from '../../../src/server/replication/election/memberships.ts';
+import type { ElectionNetworkEffect } from '../../../src/server/replication/election/network.ts';
+import type { EnsembleMembership } from '../../../src/server/replication/quorum/membership.ts';
+import type { ServerEventSink } from '../../../src/core/model/server-events.ts';
+import type { SimScheduler } from './scheduler.ts';
+import type { SimSocketHandler, SimNetwork, SimSocket } from './sim-network.ts';
 
 /**
  * Receives a server's Lab events and, independently, what the server actually does, so that a test can compare the two.
  */
-export interface Witness {
-  readonly event: EventSink;
-  stands(standing: Standing): void;
-  writes(bytes: Uint8Array): void;
+export interface ElectionObserver {
+  readonly event: ServerEventSink;
+  onCandidacy(candidateState: LocalHistoryState): void;
+  onWrite(bytes: Uint8Array): void;
 }
 
 export interface ElectionNodeOptions {
-  readonly witness?: Witness | undefined;
+  readonly witness?: ElectionObserver | undefined;
   readonly sid: bigint;
-  readonly memberships: Memberships;
+  readonly memberships: ActiveAndPendingConfigs;
   /** The speed of the server's clock. 1 is an accurate clock. */
   readonly clockRate: number;
   readonly reconfigEnabled: boolean;
@@ -35,16 +35,16 @@ export interface ElectionNodeOptions {
 }
 
 export interface ElectionNodeEvents {
-  onOutcome(outcome: Outcome): void;
-  onAdopted(membership: Membership): void;
+  onOutcome(outcome: ElectionOutcome): void;
+  onAdopted(membership: EnsembleMembership): void;
 }
 
 export const ELECTION_PORT = 3888;
-export const hostOf = (sid: bigint): string => `n${sid}`;
+export const toSimHostName = (sid: bigint): string => `n${sid}`;
 
 export class ElectionNode {
-  readonly peer: ElectionPeer;
-  readonly #scheduler: Scheduler;
+  readonly peer: ElectionStateMachine;
+  readonly #scheduler: SimScheduler;
   readonly #network: SimNetwork;
   readonly #options: ElectionNodeOptions;
   readonly #events: ElectionNodeEvents;
@@ -54,13 +54,13 @@ export class ElectionNode {
   #tickAt: number | null = null;
   #cancelTick: () => void = () => undefined;
 
-  constructor(scheduler: Scheduler, network: SimNetwork, options: ElectionNodeOptions, events: ElectionNodeEvents) {
+  constructor(scheduler: SimScheduler, network: SimNetwork, options: ElectionNodeOptions, events: ElectionNodeEvents) {
     this.#scheduler = scheduler;
     this.#network = network;
     this.#options = options;
     this.#events = events;
     const { sid, memberships, reconfigEnabled, maxIntervalMs } = options;
-    this.peer = new ElectionPeer({
+    this.peer = new ElectionStateMachine({
       sid,
       memberships,
       reconfigEnabled,
@@ -69,21 +69,21 @@ export class ElectionNode {
       minIntervalMs: 200,
       logger: silentLogger,
       ...(options.witness === undefined ? {} : { events: options.witness.event }),
-      ownAddresses: [{ host: hostOf(sid), port: ELECTION_PORT }],
+      ownAddresses: [{ host: toSimHostName(sid), port: ELECTION_PORT }],
       connectTimeoutMs: 1_000,
       greetingTimeoutMs: 2_000,
     });
-    network.listen(hostOf(sid), ELECTION_PORT, (socket) => {
+    network.listen(toSimHostName(sid), ELECTION_PORT, (socket) => {
       const link = this.#nextLink++;
       this.#sockets.set(link, socket);
       this.#scheduler.after(0, () => this.#step({ kind: 'accepted', link }));
-      return this.#handler(link);
+      return this.#createHandler(link);
     });
   }
 
-  look(standing: Standing): void {
-    this.#options.witness?.stands(standing);
-    this.#step({ kind: 'look', standing });
+  startElection(candidateState: LocalHistoryState): void {
+    this.#options.witness?.onCandidacy(candidateState);
+    this.#step({ kind: 'look', standing: candidateState });
   }
 
   /** Simulates a crash. Pending timers and network callbacks have no effect afterwards. */
@@ -101,11 +101,11 @@ export class ElectionNode {
     const { network, outcome, adopted } = this.peer.step(input, this.#nowMs());
     if (adopted !== null) this.#events.onAdopted(adopted);
     for (const effect of network) this.#perform(effect);
-    this.#planTick();
+    this.#scheduleTick();
     if (outcome !== null) this.#events.onOutcome(outcome);
   }
 
-  #planTick(): void {
+  #scheduleTick(): void {
     const due = this.peer.deadlineMs;
     if (due === this.#tickAt) return;
     this.#cancelTick();
@@ -117,14 +117,14 @@ export class ElectionNode {
     });
   }
 
-  #perform(effect: NetworkEffect): void {
+  #perform(effect: ElectionNetworkEffect): void {
     switch (effect.kind) {
       case 'connect':
         this.#connect(effect);
         return;
       case 'write': {
         const { link } = effect;
-        this.#options.witness?.writes(effect.bytes);
+        this.#options.witness?.onWrite(effect.bytes);
         this.#sockets.get(link)?.write(effect.bytes);
         this.#scheduler.after(1, () => this.#step({ kind: 'flushed', link }));
         return;
@@ -135,24 +135,24 @@ export class ElectionNode {
     }
   }
 
-  #connect({ sid, addresses, timeoutMs }: Extract<NetworkEffect, { kind: 'connect' }>): void {
+  #connect({ sid, addresses, timeoutMs }: Extract<ElectionNetworkEffect, { kind: 'connect' }>): void {
     const [address] = addresses;
     if (address === undefined) return;
     this.#network.connect(
-      hostOf(this.#options.sid),
+      toSimHostName(this.#options.sid),
       address,
       timeoutMs,
       (socket) => {
         const link = this.#nextLink++;
         this.#sockets.set(link, socket);
         this.#scheduler.after(0, () => this.#step({ kind: 'connected', sid, link }));
-        return this.#handler(link);
+        return this.#createHandler(link);
       },
       () => this.#step({ kind: 'connectFailed', sid }),
     );
   }
 
-  #handler(link: number): SimHandler {
+  #createHandler(link: number): SimSocketHandler {
     return {
       onData: (bytes) => this.#step({ kind: 'data', link, bytes }),
       onClose: () => {

@@ -4,17 +4,17 @@
  * same seed must always give the same run.
  */
 
-import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
-import type { Outcome } from '../../../src/server/replication/election/election-effects.ts';
-import { isGreater } from '../../../src/server/replication/election/vote.ts';
-import { makeMembership, type Membership } from '../../../src/server/replication/quorum/membership.ts';
-import { STATE } from '../../../src/core/wire/quorum/notification.ts';
-import { ELECTION_PORT, ElectionNode, hostOf, type Witness } from './election-node.ts';
-import { MiniLeader, MiniLearner, type Disk } from './mini-zab.ts';
-import { Scheduler } from './scheduler.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
+import type { ElectionOutcome } from '../../../src/server/replication/election/election-effects.ts';
+import { isBetterCandidate } from '../../../src/server/replication/election/vote.ts';
+import { createMembership, type EnsembleMembership } from '../../../src/server/replication/quorum/membership.ts';
+import { PEER_STATE } from '../../../src/core/wire/quorum/notification.ts';
+import { ELECTION_PORT, ElectionNode, toSimHostName, type ElectionObserver } from './election-node.ts';
+import { MiniLeader, MiniLearner, type MiniZabDisk } from './mini-zab.ts';
+import { SimScheduler } from './scheduler.ts';
 import { SimNetwork } from './sim-network.ts';
 
-export interface WorldOptions {
+export interface ElectionSimulationOptions {
   readonly seed: number;
   /**
    * Injects only the faults with these indexes in the plan, which helps to minimize a failing run. By default, all
@@ -23,52 +23,52 @@ export interface WorldOptions {
   readonly onlyFaults?: ReadonlySet<number>;
   /** A deliberate bug to inject, which verifies that the checks detect it. */
   readonly plant?: 'forgetsEpochs' | 'losesTransactions';
-  readonly witness?: (sid: bigint) => Witness;
+  readonly witness?: (sid: bigint) => ElectionObserver;
 }
 
 interface Member {
   readonly sid: bigint;
-  readonly disk: Disk;
+  readonly disk: MiniZabDisk;
   readonly clockRate: number;
   node: ElectionNode | null;
   part: MiniLeader | MiniLearner | null;
 }
 
-const FAULTS_MS = 15_000;
-const QUIET_LIMIT_MS = 120_000;
-const LASTING_MS = 5_000;
+const FAULT_PERIOD_MS = 15_000;
+const RECOVERY_TIMEOUT_MS = 120_000;
+const STABLE_PERIOD_MS = 5_000;
 const PROPOSE_MS = 150;
 
-export class ElectionWorld {
-  readonly scheduler = new Scheduler();
+export class ElectionSimulation {
+  readonly scheduler = new SimScheduler();
   readonly members: readonly Member[];
-  readonly membership: Membership;
+  readonly membership: EnsembleMembership;
   readonly violations: string[] = [];
   readonly trace: string[] = [];
   readonly #random: Random;
   readonly #network: SimNetwork;
-  readonly #options: WorldOptions;
+  readonly #options: ElectionSimulationOptions;
   readonly #leaders = new Map<number, bigint>();
   #committed = 0;
   elections = 0;
 
-  constructor(options: WorldOptions) {
+  constructor(options: ElectionSimulationOptions) {
     this.#options = options;
-    this.#random = seededRandom(options.seed);
+    this.#random = createSeededRandom(options.seed);
     this.#network = new SimNetwork(this.scheduler, this.#random);
-    const voters = 3 + below(this.#random, 3);
-    const observers = below(this.#random, 3);
+    const voters = 3 + randomIntBelow(this.#random, 3);
+    const observers = randomIntBelow(this.#random, 3);
     this.members = Array.from({ length: voters + observers }, (_, i) => ({
       sid: BigInt(i + 1),
       disk: { lastZxid: 0, currentEpoch: 0, acceptedEpoch: 0 },
-      clockRate: 0.95 + below(this.#random, 100) / 1000,
+      clockRate: 0.95 + randomIntBelow(this.#random, 100) / 1000,
       node: null,
       part: null,
     }));
-    this.membership = makeMembership(
+    this.membership = createMembership(
       this.members.map(({ sid }, i) => ({
         sid,
-        addresses: [{ host: hostOf(sid), quorumPort: 2888, electionPort: ELECTION_PORT }],
+        addresses: [{ host: toSimHostName(sid), quorumPort: 2888, electionPort: ELECTION_PORT }],
         role: i < voters ? 'participant' : 'observer',
         client: null,
         secureClient: null,
@@ -79,58 +79,58 @@ export class ElectionWorld {
 
   /** Injects faults for a fixed period. After that, all servers must agree on a leader that serves. */
   run(): void {
-    for (const member of this.members) this.scheduler.after(below(this.#random, 2_000), () => this.#start(member));
+    for (const member of this.members) this.scheduler.after(randomIntBelow(this.#random, 2_000), () => this.#start(member));
     this.#planFaults();
     this.scheduler.after(PROPOSE_MS, () => this.#write());
-    this.scheduler.run(FAULTS_MS);
-    this.#note('the faults stop');
+    this.scheduler.run(FAULT_PERIOD_MS);
+    this.#log('the faults stop');
     this.#network.heal();
     for (const member of this.members) this.#start(member);
-    const limitMs = FAULTS_MS + QUIET_LIMIT_MS;
-    while (this.scheduler.run(limitMs, () => this.#agreed())) {
+    const limitMs = FAULT_PERIOD_MS + RECOVERY_TIMEOUT_MS;
+    while (this.scheduler.run(limitMs, () => this.#hasConverged())) {
       const before = this.elections;
       // A server may only now notice a message or connection that was lost before the faults stopped.
-      this.scheduler.run(this.scheduler.nowMs + LASTING_MS);
-      if (this.#agreed() && this.elections === before) return;
+      this.scheduler.run(this.scheduler.nowMs + STABLE_PERIOD_MS);
+      if (this.#hasConverged() && this.elections === before) return;
     }
-    this.violations.push(`no lasting leader for everybody ${QUIET_LIMIT_MS} ms after the faults stopped`);
+    this.violations.push(`no lasting leader for everybody ${RECOVERY_TIMEOUT_MS} ms after the faults stopped`);
   }
 
   #planFaults(): void {
-    const count = 4 + below(this.#random, 12);
+    const count = 4 + randomIntBelow(this.#random, 12);
     for (let i = 0; i < count; i++) {
-      const atMs = below(this.#random, FAULTS_MS);
-      const kind = below(this.#random, 6);
-      const a = this.members[below(this.#random, this.members.length)] as Member;
-      const b = this.members[below(this.#random, this.members.length)] as Member;
-      const downMs = below(this.#random, 4_000);
+      const atMs = randomIntBelow(this.#random, FAULT_PERIOD_MS);
+      const kind = randomIntBelow(this.#random, 6);
+      const a = this.members[randomIntBelow(this.#random, this.members.length)] as Member;
+      const b = this.members[randomIntBelow(this.#random, this.members.length)] as Member;
+      const downMs = randomIntBelow(this.#random, 4_000);
       if (this.#options.onlyFaults?.has(i) === false) continue;
-      this.scheduler.after(atMs, () => this.#fault(i, kind, a, b, downMs));
+      this.scheduler.after(atMs, () => this.#injectFault(i, kind, a, b, downMs));
     }
   }
 
-  #fault(number: number, kind: number, a: Member, b: Member, downMs: number): void {
+  #injectFault(number: number, kind: number, a: Member, b: Member, downMs: number): void {
     switch (kind) {
       case 0:
       case 1:
-        this.#note(`fault ${number}: ${a.sid} crashes${kind === 1 ? ' without a word' : ''} for ${downMs} ms`);
+        this.#log(`fault ${number}: ${a.sid} crashes${kind === 1 ? ' without a word' : ''} for ${downMs} ms`);
         this.#crash(a, kind === 1);
         this.scheduler.after(downMs, () => this.#start(a));
         return;
       case 2:
-        this.#note(`fault ${number}: ${a.sid} and ${b.sid} are parted`);
-        this.#network.part(hostOf(a.sid), hostOf(b.sid));
+        this.#log(`fault ${number}: ${a.sid} and ${b.sid} are parted`);
+        this.#network.partition(toSimHostName(a.sid), toSimHostName(b.sid));
         return;
       case 3:
-        this.#note(`fault ${number}: ${a.sid} is alone`);
-        for (const other of this.members) this.#network.part(hostOf(a.sid), hostOf(other.sid));
+        this.#log(`fault ${number}: ${a.sid} is alone`);
+        for (const other of this.members) this.#network.partition(toSimHostName(a.sid), toSimHostName(other.sid));
         return;
       case 4:
-        this.#note(`fault ${number}: connections are cut`);
-        this.#network.cutSome();
+        this.#log(`fault ${number}: connections are cut`);
+        this.#network.dropSomeConnections();
         return;
       default:
-        this.#note(`fault ${number}: the network heals`);
+        this.#log(`fault ${number}: the network heals`);
         this.#network.heal();
     }
   }
@@ -138,7 +138,7 @@ export class ElectionWorld {
   #start(member: Member): void {
     if (member.node !== null) return;
     const { sid, clockRate } = member;
-    this.#note(`${sid} starts`);
+    this.#log(`${sid} starts`);
     const memberships = { current: this.membership, lastSeen: this.membership };
     const node = new ElectionNode(
       this.scheduler,
@@ -152,20 +152,20 @@ export class ElectionWorld {
         witness: this.#options.witness?.(sid),
       },
       {
-        onOutcome: (outcome) => this.#elected(member, outcome),
+        onOutcome: (outcome) => this.#onElected(member, outcome),
         onAdopted: () => undefined,
       },
     );
     member.node = node;
-    this.#look(member);
+    this.#startElection(member);
   }
 
-  #look(member: Member): void {
+  #startElection(member: Member): void {
     member.part = null;
     const { lastZxid, currentEpoch } = member.disk;
     const epoch = this.#options.plant === 'forgetsEpochs' ? 0 : currentEpoch;
     const zxid = this.#options.plant === 'losesTransactions' ? 0 : lastZxid;
-    member.node?.look({ lastZxid: BigInt(zxid), currentEpoch: BigInt(epoch) });
+    member.node?.startElection({ lastZxid: BigInt(zxid), currentEpoch: BigInt(epoch) });
   }
 
   #crash(member: Member, silently: boolean): void {
@@ -173,30 +173,30 @@ export class ElectionWorld {
     member.part?.stop();
     member.node = null;
     member.part = null;
-    this.#network.crash(hostOf(member.sid), silently);
+    this.#network.crash(toSimHostName(member.sid), silently);
   }
 
-  #elected(member: Member, outcome: Outcome): void {
+  #onElected(member: Member, outcome: ElectionOutcome): void {
     const { sid, disk } = member;
     const { leader, round, peerEpoch } = outcome.vote;
     this.elections++;
-    this.#note(
+    this.#log(
       `${sid} is ${['looking', 'following', 'leading', 'observing'][outcome.state]} ${leader}, round ${round}, epoch ${peerEpoch}`,
     );
     const node = member.node;
     const events = {
       onEnded: () => {
-        if (member.node === node) this.scheduler.after(0, () => member.node === node && this.#look(member));
+        if (member.node === node) this.scheduler.after(0, () => member.node === node && this.#startElection(member));
       },
       onServing: (epoch: number) => {
         node?.peer.setEpoch(BigInt(epoch));
-        if (outcome.state === STATE.leading) this.#established(member, epoch);
+        if (outcome.state === PEER_STATE.leading) this.#onEpochEstablished(member, epoch);
       },
       onCommitted: (zxid: number) => {
         this.#committed = Math.max(this.#committed, zxid);
       },
     };
-    if (outcome.state === STATE.leading) {
+    if (outcome.state === PEER_STATE.leading) {
       this.#checkMaximal(member, outcome);
       member.part = new MiniLeader(this.scheduler, this.#network, sid, disk, this.membership.verifier, events);
     } else {
@@ -205,11 +205,11 @@ export class ElectionWorld {
   }
 
   /** Checks that no server that voted for the leader in this round has a more recent state than the leader. */
-  #checkMaximal({ sid, disk }: Member, { vote, supporters }: Outcome): void {
+  #checkMaximal({ sid, disk }: Member, { vote, supporters }: ElectionOutcome): void {
     if (!this.membership.verifier.hasQuorum(supporters)) this.violations.push(`${sid} leads without a quorum of votes`);
     const candidate = (
       one: bigint,
-      { lastZxid, currentEpoch }: Disk,
+      { lastZxid, currentEpoch }: MiniZabDisk,
     ): { leader: bigint; zxid: bigint; peerEpoch: bigint } => ({
       leader: one,
       zxid: BigInt(lastZxid),
@@ -220,14 +220,14 @@ export class ElectionWorld {
       // Skip a server that has started to serve since it voted. Its vote belongs to a finished election, and only
       // reinstates its former leader.
       if (other.part?.serving === true) continue;
-      if (isGreater(candidate(other.sid, other.disk), candidate(sid, disk))) {
+      if (isBetterCandidate(candidate(other.sid, other.disk), candidate(sid, disk))) {
         this.violations.push(`${sid} was elected by ${other.sid}, which has more`);
       }
     }
   }
 
-  #established({ sid, disk }: Member, epoch: number): void {
-    this.#note(`${sid} serves epoch ${epoch} from ${disk.lastZxid.toString(16)}`);
+  #onEpochEstablished({ sid, disk }: Member, epoch: number): void {
+    this.#log(`${sid} serves epoch ${epoch} from ${disk.lastZxid.toString(16)}`);
     const before = this.#leaders.get(epoch);
     if (before !== undefined && before !== sid)
       this.violations.push(`epoch ${epoch} has the leaders ${before} and ${sid}`);
@@ -241,7 +241,7 @@ export class ElectionWorld {
   }
 
   /** Whether exactly one leader serves and all other servers follow it. */
-  #agreed(): boolean {
+  #hasConverged(): boolean {
     const serving = this.members.filter(({ part }) => part instanceof MiniLeader && part.serving);
     const [leader] = serving;
     if (serving.length !== 1 || leader === undefined) return false;
@@ -250,7 +250,7 @@ export class ElectionWorld {
     );
   }
 
-  #note(text: string): void {
+  #log(text: string): void {
     this.trace.push(`${this.scheduler.nowMs.toFixed(0).padStart(7)} ${text}`);
   }
 }

@@ -5,33 +5,33 @@
  */
 
 import { describe, expect, test, vi } from 'vitest';
-import { bySuite } from '../../support/soak.ts';
-import { ElectionWorld, type WorldOptions } from './election-world.ts';
+import { pickForSuite } from '../../support/soak.ts';
+import { ElectionSimulation, type ElectionSimulationOptions } from './election-world.ts';
 
 // The number of seeds decides how long a simulation takes. This limit only ends one that hangs.
 vi.setConfig({ testTimeout: 3_600_000 });
 
-const only = process.env['SIM_SEED'];
+const onlySeed = process.env['SIM_SEED'];
 const faults = process.env['SIM_FAULTS'];
-const seeds = Number(process.env['SIM_SEEDS'] ?? bySuite({ regular: 20, soak: 2_000 }));
+const seeds = Number(process.env['SIM_SEEDS'] ?? pickForSuite({ regular: 20, soak: 2_000 }));
 
-function runSeed(options: WorldOptions): ElectionWorld {
-  const world = new ElectionWorld(options);
+function runSeed(options: ElectionSimulationOptions): ElectionSimulation {
+  const world = new ElectionSimulation(options);
   world.run();
   return world;
 }
 
 /** Runs a single seed and prints its full trace. */
-function replay(): void {
-  test(`violate no invariant with seed ${only}`, () => {
+function defineReplayTest(): void {
+  test(`violate no invariant with seed ${onlySeed}`, () => {
     const onlyFaults = faults === undefined ? {} : { onlyFaults: new Set(faults.split(',').map(Number)) };
-    const world = runSeed({ seed: Number(only), ...onlyFaults });
+    const world = runSeed({ seed: Number(onlySeed), ...onlyFaults });
     process.stdout.write(`${world.trace.join('\n')}\n`);
     expect(world.violations).toEqual([]);
   });
 }
 
-function manySeeds(): void {
+function defineSeedTests(): void {
   test(`are safe under faults and converge after the faults stop, with ${seeds} seeds`, () => {
     let elections = 0;
     for (let seed = 1; seed <= seeds; seed++) {
@@ -59,4 +59,4 @@ function manySeeds(): void {
   });
 }
 
-describe('simulated elections', only === undefined ? manySeeds : replay);
+describe('simulated elections', onlySeed === undefined ? defineSeedTests : defineReplayTest);

@@ -4,11 +4,11 @@
  */
 
 import { expect, test } from 'vitest';
-import { bySuite } from '../../support/soak.ts';
-import { OLD_MEMBER } from './planted.ts';
+import { pickForSuite } from '../../support/soak.ts';
+import { OLD_MEMBER_PATCHES } from './planted.ts';
 import { runSimulator } from './sim-program.ts';
 
-const defaultSeeds = bySuite({ regular: 100, soak: 700 });
+const defaultSeeds = pickForSuite({ regular: 100, soak: 700 });
 const seeds = process.env['SIM_SEED'] === undefined ? Number(process.env['SIM_SEEDS'] ?? defaultSeeds) : 1;
 
 test(`an ensemble keeps every guarantee under faults and converges after they stop, with ${seeds} seeds`, async () => {
@@ -19,7 +19,7 @@ test(`an ensemble keeps every guarantee under faults and converges after they st
   console.log(last);
   if (seeds < 100) return;
   // Check that the runs had enough activity to be meaningful.
-  const count = (what: string): number => Number(new RegExp(`(\\d+) ${what}`).exec(last)?.[1]);
+  const count = (label: string): number => Number(new RegExp(`(\\d+) ${label}`).exec(last)?.[1]);
   expect(count('epochs')).toBeGreaterThan(seeds * 2);
   expect(count('transactions')).toBeGreaterThan(seeds * 100);
   expect(count('read-only answers')).toBeGreaterThan(seeds);
@@ -28,8 +28,8 @@ test(`an ensemble keeps every guarantee under faults and converges after they st
 });
 
 test('a member that cannot parse the committed configuration does not block the others, and the ensemble converges', async () => {
-  const count = bySuite({ regular: 15, soak: 60 });
-  const { code, output } = await runSimulator(['--seeds', String(count)], OLD_MEMBER, {
+  const count = pickForSuite({ regular: 15, soak: 60 });
+  const { code, output } = await runSimulator(['--seeds', String(count)], OLD_MEMBER_PATCHES, {
     SIM_OLD: '1',
     SIM_SEED: undefined,
     SIM_FAULTS: undefined,

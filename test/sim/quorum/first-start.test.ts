@@ -5,12 +5,12 @@
 
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
 import { parseZooCfg } from '../../../src/server/config/zoo-cfg.ts';
-import { bySuite } from '../../support/soak.ts';
-import { membershipOf } from './ensemble/member-network.ts';
+import { pickForSuite } from '../../support/soak.ts';
+import { createSimMembership } from './ensemble/member-network.ts';
 import { SimMember } from './ensemble/sim-member.ts';
-import { Scheduler } from './scheduler.ts';
+import { SimScheduler } from './scheduler.ts';
 import { SimNetwork } from './sim-network.ts';
 
 const TICK_MS = 2_000;
@@ -20,15 +20,15 @@ const MAX_START_MS = 8_000;
 
 /** @returns The simulated time at which all three servers serve clients, and the trace up to that time. */
 async function startEnsemble(seed: number): Promise<{ readonly elapsedMs: number; readonly trace: string[] }> {
-  const random = seededRandom(seed);
-  const scheduler = new Scheduler();
+  const random = createSeededRandom(seed);
+  const scheduler = new SimScheduler();
   const trace: string[] = [];
   const ignore = (): void => undefined;
   const deps = {
     scheduler,
     random,
     network: new SimNetwork(scheduler, random),
-    membership: membershipOf([1, 2, 3], 3),
+    membership: createSimMembership([1, 2, 3], 3),
     standaloneEnabled: true,
     initLimit: INIT_LIMIT,
     syncLimit: 5,
@@ -43,7 +43,7 @@ async function startEnsemble(seed: number): Promise<{ readonly elapsedMs: number
   const servers = [1n, 2n, 3n].map((sid) => new SimMember(sid, false, config, deps));
   for (const server of servers) {
     // Server 3 starts at about the time when the other two decide.
-    scheduler.after(server.sid === 3n ? 200 + below(random, 250) : below(random, 50), () => server.start());
+    scheduler.after(server.sid === 3n ? 200 + randomIntBelow(random, 250) : randomIntBelow(random, 50), () => server.start());
   }
   const allServe = (): boolean => servers.every(({ mode }) => mode === 'leader' || mode === 'follower');
   while (!allServe() && scheduler.runOne(2 * INIT_LIMIT * TICK_MS)) await yieldToEventLoop();
@@ -51,7 +51,7 @@ async function startEnsemble(seed: number): Promise<{ readonly elapsedMs: number
 }
 
 test('every server of a new ensemble serves long before initLimit, whenever the last one starts', async () => {
-  const seeds = Number(process.env['SIM_SEEDS'] ?? bySuite({ regular: 200, soak: 5_000 }));
+  const seeds = Number(process.env['SIM_SEEDS'] ?? pickForSuite({ regular: 200, soak: 5_000 }));
   let abandonedElections = 0;
   for (let seed = 1; seed <= seeds; seed++) {
     const { elapsedMs, trace } = await startEnsemble(seed);

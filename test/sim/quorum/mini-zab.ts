@@ -5,18 +5,18 @@
  */
 
 import type { QuorumVerifier } from '../../../src/core/model/quorum.ts';
-import { hostOf } from './election-node.ts';
-import type { Scheduler } from './scheduler.ts';
+import { toSimHostName } from './election-node.ts';
+import type { SimScheduler } from './scheduler.ts';
 import type { SimNetwork, SimSocket } from './sim-network.ts';
 
 /** The state that survives a crash. A zxid is represented as the number epoch * 2^32 + counter. */
-export interface Disk {
+export interface MiniZabDisk {
   lastZxid: number;
   currentEpoch: number;
   acceptedEpoch: number;
 }
 
-type Word =
+type Message =
   | { readonly say: 'join'; readonly sid: string; readonly acceptedEpoch: number }
   | { readonly say: 'epoch'; readonly epoch: number }
   | { readonly say: 'ackEpoch'; readonly currentEpoch: number; readonly lastZxid: number }
@@ -27,7 +27,7 @@ type Word =
   | { readonly say: 'ack'; readonly zxid: number }
   | { readonly say: 'ping' };
 
-export interface MiniEvents {
+export interface MiniZabEvents {
   /** Called when the server stops leading or following, and must start a new election. */
   onEnded(): void;
   /** Called when the epoch is established. From then on, servers that join later are given this epoch. */
@@ -38,20 +38,20 @@ export interface MiniEvents {
 
 const PORT = 2888;
 const EPOCH = 2 ** 32;
-const LIMIT_MS = 3_000;
+const TIMEOUT_MS = 3_000;
 const PING_MS = 300;
 const RETRY_MS = 100;
-const TRIES = 10;
+const MAX_CONNECT_ATTEMPTS = 10;
 
-const bytesOf = (word: Word): Uint8Array => new TextEncoder().encode(`${JSON.stringify(word)}\n`);
+const encodeMessage = (message: Message): Uint8Array => new TextEncoder().encode(`${JSON.stringify(message)}\n`);
 
 /** Returns a function that reassembles newline-delimited messages from arbitrary chunks. */
-function hearing(hear: (word: Word) => void): (bytes: Uint8Array) => void {
+function createMessageDecoder(onMessage: (message: Message) => void): (bytes: Uint8Array) => void {
   let rest = '';
   return (bytes) => {
     const lines = (rest + new TextDecoder().decode(bytes)).split('\n');
     rest = lines.pop() ?? '';
-    for (const line of lines) hear(JSON.parse(line) as Word);
+    for (const line of lines) onMessage(JSON.parse(line) as Message);
   };
 }
 
@@ -67,22 +67,22 @@ interface Learner {
 export class MiniLeader {
   readonly #learners = new Set<Learner>();
   readonly #sid: bigint;
-  readonly #disk: Disk;
+  readonly #disk: MiniZabDisk;
   readonly #quorum: QuorumVerifier;
-  readonly #scheduler: Scheduler;
-  readonly #events: MiniEvents;
+  readonly #scheduler: SimScheduler;
+  readonly #events: MiniZabEvents;
   readonly #startedMs: number;
   #epoch = 0;
   #serving = false;
-  #over = false;
+  #isEnded = false;
 
   constructor(
-    scheduler: Scheduler,
+    scheduler: SimScheduler,
     network: SimNetwork,
     sid: bigint,
-    disk: Disk,
+    disk: MiniZabDisk,
     quorum: QuorumVerifier,
-    events: MiniEvents,
+    events: MiniZabEvents,
   ) {
     this.#scheduler = scheduler;
     this.#sid = sid;
@@ -90,12 +90,12 @@ export class MiniLeader {
     this.#quorum = quorum;
     this.#events = events;
     this.#startedMs = scheduler.nowMs;
-    network.listen(hostOf(sid), PORT, (socket) => this.#accept(socket));
-    scheduler.after(PING_MS, () => this.#watch());
+    network.listen(toSimHostName(sid), PORT, (socket) => this.#accept(socket));
+    scheduler.after(PING_MS, () => this.#checkLiveness());
   }
 
   get serving(): boolean {
-    return this.#serving && !this.#over;
+    return this.#serving && !this.#isEnded;
   }
 
   get epoch(): number {
@@ -103,7 +103,7 @@ export class MiniLeader {
   }
 
   stop(): void {
-    this.#over = true;
+    this.#isEnded = true;
     for (const { socket } of this.#learners) socket.close();
     this.#learners.clear();
   }
@@ -113,107 +113,107 @@ export class MiniLeader {
     if (!this.serving) return;
     const first = this.#disk.lastZxid < this.#epoch * EPOCH;
     this.#disk.lastZxid = first ? this.#epoch * EPOCH + 1 : this.#disk.lastZxid + 1;
-    this.#tell('synced', { say: 'propose', zxid: this.#disk.lastZxid });
+    this.#broadcast('synced', { say: 'propose', zxid: this.#disk.lastZxid });
   }
 
   #accept(socket: SimSocket): { onData(bytes: Uint8Array): void; onClose(): void } {
     const learner: Learner = { socket, sid: -1n, step: 'none', acked: 0, heardMs: this.#scheduler.nowMs };
-    if (this.#over) {
+    if (this.#isEnded) {
       socket.close();
       return { onData: () => undefined, onClose: () => undefined };
     }
     this.#learners.add(learner);
     return {
-      onData: hearing((word) => {
-        if (this.#over || !this.#learners.has(learner)) return;
+      onData: createMessageDecoder((message) => {
+        if (this.#isEnded || !this.#learners.has(learner)) return;
         learner.heardMs = this.#scheduler.nowMs;
-        this.#hear(learner, word);
+        this.#onMessage(learner, message);
       }),
       onClose: () => this.#learners.delete(learner),
     };
   }
 
-  #hear(learner: Learner, word: Word): void {
-    switch (word.say) {
+  #onMessage(learner: Learner, message: Message): void {
+    switch (message.say) {
       case 'join':
-        learner.sid = BigInt(word.sid);
+        learner.sid = BigInt(message.sid);
         learner.step = 'joined';
-        if (this.#epoch === 0) this.#gather(word.acceptedEpoch);
-        else learner.socket.write(bytesOf({ say: 'epoch', epoch: this.#epoch }));
+        if (this.#epoch === 0) this.#chooseEpoch(message.acceptedEpoch);
+        else learner.socket.write(encodeMessage({ say: 'epoch', epoch: this.#epoch }));
         return;
       case 'ackEpoch':
         // If a learner has a more recent state than the leader, the election chose the wrong leader.
-        if (word.currentEpoch > this.#disk.currentEpoch && !this.#serving) return this.#end();
-        if (word.currentEpoch === this.#disk.currentEpoch && word.lastZxid > this.#disk.lastZxid && !this.#serving)
+        if (message.currentEpoch > this.#disk.currentEpoch && !this.#serving) return this.#end();
+        if (message.currentEpoch === this.#disk.currentEpoch && message.lastZxid > this.#disk.lastZxid && !this.#serving)
           return this.#end();
         learner.step = 'agreed';
         if (this.#serving) this.#sync(learner);
-        else if (this.#has('agreed')) for (const one of this.#learners) if (one.step === 'agreed') this.#sync(one);
+        else if (this.#hasQuorumAtStep('agreed')) for (const one of this.#learners) if (one.step === 'agreed') this.#sync(one);
         return;
       case 'synced':
         learner.step = 'synced';
-        if (this.#serving) learner.socket.write(bytesOf({ say: 'serve', epoch: this.#epoch }));
-        else if (this.#has('synced')) this.#serve();
+        if (this.#serving) learner.socket.write(encodeMessage({ say: 'serve', epoch: this.#epoch }));
+        else if (this.#hasQuorumAtStep('synced')) this.#serve();
         return;
       case 'ack':
-        learner.acked = word.zxid;
-        this.#commit(word.zxid);
+        learner.acked = message.zxid;
+        this.#commit(message.zxid);
         break;
       default:
     }
   }
 
-  #highest = 0;
+  #highestAcceptedEpoch = 0;
 
-  #gather(acceptedEpoch: number): void {
-    this.#highest = Math.max(this.#highest, acceptedEpoch, this.#disk.acceptedEpoch);
-    if (!this.#has('joined')) return;
-    this.#epoch = this.#highest + 1;
+  #chooseEpoch(acceptedEpoch: number): void {
+    this.#highestAcceptedEpoch = Math.max(this.#highestAcceptedEpoch, acceptedEpoch, this.#disk.acceptedEpoch);
+    if (!this.#hasQuorumAtStep('joined')) return;
+    this.#epoch = this.#highestAcceptedEpoch + 1;
     this.#disk.acceptedEpoch = this.#epoch;
-    this.#tell('joined', { say: 'epoch', epoch: this.#epoch });
+    this.#broadcast('joined', { say: 'epoch', epoch: this.#epoch });
   }
 
   #sync(learner: Learner): void {
-    learner.socket.write(bytesOf({ say: 'sync', epoch: this.#epoch, lastZxid: this.#disk.lastZxid }));
+    learner.socket.write(encodeMessage({ say: 'sync', epoch: this.#epoch, lastZxid: this.#disk.lastZxid }));
   }
 
   #serve(): void {
     this.#serving = true;
     this.#disk.currentEpoch = this.#epoch;
     this.#events.onServing(this.#epoch);
-    this.#tell('synced', { say: 'serve', epoch: this.#epoch });
+    this.#broadcast('synced', { say: 'serve', epoch: this.#epoch });
   }
 
   #commit(zxid: number): void {
-    const have = new Set([
+    const ackedSids = new Set([
       this.#sid,
       ...[...this.#learners].filter(({ acked }) => acked >= zxid).map(({ sid }) => sid),
     ]);
-    if (this.serving && this.#quorum.hasQuorum(have)) this.#events.onCommitted(zxid);
+    if (this.serving && this.#quorum.hasQuorum(ackedSids)) this.#events.onCommitted(zxid);
   }
 
-  #has(step: Learner['step']): boolean {
+  #hasQuorumAtStep(step: Learner['step']): boolean {
     const order = ['none', 'joined', 'agreed', 'synced'];
-    const there = [...this.#learners].filter((one) => order.indexOf(one.step) >= order.indexOf(step));
-    return this.#quorum.hasQuorum(new Set([this.#sid, ...there.map(({ sid }) => sid)]));
+    const reached = [...this.#learners].filter((one) => order.indexOf(one.step) >= order.indexOf(step));
+    return this.#quorum.hasQuorum(new Set([this.#sid, ...reached.map(({ sid }) => sid)]));
   }
 
-  #tell(step: Learner['step'], word: Word): void {
-    for (const learner of this.#learners) if (learner.step === step) learner.socket.write(bytesOf(word));
+  #broadcast(step: Learner['step'], message: Message): void {
+    for (const learner of this.#learners) if (learner.step === step) learner.socket.write(encodeMessage(message));
   }
 
-  #watch(): void {
-    if (this.#over) return;
+  #checkLiveness(): void {
+    if (this.#isEnded) return;
     const now = this.#scheduler.nowMs;
-    const alive = [...this.#learners].filter(({ heardMs }) => now - heardMs < LIMIT_MS);
+    const alive = [...this.#learners].filter(({ heardMs }) => now - heardMs < TIMEOUT_MS);
     const quorum = this.#quorum.hasQuorum(new Set([this.#sid, ...alive.map(({ sid }) => sid)]));
-    if ((this.#serving && !quorum) || (!this.#serving && now - this.#startedMs > LIMIT_MS)) return this.#end();
-    for (const { socket } of this.#learners) socket.write(bytesOf({ say: 'ping' }));
-    this.#scheduler.after(PING_MS, () => this.#watch());
+    if ((this.#serving && !quorum) || (!this.#serving && now - this.#startedMs > TIMEOUT_MS)) return this.#end();
+    for (const { socket } of this.#learners) socket.write(encodeMessage({ say: 'ping' }));
+    this.#scheduler.after(PING_MS, () => this.#checkLiveness());
   }
 
   #end(): void {
-    if (this.#over) return;
+    if (this.#isEnded) return;
     this.stop();
     this.#events.onEnded();
   }
@@ -221,19 +221,19 @@ export class MiniLeader {
 
 /** One term as a follower or observer. The elected server may or may not actually be leading. */
 export class MiniLearner {
-  readonly #scheduler: Scheduler;
+  readonly #scheduler: SimScheduler;
   readonly #network: SimNetwork;
   readonly #sid: bigint;
   readonly #leader: bigint;
-  readonly #disk: Disk;
-  readonly #events: MiniEvents;
+  readonly #disk: MiniZabDisk;
+  readonly #events: MiniZabEvents;
   #socket: SimSocket | null = null;
   #heardMs: number;
   #tries = 0;
-  #over = false;
+  #isEnded = false;
   #serving = false;
 
-  constructor(scheduler: Scheduler, network: SimNetwork, sid: bigint, leader: bigint, disk: Disk, events: MiniEvents) {
+  constructor(scheduler: SimScheduler, network: SimNetwork, sid: bigint, leader: bigint, disk: MiniZabDisk, events: MiniZabEvents) {
     this.#scheduler = scheduler;
     this.#network = network;
     this.#sid = sid;
@@ -242,11 +242,11 @@ export class MiniLearner {
     this.#events = events;
     this.#heardMs = scheduler.nowMs;
     this.#connect();
-    scheduler.after(PING_MS, () => this.#watch());
+    scheduler.after(PING_MS, () => this.#checkLiveness());
   }
 
   get serving(): boolean {
-    return this.#serving && !this.#over;
+    return this.#serving && !this.#isEnded;
   }
 
   get leader(): bigint {
@@ -254,77 +254,77 @@ export class MiniLearner {
   }
 
   stop(): void {
-    this.#over = true;
+    this.#isEnded = true;
     this.#socket?.close();
   }
 
   #connect(): void {
-    if (this.#over) return;
+    if (this.#isEnded) return;
     this.#network.connect(
-      hostOf(this.#sid),
-      { host: hostOf(this.#leader), port: PORT },
+      toSimHostName(this.#sid),
+      { host: toSimHostName(this.#leader), port: PORT },
       RETRY_MS,
       (socket) => {
-        if (this.#over) socket.close();
+        if (this.#isEnded) socket.close();
         this.#socket = socket;
-        socket.write(bytesOf({ say: 'join', sid: String(this.#sid), acceptedEpoch: this.#disk.acceptedEpoch }));
+        socket.write(encodeMessage({ say: 'join', sid: String(this.#sid), acceptedEpoch: this.#disk.acceptedEpoch }));
         return {
-          onData: hearing((word) => {
+          onData: createMessageDecoder((message) => {
             this.#heardMs = this.#scheduler.nowMs;
-            if (!this.#over) this.#hear(word, socket);
+            if (!this.#isEnded) this.#onMessage(message, socket);
           }),
           onClose: () => this.#end(),
         };
       },
       () => {
-        if (++this.#tries > TRIES) this.#end();
+        if (++this.#tries > MAX_CONNECT_ATTEMPTS) this.#end();
         else this.#scheduler.after(RETRY_MS, () => this.#connect());
       },
     );
   }
 
-  #hear(word: Word, socket: SimSocket): void {
+  #onMessage(message: Message, socket: SimSocket): void {
     const disk = this.#disk;
-    switch (word.say) {
+    switch (message.say) {
       case 'epoch':
-        if (word.epoch < disk.acceptedEpoch) return this.#end();
+        if (message.epoch < disk.acceptedEpoch) return this.#end();
         socket.write(
-          bytesOf({
+          encodeMessage({
             say: 'ackEpoch',
             lastZxid: disk.lastZxid,
-            currentEpoch: word.epoch === disk.acceptedEpoch ? -1 : disk.currentEpoch,
+            currentEpoch: message.epoch === disk.acceptedEpoch ? -1 : disk.currentEpoch,
           }),
         );
-        disk.acceptedEpoch = word.epoch;
+        disk.acceptedEpoch = message.epoch;
         return;
       case 'sync':
-        disk.lastZxid = word.lastZxid;
-        disk.currentEpoch = word.epoch;
-        socket.write(bytesOf({ say: 'synced' }));
+        disk.lastZxid = message.lastZxid;
+        disk.currentEpoch = message.epoch;
+        socket.write(encodeMessage({ say: 'synced' }));
         return;
       case 'serve':
         this.#serving = true;
-        this.#events.onServing(word.epoch);
+        this.#events.onServing(message.epoch);
         return;
       case 'propose':
-        disk.lastZxid = word.zxid;
-        socket.write(bytesOf({ say: 'ack', zxid: word.zxid }));
+        disk.lastZxid = message.zxid;
+        socket.write(encodeMessage({ say: 'ack', zxid: message.zxid }));
         return;
       case 'ping':
-        socket.write(bytesOf({ say: 'ping' }));
+        socket.write(encodeMessage({ say: 'ping' }));
         break;
       default:
     }
   }
 
-  #watch(): void {
-    if (this.#over) return;
-    if (this.#scheduler.nowMs - this.#heardMs > LIMIT_MS) return this.#end();
-    this.#scheduler.after(PING_MS, () => this.#watch());
+  #checkLiveness(): void {
+    if (this.#isEnded) return;
+    if (this.#scheduler.nowMs - this.#heardMs > TIMEOUT_MS) return this.#end();
+    this.#scheduler.after(PING_MS, () => this.#checkLiveness());
   }
 
   #end(): void {
-    if (this.#over) return;
+    if (this.#isEnded) return;
     this.stop();
     this.#events.onEnded();
   }

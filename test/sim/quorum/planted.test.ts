@@ -4,10 +4,10 @@
  */
 
 import { expect, test } from 'vitest';
-import { PLANTED } from './planted.ts';
+import { PLANTED_BUGS } from './planted.ts';
 import { runSimulator } from './sim-program.ts';
 
-test.each(PLANTED.map((planted) => [planted.name, planted] as const))(
+test.each(PLANTED_BUGS.map((planted) => [planted.name, planted] as const))(
   '%s',
   async (_name, { changes, finds, seeds, firstSeed = 1 }) => {
     const { output } = await runSimulator(

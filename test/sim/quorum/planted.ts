@@ -2,15 +2,15 @@
  * Bugs that an implementation of the protocol might have. Each one is injected by a small patch to the source files.
  */
 
-export interface Change {
+export interface SourcePatch {
   readonly file: string;
   readonly find: string;
   readonly replace: string;
 }
 
-export interface Planted {
+export interface PlantedBug {
   readonly name: string;
-  readonly changes: readonly Change[];
+  readonly changes: readonly SourcePatch[];
   /** Matches the violations that reveal this bug. */
   readonly finds: RegExp;
   /** The maximum number of seeds that the simulation may need to detect the bug. */
@@ -19,36 +19,34 @@ export interface Planted {
   readonly firstSeed?: number;
 }
 
-const replication = 'src/server/replication';
-const peer = 'src/server/peer';
 
 /** These patches are not a bug. They let one server act as an older release than the others. */
-export const OLD_MEMBER: readonly Change[] = [
+export const OLD_MEMBER_PATCHES: readonly SourcePatch[] = [
   {
-    file: `${replication}/quorum/agreed.ts`,
+    file: 'src/server/replication/quorum/agreed.ts',
     find: "import { ConfigError } from '../../config/config-error.ts';",
     replace:
       "import { ConfigError } from '../../config/config-error.ts';\nimport { refuseForOld } from '../../../../test/sim/quorum/ensemble/old-member.ts';",
   },
   {
-    file: `${replication}/quorum/agreed.ts`,
+    file: 'src/server/replication/quorum/agreed.ts',
     find: '() => parseMembershipText(text, ALL_ALLOWED)',
     replace: '() => (refuseForOld(text), parseMembershipText(text, ALL_ALLOWED))',
   },
 ];
 
-export const PLANTED: readonly Planted[] = [
+export const PLANTED_BUGS: readonly PlantedBug[] = [
   {
     // Elections also compare epoch and zxid, so this check rarely matters. The second patch makes elections compare
     // only the epoch and the server id.
     name: 'the check of epoch and history is skipped when a server promises',
     changes: [
       {
-        file: `${replication}/leader/epoch-agreement.ts`,
+        file: 'src/server/replication/leader/epoch-agreement.ts',
         find: 'if (isMoreRecent(end, this.#own)) return false;',
         replace: '',
       },
-      { file: `${replication}/election/vote.ts`, find: 'if (a.zxid !== b.zxid) return a.zxid > b.zxid;', replace: '' },
+      { file: 'src/server/replication/election/vote.ts', find: 'if (a.zxid !== b.zxid) return a.zxid > b.zxid;', replace: '' },
     ],
     finds: /without the committed|is lost|not part of the history|began at/,
     seeds: 150,
@@ -57,7 +55,7 @@ export const PLANTED: readonly Planted[] = [
     name: 'acceptedEpoch is not kept',
     changes: [
       {
-        file: `${peer}/epoch-files.ts`,
+        file: 'src/server/peer/epoch-files.ts',
         find: 'await write(this.#storage, ACCEPTED, epoch);\n    this.accepted = epoch;',
         replace: 'await Promise.resolve(epoch);',
       },
@@ -69,7 +67,7 @@ export const PLANTED: readonly Planted[] = [
     name: 'currentEpoch is written with the promise, before the history',
     changes: [
       {
-        file: `${peer}/learner-epoch.ts`,
+        file: 'src/server/peer/learner-epoch.ts',
         find: 'await stored.epochs.setAccepted(task.epoch);',
         replace: 'await stored.epochs.setAccepted(task.epoch); await stored.epochs.setCurrent(task.epoch);',
       },
@@ -81,9 +79,9 @@ export const PLANTED: readonly Planted[] = [
   {
     name: 'a follower acknowledges before the disk has it',
     changes: [
-      { file: `${replication}/learner/learner.ts`, find: 'if (zxid > this.#durable) break;', replace: '' },
+      { file: 'src/server/replication/learner/learner.ts', find: 'if (zxid > this.#durable) break;', replace: '' },
       {
-        file: `${replication}/learner/learner.ts`,
+        file: 'src/server/replication/learner/learner.ts',
         find: 'if (!this.#options.observer) this.#unacked.push(zxid);',
         replace: 'if (!this.#options.observer) { this.#unacked.push(zxid); this.#acknowledge(); }',
       },
@@ -95,7 +93,7 @@ export const PLANTED: readonly Planted[] = [
     name: 'a leader counts itself before the disk has it',
     changes: [
       {
-        file: `${replication}/leader/broadcast.ts`,
+        file: 'src/server/replication/leader/broadcast.ts',
         find: 'this.#out.persist(txn);',
         replace: 'this.#out.persist(txn); proposals.ack(this.#options.sid, txn.header.zxid);',
       },
@@ -109,7 +107,7 @@ export const PLANTED: readonly Planted[] = [
     name: 'a transaction is committed without a quorum',
     changes: [
       {
-        file: `${replication}/leader/proposals.ts`,
+        file: 'src/server/replication/leader/proposals.ts',
         find: 'return rules.every((rule) => rule.hasQuorum(have));',
         replace: 'return rules.length > 0;',
       },
@@ -121,7 +119,7 @@ export const PLANTED: readonly Planted[] = [
     name: 'a log is cut across an epoch',
     changes: [
       {
-        file: `${replication}/leader/sync-plan.ts`,
+        file: 'src/server/replication/leader/sync-plan.ts',
         find: 'if (epochOf(zxid) !== epochOf(this.#peerZxid) || this.#previous === null) {',
         replace: 'if (this.#previous === null) {',
       },
@@ -134,12 +132,12 @@ export const PLANTED: readonly Planted[] = [
     name: 'a learner applies what is only proposed',
     changes: [
       {
-        file: `${replication}/learner/learner.ts`,
+        file: 'src/server/replication/learner/learner.ts',
         find: 'this.#queue.propose(message.txn);',
         replace: 'this.#queue.inform(message.txn);',
       },
       {
-        file: `${replication}/learner/learner.ts`,
+        file: 'src/server/replication/learner/learner.ts',
         find: 'if (txn === null) this.#end(',
         replace: 'if (txn === null && zxid < 0n) this.#end(',
       },
@@ -151,7 +149,7 @@ export const PLANTED: readonly Planted[] = [
     name: 'a late joiner is not told of outstanding proposals',
     changes: [
       {
-        file: `${replication}/leader/leader.ts`,
+        file: 'src/server/replication/leader/leader.ts',
         find: 'planMessages(plan, observer ? [] : this.outstanding)',
         replace: 'planMessages(plan, observer ? [] : [])',
       },
@@ -163,18 +161,18 @@ export const PLANTED: readonly Planted[] = [
     name: 'a follower lets sessions expire by itself',
     changes: [
       {
-        file: `${peer}/learner-epoch.ts`,
+        file: 'src/server/peer/learner-epoch.ts',
         find: 'import { firstSessionId } from',
         replace: 'import { firstSessionId, SessionTracker } from',
       },
       {
-        file: `${peer}/learner-epoch.ts`,
+        file: 'src/server/peer/learner-epoch.ts',
         find: 'this.#sessions = sessions;',
         replace: `this.#sessions = sessions;
     const own = new SessionTracker(this.#parts.limits.tickMs, 1n, clock.monotonicMs());
     for (const [id, timeoutMs] of stored.database.sessions.entries()) own.track(id, timeoutMs, clock.monotonicMs());`,
       },
-      { file: `${peer}/learner-epoch.ts`, find: 'expires: null,', replace: 'expires: own,' },
+      { file: 'src/server/peer/learner-epoch.ts', find: 'expires: null,', replace: 'expires: own,' },
     ],
     finds: /expired .* and was alive/,
     seeds: 60,
@@ -183,7 +181,7 @@ export const PLANTED: readonly Planted[] = [
     name: 'a follower does not tell its leader of whom it has heard',
     changes: [
       {
-        file: `${peer}/learner-epoch.ts`,
+        file: 'src/server/peer/learner-epoch.ts',
         find: 'touched: () => this.#sessions?.takeTouched() ?? [],',
         replace: 'touched: () => [],',
       },
@@ -230,7 +228,7 @@ export const PLANTED: readonly Planted[] = [
     name: 'syncs of the leader’s own clients are answered behind later commits',
     changes: [
       {
-        file: `${peer}/leader-epoch.ts`,
+        file: 'src/server/peer/leader-epoch.ts',
         find: 'for (const step of effects.steps) {',
         replace:
           "for (const step of [...effects.steps].sort((a, b) => (a.kind === b.kind ? 0 : a.kind === 'apply' ? -1 : 1))) {",

@@ -3,14 +3,14 @@
  * the same time run in the order in which they were scheduled.
  */
 
-interface Due {
+interface ScheduledTask {
   readonly atMs: number;
   readonly order: number;
   fn: (() => void) | null;
 }
 
-export class Scheduler {
-  #heap: Due[] = [];
+export class SimScheduler {
+  #heap: ScheduledTask[] = [];
   #order = 0;
   #nowMs = 0;
 
@@ -24,10 +24,10 @@ export class Scheduler {
    * @returns A function that cancels the call.
    */
   after(delayMs: number, fn: () => void): () => void {
-    const due: Due = { atMs: this.#nowMs + Math.max(0, delayMs), order: this.#order++, fn };
-    this.#push(due);
+    const task: ScheduledTask = { atMs: this.#nowMs + Math.max(0, delayMs), order: this.#order++, fn };
+    this.#push(task);
     return () => {
-      due.fn = null;
+      task.fn = null;
     };
   }
 
@@ -67,35 +67,35 @@ export class Scheduler {
     return false;
   }
 
-  #push(due: Due): void {
+  #push(task: ScheduledTask): void {
     const heap = this.#heap;
-    let at = heap.push(due) - 1;
+    let at = heap.push(task) - 1;
     while (at > 0) {
       const up = (at - 1) >> 1;
-      if (!before(due, heap[up] as Due)) break;
-      heap[at] = heap[up] as Due;
+      if (!runsBefore(task, heap[up] as ScheduledTask)) break;
+      heap[at] = heap[up] as ScheduledTask;
       at = up;
     }
-    heap[at] = due;
+    heap[at] = task;
   }
 
   #pop(): void {
     const heap = this.#heap;
-    const last = heap.pop() as Due;
+    const last = heap.pop() as ScheduledTask;
     if (heap.length === 0) return;
     let at = 0;
     for (;;) {
       let down = at * 2 + 1;
       if (down >= heap.length) break;
-      if (down + 1 < heap.length && before(heap[down + 1] as Due, heap[down] as Due)) down++;
-      if (!before(heap[down] as Due, last)) break;
-      heap[at] = heap[down] as Due;
+      if (down + 1 < heap.length && runsBefore(heap[down + 1] as ScheduledTask, heap[down] as ScheduledTask)) down++;
+      if (!runsBefore(heap[down] as ScheduledTask, last)) break;
+      heap[at] = heap[down] as ScheduledTask;
       at = down;
     }
     heap[at] = last;
   }
 }
 
-function before(a: Due, b: Due): boolean {
+function runsBefore(a: ScheduledTask, b: ScheduledTask): boolean {
   return a.atMs !== b.atMs ? a.atMs < b.atMs : a.order < b.order;
 }

@@ -4,10 +4,10 @@
  * randomness must come from the given random sources.
  */
 
-import { below, type Random } from '../../../src/core/base/random.ts';
-import type { Scheduler } from './scheduler.ts';
+import { randomIntBelow, type Random } from '../../../src/core/base/random.ts';
+import type { SimScheduler } from './scheduler.ts';
 
-export interface SimHandler {
+export interface SimSocketHandler {
   onData(bytes: Uint8Array): void;
   onClose(): void;
 }
@@ -24,24 +24,24 @@ export interface SimSocket {
   close(): void;
 }
 
-type Accept = (socket: SimSocket) => SimHandler | null;
+type Accept = (socket: SimSocket) => SimSocketHandler | null;
 
-type Arrival = (handler: SimHandler | null) => void;
+type Delivery = (handler: SimSocketHandler | null) => void;
 
-interface End {
+interface Endpoint {
   readonly host: string;
-  handler: SimHandler | null;
+  handler: SimSocketHandler | null;
   /** Whether the host of this end crashed without closing its connections. */
   dead: boolean;
   /** The deliveries that are in flight to this end, in order. */
-  readonly coming: { readonly atMs: number; readonly what: Arrival }[];
+  readonly coming: { readonly atMs: number; readonly what: Delivery }[];
   /** Whether the next delivery from `coming` has been scheduled. */
   pumping: boolean;
 }
 
-interface Wire {
+interface SimConnection {
   readonly number: number;
-  readonly ends: readonly [End, End];
+  readonly ends: readonly [Endpoint, Endpoint];
   open: boolean;
 }
 
@@ -49,26 +49,26 @@ const DELAY_MS = 20;
 const SLOW_DELAY_MS = 400;
 const SLOW_ONE_IN = 40;
 /** A real socket never delivers a larger chunk. */
-const PIECE_BYTES = 64 * 1024;
-const CUT_ONE_IN = 20;
+const MAX_CHUNK_BYTES = 64 * 1024;
+const SPLIT_ONE_IN = 20;
 
 export class SimNetwork {
-  readonly #scheduler: Scheduler;
+  readonly #scheduler: SimScheduler;
   readonly #random: Random;
-  readonly #cuts: Random;
+  readonly #chunkRandom: Random;
   readonly #listeners = new Map<string, Accept>();
-  readonly #parted = new Set<string>();
-  #wires: Wire[] = [];
+  readonly #partitions = new Set<string>();
+  #wires: SimConnection[] = [];
   #wireCount = 0;
 
   /**
    * @param chunkRandom The random source that decides how writes are split into chunks. With a separate source, the
    *   splitting does not change the rest of the run.
    */
-  constructor(scheduler: Scheduler, random: Random, cuts: Random = random) {
+  constructor(scheduler: SimScheduler, random: Random, chunkRandom: Random = random) {
     this.#scheduler = scheduler;
     this.#random = random;
-    this.#cuts = cuts;
+    this.#chunkRandom = chunkRandom;
   }
 
   /**
@@ -90,11 +90,11 @@ export class SimNetwork {
     from: string,
     to: { readonly host: string; readonly port: number },
     timeoutMs: number,
-    onOpen: (socket: SimSocket) => SimHandler,
+    onOpen: (socket: SimSocket) => SimSocketHandler,
     onFail: () => void,
   ): void {
     this.#scheduler.after(this.#delay(), () => {
-      if (this.#apart(from, to.host)) {
+      if (this.#isPartitioned(from, to.host)) {
         this.#scheduler.after(timeoutMs, onFail);
         return;
       }
@@ -103,12 +103,12 @@ export class SimNetwork {
         this.#scheduler.after(this.#delay(), onFail);
         return;
       }
-      const wire = this.#wire(from, to.host);
-      const handler = accept(this.#socket(wire, 1));
+      const wire = this.#createConnection(from, to.host);
+      const handler = accept(this.#createSocket(wire, 1));
       if (handler === null) this.#end(wire, 0);
       else wire.ends[1].handler = handler;
       this.#scheduler.after(this.#delay(), () => {
-        if (wire.open) wire.ends[0].handler = onOpen(this.#socket(wire, 0));
+        if (wire.open) wire.ends[0].handler = onOpen(this.#createSocket(wire, 0));
         else onFail();
       });
     });
@@ -130,39 +130,39 @@ export class SimNetwork {
     }
   }
 
-  part(a: string, b: string): void {
-    this.#parted.add([a, b].sort().join(' '));
+  partition(a: string, b: string): void {
+    this.#partitions.add([a, b].sort().join(' '));
   }
 
   heal(): void {
-    this.#parted.clear();
+    this.#partitions.clear();
   }
 
   /** Drops a random subset of the open connections. Both ends see the close. */
-  cutSome(): void {
+  dropSomeConnections(): void {
     for (const wire of this.#wires) {
-      if (!wire.open || below(this.#random, 3) > 0) continue;
+      if (!wire.open || randomIntBelow(this.#random, 3) > 0) continue;
       this.#end(wire, 0);
       this.#end(wire, 1);
     }
   }
 
-  #wire(a: string, b: string): Wire {
-    const end = (host: string): End => ({ host, handler: null, dead: false, coming: [], pumping: false });
-    const wire: Wire = { number: ++this.#wireCount, ends: [end(a), end(b)], open: true };
+  #createConnection(a: string, b: string): SimConnection {
+    const end = (host: string): Endpoint => ({ host, handler: null, dead: false, coming: [], pumping: false });
+    const wire: SimConnection = { number: ++this.#wireCount, ends: [end(a), end(b)], open: true };
     if (this.#wires.length > 200) this.#wires = this.#wires.filter(({ open }) => open);
     this.#wires.push(wire);
     return wire;
   }
 
-  #socket(wire: Wire, self: 0 | 1): SimSocket {
+  #createSocket(wire: SimConnection, self: 0 | 1): SimSocket {
     const other = self === 0 ? 1 : 0;
     return {
       wire: wire.number,
       write: (bytes) => {
         if (wire.ends[self].handler === null && !wire.open) return;
         this.#send(wire, other, (handler) => {
-          for (const piece of this.#pieces(bytes)) handler?.onData(piece);
+          for (const piece of this.#splitIntoChunks(bytes)) handler?.onData(piece);
         });
       },
       close: () => {
@@ -173,17 +173,17 @@ export class SimNetwork {
   }
 
   /** Splits a write into chunks, because one TCP write can arrive as several reads. */
-  #pieces(bytes: Uint8Array): Uint8Array[] {
+  #splitIntoChunks(bytes: Uint8Array): Uint8Array[] {
     const first =
-      bytes.length > 1 && below(this.#cuts, CUT_ONE_IN) === 0 ? 1 + below(this.#cuts, bytes.length - 1) : bytes.length;
+      bytes.length > 1 && randomIntBelow(this.#chunkRandom, SPLIT_ONE_IN) === 0 ? 1 + randomIntBelow(this.#chunkRandom, bytes.length - 1) : bytes.length;
     const pieces: Uint8Array[] = [];
     for (const part of [bytes.subarray(0, first), bytes.subarray(first)]) {
-      for (let at = 0; at < part.length; at += PIECE_BYTES) pieces.push(part.subarray(at, at + PIECE_BYTES));
+      for (let at = 0; at < part.length; at += MAX_CHUNK_BYTES) pieces.push(part.subarray(at, at + MAX_CHUNK_BYTES));
     }
     return pieces;
   }
 
-  #end(wire: Wire, to: 0 | 1): void {
+  #end(wire: SimConnection, to: 0 | 1): void {
     this.#send(wire, to, (handler) => {
       wire.open = false;
       wire.ends[to].handler = null;
@@ -191,7 +191,7 @@ export class SimNetwork {
     });
   }
 
-  #send(wire: Wire, to: 0 | 1, what: Arrival): void {
+  #send(wire: SimConnection, to: 0 | 1, what: Delivery): void {
     const end = wire.ends[to];
     const atMs = Math.max(end.coming.at(-1)?.atMs ?? 0, this.#scheduler.nowMs + this.#delay());
     end.coming.push({ atMs, what });
@@ -201,18 +201,18 @@ export class SimNetwork {
   }
 
   /** Delivers data in order. A delivery that cannot arrive blocks all later ones, as in TCP during retransmission. */
-  #pump(wire: Wire, to: 0 | 1): void {
+  #pump(wire: SimConnection, to: 0 | 1): void {
     const end = wire.ends[to];
-    const back = !end.dead || this.#isUp(end.host);
-    if (!back || this.#apart(wire.ends[0].host, wire.ends[1].host)) {
+    const isUp = !end.dead || this.#isUp(end.host);
+    if (!isUp || this.#isPartitioned(wire.ends[0].host, wire.ends[1].host)) {
       this.#scheduler.after(SLOW_DELAY_MS, () => this.#pump(wire, to));
       return;
     }
     const next = end.coming.shift();
-    const behind = end.coming[0];
-    end.pumping = behind !== undefined;
-    if (behind !== undefined)
-      this.#scheduler.after(Math.max(0, behind.atMs - this.#scheduler.nowMs), () => this.#pump(wire, to));
+    const following = end.coming[0];
+    end.pumping = following !== undefined;
+    if (following !== undefined)
+      this.#scheduler.after(Math.max(0, following.atMs - this.#scheduler.nowMs), () => this.#pump(wire, to));
     // A restarted host does not know the connection, and resets it.
     if (end.dead) this.#end(wire, to === 0 ? 1 : 0);
     else next?.what(end.handler);
@@ -223,12 +223,12 @@ export class SimNetwork {
     return false;
   }
 
-  #apart(a: string, b: string): boolean {
-    return this.#parted.size > 0 && this.#parted.has([a, b].sort().join(' '));
+  #isPartitioned(a: string, b: string): boolean {
+    return this.#partitions.size > 0 && this.#partitions.has([a, b].sort().join(' '));
   }
 
   #delay(): number {
-    const most = below(this.#random, SLOW_ONE_IN) === 0 ? SLOW_DELAY_MS : DELAY_MS;
-    return 1 + below(this.#random, most);
+    const maxDelayMs = randomIntBelow(this.#random, SLOW_ONE_IN) === 0 ? SLOW_DELAY_MS : DELAY_MS;
+    return 1 + randomIntBelow(this.#random, maxDelayMs);
   }
 }

@@ -4,9 +4,9 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Change } from './planted.ts';
+import type { SourcePatch } from './planted.ts';
 
-export interface SimRun {
+export interface SimulatorResult {
   readonly code: number;
   readonly output: string;
 }
@@ -17,9 +17,9 @@ export interface SimRun {
  */
 export async function runSimulator(
   args: readonly string[],
-  changes: readonly Change[] = [],
+  changes: readonly SourcePatch[] = [],
   env: Readonly<Record<string, string | undefined>> = {},
-): Promise<SimRun> {
+): Promise<SimulatorResult> {
   const folder = mkdtempSync(join(tmpdir(), 'zooscope-sim-'));
   try {
     const file = join(folder, 'changes.json');

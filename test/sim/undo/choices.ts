@@ -1,30 +1,30 @@
 /** The random choices of a scenario: paths, values and ACLs. */
 
 import { createHash } from 'node:crypto';
-import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
 import { parseAcl, type Acl } from '../../../src/core/model/acl.ts';
 import { joinPath } from '../../../src/core/model/zpath.ts';
-import type { Tree } from './world.ts';
+import type { TreeState } from './world.ts';
 
 const digestOf = (user: string): string =>
   `digest:${user}:${createHash('sha1').update(`${user}:secret`).digest('base64')}`;
-export const ALICE = digestOf('alice');
-export const BOB = digestOf('bob');
-export const OPEN = 'world:anyone:cdrwa';
+export const ALICE_DIGEST_ID = digestOf('alice');
+export const BOB_DIGEST_ID = digestOf('bob');
+export const OPEN_ACL_TEXT = 'world:anyone:cdrwa';
 
 /** ACLs that give the app every permission. */
-const PERMISSIVE_ACLS = [OPEN, OPEN, `${ALICE}:cdrwa,${BOB}:cdrwa`, `${ALICE}:cdrwa,world:anyone:cdrw`];
+const PERMISSIVE_ACLS = [OPEN_ACL_TEXT, OPEN_ACL_TEXT, `${ALICE_DIGEST_ID}:cdrwa,${BOB_DIGEST_ID}:cdrwa`, `${ALICE_DIGEST_ID}:cdrwa,world:anyone:cdrw`];
 /** For the app, these ACLs make a znode masked, unreadable, readable only with ADMIN, and read-only, in that order. */
 const RESTRICTIVE_ACLS = [
-  `world:anyone:cdrw,${BOB}:a`,
-  `${BOB}:cdrwa`,
-  `${BOB}:cdrwa,${ALICE}:wa`,
-  `world:anyone:ra,${BOB}:cdrwa`,
+  `world:anyone:cdrw,${BOB_DIGEST_ID}:a`,
+  `${BOB_DIGEST_ID}:cdrwa`,
+  `${BOB_DIGEST_ID}:cdrwa,${ALICE_DIGEST_ID}:wa`,
+  `world:anyone:ra,${BOB_DIGEST_ID}:cdrwa`,
 ];
 
 export const toAcl = (text: string): Acl[] => text.split(',').map((entry) => parseAcl(entry) as Acl);
 
-export class Choices {
+export class RandomChoices {
   readonly #random: Random;
   /**
    * Whether this scenario has ACLs that restrict the app. Most scenarios do not, because such ACLs make the model
@@ -34,16 +34,16 @@ export class Choices {
   #serial = 0;
 
   constructor(seed: number) {
-    this.#random = seededRandom(seed);
+    this.#random = createSeededRandom(seed);
     this.#restrictive = seed % 3 === 0;
   }
 
   chance(percent: number): boolean {
-    return below(this.#random, 100) < percent;
+    return randomIntBelow(this.#random, 100) < percent;
   }
 
   pick<T>(items: readonly T[]): T {
-    return items[below(this.#random, items.length)] as T;
+    return items[randomIntBelow(this.#random, items.length)] as T;
   }
 
   /** Returns a value that has not been used before. */
@@ -57,7 +57,7 @@ export class Choices {
     return this.chance(25) ? base : this.uniqueAcl(base);
   }
 
-  uniqueAcl(base = OPEN): string {
+  uniqueAcl(base = OPEN_ACL_TEXT): string {
     return `${base},ip:10.0.${++this.#serial >> 8}.${this.#serial & 255}:r`;
   }
 
@@ -67,17 +67,17 @@ export class Choices {
   }
 
   /** Returns the path of an existing znode below /t. */
-  path(tree: Tree): string {
+  path(tree: TreeState): string {
     const paths = [...tree.keys()].filter((path) => path.startsWith('/t/'));
     return paths.length === 0 ? '/t/missing' : this.pick(paths);
   }
 
-  paths(tree: Tree): string[] {
+  paths(tree: TreeState): string[] {
     return [...new Set([this.path(tree), this.path(tree), this.path(tree)])];
   }
 
   /** Returns a path whose parent exists. There are few names, so the path itself often exists too. */
-  childPath(tree: Tree): string {
+  childPath(tree: TreeState): string {
     return joinPath(this.chance(25) ? '/t' : this.path(tree), this.pick(['a', 'b', 'c', 'd']));
   }
 }

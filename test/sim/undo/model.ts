@@ -3,42 +3,42 @@
  * it derives what an operation did, and what its undo may do, from the log of the simulated network.
  */
 
-import { isWithin, parentPath } from '../../../src/core/model/zpath.ts';
-import { ALICE, OPEN } from './choices.ts';
-import type { Promised } from './operations.ts';
-import type { Change, Tree, Znode } from './world.ts';
+import { isInSubtree, parentPath } from '../../../src/core/model/zpath.ts';
+import { ALICE_DIGEST_ID, OPEN_ACL_TEXT } from './choices.ts';
+import type { ExpectedZnodes } from './operations.ts';
+import type { ZnodeChange, TreeState, ZnodeState } from './world.ts';
 
 const FIELDS = ['data', 'acl'] as const;
 
 /** The net effect of one operation on one path. */
 interface Effect {
-  deleted?: Znode | undefined;
-  created?: Znode | undefined;
-  data?: { readonly before: Znode; readonly after: Znode };
-  acl?: { readonly before: Znode; readonly after: Znode };
+  deleted?: ZnodeState | undefined;
+  created?: ZnodeState | undefined;
+  data?: { readonly before: ZnodeState; readonly after: ZnodeState };
+  acl?: { readonly before: ZnodeState; readonly after: ZnodeState };
 }
 
 export interface OperationLog {
   /** The changes of both clients while the operation ran. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly ZnodeChange[];
   readonly hadFaults: boolean;
 }
 
 export interface UndoLog {
   /** The changes of both clients while the undo ran. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly ZnodeChange[];
   /** The paths that the undo reported as not restored, with the reason. */
   readonly reported: ReadonlyMap<string, string>;
   /** The number of writes that the undo reported. */
   readonly writes: number;
-  readonly tree: Tree;
+  readonly tree: TreeState;
 }
 
 function check(condition: boolean, message: string): void {
   if (!condition) throw new Error(message);
 }
 
-export class Model {
+export class UndoModel {
   /** Maps the czxid and path of a znode that undo recreated to the czxid of its first predecessor. */
   readonly #origins = new Map<string, bigint>();
 
@@ -46,7 +46,7 @@ export class Model {
    * Checks that each write was applied at most once, and that an operation that reported success produced the expected
    * state.
    */
-  checkOperation({ changes }: OperationLog, promised: Promised | null, tree: Tree): void {
+  checkOperation({ changes }: OperationLog, promised: ExpectedZnodes | null, tree: TreeState): void {
     const contested = changes.filter(({ author }) => author === 'other').map(({ path }) => path);
     const writes = new Set<string>();
     for (const { author, path, before, after } of changes) {
@@ -64,19 +64,19 @@ export class Model {
         expected === null
           ? actual === undefined
           : actual !== undefined && FIELDS.every((field) => !(field in expected) || expected[field] === actual[field]);
-      check(matches, `success was reported, but ${path} is ${describe(actual)}`);
+      check(matches, `success was reported, but ${path} is ${formatZnode(actual)}`);
     }
   }
 
   /** @param history Every change since the operation began. Such a change may justify that a znode was not restored. */
-  checkUndo(operation: OperationLog, undo: UndoLog, history: readonly Change[]): void {
+  checkUndo(operation: OperationLog, undo: UndoLog, history: readonly ZnodeChange[]): void {
     const effects = summarize(operation.changes);
     const own = undo.changes.filter(({ author }) => author === 'app');
     for (const change of own) this.#checkUndoWrite(change, effects.get(change.path) ?? {}, operation, history);
     const unrestored = [...effects].filter(([path, effect]) => !this.#wasRestored(path, effect, undo));
     for (const [path] of unrestored) {
       const isReported = undo.reported.has(path) || undo.reported.has(path.replace(/\d{10}$/, '#'.repeat(10)));
-      check(isReported, `${path} was neither restored nor reported; it is ${describe(undo.tree.get(path))}`);
+      check(isReported, `${path} was neither restored nor reported; it is ${formatZnode(undo.tree.get(path))}`);
     }
     for (const [path, reason] of undo.reported) {
       const isJustified = isExcused(path, reason, { operation, undo, history });
@@ -86,16 +86,16 @@ export class Model {
   }
 
   /** Undo may only replace what the operation wrote, and only with what the operation replaced. */
-  #checkUndoWrite(change: Change, effect: Effect, operation: OperationLog, history: readonly Change[]): void {
+  #checkUndoWrite(change: ZnodeChange, effect: Effect, operation: OperationLog, history: readonly ZnodeChange[]): void {
     const { path, before, after } = change;
-    const problem = `undo changed ${path} from ${describe(before)} to ${describe(after)}`;
+    const problem = `undo changed ${path} from ${formatZnode(before)} to ${formatZnode(after)}`;
     if (before === undefined && after !== undefined) {
       // If a delete is lost and another client then deletes the znode, the app cannot know who did it.
       const lostDeletes = operation.hadFaults ? history.filter((each) => each.path === path && !each.after) : [];
       const originals = effect.deleted === undefined ? lostDeletes.map((each) => each.before) : [effect.deleted];
       const original = originals[0];
       check(original !== undefined && !original.ephemeral, `${problem}, which the operation did not delete`);
-      check(effect.deleted === undefined || hasSameContent(after, original), `${problem}, not ${describe(original)}`);
+      check(effect.deleted === undefined || hasSameContent(after, original), `${problem}, not ${formatZnode(original)}`);
       this.#origins.set(`${after.czxid} ${path}`, this.#identify(path, original) as bigint);
     } else if (before !== undefined && after === undefined) {
       const isOwn = this.#identify(path, before) === this.#identify(path, effect.created);
@@ -105,7 +105,7 @@ export class Model {
       const written = effect[field]?.after;
       const isOwn = this.#identify(path, before) === this.#identify(path, written);
       check(isOwn && before[field] === written?.[field], `${problem}, destroying another client's work`);
-      check(after[field] === effect[field]?.before[field], `${problem}, not ${describe(effect[field]?.before)}`);
+      check(after[field] === effect[field]?.before[field], `${problem}, not ${formatZnode(effect[field]?.before)}`);
     }
   }
 
@@ -113,10 +113,10 @@ export class Model {
   #wasRestored(path: string, effect: Effect, { changes, tree }: UndoLog): boolean {
     const states = [...changes.filter((change) => change.path === path).map(({ before }) => before), tree.get(path)];
     const { created, deleted } = effect;
-    const isCreated = (state?: Znode): boolean => this.#identify(path, state) === this.#identify(path, created);
+    const isCreated = (state?: ZnodeState): boolean => this.#identify(path, state) === this.#identify(path, created);
     if (created !== undefined && states.every(isCreated)) return false;
     // A folder counts as restored whether its data is null or empty.
-    const isDeleted = (state?: Znode): boolean =>
+    const isDeleted = (state?: ZnodeState): boolean =>
       state !== undefined && state.acl === deleted?.acl && (state.data ?? '') === (deleted.data ?? '');
     if (deleted !== undefined && !states.some(isDeleted)) return false;
     return FIELDS.every((field) => {
@@ -125,12 +125,12 @@ export class Model {
     });
   }
 
-  #identify(path: string, znode: Znode | undefined): bigint | undefined {
+  #identify(path: string, znode: ZnodeState | undefined): bigint | undefined {
     return znode && (this.#origins.get(`${znode.czxid} ${path}`) ?? znode.czxid);
   }
 }
 
-function summarize(changes: readonly Change[]): Map<string, Effect> {
+function summarize(changes: readonly ZnodeChange[]): Map<string, Effect> {
   const effects = new Map<string, Effect>();
   for (const { author, path, before, after } of changes) {
     if (author === 'other') continue;
@@ -152,7 +152,7 @@ function summarize(changes: readonly Change[]): Map<string, Effect> {
 interface Evidence {
   readonly operation: OperationLog;
   readonly undo: UndoLog;
-  readonly history: readonly Change[];
+  readonly history: readonly ZnodeChange[];
 }
 
 /** Whether anything could have prevented undo from restoring this path. */
@@ -160,7 +160,7 @@ function isExcused(path: string, reason: string, { operation, undo, history }: E
   if (reason === 'unconfirmed') return operation.hadFaults;
   const others = [...undo.reported].filter(([other]) => other !== path);
   if (reason === 'sourceNotRestored') return others.some(([, why]) => why !== reason && why !== 'ephemeral');
-  const related = (other: string): boolean => isWithin(other, path) || isWithin(path, other);
+  const related = (other: string): boolean => isInSubtree(other, path) || isInSubtree(path, other);
   if (reason === 'hasChildren') {
     const hasChild = [...undo.tree.keys()].some((other) => parentPath(other) === path);
     return hasChild || history.some((change) => change.author === 'other' && related(change.path));
@@ -168,7 +168,7 @@ function isExcused(path: string, reason: string, { operation, undo, history }: E
   if (reason === 'parentMissing') {
     return !undo.tree.has(parentPath(path) ?? '/') || others.some(([other]) => related(other));
   }
-  const statesAt = (at: string | null): (Znode | undefined)[] => [
+  const statesAt = (at: string | null): (ZnodeState | undefined)[] => [
     undo.tree.get(at ?? '/'),
     ...history.filter((change) => change.path === at).flatMap(({ before, after }) => [before, after]),
   ];
@@ -178,14 +178,14 @@ function isExcused(path: string, reason: string, { operation, undo, history }: E
   return history.some((change) => change.author === 'other' && change.path === path);
 }
 
-function restrictsApp(znode: Znode | undefined): boolean {
-  return znode !== undefined && !znode.acl.includes(OPEN) && !znode.acl.includes(`${ALICE}:cdrwa`);
+function restrictsApp(znode: ZnodeState | undefined): boolean {
+  return znode !== undefined && !znode.acl.includes(OPEN_ACL_TEXT) && !znode.acl.includes(`${ALICE_DIGEST_ID}:cdrwa`);
 }
 
-const hasSameContent = (first: Znode, second: Znode | undefined): boolean =>
+const hasSameContent = (first: ZnodeState, second: ZnodeState | undefined): boolean =>
   FIELDS.every((field) => first[field] === second?.[field]);
 
-export function describe(znode: Znode | undefined): string {
+export function formatZnode(znode: ZnodeState | undefined): string {
   if (znode === undefined) return 'absent';
   const acl = znode.acl.replace(/digest:(\w+):[^:]+/g, '$1');
   return `{#${znode.czxid} ${znode.data} ${acl}${znode.ephemeral ? ' ephemeral' : ''}}`;

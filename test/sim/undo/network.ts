@@ -2,10 +2,10 @@
 
 import type { ConnectionEvents, Transport } from '../../../src/core/client/transport.ts';
 import type { SocketHandler } from '../../../src/server/clients/listener.ts';
-import type { Accept } from '../sim-client.ts';
+import type { SocketAcceptor } from '../sim-client.ts';
 
 /** `app` is Zooscope, and `other` is the client that interferes with it. */
-export type Author = 'app' | 'other';
+export type WriteAuthor = 'app' | 'other';
 
 const WRITE_OPCODES = new Map([
   [1, 'create'],
@@ -19,7 +19,7 @@ const WRITE_OPCODES = new Map([
 ]);
 const MULTI_HEADER_BYTES = 9;
 /** A length field above this value is the text of a four-letter command. */
-const FRAME_BYTES_MAX = 0x0100_0000;
+const MAX_FRAME_BYTES = 0x0100_0000;
 
 export interface WriteRequest {
   readonly type: string;
@@ -27,8 +27,8 @@ export interface WriteRequest {
   readonly path: string;
 }
 
-export class Link {
-  readonly author: Author;
+export class InMemoryLink {
+  readonly author: WriteAuthor;
   /** Requests that the server has not received yet. */
   readonly frames: Buffer[] = [];
   /** The number of chunks that the server has sent. */
@@ -41,12 +41,12 @@ export class Link {
   #partial = Buffer.alloc(0);
   #delivered = 0;
 
-  constructor(author: Author, events: ConnectionEvents) {
+  constructor(author: WriteAuthor, events: ConnectionEvents) {
     this.author = author;
     this.#events = events;
   }
 
-  open(accept: Accept): void {
+  open(accept: SocketAcceptor): void {
     if (this.closed) return;
     const close = (): void => queueMicrotask(() => this.close());
     const write = (bytes: Uint8Array): void => {
@@ -63,7 +63,7 @@ export class Link {
     this.#partial = Buffer.concat([this.#partial, bytes]);
     while (this.#partial.length >= 4) {
       const length = this.#partial.readUInt32BE(0);
-      const end = length > FRAME_BYTES_MAX ? this.#partial.length : 4 + length;
+      const end = length > MAX_FRAME_BYTES ? this.#partial.length : 4 + length;
       if (this.#partial.length < end) return;
       this.frames.push(this.#partial.subarray(0, end));
       this.#partial = this.#partial.subarray(end);
@@ -94,14 +94,14 @@ export class Link {
   }
 }
 
-export class Network {
-  accept: Accept | null = null;
-  #links: Link[] = [];
+export class InMemoryNetwork {
+  accept: SocketAcceptor | null = null;
+  #links: InMemoryLink[] = [];
 
-  transportFor(author: Author): Transport {
+  transportFor(author: WriteAuthor): Transport {
     return {
       connect: (_address, events) => {
-        const link = new Link(author, events);
+        const link = new InMemoryLink(author, events);
         this.#links = [...this.#links.filter(({ closed }) => !closed), link];
         queueMicrotask(() => this.accept !== null && link.open(this.accept));
         return { write: (bytes) => link.send(bytes), close: () => link.close(false) };
@@ -110,7 +110,7 @@ export class Network {
   }
 
   /** Returns a link that has a request to deliver. */
-  findPending(author?: Author): Link | undefined {
+  findPending(author?: WriteAuthor): InMemoryLink | undefined {
     return this.#links.find((link) => link.frames.length > 0 && (author ?? link.author) === link.author);
   }
 }

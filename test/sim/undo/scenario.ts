@@ -5,18 +5,18 @@ import type { HistoryOperation } from '../../../src/app/contract/history.ts';
 import { CreateMode } from '../../../src/core/model/create-mode.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
 import { joinPath } from '../../../src/core/model/zpath.ts';
-import { textIn, isTextKey } from '../../../src/features/console/service/texts/texts.ts';
-import { Choices, OPEN, toAcl } from './choices.ts';
-import { describe, Model, type OperationLog } from './model.ts';
+import { formatConsoleText, isConsoleTextKey } from '../../../src/features/console/service/texts/texts.ts';
+import { RandomChoices, OPEN_ACL_TEXT, toAcl } from './choices.ts';
+import { formatZnode, UndoModel, type OperationLog } from './model.ts';
 import type { WriteRequest } from './network.ts';
-import { EXPORT_FILE, OPERATIONS } from './operations.ts';
-import { CallFailed, UndoWorld, type Change, type Fault } from './world.ts';
+import { EXPORT_FILE, WRITE_OPERATIONS } from './operations.ts';
+import { CallFailed, UndoSimulation, type ZnodeChange, type WriteFault } from './world.ts';
 
 const ROUNDS = 8;
 const REASONS = ['unconfirmed', 'sourceNotRestored', 'hasChildren', 'parentMissing', 'ephemeral'];
 type Interference = 'setData' | 'setAcl' | 'createChild' | 'delete' | 'recreate';
 
-interface Performed extends OperationLog {
+interface PerformedOperation extends OperationLog {
   readonly title: string;
   /** The index of the operation's first change in the simulation's change log. */
   readonly start: number;
@@ -35,8 +35,8 @@ function addReason({ reported }: UndoReport, path: string, reason: string): void
 }
 
 /** @param counts Receives the number of times that the run covered each operation, fault and skip reason. */
-export async function runScenario(seed: number, counts: Map<string, number>): Promise<void> {
-  const scenario = new Scenario(await UndoWorld.start(), new Choices(seed), counts);
+export async function runUndoScenario(seed: number, counts: Map<string, number>): Promise<void> {
+  const scenario = new Scenario(await UndoSimulation.start(), new RandomChoices(seed), counts);
   try {
     await scenario.run();
   } catch (error) {
@@ -46,15 +46,15 @@ export async function runScenario(seed: number, counts: Map<string, number>): Pr
 }
 
 class Scenario {
-  readonly #world: UndoWorld;
-  readonly #choices: Choices;
+  readonly #world: UndoSimulation;
+  readonly #choices: RandomChoices;
   readonly #counts: Map<string, number>;
-  readonly #model = new Model();
+  readonly #model = new UndoModel();
   #trace: string[] = [];
   #traced = 0;
   #faults = 0;
 
-  constructor(world: UndoWorld, choices: Choices, counts: Map<string, number>) {
+  constructor(world: UndoSimulation, choices: RandomChoices, counts: Map<string, number>) {
     this.#world = world;
     this.#choices = choices;
     this.#counts = counts;
@@ -69,13 +69,13 @@ class Scenario {
       const faultPercent = choices.pick([0, 10, 30]);
       const racePercent = choices.pick([0, 15, 50]);
       this.#world.beforeWrite = (request) => this.#disturb(request, faultPercent, racePercent);
-      const performed: Performed[] = [];
+      const performed: PerformedOperation[] = [];
       for (let left = choices.pick([1, 1, 2, 3]); left > 0; left--) {
         performed.push(await this.#perform());
-        if (choices.chance(30)) await this.#interfereWith(performed.at(-1) as Performed);
+        if (choices.chance(30)) await this.#interfereWith(performed.at(-1) as PerformedOperation);
       }
       // The changes of an operation that was not fully undone can block the undo of the ones before it.
-      const leftovers = new Set<Change>();
+      const leftovers = new Set<ZnodeChange>();
       for (const operation of performed.toReversed()) await this.#undo(operation, leftovers);
     }
   }
@@ -90,7 +90,7 @@ class Scenario {
     const choices = this.#choices;
     const create = (path: string, acl: string, mode: CreateMode = CreateMode.PERSISTENT) =>
       this.#asOther(world.other.create(path, encodeUtf8(choices.value()), { acl: toAcl(acl), mode }));
-    for (const path of ['/t', '/t/a', '/t/b']) await create(path, OPEN);
+    for (const path of ['/t', '/t/a', '/t/b']) await create(path, OPEN_ACL_TEXT);
     for (let count = 0; count < 12; count++) {
       await create(choices.childPath(world.tree), choices.acl(), choices.chance(6) ? CreateMode.EPHEMERAL : undefined);
     }
@@ -102,9 +102,9 @@ class Scenario {
     }
   }
 
-  async #perform(): Promise<Performed> {
+  async #perform(): Promise<PerformedOperation> {
     const world = this.#world;
-    const [name, makeOperation] = this.#choices.pick(Object.entries(OPERATIONS));
+    const [name, makeOperation] = this.#choices.pick(Object.entries(WRITE_OPERATIONS));
     const operation = makeOperation(world, this.#choices);
     const known = new Set((await this.#listHistory()).map(({ operationId }) => operationId));
     const start = world.changes.length;
@@ -123,7 +123,7 @@ class Scenario {
     return { ...log, title: operation.title, start, recorded, output };
   }
 
-  async #undo(operation: Performed, leftovers: Set<Change>): Promise<void> {
+  async #undo(operation: PerformedOperation, leftovers: Set<ZnodeChange>): Promise<void> {
     const world = this.#world;
     const start = world.changes.length;
     const report: UndoReport = { reported: new Map(), writes: 0 };
@@ -131,7 +131,7 @@ class Scenario {
     this.#log(`undo${inConsole ? ' in the console' : ''}: ${operation.title}`);
     for (const { operationId } of operation.recorded) {
       const before = report.reported.size;
-      await (inConsole ? this.#undoInConsole(operationId, report) : this.#undoInWindow(operationId, report));
+      await (inConsole ? this.#undoInConsole(operationId, report) : this.#undoInUi(operationId, report));
       const state = (await this.#listHistory()).find((each) => each.operationId === operationId)?.state;
       if ((state === 'undone') !== (report.reported.size === before)) throw new Error(`History says "${state}"`);
     }
@@ -142,14 +142,14 @@ class Scenario {
     if (warned?.[1] !== undefined) report.reported.set(warned[1], 'notRecorded');
     const history = world.changes
       .slice(operation.start)
-      .map((change): Change => (leftovers.has(change) ? { ...change, author: 'other' } : change));
+      .map((change): ZnodeChange => (leftovers.has(change) ? { ...change, author: 'other' } : change));
     this.#model.checkUndo(operation, { ...report, changes: world.changes.slice(start), tree: world.tree }, history);
     for (const change of operation.changes) {
       if (report.reported.has(change.path) || /\d{10}$/.test(change.path)) leftovers.add(change);
     }
   }
 
-  async #undoInWindow(operationId: string, report: UndoReport): Promise<void> {
+  async #undoInUi(operationId: string, report: UndoReport): Promise<void> {
     const world = this.#world;
     const params = { connectionId: world.connectionId, operationId, indexes: null, conflicts: 'leave' } as const;
     const { jobId, state, counts, work } = await world.awaitJob(await world.call('history.undo', params));
@@ -166,7 +166,7 @@ class Scenario {
     const lines = [...output.matchAll(/^Not undone: (\S+) \((.*)\)$/gm)];
     if (failed !== lines.length > 0) throw new Error(`the outcome of undo contradicts its report:\n${output}`);
     for (const [, path = '', text = ''] of lines) {
-      const describes = (key: string): boolean => isTextKey(key) && textIn('en', key) === text;
+      const describes = (key: string): boolean => isConsoleTextKey(key) && formatConsoleText('en', key) === text;
       addReason(report, path, REASONS.find((reason) => describes(`undoReason.${reason}`)) ?? text);
     }
     for (const [, count] of output.matchAll(/^(?:Put back|Deleted) (\d+)/gm)) {
@@ -175,7 +175,7 @@ class Scenario {
   }
 
   /** Loses a write or its reply, or lets the other client write just before it. */
-  async #disturb({ type, path }: WriteRequest, faultPercent: number, racePercent: number): Promise<Fault> {
+  async #disturb({ type, path }: WriteRequest, faultPercent: number, racePercent: number): Promise<WriteFault> {
     const choices = this.#choices;
     if (path.startsWith('/t/') && choices.chance(racePercent)) {
       // No request can check a czxid, and a delete cannot check the ACL version, so those races are left out.
@@ -190,7 +190,7 @@ class Scenario {
     return fault;
   }
 
-  async #interfereWith({ changes }: Performed): Promise<void> {
+  async #interfereWith({ changes }: PerformedOperation): Promise<void> {
     const choices = this.#choices;
     const paths = changes.map(({ path }) => path).filter((path) => path.startsWith('/t/'));
     const path = paths.length > 0 ? choices.pick(paths) : choices.path(this.#world.tree);
@@ -206,7 +206,7 @@ class Scenario {
     if (kind === 'createChild') await this.#asOther(other.create(joinPath(path, choices.pick(['a', 'x'])), data));
     if (kind === 'delete' || kind === 'recreate') await this.#asOther(other.delete(path, -1));
     // The same content under a new czxid is the hardest case to tell from the app's own znode.
-    const { data: former = choices.value(), acl = OPEN } = (choices.chance(50) ? tree.get(path) : undefined) ?? {};
+    const { data: former = choices.value(), acl = OPEN_ACL_TEXT } = (choices.chance(50) ? tree.get(path) : undefined) ?? {};
     if (kind === 'recreate') {
       await this.#asOther(other.create(path, former === null ? null : encodeUtf8(former), { acl: toAcl(acl) }));
     }
@@ -229,7 +229,7 @@ class Scenario {
 
   #log(line: string): void {
     for (const { author, path, before, after } of this.#world.changes.slice(this.#traced)) {
-      this.#trace.push(`  ${author} ${path}: ${describe(before)} -> ${describe(after)}`);
+      this.#trace.push(`  ${author} ${path}: ${formatZnode(before)} -> ${formatZnode(after)}`);
     }
     this.#traced = this.#world.changes.length;
     this.#trace.push(line);

@@ -1,32 +1,32 @@
 /** Runs the app's services and a second client against the embedded server in simulated time, and logs every change. */
 
 import { silentLogger } from '../../../src/core/base/logger.ts';
-import { seededRandom } from '../../../src/core/base/random.ts';
+import { createSeededRandom } from '../../../src/core/base/random.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../src/core/base/text.ts';
 import type { ZooKeeper } from '../../../src/core/client/api.ts';
 import { connectZooKeeper } from '../../../src/core/client/connect-zookeeper.ts';
 import type { ConsoleLine } from '../../../src/features/console/contract.ts';
-import type { CommandName, EventPayload, Params, Result } from '../../../src/app/contract/contract.ts';
+import type { CommandName, EventPayload, CommandParams, CommandResult } from '../../../src/app/contract/contract.ts';
 import type { Failure } from '../../../src/app/contract/shapes.ts';
 import type { TransferJob } from '../../../src/app/contract/jobs.ts';
 import { parseZooCfg } from '../../../src/server/config/zoo-cfg.ts';
 import { StandaloneServer } from '../../../src/server/server.ts';
-import { createDispatcher, type Dispatcher } from '../../../src/app/node/dispatcher.ts';
+import { createCallDispatcher, type CallDispatcher } from '../../../src/app/node/dispatcher.ts';
 import { formatAcl } from '../../../src/core/model/acl.ts';
 import { joinPath } from '../../../src/core/model/zpath.ts';
-import { nodeDigests } from '../../../src/platform/runtime/node-digests.ts';
+import { nodeMessageDigests } from '../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../src/platform/runtime/node-gzip.ts';
-import { FakeClock, settle } from '../../unit/client/fake-clock.ts';
-import { createHarness, draftOf } from '../../unit/services/harness.ts';
-import { memoryTransfer } from '../../unit/services/memory-logs.ts';
+import { FakeClock, flushPromises } from '../../unit/client/fake-clock.ts';
+import { createServiceHarness, createProfileDraft } from '../../unit/services/harness.ts';
+import { createMemoryTransferPorts } from '../../unit/services/memory-logs.ts';
 import { SimDisk } from '../sim-disk.ts';
-import { Network, type Author, type Link, type WriteRequest } from './network.ts';
+import { InMemoryNetwork, type WriteAuthor, type InMemoryLink, type WriteRequest } from './network.ts';
 import { createTestServices, type TestPorts } from '../../support/features.ts';
 
 const ZOO_CFG = 'tickTime=2000\ndataDir=/data\nclientPort=2181\npreAllocSize=0\n4lw.commands.whitelist=*';
 const TIMEOUT_MS = 300_000;
 
-export interface Znode {
+export interface ZnodeState {
   readonly czxid: bigint;
   readonly version: number;
   readonly aversion: number;
@@ -35,17 +35,17 @@ export interface Znode {
   readonly acl: string;
   readonly ephemeral: boolean;
 }
-export type Tree = ReadonlyMap<string, Znode>;
+export type TreeState = ReadonlyMap<string, ZnodeState>;
 
 /** What one request did to one znode. */
-export interface Change {
-  readonly author: Author;
+export interface ZnodeChange {
+  readonly author: WriteAuthor;
   readonly path: string;
-  readonly before: Znode | undefined;
-  readonly after: Znode | undefined;
+  readonly before: ZnodeState | undefined;
+  readonly after: ZnodeState | undefined;
 }
 
-export type Fault = 'none' | 'loseRequest' | 'loseReply';
+export type WriteFault = 'none' | 'loseRequest' | 'loseReply';
 
 /** Thrown when the services reject a call or cannot complete it. */
 export class CallFailed extends Error {
@@ -57,31 +57,31 @@ export class CallFailed extends Error {
   }
 }
 
-export class UndoWorld {
+export class UndoSimulation {
   readonly clock = new FakeClock();
-  readonly transfer = memoryTransfer();
-  readonly changes: Change[] = [];
+  readonly transfer = createMemoryTransferPorts();
+  readonly changes: ZnodeChange[] = [];
   /** Runs before each write of the app reaches the server, and decides what happens to it. */
-  beforeWrite: (request: WriteRequest) => Fault | Promise<Fault> = () => 'none';
-  tree: Tree = new Map();
+  beforeWrite: (request: WriteRequest) => WriteFault | Promise<WriteFault> = () => 'none';
+  tree: TreeState = new Map();
   connectionId = '';
   /** The second client, logged in as bob. The app is logged in as alice. */
   readonly other: ZooKeeper;
-  readonly #network = new Network();
-  readonly #disk = new SimDisk(seededRandom(1));
-  readonly #dispatcher: Dispatcher;
+  readonly #network = new InMemoryNetwork();
+  readonly #disk = new SimDisk(createSeededRandom(1));
+  readonly #dispatcher: CallDispatcher;
   readonly #jobs = new Map<string, TransferJob>();
   #consoleLines: ConsoleLine[] = [];
   #server: StandaloneServer | null = null;
   #calls = 0;
 
   private constructor() {
-    const fakes: { -readonly [Name in keyof TestPorts]: TestPorts[Name] } = { ...createHarness().ports };
+    const fakes: { -readonly [Name in keyof TestPorts]: TestPorts[Name] } = { ...createServiceHarness().ports };
     delete fakes.openClient;
     delete fakes.askServer;
     const { clock, transfer } = this;
     const services = createTestServices({ ...fakes, clock, transfer, transport: this.#network.transportFor('app') });
-    this.#dispatcher = createDispatcher(services);
+    this.#dispatcher = createCallDispatcher(services);
     this.#dispatcher.onEvent((name, payload) => {
       if (name === 'jobs.changed') this.#jobs.set((payload as TransferJob).jobId, payload as TransferJob);
       if (name === 'console.output') this.#onConsoleOutput(payload as EventPayload<'console.output'>);
@@ -89,18 +89,18 @@ export class UndoWorld {
     this.other = connectZooKeeper({
       connectString: 'zk:2181',
       clock,
-      random: seededRandom(2),
+      random: createSeededRandom(2),
       transport: this.#network.transportFor('other'),
       auth: [{ scheme: 'digest', auth: encodeUtf8('bob:secret') }],
       connectTimeoutMs: 1_000,
     });
   }
 
-  static async start(): Promise<UndoWorld> {
-    const world = new UndoWorld();
+  static async start(): Promise<UndoSimulation> {
+    const world = new UndoSimulation();
     await world.#startServer();
     const auth = [{ id: null, scheme: 'digest', user: 'alice', secret: 'secret' }];
-    const profile = await world.call('profiles.save', draftOf({ connectString: 'zk:2181', auth }));
+    const profile = await world.call('profiles.save', createProfileDraft({ connectString: 'zk:2181', auth }));
     world.connectionId = (await world.call('connections.open', { profileId: profile.id })).connectionId;
     await world.run(world.other.ready());
     world.tree = world.#readTree();
@@ -112,10 +112,10 @@ export class UndoWorld {
    *
    * @throws CallFailed if the call fails.
    */
-  async call<N extends CommandName>(name: N, params: Params<N>): Promise<Result<N>> {
+  async call<N extends CommandName>(name: N, params: CommandParams<N>): Promise<CommandResult<N>> {
     const outcome = await this.run(this.#dispatcher.call(`call-${++this.#calls}`, name, params));
     if (!outcome.ok) throw new CallFailed(outcome.failure);
-    return outcome.value as Result<N>;
+    return outcome.value as CommandResult<N>;
   }
 
   /** Runs a command in the UI's console, and answers every prompt with yes. */
@@ -137,14 +137,14 @@ export class UndoWorld {
    *
    * @param author If given, only this client's requests are delivered in the meantime.
    */
-  async run<T>(work: Promise<T>, author?: Author): Promise<T> {
+  async run<T>(work: Promise<T>, author?: WriteAuthor): Promise<T> {
     let done = false;
     void Promise.allSettled([work]).then(() => (done = true));
     await this.#runUntil(() => done, author);
     return work;
   }
 
-  async #runUntil(isDone: () => boolean, author?: Author): Promise<void> {
+  async #runUntil(isDone: () => boolean, author?: WriteAuthor): Promise<void> {
     const deadlineMs = this.clock.nowMs + TIMEOUT_MS;
     for (await this.#drainDisk(); !isDone(); await this.#drainDisk()) {
       if (this.clock.nowMs > deadlineMs) throw new Error(`not finished within ${TIMEOUT_MS} ms`);
@@ -155,10 +155,10 @@ export class UndoWorld {
   }
 
   async #drainDisk(): Promise<void> {
-    for (await settle(); this.#disk.waiting > 0; await settle()) this.#disk.step();
+    for (await flushPromises(); this.#disk.waiting > 0; await flushPromises()) this.#disk.step();
   }
 
-  async #deliver(link: Link): Promise<void> {
+  async #deliver(link: InMemoryLink): Promise<void> {
     const request = link.peekWrite();
     if (request === null) {
       while (link.frames.length > 0 && link.peekWrite() === null) link.deliverNext();
@@ -176,7 +176,7 @@ export class UndoWorld {
     if (link.losesReplies && link.frames.length === 0) link.close();
   }
 
-  #logChanges(author: Author): void {
+  #logChanges(author: WriteAuthor): void {
     const tree = this.#readTree();
     for (const path of new Set([...this.tree.keys(), ...tree.keys()])) {
       const before = this.tree.get(path);
@@ -187,12 +187,12 @@ export class UndoWorld {
     this.tree = tree;
   }
 
-  #readTree(): Tree {
+  #readTree(): TreeState {
     const reader = (this.#server as StandaloneServer).view.tree;
-    const tree = new Map<string, Znode>();
+    const tree = new Map<string, ZnodeState>();
     const paths = ['/'];
     for (const path of paths) {
-      const node = reader.served(path);
+      const node = reader.getNodeForReply(path);
       if (node === undefined) continue;
       const { czxid, version, aversion, ephemeralOwner } = node.stat;
       // The server updates the usage in a quota's zookeeper_stats by itself.
@@ -217,9 +217,9 @@ export class UndoWorld {
       StandaloneServer.start(
         {
           clock: this.clock,
-          random: seededRandom(3),
+          random: createSeededRandom(3),
           logger: silentLogger,
-          digests: nodeDigests,
+          digests: nodeMessageDigests,
           gzip: nodeGzip,
           snapshots: storage,
           logs: storage,
@@ -230,7 +230,7 @@ export class UndoWorld {
           listenHttp: () => Promise.reject(new Error('the simulation has no HTTP')),
           listen: (_options, accept) => {
             this.#network.accept = accept;
-            return Promise.resolve({ host: '127.0.0.1', port: 2181, close: settle });
+            return Promise.resolve({ host: '127.0.0.1', port: 2181, close: flushPromises });
           },
         },
         {

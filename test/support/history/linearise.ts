@@ -9,32 +9,32 @@
  * can have created a version.
  */
 
-export interface Register {
+export interface RegisterState {
   readonly version: number;
   readonly value: string;
 }
 
-export type Action =
+export type RegisterAction =
   /**
    * A write. `value` must differ from that of every other write. `expects` is the expected version, or null for any
    * version.
    */
-  | { readonly kind: 'write'; readonly value: string; readonly expects: number | null; readonly outcome: Outcome }
+  | { readonly kind: 'write'; readonly value: string; readonly expects: number | null; readonly outcome: RegisterWriteOutcome }
   /** A completed read. Reads without a reply are omitted, because they give no information. */
-  | { readonly kind: 'read'; readonly saw: Register };
+  | { readonly kind: 'read'; readonly saw: RegisterState };
 
-export type Outcome =
+export type RegisterWriteOutcome =
   | { readonly kind: 'written'; readonly version: number }
   | { readonly kind: 'badVersion' }
   | { readonly kind: 'unknown' };
 
-export interface Operation {
+export interface RegisterOperation {
   readonly client: string;
   /** The time of the call in milliseconds, on a clock that all clients share. */
   readonly calledMs: number;
   /** The time of the reply, or Infinity if no reply arrived. */
   readonly answeredMs: number;
-  readonly action: Action;
+  readonly action: RegisterAction;
 }
 
 /**
@@ -42,78 +42,78 @@ export interface Operation {
  *
  * @returns Null if an order exists. Otherwise, a message that names the operations that cannot be placed.
  */
-export function explainHistory(initial: Register, operations: readonly Operation[]): string | null {
-  return new Order(initial, operations).explain();
+export function findLinearizabilityViolation(initial: RegisterState, operations: readonly RegisterOperation[]): string | null {
+  return new Linearizer(initial, operations).findViolation();
 }
 
-type WriteAction = Extract<Action, { kind: 'write' }>;
+type WriteAction = Extract<RegisterAction, { kind: 'write' }>;
 
-interface Perhaps {
+interface UnknownWrite {
   readonly calledMs: number;
   readonly action: WriteAction;
 }
 
-class Order {
+class Linearizer {
   /** The completed operations that have not been placed yet, sorted by call time. */
-  #left: Operation[] = [];
+  #remaining: RegisterOperation[] = [];
   /** The writes with an unknown outcome that have not been placed yet, sorted by call time. */
-  readonly #perhaps: Perhaps[] = [];
+  readonly #unknownWrites: UnknownWrite[] = [];
   /** The versions that successful writes created. */
-  readonly #made = new Set<number>();
+  readonly #writtenVersions = new Set<number>();
   /** The value of each version that a read returned. */
-  readonly #seen = new Map<number, string>();
+  readonly #readValuesByVersion = new Map<number, string>();
   readonly #seenValues = new Set<string>();
-  #state: Register;
+  #state: RegisterState;
   #count = 0;
 
-  constructor(initial: Register, operations: readonly Operation[]) {
+  constructor(initial: RegisterState, operations: readonly RegisterOperation[]) {
     this.#state = initial;
-    for (const one of [...operations].sort((a, b) => a.calledMs - b.calledMs)) {
-      const { action, calledMs } = one;
+    for (const operation of [...operations].sort((a, b) => a.calledMs - b.calledMs)) {
+      const { action, calledMs } = operation;
       if (action.kind === 'read') {
-        this.#seen.set(action.saw.version, action.saw.value);
+        this.#readValuesByVersion.set(action.saw.version, action.saw.value);
         this.#seenValues.add(action.saw.value);
       } else if (action.outcome.kind === 'unknown') {
-        this.#perhaps.push({ calledMs, action });
+        this.#unknownWrites.push({ calledMs, action });
         continue;
       } else if (action.outcome.kind === 'written') {
-        this.#made.add(action.outcome.version);
+        this.#writtenVersions.add(action.outcome.version);
       }
-      this.#left.push(one);
+      this.#remaining.push(operation);
     }
   }
 
-  explain(): string | null {
-    while (this.#left.length > 0) {
-      const { due, deadlineMs } = this.#due();
-      if (this.#takeOne(due) || this.#takePerhaps(deadlineMs)) continue;
+  findViolation(): string | null {
+    while (this.#remaining.length > 0) {
+      const { due: candidates, deadlineMs } = this.#findCandidates();
+      if (this.#placeCompleted(candidates) || this.#placeUnknownWrite(deadlineMs)) continue;
       const { version, value } = this.#state;
-      return `with version ${version} "${value}" after ${this.#count} operations, none of these can be next: ${due.map(describeOperation).join('; ')}`;
+      return `with version ${version} "${value}" after ${this.#count} operations, none of these can be next: ${candidates.map(describeOperation).join('; ')}`;
     }
     return null;
   }
 
   /** Returns the operations that can be next: those that were called before any other remaining operation completed. */
-  #due(): { due: Operation[]; deadlineMs: number } {
+  #findCandidates(): { due: RegisterOperation[]; deadlineMs: number } {
     let deadlineMs = Infinity;
-    const due: Operation[] = [];
-    for (const one of this.#left) {
-      if (one.calledMs > deadlineMs) break;
-      due.push(one);
-      deadlineMs = Math.min(deadlineMs, one.answeredMs);
+    const candidates: RegisterOperation[] = [];
+    for (const operation of this.#remaining) {
+      if (operation.calledMs > deadlineMs) break;
+      candidates.push(operation);
+      deadlineMs = Math.min(deadlineMs, operation.answeredMs);
     }
-    return { due: due.filter(({ calledMs }) => calledMs <= deadlineMs), deadlineMs };
+    return { due: candidates.filter(({ calledMs }) => calledMs <= deadlineMs), deadlineMs };
   }
 
   /** Places one candidate. Operations that change nothing go first, because they might no longer fit after a write. */
-  #takeOne(due: readonly Operation[]): boolean {
-    const isWrite = ({ action }: Operation): boolean => action.kind === 'write' && action.outcome.kind === 'written';
-    for (const one of [...due.filter((each) => !isWrite(each)), ...due.filter(isWrite)]) {
-      const next = apply(this.#state, one.action);
+  #placeCompleted(candidates: readonly RegisterOperation[]): boolean {
+    const isWrite = ({ action }: RegisterOperation): boolean => action.kind === 'write' && action.outcome.kind === 'written';
+    for (const operation of [...candidates.filter((each) => !isWrite(each)), ...candidates.filter(isWrite)]) {
+      const next = apply(this.#state, operation.action);
       if (next === null) continue;
       this.#state = next;
       this.#count++;
-      this.#left.splice(this.#left.indexOf(one), 1);
+      this.#remaining.splice(this.#remaining.indexOf(operation), 1);
       return true;
     }
     return false;
@@ -124,24 +124,24 @@ class Order {
    * read, then a conditional write (which fits nowhere else), and then the earliest write (any later one would be
    * equivalent).
    */
-  #takePerhaps(deadlineMs: number): boolean {
+  #placeUnknownWrite(deadlineMs: number): boolean {
     const version = this.#state.version + 1;
-    if (this.#made.has(version)) return false;
-    const value = this.#seen.get(version);
-    const fits = this.#perhaps.filter(({ calledMs, action }) => {
+    if (this.#writtenVersions.has(version)) return false;
+    const value = this.#readValuesByVersion.get(version);
+    const fits = this.#unknownWrites.filter(({ calledMs, action }) => {
       const isRight = value === undefined ? !this.#seenValues.has(action.value) : action.value === value;
       return calledMs <= deadlineMs && isRight && apply(this.#state, action) !== null;
     });
     const taken = fits.find(({ action }) => action.expects !== null) ?? fits[0];
     if (taken === undefined) return false;
-    this.#perhaps.splice(this.#perhaps.indexOf(taken), 1);
+    this.#unknownWrites.splice(this.#unknownWrites.indexOf(taken), 1);
     this.#state = { version, value: taken.action.value };
     return true;
   }
 }
 
 /** @returns The state after the action, or null if the action's result is impossible in this state. */
-function apply(state: Register, action: Action): Register | null {
+function apply(state: RegisterState, action: RegisterAction): RegisterState | null {
   if (action.kind === 'read')
     return action.saw.version === state.version && action.saw.value === state.value ? state : null;
   const { expects, outcome, value } = action;
@@ -152,7 +152,7 @@ function apply(state: Register, action: Action): Register | null {
   return outcome.kind === 'unknown' || outcome.version === version ? { version, value } : null;
 }
 
-function describeOperation({ client, calledMs, answeredMs, action }: Operation): string {
+function describeOperation({ client, calledMs, answeredMs, action }: RegisterOperation): string {
   const when = `${client} ${calledMs.toFixed(1)}-${answeredMs.toFixed(1)} ms`;
   if (action.kind === 'read') return `${when} read version ${action.saw.version} "${action.saw.value}"`;
   const { outcome, expects, value } = action;

@@ -4,7 +4,7 @@
  * seen before.
  */
 
-export interface Answered {
+export interface CompletedRequest {
   readonly client: string;
   /** The time of the call in milliseconds, on a clock that all clients share. */
   readonly calledMs: number;
@@ -19,67 +19,67 @@ export interface Answered {
 }
 
 /** Returns a message for each violation of the ordering guarantees, or an empty list if there is none. */
-export function complainOfOrder(answers: readonly Answered[]): string[] {
-  return [...complainOfTime(answers), ...complainOfDoubles(answers), ...complainOfClients(answers)];
+export function findOrderViolations(requests: readonly CompletedRequest[]): string[] {
+  return [...findRealTimeViolations(requests), ...findDuplicateWrites(requests), ...findMonotonicityViolations(requests)];
 }
 
 /** Checks that a write or synced read is ordered after every write that was acknowledged before it was sent. */
-function complainOfTime(answers: readonly Answered[]): string[] {
-  const complaints: string[] = [];
-  const acknowledged = answers.filter(({ kind }) => kind === 'write').sort((a, b) => a.answeredMs - b.answeredMs);
+function findRealTimeViolations(requests: readonly CompletedRequest[]): string[] {
+  const violations: string[] = [];
+  const acknowledged = requests.filter(({ kind }) => kind === 'write').sort((a, b) => a.answeredMs - b.answeredMs);
   let next = 0;
-  let newest: Answered | null = null;
-  for (const one of [...answers].sort((a, b) => a.calledMs - b.calledMs)) {
+  let newest: CompletedRequest | null = null;
+  for (const request of [...requests].sort((a, b) => a.calledMs - b.calledMs)) {
     for (
       let write = acknowledged[next];
-      write !== undefined && write.answeredMs < one.calledMs;
+      write !== undefined && write.answeredMs < request.calledMs;
       write = acknowledged[++next]
     ) {
       if (newest === null || write.zxid > newest.zxid) newest = write;
     }
-    if (newest === null || one.kind === 'read') continue;
-    const behind = one.kind === 'write' ? one.zxid <= newest.zxid : one.zxid < newest.zxid;
-    if (behind) complaints.push(`${describe(one)}, called after ${describe(newest)} was acknowledged`);
+    if (newest === null || request.kind === 'read') continue;
+    const behind = request.kind === 'write' ? request.zxid <= newest.zxid : request.zxid < newest.zxid;
+    if (behind) violations.push(`${formatRequest(request)}, called after ${formatRequest(newest)} was acknowledged`);
   }
-  return complaints;
+  return violations;
 }
 
 /** Checks that no two writes have the same zxid, or created the same version of a znode. */
-function complainOfDoubles(answers: readonly Answered[]): string[] {
-  const complaints: string[] = [];
-  const seen = new Map<string, Answered>();
-  for (const one of answers) {
-    if (one.kind !== 'write') continue;
-    for (const key of [`zxid ${one.zxid}`, `${one.path} ${one.version}`]) {
+function findDuplicateWrites(requests: readonly CompletedRequest[]): string[] {
+  const violations: string[] = [];
+  const seen = new Map<string, CompletedRequest>();
+  for (const request of requests) {
+    if (request.kind !== 'write') continue;
+    for (const key of [`zxid ${request.zxid}`, `${request.path} ${request.version}`]) {
       const other = seen.get(key);
-      if (other !== undefined) complaints.push(`${describe(one)} and ${describe(other)} are the same`);
-      seen.set(key, one);
+      if (other !== undefined) violations.push(`${formatRequest(request)} and ${formatRequest(other)} are the same`);
+      seen.set(key, request);
     }
   }
-  return complaints;
+  return violations;
 }
 
 /**
  * Checks that no client sees an older state than it has already seen. Each client's requests must be listed in the
  * order in which it sent them.
  */
-function complainOfClients(answers: readonly Answered[]): string[] {
-  const complaints: string[] = [];
-  const last = new Map<string, Answered>();
-  const versions = new Map<string, Answered>();
-  for (const one of answers) {
-    const before = last.get(one.client);
-    if (before !== undefined && one.zxid < before.zxid)
-      complaints.push(`${describe(one)} after ${describe(before)}: an older state`);
-    last.set(one.client, one);
-    const key = `${one.client} ${one.path}`;
+function findMonotonicityViolations(requests: readonly CompletedRequest[]): string[] {
+  const violations: string[] = [];
+  const last = new Map<string, CompletedRequest>();
+  const versions = new Map<string, CompletedRequest>();
+  for (const request of requests) {
+    const before = last.get(request.client);
+    if (before !== undefined && request.zxid < before.zxid)
+      violations.push(`${formatRequest(request)} after ${formatRequest(before)}: an older state`);
+    last.set(request.client, request);
+    const key = `${request.client} ${request.path}`;
     const seen = versions.get(key);
-    if (seen !== undefined && one.version < seen.version)
-      complaints.push(`${describe(one)} after ${describe(seen)}: an older version`);
-    versions.set(key, one);
+    if (seen !== undefined && request.version < seen.version)
+      violations.push(`${formatRequest(request)} after ${formatRequest(seen)}: an older version`);
+    versions.set(key, request);
   }
-  return complaints;
+  return violations;
 }
 
-const describe = ({ client, kind, path, version, zxid }: Answered): string =>
+const formatRequest = ({ client, kind, path, version, zxid }: CompletedRequest): string =>
   `${client} ${kind} ${path} version ${version} zxid 0x${zxid.toString(16)}`;

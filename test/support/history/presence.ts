@@ -3,7 +3,7 @@
  * and must not reappear after it has been deleted.
  */
 
-export interface Ephemeral {
+export interface EphemeralNodeRecord {
   readonly name: string;
   /** The time in milliseconds at which the create was acknowledged, or Infinity if it never was. */
   readonly createdMs: number;
@@ -14,25 +14,25 @@ export interface Ephemeral {
   aliveMs: number;
 }
 
-export interface Listing {
+export interface ChildListingRecord {
   readonly calledMs: number;
   readonly answeredMs: number;
   readonly names: ReadonlySet<string>;
 }
 
 /** @param listings The listings of one reader, in chronological order. */
-export function complainOfPresence(ephemerals: readonly Ephemeral[], listings: readonly Listing[]): string[] {
-  const complaints: string[] = [];
+export function findEphemeralViolations(ephemerals: readonly EphemeralNodeRecord[], listings: readonly ChildListingRecord[]): string[] {
+  const violations: string[] = [];
   for (const { name, createdMs, aliveMs } of ephemerals) {
     let was: 'not yet' | 'there' | 'gone' = 'not yet';
     for (const { calledMs, answeredMs, names } of listings) {
-      const there = names.has(name);
-      if (there && was === 'gone') complaints.push(`${name} was gone and is there again at ${calledMs.toFixed(1)} ms`);
-      if (!there && createdMs < calledMs && answeredMs < aliveMs)
-        complaints.push(`${name} is not there at ${calledMs.toFixed(1)} ms, and its session lives`);
-      if (there) was = 'there';
+      const isListed = names.has(name);
+      if (isListed && was === 'gone') violations.push(`${name} was gone and is there again at ${calledMs.toFixed(1)} ms`);
+      if (!isListed && createdMs < calledMs && answeredMs < aliveMs)
+        violations.push(`${name} is not there at ${calledMs.toFixed(1)} ms, and its session lives`);
+      if (isListed) was = 'there';
       else if (was === 'there') was = 'gone';
     }
   }
-  return complaints;
+  return violations;
 }

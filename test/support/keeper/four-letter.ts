@@ -1,15 +1,15 @@
 /** The replies of the fake Keeper to four-letter commands, in the formats of Keeper's FourLetterCommand.cpp. */
 
 import type { KeeperRelease } from './releases.ts';
-import type { KeeperSession } from './session.ts';
-import type { KeeperStorage } from './storage.ts';
+import type { FakeKeeperSession } from './session.ts';
+import type { FakeKeeperStorage } from './storage.ts';
 
-export const DEFAULT_COMMANDS =
+export const DEFAULT_KEEPER_COMMANDS =
   'conf,cons,crst,envi,ruok,srst,srvr,stat,wchs,dirs,mntr,isro,rcvr,apiv,csnp,lgif,rqld,ydld'.split(',');
 
-export interface MemberState {
+export interface KeeperMemberState {
   readonly release: KeeperRelease;
-  readonly storage: KeeperStorage;
+  readonly storage: FakeKeeperStorage;
   readonly id: number;
   readonly port: number;
   readonly role: 'standalone' | 'leader' | 'follower';
@@ -17,24 +17,24 @@ export interface MemberState {
   readonly memberCount: number;
   /** The number of log entries by which the member is behind the leader. */
   readonly lag: number;
-  readonly ownSessions: readonly KeeperSession[];
-  readonly allSessions: readonly KeeperSession[];
+  readonly ownSessions: readonly FakeKeeperSession[];
+  readonly allSessions: readonly FakeKeeperSession[];
 }
 
-const WITHOUT_LEADER = ['ruok', 'envi', 'isro', 'apiv', 'lgif', 'rcvr'];
+const COMMANDS_WITHOUT_LEADER = ['ruok', 'envi', 'isro', 'apiv', 'lgif', 'rcvr'];
 
 const formatHex = (value: bigint | number): string => `0x${value.toString(16).padStart(16, '0')}`;
 const formatPairs = (pairs: Record<string, unknown>, separator: string, prefix = ''): string =>
   Object.entries(pairs)
     .map(([key, value]) => `${prefix}${key}${separator}${String(value)}\n`)
     .join('');
-const formatVersion = ({ release }: MemberState): string => `v${release.version}-stable-${'0123456789'.repeat(4)}`;
-const countPackets = ({ ownSessions }: MemberState): number =>
+const formatVersion = ({ release }: KeeperMemberState): string => `v${release.version}-stable-${'0123456789'.repeat(4)}`;
+const countPackets = ({ ownSessions }: KeeperMemberState): number =>
   ownSessions.reduce((sum, each) => sum + each.received, 0);
-const countWatches = ({ ownSessions }: MemberState): number =>
+const countWatches = ({ ownSessions }: KeeperMemberState): number =>
   ownSessions.reduce((sum, each) => sum + each.watches.size, 0);
 
-function formatStats(member: MemberState): string {
+function formatStats(member: KeeperMemberState): string {
   const { release, storage, role, ownSessions, lag } = member;
   const zxid = storage.zxid - BigInt(lag);
   const pairs = {
@@ -50,7 +50,7 @@ function formatStats(member: MemberState): string {
   return formatPairs(pairs, ': ');
 }
 
-function formatConnections({ ownSessions, storage }: MemberState, brief: boolean): string {
+function formatConnections({ ownSessions, storage }: KeeperMemberState, brief: boolean): string {
   const lines = ownSessions.map(({ socket, received, id, startedAtMs, timeoutMs }) => {
     const times = `est=${startedAtMs},to=${timeoutMs},lzxid=${formatHex(storage.zxid)},lresp=${Date.now()}`;
     const details = brief ? '' : `,sid=${formatHex(id)},lop=Get,${times},llat=0,minlat=0,avglat=0,maxlat=3`;
@@ -59,7 +59,7 @@ function formatConnections({ ownSessions, storage }: MemberState, brief: boolean
   return lines.join('');
 }
 
-function formatMetrics(member: MemberState): string {
+function formatMetrics(member: KeeperMemberState): string {
   const { storage, role, ownSessions, memberCount } = member;
   const followers = { followers: memberCount - 1, synced_followers: memberCount - 1 };
   const metrics = {
@@ -77,7 +77,7 @@ function formatMetrics(member: MemberState): string {
   return formatPairs(metrics, '\t', 'zk_');
 }
 
-function formatDump({ allSessions, storage }: MemberState): string {
+function formatDump({ allSessions, storage }: KeeperMemberState): string {
   const owners = allSessions.filter(({ id }) => storage.listEphemerals(id).length > 0);
   return [
     `Sessions dump (${allSessions.length}):`,
@@ -88,7 +88,7 @@ function formatDump({ allSessions, storage }: MemberState): string {
   ].join('\n');
 }
 
-function formatLogInfo({ storage, lag }: MemberState): string {
+function formatLogInfo({ storage, lag }: KeeperMemberState): string {
   const leader = storage.zxid + 1n;
   const own = leader - BigInt(lag);
   const first = { first_log_idx: 1, first_log_term: 1, last_log_idx: own, last_log_term: 1 };
@@ -96,14 +96,14 @@ function formatLogInfo({ storage, lag }: MemberState): string {
   return formatPairs({ ...first, ...committed, last_snapshot_idx: 0 }, '\t');
 }
 
-function formatSettings({ id, port }: MemberState): string {
-  const own = { server_id: id, tcp_port: port, four_letter_word_allow_list: DEFAULT_COMMANDS.join(',') };
+function formatSettings({ id, port }: KeeperMemberState): string {
+  const own = { server_id: id, tcp_port: port, four_letter_word_allow_list: DEFAULT_KEEPER_COMMANDS.join(',') };
   const timeouts = { min_session_timeout_ms: 10_000, session_timeout_ms: 100_000, operation_timeout_ms: 10_000 };
   const raft = { heart_beat_interval_ms: 500, snapshot_distance: 100_000, snapshots_to_keep: 3, force_sync: true };
   return formatPairs({ ...own, ...timeouts, ...raft }, '=');
 }
 
-const COMMANDS: Readonly<Record<string, (member: MemberState) => string>> = {
+const COMMANDS: Readonly<Record<string, (member: KeeperMemberState) => string>> = {
   ruok: () => 'imok',
   isro: () => 'rw',
   apiv: () => '2',
@@ -129,9 +129,9 @@ const COMMANDS: Readonly<Record<string, (member: MemberState) => string>> = {
 };
 
 /** An unknown command gets an empty reply. */
-export function answerFourLetterCommand(command: string, member: MemberState): string {
+export function answerFourLetterCommand(command: string, member: KeeperMemberState): string {
   const answer = COMMANDS[command];
   if (answer === undefined) return '';
-  if (!member.hasLeader && !WITHOUT_LEADER.includes(command)) return 'This instance is not currently serving requests';
+  if (!member.hasLeader && !COMMANDS_WITHOUT_LEADER.includes(command)) return 'This instance is not currently serving requests';
   return answer(member);
 }

@@ -3,7 +3,7 @@
  * code.
  */
 
-import { Op } from '../../../src/core/wire/operations.ts';
+import { OpCode } from '../../../src/core/wire/operations.ts';
 
 export interface KeeperRelease {
   readonly version: string;
@@ -18,8 +18,8 @@ export interface KeeperRelease {
 }
 
 const COMMON_OPERATIONS = [
-  ...[Op.create, Op.delete, Op.exists, Op.getData, Op.setData, Op.getAcl, Op.setAcl, Op.getChildren, Op.getChildren2],
-  ...[Op.sync, Op.ping, Op.check, Op.multi, Op.multiRead, Op.auth, Op.closeSession],
+  ...[OpCode.create, OpCode.delete, OpCode.exists, OpCode.getData, OpCode.setData, OpCode.getAcl, OpCode.setAcl, OpCode.getChildren, OpCode.getChildren2],
+  ...[OpCode.sync, OpCode.ping, OpCode.check, OpCode.multi, OpCode.multiRead, OpCode.auth, OpCode.closeSession],
 ];
 
 export const KEEPER_RELEASES = {
@@ -33,7 +33,7 @@ export const KEEPER_RELEASES = {
   new: {
     version: '26.2.4.23',
     flags: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10],
-    operations: new Set([...COMMON_OPERATIONS, Op.create2, Op.addWatch, Op.checkWatches, Op.removeWatches]),
+    operations: new Set([...COMMON_OPERATIONS, OpCode.create2, OpCode.addWatch, OpCode.checkWatches, OpCode.removeWatches]),
     hexZxid: true,
     storesRestrictedWorld: true,
   },
@@ -42,7 +42,7 @@ export const KEEPER_RELEASES = {
 export type KeeperReleaseName = keyof typeof KEEPER_RELEASES;
 
 /** Encodes feature flags as the value of `/keeper/feature_flags`. */
-export function encodeFlags(flags: readonly number[]): Uint8Array {
+export function encodeKeeperFeatureFlags(flags: readonly number[]): Uint8Array {
   const bytes = new Uint8Array((Math.max(...flags) >> 3) + 1);
   for (const flag of flags) bytes[flag >> 3]! |= 0x80 >> (flag & 7);
   return bytes;

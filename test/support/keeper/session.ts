@@ -6,20 +6,20 @@ import { Perms, type Acl, type Id } from '../../../src/core/model/acl.ts';
 import { ErrorCode } from '../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
 import { AddWatchMode, EventType, KeeperState, WatcherType } from '../../../src/core/model/watch.ts';
-import { pathLineage } from '../../../src/core/model/zpath.ts';
-import { encodeFrame, part, type FramePart } from '../../../src/core/wire/framing.ts';
+import { listPathsFromRoot } from '../../../src/core/model/zpath.ts';
+import { encodeFrame, framePart, type FramePart } from '../../../src/core/wire/framing.ts';
 import { JuteReader } from '../../../src/core/wire/jute/jute-reader.ts';
-import { Op, OPERATIONS } from '../../../src/core/wire/operations.ts';
+import { OpCode, OPERATIONS_BY_CODE } from '../../../src/core/wire/operations.ts';
 import {
   ErrorResponse,
   MultiHeader,
   ReplyHeader,
   RequestHeader,
   WatcherEvent,
-  Xid,
+  ReservedXid,
 } from '../../../src/core/wire/records/headers.ts';
 import type { KeeperRelease } from './releases.ts';
-import type { KeeperStorage, TreeEvent } from './storage.ts';
+import type { FakeKeeperStorage, KeeperTreeEvent } from './storage.ts';
 
 /** The combined fields of all request records. Each operation reads only its own fields. */
 interface Request {
@@ -35,7 +35,7 @@ interface Request {
   readonly auth: Uint8Array;
 }
 
-type Parts = readonly { readonly type: number; readonly request: Request }[];
+type MultiOperations = readonly { readonly type: number; readonly request: Request }[];
 type WatchKind = 'data' | 'child' | 'persistent' | 'recursive';
 
 const KINDS_BY_TYPE: Readonly<Record<number, readonly WatchKind[]>> = {
@@ -45,17 +45,17 @@ const KINDS_BY_TYPE: Readonly<Record<number, readonly WatchKind[]>> = {
   [WatcherType.Persistent]: ['persistent'],
   [WatcherType.PersistentRecursive]: ['recursive'],
 };
-const WRITES: readonly number[] = [Op.create, Op.create2, Op.delete, Op.setData, Op.setAcl, Op.check, Op.sync];
-const MULTI_END = part(MultiHeader, { type: -1, done: true, err: -1 });
+const WRITES: readonly number[] = [OpCode.create, OpCode.create2, OpCode.delete, OpCode.setData, OpCode.setAcl, OpCode.check, OpCode.sync];
+const MULTI_END = framePart(MultiHeader, { type: -1, done: true, err: -1 });
 
-export interface SessionContext {
+export interface KeeperSessionContext {
   readonly release: KeeperRelease;
-  readonly storage: KeeperStorage;
-  readonly broadcast: (events: readonly TreeEvent[]) => void;
+  readonly storage: FakeKeeperStorage;
+  readonly broadcast: (events: readonly KeeperTreeEvent[]) => void;
   readonly onUnknownOperation: (opcode: number) => void;
 }
 
-export class KeeperSession {
+export class FakeKeeperSession {
   readonly id: bigint;
   readonly socket: Socket;
   readonly timeoutMs: number;
@@ -64,9 +64,9 @@ export class KeeperSession {
   /** The session's watches, each as the string `kind path`. */
   readonly watches = new Set<string>();
   received = 0;
-  readonly #context: SessionContext;
+  readonly #context: KeeperSessionContext;
 
-  constructor(id: bigint, socket: Socket, timeoutMs: number, context: SessionContext) {
+  constructor(id: bigint, socket: Socket, timeoutMs: number, context: KeeperSessionContext) {
     this.id = id;
     this.socket = socket;
     this.timeoutMs = timeoutMs;
@@ -77,38 +77,38 @@ export class KeeperSession {
     const { release, storage, onUnknownOperation } = this.#context;
     const reader = new JuteReader(payload);
     const { xid, type } = RequestHeader.read(reader);
-    const request: unknown = OPERATIONS.get(type)?.request?.read(reader);
-    const parts = type === Op.multi || type === Op.multiRead ? (request as Parts) : [];
-    const unknown = [type, ...parts.map((each) => each.type)].find((opcode) => !release.operations.has(opcode));
+    const request: unknown = OPERATIONS_BY_CODE.get(type)?.request?.read(reader);
+    const operations = type === OpCode.multi || type === OpCode.multiRead ? (request as MultiOperations) : [];
+    const unknown = [type, ...operations.map((each) => each.type)].find((opcode) => !release.operations.has(opcode));
     this.received++;
     if (unknown !== undefined) onUnknownOperation(unknown);
     // Keeper closes the connection without a reply for an unknown operation, and also for closeSession.
-    if (unknown !== undefined || type === Op.closeSession) return void this.socket.end();
+    if (unknown !== undefined || type === OpCode.closeSession) return void this.socket.end();
     let body: FramePart[] = [];
     let err = 0;
     try {
-      if (type === Op.multi) body = this.#runMulti(parts);
-      else if (type === Op.multiRead) body = this.#runMultiRead(parts);
+      if (type === OpCode.multi) body = this.#runMulti(operations);
+      else if (type === OpCode.multiRead) body = this.#runMultiRead(operations);
       else if (WRITES.includes(type)) body = this.#transact(() => this.#run(type, request as Request));
       else body = this.#run(type, request as Request);
     } catch (error) {
       if (!(error instanceof KeeperError)) throw error;
       err = error.number;
     }
-    this.socket.write(encodeFrame(part(ReplyHeader, { xid, zxid: storage.zxid, err }), ...body));
+    this.socket.write(encodeFrame(framePart(ReplyHeader, { xid, zxid: storage.zxid, err }), ...body));
   }
 
-  notify({ type, path }: TreeEvent): void {
+  notify({ type, path }: KeeperTreeEvent): void {
     const isChildEvent = type === EventType.NodeChildrenChanged;
     const hits = [
       !isChildEvent && this.watches.delete(`data ${path}`),
       (isChildEvent || type === EventType.NodeDeleted) && this.watches.delete(`child ${path}`),
       this.watches.has(`persistent ${path}`),
-      !isChildEvent && pathLineage(path).some((ancestor) => this.watches.has(`recursive ${ancestor}`)),
+      !isChildEvent && listPathsFromRoot(path).some((ancestor) => this.watches.has(`recursive ${ancestor}`)),
     ];
     if (!hits.includes(true) || !this.socket.writable) return;
-    const header = part(ReplyHeader, { xid: Xid.NOTIFICATION, zxid: -1n, err: 0 });
-    this.socket.write(encodeFrame(header, part(WatcherEvent, { type, state: KeeperState.SyncConnected, path })));
+    const header = framePart(ReplyHeader, { xid: ReservedXid.NOTIFICATION, zxid: -1n, err: 0 });
+    this.socket.write(encodeFrame(header, framePart(WatcherEvent, { type, state: KeeperState.SyncConnected, path })));
   }
 
   #transact(write: () => FramePart[]): FramePart[] {
@@ -119,53 +119,53 @@ export class KeeperSession {
 
   #run(type: number, request: Request): FramePart[] {
     const result = this.#execute(type, request);
-    const codec = OPERATIONS.get(type)?.response ?? null;
-    return result === null || codec === null ? [] : [part(codec, result)];
+    const codec = OPERATIONS_BY_CODE.get(type)?.response ?? null;
+    return result === null || codec === null ? [] : [framePart(codec, result)];
   }
 
   /** @returns The fields of the reply, or null for a reply without a body. */
   #execute(type: number, request: Request): object | null {
     const { storage } = this.#context;
-    if (type === Op.ping) return null;
+    if (type === OpCode.ping) return null;
     const { path, data, acl, flags, version } = request;
     switch (type) {
-      case Op.create:
-      case Op.create2: {
+      case OpCode.create:
+      case OpCode.create2: {
         const created = storage.create(path, data, acl ?? [], flags, this);
         return { path: created, stat: storage.check(created, -1).stat };
       }
-      case Op.delete:
+      case OpCode.delete:
         storage.delete(path, version, this);
         return null;
-      case Op.setData:
+      case OpCode.setData:
         return { stat: storage.setData(path, data, version, this) };
-      case Op.setAcl:
+      case OpCode.setAcl:
         return { stat: storage.setAcl(path, acl ?? [], version, this) };
-      case Op.check:
+      case OpCode.check:
         return storage.check(path, version);
-      case Op.sync:
+      case OpCode.sync:
         return { path };
-      case Op.getAcl:
+      case OpCode.getAcl:
         return storage.read(path, this, Perms.READ | Perms.ADMIN);
-      case Op.exists:
+      case OpCode.exists:
         if (request.watch) this.watches.add(`data ${path}`);
         return storage.read(path, this, 0);
-      case Op.auth:
+      case OpCode.auth:
         return this.#authenticate(request);
-      case Op.addWatch:
+      case OpCode.addWatch:
         // Before March 2026, Keeper sent the addWatch reply without a body.
         this.watches.add(`${request.mode === AddWatchMode.PERSISTENT ? 'persistent' : 'recursive'} ${path}`);
         return null;
-      case Op.checkWatches:
-      case Op.removeWatches: {
+      case OpCode.checkWatches:
+      case OpCode.removeWatches: {
         const keys = KINDS_BY_TYPE[request.type]!.map((kind) => `${kind} ${path}`);
         if (!keys.some((key) => this.watches.has(key))) throw new KeeperError(ErrorCode.NoWatcher);
-        if (type === Op.removeWatches) for (const key of keys) this.watches.delete(key);
+        if (type === OpCode.removeWatches) for (const key of keys) this.watches.delete(key);
         return null;
       }
       default: {
         const znode = storage.read(path, this, Perms.READ);
-        if (request.watch) this.watches.add(`${type === Op.getData ? 'data' : 'child'} ${path}`);
+        if (request.watch) this.watches.add(`${type === OpCode.getData ? 'data' : 'child'} ${path}`);
         return znode;
       }
     }
@@ -179,37 +179,37 @@ export class KeeperSession {
     return null;
   }
 
-  #runMulti(parts: Parts): FramePart[] {
+  #runMulti(operations: MultiOperations): FramePart[] {
     let applied = 0;
     try {
-      const runPart = ({ type, request }: Parts[number]): FramePart[] => {
+      const runPart = ({ type, request }: MultiOperations[number]): FramePart[] => {
         const body = this.#run(type, request);
         applied++;
-        return [part(MultiHeader, { type, done: false, err: 0 }), ...body];
+        return [framePart(MultiHeader, { type, done: false, err: 0 }), ...body];
       };
-      return this.#transact(() => [...parts.flatMap(runPart), MULTI_END]);
+      return this.#transact(() => [...operations.flatMap(runPart), MULTI_END]);
     } catch (error) {
       // A missing permission fails the whole request, without results.
       if (!(error instanceof KeeperError) || error.code === 'NoAuth') throw error;
-      const codes = parts.map((_, index) =>
+      const codes = operations.map((_, index) =>
         index < applied ? 0 : index === applied ? error.number : ErrorCode.RuntimeInconsistency,
       );
       const results = codes.flatMap((err) => [
-        part(MultiHeader, { type: -1, done: false, err }),
-        part(ErrorResponse, { err }),
+        framePart(MultiHeader, { type: -1, done: false, err }),
+        framePart(ErrorResponse, { err }),
       ]);
       return [...results, MULTI_END];
     }
   }
 
   /** Runs a multiRead. The result of a failed operation keeps the operation's type and has no body. */
-  #runMultiRead(parts: Parts): FramePart[] {
-    const results = parts.flatMap(({ type, request }) => {
+  #runMultiRead(operations: MultiOperations): FramePart[] {
+    const results = operations.flatMap(({ type, request }) => {
       try {
-        return [part(MultiHeader, { type, done: false, err: 0 }), ...this.#run(type, request)];
+        return [framePart(MultiHeader, { type, done: false, err: 0 }), ...this.#run(type, request)];
       } catch (error) {
         if (!(error instanceof KeeperError)) throw error;
-        return [part(MultiHeader, { type, done: false, err: error.number })];
+        return [framePart(MultiHeader, { type, done: false, err: error.number })];
       }
     });
     return [...results, MULTI_END];

@@ -5,8 +5,8 @@ import { ErrorCode } from '../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
 import type { Stat } from '../../../src/core/model/stat.ts';
 import { EventType } from '../../../src/core/model/watch.ts';
-import { formatSequence, isWithin, nodeName, parentPath } from '../../../src/core/model/zpath.ts';
-import { encodeFlags, type KeeperRelease } from './releases.ts';
+import { formatSequenceSuffix, isInSubtree, nodeName, parentPath } from '../../../src/core/model/zpath.ts';
+import { encodeKeeperFeatureFlags, type KeeperRelease } from './releases.ts';
 
 export interface KeeperZnode {
   readonly data: Uint8Array;
@@ -17,12 +17,12 @@ export interface KeeperZnode {
   readonly nextSequence: number;
 }
 
-export interface Caller {
+export interface KeeperCaller {
   readonly id: bigint;
   readonly identities: readonly Id[];
 }
 
-export interface TreeEvent {
+export interface KeeperTreeEvent {
   readonly type: EventType;
   readonly path: string;
 }
@@ -37,12 +37,12 @@ function createZnode(data: Uint8Array, acl: readonly Acl[], zxid: bigint, epheme
   return { data, acl, stat, children: [], nextSequence: 0 };
 }
 
-export class KeeperStorage {
+export class FakeKeeperStorage {
   znodes = new Map<string, KeeperZnode>();
   /** Keeper's zxid is a plain counter without an epoch. */
   zxid = 0n;
   readonly #release: KeeperRelease;
-  #events: TreeEvent[] = [];
+  #events: KeeperTreeEvent[] = [];
 
   constructor(release: KeeperRelease, config: string) {
     this.#release = release;
@@ -51,7 +51,7 @@ export class KeeperStorage {
     const system = {
       '/keeper': text(''),
       '/keeper/api_version': text('2'),
-      '/keeper/feature_flags': encodeFlags(release.flags),
+      '/keeper/feature_flags': encodeKeeperFeatureFlags(release.flags),
       '/keeper/config': text(config),
     };
     for (const [path, data] of Object.entries(system)) this.#insert(path, createZnode(data, [], 0n, 0n));
@@ -59,7 +59,7 @@ export class KeeperStorage {
   }
 
   /** Applies all changes of `write` or none. A failed write also uses up a zxid. */
-  transact<T>(write: () => T): { readonly result: T; readonly events: readonly TreeEvent[] } {
+  transact<T>(write: () => T): { readonly result: T; readonly events: readonly KeeperTreeEvent[] } {
     const before = new Map(this.znodes);
     this.zxid++;
     this.#events = [];
@@ -72,7 +72,7 @@ export class KeeperStorage {
   }
 
   /** @param perms The caller needs at least one of these permissions. 0 skips the check. */
-  read(path: string, caller: Caller, perms: number): KeeperZnode {
+  read(path: string, caller: KeeperCaller, perms: number): KeeperZnode {
     const znode = this.znodes.get(path);
     if (znode === undefined) throw new KeeperError(ErrorCode.NoNode);
     const applies = ({ id }: Acl): boolean =>
@@ -82,10 +82,10 @@ export class KeeperStorage {
     throw new KeeperError(ErrorCode.NoAuth);
   }
 
-  create(path: string, data: Uint8Array | null, acl: readonly Acl[], flags: number, caller: Caller): string {
+  create(path: string, data: Uint8Array | null, acl: readonly Acl[], flags: number, caller: KeeperCaller): string {
     const parent = this.read(parentPath(`${path}0`) ?? '/', caller, Perms.CREATE);
     if (parent.stat.ephemeralOwner !== 0n) throw new KeeperError(ErrorCode.NoChildrenForEphemerals);
-    const created = (flags & SEQUENTIAL_FLAG) === 0 ? path : path + formatSequence(parent.nextSequence);
+    const created = (flags & SEQUENTIAL_FLAG) === 0 ? path : path + formatSequenceSuffix(parent.nextSequence);
     refuseSystemPath(created);
     if (this.znodes.has(created)) throw new KeeperError(ErrorCode.NodeExists);
     const owner = (flags & EPHEMERAL_FLAG) === 0 ? 0n : caller.id;
@@ -94,7 +94,7 @@ export class KeeperStorage {
   }
 
   /** Deletes a znode. Unlike ZooKeeper, Keeper leaves the parent's `pzxid` unchanged. */
-  delete(path: string, version: number, caller: Caller | null): void {
+  delete(path: string, version: number, caller: KeeperCaller | null): void {
     refuseSystemPath(path);
     const parent = parentPath(path) ?? '/';
     if (caller !== null) this.read(parent, caller, Perms.DELETE);
@@ -106,7 +106,7 @@ export class KeeperStorage {
   }
 
   /** Sets the data of a znode. Unlike ZooKeeper, Keeper also increments the parent's `cversion`. */
-  setData(path: string, value: Uint8Array | null, version: number, caller: Caller): Stat {
+  setData(path: string, value: Uint8Array | null, version: number, caller: KeeperCaller): Stat {
     refuseSystemPath(path);
     this.read(path, caller, Perms.WRITE);
     this.check(path, version);
@@ -118,7 +118,7 @@ export class KeeperStorage {
     return this.#update(path, { data }, (stat) => ({ ...change, version: stat.version + 1 }));
   }
 
-  setAcl(path: string, acl: readonly Acl[], aversion: number, caller: Caller): Stat {
+  setAcl(path: string, acl: readonly Acl[], aversion: number, caller: KeeperCaller): Stat {
     refuseSystemPath(path);
     const { stat } = this.read(path, caller, Perms.ADMIN);
     if (aversion !== -1 && aversion !== stat.aversion) throw new KeeperError(ErrorCode.BadVersion);
@@ -156,7 +156,7 @@ export class KeeperStorage {
   }
 
   /** Keeper silently drops the entries that it does not store, as long as one entry is valid. */
-  #filterAcl(acl: readonly Acl[], { identities }: Caller): Acl[] {
+  #filterAcl(acl: readonly Acl[], { identities }: KeeperCaller): Acl[] {
     const expanded = acl.flatMap((entry) =>
       entry.id.scheme === 'auth' ? identities.map((id) => ({ perms: entry.perms, id })) : [entry],
     );
@@ -171,5 +171,5 @@ export class KeeperStorage {
 const copyData = (data: Uint8Array | null): Uint8Array => Uint8Array.from(data ?? []);
 
 function refuseSystemPath(path: string): void {
-  if (isWithin(path, '/keeper')) throw new KeeperError(ErrorCode.BadArguments);
+  if (isInSubtree(path, '/keeper')) throw new KeeperError(ErrorCode.BadArguments);
 }

@@ -8,16 +8,16 @@ import { once } from 'node:events';
 import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../process-guard.ts';
-import type { Expected } from './expected.ts';
-import { blockIn, REPOSITORY } from './pages.ts';
-import type { StandIns } from './stand-ins.ts';
+import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../process-guard.ts';
+import type { CommandExpectation } from './expected.ts';
+import { findFirstCodeBlock, REPOSITORY_ROOT } from './pages.ts';
+import type { ManualFixtures } from './stand-ins.ts';
 
-const COMMAND_MS = 120_000;
+const COMMAND_TIMEOUT_MS = 120_000;
 
-export interface Desk {
+export interface ManualSandbox {
   readonly folder: string;
-  readonly standIns: StandIns;
+  readonly standIns: ManualFixtures;
   /** Writes a file, after replacing the manual's example hosts and paths with those of the fixtures. */
   write(name: string, text: string): void;
   /**
@@ -25,16 +25,16 @@ export interface Desk {
    *
    * @returns Everything that the command printed.
    */
-  run(line: string, expected?: Expected): Promise<string>;
+  run(line: string, expected?: CommandExpectation): Promise<string>;
 }
 
 /** Must be called inside a test. The sandbox is removed when that test finishes. */
-export function openDesk(standIns: StandIns): Desk {
-  const folder = temporaryDirectory();
+export function createManualSandbox(fixtures: ManualFixtures): ManualSandbox {
+  const folder = createTemporaryDirectory();
   onTestFinished(() => removeTemporaryDirectory(folder));
   const env = {
     ...process.env,
-    ...standIns.env,
+    ...fixtures.env,
     HOME: folder,
     ZOOSCOPE_HOME: join(folder, 'home'),
     npm_config_offline: 'true',
@@ -45,12 +45,12 @@ export function openDesk(standIns: StandIns): Desk {
     PATH: [join(folder, 'node_modules/.bin'), process.env['PATH']].join(delimiter),
   };
 
-  async function bash(line: string, { stays, says, exitCode = 0 }: Expected = {}): Promise<string> {
-    const child = spawn('bash', ['-eo', 'pipefail', '-c', `${stays ? 'exec ' : ''}${standIns.within(line)}`], {
+  async function bash(line: string, { stays, says, exitCode = 0 }: CommandExpectation = {}): Promise<string> {
+    const child = spawn('bash', ['-eo', 'pipefail', '-c', `${stays ? 'exec ' : ''}${fixtures.substitute(line)}`], {
       cwd: folder,
       env,
       stdio: ['ignore', 'pipe', 'pipe'],
-      timeout: COMMAND_MS,
+      timeout: COMMAND_TIMEOUT_MS,
     });
     guardProcess(child);
     let printed = '';
@@ -65,12 +65,12 @@ export function openDesk(standIns: StandIns): Desk {
     return printed;
   }
 
-  const desk: Desk = {
+  const sandbox: ManualSandbox = {
     folder,
-    standIns,
+    standIns: fixtures,
     write(name, text) {
       mkdirSync(dirname(join(folder, name)), { recursive: true });
-      writeFileSync(join(folder, name), standIns.within(text), { mode: 0o700 });
+      writeFileSync(join(folder, name), fixtures.substitute(text), { mode: 0o700 });
     },
     async run(line, expected = {}) {
       const { given, plus = '', check, says } = expected;
@@ -80,27 +80,27 @@ export function openDesk(standIns: StandIns): Desk {
       return printed;
     },
   };
-  furnish(desk);
-  return desk;
+  createExampleFiles(sandbox);
+  return sandbox;
 }
 
 /** Creates the files that the manual's examples refer to. */
-function furnish(desk: Desk): void {
-  const { folder, standIns } = desk;
-  cpSync(standIns.keys, folder, { recursive: true });
-  desk.write(
+function createExampleFiles(sandbox: ManualSandbox): void {
+  const { folder, standIns: fixtures } = sandbox;
+  cpSync(fixtures.keys, folder, { recursive: true });
+  sandbox.write(
     'node_modules/.bin/zooscope',
-    `#!/bin/sh\nexec '${process.execPath}' '${join(REPOSITORY, 'out/main/cli.js')}' "$@"\n`,
+    `#!/bin/sh\nexec '${process.execPath}' '${join(REPOSITORY_ROOT, 'out/main/cli.js')}' "$@"\n`,
   );
-  symlinkSync(REPOSITORY, join(folder, 'node_modules/zooscope'));
-  symlinkSync(join(REPOSITORY, 'examples/lock-service/service.mjs'), join(folder, 'service.mjs'));
-  symlinkSync(standIns.server.dataDir, join(folder, 'data'));
-  desk.write('package.json', JSON.stringify({ scripts: { test: `zooscope sh "\${ZOOKEEPER_CONNECT:?}" ls /` } }));
-  desk.write('zoo.cfg', 'dataDir=own-data\nclientPort=0\nclientPortAddress=127.0.0.1\n');
-  desk.write('orders.rules', blockIn('rules'));
+  symlinkSync(REPOSITORY_ROOT, join(folder, 'node_modules/zooscope'));
+  symlinkSync(join(REPOSITORY_ROOT, 'examples/lock-service/service.mjs'), join(folder, 'service.mjs'));
+  symlinkSync(fixtures.server.dataDir, join(folder, 'data'));
+  sandbox.write('package.json', JSON.stringify({ scripts: { test: `zooscope sh "\${ZOOKEEPER_CONNECT:?}" ls /` } }));
+  sandbox.write('zoo.cfg', 'dataDir=own-data\nclientPort=0\nclientPortAddress=127.0.0.1\n');
+  sandbox.write('orders.rules', findFirstCodeBlock('rules'));
   const connections = [
     { name: 'orders', connectString: 'zk1' },
     { name: 'orders-prod', connectString: 'zk9', environment: 'production', readOnly: false },
   ];
-  desk.write('saved.json', JSON.stringify({ format: 'zooscope-connections', version: 1, connections }));
+  sandbox.write('saved.json', JSON.stringify({ format: 'zooscope-connections', version: 1, connections }));
 }

@@ -4,7 +4,7 @@
  * port, add a replacement for it to the manual's fixtures.
  */
 
-export interface Expected {
+export interface CommandExpectation {
   /**
    * A pattern that the combined output of the command and of `check` must match. It is omitted if the page itself shows
    * the output.
@@ -25,19 +25,19 @@ export interface Expected {
 }
 
 /** A command of the manual that is only parsed and not run. */
-export interface NotRun {
+export interface SkippedCommand {
   readonly why: string;
   /** The test file that runs a similar command. */
   readonly by?: string;
 }
 
-const SAVED = 'zooscope connections import saved.json';
-const EXPORTED = 'zooscope export zk1 /app -o app.jsonl';
-const EXPORTS: Expected = { check: 'cat app.jsonl', says: /"path":"config".*"end":true/s };
-const SERVERS = (count: number): RegExp => new RegExp(`^(127\\.0\\.0\\.1:\\d+,?){${count}}$`, 'm');
-const KERBEROS: NotRun = { why: 'the embedded server has no Kerberos', by: 'test/interop/kerberos.test.ts' };
+const IMPORT_CONNECTIONS_COMMAND = 'zooscope connections import saved.json';
+const EXPORT_COMMAND = 'zooscope export zk1 /app -o app.jsonl';
+const EXPORT_EXPECTATION: CommandExpectation = { check: 'cat app.jsonl', says: /"path":"config".*"end":true/s };
+const matchServerAddresses = (count: number): RegExp => new RegExp(`^(127\\.0\\.0\\.1:\\d+,?){${count}}$`, 'm');
+const KERBEROS: SkippedCommand = { why: 'the embedded server has no Kerberos', by: 'test/interop/kerberos.test.ts' };
 
-export const EXPECTED: Readonly<Record<string, Expected | NotRun>> = {
+export const MANUAL_EXPECTATIONS: Readonly<Record<string, CommandExpectation | SkippedCommand>> = {
   'npm ci': { why: 'it replaces the packages under the tests', by: '.ci/run' },
   'npm start': { why: 'it fetches Electron', by: 'test/e2e/hosts-cli.test.ts' },
   'npm test': { why: 'it is this run', by: '.ci/run' },
@@ -51,11 +51,11 @@ export const EXPECTED: Readonly<Record<string, Expected | NotRun>> = {
   'zooscope du zk1.example.com': KERBEROS,
   'zooscope export zk1.example.com': KERBEROS,
 
-  'zooscope open app.jsonl.gz': { given: `${EXPORTED}.gz`, stays: true, says: /^Zooscope: http:/m },
+  'zooscope open app.jsonl.gz': { given: `${EXPORT_COMMAND}.gz`, stays: true, says: /^Zooscope: http:/m },
   'zooscope serve --connect zk1:2181': { plus: '--port 0', stays: true, says: /^Zooscope: http:/m },
-  'zooscope ensemble': { plus: '--client-port 0', stays: true, says: SERVERS(3) },
-  'zooscope ensemble --servers 3 --observers 1': { stays: true, says: SERVERS(4) },
-  'zooscope ensemble --engine apache': { stays: true, says: SERVERS(4) },
+  'zooscope ensemble': { plus: '--client-port 0', stays: true, says: matchServerAddresses(3) },
+  'zooscope ensemble --servers 3 --observers 1': { stays: true, says: matchServerAddresses(4) },
+  'zooscope ensemble --engine apache': { stays: true, says: matchServerAddresses(4) },
   'zooscope ensemble --servers 1 --json': { plus: '--client-port 0', stays: true, says: /\]\}\n/ },
   'zooscope ensemble --exec': { says: /\[zookeeper\]/ },
   'npx --no zooscope ensemble': { says: /\[zookeeper\]/ },
@@ -72,8 +72,8 @@ export const EXPECTED: Readonly<Record<string, Expected | NotRun>> = {
 
   'openssl x509': { says: /Fingerprint=/ },
   'ssh -W zk1.internal:2181': { plus: '< <(echo ruok; sleep 1)', says: /imok/ },
-  'zooscope export zk1.internal:2281': EXPORTS,
-  'zooscope export /app': { ...EXPORTS, given: SAVED, check: 'cat orders.jsonl' },
+  'zooscope export zk1.internal:2281': EXPORT_EXPECTATION,
+  'zooscope export /app': { ...EXPORT_EXPECTATION, given: IMPORT_CONNECTIONS_COMMAND, check: 'cat orders.jsonl' },
   'zooscope du zk-cs:2181': { says: /\/kafka/ },
   'zooscope sessions zk-0:2181': { says: /worker .* zk-0:2181/ },
   'zooscope connections import --dry-run': {
@@ -81,7 +81,7 @@ export const EXPECTED: Readonly<Record<string, Expected | NotRun>> = {
     says: /127\.0\.0\.1/,
   },
   'zooscope connections export': {
-    given: SAVED,
+    given: IMPORT_CONNECTIONS_COMMAND,
     check: 'cat team.json; rm -r "$ZOOSCOPE_HOME"',
     says: /"orders-prod"/,
   },
@@ -91,7 +91,7 @@ export const EXPECTED: Readonly<Record<string, Expected | NotRun>> = {
   'zooscope sh zk1:2181': { plus: '<<< "ls /app"', says: /\[config\]/ },
   'zooscope sh zk1:2181 get': { check: 'cat config.json', says: /^\{"port": 8080\}$/ },
   'zooscope sh zk1:2181 -c': { check: 'zooscope sh zk1 get -s /app/config', says: /8080.*dataVersion = 1/s },
-  'zooscope sh --connection orders-prod': { given: `${SAVED}; echo create /set-up > setup.zk`, says: /\/set-up/ },
+  'zooscope sh --connection orders-prod': { given: `${IMPORT_CONNECTIONS_COMMAND}; echo create /set-up > setup.zk`, says: /\/set-up/ },
   'zooscope sh zk1:2181 --json ls': { says: /^worker$/m },
   'zooscope find zk1:2181 /config': { says: /^\/config\/db\.properties$/m },
   "zooscope find zk1:2181 / 'size": { says: /"path":"\/large"/ },
@@ -120,29 +120,29 @@ export const EXPECTED: Readonly<Record<string, Expected | NotRun>> = {
   'zooscope log ./data --deletions': { says: /^22 .*zooscope copy .*--undo-session/ms },
   'zooscope copy ./data': { says: /create +\/catalogue\/item-1/ },
   'zooscope inspect ./data': { check: 'zooscope sh ./data-repaired ls /app', says: /\[config\]/ },
-  'zooscope export ./data': EXPORTS,
+  'zooscope export ./data': EXPORT_EXPECTATION,
   'zooscope diff ./data': { exitCode: 1, says: /only in A +\/old/ },
   'zooscope find ./data': { says: /^\/config\/db\.properties$/m },
   'zooscope locks ./data': { says: /worker-7/ },
   'zooscope log ./data --path': { says: /delete +\/app\/old/ },
   'zooscope log ./data --node': { says: /8080/ },
 
-  'zooscope diff /backup/app.jsonl': { given: `${SAVED}; ${EXPORTED}`, says: /same|equal|no diff/i },
+  'zooscope diff /backup/app.jsonl': { given: `${IMPORT_CONNECTIONS_COMMAND}; ${EXPORT_COMMAND}`, says: /same|equal|no diff/i },
   'zooscope diff /app /app-new': { exitCode: 1, says: /only in B +\/log/ },
   'zooscope diff zk1': { exitCode: 1 },
   'zooscope copy zk1': {},
   'zooscope export zk1 /app -o -': { check: 'zooscope sh zk9 get /app/config', says: /"port": 8080/ },
   'zooscope import app.jsonl zk1:2181 /app --resume': {
     // Sets up an import that stopped at a conflicting znode, which has since been deleted.
-    given: `${EXPORTED}; zooscope sh zk1 set /app/config other; zooscope import app.jsonl zk1 /app || zooscope sh zk1 delete /app/config`,
+    given: `${EXPORT_COMMAND}; zooscope sh zk1 set /app/config other; zooscope import app.jsonl zk1 /app || zooscope sh zk1 delete /app/config`,
     check: 'zooscope sh zk1 get /app/config',
     says: /"port": 8080/,
   },
-  'head -c -67 app.jsonl': { given: EXPORTED, check: 'tail -n 1 app.jsonl', says: /^(\w{64}) .*"sha256":"\1"/s },
+  'head -c -67 app.jsonl': { given: EXPORT_COMMAND, check: 'tail -n 1 app.jsonl', says: /^(\w{64}) .*"sha256":"\1"/s },
 };
 
 /** Returns the longest key of MANUAL_EXPECTATIONS that is a prefix of the command line. */
-export const beginningOf = (line: string): string | undefined =>
-  Object.keys(EXPECTED)
+export const findExpectationKey = (line: string): string | undefined =>
+  Object.keys(MANUAL_EXPECTATIONS)
     .filter((key) => line.startsWith(key))
     .sort((a, b) => b.length - a.length)[0];

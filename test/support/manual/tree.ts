@@ -1,63 +1,63 @@
 /** Creates the znodes and client sessions that the manual's examples refer to. */
 
 import { connect, CreateMode, type ZooKeeper } from '../../../src/hosts/library/client.ts';
-import { pathLineage } from '../../../src/core/model/zpath.ts';
-import { ephemeral, many, node, type Scene } from '../products/scene.ts';
-import { CANAL, WELL } from '../products/trees.ts';
+import { listPathsFromRoot } from '../../../src/core/model/zpath.ts';
+import { ephemeralZnode, createSequentialZnodes, persistentZnode, type TreeFixture } from '../products/scene.ts';
+import { CANAL_TREE, HEALTHY_TREES } from '../products/trees.ts';
 import { connectRaw, jute } from '../raw-client.ts';
 import type { ServerHandle } from '../server-process.ts';
 
-export const SESSION_MS = 1_800_000;
+export const MANUAL_SESSION_TIMEOUT_MS = 1_800_000;
 const CREATE = 1;
 const EPHEMERAL = 1;
 
-const DELETED: Scene = { ...many('/catalogue/item-1', 20), '/catalogue': node(), '/app/old': node() };
+const DELETED: TreeFixture = { ...createSequentialZnodes('/catalogue/item-1', 20), '/catalogue': persistentZnode(), '/app/old': persistentZnode() };
 
 /** The znodes that each client creates, with one entry per client. */
-const SCENES: readonly Scene[] = [
+const SCENES: readonly TreeFixture[] = [
   {
-    ...WELL.kafka,
-    ...WELL.solr,
-    ...CANAL,
+    ...HEALTHY_TREES.kafka,
+    ...HEALTHY_TREES.solr,
+    ...CANAL_TREE,
     ...DELETED,
-    '/clickhouse/tables/01': node('events'),
-    '/app/config': node('{"port": 8080}'),
-    '/app-new/config': node('{"port": 9090}'),
-    '/app-new/log': node('debug'),
-    '/config/db.properties': node('host=db-7'),
-    '/large': node('x'.repeat(600_000)),
-    '/brokers/ids/1': node(),
-    '/queue': node(),
-    '/monitoring': node(),
-    '/services/payment': node(),
+    '/clickhouse/tables/01': persistentZnode('events'),
+    '/app/config': persistentZnode('{"port": 8080}'),
+    '/app-new/config': persistentZnode('{"port": 9090}'),
+    '/app-new/log': persistentZnode('debug'),
+    '/config/db.properties': persistentZnode('host=db-7'),
+    '/large': persistentZnode('x'.repeat(600_000)),
+    '/brokers/ids/1': persistentZnode(),
+    '/queue': persistentZnode(),
+    '/monitoring': persistentZnode(),
+    '/services/payment': persistentZnode(),
   },
-  { '/locks/invoices/lock-0000000412': ephemeral('worker-3'), '/services/worker/worker-3': ephemeral('worker-3') },
+  { '/locks/invoices/lock-0000000412': ephemeralZnode('worker-3'), '/services/worker/worker-3': ephemeralZnode('worker-3') },
   {
-    '/election/scheduler/n_0000000001': ephemeral('scheduler-a'),
-    '/locks/nightly-report/lock-0000000002': ephemeral('worker-4'),
+    '/election/scheduler/n_0000000001': ephemeralZnode('scheduler-a'),
+    '/locks/nightly-report/lock-0000000002': ephemeralZnode('worker-4'),
   },
-  { '/election/scheduler/n_0000000002': ephemeral('scheduler-b') },
+  { '/election/scheduler/n_0000000002': ephemeralZnode('scheduler-b') },
 ];
 
-export interface Planted {
+export interface ManualTree {
   readonly clients: readonly ZooKeeper[];
   /** The zxids from before and after the deletion of /catalogue and /app/old, in the form that a user types. */
   readonly before: string;
   readonly after: string;
 }
 
-export async function plantTree(server: ServerHandle): Promise<Planted> {
+export async function createManualTree(server: ServerHandle): Promise<ManualTree> {
   const clients: ZooKeeper[] = [];
-  const made = new Set(['/']);
+  const createdPaths = new Set(['/']);
   for (const scene of SCENES) {
     const zk = await connect(server.connectString);
     clients.push(zk);
-    for (const path of Object.keys(scene).flatMap(pathLineage)) {
-      if (!made.has(path))
+    for (const path of Object.keys(scene).flatMap(listPathsFromRoot)) {
+      if (!createdPaths.has(path))
         await zk.create(path, scene[path]?.data ?? new Uint8Array(), {
           mode: scene[path]?.session ? CreateMode.EPHEMERAL : CreateMode.PERSISTENT,
         });
-      made.add(path);
+      createdPaths.add(path);
     }
   }
   await leaveDeadHolder(server);
@@ -69,7 +69,7 @@ export async function plantTree(server: ServerHandle): Promise<Planted> {
 
 async function leaveDeadHolder({ host, clientPort }: ServerHandle): Promise<void> {
   const raw = await connectRaw(host, clientPort);
-  await raw.connectSession({ timeoutMs: SESSION_MS });
+  await raw.connectSession({ timeoutMs: MANUAL_SESSION_TIMEOUT_MS });
   const acl = jute.vector([jute.acl(31, 'world', 'anyone')]);
   await raw.request(
     CREATE,

@@ -2,20 +2,20 @@
 
 import type { Clock } from '../../../src/core/base/clock.ts';
 import type { ZooKeeper } from '../../../src/core/client/api.ts';
-import type { Checkup } from '../../../src/features/health/contract.ts';
+import type { HealthCheckReport } from '../../../src/features/health/contract.ts';
 import { READ_ACL, type Acl } from '../../../src/core/model/acl.ts';
 import { deriveCapabilities, type ServerProduct } from '../../../src/core/model/capabilities.ts';
 import { ErrorCode } from '../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
-import { DEFAULT_RULES } from '../../../src/features/health/core/rules/rules.ts';
-import { reportText } from '../../../src/features/health/core/messages/wording.ts';
-import { askAll, nothingKept } from '../../../src/app/service/cluster/cluster-round.ts';
-import { runCheckup } from '../../../src/features/health/service/run-checkup.ts';
-import type { Asking } from '../../../src/app/service/server-queries/asking.ts';
-import { createCancel } from '../../../src/core/tasks/cancel.ts';
-import { simulatedMonitor, type SimulatedServers } from './simulated-servers.ts';
+import { DEFAULT_ALERT_RULES } from '../../../src/features/health/core/rules/rules.ts';
+import { formatHealthCheckReport } from '../../../src/features/health/core/messages/wording.ts';
+import { pollAllServers, createClusterPollState } from '../../../src/app/service/cluster/cluster-round.ts';
+import { runHealthCheck } from '../../../src/features/health/service/run-checkup.ts';
+import type { ServerQueryContext } from '../../../src/app/service/server-queries/asking.ts';
+import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
+import { createSimulatedMonitor, type SimulatedServers } from './simulated-servers.ts';
 
-export interface CheckupScene {
+export interface CheckupScenario {
   readonly product?: ServerProduct;
   /** The content of /zookeeper/config or /keeper/config. The default names three voters. */
   readonly config?: string;
@@ -29,7 +29,7 @@ export interface CheckupScene {
 
 const THREE_VOTERS = [1, 2, 3].map((id) => `server.${id}=zk-${id}:2888:3888:participant;0.0.0.0:2181`).join('\n');
 
-function createClient({ acls = {}, product = 'zookeeper' }: CheckupScene): ZooKeeper {
+function createClient({ acls = {}, product = 'zookeeper' }: CheckupScenario): ZooKeeper {
   const stat = { numChildren: Object.keys(acls).length };
   return {
     state: 'connected',
@@ -46,7 +46,7 @@ function createClient({ acls = {}, product = 'zookeeper' }: CheckupScene): ZooKe
 }
 
 /** Returns the result of each check as text, such as `fine`, `wrong inferred` or `unknown release 3.6`. */
-export function summarizeCheckup({ points }: Checkup): Record<string, string> {
+export function summarizeCheckup({ points }: HealthCheckReport): Record<string, string> {
   return Object.fromEntries(
     points.map(({ point, state, reason, needs, confidence }) => [
       point,
@@ -55,8 +55,8 @@ export function summarizeCheckup({ points }: Checkup): Record<string, string> {
   );
 }
 
-export async function simulateCheckup(servers: SimulatedServers, scene: CheckupScene = {}) {
-  const { target: base } = simulatedMonitor(servers);
+export async function simulateCheckup(servers: SimulatedServers, scenario: CheckupScenario = {}) {
+  const { target: base } = createSimulatedMonitor(servers);
   const sent = new Set<string>();
   let nowMs = 1_000;
   const clock: Clock = {
@@ -66,31 +66,31 @@ export async function simulateCheckup(servers: SimulatedServers, scene: CheckupS
     after(delayMs, fn) {
       if (delayMs <= 1_000) {
         nowMs += delayMs;
-        scene.between?.();
+        scenario.between?.();
         queueMicrotask(fn);
       }
       return () => undefined;
     },
   };
-  const asking: Asking = {
+  const queryContext: ServerQueryContext = {
     ...base.asking,
     clock,
-    servers: base.asking.servers.filter((_server, index) => scene.listed?.includes(index + 1) ?? true),
-    config: async () => scene.config ?? THREE_VOTERS,
-    async ask({ host }, word) {
-      sent.add(word);
-      return servers.answer(Number(host.slice(3)), word, nowMs);
+    servers: base.asking.servers.filter((_server, index) => scenario.listed?.includes(index + 1) ?? true),
+    config: async () => scenario.config ?? THREE_VOTERS,
+    async ask({ host }, command) {
+      sent.add(command);
+      return servers.answer(Number(host.slice(3)), command, nowMs);
     },
   };
-  const target = { ...base, asking, client: createClient(scene) };
-  const cancel = createCancel();
-  const kept = nothingKept(cancel);
-  const connection = { ...asking, id: '', client: target.client, profile: { connectString: '' } };
-  const round = () => askAll({ clock, askServer: asking.ask }, connection, kept, true);
-  const checkup = await runCheckup({ target, rules: DEFAULT_RULES, round, requests: () => 0 }, cancel.signal);
+  const target = { ...base, asking: queryContext, client: createClient(scenario) };
+  const cancel = createCancelSource();
+  const pollState = createClusterPollState(cancel);
+  const connection = { ...queryContext, id: '', client: target.client, profile: { connectString: '' } };
+  const round = () => pollAllServers({ clock, askServer: queryContext.ask }, connection, pollState, true);
+  const checkup = await runHealthCheck({ target, rules: DEFAULT_ALERT_RULES, round, requests: () => 0 }, cancel.signal);
   return {
     results: summarizeCheckup(checkup),
-    text: reportText(checkup),
+    text: formatHealthCheckReport(checkup),
     sent: [...sent].sort(),
   };
 }

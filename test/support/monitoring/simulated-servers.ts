@@ -7,11 +7,11 @@ import type { Clock } from '../../../src/core/base/clock.ts';
 import { silentLogger } from '../../../src/core/base/logger.ts';
 import type { ZooKeeper } from '../../../src/core/client/api.ts';
 import { ConnectionLostError } from '../../../src/core/model/errors.ts';
-import { DEFAULT_RULES } from '../../../src/features/health/core/rules/rules.ts';
-import { askAll, nothingKept } from '../../../src/app/service/cluster/cluster-round.ts';
-import { Monitor, type Outcome } from '../../../src/features/health/service/monitor.ts';
+import { DEFAULT_ALERT_RULES } from '../../../src/features/health/core/rules/rules.ts';
+import { pollAllServers, createClusterPollState } from '../../../src/app/service/cluster/cluster-round.ts';
+import { HealthMonitor, type HealthPollResult } from '../../../src/features/health/service/monitor.ts';
 import type { MonitorTarget } from '../../../src/features/health/service/target.ts';
-import { createCancel } from '../../../src/core/tasks/cancel.ts';
+import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
 
 export class SimulatedServer {
   state: 'up' | 'down' | 'timesOut' | 'hangs' | 'looking' = 'up';
@@ -33,7 +33,7 @@ export class SimulatedServer {
     this.counted = { requests: 0, latency: 0, fsyncs: 0, fsync: 0, uptime: 0 };
   }
 
-  run(ms: number): void {
+  advance(ms: number): void {
     const requests = Math.round((this.perSecond * ms) / 1000);
     const fsyncs = this.fsyncMs === 0 ? 0 : Math.ceil(ms / 1000);
     this.counted.requests += requests;
@@ -72,17 +72,17 @@ export class SimulatedServers {
       (this.at(id).figures['sum_leader_unavailable_time'] ?? 0) + 2_400;
   }
 
-  answer(id: number, word: string, nowMs: number): string {
-    for (const each of this.all) each.run(nowMs - this.#atMs);
+  answer(id: number, command: string, nowMs: number): string {
+    for (const each of this.all) each.advance(nowMs - this.#atMs);
     this.#atMs = nowMs;
     const { state, counted, outstanding, nodes, figures, answers, counter } = this.at(id);
     if (state === 'down') throw new ConnectionLostError(`zk-${id}: connection refused`, false);
     if (state === 'timesOut' || state === 'hangs')
       throw new ConnectionLostError(`zk-${id}: no answer`, state === 'hangs');
-    if (this.allowed?.includes(word) === false) return `${word} is not executed because it is not in the whitelist.\n`;
+    if (this.allowed?.includes(command) === false) return `${command} is not executed because it is not in the whitelist.\n`;
     if (state === 'looking') return 'This ZooKeeper instance is not currently serving requests\n';
-    if (answers[word] !== undefined) return answers[word];
-    switch (word) {
+    if (answers[command] !== undefined) return answers[command];
+    switch (command) {
       case 'srvr':
         return [
           'Zookeeper version: 3.9.7-x',
@@ -134,7 +134,7 @@ export class SimulatedServers {
  * Runs the real polling code and health monitor on simulated servers, without a session. Time advances only when `read`
  * is called.
  */
-export function simulatedMonitor(servers: SimulatedServers, rules = DEFAULT_RULES, startMs = Date.UTC(2026, 0, 1)) {
+export function createSimulatedMonitor(servers: SimulatedServers, rules = DEFAULT_ALERT_RULES, startMs = Date.UTC(2026, 0, 1)) {
   let nowMs = 0;
   const timers = new Set<{ readonly atMs: number; readonly fn: () => void }>();
   const clock: Clock = {
@@ -159,21 +159,21 @@ export function simulatedMonitor(servers: SimulatedServers, rules = DEFAULT_RULE
       config: async () => '',
       askAdmin: refuse,
       servers: servers.all.map((_each, index) => ({ host: `zk-${index + 1}`, port: 2181 })),
-      ask: async ({ host }, word) => servers.answer(Number(host.slice(3)), word, nowMs),
+      ask: async ({ host }, command) => servers.answer(Number(host.slice(3)), command, nowMs),
     },
   };
-  const monitor = new Monitor(() => target, rules, silentLogger);
-  const kept = nothingKept(createCancel());
+  const monitor = new HealthMonitor(() => target, rules, silentLogger);
+  const pollState = createClusterPollState(createCancelSource());
 
-  async function read(afterMs: number): Promise<Outcome> {
+  async function read(afterMs: number): Promise<HealthPollResult> {
     await new Promise(setImmediate);
     nowMs += afterMs;
     for (const timer of timers) if (timer.atMs <= nowMs && timers.delete(timer)) timer.fn();
-    return monitor.take(
-      await askAll(
+    return monitor.processPoll(
+      await pollAllServers(
         { clock, askServer: target.asking.ask },
         { ...target.asking, id: '', client: target.client, profile: { connectString: '' } },
-        kept,
+        pollState,
         true,
       ),
     );

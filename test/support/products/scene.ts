@@ -4,14 +4,14 @@
  */
 
 import { readFileSync } from 'node:fs';
-import type { LensSource, Owner } from '../../../src/features/lenses/core/kit/reader.ts';
+import type { LensSource, SessionOwnerInfo } from '../../../src/features/lenses/core/kit/reader.ts';
 import { ErrorCode } from '../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
 import type { Stat } from '../../../src/core/model/stat.ts';
-import { isWithin, nodeName, parentPath, pathLineage } from '../../../src/core/model/zpath.ts';
+import { isInSubtree, nodeName, parentPath, listPathsFromRoot } from '../../../src/core/model/zpath.ts';
 import type { KazooClient } from '../kazoo.ts';
 
-export interface SceneNode {
+export interface ZnodeFixture {
   readonly data: Uint8Array;
   readonly session?: bigint;
   readonly ageMs?: number;
@@ -22,26 +22,26 @@ export interface SceneNode {
 }
 
 /** The znodes of a tree by path. Parent znodes need not be listed. */
-export type Scene = Readonly<Record<string, SceneNode>>;
+export type TreeFixture = Readonly<Record<string, ZnodeFixture>>;
 
-export const NOW_MS = 1_800_000_000_000;
+export const FIXTURE_NOW_MS = 1_800_000_000_000;
 
 /** Returns a persistent znode. A value that is neither text nor bytes is stored as JSON. */
-export const node = (value: unknown = '', more: Partial<SceneNode> = {}): SceneNode => ({
+export const persistentZnode = (value: unknown = '', overrides: Partial<ZnodeFixture> = {}): ZnodeFixture => ({
   data:
     value instanceof Uint8Array
       ? value
       : new TextEncoder().encode(typeof value === 'string' ? value : JSON.stringify(value)),
-  ...more,
+  ...overrides,
 });
-export const ephemeral = (value: unknown = '', session = 1n): SceneNode => node(value, { session });
-export const under = (root: string, scene: Scene): Scene =>
-  Object.fromEntries(Object.entries(scene).map(([path, each]) => [root + path, each]));
-export const without = (scene: Scene, ...paths: string[]): Scene =>
-  Object.fromEntries(Object.entries(scene).filter(([path]) => !paths.some((gone) => isWithin(path, gone))));
+export const ephemeralZnode = (value: unknown = '', session = 1n): ZnodeFixture => persistentZnode(value, { session });
+export const prefixPaths = (root: string, tree: TreeFixture): TreeFixture =>
+  Object.fromEntries(Object.entries(tree).map(([path, each]) => [root + path, each]));
+export const omitSubtrees = (tree: TreeFixture, ...paths: string[]): TreeFixture =>
+  Object.fromEntries(Object.entries(tree).filter(([path]) => !paths.some((removed) => isInSubtree(path, removed))));
 /** Returns `count` empty znodes whose paths are `prefix` followed by a sequence number. */
-export const many = (prefix: string, count: number): Scene =>
-  Object.fromEntries(Array.from({ length: count }, (_, at) => [prefix + String(at).padStart(10, '0'), node()]));
+export const createSequentialZnodes = (prefix: string, count: number): TreeFixture =>
+  Object.fromEntries(Array.from({ length: count }, (_, at) => [prefix + String(at).padStart(10, '0'), persistentZnode()]));
 
 /** The first line of a file in test/vectors/products. */
 export interface RecordingHeader<Says> {
@@ -73,11 +73,11 @@ export type RecordedZnode = [
 export const RECORDINGS_FOLDER = 'test/vectors/products';
 
 /** Converts recorded znodes to a fixture, and shifts their times so that `atMs` becomes FIXTURE_NOW_MS. */
-export function toScene(znodes: readonly RecordedZnode[], atMs: number): Scene {
+export function toTreeFixture(znodes: readonly RecordedZnode[], atMs: number): TreeFixture {
   return Object.fromEntries(
     znodes.map(([path, value, session, ctime, mtime, cversion, version = 0]) => [
       path,
-      node(Buffer.from(value, 'latin1'), {
+      persistentZnode(Buffer.from(value, 'latin1'), {
         session: BigInt(session),
         ageMs: atMs - ctime,
         unchangedMs: atMs - mtime,
@@ -89,37 +89,37 @@ export function toScene(znodes: readonly RecordedZnode[], atMs: number): Scene {
 }
 
 /** Loads the znodes that a real product wrote, as recorded by `npm run test:products`. */
-export function recorded<Says = readonly Record<string, string | number>[]>(
+export function loadRecording<Says = readonly Record<string, string | number>[]>(
   name: string,
-): RecordingHeader<Says> & { readonly scene: Scene } {
+): RecordingHeader<Says> & { readonly scene: TreeFixture } {
   const [head = '', ...lines] = readFileSync(`${RECORDINGS_FOLDER}/${name}.jsonl`, 'utf8').trimEnd().split('\n');
   const header = JSON.parse(head) as RecordingHeader<Says>;
   const znodes = lines.map((line) => JSON.parse(line) as RecordedZnode);
-  return { ...header, scene: toScene(znodes, header.atMs) };
+  return { ...header, scene: toTreeFixture(znodes, header.atMs) };
 }
 
-export interface SceneOptions extends Partial<Pick<LensSource, 'hasEphemerals' | 'isPartial' | 'atMs' | 'signal'>> {
+export interface FixtureSourceOptions extends Partial<Pick<LensSource, 'hasEphemerals' | 'isPartial' | 'atMs' | 'signal'>> {
   readonly denied?: (path: string) => boolean;
-  readonly owners?: ReadonlyMap<bigint, Owner>;
+  readonly owners?: ReadonlyMap<bigint, SessionOwnerInfo>;
 }
 
-export function sourceOf(scene: Scene, { denied, owners = new Map(), ...rest }: SceneOptions = {}): LensSource {
+export function createFixtureLensSource(tree: TreeFixture, { denied, owners = new Map(), ...rest }: FixtureSourceOptions = {}): LensSource {
   const children = new Map<string, string[]>();
-  for (const path of new Set(['/', ...Object.keys(scene).flatMap(pathLineage)])) {
-    if (rest.hasEphemerals === false && scene[path]?.session) continue;
+  for (const path of new Set(['/', ...Object.keys(tree).flatMap(listPathsFromRoot)])) {
+    if (rest.hasEphemerals === false && tree[path]?.session) continue;
     children.set(path, []);
     children.get(parentPath(path) ?? '')?.push(nodeName(path));
   }
   const statOf = (path: string): Stat => {
     const numChildren = children.get(path)?.length ?? 0;
-    const znode = scene[path] ?? node();
+    const znode = tree[path] ?? persistentZnode();
     const { data, session = 0n, ageMs = 60_000, unchangedMs = ageMs, cversion = numChildren, version = 0 } = znode;
     return {
       czxid: 1n,
       mzxid: 1n,
       pzxid: 1n,
-      ctime: BigInt(NOW_MS - ageMs),
-      mtime: BigInt(NOW_MS - unchangedMs),
+      ctime: BigInt(FIXTURE_NOW_MS - ageMs),
+      mtime: BigInt(FIXTURE_NOW_MS - unchangedMs),
       version,
       cversion,
       aversion: 0,
@@ -128,27 +128,27 @@ export function sourceOf(scene: Scene, { denied, owners = new Map(), ...rest }: 
       numChildren,
     };
   };
-  const answer =
-    <T>(give: (path: string) => T) =>
+  const createReader =
+    <T>(read: (path: string) => T) =>
     (path: string): Promise<T> => {
       if (!children.has(path)) return Promise.reject(new KeeperError(ErrorCode.NoNode, path));
       return denied?.(path) === true
         ? Promise.reject(new KeeperError(ErrorCode.NoAuth, path))
-        : Promise.resolve(give(path));
+        : Promise.resolve(read(path));
     };
   return {
-    stat: answer(statOf),
-    names: answer((path) => children.get(path) ?? []),
-    read: answer((path) => ({ stat: statOf(path), data: scene[path]?.data ?? null })),
+    stat: createReader(statOf),
+    listChildren: createReader((path) => children.get(path) ?? []),
+    read: createReader((path) => ({ stat: statOf(path), data: tree[path]?.data ?? null })),
     owners: () => Promise.resolve(owners),
     hasEphemerals: true,
-    atMs: NOW_MS,
+    atMs: FIXTURE_NOW_MS,
     signal: new AbortController().signal,
     ...rest,
   };
 }
 
-const PLANT = `
+const CREATE_TREE_SCRIPT = `
 for at in range(0, len(args['nodes']), 200):
     batch = zk.transaction()
     for path, value, lives in args['nodes'][at:at + 200]:
@@ -161,15 +161,15 @@ for at in range(0, len(args['nodes']), 200):
  * Creates the tree on a server. The kazoo client's session owns all ephemeral znodes, and the ages of the znodes are
  * not preserved.
  */
-export async function plant(kazoo: KazooClient, scene: Scene): Promise<void> {
-  const paths = [...new Set(Object.keys(scene).flatMap(pathLineage))].filter(
+export async function createTreeOnServer(kazoo: KazooClient, tree: TreeFixture): Promise<void> {
+  const paths = [...new Set(Object.keys(tree).flatMap(listPathsFromRoot))].filter(
     (path) => !['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config'].includes(path),
   );
-  await kazoo.run(PLANT, {
+  await kazoo.run(CREATE_TREE_SCRIPT, {
     nodes: paths.map((path) => [
       path,
-      Buffer.from(scene[path]?.data ?? []).toString('latin1'),
-      Boolean(scene[path]?.session),
+      Buffer.from(tree[path]?.data ?? []).toString('latin1'),
+      Boolean(tree[path]?.session),
     ]),
   });
 }

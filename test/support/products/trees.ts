@@ -3,9 +3,9 @@
  * based on its source code.
  */
 
-import { ephemeral, many, node, recorded, under, without, type Scene } from './scene.ts';
+import { ephemeralZnode, createSequentialZnodes, persistentZnode, loadRecording, prefixPaths, omitSubtrees, type TreeFixture } from './scene.ts';
 
-export const broker = (id: number) => ({
+export const kafkaBrokerRegistration = (id: number) => ({
   listener_security_protocol_map: { SSL: 'SSL' },
   endpoints: [`SSL://10.0.4.1${id}:9093`],
   jmx_port: -1,
@@ -16,13 +16,13 @@ export const broker = (id: number) => ({
   version: 5,
 });
 
-export function topic(
+export function createKafkaTopicTree(
   name: string,
   partitions: readonly (readonly [replicas: number[], leader: number, isr: number[]])[],
   more = {},
-): Scene {
-  return under(`/kafka/brokers/topics/${name}`, {
-    '': node({
+): TreeFixture {
+  return prefixPaths(`/kafka/brokers/topics/${name}`, {
+    '': persistentZnode({
       version: 3,
       partitions: { ...partitions.map(([replicas]) => replicas) },
       adding_replicas: {},
@@ -32,54 +32,54 @@ export function topic(
     ...Object.fromEntries(
       partitions.map(([, leader, isr], at) => [
         `/partitions/${at}/state`,
-        node({ controller_epoch: 4, leader, version: 1, leader_epoch: 2, isr }),
+        persistentZnode({ controller_epoch: 4, leader, version: 1, leader_epoch: 2, isr }),
       ]),
     ),
   });
 }
 
-const kafka: Scene = {
-  ...under('/kafka', {
-    '/controller': ephemeral({ version: 2, brokerid: 1, timestamp: '1799000000000', kraftControllerEpoch: -1 }),
-    '/controller_epoch': node('4'),
-    '/cluster/id': node({ version: '1', id: 'q1Sh-9_ISia_zwGINzRvyQ' }),
-    '/admin/delete_topics': node(),
-    '/isr_change_notification': node(),
-    '/brokers/seqid': node(),
-    '/brokers/ids/1': ephemeral(broker(1)),
-    '/brokers/ids/2': ephemeral(broker(2), 2n),
-    '/brokers/ids/3': ephemeral(broker(3), 3n),
-    '/config/topics/orders': node({ version: 1, config: { 'min.insync.replicas': '2', 'retention.ms': '604800000' } }),
-    '/config/users/billing': node({
+const kafka: TreeFixture = {
+  ...prefixPaths('/kafka', {
+    '/controller': ephemeralZnode({ version: 2, brokerid: 1, timestamp: '1799000000000', kraftControllerEpoch: -1 }),
+    '/controller_epoch': persistentZnode('4'),
+    '/cluster/id': persistentZnode({ version: '1', id: 'q1Sh-9_ISia_zwGINzRvyQ' }),
+    '/admin/delete_topics': persistentZnode(),
+    '/isr_change_notification': persistentZnode(),
+    '/brokers/seqid': persistentZnode(),
+    '/brokers/ids/1': ephemeralZnode(kafkaBrokerRegistration(1)),
+    '/brokers/ids/2': ephemeralZnode(kafkaBrokerRegistration(2), 2n),
+    '/brokers/ids/3': ephemeralZnode(kafkaBrokerRegistration(3), 3n),
+    '/config/topics/orders': persistentZnode({ version: 1, config: { 'min.insync.replicas': '2', 'retention.ms': '604800000' } }),
+    '/config/users/billing': persistentZnode({
       version: 1,
       config: { 'SCRAM-SHA-512': 'salt=not-for-all-eyes,stored_key=a,server_key=b,iterations=4096' },
     }),
   }),
-  ...topic('orders', [
+  ...createKafkaTopicTree('orders', [
     [[1, 2, 3], 1, [1, 2, 3]],
     [[2, 3, 1], 2, [2, 3, 1]],
     [[3, 1, 2], 3, [3, 1, 2]],
   ]),
-  ...topic('carts-v1', [[[2, 3], 2, [2, 3]]]),
+  ...createKafkaTopicTree('carts-v1', [[[2, 3], 2, [2, 3]]]),
 };
 
-export function dubboUrl(service: string, folder: string, address: string, query: string): string {
+export function buildDubboUrlPath(service: string, folder: string, address: string, query: string): string {
   const protocol = { providers: 'dubbo', consumers: 'consumer' }[folder] ?? 'override';
   return `/dubbo/com.shop.${service}/${folder}/${encodeURIComponent(`${protocol}://${address}/com.shop.${service}?dubbo=2.0.2&${query}`)}`;
 }
 
-const dubbo: Scene = {
-  [dubboUrl(
+const dubbo: TreeFixture = {
+  [buildDubboUrlPath(
     'OrderService',
     'providers',
     '10.0.3.17:20880',
     'application=orders&timestamp=1799000000000&token=not-for-all-eyes&version=1.0.0',
-  )]: ephemeral('10.0.3.17'),
-  [dubboUrl('OrderService', 'consumers', '10.0.3.40', 'application=web&version=1.0.0')]: ephemeral('10.0.3.40'),
-  '/dubbo/com.shop.OrderService/configurators': node(),
-  [dubboUrl('CartService', 'consumers', '10.0.3.40', 'application=web')]: ephemeral('10.0.3.40'),
-  '/dubbo/mapping/com.shop.CartService': node('carts'),
-  '/services/carts/10.0.3.21:50051': ephemeral({
+  )]: ephemeralZnode('10.0.3.17'),
+  [buildDubboUrlPath('OrderService', 'consumers', '10.0.3.40', 'application=web&version=1.0.0')]: ephemeralZnode('10.0.3.40'),
+  '/dubbo/com.shop.OrderService/configurators': persistentZnode(),
+  [buildDubboUrlPath('CartService', 'consumers', '10.0.3.40', 'application=web')]: ephemeralZnode('10.0.3.40'),
+  '/dubbo/mapping/com.shop.CartService': persistentZnode('carts'),
+  '/services/carts/10.0.3.21:50051': ephemeralZnode({
     name: 'carts',
     id: '10.0.3.21:50051',
     address: '10.0.3.21',
@@ -87,18 +87,18 @@ const dubbo: Scene = {
     serviceType: 'DYNAMIC',
     payload: { metadata: { 'dubbo.metadata.revision': 'r1' } },
   }),
-  '/dubbo/metadata/carts/r1': node({ services: { cart: { name: 'com.shop.CartService', protocol: 'tri' } } }),
+  '/dubbo/metadata/carts/r1': persistentZnode({ services: { cart: { name: 'com.shop.CartService', protocol: 'tri' } } }),
 };
 
 /**
  * Returns the state of a Solr collection. Each replica is given as its node number and state, and the first replica of
  * each shard is the leader.
  */
-export function collection(
+export function createSolrCollectionTree(
   name: string,
   configName: string,
   ...shards: (readonly [on: number, state: string])[][]
-): Scene {
+): TreeFixture {
   const slices = shards.map(
     (replicas, at) =>
       [
@@ -106,14 +106,14 @@ export function collection(
         {
           state: 'active',
           replicas: Object.fromEntries(
-            replicas.map(([on, state], place) => [
-              `core_node${2 * at + place + 1}`,
+            replicas.map(([on, state], replicaIndex) => [
+              `core_node${2 * at + replicaIndex + 1}`,
               {
-                core: `${name}_shard${at + 1}_replica_n${place + 1}`,
+                core: `${name}_shard${at + 1}_replica_n${replicaIndex + 1}`,
                 node_name: `solr-${on}:8983_solr`,
                 type: 'NRT',
                 state,
-                ...(place === 0 && { leader: 'true' }),
+                ...(replicaIndex === 0 && { leader: 'true' }),
               },
             ]),
           ),
@@ -121,23 +121,23 @@ export function collection(
       ] as const,
   );
   return {
-    [`/solr/collections/${name}/state.json`]: node({
+    [`/solr/collections/${name}/state.json`]: persistentZnode({
       [name]: { configName, router: { name: 'compositeId' }, shards: Object.fromEntries(slices) },
     }),
   };
 }
 
-const solr: Scene = {
-  ...under('/solr', {
-    '/live_nodes/solr-1:8983_solr': ephemeral(),
-    '/live_nodes/solr-2:8983_solr': ephemeral(),
-    '/overseer/queue': node(),
-    '/configs/shop/solrconfig.xml': node('<config/>'),
-    '/overseer_elect/leader': ephemeral({ id: '72067905854767104-solr-1:8983_solr-n_0000000003' }),
-    '/aliases.json': node({ collection: { catalogue: 'products' } }),
-    '/security.json': node({ authentication: { credentials: { solr: 'not-for-all-eyes' } } }),
+const solr: TreeFixture = {
+  ...prefixPaths('/solr', {
+    '/live_nodes/solr-1:8983_solr': ephemeralZnode(),
+    '/live_nodes/solr-2:8983_solr': ephemeralZnode(),
+    '/overseer/queue': persistentZnode(),
+    '/configs/shop/solrconfig.xml': persistentZnode('<config/>'),
+    '/overseer_elect/leader': ephemeralZnode({ id: '72067905854767104-solr-1:8983_solr-n_0000000003' }),
+    '/aliases.json': persistentZnode({ collection: { catalogue: 'products' } }),
+    '/security.json': persistentZnode({ authentication: { credentials: { solr: 'not-for-all-eyes' } } }),
   }),
-  ...collection(
+  ...createSolrCollectionTree(
     'products',
     'shop',
     [
@@ -155,7 +155,7 @@ const solr: Scene = {
  * Encodes a Protocol Buffers message with the fields 1, 2, …. It supports only short strings and numbers that take two
  * bytes.
  */
-export const message = (...fields: (string | number)[]): Uint8Array =>
+export const encodeProtobufMessage = (...fields: (string | number)[]): Uint8Array =>
   Uint8Array.from(
     fields.flatMap((field, at) =>
       typeof field === 'number'
@@ -164,44 +164,44 @@ export const message = (...fields: (string | number)[]): Uint8Array =>
     ),
   );
 const nameNode = (service: string, id: string): Uint8Array =>
-  message(service, id, `${id}.${service}.internal`, 8020, 8019);
-const elected = (path: string, lock: Uint8Array, crumb = lock): Scene =>
-  under(path, { '/ActiveStandbyElectorLock': ephemeral(lock), '/ActiveBreadCrumb': node(crumb) });
+  encodeProtobufMessage(service, id, `${id}.${service}.internal`, 8020, 8019);
+const createElectionTree = (path: string, lock: Uint8Array, crumb = lock): TreeFixture =>
+  prefixPaths(path, { '/ActiveStandbyElectorLock': ephemeralZnode(lock), '/ActiveBreadCrumb': persistentZnode(crumb) });
 
-export const APPS = '/rmstore/ZKRMStateRoot/RMAppRoot';
-const yarn: Scene = {
-  ...recorded('yarn-healthy').scene,
-  [`${APPS}/application_1799000000000_0001`]: node(message('not-for-all-eyes')),
+export const YARN_APP_ROOT = '/rmstore/ZKRMStateRoot/RMAppRoot';
+const yarn: TreeFixture = {
+  ...loadRecording('yarn-healthy').scene,
+  [`${YARN_APP_ROOT}/application_1799000000000_0001`]: persistentZnode(encodeProtobufMessage('not-for-all-eyes')),
 };
 
-export const quota = (path: string, limits: string, stats: string): Scene =>
-  under(`/zookeeper/quota${path}`, { '/zookeeper_limits': node(limits), '/zookeeper_stats': node(stats) });
-export const members = (...lines: string[]): Scene => ({
-  '/zookeeper/quota': node(),
-  '/zookeeper/config': node(
+export const createQuotaTree = (path: string, limits: string, stats: string): TreeFixture =>
+  prefixPaths(`/zookeeper/quota${path}`, { '/zookeeper_limits': persistentZnode(limits), '/zookeeper_stats': persistentZnode(stats) });
+export const createEnsembleConfigTree = (...lines: string[]): TreeFixture => ({
+  '/zookeeper/quota': persistentZnode(),
+  '/zookeeper/config': persistentZnode(
     `${lines.map((line, at) => `server.${at + 1}=${line.replace(' ', ':2888:3888:')};0.0.0.0:2181\n`).join('')}version=0`,
   ),
 });
 
-export const WELL = {
+export const HEALTHY_TREES = {
   kafka,
-  clickhouse: recorded('clickhouse-healthy').scene,
+  clickhouse: loadRecording('clickhouse-healthy').scene,
   dubbo,
   solr,
-  hdfs: recorded('hdfs-healthy').scene,
+  hdfs: loadRecording('hdfs-healthy').scene,
   yarn,
-  hbase: recorded('hbase-healthy').scene,
-  patroni: recorded('patroni-healthy').scene,
-  helix: recorded('helix-healthy').scene,
+  hbase: loadRecording('hbase-healthy').scene,
+  patroni: loadRecording('patroni-healthy').scene,
+  helix: loadRecording('helix-healthy').scene,
   zookeeper: {
-    ...members('zk1 participant', 'zk2 participant', 'zk3 participant'),
-    '/app': node(),
-    ...quota('/app', 'count=100,bytes=-1', 'count=1,bytes=0'),
+    ...createEnsembleConfigTree('zk1 participant', 'zk2 participant', 'zk3 participant'),
+    '/app': persistentZnode(),
+    ...createQuotaTree('/app', 'count=100,bytes=-1', 'count=1,bytes=0'),
   },
-} satisfies Record<string, Scene>;
-export type LensId = keyof typeof WELL;
+} satisfies Record<string, TreeFixture>;
+export type LensId = keyof typeof HEALTHY_TREES;
 
-export const ROOTS: Record<LensId, string> = {
+export const PRODUCT_ROOTS: Record<LensId, string> = {
   kafka: '/kafka',
   clickhouse: '/clickhouse',
   dubbo: '/dubbo',
@@ -214,111 +214,111 @@ export const ROOTS: Record<LensId, string> = {
   zookeeper: '/zookeeper',
 };
 
-export const BROKEN: Record<LensId, Scene> = {
+export const BROKEN_TREES: Record<LensId, TreeFixture> = {
   kafka: {
-    ...without(kafka, '/kafka/brokers/ids/2'),
-    ...topic('orders', [
+    ...omitSubtrees(kafka, '/kafka/brokers/ids/2'),
+    ...createKafkaTopicTree('orders', [
       [[1, 2, 3], 1, [1, 3]],
       [[2, 3, 1], -1, [2]],
       [[3, 1, 2], 3, [3, 1]],
     ]),
-    ...topic('carts-v1', [[[2, 3], -2, [3]]]),
-    '/kafka/admin/delete_topics/carts-v1': node('', { ageMs: 9 * 86_400_000 }),
-    ...topic(
+    ...createKafkaTopicTree('carts-v1', [[[2, 3], -2, [3]]]),
+    '/kafka/admin/delete_topics/carts-v1': persistentZnode('', { ageMs: 9 * 86_400_000 }),
+    ...createKafkaTopicTree(
       'payment-events',
       Array.from({ length: 12 }, (_, at) => (at % 2 === 0 ? [[1, 3], 1, [1, 3]] : [[3, 1], 3, [3, 1]])),
     ),
   },
-  clickhouse: without(recorded('clickhouse-broken').scene, '/clickhouse/tables/01/drafts/metadata'),
+  clickhouse: omitSubtrees(loadRecording('clickhouse-broken').scene, '/clickhouse/tables/01/drafts/metadata'),
   dubbo: {
     ...dubbo,
-    [dubboUrl(
+    [buildDubboUrlPath(
       'OrderService',
       'providers',
       '10.0.3.17:20880',
       'application=orders&dynamic=false&timestamp=1798000000000&version=1.0.0',
-    )]: node('10.0.3.17'),
-    [dubboUrl('OrderService', 'consumers', '10.0.3.41', 'application=mobile&version=2.0.0')]: ephemeral(),
-    [dubboUrl('StockService', 'consumers', '10.0.3.17', 'application=orders')]: ephemeral(),
-    '/dubbo/com.shop.StockService/providers': node(),
+    )]: persistentZnode('10.0.3.17'),
+    [buildDubboUrlPath('OrderService', 'consumers', '10.0.3.41', 'application=mobile&version=2.0.0')]: ephemeralZnode(),
+    [buildDubboUrlPath('StockService', 'consumers', '10.0.3.17', 'application=orders')]: ephemeralZnode(),
+    '/dubbo/com.shop.StockService/providers': persistentZnode(),
   },
   solr: {
     ...solr,
-    ...collection('reviews', 'reviews', [
+    ...createSolrCollectionTree('reviews', 'reviews', [
       [3, 'active'],
       [1, 'recovering'],
     ]),
-    ...many('/solr/overseer/queue/qn-', 150),
+    ...createSequentialZnodes('/solr/overseer/queue/qn-', 150),
   },
   hdfs: {
-    '/hadoop-ha/lake/ActiveBreadCrumb': node(nameNode('lake', 'nn1')),
-    ...elected('/hadoop-ha/logs', nameNode('logs', 'nn2'), nameNode('logs', 'nn1')),
-    '/hadoop-ha/new': node(),
+    '/hadoop-ha/lake/ActiveBreadCrumb': persistentZnode(nameNode('lake', 'nn1')),
+    ...createElectionTree('/hadoop-ha/logs', nameNode('logs', 'nn2'), nameNode('logs', 'nn1')),
+    '/hadoop-ha/new': persistentZnode(),
   },
   yarn: {
-    ...without(yarn, '/yarn-leader-election/batch/ActiveStandbyElectorLock'),
-    [`${APPS}/application_1799000000000_0002`]: node('x'.repeat(950_000)),
+    ...omitSubtrees(yarn, '/yarn-leader-election/batch/ActiveStandbyElectorLock'),
+    [`${YARN_APP_ROOT}/application_1799000000000_0002`]: persistentZnode('x'.repeat(950_000)),
   },
-  hbase: recorded('hbase-meta-server-down').scene,
-  patroni: recorded('patroni-behind').scene,
-  helix: recorded('helix-broken').scene,
+  hbase: loadRecording('hbase-meta-server-down').scene,
+  patroni: loadRecording('patroni-behind').scene,
+  helix: loadRecording('helix-broken').scene,
   zookeeper: {
-    ...members('0.0.0.0 participant', 'zk2 participant', 'zk3 observer'),
-    ...many('/app/job-', 5),
-    ...quota('/app', 'count=4,bytes=-1', 'count=6,bytes=0'),
-    ...quota('/old', 'count=10,bytes=-1', 'count=0,bytes=0'),
+    ...createEnsembleConfigTree('0.0.0.0 participant', 'zk2 participant', 'zk3 observer'),
+    ...createSequentialZnodes('/app/job-', 5),
+    ...createQuotaTree('/app', 'count=4,bytes=-1', 'count=6,bytes=0'),
+    ...createQuotaTree('/old', 'count=10,bytes=-1', 'count=0,bytes=0'),
   },
 };
 
 /** Subtrees that use the znode names of a product but do not belong to that product. */
-export const LOOK_ALIKES: Scene = {
-  ...under('/kafka', {
-    '/brokers/ids/smith': node('an insurance broker'),
-    '/brokers/topics/cars': node(),
-    '/config': node('a=b'),
-    '/admin': node(),
-    '/cluster/id': node('north'),
+export const LOOKALIKE_TREE: TreeFixture = {
+  ...prefixPaths('/kafka', {
+    '/brokers/ids/smith': persistentZnode('an insurance broker'),
+    '/brokers/topics/cars': persistentZnode(),
+    '/config': persistentZnode('a=b'),
+    '/admin': persistentZnode(),
+    '/cluster/id': persistentZnode('north'),
   }),
-  ...under('/clickhouse/tables/t', {
-    '/replicas/a/host': node('a'),
-    '/blocks': node(),
-    '/log': node(),
-    '/metadata': node('{}'),
-    '/columns': node('a,b'),
-    '/mutations': node(),
+  ...prefixPaths('/clickhouse/tables/t', {
+    '/replicas/a/host': persistentZnode('a'),
+    '/blocks': persistentZnode(),
+    '/log': persistentZnode(),
+    '/metadata': persistentZnode('{}'),
+    '/columns': persistentZnode('a,b'),
+    '/mutations': persistentZnode(),
   }),
-  '/dubbo/com.shop.Notes/providers/acme': node(),
-  '/dubbo/com.shop.Notes/configurators': node(),
-  ...under('/solr', {
-    '/live_nodes/web-1': ephemeral(),
-    '/collections/spring/state.json': node({ open: true }),
-    '/overseer': node(),
-    '/overseer_elect': node(),
+  '/dubbo/com.shop.Notes/providers/acme': persistentZnode(),
+  '/dubbo/com.shop.Notes/configurators': persistentZnode(),
+  ...prefixPaths('/solr', {
+    '/live_nodes/web-1': ephemeralZnode(),
+    '/collections/spring/state.json': persistentZnode({ open: true }),
+    '/overseer': persistentZnode(),
+    '/overseer_elect': persistentZnode(),
   }),
-  '/hadoop-ha/notes/ActiveBreadCrumb': node('ask Ann'),
-  '/yarn-leader-election/wool/leader': node('red'),
-  '/rmstore/shelf': node(),
-  ...under('/hbase', { '/hbaseid': node('north'), '/rs/a': ephemeral(), '/master': ephemeral('a') }),
-  ...under('/service/club', {
-    '/members/ann': ephemeral({ role: 'master' }),
-    '/leader': ephemeral('ann'),
-    '/config': node({ ttl: 30 }),
-    '/initialize': node('yes'),
+  '/hadoop-ha/notes/ActiveBreadCrumb': persistentZnode('ask Ann'),
+  '/yarn-leader-election/wool/leader': persistentZnode('red'),
+  '/rmstore/shelf': persistentZnode(),
+  ...prefixPaths('/hbase', { '/hbaseid': persistentZnode('north'), '/rs/a': ephemeralZnode(), '/master': ephemeralZnode('a') }),
+  ...prefixPaths('/service/club', {
+    '/members/ann': ephemeralZnode({ role: 'master' }),
+    '/leader': ephemeralZnode('ann'),
+    '/config': persistentZnode({ ttl: 30 }),
+    '/initialize': persistentZnode('yes'),
   }),
-  ...under('/helix-notes', {
-    '/CONFIGS/CLUSTER/readme': node('how we name things'),
-    '/CONTROLLER': node(),
-    '/EXTERNALVIEW': node(),
-    '/IDEALSTATES': node(),
-    '/LIVEINSTANCES': node(),
+  ...prefixPaths('/helix-notes', {
+    '/CONFIGS/CLUSTER/readme': persistentZnode('how we name things'),
+    '/CONTROLLER': persistentZnode(),
+    '/EXTERNALVIEW': persistentZnode(),
+    '/IDEALSTATES': persistentZnode(),
+    '/LIVEINSTANCES': persistentZnode(),
   }),
-  '/backup/zookeeper/quota': node(),
+  '/backup/zookeeper/quota': persistentZnode(),
 };
 
 /** A tree for the example lens in docs/writing-a-lens.md. */
-export const CANAL: Scene = under('/otter/canal', {
-  '/cluster/10.0.6.1:11111': ephemeral(),
-  '/destinations/orders/running': ephemeral({ active: true, address: '10.0.6.1:11111' }),
-  '/destinations/orders/1001/cursor': node({ postion: { journalName: 'mysql-bin.000042', position: 4 } }),
-  '/destinations/stock/cluster': node(),
+export const CANAL_TREE: TreeFixture = prefixPaths('/otter/canal', {
+  '/cluster/10.0.6.1:11111': ephemeralZnode(),
+  '/destinations/orders/running': ephemeralZnode({ active: true, address: '10.0.6.1:11111' }),
+  '/destinations/orders/1001/cursor': persistentZnode({ postion: { journalName: 'mysql-bin.000042', position: 4 } }),
+  '/destinations/stock/cluster': persistentZnode(),
 });

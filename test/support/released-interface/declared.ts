@@ -2,10 +2,10 @@
 
 import { Command } from 'commander';
 import { vi } from 'vitest';
-import { readCommandLine } from '../../../src/hosts/cli/command-line.ts';
+import { parseCliArguments } from '../../../src/hosts/cli/command-line.ts';
 import * as library from '../../../src/hosts/library/client.ts';
-import { syntaxOf } from '../../../src/features/console/service/arguments.ts';
-import { ALL_COMMANDS } from '../../../src/features/console/service/commands/table.ts';
+import { parseUsage } from '../../../src/features/console/service/arguments.ts';
+import { ALL_CONSOLE_COMMANDS } from '../../../src/features/console/service/commands/table.ts';
 
 /**
  * Lists the CLI's commands and options. Hidden options and aliases are included, because a renamed flag remains as a
@@ -14,7 +14,7 @@ import { ALL_COMMANDS } from '../../../src/features/console/service/commands/tab
 export function listCliFacts(): string[] {
   const parse = vi.spyOn(Command.prototype, 'parse');
   try {
-    readCommandLine(['--version'], '0');
+    parseCliArguments(['--version'], '0');
     return listCommandFacts(parse.mock.contexts[0] as Command, 'zooscope');
   } finally {
     parse.mockRestore();
@@ -43,8 +43,8 @@ function listCommandFacts(command: Command, prefix: string): string[] {
 }
 
 export function listConsoleFacts(): string[] {
-  return ALL_COMMANDS.flatMap(({ name, command }) => {
-    const { flags, slots } = syntaxOf(command);
+  return ALL_CONSOLE_COMMANDS.flatMap(({ name, command }) => {
+    const { flags, slots } = parseUsage(command);
     const facts = [
       ...[...flags].map(([flag, takesValue]) => (takesValue ? `${flag} <value>` : flag)),
       ...slots.map((_slot, index) => `argument ${index + 1}`),

@@ -1,20 +1,20 @@
 import { crc32 as nodeCrc32 } from 'node:zlib';
 import { deflateSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { adler32, crc32, crc32Text, useCrc32 } from '../../../src/core/base/checksum.ts';
-import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { adler32, crc32, crc32Text, setNativeCrc32 } from '../../../src/core/base/checksum.ts';
+import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
 
 /** Computes Adler-32 with zlib: a zlib stream ends with the checksum of its input. */
 const nodeAdler32 = (bytes: Uint8Array): number => deflateSync(bytes).readUInt32BE(deflateSync(bytes).length - 4);
 
 test('crc32 and adler32 match zlib, in one pass and incrementally, including long runs of 0xff', () => {
-  const random = seededRandom(3);
+  const random = createSeededRandom(3);
   const samples = Array.from({ length: 200 }, () =>
-    Uint8Array.from({ length: below(random, 9_000) }, () => below(random, 256)),
+    Uint8Array.from({ length: randomIntBelow(random, 9_000) }, () => randomIntBelow(random, 256)),
   );
   samples.push(new Uint8Array(0), new Uint8Array(100_000).fill(255), new Uint8Array(3_801).fill(255));
   for (const bytes of samples) {
-    const cut = below(random, bytes.length + 1);
+    const cut = randomIntBelow(random, bytes.length + 1);
     const head = bytes.subarray(0, cut);
     const tail = bytes.subarray(cut);
     expect(crc32(bytes)).toBe(nodeCrc32(bytes));
@@ -29,8 +29,8 @@ test('the native CRC-32 matches the built-in one for a byte range and a signed i
 }) => {
   const bytes = Uint8Array.from({ length: 5000 }, (_, n) => n * 7);
   const own = crc32(bytes, -5, 10, 4000);
-  onTestFinished(() => useCrc32(null));
-  useCrc32(nodeCrc32);
+  onTestFinished(() => setNativeCrc32(null));
+  setNativeCrc32(nodeCrc32);
   expect(crc32(bytes, -5, 10, 4000)).toBe(own);
 });
 

@@ -1,12 +1,12 @@
 /** Tests the rate limiting of repeated log lines. */
 
 import { expect, test } from 'vitest';
-import { RepeatedLines } from '../../../src/core/base/repeated-lines.ts';
+import { DeduplicatingLogger } from '../../../src/core/base/repeated-lines.ts';
 
 test('DeduplicatingLogger logs an identical warning once a minute per subject, and a different warning immediately', () => {
   const written: string[] = [];
   let nowMs = 0;
-  const lines = new RepeatedLines(
+  const lines = new DeduplicatingLogger(
     { log: (level, message, fields) => void written.push(`${level} ${message} ${String(fields?.['reason'])}`) },
     () => nowMs,
   );
@@ -20,7 +20,7 @@ test('DeduplicatingLogger logs an identical warning once a minute per subject, a
   expect(written).toEqual(['warn not let in x', 'warn not let in x', 'warn not let in y']);
   nowMs = 60_000;
   warn('a', 'y');
-  lines.over('a');
+  lines.reset('a');
   warn('a', 'y');
   expect(written).toHaveLength(5);
 });

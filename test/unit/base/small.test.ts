@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { concatBytes, equalBytes, fromHex, toHex } from '../../../src/core/base/bytes.ts';
 import { Emitter } from '../../../src/core/base/emitter.ts';
 import { invariant, InvariantError, unreachable } from '../../../src/core/base/invariant.ts';
-import { below, seededRandom, shuffled } from '../../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom, toShuffled } from '../../../src/core/base/random.ts';
 import { onCancel } from '../../../src/core/base/signal.ts';
 
 describe('byte utilities', () => {
@@ -10,7 +10,7 @@ describe('byte utilities', () => {
     const bytes = Uint8Array.from({ length: 256 }, (_, i) => i);
     expect(fromHex(toHex(bytes))).toEqual(bytes);
     expect(toHex(new Uint8Array([0, 10, 255]))).toBe('000aff');
-    for (const wrong of ['0', 'xy', '0x00', '00 00']) expect(() => fromHex(wrong)).toThrow(RangeError);
+    for (const invalid of ['0', 'xy', '0x00', '00 00']) expect(() => fromHex(invalid)).toThrow(RangeError);
   });
 
   test('concatBytes joins arrays, and equalBytes compares content and length', () => {
@@ -26,7 +26,7 @@ describe('byte utilities', () => {
 describe('seeded random numbers', () => {
   test('the same seed repeats the sequence, and another seed changes it', () => {
     const take = (seed: number): number[] => {
-      const random = seededRandom(seed);
+      const random = createSeededRandom(seed);
       return Array.from({ length: 50 }, () => random.uint32());
     };
     expect(take(7)).toEqual(take(7));
@@ -35,16 +35,16 @@ describe('seeded random numbers', () => {
   });
 
   test('bounded integers stay below the bound and cover every value', () => {
-    const random = seededRandom(9);
-    const seen = new Set(Array.from({ length: 2_000 }, () => below(random, 7)));
+    const random = createSeededRandom(9);
+    const seen = new Set(Array.from({ length: 2_000 }, () => randomIntBelow(random, 7)));
     expect([...seen].sort()).toEqual([0, 1, 2, 3, 4, 5, 6]);
-    expect(below({ uint32: () => 0xffff_ffff }, 2 ** 32)).toBe(2 ** 32 - 1);
+    expect(randomIntBelow({ uint32: () => 0xffff_ffff }, 2 ** 32)).toBe(2 ** 32 - 1);
   });
 
   test('shuffling produces every permutation and does not modify the input', () => {
     const items = ['a', 'b', 'c'];
-    const random = seededRandom(10);
-    const orders = new Set(Array.from({ length: 500 }, () => shuffled(random, items).join('')));
+    const random = createSeededRandom(10);
+    const orders = new Set(Array.from({ length: 500 }, () => toShuffled(random, items).join('')));
     expect(items).toEqual(['a', 'b', 'c']);
     expect([...orders].sort()).toEqual(['abc', 'acb', 'bac', 'bca', 'cab', 'cba']);
   });
@@ -55,14 +55,14 @@ describe('Emitter', () => {
     const emitter = new Emitter<number>();
     const seen: string[] = [];
     const listener = (n: number): void => void seen.push(`a${n}`);
-    const end = emitter.on(listener);
+    const unsubscribe = emitter.on(listener);
     emitter.on(listener);
     emitter.on((n) => {
       if (n === 1) emitter.on((m) => void seen.push(`late${m}`));
     });
     emitter.emit(1);
-    end();
-    end();
+    unsubscribe();
+    unsubscribe();
     emitter.emit(2);
     expect(seen).toEqual(['a1', 'a1', 'a2', 'late2']);
     emitter.clear();

@@ -1,31 +1,31 @@
 /** Tests the Snappy block codec with round trips, handwritten blocks and corrupt input. */
 
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/core/base/random.ts';
-import { SNAPPY_BLOCK_BYTES_MAX, snappyPack, snappyUnpack, SnappyError } from '../../../src/core/base/snappy.ts';
+import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
+import { MAX_SNAPPY_BLOCK_BYTES, compressSnappyBlock, decompressSnappyBlock, SnappyError } from '../../../src/core/base/snappy.ts';
 
-const random = seededRandom(5);
-const noise = (length: number, kinds: number): Uint8Array => Uint8Array.from({ length }, () => below(random, kinds));
+const random = createSeededRandom(5);
+const randomBytes = (length: number, distinctValues: number): Uint8Array => Uint8Array.from({ length }, () => randomIntBelow(random, distinctValues));
 
 describe('Snappy compression', () => {
-  test.each([0, 1, 3, 4, 5, 59, 60, 61, 64, 68, 255, 256, 257, 4096, 32768, SNAPPY_BLOCK_BYTES_MAX])(
+  test.each([0, 1, 3, 4, 5, 59, 60, 61, 64, 68, 255, 256, 257, 4096, 32768, MAX_SNAPPY_BLOCK_BYTES])(
     'round-trips %i bytes',
     (length) => {
-      for (const kinds of [1, 2, 3, 20, 256]) {
-        const bytes = noise(length, kinds);
-        expect(Buffer.from(snappyUnpack(snappyPack(bytes), length)).equals(Buffer.from(bytes))).toBe(true);
+      for (const distinctValues of [1, 2, 3, 20, 256]) {
+        const bytes = randomBytes(length, distinctValues);
+        expect(Buffer.from(decompressSnappyBlock(compressSnappyBlock(bytes), length)).equals(Buffer.from(bytes))).toBe(true);
       }
     },
   );
 
   test('shrinks repetitive input and rejects a block above the size limit', () => {
-    expect(snappyPack(new Uint8Array(32768)).length).toBeLessThan(2000);
-    expect(() => snappyPack(new Uint8Array(SNAPPY_BLOCK_BYTES_MAX + 1))).toThrow(SnappyError);
+    expect(compressSnappyBlock(new Uint8Array(32768)).length).toBeLessThan(2000);
+    expect(() => compressSnappyBlock(new Uint8Array(MAX_SNAPPY_BLOCK_BYTES + 1))).toThrow(SnappyError);
   });
 });
 
 test('the Snappy decoder reads blocks written according to the format specification', () => {
-  const text = (bytes: readonly number[]): string => Buffer.from(snappyUnpack(Uint8Array.from(bytes), 100)).toString();
+  const text = (bytes: readonly number[]): string => Buffer.from(decompressSnappyBlock(Uint8Array.from(bytes), 100)).toString();
   // The literal "ab", then a copy of 6 bytes at offset 2, in each of the three copy encodings.
   const literal = [1 << 2, 97, 98];
   expect(text([8, ...literal, ((6 - 4) << 2) | 1, 2])).toBe('abababab');
@@ -36,21 +36,21 @@ test('the Snappy decoder reads blocks written according to the format specificat
 });
 
 test('the Snappy decoder returns bounded output or throws SnappyError for corrupt input', () => {
-  const whole = snappyPack(noise(3000, 4));
+  const compressed = compressSnappyBlock(randomBytes(3000, 4));
   let errors = 0;
   for (let i = 0; i < 3000; i++) {
-    const bytes = whole.slice(0, below(random, 4) === 0 ? below(random, whole.length) : undefined);
-    for (let n = below(random, 3); n >= 0 && bytes.length > 0; n--)
-      bytes[below(random, bytes.length)] = below(random, 256);
+    const bytes = compressed.slice(0, randomIntBelow(random, 4) === 0 ? randomIntBelow(random, compressed.length) : undefined);
+    for (let n = randomIntBelow(random, 3); n >= 0 && bytes.length > 0; n--)
+      bytes[randomIntBelow(random, bytes.length)] = randomIntBelow(random, 256);
     try {
-      expect(snappyUnpack(bytes, 10_000).length).toBeLessThanOrEqual(10_000);
+      expect(decompressSnappyBlock(bytes, 10_000).length).toBeLessThanOrEqual(10_000);
     } catch (error) {
       if (!(error instanceof SnappyError)) throw error;
       errors++;
     }
   }
   expect(errors).toBeGreaterThan(500);
-  expect(() => snappyUnpack(Uint8Array.of(0xff, 0xff, 0xff, 0xff, 0x0f), 1000)).toThrow(
+  expect(() => decompressSnappyBlock(Uint8Array.of(0xff, 0xff, 0xff, 0xff, 0x0f), 1000)).toThrow(
     'a snappy block of 4294967295 bytes',
   );
 });

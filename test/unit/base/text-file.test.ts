@@ -16,13 +16,13 @@ describe('text file encoding', () => {
       bytes('utf16le', `\ufeff${LINE}`).map((_byte, at, all) => all[at ^ 1] ?? 0),
       'utf-16be',
     ],
-  ])('decodes %s', (_what, written, encoding) => {
-    expect(decodeTextFile(written)).toEqual({ text: LINE, encoding });
+  ])('decodes %s', (_what, encoded, encoding) => {
+    expect(decodeTextFile(encoded)).toEqual({ text: LINE, encoding });
   });
 
   test('decodes a file that is empty or has one character', () => {
     expect(
-      [new Uint8Array(0), bytes('utf8', '1'), bytes('utf16le', '1')].map((written) => decodeTextFile(written).text),
+      [new Uint8Array(0), bytes('utf8', '1'), bytes('utf16le', '1')].map((encoded) => decodeTextFile(encoded).text),
     ).toEqual(['', '1', '1']);
   });
 

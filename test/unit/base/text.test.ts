@@ -1,26 +1,26 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
-import { decodeUtf8, encodeUtf8, useTextRoutines } from '../../../src/core/base/text.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
+import { decodeUtf8, encodeUtf8, setNativeUtf8Codec } from '../../../src/core/base/text.ts';
 import { nodeTextRoutines } from '../../../src/platform/runtime/node-text.ts';
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 const encoder = new TextEncoder();
 
-afterEach(() => useTextRoutines(null));
+afterEach(() => setNativeUtf8Codec(null));
 
 /** Generates bytes that are often almost valid UTF-8: lead bytes, continuation bytes, ASCII and range boundaries. */
-function nearlyUtf8(random: Random): Uint8Array {
+function randomAlmostUtf8(random: Random): Uint8Array {
   const pool = [
     0x00, 0x41, 0x7f, 0x80, 0x8f, 0x90, 0x9f, 0xa0, 0xbf, 0xc0, 0xc1, 0xc2, 0xdf, 0xe0, 0xe4, 0xed, 0xef, 0xf0, 0xf1,
     0xf4, 0xf5, 0xff,
   ];
-  return Uint8Array.from({ length: below(random, 90) }, () =>
-    below(random, 3) === 0 ? below(random, 256) : (pool[below(random, pool.length)] as number),
+  return Uint8Array.from({ length: randomIntBelow(random, 90) }, () =>
+    randomIntBelow(random, 3) === 0 ? randomIntBelow(random, 256) : (pool[randomIntBelow(random, pool.length)] as number),
   );
 }
 
 /** Generates text with lone surrogates, surrogate pairs and characters of every UTF-8 length. */
-function wildText(random: Random): string {
+function randomText(random: Random): string {
   const pool = [
     'a',
     'é',
@@ -36,7 +36,7 @@ function wildText(random: Random): string {
     '\uffff',
     '\u{10ffff}',
   ];
-  return Array.from({ length: below(random, 70) }, () => pool[below(random, pool.length)]).join('');
+  return Array.from({ length: randomIntBelow(random, 70) }, () => pool[randomIntBelow(random, pool.length)]).join('');
 }
 
 describe.each([
@@ -44,10 +44,10 @@ describe.each([
   ["Node's routines", nodeTextRoutines],
 ])('%s', (_name, routines) => {
   test('decode 20,000 almost valid UTF-8 byte strings like TextDecoder', () => {
-    useTextRoutines(routines);
-    const random = seededRandom(1);
+    setNativeUtf8Codec(routines);
+    const random = createSeededRandom(1);
     for (let i = 0; i < 20_000; i++) {
-      const bytes = nearlyUtf8(random);
+      const bytes = randomAlmostUtf8(random);
       const decoded = decodeUtf8(bytes);
       if (decoded !== decoder.decode(bytes))
         expect(decoded, Buffer.from(bytes).toString('hex')).toBe(decoder.decode(bytes));
@@ -55,18 +55,18 @@ describe.each([
   });
 
   test('encode 20,000 strings with lone surrogates like TextEncoder', () => {
-    useTextRoutines(routines);
-    const random = seededRandom(2);
+    setNativeUtf8Codec(routines);
+    const random = createSeededRandom(2);
     for (let i = 0; i < 20_000; i++) {
-      const text = wildText(random);
-      const mine = encodeUtf8(text);
-      const theirs = encoder.encode(text);
-      if (Buffer.compare(mine, theirs) !== 0) expect(mine, JSON.stringify(text)).toEqual(theirs);
+      const text = randomText(random);
+      const actual = encodeUtf8(text);
+      const expected = encoder.encode(text);
+      if (Buffer.compare(actual, expected) !== 0) expect(actual, JSON.stringify(text)).toEqual(expected);
     }
   });
 
   test('decode only the requested range and keep a byte order mark', () => {
-    useTextRoutines(routines);
+    setNativeUtf8Codec(routines);
     const bytes = encoder.encode(`\ufeff${'x'.repeat(60)}é!`);
     expect(decodeUtf8(bytes)).toBe(`\ufeff${'x'.repeat(60)}é!`);
     expect(decodeUtf8(bytes, 3, 6)).toBe('xxx');

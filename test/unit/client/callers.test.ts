@@ -4,10 +4,10 @@ import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import type { ZooKeeper } from '../../../src/core/client/api.ts';
 import { Op } from '../../../src/core/client/op.ts';
-import { ANYONE, OPEN_ACL } from '../../../src/core/model/acl.ts';
+import { WORLD_ANYONE_ID, OPEN_ACL } from '../../../src/core/model/acl.ts';
 import { CreateMode } from '../../../src/core/model/create-mode.ts';
-import { openWorld } from './client-world.ts';
-import { settle } from './fake-clock.ts';
+import { createClientFixture } from './client-world.ts';
+import { flushPromises } from './fake-clock.ts';
 
 const untyped = (value: unknown): never => value as never;
 
@@ -21,7 +21,7 @@ test.each<[string, (zk: ZooKeeper) => Promise<unknown>]>([
   ['a mode as the options', (zk) => zk.create('/a', null, untyped(CreateMode.EPHEMERAL))],
   ['a mode as the options in a multi', async (zk) => zk.multi([Op.create('/a', null, untyped(CreateMode.EPHEMERAL))])],
   ['an ACL as the options', (zk) => zk.create('/a', null, untyped(OPEN_ACL))],
-  ['letters as permissions', (zk) => zk.setACL('/a', [{ perms: untyped('cdrwa'), id: ANYONE }], -1)],
+  ['letters as permissions', (zk) => zk.setACL('/a', [{ perms: untyped('cdrwa'), id: WORLD_ANYONE_ID }], -1)],
   [
     'a watcher as the options',
     (zk) =>
@@ -33,47 +33,47 @@ test.each<[string, (zk: ZooKeeper) => Promise<unknown>]>([
   ['true as the watch', (zk) => zk.getData('/a', { watch: untyped(true) })],
   ['addWatch without a watcher', (zk) => zk.addWatch('/a', 0, untyped(undefined))],
 ])('the client rejects %s with BadArguments and sends nothing', async (_name, call) => {
-  const { zk, accept } = openWorld();
+  const { zk, accept } = createClientFixture();
   const link = await accept();
   await expect(call(zk)).rejects.toMatchObject({
     name: 'UsageError',
     code: 'BadArguments',
     message: expect.not.stringContaining('hello') as string,
   });
-  await settle();
+  await flushPromises();
   expect(link.requests()).toEqual([]);
 });
 
 test('the client rejects a string as initial credentials, and an undefined path', async () => {
-  expect(() => openWorld({ auth: [{ scheme: 'digest', auth: untyped('user:password') }] })).toThrow(
+  expect(() => createClientFixture({ auth: [{ scheme: 'digest', auth: untyped('user:password') }] })).toThrow(
     /credentials are a Uint8Array/,
   );
-  await expect(openWorld().zk.getData(untyped(undefined))).rejects.toMatchObject({ code: 'BadPath' });
+  await expect(createClientFixture().zk.getData(untyped(undefined))).rejects.toMatchObject({ code: 'BadPath' });
 });
 
 test('the client accepts a Uint8Array from another realm', async () => {
-  const { zk, accept } = openWorld();
+  const { zk, accept } = createClientFixture();
   const link = await accept();
   void zk.setData('/a', runInNewContext('new Uint8Array([7, 8])') as Uint8Array, -1);
-  await settle();
+  await flushPromises();
   const reader = link.requests()[0]?.reader;
   expect([reader?.ustring(), [...(reader?.buffer() ?? [])]]).toEqual(['/a', [7, 8]]);
 });
 
 test('a listener that throws does not prevent other listeners from being called', async () => {
-  const { zk, accept, logs } = openWorld();
-  const told: string[] = [];
+  const { zk, accept, logs } = createClientFixture();
+  const notified: string[] = [];
   for (const name of ['stateChanges', 'watchEvents', 'requests'] as const) {
     zk[name].on(() => {
       throw new TypeError('mine');
     });
-    zk[name].on(() => told.push(name));
+    zk[name].on(() => notified.push(name));
   }
   const link = await accept();
   link.event(1, '/a');
   void zk.delete('/a', -1);
-  await settle();
+  await flushPromises();
   link.reply(1, 1n, 0);
-  expect(told).toEqual(['stateChanges', 'watchEvents', 'requests']);
+  expect(notified).toEqual(['stateChanges', 'watchEvents', 'requests']);
   expect(logs.filter((line) => line === 'error a listener threw')).toHaveLength(3);
 });

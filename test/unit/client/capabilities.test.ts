@@ -2,17 +2,17 @@
 
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../src/core/base/text.ts';
-import { compareVersions, deriveCapabilities, readSrvrEvidence } from '../../../src/core/model/capabilities.ts';
+import { compareVersions, deriveCapabilities, parseSrvrProbeInfo } from '../../../src/core/model/capabilities.ts';
 import { CreateMode } from '../../../src/core/model/create-mode.ts';
 import { ErrorCode } from '../../../src/core/model/error-code.ts';
 import { AddWatchMode, EventType } from '../../../src/core/model/watch.ts';
-import { part, type FramePart } from '../../../src/core/wire/framing.ts';
-import { operationName } from '../../../src/core/wire/operations.ts';
+import { framePart, type FramePart } from '../../../src/core/wire/framing.ts';
+import { getOperationName } from '../../../src/core/wire/operations.ts';
 import { StatResponse } from '../../../src/core/wire/operations/exists.ts';
 import { PathRecord } from '../../../src/core/wire/operations/get-acl.ts';
 import { GetDataResponse } from '../../../src/core/wire/operations/get-data.ts';
-import { openWorld } from './client-world.ts';
-import { settle } from './fake-clock.ts';
+import { createClientFixture } from './client-world.ts';
+import { flushPromises } from './fake-clock.ts';
 import type { FakeLink } from './fake-net.ts';
 
 const STAT = {
@@ -22,15 +22,15 @@ const STAT = {
 const MEMBERS = 'server.1=a:2888:3888:participant\nserver.2=b:2888:3888:participant\nversion=0';
 const formatSrvr = (version: string, mode = 'follower'): string =>
   `Zookeeper version: ${version}-abc, built on 2020\nMode: ${mode}\n`;
-const listSent = (link: FakeLink): string[] => link.requests().map(({ type }) => operationName(type));
+const listSent = (link: FakeLink): string[] => link.requests().map(({ type }) => getOperationName(type));
 
 /** Connects a client to the servers `a` and `b`. A server without an entry in `versions` never answers `srvr`. */
 async function connect(versions: Record<string, string>, connectString = 'a:1,b:2') {
-  const world = openWorld({ connectString, knownServer: undefined });
+  const world = createClientFixture({ connectString, knownServer: undefined });
   const link = await world.accept();
   /** Answers the connections that were opened for `srvr`. */
   const answerSrvr = async (): Promise<void> => {
-    await settle();
+    await flushPromises();
     for (const each of world.net.links.filter(
       ({ state, address }) => state === 'opening' && address.host in versions,
     )) {
@@ -39,18 +39,18 @@ async function connect(versions: Record<string, string>, connectString = 'a:1,b:
       each.send(encodeUtf8(formatSrvr(versions[each.address.host]!)));
       each.drop();
     }
-    await settle();
+    await flushPromises();
   };
   const reply = async (err: number, ...body: readonly FramePart[]): Promise<void> => {
-    await settle();
+    await flushPromises();
     link.reply(link.requests().at(-1)!.xid, 7n, err, ...body);
-    await settle();
+    await flushPromises();
   };
   /** @param config The content of the config znode, or null if the znode is missing. */
   const answerConfig = (config: string | null): Promise<void> =>
     config === null
       ? reply(ErrorCode.NoNode)
-      : reply(0, part(GetDataResponse, { data: encodeUtf8(config), stat: STAT }));
+      : reply(0, framePart(GetDataResponse, { data: encodeUtf8(config), stat: STAT }));
   return { ...world, link, answerSrvr, answerConfig, reply };
 }
 
@@ -73,7 +73,7 @@ describe('the capability table', () => {
       { product: 'keeper', version: '24.1.1.2048', standalone: false },
     ],
     ['This ZooKeeper instance is not currently serving requests', null],
-  ])('parses the srvr reply %j', (reply, evidence) => expect(readSrvrEvidence(reply)).toEqual(evidence));
+  ])('parses the srvr reply %j', (reply, evidence) => expect(parseSrvrProbeInfo(reply)).toEqual(evidence));
 
   test.each([
     [{ version: null, configZnode: 'missing' }, 'no', 'no'],
@@ -91,7 +91,7 @@ describe('server identification', () => {
   test('a client that only reads sends nothing extra', async () => {
     const { zk, link, net } = await connect({});
     ignore(zk.getChildren('/'));
-    await settle();
+    await flushPromises();
     expect([listSent(link), net.links.length]).toEqual([['getChildren2'], 1]);
   });
 
@@ -99,7 +99,7 @@ describe('server identification', () => {
     const { zk, link, net, answerConfig } = await connect({}, 'a:1/app');
     for (const request of [zk.exists('/a'), zk.create('/a', null), zk.delete('/a', -1), zk.create('/b', null)])
       ignore(request);
-    await settle();
+    await flushPromises();
     expect(listSent(link)).toEqual(['exists', 'getData']);
     expect(PathRecord.read(link.requests()[1]!.reader).path).toBe('/zookeeper/config');
     link.reply(1, 7n, ErrorCode.NoNode);
@@ -135,8 +135,8 @@ describe('server identification', () => {
     const created = zk.create('/a', null);
     await answerConfig(null);
     await answerSrvr();
-    await reply(0, part(PathRecord, { path: '/a' }));
-    await reply(err, part(StatResponse, { stat }));
+    await reply(0, framePart(PathRecord, { path: '/a' }));
+    await reply(err, framePart(StatResponse, { stat }));
     const ctime = hasServerTime ? STAT.ctime : BigInt(clock.wallMs());
     expect((await created).stat).toEqual({ ...STAT, ctime, mtime: ctime });
   });
@@ -157,7 +157,7 @@ describe('server identification', () => {
   test('rejects a request that waits for identification as unsent when the connection breaks', async () => {
     const { zk, link, net } = await connect({});
     const result = zk.whoAmI().catch((error: unknown) => error);
-    await settle();
+    await flushPromises();
     const srvrLink = net.last;
     link.drop();
     expect(await result).toMatchObject({ code: 'ConnectionLoss', retrySafe: true });

@@ -1,12 +1,12 @@
 /** A deterministic client for tests, with fake sockets, a manual clock and seeded randomness. */
 
-import { seededRandom } from '../../../src/core/base/random.ts';
+import { createSeededRandom } from '../../../src/core/base/random.ts';
 import type { ClientOptions, StateChange, ZooKeeper } from '../../../src/core/client/api.ts';
 import { connectZooKeeper } from '../../../src/core/client/connect-zookeeper.ts';
-import { FakeClock, settle } from './fake-clock.ts';
+import { FakeClock, flushPromises } from './fake-clock.ts';
 import { FakeNet, type FakeLink } from './fake-net.ts';
 
-export interface World {
+export interface ClientFixture {
   readonly clock: FakeClock;
   readonly net: FakeNet;
   readonly zk: ZooKeeper;
@@ -14,10 +14,10 @@ export interface World {
   /** The lines that the client has logged. */
   readonly logs: string[];
   /** Opens the latest connection attempt and completes its handshake. */
-  accept(response?: Parameters<FakeLink['welcome']>[0]): Promise<FakeLink>;
+  accept(response?: Parameters<FakeLink['sendConnectResponse']>[0]): Promise<FakeLink>;
 }
 
-export function openWorld(options: Partial<ClientOptions> = {}): World {
+export function createClientFixture(options: Partial<ClientOptions> = {}): ClientFixture {
   const clock = new FakeClock();
   const net = new FakeNet();
   const logs: string[] = [];
@@ -28,7 +28,7 @@ export function openWorld(options: Partial<ClientOptions> = {}): World {
     knownServer: { product: 'zookeeper', version: '3.9.5' },
     clock,
     transport: net,
-    random: seededRandom(1),
+    random: createSeededRandom(1),
     logger: { log: (level, message) => logs.push(`${level} ${message}`) },
     ...options,
   });
@@ -43,8 +43,8 @@ export function openWorld(options: Partial<ClientOptions> = {}): World {
     async accept(response = {}) {
       const link = net.last;
       link.open();
-      link.welcome(response);
-      await settle();
+      link.sendConnectResponse(response);
+      await flushPromises();
       return link;
     },
   };

@@ -9,7 +9,7 @@ interface Timer {
 }
 
 /** Waits until all pending promise callbacks have run. */
-export const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+export const flushPromises = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 export class FakeClock implements Clock {
   nowMs = 1_000;
@@ -37,7 +37,7 @@ export class FakeClock implements Clock {
   /** Advances the time and fires the timers that become due. */
   async advance(byMs: number): Promise<void> {
     const untilMs = this.nowMs + byMs;
-    await settle();
+    await flushPromises();
     for (;;) {
       const due = this.#timers
         .filter((each) => each.atMs <= untilMs)
@@ -46,7 +46,7 @@ export class FakeClock implements Clock {
       this.#timers = this.#timers.filter((each) => each !== due);
       this.nowMs = Math.max(this.nowMs, due.atMs);
       due.fn();
-      await settle();
+      await flushPromises();
     }
     this.nowMs = untilMs;
   }

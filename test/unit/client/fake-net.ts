@@ -4,11 +4,11 @@
  */
 
 import type { Connection, ConnectionEvents, ServerAddress, Transport } from '../../../src/core/client/transport.ts';
-import { encodeFrame, FrameDecoder, part, type FramePart } from '../../../src/core/wire/framing.ts';
-import { decode } from '../../../src/core/wire/jute/encode.ts';
+import { encodeFrame, FrameDecoder, framePart, type FramePart } from '../../../src/core/wire/framing.ts';
+import { decodeJute } from '../../../src/core/wire/jute/encode.ts';
 import { JuteReader } from '../../../src/core/wire/jute/jute-reader.ts';
 import { ConnectRequest, ConnectResponse } from '../../../src/core/wire/records/connect.ts';
-import { ReplyHeader, RequestHeader, WatcherEvent, Xid } from '../../../src/core/wire/records/headers.ts';
+import { ReplyHeader, RequestHeader, WatcherEvent, ReservedXid } from '../../../src/core/wire/records/headers.ts';
 
 export interface FakeRequest {
   readonly xid: number;
@@ -37,9 +37,9 @@ export class FakeLink implements Connection {
     if (this.state !== 'open') return;
     this.writes++;
     this.#decoder.push(bytes, (payload) => {
-      const own = payload.slice();
-      this.received.push(own);
-      this.onPayload?.(own);
+      const copy = payload.slice();
+      this.received.push(copy);
+      this.onPayload?.(copy);
     });
   }
 
@@ -74,12 +74,12 @@ export class FakeLink implements Connection {
   }
 
   /** Decodes the handshake that the client sent. */
-  greeting(): ConnectRequest {
-    return decode(ConnectRequest, this.received[0]!);
+  readConnectRequest(): ConnectRequest {
+    return decodeJute(ConnectRequest, this.received[0]!);
   }
 
-  welcome(response: Partial<ConnectResponse> = {}): void {
-    const whole = {
+  sendConnectResponse(response: Partial<ConnectResponse> = {}): void {
+    const fullResponse = {
       protocolVersion: 0,
       timeoutMs: 9_000,
       sessionId: 0x1_0001n,
@@ -87,17 +87,17 @@ export class FakeLink implements Connection {
       readOnly: false,
       ...response,
     };
-    this.frame(part(ConnectResponse, whole));
+    this.frame(framePart(ConnectResponse, fullResponse));
   }
 
   reply(xid: number, zxid: bigint, err: number, ...body: readonly FramePart[]): void {
-    this.frame(part(ReplyHeader, { xid, zxid, err }), ...body);
+    this.frame(framePart(ReplyHeader, { xid, zxid, err }), ...body);
   }
 
   event(type: number, path: string, zxid = -1n): void {
     this.frame(
-      part(ReplyHeader, { xid: Xid.NOTIFICATION, zxid, err: 0 }),
-      part(WatcherEvent, { type, state: 3, path }),
+      framePart(ReplyHeader, { xid: ReservedXid.NOTIFICATION, zxid, err: 0 }),
+      framePart(WatcherEvent, { type, state: 3, path }),
     );
   }
 

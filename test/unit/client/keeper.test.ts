@@ -8,16 +8,16 @@ import { OPEN_ACL, parseAcl, type Acl } from '../../../src/core/model/acl.ts';
 import { CreateMode } from '../../../src/core/model/create-mode.ts';
 import { ErrorCode } from '../../../src/core/model/error-code.ts';
 import { AddWatchMode, EventType, WatcherType } from '../../../src/core/model/watch.ts';
-import { nodeTransport } from '../../../src/platform/network/node-transport.ts';
+import { createNodeTcpTransport } from '../../../src/platform/network/node-transport.ts';
 import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../src/platform/runtime/node-random.ts';
-import { startKeeper } from '../../support/keeper.ts';
+import { startFakeKeeper } from '../../support/keeper.ts';
 
 const clients: ZooKeeper[] = [];
 afterEach(() => Promise.all(clients.splice(0).map((client) => client.close())));
 
 function connect(connectString: string, options: Partial<ClientOptions> = {}): ZooKeeper {
-  const transport = nodeTransport({ random: nodeRandom });
+  const transport = createNodeTcpTransport({ random: nodeRandom });
   const client = connectZooKeeper({ connectString, transport, clock: nodeClock, random: nodeRandom, ...options });
   clients.push(client);
   return client;
@@ -27,7 +27,7 @@ const toAcl = (...entries: string[]): Acl[] => entries.map((entry) => parseAcl(e
 
 describe.each(['old', 'new'] as const)('the client on the %s Keeper release', (release) => {
   test('returns the stat from create, under a chroot and without four-letter commands', async () => {
-    await using keeper = await startKeeper(release, { commands: [] });
+    await using keeper = await startFakeKeeper(release, { commands: [] });
     await connect(keeper.connectString).create('/app', null);
     const client = connect(`${keeper.connectString}/app`);
     const created = await client.create('/n-', new Uint8Array(3), { mode: CreateMode.EPHEMERAL_SEQUENTIAL });
@@ -43,7 +43,7 @@ describe.each(['old', 'new'] as const)('the client on the %s Keeper release', (r
   });
 
   test('rejects an unsupported operation with the reason, and keeps the session', async () => {
-    await using keeper = await startKeeper(release);
+    await using keeper = await startFakeKeeper(release);
     const client = connect(keeper.connectString);
     const attempts = [
       client.create('/a', null, { mode: CreateMode.CONTAINER }),
@@ -65,7 +65,7 @@ describe.each(['old', 'new'] as const)('the client on the %s Keeper release', (r
   });
 
   test('reports a missing znode in multiRead and still reads the later operations', async () => {
-    await using keeper = await startKeeper(release);
+    await using keeper = await startFakeKeeper(release);
     const read = (type: 4 | 8, path: string) => ({ type, request: { path, watch: false } });
     const { results } = await connect(keeper.connectString).multiRead([
       read(4, '/gone'),
@@ -77,7 +77,7 @@ describe.each(['old', 'new'] as const)('the client on the %s Keeper release', (r
   });
 
   test('reports the open ACL for an unrestricted znode, and rejects an ACL that would lose entries', async () => {
-    await using keeper = await startKeeper(release);
+    await using keeper = await startFakeKeeper(release);
     const client = connect(keeper.connectString);
     await client.create('/a', null);
     expect((await client.getACL('/a')).acl).toEqual(OPEN_ACL);
@@ -95,7 +95,7 @@ describe.each(['old', 'new'] as const)('the client on the %s Keeper release', (r
   });
 
   test('does not fire a removed watch, and adds a persistent watch only with the feature flag', async () => {
-    await using keeper = await startKeeper(release);
+    await using keeper = await startFakeKeeper(release);
     const client = connect(keeper.connectString);
     const events: EventType[] = [];
     const watch = ({ type }: WatchedEvent): void => void events.push(type);
@@ -110,7 +110,7 @@ describe.each(['old', 'new'] as const)('the client on the %s Keeper release', (r
 });
 
 test('the client gets no session from Keeper until a leader is elected', async () => {
-  await using keeper = await startKeeper('new', { servers: 3 });
+  await using keeper = await startFakeKeeper('new', { servers: 3 });
   await Promise.all(keeper.members.slice(1).map((member) => member.stop()));
   const client = connect(keeper.members[0]!.connectString);
   const changes: string[] = [];
@@ -122,7 +122,7 @@ test('the client gets no session from Keeper until a leader is elected', async (
 });
 
 test('the client does not send a SASL login to Keeper', async () => {
-  await using keeper = await startKeeper('new');
+  await using keeper = await startFakeKeeper('new');
   const begin = vi.fn();
   const client = connect(keeper.connectString, { sasl: { mechanism: 'DIGEST-MD5', user: 'alice', begin } });
   await expect(client.ready()).rejects.toThrow('ClickHouse Keeper does not support SASL authentication');

@@ -4,8 +4,8 @@
  * either.
  */
 
-import { encodeFrame, part, type FramePart } from '../../../src/core/wire/framing.ts';
-import { decode } from '../../../src/core/wire/jute/encode.ts';
+import { encodeFrame, framePart, type FramePart } from '../../../src/core/wire/framing.ts';
+import { decodeJute } from '../../../src/core/wire/jute/encode.ts';
 import { JuteReader } from '../../../src/core/wire/jute/jute-reader.ts';
 import { PathWatchRequest, StatResponse } from '../../../src/core/wire/operations/exists.ts';
 import { GetDataResponse } from '../../../src/core/wire/operations/get-data.ts';
@@ -72,22 +72,22 @@ export class ModelServer {
   }
 
   /** Accepts or refuses pending connections, and processes up to `count` requests per connection. */
-  work(count: number): void {
+  processRequests(count: number): void {
     for (const server of this.#live) {
       if (server.link.state === 'opening') {
         if (this.serving) server.link.open();
         else server.link.drop('refused');
       }
-      for (let i = 0; i < count && server.inbox.length > 0; i++) this.#act(server, server.inbox.shift()!);
+      for (let i = 0; i < count && server.inbox.length > 0; i++) this.#handleRequest(server, server.inbox.shift()!);
     }
   }
 
   /** Delivers up to `count` bytes to the client on each connection. */
   deliver(count: number): void {
     for (const server of this.#live) {
-      const now = server.outbox.slice(0, count);
+      const chunk = server.outbox.slice(0, count);
       server.outbox = server.outbox.slice(count);
-      if (now.length > 0) server.link.send(now);
+      if (chunk.length > 0) server.link.send(chunk);
     }
   }
 
@@ -99,13 +99,13 @@ export class ModelServer {
   }
 
   /** Breaks all connections. Data in flight is lost. */
-  cut(): void {
+  dropConnections(): void {
     for (const { link } of this.#live) link.drop('reset');
   }
 
   expireAll(): void {
     this.sessions.clear();
-    this.cut();
+    this.dropConnections();
   }
 
   #write(path: string, data: Uint8Array): Node {
@@ -113,37 +113,37 @@ export class ModelServer {
     node.version++;
     node.mzxid = ++this.zxid;
     node.data = data;
-    for (const server of this.#live) if (server.watched.delete(path)) this.#event(server, path);
+    for (const server of this.#live) if (server.watched.delete(path)) this.#sendEvent(server, path);
     return node;
   }
 
-  #event(server: ServerLink, path: string): void {
-    server.write(part(ReplyHeader, { xid: -1, zxid: -1n, err: 0 }), part(WatcherEvent, { type: 3, state: 3, path }));
+  #sendEvent(server: ServerLink, path: string): void {
+    server.write(framePart(ReplyHeader, { xid: -1, zxid: -1n, err: 0 }), framePart(WatcherEvent, { type: 3, state: 3, path }));
   }
 
-  #act(server: ServerLink, payload: Uint8Array): void {
+  #handleRequest(server: ServerLink, payload: Uint8Array): void {
     if (!server.greeted) {
-      this.#greet(server, decode(ConnectRequest, payload));
+      this.#handleConnect(server, decodeJute(ConnectRequest, payload));
       return;
     }
     const reader = new JuteReader(payload);
     const { xid, type } = RequestHeader.read(reader);
     const reply = (err: number, ...body: readonly FramePart[]): void =>
-      server.write(part(ReplyHeader, { xid, zxid: this.zxid, err }), ...body);
+      server.write(framePart(ReplyHeader, { xid, zxid: this.zxid, err }), ...body);
     if (type === 4) {
       const { path, watch } = PathWatchRequest.read(reader);
       const node = this.nodes.get(path)!;
       if (watch) server.watched.add(path);
-      reply(0, part(GetDataResponse, { data: node.data, stat: statOf(node) }));
+      reply(0, framePart(GetDataResponse, { data: node.data, stat: toStat(node) }));
     } else if (type === 5) {
       const { path, data } = SetDataRequest.read(reader);
       const id = Buffer.from(data!).toString();
       this.applied.set(id, (this.applied.get(id) ?? 0) + 1);
-      reply(0, part(StatResponse, { stat: statOf(this.#write(path, data!)) }));
+      reply(0, framePart(StatResponse, { stat: toStat(this.#write(path, data!)) }));
     } else if (type === 101) {
       const { relativeZxid, dataWatches } = SetWatchesRequest.read(reader);
       for (const path of dataWatches) {
-        if (this.nodes.get(path)!.mzxid > relativeZxid) this.#event(server, path);
+        if (this.nodes.get(path)!.mzxid > relativeZxid) this.#sendEvent(server, path);
         else server.watched.add(path);
       }
       reply(0);
@@ -153,7 +153,7 @@ export class ModelServer {
     }
   }
 
-  #greet(server: ServerLink, { sessionId, lastZxidSeen }: ConnectRequest): void {
+  #handleConnect(server: ServerLink, { sessionId, lastZxidSeen }: ConnectRequest): void {
     const known = sessionId === 0n || this.sessions.has(sessionId);
     if (lastZxidSeen > this.zxid) {
       server.link.drop();
@@ -162,14 +162,14 @@ export class ModelServer {
     const password = new Uint8Array(16);
     if (!known) {
       server.write(
-        part(ConnectResponse, { protocolVersion: 0, timeoutMs: 0, sessionId: 0n, password, readOnly: false }),
+        framePart(ConnectResponse, { protocolVersion: 0, timeoutMs: 0, sessionId: 0n, password, readOnly: false }),
       );
       return;
     }
     Object.assign(server, { greeted: true, sessionId: sessionId === 0n ? this.#nextSession++ : sessionId });
     this.sessions.add(server.sessionId);
     server.write(
-      part(ConnectResponse, {
+      framePart(ConnectResponse, {
         protocolVersion: 0,
         timeoutMs: this.timeoutMs,
         sessionId: server.sessionId,
@@ -180,7 +180,7 @@ export class ModelServer {
   }
 }
 
-function statOf({ version, mzxid, data }: Node) {
+function toStat({ version, mzxid, data }: Node) {
   return {
     czxid: 1n,
     mzxid,

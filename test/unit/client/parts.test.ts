@@ -2,26 +2,26 @@
 
 import { describe, expect, test } from 'vitest';
 import { InvariantError } from '../../../src/core/base/invariant.ts';
-import { seededRandom } from '../../../src/core/base/random.ts';
+import { createSeededRandom } from '../../../src/core/base/random.ts';
 import { opsWithChroot, resultsWithoutChroot, withChroot, withoutChroot } from '../../../src/core/client/chroot.ts';
-import { Call } from '../../../src/core/client/call.ts';
-import { DELETE } from '../../../src/core/client/call-kinds.ts';
-import { Fifo } from '../../../src/core/client/fifo.ts';
-import { HostList } from '../../../src/core/client/host-list.ts';
+import { ClientCall } from '../../../src/core/client/call.ts';
+import { DELETE_CALL } from '../../../src/core/client/call-kinds.ts';
+import { FifoQueue } from '../../../src/core/client/fifo.ts';
+import { HostProvider } from '../../../src/core/client/host-list.ts';
 import { PendingCalls } from '../../../src/core/client/pending.ts';
-import { requestFrame } from '../../../src/core/client/request-frame.ts';
-import { checkMove, isEnded, type Phase } from '../../../src/core/client/session-phase.ts';
-import { renewalBatches } from '../../../src/core/client/watch-renewal.ts';
+import { encodeRequestFrame } from '../../../src/core/client/request-frame.ts';
+import { assertPhaseTransition, isFinalPhase, type SessionPhase } from '../../../src/core/client/session-phase.ts';
+import { buildWatchRenewalBatches } from '../../../src/core/client/watch-renewal.ts';
 import { ZkWatchManager } from '../../../src/core/client/zk-watch-manager.ts';
 import { UsageError, WireError } from '../../../src/core/model/errors.ts';
 import { EventType, WatcherType } from '../../../src/core/model/watch.ts';
-import { nullableUstring } from '../../../src/core/wire/jute/codec.ts';
+import { nullableUstringCodec } from '../../../src/core/wire/jute/codec.ts';
 
 describe('HostProvider', () => {
   const servers = ['a', 'b', 'c'].map((host) => ({ host, port: 1 }));
 
   test('tries each server in turn, and backs off after each round from about one second to at most six', () => {
-    const hosts = new HostList(servers, seededRandom(1), true);
+    const hosts = new HostProvider(servers, createSeededRandom(1), true);
     const attempts = Array.from({ length: 61 }, () => hosts.next());
     expect(attempts.map(({ address }) => address.host).join('')).toBe('abc'.repeat(20) + 'a');
     const waits = attempts.filter((_, i) => i > 0 && i % 3 === 0).map(({ delayMs }) => delayMs);
@@ -34,34 +34,34 @@ describe('HostProvider', () => {
   });
 
   test('returns the next server without delay after a stable connection', () => {
-    const hosts = new HostList(servers, seededRandom(1), true);
+    const hosts = new HostProvider(servers, createSeededRandom(1), true);
     for (let i = 0; i < 3; i++) hosts.next();
-    hosts.held();
+    hosts.resetBackoff();
     expect(hosts.next()).toEqual({ address: servers[0], delayMs: 0 });
   });
 
   test('shuffles the servers unless told to keep the order, and continues after a selected server', () => {
     const firsts = new Set(
-      Array.from({ length: 50 }, (_, seed) => new HostList(servers, seededRandom(seed), false).next().address.host),
+      Array.from({ length: 50 }, (_, seed) => new HostProvider(servers, createSeededRandom(seed), false).next().address.host),
     );
     expect([...firsts].sort()).toEqual(['a', 'b', 'c']);
-    const hosts = new HostList(servers, seededRandom(1), true);
-    hosts.choose(servers[1]!);
+    const hosts = new HostProvider(servers, createSeededRandom(1), true);
+    hosts.skipTo(servers[1]!);
     expect(hosts.next().address.host).toBe('c');
   });
 
-  const named = (hosts: string) => [...hosts].map((host) => ({ host, port: 1 }));
+  const toAddresses = (hosts: string) => [...hosts].map((host) => ({ host, port: 1 }));
   test('requests a reconnect only if the current server is not in the new list, ignoring case', () => {
-    const hosts = new HostList(named('abc'), seededRandom(1), false);
-    expect([hosts.update(named('ACDEF'), named('a')[0]!), hosts.update(named('cd'), named('a')[0]!)]).toEqual([
+    const hosts = new HostProvider(toAddresses('abc'), createSeededRandom(1), false);
+    expect([hosts.update(toAddresses('ACDEF'), toAddresses('a')[0]!), hosts.update(toAddresses('cd'), toAddresses('a')[0]!)]).toEqual([
       false,
       true,
     ]);
   });
 
   test('tries every new server before it backs off when the current server was removed', () => {
-    const hosts = new HostList(named('abc'), seededRandom(1), false);
-    expect(hosts.update(named('bcde'), named('a')[0]!)).toBe(true);
+    const hosts = new HostProvider(toAddresses('abc'), createSeededRandom(1), false);
+    expect(hosts.update(toAddresses('bcde'), toAddresses('a')[0]!)).toBe(true);
     const attempts = Array.from({ length: 5 }, () => hosts.next());
     expect(
       attempts
@@ -102,7 +102,7 @@ describe('chroot', () => {
 });
 
 test('session phases allow no transition out of a terminal phase, and reject undefined transitions', () => {
-  const phases: Phase[] = [
+  const phases: SessionPhase[] = [
     'resting',
     'opening',
     'greeting',
@@ -113,14 +113,14 @@ test('session phases allow no transition out of a terminal phase, and reject und
     'authFailed',
     'closed',
   ];
-  expect(phases.filter(isEnded)).toEqual(['expired', 'authFailed', 'closed']);
-  expect(() => checkMove('connected', 'expired')).toThrow(InvariantError);
-  expect(() => checkMove('closed', 'resting')).toThrow('cannot go from closed to resting');
-  expect(() => checkMove('greeting', 'connected')).not.toThrow();
+  expect(phases.filter(isFinalPhase)).toEqual(['expired', 'authFailed', 'closed']);
+  expect(() => assertPhaseTransition('connected', 'expired')).toThrow(InvariantError);
+  expect(() => assertPhaseTransition('closed', 'resting')).toThrow('cannot go from closed to resting');
+  expect(() => assertPhaseTransition('greeting', 'connected')).not.toThrow();
 });
 
 test('FifoQueue keeps its order and length over many pushes and shifts', () => {
-  const fifo = new Fifo<number>();
+  const fifo = new FifoQueue<number>();
   let next = 0;
   let out = 0;
   for (let round = 0; round < 50; round++) {
@@ -128,21 +128,21 @@ test('FifoQueue keeps its order and length over many pushes and shifts', () => {
     for (let i = 0; i < 900; i++) expect(fifo.shift()).toBe(out++);
   }
   expect(fifo.length).toBe(5_000);
-  fifo.keep((n) => n % 2 === 0);
+  fifo.retain((n) => n % 2 === 0);
   expect(fifo.length).toBe(2_500);
   expect(fifo.drain()[0]).toBe(45_000);
   expect([fifo.shift(), fifo.peek(), fifo.length]).toEqual([undefined, undefined, 0]);
 });
 
 describe('PendingCalls', () => {
-  const call = (log: string[] = [], name = ''): Call =>
-    new Call(
+  const call = (log: string[] = [], name = ''): ClientCall =>
+    new ClientCall(
       {
-        kind: DELETE,
+        kind: DELETE_CALL,
         path: '/a',
         serverPath: '/a',
         chroot: '',
-        frame: requestFrame(2, null, null, 1_000),
+        frame: encodeRequestFrame(2, null, null, 1_000),
         watch: null,
       },
       { resolve: () => log.push(`${name} done`), reject: (error) => log.push(`${name} ${error.code}`) },
@@ -162,10 +162,10 @@ describe('PendingCalls', () => {
     pending.add(call());
     const first = pending.takeNext()!;
     pending.takeNext();
-    expect(() => pending.answered(2)).toThrow(new WireError('a reply with xid 2 where 1 is due'));
-    expect(pending.answered(1)).toBe(first.call);
-    pending.answered(2);
-    expect(() => pending.answered(3)).toThrow('a reply with xid 3 where none is due');
+    expect(() => pending.takeForReply(2)).toThrow(new WireError('a reply with xid 2 where 1 is due'));
+    expect(pending.takeForReply(1)).toBe(first.call);
+    pending.takeForReply(2);
+    expect(() => pending.takeForReply(3)).toThrow('a reply with xid 3 where none is due');
   });
 
   test('bounds both queues, and frees the slots of cancelled calls immediately', () => {
@@ -175,7 +175,7 @@ describe('PendingCalls', () => {
     expect(() => pending.add(call())).toThrow(UsageError);
     for (const each of calls.slice(0, 999)) {
       each.reject(new UsageError('Closed', 'x'));
-      pending.cancelled();
+      pending.noteCancelled();
     }
     expect(pending.queued).toBe(1);
     pending.add(call());
@@ -193,8 +193,8 @@ describe('PendingCalls', () => {
     const log: string[] = [];
     const pending = new PendingCalls({ inFlightMax: 9, queuedMax: 9 });
     const one = call(log, 'one');
-    pending.takeNow(one);
-    expect(() => pending.takeNow(one)).toThrow(InvariantError);
+    pending.markSent(one);
+    expect(() => pending.markSent(one)).toThrow(InvariantError);
     one.resolve(1);
     one.reject(new UsageError('Closed', ''));
     one.resolve(2);
@@ -204,17 +204,17 @@ describe('PendingCalls', () => {
 
 test('encodeRequestFrame rejects a frame above the server\'s limit without affecting the next frame', () => {
   const room = 100 - 8 - 4;
-  expect(requestFrame(2, nullableUstring, 'x'.repeat(room), 100)).toHaveLength(104);
-  expect(() => requestFrame(2, nullableUstring, 'x'.repeat(room + 1), 100)).toThrow(
+  expect(encodeRequestFrame(2, nullableUstringCodec, 'x'.repeat(room), 100)).toHaveLength(104);
+  expect(() => encodeRequestFrame(2, nullableUstringCodec, 'x'.repeat(room + 1), 100)).toThrow(
     '101 bytes; the server takes at most 100',
   );
-  expect(Buffer.from(requestFrame(11, null, null, 100)).toString('hex')).toBe('00000008000000000000000b');
+  expect(Buffer.from(encodeRequestFrame(11, null, null, 100)).toString('hex')).toBe('00000008000000000000000b');
 });
 
 describe('ZkWatchManager', () => {
   const KINDS = ['data', 'exist', 'child', 'persistent', 'recursive'] as const;
   /** Creates a registry with one watcher of each kind on `path`. `fire` returns the kinds that an event triggers. */
-  const filled = (path: string) => {
+  const createFilledRegistry = (path: string) => {
     const watches = new ZkWatchManager();
     const names = new Map(KINDS.map((kind) => [() => undefined, kind] as const));
     for (const [watcher, kind] of names) watches.add(kind, path, watcher);
@@ -245,7 +245,7 @@ describe('ZkWatchManager', () => {
     [EventType.NodeChildrenChanged, ['child', 'persistent'], ['persistent'], []],
     [99, [], [], []],
   ])('event type %i triggers the right watchers the first time, the second time and for a descendant', (type, first, second, below) => {
-    const { fire } = filled('/a');
+    const { fire } = createFilledRegistry('/a');
     expect(fire(type, '/ab')).toEqual([]);
     expect(fire(type, '/a/b')).toEqual(below);
     expect(fire(type, '/a')).toEqual(first);
@@ -253,7 +253,7 @@ describe('ZkWatchManager', () => {
   });
 
   test('triggers a recursive watch on the root for every path', () => {
-    const { fire } = filled('/');
+    const { fire } = createFilledRegistry('/');
     expect(fire(EventType.NodeCreated, '/x/y')).toEqual(['recursive']);
   });
 
@@ -292,7 +292,7 @@ describe('ZkWatchManager', () => {
     for (let i = 0; i < 500; i++) watches.add('child', `/c${i}`, watcher);
     watches.add('exist', '/e', watcher);
     watches.add('recursive', '/r', watcher);
-    const batches = renewalBatches(watches, 7n, 4_000);
+    const batches = buildWatchRenewalBatches(watches, 7n, 4_000);
     const bytes = batches.map(
       ({ request: { relativeZxid: _, ...lists } }) => Object.values(lists).flat().join('').length,
     );
@@ -303,6 +303,6 @@ describe('ZkWatchManager', () => {
     expect(batches.filter((batch) => batch.persistent)).toHaveLength(1);
     expect(batches.at(-1)?.request.persistentRecursiveWatches).toEqual(['/r']);
     expect(batches.every(({ request }) => request.relativeZxid === 7n)).toBe(true);
-    expect(renewalBatches(new ZkWatchManager(), 7n)).toEqual([]);
+    expect(buildWatchRenewalBatches(new ZkWatchManager(), 7n)).toEqual([]);
   });
 });

@@ -1,71 +1,71 @@
 /** Tests that the client logs in with SASL first on each connection. The interop tests cover logins to real servers. */
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../src/core/base/random.ts';
-import { digestMd5Login, type SaslLogin, type SaslStep } from '../../../src/core/client/sasl.ts';
+import { createSeededRandom } from '../../../src/core/base/random.ts';
+import { createDigestMd5Login, type SaslLogin, type SaslStep } from '../../../src/core/client/sasl.ts';
 import { AuthFailedError } from '../../../src/core/model/errors.ts';
-import { part } from '../../../src/core/wire/framing.ts';
+import { framePart } from '../../../src/core/wire/framing.ts';
 import { SaslToken } from '../../../src/core/wire/operations/session.ts';
-import { DigestMd5Exchange } from '../../../src/core/wire/sasl/digest-md5-server.ts';
-import { nodeDigests } from '../../../src/platform/runtime/node-digests.ts';
-import { openWorld } from './client-world.ts';
-import { settle } from './fake-clock.ts';
+import { DigestMd5ServerExchange } from '../../../src/core/wire/sasl/digest-md5-server.ts';
+import { nodeMessageDigests } from '../../../src/platform/runtime/node-digests.ts';
+import { createClientFixture } from './client-world.ts';
+import { flushPromises } from './fake-clock.ts';
 import type { FakeLink } from './fake-net.ts';
 
 const SASL = 102;
 const AUTH = 100;
-const tools = { random: seededRandom(3), digests: nodeDigests };
-const sasl = digestMd5Login({ ...tools, user: 'bob', password: 'secret' });
+const tools = { random: createSeededRandom(3), digests: nodeMessageDigests };
+const sasl = createDigestMd5Login({ ...tools, user: 'bob', password: 'secret' });
 
 /** Replies to the latest SASL request with the next step of the server's `exchange`. */
-async function answer(link: FakeLink, exchange: DigestMd5Exchange): Promise<void> {
+async function replyToSaslRequest(link: FakeLink, exchange: DigestMd5ServerExchange): Promise<void> {
   const request = link.requests().at(-1)!;
   expect(request.type).toBe(SASL);
-  const judged = exchange.next(SaslToken.read(request.reader).token!);
-  if (judged.kind === 'refused') link.reply(request.xid, 0n, -115);
-  else link.reply(request.xid, 0n, 0, part(SaslToken, { token: judged.token }));
-  await settle();
+  const step = exchange.next(SaslToken.read(request.reader).token!);
+  if (step.kind === 'refused') link.reply(request.xid, 0n, -115);
+  else link.reply(request.xid, 0n, 0, framePart(SaslToken, { token: step.token }));
+  await flushPromises();
 }
 
-const server = (password: string): DigestMd5Exchange =>
-  new DigestMd5Exchange({ ...tools, users: new Map([['bob', password]]) });
+const createServerExchange = (password: string): DigestMd5ServerExchange =>
+  new DigestMd5ServerExchange({ ...tools, users: new Map([['bob', password]]) });
 
 describe('an asynchronous SASL mechanism', () => {
   const NO_KDC: SaslStep = { kind: 'refused', reason: 'no KDC', retry: 'later' };
 
-  function slowWorld() {
-    const begun: ((step: SaslStep) => void)[] = [];
+  function createSlowLoginFixture() {
+    const resolvers: ((step: SaslStep) => void)[] = [];
     const slow: SaslLogin = {
       mechanism: 'GSSAPI',
       user: 'ann',
       begin: () => ({
-        first: () => new Promise((resolve) => begun.push(resolve)),
+        first: () => new Promise((resolve) => resolvers.push(resolve)),
         next: () => NO_KDC,
         denied: () => NO_KDC,
       }),
     };
-    const finds = (attempt: number, step: SaslStep): Promise<void> => {
-      begun[attempt]?.(step);
-      return settle();
+    const resolveAttempt = (attempt: number, step: SaslStep): Promise<void> => {
+      resolvers[attempt]?.(step);
+      return flushPromises();
     };
-    return { ...openWorld({ sasl: slow }), finds };
+    return { ...createClientFixture({ sasl: slow }), finds: resolveAttempt };
   }
 
   test('is ignored after its connection is lost, and a transient failure is fatal for a new session', async () => {
-    const { zk, accept, clock, finds } = slowWorld();
+    const { zk, accept, clock, finds: resolveAttempt } = createSlowLoginFixture();
     (await accept()).drop('reset');
     await clock.advance(1_500);
     await accept();
-    await finds(0, { kind: 'done' });
+    await resolveAttempt(0, { kind: 'done' });
     expect(zk.state).toBe('connecting');
-    await finds(1, NO_KDC);
+    await resolveAttempt(1, NO_KDC);
     expect(zk.state).toBe('authFailed');
   });
 
   test('is retried after a transient failure if the session was already established', async () => {
-    const { zk, accept, clock, finds } = slowWorld();
+    const { zk, accept, clock, finds: resolveAttempt } = createSlowLoginFixture();
     const link = await accept();
-    await finds(0, { kind: 'done' });
+    await resolveAttempt(0, { kind: 'done' });
     link.drop('reset');
     for (const [attempt, step, state] of [
       [1, NO_KDC, 'connecting'],
@@ -73,7 +73,7 @@ describe('an asynchronous SASL mechanism', () => {
     ] as const) {
       await clock.advance(2_500);
       await accept();
-      await finds(attempt, step);
+      await resolveAttempt(attempt, step);
       expect(zk.state).toBe(state);
     }
   });
@@ -81,7 +81,7 @@ describe('an asynchronous SASL mechanism', () => {
 
 describe('a SASL login', () => {
   test('is sent before credentials and requests on each connection', async () => {
-    const { clock, net, zk, accept, changes } = openWorld({
+    const { clock, net, zk, accept, changes } = createClientFixture({
       sasl,
       auth: [{ scheme: 'digest', auth: new Uint8Array([1]) }],
     });
@@ -89,10 +89,10 @@ describe('a SASL login', () => {
     for (const round of [1, 2]) {
       const link = await accept();
       expect([link.requests().map(({ type }) => type), zk.state]).toEqual([[SASL], 'connecting']);
-      const exchange = server('secret');
-      await answer(link, exchange);
+      const exchange = createServerExchange('secret');
+      await replyToSaslRequest(link, exchange);
       expect(zk.state).toBe('connecting');
-      await answer(link, exchange);
+      await replyToSaslRequest(link, exchange);
       expect(zk.state).toBe('connected');
       expect(
         link
@@ -111,12 +111,12 @@ describe('a SASL login', () => {
   });
 
   test('ends the client with an error that names the user when it is rejected', async () => {
-    const { zk, accept } = openWorld({ sasl });
+    const { zk, accept } = createClientFixture({ sasl });
     const ready = zk.ready().catch((error: unknown) => error);
     const link = await accept();
-    const exchange = server('another');
-    await answer(link, exchange);
-    await answer(link, exchange);
+    const exchange = createServerExchange('another');
+    await replyToSaslRequest(link, exchange);
+    await replyToSaslRequest(link, exchange);
     expect(zk.state).toBe('authFailed');
     const error = await ready;
     expect(error).toBeInstanceOf(AuthFailedError);
@@ -125,7 +125,7 @@ describe('a SASL login', () => {
   });
 
   test('times out, and the client tries the next server', async () => {
-    const { clock, net, accept, changes } = openWorld({ sasl, connectTimeoutMs: 500 });
+    const { clock, net, accept, changes } = createClientFixture({ sasl, connectTimeoutMs: 500 });
     await accept();
     await clock.advance(500);
     expect(net.links).toHaveLength(2);
@@ -133,10 +133,10 @@ describe('a SASL login', () => {
   });
 
   test('fails with a hint about FIPS mode when the server does not support it', async () => {
-    const { zk, accept } = openWorld({ sasl });
+    const { zk, accept } = createClientFixture({ sasl });
     const link = await accept();
-    link.reply(1, 0n, 0, part(SaslToken, { token: null }));
-    await settle();
+    link.reply(1, 0n, 0, framePart(SaslToken, { token: null }));
+    await flushPromises();
     await expect(zk.ready()).rejects.toThrow(/takes no logins by DIGEST-MD5.*FIPS/);
   });
 });

@@ -9,13 +9,13 @@ import {
   WireError,
 } from '../../../src/core/model/errors.ts';
 import { AddWatchMode, EventType } from '../../../src/core/model/watch.ts';
-import { part, rawPart } from '../../../src/core/wire/framing.ts';
+import { framePart, rawFramePart } from '../../../src/core/wire/framing.ts';
 import { GetDataResponse } from '../../../src/core/wire/operations/get-data.ts';
 import { SetWatches2Request, SetWatchesRequest } from '../../../src/core/wire/operations/watches.ts';
 import { AuthPacket, ErrorResponse } from '../../../src/core/wire/records/headers.ts';
-import { openWorld } from './client-world.ts';
-import { settle } from './fake-clock.ts';
-import { seededRandom } from '../../../src/core/base/random.ts';
+import { createClientFixture } from './client-world.ts';
+import { flushPromises } from './fake-clock.ts';
+import { createSeededRandom } from '../../../src/core/base/random.ts';
 import { FakeClock } from './fake-clock.ts';
 import { FakeNet } from './fake-net.ts';
 import { connectZooKeeper } from '../../../src/core/client/connect-zookeeper.ts';
@@ -33,8 +33,8 @@ const stat = {
   numChildren: 0,
   pzxid: 1n,
 };
-const dataReply = part(GetDataResponse, { data: null, stat });
-const caught = (promise: Promise<unknown>): Promise<unknown> =>
+const dataReply = framePart(GetDataResponse, { data: null, stat });
+const catchError = (promise: Promise<unknown>): Promise<unknown> =>
   promise.then(
     () => 'fulfilled',
     (error: unknown) => error,
@@ -42,12 +42,12 @@ const caught = (promise: Promise<unknown>): Promise<unknown> =>
 
 describe('connecting', () => {
   test('requests a new session in the handshake and adopts the one in the reply', async () => {
-    const { net, zk, accept, changes } = openWorld({ canBeReadOnly: true });
+    const { net, zk, accept, changes } = createClientFixture({ canBeReadOnly: true });
     expect(zk).toMatchObject({ state: 'connecting', sessionId: 0n, sessionTimeoutMs: 0 });
     const ready = zk.ready();
     const link = await accept({ timeoutMs: 6_000, sessionId: 0x7fn });
     await ready;
-    expect(link.greeting()).toEqual({
+    expect(link.readConnectRequest()).toEqual({
       protocolVersion: 0,
       lastZxidSeen: 0n,
       timeoutMs: 9_000,
@@ -69,21 +69,21 @@ describe('connecting', () => {
   });
 
   test('accepts a reply without the read-only byte, as ZooKeeper 3.3 sends it', async () => {
-    const { zk, accept } = openWorld();
+    const { zk, accept } = createClientFixture();
     await accept({ readOnly: null });
     expect(zk.state).toBe('connected');
   });
 
   test('sends nothing but the handshake until the server replies', async () => {
-    const { net, zk } = openWorld({ auth: [{ scheme: 'digest', auth: new Uint8Array([1]) }] });
-    void caught(zk.getData('/a'));
+    const { net, zk } = createClientFixture({ auth: [{ scheme: 'digest', auth: new Uint8Array([1]) }] });
+    void catchError(zk.getData('/a'));
     net.last.open();
-    await settle();
+    await flushPromises();
     expect(net.last.received).toHaveLength(1);
   });
 
   test('tries each host with separate connect and handshake timeouts, then backs off for about a second', async () => {
-    const { clock, net, changes } = openWorld({ connectTimeoutMs: 500 });
+    const { clock, net, changes } = createClientFixture({ connectTimeoutMs: 500 });
     await clock.advance(499);
     expect(net.links).toHaveLength(1);
     await clock.advance(1);
@@ -106,7 +106,7 @@ describe('connecting', () => {
   });
 
   test('defaults the connect timeout to the session timeout divided by the number of servers', async () => {
-    const { clock, net } = openWorld();
+    const { clock, net } = createClientFixture();
     await clock.advance(4_499);
     expect(net.links).toHaveLength(1);
     await clock.advance(1);
@@ -114,16 +114,16 @@ describe('connecting', () => {
   });
 
   test('reports each failure reason once per outage', async () => {
-    const world = openWorld({ connectTimeoutMs: 60_000 });
+    const fixture = createClientFixture({ connectTimeoutMs: 60_000 });
     for (let i = 0; i < 8; i++) {
-      world.net.last.drop('refused');
-      await world.clock.advance(7_000);
+      fixture.net.last.drop('refused');
+      await fixture.clock.advance(7_000);
     }
-    expect(world.changes.map((change) => change.reason)).toEqual(['a:1: refused', 'b:2: refused']);
-    await world.accept();
-    world.net.last.drop('reset');
-    await settle();
-    expect(world.changes.map((change) => change.state)).toEqual([
+    expect(fixture.changes.map((change) => change.reason)).toEqual(['a:1: refused', 'b:2: refused']);
+    await fixture.accept();
+    fixture.net.last.drop('reset');
+    await flushPromises();
+    expect(fixture.changes.map((change) => change.state)).toEqual([
       'connecting',
       'connecting',
       'connected',
@@ -132,11 +132,11 @@ describe('connecting', () => {
   });
 
   test('backs off before reconnecting when a connection drops immediately', async () => {
-    const { clock, net, accept } = openWorld({ connectString: 'a:1' });
+    const { clock, net, accept } = createClientFixture({ connectString: 'a:1' });
     for (let i = 0; i < 5; i++) {
       await accept();
       net.last.drop();
-      await settle();
+      await flushPromises();
       expect(net.links).toHaveLength(i + 1);
       await clock.advance(6_000);
       expect(net.links).toHaveLength(i + 2);
@@ -150,16 +150,16 @@ describe('connecting', () => {
   });
 
   test('throws immediately for invalid options', () => {
-    expect(() => openWorld({ connectString: '' })).toThrow(UsageError);
-    expect(() => openWorld({ inFlightMax: 0 })).toThrow('inFlightMax is a whole number from 1');
-    expect(() => openWorld({ sessionTimeoutMs: 1.5 })).toThrow('sessionTimeoutMs');
-    expect(() => openWorld({ requestBytesMax: 10 })).toThrow('requestBytesMax');
+    expect(() => createClientFixture({ connectString: '' })).toThrow(UsageError);
+    expect(() => createClientFixture({ inFlightMax: 0 })).toThrow('inFlightMax is a whole number from 1');
+    expect(() => createClientFixture({ sessionTimeoutMs: 1.5 })).toThrow('sessionTimeoutMs');
+    expect(() => createClientFixture({ requestBytesMax: 10 })).toThrow('requestBytesMax');
   });
 });
 
 describe('a connection', () => {
   test('pings after a third of the timeout without sending, and closes after two thirds without receiving', async () => {
-    const { clock, net, zk, accept, changes } = openWorld();
+    const { clock, net, zk, accept, changes } = createClientFixture();
     const link = await accept({ timeoutMs: 9_000 });
     await clock.advance(2_999);
     expect(link.requests()).toEqual([]);
@@ -177,17 +177,17 @@ describe('a connection', () => {
   });
 
   test('pings at least every ten seconds', async () => {
-    const { clock, accept } = openWorld();
+    const { clock, accept } = createClientFixture();
     const link = await accept({ timeoutMs: 90_000 });
     await clock.advance(10_000);
     expect(link.requests()).toMatchObject([{ xid: -2 }]);
   });
 
   test('stays open while a slow reply arrives, because any byte counts as activity', async () => {
-    const { clock, zk, accept } = openWorld();
+    const { clock, zk, accept } = createClientFixture();
     const link = await accept();
     const read = zk.getData('/a');
-    await settle();
+    await flushPromises();
     const frame = new Uint8Array([
       0,
       0,
@@ -224,7 +224,7 @@ describe('a connection', () => {
   });
 
   test('reads pending data after a process pause before it checks the read timeout', async () => {
-    const { clock, zk, accept } = openWorld({ connectTimeoutMs: 20_000 });
+    const { clock, zk, accept } = createClientFixture({ connectTimeoutMs: 20_000 });
     const link = await accept();
     clock.freeze(60_000);
     await clock.advance(10);
@@ -241,10 +241,10 @@ describe('a connection', () => {
   });
 
   test('resumes the session on the next server with the last zxid', async () => {
-    const { clock, zk, net, accept, changes } = openWorld();
+    const { clock, zk, net, accept, changes } = createClientFixture();
     const link = await accept();
     const read = zk.getData('/a');
-    await settle();
+    await flushPromises();
     link.reply(1, 77n, 0, dataReply);
     await read;
     link.reply(-2, 99n, 0);
@@ -255,7 +255,7 @@ describe('a connection', () => {
     expect(net.last.address).toEqual({ host: 'b', port: 2 });
     net.last.open();
     // Neither pings nor watch events advance the last zxid.
-    expect(net.last.greeting()).toMatchObject({
+    expect(net.last.readConnectRequest()).toMatchObject({
       lastZxidSeen: 77n,
       sessionId: 0x1_0001n,
       password: new Uint8Array(16).fill(7),
@@ -270,9 +270,9 @@ describe('a connection', () => {
   });
 
   test('rejects its requests when lost, reporting whether each was sent, and queues later requests', async () => {
-    const { clock, zk, net, accept } = openWorld({ inFlightMax: 2 });
+    const { clock, zk, net, accept } = createClientFixture({ inFlightMax: 2 });
     const link = await accept();
-    const calls = ['/1', '/2', '/3'].map((path) => caught(zk.getData(path)));
+    const calls = ['/1', '/2', '/3'].map((path) => catchError(zk.getData(path)));
     await clock.advance(1_000);
     expect(zk.load).toMatchObject({ inFlight: 2, queued: 1 });
     link.drop('reset');
@@ -298,7 +298,7 @@ describe('a connection', () => {
     ],
     [
       'a body cut short',
-      (link: ReturnType<FakeNet['links']['at']>) => link!.reply(1, 1n, 0, rawPart(new Uint8Array(9))),
+      (link: ReturnType<FakeNet['links']['at']>) => link!.reply(1, 1n, 0, rawFramePart(new Uint8Array(9))),
       WireError,
       /truncated/,
     ],
@@ -321,10 +321,10 @@ describe('a connection', () => {
       /credentials/,
     ],
   ])('is dropped after %s', async (_name, misbehave, type, message) => {
-    const { zk, net, accept } = openWorld();
+    const { zk, net, accept } = createClientFixture();
     const link = await accept();
-    const read = caught(zk.getData('/a'));
-    await settle();
+    const read = catchError(zk.getData('/a'));
+    await flushPromises();
     misbehave(link);
     const error = await read;
     expect(error).toBeInstanceOf(type);
@@ -335,22 +335,22 @@ describe('a connection', () => {
   });
 
   test('ignores frames after the one that caused it to close', async () => {
-    const { zk, accept } = openWorld();
+    const { zk, accept } = createClientFixture();
     const link = await accept();
     const seen: unknown[] = [];
     zk.watchEvents.on((event) => seen.push(event));
     link.reply(9, 1n, 0);
     link.event(EventType.NodeCreated, '/x');
-    await settle();
+    await flushPromises();
     expect(seen).toEqual([]);
   });
 
   test('batches requests into few writes and respects the in-flight limit', async () => {
-    const { zk, accept } = openWorld({ inFlightMax: 50 });
+    const { zk, accept } = createClientFixture({ inFlightMax: 50 });
     const link = await accept();
     const before = link.writes;
     const all = Array.from({ length: 120 }, () => zk.getData('/a'));
-    await settle();
+    await flushPromises();
     expect(link.requests()).toHaveLength(50);
     expect(link.writes - before).toBe(1);
     for (let xid = 1; xid <= 120; xid++) {
@@ -364,13 +364,13 @@ describe('a connection', () => {
 
 describe('watches and credentials after a reconnect', () => {
   test('sends credentials, then watches with the chroot and the last zxid, then queued requests', async () => {
-    const { clock, zk, accept } = openWorld({
+    const { clock, zk, accept } = createClientFixture({
       connectString: 'a:1/r',
       auth: [{ scheme: 'digest', auth: new Uint8Array([9]) }],
     });
     let link = await accept();
     const reads = [zk.getData('/d', { watch: () => undefined }), zk.exists('/e', { watch: () => undefined })];
-    await settle();
+    await flushPromises();
     expect(link.requests().map(({ type, xid }) => [type, xid])).toEqual([
       [100, -4],
       [4, 1],
@@ -382,7 +382,7 @@ describe('watches and credentials after a reconnect', () => {
     await Promise.all(reads);
     await clock.advance(1_000);
     link.drop();
-    const waiting = caught(zk.getData('/later'));
+    const waiting = catchError(zk.getData('/later'));
     await clock.advance(0);
     link = await accept();
     const requests = link.requests();
@@ -403,11 +403,11 @@ describe('watches and credentials after a reconnect', () => {
   });
 
   test('uses setWatches2 for a persistent watch, and only logs a rejection', async () => {
-    const { clock, zk, accept, logs } = openWorld();
+    const { clock, zk, accept, logs } = createClientFixture();
     let link = await accept();
     const added = zk.addWatch('/p', AddWatchMode.PERSISTENT_RECURSIVE, () => undefined);
-    await settle();
-    link.reply(1, 3n, 0, part(ErrorResponse, { err: 0 }));
+    await flushPromises();
+    link.reply(1, 3n, 0, framePart(ErrorResponse, { err: 0 }));
     await added;
     await clock.advance(1_000);
     link.drop();
@@ -417,16 +417,16 @@ describe('watches and credentials after a reconnect', () => {
     expect(request?.type).toBe(105);
     expect(SetWatches2Request.read(request!.reader).persistentRecursiveWatches).toEqual(['/p']);
     link.reply(request!.xid, 4n, -6);
-    await settle();
+    await flushPromises();
     expect(logs).toContain('warn watches could not be registered again');
     expect(zk.state).toBe('connected');
   });
 
   test('resends an unconfirmed credential, and ends the client when one is rejected', async () => {
-    const { clock, zk, accept, changes } = openWorld();
+    const { clock, zk, accept, changes } = createClientFixture();
     let link = await accept();
     const added = zk.addAuth('digest', new Uint8Array([1]));
-    await settle();
+    await flushPromises();
     await clock.advance(1_000);
     link.drop();
     await clock.advance(0);
@@ -435,25 +435,25 @@ describe('watches and credentials after a reconnect', () => {
     await added;
     const seen: number[] = [];
     const watched = zk.getData('/w', { watch: (event) => seen.push(event.type, event.state) });
-    await settle();
+    await flushPromises();
     link.reply(1, 1n, 0, dataReply);
     await watched;
-    const refused = caught(zk.addAuth('bad', new Uint8Array([2])));
-    const pending = caught(zk.getData('/a'));
-    await settle();
+    const refused = catchError(zk.addAuth('bad', new Uint8Array([2])));
+    const pending = catchError(zk.getData('/a'));
+    await flushPromises();
     link.reply(-4, 0n, -115);
     expect(await refused).toBeInstanceOf(AuthFailedError);
     expect(await pending).toBeInstanceOf(ConnectionLostError);
-    expect(await caught(zk.getData('/a'))).toBeInstanceOf(AuthFailedError);
+    expect(await catchError(zk.getData('/a'))).toBeInstanceOf(AuthFailedError);
     expect(changes.at(-1)).toMatchObject({ state: 'authFailed', reason: 'b:2 refused the credentials' });
     expect(seen).toEqual([-1, 4]);
     expect(clock.timers).toBe(0);
   });
 
   test('discards a credential that was cancelled before it was sent', async () => {
-    const { zk, accept } = openWorld();
+    const { zk, accept } = createClientFixture();
     const control = new AbortController();
-    const added = caught(zk.addAuth('digest', new Uint8Array([1]), { signal: control.signal }));
+    const added = catchError(zk.addAuth('digest', new Uint8Array([1]), { signal: control.signal }));
     control.abort();
     expect(await added).toMatchObject({ code: 'Cancelled', retrySafe: true });
     const link = await accept();
@@ -463,14 +463,14 @@ describe('watches and credentials after a reconnect', () => {
 
 describe('watch event delivery', () => {
   test('delivers an event after earlier replies and before later replies', async () => {
-    const { zk, accept } = openWorld();
+    const { zk, accept } = createClientFixture();
     const link = await accept();
     const order: string[] = [];
     const reads = [
       zk.getData('/a', { watch: () => order.push('event') }).then(() => order.push('first')),
       zk.getData('/a').then(() => order.push('second')),
     ];
-    await settle();
+    await flushPromises();
     link.reply(1, 1n, 0, dataReply);
     link.event(EventType.NodeDataChanged, '/a');
     link.reply(2, 2n, 0, dataReply);
@@ -479,48 +479,48 @@ describe('watch event delivery', () => {
   });
 
   test('calls the other watchers when one throws', async () => {
-    const { zk, accept, logs } = openWorld();
+    const { zk, accept, logs } = createClientFixture();
     const link = await accept();
-    const told: string[] = [];
-    zk.watchEvents.on((event) => told.push(event.path ?? ''));
+    const notified: string[] = [];
+    zk.watchEvents.on((event) => notified.push(event.path ?? ''));
     const reads = [
       zk.getData('/a', {
         watch: () => {
           throw new TypeError('mine');
         },
       }),
-      zk.getData('/a', { watch: () => told.push('other') }),
+      zk.getData('/a', { watch: () => notified.push('other') }),
     ];
-    await settle();
+    await flushPromises();
     link.reply(1, 1n, 0, dataReply);
     link.reply(2, 1n, 0, dataReply);
     link.event(EventType.NodeDeleted, '/a');
     await Promise.all(reads);
-    await settle();
-    expect(told).toEqual(['other', '/a']);
+    await flushPromises();
+    expect(notified).toEqual(['other', '/a']);
     expect(logs).toContain('error a listener threw');
   });
 
   test('includes the zxid of an event if the server sends one', async () => {
-    const { zk, accept } = openWorld();
+    const { zk, accept } = createClientFixture();
     const link = await accept();
     const zxids: (bigint | null)[] = [];
     zk.watchEvents.on((event) => zxids.push(event.zxid));
     link.event(EventType.NodeCreated, '/a', -1n);
     link.event(EventType.NodeCreated, '/a', 12n);
-    await settle();
+    await flushPromises();
     expect(zxids).toEqual([null, 12n]);
   });
 });
 
 describe('session termination', () => {
   test('expires the session when the server reports it as expired', async () => {
-    const { clock, zk, net, accept, changes } = openWorld();
+    const { clock, zk, net, accept, changes } = createClientFixture();
     const first = await accept();
     await clock.advance(1_000);
     first.drop();
     await clock.advance(0);
-    const waiting = caught(zk.getData('/a'));
+    const waiting = catchError(zk.getData('/a'));
     await accept({ timeoutMs: 0, sessionId: 0n, password: new Uint8Array(16) });
     expect(await waiting).toBeInstanceOf(SessionExpiredError);
     expect(zk).toMatchObject({ state: 'expired', sessionId: 0x1_0001n });
@@ -532,11 +532,11 @@ describe('session termination', () => {
   });
 
   test('never expires the session locally, but rejects queued requests after four thirds of the timeout', async () => {
-    const { clock, zk, net, accept } = openWorld({ connectTimeoutMs: 100 });
+    const { clock, zk, net, accept } = createClientFixture({ connectTimeoutMs: 100 });
     const link = await accept({ timeoutMs: 9_000, sessionId: 0x7n });
     await clock.advance(1_000);
     link.drop();
-    await settle();
+    await flushPromises();
     let lost: unknown;
     void zk.getData('/a').catch((error: unknown) => (lost = error));
     await clock.advance(11_900);
@@ -549,15 +549,15 @@ describe('session termination', () => {
     });
     await clock.advance(3_600_000);
     expect(zk.state).toBe('connecting');
-    const tried = net.links.length;
-    while (net.links.length === tried) await clock.advance(50);
-    const back = await accept({ sessionId: 0x7n });
-    expect(back.greeting()).toMatchObject({ sessionId: 0x7n });
+    const attempts = net.links.length;
+    while (net.links.length === attempts) await clock.advance(50);
+    const reconnected = await accept({ sessionId: 0x7n });
+    expect(reconnected.readConnectRequest()).toMatchObject({ sessionId: 0x7n });
     expect(zk.state).toBe('connected');
   });
 
   test('never expires a client that has not had a session', async () => {
-    const { clock, zk } = openWorld({ connectTimeoutMs: 1_000 });
+    const { clock, zk } = createClientFixture({ connectTimeoutMs: 1_000 });
     await clock.advance(3_600_000);
     expect(zk.state).toBe('connecting');
     await zk.close();
@@ -565,16 +565,16 @@ describe('session termination', () => {
   });
 
   test('close waits for sent requests, rejects queued ones, then closes the session', async () => {
-    const { clock, zk, accept, changes } = openWorld({ inFlightMax: 1 });
+    const { clock, zk, accept, changes } = createClientFixture({ inFlightMax: 1 });
     const link = await accept();
     const sent = zk.getData('/sent');
-    const unsent = caught(zk.getData('/unsent'));
-    await settle();
+    const unsent = catchError(zk.getData('/unsent'));
+    await flushPromises();
     let closed = false;
     const closing = zk.close().then(() => (closed = true));
     expect(await unsent).toMatchObject({ code: 'Closed', retrySafe: true });
-    expect(await caught(zk.getData('/late'))).toMatchObject({ code: 'Closed' });
-    expect(await caught(zk.ready())).toMatchObject({ code: 'Closed' });
+    expect(await catchError(zk.getData('/late'))).toMatchObject({ code: 'Closed' });
+    expect(await catchError(zk.ready())).toMatchObject({ code: 'Closed' });
     expect(link.requests().map(({ type }) => type)).toEqual([4, -11]);
     link.reply(1, 1n, 0, dataReply);
     await sent;
@@ -588,7 +588,7 @@ describe('session termination', () => {
   });
 
   test('close finishes after five seconds if the server is silent, and immediately if it disconnects', async () => {
-    const silent = openWorld();
+    const silent = createClientFixture();
     await silent.accept();
     const closing = silent.zk.close();
     await silent.clock.advance(4_999);
@@ -597,19 +597,19 @@ describe('session termination', () => {
     await closing;
     expect(silent.zk.state).toBe('closed');
 
-    const going = openWorld();
-    const link = await going.accept();
-    const closed = going.zk.close();
+    const closingServer = createClientFixture();
+    const link = await closingServer.accept();
+    const closed = closingServer.zk.close();
     link.drop();
     await closed;
-    expect(going.zk.state).toBe('closed');
+    expect(closingServer.zk.state).toBe('closed');
   });
 
   test('abandon sends nothing to the server', async () => {
-    const { clock, zk, accept } = openWorld();
+    const { clock, zk, accept } = createClientFixture();
     const link = await accept();
-    const pending = caught(zk.getData('/a'));
-    await settle();
+    const pending = catchError(zk.getData('/a'));
+    await flushPromises();
     zk.abandon();
     zk.abandon();
     expect(await pending).toMatchObject({ code: 'ConnectionLoss', retrySafe: false });
@@ -621,15 +621,15 @@ describe('session termination', () => {
 
 describe('read-only servers', () => {
   test('the client searches for a read-write server, and does not reuse the read-only session id there', async () => {
-    const { clock, zk, net, accept } = openWorld({ canBeReadOnly: true });
+    const { clock, zk, net, accept } = createClientFixture({ canBeReadOnly: true });
     await accept({ readOnly: true, sessionId: 0x99n });
     expect(zk.state).toBe('connectedReadOnly');
     await clock.advance(100);
-    const question = net.last;
-    question.open();
-    expect(new TextDecoder().decode(question.received[0] ?? new Uint8Array())).toBe('');
+    const probe = net.last;
+    probe.open();
+    expect(new TextDecoder().decode(probe.received[0] ?? new Uint8Array())).toBe('');
     await clock.advance(3_000);
-    expect(question.state).toBe('closedByClient');
+    expect(probe.state).toBe('closedByClient');
     // The second `isro` probe is sent after a delay, to the next server.
     await clock.advance(200);
     expect(net.links).toHaveLength(3);
@@ -641,7 +641,7 @@ describe('read-only servers', () => {
     expect(zk.state).toBe('connecting');
     expect(net.last.address).toEqual(answered.address);
     net.last.open();
-    expect(net.last.greeting()).toMatchObject({ sessionId: 0n, password: new Uint8Array(16), readOnly: true });
+    expect(net.last.readConnectRequest()).toMatchObject({ sessionId: 0n, password: new Uint8Array(16), readOnly: true });
     await accept({ sessionId: 0x100n });
     expect(zk).toMatchObject({ state: 'connected', sessionId: 0x100n });
     const links = net.links.length;
@@ -654,14 +654,14 @@ test('two clients in one process do not share state', async () => {
   const clock = new FakeClock();
   const nets = [new FakeNet(), new FakeNet()];
   const clients = nets.map((transport) =>
-    connectZooKeeper({ connectString: 'a', transport, clock, random: seededRandom(1) }),
+    connectZooKeeper({ connectString: 'a', transport, clock, random: createSeededRandom(1) }),
   );
   for (const net of nets) {
     net.last.open();
-    net.last.welcome();
+    net.last.sendConnectResponse();
   }
   const reads = clients.map((client, i) => client.getData(`/${i}`));
-  await settle();
+  await flushPromises();
   nets.forEach((net) => net.last.reply(1, 1n, 0, dataReply));
   await Promise.all(reads);
   expect(nets.map((net) => net.last.requests().length)).toEqual([1, 1]);
@@ -672,10 +672,10 @@ describe('updateServerList', () => {
   const servers = (hosts: string) => [...hosts].map((host) => ({ host, port: 1 }));
 
   test('leaves a removed server after all replies have arrived, and keeps the session', async () => {
-    const { clock, net, zk, accept, changes } = openWorld({ connectString: 'a:1,b:1' });
+    const { clock, net, zk, accept, changes } = createClientFixture({ connectString: 'a:1,b:1' });
     const link = await accept({ sessionId: 5n });
     const read = zk.getData('/x');
-    await settle();
+    await flushPromises();
     zk.updateServerList(servers('bc'));
     expect(zk).toMatchObject({ state: 'connected', servers: servers('bc') });
     link.reply(1, 1n, 0, dataReply);
@@ -683,7 +683,7 @@ describe('updateServerList', () => {
     await clock.advance(0);
     expect(changes.at(-1)).toMatchObject({ state: 'connecting', reason: 'the ensemble has other servers' });
     expect(['b', 'c']).toContain(net.last.address.host);
-    expect((await accept({ sessionId: 5n })).greeting()).toMatchObject({ sessionId: 5n });
+    expect((await accept({ sessionId: 5n })).readConnectRequest()).toMatchObject({ sessionId: 5n });
     expect(zk.state).toBe('connected');
     zk.updateServerList(servers('bc'));
     await clock.advance(100);
@@ -691,7 +691,7 @@ describe('updateServerList', () => {
   });
 
   test('directs the next attempt to a new server while disconnected', async () => {
-    const { clock, net, zk } = openWorld({ connectString: 'a:1,b:1' });
+    const { clock, net, zk } = createClientFixture({ connectString: 'a:1,b:1' });
     net.last.drop('refused');
     await clock.advance(0);
     net.last.drop('refused');

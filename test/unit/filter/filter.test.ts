@@ -1,20 +1,20 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
-import { readDate } from '../../../src/core/filter/amounts.ts';
-import { WORDS, type Filter } from '../../../src/core/filter/filter.ts';
-import { mayLeadTo, rootOf, verdictOn, type Candidate } from '../../../src/core/filter/matcher.ts';
-import { offersFor, widerFilter } from '../../../src/core/filter/offers.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
+import { parseDateTime } from '../../../src/core/filter/amounts.ts';
+import { FILTER_KEYWORD_EXAMPLES, type NodeFilter } from '../../../src/core/filter/filter.ts';
+import { canMatchInSubtree, getFilterRootPath, evaluateFilter, type FilterCandidateNode } from '../../../src/core/filter/matcher.ts';
+import { getFilterCompletions, suggestBroaderFilter } from '../../../src/core/filter/offers.ts';
 import { parseFilter } from '../../../src/core/filter/parse-filter.ts';
-import { quoted } from '../../../src/core/filter/tokens.ts';
-import { isWithin, pathLineage } from '../../../src/core/model/zpath.ts';
+import { quoteFilterText } from '../../../src/core/filter/tokens.ts';
+import { isInSubtree, listPathsFromRoot } from '../../../src/core/model/zpath.ts';
 
-const AROUND = {
+const CONTEXT = {
   nowMs: Date.parse('2026-03-10T12:00Z'),
   zoneMinutes: 480,
   sessionsOf: new Map([['10.0.5.17', new Set([0x1000a1f3c5e0003n])]]),
 };
-const NODE: Candidate = {
+const NODE: FilterCandidateNode = {
   path: '/config/Shop/pool.json',
   kind: 'ephemeral',
   text: '{"db": {"hosts": ["DB-7", "db-8"], "port": 5432}, "id": 9007199254740993, "a.b": "version=2"}',
@@ -27,7 +27,7 @@ const NODE: Candidate = {
     mzxid: 2n,
     pzxid: 1n,
     ctime: BigInt(Date.parse('2026-01-30T20:00Z')),
-    mtime: BigInt(AROUND.nowMs - 600_000),
+    mtime: BigInt(CONTEXT.nowMs - 600_000),
     version: 3,
     cversion: 0,
     aversion: 0,
@@ -36,7 +36,7 @@ const NODE: Candidate = {
     numChildren: 0,
   },
 };
-const FITS = [
+const MATCHING = [
   'pool',
   'name *.json',
   'NAME=pool.json',
@@ -79,7 +79,7 @@ const FITS = [
   'pool or nope nope',
   'not (nope and pool)',
 ];
-const MISSES = [
+const NOT_MATCHING = [
   'Pool',
   'name = pool',
   'name != pool.json',
@@ -104,26 +104,26 @@ const MISSES = [
   'not pool',
 ];
 
-function filterOf(text: string): Filter {
+function parseOrThrow(text: string): NodeFilter {
   const { filter, problem } = parseFilter(text);
   if (filter === null) throw problem;
   return filter;
 }
-const pick = <T>(random: Random, from: readonly T[]): T => from[below(random, from.length)] as T;
+const pick = <T>(random: Random, from: readonly T[]): T => from[randomIntBelow(random, from.length)] as T;
 
 describe('the filter language', () => {
-  test.each(FITS)('matches the znode with %s', (text) => expect(verdictOn(filterOf(text), NODE, AROUND)).toBe(true));
-  test.each(MISSES)('does not match the znode with %s', (text) => expect(verdictOn(filterOf(text), NODE, AROUND)).toBe(false));
+  test.each(MATCHING)('matches the znode with %s', (text) => expect(evaluateFilter(parseOrThrow(text), NODE, CONTEXT)).toBe(true));
+  test.each(NOT_MATCHING)('does not match the znode with %s', (text) => expect(evaluateFilter(parseOrThrow(text), NODE, CONTEXT)).toBe(false));
 
   test('matches a URL-encoded name by its decoded text', () => {
     expect(
-      verdictOn(filterOf('name 10.0.0.7:20880'), { ...NODE, path: '/dubbo%3A%2F%2F10.0.0.7%3A20880' }, AROUND),
+      evaluateFilter(parseOrThrow('name 10.0.0.7:20880'), { ...NODE, path: '/dubbo%3A%2F%2F10.0.0.7%3A20880' }, CONTEXT),
     ).toBe(true);
   });
 
   test('handles regular expressions with catastrophic backtracking and very deeply nested JSON', () => {
-    expect(verdictOn(filterOf('value ~ "(a+)+$"'), { ...NODE, text: `${'a'.repeat(20_000)}!` }, AROUND)).toBe(false);
-    expect(verdictOn(filterOf('value $.a'), { ...NODE, text: '['.repeat(200_000) }, AROUND)).toBe(false);
+    expect(evaluateFilter(parseOrThrow('value ~ "(a+)+$"'), { ...NODE, text: `${'a'.repeat(20_000)}!` }, CONTEXT)).toBe(false);
+    expect(evaluateFilter(parseOrThrow('value $.a'), { ...NODE, text: '['.repeat(200_000) }, CONTEXT)).toBe(false);
   });
 
   test('has every keyword in the manual, and every example there parses', () => {
@@ -131,8 +131,8 @@ describe('the filter language', () => {
       ...readFileSync(new URL('../../../docs/filter.md', import.meta.url), 'utf8').matchAll(/^\| (`.*?`) \|/gm),
     ];
     const examples = rows.flatMap(([, cell = '']) => cell.split('`').filter((_, at) => at % 2 === 1));
-    expect([...examples, ...Object.values(WORDS)].filter((text) => parseFilter(text).problem !== null)).toEqual([]);
-    expect(Object.keys(WORDS).filter((word) => !examples.some((text) => text.startsWith(word)))).toEqual([]);
+    expect([...examples, ...Object.values(FILTER_KEYWORD_EXAMPLES)].filter((text) => parseFilter(text).problem !== null)).toEqual([]);
+    expect(Object.keys(FILTER_KEYWORD_EXAMPLES).filter((word) => !examples.some((text) => text.startsWith(word)))).toEqual([]);
   });
 });
 
@@ -162,10 +162,10 @@ test.each([
 
 test('completions and a broader filter are suggested for the typed text', () => {
   expect(
-    ['name x ch', 'kind e', '(acl x can w', 'value ch', 'szie > 1 n'].map((text) => offersFor(text).words),
+    ['name x ch', 'kind e', '(acl x can w', 'value ch', 'szie > 1 n'].map((text) => getFilterCompletions(text).words),
   ).toEqual([['children', 'changed'], ['ephemeral'], ['write'], [], []]);
-  expect(offersFor('not below /co')).toMatchObject({ start: 10, isPath: true });
-  expect(['below /a db-7.prod', 'value=db-7', 'value db-7'].map((text) => widerFilter(filterOf(text)))).toEqual([
+  expect(getFilterCompletions('not below /co')).toMatchObject({ start: 10, isPath: true });
+  expect(['below /a db-7.prod', 'value=db-7', 'value db-7'].map((text) => suggestBroaderFilter(parseOrThrow(text)))).toEqual([
     'below /a value db-7.prod',
     'value db-7',
     null,
@@ -173,11 +173,11 @@ test('completions and a broader filter are suggested for the typed text', () => 
 });
 
 describe('random filters', () => {
-  function composed(random: Random, depth: number): readonly [string, boolean] {
-    const leaf = pick(random, below(random, 3) === 0 ? ['below /config/', 'below /conf'] : [...FITS, ...MISSES]);
-    if (depth === 0) return [leaf, FITS.includes(leaf)];
-    const [a, x] = composed(random, depth - 1);
-    const [b, y] = composed(random, depth - 1);
+  function composeRandomFilter(random: Random, depth: number): readonly [string, boolean] {
+    const leaf = pick(random, randomIntBelow(random, 3) === 0 ? ['below /config/', 'below /conf'] : [...MATCHING, ...NOT_MATCHING]);
+    if (depth === 0) return [leaf, MATCHING.includes(leaf)];
+    const [a, x] = composeRandomFilter(random, depth - 1);
+    const [b, y] = composeRandomFilter(random, depth - 1);
     return pick(random, [
       [`(${a}) (${b})`, x && y],
       [`(${a}) or (${b})`, x || y],
@@ -186,39 +186,39 @@ describe('random filters', () => {
   }
 
   test('give no wrong result on partial data, and never prune the path to a match', () => {
-    const random = seededRandom(18);
+    const random = createSeededRandom(18);
     for (let round = 0; round < 1_000; round++) {
-      const [text, fits] = composed(random, below(random, 4));
-      const filter = filterOf(text);
-      expect(verdictOn(filter, NODE, AROUND), text).toBe(fits);
+      const [text, matches] = composeRandomFilter(random, randomIntBelow(random, 4));
+      const filter = parseOrThrow(text);
+      expect(evaluateFilter(filter, NODE, CONTEXT), text).toBe(matches);
       for (const unknown of [{ text: null }, { text: null, acl: null, stat: null, kind: null }])
-        expect(verdictOn(filter, { ...NODE, ...unknown }, AROUND) ?? fits, text).toBe(fits);
-      if (fits)
+        expect(evaluateFilter(filter, { ...NODE, ...unknown }, CONTEXT) ?? matches, text).toBe(matches);
+      if (matches)
         expect(
-          isWithin(NODE.path, rootOf(filter)) && pathLineage(NODE.path).every((path) => mayLeadTo(filter, path)),
+          isInSubtree(NODE.path, getFilterRootPath(filter)) && listPathsFromRoot(NODE.path).every((path) => canMatchInSubtree(filter, path)),
           text,
         ).toBe(true);
     }
   });
 
   test('parse or fail within the text, and any quoted text matches itself', () => {
-    const random = seededRandom(19);
-    const pieces = [...Object.keys(WORDS), ...'"\'“()[]*?\\$.~=<!/1 \n汉😀', 'or', 'not', 'like', ' ', ' ', ' '];
+    const random = createSeededRandom(19);
+    const fragments = [...Object.keys(FILTER_KEYWORD_EXAMPLES), ...'"\'“()[]*?\\$.~=<!/1 \n汉😀', 'or', 'not', 'like', ' ', ' ', ' '];
     for (let round = 0; round < 3_000; round++) {
-      const text = Array.from({ length: below(random, 9) }, () => pick(random, pieces)).join('');
+      const text = Array.from({ length: randomIntBelow(random, 9) }, () => pick(random, fragments)).join('');
       expect(parseFilter(text).problem?.end ?? 0).toBeLessThanOrEqual(text.length);
       expect(
-        verdictOn(filterOf(`value ${quoted(text)} value = ${quoted(text)}`), { ...NODE, text }, AROUND),
+        evaluateFilter(parseOrThrow(`value ${quoteFilterText(text)} value = ${quoteFilterText(text)}`), { ...NODE, text }, CONTEXT),
         text,
       ).toBe(true);
     }
   });
 
   test('parse ISO dates to the same instant as Date', () => {
-    const random = seededRandom(20);
+    const random = createSeededRandom(20);
     for (let round = 0; round < 2_000; round++) {
-      const atMs = below(random, 2 ** 30) * 4_001;
-      expect(readDate(new Date(atMs).toISOString())).toEqual({ atMs, local: false });
+      const atMs = randomIntBelow(random, 2 ** 30) * 4_001;
+      expect(parseDateTime(new Date(atMs).toISOString())).toEqual({ atMs, local: false });
     }
   });
 });

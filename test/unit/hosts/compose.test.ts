@@ -6,39 +6,39 @@ import zlib from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '../../../src/core/base/logger.ts';
 import { PROFILE_DEFAULTS } from '../../../src/app/contract/connections.ts';
-import { appFiles } from '../../../src/app/node/app-files.ts';
-import { composeApp, type App } from '../../../src/app/node/compose.ts';
-import { serveView } from '../../../src/app/node/view-session.ts';
-import { memorySecrets } from '../../../src/platform/secrets/memory-secrets.ts';
+import { locateAppFiles } from '../../../src/app/node/app-files.ts';
+import { composeApp, type ComposedApp } from '../../../src/app/node/compose.ts';
+import { serveRenderer } from '../../../src/app/node/view-session.ts';
+import { createMemorySecretStore } from '../../../src/platform/secrets/memory-secrets.ts';
 import { createApi, type Api } from '../../../src/app/view/api/api-client.ts';
-import { memoryPair } from '../../../src/app/view/api/memory-link.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../../support/process-guard.ts';
+import { createMemoryLinkPair } from '../../../src/app/view/api/memory-link.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 import { BACKEND_FEATURES } from '../../../src/hosts/features.ts';
 
 let folder: string;
 beforeEach(() => {
-  folder = temporaryDirectory();
+  folder = createTemporaryDirectory();
 });
 afterEach(() => removeTemporaryDirectory(folder));
 
 describe('the composed app', () => {
-  const apps: App[] = [];
-  const compose = async (): Promise<App> => {
-    const files = { ...appFiles(import.meta.dirname), serverEntry: join(folder, 'missing.js') };
+  const apps: ComposedApp[] = [];
+  const compose = async (): Promise<ComposedApp> => {
+    const files = { ...locateAppFiles(import.meta.dirname), serverEntry: join(folder, 'missing.js') };
     const app = await composeApp({
       host: 'web',
       features: BACKEND_FEATURES,
       files,
       dataDirectory: join(folder, 'data'),
-      secrets: memorySecrets(),
+      secrets: createMemorySecretStore(),
       logger: silentLogger,
     });
     apps.push(app);
     return app;
   };
-  const apiOf = (app: App): Api => {
-    const { link, host } = memoryPair();
-    serveView(host, app.openDoor, silentLogger);
+  const connectApi = (app: ComposedApp): Api => {
+    const { link, host } = createMemoryLinkPair();
+    serveRenderer(host, app.openDoor, silentLogger);
     return createApi(link);
   };
   afterEach(async () => {
@@ -46,10 +46,10 @@ describe('the composed app', () => {
   });
 
   test('reports its version, host and platform', async () => {
-    const { version } = JSON.parse(readFileSync(join(appFiles(import.meta.dirname).root, 'package.json'), 'utf8')) as {
+    const { version } = JSON.parse(readFileSync(join(locateAppFiles(import.meta.dirname).root, 'package.json'), 'utf8')) as {
       version: string;
     };
-    expect(await apiOf(await compose()).call('app.info', {})).toStrictEqual({
+    expect(await connectApi(await compose()).call('app.info', {})).toStrictEqual({
       version,
       host: 'web',
       platform: process.platform,
@@ -63,21 +63,21 @@ describe('the composed app', () => {
     vi.stubEnv('APPIMAGE', '/home/ann/Zooscope.AppImage');
     const app = await compose();
     vi.unstubAllEnvs();
-    expect(await apiOf(app).call('app.info', {})).toMatchObject({ serversMayStay: false });
+    expect(await connectApi(app).call('app.info', {})).toMatchObject({ serversMayStay: false });
   });
 
   test('persists settings across restarts, and notifies every renderer of a change', async () => {
     const first = await compose();
-    const seen: string[] = [];
-    apiOf(first).on('settings.changed', (settings) => seen.push(settings.theme));
-    await apiOf(first).call('settings.set', { theme: 'dark' });
-    await vi.waitFor(() => expect(seen).toStrictEqual(['dark']));
+    const themes: string[] = [];
+    connectApi(first).on('settings.changed', (settings) => themes.push(settings.theme));
+    await connectApi(first).call('settings.set', { theme: 'dark' });
+    await vi.waitFor(() => expect(themes).toStrictEqual(['dark']));
     await first.close();
-    expect(await apiOf(await compose()).call('settings.get', {})).toMatchObject({ theme: 'dark' });
+    expect(await connectApi(await compose()).call('settings.get', {})).toMatchObject({ theme: 'dark' });
   });
 
   test('rejects a call with invalid parameters', async () => {
-    const api = apiOf(await compose());
+    const api = connectApi(await compose());
     await expect(api.call('settings.set', { clusterPollMs: -1 })).rejects.toMatchObject({
       failure: { kind: 'usage', code: 'InvalidParams', message: expect.stringContaining('clusterPollMs') },
     });
@@ -85,29 +85,29 @@ describe('the composed app', () => {
 
   test('opens the connect string from the command line, and saves it only once', async () => {
     const first = await compose();
-    await first.chooseStart('127.0.0.1:1,127.0.0.1:2/app');
-    const info = await apiOf(first).call('app.info', {});
-    const [profile, ...more] = await apiOf(first).call('profiles.list', {});
-    expect(more).toStrictEqual([]);
+    await first.selectStartupTarget('127.0.0.1:1,127.0.0.1:2/app');
+    const info = await connectApi(first).call('app.info', {});
+    const [profile, ...others] = await connectApi(first).call('profiles.list', {});
+    expect(others).toStrictEqual([]);
     expect(profile).toMatchObject({ id: info.startProfileId, connectString: '127.0.0.1:1,127.0.0.1:2/app' });
     await first.close();
     const second = await compose();
-    await second.chooseStart('127.0.0.1:1,127.0.0.1:2/app');
-    expect(await apiOf(second).call('app.info', {})).toMatchObject({ startProfileId: profile?.id });
+    await second.selectStartupTarget('127.0.0.1:1,127.0.0.1:2/app');
+    expect(await connectApi(second).call('app.info', {})).toMatchObject({ startProfileId: profile?.id });
   });
 
   test('opens nothing by default when a saved connection exists', async () => {
     const app = await compose();
-    const api = apiOf(app);
+    const api = connectApi(app);
     await api.call('profiles.save', { ...PROFILE_DEFAULTS, auth: [], id: null, name: 'mine' });
-    await app.chooseStart(null);
+    await app.selectStartupTarget(null);
     expect(await api.call('app.info', {})).toMatchObject({ startProfileId: null });
   });
 
   test('starts with no connection if the first-run local server fails to start', async () => {
     const app = await compose();
-    await app.chooseStart(null);
-    expect(await apiOf(app).call('app.info', {})).toMatchObject({ startProfileId: null });
+    await app.selectStartupTarget(null);
+    expect(await connectApi(app).call('app.info', {})).toMatchObject({ startProfileId: null });
   });
 
   test('locks its data directory until it is closed', async () => {

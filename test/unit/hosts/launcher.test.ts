@@ -6,7 +6,7 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, utimesSync, 
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../../support/process-guard.ts';
+import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 
 const REPOSITORY = fileURLToPath(new URL('../../../', import.meta.url));
 const LAUNCHER_FILES = ['bin/zooscope.js', 'scripts/build-where-stale.mjs'];
@@ -25,7 +25,7 @@ const BUILDER = `
 let root: string;
 
 beforeEach(() => {
-  root = temporaryDirectory();
+  root = createTemporaryDirectory();
   write('package.json', '{"type":"module"}');
   write('electron.vite.config.ts');
   write('src/hosts/x.ts');
@@ -48,7 +48,7 @@ const run = (env: Record<string, string> = {}, cwd = root) =>
     env: { ...process.env, ...env },
     encoding: 'utf8',
   });
-const builds = (): number =>
+const countBuilds = (): number =>
   existsSync(join(root, 'builds.txt')) ? readFileSync(join(root, 'builds.txt'), 'utf8').split('\n').length - 1 : 0;
 const touchLater = (file: string): void => utimesSync(join(root, file), new Date(), new Date(Date.now() + 10_000));
 
@@ -59,23 +59,23 @@ test('the launcher builds a missing app with one line of output, then runs the c
     stdout: 'ran a -b\n',
     stderr: 'zooscope: building the app, which takes a few seconds\n',
   });
-  expect(builds()).toBe(1);
+  expect(countBuilds()).toBe(1);
   expect(run()).toMatchObject({ status: 5, stdout: 'ran a -b\n', stderr: '' });
-  expect(builds()).toBe(1);
+  expect(countBuilds()).toBe(1);
 });
 
 test.each(['src/hosts/x.ts', 'package.json', 'electron.vite.config.ts'])('the launcher rebuilds when %s is newer', (file) => {
   run();
   touchLater(file);
   expect(run().status).toBe(5);
-  expect(builds()).toBe(2);
+  expect(countBuilds()).toBe(2);
 });
 
 test('the launcher rebuilds when a build output is missing', () => {
   run();
   rmSync(join(root, 'out', 'preload', 'preload.cjs'));
   run();
-  expect(builds()).toBe(2);
+  expect(countBuilds()).toBe(2);
 });
 
 test('the launcher shows the builder\'s output when the build fails', () => {
@@ -104,7 +104,7 @@ test('concurrent launches build only once', async () => {
     return once(child, 'exit');
   });
   expect((await Promise.all(children)).map(([code]) => code as unknown)).toStrictEqual([5, 5, 5]);
-  expect(builds()).toBe(1);
+  expect(countBuilds()).toBe(1);
 });
 
 test('the launcher runs an existing build when there are no sources', () => {
@@ -122,8 +122,8 @@ test('the launcher explains a package that has neither build nor sources', () =>
 });
 
 test('the launcher rejects an old Node version with one line', () => {
-  const trick = `Object.defineProperty(process.versions, 'node', { value: '20.18.3' }); await import(${JSON.stringify(join(root, 'bin', 'zooscope.js'))})`;
-  const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', trick], { encoding: 'utf8' });
+  const script = `Object.defineProperty(process.versions, 'node', { value: '20.18.3' }); await import(${JSON.stringify(join(root, 'bin', 'zooscope.js'))})`;
+  const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
   expect(status).toBe(1);
   expect(stderr).toBe('zooscope: this needs Node 20.19 or newer; this is 20.18.3\n');
 });

@@ -2,19 +2,19 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
-import { FORMS } from '../../../src/features/lab/core/script/forms.ts';
-import { MISTAKES_TOLD, parseScript, readLines, scriptText } from '../../../src/features/lab/core/script/parse.ts';
-import { shapeOf } from '../../../src/features/lab/core/script/shape.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
+import { LAB_SCRIPT_GRAMMAR } from '../../../src/features/lab/core/script/forms.ts';
+import { MAX_REPORTED_SCRIPT_ERRORS, parseLabScript, parseLabScriptLeniently, decodeLabScriptFile } from '../../../src/features/lab/core/script/parse.ts';
+import { getScriptEnsembleConfig } from '../../../src/features/lab/core/script/shape.ts';
 import { WALKTHROUGHS } from '../../../src/features/lab/core/walkthroughs/walkthroughs.ts';
-import { quoteWord } from '../../../src/core/model/command-words.ts';
+import { quoteCommandArgument } from '../../../src/core/model/command-words.ts';
 import type { UsageError } from '../../../src/core/model/errors.ts';
-import { causeIn } from '../../../src/app/view/i18n/causes.ts';
+import { translateErrorCause } from '../../../src/app/view/i18n/causes.ts';
 import '../../../src/features/lab/view/messages.ts';
 
 test('the parser ignores case, whitespace, comments and line-ending style', () => {
   expect(
-    parseScript('\ufeff# why\r\n  KILL Leader as old \r\n\r\nslow\told 2 1.5s # late\rclient A; A create -e /x &'),
+    parseLabScript('\ufeff# why\r\n  KILL Leader as old \r\n\r\nslow\told 2 1.5s # late\rclient A; A create -e /x &'),
   ).toMatchObject([
     { line: 2, choice: 'kill', who: ['leader'], name: 'old' },
     { line: 4, who: ['old'], others: ['2'], ms: 1_500 },
@@ -33,13 +33,13 @@ test.each([
   ['client A; expect A never said “working”', 'curly quotes'],
   ['exec echo "a', 'ends within "'],
 ])('the script %j is rejected before it runs', (script, message) => {
-  expect(() => shapeOf(parseScript(script))).toThrow(message);
+  expect(() => getScriptEnsembleConfig(parseLabScript(script))).toThrow(message);
 });
 
-function mistakesOf(script: string): string[] {
+function listErrors(script: string): string[] {
   try {
-    const { steps, mistakes } = readLines(script);
-    shapeOf(steps, mistakes);
+    const { steps, mistakes } = parseLabScriptLeniently(script);
+    getScriptEnsembleConfig(steps, mistakes);
     return [];
   } catch (error) {
     return (error as UsageError).message.split('\n');
@@ -63,26 +63,26 @@ test.each([
   ['cut b as s; heal s', 'nobody is called s; only a server is named by as: write “name server of b as s”'],
   ['name 1 as s; cut server of s', 's is no client and no program'],
   ['expect b does not say x after b for 1s', 'b cannot be its own successor'],
-])('the error for %j suggests a correction', (line, why) => {
-  expect(mistakesOf(`spawn b node\n${line}`)).toEqual([expect.stringContaining(`”: ${why}`)]);
+])('the error for %j suggests a correction', (line, hint) => {
+  expect(listErrors(`spawn b node\n${line}`)).toEqual([expect.stringContaining(`”: ${hint}`)]);
 });
 
 test('all invalid lines are reported together, in both languages, without follow-on errors', () => {
-  const told = mistakesOf(
+  const errors = listErrors(
     'servers 12\nspwan a node\nkil leader as old\nstart old\nkill 13\npause aa\nspawn b "node\nname 1 2 as s\ncut b s\nname a as t\nheal t',
   );
-  expect(told.map((line) => /\d+/.exec(line)?.[0]).join()).toBe('1,2,3,5,6,7,8,10');
-  expect(causeIn('zh-CN', told.slice(4).join('\n')).split('\n')).toEqual(
+  expect(errors.map((line) => /\d+/.exec(line)?.[0]).join()).toBe('1,2,3,5,6,7,8,10');
+  expect(translateErrorCause('zh-CN', errors.slice(4).join('\n')).split('\n')).toEqual(
     Array.from({ length: 4 }, (): unknown => expect.stringMatching(/^第 \d+ 行：“.*”：.*\p{Script=Han}/u)),
   );
-  const many = mistakesOf('kil 1\n'.repeat(100_000));
-  expect([many.length, many.at(-1)]).toEqual([MISTAKES_TOLD + 1, 'there are more mistakes than these 20']);
-  expect(causeIn('zh-CN', many.join('\n'))).not.toMatch(/there/);
+  const many = listErrors('kil 1\n'.repeat(100_000));
+  expect([many.length, many.at(-1)]).toEqual([MAX_REPORTED_SCRIPT_ERRORS + 1, 'there are more mistakes than these 20']);
+  expect(translateErrorCause('zh-CN', many.join('\n'))).not.toMatch(/there/);
 });
 
 test('“server” and “of” can be used as names', () => {
   expect(
-    parseScript('client server; name 1 as of; cut server of as x; spawn p on server of server ./on 1').slice(2),
+    parseLabScript('client server; name 1 as of; cut server of as x; spawn p on server of server ./on 1').slice(2),
   ).toMatchObject([
     { who: ['server'], others: ['of'] },
     { who: ['server of server'], command: ['./on', '1'] },
@@ -91,7 +91,7 @@ test('“server” and “of” can be used as names', () => {
 
 test('every walkthrough script parses without errors', () => {
   for (const { setup, steps } of WALKTHROUGHS)
-    expect(readLines([...setup, ...steps.flatMap(({ script }) => script)].join('\n')).mistakes).toEqual([]);
+    expect(parseLabScriptLeniently([...setup, ...steps.flatMap(({ script }) => script)].join('\n')).mistakes).toEqual([]);
 });
 
 test('walkthroughs have the same answers and server placeholders in both languages', () => {
@@ -103,14 +103,14 @@ test('walkthroughs have the same answers and server placeholders in both languag
 
 test('a stored script still parses, also in UTF-16 with CRLF', () => {
   const text = readFileSync(new URL('../../vectors/stored/f23f796/lost-write.lab', import.meta.url), 'utf8');
-  const steps = parseScript(text);
+  const steps = parseLabScript(text);
   expect(steps.map(({ form }) => form).join(' ')).toBe(
     'tick client client create read set cut set wait process expectLeader heal process expectRole expectNode',
   );
-  expect(parseScript(scriptText(Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le')))).toEqual(steps);
+  expect(parseLabScript(decodeLabScriptFile(Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le')))).toEqual(steps);
 });
 
-const pick = (random: Random, items: readonly string[]): string => items[below(random, items.length)] ?? '';
+const pick = (random: Random, items: readonly string[]): string => items[randomIntBelow(random, items.length)] ?? '';
 const SAMPLES: Readonly<Record<string, string>> = {
   WHO: '1|leader|A|server of A',
   OTHER: '2|follower|Server OF A',
@@ -127,41 +127,41 @@ const SAMPLES: Readonly<Record<string, string>> = {
 };
 
 /** Generates a random line that matches a usage pattern of the grammar. */
-function lineOf(random: Random, usage: string, value: string): string[] {
-  const words = usage.replace(/ \[([^\]]+)\]/g, (_whole, part: string) => pick(random, ['', ` ${part}`])).split(' ');
-  return words.map((word) =>
-    word === 'VALUE' || word === 'TEXT' ? quoteWord(value) : pick(random, (SAMPLES[word] ?? word).split('|')),
+function generateLine(random: Random, usage: string, value: string): string[] {
+  const tokens = usage.replace(/ \[([^\]]+)\]/g, (_whole, part: string) => pick(random, ['', ` ${part}`])).split(' ');
+  return tokens.map((token) =>
+    token === 'VALUE' || token === 'TEXT' ? quoteCommandArgument(value) : pick(random, (SAMPLES[token] ?? token).split('|')),
   );
 }
 
 test('every generated line parses as its grammar form, and quoted text round-trips', () => {
-  const random = seededRandom(1);
-  for (const [form, usage] of Object.entries(FORMS)) {
+  const random = createSeededRandom(1);
+  for (const [form, usage] of Object.entries(LAB_SCRIPT_GRAMMAR)) {
     for (let run = 0; run < 40; run++) {
-      const value = Array.from({ length: 1 + below(random, 4) }, () => pick(random, [...'x &#;"\'\\\n“锁{$'])).join('');
-      const words = lineOf(random, usage, value);
-      const line = words.join(pick(random, [' ', '\t', '\u00a0 ']));
-      expect(parseScript(line, ['A', 'Z']), line).toMatchObject([
-        { form, value: words.includes(quoteWord(value)) ? value : null },
+      const value = Array.from({ length: 1 + randomIntBelow(random, 4) }, () => pick(random, [...'x &#;"\'\\\n“锁{$'])).join('');
+      const tokens = generateLine(random, usage, value);
+      const line = tokens.join(pick(random, [' ', '\t', '\u00a0 ']));
+      expect(parseLabScript(line, ['A', 'Z']), line).toMatchObject([
+        { form, value: tokens.includes(quoteCommandArgument(value)) ? value : null },
       ]);
     }
   }
 });
 
 test('a line with a corrupted token parses as one step, or is rejected with its number and a Chinese reason', () => {
-  const random = seededRandom(2);
+  const random = createSeededRandom(2);
   for (let run = 0; run < 1_000; run++) {
-    const words = lineOf(random, pick(random, Object.values(FORMS)), 'get /x: 1');
-    words.splice(
-      below(random, words.length),
-      below(random, 2),
+    const tokens = generateLine(random, pick(random, Object.values(LAB_SCRIPT_GRAMMAR)), 'get /x: 1');
+    tokens.splice(
+      randomIntBelow(random, tokens.length),
+      randomIntBelow(random, 2),
       pick(random, ['constructor', '"', '-1', '“a”', '5', 'as', '&']),
     );
     let outcome: string;
     try {
-      outcome = `${parseScript(`\n${words.join(' ')}`, ['A', 'Z']).length} step`;
+      outcome = `${parseLabScript(`\n${tokens.join(' ')}`, ['A', 'Z']).length} step`;
     } catch (error) {
-      outcome = causeIn('zh-CN', (error as UsageError).message);
+      outcome = translateErrorCause('zh-CN', (error as UsageError).message);
     }
     expect(outcome).toMatch(/^1 step$|^第 2 行：“.*”：\p{Script=Han}(?!.* (is as|stands in|is a) )/u);
   }
@@ -169,7 +169,7 @@ test('a line with a corrupted token parses as one step, or is rejected with its 
 
 test('a failed step is translated into Chinese, including the state of each server', () => {
   expect(
-    causeIn(
+    translateErrorCause(
       'zh-CN',
       'line 3: “expect leader within 1s”: after 1 s, nobody leads a quorum: server 1 is killed, server 2 has crashed, server 3 looks for a leader',
     ),

@@ -2,13 +2,13 @@
 
 import { expect, test } from 'vitest';
 import {
-  awaitsFirstWrite,
-  behindBy,
-  isCutOff,
-  mendingScript,
-  obstacleOf,
-  reachesQuorum,
-  type Standing,
+  awaitsFirstWriteOfEpoch,
+  countTransactionsBehind,
+  isServerIsolated,
+  buildLabRepairScript,
+  findQuorumObstacle,
+  canReachQuorum,
+  type LabClusterState,
 } from '../../../src/features/lab/core/standing.ts';
 
 const servers = [
@@ -17,20 +17,20 @@ const servers = [
   { id: 3, observer: false, role: 'leader', epoch: 2, zxid: 0x2_0000_0005n },
   { id: 4, observer: true, role: 'observer', epoch: 2, zxid: 0x2_0000_0006n },
 ].map((server) => ({ ...server, state: 'running' }));
-const cut = (...ends: [string, string][]): Standing => ({
+const withCutLinks = (...ends: [string, string][]): LabClusterState => ({
   servers,
   lines: ends.map(([a, b]) => ({ a, b, cut: true })),
 });
 
 test('observers and clients do not count towards a leader\'s quorum', () => {
-  const half = cut(['1', '3'], ['A', '3']);
-  const alone = cut(['1', '3'], ['3', '2']);
-  expect([reachesQuorum(half, 3), isCutOff(half, 3)]).toEqual([true, false]);
-  expect([reachesQuorum(alone, 3), isCutOff(alone, 3), isCutOff(alone, 1)]).toEqual([false, true, false]);
+  const oneLinkCut = withCutLinks(['1', '3'], ['A', '3']);
+  const isolated = withCutLinks(['1', '3'], ['3', '2']);
+  expect([canReachQuorum(oneLinkCut, 3), isServerIsolated(oneLinkCut, 3)]).toEqual([true, false]);
+  expect([canReachQuorum(isolated, 3), isServerIsolated(isolated, 3), isServerIsolated(isolated, 1)]).toEqual([false, true, false]);
 });
 
 test('a server\'s lag is counted only within the leader’s epoch', () => {
-  expect(servers.map((server) => behindBy(cut(), server))).toEqual([3, 0, 0, 0]);
+  expect(servers.map((server) => countTransactionsBehind(withCutLinks(), server))).toEqual([3, 0, 0, 0]);
 });
 
 test('a server that serves an epoch without writes is not considered behind', () => {
@@ -38,14 +38,14 @@ test('a server that serves an epoch without writes is not considered behind', ()
     lines: [],
     servers: servers.map((server) => (server.id === 3 ? { ...server, zxid: 0x2_0000_0000n } : server)),
   };
-  expect([fresh, cut()].map((standing) => awaitsFirstWrite(standing, servers[1]!))).toEqual([true, false]);
+  expect([fresh, withCutLinks()].map((state) => awaitsFirstWriteOfEpoch(state, servers[1]!))).toEqual([true, false]);
 });
 
 test('the obstacle to a quorum is identified, and the repair script removes it', () => {
-  const without = (...ids: number[]): Standing => ({
-    ...cut(['1', '2']),
+  const withKilledServers = (...ids: number[]): LabClusterState => ({
+    ...withCutLinks(['1', '2']),
     servers: servers.map((server) => (ids.includes(server.id) ? { ...server, state: 'killed' } : server)),
   });
-  expect([without(), without(3), without(2, 3)].map(obstacleOf)).toEqual([null, 'unreached', 'tooFew']);
-  expect([cut(), without(3)].map(mendingScript)).toEqual(['', 'heal\nstart 3']);
+  expect([withKilledServers(), withKilledServers(3), withKilledServers(2, 3)].map(findQuorumObstacle)).toEqual([null, 'unreached', 'tooFew']);
+  expect([withCutLinks(), withKilledServers(3)].map(buildLabRepairScript)).toEqual(['', 'heal\nstart 3']);
 });

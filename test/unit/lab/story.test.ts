@@ -1,32 +1,32 @@
 /** Tests the part of a run's timeline that is printed after a failure. */
 
 import { expect, test } from 'vitest';
-import { lastOf, storyOf } from '../../../src/features/lab/cli/story.ts';
-import type { OutsideEvent } from '../../../src/core/model/server-events.ts';
+import { selectFailureTimeline, buildLabTimeline } from '../../../src/features/lab/cli/story.ts';
+import type { LabObservedEvent } from '../../../src/core/model/server-events.ts';
 
-const action = (verb: string): OutsideEvent => ({ kind: 'action', verb, parties: ['1'] });
-const said = (client: string, text: string): OutsideEvent => ({ kind: 'said', client, text });
-const times = (length: number, each: (n: number) => OutsideEvent[]): OutsideEvent[] =>
+const action = (verb: string): LabObservedEvent => ({ kind: 'action', verb, parties: ['1'] });
+const clientOutput = (client: string, text: string): LabObservedEvent => ({ kind: 'said', client, text });
+const repeatEvents = (length: number, each: (n: number) => LabObservedEvent[]): LabObservedEvent[] =>
   Array.from({ length }, (_, at) => each(at + 1)).flat();
-const unlike = (length: number): OutsideEvent[] => times(length, (n) => [said('a', n % 2 === 0 ? 'tock' : 'tick')]);
-const told = (events: readonly OutsideEvent[]): string[] =>
-  lastOf(
-    storyOf(
+const alternatingOutput = (length: number): LabObservedEvent[] => repeatEvents(length, (n) => [clientOutput('a', n % 2 === 0 ? 'tock' : 'tick')]);
+const formatFailureTimeline = (events: readonly LabObservedEvent[]): string[] =>
+  selectFailureTimeline(
+    buildLabTimeline(
       events.map((event, at) => ({ ...event, at, seq: at, server: 0 })),
       {},
     ),
   ).map(({ text }) => text);
 
 test('similar lines are collapsed, but overlapping output of two programs stays visible', () => {
-  const both = times(3, (n) => [said('a', `working ${n}`), said('b', `working ${n + 9}`)]);
+  const both = repeatEvents(3, (n) => [clientOutput('a', `working ${n}`), clientOutput('b', `working ${n + 9}`)]);
   expect(
-    told([
-      said('b', 'working 8'),
+    formatFailureTimeline([
+      clientOutput('b', 'working 8'),
       action('kill'),
-      said('b', 'working 9'),
+      clientOutput('b', 'working 9'),
       ...both,
-      said('b', 'lost'),
-      ...times(500, (n) => [said('a', `working ${n + 3}`)]),
+      clientOutput('b', 'lost'),
+      ...repeatEvents(500, (n) => [clientOutput('a', `working ${n + 3}`)]),
     ]),
   ).toEqual([
     'b: working 8',
@@ -40,14 +40,14 @@ test('similar lines are collapsed, but overlapping output of two programs stays 
 });
 
 test('the failure timeline starts at the last fault before any repair, and has a bounded length', () => {
-  const lines = told([
+  const lines = formatFailureTimeline([
     action('pause'),
-    ...unlike(50),
+    ...alternatingOutput(50),
     action('kill'),
-    ...unlike(500),
+    ...alternatingOutput(500),
     action('start'),
-    ...unlike(500),
-    said('a', 'end'),
+    ...alternatingOutput(500),
+    clientOutput('a', 'end'),
   ]);
   expect([lines.length, lines[0], lines[60], lines.at(-1)]).toEqual([
     101,
@@ -55,5 +55,5 @@ test('the failure timeline starts at the last fault before any repair, and has a
     '… 903 lines are left out …',
     'a: end',
   ]);
-  expect(told(unlike(500))).toHaveLength(40);
+  expect(formatFailureTimeline(alternatingOutput(500))).toHaveLength(40);
 });

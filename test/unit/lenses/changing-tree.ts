@@ -1,16 +1,16 @@
 /** Reads a tree that changes during the read, because a lens never gets an atomic view. */
 
-import { BUILT_IN } from '../../../src/features/lenses/core/built-in.ts';
-import { BOUNDS, Reader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
-import { readProduct } from '../../../src/features/lenses/core/read.ts';
+import { BUILT_IN_LENSES } from '../../../src/features/lenses/core/built-in.ts';
+import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
+import { readLensReport } from '../../../src/features/lenses/core/read.ts';
 import { listProblems } from '../../support/products/problems.ts';
-import { sourceOf, type Scene } from '../../support/products/scene.ts';
-import { ROOTS, type LensId } from '../../support/products/trees.ts';
+import { createFixtureLensSource, type TreeFixture } from '../../support/products/scene.ts';
+import { PRODUCT_ROOTS, type LensId } from '../../support/products/trees.ts';
 
 /** Returns the warnings and errors from all reads in which `before` changes to `after` between any two requests. */
-export async function listProblemsDuringChange(id: LensId, before: Scene, after: Scene): Promise<string[]> {
-  const lens = BUILT_IN.find((each) => each.id === id)!;
-  const sources = [sourceOf(before), sourceOf(after)] as const;
+export async function listProblemsDuringChange(id: LensId, before: TreeFixture, after: TreeFixture): Promise<string[]> {
+  const lens = BUILT_IN_LENSES.find((each) => each.id === id)!;
+  const sources = [createFixtureLensSource(before), createFixtureLensSource(after)] as const;
   const problems = new Set<string>();
   for (let changeAt = 0, requests = 1; changeAt < requests; changeAt++) {
     requests = 0;
@@ -18,10 +18,10 @@ export async function listProblemsDuringChange(id: LensId, before: Scene, after:
     const source: LensSource = {
       ...sources[0],
       stat: (path) => next().stat(path),
-      names: (path) => next().names(path),
+      listChildren: (path) => next().listChildren(path),
       read: (path) => next().read(path),
     };
-    for (const code of listProblems(await readProduct(new Reader(source, BOUNDS.first), lens, ROOTS[id])))
+    for (const code of listProblems(await readLensReport(new LensReader(source, LENS_READ_BUDGETS.first), lens, PRODUCT_ROOTS[id])))
       problems.add(code);
   }
   return [...problems].sort();

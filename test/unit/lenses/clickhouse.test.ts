@@ -1,40 +1,40 @@
 /** Tests the ClickHouse lens on trees that ClickHouse wrote, and on variations of them. */
 
 import { describe, expect, it } from 'vitest';
-import { ephemeral, many, node, NOW_MS, recorded, without, type Scene } from '../../support/products/scene.ts';
-import { seen } from './support.ts';
+import { ephemeralZnode, createSequentialZnodes, persistentZnode, FIXTURE_NOW_MS, loadRecording, omitSubtrees, type TreeFixture } from '../../support/products/scene.ts';
+import { readReportSummary } from './support.ts';
 
 const TABLES = '/clickhouse/tables/01';
 const EVENTS = `${TABLES}/events`;
 const CH2 = `${EVENTS}/replicas/ch2`;
 const HOUR_MS = 3_600_000;
-const HEALTHY = recorded('clickhouse-healthy').scene;
-const BROKEN = recorded('clickhouse-broken').scene;
+const HEALTHY = loadRecording('clickhouse-healthy').scene;
+const BROKEN = loadRecording('clickhouse-broken').scene;
 
-const read = (...scenes: Scene[]) => seen('clickhouse', Object.assign({}, ...scenes) as Scene);
-const entry = (action: string, ageMs: number) => node(`format version: 4\nblock_id: \n${action}\n`, { ageMs });
-const longActive = { [`${CH2}/is_active`]: node('', { session: 1n, ageMs: HOUR_MS }) };
+const read = (...trees: TreeFixture[]) => readReportSummary('clickhouse', Object.assign({}, ...trees) as TreeFixture);
+const entry = (action: string, ageMs: number) => persistentZnode(`format version: 4\nblock_id: \n${action}\n`, { ageMs });
+const longActive = { [`${CH2}/is_active`]: persistentZnode('', { session: 1n, ageMs: HOUR_MS }) };
 
-it.each(['healthy', 'queued', 'broken'])('agrees with system.replicas in the state "%s"', async (stage) => {
-  const { scene, says } = recorded(`clickhouse-${stage}`);
+it.each(['healthy', 'queued', 'broken'])('agrees with system.replicas in the state "%s"', async (scenario) => {
+  const { scene, says } = loadRecording(`clickhouse-${scenario}`);
   const rows = (await read(scene)).rows('replicas');
   expect(says.length).toBeGreaterThan(1);
-  for (const said of says) {
-    const ofTable = rows.filter(({ table }) => table === `default.${said['table']}`);
+  for (const expected of says) {
+    const ofTable = rows.filter(({ table }) => table === `default.${expected['table']}`);
     const active = ofTable.filter(({ state }) => state === 'active' || state === 'behind');
-    expect([ofTable.length, active.length]).toEqual([said['total_replicas'], said['active_replicas']]);
-    expect(ofTable.find(({ replica }) => replica === said['replica_name'])).toMatchObject({
-      queued: said['queue_size'],
+    expect([ofTable.length, active.length]).toEqual([expected['total_replicas'], expected['active_replicas']]);
+    expect(ofTable.find(({ replica }) => replica === expected['replica_name'])).toMatchObject({
+      queued: expected['queue_size'],
       toCopy: 0,
     });
   }
 });
 
 describe('an inactive replica', () => {
-  const stopped = without(HEALTHY, `${CH2}/is_active`);
+  const stopped = omitSubtrees(HEALTHY, `${CH2}/is_active`);
   const missed = (ageMs: number) => ({
     [`${EVENTS}/log/log-0000000002`]: entry('get\nall_2_2_0', ageMs),
-    [`${EVENTS}/replicas/ch1/log_pointer`]: node('3'),
+    [`${EVENTS}/replicas/ch1/log_pointer`]: persistentZnode('3'),
   });
 
   it('is a note until it has missed a write for 5 minutes', async () => {
@@ -45,7 +45,7 @@ describe('an inactive replica', () => {
   });
 
   it('is dropped on an active replica, by the name that the table has there', async () => {
-    const renamed = { [`${EVENTS}/replicas/ch1/host`]: node('host: ch1\ndatabase: shop\ntable: all events\n') };
+    const renamed = { [`${EVENTS}/replicas/ch1/host`]: persistentZnode('host: ch1\ndatabase: shop\ntable: all events\n') };
     expect((await read(stopped, missed(HOUR_MS), renamed)).findings[0]?.steps).toMatchObject([
       { command: 'SYSTEM RESTART REPLICA default.events', destructive: false },
       { command: "SYSTEM DROP REPLICA 'ch2' FROM TABLE shop.`all events`", destructive: true },
@@ -53,7 +53,7 @@ describe('an inactive replica', () => {
   });
 
   it('is an outage if it is the last replica, and dropping it is then never suggested', async () => {
-    const { findings, says } = await read(without(BROKEN, `${TABLES}/visits/replicas/ch1/is_active`));
+    const { findings, says } = await read(omitSubtrees(BROKEN, `${TABLES}/visits/replicas/ch1/is_active`));
     expect(findings.find(({ code }) => code === 'abandoned')).toMatchObject({
       tone: 'wrong',
       paths: [`${TABLES}/drafts`, `${TABLES}/visits`],
@@ -64,27 +64,27 @@ describe('an inactive replica', () => {
 });
 
 it('does not mistake a new replica, which ClickHouse marks as lost, for a stale one', async () => {
-  const marked = { [`${CH2}/is_lost`]: node('1'), [`${CH2}/log_pointer`]: node('') };
+  const marked = { [`${CH2}/is_lost`]: persistentZnode('1'), [`${CH2}/log_pointer`]: persistentZnode('') };
   expect((await read(HEALTHY, marked)).codes).toEqual(['cloning']);
-  const created = { [CH2]: node('', { ageMs: 500 }), [`${CH2}/host`]: node('') };
-  expect((await read(without(HEALTHY, `${CH2}/is_active`), marked, created)).codes).toEqual(['cloning']);
+  const created = { [CH2]: persistentZnode('', { ageMs: 500 }), [`${CH2}/host`]: persistentZnode('') };
+  expect((await read(omitSubtrees(HEALTHY, `${CH2}/is_active`), marked, created)).codes).toEqual(['cloning']);
 });
 
 describe('a queue', () => {
   const merging = { ...longActive, [`${CH2}/queue/queue-0000000007`]: entry('merge\na\nb\ninto\nc', HOUR_MS) };
 
   it('is only a note while it is long but recent', async () => {
-    expect((await read(HEALTHY, longActive, many(`${CH2}/queue/queue-`, 150))).codes).toEqual(['catchingUp']);
+    expect((await read(HEALTHY, longActive, createSequentialZnodes(`${CH2}/queue/queue-`, 150))).codes).toEqual(['catchingUp']);
   });
 
   it('may hold a merge for hours, but not an insert behind that merge', async () => {
     expect((await read(HEALTHY, merging)).codes).toEqual([]);
-    const waiting = { [`${CH2}/min_unprocessed_insert_time`]: node('1799990000', { ageMs: HOUR_MS }) };
+    const waiting = { [`${CH2}/min_unprocessed_insert_time`]: persistentZnode('1799990000', { ageMs: HOUR_MS }) };
     expect((await read(HEALTHY, merging, waiting)).codes).toEqual(['behind']);
   });
 
   it('is described by its oldest entry', async () => {
-    expect((await read(recorded('clickhouse-queued').scene)).says['behind']).toContain(
+    expect((await read(loadRecording('clickhouse-queued').scene)).says['behind']).toContain(
       '“get all_2_2_0”, has been waiting for 5 min',
     );
   });
@@ -92,7 +92,7 @@ describe('a queue', () => {
 
 describe('missing metadata (ClickHouse/ClickHouse#7972)', () => {
   it('is restored by two destructive steps', async () => {
-    const { findings } = await read(without(HEALTHY, `${TABLES}/drafts/metadata`));
+    const { findings } = await read(omitSubtrees(HEALTHY, `${TABLES}/drafts/metadata`));
     expect(findings).toMatchObject([{ code: 'metadataMissing', confidence: 'confirmed' }]);
     expect(findings[0]?.steps).toMatchObject([
       {
@@ -104,28 +104,28 @@ describe('missing metadata (ClickHouse/ClickHouse#7972)', () => {
   });
 
   it('has no steps while the replica may be in the middle of a drop', async () => {
-    const { findings } = await read(without(HEALTHY, `${CH2}/is_active`, `${CH2}/host`), {
-      [`${CH2}/is_lost`]: node('1'),
+    const { findings } = await read(omitSubtrees(HEALTHY, `${CH2}/is_active`, `${CH2}/host`), {
+      [`${CH2}/is_lost`]: persistentZnode('1'),
     });
     expect(findings).toMatchObject([{ code: 'metadataMissing', confidence: 'inferred', steps: [] }]);
   });
 
   it('is not reported for a table that is being dropped', async () => {
-    const dropping = { [`${EVENTS}/dropped/lock`]: ephemeral() };
-    expect((await read(without(HEALTHY, `${EVENTS}/replicas`), dropping)).codes).toEqual([]);
+    const dropping = { [`${EVENTS}/dropped/lock`]: ephemeralZnode() };
+    expect((await read(omitSubtrees(HEALTHY, `${EVENTS}/replicas`), dropping)).codes).toEqual([]);
   });
 
   it('is mentioned as a possible cause if there is no table at all', async () => {
-    expect((await read(without(HEALTHY, '/clickhouse/tables'))).says['noTables']).toContain('SYSTEM RESTORE REPLICA');
+    expect((await read(omitSubtrees(HEALTHY, '/clickhouse/tables'))).says['noTables']).toContain('SYSTEM RESTORE REPLICA');
   });
 });
 
 it('measures a log that is too long to list without its cversion (ClickHouse/ClickHouse#56505)', async () => {
-  const { says, rows, whole } = await read(BROKEN, many(`${EVENTS}/log/log-`, 21_000), {
+  const { says, rows, whole } = await read(BROKEN, createSequentialZnodes(`${EVENTS}/log/log-`, 21_000), {
     // ClickHouse Keeper also counts writes to the children.
-    [`${EVENTS}/log`]: node('', { cversion: 90_000 }),
-    [`${EVENTS}/replicas/ch1/log_pointer`]: node('21000'),
-    [`${CH2}/log_pointer`]: node('6'),
+    [`${EVENTS}/log`]: persistentZnode('', { cversion: 90_000 }),
+    [`${EVENTS}/replicas/ch1/log_pointer`]: persistentZnode('21000'),
+    [`${CH2}/log_pointer`]: persistentZnode('6'),
   });
   expect(says['longLog']).toMatch(/has 21,000 entries.*furthest behind, ch2/);
   const replicas = rows('replicas').filter(({ table }) => table === 'default.events');
@@ -138,8 +138,8 @@ it('measures a log that is too long to list without its cversion (ClickHouse/Cli
 it('shows what accounts for the znodes (ClickHouse/ClickHouse#54968)', async () => {
   const { says, answers } = await read(
     HEALTHY,
-    many(`${EVENTS}/replicas/ch1/parts/all_`, 10_000),
-    many(`${EVENTS}/block_numbers/`, 1_100),
+    createSequentialZnodes(`${EVENTS}/replicas/ch1/parts/all_`, 10_000),
+    createSequentialZnodes(`${EVENTS}/block_numbers/`, 1_100),
   );
   expect(says['manyPartitions']).toMatch(/has had 1,101 partitions.*by month/);
   expect(says['manyParts']).toContain('default.events (ch1) has 10,002 parts');
@@ -147,7 +147,7 @@ it('shows what accounts for the znodes (ClickHouse/ClickHouse#54968)', async () 
 });
 
 it('reports a mutation that is unfinished after a day, without advising to kill it', async () => {
-  const { findings } = await seen('clickhouse', BROKEN, { atMs: NOW_MS + 48 * HOUR_MS });
+  const { findings } = await readReportSummary('clickhouse', BROKEN, { atMs: FIXTURE_NOW_MS + 48 * HOUR_MS });
   expect(findings.find(({ code }) => code === 'oldMutation')).toMatchObject({
     confidence: 'inferred',
     text: expect.stringContaining('waiting for ch2'),
@@ -157,7 +157,7 @@ it('reports a mutation that is unfinished after a day, without advising to kill 
 
 it('reports a failed ON CLUSTER query only if it succeeded on another host', async () => {
   const [first = '', second = ''] = Object.keys(HEALTHY).filter((path) => path.includes('/finished/'));
-  const failed = { [first]: node('57\nTable exists') };
+  const failed = { [first]: persistentZnode('57\nTable exists') };
   expect((await read(HEALTHY, failed)).says['ddlFailed']).toMatch(/failed on 127\.0\.0\.1:\d+ \(57\)/);
-  expect((await read(without(HEALTHY, second), failed)).codes).not.toContain('ddlFailed');
+  expect((await read(omitSubtrees(HEALTHY, second), failed)).codes).not.toContain('ddlFailed');
 });

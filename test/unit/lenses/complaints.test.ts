@@ -1,8 +1,8 @@
 /** Reproduces problems from public GitHub issues, identified by repository and number, and some related problems. */
 
 import { describe, expect, test } from 'vitest';
-import { BROKEN, members, quota, WELL } from '../../support/products/trees.ts';
-import { seen } from './support.ts';
+import { BROKEN_TREES, createEnsembleConfigTree, createQuotaTree, HEALTHY_TREES } from '../../support/products/trees.ts';
+import { readReportSummary } from './support.ts';
 
 describe('the /zookeeper lens', () => {
   test.each([
@@ -10,12 +10,12 @@ describe('the /zookeeper lens', () => {
     ['apache/zookeeper 938: a quota outlives its node', 'orphanQuota', /left on \/old.*delquota \/old/],
     ['bitnami/bitnami-docker-zookeeper 34: no quorum with 0.0.0.0', 'anyAddress', /^Server 1 has a wildcard/],
     ['pravega/zookeeper-operator 66: a member stays observer', 'noSpare', /Voters: 2 of 3/],
-  ])('reports the problem of %s', async (_name, code, words) => expect((await seen('zookeeper', BROKEN.zookeeper)).says[code]).toMatch(words));
+  ])('reports the problem of %s', async (_name, code, pattern) => expect((await readReportSummary('zookeeper', BROKEN_TREES.zookeeper)).says[code]).toMatch(pattern));
   test.each([
-    [quota('/app', 'count=1,bytes=-1=;byteHardLimit=-1;countHardLimit=10', 'count=10,bytes=0'), ['hardLimit']],
-    [quota('/app', 'count=-1,bytes=100', 'count=1,bytes=81'), ['nearLimit']],
-    [members('a participant', 'b participant', 'c participant', 'd participant'), ['evenVoters']],
+    [createQuotaTree('/app', 'count=1,bytes=-1=;byteHardLimit=-1;countHardLimit=10', 'count=10,bytes=0'), ['hardLimit']],
+    [createQuotaTree('/app', 'count=-1,bytes=100', 'count=1,bytes=81'), ['nearLimit']],
+    [createEnsembleConfigTree('a participant', 'b participant', 'c participant', 'd participant'), ['evenVoters']],
   ])('reports related problem %#', async (change, codes) =>
-    expect((await seen('zookeeper', { ...WELL.zookeeper, ...change })).codes).toEqual(codes),
+    expect((await readReportSummary('zookeeper', { ...HEALTHY_TREES.zookeeper, ...change })).codes).toEqual(codes),
   );
 });

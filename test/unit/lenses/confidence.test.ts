@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Lens } from '../../../src/features/lenses/core/kit/lens.ts';
-import { BOUNDS, Reader } from '../../../src/features/lenses/core/kit/reader.ts';
-import { findingsBy, type FindingTexts } from '../../../src/features/lenses/core/kit/report.ts';
-import { readProduct } from '../../../src/features/lenses/core/read.ts';
+import { LENS_READ_BUDGETS, LensReader } from '../../../src/features/lenses/core/kit/reader.ts';
+import { createLensFindingFactory, type LensFindingTexts } from '../../../src/features/lenses/core/kit/report.ts';
+import { readLensReport } from '../../../src/features/lenses/core/read.ts';
 import type { Confidence } from '../../../src/core/model/confidence.ts';
-import { node, sourceOf } from '../../support/products/scene.ts';
+import { persistentZnode, createFixtureLensSource } from '../../support/products/scene.ts';
 
-const TEXTS: FindingTexts = {
+const TEXTS: LensFindingTexts = {
   tone: 'wrong',
   title: ['A replica is broken', '副本已损坏'],
   text: ['It serves nothing.', '它不提供服务。'],
@@ -15,7 +15,7 @@ const TEXTS: FindingTexts = {
     ['Erase it.', '清空它。', 'erase {name}', 'destructive'],
   ],
 };
-const finding = findingsBy({ verified: { ...TEXTS, confidence: 'confirmed' }, unverified: TEXTS });
+const finding = createLensFindingFactory({ verified: { ...TEXTS, confidence: 'confirmed' }, unverified: TEXTS });
 const subject = (confidence?: Confidence) => ({ name: 'r1', path: '/p/r1', confidence });
 
 describe('a lens finding', () => {
@@ -41,14 +41,14 @@ describe('a lens finding', () => {
     const lens: Lens = {
       id: 'sample',
       name: 'Sample',
-      usual: [],
-      telltales: [],
+      defaultPaths: [],
+      markerNames: [],
       nodes: [],
       recognise: () => Promise.resolve({ certain: false, brief: '' }),
       read: () =>
         Promise.resolve({ headline: null, findings: finding('verified', [subject()]), answers: [], tables: [] }),
     };
-    const report = await readProduct(new Reader(sourceOf({ '/p/r1': node() }), BOUNDS.first), lens, '/p');
+    const report = await readLensReport(new LensReader(createFixtureLensSource({ '/p/r1': persistentZnode() }), LENS_READ_BUDGETS.first), lens, '/p');
     expect(report?.findings[0]).toMatchObject({ confidence: 'inferred', steps: [{ destructive: false }] });
   });
 });

@@ -1,16 +1,16 @@
 /** Tests the Dubbo lens on constructed trees. The service discovery tests replay the recorded ones. */
 
 import { describe, expect, test } from 'vitest';
-import { dubbo } from '../../../src/features/lenses/core/dubbo/lens.ts';
-import { BOUNDS, Reader } from '../../../src/features/lenses/core/kit/reader.ts';
-import { readProduct } from '../../../src/features/lenses/core/read.ts';
-import { ephemeral, node, recorded, sourceOf, without, type Scene } from '../../support/products/scene.ts';
-import { BROKEN, dubboUrl, WELL } from '../../support/products/trees.ts';
-import { seen } from './support.ts';
+import { dubboLens } from '../../../src/features/lenses/core/dubbo/lens.ts';
+import { LENS_READ_BUDGETS, LensReader } from '../../../src/features/lenses/core/kit/reader.ts';
+import { readLensReport } from '../../../src/features/lenses/core/read.ts';
+import { ephemeralZnode, persistentZnode, loadRecording, createFixtureLensSource, omitSubtrees, type TreeFixture } from '../../support/products/scene.ts';
+import { BROKEN_TREES, buildDubboUrlPath, HEALTHY_TREES } from '../../support/products/trees.ts';
+import { readReportSummary } from './support.ts';
 
-const listFindings = async (scene: Scene): Promise<string[]> =>
-  (await seen('dubbo', scene)).findings.map(({ code, confidence }) => `${code} ${confidence}`);
-const readGroup = (scene: Scene) => readProduct(new Reader(sourceOf(scene), BOUNDS.first), dubbo, '/shop');
+const listFindings = async (tree: TreeFixture): Promise<string[]> =>
+  (await readReportSummary('dubbo', tree)).findings.map(({ code, confidence }) => `${code} ${confidence}`);
+const readGroup = (tree: TreeFixture) => readLensReport(new LensReader(createFixtureLensSource(tree), LENS_READ_BUDGETS.first), dubboLens, '/shop');
 
 test.each([
   [
@@ -29,7 +29,7 @@ test.each([
     'mismatch',
     /Requested by mobile: version 2\.0\.0\. Offered: version 1\.0\.0 over dubbo/,
   ],
-])('the Dubbo lens reports the problem: %s', async (_name, code, text) => expect((await seen('dubbo', BROKEN.dubbo)).says[code]).toMatch(text));
+])('the Dubbo lens reports the problem: %s', async (_name, code, text) => expect((await readReportSummary('dubbo', BROKEN_TREES.dubbo)).says[code]).toMatch(text));
 
 test.each([
   ['configurators', '10.0.3.17:20880', 'disabled=true&version=1.0.0', ['noProvider', 'disabled']],
@@ -41,32 +41,32 @@ test.each([
   ['consumers', '10.0.3.9', 'version=1.0.0&protocol=tri', ['mismatch']],
   ['providers', '172.17.0.2:20880', 'version=1.0.0', ['localAddress']],
 ])('a URL in %s for %s with %s gives %j', async (folder, address, query, codes) => {
-  const scene = { ...WELL.dubbo, [dubboUrl('OrderService', folder, address, query)]: ephemeral() };
-  expect((await seen('dubbo', scene)).codes).toEqual(codes);
+  const tree = { ...HEALTHY_TREES.dubbo, [buildDubboUrlPath('OrderService', folder, address, query)]: ephemeralZnode() };
+  expect((await readReportSummary('dubbo', tree)).codes).toEqual(codes);
 });
 
 describe('application-level registration', () => {
   test('an application without instances provides nothing', async () => {
-    expect((await seen('dubbo', without(WELL.dubbo, '/services'))).says['noProvider']).toContain('CartService');
+    expect((await readReportSummary('dubbo', omitSubtrees(HEALTHY_TREES.dubbo, '/services'))).says['noProvider']).toContain('CartService');
   });
 
   test('a Dubbo 2 consumer does not see instances', async () => {
-    const consumer = dubboUrl('CartService', 'consumers', '10.0.3.9', 'release=2.7.23');
-    expect(await listFindings({ ...WELL.dubbo, [consumer]: ephemeral() })).toEqual(['interfaceOnly confirmed']);
+    const consumer = buildDubboUrlPath('CartService', 'consumers', '10.0.3.9', 'release=2.7.23');
+    expect(await listFindings({ ...HEALTHY_TREES.dubbo, [consumer]: ephemeralZnode() })).toEqual(['interfaceOnly confirmed']);
   });
 
   test('provided-by replaces the mapping', async () => {
-    const consumer = dubboUrl('CartService', 'consumers', '10.0.3.9', 'provided-by=carts');
-    const scene = without(WELL.dubbo, '/dubbo/mapping', '/dubbo/com.shop.CartService');
-    expect(await listFindings({ ...scene, [consumer]: ephemeral() })).toEqual([]);
+    const consumer = buildDubboUrlPath('CartService', 'consumers', '10.0.3.9', 'provided-by=carts');
+    const tree = omitSubtrees(HEALTHY_TREES.dubbo, '/dubbo/mapping', '/dubbo/com.shop.CartService');
+    expect(await listFindings({ ...tree, [consumer]: ephemeralZnode() })).toEqual([]);
   });
 
   test('a missing provider is only inferred if the mappings may be in another metadata center', async () => {
-    expect(await listFindings(without(WELL.dubbo, '/dubbo/mapping'))).toEqual(['noProvider inferred']);
+    expect(await listFindings(omitSubtrees(HEALTHY_TREES.dubbo, '/dubbo/mapping'))).toEqual(['noProvider inferred']);
   });
 
   test('a mapping alone does not count as a provider', async () => {
-    const report = await seen('dubbo', recorded('dubbo-unexported-local').scene);
+    const report = await readReportSummary('dubbo', loadRecording('dubbo-unexported-local').scene);
     expect(report.headline).toBe('1 interface has a provider, 1 interface has a running application');
     expect(report.findings).toMatchObject([{ code: 'unverified', tone: 'note', confidence: 'unknown' }]);
     expect(report.answers[1]?.answer).toBe('not known');
@@ -74,7 +74,7 @@ describe('application-level registration', () => {
 
   test('a registry group is recognised by its instances, which are not counted as interfaces', async () => {
     const report = await readGroup(
-      without(recorded('dubbo-group-instance-healthy').scene, '/shop/com.shop.OrderService'),
+      omitSubtrees(loadRecording('dubbo-group-instance-healthy').scene, '/shop/com.shop.OrderService'),
     );
     expect(report?.product).toMatchObject({ certain: true, brief: { en: '1 interface' } });
     expect(report?.tables.map(({ key, rows }) => `${key} ${rows.length}`)).toEqual(
@@ -83,7 +83,7 @@ describe('application-level registration', () => {
   });
 
   test('a registry group ignores an application of the same name in /services', async () => {
-    const scene = { ...recorded('dubbo-group-instance-stopped').scene, '/services/orders/other:20880': node() };
-    expect((await readGroup(scene))?.findings).toMatchObject([{ code: 'noProvider' }]);
+    const tree = { ...loadRecording('dubbo-group-instance-stopped').scene, '/services/orders/other:20880': persistentZnode() };
+    expect((await readGroup(tree))?.findings).toMatchObject([{ code: 'noProvider' }]);
   });
 });

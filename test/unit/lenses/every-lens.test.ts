@@ -3,28 +3,28 @@
 import { execFileSync } from 'node:child_process';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
 import { lensCommands, type LensReport } from '../../../src/features/lenses/contract.ts';
-import { reportJson, reportText, wholeTable } from '../../../src/features/lenses/cli/lens-text.ts';
+import { toLensReportJson, formatLensReport, formatFullLensTable } from '../../../src/features/lenses/cli/lens-text.ts';
 import { jsonLine } from '../../../src/app/cli/json.ts';
-import { BUILT_IN } from '../../../src/features/lenses/core/built-in.ts';
+import { BUILT_IN_LENSES } from '../../../src/features/lenses/core/built-in.ts';
 import { explainNode } from '../../../src/features/lenses/core/explain.ts';
-import { findAbove, findBelow, findUsual } from '../../../src/features/lenses/core/find.ts';
-import { commandOf } from '../../../src/features/lenses/core/kit/phrases.ts';
-import { BOUNDS, Reader } from '../../../src/features/lenses/core/kit/reader.ts';
-import { pathLineage } from '../../../src/core/model/zpath.ts';
-import { HIDDEN, pathWithoutSecrets } from '../../../src/core/values/secrets.ts';
-import { many, node, sourceOf, under, without, type Scene } from '../../support/products/scene.ts';
-import { BROKEN, LOOK_ALIKES, ROOTS, topic, WELL, type LensId } from '../../support/products/trees.ts';
-import { reportOf, seen } from './support.ts';
+import { findEnclosingProducts, findProductsBelow, findProductsAtDefaultPaths } from '../../../src/features/lenses/core/find.ts';
+import { renderCommandTemplate } from '../../../src/features/lenses/core/kit/phrases.ts';
+import { LENS_READ_BUDGETS, LensReader } from '../../../src/features/lenses/core/kit/reader.ts';
+import { listPathsFromRoot } from '../../../src/core/model/zpath.ts';
+import { SECRET_MASK, maskSecretsInPath } from '../../../src/core/values/secrets.ts';
+import { createSequentialZnodes, persistentZnode, createFixtureLensSource, prefixPaths, omitSubtrees, type TreeFixture } from '../../support/products/scene.ts';
+import { BROKEN_TREES, LOOKALIKE_TREE, PRODUCT_ROOTS, createKafkaTopicTree, HEALTHY_TREES, type LensId } from '../../support/products/trees.ts';
+import { readFixtureReport, readReportSummary } from './support.ts';
 
-const IDS = BUILT_IN.map(({ id }) => id as LensId);
-const readerOf = (scene: Scene): Reader => new Reader(sourceOf(scene), BOUNDS.search);
-const troubles = (report: LensReport | null): string[] =>
+const IDS = BUILT_IN_LENSES.map(({ id }) => id as LensId);
+const createReader = (tree: TreeFixture): LensReader => new LensReader(createFixtureLensSource(tree), LENS_READ_BUDGETS.search);
+const listProblemCodes = (report: LensReport | null): string[] =>
   report?.findings.filter(({ tone }) => tone !== 'note').map(({ code }) => code) ?? [];
-const pathsOf = (scene: Scene): string[] => [...new Set(Object.keys(scene).flatMap(pathLineage))];
-const moved = (scene: Scene, from: string, to: string): Scene =>
-  Object.fromEntries(Object.entries(scene).map(([path, each]) => [path.replace(from, to) || '/', each]));
+const listAllPaths = (tree: TreeFixture): string[] => [...new Set(Object.keys(tree).flatMap(listPathsFromRoot))];
+const moveSubtree = (tree: TreeFixture, from: string, to: string): TreeFixture =>
+  Object.fromEntries(Object.entries(tree).map(([path, each]) => [path.replace(from, to) || '/', each]));
 
 test.each([
   'dubbo://h:1/a.B?token=SECRET&version=1',
@@ -32,69 +32,69 @@ test.each([
   'dubbo://h:1/a.TokenService?methods=getToken&owner=a@b',
 ])('only the secrets in the znode name %s are masked', (url) => {
   const path = `/dubbo/a.B/providers/${encodeURIComponent(url)}`;
-  expect(pathWithoutSecrets(path)).toBe(path.replaceAll('SECRET', HIDDEN));
+  expect(maskSecretsInPath(path)).toBe(path.replaceAll('SECRET', SECRET_MASK));
 });
 
 describe.each(IDS)('the %s lens', (id) => {
   test('finds no problem in a healthy tree, and answers every question', async () => {
-    const { codes, certain, whole, answers } = await seen(id, WELL[id]);
+    const { codes, certain, whole, answers } = await readReportSummary(id, HEALTHY_TREES[id]);
     expect({ codes, certain, whole }).toEqual({ codes: [], certain: true, whole: true });
     expect(answers.map(({ answer }) => answer)).not.toContain('not known');
   });
 
   test('reports no false problem for an unreadable znode, an exhausted budget or a file without ephemerals', async () => {
-    for (const closed of pathsOf(WELL[id]))
-      expect(troubles(await reportOf(id, WELL[id], { denied: (path) => path === closed })), closed).toEqual([]);
-    const needed = (await reportOf(id, WELL[id]))!.requests;
+    for (const deniedPath of listAllPaths(HEALTHY_TREES[id]))
+      expect(listProblemCodes(await readFixtureReport(id, HEALTHY_TREES[id], { denied: (path) => path === deniedPath })), deniedPath).toEqual([]);
+    const needed = (await readFixtureReport(id, HEALTHY_TREES[id]))!.requests;
     for (let requests = 0; requests < needed; requests++) {
-      const report = await reportOf(id, WELL[id], {}, { ...BOUNDS.first, requests });
-      expect([troubles(report), report?.whole ?? false, report?.requests ?? requests]).toEqual([[], false, requests]);
+      const report = await readFixtureReport(id, HEALTHY_TREES[id], {}, { ...LENS_READ_BUDGETS.first, requests });
+      expect([listProblemCodes(report), report?.whole ?? false, report?.requests ?? requests]).toEqual([[], false, requests]);
     }
-    const ofFile = await reportOf(id, WELL[id], { hasEphemerals: false });
-    expect([ofFile?.product.lens, troubles(ofFile)]).toEqual([id, []]);
+    const fileReport = await readFixtureReport(id, HEALTHY_TREES[id], { hasEphemerals: false });
+    expect([fileReport?.product.lens, listProblemCodes(fileReport)]).toEqual([id, []]);
   });
 
   test('links only to existing znodes, and shows no secret', async () => {
-    const report = (await reportOf(id, BROKEN[id]))!;
+    const report = (await readFixtureReport(id, BROKEN_TREES[id]))!;
     const links = [
       ...report.findings.flatMap(({ paths }) => paths),
       ...[...report.answers, ...report.tables.flatMap(({ rows }) => rows)].flatMap(({ path }) => path ?? []),
     ];
-    expect(pathsOf(BROKEN[id])).toEqual(expect.arrayContaining(links));
+    expect(listAllPaths(BROKEN_TREES[id])).toEqual(expect.arrayContaining(links));
     // Dubbo stores its token in the path itself.
     expect(jsonLine(report).replace(/"\/dubbo\/[^"]*"/g, '')).not.toContain('not-for-all-eyes');
-    for (const each of [report, (await reportOf(id, WELL[id]))!]) {
+    for (const each of [report, (await readFixtureReport(id, HEALTHY_TREES[id]))!]) {
       expect(
-        [jsonLine(reportJson(each)), reportText(each, true), ...each.tables.map(wholeTable)].join(''),
+        [jsonLine(toLensReportJson(each)), formatLensReport(each, true), ...each.tables.map(formatFullLensTable)].join(''),
       ).not.toContain('not-for-all-eyes');
     }
   });
 
   test('produces a valid report in both languages after random edits and deletions', async () => {
-    const random = seededRandom(22);
-    const pick = <T>(items: readonly T[]): T => items[below(random, items.length)]!;
-    const junk = ['', 'null', '[]', '{}', '-1', '1e999', '"../\\u0000"', '[[{}]]', '{"__proto__":{"toString":1}}'];
+    const random = createSeededRandom(22);
+    const pick = <T>(items: readonly T[]): T => items[randomIntBelow(random, items.length)]!;
+    const invalidValues = ['', 'null', '[]', '{}', '-1', '1e999', '"../\\u0000"', '[[{}]]', '{"__proto__":{"toString":1}}'];
     for (let run = 0; run < 80; run++) {
-      const scene = { ...without(BROKEN[id], pick(pathsOf(BROKEN[id]))) };
-      for (const [path, old] of Object.entries(scene).filter(
-        ([, { data }]) => data.length < 9_999 && below(random, 5) === 0,
+      const tree = { ...omitSubtrees(BROKEN_TREES[id], pick(listAllPaths(BROKEN_TREES[id]))) };
+      for (const [path, old] of Object.entries(tree).filter(
+        ([, { data }]) => data.length < 9_999 && randomIntBelow(random, 5) === 0,
       )) {
         const fields = Buffer.from(old.data)
           .toString()
-          .replace(/(?<=":)("[^"]*"|-?\d+|\[[^[\]]*\])/g, (value) => pick([value, pick(junk.slice(1))]));
-        scene[path] = { ...old, ...node(pick([pick(junk), fields, old.data.subarray(0, old.data.length / 2)])) };
+          .replace(/(?<=":)("[^"]*"|-?\d+|\[[^[\]]*\])/g, (value) => pick([value, pick(invalidValues.slice(1))]));
+        tree[path] = { ...old, ...persistentZnode(pick([pick(invalidValues), fields, old.data.subarray(0, old.data.length / 2)])) };
       }
-      const report = await reportOf(id, scene);
+      const report = await readFixtureReport(id, tree);
       expect(v.safeParse(lensCommands['lenses.read'].result, report).issues).toBeUndefined();
       expect(jsonLine({ report })).not.toMatch(/\{\w+(:\w+)?\}|undefined|NaN|\[object| \| /);
     }
   });
 
   test('explains each of its znodes', async () => {
-    const reader = readerOf(BROKEN[id]);
-    const products = await findUsual(reader, BUILT_IN);
-    for (const path of pathsOf(BROKEN[id]).filter((each) => each !== '/' && each.startsWith(ROOTS[id]))) {
-      expect((await explainNode(reader, BUILT_IN, products, path))?.text, path).toEqual({
+    const reader = createReader(BROKEN_TREES[id]);
+    const products = await findProductsAtDefaultPaths(reader, BUILT_IN_LENSES);
+    for (const path of listAllPaths(BROKEN_TREES[id]).filter((each) => each !== '/' && each.startsWith(PRODUCT_ROOTS[id]))) {
+      expect((await explainNode(reader, BUILT_IN_LENSES, products, path))?.text, path).toEqual({
         en: expect.stringMatching(/^[^{]+\.$/),
         zh: expect.stringMatching(/^[^{]+。$/),
       });
@@ -103,27 +103,27 @@ describe.each(IDS)('the %s lens', (id) => {
 });
 
 test('detection finds all products in one ensemble with few requests, and needs four for a plain tree', async () => {
-  const reader = readerOf(Object.assign({}, ...Object.values(WELL)) as Scene);
-  expect(Object.fromEntries((await findUsual(reader, BUILT_IN)).map(({ lens, root }) => [lens, root]))).toEqual(ROOTS);
+  const reader = createReader(Object.assign({}, ...Object.values(HEALTHY_TREES)) as TreeFixture);
+  expect(Object.fromEntries((await findProductsAtDefaultPaths(reader, BUILT_IN_LENSES)).map(({ lens, root }) => [lens, root]))).toEqual(PRODUCT_ROOTS);
   expect(reader.requests).toBeLessThan(80);
-  const plain = readerOf({ ...many('/app-', 500), '/zookeeper/quota': node() });
-  expect([await findUsual(plain, BUILT_IN), plain.requests]).toMatchObject([
+  const plain = createReader({ ...createSequentialZnodes('/app-', 500), '/zookeeper/quota': persistentZnode() });
+  expect([await findProductsAtDefaultPaths(plain, BUILT_IN_LENSES), plain.requests]).toMatchObject([
     [{ lens: 'zookeeper', ordinary: true }],
     4,
   ]);
 });
 
 test('a lookalike tree is not detected as a product from any starting path', async () => {
-  expect(await findBelow(readerOf(LOOK_ALIKES), BUILT_IN, '/')).toEqual([]);
+  expect(await findProductsBelow(createReader(LOOKALIKE_TREE), BUILT_IN_LENSES, '/')).toEqual([]);
   expect(
-    await findBelow(new Reader(sourceOf(LOOK_ALIKES, { hasEphemerals: false }), BOUNDS.search), BUILT_IN, '/'),
+    await findProductsBelow(new LensReader(createFixtureLensSource(LOOKALIKE_TREE, { hasEphemerals: false }), LENS_READ_BUDGETS.search), BUILT_IN_LENSES, '/'),
   ).toEqual([]);
-  for (const path of Object.keys(LOOK_ALIKES))
-    expect(await findAbove(readerOf(LOOK_ALIKES), BUILT_IN, path), path).toEqual([]);
+  for (const path of Object.keys(LOOKALIKE_TREE))
+    expect(await findEnclosingProducts(createReader(LOOKALIKE_TREE), BUILT_IN_LENSES, path), path).toEqual([]);
 });
 
 test('matching names with unreadable values give only an uncertain detection', async () => {
-  expect(await seen('kafka', WELL.kafka, { denied: (path) => path.startsWith('/kafka/') })).toMatchObject({
+  expect(await readReportSummary('kafka', HEALTHY_TREES.kafka, { denied: (path) => path.startsWith('/kafka/') })).toMatchObject({
     certain: false,
     headline: 'Kafka',
     codes: ['uncertain', 'denied'],
@@ -133,51 +133,51 @@ test('matching names with unreadable values give only an uncertain detection', a
 test.each(['kafka', 'clickhouse', 'dubbo', 'solr', 'hdfs', 'hbase', 'patroni', 'helix'] as const)(
   '%s is detected at the root of a chroot or an export',
   async (id) => {
-    expect(await findUsual(readerOf(moved(WELL[id], ROOTS[id], '')), BUILT_IN)).toMatchObject([
+    expect(await findProductsAtDefaultPaths(createReader(moveSubtree(HEALTHY_TREES[id], PRODUCT_ROOTS[id], '')), BUILT_IN_LENSES)).toMatchObject([
       { lens: id, root: '/', certain: true },
     ]);
   },
 );
 
 test('a search finds products at unusual paths, even next to a queue that exceeds its budget', async () => {
-  const scene = {
-    ...many('/a/queue-', 3_000),
-    ...under('/prod/eu', moved(WELL.kafka, '/kafka', '/bus')),
-    ...moved(without(WELL.clickhouse, '/clickhouse/task_queue'), '/clickhouse/tables', '/ch'),
+  const tree = {
+    ...createSequentialZnodes('/a/queue-', 3_000),
+    ...prefixPaths('/prod/eu', moveSubtree(HEALTHY_TREES.kafka, '/kafka', '/bus')),
+    ...moveSubtree(omitSubtrees(HEALTHY_TREES.clickhouse, '/clickhouse/task_queue'), '/clickhouse/tables', '/ch'),
   };
-  const reader = readerOf(without(scene, '/clickhouse'));
-  expect(await findBelow(reader, BUILT_IN, '/')).toMatchObject([
+  const reader = createReader(omitSubtrees(tree, '/clickhouse'));
+  expect(await findProductsBelow(reader, BUILT_IN_LENSES, '/')).toMatchObject([
     { lens: 'kafka', root: '/prod/eu/bus' },
     { lens: 'clickhouse', root: '/ch' },
   ]);
-  expect([reader.requests, reader.unread > 0]).toEqual([BOUNDS.search.requests, true]);
+  expect([reader.requests, reader.unread > 0]).toEqual([LENS_READ_BUDGETS.search.requests, true]);
 });
 
 test('with more partitions than its budget, the Kafka lens reads those on missing brokers first', async () => {
-  const scene = {
-    ...BROKEN.kafka,
-    ...topic(
+  const tree = {
+    ...BROKEN_TREES.kafka,
+    ...createKafkaTopicTree(
       'a',
       Array.from({ length: 200 }, () => [[1], 1, [1]]),
     ),
   };
-  expect(troubles(await reportOf('kafka', scene, {}, { ...BOUNDS.first, requests: 100 }))).toContain('offline');
+  expect(listProblemCodes(await readFixtureReport('kafka', tree, {}, { ...LENS_READ_BUDGETS.first, requests: 100 }))).toContain('offline');
 });
 
 test('a tree rebuilt from logs alone is reported as partial, without other findings', async () => {
-  expect(await seen('kafka', BROKEN.kafka, { isPartial: true })).toMatchObject({ codes: ['partial'], whole: false });
+  expect(await readReportSummary('kafka', BROKEN_TREES.kafka, { isPartial: true })).toMatchObject({ codes: ['partial'], whole: false });
 });
 
 test('a lens read rejects when it is cancelled', async () => {
   const abort = new AbortController();
   const denied = (path: string): boolean => (path.endsWith('/orders') && abort.abort()) ?? false;
-  await expect(reportOf('kafka', WELL.kafka, { signal: abort.signal, denied })).rejects.toMatchObject({
+  await expect(readFixtureReport('kafka', HEALTHY_TREES.kafka, { signal: abort.signal, denied })).rejects.toMatchObject({
     code: 'Cancelled',
   });
 });
 
 test.skipIf(process.platform === 'win32')('a name in a suggested command is quoted as one argument', () => {
   for (const name of ["it's", 'a b', '$(echo x)', '{name}', '*', ''])
-    expect(execFileSync('sh', ['-c', commandOf('printf [%s] {name}', { name })]).toString()).toBe(`[${name}]`);
-  expect(commandOf('{a:id} {a:string}', { a: "x`'\\" })).toBe("`x\\`'\\\\` 'x`\\'\\\\'");
+    expect(execFileSync('sh', ['-c', renderCommandTemplate('printf [%s] {name}', { name })]).toString()).toBe(`[${name}]`);
+  expect(renderCommandTemplate('{a:id} {a:string}', { a: "x`'\\" })).toBe("`x\\`'\\\\` 'x`\\'\\\\'");
 });

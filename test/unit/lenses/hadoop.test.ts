@@ -2,12 +2,12 @@
 
 import { describe, expect, test } from 'vitest';
 import { MINUTE_MS } from '../../../src/features/lenses/core/kit/phrases.ts';
-import { ephemeral, many, node, recorded, without, type Scene, type SceneNode } from '../../support/products/scene.ts';
-import { APPS, BROKEN, message } from '../../support/products/trees.ts';
+import { ephemeralZnode, createSequentialZnodes, persistentZnode, loadRecording, omitSubtrees, type TreeFixture, type ZnodeFixture } from '../../support/products/scene.ts';
+import { YARN_APP_ROOT, BROKEN_TREES, encodeProtobufMessage } from '../../support/products/trees.ts';
 import { listProblemsDuringChange } from './changing-tree.ts';
-import { reportOf, seen } from './support.ts';
+import { readFixtureReport, readReportSummary } from './support.ts';
 
-const change = (scene: Scene, path: string, fields: Partial<SceneNode>): Scene => ({
+const withFields = (scene: TreeFixture, path: string, fields: Partial<ZnodeFixture>): TreeFixture => ({
   ...scene,
   [path]: { ...scene[path]!, ...fields },
 });
@@ -17,17 +17,17 @@ describe('HDFS', () => {
   const CRUMB = '/hadoop-ha/lake/ActiveBreadCrumb';
 
   test('the active NameNode is the one that haadmin reports', async () => {
-    const { scene, says } = recorded<string[]>('hdfs-healthy');
-    expect((await seen('hdfs', scene)).headline).toBe(`nn${says.indexOf('active') + 1} is the active NameNode`);
+    const { scene, says } = loadRecording<string[]>('hdfs-healthy');
+    expect((await readReportSummary('hdfs', scene)).headline).toBe(`nn${says.indexOf('active') + 1} is the active NameNode`);
   });
 
   test.each([
     ['hdfs-controllers-stopped', ['active', 'standby']],
     ['hdfs-active-down', ['Failed', 'standby']],
   ])('without a lock, the lens does not say whether a NameNode is active (%s)', async (name, states) => {
-    const { scene, says } = recorded<string[]>(name);
+    const { scene, says } = loadRecording<string[]>(name);
     expect(says).toEqual(states);
-    expect(await seen('hdfs', scene)).toMatchObject({
+    expect(await readReportSummary('hdfs', scene)).toMatchObject({
       headline: 'Automatic failover is not working in lake',
       answers: [{ answer: 'not known' }],
       says: { noSuccessor: expect.stringMatching(/was nn1 \(localhost:\d+\)\. It is still active if only/) },
@@ -35,10 +35,10 @@ describe('HDFS', () => {
   });
 
   test('a persistent lock has no active holder, and is not a failover', async () => {
-    const { scene } = recorded('hdfs-persistent-lock');
-    const copied = change(scene, CRUMB, { data: message('lake', 'nn2', 'b', 8020, 8019) });
+    const { scene } = loadRecording('hdfs-persistent-lock');
+    const copied = withFields(scene, CRUMB, { data: encodeProtobufMessage('lake', 'nn2', 'b', 8020, 8019) });
     for (const options of [{}, { hasEphemerals: false }]) {
-      expect(await seen('hdfs', copied, options)).toMatchObject({
+      expect(await readReportSummary('hdfs', copied, options)).toMatchObject({
         headline: 'Automatic failover is not working in lake',
         codes: ['persistentLock'],
         findings: [{ confidence: 'confirmed', steps: [{ command: `delete ${LOCK}`, destructive: true }] }],
@@ -47,7 +47,7 @@ describe('HDFS', () => {
   });
 
   test('skipping the fencing is marked as destructive', async () => {
-    const [finding] = (await seen('hdfs', recorded('hdfs-fencing').scene)).findings;
+    const [finding] = (await readReportSummary('hdfs', loadRecording('hdfs-fencing').scene)).findings;
     expect(finding?.title).toMatch(/^nn2 .* holds the lock of nameservice lake, but has not fenced nn1/);
     expect(finding?.steps.filter(({ destructive }) => destructive)).toMatchObject([
       { text: expect.stringMatching(/Only if the edit log is on JournalNodes/) },
@@ -55,18 +55,18 @@ describe('HDFS', () => {
   });
 
   test('a NameNode with a new address must fence its old address', async () => {
-    const moved = change(recorded('hdfs-healthy').scene, LOCK, { data: message('lake', 'nn1', 'new', 8020, 8019) });
-    expect((await seen('hdfs', moved)).codes).toEqual(['fencing']);
+    const moved = withFields(loadRecording('hdfs-healthy').scene, LOCK, { data: encodeProtobufMessage('lake', 'nn1', 'new', 8020, 8019) });
+    expect((await readReportSummary('hdfs', moved)).codes).toEqual(['fencing']);
   });
 
   test('fencing that ends before the last request of a read is not reported', async () => {
-    const { scene } = recorded('hdfs-fencing');
-    const finished = change(scene, CRUMB, { data: scene[LOCK]!.data });
+    const { scene } = loadRecording('hdfs-fencing');
+    const finished = withFields(scene, CRUMB, { data: scene[LOCK]!.data });
     expect(await listProblemsDuringChange('hdfs', scene, finished)).toEqual([]);
   });
 
   test('each nameservice is assessed separately', async () => {
-    expect((await seen('hdfs', BROKEN.hdfs)).findings).toMatchObject([
+    expect((await readReportSummary('hdfs', BROKEN_TREES.hdfs)).findings).toMatchObject([
       { code: 'noSuccessor', paths: ['/hadoop-ha/lake'] },
       { code: 'noCandidate', paths: ['/hadoop-ha/new'] },
       { code: 'fencing', paths: ['/hadoop-ha/logs'] },
@@ -78,18 +78,18 @@ describe('YARN', () => {
   const LOCK = '/yarn-leader-election/batch/ActiveStandbyElectorLock';
   const CRUMB = '/yarn-leader-election/batch/ActiveBreadCrumb';
   const EPOCH = '/rmstore/ZKRMStateRoot/EpochNode';
-  const healthy = recorded('yarn-healthy').scene;
+  const healthy = loadRecording('yarn-healthy').scene;
   /** Returns a tree whose lock holder started to load the store `ms` ago, and whose newest master key is a day old. */
-  const loadingFor = (ms: number): Scene => {
+  const loadingFor = (ms: number): TreeFixture => {
     const aged = Object.entries(healthy).map(([path, each]) => [path, { ...each, ageMs: 24 * 60 * MINUTE_MS }]);
-    return change(change(Object.fromEntries(aged) as Scene, EPOCH, { unchangedMs: ms }), LOCK, { ageMs: ms });
+    return withFields(withFields(Object.fromEntries(aged) as TreeFixture, EPOCH, { unchangedMs: ms }), LOCK, { ageMs: ms });
   };
 
   test.each(['yarn-healthy', 'yarn-curator'])(
     'the active ResourceManager is the one that rmadmin reports (%s)',
     async (name) => {
-      const { scene, says } = recorded<string[]>(name);
-      expect(await seen('yarn', scene)).toMatchObject({
+      const { scene, says } = loadRecording<string[]>(name);
+      expect(await readReportSummary('yarn', scene)).toMatchObject({
         headline: `rm${says.indexOf('active') + 1} is the active ResourceManager`,
         codes: [],
       });
@@ -97,8 +97,8 @@ describe('YARN', () => {
   );
 
   test('a lock holder that cannot load the store is not called active', async () => {
-    const { scene } = recorded('yarn-recovery-fails');
-    const report = await seen('yarn', { ...scene, [LOCK]: { ...scene[CRUMB]!, session: 1n, ageMs: 100 } });
+    const { scene } = loadRecording('yarn-recovery-fails');
+    const report = await readReportSummary('yarn', { ...scene, [LOCK]: { ...scene[CRUMB]!, session: 1n, ageMs: 100 } });
     expect(report.findings).toMatchObject([{ code: 'recoveryFails', confidence: 'confirmed' }]);
     expect(report.findings[0]?.steps.at(-1)).toMatchObject({ destructive: true });
     expect([report.headline, report.answers[0]?.answer]).toEqual(
@@ -107,67 +107,67 @@ describe('YARN', () => {
   });
 
   test('a lock holder with an invalid scheduler configuration is not called active', async () => {
-    const { scene } = recorded('yarn-activation-fails');
-    expect(await seen('yarn', { ...scene, [LOCK]: { ...scene[CRUMB]!, session: 1n, ageMs: 100 } })).toMatchObject({
+    const { scene } = loadRecording('yarn-activation-fails');
+    expect(await readReportSummary('yarn', { ...scene, [LOCK]: { ...scene[CRUMB]!, session: 1n, ageMs: 100 } })).toMatchObject({
       headline: 'No ResourceManager has become active',
       findings: [{ code: 'activationFails', confidence: 'inferred' }],
     });
   });
 
   test('earlier takeovers are no problem once a ResourceManager is active', async () => {
-    expect((await seen('yarn', change(healthy, CRUMB, { version: 7 }))).codes).toEqual([]);
+    expect((await readReportSummary('yarn', withFields(healthy, CRUMB, { version: 7 }))).codes).toEqual([]);
   });
 
   test('loading the store is a note, until it has taken ten minutes', async () => {
-    expect((await seen('yarn', loadingFor(5_000))).findings).toMatchObject([{ code: 'recovering', tone: 'note' }]);
-    expect((await seen('yarn', loadingFor(11 * MINUTE_MS))).findings).toMatchObject([
+    expect((await readReportSummary('yarn', loadingFor(5_000))).findings).toMatchObject([{ code: 'recovering', tone: 'note' }]);
+    expect((await readReportSummary('yarn', loadingFor(11 * MINUTE_MS))).findings).toMatchObject([
       { code: 'recoveryFails', tone: 'wrong', confidence: 'inferred' },
     ]);
   });
 
   test('takeovers that may have succeeded do not justify removing an application', async () => {
-    const report = await seen('yarn', change(loadingFor(5_000), CRUMB, { version: 7 }));
+    const report = await readReportSummary('yarn', withFields(loadingFor(5_000), CRUMB, { version: 7 }));
     expect(report.findings).toMatchObject([{ code: 'recoveryFails', confidence: 'inferred' }]);
     expect(report.says['recoveryFails']).not.toContain('-remove-application');
   });
 
   test('an old failure in a store that is no longer used is ignored', async () => {
-    expect((await seen('yarn', change(loadingFor(60 * MINUTE_MS), LOCK, { ageMs: 1_000 }))).codes).toEqual([]);
+    expect((await readReportSummary('yarn', withFields(loadingFor(60 * MINUTE_MS), LOCK, { ageMs: 1_000 }))).codes).toEqual([]);
   });
 
   test('a breadcrumb of another ResourceManager is only a note', async () => {
-    const report = await seen('yarn', change(healthy, CRUMB, { data: message('batch', 'rm2') }));
+    const report = await readReportSummary('yarn', withFields(healthy, CRUMB, { data: encodeProtobufMessage('batch', 'rm2') }));
     expect(report.findings).toMatchObject([{ code: 'takingOver', tone: 'note' }]);
   });
 
   test('a store without an election leaves the state unknown', async () => {
-    const report = await seen('yarn', without(healthy, '/yarn-leader-election'));
+    const report = await readReportSummary('yarn', omitSubtrees(healthy, '/yarn-leader-election'));
     expect(report.findings).toMatchObject([{ code: 'noElection', tone: 'note', confidence: 'unknown' }]);
   });
 
   test('fields of later releases do not make the lock malformed', async () => {
-    expect((await seen('yarn', { ...healthy, [LOCK]: ephemeral(message('batch', 'rm1', 'more')) })).codes).toEqual([]);
+    expect((await readReportSummary('yarn', { ...healthy, [LOCK]: ephemeralZnode(encodeProtobufMessage('batch', 'rm1', 'more')) })).codes).toEqual([]);
   });
 
   test('a large application is a note, without advice to remove it', async () => {
-    const report = await seen('yarn', { ...healthy, [`${APPS}/application_9_0001`]: node('x'.repeat(950_000)) });
+    const report = await readReportSummary('yarn', { ...healthy, [`${YARN_APP_ROOT}/application_9_0001`]: persistentZnode('x'.repeat(950_000)) });
     expect(report.findings).toMatchObject([{ code: 'largeApplication', tone: 'note', steps: [{ command: null }] }]);
   });
 
   test('the old default retention of 10,000 applications is fine, and 24,000 are a warning', async () => {
-    expect((await seen('yarn', { ...healthy, ...many(`${APPS}/application_1_`, 10_100) })).codes).toEqual([]);
-    const { says } = await seen('yarn', { ...healthy, ...many(`${APPS}/application_1_`, 24_000) });
+    expect((await readReportSummary('yarn', { ...healthy, ...createSequentialZnodes(`${YARN_APP_ROOT}/application_1_`, 10_100) })).codes).toEqual([]);
+    const { says } = await readReportSummary('yarn', { ...healthy, ...createSequentialZnodes(`${YARN_APP_ROOT}/application_1_`, 24_000) });
     expect(says['manyApplications']).toContain('holds 24,004 applications');
   });
 
   test('a split store is counted, unless a part of it is unreadable', async () => {
-    const { scene } = recorded('yarn-split-index');
-    const report = await seen('yarn', scene);
+    const { scene } = loadRecording('yarn-split-index');
+    const report = await readReportSummary('yarn', scene);
     expect(report.answers.at(-1)?.answer).toBe('2 applications');
     expect(report.rows('applications').map((row) => row['application'])).toEqual(
       Array(2).fill(expect.stringMatching(/^application_\d{13}_\d{4}$/)),
     );
-    const partial = await reportOf('yarn', scene, { denied: (path) => path === `${APPS}/HIERARCHIES/2` });
+    const partial = await readFixtureReport('yarn', scene, { denied: (path) => path === `${YARN_APP_ROOT}/HIERARCHIES/2` });
     expect(partial?.answers.at(-1)?.answer).toMatchObject({ en: 'not known' });
   });
 });

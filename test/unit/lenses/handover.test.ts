@@ -1,11 +1,11 @@
 /** A leader's znode is briefly missing during every planned handover, which a lens must not report as an outage. */
 
 import { describe, expect, test } from 'vitest';
-import { BUILT_IN } from '../../../src/features/lenses/core/built-in.ts';
-import { BOUNDS, Reader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
-import { readProduct } from '../../../src/features/lenses/core/read.ts';
+import { BUILT_IN_LENSES } from '../../../src/features/lenses/core/built-in.ts';
+import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
+import { readLensReport } from '../../../src/features/lenses/core/read.ts';
 import { listProblems } from '../../support/products/problems.ts';
-import { recorded, sourceOf, without } from '../../support/products/scene.ts';
+import { loadRecording, createFixtureLensSource, omitSubtrees } from '../../support/products/scene.ts';
 
 describe.each([
   ['hdfs', /\/Active(StandbyElectorLock|BreadCrumb)$/, 'noCandidate'],
@@ -14,20 +14,20 @@ describe.each([
   ['helix', /\/CONTROLLER\/LEADER$/, 'noController'],
 ])('the %s lens on a live ensemble', (id, leaderPaths, outage) => {
   async function readWithLeaderMissingFor(missingMs: number) {
-    const { scene, expected } = recorded(`${id}-healthy`);
-    const vacant = sourceOf(without(scene, ...Object.keys(scene).filter((path) => leaderPaths.test(path))));
-    const healthy = sourceOf(scene);
+    const { scene, expected } = loadRecording(`${id}-healthy`);
+    const vacant = createFixtureLensSource(omitSubtrees(scene, ...Object.keys(scene).filter((path) => leaderPaths.test(path))));
+    const healthy = createFixtureLensSource(scene);
     let waitedMs = 0;
     const current = (): LensSource => (waitedMs < missingMs ? vacant : healthy);
     const source: LensSource = {
       ...healthy,
       stat: (path) => current().stat(path),
-      names: (path) => current().names(path),
+      listChildren: (path) => current().listChildren(path),
       read: (path) => current().read(path),
       sleep: (ms) => Promise.resolve(void (waitedMs += ms)),
     };
-    const lens = BUILT_IN.find((each) => each.id === id)!;
-    const problems = listProblems(await readProduct(new Reader(source, BOUNDS.first), lens, expected!.root));
+    const lens = BUILT_IN_LENSES.find((each) => each.id === id)!;
+    const problems = listProblems(await readLensReport(new LensReader(source, LENS_READ_BUDGETS.first), lens, expected!.root));
     return { problems, waitedMs };
   }
 

@@ -2,11 +2,11 @@
 
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { node, recorded, without, type Scene } from '../../support/products/scene.ts';
-import { BROKEN, ROOTS, WELL } from '../../support/products/trees.ts';
-import { seen } from './support.ts';
+import { persistentZnode, loadRecording, omitSubtrees, type TreeFixture } from '../../support/products/scene.ts';
+import { BROKEN_TREES, PRODUCT_ROOTS, HEALTHY_TREES } from '../../support/products/trees.ts';
+import { readReportSummary } from './support.ts';
 
-const ROOT = ROOTS.helix;
+const ROOT = PRODUCT_ROOTS.helix;
 const HOUR_MS = 3_600_000;
 type States = Record<string, Record<string, string>>;
 
@@ -18,14 +18,14 @@ const toRecord = (mapFields: States, simpleFields = {}, listFields = {}) => ({
 });
 
 /** Adds a table as Pinot stores it: a CUSTOMIZED resource whose segments are ONLINE or CONSUMING. */
-function withTable(ideal: States, view: States, ageMs = HOUR_MS, fields = {}): Scene {
+function withTable(ideal: States, view: States, ageMs = HOUR_MS, fields = {}): TreeFixture {
   const simple = { REBALANCE_MODE: 'CUSTOMIZED', STATE_MODEL_DEF_REF: 'Segment', ...fields };
   const states = { STATE_PRIORITY_LIST: ['ONLINE', 'CONSUMING', 'OFFLINE', 'DROPPED'] };
   return {
-    ...WELL.helix,
-    [`${ROOT}/STATEMODELDEFS/Segment`]: node(toRecord({}, { INITIAL_STATE: 'OFFLINE' }, states)),
-    [`${ROOT}/IDEALSTATES/clicks`]: node(gzipSync(JSON.stringify(toRecord(ideal, simple))), { ageMs }),
-    [`${ROOT}/EXTERNALVIEW/clicks`]: node(toRecord(view), { ageMs }),
+    ...HEALTHY_TREES.helix,
+    [`${ROOT}/STATEMODELDEFS/Segment`]: persistentZnode(toRecord({}, { INITIAL_STATE: 'OFFLINE' }, states)),
+    [`${ROOT}/IDEALSTATES/clicks`]: persistentZnode(gzipSync(JSON.stringify(toRecord(ideal, simple))), { ageMs }),
+    [`${ROOT}/EXTERNALVIEW/clicks`]: persistentZnode(toRecord(view), { ageMs }),
   };
 }
 
@@ -37,8 +37,8 @@ const segment = (...states: string[]): States => ({
 test.each(['healthy', 'broken'])(
   'the replica states of helix-%s equal those of Helix’s admin API',
   async (scenario) => {
-    const { scene, says } = recorded<States>(`helix-${scenario}`);
-    const rows = (await seen('helix', scene)).rows('partitions').filter(({ states }) => states !== '');
+    const { scene, says } = loadRecording<States>(`helix-${scenario}`);
+    const rows = (await readReportSummary('helix', scene)).rows('partitions').filter(({ states }) => states !== '');
     const format = (states: object): string =>
       Object.entries(states)
         .map((pair) => pair.join(': '))
@@ -50,19 +50,19 @@ test.each(['healthy', 'broken'])(
 );
 
 test('findings name the replica, and only a pending transition is inferred', async () => {
-  const { says, findings } = await seen('helix', BROKEN.helix);
+  const { says, findings } = await readReportSummary('helix', BROKEN_TREES.helix);
   expect(says['errorState']).toContain('--zkSvr HOST:2181 --resetPartition helix-shop node1_7000 stock stock_0');
   expect(says['stuckMessage']).toContain('node2_7000 has not moved segment5 from OFFLINE to ONLINE in 5 min');
   expect(findings.filter(({ confidence }) => confidence !== 'confirmed')).toMatchObject([{ code: 'stuckMessage' }]);
 });
 
 test('a restart gives only notes, which become warnings when it lasts', async () => {
-  const { scene } = recorded('helix-restarting');
-  expect((await seen('helix', scene)).codes).toEqual(['instanceOffline', 'converging']);
+  const { scene } = loadRecording('helix-restarting');
+  expect((await readReportSummary('helix', scene)).codes).toEqual(['instanceOffline', 'converging']);
   const aged = Object.fromEntries(
     Object.entries(scene).map(([path, each]) => [path, { ...each, unchangedMs: HOUR_MS }]),
   );
-  expect((await seen('helix', aged)).codes).toEqual(['instanceDown', 'underReplicated']);
+  expect((await readReportSummary('helix', aged)).codes).toEqual(['instanceDown', 'underReplicated']);
 });
 
 test.each([
@@ -74,15 +74,15 @@ test.each([
   ['a failed only replica', withTable(segment('ONLINE'), segment('ERROR'), 5_000), ['noTopState', 'errorState']],
   ['no external view', withTable(segment('ONLINE'), {}, HOUR_MS, { EXTERNAL_VIEW_DISABLED: 'true' }), []],
   ['a job', withTable(segment('ONLINE'), {}, HOUR_MS, { STATE_MODEL_DEF_REF: 'Task' }), []],
-])('a table with %s gives the expected findings', async (_name, scene, codes) => expect((await seen('helix', scene)).codes).toEqual(codes));
+])('a table with %s gives the expected findings', async (_name, scene, codes) => expect((await readReportSummary('helix', scene)).codes).toEqual(codes));
 
 test('the buckets of an external view are merged', async () => {
-  const bucket = { [`${ROOT}/EXTERNALVIEW/clicks/clicks_p0-p9`]: node(toRecord(segment('ONLINE'))) };
-  expect((await seen('helix', { ...withTable(segment('ONLINE'), {}), ...bucket })).codes).toEqual([]);
+  const bucket = { [`${ROOT}/EXTERNALVIEW/clicks/clicks_p0-p9`]: persistentZnode(toRecord(segment('ONLINE'))) };
+  expect((await readReportSummary('helix', { ...withTable(segment('ONLINE'), {}), ...bucket })).codes).toEqual([]);
 });
 
 test('an old external view is no outage while the controller is about to replace a lost instance', async () => {
   const scene = withTable(segment('ONLINE', 'ONLINE'), segment('ONLINE', 'ONLINE'));
-  const { codes } = await seen('helix', without(scene, `${ROOT}/LIVEINSTANCES/node1_7000`));
+  const { codes } = await readReportSummary('helix', omitSubtrees(scene, `${ROOT}/LIVEINSTANCES/node1_7000`));
   expect(codes).toEqual(['instanceOffline', 'converging']);
 });

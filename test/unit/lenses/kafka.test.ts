@@ -3,29 +3,29 @@
 import { describe, expect, test } from 'vitest';
 import { MINUTE_MS } from '../../../src/features/lenses/core/kit/phrases.ts';
 import { listProblems } from '../../support/products/problems.ts';
-import { ephemeral, node, NOW_MS, recorded, without, type Scene } from '../../support/products/scene.ts';
-import { broker, BROKEN, topic, WELL } from '../../support/products/trees.ts';
+import { ephemeralZnode, persistentZnode, FIXTURE_NOW_MS, loadRecording, omitSubtrees, type TreeFixture } from '../../support/products/scene.ts';
+import { kafkaBrokerRegistration, BROKEN_TREES, createKafkaTopicTree, HEALTHY_TREES } from '../../support/products/trees.ts';
 import { listProblemsDuringChange } from './changing-tree.ts';
-import { reportOf, seen } from './support.ts';
+import { readFixtureReport, readReportSummary } from './support.ts';
 
-const LATER = { atMs: NOW_MS + 11 * MINUTE_MS };
-const load = (scenario: string): Scene => recorded(`kafka-${scenario}`).scene;
-const config = (entity: string, minIsr: number): Scene => ({
-  [`/kafka/config/${entity}`]: node({ version: 1, config: { 'min.insync.replicas': String(minIsr) } }),
+const LATER = { atMs: FIXTURE_NOW_MS + 11 * MINUTE_MS };
+const load = (scenario: string): TreeFixture => loadRecording(`kafka-${scenario}`).scene;
+const config = (entity: string, minIsr: number): TreeFixture => ({
+  [`/kafka/config/${entity}`]: persistentZnode({ version: 1, config: { 'min.insync.replicas': String(minIsr) } }),
 });
-const findProblems = async (...args: [Scene, Parameters<typeof reportOf>[2]?]) =>
-  listProblems(await reportOf('kafka', ...args));
+const findProblems = async (...args: [TreeFixture, Parameters<typeof readFixtureReport>[2]?]) =>
+  listProblems(await readFixtureReport('kafka', ...args));
 
 async function listDestructiveFindings(...args: Parameters<typeof findProblems>): Promise<string[]> {
-  const { findings } = (await reportOf('kafka', ...args))!;
+  const { findings } = (await readFixtureReport('kafka', ...args))!;
   return findings.filter(({ steps }) => steps.some((step) => step.destructive)).map(({ code }) => code);
 }
 
 test.each(['healthy', 'restarting', 'below-min-isr', 'offline', 'migration'])(
   'the leaders and ISRs in the recording %s match kafka-topics.sh',
   async (scenario) => {
-    const { scene, says } = recorded<unknown>(`kafka-${scenario}`);
-    const partitions = (await seen('kafka', scene)).rows('partitions').map((row) => {
+    const { scene, says } = loadRecording<unknown>(`kafka-${scenario}`);
+    const partitions = (await readReportSummary('kafka', scene)).rows('partitions').map((row) => {
       const replicas = row['replicas'] as { name: string; state: string }[];
       const isr = replicas.filter(({ state }) => state === 'leader' || state === 'inSync').map(({ name }) => name);
       // For an offline partition, Kafka prints the last ISR, which the lens names in its finding instead.
@@ -37,26 +37,26 @@ test.each(['healthy', 'restarting', 'below-min-isr', 'offline', 'migration'])(
 );
 
 test('a partition shows a duration only if its state znode records the state that is shown', async () => {
-  const listDurations = async (scene: Scene, leader?: string) =>
-    (await seen('kafka', scene))
+  const listDurations = async (scene: TreeFixture, leader?: string) =>
+    (await readReportSummary('kafka', scene))
       .rows('partitions')
       .filter((row) => leader === undefined || row['leader'] === leader)
       .map((row) => typeof row['unchangedMs'] === 'number');
   const healthy = load('healthy');
   const brokers = Object.keys(healthy).filter((path) => path.startsWith('/kafka/brokers/ids/'));
   expect(new Set(await listDurations(healthy))).toEqual(new Set([true]));
-  expect(new Set(await listDurations(without(healthy, '/kafka/controller', ...brokers)))).toEqual(new Set([false]));
+  expect(new Set(await listDurations(omitSubtrees(healthy, '/kafka/controller', ...brokers)))).toEqual(new Set([false]));
   // Here a controller was running, and wrote that the partition has no leader.
   expect(await listDurations(load('offline'), 'none')).toContain(true);
 });
 
 describe('restarts', () => {
   test('a stopped broker is an inferred note at first, and a confirmed error after the grace period', async () => {
-    expect((await reportOf('kafka', load('restarting')))?.findings.slice(0, 2)).toMatchObject([
+    expect((await readFixtureReport('kafka', load('restarting')))?.findings.slice(0, 2)).toMatchObject([
       { code: 'brokerRestarting', tone: 'note', confidence: 'inferred' },
       { code: 'isrShrunk', tone: 'note' },
     ]);
-    expect((await reportOf('kafka', load('restarting'), LATER))?.findings.slice(0, 2)).toMatchObject([
+    expect((await readFixtureReport('kafka', load('restarting'), LATER))?.findings.slice(0, 2)).toMatchObject([
       { code: 'brokerGone', tone: 'wrong', confidence: 'confirmed' },
       { code: 'underReplicated', tone: 'risky', confidence: 'confirmed' },
     ]);
@@ -64,17 +64,17 @@ describe('restarts', () => {
 
   test('a file without timestamps gets no grace period', async () => {
     const scene = Object.fromEntries(
-      Object.entries(load('restarting')).map(([path, znode]) => [path, { ...znode, unchangedMs: NOW_MS }]),
+      Object.entries(load('restarting')).map(([path, znode]) => [path, { ...znode, unchangedMs: FIXTURE_NOW_MS }]),
     );
     expect(await findProblems(scene)).toEqual(['brokerGone', 'underReplicated']);
   });
 
   test('a missing controller is a note only just after a broker has stopped', async () => {
-    const electing = without(load('restarting'), '/kafka/controller');
-    expect((await seen('kafka', electing)).codes).toContain('controllerElection');
+    const electing = omitSubtrees(load('restarting'), '/kafka/controller');
+    expect((await readReportSummary('kafka', electing)).codes).toContain('controllerElection');
     expect(await findProblems(electing)).toEqual([]);
-    expect(await findProblems(electing, { atMs: NOW_MS + 2 * MINUTE_MS })).toEqual(['noController']);
-    expect(await findProblems(without(load('healthy'), '/kafka/controller'))).toEqual(['noController']);
+    expect(await findProblems(electing, { atMs: FIXTURE_NOW_MS + 2 * MINUTE_MS })).toEqual(['noController']);
+    expect(await findProblems(omitSubtrees(load('healthy'), '/kafka/controller'))).toEqual(['noController']);
   });
 
   test('a broker that starts during the read is not reported as missing', async () => {
@@ -82,18 +82,18 @@ describe('restarts', () => {
   });
 
   test('a broker id that is held by a disconnected session names the session and its expiry', async () => {
-    const owners = new Map([[2n, { address: null, connected: false, expiresAtMs: NOW_MS + 12_000 }]]);
-    const { says, findings } = await seen('kafka', WELL.kafka, { owners });
+    const owners = new Map([[2n, { address: null, connected: false, expiresAtMs: FIXTURE_NOW_MS + 12_000 }]]);
+    const { says, findings } = await readReportSummary('kafka', HEALTHY_TREES.kafka, { owners });
     expect(says['staleSession']).toMatch(/^Broker id 2 .*NodeExists until the session expires, in 12 s/);
     expect(findings).toMatchObject([{ session: 2n, paths: ['/kafka/brokers/ids/2'] }]);
   });
 });
 
 describe('min.insync.replicas', () => {
-  const shrunk = { ...WELL.kafka, ...topic('t', [[[1, 2, 3], 1, [1, 2]]]), '/kafka/config/topics/t': node({}) };
+  const shrunk = { ...HEALTHY_TREES.kafka, ...createKafkaTopicTree('t', [[[1, 2, 3], 1, [1, 2]]]), '/kafka/config/topics/t': persistentZnode({}) };
 
   test('a value above the replica count is capped', async () => {
-    expect((await seen('kafka', load('min-isr-capped'))).codes).toEqual(['minIsrTooHigh', 'loopback']);
+    expect((await readReportSummary('kafka', load('min-isr-capped'))).codes).toEqual(['minIsrTooHigh', 'loopback']);
     expect(await findProblems({ ...shrunk, ...config('topics/t', 5) })).toContain('belowMinIsr');
   });
 
@@ -108,39 +108,39 @@ describe('min.insync.replicas', () => {
 
   test.each(['/kafka/config/topics', '/kafka/config/topics/t'])(
     'the cluster default is not used if %s is unreadable',
-    async (closed) => {
+    async (deniedPath) => {
       const scene = { ...shrunk, ...config('brokers/<default>', 3) };
-      expect(await findProblems(scene, { denied: (path) => path === closed })).toEqual([]);
+      expect(await findProblems(scene, { denied: (path) => path === deniedPath })).toEqual([]);
     },
   );
 });
 
 describe('topics', () => {
-  const created = { ...WELL.kafka, ...topic('t', [[[1], 1, [1]]]) };
+  const created = { ...HEALTHY_TREES.kafka, ...createKafkaTopicTree('t', [[[1], 1, [1]]]) };
 
   test('a partition without a state znode is offline only if its topic is not new', async () => {
     const path = '/kafka/brokers/topics/t';
-    const scene = { ...without(created, `${path}/partitions`), [path]: { ...created[path]!, ageMs: 100 } };
-    expect(await seen('kafka', scene)).toMatchObject({ codes: [], headline: expect.not.stringContaining('All') });
+    const scene = { ...omitSubtrees(created, `${path}/partitions`), [path]: { ...created[path]!, ageMs: 100 } };
+    expect(await readReportSummary('kafka', scene)).toMatchObject({ codes: [], headline: expect.not.stringContaining('All') });
     expect(await findProblems(scene, LATER)).toEqual(['offline']);
   });
 
   test('a topic whose deletion starts or ends during the read is not offline', async () => {
-    const deleting = { ...created, ...topic('t', [[[1], -1, [1]]]), '/kafka/admin/delete_topics/t': node() };
+    const deleting = { ...created, ...createKafkaTopicTree('t', [[[1], -1, [1]]]), '/kafka/admin/delete_topics/t': persistentZnode() };
     expect(await listProblemsDuringChange('kafka', created, deleting)).toEqual([]);
-    expect(await listProblemsDuringChange('kafka', created, WELL.kafka)).toEqual([]);
+    expect(await listProblemsDuringChange('kafka', created, HEALTHY_TREES.kafka)).toEqual([]);
   });
 
   test('a lost broker blocks a deletion and a reassignment to it, but not one away from it', async () => {
-    const { says } = await seen('kafka', load('broker-lost'), LATER);
+    const { says } = await readReportSummary('kafka', load('broker-lost'), LATER);
     expect(says['deletionBlocked']).toMatch(/^Topic carts has been marked for deletion for 11 min.*on broker 3/);
     expect(says['moveStuck']).toMatch(/^The reassignment of arriving-0 is waiting/);
   });
 
   test('a reassignment in /admin/reassign_partitions waits for its target replicas', async () => {
-    const plan = (replicas: number[]): Scene => ({
+    const plan = (replicas: number[]): TreeFixture => ({
       ...load('restarting'),
-      '/kafka/admin/reassign_partitions': node({ partitions: [{ topic: 'orders', partition: 0, replicas }] }),
+      '/kafka/admin/reassign_partitions': persistentZnode({ partitions: [{ topic: 'orders', partition: 0, replicas }] }),
     });
     expect(await findProblems(plan([1, 3]), LATER)).toContain('moveStuck');
     expect(await findProblems(plan([1, 2]), LATER)).not.toContain('moveStuck');
@@ -151,25 +151,25 @@ describe('topics', () => {
   });
 
   test('the state of a deletion is unknown in a file without ephemeral znodes', async () => {
-    expect((await reportOf('kafka', load('broker-lost'), { hasEphemerals: false }))?.findings).toContainEqual(
+    expect((await readFixtureReport('kafka', load('broker-lost'), { hasEphemerals: false }))?.findings).toContainEqual(
       expect.objectContaining({ code: 'deletionPending', confidence: 'unknown' }),
     );
   });
 
   test.each([
-    ['a leader that is not preferred', topic('t', [[[1, 2], 2, [1, 2]]]), ['notPreferred']],
-    ['a replica that is being added', topic('t', [[[1, 2], 1, [1]]], { adding_replicas: { 0: [2] } }), []],
-    ['two missing replicas', topic('t', [[[1, 2, 3], 1, [1]]]), ['underReplicated']],
-    ['an old localhost address', { '/kafka/brokers/ids/1': ephemeral({ host: 'localhost', port: 1 }) }, ['loopback']],
-    ['an invalid state', { '/kafka/brokers/topics/orders/partitions/0/state': node('{leader:1}') }, ['malformed']],
+    ['a leader that is not preferred', createKafkaTopicTree('t', [[[1, 2], 2, [1, 2]]]), ['notPreferred']],
+    ['a replica that is being added', createKafkaTopicTree('t', [[[1, 2], 1, [1]]], { adding_replicas: { 0: [2] } }), []],
+    ['two missing replicas', createKafkaTopicTree('t', [[[1, 2, 3], 1, [1]]]), ['underReplicated']],
+    ['an old localhost address', { '/kafka/brokers/ids/1': ephemeralZnode({ host: 'localhost', port: 1 }) }, ['loopback']],
+    ['an invalid state', { '/kafka/brokers/topics/orders/partitions/0/state': persistentZnode('{leader:1}') }, ['malformed']],
   ])('%s gives the expected findings', async (_title, change, codes) => {
-    expect((await seen('kafka', { ...WELL.kafka, ...change })).codes).toEqual(codes);
+    expect((await readReportSummary('kafka', { ...HEALTHY_TREES.kafka, ...change })).codes).toEqual(codes);
   });
 });
 
 describe('destructive steps', () => {
   test('an unclean election is suggested only if an out-of-sync replica is known to run', async () => {
-    const { says, headline } = await seen('kafka', BROKEN.kafka);
+    const { says, headline } = await readReportSummary('kafka', BROKEN_TREES.kafka);
     expect(headline).toBe('1 of 16 partitions has no leader');
     expect(says['offline']).toMatch(
       /Last in sync for orders-1: broker 2\..*10\.0\.4\.11:9093 --election-type UNCLEAN --topic orders --partition 1/,
@@ -177,7 +177,7 @@ describe('destructive steps', () => {
     expect(await listDestructiveFindings(load('stopped'))).toEqual([]);
     expect(await listDestructiveFindings(load('offline'), { hasEphemerals: false })).toEqual([]);
     // The leader has crashed, and the controller is about to elect an in-sync replica.
-    expect(await listDestructiveFindings(without(load('healthy'), '/kafka/brokers/ids/2'))).toEqual([]);
+    expect(await listDestructiveFindings(omitSubtrees(load('healthy'), '/kafka/brokers/ids/2'))).toEqual([]);
   });
 
   test('an empty replacement is not suggested for the last in-sync replica of a partition', async () => {
@@ -186,7 +186,7 @@ describe('destructive steps', () => {
   });
 
   test('a persistent broker registration may be deleted', async () => {
-    const scene = { ...WELL.kafka, '/kafka/brokers/ids/2': node(broker(2)) };
+    const scene = { ...HEALTHY_TREES.kafka, '/kafka/brokers/ids/2': persistentZnode(kafkaBrokerRegistration(2)) };
     expect(await listDestructiveFindings(scene)).toEqual(['persistent']);
   });
 });
@@ -195,14 +195,14 @@ describe('migration to KRaft', () => {
   test.each(['migration', 'migrated'])('the persistent /controller in the recording %s is normal', async (scenario) => {
     const scene = load(scenario);
     expect(scene['/kafka/controller']?.session).toBe(0n);
-    expect((await seen('kafka', scene)).answers[0]?.answer).toMatch(/^KRaft controller 3000/);
-    expect((await seen('kafka', scene, { hasEphemerals: false })).codes).toContain('migrated');
+    expect((await readReportSummary('kafka', scene)).answers[0]?.answer).toMatch(/^KRaft controller 3000/);
+    expect((await readReportSummary('kafka', scene, { hasEphemerals: false })).codes).toContain('migrated');
     expect(await findProblems(scene, LATER)).toEqual([]);
     expect(await findProblems(scene, { ...LATER, denied: (path) => path === '/kafka/controller' })).toEqual([]);
   });
 
   test('without a broker in ZooKeeper mode, the state may be outdated and problems are only inferred', async () => {
-    const report = await reportOf('kafka', { ...load('migrated'), ...topic('t', [[[1, 2], -1, [1]]]) });
+    const report = await readFixtureReport('kafka', { ...load('migrated'), ...createKafkaTopicTree('t', [[[1, 2], -1, [1]]]) });
     expect(report?.headline).toMatchObject({ en: 'ZooKeeper may no longer have the current state of this cluster' });
     expect(report?.findings[0]).toMatchObject({ code: 'offline', confidence: 'inferred' });
   });

@@ -4,36 +4,36 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
-import { reportJson } from '../../../src/features/lenses/cli/lens-text.ts';
-import { BOUNDS, Reader } from '../../../src/features/lenses/core/kit/reader.ts';
-import { parseLensFile, type LensFile } from '../../../src/features/lenses/core/custom/lens-file.ts';
-import { ownLens } from '../../../src/features/lenses/core/custom/own-lens.ts';
-import { readProduct } from '../../../src/features/lenses/core/read.ts';
-import { lensFolder } from '../../../src/features/lenses/node/lens-folder.ts';
+import { toLensReportJson } from '../../../src/features/lenses/cli/lens-text.ts';
+import { LENS_READ_BUDGETS, LensReader } from '../../../src/features/lenses/core/kit/reader.ts';
+import { parseCustomLensFile, type CustomLensDefinition } from '../../../src/features/lenses/core/custom/lens-file.ts';
+import { createCustomLens } from '../../../src/features/lenses/core/custom/own-lens.ts';
+import { readLensReport } from '../../../src/features/lenses/core/read.ts';
+import { createCustomLensFolder } from '../../../src/features/lenses/node/lens-folder.ts';
 import { loadLenses } from '../../../src/features/lenses/service/shelf.ts';
-import { HIDDEN } from '../../../src/core/values/secrets.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../../support/process-guard.ts';
-import { node, sourceOf, type Scene, type SceneOptions } from '../../support/products/scene.ts';
-import { CANAL, message } from '../../support/products/trees.ts';
+import { SECRET_MASK } from '../../../src/core/values/secrets.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
+import { persistentZnode, createFixtureLensSource, type TreeFixture, type FixtureSourceOptions } from '../../support/products/scene.ts';
+import { CANAL_TREE, encodeProtobufMessage } from '../../support/products/trees.ts';
 
 const EXAMPLE = /```json\n(.*?)```/s.exec(readFileSync('docs/writing-a-lens.md', 'utf8'))![1]!;
-const lensWith = (more: object): string =>
-  JSON.stringify({ version: 1, name: 'Mine', recognise: { children: ['a'] }, ...more });
+const lensWith = (overrides: object): string =>
+  JSON.stringify({ version: 1, name: 'Mine', recognise: { children: ['a'] }, ...overrides });
 
-async function read(text: string, scene: Scene, root: string, options?: SceneOptions) {
-  const report = await readProduct(
-    new Reader(sourceOf(scene, options), BOUNDS.first),
-    ownLens('mine', parseLensFile(text) as LensFile),
+async function readWithLens(text: string, tree: TreeFixture, root: string, options?: FixtureSourceOptions) {
+  const report = await readLensReport(
+    new LensReader(createFixtureLensSource(tree, options), LENS_READ_BUDGETS.first),
+    createCustomLens('mine', parseCustomLensFile(text) as CustomLensDefinition),
     root,
   );
-  return report && reportJson(report);
+  return report && toLensReportJson(report);
 }
 
 test.each([
   ['the manual', EXAMPLE],
   ['version 1', readFileSync('test/vectors/stored/b32e56d/lenses/canal.json', 'utf8')],
 ])('the lens from %s produces its table, answer and finding', async (_name, text) => {
-  expect(await read(text, CANAL, '/otter/canal')).toMatchObject({
+  expect(await readWithLens(text, CANAL_TREE, '/otter/canal')).toMatchObject({
     name: 'Canal',
     certain: true,
     answers: [{ answer: '10.0.6.1:11111' }],
@@ -55,27 +55,27 @@ test.each([
 
 test('a mismatching value prevents detection, and a file without ephemerals reports no process as down', async () => {
   expect(
-    await read(EXAMPLE, { ...CANAL, '/otter/canal/destinations/orders/running': node('yes') }, '/otter/canal'),
+    await readWithLens(EXAMPLE, { ...CANAL_TREE, '/otter/canal/destinations/orders/running': persistentZnode('yes') }, '/otter/canal'),
   ).toBeNull();
   expect(
-    (await read(EXAMPLE, CANAL, '/otter/canal', { hasEphemerals: false }))?.findings.map(({ code }) => code),
+    (await readWithLens(EXAMPLE, CANAL_TREE, '/otter/canal', { hasEphemerals: false }))?.findings.map(({ code }) => code),
   ).toEqual(['uncertain', 'noEphemerals']);
 });
 
 test('values are decompressed and decoded, large numbers keep their digits, and secrets are masked', async () => {
-  const scene = {
-    '/a/1': node(gzipSync('{"id":9007199254740993,"password":"x"}')),
-    '/a/2': node(message('lake', 'nn1', 8020)),
-    '/a/vault': node({ id: 1 }),
+  const tree = {
+    '/a/1': persistentZnode(gzipSync('{"id":9007199254740993,"password":"x"}')),
+    '/a/2': persistentZnode(encodeProtobufMessage('lake', 'nn1', 8020)),
+    '/a/vault': persistentZnode({ id: 1 }),
   };
   const text = lensWith({
     nodes: [{ path: 'a/vault', is: 'x', secret: true }],
     tables: [{ title: 'T', path: 'a/*', columns: [{ label: 'All', show: '$.*' }] }],
   });
-  expect((await read(text, scene, '/'))?.tables['t']?.map(({ cells }) => cells['all'])).toEqual([
-    `9007199254740993, ${HIDDEN}`,
+  expect((await readWithLens(text, tree, '/'))?.tables['t']?.map(({ cells }) => cells['all'])).toEqual([
+    `9007199254740993, ${SECRET_MASK}`,
     'lake, nn1, 8020',
-    HIDDEN,
+    SECRET_MASK,
   ]);
 });
 
@@ -97,12 +97,12 @@ test.each([
   ],
   [lensWith({ findings: [{ tone: 'note', title: 'x', path: 'a', where: 'not acl world' }] }), 'cannot ask for ACLs'],
   [lensWith({ findings: [{ tone: 'note', title: '{job}', path: 'a/{id}' }] }), 'findings[0] uses {job}'],
-])('an invalid lens file reports the location of the error (case %#)', (text, problem) => expect(parseLensFile(text)).toContain(problem));
+])('an invalid lens file reports the location of the error (case %#)', (text, problem) => expect(parseCustomLensFile(text)).toContain(problem));
 
 test('lens files load in common encodings, and an invalid file does not affect the others', async () => {
-  const home = temporaryDirectory('lenses');
+  const home = createTemporaryDirectory('lenses');
   onTestFinished(() => removeTemporaryDirectory(home));
-  expect((await loadLenses(lensFolder(home))).own).toMatchObject({ names: [], problems: [] });
+  expect((await loadLenses(createCustomLensFolder(home))).own).toMatchObject({ names: [], problems: [] });
   mkdirSync(join(home, 'lenses', 'folder.json'), { recursive: true });
   const files = {
     'A.JSON': `\ufeff${EXAMPLE.replaceAll('\n', '\r\n')}`,
@@ -114,7 +114,7 @@ test('lens files load in common encodings, and an invalid file does not affect t
     'other.yaml': 'version: 1',
   };
   for (const [name, content] of Object.entries(files)) writeFileSync(join(home, 'lenses', name), content);
-  const { names, problems } = (await loadLenses(lensFolder(home))).own;
+  const { names, problems } = (await loadLenses(createCustomLensFolder(home))).own;
   expect([names, problems.map(({ file }) => file)]).toEqual([
     ['Canal', 'Canal'],
     ['folder.json', 'kafka.json', 'large.json', 'other.yaml'],

@@ -1,44 +1,44 @@
 /** Tests the Patroni lens on trees that Patroni wrote, and on variations of them. */
 
 import { describe, expect, it } from 'vitest';
-import { BUILT_IN } from '../../../src/features/lenses/core/built-in.ts';
-import { findUsual } from '../../../src/features/lenses/core/find.ts';
-import { BOUNDS, Reader } from '../../../src/features/lenses/core/kit/reader.ts';
-import { readProduct } from '../../../src/features/lenses/core/read.ts';
-import { node, recorded, sourceOf, without, type Scene } from '../../support/products/scene.ts';
-import { seen } from './support.ts';
+import { BUILT_IN_LENSES } from '../../../src/features/lenses/core/built-in.ts';
+import { findProductsAtDefaultPaths } from '../../../src/features/lenses/core/find.ts';
+import { LENS_READ_BUDGETS, LensReader } from '../../../src/features/lenses/core/kit/reader.ts';
+import { readLensReport } from '../../../src/features/lenses/core/read.ts';
+import { persistentZnode, loadRecording, createFixtureLensSource, omitSubtrees, type TreeFixture } from '../../support/products/scene.ts';
+import { readReportSummary } from './support.ts';
 
 const ROOT = '/service/orders';
 const HOUR_MS = 3_600_000;
 const MB = 1_000_000;
 
-const readRecording = (name: string) => seen('patroni', recorded(`patroni-${name}`).scene);
-const znode = (name: string, value: unknown, unchangedMs = HOUR_MS): Scene => ({
-  [`${ROOT}/${name}`]: node(value, { ageMs: HOUR_MS, unchangedMs }),
+const readRecording = (name: string) => readReportSummary('patroni', loadRecording(`patroni-${name}`).scene);
+const znode = (name: string, value: unknown, unchangedMs = HOUR_MS): TreeFixture => ({
+  [`${ROOT}/${name}`]: persistentZnode(value, { ageMs: HOUR_MS, unchangedMs }),
 });
-const lock = (name: string, ageMs = HOUR_MS): Scene => ({ [`${ROOT}/leader`]: node(name, { session: 1n, ageMs }) });
+const lock = (name: string, ageMs = HOUR_MS): TreeFixture => ({ [`${ROOT}/leader`]: persistentZnode(name, { session: 1n, ageMs }) });
 const REPLICA = { state: 'running', role: 'replica', version: '4.1.5', xlog_location: 100 * MB, timeline: 2 };
 const STREAMING = { replication_state: 'streaming' };
 
-function member(name: string, fields: object = {}, unchangedMs = HOUR_MS): Scene {
+function member(name: string, fields: object = {}, unchangedMs = HOUR_MS): TreeFixture {
   const value = { conn_url: `postgres://${name}:5432/postgres`, ...REPLICA, ...fields };
-  return { [`${ROOT}/members/${name}`]: node(value, { session: 1n, ageMs: HOUR_MS, unchangedMs }) };
+  return { [`${ROOT}/members/${name}`]: persistentZnode(value, { session: 1n, ageMs: HOUR_MS, unchangedMs }) };
 }
 
-const LEADERLESS: Scene = {
+const LEADERLESS: TreeFixture = {
   ...znode('config', {}),
   ...znode('initialize', '7'.repeat(19)),
   ...znode('status', { optime: 100 * MB }),
 };
-const HEALTHY: Scene = {
+const HEALTHY: TreeFixture = {
   ...LEADERLESS,
   ...lock('pg1'),
   ...member('pg1', { role: 'primary' }),
   ...member('pg2', STREAMING),
   ...member('pg3', STREAMING),
 };
-const read = (...scenes: Scene[]) => seen('patroni', Object.assign({}, ...scenes) as Scene);
-const synchronous = (settings: object, sync: object, unchangedMs?: number): Scene => ({
+const read = (...trees: TreeFixture[]) => readReportSummary('patroni', Object.assign({}, ...trees) as TreeFixture);
+const synchronous = (settings: object, sync: object, unchangedMs?: number): TreeFixture => ({
   ...znode('config', { synchronous_mode: true, ...settings }),
   ...znode('sync', { leader: 'pg1', ...sync }, unchangedMs),
 });
@@ -60,7 +60,7 @@ describe('the Patroni lens on recordings', () => {
           toMebibytes(row['lagBytes']),
         ]),
       ).toEqual(
-        recorded(`patroni-${name}`).says.map((row) => [
+        loadRecording(`patroni-${name}`).says.map((row) => [
           row['Member'],
           row['Host'],
           row['Role'],
@@ -117,7 +117,7 @@ describe('lag', () => {
   });
 
   it('is taken from the replication slots, whose names are escaped', async () => {
-    const scene = { ...without(HEALTHY, `${ROOT}/members/pg3`), ...member('PG-3', STREAMING) };
+    const scene = { ...omitSubtrees(HEALTHY, `${ROOT}/members/pg3`), ...member('PG-3', STREAMING) };
     expect((await read(scene, ahead({ pg2: 105 * MB, pg_3: 105 * MB }))).codes).toEqual([]);
     expect((await read(scene, ahead({ pg2: 105 * MB, pg_3: 101 * MB }))).says['lagging']).toContain(
       'PG-3 is 4 MB behind',
@@ -161,7 +161,7 @@ describe('a member that is not running', () => {
 
 describe('a cluster without a leader', () => {
   const lostStandby = { ...LEADERLESS, ...synchronous({}, { sync_standby: 'pg9' }) };
-  const at = (megabytes: number, more: object = {}) => ({ xlog_location: megabytes * MB, ...more });
+  const at = (megabytes: number, overrides: object = {}) => ({ xlog_location: megabytes * MB, ...overrides });
 
   it.each([
     ['both are past the last position of the leader', at(102), at(110), 'pg3'],
@@ -216,7 +216,7 @@ describe('synchronous mode', () => {
     synchronous({ synchronous_mode_strict: true }, { sync_standby: standby }, unchangedMs);
 
   it('reports blocked commits although a dead standby is still named', async () => {
-    const alone = without(HEALTHY, `${ROOT}/members/pg2`, `${ROOT}/members/pg3`);
+    const alone = omitSubtrees(HEALTHY, `${ROOT}/members/pg2`, `${ROOT}/members/pg3`);
     expect((await read(alone, strict('pg2'))).findings[0]).toMatchObject({
       code: 'noSyncStandby',
       confidence: 'confirmed',
@@ -254,11 +254,11 @@ it.each([
   const scene = Object.fromEntries(
     roots.flatMap((root) => paused.map(([path, each]) => [path.replace(ROOT, root), each])),
   );
-  const reader = new Reader(sourceOf(scene), BOUNDS.first);
-  expect((await findUsual(reader, BUILT_IN)).map(({ root }) => root)).toEqual(roots);
-  const report = await readProduct(
+  const reader = new LensReader(createFixtureLensSource(scene), LENS_READ_BUDGETS.first);
+  expect((await findProductsAtDefaultPaths(reader, BUILT_IN_LENSES)).map(({ root }) => root)).toEqual(roots);
+  const report = await readLensReport(
     reader,
-    BUILT_IN.find(({ id }) => id === 'patroni')!,
+    BUILT_IN_LENSES.find(({ id }) => id === 'patroni')!,
     roots.at(-1)!,
   );
   expect(report?.findings[0]?.steps[0]?.command).toBe(command);

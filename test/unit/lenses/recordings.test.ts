@@ -2,31 +2,31 @@
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { BUILT_IN } from '../../../src/features/lenses/core/built-in.ts';
-import { BOUNDS, Reader } from '../../../src/features/lenses/core/kit/reader.ts';
-import { readProduct } from '../../../src/features/lenses/core/read.ts';
+import { BUILT_IN_LENSES } from '../../../src/features/lenses/core/built-in.ts';
+import { LENS_READ_BUDGETS, LensReader } from '../../../src/features/lenses/core/kit/reader.ts';
+import { readLensReport } from '../../../src/features/lenses/core/read.ts';
 import { listProblems } from '../../support/products/problems.ts';
-import { recorded, RECORDINGS_FOLDER, sourceOf } from '../../support/products/scene.ts';
+import { loadRecording, RECORDINGS_FOLDER, createFixtureLensSource } from '../../support/products/scene.ts';
 
 const recordings = readdirSync(RECORDINGS_FOLDER)
   .filter((file) => file.endsWith('.jsonl'))
   .flatMap((file) => {
     const name = file.replace(/\.jsonl$/, '');
-    const { scene, expected } = recorded(name);
+    const { scene, expected } = loadRecording(name);
     return expected === undefined ? [] : [{ name, scene, ...expected }];
   });
 
 it('every lens for an external product has a healthy recording and one with a problem', () => {
-  for (const { id } of BUILT_IN.filter((lens) => lens.id !== 'zookeeper')) {
+  for (const { id } of BUILT_IN_LENSES.filter((lens) => lens.id !== 'zookeeper')) {
     const hasProblems = recordings.filter(({ lens }) => lens === id).map(({ findings }) => findings.length > 0);
     expect(new Set(hasProblems), id).toEqual(new Set([false, true]));
   }
 });
 
 describe.each(recordings)('the recording $name', ({ scene, lens: lensId, root, findings }) => {
-  const lens = BUILT_IN.find(({ id }) => id === lensId)!;
+  const lens = BUILT_IN_LENSES.find(({ id }) => id === lensId)!;
 
   it('has the same warnings and errors as the running product had', async () => {
-    expect(listProblems(await readProduct(new Reader(sourceOf(scene), BOUNDS.first), lens, root))).toEqual(findings);
+    expect(listProblems(await readLensReport(new LensReader(createFixtureLensSource(scene), LENS_READ_BUDGETS.first), lens, root))).toEqual(findings);
   });
 });

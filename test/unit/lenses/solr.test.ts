@@ -3,28 +3,28 @@
 import { describe, expect, test } from 'vitest';
 import { MINUTE_MS } from '../../../src/features/lenses/core/kit/phrases.ts';
 import { listProblems } from '../../support/products/problems.ts';
-import { ephemeral, many, node, NOW_MS, recorded, without, type Scene } from '../../support/products/scene.ts';
-import { BROKEN, collection, WELL } from '../../support/products/trees.ts';
+import { ephemeralZnode, createSequentialZnodes, persistentZnode, FIXTURE_NOW_MS, loadRecording, omitSubtrees, type TreeFixture } from '../../support/products/scene.ts';
+import { BROKEN_TREES, createSolrCollectionTree, HEALTHY_TREES } from '../../support/products/trees.ts';
 import { listProblemsDuringChange } from './changing-tree.ts';
-import { reportOf, seen } from './support.ts';
+import { readFixtureReport, readReportSummary } from './support.ts';
 
-const LATER = { atMs: NOW_MS + 6 * MINUTE_MS };
+const LATER = { atMs: FIXTURE_NOW_MS + 6 * MINUTE_MS };
 const PRODUCTS = '/solr/collections/products/state.json';
 const REVIEWS = '/solr/collections/reviews/state.json';
-const load = (scenario: string): Scene => recorded(`solr-${scenario}`).scene;
-const findProblems = async (...args: [Scene, Parameters<typeof reportOf>[2]?]) =>
-  listProblems(await reportOf('solr', ...args));
+const load = (scenario: string): TreeFixture => loadRecording(`solr-${scenario}`).scene;
+const findProblems = async (...args: [TreeFixture, Parameters<typeof readFixtureReport>[2]?]) =>
+  listProblems(await readFixtureReport('solr', ...args));
 
-async function listDestructiveCommands(scene: Scene): Promise<(string | undefined)[]> {
-  const steps = (await reportOf('solr', scene, LATER))!.findings.flatMap((finding) => finding.steps);
+async function listDestructiveCommands(scene: TreeFixture): Promise<(string | undefined)[]> {
+  const steps = (await readFixtureReport('solr', scene, LATER))!.findings.flatMap((finding) => finding.steps);
   return steps.filter((step) => step.destructive).map(({ command }) => /action=(\w+)/.exec(command ?? '')?.[1]);
 }
 
 test.each(['healthy', 'restarting', 'no-leader', 'misconfigured'])(
   'the replica states in the recording %s match CLUSTERSTATUS',
   async (scenario) => {
-    const { scene, says } = recorded(`solr-${scenario}`);
-    const rows = (await seen('solr', scene)).rows('replicas');
+    const { scene, says } = loadRecording(`solr-${scenario}`);
+    const rows = (await readReportSummary('solr', scene)).rows('replicas');
     expect(rows).toHaveLength(says.length);
     for (const { core, node_name, state } of says)
       expect(rows).toContainEqual({ core, on: node_name, type: 'NRT', state: expect.stringMatching(`${state}$`) });
@@ -36,43 +36,43 @@ describe('state formats', () => {
     const scene = load('healthy');
     expect(scene[PRODUCTS]?.data[0]).toBe(0x78);
     expect(Object.keys(scene).filter((path) => path.startsWith(`${REVIEWS}/`))).toHaveLength(2);
-    expect(await seen('solr', scene, LATER)).toMatchObject({ headline: '3 shards have a leader', codes: [] });
+    expect(await readReportSummary('solr', scene, LATER)).toMatchObject({ headline: '3 shards have a leader', codes: [] });
   });
 
   test('a replica without a per-replica state is down, and the highest version counts', async () => {
     const leader = Object.keys(load('healthy')).find((path) => path.endsWith(':A:L'))!;
     const newer = leader.replace(/:\d+:A:L$/, ':100:D');
-    for (const scene of [without(load('healthy'), leader), { ...load('healthy'), [newer]: node() }])
+    for (const scene of [omitSubtrees(load('healthy'), leader), { ...load('healthy'), [newer]: persistentZnode() }])
       expect(await findProblems(scene, LATER)).toEqual(['noLeader', 'notActive']);
   });
 
   test('children of state.json are ignored if the collection has no per-replica states', async () => {
-    expect(await findProblems({ ...WELL.solr, [`${PRODUCTS}/core_node1:1:D`]: node() }, LATER)).toEqual([]);
+    expect(await findProblems({ ...HEALTHY_TREES.solr, [`${PRODUCTS}/core_node1:1:D`]: persistentZnode() }, LATER)).toEqual([]);
   });
 
   test('the shared clusterstate.json of old releases is read', async () => {
-    const shared = { '/solr/clusterstate.json': WELL.solr[PRODUCTS]!, '/solr/collections/products': node() };
-    const scene = { ...without(WELL.solr, PRODUCTS), ...shared };
-    expect((await seen('solr', scene)).headline).toBe('2 shards have a leader');
+    const shared = { '/solr/clusterstate.json': HEALTHY_TREES.solr[PRODUCTS]!, '/solr/collections/products': persistentZnode() };
+    const scene = { ...omitSubtrees(HEALTHY_TREES.solr, PRODUCTS), ...shared };
+    expect((await readReportSummary('solr', scene)).headline).toBe('2 shards have a leader');
   });
 });
 
 describe('restarts', () => {
-  const stopping = without(WELL.solr, '/solr/live_nodes/solr-2:8983_solr');
-  const candidate = (id: number): Scene => ({
-    [`/solr/overseer_elect/election/7-solr-${id}:8983_solr-n_000000000${id}`]: ephemeral(),
+  const stopping = omitSubtrees(HEALTHY_TREES.solr, '/solr/live_nodes/solr-2:8983_solr');
+  const candidate = (id: number): TreeFixture => ({
+    [`/solr/overseer_elect/election/7-solr-${id}:8983_solr-n_000000000${id}`]: ephemeralZnode(),
   });
-  const update = (ageMs: number): Scene => ({ '/solr/overseer/queue/qn-0000000001': node('', { ageMs }) });
+  const update = (ageMs: number): TreeFixture => ({ '/solr/overseer/queue/qn-0000000001': persistentZnode('', { ageMs }) });
 
   test('a node that shut down cleanly is an inferred note at first, and an error after the grace period', async () => {
-    expect((await reportOf('solr', load('restarting')))?.findings).toMatchObject([
+    expect((await readFixtureReport('solr', load('restarting')))?.findings).toMatchObject([
       { code: 'nodeRestarting', tone: 'note', confidence: 'inferred' },
     ]);
     expect(await findProblems(load('restarting'), LATER)).toEqual(['nodeGone']);
   });
 
   test('a crashed node is an error immediately, because its replicas are still marked as active', async () => {
-    expect((await seen('solr', load('crashed'))).says['nodeGone']).toContain('still active (1 of 1)');
+    expect((await readReportSummary('solr', load('crashed'))).says['nodeGone']).toContain('still active (1 of 1)');
   });
 
   test.each([
@@ -85,10 +85,10 @@ describe('restarts', () => {
   });
 
   test('a shard is not electing a leader if its only live replica is active but outdated', async () => {
-    const withTerms = (terms: Record<string, number>): Scene => ({
+    const withTerms = (terms: Record<string, number>): TreeFixture => ({
       ...stopping,
       ...candidate(2),
-      '/solr/collections/products/terms/shard2': node(terms),
+      '/solr/collections/products/terms/shard2': persistentZnode(terms),
     });
     expect(await findProblems(withTerms({ core_node3: 2, core_node4: 2 }))).toEqual([]);
     expect(await findProblems(withTerms({ core_node3: 2, core_node4: 1 }))).toEqual(['noLeader']);
@@ -98,22 +98,22 @@ describe('restarts', () => {
   });
 
   test('a missing overseer is a note only while a candidate can take over after a recent change', async () => {
-    const scene = without(WELL.solr, '/solr/overseer_elect/leader');
-    expect((await seen('solr', { ...scene, ...candidate(2), ...update(500) })).codes).toEqual(['overseerElection']);
+    const scene = omitSubtrees(HEALTHY_TREES.solr, '/solr/overseer_elect/leader');
+    expect((await readReportSummary('solr', { ...scene, ...candidate(2), ...update(500) })).codes).toEqual(['overseerElection']);
     expect(await findProblems({ ...scene, ...update(500) })).toEqual(['noOverseer']);
     expect(await findProblems({ ...scene, ...candidate(2) })).toEqual(['noOverseer']);
     expect(await findProblems(load('no-overseer'), LATER)).toEqual(['longQueue', 'noOverseer']);
   });
 
   test('a recovering replica is a note at first, but a failed recovery is a warning immediately', async () => {
-    const withFollower = (state: string): Scene => ({
-      ...WELL.solr,
-      ...collection('c', 'shop', [
+    const withFollower = (state: string): TreeFixture => ({
+      ...HEALTHY_TREES.solr,
+      ...createSolrCollectionTree('c', 'shop', [
         [1, 'active'],
         [2, state],
       ]),
     });
-    expect((await seen('solr', withFollower('recovering'))).codes).toEqual(['replicaStarting']);
+    expect((await readReportSummary('solr', withFollower('recovering'))).codes).toEqual(['replicaStarting']);
     expect(await findProblems(withFollower('recovering'), LATER)).toEqual(['notActive']);
     expect(await findProblems(withFollower('recovery_failed'))).toEqual(['notActive']);
   });
@@ -123,31 +123,31 @@ describe('restarts', () => {
   });
 
   test('a long queue is a warning if its oldest message is old, or if it is too long to list', async () => {
-    const queue = (count: number): Scene => ({
-      ...WELL.solr,
-      ...many('/solr/overseer/queue/qn-', count),
-      '/solr/overseer/queue/qn-0000000000': node('', { ageMs: 500 }),
+    const queue = (count: number): TreeFixture => ({
+      ...HEALTHY_TREES.solr,
+      ...createSequentialZnodes('/solr/overseer/queue/qn-', count),
+      '/solr/overseer/queue/qn-0000000000': persistentZnode('', { ageMs: 500 }),
     });
     expect(await findProblems(queue(150))).toEqual([]);
     expect(await findProblems(queue(150), LATER)).toEqual(['longQueue']);
-    expect(await seen('solr', queue(1_001))).toMatchObject({ codes: ['longQueue'], whole: true });
+    expect(await readReportSummary('solr', queue(1_001))).toMatchObject({ codes: ['longQueue'], whole: true });
   });
 });
 
 describe('destructive steps', () => {
   test('a replica may be replaced only if its shard has a leader', async () => {
     expect(await listDestructiveCommands(load('crashed'))).toEqual(['DELETEREPLICA']);
-    expect((await seen('solr', load('no-leader'), LATER)).says['nodeGone']).not.toContain('ADDREPLICA');
+    expect((await readReportSummary('solr', load('no-leader'), LATER)).says['nodeGone']).not.toContain('ADDREPLICA');
     expect(await listDestructiveCommands(load('no-leader'))).toEqual(['FORCELEADER']);
   });
 
   test('FORCELEADER is suggested only if all live replicas are outdated and no leader is marked as active', async () => {
-    expect(await listDestructiveCommands(without(load('no-leader'), '/solr/collections/reviews/terms'))).toEqual([]);
-    expect(await listDestructiveCommands({ ...WELL.solr, ...collection('c', 'shop', [[3, 'down']]) })).toEqual([]);
+    expect(await listDestructiveCommands(omitSubtrees(load('no-leader'), '/solr/collections/reviews/terms'))).toEqual([]);
+    expect(await listDestructiveCommands({ ...HEALTHY_TREES.solr, ...createSolrCollectionTree('c', 'shop', [[3, 'down']]) })).toEqual([]);
     expect(
       await listDestructiveCommands({
-        ...BROKEN.solr,
-        '/solr/collections/reviews/terms/shard1': node({ core_node1: 2, core_node2: 1 }),
+        ...BROKEN_TREES.solr,
+        '/solr/collections/reviews/terms/shard1': persistentZnode({ core_node1: 2, core_node2: 1 }),
       }),
     ).toEqual([]);
   });
@@ -155,15 +155,15 @@ describe('destructive steps', () => {
 
 describe('configuration', () => {
   test('a missing config set is only inferred if Solr may keep config sets on disk', async () => {
-    const findConfidence = async (scene: Scene) =>
-      (await reportOf('solr', scene))?.findings.find(({ code }) => code === 'noConfig')?.confidence;
+    const findConfidence = async (scene: TreeFixture) =>
+      (await readFixtureReport('solr', scene))?.findings.find(({ code }) => code === 'noConfig')?.confidence;
     expect(await findConfidence(load('misconfigured'))).toBe('confirmed');
-    expect(await findConfidence(without(load('misconfigured'), '/solr/configs/_default'))).toBe('inferred');
+    expect(await findConfidence(omitSubtrees(load('misconfigured'), '/solr/configs/_default'))).toBe('inferred');
   });
 
   test('the commands include the chroot and the decoded context path', async () => {
-    const scene = { ...load('misconfigured'), '/solr/live_nodes/0:80_my%2Fsolr': ephemeral() };
-    const { says } = await seen('solr', scene);
+    const scene = { ...load('misconfigured'), '/solr/live_nodes/0:80_my%2Fsolr': ephemeralZnode() };
+    const { says } = await readReportSummary('solr', scene);
     expect(says['noConfig']).toContain('upconfig -n shop -d FOLDER -z HOST:2181/solr');
     expect(says['brokenAlias']).toContain(
       "curl 'http://0:80/my/solr/admin/collections?action=CREATEALIAS&name=catalog",
@@ -171,11 +171,11 @@ describe('configuration', () => {
   });
 
   test('two replicas on one node and an unused config set are reported', async () => {
-    const twins = collection('twins', 'shop', [
+    const twins = createSolrCollectionTree('twins', 'shop', [
       [1, 'active'],
       [1, 'active'],
     ]);
-    const { codes, says } = await seen('solr', { ...WELL.solr, ...twins, '/solr/configs/old': node() });
+    const { codes, says } = await readReportSummary('solr', { ...HEALTHY_TREES.solr, ...twins, '/solr/configs/old': persistentZnode() });
     expect(codes).toEqual(['sameNode', 'unusedConfig']);
     expect(says['sameNode']).toContain('MOVEREPLICA&collection=twins&replica=core_node2&targetNode=NODE');
   });

@@ -1,26 +1,26 @@
 import type { LensReport } from '../../../src/features/lenses/contract.ts';
-import { reportJson } from '../../../src/features/lenses/cli/lens-text.ts';
-import { BUILT_IN } from '../../../src/features/lenses/core/built-in.ts';
-import { BOUNDS, Reader, type Bound } from '../../../src/features/lenses/core/kit/reader.ts';
-import { readProduct } from '../../../src/features/lenses/core/read.ts';
-import { sourceOf, type Scene, type SceneOptions } from '../../support/products/scene.ts';
-import { ROOTS, type LensId } from '../../support/products/trees.ts';
+import { toLensReportJson } from '../../../src/features/lenses/cli/lens-text.ts';
+import { BUILT_IN_LENSES } from '../../../src/features/lenses/core/built-in.ts';
+import { LENS_READ_BUDGETS, LensReader, type LensReadBudget } from '../../../src/features/lenses/core/kit/reader.ts';
+import { readLensReport } from '../../../src/features/lenses/core/read.ts';
+import { createFixtureLensSource, type TreeFixture, type FixtureSourceOptions } from '../../support/products/scene.ts';
+import { PRODUCT_ROOTS, type LensId } from '../../support/products/trees.ts';
 
-export const reportOf = (
+export const readFixtureReport = (
   id: LensId,
-  scene: Scene,
-  options: SceneOptions = {},
-  bound: Bound = BOUNDS.first,
+  tree: TreeFixture,
+  options: FixtureSourceOptions = {},
+  budget: LensReadBudget = LENS_READ_BUDGETS.first,
 ): Promise<LensReport | null> =>
-  readProduct(
-    new Reader(sourceOf(scene, options), bound),
-    BUILT_IN.find((lens) => lens.id === id)!,
-    ROOTS[id],
+  readLensReport(
+    new LensReader(createFixtureLensSource(tree, options), budget),
+    BUILT_IN_LENSES.find((lens) => lens.id === id)!,
+    PRODUCT_ROOTS[id],
   );
 
 /** Returns the report in English, with the full text of each finding under its code in `says`. */
-export async function seen(id: LensId, scene: Scene, options?: SceneOptions) {
-  const report = reportJson((await reportOf(id, scene, options))!);
+export async function readReportSummary(id: LensId, tree: TreeFixture, options?: FixtureSourceOptions) {
+  const report = toLensReportJson((await readFixtureReport(id, tree, options))!);
   const says = Object.fromEntries(
     report.findings.map(({ code, title, text, steps }) => [
       code,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { aclKey, applyAclChange, assessAclChange, resolveAuthEntries } from '../../../src/core/model/acl-change.ts';
+import { toCanonicalAclKey, applyAclChange, assessAclChange, resolveAuthEntries } from '../../../src/core/model/acl-change.ts';
 import type { SessionIdentities } from '../../../src/core/model/acl-rights.ts';
 import { formatAcl, parseAcl, type Acl } from '../../../src/core/model/acl.ts';
 
@@ -17,8 +17,8 @@ const OLD_SERVER: SessionIdentities = { own: [], reported: null };
 const SUPER: SessionIdentities = { own: [], reported: [{ scheme: 'super', id: '' }] };
 
 test('toCanonicalAclKey ignores the order and duplication of entries', () => {
-  expect(aclKey(acl('sasl:a:r sasl:b:w'))).toBe(aclKey(acl('sasl:b:w sasl:a:r sasl:a:r')));
-  expect(aclKey(acl('sasl:a:r'))).not.toBe(aclKey(acl('sasl:a:rw')));
+  expect(toCanonicalAclKey(acl('sasl:a:r sasl:b:w'))).toBe(toCanonicalAclKey(acl('sasl:b:w sasl:a:r sasl:a:r')));
+  expect(toCanonicalAclKey(acl('sasl:a:r'))).not.toBe(toCanonicalAclKey(acl('sasl:a:rw')));
 });
 
 test.each([

@@ -1,7 +1,7 @@
 /** Tests how server host names are mapped to Kubernetes pods and services. */
 
 import { expect, test } from 'vitest';
-import { clusterTargets } from '../../../src/core/model/cluster-names.ts';
+import { guessKubernetesTargets } from '../../../src/core/model/cluster-names.ts';
 
 test.each([
   ['zk-cs', 'service /zk-cs, pod /zk-cs'],
@@ -17,7 +17,7 @@ test.each([
   ['--all', ''],
 ])('the host %s maps to the targets "%s"', (host, expected) => {
   expect(
-    clusterTargets(host)
+    guessKubernetesTargets(host)
       .map(({ kind, namespace, name }) => `${kind} ${namespace ?? ''}/${name}`)
       .join(', '),
   ).toBe(expected);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { maskLogins, readConnectString } from '../../../src/core/model/connect-string.ts';
-import { planImport } from '../../../src/app/service/profiles/files/import-plan.ts';
+import { maskEmbeddedPasswords, tryParseConnectString } from '../../../src/core/model/connect-string.ts';
+import { planConnectionImport } from '../../../src/app/service/profiles/files/import-plan.ts';
 
 const LOGINS = [
   'bob:hunter2@host:2181',
@@ -17,20 +17,20 @@ const LOGINS = [
 ];
 
 test.each(LOGINS)('%s is reported as a login, without its password', (text) => {
-  expect(readConnectString(text)).toEqual({ ok: false, fault: { what: 'login', entry: '' } });
-  expect(maskLogins(text)).toMatch(/bob:\*\*\*@/);
-  expect(maskLogins(text)).not.toContain('hunter2');
+  expect(tryParseConnectString(text)).toEqual({ ok: false, fault: { what: 'login', entry: '' } });
+  expect(maskEmbeddedPasswords(text)).toMatch(/bob:\*\*\*@/);
+  expect(maskEmbeddedPasswords(text)).not.toContain('hunter2');
   const file = JSON.stringify({ servers: [{ alias: text, url: text }] });
-  expect(JSON.stringify(planImport(Buffer.from(file), [], undefined))).not.toContain('hunter2');
+  expect(JSON.stringify(planConnectionImport(Buffer.from(file), [], undefined))).not.toContain('hunter2');
 });
 
 test('a password parameter is masked in the parse error', () => {
-  const reading = readConnectString('host:2181?username=bob&password=hunter2');
-  expect(reading).toMatchObject({ fault: { entry: 'host:2181?username=bob&password=***' } });
+  const result = tryParseConnectString('host:2181?username=bob&password=hunter2');
+  expect(result).toMatchObject({ fault: { entry: 'host:2181?username=bob&password=***' } });
 });
 
 test('an @ in a chroot or a path is not a login', () => {
-  expect(readConnectString('host:2181/users/bob@example.com').ok).toBe(true);
-  expect(readConnectString('host:99999/bob@example.com')).toMatchObject({ fault: { what: 'port' } });
-  for (const text of ['connect host:2181/bob@example.com', '/a:b@c']) expect(maskLogins(text)).toBe(text);
+  expect(tryParseConnectString('host:2181/users/bob@example.com').ok).toBe(true);
+  expect(tryParseConnectString('host:99999/bob@example.com')).toMatchObject({ fault: { what: 'port' } });
+  for (const text of ['connect host:2181/bob@example.com', '/a:b@c']) expect(maskEmbeddedPasswords(text)).toBe(text);
 });

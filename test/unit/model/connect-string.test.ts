@@ -1,13 +1,13 @@
 /** Tests connect strings as users type them: how they are normalized, and which are rejected as ambiguous. */
 
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
-import { CONNECT_STRING_MAX, connectProblem, readConnectString } from '../../../src/core/model/connect-string.ts';
-import { bySuite } from '../../support/soak.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
+import { MAX_CONNECT_STRING_LENGTH, formatConnectStringProblem, tryParseConnectString } from '../../../src/core/model/connect-string.ts';
+import { pickForSuite } from '../../support/soak.ts';
 
-const textOf = (typed: string): string => {
-  const reading = readConnectString(typed);
-  return reading.ok ? reading.text : reading.fault.what;
+const normalize = (typed: string): string => {
+  const result = tryParseConnectString(typed);
+  return result.ok ? result.text : result.fault.what;
 };
 
 describe('a typed connect string', () => {
@@ -34,7 +34,7 @@ describe('a typed connect string', () => {
     ['a comma at the end', 'a:1/app,', 'a:1/app'],
     ['IPv6', '[::1]:1,[fe80::1%eth0]', '[::1]:1,[fe80::1%eth0]'],
   ])('is normalized to the standard form when it has %s', (_what, typed, text) => {
-    expect(textOf(typed)).toBe(text);
+    expect(normalize(typed)).toBe(text);
   });
 });
 
@@ -54,47 +54,47 @@ describe('an invalid connect string', () => {
     ['[::1%]', 'bracket'],
     ['zk://', 'noServer'],
     ['""', 'required'],
-    ['a'.repeat(CONNECT_STRING_MAX + 1), 'tooLong'],
-  ])('%j is rejected as %s, with advice', (typed, what) => {
-    expect(textOf(typed)).toBe(what);
-    const reading = readConnectString(typed);
-    const problem = reading.ok ? '' : connectProblem(reading.fault);
+    ['a'.repeat(MAX_CONNECT_STRING_LENGTH + 1), 'tooLong'],
+  ])('%j is rejected as %s, with advice', (typed, expectedFault) => {
+    expect(normalize(typed)).toBe(expectedFault);
+    const result = tryParseConnectString(typed);
+    const problem = result.ok ? '' : formatConnectStringProblem(result.fault);
     expect(problem.length).toBeGreaterThan(10);
     expect(problem.length).toBeLessThan(300);
     expect(problem).not.toContain('secret');
   });
 });
 
-const pick = <T>(random: Random, items: readonly T[]): T => items[below(random, items.length)] as T;
-const listOf = <T>(random: Random, most: number, make: () => T): T[] =>
-  Array.from({ length: 1 + below(random, most) }, make);
+const pick = <T>(random: Random, items: readonly T[]): T => items[randomIntBelow(random, items.length)] as T;
+const randomList = <T>(random: Random, maxLength: number, make: () => T): T[] =>
+  Array.from({ length: 1 + randomIntBelow(random, maxLength) }, make);
 
 test('servers and chroot are recovered from random combinations of separators and prefixes', () => {
-  const random = seededRandom(7);
+  const random = createSeededRandom(7);
   for (let round = 0; round < 3_000; round++) {
     const hosts = [
       ...new Set(
-        listOf(random, 4, () => pick(random, ['zk1', 'zk-2.example.org', '10.0.0.9', '[fd00::3]', 'ÖL_1', '数据'])),
+        randomList(random, 4, () => pick(random, ['zk1', 'zk-2.example.org', '10.0.0.9', '[fd00::3]', 'ÖL_1', '数据'])),
       ),
     ];
-    const servers = hosts.map((host) => `${host}:${1 + below(random, 65_535)}`);
+    const servers = hosts.map((host) => `${host}:${1 + randomIntBelow(random, 65_535)}`);
     const chroot = pick(random, ['', '/app', '/a/b c', '/应用/一']);
     const plain = servers.join(',') + chroot;
-    expect(textOf(plain)).toBe(plain);
-    const between = pick(random, [' , ', ';', '\n', ' ', '，', '；', '、', ',,', ',\r\n']);
-    const again = !chroot.includes(' ') && below(random, 2) === 0;
+    expect(normalize(plain)).toBe(plain);
+    const separator = pick(random, [' , ', ';', '\n', ' ', '，', '；', '、', ',,', ',\r\n']);
+    const repeatsChroot = !chroot.includes(' ') && randomIntBelow(random, 2) === 0;
     const colon = pick(random, [':', '：']);
     const typed =
-      servers.map((server) => server.replace(/:(?=\d+$)/, colon) + (again ? chroot : '')).join(between) +
-      (again ? '' : chroot);
-    const dressed = pick(random, ['', ' ', 'zk://', 'zookeeper://']) + typed + pick(random, ['', '/', ' ', '\n']);
-    expect(textOf(dressed), JSON.stringify(dressed)).toBe(plain);
+      servers.map((server) => server.replace(/:(?=\d+$)/, colon) + (repeatsChroot ? chroot : '')).join(separator) +
+      (repeatsChroot ? '' : chroot);
+    const decorated = pick(random, ['', ' ', 'zk://', 'zookeeper://']) + typed + pick(random, ['', '/', ' ', '\n']);
+    expect(normalize(decorated), JSON.stringify(decorated)).toBe(plain);
   }
 });
 
 test('random text is either rejected with a reason or normalized idempotently', () => {
-  const random = seededRandom(11);
-  const parts = [
+  const random = createSeededRandom(11);
+  const fragments = [
     'a',
     'b.c',
     ':',
@@ -120,31 +120,31 @@ test('random text is either rejected with a reason or normalized idempotently', 
     '\u200B',
     '\u0000',
   ];
-  let read = 0;
-  const rounds = bySuite({ regular: 5_000, soak: 20_000 });
+  let parsedCount = 0;
+  const rounds = pickForSuite({ regular: 5_000, soak: 20_000 });
   for (let round = 0; round < rounds; round++) {
-    const typed = listOf(random, 9, () => pick(random, parts)).join('');
-    const first = readConnectString(typed);
+    const typed = randomList(random, 9, () => pick(random, fragments)).join('');
+    const first = tryParseConnectString(typed);
     if (!first.ok) {
-      expect(connectProblem(first.fault)).not.toBe('');
+      expect(formatConnectStringProblem(first.fault)).not.toBe('');
       continue;
     }
-    read++;
-    expect(readConnectString(first.text), JSON.stringify(typed)).toEqual(first);
+    parsedCount++;
+    expect(tryParseConnectString(first.text), JSON.stringify(typed)).toEqual(first);
   }
-  expect(read).toBeGreaterThan(rounds / 40);
+  expect(parsedCount).toBeGreaterThan(rounds / 40);
 });
 
 test('a bare port number is not accepted as a server', () => {
-  expect(readConnectString('127.0.0.1;2181')).toMatchObject({ ok: false, fault: { what: 'host', entry: '2181' } });
+  expect(tryParseConnectString('127.0.0.1;2181')).toMatchObject({ ok: false, fault: { what: 'host', entry: '2181' } });
 });
 
 test('input of the maximum length is parsed or rejected quickly', () => {
   for (const part of ['a,', '/', ',', ' ', 'a:1 ', 'a/x,', '/,', '[', '::', 'zk://', '.', 'a-']) {
-    const typed = `a:1${part.repeat(CONNECT_STRING_MAX)}`.slice(0, CONNECT_STRING_MAX - 1);
+    const typed = `a:1${part.repeat(MAX_CONNECT_STRING_LENGTH)}`.slice(0, MAX_CONNECT_STRING_LENGTH - 1);
     const start = performance.now();
-    readConnectString(`${typed}!`);
-    readConnectString(typed);
+    tryParseConnectString(`${typed}!`);
+    tryParseConnectString(typed);
     expect(performance.now() - start, part).toBeLessThan(1_000);
   }
 });

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import {
-  judgeHealth,
-  type Answer,
-  type MemberFact,
-  type RoundFacts,
-  type ServerFact,
+  assessEnsembleHealth,
+  type ServerProbeOutcome,
+  type ConfiguredMemberInfo,
+  type EnsemblePollResult,
+  type ServerProbeResult,
 } from '../../../src/core/model/ensemble-health.ts';
 
 const ROLES = { L: 'leader', F: 'follower', O: 'observer', S: 'standalone', R: 'read-only' } as const;
-const ANSWERS: Readonly<Record<string, Answer>> = {
+const PROBE_OUTCOMES: Readonly<Record<string, ServerProbeOutcome>> = {
   '-': 'leaderless',
   m: 'mute',
   h: 'hangs',
@@ -22,14 +22,14 @@ const ANSWERS: Readonly<Record<string, Answer>> = {
  * Builds servers from one token each. The letter is a role or a probe outcome. `L3` is a leader that counts three
  * servers in sync, and the suffix `o` marks an observer.
  */
-function servers(text: string): ServerFact[] {
-  return text.split(' ').map((word, index) => {
-    const [letter = '', more] = word;
+function servers(text: string): ServerProbeResult[] {
+  return text.split(' ').map((token, index) => {
+    const [letter = '', more] = token;
     const count = more === 'o' ? undefined : more;
     const role = ROLES[letter as keyof typeof ROLES] ?? null;
     return {
       server: `zk${index + 1}`,
-      answer: role === null ? (ANSWERS[letter] as Answer) : 'serves',
+      answer: role === null ? (PROBE_OUTCOMES[letter] as ServerProbeOutcome) : 'serves',
       role,
       isObserver: more === 'o',
       inSync: count === undefined ? null : Number(count),
@@ -38,15 +38,15 @@ function servers(text: string): ServerFact[] {
 }
 
 /** Builds a member list with the voters first, then the observers. Member N has the address `zkN`. */
-const members = (voters: number, observers = 0): MemberFact[] =>
+const members = (voters: number, observers = 0): ConfiguredMemberInfo[] =>
   Array.from({ length: voters + observers }, (_, index) => ({
     id: BigInt(index + 1),
     votes: index < voters,
     server: `zk${index + 1}`,
   }));
 
-function judge(text: string, more: Partial<RoundFacts> = {}): string {
-  const { verdict, tone, up, all, notes } = judgeHealth({
+function assess(text: string, more: Partial<EnsemblePollResult> = {}): string {
+  const { verdict, tone, up, all, notes } = assessEnsembleHealth({
     servers: servers(text),
     members: null,
     grouping: null,
@@ -74,32 +74,32 @@ describe('ensemble health', () => {
     ['L F F x x', 'last 3/5 warning; unreachable zk4,zk5'],
     ['L F', 'brittle 2/2 good'],
   ])('for %s is "%s"', (text, expected) => {
-    expect(judge(text)).toBe(expected);
-    expect(judge(text, { members: members(text.split(' ').length) })).toBe(expected);
+    expect(assess(text)).toBe(expected);
+    expect(assess(text, { members: members(text.split(' ').length) })).toBe(expected);
   });
 
   test('reports how many more servers may fail', () => {
     const more = (text: string): number =>
-      judgeHealth({ servers: servers(text), members: null, grouping: null, takesWrites: false, isLocal: false }).more;
+      assessEnsembleHealth({ servers: servers(text), members: null, grouping: null, takesWrites: false, isLocal: false }).more;
     expect([more('L F F'), more('L F x'), more('L F F F F F x'), more('L F F F F F F')]).toEqual([1, 0, 2, 3]);
   });
 
   test('counts an unreachable server as up if its leader counts it as in sync', () => {
-    expect(judge('L3 F x')).toBe('all 3/3 warning; unseen zk3');
-    expect(judge('L2 F x')).toBe('last 2/3 warning; unreachable zk3');
-    expect(judge('L1 x x')).toBe('stopped 1/3 bad; unreachable zk2,zk3');
+    expect(assess('L3 F x')).toBe('all 3/3 warning; unseen zk3');
+    expect(assess('L2 F x')).toBe('last 2/3 warning; unreachable zk3');
+    expect(assess('L1 x x')).toBe('stopped 1/3 bad; unreachable zk2,zk3');
   });
 
   test('counts a hung server as down, although its leader counts it until syncLimit', () => {
-    expect(judge('L3 F h')).toBe('last 2/3 warning; hangs zk3');
+    expect(assess('L3 F h')).toBe('last 2/3 warning; hangs zk3');
     // A healthy server closes our connections when it reaches maxClientCnxns.
-    expect(judge('L3 F c')).toBe('all 3/3 warning; unseen zk3');
-    expect(judge('L2 F c')).toBe('last 2/3 warning; closes zk3');
+    expect(assess('L3 F c')).toBe('all 3/3 warning; unseen zk3');
+    expect(assess('L2 F c')).toBe('last 2/3 warning; closes zk3');
   });
 
   test('detects an incomplete connect string from the leader when there is no member list', () => {
-    expect(judge('L3 F')).toBe('all 3/3 good');
-    expect(judge('F F')).toBe('atLeast 2/3 good');
+    expect(assess('L3 F')).toBe('all 3/3 good');
+    expect(assess('F F')).toBe('atLeast 2/3 good');
   });
 
   test.each([
@@ -115,73 +115,73 @@ describe('ensemble health', () => {
     ['m m m', true, 'unknown'],
     ['S', false, 'confirmed'],
   ])('for %s (member list: %s) has the confidence %s', (text, hasMembers, expected) => {
-    const facts = { servers: servers(text), grouping: null, takesWrites: false, isLocal: false };
-    expect(judgeHealth({ ...facts, members: hasMembers ? members(3) : null }).confidence).toBe(expected);
+    const pollResult = { servers: servers(text), grouping: null, takesWrites: false, isLocal: false };
+    expect(assessEnsembleHealth({ ...pollResult, members: hasMembers ? members(3) : null }).confidence).toBe(expected);
   });
 
   test('does not claim that unreachable servers are down while a reachable one is serving', () => {
-    expect(judge('F x x')).toBe('seen 1/3 warning; unreachable zk2,zk3');
+    expect(assess('F x x')).toBe('seen 1/3 warning; unreachable zk2,zk3');
     // For a local ensemble, an unreachable server cannot be reachable from anywhere else.
-    expect(judge('F x x', { isLocal: true })).toBe('stopped 1/3 bad; unreachable zk2,zk3');
+    expect(assess('F x x', { isLocal: true })).toBe('stopped 1/3 bad; unreachable zk2,zk3');
   });
 
   test('treats a refused four-letter command only as proof that the server runs', () => {
-    expect(judge('m m m', { takesWrites: true })).toBe('mute 3/3 unknown');
-    expect(judge('m m x', { takesWrites: true })).toBe('mute 2/3 warning; unreachable zk3');
-    expect(judge('m m m')).toBe('mute 3/3 unknown');
-    expect(judge('L3 m m')).toBe('all 3/3 good');
+    expect(assess('m m m', { takesWrites: true })).toBe('mute 3/3 unknown');
+    expect(assess('m m x', { takesWrites: true })).toBe('mute 2/3 warning; unreachable zk3');
+    expect(assess('m m m')).toBe('mute 3/3 unknown');
+    expect(assess('L3 m m')).toBe('all 3/3 good');
   });
 
   test('has separate verdicts for a single or standalone server', () => {
-    expect(judge('S')).toBe('single 1/1 good');
-    expect(judge('x')).toBe('singleDown 0/1 bad');
-    expect(judge('h')).toBe('singleHangs 0/1 bad');
-    expect(judge('m', { takesWrites: true })).toBe('singleMute 0/1 unknown');
-    expect(judge('-')).toBe('singleLeaderless 0/1 bad');
-    expect(judge('S x')).toBe('single 1/2 warning; unreachable zk2');
-    expect(judge('S S S')).toBe('apart 3/3 bad');
+    expect(assess('S')).toBe('single 1/1 good');
+    expect(assess('x')).toBe('singleDown 0/1 bad');
+    expect(assess('h')).toBe('singleHangs 0/1 bad');
+    expect(assess('m', { takesWrites: true })).toBe('singleMute 0/1 unknown');
+    expect(assess('-')).toBe('singleLeaderless 0/1 bad');
+    expect(assess('S x')).toBe('single 1/2 warning; unreachable zk2');
+    expect(assess('S S S')).toBe('apart 3/3 bad');
   });
 
   test('does not count observers towards the quorum', () => {
-    const some = { members: members(3, 1) };
-    expect(judge('L F F O', some)).toBe('all 3/3 good');
-    expect(judge('L F F x', some)).toBe('all 3/3 warning; observers zk4');
-    expect(judge('L F F xo')).toBe('all 3/3 warning; observers zk4');
-    expect(judge('L3 F x -o', some)).toBe('all 3/3 warning; unseen zk3; outside zk4');
+    const withObserver = { members: members(3, 1) };
+    expect(assess('L F F O', withObserver)).toBe('all 3/3 good');
+    expect(assess('L F F x', withObserver)).toBe('all 3/3 warning; observers zk4');
+    expect(assess('L F F xo')).toBe('all 3/3 warning; observers zk4');
+    expect(assess('L3 F x -o', withObserver)).toBe('all 3/3 warning; unseen zk3; outside zk4');
     // Without a quorum, observers lose their leader too, and they cannot replace a voter.
-    expect(judge('- x x -o')).toBe('stopped 1/3 bad; unreachable zk2,zk3');
-    expect(judge('L F x O', some)).toBe('last 2/3 warning; unreachable zk3');
-    expect(judge('L F x xo', some)).toBe('last 2/3 warning; observers zk4; unreachable zk3');
-    expect(judge('L F x O')).toBe('last 2/3 warning; unreachable zk3');
+    expect(assess('- x x -o')).toBe('stopped 1/3 bad; unreachable zk2,zk3');
+    expect(assess('L F x O', withObserver)).toBe('last 2/3 warning; unreachable zk3');
+    expect(assess('L F x xo', withObserver)).toBe('last 2/3 warning; observers zk4; unreachable zk3');
+    expect(assess('L F x O')).toBe('last 2/3 warning; unreachable zk3');
     // The members cannot be matched to addresses here. All voters are seen, so the missing server must be the observer.
-    const unnamed = members(3, 1).map((member) => ({ ...member, server: null }));
-    expect(judge('L x F F', { members: unnamed })).toBe('all 3/3 warning; observers zk2');
+    const unmatched = members(3, 1).map((member) => ({ ...member, server: null }));
+    expect(assess('L x F F', { members: unmatched })).toBe('all 3/3 warning; observers zk2');
   });
 
   test('reports a server that responds but is outside the quorum', () => {
-    expect(judge('L F -')).toBe('last 2/3 warning; outside zk3');
-    expect(judge('L F R')).toBe('last 2/3 warning; outside zk3');
-    expect(judge('L F S', { members: members(3) })).toBe('last 2/3 warning; outside zk3');
+    expect(assess('L F -')).toBe('last 2/3 warning; outside zk3');
+    expect(assess('L F R')).toBe('last 2/3 warning; outside zk3');
+    expect(assess('L F S', { members: members(3) })).toBe('last 2/3 warning; outside zk3');
     // The leader counts a follower shortly before the follower starts serving.
-    expect(judge('L3 F -')).toBe('last 2/3 warning; outside zk3');
+    expect(assess('L3 F -')).toBe('last 2/3 warning; outside zk3');
   });
 
   test('accounts for members that are not in the connect string', () => {
-    expect(judge('F', { members: members(3) })).toBe('atLeast 2/3 good');
-    expect(judge('L3', { members: members(3) })).toBe('all 3/3 good');
-    expect(judge('L2', { members: members(3) })).toBe('last 2/3 warning');
-    expect(judge('-', { members: members(3) })).toBe('adrift 1/3 warning');
-    expect(judge('F')).toBe('member 1/1 unknown');
+    expect(assess('F', { members: members(3) })).toBe('atLeast 2/3 good');
+    expect(assess('L3', { members: members(3) })).toBe('all 3/3 good');
+    expect(assess('L2', { members: members(3) })).toBe('last 2/3 warning');
+    expect(assess('-', { members: members(3) })).toBe('adrift 1/3 warning');
+    expect(assess('F')).toBe('member 1/1 unknown');
   });
 
   test('uses weights and groups when the configuration has them', () => {
     const weights = (...all: number[]) => new Map(all.map((weight, index) => [BigInt(index + 1), BigInt(weight)]));
     const one = { members: members(3), grouping: { groups: new Map([[1n, [1n, 2n, 3n]]]), weights: weights(3, 1, 1) } };
-    expect(judge('L F F', one)).toBe('brittle 3/3 good');
-    expect(judge('L x x', one)).toBe('last 1/3 warning; unreachable zk2,zk3');
-    expect(judge('x - -', one)).toBe('stopped 2/3 bad; unreachable zk1');
-    const unnamed = { ...one, members: members(3).map((member) => ({ ...member, server: null })) };
-    expect(judge('L F x', unnamed)).toBe('uneven 2/3 warning; unreachable zk3');
+    expect(assess('L F F', one)).toBe('brittle 3/3 good');
+    expect(assess('L x x', one)).toBe('last 1/3 warning; unreachable zk2,zk3');
+    expect(assess('x - -', one)).toBe('stopped 2/3 bad; unreachable zk1');
+    const unmatched = { ...one, members: members(3).map((member) => ({ ...member, server: null })) };
+    expect(assess('L F x', unmatched)).toBe('uneven 2/3 warning; unreachable zk3');
     // With three groups of three, one whole group and one server of each other group may fail.
     const nine = {
       members: members(9),
@@ -194,7 +194,7 @@ describe('ensemble health', () => {
         weights: weights(...Array.from({ length: 9 }, () => 1)),
       },
     };
-    expect(judge('L F x F F x x x x', nine)).toBe('last 4/9 warning; unreachable zk3,zk6,zk7,zk8,zk9');
-    expect(judge('- - - - x x - x x', nine)).toBe('stopped 5/9 bad; unreachable zk5,zk6,zk8,zk9');
+    expect(assess('L F x F F x x x x', nine)).toBe('last 4/9 warning; unreachable zk3,zk6,zk7,zk8,zk9');
+    expect(assess('- - - - x x - x x', nine)).toBe('stopped 5/9 bad; unreachable zk5,zk6,zk8,zk9');
   });
 });

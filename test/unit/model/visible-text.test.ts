@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/core/base/random.ts';
-import { harmless, oneLine, readVisible, visible } from '../../../src/core/model/visible-text.ts';
+import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
+import { escapeControlCharacters, toSingleLine, unescapeDisplayText, escapeForDisplay } from '../../../src/core/model/visible-text.ts';
 
 describe('escapeForDisplay', () => {
   test.each([
@@ -13,14 +13,14 @@ describe('escapeForDisplay', () => {
     ['C:\\users\\u1', 'C:\\users\\u1'],
     ['/\\u202egpj.exe', '/\\u005cu202egpj.exe'],
     ['\u{e0041}\ud83d', '\\udb40\\udc41\\ud83d'],
-  ])('escapes %j as %s', (name, shown) => {
-    expect(visible(name)).toBe(shown);
-    expect(readVisible(shown)).toBe(name);
+  ])('escapes %j as %s', (name, escaped) => {
+    expect(escapeForDisplay(name)).toBe(escaped);
+    expect(unescapeDisplayText(escaped)).toBe(name);
   });
 
   test('round-trips random names, and never maps two names to the same text', () => {
-    const random = seededRandom(7);
-    const parts = [
+    const random = createSeededRandom(7);
+    const fragments = [
       '\\',
       'u',
       '\\u',
@@ -38,35 +38,35 @@ describe('escapeForDisplay', () => {
       '\u{e0001}',
     ];
     const seen = new Map<string, string>();
-    const wrong: string[] = [];
+    const failures: string[] = [];
     for (let i = 0; i < 20_000; i++) {
-      const name = Array.from({ length: below(random, 8) }, () => parts[below(random, parts.length)]).join('');
-      const shown = visible(name);
-      if (readVisible(shown) !== name || (seen.get(shown) ?? name) !== name) wrong.push(name);
-      seen.set(shown, name);
+      const name = Array.from({ length: randomIntBelow(random, 8) }, () => fragments[randomIntBelow(random, fragments.length)]).join('');
+      const escaped = escapeForDisplay(name);
+      if (unescapeDisplayText(escaped) !== name || (seen.get(escaped) ?? name) !== name) failures.push(name);
+      seen.set(escaped, name);
     }
-    expect(wrong).toEqual([]);
+    expect(failures).toEqual([]);
   });
 
   test('is reversed without touching other escape sequences that a user types', () => {
-    expect(readVisible('/\\u0041\\u20/\\n')).toBe('/\\u0041\\u20/\\n');
+    expect(unescapeDisplayText('/\\u0041\\u20/\\n')).toBe('/\\u0041\\u20/\\n');
   });
 });
 
 describe('an escaped message', () => {
   test('has no terminal controls or bidi overrides, but keeps its line breaks and emoji', () => {
-    expect(harmless('a\tb\n\u001b[31mred\r\u009b \u2066x\u2069 👩‍🚀 ❤️')).toBe(
+    expect(escapeControlCharacters('a\tb\n\u001b[31mred\r\u009b \u2066x\u2069 👩‍🚀 ❤️')).toBe(
       'a\tb\n\\u001b[31mred\\u000d\\u009b \\u2066x\\u2069 👩‍🚀 ❤️',
     );
-    expect(harmless(visible('\u202ea'))).toBe(visible('\u202ea'));
+    expect(escapeControlCharacters(escapeForDisplay('\u202ea'))).toBe(escapeForDisplay('\u202ea'));
   });
 
   test('parses to the same value if it is JSON', () => {
     const line = { path: '/\u202e\u0085\u2028', message: 'a\nb' };
-    expect(JSON.parse(harmless(JSON.stringify(line)))).toStrictEqual(line);
+    expect(JSON.parse(escapeControlCharacters(JSON.stringify(line)))).toStrictEqual(line);
   });
 
   test('can be joined into a single line', () => {
-    expect(oneLine('a\n  b\r\nc')).toBe('a | b | c');
+    expect(toSingleLine('a\n  b\r\nc')).toBe('a | b | c');
   });
 });

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import { equalAcls, formatAcl, formatPerms, OPEN_ACL, parseAcl, parsePerms, Perms } from '../../../src/core/model/acl.ts';
 import {
-  CONTAINER_OWNER,
+  CONTAINER_EPHEMERAL_OWNER,
   CreateMode,
-  isContainer,
+  isContainerMode,
   isCreateMode,
-  isEphemeral,
-  isSequential,
-  isTtl,
-  ownerKind,
-  TTL_MS_MAX,
-  ttlOf,
-  ttlOwner,
+  isEphemeralMode,
+  isSequentialMode,
+  isTtlMode,
+  classifyEphemeralOwner,
+  MAX_TTL_MS,
+  decodeTtlFromOwner,
+  encodeTtlOwner,
 } from '../../../src/core/model/create-mode.ts';
-import { ErrorCode, errorName, errorText } from '../../../src/core/model/error-code.ts';
+import { ErrorCode, getErrorCodeName, describeErrorCode } from '../../../src/core/model/error-code.ts';
 import {
   CancelledError,
   ConnectionLostError,
@@ -22,8 +22,8 @@ import {
   WireError,
   ZooError,
 } from '../../../src/core/model/errors.ts';
-import { eventName } from '../../../src/core/model/watch.ts';
-import { counterOf, epochOf, formatId, makeZxid, parseId } from '../../../src/core/model/zxid.ts';
+import { getWatchEventName } from '../../../src/core/model/watch.ts';
+import { getZxidCounter, getZxidEpoch, formatHexId, makeZxid, parseHexId } from '../../../src/core/model/zxid.ts';
 
 describe('ACLs', () => {
   test('round-trip their permission letters', () => {
@@ -59,10 +59,10 @@ describe('create modes and owners', () => {
   test('classify each create flag correctly', () => {
     const rows = Object.values(CreateMode).map((mode) => [
       mode,
-      isSequential(mode),
-      isEphemeral(mode),
-      isTtl(mode),
-      isContainer(mode),
+      isSequentialMode(mode),
+      isEphemeralMode(mode),
+      isTtlMode(mode),
+      isContainerMode(mode),
     ]);
     expect(rows).toEqual([
       [0, false, false, false, false],
@@ -77,31 +77,31 @@ describe('create modes and owners', () => {
   });
 
   test('decode stored owners like EphemeralType', () => {
-    expect(ownerKind(0n, true)).toBe('none');
-    expect(ownerKind(CONTAINER_OWNER, true)).toBe('container');
-    for (const ttl of [1n, 60_000n, TTL_MS_MAX]) {
-      expect(ownerKind(ttlOwner(ttl), true)).toBe('ttl');
-      expect(ttlOf(ttlOwner(ttl))).toBe(ttl);
-      expect(ownerKind(ttlOwner(ttl), false)).toBe('session');
+    expect(classifyEphemeralOwner(0n, true)).toBe('none');
+    expect(classifyEphemeralOwner(CONTAINER_EPHEMERAL_OWNER, true)).toBe('container');
+    for (const ttl of [1n, 60_000n, MAX_TTL_MS]) {
+      expect(classifyEphemeralOwner(encodeTtlOwner(ttl), true)).toBe('ttl');
+      expect(decodeTtlFromOwner(encodeTtlOwner(ttl))).toBe(ttl);
+      expect(classifyEphemeralOwner(encodeTtlOwner(ttl), false)).toBe('session');
     }
-    expect(ownerKind(0x0100_0011_3c83_0000n, true)).toBe('session');
-    expect(BigInt.asUintN(64, ttlOwner(TTL_MS_MAX))).toBe(0xff00_00ff_ffff_ffffn);
+    expect(classifyEphemeralOwner(0x0100_0011_3c83_0000n, true)).toBe('session');
+    expect(BigInt.asUintN(64, encodeTtlOwner(MAX_TTL_MS))).toBe(0xff00_00ff_ffff_ffffn);
   });
 });
 
 describe('zxids and session ids', () => {
   test('split into epoch and counter', () => {
-    expect([epochOf(0x5_0000_000cn), counterOf(0x5_0000_000cn)]).toEqual([5, 12]);
+    expect([getZxidEpoch(0x5_0000_000cn), getZxidCounter(0x5_0000_000cn)]).toEqual([5, 12]);
     expect(makeZxid(5, 12)).toBe(0x5_0000_000cn);
-    expect([epochOf(makeZxid(0xffff_ffff, 0xffff_ffff)), counterOf(-1n)]).toEqual([0xffff_ffff, 0xffff_ffff]);
+    expect([getZxidEpoch(makeZxid(0xffff_ffff, 0xffff_ffff)), getZxidCounter(-1n)]).toEqual([0xffff_ffff, 0xffff_ffff]);
   });
 
   test('round-trip through the hex format of Apache\'s tools', () => {
-    expect(formatId(0x1000_0113_c830_000n)).toBe('0x10000113c830000');
-    expect(formatId(-1n)).toBe('0xffffffffffffffff');
-    for (const id of [0n, 1n, -1n, 2n ** 63n - 1n, -(2n ** 63n)]) expect(parseId(formatId(id))).toBe(id);
-    expect(parseId(' FF ')).toBe(255n);
-    for (const wrong of ['', '0x', 'g', '0x11111111111111111']) expect(parseId(wrong)).toBeNull();
+    expect(formatHexId(0x1000_0113_c830_000n)).toBe('0x10000113c830000');
+    expect(formatHexId(-1n)).toBe('0xffffffffffffffff');
+    for (const id of [0n, 1n, -1n, 2n ** 63n - 1n, -(2n ** 63n)]) expect(parseHexId(formatHexId(id))).toBe(id);
+    expect(parseHexId(' FF ')).toBe(255n);
+    for (const invalid of ['', '0x', 'g', '0x11111111111111111']) expect(parseHexId(invalid)).toBeNull();
   });
 });
 
@@ -131,10 +131,10 @@ describe('errors', () => {
       QuotaExceeded: -125,
       ThrottledOp: -127,
     });
-    expect(errorName(-101)).toBe('NoNode');
-    expect(errorName(-999)).toBe('Error-999');
-    expect(errorText(-999)).toContain('-999');
-    expect(Object.values(ErrorCode).every((code) => errorText(code).length > 5)).toBe(true);
+    expect(getErrorCodeName(-101)).toBe('NoNode');
+    expect(getErrorCodeName(-999)).toBe('Error-999');
+    expect(describeErrorCode(-999)).toContain('-999');
+    expect(Object.values(ErrorCode).every((code) => describeErrorCode(code).length > 5)).toBe(true);
   });
 
   test('report their kind and whether a retry is safe', () => {
@@ -162,7 +162,7 @@ describe('errors', () => {
 });
 
 test('watch event types have Apache\'s names, with a fallback for unknown types', () => {
-  expect([-1, 1, 2, 3, 4, 5, 6, 7, 99].map(eventName)).toEqual([
+  expect([-1, 1, 2, 3, 4, 5, 6, 7, 99].map(getWatchEventName)).toEqual([
     'None',
     'NodeCreated',
     'NodeDeleted',

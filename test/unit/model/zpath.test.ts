@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import {
-  createPathProblem,
-  formatSequence,
-  isWithin,
+  describeInvalidCreatePath,
+  formatSequenceSuffix,
+  isInSubtree,
   joinPath,
   nodeName,
   parentPath,
-  pathLineage,
-  pathProblem,
-  splitSequence,
+  listPathsFromRoot,
+  describeInvalidPath,
+  splitSequenceSuffix,
 } from '../../../src/core/model/zpath.ts';
 
 describe('path validation (PathUtils)', () => {
@@ -26,7 +26,7 @@ describe('path validation (PathUtils)', () => {
     '/\ud7ff',
     '/\uf900',
     '/\uffef',
-  ])('accepts %j', (path) => expect(pathProblem(path)).toBeNull());
+  ])('accepts %j', (path) => expect(describeInvalidPath(path)).toBeNull());
 
   test.each([
     ['', 'empty'],
@@ -49,14 +49,14 @@ describe('path validation (PathUtils)', () => {
     ['/\uf8ff', 'U+F8FF'],
     ['/\ufff0', 'U+FFF0'],
     ['/\uffff', 'U+FFFF'],
-  ])('rejects %j with "%s"', (path, reason) => expect(pathProblem(path)).toContain(reason));
+  ])('rejects %j with "%s"', (path, reason) => expect(describeInvalidPath(path)).toContain(reason));
 
   test('checks a sequential path with its suffix appended', () => {
-    expect(createPathProblem('/a/', true)).toBeNull();
-    expect(createPathProblem('/', true)).toBeNull();
-    expect(createPathProblem('/a/', false)).not.toBeNull();
-    expect(createPathProblem('/a/.', true)).toBeNull();
-    expect(createPathProblem('', true)).not.toBeNull();
+    expect(describeInvalidCreatePath('/a/', true)).toBeNull();
+    expect(describeInvalidCreatePath('/', true)).toBeNull();
+    expect(describeInvalidCreatePath('/a/', false)).not.toBeNull();
+    expect(describeInvalidCreatePath('/a/.', true)).toBeNull();
+    expect(describeInvalidCreatePath('', true)).not.toBeNull();
   });
 });
 
@@ -64,26 +64,26 @@ test('the path helpers return parents, names, joined paths, ancestors and subtre
   expect([parentPath('/a/b'), parentPath('/a'), parentPath('/')]).toEqual(['/a', '/', null]);
   expect([nodeName('/a/b'), nodeName('/a'), nodeName('/')]).toEqual(['b', 'a', '']);
   expect([joinPath('/', 'a'), joinPath('/a', 'b')]).toEqual(['/a', '/a/b']);
-  expect(pathLineage('/')).toEqual(['/']);
-  expect(pathLineage('/a/b/c')).toEqual(['/', '/a', '/a/b', '/a/b/c']);
-  expect(isWithin('/a/b', '/a')).toBe(true);
-  expect(isWithin('/ab', '/a')).toBe(false);
-  expect(isWithin('/a', '/a')).toBe(true);
-  expect(isWithin('/x', '/')).toBe(true);
+  expect(listPathsFromRoot('/')).toEqual(['/']);
+  expect(listPathsFromRoot('/a/b/c')).toEqual(['/', '/a', '/a/b', '/a/b/c']);
+  expect(isInSubtree('/a/b', '/a')).toBe(true);
+  expect(isInSubtree('/ab', '/a')).toBe(false);
+  expect(isInSubtree('/a', '/a')).toBe(true);
+  expect(isInSubtree('/x', '/')).toBe(true);
 });
 
 describe('sequence suffixes', () => {
   test.each([0, 1, 42, 2_147_483_647, -2_147_483_648, -999_999_999, -5])('round-trip %d', (sequence) => {
-    expect(splitSequence(`lock-${formatSequence(sequence)}`)).toEqual({ prefix: 'lock-', sequence });
+    expect(splitSequenceSuffix(`lock-${formatSequenceSuffix(sequence)}`)).toEqual({ prefix: 'lock-', sequence });
   });
 
   test('are formatted like %010d', () => {
-    expect([0, 12, 2_147_483_647].map(formatSequence)).toEqual(['0000000000', '0000000012', '2147483647']);
-    expect([-5, -2_147_483_648].map(formatSequence)).toEqual(['-000000005', '-2147483648']);
+    expect([0, 12, 2_147_483_647].map(formatSequenceSuffix)).toEqual(['0000000000', '0000000012', '2147483647']);
+    expect([-5, -2_147_483_648].map(formatSequenceSuffix)).toEqual(['-000000005', '-2147483648']);
   });
 
   test('of ten digits after a dash are positive, because the dash usually belongs to the prefix', () => {
-    expect(splitSequence('lock-2147483647')).toEqual({ prefix: 'lock-', sequence: 2_147_483_647 });
+    expect(splitSequenceSuffix('lock-2147483647')).toEqual({ prefix: 'lock-', sequence: 2_147_483_647 });
   });
 
   test.each([
@@ -96,5 +96,5 @@ describe('sequence suffixes', () => {
     // These numbers exceed the counter's range, so the digits are part of the name.
     ['n9999999999', null],
     ['n-2147483649', null],
-  ])('are split correctly from %s', (name, parts) => expect(splitSequence(name)).toEqual(parts));
+  ])('are split correctly from %s', (name, parts) => expect(splitSequenceSuffix(name)).toEqual(parts));
 });

@@ -1,46 +1,46 @@
 /** Tests the default alert rules on simulated servers: which alerts fire, when, and with which text. */
 
 import { expect, test } from 'vitest';
-import { valueOf } from '../../../src/features/health/core/metrics.ts';
-import { parseRules } from '../../../src/features/health/core/rules/rules-file.ts';
+import { getSampleValue } from '../../../src/features/health/core/metrics.ts';
+import { parseAlertRules } from '../../../src/features/health/core/rules/rules-file.ts';
 import { pickFigures } from '../../../src/app/core/cluster/figures.ts';
-import { HOUR, MINUTE } from '../../../src/features/health/core/units.ts';
-import { findingText } from '../../../src/features/health/core/messages/wording.ts';
-import { simulatedMonitor, SimulatedServers } from '../../support/monitoring/simulated-servers.ts';
+import { MS_PER_HOUR, MS_PER_MINUTE } from '../../../src/features/health/core/units.ts';
+import { formatHealthFinding } from '../../../src/features/health/core/messages/wording.ts';
+import { createSimulatedMonitor, SimulatedServers } from '../../support/monitoring/simulated-servers.ts';
 
-async function scene(count = 3) {
+async function createMonitoredEnsemble(count = 3) {
   const servers = new SimulatedServers(count);
-  const simulated = simulatedMonitor(servers);
+  const simulated = createSimulatedMonitor(servers);
   /** Polls for `seconds` and returns the alert notifications, each prefixed with its time in seconds. */
-  async function told(seconds: number, step = 5): Promise<string[]> {
+  async function reported(seconds: number, step = 5): Promise<string[]> {
     const lines: string[] = [];
     for (let second = step; second <= seconds; second += step) {
       for (const { state, alarm } of (await simulated.read(step * 1000)).news)
-        lines.push(`${second} ${state}: ${findingText(alarm).title}`);
+        lines.push(`${second} ${state}: ${formatHealthFinding(alarm).title}`);
     }
     return lines;
   }
-  expect(await told(60)).toEqual([]);
-  return { ...simulated, servers, told, set: (id: number, changes: object) => Object.assign(servers.at(id), changes) };
+  expect(await reported(60)).toEqual([]);
+  return { ...simulated, servers, told: reported, set: (id: number, changes: object) => Object.assign(servers.at(id), changes) };
 }
 
 test('a killed leader gives an election event immediately, and an alert after a minute', async () => {
-  const { servers, told, read, set } = await scene();
+  const { servers, told: reported, read, set } = await createMonitoredEnsemble();
   set(3, { state: 'down' });
   servers.elect(2);
   expect((await read(5_000)).events).toMatchObject([
     { kind: 'down', server: 'zk-3:2181' },
     { kind: 'election', server: 'zk-2:2181', leaderlessMs: 2_400 },
   ]);
-  expect(await told(600)).toEqual(['60 firing: zk-3:2181 is down']);
+  expect(await reported(600)).toEqual(['60 firing: zk-3:2181 is down']);
   set(3, { state: 'looking' });
-  await told(5);
+  await reported(5);
   servers.at(3).restart();
-  expect(await told(60)).toEqual(['20 resolved: zk-3:2181 is down']);
+  expect(await reported(60)).toEqual(['20 resolved: zk-3:2181 is down']);
 });
 
 test('each loss of the quorum is one event', async () => {
-  const { servers, read, set } = await scene();
+  const { servers, read, set } = await createMonitoredEnsemble();
   const kinds = async (): Promise<string[]> => (await read(2_000)).events.map(({ kind }) => kind);
   set(1, { state: 'down' });
   expect(await kinds()).toEqual(['down']);
@@ -65,72 +65,72 @@ test.each([
   [{ figures: { open_file_descriptor_count: 4_000 } }, '65 firing: zk-1:2181 uses 98% of its file descriptors'],
   [{ figures: { stale_sessions_expired: 80 } }, '5 firing: 80 sessions expired in 15 minutes'],
 ])('the server condition %j fires exactly one alert', async (changes, alarm) => {
-  const { told, set } = await scene();
+  const { told: reported, set } = await createMonitoredEnsemble();
   set(1, changes);
-  expect(await told(600)).toEqual([alarm]);
+  expect(await reported(600)).toEqual([alarm]);
 });
 
 test('with only srvr allowed, a slow disk shows as latency, and mntr is retried after a restart', async () => {
-  const { servers, told, set, monitor } = await scene();
+  const { servers, told: reported, set, monitor } = await createMonitoredEnsemble();
   servers.allowed = ['srvr'];
   set(3, { fsyncMs: 400, latencyMs: 500 });
-  expect(await told(200)).toEqual(['185 firing: zk-3:2181 takes 500 ms to answer']);
+  expect(await reported(200)).toEqual(['185 firing: zk-3:2181 takes 500 ms to answer']);
   servers.allowed = null;
   servers.at(1).restart();
-  await told(10);
-  expect(monitor.withoutFigures).toEqual(['zk-2:2181', 'zk-3:2181']);
+  await reported(10);
+  expect(monitor.serversWithoutMetrics).toEqual(['zk-2:2181', 'zk-3:2181']);
 });
 
 test('a growing znode fires an alert, but a single large write does not', async () => {
-  const { told, set } = await scene();
+  const { told: reported, set } = await createMonitoredEnsemble();
   set(3, { figures: { max_client_response_size: 780_000, last_client_response_size: 780_000 } });
-  expect(await told(1_200)).toEqual([]);
+  expect(await reported(1_200)).toEqual([]);
   set(3, { figures: { max_client_response_size: 800_000 } });
-  await told(60);
+  await reported(60);
   set(3, { figures: { max_client_response_size: 850_000 } });
-  expect(await told(60)).toEqual(['5 firing: A write or reply has reached 85% of jute.maxbuffer']);
+  expect(await reported(60)).toEqual(['5 firing: A write or reply has reached 85% of jute.maxbuffer']);
 });
 
 test('a day with a rolling restart, snapshots and a nightly batch fires no alert', async () => {
-  const { servers, told, set } = await scene(5);
+  const { servers, told: reported, set } = await createMonitoredEnsemble(5);
   const lines: string[] = [];
-  const during = async (seconds: number, changes: object): Promise<void> => {
+  const runWithLoad = async (seconds: number, changes: object): Promise<void> => {
     for (const server of servers.all)
       Object.assign(server, { perSecond: 200, latencyMs: 2, fsyncMs: 3, outstanding: 0 }, changes);
-    lines.push(...(await told(seconds, seconds > 60 ? 60 : 5)));
+    lines.push(...(await reported(seconds, seconds > 60 ? 60 : 5)));
   };
   for (const id of [5, 4, 3, 2, 1]) {
     set(id, { state: 'down' });
     if (servers.leader === id) servers.elect(id === 5 ? 4 : 5);
-    await during(45, {});
+    await runWithLoad(45, {});
     servers.at(id).restart();
   }
   for (let hour = 0; hour < 24; hour++) {
-    await during(60, { fsyncMs: 600, latencyMs: 700, outstanding: 300 });
-    await during(3_540, hour === 2 ? { perSecond: 1_500, latencyMs: 40, fsyncMs: 20, outstanding: 30 } : {});
+    await runWithLoad(60, { fsyncMs: 600, latencyMs: 700, outstanding: 300 });
+    await runWithLoad(3_540, hour === 2 ? { perSecond: 1_500, latencyMs: 40, fsyncMs: 20, outstanding: 30 } : {});
   }
   expect(lines).toEqual([]);
 }, 120_000);
 
 test('an error alert resolves after the server recovers, and the next error fires again', async () => {
-  const { told, set } = await scene();
+  const { told: reported, set } = await createMonitoredEnsemble();
   for (const count of [1, 2]) {
     set(1, { figures: { unrecoverable_error_count: count } });
-    expect((await told(1_200, 60)).map((line) => line.split(':')[0])).toEqual(['60 firing', '900 resolved']);
+    expect((await reported(1_200, 60)).map((line) => line.split(':')[0])).toEqual(['60 firing', '900 resolved']);
   }
 });
 
 test('a leader\'s slow disk suppresses the latency alerts of its followers', async () => {
-  const { told, set } = await scene();
+  const { told: reported, set } = await createMonitoredEnsemble();
   set(3, { fsyncMs: 300 });
   set(1, { latencyMs: 300 });
-  expect(await told(300)).toEqual(['125 firing: zk-3:2181 writes slowly to its disk']);
+  expect(await reported(300)).toEqual(['125 firing: zk-3:2181 writes slowly to its disk']);
 });
 
 test('a lost quorum fires within seconds, without an alert for the remaining server', async () => {
-  const { told, set } = await scene();
+  const { told: reported, set } = await createMonitoredEnsemble();
   ['looking', 'down', 'down'].forEach((state, index) => set(index + 1, { state }));
-  expect(await told(300)).toEqual([
+  expect(await reported(300)).toEqual([
     '20 firing: There is no leader',
     '65 firing: zk-2:2181 is down',
     '65 firing: zk-3:2181 is down',
@@ -138,65 +138,65 @@ test('a lost quorum fires within seconds, without an alert for the remaining ser
 });
 
 test('the alert for a single leaderless server says that it is running', async () => {
-  const { read, set } = await scene(1);
+  const { read, set } = await createMonitoredEnsemble(1);
   set(1, { state: 'looking' });
   await read(5_000);
-  expect((await read(20_000)).news.map(({ alarm }) => findingText(alarm).why)).toEqual([
+  expect((await read(20_000)).news.map(({ alarm }) => formatHealthFinding(alarm).why)).toEqual([
     expect.stringMatching(/^1 of 1 servers run/),
   ]);
 });
 
 test('an alert does not resolve while its server is unreachable', async () => {
-  const { told, set } = await scene();
+  const { told: reported, set } = await createMonitoredEnsemble();
   set(1, { fsyncMs: 400 });
-  await told(130);
+  await reported(130);
   set(1, { fsyncMs: 0 });
-  expect(await told(120)).toEqual([]);
+  expect(await reported(120)).toEqual([]);
   for (const id of [1, 2, 3]) set(id, { state: 'down' });
-  expect(await told(1_800)).toEqual(['65 firing: No server answers']);
+  expect(await reported(1_800)).toEqual(['65 firing: No server answers']);
 });
 
 test('a stopped local ensemble fires no alert and resolves its existing ones', async () => {
-  const { told, set, target, monitor } = await scene();
+  const { told: reported, set, target, monitor } = await createMonitoredEnsemble();
   set(1, { state: 'down' });
-  await told(70);
+  await reported(70);
   for (const id of [2, 3]) set(id, { state: 'down' });
   Object.assign(target, { stopped: true });
-  expect(await told(600)).toEqual(['5 resolved: zk-1:2181 is down']);
+  expect(await reported(600)).toEqual(['5 resolved: zk-1:2181 is down']);
   expect(monitor.alarms.pending).toEqual([]);
   Object.assign(target, { stopped: false });
-  expect(await told(600)).toEqual(['65 firing: No server answers']);
+  expect(await reported(600)).toEqual(['65 firing: No server answers']);
 });
 
 test('after the machine sleeps, the history has a gap, no rate spans it, and alert durations restart', async () => {
-  const { told, set, read } = await scene();
+  const { told: reported, set, read } = await createMonitoredEnsemble();
   set(1, { state: 'down' });
-  await told(10);
+  await reported(10);
   const {
     news,
     evidence: { sample },
-  } = await read(8 * HOUR);
-  expect([news, sample.joined, valueOf(sample, 'zk-2:2181', 'requests')]).toEqual([[], false, NaN]);
+  } = await read(8 * MS_PER_HOUR);
+  expect([news, sample.joined, getSampleValue(sample, 'zk-2:2181', 'requests')]).toEqual([[], false, NaN]);
 });
 
 test('a silenced alert that recurs fires when the silence ends, and disabling its rule resolves it', async () => {
-  const { told, set, monitor, clock } = await scene();
+  const { told: reported, set, monitor, clock } = await createMonitoredEnsemble();
   set(1, { state: 'down' });
-  await told(70);
-  monitor.alarms.silence('down zk-1:2181', clock.wallMs() + 10 * MINUTE);
+  await reported(70);
+  monitor.alarms.silence('down zk-1:2181', clock.wallMs() + 10 * MS_PER_MINUTE);
   set(1, { state: 'up' });
-  await told(60);
+  await reported(60);
   set(1, { state: 'down' });
-  expect(await told(600)).toEqual(['540 firing: zk-1:2181 is down']);
-  await monitor.setRules(parseRules('down off').rules);
-  expect(await told(10)).toEqual(['5 resolved: zk-1:2181 is down']);
+  expect(await reported(600)).toEqual(['540 firing: zk-1:2181 is down']);
+  await monitor.setRules(parseAlertRules('down off').rules);
+  expect(await reported(10)).toEqual(['5 resolved: zk-1:2181 is down']);
 });
 
 test('mntr metrics are recognised under the names of the Prometheus provider', () => {
-  const told = new Map([
+  const reported = new Map([
     ['fsynctime_sum', 1626],
     ['fsynctime_count', 329],
     ['max_proposal_size', -1],
   ]);
-  expect(pickFigures((name) => told.get(name) ?? null)).toEqual({ sum_fsynctime: 1626, cnt_fsynctime: 329 });
+  expect(pickFigures((name) => reported.get(name) ?? null)).toEqual({ sum_fsynctime: 1626, cnt_fsynctime: 329 });
 });

@@ -1,14 +1,14 @@
 /** Tests that a health check passes only if it examined something, and that an inferred result is labelled as such. */
 
 import { describe, expect, test } from 'vitest';
-import { ANYONE, Perms, READ_ACL } from '../../../src/core/model/acl.ts';
-import { knownFaults } from '../../../src/features/health/core/checkup/known-faults.ts';
-import { valueOf } from '../../../src/features/health/core/metrics.ts';
-import { FINDINGS } from '../../../src/features/health/core/messages/findings.ts';
-import { StoredTimeline } from '../../../src/features/health/service/stored-timeline.ts';
+import { WORLD_ANYONE_ID, Perms, READ_ACL } from '../../../src/core/model/acl.ts';
+import { findSecurityAdvisories } from '../../../src/features/health/core/checkup/known-faults.ts';
+import { getSampleValue } from '../../../src/features/health/core/metrics.ts';
+import { HEALTH_FINDING_TEXTS } from '../../../src/features/health/core/messages/findings.ts';
+import { StoredHealthTimeline } from '../../../src/features/health/service/stored-timeline.ts';
 import { simulateCheckup } from '../../support/monitoring/simulated-checkup.ts';
-import { simulatedMonitor, SimulatedServers } from '../../support/monitoring/simulated-servers.ts';
-import { memoryLogs } from '../services/memory-logs.ts';
+import { createSimulatedMonitor, SimulatedServers } from '../../support/monitoring/simulated-servers.ts';
+import { createMemoryLogFolder } from '../services/memory-logs.ts';
 
 function createServers(change: (servers: SimulatedServers) => void = () => undefined): SimulatedServers {
   const servers = new SimulatedServers();
@@ -53,7 +53,7 @@ describe('servers with different znode counts', () => {
 
   test('fire an alert that lasts while writes prevent a comparison, and resolves when the counts agree', async () => {
     const servers = diverged();
-    const { read } = simulatedMonitor(servers);
+    const { read } = createSimulatedMonitor(servers);
     const next = async (): Promise<string[]> =>
       (await read(60_000)).news.map(({ state, alarm }) => `${state} ${alarm.code} ${alarm.confidence}`);
     expect([await next(), await next()]).toEqual([[], ['firing diverged confirmed']]);
@@ -108,7 +108,7 @@ test('ACLs that were not read do not pass', async () => {
     (await simulateCheckup(createServers(), { acls: { ...acls } })).results['acl'];
   expect(await check({ a: READ_ACL })).toBe('fine');
   expect(await check({ a: null })).toBe('unknown nodes');
-  expect(await check({ a: null, b: [{ perms: Perms.WRITE, id: ANYONE }] })).toBe('risky');
+  expect(await check({ a: null, b: [{ perms: Perms.WRITE, id: WORLD_ANYONE_ID }] })).toBe('risky');
   expect(await check(Object.fromEntries(Array.from({ length: 101 }, (_, at) => [`n${at}`, READ_ACL])))).toBe(
     'unknown tooLarge',
   );
@@ -137,7 +137,7 @@ test('on ZooKeeper 3.4, each unavailable check names the release it needs, and d
     version: 'risky inferred',
   });
   expect(sent).not.toContain('dirs');
-  const { monitor, read } = simulatedMonitor(servers);
+  const { monitor, read } = createSimulatedMonitor(servers);
   await read(5_000);
   expect((await read(5_000)).evidence.health.confidence).toBe('inferred');
   expect(monitor.unmeasured).toEqual(['errors', 'fsync', 'expired', 'descriptors', 'memory', 'disk']);
@@ -153,29 +153,29 @@ test.each(['3.4.14', '3.5.10'])('a standalone %s server that allows mntr gets no
 
 test('the heap is read under the names of ZooKeeper 3.10', async () => {
   const envi = 'jvm.memory.free=600MB\njvm.memory.max=1000MB\njvm.memory.total=900MB\n';
-  const { read } = simulatedMonitor(createServers((each) => (each.at(1).answers = { envi })));
+  const { read } = createSimulatedMonitor(createServers((each) => (each.at(1).answers = { envi })));
   await read(5_000);
-  expect(valueOf((await read(5_000)).evidence.sample, 'zk-1:2181', 'memory')).toBe(30);
+  expect(getSampleValue((await read(5_000)).evidence.sample, 'zk-1:2181', 'memory')).toBe(30);
 });
 
 test('advisories cover the listed releases, and say nothing about others', () => {
-  expect(knownFaults('3.9.5')).toMatchObject({ faults: expect.arrayContaining(['CVE-2026-79993']), fixedIn: '3.9.7' });
-  expect(['3.8.8', '3.9.7'].map((version) => knownFaults(version)?.faults)).toEqual([[], []]);
-  expect(['3.3.6', '3.8.9', '3.9.8', '3.10.0', 'v24.1.1.2048', ''].map(knownFaults)).toEqual(Array(6).fill(null));
+  expect(findSecurityAdvisories('3.9.5')).toMatchObject({ faults: expect.arrayContaining(['CVE-2026-79993']), fixedIn: '3.9.7' });
+  expect(['3.8.8', '3.9.7'].map((version) => findSecurityAdvisories(version)?.faults)).toEqual([[], []]);
+  expect(['3.3.6', '3.8.9', '3.9.8', '3.10.0', 'v24.1.1.2048', ''].map(findSecurityAdvisories)).toEqual(Array(6).fill(null));
 });
 
 test('no advice says to restart one server, resynchronise it or purge its files', () => {
-  const risky = Object.entries(FINDINGS).filter(([, { next }]) => /restart it|sync anew|zkCleanup|^Delete/.test(next));
+  const risky = Object.entries(HEALTH_FINDING_TEXTS).filter(([, { next }]) => /restart it|sync anew|zkCleanup|^Delete/.test(next));
   expect(risky).toEqual([]);
 });
 
 test('an alert stored by an older release is loaded as inferred', async () => {
-  const folder = memoryLogs();
+  const folder = createMemoryLogFolder();
   const finding = { code: 'down', tone: 'wrong', facts: {}, paths: [], servers: ['a:1'] };
   await folder.log('k.events.0.v1.jsonl').append([JSON.stringify({ kind: 'firing', atMs: 5, finding })]);
-  const stored = new StoredTimeline(folder, 'k');
+  const stored = new StoredHealthTimeline(folder, 'k');
   await stored.load();
-  expect(stored.timeline.span(0, 10, 10).events).toEqual([
+  expect(stored.timeline.getTimeSeries(0, 10, 10).events).toEqual([
     { kind: 'firing', atMs: 5, finding: { ...finding, confidence: 'inferred' } },
   ]);
 });

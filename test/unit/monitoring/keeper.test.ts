@@ -1,23 +1,23 @@
 /** Tests Health on simulated ClickHouse Keeper servers, whose replies follow Keeper's FourLetterCommand.cpp. */
 
 import { expect, test } from 'vitest';
-import { findingText } from '../../../src/features/health/core/messages/wording.ts';
-import { parseConfig } from '../../../src/app/service/cluster/parse-config.ts';
-import { startKeeper } from '../../support/keeper.ts';
+import { formatHealthFinding } from '../../../src/features/health/core/messages/wording.ts';
+import { parseEnsembleConfig } from '../../../src/app/service/cluster/parse-config.ts';
+import { startFakeKeeper } from '../../support/keeper.ts';
 import { runLiveCheckup } from '../../support/monitoring/live-checkup.ts';
 import { simulateCheckup } from '../../support/monitoring/simulated-checkup.ts';
-import { simulatedMonitor, SimulatedServers } from '../../support/monitoring/simulated-servers.ts';
+import { createSimulatedMonitor, SimulatedServers } from '../../support/monitoring/simulated-servers.ts';
 
 const config = [1, 2, 3].map((id) => `server.${id}=zk-${id}:9234;participant;1`).join('\n');
-const scene = { product: 'keeper', config, acls: { keeper: [], clickhouse: [] } } as const;
+const keeperOptions = { product: 'keeper', config, acls: { keeper: [], clickhouse: [] } } as const;
 
-function becomeKeeper(servers: SimulatedServers, overrides: Record<string, string> = {}): SimulatedServers {
+function useKeeperReplies(servers: SimulatedServers, overrides: Record<string, string> = {}): SimulatedServers {
   servers.all.forEach((server, index) => {
-    const leads = index + 1 === servers.leader;
+    const isLeader = index + 1 === servers.leader;
     server.answers = {
       // The zxid extends into the upper 32 bits, where ZooKeeper would store an epoch.
-      srvr: `ClickHouse Keeper version: v24.1.1.2048-stable-5a024dfc\nLatency min/avg/max: 0/1/9\nReceived: 9\nSent: 9\nConnections: 1\nOutstanding: 0\nZxid: ${2 ** 32 - 2 + index * 500}\nMode: ${leads ? 'leader' : 'follower'}\nNode count: 40\n`,
-      mntr: `zk_watch_count\t1\nzk_approximate_data_size\t723\nzk_open_file_descriptor_count\t310\nzk_max_file_descriptor_count\t10240\n${leads ? 'zk_synced_followers\t2\n' : ''}`,
+      srvr: `ClickHouse Keeper version: v24.1.1.2048-stable-5a024dfc\nLatency min/avg/max: 0/1/9\nReceived: 9\nSent: 9\nConnections: 1\nOutstanding: 0\nZxid: ${2 ** 32 - 2 + index * 500}\nMode: ${isLeader ? 'leader' : 'follower'}\nNode count: 40\n`,
+      mntr: `zk_watch_count\t1\nzk_approximate_data_size\t723\nzk_open_file_descriptor_count\t310\nzk_max_file_descriptor_count\t10240\n${isLeader ? 'zk_synced_followers\t2\n' : ''}`,
       lgif: 'last_log_idx\t101\nlast_committed_log_idx\t100\nleader_committed_log_idx\t101\n',
       conf: `server_id=${index + 1}\ntcp_port=9181\nsession_timeout_ms=30000\n`,
       dirs: 'snapshot_dir_size: 1000\nlog_dir_size: 1000\n',
@@ -28,7 +28,7 @@ function becomeKeeper(servers: SimulatedServers, overrides: Record<string, strin
 }
 
 test('a healthy Keeper gets no ZooKeeper-only check, and only read-only commands', async () => {
-  const { results, sent, text } = await simulateCheckup(becomeKeeper(new SimulatedServers()), scene);
+  const { results, sent, text } = await simulateCheckup(useKeeperReplies(new SimulatedServers()), keeperOptions);
   const fine = 'leader down lag latency outstanding descriptors nodes data watches voters hosts settings listed words';
   expect(results).toEqual({
     // Keeper returns an empty ACL for an open znode.
@@ -44,20 +44,20 @@ test('a healthy Keeper gets no ZooKeeper-only check, and only read-only commands
 });
 
 test('an old Keeper without lgif has unknown lag, and a disabled mntr names Keeper’s own setting', async () => {
-  const { results, text } = await simulateCheckup(becomeKeeper(new SimulatedServers(), { lgif: '', mntr: '' }), scene);
+  const { results, text } = await simulateCheckup(useKeeperReplies(new SimulatedServers(), { lgif: '', mntr: '' }), keeperOptions);
   expect(results).toMatchObject({ down: 'fine', lag: 'unknown untold lgif', words: 'note' });
   expect(text).toContain('four_letter_word_white_list');
 });
 
 test('a Keeper that holds our session and has srvr disabled is not reported as failing', async () => {
-  const { results } = await simulateCheckup(becomeKeeper(new SimulatedServers(), { srvr: '' }), scene);
+  const { results } = await simulateCheckup(useKeeperReplies(new SimulatedServers(), { srvr: '' }), keeperOptions);
   expect(results).toMatchObject({ leader: 'unknown noServer', down: 'unknown noServer', voters: 'fine' });
   expect(results).not.toHaveProperty('quotas');
 });
 
 test('lag comes from lgif, zxids have no epoch, and a new leader is an election', async () => {
-  const servers = becomeKeeper(new SimulatedServers());
-  const { read, monitor } = simulatedMonitor(servers);
+  const servers = useKeeperReplies(new SimulatedServers());
+  const { read, monitor } = createSimulatedMonitor(servers);
   await read(5_000);
   const { evidence, events } = await read(5_000);
   expect(evidence.status.servers).toMatchObject(Array(3).fill({ lag: 1, epoch: null, counter: null }));
@@ -65,22 +65,22 @@ test('lag comes from lgif, zxids have no epoch, and a new leader is an election'
   expect(monitor.unmeasured).toEqual(['errors', 'fsync', 'packet', 'expired', 'memory']);
 
   servers.leader = 2;
-  becomeKeeper(servers).at(1).answers['lgif'] = 'last_committed_log_idx\t100\nleader_committed_log_idx\t600\n';
+  useKeeperReplies(servers).at(1).answers['lgif'] = 'last_committed_log_idx\t100\nleader_committed_log_idx\t600\n';
   expect((await read(5_000)).events).toMatchObject([{ kind: 'election', server: 'zk-2:2181' }]);
-  expect((await read(120_000)).news.map(({ alarm }) => findingText(alarm))).toMatchObject([
+  expect((await read(120_000)).news.map(({ alarm }) => formatHealthFinding(alarm))).toMatchObject([
     { title: 'zk-1:2181 is 500 changes behind', why: 'Its clients read old data.' },
   ]);
 });
 
 test('a dead follower is down, although the leader still counts it as synced', async () => {
-  const servers = becomeKeeper(new SimulatedServers());
+  const servers = useKeeperReplies(new SimulatedServers());
   servers.at(1).state = 'down';
-  expect((await simulateCheckup(servers, scene)).text).toMatch(/zk-1:2181 is down\n +2 of 3 voters/);
+  expect((await simulateCheckup(servers, keeperOptions)).text).toMatch(/zk-1:2181 is down\n +2 of 3 voters/);
 });
 
 test('a learner in /keeper/config has no vote, and its priority is not a port', () => {
   const servers = [1, 2].map((id) => ({ host: `zk-${id}`, port: 9181 }));
-  expect(parseConfig('server.1=zk-1:9234;participant;1\nserver.2=zk-2:9234;learner;1', servers)).toMatchObject([
+  expect(parseEnsembleConfig('server.1=zk-1:9234;participant;1\nserver.2=zk-2:9234;learner;1', servers)).toMatchObject([
     { id: 1n, votes: true, server: 'zk-1:9181' },
     { id: 2n, votes: false, server: 'zk-2:9181' },
   ]);
@@ -89,7 +89,7 @@ test('a learner in /keeper/config has no vote, and its priority is not a port', 
 test.each(['old', 'new'] as const)(
   'the health check of the fake %s Keeper keeps its connection, and finds a stopped member',
   async (release) => {
-    await using keeper = await startKeeper(release, { servers: 3 });
+    await using keeper = await startFakeKeeper(release, { servers: 3 });
     const healthy = { leader: 'fine', down: 'fine', lag: 'fine', voters: 'fine', settings: 'fine', acl: 'risky' };
     expect(await runLiveCheckup(keeper.connectString)).toMatchObject(healthy);
     await keeper.members[2]?.stop();

@@ -1,19 +1,19 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/core/base/random.ts';
-import { knownFaults } from '../../../src/features/health/core/checkup/known-faults.ts';
-import { spanCsv } from '../../../src/features/health/core/exports/span-files.ts';
-import { Timeline } from '../../../src/features/health/core/history/timeline.ts';
-import { METRIC_NAMES, type Sample } from '../../../src/features/health/core/metrics.ts';
-import { formatRules, parseRules, parseRulesFile } from '../../../src/features/health/core/rules/rules-file.ts';
-import { DEFAULT_RULES, RULE_NAMES, RULES, type Rules } from '../../../src/features/health/core/rules/rules.ts';
-import { DAY, HOUR, MINUTE } from '../../../src/features/health/core/units.ts';
-import { nodeLogFolder } from '../../../src/platform/transfer/log-folder.ts';
-import { StoredTimeline } from '../../../src/features/health/service/stored-timeline.ts';
-import { rowsOf } from '../../../src/features/health/view/chart-geometry.ts';
-import { formOf, readForm } from '../../../src/features/health/view/rules-form.ts';
-import { memoryLogs } from '../services/memory-logs.ts';
+import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
+import { findSecurityAdvisories } from '../../../src/features/health/core/checkup/known-faults.ts';
+import { formatTimeSeriesCsv } from '../../../src/features/health/core/exports/span-files.ts';
+import { HealthTimeline } from '../../../src/features/health/core/history/timeline.ts';
+import { HEALTH_METRIC_NAMES, type HealthSample } from '../../../src/features/health/core/metrics.ts';
+import { formatAlertRules, parseAlertRules, parseAlertRulesFile } from '../../../src/features/health/core/rules/rules-file.ts';
+import { DEFAULT_ALERT_RULES, ALERT_RULE_NAMES, BUILT_IN_ALERT_RULES, type AlertRulesConfig } from '../../../src/features/health/core/rules/rules.ts';
+import { MS_PER_DAY, MS_PER_HOUR, MS_PER_MINUTE } from '../../../src/features/health/core/units.ts';
+import { createNodeLogFolder } from '../../../src/platform/transfer/log-folder.ts';
+import { StoredHealthTimeline } from '../../../src/features/health/service/stored-timeline.ts';
+import { buildHealthChartRows } from '../../../src/features/health/view/chart-geometry.ts';
+import { toAlertRulesForm, parseAlertRulesForm } from '../../../src/features/health/view/rules-form.ts';
+import { createMemoryLogFolder } from '../services/memory-logs.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 
@@ -21,14 +21,14 @@ describe('alert rules', () => {
   test('are parsed regardless of encoding, case, whitespace and comments', () => {
     const text =
       '\ufeff# ours\r\n  Latency>1.5s FOR 5min # slow\r\n\r\nIN "/a b/" at least 2 nodes\r\nbelow /c never value "# for 1 h"\r\nprobe\r\n';
-    const { rules, problems } = parseRulesFile(Buffer.from(text, 'utf16le'));
+    const { rules, problems } = parseAlertRulesFile(Buffer.from(text, 'utf16le'));
     expect(problems).toEqual([]);
     expect(rules).toMatchObject({
-      settings: { latency: { limit: 1_500, forMs: 5 * MINUTE } },
+      settings: { latency: { limit: 1_500, forMs: 5 * MS_PER_MINUTE } },
       probe: '/',
       paths: [
         { path: '/a b', deep: false, count: 2, filter: { on: 'all', of: [] } },
-        { demand: 'never', forMs: MINUTE },
+        { demand: 'never', forMs: MS_PER_MINUTE },
       ],
     });
   });
@@ -49,61 +49,61 @@ describe('alert rules', () => {
     ['webhook https://chat.example wecom secret abc', 'webhookFormat'],
     ['version 3', 'version'],
   ])('reject %s with its line number', (line, expected) => {
-    expect(parseRules(`\n${line}`)).toEqual({ rules: DEFAULT_RULES, problems: [{ line: 2, expected }] });
+    expect(parseAlertRules(`\n${line}`)).toEqual({ rules: DEFAULT_ALERT_RULES, problems: [{ line: 2, expected }] });
   });
 
   test('round-trip through the file format and the dialog form', () => {
-    const random = seededRandom(21);
-    for (let turn = 0; turn < 100; turn++) {
-      const settings = RULE_NAMES.map((name) => {
-        const unit = RULES[name].limit?.[1];
+    const random = createSeededRandom(21);
+    for (let round = 0; round < 100; round++) {
+      const settings = ALERT_RULE_NAMES.map((name) => {
+        const unit = BUILT_IN_ALERT_RULES[name].limit?.[1];
         const limit =
-          unit === undefined ? 0 : (below(random, 400) / 4) * (unit === 'percent' ? 1 : 10 ** below(random, 9));
-        return [name, { on: below(random, 3) > 0, limit, forMs: below(random, 500) * 1_500 }];
+          unit === undefined ? 0 : (randomIntBelow(random, 400) / 4) * (unit === 'percent' ? 1 : 10 ** randomIntBelow(random, 9));
+        return [name, { on: randomIntBelow(random, 3) > 0, limit, forMs: randomIntBelow(random, 500) * 1_500 }];
       });
-      const rules: Rules = {
-        ...DEFAULT_RULES,
-        settings: Object.fromEntries(settings) as Rules['settings'],
+      const rules: AlertRulesConfig = {
+        ...DEFAULT_ALERT_RULES,
+        settings: Object.fromEntries(settings) as AlertRulesConfig['settings'],
         probe: '/a #b',
         webhooks: ['https://a.example/#x'],
-        desktop: turn % 3 > 0,
+        desktop: round % 3 > 0,
       };
-      expect(parseRules(formatRules(rules, turn % 2 === 0)).rules).toEqual(rules);
-      expect(readForm(formOf(rules)).rules).toEqual(rules);
+      expect(parseAlertRules(formatAlertRules(rules, round % 2 === 0)).rules).toEqual(rules);
+      expect(parseAlertRulesForm(toAlertRulesForm(rules)).rules).toEqual(rules);
     }
   });
 
   test('have their defaults listed in the manual', () => {
     const manual = readFileSync(join(ROOT, 'docs/alarm-rules.md'), 'utf8');
-    for (const line of formatRules(DEFAULT_RULES, true).trim().split('\n').slice(1))
+    for (const line of formatAlertRules(DEFAULT_ALERT_RULES, true).trim().split('\n').slice(1))
       expect(manual).toContain(`\`${line}\``);
   });
 });
 
 test('security advisories are matched by numeric version', () => {
   expect(
-    ['3.4.9', '3.4.14', '3.8.4', '3.8.6', '3.9.5', '3.10.0'].map((release) => knownFaults(release)?.faults.length),
+    ['3.4.9', '3.4.14', '3.8.4', '3.8.6', '3.9.5', '3.10.0'].map((release) => findSecurityAdvisories(release)?.faults.length),
   ).toEqual([4, 1, 12, 10, 10, undefined]);
 });
 
 describe('the health history', () => {
-  const START_MS = 20_000 * DAY;
-  const sample = (afterMs: number, value: number, joined = true, server = 'a:1'): Sample => ({
+  const START_MS = 20_000 * MS_PER_DAY;
+  const sample = (afterMs: number, value: number, joined = true, server = 'a:1'): HealthSample => ({
     atMs: START_MS + afterMs,
     joined,
     leader: server,
     epoch: 1,
     servers: [server],
-    values: METRIC_NAMES.map(() => value),
+    values: HEALTH_METRIC_NAMES.map(() => value),
   });
-  const whole = (timeline: Timeline, pointsMax = 100_000) => timeline.span(START_MS, START_MS + 50 * DAY, pointsMax);
+  const readFullSpan = (timeline: HealthTimeline, pointsMax = 100_000) => timeline.getTimeSeries(START_MS, START_MS + 50 * MS_PER_DAY, pointsMax);
 
   test('is bounded, and downsampling keeps peaks and sums', () => {
-    const timeline = new Timeline();
+    const timeline = new HealthTimeline();
     for (let minute = 0; minute < 40 * 1_440; minute++)
-      timeline.add(sample(minute * MINUTE, minute === 20_001 ? 900 : 0));
-    expect(Math.abs(whole(timeline).points.length - (34 * 288 + 1_440))).toBeLessThan(10);
-    const { points, lines } = whole(timeline, 300);
+      timeline.add(sample(minute * MS_PER_MINUTE, minute === 20_001 ? 900 : 0));
+    expect(Math.abs(readFullSpan(timeline).points.length - (34 * 288 + 1_440))).toBeLessThan(10);
+    const { points, lines } = readFullSpan(timeline, 300);
     expect(points.length).toBeLessThanOrEqual(301);
     expect([lines['latency'], lines['expired']].map((line) => line?.[0]?.filter((value) => value !== 0))).toEqual([
       [900],
@@ -112,17 +112,17 @@ describe('the health history', () => {
   }, 120_000);
 
   test('is reloaded despite corrupt lines, deleting expired files and keeping unknown ones', async () => {
-    const folder = memoryLogs(new Map([['k.raw.1.v2.jsonl', ['newer']]]));
-    const first = new StoredTimeline(folder, 'k');
+    const folder = createMemoryLogFolder(new Map([['k.raw.1.v2.jsonl', ['newer']]]));
+    const first = new StoredHealthTimeline(folder, 'k');
     for (let step = 0; step < 2_500; step++)
       await first.add(
-        sample(step * 2 * MINUTE, step % 7),
+        sample(step * 2 * MS_PER_MINUTE, step % 7),
         step === 9 ? [{ kind: 'down', atMs: START_MS, server: 'a:1' }] : [],
       );
     for (const lines of folder.files.values()) lines.splice(1, 0, '[17,tr', '{}');
-    const second = new StoredTimeline(folder, 'k');
+    const second = new StoredHealthTimeline(folder, 'k');
     await second.load();
-    expect(whole(second.timeline)).toEqual(whole(first.timeline));
+    expect(readFullSpan(second.timeline)).toEqual(readFullSpan(first.timeline));
     expect((await folder.names()).filter((name) => name.includes('raw'))).toEqual([
       'k.raw.1.v2.jsonl',
       'k.raw.20002.v1.jsonl',
@@ -132,31 +132,31 @@ describe('the health history', () => {
 
   test('and the rules stored by an earlier version load completely', async () => {
     const folder = join(ROOT, 'test/vectors/stored/bbddf0b/health');
-    const stored = new StoredTimeline(nodeLogFolder(folder), 'c1');
+    const stored = new StoredHealthTimeline(createNodeLogFolder(folder), 'c1');
     await stored.load();
-    expect(stored.timeline.span(0, Infinity, 10)).toMatchObject({
+    expect(stored.timeline.getTimeSeries(0, Infinity, 10)).toMatchObject({
       lines: { latency: [[9, 2.5]], nodes: [[100, 120]], errors: [[0, 1]] },
       events: [{ leaderlessMs: 2_400 }],
     });
     const text = readFileSync(join(folder, 'c1.rules'), 'utf8');
-    expect(formatRules(parseRules(text).rules, false)).toBe(text);
+    expect(formatAlertRules(parseAlertRules(text).rules, false)).toBe(text);
   });
 
   test('keeps the confidence of a stored alert', async () => {
-    const stored = new StoredTimeline(nodeLogFolder(join(ROOT, 'test/vectors/stored/1c41545/health')), 'c1');
+    const stored = new StoredHealthTimeline(createNodeLogFolder(join(ROOT, 'test/vectors/stored/1c41545/health')), 'c1');
     await stored.load();
-    expect(stored.timeline.span(0, Infinity, 10).events).toMatchObject([
+    expect(stored.timeline.getTimeSeries(0, Infinity, 10).events).toMatchObject([
       { finding: { code: 'down', confidence: 'confirmed' } },
     ]);
   });
 
   test('is charted with its gaps, and highlighted above the limit', () => {
-    const timeline = new Timeline();
-    for (const each of [sample(0, 1), sample(MINUTE, 1), sample(HOUR, 1, false), sample(HOUR + MINUTE, 500)])
+    const timeline = new HealthTimeline();
+    for (const each of [sample(0, 1), sample(MS_PER_MINUTE, 1), sample(MS_PER_HOUR, 1, false), sample(MS_PER_HOUR + MS_PER_MINUTE, 500)])
       timeline.add(each);
-    const [latency] = rowsOf(whole(timeline), null, DEFAULT_RULES, {
+    const [latency] = buildHealthChartRows(readFullSpan(timeline), null, DEFAULT_ALERT_RULES, {
       fromMs: START_MS,
-      toMs: START_MS + 100 * MINUTE,
+      toMs: START_MS + 100 * MS_PER_MINUTE,
       left: 0,
       right: 100,
     });
@@ -167,10 +167,10 @@ describe('the health history', () => {
   });
 
   test('is exported as CSV with formulas escaped and unknown values empty', () => {
-    const timeline = new Timeline();
+    const timeline = new HealthTimeline();
     timeline.add(sample(0, NaN, false, '-a:1'));
-    expect(spanCsv(whole(timeline), () => 'T').split('\r\n')[1]).toBe(
-      `"T","'-a:1",false,true,${','.repeat(METRIC_NAMES.length)}`,
+    expect(formatTimeSeriesCsv(readFullSpan(timeline), () => 'T').split('\r\n')[1]).toBe(
+      `"T","'-a:1",false,true,${','.repeat(HEALTH_METRIC_NAMES.length)}`,
     );
   });
 });

@@ -2,81 +2,81 @@
 
 import { expect, test } from 'vitest';
 import type { ProfileDraft } from '../../../src/app/contract/connections.ts';
-import { DAY, MINUTE } from '../../../src/features/health/core/units.ts';
-import { findingText } from '../../../src/features/health/core/messages/wording.ts';
+import { MS_PER_DAY, MS_PER_MINUTE } from '../../../src/features/health/core/units.ts';
+import { formatHealthFinding } from '../../../src/features/health/core/messages/wording.ts';
 import { SimulatedServers } from '../../support/monitoring/simulated-servers.ts';
-import { createHarness } from '../services/harness.ts';
-import { memoryLogs } from '../services/memory-logs.ts';
+import { createServiceHarness } from '../services/harness.ts';
+import { createMemoryLogFolder } from '../services/memory-logs.ts';
 
-async function monitored(draft: Partial<ProfileDraft> = {}) {
+async function openMonitoredConnection(draft: Partial<ProfileDraft> = {}) {
   const servers = new SimulatedServers();
-  const folder = memoryLogs();
+  const folder = createMemoryLogFolder();
   const webhook = { fails: false, texts: [] as string[] };
   const post = async (_to: string, json: string) => {
     if (!webhook.fails) webhook.texts.push((JSON.parse(json) as { text: string }).text);
     return { status: webhook.fails ? 500 : 200, body: '' };
   };
-  const h = createHarness({
+  const harness = createServiceHarness({
     monitoring: { folder, messenger: { post, hmacSha256: () => '', run: () => Promise.resolve() } },
   });
   for (const id of [1, 2, 3]) {
-    for (const word of ['srvr', 'mntr', 'envi', 'dirs', 'conf', 'cons'])
-      h.words.set(`zk-${id}:2181 ${word}`, async () => servers.answer(id, word, h.clock.monotonicMs()));
+    for (const command of ['srvr', 'mntr', 'envi', 'dirs', 'conf', 'cons'])
+      harness.commandReplies.set(`zk-${id}:2181 ${command}`, async () => servers.answer(id, command, harness.clock.monotonicMs()));
   }
-  const connectionId = await h.open({ name: 'orders', connectString: 'zk-1:2181,zk-2:2181,zk-3:2181', ...draft });
+  const connectionId = await harness.open({ name: 'orders', connectString: 'zk-1:2181,zk-2:2181,zk-3:2181', ...draft });
   async function check() {
-    const [{ points }] = await Promise.all([h.call('health.check', { connectionId }), h.clock.advance(2_000)]);
+    const [{ points }] = await Promise.all([harness.call('health.check', { connectionId }), harness.clock.advance(2_000)]);
     return {
-      titles: points.flatMap(({ findings }) => findings.map((each) => findingText(each).title)),
+      titles: points.flatMap(({ findings }) => findings.map((each) => formatHealthFinding(each).title)),
       states: Object.fromEntries(points.map(({ point, state }) => [point, state])),
     };
   }
   return {
-    h,
+    h: harness,
     servers,
     folder,
     webhook,
     connectionId,
     check,
-    state: () => h.call('health.state', { connectionId }),
+    state: () => harness.call('health.state', { connectionId }),
   };
 }
 
 test('the service sends four commands a minute per server in the background, shares polls with an open view, and stops on close', async () => {
-  const { h, connectionId } = await monitored();
-  const aMinute = async (): Promise<number[]> => {
-    await h.clock.advance(5_000);
-    h.asked.length = 0;
-    await h.clock.advance(2 * MINUTE);
+  const { h: harness, connectionId } = await openMonitoredConnection();
+  const countPerMinute = async (): Promise<number[]> => {
+    await harness.clock.advance(5_000);
+    harness.sentCommands.length = 0;
+    await harness.clock.advance(2 * MS_PER_MINUTE);
     return ['srvr', 'mntr', ''].map(
-      (word) => h.asked.filter((each) => each.startsWith(`zk-1:2181 ${word}`)).length / 2,
+      (command) => harness.sentCommands.filter((each) => each.startsWith(`zk-1:2181 ${command}`)).length / 2,
     );
   };
-  expect(await aMinute()).toEqual([1, 1, 4]);
-  await h.call('cluster.watch', { connectionId, on: true });
-  expect(await aMinute()).toEqual([30, 30, 62]);
-  await h.call('cluster.watch', { connectionId, on: true, seldom: true });
-  expect(await aMinute()).toEqual([5, 1, 8]);
-  await h.call('cluster.watch', { connectionId, on: false });
-  expect(await aMinute()).toEqual([1, 1, 4]);
-  await h.call('connections.close', { connectionId });
-  expect(await aMinute()).toEqual([0, 0, 0]);
+  expect(await countPerMinute()).toEqual([1, 1, 4]);
+  await harness.call('cluster.watch', { connectionId, on: true });
+  expect(await countPerMinute()).toEqual([30, 30, 62]);
+  await harness.call('cluster.watch', { connectionId, on: true, seldom: true });
+  expect(await countPerMinute()).toEqual([5, 1, 8]);
+  await harness.call('cluster.watch', { connectionId, on: false });
+  expect(await countPerMinute()).toEqual([1, 1, 4]);
+  await harness.call('connections.close', { connectionId });
+  expect(await countPerMinute()).toEqual([0, 0, 0]);
 });
 
 test('an alert is delivered despite a full disk and an initial webhook failure, and both are reported without the secret', async () => {
-  const { h, connectionId, servers, folder, webhook, state } = await monitored();
-  await h.call('health.saveRules', { connectionId, rules: 'webhook https://ann:secret@chat.example/hooks/secret' });
+  const { h: harness, connectionId, servers, folder, webhook, state } = await openMonitoredConnection();
+  await harness.call('health.saveRules', { connectionId, rules: 'webhook https://ann:secret@chat.example/hooks/secret' });
   folder.failFrom = 0;
   webhook.fails = true;
   servers.at(1).state = 'down';
-  await h.clock.advance(70_000);
+  await harness.clock.advance(70_000);
   expect((await state()).troubles).toMatchObject([
     { part: 'history' },
     { part: 'delivery', reason: 'webhook chat.example: it responded with HTTP status 500' },
   ]);
   folder.failFrom = Infinity;
   webhook.fails = false;
-  await h.clock.advance(5 * MINUTE);
+  await harness.clock.advance(5 * MS_PER_MINUTE);
   expect(webhook.texts).toEqual([
     expect.stringContaining('orders: zk-1:2181 is down (for 1 min). 2 of 3 voters are left'),
   ]);
@@ -84,16 +84,16 @@ test('an alert is delivered despite a full disk and an initial webhook failure, 
 });
 
 test('rules and metrics survive reopening the connection, and invalid rules change nothing', async () => {
-  const { h, connectionId: first } = await monitored();
-  await h.call('health.saveRules', { connectionId: first, rules: 'watches off' });
-  expect((await h.fail('health.saveRules', { connectionId: first, rules: 'x' })).message).toContain('line 1');
-  await h.clock.advance(3 * MINUTE);
-  const [open] = await h.call('connections.list', {});
-  await h.call('connections.close', { connectionId: first });
-  const { connectionId } = await h.call('connections.open', { profileId: open?.profileId ?? '' });
-  expect((await h.call('health.state', { connectionId })).rules).toBe('version 1\nwatches off\n');
+  const { h: harness, connectionId: first } = await openMonitoredConnection();
+  await harness.call('health.saveRules', { connectionId: first, rules: 'watches off' });
+  expect((await harness.fail('health.saveRules', { connectionId: first, rules: 'x' })).message).toContain('line 1');
+  await harness.clock.advance(3 * MS_PER_MINUTE);
+  const [open] = await harness.call('connections.list', {});
+  await harness.call('connections.close', { connectionId: first });
+  const { connectionId } = await harness.call('connections.open', { profileId: open?.profileId ?? '' });
+  expect((await harness.call('health.state', { connectionId })).rules).toBe('version 1\nwatches off\n');
   expect(
-    (await h.call('health.span', { connectionId, fromMs: 0, toMs: DAY, pointsMax: 99 })).lines['requests']?.[0],
+    (await harness.call('health.span', { connectionId, fromMs: 0, toMs: MS_PER_DAY, pointsMax: 99 })).lines['requests']?.[0],
   ).toEqual([null, 200, 200]);
 });
 
@@ -102,29 +102,29 @@ test.each([
   [true, 'probe', 1],
   [false, '', 1],
 ])('a connection with readOnly=%s and the rules "%s" opens %i sessions', async (readOnly, rules, sessions) => {
-  const { h, connectionId } = await monitored({ readOnly });
-  await h.call('health.saveRules', { connectionId, rules });
-  await h.clock.advance(3_000);
-  expect(h.clients).toHaveLength(sessions);
+  const { h: harness, connectionId } = await openMonitoredConnection({ readOnly });
+  await harness.call('health.saveRules', { connectionId, rules });
+  await harness.clock.advance(3_000);
+  expect(harness.clients).toHaveLength(sessions);
 });
 
 test('when mntr is refused, the AdminServer is used if it belongs to the same server', async () => {
-  const { h, servers, state } = await monitored();
+  const { h: harness, servers, state } = await openMonitoredConnection();
   servers.allowed = ['srvr'];
   for (const [id, port] of [
     [1, 2181],
     [2, 2999],
   ]) {
-    h.words.set(`zk-${id}:8080 configuration`, JSON.stringify({ command: 'configuration', client_port: port }));
-    h.words.set(`zk-${id}:8080 monitor`, JSON.stringify({ command: 'monitor', watch_count: 7 }));
+    harness.commandReplies.set(`zk-${id}:8080 configuration`, JSON.stringify({ command: 'configuration', client_port: port }));
+    harness.commandReplies.set(`zk-${id}:8080 monitor`, JSON.stringify({ command: 'monitor', watch_count: 7 }));
   }
-  await h.clock.advance(5 * MINUTE);
+  await harness.clock.advance(5 * MS_PER_MINUTE);
   expect((await state()).withoutFigures).toEqual(['zk-2:2181', 'zk-3:2181']);
-  expect(h.asked.filter((each) => each.startsWith('zk-3:8080'))).toHaveLength(1);
+  expect(harness.sentCommands.filter((each) => each.startsWith('zk-3:8080'))).toHaveLength(1);
 });
 
 test('the health check finds misconfigurations, and marks checks without data as unknown', async () => {
-  const { servers, check } = await monitored();
+  const { servers, check } = await openMonitoredConnection();
   expect((await check()).states).toMatchObject({
     settings: 'fine',
     purge: 'fine',
@@ -134,7 +134,7 @@ test('the health check finds misconfigurations, and marks checks without data as
     version: 'fine',
   });
   servers.at(1).answers = { conf: 'maxClientCnxns=1\n', dirs: 'datadir_size: 40000000000\nlogdir_size: 40000000000\n' };
-  servers.at(3).figures = { uptime: 30 * DAY, stale_sessions_expired: 90_000 };
+  servers.at(3).figures = { uptime: 30 * MS_PER_DAY, stale_sessions_expired: 90_000 };
   expect((await check()).titles).toEqual([
     '10.0.5.17 has 1 of 1 connections to zk-1:2181',
     'Sessions expire often',

@@ -6,12 +6,12 @@ import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text as readText } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { formatRules, parseRules } from '../../../src/features/health/core/rules/rules-file.ts';
-import { findDeliveryFailure } from '../../../src/features/health/core/webhooks/response.ts';
+import { formatAlertRules, parseAlertRules } from '../../../src/features/health/core/rules/rules-file.ts';
+import { findWebhookDeliveryFailure } from '../../../src/features/health/core/webhooks/response.ts';
 import { parseWebhook } from '../../../src/features/health/core/webhooks/webhook.ts';
-import { nodeMessenger } from '../../../src/features/health/node/node-messenger.ts';
+import { createNodeAlertSender } from '../../../src/features/health/node/node-messenger.ts';
 import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
-import { receiversOf, testReceivers } from '../../../src/features/health/service/outbox.ts';
+import { createAlertReceivers, sendTestAlerts } from '../../../src/features/health/service/outbox.ts';
 
 const NOW_MS = 1_800_000_000_500;
 const TOKEN = '0123456789abcdef';
@@ -33,10 +33,10 @@ async function deliver(options: string, respond: string | ((response: ServerResp
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close().closeAllConnections());
   const { port } = server.address() as AddressInfo;
-  const { rules } = parseRules(`webhook http://127.0.0.1:${port}/send?key=${TOKEN} ${options}`);
-  const receivers = receiversOf(rules, nodeMessenger(''), { ...nodeClock, wallMs: () => NOW_MS });
+  const { rules } = parseAlertRules(`webhook http://127.0.0.1:${port}/send?key=${TOKEN} ${options}`);
+  const receivers = createAlertReceivers(rules, createNodeAlertSender(''), { ...nodeClock, wallMs: () => NOW_MS });
   expect(receivers).toHaveLength(1);
-  const [failure = null] = await testReceivers(receivers, ensemble, NOW_MS);
+  const [failure = null] = await sendTestAlerts(receivers, ensemble, NOW_MS);
   return { ...received, failure: failure?.replace(/^webhook 127.0.0.1:\d+: /, '') ?? null };
 }
 
@@ -135,8 +135,8 @@ describe('a failure', () => {
   });
 
   test('identifies one of several webhooks by its position', () => {
-    const { rules } = parseRules('webhook https://chat.example/a\nwebhook https://chat.example/b');
-    expect(receiversOf(rules, nodeMessenger(''), nodeClock).map(({ name }) => name)).toEqual([
+    const { rules } = parseAlertRules('webhook https://chat.example/a\nwebhook https://chat.example/b');
+    expect(createAlertReceivers(rules, createNodeAlertSender(''), nodeClock).map(({ name }) => name)).toEqual([
       'webhook 1 at chat.example',
       'webhook 2 at chat.example',
     ]);
@@ -144,7 +144,7 @@ describe('a failure', () => {
 
   test('names the format that a known service needs', () => {
     const webhook = parseWebhook('https://oapi.dingtalk.com/robot/send?access_token=abc')!;
-    expect(findDeliveryFailure(webhook, { status: 200, body: '{"errcode":40035}' })).toBe(
+    expect(findWebhookDeliveryFailure(webhook, { status: 200, body: '{"errcode":40035}' })).toBe(
       'it responded with error 40035. Add "dingtalk" after the URL, or use --webhook-format dingtalk',
     );
   });
@@ -153,12 +153,12 @@ describe('a failure', () => {
 describe('stored rules', () => {
   test('of version 2 are read and written unchanged', () => {
     const text = readFileSync('test/vectors/stored/4914d80d/c1.rules', 'utf8');
-    const { rules, problems } = parseRules(text);
-    expect([problems, rules.webhooks.length, formatRules(rules, false)]).toEqual([[], 3, text]);
+    const { rules, problems } = parseAlertRules(text);
+    expect([problems, rules.webhooks.length, formatAlertRules(rules, false)]).toEqual([[], 3, text]);
   });
 
   test('stay at version 1 while no webhook has a chat format', () => {
-    expect(formatRules(parseRules('webhook https://a.example/x json').rules, false)).toBe(
+    expect(formatAlertRules(parseAlertRules('webhook https://a.example/x json').rules, false)).toBe(
       'version 1\nwebhook https://a.example/x\n',
     );
   });

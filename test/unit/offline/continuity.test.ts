@@ -9,16 +9,16 @@ import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { silentLogger } from '../../../src/core/base/logger.ts';
-import { snapshotChunks } from '../../../src/server/log/snapshot-writer.ts';
+import { serializeSnapshotFile } from '../../../src/server/log/snapshot-writer.ts';
 import { ZkDatabase } from '../../../src/server/tree/zk-database.ts';
 import type { Transaction, TxnBody } from '../../../src/server/txn/transaction.ts';
-import { readTree } from '../../../src/features/data-dir/cli/open-files.ts';
-import { runDataDir } from '../../../src/features/data-dir/cli/run-data-dir.ts';
+import { readTreeFromDataDir } from '../../../src/features/data-dir/cli/open-files.ts';
+import { runDataDirCommand } from '../../../src/features/data-dir/cli/run-data-dir.ts';
 import { OPEN_ACL } from '../../../src/core/model/acl.ts';
 import { parentPath } from '../../../src/core/model/zpath.ts';
-import { inspectFiles } from '../../../src/features/data-dir/core/inspect.ts';
-import { encodeLog } from '../../support/data-dir-files.ts';
-import { openDataDir, summariseVerdict, watch } from '../../support/inspect-data-dir.ts';
+import { inspectDataDir } from '../../../src/features/data-dir/core/inspect.ts';
+import { encodeTxnLog } from '../../support/data-dir-files.ts';
+import { openTestDataDir, summarizeVerdict, NEVER_CANCELLED } from '../../support/inspect-data-dir.ts';
 
 const EPOCH_1 = 0x1_0000_0001n;
 const EPOCH_2 = 0x2_0000_0001n;
@@ -53,12 +53,12 @@ class History {
       this.#database.replay({ header, body, digest: null });
       return { header, body, digest: this.#hasDigests ? this.#database.tree.digest : null };
     });
-    writeFileSync(join(folder, `log.${firstZxid.toString(16)}`), encodeLog(txns));
+    writeFileSync(join(folder, `log.${firstZxid.toString(16)}`), encodeTxnLog(txns));
     return this;
   }
 
   snapshot(zxid = this.#database.tree.lastZxid): this {
-    const content = Buffer.concat([...snapshotChunks(this.#database.snapshot())]);
+    const content = Buffer.concat([...serializeSnapshotFile(this.#database.snapshot())]);
     writeFileSync(join(folder, `snapshot.${zxid.toString(16)}`), content);
     return this;
   }
@@ -73,9 +73,9 @@ class History {
 }
 
 const listSuspects = async (): Promise<string[]> =>
-  (await openDataDir(home, folder)).suspectLogs.map(({ name }) => name);
+  (await openTestDataDir(home, folder)).suspectLogs.map(({ name }) => name);
 const inspect = async (): Promise<string> =>
-  summariseVerdict(await inspectFiles((await openDataDir(home, folder)).withoutIndexes(), watch));
+  summarizeVerdict(await inspectDataDir((await openTestDataDir(home, folder)).withoutIndexes(), NEVER_CANCELLED));
 
 function writeMixedDirectory(): void {
   new History(false).log(1n, 'session +/cfg -/cfg +/cfg');
@@ -85,11 +85,11 @@ function writeMixedDirectory(): void {
 async function listDeletions(json: boolean, path?: string) {
   const output = { out: '', err: '' };
   const task = { verb: 'log', query: { path }, deletions: true, values: false, reverse: false, limit: 9 } as const;
-  const exitCode = await runDataDir({
+  const exitCode = await runDataDirCommand({
     command: { kind: 'dataDir', path: folder, json, task },
     dataDirectory: home,
     logger: silentLogger,
-    signal: watch.signal,
+    signal: NEVER_CANCELLED.signal,
     stderr: (text) => (output.err += text),
     stdout: new Writable({ write: (chunk: Buffer, _encoding, done) => done(void (output.out += chunk.toString())) }),
   });
@@ -98,7 +98,7 @@ async function listDeletions(json: boolean, path?: string) {
 
 test('inspect flags a standalone server\'s log among an ensemble\'s logs, and keeps its verdict', async () => {
   writeMixedDirectory();
-  expect((await openDataDir(home, folder)).suspectLogs).toEqual([
+  expect((await openTestDataDir(home, folder)).suspectLogs).toEqual([
     { name: 'log.1', other: 'log.100000001', firstZxid: 1n, lastZxid: 4n, confidence: 'inferred' },
   ]);
   expect(await inspect()).toBe('starts confirmed otherHistory');
@@ -128,7 +128,7 @@ test.each([
 ])('the tree at %s stays readable, and is labelled if it includes a suspect log', async (zxid, isSuspect) => {
   writeMixedDirectory();
   let err = '';
-  const past = await readTree(folder, { zxid }, { ...watch, dataDirectory: home, stderr: (text) => (err += text) });
+  const past = await readTreeFromDataDir(folder, { zxid }, { ...NEVER_CANCELLED, dataDirectory: home, stderr: (text) => (err += text) });
   expect(past.tree.has('/cfg')).toBe(isSuspect);
   expect(err.includes('This tree includes transactions from log.1')).toBe(isSuspect);
 });

@@ -9,27 +9,27 @@ import { createGzip, gzipSync } from 'node:zlib';
 import { pack } from 'tar-stream';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { silentLogger } from '../../../src/core/base/logger.ts';
-import { snappyStream } from '../../../src/server/log/snappy-stream.ts';
-import { appDataDisk } from '../../../src/features/data-dir/node/app-data-disk.ts';
-import { runDataDir } from '../../../src/features/data-dir/cli/run-data-dir.ts';
-import { namesFiles } from '../../../src/app/cli/server-files/words.ts';
-import { findChanges } from '../../../src/features/data-dir/core/changes.ts';
+import { compressSnappyStream } from '../../../src/server/log/snappy-stream.ts';
+import { createAppDataDirFileSystem } from '../../../src/features/data-dir/node/app-data-disk.ts';
+import { runDataDirCommand } from '../../../src/features/data-dir/cli/run-data-dir.ts';
+import { looksLikeDataDirPath } from '../../../src/app/cli/server-files/words.ts';
+import { searchTxnLogs } from '../../../src/features/data-dir/core/changes.ts';
 import type { DataDir } from '../../../src/features/data-dir/core/data-dir.ts';
-import { newestTree } from '../../../src/features/data-dir/core/moments.ts';
-import { PastSessions } from '../../../src/features/data-dir/service/past-sessions.ts';
-import type { RememberedSessions } from '../../../src/features/sessions/service/remembered.ts';
-import { encodeForeignLog, encodeLog, LOGS, MemberFiles, SNAPSHOTS, zxidAt } from '../../support/data-dir-files.ts';
-import { openDataDir, watch } from '../../support/inspect-data-dir.ts';
+import { rebuildLatestTree } from '../../../src/features/data-dir/core/moments.ts';
+import { PastSessionResolver } from '../../../src/features/data-dir/service/past-sessions.ts';
+import type { SessionHistory } from '../../../src/features/sessions/service/remembered.ts';
+import { encodeForeignLog, encodeTxnLog, LOG_FILE_NAMES, DataDirFixture, SNAPSHOT_FILE_NAMES, toEpochOneZxid } from '../../support/data-dir-files.ts';
+import { openTestDataDir, NEVER_CANCELLED } from '../../support/inspect-data-dir.ts';
 
 let home: string;
-let files: MemberFiles;
+let files: DataDirFixture;
 beforeEach(() => {
   home = mkdtempSync(join(tmpdir(), 'zooscope-identify-'));
-  files = new MemberFiles(join(home, 'data'));
+  files = new DataDirFixture(join(home, 'data'));
 });
 afterEach(() => rmSync(home, { recursive: true, force: true }));
 
-const open = (path = files.dataDir): Promise<DataDir> => openDataDir(home, path);
+const open = (path = files.dataDir): Promise<DataDir> => openTestDataDir(home, path);
 const listSkipped = ({ skipped }: DataDir): string[] => skipped.map(({ name, reason }) => `${name} ${reason}`).sort();
 
 /** Asserts that every transaction is found in both directions and from the middle, and that the tree is complete. */
@@ -38,13 +38,13 @@ async function expectOwnHistory(dir: DataDir): Promise<void> {
   for (const [query, expected] of [
     [{}, headers],
     [{ back: true }, headers.toReversed()],
-    [{ firstZxid: zxidAt(0x18) }, headers.slice(0x17)],
+    [{ firstZxid: toEpochOneZxid(0x18) }, headers.slice(0x17)],
   ] as const) {
     const found = [];
-    for await (const { header } of findChanges(dir, query, watch)) found.push(header);
+    for await (const { header } of searchTxnLogs(dir, query, NEVER_CANCELLED)) found.push(header);
     expect(found).toEqual(expected);
   }
-  expect(await newestTree(dir, watch)).toMatchObject({ zxid: files.lastZxid, precision: 'exact' });
+  expect(await rebuildLatestTree(dir, NEVER_CANCELLED)).toMatchObject({ zxid: files.lastZxid, precision: 'exact' });
 }
 
 test('opening a healthy directory indexes no log and skips nothing', async () => {
@@ -59,18 +59,18 @@ test.each([
   ['begins where an own log does', 'log.100000011.other', 0x11, 500],
   ['has a name that hides its zxids', 'log.2', 0x12, 500],
 ])('a foreign log that %s is skipped', async (_title, name, counter, count) => {
-  files.write(name, encodeForeignLog(zxidAt(counter), count));
+  files.write(name, encodeForeignLog(toEpochOneZxid(counter), count));
   const dir = await open();
   expect(dir.skipped).toMatchObject([{ name, reason: 'conflict', confidence: 'inferred' }]);
   await expectOwnHistory(dir);
 });
 
 test('renamed logs are read, and every skipped file is listed with the reason', async () => {
-  files.rename(LOGS[1], 'tuesday.dat');
-  files.write('log.100000003.part', encodeLog(files.txns.slice(2, 5)));
+  files.rename(LOG_FILE_NAMES[1], 'tuesday.dat');
+  files.write('log.100000003.part', encodeTxnLog(files.txns.slice(2, 5)));
   files.write('log.100000015', 'a text');
-  files.write('log.100000016', encodeLog([]));
-  files.write('old.gz', gzipSync(files.read(LOGS[0])));
+  files.write('log.100000016', encodeTxnLog([]));
+  files.write('old.gz', gzipSync(files.read(LOG_FILE_NAMES[0])));
   files.write('nightly.bin', files.encodeSnapshot());
   files.write('notes.txt', '');
   files.write('../backup/log.1', encodeForeignLog(1n, 1));
@@ -87,7 +87,7 @@ test('renamed logs are read, and every skipped file is listed with the reason', 
 });
 
 test('logs that overlap but agree are both read', async () => {
-  files.write(LOGS[0], encodeLog(files.txns.slice(0, 20)));
+  files.write(LOG_FILE_NAMES[0], encodeTxnLog(files.txns.slice(0, 20)));
   const dir = await open();
   expect(dir.skipped).toEqual([]);
   await expectOwnHistory(dir);
@@ -96,26 +96,26 @@ test('logs that overlap but agree are both read', async () => {
 test.each(['plain', 'gzip', 'snappy'])('a %s snapshot opens under any name', async (form) => {
   const snapshot = files.encodeSnapshot();
   const file = join(home, 'nightly.bin');
-  if (form === 'snappy') await pipeline(snappyStream([snapshot]), createWriteStream(file));
+  if (form === 'snappy') await pipeline(compressSnappyStream([snapshot]), createWriteStream(file));
   else writeFileSync(file, form === 'gzip' ? gzipSync(snapshot) : snapshot);
-  expect([namesFiles(file), await appDataDisk(home).recognises(file)]).toEqual([true, true]);
-  const past = await newestTree(await open(file), watch);
+  expect([looksLikeDataDirPath(file), await createAppDataDirFileSystem(home).recognises(file)]).toEqual([true, true]);
+  const past = await rebuildLatestTree(await open(file), NEVER_CANCELLED);
   expect([past.zxid, past.precision, past.tree.children('/app')?.length]).toEqual([files.lastZxid, 'exact', 47]);
 });
 
 test('a renamed snapshot without a digest is not reported as exact', async () => {
-  const old = new MemberFiles(join(home, 'old'), false);
-  old.remove(SNAPSHOTS[0]);
-  old.rename(SNAPSHOTS[1], 'nightly.bin');
-  expect(await newestTree(await open(old.dataDir), watch)).toMatchObject({ zxid: old.lastZxid, precision: 'about' });
+  const old = new DataDirFixture(join(home, 'old'), false);
+  old.remove(SNAPSHOT_FILE_NAMES[0]);
+  old.rename(SNAPSHOT_FILE_NAMES[1], 'nightly.bin');
+  expect(await rebuildLatestTree(await open(old.dataDir), NEVER_CANCELLED)).toMatchObject({ zxid: old.lastZxid, precision: 'about' });
 });
 
 test('an archive and the files in it are identified by content', async () => {
   const archive = pack();
   archive.entry({ name: 'b/readme' }, 'x'.repeat(300_000));
   archive.entry({ name: 'b/empty' }, '');
-  archive.entry({ name: 'b/nightly.bin' }, files.read(SNAPSHOTS[1]));
-  for (const [index, log] of LOGS.entries()) archive.entry({ name: `b/${index}.dat` }, files.read(log));
+  archive.entry({ name: 'b/nightly.bin' }, files.read(SNAPSHOT_FILE_NAMES[1]));
+  for (const [index, log] of LOG_FILE_NAMES.entries()) archive.entry({ name: `b/${index}.dat` }, files.read(log));
   archive.finalize();
   await pipeline(
     archive as unknown as NodeJS.ReadableStream,
@@ -129,15 +129,15 @@ test('an archive and the files in it are identified by content', async () => {
 });
 
 test('zooscope log names a skipped file on standard error and in its JSON', async () => {
-  files.write('log.100000005', encodeForeignLog(zxidAt(5), 500));
+  files.write('log.100000005', encodeForeignLog(toEpochOneZxid(5), 500));
   let out = '';
   let err = '';
   const task = { verb: 'log', query: {}, deletions: false, values: false, reverse: false, limit: Infinity } as const;
-  const exitCode = await runDataDir({
+  const exitCode = await runDataDirCommand({
     command: { kind: 'dataDir', path: files.dataDir, json: true, task },
     dataDirectory: home,
     logger: silentLogger,
-    signal: watch.signal,
+    signal: NEVER_CANCELLED.signal,
     stderr: (text) => (err += text),
     stdout: new Writable({ write: (chunk: Buffer, _encoding, done) => done(void (out += chunk.toString())) }),
   });
@@ -153,6 +153,6 @@ test.each([
   'INFO Closed socket connection for client /10.0.0.9:5000 which had sessionid 0x7',
 ])('a session is identified by the server log line %j', async (line) => {
   files.write('../zookeeper.log', `${line}\n`);
-  const sessions = new PastSessions(await open(), {} as RememberedSessions);
-  expect(await sessions.identify(7n, watch)).toEqual({ address: '10.0.0.9:5000', who: null, toldBy: 'log' });
+  const sessions = new PastSessionResolver(await open(), {} as SessionHistory);
+  expect(await sessions.identify(7n, NEVER_CANCELLED)).toEqual({ address: '10.0.0.9:5000', who: null, toldBy: 'log' });
 });

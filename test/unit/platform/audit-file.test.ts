@@ -7,21 +7,21 @@ import { openAuditFile } from '../../../src/platform/server/audit-file.ts';
 
 describe('the audit file', () => {
   let directory = '';
-  const told: string[] = [];
-  const logger: Logger = { log: (_level, message) => void told.push(message) };
-  const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+  const warnings: string[] = [];
+  const logger: Logger = { log: (_level, message) => void warnings.push(message) };
+  const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
   beforeEach(() => {
     directory = mkdtempSync(join(tmpdir(), 'audit-'));
-    told.length = 0;
+    warnings.length = 0;
   });
   afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
-  test('goes on where it was, a line for each event, in order', async () => {
+  test('appends one line per event, in order, after it is reopened', async () => {
     for (const round of [1, 2]) {
       const file = openAuditFile({ directory, logger });
       file.write(`operation=create\tround=${round}`, false);
-      await turn();
+      await nextTurn();
       file.write(`operation=delete\tround=${round}`, true);
       file.close();
     }
@@ -34,32 +34,32 @@ describe('the audit file', () => {
     );
   });
 
-  test('keeps ten older files and no more', async () => {
+  test('keeps at most ten rotated files', async () => {
     const file = openAuditFile({ directory, logger, fileBytesMax: 200 });
     for (let i = 0; i < 30; i++) {
       file.write(`n=${i} ${'x'.repeat(100)}`, false);
-      await turn();
+      await nextTurn();
     }
     file.close();
     const names = Array.from({ length: 11 }, (_, age) =>
       age === 0 ? 'zookeeper_audit.log' : `zookeeper_audit.log.${age}`,
     );
     expect(readdirSync(directory).sort()).toEqual([...names].sort());
-    const kept = names.map((name) => Number(/n=(\d+)/.exec(readFileSync(join(directory, name), 'utf8'))?.[1]));
-    expect(kept).toEqual([29, 28, 27, 26, 25, 24, 23, 22, 21, 20, 19]);
-    expect(told).toEqual([]);
+    const lineNumbers = names.map((name) => Number(/n=(\d+)/.exec(readFileSync(join(directory, name), 'utf8'))?.[1]));
+    expect(lineNumbers).toEqual([29, 28, 27, 26, 25, 24, 23, 22, 21, 20, 19]);
+    expect(warnings).toEqual([]);
   });
 
-  test('a disk that refuses costs lines and is told once', async () => {
+  test('drops lines and warns once while the file cannot be written, then recovers', async () => {
     const file = openAuditFile({ directory, logger, fileBytesMax: 10 });
     file.write('first', false);
-    await turn();
+    await nextTurn();
     rmSync(directory, { recursive: true });
     for (let i = 0; i < 3; i++) {
       file.write('more', false);
-      await turn();
+      await nextTurn();
     }
-    expect(told).toEqual(['the audit log cannot be written: lines are lost']);
+    expect(warnings).toEqual(['the audit log cannot be written: lines are lost']);
     mkdirSync(directory);
     file.write('again', false);
     file.close();

@@ -10,17 +10,17 @@ import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { silentLogger } from '../../../src/core/base/logger.ts';
-import { servePage } from '../../../src/features/health/cli/follow.ts';
+import { startMetricsServer } from '../../../src/features/health/cli/follow.ts';
 import { startWebHost } from '../../../src/hosts/web/web-host.ts';
-import { NodeStageNetwork } from '../../../src/features/lab/node/stage-network.ts';
+import { NodeLabNetwork } from '../../../src/features/lab/node/stage-network.ts';
 import { isPortFree } from '../../../src/features/local-ensemble/node/ports.ts';
 import { findProbeTargets, listenExclusively } from '../../../src/platform/network/listen-exclusively.ts';
-import { freeLoopbackPort } from '../../../src/platform/processes/node-processes.ts';
+import { findFreeLoopbackPort } from '../../../src/platform/processes/node-processes.ts';
 import { NodeElectionNetwork } from '../../../src/platform/server/node-election-network.ts';
-import { nodeListenHttp } from '../../../src/platform/server/node-http-listener.ts';
-import { nodeListen } from '../../../src/platform/server/node-listener.ts';
-import { nodeQuorumNetwork } from '../../../src/platform/server/node-quorum-network.ts';
-import type { Monitor } from '../../../src/features/health/service/monitor.ts';
+import { listenHttpWithNode } from '../../../src/platform/server/node-http-listener.ts';
+import { listenTcpWithNode } from '../../../src/platform/server/node-listener.ts';
+import { createNodeQuorumNetwork } from '../../../src/platform/server/node-quorum-network.ts';
+import type { HealthMonitor } from '../../../src/features/health/service/monitor.ts';
 
 const LOOPBACK = '127.0.0.1';
 const IN_USE = { code: 'EADDRINUSE' };
@@ -140,7 +140,7 @@ describe.each(['darwin', 'win32'] as const)('on emulated %s', (platform) => {
     expect(probes).toEqual([{ host: LOOPBACK, localAddress: LOOPBACK, port }]);
   });
 
-  test('a probe that gets no answer does not prevent listening', async () => {
+  test('a probe that gets no response does not prevent listening', async () => {
     probesHang = true;
     const server = createTestServer();
     await listenExclusively(server, { host: LOOPBACK, port: 0 });
@@ -149,12 +149,12 @@ describe.each(['darwin', 'win32'] as const)('on emulated %s', (platform) => {
 
   test('the client, quorum, election and admin ports report the conflict', async () => {
     const address = { host: LOOPBACK, port: await occupyPort('0.0.0.0') };
-    const network = nodeQuorumNetwork(null);
+    const network = createNodeQuorumNetwork(null);
     for (const listen of [
-      () => nodeListen({ ...address, backlog: -1 }, () => null),
+      () => listenTcpWithNode({ ...address, backlog: -1 }, () => null),
       () => network.listen(address, () => null),
       () => network.election(() => undefined).listen(address.host, address.port),
-      () => nodeListenHttp({ ...address, idleTimeoutMs: 1000 }, () => Promise.reject(new Error('not expected'))),
+      () => listenHttpWithNode({ ...address, idleTimeoutMs: 1000 }, () => Promise.reject(new Error('not expected'))),
     ]) {
       await expect(listen()).rejects.toMatchObject({ name: 'ListenError', ...IN_USE });
     }
@@ -167,29 +167,29 @@ describe.each(['darwin', 'win32'] as const)('on emulated %s', (platform) => {
     writeFileSync(join(folder, 'index.html'), '');
     const options = { ...address, folder, logger: silentLogger, openDoor: vi.fn() };
     await expect(startWebHost(options)).rejects.toMatchObject(IN_USE);
-    await expect(servePage(address, {} as Monitor, vi.fn())).rejects.toThrow('(EADDRINUSE)');
+    await expect(startMetricsServer(address, {} as HealthMonitor, vi.fn())).rejects.toThrow('(EADDRINUSE)');
   });
 
   test('the search for free ports skips an occupied port', async () => {
     const port = await occupyPort('0.0.0.0');
     expect(await isPortFree(port)).toBe(false);
-    expect(await freeLoopbackPort(port)).not.toBe(port);
+    expect(await findFreeLoopbackPort(port)).not.toBe(port);
   });
 
   test('a lab proxy gets another port if the system assigns an occupied one', async () => {
     const occupied = await occupyPort('0.0.0.0');
     automaticPorts = [occupied];
-    const network = new NodeStageNetwork();
+    const network = new NodeLabNetwork();
     onTestFinished(() => network.close());
-    const { port } = await network.socks(() => null);
+    const { port } = await network.openSocksProxy(() => null);
     expect(probes.map((probe) => probe.port)).toEqual([occupied, port]);
     expect(port).not.toBe(occupied);
   });
 
   test('closing a network during the probe leaves no listener', async () => {
     const election = new NodeElectionNetwork(() => undefined);
-    const lab = new NodeStageNetwork();
-    const starting = [election.listen(LOOPBACK, 0), lab.socks(() => null)];
+    const lab = new NodeLabNetwork();
+    const starting = [election.listen(LOOPBACK, 0), lab.openSocksProxy(() => null)];
     lab.close();
     await Promise.all([election.close(), ...starting]);
     const { contexts } = vi.spyOn(Server.prototype, 'listen').mock;

@@ -1,4 +1,4 @@
-/** The PATH of an app that is started from Finder. macOS is emulated; the login shell is a real bash. */
+/** Tests the PATH of an app that is started from Finder. macOS is emulated, but the login shell is a real bash. */
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,10 +8,10 @@ import {
   waitForLoginPath,
   type LoginPathOptions,
 } from '../../../src/platform/processes/login-path.ts';
-import { kubectlJson } from '../../../src/platform/routes/kubernetes/kubectl.ts';
-import { sshHost, sshTunnels } from '../../../src/platform/routes/ssh/ssh-route.ts';
-import type { WaySettings } from '../../../src/app/service/ports.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../../support/process-guard.ts';
+import { runKubectlJson } from '../../../src/platform/routes/kubernetes/kubectl.ts';
+import { createLocalSshEnvironment, createSshTunnelOpener } from '../../../src/platform/routes/ssh/ssh-route.ts';
+import type { RouteSettings } from '../../../src/app/service/ports.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 
 const FINDER_PATH = '/usr/bin:/bin:/usr/sbin:/sbin';
 const FALLBACK_PATH = `${FINDER_PATH}:/opt/homebrew/bin:/usr/local/bin`;
@@ -22,7 +22,7 @@ describe.skipIf(process.platform === 'win32')('the PATH of the login shell', () 
   let warnings: string[];
 
   beforeEach(() => {
-    home = temporaryDirectory();
+    home = createTemporaryDirectory();
     env = { HOME: home, SHELL: '/bin/bash', PATH: FINDER_PATH };
     warnings = [];
   });
@@ -35,7 +35,7 @@ describe.skipIf(process.platform === 'win32')('the PATH of the login shell', () 
     return waitForLoginPath();
   }
 
-  /** Installs a program that only the login shell's PATH leads to, and starts as the app does. */
+  /** Installs a program that is only on the login shell's PATH, then imports that PATH as the app does at startup. */
   function startWithProgram(name: string, script: string): void {
     mkdirSync(join(home, 'brew'));
     writeFileSync(join(home, 'brew', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
@@ -81,14 +81,14 @@ describe.skipIf(process.platform === 'win32')('the PATH of the login shell', () 
   test('is used by a kubectl that is started immediately', async () => {
     startWithProgram('kubectl', `echo '"from Homebrew"'`);
     const access = { context: null, namespace: null, kubeconfig: null };
-    expect(await kubectlJson(access, ['version'], new AbortController().signal)).toBe('from Homebrew');
+    expect(await runKubectlJson(access, ['version'], new AbortController().signal)).toBe('from Homebrew');
   });
 
   test('is passed to an ssh that is started immediately', async () => {
     const record = join(home, 'ssh-path');
     startWithProgram('ssh', `echo "$PATH" >> '${record}'; exit 255`);
     const settings = { name: 'test', access: { ssh: { destination: 'localhost', port: 1 } }, secrets: {} };
-    const route = sshTunnels(sshHost(home))(settings as WaySettings);
+    const route = createSshTunnelOpener(createLocalSshEnvironment(home))(settings as RouteSettings);
     await new Promise((resolve) => {
       route.dial({ host: 'localhost', port: 1 }, () => undefined).once('error', resolve);
     });

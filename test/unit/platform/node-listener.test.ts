@@ -1,27 +1,27 @@
-/** The server's side of a socket: what holds it up, and what sets it going again. */
+/** Tests backpressure and half-closed connections on the server side of a socket. */
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { afterEach, expect, it } from 'vitest';
-import type { ClientSocket, Listener } from '../../../src/server/clients/listener.ts';
-import { nodeListen } from '../../../src/platform/server/node-listener.ts';
+import type { ClientSocket, SocketListener } from '../../../src/server/clients/listener.ts';
+import { listenTcpWithNode } from '../../../src/platform/server/node-listener.ts';
 
-let listener: Listener | null = null;
+let listener: SocketListener | null = null;
 
 afterEach(async () => {
   await listener?.close();
   listener = null;
 });
 
-it('tells of a drain after a large write that the system took at once', async () => {
+it('emits a drain event after a large write that the system accepted immediately', async () => {
   const bytes = new Uint8Array(4 << 20);
   let drains = 0;
   let accepted: ClientSocket | null = null;
-  listener = await nodeListen({ host: '127.0.0.1', port: 0, backlog: -1 }, (socket) => {
+  listener = await listenTcpWithNode({ host: '127.0.0.1', port: 0, backlog: -1 }, (socket) => {
     accepted = socket;
     return {
       onData() {
         socket.write(bytes);
-        // As the server does: nothing more is read while so much is on its way out.
+        // Like the server, stop reading while output is buffered.
         if (socket.bufferedBytes > 0) socket.pause();
       },
       onDrain() {
@@ -47,30 +47,30 @@ it('tells of a drain after a large write that the system took at once', async ()
   expect(accepted).not.toBeNull();
 });
 
-it('keeps a connection whose other end says no more for as long as an answer to it is due', async () => {
-  listener = await nodeListen({ host: '127.0.0.1', port: 0, backlog: -1 }, (socket) => {
-    let due = false;
+it('keeps a half-closed connection open only while a reply is due', async () => {
+  listener = await listenTcpWithNode({ host: '127.0.0.1', port: 0, backlog: -1 }, (socket) => {
+    let isReplyDue = false;
     return {
       onData(chunk) {
-        due = chunk[0] === 'w'.charCodeAt(0);
+        isReplyDue = chunk[0] === 'w'.charCodeAt(0);
         setTimeout(() => {
           socket.write(new Uint8Array(1 << 20));
           socket.end();
         }, 30);
       },
       onDrain: () => undefined,
-      onEnd: () => due,
+      onEnd: () => isReplyDue,
       onClose: () => undefined,
     };
   });
   const received: number[] = [];
-  for (const word of ['word', 'request']) {
+  for (const message of ['word', 'request']) {
     const peer = connect({ host: '127.0.0.1', port: listener.port });
     let bytes = 0;
     peer.on('data', (chunk: Uint8Array) => {
       bytes += chunk.length;
     });
-    peer.end(word);
+    peer.end(message);
     await once(peer, 'close');
     received.push(bytes);
   }

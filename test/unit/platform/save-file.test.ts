@@ -4,12 +4,12 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { nodeConsoleMachine } from '../../../src/features/console/node/console-machine.ts';
+import { createNodeConsoleMachine } from '../../../src/features/console/node/console-machine.ts';
 
 function setUp(writesToDevices = false) {
   const folder = fs.mkdtempSync(join(tmpdir(), 'zooscope-save-'));
   onTestFinished(() => fs.rmSync(folder, { recursive: true }));
-  const machine = nodeConsoleMachine({ dataDirectory: folder, folder, writesToDevices });
+  const machine = createNodeConsoleMachine({ dataDirectory: folder, folder, writesToDevices });
   const file = join(folder, 'file');
   fs.writeFileSync(file, 'old content');
   return { folder, file, save: (name: string, text: string) => machine.writeFile(name, Buffer.from(text)) };
@@ -39,7 +39,7 @@ test.each(['short', 'longer than the old content'])('other hard links see the ne
   expect(fs.readFileSync(join(folder, 'other'), 'utf8')).toBe(text);
 });
 
-test('only the terminal writes to a device', async () => {
+test('writing to a device is allowed only in the terminal', async () => {
   await setUp(true).save('/dev/null', 'x');
   await expect(setUp().save('/dev/null', 'x')).rejects.toThrow('device');
 });

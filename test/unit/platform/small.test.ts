@@ -1,4 +1,6 @@
-/** The data directory, the lock on it, the resolver, digests and the secrets in memory. */
+/**
+ * Tests the small platform adapters: the data directory and its lock, the DNS resolver, hashing and in-memory secrets.
+ */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -6,16 +8,16 @@ import { readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { toHex } from '../../../src/core/base/bytes.ts';
-import { dataDirectory } from '../../../src/platform/files/data-directory.ts';
-import { askHolderToStop, takeInstanceLock } from '../../../src/platform/files/instance-lock.ts';
+import { resolveAppDataDirectory } from '../../../src/platform/files/data-directory.ts';
+import { requestLockHolderStop, acquireInstanceLock } from '../../../src/platform/files/instance-lock.ts';
 import { nodeHash } from '../../../src/platform/runtime/node-hash.ts';
-import { nodeResolver } from '../../../src/platform/network/node-resolver.ts';
-import { memorySecrets } from '../../../src/platform/secrets/memory-secrets.ts';
-import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../../support/process-guard.ts';
+import { createNodeResolver } from '../../../src/platform/network/node-resolver.ts';
+import { createMemorySecretStore } from '../../../src/platform/secrets/memory-secrets.ts';
+import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 
 describe('the data directory', () => {
-  const on = (platform: string, env: Record<string, string> = {}): string =>
-    dataDirectory({ platform, env, home: '/home/u' });
+  const directoryOn = (platform: string, env: Record<string, string> = {}): string =>
+    resolveAppDataDirectory({ platform, env, home: '/home/u' });
 
   test.each([
     ['linux', {}, '/home/u/.local/share/zooscope'],
@@ -26,19 +28,19 @@ describe('the data directory', () => {
     ['darwin', {}, '/home/u/Library/Application Support/Zooscope'],
     ['win32', { APPDATA: '/appdata' }, '/appdata/Zooscope'],
     ['win32', {}, '/home/u/AppData/Roaming/Zooscope'],
-  ])('on %s with %j', (platform, env, expected) => {
-    expect(on(platform, env)).toBe(expected);
+  ])('has the expected path on %s with %j', (platform, env, expected) => {
+    expect(directoryOn(platform, env)).toBe(expected);
   });
 
-  test('is absolute, wherever the program was started', () => {
-    expect(on('linux', { ZOOSCOPE_HOME: 'here' })).toBe(resolve('here'));
+  test('is absolute even if ZOOSCOPE_HOME is relative', () => {
+    expect(directoryOn('linux', { ZOOSCOPE_HOME: 'here' })).toBe(resolve('here'));
   });
 });
 
 describe('the lock on a data directory', () => {
   let folder: string;
   beforeEach(() => {
-    folder = temporaryDirectory();
+    folder = createTemporaryDirectory();
   });
   afterEach(() => removeTemporaryDirectory(folder));
 
@@ -46,87 +48,87 @@ describe('the lock on a data directory', () => {
     ['a short path', 'data'],
     ['a path too long for a socket', 'x'.repeat(120)],
     ['a path too long for a socket in bytes alone', '数'.repeat(35)],
-  ])('is held by one only: %s', async (_what, name) => {
+  ])('has only one holder at a time: %s', async (_what, name) => {
     const directory = join(folder, name);
-    const lock = await takeInstanceLock(directory);
+    const lock = await acquireInstanceLock(directory);
     expect(lock).not.toBeNull();
-    expect(await takeInstanceLock(directory)).toBeNull();
-    const other = await takeInstanceLock(join(folder, name, 'other'));
+    expect(await acquireInstanceLock(directory)).toBeNull();
+    const other = await acquireInstanceLock(join(folder, name, 'other'));
     expect(other).not.toBeNull();
     expect((await readdir(folder)).filter((found) => found !== name)).toStrictEqual([]);
     await Promise.all([lock?.release(), other?.release()]);
-    const again = await takeInstanceLock(directory);
-    expect(again).not.toBeNull();
-    await again?.release();
+    const secondLock = await acquireInstanceLock(directory);
+    expect(secondLock).not.toBeNull();
+    await secondLock?.release();
   });
 
-  test('is let go by a holder that ends on request, when it has ended', async () => {
-    expect(await askHolderToStop(folder)).toBe('free');
-    let asked = 0;
-    const lock = await takeInstanceLock(folder, () => {
-      asked++;
+  test('can ask its holder to stop, and reports whether the holder released it', async () => {
+    expect(await requestLockHolderStop(folder)).toBe('free');
+    let stopRequests = 0;
+    const lock = await acquireInstanceLock(folder, () => {
+      stopRequests++;
       setTimeout(() => void lock?.release(), 50);
     });
-    expect(await askHolderToStop(folder)).toBe('stopped');
-    expect(asked).toBe(1);
-    const deaf = await takeInstanceLock(folder);
-    expect(await askHolderToStop(folder)).toBe('deaf');
-    await deaf?.release();
+    expect(await requestLockHolderStop(folder)).toBe('stopped');
+    expect(stopRequests).toBe(1);
+    const unresponsiveLock = await acquireInstanceLock(folder);
+    expect(await requestLockHolderStop(folder)).toBe('deaf');
+    await unresponsiveLock?.release();
   });
 
-  test('goes with a process that is killed', async () => {
+  test('is released when its process is killed', async () => {
     const script = `require('node:net').createServer().listen(process.argv[1], () => console.log('held'))`;
     const holder = spawn(process.execPath, ['-e', script, join(folder, 'instance.sock')], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     guardProcess(holder);
     await once(holder.stdout, 'data');
-    expect(await takeInstanceLock(folder)).toBeNull();
+    expect(await acquireInstanceLock(folder)).toBeNull();
     holder.kill('SIGKILL');
     await once(holder, 'exit');
-    const lock = await takeInstanceLock(folder);
+    const lock = await acquireInstanceLock(folder);
     expect(lock).not.toBeNull();
     await lock?.release();
   });
 });
 
 describe('the resolver', () => {
-  test('gives addresses as they are, and those of a name', async () => {
-    expect(await nodeResolver().lookup('127.0.0.1')).toStrictEqual({ ok: true, addresses: ['127.0.0.1'] });
-    expect(await nodeResolver().lookup('::1')).toStrictEqual({ ok: true, addresses: ['::1'] });
-    expect(await nodeResolver().lookup('localhost')).toMatchObject({ ok: true });
+  test('returns IP addresses unchanged and resolves host names', async () => {
+    expect(await createNodeResolver().lookup('127.0.0.1')).toStrictEqual({ ok: true, addresses: ['127.0.0.1'] });
+    expect(await createNodeResolver().lookup('::1')).toStrictEqual({ ok: true, addresses: ['::1'] });
+    expect(await createNodeResolver().lookup('localhost')).toMatchObject({ ok: true });
   });
 
-  test('says by its code why there is none', async () => {
+  test('reports the error code and a reason when a lookup fails', async () => {
     const resolve = (): Promise<never> =>
       Promise.reject(Object.assign(new TypeError('getaddrinfo'), { code: 'ENOTFOUND' }));
-    expect(await nodeResolver({ resolve }).lookup('x')).toStrictEqual({
+    expect(await createNodeResolver({ resolve }).lookup('x')).toStrictEqual({
       ok: false,
       code: 'ENOTFOUND',
       reason: 'the name is not known',
     });
   });
 
-  test('does not wait for ever', async () => {
+  test('times out if a lookup never finishes', async () => {
     const resolve = (): Promise<never> => new Promise(() => undefined);
-    expect(await nodeResolver({ resolve, giveUpMs: 5 }).lookup('x')).toMatchObject({ ok: false, code: 'ETIMEOUT' });
+    expect(await createNodeResolver({ resolve, giveUpMs: 5 }).lookup('x')).toMatchObject({ ok: false, code: 'ETIMEOUT' });
   });
 
-  test('names each address once', async () => {
+  test('removes duplicate addresses', async () => {
     const resolve = (): Promise<{ address: string }[]> =>
       Promise.resolve([{ address: 'a' }, { address: 'b' }, { address: 'a' }]);
-    expect(await nodeResolver({ resolve }).lookup('x')).toStrictEqual({ ok: true, addresses: ['a', 'b'] });
+    expect(await createNodeResolver({ resolve }).lookup('x')).toStrictEqual({ ok: true, addresses: ['a', 'b'] });
   });
 });
 
-test('sha1 gives 20 plain bytes', async () => {
+test('sha1 returns the 20-byte digest as a plain Uint8Array', async () => {
   const digest = await nodeHash.sha1(new TextEncoder().encode('abc'));
   expect(toHex(digest)).toBe('a9993e364706816aba3e25717850c26c9cd0d89d');
   expect(Object.getPrototypeOf(digest)).toBe(Uint8Array.prototype);
 });
 
-test('secrets in memory are kept until they are forgotten', async () => {
-  const secrets = memorySecrets();
+test('in-memory secrets are kept until they are removed', async () => {
+  const secrets = createMemorySecretStore();
   expect(await secrets.get('a')).toBeNull();
   await secrets.set('a', 'x');
   expect(await secrets.get('a')).toBe('x');

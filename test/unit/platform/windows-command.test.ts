@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { findWindowsNameProblem, isInsideFolder } from '../../../src/platform/files/windows-names.ts';
-import { planSpawn } from '../../../src/platform/processes/windows-command.ts';
+import { prepareSpawnArguments } from '../../../src/platform/processes/windows-command.ts';
 
 const FILES = [
   'C:\\Program Files\\nodejs\\npm',
@@ -12,12 +12,12 @@ const FILES = [
 ];
 const env = { Path: '.;;"C:\\Program Files\\nodejs";D:\\tools', SystemRoot: 'E:\\WINDOWS' };
 const context = { platform: 'win32', cwd: 'D:\\work', env, isFile: (path: string) => FILES.includes(path) };
-const lineOf = (command: string, ...args: string[]): string | undefined =>
-  planSpawn(command, args, context).options.env['ZOOSCOPE_BATCH_COMMAND'];
+const batchCommandLineOf = (command: string, ...args: string[]): string | undefined =>
+  prepareSpawnArguments(command, args, context).options.env['ZOOSCOPE_BATCH_COMMAND'];
 
 describe('planSpawn', () => {
   test('runs a batch file on PATH through cmd.exe, with no argument in the command line', () => {
-    expect(planSpawn('npm', ['test'], context)).toEqual({
+    expect(prepareSpawnArguments('npm', ['test'], context)).toEqual({
       command: 'E:\\WINDOWS\\System32\\cmd.exe',
       args: ['/d', '/v:off', '/s', '/c', '"%ZOOSCOPE_BATCH_COMMAND%"'],
       options: {
@@ -28,7 +28,7 @@ describe('planSpawn', () => {
   });
 
   test.each(['./run', '.\\run.bat', 'D:/work/run'])('finds the batch file %s', (command) => {
-    expect(lineOf(command)).toBe('"D:\\work\\run.bat"');
+    expect(batchCommandLineOf(command)).toBe('"D:\\work\\run.bat"');
   });
 
   test.each([
@@ -36,7 +36,7 @@ describe('planSpawn', () => {
     ['missing', 'win32'],
     ['npm', 'linux'],
   ])('leaves %s on %s to Node', (command, platform) => {
-    expect(planSpawn(command, ['a b'], { ...context, platform })).toEqual({ command, args: ['a b'], options: { env } });
+    expect(prepareSpawnArguments(command, ['a b'], { ...context, platform })).toEqual({ command, args: ['a b'], options: { env } });
   });
 
   test.each([
@@ -47,11 +47,11 @@ describe('planSpawn', () => {
     ['D:\\my dir\\', '"D:\\my dir\\\\"'],
     ['D:\\dir\\', 'D:\\dir\\'],
   ])('quotes the argument %j', (arg, quoted) => {
-    expect(lineOf('./run', arg)).toBe(`"D:\\work\\run.bat" ${quoted}`);
+    expect(batchCommandLineOf('./run', arg)).toBe(`"D:\\work\\run.bat" ${quoted}`);
   });
 
   test.each(['a\nb', '%PATH%'])('refuses the argument %j, which cmd.exe would change', (arg) => {
-    expect(() => lineOf('npm', arg)).toThrow('cannot safely receive');
+    expect(() => batchCommandLineOf('npm', arg)).toThrow('cannot safely receive');
   });
 });
 
@@ -76,6 +76,6 @@ test.each([
   ['C:\\exports2\\a', false],
   ['D:\\private.txt', false],
   ['\\\\host\\share\\a', false],
-])('whether %s is inside C:\\exports is %s', (file, expected) => {
+])('isInsideFolder(C:\exports, %s) is %s', (file, expected) => {
   expect(isInsideFolder('C:\\exports', file, 'win32')).toBe(expected);
 });

@@ -1,15 +1,15 @@
-/** Windows refuses a rename while a program has the target open, or the source without sharing deletion. */
+/** Windows rejects a rename while a program has the target open, or has the source open without delete sharing. */
 
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { logFile } from '../../../src/hosts/electron/log-file.ts';
-import { sharedLogFolder } from '../../../src/features/console/node/shared-log.ts';
+import { createLogFileWriter } from '../../../src/hosts/electron/log-file.ts';
+import { createMultiProcessLogFolder } from '../../../src/features/console/node/shared-log.ts';
 import { renameWithRetrySync } from '../../../src/platform/files/rename.ts';
 import { openAuditFile } from '../../../src/platform/server/audit-file.ts';
-import { nodeStorage } from '../../../src/platform/server/node-storage.ts';
+import { openNodeStorage } from '../../../src/platform/server/node-storage.ts';
 
 const fake = vi.hoisted(() => ({ beforeRename: vi.fn<(from: string, to: string) => void>(), hasLinks: true }));
 vi.mock('node:fs', async (load) => {
@@ -40,24 +40,24 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
-function refuse(): never {
+function throwFileInUse(): never {
   throw Object.assign(new Error('the file is in use'), { code: 'EPERM' });
 }
 function holdOpen(name: string): void {
   fake.beforeRename.mockImplementation((...files) => {
-    if (files.some((file) => basename(file) === name)) refuse();
+    if (files.some((file) => basename(file) === name)) throwFileInUse();
   });
 }
 
-test('the server writes a snapshot although a scanner opens it for a moment', async () => {
-  fake.beforeRename.mockImplementationOnce(refuse).mockImplementationOnce(refuse);
-  await (await nodeStorage(folder)).writeWhole('snapshot.1', [Buffer.from('tree')]);
+test('the server writes a snapshot even if a virus scanner briefly opens it', async () => {
+  fake.beforeRename.mockImplementationOnce(throwFileInUse).mockImplementationOnce(throwFileInUse);
+  await (await openNodeStorage(folder)).writeAtomically('snapshot.1', [Buffer.from('tree')]);
   expect(read('snapshot.1')).toBe('tree');
 });
 
-test('a blocking rename is retried on Windows', () => {
+test('a synchronous rename is retried on Windows', () => {
   writeFileSync(join(folder, 'zoo.cfg.tmp'), 'new');
-  fake.beforeRename.mockImplementationOnce(refuse);
+  fake.beforeRename.mockImplementationOnce(throwFileInUse);
   renameWithRetrySync(join(folder, 'zoo.cfg.tmp'), join(folder, 'zoo.cfg'), 'win32');
   expect(read('zoo.cfg')).toBe('new');
 });
@@ -86,7 +86,7 @@ test.each(['zookeeper_audit.log', 'zookeeper_audit.log.1'])(
 
 test('the desktop log keeps its lines while a viewer has it open', () => {
   holdOpen('zooscope.log');
-  const write = logFile(join(folder, 'zooscope.log'), () => new Date(0), 1);
+  const write = createLogFileWriter(join(folder, 'zooscope.log'), () => new Date(0), 1);
   write('first\n');
   write('second\n');
   expect(read('zooscope.log')).toContain('second');
@@ -96,7 +96,7 @@ test.each([true, false])(
   'a compaction keeps a line that arrives just before the rename (hard links: %s)',
   async (hasLinks) => {
     fake.hasLinks = hasLinks;
-    const log = sharedLogFolder(folder).log('index.log');
+    const log = createMultiProcessLogFolder(folder).log('index.log');
     await log.append(['a', 'b']);
     fake.beforeRename.mockImplementationOnce((_from, to) => writeFileSync(to, '\nlate\n', { flag: 'a' }));
     await log.replace(['ab']);

@@ -1,10 +1,10 @@
-/** Rings of clients that wait for each other. */
+/** Tests the detection of cycles of clients that wait for each other's locks. */
 
 import { expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/core/base/random.ts';
-import { findDeadlocks, type Held } from '../../../src/core/recipes/deadlock.ts';
+import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
+import { findDeadlocks, type LockSessions } from '../../../src/core/recipes/deadlock.ts';
 
-test('two that want what the other has', () => {
+test('finds two sessions that each wait for the other\'s lock', () => {
   const locks = [
     { path: '/a', holders: [1n], waiting: [2n, 3n] },
     { path: '/b', holders: [2n], waiting: [1n] },
@@ -18,7 +18,7 @@ test('two that want what the other has', () => {
   ]);
 });
 
-test('a line without a ring, and one who waits for himself, are none', () => {
+test('finds no deadlock in a chain without a cycle, or in a session that waits for itself', () => {
   expect(
     findDeadlocks([
       { path: '/a', holders: [1n], waiting: [2n] },
@@ -28,37 +28,38 @@ test('a line without a ring, and one who waits for himself, are none', () => {
   ).toStrictEqual([]);
 });
 
-test('by chance: every ring is one, and none is found exactly where all can go on', () => {
-  const random = seededRandom(3);
+test('on random input, reports only real cycles, and reports none exactly when all sessions can proceed', () => {
+  const random = createSeededRandom(3);
   for (let round = 0; round < 3_000; round++) {
-    const session = (): bigint => BigInt(1 + below(random, 6));
-    const locks: Held[] = Array.from({ length: 1 + below(random, 6) }, (_, at) => ({
-      path: `/l${at}`,
+    const session = (): bigint => BigInt(1 + randomIntBelow(random, 6));
+    const locks: LockSessions[] = Array.from({ length: 1 + randomIntBelow(random, 6) }, (_, index) => ({
+      path: `/l${index}`,
       holders: [session()],
-      waiting: Array.from({ length: below(random, 3) }, session),
+      waiting: Array.from({ length: randomIntBelow(random, 3) }, session),
     }));
-    const rings = findDeadlocks(locks);
-    for (const ring of rings) {
-      ring.forEach(({ holds, waitsFor, session: one }, at) => {
-        const next = ring[(at + 1) % ring.length];
-        expect(locks.find(({ path }) => path === holds)?.holders).toContain(one);
-        expect(locks.find(({ path }) => path === waitsFor)?.waiting).toContain(one);
+    const cycles = findDeadlocks(locks);
+    for (const cycle of cycles) {
+      cycle.forEach(({ holds, waitsFor, session: sessionId }, index) => {
+        const next = cycle[(index + 1) % cycle.length];
+        expect(locks.find(({ path }) => path === holds)?.holders).toContain(sessionId);
+        expect(locks.find(({ path }) => path === waitsFor)?.waiting).toContain(sessionId);
         expect(locks.find(({ path }) => path === waitsFor)?.holders).toContain(next?.session);
       });
     }
-    // Whoever waits for nobody goes on and gives back what he has, until nobody is left, or those who are stuck.
-    let left = new Set(locks.flatMap(({ holders, waiting }) => [...holders, ...waiting]));
-    const stuck = (one: bigint): boolean =>
+    // Reference model: repeatedly remove each session that is not blocked, releasing its locks. Any remaining sessions
+    // are deadlocked.
+    let remaining = new Set(locks.flatMap(({ holders, waiting }) => [...holders, ...waiting]));
+    const isBlocked = (sessionId: bigint): boolean =>
       locks.some(
-        ({ holders, waiting }) => waiting.includes(one) && holders.some((holder) => holder !== one && left.has(holder)),
+        ({ holders, waiting }) => waiting.includes(sessionId) && holders.some((holder) => holder !== sessionId && remaining.has(holder)),
       );
-    for (let before = -1; before !== left.size;) {
-      before = left.size;
-      left = new Set([...left].filter(stuck));
+    for (let before = -1; before !== remaining.size;) {
+      before = remaining.size;
+      remaining = new Set([...remaining].filter(isBlocked));
     }
     expect(
-      rings.length > 0,
+      cycles.length > 0,
       JSON.stringify(locks.map(({ path, holders, waiting }) => `${path} ${holders.join()} ${waiting.join()}`)),
-    ).toBe(left.size > 0);
+    ).toBe(remaining.size > 0);
   }
 });

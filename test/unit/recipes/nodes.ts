@@ -1,10 +1,10 @@
-/** Nodes for recognisers: names, and who made them. */
+/** Builds znodes for the recipe recognition tests. */
 
 import { encodeUtf8 } from '../../../src/core/base/text.ts';
 import type { Stat } from '../../../src/core/model/stat.ts';
-import type { RecipeNode } from '../../../src/core/recipes/node.ts';
+import type { RecipeChildNode } from '../../../src/core/recipes/node.ts';
 
-const BLANK: Stat = {
+const EMPTY_STAT: Stat = {
   czxid: 0n,
   mzxid: 0n,
   ctime: 0n,
@@ -18,20 +18,20 @@ const BLANK: Stat = {
   pzxid: 0n,
 };
 
-export const statOf = (given: Partial<Stat>): Stat => ({ ...BLANK, ...given });
+export const createStat = (overrides: Partial<Stat>): Stat => ({ ...EMPTY_STAT, ...overrides });
 
-/** @param session 0n: persistent; undefined: nothing was read of it */
-export function node(name: string, session?: bigint, value?: string): RecipeNode {
+/** @param session The ephemeral owner. Pass 0n for a persistent znode, or undefined if its stat was not read. */
+export function createRecipeNode(name: string, session?: bigint, value?: string): RecipeChildNode {
   return {
     name,
-    ...(session === undefined ? {} : { stat: statOf({ ephemeralOwner: session }) }),
+    ...(session === undefined ? {} : { stat: createStat({ ephemeralOwner: session }) }),
     ...(value === undefined ? {} : { value: encodeUtf8(value) }),
   };
 }
 
-const PROTECTED = '_c_0a1b2c3d-0000-4000-8000-00000000000';
-/** As Curator protects a name. */
-export const guarded = (which: number, name: string): string => `${PROTECTED}${which}-${name}`;
+const PROTECTED_PREFIX = '_c_0a1b2c3d-0000-4000-8000-00000000000';
+/** Adds the GUID prefix of Curator's protected mode to a name. */
+export const toProtectedName = (id: number, name: string): string => `${PROTECTED_PREFIX}${id}-${name}`;
 
-/** 32 hexadecimal digits, as kazoo begins a name. */
-export const hex = (which: number): string => which.toString(16).padStart(2, '0').repeat(16);
+/** Returns 32 hexadecimal digits, like the prefix that kazoo puts before a name. */
+export const createKazooPrefix = (id: number): string => id.toString(16).padStart(2, '0').repeat(16);

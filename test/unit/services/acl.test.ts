@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { Perms, type Acl } from '../../../src/core/model/acl.ts';
-import { digestId } from '../../../src/app/service/acl/digest.ts';
-import { ipMatches } from '../../../src/core/model/ip-address.ts';
-import { rightsOf } from '../../../src/core/model/acl-rights.ts';
-import { createHarness } from './harness.ts';
+import { computeDigestId } from '../../../src/app/service/acl/digest.ts';
+import { matchesIpPattern } from '../../../src/core/model/ip-address.ts';
+import { getEffectivePermissions } from '../../../src/core/model/acl-rights.ts';
+import { createServiceHarness } from './harness.ts';
 
 const entry = (perms: number, scheme: string, id: string): Acl => ({ perms, id: { scheme, id } });
 const hash = { sha1: (bytes: Uint8Array) => new Uint8Array(createHash('sha1').update(bytes).digest()) };
@@ -15,8 +15,8 @@ test.each([
   ['super', 'admin', 'super:xQJmxLMiHGwaqBvst5y6rkB6HQs='],
   ['user', 'pass', 'user:smGaoVKd/cQkjm7b88GyorAUz20='],
   ['bob', 'bobsecret', bob],
-])('the digest id of %s is what Apache makes of it', async (user, password, id) => {
-  expect(await digestId(hash, user, password)).toBe(id);
+])('the digest id of %s matches the one that Apache computes', async (user, password, id) => {
+  expect(await computeDigestId(hash, user, password)).toBe(id);
 });
 
 test.each([
@@ -36,20 +36,20 @@ test.each([
   ['10.1.2.3', '10.0.0.0/33', null],
   ['1::2::3', '1::', null],
 ])('the address %s matches %s: %s', (address, pattern, matches) => {
-  expect(ipMatches(address, pattern)).toBe(matches);
+  expect(matchesIpPattern(address, pattern)).toBe(matches);
 });
 
-describe('rights', () => {
+describe('effective permissions', () => {
   const own = [{ scheme: 'digest', id: bob }];
   const reported = [
     { scheme: 'ip', id: '10.0.0.5' },
     { scheme: 'digest', id: 'bob' },
   ];
-  const read = (acl: Acl[], identities: Parameters<typeof rightsOf>[1]): boolean | null =>
-    rightsOf(acl, identities).read;
+  const read = (acl: Acl[], identities: Parameters<typeof getEffectivePermissions>[1]): boolean | null =>
+    getEffectivePermissions(acl, identities).read;
 
-  test("the world, an empty list, one's own digest, an administrator", () => {
-    expect(rightsOf([entry(Perms.READ | Perms.CREATE, 'world', 'anyone')], { own: [], reported: null })).toEqual({
+  test('are granted by world:anyone, an empty ACL, the session\'s own digest or the super scheme', () => {
+    expect(getEffectivePermissions([entry(Perms.READ | Perms.CREATE, 'world', 'anyone')], { own: [], reported: null })).toEqual({
       read: true,
       write: false,
       create: true,
@@ -63,7 +63,7 @@ describe('rights', () => {
     );
   });
 
-  test('what is not known is not claimed', () => {
+  test('are null when the known identities are not enough to decide', () => {
     expect(read([entry(Perms.READ, 'ip', '10.0.0.0/8')], { own, reported: null })).toBeNull();
     expect(read([entry(Perms.READ, 'ip', '10.0.0.0/8')], { own, reported })).toBe(true);
     expect(read([entry(Perms.READ, 'ip', '11.0.0.0/8')], { own, reported })).toBe(false);
@@ -80,9 +80,9 @@ describe('rights', () => {
 });
 
 describe('acl.read', () => {
-  test('shows rights and identities; asks who it is once, and again after new credentials', async () => {
-    const h = createHarness();
-    h.words.set('zk1:2181 srvr', srvr('3.8.0'));
+  test('returns permissions and identities, and repeats whoAmI only after new credentials are added', async () => {
+    const h = createServiceHarness();
+    h.commandReplies.set('zk1:2181 srvr', srvr('3.8.0'));
     const connectionId = await h.open();
     h.ensemble.put('/a', null, [entry(Perms.READ, 'world', 'anyone'), entry(Perms.ALL, 'digest', bob)]);
     const before = await h.call('acl.read', { connectionId, path: '/a' });
@@ -98,9 +98,9 @@ describe('acl.read', () => {
   test.each([
     ['3.6.3', srvr('3.6.3')],
     ['not telling', 'srvr is not executed because it is not in the whitelist.'],
-  ])('a server of version %s is never asked who we are', async (_version, answer) => {
-    const h = createHarness();
-    h.words.set('zk1:2181 srvr', answer);
+  ])('never sends whoAmI to a server whose version is %s', async (_version, reply) => {
+    const h = createServiceHarness();
+    h.commandReplies.set('zk1:2181 srvr', reply);
     const connectionId = await h.open();
     h.ensemble.put('/a', null, [entry(Perms.READ, 'world', 'anyone'), entry(Perms.ALL, 'ip', '10.0.0.1')]);
     expect(await h.call('acl.read', { connectionId, path: '/a' })).toMatchObject({
@@ -110,32 +110,32 @@ describe('acl.read', () => {
     expect(h.client.count('whoAmI')).toBe(0);
   });
 
-  test('a server that does not answer is asked again the next time', async () => {
-    const h = createHarness();
+  test('checks the server version again on the next call if the server did not reply', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a');
     expect((await h.call('acl.read', { connectionId, path: '/a' })).identities).toBeNull();
-    h.words.set('zk1:2181 srvr', srvr('3.9.2'));
+    h.commandReplies.set('zk1:2181 srvr', srvr('3.9.2'));
     expect((await h.call('acl.read', { connectionId, path: '/a' })).identities).toEqual(['ip:127.0.0.1']);
   });
 });
 
 describe('acl.write', () => {
-  const open = [entry(Perms.ALL, 'world', 'anyone')];
+  const openAcl = [entry(Perms.ALL, 'world', 'anyone')];
 
-  test('sets what was shown, and answers with what the server made of it', async () => {
-    const h = createHarness();
+  test('writes the ACL and returns it as the server stored it', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a');
     const outcome = await h.call('acl.write', {
       connectionId,
       path: '/a',
-      acl: [...open, entry(Perms.READ, 'ip', '10.0.0.1')],
+      acl: [...openAcl, entry(Perms.READ, 'ip', '10.0.0.1')],
       aversion: 0,
     });
     expect(outcome).toMatchObject({
       kind: 'written',
-      value: { stat: { aversion: 1 }, acl: [open[0], { id: { scheme: 'ip' } }] },
+      value: { stat: { aversion: 1 }, acl: [openAcl[0], { id: { scheme: 'ip' } }] },
     });
     expect((await h.call('feed.history', { connectionId, afterSeq: 0 })).at(-1)).toMatchObject({
       kind: 'write',
@@ -143,26 +143,26 @@ describe('acl.write', () => {
     });
   });
 
-  test('a conflict brings the present ACL; a node that is gone is gone', async () => {
-    const h = createHarness();
+  test('returns the current ACL on a conflict, and "gone" for a missing znode', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a');
-    await h.call('acl.write', { connectionId, path: '/a', acl: open, aversion: 0 });
-    const late = await h.call('acl.write', { connectionId, path: '/a', acl: open, aversion: 0 });
-    expect(late).toMatchObject({ kind: 'conflict', current: { stat: { aversion: 1 } } });
-    expect(await h.call('acl.write', { connectionId, path: '/a', acl: open, aversion: -1 })).toMatchObject({
+    await h.call('acl.write', { connectionId, path: '/a', acl: openAcl, aversion: 0 });
+    const staleWrite = await h.call('acl.write', { connectionId, path: '/a', acl: openAcl, aversion: 0 });
+    expect(staleWrite).toMatchObject({ kind: 'conflict', current: { stat: { aversion: 1 } } });
+    expect(await h.call('acl.write', { connectionId, path: '/a', acl: openAcl, aversion: -1 })).toMatchObject({
       kind: 'conflict',
     });
-    expect(await h.call('acl.write', { connectionId, path: '/gone', acl: open, aversion: 0 })).toEqual({
+    expect(await h.call('acl.write', { connectionId, path: '/gone', acl: openAcl, aversion: 0 })).toEqual({
       kind: 'gone',
     });
   });
 
-  test('masked ids are never saved; an empty list is refused', async () => {
-    const h = createHarness();
+  test('rejects masked ids and an empty ACL', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a');
-    const masked = [...open, entry(Perms.ALL, 'digest', 'bob:x')];
+    const masked = [...openAcl, entry(Perms.ALL, 'digest', 'bob:x')];
     expect(await h.fail('acl.write', { connectionId, path: '/a', acl: masked, aversion: 0 })).toMatchObject({
       code: 'MaskedAcl',
     });
@@ -172,8 +172,8 @@ describe('acl.write', () => {
     expect(h.ensemble.node('/a').stat.aversion).toBe(0);
   });
 
-  test('locking oneself out is written, and answered', async () => {
-    const h = createHarness();
+  test('succeeds when the new ACL locks the session out', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a');
     const outcome = await h.call('acl.write', {
@@ -185,8 +185,8 @@ describe('acl.write', () => {
     expect(outcome).toMatchObject({ kind: 'written', value: { rights: { read: false, admin: false } } });
   });
 
-  test('acl.digest', async () => {
-    const h = createHarness();
+  test('acl.digest returns the digest id for a user and a password', async () => {
+    const h = createServiceHarness();
     expect(await h.call('acl.digest', { user: 'bob', password: 'bobsecret' })).toEqual({ id: bob });
   });
 });

@@ -1,15 +1,15 @@
-/** What lists say of nodes in a line. */
+/** Tests the one-line value summaries that lists of znodes show. */
 
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../src/core/base/text.ts';
 import { ErrorCode } from '../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
-import { readBriefs } from '../../../src/app/service/nodes/brief.ts';
-import type { Source } from '../../../src/app/service/sources/source.ts';
+import { readValueSummaries } from '../../../src/app/service/nodes/brief.ts';
+import type { NodeSource } from '../../../src/app/service/sources/source.ts';
 
 const signal = { aborted: false, addEventListener: () => undefined, removeEventListener: () => undefined } as never;
 
-test('a value stands in one line; what is long is not read, what may not be read is named', async () => {
+test('summarizes each value in one line, does not read long values, and marks unreadable ones as denied', async () => {
   const values: Readonly<Record<string, Uint8Array | null>> = {
     '/text': encodeUtf8('{\r\n  "a":\t1\n}\n'),
     '/binary': Uint8Array.of(0, 1, 2),
@@ -20,7 +20,7 @@ test('a value stands in one line; what is long is not read, what may not be read
     '/locked': encodeUtf8('secret'),
     '/refused': encodeUtf8('secret'),
   };
-  const read: string[] = [];
+  const readPaths: string[] = [];
   const source = {
     rows: (paths: readonly string[]) =>
       Promise.resolve(
@@ -32,17 +32,17 @@ test('a value stands in one line; what is long is not read, what may not be read
         }),
       ),
     read(path: string) {
-      read.push(path);
+      readPaths.push(path);
       return path === '/refused'
         ? Promise.reject(new KeeperError(ErrorCode.NoAuth, path))
         : Promise.resolve({ data: values[path] });
     },
   };
   const paths = [...Object.keys(values), '/gone'];
-  const briefs = await readBriefs(source as unknown as Source, paths, signal);
+  const summaries = await readValueSummaries(source as unknown as NodeSource, paths, signal);
   expect(
     Object.fromEntries(
-      briefs.map(({ value }, index) => [paths[index], value.kind === 'text' ? value.text : value.kind]),
+      summaries.map(({ value }, index) => [paths[index], value.kind === 'text' ? value.text : value.kind]),
     ),
   ).toStrictEqual({
     '/text': '{ "a": 1 }',
@@ -55,5 +55,5 @@ test('a value stands in one line; what is long is not read, what may not be read
     '/refused': 'denied',
     '/gone': 'none',
   });
-  expect(read.toSorted()).toStrictEqual(['/binary', '/cut', '/refused', '/text']);
+  expect(readPaths.toSorted()).toStrictEqual(['/binary', '/cut', '/refused', '/text']);
 });

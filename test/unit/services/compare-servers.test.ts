@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import {
-  areCloseToLeader,
-  haveDiverged,
-  type ServerReport,
+  areServersCloseToLeader,
+  haveServersDiverged,
+  type ServerSrvrReport,
 } from '../../../src/features/console/service/commands/compare-servers.ts';
 
-/** The first server is the leader. */
-const reports = (product: 'zookeeper' | 'keeper', ...servers: [zxid: bigint, nodeCount: number][]): ServerReport[] =>
+/** Builds one report per server. The first server is the leader. */
+const reports = (product: 'zookeeper' | 'keeper', ...servers: [zxid: bigint, nodeCount: number][]): ServerSrvrReport[] =>
   servers.map(([zxid, nodeCount], index) => ({
     server: `zk${index}`,
     product,
@@ -15,19 +15,19 @@ const reports = (product: 'zookeeper' | 'keeper', ...servers: [zxid: bigint, nod
     nodeCount,
   }));
 
-test('chkzk finds a difference of one znode at the same zxid only if a second reading repeats it', async () => {
+test('chkzk reports a difference of one znode at the same zxid only if a second poll confirms it', async () => {
   const different = reports('zookeeper', [5n, 7], [5n, 7], [5n, 6]);
   const equal = reports('zookeeper', [5n, 7], [5n, 7], [5n, 7]);
-  expect(await haveDiverged(different, () => Promise.resolve(different))).toBe(true);
-  expect(await haveDiverged(different, () => Promise.resolve(equal))).toBe(false);
-  expect(await haveDiverged(equal, () => Promise.reject(new Error('an unnecessary request')))).toBe(false);
+  expect(await haveServersDiverged(different, () => Promise.resolve(different))).toBe(true);
+  expect(await haveServersDiverged(different, () => Promise.resolve(equal))).toBe(false);
+  expect(await haveServersDiverged(equal, () => Promise.reject(new Error('an unnecessary request')))).toBe(false);
 });
 
 test('chkzk accepts followers in the previous epoch before the first write, but not on Keeper', () => {
-  expect(areCloseToLeader(reports('zookeeper', [2n << 32n, 7], [(1n << 32n) + 9n, 7]))).toBe(true);
-  expect(areCloseToLeader(reports('keeper', [2n << 32n, 7], [(1n << 32n) + 9n, 7]))).toBe(false);
+  expect(areServersCloseToLeader(reports('zookeeper', [2n << 32n, 7], [(1n << 32n) + 9n, 7]))).toBe(true);
+  expect(areServersCloseToLeader(reports('keeper', [2n << 32n, 7], [(1n << 32n) + 9n, 7]))).toBe(false);
 });
 
 test('chkzk fails if a server did not reply', () => {
-  expect(areCloseToLeader([...reports('zookeeper', [5n, 7]), { server: 'zk1' }])).toBe(false);
+  expect(areServersCloseToLeader([...reports('zookeeper', [5n, 7]), { server: 'zk1' }])).toBe(false);
 });

@@ -1,15 +1,18 @@
-/** Settings kept as nodes: read at once within a bound, and several written as one act that can be undone as one. */
+/**
+ * Tests settings that are stored as znodes: reading a subtree up to a limit, and writing several values as one undoable
+ * operation.
+ */
 
 import { expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from '../../../src/core/base/text.ts';
-import type { Params, Result } from '../../../src/app/contract/contract.ts';
+import type { CommandParams, CommandResult } from '../../../src/app/contract/contract.ts';
 import type { Acl } from '../../../src/core/model/acl.ts';
-import { createHarness, type Harness } from './harness.ts';
+import { createServiceHarness, type ServiceHarness } from './harness.ts';
 
-const nobody: Acl[] = [{ perms: 31, id: { scheme: 'digest', id: 'bob:x' } }];
+const inaccessibleAcl: Acl[] = [{ perms: 31, id: { scheme: 'digest', id: 'bob:x' } }];
 
-async function withSettings(): Promise<{ h: Harness; connectionId: string }> {
-  const h = createHarness();
+async function setUpSettings(): Promise<{ h: ServiceHarness; connectionId: string }> {
+  const h = createServiceHarness();
   const connectionId = await h.open();
   for (const [path, value] of [
     ['/config/db/url', 'jdbc:a'],
@@ -19,22 +22,22 @@ async function withSettings(): Promise<{ h: Harness; connectionId: string }> {
     h.ensemble.put(path, value);
   return { h, connectionId };
 }
-const text = (h: Harness, path: string): string => decodeUtf8(h.ensemble.node(path).data ?? new Uint8Array(0));
+const readText = (h: ServiceHarness, path: string): string => decodeUtf8(h.ensemble.node(path).data ?? new Uint8Array(0));
 const read = (
-  h: Harness,
+  h: ServiceHarness,
   connectionId: string,
   path = '/config',
   nodesMax = 100,
-): Promise<Result<'configuration.read'>> => h.call('configuration.read', { connectionId, path, nodesMax });
+): Promise<CommandResult<'configuration.read'>> => h.call('configuration.read', { connectionId, path, nodesMax });
 
-async function changesOf(
-  h: Harness,
+async function buildWriteParams(
+  h: ServiceHarness,
   connectionId: string,
   values: Readonly<Record<string, string>>,
-): Promise<Params<'bulkEdit.writeValues'>> {
+): Promise<CommandParams<'bulkEdit.writeValues'>> {
   const { settings } = await read(h, connectionId);
   const changes = Object.entries(values).map(([path, value]) => {
-    const stat = settings.find((each) => each.path === path)?.stat;
+    const stat = settings.find((setting) => setting.path === path)?.stat;
     if (stat == null) throw new TypeError(path);
     return {
       path,
@@ -45,14 +48,14 @@ async function changesOf(
   });
   return { connectionId, changes };
 }
-const operations = async (h: Harness) =>
+const listOperations = async (h: ServiceHarness) =>
   (await h.call('history.list', { profileId: null, path: null, below: true, from: 0, count: 10 })).operations;
 
-test('reads every value below a path, but not folders, what is long, and what this session may not read', async () => {
-  const { h, connectionId } = await withSettings();
+test('reads every value below a path, skips parents without a value, and marks long and unreadable values', async () => {
+  const { h, connectionId } = await setUpSettings();
   h.ensemble.put('/config/empty');
   h.ensemble.put('/config/long', 'x'.repeat(70_000));
-  h.ensemble.put('/config/closed', 's', nobody);
+  h.ensemble.put('/config/closed', 's', inaccessibleAcl);
   const { settings, nodes, more, requests } = await read(h, connectionId);
   const values = settings.map(({ path, value }) => [
     path,
@@ -70,27 +73,27 @@ test('reads every value below a path, but not folders, what is long, and what th
   expect((await h.fail('configuration.read', { connectionId, path: '/none', nodesMax: 10 })).code).toBe('NoNode');
 });
 
-test('looks at no more nodes than was said, and says that there are more', async () => {
-  const { h, connectionId } = await withSettings();
+test('stops at the znode limit and reports that there are more', async () => {
+  const { h, connectionId } = await setUpSettings();
   expect(await read(h, connectionId, '/config', 3)).toMatchObject({ nodes: 3, more: true });
   for (let i = 0; i < 20; i++) h.ensemble.put(`/wide/n${i}`);
   expect(await read(h, connectionId, '/wide', 10)).toMatchObject({ nodes: 1, more: true });
 });
 
-test('writes several values in one transaction, which History has as one', async () => {
-  const { h, connectionId } = await withSettings();
-  const params = await changesOf(h, connectionId, { '/config/db/url': 'jdbc:b', '/config/db/pool': '20' });
+test('writes several values in one transaction, which History records as one operation', async () => {
+  const { h, connectionId } = await setUpSettings();
+  const params = await buildWriteParams(h, connectionId, { '/config/db/url': 'jdbc:b', '/config/db/pool': '20' });
   expect(await h.call('bulkEdit.writeValues', params)).toEqual({ written: 2, path: '/config/db', changed: [] });
-  expect([text(h, '/config/db/url'), text(h, '/config/db/pool')]).toEqual(['jdbc:b', '20']);
+  expect([readText(h, '/config/db/url'), readText(h, '/config/db/pool')]).toEqual(['jdbc:b', '20']);
   expect([h.client.count('multi'), h.client.count('setData')]).toEqual([1, 0]);
-  expect(await operations(h)).toMatchObject([
+  expect(await listOperations(h)).toMatchObject([
     { kind: 'setData', path: '/config/db', below: true, nodes: 2, state: 'done' },
   ]);
 });
 
-test('nothing is written where somebody changed, replaced or deleted one of them meanwhile: it is named with what it is', async () => {
-  const { h, connectionId } = await withSettings();
-  const params = await changesOf(h, connectionId, {
+test('writes nothing if another client changed, replaced or deleted a znode, and returns the current values', async () => {
+  const { h, connectionId } = await setUpSettings();
+  const params = await buildWriteParams(h, connectionId, {
     '/config/db/url': 'jdbc:b',
     '/config/db/pool': '20',
     '/config/app.json': '[]',
@@ -106,12 +109,12 @@ test('nothing is written where somebody changed, replaced or deleted one of them
     ['/config/db/pool', null],
     ['/config/app.json', 'another node'],
   ]);
-  expect(await operations(h)).toEqual([]);
+  expect(await listOperations(h)).toEqual([]);
 });
 
-test('a change in the last moment is refused by the server, and leaves nothing in History', async () => {
-  const { h, connectionId } = await withSettings();
-  const params = await changesOf(h, connectionId, { '/config/db/url': 'jdbc:b', '/config/db/pool': '20' });
+test('the server rejects a change that races with the write, and History records nothing', async () => {
+  const { h, connectionId } = await setUpSettings();
+  const params = await buildWriteParams(h, connectionId, { '/config/db/url': 'jdbc:b', '/config/db/pool': '20' });
   h.ensemble.before = (operation) => {
     if (operation === 'multi') h.ensemble.put('/config/db/pool', 'late');
   };
@@ -119,19 +122,19 @@ test('a change in the last moment is refused by the server, and leaves nothing i
     written: 0,
     changed: [{ path: '/config/db/pool' }],
   });
-  expect(text(h, '/config/db/url')).toBe('jdbc:a');
-  expect(await operations(h)).toEqual([]);
+  expect(readText(h, '/config/db/url')).toBe('jdbc:a');
+  expect(await listOperations(h)).toEqual([]);
 });
 
-test('what is too large for one transaction goes in several', async () => {
-  const { h, connectionId } = await withSettings();
+test('values that are too large for one transaction are split into several', async () => {
+  const { h, connectionId } = await setUpSettings();
   const long = 'y'.repeat(250_000);
   expect(
     await h.call(
       'bulkEdit.writeValues',
-      await changesOf(h, connectionId, { '/config/db/url': long, '/config/db/pool': long }),
+      await buildWriteParams(h, connectionId, { '/config/db/url': long, '/config/db/pool': long }),
     ),
   ).toMatchObject({ written: 2 });
   expect(h.client.count('multi')).toBe(2);
-  expect(await operations(h)).toMatchObject([{ nodes: 2 }]);
+  expect(await listOperations(h)).toMatchObject([{ nodes: 2 }]);
 });

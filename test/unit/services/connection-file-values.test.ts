@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { readTeamFile } from '../../../src/app/service/profiles/files/team-file.ts';
+import { readTeamConnectionFile } from '../../../src/app/service/profiles/files/team-file.ts';
 
 test('a connection with a misspelled environment is refused, and the note lists the valid values', () => {
   const connections = [{ name: 'orders', connectString: 'zk1:2181', environment: 'prodution' }];
-  expect(readTeamFile({ format: 'zooscope-connections', version: 1, connections }, undefined)).toEqual([
+  expect(readTeamConnectionFile({ format: 'zooscope-connections', version: 1, connections }, undefined)).toEqual([
     {
       name: 'orders',
       settings: null,

@@ -1,25 +1,25 @@
-/** Connections from files. The samples of other tools are written after their sources. */
+/** Tests importing connections from files. The samples for other tools are modelled on those tools' source code. */
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { direct } from '../../../src/app/contract/access.ts';
-import { PROFILE_DEFAULTS, type Profile } from '../../../src/app/contract/connections.ts';
+import { createDirectAccess } from '../../../src/app/contract/access.ts';
+import { PROFILE_DEFAULTS, type ConnectionProfile } from '../../../src/app/contract/connections.ts';
 import { UsageError } from '../../../src/core/model/errors.ts';
-import type { HomeFolder } from '../../../src/app/service/access-ports.ts';
-import { draftsToSave, planImport } from '../../../src/app/service/profiles/files/import-plan.ts';
-import { writeTeamFile } from '../../../src/app/service/profiles/files/team-file.ts';
+import type { HomeFolderPort } from '../../../src/app/service/access-ports.ts';
+import { selectDraftsToSave, planConnectionImport } from '../../../src/app/service/profiles/files/import-plan.ts';
+import { formatTeamConnectionFile } from '../../../src/app/service/profiles/files/team-file.ts';
 
-const sample = (name: string): string =>
+const readSample = (name: string): string =>
   readFileSync(new URL(`../../vectors/connection-files/${name}`, import.meta.url), 'utf8');
 const SAMPLES = ['prettyZoo.cfg', 'defaultConnectionSettings.cfg', 'compose.yml'];
-const homeOf = (folder: string): HomeFolder => ({
+const createHomeFolder = (folder: string): HomeFolderPort => ({
   expand: (path) => path.replace(/^~/, folder),
   abbreviate: (path) => path.replace(folder, '~'),
   read: () => Promise.reject(new Error('unused')),
 });
-const plan = (content: string | Buffer, saved: readonly Profile[] = []) =>
-  planImport(Buffer.from(content), saved, homeOf('/home/bob'));
-const profile = (over: Partial<Profile>): Profile => ({
+const plan = (content: string | Buffer, saved: readonly ConnectionProfile[] = []) =>
+  planConnectionImport(Buffer.from(content), saved, createHomeFolder('/home/bob'));
+const createProfile = (overrides: Partial<ConnectionProfile>): ConnectionProfile => ({
   ...PROFILE_DEFAULTS,
   name: 'orders',
   id: 'own-id',
@@ -27,11 +27,11 @@ const profile = (over: Partial<Profile>): Profile => ({
   keptSecrets: [],
   labId: null,
   lastOpenedMs: 1,
-  ...over,
+  ...overrides,
 });
 
-test('PrettyZoo: the far end of a tunnel, older entries, and a bad one that spoils no other', () => {
-  expect(plan(sample('prettyZoo.cfg'))).toMatchObject({
+test('a PrettyZoo import reads tunnel targets and older entries, and an invalid entry does not affect the others', () => {
+  expect(plan(readSample('prettyZoo.cfg'))).toMatchObject({
     tool: 'PrettyZoo',
     entries: [
       {
@@ -65,9 +65,9 @@ test('PrettyZoo: the far end of a tunnel, older entries, and a bad one that spoi
   });
 });
 
-test('ZooInspector: each connect string that it remembers', () => {
+test('a ZooInspector import creates one connection for each remembered connect string', () => {
   const common = { sessionTimeoutMs: 5_000, auth: [{ scheme: 'digest', user: 'ann', secret: 'secret-ä' }] };
-  expect(draftsToSave(plan(sample('defaultConnectionSettings.cfg')).entries, true)).toMatchObject([
+  expect(selectDraftsToSave(plan(readSample('defaultConnectionSettings.cfg')).entries, true)).toMatchObject([
     { ...common, connectString: 'zk-1.orders.test:2181,zk-2.orders.test:2181/app' },
     { ...common, connectString: 'localhost:2181' },
   ]);
@@ -76,14 +76,14 @@ test('ZooInspector: each connect string that it remembers', () => {
   ]);
 });
 
-test('remarks and quotes of those who edit by hand are no names', () => {
+test('comments and quotes in manually edited files do not become part of a name', () => {
   expect(plan('hosts="a:2181" # checked\nauthScheme=DIGEST\nauthData=ann:x').entries).toMatchObject([
     { name: 'a:2181', draft: { auth: [{ scheme: 'digest', user: 'ann' }] } },
   ]);
   expect(plan('CONNECTION_A_NAME: # later\nCONNECTION_A_CONN: a:2181').entries).toMatchObject([{ name: 'A' }]);
 });
 
-test('a file for a team may leave out what is usual', () => {
+test('a team file may omit settings that have defaults', () => {
   const connections = [{ name: 'a', connectString: 'zk', access: { kerberos: {}, kubernetes: { context: 'shop' } } }];
   const [entry] = plan(JSON.stringify({ format: 'zooscope-connections', version: 1, connections })).entries;
   expect(entry?.draft?.access).toMatchObject({
@@ -93,14 +93,14 @@ test('a file for a team may leave out what is usual', () => {
   });
 });
 
-describe('ZooNavigator', () => {
+describe('a ZooNavigator import', () => {
   const pairs = Object.entries({
     NAME: 'Our orders',
     CONN: 'zk-1.orders.test:2181',
     AUTH_A_SCHEME: 'digest',
     AUTH_A_ID: 'ann:secret#=1',
   }).map(([name, value]) => ({ name: `CONNECTION_MY_ZK_${name}`, value }));
-  const written = (pattern: string): string =>
+  const formatVariables = (pattern: string): string =>
     pairs.map(({ name, value }) => pattern.replace('%n', name).replace('%v', value)).join('');
   const snap = {
     name: 'Our orders',
@@ -110,18 +110,18 @@ describe('ZooNavigator', () => {
 
   test.each(
     Object.entries({
-      'a Compose file': sample('compose.yml'),
-      'a list of Compose': written('  - "%n=%v"\n'),
-      'an env file': written('%n=%v\n'),
-      'a script': written("export %n='%v'\n"),
-      'docker run': `docker run${written(' -e %n="%v"')} elkozmon/zoonavigator`,
-      'docker run on several lines': `docker run \\\n${written("  --env '%n=%v' \\\n")}  elkozmon/zoonavigator`,
-      'a manifest': written('- name: %n\n  value: "%v"\n'),
+      'a Compose file': readSample('compose.yml'),
+      'a list of Compose': formatVariables('  - "%n=%v"\n'),
+      'an env file': formatVariables('%n=%v\n'),
+      'a script': formatVariables("export %n='%v'\n"),
+      'docker run': `docker run${formatVariables(' -e %n="%v"')} elkozmon/zoonavigator`,
+      'docker run on several lines': `docker run \\\n${formatVariables("  --env '%n=%v' \\\n")}  elkozmon/zoonavigator`,
+      'a manifest': formatVariables('- name: %n\n  value: "%v"\n'),
       'a manifest in JSON': JSON.stringify({ spec: { containers: [{ env: pairs }] } }),
-      'docker inspect': JSON.stringify([{ Config: { Env: written('%n=%v\n').split('\n') } }]),
+      'docker inspect': JSON.stringify([{ Config: { Env: formatVariables('%n=%v\n').split('\n') } }]),
       'its snap': JSON.stringify({ zoonavigator: { connection: { orders: snap } } }),
     }),
-  )('from %s', (_kind, text) => {
+  )('reads a connection from %s', (_kind, text) => {
     expect(plan(text)).toMatchObject({
       tool: 'ZooNavigator',
       entries: [
@@ -134,14 +134,14 @@ describe('ZooNavigator', () => {
     });
   });
 
-  test('credentials that would end the session are left out', () => {
+  test('omits credentials that would make the server close the session', () => {
     const text = 'CONNECTION_A_CONN=a:2181\nCONNECTION_A_AUTH_1_SCHEME=sasl\nCONNECTION_A_AUTH_1_ID=user@EXAMPLE.COM';
     expect(plan(text).entries).toMatchObject([
       { notes: [expect.stringContaining('scheme sasl')], draft: { auth: [] } },
     ]);
   });
 
-  test('what stands elsewhere is not taken for a value; TLS holds for all', () => {
+  test('does not treat variable references as values, and applies the TLS setting to all connections', () => {
     const text = `CONNECTION_A_CONN=\${ZK}\nCONNECTION_B_CONN=b:2281\nCONNECTION_B_AUTH_1_SCHEME=digest\nCONNECTION_B_AUTH_1_ID=ann:\${PASS}\nZK_CLIENT_SECURE=true`;
     expect(plan(text).entries).toMatchObject([
       { name: 'A', state: 'unusable' },
@@ -150,17 +150,17 @@ describe('ZooNavigator', () => {
   });
 });
 
-test.each(SAMPLES)('%s is the same as Windows saves it', (name) => {
-  const text = `\ufeff\n${sample(name)}`.replaceAll('\n', '\r\n');
+test.each(SAMPLES)('%s gives the same result with a byte order mark, CRLF line endings and UTF-16', (name) => {
+  const text = `\ufeff\n${readSample(name)}`.replaceAll('\n', '\r\n');
   for (const encoding of ['utf8', 'utf16le'] as const)
-    expect(plan(Buffer.from(text, encoding))).toEqual(plan(sample(name)));
+    expect(plan(Buffer.from(text, encoding))).toEqual(plan(readSample(name)));
 });
 
 test.each(SAMPLES)(
-  '%s, cut off or short of a character anywhere, is read or refused, and shows no password',
+  '%s never leaks a password in a message when it is truncated or lacks any one character',
   (name) => {
-    const text = sample(name);
-    const shown = (content: string): string => {
+    const text = readSample(name);
+    const collectMessages = (content: string): string => {
       try {
         return plan(content)
           .entries.flatMap(({ notes }) => notes)
@@ -170,20 +170,20 @@ test.each(SAMPLES)(
         throw error;
       }
     };
-    for (let at = 0; at < text.length; at++)
-      expect(shown(text.slice(0, at)) + shown(text.slice(0, at) + text.slice(at + 1))).not.toContain('secret');
+    for (let index = 0; index < text.length; index++)
+      expect(collectMessages(text.slice(0, index)) + collectMessages(text.slice(0, index) + text.slice(index + 1))).not.toContain('secret');
   },
 );
 
-test('what is saved is skipped, and a name that is taken gets a number', () => {
-  const saved = [profile({ connectString: 'localhost:2181' })];
-  expect(plan(sample('prettyZoo.cfg'), saved).entries.slice(0, 2)).toMatchObject([
+test('an import skips connections that are already saved, and numbers duplicate names', () => {
+  const saved = [createProfile({ connectString: 'localhost:2181' })];
+  expect(plan(readSample('prettyZoo.cfg'), saved).entries.slice(0, 2)).toMatchObject([
     { state: 'saved', notes: ['already saved as orders'] },
     { draft: { name: 'orders (2)' } },
   ]);
 });
 
-test('a file for a team has the settings, and nothing that is one person’s', () => {
+test('a team file contains the shared settings, but no secrets, ids or home paths', () => {
   const kerberos = {
     principal: null,
     keytab: '/home/ann/zk.keytab',
@@ -197,13 +197,13 @@ test('a file for a team has the settings, and nothing that is one person’s', (
     keyFile: null,
     accepted: [{ server: 'a:1', fingerprint: 'own-print' }],
   };
-  const mine = profile({
+  const ownProfile = createProfile({
     group: 'shop',
     environment: 'staging',
     auth: [{ id: 'own-auth', scheme: 'digest', user: 'ann', hasSecret: true }],
-    access: { ...direct(), tls, kerberos, kubernetes },
+    access: { ...createDirectAccess(), tls, kerberos, kubernetes },
   });
-  const text = writeTeamFile([mine], homeOf('/home/ann'));
+  const text = formatTeamConnectionFile([ownProfile], createHomeFolder('/home/ann'));
   expect(text).not.toMatch(/own-|secret|home\/ann/i);
   const edited = text.replace('"accepted": []', `"accepted": ${JSON.stringify(tls.accepted)}`);
   expect(plan(edited).entries).toMatchObject([
@@ -229,6 +229,6 @@ test.each(
     [`hosts=${'a:1 '.repeat(1_001)}`, 'at most 1000 connections'],
     [' '.repeat(2 ** 21 + 1), 'at most 2097152 bytes'],
   ].map(([text = '', message]) => ({ text, message })),
-)('refused: $message', ({ text, message }) => {
+)('an invalid file is rejected with: $message', ({ text, message }) => {
   expect(() => plan(text)).toThrow(message);
 });

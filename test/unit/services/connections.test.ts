@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { settle } from './fake-clock.ts';
-import { createHarness, draftOf } from './harness.ts';
+import { flushAsyncWork } from './fake-clock.ts';
+import { createServiceHarness, createProfileDraft } from './harness.ts';
 
-describe('opening', () => {
-  test('answers at once, while it connects; the state comes by events', async () => {
-    const h = createHarness({ autoConnect: false });
+describe('opening a connection', () => {
+  test('returns immediately while connecting, and reports the state through events', async () => {
+    const h = createServiceHarness({ autoConnect: false });
     const { id } = await h.call(
       'profiles.save',
-      draftOf({ connectString: 'zk1:2181,[::1]:2182/app', readOnly: true, colour: 'red' }),
+      createProfileDraft({ connectString: 'zk1:2181,[::1]:2182/app', readOnly: true, colour: 'red' }),
     );
     const state = await h.call('connections.open', { profileId: id });
     expect(state).toMatchObject({
@@ -22,13 +22,13 @@ describe('opening', () => {
     await h.clock.advance(300);
     h.client.connect(1);
     await h.clock.advance(300);
-    expect(h.told('connections.changed').at(-1)).toMatchObject({ state: 'connected', server: '[::1]:2182' });
+    expect(h.emitted('connections.changed').at(-1)).toMatchObject({ state: 'connected', server: '[::1]:2182' });
     expect(await h.call('connections.list', {})).toMatchObject([{ state: 'connected' }]);
     expect((await h.call('profiles.list', {}))[0]?.lastOpenedMs).not.toBeNull();
   });
 
-  test('what the profile says reaches the client, its secrets with it', async () => {
-    const h = createHarness();
+  test('passes the profile\'s settings and secrets to the client', async () => {
+    const h = createServiceHarness();
     await h.open({
       sessionTimeoutMs: 9_000,
       connectTimeoutMs: 800,
@@ -45,20 +45,20 @@ describe('opening', () => {
     });
   });
 
-  test('twice is once, also at the same moment', async () => {
-    const h = createHarness();
-    const { id } = await h.call('profiles.save', draftOf());
-    const [one, other] = await Promise.all([
+  test('reuses one connection for repeated and concurrent calls', async () => {
+    const h = createServiceHarness();
+    const { id } = await h.call('profiles.save', createProfileDraft());
+    const [first, second] = await Promise.all([
       h.call('connections.open', { profileId: id }),
       h.call('connections.open', { profileId: id }),
     ]);
-    expect(other.connectionId).toBe(one.connectionId);
-    expect((await h.call('connections.open', { profileId: id })).connectionId).toBe(one.connectionId);
+    expect(second.connectionId).toBe(first.connectionId);
+    expect((await h.call('connections.open', { profileId: id })).connectionId).toBe(first.connectionId);
     expect(h.clients.length).toBe(1);
   });
 
-  test('an unknown profile is a failure', async () => {
-    const h = createHarness();
+  test('fails with UnknownProfile for an unknown profile', async () => {
+    const h = createServiceHarness();
     expect(await h.fail('connections.open', { profileId: 'nobody' })).toMatchObject({
       code: 'UnknownProfile',
       kind: 'usage',
@@ -66,10 +66,10 @@ describe('opening', () => {
   });
 });
 
-describe('a chroot', () => {
-  test('that is missing is told when the root was asked for; making it makes what is above it too, and opens it anew', async () => {
-    const h = createHarness();
-    // The fake keeps no chroots apart.
+describe('a missing chroot', () => {
+  test('is reported after the root is read, and makeChroot creates it with its parents and reconnects', async () => {
+    const h = createServiceHarness();
+    // The fake client ignores chroots, so simulate the missing one.
     h.ensemble.before = (_operation, path, client) => {
       if (client.chroot !== '' && path === '/') h.ensemble.node('/team/app');
     };
@@ -89,8 +89,8 @@ describe('a chroot', () => {
     ]);
   });
 
-  test('is not made on a connection that is read-only', async () => {
-    const h = createHarness();
+  test('cannot be created on a read-only connection', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open({ connectString: 'zk1:2181/app', readOnly: true });
     expect(await h.fail('connections.makeChroot', { connectionId })).toMatchObject({ code: 'ReadOnlyConnection' });
     expect(h.clients).toHaveLength(1);
@@ -98,8 +98,8 @@ describe('a chroot', () => {
 });
 
 describe('writes on a read-only connection', () => {
-  test.each(['by itself', 'on demand'])('are allowed for ten minutes, unsaved, and that ends %s', async (how) => {
-    const h = createHarness();
+  test.each(['by itself', 'on demand'])('can be allowed for ten minutes without changing the profile, and the permission ends %s', async (trigger) => {
+    const h = createServiceHarness();
     const connectionId = await h.open({ readOnly: true });
     expect(await h.call('connections.allowWrites', { connectionId, allowed: true })).toMatchObject({
       readOnly: false,
@@ -108,32 +108,32 @@ describe('writes on a read-only connection', () => {
     await h.clock.advance(599_000);
     expect(await h.call('connections.list', {})).toMatchObject([{ readOnly: false }]);
     expect(await h.call('profiles.list', {})).toMatchObject([{ readOnly: true }]);
-    if (how === 'on demand') await h.call('connections.allowWrites', { connectionId, allowed: false });
-    await h.clock.advance(how === 'on demand' ? 300 : 1_300);
-    expect(h.told('connections.changed').at(-1)?.readOnly).toBe(true);
+    if (trigger === 'on demand') await h.call('connections.allowWrites', { connectionId, allowed: false });
+    await h.clock.advance(trigger === 'on demand' ? 300 : 1_300);
+    expect(h.emitted('connections.changed').at(-1)?.readOnly).toBe(true);
     expect(await h.fail('connections.makeChroot', { connectionId })).toMatchObject({ code: 'ReadOnlyConnection' });
   });
 });
 
-describe('states', () => {
-  test('are told a few times a second, however much happens', async () => {
-    const h = createHarness();
+describe('connection state', () => {
+  test('changes are throttled to a few events per second', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     await h.clock.advance(1_000);
-    const before = h.told('connections.changed').length;
+    const before = h.emitted('connections.changed').length;
     for (let i = 0; i < 200; i++) {
       await h.call('node.stat', { connectionId, path: '/' });
       await h.clock.advance(10);
     }
-    const told = h.told('connections.changed').length - before;
-    expect(told).toBeGreaterThan(4);
-    expect(told).toBeLessThanOrEqual(9);
+    const eventCount = h.emitted('connections.changed').length - before;
+    expect(eventCount).toBeGreaterThan(4);
+    expect(eventCount).toBeLessThanOrEqual(9);
     await h.clock.advance(1_000);
-    expect(h.told('connections.changed').at(-1)?.totals).toEqual({ requests: 201, bytesOut: 2_010, bytesIn: 4_020 });
+    expect(h.emitted('connections.changed').at(-1)?.totals).toEqual({ requests: 201, bytesOut: 2_010, bytesIn: 4_020 });
   });
 
-  test('a lost connection is a gap once it is back; the feed names each state', async () => {
-    const h = createHarness();
+  test('changes appear in the feed, with a gap entry after a reconnect', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     h.client.change('connecting', 'the server closed the connection');
     await h.clock.advance(1_500);
@@ -150,8 +150,8 @@ describe('states', () => {
     expect(feed.map(({ seq }) => seq)).toEqual([1, 2, 3, 4]);
   });
 
-  test('an expired session that owned nothing is replaced by itself, and nobody sees it end', async () => {
-    const h = createHarness();
+  test('does not show an expiry if the session owned no ephemeral znodes, because the session is replaced', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     await h.clock.advance(300);
     const ephemeral = {
@@ -167,14 +167,14 @@ describe('states', () => {
     const { token } = await h.call('node.deletePreview', { connectionId, path: '/mine', limit: 10, jobId: 'p' });
     await h.call('node.delete', { connectionId, path: '/mine', token, jobId: 'd' });
     h.client.expire();
-    await settle();
+    await flushAsyncWork();
     await h.clock.advance(300);
     expect(h.clients.length).toBe(2);
     expect((await h.call('connections.list', {}))[0]).toMatchObject({ connectionId, state: 'connected' });
-    expect(h.told('connections.changed').map(({ state }) => state)).not.toContain('expired');
-    // An ensemble that ends every session at once gets the next one later.
+    expect(h.emitted('connections.changed').map(({ state }) => state)).not.toContain('expired');
+    // If the new session also expires immediately, the next attempt is delayed.
     h.client.expire();
-    await settle();
+    await flushAsyncWork();
     expect(h.clients.length).toBe(2);
     expect((await h.call('connections.list', {}))[0]?.state).toBe('connecting');
     await h.clock.advance(10_000);
@@ -182,8 +182,8 @@ describe('states', () => {
     expect((await h.call('connections.list', {}))[0]?.state).toBe('connected');
   });
 
-  test('one that owned ephemeral nodes stays, says which are gone, and is reopened under the same id', async () => {
-    const h = createHarness();
+  test('stays expired and lists the lost ephemeral znodes until the connection is reopened under the same id', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open({ auth: [{ id: null, scheme: 'digest', user: 'ann', secret: 'a' }] });
     await h.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'b' });
     await h.call('node.create', {
@@ -208,7 +208,7 @@ describe('states', () => {
       hint: 'hint.reopen',
     });
     const state = await h.call('connections.reopen', { connectionId });
-    await settle();
+    await flushAsyncWork();
     expect(state.connectionId).toBe(connectionId);
     expect(state.lostEphemerals).toBeUndefined();
     expect(h.clients.length).toBe(2);
@@ -225,8 +225,8 @@ describe('states', () => {
     ]);
   });
 
-  test('opening the profile of an ended connection gives it a new session', async () => {
-    const h = createHarness();
+  test('recovers from an expiry with a new session when the profile is opened again', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     h.client.expire();
     const [profile] = await h.call('profiles.list', {});
@@ -234,8 +234,8 @@ describe('states', () => {
     expect(h.clients.length).toBe(2);
   });
 
-  test('refused credentials say so, and the session stays', async () => {
-    const h = createHarness();
+  test('stays connected when added credentials are rejected', async () => {
+    const h = createServiceHarness();
     h.ensemble.refusedSchemes.add('sasl');
     const connectionId = await h.open();
     expect(await h.fail('connections.addAuth', { connectionId, scheme: 'sasl', user: '', secret: 'x' })).toMatchObject({
@@ -248,9 +248,9 @@ describe('states', () => {
   });
 });
 
-describe('reopening', () => {
-  test('forgets the credentials that were removed from the profile meanwhile', async () => {
-    const h = createHarness();
+describe('reopening a connection', () => {
+  test('drops credentials that have been removed from the profile', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open({ auth: [{ id: null, scheme: 'digest', user: 'ann', secret: 'wrong' }] });
     await h.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'b' });
     const [profile] = await h.call('profiles.list', {});
@@ -261,21 +261,21 @@ describe('reopening', () => {
     expect(h.client.options.auth?.map(({ auth }) => new TextDecoder().decode(auth))).toEqual(['bob:b']);
   });
 
-  test('twice at once is one session; closed meanwhile it opens none', async () => {
-    const h = createHarness();
+  test('opens one session for concurrent calls, and leaves none if the connection is closed meanwhile', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     await Promise.all([h.call('connections.reopen', { connectionId }), h.call('connections.reopen', { connectionId })]);
     expect(h.clients.length).toBe(2);
     const reopening = h.dispatcher.call('r', 'connections.reopen', { connectionId });
-    await settle();
+    await flushAsyncWork();
     await h.call('connections.close', { connectionId });
     await reopening;
     expect(h.clients.every(({ closed }) => closed)).toBe(true);
   });
 
-  test('what is being opened at the end of the app is closed too', async () => {
-    const h = createHarness();
-    const { id } = await h.call('profiles.save', draftOf());
+  test('leaves no session open if the app shuts down during the open', async () => {
+    const h = createServiceHarness();
+    const { id } = await h.call('profiles.save', createProfileDraft());
     const opening = h.dispatcher.call('o', 'connections.open', { profileId: id });
     await h.services.close();
     await opening;
@@ -283,21 +283,21 @@ describe('reopening', () => {
   });
 });
 
-describe('closing', () => {
-  test('closes the session, tells it, and leaves no timer', async () => {
-    const h = createHarness();
+describe('closing a connection', () => {
+  test('closes the session, emits an event and leaves no timer', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     await h.call('node.stat', { connectionId, path: '/' });
     await h.call('connections.close', { connectionId });
     expect(h.client.closed).toBe(true);
-    expect(h.told('connections.closed')).toEqual([{ connectionId }]);
+    expect(h.emitted('connections.closed')).toEqual([{ connectionId }]);
     expect(await h.fail('node.stat', { connectionId, path: '/' })).toMatchObject({ code: 'UnknownConnection' });
     await h.call('connections.close', { connectionId });
     expect(h.clock.timers).toBe(0);
   });
 
-  test('the end of the app closes everything', async () => {
-    const h = createHarness();
+  test('happens for all connections when the app shuts down', async () => {
+    const h = createServiceHarness();
     await h.open();
     await h.open({ name: 'other' });
     await h.services.close();
@@ -308,25 +308,25 @@ describe('closing', () => {
 });
 
 describe('the command log', () => {
-  test('has every request, in batches, with sums', async () => {
-    const h = createHarness();
+  test('records every request and sends the entries in batches', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     await h.call('node.stat', { connectionId, path: '/' });
     await h.fail('node.read', { connectionId, path: '/gone', watch: false });
     await h.clock.advance(300);
     const log = await h.call('requests.history', { connectionId, afterSeq: 0 });
     expect(log).toMatchObject([
-      // The ensemble's configuration, which this one has none of.
+      // The read of the ensemble configuration, which this fake ensemble does not have.
       { seq: 1, operation: 'getData', path: '/zookeeper/config', result: 'NoNode' },
       { seq: 2, operation: 'exists', path: '/', result: 'Ok', server: 'zk1:2181' },
       { seq: 3, operation: 'getData', path: '/gone', result: 'NoNode' },
     ]);
-    expect(h.told('requests.entries').flat()).toEqual(log);
+    expect(h.emitted('requests.entries').flat()).toEqual(log);
     expect(await h.call('requests.history', { connectionId, afterSeq: 1 })).toEqual(log.slice(1));
   });
 
-  test('a storm comes in few batches of the newest; the history has more', async () => {
-    const h = createHarness();
+  test('sends only the newest entries of a burst in a few batches, and keeps all in its history', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     await h.clock.advance(1_000);
     for (let i = 0; i < 3; i++) {
@@ -334,7 +334,7 @@ describe('the command log', () => {
       await h.call('tree.stats', { connectionId, paths });
     }
     await h.clock.advance(1_000);
-    const batches = h.told('requests.entries');
+    const batches = h.emitted('requests.entries');
     expect(batches.length).toBeLessThanOrEqual(3);
     expect(Math.max(...batches.map(({ length }) => length))).toBeLessThanOrEqual(500);
     expect(batches.at(-1)?.at(-1)?.seq).toBe(3_001);

@@ -1,10 +1,10 @@
-/** The one JSON path parser, and edits that keep all other bytes. */
+/** Tests the shared JSON path parser, and JSON edits that preserve all other bytes. */
 
 import { expect, test } from 'vitest';
-import { fieldsAt, parseJson, parseJsonPath } from '../../../src/core/filter/json-path.ts';
-import { withField, withoutItems } from '../../../src/features/console/service/json-edits.ts';
+import { selectJsonFields, parseJsonTree, parseJsonPath } from '../../../src/core/filter/json-path.ts';
+import { setJsonField, removeJsonItems } from '../../../src/features/console/service/json-edits.ts';
 
-const set = (text: string, path: string): string | null => withField(text, parseJson(text)!, parseJsonPath(path)!, '7');
+const setField = (text: string, path: string): string | null => setJsonField(text, parseJsonTree(text)!, parseJsonPath(path)!, '7');
 
 test.each([
   ['$.config["retention.ms"]', ['config', 'retention.ms']],
@@ -37,9 +37,9 @@ test.each([
   'a...b',
 ])('%j is not a path', (path) => expect(parseJsonPath(path)).toBeNull());
 
-test('an index finds the same item in both spellings', () => {
-  const root = parseJson('{"a":[5,6]}')!;
-  expect(['a.1', '$.a[1]', 'a.x'].map((path) => fieldsAt(root, parseJsonPath(path)!)[0]?.value as unknown)).toEqual([
+test('an array index finds the same item in dot and bracket notation', () => {
+  const root = parseJsonTree('{"a":[5,6]}')!;
+  expect(['a.1', '$.a[1]', 'a.x'].map((path) => selectJsonFields(root, parseJsonPath(path)!)[0]?.value as unknown)).toEqual([
     6,
     6,
     undefined,
@@ -52,7 +52,7 @@ test.each([
   ['{"\\u0061":1e3}', 'b.c', '{"\\u0061":1e3,"b":{"c":7}}'],
   ['{"a":[1]}', 'a[1]', null],
   ['{}', 'a[0]', null],
-])('setting a field of %s at %s gives %s', (text, path, expected) => expect(set(text, path)).toBe(expected));
+])('setting a field of %s at %s gives %s', (text, path, expected) => expect(setField(text, path)).toBe(expected));
 
 test.each([
   [0, '[ 2,\n  3 ,4 ]'],
@@ -60,6 +60,6 @@ test.each([
   [3, '[ 1, 2,\n  3 ]'],
 ])('removing item %i keeps the whitespace between the other items', (index, expected) => {
   const text = '[ 1, 2,\n  3 ,4 ]';
-  const root = parseJson(text)!;
-  expect(withoutItems(text, root, new Set([root.children![index]!]))).toBe(expected);
+  const root = parseJsonTree(text)!;
+  expect(removeJsonItems(text, root, new Set([root.children![index]!]))).toBe(expected);
 });

@@ -1,4 +1,7 @@
-/** Which lines cause the warning about zkCli. test/interop/console-quoting.test.ts compares with the real zkCli. */
+/**
+ * Tests which lines cause the warning that zkCli would parse them differently. An interop test compares with the real
+ * zkCli.
+ */
 
 import { expect, test } from 'vitest';
 import { splitZkCliLine } from '../../../src/features/console/core/zkcli-words.ts';

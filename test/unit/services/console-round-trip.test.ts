@@ -2,25 +2,25 @@
 
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
 import { encodeUtf8 } from '../../../src/core/base/text.ts';
-import { glob, readVisibleGlob } from '../../../src/core/filter/text-pattern.ts';
+import { createGlobPattern, unescapeDisplayedGlob } from '../../../src/core/filter/text-pattern.ts';
 import { quoteFileName } from '../../../src/app/cli/shell-quoting.ts';
-import { ANYONE, OPEN_ACL, type Acl } from '../../../src/core/model/acl.ts';
-import { asCommand } from '../../../src/core/model/as-command.ts';
-import { splitCommands } from '../../../src/core/model/command-words.ts';
+import { WORLD_ANYONE_ID, OPEN_ACL, type Acl } from '../../../src/core/model/acl.ts';
+import { consoleCommandFormatters } from '../../../src/core/model/as-command.ts';
+import { tokenizeCommands } from '../../../src/core/model/command-words.ts';
 import { CreateMode } from '../../../src/core/model/create-mode.ts';
-import { visible } from '../../../src/core/model/visible-text.ts';
-import { pathProblem } from '../../../src/core/model/zpath.ts';
+import { escapeForDisplay } from '../../../src/core/model/visible-text.ts';
+import { describeInvalidPath } from '../../../src/core/model/zpath.ts';
 import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
 import { nodeTransferTools } from '../../../src/platform/transfer/tools.ts';
-import { typedAcl } from '../../../src/features/console/service/commands/acls.ts';
-import { typedNode, typedValue } from '../../../src/features/console/service/commands/writing.ts';
-import type { Invocation } from '../../../src/features/console/service/invocation.ts';
+import { parseAclArgument } from '../../../src/features/console/service/commands/acls.ts';
+import { parseCreateArguments, readValueArgument } from '../../../src/features/console/service/commands/writing.ts';
+import type { CommandInvocation } from '../../../src/features/console/service/invocation.ts';
 import type { ConsoleHost, ConsoleOutput } from '../../../src/features/console/service/ports.ts';
-import { splitByMode } from '../../../src/features/console/service/quoting.ts';
-import { Shell } from '../../../src/features/console/service/shell.ts';
-import { commandOfJob } from '../../../src/app/view/components/base/job-command.ts';
+import { splitByQuotingMode } from '../../../src/features/console/service/quoting.ts';
+import { ConsoleShell } from '../../../src/features/console/service/shell.ts';
+import { jobToConsoleCommand } from '../../../src/app/view/components/base/job-command.ts';
 
 const PIECES = [
   ...'au0 \'"\\$;#{}[]@-|>=*,:.\n\r\t\0\u00a0\u3000\u202e中😀\ufeff',
@@ -36,28 +36,28 @@ const PIECES = [
 const signal = new AbortController().signal;
 
 function createGenerator(seed: number) {
-  const random = seededRandom(seed);
+  const random = createSeededRandom(seed);
   const text = (): string =>
-    Array.from({ length: below(random, 7) }, () => PIECES[below(random, PIECES.length)]).join('');
+    Array.from({ length: randomIntBelow(random, 7) }, () => PIECES[randomIntBelow(random, PIECES.length)]).join('');
   const name = (): string => {
     const candidate = text();
-    return candidate !== '' && pathProblem(`/${candidate}`) === null ? candidate : name();
+    return candidate !== '' && describeInvalidPath(`/${candidate}`) === null ? candidate : name();
   };
   const entry = (): Acl => {
-    const scheme = ['x509', 'sasl', 'my-scheme', 'ip'][below(random, 4)]!;
-    return { perms: below(random, 32), id: { scheme, id: text() } };
+    const scheme = ['x509', 'sasl', 'my-scheme', 'ip'][randomIntBelow(random, 4)]!;
+    return { perms: randomIntBelow(random, 32), id: { scheme, id: text() } };
   };
   return {
     name,
     path: () => `/${name()}/${name()}`,
-    acl: () => Array.from({ length: 1 + below(random, 3) }, entry),
-    value: () => (below(random, 3) === 0 ? Uint8Array.of(0xfb, below(random, 256)) : encodeUtf8(text())),
-    below: (limit: number) => below(random, limit),
+    acl: () => Array.from({ length: 1 + randomIntBelow(random, 3) }, entry),
+    value: () => (randomIntBelow(random, 3) === 0 ? Uint8Array.of(0xfb, randomIntBelow(random, 256)) : encodeUtf8(text())),
+    below: (limit: number) => randomIntBelow(random, limit),
   };
 }
 
-/** A shell whose every znode has the given children. */
-function createShell(children: readonly string[] = []): Shell {
+/** Creates a shell in which every znode has the given children. */
+function createShell(children: readonly string[] = []): ConsoleShell {
   const client = {
     state: 'connected',
     exists: () => Promise.resolve({ stat: { numChildren: children.length } }),
@@ -65,18 +65,18 @@ function createShell(children: readonly string[] = []): Shell {
   };
   const open = () => Promise.resolve({ client, source: { requestBytesMax: 1_000_000 } });
   const host = { clock: nodeClock, tools: nodeTransferTools, open } as unknown as ConsoleHost;
-  return new Shell(host, { line: () => undefined } as unknown as ConsoleOutput);
+  return new ConsoleShell(host, { line: () => undefined } as unknown as ConsoleOutput);
 }
 
-function parse(shell: Shell, line: string): Promise<Invocation> {
-  const { commands, open } = splitByMode(line, shell.state.quoting);
+function parse(shell: ConsoleShell, line: string): Promise<CommandInvocation> {
+  const { commands, open } = splitByQuotingMode(line, shell.state.quoting);
   expect([commands.length, open], line).toEqual([1, null]);
   return shell.prepare(commands[0]!, { signal, output: shell.state.output, flags: shell.state.flags, depth: 0 });
 }
 
 test('a name that contains the characters \\u0020 is not confused with its sibling "a b"', async () => {
-  const line = asCommand.on('delete', [String.raw`/a\u0020b`]);
-  expect((await parse(createShell(), line)).target()).toBe(String.raw`/a\u0020b`);
+  const line = consoleCommandFormatters.on('delete', [String.raw`/a\u0020b`]);
+  expect((await parse(createShell(), line)).targetPath()).toBe(String.raw`/a\u0020b`);
 });
 
 test('random paths, values and ACLs survive "Copy as command" and the parser', async () => {
@@ -87,40 +87,40 @@ test('random paths, values and ACLs survive "Copy as command" and the parser', a
     const data = generate.value();
     const acl = generate.acl();
     const mode = round % 2 === 0 ? CreateMode.PERSISTENT : CreateMode.EPHEMERAL_SEQUENTIAL;
-    const create = asCommand.create(path, data, { mode, acl, parents: false });
-    const node = await typedNode(await parse(shell, create));
+    const create = consoleCommandFormatters.create(path, data, { mode, acl, parents: false });
+    const node = await parseCreateArguments(await parse(shell, create));
     expect({ ...node, data: [...node.data!] }, create).toMatchObject({ path, data: [...data], mode, acl });
-    const set = await parse(shell, asCommand.set(path, data));
-    expect([set.target(), [...(await typedValue(set))!]]).toEqual([path, [...data]]);
-    const setAcl = await parse(shell, asCommand.setAcl(path, acl, true));
-    expect([setAcl.target(), await typedAcl(setAcl, setAcl.args.text('acl'))]).toEqual([path, acl]);
+    const set = await parse(shell, consoleCommandFormatters.set(path, data));
+    expect([set.targetPath(), [...(await readValueArgument(set))!]]).toEqual([path, [...data]]);
+    const setAcl = await parse(shell, consoleCommandFormatters.setAcl(path, acl, true));
+    expect([setAcl.targetPath(), await parseAclArgument(setAcl, setAcl.args.text('acl'))]).toEqual([path, acl]);
     const paths = [path, generate.path()];
-    const remove = await parse(shell, asCommand.on('deleteall', paths));
-    expect(remove.args.texts('path').map((typed) => remove.target(typed))).toEqual(paths);
+    const remove = await parse(shell, consoleCommandFormatters.on('deleteall', paths));
+    expect(remove.args.texts('path').map((typed) => remove.targetPath(typed))).toEqual(paths);
   }
 });
 
 test('an ordinary ACL keeps the form that zkCli reads', () => {
   const acl = [
-    { perms: 1, id: ANYONE },
+    { perms: 1, id: WORLD_ANYONE_ID },
     { perms: 31, id: { scheme: 'ip', id: '10.0.0.0/8' } },
   ];
-  expect(asCommand.setAcl('/a', acl)).toBe('setAcl /a world:anyone:r,ip:10.0.0.0/8:cdrwa');
+  expect(consoleCommandFormatters.setAcl('/a', acl)).toBe('setAcl /a world:anyone:r,ip:10.0.0.0/8:cdrwa');
 });
 
 test.each(['/', '/-'])('a long value of %s names a real file', (path) => {
-  expect(splitCommands(asCommand.set(path, new Uint8Array(5_000))).commands[0]?.[2]?.text).toBe('@value');
+  expect(tokenizeCommands(consoleCommandFormatters.set(path, new Uint8Array(5_000))).commands[0]?.[2]?.text).toBe('@value');
 });
 
 test('completion offers a random name, in a spelling that addresses it', async () => {
   const generate = createGenerator(32);
   for (let round = 0; round < 1_000; round++) {
     const name = generate.name();
-    const begun = ['', '/p/', "'/p/", '"/p/', "$'/p/"][generate.below(5)]!;
+    const prefix = ['', '/p/', "'/p/", '"/p/', "$'/p/"][generate.below(5)]!;
     const shell = createShell([name]);
-    const { words } = await shell.complete(`delete ${begun}`, signal);
-    expect(words, JSON.stringify([begun, name])).toHaveLength(1);
-    expect((await parse(shell, `delete ${words[0]}`)).target()).toBe(`${begun === '' ? '' : '/p'}/${name}`);
+    const { words } = await shell.complete(`delete ${prefix}`, signal);
+    expect(words, JSON.stringify([prefix, name])).toHaveLength(1);
+    expect((await parse(shell, `delete ${words[0]}`)).targetPath()).toBe(`${prefix === '' ? '' : '/p'}/${name}`);
   }
 });
 
@@ -128,15 +128,15 @@ test('with zkCli quoting, completion never offers a spelling of another name', a
   const shell = createShell(['a b', String.raw`a\u0020b`, "a's"]);
   shell.state.quoting = 'zkcli';
   const { words } = await shell.complete('delete /a', signal);
-  const targets = await Promise.all(words.map(async (word) => (await parse(shell, `delete ${word}`)).target()));
+  const targets = await Promise.all(words.map(async (word) => (await parse(shell, `delete ${word}`)).targetPath()));
   expect(targets).toEqual(["/a's", String.raw`/a\u0020b`]);
 });
 
 test('a glob made of a displayed name matches only that name', () => {
   const names = [String.raw`a\u0020b`, 'a b', 'au0020b', 'a\u202eb', 'au202eb'];
   for (const name of names) {
-    const pattern = glob(readVisibleGlob(`${visible(name)}*`), false, false);
-    expect(names.filter((each) => pattern?.find(each) !== null)).toEqual([name]);
+    const pattern = createGlobPattern(unescapeDisplayedGlob(`${escapeForDisplay(name)}*`), false, false);
+    expect(names.filter((candidate) => pattern?.find(candidate) !== null)).toEqual([name]);
   }
 });
 
@@ -152,7 +152,7 @@ test('a job is not offered as a command that would change other znodes', () => {
   const setAcl = { ...common, kind: 'setAcl' as const, acl: [...OPEN_ACL], mode: 'replace' as const };
   const from = { kind: 'live', connectionId: 'a', path: '/x' } as const;
   const copy = { ...common, kind: 'write', from, acl: true, policy: 'skip', removeExtra: true, only: null } as const;
-  expect([setAcl, copy, { ...setAcl, ephemerals: true }].map(commandOfJob)).toEqual([
+  expect([setAcl, copy, { ...setAcl, ephemerals: true }].map(jobToConsoleCommand)).toEqual([
     null,
     null,
     'setAcl -R /z world:anyone:cdrwa',

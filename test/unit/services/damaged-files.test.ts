@@ -1,14 +1,14 @@
-/** A damaged stored file is named with its cause, and its content is never lost. */
+/** Tests that a damaged stored file is reported with the cause, and that its content is never lost. */
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { expect, onTestFinished, test } from 'vitest';
-import { nodeStore } from '../../../src/platform/files/node-store.ts';
-import { openDocument } from '../../../src/app/service/shell/documents.ts';
+import { createJsonFileStore } from '../../../src/platform/files/node-store.ts';
+import { openStoredDocument } from '../../../src/app/service/shell/documents.ts';
 import { readProfiles } from '../../../src/app/service/profiles/profiles-service.ts';
-import { causeIn } from '../../../src/app/view/i18n/causes.ts';
+import { translateErrorCause } from '../../../src/app/view/i18n/causes.ts';
 
 function writeProfiles(content: string | Buffer): string {
   const directory = mkdtempSync(join(tmpdir(), 'zooscope-test-'));
@@ -30,7 +30,7 @@ const DAMAGES: [cause: string, content: string | Buffer][] = [
 
 test.each(DAMAGES)('the command line reports that %s, and leaves the file alone', async (cause, content) => {
   const file = writeProfiles(content);
-  await expect(readProfiles(nodeStore(file))).rejects.toThrow(`${file} could not be read: ${cause}`);
+  await expect(readProfiles(createJsonFileStore(file))).rejects.toThrow(`${file} could not be read: ${cause}`);
   expect(readFileSync(file)).toEqual(Buffer.from(content));
 });
 
@@ -40,13 +40,13 @@ test.each(DAMAGES)('the app reports that %s, and keeps a copy before it saves', 
   const notices = { add: (_level: string, _code: string, text: string) => void (notice = text), list: () => [] };
   const schema = v.object({ profiles: v.array(v.object({ id: v.string() })) });
   const spec = { title: 'connections', version: 3, schema, empty: { profiles: [] } };
-  await openDocument(nodeStore(file), notices, spec).update((profiles) => profiles);
+  await openStoredDocument(createJsonFileStore(file), notices, spec).update((profiles) => profiles);
   expect(notice).toContain(cause);
   expect(notice).toContain(`${file}-1.bad`);
-  expect(causeIn('zh-CN', notice)).not.toMatch(/\b(?:it|its|the|They|connections)\b/);
+  expect(translateErrorCause('zh-CN', notice)).not.toMatch(/\b(?:it|its|the|They|connections)\b/);
   expect(readFileSync(`${file}-1.bad`)).toEqual(Buffer.from(content));
 });
 
 test('a file that an editor saved with a byte order mark is not damaged', async () => {
-  expect(await readProfiles(nodeStore(writeProfiles('\ufeff{"schema": 3, "profiles": []}')))).toEqual([]);
+  expect(await readProfiles(createJsonFileStore(writeProfiles('\ufeff{"schema": 3, "profiles": []}')))).toEqual([]);
 });

@@ -1,22 +1,25 @@
-/** A deletion takes exactly what was selected and shown, and its result and History entry are true. */
+/**
+ * Tests that a deletion removes exactly what was selected and previewed, and that its result and History entry are
+ * accurate.
+ */
 
 import { describe, expect, test } from 'vitest';
-import type { Params } from '../../../src/app/contract/contract.ts';
+import type { CommandParams } from '../../../src/app/contract/contract.ts';
 import { Perms, type Acl } from '../../../src/core/model/acl.ts';
 import { ConnectionLostError } from '../../../src/core/model/errors.ts';
-import { createHarness } from './harness.ts';
+import { createServiceHarness } from './harness.ts';
 
 const BOB_ONLY: Acl[] = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:hash' } }];
 const READ_ONLY: Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }, ...BOB_ONLY];
 
 async function setUp(paths: readonly string[]) {
-  const h = createHarness();
+  const h = createServiceHarness();
   const connectionId = await h.open();
   for (const path of paths) h.ensemble.put(path, 'value');
   const target = { connectionId, path: '/jobs', jobId: 'job' };
   return {
     h,
-    /** Returns the request for deleting search results, as they are now. */
+    /** Builds the request that deletes these search results, with their current versions. */
     select: (...only: string[]) => ({
       only,
       descendants: false,
@@ -25,7 +28,7 @@ async function setUp(paths: readonly string[]) {
         return { path: `/jobs/${relative}`, czxid, version, aversion };
       }),
     }),
-    preview: (request: Partial<Params<'node.deletePreview'>> = {}) =>
+    preview: (request: Partial<CommandParams<'node.deletePreview'>> = {}) =>
       h.call('node.deletePreview', { ...target, limit: 100, ...request }),
     run: ({ token }: { token: string }) => h.call('node.delete', { ...target, token }),
     remaining: () => [...h.ensemble.nodes.keys()].filter((path) => path.startsWith('/jobs/')).sort(),
@@ -47,7 +50,7 @@ describe('deleting search results', () => {
     const plan = await preview(select('done', 'done/old-1', 'done/old-2'));
     expect(plan).toMatchObject({ nodes: 2, selection: { blocked: ['/jobs/done'], canIncludeDescendants: true } });
     expect(await run(plan)).toMatchObject({ deleted: 2, leftCount: 0 });
-    expect(h.told('node.progress').at(-1)).toMatchObject({ done: 2, total: 2 });
+    expect(h.emitted('node.progress').at(-1)).toMatchObject({ done: 2, total: 2 });
     expect(remaining()).toEqual(['/jobs/done', '/jobs/done/fresh']);
   });
 
@@ -148,7 +151,7 @@ describe('a deletion whose reply is lost', () => {
   test.each([
     ['/jobs', { deleted: 2, leftCount: 0, stopped: null }],
     ['/jobs/a', { deleted: 1, leftCount: 1, stopped: { code: 'ConnectionLoss' } }],
-  ])('it counts as stopped only if a znode remains (the server deleted up to %s)', async (last, outcome) => {
+  ])('counts as stopped only if a znode remains (the server deleted up to %s)', async (last, outcome) => {
     const { h, preview, run } = await setUp(['/jobs/a']);
     const plan = await preview();
     h.ensemble.before = (operation, path) => {

@@ -1,27 +1,27 @@
 import { describe, expect, test } from 'vitest';
 import { Perms, type Acl } from '../../../src/core/model/acl.ts';
 import { ConnectionLostError } from '../../../src/core/model/errors.ts';
-import { settle } from './fake-clock.ts';
-import { createHarness, type Harness } from './harness.ts';
+import { flushAsyncWork } from './fake-clock.ts';
+import { createServiceHarness, type ServiceHarness } from './harness.ts';
 
-const nobody: Acl[] = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:x' } }];
+const inaccessibleAcl: Acl[] = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:x' } }];
 
-async function subtree(h: Harness): Promise<string> {
+async function setUpSubtree(h: ServiceHarness): Promise<string> {
   const connectionId = await h.open();
   for (const path of ['/t/a/1', '/t/a/2', '/t/b/1', '/t/c']) h.ensemble.put(path, path);
   return connectionId;
 }
 
-const preview = (h: Harness, connectionId: string, path = '/t', limit = 1_000) =>
+const preview = (h: ServiceHarness, connectionId: string, path = '/t', limit = 1_000) =>
   h.call('node.deletePreview', { connectionId, path, limit, jobId: 'look' });
-const run = (h: Harness, connectionId: string, token: string, path = '/t') =>
+const run = (h: ServiceHarness, connectionId: string, token: string, path = '/t') =>
   h.call('node.delete', { connectionId, path, token, jobId: 'delete' });
-const left = (h: Harness): string[] => [...h.ensemble.nodes.keys()].filter((path) => path.startsWith('/t')).sort();
+const remainingPaths = (h: ServiceHarness): string[] => [...h.ensemble.nodes.keys()].filter((path) => path.startsWith('/t')).sort();
 
-describe('the preview', () => {
-  test('counts nodes, bytes and ephemerals with one request a node, reading no data', async () => {
-    const h = createHarness();
-    const connectionId = await subtree(h);
+describe('the delete preview', () => {
+  test('counts znodes, bytes and ephemerals with one request per znode, without reading data', async () => {
+    const h = createServiceHarness();
+    const connectionId = await setUpSubtree(h);
     await h.call('node.create', {
       connectionId,
       path: '/t/e',
@@ -32,44 +32,44 @@ describe('the preview', () => {
       parents: false,
     });
     const before = h.client.count('getChildren2');
-    const shown = await preview(h, connectionId);
-    expect(shown).toMatchObject({ path: '/t', nodes: 8, bytes: 22, ephemerals: 1, unreadable: [], truncated: false });
-    expect(shown.sample.map(({ path }) => path)[0]).toBe('/t');
-    expect(shown.token).not.toBe('');
+    const result = await preview(h, connectionId);
+    expect(result).toMatchObject({ path: '/t', nodes: 8, bytes: 22, ephemerals: 1, unreadable: [], truncated: false });
+    expect(result.sample.map(({ path }) => path)[0]).toBe('/t');
+    expect(result.token).not.toBe('');
     expect(h.client.count('getChildren2') - before).toBe(8);
     expect(h.client.count('getData')).toBe(0);
-    expect(h.told('node.progress').at(-1)).toEqual({ jobId: 'look', done: 8, total: 8 });
+    expect(h.emitted('node.progress').at(-1)).toEqual({ jobId: 'look', done: 8, total: 8 });
   });
 
-  test('over the limit nothing is offered', async () => {
-    const h = createHarness();
-    const connectionId = await subtree(h);
-    const shown = await preview(h, connectionId, '/t', 5);
-    expect(shown).toMatchObject({ truncated: true, token: '' });
+  test('returns no token if the subtree exceeds the limit', async () => {
+    const h = createServiceHarness();
+    const connectionId = await setUpSubtree(h);
+    const result = await preview(h, connectionId, '/t', 5);
+    expect(result).toMatchObject({ truncated: true, token: '' });
     expect((await h.fail('node.delete', { connectionId, path: '/t', token: '', jobId: 'x' })).code).toBe(
       'PreviewUnknown',
     );
   });
 
-  test('is bounded in requests under way', async () => {
-    const h = createHarness();
+  test('limits the number of requests in flight', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     for (let i = 0; i < 300; i++) h.ensemble.put(`/t/n${i}`);
     await preview(h, connectionId);
-    expect(h.client.busyMax).toBe(32);
+    expect(h.client.maxInFlight).toBe(32);
   });
 
-  test('names what cannot be listed', async () => {
-    const h = createHarness();
-    const connectionId = await subtree(h);
-    h.ensemble.put('/t/locked', 'x', nobody);
+  test('reports znodes whose children cannot be listed', async () => {
+    const h = createServiceHarness();
+    const connectionId = await setUpSubtree(h);
+    h.ensemble.put('/t/locked', 'x', inaccessibleAcl);
     expect(await preview(h, connectionId)).toMatchObject({
       nodes: 8,
       unreadable: ['/t/locked'],
       staying: 0,
       unseen: 0,
     });
-    // What lies below nobody can say, so that it stays, and what is above it.
+    // The children of an unreadable znode cannot be listed, so that znode and its ancestors stay.
     h.ensemble.put('/t/locked/below');
     expect(await preview(h, connectionId)).toMatchObject({
       nodes: 6,
@@ -77,7 +77,7 @@ describe('the preview', () => {
       staying: 2,
       unseen: 0,
     });
-    h.ensemble.guardsExists = true;
+    h.ensemble.existsNeedsRead = true;
     expect(await preview(h, connectionId)).toMatchObject({
       nodes: 8,
       unreadable: ['/t/locked'],
@@ -86,8 +86,8 @@ describe('the preview', () => {
     });
   });
 
-  test('can be cancelled, and refuses what belongs to ZooKeeper', async () => {
-    const h = createHarness();
+  test('can be cancelled, and rejects ZooKeeper\'s system znodes', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     for (let i = 0; i < 300; i++) h.ensemble.put(`/t/n${i}`);
     const outcome = h.dispatcher.call('p', 'node.deletePreview', {
@@ -96,7 +96,7 @@ describe('the preview', () => {
       limit: 1_000,
       jobId: 'look',
     });
-    await settle();
+    await flushAsyncWork();
     h.dispatcher.cancel('p');
     expect(await outcome).toMatchObject({ ok: false, failure: { kind: 'cancelled' } });
     for (const path of ['/', '/zookeeper', '/zookeeper/config']) {
@@ -105,10 +105,10 @@ describe('the preview', () => {
   });
 });
 
-describe('the deletion', () => {
-  test('takes the subtree, children first, and is one line of the feed', async () => {
-    const h = createHarness();
-    const connectionId = await subtree(h);
+describe('a deletion', () => {
+  test('removes the subtree children first, and adds one entry to the feed', async () => {
+    const h = createServiceHarness();
+    const connectionId = await setUpSubtree(h);
     const { token } = await preview(h, connectionId);
     expect(await run(h, connectionId, token)).toEqual({
       deleted: 7,
@@ -118,25 +118,25 @@ describe('the deletion', () => {
       untouched: 0,
       stopped: null,
     });
-    expect(left(h)).toEqual([]);
+    expect(remainingPaths(h)).toEqual([]);
     const feed = await h.call('feed.history', { connectionId, afterSeq: 0 });
     expect(feed.filter(({ kind }) => kind === 'write')).toMatchObject([{ type: 'delete', path: '/t' }]);
-    expect(h.told('node.progress').at(-1)).toEqual({ jobId: 'delete', done: 7, total: 7 });
+    expect(h.emitted('node.progress').at(-1)).toEqual({ jobId: 'delete', done: 7, total: 7 });
   });
 
-  test('takes chosen children with all below them, as one operation, and leaves their parent', async () => {
-    const h = createHarness();
-    const connectionId = await subtree(h);
-    const shown = await h.call('node.deletePreview', {
+  test('removes the selected children recursively as one operation, and keeps their parent', async () => {
+    const h = createServiceHarness();
+    const connectionId = await setUpSubtree(h);
+    const result = await h.call('node.deletePreview', {
       connectionId,
       path: '/t',
       only: ['a', 'a/1', 'c'],
       limit: 1_000,
       jobId: 'look',
     });
-    expect(shown).toMatchObject({ path: '/t', nodes: 4, staying: 0 });
-    expect(await run(h, connectionId, shown.token)).toMatchObject({ deleted: 4, left: [] });
-    expect(left(h)).toEqual(['/t', '/t/b', '/t/b/1']);
+    expect(result).toMatchObject({ path: '/t', nodes: 4, staying: 0 });
+    expect(await run(h, connectionId, result.token)).toMatchObject({ deleted: 4, left: [] });
+    expect(remainingPaths(h)).toEqual(['/t', '/t/b', '/t/b/1']);
     const { operations } = await h.call('history.list', {
       profileId: null,
       path: '/t/c',
@@ -147,9 +147,9 @@ describe('the deletion', () => {
     expect(operations).toMatchObject([{ kind: 'delete', path: '/t', below: true, nodes: 4 }]);
   });
 
-  test('refuses what is no path below the node, and what belongs to ZooKeeper', async () => {
-    const h = createHarness();
-    const connectionId = await subtree(h);
+  test('rejects invalid relative paths and ZooKeeper\'s system znodes', async () => {
+    const h = createServiceHarness();
+    const connectionId = await setUpSubtree(h);
     for (const [path, name] of [
       ['/t', '/a'],
       ['/t', ''],
@@ -168,12 +168,12 @@ describe('the deletion', () => {
     }
   });
 
-  test('a token works once, for its path and connection, for ten minutes', async () => {
-    const h = createHarness();
-    const connectionId = await subtree(h);
+  test('accepts a token only once, only for its path, and only for ten minutes', async () => {
+    const h = createServiceHarness();
+    const connectionId = await setUpSubtree(h);
     const { token } = await preview(h, connectionId);
-    const wrong = await h.fail('node.delete', { connectionId, path: '/t/a', token, jobId: 'x' });
-    expect(wrong).toMatchObject({ code: 'PreviewUnknown', hint: 'hint.newPreview' });
+    const wrongPathFailure = await h.fail('node.delete', { connectionId, path: '/t/a', token, jobId: 'x' });
+    expect(wrongPathFailure).toMatchObject({ code: 'PreviewUnknown', hint: 'hint.newPreview' });
     await h.clock.advance(10 * 60_000 + 1);
     expect((await h.fail('node.delete', { connectionId, path: '/t', token, jobId: 'x' })).code).toBe('PreviewUnknown');
     const second = await preview(h, connectionId);
@@ -183,9 +183,9 @@ describe('the deletion', () => {
     );
   });
 
-  test('leaves what changed since, what is new, and their ancestors', async () => {
-    const h = createHarness();
-    const connectionId = await subtree(h);
+  test('skips znodes that changed or were created after the preview, and their ancestors', async () => {
+    const h = createServiceHarness();
+    const connectionId = await setUpSubtree(h);
     const { token } = await preview(h, connectionId);
     h.ensemble.put('/t/a/1', 'changed');
     h.ensemble.put('/t/c/new', 'new');
@@ -199,23 +199,23 @@ describe('the deletion', () => {
     expect(reasons.get('/t/c')).toBe('NotEmpty');
     expect(reasons.get('/t/a')).toBe('NotEmpty');
     expect(reasons.get('/t')).toBe('NotEmpty');
-    expect(left(h)).toEqual(['/t', '/t/a', '/t/a/1', '/t/a/2', '/t/c', '/t/c/new']);
+    expect(remainingPaths(h)).toEqual(['/t', '/t/a', '/t/a/1', '/t/a/2', '/t/c', '/t/c/new']);
     expect(outcome.deleted).toBe(1);
     expect(outcome.leftCount).toBe(5);
   });
 
   test.each([false, true])(
-    'a node that may not be read goes, unless it has children; exists asks for READ: %s',
-    async (guarded) => {
-      const h = createHarness();
-      h.ensemble.guardsExists = guarded;
-      const connectionId = await subtree(h);
-      h.ensemble.put('/t/b/locked', 'x', nobody);
-      h.ensemble.put('/t/a/full', 'x', nobody);
+    'removes an unreadable znode unless it has children (exists needs READ: %s)',
+    async (existsNeedsRead) => {
+      const h = createServiceHarness();
+      h.ensemble.existsNeedsRead = existsNeedsRead;
+      const connectionId = await setUpSubtree(h);
+      h.ensemble.put('/t/b/locked', 'x', inaccessibleAcl);
+      h.ensemble.put('/t/a/full', 'x', inaccessibleAcl);
       h.ensemble.put('/t/a/full/below');
       const { token } = await preview(h, connectionId);
       const outcome = await run(h, connectionId, token);
-      expect(left(h)).toEqual(['/t', '/t/a', '/t/a/full', '/t/a/full/below']);
+      expect(remainingPaths(h)).toEqual(['/t', '/t/a', '/t/a/full', '/t/a/full/below']);
       expect(outcome.left.map(({ path, failure }) => `${path} ${failure.code}`).sort()).toEqual([
         '/t NotEmpty',
         '/t/a NotEmpty',
@@ -224,8 +224,8 @@ describe('the deletion', () => {
     },
   );
 
-  test('a cancelled one says how far it came', async () => {
-    const h = createHarness();
+  test('reports its progress when it is cancelled', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     for (let i = 0; i < 200; i++) h.ensemble.put(`/t/n${i}`);
     const { token } = await preview(h, connectionId);
@@ -237,12 +237,12 @@ describe('the deletion', () => {
     expect(outcome).toMatchObject({ ok: true, value: { cancelled: true } });
     const { deleted, untouched } = (outcome as { value: { deleted: number; untouched: number } }).value;
     expect(deleted + untouched).toBe(201);
-    expect(left(h).length).toBe(untouched);
-    expect(h.client.busyMax).toBeLessThanOrEqual(32);
+    expect(remainingPaths(h).length).toBe(untouched);
+    expect(h.client.maxInFlight).toBeLessThanOrEqual(32);
   });
 
-  test('a lost connection stops it, and what was under way is found out', async () => {
-    const h = createHarness();
+  test('stops when the connection is lost, and determines the outcome of the requests in flight', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     for (let i = 0; i < 200; i++) h.ensemble.put(`/t/n${i}`);
     const { token } = await preview(h, connectionId);
@@ -257,7 +257,7 @@ describe('the deletion', () => {
     expect(outcome.stopped).toMatchObject({ code: 'ConnectionLoss' });
     expect(outcome.left.every(({ failure }) => failure.code === 'ConnectionLoss' && !failure.retrySafe)).toBe(true);
     expect(outcome.left.length).toBeGreaterThan(0);
-    expect(201 - outcome.deleted).toBe(left(h).length);
+    expect(201 - outcome.deleted).toBe(remainingPaths(h).length);
     expect(outcome.deleted + outcome.left.length + (outcome.untouched ?? 0)).toBe(201);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { InvariantError } from '../../../src/core/base/invariant.ts';
-import { HINTS } from '../../../src/app/contract/hints.ts';
-import { FailureShape } from '../../../src/app/contract/shapes.ts';
+import { FAILURE_HINT_KEYS } from '../../../src/app/contract/hints.ts';
+import { FailureSchema } from '../../../src/app/contract/shapes.ts';
 import { ErrorCode, type ErrorCodeName } from '../../../src/core/model/error-code.ts';
 import {
   AuthFailedError,
@@ -12,7 +12,7 @@ import {
   UsageError,
   WireError,
 } from '../../../src/core/model/errors.ts';
-import { makeFailure, registerFailures, toFailure } from '../../../src/app/service/failure.ts';
+import { createFailure, registerFailures, toFailure } from '../../../src/app/service/failure.ts';
 import { dataDirFailures } from '../../../src/features/data-dir/contract.ts';
 import * as v from 'valibot';
 
@@ -40,30 +40,30 @@ describe('toFailure', () => {
     ],
     [new TypeError('x is undefined'), { kind: 'bug', message: 'TypeError: x is undefined' }],
     ['thrown text', { kind: 'bug', message: 'Unknown: thrown text' }],
-  ])('%s', (error, expected) => {
+  ])('classifies %s', (error, expected) => {
     const failure = toFailure(error);
     expect(failure).toMatchObject(expected);
-    expect(v.is(FailureShape, failure)).toBe(true);
+    expect(v.is(FailureSchema, failure)).toBe(true);
     expect(structuredClone(failure)).toEqual(failure);
   });
 
-  test('what is known in parts goes along, for other languages', () => {
+  test('keeps the structured reason, which translations need', () => {
     const reason = { key: 'reason.portChosen', params: { port: 2181 } };
     const failure = toFailure(new UsageError('PortTaken', 'port 2181 is taken', reason));
     expect(failure).toMatchObject({ message: 'port 2181 is taken', reason });
-    expect(v.is(FailureShape, failure)).toBe(true);
+    expect(v.is(FailureSchema, failure)).toBe(true);
     expect(toFailure(new UsageError('PortTaken', 'port 2181 is taken'))).not.toHaveProperty('reason');
   });
 
-  test("the error's own path wins over the caller's", () => {
+  test('prefers the error\'s own path to the caller\'s', () => {
     expect(toFailure(new KeeperError(ErrorCode.NoNode, '/own'), '/given').path).toBe('/own');
     expect(toFailure(new ConnectionLostError('lost', true), '/given').path).toBe('/given');
   });
 
-  test('every hint is one that the contract names', () => {
+  test('returns only hints that the contract defines', () => {
     for (const name of Object.keys(ErrorCode) as ErrorCodeName[]) {
       const { hint } = toFailure(new KeeperError(ErrorCode[name]));
-      if (hint !== null) expect(HINTS).toContain(hint);
+      if (hint !== null) expect(FAILURE_HINT_KEYS).toContain(hint);
     }
   });
 
@@ -77,8 +77,8 @@ describe('toFailure', () => {
     expect(() => registerFailures({ NoNode: { layer: 'app', hint: null } })).toThrow('already in use');
   });
 
-  test('what the door refuses can be tried again', () => {
-    expect(makeFailure('denied', 'ReadOnlyConnection', 'no', '/a')).toEqual({
+  test('makeFailure marks a denied call as safe to retry', () => {
+    expect(createFailure('denied', 'ReadOnlyConnection', 'no', '/a')).toEqual({
       kind: 'denied',
       code: 'ReadOnlyConnection',
       message: 'no',

@@ -1,19 +1,19 @@
-/** A clock that stands until a test moves it. Timers fire in the order of their times. */
+/** A clock that advances only when a test moves it. Timers fire in the order of their deadlines. */
 
 import type { Clock } from '../../../src/core/base/clock.ts';
 
 export interface FakeClock extends Clock {
-  /** Moves time on, firing what is due; lets promises run between the timers. */
+  /** Advances the time and fires the timers that are due. Pending promise callbacks run between timers. */
   advance(ms: number): Promise<void>;
   readonly timers: number;
 }
 
-/** Lets everything that promises have ready run. */
-export async function settle(): Promise<void> {
+/** Waits a few event loop turns, so that pending promise callbacks can run. */
+export async function flushAsyncWork(): Promise<void> {
   for (let turn = 0; turn < 5; turn++) await new Promise<void>((resolve) => setImmediate(resolve));
 }
 
-export function fakeClock(startMs = 1_000_000): FakeClock {
+export function createFakeClock(startMs = 1_000_000): FakeClock {
   let nowMs = 0;
   let timers: { atMs: number; fn: () => void }[] = [];
   return {
@@ -28,14 +28,14 @@ export function fakeClock(startMs = 1_000_000): FakeClock {
     },
     async advance(ms) {
       const untilMs = nowMs + ms;
-      await settle();
+      await flushAsyncWork();
       for (;;) {
         const next = timers.filter(({ atMs }) => atMs <= untilMs).sort((a, b) => a.atMs - b.atMs)[0];
         if (next === undefined) break;
         timers = timers.filter((entry) => entry !== next);
         nowMs = Math.max(nowMs, next.atMs);
         next.fn();
-        await settle();
+        await flushAsyncWork();
       }
       nowMs = untilMs;
     },

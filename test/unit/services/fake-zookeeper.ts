@@ -1,6 +1,6 @@
 /**
- * A ZooKeeper client on a tree in memory: enough of the rules for the services' tests. Several clients may share one
- * FakeEnsemble. Every request is counted; a gate can hold requests back, and a fault can fail them.
+ * A ZooKeeper client backed by an in-memory tree, with enough of ZooKeeper's semantics for the service tests. Several
+ * clients can share one FakeEnsemble. Every request is counted, and a hook can delay or fail it.
  */
 
 import { createHash } from 'node:crypto';
@@ -18,9 +18,9 @@ import type {
 } from '../../../src/core/client/api.ts';
 import { parseConnectString } from '../../../src/core/client/connect-string.ts';
 import { OPEN_ACL, Perms, type Acl } from '../../../src/core/model/acl.ts';
-import { deriveCapabilities, readSrvrEvidence } from '../../../src/core/model/capabilities.ts';
-import { CreateMode, isEphemeral, isSequential } from '../../../src/core/model/create-mode.ts';
-import { ErrorCode, errorName } from '../../../src/core/model/error-code.ts';
+import { deriveCapabilities, parseSrvrProbeInfo } from '../../../src/core/model/capabilities.ts';
+import { CreateMode, isEphemeralMode, isSequentialMode } from '../../../src/core/model/create-mode.ts';
+import { ErrorCode, getErrorCodeName } from '../../../src/core/model/error-code.ts';
 import {
   AuthFailedError,
   CancelledError,
@@ -31,7 +31,7 @@ import {
 } from '../../../src/core/model/errors.ts';
 import type { Stat } from '../../../src/core/model/stat.ts';
 import { AddWatchMode, EventType, KeeperState } from '../../../src/core/model/watch.ts';
-import { formatSequence, isWithin, joinPath, nodeName, parentPath } from '../../../src/core/model/zpath.ts';
+import { formatSequenceSuffix, isInSubtree, joinPath, nodeName, parentPath } from '../../../src/core/model/zpath.ts';
 
 interface FakeNode {
   data: Uint8Array | null;
@@ -40,36 +40,36 @@ interface FakeNode {
   created: number;
 }
 
-type Kind = 'data' | 'child' | 'persistent' | 'recursive';
+type WatchKind = 'data' | 'child' | 'persistent' | 'recursive';
 
-/** Names as a server sends them: their number, then the length and the UTF-8 of each. */
-export function namesVector(names: readonly string[]): Uint8Array<ArrayBuffer> {
-  const vector = (length: number): number[] => [24, 16, 8, 0].map((shift) => (length >>> shift) & 255);
+/** Encodes names as a server does: the count, then the length and UTF-8 bytes of each name. */
+export function encodeNamesVector(names: readonly string[]): Uint8Array<ArrayBuffer> {
+  const encodeInt32 = (length: number): number[] => [24, 16, 8, 0].map((shift) => (length >>> shift) & 255);
   const encoder = new TextEncoder();
   return Uint8Array.from([
-    ...vector(names.length),
-    ...names.flatMap((name) => [...vector(encoder.encode(name).length), ...encoder.encode(name)]),
+    ...encodeInt32(names.length),
+    ...names.flatMap((name) => [...encodeInt32(encoder.encode(name).length), ...encoder.encode(name)]),
   ]);
 }
 
-const later = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 export class FakeEnsemble {
   readonly nodes = new Map<string, FakeNode>();
   readonly clients = new Set<FakeZooKeeper>();
   zxid = 0x1_0000_0000n;
-  /** Whether exists asks for READ, as since 3.8.4. */
-  guardsExists = false;
-  /** Refused credentials, by scheme. */
+  /** Whether `exists` requires the READ permission, as it does since ZooKeeper 3.8.4. */
+  existsNeedsRead = false;
+  /** The auth schemes whose credentials are rejected. */
   refusedSchemes = new Set<string>();
-  /** Called before each request is carried out: may wait, may throw. */
+  /** A hook that runs before each request. It can delay the request, or fail it by throwing. */
   before: (operation: string, path: string | null, client: FakeZooKeeper) => Promise<void> | void = () => undefined;
 
   constructor() {
     this.put('/', null);
   }
 
-  /** Makes or changes a node, parents included, as another client would. */
+  /** Creates or updates a znode as another client would. Missing parents are created too. */
   put(path: string, data: Uint8Array | string | null = null, acl: readonly Acl[] = OPEN_ACL): void {
     const bytes = typeof data === 'string' ? new TextEncoder().encode(data) : data;
     if (this.nodes.has(path)) {
@@ -126,7 +126,7 @@ export class FakeEnsemble {
   }
 
   children(path: string): string[] {
-    return [...this.nodes.keys()].filter((each) => each !== '/' && parentPath(each) === path).map(nodeName);
+    return [...this.nodes.keys()].filter((candidate) => candidate !== '/' && parentPath(candidate) === path).map(nodeName);
   }
 
   fire(type: EventType, path: string | null): void {
@@ -158,9 +158,9 @@ export class FakeZooKeeper implements ZooKeeper {
   readonly chroot;
   readonly sessionPassword = new Uint8Array(16);
   readonly counts = new Map<string, number>();
-  /** Ids it holds, besides world:anyone. */
+  /** The identities of this session, in addition to world:anyone. */
   readonly ids: { scheme: string; id: string }[] = [];
-  readonly watches: { kind: Kind; path: string; watcher: Watcher }[] = [];
+  readonly watches: { kind: WatchKind; path: string; watcher: Watcher }[] = [];
   state: ClientState = 'connecting';
   sessionId = 0n;
   sessionTimeoutMs = 0;
@@ -168,29 +168,29 @@ export class FakeZooKeeper implements ZooKeeper {
   lastZxid = 0n;
   failure: ZooError | null = null;
   capabilities = deriveCapabilities({ product: 'zookeeper' });
-  /** The reply of a server to `srvr`. */
+  /** Returns a server's reply to `srvr`. */
   querySrvr: (server: ZooKeeper['servers'][number]) => Promise<string> = () => Promise.resolve('');
   closed = false;
   busy = 0;
-  busyMax = 0;
+  maxInFlight = 0;
   #readyWaiters: (() => void)[] = [];
 
   constructor(ensemble: FakeEnsemble, options: ClientOptions) {
     this.ensemble = ensemble;
     this.options = options;
     const { servers, chroot } = parseConnectString(options.connectString);
-    // The real one shuffles them; what comes first is found by its name.
+    // The real client shuffles the servers, so reverse them to keep callers from relying on the order.
     this.servers = [...servers].reverse();
     this.chroot = chroot;
     ensemble.clients.add(this);
-    for (const { scheme, auth } of options.auth ?? []) this.#hold(scheme, auth);
+    for (const { scheme, auth } of options.auth ?? []) this.#addIdentity(scheme, auth);
   }
 
   get load() {
     return { inFlight: this.busy, queued: 0, watches: this.watches.length };
   }
 
-  /** Gets a session, or gets the lost connection back. */
+  /** Establishes a session, or reconnects the existing one. */
   connect(serverIndex = 0): void {
     this.server = this.servers[this.servers.length - 1 - serverIndex] ?? null;
     this.capabilities = deriveCapabilities({ product: 'zookeeper' });
@@ -217,17 +217,17 @@ export class FakeZooKeeper implements ZooKeeper {
   }
 
   deliver(event: WatchedEvent): void {
-    const told = this.watches.filter((watch) => matches(watch, event));
-    for (const watch of told) {
+    const triggered = this.watches.filter((watch) => isTriggeredBy(watch, event));
+    for (const watch of triggered) {
       if (watch.kind === 'data' || watch.kind === 'child') this.watches.splice(this.watches.indexOf(watch), 1);
     }
-    for (const watcher of new Set(told.map((watch) => watch.watcher))) watcher(event);
-    if (told.length > 0) this.watchEvents.emit(event);
+    for (const watcher of new Set(triggered.map((watch) => watch.watcher))) watcher(event);
+    if (triggered.length > 0) this.watchEvents.emit(event);
   }
 
   async identifyServer(): Promise<ZooKeeper['capabilities']> {
     if (this.capabilities.version !== null || this.server === null) return this.capabilities;
-    const evidence = readSrvrEvidence(await this.querySrvr(this.server).catch(() => ''));
+    const evidence = parseSrvrProbeInfo(await this.querySrvr(this.server).catch(() => ''));
     if (evidence !== null) this.capabilities = deriveCapabilities(evidence);
     return this.capabilities;
   }
@@ -247,10 +247,10 @@ export class FakeZooKeeper implements ZooKeeper {
 
   #add(path: string, data: Uint8Array | null, mode: CreateMode, acl: readonly Acl[]): { path: string; stat: Stat } {
     const parent = parentPath(path) as string;
-    this.#need(parent, Perms.CREATE);
-    const created = isSequential(mode) ? path + formatSequence(this.ensemble.node(parent).created) : path;
+    this.#requirePermission(parent, Perms.CREATE);
+    const created = isSequentialMode(mode) ? path + formatSequenceSuffix(this.ensemble.node(parent).created) : path;
     if (this.ensemble.nodes.has(created)) throw new KeeperError(ErrorCode.NodeExists, created);
-    this.ensemble.add(created, data, acl, isEphemeral(mode) ? this.sessionId : 0n);
+    this.ensemble.add(created, data, acl, isEphemeralMode(mode) ? this.sessionId : 0n);
     return { path: created, stat: this.ensemble.node(created).stat };
   }
 
@@ -258,7 +258,7 @@ export class FakeZooKeeper implements ZooKeeper {
     this.#request('delete', path, options, () => this.#remove(path, version)).then(() => undefined);
 
   #remove(path: string, version: number): object {
-    this.#need(parentPath(path) as string, Perms.DELETE);
+    this.#requirePermission(parentPath(path) as string, Perms.DELETE);
     const { stat } = this.ensemble.node(path);
     if (version !== -1 && version !== stat.version) throw new KeeperError(ErrorCode.BadVersion, path);
     if (stat.numChildren > 0) throw new KeeperError(ErrorCode.NotEmpty, path);
@@ -270,13 +270,13 @@ export class FakeZooKeeper implements ZooKeeper {
     this.#request('exists', path, options, () => {
       if (options.watch !== undefined) this.#watch('data', path, options.watch);
       if (!this.ensemble.nodes.has(path)) return { stat: null };
-      if (this.ensemble.guardsExists) this.#need(path, Perms.READ);
+      if (this.ensemble.existsNeedsRead) this.#requirePermission(path, Perms.READ);
       return { stat: this.ensemble.node(path).stat };
     });
 
   getData: ZooKeeper['getData'] = (path, options = {}) =>
     this.#request('getData', path, options, () => {
-      this.#need(path, Perms.READ);
+      this.#requirePermission(path, Perms.READ);
       if (options.watch !== undefined) this.#watch('data', path, options.watch);
       const { data, stat } = this.ensemble.node(path);
       return { data, stat };
@@ -285,7 +285,7 @@ export class FakeZooKeeper implements ZooKeeper {
   setData: ZooKeeper['setData'] = (path, data, version, options = {}) =>
     this.#request('setData', path, options, () => ({ stat: this.#set(path, data, version) }));
   #set(path: string, data: Uint8Array | null, version: number): Stat {
-    this.#need(path, Perms.WRITE);
+    this.#requirePermission(path, Perms.WRITE);
     if (version !== -1 && version !== this.ensemble.node(path).stat.version)
       throw new KeeperError(ErrorCode.BadVersion, path);
     return this.ensemble.set(path, data);
@@ -293,8 +293,8 @@ export class FakeZooKeeper implements ZooKeeper {
 
   getACL: ZooKeeper['getACL'] = (path, options = {}) =>
     this.#request('getACL', path, options, () => {
-      const isAdmin = this.#may(path, Perms.ADMIN);
-      if (!isAdmin) this.#need(path, Perms.READ);
+      const isAdmin = this.#hasPermission(path, Perms.ADMIN);
+      if (!isAdmin) this.#requirePermission(path, Perms.READ);
       const { acl, stat } = this.ensemble.node(path);
       const mask = (id: string): string => `${id.split(':')[0]}:x`;
       return {
@@ -307,7 +307,7 @@ export class FakeZooKeeper implements ZooKeeper {
 
   setACL: ZooKeeper['setACL'] = (path, acl, aversion, options = {}) =>
     this.#request('setACL', path, options, () => {
-      this.#need(path, Perms.ADMIN);
+      this.#requirePermission(path, Perms.ADMIN);
       const node = this.ensemble.node(path);
       if (aversion !== -1 && aversion !== node.stat.aversion) throw new KeeperError(ErrorCode.BadVersion, path);
       const stat = { ...node.stat, aversion: node.stat.aversion + 1 };
@@ -322,7 +322,7 @@ export class FakeZooKeeper implements ZooKeeper {
     const { children, stat, reply } = await this.#request('getChildren2', path, options, () =>
       this.#list(path, options.watch),
     );
-    return { names: namesVector(children), count: children.length, stat, reply };
+    return { names: encodeNamesVector(children), count: children.length, stat, reply };
   };
 
   addWatch: ZooKeeper['addWatch'] = (path, mode, watch, options = {}) =>
@@ -355,13 +355,13 @@ export class FakeZooKeeper implements ZooKeeper {
         this.change('authFailed', 'refused');
         throw new AuthFailedError(`the server refused the credentials of scheme ${scheme}`);
       }
-      this.#hold(scheme, auth);
+      this.#addIdentity(scheme, auth);
       return {};
     }).then(() => undefined);
 
   sync: ZooKeeper['sync'] = async (path, options = {}) =>
     (await this.#request('sync', path, options, () => ({}))).reply;
-  /** Of checks, none of which fails, of creates and deletes: all of them, or none. */
+  /** Supports create, delete, setData and check operations, and applies them atomically. Checks always pass. */
   multi: ZooKeeper['multi'] = (ops, options = {}) => {
     if (ops.some(({ type }) => ![1, 2, 5, 13].includes(type))) return this.#unsupported();
     return this.#request('multi', null, options, () => {
@@ -401,7 +401,7 @@ export class FakeZooKeeper implements ZooKeeper {
   };
 
   close = async (): Promise<void> => {
-    await later();
+    await nextTurn();
     this.closed = true;
     this.ensemble.clients.delete(this);
     if (this.state !== 'expired' && this.state !== 'closed') this.change('closed', null);
@@ -414,10 +414,10 @@ export class FakeZooKeeper implements ZooKeeper {
     if (this.state === 'expired' || this.state === 'closed') throw this.failure ?? new UsageError('Closed', 'closed');
     this.counts.set(operation, this.count(operation) + 1);
     this.busy++;
-    this.busyMax = Math.max(this.busyMax, this.busy);
+    this.maxInFlight = Math.max(this.maxInFlight, this.busy);
     let err: number | null = 0;
     try {
-      await later();
+      await nextTurn();
       await this.ensemble.before(operation, path, this);
       if (isAborted(options)) throw new CancelledError('cancelled', true);
       const value = work();
@@ -446,47 +446,47 @@ export class FakeZooKeeper implements ZooKeeper {
   }
 
   #list(path: string, watch: Watcher | undefined): { children: string[]; stat: Stat } {
-    this.#need(path, Perms.READ);
+    this.#requirePermission(path, Perms.READ);
     if (watch !== undefined) this.#watch('child', path, watch);
     return { children: this.ensemble.children(path), stat: this.ensemble.node(path).stat };
   }
 
-  #watch(kind: Kind, path: string, watcher: Watcher): void {
+  #watch(kind: WatchKind, path: string, watcher: Watcher): void {
     if (this.watches.some((entry) => entry.kind === kind && entry.path === path && entry.watcher === watcher)) return;
     this.watches.push({ kind, path, watcher });
   }
 
-  #hold(scheme: string, auth: Uint8Array): void {
+  #addIdentity(scheme: string, auth: Uint8Array): void {
     const text = new TextDecoder().decode(auth);
     if (scheme !== 'digest') return;
     const user = text.split(':')[0] as string;
     this.ids.push({ scheme, id: `${user}:${createHash('sha1').update(text).digest('base64')}` });
   }
 
-  #may(path: string, perm: number): boolean {
-    const holds = ({ scheme, id }: Acl['id']): boolean =>
+  #hasPermission(path: string, perm: number): boolean {
+    const hasIdentity = ({ scheme, id }: Acl['id']): boolean =>
       scheme === 'world' || this.ids.some((own) => own.scheme === scheme && own.id === id);
-    return this.ensemble.node(path).acl.some((entry) => (entry.perms & perm) !== 0 && holds(entry.id));
+    return this.ensemble.node(path).acl.some((entry) => (entry.perms & perm) !== 0 && hasIdentity(entry.id));
   }
 
-  #need(path: string, perm: number): void {
-    if (!this.#may(path, perm)) throw new KeeperError(ErrorCode.NoAuth, path);
+  #requirePermission(path: string, perm: number): void {
+    if (!this.#hasPermission(path, perm)) throw new KeeperError(ErrorCode.NoAuth, path);
   }
 
   #unsupported(): never {
-    throw new UsageError('Unsupported', `the fake does not know this: ${errorName(0)}`);
+    throw new UsageError('Unsupported', `the fake does not know this: ${getErrorCodeName(0)}`);
   }
 }
 
-// A function of its own: the compiler takes a flag that was false before an await for false after it.
+// This is a separate function because TypeScript would otherwise keep the flag narrowed to false across an await.
 function isAborted(options: CallOptions): boolean {
   return options.signal?.aborted === true;
 }
 
-function matches({ kind, path }: { kind: Kind; path: string }, event: WatchedEvent): boolean {
+function isTriggeredBy({ kind, path }: { kind: WatchKind; path: string }, event: WatchedEvent): boolean {
   const at = event.path as string;
   const { type } = event;
-  if (kind === 'recursive') return isWithin(at, path) && type !== EventType.NodeChildrenChanged;
+  if (kind === 'recursive') return isInSubtree(at, path) && type !== EventType.NodeChildrenChanged;
   if (path !== at) return false;
   if (kind === 'persistent') return true;
   if (kind === 'child') return type === EventType.NodeChildrenChanged || type === EventType.NodeDeleted;

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { createDispatcher } from '../../../src/app/node/dispatcher.ts';
+import { createCallDispatcher } from '../../../src/app/node/dispatcher.ts';
 import { defineFeature, type BackendFeature } from '../../../src/app/service/feature.ts';
 import type { ServiceGraph } from '../../../src/app/service/service-graph.ts';
 import { ServiceKey, ServiceRegistry } from '../../../src/app/service/service-registry.ts';
 import { createServices } from '../../../src/app/service/services.ts';
 import { quotaCommands } from '../../../src/features/quotas/contract.ts';
 import { createQuotasFeature } from '../../../src/features/quotas/service/register.ts';
-import { settle } from './fake-clock.ts';
-import { createHarness, draftOf } from './harness.ts';
+import { flushAsyncWork } from './fake-clock.ts';
+import { createServiceHarness, createProfileDraft } from './harness.ts';
 
 function startBackend(...features: BackendFeature[]) {
-  const services = createServices(createHarness().ports, features);
-  return { services, dispatcher: createDispatcher(services) };
+  const services = createServices(createServiceHarness().ports, features);
+  return { services, dispatcher: createCallDispatcher(services) };
 }
 
 /** Returns a feature that has no calls and only runs `setUp` when it is activated. */
@@ -32,7 +32,7 @@ describe('feature registration', () => {
   });
 
   test('every registered call has a handler', () => {
-    const { commands, handlers } = createHarness().services;
+    const { commands, handlers } = createServiceHarness().services;
     expect(Object.keys(handlers).toSorted()).toEqual(Object.keys(commands).toSorted());
   });
 
@@ -57,7 +57,7 @@ describe('feature registration', () => {
 
 describe('life cycle hooks', () => {
   test('the first run does nothing if no feature has set a hook', async () => {
-    expect(await startBackend().services.firstRun()).toBeNull();
+    expect(await startBackend().services.createFirstRunEnsemble()).toBeNull();
   });
 
   test('shutdown runs its phases in order, and closes connections between the first and the last', async () => {
@@ -68,9 +68,9 @@ describe('life cycle hooks', () => {
         hooks.onShutdown(phase, async () => void log.push(phase));
     });
     const { services, dispatcher } = startBackend(feature);
-    await dispatcher.call('1', 'profiles.save', draftOf());
-    await dispatcher.call('2', 'connections.open', { profileId: await services.profileNamed('test') });
-    await settle();
+    await dispatcher.call('1', 'profiles.save', createProfileDraft());
+    await dispatcher.call('2', 'connections.open', { profileId: await services.getProfileIdByName('test') });
+    await flushAsyncWork();
     await services.close();
     expect(log).toEqual(['beforeConnections', 'withConnections', 'connection closed', 'afterConnections']);
   });

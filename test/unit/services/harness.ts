@@ -1,43 +1,43 @@
-/** The services on fakes of everything outside, with helpers to call them the way a view does. */
+/** Runs the services on fakes of all external dependencies, with helpers that call them as the renderer does. */
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { Emitter } from '../../../src/core/base/emitter.ts';
-import { seededRandom } from '../../../src/core/base/random.ts';
+import { createSeededRandom } from '../../../src/core/base/random.ts';
 import { silentLogger } from '../../../src/core/base/logger.ts';
 import type { Transport } from '../../../src/core/client/transport.ts';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '../../../src/app/contract/connections.ts';
-import type { CommandName, EventName, EventPayload, Params, Result } from '../../../src/app/contract/contract.ts';
-import type { ApacheFound } from '../../../src/features/local-ensemble/contract.ts';
+import type { CommandName, EventName, EventPayload, CommandParams, CommandResult } from '../../../src/app/contract/contract.ts';
+import type { ApacheInstallationInfo } from '../../../src/features/local-ensemble/contract.ts';
 import type { Failure } from '../../../src/app/contract/shapes.ts';
-import { nodeConsoleMachine } from '../../../src/features/console/node/console-machine.ts';
-import { nodeDigests } from '../../../src/platform/runtime/node-digests.ts';
-import { createDispatcher, type Dispatcher } from '../../../src/app/node/dispatcher.ts';
-import type { AskServer, Lookup, SecretsState, SecretStore, Store, Stored } from '../../../src/app/service/ports.ts';
+import { createNodeConsoleMachine } from '../../../src/features/console/node/console-machine.ts';
+import { nodeMessageDigests } from '../../../src/platform/runtime/node-digests.ts';
+import { createCallDispatcher, type CallDispatcher } from '../../../src/app/node/dispatcher.ts';
+import type { ServerCommandSender, DnsLookupResult, SecretStorageState, SecretStore, DocumentStore, DocumentLoadResult } from '../../../src/app/service/ports.ts';
 import type {
   LocalServerExit,
   LocalServerProcess,
-  LocalServers,
+  LocalServerManager,
 } from '../../../src/features/local-ensemble/service/ports.ts';
-import type { Services } from '../../../src/app/service/services.ts';
+import type { AppServices } from '../../../src/app/service/services.ts';
 import { ConnectionLostError, UsageError } from '../../../src/core/model/errors.ts';
 import * as v from 'valibot';
 import { expect } from 'vitest';
-import { fakeClock, settle, type FakeClock } from './fake-clock.ts';
-import { memoryTransfer, type MemoryTransfer } from './memory-logs.ts';
+import { createFakeClock, flushAsyncWork, type FakeClock } from './fake-clock.ts';
+import { createMemoryTransferPorts, type MemoryTransferPorts } from './memory-logs.ts';
 import { FakeEnsemble, FakeZooKeeper } from './fake-zookeeper.ts';
 import { createTestServices, type TestPorts } from '../../support/features.ts';
 
 type StoreName = 'profiles' | 'settings' | 'lab';
 
-export interface MemoryStore extends Store {
-  stored: Stored;
+export interface MemoryStore extends DocumentStore {
+  stored: DocumentLoadResult;
   aside: unknown[];
   saves: number;
   failing: boolean;
 }
 
-export function memoryStore(stored: Stored = { kind: 'none' }): MemoryStore {
+export function createMemoryStore(stored: DocumentLoadResult = { kind: 'none' }): MemoryStore {
   const store: MemoryStore = {
     stored,
     aside: [],
@@ -58,10 +58,10 @@ export function memoryStore(stored: Stored = { kind: 'none' }): MemoryStore {
   return store;
 }
 
-export function memorySecrets(): SecretStore & { readonly map: Map<string, string> } {
+export function createMemorySecretStore(): SecretStore & { readonly map: Map<string, string> } {
   const map = new Map<string, string>();
-  const changed = new Emitter<SecretsState>();
-  const state: SecretsState = {
+  const changed = new Emitter<SecretStorageState>();
+  const state: SecretStorageState = {
     kind: 'memory',
     place: 'memory',
     chosen: true,
@@ -69,13 +69,13 @@ export function memorySecrets(): SecretStore & { readonly map: Map<string, strin
     asked: false,
     keychainProblem: null,
   };
-  const told = async (): Promise<SecretsState> => {
+  const emitState = async (): Promise<SecretStorageState> => {
     changed.emit(state);
     return state;
   };
   return {
     map,
-    keeping: { changed, state: async () => state, unlock: told, keep: told },
+    keeping: { changed, state: async () => state, unlock: emitState, keep: emitState },
     get: async (key) => map.get(key) ?? null,
     set: async (key, secret) => void map.set(key, secret),
     remove: async (key) => void map.delete(key),
@@ -86,44 +86,44 @@ export interface FakeLocalServer {
   exit: (exit: LocalServerExit) => void;
   readonly id: number;
   readonly clientPort: number;
-  /** What it says of itself; null: that it does not serve. */
+  /** The role that the server reports, or null if it is not serving requests. */
   role: string | null;
   readonly engine: string;
   stays: boolean;
   paused: boolean;
 }
 
-export interface FakeLocalServers extends LocalServers {
-  /** How many servers each directory has, and how many of them are observers. */
+export interface FakeLocalServers extends LocalServerManager {
+  /** For each directory, the number of servers and how many of them are observers. */
   readonly dirs: Map<string, { readonly count: number; readonly observers: number }>;
-  /** By directory and id: `/data/<labId>/1`. */
+  /** The running servers, keyed by directory and server id, such as `/data/<labId>/1`. */
   readonly running: Map<string, FakeLocalServer>;
-  /** Of the first server of a directory. */
+  /** The client port of the first server in each directory. */
   port: number;
   failing: Error | null;
-  /** False: what is started has no role until `elect`. */
+  /** If false, a started server has no role until `elect` is called. */
   electing: boolean;
-  /** Servers that do not start, by id. */
+  /** The ids of the servers that fail to start. */
   readonly broken: Set<number>;
-  apache: ApacheFound;
-  /** Makes one of those that run the leader of the others. */
+  apache: ApacheInstallationInfo;
+  /** Makes a running server the leader and all other running servers followers. */
   elect(leader: FakeLocalServer): void;
 }
 
-export function fakeLocalServers(): FakeLocalServers {
-  // Of an earlier app: it has one server.
+export function createFakeLocalServers(): FakeLocalServers {
+  // An unknown directory counts as a single-server ensemble from an earlier version of the app.
   const shapeOf = (dir: string): { count: number; observers: number } =>
     servers.dirs.get(dir) ?? { count: 1, observers: 0 };
   const handle = (server: FakeLocalServer): LocalServerProcess => {
-    const ending = (how: LocalServerExit) => async (): Promise<void> => {
-      await settle();
-      server.exit(how);
+    const exitWith = (behaviour: LocalServerExit) => async (): Promise<void> => {
+      await flushAsyncWork();
+      server.exit(behaviour);
     };
     return {
       pid: 4710 + server.id,
       clientPort: server.clientPort,
-      stop: ending({ code: 0, signal: null, logTail: 'stopped' }),
-      kill: ending({ code: null, signal: 'SIGKILL', logTail: '' }),
+      stop: exitWith({ code: 0, signal: null, logTail: 'stopped' }),
+      kill: exitWith({ code: null, signal: 'SIGKILL', logTail: '' }),
       pause: async () => void (server.paused = true),
       resume: async () => void (server.paused = false),
       setStays: (stays) => void (server.stays = stays),
@@ -143,7 +143,7 @@ export function fakeLocalServers(): FakeLocalServers {
       zookeeperLooked: ['ZOOKEEPER_HOME is not set'],
     },
     elect(leader) {
-      for (const each of servers.running.values()) each.role = each === leader ? 'leader' : 'follower';
+      for (const server of servers.running.values()) server.role = server === leader ? 'leader' : 'follower';
     },
     async create(labId, { servers: voters, observers }) {
       const dir = `/data/${labId}`;
@@ -159,14 +159,14 @@ export function fakeLocalServers(): FakeLocalServers {
       }));
     },
     async start(dir, id, { engine, stays }, onExit) {
-      await settle();
+      await flushAsyncWork();
       if (servers.failing !== null) throw servers.failing;
       if (servers.broken.has(id)) throw new UsageError('LocalServerFailed', `server ${id} is broken`);
       const key = `${dir}/${id}`;
       const { count, observers } = shapeOf(dir);
       const role = count === 1 ? 'standalone' : id > count - observers ? 'observer' : id === 3 ? 'leader' : 'follower';
-      const exit = (how: LocalServerExit): void => {
-        if (servers.running.delete(key)) onExit(how);
+      const exit = (behaviour: LocalServerExit): void => {
+        if (servers.running.delete(key)) onExit(behaviour);
       };
       const server: FakeLocalServer = {
         exit,
@@ -185,8 +185,8 @@ export function fakeLocalServers(): FakeLocalServers {
       const server = servers.running.get(key);
       if (server === undefined) return null;
       server.stays = stays;
-      server.exit = (how) => {
-        if (servers.running.delete(key)) onExit(how);
+      server.exit = (behaviour) => {
+        if (servers.running.delete(key)) onExit(behaviour);
       };
       return { ...handle(server), paused: server.paused };
     },
@@ -214,20 +214,20 @@ export function fakeLocalServers(): FakeLocalServers {
   return servers;
 }
 
-/** What `srvr` of a running local server says. */
-function srvrOf(servers: FakeLocalServers, port: number): string | undefined {
+/** Returns the `srvr` reply of the running local server on this port, or undefined if there is none. */
+function buildSrvrReply(servers: FakeLocalServers, port: number): string | undefined {
   const server = [...servers.running.values()].find(({ clientPort }) => clientPort === port);
   if (server === undefined) return undefined;
   if (server.role === null) return 'This ZooKeeper instance is not currently serving requests\n';
   return `Zookeeper version: 3.8.0-none, built on now\nZxid: 0x100000002\nMode: ${server.role}\nNode count: 5\n`;
 }
 
-/** A transport on which named servers answer, refuse or stay silent. */
-export function fakeTransport(how: Map<string, 'open' | 'refuse' | 'silent'>): Transport & { open: number } {
+/** Creates a transport on which each listed server accepts connections, refuses them or never responds. */
+export function createFakeTransport(behaviour: Map<string, 'open' | 'refuse' | 'silent'>): Transport & { open: number } {
   const transport = {
     open: 0,
     connect: ((address, events) => {
-      const mode = how.get(`${address.host}:${address.port}`) ?? 'open';
+      const mode = behaviour.get(`${address.host}:${address.port}`) ?? 'open';
       let closed = false;
       queueMicrotask(() => {
         if (closed) return;
@@ -247,74 +247,78 @@ export function fakeTransport(how: Map<string, 'open' | 'refuse' | 'silent'>): T
   return transport;
 }
 
-export interface Harness {
-  readonly transfer: MemoryTransfer;
+export interface ServiceHarness {
+  readonly transfer: MemoryTransferPorts;
   readonly ports: TestPorts;
-  readonly services: Services;
-  readonly dispatcher: Dispatcher;
+  readonly services: AppServices;
+  readonly dispatcher: CallDispatcher;
   readonly clock: FakeClock;
   readonly ensemble: FakeEnsemble;
   readonly clients: FakeZooKeeper[];
   readonly client: FakeZooKeeper;
   readonly stores: Record<StoreName, MemoryStore>;
-  readonly secrets: ReturnType<typeof memorySecrets>;
+  readonly secrets: ReturnType<typeof createMemorySecretStore>;
   readonly localServers: FakeLocalServers;
-  /** Where the small clients of sample trees live. */
+  /** The connect strings that currently have sample clients running. */
   readonly sampleClients: Set<string>;
   readonly sockets: Map<string, 'open' | 'refuse' | 'silent'>;
-  readonly transport: ReturnType<typeof fakeTransport>;
-  readonly names: Map<string, Lookup>;
-  /** Answers of four-letter words, by server and word. */
-  readonly words: Map<string, string | (() => Promise<string>)>;
-  readonly asked: string[];
+  readonly transport: ReturnType<typeof createFakeTransport>;
+  readonly names: Map<string, DnsLookupResult>;
+  /** The replies to four-letter commands, keyed by "host:port command". */
+  readonly commandReplies: Map<string, string | (() => Promise<string>)>;
+  readonly sentCommands: string[];
   readonly events: { name: EventName; payload: unknown }[];
-  told<N extends EventName>(name: N): EventPayload<N>[];
-  /** Calls and expects success; the result must be what the contract says. */
-  call<N extends CommandName>(name: N, params: Params<N>): Promise<Result<N>>;
-  /** Calls and expects a failure. */
-  fail<N extends CommandName>(name: N, params: Params<N>): Promise<Failure>;
-  /** Saves a profile and opens it, connected. @returns the connection's id */
+  emitted<N extends EventName>(name: N): EventPayload<N>[];
+  /** Makes a call that must succeed, and validates its result against the contract. */
+  call<N extends CommandName>(name: N, params: CommandParams<N>): Promise<CommandResult<N>>;
+  /** Makes a call that must fail, and returns the failure. */
+  fail<N extends CommandName>(name: N, params: CommandParams<N>): Promise<Failure>;
+  /**
+   * Saves a profile, opens it and waits until it is connected.
+   *
+   * @returns The connection id.
+   */
   open(draft?: Partial<ProfileDraft>): Promise<string>;
 }
 
-export interface HarnessOptions {
+export interface ServiceHarnessOptions {
   readonly stores?: Partial<Record<StoreName, MemoryStore>>;
-  /** False: clients stay connecting until the test connects them. */
+  /** If false, clients stay in the connecting state until the test connects them. */
   readonly autoConnect?: boolean;
-  /** Of an earlier app; those that it left running are there. */
+  /** The local servers from an earlier run of the app, including any that it left running. */
   readonly localServers?: FakeLocalServers;
-  /** What an earlier run of the app left. */
-  readonly transfer?: MemoryTransfer;
-  /** False: the app's program goes when it ends. */
+  /** The transfer files and logs from an earlier run of the app. */
+  readonly transfer?: MemoryTransferPorts;
+  /** If false, local servers always stop when the app exits. */
   readonly serversMayStay?: boolean;
   /** If omitted, connections are not monitored. */
   readonly monitoring?: TestPorts['monitoring'];
 }
 
-export function draftOf(draft: Partial<ProfileDraft> = {}): ProfileDraft {
+export function createProfileDraft(draft: Partial<ProfileDraft> = {}): ProfileDraft {
   return { ...PROFILE_DEFAULTS, auth: [], id: null, name: 'test', connectString: 'zk1:2181,zk2:2181', ...draft };
 }
 
-export function createHarness(options: HarnessOptions = {}): Harness {
-  const clock = fakeClock();
+export function createServiceHarness(options: ServiceHarnessOptions = {}): ServiceHarness {
+  const clock = createFakeClock();
   const ensemble = new FakeEnsemble();
   const clients: FakeZooKeeper[] = [];
-  const stores = { profiles: memoryStore(), settings: memoryStore(), lab: memoryStore(), ...options.stores };
-  const secrets = memorySecrets();
-  const localServers = options.localServers ?? fakeLocalServers();
+  const stores = { profiles: createMemoryStore(), settings: createMemoryStore(), lab: createMemoryStore(), ...options.stores };
+  const secrets = createMemorySecretStore();
+  const localServers = options.localServers ?? createFakeLocalServers();
   const sampleClients = new Set<string>();
   const sockets = new Map<string, 'open' | 'refuse' | 'silent'>();
-  const transport = fakeTransport(sockets);
-  const names = new Map<string, Lookup>();
-  const words: Harness['words'] = new Map();
-  const asked: string[] = [];
-  const askServer: AskServer = async ({ host, port }, word) => {
-    asked.push(`${host}:${port} ${word}`);
-    const answer = words.get(`${host}:${port} ${word}`) ?? (word === 'srvr' ? srvrOf(localServers, port) : undefined);
-    if (answer === undefined) throw new ConnectionLostError(`${host}:${port}: connection refused`, false);
-    return typeof answer === 'string' ? answer : answer();
+  const transport = createFakeTransport(sockets);
+  const names = new Map<string, DnsLookupResult>();
+  const commandReplies: ServiceHarness['commandReplies'] = new Map();
+  const sentCommands: string[] = [];
+  const askServer: ServerCommandSender = async ({ host, port }, command) => {
+    sentCommands.push(`${host}:${port} ${command}`);
+    const reply = commandReplies.get(`${host}:${port} ${command}`) ?? (command === 'srvr' ? buildSrvrReply(localServers, port) : undefined);
+    if (reply === undefined) throw new ConnectionLostError(`${host}:${port}: connection refused`, false);
+    return typeof reply === 'string' ? reply : reply();
   };
-  const transfer = options.transfer ?? memoryTransfer();
+  const transfer = options.transfer ?? createMemoryTransferPorts();
   const ports: TestPorts = {
     app: {
       version: '0.0.0',
@@ -331,18 +335,18 @@ export function createHarness(options: HarnessOptions = {}): Harness {
       return { stop: async () => void sampleClients.delete(connectString) };
     },
     transport,
-    consoleMachine: { ...nodeConsoleMachine({ dataDirectory: '.', folder: '.' }), histories: memoryTransfer().history },
+    consoleMachine: { ...createNodeConsoleMachine({ dataDirectory: '.', folder: '.' }), histories: createMemoryTransferPorts().history },
     resolver: { lookup: async (host) => names.get(host) ?? { ok: true, addresses: ['10.0.0.1'] } },
-    digests: nodeDigests,
+    digests: nodeMessageDigests,
     hash: { sha1: (bytes) => new Uint8Array(createHash('sha1').update(bytes).digest()) },
     clock,
-    random: seededRandom(1),
+    random: createSeededRandom(1),
     logger: silentLogger,
     transfer,
     sessionsFolder: transfer.sessions,
     readResource: async (name) => readFileSync(new URL(`../../../resources/${name}`, import.meta.url), 'utf8'),
     askServer,
-    // AdminServers answer as servers do: by address and command.
+    // AdminServer replies come from the same map as four-letter commands, keyed by address and command.
     askAdmin: askServer,
     ...(options.monitoring && { monitoring: options.monitoring }),
     openClient(clientOptions) {
@@ -354,12 +358,12 @@ export function createHarness(options: HarnessOptions = {}): Harness {
     },
   };
   const services = createTestServices(ports);
-  const dispatcher = createDispatcher(services);
-  const events: Harness['events'] = [];
+  const dispatcher = createCallDispatcher(services);
+  const events: ServiceHarness['events'] = [];
   dispatcher.onEvent((name, payload) => events.push({ name: name as EventName, payload }));
   let calls = 0;
 
-  const harness: Harness = {
+  const harness: ServiceHarness = {
     transfer,
     ports,
     services,
@@ -374,18 +378,18 @@ export function createHarness(options: HarnessOptions = {}): Harness {
     sockets,
     transport,
     names,
-    words,
-    asked,
+    commandReplies,
+    sentCommands,
     events,
     get client() {
       return clients.at(-1) as FakeZooKeeper;
     },
-    told: <N extends EventName>(name: N) =>
+    emitted: <N extends EventName>(name: N) =>
       events.filter((event) => event.name === name).map((event) => event.payload as EventPayload<N>),
-    async call<N extends CommandName>(name: N, params: Params<N>) {
+    async call<N extends CommandName>(name: N, params: CommandParams<N>) {
       const outcome = await dispatcher.call(`call-${++calls}`, name, params);
       if (!outcome.ok) throw new TypeError(`${name} failed: ${outcome.failure.code}: ${outcome.failure.message}`);
-      return v.parse(services.commands[name].result as never, outcome.value) as Result<N>;
+      return v.parse(services.commands[name].result as never, outcome.value) as CommandResult<N>;
     },
     async fail(name, params) {
       const outcome = await dispatcher.call(`call-${++calls}`, name, params);
@@ -393,10 +397,10 @@ export function createHarness(options: HarnessOptions = {}): Harness {
       return (outcome as Extract<typeof outcome, { ok: false }>).failure;
     },
     async open(draft = {}) {
-      const { id } = await harness.call('profiles.save', draftOf(draft));
+      const { id } = await harness.call('profiles.save', createProfileDraft(draft));
       const { connectionId } = await harness.call('connections.open', { profileId: id });
-      await settle();
-      // What tests count begins here: behind the read of the ensemble's configuration.
+      await flushAsyncWork();
+      // Reset the request counts, so that tests do not count the initial read of the ensemble configuration.
       harness.client.counts.clear();
       return connectionId;
     },
@@ -404,4 +408,4 @@ export function createHarness(options: HarnessOptions = {}): Harness {
   return harness;
 }
 
-export const text = (value: string): Uint8Array<ArrayBuffer> => new TextEncoder().encode(value);
+export const toBytes = (value: string): Uint8Array<ArrayBuffer> => new TextEncoder().encode(value);

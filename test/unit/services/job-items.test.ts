@@ -1,16 +1,16 @@
-/** The report of a job at its limit. */
+/** Tests a job's report at its size limit. */
 
 import { expect, test } from 'vitest';
 import type { TransferItem } from '../../../src/app/contract/jobs.ts';
-import { ITEMS_MAX, JobItems } from '../../../src/app/service/jobs/job-items.ts';
+import { MAX_JOB_ITEMS, JobItemList } from '../../../src/app/service/jobs/job-items.ts';
 
-test('says when nodes are not listed, also to who asks for failures alone', () => {
+test('a page reports that the list was truncated, even when it is filtered to failures', () => {
   const created = { path: 'a', action: 'create' } as TransferItem;
-  const items = new JobItems();
-  items.add(Array.from({ length: ITEMS_MAX }, () => created));
+  const items = new JobItemList();
+  items.add(Array.from({ length: MAX_JOB_ITEMS }, () => created));
   expect(items.page(['fail'], 0, 10)).toStrictEqual({ items: [], total: 0 });
   items.add([{ ...created, action: 'fail' }]);
-  expect(items.page(['fail'], 0, 10)).toStrictEqual({ items: [], total: 0, cutAt: ITEMS_MAX });
+  expect(items.page(['fail'], 0, 10)).toStrictEqual({ items: [], total: 0, cutAt: MAX_JOB_ITEMS });
   items.clear();
   expect(items.page(null, 0, 10)).toStrictEqual({ items: [], total: 0 });
 });

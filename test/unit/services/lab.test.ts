@@ -5,23 +5,23 @@ import { describe, expect, test } from 'vitest';
 import { CreateMode } from '../../../src/core/model/create-mode.ts';
 import { UsageError } from '../../../src/core/model/errors.ts';
 import { parseSampleTree } from '../../../src/features/local-ensemble/service/sample-tree.ts';
-import { labOptions } from '../../support/lab-options.ts';
-import { settle } from './fake-clock.ts';
-import type { Lab } from '../../../src/features/local-ensemble/contract.ts';
-import { createHarness, draftOf, memoryStore, text, type FakeLocalServer, type Harness } from './harness.ts';
+import { createLocalEnsembleOptions } from '../../support/lab-options.ts';
+import { flushAsyncWork } from './fake-clock.ts';
+import type { LocalEnsembleInfo } from '../../../src/features/local-ensemble/contract.ts';
+import { createServiceHarness, createProfileDraft, createMemoryStore, toBytes, type FakeLocalServer, type ServiceHarness } from './harness.ts';
 
 const hash = { sha1: (bytes: Uint8Array) => new Uint8Array(createHash('sha1').update(bytes).digest()) };
 const sampleText = readFileSync(new URL('../../../resources/sample-tree.json', import.meta.url), 'utf8');
 
 describe('the sample tree', () => {
-  test('holds what a newcomer should see', async () => {
+  test('contains examples of the value formats, znode kinds and ACLs', async () => {
     const nodes = new Map((await parseSampleTree(sampleText, hash)).map((node) => [node.path, node]));
     const data = (path: string) => nodes.get(path)?.data;
     const decode = (path: string): string => new TextDecoder().decode(data(path) ?? new Uint8Array());
     expect(JSON.parse(decode('/config/app/features.json'))).toHaveProperty('checkout');
     expect(decode('/config/app/routes.xml')).toMatch(/^<\?xml/);
     expect(data('/samples/null')).toBeNull();
-    expect(data('/samples/empty')).toEqual(text(''));
+    expect(data('/samples/empty')).toEqual(toBytes(''));
     expect([...(data('/samples/binary') ?? [])]).toContain(0xff);
     expect([...nodes.keys()].filter((path) => path.startsWith('/samples/wide/')).length).toBe(200);
     expect(decode('/samples/wide/item-007')).toBe('item 007');
@@ -40,16 +40,16 @@ describe('the sample tree', () => {
     ['{"nodes":[{"path":"/a","hex":"abc"}]}', 'nodes.0.hex'],
     ['{"nodes":[{"path":"/a","container":true,"ttlSeconds":5}]}', '/a: a node is of one kind'],
     ['{"nodes":[{"path":"/a","acl":[{"perms":"xyz","scheme":"world"}]}]}', 'permissions xyz'],
-  ])('%s is refused', async (document, reason) => {
+  ])('parser rejects %s', async (document, reason) => {
     await expect(parseSampleTree(document, hash)).rejects.toThrow(UsageError);
     await expect(parseSampleTree(document, hash)).rejects.toThrow(reason);
   });
 });
 
 describe('the first run', () => {
-  test('makes three servers with the sample tree and a profile that opens them', async () => {
-    const h = createHarness();
-    const profileId = await h.services.firstRun();
+  test('creates three servers with the sample tree, and a profile for them', async () => {
+    const h = createServiceHarness();
+    const profileId = await h.services.createFirstRunEnsemble();
     const [profile] = await h.call('profiles.list', {});
     expect(profile).toMatchObject({
       id: profileId,
@@ -57,8 +57,8 @@ describe('the first run', () => {
       environment: 'local',
       connectString: '127.0.0.1:20001,127.0.0.1:20002,127.0.0.1:20003',
     });
-    const [lab] = await h.call('localEnsemble.list', {});
-    expect(lab).toMatchObject({
+    const [ensemble] = await h.call('localEnsemble.list', {});
+    expect(ensemble).toMatchObject({
       state: 'running',
       phase: null,
       connectString: profile?.connectString,
@@ -70,8 +70,8 @@ describe('the first run', () => {
         { id: 3, state: 'running', clientPort: 20_003, role: 'leader' },
       ],
     });
-    expect(profile?.labId).toBe(lab?.labId);
-    const phases = h.told('localEnsemble.changed').map(({ phase }) => phase);
+    expect(profile?.labId).toBe(ensemble?.labId);
+    const phases = h.emitted('localEnsemble.changed').map(({ phase }) => phase);
     expect(phases.filter((phase, index) => phase !== phases[index - 1])).toEqual(['servers', 'write', 'sample', null]);
     expect(h.clients.every(({ closed }) => closed)).toBe(true);
     expect(h.ensemble.children('/samples/wide').length).toBe(200);
@@ -79,26 +79,26 @@ describe('the first run', () => {
     expect(await h.call('connections.open', { profileId: profileId ?? '' })).toMatchObject({ environment: 'local' });
   });
 
-  test('is none when there is a connection already', async () => {
-    const h = createHarness();
-    await h.call('profiles.save', draftOf());
-    expect(await h.services.firstRun()).toBeNull();
+  test('does nothing if a saved connection already exists', async () => {
+    const h = createServiceHarness();
+    await h.call('profiles.save', createProfileDraft());
+    expect(await h.services.createFirstRunEnsemble()).toBeNull();
     expect(h.localServers.dirs.size).toBe(0);
   });
 });
 
-const plain = labOptions();
-const three = labOptions({ servers: 3 });
-const running = (h: Harness): FakeLocalServer[] => [...h.localServers.running.values()];
-const byId = (h: Harness, id: number): FakeLocalServer => running(h).find((server) => server.id === id)!;
-const states = (lab: Lab | undefined): string[] => (lab?.servers ?? []).map(({ state }) => state);
-const roles = (lab: Lab | undefined): (string | null)[] => (lab?.servers ?? []).map(({ role }) => role);
-const only = async (h: Harness): Promise<Lab | undefined> => (await h.call('localEnsemble.list', {}))[0];
+const ONE_SERVER = createLocalEnsembleOptions();
+const THREE_SERVERS = createLocalEnsembleOptions({ servers: 3 });
+const runningServers = (h: ServiceHarness): FakeLocalServer[] => [...h.localServers.running.values()];
+const serverById = (h: ServiceHarness, id: number): FakeLocalServer => runningServers(h).find((server) => server.id === id)!;
+const statesOf = (ensemble: LocalEnsembleInfo | undefined): string[] => (ensemble?.servers ?? []).map(({ state }) => state);
+const rolesOf = (ensemble: LocalEnsembleInfo | undefined): (string | null)[] => (ensemble?.servers ?? []).map(({ role }) => role);
+const getFirstEnsemble = async (h: ServiceHarness): Promise<LocalEnsembleInfo | undefined> => (await h.call('localEnsemble.list', {}))[0];
 
 describe('local servers', () => {
-  test('stop and start; the profile follows the port', async () => {
-    const h = createHarness();
-    const { labId, profileId } = await h.call('localEnsemble.create', { ...plain, name: 'mine' });
+  test('can be stopped and started, and the profile follows a changed port', async () => {
+    const h = createServiceHarness();
+    const { labId, profileId } = await h.call('localEnsemble.create', { ...ONE_SERVER, name: 'mine' });
     const stopped = await h.call('localEnsemble.stop', { labId });
     expect(stopped).toMatchObject({
       state: 'stopped',
@@ -121,49 +121,49 @@ describe('local servers', () => {
     expect(h.ensemble.children('/')).toEqual([]);
   });
 
-  test('a server that ends by itself has failed, with the end of its log', async () => {
-    const h = createHarness();
-    const { labId } = await h.call('localEnsemble.create', plain);
-    running(h)[0]?.exit({ code: null, signal: 'SIGKILL', logTail: 'the last words' });
-    const lab = await only(h);
-    expect(lab).toMatchObject({
+  test('are marked as failed, with the end of the log, when they exit unexpectedly', async () => {
+    const h = createServiceHarness();
+    const { labId } = await h.call('localEnsemble.create', ONE_SERVER);
+    runningServers(h)[0]?.exit({ code: null, signal: 'SIGKILL', logTail: 'the last words' });
+    const ensemble = await getFirstEnsemble(h);
+    expect(ensemble).toMatchObject({
       state: 'failed',
       servers: [{ state: 'failed', pid: null }],
       failure: { code: 'LocalServerFailed', hint: 'hint.localServer' },
     });
-    expect(lab?.failure?.message).toContain('SIGKILL');
-    expect(lab?.failure?.message).toContain('the last words');
-    // Nobody's log says why it was killed.
-    expect(lab?.failure?.reason).toEqual({ key: 'reason.endedSignal', params: { id: 1, signal: 'SIGKILL' } });
+    expect(ensemble?.failure?.message).toContain('SIGKILL');
+    expect(ensemble?.failure?.message).toContain('the last words');
+    // The log cannot explain a SIGKILL, so the reason has no cause.
+    expect(ensemble?.failure?.reason).toEqual({ key: 'reason.endedSignal', params: { id: 1, signal: 'SIGKILL' } });
     expect((await h.call('localEnsemble.start', { labId })).state).toBe('running');
   });
 
-  test('one that does not start says why, and can be tried again', async () => {
-    const h = createHarness();
+  test('report why they failed to start, and can be started again', async () => {
+    const h = createServiceHarness();
     h.localServers.failing = new UsageError('LocalServerFailed', 'the port is taken');
-    expect(await h.fail('localEnsemble.create', { ...plain, sampleTree: true })).toMatchObject({ code: 'LocalServerFailed' });
-    const lab = await only(h);
-    expect(lab).toMatchObject({ state: 'failed', failure: { message: 'the port is taken' } });
+    expect(await h.fail('localEnsemble.create', { ...ONE_SERVER, sampleTree: true })).toMatchObject({ code: 'LocalServerFailed' });
+    const ensemble = await getFirstEnsemble(h);
+    expect(ensemble).toMatchObject({ state: 'failed', failure: { message: 'the port is taken' } });
     h.localServers.failing = null;
-    expect((await h.call('localEnsemble.start', { labId: lab?.labId ?? '' })).state).toBe('running');
+    expect((await h.call('localEnsemble.start', { labId: ensemble?.labId ?? '' })).state).toBe('running');
   });
 
-  test('one that never serves is stopped again', async () => {
-    const h = createHarness({ autoConnect: false });
-    const outcome = h.fail('localEnsemble.create', plain);
-    while (h.clients.length === 0) await settle();
+  test('are stopped again if they never serve requests', async () => {
+    const h = createServiceHarness({ autoConnect: false });
+    const outcome = h.fail('localEnsemble.create', ONE_SERVER);
+    while (h.clients.length === 0) await flushAsyncWork();
     await h.clock.advance(26_000);
     expect(await outcome).toMatchObject({ code: 'LocalServerFailed' });
-    expect((await only(h))?.state).toBe('failed');
+    expect((await getFirstEnsemble(h))?.state).toBe('failed');
     expect(h.localServers.running.size).toBe(0);
     expect(h.clients.every(({ closed }) => closed)).toBe(true);
   });
 
-  test('one that ends while it starts is not waited for', async () => {
-    const h = createHarness({ autoConnect: false });
-    const outcome = h.fail('localEnsemble.create', { ...plain, sampleTree: true });
-    while (h.clients.length === 0) await settle();
-    running(h)[0]?.exit({
+  test('fail the start immediately if they exit during it', async () => {
+    const h = createServiceHarness({ autoConnect: false });
+    const outcome = h.fail('localEnsemble.create', { ...ONE_SERVER, sampleTree: true });
+    while (h.clients.length === 0) await flushAsyncWork();
+    runningServers(h)[0]?.exit({
       code: 1,
       signal: null,
       logTail: 'zooscope: info: a leader is elected\nzooscope: bad data directory.\nzooscope: info: gone',
@@ -175,28 +175,28 @@ describe('local servers', () => {
       key: 'reason.endedCode',
       params: { id: 1, code: 1, cause: 'bad data directory' },
     });
-    expect(await only(h)).toMatchObject({ state: 'failed', failure: { message: failure.message } });
+    expect(await getFirstEnsemble(h)).toMatchObject({ state: 'failed', failure: { message: failure.message } });
     expect(h.clock.timers).toBe(0);
   });
 
-  test('a stop during the start ends it', async () => {
-    const h = createHarness({ autoConnect: false });
-    const starting = h.dispatcher.call('s', 'localEnsemble.create', three);
-    while (h.clients.length === 0) await settle();
-    const lab = await only(h);
-    expect(lab).toMatchObject({ state: 'starting', phase: 'write' });
-    expect(await h.call('localEnsemble.stop', { labId: lab?.labId ?? '' })).toMatchObject({ state: 'stopped', failure: null });
-    // Whoever stopped it wanted that: it is no failure.
+  test('can be stopped during the start, which cancels it', async () => {
+    const h = createServiceHarness({ autoConnect: false });
+    const starting = h.dispatcher.call('s', 'localEnsemble.create', THREE_SERVERS);
+    while (h.clients.length === 0) await flushAsyncWork();
+    const ensemble = await getFirstEnsemble(h);
+    expect(ensemble).toMatchObject({ state: 'starting', phase: 'write' });
+    expect(await h.call('localEnsemble.stop', { labId: ensemble?.labId ?? '' })).toMatchObject({ state: 'stopped', failure: null });
+    // The user asked for the stop, so the start counts as cancelled, not as failed.
     expect(await starting).toMatchObject({ ok: false, failure: { kind: 'cancelled' } });
-    expect(await only(h)).toMatchObject({ state: 'stopped', phase: null, failure: null });
+    expect(await getFirstEnsemble(h)).toMatchObject({ state: 'stopped', phase: null, failure: null });
     expect(h.localServers.running.size).toBe(0);
   });
 
-  test('a stop while the sample tree is planted is no failure either', async () => {
-    const h = createHarness();
-    const starting = h.dispatcher.call('s', 'localEnsemble.create', { ...three, sampleTree: true });
-    while ((await only(h))?.phase !== 'sample') await settle();
-    expect(await h.call('localEnsemble.stop', { labId: (await only(h))?.labId ?? '' })).toMatchObject({
+  test('can be stopped without a failure while the sample tree is being created', async () => {
+    const h = createServiceHarness();
+    const starting = h.dispatcher.call('s', 'localEnsemble.create', { ...THREE_SERVERS, sampleTree: true });
+    while ((await getFirstEnsemble(h))?.phase !== 'sample') await flushAsyncWork();
+    expect(await h.call('localEnsemble.stop', { labId: (await getFirstEnsemble(h))?.labId ?? '' })).toMatchObject({
       state: 'stopped',
       failure: null,
     });
@@ -204,23 +204,23 @@ describe('local servers', () => {
     expect(h.clients.every(({ closed }) => closed)).toBe(true);
   });
 
-  test('when it cannot be written down, nothing of it is left', async () => {
-    const h = createHarness({ stores: { lab: memoryStore(), profiles: memoryStore() } });
-    for (const refusing of ['profiles', 'lab'] as const) {
-      const store = h.stores[refusing];
-      if (store === undefined) throw new TypeError(`no store ${refusing}`);
+  test('leave nothing behind if they cannot be saved', async () => {
+    const h = createServiceHarness({ stores: { lab: createMemoryStore(), profiles: createMemoryStore() } });
+    for (const storeName of ['profiles', 'lab'] as const) {
+      const store = h.stores[storeName];
+      if (store === undefined) throw new TypeError(`no store ${storeName}`);
       store.failing = true;
-      expect((await h.fail('localEnsemble.create', three)).code).toBe('StoreFailed');
+      expect((await h.fail('localEnsemble.create', THREE_SERVERS)).code).toBe('StoreFailed');
       store.failing = false;
       expect(h.localServers.dirs.size).toBe(0);
       expect(await h.call('profiles.list', {})).toEqual([]);
-      expect(await only(h)).toBeUndefined();
+      expect(await getFirstEnsemble(h)).toBeUndefined();
     }
   });
 
-  test('opening its connection starts it; starting twice is once', async () => {
-    const h = createHarness();
-    const { labId, profileId } = await h.call('localEnsemble.create', plain);
+  test('start when their connection is opened, and only once for concurrent requests', async () => {
+    const h = createServiceHarness();
+    const { labId, profileId } = await h.call('localEnsemble.create', ONE_SERVER);
     await h.call('localEnsemble.stop', { labId });
     h.localServers.port = 20_002;
     const [state] = await Promise.all([h.call('connections.open', { profileId }), h.call('localEnsemble.start', { labId })]);
@@ -228,102 +228,102 @@ describe('local servers', () => {
     expect(h.localServers.running.size).toBe(1);
   });
 
-  test('survive in their document; nothing runs by itself; a profile that was removed is made again', async () => {
-    const h = createHarness();
-    const { labId, profileId } = await h.call('localEnsemble.create', { ...plain, name: 'mine' });
+  test('are listed as stopped after an app restart, and recreate a removed profile when started', async () => {
+    const h = createServiceHarness();
+    const { labId, profileId } = await h.call('localEnsemble.create', { ...ONE_SERVER, name: 'mine' });
     await h.services.close();
-    await settle();
+    await flushAsyncWork();
     expect(h.localServers.running.size).toBe(0);
     await h.call('profiles.remove', { id: profileId });
-    const later = createHarness({ stores: h.stores });
-    expect(await later.call('localEnsemble.list', {})).toMatchObject([
+    const restarted = createServiceHarness({ stores: h.stores });
+    expect(await restarted.call('localEnsemble.list', {})).toMatchObject([
       { labId, state: 'stopped', name: 'mine', connectString: '127.0.0.1:20001' },
     ]);
-    expect(later.localServers.running.size).toBe(0);
-    const started = await later.call('localEnsemble.start', { labId });
-    expect((await later.call('profiles.list', {}))[0]).toMatchObject({ id: started.profileId, name: 'mine', labId });
-    expect((await later.call('localEnsemble.list', {}))[0]?.profileId).toBe(started.profileId);
-    expect((await later.fail('localEnsemble.start', { labId: 'none' })).code).toBe('UnknownLab');
+    expect(restarted.localServers.running.size).toBe(0);
+    const started = await restarted.call('localEnsemble.start', { labId });
+    expect((await restarted.call('profiles.list', {}))[0]).toMatchObject({ id: started.profileId, name: 'mine', labId });
+    expect((await restarted.call('localEnsemble.list', {}))[0]?.profileId).toBe(started.profileId);
+    expect((await restarted.fail('localEnsemble.start', { labId: 'none' })).code).toBe('UnknownLab');
   });
 
-  test('what an earlier release stored is listed, and says so where its files are gone', async () => {
+  test('from an earlier release are listed, and marked as failed if their files are missing', async () => {
     const stored = { schema: 1, servers: [{ labId: 'old', name: 'of old', dir: '/data/old', profileId: 'p' }] };
-    const h = createHarness({ stores: { lab: memoryStore({ kind: 'document', value: stored }) } });
+    const h = createServiceHarness({ stores: { lab: createMemoryStore({ kind: 'document', value: stored }) } });
     expect(await h.call('localEnsemble.start', { labId: 'old' })).toMatchObject({
       name: 'of old',
       state: 'running',
       servers: [{ id: 1 }],
     });
-    const gone = createHarness({ stores: { lab: memoryStore({ kind: 'document', value: stored }) } });
-    gone.localServers.read = async () => {
+    const withoutFiles = createServiceHarness({ stores: { lab: createMemoryStore({ kind: 'document', value: stored }) } });
+    withoutFiles.localServers.read = async () => {
       throw new UsageError('LocalServerFailed', 'the directory is gone');
     };
-    expect(await only(gone)).toMatchObject({
+    expect(await getFirstEnsemble(withoutFiles)).toMatchObject({
       state: 'failed',
       servers: [],
       connectString: null,
       failure: { message: 'the directory is gone' },
     });
-    await gone.call('localEnsemble.remove', { labId: 'old', typedName: 'of old' });
-    expect(await gone.call('localEnsemble.list', {})).toEqual([]);
+    await withoutFiles.call('localEnsemble.remove', { labId: 'old', typedName: 'of old' });
+    expect(await withoutFiles.call('localEnsemble.list', {})).toEqual([]);
   });
 });
 
 describe('local ensembles', () => {
-  test('three servers, one leader, one profile with all of them', async () => {
-    const h = createHarness();
-    const lab = await h.call('localEnsemble.create', { ...three, sampleTree: true });
-    expect(lab).toMatchObject({
+  test('start with three servers, one leader and one profile that lists all servers', async () => {
+    const h = createServiceHarness();
+    const ensemble = await h.call('localEnsemble.create', { ...THREE_SERVERS, sampleTree: true });
+    expect(ensemble).toMatchObject({
       name: 'Local ensemble',
       state: 'running',
       connectString: '127.0.0.1:20001,127.0.0.1:20002,127.0.0.1:20003',
     });
-    expect(roles(lab)).toEqual(['follower', 'follower', 'leader']);
-    expect(lab.servers.map(({ zxid }) => zxid)).toEqual([0x1_0000_0002n, 0x1_0000_0002n, 0x1_0000_0002n]);
+    expect(rolesOf(ensemble)).toEqual(['follower', 'follower', 'leader']);
+    expect(ensemble.servers.map(({ zxid }) => zxid)).toEqual([0x1_0000_0002n, 0x1_0000_0002n, 0x1_0000_0002n]);
     expect((await h.call('profiles.list', {}))[0]).toMatchObject({
-      connectString: lab.connectString,
-      labId: lab.labId,
+      connectString: ensemble.connectString,
+      labId: ensemble.labId,
     });
-    expect((await h.call('localEnsemble.create', three)).name).toBe('Local ensemble 2');
+    expect((await h.call('localEnsemble.create', THREE_SERVERS)).name).toBe('Local ensemble 2');
   });
 
-  test('waits for those that do not serve yet', async () => {
-    const h = createHarness();
+  test('stay in the starting state until the servers serve requests', async () => {
+    const h = createServiceHarness();
     h.localServers.electing = false;
-    const making = h.call('localEnsemble.create', three);
-    while (running(h).length < 3) await settle();
+    const creating = h.call('localEnsemble.create', THREE_SERVERS);
+    while (runningServers(h).length < 3) await flushAsyncWork();
     await h.clock.advance(500);
-    expect(await only(h)).toMatchObject({ state: 'starting', phase: 'write' });
-    h.localServers.elect(byId(h, 2));
+    expect(await getFirstEnsemble(h)).toMatchObject({ state: 'starting', phase: 'write' });
+    h.localServers.elect(serverById(h, 2));
     await h.clock.advance(100);
-    expect(roles(await making)).toEqual(['follower', 'leader', 'follower']);
+    expect(rolesOf(await creating)).toEqual(['follower', 'leader', 'follower']);
   });
 
-  test('the leader is killed: its place is empty until another leads, and the events say so', async () => {
-    const h = createHarness();
-    const { labId } = await h.call('localEnsemble.create', three);
+  test('have no leader after it is killed, and emit an event when a new one is elected', async () => {
+    const h = createServiceHarness();
+    const { labId } = await h.call('localEnsemble.create', THREE_SERVERS);
     const killed = await h.call('localEnsemble.killServer', { labId, serverId: 3 });
     expect(killed).toMatchObject({ state: 'running', failure: null });
-    expect(states(killed)).toEqual(['running', 'running', 'killed']);
-    expect(roles(killed)).toEqual([null, null, null]);
-    for (const server of running(h)) server.role = null;
+    expect(statesOf(killed)).toEqual(['running', 'running', 'killed']);
+    expect(rolesOf(killed)).toEqual([null, null, null]);
+    for (const server of runningServers(h)) server.role = null;
     await h.clock.advance(400);
-    expect(roles(await only(h))).toEqual([null, null, null]);
-    h.localServers.elect(byId(h, 2));
+    expect(rolesOf(await getFirstEnsemble(h))).toEqual([null, null, null]);
+    h.localServers.elect(serverById(h, 2));
     await h.clock.advance(200);
-    expect(roles(h.told('localEnsemble.changed').at(-1))).toEqual(['follower', 'leader', null]);
-    // With a leader there is nothing to ask for any more: nobody looks.
+    expect(rolesOf(h.emitted('localEnsemble.changed').at(-1))).toEqual(['follower', 'leader', null]);
+    // Polling stops once there is a leader.
     expect(h.clock.timers).toBe(0);
-    expect(states(await h.call('localEnsemble.startServer', { labId, serverId: 3 }))).toEqual(['running', 'running', 'running']);
+    expect(statesOf(await h.call('localEnsemble.startServer', { labId, serverId: 3 }))).toEqual(['running', 'running', 'running']);
   });
 
-  test('too few servers: no quorum, which is asked for only so long', async () => {
-    const h = createHarness();
-    const { labId } = await h.call('localEnsemble.create', three);
+  test('report the loss of the quorum, and poll for roles only for a limited time', async () => {
+    const h = createServiceHarness();
+    const { labId } = await h.call('localEnsemble.create', THREE_SERVERS);
     await h.call('localEnsemble.stopServer', { labId, serverId: 1 });
-    const left = await h.call('localEnsemble.killServer', { labId, serverId: 2 });
-    expect(left.state).toBe('noQuorum');
-    byId(h, 3).role = null;
+    const afterKill = await h.call('localEnsemble.killServer', { labId, serverId: 2 });
+    expect(afterKill.state).toBe('noQuorum');
+    serverById(h, 3).role = null;
     await h.clock.advance(60_000);
     expect(h.clock.timers).toBe(0);
     expect((await h.call('localEnsemble.start', { labId })).state).toBe('running');
@@ -331,129 +331,129 @@ describe('local ensembles', () => {
     expect(h.localServers.running.size).toBe(0);
   });
 
-  test('opening its connection does not start a server that was killed on purpose', async () => {
-    const h = createHarness();
-    const { labId, profileId } = await h.call('localEnsemble.create', three);
+  test('do not restart a deliberately killed server when their connection is opened', async () => {
+    const h = createServiceHarness();
+    const { labId, profileId } = await h.call('localEnsemble.create', THREE_SERVERS);
     await h.call('localEnsemble.killServer', { labId, serverId: 1 });
     await h.call('connections.open', { profileId });
-    expect(states(await only(h))).toEqual(['killed', 'running', 'running']);
+    expect(statesOf(await getFirstEnsemble(h))).toEqual(['killed', 'running', 'running']);
   });
 
-  test('one of three that does not start is told, and the others serve; two are too many', async () => {
-    const h = createHarness();
+  test('run with one broken server of three, but fail with two', async () => {
+    const h = createServiceHarness();
     h.localServers.broken.add(1);
-    const lab = await h.call('localEnsemble.create', three);
-    expect(lab).toMatchObject({
+    const ensemble = await h.call('localEnsemble.create', THREE_SERVERS);
+    expect(ensemble).toMatchObject({
       state: 'running',
       failure: null,
       servers: [{ state: 'failed', failure: { message: 'server 1 is broken' } }, {}, {}],
     });
-    await h.call('localEnsemble.stop', { labId: lab.labId });
+    await h.call('localEnsemble.stop', { labId: ensemble.labId });
     h.localServers.broken.add(2);
-    expect((await h.fail('localEnsemble.start', { labId: lab.labId })).message).toBe('server 1 is broken');
-    expect(await only(h)).toMatchObject({ state: 'failed' });
+    expect((await h.fail('localEnsemble.start', { labId: ensemble.labId })).message).toBe('server 1 is broken');
+    expect(await getFirstEnsemble(h)).toMatchObject({ state: 'failed' });
     expect(h.localServers.running.size).toBe(0);
   });
 
-  test('roles are asked for slowly while a view looks, and no longer', async () => {
-    const h = createHarness();
-    await h.call('localEnsemble.create', three);
+  test('poll for roles slowly while a view is subscribed, and stop afterwards', async () => {
+    const h = createServiceHarness();
+    await h.call('localEnsemble.create', THREE_SERVERS);
     await h.clock.advance(1_000);
-    const before = h.asked.length;
+    const before = h.sentCommands.length;
     await h.call('localEnsemble.watch', { on: true });
     await h.clock.advance(10_000);
-    expect(h.asked.length - before).toBe(5 * 3);
+    expect(h.sentCommands.length - before).toBe(5 * 3);
     await h.call('localEnsemble.watch', { on: false });
     await h.clock.advance(10_000);
-    expect(h.asked.length - before).toBe(5 * 3);
+    expect(h.sentCommands.length - before).toBe(5 * 3);
     await h.call('localEnsemble.watch', { on: true });
     h.dispatcher.close();
     expect(h.clock.timers).toBe(0);
   });
 
-  test('a watched cluster panel hears of a kill before its next round', async () => {
-    const h = createHarness();
-    const { labId, profileId } = await h.call('localEnsemble.create', three);
+  test('notify a subscribed cluster panel of a kill before its next poll', async () => {
+    const h = createServiceHarness();
+    const { labId, profileId } = await h.call('localEnsemble.create', THREE_SERVERS);
     const { connectionId } = await h.call('connections.open', { profileId });
     await h.call('settings.set', { clusterPollMs: 60_000 });
     await h.call('cluster.watch', { connectionId, on: true });
     await h.clock.advance(100);
     expect(
       h
-        .told('cluster.changed')
+        .emitted('cluster.changed')
         .at(-1)
         ?.servers.map(({ role }) => role),
     ).toEqual(['follower', 'follower', 'leader']);
     await h.call('localEnsemble.killServer', { labId, serverId: 3 });
-    h.localServers.elect(byId(h, 1));
+    h.localServers.elect(serverById(h, 1));
     await h.clock.advance(500);
     expect(
       h
-        .told('cluster.changed')
+        .emitted('cluster.changed')
         .at(-1)
         ?.servers.map(({ role, reach }) => role ?? reach),
     ).toEqual(['leader', 'follower', 'down']);
   });
 
-  test('a follower that is killed takes nobody’s role; a leader that is paused takes all, and they come back', async () => {
-    const h = createHarness();
-    const { labId } = await h.call('localEnsemble.create', three);
-    expect(roles(await h.call('localEnsemble.killServer', { labId, serverId: 1 }))).toEqual([null, 'follower', 'leader']);
+  test('keep the other roles when a follower is killed, and clear all roles when the leader is paused', async () => {
+    const h = createServiceHarness();
+    const { labId } = await h.call('localEnsemble.create', THREE_SERVERS);
+    expect(rolesOf(await h.call('localEnsemble.killServer', { labId, serverId: 1 }))).toEqual([null, 'follower', 'leader']);
     await h.call('localEnsemble.startServer', { labId, serverId: 1 });
     await h.clock.advance(500);
     const paused = await h.call('localEnsemble.pauseServer', { labId, serverId: 3 });
-    expect([states(paused), roles(paused), paused.state]).toEqual([
+    expect([statesOf(paused), rolesOf(paused), paused.state]).toEqual([
       ['running', 'running', 'paused'],
       [null, null, null],
       'running',
     ]);
-    expect(byId(h, 3).paused).toBe(true);
+    expect(serverById(h, 3).paused).toBe(true);
     expect((await h.call('localEnsemble.pauseServer', { labId, serverId: 1 })).state).toBe('noQuorum');
-    // To start all is to have those go on that are paused.
+    // Starting the ensemble also resumes its paused servers.
     const started = await h.call('localEnsemble.start', { labId });
-    expect([states(started), running(h).map(({ paused: is }) => is)]).toEqual([
+    expect([statesOf(started), runningServers(h).map(({ paused: isPaused }) => isPaused)]).toEqual([
       ['running', 'running', 'running'],
       [false, false, false],
     ]);
     await h.call('localEnsemble.resumeServer', { labId, serverId: 1 });
-    expect(states(await only(h))).toEqual(['running', 'running', 'running']);
+    expect(statesOf(await getFirstEnsemble(h))).toEqual(['running', 'running', 'running']);
   });
 
-  test('a restart is another process; what is not running is not paused', async () => {
-    const h = createHarness();
-    const { labId } = await h.call('localEnsemble.create', three);
-    const before = byId(h, 2);
-    expect(states(await h.call('localEnsemble.restartServer', { labId, serverId: 2 }))).toEqual([
+  test('restart a server as a new process, and ignore a pause of a stopped server', async () => {
+    const h = createServiceHarness();
+    const { labId } = await h.call('localEnsemble.create', THREE_SERVERS);
+    const before = serverById(h, 2);
+    expect(statesOf(await h.call('localEnsemble.restartServer', { labId, serverId: 2 }))).toEqual([
       'running',
       'running',
       'running',
     ]);
-    expect(byId(h, 2)).not.toBe(before);
+    expect(serverById(h, 2)).not.toBe(before);
     await h.call('localEnsemble.stopServer', { labId, serverId: 2 });
-    expect(states(await h.call('localEnsemble.pauseServer', { labId, serverId: 2 }))).toEqual(['running', 'stopped', 'running']);
+    expect(statesOf(await h.call('localEnsemble.pauseServer', { labId, serverId: 2 }))).toEqual(['running', 'stopped', 'running']);
     expect(await h.call('localEnsemble.files', { labId, serverId: 2 })).toMatchObject({
       configFile: '/server-2/zoo.cfg',
       cut: false,
     });
   });
 
-  test('observers do not count for a majority', async () => {
-    const h = createHarness();
-    expect(await h.fail('localEnsemble.create', labOptions({ observers: 1 }))).toMatchObject({ code: 'BadOptions' });
-    const { labId, servers } = await h.call('localEnsemble.create', labOptions({ servers: 3, observers: 2 }));
+  test('do not count observers towards the quorum', async () => {
+    const h = createServiceHarness();
+    expect(await h.fail('localEnsemble.create', createLocalEnsembleOptions({ observers: 1 }))).toMatchObject({ code: 'BadOptions' });
+    const { labId, servers } = await h.call('localEnsemble.create', createLocalEnsembleOptions({ servers: 3, observers: 2 }));
     expect(servers.map(({ observer }) => observer)).toEqual([false, false, false, true, true]);
-    expect(roles(await only(h)).slice(3)).toEqual(['observer', 'observer']);
+    expect(rolesOf(await getFirstEnsemble(h)).slice(3)).toEqual(['observer', 'observer']);
     await h.call('localEnsemble.killServer', { labId, serverId: 1 });
-    expect((await only(h))?.state).toBe('running');
+    expect((await getFirstEnsemble(h))?.state).toBe('running');
     expect((await h.call('localEnsemble.killServer', { labId, serverId: 2 })).state).toBe('noQuorum');
   });
 
-  test('is deleted with its name, its connection and its profile; a wrong name deletes nothing', async () => {
-    const h = createHarness();
-    const { labId, profileId, name } = await h.call('localEnsemble.create', three);
+  test('are deleted with their connection and profile, but only if the typed name matches', async () => {
+    const h = createServiceHarness();
+    const { labId, profileId, name } = await h.call('localEnsemble.create', THREE_SERVERS);
     await h.call('connections.open', { profileId });
     expect(await h.fail('localEnsemble.remove', { labId, typedName: 'local ensemble' })).toMatchObject({ code: 'NameMismatch' });
-    expect(running(h)).toHaveLength(3);
+    expect(runningServers(h)).toHaveLength(3);
     h.localServers.remove = async () => {
       throw new UsageError('LocalServerFailed', 'a file is in use');
     };
@@ -461,7 +461,7 @@ describe('local ensembles', () => {
     expect((await h.call('localEnsemble.start', { labId })).state).toBe('running');
     h.localServers.remove = async (dir) => void h.localServers.dirs.delete(dir);
     await h.call('localEnsemble.remove', { labId, typedName: name });
-    expect(h.told('localEnsemble.removed')).toEqual([{ labId }]);
+    expect(h.emitted('localEnsemble.removed')).toEqual([{ labId }]);
     expect([h.localServers.running.size, h.localServers.dirs.size]).toEqual([0, 0]);
     expect([
       await h.call('localEnsemble.list', {}),

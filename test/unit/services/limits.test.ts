@@ -1,53 +1,53 @@
-/** Limits hold also against calls that come at once, when none of them has ended yet. */
+/** Tests that limits also hold for concurrent calls, when none of the calls has finished yet. */
 
 import { expect, test } from 'vitest';
-import { CONNECTIONS_MAX } from '../../../src/app/service/connections/connections-service.ts';
-import { LABS_MAX } from '../../../src/features/local-ensemble/service/local-ensembles.ts';
-import { FILES_MAX } from '../../../src/app/service/sources/opened-files.ts';
-import { WATCHES_MAX } from '../../../src/app/service/watches/watches-service.ts';
-import { labOptions } from '../../support/lab-options.ts';
-import { exportOf, record } from '../transfer/memory-export.ts';
-import { createHarness, draftOf, text } from './harness.ts';
+import { MAX_OPEN_CONNECTIONS } from '../../../src/app/service/connections/connections-service.ts';
+import { MAX_LOCAL_ENSEMBLES } from '../../../src/features/local-ensemble/service/local-ensembles.ts';
+import { MAX_OPEN_FILES } from '../../../src/app/service/sources/opened-files.ts';
+import { MAX_USER_WATCHES } from '../../../src/app/service/watches/watches-service.ts';
+import { createLocalEnsembleOptions } from '../../support/lab-options.ts';
+import { buildExport, createNodeRecord } from '../transfer/memory-export.ts';
+import { createServiceHarness, createProfileDraft, toBytes } from './harness.ts';
 
-const TOO_MANY = 5;
+const EXCESS_CALLS = 5;
 
-/** Makes more calls than there is room for; only those are refused. */
-async function expectRoomFor(room: number, call: (index: number) => Promise<unknown>): Promise<void> {
-  const outcomes = await Promise.allSettled(Array.from({ length: room + TOO_MANY }, (_, index) => call(index)));
+/** Makes more concurrent calls than `capacity` allows, and expects exactly the excess calls to be rejected. */
+async function expectCapacity(capacity: number, call: (index: number) => Promise<unknown>): Promise<void> {
+  const outcomes = await Promise.allSettled(Array.from({ length: capacity + EXCESS_CALLS }, (_, index) => call(index)));
   const refusals = outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [String(outcome.reason)] : []));
-  expect(refusals).toEqual(Array<unknown>(TOO_MANY).fill(expect.stringContaining('TooMany')));
+  expect(refusals).toEqual(Array<unknown>(EXCESS_CALLS).fill(expect.stringContaining('TooMany')));
 }
 
-test('connections', async () => {
-  const h = createHarness();
+test('the limit on connections holds for concurrent calls', async () => {
+  const h = createServiceHarness();
   const profiles = await Promise.all(
-    Array.from({ length: CONNECTIONS_MAX + TOO_MANY }, (_, index) =>
-      h.call('profiles.save', draftOf({ name: `p${index}` })),
+    Array.from({ length: MAX_OPEN_CONNECTIONS + EXCESS_CALLS }, (_, index) =>
+      h.call('profiles.save', createProfileDraft({ name: `p${index}` })),
     ),
   );
-  await expectRoomFor(CONNECTIONS_MAX, (index) => h.call('connections.open', { profileId: profiles[index]!.id }));
+  await expectCapacity(MAX_OPEN_CONNECTIONS, (index) => h.call('connections.open', { profileId: profiles[index]!.id }));
 });
 
-test('opened files', async () => {
-  const h = createHarness();
-  await expectRoomFor(FILES_MAX, (index) => {
+test('the limit on opened files holds for concurrent calls', async () => {
+  const h = createServiceHarness();
+  await expectCapacity(MAX_OPEN_FILES, (index) => {
     const file = `/exports/${index}.jsonl`;
-    h.transfer.files.contents.set(file, text(exportOf([record('')]).text));
+    h.transfer.files.contents.set(file, toBytes(buildExport([createNodeRecord('')]).text));
     return h.call('connections.openFile', { file });
   });
 });
 
-test('watches', async () => {
-  const h = createHarness();
+test('the limit on watches holds for concurrent calls', async () => {
+  const h = createServiceHarness();
   const connectionId = await h.open();
   const add = (path: string) => h.call('watches.add', { connectionId, path, kind: 'persistent' });
-  for (let index = 0; index < WATCHES_MAX - 10; index++) await add(`/early-${index}`);
-  await expectRoomFor(10, (index) => add(`/late-${index}`));
+  for (let index = 0; index < MAX_USER_WATCHES - 10; index++) await add(`/early-${index}`);
+  await expectCapacity(10, (index) => add(`/late-${index}`));
 });
 
-test('local ensembles; nothing is left of those that are refused', async () => {
-  const h = createHarness();
-  await expectRoomFor(LABS_MAX, () => h.call('localEnsemble.create', labOptions()));
-  expect(h.localServers.dirs.size).toBe(LABS_MAX);
-  expect(await h.call('profiles.list', {})).toHaveLength(LABS_MAX);
+test('the limit on local ensembles holds for concurrent calls, and rejected ones leave nothing behind', async () => {
+  const h = createServiceHarness();
+  await expectCapacity(MAX_LOCAL_ENSEMBLES, () => h.call('localEnsemble.create', createLocalEnsembleOptions()));
+  expect(h.localServers.dirs.size).toBe(MAX_LOCAL_ENSEMBLES);
+  expect(await h.call('profiles.list', {})).toHaveLength(MAX_LOCAL_ENSEMBLES);
 });

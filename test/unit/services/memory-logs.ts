@@ -1,36 +1,36 @@
-/** Logs and exports in memory, which can be told to fail. */
+/** In-memory logs and export files. Tests can make log writes fail. */
 
 import { UsageError } from '../../../src/core/model/errors.ts';
 import { nodeTransferTools } from '../../../src/platform/transfer/tools.ts';
-import type { ExportFiles, LogFolder, TransferPorts } from '../../../src/app/service/ports.ts';
-import type { AppendLog, ExportOutput } from '../../../src/core/transfer/ports.ts';
+import type { ExportFileSystem, LogFolder, TransferPorts } from '../../../src/app/service/ports.ts';
+import type { AppendOnlyLog, ExportOutput } from '../../../src/core/transfer/ports.ts';
 
-export interface MemoryLogs extends LogFolder {
+export interface MemoryLogFolder extends LogFolder {
   readonly files: Map<string, string[]>;
-  /** Writes so far. */
+  /** The number of writes so far. */
   appends: number;
-  /** From this write on, every one fails as on a full disk. */
+  /** The index of the first write that fails as on a full disk. All later writes fail too. */
   failFrom: number;
 }
 
-const full = (): UsageError => new UsageError('FileFailed', 'memory: the disk is full (ENOSPC)');
+const diskFullError = (): UsageError => new UsageError('FileFailed', 'memory: the disk is full (ENOSPC)');
 
-export function memoryLogs(files = new Map<string, string[]>()): MemoryLogs {
-  const folder: MemoryLogs = {
+export function createMemoryLogFolder(files = new Map<string, string[]>()): MemoryLogFolder {
+  const folder: MemoryLogFolder = {
     files,
     appends: 0,
     failFrom: Number.POSITIVE_INFINITY,
-    log: (name) => logIn(folder, name),
+    log: (name) => openMemoryLog(folder, name),
     names: async () => [...files.keys()].sort(),
     remove: async (name) => void files.delete(name),
   };
   return folder;
 }
 
-function logIn(folder: MemoryLogs, name: string): AppendLog {
+function openMemoryLog(folder: MemoryLogFolder, name: string): AppendOnlyLog {
   const { files } = folder;
   const write = async (lines: readonly string[]): Promise<void> => {
-    if (folder.appends++ >= folder.failFrom) throw full();
+    if (folder.appends++ >= folder.failFrom) throw diskFullError();
     files.set(name, [...lines]);
   };
   return {
@@ -44,11 +44,11 @@ function logIn(folder: MemoryLogs, name: string): AppendLog {
   };
 }
 
-export interface MemoryFiles extends ExportFiles {
+export interface MemoryExportFiles extends ExportFileSystem {
   readonly contents: Map<string, Uint8Array>;
 }
 
-export function memoryFiles(): MemoryFiles {
+export function createMemoryExportFiles(): MemoryExportFiles {
   const contents = new Map<string, Uint8Array>();
   const read = (file: string): Uint8Array => {
     const bytes = contents.get(file);
@@ -65,7 +65,7 @@ export function memoryFiles(): MemoryFiles {
         yield read(file).slice(from);
       },
     }),
-    output: ({ file, overwrite }) => outputTo(contents, file, overwrite),
+    output: ({ file, overwrite }) => createMemoryOutput(contents, file, overwrite),
     list: async () => [...contents].map(([file, { length }]) => ({ file, bytes: length, atMs: 0 })),
     bytes: async (file) => read(file).length,
     exists: async (file) => contents.has(file),
@@ -73,41 +73,41 @@ export function memoryFiles(): MemoryFiles {
   };
 }
 
-function outputTo(contents: Map<string, Uint8Array>, file: string, overwrite: boolean): ExportOutput {
-  let parts: Uint8Array[] = [];
+function createMemoryOutput(contents: Map<string, Uint8Array>, file: string, overwrite: boolean): ExportOutput {
+  let chunks: Uint8Array[] = [];
   return {
     name: file,
-    async *kept() {
-      const left = contents.get(`${file}.part`);
-      if (left !== undefined) yield left;
+    async *readPartial() {
+      const partial = contents.get(`${file}.part`);
+      if (partial !== undefined) yield partial;
     },
     async begin(bytes) {
       if (!overwrite && contents.has(file)) throw new UsageError('FileExists', `${file} is there already`);
-      parts = bytes === 0 ? [] : [(contents.get(`${file}.part`) as Uint8Array).slice(0, bytes)];
+      chunks = bytes === 0 ? [] : [(contents.get(`${file}.part`) as Uint8Array).slice(0, bytes)];
     },
-    write: async (lines) => void parts.push(lines.slice()),
-    checkpoint: async () => void contents.set(`${file}.part`, new Uint8Array(Buffer.concat(parts))),
+    write: async (lines) => void chunks.push(lines.slice()),
+    checkpoint: async () => void contents.set(`${file}.part`, new Uint8Array(Buffer.concat(chunks))),
     async finish() {
-      contents.set(file, new Uint8Array(Buffer.concat(parts)));
+      contents.set(file, new Uint8Array(Buffer.concat(chunks)));
       contents.delete(`${file}.part`);
     },
     close: async () => undefined,
   };
 }
 
-export interface MemoryTransfer extends TransferPorts {
-  readonly files: MemoryFiles;
-  readonly jobs: MemoryLogs;
-  readonly history: MemoryLogs;
-  readonly sessions: MemoryLogs;
+export interface MemoryTransferPorts extends TransferPorts {
+  readonly files: MemoryExportFiles;
+  readonly jobs: MemoryLogFolder;
+  readonly history: MemoryLogFolder;
+  readonly sessions: MemoryLogFolder;
 }
 
-export function memoryTransfer(): MemoryTransfer {
+export function createMemoryTransferPorts(): MemoryTransferPorts {
   return {
     tools: nodeTransferTools,
-    files: memoryFiles(),
-    jobs: memoryLogs(),
-    history: memoryLogs(),
-    sessions: memoryLogs(),
+    files: createMemoryExportFiles(),
+    jobs: createMemoryLogFolder(),
+    history: createMemoryLogFolder(),
+    sessions: createMemoryLogFolder(),
   };
 }

@@ -1,27 +1,27 @@
-/** Secrets that a connection needs and that are not stored: asked for before any session is opened. */
+/** Tests that a connection prompts for its missing secrets before it opens a session. */
 
 import { describe, expect, test } from 'vitest';
 import type { Transport } from '../../../src/core/client/transport.ts';
-import { settle } from './fake-clock.ts';
-import { createHarness, draftOf, type Harness } from './harness.ts';
+import { flushAsyncWork } from './fake-clock.ts';
+import { createServiceHarness, createProfileDraft, type ServiceHarness } from './harness.ts';
 
 const ANN = { id: null, scheme: 'digest', user: 'ann', secret: 'a' };
 const BOB = { id: null, scheme: 'digest', user: 'bob', secret: 'b' };
 
-/** A profile with two users, after a restart of a host that forgets their passwords. */
-async function afterRestart(): Promise<{ h: Harness; profileId: string }> {
-  const h = createHarness();
-  const { id } = await h.call('profiles.save', draftOf({ name: 'orders', auth: [ANN, BOB] }));
+/** Sets up a profile with two users whose passwords the host has lost in a restart. */
+async function afterRestart(): Promise<{ h: ServiceHarness; profileId: string }> {
+  const h = createServiceHarness();
+  const { id } = await h.call('profiles.save', createProfileDraft({ name: 'orders', auth: [ANN, BOB] }));
   h.secrets.map.clear();
   return { h, profileId: id };
 }
 
-const sent = (h: Harness): string[] => (h.client.options.auth ?? []).map(({ auth }) => new TextDecoder().decode(auth));
-const idsOf = async (h: Harness, profileId: string): Promise<string[]> =>
+const sentCredentials = (h: ServiceHarness): string[] => (h.client.options.auth ?? []).map(({ auth }) => new TextDecoder().decode(auth));
+const listMissingIds = async (h: ServiceHarness, profileId: string): Promise<string[]> =>
   (await h.call('connections.needs', { profileId })).map(({ id }) => id);
 
 describe('secrets that are not stored', () => {
-  test('no session is opened before they are known; the refusal names the profile and each user', async () => {
+  test('prevent opening a session, with an error that names the profile and each user', async () => {
     const { h, profileId } = await afterRestart();
     const failure = await h.fail('connections.open', { profileId });
     expect(failure).toMatchObject({
@@ -36,9 +36,9 @@ describe('secrets that are not stored', () => {
     ]);
   });
 
-  test('what is given is used, also by the next session of the connection, and is never stored', async () => {
+  test('are reused by later sessions of the connection once entered, but are never stored', async () => {
     const { h, profileId } = await afterRestart();
-    const [ann, bob] = (await idsOf(h, profileId)) as [string, string];
+    const [ann, bob] = (await listMissingIds(h, profileId)) as [string, string];
     await h.call('connections.give', {
       profileId,
       secrets: [
@@ -48,24 +48,24 @@ describe('secrets that are not stored', () => {
       keep: false,
     });
     const { connectionId } = await h.call('connections.open', { profileId });
-    await settle();
-    expect(sent(h)).toEqual(['ann:new']);
+    await flushAsyncWork();
+    expect(sentCredentials(h)).toEqual(['ann:new']);
     expect((await h.call('feed.history', { connectionId, afterSeq: 0 }))[0]).toMatchObject({
       type: 'secretMissing',
       detail: 'no secret for digest:bob: opened without it',
     });
     h.client.expire();
     await h.call('connections.reopen', { connectionId });
-    expect(sent(h)).toEqual(['ann:new']);
+    expect(sentCredentials(h)).toEqual(['ann:new']);
     expect(h.secrets.map.size).toBe(0);
-    // It was for this connection.
+    // The entered secret was valid only for that connection.
     await h.call('connections.close', { connectionId });
     expect(await h.fail('connections.open', { profileId })).toMatchObject({ code: 'SecretsMissing' });
   });
 
-  test('what is to be kept lasts until the app ends, but for what was left out', async () => {
+  test('are remembered until the app exits if the user chooses so, except for skipped ones', async () => {
     const { h, profileId } = await afterRestart();
-    const [ann, bob] = (await idsOf(h, profileId)) as [string, string];
+    const [ann, bob] = (await listMissingIds(h, profileId)) as [string, string];
     await h.call('connections.give', {
       profileId,
       secrets: [
@@ -82,66 +82,66 @@ describe('secrets that are not stored', () => {
     ]);
   });
 
-  test('a password that a person chose to have forgotten is asked for too, and a scheme without a secret needs none', async () => {
-    const h = createHarness();
+  test('include a password that the user chose not to save, but not a scheme without a secret', async () => {
+    const h = createServiceHarness();
     const auth = [
       { ...ANN, secret: null },
       { id: null, scheme: 'ip', user: '' },
     ];
-    const { id } = await h.call('profiles.save', draftOf({ auth }));
+    const { id } = await h.call('profiles.save', createProfileDraft({ auth }));
     expect(await h.call('connections.needs', { profileId: id })).toMatchObject([{ scheme: 'digest', user: 'ann' }]);
   });
 
-  test('one that was given and is wrong is asked for again', async () => {
-    const h = createHarness();
-    // The key does not open with it.
+  test('are requested again if the entered value is wrong', async () => {
+    const h = createServiceHarness();
+    // Simulate a password that does not unlock the key file.
     const transport: Transport = {
       connect(_server, events) {
         events.onClose('the password is wrong', { layer: 'tls', code: 'TlsFilePassword' });
         return { write: () => undefined, close: () => undefined };
       },
     };
-    Object.assign(h.ports, { openWay: () => ({ transport, close: () => undefined }) });
+    Object.assign(h.ports, { openRoute: () => ({ transport, close: () => undefined }) });
     const tls = { trustFile: null, certificateFile: null, keyFile: '/key.pem', accepted: [] };
     const access = { tls, sasl: { mechanism: 'DIGEST-MD5' as const, user: 'sue' }, ssh: null, addresses: [] };
     const { id: profileId } = await h.call(
       'profiles.save',
-      draftOf({ access, accessSecrets: { keyFile: 'k', sasl: 's' } }),
+      createProfileDraft({ access, accessSecrets: { keyFile: 'k', sasl: 's' } }),
     );
     h.secrets.map.clear();
-    const open = async (): Promise<string[]> =>
+    const listUnanswered = async (): Promise<string[]> =>
       (await h.call('connections.needs', { profileId })).filter(({ answered }) => !answered).map(({ kind }) => kind);
     await h.call('connections.give', {
       profileId,
-      secrets: (await idsOf(h, profileId)).map((id) => ({ id, secret: 'mistyped' })),
+      secrets: (await listMissingIds(h, profileId)).map((id) => ({ id, secret: 'mistyped' })),
       keep: true,
     });
-    expect(await open()).toEqual([]);
+    expect(await listUnanswered()).toEqual([]);
     await h.call('connections.open', { profileId });
     h.client.options.transport.connect(
       { host: 'zk1', port: 2181 },
       { onOpen: () => undefined, onData: () => undefined, onClose: () => undefined },
     );
-    expect(await open()).toEqual(['keyFile']);
-    // The settings are to blame only until somebody is let in.
-    const needsPerson = async (): Promise<boolean | undefined> =>
+    expect(await listUnanswered()).toEqual(['keyFile']);
+    // The settings count as the cause of a failure only until a connection succeeds.
+    const needsUser = async (): Promise<boolean | undefined> =>
       (await h.call('connections.list', {}))[0]?.needsPerson;
     h.client.change('connecting', 'refused');
-    expect(await needsPerson()).toBe(true);
+    expect(await needsUser()).toBe(true);
     h.client.change('connected', null);
     h.client.change('connecting', 'the server is down');
-    expect(await needsPerson()).toBe(false);
+    expect(await needsUser()).toBe(false);
     h.client.change('authFailed', 'refused');
-    expect(await open()).toEqual(['keyFile', 'sasl']);
+    expect(await listUnanswered()).toEqual(['keyFile', 'sasl']);
   });
 
-  test('so are the passwords of a key, of a SASL user and for SSH, as far as they are in use', async () => {
-    const h = createHarness();
+  test('include the key file, SASL and SSH passwords, but only those in use', async () => {
+    const h = createServiceHarness();
     const tls = { trustFile: '/ca.pem', certificateFile: null, keyFile: '/key.pem', accepted: [] };
     const access = { tls, sasl: { mechanism: 'DIGEST-MD5' as const, user: 'sue' }, ssh: null, addresses: [] };
     const { id } = await h.call(
       'profiles.save',
-      draftOf({ access, accessSecrets: { keyFile: 'k', sasl: 's', ssh: 'left over' } }),
+      createProfileDraft({ access, accessSecrets: { keyFile: 'k', sasl: 's', ssh: 'left over' } }),
     );
     expect(await h.call('connections.needs', { profileId: id })).toEqual([]);
     h.secrets.map.clear();
@@ -157,12 +157,12 @@ describe('secrets that are not stored', () => {
     expect(connectionId).not.toBe('');
   });
 
-  test('a job that is gone on with after a restart asks as well, before anything is written', async () => {
+  test('prevent resuming a job after a restart, and the job stays resumable', async () => {
     const { h, profileId } = await afterRestart();
-    const ids = await idsOf(h, profileId);
+    const ids = await listMissingIds(h, profileId);
     await h.call('connections.give', { profileId, secrets: ids.map((id) => ({ id, secret: 'x' })), keep: false });
     const { connectionId } = await h.call('connections.open', { profileId });
-    await settle();
+    await flushAsyncWork();
     h.client.change('connecting', 'the cable is out');
     const work = {
       kind: 'export',
@@ -176,7 +176,7 @@ describe('secrets that are not stored', () => {
     } as const;
     const { jobId } = await h.call('jobs.read', { work, dryRun: false });
     await h.call('jobs.control', { jobId, action: 'cancel' });
-    await settle();
+    await flushAsyncWork();
     await h.clock.advance(1_000);
     await h.call('connections.close', { connectionId });
     expect(await h.call('jobs.list', {})).toMatchObject([{ jobId, resumable: true }]);
@@ -187,11 +187,11 @@ describe('secrets that are not stored', () => {
     expect(await h.call('jobs.list', {})).toMatchObject([{ jobId, resumable: true }]);
   });
 
-  test('the test of a connection does not pass with a password that nobody knows', async () => {
+  test('cause a warning in the connection test', async () => {
     const { h, profileId } = await afterRestart();
     const [profile] = await h.call('profiles.list', {});
     const auth = (profile?.auth ?? []).map(({ id, scheme, user }) => ({ id, scheme, user }));
-    const steps = await h.call('profiles.test', { testId: 't', draft: draftOf({ id: profileId, auth }) });
+    const steps = await h.call('profiles.test', { testId: 't', draft: createProfileDraft({ id: profileId, auth }) });
     expect(steps.find(({ step }) => step === 'auth')).toMatchObject({
       outcome: 'warning',
       failure: { code: 'SecretsMissing' },

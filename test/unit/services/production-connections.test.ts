@@ -1,13 +1,13 @@
-/** A production mark survives an import, and applies to the same servers under any other name. */
+/** Tests that a production mark survives an import, and applies to the same servers under any other name. */
 
 import { describe, expect, test } from 'vitest';
-import { direct, type Access } from '../../../src/app/contract/access.ts';
-import { PROFILE_DEFAULTS, type Profile } from '../../../src/app/contract/connections.ts';
-import { planImport } from '../../../src/app/service/profiles/files/import-plan.ts';
+import { createDirectAccess, type AccessSettings } from '../../../src/app/contract/access.ts';
+import { PROFILE_DEFAULTS, type ConnectionProfile } from '../../../src/app/contract/connections.ts';
+import { planConnectionImport } from '../../../src/app/service/profiles/files/import-plan.ts';
 import { findProductionProfile } from '../../../src/app/service/profiles/production-match.ts';
-import { createHarness, draftOf } from './harness.ts';
+import { createServiceHarness, createProfileDraft } from './harness.ts';
 
-function profileOf(fields: Partial<Profile>): Profile {
+function createProfile(fields: Partial<ConnectionProfile>): ConnectionProfile {
   return {
     ...PROFILE_DEFAULTS,
     id: 'a',
@@ -20,11 +20,11 @@ function profileOf(fields: Partial<Profile>): Profile {
   };
 }
 
-describe('importing a hand-written connection', () => {
-  function importEntry(fields: object, saved: Profile[] = []) {
+describe('importing a manually written connection', () => {
+  function importEntry(fields: object, saved: ConnectionProfile[] = []) {
     const connections = [{ name: 'orders', connectString: 'zk1:2181', ...fields }];
     const file = Buffer.from(JSON.stringify({ format: 'zooscope-connections', version: 1, connections }));
-    return planImport(file, saved, undefined).entries[0];
+    return planConnectionImport(file, saved, undefined).entries[0];
   }
 
   test.each([
@@ -48,19 +48,19 @@ describe('importing a hand-written connection', () => {
   });
 
   test('a skipped production entry reports that the saved connection lacks the mark', () => {
-    const entry = importEntry({ environment: 'production' }, [profileOf({ connectString: 'zk1:2181' })]);
+    const entry = importEntry({ environment: 'production' }, [createProfile({ connectString: 'zk1:2181' })]);
     expect(entry?.notes).toEqual(['already saved as a', expect.stringContaining('not marked as production')]);
   });
 });
 
 describe('matching servers with a saved production connection', () => {
-  const through = (destination: string): Access => ({ ...direct(), ssh: { destination, port: null } });
-  const inNamespace = (namespace: string): Access => ({
-    ...direct(),
+  const viaSsh = (destination: string): AccessSettings => ({ ...createDirectAccess(), ssh: { destination, port: null } });
+  const inNamespace = (namespace: string): AccessSettings => ({
+    ...createDirectAccess(),
     kubernetes: { context: null, namespace, kubeconfig: null },
   });
-  function matches(saved: string, connectString: string, savedAccess = direct(), access = direct()): boolean {
-    const production = profileOf({ environment: 'production', connectString: saved, access: savedAccess });
+  function matches(saved: string, connectString: string, savedAccess = createDirectAccess(), access = createDirectAccess()): boolean {
+    const production = createProfile({ environment: 'production', connectString: saved, access: savedAccess });
     return findProductionProfile([production], { connectString, access }) !== undefined;
   }
 
@@ -73,28 +73,28 @@ describe('matching servers with a saved production connection', () => {
     ['[fd00::1]:2181', '[fd00:0:0:0:0:0:0:1]:2181', true],
     ['zk1:2181', 'zk1:2182', false],
     ['zk1:2181', 'zk3:2181', false],
-  ])('%s and %s: %s', (saved, typed, expected) => {
+  ])('whether %s and %s match is %s', (saved, typed, expected) => {
     expect(matches(saved, typed)).toBe(expected);
   });
 
   test('the route decides whether equal names are the same server', () => {
-    expect(matches('localhost', 'localhost', through('prod'))).toBe(false);
-    expect(matches('localhost', 'localhost', through('ann@prod'), through('bob@prod'))).toBe(true);
-    expect(matches('10.0.0.1', '10.0.0.1', through('prod'), through('staging'))).toBe(false);
-    expect(matches('zk1', 'zk1', through('prod'))).toBe(true);
+    expect(matches('localhost', 'localhost', viaSsh('prod'))).toBe(false);
+    expect(matches('localhost', 'localhost', viaSsh('ann@prod'), viaSsh('bob@prod'))).toBe(true);
+    expect(matches('10.0.0.1', '10.0.0.1', viaSsh('prod'), viaSsh('staging'))).toBe(false);
+    expect(matches('zk1', 'zk1', viaSsh('prod'))).toBe(true);
     expect(matches('zk-0', 'zk-0', inNamespace('prod'), inNamespace('test'))).toBe(false);
-    expect(matches('zk1', '10.0.0.1', { ...direct(), addresses: [{ name: 'zk1', address: '10.0.0.1' }] })).toBe(true);
+    expect(matches('zk1', '10.0.0.1', { ...createDirectAccess(), addresses: [{ name: 'zk1', address: '10.0.0.1' }] })).toBe(true);
   });
 });
 
-test('an open connection counts as production exactly while another one marks its servers so', async () => {
-  const h = createHarness();
+test('an open connection counts as production exactly while a saved production connection has the same servers', async () => {
+  const h = createServiceHarness();
   const connectionId = await h.open({ name: 'scratch', connectString: 'zk2:2181/app' });
   const currentState = async () => {
     await h.clock.advance(300);
-    return h.told('connections.changed').at(-1);
+    return h.emitted('connections.changed').at(-1);
   };
-  const { id } = await h.call('profiles.save', draftOf({ name: 'orders', environment: 'production', readOnly: true }));
+  const { id } = await h.call('profiles.save', createProfileDraft({ name: 'orders', environment: 'production', readOnly: true }));
   expect(await currentState()).toMatchObject({ environment: 'production', productionAlias: 'orders', outdated: false });
   expect(await h.call('connections.reopen', { connectionId })).toMatchObject({ productionAlias: 'orders' });
   expect((await h.call('profiles.list', {}))[0]?.environment).toBe('development');

@@ -1,37 +1,37 @@
-/** Saved connections by their names, and by what they reach. */
+/** Tests finding saved connections by name and by target. */
 
 import { describe, expect, test } from 'vitest';
-import { direct, type Access } from '../../../src/app/contract/access.ts';
-import { PROFILE_DEFAULTS, type Profile } from '../../../src/app/contract/connections.ts';
-import { profileByName, profileReaching } from '../../../src/app/service/profiles/by-name.ts';
+import { createDirectAccess, type AccessSettings } from '../../../src/app/contract/access.ts';
+import { PROFILE_DEFAULTS, type ConnectionProfile } from '../../../src/app/contract/connections.ts';
+import { getProfileByName, findProfileByTarget } from '../../../src/app/service/profiles/by-name.ts';
 
-const profile = (name: string, more: Partial<Profile> = {}): Profile => ({
+const createProfile = (name: string, overrides: Partial<ConnectionProfile> = {}): ConnectionProfile => ({
   ...PROFILE_DEFAULTS,
   auth: [],
   keptSecrets: [],
   labId: null,
   lastOpenedMs: null,
-  id: `${more.group ?? ''}/${name}`,
+  id: `${overrides.group ?? ''}/${name}`,
   name,
-  ...more,
+  ...overrides,
 });
 const saved = [
-  profile('Orders'),
-  profile('orders', { group: 'test' }),
-  profile('payments', { group: 'shop' }),
-  profile('payments', { group: 'bank' }),
-  profile('x'),
+  createProfile('Orders'),
+  createProfile('orders', { group: 'test' }),
+  createProfile('payments', { group: 'shop' }),
+  createProfile('payments', { group: 'bank' }),
+  createProfile('x'),
 ];
 
-describe('by name', () => {
+describe('finding a profile by name', () => {
   test.each([
     ['Orders', '/Orders'],
     ['orders', 'test/orders'],
     ['TEST/ORDERS', 'test/orders'],
     [' shop/payments ', 'shop/payments'],
     ['X', '/x'],
-  ])('%j', (name, id) => {
-    expect(profileByName(saved, name).id).toBe(id);
+  ])('finds %j', (name, id) => {
+    expect(getProfileByName(saved, name).id).toBe(id);
   });
 
   test.each([
@@ -40,28 +40,28 @@ describe('by name', () => {
     ['paymnets', /did you mean 'shop\/payments' \(127\.0\.0\.1:2181\) or 'bank\/payments'/],
     ['order', /did you mean 'Orders'/],
     ['something else', /there are 'Orders'/],
-  ])('%j is refused, with what there is', (name, message) => {
-    expect(() => profileByName(saved, name)).toThrow(message);
+  ])('rejects %j and lists the candidates', (name, message) => {
+    expect(() => getProfileByName(saved, name)).toThrow(message);
   });
 
-  test('nothing is saved', () => {
-    expect(() => profileByName([], 'orders')).toThrow("no saved connection is called 'orders': none is saved here");
+  test('says so if no connection is saved', () => {
+    expect(() => getProfileByName([], 'orders')).toThrow("no saved connection is called 'orders': none is saved here");
   });
 });
 
-test('by what it reaches: what was added in the app makes it no other one', () => {
+test('finding a profile by target ignores accepted certificates and address overrides', () => {
   const tls = { trustFile: '/ca', certificateFile: null, keyFile: null, accepted: [] };
-  const there: Access = {
-    ...direct(),
+  const customizedAccess: AccessSettings = {
+    ...createDirectAccess(),
     tls: { ...tls, accepted: [{ server: 'a:1', fingerprint: 'f' }] },
     addresses: [{ name: 'a', address: 'b' }],
   };
-  const all = [
-    profile('plain', { connectString: 'a:1' }),
-    profile('secure', { connectString: 'a:1', access: there }),
-    profile('other', { connectString: 'b:1', access: there }),
+  const profiles = [
+    createProfile('plain', { connectString: 'a:1' }),
+    createProfile('secure', { connectString: 'a:1', access: customizedAccess }),
+    createProfile('other', { connectString: 'b:1', access: customizedAccess }),
   ];
-  expect(profileReaching(all, 'a:1', { ...direct(), tls })?.name).toBe('secure');
-  expect(profileReaching(all, 'b:1', direct())?.name).toBe('other');
-  expect(profileReaching(all, 'a:1', { ...direct(), tls, ssh: { destination: 'h', port: null } })).toBeUndefined();
+  expect(findProfileByTarget(profiles, 'a:1', { ...createDirectAccess(), tls })?.name).toBe('secure');
+  expect(findProfileByTarget(profiles, 'b:1', createDirectAccess())?.name).toBe('other');
+  expect(findProfileByTarget(profiles, 'a:1', { ...createDirectAccess(), tls, ssh: { destination: 'h', port: null } })).toBeUndefined();
 });

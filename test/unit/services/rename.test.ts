@@ -1,24 +1,24 @@
-/** A node gets another name: all of it in one transaction, or nothing. */
+/** Tests renaming a znode. The whole subtree is renamed in one transaction, or nothing changes. */
 
 import { expect, test } from 'vitest';
 import { Perms, type Acl } from '../../../src/core/model/acl.ts';
-import { createHarness, type Harness } from './harness.ts';
+import { createServiceHarness, type ServiceHarness } from './harness.ts';
 
-const readers: Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }];
-const nobody: Acl[] = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:x' } }];
+const readOnlyAcl: Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }];
+const inaccessibleAcl: Acl[] = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:x' } }];
 
-async function withTree(): Promise<{ h: Harness; connectionId: string; rename: (to: string) => Promise<unknown> }> {
-  const h = createHarness();
+async function setUpTree(): Promise<{ h: ServiceHarness; connectionId: string; rename: (to: string) => Promise<unknown> }> {
+  const h = createServiceHarness();
   const connectionId = await h.open();
   for (const path of ['/t/a/1', '/t/a/2/x', '/t/b']) h.ensemble.put(path, path);
-  h.ensemble.put('/t/a/closed', 'c', readers);
+  h.ensemble.put('/t/a/closed', 'c', readOnlyAcl);
   return { h, connectionId, rename: (to) => h.call('node.rename', { connectionId, path: '/t/a', to }) };
 }
-const below = (h: Harness): string[] => [...h.ensemble.nodes.keys()].filter((path) => path.startsWith('/t/')).sort();
-const text = (h: Harness, path: string): string => new TextDecoder().decode(h.ensemble.node(path).data ?? undefined);
+const listPaths = (h: ServiceHarness): string[] => [...h.ensemble.nodes.keys()].filter((path) => path.startsWith('/t/')).sort();
+const readText = (h: ServiceHarness, path: string): string => new TextDecoder().decode(h.ensemble.node(path).data ?? undefined);
 
-test('with values, ACLs and all below, and can be undone by its old name', async () => {
-  const { h, connectionId, rename } = await withTree();
+test('a rename moves values, ACLs and descendants, and History lists it under the old path', async () => {
+  const { h, connectionId, rename } = await setUpTree();
   expect(await h.call('node.renamePreview', { connectionId, path: '/t/a' })).toEqual({
     nodes: 5,
     ephemerals: 0,
@@ -27,8 +27,8 @@ test('with values, ACLs and all below, and can be undone by its old name', async
     atOnce: true,
   });
   expect(await rename('/t/new')).toEqual({ nodes: 5 });
-  expect(below(h)).toEqual(['/t/b', '/t/new', '/t/new/1', '/t/new/2', '/t/new/2/x', '/t/new/closed']);
-  expect([text(h, '/t/new/2/x'), h.ensemble.node('/t/new/closed').acl]).toEqual(['/t/a/2/x', readers]);
+  expect(listPaths(h)).toEqual(['/t/b', '/t/new', '/t/new/1', '/t/new/2', '/t/new/2/x', '/t/new/closed']);
+  expect([readText(h, '/t/new/2/x'), h.ensemble.node('/t/new/closed').acl]).toEqual(['/t/a/2/x', readOnlyAcl]);
   expect(h.client.count('multi')).toBe(1);
   const { operations } = await h.call('history.list', {
     profileId: null,
@@ -40,8 +40,8 @@ test('with values, ACLs and all below, and can be undone by its old name', async
   expect(operations).toMatchObject([{ path: '/t/a', renamedTo: '/t/new', nodes: 10 }]);
 });
 
-test('ephemeral nodes go, since they belong to their sessions; one itself keeps its name', async () => {
-  const { h, connectionId, rename } = await withTree();
+test('a rename deletes ephemeral descendants, and an ephemeral znode itself cannot be renamed', async () => {
+  const { h, connectionId, rename } = await setUpTree();
   await h.call('node.create', {
     connectionId,
     path: '/t/a/e',
@@ -59,35 +59,35 @@ test('ephemeral nodes go, since they belong to their sessions; one itself keeps 
   expect(await h.call('node.renamePreview', { connectionId, path: '/t/a/e' })).toMatchObject({ itself: true });
   expect((await h.fail('node.rename', { connectionId, path: '/t/a/e', to: '/t/a/f' })).code).toBe('NotCopied');
   await rename('/t/new');
-  expect(below(h)).not.toContain('/t/new/e');
-  expect(below(h)).not.toContain('/t/a/e');
+  expect(listPaths(h)).not.toContain('/t/new/e');
+  expect(listPaths(h)).not.toContain('/t/a/e');
 });
 
-test('nothing is done, and History has nothing, where the name is taken or something came meanwhile', async () => {
-  const { h, connectionId } = await withTree();
-  const before = below(h);
+test('a rename changes and records nothing if the name is taken or a child is added meanwhile', async () => {
+  const { h, connectionId } = await setUpTree();
+  const before = listPaths(h);
   const { code } = await h.fail('node.rename', { connectionId, path: '/t/a', to: '/t/b' });
   expect(code).toBe('NodeExists');
   h.ensemble.before = (operation) => {
     if (operation === 'multi') h.ensemble.put('/t/a/1/late');
   };
   expect((await h.fail('node.rename', { connectionId, path: '/t/a', to: '/t/new' })).code).toBe('NotEmpty');
-  expect(below(h)).toEqual([...before, '/t/a/1/late'].sort());
+  expect(listPaths(h)).toEqual([...before, '/t/a/1/late'].sort());
   expect(
     (await h.call('history.list', { profileId: null, path: null, below: true, from: 0, count: 10 })).operations,
   ).toEqual([]);
 });
 
-test('what cannot be copied whole, is too large, or is no other name, is refused', async () => {
-  const { h, connectionId } = await withTree();
-  const refused = async (path: string, to: string): Promise<string> =>
+test('a rename is rejected for an invalid target, an unreadable descendant or a subtree that is too large', async () => {
+  const { h, connectionId } = await setUpTree();
+  const getErrorCode = async (path: string, to: string): Promise<string> =>
     (await h.fail('node.rename', { connectionId, path, to })).code;
-  expect(await refused('/t/a', '/t/b/a')).toBe('BadPath');
-  expect(await refused('/t/a', '/t/a')).toBe('BadPath');
-  expect(await refused('/zookeeper', '/x')).toBe('BadPath');
-  h.ensemble.put('/t/a/secret', 's', nobody);
-  expect(await refused('/t/a', '/t/new')).toBe('NotCopied');
+  expect(await getErrorCode('/t/a', '/t/b/a')).toBe('BadPath');
+  expect(await getErrorCode('/t/a', '/t/a')).toBe('BadPath');
+  expect(await getErrorCode('/zookeeper', '/x')).toBe('BadPath');
+  h.ensemble.put('/t/a/secret', 's', inaccessibleAcl);
+  expect(await getErrorCode('/t/a', '/t/new')).toBe('NotCopied');
   for (let i = 0; i < 600; i++) h.ensemble.put(`/t/wide/n${i}`);
   expect(await h.call('node.renamePreview', { connectionId, path: '/t/wide' })).toMatchObject({ atOnce: false });
-  expect(await refused('/t/wide', '/t/new')).toBe('TooLargeAtOnce');
+  expect(await getErrorCode('/t/wide', '/t/new')).toBe('TooLargeAtOnce');
 });

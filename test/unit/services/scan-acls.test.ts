@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { groupByAcl } from '../../../src/app/service/acl/scan-acls.ts';
-import type { SourceEntry } from '../../../src/core/transfer/source.ts';
+import { groupZnodesByAcl } from '../../../src/app/service/acl/scan-acls.ts';
+import type { NodeStreamEntry } from '../../../src/core/transfer/source.ts';
 
-/** Yields one batch of znodes, each readable by the user that `userOf` returns. */
-async function* listZnodes(count: number, userOf: (index: number) => string): AsyncGenerator<SourceEntry[]> {
+/** Yields one batch of `count` znodes, each readable by the user that `userOf` returns. */
+async function* listZnodes(count: number, userOf: (index: number) => string): AsyncGenerator<NodeStreamEntry[]> {
   yield Array.from({ length: count }, (_, index) => ({
     path: index === 0 ? '' : `n${index}`,
     kind: 'persistent',
@@ -18,7 +18,7 @@ async function* listZnodes(count: number, userOf: (index: number) => string): As
 
 test('a scan counts every znode of a group but lists only the first paths', async () => {
   const progress: number[] = [];
-  const scan = await groupByAcl(
+  const scan = await groupZnodesByAcl(
     '/a',
     listZnodes(300, () => 'ann'),
     (scanned) => progress.push(scanned),
@@ -31,7 +31,7 @@ test('a scan counts every znode of a group but lists only the first paths', asyn
 
 test('a scan counts an excluded znode separately, even if its group would not list it', async () => {
   const excludePaths = ['/a/n25', '/a/n299', '/a/typo'];
-  const scan = await groupByAcl(
+  const scan = await groupZnodesByAcl(
     '/a',
     listZnodes(300, () => 'ann'),
     () => undefined,
@@ -46,5 +46,5 @@ test.each([
   [{ nodes: 2, groups: 3 }, 'nodes'],
   [{ nodes: 3, groups: 2 }, 'groups'],
 ])('a scan of three different ACLs with the limits %j exceeds %s', async (limits, exceeded) => {
-  expect(await groupByAcl('/a', listZnodes(3, String), () => undefined, { limits })).toMatchObject({ exceeded });
+  expect(await groupZnodesByAcl('/a', listZnodes(3, String), () => undefined, { limits })).toMatchObject({ exceeded });
 });

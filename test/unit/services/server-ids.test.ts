@@ -1,21 +1,24 @@
-/** Three servers on one host, whose `server.` lines have no client port, are matched with members through `conf`. */
+/**
+ * Tests that three servers on one host, whose `server.` lines have no client port, are matched with members through
+ * `conf`.
+ */
 
 import { expect, test } from 'vitest';
-import { createHarness, type Harness } from './harness.ts';
+import { createServiceHarness, type ServiceHarness } from './harness.ts';
 
 const SERVERS = ['127.0.0.1:2181', '127.0.0.1:2182', '127.0.0.1:2183'] as const;
 const CONFIG = [1, 2, 3].map((id) => `server.${id}=127.0.0.1:288${id}:388${id}:participant`).join('\n');
 
-/** @param ids the id of each server, or null if it refuses `conf` */
-async function openEnsemble(ids: readonly (number | null)[]): Promise<{ h: Harness; connectionId: string }> {
-  const h = createHarness();
+/** @param ids The id of each server, or null for a server that refuses `conf`. */
+async function openEnsemble(ids: readonly (number | null)[]): Promise<{ h: ServiceHarness; connectionId: string }> {
+  const h = createServiceHarness();
   h.ensemble.put('/zookeeper/config', `${CONFIG}\nversion=0`);
   for (const [index, server] of SERVERS.entries()) {
     const mode = index === 0 ? 'leader' : 'follower';
     const id = ids[index] ?? null;
-    h.words.set(`${server} srvr`, `Zookeeper version: 3.8.0-x, built on now\nConnections: 1\nMode: ${mode}\n`);
-    h.words.set(`${server} cons`, ' /127.0.0.1:5000[0](queued=0,recved=1,sent=0)\n\n');
-    h.words.set(
+    h.commandReplies.set(`${server} srvr`, `Zookeeper version: 3.8.0-x, built on now\nConnections: 1\nMode: ${mode}\n`);
+    h.commandReplies.set(`${server} cons`, ' /127.0.0.1:5000[0](queued=0,recved=1,sent=0)\n\n');
+    h.commandReplies.set(
       `${server} conf`,
       id === null ? 'conf is not executed because it is not in the whitelist.\n' : `serverId=${id}\n`,
     );
@@ -39,11 +42,11 @@ test('Health queries each id once, keeps it while the server is down, and querie
   const { h, connectionId } = await openEnsemble([1, 2, 3]);
   const readMembers = async (): Promise<unknown> =>
     (await h.call('cluster.status', { connectionId })).members?.map(({ server }) => server);
-  const countQueries = (): number => h.asked.filter((line) => line.endsWith(' conf')).length;
+  const countQueries = (): number => h.sentCommands.filter((line) => line.endsWith(' conf')).length;
   await readMembers();
-  const srvr = h.words.get(`${SERVERS[2]} srvr`) ?? expect.unreachable();
-  h.words.delete(`${SERVERS[2]} srvr`);
+  const srvr = h.commandReplies.get(`${SERVERS[2]} srvr`) ?? expect.unreachable();
+  h.commandReplies.delete(`${SERVERS[2]} srvr`);
   expect([await readMembers(), countQueries()]).toEqual([SERVERS, 3]);
-  h.words.set(`${SERVERS[2]} srvr`, srvr);
+  h.commandReplies.set(`${SERVERS[2]} srvr`, srvr);
   expect([await readMembers(), countQueries()]).toEqual([SERVERS, 4]);
 });

@@ -1,29 +1,29 @@
-/** What is saved for an open connection, and what its session costs to replace. */
+/** Tests which profile changes require a new session, and what is lost when the session is replaced. */
 
 import { describe, expect, test } from 'vitest';
 import type { ProfileDraft } from '../../../src/app/contract/connections.ts';
-import { settle } from './fake-clock.ts';
-import { createHarness, type Harness } from './harness.ts';
+import { flushAsyncWork } from './fake-clock.ts';
+import { createServiceHarness, type ServiceHarness } from './harness.ts';
 
 const ANN = { id: null, scheme: 'digest', user: 'ann', secret: 'a' };
 
-/** Saves the profile of the only connection with something changed. */
-async function change(h: Harness, part: Partial<ProfileDraft>): Promise<void> {
+/** Saves the profile of the only connection with the given changes. */
+async function updateProfile(h: ServiceHarness, changes: Partial<ProfileDraft>): Promise<void> {
   const [profile] = await h.call('profiles.list', {});
   if (profile === undefined) throw new TypeError('the profile is missing');
   const { labId: _labId, lastOpenedMs: _lastOpenedMs, keptSecrets: _kept, ...draft } = profile;
   const auth = draft.auth.map(({ id, scheme, user }) => ({ id, scheme, user }));
-  await h.call('profiles.save', { ...draft, auth, ...part });
+  await h.call('profiles.save', { ...draft, auth, ...changes });
   await h.clock.advance(300);
 }
-const outdated = async (h: Harness): Promise<boolean | undefined> =>
+const isOutdated = async (h: ServiceHarness): Promise<boolean | undefined> =>
   (await h.call('connections.list', {}))[0]?.outdated;
 
-describe('settings that are saved while a session stands', () => {
-  test('looks count at once and cost nothing', async () => {
-    const h = createHarness();
+describe('saving settings while a session is open', () => {
+  test('applies the name, colour, group, environment and read-only flag without a new session', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open({ auth: [ANN] });
-    await change(h, { name: 'other', colour: 'red', group: 'shop', environment: 'production', readOnly: true });
+    await updateProfile(h, { name: 'other', colour: 'red', group: 'shop', environment: 'production', readOnly: true });
     expect((await h.call('connections.list', {}))[0]).toMatchObject({ name: 'other', readOnly: true, outdated: false });
     expect(await h.call('connections.ending', { connectionId })).toMatchObject({ outdated: false });
   });
@@ -32,37 +32,37 @@ describe('settings that are saved while a session stands', () => {
     ['servers', { connectString: 'zk9:2181' }],
     ['jute.maxbuffer', { juteMaxBuffer: 9_000_000 }],
     ['another user', { auth: [{ id: null, scheme: 'digest', user: 'bob', secret: 'b' }] }],
-  ])('%s need a new session, which has them', async (_what, part) => {
-    const h = createHarness();
+  ])('requires a new session for %s, and that session uses the new settings', async (_what, changes) => {
+    const h = createServiceHarness();
     const connectionId = await h.open({ auth: [ANN] });
-    await change(h, part);
-    expect(await outdated(h)).toBe(true);
+    await updateProfile(h, changes);
+    expect(await isOutdated(h)).toBe(true);
     await h.call('connections.reopen', { connectionId });
-    expect(await outdated(h)).toBe(false);
+    expect(await isOutdated(h)).toBe(false);
     expect(h.clients.length).toBe(2);
     const { options } = h.client;
     expect([options.connectString, options.requestBytesMax, new TextDecoder().decode(options.auth?.[0]?.auth)]).toEqual(
       [
-        part.connectString ?? 'zk1:2181,zk2:2181',
-        part.juteMaxBuffer ?? 1_048_575,
-        part.auth === undefined ? 'ann:a' : 'bob:b',
+        changes.connectString ?? 'zk1:2181,zk2:2181',
+        changes.juteMaxBuffer ?? 1_048_575,
+        changes.auth === undefined ? 'ann:a' : 'bob:b',
       ],
     );
   });
 
-  test('another password of the same user too; the same one typed again does not', async () => {
-    const h = createHarness();
+  test('requires a new session for a changed password, but not for the same password entered again', async () => {
+    const h = createServiceHarness();
     await h.open({ auth: [ANN] });
     const [profile] = await h.call('profiles.list', {});
     const entry = { id: profile?.auth[0]?.id ?? null, scheme: 'digest', user: 'ann' };
-    await change(h, { auth: [{ ...entry, secret: 'a' }] });
-    expect(await outdated(h)).toBe(false);
-    await change(h, { auth: [{ ...entry, secret: 'new' }] });
-    expect(await outdated(h)).toBe(true);
+    await updateProfile(h, { auth: [{ ...entry, secret: 'a' }] });
+    expect(await isOutdated(h)).toBe(false);
+    await updateProfile(h, { auth: [{ ...entry, secret: 'new' }] });
+    expect(await isOutdated(h)).toBe(true);
   });
 
-  test('watches are set again by the new session; one that cannot be stays as ended', async () => {
-    const h = createHarness();
+  test('restores watches in the new session, and lists those that cannot be restored as ended', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     for (const path of ['/a', '/b'])
       await h.call('node.create', {
@@ -79,8 +79,8 @@ describe('settings that are saved while a session stands', () => {
     h.client.expire();
     h.ensemble.remove('/b');
     await h.call('connections.reopen', { connectionId });
-    await settle();
-    await settle();
+    await flushAsyncWork();
+    await flushAsyncWork();
     const watches = await h.call('watches.list', { connectionId });
     expect(watches.map(({ path, ended }) => [path, ended])).toEqual([
       ['/a', null],
@@ -88,8 +88,8 @@ describe('settings that are saved while a session stands', () => {
     ]);
   });
 
-  test('the ephemeral nodes that would go are named, also by a server that cannot list them', async () => {
-    const h = createHarness();
+  test('lists the ephemeral znodes that would be lost, even if the server cannot list them', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     for (const kind of ['ephemeral', 'persistent'] as const) {
       await h.call('node.create', {

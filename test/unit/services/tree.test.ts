@@ -1,28 +1,28 @@
 import { describe, expect, test } from 'vitest';
 import { Perms, type Acl } from '../../../src/core/model/acl.ts';
-import { settle } from './fake-clock.ts';
-import { namesVector } from './fake-zookeeper.ts';
-import { createHarness } from './harness.ts';
+import { flushAsyncWork } from './fake-clock.ts';
+import { encodeNamesVector } from './fake-zookeeper.ts';
+import { createServiceHarness } from './harness.ts';
 
 const onlyBob: Acl[] = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=' } }];
 
 describe('tree.children', () => {
-  test('is one request, with the names as they came', async () => {
-    const h = createHarness();
+  test('takes one request, and returns the names in their wire encoding', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     for (let i = 0; i < 3; i++) h.ensemble.put(`/a/n${i}`);
     const listed = await h.call('tree.children', { connectionId, path: '/a', wideAbove: null, watch: false });
     expect(listed).toMatchObject({
       kind: 'listed',
       count: 3,
-      names: namesVector(['n0', 'n1', 'n2']),
+      names: encodeNamesVector(['n0', 'n1', 'n2']),
       read: { server: 'zk1:2181' },
     });
     expect([...h.client.counts]).toEqual([['getChildren2', 1]]);
   });
 
-  test('asks for the width first where it is not known, and lists nothing of a wide node', async () => {
-    const h = createHarness();
+  test('checks an unknown child count first, and does not list a znode with too many children', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     for (let i = 0; i < 4; i++) h.ensemble.put(`/a/n${i}`);
     const wide = await h.call('tree.children', { connectionId, path: '/a', wideAbove: 3, watch: true });
@@ -38,8 +38,8 @@ describe('tree.children', () => {
     ]);
   });
 
-  test('trusts the width of a fresh row, and asks again for one that is old', async () => {
-    const h = createHarness();
+  test('reuses the child count of a recent stat, and queries it again after it has expired', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a/b');
     await h.call('tree.stats', { connectionId, paths: ['/a'] });
@@ -51,18 +51,18 @@ describe('tree.children', () => {
     expect(h.client.count('exists')).toBe(before + 1);
   });
 
-  test('says that a node is not there, or may not be read', async () => {
-    const h = createHarness();
+  test('fails for a missing or unreadable znode', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/locked', 'x', onlyBob);
-    const at = { connectionId, watch: false };
-    expect(await h.fail('tree.children', { ...at, path: '/gone', wideAbove: 5 })).toMatchObject({
+    const common = { connectionId, watch: false };
+    expect(await h.fail('tree.children', { ...common, path: '/gone', wideAbove: 5 })).toMatchObject({
       code: 'NoNode',
       layer: 'node',
       path: '/gone',
     });
-    expect(await h.fail('tree.children', { ...at, path: '/gone', wideAbove: null })).toMatchObject({ code: 'NoNode' });
-    expect(await h.fail('tree.children', { ...at, path: '/locked', wideAbove: null })).toMatchObject({
+    expect(await h.fail('tree.children', { ...common, path: '/gone', wideAbove: null })).toMatchObject({ code: 'NoNode' });
+    expect(await h.fail('tree.children', { ...common, path: '/locked', wideAbove: null })).toMatchObject({
       kind: 'answer',
       code: 'NoAuth',
       layer: 'permission',
@@ -72,8 +72,8 @@ describe('tree.children', () => {
     });
   });
 
-  test('a watch tells once that the list is stale, however often the node was read', async () => {
-    const h = createHarness();
+  test('emits one stale event per watch, however often the znode was read', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a');
     for (let i = 0; i < 3; i++)
@@ -81,15 +81,15 @@ describe('tree.children', () => {
     await h.call('node.read', { connectionId, path: '/a', watch: true });
     h.ensemble.put('/a/b');
     h.ensemble.put('/a/c');
-    expect(h.told('tree.stale')).toEqual([{ connectionId, path: '/a', what: 'children' }]);
+    expect(h.emitted('tree.stale')).toEqual([{ connectionId, path: '/a', what: 'children' }]);
     h.ensemble.remove('/a');
-    expect(h.told('tree.stale').slice(1)).toEqual([{ connectionId, path: '/a', what: 'deleted' }]);
+    expect(h.emitted('tree.stale').slice(1)).toEqual([{ connectionId, path: '/a', what: 'deleted' }]);
   });
 });
 
 describe('tree.stats', () => {
-  test('answers each row in order; what cannot be read spoils no other', async () => {
-    const h = createHarness();
+  test('returns one row per path in order, and an unreadable znode does not affect the others', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a/open', 'data');
     h.ensemble.put('/a/locked', 'data', onlyBob);
@@ -109,9 +109,9 @@ describe('tree.stats', () => {
     expect(rows[2]?.stat?.dataLength).toBe(4);
   });
 
-  test('a server that guards exists locks the row without a stat', async () => {
-    const h = createHarness();
-    h.ensemble.guardsExists = true;
+  test('returns a locked row without a stat if the server requires READ for exists', async () => {
+    const h = createServiceHarness();
+    h.ensemble.existsNeedsRead = true;
     const connectionId = await h.open();
     h.ensemble.put('/locked', 'data', onlyBob);
     expect(await h.call('tree.stats', { connectionId, paths: ['/locked'] })).toEqual([
@@ -119,8 +119,8 @@ describe('tree.stats', () => {
     ]);
   });
 
-  test('costs two requests a row at first, then one, until an ACL changes', async () => {
-    const h = createHarness();
+  test('takes two requests per row at first, then one until the ACL changes', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     const paths = Array.from({ length: 100 }, (_, index) => `/a/n${index}`);
     for (const path of paths) h.ensemble.put(path);
@@ -129,7 +129,7 @@ describe('tree.stats', () => {
       ['exists', 100],
       ['getACL', 100],
     ]);
-    expect(h.client.busyMax).toBeLessThanOrEqual(96);
+    expect(h.client.maxInFlight).toBeLessThanOrEqual(96);
     await h.call('tree.stats', { connectionId, paths });
     expect([...h.client.counts]).toEqual([
       ['exists', 200],
@@ -142,8 +142,8 @@ describe('tree.stats', () => {
     expect(h.client.count('getACL')).toBe(101);
   });
 
-  test('a node made anew under the same path is looked at anew', async () => {
-    const h = createHarness();
+  test('checks the ACL again for a znode that was recreated', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a', null, onlyBob);
     expect((await h.call('tree.stats', { connectionId, paths: ['/a'] }))[0]?.locked).toBe(true);
@@ -152,8 +152,8 @@ describe('tree.stats', () => {
     expect((await h.call('tree.stats', { connectionId, paths: ['/a'] }))[0]?.locked).toBe(false);
   });
 
-  test('new credentials unlock', async () => {
-    const h = createHarness();
+  test('unlocks a row after new credentials are added', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a', null, onlyBob);
     expect((await h.call('tree.stats', { connectionId, paths: ['/a'] }))[0]?.locked).toBe(true);
@@ -161,21 +161,21 @@ describe('tree.stats', () => {
     expect((await h.call('tree.stats', { connectionId, paths: ['/a'] }))[0]?.locked).toBe(false);
   });
 
-  test('is cancelled when the rows scroll away', async () => {
-    const h = createHarness();
+  test('stops sending requests when it is cancelled', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     const paths = Array.from({ length: 500 }, (_, index) => `/a/n${index}`);
     for (const path of paths) h.ensemble.put(path);
     const outcome = h.dispatcher.call('stats', 'tree.stats', { connectionId, paths });
-    await settle();
+    await flushAsyncWork();
     h.dispatcher.cancel('stats');
     expect(await outcome).toMatchObject({ ok: false, failure: { kind: 'cancelled' } });
-    await settle();
+    await flushAsyncWork();
     expect(h.client.count('exists')).toBeLessThan(500);
   });
 
-  test('takes at most 500 rows', async () => {
-    const h = createHarness();
+  test('accepts at most 500 paths', async () => {
+    const h = createServiceHarness();
     const connectionId = await h.open();
     const failure = await h.fail('tree.stats', { connectionId, paths: Array.from({ length: 501 }, () => '/a') });
     expect(failure).toMatchObject({ kind: 'usage', code: 'InvalidParams' });

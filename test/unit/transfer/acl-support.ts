@@ -1,35 +1,38 @@
 /** Helpers for tests of the ACLs that jobs write. */
 
 import { formatAcl, parseAcl, type Acl, type Id } from '../../../src/core/model/acl.ts';
-import type { Side, Work } from '../../../src/core/transfer/api.ts';
-import type { EndpointSource } from '../../../src/core/transfer/endpoint.ts';
-import { FakeKeeper, liveAt, seededRandom } from './engine-support.ts';
+import type { SubtreeRef, JobSpec } from '../../../src/core/transfer/api.ts';
+import type { JobSessionProvider } from '../../../src/core/transfer/endpoint.ts';
+import { FakeTransferEnsemble, createLiveSide, createSeededRandom } from './engine-support.ts';
 
-export const ALICE: Id = { scheme: 'digest', id: 'alice:hash' };
-export const SUPER: Id = { scheme: 'super', id: '' };
+export const ALICE_ID: Id = { scheme: 'digest', id: 'alice:hash' };
+export const SUPER_ID: Id = { scheme: 'super', id: '' };
 
-export const acl = (...entries: string[]): Acl[] => entries.map((entry) => parseAcl(entry) as Acl);
-export const aclAt = (keeper: FakeKeeper, path: string): string => keeper.node(path).acl.map(formatAcl).join();
-export const dataAt = (keeper: FakeKeeper, path: string): string =>
-  new TextDecoder().decode(keeper.node(path).data ?? undefined);
+export const parseAclEntries = (...entries: string[]): Acl[] => entries.map((entry) => parseAcl(entry) as Acl);
+export const formatAclAt = (ensemble: FakeTransferEnsemble, path: string): string => ensemble.node(path).acl.map(formatAcl).join();
+export const readTextAt = (ensemble: FakeTransferEnsemble, path: string): string =>
+  new TextDecoder().decode(ensemble.node(path).data ?? undefined);
 
-/** Creates an ensemble from `path: 'data entry,entry'`. A znode without entries is open. */
-export function createKeeper(nodes: Record<string, string> = {}, seed = 1): FakeKeeper {
-  const keeper = new FakeKeeper(seededRandom(seed));
+/**
+ * Creates a fake ensemble from a map of paths to strings of the form 'data entry,entry'. A znode without ACL entries
+ * gets the open ACL.
+ */
+export function createEnsembleWithAcls(nodes: Record<string, string> = {}, seed = 1): FakeTransferEnsemble {
+  const ensemble = new FakeTransferEnsemble(createSeededRandom(seed));
   for (const [path, text] of Object.entries(nodes)) {
     const [data, entries] = text.split(' ');
-    keeper.put(path, data, entries === undefined ? undefined : acl(...entries.split(',')));
+    ensemble.put(path, data, entries === undefined ? undefined : parseAclEntries(...entries.split(',')));
   }
-  return keeper;
+  return ensemble;
 }
 
-type WriteWork = Extract<Work, { kind: 'write' }>;
+type WriteWork = Extract<JobSpec, { kind: 'write' }>;
 
-export function writeWork(from: Side, to: EndpointSource, path: string, rest: Partial<WriteWork> = {}): WriteWork {
-  return { kind: 'write', from, to: liveAt(to, path), policy: 'stop', removeExtra: false, only: null, ...rest };
+export function createWriteWork(from: SubtreeRef, to: JobSessionProvider, path: string, overrides: Partial<WriteWork> = {}): WriteWork {
+  return { kind: 'write', from, to: createLiveSide(to, path), policy: 'stop', removeExtra: false, only: null, ...overrides };
 }
 
-/** Copies /a from an ensemble that is read as the super user. */
-export function copyWork(from: FakeKeeper, to: EndpointSource, rest: Partial<WriteWork> = {}, path = '/a'): WriteWork {
-  return writeWork(liveAt(from.source({ ids: [SUPER] }), '/a'), to, path, rest);
+/** Describes a job that copies /a from an ensemble, which it reads as the super user. */
+export function createCopyWork(from: FakeTransferEnsemble, to: JobSessionProvider, overrides: Partial<WriteWork> = {}, path = '/a'): WriteWork {
+  return createWriteWork(createLiveSide(from.source({ ids: [SUPER_ID] }), '/a'), to, path, overrides);
 }

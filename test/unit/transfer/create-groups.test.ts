@@ -1,18 +1,21 @@
-/** Many small new nodes go in groups, and each comes to what it would have come to alone. */
+/**
+ * Tests that many small creates are batched into multi requests, with the same result for each znode as a single
+ * create.
+ */
 
 import { expect, test } from 'vitest';
 import { OPEN_ACL, Perms, type Acl } from '../../../src/core/model/acl.ts';
-import { WINDOW_MAX } from '../../../src/core/transfer/pace.ts';
-import { ALONE_FIRST } from '../../../src/core/transfer/write/create-groups.ts';
-import { FakeKeeper, itemsAt, liveAt, runJob, seededRandom } from './engine-support.ts';
+import { MAX_REQUEST_WINDOW } from '../../../src/core/transfer/pace.ts';
+import { SINGLE_CREATES_BEFORE_BATCHING } from '../../../src/core/transfer/write/create-groups.ts';
+import { FakeTransferEnsemble, listOutcomesAt, createLiveSide, runJob, createSeededRandom } from './engine-support.ts';
 
-const LEAVES = ALONE_FIRST + 800;
+const LEAVES = SINGLE_CREATES_BEFORE_BATCHING + 800;
 const READ_ONLY: readonly Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }];
 
-/** /a with folders of a hundred leaves, and an empty ensemble to copy it to. */
-function scene({ seed = 1, folderAcl = OPEN_ACL } = {}) {
-  const from = new FakeKeeper(seededRandom(seed));
-  const to = new FakeKeeper(seededRandom(seed));
+/** Creates a source with parents of 100 leaves each below /a, and an empty target ensemble. */
+function setUp({ seed = 1, folderAcl = OPEN_ACL } = {}) {
+  const from = new FakeTransferEnsemble(createSeededRandom(seed));
+  const to = new FakeTransferEnsemble(createSeededRandom(seed));
   from.put('/a');
   for (let n = 0; n < LEAVES; n++) {
     const folder = `/a/${Math.floor(n / 100)}`;
@@ -22,8 +25,8 @@ function scene({ seed = 1, folderAcl = OPEN_ACL } = {}) {
   const copy = () =>
     runJob({
       kind: 'write',
-      from: liveAt(from.source(), '/a'),
-      to: liveAt(to.source(), '/a'),
+      from: createLiveSide(from.source(), '/a'),
+      to: createLiveSide(to.source(), '/a'),
       policy: 'skip',
       removeExtra: false,
       only: null,
@@ -31,27 +34,27 @@ function scene({ seed = 1, folderAcl = OPEN_ACL } = {}) {
   return { from, to, copy };
 }
 
-test('behind the first, leaves share requests, and arrive with their data and ACLs', async () => {
-  const { from, to, copy } = scene();
+test('after the first creates, leaves are batched and arrive with their data and ACLs', async () => {
+  const { from, to, copy } = setUp();
   await copy();
   expect(to.dump('/a')).toEqual(from.dump('/a'));
-  expect(to.requests.get('create')! + to.requests.get('multi')!).toBeLessThan(ALONE_FIRST + 250);
+  expect(to.requests.get('create')! + to.requests.get('multi')!).toBeLessThan(SINGLE_CREATES_BEFORE_BATCHING + 250);
 });
 
-test('a node that somebody else made meanwhile stays theirs, and its group is made without it, within the window', async () => {
-  const { from, to, copy } = scene();
-  let theirs = '';
-  let most = 0;
+test('a znode that another client creates meanwhile is kept, and the rest of its batch is created within the concurrency limit', async () => {
+  const { from, to, copy } = setUp();
+  let contestedPath = '';
+  let maxInFlight = 0;
   to.fault = (operation, path, session) => {
-    most = Math.max(most, session.load.inFlight);
-    if (operation === 'multi' && theirs === '') to.put((theirs = path), 'theirs');
+    maxInFlight = Math.max(maxInFlight, session.load.inFlight);
+    if (operation === 'multi' && contestedPath === '') to.put((contestedPath = path), 'theirs');
     return null;
   };
   const { items } = await copy();
-  expect(itemsAt(items, theirs.slice('/a/'.length))).toEqual(['leave exists']);
-  from.put(theirs, 'theirs');
+  expect(listOutcomesAt(items, contestedPath.slice('/a/'.length))).toEqual(['leave exists']);
+  from.put(contestedPath, 'theirs');
   expect(to.dump('/a')).toEqual(from.dump('/a'));
-  expect(most).toBeLessThanOrEqual(WINDOW_MAX);
+  expect(maxInFlight).toBeLessThanOrEqual(MAX_REQUEST_WINDOW);
 });
 
 test.each([
@@ -59,8 +62,8 @@ test.each([
   ['cut', 2],
   ['drop', 3],
   ['expire', 4],
-] as const)('groups that meet a %s are made once, and counted once (seed %i)', async (fault, seed) => {
-  const { from, to, copy } = scene({ seed });
+] as const)('a batch that meets the fault "%s" is created once and counted once (seed %i)', async (fault, seed) => {
+  const { from, to, copy } = setUp({ seed });
   let faults = 0;
   to.fault = (operation) => (operation === 'multi' && ++faults > 0 ? fault : null);
   const { end, items } = await copy();
@@ -69,8 +72,8 @@ test.each([
   expect(items.map(({ action }) => action)).toEqual(Array.from(from.dump('/a'), () => 'create'));
 });
 
-test('below a folder that is closed behind them, nodes go alone and in order', async () => {
-  const { from, to, copy } = scene({ folderAcl: READ_ONLY });
+test('znodes are not batched below a parent whose final ACL denies creates', async () => {
+  const { from, to, copy } = setUp({ folderAcl: READ_ONLY });
   await copy();
   expect(to.dump('/a')).toEqual(from.dump('/a'));
   expect(to.requests.has('multi')).toBe(false);

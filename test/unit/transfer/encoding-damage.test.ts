@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../src/core/base/text.ts';
 import { nodeTransferTools as tools } from '../../../src/platform/transfer/tools.ts';
-import { EDITED_REASON } from '../../../src/core/transfer/format/layout.ts';
-import { checkFile } from '../../../src/core/transfer/format/open.ts';
-import { exportOf, inputOf, record } from './memory-export.ts';
+import { EDITED_EXPORT_MESSAGE_KEY } from '../../../src/core/transfer/format/layout.ts';
+import { validateExportFile } from '../../../src/core/transfer/format/open.ts';
+import { buildExport, createMemoryInput, createNodeRecord } from './memory-export.ts';
 
-const exportWith = (value: string): string => exportOf([record(''), record('a', { data: encodeUtf8(value) })]).text;
+const exportWith = (value: string): string => buildExport([createNodeRecord(''), createNodeRecord('a', { data: encodeUtf8(value) })]).text;
 const check = (file: string | Uint8Array, edited = false): Promise<unknown> =>
-  checkFile({ ...inputOf(typeof file === 'string' ? encodeUtf8(file) : file), edited }, tools, () => undefined);
+  validateExportFile({ ...createMemoryInput(typeof file === 'string' ? encodeUtf8(file) : file), edited }, tools, () => undefined);
 const failsWith = (key: string) => ({ code: 'BadExport', reason: { key } });
 
-// Recorded from .NET's System.Text.Encoding, with which PowerShell decodes the output of programs.
+// These strings were recorded from .NET's System.Text.Encoding, which PowerShell uses to decode the output of programs.
 test.each([
   [936, '配置中心', '閰嶇疆涓\ue15e績"'],
   [936, '数据库', '鏁版嵁搴?'],
@@ -43,7 +43,7 @@ test.each(['配置中心', '联通', 'café', 'тест', 'jdbc:mysql://db/a?ssl
   'a deliberate edit beside %s is still reported as an edit, and can be accepted',
   async (value) => {
     const file = exportWith(`${value} 10`).replace(`${value} 10`, `${value} 9`);
-    await expect(check(file)).rejects.toMatchObject(failsWith(EDITED_REASON));
+    await expect(check(file)).rejects.toMatchObject(failsWith(EDITED_EXPORT_MESSAGE_KEY));
     await expect(check(file, true)).resolves.toMatchObject({ nodes: 2 });
   },
 );

@@ -1,46 +1,46 @@
-/** A person's hand on a running job, and what ends it early: pause, cancel, rate, files and credentials that fail. */
+/** Tests user control of a running job (pause, cancel, rate limit), and the failures that end a job early. */
 
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../src/core/base/text.ts';
 import { AuthFailedError, UsageError } from '../../../src/core/model/errors.ts';
 import type { JobProgress } from '../../../src/core/transfer/api.ts';
-import { Control } from '../../../src/core/transfer/control.ts';
-import { Meter } from '../../../src/core/transfer/meter.ts';
-import { fakeClock, settle } from '../services/fake-clock.ts';
+import { JobController } from '../../../src/core/transfer/control.ts';
+import { JobProgressMeter } from '../../../src/core/transfer/meter.ts';
+import { createFakeClock, flushAsyncWork } from '../services/fake-clock.ts';
 import {
-  copyable,
-  FakeKeeper,
-  keeperWith,
-  liveAt,
-  MemoryFile,
-  MemoryLog,
+  dumpCopyableNodes,
+  FakeTransferEnsemble,
+  createRandomEnsemble,
+  createLiveSide,
+  MemoryExportFile,
+  MemoryAppendLog,
   runJob,
-  seededRandom,
+  createSeededRandom,
   startJob,
 } from './engine-support.ts';
 
 const ALICE = { scheme: 'digest', id: 'alice:hash' };
-const alice = (keeper: FakeKeeper) => keeper.source({ ids: [ALICE] });
+const connectAsAlice = (ensemble: FakeTransferEnsemble) => ensemble.source({ ids: [ALICE] });
 
-/** Many nodes that anybody may do anything with. */
-function openTree(count: number): FakeKeeper {
-  const keeper = new FakeKeeper(seededRandom(3));
-  keeper.put('/src');
-  for (let i = 0; i < count; i++) keeper.put(`/src/${i}`, `value ${i}`);
-  return keeper;
+/** Creates an ensemble with `count` znodes below /src, all with the open ACL. */
+function createOpenTree(count: number): FakeTransferEnsemble {
+  const ensemble = new FakeTransferEnsemble(createSeededRandom(3));
+  ensemble.put('/src');
+  for (let i = 0; i < count; i++) ensemble.put(`/src/${i}`, `value ${i}`);
+  return ensemble;
 }
 
-async function untilTrue(condition: () => boolean): Promise<void> {
-  while (!condition()) await settle();
+async function waitUntil(condition: () => boolean): Promise<void> {
+  while (!condition()) await flushAsyncWork();
 }
 
-describe('Control', () => {
-  test('grants what the rate allows, evenly', async () => {
-    const clock = fakeClock();
-    const control = new Control(clock, 100, () => undefined);
+describe('job control', () => {
+  test('grants permits evenly at the configured rate', async () => {
+    const clock = createFakeClock();
+    const control = new JobController(clock, 100, () => undefined);
     let granted = 0;
     const take = async (): Promise<void> => {
-      while (granted < 1_000) granted += await control.grant(50);
+      while (granted < 1_000) granted += await control.acquire(50);
     };
     const taking = take();
     await clock.advance(1_000);
@@ -51,37 +51,37 @@ describe('Control', () => {
     expect(granted).toBeGreaterThanOrEqual(1_000);
   });
 
-  test('a change of the rate reaches those who wait', async () => {
-    const clock = fakeClock();
-    const control = new Control(clock, 0.001, () => undefined);
-    const granted = control.grant(1);
+  test('applies a new rate to callers that are already waiting', async () => {
+    const clock = createFakeClock();
+    const control = new JobController(clock, 0.001, () => undefined);
+    const granted = control.acquire(1);
     await clock.advance(1_000);
     control.setNodesPerSecondMax(1_000);
     await clock.advance(100);
     expect(await granted).toBe(1);
   });
 
-  test('nobody is granted anything while it is paused, nor behind a cancellation', async () => {
-    const control = new Control(fakeClock(), null, () => undefined);
+  test('grants nothing while paused or after a cancellation', async () => {
+    const control = new JobController(createFakeClock(), null, () => undefined);
     control.pause();
     let granted = false;
-    const waiting = control.grant(1).then(() => (granted = true));
-    await settle();
+    const waiting = control.acquire(1).then(() => (granted = true));
+    await flushAsyncWork();
     expect(granted).toBe(false);
     control.resume();
     await waiting;
     control.pause();
-    const refused = control.grant(1);
+    const refused = control.acquire(1);
     control.cancel();
     await expect(refused).rejects.toThrow('cancelled');
-    await expect(control.grant(1)).rejects.toThrow('cancelled');
+    await expect(control.acquire(1)).rejects.toThrow('cancelled');
     expect(control.paused).toBe(false);
   });
 });
 
-test('Meter: the rate is that of the last seconds, and says how long it takes still', async () => {
-  const clock = fakeClock();
-  const meter = new Meter(clock);
+test('the progress meter reports the rate of the last few seconds and estimates the remaining time', async () => {
+  const clock = createFakeClock();
+  const meter = new JobProgressMeter(clock);
   meter.begin(1_000);
   for (let second = 0; second < 8; second++) {
     for (let i = 0; i < (second < 4 ? 10 : 100); i++) meter.count(String(i), 5);
@@ -95,60 +95,60 @@ test('Meter: the rate is that of the last seconds, and says how long it takes st
 });
 
 describe('a running job', () => {
-  test('pause takes no further node, and what is under way is finished', async () => {
-    const keeper = openTree(3_000);
+  test('finishes its requests in flight and starts no more when it is paused', async () => {
+    const ensemble = createOpenTree(3_000);
     const states: string[] = [];
     const { job } = startJob(
-      { kind: 'delete', at: liveAt(keeper.source(), '/src') },
+      { kind: 'delete', at: createLiveSide(ensemble.source(), '/src') },
       {},
       { onProgress: ({ state }) => states.push(state) },
     );
     const running = job.run();
-    await untilTrue(() => keeper.nodes.size < 2_500);
+    await waitUntil(() => ensemble.nodes.size < 2_500);
     job.pause();
-    await untilTrue(() => job.progress.inFlight === 0);
-    const left = keeper.nodes.size;
-    for (let i = 0; i < 20; i++) await settle();
-    expect(keeper.nodes.size).toBe(left);
-    expect(left).toBeGreaterThan(100);
+    await waitUntil(() => job.progress.inFlight === 0);
+    const remaining = ensemble.nodes.size;
+    for (let i = 0; i < 20; i++) await flushAsyncWork();
+    expect(ensemble.nodes.size).toBe(remaining);
+    expect(remaining).toBeGreaterThan(100);
     expect(job.progress.state).toBe('paused');
     job.resume();
     expect((await running).state).toBe('done');
-    expect(keeper.nodes.has('/src')).toBe(false);
+    expect(ensemble.nodes.has('/src')).toBe(false);
     expect(states).toContain('paused');
     expect(states[states.length - 1]).toBe('done');
   });
 
-  test('cancel leaves a known state, and the log goes on from there', async () => {
-    const keeper = openTree(3_000);
-    const log = new MemoryLog();
-    const work = { kind: 'delete', at: liveAt(keeper.source(), '/src') } as const;
+  test('reports exact counts when it is cancelled, and can resume from its log', async () => {
+    const ensemble = createOpenTree(3_000);
+    const log = new MemoryAppendLog();
+    const work = { kind: 'delete', at: createLiveSide(ensemble.source(), '/src') } as const;
     const { job } = startJob(work, {}, { log });
     const running = job.run();
-    await untilTrue(() => keeper.nodes.size < 2_000);
+    await waitUntil(() => ensemble.nodes.size < 2_000);
     job.cancel();
     const end = await running;
     expect(end).toMatchObject({ state: 'cancelled', resumable: true, failure: null });
-    const left = keeper.nodes.size;
-    expect(left).toBeGreaterThan(10);
-    expect(end.progress.counts.remove).toBe(3_004 - left);
-    const again = await runJob(work, {}, { log: new MemoryLog(log.lines) });
-    expect(again.end.state).toBe('done');
-    expect(keeper.nodes.has('/src')).toBe(false);
+    const remaining = ensemble.nodes.size;
+    expect(remaining).toBeGreaterThan(10);
+    expect(end.progress.counts.remove).toBe(3_004 - remaining);
+    const resumed = await runJob(work, {}, { log: new MemoryAppendLog(log.lines) });
+    expect(resumed.end.state).toBe('done');
+    expect(ensemble.nodes.has('/src')).toBe(false);
   });
 
-  test('progress tells how far it is, and the last one how it ended', async () => {
-    const keeper = openTree(500);
-    const told: JobProgress[] = [];
+  test('emits progress, and the last update matches its result', async () => {
+    const ensemble = createOpenTree(500);
+    const updates: JobProgress[] = [];
     const { end } = await runJob(
-      { kind: 'export', from: liveAt(keeper.source(), '/src'), to: new MemoryFile() },
+      { kind: 'export', from: createLiveSide(ensemble.source(), '/src'), to: new MemoryExportFile() },
       {},
-      { onProgress: (progress) => told.push(progress) },
+      { onProgress: (progress) => updates.push(progress) },
     );
-    expect(told[told.length - 1]).toEqual({
+    expect(updates[updates.length - 1]).toEqual({
       ...end.progress,
-      elapsedMs: told[told.length - 1]?.elapsedMs,
-      nodesPerSecond: told[told.length - 1]?.nodesPerSecond,
+      elapsedMs: updates[updates.length - 1]?.elapsedMs,
+      nodesPerSecond: updates[updates.length - 1]?.nodesPerSecond,
     });
     expect(end.progress).toMatchObject({
       state: 'done',
@@ -161,46 +161,46 @@ describe('a running job', () => {
     expect(end.progress.requests).toBeGreaterThan(500);
   });
 
-  test('source and target may share one session', async () => {
-    const keeper = keeperWith(31, 900);
-    const shared = alice(keeper);
+  test('works when the source and the target share one session', async () => {
+    const ensemble = createRandomEnsemble(31, 900);
+    const shared = connectAsAlice(ensemble);
     const { end } = await runJob({
       kind: 'write',
-      from: liveAt(shared, '/src'),
-      to: liveAt(shared, '/dst'),
+      from: createLiveSide(shared, '/src'),
+      to: createLiveSide(shared, '/dst'),
       policy: 'stop',
       removeExtra: false,
       only: null,
     });
     expect(end.state).toBe('done');
-    expect(keeper.dump('/dst')).toEqual(copyable(keeper, '/src'));
-    expect(keeper.sessions.size).toBe(0);
+    expect(ensemble.dump('/dst')).toEqual(dumpCopyableNodes(ensemble, '/src'));
+    expect(ensemble.sessions.size).toBe(0);
   });
 
-  test('servers without multiRead are read node by node', async () => {
-    const keeper = keeperWith(32, 500);
-    const source = keeper.source({ ids: [ALICE], server: { product: 'zookeeper', version: '3.5.10' } });
+  test('reads znodes one by one from a server without multiRead', async () => {
+    const ensemble = createRandomEnsemble(32, 500);
+    const source = ensemble.source({ ids: [ALICE], server: { product: 'zookeeper', version: '3.5.10' } });
     const { end } = await runJob({
       kind: 'write',
-      from: liveAt(source, '/src'),
-      to: liveAt(source, '/dst'),
+      from: createLiveSide(source, '/src'),
+      to: createLiveSide(source, '/dst'),
       policy: 'stop',
       removeExtra: false,
       only: null,
     });
     expect(end.state).toBe('done');
-    expect(keeper.dump('/dst')).toEqual(copyable(keeper, '/src'));
-    expect(keeper.requests.get('multiRead')).toBeUndefined();
+    expect(ensemble.dump('/dst')).toEqual(dumpCopyableNodes(ensemble, '/src'));
+    expect(ensemble.requests.get('multiRead')).toBeUndefined();
   });
 });
 
-describe('what ends a job early', () => {
-  test('the disk is full: stopped, and gone on with when there is room', async () => {
-    const keeper = keeperWith(33, 2_000);
-    const work = (to: MemoryFile) => ({ kind: 'export', from: liveAt(alice(keeper), '/src'), to }) as const;
-    const whole = new MemoryFile();
-    await runJob(work(whole));
-    class SmallDisk extends MemoryFile {
+describe('a job that ends early', () => {
+  test('stops when the disk is full, and resumes when there is space', async () => {
+    const ensemble = createRandomEnsemble(33, 2_000);
+    const work = (to: MemoryExportFile) => ({ kind: 'export', from: createLiveSide(connectAsAlice(ensemble), '/src'), to }) as const;
+    const complete = new MemoryExportFile();
+    await runJob(work(complete));
+    class SmallDisk extends MemoryExportFile {
       override write(lines: Uint8Array): Promise<void> {
         if (this.bytes.length > 40_000)
           return Promise.reject(new UsageError('FileFailed', 'no space left on the device'));
@@ -208,61 +208,61 @@ describe('what ends a job early', () => {
       }
     }
     const small = new SmallDisk();
-    const log = new MemoryLog();
+    const log = new MemoryAppendLog();
     const { end } = await runJob(work(small), {}, { log });
     expect(end).toMatchObject({ state: 'stopped', resumable: true, failure: { code: 'FileFailed' } });
     expect(small.finished).toBe(false);
-    const rest = new MemoryFile(small.bytes);
-    const again = await runJob(work(rest), {}, { log: new MemoryLog(log.lines) });
-    expect(again.end.state).toBe('done');
-    const nodes = (file: MemoryFile): string[] => new TextDecoder().decode(file.bytes).split('\n').slice(1, -2);
-    expect(nodes(rest)).toEqual(nodes(whole));
+    const resumedFile = new MemoryExportFile(small.bytes);
+    const resumed = await runJob(work(resumedFile), {}, { log: new MemoryAppendLog(log.lines) });
+    expect(resumed.end.state).toBe('done');
+    const nodes = (file: MemoryExportFile): string[] => new TextDecoder().decode(file.bytes).split('\n').slice(1, -2);
+    expect(nodes(resumedFile)).toEqual(nodes(complete));
   });
 
-  test('the log cannot be written: stopped before anything is done that it does not know of', async () => {
-    const keeper = keeperWith(34, 1_000);
-    class FullLog extends MemoryLog {
+  test('stops if its log cannot be written', async () => {
+    const ensemble = createRandomEnsemble(34, 1_000);
+    class FullLog extends MemoryAppendLog {
       override append(lines: readonly string[]): Promise<void> {
         if (this.appends >= 2) return Promise.reject(new UsageError('FileFailed', 'no space left on the device'));
         return super.append(lines);
       }
     }
-    const { end } = await runJob({ kind: 'delete', at: liveAt(alice(keeper), '/src') }, {}, { log: new FullLog() });
+    const { end } = await runJob({ kind: 'delete', at: createLiveSide(connectAsAlice(ensemble), '/src') }, {}, { log: new FullLog() });
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'FileFailed' } });
   });
 
-  test('images cannot be kept: nothing is touched', async () => {
-    const keeper = keeperWith(35, 200);
-    const before = keeper.dump('/');
-    const keep = (): Promise<void> => Promise.reject(new UsageError('FileFailed', 'no space left on the device'));
-    const { end } = await runJob({ kind: 'delete', at: liveAt(alice(keeper), '/src') }, {}, { before: { keep } });
+  test('changes nothing if before-images cannot be stored', async () => {
+    const ensemble = createRandomEnsemble(35, 200);
+    const before = ensemble.dump('/');
+    const save = (): Promise<void> => Promise.reject(new UsageError('FileFailed', 'no space left on the device'));
+    const { end } = await runJob({ kind: 'delete', at: createLiveSide(connectAsAlice(ensemble), '/src') }, {}, { before: { save } });
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'FileFailed' } });
-    expect(keeper.dump('/')).toEqual(before);
+    expect(ensemble.dump('/')).toEqual(before);
   });
 
-  test('every node that is changed or removed has its image kept first', async () => {
-    const keeper = keeperWith(36, 300);
-    for (const path of keeper.dump('/src').keys()) {
+  test('always stores a znode\'s before-image before it changes or deletes the znode', async () => {
+    const ensemble = createRandomEnsemble(36, 300);
+    for (const path of ensemble.dump('/src').keys()) {
       const copy = path === '' ? '/dst' : `/dst/${path}`;
-      if (keeper.nodes.get(`/src/${path}`)?.owner === 0n || path === '') keeper.put(copy, 'older');
-      else keeper.put(copy, 'was ephemeral');
+      if (ensemble.nodes.get(`/src/${path}`)?.owner === 0n || path === '') ensemble.put(copy, 'older');
+      else ensemble.put(copy, 'was ephemeral');
     }
-    keeper.put('/dst/extra', 'extra');
-    const kept = new Set<string>();
+    ensemble.put('/dst/extra', 'extra');
+    const journaled = new Set<string>();
     const late: string[] = [];
-    keeper.fault = (operation, path) => {
-      if ((operation === 'setData' || operation === 'setACL' || operation === 'delete') && !kept.has(path))
+    ensemble.fault = (operation, path) => {
+      if ((operation === 'setData' || operation === 'setACL' || operation === 'delete') && !journaled.has(path))
         late.push(`${operation} ${path}`);
       return null;
     };
     const before = {
-      keep: (images: readonly { readonly path: string }[]) =>
-        settle().then(() => images.forEach(({ path }) => kept.add(path))),
+      save: (images: readonly { readonly path: string }[]) =>
+        flushAsyncWork().then(() => images.forEach(({ path }) => journaled.add(path))),
     };
     const work = {
       kind: 'write',
-      from: liveAt(alice(keeper), '/src'),
-      to: liveAt(alice(keeper), '/dst'),
+      from: createLiveSide(connectAsAlice(ensemble), '/src'),
+      to: createLiveSide(connectAsAlice(ensemble), '/dst'),
       policy: 'overwrite',
       removeExtra: true,
       only: null,
@@ -273,48 +273,48 @@ describe('what ends a job early', () => {
     expect(late).toEqual([]);
   });
 
-  test('the credentials are refused half way: stopped, and gone on with by better ones', async () => {
-    const keeper = keeperWith(37, 1_500);
+  test('stops when the credentials are rejected midway, and resumes with valid ones', async () => {
+    const ensemble = createRandomEnsemble(37, 1_500);
     let refuses = false;
-    const source = alice(keeper);
+    const source = connectAsAlice(ensemble);
     const failing = {
       ...source,
       open: () => (refuses ? Promise.reject(new AuthFailedError('the credentials were refused')) : source.open()),
     };
-    keeper.after = (operation) => {
-      if (operation !== 'create' || refuses || (keeper.requests.get('create') ?? 0) < 700) return;
+    ensemble.after = (operation) => {
+      if (operation !== 'create' || refuses || (ensemble.requests.get('create') ?? 0) < 700) return;
       refuses = true;
-      for (const session of keeper.sessions) session.expire();
+      for (const session of ensemble.sessions) session.expire();
     };
     const work = {
       kind: 'write',
-      from: liveAt(failing, '/src'),
-      to: liveAt(failing, '/dst'),
+      from: createLiveSide(failing, '/src'),
+      to: createLiveSide(failing, '/dst'),
       policy: 'stop',
       removeExtra: false,
       only: null,
     } as const;
-    const log = new MemoryLog();
+    const log = new MemoryAppendLog();
     const { end } = await runJob(work, {}, { log });
     expect(end).toMatchObject({ state: 'stopped', resumable: true, failure: { code: 'AuthFailed' } });
     refuses = false;
-    keeper.after = () => undefined;
-    const again = await runJob(work, {}, { log: new MemoryLog(log.lines) });
-    expect(again.end.state).toBe('done');
-    expect(keeper.dump('/dst')).toEqual(copyable(keeper, '/src'));
+    ensemble.after = () => undefined;
+    const resumed = await runJob(work, {}, { log: new MemoryAppendLog(log.lines) });
+    expect(resumed.end.state).toBe('done');
+    expect(ensemble.dump('/dst')).toEqual(dumpCopyableNodes(ensemble, '/src'));
   });
 
-  test('an ensemble that stays away is given up after a while, with what it last said', async () => {
-    const keeper = keeperWith(38, 100);
-    const away = { ...alice(keeper), open: () => Promise.reject(new UsageError('BadConnectString', 'no such host')) };
-    const { end } = await runJob({ kind: 'delete', at: liveAt(away, '/src') }, {}, { patienceMs: 50 });
+  test('gives up on an unreachable ensemble after a timeout, and reports the last error', async () => {
+    const ensemble = createRandomEnsemble(38, 100);
+    const unreachable = { ...connectAsAlice(ensemble), open: () => Promise.reject(new UsageError('BadConnectString', 'no such host')) };
+    const { end } = await runJob({ kind: 'delete', at: createLiveSide(unreachable, '/src') }, {}, { patienceMs: 50 });
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'BadConnectString' } });
-    const silent = { ...alice(keeper), open: () => source().then((client) => (client.cut(), client)) };
+    const silent = { ...connectAsAlice(ensemble), open: () => source().then((client) => (client.cut(), client)) };
     const source = async () =>
-      (await alice(keeper).open()) as unknown as { cut(): void; ready: () => Promise<void>; state: string } & Awaited<
-        ReturnType<ReturnType<typeof alice>['open']>
+      (await connectAsAlice(ensemble).open()) as unknown as { cut(): void; ready: () => Promise<void>; state: string } & Awaited<
+        ReturnType<ReturnType<typeof connectAsAlice>['open']>
       >;
-    const never = {
+    const neverReady = {
       ...silent,
       open: async () =>
         Object.assign(await source(), {
@@ -323,64 +323,64 @@ describe('what ends a job early', () => {
         }),
     };
     const late = await runJob(
-      { kind: 'delete', at: liveAt(never, '/src') },
+      { kind: 'delete', at: createLiveSide(neverReady, '/src') },
       {},
-      { patienceMs: 50, log: new MemoryLog() },
+      { patienceMs: 50, log: new MemoryAppendLog() },
     );
     expect(late.end).toMatchObject({ state: 'stopped', resumable: true, failure: { code: 'Unreachable' } });
   });
 
-  test('a deletion that was interrupted behind its last node has nothing left to do', async () => {
-    const keeper = openTree(20);
-    const work = { kind: 'delete', at: liveAt(keeper.source(), '/src') } as const;
-    const log = new MemoryLog();
+  test('resumes successfully if it had already deleted its last znode', async () => {
+    const ensemble = createOpenTree(20);
+    const work = { kind: 'delete', at: createLiveSide(ensemble.source(), '/src') } as const;
+    const log = new MemoryAppendLog();
     await runJob(work, {}, { log });
-    expect((await runJob(work, {}, { log: new MemoryLog(log.lines) })).end.state).toBe('done');
-    expect((await runJob(work, {}, { log: new MemoryLog() })).end.failure?.code).toBe('NoNode');
+    expect((await runJob(work, {}, { log: new MemoryAppendLog(log.lines) })).end.state).toBe('done');
+    expect((await runJob(work, {}, { log: new MemoryAppendLog() })).end.failure?.code).toBe('NoNode');
   });
 
-  test('a log of another work is refused', async () => {
-    const keeper = openTree(5);
-    const log = new MemoryLog();
-    await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/src/1') }, {}, { log });
-    const { end } = await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/src/2') }, {}, { log });
+  test('rejects the log of a different job', async () => {
+    const ensemble = createOpenTree(5);
+    const log = new MemoryAppendLog();
+    await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/src/1') }, {}, { log });
+    const { end } = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/src/2') }, {}, { log });
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'LogMismatch' } });
-    expect(keeper.nodes.has('/src/2')).toBe(true);
+    expect(ensemble.nodes.has('/src/2')).toBe(true);
   });
 });
 
-describe('choices', () => {
-  test('what cannot be read is not taken for missing', async () => {
-    const keeper = new FakeKeeper(seededRandom(1));
-    for (const path of ['/a', '/b', '/b/closed', '/b/closed/x', '/b/gone']) keeper.put(path, 'v');
-    keeper.put('/a/closed', 'v', [{ perms: 31, id: ALICE }]);
-    keeper.put('/a/closed/x', 'v');
+describe('selections and mirrors', () => {
+  test('an unreadable source znode is not treated as missing', async () => {
+    const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
+    for (const path of ['/a', '/b', '/b/closed', '/b/closed/x', '/b/gone']) ensemble.put(path, 'v');
+    ensemble.put('/a/closed', 'v', [{ perms: 31, id: ALICE }]);
+    ensemble.put('/a/closed/x', 'v');
     const only = [
       { path: 'closed/x', below: false },
       { path: 'gone', below: true },
     ];
     const work = {
       kind: 'write',
-      from: liveAt(keeper.source(), '/a'),
-      to: liveAt(keeper.source(), '/b'),
+      from: createLiveSide(ensemble.source(), '/a'),
+      to: createLiveSide(ensemble.source(), '/b'),
       policy: 'overwrite',
       removeExtra: true,
       only,
     } as const;
     await runJob(work);
-    expect([...keeper.dump('/b').keys()]).toEqual(['', 'closed', 'closed/x']);
+    expect([...ensemble.dump('/b').keys()]).toEqual(['', 'closed', 'closed/x']);
   });
 
-  test('a mirror of the root spares the servers’ own /zookeeper, and no other of that name', async () => {
-    const from = new FakeKeeper(seededRandom(1));
-    const to = new FakeKeeper(seededRandom(2));
+  test('a mirror of the root preserves the system /zookeeper, but no other znode of that name', async () => {
+    const from = new FakeTransferEnsemble(createSeededRandom(1));
+    const to = new FakeTransferEnsemble(createSeededRandom(2));
     for (const path of ['/app', '/app/zookeeper', '/app/zookeeper/new']) from.put(path, 'v');
     for (const path of ['/zookeeper', '/zookeeper/own', '/app', '/app/zookeeper', '/app/zookeeper/old'])
       to.put(path, 'v');
     await runJob({
       kind: 'write',
-      from: liveAt(from.source(), '/'),
-      to: liveAt(to.source(), '/'),
+      from: createLiveSide(from.source(), '/'),
+      to: createLiveSide(to.source(), '/'),
       policy: 'overwrite',
       removeExtra: true,
       only: null,
@@ -389,20 +389,20 @@ describe('choices', () => {
     expect([...to.dump('/zookeeper').keys()]).toContain('own');
   });
 
-  test('what is not chosen is not even read', async () => {
-    const keeper = openTree(10);
-    for (let i = 0; i < 2_000; i++) keeper.put(`/src/5/${i}`, encodeUtf8('x'));
-    keeper.put('/dst');
+  test('znodes outside the selection are not read', async () => {
+    const ensemble = createOpenTree(10);
+    for (let i = 0; i < 2_000; i++) ensemble.put(`/src/5/${i}`, encodeUtf8('x'));
+    ensemble.put('/dst');
     const work = {
       kind: 'write',
-      from: liveAt(keeper.source(), '/src'),
-      to: liveAt(keeper.source(), '/dst'),
+      from: createLiveSide(ensemble.source(), '/src'),
+      to: createLiveSide(ensemble.source(), '/dst'),
       policy: 'stop',
       removeExtra: false,
       only: [{ path: '7', below: true }],
     } as const;
     const { end } = await runJob(work);
     expect(end.progress.requests).toBeLessThan(20);
-    expect([...keeper.dump('/dst').keys()]).toEqual(['', '7']);
+    expect([...ensemble.dump('/dst').keys()]).toEqual(['', '7']);
   });
 });

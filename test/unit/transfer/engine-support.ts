@@ -1,17 +1,20 @@
-/** What engine tests share: trees by a seed, logs and files in memory that can be killed, and running a job. */
+/**
+ * Shared helpers for the transfer engine tests: random trees, in-memory logs and files that can simulate a crash, and
+ * job runners.
+ */
 
 import { concatBytes } from '../../../src/core/base/bytes.ts';
-import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
 import { OPEN_ACL, type Acl } from '../../../src/core/model/acl.ts';
 import { CreateMode } from '../../../src/core/model/create-mode.ts';
-import { joinPath, pathProblem } from '../../../src/core/model/zpath.ts';
+import { joinPath, describeInvalidPath } from '../../../src/core/model/zpath.ts';
 import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
 import { nodeTransferTools } from '../../../src/platform/transfer/tools.ts';
-import type { BeforeImage, Job, JobDeps, JobEnd, JobItem, JobOptions, Work } from '../../../src/core/transfer/api.ts';
-import type { EndpointSource } from '../../../src/core/transfer/endpoint.ts';
+import type { BeforeImage, JobHandle, JobDeps, JobResult, JobNodeResult, JobOptions, JobSpec } from '../../../src/core/transfer/api.ts';
+import type { JobSessionProvider } from '../../../src/core/transfer/endpoint.ts';
 import { createJob } from '../../../src/core/transfer/job.ts';
-import type { AppendLog, ExportInput, ExportOutput } from '../../../src/core/transfer/ports.ts';
-import { FakeKeeper } from './fake-keeper.ts';
+import type { AppendOnlyLog, ExportInput, ExportOutput } from '../../../src/core/transfer/ports.ts';
+import { FakeTransferEnsemble } from './fake-keeper.ts';
 
 const ACLS: readonly (readonly Acl[])[] = [
   OPEN_ACL,
@@ -29,43 +32,48 @@ const ACLS: readonly (readonly Acl[])[] = [
 ];
 const NAMES = ['a', 'b', 'a b', 'a!', 'a0', 'Ω', '配置', 'z%2F'];
 
-/** Nodes at and below `root`, by a seed: every kind, null and empty data, several ACLs. */
-export function growTree(keeper: FakeKeeper, random: Random, root: string, count: number): void {
-  if (!keeper.nodes.has(root)) keeper.put(root, 'root');
+/**
+ * Creates `count` random znodes at and below `root`, with a mix of persistent and ephemeral znodes, null and empty
+ * data, and ACLs.
+ */
+export function addRandomTree(ensemble: FakeTransferEnsemble, random: Random, root: string, count: number): void {
+  if (!ensemble.nodes.has(root)) ensemble.put(root, 'root');
   const parents = [root];
-  for (let made = 1; made < count;) {
-    const parent = parents[below(random, parents.length)] as string;
+  for (let created = 1; created < count;) {
+    const parent = parents[randomIntBelow(random, parents.length)] as string;
     const path = joinPath(
       parent,
-      `${NAMES[below(random, NAMES.length)] as string}${below(random, 6) === 0 ? '' : below(random, 40)}`,
+      `${NAMES[randomIntBelow(random, NAMES.length)] as string}${randomIntBelow(random, 6) === 0 ? '' : randomIntBelow(random, 40)}`,
     );
-    if (keeper.nodes.has(path) || pathProblem(path) !== null) continue;
-    const kind = below(random, 30);
+    if (ensemble.nodes.has(path) || describeInvalidPath(path) !== null) continue;
+    const kind = randomIntBelow(random, 30);
     const mode = kind === 0 ? CreateMode.EPHEMERAL : CreateMode.PERSISTENT;
-    keeper.put(path, dataOf(random), ACLS[below(random, ACLS.length)] as readonly Acl[], mode);
+    ensemble.put(path, randomData(random), ACLS[randomIntBelow(random, ACLS.length)] as readonly Acl[], mode);
     if (mode !== CreateMode.EPHEMERAL) parents.push(path);
-    made++;
+    created++;
   }
 }
 
-function dataOf(random: Random): Uint8Array | null {
-  const kind = below(random, 6);
+function randomData(random: Random): Uint8Array | null {
+  const kind = randomIntBelow(random, 6);
   if (kind === 0) return null;
   if (kind === 1) return new Uint8Array(0);
-  return Uint8Array.from({ length: below(random, kind === 2 ? 3_000 : 40) }, () => below(random, 256));
+  return Uint8Array.from({ length: randomIntBelow(random, kind === 2 ? 3_000 : 40) }, () => randomIntBelow(random, 256));
 }
 
-/** A subtree as its persistent nodes, the way a copy has it. */
-export function copyable(keeper: FakeKeeper, root: string): Map<string, string> {
-  const out = keeper.dump(root);
-  const left = [...out].filter(([, text]) => text.endsWith(` ${CreateMode.EPHEMERAL} `)).map(([path]) => path);
+/** Dumps a subtree without its ephemeral znodes, which is what a copy of it should contain. */
+export function dumpCopyableNodes(ensemble: FakeTransferEnsemble, root: string): Map<string, string> {
+  const out = ensemble.dump(root);
+  const ephemeralPaths = [...out].filter(([, text]) => text.endsWith(` ${CreateMode.EPHEMERAL} `)).map(([path]) => path);
   for (const path of out.keys())
-    if (left.some((each) => path === each || path.startsWith(`${each}/`))) out.delete(path);
+    if (ephemeralPaths.some((ephemeralPath) => path === ephemeralPath || path.startsWith(`${ephemeralPath}/`))) out.delete(path);
   return out;
 }
 
-/** Lines in memory. `killAt`: with this append the process dies: nothing that waits for it goes on. */
-export class MemoryLog implements AppendLog {
+/**
+ * An in-memory log. The append with the number `killAt` simulates a crash: its promise and all later ones never settle.
+ */
+export class MemoryAppendLog implements AppendOnlyLog {
   lines: string[];
   appends = 0;
   readonly #killAt: number | null;
@@ -86,12 +94,12 @@ export class MemoryLog implements AppendLog {
     this.appends++;
     if (this.#killAt !== null && this.appends > this.#killAt) return new Promise(() => undefined);
     this.lines.push(...lines);
-    return this.#killAt === this.appends ? this.#kill() : pause();
+    return this.#killAt === this.appends ? this.#kill() : nextTurn();
   }
 
   replace(lines: readonly string[]): Promise<void> {
     this.lines = [...lines];
-    return pause();
+    return nextTurn();
   }
 
   size(): Promise<number> {
@@ -108,10 +116,10 @@ export class MemoryLog implements AppendLog {
   }
 }
 
-const pause = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-/** A file in memory. What was not made durable is lost in part when the process dies. */
-export class MemoryFile implements ExportOutput, ExportInput {
+/** An in-memory export file. A simulated crash loses part of the data that was written after the last checkpoint. */
+export class MemoryExportFile implements ExportOutput, ExportInput {
   readonly name = 'memory';
   bytes: Uint8Array;
   finished = false;
@@ -127,12 +135,12 @@ export class MemoryFile implements ExportOutput, ExportInput {
     for (let at = 0; at < this.bytes.length; at += 1_000) yield this.bytes.slice(at, at + 1_000);
   }
 
-  kept(): AsyncGenerator<Uint8Array> {
+  readPartial(): AsyncGenerator<Uint8Array> {
     return this.chunks();
   }
 
   async begin(bytes: number): Promise<void> {
-    await pause();
+    await nextTurn();
     this.bytes = this.bytes.slice(0, bytes);
   }
 
@@ -142,12 +150,12 @@ export class MemoryFile implements ExportOutput, ExportInput {
   }
 
   async checkpoint(): Promise<void> {
-    await pause();
+    await nextTurn();
     this.durable = this.bytes.length;
   }
 
   async finish(): Promise<void> {
-    await pause();
+    await nextTurn();
     if (!this.dead) this.finished = true;
   }
 
@@ -155,41 +163,41 @@ export class MemoryFile implements ExportOutput, ExportInput {
     return Promise.resolve();
   }
 
-  /** The process dies; what was durable is there, and perhaps more. */
+  /** Simulates a crash. The checkpointed bytes survive, along with a random amount of the later ones. */
   kill(random: Random): void {
     this.dead = true;
-    this.bytes = this.bytes.slice(0, this.durable + below(random, this.bytes.length - this.durable + 1));
+    this.bytes = this.bytes.slice(0, this.durable + randomIntBelow(random, this.bytes.length - this.durable + 1));
   }
 }
 
-export const OPTIONS: JobOptions = { dryRun: false, ephemerals: false, acl: true, nodesPerSecondMax: null };
+export const DEFAULT_JOB_OPTIONS: JobOptions = { dryRun: false, ephemerals: false, acl: true, nodesPerSecondMax: null };
 
-export interface Ran {
-  readonly job: Job;
-  readonly end: JobEnd;
-  readonly items: readonly JobItem[];
+export interface FinishedJobRun {
+  readonly job: JobHandle;
+  readonly end: JobResult;
+  readonly items: readonly JobNodeResult[];
   readonly images: readonly BeforeImage[];
 }
 
-export interface Started {
-  readonly job: Job;
-  readonly items: JobItem[];
+export interface StartedJobRun {
+  readonly job: JobHandle;
+  readonly items: JobNodeResult[];
   readonly images: BeforeImage[];
 }
 
-/** Makes a job that remembers what it tells. */
-export function startJob(work: Work, options: Partial<JobOptions> = {}, deps: Partial<JobDeps> = {}): Started {
-  const items: JobItem[] = [];
+/** Creates a job and collects the items and before-images that it emits. The caller must run it. */
+export function startJob(work: JobSpec, options: Partial<JobOptions> = {}, deps: Partial<JobDeps> = {}): StartedJobRun {
+  const items: JobNodeResult[] = [];
   const images: BeforeImage[] = [];
   const job = createJob(
     work,
-    { ...OPTIONS, ...options },
+    { ...DEFAULT_JOB_OPTIONS, ...options },
     {
       clock: nodeClock,
       tools: nodeTransferTools,
       log: null,
-      before: { keep: (kept) => pause().then(() => void images.push(...kept)) },
-      onItems: (told) => items.push(...told),
+      before: { save: (newImages) => nextTurn().then(() => void images.push(...newImages)) },
+      onItems: (batch) => items.push(...batch),
       onProgress: () => undefined,
       ...deps,
     },
@@ -197,39 +205,39 @@ export function startJob(work: Work, options: Partial<JobOptions> = {}, deps: Pa
   return { job, items, images };
 }
 
-export async function runJob(work: Work, options: Partial<JobOptions> = {}, deps: Partial<JobDeps> = {}): Promise<Ran> {
+export async function runJob(work: JobSpec, options: Partial<JobOptions> = {}, deps: Partial<JobDeps> = {}): Promise<FinishedJobRun> {
   const { job, items, images } = startJob(work, options, deps);
   const end = await job.run();
   return { job, end, items, images };
 }
 
-export function liveAt(
-  source: EndpointSource,
+export function createLiveSide(
+  source: JobSessionProvider,
   path: string,
-): { readonly kind: 'live'; readonly source: EndpointSource; readonly path: string } {
+): { readonly kind: 'live'; readonly source: JobSessionProvider; readonly path: string } {
   return { kind: 'live', source, path };
 }
 
-export const fileSide = (
+export const createFileSide = (
   input: ExportInput,
-  below_ = '',
+  subtree = '',
 ): { readonly kind: 'file'; readonly input: ExportInput; readonly below: string } => ({
   kind: 'file',
   input,
-  below: below_,
+  below: subtree,
 });
 
-export { FakeKeeper, seededRandom };
+export { FakeTransferEnsemble, createSeededRandom };
 
-/** An ensemble with a tree at /src. */
-export function keeperWith(seed: number, count: number): FakeKeeper {
-  const keeper = new FakeKeeper(seededRandom(seed));
-  growTree(keeper, seededRandom(seed + 1), '/src', count);
-  return keeper;
+/** Creates a fake ensemble with a random tree of `count` znodes at /src. */
+export function createRandomEnsemble(seed: number, count: number): FakeTransferEnsemble {
+  const ensemble = new FakeTransferEnsemble(createSeededRandom(seed));
+  addRandomTree(ensemble, createSeededRandom(seed + 1), '/src', count);
+  return ensemble;
 }
 
-/** What became of a path. */
-export function itemsAt(items: readonly JobItem[], path: string): string[] {
+/** Returns the action, and the reason if there is one, of each item reported for `path`. */
+export function listOutcomesAt(items: readonly JobNodeResult[], path: string): string[] {
   return items
     .filter((item) => item.path === path)
     .map(({ action, reason }) => (reason === null ? action : `${action} ${reason}`));

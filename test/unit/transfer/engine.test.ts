@@ -1,167 +1,167 @@
-/** Jobs on an ensemble in memory: what each leaves, and what it says. */
+/** Runs jobs on an in-memory ensemble, and checks their effects and their reports. */
 
 import { describe, expect, test } from 'vitest';
 import { decodeUtf8 } from '../../../src/core/base/text.ts';
 import type { Acl } from '../../../src/core/model/acl.ts';
 import { CreateMode } from '../../../src/core/model/create-mode.ts';
-import { checkFile } from '../../../src/core/transfer/format/open.ts';
+import { validateExportFile } from '../../../src/core/transfer/format/open.ts';
 import { nodeTransferTools } from '../../../src/platform/transfer/tools.ts';
 import {
-  copyable,
-  fileSide,
-  FakeKeeper,
-  itemsAt,
-  keeperWith,
-  liveAt,
-  MemoryFile,
-  MemoryLog,
+  dumpCopyableNodes,
+  createFileSide,
+  FakeTransferEnsemble,
+  listOutcomesAt,
+  createRandomEnsemble,
+  createLiveSide,
+  MemoryExportFile,
+  MemoryAppendLog,
   runJob,
-  seededRandom,
+  createSeededRandom,
 } from './engine-support.ts';
 
 const ALICE = { scheme: 'digest', id: 'alice:hash' };
 const ALL_ALICE: readonly Acl[] = [{ perms: 31, id: ALICE }];
 const writeOptions = { policy: 'skip', removeExtra: false, only: null } as const;
-const empty = (): FakeKeeper => new FakeKeeper(seededRandom(9));
+const createEmptyEnsemble = (): FakeTransferEnsemble => new FakeTransferEnsemble(createSeededRandom(9));
 
 describe('export and import', () => {
-  test.each([1, 2, 3])('seed %i: what was exported is what is imported', async (seed) => {
-    const keeper = keeperWith(seed, 400);
-    const file = new MemoryFile();
-    const { end } = await runJob({ kind: 'export', from: liveAt(keeper.source({ ids: [ALICE] }), '/src'), to: file });
-    const expected = copyable(keeper, '/src');
+  test.each([1, 2, 3])('an import restores exactly what was exported (seed %i)', async (seed) => {
+    const ensemble = createRandomEnsemble(seed, 400);
+    const file = new MemoryExportFile();
+    const { end } = await runJob({ kind: 'export', from: createLiveSide(ensemble.source({ ids: [ALICE] }), '/src'), to: file });
+    const expected = dumpCopyableNodes(ensemble, '/src');
     expect(end).toMatchObject({ state: 'done', failure: null, changed: 0 });
     expect(end.progress.counts.create).toBe(expected.size);
     expect(file.finished).toBe(true);
-    const checked = await checkFile(file, nodeTransferTools, () => undefined);
+    const checked = await validateExportFile(file, nodeTransferTools, () => undefined);
     expect(checked.nodes).toBe(expected.size);
 
-    const target = empty();
+    const target = createEmptyEnsemble();
     target.put('/dst');
     target.remove('/dst');
-    const ran = await runJob({
+    const imported = await runJob({
       kind: 'write',
-      from: fileSide(file),
-      to: liveAt(target.source({ ids: [ALICE] }), '/dst'),
+      from: createFileSide(file),
+      to: createLiveSide(target.source({ ids: [ALICE] }), '/dst'),
       ...writeOptions,
     });
-    expect(ran.end.state).toBe('done');
+    expect(imported.end.state).toBe('done');
     expect(target.dump('/dst')).toEqual(expected);
-    expect(ran.end.progress.counts).toMatchObject({ create: expected.size, fail: 0, leave: 0 });
+    expect(imported.end.progress.counts).toMatchObject({ create: expected.size, fail: 0, leave: 0 });
   });
 
-  test('a part of a file', async () => {
-    const keeper = keeperWith(4, 200);
-    const file = new MemoryFile();
-    await runJob({ kind: 'export', from: liveAt(keeper.source({ ids: [ALICE] }), '/src'), to: file });
-    const part = [...copyable(keeper, '/src').keys()].find(
-      (path) => copyable(keeper, `/src/${path}`).size > 5 && path !== '',
+  test('a subtree of a file can be imported, and a missing subtree is an error', async () => {
+    const ensemble = createRandomEnsemble(4, 200);
+    const file = new MemoryExportFile();
+    await runJob({ kind: 'export', from: createLiveSide(ensemble.source({ ids: [ALICE] }), '/src'), to: file });
+    const part = [...dumpCopyableNodes(ensemble, '/src').keys()].find(
+      (path) => dumpCopyableNodes(ensemble, `/src/${path}`).size > 5 && path !== '',
     ) as string;
-    const target = empty();
+    const target = createEmptyEnsemble();
     await runJob({
       kind: 'write',
-      from: fileSide(file, part),
-      to: liveAt(target.source({ ids: [ALICE] }), '/part'),
+      from: createFileSide(file, part),
+      to: createLiveSide(target.source({ ids: [ALICE] }), '/part'),
       ...writeOptions,
     });
-    expect(target.dump('/part')).toEqual(copyable(keeper, `/src/${part}`));
+    expect(target.dump('/part')).toEqual(dumpCopyableNodes(ensemble, `/src/${part}`));
     const { end } = await runJob({
       kind: 'write',
-      from: fileSide(file, 'no/such'),
-      to: liveAt(target.source(), '/part2'),
+      from: createFileSide(file, 'no/such'),
+      to: createLiveSide(target.source(), '/part2'),
       ...writeOptions,
     });
     expect(end.failure?.code).toBe('NotInFile');
   });
 
-  test('a damaged file is refused before anything is written', async () => {
-    const keeper = keeperWith(5, 50);
-    const file = new MemoryFile();
-    await runJob({ kind: 'export', from: liveAt(keeper.source(), '/src'), to: file });
-    const target = empty();
-    const cut = new MemoryFile(file.bytes.slice(0, file.bytes.length - 20));
+  test('a damaged file is rejected before anything is written', async () => {
+    const ensemble = createRandomEnsemble(5, 50);
+    const file = new MemoryExportFile();
+    await runJob({ kind: 'export', from: createLiveSide(ensemble.source(), '/src'), to: file });
+    const target = createEmptyEnsemble();
+    const truncated = new MemoryExportFile(file.bytes.slice(0, file.bytes.length - 20));
     const { end } = await runJob({
       kind: 'write',
-      from: fileSide(cut),
-      to: liveAt(target.source(), '/dst'),
+      from: createFileSide(truncated),
+      to: createLiveSide(target.source(), '/dst'),
       ...writeOptions,
     });
     expect(end).toMatchObject({ state: 'stopped', resumable: false, failure: { code: 'BadExport' } });
     expect(target.requests.get('create') ?? 0).toBe(0);
   });
 
-  test('what is left out is said: ephemerals, the system, what cannot be read', async () => {
-    const keeper = empty();
-    keeper.put('/a', 'x');
-    keeper.put('/a/eph', null, undefined, CreateMode.EPHEMERAL);
-    keeper.put('/a/secret', 'y', ALL_ALICE);
-    keeper.put('/a/secret/below', 'z');
-    const file = new MemoryFile();
-    const { end, items } = await runJob({ kind: 'export', from: liveAt(keeper.source(), '/'), to: file });
+  test('an export reports skipped ephemeral, system and unreadable znodes', async () => {
+    const ensemble = createEmptyEnsemble();
+    ensemble.put('/a', 'x');
+    ensemble.put('/a/eph', null, undefined, CreateMode.EPHEMERAL);
+    ensemble.put('/a/secret', 'y', ALL_ALICE);
+    ensemble.put('/a/secret/below', 'z');
+    const file = new MemoryExportFile();
+    const { end, items } = await runJob({ kind: 'export', from: createLiveSide(ensemble.source(), '/'), to: file });
     expect(end.progress.leftOut).toEqual({ ephemeral: 1, system: 1, unreadable: 1 });
-    expect(itemsAt(items, 'a/eph')).toEqual(['leave ephemeral']);
-    expect(itemsAt(items, 'zookeeper')).toEqual(['leave system']);
-    expect(itemsAt(items, 'a/secret')).toEqual(['leave unreadable']);
+    expect(listOutcomesAt(items, 'a/eph')).toEqual(['leave ephemeral']);
+    expect(listOutcomesAt(items, 'zookeeper')).toEqual(['leave system']);
+    expect(listOutcomesAt(items, 'a/secret')).toEqual(['leave unreadable']);
     expect(decodeUtf8(file.bytes)).toContain('"left":{"ephemeral":1,"system":1,"unreadable":1,"vanished":0}');
   });
 
-  test('with a chroot, /zookeeper is a node like any other', async () => {
-    const keeper = empty();
-    for (const path of ['/root', '/root/zookeeper', '/root/x']) keeper.put(path, path);
+  test('below a chroot, /zookeeper is exported like any other znode', async () => {
+    const ensemble = createEmptyEnsemble();
+    for (const path of ['/root', '/root/zookeeper', '/root/x']) ensemble.put(path, path);
     const { end } = await runJob({
       kind: 'export',
-      from: liveAt(keeper.source({ chroot: '/root' }), '/'),
-      to: new MemoryFile(),
+      from: createLiveSide(ensemble.source({ chroot: '/root' }), '/'),
+      to: new MemoryExportFile(),
     });
     expect(end.progress.counts).toMatchObject({ create: 3, leave: 0 });
   });
 
-  test('a root that is not there, or must not be read, is a failure', async () => {
-    const keeper = empty();
-    keeper.put('/secret', null, ALL_ALICE);
-    const none = await runJob({ kind: 'export', from: liveAt(keeper.source(), '/none'), to: new MemoryFile() });
+  test('an export fails if its root is missing or unreadable', async () => {
+    const ensemble = createEmptyEnsemble();
+    ensemble.put('/secret', null, ALL_ALICE);
+    const none = await runJob({ kind: 'export', from: createLiveSide(ensemble.source(), '/none'), to: new MemoryExportFile() });
     expect(none.end).toMatchObject({ state: 'stopped', failure: { code: 'NoNode' } });
-    const secret = await runJob({ kind: 'export', from: liveAt(keeper.source(), '/secret'), to: new MemoryFile() });
+    const secret = await runJob({ kind: 'export', from: createLiveSide(ensemble.source(), '/secret'), to: new MemoryExportFile() });
     expect(secret.end).toMatchObject({ state: 'stopped', failure: { code: 'NoAuth' } });
   });
 
-  test('a node that changed behind the beginning is marked', async () => {
-    const keeper = keeperWith(6, 300);
-    const file = new MemoryFile();
+  test('a znode that changes after the export starts is marked as changed', async () => {
+    const ensemble = createRandomEnsemble(6, 300);
+    const file = new MemoryExportFile();
     let seen = 0;
-    keeper.after = (operation) => {
-      if (operation === 'multiRead' && seen++ === 0) keeper.set('/src', new Uint8Array([1]));
-      if (operation === 'sync' && seen === 0) keeper.put('/src/zz', 'late');
+    ensemble.after = (operation) => {
+      if (operation === 'multiRead' && seen++ === 0) ensemble.set('/src', new Uint8Array([1]));
+      if (operation === 'sync' && seen === 0) ensemble.put('/src/zz', 'late');
     };
-    const { end, items } = await runJob({ kind: 'export', from: liveAt(keeper.source(), '/src'), to: file });
-    expect(itemsAt(items, 'zz')).toEqual(['create changed']);
+    const { end, items } = await runJob({ kind: 'export', from: createLiveSide(ensemble.source(), '/src'), to: file });
+    expect(listOutcomesAt(items, 'zz')).toEqual(['create changed']);
     expect(end.changed).toBeGreaterThanOrEqual(1);
     expect(decodeUtf8(file.bytes)).toContain('"changed":true');
   });
 
-  test('a dry run writes nothing, and says what would be', async () => {
-    const keeper = keeperWith(7, 60);
-    const file = new MemoryFile();
-    const { end } = await runJob({ kind: 'export', from: liveAt(keeper.source(), '/src'), to: file }, { dryRun: true });
+  test('a dry run writes nothing and reports what would happen', async () => {
+    const ensemble = createRandomEnsemble(7, 60);
+    const file = new MemoryExportFile();
+    const { end } = await runJob({ kind: 'export', from: createLiveSide(ensemble.source(), '/src'), to: file }, { dryRun: true });
     expect(file.bytes.length).toBe(0);
-    expect(end.progress.counts.create).toBe(copyable(keeper, '/src').size);
-    const before = keeper.dump('/');
+    expect(end.progress.counts.create).toBe(dumpCopyableNodes(ensemble, '/src').size);
+    const before = ensemble.dump('/');
     const write = await runJob(
-      { kind: 'write', from: liveAt(keeper.source(), '/src'), to: liveAt(keeper.source(), '/dst'), ...writeOptions },
+      { kind: 'write', from: createLiveSide(ensemble.source(), '/src'), to: createLiveSide(ensemble.source(), '/dst'), ...writeOptions },
       { dryRun: true },
     );
-    expect(write.end.progress.counts.create).toBe(copyable(keeper, '/src').size);
-    expect(write.items.filter(({ action }) => action === 'create')).toHaveLength(copyable(keeper, '/src').size);
-    expect(keeper.dump('/')).toEqual(before);
-    const gone = await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/src') }, { dryRun: true });
-    expect(gone.end.progress.counts.remove).toBeGreaterThan(0);
-    expect(keeper.dump('/')).toEqual(before);
+    expect(write.end.progress.counts.create).toBe(dumpCopyableNodes(ensemble, '/src').size);
+    expect(write.items.filter(({ action }) => action === 'create')).toHaveLength(dumpCopyableNodes(ensemble, '/src').size);
+    expect(ensemble.dump('/')).toEqual(before);
+    const deletion = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/src') }, { dryRun: true });
+    expect(deletion.end.progress.counts.remove).toBeGreaterThan(0);
+    expect(ensemble.dump('/')).toEqual(before);
   });
 });
 
-describe('policies', () => {
-  const both = (): FakeKeeper => {
-    const keeper = empty();
+describe('conflict policies and selections', () => {
+  const createOverlappingTrees = (): FakeTransferEnsemble => {
+    const ensemble = createEmptyEnsemble();
     for (const path of [
       '/a',
       '/a/same',
@@ -173,33 +173,33 @@ describe('policies', () => {
       '/b/extra',
       '/b/extra/below',
     ])
-      keeper.put(path, 'v');
-    keeper.set('/b/other', new Uint8Array([9]));
-    return keeper;
+      ensemble.put(path, 'v');
+    ensemble.set('/b/other', new Uint8Array([9]));
+    return ensemble;
   };
-  const copy = (keeper: FakeKeeper, policy: 'skip' | 'unchanged' | 'overwrite' | 'stop', removeExtra = false) =>
+  const copy = (ensemble: FakeTransferEnsemble, policy: 'skip' | 'unchanged' | 'overwrite' | 'stop', removeExtra = false) =>
     runJob({
       kind: 'write',
-      from: liveAt(keeper.source(), '/a'),
-      to: liveAt(keeper.source(), '/b'),
+      from: createLiveSide(ensemble.source(), '/a'),
+      to: createLiveSide(ensemble.source(), '/b'),
       policy,
       removeExtra,
       only: null,
     });
 
-  test('skip leaves what is there', async () => {
-    const keeper = both();
-    const { end, items } = await copy(keeper, 'skip', true);
-    expect(itemsAt(items, 'other')).toEqual(['leave exists']);
-    expect(keeper.node('/b/other').data).toEqual(new Uint8Array([9]));
-    expect(keeper.nodes.has('/b/extra')).toBe(true);
+  test('"skip" keeps existing znodes', async () => {
+    const ensemble = createOverlappingTrees();
+    const { end, items } = await copy(ensemble, 'skip', true);
+    expect(listOutcomesAt(items, 'other')).toEqual(['leave exists']);
+    expect(ensemble.node('/b/other').data).toEqual(new Uint8Array([9]));
+    expect(ensemble.nodes.has('/b/extra')).toBe(true);
     expect(end.progress.counts).toMatchObject({ create: 1, same: 2, leave: 1, remove: 0 });
   });
 
-  test('overwrite writes with the version that was seen, keeps an image first, and removes what is extra', async () => {
-    const keeper = both();
-    const { images } = await copy(keeper, 'overwrite', true);
-    expect(keeper.dump('/b')).toEqual(keeper.dump('/a'));
+  test('"overwrite" stores before-images, replaces differing znodes and removes extra ones', async () => {
+    const ensemble = createOverlappingTrees();
+    const { images } = await copy(ensemble, 'overwrite', true);
+    expect(ensemble.dump('/b')).toEqual(ensemble.dump('/a'));
     expect(images.map(({ path, action }) => `${action} ${path}`).sort()).toEqual([
       'create /b/new',
       'delete /b/extra',
@@ -209,128 +209,128 @@ describe('policies', () => {
     expect(images.find(({ path }) => path === '/b/other')?.data).toEqual(new Uint8Array([9]));
   });
 
-  test('stop ends at the first difference', async () => {
-    const keeper = both();
-    const { end } = await copy(keeper, 'stop');
+  test('"stop" ends the job at the first difference', async () => {
+    const ensemble = createOverlappingTrees();
+    const { end } = await copy(ensemble, 'stop');
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'Exists' } });
-    expect(keeper.node('/b/other').data).toEqual(new Uint8Array([9]));
+    expect(ensemble.node('/b/other').data).toEqual(new Uint8Array([9]));
   });
 
-  test('unchanged overwrites only the node that was exported, untouched since', async () => {
-    const keeper = empty();
-    for (const path of ['/a', '/a/touched', '/a/as-it-was']) keeper.put(path, 'then');
-    const file = new MemoryFile();
-    await runJob({ kind: 'export', from: liveAt(keeper.source(), '/a'), to: file });
-    keeper.set('/a/touched', new Uint8Array([1]));
+  test('"unchanged" skips a znode that was modified after the export', async () => {
+    const ensemble = createEmptyEnsemble();
+    for (const path of ['/a', '/a/touched', '/a/as-it-was']) ensemble.put(path, 'then');
+    const file = new MemoryExportFile();
+    await runJob({ kind: 'export', from: createLiveSide(ensemble.source(), '/a'), to: file });
+    ensemble.set('/a/touched', new Uint8Array([1]));
     const { items } = await runJob({
       kind: 'write',
-      from: fileSide(file),
-      to: liveAt(keeper.source(), '/a'),
+      from: createFileSide(file),
+      to: createLiveSide(ensemble.source(), '/a'),
       ...writeOptions,
       policy: 'unchanged',
     });
-    expect(itemsAt(items, 'touched')).toEqual(['leave changed']);
-    expect(keeper.node('/a/touched').data).toEqual(new Uint8Array([1]));
+    expect(listOutcomesAt(items, 'touched')).toEqual(['leave changed']);
+    expect(ensemble.node('/a/touched').data).toEqual(new Uint8Array([1]));
   });
 
-  test('only the chosen nodes, with or without what is below', async () => {
-    const keeper = empty();
-    for (const path of ['/a', '/a/x', '/a/x/1', '/a/y', '/a/y/1', '/b']) keeper.put(path, 'v');
+  test('a selection copies only the selected znodes, with or without their descendants', async () => {
+    const ensemble = createEmptyEnsemble();
+    for (const path of ['/a', '/a/x', '/a/x/1', '/a/y', '/a/y/1', '/b']) ensemble.put(path, 'v');
     const only = [
       { path: 'x', below: false },
       { path: 'y', below: true },
     ];
     await runJob({
       kind: 'write',
-      from: liveAt(keeper.source(), '/a'),
-      to: liveAt(keeper.source(), '/b'),
+      from: createLiveSide(ensemble.source(), '/a'),
+      to: createLiveSide(ensemble.source(), '/b'),
       ...writeOptions,
       only,
     });
-    expect([...keeper.dump('/b').keys()]).toEqual(['', 'x', 'y', 'y/1']);
+    expect([...ensemble.dump('/b').keys()]).toEqual(['', 'x', 'y', 'y/1']);
   });
 
-  test('chosen subtrees go to a place beside them, and not into themselves', async () => {
-    const keeper = empty();
-    for (const path of ['/a', '/a/x', '/a/x/1', '/a/y', '/a/kept']) keeper.put(path, 'v');
+  test('selected subtrees can be copied into a sibling, but not into themselves', async () => {
+    const ensemble = createEmptyEnsemble();
+    for (const path of ['/a', '/a/x', '/a/x/1', '/a/y', '/a/kept']) ensemble.put(path, 'v');
     const copy = (...names: string[]) =>
       runJob({
         kind: 'write',
-        from: liveAt(keeper.source(), '/a'),
-        to: liveAt(keeper.source(), '/a/kept'),
+        from: createLiveSide(ensemble.source(), '/a'),
+        to: createLiveSide(ensemble.source(), '/a/kept'),
         ...writeOptions,
         only: names.map((path) => ({ path, below: true })),
       });
     expect((await copy('x', 'y')).end.state).toBe('done');
-    expect([...keeper.dump('/a/kept').keys()]).toEqual(['', 'x', 'x/1', 'y']);
+    expect([...ensemble.dump('/a/kept').keys()]).toEqual(['', 'x', 'x/1', 'y']);
     expect((await copy('x', 'kept')).end.failure?.code).toBe('IntoItself');
   });
 
-  test('an export of chosen nodes holds them below their root, and asks for no others', async () => {
-    const keeper = empty();
-    for (const path of ['/a', '/a/x', '/a/x/1', '/a/y', '/a/y/1', '/b']) keeper.put(path, 'v');
-    const file = new MemoryFile();
+  test('an export of a selection contains only the selected znodes and their root', async () => {
+    const ensemble = createEmptyEnsemble();
+    for (const path of ['/a', '/a/x', '/a/x/1', '/a/y', '/a/y/1', '/b']) ensemble.put(path, 'v');
+    const file = new MemoryExportFile();
     const { end } = await runJob({
       kind: 'export',
-      from: liveAt(keeper.source(), '/a'),
+      from: createLiveSide(ensemble.source(), '/a'),
       to: file,
       only: [{ path: 'x', below: true }],
     });
     expect(end).toMatchObject({ state: 'done', progress: { nodes: 3, nodesTotal: 3 } });
-    await runJob({ kind: 'write', from: fileSide(file), to: liveAt(keeper.source(), '/c'), ...writeOptions });
-    expect([...keeper.dump('/c').keys()]).toEqual(['', 'x', 'x/1']);
+    await runJob({ kind: 'write', from: createFileSide(file), to: createLiveSide(ensemble.source(), '/c'), ...writeOptions });
+    expect([...ensemble.dump('/c').keys()]).toEqual(['', 'x', 'x/1']);
   });
 
-  test('a node that appears meanwhile is judged by the policy', async () => {
-    const keeper = both();
+  test('the policy also applies to a znode that is created during the job', async () => {
+    const ensemble = createOverlappingTrees();
     let done = false;
-    keeper.after = (operation, path) => {
+    ensemble.after = (operation, path) => {
       if (operation !== 'getACL' || path !== '/b/new' || done) return;
       done = true;
-      keeper.put('/b/new', 'theirs');
+      ensemble.put('/b/new', 'theirs');
     };
-    const { items } = await copy(keeper, 'skip');
+    const { items } = await copy(ensemble, 'skip');
     expect(done).toBe(true);
-    expect(itemsAt(items, 'new')).toEqual(['leave exists']);
+    expect(listOutcomesAt(items, 'new')).toEqual(['leave exists']);
   });
 });
 
 describe('ACLs', () => {
-  test('a session is not locked out of a node before its children are there', async () => {
-    const keeper = empty();
-    keeper.put('/a', 'x', ALL_ALICE);
-    keeper.put('/a/b', 'y', ALL_ALICE);
-    keeper.put('/a/b/c', 'z', ALL_ALICE);
-    const target = empty();
+  test('a job does not lock its session out of a znode before the children are created', async () => {
+    const ensemble = createEmptyEnsemble();
+    ensemble.put('/a', 'x', ALL_ALICE);
+    ensemble.put('/a/b', 'y', ALL_ALICE);
+    ensemble.put('/a/b/c', 'z', ALL_ALICE);
+    const target = createEmptyEnsemble();
     const work = {
       kind: 'write',
-      from: liveAt(keeper.source({ ids: [ALICE] }), '/a'),
-      to: liveAt(target.source(), '/a'),
+      from: createLiveSide(ensemble.source({ ids: [ALICE] }), '/a'),
+      to: createLiveSide(target.source(), '/a'),
       ...writeOptions,
     } as const;
     const { end } = await runJob(work);
     expect(end.progress.counts).toMatchObject({ create: 3, fail: 0 });
-    expect(target.dump('/a')).toEqual(keeper.dump('/a'));
+    expect(target.dump('/a')).toEqual(ensemble.dump('/a'));
   });
 
-  test('on the way a closed node is never readable by others, and is closed when the job is cancelled', async () => {
-    const keeper = empty();
-    keeper.put('/a', 'x', ALL_ALICE);
-    for (let i = 0; i < 500; i++) keeper.put(`/a/${i}`, 'y', ALL_ALICE);
-    const target = empty();
+  test('a protected znode is never readable by others during a job, and gets its final ACL on cancellation', async () => {
+    const ensemble = createEmptyEnsemble();
+    ensemble.put('/a', 'x', ALL_ALICE);
+    for (let i = 0; i < 500; i++) ensemble.put(`/a/${i}`, 'y', ALL_ALICE);
+    const target = createEmptyEnsemble();
     const work = {
       kind: 'write',
-      from: liveAt(keeper.source({ ids: [ALICE] }), '/a'),
-      to: liveAt(target.source(), '/a'),
+      from: createLiveSide(ensemble.source({ ids: [ALICE] }), '/a'),
+      to: createLiveSide(target.source(), '/a'),
       ...writeOptions,
     } as const;
     const readable: string[] = [];
     const { startJob } = await import('./engine-support.ts');
     const { job } = startJob(work);
     target.after = (operation, path) => {
-      for (const [each, node] of target.nodes) {
-        if (each.startsWith('/a') && node.acl.some(({ id, perms }) => id.scheme === 'world' && (perms & 3) !== 0))
-          readable.push(each);
+      for (const [nodePath, node] of target.nodes) {
+        if (nodePath.startsWith('/a') && node.acl.some(({ id, perms }) => id.scheme === 'world' && (perms & 3) !== 0))
+          readable.push(nodePath);
       }
       if (operation === 'create' && path === '/a/20') job.cancel();
     };
@@ -340,28 +340,28 @@ describe('ACLs', () => {
     expect(target.node('/a').acl).toEqual(ALL_ALICE);
   });
 
-  test('an ACL that came masked is not written: the node is for this session, or is not made', async () => {
-    const source = empty();
+  test('a masked ACL entry is replaced by the session\'s own identity', async () => {
+    const source = createEmptyEnsemble();
     const seenAs: readonly Acl[] = [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }, ...ALL_ALICE];
     source.put('/a', 'x', seenAs);
     const bob = { scheme: 'digest', id: 'bob:hash' };
-    const target = empty();
+    const target = createEmptyEnsemble();
     const work = {
       kind: 'write',
-      from: liveAt(source.source({ ids: [bob] }), '/a'),
-      to: liveAt(target.source({ ids: [bob] }), '/a'),
+      from: createLiveSide(source.source({ ids: [bob] }), '/a'),
+      to: createLiveSide(target.source({ ids: [bob] }), '/a'),
       ...writeOptions,
     } as const;
     const { items } = await runJob(work);
-    expect(itemsAt(items, '')).toEqual(['create aclMasked']);
+    expect(listOutcomesAt(items, '')).toEqual(['create aclMasked']);
     expect(target.node('/a').acl).toEqual([
       { perms: 1, id: { scheme: 'world', id: 'anyone' } },
       { perms: 31, id: bob },
     ]);
   });
 
-  test('an ACL of masked ids alone, and no identity: the node is not made, and neither is what is below', async () => {
-    const { grantFor } = await import('../../../src/core/transfer/write/acl-rules.ts');
+  test('a znode is not created if all its ACL entries are masked and the session has no identity', async () => {
+    const { chooseInitialAcl } = await import('../../../src/core/transfer/write/acl-rules.ts');
     const record = {
       path: '',
       kind: 'persistent',
@@ -372,18 +372,18 @@ describe('ACLs', () => {
       stat: null,
       changed: false,
     } as const;
-    expect(grantFor(record, false, { own: [], reported: null })).toMatchObject({ reason: 'aclMasked' });
+    expect(chooseInitialAcl(record, false, { own: [], reported: null })).toMatchObject({ reason: 'aclMasked' });
   });
 
-  test('without ACLs nodes are made with the open one', async () => {
-    const source = empty();
+  test('a copy without ACLs creates open znodes below an open parent', async () => {
+    const source = createEmptyEnsemble();
     source.put('/a', 'x', [{ perms: 31, id: ALICE }]);
-    const target = empty();
+    const target = createEmptyEnsemble();
     await runJob(
       {
         kind: 'write',
-        from: liveAt(source.source({ ids: [ALICE] }), '/a'),
-        to: liveAt(target.source(), '/a'),
+        from: createLiveSide(source.source({ ids: [ALICE] }), '/a'),
+        to: createLiveSide(target.source(), '/a'),
         ...writeOptions,
       },
       { acl: false },
@@ -391,141 +391,141 @@ describe('ACLs', () => {
     expect(target.node('/a').acl).toEqual([{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]);
   });
 
-  test('a subtree: add, remove, replace; what is masked is left', async () => {
-    const keeper = empty();
-    for (const path of ['/a', '/a/b', '/a/b/c']) keeper.put(path, 'v');
-    keeper.put('/a/closed', null, [
+  test('setAcl adds, removes and replaces entries in a subtree, and skips masked ACLs', async () => {
+    const ensemble = createEmptyEnsemble();
+    for (const path of ['/a', '/a/b', '/a/b/c']) ensemble.put(path, 'v');
+    ensemble.put('/a/closed', null, [
       { perms: 1, id: { scheme: 'world', id: 'anyone' } },
       { perms: 31, id: ALICE },
     ]);
     const reader: Acl = { perms: 1, id: { scheme: 'ip', id: '10.0.0.1' } };
-    const at = liveAt(keeper.source(), '/a');
+    const at = createLiveSide(ensemble.source(), '/a');
     const add = await runJob({ kind: 'setAcl', at, acl: [reader], mode: 'add' });
-    expect(itemsAt(add.items, 'closed')).toEqual(['leave aclMasked']);
+    expect(listOutcomesAt(add.items, 'closed')).toEqual(['leave aclMasked']);
     expect(add.end.progress.counts).toMatchObject({ change: 3, leave: 1 });
-    expect(keeper.node('/a/b/c').acl).toHaveLength(2);
-    const again = await runJob({ kind: 'setAcl', at, acl: [reader], mode: 'add' });
-    expect(again.end.progress.counts).toMatchObject({ same: 3, change: 0 });
+    expect(ensemble.node('/a/b/c').acl).toHaveLength(2);
+    const repeated = await runJob({ kind: 'setAcl', at, acl: [reader], mode: 'add' });
+    expect(repeated.end.progress.counts).toMatchObject({ same: 3, change: 0 });
     await runJob({ kind: 'setAcl', at, acl: [reader], mode: 'remove' });
-    expect(keeper.node('/a/b').acl).toEqual([{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]);
-    // It takes this session's own rights away: children come first, so that every node is reached.
+    expect(ensemble.node('/a/b').acl).toEqual([{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]);
+    // This ACL removes the session's own permissions, so children must be changed first to reach every znode.
     const last = await runJob({ kind: 'setAcl', at, acl: ALL_ALICE, mode: 'replace' });
     expect(last.end.progress.counts).toMatchObject({ change: 3, fail: 0 });
-    for (const path of ['/a', '/a/b', '/a/b/c']) expect(keeper.node(path).acl).toEqual(ALL_ALICE);
+    for (const path of ['/a', '/a/b', '/a/b/c']) expect(ensemble.node(path).acl).toEqual(ALL_ALICE);
   });
 });
 
 describe('delete', () => {
-  test('a subtree goes, each node with its image before it', async () => {
-    const keeper = keeperWith(11, 300);
-    for (const [path, node] of keeper.nodes) if (node.owner !== 0n) keeper.remove(path);
-    const before = keeper.dump('/src');
-    const { end, images } = await runJob({ kind: 'delete', at: liveAt(keeper.source({ ids: [ALICE] }), '/src') });
+  test('removes a subtree and stores a before-image of each znode', async () => {
+    const ensemble = createRandomEnsemble(11, 300);
+    for (const [path, node] of ensemble.nodes) if (node.owner !== 0n) ensemble.remove(path);
+    const before = ensemble.dump('/src');
+    const { end, images } = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source({ ids: [ALICE] }), '/src') });
     const { remove, leave, fail } = end.progress.counts;
     expect(remove + leave + fail).toBe(before.size);
-    const readOnly = [...keeper.dump('/src').keys()];
-    // Nodes under a parent whose ACL gives no DELETE stay, and everything above them.
+    const readOnly = [...ensemble.dump('/src').keys()];
+    // A znode whose parent does not grant DELETE stays, and so do its ancestors.
     expect(images.length).toBe(before.size - (end.progress.leftOut['unreadable'] ?? 0));
     expect(end.progress.counts.remove).toBe(before.size - readOnly.length);
   });
 
-  test('what changed, or gained children, stays and is reported; what is above it, too', async () => {
-    const keeper = empty();
-    for (const path of ['/a', '/a/1', '/a/2', '/a/2/x', '/a/3']) keeper.put(path, 'v');
-    let once = false;
-    keeper.after = (operation) => {
-      if (operation !== 'delete' || once) return;
-      once = true;
-      keeper.set('/a/2/x', new Uint8Array([1]));
-      keeper.put('/a/3/new', 'child');
+  test('skips and reports znodes that changed or gained children, and their ancestors', async () => {
+    const ensemble = createEmptyEnsemble();
+    for (const path of ['/a', '/a/1', '/a/2', '/a/2/x', '/a/3']) ensemble.put(path, 'v');
+    let isDone = false;
+    ensemble.after = (operation) => {
+      if (operation !== 'delete' || isDone) return;
+      isDone = true;
+      ensemble.set('/a/2/x', new Uint8Array([1]));
+      ensemble.put('/a/3/new', 'child');
     };
-    keeper.random.uint32();
-    const { items, end } = await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/a') });
+    ensemble.random.uint32();
+    const { items, end } = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/a') });
     expect(end.state).toBe('done');
-    expect(itemsAt(items, '2/x')).toEqual(['leave changed']);
-    expect(itemsAt(items, '3')).toEqual(['leave hasChildren']);
-    expect(itemsAt(items, '')).toEqual(['leave hasChildren']);
-    expect([...keeper.dump('/a').keys()]).toEqual(['', '2', '2/x', '3', '3/new']);
+    expect(listOutcomesAt(items, '2/x')).toEqual(['leave changed']);
+    expect(listOutcomesAt(items, '3')).toEqual(['leave hasChildren']);
+    expect(listOutcomesAt(items, '')).toEqual(['leave hasChildren']);
+    expect([...ensemble.dump('/a').keys()]).toEqual(['', '2', '2/x', '3', '3/new']);
   });
 
-  test('ephemerals stay unless they are asked for', async () => {
-    const keeper = empty();
-    keeper.put('/a', 'v');
-    keeper.put('/a/e', null, undefined, CreateMode.EPHEMERAL);
-    const { items } = await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/a') });
-    expect(itemsAt(items, 'e')).toEqual(['leave ephemeral']);
-    expect(itemsAt(items, '')).toEqual(['leave hasChildren']);
-    await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/a') }, { ephemerals: true });
-    expect(keeper.nodes.has('/a')).toBe(false);
+  test('skips ephemeral znodes unless they are included', async () => {
+    const ensemble = createEmptyEnsemble();
+    ensemble.put('/a', 'v');
+    ensemble.put('/a/e', null, undefined, CreateMode.EPHEMERAL);
+    const { items } = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/a') });
+    expect(listOutcomesAt(items, 'e')).toEqual(['leave ephemeral']);
+    expect(listOutcomesAt(items, '')).toEqual(['leave hasChildren']);
+    await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/a') }, { ephemerals: true });
+    expect(ensemble.nodes.has('/a')).toBe(false);
   });
 
   test.each([false, true])(
-    'what may not be read goes all the same, unless it has children; exists asks for READ: %s',
-    async (guarded) => {
-      const keeper = empty();
-      keeper.guardsExists = guarded;
-      keeper.put('/a', 'v');
-      keeper.put('/a/closed', 'x', ALL_ALICE);
-      keeper.put('/a/full', 'x', ALL_ALICE);
-      keeper.put('/a/full/below', 'y');
+    'removes an unreadable znode unless it has children (exists needs READ: %s)',
+    async (existsNeedsRead) => {
+      const ensemble = createEmptyEnsemble();
+      ensemble.existsNeedsRead = existsNeedsRead;
+      ensemble.put('/a', 'v');
+      ensemble.put('/a/closed', 'x', ALL_ALICE);
+      ensemble.put('/a/full', 'x', ALL_ALICE);
+      ensemble.put('/a/full/below', 'y');
       const { items, images } = await runJob(
-        { kind: 'delete', at: liveAt(keeper.source(), '/a') },
+        { kind: 'delete', at: createLiveSide(ensemble.source(), '/a') },
         { ephemerals: true },
       );
-      expect([...keeper.dump('/a').keys()]).toEqual(['', 'full', 'full/below']);
-      expect(itemsAt(items, 'closed')).toEqual(['remove unreadable']);
-      expect(itemsAt(items, 'full')).toEqual(['leave hasChildren']);
-      // What was not read is not kept as if it had been empty.
+      expect([...ensemble.dump('/a').keys()]).toEqual(['', 'full', 'full/below']);
+      expect(listOutcomesAt(items, 'closed')).toEqual(['remove unreadable']);
+      expect(listOutcomesAt(items, 'full')).toEqual(['leave hasChildren']);
+      // The before-image marks the znode as unreadable instead of recording it as empty.
       expect(images.find(({ path }) => path === '/a/closed')).toMatchObject({ after: 'unreadable', acl: null });
     },
   );
 
-  test('one that does not show whether it is ephemeral goes when it was named, or ephemerals do', async () => {
-    const keeper = empty();
-    keeper.guardsExists = true;
-    keeper.put('/a', 'v');
-    keeper.put('/a/closed', 'x', ALL_ALICE);
-    const below = await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/a') }, { acl: false });
-    expect(itemsAt(below.items, 'closed')).toEqual(['leave unreadable']);
-    const named = await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/a/closed') }, { acl: false });
-    expect(itemsAt(named.items, '')).toEqual(['remove unreadable']);
-    expect(keeper.nodes.has('/a/closed')).toBe(false);
+  test('removes a znode that might be ephemeral only if it is the job\'s root or ephemerals are included', async () => {
+    const ensemble = createEmptyEnsemble();
+    ensemble.existsNeedsRead = true;
+    ensemble.put('/a', 'v');
+    ensemble.put('/a/closed', 'x', ALL_ALICE);
+    const below = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/a') }, { acl: false });
+    expect(listOutcomesAt(below.items, 'closed')).toEqual(['leave unreadable']);
+    const named = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/a/closed') }, { acl: false });
+    expect(listOutcomesAt(named.items, '')).toEqual(['remove unreadable']);
+    expect(ensemble.nodes.has('/a/closed')).toBe(false);
   });
 
-  test('a right to set the ACL shows the version, which is then asked for', async () => {
-    const keeper = empty();
-    keeper.guardsExists = true;
-    keeper.put('/a', 'v', [{ perms: 16, id: { scheme: 'world', id: 'anyone' } }]);
-    keeper.after = (operation) => void (operation === 'getACL' && keeper.set('/a', null));
-    const { items } = await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/a') });
-    expect(itemsAt(items, '')).toEqual(['leave changed']);
+  test('checks the version of an unreadable znode if the ADMIN permission reveals it', async () => {
+    const ensemble = createEmptyEnsemble();
+    ensemble.existsNeedsRead = true;
+    ensemble.put('/a', 'v', [{ perms: 16, id: { scheme: 'world', id: 'anyone' } }]);
+    ensemble.after = (operation) => void (operation === 'getACL' && ensemble.set('/a', null));
+    const { items } = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/a') });
+    expect(listOutcomesAt(items, '')).toEqual(['leave changed']);
   });
 });
 
-describe('a node that somebody deleted and made anew while a job was on its way to it', () => {
-  // Both have version 0: the server itself cannot tell one from the other.
+describe('a znode that another client deletes and recreates during a job', () => {
+  // Both znodes have version 0, so the server's version check cannot distinguish them.
   test('is not deleted', async () => {
-    const keeper = empty();
-    for (const path of ['/a', '/a/x', '/a/y']) keeper.put(path, 'old');
-    keeper.after = (operation, path) => {
-      // What is to be done is planned by then.
+    const ensemble = createEmptyEnsemble();
+    for (const path of ['/a', '/a/x', '/a/y']) ensemble.put(path, 'old');
+    ensemble.after = (operation, path) => {
+      // At this point, the job has already planned its deletes.
       if (operation !== 'exists' || path !== '/a/x') return;
-      keeper.remove('/a/x');
-      keeper.remove('/a/y');
-      keeper.remove('/a');
-      keeper.put('/a', 'new');
+      ensemble.remove('/a/x');
+      ensemble.remove('/a/y');
+      ensemble.remove('/a');
+      ensemble.put('/a', 'new');
     };
-    const { items, images } = await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/a') });
-    expect(keeper.nodes.get('/a')?.data).toEqual(new TextEncoder().encode('new'));
-    expect(itemsAt(items, '')).toEqual(['leave changed']);
+    const { items, images } = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/a') });
+    expect(ensemble.nodes.get('/a')?.data).toEqual(new TextEncoder().encode('new'));
+    expect(listOutcomesAt(items, '')).toEqual(['leave changed']);
     expect(images.map(({ data }) => decodeUtf8(data as Uint8Array))).toEqual(['old', 'old', 'old']);
   });
 
-  test('is kept before it is overwritten', async () => {
-    const keeper = empty();
-    const target = empty();
+  test('gets a new before-image before it is overwritten', async () => {
+    const ensemble = createEmptyEnsemble();
+    const target = createEmptyEnsemble();
     for (const path of ['/a', '/a/x', '/a/y']) {
-      keeper.put(path, 'old');
+      ensemble.put(path, 'old');
       target.put(path, 'other');
     }
     let steps = 0;
@@ -536,13 +536,13 @@ describe('a node that somebody deleted and made anew while a job was on its way 
     };
     const work = {
       kind: 'write',
-      from: liveAt(keeper.source(), '/a'),
-      to: liveAt(target.source(), '/a'),
+      from: createLiveSide(ensemble.source(), '/a'),
+      to: createLiveSide(target.source(), '/a'),
       ...writeOptions,
       policy: 'overwrite',
     } as const;
     const { images, items } = await runJob(work);
-    expect(itemsAt(items, 'y')).toEqual(['change']);
+    expect(listOutcomesAt(items, 'y')).toEqual(['change']);
     expect(images.filter(({ path }) => path === '/a/y').map(({ data }) => decodeUtf8(data as Uint8Array))).toEqual([
       'other',
       'new',
@@ -550,134 +550,135 @@ describe('a node that somebody deleted and made anew while a job was on its way 
   });
 });
 
-describe('refusals', () => {
+describe('rejected jobs and writes', () => {
   test.each([
     [
       'the root is not deleted',
-      (keeper: FakeKeeper) => ({ kind: 'delete', at: liveAt(keeper.source(), '/') }) as const,
+      (ensemble: FakeTransferEnsemble) => ({ kind: 'delete', at: createLiveSide(ensemble.source(), '/') }) as const,
       'RootRefused',
     ],
     [
       '/zookeeper is not deleted',
-      (keeper: FakeKeeper) => ({ kind: 'delete', at: liveAt(keeper.source(), '/zookeeper/quota') }) as const,
+      (ensemble: FakeTransferEnsemble) => ({ kind: 'delete', at: createLiveSide(ensemble.source(), '/zookeeper/quota') }) as const,
       'SystemPath',
     ],
     [
       'nothing is copied into itself',
-      (keeper: FakeKeeper) =>
+      (ensemble: FakeTransferEnsemble) =>
         ({
           kind: 'write',
-          from: liveAt(keeper.source(), '/src'),
-          to: liveAt(keeper.source(), '/src/a'),
+          from: createLiveSide(ensemble.source(), '/src'),
+          to: createLiveSide(ensemble.source(), '/src/a'),
           ...writeOptions,
         }) as const,
       'IntoItself',
     ],
     [
       'nothing is moved onto itself',
-      (keeper: FakeKeeper) =>
+      (ensemble: FakeTransferEnsemble) =>
         ({
           kind: 'move',
-          from: liveAt(keeper.source(), '/src'),
-          to: liveAt(keeper.source(), '/src'),
+          from: createLiveSide(ensemble.source(), '/src'),
+          to: createLiveSide(ensemble.source(), '/src'),
           policy: 'skip',
         }) as const,
       'IntoItself',
     ],
   ])('%s', async (_name, work, code) => {
-    const keeper = keeperWith(12, 20);
-    const before = keeper.dump('/');
-    const { end } = await runJob(work(keeper));
+    const ensemble = createRandomEnsemble(12, 20);
+    const before = ensemble.dump('/');
+    const { end } = await runJob(work(ensemble));
     expect(end).toMatchObject({ state: 'stopped', resumable: false, failure: { code } });
-    expect(keeper.dump('/')).toEqual(before);
+    expect(ensemble.dump('/')).toEqual(before);
   });
 
-  // A move that takes its own source for the copy would delete it: found on an Apache server by two names of one host.
+  // A move that mistakes its source for the copy would delete the only data. This happens when one server is reached
+  // under two host names.
   test.each([
-    ['two names of one server', (keeper: FakeKeeper) => keeper, 'IntoItself'],
+    ['two names of one server', (ensemble: FakeTransferEnsemble) => ensemble, 'IntoItself'],
     [
       'two servers, and sessions that leave no transaction',
-      (keeper: FakeKeeper) => Object.assign(keeper, { sessionsCount: false }),
+      (ensemble: FakeTransferEnsemble) => Object.assign(ensemble, { sessionsCount: false }),
       'IntoItself',
     ],
-    ['two ensembles that are alike', () => keeperWith(12, 20), undefined],
-  ])('onto itself by %s', async (_name, other, code) => {
-    const keeper = keeperWith(12, 20);
-    const second = other(keeper);
-    second.zxid = keeper.zxid;
-    const before = keeper.dump('/');
-    const from = liveAt(keeper.source({ ids: [ALICE] }), '/src');
+    ['two ensembles that are alike', () => createRandomEnsemble(12, 20), undefined],
+  ])('a copy or move is rejected only if both sides are the same ensemble: %s', async (_name, other, code) => {
+    const ensemble = createRandomEnsemble(12, 20);
+    const second = other(ensemble);
+    second.zxid = ensemble.zxid;
+    const before = ensemble.dump('/');
+    const from = createLiveSide(ensemble.source({ ids: [ALICE] }), '/src');
     for (const path of code === undefined ? ['/src'] : ['/src', '/src/a', '/src/below']) {
-      const to = liveAt(second.source({ ids: [ALICE], host: 'alias' }), path);
+      const to = createLiveSide(second.source({ ids: [ALICE], host: 'alias' }), path);
       const copy = await runJob({ kind: 'write', from, to, ...writeOptions });
       expect(copy.end.failure?.code).toBe(code);
       const move = await runJob({ kind: 'move', from, to, policy: 'overwrite' });
       expect(move.end.failure?.code).toBe(code);
     }
-    if (code !== undefined) expect(keeper.dump('/')).toEqual(before);
+    if (code !== undefined) expect(ensemble.dump('/')).toEqual(before);
   });
 
-  test('a move into a chroot of the same ensemble by another name', async () => {
-    const keeper = keeperWith(12, 20);
-    const before = keeper.dump('/');
-    const to = liveAt(keeper.source({ ids: [ALICE], host: 'alias', chroot: '/src' }), '/');
+  test('a move onto itself through a chroot and another host name is rejected', async () => {
+    const ensemble = createRandomEnsemble(12, 20);
+    const before = ensemble.dump('/');
+    const to = createLiveSide(ensemble.source({ ids: [ALICE], host: 'alias', chroot: '/src' }), '/');
     const { end } = await runJob({
       kind: 'move',
-      from: liveAt(keeper.source({ ids: [ALICE] }), '/src'),
+      from: createLiveSide(ensemble.source({ ids: [ALICE] }), '/src'),
       to,
       policy: 'overwrite',
     });
     expect(end.failure?.code).toBe('IntoItself');
-    expect(keeper.dump('/')).toEqual(before);
+    expect(ensemble.dump('/')).toEqual(before);
   });
 
-  test("a node over the target's limit is not sent, and nothing below it", async () => {
-    const keeper = empty();
-    keeper.put('/a', 'x');
-    keeper.put('/a/big', new Uint8Array(2_000));
-    keeper.put('/a/big/below', 'y');
-    keeper.put('/a/small', 'z');
-    const target = empty();
+  test('a znode that exceeds the target\'s request limit is not sent, and its descendants are skipped', async () => {
+    const ensemble = createEmptyEnsemble();
+    ensemble.put('/a', 'x');
+    ensemble.put('/a/big', new Uint8Array(2_000));
+    ensemble.put('/a/big/below', 'y');
+    ensemble.put('/a/small', 'z');
+    const target = createEmptyEnsemble();
     const { items, end } = await runJob({
       kind: 'write',
-      from: liveAt(keeper.source(), '/a'),
-      to: liveAt(target.source({ requestBytesMax: 1_500 }), '/a'),
+      from: createLiveSide(ensemble.source(), '/a'),
+      to: createLiveSide(target.source({ requestBytesMax: 1_500 }), '/a'),
       ...writeOptions,
     });
-    expect(itemsAt(items, 'big')).toEqual(['fail tooBig']);
+    expect(listOutcomesAt(items, 'big')).toEqual(['fail tooBig']);
     expect([...target.dump('/a').keys()]).toEqual(['', 'small']);
     expect(end.progress.leftOut['below']).toBe(1);
   });
 
-  test('a request that the server ends the connection for fails by itself, however small the limit is said to be', async () => {
-    const keeper = keeperWith(15, 120);
-    keeper.put('/src/a poison', 'x', ALL_ALICE);
-    keeper.put('/src/a poison/below', 'x');
-    keeper.put('/src/b also', 'x');
-    const target = empty();
+  test('a request that makes the server close the connection fails without affecting the other znodes', async () => {
+    const ensemble = createRandomEnsemble(15, 120);
+    ensemble.put('/src/a poison', 'x', ALL_ALICE);
+    ensemble.put('/src/a poison/below', 'x');
+    ensemble.put('/src/b also', 'x');
+    const target = createEmptyEnsemble();
     target.fault = (operation, path) =>
       operation === 'create' && (path === '/dst/a poison' || path === '/dst/b also') ? 'drop' : null;
     const ids = [ALICE];
     const { items, end } = await runJob({
       kind: 'write',
-      from: liveAt(keeper.source({ ids }), '/src'),
-      to: liveAt(target.source({ ids }), '/dst'),
+      from: createLiveSide(ensemble.source({ ids }), '/src'),
+      to: createLiveSide(target.source({ ids }), '/dst'),
       ...writeOptions,
     });
     expect(end.state).toBe('done');
     const failed = items.filter(({ action }) => action === 'fail').map(({ path, reason }) => `${path} ${reason}`);
     expect(failed).toEqual(['a poison ConnectionLoss', 'b also ConnectionLoss']);
-    const expected = copyable(keeper, '/src');
+    const expected = dumpCopyableNodes(ensemble, '/src');
     for (const path of ['a poison', 'a poison/below', 'b also']) expected.delete(path);
     expect(target.dump('/dst')).toEqual(expected);
   });
 
-  test('the parent of the target must be there', async () => {
-    const keeper = keeperWith(15, 20);
+  test('a job fails if the target\'s parent is missing', async () => {
+    const ensemble = createRandomEnsemble(15, 20);
     const { end } = await runJob({
       kind: 'write',
-      from: liveAt(keeper.source(), '/src'),
-      to: liveAt(keeper.source(), '/no/such'),
+      from: createLiveSide(ensemble.source(), '/src'),
+      to: createLiveSide(ensemble.source(), '/no/such'),
       ...writeOptions,
     });
     expect(end).toMatchObject({
@@ -686,36 +687,36 @@ describe('refusals', () => {
     });
   });
 
-  test('a parent that may not be read will do, and so will a node that is there', async () => {
-    const keeper = keeperWith(15, 20);
-    keeper.guardsExists = true;
-    keeper.put('/drop', 'box', [{ perms: 4, id: { scheme: 'world', id: 'anyone' } }]);
+  test('an unreadable parent or an unreadable existing target does not prevent a copy', async () => {
+    const ensemble = createRandomEnsemble(15, 20);
+    ensemble.existsNeedsRead = true;
+    ensemble.put('/drop', 'box', [{ perms: 4, id: { scheme: 'world', id: 'anyone' } }]);
     await runJob({
       kind: 'write',
-      from: liveAt(keeper.source({ ids: [ALICE] }), '/src'),
-      to: liveAt(keeper.source({ ids: [ALICE] }), '/drop/new'),
+      from: createLiveSide(ensemble.source({ ids: [ALICE] }), '/src'),
+      to: createLiveSide(ensemble.source({ ids: [ALICE] }), '/drop/new'),
       ...writeOptions,
     });
-    expect(keeper.dump('/drop/new')).toEqual(copyable(keeper, '/src'));
+    expect(ensemble.dump('/drop/new')).toEqual(dumpCopyableNodes(ensemble, '/src'));
     const { items } = await runJob({
       kind: 'write',
-      from: liveAt(keeper.source({ ids: [ALICE] }), '/src'),
-      to: liveAt(keeper.source({ ids: [ALICE] }), '/drop'),
+      from: createLiveSide(ensemble.source({ ids: [ALICE] }), '/src'),
+      to: createLiveSide(ensemble.source({ ids: [ALICE] }), '/drop'),
       ...writeOptions,
     });
-    expect(itemsAt(items, '')).toEqual(['leave unreadable']);
-    const [first] = [...copyable(keeper, '/src').keys()].filter((path) => path !== '');
-    expect(keeper.nodes.has(`/drop/${first as string}`)).toBe(true);
+    expect(listOutcomesAt(items, '')).toEqual(['leave unreadable']);
+    const [first] = [...dumpCopyableNodes(ensemble, '/src').keys()].filter((path) => path !== '');
+    expect(ensemble.nodes.has(`/drop/${first as string}`)).toBe(true);
   });
 
-  test('below a node that could not be made one cause is told, not thousands', async () => {
-    const keeper = keeperWith(13, 200);
-    const target = empty();
+  test('a failed create is reported once, not for each descendant', async () => {
+    const ensemble = createRandomEnsemble(13, 200);
+    const target = createEmptyEnsemble();
     target.setAcl('/', [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }]);
     const { items, end } = await runJob({
       kind: 'write',
-      from: liveAt(keeper.source(), '/src'),
-      to: liveAt(target.source(), '/dst'),
+      from: createLiveSide(ensemble.source(), '/src'),
+      to: createLiveSide(target.source(), '/dst'),
       ...writeOptions,
     });
     expect(items.filter(({ action }) => action === 'fail').map(({ path, reason }) => `${path}:${reason}`)).toEqual([
@@ -726,109 +727,109 @@ describe('refusals', () => {
 });
 
 describe('move', () => {
-  test('arrives whole, then the source goes', async () => {
-    const keeper = keeperWith(14, 300);
-    for (const [path, node] of keeper.nodes) {
-      if (node.owner !== 0n) keeper.remove(path);
-      else keeper.setAcl(path, [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]);
+  test('copies the whole subtree, then deletes the source', async () => {
+    const ensemble = createRandomEnsemble(14, 300);
+    for (const [path, node] of ensemble.nodes) {
+      if (node.owner !== 0n) ensemble.remove(path);
+      else ensemble.setAcl(path, [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]);
     }
-    const before = keeper.dump('/src');
+    const before = ensemble.dump('/src');
     const { end } = await runJob({
       kind: 'move',
-      from: liveAt(keeper.source(), '/src'),
-      to: liveAt(keeper.source(), '/dst'),
+      from: createLiveSide(ensemble.source(), '/src'),
+      to: createLiveSide(ensemble.source(), '/dst'),
       policy: 'skip',
     });
     expect(end.state).toBe('done');
-    expect(keeper.dump('/dst')).toEqual(before);
-    expect(keeper.nodes.has('/src')).toBe(false);
+    expect(ensemble.dump('/dst')).toEqual(before);
+    expect(ensemble.nodes.has('/src')).toBe(false);
   });
 
-  test('nothing is removed when something did not arrive', async () => {
-    const keeper = empty();
-    for (const path of ['/a', '/a/x', '/a/y', '/b', '/b/y']) keeper.put(path, 'v');
-    keeper.set('/b/y', new Uint8Array([1]));
+  test('deletes nothing if a znode was not copied', async () => {
+    const ensemble = createEmptyEnsemble();
+    for (const path of ['/a', '/a/x', '/a/y', '/b', '/b/y']) ensemble.put(path, 'v');
+    ensemble.set('/b/y', new Uint8Array([1]));
     const { end } = await runJob({
       kind: 'move',
-      from: liveAt(keeper.source(), '/a'),
-      to: liveAt(keeper.source(), '/b'),
+      from: createLiveSide(ensemble.source(), '/a'),
+      to: createLiveSide(ensemble.source(), '/b'),
       policy: 'skip',
     });
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'MoveIncomplete' } });
-    expect([...keeper.dump('/a').keys()]).toEqual(['', 'x', 'y']);
+    expect([...ensemble.dump('/a').keys()]).toEqual(['', 'x', 'y']);
   });
 
-  test('what came to the source behind the copy is copied when the move goes on', async () => {
-    const keeper = empty();
-    for (const path of ['/a', '/a/x', '/a/y']) keeper.put(path, 'v');
+  test('copies a znode that was added to the source after the copy when it is resumed', async () => {
+    const ensemble = createEmptyEnsemble();
+    for (const path of ['/a', '/a/x', '/a/y']) ensemble.put(path, 'v');
     const work = {
       kind: 'move',
-      from: liveAt(keeper.source(), '/a'),
-      to: liveAt(keeper.source(), '/b'),
+      from: createLiveSide(ensemble.source(), '/a'),
+      to: createLiveSide(ensemble.source(), '/b'),
       policy: 'stop',
     } as const;
     let phase = '';
-    keeper.after = (operation) => {
-      if (operation === 'sync' && phase === 'verifying' && !keeper.nodes.has('/a/z')) keeper.put('/a/z', 'late');
+    ensemble.after = (operation) => {
+      if (operation === 'sync' && phase === 'verifying' && !ensemble.nodes.has('/a/z')) ensemble.put('/a/z', 'late');
     };
-    const log = new MemoryLog();
+    const log = new MemoryAppendLog();
     const first = await runJob(work, {}, { log, onProgress: (progress) => (phase = progress.phase) });
     expect(first.end).toMatchObject({ state: 'stopped', resumable: true, failure: { code: 'MoveIncomplete' } });
-    expect([...keeper.dump('/a').keys()]).toEqual(['', 'x', 'y', 'z']);
+    expect([...ensemble.dump('/a').keys()]).toEqual(['', 'x', 'y', 'z']);
     const second = await runJob(work, {}, { log });
     expect(second.end.state).toBe('done');
-    expect(keeper.nodes.has('/a')).toBe(false);
-    expect([...keeper.dump('/b').keys()]).toEqual(['', 'x', 'y', 'z']);
+    expect(ensemble.nodes.has('/a')).toBe(false);
+    expect([...ensemble.dump('/b').keys()]).toEqual(['', 'x', 'y', 'z']);
   });
 
-  test('nothing is removed where an ACL came masked: it would be lost with the source', async () => {
-    const keeper = empty();
-    keeper.put('/a', 'x');
-    keeper.put('/a/b', 'y', [
+  test('deletes nothing if an ACL was masked, because the ACL would be lost with the source', async () => {
+    const ensemble = createEmptyEnsemble();
+    ensemble.put('/a', 'x');
+    ensemble.put('/a/b', 'y', [
       { perms: 1, id: { scheme: 'world', id: 'anyone' } },
       { perms: 31, id: ALICE },
     ]);
     const { end } = await runJob({
       kind: 'move',
-      from: liveAt(keeper.source(), '/a'),
-      to: liveAt(keeper.source(), '/c'),
+      from: createLiveSide(ensemble.source(), '/a'),
+      to: createLiveSide(ensemble.source(), '/c'),
       policy: 'skip',
     });
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'MoveIncomplete' } });
-    expect(keeper.nodes.has('/a/b')).toBe(true);
+    expect(ensemble.nodes.has('/a/b')).toBe(true);
   });
 
-  test('a node that changed behind its copy stays', async () => {
-    const keeper = empty();
-    for (const path of ['/a', '/a/x', '/a/y']) keeper.put(path, 'v');
+  test('does not delete a znode that changed after it was copied', async () => {
+    const ensemble = createEmptyEnsemble();
+    for (const path of ['/a', '/a/x', '/a/y']) ensemble.put(path, 'v');
     let phase = '';
-    keeper.after = (operation) => {
-      if (operation === 'sync' && phase === 'removing') keeper.set('/a/y', new Uint8Array([1]));
+    ensemble.after = (operation) => {
+      if (operation === 'sync' && phase === 'removing') ensemble.set('/a/y', new Uint8Array([1]));
     };
     const work = {
       kind: 'move',
-      from: liveAt(keeper.source(), '/a'),
-      to: liveAt(keeper.source(), '/b'),
+      from: createLiveSide(ensemble.source(), '/a'),
+      to: createLiveSide(ensemble.source(), '/b'),
       policy: 'skip',
     } as const;
     const { items, end } = await runJob(work, {}, { onProgress: (progress) => (phase = progress.phase) });
     expect(end.state).toBe('done');
-    expect(itemsAt(items, 'y')).toContain('leave changed');
-    expect([...keeper.dump('/a').keys()]).toEqual(['', 'y']);
-    expect([...keeper.dump('/b').keys()]).toEqual(['', 'x', 'y']);
+    expect(listOutcomesAt(items, 'y')).toContain('leave changed');
+    expect([...ensemble.dump('/a').keys()]).toEqual(['', 'y']);
+    expect([...ensemble.dump('/b').keys()]).toEqual(['', 'x', 'y']);
   });
 });
 
 describe('compare', () => {
-  test('tells what only one side has, and what differs in what', async () => {
-    const keeper = empty();
-    for (const path of ['/a', '/a/1', '/a/2', '/a/3', '/b', '/b/2', '/b/3', '/b/4']) keeper.put(path, 'v');
-    keeper.set('/b/2', null);
-    keeper.setAcl('/b/3', ALL_ALICE);
+  test('reports znodes that exist on only one side, and differences in data and ACLs', async () => {
+    const ensemble = createEmptyEnsemble();
+    for (const path of ['/a', '/a/1', '/a/2', '/a/3', '/b', '/b/2', '/b/3', '/b/4']) ensemble.put(path, 'v');
+    ensemble.set('/b/2', null);
+    ensemble.setAcl('/b/3', ALL_ALICE);
     const { items } = await runJob({
       kind: 'compare',
-      a: liveAt(keeper.source({ ids: [ALICE] }), '/a'),
-      b: liveAt(keeper.source({ ids: [ALICE] }), '/b'),
+      a: createLiveSide(ensemble.source({ ids: [ALICE] }), '/a'),
+      b: createLiveSide(ensemble.source({ ids: [ALICE] }), '/b'),
     });
     expect(items.map(({ path, action, differences }) => `${path} ${action} ${differences.join()}`)).toEqual([
       ' same ',

@@ -1,12 +1,12 @@
 /**
- * An ensemble in memory for transfers: sessions whose requests are carried out in order, ACLs, containers and TTL
- * nodes, multiRead; and what goes wrong with it, by a seed: connections cut with requests under way, sessions that
- * expire, others who write meanwhile.
+ * An in-memory ensemble for the transfer tests. It supports ordered sessions, ACLs, container and TTL znodes, and
+ * multiRead. Tests can inject seeded faults: connections lost with requests in flight, session expiry, and concurrent
+ * writers.
  */
 
 import { createHash } from 'node:crypto';
 import { Emitter } from '../../../src/core/base/emitter.ts';
-import { below, type Random } from '../../../src/core/base/random.ts';
+import { randomIntBelow, type Random } from '../../../src/core/base/random.ts';
 import { encodeUtf8 } from '../../../src/core/base/text.ts';
 import type {
   CallOptions,
@@ -22,7 +22,7 @@ import type {
   ZooKeeper,
 } from '../../../src/core/client/api.ts';
 import { OPEN_ACL, Perms, type Acl, type Id } from '../../../src/core/model/acl.ts';
-import { deriveCapabilities, type ServerEvidence } from '../../../src/core/model/capabilities.ts';
+import { deriveCapabilities, type ServerProbeInfo } from '../../../src/core/model/capabilities.ts';
 import { CreateMode } from '../../../src/core/model/create-mode.ts';
 import { ErrorCode } from '../../../src/core/model/error-code.ts';
 import {
@@ -32,15 +32,15 @@ import {
   UsageError,
   type ZooError,
 } from '../../../src/core/model/errors.ts';
-import { ipMatches } from '../../../src/core/model/ip-address.ts';
+import { matchesIpPattern } from '../../../src/core/model/ip-address.ts';
 import type { Stat } from '../../../src/core/model/stat.ts';
 import { joinPath, nodeName, parentPath } from '../../../src/core/model/zpath.ts';
-import type { EndpointSource } from '../../../src/core/transfer/endpoint.ts';
+import type { JobSessionProvider } from '../../../src/core/transfer/endpoint.ts';
 
 /** The address from which every session connects. */
-export const FAKE_ADDRESS = '127.0.0.1';
+export const FAKE_CLIENT_ADDRESS = '127.0.0.1';
 
-export interface FakeNode {
+export interface FakeZnode {
   data: Uint8Array | null;
   acl: readonly Acl[];
   mode: number;
@@ -55,27 +55,30 @@ export interface FakeNode {
   readonly children: Set<string>;
 }
 
-/** What is to happen before a request is carried out; `drop`: the connection ends, and nothing of what is under way took place. */
-export type Fault = 'cut' | 'drop' | 'expire' | null;
+/**
+ * A fault to inject before a request is executed. After `cut`, some requests in flight may have been applied. After
+ * `drop`, none has.
+ */
+export type InjectedFault = 'cut' | 'drop' | 'expire' | null;
 
-/** Ensembles are told apart by their servers. */
-let made = 0;
+/** Gives each ensemble its own host name, because jobs distinguish ensembles by their servers. */
+let ensembleCount = 0;
 
-export class FakeKeeper {
-  readonly nodes = new Map<string, FakeNode>();
+export class FakeTransferEnsemble {
+  readonly nodes = new Map<string, FakeZnode>();
   readonly sessions = new Set<FakeSession>();
   zxid = 0x1_0000_0000n;
   requests = new Map<string, number>();
-  /** Asked before each request. */
-  fault: (operation: string, path: string, session: FakeSession) => Fault = () => null;
-  /** Called behind each request that was carried out. */
+  /** Called before each request. Returns the fault to inject, or null. */
+  fault: (operation: string, path: string, session: FakeSession) => InjectedFault = () => null;
+  /** Called after each request that was executed. */
   after: (operation: string, path: string) => void = () => undefined;
-  /** Whether exists asks for READ, as since 3.8.4 and 3.9.2. */
-  guardsExists = false;
-  /** Sessions are transactions, unless they are local ones. */
-  sessionsCount = true;
+  /** Whether `exists` requires the READ permission, as it does since ZooKeeper 3.8.4 and 3.9.2. */
+  existsNeedsRead = false;
+  /** Whether opening a session uses up a zxid. Set it to false to simulate local sessions. */
+  sessionsUseZxids = true;
   readonly random: Random;
-  readonly server = { host: `fake-${++made}`, port: 2181 };
+  readonly server = { host: `fake-${++ensembleCount}`, port: 2181 };
 
   constructor(random: Random) {
     this.random = random;
@@ -84,7 +87,7 @@ export class FakeKeeper {
     this.add('/zookeeper/quota', null, OPEN_ACL, CreateMode.PERSISTENT, null, 0n);
   }
 
-  /** Makes a node as somebody else would; its parent is there. */
+  /** Creates a znode as another client would. Its parent must exist. */
   put(
     path: string,
     data: Uint8Array | string | null = null,
@@ -119,7 +122,7 @@ export class FakeKeeper {
       cversion: 0,
       children: new Set(),
     });
-    this.#parent(path, (parent) => parent.children.add(nodeName(path)));
+    this.#updateParent(path, (parent) => parent.children.add(nodeName(path)));
   }
 
   set(path: string, data: Uint8Array | null): void {
@@ -139,16 +142,16 @@ export class FakeKeeper {
   remove(path: string): void {
     this.zxid++;
     this.nodes.delete(path);
-    this.#parent(path, (parent) => parent.children.delete(nodeName(path)));
+    this.#updateParent(path, (parent) => parent.children.delete(nodeName(path)));
   }
 
-  node(path: string): FakeNode {
+  node(path: string): FakeZnode {
     const node = this.nodes.get(path);
     if (node === undefined) throw new KeeperError(ErrorCode.NoNode, path);
     return node;
   }
 
-  /** Everything at and below a path, as text: relative path to data, ACL and kind. */
+  /** Returns a map from each relative path in the subtree to a text with its data hash, ACL, create mode and TTL. */
   dump(root: string): Map<string, string> {
     const out = new Map<string, string>();
     const visit = (path: string, relative: string): void => {
@@ -164,7 +167,7 @@ export class FakeKeeper {
     return out;
   }
 
-  statOf(path: string): Stat {
+  tryReadStat(path: string): Stat {
     const node = this.node(path);
     const { czxid, mzxid, pzxid, version, cversion, aversion, owner } = node;
     return {
@@ -182,20 +185,20 @@ export class FakeKeeper {
     };
   }
 
-  /** A session of its own for a job, with what a host knows of it. */
+  /** Returns an endpoint source that opens a dedicated session for a job. */
   source(
-    options: Partial<EndpointSource> & {
+    options: Partial<JobSessionProvider> & {
       readonly ids?: readonly Id[];
       readonly chroot?: string;
       readonly host?: string;
-      readonly server?: ServerEvidence;
+      readonly server?: ServerProbeInfo;
     } = {},
-  ): EndpointSource {
+  ): JobSessionProvider {
     const { ids = [], chroot = '', host = this.server.host, server = CURRENT_SERVER, ...rest } = options;
     return {
       name: `${host}:${this.server.port}`,
       open: () => {
-        if (this.sessionsCount) this.zxid++;
+        if (this.sessionsUseZxids) this.zxid++;
         return Promise.resolve(
           Object.assign(new FakeSession(this, ids, chroot, host), { capabilities: deriveCapabilities(server) }),
         );
@@ -207,7 +210,7 @@ export class FakeKeeper {
     };
   }
 
-  #parent(path: string, change: (parent: FakeNode) => void): void {
+  #updateParent(path: string, change: (parent: FakeZnode) => void): void {
     const parent = path === '/' ? undefined : this.nodes.get(parentPath(path) as string);
     if (parent === undefined) return;
     change(parent);
@@ -216,9 +219,9 @@ export class FakeKeeper {
   }
 }
 
-const CURRENT_SERVER: ServerEvidence = { product: 'zookeeper', version: '3.9.5' };
+const CURRENT_SERVER: ServerProbeInfo = { product: 'zookeeper', version: '3.9.5' };
 
-interface Queued {
+interface QueuedRequest {
   readonly operation: string;
   readonly path: string;
   readonly work: () => unknown;
@@ -227,7 +230,7 @@ interface Queued {
 }
 
 export class FakeSession implements ZooKeeper {
-  readonly keeper: FakeKeeper;
+  readonly keeper: FakeTransferEnsemble;
   readonly ids: readonly Id[];
   readonly chroot: string;
   readonly sessionId: bigint;
@@ -243,13 +246,13 @@ export class FakeSession implements ZooKeeper {
   state: ClientState = 'connected';
   lastZxid = 0n;
   failure: ZooError | null = null;
-  /** Nobody reads its replies any more, as after a kill. */
+  /** True after a simulated process crash. No request settles from then on. */
   dead = false;
-  #queue: Queued[] = [];
-  #turning = false;
-  #ready: { resolve: () => void; reject: (error: ZooError) => void }[] = [];
+  #queue: QueuedRequest[] = [];
+  #isScheduled = false;
+  #readyWaiters: { resolve: () => void; reject: (error: ZooError) => void }[] = [];
 
-  constructor(keeper: FakeKeeper, ids: readonly Id[], chroot: string, host: string) {
+  constructor(keeper: FakeTransferEnsemble, ids: readonly Id[], chroot: string, host: string) {
     this.keeper = keeper;
     this.server = { ...keeper.server, host };
     this.servers = [this.server];
@@ -267,21 +270,21 @@ export class FakeSession implements ZooKeeper {
     if (this.dead) return new Promise(() => undefined);
     if (this.state === 'connected') return Promise.resolve();
     if (this.failure !== null) return Promise.reject(this.failure);
-    return new Promise((resolve, reject) => this.#ready.push({ resolve, reject }));
+    return new Promise((resolve, reject) => this.#readyWaiters.push({ resolve, reject }));
   }
 
   create(path: string, data: Uint8Array | null, options: CreateOptions = {}) {
-    return this.#ask('create', path, () => {
+    return this.#enqueue('create', path, () => {
       this.#checkCreate(path);
       return this.#create(path, data, options);
     });
   }
 
-  /** Of creations only, none below another. */
+  /** Supports only creates, and none of them may be below another. */
   multi(ops: readonly MultiOp[]) {
     const requests = ops.flatMap((op) => (op.type === 1 ? [op.request] : []));
     if (requests.length < ops.length) return unsupported();
-    return this.#ask('multi', requests[0]?.path ?? '/', () => {
+    return this.#enqueue('multi', requests[0]?.path ?? '/', () => {
       for (const { path } of requests) this.#checkCreate(path);
       const { zxid } = this.keeper;
       const results = requests.map(({ path, data, acl }): MultiResult => {
@@ -294,10 +297,10 @@ export class FakeSession implements ZooKeeper {
   }
 
   #checkCreate(path: string): void {
-    const real = this.#real(path);
+    const real = this.#toServerPath(path);
     const parent = parentPath(real) as string;
     if (!this.keeper.nodes.has(parent)) throw new KeeperError(ErrorCode.NoNode, path);
-    this.#need(parent, Perms.CREATE);
+    this.#requirePermission(parent, Perms.CREATE);
     if (this.keeper.nodes.has(real)) throw new KeeperError(ErrorCode.NodeExists, path);
     if (this.keeper.node(parent).owner !== 0n) throw new KeeperError(ErrorCode.NoChildrenForEphemerals, path);
   }
@@ -307,24 +310,24 @@ export class FakeSession implements ZooKeeper {
     data: Uint8Array | null,
     { mode = CreateMode.PERSISTENT, acl = OPEN_ACL, ttlMs }: CreateOptions,
   ) {
-    const real = this.#real(path);
+    const real = this.#toServerPath(path);
     this.keeper.add(
       real,
       data,
-      this.#stored(acl),
+      this.#expandAuthEntries(acl),
       mode,
       ttlMs ?? null,
       mode === CreateMode.EPHEMERAL ? this.sessionId : 0n,
     );
-    return { path, stat: this.keeper.statOf(real) };
+    return { path, stat: this.keeper.tryReadStat(real) };
   }
 
   delete(path: string, version: number) {
-    return this.#ask('delete', path, () => {
-      const real = this.#real(path);
+    return this.#enqueue('delete', path, () => {
+      const real = this.#toServerPath(path);
       const parent = parentPath(real) as string;
       if (!this.keeper.nodes.has(parent)) throw new KeeperError(ErrorCode.NoNode, path);
-      this.#need(parent, Perms.DELETE);
+      this.#requirePermission(parent, Perms.DELETE);
       const node = this.keeper.node(real);
       if (version !== -1 && version !== node.version) throw new KeeperError(ErrorCode.BadVersion, path);
       if (node.children.size > 0) throw new KeeperError(ErrorCode.NotEmpty, path);
@@ -334,62 +337,62 @@ export class FakeSession implements ZooKeeper {
   }
 
   exists(path: string) {
-    return this.#ask('exists', path, () => {
-      const real = this.#real(path);
+    return this.#enqueue('exists', path, () => {
+      const real = this.#toServerPath(path);
       if (!this.keeper.nodes.has(real)) return { stat: null };
-      if (this.keeper.guardsExists) this.#need(real, Perms.READ);
-      return { stat: this.keeper.statOf(real) };
+      if (this.keeper.existsNeedsRead) this.#requirePermission(real, Perms.READ);
+      return { stat: this.keeper.tryReadStat(real) };
     });
   }
 
   getData(path: string) {
-    return this.#ask('getData', path, () => {
-      const real = this.#real(path);
-      this.#need(real, Perms.READ);
-      return { data: this.keeper.node(real).data, stat: this.keeper.statOf(real) };
+    return this.#enqueue('getData', path, () => {
+      const real = this.#toServerPath(path);
+      this.#requirePermission(real, Perms.READ);
+      return { data: this.keeper.node(real).data, stat: this.keeper.tryReadStat(real) };
     });
   }
 
   setData(path: string, data: Uint8Array | null, version: number) {
-    return this.#ask('setData', path, () => {
-      const real = this.#real(path);
-      this.#need(real, Perms.WRITE);
+    return this.#enqueue('setData', path, () => {
+      const real = this.#toServerPath(path);
+      this.#requirePermission(real, Perms.WRITE);
       if (version !== -1 && version !== this.keeper.node(real).version)
         throw new KeeperError(ErrorCode.BadVersion, path);
       this.keeper.set(real, data);
-      return { stat: this.keeper.statOf(real) };
+      return { stat: this.keeper.tryReadStat(real) };
     });
   }
 
   getACL(path: string) {
-    return this.#ask('getACL', path, () => {
-      const real = this.#real(path);
-      const isAdmin = this.#may(real, Perms.ADMIN);
-      if (!isAdmin) this.#need(real, Perms.READ);
+    return this.#enqueue('getACL', path, () => {
+      const real = this.#toServerPath(path);
+      const isAdmin = this.#hasPermission(real, Perms.ADMIN);
+      if (!isAdmin) this.#requirePermission(real, Perms.READ);
       const mask = (entry: Acl): Acl => {
         if (isAdmin || entry.id.scheme !== 'digest') return entry;
         return { perms: entry.perms, id: { scheme: 'digest', id: `${entry.id.id.split(':')[0] as string}:x` } };
       };
-      return { acl: this.keeper.node(real).acl.map(mask), stat: this.keeper.statOf(real) };
+      return { acl: this.keeper.node(real).acl.map(mask), stat: this.keeper.tryReadStat(real) };
     });
   }
 
   setACL(path: string, acl: readonly Acl[], aversion: number) {
-    return this.#ask('setACL', path, () => {
-      const real = this.#real(path);
-      this.#need(real, Perms.ADMIN);
+    return this.#enqueue('setACL', path, () => {
+      const real = this.#toServerPath(path);
+      this.#requirePermission(real, Perms.ADMIN);
       if (aversion !== -1 && aversion !== this.keeper.node(real).aversion)
         throw new KeeperError(ErrorCode.BadVersion, path);
-      this.keeper.setAcl(real, this.#stored(acl));
-      return { stat: this.keeper.statOf(real) };
+      this.keeper.setAcl(real, this.#expandAuthEntries(acl));
+      return { stat: this.keeper.tryReadStat(real) };
     });
   }
 
   getChildren(path: string) {
-    return this.#ask('getChildren', path, () => {
-      const real = this.#real(path);
-      this.#need(real, Perms.READ);
-      return { children: [...this.keeper.node(real).children], stat: this.keeper.statOf(real) };
+    return this.#enqueue('getChildren', path, () => {
+      const real = this.#toServerPath(path);
+      this.#requirePermission(real, Perms.READ);
+      return { children: [...this.keeper.node(real).children], stat: this.keeper.tryReadStat(real) };
     });
   }
 
@@ -410,17 +413,17 @@ export class FakeSession implements ZooKeeper {
   }
 
   sync(path: string): Promise<ReplyInfo> {
-    return this.#ask('sync', path, () => ({})).then(({ reply }) => reply);
+    return this.#enqueue('sync', path, () => ({})).then(({ reply }) => reply);
   }
 
   multiRead(ops: readonly MultiReadOp[]) {
-    return this.#ask('multiRead', ops[0]?.request.path ?? '/', () => {
+    return this.#enqueue('multiRead', ops[0]?.request.path ?? '/', () => {
       const results = ops.map(({ type, request }): MultiResult => {
-        const real = this.#real(request.path);
+        const real = this.#toServerPath(request.path);
         try {
-          this.#need(real, Perms.READ);
+          this.#requirePermission(real, Perms.READ);
           if (type === 8) return { type: 8, children: [...this.keeper.node(real).children] };
-          return { type: 4, data: this.keeper.node(real).data, stat: this.keeper.statOf(real) };
+          return { type: 4, data: this.keeper.node(real).data, stat: this.keeper.tryReadStat(real) };
         } catch (error) {
           return { type: -1, err: (error as KeeperError).number };
         }
@@ -430,7 +433,7 @@ export class FakeSession implements ZooKeeper {
   }
 
   getAllChildrenNumber(path: string): Promise<number> {
-    return this.#ask('getAllChildrenNumber', path, () => ({ count: this.keeper.dump(this.#real(path)).size - 1 })).then(
+    return this.#enqueue('getAllChildrenNumber', path, () => ({ count: this.keeper.dump(this.#toServerPath(path)).size - 1 })).then(
       ({ count }) => count,
     );
   }
@@ -440,7 +443,7 @@ export class FakeSession implements ZooKeeper {
   getEphemerals: ZooKeeper['getEphemerals'] = () => unsupported();
   whoAmI: ZooKeeper['whoAmI'] = () => {
     const logins = this.ids.map(({ scheme, id }) => ({ authScheme: scheme, user: id.split(':')[0] ?? '' }));
-    return Promise.resolve([{ authScheme: 'ip', user: FAKE_ADDRESS }, ...logins]);
+    return Promise.resolve([{ authScheme: 'ip', user: FAKE_CLIENT_ADDRESS }, ...logins]);
   };
 
   reconfigure(): Promise<never> {
@@ -461,47 +464,51 @@ export class FakeSession implements ZooKeeper {
     this.cut();
   }
 
-  /** Its process dies: of what was under way a part is carried out, and nobody waits for it. */
+  /** Simulates a process crash. Some requests in flight are applied, but none settles. */
   abandon(): void {
     this.dead = true;
-    this.#lose();
+    this.#loseRequestsInFlight();
   }
 
-  /** The connection breaks: of what is under way a part was carried out, and no reply comes. @param most of it */
-  cut(most?: number): void {
+  /**
+   * Breaks the connection. Some requests in flight are applied, but all fail with a connection loss.
+   *
+   * @param appliedCount How many of them are applied. The default is random.
+   */
+  cut(appliedCount?: number): void {
     if (this.state !== 'connected') return;
-    this.#lose(most);
+    this.#loseRequestsInFlight(appliedCount);
     this.state = 'connecting';
     setImmediate(() => {
       if (this.state !== 'connecting') return;
       this.state = 'connected';
-      for (const { resolve } of this.#ready.splice(0)) resolve();
-      this.#turnSoon();
+      for (const { resolve } of this.#readyWaiters.splice(0)) resolve();
+      this.#scheduleProcessing();
     });
   }
 
   expire(): void {
     if (this.state === 'expired' || this.state === 'closed') return;
-    this.#lose();
+    this.#loseRequestsInFlight();
     this.failure = new SessionExpiredError('the session has expired');
     this.state = 'expired';
-    for (const { reject } of this.#ready.splice(0)) reject(this.failure);
+    for (const { reject } of this.#readyWaiters.splice(0)) reject(this.failure);
   }
 
-  #lose(most?: number): void {
+  #loseRequestsInFlight(appliedCount?: number): void {
     const lost = this.#queue.splice(0);
-    const done = most ?? below(this.keeper.random, lost.length + 1);
-    lost.forEach((each, index) => {
+    const done = appliedCount ?? randomIntBelow(this.keeper.random, lost.length + 1);
+    lost.forEach((request, index) => {
       try {
-        if (index < done) each.work();
+        if (index < done) request.work();
       } catch {
-        // Nobody hears of it.
+        // The reply is lost, so the client never sees this error.
       }
-      if (!this.dead) each.reject(new ConnectionLostError('the connection was lost', true));
+      if (!this.dead) request.reject(new ConnectionLostError('the connection was lost', true));
     });
   }
 
-  #ask<T extends object>(
+  #enqueue<T extends object>(
     operation: string,
     path: string,
     work: () => T,
@@ -513,37 +520,37 @@ export class FakeSession implements ZooKeeper {
     if (this.state === 'closed') return Promise.reject(new UsageError('Closed', 'the client is closed'));
     return new Promise((resolve, reject) => {
       this.#queue.push({ operation, path, work, resolve: resolve as (value: never) => void, reject });
-      this.#turnSoon();
+      this.#scheduleProcessing();
     });
   }
 
-  #turnSoon(): void {
-    if (this.#turning) return;
-    this.#turning = true;
+  #scheduleProcessing(): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
     setImmediate(() => {
-      this.#turning = false;
-      this.#turn();
+      this.#isScheduled = false;
+      this.#processRequests();
     });
   }
 
-  /** Carries a few requests out, in order. */
-  #turn(): void {
+  /** Executes a random number of queued requests, in order. */
+  #processRequests(): void {
     for (
-      let left = 1 + below(this.keeper.random, 24);
-      left > 0 && this.state === 'connected' && this.#queue.length > 0;
-      left--
+      let remaining = 1 + randomIntBelow(this.keeper.random, 24);
+      remaining > 0 && this.state === 'connected' && this.#queue.length > 0;
+      remaining--
     ) {
-      const first = this.#queue[0] as Queued;
+      const first = this.#queue[0] as QueuedRequest;
       const fault = this.keeper.fault(first.operation, first.path, this);
       if (fault === 'cut') this.cut();
       else if (fault === 'drop') this.cut(0);
       else if (fault === 'expire') this.expire();
-      else this.#carryOut(this.#queue.shift() as Queued);
+      else this.#execute(this.#queue.shift() as QueuedRequest);
     }
-    if (this.#queue.length > 0 && this.state === 'connected') this.#turnSoon();
+    if (this.#queue.length > 0 && this.state === 'connected') this.#scheduleProcessing();
   }
 
-  #carryOut({ operation, path, work, resolve, reject }: Queued): void {
+  #execute({ operation, path, work, resolve, reject }: QueuedRequest): void {
     this.keeper.requests.set(operation, (this.keeper.requests.get(operation) ?? 0) + 1);
     try {
       const value = work() as object;
@@ -556,24 +563,24 @@ export class FakeSession implements ZooKeeper {
     this.keeper.after(operation, path);
   }
 
-  #real(path: string): string {
+  #toServerPath(path: string): string {
     return path === '/' ? this.chroot || '/' : `${this.chroot}${path}`;
   }
 
-  #may(path: string, perm: number): boolean {
+  #hasPermission(path: string, perm: number): boolean {
     if (this.ids.some(({ scheme }) => scheme === 'super')) return this.keeper.node(path) !== undefined;
     const matches = (id: Id): boolean =>
       id.scheme === 'world' ||
-      (id.scheme === 'ip' && ipMatches(FAKE_ADDRESS, id.id) === true) ||
+      (id.scheme === 'ip' && matchesIpPattern(FAKE_CLIENT_ADDRESS, id.id) === true) ||
       this.ids.some((own) => own.scheme === id.scheme && own.id === id.id);
     return this.keeper.node(path).acl.some(({ perms, id }) => (perms & perm) !== 0 && matches(id));
   }
 
-  #need(path: string, perm: number): void {
-    if (!this.#may(path, perm)) throw new KeeperError(ErrorCode.NoAuth, path);
+  #requirePermission(path: string, perm: number): void {
+    if (!this.#hasPermission(path, perm)) throw new KeeperError(ErrorCode.NoAuth, path);
   }
 
-  #stored(acl: readonly Acl[]): readonly Acl[] {
+  #expandAuthEntries(acl: readonly Acl[]): readonly Acl[] {
     return acl.flatMap((entry) =>
       entry.id.scheme === 'auth' ? this.ids.map((id) => ({ perms: entry.perms, id })) : [entry],
     );

@@ -1,76 +1,76 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../src/core/base/random.ts';
+import { createSeededRandom } from '../../../src/core/base/random.ts';
 import { encodeUtf8 } from '../../../src/core/base/text.ts';
 import { OPEN_ACL } from '../../../src/core/model/acl.ts';
 import { nodeTransferTools as tools } from '../../../src/platform/transfer/tools.ts';
-import { badExport } from '../../../src/core/transfer/format/layout.ts';
-import { checkFile } from '../../../src/core/transfer/format/open.ts';
-import { checkExport, ExportReader, readExport } from '../../../src/core/transfer/format/read.ts';
-import { headerLine, nodeLine } from '../../../src/core/transfer/format/write.ts';
+import { createBadExportError } from '../../../src/core/transfer/format/layout.ts';
+import { validateExportFile } from '../../../src/core/transfer/format/open.ts';
+import { validateExport, ExportReader, readExport } from '../../../src/core/transfer/format/read.ts';
+import { formatExportHeaderLine, formatExportNodeLine } from '../../../src/core/transfer/format/write.ts';
 import type { NodeRecord } from '../../../src/core/transfer/record.ts';
-import { exportOf, HEADER, inputOf, randomTree, record } from './memory-export.ts';
-import { bySuite } from '../../support/soak.ts';
+import { buildExport, SAMPLE_EXPORT_HEADER, createMemoryInput, generateRandomRecords, createNodeRecord } from './memory-export.ts';
+import { pickForSuite } from '../../support/soak.ts';
 
 async function readAll(bytes: Uint8Array, chunkBytes?: number): Promise<NodeRecord[]> {
   const nodes: NodeRecord[] = [];
-  for await (const part of readExport(inputOf(bytes, chunkBytes), tools))
+  for await (const part of readExport(createMemoryInput(bytes, chunkBytes), tools))
     if (part.kind === 'nodes') nodes.push(...part.nodes);
   return nodes;
 }
 const check = (text: string | Uint8Array): Promise<unknown> =>
-  checkExport(inputOf(typeof text === 'string' ? encodeUtf8(text) : text), tools);
-const refused = (line: number, reason: RegExp): unknown =>
+  validateExport(createMemoryInput(typeof text === 'string' ? encodeUtf8(text) : text), tools);
+const badExportAt = (line: number, reason: RegExp): unknown =>
   expect.objectContaining({
     code: 'BadExport',
     message: expect.stringMatching(new RegExp(`^${line === 0 ? '' : `line ${line}: `}${reason.source}`)),
   });
 
-describe('what is written is read', () => {
-  test.each(Array.from({ length: 40 }, (_, seed) => seed))('random nodes, seed %i', async (seed) => {
-    const random = seededRandom(seed);
-    const records = randomTree(random, 60);
-    const { text, trailer } = exportOf(records);
+describe('the export format', () => {
+  test.each(Array.from({ length: 40 }, (_, seed) => seed))('round-trips random znodes (seed %i)', async (seed) => {
+    const random = createSeededRandom(seed);
+    const records = generateRandomRecords(random, 60);
+    const { text, trailer } = buildExport(records);
     const bytes = encodeUtf8(text);
     expect(await readAll(bytes, seed % 2 === 0 ? bytes.length : 1 + seed)).toStrictEqual(records);
-    expect(await check(bytes)).toStrictEqual({ header: HEADER, trailer });
+    expect(await check(bytes)).toStrictEqual({ header: SAMPLE_EXPORT_HEADER, trailer });
   });
 
-  test('one line for each node, of no bytes that end a line for others', () => {
-    for (const each of randomTree(seededRandom(99), 300)) {
-      const line = nodeLine(each, tools.base64);
+  test('writes each znode as exactly one line of JSON', () => {
+    for (const node of generateRandomRecords(createSeededRandom(99), 300)) {
+      const line = formatExportNodeLine(node, tools.base64);
       expect(line.indexOf('\n')).toBe(line.length - 1);
       expect(() => JSON.parse(line) as unknown).not.toThrow();
     }
   });
 
-  test('the checksum is what docs/export-format.md says it is', () => {
-    const bytes = Buffer.from(exportOf(randomTree(seededRandom(8), 20)).text);
+  test('computes the checksum as docs/export-format.md specifies', () => {
+    const bytes = Buffer.from(buildExport(generateRandomRecords(createSeededRandom(8), 20)).text);
     const sum = createHash('sha256').update(bytes.subarray(0, -67)).digest('hex');
     expect(bytes.subarray(-67).toString()).toBe(`${sum}"}\n`);
   });
 
-  test('text is kept readable, and never grows a value by much', () => {
-    const lineOf = (data: Uint8Array): string => nodeLine(record('a', { data, acl: OPEN_ACL }), tools.base64);
+  test('keeps text readable, and never inflates a value by much', () => {
+    const lineOf = (data: Uint8Array): string => formatExportNodeLine(createNodeRecord('a', { data, acl: OPEN_ACL }), tools.base64);
     expect(lineOf(encodeUtf8('café "x"'))).toBe('{"path":"a","text":"café \\"x\\""}\n');
     expect(lineOf(Uint8Array.of(0, 1))).toBe('{"path":"a","base64":"AAE="}\n');
     const controls = Uint8Array.from({ length: 100_000 }, (_, i) => (i === 0 ? 0x20 : 1));
     expect(lineOf(controls).length).toBeLessThan(controls.length * 1.4);
   });
 
-  test('an export that was left unfinished can be gone on with', () => {
-    const [first, second] = randomTree(seededRandom(5), 2) as [NodeRecord, NodeRecord];
-    const kept = encodeUtf8(headerLine(HEADER) + nodeLine(first, tools.base64));
+  test('allows an unfinished export to resume after its last complete line', () => {
+    const [first, second] = generateRandomRecords(createSeededRandom(5), 2) as [NodeRecord, NodeRecord];
+    const completeLines = encodeUtf8(formatExportHeaderLine(SAMPLE_EXPORT_HEADER) + formatExportNodeLine(first, tools.base64));
     const reader = new ExportReader(tools);
-    reader.push(kept);
-    reader.push(encodeUtf8(nodeLine(second, tools.base64).slice(0, -3)));
-    expect([reader.takenBytes, reader.last, reader.nodes, reader.isWhole]).toStrictEqual([kept.length, '', 1, false]);
+    reader.push(completeLines);
+    reader.push(encodeUtf8(formatExportNodeLine(second, tools.base64).slice(0, -3)));
+    expect([reader.takenBytes, reader.last, reader.nodes, reader.isComplete]).toStrictEqual([completeLines.length, '', 1, false]);
   });
 });
 
-describe('a file is what it was, however it was saved since', () => {
-  const records = randomTree(seededRandom(21), 30);
-  const { text, trailer } = exportOf(records);
+describe('an export that another program has saved again', () => {
+  const records = generateRandomRecords(createSeededRandom(21), 30);
+  const { text, trailer } = buildExport(records);
   const utf16 = (text: string, littleEndian: boolean): Uint8Array => {
     const bytes = new Uint8Array(2 * text.length);
     const view = new DataView(bytes.buffer);
@@ -86,19 +86,19 @@ describe('a file is what it was, however it was saved since', () => {
     ['UTF-16 as PowerShell has it', utf16(`\ufeff${text.replaceAll('\n', '\r\n')}`, true)],
     ['UTF-16, the other end first', utf16(`\ufeff${text}`, false)],
     ['UTF-16 without a mark', utf16(text, true)],
-  ])('%s', async (_what, bytes) => {
+  ])('is read unchanged: %s', async (_what, bytes) => {
     for (const chunkBytes of [bytes.length, 1, 7]) {
       expect(await readAll(bytes, chunkBytes)).toStrictEqual(records);
-      expect(await checkExport(inputOf(bytes, chunkBytes), tools)).toStrictEqual({ header: HEADER, trailer });
+      expect(await validateExport(createMemoryInput(bytes, chunkBytes), tools)).toStrictEqual({ header: SAMPLE_EXPORT_HEADER, trailer });
     }
   });
 });
 
-describe('a file that was changed on purpose', () => {
-  const nodes = [record('', { data: encodeUtf8('one') }), record('a', { data: encodeUtf8('two') })];
-  const { text } = exportOf(nodes);
+describe('a deliberately edited export', () => {
+  const nodes = [createNodeRecord('', { data: encodeUtf8('one') }), createNodeRecord('a', { data: encodeUtf8('two') })];
+  const { text } = buildExport(nodes);
   const edited = (text: string): Promise<{ readonly trailer: { readonly nodes: number } }> =>
-    checkExport({ ...inputOf(encodeUtf8(text)), edited: true }, tools);
+    validateExport({ ...createMemoryInput(encodeUtf8(text)), edited: true }, tools);
   const lines = text.trimEnd().split('\n');
 
   test.each([
@@ -115,7 +115,7 @@ describe('a file that was changed on purpose', () => {
       2,
     ],
     ['a node less', [lines[0], lines[1], lines[3], ''].join('\n'), 1],
-  ])('is refused with the way on, and taken when that is said: %s', async (_what, changed, count) => {
+  ])('is rejected with a hint, and accepted when edits are allowed: %s', async (_what, changed, count) => {
     await expect(check(changed)).rejects.toMatchObject({ code: 'BadExport', reason: { key: 'reason.editedExport' } });
     expect((await edited(changed)).trailer.nodes).toBe(count);
   });
@@ -133,7 +133,7 @@ describe('a file that was changed on purpose', () => {
       [lines[0], lines[1], '{"path":"c/d","text":""}', lines[3], ''].join('\n'),
       /its parent is missing/,
     ],
-  ])('damage is damage all the same: %s', async (_what, changed, message) => {
+  ])('is still rejected if it is damaged: %s', async (_what, changed, message) => {
     await expect(edited(changed)).rejects.toMatchObject({
       code: 'BadExport',
       message: expect.stringMatching(message),
@@ -141,29 +141,29 @@ describe('a file that was changed on purpose', () => {
     });
   });
 
-  test('saved in a code page, it is refused: its letters would arrive as others', async () => {
+  test('is rejected if it was saved in a code page, which would corrupt its characters', async () => {
     const bytes = Buffer.from(text.replace('"two"', '"zo\u00eb"'), 'latin1');
-    await expect(checkExport({ ...inputOf(bytes), edited: true }, tools)).rejects.toStrictEqual(
-      refused(3, /not UTF-8/),
+    await expect(validateExport({ ...createMemoryInput(bytes), edited: true }, tools)).rejects.toStrictEqual(
+      badExportAt(3, /not UTF-8/),
     );
   });
 
-  test('laid out by jq, it is named for what it is', async () => {
-    const laidOut = lines.map((line) => JSON.stringify(JSON.parse(line), null, 2)).join('\n');
-    await expect(checkFile(inputOf(encodeUtf8(laidOut)), tools, () => undefined)).rejects.toStrictEqual(
-      refused(1, /an export that was laid out/),
+  test('is rejected with a specific message if jq pretty-printed it', async () => {
+    const prettyPrinted = lines.map((line) => JSON.stringify(JSON.parse(line), null, 2)).join('\n');
+    await expect(validateExportFile(createMemoryInput(encodeUtf8(prettyPrinted)), tools, () => undefined)).rejects.toStrictEqual(
+      badExportAt(1, /an export that was laid out/),
     );
   });
 
-  describe('in the names of its nodes', () => {
-    const hosts = exportOf(['', 'db1', 'db1/port', 'db2', 'db2/port'].map((path) => record(path))).text.replaceAll(
+  describe('with renamed znodes', () => {
+    const hosts = buildExport(['', 'db1', 'db1/port', 'db2', 'db2/port'].map((path) => createNodeRecord(path))).text.replaceAll(
       'db1',
       'pg1',
     );
     const open = (changed: string, edited = true) =>
-      checkFile({ ...inputOf(encodeUtf8(changed), 50), edited }, tools, () => undefined);
+      validateExportFile({ ...createMemoryInput(encodeUtf8(changed), 50), edited }, tools, () => undefined);
 
-    test('is refused with the way on, and sorted when that is said', async () => {
+    test('is rejected with a hint, and sorted when edits are allowed', async () => {
       await expect(open(hosts, false)).rejects.toMatchObject({
         message: 'line 5: db2: out of order',
         reason: { key: 'reason.editedExport' },
@@ -172,43 +172,43 @@ describe('a file that was changed on purpose', () => {
       const paths: string[] = [];
       for await (const batch of file.records()) paths.push(...batch.map(({ path }) => path));
       expect(paths).toEqual(['', 'db2', 'db2/port', 'pg1', 'pg1/port']);
-      expect(file).toMatchObject({ nodes: 5, facts: { format: 'zooscope', root: HEADER.root } });
+      expect(file).toMatchObject({ nodes: 5, facts: { format: 'zooscope', root: SAMPLE_EXPORT_HEADER.root } });
     });
 
     test.each([
       ['a node twice', hosts.replace('db2/port', 'pg1'), 6, /.pg1 is there twice/],
       ['a missing parent', hosts.replace('db2/port', 'db3/port'), 0, /db3 is missing/],
       ['cut off', hosts.slice(0, hosts.indexOf('{"end"')), 7, /truncated/],
-    ])('damage behind the edit is found: %s', async (_what, changed, line, message) => {
-      await expect(open(changed)).rejects.toStrictEqual(refused(line, message));
+    ])('is still checked for damage after the edit: %s', async (_what, changed, line, message) => {
+      await expect(open(changed)).rejects.toStrictEqual(badExportAt(line, message));
     });
   });
 });
 
-test('what somebody wrote by hand needs no counts', async () => {
-  const text = `${headerLine(HEADER)}{"path":"","text":"x"}\n{"end":true}`;
-  expect((await checkExport({ ...inputOf(encodeUtf8(text)), edited: true }, tools)).trailer.nodes).toBe(1);
+test('a manually written export needs no counts in its trailer', async () => {
+  const text = `${formatExportHeaderLine(SAMPLE_EXPORT_HEADER)}{"path":"","text":"x"}\n{"end":true}`;
+  expect((await validateExport({ ...createMemoryInput(encodeUtf8(text)), edited: true }, tools)).trailer.nodes).toBe(1);
 });
 
-describe('what is not as it was written is refused, with the line', () => {
-  const records = randomTree(seededRandom(7), 12);
-  const { text } = exportOf(records);
+describe('a damaged export is rejected', () => {
+  const records = generateRandomRecords(createSeededRandom(7), 12);
+  const { text } = buildExport(records);
   const bytes = encodeUtf8(text);
 
-  const step = bySuite({ regular: 5, soak: 1 });
+  const step = pickForSuite({ regular: 5, soak: 1 });
 
-  test('truncated at any byte', async () => {
-    // Without its last line end alone it is whole: editors take that away.
+  test('when it is truncated at any byte', async () => {
+    // A file that lacks only its final line ending is valid, because editors remove it.
     for (let length = 0; length < bytes.length - 1; length += step) {
-      const cut = bytes.slice(0, length);
-      const lines = cut.filter((byte) => byte === 0x0a).length;
-      const expected = length === 0 ? refused(0, /empty/) : refused(lines + 1, /truncated/);
-      await expect(check(cut), `at ${length}`).rejects.toStrictEqual(expected);
+      const truncated = bytes.slice(0, length);
+      const lines = truncated.filter((byte) => byte === 0x0a).length;
+      const expected = length === 0 ? badExportAt(0, /empty/) : badExportAt(lines + 1, /truncated/);
+      await expect(check(truncated), `at ${length}`).rejects.toStrictEqual(expected);
     }
   });
 
-  test('any byte edited', async () => {
-    const random = seededRandom(11);
+  test('when any byte is changed', async () => {
+    const random = createSeededRandom(11);
     for (let at = 0; at < bytes.length; at += step) {
       const edited = bytes.slice();
       const mask = 1 + (random.uint32() % 255);
@@ -217,9 +217,9 @@ describe('what is not as it was written is refused, with the line', () => {
     }
   });
 
-  test('any line left out, put in twice, or exchanged with the next', async () => {
+  test('when any line is removed, duplicated or swapped with the next', async () => {
     const lines = text.trimEnd().split('\n');
-    const join = (some: readonly string[]): string => some.map((line) => `${line}\n`).join('');
+    const join = (selectedLines: readonly string[]): string => selectedLines.map((line) => `${line}\n`).join('');
     for (let at = 0; at < lines.length; at++) {
       const line = lines[at] as string;
       await expect(check(join(lines.toSpliced(at, 1)))).rejects.toMatchObject({ code: 'BadExport' });
@@ -231,30 +231,30 @@ describe('what is not as it was written is refused, with the line', () => {
     }
   });
 
-  test('an edited value, with the trailer made to fit but for the checksum', async () => {
-    const { text: two } = exportOf([record('', { data: encodeUtf8('one') }), record('a', { data: encodeUtf8('two') })]);
+  test('when a value or the trailer is edited', async () => {
+    const { text: two } = buildExport([createNodeRecord('', { data: encodeUtf8('one') }), createNodeRecord('a', { data: encodeUtf8('two') })]);
     await expect(check(two.replace('"one"', '"eno"'))).rejects.toStrictEqual(
-      refused(4, /edited: the checksum does not match/),
+      badExportAt(4, /edited: the checksum does not match/),
     );
     await expect(check(two.replace('"one"', '"four"'))).rejects.toStrictEqual(
-      refused(4, /edited: the trailer says bytes: 6, what stands above amounts to 7/),
+      badExportAt(4, /edited: the trailer says bytes: 6, what stands above amounts to 7/),
     );
     await expect(check(two.replace('"nodes":2', '"nodes":3'))).rejects.toStrictEqual(
-      refused(4, /edited: the trailer says nodes: 3/),
+      badExportAt(4, /edited: the trailer says nodes: 3/),
     );
     await expect(check(two.replace('"vanished":2', '"vanished":1'))).rejects.toStrictEqual(
-      refused(4, /edited: the checksum/),
+      badExportAt(4, /edited: the checksum/),
     );
     await expect(check(two.replace(/"\}\n$/, '","more":1}\n'))).rejects.toStrictEqual(
-      refused(4, /edited: the trailer does not end with its checksum/),
+      badExportAt(4, /edited: the trailer does not end with its checksum/),
     );
-    await expect(check(`${two}x\n`)).rejects.toStrictEqual(refused(5, /something stands behind the trailer/));
+    await expect(check(`${two}x\n`)).rejects.toStrictEqual(badExportAt(5, /something stands behind the trailer/));
   });
 
   test.each([
     [
       'a newer version',
-      [headerLine({ ...HEADER, version: 2 })],
+      [formatExportHeaderLine({ ...SAMPLE_EXPORT_HEADER, version: 2 })],
       1,
       /format version 2; this program reads up to 1: use a newer one/,
     ],
@@ -262,104 +262,104 @@ describe('what is not as it was written is refused, with the line', () => {
     ['no JSON', ['nonsense\n'], 1, /no JSON object/],
     [
       'a root that is no path',
-      [headerLine({ ...HEADER, root: '/a//b' })],
+      [formatExportHeaderLine({ ...SAMPLE_EXPORT_HEADER, root: '/a//b' })],
       1,
       /root: a path must not hold an empty name/,
     ],
     [
       'no root node',
-      [headerLine(HEADER), '{"path":"a","data":null}\n'],
+      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"a","data":null}\n'],
       2,
       /the first node is not the root of the export/,
     ],
     [
       'out of order',
-      [headerLine(HEADER), ...['', 'b', 'a'].map((path) => `{"path":"${path}","data":null}\n`)],
+      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), ...['', 'b', 'a'].map((path) => `{"path":"${path}","data":null}\n`)],
       4,
       /a: out of order/,
     ],
     [
       'the same node twice',
-      [headerLine(HEADER), ...['', 'b', 'b'].map((path) => `{"path":"${path}","data":null}\n`)],
+      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), ...['', 'b', 'b'].map((path) => `{"path":"${path}","data":null}\n`)],
       4,
       /b: out of order/,
     ],
     [
       'a missing parent',
-      [headerLine(HEADER), ...['', 'b', 'c/d'].map((path) => `{"path":"${path}","data":null}\n`)],
+      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), ...['', 'b', 'c/d'].map((path) => `{"path":"${path}","data":null}\n`)],
       4,
       /c\/d: its parent is missing/,
     ],
     [
       'a path with an empty name',
-      [headerLine(HEADER), '{"path":"a//b","data":null}\n'],
+      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"a//b","data":null}\n'],
       2,
       /path: a path must not hold an empty name/,
     ],
-    ['no data', [headerLine(HEADER), '{"path":""}\n'], 2, /one of data, text and base64 must be there/],
+    ['no data', [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":""}\n'], 2, /one of data, text and base64 must be there/],
     [
       'two kinds of data',
-      [headerLine(HEADER), '{"path":"","text":"a","base64":""}\n'],
+      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","text":"a","base64":""}\n'],
       2,
       /one of data, text and base64 must be there/,
     ],
-    ['broken base64', [headerLine(HEADER), '{"path":"","base64":"AAE"}\n'], 2, /base64: not base64/],
-    ['loose base64', [headerLine(HEADER), '{"path":"","base64":"AA\\nE="}\n'], 2, /base64: not base64/],
+    ['broken base64', [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","base64":"AAE"}\n'], 2, /base64: not base64/],
+    ['loose base64', [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","base64":"AA\\nE="}\n'], 2, /base64: not base64/],
     [
       'an unknown kind',
-      [headerLine(HEADER), '{"path":"","data":null,"kind":"sequential"}\n'],
+      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","data":null,"kind":"sequential"}\n'],
       2,
       /kind: "sequential" is none/,
     ],
     [
       'a TTL node without its time',
-      [headerLine(HEADER), '{"path":"","data":null,"kind":"ttl"}\n'],
+      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","data":null,"kind":"ttl"}\n'],
       2,
       /ttlMs: no whole number/,
     ],
     [
       'a broken ACL',
-      [headerLine(HEADER), '{"path":"","data":null,"acl":["world:anyone:x"]}\n'],
+      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","data":null,"acl":["world:anyone:x"]}\n'],
       2,
       /acl: world:anyone:x is no entry/,
     ],
-    ['a broken stat', [headerLine(HEADER), '{"path":"","data":null,"stat":[1]}\n'], 2, /stat: not ten values/],
+    ['a broken stat', [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","data":null,"stat":[1]}\n'], 2, /stat: not ten values/],
     [
       'a mark that is none',
-      [headerLine(HEADER), '{"path":"","data":null,"changed":1}\n'],
+      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","data":null,"changed":1}\n'],
       2,
       /changed: neither true nor false/,
     ],
-  ] as const)('%s', async (_what, lines, line, reason) => {
-    await expect(check(lines.join(''))).rejects.toStrictEqual(refused(line, reason));
+  ] as const)('with the line number for %s', async (_what, lines, line, reason) => {
+    await expect(check(lines.join(''))).rejects.toStrictEqual(badExportAt(line, reason));
   });
 
-  test('a line without end is not gathered for ever', async () => {
-    const endless = inputOf(new Uint8Array(80 * 1024 * 1024).fill(0x20), 1024 * 1024);
-    await expect(checkExport(endless, tools)).rejects.toStrictEqual(refused(1, /longer than 67108864 bytes/));
+  test('when a line exceeds the length limit', async () => {
+    const endless = createMemoryInput(new Uint8Array(80 * 1024 * 1024).fill(0x20), 1024 * 1024);
+    await expect(validateExport(endless, tools)).rejects.toStrictEqual(badExportAt(1, /longer than 67108864 bytes/));
   });
 
-  test('nothing of it is given out as checked', async () => {
-    const edited = encodeUtf8(exportOf(records).text.replace('"vanished":2', '"vanished":3'));
-    await expect(checkFile(inputOf(edited), tools, () => undefined)).rejects.toMatchObject({ code: 'BadExport' });
+  test('by checkFile, which then returns no records', async () => {
+    const edited = encodeUtf8(buildExport(records).text.replace('"vanished":2', '"vanished":3'));
+    await expect(validateExportFile(createMemoryInput(edited), tools, () => undefined)).rejects.toMatchObject({ code: 'BadExport' });
   });
 });
 
-test('checkFile gives the same nodes each time, and tells how far it is', async () => {
-  const records = randomTree(seededRandom(3), 50);
-  const { text, trailer } = exportOf(records);
-  let told = 0;
-  const file = await checkFile(inputOf(encodeUtf8(text), 100), tools, (nodes) => (told = nodes));
-  expect(told).toBe(50);
+test('checkFile reports progress, and its result yields the same znodes on every read', async () => {
+  const records = generateRandomRecords(createSeededRandom(3), 50);
+  const { text, trailer } = buildExport(records);
+  let reportedNodes = 0;
+  const file = await validateExportFile(createMemoryInput(encodeUtf8(text), 100), tools, (nodes) => (reportedNodes = nodes));
+  expect(reportedNodes).toBe(50);
   expect(file).toMatchObject({
     nodes: 50,
     bytes: trailer.bytes,
     facts: {
       format: 'zooscope',
-      source: HEADER.source,
+      source: SAMPLE_EXPORT_HEADER.source,
       root: '/app',
-      atMs: HEADER.atMs,
-      zxid: HEADER.zxid,
+      atMs: SAMPLE_EXPORT_HEADER.atMs,
+      zxid: SAMPLE_EXPORT_HEADER.zxid,
       kinds: false,
       acls: true,
     },
@@ -371,11 +371,11 @@ test('checkFile gives the same nodes each time, and tells how far it is', async 
   }
 });
 
-test('whoever reads on behind a check may end it', async () => {
-  const { text } = exportOf(randomTree(seededRandom(3), 50));
-  const stop = badExport(0, 'enough');
+test('checkFile stops when its progress callback throws', async () => {
+  const { text } = buildExport(generateRandomRecords(createSeededRandom(3), 50));
+  const stop = createBadExportError(0, 'enough');
   await expect(
-    checkFile(inputOf(encodeUtf8(text), 100), tools, () => {
+    validateExportFile(createMemoryInput(encodeUtf8(text), 100), tools, () => {
       throw stop;
     }),
   ).rejects.toBe(stop);

@@ -1,14 +1,14 @@
-/** What a job writes down, and what is read of it after a crash. */
+/** Tests what a job writes to its log, and what is recovered from the log after a crash. */
 
 import { describe, expect, test } from 'vitest';
 import { OPEN_ACL } from '../../../src/core/model/acl.ts';
-import type { JobItem } from '../../../src/core/transfer/api.ts';
-import { JobLog, touchOf, type Checkpoint } from '../../../src/core/transfer/job-log.ts';
+import type { JobNodeResult } from '../../../src/core/transfer/api.ts';
+import { JobResumeLog, createWriteIntent, type JobCheckpoint } from '../../../src/core/transfer/job-log.ts';
 import type { NodeRecord } from '../../../src/core/transfer/record.ts';
-import { PostStack } from '../../../src/core/transfer/write/post-stack.ts';
-import { MemoryLog } from './engine-support.ts';
+import { DeferredWriteStack } from '../../../src/core/transfer/write/post-stack.ts';
+import { MemoryAppendLog } from './engine-support.ts';
 
-const checkpoint = (at: string | null, more: Partial<Checkpoint> = {}): Checkpoint => ({
+const createCheckpoint = (at: string | null, overrides: Partial<JobCheckpoint> = {}): JobCheckpoint => ({
   phase: 'running',
   at,
   nodes: 0,
@@ -19,9 +19,9 @@ const checkpoint = (at: string | null, more: Partial<Checkpoint> = {}): Checkpoi
   counts: { create: 1, change: 0, remove: 0, same: 0, leave: 0, fail: 0 },
   leftOut: {},
   changed: 0,
-  ...more,
+  ...overrides,
 });
-const item = (path: string): JobItem => ({
+const createItem = (path: string): JobNodeResult => ({
   path,
   action: 'fail',
   differences: [],
@@ -31,7 +31,7 @@ const item = (path: string): JobItem => ({
   dataLength: 0,
 });
 
-function node(path: string, version: number, aversion: number, czxid = 5n): NodeRecord {
+function createRecord(path: string, version: number, aversion: number, czxid = 5n): NodeRecord {
   const stat = {
     czxid,
     mzxid: 9n,
@@ -49,39 +49,39 @@ function node(path: string, version: number, aversion: number, czxid = 5n): Node
 }
 
 describe('JobLog', () => {
-  test('what is told with a checkpoint comes back, and nothing that came behind it', async () => {
-    const file = new MemoryLog();
-    const log = new JobLog(file, 'work');
+  test('recovers the items up to the last checkpoint, and none after it', async () => {
+    const file = new MemoryAppendLog();
+    const log = new JobResumeLog(file, 'work');
     expect(await log.open()).toEqual({ begun: false, checkpoint: null, items: [] });
-    log.checkpoint(checkpoint('a'), [item('a')]);
+    log.checkpoint(createCheckpoint('a'), [createItem('a')]);
     await log.flush();
-    file.lines.push(JSON.stringify({ item: item('lost') }));
-    const again = new JobLog(new MemoryLog(file.lines), 'work');
-    expect(await again.open()).toEqual({ begun: true, checkpoint: checkpoint('a'), items: [item('a')] });
+    file.lines.push(JSON.stringify({ item: createItem('lost') }));
+    const reopened = new JobResumeLog(new MemoryAppendLog(file.lines), 'work');
+    expect(await reopened.open()).toEqual({ begun: true, checkpoint: createCheckpoint('a'), items: [createItem('a')] });
   });
 
-  test('of several checkpoints the last counts, with the items of all', async () => {
-    const file = new MemoryLog();
-    const log = new JobLog(file, 'work');
+  test('recovers the last checkpoint, with the items of all checkpoints', async () => {
+    const file = new MemoryAppendLog();
+    const log = new JobResumeLog(file, 'work');
     await log.open();
-    for (const path of ['a', 'b', 'c']) log.checkpoint(checkpoint(path), [item(path)]);
+    for (const path of ['a', 'b', 'c']) log.checkpoint(createCheckpoint(path), [createItem(path)]);
     await log.flush();
-    const { checkpoint: last, items } = await new JobLog(new MemoryLog(file.lines), 'work').open();
+    const { checkpoint: last, items } = await new JobResumeLog(new MemoryAppendLog(file.lines), 'work').open();
     expect(last?.at).toBe('c');
     expect(items.map(({ path }) => path)).toEqual(['a', 'b', 'c']);
   });
 
-  test("what was about to be touched is known for the job's own, as long as nobody else touched it", async () => {
-    const file = new MemoryLog();
-    const log = new JobLog(file, 'work');
+  test('recognizes the job\'s own pending writes, unless another client has changed the znode', async () => {
+    const file = new MemoryAppendLog();
+    const log = new JobResumeLog(file, 'work');
     await log.open();
-    await log.touch([touchOf('before', node('before', 3, 0)), touchOf('x', node('x', 3, 1)), touchOf('y', null)]);
-    log.checkpoint(checkpoint('c'), []);
+    await log.recordIntents([createWriteIntent('before', createRecord('before', 3, 0)), createWriteIntent('x', createRecord('x', 3, 1)), createWriteIntent('y', null)]);
+    log.checkpoint(createCheckpoint('c'), []);
     await log.flush();
-    const again = new JobLog(new MemoryLog(file.lines), 'work');
-    await again.open();
-    const want = node('', 0, 0);
-    expect(again.isOurs('before', node('before', 4, 0), want)).toBe(false);
+    const reopened = new JobResumeLog(new MemoryAppendLog(file.lines), 'work');
+    await reopened.open();
+    const desired = createRecord('', 0, 0);
+    expect(reopened.isOwnChange('before', createRecord('before', 4, 0), desired)).toBe(false);
     expect(
       [
         [3, 1],
@@ -90,34 +90,34 @@ describe('JobLog', () => {
         [4, 2],
         [5, 1],
         [3, 3],
-      ].map(([version, aversion]) => again.isOurs('x', node('x', version as number, aversion as number), want)),
+      ].map(([version, aversion]) => reopened.isOwnChange('x', createRecord('x', version as number, aversion as number), desired)),
     ).toEqual([true, true, true, true, false, false]);
-    expect(again.isOurs('x', node('x', 4, 1, 6n), want)).toBe(false);
-    expect(again.isOurs('y', node('y', 0, 0), want)).toBe(true);
-    expect(again.isOurs('y', node('y', 0, 1), want)).toBe(false);
-    expect(again.isOurs('y', node('y', 1, 0), want)).toBe(false);
-    // One step on, and not to where the job was going: somebody else's.
+    expect(reopened.isOwnChange('x', createRecord('x', 4, 1, 6n), desired)).toBe(false);
+    expect(reopened.isOwnChange('y', createRecord('y', 0, 0), desired)).toBe(true);
+    expect(reopened.isOwnChange('y', createRecord('y', 0, 1), desired)).toBe(false);
+    expect(reopened.isOwnChange('y', createRecord('y', 1, 0), desired)).toBe(false);
+    // A znode that is one version ahead, but not in the state that the job was writing, was changed by another client.
     const other = { data: new Uint8Array([1]) };
-    expect(again.isOurs('x', { ...node('x', 3, 1), ...other }, want)).toBe(true);
-    expect(again.isOurs('x', { ...node('x', 4, 1), ...other }, want)).toBe(false);
-    expect(again.isOurs('x', { ...node('x', 4, 2), acl: [] }, want)).toBe(false);
-    expect(again.isOurs('x', { ...node('x', 3, 2), acl: null }, want)).toBe(false);
+    expect(reopened.isOwnChange('x', { ...createRecord('x', 3, 1), ...other }, desired)).toBe(true);
+    expect(reopened.isOwnChange('x', { ...createRecord('x', 4, 1), ...other }, desired)).toBe(false);
+    expect(reopened.isOwnChange('x', { ...createRecord('x', 4, 2), acl: [] }, desired)).toBe(false);
+    expect(reopened.isOwnChange('x', { ...createRecord('x', 3, 2), acl: null }, desired)).toBe(false);
   });
 
-  test('it does not grow with the work', async () => {
-    const file = new MemoryLog();
-    const log = new JobLog(file, 'work');
+  test('stays bounded in size as the job grows', async () => {
+    const file = new MemoryAppendLog();
+    const log = new JobResumeLog(file, 'work');
     await log.open();
-    let most = 0;
+    let maxSize = 0;
     for (let round = 0; round < 120; round++) {
       const name = (i: number): string => `${String(round).padStart(4, '0')}-${i}-${'n'.repeat(150)}`;
-      await log.touch(Array.from({ length: 500 }, (_, i) => touchOf(name(i), null)));
-      log.checkpoint(checkpoint(`${String(round).padStart(4, '0')}-9`), []);
+      await log.recordIntents(Array.from({ length: 500 }, (_, i) => createWriteIntent(name(i), null)));
+      log.checkpoint(createCheckpoint(`${String(round).padStart(4, '0')}-9`), []);
       await log.flush();
-      most = Math.max(most, await file.size());
+      maxSize = Math.max(maxSize, await file.size());
     }
-    expect(most).toBeLessThan(5 * 1024 * 1024);
-    const { checkpoint: last } = await new JobLog(new MemoryLog(file.lines), 'work').open();
+    expect(maxSize).toBeLessThan(5 * 1024 * 1024);
+    const { checkpoint: last } = await new JobResumeLog(new MemoryAppendLog(file.lines), 'work').open();
     expect(last?.at).toBe('0119-9');
   });
 
@@ -125,12 +125,12 @@ describe('JobLog', () => {
     ['another work', ['{"job":1,"work":"other"}']],
     ['another version', ['{"job":9,"work":"work"}']],
     ['no log', ['hello']],
-  ])('%s is refused', async (_name, lines) => {
-    await expect(new JobLog(new MemoryLog(lines), 'work').open()).rejects.toMatchObject({ code: 'LogMismatch' });
+  ])('rejects a file with %s', async (_name, lines) => {
+    await expect(new JobResumeLog(new MemoryAppendLog(lines), 'work').open()).rejects.toMatchObject({ code: 'LogMismatch' });
   });
 });
 
-describe('PostStack', () => {
+describe('the stack of deferred actions', () => {
   const note = {
     action: 'remove',
     differences: [],
@@ -140,49 +140,49 @@ describe('PostStack', () => {
     dataLength: 0,
     exists: true,
   } as const;
-  const waiting = (relative: string) =>
+  const deferredRemove = (relative: string) =>
     ({
       relative,
       act: 'remove',
       version: 2,
       acl: null,
-      former: node(relative, 2, 1),
+      former: createRecord(relative, 2, 1),
       note,
       second: false,
       blocked: false,
     }) as const;
 
-  test('gives back what the walk has left, deepest first', () => {
-    const stack = new PostStack();
-    for (const path of ['', 'a', 'a/b']) stack.push({ ...waiting(path) });
-    expect(stack.leave('a/b/c').map(({ relative }) => relative)).toEqual([]);
-    expect(stack.leave('a/c').map(({ relative }) => relative)).toEqual(['a/b']);
-    expect(stack.leave('ab').map(({ relative }) => relative)).toEqual(['a']);
-    expect(stack.leave(null).map(({ relative }) => relative)).toEqual(['']);
+  test('returns the actions for subtrees that the traversal has left, deepest first', () => {
+    const stack = new DeferredWriteStack();
+    for (const path of ['', 'a', 'a/b']) stack.push({ ...deferredRemove(path) });
+    expect(stack.popCompleted('a/b/c').map(({ relative }) => relative)).toEqual([]);
+    expect(stack.popCompleted('a/c').map(({ relative }) => relative)).toEqual(['a/b']);
+    expect(stack.popCompleted('ab').map(({ relative }) => relative)).toEqual(['a']);
+    expect(stack.popCompleted(null).map(({ relative }) => relative)).toEqual(['']);
   });
 
-  test('what stays keeps everything above it, and nothing beside it', () => {
-    const stack = new PostStack();
-    for (const path of ['', 'a']) stack.push({ ...waiting(path) });
-    stack.block();
-    expect(stack.leave('b').map(({ blocked }) => blocked)).toEqual([true]);
-    stack.push({ ...waiting('b') });
-    expect(stack.leave(null).map(({ relative, blocked }) => `${relative} ${String(blocked)}`)).toEqual([
+  test('blocks the ancestors of a znode that stays, but not its siblings', () => {
+    const stack = new DeferredWriteStack();
+    for (const path of ['', 'a']) stack.push({ ...deferredRemove(path) });
+    stack.blockAll();
+    expect(stack.popCompleted('b').map(({ blocked }) => blocked)).toEqual([true]);
+    stack.push({ ...deferredRemove('b') });
+    expect(stack.popCompleted(null).map(({ relative, blocked }) => `${relative} ${String(blocked)}`)).toEqual([
       'b false',
       ' true',
     ]);
   });
 
-  test('is the same after a checkpoint', () => {
-    const stack = new PostStack();
-    for (const path of ['', 'a', 'a/b']) stack.push({ ...waiting(path) });
-    stack.block();
-    const back = PostStack.restore(
-      JSON.parse(JSON.stringify(stack.state())) as ReturnType<PostStack['state']>,
+  test('is restored from a checkpoint unchanged', () => {
+    const stack = new DeferredWriteStack();
+    for (const path of ['', 'a', 'a/b']) stack.push({ ...deferredRemove(path) });
+    stack.blockAll();
+    const restored = DeferredWriteStack.restore(
+      JSON.parse(JSON.stringify(stack.toCheckpointState())) as ReturnType<DeferredWriteStack['toCheckpointState']>,
       'a/b/c',
     );
-    expect(back.state()).toEqual(stack.state());
-    expect(back.leave(null).map(({ relative, version, blocked }) => [relative, version, blocked])).toEqual([
+    expect(restored.toCheckpointState()).toEqual(stack.toCheckpointState());
+    expect(restored.popCompleted(null).map(({ relative, version, blocked }) => [relative, version, blocked])).toEqual([
       ['a/b', 2, true],
       ['a', 2, true],
       ['', 2, true],

@@ -1,17 +1,17 @@
-/** Exports in memory, and random nodes for them. */
+/** Builds in-memory exports and random znode records. */
 
-import { below, type Random } from '../../../src/core/base/random.ts';
+import { randomIntBelow, type Random } from '../../../src/core/base/random.ts';
 import { encodeUtf8 } from '../../../src/core/base/text.ts';
 import type { Acl } from '../../../src/core/model/acl.ts';
-import { pathProblem } from '../../../src/core/model/zpath.ts';
+import { describeInvalidPath } from '../../../src/core/model/zpath.ts';
 import { nodeTransferTools as tools } from '../../../src/platform/transfer/tools.ts';
 import type { ExportHeader, ExportTrailer } from '../../../src/core/transfer/format/layout.ts';
-import { headerLine, nodeLine, trailerLine } from '../../../src/core/transfer/format/write.ts';
-import { compareRelative } from '../../../src/core/transfer/order.ts';
+import { formatExportHeaderLine, formatExportNodeLine, formatExportTrailerLine } from '../../../src/core/transfer/format/write.ts';
+import { compareInTraversalOrder } from '../../../src/core/transfer/order.ts';
 import type { ExportInput } from '../../../src/core/transfer/ports.ts';
-import type { Kind, NodeRecord } from '../../../src/core/transfer/record.ts';
+import type { NodeKind, NodeRecord } from '../../../src/core/transfer/record.ts';
 
-export const HEADER: ExportHeader = {
+export const SAMPLE_EXPORT_HEADER: ExportHeader = {
   version: 1,
   source: 'zk1:2181,zk2:2181/chroot',
   server: 'zk1:2181',
@@ -21,8 +21,8 @@ export const HEADER: ExportHeader = {
   options: { ephemerals: false, acl: true, kinds: 'protocol' },
 };
 
-/** Bytes as a file, in chunks of a size. */
-export function inputOf(bytes: Uint8Array, chunkBytes = bytes.length || 1): ExportInput {
+/** Wraps bytes as an export input that yields chunks of `chunkBytes` bytes. */
+export function createMemoryInput(bytes: Uint8Array, chunkBytes = bytes.length || 1): ExportInput {
   return {
     name: 'memory',
     async *chunks(from = 0) {
@@ -31,14 +31,14 @@ export function inputOf(bytes: Uint8Array, chunkBytes = bytes.length || 1): Expo
   };
 }
 
-/** The text of an export, and what its trailer says. */
-export function exportOf(
+/** Returns the text of an export with these records, and its trailer. */
+export function buildExport(
   records: readonly NodeRecord[],
-  header = HEADER,
+  header = SAMPLE_EXPORT_HEADER,
 ): { readonly text: string; readonly trailer: ExportTrailer } {
-  const sum = tools.sha256();
-  const lines = [headerLine(header), ...records.map((record) => nodeLine(record, tools.base64))];
-  for (const line of lines) sum.update(encodeUtf8(line));
+  const hash = tools.sha256();
+  const lines = [formatExportHeaderLine(header), ...records.map((createNodeRecord) => formatExportNodeLine(createNodeRecord, tools.base64))];
+  for (const line of lines) hash.update(encodeUtf8(line));
   const trailer: ExportTrailer = {
     nodes: records.length,
     bytes: records.reduce((bytes, { data }) => bytes + (data?.length ?? 0), 0),
@@ -46,10 +46,10 @@ export function exportOf(
     left: { ephemeral: 3, system: 1, unreadable: 0, vanished: 2 },
     zxid: 0x1_0000_0abdn,
   };
-  return { text: lines.join('') + trailerLine(trailer, sum), trailer };
+  return { text: lines.join('') + formatExportTrailerLine(trailer, hash), trailer };
 }
 
-export function record(path: string, more: Partial<NodeRecord> = {}): NodeRecord {
+export function createNodeRecord(path: string, overrides: Partial<NodeRecord> = {}): NodeRecord {
   return {
     path,
     kind: 'persistent',
@@ -59,7 +59,7 @@ export function record(path: string, more: Partial<NodeRecord> = {}): NodeRecord
     aclMasked: false,
     stat: null,
     changed: false,
-    ...more,
+    ...overrides,
   };
 }
 
@@ -82,30 +82,30 @@ const NAMES = [
 ];
 const IDS = ['anyone', 'bob:hash=', '10.0.0.0/8', 'CN=Bob, O=x:y', '', 'ünïcode'];
 
-/** A tree of random nodes, in order, its root first: names and data of any bytes, every kind. */
-export function randomTree(random: Random, count: number): NodeRecord[] {
+/** Generates a random tree in export order, root first, with unusual names, arbitrary data and every znode kind. */
+export function generateRandomRecords(random: Random, count: number): NodeRecord[] {
   const paths = new Set(['']);
   while (paths.size < count) {
     const parents = [...paths];
-    const parent = parents[below(random, parents.length)] as string;
+    const parent = parents[randomIntBelow(random, parents.length)] as string;
     const name = randomName(random);
     const path = parent === '' ? name : `${parent}/${name}`;
-    if (pathProblem(`/${path}`) === null) paths.add(path);
+    if (describeInvalidPath(`/${path}`) === null) paths.add(path);
   }
-  return [...paths].sort(compareRelative).map((path) => randomRecord(random, path));
+  return [...paths].sort(compareInTraversalOrder).map((path) => randomRecord(random, path));
 }
 
 function randomName(random: Random): string {
-  if (below(random, 2) === 0) return NAMES[below(random, NAMES.length)] as string;
-  return Array.from({ length: 1 + below(random, 8) }, () =>
-    String.fromCharCode(below(random, below(random, 2) === 0 ? 0x80 : 0x1_0000)),
+  if (randomIntBelow(random, 2) === 0) return NAMES[randomIntBelow(random, NAMES.length)] as string;
+  return Array.from({ length: 1 + randomIntBelow(random, 8) }, () =>
+    String.fromCharCode(randomIntBelow(random, randomIntBelow(random, 2) === 0 ? 0x80 : 0x1_0000)),
   )
     .join('')
     .replaceAll('/', '-');
 }
 
 function randomRecord(random: Random, path: string): NodeRecord {
-  const kind = (['persistent', 'ephemeral', 'container', 'ttl'] as const)[below(random, 4)] as Kind;
+  const kind = (['persistent', 'ephemeral', 'container', 'ttl'] as const)[randomIntBelow(random, 4)] as NodeKind;
   const data = randomData(random);
   const big = (): bigint => BigInt.asIntN(64, (BigInt(random.uint32()) << 32n) | BigInt(random.uint32()));
   const int = (): number => random.uint32() | 0;
@@ -128,16 +128,16 @@ function randomRecord(random: Random, path: string): NodeRecord {
     ttlMs: kind === 'ttl' ? BigInt(1 + random.uint32()) : null,
     data,
     acl: randomAcl(random),
-    aclMasked: below(random, 4) === 0,
-    stat: below(random, 4) === 0 ? null : stat,
-    changed: below(random, 4) === 0,
+    aclMasked: randomIntBelow(random, 4) === 0,
+    stat: randomIntBelow(random, 4) === 0 ? null : stat,
+    changed: randomIntBelow(random, 4) === 0,
   };
 }
 
 function randomData(random: Random): Uint8Array | null {
-  const bytes = (length: number, top: number): Uint8Array => Uint8Array.from({ length }, () => below(random, top));
-  const length = below(random, 3) === 0 ? below(random, 400) : below(random, 12);
-  switch (below(random, 7)) {
+  const bytes = (length: number, top: number): Uint8Array => Uint8Array.from({ length }, () => randomIntBelow(random, top));
+  const length = randomIntBelow(random, 3) === 0 ? randomIntBelow(random, 400) : randomIntBelow(random, 12);
+  switch (randomIntBelow(random, 7)) {
     case 0:
       return null;
     case 1:
@@ -156,12 +156,12 @@ function randomData(random: Random): Uint8Array | null {
 }
 
 function randomAcl(random: Random): Acl[] | null {
-  if (below(random, 3) === 0) return null;
-  return Array.from({ length: below(random, 4) }, () => ({
-    perms: below(random, 5) === 0 ? random.uint32() | 0 : below(random, 32),
+  if (randomIntBelow(random, 3) === 0) return null;
+  return Array.from({ length: randomIntBelow(random, 4) }, () => ({
+    perms: randomIntBelow(random, 5) === 0 ? random.uint32() | 0 : randomIntBelow(random, 32),
     id: {
-      scheme: (['world', 'digest', 'ip', 'sasl', 'x509', 'a:b', ''] as const)[below(random, 7)] as string,
-      id: IDS[below(random, IDS.length)] as string,
+      scheme: (['world', 'digest', 'ip', 'sasl', 'x509', 'a:b', ''] as const)[randomIntBelow(random, 7)] as string,
+      id: IDS[randomIntBelow(random, IDS.length)] as string,
     },
   }));
 }

@@ -1,14 +1,14 @@
-/** What a second look at a node says, when a reply was lost and others write, too. */
+/** Tests how a job rechecks a znode after a lost reply, while other clients may also write. */
 
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../src/core/base/text.ts';
 import { OPEN_ACL, type Acl } from '../../../src/core/model/acl.ts';
 import type { NodeRecord } from '../../../src/core/transfer/record.ts';
-import { lookAgain } from '../../../src/core/transfer/write/redo.ts';
-import type { Act } from '../../../src/core/transfer/write/step.ts';
+import { recheckWrite } from '../../../src/core/transfer/write/redo.ts';
+import type { NodeWriteOperation } from '../../../src/core/transfer/write/step.ts';
 
-const READ: readonly Acl[] = [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }];
-function node(data: string, version: number, aversion: number, acl: readonly Acl[] = OPEN_ACL, czxid = 5n): NodeRecord {
+const READ_ONLY: readonly Acl[] = [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }];
+function createRecord(data: string, version: number, aversion: number, acl: readonly Acl[] = OPEN_ACL, czxid = 5n): NodeRecord {
   const stat = {
     czxid,
     mzxid: 9n,
@@ -42,40 +42,40 @@ const note = {
   dataLength: 0,
   exists: true,
 } as const;
-const setData: Act = { kind: 'change', data: { value: encodeUtf8('ours'), version: 3 }, acl: null };
-const both: Act = { ...setData, acl: { value: READ, aversion: 1 } };
+const setData: NodeWriteOperation = { kind: 'change', data: { value: encodeUtf8('ours'), version: 3 }, acl: null };
+const setDataAndAcl: NodeWriteOperation = { ...setData, acl: { value: READ_ONLY, aversion: 1 } };
 
-/** Whether the difference is taken for the job's own; null: it is done, or not asked. */
-function takenForOurs(act: Act, lost: boolean, now: NodeRecord): boolean | null {
-  let taken: boolean | null = null;
-  lookAgain(
+/** Returns whether the job treats the difference as its own write, or null if the write needs no new decision. */
+function isTreatedAsOwnWrite(action: NodeWriteOperation, isReplyLost: boolean, current: NodeRecord): boolean | null {
+  let isOwn: boolean | null = null;
+  recheckWrite(
     {
-      act,
+      act: action,
       note,
-      former: node('old', 3, 1),
-      decideAnew: (_now, ours) => ((taken = ours), { decision: null, act: null }),
+      former: createRecord('old', 3, 1),
+      redecide: (_now, ours) => ((isOwn = ours), { decision: null, act: null }),
     },
-    lost,
-    now,
+    isReplyLost,
+    current,
   );
-  return taken;
+  return isOwn;
 }
 
-describe('after a lost reply', () => {
+describe('after a lost reply, the recheck decides correctly', () => {
   test.each([
-    ['the write came through', setData, node('ours', 4, 1), null],
-    ['it did not', setData, node('old', 3, 1), true],
-    ['somebody else wrote instead', setData, node('theirs', 4, 1), false],
-    ['somebody else set the ACL', setData, node('old', 3, 2, READ), false],
-    ['data came through, the ACL did not', both, node('ours', 4, 1), true],
-    ['data came through, somebody else set the ACL', both, node('ours', 4, 2), false],
-    ['somebody else wrote behind it', setData, node('theirs', 5, 1), false],
-    ['another node is there', setData, node('old', 3, 1, OPEN_ACL, 6n), false],
-  ])('%s', (_name, act, now, expected) => {
-    expect(takenForOurs(act, true, now)).toBe(expected);
+    ['the write came through', setData, createRecord('ours', 4, 1), null],
+    ['it did not', setData, createRecord('old', 3, 1), true],
+    ['somebody else wrote instead', setData, createRecord('theirs', 4, 1), false],
+    ['somebody else set the ACL', setData, createRecord('old', 3, 2, READ_ONLY), false],
+    ['data came through, the ACL did not', setDataAndAcl, createRecord('ours', 4, 1), true],
+    ['data came through, somebody else set the ACL', setDataAndAcl, createRecord('ours', 4, 2), false],
+    ['somebody else wrote behind it', setData, createRecord('theirs', 5, 1), false],
+    ['another node is there', setData, createRecord('old', 3, 1, OPEN_ACL, 6n), false],
+  ])('when %s', (_name, action, current, expected) => {
+    expect(isTreatedAsOwnWrite(action, true, current)).toBe(expected);
   });
 });
 
-test("nothing is the job's own when no reply was lost", () => {
-  expect(takenForOurs(setData, false, node('old', 3, 1))).toBe(false);
+test('no difference counts as the job\'s own write if no reply was lost', () => {
+  expect(isTreatedAsOwnWrite(setData, false, createRecord('old', 3, 1))).toBe(false);
 });

@@ -1,26 +1,26 @@
-/** The stored record and log of a job with warnings and an interim ACL must keep opening. */
+/** The stored record and log of a job with warnings and a temporary ACL must remain readable. */
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseStored } from '../../../src/app/service/jobs/job-record.ts';
-import { JobLog } from '../../../src/core/transfer/job-log.ts';
-import { MemoryLog } from './engine-support.ts';
+import { parseStoredJob } from '../../../src/app/service/jobs/job-record.ts';
+import { JobResumeLog } from '../../../src/core/transfer/job-log.ts';
+import { MemoryAppendLog } from './engine-support.ts';
 
 const LOCKOUT = [{ kind: 'lockout', count: 1, paths: ['/a'] }];
-const read = (name: string, commit = '2cee356'): string =>
+const readFixture = (name: string, commit = '2cee356'): string =>
   readFileSync(new URL(`../../vectors/stored/${commit}/${name}`, import.meta.url), 'utf8').trimEnd();
 
 test('a stored job keeps its warnings', () => {
-  expect(parseStored(read('job.json'))?.record.warnings).toEqual(LOCKOUT);
+  expect(parseStoredJob(readFixture('job.json'))?.record.warnings).toEqual(LOCKOUT);
 });
 
 test('a stored setAcl job keeps its excluded paths', () => {
-  expect(parseStored(read('job.json', '8fc1e71'))?.record.work).toMatchObject({ excludePaths: ['/a/secret'] });
+  expect(parseStoredJob(readFixture('job.json', '8fc1e71'))?.record.work).toMatchObject({ excludePaths: ['/a/secret'] });
 });
 
 test('a stored checkpoint keeps its warnings and the final ACL that is still to be set', async () => {
-  const lines = read('engine.log').split('\n');
+  const lines = readFixture('engine.log').split('\n');
   const { work } = JSON.parse(lines[0] ?? '') as { work: string };
-  const { checkpoint } = await new JobLog(new MemoryLog(lines), work).open();
+  const { checkpoint } = await new JobResumeLog(new MemoryAppendLog(lines), work).open();
   expect(checkpoint).toMatchObject({ warnings: LOCKOUT, postponed: [{ act: 'setAcl', version: 1 }] });
 });

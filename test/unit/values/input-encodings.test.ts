@@ -2,13 +2,13 @@
 
 import { expect, test } from 'vitest';
 import { decodeTextFile, encodeTextFile } from '../../../src/core/base/text-file.ts';
-import { scriptText } from '../../../src/features/lab/core/script/parse.ts';
-import { parseRulesFile } from '../../../src/features/health/core/rules/rules-file.ts';
-import { planImport } from '../../../src/app/service/profiles/files/import-plan.ts';
+import { decodeLabScriptFile } from '../../../src/features/lab/core/script/parse.ts';
+import { parseAlertRulesFile } from '../../../src/features/health/core/rules/rules-file.ts';
+import { planConnectionImport } from '../../../src/app/service/profiles/files/import-plan.ts';
 import { decodeUnicodeFile, haveLineEndingsChanged, openEditableText } from '../../../src/core/values/editable-text.ts';
-import { encodeValue } from '../../../src/core/values/open-value.ts';
+import { encodeValueLayers } from '../../../src/core/values/open-value.ts';
 
-const gbk = (text: string): Uint8Array => encodeValue(['gbk'], text);
+const gbk = (text: string): Uint8Array => encodeValueLayers(['gbk'], text);
 const latin1 = (text: string): Uint8Array => Buffer.from(text, 'latin1');
 
 test('UTF-8 that contains U+FFFD is read as UTF-8', () => {
@@ -40,17 +40,17 @@ test('a conversion of line endings is detected, but an added line is not', () =>
   expect(haveLineEndingsChanged('a', 'a\nb')).toBe(false);
 });
 
-test('a lab script and alarm rules in GBK are refused by line, unless only their comments are affected', () => {
-  expect(() => scriptText(gbk('# 订单服务\ncreate /a 订单服务'))).toThrow('line 2 is not UTF-8');
-  expect(scriptText(gbk('create /a 1 # 订单服务'))).toContain('create /a 1');
-  expect(scriptText(latin1('create /a Größe'))).toBe('create /a Größe');
-  expect(parseRulesFile(gbk('# 订单服务\nin /订单服务 at least 3')).problems).toEqual([
+test('a lab script and alert rules in GBK are rejected with the line number, unless only their comments are affected', () => {
+  expect(() => decodeLabScriptFile(gbk('# 订单服务\ncreate /a 订单服务'))).toThrow('line 2 is not UTF-8');
+  expect(decodeLabScriptFile(gbk('create /a 1 # 订单服务'))).toContain('create /a 1');
+  expect(decodeLabScriptFile(latin1('create /a Größe'))).toBe('create /a Größe');
+  expect(parseAlertRulesFile(gbk('# 订单服务\nin /订单服务 at least 3')).problems).toEqual([
     { line: 2, expected: 'encoding' },
   ]);
 });
 
 test('a connection file in GBK is imported with its names, and a note names the encoding', () => {
   const file = gbk(JSON.stringify({ servers: [{ alias: '订单服务', url: 'zk1.test:2181' }] }));
-  const [entry] = planImport(file, [], undefined).entries;
+  const [entry] = planConnectionImport(file, [], undefined).entries;
   expect(entry).toMatchObject({ name: '订单服务', notes: [expect.stringContaining('was read as GBK')] });
 });

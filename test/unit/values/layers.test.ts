@@ -1,19 +1,19 @@
 import { deflateRawSync, deflateSync, gunzipSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { concatBytes, equalBytes, fromHex, toHex } from '../../../src/core/base/bytes.ts';
-import { below, seededRandom } from '../../../src/core/base/random.ts';
-import { utf8Bytes } from '../../../src/core/values/charsets/unicode.ts';
-import { LAYERS, LAYER_NAMES, parseLayerNames, type LayerName } from '../../../src/core/values/layers.ts';
-import { closeValue, encodeValue, inexactLayers, openValue } from '../../../src/core/values/open-value.ts';
-import { valueText } from '../../../src/core/values/value-text.ts';
-import { repetitiveBytes, stateJson } from '../../support/sample-values.ts';
+import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
+import { toUtf8Bytes } from '../../../src/core/values/charsets/unicode.ts';
+import { VALUE_LAYER_CODECS, VALUE_LAYER_NAMES, parseValueLayerNames, type ValueLayerName } from '../../../src/core/values/layers.ts';
+import { reencodeValueLayers, encodeValueLayers, findNonReproducibleLayers, decodeValueLayers } from '../../../src/core/values/open-value.ts';
+import { decodeValueAsText } from '../../../src/core/values/value-text.ts';
+import { createRepetitiveBytes, createClusterStateJson } from '../../support/sample-values.ts';
 
-const PACKINGS = LAYER_NAMES.filter((name) => LAYERS[name].kind === 'packing');
-const namesOf = (stored: Uint8Array): LayerName[] => openValue(stored).layers.map(({ name }) => name);
-const JSON_TEXT = stateJson(8);
+const COMPRESSIONS = VALUE_LAYER_NAMES.filter((name) => VALUE_LAYER_CODECS[name].kind === 'packing');
+const detectLayerNames = (stored: Uint8Array): ValueLayerName[] => decodeValueLayers(stored).layers.map(({ name }) => name);
+const JSON_TEXT = createClusterStateJson(8);
 
-test.each(PACKINGS)('%s gives back what it was given, at any size', (name) => {
-  const random = seededRandom(19);
+test.each(COMPRESSIONS)('%s round-trips content of any size', (name) => {
+  const random = createSeededRandom(19);
   for (const size of [
     0,
     1,
@@ -23,76 +23,76 @@ test.each(PACKINGS)('%s gives back what it was given, at any size', (name) => {
     256,
     65_536,
     140_000,
-    ...Array.from({ length: 25 }, () => below(random, 5000)),
+    ...Array.from({ length: 25 }, () => randomIntBelow(random, 5000)),
   ]) {
-    const content = repetitiveBytes(random, size);
-    const { bytes, stopped } = openValue(encodeValue([name], content), { layers: [name] });
+    const content = createRepetitiveBytes(random, size);
+    const { bytes, stopped } = decodeValueLayers(encodeValueLayers([name], content), { layers: [name] });
     expect([stopped, equalBytes(bytes, content)], `${size} bytes`).toEqual([null, true]);
   }
 });
 
-test.each(PACKINGS)('%s is recognised, also within base64, and stops at the limit', (name) => {
-  expect(namesOf(encodeValue([name], JSON_TEXT))).toEqual([name]);
-  expect(valueText(encodeValue(['base64', name], JSON_TEXT))).toMatchObject({
+test.each(COMPRESSIONS)('%s is detected, also inside base64, and decompression stops at the size limit', (name) => {
+  expect(detectLayerNames(encodeValueLayers([name], JSON_TEXT))).toEqual([name]);
+  expect(decodeValueAsText(encodeValueLayers(['base64', name], JSON_TEXT))).toMatchObject({
     text: JSON_TEXT,
     labels: ['base64', name],
   });
-  const large = encodeValue([name], 'a'.repeat(50_001));
-  expect(openValue(large, { layers: [name], bytesMax: 50_000 }).stopped?.message).toBe(
+  const large = encodeValueLayers([name], 'a'.repeat(50_001));
+  expect(decodeValueLayers(large, { layers: [name], bytesMax: 50_000 }).stopped?.message).toBe(
     `Taking off ${name} gives more than 50000 bytes, which is the limit.`,
   );
-  expect(openValue(large, { layers: [name], bytesMax: 50_001 }).stopped).toBeNull();
+  expect(decodeValueLayers(large, { layers: [name], bytesMax: 50_001 }).stopped).toBeNull();
 });
 
-test.each(LAYER_NAMES)('damaged %s opens as something, and goes back untouched', (name) => {
-  const random = seededRandom(7);
-  const whole = encodeValue([name], stateJson(60));
+test.each(VALUE_LAYER_NAMES)('damaged %s still opens, and saves back unchanged', (name) => {
+  const random = createSeededRandom(7);
+  const intact = encodeValueLayers([name], createClusterStateJson(60));
   for (let round = 0; round < 60; round++) {
-    const stored = whole.slice(0, round % 4 === 0 ? below(random, whole.length) : undefined);
-    stored[below(random, round % 2 === 0 ? stored.length : 40)] = random.uint32();
-    for (const { opened } of [valueText(stored), valueText(stored, { layers: [name] })])
-      expect(equalBytes(closeValue(opened, opened.bytes), stored)).toBe(true);
+    const stored = intact.slice(0, round % 4 === 0 ? randomIntBelow(random, intact.length) : undefined);
+    stored[randomIntBelow(random, round % 2 === 0 ? stored.length : 40)] = random.uint32();
+    for (const { opened } of [decodeValueAsText(stored), decodeValueAsText(stored, { layers: [name] })])
+      expect(equalBytes(reencodeValueLayers(opened, opened.bytes), stored)).toBe(true);
   }
 });
 
-test('what is cut short or nested too deep says so', () => {
-  expect(openValue(gzipSync(JSON_TEXT).subarray(0, -3)).stopped?.message).toBe(
+test('truncated data, too many layers and a missing dictionary are reported', () => {
+  expect(decodeValueLayers(gzipSync(JSON_TEXT).subarray(0, -3)).stopped?.message).toBe(
     'The value is no gzip, or it is damaged or cut short.',
   );
-  expect(openValue(encodeValue(new Array<LayerName>(7).fill('gzip'), 'x')).stopped?.fault).toBe('tooDeep');
+  expect(decodeValueLayers(encodeValueLayers(new Array<ValueLayerName>(7).fill('gzip'), 'x')).stopped?.fault).toBe('tooDeep');
   expect(
-    openValue(deflateSync(JSON_TEXT, { dictionary: utf8Bytes('state') }), { layers: ['deflate'] }).stopped?.fault,
+    decodeValueLayers(deflateSync(JSON_TEXT, { dictionary: toUtf8Bytes('state') }), { layers: ['deflate'] }).stopped?.fault,
   ).toBe('dictionary');
 });
 
-test('gzip keeps its header and what stands behind it; two members become one, which is said', () => {
+test('an edit keeps the gzip header and trailing bytes, and merging two members is reported as inexact', () => {
   const header = '1f8b0808112233440003612e6a736f6e00';
   const named = concatBytes([fromHex(header), gzipSync(JSON_TEXT).subarray(10), fromHex('0000')]);
-  const changed = closeValue(openValue(named), 'other');
+  const changed = reencodeValueLayers(decodeValueLayers(named), 'other');
   expect(toHex(changed)).toMatch(new RegExp(`^${header}.*050000000000$`));
   expect(gunzipSync(changed).toString()).toBe('other');
-  const twice = valueText(concatBytes([gzipSync('one '), gzipSync('two')]));
-  expect([twice.text, inexactLayers(twice.opened)]).toEqual(['one two', ['gzip']]);
-  expect([deflateSync(JSON_TEXT, { windowBits: 10 }), deflateRawSync(JSON_TEXT)].map(namesOf)).toEqual([
+  const twoMembers = decodeValueAsText(concatBytes([gzipSync('one '), gzipSync('two')]));
+  expect([twoMembers.text, findNonReproducibleLayers(twoMembers.opened)]).toEqual(['one two', ['gzip']]);
+  expect([deflateSync(JSON_TEXT, { windowBits: 10 }), deflateRawSync(JSON_TEXT)].map(detectLayerNames)).toEqual([
     ['deflate'],
     ['deflate-raw'],
   ]);
 });
 
-test('base64 keeps its alphabet, padding, lines and end', () => {
-  const manners: ((bytes: Buffer) => string)[] = [
+test('an edit keeps the base64 alphabet, padding, line breaks and final newline', () => {
+  const encoders: ((bytes: Buffer) => string)[] = [
     (bytes) => bytes.toString('base64url'),
     (bytes) => `${bytes.toString('base64')}\n`,
     (bytes) => bytes.toString('base64').replace(/.{64}(?!$)/g, '$&\r\n'),
   ];
   const text = `${'what??? '.repeat(30)}1`;
-  for (const write of manners)
-    expect(Buffer.from(closeValue(openValue(utf8Bytes(write(Buffer.from(text)))), `${text}2`)).toString()).toBe(
+  for (const write of encoders)
+    expect(Buffer.from(reencodeValueLayers(decodeValueLayers(toUtf8Bytes(write(Buffer.from(text)))), `${text}2`)).toString()).toBe(
       write(Buffer.from(`${text}2`)),
     );
 });
 
-test('words, ids, hashes and chance are not taken for something else', () => {
+test('words, ids, hashes and random bytes are not mistaken for encoded values', () => {
   const words = [
     'true',
     'YWJj',
@@ -103,16 +103,16 @@ test('words, ids, hashes and chance are not taken for something else', () => {
     'x^2',
     'LZ4Block is a format',
   ];
-  expect(words.filter((word) => valueText(utf8Bytes(word)).text !== word)).toEqual([]);
-  const random = seededRandom(3);
-  const keys = Array.from({ length: 1000 }, (_, at) =>
-    Buffer.from(Array.from({ length: at % 2 === 0 ? 16 : 32 }, () => random.uint32())),
+  expect(words.filter((word) => decodeValueAsText(toUtf8Bytes(word)).text !== word)).toEqual([]);
+  const random = createSeededRandom(3);
+  const keys = Array.from({ length: 1000 }, (_, index) =>
+    Buffer.from(Array.from({ length: index % 2 === 0 ? 16 : 32 }, () => random.uint32())),
   );
-  const stored = keys.flatMap((key) => [key, utf8Bytes(key.toString('hex')), utf8Bytes(key.toString('base64'))]);
-  expect(stored.flatMap((value) => valueText(value).labels)).toEqual([]);
+  const stored = keys.flatMap((key) => [key, toUtf8Bytes(key.toString('hex')), toUtf8Bytes(key.toString('base64'))]);
+  expect(stored.flatMap((value) => decodeValueAsText(value).labels)).toEqual([]);
 });
 
-test.each<[LayerName, string[]]>([
+test.each<[ValueLayerName, string[]]>([
   [
     'gbk',
     ['中文', 'name=订单服务', '{"city":"杭州","owner":"张伟"}', '# 超时（毫秒）\ntimeout=30', '{"enabled":"否"}'],
@@ -124,20 +124,20 @@ test.each<[LayerName, string[]]>([
   ['utf-16le', ['订单服务', 'a=1\r\n😀']],
   ['utf-16be', ['订单服务', 'a=1']],
 ])('short texts in %s are recognised', (name, texts) => {
-  expect(texts.map((text) => valueText(encodeValue([name], text)))).toMatchObject(
-    texts.map((text) => ({ text, labels: [LAYERS[name].label] })),
+  expect(texts.map((text) => decodeValueAsText(encodeValueLayers([name], text)))).toMatchObject(
+    texts.map((text) => ({ text, labels: [VALUE_LAYER_CODECS[name].label] })),
   );
 });
 
-test('a character that an encoding lacks is refused by name, and one with two codes keeps its own', () => {
+test('a character that an encoding lacks is named in the error, and a character with two codes keeps its original one', () => {
   for (const name of ['gbk', 'big5', 'shift-jis', 'latin-1'] as const)
-    expect(() => encodeValue([name], 'a😀')).toThrow(`${LAYERS[name].label} has no character "😀"`);
+    expect(() => encodeValueLayers([name], 'a😀')).toThrow(`${VALUE_LAYER_CODECS[name].label} has no character "😀"`);
   for (const code of ['81e0', '8790'])
-    expect(toHex(closeValue(openValue(fromHex(code), { layers: ['shift-jis'] }), '≒1'))).toBe(`${code}31`);
-  expect(inexactLayers(openValue(fromHex('81e08790'), { layers: ['shift-jis'] }))).toEqual([]);
+    expect(toHex(reencodeValueLayers(decodeValueLayers(fromHex(code), { layers: ['shift-jis'] }), '≒1'))).toBe(`${code}31`);
+  expect(findNonReproducibleLayers(decodeValueLayers(fromHex('81e08790'), { layers: ['shift-jis'] }))).toEqual([]);
 });
 
-test('names are taken as people spell them', () => {
-  expect(parseLayerNames(' Base64, zlib › Shift_JIS')).toEqual(['base64', 'deflate', 'shift-jis']);
-  expect(() => parseLayerNames('gzip,rar')).toThrow('There is no layer "rar". There are: gzip, ');
+test('layer names are parsed in any case and by their common aliases', () => {
+  expect(parseValueLayerNames(' Base64, zlib › Shift_JIS')).toEqual(['base64', 'deflate', 'shift-jis']);
+  expect(() => parseValueLayerNames('gzip,rar')).toThrow('There is no layer "rar". There are: gzip, ');
 });

@@ -1,14 +1,16 @@
-/** Changing one digit of a text value changes no other byte. The real editors are tested in interop and e2e. */
+/**
+ * Tests that changing one digit of a text value changes no other byte. The interop and e2e tests use the real editors.
+ */
 
 import { expect, test } from 'vitest';
 import { decodeUnicodeFile, openEditableText, removeAddedLineEnding } from '../../../src/core/values/editable-text.ts';
-import { closeValue, encodeValue, openValue } from '../../../src/core/values/open-value.ts';
-import { protectLeadingMark, restoreLineEndings } from '../../../src/app/view/editor/monaco-text.ts';
-import { editedWithin } from '../../../src/app/view/editor/value/layered-value.ts';
-import { editableAsText, fromText, readText } from '../../../src/app/view/editor/value/text-form.ts';
-import { randomTextValue } from '../../support/text-values.ts';
+import { reencodeValueLayers, encodeValueLayers, decodeValueLayers } from '../../../src/core/values/open-value.ts';
+import { protectLeadingBom, restoreLineEndings } from '../../../src/app/view/editor/monaco-text.ts';
+import { encodeLayeredEdit } from '../../../src/app/view/editor/value/layered-value.ts';
+import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '../../../src/app/view/editor/value/text-form.ts';
+import { createRandomTextValue } from '../../support/text-values.ts';
 
-const VALUES = Array.from({ length: 400 }, (_, seed) => randomTextValue(seed));
+const VALUES = Array.from({ length: 400 }, (_, seed) => createRandomTextValue(seed));
 const toHex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 const changeDigit = (text: string): string => text.replace('2181', '2182');
 
@@ -24,13 +26,13 @@ test.each(Object.entries(EXTERNAL_EDITORS))('edit keeps all other bytes with an 
     const { text, encode } = openEditableText(value.stored)!;
     const edit = (changed: string) => encode(removeAddedLineEnding(text, decodeUnicodeFile(save(changed))!));
     expect(toHex(edit(text)), value.title).toBe(toHex(value.stored));
-    expect(toHex(value.unpack(edit(changeDigit(text)))), value.title).toBe(toHex(value.expected));
+    expect(toHex(value.decompress(edit(changeDigit(text)))), value.title).toBe(toHex(value.expected));
   }
 });
 
 /** Monaco drops one leading byte order mark and uses one line ending for the whole text. */
 const loadIntoMonaco = (text: string): string =>
-  protectLeadingMark(text)
+  protectLeadingBom(text)
     .replace(/^\ufeff/, '')
     .replace(/\r\n?|\n/g, text.includes('\r\n') ? '\r\n' : '\n');
 const loadIntoTextarea = (text: string): string => restoreLineEndings(text.replace(/\r\n?/g, '\n'), text);
@@ -38,22 +40,22 @@ const loadIntoTextarea = (text: string): string => restoreLineEndings(text.repla
 test.each([
   ['Monaco', loadIntoMonaco],
   ['the fallback textarea', loadIntoTextarea],
-])('the window keeps all other bytes in %s, or does not edit the value as text', (_name, load) => {
+])('the app keeps all other bytes in %s, or does not edit the value as text', (_name, load) => {
   for (const value of VALUES) {
-    const opened = openValue(value.stored);
-    const { text, bom, lineEnding } = readText(opened.bytes)!;
-    expect(editableAsText(lineEnding), value.title).toBe(value.hasUniformLineEndings);
+    const opened = decodeValueLayers(value.stored);
+    const { text, bom, lineEnding } = decodeUtf8Text(opened.bytes)!;
+    expect(isEditableLineEnding(lineEnding), value.title).toBe(value.hasUniformLineEndings);
     if (!value.hasUniformLineEndings) continue;
-    const { data } = editedWithin(opened, fromText(changeDigit(load(text)), bom));
-    expect(toHex(value.unpack(data)), value.title).toBe(toHex(value.expected));
+    const { data } = encodeLayeredEdit(opened, encodeUtf8Text(changeDigit(load(text)), bom));
+    expect(toHex(value.decompress(data)), value.title).toBe(toHex(value.expected));
   }
 });
 
 test('a character with two GBK codes keeps each code when another occurrence is deleted or inserted', () => {
-  const opened = openValue(Buffer.from('80' + '61' + 'a2e3' + '62' + '80', 'hex'), { layers: ['gbk'] });
-  const edit = (text: string): string => Buffer.from(closeValue(opened, text)).toString('hex');
+  const opened = decodeValueLayers(Buffer.from('80' + '61' + 'a2e3' + '62' + '80', 'hex'), { layers: ['gbk'] });
+  const edit = (text: string): string => Buffer.from(reencodeValueLayers(opened, text)).toString('hex');
   expect(edit('a€b€')).toBe('61a2e36280');
   expect(edit('€a€b')).toBe('8061a2e362');
   expect(edit('€c€a€b€')).toMatch(/61a2e36280$/);
-  expect(Buffer.from(encodeValue(['gbk'], '订单')).toString('hex')).toBe('b6a9b5a5');
+  expect(Buffer.from(encodeValueLayers(['gbk'], '订单')).toString('hex')).toBe('b6a9b5a5');
 });

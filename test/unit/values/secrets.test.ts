@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { HIDDEN, isSecret, withoutSecrets } from '../../../src/core/values/secrets.ts';
+import { SECRET_MASK, isSecretName, maskSecretsInText } from '../../../src/core/values/secrets.ts';
 
-test('names that are written as one word count, and words that only hold such letters do not', () => {
+test('compound names such as dbpassword count as secrets, but words such as bypass do not', () => {
   expect(
-    ['dbpassword', 'keystorepass', 'DB_PASS', 'accesskey', 'password2', '数据库密码'].filter((name) => !isSecret(name)),
+    ['dbpassword', 'keystorepass', 'DB_PASS', 'accesskey', 'password2', '数据库密码'].filter((name) => !isSecretName(name)),
   ).toEqual([]);
-  expect(['bypass', 'passive', 'compass', 'secretary'].filter(isSecret)).toEqual([]);
+  expect(['bypass', 'passive', 'compass', 'secretary'].filter(isSecretName)).toEqual([]);
 });
 
-/** What is hidden stands between « and ». */
+/** The text that must be masked is between « and ». */
 test.each([
   'a=1\r\ndb.password = «two words; more»\r\nb=2',
   'password=\nhost=a',
@@ -24,6 +24,6 @@ test.each([
   'url=postgres://bob:«x»@db:5432/a',
   'url=jdbc:mysql://db:3306/a?password=«x»',
   '-----BEGIN RSA PRIVATE KEY-----\n«MIIE\nab==»\n-----END RSA PRIVATE KEY-----',
-])('%j', (marked) => {
-  expect(withoutSecrets(marked.replace(/[«»]/g, ''))).toBe(marked.replace(/«[^»]*»/g, HIDDEN));
+])('masks the secrets in %j', (marked) => {
+  expect(maskSecretsInText(marked.replace(/[«»]/g, ''))).toBe(marked.replace(/«[^»]*»/g, SECRET_MASK));
 });

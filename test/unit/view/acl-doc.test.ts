@@ -1,41 +1,41 @@
 import { expect, test } from 'vitest';
-import type { AclValue } from '../../../src/app/contract/nodes.ts';
+import type { AclReadResult } from '../../../src/app/contract/nodes.ts';
 import type { Failure } from '../../../src/app/contract/shapes.ts';
 import { OPEN_ACL, READ_ACL, type Acl } from '../../../src/core/model/acl.ts';
 import {
-  aclAfterRead,
-  aclAfterReadFailure,
-  aclAfterWrite,
-  aclEdited,
-  NEW_ACL_DOC,
-  withSubtreeMode,
+  applyAclRead,
+  applyAclReadFailure,
+  applyAclWriteOutcome,
+  applyAclEdit,
+  INITIAL_ACL_EDITOR_STATE,
+  setAclSubtreeMode,
 } from '../../../src/app/view/stores/acl-doc.ts';
 
-const valueOf = (acl: readonly Acl[], aversion: number) => ({ acl, stat: { aversion, czxid: 1n } }) as AclValue;
-const loaded = aclAfterRead(NEW_ACL_DOC, valueOf(OPEN_ACL, 0));
-const edited = aclEdited(loaded, READ_ACL);
+const createAclValue = (acl: readonly Acl[], aversion: number) => ({ acl, stat: { aversion, czxid: 1n } }) as AclReadResult;
+const loaded = applyAclRead(INITIAL_ACL_EDITOR_STATE, createAclValue(OPEN_ACL, 0));
+const edited = applyAclEdit(loaded, READ_ACL);
 
 test.each([
   ['replace', READ_ACL],
   ['add', null],
   ['remove', null],
 ] as const)('leaving the %s mode of a subtree change keeps the table only if it is a whole ACL', (mode, draft) => {
-  expect(withSubtreeMode(withSubtreeMode(edited, mode), null).draft).toEqual(draft);
+  expect(setAclSubtreeMode(setAclSubtreeMode(edited, mode), null).draft).toEqual(draft);
 });
 
 test('a refresh that is denied removes the outdated ACL, but keeps an edit', () => {
   const denied = { code: 'NoAuth' } as Failure;
-  expect(aclAfterReadFailure(loaded, denied).base).toBeNull();
-  expect(aclAfterReadFailure(edited, denied)).toMatchObject({ base: loaded.base, draft: READ_ACL });
+  expect(applyAclReadFailure(loaded, denied).base).toBeNull();
+  expect(applyAclReadFailure(edited, denied)).toMatchObject({ base: loaded.base, draft: READ_ACL });
 });
 
 test('a refresh keeps the failure of a save until the server has the edit', () => {
   const failed = { ...edited, saveFailure: { code: 'ConnectionLoss' } as Failure };
-  expect(aclAfterRead(failed, valueOf(OPEN_ACL, 0)).saveFailure).not.toBeNull();
-  expect(aclAfterRead(failed, valueOf(READ_ACL, 1))).toMatchObject({ saveFailure: null, draft: null });
+  expect(applyAclRead(failed, createAclValue(OPEN_ACL, 0)).saveFailure).not.toBeNull();
+  expect(applyAclRead(failed, createAclValue(READ_ACL, 1))).toMatchObject({ saveFailure: null, draft: null });
 });
 
 test('a repeated save does not conflict with its own earlier write', () => {
-  const doc = aclAfterWrite(edited, READ_ACL, { kind: 'conflict', current: valueOf(READ_ACL, 1) });
+  const doc = applyAclWriteOutcome(edited, READ_ACL, { kind: 'conflict', current: createAclValue(READ_ACL, 1) });
   expect(doc).toMatchObject({ draft: null, theirs: null, base: { stat: { aversion: 1 } } });
 });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Acl } from '../../../src/core/model/acl.ts';
 import { Perms } from '../../../src/core/model/acl.ts';
-import { entryProblem, isBlocked, passwordIn } from '../../../src/app/view/stores/acl-rules.ts';
+import { findAclEntryProblem, hasBlockingAclProblem, findPlaintextDigestPassword } from '../../../src/app/view/stores/acl-rules.ts';
 
 const entry = (scheme: string, id: string, perms = 31): Acl => ({ perms, id: { scheme, id } });
 
-describe('entries', () => {
+describe('ACL entry validation', () => {
   it.each([
     [entry('world', 'anyone'), null],
     [entry('world', 'everyone'), 'worldId'],
@@ -26,21 +26,21 @@ describe('entries', () => {
     [entry('sasl', ''), 'emptyId'],
     [entry('mine', 'x'), null],
     [entry('world', 'anyone', 0), 'noPerms'],
-  ])('%j: %s', (acl, problem) => expect(entryProblem([acl], 0, null)).toBe(problem));
+  ])('gives %j the problem %s', (acl, problem) => expect(findAclEntryProblem([acl], 0, null)).toBe(problem));
 
-  it('keeps a password from being saved where a hash belongs, unless it stands there already', () => {
-    const open = [entry('world', 'anyone'), entry('digest', 'carl:secret')];
-    expect(passwordIn(open[1]!.id)).toEqual({ user: 'carl', password: 'secret' });
-    expect(passwordIn({ scheme: 'digest', id: 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=' })).toBeNull();
-    expect(isBlocked(open, null)).toBe(true);
-    expect(isBlocked(open, null, [entry('digest', 'carl:secret', Perms.READ)])).toBe(false);
-    expect(isBlocked([], null)).toBe(true);
+  it('blocks saving a plaintext password in place of a hash, unless the entry already exists', () => {
+    const withPassword = [entry('world', 'anyone'), entry('digest', 'carl:secret')];
+    expect(findPlaintextDigestPassword(withPassword[1]!.id)).toEqual({ user: 'carl', password: 'secret' });
+    expect(findPlaintextDigestPassword({ scheme: 'digest', id: 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=' })).toBeNull();
+    expect(hasBlockingAclProblem(withPassword, null)).toBe(true);
+    expect(hasBlockingAclProblem(withPassword, null, [entry('digest', 'carl:secret', Perms.READ)])).toBe(false);
+    expect(hasBlockingAclProblem([], null)).toBe(true);
   });
 
-  it('finds doubles, and auth without an identity', () => {
-    expect(entryProblem([entry('world', 'anyone'), entry('world', 'anyone')], 1, null)).toBe('double');
-    expect(entryProblem([entry('auth', '')], 0, ['ip:1.2.3.4'])).toBe('authUnknown');
-    expect(entryProblem([entry('auth', '')], 0, ['ip:1.2.3.4', 'digest:bob'])).toBeNull();
-    expect(entryProblem([entry('auth', '')], 0, null)).toBeNull();
+  it('finds duplicate entries, and an auth entry in a session without a login', () => {
+    expect(findAclEntryProblem([entry('world', 'anyone'), entry('world', 'anyone')], 1, null)).toBe('double');
+    expect(findAclEntryProblem([entry('auth', '')], 0, ['ip:1.2.3.4'])).toBe('authUnknown');
+    expect(findAclEntryProblem([entry('auth', '')], 0, ['ip:1.2.3.4', 'digest:bob'])).toBeNull();
+    expect(findAclEntryProblem([entry('auth', '')], 0, null)).toBeNull();
   });
 });

@@ -1,24 +1,24 @@
-/** The stores of bulk replace and Configuration on the real services, while replies are lost. */
+/** Tests the bulk replace and Configuration stores on the real services when replies are lost. */
 
 import { describe, expect, test } from 'vitest';
 import { effectScope } from 'vue';
 import { ConnectionLostError } from '../../../src/core/model/errors.ts';
 import { ApiError, type Api } from '../../../src/app/view/api/api-client.ts';
-import { isChanging, valuePreview } from '../../../src/features/bulk-edit/view/preview-rows.ts';
-import { replacing } from '../../../src/app/view/editor/value/value-edits.ts';
+import { isNodeChangePreview, previewValueEdit } from '../../../src/features/bulk-edit/view/preview-rows.ts';
+import { createTextReplaceEdit } from '../../../src/app/view/editor/value/value-edits.ts';
 import { provideBackend } from '../../../src/app/view/stores/backend.ts';
-import { createConfigurations } from '../../../src/features/configuration/view/configuration-state.ts';
-import { useMany } from '../../../src/features/bulk-edit/view/store.ts';
-import { createSettingReading, unread } from '../../../src/features/configuration/view/setting-reading.ts';
-import { createSettingWriting } from '../../../src/features/configuration/view/setting-writing.ts';
-import { settle } from '../services/fake-clock.ts';
-import { createHarness, text } from '../services/harness.ts';
+import { createConfigViewStateRegistry } from '../../../src/features/configuration/view/configuration-state.ts';
+import { useBulkEdit } from '../../../src/features/bulk-edit/view/store.ts';
+import { createConfigLoader, createUnloadedConfigSubtree } from '../../../src/features/configuration/view/setting-reading.ts';
+import { createConfigWriter } from '../../../src/features/configuration/view/setting-writing.ts';
+import { flushAsyncWork } from '../services/fake-clock.ts';
+import { createServiceHarness, toBytes } from '../services/harness.ts';
 
 const PATHS = ['/app/a', '/app/b'];
 const lost = () => new ConnectionLostError('the connection was lost', true);
 
 async function setUp() {
-  const h = createHarness();
+  const h = createServiceHarness();
   const connectionId = await h.open();
   for (const path of PATHS) h.ensemble.put(path, 'db');
   const faults = { offline: false, dropBackendReply: false };
@@ -41,7 +41,7 @@ async function setUp() {
     connectionId,
     faults,
     values: () => PATHS.map((path) => new TextDecoder().decode(h.ensemble.node(path).data ?? undefined)),
-    /** Fails the next transaction with a lost connection, after the server has applied it or before. */
+    /** Fails the next transaction with a lost connection, either before or after the server has applied it. */
     loseNextMulti({ applied = true, offline = false } = {}): void {
       const { client } = h;
       const { multi } = client;
@@ -61,10 +61,10 @@ async function setUp() {
 
 describe('bulk replace of db by db-2', () => {
   async function openDialog(connectionId: string) {
-    const { state, writeValues } = effectScope().run(() => useMany(connectionId, PATHS, 'value'))!;
-    await settle();
-    const changes = () => state.nodes.map((node) => valuePreview(node, replacing('db', 'db-2'), 1_000));
-    return { state, apply: () => writeValues(changes().filter(isChanging)) };
+    const { state, writeValues } = effectScope().run(() => useBulkEdit(connectionId, PATHS, 'value'))!;
+    await flushAsyncWork();
+    const changes = () => state.nodes.map((node) => previewValueEdit(node, createTextReplaceEdit('db', 'db-2'), 1_000));
+    return { state, apply: () => writeValues(changes().filter(isNodeChangePreview)) };
   }
 
   test('a lost reply is reported as success when the values show that it was applied', async () => {
@@ -117,7 +117,7 @@ describe('bulk replace of db by db-2', () => {
   });
 });
 
-test('History lacks the znodes of a second transaction that was refused', async () => {
+test('History omits the znodes of a second transaction that was rejected', async () => {
   const { h, connectionId, history } = await setUp();
   const changes = PATHS.map((path) => {
     const { czxid, ctime } = h.ensemble.node(path).stat;
@@ -134,11 +134,11 @@ test('History lacks the znodes of a second transaction that was refused', async 
 
 test('Configuration, saved again after a lost reply, reports success and no conflict', async () => {
   const { h, connectionId, faults, loseNextMulti, history } = await setUp();
-  const state = createConfigurations(() => undefined);
-  state.put(connectionId, { here: unread(connectionId, '/app') });
-  await createSettingReading(state).read(connectionId, 'here');
-  const { edit, write } = createSettingWriting(state);
-  edit(connectionId, '/app/a', text('db-2'));
+  const state = createConfigViewStateRegistry(() => undefined);
+  state.update(connectionId, { here: createUnloadedConfigSubtree(connectionId, '/app') });
+  await createConfigLoader(state).read(connectionId, 'here');
+  const { edit, write } = createConfigWriter(state);
+  edit(connectionId, '/app/a', toBytes('db-2'));
   loseNextMulti({ offline: true });
   expect(await write(connectionId)).toMatchObject({ written: 0, unconfirmed: ['/app/a'] });
   faults.offline = false;

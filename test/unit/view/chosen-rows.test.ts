@@ -1,41 +1,41 @@
-/** Choosing many rows, by clicks and keys. */
+/** Tests selecting multiple rows with the mouse and the keyboard. */
 
 import { expect, test } from 'vitest';
 import {
-  allOf,
-  NONE_CHOSEN,
-  ranged,
-  stillThere,
-  toggled,
-  type ChosenRows,
+  selectAllRows,
+  EMPTY_ROW_SELECTION,
+  selectRowRange,
+  pruneRowSelection,
+  toggleRowSelection,
+  type RowSelection,
 } from '../../../src/app/view/base/chosen-rows.ts';
-import { together } from '../../../src/app/view/base/together.ts';
+import { groupUnderCommonParent } from '../../../src/app/view/base/together.ts';
 
 const ROWS = ['a', 'b', 'c', 'd', 'e'];
-const names = (chosen: ChosenRows): string[] => [...chosen.names];
+const names = (selection: RowSelection): string[] => [...selection.names];
 
-test('one by one, and back', () => {
-  const two = toggled(toggled(NONE_CHOSEN, 'b'), 'd');
+test('toggling a row adds it to the selection or removes it', () => {
+  const two = toggleRowSelection(toggleRowSelection(EMPTY_ROW_SELECTION, 'b'), 'd');
   expect(names(two)).toEqual(['b', 'd']);
-  expect(names(toggled(two, 'b'))).toEqual(['d']);
+  expect(names(toggleRowSelection(two, 'b'))).toEqual(['d']);
 });
 
-test('a range begins at the row chosen last, else at the one with the cursor, and may shrink and turn round', () => {
-  const begun = toggled(NONE_CHOSEN, 'c');
-  const down = ranged(begun, ROWS, 'a', 'e');
+test('a range starts at the last selected row, or else at the cursor, and can shrink and reverse', () => {
+  const anchored = toggleRowSelection(EMPTY_ROW_SELECTION, 'c');
+  const down = selectRowRange(anchored, ROWS, 'a', 'e');
   expect(names(down)).toEqual(['c', 'd', 'e']);
-  expect(names(ranged(down, ROWS, 'a', 'd'))).toEqual(['c', 'd']);
-  expect(names(ranged(down, ROWS, 'a', 'b'))).toEqual(['b', 'c']);
-  expect(names(ranged(NONE_CHOSEN, ROWS, 'b', 'c'))).toEqual(['b', 'c']);
-  expect(names(ranged(NONE_CHOSEN, ROWS, undefined, 'c'))).toEqual(['c']);
-  // The row where it began is filtered away.
-  expect(names(ranged(begun, ['a', 'b'], undefined, 'b'))).toEqual(['b']);
+  expect(names(selectRowRange(down, ROWS, 'a', 'd'))).toEqual(['c', 'd']);
+  expect(names(selectRowRange(down, ROWS, 'a', 'b'))).toEqual(['b', 'c']);
+  expect(names(selectRowRange(EMPTY_ROW_SELECTION, ROWS, 'b', 'c'))).toEqual(['b', 'c']);
+  expect(names(selectRowRange(EMPTY_ROW_SELECTION, ROWS, undefined, 'c'))).toEqual(['c']);
+  // The anchor row has been filtered out.
+  expect(names(selectRowRange(anchored, ['a', 'b'], undefined, 'b'))).toEqual(['b']);
 });
 
-test('what is gone is not chosen any more', () => {
-  const all = allOf(ROWS);
-  expect(stillThere(all, ROWS)).toBe(all);
-  expect(names(stillThere(all, ['b', 'x']))).toEqual(['b']);
+test('rows that no longer exist are removed from the selection', () => {
+  const all = selectAllRows(ROWS);
+  expect(pruneRowSelection(all, ROWS)).toBe(all);
+  expect(names(pruneRowSelection(all, ['b', 'x']))).toEqual(['b']);
 });
 
 test.each([
@@ -44,6 +44,6 @@ test.each([
   [['/a', '/b/c'], { path: '/', only: ['a', 'b/c'] }],
   [['/a/b'], { path: '/a', only: ['b'] }],
   [['/a/bc/x', '/a/b/x'], { path: '/a', only: ['bc/x', 'b/x'] }],
-])('%j are worked on from the node above them all', (paths, expected) => {
-  expect(together(paths)).toEqual(expected);
+])('the paths %j are made relative to their common parent', (paths, expected) => {
+  expect(groupUnderCommonParent(paths)).toEqual(expected);
 });

@@ -1,18 +1,18 @@
-/** The tables of commands and views: what is read from them holds together. */
+/** Tests that the command and view registries are consistent. */
 
 import { describe, expect, test } from 'vitest';
-import { canDo, listCommandIds, commandRow, isForStill, menuGroups } from '../../../src/app/view/base/commands.ts';
+import { canRunCommand, listCommandIds, getCommandDefinition, isCommandAvailableOffline, getMenuGroups } from '../../../src/app/view/base/commands.ts';
 import { listKeyBindings } from '../../../src/app/view/base/key-bindings.ts';
-import { closeTab, isView, NO_TABS, openTab } from '../../../src/app/view/base/tab-set.ts';
-import { viewsOf } from '../../../src/app/view/base/views.ts';
-import { nameOfCommand } from '../../../src/app/view/i18n/command-name.ts';
+import { closeTab, isViewTabPath, EMPTY_TAB_SET, openTab } from '../../../src/app/view/base/tab-set.ts';
+import { listConnectionViews } from '../../../src/app/view/base/views.ts';
+import { getCommandLabelKey } from '../../../src/app/view/i18n/command-name.ts';
 import { i18n } from '../../../src/app/view/i18n/i18n.ts';
 import { findDialog } from '../../../src/app/view/stores/dialogs.ts';
 import './load-features.ts';
 
 describe('commands', () => {
-  test('each stands in one menu, once, but for the one that opens them', () => {
-    const inMenus = (['file', 'node', 'view', 'go', 'help'] as const).flatMap((menu) => menuGroups(menu).flat());
+  test('each appear in exactly one menu, except for the command that opens the menu', () => {
+    const inMenus = (['file', 'node', 'view', 'go', 'help'] as const).flatMap((menu) => getMenuGroups(menu).flat());
     expect(inMenus.toSorted()).toEqual(
       listCommandIds()
         .filter((id) => id !== 'showMenu')
@@ -21,8 +21,8 @@ describe('commands', () => {
   });
 
   test('the commands of features take their positions among those of the app', () => {
-    expect(menuGroups('file')[0]).toEqual(['newConnection', 'openFile', 'startLocalEnsemble', 'startLocalServer']);
-    expect(menuGroups('node').map((group) => group.join(' '))).toEqual([
+    expect(getMenuGroups('file')[0]).toEqual(['newConnection', 'openFile', 'startLocalEnsemble', 'startLocalServer']);
+    expect(getMenuGroups('node').map((group) => group.join(' '))).toEqual([
       'refreshBranch readNewest searchBelow spaceBelow',
       'createChild renameNode watchNode deleteNode',
       'exportNode importNode copyNode moveNode compareNode setAclBelow editQuota asConfiguration subtreeHistory',
@@ -32,18 +32,18 @@ describe('commands', () => {
   });
 
   test('a command that needs a live ensemble is offered only on the file formats that it lists', () => {
-    expect(['dataDir', 'json', undefined].map((format) => isForStill('exportNode', format))).toEqual([
+    expect(['dataDir', 'json', undefined].map((format) => isCommandAvailableOffline('exportNode', format))).toEqual([
       true,
       false,
       false,
     ]);
-    expect([isForStill('importNode', 'dataDir'), isForStill('copyNode', 'json')]).toEqual([false, true]);
+    expect([isCommandAvailableOffline('importNode', 'dataDir'), isCommandAvailableOffline('copyNode', 'json')]).toEqual([false, true]);
   });
 
-  test('nothing is changed on a read-only connection, and the root stays', () => {
-    const possible = (path: string | null, readOnly: boolean): string[] =>
-      listCommandIds().filter((id) => commandRow(id)?.when !== undefined && canDo(id, { path, readOnly }));
-    expect(possible('/a', true)).toEqual([
+  test('cannot write on a read-only connection, and cannot remove the root', () => {
+    const listEnabled = (path: string | null, readOnly: boolean): string[] =>
+      listCommandIds().filter((id) => getCommandDefinition(id)?.when !== undefined && canRunCommand(id, { path, readOnly }));
+    expect(listEnabled('/a', true)).toEqual([
       'readNewest',
       'searchBelow',
       'spaceBelow',
@@ -57,13 +57,13 @@ describe('commands', () => {
       'copyPath',
       'copyName',
     ]);
-    expect(possible('/a', false).filter((id) => !possible('/', false).includes(id))).toEqual([
+    expect(listEnabled('/a', false).filter((id) => !listEnabled('/', false).includes(id))).toEqual([
       'renameNode',
       'deleteNode',
       'moveNode',
       'editQuota',
     ]);
-    expect(possible(null, false)).toEqual([]);
+    expect(listEnabled(null, false)).toEqual([]);
   });
 });
 
@@ -77,23 +77,23 @@ test('a registered dialog gets its props from the request', () => {
 describe('views', () => {
   test('they are listed by their order, not by the order of the features', () => {
     expect(
-      viewsOf(undefined, 'tab')
+      listConnectionViews(undefined, 'tab')
         .map(({ name }) => name)
         .join(' '),
     ).toBe('overview search health changes sessions locks services space configuration lab products comparisons');
   });
 
-  test('the command that shows one has a name, and its keys are nobody else’s', () => {
-    const taken = [
+  test('each have a named command and unique shortcuts', () => {
+    const allKeys = [
       ...listKeyBindings().flatMap(({ keys }) => keys),
-      ...viewsOf(undefined).flatMap(({ keys }) => keys ?? []),
+      ...listConnectionViews(undefined).flatMap(({ keys }) => keys ?? []),
     ];
-    const views = viewsOf(undefined);
+    const views = listConnectionViews(undefined);
     for (const { command, keys = [] } of views) {
-      expect(i18n.global.te(nameOfCommand(command))).toBe(true);
-      for (const key of keys) expect(taken.filter((other) => other === key)).toEqual([key]);
+      expect(i18n.global.te(getCommandLabelKey(command))).toBe(true);
+      for (const key of keys) expect(allKeys.filter((other) => other === key)).toEqual([key]);
     }
-    expect(viewsOf(undefined, 'panel').map(({ command }) => command)).toEqual([
+    expect(listConnectionViews(undefined, 'panel').map(({ command }) => command)).toEqual([
       'showFeed',
       'showCluster',
       'showRequests',
@@ -102,9 +102,9 @@ describe('views', () => {
     ]);
   });
 
-  test('one is a tab like a node, and no node is taken for one', () => {
-    const set = openTab(openTab(NO_TABS, '/feed', true), 'feed', true);
-    expect(set.tabs.map(({ path }) => [path, isView(path)])).toEqual([
+  test('open as tabs like znodes, and are not confused with a znode of the same name', () => {
+    const set = openTab(openTab(EMPTY_TAB_SET, '/feed', true), 'feed', true);
+    expect(set.tabs.map(({ path }) => [path, isViewTabPath(path)])).toEqual([
       ['/feed', false],
       ['feed', true],
     ]);

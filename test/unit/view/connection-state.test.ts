@@ -6,15 +6,15 @@ import { provideBackend } from '../../../src/app/view/stores/backend.ts';
 import { onConnectionClosed, useConnectionState } from '../../../src/app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../src/app/view/stores/connections.ts';
 import { deleteEntry, setEntry } from '../../../src/app/view/stores/map-ref.ts';
-import { fakeApi, type FakeApi } from './fake-api.ts';
+import { createFakeApi, type FakeApi } from './fake-api.ts';
 
 const INITIAL = { count: 0, name: '' };
 let api: FakeApi;
-const close = (connectionId: string): void => api.send('connections.closed', { connectionId });
+const close = (connectionId: string): void => api.emit('connections.closed', { connectionId });
 
 beforeEach(async () => {
-  api = fakeApi();
-  api.answer('connections.list', () => ['a', 'b'].map((connectionId) => ({ connectionId }) as ConnectionState));
+  api = createFakeApi();
+  api.stub('connections.list', () => ['a', 'b'].map((connectionId) => ({ connectionId }) as ConnectionState));
   provideBackend(api);
   setActivePinia(createPinia());
   await useConnectionsStore().start();

@@ -1,16 +1,16 @@
-/** The connection test as the window has it: when it begins by itself, and which servers are worth their lines. */
+/** Tests the UI of the connection test: when it starts automatically, and how its steps are summarized per server. */
 
 import { describe, expect, test } from 'vitest';
-import { PROFILE_DEFAULTS, type TestStep } from '../../../src/app/contract/connections.ts';
-import { isHarmless, isTypedWhole } from '../../../src/app/view/components/connection/harmless-test.ts';
-import { failedServers, serversOf, verdictOf } from '../../../src/app/view/components/connection/test-lines.ts';
+import { PROFILE_DEFAULTS, type ConnectionTestStep } from '../../../src/app/contract/connections.ts';
+import { isSafeToAutoTest, isConnectStringComplete } from '../../../src/app/view/components/connection/harmless-test.ts';
+import { listFailedServers, groupTestStepsByServer, getConnectionTestVerdict } from '../../../src/app/view/components/connection/test-lines.ts';
 
-const step = (
+const createStep = (
   server: string | null,
-  name: TestStep['step'],
-  outcome: TestStep['outcome'],
+  name: ConnectionTestStep['step'],
+  outcome: ConnectionTestStep['outcome'],
   code?: string,
-): TestStep => ({
+): ConnectionTestStep => ({
   step: name,
   server,
   outcome,
@@ -23,7 +23,7 @@ const step = (
       : { kind: 'weather', code, message: '', layer: 'socket', path: null, retrySafe: true, hint: null },
 });
 
-describe('a test that begins by itself', () => {
+describe('the automatic connection test', () => {
   const { access } = PROFILE_DEFAULTS;
   const tls = { trustFile: null, certificateFile: null, keyFile: null, accepted: [] };
 
@@ -34,7 +34,7 @@ describe('a test that begins by itself', () => {
     ['SSH', { ...access, ssh: { destination: 'bastion', port: null } }, [], false],
     ['SASL', { ...access, sasl: { mechanism: 'DIGEST-MD5' as const, user: 'ann' } }, [], false],
     ['credentials', access, [{ id: null, scheme: 'digest', user: 'ann', secret: 'x' }], false],
-  ])('with %s', (_, settings, auth, harmless) => expect(isHarmless({ access: settings, auth })).toBe(harmless));
+  ])('runs only if it needs no credentials: %s', (_, settings, auth, expected) => expect(isSafeToAutoTest({ access: settings, auth })).toBe(expected));
 
   test.each([
     'zk',
@@ -48,29 +48,29 @@ describe('a test that begins by itself', () => {
     'zk-1.internal zk-2.internal:2181',
     '/app',
     '',
-  ])('waits at %j', (typed) => expect(isTypedWhole(typed)).toBe(false));
-  test.each(['zk:2181', 'zk-1:2181, zk-2:2182/app', '[::1]:2181'])('goes to %j', (typed) =>
-    expect(isTypedWhole(typed)).toBe(true),
+  ])('waits while the address is incomplete: %j', (typed) => expect(isConnectStringComplete(typed)).toBe(false));
+  test.each(['zk:2181', 'zk-1:2181, zk-2:2182/app', '[::1]:2181'])('starts for the complete address %j', (typed) =>
+    expect(isConnectStringComplete(typed)).toBe(true),
   );
 });
 
-describe('the lines of a test', () => {
-  test('a server alone has a line for each layer', () => {
-    const [only] = serversOf([step('a', 'name', 'ok'), step('a', 'socket', 'ok')]);
+describe('the test summary', () => {
+  test('shows one line per layer for a single server', () => {
+    const [only] = groupTestStepsByServer([createStep('a', 'name', 'ok'), createStep('a', 'socket', 'ok')]);
     expect(only).toMatchObject({ server: 'a', brief: null });
   });
 
-  test('of several, one that can be reached and one that fails as another did take one line', () => {
+  test('collapses reachable servers and repeated failures to one line each when there are several servers', () => {
     const steps = [
-      step(null, 'session', 'skipped'),
-      step('a', 'socket', 'failed', 'SocketFailed'),
-      step('b', 'socket', 'failed', 'SocketFailed'),
-      step('c', 'name', 'ok'),
-      step('c', 'socket', 'ok'),
-      step('d', 'name', 'failed', 'UnknownHost'),
-      step('e', 'name', 'running'),
+      createStep(null, 'session', 'skipped'),
+      createStep('a', 'socket', 'failed', 'SocketFailed'),
+      createStep('b', 'socket', 'failed', 'SocketFailed'),
+      createStep('c', 'name', 'ok'),
+      createStep('c', 'socket', 'ok'),
+      createStep('d', 'name', 'failed', 'UnknownHost'),
+      createStep('e', 'name', 'running'),
     ];
-    expect(serversOf(steps).map(({ server, brief }) => [server, brief])).toEqual([
+    expect(groupTestStepsByServer(steps).map(({ server, brief }) => [server, brief])).toEqual([
       ['a', null],
       ['b', { outcome: 'failed', code: 'SocketFailed', tookMs: 2 }],
       ['c', { outcome: 'ok', code: null, tookMs: 4 }],
@@ -80,21 +80,21 @@ describe('the lines of a test', () => {
     ]);
   });
 
-  test('a server that is missing is a warning where the session was opened on another', () => {
-    const missing = step('a', 'socket', 'failed', 'SocketFailed');
-    expect(verdictOf([missing, step(null, 'session', 'ok')])).toEqual({ tone: 'warning', step: null });
-    expect(failedServers([step('b', 'socket', 'ok'), missing, step(null, 'session', 'ok')])).toEqual(['a']);
-    expect(verdictOf([missing, step(null, 'session', 'skipped')])).toEqual({ tone: 'failed', step: 'socket' });
-    expect(verdictOf([step(null, 'session', 'ok'), step(null, 'auth', 'failed', 'AuthFailed')])).toEqual({
+  test('treats an unreachable server as a warning if the session was opened on another one', () => {
+    const missing = createStep('a', 'socket', 'failed', 'SocketFailed');
+    expect(getConnectionTestVerdict([missing, createStep(null, 'session', 'ok')])).toEqual({ tone: 'warning', step: null });
+    expect(listFailedServers([createStep('b', 'socket', 'ok'), missing, createStep(null, 'session', 'ok')])).toEqual(['a']);
+    expect(getConnectionTestVerdict([missing, createStep(null, 'session', 'skipped')])).toEqual({ tone: 'failed', step: 'socket' });
+    expect(getConnectionTestVerdict([createStep(null, 'session', 'ok'), createStep(null, 'auth', 'failed', 'AuthFailed')])).toEqual({
       tone: 'failed',
       step: 'auth',
     });
-    expect(verdictOf([missing, step(null, 'session', 'ok'), step(null, 'auth', 'failed', 'AuthFailed')])).toEqual({
+    expect(getConnectionTestVerdict([missing, createStep(null, 'session', 'ok'), createStep(null, 'auth', 'failed', 'AuthFailed')])).toEqual({
       tone: 'failed',
       step: 'auth',
     });
-    const plain = step(null, 'session', 'failed', 'SpeaksTls');
-    expect(verdictOf([missing, { ...plain, failure: { ...plain.failure!, layer: 'tls' } }])).toEqual({
+    const plaintextFailure = createStep(null, 'session', 'failed', 'SpeaksTls');
+    expect(getConnectionTestVerdict([missing, { ...plaintextFailure, failure: { ...plaintextFailure.failure!, layer: 'tls' } }])).toEqual({
       tone: 'failed',
       step: 'tls',
     });

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import {
-  chosenNodes,
-  hasTickAbove,
-  isTicked,
-  type ChoosableDifference,
+  getNodesToApply,
+  hasCheckedAncestor,
+  isPathChecked,
+  type SelectableDifference,
 } from '../../../src/app/view/base/difference-choice.ts';
-import { differenceRows } from '../../../src/app/view/base/difference-tree.ts';
+import { buildDifferenceRows } from '../../../src/app/view/base/difference-tree.ts';
 
-const item = (path: string, action: string): ChoosableDifference => ({ path, action });
+const item = (path: string, action: string): SelectableDifference => ({ path, action });
 const ITEMS = [
   item('config', 'change'),
   item('config/db', 'create'),
@@ -15,67 +15,67 @@ const ITEMS = [
   item('config/old', 'remove'),
   item('limits', 'change'),
 ];
-const paths = (chosen: readonly { path: string; below: boolean }[]): string[] =>
-  chosen.map(({ path, below }) => `${path}${below ? '/**' : ''}`);
+const paths = (selected: readonly { path: string; below: boolean }[]): string[] =>
+  selected.map(({ path, below }) => `${path}${below ? '/**' : ''}`);
 
-describe('what is ticked in a comparison', () => {
-  test('a branch stands for all that is shown below it, node by node', () => {
-    expect(paths(chosenNodes(ITEMS, new Set(['config']), 'remove', true))).toEqual([
+describe('the selection in a comparison', () => {
+  test('expands a checked branch to every listed difference below it', () => {
+    expect(paths(getNodesToApply(ITEMS, new Set(['config']), 'remove', true))).toEqual([
       'config',
       'config/db',
       'config/db/replica',
       'config/old',
     ]);
-    expect(paths(chosenNodes(ITEMS, new Set(['']), 'remove', true))).toHaveLength(ITEMS.length);
+    expect(paths(getNodesToApply(ITEMS, new Set(['']), 'remove', true))).toHaveLength(ITEMS.length);
   });
 
-  test('what the written side lacks above a node comes with it, once, and before it', () => {
-    expect(paths(chosenNodes(ITEMS, new Set(['config/db/replica']), 'create', true))).toEqual([
+  test('includes each missing ancestor once, before its descendant', () => {
+    expect(paths(getNodesToApply(ITEMS, new Set(['config/db/replica']), 'create', true))).toEqual([
       'config/db',
       'config/db/replica',
     ]);
-    // The other side has it: it is taken away there, and nothing above it is touched.
-    expect(paths(chosenNodes(ITEMS, new Set(['config/db/replica']), 'remove', true))).toEqual(['config/db/replica']);
+    // In the other direction, the znode is deleted, so no ancestor is needed.
+    expect(paths(getNodesToApply(ITEMS, new Set(['config/db/replica']), 'remove', true))).toEqual(['config/db/replica']);
   });
 
-  test('where not all is shown, a branch stands for everything below it', () => {
-    expect(paths(chosenNodes(ITEMS, new Set(['config', 'config/db', 'limits']), 'create', false))).toEqual([
+  test('selects the whole subtree of a branch if the list of differences is incomplete', () => {
+    expect(paths(getNodesToApply(ITEMS, new Set(['config', 'config/db', 'limits']), 'create', false))).toEqual([
       'config/**',
       'limits/**',
     ]);
   });
 
-  test('a node below a ticked branch is ticked, and says so', () => {
+  test('treats a znode below a checked branch as checked through its ancestor', () => {
     const ticked = new Set(['config']);
     expect([
-      isTicked(ticked, 'config'),
-      isTicked(ticked, 'config/db/replica'),
-      isTicked(ticked, 'configuration'),
+      isPathChecked(ticked, 'config'),
+      isPathChecked(ticked, 'config/db/replica'),
+      isPathChecked(ticked, 'configuration'),
     ]).toEqual([true, true, false]);
-    expect([hasTickAbove(ticked, 'config'), hasTickAbove(ticked, 'config/db')]).toEqual([false, true]);
-    expect(hasTickAbove(new Set(['']), 'limits')).toBe(true);
-    expect(hasTickAbove(new Set(['']), '')).toBe(false);
+    expect([hasCheckedAncestor(ticked, 'config'), hasCheckedAncestor(ticked, 'config/db')]).toEqual([false, true]);
+    expect(hasCheckedAncestor(new Set(['']), 'limits')).toBe(true);
+    expect(hasCheckedAncestor(new Set(['']), '')).toBe(false);
   });
 });
 
 describe('the tree of differences', () => {
-  const shown = (closed: readonly string[]): string[] =>
-    differenceRows(ITEMS, new Set(closed), 'root').map(
-      ({ depth, name, below, item: own }) => `${'.'.repeat(depth)}${name}${own === null ? '' : '*'} ${below}`,
+  const formatRows = (closed: readonly string[]): string[] =>
+    buildDifferenceRows(ITEMS, new Set(closed), 'root').map(
+      ({ depth, name, below, item: difference }) => `${'.'.repeat(depth)}${name}${difference === null ? '' : '*'} ${below}`,
     );
 
-  test('counts what is below each branch, and marks what differs itself', () => {
-    expect(shown([])).toEqual(['root 5', '.config* 3', '..db* 1', '...replica* 0', '..old* 0', '.limits* 0']);
+  test('counts the differences below each branch, and marks znodes that differ themselves', () => {
+    expect(formatRows([])).toEqual(['root 5', '.config* 3', '..db* 1', '...replica* 0', '..old* 0', '.limits* 0']);
   });
 
-  test('a closed branch keeps its count', () => {
-    expect(shown(['config'])).toEqual(['root 5', '.config* 3', '.limits* 0']);
-    expect(shown([''])).toEqual(['root 5']);
+  test('keeps the count of a collapsed branch', () => {
+    expect(formatRows(['config'])).toEqual(['root 5', '.config* 3', '.limits* 0']);
+    expect(formatRows([''])).toEqual(['root 5']);
   });
 
-  test('twenty thousand differences in one node are laid out', () => {
-    const many = Array.from({ length: 20_000 }, (_, i) => item(`wide/n-${i}`, 'change'));
-    expect(differenceRows(many, new Set(), 'root')).toHaveLength(20_002);
-    expect(chosenNodes(many, new Set(['wide']), 'create', true)).toHaveLength(20_000);
+  test('handles 20,000 differences below one znode', () => {
+    const differences = Array.from({ length: 20_000 }, (_, i) => item(`wide/n-${i}`, 'change'));
+    expect(buildDifferenceRows(differences, new Set(), 'root')).toHaveLength(20_002);
+    expect(getNodesToApply(differences, new Set(['wide']), 'create', true)).toHaveLength(20_000);
   });
 });

@@ -1,93 +1,93 @@
 import { describe, expect, it } from 'vitest';
-import { append, EMPTY_LOG, gapBefore, type EntryLog } from '../../../src/app/view/stores/entry-log.ts';
-import { createEntryTracker } from '../../../src/app/view/stores/entry-tracker.ts';
-import { totalsOf, type RequestRow } from '../../../src/app/view/stores/requests.ts';
-import { settle } from './fake-api.ts';
+import { appendLogEntries, EMPTY_ENTRY_LOG, findGapBeforeBatch, type EntryLog } from '../../../src/app/view/stores/entry-log.ts';
+import { createEntryLogTracker } from '../../../src/app/view/stores/entry-tracker.ts';
+import { computeRequestTotals, type RequestLogRow } from '../../../src/app/view/stores/requests.ts';
+import { flushMicrotasks } from './fake-api.ts';
 
 interface Entry {
   readonly seq: number;
   readonly connectionId: string;
 }
-const run = (from: number, to: number, connectionId = 'c'): Entry[] =>
+const entriesBetween = (from: number, to: number, connectionId = 'c'): Entry[] =>
   Array.from({ length: to - from + 1 }, (_, i) => ({ seq: from + i, connectionId }));
-/** The numbers of a log; a hole as `from-to`. */
-const seqs = (log: EntryLog<Entry> | undefined): (number | string)[] =>
+/** Lists the sequence numbers of a log, with each gap as `from-to`. */
+const listSequenceNumbers = (log: EntryLog<Entry> | undefined): (number | string)[] =>
   (log?.rows ?? []).map((row) => ('missing' in row ? `${row.fromSeq}-${row.toSeq}` : row.seq));
 
-describe('a log of entries', () => {
-  it('joins batches, ignores what it knows, sorts what is not in order', () => {
-    const log = append(append(EMPTY_LOG as EntryLog<Entry>, run(1, 3), 10), [...run(5, 5), ...run(2, 4)], 10);
-    expect(seqs(log)).toEqual([1, 2, 3, 4, 5]);
+describe('an entry log', () => {
+  it('merges batches, ignores duplicates and sorts the entries', () => {
+    const log = appendLogEntries(appendLogEntries(EMPTY_ENTRY_LOG as EntryLog<Entry>, entriesBetween(1, 3), 10), [...entriesBetween(5, 5), ...entriesBetween(2, 4)], 10);
+    expect(listSequenceNumbers(log)).toEqual([1, 2, 3, 4, 5]);
   });
 
-  it('shows what is missing, but not what was dropped before it was first looked at', () => {
-    const log = append(EMPTY_LOG as EntryLog<Entry>, run(100, 101), 10, false);
-    expect(seqs(log)).toEqual([100, 101]);
-    expect(gapBefore(log, run(105, 106))).toBe(101);
-    expect(gapBefore(log, run(102, 103))).toBeNull();
-    expect(seqs(append(log, run(105, 106), 10))).toEqual([100, 101, '102-104', 105, 106]);
+  it('shows gaps, except for entries that were dropped before the first read', () => {
+    const log = appendLogEntries(EMPTY_ENTRY_LOG as EntryLog<Entry>, entriesBetween(100, 101), 10, false);
+    expect(listSequenceNumbers(log)).toEqual([100, 101]);
+    expect(findGapBeforeBatch(log, entriesBetween(105, 106))).toBe(101);
+    expect(findGapBeforeBatch(log, entriesBetween(102, 103))).toBeNull();
+    expect(listSequenceNumbers(appendLogEntries(log, entriesBetween(105, 106), 10))).toEqual([100, 101, '102-104', 105, 106]);
   });
 
-  it('keeps at most as many rows as it may', () => {
-    let log: EntryLog<Entry> = EMPTY_LOG;
-    for (let i = 0; i < 40; i++) log = append(log, run(i * 50 + 1, i * 50 + 50), 100);
+  it('keeps no more rows than its limit', () => {
+    let log: EntryLog<Entry> = EMPTY_ENTRY_LOG;
+    for (let i = 0; i < 40; i++) log = appendLogEntries(log, entriesBetween(i * 50 + 1, i * 50 + 50), 100);
     expect(log.rows).toHaveLength(100);
     expect(log.lastSeq).toBe(2000);
   });
 });
 
-describe('following a connection', () => {
-  it('reads the history once, holds back what comes meanwhile, and asks again after a gap', async () => {
-    const asked: number[] = [];
-    const answers: ((entries: Entry[]) => void)[] = [];
-    const tracker = createEntryTracker<Entry>(100, (_, afterSeq) => {
-      asked.push(afterSeq);
-      return new Promise((resolve) => answers.push(resolve));
+describe('the entry tracker', () => {
+  it('reads the history once, buffers entries that arrive meanwhile, and reads again after a gap', async () => {
+    const requestedSeqs: number[] = [];
+    const pendingReplies: ((entries: Entry[]) => void)[] = [];
+    const tracker = createEntryLogTracker<Entry>(100, (_, afterSeq) => {
+      requestedSeqs.push(afterSeq);
+      return new Promise((resolve) => pendingReplies.push(resolve));
     });
     const log = (): EntryLog<Entry> | undefined => tracker.logs.value.get('c');
-    tracker.take(run(1, 2));
+    tracker.addBatch(entriesBetween(1, 2));
     expect(log()).toBeUndefined();
 
     const tracked = tracker.track('c');
-    tracker.take([...run(4, 5), ...run(1, 1, 'other')]);
-    expect(seqs(log())).toEqual([]);
-    answers[0]!(run(1, 4));
+    tracker.addBatch([...entriesBetween(4, 5), ...entriesBetween(1, 1, 'other')]);
+    expect(listSequenceNumbers(log())).toEqual([]);
+    pendingReplies[0]!(entriesBetween(1, 4));
     await tracked;
-    expect(seqs(log())).toEqual([1, 2, 3, 4, 5]);
+    expect(listSequenceNumbers(log())).toEqual([1, 2, 3, 4, 5]);
 
-    tracker.take(run(9, 9));
-    tracker.take(run(10, 10));
-    expect(asked).toEqual([0, 5]);
-    answers[1]!(run(6, 9));
-    await settle();
-    expect(seqs(log())).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
+    tracker.addBatch(entriesBetween(9, 9));
+    tracker.addBatch(entriesBetween(10, 10));
+    expect(requestedSeqs).toEqual([0, 5]);
+    pendingReplies[1]!(entriesBetween(6, 9));
+    await flushMicrotasks();
+    expect(listSequenceNumbers(log())).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
 
-    tracker.take(run(15, 15));
-    answers[2]!(run(13, 15));
-    await settle();
-    expect(seqs(log())).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, '11-12', 13, 14, 15]);
+    tracker.addBatch(entriesBetween(15, 15));
+    pendingReplies[2]!(entriesBetween(13, 15));
+    await flushMicrotasks();
+    expect(listSequenceNumbers(log())).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, '11-12', 13, 14, 15]);
 
     tracker.drop('c');
-    tracker.take(run(16, 16));
+    tracker.addBatch(entriesBetween(16, 16));
     expect(log()).toBeUndefined();
   });
 
-  it('shows the hole when the history cannot be had', async () => {
-    let fail = false;
-    const tracker = createEntryTracker<Entry>(100, () =>
-      fail ? Promise.reject(new RangeError('lost')) : Promise.resolve(run(1, 2)),
+  it('shows a gap if the history cannot be read', async () => {
+    let shouldFail = false;
+    const tracker = createEntryLogTracker<Entry>(100, () =>
+      shouldFail ? Promise.reject(new RangeError('lost')) : Promise.resolve(entriesBetween(1, 2)),
     );
     await tracker.track('c');
-    fail = true;
-    tracker.take(run(5, 5));
-    await settle();
-    expect(seqs(tracker.logs.value.get('c'))).toEqual([1, 2, '3-4', 5]);
+    shouldFail = true;
+    tracker.addBatch(entriesBetween(5, 5));
+    await flushMicrotasks();
+    expect(listSequenceNumbers(tracker.logs.value.get('c'))).toEqual([1, 2, '3-4', 5]);
   });
 });
 
-describe('totals of requests', () => {
-  it('sums what is shown and leaves holes out', () => {
-    const row = (seq: number, latencyMs: number | null, result = 'Ok'): RequestRow => ({
+describe('request totals', () => {
+  it('sum the displayed rows and ignore gaps', () => {
+    const row = (seq: number, latencyMs: number | null, result = 'Ok'): RequestLogRow => ({
       connectionId: 'c',
       seq,
       atMs: 0,
@@ -101,7 +101,7 @@ describe('totals of requests', () => {
       server: null,
     });
     expect(
-      totalsOf([
+      computeRequestTotals([
         row(1, 2),
         { missing: true, fromSeq: 2, toSeq: 4 },
         row(5, 4, 'NoNode'),
@@ -115,6 +115,6 @@ describe('totals of requests', () => {
       averageMs: 3,
       slowestMs: 4,
     });
-    expect(totalsOf([])).toMatchObject({ requests: 0, averageMs: null, slowestMs: null });
+    expect(computeRequestTotals([])).toMatchObject({ requests: 0, averageMs: null, slowestMs: null });
   });
 });

@@ -1,39 +1,39 @@
-/** An Api whose answers a test writes down, and whose events a test sends. */
+/** A fake Api. Tests stub its replies and emit its events. */
 
 import { ApiError, type Api } from '../../../src/app/view/api/api-client.ts';
-import type { CommandName, EventName, EventPayload, Params, Result } from '../../../src/app/contract/contract.ts';
+import type { CommandName, EventName, EventPayload, CommandParams, CommandResult } from '../../../src/app/contract/contract.ts';
 import type { Failure } from '../../../src/app/contract/shapes.ts';
-import type { NodeValue } from '../../../src/app/contract/nodes.ts';
+import type { NodeReadResult } from '../../../src/app/contract/nodes.ts';
 
-type Answer = (params: never, signal: AbortSignal | undefined) => unknown;
+type CallHandler = (params: never, signal: AbortSignal | undefined) => unknown;
 
 export interface FakeApi extends Api {
-  answer<N extends CommandName>(
+  stub<N extends CommandName>(
     name: N,
-    answer: (params: Params<N>, signal: AbortSignal | undefined) => Result<N> | Promise<Result<N>>,
+    handler: (params: CommandParams<N>, signal: AbortSignal | undefined) => CommandResult<N> | Promise<CommandResult<N>>,
   ): void;
-  send<N extends EventName>(name: N, payload: EventPayload<N>): void;
+  emit<N extends EventName>(name: N, payload: EventPayload<N>): void;
   readonly calls: readonly { readonly name: string; readonly params: unknown }[];
-  relink(): void;
+  simulateReconnect(): void;
 }
 
-export function fakeApi(): FakeApi {
-  const answers = new Map<string, Answer>();
+export function createFakeApi(): FakeApi {
+  const handlers = new Map<string, CallHandler>();
   const listeners = new Map<string, ((payload: never) => void)[]>();
   const linkListeners: ((state: Api['linkState']) => void)[] = [];
   const calls: { name: string; params: unknown }[] = [];
   return {
     calls,
     linkState: { kind: 'open', reason: null, opened: 1, retryAtMs: null },
-    answer: (name, answer) => void answers.set(name, answer as Answer),
-    send(name, payload) {
+    stub: (name, handler) => void handlers.set(name, handler as CallHandler),
+    emit(name, payload) {
       for (const listener of listeners.get(name) ?? []) listener(payload as never);
     },
     async call(name, params, options) {
       calls.push({ name, params });
-      const answer = answers.get(name);
-      if (answer === undefined) throw failed('NotAnswered', `no answer for ${name}`);
-      return (await answer(params as never, options?.signal)) as never;
+      const handler = handlers.get(name);
+      if (handler === undefined) throw createApiError('NotAnswered', `no answer for ${name}`);
+      return (await handler(params as never, options?.signal)) as never;
     },
     on(event, listener) {
       listeners.set(event, [...(listeners.get(event) ?? []), listener as (payload: never) => void]);
@@ -43,7 +43,7 @@ export function fakeApi(): FakeApi {
       linkListeners.push(listener);
       return () => undefined;
     },
-    relink() {
+    simulateReconnect() {
       for (const listener of linkListeners) listener({ kind: 'open', reason: null, opened: 2, retryAtMs: null });
     },
     reconnect: () => undefined,
@@ -51,20 +51,20 @@ export function fakeApi(): FakeApi {
   };
 }
 
-export function failed(code: string, message = code, kind: Failure['kind'] = 'answer'): ApiError {
+export function createApiError(code: string, message = code, kind: Failure['kind'] = 'answer'): ApiError {
   return new ApiError({ kind, code, message, layer: 'node', hint: null, path: null, retrySafe: true });
 }
 
-/** A value read from a server. */
-export function valueOf(
+/** Builds a znode value as if it had been read from a server. */
+export function createNodeValue(
   text: string | null,
   version: number,
-  more: { readonly mzxid?: bigint; readonly path?: string } = {},
-): NodeValue {
+  overrides: { readonly mzxid?: bigint; readonly path?: string } = {},
+): NodeReadResult {
   const data = text === null ? null : new TextEncoder().encode(text);
-  const mzxid = more.mzxid ?? 100n + BigInt(version);
+  const mzxid = overrides.mzxid ?? 100n + BigInt(version);
   return {
-    path: more.path ?? '/a',
+    path: overrides.path ?? '/a',
     data,
     stat: {
       czxid: 100n,
@@ -83,9 +83,9 @@ export function valueOf(
   };
 }
 
-export const bytesOf = (text: string): Uint8Array<ArrayBuffer> => new TextEncoder().encode(text);
+export const toUtf8Bytes = (text: string): Uint8Array<ArrayBuffer> => new TextEncoder().encode(text);
 
-/** Lets everything that is ready to go on go on. */
-export async function settle(): Promise<void> {
+/** Lets pending promise callbacks run. */
+export async function flushMicrotasks(): Promise<void> {
   for (let i = 0; i < 10; i++) await Promise.resolve();
 }

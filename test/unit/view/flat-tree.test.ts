@@ -1,32 +1,32 @@
 import { describe, expect, test, vi } from 'vitest';
-import { atOnce } from '../../../src/app/view/base/steps.ts';
-import type { Names } from '../../../src/app/view/base/tree/names.ts';
-import { FlatTree, NOTE_ROW, type Place } from '../../../src/app/view/base/tree/flat-tree.ts';
-import type { Note } from '../../../src/app/view/base/tree/listing.ts';
-import { compareNames, NATURAL } from '../../../src/app/view/base/tree/name-order.ts';
+import { runSlicedTaskSync } from '../../../src/app/view/base/steps.ts';
+import type { ChildNames } from '../../../src/app/view/base/tree/names.ts';
+import { FlatTree, NOTE_ROW, type TreeNodeRef } from '../../../src/app/view/base/tree/flat-tree.ts';
+import type { ListingNote } from '../../../src/app/view/base/tree/listing.ts';
+import { compareNames, NATURAL_NAME_ORDER } from '../../../src/app/view/base/tree/name-order.ts';
 
-/** The same tree, done the plain way: objects, and every row made anew each time. */
-class Twin {
-  readonly roots: TwinNode[] = [];
+/** A simple reference implementation of the tree, which uses objects and recomputes all rows on every call. */
+class ReferenceTree {
+  readonly roots: ReferenceNode[] = [];
   query = '';
 
   rows(): string[] {
     return this.roots.flatMap((root) => this.#rowsOf(root, 0, root.name));
   }
 
-  #rowsOf(node: TwinNode, depth: number, path: string): string[] {
+  #rowsOf(node: ReferenceNode, depth: number, path: string): string[] {
     const below: string[] = [];
     if (node.expanded && node.children !== null) {
       if (node.note !== null && this.query === '') below.push(`${depth + 1} (${node.note.kind}) ${path}`);
       for (const child of node.children)
         below.push(...this.#rowsOf(child, depth + 1, path === '/' ? `/${child.name}` : `${path}/${child.name}`));
     }
-    const fits = node.name.toLowerCase().includes(this.query);
-    return this.query === '' || fits || below.length > 0 ? [`${depth} ${path}`, ...below] : [];
+    const isMatch = node.name.toLowerCase().includes(this.query);
+    return this.query === '' || isMatch || below.length > 0 ? [`${depth} ${path}`, ...below] : [];
   }
 
-  all(): { node: TwinNode; path: string }[] {
-    const walk = (node: TwinNode, path: string): { node: TwinNode; path: string }[] => [
+  all(): { node: ReferenceNode; path: string }[] {
+    const walk = (node: ReferenceNode, path: string): { node: ReferenceNode; path: string }[] => [
       { node, path },
       ...(node.children ?? []).flatMap((child) =>
         walk(child, path === '/' ? `/${child.name}` : `${path}/${child.name}`),
@@ -36,69 +36,69 @@ class Twin {
   }
 }
 
-interface TwinNode {
+interface ReferenceNode {
   name: string;
-  children: TwinNode[] | null;
-  note: Note | null;
+  children: ReferenceNode[] | null;
+  note: ListingNote | null;
   expanded: boolean;
 }
 
-const twinNode = (name: string): TwinNode => ({ name, children: null, note: null, expanded: false });
+const createReferenceNode = (name: string): ReferenceNode => ({ name, children: null, note: null, expanded: false });
 
 function rowsOf(tree: FlatTree): string[] {
   return Array.from({ length: tree.rowCount }, (_, row) => {
-    const place = tree.at(row);
-    if (place.index === NOTE_ROW) return `${place.listing.depth} (${place.listing.note?.kind}) ${place.listing.path}`;
-    return `${place.listing.depth} ${tree.pathOf(place)}`;
+    const position = tree.at(row);
+    if (position.index === NOTE_ROW) return `${position.listing.depth} (${position.listing.note?.kind}) ${position.listing.path}`;
+    return `${position.listing.depth} ${tree.pathOf(position)}`;
   });
 }
 
-function placeOf(tree: FlatTree, path: string): Place {
-  const place = tree.locate(path);
-  if (place === null) expect.unreachable(`${path} is not in the tree`);
-  return place;
+function locate(tree: FlatTree, path: string): TreeNodeRef {
+  const position = tree.locate(path);
+  if (position === null) expect.unreachable(`${path} is not in the tree`);
+  return position;
 }
 
-function list(tree: FlatTree, path: string, names: string[], note: Note | null = null): void {
-  tree.setChildren(placeOf(tree, path), names, note);
-  tree.expand(placeOf(tree, path));
+function listChildren(tree: FlatTree, path: string, names: string[], note: ListingNote | null = null): void {
+  tree.setChildren(locate(tree, path), names, note);
+  tree.expand(locate(tree, path));
 }
 
-function sample(): FlatTree {
+function createSampleTree(): FlatTree {
   const tree = new FlatTree();
   tree.setRoots(['/']);
-  list(tree, '/', ['b', 'a', 'c']);
-  list(tree, '/b', ['n-10', 'n-9']);
+  listChildren(tree, '/', ['b', 'a', 'c']);
+  listChildren(tree, '/b', ['n-10', 'n-9']);
   return tree;
 }
 
 describe('the flat tree', () => {
-  test('shows what is expanded, sorted, depth first', () => {
-    expect(rowsOf(sample())).toEqual(['0 /', '1 /a', '1 /b', '2 /b/n-9', '2 /b/n-10', '1 /c']);
+  test('shows the expanded znodes in sorted depth-first order', () => {
+    expect(rowsOf(createSampleTree())).toEqual(['0 /', '1 /a', '1 /b', '2 /b/n-9', '2 /b/n-10', '1 /c']);
   });
 
-  test('a collapsed node keeps what is open below it', () => {
-    const tree = sample();
-    tree.collapse(placeOf(tree, '/'));
+  test('remembers the expanded descendants of a collapsed znode', () => {
+    const tree = createSampleTree();
+    tree.collapse(locate(tree, '/'));
     expect(rowsOf(tree)).toEqual(['0 /']);
-    tree.expand(placeOf(tree, '/'));
+    tree.expand(locate(tree, '/'));
     expect(rowsOf(tree)).toEqual(['0 /', '1 /a', '1 /b', '2 /b/n-9', '2 /b/n-10', '1 /c']);
   });
 
-  test('listed anew, children that stay keep expansion and what is known of them', () => {
-    const tree = sample();
-    tree.know(placeOf(tree, '/b'), 2, 7, 5);
-    tree.setChildren(placeOf(tree, '/'), ['d', 'b', '0'], null);
+  test('keeps the expansion and metadata of remaining children after a new listing', () => {
+    const tree = createSampleTree();
+    tree.setNodeInfo(locate(tree, '/b'), 2, 7, 5);
+    tree.setChildren(locate(tree, '/'), ['d', 'b', '0'], null);
     expect(rowsOf(tree)).toEqual(['0 /', '1 /0', '1 /b', '2 /b/n-9', '2 /b/n-10', '1 /d']);
-    const { listing, index } = placeOf(tree, '/b');
+    const { listing, index } = locate(tree, '/b');
     expect([listing.marks[index], listing.counts[index], listing.askedAtMs[index]]).toEqual([3, 7, 5]);
     expect(tree.locate('/a')).toBeNull();
   });
 
-  test('a note stands above the names; without names it stands alone', () => {
-    const tree = sample();
-    list(tree, '/a', [], { kind: 'empty' });
-    tree.setNote(placeOf(tree, '/b/n-9').listing, { kind: 'stale' });
+  test('shows a note row above the children, or alone if there are none', () => {
+    const tree = createSampleTree();
+    listChildren(tree, '/a', [], { kind: 'empty' });
+    tree.setNote(locate(tree, '/b/n-9').listing, { kind: 'stale' });
     expect(rowsOf(tree)).toEqual([
       '0 /',
       '1 /a',
@@ -111,18 +111,18 @@ describe('the flat tree', () => {
     ]);
   });
 
-  test('a root of its own stands beside the root, and leads to what is below it', () => {
+  test('shows an additional root next to "/", with its own children', () => {
     const tree = new FlatTree();
     tree.setRoots(['/', '/secret/open']);
-    list(tree, '/', [], { kind: 'denied' });
-    list(tree, '/secret/open', ['x']);
+    listChildren(tree, '/', [], { kind: 'denied' });
+    listChildren(tree, '/secret/open', ['x']);
     expect(rowsOf(tree)).toEqual(['0 /', '1 (denied) /', '0 /secret/open', '1 /secret/open/x']);
     tree.setRoots(['/secret/open']);
     expect(rowsOf(tree)).toEqual(['0 /secret/open', '1 /secret/open/x']);
   });
 
-  test('a filter leaves what holds the text and what leads to it', () => {
-    const tree = sample();
+  test('keeps only matching znodes and their ancestors when filtered', () => {
+    const tree = createSampleTree();
     tree.setQuery('n-1');
     expect(rowsOf(tree)).toEqual(['0 /', '1 /b', '2 /b/n-10']);
     tree.setQuery('N-1');
@@ -136,49 +136,49 @@ describe('the flat tree', () => {
     ['dubbo://', ['dubbo%3A%2F%2F10.0.0.7%3A20880%2Forders', 'dubbo%3a%2f%2fother']],
     ['%2F', ['dubbo%3A%2F%2F10.0.0.7%3A20880%2Forders']],
     ['100%', ['100%']],
-  ])('a filter for %s finds URL-encoded names by what they say', (query, found) => {
+  ])('matches the filter %s against both the raw and the URL-decoded name', (query, found) => {
     const tree = new FlatTree();
     tree.setRoots(['/']);
-    list(tree, '/', ['100%', 'dubbo%3A%2F%2F10.0.0.7%3A20880%2Forders', 'dubbo%3a%2f%2fother', '%zz:']);
+    listChildren(tree, '/', ['100%', 'dubbo%3A%2F%2F10.0.0.7%3A20880%2Forders', 'dubbo%3a%2f%2fother', '%zz:']);
     tree.setQuery(query);
     expect(rowsOf(tree).slice(1)).toEqual(found.map((name) => `1 /${name}`));
   });
 
-  test('a filter is prepared in steps, and reads no name of a wide node again when rows change elsewhere', () => {
-    const tree = sample();
-    list(
+  test('prepares a filter in steps, and does not reread the names of a large listing when other rows change', () => {
+    const tree = createSampleTree();
+    listChildren(
       tree,
       '/a',
       Array.from({ length: 70_000 }, (_, n) => `n-${n}`),
     );
     expect([...tree.prepareQuery('n-69999')].length).toBeGreaterThan(5);
-    const prepared = atOnce(tree.prepareQuery('n-69999'));
-    const reads = vi.spyOn(tree.listingOf(placeOf(tree, '/a'))?.names as Names, 'at');
+    const prepared = runSlicedTaskSync(tree.prepareQuery('n-69999'));
+    const reads = vi.spyOn(tree.listingOf(locate(tree, '/a'))?.names as ChildNames, 'at');
     tree.setQuery('n-69999', prepared);
-    list(tree, '/b', ['n-699990', 'other']);
+    listChildren(tree, '/b', ['n-699990', 'other']);
     expect(reads).not.toHaveBeenCalled();
     expect(rowsOf(tree)).toEqual(['0 /', '1 /a', '2 /a/n-69999', '1 /b', '2 /b/n-699990']);
   });
 
-  test('another order keeps expansion and marks', () => {
-    const tree = sample();
-    tree.know(placeOf(tree, '/b/n-9'), 2, 4, 5);
-    tree.setOrder({ ...NATURAL, by: 'codeUnit' });
+  test('keeps expansion and marks when the sort order changes', () => {
+    const tree = createSampleTree();
+    tree.setNodeInfo(locate(tree, '/b/n-9'), 2, 4, 5);
+    tree.setOrder({ ...NATURAL_NAME_ORDER, by: 'codeUnit' });
     expect(rowsOf(tree)).toEqual(['0 /', '1 /a', '1 /b', '2 /b/n-10', '2 /b/n-9', '1 /c']);
-    const { listing, index } = placeOf(tree, '/b/n-9');
+    const { listing, index } = locate(tree, '/b/n-9');
     expect([listing.marks[index], listing.counts[index], listing.askedAtMs[index]]).toEqual([3, 4, 5]);
   });
 
-  test('expanded paths come parents first, and no more than asked for', () => {
-    const tree = sample();
-    list(tree, '/b/n-9', ['x']);
+  test('returns expanded paths parents first, up to the limit', () => {
+    const tree = createSampleTree();
+    listChildren(tree, '/b/n-9', ['x']);
     expect(tree.expandedPaths(10)).toEqual(['/', '/b', '/b/n-9']);
     expect(tree.expandedPaths(2)).toEqual(['/', '/b']);
   });
 });
 
-/** A small generator of numbers, the same in every run. */
-function chance(seed: number): (below: number) => number {
+/** Creates a seeded random number generator. */
+function createRandom(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
@@ -186,7 +186,7 @@ function chance(seed: number): (below: number) => number {
   };
 }
 
-const NOTES: readonly (Note | null)[] = [
+const NOTES: readonly (ListingNote | null)[] = [
   null,
   null,
   null,
@@ -195,42 +195,46 @@ const NOTES: readonly (Note | null)[] = [
   { kind: 'denied' },
 ];
 
-/** One random operation, done to both. @returns what it was */
-function step(tree: FlatTree, twin: Twin, pick: (below: number) => number): string {
-  const all = twin.all();
-  const { node, path } = all[pick(all.length)] as { node: TwinNode; path: string };
-  const place = placeOf(tree, path);
+/**
+ * Applies one random operation to both trees.
+ *
+ * @returns A description of the operation.
+ */
+function applyRandomOperation(tree: FlatTree, reference: ReferenceTree, pick: (below: number) => number): string {
+  const all = reference.all();
+  const { node, path } = all[pick(all.length)] as { node: ReferenceNode; path: string };
+  const position = locate(tree, path);
   switch (pick(7)) {
     case 0:
     case 1: {
       const names = [...new Set(Array.from({ length: pick(6) }, () => `${'ab'[pick(2)] as string}${pick(12)}`))];
-      const note = NOTES[pick(NOTES.length)] as Note | null;
-      tree.setChildren(place, names, note);
+      const note = NOTES[pick(NOTES.length)] as ListingNote | null;
+      tree.setChildren(position, names, note);
       const old = node.children ?? [];
       node.children = names
-        .map((name) => old.find((child) => child.name === name) ?? twinNode(name))
-        .sort((a, b) => compareNames(a.name, b.name, NATURAL));
+        .map((name) => old.find((child) => child.name === name) ?? createReferenceNode(name))
+        .sort((a, b) => compareNames(a.name, b.name, NATURAL_NAME_ORDER));
       node.note = note;
       return `list ${path}: ${names.join(' ')} ${note?.kind}`;
     }
     case 2:
     case 3:
-      tree.expand(place);
+      tree.expand(position);
       if (node.children !== null) node.expanded = true;
       return `expand ${path}`;
     case 4:
-      tree.collapse(place);
+      tree.collapse(position);
       node.expanded = false;
       return `collapse ${path}`;
     case 5: {
       const query = ['', '', 'a', 'b1', '2'][pick(5)] as string;
       tree.setQuery(query);
-      twin.query = query;
+      reference.query = query;
       return `filter ${query}`;
     }
     default: {
-      const listing = tree.listingOf(place);
-      const note = NOTES[pick(NOTES.length)] as Note | null;
+      const listing = tree.listingOf(position);
+      const note = NOTES[pick(NOTES.length)] as ListingNote | null;
       if (listing !== undefined) {
         tree.setNote(listing, note);
         node.note = note;
@@ -240,27 +244,27 @@ function step(tree: FlatTree, twin: Twin, pick: (below: number) => number): stri
   }
 }
 
-describe('the flat tree beside a plain twin', () => {
+describe('the flat tree, compared with a reference implementation,', () => {
   test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     'shows the same rows after every one of 400 random operations, seed %i',
     (seed) => {
-      const pick = chance(seed);
+      const pick = createRandom(seed);
       const tree = new FlatTree();
-      const twin = new Twin();
+      const reference = new ReferenceTree();
       tree.setRoots(['/', '/x/y']);
-      twin.roots.push(twinNode('/'), twinNode('/x/y'));
-      const done: string[] = [];
+      reference.roots.push(createReferenceNode('/'), createReferenceNode('/x/y'));
+      const operations: string[] = [];
       for (let i = 0; i < 400; i++) {
-        done.push(step(tree, twin, pick));
-        expect(rowsOf(tree), done.slice(-6).join('\n')).toEqual(twin.rows());
+        operations.push(applyRandomOperation(tree, reference, pick));
+        expect(rowsOf(tree), operations.slice(-6).join('\n')).toEqual(reference.rows());
       }
     },
   );
 
-  test('a row is found again by its node', () => {
-    const tree = sample();
+  test('maps each znode to its row, and a hidden znode to -1', () => {
+    const tree = createSampleTree();
     for (let row = 0; row < tree.rowCount; row++) expect(tree.rowOf(tree.at(row))).toBe(row);
-    tree.collapse(placeOf(tree, '/b'));
-    expect(tree.rowOf(placeOf(tree, '/b/n-9'))).toBe(-1);
+    tree.collapse(locate(tree, '/b'));
+    expect(tree.rowOf(locate(tree, '/b/n-9'))).toBe(-1);
   });
 });

@@ -1,25 +1,25 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { LensReport, Product } from '../../../src/features/lenses/contract.ts';
-import { useProductStatus } from '../../../src/features/lenses/view/use-product-status.ts';
+import type { LensReport, DetectedProduct } from '../../../src/features/lenses/contract.ts';
+import { useDetectedProductStatus } from '../../../src/features/lenses/view/use-product-status.ts';
 import { useAppStore } from '../../../src/app/view/stores/app.ts';
 import { provideBackend } from '../../../src/app/view/stores/backend.ts';
 import { useLensesStore } from '../../../src/features/lenses/view/store.ts';
 import '../../../src/features/lenses/view/messages.ts';
-import { fakeApi } from './fake-api.ts';
+import { createFakeApi } from './fake-api.ts';
 
-const KAFKA: Product = { lens: 'kafka', name: 'Kafka', root: '/kafka', certain: true, brief: '', ordinary: false };
+const KAFKA: DetectedProduct = { lens: 'kafka', name: 'Kafka', root: '/kafka', certain: true, brief: '', ordinary: false };
 
 test.each([
   ['stays listed if the search was incomplete', true, [KAFKA]],
   ['is removed if the search was complete', false, []],
 ])('a product that a repeated search does not find %s', async (_result, more, expected) => {
-  const api = fakeApi();
+  const api = createFakeApi();
   provideBackend(api);
   setActivePinia(createPinia());
   const lenses = useLensesStore();
   for (const products of [[KAFKA], []]) {
-    api.answer('lenses.find', () => ({ products, more, requests: 1, own: { folder: '', names: [], problems: [] } }));
+    api.stub('lenses.find', () => ({ products, more, requests: 1, own: { folder: '', names: [], problems: [] } }));
     await lenses.find('c');
   }
   expect(lenses.of('c').products).toEqual(expected);
@@ -32,13 +32,13 @@ test.each([
   const atMs = new Date(2026, 11, 26, 9, 23).getTime();
   vi.useFakeTimers({ now: atMs });
   onTestFinished(() => void vi.useRealTimers());
-  const api = fakeApi();
+  const api = createFakeApi();
   provideBackend(api);
   setActivePinia(createPinia());
   const product = { ...KAFKA, brief: '1 broker' };
-  api.answer('lenses.read', () => ({ product, atMs, whole: true, findings }) as unknown as LensReport);
+  api.stub('lenses.read', () => ({ product, atMs, whole: true, findings }) as unknown as LensReport);
   const lenses = useLensesStore();
-  const describeStatus = useProductStatus();
+  const describeStatus = useDetectedProductStatus();
   await lenses.read('c', product);
   const readStatus = () => describeStatus('c', lenses.of('c').products[0]!);
 

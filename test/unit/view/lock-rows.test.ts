@@ -1,13 +1,13 @@
-/** What the view of locks makes of a report: what a lock is called, what stands first, what a filter finds. */
+/** Tests how the Locks and Services views name, sort and filter the entries of a report. */
 
 import { expect, test } from 'vitest';
-import type { Coordination, Participant } from '../../../src/features/coordination/contract.ts';
-import { inUrgency, isBreakable, lockName, matching } from '../../../src/features/coordination/view/locks/lock-rows.ts';
-import { newInstance } from '../../../src/features/coordination/view/services/new-instance.ts';
-import { isSecret } from '../../../src/core/values/secrets.ts';
-import { serviceNames, shareOf } from '../../../src/features/coordination/view/services/service-rows.ts';
+import type { DetectedRecipe, RecipeParticipantInfo } from '../../../src/features/coordination/contract.ts';
+import { sortRecipesByUrgency, isLockBreakable, getLockDisplayName, filterRecipes } from '../../../src/features/coordination/view/locks/lock-rows.ts';
+import { buildServiceInstanceNode } from '../../../src/features/coordination/view/services/new-instance.ts';
+import { isSecretName } from '../../../src/core/values/secrets.ts';
+import { getUniqueServiceNames, estimateInstanceCallShare } from '../../../src/features/coordination/view/services/service-rows.ts';
 
-const somebody = (who: string, sinceMs: number): Participant => ({
+const createParticipant = (who: string, sinceMs: number): RecipeParticipantInfo => ({
   node: '/x',
   session: 1n,
   lasting: false,
@@ -20,46 +20,46 @@ const somebody = (who: string, sinceMs: number): Participant => ({
   mode: null,
   instance: null,
 });
-const lock = (path: string, kind: Coordination['kind'], waitsSinceMs: number | null): Coordination => ({
+const createRecipe = (path: string, kind: DetectedRecipe['kind'], waitsSinceMs: number | null): DetectedRecipe => ({
   path,
   kind,
   confidence: 'confirmed',
   product: null,
   madeBy: null,
-  holders: [somebody(`holder of ${path}`, 0)],
+  holders: [createParticipant(`holder of ${path}`, 0)],
   holdersTotal: 1,
   limit: 1,
   untilMs: null,
   usualMs: null,
-  waiting: waitsSinceMs === null ? [] : [somebody('next', waitsSinceMs)],
+  waiting: waitsSinceMs === null ? [] : [createParticipant('next', waitsSinceMs)],
   waitingTotal: waitsSinceMs === null ? 0 : 1,
 });
 
 test('only a confirmed, held lock that no product owns can be broken', () => {
-  const held = lock('/a', 'lock', null);
-  const others: Partial<Coordination>[] = [
+  const held = createRecipe('/a', 'lock', null);
+  const others: Partial<DetectedRecipe>[] = [
     { confidence: 'inferred' },
     { product: { lens: 'kafka', name: 'Kafka', root: '/' } },
     { kind: 'group' },
     { holders: [] },
   ];
-  expect(isBreakable(held)).toBe(true);
-  expect(others.filter((change) => isBreakable({ ...held, ...change }))).toEqual([]);
+  expect(isLockBreakable(held)).toBe(true);
+  expect(others.filter((change) => isLockBreakable({ ...held, ...change }))).toEqual([]);
 });
 
-test('a lock is called by its path below the folder of locks', () => {
-  expect(lockName('/locks/invoices/4711', ['/locks', '/election'])).toBe('invoices/4711');
-  expect(lockName('/locks', ['/locks'])).toBe('locks');
-  expect(lockName('/jobs/a', ['/'])).toBe('a');
+test('a lock is named by its path relative to the locks root', () => {
+  expect(getLockDisplayName('/locks/invoices/4711', ['/locks', '/election'])).toBe('invoices/4711');
+  expect(getLockDisplayName('/locks', ['/locks'])).toBe('locks');
+  expect(getLockDisplayName('/jobs/a', ['/'])).toBe('a');
 });
 
-test('what is wrong stands first, then the longest wait; elections stand behind locks', () => {
+test('locks with errors come first, then those with the longest wait, and elections come last', () => {
   const all = [
-    lock('/e', 'election', 1),
-    lock('/idle', 'lock', null),
-    lock('/short', 'lock', 900),
-    lock('/long', 'lock', 100),
-    lock('/wrong', 'lock', null),
+    createRecipe('/e', 'election', 1),
+    createRecipe('/idle', 'lock', null),
+    createRecipe('/short', 'lock', 900),
+    createRecipe('/long', 'lock', 100),
+    createRecipe('/wrong', 'lock', null),
   ];
   const finding = {
     code: 'holderGone',
@@ -70,7 +70,7 @@ test('what is wrong stands first, then the longest wait; elections stand behind 
     paths: [],
     repair: null,
   } as const;
-  expect(inUrgency(all, [{ ...finding, paths: [] }], 1_000).map(({ path }) => path)).toStrictEqual([
+  expect(sortRecipesByUrgency(all, [{ ...finding, paths: [] }], 1_000).map(({ path }) => path)).toStrictEqual([
     '/wrong',
     '/long',
     '/short',
@@ -79,46 +79,46 @@ test('what is wrong stands first, then the longest wait; elections stand behind 
   ]);
 });
 
-test('the filter looks at paths, clients and machines', () => {
-  const all = [lock('/a', 'lock', null), lock('/b', 'lock', 5)];
-  expect(matching(all, 'NEXT')).toStrictEqual([all[1]]);
-  expect(matching(all, '10.0.0')).toStrictEqual(all);
+test('the filter matches paths, client names and hosts', () => {
+  const all = [createRecipe('/a', 'lock', null), createRecipe('/b', 'lock', 5)];
+  expect(filterRecipes(all, 'NEXT')).toStrictEqual([all[1]]);
+  expect(filterRecipes(all, '10.0.0')).toStrictEqual(all);
 });
 
-test('names of secrets are known, and not taken for others', () => {
+test('names of secrets are recognized, and similar names are not', () => {
   for (const name of ['api-key', 'password', 'db.secret', 'key', 'accessToken', 'private_key'])
-    expect(isSecret(name), name).toBe(true);
-  for (const name of ['zone', 'monkey', 'keyspace', 'version']) expect(isSecret(name), name).toBe(false);
+    expect(isSecretName(name), name).toBe(true);
+  for (const name of ['zone', 'monkey', 'keyspace', 'version']) expect(isSecretName(name), name).toBe(false);
 });
 
-test('shares: in turn with Curator, by weight within a version with Dubbo, unknown where not all were read', () => {
-  const offer = (says: Record<string, string>, enabled = true): Participant => ({
-    ...somebody('a', 0),
-    instance: { id: '', address: 'h:1', enabled, says: Object.entries(says).map(([name, value]) => ({ name, value })) },
+test('traffic shares are equal for Curator, weighted per version for Dubbo, and unknown if not all instances were read', () => {
+  const createProvider = (metadata: Record<string, string>, enabled = true): RecipeParticipantInfo => ({
+    ...createParticipant('a', 0),
+    instance: { id: '', address: 'h:1', enabled, says: Object.entries(metadata).map(([name, value]) => ({ name, value })) },
   });
   const holders = [
-    offer({}),
-    offer({ weight: '300' }),
-    offer({}, false),
-    offer({ version: '2' }),
-    offer({ version: '3', loadbalance: 'leastactive' }),
+    createProvider({}),
+    createProvider({ weight: '300' }),
+    createProvider({}, false),
+    createProvider({ version: '2' }),
+    createProvider({ version: '3', loadbalance: 'leastactive' }),
   ];
   const dubbo = { applications: [], instances: 0, exportConfidence: 'confirmed' as const, hasPlainRouting: true };
   const shares = (madeBy: string, holdersTotal = 5): unknown[] =>
-    holders.map((one) => shareOf({ ...lock('/s', 'service', null), madeBy, holders, holdersTotal, dubbo }, one, 0));
+    holders.map((holder) => estimateInstanceCallShare({ ...createRecipe('/s', 'service', null), madeBy, holders, holdersTotal, dubbo }, holder, 0));
   expect(shares('Curator')).toStrictEqual([0.25, 0.25, 0, 0.25, 0.25]);
   expect(shares('Dubbo')).toStrictEqual([0.25, 0.75, 0, 1, null]);
   expect(shares('Curator', 60)[0]).toBeNull();
 });
 
-test('two services of one name stay apart', () => {
+test('two services with the same name are shown by their full paths', () => {
   expect([
-    ...serviceNames(['/a/pay', '/b/pay', '/brokers/ids'].map((path) => lock(path, 'service', null))).values(),
+    ...getUniqueServiceNames(['/a/pay', '/b/pay', '/brokers/ids'].map((path) => createRecipe(path, 'service', null))).values(),
   ]).toStrictEqual(['/a/pay', '/b/pay', 'brokers']);
 });
 
-test('an instance by hand needs a host and a port; a URL makes a provider of Dubbo', () => {
-  const pathOf = (address: string): unknown => newInstance({ folder: '/d/a.Tax', address, lasting: true }, 0)?.path;
+test('a manually added instance needs a host and a port, and a URL creates a Dubbo provider', () => {
+  const pathOf = (address: string): unknown => buildServiceInstanceNode({ folder: '/d/a.Tax', address, lasting: true }, 0)?.path;
   for (const bad of ['', 'h', 'h:0', 'h:65536', 'h:1/x', 'a b:1', '../h:1']) expect(pathOf(bad), bad).toBeUndefined();
   expect(pathOf('[fd00::3]:80')).toBe('/d/a.Tax/[fd00::3]:80');
   expect(pathOf('dubbo://h:1?dynamic=true&version=2')).toBe(

@@ -1,16 +1,16 @@
-/** A value that is laid out to be read and edited, and stored in its own layout. */
+/** Tests that a value can be formatted for reading and editing, and is saved in its original layout. */
 
 import { expect, test } from 'vitest';
 import { ref } from 'vue';
-import { useLook } from '../../../src/app/view/components/node/use-look.ts';
+import { useTextLayout } from '../../../src/app/view/components/node/use-look.ts';
 
 const COMPACT = '{"host":"a, b: c","id":12345678901234567890,"ports":[1,2]}';
 
-function opened(stored: string) {
+function openText(stored: string) {
   const text = ref(stored);
   return {
     text,
-    ...useLook(
+    ...useTextLayout(
       text,
       () => 'json',
       (next) => (text.value = next),
@@ -19,16 +19,16 @@ function opened(stored: string) {
 }
 
 test.each([COMPACT, `${COMPACT}\r\n`, '{"host": "a,b:c", "id": 12345678901234567890, "ports": [1, 2]}'])(
-  'only what is edited changes in %j',
+  'an edit of the formatted text changes nothing else in %j',
   (stored) => {
-    const { text, formatted, typedFormatted } = opened(stored);
+    const { text, formatted, onFormattedEdit } = openText(stored);
     const shown = formatted.value ?? '';
     expect(shown).toContain('\n  "id": 12345678901234567890,\n');
     expect(text.value).toBe(stored);
-    // On the way it is no JSON.
-    typedFormatted(`${shown},`);
+    // While the user types, the text is temporarily invalid JSON.
+    onFormattedEdit(`${shown},`);
     expect([text.value, formatted.value]).toEqual([`${shown},`, `${shown},`]);
-    typedFormatted(shown.replace('"id"', '  "key"'));
+    onFormattedEdit(shown.replace('"id"', '  "key"'));
     expect(text.value).toBe(stored.replace('"id"', '"key"'));
     expect(formatted.value).toContain('    "key"');
     text.value = stored;
@@ -36,13 +36,13 @@ test.each([COMPACT, `${COMPACT}\r\n`, '{"host": "a,b:c", "id": 12345678901234567
   },
 );
 
-test('a layout that could not be given back opens as stored, and is not edited in another', () => {
+test('a layout that cannot be reproduced opens as stored, and its formatted view is read-only', () => {
   const stored = COMPACT.replace('"id"', '\n\t"id"');
-  const { text, look, packs, typed, typedFormatted } = opened(stored);
-  expect(look.value).toBe('stored');
-  look.value = 'formatted';
-  typedFormatted('{}');
-  expect([packs.value, text.value]).toEqual([false, stored]);
-  typed(COMPACT);
-  expect(look.value).toBe('stored');
+  const { text, layout, canEditFormatted, onStoredEdit, onFormattedEdit } = openText(stored);
+  expect(layout.value).toBe('stored');
+  layout.value = 'formatted';
+  onFormattedEdit('{}');
+  expect([canEditFormatted.value, text.value]).toEqual([false, stored]);
+  onStoredEdit(COMPACT);
+  expect(layout.value).toBe('stored');
 });

@@ -4,34 +4,34 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { nextTick, ref } from 'vue';
-import type { SpaceReport } from '../../../src/features/search/contract.ts';
-import { visibleValue } from '../../../src/core/model/visible-text.ts';
-import { shortestEnd } from '../../../src/app/view/base/short-names.ts';
-import { NO_TABS, openTab } from '../../../src/app/view/base/tab-set.ts';
-import { RULES } from '../../../src/features/health/core/rules/rules.ts';
-import { nearness, partsOf } from '../../../src/features/search/view/space/space-rows.ts';
-import { directionOf } from '../../../src/app/view/components/patterns/table-rows.ts';
-import { useChosenRows } from '../../../src/app/view/components/patterns/use-chosen-rows.ts';
+import type { SpaceUsageReport } from '../../../src/features/search/contract.ts';
+import { escapeValueForDisplay } from '../../../src/core/model/visible-text.ts';
+import { getShortestUniqueSuffix } from '../../../src/app/view/base/short-names.ts';
+import { EMPTY_TAB_SET, openTab } from '../../../src/app/view/base/tab-set.ts';
+import { BUILT_IN_ALERT_RULES } from '../../../src/features/health/core/rules/rules.ts';
+import { getSizeLimitSeverity, findLargestSubtrees } from '../../../src/features/search/view/space/space-rows.ts';
+import { getColumnSortDirection } from '../../../src/app/view/components/patterns/table-rows.ts';
+import { useRowSelection } from '../../../src/app/view/components/patterns/use-chosen-rows.ts';
 import { useFormat } from '../../../src/app/view/i18n/use-format.ts';
 import { en, zhCn } from '../../support/messages.ts';
-import { textsOf } from './message-texts.ts';
+import { flattenMessages } from './message-texts.ts';
 
 const SRC = join(import.meta.dirname, '../../../src');
 const UI_FILE = /^(app\/view\/(base|components|pages|stores)|features\/[^/]+\/view)\/.*\.(ts|vue)$/;
 const sources = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
   .filter((file) => UI_FILE.test(file.replaceAll(sep, '/')))
   .map((file) => ({ name: basename(file), text: readFileSync(join(SRC, file), 'utf8') }));
-const english = textsOf(en);
-const chinese = textsOf(zhCn);
+const english = flattenMessages(en);
+const chinese = flattenMessages(zhCn);
 
-describe('words', () => {
-  test('what leads to a question says so in both languages', () => {
-    const asks = (text = ''): boolean => /[^-]…$/.test(text);
-    expect([...english].filter(([key, text]) => asks(text) !== asks(chinese.get(key)))).toEqual([]);
+describe('UI text', () => {
+  test('ends with an ellipsis in both languages or in neither', () => {
+    const endsWithEllipsis = (text = ''): boolean => /[^-]…$/.test(text);
+    expect([...english].filter(([key, text]) => endsWithEllipsis(text) !== endsWithEllipsis(chinese.get(key)))).toEqual([]);
   });
 });
 
-describe('parts', () => {
+describe('shared UI code', () => {
   // Prettier may break a line inside any of these constructs, so the patterns allow whitespace there.
   test.each([
     ['the clipboard', /clipboard\s*\.write/, ['app.ts', 'use-copy.ts']],
@@ -41,17 +41,17 @@ describe('parts', () => {
     ['a path that is made visible twice', /\b(t|count)\([^;]*[{,]\s+path:\s+visible\(/, []],
     ['a format beside useFormat', /\.toLocale(Date|Time)?String\(/, []],
     ['type or colour beside the tokens', /font-(size|weight): \d|:\s+#[\da-f]{3,8};|\b(rgba?|oklch)\(/, []],
-  ])('%s', (_what, sign, owners) => {
+  ])('appears only in the designated files: %s', (_what, pattern, allowedFiles) => {
     expect(
       sources
-        .filter(({ text }) => sign.test(text))
+        .filter(({ text }) => pattern.test(text))
         .map(({ name }) => name)
         .sort(),
-    ).toEqual(owners);
+    ).toEqual(allowedFiles);
   });
 
-  test('the button that acts is the last of a dialog', () => {
-    const acts = /variant="[^"]*(primary|danger)/;
+  test('puts the main action button last in every dialog', () => {
+    const actionVariant = /variant="[^"]*(primary|danger)/;
     const allFooters = sources
       .filter(({ text }) => text.includes('#footer') && /<Dialog\b/.test(text))
       .map(({ name, text }) => ({ name, footer: /#footer\s*>(.*)<\/Dialog\s*>/s.exec(text)?.[1] ?? '' }));
@@ -59,15 +59,15 @@ describe('parts', () => {
       allFooters.filter(({ footer }) => footer === ''),
       'footers that the pattern does not find',
     ).toEqual([]);
-    const footers = allFooters.filter(({ footer }) => acts.test(footer));
+    const footers = allFooters.filter(({ footer }) => actionVariant.test(footer));
     expect(footers.length).toBeGreaterThan(20);
-    expect(footers.filter(({ footer }) => !acts.test(footer.slice(footer.lastIndexOf('<Button'))))).toEqual([]);
+    expect(footers.filter(({ footer }) => !actionVariant.test(footer.slice(footer.lastIndexOf('<Button'))))).toEqual([]);
   });
 });
 
-test('tabs of nodes with one name get as many parents as tell them apart', () => {
+test('tabs of znodes with the same name show just enough parents to distinguish them', () => {
   const paths = ['/', '/app', '/eu/app', '/topics/a/0/state', '/topics/b/0/state', '/topics/b/1/state', '/topics/b'];
-  expect(paths.map((path) => shortestEnd(path, paths))).toEqual([
+  expect(paths.map((path) => getShortestUniqueSuffix(path, paths))).toEqual([
     '/',
     '/app',
     'eu/app',
@@ -78,29 +78,29 @@ test('tabs of nodes with one name get as many parents as tell them apart', () =>
   ]);
 });
 
-test('a column with the largest first is descending', () => {
+test('a column that sorts the largest value first is marked as descending', () => {
   const first = { key: 'size', reversed: false };
   expect([
-    directionOf(first, 'size', true),
-    directionOf({ ...first, reversed: true }, 'size', true),
-    directionOf(first, 'size', false),
-    directionOf(first, 'name', false),
+    getColumnSortDirection(first, 'size', true),
+    getColumnSortDirection({ ...first, reversed: true }, 'size', true),
+    getColumnSortDirection(first, 'size', false),
+    getColumnSortDirection(first, 'name', false),
   ]).toEqual(['descending', 'ascending', 'ascending', undefined]);
 });
 
-test('rows in groups are chosen by keys; a range leaves out what is folded, and what goes is not chosen', async () => {
+test('grouped rows are selected by keyboard, a range skips collapsed groups, and removed rows are deselected', async () => {
   const rows = [['a'], ['b', 'c'], ['d']];
   const names = ref(rows.flat());
   const active = ref(0);
-  const choice = useChosenRows({
+  const selection = useRowSelection({
     names,
     active,
-    groups: { namesAt: (at) => rows[at] ?? [], inSight: () => ['a', 'd'] },
+    groups: { namesAt: (value) => rows[value] ?? [], getVisibleNames: () => ['a', 'd'] },
   });
-  const press = (at: number, event: Partial<KeyboardEvent>): string => {
-    active.value = at;
-    choice.key(event as KeyboardEvent);
-    return choice.names.value.join('');
+  const press = (value: number, event: Partial<KeyboardEvent>): string => {
+    active.value = value;
+    selection.handleKey(event as KeyboardEvent);
+    return selection.names.value.join('');
   };
   expect([
     press(2, { key: 'End', shiftKey: true }),
@@ -111,10 +111,10 @@ test('rows in groups are chosen by keys; a range leaves out what is folded, and 
   names.value = ['a'];
   await nextTick();
   names.value = rows.flat();
-  expect([choice.names.value, choice.stateOf()]).toEqual([['a'], 'some']);
+  expect([selection.names.value, selection.getState()]).toEqual([['a'], 'some']);
 });
 
-test('space goes down to where the bulk is, and no further', () => {
+test('the Space view descends to the subtree that holds most of the data, and no further', () => {
   const [total, ...subtrees] = Object.entries({
     '/': 100,
     '/etc': 2,
@@ -124,29 +124,29 @@ test('space goes down to where the bulk is, and no further', () => {
     '/shop/jobs/done': 90,
     '/shop/jobs/done/1': 3,
   }).map(([path, bytes]) => ({ path, bytes, nodes: bytes, ephemerals: 0 }));
-  const report = { total, subtrees } as unknown as SpaceReport;
-  expect(partsOf(report, report.total, 'bytes').map(({ path }) => path)).toEqual([
+  const report = { total, subtrees } as unknown as SpaceUsageReport;
+  expect(findLargestSubtrees(report, report.total, 'bytes').map(({ path }) => path)).toEqual([
     '/shop/jobs/done',
     '/shop/config',
     '/etc',
   ]);
 });
 
-test('a view that is only looked at gives its tab to the next view, not to a node', () => {
-  const { tabs } = ['/a', 'locks', 'search', '/b'].reduce((set, path) => openTab(set, path, false), NO_TABS);
+test('a view\'s preview tab is replaced by the next view, but not by a znode', () => {
+  const { tabs } = ['/a', 'locks', 'search', '/b'].reduce((set, path) => openTab(set, path, false), EMPTY_TAB_SET);
   expect(tabs.map(({ path }) => path)).toEqual(['/b', 'search']);
 });
 
-test('the hour after midnight is 00', () => {
-  const at = new Date(2026, 0, 2, 0, 5, 7).getTime();
+test('times use 00 for the hour after midnight', () => {
+  const value = new Date(2026, 0, 2, 0, 5, 7).getTime();
   const { time, dateTime, shortTime } = useFormat();
-  expect([time(at), dateTime(at), shortTime(at, at)]).toEqual(['00:05:07', 'Jan 2, 2026, 00:05:07', '00:05']);
+  expect([time(value), dateTime(value), shortTime(value, value)]).toEqual(['00:05:07', 'Jan 2, 2026, 00:05:07', '00:05']);
 });
 
-test('a value in a table keeps its blanks, and shows what cannot be seen', () => {
-  expect(visibleValue('path: /var/log\u202e')).toBe(String.raw`path: /var/log\u202e`);
+test('a value in a table keeps its spaces and escapes invisible characters', () => {
+  expect(escapeValueForDisplay('path: /var/log\u202e')).toBe(String.raw`path: /var/log\u202e`);
 });
 
-test('what comes near jute.maxbuffer has one colour in Space and in Health', () => {
-  expect([0.4, 0.89, 1].map(nearness)).toEqual([null, RULES.packet.tone, 'wrong']);
+test('a size near jute.maxbuffer has the same severity in Space and in Health', () => {
+  expect([0.4, 0.89, 1].map(getSizeLimitSeverity)).toEqual([null, BUILT_IN_ALERT_RULES.packet.tone, 'wrong']);
 });

@@ -1,18 +1,18 @@
-/** The languages say the same things, and no template says anything by itself. */
+/** Checks that both languages have matching messages, and that no template contains hard-coded text. */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { parse as parseVue } from 'vue/compiler-sfc';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { HINTS } from '../../../src/app/contract/hints.ts';
-import { REASONS } from '../../../src/app/contract/reasons.ts';
-import { ErrorCode, errorText } from '../../../src/core/model/error-code.ts';
-import { socketReason } from '../../../src/platform/network/socket-reason.ts';
-import { causeIn, listCausePatterns } from '../../../src/app/view/i18n/causes.ts';
-import { i18n, languageFor } from '../../../src/app/view/i18n/i18n.ts';
+import { FAILURE_HINT_KEYS } from '../../../src/app/contract/hints.ts';
+import { FAILURE_REASON_NAMES } from '../../../src/app/contract/reasons.ts';
+import { ErrorCode, describeErrorCode } from '../../../src/core/model/error-code.ts';
+import { describeSocketError } from '../../../src/platform/network/socket-reason.ts';
+import { translateErrorCause, listCausePatterns } from '../../../src/app/view/i18n/causes.ts';
+import { i18n, pickSupportedLanguage } from '../../../src/app/view/i18n/i18n.ts';
 import { registerMessages } from '../../../src/app/view/i18n/messages.ts';
 import { en, zhCn } from '../../support/messages.ts';
-import { textsOf } from './message-texts.ts';
+import { flattenMessages } from './message-texts.ts';
 
 const SRC = join(import.meta.dirname, '../../../src');
 /** Every file below src, with forward slashes. */
@@ -21,21 +21,21 @@ const sourceFiles = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
   .sort();
 const MESSAGE_FILE = /\/view\/(i18n\/|messages\/|en\.ts|zh-cn\.ts)/;
 
-const english = textsOf(en);
-const chinese = textsOf(zhCn);
+const english = flattenMessages(en);
+const chinese = flattenMessages(zhCn);
 const parametersOf = (text: string): string[] => [...new Set(text.match(/\{\w+\}/g) ?? [])].sort();
 
 describe('messages', () => {
-  test('both languages have the same keys', () => {
+  test('have the same keys in both languages', () => {
     expect([...chinese.keys()].sort()).toEqual([...english.keys()].sort());
   });
 
-  test('the same parameters stand in both', () => {
+  test('have the same parameters in both languages', () => {
     for (const [key, text] of english)
       expect([key, parametersOf(chinese.get(key) ?? '')]).toEqual([key, parametersOf(text)]);
   });
 
-  test('none is empty in one language only, and every one can be read by the message format', () => {
+  test('are never empty in only one language, and all resolve through i18n', () => {
     onTestFinished(() => void (i18n.global.locale.value = 'en'));
     for (const [language, texts] of [
       ['en', english],
@@ -49,39 +49,39 @@ describe('messages', () => {
     }
   });
 
-  test('every one compiles: a sign of the format that is meant as text stands in quotes', () => {
-    const told = vi.spyOn(console, 'error').mockImplementation(() => undefined);
-    const complaintsOf = (text: string): number => {
-      told.mockClear();
+  test('all compile, so special characters that are meant as text are quoted', () => {
+    const captured = vi.spyOn(console, 'error').mockImplementation(() => undefined);
+    const countCompileErrors = (text: string): number => {
+      captured.mockClear();
       i18n.global.mergeLocaleMessage('en', { probe: text });
       i18n.global.t('probe', {}, { plural: 2, locale: 'en' });
-      return told.mock.calls.length;
+      return captured.mock.calls.length;
     };
     try {
-      expect(complaintsOf('what stands before the @, and more')).toBeGreaterThan(0);
-      const bad = [...english, ...chinese].filter(([, text]) => text !== '' && complaintsOf(text) > 0);
+      expect(countCompileErrors('what stands before the @, and more')).toBeGreaterThan(0);
+      const bad = [...english, ...chinese].filter(([, text]) => text !== '' && countCompileErrors(text) > 0);
       expect(bad).toEqual([]);
     } finally {
-      told.mockRestore();
+      captured.mockRestore();
     }
   });
 
-  test('no English sentence was left in the Chinese', () => {
-    const left = [...english].filter(([key, text]) => chinese.get(key) === text && /[a-z]+ [a-z]+ [a-z]+/i.test(text));
-    expect(left.map(([key]) => key)).toEqual([]);
+  test('contain no untranslated English sentence in Chinese', () => {
+    const untranslated = [...english].filter(([key, text]) => chinese.get(key) === text && /[a-z]+ [a-z]+ [a-z]+/i.test(text));
+    expect(untranslated.map(([key]) => key)).toEqual([]);
   });
 
-  test('the Chinese calls the roles of servers what the servers call them', () => {
+  test('keep ZooKeeper\'s English role names in Chinese', () => {
     const translated = [...chinese].filter(([, text]) => /领导者|追随者|跟随者|观察者/.test(text));
     expect(translated).toEqual([]);
   });
 
-  test('every hint of the contract has a text', () => {
-    for (const hint of HINTS) expect(english.has(hint), hint).toBe(true);
+  test('exist for every hint in the contract', () => {
+    for (const hint of FAILURE_HINT_KEYS) expect(english.has(hint), hint).toBe(true);
   });
 
-  test('every reason of the contract has a text', () => {
-    for (const name of REASONS) expect(english.has(`reason.${name}`), name).toBe(true);
+  test('exist for every reason in the contract', () => {
+    for (const name of FAILURE_REASON_NAMES) expect(english.has(`reason.${name}`), name).toBe(true);
   });
 
   test('every feature with English messages registers them under its own name', () => {
@@ -101,31 +101,31 @@ describe('messages', () => {
     expect(() => registerMessages('quotas', { en: en.quotas, 'zh-CN': zhCn.quotas })).toThrow('already in use');
   });
 
-  test('every row of the live feed has a word', () => {
-    const told = sourcesOf(/\/service\//).flatMap((text) => [
+  test('exist for every entry type of the live feed', () => {
+    const captured = readSources(/\/service\//).flatMap((text) => [
       ...text.matchAll(/feed\s*\.add(Write\(|\(\{\s*kind: 'session',\s*type:)\s*'(\w+)'/g),
     ]);
-    expect(told.length).toBeGreaterThan(5);
-    for (const [, how, type] of told)
-      expect(english.has(`panels.feedPanel.${how === 'Write(' ? 'wrote' : 'types'}.${type}`), type).toBe(true);
+    expect(captured.length).toBeGreaterThan(5);
+    for (const [, method, type] of captured)
+      expect(english.has(`panels.feedPanel.${method === 'Write(' ? 'wrote' : 'types'}.${type}`), type).toBe(true);
   });
 
-  test('the language follows the first one that is known', () => {
-    expect(languageFor(['zh-TW', 'en'])).toBe('zh-CN');
-    expect(languageFor(['de', 'en-GB', 'zh'])).toBe('en');
-    expect(languageFor(['de'])).toBe('en');
+  test('use the first supported language of the user\'s preferences', () => {
+    expect(pickSupportedLanguage(['zh-TW', 'en'])).toBe('zh-CN');
+    expect(pickSupportedLanguage(['de', 'en-GB', 'zh'])).toBe('en');
+    expect(pickSupportedLanguage(['de'])).toBe('en');
   });
 });
 
 /** The TypeScript sources whose path below src matches, except the message files. */
-function sourcesOf(paths: RegExp): string[] {
+function readSources(paths: RegExp): string[] {
   return sourceFiles
     .filter((file) => file.endsWith('.ts') && paths.test(file) && !MESSAGE_FILE.test(file))
     .map((file) => readFileSync(join(SRC, file), 'utf8'));
 }
 
-describe('technical causes', () => {
-  const inChinese = (cause: string): string => causeIn('zh-CN', cause);
+describe('the translation of error causes', () => {
+  const inChinese = (cause: string): string => translateErrorCause('zh-CN', cause);
   const codes = [
     'ECONNREFUSED',
     'ECONNRESET',
@@ -139,14 +139,14 @@ describe('technical causes', () => {
     'EAI_AGAIN',
   ];
 
-  test('what sockets and servers answer is said in Chinese', () => {
+  test('covers socket errors and server error codes', () => {
     for (const code of codes)
-      expect(inChinese(socketReason(Object.assign(new Error(code), { code }))), code).toMatch(/\p{Script=Han}/u);
+      expect(inChinese(describeSocketError(Object.assign(new Error(code), { code }))), code).toMatch(/\p{Script=Han}/u);
     for (const code of Object.values(ErrorCode))
-      expect(inChinese(errorText(code)), errorText(code)).toMatch(/\p{Script=Han}/u);
+      expect(inChinese(describeErrorCode(code)), describeErrorCode(code)).toMatch(/\p{Script=Han}/u);
   });
 
-  test('a cause within another one is found; names and what is not known stay', () => {
+  test('handles nested causes, and leaves names and unknown text unchanged', () => {
     expect(inChinese('zk1:2181: connection refused (nothing listens there)')).toBe(
       'zk1:2181: 连接被拒绝（该端口没有程序在监听）',
     );
@@ -155,7 +155,7 @@ describe('technical causes', () => {
     );
     expect(inChinese('zk1: the name is not known (ENOTFOUND)')).toBe('zk1: 名称未知 (ENOTFOUND)');
     expect(inChinese('ENOENT: no such file, open /a')).toBe('ENOENT: no such file, open /a');
-    expect(causeIn('en', 'the connection was reset')).toBe('the connection was reset');
+    expect(translateErrorCause('en', 'the connection was reset')).toBe('the connection was reset');
   });
 
   test('the causes of the Lab are matched before those of the app, and those of other features after them', () => {
@@ -164,13 +164,13 @@ describe('technical causes', () => {
     expect(patterns.indexOf('its servers run: stop them first')).toBeGreaterThan(patterns.indexOf('interrupted'));
   });
 
-  test('none is there for what nobody says any more', () => {
+  test('has no entry for a message that the code no longer produces', () => {
     // Causes come from the backend and the view's link to it. The embedded server only writes them to its log.
-    const sources = sourcesOf(/^(?!server\/|.*\/view\/(?!api\/))/).join('\n');
-    const parts = listCausePatterns('zh-CN')
+    const sources = readSources(/^(?!server\/|.*\/view\/(?!api\/))/).join('\n');
+    const fragments = listCausePatterns('zh-CN')
       .flatMap((english) => english.split(/\{\w+\}/))
       .map((part) => part.trim());
-    expect(parts.filter((part) => part !== '' && !sources.includes(part))).toEqual([]);
+    expect(fragments.filter((part) => part !== '' && !sources.includes(part))).toEqual([]);
   });
 });
 
@@ -187,8 +187,8 @@ interface TemplateNode {
 
 const TEXT = 2;
 const ATTRIBUTE = 6;
-/** Attributes that people read or hear. */
-const SPOKEN = new Set([
+/** The attributes whose values users see, or hear through a screen reader. */
+const USER_FACING_ATTRIBUTES = new Set([
   'alt',
   'aria-label',
   'confirm',
@@ -204,18 +204,18 @@ const hasWords = (text: string): boolean => /\p{L}/u.test(text);
 function literalsIn(node: TemplateNode): string[] {
   const own =
     node.type === TEXT && typeof node.content === 'string' && hasWords(node.content) ? [node.content.trim()] : [];
-  const spoken = (node.props ?? [])
-    .filter(({ type, name, value }) => type === ATTRIBUTE && SPOKEN.has(name) && hasWords(value?.content ?? ''))
+  const attributes = (node.props ?? [])
+    .filter(({ type, name, value }) => type === ATTRIBUTE && USER_FACING_ATTRIBUTES.has(name) && hasWords(value?.content ?? ''))
     .map(({ name, value }) => `${name}="${value?.content ?? ''}"`);
-  return [...own, ...spoken, ...(node.children ?? []).flatMap(literalsIn)];
+  return [...own, ...attributes, ...(node.children ?? []).flatMap(literalsIn)];
 }
 
 describe('templates', () => {
   const files = sourceFiles.filter((file) => file.endsWith('.vue'));
 
-  test('there are some', () => expect(files.length).toBeGreaterThan(200));
+  test('are found by the file search', () => expect(files.length).toBeGreaterThan(200));
 
-  test.each(files)('%s holds no literal text', (file) => {
+  test.each(files)('%s contains no hard-coded text', (file) => {
     const { descriptor } = parseVue(readFileSync(join(SRC, file), 'utf8'), { filename: file });
     const root = descriptor.template?.ast as TemplateNode | undefined;
     expect(root === undefined ? [] : literalsIn(root)).toEqual([]);

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { CreatePlan } from '../../../src/app/contract/nodes.ts';
+import type { NodeCreatePlan } from '../../../src/app/contract/nodes.ts';
 import { OPEN_ACL, READ_ACL, parseAcl, type Acl } from '../../../src/core/model/acl.ts';
-import { findPreviousAcl, previewAcl, type AclPreviewInput } from '../../../src/app/view/components/node/new-node-acl.ts';
+import { findDeletedNodeAcl, previewNewNodeAcl, type NewNodeAclPreviewInput } from '../../../src/app/view/components/node/new-node-acl.ts';
 
 const parse = (text: string): Acl[] => text.split(',').map((entry) => parseAcl(entry) as Acl);
 const PROTECTED = parse('digest:bob:HASH:cdrwa');
-const PLAN: CreatePlan = {
+const PLAN: NodeCreatePlan = {
   ancestor: '/a',
   ancestorAcl: [...OPEN_ACL],
   missing: [],
@@ -13,10 +13,10 @@ const PLAN: CreatePlan = {
   lastKnown: null,
 };
 
-function preview(input: Partial<AclPreviewInput>) {
-  return previewAcl({ plan: PLAN, choice: 'inherit', createsParents: false, previous: null, ...input });
+function preview(input: Partial<NewNodeAclPreviewInput>) {
+  return previewNewNodeAcl({ plan: PLAN, choice: 'inherit', createsParents: false, previous: null, ...input });
 }
-const listWarnings = (input: Partial<AclPreviewInput>): string[] => preview(input).warnings.map(({ kind }) => kind);
+const listWarnings = (input: Partial<NewNodeAclPreviewInput>): string[] => preview(input).warnings.map(({ kind }) => kind);
 
 describe('previewAcl', () => {
   it('does not warn about an inherited ACL that the session controls', () => {
@@ -56,12 +56,12 @@ describe('findPreviousAcl', () => {
   const plan = { ...PLAN, lastKnown: { acl: [...READ_ACL], czxid: 5n, aversion: 1 } };
 
   it('ignores the ACL of another znode at the same path, and an ACL that is known to be outdated', () => {
-    expect(findPreviousAcl(plan, { czxid: 6n, aversion: 1 }, null)).toBeNull();
-    expect(findPreviousAcl(plan, { czxid: 5n, aversion: 2 }, null)).toBeNull();
+    expect(findDeletedNodeAcl(plan, { czxid: 6n, aversion: 1 }, null)).toBeNull();
+    expect(findDeletedNodeAcl(plan, { czxid: 5n, aversion: 2 }, null)).toBeNull();
   });
 
   it('prefers the newer of the ACLs that the tree and the ACL tab have read', () => {
     const shown = { acl: PROTECTED, czxid: 5n, aversion: 2 };
-    expect(findPreviousAcl(plan, { czxid: 5n, aversion: 1 }, shown)).toEqual(PROTECTED);
+    expect(findDeletedNodeAcl(plan, { czxid: 5n, aversion: 1 }, shown)).toEqual(PROTECTED);
   });
 });

@@ -1,122 +1,122 @@
 import { describe, expect, it } from 'vitest';
 import {
-  afterGone,
-  afterRead,
-  afterReadFailure,
-  afterStat,
-  afterWrite,
-  dataOf,
-  edited,
-  isDirty,
-  newDoc,
-  rebasedOnto,
-  reverted,
-  sameData,
+  markNodeDeleted,
+  applyNodeRead,
+  applyNodeReadFailure,
+  applyNodeStat,
+  applyNodeWriteOutcome,
+  getCurrentNodeData,
+  applyNodeEdit,
+  hasUnsavedData,
+  createNodeEditorState,
+  rebaseNodeEdit,
+  revertNodeEdit,
+  isSameNodeData,
 } from '../../../src/app/view/stores/node-doc.ts';
-import { bytesOf, failed, valueOf } from './fake-api.ts';
+import { toUtf8Bytes, createApiError, createNodeValue } from './fake-api.ts';
 
-const read = (text: string | null, version: number) => afterRead(newDoc('c', '/a'), valueOf(text, version));
-const shown = (doc: ReturnType<typeof read>): string | null => {
-  const data = dataOf(doc);
+const openDoc = (text: string | null, version: number) => applyNodeRead(createNodeEditorState('c', '/a'), createNodeValue(text, version));
+const displayedText = (doc: ReturnType<typeof openDoc>): string | null => {
+  const data = getCurrentNodeData(doc);
   return data === null ? null : new TextDecoder().decode(data);
 };
 
-describe('an open node', () => {
-  it('tells null from empty', () => {
-    expect(sameData(null, new Uint8Array(0))).toBe(false);
-    const doc = read(null, 0);
-    expect(isDirty(edited(doc, bytesOf('')))).toBe(true);
-    expect(isDirty(edited(edited(doc, bytesOf('')), null))).toBe(false);
+describe('an open znode', () => {
+  it('distinguishes null data from empty data', () => {
+    expect(isSameNodeData(null, new Uint8Array(0))).toBe(false);
+    const doc = openDoc(null, 0);
+    expect(hasUnsavedData(applyNodeEdit(doc, toUtf8Bytes('')))).toBe(true);
+    expect(hasUnsavedData(applyNodeEdit(applyNodeEdit(doc, toUtf8Bytes('')), null))).toBe(false);
   });
 
-  it('follows the server while it is not edited, and counts the changes', () => {
-    const doc = afterRead(read('one', 0), valueOf('two', 1));
-    expect(shown(doc)).toBe('two');
+  it('follows the server while it is not edited, and counts the refreshes', () => {
+    const doc = applyNodeRead(openDoc('one', 0), createNodeValue('two', 1));
+    expect(displayedText(doc)).toBe('two');
     expect(doc.refreshes).toBe(1);
-    expect(afterRead(doc, valueOf('two', 2)).refreshes).toBe(1);
-    // To go back to what was read is no news.
-    expect(reverted(edited(doc, bytesOf('mine'))).refreshes).toBe(1);
+    expect(applyNodeRead(doc, createNodeValue('two', 2)).refreshes).toBe(1);
+    // Reverting to the value that was read does not count as a refresh.
+    expect(revertNodeEdit(applyNodeEdit(doc, toUtf8Bytes('mine'))).refreshes).toBe(1);
   });
 
-  it('keeps an edit whatever is read, and holds the other value beside it', () => {
-    const doc = afterRead(edited(read('one', 0), bytesOf('mine')), valueOf('theirs', 1));
-    expect(shown(doc)).toBe('mine');
+  it('keeps an edit when a newer value is read, and stores that value separately', () => {
+    const doc = applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createNodeValue('theirs', 1));
+    expect(displayedText(doc)).toBe('mine');
     expect(doc.base?.stat.version).toBe(0);
     expect(doc.theirs?.stat.version).toBe(1);
-    expect(shown(reverted(doc))).toBe('theirs');
+    expect(displayedText(revertNodeEdit(doc))).toBe('theirs');
   });
 
-  it('shows the banner again for a newer value than the one that was seen', () => {
-    const seen = { ...afterRead(edited(read('one', 0), bytesOf('mine')), valueOf('two', 1)), theirsSeen: true };
-    expect(afterRead(seen, valueOf('two', 1)).theirsSeen).toBe(true);
-    expect(afterRead(seen, valueOf('three', 2)).theirsSeen).toBe(false);
+  it('shows the banner again for a value newer than the one that the user has seen', () => {
+    const seen = { ...applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createNodeValue('two', 1)), theirsSeen: true };
+    expect(applyNodeRead(seen, createNodeValue('two', 1)).theirsSeen).toBe(true);
+    expect(applyNodeRead(seen, createNodeValue('three', 2)).theirsSeen).toBe(false);
   });
 
   it('ends the edit when the server already has the same data', () => {
-    const doc = afterRead(edited(read('one', 0), bytesOf('same')), valueOf('same', 1));
-    expect(isDirty(doc)).toBe(false);
+    const doc = applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('same')), createNodeValue('same', 1));
+    expect(hasUnsavedData(doc)).toBe(false);
     expect(doc.base?.stat.version).toBe(1);
   });
 
-  it('takes a node that was made again for another one, although versions are equal', () => {
-    const doc = edited(read('one', 0), bytesOf('mine'));
-    const other = valueOf('other', 0, { mzxid: 500n });
-    expect(afterRead(doc, { ...other, stat: { ...other.stat, czxid: 500n } }).theirs).not.toBeNull();
+  it('treats a recreated znode as a different one, although the versions are equal', () => {
+    const doc = applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine'));
+    const other = createNodeValue('other', 0, { mzxid: 500n });
+    expect(applyNodeRead(doc, { ...other, stat: { ...other.stat, czxid: 500n } }).theirs).not.toBeNull();
   });
 
-  it('goes back to the newer value when the edit is undone by typing', () => {
-    const doc = afterRead(edited(read('one', 0), bytesOf('mine')), valueOf('two', 1));
-    const undone = edited(doc, bytesOf('one'));
-    expect(isDirty(undone)).toBe(false);
-    expect(shown(undone)).toBe('two');
+  it('switches to the newer value when the user types the original text again', () => {
+    const doc = applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createNodeValue('two', 1));
+    const undone = applyNodeEdit(doc, toUtf8Bytes('one'));
+    expect(hasUnsavedData(undone)).toBe(false);
+    expect(displayedText(undone)).toBe('two');
   });
 
-  it('keeps what was typed while the save ran, on top of what was saved', () => {
-    const typing = edited({ ...edited(read('one', 0), bytesOf('sent')), busy: 'saving' }, bytesOf('sent and more'));
-    const doc = afterWrite(typing, bytesOf('sent'), {
+  it('keeps text that was typed during a save, on top of the saved value', () => {
+    const typing = applyNodeEdit({ ...applyNodeEdit(openDoc('one', 0), toUtf8Bytes('sent')), busy: 'saving' }, toUtf8Bytes('sent and more'));
+    const doc = applyNodeWriteOutcome(typing, toUtf8Bytes('sent'), {
       kind: 'written',
-      stat: valueOf('', 1).stat,
-      read: valueOf('', 1).read,
+      stat: createNodeValue('', 1).stat,
+      read: createNodeValue('', 1).read,
     });
-    expect(shown(doc)).toBe('sent and more');
+    expect(displayedText(doc)).toBe('sent and more');
     expect(doc.base?.stat.version).toBe(1);
-    expect(shown(reverted(doc))).toBe('sent');
+    expect(displayedText(revertNodeEdit(doc))).toBe('sent');
   });
 
-  it('loses neither value in a conflict, and saves over exactly the value that was compared', () => {
-    const doc = afterWrite(edited(read('one', 0), bytesOf('mine')), bytesOf('mine'), {
+  it('keeps both values in a conflict, and rebases onto exactly the version that was compared', () => {
+    const doc = applyNodeWriteOutcome(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), toUtf8Bytes('mine'), {
       kind: 'conflict',
-      current: valueOf('theirs', 5),
+      current: createNodeValue('theirs', 5),
     });
-    expect(shown(doc)).toBe('mine');
+    expect(displayedText(doc)).toBe('mine');
     expect(doc.conflict?.stat.version).toBe(5);
-    const merged = rebasedOnto(doc, doc.conflict!);
-    expect(shown(merged)).toBe('mine');
+    const merged = rebaseNodeEdit(doc, doc.conflict!);
+    expect(displayedText(merged)).toBe('mine');
     expect(merged.base?.stat.version).toBe(5);
   });
 
-  it('keeps everything when the node goes', () => {
-    const doc = afterGone(edited(read('one', 0), bytesOf('mine')));
-    expect([doc.gone, shown(doc), isDirty(doc)]).toEqual([true, 'mine', true]);
-    expect(afterReadFailure(read('one', 0), failed('NoNode').failure).gone).toBe(true);
-    expect(afterReadFailure(newDoc('c', '/a'), failed('NoNode').failure)).toMatchObject({
+  it('keeps its edit when the znode is deleted', () => {
+    const doc = markNodeDeleted(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')));
+    expect([doc.gone, displayedText(doc), hasUnsavedData(doc)]).toEqual([true, 'mine', true]);
+    expect(applyNodeReadFailure(openDoc('one', 0), createApiError('NoNode').failure).gone).toBe(true);
+    expect(applyNodeReadFailure(createNodeEditorState('c', '/a'), createApiError('NoNode').failure)).toMatchObject({
       gone: false,
       failure: { code: 'NoNode' },
     });
-    expect(afterWrite(doc, bytesOf('mine'), { kind: 'gone' }).gone).toBe(true);
+    expect(applyNodeWriteOutcome(doc, toUtf8Bytes('mine'), { kind: 'gone' }).gone).toBe(true);
   });
 
-  it('keeps an edit through failed reads', () => {
-    const doc = afterReadFailure(edited(read('one', 0), bytesOf('mine')), failed('ConnectionLoss').failure);
-    expect(shown(doc)).toBe('mine');
+  it('keeps its edit when a read fails', () => {
+    const doc = applyNodeReadFailure(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createApiError('ConnectionLoss').failure);
+    expect(displayedText(doc)).toBe('mine');
     expect(doc.failure?.code).toBe('ConnectionLoss');
   });
 
-  it('takes a Stat only when it speaks of the same data', () => {
-    const doc = read('one', 3);
-    const newer = valueOf('x', 4);
-    expect(afterStat(doc, newer.stat, newer.read)).toBe(doc);
+  it('accepts a new stat only if it describes the same data', () => {
+    const doc = openDoc('one', 3);
+    const newer = createNodeValue('x', 4);
+    expect(applyNodeStat(doc, newer.stat, newer.read)).toBe(doc);
     const grown = { ...doc.base!.stat, numChildren: 9 };
-    expect(afterStat(doc, grown, newer.read).base?.stat.numChildren).toBe(9);
+    expect(applyNodeStat(doc, grown, newer.read).base?.stat.numChildren).toBe(9);
   });
 });

@@ -1,100 +1,100 @@
-/** Small pure parts of the node view and the panels. */
+/** Tests small pure functions of the znode view and the panels. */
 
 import { describe, expect, it } from 'vitest';
 import type { ServerStatus } from '../../../src/app/contract/cluster.ts';
-import type { AclValue } from '../../../src/app/contract/nodes.ts';
-import { partToOpen, rememberPart } from '../../../src/app/view/components/node/last-part.ts';
+import type { AclReadResult } from '../../../src/app/contract/nodes.ts';
+import { getInitialNodeViewTab, rememberNodeViewTab } from '../../../src/app/view/components/node/last-part.ts';
 import {
   isSequentialKind,
-  newPathProblem,
-  parentOfTyped,
-  renamedPath,
-  sequentialPath,
-  ttlMsOf,
-  typedPath,
+  validateNewNodePath,
+  getParentOfPathInput,
+  resolveRenameTarget,
+  predictSequentialPath,
+  parseTtlMs,
+  normalizeNewNodePath,
 } from '../../../src/app/view/components/node/new-node.ts';
-import { changedLines } from '../../../src/core/model/line-diff.ts';
+import { findChangedLines } from '../../../src/core/model/line-diff.ts';
 import {
-  aclAfterRead,
-  aclAfterWrite,
-  aclEdited,
-  aclReverted,
-  entriesOf,
-  NEW_ACL_DOC,
+  applyAclRead,
+  applyAclWriteOutcome,
+  applyAclEdit,
+  revertAclEdit,
+  getCurrentAclEntries,
+  INITIAL_ACL_EDITOR_STATE,
 } from '../../../src/app/view/stores/acl-doc.ts';
-import { outliersOf } from '../../../src/app/view/stores/cluster-outliers.ts';
-import { NODE_KINDS } from '../../../src/app/view/stores/node-jobs.ts';
-import { valueOf } from './fake-api.ts';
+import { findServerOutliers } from '../../../src/app/view/stores/cluster-outliers.ts';
+import { NODE_CREATE_MODES } from '../../../src/app/view/stores/node-jobs.ts';
+import { createNodeValue } from './fake-api.ts';
 
-describe('a new node', () => {
-  it('knows the sequential kinds', () => {
-    expect(NODE_KINDS.filter(isSequentialKind)).toEqual([
+describe('the form for a new znode', () => {
+  it('recognizes the sequential kinds', () => {
+    expect(NODE_CREATE_MODES.filter(isSequentialKind)).toEqual([
       'persistentSequential',
       'ephemeralSequential',
       'ttlSequential',
     ]);
   });
 
-  it('reads a time to live', () => {
-    expect(ttlMsOf('1', 'h')).toBe(3_600_000n);
-    expect(ttlMsOf('0.5', 's')).toBe(500n);
-    expect(ttlMsOf('1099511627775', 'ms')).toBe(1_099_511_627_775n);
-    for (const wrong of ['', 'x', '0', '-1', '1e999']) expect(ttlMsOf(wrong, 'ms')).toBeNull();
-    expect(ttlMsOf('1099511627776', 'ms')).toBeNull();
-    expect(ttlMsOf('13000', 'd')).toBeNull();
+  it('parses a TTL and rejects invalid ones', () => {
+    expect(parseTtlMs('1', 'h')).toBe(3_600_000n);
+    expect(parseTtlMs('0.5', 's')).toBe(500n);
+    expect(parseTtlMs('1099511627775', 'ms')).toBe(1_099_511_627_775n);
+    for (const invalid of ['', 'x', '0', '-1', '1e999']) expect(parseTtlMs(invalid, 'ms')).toBeNull();
+    expect(parseTtlMs('1099511627776', 'ms')).toBeNull();
+    expect(parseTtlMs('13000', 'd')).toBeNull();
   });
 
-  it('judges a path as it is typed', () => {
-    expect(newPathProblem('/a/', '/a', false)).toEqual({ kind: 'unnamed', path: '' });
-    expect(newPathProblem('/', '/', false)?.kind).toBe('unnamed');
-    expect(newPathProblem('/a/b', '/a', false)).toBeNull();
-    expect(newPathProblem('/a/b/', '/a', false)).toBeNull();
-    expect(newPathProblem('/a/', '/a', true)).toBeNull();
-    expect(newPathProblem('a/b', '/a', false)?.kind).toBe('bad');
-    expect(newPathProblem('/a//b', '/a', true)?.kind).toBe('bad');
-    expect(newPathProblem('/a/..', '/a', false)?.kind).toBe('bad');
-    expect(newPathProblem('/a/..', '/a', true)).toBeNull();
-    expect(typedPath(' /a/b/ ', false)).toBe('/a/b');
-    expect(typedPath('/a/', true)).toBe('/a/');
+  it('validates a path while it is typed', () => {
+    expect(validateNewNodePath('/a/', '/a', false)).toEqual({ kind: 'unnamed', path: '' });
+    expect(validateNewNodePath('/', '/', false)?.kind).toBe('unnamed');
+    expect(validateNewNodePath('/a/b', '/a', false)).toBeNull();
+    expect(validateNewNodePath('/a/b/', '/a', false)).toBeNull();
+    expect(validateNewNodePath('/a/', '/a', true)).toBeNull();
+    expect(validateNewNodePath('a/b', '/a', false)?.kind).toBe('bad');
+    expect(validateNewNodePath('/a//b', '/a', true)?.kind).toBe('bad');
+    expect(validateNewNodePath('/a/..', '/a', false)?.kind).toBe('bad');
+    expect(validateNewNodePath('/a/..', '/a', true)).toBeNull();
+    expect(normalizeNewNodePath(' /a/b/ ', false)).toBe('/a/b');
+    expect(normalizeNewNodePath('/a/', true)).toBe('/a/');
   });
 
-  it('foretells the number of a sequential node from its parent', () => {
-    expect(sequentialPath('/q/n-', { cversion: 7, numChildren: 3 })).toBe('/q/n-0000000005');
-    expect(parentOfTyped('/q/n-')).toBe('/q');
-    expect(parentOfTyped('/q/')).toBe('/q');
-    expect(parentOfTyped('q')).toBeNull();
+  it('predicts the number of a sequential znode from its parent\'s stat', () => {
+    expect(predictSequentialPath('/q/n-', { cversion: 7, numChildren: 3 })).toBe('/q/n-0000000005');
+    expect(getParentOfPathInput('/q/n-')).toBe('/q');
+    expect(getParentOfPathInput('/q/')).toBe('/q');
+    expect(getParentOfPathInput('q')).toBeNull();
   });
 });
 
-describe('the part that a node opens at', () => {
-  it('is the one looked at last on this connection, and the children where there is no value', () => {
-    expect(partToOpen('a', false, true)).toBe('data');
-    rememberPart('a', 'acl');
-    expect([partToOpen('a', false, true), partToOpen('a', true, true), partToOpen('b', false, true)]).toEqual([
+describe('the initial tab of a znode', () => {
+  it('is the one last used on this connection, or the children tab if there is no value', () => {
+    expect(getInitialNodeViewTab('a', false, true)).toBe('data');
+    rememberNodeViewTab('a', 'acl');
+    expect([getInitialNodeViewTab('a', false, true), getInitialNodeViewTab('a', true, true), getInitialNodeViewTab('b', false, true)]).toEqual([
       'acl',
       'acl',
       'data',
     ]);
-    expect(partToOpen('a', true, false)).toBe('children');
-    rememberPart('a', 'children');
-    expect([partToOpen('a', true, true), partToOpen('a', false, true)]).toEqual(['children', 'data']);
+    expect(getInitialNodeViewTab('a', true, false)).toBe('children');
+    rememberNodeViewTab('a', 'children');
+    expect([getInitialNodeViewTab('a', true, true), getInitialNodeViewTab('a', false, true)]).toEqual(['children', 'data']);
   });
 });
 
-describe('lines that differ', () => {
-  const marks = (before: string, after: string) => {
-    const found = changedLines(before.split(' '), after.split(' '));
+describe('the line diff', () => {
+  const changedIndexes = (before: string, after: string) => {
+    const found = findChangedLines(before.split(' '), after.split(' '));
     return [[...found.before], [...found.after]];
   };
-  it('marks what is outside the longest common part', () => {
-    expect(marks('a b c', 'a b c')).toEqual([[], []]);
-    expect(marks('a b c', 'a x c')).toEqual([[1], [1]]);
-    expect(marks('a c', 'a b c')).toEqual([[], [1]]);
-    expect(marks('a b c d', 'a d')).toEqual([[1, 2], []]);
-    expect(marks('a b a c', 'b a x c')).toEqual([[0], [2]]);
+  it('marks the lines outside the longest common subsequence', () => {
+    expect(changedIndexes('a b c', 'a b c')).toEqual([[], []]);
+    expect(changedIndexes('a b c', 'a x c')).toEqual([[1], [1]]);
+    expect(changedIndexes('a c', 'a b c')).toEqual([[], [1]]);
+    expect(changedIndexes('a b c d', 'a d')).toEqual([[1, 2], []]);
+    expect(changedIndexes('a b a c', 'b a x c')).toEqual([[0], [2]]);
   });
-  it('gives up on details between two huge texts, quickly', () => {
-    const found = changedLines(
+  it('marks all lines of two huge texts instead of computing a detailed diff', () => {
+    const found = findChangedLines(
       Array.from({ length: 2000 }, (_, i) => `a${i}`),
       Array.from({ length: 2000 }, (_, i) => `b${i}`),
     );
@@ -102,7 +102,7 @@ describe('lines that differ', () => {
   });
 });
 
-describe('outliers of a cluster', () => {
+describe('outlier detection in a cluster', () => {
   const server = (fields: Partial<ServerStatus>): ServerStatus => ({
     server: 'a',
     reach: 'up',
@@ -131,71 +131,71 @@ describe('outliers of a cluster', () => {
     ...fields,
   });
   const leader = server({ role: 'leader' });
-  const among = (odd: Partial<ServerStatus>, ...others: ServerStatus[]) => {
-    const own = server(odd);
-    return [...outliersOf(own, [leader, own, ...(others.length === 0 ? [server({})] : others)])];
+  const outliersWith = (fields: Partial<ServerStatus>, ...others: ServerStatus[]) => {
+    const own = server(fields);
+    return [...findServerOutliers(own, [leader, own, ...(others.length === 0 ? [server({})] : others)])];
   };
 
-  it('finds nothing where all is alike', () => expect(among({})).toEqual([]));
-  it('marks each figure that stands out', () => {
-    expect(among({ lag: 5000 })).toEqual(['lag']);
-    expect(among({ lag: 3 })).toEqual([]);
-    expect(among({ epoch: 6 })).toEqual(['epoch']);
-    expect(among({ outstanding: 400 })).toEqual(['outstanding']);
-    expect(among({ recentLatencyMs: 80 })).toEqual(['latency']);
-    expect(among({ recentLatencyMs: 8 })).toEqual([]);
-    // Slow once, and idle since.
-    expect(among({ latencyMs: { min: 0, avg: 80, max: 900 } })).toEqual([]);
-    expect(among({ roundTripMs: 300 })).toEqual(['roundTrip']);
-    expect(among({ version: '3.6.0' })).toEqual(['version']);
-    expect(among({ nodeCount: 5 })).toEqual(['nodes']);
-    expect(among({ nodeCount: 990 })).toEqual([]);
+  it('finds nothing if all servers are alike', () => expect(outliersWith({})).toEqual([]));
+  it('marks each metric that deviates', () => {
+    expect(outliersWith({ lag: 5000 })).toEqual(['lag']);
+    expect(outliersWith({ lag: 3 })).toEqual([]);
+    expect(outliersWith({ epoch: 6 })).toEqual(['epoch']);
+    expect(outliersWith({ outstanding: 400 })).toEqual(['outstanding']);
+    expect(outliersWith({ recentLatencyMs: 80 })).toEqual(['latency']);
+    expect(outliersWith({ recentLatencyMs: 8 })).toEqual([]);
+    // This server was slow in the past and has been idle since.
+    expect(outliersWith({ latencyMs: { min: 0, avg: 80, max: 900 } })).toEqual([]);
+    expect(outliersWith({ roundTripMs: 300 })).toEqual(['roundTrip']);
+    expect(outliersWith({ version: '3.6.0' })).toEqual(['version']);
+    expect(outliersWith({ nodeCount: 5 })).toEqual(['nodes']);
+    expect(outliersWith({ nodeCount: 990 })).toEqual([]);
   });
-  it('calls no follower odd before the first transaction of a new epoch, which is not its own yet', () => {
+  it('accepts a follower in the previous epoch until the first transaction of the new epoch', () => {
     const own = server({ epoch: 6, counter: 40 });
-    expect([...outliersOf(own, [server({ role: 'leader', counter: 0 }), own])]).toEqual([]);
-    expect([...outliersOf(own, [server({ role: 'leader', counter: 1 }), own])]).toEqual(['epoch']);
+    expect([...findServerOutliers(own, [server({ role: 'leader', counter: 0 }), own])]).toEqual([]);
+    expect([...findServerOutliers(own, [server({ role: 'leader', counter: 1 }), own])]).toEqual(['epoch']);
   });
-  it('calls nobody odd when there is no majority', () => {
+  it('marks no server if there is no majority to compare with', () => {
     const own = server({ version: '3.9.0' });
-    expect([...outliersOf(own, [leader, own])]).toEqual([]);
+    expect([...findServerOutliers(own, [leader, own])]).toEqual([]);
   });
 });
 
-describe('an ACL under edit', () => {
+describe('an ACL edit', () => {
   const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }];
   const readable = [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }];
   const rights = { read: true, write: true, create: true, delete: true, admin: true };
-  const value = (acl: typeof open, aversion: number): AclValue => {
-    const { stat, read } = valueOf('', 0);
+  const value = (acl: typeof open, aversion: number): AclReadResult => {
+    const { stat, read } = createNodeValue('', 0);
     return { path: '/a', acl, stat: { ...stat, aversion }, rights, identities: null, masked: false, read };
   };
 
-  it('keeps the edit through reads, and shows what the server has beside it', () => {
-    const edited = aclEdited(aclAfterRead(NEW_ACL_DOC, value(open, 0)), readable);
-    expect(aclAfterRead(edited, value(open, 0)).theirs).toBeNull();
-    const changed = aclAfterRead(edited, value([...open, ...readable], 1));
-    expect(entriesOf(changed)).toEqual(readable);
+  it('survives reads, and the server\'s newer ACL is stored separately', () => {
+    const edited = applyAclEdit(applyAclRead(INITIAL_ACL_EDITOR_STATE, value(open, 0)), readable);
+    expect(applyAclRead(edited, value(open, 0)).theirs).toBeNull();
+    const changed = applyAclRead(edited, value([...open, ...readable], 1));
+    expect(getCurrentAclEntries(changed)).toEqual(readable);
     expect(changed.theirs?.stat.aversion).toBe(1);
     expect(changed.base?.stat.aversion).toBe(0);
-    expect(aclReverted(changed)).toMatchObject({ draft: null, base: { stat: { aversion: 1 } } });
+    expect(revertAclEdit(changed)).toMatchObject({ draft: null, base: { stat: { aversion: 1 } } });
   });
 
-  it('ends the edit with the save, and keeps it on a conflict', () => {
-    const edited = aclEdited(aclAfterRead(NEW_ACL_DOC, value(open, 0)), readable);
-    expect(aclAfterWrite(edited, readable, { kind: 'written', value: value(readable, 1) })).toMatchObject({
+  it('ends when it is saved, and is kept on a conflict', () => {
+    const edited = applyAclEdit(applyAclRead(INITIAL_ACL_EDITOR_STATE, value(open, 0)), readable);
+    expect(applyAclWriteOutcome(edited, readable, { kind: 'written', value: value(readable, 1) })).toMatchObject({
       draft: null,
       theirs: null,
     });
-    const conflict = aclAfterWrite(edited, readable, { kind: 'conflict', current: value(open, 4) });
-    expect(entriesOf(conflict)).toEqual(readable);
+    const conflict = applyAclWriteOutcome(edited, readable, { kind: 'conflict', current: value(open, 4) });
+    expect(getCurrentAclEntries(conflict)).toEqual(readable);
     expect(conflict.theirs?.stat.aversion).toBe(4);
-    expect(aclAfterWrite(edited, readable, { kind: 'gone' })).toMatchObject({ gone: true, draft: readable });
+    expect(applyAclWriteOutcome(edited, readable, { kind: 'gone' })).toMatchObject({ gone: true, draft: readable });
   });
 
-  it('is no edit any more when it is as it was', () => {
-    const edited = aclEdited(aclAfterRead(NEW_ACL_DOC, value(open, 0)), readable);
-    expect(aclEdited(edited, open).draft).toBeNull();
+  it('ends when the ACL is changed back to the original', () => {
+    const edited = applyAclEdit(applyAclRead(INITIAL_ACL_EDITOR_STATE, value(open, 0)), readable);
+    expect(applyAclEdit(edited, open).draft).toBeNull();
   });
 });
 
@@ -206,6 +206,6 @@ it.each([
   ['/a/b', '', 'same', '/a/b'],
   ['/a/b', 'c/d', 'slash', '/a/c/d'],
   ['/a/b', '..', 'bad', '/a/..'],
-] as const)('%s under the name “%s”: %s', (path, name, kind, renamed) => {
-  expect(renamedPath(path, name)).toEqual({ kind, path: renamed });
+] as const)('renaming %s to “%s” gives the result %s', (path, name, kind, renamed) => {
+  expect(resolveRenameTarget(path, name)).toEqual({ kind, path: renamed });
 });

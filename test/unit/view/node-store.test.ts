@@ -1,63 +1,63 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { NodeValue } from '../../../src/app/contract/nodes.ts';
+import type { NodeReadResult } from '../../../src/app/contract/nodes.ts';
 import { READ_ACL } from '../../../src/core/model/acl.ts';
-import { onSettleEdits } from '../../../src/app/view/base/pending-edits.ts';
+import { onFlushPendingEdits } from '../../../src/app/view/base/pending-edits.ts';
 import { provideBackend } from '../../../src/app/view/stores/backend.ts';
-import { dataOf, useNodeStore } from '../../../src/app/view/stores/node.ts';
-import { bytesOf, failed, fakeApi, settle, valueOf, type FakeApi } from './fake-api.ts';
+import { getCurrentNodeData, useNodeStore } from '../../../src/app/view/stores/node.ts';
+import { toUtf8Bytes, createApiError, createFakeApi, flushMicrotasks, createNodeValue, type FakeApi } from './fake-api.ts';
 
 let api: FakeApi;
 let store: ReturnType<typeof useNodeStore>;
-const shown = (): string => new TextDecoder().decode(dataOf(store.doc('c', '/a')!) ?? undefined);
-const count = (name: string): number => api.calls.filter((call) => call.name === name).length;
+const displayedText = (): string => new TextDecoder().decode(getCurrentNodeData(store.doc('c', '/a')!) ?? undefined);
+const countCalls = (name: string): number => api.calls.filter((call) => call.name === name).length;
 
 beforeEach(() => {
   vi.useRealTimers();
-  api = fakeApi();
+  api = createFakeApi();
   provideBackend(api);
   setActivePinia(createPinia());
   store = useNodeStore();
 });
 
-async function opened(value: NodeValue = valueOf('one', 0)): Promise<void> {
-  api.answer('node.read', () => value);
+async function openNode(value: NodeReadResult = createNodeValue('one', 0)): Promise<void> {
+  api.stub('node.read', () => value);
   store.open('c', '/a');
-  await settle();
+  await flushMicrotasks();
 }
 
 describe('the node store', () => {
-  it('reads a node once for all views, with a watch, and forgets it after the last', async () => {
-    await opened();
+  it('reads a znode once for all views, with a watch, and drops it when the last view closes', async () => {
+    await openNode();
     store.open('c', '/a');
-    await settle();
+    await flushMicrotasks();
     expect(api.calls).toEqual([{ name: 'node.read', params: { connectionId: 'c', path: '/a', watch: true } }]);
     store.release('c', '/a');
-    expect(shown()).toBe('one');
+    expect(displayedText()).toBe('one');
     store.release('c', '/a');
     expect(store.doc('c', '/a')).toBeNull();
   });
 
   it('saves with the version that was shown', async () => {
-    await opened(valueOf('one', 7));
-    api.answer('node.write', () => ({ kind: 'written', stat: valueOf('two', 8).stat, read: valueOf('two', 8).read }));
-    store.edit('c', '/a', bytesOf('two'));
+    await openNode(createNodeValue('one', 7));
+    api.stub('node.write', () => ({ kind: 'written', stat: createNodeValue('two', 8).stat, read: createNodeValue('two', 8).read }));
+    store.edit('c', '/a', toUtf8Bytes('two'));
     expect(store.dirtyDocs).toHaveLength(1);
     expect(await store.save('c', '/a')).toBe(true);
     expect(api.calls.at(-1)).toEqual({
       name: 'node.write',
-      params: { connectionId: 'c', path: '/a', data: bytesOf('two'), version: 7, shown: { czxid: 100n, ctime: 0n } },
+      params: { connectionId: 'c', path: '/a', data: toUtf8Bytes('two'), version: 7, shown: { czxid: 100n, ctime: 0n } },
     });
     expect(store.dirtyDocs).toHaveLength(0);
     expect(store.doc('c', '/a')?.base?.stat.version).toBe(8);
   });
 
-  it('sends one write for two quick saves, and the next with the new version', async () => {
-    await opened(valueOf('one', 7));
-    api.answer('node.write', () => ({ kind: 'written', stat: valueOf('two', 8).stat, read: valueOf('two', 8).read }));
-    store.edit('c', '/a', bytesOf('two'));
+  it('sends one write for two quick saves, and uses the new version for the next write', async () => {
+    await openNode(createNodeValue('one', 7));
+    api.stub('node.write', () => ({ kind: 'written', stat: createNodeValue('two', 8).stat, read: createNodeValue('two', 8).read }));
+    store.edit('c', '/a', toUtf8Bytes('two'));
     await Promise.all([store.save('c', '/a'), store.save('c', '/a')]);
-    store.edit('c', '/a', bytesOf('three'));
+    store.edit('c', '/a', toUtf8Bytes('three'));
     await store.save('c', '/a');
     expect(api.calls.filter(({ name }) => name === 'node.write')).toMatchObject([
       { params: { version: 7 } },
@@ -65,100 +65,100 @@ describe('the node store', () => {
     ]);
   });
 
-  it('has what is on screen, however late it is told: a save sends it, and a read that comes does not replace it', async () => {
-    await opened(valueOf('one', 7));
+  it('flushes pending editor input before a save or a read, so that it is neither missed nor replaced', async () => {
+    await openNode(createNodeValue('one', 7));
     let typed = 'two';
-    const stop = onSettleEdits(() => store.edit('c', '/a', bytesOf(typed)));
-    api.answer('node.write', () => ({ kind: 'written', stat: valueOf('two', 8).stat, read: valueOf('two', 8).read }));
+    const stop = onFlushPendingEdits(() => store.edit('c', '/a', toUtf8Bytes(typed)));
+    api.stub('node.write', () => ({ kind: 'written', stat: createNodeValue('two', 8).stat, read: createNodeValue('two', 8).read }));
     expect(await store.save('c', '/a')).toBe(true);
-    expect(api.calls.at(-1)?.params).toMatchObject({ data: bytesOf('two') });
+    expect(api.calls.at(-1)?.params).toMatchObject({ data: toUtf8Bytes('two') });
     typed = 'three';
-    api.answer('node.read', () => valueOf('theirs', 9));
+    api.stub('node.read', () => createNodeValue('theirs', 9));
     await store.read('c', '/a');
     stop();
-    expect(shown()).toBe('three');
+    expect(displayedText()).toBe('three');
     expect(store.doc('c', '/a')?.theirs?.stat.version).toBe(9);
   });
 
-  it('on a conflict keeps the edit, then overwrites only the value that was compared', async () => {
-    await opened();
-    api.answer('node.write', ({ version }) =>
+  it('keeps the edit on a conflict, then overwrites only the version that was compared', async () => {
+    await openNode();
+    api.stub('node.write', ({ version }) =>
       version === 4
-        ? { kind: 'written', stat: valueOf('mine', 5).stat, read: valueOf('mine', 5).read }
-        : { kind: 'conflict', current: valueOf('theirs', 4) },
+        ? { kind: 'written', stat: createNodeValue('mine', 5).stat, read: createNodeValue('mine', 5).read }
+        : { kind: 'conflict', current: createNodeValue('theirs', 4) },
     );
-    store.edit('c', '/a', bytesOf('mine'));
+    store.edit('c', '/a', toUtf8Bytes('mine'));
     expect(await store.save('c', '/a')).toBe(false);
     expect(store.doc('c', '/a')?.conflict?.stat.version).toBe(4);
-    expect(shown()).toBe('mine');
+    expect(displayedText()).toBe('mine');
     expect(await store.overwrite('c', '/a')).toBe(true);
     expect(store.doc('c', '/a')?.conflict).toBeNull();
   });
 
-  it('keeps the edit when a save fails, and through the end of its view', async () => {
-    await opened();
-    api.answer('node.write', () => {
-      throw failed('ConnectionLoss', 'lost', 'weather');
+  it('keeps the edit when a save fails and when its view is closed', async () => {
+    await openNode();
+    api.stub('node.write', () => {
+      throw createApiError('ConnectionLoss', 'lost', 'weather');
     });
-    store.edit('c', '/a', bytesOf('mine'));
+    store.edit('c', '/a', toUtf8Bytes('mine'));
     await store.save('c', '/a');
     expect(store.doc('c', '/a')?.failure?.code).toBe('ConnectionLoss');
     store.release('c', '/a');
     store.open('c', '/a');
-    expect(shown()).toBe('mine');
-    expect(count('node.read')).toBe(1);
+    expect(displayedText()).toBe('mine');
+    expect(countCalls('node.read')).toBe(1);
   });
 
-  it('ignores a read that was asked for before a write was answered', async () => {
-    await opened();
-    let answerRead: ((value: NodeValue) => void) | undefined;
-    api.answer('node.read', () => new Promise<NodeValue>((resolve) => (answerRead = resolve)));
-    api.answer('node.write', () => ({ kind: 'written', stat: valueOf('two', 1).stat, read: valueOf('two', 1).read }));
+  it('ignores a read that started before a write completed', async () => {
+    await openNode();
+    let resolveRead: ((value: NodeReadResult) => void) | undefined;
+    api.stub('node.read', () => new Promise<NodeReadResult>((resolve) => (resolveRead = resolve)));
+    api.stub('node.write', () => ({ kind: 'written', stat: createNodeValue('two', 1).stat, read: createNodeValue('two', 1).read }));
     const reading = store.read('c', '/a');
-    store.edit('c', '/a', bytesOf('two'));
+    store.edit('c', '/a', toUtf8Bytes('two'));
     await store.save('c', '/a');
-    answerRead!(valueOf('one', 0));
+    resolveRead!(createNodeValue('one', 0));
     await reading;
-    expect(shown()).toBe('two');
+    expect(displayedText()).toBe('two');
     expect(store.doc('c', '/a')?.theirs).toBeNull();
   });
 
-  it('reads again when told that data changed, not more often than it should', async () => {
+  it('reads again after stale events, and throttles those reads', async () => {
     vi.useFakeTimers();
-    await opened();
-    api.answer('node.read', () => valueOf('two', 1));
-    for (let i = 0; i < 20; i++) api.send('tree.stale', { connectionId: 'c', path: '/a', what: 'data' });
+    await openNode();
+    api.stub('node.read', () => createNodeValue('two', 1));
+    for (let i = 0; i < 20; i++) api.emit('tree.stale', { connectionId: 'c', path: '/a', what: 'data' });
     await vi.advanceTimersByTimeAsync(300);
-    expect(count('node.read')).toBe(2);
-    expect(shown()).toBe('two');
+    expect(countCalls('node.read')).toBe(2);
+    expect(displayedText()).toBe('two');
   });
 
-  it('marks a deleted node and keeps its edit; making it again sends the edit', async () => {
-    await opened();
-    store.edit('c', '/a', bytesOf('mine'));
-    api.send('tree.stale', { connectionId: 'c', path: '/a', what: 'deleted' });
+  it('marks a deleted znode, keeps its edit, and sends the edit when the znode is recreated', async () => {
+    await openNode();
+    store.edit('c', '/a', toUtf8Bytes('mine'));
+    api.emit('tree.stale', { connectionId: 'c', path: '/a', what: 'deleted' });
     expect(store.doc('c', '/a')).toMatchObject({ gone: true });
-    expect(shown()).toBe('mine');
-    const made = valueOf('mine', 0, { mzxid: 900n });
-    api.answer('node.create', () => ({ path: '/a', stat: made.stat, read: made.read, createdParents: [] }));
-    api.answer('node.read', () => made);
-    expect(await store.createAgain('c', '/a', { acl: [...READ_ACL] })).toMatchObject({ path: '/a' });
-    await settle();
+    expect(displayedText()).toBe('mine');
+    const recreated = createNodeValue('mine', 0, { mzxid: 900n });
+    api.stub('node.create', () => ({ path: '/a', stat: recreated.stat, read: recreated.read, createdParents: [] }));
+    api.stub('node.read', () => recreated);
+    expect(await store.recreate('c', '/a', { acl: [...READ_ACL] })).toMatchObject({ path: '/a' });
+    await flushMicrotasks();
     expect(store.doc('c', '/a')).toMatchObject({ gone: false, draft: null });
   });
 
-  it('does not send two writes at once', async () => {
-    await opened();
+  it('does not send two writes concurrently', async () => {
+    await openNode();
     let release: (() => void) | undefined;
-    api.answer('node.write', async () => {
+    api.stub('node.write', async () => {
       await new Promise<void>((resolve) => (release = resolve));
-      return { kind: 'written', stat: valueOf('two', 1).stat, read: valueOf('two', 1).read };
+      return { kind: 'written', stat: createNodeValue('two', 1).stat, read: createNodeValue('two', 1).read };
     });
-    store.edit('c', '/a', bytesOf('two'));
+    store.edit('c', '/a', toUtf8Bytes('two'));
     const first = store.save('c', '/a');
     expect(await store.save('c', '/a')).toBe(false);
     release!();
     expect(await first).toBe(true);
-    expect(count('node.write')).toBe(1);
+    expect(countCalls('node.write')).toBe(1);
   });
 });

@@ -1,24 +1,24 @@
-/** What is made of the overview's reading: figures beside the views, and what is worth a look. */
+/** Tests what the UI derives from the overview: the counts next to the views, and the warnings. */
 
 import { expect, test } from 'vitest';
 import type { ServerStatus } from '../../../src/app/contract/cluster.ts';
-import type { Coordination } from '../../../src/features/coordination/contract.ts';
-import type { Inhabitant } from '../../../src/features/overview/contract.ts';
+import type { DetectedRecipe } from '../../../src/features/coordination/contract.ts';
+import type { DetectedUsage } from '../../../src/features/overview/contract.ts';
 import { useHealthText } from '../../../src/app/view/components/status/use-health-text.ts';
-import { heldForGood } from '../../../src/features/overview/view/odd-holders.ts';
-import { viewCounts } from '../../../src/features/overview/view/view-counts.ts';
-import { newsAfter, sessionsAt } from '../../../src/features/overview/view/store.ts';
+import { findPersistentLockHolders } from '../../../src/features/overview/view/odd-holders.ts';
+import { computeViewBadgeCounts } from '../../../src/features/overview/view/view-counts.ts';
+import { mergeUsageChanges, countServerSessions } from '../../../src/features/overview/view/store.ts';
 
-const locks = (held: number | null, ephemeral = true): Inhabitant => ({
+const locks = (held: number | null, ephemeral = true): DetectedUsage => ({
   kind: 'locks',
   path: '/locks',
   held,
   locks: [{ name: 'a', holder: { who: 'w', ephemeral, confidence: 'confirmed' }, waiting: 2 }],
 });
-const read = (...inhabitants: Inhabitant[]) => ({ inhabitants, atMs: 10, failure: null, news: [] });
+const overviewOf = (...usages: DetectedUsage[]) => ({ inhabitants: usages, atMs: 10, failure: null, news: [] });
 
-test('only an ensemble that misses nobody is called healthy', () => {
-  const { judgement } = useHealthText();
+test('an ensemble is described as healthy only if no server is missing', () => {
+  const { formatAssessment } = useHealthText();
   const health = {
     verdict: 'all',
     tone: 'good',
@@ -38,10 +38,10 @@ test('only an ensemble that misses nobody is called healthy', () => {
     tone: 'good',
     oldSinceMs: null,
   } as const;
-  expect(judgement(view)).toBe('Healthy: 3 of 3 servers are up');
-  expect(judgement({ ...view, observers: 2 })).toBe('Healthy: 3 of 3 servers that vote are up, and 2 observers');
+  expect(formatAssessment(view)).toBe('Healthy: 3 of 3 servers are up');
+  expect(formatAssessment({ ...view, observers: 2 })).toBe('Healthy: 3 of 3 servers that vote are up, and 2 observers');
   expect(
-    judgement({
+    formatAssessment({
       ...view,
       health: { ...health, tone: 'warning', notes: [{ kind: 'observers', servers: ['o:1'] }] },
       tone: 'warning',
@@ -55,45 +55,45 @@ test('a server that accepts no connection is explained by the cause, without adv
   expect(useHealthText().explainFailure('unreachable', server)).toBe('no connection within 3000 ms');
 });
 
-test('the question to a server is none of its sessions', () => {
-  expect([null, 1, 5].map((connections) => sessionsAt({ connections }))).toEqual([0, 0, 4]);
+test('the connection that queries a server is not counted as a session', () => {
+  expect([null, 1, 5].map((connections) => countServerSessions({ connections }))).toEqual([0, 0, 4]);
 });
 
-test('what changes all the time takes one line', () => {
-  const queue = (waiting: number): Inhabitant => ({ kind: 'queue', path: '/queue', waiting });
-  const news = newsAfter(read(locks(1), queue(1)), [locks(2), queue(2)], 20);
-  expect(newsAfter({ ...read(locks(2), queue(2)), news }, [locks(2), queue(3)], 30)).toEqual([
+test('a usage that changes repeatedly has only one entry in the recent changes', () => {
+  const queue = (waiting: number): DetectedUsage => ({ kind: 'queue', path: '/queue', waiting });
+  const news = mergeUsageChanges(overviewOf(locks(1), queue(1)), [locks(2), queue(2)], 20);
+  expect(mergeUsageChanges({ ...overviewOf(locks(2), queue(2)), news }, [locks(2), queue(3)], 30)).toEqual([
     { atMs: 30, inhabitant: queue(3) },
     { atMs: 20, inhabitant: locks(2) },
   ]);
 });
 
-test('a part is not counted as the whole', () => {
-  expect(viewCounts(read(locks(1)), null)).toMatchObject({ held: 1, waiting: 2 });
-  expect(viewCounts(read(locks(4)), null)).toMatchObject({ held: 4, waiting: 0 });
-  expect(viewCounts(read(locks(null)), null)).toMatchObject({ held: 0, waiting: 0 });
+test('a count from a partial list is not shown as the total', () => {
+  expect(computeViewBadgeCounts(overviewOf(locks(1)), null)).toMatchObject({ held: 1, waiting: 2 });
+  expect(computeViewBadgeCounts(overviewOf(locks(4)), null)).toMatchObject({ held: 4, waiting: 0 });
+  expect(computeViewBadgeCounts(overviewOf(locks(null)), null)).toMatchObject({ held: 0, waiting: 0 });
 });
 
-test('the newer reading counts', () => {
+test('the counts come from the newer of the overview and the locks report', () => {
   const report = { found: [], more: false };
-  expect([5, 15].map((atMs) => viewCounts(read(locks(1)), { ...report, atMs }).held)).toEqual([1, 0]);
+  expect([5, 15].map((atMs) => computeViewBadgeCounts(overviewOf(locks(1)), { ...report, atMs }).held)).toEqual([1, 0]);
 });
 
-test('a lock that the overview does not look at still counts', () => {
+test('a lock outside the overview\'s paths is still counted', () => {
   const found = ['/locks/a', '/app/scheduler'].map(
-    (path) => ({ path, kind: 'lock', holdersTotal: 1, waitingTotal: 1 }) as Coordination,
+    (path) => ({ path, kind: 'lock', holdersTotal: 1, waitingTotal: 1 }) as DetectedRecipe,
   );
-  expect(viewCounts(read(locks(1)), { found, more: false, atMs: 5 })).toMatchObject({ held: 2, waiting: 3 });
+  expect(computeViewBadgeCounts(overviewOf(locks(1)), { found, more: false, atMs: 5 })).toMatchObject({ held: 2, waiting: 3 });
 });
 
-test('a holder that outlives its client is worth a look', () => {
-  const election: Inhabitant = {
+test('a persistent holder, which outlives its client, is reported', () => {
+  const election: DetectedUsage = {
     kind: 'election',
     path: '/leader',
     leader: { who: 'w', ephemeral: false, confidence: 'inferred' },
     standby: 0,
   };
-  expect(heldForGood([locks(1), locks(1, false), election])).toEqual([
+  expect(findPersistentLockHolders([locks(1), locks(1, false), election])).toEqual([
     { path: '/locks/a', confidence: 'confirmed' },
     { path: '/leader', confidence: 'inferred' },
   ]);

@@ -1,45 +1,45 @@
-/** How a page comes by its key, and what it does where it cannot. */
+/** Tests how a page obtains its access key, and what it does if that fails. */
 
 import { expect, test } from 'vitest';
-import { PageKey, type KeyPage } from '../../../src/app/view/api/page-key.ts';
+import { PageAccessKey, type AccessKeyWindow } from '../../../src/app/view/api/page-key.ts';
 
-interface Made {
-  readonly page: KeyPage;
+interface FakePage {
+  readonly page: AccessKeyWindow;
   readonly stored: Map<string, string>;
-  /** What the address bar was set to. */
+  /** The URLs that the address bar was set to. */
   readonly shown: string[];
   readonly asked: string[];
 }
 
-function pageAt(hash: string, answer: () => Promise<Response>, full = false): Made {
+function createPage(hash: string, respond: () => Promise<Response>, isStorageFull = false): FakePage {
   const stored = new Map<string, string>();
   const shown: string[] = [];
   const asked: string[] = [];
-  const page: KeyPage = {
+  const page: AccessKeyWindow = {
     location: { hash, origin: 'http://127.0.0.1:1', pathname: '/' },
     history: { replaceState: (_data, _unused, url) => void shown.push(url) },
     localStorage: {
       getItem: (name) => stored.get(name) ?? null,
       setItem(name, value) {
-        if (full) throw new TypeError('QuotaExceededError');
+        if (isStorageFull) throw new TypeError('QuotaExceededError');
         stored.set(name, value);
       },
     },
     fetch(url, { headers }) {
       asked.push(`${url} ${JSON.stringify(headers)}`);
-      return answer();
+      return respond();
     },
   };
   return { page, stored, shown, asked };
 }
 
-test('changes the code of its address for the key, and keeps that for other tabs', async () => {
-  const { page, shown, asked } = pageAt('#entry=abc', () => Promise.resolve(new Response('secret')));
-  const key = new PageKey(page);
+test('exchanges the code in the URL for the key, and stores the key for other tabs', async () => {
+  const { page, shown, asked } = createPage('#entry=abc', () => Promise.resolve(new Response('secret')));
+  const key = new PageAccessKey(page);
   expect(key.current).toBeNull();
-  await key.take();
+  await key.redeemEntryCode();
   expect(key.current).toBe('secret');
-  expect(new PageKey(page).current).toBe('secret');
+  expect(new PageAccessKey(page).current).toBe('secret');
   expect(shown).toStrictEqual(['/']);
   expect(asked).toStrictEqual(['http://127.0.0.1:1/key {"authorization":"Bearer abc"}']);
 });
@@ -47,21 +47,21 @@ test('changes the code of its address for the key, and keeps that for other tabs
 test.each([
   ['a code that was used', () => Promise.resolve(new Response('<!doctype html>', { status: 401 }))],
   ['a host that is away', () => Promise.reject(new TypeError('fetch failed'))],
-])('goes on with the key that it has after %s', async (_what, answer) => {
-  const { page, stored, shown } = pageAt('#entry=old', answer);
+])('keeps using the stored key after %s', async (_what, respond) => {
+  const { page, stored, shown } = createPage('#entry=old', respond);
   stored.set('zooscope.key', 'kept');
-  const key = new PageKey(page);
-  await key.take();
+  const key = new PageAccessKey(page);
+  await key.redeemEntryCode();
   expect(key.current).toBe('kept');
   expect(shown).toStrictEqual(['/']);
 });
 
-test('works without room in the storage until the page is left, and leaves other addresses alone', async () => {
-  const { page } = pageAt('#entry=abc', () => Promise.resolve(new Response('secret')), true);
-  const key = new PageKey(page);
-  await key.take();
+test('keeps the key in memory if the storage is full, and ignores URLs without a code', async () => {
+  const { page } = createPage('#entry=abc', () => Promise.resolve(new Response('secret')), true);
+  const key = new PageAccessKey(page);
+  await key.redeemEntryCode();
   expect(key.current).toBe('secret');
-  const other = pageAt('#/config', () => Promise.resolve(new Response('secret')));
-  await new PageKey(other.page).take();
+  const other = createPage('#/config', () => Promise.resolve(new Response('secret')));
+  await new PageAccessKey(other.page).redeemEntryCode();
   expect([other.asked, other.shown]).toStrictEqual([[], []]);
 });

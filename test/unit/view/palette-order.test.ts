@@ -1,44 +1,44 @@
-/** What Enter does right after the palette was opened, or something was typed into it. */
+/** Tests which command Enter runs after the user opens the palette or types into it. */
 
 import { expect, test } from 'vitest';
 import { listCommandIds } from '../../../src/app/view/base/commands.ts';
-import { destroys, firstChosen, paletteOrder } from '../../../src/app/view/base/palette-order.ts';
-import { nameOfCommand } from '../../../src/app/view/i18n/command-name.ts';
+import { isDestructiveCommand, getInitialPaletteIndex, sortPaletteEntries } from '../../../src/app/view/base/palette-order.ts';
+import { getCommandLabelKey } from '../../../src/app/view/i18n/command-name.ts';
 import { en, zhCn } from '../../support/messages.ts';
-import { textsOf } from './message-texts.ts';
+import { flattenMessages } from './message-texts.ts';
 import './load-features.ts';
 
-const ALL = { en: textsOf(en), 'zh-CN': textsOf(zhCn) };
+const ALL = { en: flattenMessages(en), 'zh-CN': flattenMessages(zhCn) };
 
-test.each(['en', 'zh-CN'] as const)('nothing that destroys is chosen by itself, whatever is typed (%s)', (language) => {
+test.each(['en', 'zh-CN'] as const)('a destructive command is never preselected, whatever is typed (%s)', (language) => {
   const entries = listCommandIds().map((command) => ({
     command,
-    title: ALL[language].get(nameOfCommand(command)) ?? '',
+    title: ALL[language].get(getCommandLabelKey(command)) ?? '',
   }));
-  const parts = new Set(
+  const substrings = new Set(
     entries.flatMap(({ title }) =>
-      Array.from({ length: title.length }, (_, at) =>
-        [1, 2, 3, 99].map((n) => title.slice(at, at + n).toLowerCase()),
+      Array.from({ length: title.length }, (_, index) =>
+        [1, 2, 3, 99].map((n) => title.slice(index, index + n).toLowerCase()),
       ).flat(),
     ),
   );
-  for (const typed of ['', ...parts]) {
-    const found = paletteOrder(
+  for (const typed of ['', ...substrings]) {
+    const found = sortPaletteEntries(
       entries.filter(({ title }) => title.toLowerCase().includes(typed)),
       ['closeConnection', 'deleteNode'],
       language,
     );
-    const chosen = found[firstChosen(found)];
-    expect([typed, chosen !== undefined && destroys(chosen.command)]).toEqual([typed, false]);
+    const selected = found[getInitialPaletteIndex(found)];
+    expect([typed, selected !== undefined && isDestructiveCommand(selected.command)]).toEqual([typed, false]);
   }
 });
 
-test('what was run lately comes first, then what is wanted most; saving and closing are found further down', () => {
+test('recent commands come first, then common ones, and saving and closing come last', () => {
   const entries = ['closeConnection', 'save', 'copyName', 'goToPath', 'showCluster'].map((command) => ({
     command,
     title: command,
   }));
-  expect(paletteOrder(entries, ['closeConnection', 'showCluster'], 'en').map(({ command }) => command)).toEqual([
+  expect(sortPaletteEntries(entries, ['closeConnection', 'showCluster'], 'en').map(({ command }) => command)).toEqual([
     'showCluster',
     'goToPath',
     'copyName',

@@ -1,17 +1,17 @@
-/** Pasting into the field of servers: what stands there afterwards. */
+/** Tests the content of the servers field after a paste. */
 
 import { expect, test } from 'vitest';
 import { reactive } from 'vue';
 import { PROFILE_DEFAULTS } from '../../../src/app/contract/connections.ts';
-import { formOf } from '../../../src/app/view/components/connection/draft-form.ts';
-import { usePasted } from '../../../src/app/view/components/connection/use-pasted.ts';
+import { toProfileForm } from '../../../src/app/view/components/connection/draft-form.ts';
+import { usePastedConnectionSettings } from '../../../src/app/view/components/connection/use-pasted.ts';
 
-const two = 'zk-1:2181,zk-2:2181';
+const TWO_SERVERS = 'zk-1:2181,zk-2:2181';
 
-/** A text field as browsers have it: what is pasted replaces what is selected, unless the page does it itself. */
-function fieldOf(id: string | null = null) {
-  const form = reactive(formOf({ ...PROFILE_DEFAULTS, id, auth: [] }, []));
-  const pasted = usePasted(form);
+/** Simulates a browser text field: pasted text replaces the selection, unless the page handles the paste itself. */
+function createField(id: string | null = null) {
+  const form = reactive(toProfileForm({ ...PROFILE_DEFAULTS, id, auth: [] }, []));
+  const pasted = usePastedConnectionSettings(form);
   function paste(text: string, start = form.connectString.length, end = start): string {
     const target = {
       value: form.connectString,
@@ -33,39 +33,39 @@ function fieldOf(id: string | null = null) {
   return { form, paste, undo: pasted.undo };
 }
 
-test('servers replace the suggestion of a new connection whole, wherever the caret is', () => {
-  expect(fieldOf().paste(two)).toBe(two);
-  expect(fieldOf().paste(two, 0)).toBe(two);
-  expect(fieldOf().paste(two, 0, 9)).toBe(two);
-  expect(fieldOf().paste('zk-1')).toBe('zk-1');
-  expect(fieldOf().paste(`${two}\n`)).toBe(two);
+test('pasted servers replace the whole default value of a new connection, wherever the caret is', () => {
+  expect(createField().paste(TWO_SERVERS)).toBe(TWO_SERVERS);
+  expect(createField().paste(TWO_SERVERS, 0)).toBe(TWO_SERVERS);
+  expect(createField().paste(TWO_SERVERS, 0, 9)).toBe(TWO_SERVERS);
+  expect(createField().paste('zk-1')).toBe('zk-1');
+  expect(createField().paste(`${TWO_SERVERS}\n`)).toBe(TWO_SERVERS);
 });
 
-test('a port over the selected port, and a path at the end, are no servers', () => {
-  expect(fieldOf().paste('2182', 10, 14)).toBe('127.0.0.1:2182');
-  expect(fieldOf().paste('/kafka')).toBe('127.0.0.1:2181/kafka');
+test('a port pasted over the selected port, or a path pasted at the end, is inserted normally', () => {
+  expect(createField().paste('2182', 10, 14)).toBe('127.0.0.1:2182');
+  expect(createField().paste('/kafka')).toBe('127.0.0.1:2181/kafka');
 });
 
-test('in a field that was edited they go in at the caret, also when it reads as before', () => {
-  const { form, paste } = fieldOf();
+test('in an edited field, servers are inserted at the caret, even if the text equals the default again', () => {
+  const { form, paste } = createField();
   form.connectString = '127.0.0.1:2181,';
-  expect(paste(two)).toBe(`127.0.0.1:2181,${two}`);
+  expect(paste(TWO_SERVERS)).toBe(`127.0.0.1:2181,${TWO_SERVERS}`);
   form.connectString = '127.0.0.1:2181';
-  expect(paste(`,${two}`)).toBe(`127.0.0.1:2181,${two}`);
+  expect(paste(`,${TWO_SERVERS}`)).toBe(`127.0.0.1:2181,${TWO_SERVERS}`);
   form.connectString = '127.0.0.1:2181';
-  expect(paste(`${two},`, 0)).toBe(`${two},127.0.0.1:2181`);
+  expect(paste(`${TWO_SERVERS},`, 0)).toBe(`${TWO_SERVERS},127.0.0.1:2181`);
   form.connectString = 'zk-0:2181,';
   expect(paste('zk-1:2181 zk-2:2181')).toBe('zk-0:2181,zk-1:2181 zk-2:2181');
 });
 
-test('a saved connection has no suggestion', () => {
-  expect(fieldOf('p1').paste(two, 0, 0)).toBe(`${two}127.0.0.1:2181`);
+test('a paste does not replace the value of a saved connection', () => {
+  expect(createField('p1').paste(TWO_SERVERS, 0, 0)).toBe(`${TWO_SERVERS}127.0.0.1:2181`);
 });
 
-test('settings are taken into the form, and the suggestion is one again when that is undone', () => {
-  const { form, paste, undo } = fieldOf();
+test('pasted settings fill the form, and undo restores the default value', () => {
+  const { form, paste, undo } = createField();
   expect(paste('zookeeper.connect=zk:2181')).toBe('zk:2181');
   undo();
   expect(form.connectString).toBe('127.0.0.1:2181');
-  expect(paste(two)).toBe(two);
+  expect(paste(TWO_SERVERS)).toBe(TWO_SERVERS);
 });

@@ -1,32 +1,32 @@
-/** Whatever opens a session asks for what is missing, and goes on. */
+/** Tests that any call that opens a session prompts for missing secrets and is then retried. */
 
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, test, vi } from 'vitest';
-import type { Need } from '../../../src/app/contract/connections.ts';
+import type { RequiredSecret } from '../../../src/app/contract/connections.ts';
 import { ApiError } from '../../../src/app/view/api/api-client.ts';
 import { provideBackend } from '../../../src/app/view/stores/backend.ts';
-import { askingForSecrets, useSecretsStore } from '../../../src/app/view/stores/secrets.ts';
-import { fakeApi, settle, type FakeApi } from './fake-api.ts';
+import { withSecretPrompts, useSecretsStore } from '../../../src/app/view/stores/secrets.ts';
+import { createFakeApi, flushMicrotasks, type FakeApi } from './fake-api.ts';
 
-const need = (id: string): Need => ({ id, kind: 'auth', scheme: 'digest', user: id, answered: false });
+const createRequiredSecret = (id: string): RequiredSecret => ({ id, kind: 'auth', scheme: 'digest', user: id, answered: false });
 
-/** An app in which the given profiles lack a password. */
-function lacking(...profiles: string[]): {
+/** Sets up an app in which the given profiles have no stored password. */
+function setUpMissingSecrets(...profiles: string[]): {
   api: FakeApi;
   store: ReturnType<typeof useSecretsStore>;
   resume: () => Promise<unknown>;
 } {
   setActivePinia(createPinia());
-  const api = fakeApi();
+  const api = createFakeApi();
   const missing = new Set(profiles);
-  const asking = askingForSecrets(api, (profileId, name) => useSecretsStore().ask(profileId, name));
-  provideBackend(asking);
-  api.answer('connections.needs', ({ profileId }) => (missing.has(profileId) ? [need('ann')] : []));
-  api.answer('connections.give', ({ profileId }) => {
+  const promptingApi = withSecretPrompts(api, (profileId, name) => useSecretsStore().ask(profileId, name));
+  provideBackend(promptingApi);
+  api.stub('connections.needs', ({ profileId }) => (missing.has(profileId) ? [createRequiredSecret('ann')] : []));
+  api.stub('connections.give', ({ profileId }) => {
     missing.delete(profileId);
     return null;
   });
-  api.answer('jobs.control', () => {
+  api.stub('jobs.control', () => {
     const [profileId] = missing;
     if (profileId === undefined) return {};
     const reason = { key: 'reason.secretsMissing', params: { profileId, name: profileId, what: 'ann' } };
@@ -44,32 +44,32 @@ function lacking(...profiles: string[]): {
   return {
     api,
     store: useSecretsStore(),
-    resume: () => asking.call('jobs.control', { jobId: 'j', action: 'resume' }),
+    resume: () => promptingApi.call('jobs.control', { jobId: 'j', action: 'resume' }),
   };
 }
 
-test('a job between two ensembles asks for one after the other, then runs', async () => {
-  const { api, store, resume } = lacking('orders', 'shop');
+test('a job between two ensembles prompts for each password in turn, then runs', async () => {
+  const { api, store, resume } = setUpMissingSecrets('orders', 'shop');
   const resumed = resume();
-  await settle();
-  expect(store.question).toMatchObject({ profileId: 'orders', needs: [{ user: 'ann' }] });
-  await store.give(new Map([['ann', 'x']]), true);
-  await vi.waitFor(() => expect(store.question).toMatchObject({ profileId: 'shop' }));
-  await store.give(new Map(), false);
+  await flushMicrotasks();
+  expect(store.prompt).toMatchObject({ profileId: 'orders', needs: [{ user: 'ann' }] });
+  await store.submit(new Map([['ann', 'x']]), true);
+  await vi.waitFor(() => expect(store.prompt).toMatchObject({ profileId: 'shop' }));
+  await store.submit(new Map(), false);
   expect(await resumed).toEqual({});
-  const given = api.calls.filter(({ name }) => name === 'connections.give').map(({ params }) => params);
-  expect(given).toEqual([
+  const submitted = api.calls.filter(({ name }) => name === 'connections.give').map(({ params }) => params);
+  expect(submitted).toEqual([
     { profileId: 'orders', secrets: [{ id: 'ann', secret: 'x' }], keep: true },
     { profileId: 'shop', secrets: [{ id: 'ann', secret: null }], keep: false },
   ]);
-  expect(store.question).toBeNull();
+  expect(store.prompt).toBeNull();
 });
 
-test('two calls for one profile are one question; given up, both are cancelled', async () => {
-  const { api, store, resume } = lacking('orders');
-  const both = [resume(), resume()].map((call) => call.catch((thrown: unknown) => (thrown as ApiError).failure.kind));
-  await settle();
-  store.giveUp();
-  expect(await Promise.all(both)).toEqual(['cancelled', 'cancelled']);
+test('two calls for one profile share one prompt, and dismissing it cancels both', async () => {
+  const { api, store, resume } = setUpMissingSecrets('orders');
+  const outcomes = [resume(), resume()].map((call) => call.catch((thrown: unknown) => (thrown as ApiError).failure.kind));
+  await flushMicrotasks();
+  store.cancel();
+  expect(await Promise.all(outcomes)).toEqual(['cancelled', 'cancelled']);
   expect(api.calls.filter(({ name }) => name === 'connections.needs').length).toBe(1);
 });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { nodesOfDifference } from '../../../src/app/view/base/difference-choice.ts';
-import { selectionChoices } from '../../../src/app/view/base/selection-choices.ts';
+import { getNodesForDifference } from '../../../src/app/view/base/difference-choice.ts';
+import { toTransferSelection } from '../../../src/app/view/base/selection-choices.ts';
 
 test('search results are transferred without descendants, and their parents only where missing', () => {
-  expect(selectionChoices(['a', 'a/b/c'], false)).toEqual([
+  expect(toTransferSelection(['a', 'a/b/c'], false)).toEqual([
     { path: 'a', below: false },
     { path: 'a/b/c', below: false },
     { path: 'a/b', below: false, ifMissing: true },
@@ -11,7 +11,7 @@ test('search results are transferred without descendants, and their parents only
 });
 
 test('a parent inside a selected subtree is transferred like any other descendant', () => {
-  expect(selectionChoices(['a', 'a/b/c'], true)).toEqual([
+  expect(toTransferSelection(['a', 'a/b/c'], true)).toEqual([
     { path: 'a', below: true },
     { path: 'a/b/c', below: true },
   ]);
@@ -19,7 +19,7 @@ test('a parent inside a selected subtree is transferred like any other descendan
 
 test('applying a changed root applies the root alone', () => {
   const root = { path: '', action: 'change' };
-  expect(nodesOfDifference([root, { path: 'a', action: 'remove' }], root, 'create')).toEqual([
+  expect(getNodesForDifference([root, { path: 'a', action: 'remove' }], root, 'create')).toEqual([
     { path: '', below: false },
   ]);
 });

@@ -1,30 +1,30 @@
 import { expect, test } from 'vitest';
-import { isFound, machineOf, machinesOf, sharesOf } from '../../../src/features/sessions/view/session-text.ts';
-import { fakeClients } from '../../support/fake-sessions.ts';
+import { matchesSessionFilter, getSessionHost, countSessionHosts, computeLoadShareByHost } from '../../../src/features/sessions/view/session-text.ts';
+import { createFakeClientSessions } from '../../support/fake-sessions.ts';
 
-const [gone, broker, other] = fakeClients();
-if (gone === undefined || broker === undefined || other === undefined)
+const [disconnected, broker, other] = createFakeClientSessions();
+if (disconnected === undefined || broker === undefined || other === undefined)
   throw new TypeError('three clients are expected');
 
-test('a client is on the machine of its connection, or else where its node says', () => {
-  expect([gone, broker].map(machineOf)).toEqual(['10.0.5.21', '10.0.4.11']);
-  expect(machineOf({ ...other, address: '[::1]:4711' })).toBe('[::1]');
+test('a client\'s host comes from its connection, or else from its znode or its last known address', () => {
+  expect([disconnected, broker].map(getSessionHost)).toEqual(['10.0.5.21', '10.0.4.11']);
+  expect(getSessionHost({ ...other, address: '[::1]:4711' })).toBe('[::1]');
   expect(
-    machineOf({ ...gone, says: null, last: { address: '10.0.3.7:1', server: 'zk1:2181', who: null, atMs: 0 } }),
+    getSessionHost({ ...disconnected, says: null, last: { address: '10.0.3.7:1', server: 'zk1:2181', who: null, atMs: 0 } }),
   ).toBe('10.0.3.7');
-  expect(machinesOf([gone, broker, { ...broker, address: '10.0.4.11:9' }])).toBe(2);
+  expect(countSessionHosts([disconnected, broker, { ...broker, address: '10.0.4.11:9' }])).toBe(2);
 });
 
 test.each(['KAFKA', '10.0.4', '0x1000a1f3c5e0003', '/brokers/ids', ' zk1 '])('finds a client by %s', (typed) =>
-  expect(isFound(broker, typed)).toBe(true),
+  expect(matchesSessionFilter(broker, typed)).toBe(true),
 );
 
-test('the share of a machine is that of all its clients; nobody asks: nobody has a share', () => {
-  const shares = sharesOf([
+test('a host\'s share of requests sums its clients, and is zero if there are no requests', () => {
+  const shares = computeLoadShareByHost([
     { ...broker, perSecond: 30 },
     { ...broker, perSecond: 45 },
     { ...other, perSecond: 25 },
   ]);
   expect([...shares.values()]).toEqual([0.75, 0.25]);
-  expect([...sharesOf([{ ...other, perSecond: 0 }]).values()]).toEqual([0]);
+  expect([...computeLoadShareByHost([{ ...other, perSecond: 0 }]).values()]).toEqual([0]);
 });

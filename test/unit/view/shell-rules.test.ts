@@ -1,85 +1,85 @@
 import { describe, expect, test, vi } from 'vitest';
-import { PROFILE_DEFAULTS, type Profile } from '../../../src/app/contract/connections.ts';
+import { PROFILE_DEFAULTS, type ConnectionProfile } from '../../../src/app/contract/connections.ts';
 import {
-  canGo,
-  closeOthers,
+  canNavigateTabHistory,
+  closeOtherTabs,
   closeTab,
-  goInHistory,
-  HISTORY_MAX,
-  keepTab,
-  markDirty,
-  neighbour,
-  NO_TABS,
+  navigateTabHistory,
+  MAX_TAB_HISTORY,
+  pinTab,
+  markTabDirty,
+  getAdjacentTabPath,
+  EMPTY_TAB_SET,
   openTab,
   type TabSet,
 } from '../../../src/app/view/base/tab-set.ts';
-import { draftOfForm, formOf, newAuth, problemsOf } from '../../../src/app/view/components/connection/draft-form.ts';
-import { groupProfiles, matchesSearch } from '../../../src/app/view/components/start/profile-groups.ts';
-import { areBehind } from '../../../src/app/view/components/workbench/left-behind.ts';
-import { DEFAULT_LAYOUT, loadLayout, saveLayout } from '../../../src/app/view/stores/layout.ts';
+import { formToProfileDraft, toProfileForm, createCredentialsForm, validateProfileForm } from '../../../src/app/view/components/connection/draft-form.ts';
+import { groupProfiles, profileMatchesSearch } from '../../../src/app/view/components/start/profile-groups.ts';
+import { areServersBehindSession } from '../../../src/app/view/components/workbench/left-behind.ts';
+import { DEFAULT_WORKBENCH_LAYOUT, loadWorkbenchLayout, saveWorkbenchLayout } from '../../../src/app/view/stores/layout.ts';
 import './load-features.ts';
 
 const paths = (set: TabSet): string[] =>
   set.tabs.map(({ path, preview, dirty }) => `${path}${preview ? '~' : ''}${dirty ? '*' : ''}`);
-const opened = (...steps: readonly [string, boolean][]): TabSet =>
-  steps.reduce((set, [path, keep]) => openTab(set, path, keep), NO_TABS);
+const openTabs = (...steps: readonly [string, boolean][]): TabSet =>
+  steps.reduce((set, [path, keep]) => openTab(set, path, keep), EMPTY_TAB_SET);
 
 describe('open tabs', () => {
-  test('a preview gives way to the next one, in its place', () => {
-    expect(paths(opened(['/a', true], ['/b', false], ['/c', false]))).toEqual(['/a', '/c~']);
-    expect(paths(opened(['/a', false], ['/a', true], ['/b', false]))).toEqual(['/a', '/b~']);
+  test('replace a preview tab with the next preview, in the same position', () => {
+    expect(paths(openTabs(['/a', true], ['/b', false], ['/c', false]))).toEqual(['/a', '/c~']);
+    expect(paths(openTabs(['/a', false], ['/a', true], ['/b', false]))).toEqual(['/a', '/b~']);
   });
 
-  test('a new tab stands right of the active one', () => {
-    const set = openTab(opened(['/a', true], ['/b', true]), '/a', false);
+  test('insert a new tab to the right of the active one', () => {
+    const set = openTab(openTabs(['/a', true], ['/b', true]), '/a', false);
     expect(paths(openTab(set, '/c', true))).toEqual(['/a', '/c', '/b']);
   });
 
-  test('an edited preview stays', () => {
-    const set = markDirty(opened(['/a', false]), '/a', true);
+  test('keep a preview tab once it is edited', () => {
+    const set = markTabDirty(openTabs(['/a', false]), '/a', true);
     expect(paths(openTab(set, '/b', false))).toEqual(['/a*', '/b~']);
   });
 
-  test('closing the active tab shows its right neighbour, else its left one', () => {
-    const set = opened(['/a', true], ['/b', true], ['/c', true]);
+  test('activate the right neighbour of a closed tab, or else the left one', () => {
+    const set = openTabs(['/a', true], ['/b', true], ['/c', true]);
     expect(closeTab(openTab(set, '/b', false), '/b').active).toBe('/c');
     expect(closeTab(set, '/c').active).toBe('/b');
-    expect(closeTab(opened(['/a', true]), '/a').active).toBeNull();
+    expect(closeTab(openTabs(['/a', true]), '/a').active).toBeNull();
   });
 
-  test('closing the others spares what is not saved', () => {
-    const set = markDirty(opened(['/a', true], ['/b', true], ['/c', true]), '/a', true);
-    expect(paths(closeOthers(set, '/c'))).toEqual(['/a*', '/c']);
-    expect(paths(closeOthers(set, null))).toEqual(['/a*']);
+  test('keep unsaved tabs when the others are closed', () => {
+    const set = markTabDirty(openTabs(['/a', true], ['/b', true], ['/c', true]), '/a', true);
+    expect(paths(closeOtherTabs(set, '/c'))).toEqual(['/a*', '/c']);
+    expect(paths(closeOtherTabs(set, null))).toEqual(['/a*']);
   });
 
-  test('back and forward lead through what was visited; a closed one opens as a preview', () => {
-    const set = closeTab(opened(['/a', true], ['/b', true], ['/c', true]), '/a');
-    const back = goInHistory(goInHistory(set, -1), -1);
+  test('go back and forward through the history, and reopen a closed tab as a preview', () => {
+    const set = closeTab(openTabs(['/a', true], ['/b', true], ['/c', true]), '/a');
+    const back = navigateTabHistory(navigateTabHistory(set, -1), -1);
     expect([back.active, paths(back)]).toEqual(['/a', ['/b', '/a~', '/c']]);
-    expect([canGo(back, -1), canGo(back, 1)]).toEqual([false, true]);
-    expect(goInHistory(back, 1).active).toBe('/b');
+    expect([canNavigateTabHistory(back, -1), canNavigateTabHistory(back, 1)]).toEqual([false, true]);
+    expect(navigateTabHistory(back, 1).active).toBe('/b');
     expect(openTab(back, '/new', true).history).toEqual(['/a', '/new']);
   });
 
-  test('whatever is done, at most one preview, one tab for a path, and the active path has a tab', () => {
+  test('keep at most one preview, one tab per path and a tab for the active path under random operations', () => {
     let state = 7;
     const pick = (below: number): number => {
       state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
       return Math.floor((state / 2 ** 32) * below);
     };
-    let set = NO_TABS;
+    let set = EMPTY_TAB_SET;
     for (let i = 0; i < 2_000; i++) {
       const path = `/${pick(8)}`;
       const steps = [
         () => openTab(set, path, false),
         () => openTab(set, path, true),
         () => closeTab(set, path),
-        () => keepTab(set, path),
-        () => markDirty(set, path, pick(2) === 0),
-        () => goInHistory(set, pick(2) === 0 ? -1 : 1),
-        () => closeOthers(set, pick(3) === 0 ? null : path),
-        () => openTab(set, neighbour(set, 1) ?? path, false),
+        () => pinTab(set, path),
+        () => markTabDirty(set, path, pick(2) === 0),
+        () => navigateTabHistory(set, pick(2) === 0 ? -1 : 1),
+        () => closeOtherTabs(set, pick(3) === 0 ? null : path),
+        () => openTab(set, getAdjacentTabPath(set, 1) ?? path, false),
       ];
       set = (steps[pick(steps.length)] ?? steps[0])?.() ?? set;
       expect(set.tabs.filter(({ preview }) => preview).length).toBeLessThanOrEqual(1);
@@ -88,12 +88,12 @@ describe('open tabs', () => {
       expect(set.active === null ? set.tabs.length : set.tabs.some((tab) => tab.path === set.active)).toEqual(
         set.active === null ? 0 : true,
       );
-      expect(set.history.length).toBeLessThanOrEqual(HISTORY_MAX);
+      expect(set.history.length).toBeLessThanOrEqual(MAX_TAB_HISTORY);
     }
   });
 });
 
-const profile = (id: string, fields: Partial<Profile> = {}): Profile => ({
+const createProfile = (id: string, fields: Partial<ConnectionProfile> = {}): ConnectionProfile => ({
   ...PROFILE_DEFAULTS,
   id,
   name: id,
@@ -104,24 +104,24 @@ const profile = (id: string, fields: Partial<Profile> = {}): Profile => ({
   ...fields,
 });
 
-describe('the form of a connection', () => {
+describe('the connection form', () => {
   const draft = { ...PROFILE_DEFAULTS, id: 'p1', name: 'orders', auth: [{ id: 'a1', scheme: 'digest', user: 'ann' }] };
 
-  test('saved unchanged, it is what it was, and says nothing of the secret', () => {
-    const form = formOf(draft, ['a1']);
-    expect(problemsOf(form).size).toBe(0);
-    expect(draftOfForm(form)).toEqual(draft);
-    expect(draftOfForm(form).auth[0]).not.toHaveProperty('secret');
+  test('returns the original draft, without the secret, when it is saved unchanged', () => {
+    const form = toProfileForm(draft, ['a1']);
+    expect(validateProfileForm(form).size).toBe(0);
+    expect(formToProfileDraft(form)).toEqual(draft);
+    expect(formToProfileDraft(form).auth[0]).not.toHaveProperty('secret');
   });
 
-  test('a secret is replaced by typing, and forgotten on demand', () => {
-    const form = formOf(draft, ['a1']);
+  test('replaces a secret when one is typed, and removes it on request', () => {
+    const form = toProfileForm(draft, ['a1']);
     const entry = form.auth[0];
     if (entry === undefined) expect.unreachable();
     entry.forget = true;
-    expect(draftOfForm(form).auth[0]?.secret).toBeNull();
+    expect(formToProfileDraft(form).auth[0]?.secret).toBeNull();
     entry.secret = 'new';
-    expect(draftOfForm(form).auth[0]?.secret).toBe('new');
+    expect(formToProfileDraft(form).auth[0]?.secret).toBe('new');
   });
 
   test.each([
@@ -130,8 +130,8 @@ describe('the form of a connection', () => {
     ['sessionTimeoutMs', { sessionTimeoutMs: '999' }],
     ['connectTimeoutMs', { connectTimeoutMs: '1.5' }],
     ['juteMaxBuffer', { juteMaxBuffer: '' }],
-  ])('%s is refused: %j', (field, change) => {
-    expect([...problemsOf({ ...formOf(draft, ['a1']), ...change }).keys()]).toEqual([field]);
+  ])('rejects an invalid %s: %j', (field, change) => {
+    expect([...validateProfileForm({ ...toProfileForm(draft, ['a1']), ...change }).keys()]).toEqual([field]);
   });
 
   test.each([
@@ -141,11 +141,11 @@ describe('the form of a connection', () => {
     ['[::1]/app/x', '[::1]:2181 x'],
     ['localhost', 'localhost:2181'],
     ['zk1:2181', 'zk1:2181'],
-  ])('without a name, %s is called %s', (connectString, name) => {
-    expect(draftOfForm({ ...formOf(draft, []), name: ' ', connectString }).name).toBe(name);
+  ])('gives %s the default name %s', (connectString, name) => {
+    expect(formToProfileDraft({ ...toProfileForm(draft, []), name: ' ', connectString }).name).toBe(name);
   });
 
-  describe('its access settings', () => {
+  describe('with access settings', () => {
     const access = {
       tls: {
         trustFile: '/ca.pem',
@@ -162,16 +162,16 @@ describe('the form of a connection', () => {
     };
     const saved = { ...draft, access };
 
-    test('saved unchanged, they are what they were, and no password is touched', () => {
-      const form = formOf(saved, ['a1'], ['certificateFile', 'sasl']);
-      expect([problemsOf(form).size, draftOfForm(form)]).toEqual([0, saved]);
+    test('returns them unchanged and touches no password if nothing is edited', () => {
+      const form = toProfileForm(saved, ['a1'], ['certificateFile', 'sasl']);
+      expect([validateProfileForm(form).size, formToProfileDraft(form)]).toEqual([0, saved]);
     });
 
-    test('a password is saved when it was typed, and forgotten with the file or user that it belongs to', () => {
-      const form = formOf(saved, ['a1'], ['certificateFile', 'sasl', 'ssh']);
+    test('saves a typed password, and removes a password together with its file or user', () => {
+      const form = toProfileForm(saved, ['a1'], ['certificateFile', 'sasl', 'ssh']);
       Object.assign(form.access, { certificateFile: '/other.pem', login: 'none' });
       form.access.passwords.trustFile = 'changeit';
-      expect(draftOfForm(form).accessSecrets).toEqual({ trustFile: 'changeit', certificateFile: null, sasl: null });
+      expect(formToProfileDraft(form).accessSecrets).toEqual({ trustFile: 'changeit', certificateFile: null, sasl: null });
     });
 
     test.each([
@@ -179,16 +179,16 @@ describe('the form of a connection', () => {
       ['access.sshDestination', { sshDestination: '-oProxyCommand=x' }],
       ['access.sshPort', { sshPort: '70000' }],
       ['access.addresses', { addresses: 'zk-1 = 10.0.0.1\nzk-2' }],
-    ])('%s is refused: %j', (field, change) => {
-      const form = formOf(saved, ['a1']);
+    ])('rejects an invalid %s: %j', (field, change) => {
+      const form = toProfileForm(saved, ['a1']);
       Object.assign(form.access, change);
-      expect([...problemsOf(form).keys()]).toEqual([field]);
+      expect([...validateProfileForm(form).keys()]).toEqual([field]);
     });
   });
 
-  test('new digest credentials need a user without a colon, and a password', () => {
-    const entry = { ...newAuth(), user: 'a:b' };
-    const found = problemsOf({ ...formOf(draft, ['a1']), auth: [entry] });
+  test('requires a user without a colon and a password for new digest credentials', () => {
+    const entry = { ...createCredentialsForm(), user: 'a:b' };
+    const found = validateProfileForm({ ...toProfileForm(draft, ['a1']), auth: [entry] });
     expect([...found.keys()]).toEqual([`auth.${entry.key}.user`, `auth.${entry.key}.secret`]);
   });
 
@@ -199,72 +199,72 @@ describe('the form of a connection', () => {
     ['world', 'schemeOfAcls'],
     ['ip', null],
     ['token', null],
-  ])('credentials of the scheme %j: %s', (schemeName, problem) => {
-    const found = problemsOf({
-      ...formOf(draft, ['a1']),
-      auth: [{ ...newAuth(), scheme: 'other', schemeName, secret: 'ann:secret' }],
+  ])('gives credentials of the scheme %j the problem %s', (schemeName, problem) => {
+    const found = validateProfileForm({
+      ...toProfileForm(draft, ['a1']),
+      auth: [{ ...createCredentialsForm(), scheme: 'other', schemeName, secret: 'ann:secret' }],
     });
     expect([...found.values()]).toEqual(problem === null ? [] : [{ key: `connection.problem.${problem}` }]);
   });
 });
 
-test('servers have left a session behind when all that answered since it was lost have less than it saw', () => {
+test('servers are behind a session if all that replied since it was lost have a lower zxid than it has seen', () => {
   const lost = { state: 'connecting', sinceMs: 100, lastZxid: 50n } as const;
-  const at = (atMs: number, ...zxids: (bigint | null)[]) => zxids.map((zxid) => ({ zxid, atMs }));
+  const serversAt = (atMs: number, ...zxids: (bigint | null)[]) => zxids.map((zxid) => ({ zxid, atMs }));
   expect(
-    [at(101, 3n), at(101, 3n, null), at(101, 3n, 50n), at(101, null), at(99, 3n), []].map((servers) =>
-      areBehind(lost, servers),
+    [serversAt(101, 3n), serversAt(101, 3n, null), serversAt(101, 3n, 50n), serversAt(101, null), serversAt(99, 3n), []].map((servers) =>
+      areServersBehindSession(lost, servers),
     ),
   ).toEqual([true, true, false, false, false, false]);
-  expect(areBehind({ ...lost, state: 'connected' }, at(101, 3n))).toBe(false);
+  expect(areServersBehindSession({ ...lost, state: 'connected' }, serversAt(101, 3n))).toBe(false);
 });
 
 describe('saved connections on the start page', () => {
   const collator = new Intl.Collator('en', { numeric: true });
   const titles = { recent: 'Recent', ungrouped: 'Rest' };
-  const many = [
-    profile('b10', { group: 'B' }),
-    profile('b9', { group: 'B', lastOpenedMs: 5 }),
-    profile('a', { group: 'A', lastOpenedMs: 9 }),
-    profile('x'),
-    profile('y'),
-    profile('z', { connectString: 'zk.shop:2181' }),
+  const savedProfiles = [
+    createProfile('b10', { group: 'B' }),
+    createProfile('b9', { group: 'B', lastOpenedMs: 5 }),
+    createProfile('a', { group: 'A', lastOpenedMs: 9 }),
+    createProfile('x'),
+    createProfile('y'),
+    createProfile('z', { connectString: 'zk.shop:2181' }),
   ];
-  const shown = (profiles: readonly Profile[], search: string): string[] =>
+  const formatGroups = (profiles: readonly ConnectionProfile[], search: string): string[] =>
     groupProfiles(profiles, search, titles, collator).map(
       ({ title, profiles: list }) => `${title}: ${list.map(({ name }) => name).join(' ')}`,
     );
 
-  test('stand in groups, the recent ones first and only there', () => {
-    expect(shown(many, '')).toEqual(['Recent: a b9', 'B: b10', 'Rest: x y z']);
+  test('are grouped, and recent ones appear only in the first group', () => {
+    expect(formatGroups(savedProfiles, '')).toEqual(['Recent: a b9', 'B: b10', 'Rest: x y z']);
   });
 
-  test('a few need no list of recent ones', () => expect(shown(many.slice(0, 3), '')).toEqual(['A: a', 'B: b9 b10']));
+  test('have no group of recent ones if there are only a few', () => expect(formatGroups(savedProfiles.slice(0, 3), '')).toEqual(['A: a', 'B: b9 b10']));
 
-  test('are found by every word, in name, group or servers', () => {
-    expect(shown(many, 'SHOP')).toEqual(['Rest: z']);
-    expect(matchesSearch(profile('one', { group: 'Two' }), 'two ONE')).toBe(true);
-    expect(matchesSearch(profile('one', { group: 'Two' }), 'two three')).toBe(false);
+  test('match a search if every word occurs in the name, group or servers', () => {
+    expect(formatGroups(savedProfiles, 'SHOP')).toEqual(['Rest: z']);
+    expect(profileMatchesSearch(createProfile('one', { group: 'Two' }), 'two ONE')).toBe(true);
+    expect(profileMatchesSearch(createProfile('one', { group: 'Two' }), 'two three')).toBe(false);
   });
 });
 
-describe('the layout that is kept', () => {
-  function storageOf(text: string | null): Storage {
-    const kept = new Map<string, string>(text === null ? [] : [['zooscope.layout.p1', text]]);
+describe('the stored layout', () => {
+  function createStorage(text: string | null): Storage {
+    const stored = new Map<string, string>(text === null ? [] : [['zooscope.layout.p1', text]]);
     return {
       length: 0,
-      clear: () => kept.clear(),
+      clear: () => stored.clear(),
       key: () => null,
-      removeItem: (key) => void kept.delete(key),
-      getItem: (key) => kept.get(key) ?? null,
-      setItem: (key, value) => void kept.set(key, value),
+      removeItem: (key) => void stored.delete(key),
+      getItem: (key) => stored.get(key) ?? null,
+      setItem: (key, value) => void stored.set(key, value),
     };
   }
 
-  test('comes back as it was left', () => {
-    const storage = storageOf(null);
+  test('loads as it was saved', () => {
+    const storage = createStorage(null);
     const layout = {
-      ...DEFAULT_LAYOUT,
+      ...DEFAULT_WORKBENCH_LAYOUT,
       tabs: ['/a', '/b'],
       active: '/b',
       treePx: 333,
@@ -272,8 +272,8 @@ describe('the layout that is kept', () => {
       expanded: ['/', '/a'],
       order: { by: 'codeUnit', ignoreCase: true, descending: true } as const,
     };
-    saveLayout('p1', layout, storage);
-    expect(loadLayout('p1', storage)).toEqual(layout);
+    saveWorkbenchLayout('p1', layout, storage);
+    expect(loadWorkbenchLayout('p1', storage)).toEqual(layout);
   });
 
   test.each([
@@ -283,15 +283,15 @@ describe('the layout that is kept', () => {
     '7',
     '{"tabs": "x", "treePx": "wide", "treeShare": 400, "panel": "none", "expanded": [1, "no"], "order": "up"}',
     '{"expanded": []}',
-  ])('from %j comes something usable', (text) => {
-    const layout = loadLayout('p1', storageOf(text));
+  ])('falls back to the defaults for %j', (text) => {
+    const layout = loadWorkbenchLayout('p1', createStorage(text));
     expect(layout).toMatchObject({
       tabs: [],
       active: null,
-      treePx: DEFAULT_LAYOUT.treePx,
-      panel: DEFAULT_LAYOUT.panel,
+      treePx: DEFAULT_WORKBENCH_LAYOUT.treePx,
+      panel: DEFAULT_WORKBENCH_LAYOUT.panel,
       expanded: ['/'],
-      order: DEFAULT_LAYOUT.order,
+      order: DEFAULT_WORKBENCH_LAYOUT.order,
     });
   });
 
@@ -301,17 +301,17 @@ describe('the layout that is kept', () => {
     ['{"treeShare": 90}', 720],
     ['{"treePx": 9000}', 720],
     ['{"treePx": 20}', 180],
-  ])('the tree is as wide as %s says, in pixels', (text, px) => {
+  ])('converts %s to a tree width in pixels within the limits', (text, px) => {
     vi.stubGlobal('innerWidth', 1_280);
-    expect(loadLayout('p1', storageOf(text)).treePx).toBe(px);
+    expect(loadWorkbenchLayout('p1', createStorage(text)).treePx).toBe(px);
     vi.unstubAllGlobals();
   });
 
-  test('grows no further than its limits', () => {
-    const storage = storageOf(null);
+  test('limits the length of its lists', () => {
+    const storage = createStorage(null);
     const paths = Array.from({ length: 5_000 }, (_, i) => `/n-${i}`);
-    saveLayout('p1', { ...DEFAULT_LAYOUT, tabs: paths, expanded: paths, roots: paths, recent: paths }, storage);
-    const { tabs, expanded, roots, recent } = loadLayout('p1', storage);
+    saveWorkbenchLayout('p1', { ...DEFAULT_WORKBENCH_LAYOUT, tabs: paths, expanded: paths, roots: paths, recent: paths }, storage);
+    const { tabs, expanded, roots, recent } = loadWorkbenchLayout('p1', storage);
     expect([tabs.length, expanded.length, roots.length, recent.length]).toEqual([20, 100, 100, 30]);
   });
 });

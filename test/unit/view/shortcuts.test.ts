@@ -2,23 +2,23 @@
 
 import { describe, expect, test } from 'vitest';
 import {
-  commandFor,
+  findCommandForKeyPress,
   listKeyBindings,
-  keysOf,
+  getPrimaryShortcut,
   keysOnPlatform,
-  pressName,
-  showKeys,
+  keyPressToShortcut,
+  formatShortcut,
   type KeyPress,
 } from '../../../src/app/view/base/key-bindings.ts';
-import { viewsOf } from '../../../src/app/view/base/views.ts';
+import { listConnectionViews } from '../../../src/app/view/base/views.ts';
 import './load-features.ts';
 
-const BINDINGS = [...listKeyBindings(), ...viewsOf(undefined).map(({ keys = [] }) => ({ keys, scope: 'global' }))];
+const BINDINGS = [...listKeyBindings(), ...listConnectionViews(undefined).map(({ keys = [] }) => ({ keys, scope: 'global' }))];
 const listKeys = (mac: boolean): string[] => BINDINGS.flatMap(({ keys }) => keysOnPlatform(keys, mac));
 
 const NO_MODIFIERS = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false };
 const findCommand = (key: string, code: string, held: Partial<KeyPress>, mac: boolean): string | null =>
-  commandFor({ ...NO_MODIFIERS, key, code, ...held }, mac, ['tree', 'global']);
+  findCommandForKeyPress({ ...NO_MODIFIERS, key, code, ...held }, mac, ['tree', 'global']);
 
 describe.each([true, false])('with mac = %s', (mac) => {
   test('no two commands of a scope share a shortcut', () => {
@@ -51,7 +51,7 @@ describe('macOS', () => {
   });
 
   test('menus prefer a shortcut that needs no Fn key', () => {
-    const shown = ['refresh', 'deleteNode', 'closeConnection'].map((id) => showKeys(keysOf(id, true) ?? '', true));
+    const shown = ['refresh', 'deleteNode', 'closeConnection'].map((id) => formatShortcut(getPrimaryShortcut(id, true) ?? '', true));
     expect(shown).toEqual(['⌘R', '⌘⌫', '⌃⇧W']);
   });
 });
@@ -70,7 +70,7 @@ describe('Windows and Linux', () => {
     ['a dead key', 'Dead', 'KeyN'],
   ])('AltGr types a character instead of running a command: %s %s', (_layout, key, code) => {
     expect(listKeys(false)).not.toContain(
-      pressName({ ...NO_MODIFIERS, key, code, ctrlKey: true, altKey: true }, false),
+      keyPressToShortcut({ ...NO_MODIFIERS, key, code, ctrlKey: true, altKey: true }, false),
     );
   });
 

@@ -1,14 +1,14 @@
-/** Tables of views: sorting, groups, and how much of them is shown. */
+/** Tests sorting, grouping and truncating the rows of tables. */
 
 import { describe, expect, test } from 'vitest';
-import { firstOf, inGroups, inOrder, nextOrder, type Column } from '../../../src/app/view/components/patterns/table-rows.ts';
+import { limitGroupedRows, groupTableRows, sortTableRows, getNextSortOrder, type TableColumn } from '../../../src/app/view/components/patterns/table-rows.ts';
 
 interface Client {
   readonly name: string;
   readonly server: string;
   readonly requests: number;
 }
-const columns: readonly Column<Client>[] = [
+const columns: readonly TableColumn<Client>[] = [
   { key: 'name', label: 'Name', width: '1fr' },
   { key: 'requests', label: 'Requests', width: '80px', compare: (one, other) => other.requests - one.requests },
 ];
@@ -21,29 +21,29 @@ const clients: readonly Client[] = [
 const namesOf = (rows: readonly Client[]): string => rows.map(({ name }) => name).join('');
 
 describe('sorting', () => {
-  test('follows the chosen head, turns on the second click, and keeps equals as they came', () => {
-    const once = nextOrder(null, 'requests');
-    const twice = nextOrder(once, 'requests');
-    expect(namesOf(inOrder(clients, columns, once))).toBe('bcad');
-    expect(namesOf(inOrder(clients, columns, twice))).toBe('dabc');
-    expect(nextOrder(twice, 'name')).toEqual({ key: 'name', reversed: false });
+  test('uses the clicked column, reverses on the second click, and is stable', () => {
+    const once = getNextSortOrder(null, 'requests');
+    const twice = getNextSortOrder(once, 'requests');
+    expect(namesOf(sortTableRows(clients, columns, once))).toBe('bcad');
+    expect(namesOf(sortTableRows(clients, columns, twice))).toBe('dabc');
+    expect(getNextSortOrder(twice, 'name')).toEqual({ key: 'name', reversed: false });
   });
 
-  test('leaves the rows alone without a choice, and for a column that cannot be sorted', () => {
-    expect(inOrder(clients, columns, null)).toBe(clients);
-    expect(inOrder(clients, columns, { key: 'name', reversed: true })).toBe(clients);
+  test('leaves the rows unchanged if no column or an unsortable column is selected', () => {
+    expect(sortTableRows(clients, columns, null)).toBe(clients);
+    expect(sortTableRows(clients, columns, { key: 'name', reversed: true })).toBe(clients);
   });
 });
 
 describe('groups', () => {
-  const groups = inGroups(clients, ({ server }) => server);
+  const groups = groupTableRows(clients, ({ server }) => server);
 
-  test('stand in the order of their first rows', () => {
+  test('appear in the order of their first rows', () => {
     expect(groups.map(({ name, rows }) => `${name} ${namesOf(rows)}`)).toEqual(['zk-2 ac', 'zk-1 bd']);
   });
 
-  test('are cut where enough is shown', () => {
-    expect(firstOf(groups, 3).map(({ rows }) => namesOf(rows))).toEqual(['ac', 'b']);
-    expect(firstOf(groups, 2).map(({ rows }) => namesOf(rows))).toEqual(['ac']);
+  test('are truncated at the row limit', () => {
+    expect(limitGroupedRows(groups, 3).map(({ rows }) => namesOf(rows))).toEqual(['ac', 'b']);
+    expect(limitGroupedRows(groups, 2).map(({ rows }) => namesOf(rows))).toEqual(['ac']);
   });
 });

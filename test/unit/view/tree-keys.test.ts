@@ -1,31 +1,31 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { treeKeys } from '../../../src/app/view/components/tree/tree-keys.ts';
+import { createTreeKeyHandler } from '../../../src/app/view/components/tree/tree-keys.ts';
 import { provideBackend } from '../../../src/app/view/stores/backend.ts';
 import { TreeSession } from '../../../src/app/view/stores/tree/tree-session.ts';
-import { fakeApi } from './fake-api.ts';
+import { createFakeApi } from './fake-api.ts';
 
 let tree: TreeSession;
 let press: (key: string) => void;
 
 beforeEach(() => {
   vi.useFakeTimers();
-  const api = fakeApi();
-  api.answer('tree.stats', () => []);
+  const api = createFakeApi();
+  api.stub('tree.stats', () => []);
   provideBackend(api);
   tree = new TreeSession({
     connectionId: 'c1',
-    wideAbove: () => 50,
-    live: () => true,
+    getMaxAutoListChildren: () => 50,
+    isLiveRefreshOn: () => true,
     isConnected: () => true,
-    keep: () => undefined,
+    saveState: () => undefined,
   });
   const root = tree.model.locate('/');
   if (root === null) expect.unreachable('no root');
   tree.model.setChildren(root, ['items', 'keyboard', 'keys', 'kite', 'other'], null);
   tree.model.expand(root);
-  const handle = treeKeys(tree, { page: () => 2, open: () => undefined, note: () => undefined });
+  const handle = createTreeKeyHandler(tree, { page: () => 2, open: () => undefined, note: () => undefined });
   press = (key) => void handle(new KeyPress(key) as unknown as KeyboardEvent);
-  tree.pointFirst();
+  tree.ensureCursor();
 });
 afterEach(() => {
   tree.stop();
@@ -42,22 +42,22 @@ class KeyPress {
   }
 }
 
-const type = (word: string): void => [...word].forEach((letter) => press(letter));
+const type = (text: string): void => [...text].forEach((letter) => press(letter));
 
-describe('keys in the tree', () => {
-  test('letters typed in one go lead to the name that begins with them', () => {
+describe('type-ahead in the tree', () => {
+  test('moves to the name that starts with the typed letters', () => {
     type('keys');
     expect(tree.cursor.value).toBe('/keys');
   });
 
-  test('a word ends with a pause', () => {
+  test('starts over after a pause', () => {
     type('keys');
     vi.advanceTimersByTime(701);
     type('o');
     expect(tree.cursor.value).toBe('/other');
   });
 
-  test('a word ends with a key that is none of its letters, however soon the next one comes', () => {
+  test('starts over immediately after a navigation key', () => {
     type('keys');
     press('Home');
     expect(tree.cursor.value).toBe('/');
@@ -65,14 +65,14 @@ describe('keys in the tree', () => {
     expect(tree.cursor.value).toBe('/items');
   });
 
-  test('a word ends when the pointer chose another row, however soon the next one comes', () => {
+  test('starts over immediately after the user clicks another row', () => {
     type('keys');
-    tree.point('/kite');
+    tree.moveCursor('/kite');
     type('item');
     expect(tree.cursor.value).toBe('/items');
   });
 
-  test('capitals are typed with Shift, which ends no word', () => {
+  test('continues when Shift is pressed for an uppercase letter', () => {
     press('k');
     press('Shift');
     press('E');
@@ -81,7 +81,7 @@ describe('keys in the tree', () => {
     expect(tree.cursor.value).toBe('/keys');
   });
 
-  test('letters that lead nowhere leave the cursor', () => {
+  test('leaves the cursor in place if nothing matches', () => {
     type('kz');
     expect(tree.cursor.value).toBe('/keyboard');
   });

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { atOnce, betweenFrames } from '../../../src/app/view/base/steps.ts';
-import { compareNames, findName, NATURAL, type NameOrder } from '../../../src/app/view/base/tree/name-order.ts';
-import { NamesError, nameStarts, PackedNames } from '../../../src/app/view/base/tree/names.ts';
-import { sortVector } from '../../../src/app/view/base/tree/sort-names.ts';
+import { runSlicedTaskSync, runSlicedTask } from '../../../src/app/view/base/steps.ts';
+import { compareNames, findNameIndex, NATURAL_NAME_ORDER, type NameOrder } from '../../../src/app/view/base/tree/name-order.ts';
+import { NamesError, readNameOffsets, PackedNames } from '../../../src/app/view/base/tree/names.ts';
+import { sortNameVector } from '../../../src/app/view/base/tree/sort-names.ts';
 
-const parseNames = (raw: Uint8Array): string[] => [...new PackedNames(raw, atOnce(nameStarts(raw)))];
+const parseNames = (raw: Uint8Array): string[] => [...new PackedNames(raw, runSlicedTaskSync(readNameOffsets(raw)))];
 const sortNames = (names: readonly string[], order: NameOrder): string[] => [
-  ...atOnce(sortVector(vectorOf(names), order)),
+  ...runSlicedTaskSync(sortNameVector(encodeVector(names), order)),
 ];
 
-/** A jute vector of names, written plainly. */
-function vectorOf(names: readonly string[]): Uint8Array {
+/** Encodes names as a Jute vector, independently of the code under test. */
+function encodeVector(names: readonly string[]): Uint8Array {
   const encoded = names.map((name) => new TextEncoder().encode(name));
   const out = new Uint8Array(4 + encoded.reduce((sum, { length }) => sum + 4 + length, 0));
   const view = new DataView(out.buffer);
@@ -24,8 +24,8 @@ function vectorOf(names: readonly string[]): Uint8Array {
   return out;
 }
 
-/** A small generator of numbers, the same in every run. */
-function chance(seed: number): (below: number) => number {
+/** Creates a seeded random number generator. */
+function createRandom(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
@@ -33,27 +33,27 @@ function chance(seed: number): (below: number) => number {
   };
 }
 
-describe('names of a listing', () => {
+describe('the child names of a listing', () => {
   test.each([[[]], [['a']], [['zookeeper', 'config', 'n-0000000001']], [['', 'ünï', '节点', '😀', 'a'.repeat(300)]]])(
-    'are read as they were written: %j',
+    'are decoded as they were encoded: %j',
     (names) => {
-      expect(parseNames(vectorOf(names))).toEqual(names);
+      expect(parseNames(encodeVector(names))).toEqual(names);
     },
   );
 
-  test('are read from the middle of a larger buffer', () => {
-    const vector = vectorOf(['one', 'zwölf']);
+  test('are decoded from the middle of a larger buffer', () => {
+    const vector = encodeVector(['one', 'zwölf']);
     const larger = new Uint8Array(vector.length + 7);
     larger.set(vector, 3);
     expect(parseNames(larger.subarray(3, 3 + vector.length))).toEqual(['one', 'zwölf']);
   });
 
-  test('a null vector has none', () => {
+  test('are empty for a null vector', () => {
     expect(parseNames(Uint8Array.of(255, 255, 255, 255))).toEqual([]);
   });
 
-  test('cut anywhere, or with bytes left over, they are refused', () => {
-    const vector = vectorOf(['ab', 'c', '节点']);
+  test('are rejected if the vector is truncated or has trailing bytes', () => {
+    const vector = encodeVector(['ab', 'c', '节点']);
     for (let length = 0; length < vector.length; length++) {
       expect(() => parseNames(vector.subarray(0, length)), `${length} bytes`).toThrow(NamesError);
     }
@@ -62,16 +62,16 @@ describe('names of a listing', () => {
   });
 });
 
-const BY_UNIT: NameOrder = { ...NATURAL, by: 'codeUnit' };
-const ORDERS: readonly NameOrder[] = [NATURAL, BY_UNIT].flatMap((order) => [
+const BY_UNIT: NameOrder = { ...NATURAL_NAME_ORDER, by: 'codeUnit' };
+const ORDERS: readonly NameOrder[] = [NATURAL_NAME_ORDER, BY_UNIT].flatMap((order) => [
   order,
   { ...order, ignoreCase: true },
   { ...order, ignoreCase: true, descending: true },
 ]);
 
-describe('the order of siblings', () => {
-  test('natural: by the text, then by the number at the end', () => {
-    expect(sortNames(['n-10', 'n-9', 'n', 'a10', 'n-', 'a9b', 'b', 'n-09', 'n-009'], NATURAL)).toEqual([
+describe('sorting siblings', () => {
+  test('in natural order compares the text, then the trailing number', () => {
+    expect(sortNames(['n-10', 'n-9', 'n', 'a10', 'n-', 'a9b', 'b', 'n-09', 'n-009'], NATURAL_NAME_ORDER)).toEqual([
       'a10',
       'a9b',
       'b',
@@ -84,27 +84,27 @@ describe('the order of siblings', () => {
     ]);
   });
 
-  test('natural: sequential nodes in the order in which they were made, behind the others', () => {
-    const made = ['_c_9f-read-0000000001', 'write-0000000002', '_c_0a-read-0000000010', 'b-0000000010'];
-    expect(sortNames([...made].reverse().concat('z', 'time-16000000000'), NATURAL)).toEqual([
+  test('in natural order puts sequential znodes last, in creation order', () => {
+    const sequential = ['_c_9f-read-0000000001', 'write-0000000002', '_c_0a-read-0000000010', 'b-0000000010'];
+    expect(sortNames([...sequential].reverse().concat('z', 'time-16000000000'), NATURAL_NAME_ORDER)).toEqual([
       'time-16000000000',
       'z',
-      ...made,
+      ...sequential,
     ]);
   });
 
-  test('without regard to capitals, and from the end', () => {
+  test('can ignore case and can be descending', () => {
     const names = ['b', 'C', 'a', 'B', 'n-10', 'N-9'];
-    expect(sortNames(names, { ...NATURAL, ignoreCase: true })).toEqual(['a', 'B', 'b', 'C', 'N-9', 'n-10']);
-    expect(sortNames(names, { ...NATURAL, descending: true })).toEqual(['n-10', 'b', 'a', 'N-9', 'C', 'B']);
+    expect(sortNames(names, { ...NATURAL_NAME_ORDER, ignoreCase: true })).toEqual(['a', 'B', 'b', 'C', 'N-9', 'n-10']);
+    expect(sortNames(names, { ...NATURAL_NAME_ORDER, descending: true })).toEqual(['n-10', 'b', 'a', 'N-9', 'C', 'B']);
   });
 
-  test('by code unit: as plain text', () => {
+  test('by code unit compares names as plain text', () => {
     expect(sortNames(['n-10', 'n-9', 'N', '节', 'n'], BY_UNIT)).toEqual(['N', 'n', 'n-10', 'n-9', '节']);
   });
 
-  test.each(ORDERS)('%j: the fast sort agrees with comparing one by one', (order) => {
-    const pick = chance(ORDERS.indexOf(order));
+  test.each(ORDERS)('with %j gives the same result as the comparison function', (order) => {
+    const pick = createRandom(ORDERS.indexOf(order));
     const texts = ['', 'n-', 'lock-', 'Lock-', 'LOCK-', 'a', 'x1y', '9', 'ü'];
     const names = new Set<string>();
     for (let i = 0; i < 3_000; i++) {
@@ -116,10 +116,10 @@ describe('the order of siblings', () => {
   });
 
   test.each(ORDERS)(
-    '%j: so it does where bytes and code units stand in different orders, and small letters have other lengths',
+    'with %j is also correct where UTF-8 and UTF-16 order differ or lowercasing changes the length',
     (order) => {
-      const pick = chance(ORDERS.indexOf(order));
-      const parts = [
+      const pick = createRandom(ORDERS.indexOf(order));
+      const fragments = [
         'a',
         'A',
         'k',
@@ -144,7 +144,7 @@ describe('the order of siblings', () => {
       const names = [
         ...new Set(
           Array.from({ length: 3_000 }, () =>
-            Array.from({ length: pick(6) }, () => parts[pick(parts.length)]).join(''),
+            Array.from({ length: pick(6) }, () => fragments[pick(fragments.length)]).join(''),
           ),
         ),
       ];
@@ -153,24 +153,24 @@ describe('the order of siblings', () => {
   );
 
   test.each(['n-7', 'n-007', 'n-', 'n', 'm-99', 'n-0000000001', 'n-0000000000000001'])(
-    '%s stands right among names that differ by their number alone',
-    (odd) => {
-      const names = [...Array.from({ length: 40 }, (_, i) => `n-${String((i * 7) % 40).padStart(2, '0')}`), odd];
-      for (const given of [names, names.toReversed()])
-        expect(sortNames(given, NATURAL)).toEqual(names.toSorted((a, b) => compareNames(a, b, NATURAL)));
+    'places %s correctly among names that differ only in their number',
+    (extraName) => {
+      const names = [...Array.from({ length: 40 }, (_, i) => `n-${String((i * 7) % 40).padStart(2, '0')}`), extraName];
+      for (const input of [names, names.toReversed()])
+        expect(sortNames(input, NATURAL_NAME_ORDER)).toEqual(names.toSorted((a, b) => compareNames(a, b, NATURAL_NAME_ORDER)));
     },
   );
 
-  test('a wide node is sorted in many steps', async () => {
+  test('splits a large listing into many steps', async () => {
     const count = 70_000;
     const nameOf = (n: number): string => `${n < count - 9 ? 'n' : 'ü'}-${n}`;
-    const vector = vectorOf(Array.from({ length: count }, (_, i) => nameOf((i * 7_919) % count)));
-    expect([...sortVector(vector, NATURAL)].length).toBeGreaterThan(20);
-    const sorted = [...(await betweenFrames(sortVector(vector, NATURAL)))];
+    const vector = encodeVector(Array.from({ length: count }, (_, i) => nameOf((i * 7_919) % count)));
+    expect([...sortNameVector(vector, NATURAL_NAME_ORDER)].length).toBeGreaterThan(20);
+    const sorted = [...(await runSlicedTask(sortNameVector(vector, NATURAL_NAME_ORDER)))];
     expect([sorted.length, sorted.findIndex((name, at) => name !== nameOf(at))]).toEqual([count, -1]);
   });
 
-  test('numbers beyond what a double holds still have one order', () => {
+  test('is consistent for numbers beyond the precision of a double', () => {
     const names = [
       'x99999999999999999999',
       'x00000000000000000001',
@@ -178,18 +178,18 @@ describe('the order of siblings', () => {
       'x999999999999999',
       'x999999999999998',
     ];
-    const sorted = sortNames(names, NATURAL);
-    expect(sorted).toEqual([...names].sort((a, b) => compareNames(a, b, NATURAL)));
+    const sorted = sortNames(names, NATURAL_NAME_ORDER);
+    expect(sorted).toEqual([...names].sort((a, b) => compareNames(a, b, NATURAL_NAME_ORDER)));
     expect(new Set(sorted)).toEqual(new Set(names));
   });
 
-  test.each(ORDERS)('%j: every name is found where it stands, and no other', (order) => {
+  test.each(ORDERS)('with %j lets the search find every name at its index, and no missing name', (order) => {
     const sorted = sortNames(
       Array.from({ length: 500 }, (_, i) => `n-${(i * 7919) % 1_000}`),
       order,
     );
-    sorted.forEach((name, at) => expect(findName(sorted, name, order)).toBe(at));
-    expect(findName(sorted, 'n-1001', order)).toBe(-1);
-    expect(findName([], 'x', order)).toBe(-1);
+    sorted.forEach((name, at) => expect(findNameIndex(sorted, name, order)).toBe(at));
+    expect(findNameIndex(sorted, 'n-1001', order)).toBe(-1);
+    expect(findNameIndex([], 'x', order)).toBe(-1);
   });
 });

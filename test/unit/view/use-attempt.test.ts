@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { useAttempt } from '../../../src/app/view/components/base/use-attempt.ts';
-import { failed } from './fake-api.ts';
+import { createApiError } from './fake-api.ts';
 
 describe('useAttempt', () => {
   it('starts the work synchronously and is busy until it ends', async () => {
@@ -14,7 +14,7 @@ describe('useAttempt', () => {
 
   it('stores an error instead of rejecting, and clears it when the next attempt starts', async () => {
     const { busy, failure, attempt } = useAttempt();
-    await attempt(() => Promise.reject(failed('NoAuth')));
+    await attempt(() => Promise.reject(createApiError('NoAuth')));
     expect([busy.value, failure.value?.code]).toEqual([false, 'NoAuth']);
     const retry = attempt(() => Promise.resolve());
     expect(failure.value).toBeNull();
@@ -23,7 +23,7 @@ describe('useAttempt', () => {
 
   it('keeps a failure that the work itself sets', async () => {
     const { failure, attempt } = useAttempt();
-    await attempt(async () => void (failure.value = failed('BadVersion').failure));
+    await attempt(async () => void (failure.value = createApiError('BadVersion').failure));
     expect(failure.value?.code).toBe('BadVersion');
   });
 });

@@ -1,40 +1,40 @@
 import { describe, expect, it } from 'vitest';
-import { hexState, redo, setDigit, splice, undo, type HexState } from '../../../src/app/view/editor/value/hex-buffer.ts';
-import { asciiOf, formatOffset, hexDump, parseHex } from '../../../src/app/view/editor/value/hex-text.ts';
-import { createDataBytesMax, dataBytesMax, setDataBytes } from '../../../src/app/view/editor/value/value-size.ts';
+import { createHexEditorState, redo, setHexDigit, spliceHexBytes, undo, type HexEditorState } from '../../../src/app/view/editor/value/hex-buffer.ts';
+import { byteToPrintableAscii, formatHexOffset, formatHexBytes, parsePastedHex } from '../../../src/app/view/editor/value/hex-text.ts';
+import { getMaxCreateDataBytes, getMaxSetDataBytes, getSetDataRequestSize } from '../../../src/app/view/editor/value/value-size.ts';
 
 const bytes = (...values: number[]): Uint8Array => Uint8Array.from(values);
 
 describe('editing hex', () => {
   it('overwrites half a byte, inserts and deletes', () => {
-    let state = hexState(bytes(0x12, 0x34));
-    state = setDigit(state, 0, true, 0xa);
+    let state = createHexEditorState(bytes(0x12, 0x34));
+    state = setHexDigit(state, 0, true, 0xa);
     expect(state.bytes).toEqual(bytes(0xa2, 0x34));
-    state = setDigit(state, 0, false, 0xb);
+    state = setHexDigit(state, 0, false, 0xb);
     expect(state.bytes).toEqual(bytes(0xab, 0x34));
-    state = splice(state, 1, 0, bytes(1, 2));
+    state = spliceHexBytes(state, 1, 0, bytes(1, 2));
     expect(state.bytes).toEqual(bytes(0xab, 1, 2, 0x34));
-    state = splice(state, 0, 3, bytes());
+    state = spliceHexBytes(state, 0, 3, bytes());
     expect(state.bytes).toEqual(bytes(0x34));
   });
 
-  it('adds a byte at the end', () => {
-    expect(setDigit(hexState(bytes(1)), 1, true, 0xf).bytes).toEqual(bytes(1, 0xf0));
-    expect(setDigit(hexState(bytes()), 0, true, 7).bytes).toEqual(bytes(0x70));
+  it('appends a byte at the end', () => {
+    expect(setHexDigit(createHexEditorState(bytes(1)), 1, true, 0xf).bytes).toEqual(bytes(1, 0xf0));
+    expect(setHexDigit(createHexEditorState(bytes()), 0, true, 7).bytes).toEqual(bytes(0x70));
   });
 
-  it('cuts what is out of range, and an edit of nothing is none', () => {
-    const state = hexState(bytes(1, 2));
-    expect(splice(state, 1, 99, bytes()).bytes).toEqual(bytes(1));
-    expect(splice(state, 9, 9, bytes())).toBe(state);
+  it('clamps a range that is out of bounds, and ignores an empty edit', () => {
+    const state = createHexEditorState(bytes(1, 2));
+    expect(spliceHexBytes(state, 1, 99, bytes()).bytes).toEqual(bytes(1));
+    expect(spliceHexBytes(state, 9, 9, bytes())).toBe(state);
   });
 
-  it('undoes and redoes every edit of a random run', () => {
+  it('undoes and redoes every edit of a long sequence', () => {
     const original = bytes(1, 2, 3, 4, 5, 6, 7, 8);
-    let state: HexState = hexState(original);
+    let state: HexEditorState = createHexEditorState(original);
     const seen: Uint8Array[] = [original];
     for (let i = 0; i < 200; i++) {
-      const next = splice(
+      const next = spliceHexBytes(
         state,
         (i * 7) % (state.bytes.length + 1),
         i % 3,
@@ -54,18 +54,18 @@ describe('editing hex', () => {
     expect(redo(state).at).toBeNull();
   });
 
-  it('forgets what could be redone after a new edit', () => {
-    const undone = undo(splice(hexState(bytes(1)), 0, 1, bytes(2))).state;
-    expect(redo(splice(undone, 0, 0, bytes(9))).at).toBeNull();
+  it('clears the redo history after a new edit', () => {
+    const undone = undo(spliceHexBytes(createHexEditorState(bytes(1)), 0, 1, bytes(2))).state;
+    expect(redo(spliceHexBytes(undone, 0, 0, bytes(9))).at).toBeNull();
   });
 });
 
-describe('hex as text', () => {
-  it('prints', () => {
-    expect(hexDump(bytes(0, 0xff, 0x10))).toBe('00 ff 10');
-    expect(hexDump(bytes(1, 2, 3), 2)).toBe('01 02');
-    expect(formatOffset(255)).toBe('000000ff');
-    expect([0x41, 0x20, 0x7f, 0x0a, 0xe9].map(asciiOf)).toEqual(['A', ' ', '·', '·', '·']);
+describe('hex text', () => {
+  it('formats bytes, offsets and the ASCII column', () => {
+    expect(formatHexBytes(bytes(0, 0xff, 0x10))).toBe('00 ff 10');
+    expect(formatHexBytes(bytes(1, 2, 3), 2)).toBe('01 02');
+    expect(formatHexOffset(255)).toBe('000000ff');
+    expect([0x41, 0x20, 0x7f, 0x0a, 0xe9].map(byteToPrintableAscii)).toEqual(['A', ' ', '·', '·', '·']);
   });
 
   it.each([
@@ -75,22 +75,22 @@ describe('hex as text', () => {
     ['\\x01\\x02', [1, 2]],
     ['de:ad:be:ef\n', [0xde, 0xad, 0xbe, 0xef]],
     ['f', [15]],
-  ])('reads %j', (text, expected) => expect(parseHex(text)).toEqual(bytes(...expected)));
+  ])('parses %j', (text, expected) => expect(parsePastedHex(text)).toEqual(bytes(...expected)));
 
-  it.each(['', '  ', 'xyz', '123', 'hello world', '0x'])('refuses %j', (text) => expect(parseHex(text)).toBeNull());
+  it.each(['', '  ', 'xyz', '123', 'hello world', '0x'])('rejects %j', (text) => expect(parsePastedHex(text)).toBeNull());
 });
 
-describe('sizes', () => {
-  it('is what the codec writes: 8 of header, the path, the data, the version', () => {
-    expect(setDataBytes('/a', 10)).toBe(8 + 4 + 2 + 4 + 10 + 4);
-    expect(dataBytesMax('/a', 1_048_575)).toBe(1_048_575 - 22);
-    expect(setDataBytes('/a', dataBytesMax('/a', 1_048_575))).toBe(1_048_575);
-    expect(dataBytesMax('/配', 1000)).toBe(1000 - 24);
-    expect(dataBytesMax('/a', 10)).toBe(0);
+describe('the request size', () => {
+  it('of setData is an 8-byte header plus the path, the data and the version', () => {
+    expect(getSetDataRequestSize('/a', 10)).toBe(8 + 4 + 2 + 4 + 10 + 4);
+    expect(getMaxSetDataBytes('/a', 1_048_575)).toBe(1_048_575 - 22);
+    expect(getSetDataRequestSize('/a', getMaxSetDataBytes('/a', 1_048_575))).toBe(1_048_575);
+    expect(getMaxSetDataBytes('/配', 1000)).toBe(1000 - 24);
+    expect(getMaxSetDataBytes('/a', 10)).toBe(0);
   });
 
-  it('leaves room for the ACL and the TTL of a create', () => {
+  it('of create also includes the ACL and the TTL', () => {
     const acl = [{ id: { scheme: 'world', id: 'anyone' } }];
-    expect(createDataBytesMax('/a', acl, 1_048_575)).toBe(1_048_575 - 22 - 4 - 12 - 11 - 8);
+    expect(getMaxCreateDataBytes('/a', acl, 1_048_575)).toBe(1_048_575 - 22 - 4 - 12 - 11 - 8);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { formatJson, jsonProblem, minifyJson } from '../../../src/core/values/json-text.ts';
+import { formatJson, findJsonSyntaxProblem, minifyJson } from '../../../src/core/values/json-text.ts';
 import { formatXml, minifyXml } from '../../../src/app/view/editor/value/xml-layout.ts';
-import { xmlProblem } from '../../../src/app/view/editor/value/xml-text.ts';
+import { findXmlProblem } from '../../../src/app/view/editor/value/xml-text.ts';
 
 describe('JSON', () => {
   const valid = [
@@ -49,37 +49,37 @@ describe('JSON', () => {
     '"\\u12g4"',
   ];
 
-  it.each(valid)('%s is right, as JSON.parse says', (text) => {
+  it.each(valid)('accepts %s, as JSON.parse does', (text) => {
     expect(() => JSON.parse(text) as unknown).not.toThrow();
-    expect(jsonProblem(text)).toBeNull();
+    expect(findJsonSyntaxProblem(text)).toBeNull();
     expect(JSON.parse(formatJson(text)!)).toEqual(JSON.parse(text));
     expect(JSON.parse(minifyJson(text)!)).toEqual(JSON.parse(text));
   });
 
-  it.each(invalid)('%j is wrong, as JSON.parse says', (text) => {
+  it.each(invalid)('rejects %j, as JSON.parse does', (text) => {
     expect(() => JSON.parse(text) as unknown).toThrow();
-    expect(jsonProblem(text)).not.toBeNull();
+    expect(findJsonSyntaxProblem(text)).not.toBeNull();
     expect(formatJson(text)).toBeNull();
     expect(minifyJson(text)).toBeNull();
   });
 
-  it('says where', () => {
-    expect(jsonProblem('{\n  "a": 1,\n  b: 2\n}')).toEqual({ fault: 'key', at: 14, line: 3, column: 3 });
-    expect(jsonProblem('[1,')).toMatchObject({ fault: 'end', line: 1, column: 4 });
-    expect(jsonProblem('{} x')).toMatchObject({ fault: 'trailing', column: 4 });
-    expect(jsonProblem('{} []')).toMatchObject({ fault: 'trailing', column: 4 });
+  it('reports the position of an error', () => {
+    expect(findJsonSyntaxProblem('{\n  "a": 1,\n  b: 2\n}')).toEqual({ fault: 'key', at: 14, line: 3, column: 3 });
+    expect(findJsonSyntaxProblem('[1,')).toMatchObject({ fault: 'end', line: 1, column: 4 });
+    expect(findJsonSyntaxProblem('{} x')).toMatchObject({ fault: 'trailing', column: 4 });
+    expect(findJsonSyntaxProblem('{} []')).toMatchObject({ fault: 'trailing', column: 4 });
   });
 
-  it('keeps long numbers, doubled keys, escapes and order as they are', () => {
+  it('preserves long numbers, duplicate keys, escapes and key order', () => {
     const text = '{"id":12345678901234567890.10,"a":1,"a":2,"\\u0041":"\\/","big":1E400}';
-    const laidOut = formatJson(text)!;
-    expect(laidOut).toBe(
+    const formatted = formatJson(text)!;
+    expect(formatted).toBe(
       '{\n  "id": 12345678901234567890.10,\n  "a": 1,\n  "a": 2,\n  "\\u0041": "\\/",\n  "big": 1E400\n}',
     );
-    expect(minifyJson(laidOut)).toBe(text);
+    expect(minifyJson(formatted)).toBe(text);
   });
 
-  it('lays out as JSON.stringify does', () => {
+  it('formats as JSON.stringify does', () => {
     const value = { a: [1, [], {}, { b: null }], c: 'x', d: [[1], [2, [3]]] };
     expect(formatJson(JSON.stringify(value))).toBe(JSON.stringify(value, null, 2));
     expect(formatJson('{"a":1}', '\r\n')).toBe('{\r\n  "a": 1\r\n}');
@@ -87,19 +87,19 @@ describe('JSON', () => {
 
   it('accepts a string of 10 MB, and rejects it without its closing quote', () => {
     const text = JSON.stringify('x'.repeat(10_000_000));
-    expect(jsonProblem(text)).toBeNull();
-    expect(jsonProblem(text.slice(0, -1))).toMatchObject({ fault: 'string', at: 0 });
+    expect(findJsonSyntaxProblem(text)).toBeNull();
+    expect(findJsonSyntaxProblem(text.slice(0, -1))).toMatchObject({ fault: 'string', at: 0 });
   });
 
-  it('survives deep nesting and 800 kB in one line, quickly', () => {
-    expect(jsonProblem('['.repeat(20_000))).toMatchObject({ fault: 'deep' });
+  it('reports deep nesting, and checks an 800 kB line quickly', () => {
+    expect(findJsonSyntaxProblem('['.repeat(20_000))).toMatchObject({ fault: 'deep' });
     const line = JSON.stringify(
       Array.from({ length: 20_000 }, (_, id) => ({ id, name: `node-${id}`, tags: ['a', 'b'] })),
     );
     expect(line.length).toBeGreaterThan(800_000);
-    const begin = performance.now();
-    expect(jsonProblem(line)).toBeNull();
-    expect(performance.now() - begin).toBeLessThan(2000);
+    const startMs = performance.now();
+    expect(findJsonSyntaxProblem(line)).toBeNull();
+    expect(performance.now() - startMs).toBeLessThan(2000);
   });
 });
 
@@ -115,7 +115,7 @@ describe('XML', () => {
     '<?xml version="1.0"?>\r\n<a\r\n  b="1">\r\n</a>\r\n',
     '<!DOCTYPE a [<!ENTITY e "<unclosed>">]><a>&e;</a>',
     '<!DOCTYPE a SYSTEM "missing.dtd"><a>&declaredThere;</a>',
-  ])('%s is well-formed', (text) => expect(xmlProblem(text)).toBeNull());
+  ])('accepts %s as well-formed', (text) => expect(findXmlProblem(text)).toBeNull());
 
   it.each([
     ['', 'empty'],
@@ -142,12 +142,12 @@ describe('XML', () => {
     ['<a><!-- x -- y --></a>', 'character'],
     ['<a><![CDATA[x</a>', 'comment'],
     ['<?xml encoding="UTF-8"?><a/>', 'declaration'],
-  ])('%s: %s', (text, fault) => expect(xmlProblem(text)?.fault).toBe(fault));
+  ])('rejects %s with the fault %s', (text, fault) => expect(findXmlProblem(text)?.fault).toBe(fault));
 
-  it('is laid out by elements alone: what an element says stays as it is', () => {
+  it('formats only between elements, and preserves text content', () => {
     const line =
       '<?xml version="1.0"?><!-- one --><a x="1>0"><b>text</b><c/><d> two <i>three</i> </d><e> </e><f><g/></f><h xml:space="preserve"> <j/> </h><k></k></a>';
-    const laidOut = `<?xml version="1.0"?>
+    const formatted = `<?xml version="1.0"?>
 <!-- one -->
 <a x="1>0">
   <b>text</b>
@@ -160,24 +160,24 @@ describe('XML', () => {
   <h xml:space="preserve"> <j/> </h>
   <k></k>
 </a>`;
-    expect(formatXml(line)).toBe(laidOut);
-    expect(minifyXml(laidOut)).toBe(line);
-    expect(formatXml(laidOut, '\r\n')).toBe(laidOut.replaceAll('\n', '\r\n'));
+    expect(formatXml(line)).toBe(formatted);
+    expect(minifyXml(formatted)).toBe(line);
+    expect(formatXml(formatted, '\r\n')).toBe(formatted.replaceAll('\n', '\r\n'));
     expect(formatXml('<a><![CDATA[<x>]]><b/></a>')).toBe('<a><![CDATA[<x>]]><b/></a>');
     expect(formatXml('<a><b></a>')).toBeNull();
   });
 
   it('counts columns in UTF-16 units and CRLF as one line break', () => {
-    expect(xmlProblem('<a>😀\r\n😀</b>')).toEqual({ fault: 'mismatch', at: 9, line: 2, column: 3 });
+    expect(findXmlProblem('<a>😀\r\n😀</b>')).toEqual({ fault: 'mismatch', at: 9, line: 2, column: 3 });
   });
 
   it('checks 300,000 lines with CRLF within the test timeout', () => {
-    expect(xmlProblem(`<a>${'x\r\n'.repeat(300_000)}</a>`)).toBeNull();
+    expect(findXmlProblem(`<a>${'x\r\n'.repeat(300_000)}</a>`)).toBeNull();
   });
 
   it('reports nesting that is too deep for the parser instead of throwing', () => {
-    expect(xmlProblem('<a>'.repeat(200_000))?.fault).toBe('deep');
+    expect(findXmlProblem('<a>'.repeat(200_000))?.fault).toBe('deep');
   });
 
-  it('says where', () => expect(xmlProblem('<a>\n <b>\n </c>\n</a>')).toMatchObject({ line: 3, column: 2 }));
+  it('reports the position of an error', () => expect(findXmlProblem('<a>\n <b>\n </c>\n</a>')).toMatchObject({ line: 3, column: 2 }));
 });

@@ -1,54 +1,54 @@
 import { describe, expect, test } from 'vitest';
-import { commandRow } from '../../../src/app/view/base/commands.ts';
-import { readConnectString } from '../../../src/app/view/base/connect-string.ts';
+import { getCommandDefinition } from '../../../src/app/view/base/commands.ts';
+import { validateConnectString } from '../../../src/app/view/base/connect-string.ts';
 import {
-  commandFor,
+  findCommandForKeyPress,
   listKeyBindings,
-  pressName,
-  showKeys,
+  keyPressToShortcut,
+  formatShortcut,
   type KeyPress,
 } from '../../../src/app/view/base/key-bindings.ts';
-import { completionQuery, completions, tidyPath } from '../../../src/app/view/base/path-completion.ts';
+import { parsePathCompletionQuery, getPathCompletions, normalizeTypedPath } from '../../../src/app/view/base/path-completion.ts';
 import { ScrollMap } from '../../../src/app/view/base/tree/scroll-map.ts';
-import { typeaheadRow } from '../../../src/app/view/base/tree/typeahead.ts';
+import { findTypeaheadRow } from '../../../src/app/view/base/tree/typeahead.ts';
 import { en } from '../../support/messages.ts';
 import './load-features.ts';
 
-const plain = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false };
-const press = (key: string, code: string, held: Partial<KeyPress> = {}): KeyPress => ({ ...plain, key, code, ...held });
+const NO_MODIFIERS = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false };
+const press = (key: string, code: string, modifiers: Partial<KeyPress> = {}): KeyPress => ({ ...NO_MODIFIERS, key, code, ...modifiers });
 
 describe('key bindings', () => {
-  test('no two commands share keys within a scope', () => {
-    const taken = listKeyBindings().flatMap(({ scope, keys }) => keys.map((key) => `${scope} ${key}`));
-    expect(new Set(taken).size).toBe(taken.length);
+  test('are unique within a scope', () => {
+    const bindings = listKeyBindings().flatMap(({ scope, keys }) => keys.map((key) => `${scope} ${key}`));
+    expect(new Set(bindings).size).toBe(bindings.length);
   });
 
-  test('every command has a name', () => {
-    for (const { command } of listKeyBindings()) expect(en).toHaveProperty(commandRow(command)?.title ?? command);
+  test('all belong to a named command', () => {
+    for (const { command } of listKeyBindings()) expect(en).toHaveProperty(getCommandDefinition(command)?.title ?? command);
   });
 
-  test('Mod is Control, and Command on a Mac', () => {
+  test('map Mod to Control, or to Command on a Mac', () => {
     const control = press('p', 'KeyP', { ctrlKey: true });
-    expect(commandFor(control, false, ['global'])).toBe('goToPath');
-    expect(commandFor(control, true, ['global'])).toBeNull();
-    expect(commandFor(press('p', 'KeyP', { metaKey: true }), true, ['global'])).toBe('goToPath');
+    expect(findCommandForKeyPress(control, false, ['global'])).toBe('goToPath');
+    expect(findCommandForKeyPress(control, true, ['global'])).toBeNull();
+    expect(findCommandForKeyPress(press('p', 'KeyP', { metaKey: true }), true, ['global'])).toBe('goToPath');
   });
 
-  test('a letter counts by its sign on Latin layouts, and by its place elsewhere', () => {
-    expect(pressName(press('P', 'KeyR', { ctrlKey: true, shiftKey: true }), false)).toBe('Mod+Shift+P');
-    expect(pressName(press('з', 'KeyP', { ctrlKey: true }), false)).toBe('Mod+P');
-    expect(pressName(press('∑', 'KeyW', { altKey: true }), true)).toBe('Alt+W');
+  test('use the typed character on Latin layouts, and the physical key on others', () => {
+    expect(keyPressToShortcut(press('P', 'KeyR', { ctrlKey: true, shiftKey: true }), false)).toBe('Mod+Shift+P');
+    expect(keyPressToShortcut(press('з', 'KeyP', { ctrlKey: true }), false)).toBe('Mod+P');
+    expect(keyPressToShortcut(press('∑', 'KeyW', { altKey: true }), true)).toBe('Alt+W');
   });
 
-  test('keys of the tree work only there', () => {
-    expect(commandFor(press('Delete', 'Delete'), false, ['tree', 'global'])).toBe('deleteNode');
-    expect(commandFor(press('Delete', 'Delete'), false, ['global'])).toBeNull();
+  test('of the tree work only in the tree', () => {
+    expect(findCommandForKeyPress(press('Delete', 'Delete'), false, ['tree', 'global'])).toBe('deleteNode');
+    expect(findCommandForKeyPress(press('Delete', 'Delete'), false, ['global'])).toBeNull();
   });
 
-  test('they are shown as people know them', () => {
-    expect(showKeys('Mod+Shift+P', false)).toBe('Ctrl+Shift+P');
-    expect(showKeys('Mod+Shift+P', true)).toBe('⇧⌘P');
-    expect(showKeys('Alt+ArrowLeft', false)).toBe('Alt+←');
+  test('are displayed in the platform\'s notation', () => {
+    expect(formatShortcut('Mod+Shift+P', false)).toBe('Ctrl+Shift+P');
+    expect(formatShortcut('Mod+Shift+P', true)).toBe('⇧⌘P');
+    expect(formatShortcut('Alt+ArrowLeft', false)).toBe('Alt+←');
   });
 });
 
@@ -61,13 +61,13 @@ describe('path completion', () => {
     ['a', null],
     ['//x', null],
     ['', null],
-  ])('%s', (typed, query) => expect(completionQuery(typed)).toEqual(query));
+  ])('splits "%s" into a parent and a prefix', (typed, query) => expect(parsePathCompletionQuery(typed)).toEqual(query));
 
-  test('names that begin so come before names that hold it', () => {
+  test('ranks prefix matches above substring matches', () => {
     const names = ['backup', 'kafka', 'Kafka-2', 'x'];
-    expect(completions(names, { parent: '/', prefix: 'ka' }, 10)).toEqual(['/kafka', '/Kafka-2']);
-    expect(completions(names, { parent: '/a', prefix: 'k' }, 10)).toEqual(['/a/kafka', '/a/Kafka-2', '/a/backup']);
-    expect(completions(names, { parent: '/a', prefix: '' }, 2)).toEqual(['/a/backup', '/a/kafka']);
+    expect(getPathCompletions(names, { parent: '/', prefix: 'ka' }, 10)).toEqual(['/kafka', '/Kafka-2']);
+    expect(getPathCompletions(names, { parent: '/a', prefix: 'k' }, 10)).toEqual(['/a/kafka', '/a/Kafka-2', '/a/backup']);
+    expect(getPathCompletions(names, { parent: '/a', prefix: '' }, 2)).toEqual(['/a/backup', '/a/kafka']);
   });
 
   test.each([
@@ -77,8 +77,8 @@ describe('path completion', () => {
     ['', '/'],
     ['/lock\\u0020 ', '/lock '],
     ['/\\u202egpj.exe', '/\u202egpj.exe'],
-  ])('%j is meant as %s', (typed, path) => {
-    expect(tidyPath(typed)).toBe(path);
+  ])('normalizes %j to %s', (typed, path) => {
+    expect(normalizeTypedPath(typed)).toBe(path);
   });
 });
 
@@ -91,7 +91,7 @@ describe('connect strings', () => {
     ['a,,b/x/', ['a:2181', 'b:2181'], '/x'],
     ['a:2181,a', ['a:2181'], null],
     ['zookeeper://zk1,zk2/app', ['zk1:2181', 'zk2:2181'], '/app'],
-  ])('%j', (typed, servers, chroot) => expect(readConnectString(typed)).toEqual({ ok: true, servers, chroot }));
+  ])('are parsed: %j', (typed, servers, chroot) => expect(validateConnectString(typed)).toEqual({ ok: true, servers, chroot }));
 
   test.each([
     ['', 'required'],
@@ -106,21 +106,21 @@ describe('connect strings', () => {
     ['a_-', 'host'],
     ['a/x/../y', 'chroot'],
     ['http://zk:2181', 'url'],
-  ])('%j is refused: %s', (typed, what) => {
-    const read = readConnectString(typed);
-    expect(read.ok ? null : read.problem.what).toBe(what);
+  ])('are rejected: %j (%s)', (typed, problem) => {
+    const result = validateConnectString(typed);
+    expect(result.ok ? null : result.problem.what).toBe(problem);
   });
 });
 
 describe('scroll positions', () => {
-  test('up to the limit, bar and content are the same', () => {
+  test('map one to one up to the height limit', () => {
     const map = new ScrollMap(10_000, 500, 20_000);
     expect(map.height).toBe(10_000);
     expect(map.offsetAt(1_234, { bar: 0, offset: 0 })).toBe(1_234);
     expect(map.barAt(77)).toBe(77);
   });
 
-  test('above it, both ends can be reached and the whole lies between', () => {
+  test('are scaled above the limit, so that both ends are reachable', () => {
     const map = new ScrollMap(22_000_000, 500, 1_000_000);
     expect(map.height).toBe(1_000_000);
     expect(map.offsetAt(999_500, { bar: 0, offset: 0 })).toBe(21_999_500);
@@ -129,27 +129,27 @@ describe('scroll positions', () => {
     expect(map.barAt(21_999_500)).toBeCloseTo(999_500);
   });
 
-  test('above it, a small move moves by its own pixels', () => {
+  test('move pixel by pixel for small scrolls above the limit', () => {
     const map = new ScrollMap(22_000_000, 500, 1_000_000);
     expect(map.offsetAt(500_100, { bar: 500_000, offset: 11_000_000 })).toBe(11_000_100);
   });
 });
 
-describe('typing ahead', () => {
+describe('type-ahead', () => {
   const names = ['alpha', 'beta', null, 'bravo', 'Beta2'];
-  const to = (current: number, typed: string): number =>
-    typeaheadRow(names.length, (row) => names[row] ?? null, current, typed);
+  const findRow = (current: number, typed: string): number =>
+    findTypeaheadRow(names.length, (row) => names[row] ?? null, current, typed);
 
-  test('goes to the next row that begins so, around the end', () => {
-    expect(to(0, 'b')).toBe(1);
-    expect(to(1, 'b')).toBe(3);
-    expect(to(4, 'b')).toBe(1);
+  test('moves to the next row with the prefix, and wraps around', () => {
+    expect(findRow(0, 'b')).toBe(1);
+    expect(findRow(1, 'b')).toBe(3);
+    expect(findRow(4, 'b')).toBe(1);
   });
 
-  test('the same letter again walks on; a longer word stays where it fits', () => {
-    expect(to(1, 'bb')).toBe(3);
-    expect(to(1, 'be')).toBe(1);
-    expect(to(1, 'br')).toBe(3);
-    expect(to(0, 'x')).toBe(-1);
+  test('advances on a repeated letter, and stays on a row that still matches a longer prefix', () => {
+    expect(findRow(1, 'bb')).toBe(3);
+    expect(findRow(1, 'be')).toBe(1);
+    expect(findRow(1, 'br')).toBe(3);
+    expect(findRow(0, 'x')).toBe(-1);
   });
 });

@@ -1,35 +1,35 @@
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
 import { WireError } from '../../../src/core/model/errors.ts';
-import { encodeFrame, FrameDecoder, JUTE_MAX_BUFFER_DEFAULT, part, rawPart } from '../../../src/core/wire/framing.ts';
-import { int } from '../../../src/core/wire/jute/codec.ts';
+import { encodeFrame, FrameDecoder, DEFAULT_JUTE_MAX_BUFFER, framePart, rawFramePart } from '../../../src/core/wire/framing.ts';
+import { intCodec } from '../../../src/core/wire/jute/codec.ts';
 
-const frame = (payload: Uint8Array): Uint8Array => encodeFrame(rawPart(payload));
-const joined = (parts: readonly Uint8Array[]): Uint8Array => new Uint8Array(Buffer.concat(parts));
+const frame = (payload: Uint8Array): Uint8Array => encodeFrame(rawFramePart(payload));
+const concat = (parts: readonly Uint8Array[]): Uint8Array => new Uint8Array(Buffer.concat(parts));
 
 function decodeAll(chunks: Iterable<Uint8Array>, limit?: number): Uint8Array[] {
   const decoder = limit === undefined ? new FrameDecoder() : new FrameDecoder(limit);
   const out: Uint8Array[] = [];
   for (const chunk of chunks) {
     decoder.push(chunk, (payload) => out.push(payload.slice()));
-    // The socket may reuse its memory: nothing that was kept may change with it.
+    // The socket may reuse its buffer, so the decoder must not keep a reference to it.
     chunk.fill(0xee);
   }
   expect(decoder.pendingBytes).toBe(0);
   return out;
 }
 
-describe('frames', () => {
-  test('any payloads, empty ones among them, in chunks of any size', () => {
-    const random = seededRandom(4);
+describe('framing', () => {
+  test('decodes any payloads, including empty ones, from chunks of any size', () => {
+    const random = createSeededRandom(4);
     for (let round = 0; round < 300; round++) {
-      const payloads = Array.from({ length: 1 + below(random, 6) }, () =>
-        Uint8Array.from({ length: below(random, 3) === 0 ? 0 : below(random, 300) }, () => below(random, 256)),
+      const payloads = Array.from({ length: 1 + randomIntBelow(random, 6) }, () =>
+        Uint8Array.from({ length: randomIntBelow(random, 3) === 0 ? 0 : randomIntBelow(random, 300) }, () => randomIntBelow(random, 256)),
       );
-      const bytes = joined(payloads.map(frame));
+      const bytes = concat(payloads.map(frame));
       const chunks: Uint8Array[] = [];
       for (let at = 0; at < bytes.length;) {
-        const size = 1 + below(random, 1 + below(random, 200));
+        const size = 1 + randomIntBelow(random, 1 + randomIntBelow(random, 200));
         // Node's chunks are Buffers, whose slice() does not copy.
         chunks.push(round % 2 === 0 ? bytes.slice(at, at + size) : Buffer.from(bytes.slice(at, at + size)));
         at += size;
@@ -38,7 +38,7 @@ describe('frames', () => {
     }
   });
 
-  test('byte by byte, and all at once', () => {
+  test('decodes the same payloads byte by byte and from one chunk', () => {
     const payloads = [
       new Uint8Array(0),
       new Uint8Array([1]),
@@ -46,31 +46,31 @@ describe('frames', () => {
       new Uint8Array(70).fill(9),
       new Uint8Array(0),
     ];
-    const bytes = joined(payloads.map(frame));
+    const bytes = concat(payloads.map(frame));
     expect(decodeAll([...bytes].map((byte) => new Uint8Array([byte])))).toEqual(payloads);
     expect(decodeAll([bytes.slice()])).toEqual(payloads);
   });
 
-  test('an empty frame is told when its head is whole, not with the next chunk', () => {
+  test('emits an empty frame as soon as its header is complete', () => {
     const decoder = new FrameDecoder();
     const seen: number[] = [];
     decoder.push(new Uint8Array(4), (payload) => seen.push(payload.length));
     expect(seen).toEqual([0]);
   });
 
-  test('a large frame in many small chunks takes time in proportion', () => {
+  test('decodes a large frame from many small chunks in linear time', () => {
     const payload = new Uint8Array(4_000_000).map((_, i) => i);
     const bytes = frame(payload);
     const decoder = new FrameDecoder();
     const seen: Uint8Array[] = [];
     const start = performance.now();
-    for (let at = 0; at < bytes.length; at += 97) decoder.push(bytes.subarray(at, at + 97), (each) => seen.push(each));
+    for (let at = 0; at < bytes.length; at += 97) decoder.push(bytes.subarray(at, at + 97), (decoded) => seen.push(decoded));
     expect(performance.now() - start).toBeLessThan(2_000);
     expect(seen).toHaveLength(1);
     expect(Buffer.compare(seen[0]!, payload)).toBe(0);
   });
 
-  test('a length is believed only as its bytes come', () => {
+  test('does not allocate memory for a declared length before the bytes arrive', () => {
     const decoder = new FrameDecoder();
     const before = process.memoryUsage().arrayBuffers;
     decoder.push(new Uint8Array([0x7f, 0xff, 0xff, 0xff, 1, 2, 3]), () => undefined);
@@ -78,29 +78,29 @@ describe('frames', () => {
     expect(decoder.pendingBytes).toBe(7);
   });
 
-  test('lengths below zero and above the limit are refused; the limit itself is taken', () => {
-    const limit = JUTE_MAX_BUFFER_DEFAULT;
+  test('rejects negative lengths and lengths above the limit, but accepts the limit itself', () => {
+    const limit = DEFAULT_JUTE_MAX_BUFFER;
     expect(limit).toBe(1_048_575);
     expect(decodeAll([frame(new Uint8Array(limit))], limit)[0]).toHaveLength(limit);
-    const push = (head: number[]) => () => new FrameDecoder(limit).push(new Uint8Array(head), () => undefined);
+    const push = (header: number[]) => () => new FrameDecoder(limit).push(new Uint8Array(header), () => undefined);
     expect(push([0x00, 0x10, 0x00, 0x00])).toThrow(WireError);
     expect(push([0xff, 0xff, 0xff, 0xff])).toThrow('a frame of -1 bytes');
     expect(push([0x80, 0, 0, 0])).toThrow(WireError);
     expect(push([0x00, 0x0f, 0xff, 0xff])).not.toThrow();
   });
 
-  test('a new limit holds from the next head on, also within a chunk', () => {
+  test('applies a new limit from the next header on, even within a chunk', () => {
     const decoder = new FrameDecoder(10);
     const seen: number[] = [];
-    decoder.push(joined([frame(new Uint8Array(5)), frame(new Uint8Array(50))]), (payload) => {
+    decoder.push(concat([frame(new Uint8Array(5)), frame(new Uint8Array(50))]), (payload) => {
       seen.push(payload.length);
       decoder.limit = 100;
     });
     expect(seen).toEqual([5, 50]);
   });
 
-  test('a frame is made of its parts', () => {
-    expect(encodeFrame(part(int, 7), rawPart(new Uint8Array([1])))).toEqual(
+  test('encodes a frame as its length followed by its parts', () => {
+    expect(encodeFrame(framePart(intCodec, 7), rawFramePart(new Uint8Array([1])))).toEqual(
       new Uint8Array([0, 0, 0, 5, 0, 0, 0, 7, 1]),
     );
     expect(encodeFrame()).toEqual(new Uint8Array(4));

@@ -1,20 +1,25 @@
-/** Every captured frame: decoded, encoded again to the same bytes, cut at every byte, fed whole and byte by byte. */
+/**
+ * Tests every captured frame: it must decode, encode to the same bytes, fail when truncated, and survive any chunking.
+ */
 
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom } from '../../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
 import { WireError } from '../../../src/core/model/errors.ts';
-import { encodeFrame, FrameDecoder, rawPart } from '../../../src/core/wire/framing.ts';
-import { bytesOf, codecsOf, loadVectors, readAll, writeAll, type Vector } from './vectors.ts';
+import { encodeFrame, FrameDecoder, rawFramePart } from '../../../src/core/wire/framing.ts';
+import { getFrameBytes, getFrameCodecs, loadCapturedFrames, decodeRecords, encodeRecords, type CapturedFrame } from './vectors.ts';
 
-const vectors = loadVectors();
-const key = (vector: Vector): string => `${vector.file}: ${vector.name}`;
+const vectors = loadCapturedFrames();
+const key = (vector: CapturedFrame): string => `${vector.file}: ${vector.name}`;
 
-test('there are vectors of every kind', () => {
+test('the captured vectors cover every direction', () => {
   expect(vectors.length).toBeGreaterThan(500);
   expect(new Set(vectors.map((vector) => vector.direction)).size).toBe(5);
 });
 
-/** What a client sent on purpose although no server can read it, or although it may not: the opcode has no record here. */
+/**
+ * Requests that were deliberately malformed, or that use an opcode which clients may not send and which has no codec
+ * here.
+ */
 const UNREADABLE = [
   'forbidden.json: deleteContainer sent by a client request',
   'forbidden.json: multiRead: MarshallingError request',
@@ -23,23 +28,23 @@ const UNREADABLE = [
 ];
 const readable = vectors.filter((vector) => !UNREADABLE.includes(key(vector)));
 
-test('the unreadable ones are just these, and fail by name', () => {
+test('the known unreadable vectors exist, and the malformed ones throw WireError', () => {
   const unreadable = vectors.filter((vector) => UNREADABLE.includes(key(vector)));
   expect(unreadable.map(key).sort()).toEqual([...UNREADABLE].sort());
-  for (const vector of unreadable.filter((each) => each.opcode !== 20)) {
-    expect(() => readAll(codecsOf(vector), bytesOf(vector)), key(vector)).toThrow(WireError);
+  for (const vector of unreadable.filter((candidate) => candidate.opcode !== 20)) {
+    expect(() => decodeRecords(getFrameCodecs(vector), getFrameBytes(vector)), key(vector)).toThrow(WireError);
   }
 });
 
-describe.each([...new Set(readable.map((vector) => vector.file))])('%s', (file) => {
-  const own = readable.filter((vector) => vector.file === file);
+describe.each([...new Set(readable.map((vector) => vector.file))])('the vectors in %s', (file) => {
+  const fileVectors = readable.filter((vector) => vector.file === file);
 
-  test('every frame is read whole, and written again as the same bytes', () => {
-    for (const vector of own) {
-      const codecs = codecsOf(vector);
-      const { values, left } = readAll(codecs, bytesOf(vector));
+  test('decode completely, and encode to the same bytes', () => {
+    for (const vector of fileVectors) {
+      const codecs = getFrameCodecs(vector);
+      const { values, left } = decodeRecords(codecs, getFrameBytes(vector));
       expect(left, key(vector)).toBe(0);
-      expect(Buffer.from(writeAll(codecs, values)).toString('hex'), key(vector)).toBe(vector.hex);
+      expect(Buffer.from(encodeRecords(codecs, values)).toString('hex'), key(vector)).toBe(vector.hex);
       if (vector.direction === 'response' || vector.direction === 'notification') {
         expect(values[0], key(vector)).toEqual({
           xid: vector.xid ?? -1,
@@ -52,16 +57,16 @@ describe.each([...new Set(readable.map((vector) => vector.file))])('%s', (file) 
     }
   });
 
-  test('cut at any byte, a frame is refused by name or is a shorter one', () => {
-    for (const vector of own) {
-      const bytes = bytesOf(vector);
-      const codecs = codecsOf(vector);
+  test('throw WireError when truncated at any byte, unless only an optional field is missing', () => {
+    for (const vector of fileVectors) {
+      const bytes = getFrameBytes(vector);
+      const codecs = getFrameCodecs(vector);
       const hasOptional =
         vector.direction.startsWith('connect') &&
-        (readAll(codecs, bytes).values[0] as { readOnly: unknown }).readOnly !== null;
+        (decodeRecords(codecs, bytes).values[0] as { readOnly: unknown }).readOnly !== null;
       for (let length = 0; length < bytes.length; length++) {
-        const read = (): unknown => readAll(codecs, bytes.subarray(0, length));
-        // Only the byte that old peers leave out may be missing.
+        const read = (): unknown => decodeRecords(codecs, bytes.subarray(0, length));
+        // Only the readOnly byte, which old peers omit, may be missing.
         const optional = hasOptional && length === bytes.length - 1;
         if (optional) expect(read, key(vector)).not.toThrow();
         else expect(read, `${key(vector)} at ${length}`).toThrow(WireError);
@@ -69,11 +74,11 @@ describe.each([...new Set(readable.map((vector) => vector.file))])('%s', (file) 
     }
   });
 
-  test('the conversation comes out of the frame decoder in one chunk, byte by byte, and in chunks of any size', () => {
-    const payloads = own.map(bytesOf);
-    const stream = new Uint8Array(Buffer.concat(payloads.map((payload) => encodeFrame(rawPart(payload)))));
-    const random = seededRandom(5);
-    for (const size of [() => stream.length, () => 1, () => 1 + below(random, 70)]) {
+  test('pass through the frame decoder in one chunk, byte by byte, and in random chunks', () => {
+    const payloads = fileVectors.map(getFrameBytes);
+    const stream = new Uint8Array(Buffer.concat(payloads.map((payload) => encodeFrame(rawFramePart(payload)))));
+    const random = createSeededRandom(5);
+    for (const size of [() => stream.length, () => 1, () => 1 + randomIntBelow(random, 70)]) {
       const decoder = new FrameDecoder();
       const out: string[] = [];
       for (let at = 0; at < stream.length;) {
@@ -81,28 +86,28 @@ describe.each([...new Set(readable.map((vector) => vector.file))])('%s', (file) 
         decoder.push(stream.subarray(at, end), (payload) => out.push(Buffer.from(payload).toString('hex')));
         at = end;
       }
-      expect(out).toEqual(own.map((vector) => vector.hex));
+      expect(out).toEqual(fileVectors.map((vector) => vector.hex));
     }
   });
 });
 
-test('changed anywhere, a frame is read or refused by name, and never takes more memory than it has bytes', () => {
-  const random = seededRandom(6);
-  let refused = 0;
+test('a randomly corrupted frame either decodes or throws WireError', () => {
+  const random = createSeededRandom(6);
+  let rejected = 0;
   for (let round = 0; round < 40_000; round++) {
-    const vector = readable[below(random, readable.length)]!;
-    const bytes = bytesOf(vector);
+    const vector = readable[randomIntBelow(random, readable.length)]!;
+    const bytes = getFrameBytes(vector);
     if (bytes.length === 0) continue;
-    for (let i = 0; i <= below(random, 3); i++) {
-      const at = below(random, bytes.length);
-      bytes[at] = [0, 0xff, 0x7f, 0x80, below(random, 256)][below(random, 5)]!;
+    for (let i = 0; i <= randomIntBelow(random, 3); i++) {
+      const at = randomIntBelow(random, bytes.length);
+      bytes[at] = [0, 0xff, 0x7f, 0x80, randomIntBelow(random, 256)][randomIntBelow(random, 5)]!;
     }
     try {
-      readAll(codecsOf(vector), bytes);
+      decodeRecords(getFrameCodecs(vector), bytes);
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
-      refused++;
+      rejected++;
     }
   }
-  expect(refused).toBeGreaterThan(1_000);
+  expect(rejected).toBeGreaterThan(1_000);
 });

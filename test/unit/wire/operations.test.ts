@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest';
 import { Perms } from '../../../src/core/model/acl.ts';
-import { OPERATIONS, operationName } from '../../../src/core/wire/operations.ts';
+import { OPERATIONS_BY_CODE, getOperationName } from '../../../src/core/wire/operations.ts';
 
 /**
- * ZooDefs.OpCode, and what FinalRequestProcessor and PrepRequestProcessor ask for, written out again: name, code,
- * whether it has a body each way, writes, permission, node, release.
+ * An independent copy of ZooDefs.OpCode and of the permissions that FinalRequestProcessor and PrepRequestProcessor
+ * check.
+ *
+ * The columns are: name, opcode, request body, response body, read or write, permission, the znode that is checked, and
+ * the first release.
  */
 const TABLE = `
 create               1   req res write CREATE      parent 3.0
@@ -39,29 +42,29 @@ closeSession         -11 -   -   write -           -      3.0
 createSession        -10 req -   write -           -      3.0
 `;
 
-const letters = Object.entries(Perms).filter(([name]) => name !== 'ALL');
+const permissions = Object.entries(Perms).filter(([name]) => name !== 'ALL');
 
-test('the operations are those of the protocol', () => {
-  const rows = [...OPERATIONS.values()].map((op) =>
+test('the operation table matches the ZooKeeper protocol', () => {
+  const rows = [...OPERATIONS_BY_CODE.values()].map((op) =>
     [
       op.name,
       op.code,
       op.request === null ? '-' : 'req',
       op.response === null ? '-' : 'res',
       op.writes ? 'write' : 'read',
-      op.permission?.anyOf.map((perm) => letters.find(([, bit]) => bit === perm)?.[0]).join('|') ?? '-',
+      op.permission?.anyOf.map((perm) => permissions.find(([, bit]) => bit === perm)?.[0]).join('|') ?? '-',
       op.permission?.on ?? '-',
       op.since,
     ].join(' '),
   );
-  const wanted = TABLE.trim()
+  const expected = TABLE.trim()
     .split('\n')
     .map((line) => line.trim().replaceAll(/\s+/g, ' '));
-  expect([...rows].sort()).toEqual([...wanted].sort());
+  expect([...rows].sort()).toEqual([...expected].sort());
 });
 
-test('every code stands once, and deleteContainer not at all', () => {
-  expect([...OPERATIONS.entries()].every(([code, op]) => code === op.code)).toBe(true);
-  expect(OPERATIONS.has(20)).toBe(false);
-  expect([operationName(4), operationName(20)]).toEqual(['getData', 'op20']);
+test('each operation is keyed by its opcode, and deleteContainer is not listed', () => {
+  expect([...OPERATIONS_BY_CODE.entries()].every(([code, op]) => code === op.code)).toBe(true);
+  expect(OPERATIONS_BY_CODE.has(20)).toBe(false);
+  expect([getOperationName(4), getOperationName(20)]).toEqual(['getData', 'op20']);
 });

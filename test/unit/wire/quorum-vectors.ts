@@ -1,10 +1,10 @@
-/** The conversations between Apache's servers that were captured (test/vectors/quorum). */
+/** Loads the captured traffic between Apache servers. */
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { fromHex } from '../../../src/core/base/bytes.ts';
 
-export interface Conversation {
+export interface CapturedConnection {
   readonly port: 'election' | 'quorum';
   readonly from: number;
   readonly to: number;
@@ -14,8 +14,7 @@ export interface Conversation {
 
 const file = fileURLToPath(new URL('../../vectors/quorum/ensemble.json', import.meta.url));
 
-/** Every captured connection. */
-export function loadConversations(): Conversation[] {
+export function loadCapturedConnections(): CapturedConnection[] {
   interface Entry {
     readonly port: 'election' | 'quorum';
     readonly from: number;
@@ -24,10 +23,10 @@ export function loadConversations(): Conversation[] {
     readonly toCaller: string;
   }
   const { connections } = JSON.parse(readFileSync(file, 'utf8')) as { connections: Entry[] };
-  return connections.map((one) => ({ ...one, toListener: fromHex(one.toListener), toCaller: fromHex(one.toCaller) }));
+  return connections.map((connection) => ({ ...connection, toListener: fromHex(connection.toListener), toCaller: fromHex(connection.toCaller) }));
 }
 
-/** The bytes in pieces of a given size. */
-export function* pieces(bytes: Uint8Array, size: number): Generator<Uint8Array> {
-  for (let at = 0; at < bytes.length; at += size) yield bytes.slice(at, at + size);
+/** Yields the bytes in chunks of `size` bytes. */
+export function* splitIntoChunks(bytes: Uint8Array, size: number): Generator<Uint8Array> {
+  for (let offset = 0; offset < bytes.length; offset += size) yield bytes.slice(offset, offset + size);
 }

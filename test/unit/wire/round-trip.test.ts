@@ -1,23 +1,23 @@
-/** Records of random values: written, read again, and the same. */
+/** Tests that records with random values decode to what was encoded. */
 
 import { describe, expect, test } from 'vitest';
-import { below, seededRandom, type Random } from '../../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
 import { WireError } from '../../../src/core/model/errors.ts';
 import type { MultiOp, MultiReadOp, MultiResult } from '../../../src/core/wire/operations/multi.ts';
 import { MultiReadRequest, MultiRequest, MultiResponse } from '../../../src/core/wire/operations/multi.ts';
 import {
-  bool,
-  buffer,
-  int,
-  long,
-  nullableUstring,
-  nullableVector,
-  ustring,
-  ustrings,
-  vector,
-  type Codec,
+  boolCodec,
+  bufferCodec,
+  intCodec,
+  longCodec,
+  nullableUstringCodec,
+  defineNullableVectorCodec,
+  ustringCodec,
+  ustringVectorCodec,
+  defineVectorCodec,
+  type JuteCodec,
 } from '../../../src/core/wire/jute/codec.ts';
-import { decode, encode } from '../../../src/core/wire/jute/encode.ts';
+import { decodeJute, encodeJute } from '../../../src/core/wire/jute/encode.ts';
 import { JuteWriter } from '../../../src/core/wire/jute/jute-writer.ts';
 import { CreateRequest } from '../../../src/core/wire/operations/create.ts';
 import { CreateTtlRequest } from '../../../src/core/wire/operations/create-ttl.ts';
@@ -31,12 +31,12 @@ import { ConnectRequest, ConnectResponse } from '../../../src/core/wire/records/
 import { AuthPacket, ReplyHeader, WatcherEvent } from '../../../src/core/wire/records/headers.ts';
 import { AclRecord, STAT_BYTES, StatRecord } from '../../../src/core/wire/records/shared.ts';
 
-class Maker {
+class ValueGenerator {
   readonly #random: Random;
   constructor(seed: number) {
-    this.#random = seededRandom(seed);
+    this.#random = createSeededRandom(seed);
   }
-  below = (bound: number): number => below(this.#random, bound);
+  below = (bound: number): number => randomIntBelow(this.#random, bound);
   int = (): number => [0, 1, -1, 0x7fff_ffff, -0x8000_0000, this.#random.uint32() | 0][this.below(6)]!;
   long = (): bigint =>
     [
@@ -92,38 +92,38 @@ class Maker {
     ][this.below(7)]!();
 }
 
-/** Ties the values that are made to the type that the codec takes. */
-const row = <T>(name: string, codec: Codec<T>, make: (m: Maker) => T) =>
-  [name, codec as unknown as Codec<unknown>, make] as const;
+/** Builds a test case, and makes the compiler check that the generated values match the codec's type. */
+const createCase = <T>(name: string, codec: JuteCodec<T>, make: (m: ValueGenerator) => T) =>
+  [name, codec as unknown as JuteCodec<unknown>, make] as const;
 
 const cases = [
-  row('int', int, (m) => m.int()),
-  row('long', long, (m) => m.long()),
-  row('boolean', bool, (m) => m.bool()),
-  row('buffer', buffer, (m) => m.data()),
-  row('ustring', ustring, (m) => m.text()),
-  row('ustring or null', nullableUstring, (m) => (m.bool() ? null : m.text())),
-  row('vector or null', nullableVector(ustring), (m) => (m.bool() ? null : m.list(m.text))),
-  row('Stat', StatRecord, (m) => m.stat()),
-  row('ACL', AclRecord, (m) => m.acl()),
-  row('ReplyHeader', ReplyHeader, (m) => ({ xid: m.int(), zxid: m.long(), err: m.int() })),
-  row('WatcherEvent', WatcherEvent, (m) => ({ type: m.int(), state: m.int(), path: m.text() })),
-  row('AuthPacket', AuthPacket, (m) => ({ type: m.int(), scheme: m.text(), auth: m.data() })),
-  row('CreateRequest', CreateRequest, (m) => m.create()),
-  row('CreateTTLRequest', CreateTtlRequest, (m) => ({ ...m.create(), ttl: m.long() })),
-  row('GetDataResponse', GetDataResponse, (m) => ({ data: m.data(), stat: m.stat() })),
-  row('GetChildren2Response', GetChildren2Response, (m) => ({ children: m.list(m.text), stat: m.stat() })),
-  row('GetACLResponse', GetAclResponse, (m) => ({ acl: m.list(m.acl), stat: m.stat() })),
-  row('WhoAmIResponse', WhoAmIResponse, (m) => ({
+  createCase('int', intCodec, (m) => m.int()),
+  createCase('long', longCodec, (m) => m.long()),
+  createCase('boolean', boolCodec, (m) => m.bool()),
+  createCase('buffer', bufferCodec, (m) => m.data()),
+  createCase('ustring', ustringCodec, (m) => m.text()),
+  createCase('ustring or null', nullableUstringCodec, (m) => (m.bool() ? null : m.text())),
+  createCase('vector or null', defineNullableVectorCodec(ustringCodec), (m) => (m.bool() ? null : m.list(m.text))),
+  createCase('Stat', StatRecord, (m) => m.stat()),
+  createCase('ACL', AclRecord, (m) => m.acl()),
+  createCase('ReplyHeader', ReplyHeader, (m) => ({ xid: m.int(), zxid: m.long(), err: m.int() })),
+  createCase('WatcherEvent', WatcherEvent, (m) => ({ type: m.int(), state: m.int(), path: m.text() })),
+  createCase('AuthPacket', AuthPacket, (m) => ({ type: m.int(), scheme: m.text(), auth: m.data() })),
+  createCase('CreateRequest', CreateRequest, (m) => m.create()),
+  createCase('CreateTTLRequest', CreateTtlRequest, (m) => ({ ...m.create(), ttl: m.long() })),
+  createCase('GetDataResponse', GetDataResponse, (m) => ({ data: m.data(), stat: m.stat() })),
+  createCase('GetChildren2Response', GetChildren2Response, (m) => ({ children: m.list(m.text), stat: m.stat() })),
+  createCase('GetACLResponse', GetAclResponse, (m) => ({ acl: m.list(m.acl), stat: m.stat() })),
+  createCase('WhoAmIResponse', WhoAmIResponse, (m) => ({
     clientInfo: m.list(() => ({ authScheme: m.text(), user: m.text() })),
   })),
-  row('ReconfigRequest', ReconfigRequest, (m) => ({
+  createCase('ReconfigRequest', ReconfigRequest, (m) => ({
     joiningServers: m.bool() ? null : m.text(),
     leavingServers: null,
     newMembers: m.bool() ? null : m.text(),
     curConfigId: m.long(),
   })),
-  row('SetWatches2', SetWatches2Request, (m) => ({
+  createCase('SetWatches2', SetWatches2Request, (m) => ({
     relativeZxid: m.long(),
     dataWatches: m.list(m.text),
     existWatches: m.list(m.text),
@@ -131,7 +131,7 @@ const cases = [
     persistentWatches: m.list(m.text),
     persistentRecursiveWatches: m.list(m.text),
   })),
-  row('ConnectRequest', ConnectRequest, (m) => ({
+  createCase('ConnectRequest', ConnectRequest, (m) => ({
     protocolVersion: m.int(),
     lastZxidSeen: m.long(),
     timeoutMs: m.int(),
@@ -139,37 +139,37 @@ const cases = [
     password: m.data(),
     readOnly: m.below(3) === 0 ? null : m.bool(),
   })),
-  row('ConnectResponse', ConnectResponse, (m) => ({
+  createCase('ConnectResponse', ConnectResponse, (m) => ({
     protocolVersion: m.int(),
     timeoutMs: m.int(),
     sessionId: m.long(),
     password: m.bytes().subarray(0, 16),
     readOnly: m.below(3) === 0 ? null : m.bool(),
   })),
-  row('multi', MultiRequest, (m) => m.list(m.op)),
-  row('multiRead', MultiReadRequest, (m) =>
+  createCase('multi', MultiRequest, (m) => m.list(m.op)),
+  createCase('multiRead', MultiReadRequest, (m) =>
     m.list((): MultiReadOp => ({ type: m.bool() ? 4 : 8, request: { path: m.text(), watch: m.bool() } })),
   ),
-  row('MultiResponse', MultiResponse, (m) => m.list(m.result)),
+  createCase('MultiResponse', MultiResponse, (m) => m.list(m.result)),
 ];
 
-describe.each(cases)('%s', (name, codec, make) => {
-  test('comes back as it went', () => {
-    const maker = new Maker(name.length);
+describe.each(cases)('the %s codec', (name, codec, make) => {
+  test('round-trips random values', () => {
+    const generator = new ValueGenerator(name.length);
     for (let i = 0; i < 300; i++) {
-      const value = make(maker);
-      const bytes = encode(codec, value);
+      const value = make(generator);
+      const bytes = encodeJute(codec, value);
       expect(bytes.length).toBeGreaterThanOrEqual(codec.bytesMin);
-      expect(decode(codec, bytes)).toEqual(value);
+      expect(decodeJute(codec, bytes)).toEqual(value);
     }
   });
 
-  test('random bytes are read or refused by name', () => {
-    const maker = new Maker(name.length + 1_000);
+  test('either decodes random bytes or throws WireError', () => {
+    const generator = new ValueGenerator(name.length + 1_000);
     for (let i = 0; i < 2_000; i++) {
-      const bytes = Uint8Array.from({ length: maker.below(60) }, () => (maker.below(3) === 0 ? maker.below(256) : 0));
+      const bytes = Uint8Array.from({ length: generator.below(60) }, () => (generator.below(3) === 0 ? generator.below(256) : 0));
       try {
-        decode(codec, bytes);
+        decodeJute(codec, bytes);
       } catch (error) {
         if (!(error instanceof WireError)) throw error;
       }
@@ -178,29 +178,29 @@ describe.each(cases)('%s', (name, codec, make) => {
 });
 
 describe('Jute', () => {
-  test('any byte but zero is true', () => {
-    expect([0, 1, 2, 255].map((byte) => decode(bool, new Uint8Array([byte])))).toEqual([false, true, true, true]);
+  test('decodes any non-zero byte as true', () => {
+    expect([0, 1, 2, 255].map((byte) => decodeJute(boolCodec, new Uint8Array([byte])))).toEqual([false, true, true, true]);
   });
 
-  test('a count that the bytes cannot hold is refused before anything is made for it', () => {
-    expect(() => decode(nullableVector(ustring), new Uint8Array([0x7f, 0xff, 0xff, 0xff, 0, 0, 0, 0]))).toThrow(
+  test('rejects a count that exceeds the remaining bytes before it allocates memory', () => {
+    expect(() => decodeJute(defineNullableVectorCodec(ustringCodec), new Uint8Array([0x7f, 0xff, 0xff, 0xff, 0, 0, 0, 0]))).toThrow(
       WireError,
     );
     expect(() =>
-      decode(nullableVector(StatRecord), new Uint8Array([0, 0, 0, 2, ...new Uint8Array(STAT_BYTES)])),
+      decodeJute(defineNullableVectorCodec(StatRecord), new Uint8Array([0, 0, 0, 2, ...new Uint8Array(STAT_BYTES)])),
     ).toThrow(WireError);
-    expect(() => decode(buffer, new Uint8Array([0xff, 0xff, 0xff, 0xfe]))).toThrow('a buffer of -2 bytes');
+    expect(() => decodeJute(bufferCodec, new Uint8Array([0xff, 0xff, 0xff, 0xfe]))).toThrow('a buffer of -2 bytes');
   });
 
-  test('what is left over is refused where a value must be whole', () => {
-    expect(() => decode(int, new Uint8Array(5))).toThrow('1 bytes left after int');
+  test('rejects trailing bytes after a complete value', () => {
+    expect(() => decodeJute(intCodec, new Uint8Array(5))).toThrow('1 bytes left after int');
   });
 
-  test('a text where null came is refused', () => {
-    expect(() => decode(ustring, new Uint8Array([255, 255, 255, 255]))).toThrow(WireError);
+  test('rejects null where a string is required', () => {
+    expect(() => decodeJute(ustringCodec, new Uint8Array([255, 255, 255, 255]))).toThrow(WireError);
   });
 
-  test('a writer that is used again holds nothing of what was before', () => {
+  test('keeps no earlier data in a reused writer', () => {
     const writer = new JuteWriter(16);
     writer.raw(new Uint8Array(200_000).fill(1));
     writer.int(5);
@@ -216,33 +216,33 @@ describe('Jute', () => {
     expect(writer.take()).toHaveLength(0);
   });
 
-  test('operations that may not stand in a multi are refused', () => {
+  test('rejects operations that are not allowed in a multi', () => {
     expect(() =>
-      encode(MultiRequest, [{ type: 4, request: { path: '/', watch: false } } as unknown as MultiOp]),
+      encodeJute(MultiRequest, [{ type: 4, request: { path: '/', watch: false } } as unknown as MultiOp]),
     ).toThrow(WireError);
     expect(() =>
-      decode(MultiReadRequest, encode(MultiRequest, [{ type: 2, request: { path: '/', version: 0 } }])),
+      decodeJute(MultiReadRequest, encodeJute(MultiRequest, [{ type: 2, request: { path: '/', version: 0 } }])),
     ).toThrow(WireError);
   });
 });
 
-test('names read in runs are those read one by one, also where they are long, no UTF-8, null or cut off', () => {
-  const random = seededRandom(7);
-  const outcome = (codec: Codec<readonly string[]>, bytes: Uint8Array): unknown => {
+test('batch decoding of names matches decoding one by one, also for long, invalid, null and truncated names', () => {
+  const random = createSeededRandom(7);
+  const outcome = (codec: JuteCodec<readonly string[]>, bytes: Uint8Array): unknown => {
     try {
-      return decode(codec, bytes);
+      return decodeJute(codec, bytes);
     } catch (error) {
       return error;
     }
   };
   for (let n = 0; n < 300; n++) {
-    const odd = [0xc3, 0xa4, 0xe4, 0xf0, 0x9f, 0xff];
+    const nonAsciiBytes = [0xc3, 0xa4, 0xe4, 0xf0, 0x9f, 0xff];
     const letter = (): number =>
-      below(random, 1 + n * 5) === 0 ? odd[below(random, odd.length)]! : below(random, 0x80);
+      randomIntBelow(random, 1 + n * 5) === 0 ? nonAsciiBytes[randomIntBelow(random, nonAsciiBytes.length)]! : randomIntBelow(random, 0x80);
     const name = (): Uint8Array | null =>
-      below(random, 1_000) === 0 ? null : Uint8Array.from({ length: below(random, n % 3 === 0 ? 150 : 20) }, letter);
-    const whole = encode(vector(buffer), Array.from({ length: below(random, 200) }, name));
-    for (const bytes of [whole, whole.subarray(0, below(random, whole.length))])
-      expect(outcome(ustrings, bytes)).toEqual(outcome(vector(ustring), bytes));
+      randomIntBelow(random, 1_000) === 0 ? null : Uint8Array.from({ length: randomIntBelow(random, n % 3 === 0 ? 150 : 20) }, letter);
+    const encoded = encodeJute(defineVectorCodec(bufferCodec), Array.from({ length: randomIntBelow(random, 200) }, name));
+    for (const bytes of [encoded, encoded.subarray(0, randomIntBelow(random, encoded.length))])
+      expect(outcome(ustringVectorCodec, bytes)).toEqual(outcome(defineVectorCodec(ustringCodec), bytes));
   }
 });

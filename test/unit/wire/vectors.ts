@@ -1,16 +1,16 @@
-/** The bytes that were captured from real servers (test/vectors/), and how each frame is made of records. */
+/** Loads frames that were captured from real servers, and maps each frame to the codecs of its records. */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { Codec } from '../../../src/core/wire/jute/codec.ts';
-import { nothing } from '../../../src/core/wire/jute/codec.ts';
+import type { JuteCodec } from '../../../src/core/wire/jute/codec.ts';
+import { emptyRecordCodec } from '../../../src/core/wire/jute/codec.ts';
 import { JuteReader } from '../../../src/core/wire/jute/jute-reader.ts';
 import { JuteWriter } from '../../../src/core/wire/jute/jute-writer.ts';
-import { OPERATIONS } from '../../../src/core/wire/operations.ts';
+import { OPERATIONS_BY_CODE } from '../../../src/core/wire/operations.ts';
 import { ConnectRequest, ConnectResponse } from '../../../src/core/wire/records/connect.ts';
 import { ReplyHeader, RequestHeader, WatcherEvent } from '../../../src/core/wire/records/headers.ts';
 
-export interface Vector {
+export interface CapturedFrame {
   readonly file: string;
   readonly name: string;
   readonly direction: 'connectRequest' | 'connectResponse' | 'request' | 'response' | 'notification';
@@ -23,22 +23,21 @@ export interface Vector {
 
 const folder = fileURLToPath(new URL('../../vectors/', import.meta.url));
 
-/** Every captured frame. */
-export function loadVectors(): Vector[] {
+export function loadCapturedFrames(): CapturedFrame[] {
   return readdirSync(folder)
     .filter((file) => file.endsWith('.json'))
     .flatMap((file) => {
-      const { entries } = JSON.parse(readFileSync(`${folder}${file}`, 'utf8')) as { entries: Omit<Vector, 'file'>[] };
+      const { entries } = JSON.parse(readFileSync(`${folder}${file}`, 'utf8')) as { entries: Omit<CapturedFrame, 'file'>[] };
       return entries.map((entry) => ({ ...entry, file }));
     });
 }
 
-export const bytesOf = (vector: Vector): Uint8Array => new Uint8Array(Buffer.from(vector.hex, 'hex'));
+export const getFrameBytes = (vector: CapturedFrame): Uint8Array => new Uint8Array(Buffer.from(vector.hex, 'hex'));
 
-/** The records that a frame is made of, in order. */
-export function codecsOf(vector: Vector): readonly Codec<unknown>[] {
-  const as = (codec: unknown): Codec<unknown> => codec as Codec<unknown>;
-  const op = OPERATIONS.get(vector.opcode ?? 0);
+/** Returns the codecs of the records in a frame, in order. */
+export function getFrameCodecs(vector: CapturedFrame): readonly JuteCodec<unknown>[] {
+  const as = (codec: unknown): JuteCodec<unknown> => codec as JuteCodec<unknown>;
+  const op = OPERATIONS_BY_CODE.get(vector.opcode ?? 0);
   switch (vector.direction) {
     case 'connectRequest':
       return [as(ConnectRequest)];
@@ -47,16 +46,20 @@ export function codecsOf(vector: Vector): readonly Codec<unknown>[] {
     case 'notification':
       return [as(ReplyHeader), as(WatcherEvent)];
     case 'request':
-      return [as(RequestHeader), as(op?.request ?? nothing)];
+      return [as(RequestHeader), as(op?.request ?? emptyRecordCodec)];
     case 'response':
-      // An error has no body.
-      return [as(ReplyHeader), as(vector.err === 0 ? (op?.response ?? nothing) : nothing)];
+      // An error reply has no body.
+      return [as(ReplyHeader), as(vector.err === 0 ? (op?.response ?? emptyRecordCodec) : emptyRecordCodec)];
   }
 }
 
-/** @throws WireError */
-export function readAll(
-  codecs: readonly Codec<unknown>[],
+/**
+ * Decodes one value per codec, and returns the values with the number of unread bytes.
+ *
+ * @throws WireError if the bytes are malformed.
+ */
+export function decodeRecords(
+  codecs: readonly JuteCodec<unknown>[],
   bytes: Uint8Array,
 ): { readonly values: unknown[]; readonly left: number } {
   const reader = new JuteReader(bytes);
@@ -64,7 +67,7 @@ export function readAll(
   return { values, left: reader.remaining };
 }
 
-export function writeAll(codecs: readonly Codec<unknown>[], values: readonly unknown[]): Uint8Array {
+export function encodeRecords(codecs: readonly JuteCodec<unknown>[], values: readonly unknown[]): Uint8Array {
   const writer = new JuteWriter();
   codecs.forEach((codec, i) => codec.write(writer, values[i]));
   return writer.finish().slice();

@@ -5,13 +5,13 @@
 
 import { resolve } from 'node:path';
 import { InvalidArgumentError, Option } from 'commander';
-import type { Access } from '../../contract/access.ts';
-import { DNS_LABEL } from '../../../core/model/cluster-names.ts';
-import { SERVER_PRINCIPAL } from '../../../core/model/principal.ts';
-import { destinationProblem } from '../../../platform/routes/ssh/ssh-command.ts';
+import type { AccessSettings } from '../../contract/access.ts';
+import { DNS_LABEL_PATTERN } from '../../../core/model/cluster-names.ts';
+import { SERVER_PRINCIPAL_PATTERN } from '../../../core/model/principal.ts';
+import { validateSshDestination } from '../../../platform/routes/ssh/ssh-command.ts';
 
 /** The parsed access options for one ensemble. File paths are absolute. This type never contains passwords. */
-export type AccessText =
+export type AccessArguments =
   | { readonly connection: string }
   | ({
       readonly connection: null;
@@ -21,18 +21,18 @@ export type AccessText =
       readonly key: string | null;
       readonly sasl: string | null;
       readonly ssh: string | null;
-    } & Pick<Access, 'kerberos' | 'kubernetes'>);
+    } & Pick<AccessSettings, 'kerberos' | 'kubernetes'>);
 
-const KERBEROS = ['kerberos', 'principal', 'keytab', 'serverPrincipal', 'krb5Conf'] as const;
-const KUBERNETES = ['kubernetes', 'kubeContext', 'kubeNamespace', 'kubeconfig'] as const;
-const NAMES = ['tls', 'ca', 'cert', 'key', 'sasl', 'ssh', ...KERBEROS, ...KUBERNETES, 'connection'] as const;
-type Name = (typeof NAMES)[number];
-export type Suffix = '' | 'From' | 'To';
+const KERBEROS_OPTION_NAMES = ['kerberos', 'principal', 'keytab', 'serverPrincipal', 'krb5Conf'] as const;
+const KUBERNETES_OPTION_NAMES = ['kubernetes', 'kubeContext', 'kubeNamespace', 'kubeconfig'] as const;
+const OPTION_NAMES = ['tls', 'ca', 'cert', 'key', 'sasl', 'ssh', ...KERBEROS_OPTION_NAMES, ...KUBERNETES_OPTION_NAMES, 'connection'] as const;
+type OptionName = (typeof OPTION_NAMES)[number];
+export type AccessOptionSuffix = '' | 'From' | 'To';
 /** The access options as commander collects them, before validation. */
-export type AccessOptions = Readonly<Partial<Record<`${Name}${Suffix}`, string | true>>>;
-type Given = Readonly<Partial<Record<Name, string | true>>>;
+export type RawAccessOptions = Readonly<Partial<Record<`${OptionName}${AccessOptionSuffix}`, string | true>>>;
+type SideOptions = Readonly<Partial<Record<OptionName, string | true>>>;
 
-const WORDS: readonly (readonly [flags: string, what: string])[] = [
+const OPTION_DEFINITIONS: readonly (readonly [flags: string, what: string])[] = [
   ['--tls', 'speak TLS with the servers (the options for files mean it, too)'],
   ['--ca <file>', 'authorities to trust: PEM, PKCS#12 or JKS; otherwise those of the system'],
   ['--cert <file>', 'your certificate, and its key unless --key names another file'],
@@ -52,7 +52,7 @@ const WORDS: readonly (readonly [flags: string, what: string])[] = [
 ];
 
 /** Explains why passwords cannot be passed as options, and how to provide them instead. */
-export const NO_PASSWORDS =
+export const PASSWORD_OPTION_ADVICE =
   'Passwords are no options, since every process can read those: they are asked for at the terminal, ' +
   'or come from the environment (ZOOSCOPE_SASL_PASSWORD, or ZOOSCOPE_SASL_PASSWORD_FILE with the name of a file; docs/connections.md has all).';
 
@@ -61,14 +61,14 @@ export const NO_PASSWORDS =
  *
  * @param hasTwoEnsembles Whether to add hidden -from and -to variants of each option.
  */
-export function accessOptions(two: boolean): Option[] {
-  const all = WORDS.map(([flags, what]) => new Option(flags, what).helpGroup('How the ensemble is reached:'));
-  if (!two) return all;
+export function createAccessOptions(hasTwoEnsembles: boolean): Option[] {
+  const all = OPTION_DEFINITIONS.map(([flags, description]) => new Option(flags, description).helpGroup('How the ensemble is reached:'));
+  if (!hasTwoEnsembles) return all;
   const own = ['from', 'to'].flatMap((side) =>
-    WORDS.map(([flags, what]) =>
+    OPTION_DEFINITIONS.map(([flags, description]) =>
       new Option(
         flags.replace(/^--[\w-]+/, (name) => `${name}-${side}`),
-        what,
+        description,
       ).hideHelp(),
     ),
   );
@@ -76,8 +76,8 @@ export function accessOptions(two: boolean): Option[] {
 }
 
 /** Whether the arguments name a saved connection, in which case the connect string may be omitted. */
-export const namesConnection = (argv: readonly string[]): boolean =>
-  argv.some((word) => /^--connection(-from|-to)?(=|$)/.test(word));
+export const hasConnectionOption = (argv: readonly string[]): boolean =>
+  argv.some((argument) => /^--connection(-from|-to)?(=|$)/.test(argument));
 
 /**
  * Parses the access options for one ensemble. An option with the suffix overrides the shared option of the same name.
@@ -85,39 +85,39 @@ export const namesConnection = (argv: readonly string[]): boolean =>
  * @returns null if no access option was given, which means plain TCP.
  * @throws InvalidArgumentError if the options are invalid or conflict.
  */
-export function readAccess(options: AccessOptions, suffix: Suffix): AccessText | null {
-  const shared = givenIn(options, '');
-  const own = suffix === '' ? {} : givenIn(options, suffix);
+export function parseAccessOptions(options: RawAccessOptions, suffix: AccessOptionSuffix): AccessArguments | null {
+  const shared = pickSideOptions(options, '');
+  const own = suffix === '' ? {} : pickSideOptions(options, suffix);
   const replaces = own.connection !== undefined || (shared.connection !== undefined && Object.keys(own).length > 0);
-  const given: Given = replaces ? own : { ...shared, ...own };
-  const { connection, tls, ca, cert, key, sasl, ssh } = given;
+  const merged: SideOptions = replaces ? own : { ...shared, ...own };
+  const { connection, tls, ca, cert, key, sasl, ssh } = merged;
   if (typeof connection === 'string') {
-    if (Object.keys(given).length > 1)
+    if (Object.keys(merged).length > 1)
       throw new InvalidArgumentError(
         '--connection stands in place of --tls, --ca, --cert, --key, --sasl and --ssh, and of the options for Kerberos and Kubernetes.',
       );
     return { connection };
   }
-  if (Object.keys(given).length === 0) return null;
+  if (Object.keys(merged).length === 0) return null;
   if (key !== undefined && cert === undefined)
     throw new InvalidArgumentError('--key goes with --cert, which names the certificate.');
-  if (typeof sasl === 'string') checkUser(sasl);
-  if (typeof ssh === 'string') checkDestination(ssh);
+  if (typeof sasl === 'string') checkSaslUser(sasl);
+  if (typeof ssh === 'string') checkSshDestination(ssh);
   return {
     connection: null,
     tls: tls === true || [ca, cert, key].some((each) => each !== undefined),
-    ca: file(ca),
-    cert: file(cert),
-    key: file(key),
-    sasl: text(sasl),
-    ssh: text(ssh),
-    ...kerberosOf(given),
-    ...kubernetesOf(given),
+    ca: toAbsolutePathOrNull(ca),
+    cert: toAbsolutePathOrNull(cert),
+    key: toAbsolutePathOrNull(key),
+    sasl: toStringOrNull(sasl),
+    ssh: toStringOrNull(ssh),
+    ...parseKerberosOptions(merged),
+    ...parseKubernetesOptions(merged),
   };
 }
 
-const text = (value: string | true | undefined): string | null => (typeof value === 'string' ? value : null);
-const file = (value: string | true | undefined): string | null => (typeof value === 'string' ? resolve(value) : null);
+const toStringOrNull = (value: string | true | undefined): string | null => (typeof value === 'string' ? value : null);
+const toAbsolutePathOrNull = (value: string | true | undefined): string | null => (typeof value === 'string' ? resolve(value) : null);
 
 /**
  * Whether any of the named options was given. Empty values are rejected, so that an unset variable in a script cannot
@@ -125,72 +125,72 @@ const file = (value: string | true | undefined): string | null => (typeof value 
  *
  * @throws InvalidArgumentError if a value is empty or contains a control character.
  */
-function isAnyGiven(given: Given, names: readonly Name[]): boolean {
-  const odd = names.find((name) => /^$|\p{Cc}/u.test(String(given[name])));
-  if (odd !== undefined)
+function isAnyGiven(merged: SideOptions, names: readonly OptionName[]): boolean {
+  const invalid = names.find((name) => /^$|\p{Cc}/u.test(String(merged[name])));
+  if (invalid !== undefined)
     throw new InvalidArgumentError(
-      `--${odd.replace(/[A-Z]/g, '-$&').toLowerCase()} is empty, or holds a control character.`,
+      `--${invalid.replace(/[A-Z]/g, '-$&').toLowerCase()} is empty, or holds a control character.`,
     );
-  return names.some((name) => given[name] !== undefined);
+  return names.some((name) => merged[name] !== undefined);
 }
 
 /** @throws InvalidArgumentError if a Kerberos option is invalid or is combined with --sasl. */
-function kerberosOf(given: Given): Pick<Access, 'kerberos'> {
-  if (!isAnyGiven(given, KERBEROS)) return {};
-  if (given.sasl !== undefined)
+function parseKerberosOptions(merged: SideOptions): Pick<AccessSettings, 'kerberos'> {
+  if (!isAnyGiven(merged, KERBEROS_OPTION_NAMES)) return {};
+  if (merged.sasl !== undefined)
     throw new InvalidArgumentError('A session logs in by --sasl or by Kerberos, not by both.');
-  const serverPrincipal = text(given.serverPrincipal);
-  if (serverPrincipal !== null && !SERVER_PRINCIPAL.test(serverPrincipal)) {
+  const serverPrincipal = toStringOrNull(merged.serverPrincipal);
+  if (serverPrincipal !== null && !SERVER_PRINCIPAL_PATTERN.test(serverPrincipal)) {
     throw new InvalidArgumentError(
       '--server-principal must be SERVICE[/HOST][@REALM], as in zookeeper/_HOST@EXAMPLE.COM.',
     );
   }
   return {
     kerberos: {
-      principal: text(given.principal),
-      keytab: file(given.keytab),
+      principal: toStringOrNull(merged.principal),
+      keytab: toAbsolutePathOrNull(merged.keytab),
       serverPrincipal,
-      configFile: file(given.krb5Conf),
+      configFile: toAbsolutePathOrNull(merged.krb5Conf),
     },
   };
 }
 
 /** @throws InvalidArgumentError if a Kubernetes option is invalid or is combined with --ssh. */
-function kubernetesOf(given: Given): Pick<Access, 'kubernetes'> {
-  if (!isAnyGiven(given, KUBERNETES)) return {};
-  if (given.ssh !== undefined)
+function parseKubernetesOptions(merged: SideOptions): Pick<AccessSettings, 'kubernetes'> {
+  if (!isAnyGiven(merged, KUBERNETES_OPTION_NAMES)) return {};
+  if (merged.ssh !== undefined)
     throw new InvalidArgumentError('The way goes through --ssh or through Kubernetes, not through both.');
-  const namespace = text(given.kubeNamespace);
-  if (namespace !== null && !DNS_LABEL.test(namespace))
+  const namespace = toStringOrNull(merged.kubeNamespace);
+  if (namespace !== null && !DNS_LABEL_PATTERN.test(namespace))
     throw new InvalidArgumentError('--kube-namespace has small letters, digits and hyphens only.');
-  return { kubernetes: { context: text(given.kubeContext), namespace, kubeconfig: file(given.kubeconfig) } };
+  return { kubernetes: { context: toStringOrNull(merged.kubeContext), namespace, kubeconfig: toAbsolutePathOrNull(merged.kubeconfig) } };
 }
 
 /**
  * @throws InvalidArgumentError if the user name is empty or contains a colon. The message omits the value, which may
  *   contain a password.
  */
-function checkUser(user: string): void {
+function checkSaslUser(user: string): void {
   if (user === '') throw new InvalidArgumentError('--sasl needs the name of a user.');
-  if (user.includes(':')) throw new InvalidArgumentError(`--sasl takes the user alone. ${NO_PASSWORDS}`);
+  if (user.includes(':')) throw new InvalidArgumentError(`--sasl takes the user alone. ${PASSWORD_OPTION_ADVICE}`);
 }
 
 /** @throws InvalidArgumentError if the destination is not `[USER@]HOST` or contains a password. */
-function checkDestination(destination: string): void {
+function checkSshDestination(destination: string): void {
   const user = destination
     .replace(/^ssh:\/\//, '')
     .split('@')
     .slice(0, -1)
     .join('@');
   if (user.includes(':'))
-    throw new InvalidArgumentError(`--ssh takes [USER@]HOST, without a password. ${NO_PASSWORDS}`);
-  const problem = destinationProblem(destination);
+    throw new InvalidArgumentError(`--ssh takes [USER@]HOST, without a password. ${PASSWORD_OPTION_ADVICE}`);
+  const problem = validateSshDestination(destination);
   if (problem !== null) throw new InvalidArgumentError(`--ssh must be [USER@]HOST: ${problem}.`);
 }
 
-function givenIn(options: AccessOptions, suffix: Suffix): Given {
+function pickSideOptions(options: RawAccessOptions, suffix: AccessOptionSuffix): SideOptions {
   return Object.fromEntries(
-    NAMES.flatMap((name) => {
+    OPTION_NAMES.flatMap((name) => {
       const value = options[`${name}${suffix}`];
       return value === undefined ? [] : [[name, value]];
     }),

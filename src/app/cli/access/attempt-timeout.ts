@@ -1,11 +1,11 @@
 /** Divides the time that a command waits for a session among the servers of its connect string. */
 
-import { attemptLimitMs } from '../../../core/client/session-timing.ts';
+import { getConnectTimeoutMs } from '../../../core/client/session-timing.ts';
 
 /**
  * Returns the time limit for one connection attempt. A paused server accepts connections and never replies, so without
  * this limit it could use up the whole wait. The limit is never longer than the client's default.
  */
 export function computeAttemptTimeoutMs(servers: readonly unknown[], waitMs: number, sessionTimeoutMs: number): number {
-  return attemptLimitMs({ connectTimeoutMs: null, sessionTimeoutMs: Math.min(waitMs, sessionTimeoutMs), servers }, 0);
+  return getConnectTimeoutMs({ connectTimeoutMs: null, sessionTimeoutMs: Math.min(waitMs, sessionTimeoutMs), servers }, 0);
 }

@@ -4,19 +4,19 @@
  */
 
 import { formatServer } from '../../../core/client/connect-string.ts';
-import type { Connection, ConnectionEvents, ServerAddress, Transport, WayFailure } from '../../../core/client/transport.ts';
+import type { Connection, ConnectionEvents, ServerAddress, Transport, RouteFailure } from '../../../core/client/transport.ts';
 import type { FailureCode } from '../../../core/model/failure-codes.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { hearRefusals, needsPerson } from '../../service/connections/way.ts';
-import { createTrouble, type Trouble } from './trouble.ts';
+import { watchForPermanentFailures, requiresUserAction } from '../../service/connections/way.ts';
+import { createConnectionFailureTracker, type ConnectionFailureTracker } from './trouble.ts';
 
 /**
  * A server that has sent nothing after this time is reported as unresponsive. Only an overloaded server takes longer.
  */
-const SILENT_MS = 1_000;
+const NO_RESPONSE_AFTER_MS = 1_000;
 
-const FILES = 'look at --ca, --cert and --key';
-const HELP: Readonly<Partial<Record<FailureCode, string>>> = {
+const TLS_FILE_ADVICE = 'look at --ca, --cert and --key';
+const ADVICE_BY_FAILURE_CODE: Readonly<Partial<Record<FailureCode, string>>> = {
   SpeaksTls: 'say --tls',
   SpeaksPlain: 'leave --tls, --ca, --cert and --key out, or name the port for TLS',
   SpeaksHttp: 'name the port for clients, which is often 2181',
@@ -28,38 +28,38 @@ const HELP: Readonly<Partial<Record<FailureCode, string>>> = {
   CertificateRefused: '--ca FILE says whom to trust',
   ClientCertificateNeeded: '--cert FILE names yours',
   ClientCertificateRefused: '--cert FILE names another one',
-  TlsFile: FILES,
-  TlsFilePassword: FILES,
+  TlsFile: TLS_FILE_ADVICE,
+  TlsFilePassword: TLS_FILE_ADVICE,
 };
 
 /**
  * Describes a failure that retrying cannot fix. If the user passed options instead of a saved connection, the text also
  * names the option that helps. Returns null for a transient failure.
  */
-function misfitOf(failure: WayFailure, reason: string, server: ServerAddress, typed: boolean): string | null {
-  if (failure.layer === 'tunnel') return needsPerson(failure) ? reason : null;
-  const help = HELP[failure.code];
-  return help === undefined ? null : `${formatServer(server)}: ${reason}${typed ? ` (${help})` : ''}`;
+function describePermanentFailure(failure: RouteFailure, reason: string, server: ServerAddress, usesOptions: boolean): string | null {
+  if (failure.layer === 'tunnel') return requiresUserAction(failure) ? reason : null;
+  const advice = ADVICE_BY_FAILURE_CODE[failure.code];
+  return advice === undefined ? null : `${formatServer(server)}: ${reason}${usesOptions ? ` (${advice})` : ''}`;
 }
 
 /** Reports why the connection attempts to an ensemble fail, mainly before any of its servers has responded. */
-export interface FirstNews {
+export interface TransportDiagnostics {
   /** The observing transport. Use it instead of the original transport. */
   readonly transport: Transport;
   /**
    * Resolves with a description once every server has failed because of a wrong setting, or with null once a server
    * sends data.
    */
-  readonly misfit: Promise<string | null>;
+  readonly permanentFailure: Promise<string | null>;
   /**
    * Resolves when the first connection attempt has passed its tunnel or has ended. Until then, the user may be
    * answering SSH prompts.
    */
-  readonly asked: Promise<void>;
+  readonly promptsDone: Promise<void>;
   /**
    * Returns the latest failure reasons as one line. Returns null if there are none, or while a server is responding.
    */
-  trouble(): string | null;
+  describeFailure(): string | null;
 }
 
 /**
@@ -68,29 +68,29 @@ export interface FirstNews {
  * @param serverCount The number of servers in the ensemble.
  * @param usesOptions Whether the access settings come from options, not from a saved connection.
  */
-export function listening(transport: Transport, servers: number, typed: boolean): FirstNews {
-  const trouble = createTrouble();
-  const heard = hearRefusals(transport, servers, (failure, reason, server) => misfitOf(failure, reason, server, typed));
-  let pass: () => void = () => undefined;
-  const asked = new Promise<void>((resolve) => (pass = resolve));
+export function createTransportDiagnostics(transport: Transport, serverCount: number, usesOptions: boolean): TransportDiagnostics {
+  const failures = createConnectionFailureTracker();
+  const tracker = watchForPermanentFailures(transport, serverCount, (failure, reason, server) => describePermanentFailure(failure, reason, server, usesOptions));
+  let resolvePromptsDone: () => void = () => undefined;
+  const promptsDone = new Promise<void>((resolve) => (resolvePromptsDone = resolve));
   return {
-    misfit: heard.refusals.then((all) => (all === null ? null : [...new Set(all)].join('; '))),
-    asked,
-    trouble: () => trouble.text(),
+    permanentFailure: tracker.refusals.then((all) => (all === null ? null : [...new Set(all)].join('; '))),
+    promptsDone,
+    describeFailure: () => failures.describe(),
     transport: {
       connect: (server, events) =>
-        noting(heard.transport, trouble, server, {
+        connectAndTrack(tracker.transport, failures, server, {
           onStep(step) {
-            if (step.layer !== 'tunnel' || step.waits !== true) pass();
+            if (step.layer !== 'tunnel' || step.waits !== true) resolvePromptsDone();
             events.onStep?.(step);
           },
           onOpen() {
-            pass();
+            resolvePromptsDone();
             events.onOpen();
           },
           onData: (chunk) => events.onData(chunk),
           onClose(reason, failure) {
-            pass();
+            resolvePromptsDone();
             events.onClose(reason, failure);
           },
         }),
@@ -99,26 +99,26 @@ export function listening(transport: Transport, servers: number, typed: boolean)
 }
 
 /** Connects to a server and records any failure of the connection in `failures`. */
-function noting(transport: Transport, trouble: Trouble, server: ServerAddress, events: ConnectionEvents): Connection {
-  let speaks = false;
+function connectAndTrack(transport: Transport, failures: ConnectionFailureTracker, server: ServerAddress, events: ConnectionEvents): Connection {
+  let hasReceivedData = false;
   let opened = false;
-  const watch = (): (() => void) =>
-    nodeClock.after(SILENT_MS, () =>
-      trouble.ended(formatServer(server), opened ? 'connected, and no answer yet' : 'no connection yet', false),
+  const startTimer = (): (() => void) =>
+    nodeClock.after(NO_RESPONSE_AFTER_MS, () =>
+      failures.recordFailure(formatServer(server), opened ? 'connected, and no answer yet' : 'no connection yet', false),
     );
-  let unwatch = watch();
+  let cancelTimer = startTimer();
   const end = (): void => {
-    unwatch();
-    if (speaks) trouble.fallsSilent();
-    speaks = false;
+    cancelTimer();
+    if (hasReceivedData) failures.markDisconnected();
+    hasReceivedData = false;
   };
   const connection = transport.connect(server, {
     ...events,
     onStep(step) {
       if (step.layer === 'tunnel') {
         // Do not run the timer while the user may be answering a prompt.
-        unwatch();
-        unwatch = step.waits === true ? () => undefined : watch();
+        cancelTimer();
+        cancelTimer = step.waits === true ? () => undefined : startTimer();
       }
       events.onStep?.(step);
     },
@@ -127,17 +127,17 @@ function noting(transport: Transport, trouble: Trouble, server: ServerAddress, e
       events.onOpen();
     },
     onData(chunk) {
-      unwatch();
-      if (!speaks) trouble.speaks();
-      speaks = true;
+      cancelTimer();
+      if (!hasReceivedData) failures.markResponding();
+      hasReceivedData = true;
       events.onData(chunk);
     },
     onClose(reason, failure) {
       // It is normal for a server that has already sent data to close the connection without a reason.
-      const isTrouble = reason !== null || !speaks;
+      const isFailure = reason !== null || !hasReceivedData;
       end();
-      if (isTrouble)
-        trouble.ended(formatServer(server), reason ?? 'the server closed the connection', failure?.layer === 'tunnel');
+      if (isFailure)
+        failures.recordFailure(formatServer(server), reason ?? 'the server closed the connection', failure?.layer === 'tunnel');
       events.onClose(reason, failure);
     },
   });

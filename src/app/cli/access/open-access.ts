@@ -4,36 +4,36 @@
  */
 
 import { decodeUtf8 } from '../../../core/base/text.ts';
-import { direct, type Access, type AccessSecretName } from '../../contract/access.ts';
-import type { Need, Profile } from '../../contract/connections.ts';
+import { createDirectAccess, type AccessSettings, type AccessSecretName } from '../../contract/access.ts';
+import type { RequiredSecret, ConnectionProfile } from '../../contract/connections.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { Unreadable } from '../../../platform/key-files/contents.ts';
 import { readKeyFile } from '../../../platform/key-files/key-file.ts';
-import { readRegular } from '../../../platform/transfer/regular-file.ts';
-import { throwAsUsage, pinContext } from '../../../platform/routes/kubernetes/lookups.ts';
-import { TlsFileError, TlsFiles } from '../../../platform/routes/tls/tls-files.ts';
-import type { AccessSecrets, SecretStore, Store, WaySettings } from '../../service/ports.ts';
-import { authInfoOf } from '../../service/profiles/credentials.ts';
-import { profileByName } from '../../service/profiles/by-name.ts';
-import { createNeeds } from '../../service/profiles/needs.ts';
+import { readRegularFile } from '../../../platform/transfer/regular-file.ts';
+import { rethrowDialErrorAsUsageError, resolveKubernetesContext } from '../../../platform/routes/kubernetes/lookups.ts';
+import { TlsFileError, TlsCredentialsLoader } from '../../../platform/routes/tls/tls-files.ts';
+import type { AccessSecrets, SecretStore, DocumentStore, RouteSettings } from '../../service/ports.ts';
+import { toAuthInfo } from '../../service/profiles/credentials.ts';
+import { getProfileByName } from '../../service/profiles/by-name.ts';
+import { createRequiredSecretsService } from '../../service/profiles/needs.ts';
 import { readProfiles } from '../../service/profiles/profiles-service.ts';
-import type { AuthText } from '../arguments.ts';
-import { passwordsMissing, variableOf, type Passwords, type Wanted } from './passwords.ts';
-import type { AccessText } from './access-options.ts';
+import type { AuthArgument } from '../arguments.ts';
+import { createMissingPasswordsError, getPasswordVariableName, type PasswordProvider, type MissingPassword } from './passwords.ts';
+import type { AccessArguments } from './access-options.ts';
 
 /** The settings and credentials with which a command connects to one ensemble. */
-export interface SideAccess {
+export interface ResolvedEnsembleAccess {
   /** The saved connection, or null if the user passed options instead. */
-  readonly profile: Profile | null;
-  readonly auth: readonly AuthText[];
-  readonly way: WaySettings;
+  readonly profile: ConnectionProfile | null;
+  readonly auth: readonly AuthArgument[];
+  readonly route: RouteSettings;
 }
 
-export interface AccessParts {
+export interface ResolveAccessDeps {
   /** The store of the saved connections. */
-  readonly store: Pick<Store, 'load' | 'name'>;
+  readonly store: Pick<DocumentStore, 'load' | 'name'>;
   readonly secrets: SecretStore;
-  readonly passwords: Passwords;
+  readonly passwords: PasswordProvider;
   /**
    * Whether the command line provides credentials for this ensemble. If so, saved credentials that have no password are
    * skipped.
@@ -47,34 +47,34 @@ export interface AccessParts {
  * @throws UsageError with the code UnknownProfile, AmbiguousProfile, SecretsMissing, FileFailed, TlsFile, NoKubectl or
  *   KubeConfig.
  */
-export async function openAccess(text: AccessText, connect: string, parts: AccessParts): Promise<SideAccess> {
-  if (text.connection !== null) return savedAccess(text.connection, parts);
-  const access = await inOneCluster(accessOf(text));
+export async function resolveEnsembleAccess(args: AccessArguments, connect: string, parts: ResolveAccessDeps): Promise<ResolvedEnsembleAccess> {
+  if (args.connection !== null) return resolveSavedConnection(args.connection, parts);
+  const access = await pinKubernetesContext(toAccessSettings(args));
   const { passwords } = parts;
   if (!passwords.canAsk) {
     const login =
-      access.sasl === null || passwords.given('sasl') !== null
+      access.sasl === null || passwords.readFromEnv('sasl') !== null
         ? []
-        : [{ name: 'sasl' as const, what: ofSaslUser(access.sasl.user) }];
-    refuseSeveral([...login, ...(await lockedFiles(access, [], passwords))]);
+        : [{ name: 'sasl' as const, what: describeSaslPassword(access.sasl.user) }];
+    rejectIfSeveralMissing([...login, ...(await findMissingFilePasswords(access, [], passwords))]);
   }
-  return { profile: null, auth: [], way: { name: connect, access, secrets: await secretsOf(access, {}, passwords) } };
+  return { profile: null, auth: [], route: { name: connect, access, secrets: await completeSecrets(access, {}, passwords) } };
 }
 
 /**
  * Stores the current kubectl context in the settings, so that an interrupted job cannot resume against a different
  * cluster.
  */
-async function inOneCluster(access: Access): Promise<Access> {
+async function pinKubernetesContext(access: AccessSettings): Promise<AccessSettings> {
   if (access.kubernetes === undefined) return access;
   return {
     ...access,
-    kubernetes: await pinContext(access.kubernetes, new AbortController().signal).catch(throwAsUsage),
+    kubernetes: await resolveKubernetesContext(access.kubernetes, new AbortController().signal).catch(rethrowDialErrorAsUsageError),
   };
 }
 
 /** Converts command-line arguments to the access settings that a saved connection would have. */
-export function accessOf({
+export function toAccessSettings({
   tls,
   ca,
   cert,
@@ -83,9 +83,9 @@ export function accessOf({
   ssh,
   kerberos,
   kubernetes,
-}: Extract<AccessText, { connection: null }>): Access {
+}: Extract<AccessArguments, { connection: null }>): AccessSettings {
   return {
-    ...direct(),
+    ...createDirectAccess(),
     tls: tls ? { trustFile: ca, certificateFile: cert, keyFile: key, accepted: [] } : null,
     sasl: sasl === null ? null : { mechanism: 'DIGEST-MD5', user: sasl },
     ssh: ssh === null ? null : { destination: ssh, port: null },
@@ -94,35 +94,35 @@ export function accessOf({
   };
 }
 
-async function savedAccess(name: string, parts: AccessParts): Promise<SideAccess> {
+async function resolveSavedConnection(name: string, parts: ResolveAccessDeps): Promise<ResolvedEnsembleAccess> {
   const { store, secrets, passwords, hasAuth } = parts;
-  const profile = profileByName(await readProfiles(store), name);
-  const needs = createNeeds(secrets);
+  const profile = getProfileByName(await readProfiles(store), name);
+  const needs = createRequiredSecretsService(secrets);
   const answers: { id: string; secret: string | null }[] = [];
   const missing = await needs.missing(profile);
-  if (!passwords.canAsk && !(await isLocked(secrets, missing))) {
-    const open = missing.filter(({ kind }) => (kind === 'auth' ? !hasAuth : passwords.given(kind) === null));
-    refuseSeveral([
-      ...open.map((need) => wantedFor(need, profile)),
-      ...(await lockedFiles(profile.access, profile.keptSecrets, passwords)),
+  if (!passwords.canAsk && !(await isSecretStoreLocked(secrets, missing))) {
+    const unresolved = missing.filter(({ kind }) => (kind === 'auth' ? !hasAuth : passwords.readFromEnv(kind) === null));
+    rejectIfSeveralMissing([
+      ...unresolved.map((need) => toMissingPassword(need, profile)),
+      ...(await findMissingFilePasswords(profile.access, profile.keptSecrets, passwords)),
     ]);
   }
   for (const need of missing) {
-    const leftOut = need.kind === 'auth' && hasAuth;
-    answers.push({ id: need.id, secret: leftOut ? null : await answerTo(need, profile, parts) });
+    const isSkipped = need.kind === 'auth' && hasAuth;
+    answers.push({ id: need.id, secret: isSkipped ? null : await obtainSecret(need, profile, parts) });
   }
-  await needs.give(profile, answers, false);
+  await needs.provide(profile, answers, false);
   const { credentials, accessSecrets } = await needs.secrets(profile);
   const auth = credentials
-    .map(authInfoOf)
+    .map(toAuthInfo)
     .map(({ scheme, auth: bytes }) => ({ scheme, credentials: decodeUtf8(bytes) }));
   return {
     profile,
     auth,
-    way: {
+    route: {
       name: profile.name,
       access: profile.access,
-      secrets: await secretsOf(profile.access, accessSecrets, passwords),
+      secrets: await completeSecrets(profile.access, accessSecrets, passwords),
     },
   };
 }
@@ -133,61 +133,61 @@ async function savedAccess(name: string, parts: AccessParts): Promise<SideAccess
  * @throws UsageError SecretsMissing if neither is possible, or SecretsLocked if the secret may be stored but the
  *   passphrase is missing.
  */
-async function answerTo(need: Need, profile: Profile, { secrets, passwords }: AccessParts): Promise<string> {
-  const given = need.kind === 'auth' ? null : passwords.given(need.kind);
+async function obtainSecret(need: RequiredSecret, profile: ConnectionProfile, { secrets, passwords }: ResolveAccessDeps): Promise<string> {
+  const given = need.kind === 'auth' ? null : passwords.readFromEnv(need.kind);
   if (given !== null) return given;
-  if (!passwords.canAsk && (await isLocked(secrets, [need]))) {
+  if (!passwords.canAsk && (await isSecretStoreLocked(secrets, [need]))) {
     throw new UsageError(
       'SecretsLocked',
       `the saved passwords are locked, that of '${profile.name}' with them: set ZOOSCOPE_PASSPHRASE_FILE to a file with their passphrase`,
     );
   }
-  const { name, what } = wantedFor(need, profile);
+  const { name, what } = toMissingPassword(need, profile);
   return passwords.ask(name, what);
 }
 
 /** Whether the missing secrets could be in a store that is still locked by its passphrase. */
-const isLocked = async (secrets: SecretStore, missing: readonly Need[]): Promise<boolean> =>
+const isSecretStoreLocked = async (secrets: SecretStore, missing: readonly RequiredSecret[]): Promise<boolean> =>
   missing.length > 0 && (await secrets.keeping?.state())?.locked === true;
 
-function wantedFor({ kind, scheme, user }: Need, { name }: Profile): Wanted {
-  const what = kind === 'auth' ? scheme : kind === 'sasl' ? 'the SASL user' : `the ${FILES[kind]}`;
+function toMissingPassword({ kind, scheme, user }: RequiredSecret, { name }: ConnectionProfile): MissingPassword {
+  const what = kind === 'auth' ? scheme : kind === 'sasl' ? 'the SASL user' : `the ${SECRET_LABELS[kind]}`;
   return {
     name: kind === 'auth' ? null : kind,
     what: `the password of ${what}${user === '' ? '' : ` ${user}`} for '${name}'`,
   };
 }
 
-const ofSaslUser = (user: string): string => `the password of the SASL user ${user}`;
+const describeSaslPassword = (user: string): string => `the password of the SASL user ${user}`;
 
 /**
  * Reports several missing passwords in one error. Without a terminal, the user would otherwise discover them one run at
  * a time. A single missing password is reported later, when it is needed.
  */
-function refuseSeveral(wanted: readonly Wanted[]): void {
-  if (wanted.length > 1) throw passwordsMissing(wanted);
+function rejectIfSeveralMissing(wanted: readonly MissingPassword[]): void {
+  if (wanted.length > 1) throw createMissingPasswordsError(wanted);
 }
 
 /**
  * Lists the TLS files that need a password that is neither saved nor set in the environment. Each file is listed once.
  * Other problems with a file are reported when the file is used.
  */
-async function lockedFiles(
-  { tls }: Access,
+async function findMissingFilePasswords(
+  { tls }: AccessSettings,
   saved: readonly AccessSecretName[],
-  passwords: Passwords,
-): Promise<Wanted[]> {
+  passwords: PasswordProvider,
+): Promise<MissingPassword[]> {
   const named = (['trustFile', 'certificateFile', 'keyFile'] as const).flatMap((name) =>
     tls?.[name] == null ? [] : [{ name, file: tls[name] }],
   );
-  const settled = new Set(
-    named.filter(({ name }) => saved.includes(name) || passwords.given(name) !== null).map(({ file }) => file),
+  const handledFiles = new Set(
+    named.filter(({ name }) => saved.includes(name) || passwords.readFromEnv(name) !== null).map(({ file }) => file),
   );
-  const wanted: Wanted[] = [];
+  const wanted: MissingPassword[] = [];
   for (const { name, file } of named) {
-    if (settled.has(file)) continue;
-    settled.add(file);
-    const locked = await readRegular(file)
+    if (handledFiles.has(file)) continue;
+    handledFiles.add(file);
+    const locked = await readRegularFile(file)
       .then((bytes) => readKeyFile(bytes, null))
       .then(
         () => false,
@@ -198,7 +198,7 @@ async function lockedFiles(
   return wanted;
 }
 
-const FILES = {
+const SECRET_LABELS = {
   trustFile: 'file of trusted authorities',
   certificateFile: 'certificate',
   keyFile: 'key',
@@ -206,19 +206,19 @@ const FILES = {
 } as const;
 
 /** Adds the missing passwords. A SASL user always needs one, and a TLS file needs one only if it is encrypted. */
-async function secretsOf(
-  { tls, sasl, ssh }: Access,
+async function completeSecrets(
+  { tls, sasl, ssh }: AccessSettings,
   known: AccessSecrets,
-  passwords: Passwords,
+  passwords: PasswordProvider,
 ): Promise<AccessSecrets> {
   const secrets: Partial<Record<AccessSecretName, string>> = { ...known };
   const fill = (name: AccessSecretName): void => {
-    const given = secrets[name] ?? passwords.given(name);
+    const given = secrets[name] ?? passwords.readFromEnv(name);
     if (given !== null) secrets[name] = given;
   };
   if (sasl !== null) {
     fill('sasl');
-    secrets.sasl ??= await passwords.ask('sasl', ofSaslUser(sasl.user));
+    secrets.sasl ??= await passwords.ask('sasl', describeSaslPassword(sasl.user));
   }
   if (ssh !== null) fill('ssh');
   if (tls === null) return secrets;
@@ -231,15 +231,15 @@ async function secretsOf(
   }
   // Each file can have its own password, so up to one prompt per file is needed.
   for (const _file of files) {
-    const asks = await lockedFile(new TlsFiles(tls, secrets));
-    if (asks === null) break;
+    const lockedError = await findLockedTlsFile(new TlsCredentialsLoader(tls, secrets));
+    if (lockedError === null) break;
     // A password that was provided but is wrong is reported as an error, without a prompt.
-    if (secrets[asks.file] !== undefined)
+    if (secrets[lockedError.file] !== undefined)
       throw new UsageError(
         'TlsFilePassword',
-        `${asks.message} (it came from ${known[asks.file] === undefined ? variableOf(asks.file) : 'the saved connection'})`,
+        `${lockedError.message} (it came from ${known[lockedError.file] === undefined ? getPasswordVariableName(lockedError.file) : 'the saved connection'})`,
       );
-    secrets[asks.file] = await passwords.ask(asks.file, `the password of ${tls[asks.file] ?? ''}`);
+    secrets[lockedError.file] = await passwords.ask(lockedError.file, `the password of ${tls[lockedError.file] ?? ''}`);
   }
   return secrets;
 }
@@ -249,9 +249,9 @@ async function secretsOf(
  *
  * @throws UsageError if a file is unusable for any other reason.
  */
-async function lockedFile(files: TlsFiles): Promise<TlsFileError | null> {
+async function findLockedTlsFile(files: TlsCredentialsLoader): Promise<TlsFileError | null> {
   try {
-    await files.keys();
+    await files.load();
     return null;
   } catch (error) {
     if (!(error instanceof TlsFileError)) throw error;

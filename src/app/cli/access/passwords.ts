@@ -3,16 +3,16 @@
  * names, or from a terminal prompt, but never from an argument.
  */
 
-import { ACCESS_SECRETS, type AccessSecretName } from '../../contract/access.ts';
+import { ACCESS_SECRET_NAMES, type AccessSecretName } from '../../contract/access.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { AccessSecrets } from '../../service/ports.ts';
-import { firstLineOf } from '../../node/password-file.ts';
+import { readPasswordFile } from '../../node/password-file.ts';
 import type { Terminal } from '../terminal.ts';
 
-export type Environment = Readonly<Record<string, string | undefined>>;
-export type SideName = 'FROM' | 'TO';
+export type EnvironmentVariables = Readonly<Record<string, string | undefined>>;
+export type TransferSideName = 'FROM' | 'TO';
 
-const VARIABLES: Readonly<Record<AccessSecretName, string>> = {
+const PASSWORD_VARIABLES: Readonly<Record<AccessSecretName, string>> = {
   trustFile: 'ZOOSCOPE_CA_PASSWORD',
   certificateFile: 'ZOOSCOPE_CERT_PASSWORD',
   keyFile: 'ZOOSCOPE_KEY_PASSWORD',
@@ -20,7 +20,7 @@ const VARIABLES: Readonly<Record<AccessSecretName, string>> = {
   ssh: 'ZOOSCOPE_SSH_PASSWORD',
 };
 
-export interface Passwords {
+export interface PasswordProvider {
   /** Whether there is a terminal on which the user can be prompted. */
   readonly canAsk: boolean;
   /**
@@ -28,7 +28,7 @@ export interface Passwords {
    *
    * @throws UsageError FileFailed if the password file cannot be read.
    */
-  given(name: AccessSecretName): string | null;
+  readFromEnv(name: AccessSecretName): string | null;
   /**
    * Prompts the user for a password.
    *
@@ -38,35 +38,35 @@ export interface Passwords {
 }
 
 /** Returns the name of the environment variable that holds a password. */
-export const variableOf = (name: AccessSecretName): string => VARIABLES[name];
+export const getPasswordVariableName = (name: AccessSecretName): string => PASSWORD_VARIABLES[name];
 
 /**
  * A password that is required but was not provided. A null `name` means the password of auth credentials
  * (ZOOSCOPE_AUTH).
  */
-export interface Wanted {
+export interface MissingPassword {
   readonly name: AccessSecretName | null;
   readonly what: string;
 }
 
-const variableFor = (name: Wanted['name']): string => (name === null ? 'ZOOSCOPE_AUTH' : VARIABLES[name]);
+const variableFor = (name: MissingPassword['name']): string => (name === null ? 'ZOOSCOPE_AUTH' : PASSWORD_VARIABLES[name]);
 
 /**
  * Creates an error that lists every missing password with its environment variable, so that the user can set them all
  * before the next run.
  */
-export function passwordsMissing(wanted: readonly Wanted[]): UsageError {
-  const [only, second] = wanted;
+export function createMissingPasswordsError(missing: readonly MissingPassword[]): UsageError {
+  const [only, second] = missing;
   if (only !== undefined && second === undefined) {
     return new UsageError(
       'SecretsMissing',
       `${only.what} is needed: set ${variableFor(only.name)}, or ${variableFor(only.name)}_FILE to a file with it`,
     );
   }
-  const each = wanted.map(({ name, what }) => `${variableFor(name)} to ${what}`).join('; ');
+  const each = missing.map(({ name, what }) => `${variableFor(name)} to ${what}`).join('; ');
   return new UsageError(
     'SecretsMissing',
-    `${wanted.length} passwords are needed: set ${each}. With _FILE appended, a variable names a file with the password`,
+    `${missing.length} passwords are needed: set ${each}. With _FILE appended, a variable names a file with the password`,
   );
 }
 
@@ -74,19 +74,19 @@ export function passwordsMissing(wanted: readonly Wanted[]): UsageError {
  * Returns a function that gives the password provider for each ensemble of a command. Variables that end in `_FROM` or
  * `_TO` override the shared ones. A password that both ensembles need is read or prompted for only once.
  */
-export function passwordsOf(env: Environment, terminal: Terminal): (side: SideName) => Passwords {
+export function createPasswordProviders(env: EnvironmentVariables, terminal: Terminal): (side: TransferSideName) => PasswordProvider {
   // Cache the first line of each file, because the file may be a pipe that can be read only once.
   const lines = new Map<string, string>();
   const answers = new Map<string, string>();
   const read = (variable: string, file: string): string => {
-    const line = lines.get(file) ?? firstLineOf(file, variable);
+    const line = lines.get(file) ?? readPasswordFile(file, variable);
     lines.set(file, line);
     return line;
   };
   return (side) => ({
     canAsk: terminal.isTty,
-    given(name) {
-      for (const variable of [`${VARIABLES[name]}_${side}`, VARIABLES[name]]) {
+    readFromEnv(name) {
+      for (const variable of [`${PASSWORD_VARIABLES[name]}_${side}`, PASSWORD_VARIABLES[name]]) {
         const value = env[variable] ?? '';
         if (value !== '') return value;
         const file = env[`${variable}_FILE`] ?? '';
@@ -96,7 +96,7 @@ export function passwordsOf(env: Environment, terminal: Terminal): (side: SideNa
     },
     async ask(name, what) {
       const answer = answers.get(what) ?? (terminal.isTty ? ((await terminal.askHidden(`${what}: `)) ?? '') : '');
-      if (answer === '') throw passwordsMissing([{ name, what }]);
+      if (answer === '') throw createMissingPasswordsError([{ name, what }]);
       answers.set(what, answer);
       return answer;
     },
@@ -108,28 +108,28 @@ export function passwordsOf(env: Environment, terminal: Terminal): (side: SideNa
  *
  * @throws UsageError FileFailed if a password file cannot be read.
  */
-export function givenPasswords(env: Environment): AccessSecrets {
-  const passwords = passwordsOf(env, NOBODY)('FROM');
+export function readPasswordsFromEnv(env: EnvironmentVariables): AccessSecrets {
+  const passwords = createPasswordProviders(env, NON_INTERACTIVE_TERMINAL)('FROM');
   return Object.fromEntries(
-    ACCESS_SECRETS.flatMap((name) => {
-      const secret = passwords.given(name);
+    ACCESS_SECRET_NAMES.flatMap((name) => {
+      const secret = passwords.readFromEnv(name);
       return secret === null ? [] : [[name, secret]];
     }),
   );
 }
 
-const nothing = (): Promise<null> => Promise.resolve(null);
-const NOBODY: Terminal = { isTty: false, ask: nothing, askHidden: nothing, say: () => undefined };
+const noAnswer = (): Promise<null> => Promise.resolve(null);
+const NON_INTERACTIVE_TERMINAL: Terminal = { isTty: false, ask: noAnswer, askHidden: noAnswer, print: () => undefined };
 
 /** Matches the names of environment variables that can contain passwords. */
-const SECRET = /^ZOOSCOPE_(?:AUTH|(?:CA|CERT|KEY|SASL|SSH)_PASSWORD)(?:_FROM|_TO)?$/;
+const PASSWORD_VARIABLE_PATTERN = /^ZOOSCOPE_(?:AUTH|(?:CA|CERT|KEY|SASL|SSH)_PASSWORD)(?:_FROM|_TO)?$/;
 
 /**
  * Returns a copy of the environment and deletes the password variables from the original, so that child processes (ssh,
  * servers, a browser) do not inherit them.
  */
-export function takePasswords(env: NodeJS.ProcessEnv): Environment {
-  const taken = { ...env };
-  for (const name of Object.keys(env)) if (SECRET.test(name)) delete env[name];
-  return taken;
+export function extractPasswordsFromEnv(env: NodeJS.ProcessEnv): EnvironmentVariables {
+  const copy = { ...env };
+  for (const name of Object.keys(env)) if (PASSWORD_VARIABLE_PATTERN.test(name)) delete env[name];
+  return copy;
 }

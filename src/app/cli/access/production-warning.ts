@@ -4,19 +4,19 @@
  */
 
 import { join } from 'node:path';
-import { direct, type Access } from '../../contract/access.ts';
-import type { Profile } from '../../contract/connections.ts';
+import { createDirectAccess, type AccessSettings } from '../../contract/access.ts';
+import type { ConnectionProfile } from '../../contract/connections.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { oneLine } from '../../../core/model/visible-text.ts';
-import { nodeStore } from '../../../platform/files/node-store.ts';
+import { toSingleLine } from '../../../core/model/visible-text.ts';
+import { createJsonFileStore } from '../../../platform/files/node-store.ts';
 import { findProductionProfile } from '../../service/profiles/production-match.ts';
 import { readProfiles } from '../../service/profiles/profiles-service.ts';
 
-export interface WriteTarget {
+export interface ProductionCheckTarget {
   /** The connect string that was typed. A saved connection's own connect string takes precedence. */
   readonly connect: string;
-  readonly access?: Access | undefined;
-  readonly profile?: Profile | null | undefined;
+  readonly access?: AccessSettings | undefined;
+  readonly profile?: ConnectionProfile | null | undefined;
 }
 
 export interface ProductionCheck {
@@ -27,15 +27,15 @@ export interface ProductionCheck {
 }
 
 /** Compares a target with the saved connections. A damaged profiles.json causes a warning, not an error. */
-export async function checkProduction(
+export async function checkProductionTarget(
   dataDirectory: string,
-  { connect, access = direct(), profile }: WriteTarget,
+  { connect, access = createDirectAccess(), profile }: ProductionCheckTarget,
   stderr: (text: string) => void,
 ): Promise<ProductionCheck> {
-  let match: Profile | undefined;
+  let match: ConnectionProfile | undefined;
   let warning: string | null = null;
   try {
-    const saved = await readProfiles(nodeStore(join(dataDirectory, 'profiles.json')));
+    const saved = await readProfiles(createJsonFileStore(join(dataDirectory, 'profiles.json')));
     match = findProductionProfile(saved, { connectString: profile?.connectString ?? connect, access, profile });
     if (match !== undefined) warning = describeMatch(profile ? `'${profile.name}'` : connect, match);
   } catch (error) {
@@ -45,13 +45,13 @@ export async function checkProduction(
   return {
     isProduction: match !== undefined,
     warn() {
-      if (warning !== null) stderr(`zooscope: warning: ${oneLine(warning)}\n`);
+      if (warning !== null) stderr(`zooscope: warning: ${toSingleLine(warning)}\n`);
       warning = null;
     },
   };
 }
 
-function describeMatch(target: string, { name, readOnly }: Profile): string {
+function describeMatch(target: string, { name, readOnly }: ConnectionProfile): string {
   const saved = `the ${readOnly ? 'read-only ' : ''}production connection '${name}'`;
   return `${target} uses the servers of ${saved}; use --connection '${name}' to apply its safeguards`;
 }

@@ -1,25 +1,25 @@
 /** Unlocks the saved passwords by prompting for their passphrase on the terminal. */
 
 import { UsageError } from '../../../core/model/errors.ts';
-import type { Vault } from '../../../platform/secrets/vault.ts';
+import type { SecretVault } from '../../../platform/secrets/vault.ts';
 import type { Terminal } from '../terminal.ts';
 
-const TRIES = 3;
+const MAX_ATTEMPTS = 3;
 
 /** Makes the vault prompt for its passphrase when the passphrase is first needed. Has no effect without a terminal. */
-export function openedAt(terminal: Terminal, vault: Vault): Vault {
+export function withPassphrasePrompt(terminal: Terminal, vault: SecretVault): SecretVault {
   if (!terminal.isTty) return vault;
-  let asking = false;
+  let isPrompting = false;
   vault.keeping.changed.on(({ asked }) => {
-    if (!asked || asking) return;
-    asking = true;
-    void ask(terminal, vault).finally(() => (asking = false));
+    if (!asked || isPrompting) return;
+    isPrompting = true;
+    void promptForPassphrase(terminal, vault).finally(() => (isPrompting = false));
   });
   return vault;
 }
 
-async function ask(terminal: Terminal, vault: Vault): Promise<void> {
-  for (let tries = 0; tries < TRIES; tries++) {
+async function promptForPassphrase(terminal: Terminal, vault: SecretVault): Promise<void> {
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const passphrase = await terminal.askHidden('The passphrase of the saved passwords: ');
     if (passphrase === null || passphrase === '') break;
     try {
@@ -27,7 +27,7 @@ async function ask(terminal: Terminal, vault: Vault): Promise<void> {
       return;
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
-      terminal.say(`${error.message}\n`);
+      terminal.print(`${error.message}\n`);
     }
   }
   await vault.keeping.unlock(null);

@@ -1,43 +1,43 @@
 /** Tracks the latest connection failure of each server, to explain why an ensemble is currently unreachable. */
 
-export interface Trouble {
+export interface ConnectionFailureTracker {
   /** Records that a connection has received its first data, and clears all recorded failures. */
-  speaks(): void;
+  markResponding(): void;
   /** Records that a connection that had received data is now closed. */
-  fallsSilent(): void;
+  markDisconnected(): void;
   /**
    * Records that a connection attempt has failed or has had no response yet.
    *
    * @param server The address as `host:port`.
    * @param includesAddress Whether the reason already says where the attempt failed, as the error of a tunnel does.
    */
-  ended(server: string, reason: string, named: boolean): void;
+  recordFailure(server: string, reason: string, includesAddress: boolean): void;
   /** Returns the failures as one line. Returns null if there are none, or while a server is responding. */
-  text(): string | null;
+  describe(): string | null;
 }
 
 /**
  * Creates the tracker for one ensemble. Servers are listed in the order of their first attempt, so the text stays the
  * same while the failures do.
  */
-export function createTrouble(): Trouble {
+export function createConnectionFailureTracker(): ConnectionFailureTracker {
   const reasons = new Map<string, { readonly reason: string; readonly named: boolean }>();
-  let speaking = 0;
+  let respondingCount = 0;
   return {
-    speaks() {
-      speaking++;
+    markResponding() {
+      respondingCount++;
       reasons.clear();
     },
-    fallsSilent: () => void speaking--,
-    ended(server, reason, named) {
+    markDisconnected: () => void respondingCount--,
+    recordFailure(server, reason, includesAddress) {
       // Ignore failures while a server is responding. They can come from a separate request such as `srvr`.
-      if (speaking === 0) reasons.set(server, { reason, named });
+      if (respondingCount === 0) reasons.set(server, { reason, named: includesAddress });
     },
-    text() {
+    describe() {
       const servers = new Map<string, string[]>();
-      for (const [server, { reason, named }] of reasons)
-        servers.set(reason, [...(servers.get(reason) ?? []), ...(named ? [] : [server])]);
-      const parts = [...servers].map(([reason, of]) => (of.length === 0 ? reason : `${of.join(', ')}: ${reason}`));
+      for (const [server, { reason, named: includesAddress }] of reasons)
+        servers.set(reason, [...(servers.get(reason) ?? []), ...(includesAddress ? [] : [server])]);
+      const parts = [...servers].map(([reason, addresses]) => (addresses.length === 0 ? reason : `${addresses.join(', ')}: ${reason}`));
       return parts.length === 0 ? null : parts.join('; ');
     },
   };
@@ -48,8 +48,8 @@ export function createTrouble(): Trouble {
  *
  * @param hasTwoEnsembles If true, the text says which ensemble each failure belongs to.
  */
-export function troubleOf(first: string | null, second: string | null, two: boolean): string | null {
-  if (!two) return first ?? second;
+export function combineEnsembleFailures(first: string | null, second: string | null, hasTwoEnsembles: boolean): string | null {
+  if (!hasTwoEnsembles) return first ?? second;
   if (first !== null && first === second) return `both ensembles: ${first}`;
   const parts = [
     first === null ? '' : `first ensemble: ${first}`,

@@ -2,7 +2,7 @@
 
 import type { Command } from 'commander';
 
-export interface ImportTask {
+export interface ImportConnectionsTask {
   readonly verb: 'import';
   /**
    * The file to import, or `-` for standard input. Null imports the files that other tools keep in the home directory.
@@ -12,7 +12,7 @@ export interface ImportTask {
   readonly passwords: boolean;
 }
 
-export interface ExportTask {
+export interface ExportConnectionsTask {
   readonly verb: 'export';
   /** The connections or groups to export. An empty list exports all connections. */
   readonly names: readonly string[];
@@ -22,11 +22,11 @@ export interface ExportTask {
 
 export interface ConnectionsCommand {
   readonly kind: 'connections';
-  readonly task: { readonly verb: 'list'; readonly json: boolean } | ImportTask | ExportTask;
+  readonly task: { readonly verb: 'list'; readonly json: boolean } | ImportConnectionsTask | ExportConnectionsTask;
 }
 
-export function addConnectionsCommand(program: Command, choose: (command: ConnectionsCommand) => void): void {
-  const run = (task: ConnectionsCommand['task']): void => choose({ kind: 'connections', task });
+export function addConnectionsCommand(program: Command, onParsed: (command: ConnectionsCommand) => void): void {
+  const run = (task: ConnectionsCommand['task']): void => onParsed({ kind: 'connections', task });
   const connections = program
     .command('connections')
     .description('list, import and export the saved connections')

@@ -1,7 +1,7 @@
 /** Registers `zooscope connections`. */
 
 import { HELP_GROUPS, type CliRegistration } from '../registration.ts';
-import { processTerminal } from '../terminal.ts';
+import { createProcessTerminal } from '../terminal.ts';
 import { addConnectionsCommand, type ConnectionsCommand } from './command.ts';
 
 export const connectionsCli: CliRegistration<ConnectionsCommand> = {
@@ -11,7 +11,7 @@ export const connectionsCli: CliRegistration<ConnectionsCommand> = {
   order: 130,
   define: addConnectionsCommand,
   async run(command, { deps }) {
-    const { runConnections } = await import('./run-connections.ts');
-    return runConnections({ ...deps, command, terminal: processTerminal() });
+    const { runConnectionsCommand } = await import('./run-connections.ts');
+    return runConnectionsCommand({ ...deps, command, terminal: createProcessTerminal() });
   },
 };

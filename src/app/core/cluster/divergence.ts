@@ -7,20 +7,20 @@ import type { ServerStatus } from '../../contract/cluster.ts';
 import type { Confidence } from '../../../core/model/confidence.ts';
 
 /** The znode count and zxid that one server reported in `srvr`. */
-export type NodeCountReading = Pick<
+export type ServerNodeCount = Pick<
   ServerStatus,
   'server' | 'reach' | 'product' | 'role' | 'zxid' | 'nodeCount' | 'version'
 >;
 
 export type NodeCountComparison =
   | { readonly kind: 'equal' | 'incomparable' }
-  | { readonly kind: 'different'; readonly servers: readonly NodeCountReading[]; readonly confidence: Confidence };
+  | { readonly kind: 'different'; readonly servers: readonly ServerNodeCount[]; readonly confidence: Confidence };
 
 /** Groups the ensemble's members whose counts must be equal. */
-function groupByZxid(servers: readonly NodeCountReading[]): NodeCountReading[][] {
+function groupByZxid(servers: readonly ServerNodeCount[]): ServerNodeCount[][] {
   // Two leaders may belong to different ensembles.
   if (servers.filter(({ role }) => role === 'leader').length > 1) return [];
-  const groups = new Map<string, NodeCountReading[]>();
+  const groups = new Map<string, ServerNodeCount[]>();
   for (const status of servers) {
     const { product, role, zxid, nodeCount, version } = status;
     if (product === 'keeper' || role === null || role === 'standalone' || zxid === null || nodeCount === null) continue;
@@ -31,10 +31,10 @@ function groupByZxid(servers: readonly NodeCountReading[]): NodeCountReading[][]
   return [...groups.values()];
 }
 
-const differs = (group: readonly NodeCountReading[]): boolean =>
+const hasDifferentCounts = (group: readonly ServerNodeCount[]): boolean =>
   new Set(group.map(({ nodeCount }) => nodeCount)).size > 1;
 
-function formatDifferences(group: readonly NodeCountReading[]): string {
+function formatDifferences(group: readonly ServerNodeCount[]): string {
   const base = group[0]?.nodeCount ?? 0;
   return group.map(({ server, nodeCount }) => `${server} ${(nodeCount ?? 0) - base}`).join();
 }
@@ -44,11 +44,11 @@ function formatDifferences(group: readonly NodeCountReading[]): string {
  * show it. It is confirmed if nothing was written between the polls.
  */
 export function compareNodeCounts(
-  now: readonly NodeCountReading[],
-  previous: readonly NodeCountReading[],
+  now: readonly ServerNodeCount[],
+  previous: readonly ServerNodeCount[],
 ): NodeCountComparison {
   const groups = groupByZxid(now);
-  const servers = groups.find(differs);
+  const servers = groups.find(hasDifferentCounts);
   if (servers === undefined) {
     const [first = []] = groups;
     const comparedAll = first.length > 1 && first.length === now.filter(({ reach }) => reach === 'up').length;

@@ -3,9 +3,9 @@
  * the raw replies, so that they cannot disagree.
  */
 
-import { judgeHealth, type Answer, type EnsembleHealth, type RoundFacts } from '../../../core/model/ensemble-health.ts';
+import { assessEnsembleHealth, type ServerProbeOutcome, type EnsembleHealth, type EnsemblePollResult } from '../../../core/model/ensemble-health.ts';
 
-const STATES = {
+const STATE_BY_PROBE_OUTCOME = {
   serves: 'up',
   leaderless: 'noQuorum',
   mute: 'unknown',
@@ -14,31 +14,31 @@ const STATES = {
   refuses: 'down',
   unreachable: 'unreachable',
   unknown: 'pending',
-} as const satisfies Record<Answer, string>;
+} as const satisfies Record<ServerProbeOutcome, string>;
 
-export type ServerState = (typeof STATES)[Answer];
+export type ServerAvailability = (typeof STATE_BY_PROBE_OUTCOME)[ServerProbeOutcome];
 
 export interface EnsembleStatus {
   readonly health: EnsembleHealth;
   /** The state of each server, keyed by `host:port`. */
-  readonly states: ReadonlyMap<string, ServerState>;
+  readonly states: ReadonlyMap<string, ServerAvailability>;
   /** The server that reports itself as the leader. */
   readonly leader: string | null;
   /** The number of observers that are serving. `health` counts only voters. */
   readonly observers: number;
 }
 
-export function deriveEnsembleStatus(facts: RoundFacts): EnsembleStatus {
-  const health = judgeHealth(facts);
+export function deriveEnsembleStatus(poll: EnsemblePollResult): EnsembleStatus {
+  const health = assessEnsembleHealth(poll);
   const inSync = health.notes.find(({ kind }) => kind === 'unseen')?.servers ?? [];
-  const serving = facts.servers.filter(({ answer }) => answer === 'serves');
+  const serving = poll.servers.filter(({ answer }) => answer === 'serves');
   return {
     health,
     // A server that its leader counts as in sync is not down, even if it refuses our connections.
     states: new Map(
-      facts.servers.map(({ server, answer }) => [
+      poll.servers.map(({ server, answer }) => [
         server,
-        answer === 'refuses' && inSync.includes(server) ? 'unreachable' : STATES[answer],
+        answer === 'refuses' && inSync.includes(server) ? 'unreachable' : STATE_BY_PROBE_OUTCOME[answer],
       ]),
     ),
     leader: serving.find(({ role }) => role === 'leader')?.server ?? null,
@@ -47,9 +47,9 @@ export function deriveEnsembleStatus(facts: RoundFacts): EnsembleStatus {
 }
 
 /** Returns whether some servers respond, but none of them has a leader. */
-export const isLeaderless = ({ verdict }: EnsembleHealth): boolean =>
+export const isEnsembleLeaderless = ({ verdict }: EnsembleHealth): boolean =>
   ['electing', 'stopped', 'singleLeaderless', 'adrift'].includes(verdict);
 
 /** Returns whether a server in this state fails to respond. */
-export const isGone = (state: ServerState | undefined): boolean =>
+export const isServerUnavailable = (state: ServerAvailability | undefined): boolean =>
   state !== 'up' && state !== 'noQuorum' && state !== 'unknown';

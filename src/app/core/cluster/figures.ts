@@ -1,12 +1,12 @@
 /** Selects the `mntr` metrics that are kept in a server's status. */
 
-export const ERRORS = ['digest_mismatches_count', 'unrecoverable_error_count', 'snapshot_error_count'];
-export const SIZES = ['proposal_size', 'client_response_size'];
-export const LATENCIES = ['readlatency', 'updatelatency'];
+export const ERROR_METRICS = ['digest_mismatches_count', 'unrecoverable_error_count', 'snapshot_error_count'];
+export const SIZE_METRICS = ['proposal_size', 'client_response_size'];
+export const LATENCY_METRICS = ['readlatency', 'updatelatency'];
 const WANTED = [
-  ...ERRORS,
-  ...SIZES.flatMap((name) => [`last_${name}`, `max_${name}`]),
-  ...[...LATENCIES, 'fsynctime', 'snapshottime', 'leader_unavailable_time'].flatMap((name) => [
+  ...ERROR_METRICS,
+  ...SIZE_METRICS.flatMap((name) => [`last_${name}`, `max_${name}`]),
+  ...[...LATENCY_METRICS, 'fsynctime', 'snapshottime', 'leader_unavailable_time'].flatMap((name) => [
     `sum_${name}`,
     `cnt_${name}`,
   ]),
@@ -20,7 +20,7 @@ const WANTED = [
 ];
 
 /** With PrometheusMetricsProvider, `mntr` uses Prometheus names, such as `fsynctime_sum` instead of `sum_fsynctime`. */
-const prometheusNameOf = (name: string): string => name.replace(/^sum_(.*)/, '$1_sum').replace(/^cnt_(.*)/, '$1_count');
+const toPrometheusName = (name: string): string => name.replace(/^sum_(.*)/, '$1_sum').replace(/^cnt_(.*)/, '$1_count');
 
 /**
  * Selects the few metrics that health monitoring uses from the hundreds that a server reports.
@@ -30,7 +30,7 @@ const prometheusNameOf = (name: string): string => name.replace(/^sum_(.*)/, '$1
 export function pickFigures(read: (name: string) => number | null): Record<string, number> {
   return Object.fromEntries(
     WANTED.flatMap((name) => {
-      const value = read(name) ?? read(prometheusNameOf(name));
+      const value = read(name) ?? read(toPrometheusName(name));
       return value === null || value < 0 ? [] : [[name, value]];
     }),
   );

@@ -1,8 +1,8 @@
 /** Converts a cluster status, or the state of a local ensemble, to the input for assessing an ensemble's health. */
 
 import type { ClusterStatus, ServerStatus } from '../../contract/cluster.ts';
-import type { Answer, MemberFact, RoundFacts, ServerFact } from '../../../core/model/ensemble-health.ts';
-import type { Grouping } from '../../../core/model/quorum.ts';
+import type { ServerProbeOutcome, ConfiguredMemberInfo, EnsemblePollResult, ServerProbeResult } from '../../../core/model/ensemble-health.ts';
+import type { QuorumGroupConfig } from '../../../core/model/quorum.ts';
 
 /** A server that this app runs. It knows the state of the process without asking the server. */
 export interface LocalServerInfo {
@@ -10,7 +10,7 @@ export interface LocalServerInfo {
   readonly observer: boolean;
   readonly state: 'stopped' | 'starting' | 'running' | 'paused' | 'killed' | 'failed';
   readonly clientPort: number;
-  readonly role: ServerFact['role'];
+  readonly role: ServerProbeResult['role'];
 }
 
 export interface LocalEnsembleInfo {
@@ -27,47 +27,47 @@ export interface LocalEnsembleInfo {
  * @param localEnsemble The ensemble, if this app runs it. The app knows that a server has exited before the next poll
  *   shows it.
  */
-export function factsOfRound(
+export function toEnsemblePollResult(
   { servers, members, takesWrites }: ClusterStatus,
-  lab: LocalEnsembleInfo | undefined,
-): RoundFacts {
-  const endedHere = (address: string): Answer | null => {
-    const server = lab?.servers.find((each) => addressOf(each) === address);
-    return server === undefined || server.state === 'running' ? null : answerOf(server);
+  localEnsemble: LocalEnsembleInfo | undefined,
+): EnsemblePollResult {
+  const getLocalOutcome = (address: string): ServerProbeOutcome | null => {
+    const server = localEnsemble?.servers.find((each) => getLocalAddress(each) === address);
+    return server === undefined || server.state === 'running' ? null : classifyLocalServer(server);
   };
   // If the server that holds our session also closes the connection, that is how these servers reject `srvr`.
   const rejectsByClosing = servers.some(({ current, silence }) => current && silence === 'closed');
   return {
-    servers: servers.map((status): ServerFact => {
-      const ended = endedHere(status.server);
+    servers: servers.map((status): ServerProbeResult => {
+      const localOutcome = getLocalOutcome(status.server);
       const isObserver =
         status.observes || (members?.some((member) => !member.votes && member.server === status.server) ?? false);
-      if (ended !== null) return { server: status.server, answer: ended, role: null, isObserver, inSync: null };
+      if (localOutcome !== null) return { server: status.server, answer: localOutcome, role: null, isObserver, inSync: null };
       const { syncedFollowers, role } = status;
       // The leader's count is ignored for a local ensemble, because it still includes a follower that was just paused.
-      const counts = role === 'leader' && syncedFollowers !== null && lab === undefined;
+      const hasReliableCount = role === 'leader' && syncedFollowers !== null && localEnsemble === undefined;
       return {
         server: status.server,
-        answer: answerIn(status, rejectsByClosing),
+        answer: classifyServerStatus(status, rejectsByClosing),
         role,
         isObserver,
-        inSync: counts ? syncedFollowers + 1 : null,
+        inSync: hasReliableCount ? syncedFollowers + 1 : null,
       };
     }),
     members: members?.map(({ id, votes, server }) => ({ id, votes, server })) ?? null,
-    grouping: groupingOf(members),
+    grouping: getQuorumGroups(members),
     takesWrites,
-    isLocal: lab !== undefined,
+    isLocal: localEnsemble !== undefined,
   };
 }
 
 /** Converts the state of a local ensemble that no connection polls. Returns null if none of its servers is running. */
-export function factsOfLab({ servers }: LocalEnsembleInfo): RoundFacts | null {
+export function toLocalEnsemblePollResult({ servers }: LocalEnsembleInfo): EnsemblePollResult | null {
   if (!servers.some(({ state }) => state === 'running' || state === 'paused')) return null;
   return {
-    servers: servers.map((server): ServerFact => ({
-      server: addressOf(server),
-      answer: answerOf(server),
+    servers: servers.map((server): ServerProbeResult => ({
+      server: getLocalAddress(server),
+      answer: classifyLocalServer(server),
       role: server.role,
       isObserver: server.observer,
       inSync: null,
@@ -75,10 +75,10 @@ export function factsOfLab({ servers }: LocalEnsembleInfo): RoundFacts | null {
     members:
       servers.length === 1
         ? null
-        : servers.map((server): MemberFact => ({
+        : servers.map((server): ConfiguredMemberInfo => ({
             id: BigInt(server.id),
             votes: !server.observer,
-            server: addressOf(server),
+            server: getLocalAddress(server),
           })),
     grouping: null,
     takesWrites: false,
@@ -86,15 +86,15 @@ export function factsOfLab({ servers }: LocalEnsembleInfo): RoundFacts | null {
   };
 }
 
-const addressOf = ({ clientPort }: LocalServerInfo): string => `127.0.0.1:${clientPort}`;
+const getLocalAddress = ({ clientPort }: LocalServerInfo): string => `127.0.0.1:${clientPort}`;
 
-function answerOf({ state, role }: LocalServerInfo): Answer {
+function classifyLocalServer({ state, role }: LocalServerInfo): ServerProbeOutcome {
   if (state === 'paused') return 'hangs';
   if (state !== 'running') return 'refuses';
   return role === null ? 'leaderless' : 'serves';
 }
 
-function answerIn({ reach, failure, refused, silence }: ServerStatus, rejectsByClosing: boolean): Answer {
+function classifyServerStatus({ reach, failure, refused, silence }: ServerStatus, rejectsByClosing: boolean): ServerProbeOutcome {
   switch (reach) {
     case 'up':
       return 'serves';
@@ -112,7 +112,7 @@ function answerIn({ reach, failure, refused, silence }: ServerStatus, rejectsByC
 }
 
 /** Returns null unless the configuration defines groups, because weights have no effect without them. */
-function groupingOf(members: ClusterStatus['members']): Grouping | null {
+function getQuorumGroups(members: ClusterStatus['members']): QuorumGroupConfig | null {
   const groups = new Map<bigint, bigint[]>();
   for (const { id, group } of members ?? []) {
     if (group !== null) groups.set(group, [...(groups.get(group) ?? []), id]);

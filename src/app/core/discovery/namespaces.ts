@@ -3,17 +3,17 @@
  * configuration, as in `/shop/locks`.
  */
 
-import { HBASE_ROOTS, KAFKA_ROOTS, PRODUCTS, WELL_KNOWN } from './well-known.ts';
+import { HBASE_ROOT_NAMES, KAFKA_ROOT_NAMES, PRODUCT_MARKER_PATHS, WELL_KNOWN_NODE_NAMES } from './well-known.ts';
 
 /** The maximum number of top-level znodes that are searched. */
-const NAMESPACES_MAX = 12;
+const MAX_NAMESPACES = 12;
 /** A znode with more children than this is not treated as an application's namespace, and is not listed. */
-export const NAMESPACE_CHILDREN_MAX = 2_000;
-const USUAL: readonly string[] = Object.values(WELL_KNOWN).flat();
+export const MAX_NAMESPACE_CHILDREN = 2_000;
+const WELL_KNOWN_NAMES: readonly string[] = Object.values(WELL_KNOWN_NODE_NAMES).flat();
 /**
  * The top-level names that are not application namespaces. The znodes of a product are explained by its lens instead.
  */
-const NO_NAMESPACE = new Set([
+const EXCLUDED_NAMES = new Set([
   'zookeeper',
   'brokers',
   'solr',
@@ -22,10 +22,10 @@ const NO_NAMESPACE = new Set([
   'overseer_elect',
   'dubbo',
   'clickhouse',
-  ...KAFKA_ROOTS,
-  ...HBASE_ROOTS,
-  ...USUAL,
-  ...PRODUCTS.map(({ path }) => path.slice(1)),
+  ...KAFKA_ROOT_NAMES,
+  ...HBASE_ROOT_NAMES,
+  ...WELL_KNOWN_NAMES,
+  ...PRODUCT_MARKER_PATHS.map(({ path }) => path.slice(1)),
 ]);
 
 /**
@@ -34,18 +34,18 @@ const NO_NAMESPACE = new Set([
  * @param rootNames The children of the root.
  * @param listChildren Returns the children of a znode, or nothing if they are unreadable or too many.
  */
-export async function inNamespaces(
+export async function findPathsInNamespaces(
   rootNames: readonly string[],
   wanted: readonly string[],
-  namesOf: (path: string) => Promise<readonly string[] | null | undefined>,
+  listChildren: (path: string) => Promise<readonly string[] | null | undefined>,
 ): Promise<string[]> {
   const namespaces = rootNames
-    .filter((name) => !NO_NAMESPACE.has(name))
+    .filter((name) => !EXCLUDED_NAMES.has(name))
     .sort()
-    .slice(0, NAMESPACES_MAX);
+    .slice(0, MAX_NAMESPACES);
   const found = await Promise.all(
     namespaces.map(async (namespace) => {
-      const names = (await namesOf(`/${namespace}`)) ?? [];
+      const names = (await listChildren(`/${namespace}`)) ?? [];
       return wanted.filter((name) => names.includes(name)).map((name) => `/${namespace}/${name}`);
     }),
   );

@@ -4,7 +4,7 @@
  */
 
 /** A znode at the first or second level that has one of these names is assumed to be of that kind. */
-export const WELL_KNOWN = {
+export const WELL_KNOWN_NODE_NAMES = {
   locks: ['locks', 'lock', 'mutex', 'mutexes'],
   election: ['election', 'elections', 'leader', 'leader-election', 'leader_election'],
   services: ['services', 'service', 'discovery', 'registry'],
@@ -13,13 +13,13 @@ export const WELL_KNOWN = {
 } as const;
 
 /** The usual name of Kafka's chroot. */
-export const KAFKA_ROOTS = ['kafka'] as const;
+export const KAFKA_ROOT_NAMES = ['kafka'] as const;
 
 /** The usual values of HBase's zookeeper.znode.parent. */
-export const HBASE_ROOTS = ['hbase', 'hbase-unsecure', 'hbase-secure'] as const;
+export const HBASE_ROOT_NAMES = ['hbase', 'hbase-unsecure', 'hbase-secure'] as const;
 
 /** The products that have no lens, each with a top-level znode that it creates by default. */
-export const PRODUCTS: readonly { readonly product: string; readonly path: string }[] = [
+export const PRODUCT_MARKER_PATHS: readonly { readonly product: string; readonly path: string }[] = [
   { product: 'Hive', path: '/hiveserver2' },
   { product: 'Pulsar', path: '/managed-ledgers' },
   { product: 'BookKeeper', path: '/ledgers' },

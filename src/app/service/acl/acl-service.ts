@@ -2,51 +2,51 @@
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { Params, Result } from '../../contract/contract.ts';
+import type { CommandParams, CommandResult } from '../../contract/contract.ts';
 import { resolveAuthEntries } from '../../../core/model/acl-change.ts';
-import { rightsOf } from '../../../core/model/acl-rights.ts';
-import { isMasked, type Acl } from '../../../core/model/acl.ts';
-import { asCommand } from '../../../core/model/as-command.ts';
-import { UsageError, isAnswer } from '../../../core/model/errors.ts';
+import { getEffectivePermissions } from '../../../core/model/acl-rights.ts';
+import { hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
+import { consoleCommandFormatters } from '../../../core/model/as-command.ts';
+import { UsageError, isKeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { ReplyInfo } from '../../../core/client/api.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import { readInfoOf } from '../connections/read-info.ts';
+import { toReadInfo } from '../connections/read-info.ts';
 import type { HandlersOf } from '../context.ts';
-import type { Kept } from '../history/keep.ts';
-import { isConflict } from '../nodes/read-write.ts';
-import { digestId } from './digest.ts';
-import { identitiesOf, type IdentityParts } from './identities.ts';
+import type { JournaledWriter } from '../history/keep.ts';
+import { isWriteConflict } from '../nodes/read-write.ts';
+import { computeDigestId } from './digest.ts';
+import { getSessionIdentities, type IdentityDeps } from './identities.ts';
 import { setAclOnce } from './set-acl-once.ts';
 
-type AclValue = Result<'acl.read'>;
+type AclValue = CommandResult<'acl.read'>;
 
 /**
  * Reads the ACL of a znode and computes the session's permissions on it.
  *
  * @throws KeeperError NoNode, or NoAuth if the session has neither READ nor ADMIN permission.
  */
-export async function readAcl(
-  parts: IdentityParts,
+export async function readAclWithRights(
+  deps: IdentityDeps,
   connection: OpenConnection,
   path: string,
   signal: CancelSignal,
 ): Promise<AclValue> {
   const { acl, stat, reply } = await connection.client.getACL(path, { signal });
-  return valueOf(parts, connection, path, acl, stat, reply);
+  return toAclValue(deps, connection, path, acl, stat, reply);
 }
 
-async function valueOf(
-  parts: IdentityParts,
+async function toAclValue(
+  deps: IdentityDeps,
   connection: OpenConnection,
   path: string,
   acl: readonly Acl[],
   stat: Stat,
   reply: ReplyInfo,
 ): Promise<AclValue> {
-  const identities = await identitiesOf(parts, connection);
-  const rights = rightsOf(acl, identities);
+  const identities = await getSessionIdentities(deps, connection);
+  const rights = getEffectivePermissions(acl, identities);
   return {
     path,
     acl: acl.map(({ perms, id }) => ({ perms, id: { ...id } })),
@@ -55,8 +55,8 @@ async function valueOf(
     identities: identities.reported?.map(({ scheme, id }) => `${scheme}:${id}`) ?? null,
     // The server does not mask ids for a session with ADMIN permission, so an id that looks masked is real in that
     // case.
-    masked: rights.admin !== true && isMasked(acl),
-    read: readInfoOf(reply),
+    masked: rights.admin !== true && hasMaskedDigest(acl),
+    read: toReadInfo(reply),
   };
 }
 
@@ -67,13 +67,13 @@ async function valueOf(
  * @throws KeeperError such as InvalidAcl or NoAuth, or a transient connection error.
  */
 async function writeAcl(
-  parts: IdentityParts & { readonly clock: Clock },
+  deps: IdentityDeps & { readonly clock: Clock },
   connection: OpenConnection,
-  kept: Kept,
-  { path, acl, aversion, shown }: Params<'acl.write'>,
+  recorder: JournaledWriter,
+  { path, acl, aversion, shown }: CommandParams<'acl.write'>,
   signal: CancelSignal,
-): Promise<Result<'acl.write'>> {
-  if (isMasked(acl)) {
+): Promise<CommandResult<'acl.write'>> {
+  if (hasMaskedDigest(acl)) {
     throw new UsageError('MaskedAcl', 'the ACL holds masked digest ids (user:x): saving it would lock those users out');
   }
   const { client } = connection;
@@ -81,25 +81,25 @@ async function writeAcl(
     // The server treats version -1 as "any", but -1 is also the real aversion of znodes that the server itself created.
     // Check it here.
     if (aversion === -1 && (await client.getACL(path, { signal })).stat.aversion !== -1) {
-      return { kind: 'conflict', current: await readAcl(parts, connection, path, signal) };
+      return { kind: 'conflict', current: await readAclWithRights(deps, connection, path, signal) };
     }
-    const identities = await identitiesOf(parts, connection);
+    const identities = await getSessionIdentities(deps, connection);
     const request = { path, acl, aversion, czxid: shown?.czxid, identities };
     const change = { action: 'setAcl', aversion, shown, acl: resolveAuthEntries(acl, identities) } as const;
-    const { stat, reply } = await kept.whileKept(connection, path, change, signal, () =>
-      setAclOnce(client, parts.clock, request, signal),
+    const { stat, reply } = await recorder.recordAndWrite(connection, path, change, signal, () =>
+      setAclOnce(client, deps.clock, request, signal),
     );
-    connection.feed.addWrite('setACL', path, reply, `aversion ${stat.aversion}`, asCommand.setAcl(path, acl));
+    connection.feed.addWrite('setACL', path, reply, `aversion ${stat.aversion}`, consoleCommandFormatters.setAcl(path, acl));
     connection.notes.locks.delete(path);
-    return { kind: 'written', value: await readBack(parts, connection, path, acl, stat, reply) };
+    return { kind: 'written', value: await readBack(deps, connection, path, acl, stat, reply) };
   } catch (error) {
-    if (isAnswer(error, 'NoNode')) return { kind: 'gone' };
-    if (!isConflict(error)) throw error;
+    if (isKeeperError(error, 'NoNode')) return { kind: 'gone' };
+    if (!isWriteConflict(error)) throw error;
   }
   try {
-    return { kind: 'conflict', current: await readAcl(parts, connection, path, signal) };
+    return { kind: 'conflict', current: await readAclWithRights(deps, connection, path, signal) };
   } catch (error) {
-    if (isAnswer(error, 'NoNode')) return { kind: 'gone' };
+    if (isKeeperError(error, 'NoNode')) return { kind: 'gone' };
     throw error;
   }
 }
@@ -109,7 +109,7 @@ async function writeAcl(
  * new ACL may deny this session access. In that case, returns the ACL that was sent.
  */
 async function readBack(
-  parts: IdentityParts,
+  deps: IdentityDeps,
   connection: OpenConnection,
   path: string,
   acl: readonly Acl[],
@@ -117,23 +117,23 @@ async function readBack(
   reply: ReplyInfo,
 ): Promise<AclValue> {
   try {
-    const now = await connection.client.getACL(path);
-    return await valueOf(parts, connection, path, now.acl, now.stat, now.reply);
+    const current = await connection.client.getACL(path);
+    return await toAclValue(deps, connection, path, current.acl, current.stat, current.reply);
   } catch {
-    return valueOf(parts, connection, path, acl, stat, reply);
+    return toAclValue(deps, connection, path, acl, stat, reply);
   }
 }
 
 /** Creates the handlers for `acl.write` and `acl.digest`. The sources service handles `acl.read`. */
-export function aclHandlers(
+export function createAclHandlers(
   connections: ConnectionsService,
-  parts: IdentityParts,
-  kept: Kept,
+  deps: IdentityDeps,
+  recorder: JournaledWriter,
   clock: Clock,
 ): HandlersOf<'acl.write' | 'acl.digest'> {
   return {
     'acl.write': (params, { signal }) =>
-      writeAcl({ ...parts, clock }, connections.get(params.connectionId), kept, params, signal),
-    'acl.digest': async ({ user, password }) => ({ id: await digestId(parts.hash, user, password) }),
+      writeAcl({ ...deps, clock }, connections.get(params.connectionId), recorder, params, signal),
+    'acl.digest': async ({ user, password }) => ({ id: await computeDigestId(deps.hash, user, password) }),
   };
 }

@@ -4,47 +4,47 @@
  */
 
 import type { Id } from '../../../core/model/acl.ts';
-import type { Identities } from '../connections/notes.ts';
+import type { CachedSessionIdentities } from '../connections/notes.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import type { Logger } from '../../../core/base/logger.ts';
-import type { Hash } from '../ports.ts';
-import { digestId } from './digest.ts';
+import type { Sha1Hasher } from '../ports.ts';
+import { computeDigestId } from './digest.ts';
 
-export interface IdentityParts {
-  readonly hash: Hash;
+export interface IdentityDeps {
+  readonly hash: Sha1Hasher;
   readonly logger: Logger;
 }
 
 /** Returns the session's identities. The result is cached until credentials are added or the session changes. */
-export function identitiesOf(parts: IdentityParts, connection: OpenConnection): Promise<Identities> {
+export function getSessionIdentities(deps: IdentityDeps, connection: OpenConnection): Promise<CachedSessionIdentities> {
   const { notes } = connection;
   if (notes.identities !== null) return notes.identities;
-  const mine = findOut(parts, connection).then(({ identities, settled }) => {
+  const lookup = lookUpIdentities(deps, connection).then(({ identities, settled }) => {
     // Do not cache a result that is incomplete because the server did not reply.
-    if (!settled && notes.identities === mine) notes.identities = null;
+    if (!settled && notes.identities === lookup) notes.identities = null;
     return identities;
   });
-  notes.identities = mine;
-  return mine;
+  notes.identities = lookup;
+  return lookup;
 }
 
-interface Found {
-  readonly identities: Identities;
+interface IdentityLookup {
+  readonly identities: CachedSessionIdentities;
   /** Whether the result is final, so that it can be cached. */
   readonly settled: boolean;
 }
 
-async function findOut(parts: IdentityParts, connection: OpenConnection): Promise<Found> {
+async function lookUpIdentities(deps: IdentityDeps, connection: OpenConnection): Promise<IdentityLookup> {
   const own: Id[] = [];
   for (const { scheme, user, secret } of connection.credentials) {
-    if (scheme === 'digest') own.push({ scheme, id: await digestId(parts.hash, user, secret) });
+    if (scheme === 'digest') own.push({ scheme, id: await computeDigestId(deps.hash, user, secret) });
   }
   try {
     const support = (await connection.client.identifyServer()).features.whoAmI;
     const reported = support === 'yes' ? await whoAmI(connection) : null;
     return { identities: { own, reported }, settled: support !== 'unknown' };
   } catch (error) {
-    parts.logger.log('debug', 'the server did not tell who this session is', { reason: String(error) });
+    deps.logger.log('debug', 'the server did not tell who this session is', { reason: String(error) });
     return { identities: { own, reported: null }, settled: false };
   }
 }

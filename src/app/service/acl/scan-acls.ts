@@ -1,16 +1,16 @@
 /** Groups the znodes of a subtree by their ACL. Memory use depends on the number of groups, not of znodes. */
 
-import { ACL_SCAN_GROUPS_MAX, ACL_SCAN_NODES_MAX, type AclScan, type PathSample } from '../../contract/acl-editor.ts';
-import { aclKey } from '../../../core/model/acl-change.ts';
+import { MAX_ACL_SCAN_GROUPS, MAX_ACL_SCAN_NODES, type AclScanResult, type PathSample } from '../../contract/acl-editor.ts';
+import { toCanonicalAclKey } from '../../../core/model/acl-change.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import { findExclusions } from '../../../core/model/path-exclusions.ts';
-import { absolutePath } from '../../../core/transfer/order.ts';
-import { isLeft, type SourceEntry } from '../../../core/transfer/source.ts';
+import { toAbsolutePath } from '../../../core/transfer/order.ts';
+import { isSkippedEntry, type NodeStreamEntry } from '../../../core/transfer/source.ts';
 
-export const PATHS_PER_GROUP_MAX = 200;
+export const MAX_PATHS_PER_ACL_GROUP = 200;
 /** After this many paths in total, each further group lists only its first path. */
-const PATHS_MAX = 20_000;
+const MAX_TOTAL_PATHS = 20_000;
 
 export interface AclScanLimits {
   readonly nodes: number;
@@ -22,7 +22,7 @@ export interface AclScanOptions {
   readonly excludePaths?: readonly string[] | undefined;
 }
 
-const DEFAULT_LIMITS: AclScanLimits = { nodes: ACL_SCAN_NODES_MAX, groups: ACL_SCAN_GROUPS_MAX };
+const DEFAULT_LIMITS: AclScanLimits = { nodes: MAX_ACL_SCAN_NODES, groups: MAX_ACL_SCAN_GROUPS };
 
 /**
  * Classifies each znode as the `setAcl` job does, so that the preview and the job skip the same znodes.
@@ -30,13 +30,13 @@ const DEFAULT_LIMITS: AclScanLimits = { nodes: ACL_SCAN_NODES_MAX, groups: ACL_S
  * @param batches The entries of the subtree at `root`, with their ACLs.
  * @throws KeeperError NoNode if the root does not exist.
  */
-export async function groupByAcl(
+export async function groupZnodesByAcl(
   root: string,
-  batches: AsyncIterable<readonly SourceEntry[]>,
+  batches: AsyncIterable<readonly NodeStreamEntry[]>,
   onProgress: (scanned: number) => void,
   { limits = DEFAULT_LIMITS, excludePaths }: AclScanOptions = {},
-): Promise<AclScan> {
-  const groups = new Map<string, AclScan['groups'][number]>();
+): Promise<AclScanResult> {
+  const groups = new Map<string, AclScanResult['groups'][number]>();
   const masked: PathSample = { count: 0, paths: [] };
   const unreadable: PathSample = { count: 0, paths: [] };
   const exclusions = new Set(excludePaths);
@@ -45,29 +45,29 @@ export async function groupByAcl(
   let scanned = 0;
   let pathCount = 0;
 
-  const toResult = (exceeded: AclScan['exceeded']): AclScan => {
+  const toResult = (exceeded: AclScanResult['exceeded']): AclScanResult => {
     const subtrees = [...exclusions].map((path) => ({ path, count: countByExclusion.get(path) ?? 0 }));
     const excluded = { count: excludedCount, subtrees };
     return { scanned, groups: [...groups.values()], masked, unreadable, excluded, exceeded };
   };
 
   /** Returns null if the entry needs a new group and the limit is reached. */
-  function findGroup(entry: SourceEntry): PathSample | null {
-    if (isLeft(entry)) return unreadable;
+  function findGroup(entry: NodeStreamEntry): PathSample | null {
+    if (isSkippedEntry(entry)) return unreadable;
     if (entry.acl === null || entry.aclMasked) return masked;
-    const key = aclKey(entry.acl);
+    const key = toCanonicalAclKey(entry.acl);
     if (!groups.has(key) && groups.size < limits.groups) groups.set(key, { acl: [...entry.acl], count: 0, paths: [] });
     return groups.get(key) ?? null;
   }
 
   for await (const batch of batches) {
     for (const entry of batch) {
-      if (isLeft(entry) && entry.left !== 'unreadable') {
+      if (isSkippedEntry(entry) && entry.left !== 'unreadable') {
         if (entry.path === '') throw new KeeperError(ErrorCode.NoNode, root);
         continue;
       }
       if (scanned === limits.nodes) return toResult('nodes');
-      const path = absolutePath(root, entry.path);
+      const path = toAbsolutePath(root, entry.path);
       const matches = findExclusions(exclusions, path);
       if (matches.length > 0) {
         for (const match of matches) countByExclusion.set(match, (countByExclusion.get(match) ?? 0) + 1);
@@ -79,7 +79,7 @@ export async function groupByAcl(
       if (group === null) return toResult('groups');
       scanned++;
       group.count++;
-      if (group.count === 1 || (group.count <= PATHS_PER_GROUP_MAX && pathCount < PATHS_MAX)) {
+      if (group.count === 1 || (group.count <= MAX_PATHS_PER_ACL_GROUP && pathCount < MAX_TOTAL_PATHS)) {
         group.paths.push(path);
         pathCount++;
       }

@@ -3,15 +3,15 @@
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ReplyInfo, ZooKeeper } from '../../../core/client/api.ts';
-import { aclKey, resolveAuthEntries } from '../../../core/model/acl-change.ts';
-import { rightsOf, type SessionIdentities } from '../../../core/model/acl-rights.ts';
-import { isMasked, type Acl } from '../../../core/model/acl.ts';
+import { toCanonicalAclKey, resolveAuthEntries } from '../../../core/model/acl-change.ts';
+import { getEffectivePermissions, type SessionIdentities } from '../../../core/model/acl-rights.ts';
+import { hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
-import { ConnectionLostError, isAnswer, KeeperError } from '../../../core/model/errors.ts';
+import { ConnectionLostError, isKeeperError, KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { readAfterLostReply } from '../nodes/after-lost-reply.ts';
 
-const ATTEMPTS_MAX = 3;
+const MAX_ATTEMPTS = 3;
 
 export interface SetAclRequest {
   readonly path: string;
@@ -55,7 +55,7 @@ export async function setAclOnce(
       if (observed === null) throw error;
       if (czxid !== undefined && observed.stat.czxid !== czxid) throw new KeeperError(ErrorCode.BadVersion, path);
       const changes = observed.stat.aversion - aversion;
-      if (changes === 0 && attempt < ATTEMPTS_MAX) continue;
+      if (changes === 0 && attempt < MAX_ATTEMPTS) continue;
       if (changes === 0) throw new ConnectionLostError(error.message, false);
       const isOwnWrite = !error.retrySafe && (changes === 1 ? matchesRequest(observed.acl, request) : null);
       if (isOwnWrite === null) throw error;
@@ -69,7 +69,7 @@ async function readAclOrStat(client: ZooKeeper, path: string, signal: CancelSign
   try {
     return await client.getACL(path, { signal });
   } catch (error) {
-    if (!isAnswer(error, 'NoAuth')) throw error;
+    if (!isKeeperError(error, 'NoAuth')) throw error;
     const { stat, reply } = await client.exists(path, { signal });
     return stat === null ? null : { acl: null, stat, reply };
   }
@@ -80,13 +80,13 @@ function matchesRequest(observed: readonly Acl[] | null, { acl, identities }: Se
   const expected = resolveAuthEntries(acl, identities);
   if (expected.some(({ id }) => id.scheme === 'auth')) return null;
   if (observed === null) {
-    const { read, admin } = rightsOf(expected, identities);
+    const { read, admin } = getEffectivePermissions(expected, identities);
     if (read === true || admin === true) return false;
     return read === false && admin === false ? true : null;
   }
-  if (aclKey(observed) === aclKey(isMasked(observed) ? expected.map(maskDigest) : expected)) return true;
+  if (toCanonicalAclKey(observed) === toCanonicalAclKey(hasMaskedDigest(observed) ? expected.map(maskDigest) : expected)) return true;
   // A server with another digest algorithm expands `auth` to the same users with different hashes.
-  const differsOnlyInHashes = aclKey(observed.map(maskDigest)) === aclKey(expected.map(maskDigest));
+  const differsOnlyInHashes = toCanonicalAclKey(observed.map(maskDigest)) === toCanonicalAclKey(expected.map(maskDigest));
   return differsOnlyInHashes && acl.some(({ id }) => id.scheme === 'auth') ? null : false;
 }
 

@@ -5,18 +5,18 @@ import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ClusterStatus, ServerStatus } from '../../contract/cluster.ts';
 import { ZooError } from '../../../core/model/errors.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import type { AskServer } from '../ports.ts';
-import { unlessCancelled, withTimeout, type CancelSource } from '../../../core/tasks/cancel.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
-import { parseConfig } from './parse-config.ts';
+import type { ServerCommandSender } from '../ports.ts';
+import { ignoreZooErrorUnlessCancelled, withTimeout, type CancelSource } from '../../../core/tasks/cancel.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
+import { parseEnsembleConfig } from './parse-config.ts';
 import { matchByServerId, needsServerId, parseServerId } from './server-ids.ts';
-import { askStatus, SERVER_TIMEOUT_MS, withFollowers, type RoundParts } from './server-round.ts';
-import { compareReadings, hasRestarted } from './two-readings.ts';
+import { queryServerStatus, SERVER_QUERY_TIMEOUT_MS, addSyncedFollowerCount, type ServerQueryDeps } from './server-round.ts';
+import { addLagAndRecentLatency, mayHaveRestarted } from './two-readings.ts';
 
-const SERVERS_AT_ONCE_MAX = 16;
+const MAX_CONCURRENT_SERVERS = 16;
 
 /** The state of a connection that is carried over from one poll to the next. */
-export interface Kept {
+export interface ClusterPollState {
   /** The four-letter commands that each server has refused, keyed by server address. */
   readonly refused: Map<string, Set<string>>;
   readonly cancel: CancelSource;
@@ -34,16 +34,16 @@ export interface Kept {
   /** The server statuses from the last poll. */
   servers: readonly ServerStatus[];
   /** A summary of each server's reachability and role in the last poll, used to detect changes. */
-  picture: string;
+  availabilitySummary: string;
 }
 
 /** The fields of a connection that a poll needs. The CLI can provide them too. */
-export type RoundTarget = Pick<OpenConnection, 'id' | 'client' | 'servers' | 'config'> & {
+export type ClusterPollTarget = Pick<OpenConnection, 'id' | 'client' | 'servers' | 'config'> & {
   readonly profile: { readonly connectString: string };
 };
 
 /** Returns the initial state, before the first poll. */
-export const nothingKept = (cancel: CancelSource): Kept => ({
+export const createClusterPollState = (cancel: CancelSource): ClusterPollState => ({
   refused: new Map(),
   cancel,
   observers: new Set(),
@@ -52,7 +52,7 @@ export const nothingKept = (cancel: CancelSource): Kept => ({
   isKeeper: false,
   connectString: null,
   servers: [],
-  picture: '',
+  availabilitySummary: '',
 });
 
 /**
@@ -62,86 +62,86 @@ export const nothingKept = (cancel: CancelSource): Kept => ({
  *   did not respond.
  * @throws CancelledError if the poll is cancelled.
  */
-export async function askAll(
-  parts: { readonly clock: Clock; readonly askServer: AskServer },
-  connection: RoundTarget,
-  kept: Kept,
-  figures: boolean,
+export async function pollAllServers(
+  deps: { readonly clock: Clock; readonly askServer: ServerCommandSender },
+  connection: ClusterPollTarget,
+  pollState: ClusterPollState,
+  withMetrics: boolean,
 ): Promise<ClusterStatus> {
-  const { clock, askServer } = parts;
+  const { clock, askServer } = deps;
   const { client, id } = connection;
   const takesWrites = client.state === 'connected';
-  const stands = takesWrites || client.state === 'connectedReadOnly';
-  const current = stands && client.server !== null ? formatServer(client.server) : null;
-  const { signal } = kept.cancel;
-  const asking = connection.servers.map((server): RoundParts => {
+  const isConnected = takesWrites || client.state === 'connectedReadOnly';
+  const current = isConnected && client.server !== null ? formatServer(client.server) : null;
+  const { signal } = pollState.cancel;
+  const queryDeps = connection.servers.map((server): ServerQueryDeps => {
     const name = formatServer(server);
-    const refused = kept.refused.get(name) ?? new Set<string>();
-    kept.refused.set(name, refused);
-    return { clock, askServer, refused, current: name === current, figures, signal };
+    const refused = pollState.refused.get(name) ?? new Set<string>();
+    pollState.refused.set(name, refused);
+    return { clock, askServer, refused, current: name === current, figures: withMetrics, signal };
   });
   const [servers] = await Promise.all([
-    mapPooled(connection.servers, SERVERS_AT_ONCE_MAX, signal, (server, index) =>
-      askStatus(server, asking[index] as RoundParts),
+    mapWithConcurrency(connection.servers, MAX_CONCURRENT_SERVERS, signal, (server, index) =>
+      queryServerStatus(server, queryDeps[index] as ServerQueryDeps),
     ),
-    readMembers(connection, kept, clock),
+    readMembers(connection, pollState, clock),
   ]);
   for (const { server, role } of servers) {
-    if (role === 'observer') kept.observers.add(server);
-    else if (role !== null) kept.observers.delete(server);
+    if (role === 'observer') pollState.observers.add(server);
+    else if (role !== null) pollState.observers.delete(server);
   }
   if (servers.some(({ product }) => product !== undefined))
-    kept.isKeeper = servers.some(({ product }) => product === 'keeper');
-  else if (stands) kept.isKeeper = client.capabilities.product === 'keeper';
-  if (!kept.isKeeper) await identifyServers(askServer, connection, kept, servers);
+    pollState.isKeeper = servers.some(({ product }) => product === 'keeper');
+  else if (isConnected) pollState.isKeeper = client.capabilities.product === 'keeper';
+  if (!pollState.isKeeper) await identifyServers(askServer, connection, pollState, servers);
   const leader = servers.findIndex(({ role }) => role === 'leader');
-  if (!figures && !kept.isKeeper && leader >= 0 && isInDoubt(servers, kept.members)) {
+  if (!withMetrics && !pollState.isKeeper && leader >= 0 && mayHaveUnseenMembers(servers, pollState.members)) {
     const status = servers[leader];
     const address = connection.servers[leader];
     if (status !== undefined && address !== undefined)
-      servers[leader] = await withFollowers(status, address, asking[leader] as RoundParts);
+      servers[leader] = await addSyncedFollowerCount(status, address, queryDeps[leader] as ServerQueryDeps);
   }
-  const compared = compareReadings(servers, kept.servers);
-  for (const { server } of servers.filter((status) => hasRestarted(status, kept.servers)))
-    for (const command of ['mntr', 'lgif']) kept.refused.get(server)?.delete(command);
-  kept.servers = servers;
+  const compared = addLagAndRecentLatency(servers, pollState.servers);
+  for (const { server } of servers.filter((status) => mayHaveRestarted(status, pollState.servers)))
+    for (const command of ['mntr', 'lgif']) pollState.refused.get(server)?.delete(command);
+  pollState.servers = servers;
   return {
     connectionId: id,
     atMs: clock.wallMs(),
-    servers: compared.map((status) => ({ ...status, observes: kept.observers.has(status.server) })),
-    members: kept.members,
+    servers: compared.map((status) => ({ ...status, observes: pollState.observers.has(status.server) })),
+    members: pollState.members,
     takesWrites,
-    ...(kept.isKeeper && { isKeeper: true }),
+    ...(pollState.isKeeper && { isKeeper: true }),
   };
 }
 
 /** Sends `conf` to the servers that match no member by address. Each is queried once, and again after a restart. */
 async function identifyServers(
-  askServer: AskServer,
-  connection: RoundTarget,
-  kept: Kept,
+  askServer: ServerCommandSender,
+  connection: ClusterPollTarget,
+  pollState: ClusterPollState,
   statuses: readonly ServerStatus[],
 ): Promise<void> {
-  const { members, serverIds } = kept;
-  const { signal } = kept.cancel;
+  const { members, serverIds } = pollState;
+  const { signal } = pollState.cancel;
   if (members === null) return;
-  await mapPooled(connection.servers, SERVERS_AT_ONCE_MAX, signal, async (address, index) => {
+  await mapWithConcurrency(connection.servers, MAX_CONCURRENT_SERVERS, signal, async (address, index) => {
     const status = statuses[index];
     if (status === undefined) return;
-    if (hasRestarted(status, kept.servers)) serverIds.delete(status.server);
+    if (mayHaveRestarted(status, pollState.servers)) serverIds.delete(status.server);
     if (serverIds.has(status.server) || !needsServerId(members, status.server, status.role)) return;
     try {
-      const conf = await askServer(address, 'conf', { timeoutMs: SERVER_TIMEOUT_MS, signal });
+      const conf = await askServer(address, 'conf', { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal });
       serverIds.set(status.server, parseServerId(conf));
     } catch (error) {
-      unlessCancelled(error);
+      ignoreZooErrorUnlessCancelled(error);
     }
   });
-  kept.members = matchByServerId(members, serverIds);
+  pollState.members = matchByServerId(members, serverIds);
 }
 
 /** Whether members that did not respond to this poll could still be up. The leader knows how many followers it has. */
-function isInDoubt(servers: readonly ServerStatus[], members: ClusterStatus['members']): boolean {
+function mayHaveUnseenMembers(servers: readonly ServerStatus[], members: ClusterStatus['members']): boolean {
   return (
     servers.some(({ reach }) => reach !== 'up') || (members?.filter(({ votes }) => votes).length ?? 0) > servers.length
   );
@@ -152,50 +152,50 @@ function isInDoubt(servers: readonly ServerStatus[], members: ClusterStatus['mem
  *
  * @returns true if they differ from the previous poll.
  */
-export function hasMoved(kept: Kept, { servers, takesWrites }: ClusterStatus): boolean {
-  const picture = [takesWrites, ...servers.map(({ reach, role, failure }) => `${reach} ${role} ${failure?.code}`)].join(
+export function updateAvailabilitySummary(pollState: ClusterPollState, { servers, takesWrites }: ClusterStatus): boolean {
+  const summary = [takesWrites, ...servers.map(({ reach, role, failure }) => `${reach} ${role} ${failure?.code}`)].join(
     ', ',
   );
-  const moved = kept.picture !== '' && kept.picture !== picture;
-  kept.picture = picture;
-  return moved;
+  const hasChanged = pollState.availabilitySummary !== '' && pollState.availabilitySummary !== summary;
+  pollState.availabilitySummary = summary;
+  return hasChanged;
 }
 
 /**
  * Updates the members from the ensemble configuration. This sends no request, because the connection already watches
  * the configuration. The members are retained if the session is lost.
  */
-async function readMembers(connection: RoundTarget, kept: Kept, clock: Clock): Promise<void> {
-  const config = await withTimeout(clock, SERVER_TIMEOUT_MS, kept.cancel.signal, () => connection.config(), null);
+async function readMembers(connection: ClusterPollTarget, pollState: ClusterPollState, clock: Clock): Promise<void> {
+  const config = await withTimeout(clock, SERVER_QUERY_TIMEOUT_MS, pollState.cancel.signal, () => connection.config(), null);
   const { connectString } = connection.profile;
-  if (connectString !== kept.connectString) {
-    kept.connectString = connectString;
-    kept.members = null;
-    kept.isKeeper = false;
-    kept.observers.clear();
-    kept.serverIds.clear();
+  if (connectString !== pollState.connectString) {
+    pollState.connectString = connectString;
+    pollState.members = null;
+    pollState.isKeeper = false;
+    pollState.observers.clear();
+    pollState.serverIds.clear();
   }
-  if (config !== null && config !== '') kept.members = parseConfig(config, connection.servers);
+  if (config !== null && config !== '') pollState.members = parseEnsembleConfig(config, connection.servers);
 }
 
 /**
  * Wraps `ask` so that each four-letter command is recorded in the connection's request log, which must list every
  * request that the app sends.
  */
-export function noted(ask: AskServer, connection: OpenConnection, clock: Clock): AskServer {
-  return async (server, word, options) => {
+export function withRequestLogging(ask: ServerCommandSender, connection: OpenConnection, clock: Clock): ServerCommandSender {
+  return async (server, command, options) => {
     const base = {
       xid: 0,
-      operation: word,
+      operation: command,
       path: null,
-      bytesOut: word.length,
+      bytesOut: command.length,
       zxid: null,
       server,
       atMs: clock.wallMs(),
     };
     const startedMs = clock.monotonicMs();
     try {
-      const text = await ask(server, word, { ...options, transport: connection.transport });
+      const text = await ask(server, command, { ...options, transport: connection.transport });
       connection.logRequest({
         ...base,
         bytesIn: text.length,

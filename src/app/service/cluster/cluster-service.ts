@@ -9,25 +9,25 @@ import type { ClusterStatus } from '../../contract/cluster.ts';
 import type { ConnectionState } from '../../contract/connections.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import type { Caller, HandlersOf, Tell } from '../context.ts';
-import type { AskServer, Ports } from '../ports.ts';
+import type { Caller, HandlersOf, EmitEvent } from '../context.ts';
+import type { ServerCommandSender, PlatformPorts } from '../ports.ts';
 import type { SettingsService } from '../shell/app-service.ts';
-import { createCancel } from '../../../core/tasks/cancel.ts';
-import type { KnownPlace } from '../../../core/model/server-names.ts';
-import { askAll, hasMoved, noted, nothingKept, type Kept } from './cluster-round.ts';
-import { placesOf } from './places.ts';
+import { createCancelSource } from '../../../core/tasks/cancel.ts';
+import type { HostAddressOverride } from '../../../core/model/server-names.ts';
+import { pollAllServers, updateAvailabilitySummary, withRequestLogging, createClusterPollState, type ClusterPollState } from './cluster-round.ts';
+import { findMemberAddresses } from './places.ts';
 
 /** The delay before the next poll if one was requested while the previous poll was running. */
-const HURRY_MS = 50;
+const REPOLL_DELAY_MS = 50;
 /** The poll interval for subscribers that only need to know which servers are up. */
-const SELDOM_MS = 12_000;
+const SLOW_POLL_INTERVAL_MS = 12_000;
 /** The delay after a poll that found a change. A leader needs a moment to notice that it has lost its quorum. */
-const AGAIN_MS = 2_000;
+const FOLLOW_UP_POLL_MS = 2_000;
 
-type Pace = 'often' | 'seldom';
+type PollRate = 'often' | 'seldom';
 
-interface Watching {
-  pace: Pace;
+interface Subscription {
+  pace: PollRate;
   stopListening: () => void;
 }
 
@@ -35,24 +35,24 @@ interface Watching {
  * Consumes the metrics of a connection. It receives the results of the polls made for the UI, and causes extra polls
  * only if those are too infrequent.
  */
-export interface RoundReader {
+export interface ClusterMetricsConsumer {
   /** Returns the longest acceptable interval between two sets of metrics, in milliseconds. */
   everyMs(): number;
   /** Receives the result of a poll. The promise must never reject. */
   take(status: ClusterStatus): Promise<void>;
 }
 
-interface Watched extends Kept {
-  reader: RoundReader | null;
+interface PolledConnection extends ClusterPollState {
+  reader: ClusterMetricsConsumer | null;
   /** The monotonic time at which the last poll with metrics ended. */
-  figuresMs: number;
-  readonly callers: Map<Caller, Watching>;
+  lastMetricsAtMs: number;
+  readonly callers: Map<Caller, Subscription>;
   round: { readonly answer: Promise<ClusterStatus>; readonly figures: boolean } | null;
   timer: CancelTimer | null;
   /** Whether another poll was requested while the current one was running. */
-  again: boolean;
+  needsRepoll: boolean;
   /** Whether the last poll found a change in reachability or roles. */
-  moved: boolean;
+  hasChanged: boolean;
   /** The last reported session state and server, used to detect a change. */
   session: string | null;
 }
@@ -66,180 +66,180 @@ export interface ClusterService {
    */
   watch(connectionId: string, on: boolean, seldom: boolean, caller: Caller): void;
   /** Sends the connection's metrics to a consumer until the connection is closed. */
-  monitor(connectionId: string, reader: RoundReader): void;
+  monitor(connectionId: string, reader: ClusterMetricsConsumer): void;
   /**
    * Polls the servers of a profile's connections immediately, if they have subscribers. Call this when a server is
    * known to have changed.
    */
-  hurry(profileId: string): void;
+  pollNow(profileId: string): void;
   /**
    * Polls immediately if the session was lost or has moved to another server, unless automatic polling is turned off.
    */
-  sessionTold(state: ConnectionState): void;
+  onConnectionStateChanged(state: ConnectionState): void;
   /** Asks the servers for the addresses of members whose host names cannot be resolved on this machine. */
-  places(connectionId: string): Promise<KnownPlace[]>;
+  findMemberAddresses(connectionId: string): Promise<HostAddressOverride[]>;
   stop(): void;
 }
 
-export interface ClusterParts {
-  readonly ports: Pick<Ports, 'clock' | 'logger'>;
-  readonly askServer: AskServer;
+export interface ClusterDeps {
+  readonly ports: Pick<PlatformPorts, 'clock' | 'logger'>;
+  readonly askServer: ServerCommandSender;
   readonly connections: ConnectionsService;
   readonly settings: SettingsService;
-  readonly tell: Tell;
+  readonly emit: EmitEvent;
 }
 
 /** Creates the service that supplies the cluster panel and all health information about an ensemble. */
-export function createCluster(parts: ClusterParts): ClusterService {
-  return new Cluster(parts);
+export function createClusterService(deps: ClusterDeps): ClusterService {
+  return new ClusterPoller(deps);
 }
 
-class Cluster implements ClusterService {
-  readonly #parts: ClusterParts;
-  readonly #watched = new Map<string, Watched>();
+class ClusterPoller implements ClusterService {
+  readonly #deps: ClusterDeps;
+  readonly #watched = new Map<string, PolledConnection>();
 
-  constructor(parts: ClusterParts) {
-    this.#parts = parts;
-    parts.connections.onClosed((connectionId) => this.#drop(connectionId));
-    parts.settings.changed.on(() => {
+  constructor(deps: ClusterDeps) {
+    this.#deps = deps;
+    deps.connections.onClosed((connectionId) => this.#drop(connectionId));
+    deps.settings.changed.on(() => {
       for (const connectionId of this.#watched.keys()) void this.#schedule(connectionId);
     });
   }
 
   async status(connectionId: string): Promise<ClusterStatus> {
-    const connection = this.#parts.connections.get(connectionId);
-    const entry = this.#entryOf(connectionId);
+    const connection = this.#deps.connections.get(connectionId);
+    const entry = this.#getOrCreateEntry(connectionId);
     // On a manual refresh, retry the four-letter commands that were refused, because they may be allowed now.
     entry.refused.clear();
-    const status = await this.#round(connection, true);
-    this.#parts.tell('cluster.changed', status);
+    const status = await this.#joinOrStartPoll(connection, true);
+    this.#deps.emit('cluster.changed', status);
     return status;
   }
 
   watch(connectionId: string, on: boolean, seldom: boolean, caller: Caller): void {
-    this.#parts.connections.get(connectionId);
+    this.#deps.connections.get(connectionId);
     if (!on) {
       this.#unwatch(connectionId, caller);
       return;
     }
-    const entry = this.#entryOf(connectionId);
-    const before = paceOf(entry);
-    const present = entry.callers.get(caller);
-    const watching: Watching = present ?? { pace: 'seldom', stopListening: () => undefined };
-    watching.pace = seldom ? 'seldom' : 'often';
-    if (present === undefined) {
-      entry.callers.set(caller, watching);
-      watching.stopListening = caller.onGone(() => this.#unwatch(connectionId, caller));
+    const entry = this.#getOrCreateEntry(connectionId);
+    const before = getPollRate(entry);
+    const existing = entry.callers.get(caller);
+    const subscription: Subscription = existing ?? { pace: 'seldom', stopListening: () => undefined };
+    subscription.pace = seldom ? 'seldom' : 'often';
+    if (existing === undefined) {
+      entry.callers.set(caller, subscription);
+      subscription.stopListening = caller.onGone(() => this.#unwatch(connectionId, caller));
       // If the caller was already gone, `onGone` has just unsubscribed it again.
       if (!entry.callers.has(caller)) return;
     }
-    const now = paceOf(entry);
+    const now = getPollRate(entry);
     if (before === null || (before === 'seldom' && now === 'often')) void this.#poll(connectionId);
     else if (before !== now) void this.#schedule(connectionId);
   }
 
-  monitor(connectionId: string, reader: RoundReader): void {
-    this.#entryOf(connectionId).reader = reader;
+  monitor(connectionId: string, reader: ClusterMetricsConsumer): void {
+    this.#getOrCreateEntry(connectionId).reader = reader;
     void this.#schedule(connectionId);
   }
 
-  hurry(profileId: string): void {
+  pollNow(profileId: string): void {
     for (const connectionId of this.#watched.keys()) {
-      if (this.#parts.connections.find(connectionId)?.profile.id === profileId) this.#askNow(connectionId);
+      if (this.#deps.connections.find(connectionId)?.profile.id === profileId) this.#requestPoll(connectionId);
     }
   }
 
-  sessionTold({ connectionId, state, server }: ConnectionState): void {
+  onConnectionStateChanged({ connectionId, state, server }: ConnectionState): void {
     const entry = this.#watched.get(connectionId);
     if (entry === undefined) return;
     const session = `${state} ${server}`;
     const before = entry.session;
     entry.session = session;
     if (before === null || before === session) return;
-    void this.#parts.settings.get().then(({ clusterPollMs }) => {
-      if (clusterPollMs !== 0) this.#askNow(connectionId);
+    void this.#deps.settings.get().then(({ clusterPollMs }) => {
+      if (clusterPollMs !== 0) this.#requestPoll(connectionId);
     });
   }
 
-  places(connectionId: string): Promise<KnownPlace[]> {
-    const { connections, askServer, ports } = this.#parts;
-    return placesOf(connections.get(connectionId), askServer, ports.clock);
+  findMemberAddresses(connectionId: string): Promise<HostAddressOverride[]> {
+    const { connections, askServer, ports } = this.#deps;
+    return findMemberAddresses(connections.get(connectionId), askServer, ports.clock);
   }
 
   stop(): void {
     for (const connectionId of [...this.#watched.keys()]) this.#drop(connectionId);
   }
 
-  #askNow(connectionId: string): void {
+  #requestPoll(connectionId: string): void {
     const entry = this.#watched.get(connectionId);
-    if (entry === undefined || !isWanted(entry)) return;
-    entry.again = true;
+    if (entry === undefined || !hasSubscribers(entry)) return;
+    entry.needsRepoll = true;
     if (entry.round !== null) return;
     entry.timer?.();
     void this.#poll(connectionId);
   }
 
-  #entryOf(connectionId: string): Watched {
-    const found = this.#watched.get(connectionId);
-    if (found !== undefined) return found;
-    const made: Watched = {
-      ...nothingKept(createCancel()),
+  #getOrCreateEntry(connectionId: string): PolledConnection {
+    const existing = this.#watched.get(connectionId);
+    if (existing !== undefined) return existing;
+    const created: PolledConnection = {
+      ...createClusterPollState(createCancelSource()),
       callers: new Map(),
       reader: null,
-      figuresMs: -Infinity,
+      lastMetricsAtMs: -Infinity,
       round: null,
       timer: null,
-      again: false,
-      moved: false,
+      needsRepoll: false,
+      hasChanged: false,
       session: null,
     };
-    this.#watched.set(connectionId, made);
-    return made;
+    this.#watched.set(connectionId, created);
+    return created;
   }
 
   /**
    * Joins the running poll or starts a new one. If the running poll lacks the required metrics, the new poll starts
    * after it, never concurrently.
    */
-  #round(connection: OpenConnection, figures: boolean): Promise<ClusterStatus> {
-    const entry = this.#entryOf(connection.id);
+  #joinOrStartPoll(connection: OpenConnection, withMetrics: boolean): Promise<ClusterStatus> {
+    const entry = this.#getOrCreateEntry(connection.id);
     const running = entry.round;
-    if (running !== null && (running.figures || !figures)) return running.answer;
+    if (running !== null && (running.figures || !withMetrics)) return running.answer;
     const ask = async (): Promise<ClusterStatus> => {
       const {
         ports: { clock },
         askServer,
-      } = this.#parts;
-      const status = await askAll(
-        { clock, askServer: noted(askServer, connection, clock) },
+      } = this.#deps;
+      const status = await pollAllServers(
+        { clock, askServer: withRequestLogging(askServer, connection, clock) },
         connection,
         entry,
-        figures,
+        withMetrics,
       );
-      entry.moved = hasMoved(entry, status);
-      if (figures) entry.figuresMs = clock.monotonicMs();
+      entry.hasChanged = updateAvailabilitySummary(entry, status);
+      if (withMetrics) entry.lastMetricsAtMs = clock.monotonicMs();
       // Reschedule afterwards, because the result may shorten the consumer's interval.
-      if (figures)
+      if (withMetrics)
         void entry.reader?.take(status).then(() => (entry.round === null ? this.#schedule(connection.id) : undefined));
       return status;
     };
     const answer = (running === null ? ask() : running.answer.then(ask, ask)).finally(() => {
       if (entry.round?.answer === answer) entry.round = null;
     });
-    entry.round = { answer, figures };
+    entry.round = { answer, figures: withMetrics };
     return answer;
   }
 
   async #poll(connectionId: string): Promise<void> {
-    const { connections, tell, ports } = this.#parts;
+    const { connections, emit, ports } = this.#deps;
     const connection = connections.find(connectionId);
     if (connection === undefined) return;
-    const entry = this.#entryOf(connectionId);
+    const entry = this.#getOrCreateEntry(connectionId);
     entry.timer?.();
-    const isRead = entry.reader !== null && (entry.again || readerWaitOf(entry, ports.clock.monotonicMs()) <= AGAIN_MS);
-    entry.again = false;
+    const needsMetrics = entry.reader !== null && (entry.needsRepoll || getConsumerDelayMs(entry, ports.clock.monotonicMs()) <= FOLLOW_UP_POLL_MS);
+    entry.needsRepoll = false;
     try {
-      tell('cluster.changed', await this.#round(connection, isRead || paceOf(entry) === 'often'));
+      emit('cluster.changed', await this.#joinOrStartPoll(connection, needsMetrics || getPollRate(entry) === 'often'));
     } catch (error) {
       ports.logger.log('debug', 'a round of questions to the servers ended early', {
         connectionId,
@@ -250,15 +250,15 @@ class Cluster implements ClusterService {
   }
 
   async #schedule(connectionId: string): Promise<void> {
-    const { settings, ports } = this.#parts;
+    const { settings, ports } = this.#deps;
     const { clusterPollMs } = await settings.get();
     const entry = this.#watched.get(connectionId);
-    if (entry === undefined || !isWanted(entry)) return;
+    if (entry === undefined || !hasSubscribers(entry)) return;
     entry.timer?.();
     // The delay starts at the end of a poll, so slow servers are polled less often and polls never overlap.
-    const waitMs = entry.again
-      ? HURRY_MS
-      : Math.min(waitOf(entry, clusterPollMs), readerWaitOf(entry, ports.clock.monotonicMs()));
+    const waitMs = entry.needsRepoll
+      ? REPOLL_DELAY_MS
+      : Math.min(getPollDelayMs(entry, clusterPollMs), getConsumerDelayMs(entry, ports.clock.monotonicMs()));
     entry.timer = waitMs === 0 ? null : ports.clock.after(waitMs, () => void this.#poll(connectionId));
   }
 
@@ -282,32 +282,32 @@ class Cluster implements ClusterService {
 }
 
 /** Returns the fastest rate that any subscriber requested, or null if there are no subscribers. */
-function paceOf({ callers }: Watched): Pace | null {
+function getPollRate({ callers }: PolledConnection): PollRate | null {
   if (callers.size === 0) return null;
   return [...callers.values()].some(({ pace }) => pace === 'often') ? 'often' : 'seldom';
 }
 
 /** @param pollMs The poll interval from the settings. 0 means manual refresh only. */
-function waitOf(entry: Watched, pollMs: number): number {
-  if (pollMs === 0 || paceOf(entry) === 'often') return pollMs;
-  return entry.callers.size === 0 ? Infinity : Math.max(pollMs, entry.moved ? AGAIN_MS : SELDOM_MS);
+function getPollDelayMs(entry: PolledConnection, pollMs: number): number {
+  if (pollMs === 0 || getPollRate(entry) === 'often') return pollMs;
+  return entry.callers.size === 0 ? Infinity : Math.max(pollMs, entry.hasChanged ? FOLLOW_UP_POLL_MS : SLOW_POLL_INTERVAL_MS);
 }
 
-const isWanted = ({ callers, reader }: Watched): boolean => callers.size > 0 || reader !== null;
+const hasSubscribers = ({ callers, reader }: PolledConnection): boolean => callers.size > 0 || reader !== null;
 
 /** Returns the time until the consumer needs new metrics. */
-function readerWaitOf({ reader, moved, figuresMs }: Watched, nowMs: number): number {
+function getConsumerDelayMs({ reader, hasChanged, lastMetricsAtMs }: PolledConnection, nowMs: number): number {
   if (reader === null) return Infinity;
-  return moved ? AGAIN_MS : Math.max(AGAIN_MS, figuresMs + reader.everyMs() - nowMs);
+  return hasChanged ? FOLLOW_UP_POLL_MS : Math.max(FOLLOW_UP_POLL_MS, lastMetricsAtMs + reader.everyMs() - nowMs);
 }
 
 /** Creates the handlers for the `cluster.*` calls. */
-export function clusterHandlers(
+export function createClusterHandlers(
   cluster: ClusterService,
 ): HandlersOf<'cluster.status' | 'cluster.watch' | 'cluster.places'> {
   return {
     'cluster.status': ({ connectionId }) => cluster.status(connectionId),
-    'cluster.places': ({ connectionId }) => cluster.places(connectionId),
+    'cluster.places': ({ connectionId }) => cluster.findMemberAddresses(connectionId),
     'cluster.watch': ({ connectionId, on, seldom }, { caller }) => {
       cluster.watch(connectionId, on, seldom === true, caller);
       return null;

@@ -7,16 +7,16 @@ import type { ServerAddress } from '../../../core/client/transport.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ClusterMember } from '../../contract/cluster.ts';
 import {
-  ANY_HOST,
-  plainHost,
-  readMember,
+  WILDCARD_HOSTS,
+  normalizeHost,
+  parseMemberConfigLine,
   type EnsembleMember,
   type HostPort,
 } from '../../../core/model/server-names.ts';
-import { readKeeperMember } from './parse-keeper.ts';
+import { parseClickHouseKeeperMember } from './parse-keeper.ts';
 
-const GROUP = /^group\.(\d{1,19})=([\d:]+)$/;
-const WEIGHT = /^weight\.(\d{1,19})=(\d{1,18})$/;
+const GROUP_PATTERN = /^group\.(\d{1,19})=([\d:]+)$/;
+const WEIGHT_PATTERN = /^weight\.(\d{1,19})=(\d{1,18})$/;
 
 const splitLines = (text: string): string[] => text.split(/\r?\n/).map((line) => line.trim());
 
@@ -27,7 +27,7 @@ const splitLines = (text: string): string[] => text.split(/\r?\n/).map((line) =>
 export function parseMemberList(text: string): EnsembleMember[] {
   const members = splitLines(text)
     .filter((line) => line.startsWith('server.'))
-    .map((line) => readKeeperMember(line)[0] ?? readMember(line)[0]);
+    .map((line) => parseClickHouseKeeperMember(line)[0] ?? parseMemberConfigLine(line)[0]);
   return members.every((member) => member !== undefined) ? members : [];
 }
 
@@ -37,14 +37,14 @@ export function parseMemberList(text: string): EnsembleMember[] {
  * @param servers The servers of the connect string, with which the members are matched.
  * @returns null if the configuration lists no members, as on a standalone server, or if a member cannot be parsed.
  */
-export function parseConfig(text: string, servers: readonly ServerAddress[]): ClusterMember[] | null {
+export function parseEnsembleConfig(text: string, servers: readonly ServerAddress[]): ClusterMember[] | null {
   const lines = splitLines(text);
-  const named = parseMemberList(text);
-  if (named.length === 0) return null;
-  const weights = new Map(lines.flatMap((line) => pairsOf(WEIGHT.exec(line), (id, weight) => [[id, BigInt(weight)]])));
+  const members = parseMemberList(text);
+  if (members.length === 0) return null;
+  const weights = new Map(lines.flatMap((line) => toEntries(WEIGHT_PATTERN.exec(line), (id, weight) => [[id, BigInt(weight)]])));
   const groups = new Map(
     lines.flatMap((line) =>
-      pairsOf(GROUP.exec(line), (group, ids) =>
+      toEntries(GROUP_PATTERN.exec(line), (group, ids) =>
         ids
           .split(':')
           .filter((id) => id !== '')
@@ -52,9 +52,9 @@ export function parseConfig(text: string, servers: readonly ServerAddress[]): Cl
       ),
     ),
   );
-  return named.map((member) => {
+  return members.map((member) => {
     const { id, votes } = member;
-    const server = servers.find((each) => isAt(member, each, named, servers));
+    const server = servers.find((each) => isMemberAtAddress(member, each, members, servers));
     return {
       id,
       votes,
@@ -65,7 +65,7 @@ export function parseConfig(text: string, servers: readonly ServerAddress[]): Cl
   });
 }
 
-function pairsOf(
+function toEntries(
   match: RegExpExecArray | null,
   read: (id: bigint, value: string) => [bigint, bigint][],
 ): [bigint, bigint][] {
@@ -76,12 +76,12 @@ function pairsOf(
  * Returns a member's plaintext client address and, since ZooKeeper 3.10, its TLS address. The list is empty if the
  * client port is set only in each server's own zoo.cfg.
  */
-const clientsOf = ({ client, secure }: EnsembleMember): readonly HostPort[] =>
+const listClientAddresses = ({ client, secure }: EnsembleMember): readonly HostPort[] =>
   [client, secure].filter((each) => each !== null);
 
 /** Whether a member's client address is on `host`. A wildcard address matches any of the member's host names. */
-function isHost({ hosts }: Pick<EnsembleMember, 'hosts'>, client: HostPort, host: string): boolean {
-  return ANY_HOST.has(client.host) ? hosts.includes(host) : client.host === host;
+function servesClientsAt({ hosts }: Pick<EnsembleMember, 'hosts'>, client: HostPort, host: string): boolean {
+  return WILDCARD_HOSTS.has(client.host) ? hosts.includes(host) : client.host === host;
 }
 
 /**
@@ -89,30 +89,30 @@ function isHost({ hosts }: Pick<EnsembleMember, 'hosts'>, client: HostPort, host
  * an alias or an IP address. A client port that is unique among both the members and the servers therefore also counts
  * as a match.
  */
-function isAt(
+function isMemberAtAddress(
   member: EnsembleMember,
   { host, port }: ServerAddress,
-  named: readonly EnsembleMember[],
+  members: readonly EnsembleMember[],
   servers: readonly ServerAddress[],
 ): boolean {
   const { hosts } = member;
-  const clients = clientsOf(member);
-  const own = plainHost(host);
+  const clients = listClientAddresses(member);
+  const serverHost = normalizeHost(host);
   if (clients.length === 0) {
-    const sameHost = named.filter((one) =>
-      clientsOf(one).length === 0 ? one.hosts.includes(own) : clientsOf(one).some((client) => isHost(one, client, own)),
+    const sameHost = members.filter((one) =>
+      listClientAddresses(one).length === 0 ? one.hosts.includes(serverHost) : listClientAddresses(one).some((client) => servesClientsAt(one, client, serverHost)),
     );
     return (
-      hosts.includes(own) &&
+      hosts.includes(serverHost) &&
       sameHost.length === 1 &&
-      servers.filter((each) => plainHost(each.host) === own).length === 1
+      servers.filter((each) => normalizeHost(each.host) === serverHost).length === 1
     );
   }
-  const there = clients.filter((client) => client.port === port);
-  if (there.length === 0) return false;
-  if (there.some((client) => isHost({ hosts }, client, own))) return true;
+  const samePort = clients.filter((client) => client.port === port);
+  if (samePort.length === 0) return false;
+  if (samePort.some((client) => servesClientsAt({ hosts }, client, serverHost))) return true;
   return (
-    named.filter((one) => clientsOf(one).some((client) => client.port === port)).length === 1 &&
+    members.filter((one) => listClientAddresses(one).some((client) => client.port === port)).length === 1 &&
     servers.filter((each) => each.port === port).length === 1
   );
 }

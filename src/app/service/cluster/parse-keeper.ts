@@ -1,28 +1,28 @@
 /** Parses what only ClickHouse Keeper provides: the reply to `lgif`, and the member list in /keeper/config. */
 
-import { plainHost, type EnsembleMember } from '../../../core/model/server-names.ts';
+import { normalizeHost, type EnsembleMember } from '../../../core/model/server-names.ts';
 
 /**
  * Matches `server.ID=HOST:RAFT_PORT;participant|learner;PRIORITY` (RaftServerConfig.h). The format has no client port.
  */
-const MEMBER = /^server\.(\d{1,19})=(.+):\d+;(participant|learner)(?:;\d+)?$/;
+const MEMBER_PATTERN = /^server\.(\d{1,19})=(.+):\d+;(participant|learner)(?:;\d+)?$/;
 
 /**
  * Parses one line of /keeper/config.
  *
  * @returns An empty list if the line is not in Keeper's format.
  */
-export function readKeeperMember(line: string): EnsembleMember[] {
-  const [, id, host = '', type] = MEMBER.exec(line) ?? [];
+export function parseClickHouseKeeperMember(line: string): EnsembleMember[] {
+  const [, id, host = '', type] = MEMBER_PATTERN.exec(line) ?? [];
   if (id === undefined) return [];
-  return [{ id: BigInt(id), votes: type === 'participant', hosts: [plainHost(host)], client: null, secure: null }];
+  return [{ id: BigInt(id), votes: type === 'participant', hosts: [normalizeHost(host)], client: null, secure: null }];
 }
 
 /**
  * Returns the number of log entries that the leader has committed but this server has not. Returns null if the `lgif`
  * reply lacks these values.
  */
-export function parseKeeperLag(lgif: string): number | null {
+export function parseClickHouseKeeperLag(lgif: string): number | null {
   const [leader, own] = ['leader_committed_log_idx', 'last_committed_log_idx'].map(
     (key) => new RegExp(`^${key}\\s+(\\d+)$`, 'm').exec(lgif)?.[1],
   );

@@ -5,9 +5,9 @@
  */
 
 import type { ServerStatus } from '../../contract/cluster.ts';
-import { parseId } from '../../../core/model/zxid.ts';
+import { parseHexId } from '../../../core/model/zxid.ts';
 
-export type Role = NonNullable<ServerStatus['role']>;
+export type ReportedServerRole = NonNullable<ServerStatus['role']>;
 
 export interface SrvrReport {
   readonly product: 'zookeeper' | 'keeper';
@@ -16,7 +16,7 @@ export interface SrvrReport {
    * so that a Keeper version is never mistaken for a ZooKeeper release.
    */
   readonly version: string | null;
-  readonly role: Role | null;
+  readonly role: ReportedServerRole | null;
   readonly zxid: bigint | null;
   readonly latencyMs: { readonly min: number; readonly avg: number; readonly max: number } | null;
   readonly received: number | null;
@@ -26,7 +26,7 @@ export interface SrvrReport {
   readonly nodeCount: number | null;
 }
 
-const ROLES: readonly Role[] = ['leader', 'follower', 'observer', 'standalone', 'read-only'];
+const ROLES: readonly ReportedServerRole[] = ['leader', 'follower', 'observer', 'standalone', 'read-only'];
 
 /**
  * Parses a reply to `srvr`.
@@ -40,7 +40,7 @@ export function parseSrvr(text: string): SrvrReport | null {
   const mode = /^Mode: (\S+)/m.exec(text)?.[1];
   const zxid = /^Zxid: (\S+)/m.exec(text)?.[1];
   // Old Keeper releases print `Sent : 2`.
-  const count = (label: string): number | null => numberOf(new RegExp(`^${label} ?: (\\d+)`, 'm').exec(text)?.[1]);
+  const count = (label: string): number | null => parseReportNumber(new RegExp(`^${label} ?: (\\d+)`, 'm').exec(text)?.[1]);
   return {
     product: isKeeper ? 'keeper' : 'zookeeper',
     version: isKeeper ? `v${version}` : version,
@@ -57,12 +57,12 @@ export function parseSrvr(text: string): SrvrReport | null {
 
 /** Old Keeper releases print the zxid in decimal. All other servers print it in hexadecimal, with `0x`. */
 function parseZxid(text: string): bigint | null {
-  return /^\d{1,19}$/.test(text) ? BigInt.asIntN(64, BigInt(text)) : parseId(text);
+  return /^\d{1,19}$/.test(text) ? BigInt.asIntN(64, BigInt(text)) : parseHexId(text);
 }
 
 function parseLatency(text: string): SrvrReport['latencyMs'] {
   const match = /^Latency min\/avg\/max: (-?[\d.,]+)\/(-?[\d.,]+)\/(-?[\d.,]+)/m.exec(text);
-  const [min, avg, max] = [match?.[1], match?.[2], match?.[3]].map(numberOf);
+  const [min, avg, max] = [match?.[1], match?.[2], match?.[3]].map(parseReportNumber);
   if (min === undefined || avg === undefined || max === undefined) return null;
   return min === null || avg === null || max === null ? null : { min, avg, max };
 }
@@ -84,25 +84,25 @@ export function parseProposalSizes(text: string): [string, string][] {
  * Parses a reply to `mntr` into a map whose keys have no `zk_` prefix. The map is empty if the reply is not a report.
  */
 export function parseMntr(text: string): ReadonlyMap<string, string> {
-  const out = new Map<string, string>();
+  const values = new Map<string, string>();
   for (const line of text.split('\n')) {
     const match = /^zk_(\S+)\t(.*)$/.exec(line);
-    if (match !== null) out.set(match[1] as string, (match[2] as string).trim());
+    if (match !== null) values.set(match[1] as string, (match[2] as string).trim());
   }
-  return out;
+  return values;
 }
 
 /**
  * Parses a number from a `srvr` or `mntr` report. A decimal comma is accepted, because servers in some locales print
  * one.
  */
-export function numberOf(text: string | undefined): number | null {
+export function parseReportNumber(text: string | undefined): number | null {
   if (text === undefined) return null;
   const value = Number(text.replace(',', '.'));
   return Number.isFinite(value) ? value : null;
 }
 
 /** Whether a reply says that the four-letter command is not allowed by `4lw.commands.whitelist`. */
-export function isRefused(text: string): boolean {
+export function isWhitelistRefusal(text: string): boolean {
   return text.includes('is not executed because it is not in the whitelist');
 }

@@ -10,25 +10,25 @@ import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { ServerStatus } from '../../contract/cluster.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { WireError, ZooError } from '../../../core/model/errors.ts';
-import { counterOf, epochOf } from '../../../core/model/zxid.ts';
+import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
 import { pickFigures } from '../../core/cluster/figures.ts';
-import { makeFailure, toFailure } from '../failure.ts';
-import type { AskServer } from '../ports.ts';
-import { pause, unlessCancelled } from '../../../core/tasks/cancel.ts';
-import { parseKeeperLag } from './parse-keeper.ts';
-import { isRefused, numberOf, parseMntr, parseProposalSizes, parseSrvr, type SrvrReport } from './parse-srvr.ts';
+import { createFailure, toFailure } from '../failure.ts';
+import type { ServerCommandSender } from '../ports.ts';
+import { cancellableSleep, ignoreZooErrorUnlessCancelled } from '../../../core/tasks/cancel.ts';
+import { parseClickHouseKeeperLag } from './parse-keeper.ts';
+import { isWhitelistRefusal, parseReportNumber, parseMntr, parseProposalSizes, parseSrvr, type SrvrReport } from './parse-srvr.ts';
 
 /** The timeout for each four-letter command that is sent to a server. */
-export const SERVER_TIMEOUT_MS = 3_000;
+export const SERVER_QUERY_TIMEOUT_MS = 3_000;
 /**
  * The delay before retrying after an empty reply. A server that changes its role closes all connections and accepts new
  * ones shortly afterwards.
  */
-const AGAIN_AFTER_MS = 100;
+const RETRY_DELAY_MS = 100;
 
-export interface RoundParts {
+export interface ServerQueryDeps {
   readonly clock: Clock;
-  readonly askServer: AskServer;
+  readonly askServer: ServerCommandSender;
   /**
    * The commands that this server has refused, so that optional ones are not sent again. The query updates this set.
    */
@@ -44,50 +44,50 @@ export interface RoundParts {
  *
  * @throws CancelledError if the signal is aborted.
  */
-export async function askStatus(server: ServerAddress, parts: RoundParts): Promise<ServerStatus> {
+export async function queryServerStatus(server: ServerAddress, parts: ServerQueryDeps): Promise<ServerStatus> {
   const { clock, refused } = parts;
-  const blank = blankStatus(formatServer(server), parts.current, clock.wallMs());
+  const emptyStatus = createEmptyStatus(formatServer(server), parts.current, clock.wallMs());
   const startedMs = clock.monotonicMs();
   try {
-    let text = await ask(server, 'srvr', parts);
+    let text = await sendCommand(server, 'srvr', parts);
     let roundTripMs = clock.monotonicMs() - startedMs;
     if (text === '') {
-      await pause(clock, AGAIN_AFTER_MS, parts.signal);
-      const againMs = clock.monotonicMs();
-      text = await ask(server, 'srvr', parts);
-      roundTripMs = clock.monotonicMs() - againMs;
+      await cancellableSleep(clock, RETRY_DELAY_MS, parts.signal);
+      const retryStartedMs = clock.monotonicMs();
+      text = await sendCommand(server, 'srvr', parts);
+      roundTripMs = clock.monotonicMs() - retryStartedMs;
     }
     const report = text === null ? null : parseSrvr(text);
     if (report === null)
-      return { ...blank, roundTripMs, reach: 'silent', refused: [...refused], ...describeSilence(text) };
+      return { ...emptyStatus, roundTripMs, reach: 'silent', refused: [...refused], ...describeUnusableReply(text) };
     const details =
       report.product === 'keeper'
-        ? await askKeeperDetails(server, report, parts)
-        : await askZooKeeperDetails(server, report, text ?? '', parts);
-    return { ...blank, ...details, roundTripMs, refused: [...refused] };
+        ? await queryKeeperDetails(server, report, parts)
+        : await queryZooKeeperDetails(server, report, text ?? '', parts);
+    return { ...emptyStatus, ...details, roundTripMs, refused: [...refused] };
   } catch (error) {
-    unlessCancelled(error);
-    return { ...blank, ...describeError(error), refused: [...refused] };
+    ignoreZooErrorUnlessCancelled(error);
+    return { ...emptyStatus, ...describeError(error), refused: [...refused] };
   }
 }
 
-async function askZooKeeperDetails(
+async function queryZooKeeperDetails(
   server: ServerAddress,
   report: SrvrReport,
   srvr: string,
-  parts: RoundParts,
+  parts: ServerQueryDeps,
 ): Promise<Partial<ServerStatus>> {
   const mntr = new Map([
     ...parseProposalSizes(srvr),
-    ...parseMntr(parts.figures ? await askFigures(server, parts) : ''),
+    ...parseMntr(parts.figures ? await queryMntr(server, parts) : ''),
   ]);
   const { zxid } = report;
   return {
-    ...statusOf(report, mntr),
+    ...toServerStatus(report, mntr),
     product: /^Zookeeper version: \S+-zooscope-/m.test(srvr) ? 'zooscope' : 'zookeeper',
-    epoch: zxid === null ? null : epochOf(zxid),
-    counter: zxid === null ? null : counterOf(zxid),
-    syncedFollowers: followersOf(mntr),
+    epoch: zxid === null ? null : getZxidEpoch(zxid),
+    counter: zxid === null ? null : getZxidCounter(zxid),
+    syncedFollowers: countSyncedVoters(mntr),
   };
 }
 
@@ -96,20 +96,20 @@ async function askZooKeeperDetails(
  * because it counts a dead follower until that follower is `stale_log_gap` entries behind
  * (KeeperServer::getSyncedFollowerCount).
  */
-async function askKeeperDetails(
+async function queryKeeperDetails(
   server: ServerAddress,
   report: SrvrReport,
-  parts: RoundParts,
+  parts: ServerQueryDeps,
 ): Promise<Partial<ServerStatus>> {
   const query = async (command: 'mntr' | 'lgif'): Promise<string> => {
     if (!parts.figures || parts.refused.has(command)) return '';
-    const text = await ask(server, command, parts).catch((error: unknown) => unlessCancelled(error));
+    const text = await sendCommand(server, command, parts).catch((error: unknown) => ignoreZooErrorUnlessCancelled(error));
     // Keeper closes the connection without a reply if a command is disabled or unknown.
     if (text === '') parts.refused.add(command);
     return text ?? '';
   };
   const mntr = parseMntr(await query('mntr'));
-  return { ...statusOf(report, mntr), product: 'keeper', lag: parseKeeperLag(await query('lgif')) };
+  return { ...toServerStatus(report, mntr), product: 'keeper', lag: parseClickHouseKeeperLag(await query('lgif')) };
 }
 
 /**
@@ -124,9 +124,9 @@ function describeError(error: unknown): Partial<ServerStatus> {
 }
 
 /** Returns the reply to `mntr`, or an empty string if the command fails or has been refused. */
-async function askFigures(server: ServerAddress, parts: RoundParts): Promise<string> {
+async function queryMntr(server: ServerAddress, parts: ServerQueryDeps): Promise<string> {
   if (parts.refused.has('mntr')) return '';
-  return (await ask(server, 'mntr', parts).catch((error: unknown) => unlessCancelled(error))) ?? '';
+  return (await sendCommand(server, 'mntr', parts).catch((error: unknown) => ignoreZooErrorUnlessCancelled(error))) ?? '';
 }
 
 /**
@@ -134,12 +134,12 @@ async function askFigures(server: ServerAddress, parts: RoundParts): Promise<str
  *
  * @throws CancelledError if the signal is aborted.
  */
-export async function withFollowers(
+export async function addSyncedFollowerCount(
   status: ServerStatus,
   server: ServerAddress,
-  parts: RoundParts,
+  parts: ServerQueryDeps,
 ): Promise<ServerStatus> {
-  const syncedFollowers = followersOf(parseMntr(await askFigures(server, parts)));
+  const syncedFollowers = countSyncedVoters(parseMntr(await queryMntr(server, parts)));
   return { ...status, syncedFollowers, refused: [...parts.refused] };
 }
 
@@ -147,9 +147,9 @@ export async function withFollowers(
  * Returns the number of synced followers that vote. Releases before 3.5 have no non-voting followers and do not report
  * them.
  */
-function followersOf(mntr: ReadonlyMap<string, string>): number | null {
-  const synced = numberOf(mntr.get('synced_followers'));
-  return synced === null ? null : synced - (numberOf(mntr.get('synced_non_voting_followers')) ?? 0);
+function countSyncedVoters(mntr: ReadonlyMap<string, string>): number | null {
+  const synced = parseReportNumber(mntr.get('synced_followers'));
+  return synced === null ? null : synced - (parseReportNumber(mntr.get('synced_non_voting_followers')) ?? 0);
 }
 
 /**
@@ -157,29 +157,29 @@ function followersOf(mntr: ReadonlyMap<string, string>): number | null {
  *
  * @returns The reply, or null if the server refuses the command.
  */
-async function ask(server: ServerAddress, word: string, parts: RoundParts): Promise<string | null> {
-  const text = await parts.askServer(server, word, { timeoutMs: SERVER_TIMEOUT_MS, signal: parts.signal });
-  if (isRefused(text)) parts.refused.add(word);
-  else parts.refused.delete(word);
-  return isRefused(text) ? null : text;
+async function sendCommand(server: ServerAddress, command: string, parts: ServerQueryDeps): Promise<string | null> {
+  const text = await parts.askServer(server, command, { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal: parts.signal });
+  if (isWhitelistRefusal(text)) parts.refused.add(command);
+  else parts.refused.delete(command);
+  return isWhitelistRefusal(text) ? null : text;
 }
 
 /** @param text The reply to `srvr` that could not be parsed, or null if the command is not allowed. */
-function describeSilence(text: string | null): Partial<ServerStatus> {
-  const silent = (message: string): Failure => makeFailure('answer', 'ServerSilent', message);
+function describeUnusableReply(text: string | null): Partial<ServerStatus> {
+  const silent = (message: string): Failure => createFailure('answer', 'ServerSilent', message);
   if (text === null) return { failure: silent('the server does not allow the four-letter word srvr') };
   // ZooKeeper and Keeper reply to every command with this until there is a leader.
   if (/not currently serving requests/.test(text))
-    return { failure: makeFailure('answer', 'NotServing', 'the server is not serving requests: it has no leader') };
+    return { failure: createFailure('answer', 'NotServing', 'the server is not serving requests: it has no leader') };
   const reply = text.trim().slice(0, 200);
   return reply === ''
     ? { silence: 'closed', failure: silent('the server gave no answer') }
     : { silence: 'unparsed', failure: silent(`the server says: ${reply}`) };
 }
 
-function statusOf(report: SrvrReport, mntr: ReadonlyMap<string, string>): Partial<ServerStatus> {
+function toServerStatus(report: SrvrReport, mntr: ReadonlyMap<string, string>): Partial<ServerStatus> {
   const { version, role, zxid, latencyMs, connections, outstanding, nodeCount, received, sent } = report;
-  const metric = (key: string): number | null => numberOf(mntr.get(key));
+  const metric = (key: string): number | null => parseReportNumber(mntr.get(key));
   return {
     reach: 'up',
     version,
@@ -198,7 +198,7 @@ function statusOf(report: SrvrReport, mntr: ReadonlyMap<string, string>): Partia
   };
 }
 
-function blankStatus(server: string, current: boolean, atMs: number): ServerStatus {
+function createEmptyStatus(server: string, current: boolean, atMs: number): ServerStatus {
   return {
     server,
     current,

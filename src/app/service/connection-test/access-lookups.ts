@@ -4,7 +4,7 @@ import type { AccessPorts } from '../access-ports.ts';
 import type { HandlersOf } from '../context.ts';
 
 /** Creates the handlers. They return empty results on a host without Kerberos or kubectl support. */
-export function accessLookupHandlers({
+export function createAccessLookupHandlers({
   kerberos,
   kubernetes,
 }: AccessPorts): HandlersOf<'access.kerberosIdentity' | 'access.kubeContexts' | 'access.kubeServers'> {

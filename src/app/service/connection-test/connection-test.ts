@@ -7,30 +7,30 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
 import { formatConnectString, parseConnectString } from '../../../core/client/connect-string.ts';
 import type { SaslLogin } from '../../../core/client/sasl.ts';
-import type { ProfileDraft, TestStep } from '../../contract/connections.ts';
-import { clientOptionsOf } from '../connections/connections-service.ts';
-import { hearRefusals, helpOf, needsPerson, openWay, saslLoginOf, type WayHelpers } from '../connections/way.ts';
-import type { HandlersOf, Tell } from '../context.ts';
-import { makeFailure } from '../failure.ts';
-import type { Ports } from '../ports.ts';
-import { accessSecretsOfDraft, credentialsOfDraft } from '../profiles/credentials.ts';
-import type { Needs } from '../profiles/needs.ts';
-import { ProbeReport, type Ending } from './probe-report.ts';
-import { checkAuth, checkRoot, checkSession, type Misfit } from './probe-steps.ts';
-import { reachServers } from './reach-servers.ts';
-import type { RecentLogins } from './recent-logins.ts';
-import { loginRefusal } from './server-clock.ts';
+import type { ProfileDraft, ConnectionTestStep } from '../../contract/connections.ts';
+import { toClientOptions } from '../connections/connections-service.ts';
+import { watchForPermanentFailures, createRoutePromptCallbacks, requiresUserAction, openProfileRoute, createSaslLogin, type RoutePromptDeps } from '../connections/way.ts';
+import type { HandlersOf, EmitEvent } from '../context.ts';
+import { createFailure } from '../failure.ts';
+import type { PlatformPorts } from '../ports.ts';
+import { resolveDraftAccessSecrets, resolveDraftCredentials } from '../profiles/credentials.ts';
+import type { RequiredSecretsService } from '../profiles/needs.ts';
+import { ConnectionTestReport, type ConnectionTestStepResult } from './probe-report.ts';
+import { checkCredentialsAccepted, checkRootReadable, checkSessionEstablished, type PermanentConnectFailure } from './probe-steps.ts';
+import { findReachableServers } from './reach-servers.ts';
+import type { RecentSshLogins } from './recent-logins.ts';
+import { explainLoginFailure } from './server-clock.ts';
 
 /** The timeout for one request on an established session. */
-const ANSWER_TIMEOUT_MS = 10_000;
-const SESSION_TIMEOUT_MAX_MS = 60_000;
+const REQUEST_TIMEOUT_MS = 10_000;
+const MAX_SESSION_WAIT_MS = 60_000;
 
-export interface ConnectionTestParts {
-  readonly needs: Pick<Needs, 'given'>;
-  readonly ports: Ports;
+export interface ConnectionTestDeps {
+  readonly needs: Pick<RequiredSecretsService, 'given'>;
+  readonly ports: PlatformPorts;
   readonly openClient: (options: ClientOptions) => ZooKeeper;
-  readonly helpers: WayHelpers;
-  readonly logins: RecentLogins;
+  readonly helpers: RoutePromptDeps;
+  readonly logins: RecentSshLogins;
 }
 
 /**
@@ -40,25 +40,25 @@ export interface ConnectionTestParts {
  * @throws CancelledError if the signal is aborted.
  */
 async function testConnection(
-  { ports, openClient, needs, helpers, logins }: ConnectionTestParts,
+  { ports, openClient, needs, helpers, logins }: ConnectionTestDeps,
   draft: ProfileDraft,
   signal: CancelSignal,
-  tell: (index: number, step: TestStep) => void,
-): Promise<TestStep[]> {
+  emit: (index: number, step: ConnectionTestStep) => void,
+): Promise<ConnectionTestStep[]> {
   const { name, access } = draft;
   const settings = {
     name,
     access,
-    secrets: await accessSecretsOfDraft(ports.secrets, draft, needs.given),
-    ...helpOf(helpers, draft.id, name),
+    secrets: await resolveDraftAccessSecrets(ports.secrets, draft, needs.given),
+    ...createRoutePromptCallbacks(helpers, draft.id, name),
   };
-  const way = openWay(ports, settings);
-  const sasl = saslLoginOf(ports, settings);
+  const route = openProfileRoute(ports, settings);
+  const sasl = createSaslLogin(ports, settings);
   try {
-    return await walk({ ports: { ...ports, transport: way.transport }, openClient, needs, sasl }, draft, signal, tell);
+    return await runTestSteps({ ports: { ...ports, transport: route.transport }, openClient, needs, sasl }, draft, signal, emit);
   } finally {
-    if (access.ssh === null) way.close();
-    else logins.keep(way);
+    if (access.ssh === null) route.close();
+    else logins.keepOpen(route);
   }
 }
 
@@ -66,16 +66,16 @@ interface WithLogin {
   readonly sasl: SaslLogin | undefined;
 }
 
-async function walk(
-  { ports, openClient, needs, sasl }: Omit<ConnectionTestParts, 'helpers' | 'logins'> & WithLogin,
+async function runTestSteps(
+  { ports, openClient, needs, sasl }: Omit<ConnectionTestDeps, 'helpers' | 'logins'> & WithLogin,
   draft: ProfileDraft,
   signal: CancelSignal,
-  tell: (index: number, step: TestStep) => void,
-): Promise<TestStep[]> {
+  emit: (index: number, step: ConnectionTestStep) => void,
+): Promise<ConnectionTestStep[]> {
   const target = parseConnectString(draft.connectString);
-  const credentials = await credentialsOfDraft(ports.secrets, draft, needs.given);
-  const report = new ProbeReport(ports.clock, tell);
-  const reached = await reachServers(
+  const credentials = await resolveDraftCredentials(ports.secrets, draft, needs.given);
+  const report = new ConnectionTestReport(ports.clock, emit);
+  const reached = await findReachableServers(
     { ports, report, access: draft.access, timeoutMs: draft.connectTimeoutMs },
     target.servers,
     signal,
@@ -86,36 +86,36 @@ async function walk(
   }
   // Connect without auth credentials first, to distinguish a rejected password from a failure to get a session.
   const connectString = formatConnectString({ ...target, servers: reached });
-  const { transport, refusals } = hearRefusals(ports.transport, reached.length, (failure, reason) =>
-    needsPerson(failure) ? { code: failure.code, reason } : null,
+  const { transport, refusals } = watchForPermanentFailures(ports.transport, reached.length, (failure, reason) =>
+    requiresUserAction(failure) ? { code: failure.code, reason } : null,
   );
-  const misfit = new Promise<Misfit>((resolve) => {
+  const permanentFailure = new Promise<PermanentConnectFailure>((resolve) => {
     void refusals.then((all) => all?.slice(-1).forEach(resolve));
   });
-  const client = openClient({ ...clientOptionsOf({ ...ports, transport }, { ...draft, connectString }, []), sasl });
+  const client = openClient({ ...toClientOptions({ ...ports, transport }, { ...draft, connectString }, []), sasl });
   try {
     const sessionMs = Math.min(
-      SESSION_TIMEOUT_MAX_MS,
+      MAX_SESSION_WAIT_MS,
       draft.connectTimeoutMs * (reached.length + 1) + (sasl?.extraMs ?? 0),
     );
-    await walkSession({ ports, report, client, misfit }, { ...credentials, sasl }, sessionMs, signal);
+    await runSessionSteps({ ports, report, client, misfit: permanentFailure }, { ...credentials, sasl }, sessionMs, signal);
   } finally {
     await client.close();
   }
   return report.steps;
 }
 
-type KnownCredentials = Awaited<ReturnType<typeof credentialsOfDraft>> & WithLogin;
+type KnownCredentials = Awaited<ReturnType<typeof resolveDraftCredentials>> & WithLogin;
 
-interface SessionParts {
-  readonly ports: Ports;
-  readonly report: ProbeReport;
+interface SessionTestDeps {
+  readonly ports: PlatformPorts;
+  readonly report: ConnectionTestReport;
   readonly client: ZooKeeper;
-  readonly misfit: Promise<Misfit>;
+  readonly misfit: Promise<PermanentConnectFailure>;
 }
 
-async function walkSession(
-  { ports, report, client, misfit }: SessionParts,
+async function runSessionSteps(
+  { ports, report, client, misfit: permanentFailure }: SessionTestDeps,
   credentials: KnownCredentials,
   sessionMs: number,
   signal: CancelSignal,
@@ -123,16 +123,16 @@ async function walkSession(
   const { found, unknown, sasl } = credentials;
   const isKerberos = sasl?.mechanism === 'GSSAPI';
   const session = await report.run('session', null, () =>
-    checkSession(client, ports, { timeoutMs: sessionMs, misfit }, signal),
+    checkSessionEstablished(client, ports, { timeoutMs: sessionMs, misfit: permanentFailure }, signal),
   );
   if (session.outcome === 'failed' && session.failure?.code === 'AuthFailed') {
     // The SASL login happens before the session is ready, so report this failure under the auth step.
-    const why = isKerberos ? 'noSession' : 'refused';
-    report.correct('session', { outcome: 'skipped', said: { key: why, values: {} } });
+    const skipReason = isKerberos ? 'noSession' : 'refused';
+    report.replaceResult('session', { outcome: 'skipped', said: { key: skipReason, values: {} } });
     await report.run('auth', null, () =>
-      isKerberos ? kerberosRefusal(ports, client, signal) : Promise.resolve(session),
+      isKerberos ? describeKerberosFailure(ports, client, signal) : Promise.resolve(session),
     );
-    report.skip('root', null, why);
+    report.skip('root', null, skipReason);
     return;
   }
   if (session.outcome === 'failed') {
@@ -151,24 +151,24 @@ async function walkSession(
         }),
       );
   } else {
-    const auth = await report.run('auth', null, () => checkAuth(client, ports, credentials, ANSWER_TIMEOUT_MS, signal));
+    const auth = await report.run('auth', null, () => checkCredentialsAccepted(client, ports, credentials, REQUEST_TIMEOUT_MS, signal));
     if (auth.outcome === 'failed') {
       report.skip('root', null, 'refused');
       return;
     }
   }
-  await report.run('root', null, () => checkRoot(client, ports, ANSWER_TIMEOUT_MS, signal));
+  await report.run('root', null, () => checkRootReadable(client, ports, REQUEST_TIMEOUT_MS, signal));
 }
 
-async function kerberosRefusal(ports: Ports, client: ZooKeeper, signal: CancelSignal): Promise<Ending> {
-  const detail = await loginRefusal(ports, client, signal);
-  return { outcome: 'failed', detail, failure: makeFailure('usage', 'KerberosFailed', detail) };
+async function describeKerberosFailure(ports: PlatformPorts, client: ZooKeeper, signal: CancelSignal): Promise<ConnectionTestStepResult> {
+  const detail = await explainLoginFailure(ports, client, signal);
+  return { outcome: 'failed', detail, failure: createFailure('usage', 'KerberosFailed', detail) };
 }
 
 /** Creates the handler for `profiles.test`. */
-export function connectionTestHandlers(parts: ConnectionTestParts, tell: Tell): HandlersOf<'profiles.test'> {
+export function createConnectionTestHandlers(deps: ConnectionTestDeps, emit: EmitEvent): HandlersOf<'profiles.test'> {
   return {
     'profiles.test': ({ testId, draft }, { signal }) =>
-      testConnection(parts, draft, signal, (index, step) => tell('profiles.testStep', { testId, index, step })),
+      testConnection(deps, draft, signal, (index, step) => emit('profiles.testStep', { testId, index, step })),
   };
 }

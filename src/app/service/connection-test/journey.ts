@@ -3,32 +3,32 @@
  * layer. The caller must always close the trace.
  */
 
-import type { Connection, ServerAddress, Transport, WayFailure, WayStep } from '../../../core/client/transport.ts';
+import type { Connection, ServerAddress, Transport, RouteFailure, RouteStep } from '../../../core/client/transport.ts';
 
-export type Layer = WayStep['layer'];
+export type ConnectionLayer = RouteStep['layer'];
 
 /** Whether a connection attempt passed one layer, or why it failed. */
-export type LayerEnd =
+export type ConnectionLayerResult =
   /** @property step The details of the layer, or null if the transport does not report this layer. */
-  | { readonly ok: true; readonly step: WayStep | null }
-  | { readonly ok: false; readonly reason: string; readonly failure: WayFailure | undefined };
+  | { readonly ok: true; readonly step: RouteStep | null }
+  | { readonly ok: false; readonly reason: string; readonly failure: RouteFailure | undefined };
 
-type Ended = 'open' | { readonly reason: string; readonly failure: WayFailure | undefined };
+type AttemptOutcome = 'open' | { readonly reason: string; readonly failure: RouteFailure | undefined };
 
-const ORDER: readonly Layer[] = ['tunnel', 'name', 'socket', 'tls'];
+const LAYER_ORDER: readonly ConnectionLayer[] = ['tunnel', 'name', 'socket', 'tls'];
 
-export class Journey {
+export class ConnectionAttemptTrace {
   readonly #connection: Connection;
-  readonly #seen = new Map<Layer, WayStep>();
-  readonly #waiting = new Map<Layer, (end: LayerEnd) => void>();
-  #ended: Ended | null = null;
+  readonly #stepsByLayer = new Map<ConnectionLayer, RouteStep>();
+  readonly #waiting = new Map<ConnectionLayer, (end: ConnectionLayerResult) => void>();
+  #outcome: AttemptOutcome | null = null;
 
   constructor(transport: Transport, server: ServerAddress) {
     this.#connection = transport.connect(server, {
       onStep: (step) => {
         if (step.layer === 'tunnel' && step.waits === true) return;
-        this.#seen.set(step.layer, step);
-        this.#tell();
+        this.#stepsByLayer.set(step.layer, step);
+        this.#resolveWaiters();
       },
       onOpen: () => this.#end('open'),
       onData: () => undefined,
@@ -37,10 +37,10 @@ export class Journey {
   }
 
   /** Resolves when the attempt has passed the layer, or has failed in this layer or an earlier one. */
-  layer(layer: Layer): Promise<LayerEnd> {
+  waitForLayer(layer: ConnectionLayer): Promise<ConnectionLayerResult> {
     return new Promise((resolve) => {
       this.#waiting.set(layer, resolve);
-      this.#tell();
+      this.#resolveWaiters();
     });
   }
 
@@ -48,26 +48,26 @@ export class Journey {
     this.#connection.close();
   }
 
-  #end(how: Ended): void {
-    this.#ended ??= how;
-    this.#tell();
+  #end(outcome: AttemptOutcome): void {
+    this.#outcome ??= outcome;
+    this.#resolveWaiters();
   }
 
-  #tell(): void {
+  #resolveWaiters(): void {
     for (const [layer, resolve] of this.#waiting) {
-      const end = this.#endOf(layer);
+      const end = this.#getLayerResult(layer);
       if (end === null) continue;
       this.#waiting.delete(layer);
       resolve(end);
     }
   }
 
-  #endOf(layer: Layer): LayerEnd | null {
-    const ended = this.#ended;
+  #getLayerResult(layer: ConnectionLayer): ConnectionLayerResult | null {
+    const ended = this.#outcome;
     // A rejected TLS handshake is also reported as a step, so the failure takes precedence over the step.
-    if (ended !== null && ended !== 'open' && (ended.failure?.layer === layer || !this.#passed(layer)))
+    if (ended !== null && ended !== 'open' && (ended.failure?.layer === layer || !this.#hasPassed(layer)))
       return { ok: false, ...ended };
-    if (ended === 'open' || this.#passed(layer)) return { ok: true, step: this.#seen.get(layer) ?? null };
+    if (ended === 'open' || this.#hasPassed(layer)) return { ok: true, step: this.#stepsByLayer.get(layer) ?? null };
     return null;
   }
 
@@ -75,7 +75,7 @@ export class Journey {
    * Whether a step of this layer or a later one was reported. This does not apply to TLS, because the certificate is
    * reported before it is verified.
    */
-  #passed(layer: Layer): boolean {
-    return layer !== 'tls' && ORDER.slice(ORDER.indexOf(layer)).some((each) => this.#seen.has(each));
+  #hasPassed(layer: ConnectionLayer): boolean {
+    return layer !== 'tls' && LAYER_ORDER.slice(LAYER_ORDER.indexOf(layer)).some((each) => this.#stepsByLayer.has(each));
   }
 }

@@ -1,70 +1,70 @@
 /** Collects the steps of a running connection test, and emits each step when it starts and when it ends. */
 
 import type { Clock } from '../../../core/base/clock.ts';
-import type { TestSaid, TestStep } from '../../contract/connections.ts';
+import type { ConnectionTestMessage, ConnectionTestStep } from '../../contract/connections.ts';
 import type { Failure } from '../../contract/shapes.ts';
-import type { CertificateReport } from '../../../core/model/certificate.ts';
+import type { TlsHandshakeReport } from '../../../core/model/certificate.ts';
 
-type Step = TestStep['step'];
+type StepName = ConnectionTestStep['step'];
 
-export interface Ending {
+export interface ConnectionTestStepResult {
   readonly outcome: 'ok' | 'warning' | 'failed' | 'skipped';
-  readonly said?: TestSaid;
+  readonly said?: ConnectionTestMessage;
   readonly detail?: string;
   readonly failure?: Failure;
-  readonly certificate?: CertificateReport;
+  readonly certificate?: TlsHandshakeReport;
 }
 
-export class ProbeReport {
+export class ConnectionTestReport {
   readonly #clock: Clock;
-  readonly #tell: (index: number, step: TestStep) => void;
-  readonly #steps: TestStep[] = [];
+  readonly #emit: (index: number, step: ConnectionTestStep) => void;
+  readonly #steps: ConnectionTestStep[] = [];
 
-  constructor(clock: Clock, tell: (index: number, step: TestStep) => void) {
+  constructor(clock: Clock, emit: (index: number, step: ConnectionTestStep) => void) {
     this.#clock = clock;
-    this.#tell = tell;
+    this.#emit = emit;
   }
 
-  get steps(): TestStep[] {
+  get steps(): ConnectionTestStep[] {
     return [...this.#steps];
   }
 
   /** Runs one step. If `work` throws, the error propagates and the step remains marked as running. */
-  async run(step: Step, server: string | null, work: () => Promise<Ending>): Promise<Ending> {
+  async run(step: StepName, server: string | null, work: () => Promise<ConnectionTestStepResult>): Promise<ConnectionTestStepResult> {
     const index = this.#steps.length;
     const startedMs = this.#clock.monotonicMs();
-    this.#put(index, { step, server, outcome: 'running', said: null, detail: '', failure: null, tookMs: null });
-    const ending = await work();
-    this.#put(index, { ...lineOf(step, server, ending), tookMs: this.#clock.monotonicMs() - startedMs });
-    return ending;
+    this.#setStep(index, { step, server, outcome: 'running', said: null, detail: '', failure: null, tookMs: null });
+    const result = await work();
+    this.#setStep(index, { ...toTestStep(step, server, result), tookMs: this.#clock.monotonicMs() - startedMs });
+    return result;
   }
 
   /** Replaces the result of the most recent step with this name. */
-  correct(step: Step, ending: Ending): void {
+  replaceResult(step: StepName, result: ConnectionTestStepResult): void {
     const index = this.#steps.findLastIndex((line) => line.step === step);
-    this.#put(index, { ...lineOf(step, null, ending), tookMs: null });
+    this.#setStep(index, { ...toTestStep(step, null, result), tookMs: null });
   }
 
   /** Records a step as skipped, with the reason. */
-  skip(step: Step, server: string | null, why: TestSaid['key']): void {
-    this.#put(this.#steps.length, {
-      ...lineOf(step, server, { outcome: 'skipped', said: { key: why, values: {} } }),
+  skip(step: StepName, server: string | null, reason: ConnectionTestMessage['key']): void {
+    this.#setStep(this.#steps.length, {
+      ...toTestStep(step, server, { outcome: 'skipped', said: { key: reason, values: {} } }),
       tookMs: null,
     });
   }
 
-  #put(index: number, step: TestStep): void {
+  #setStep(index: number, step: ConnectionTestStep): void {
     this.#steps[index] = step;
-    this.#tell(index, step);
+    this.#emit(index, step);
   }
 }
 
-function lineOf(
-  step: Step,
+function toTestStep(
+  step: StepName,
   server: string | null,
-  { outcome, said, detail, failure, certificate }: Ending,
-): Omit<TestStep, 'tookMs'> {
-  const shown =
+  { outcome, said, detail, failure, certificate }: ConnectionTestStepResult,
+): Omit<ConnectionTestStep, 'tookMs'> {
+  const certificateField =
     certificate === undefined
       ? {}
       : {
@@ -73,5 +73,5 @@ function lineOf(
             chain: certificate.chain.map((each) => ({ ...each, names: [...each.names] })),
           },
         };
-  return { step, server, outcome, said: said ?? null, detail: detail ?? '', failure: failure ?? null, ...shown };
+  return { step, server, outcome, said: said ?? null, detail: detail ?? '', failure: failure ?? null, ...certificateField };
 }

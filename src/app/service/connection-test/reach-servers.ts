@@ -5,27 +5,27 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
-import { fourLetterWord } from '../../../core/client/four-letter.ts';
+import { sendFourLetterCommand } from '../../../core/client/four-letter.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import { isTunnelled, type Access } from '../../contract/access.ts';
-import { heardTransport } from '../connections/way.ts';
-import { makeFailure } from '../failure.ts';
-import type { Ports } from '../ports.ts';
-import { createCancel, throwIfCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
-import { Journey, type Layer, type LayerEnd } from './journey.ts';
-import type { Ending, ProbeReport } from './probe-report.ts';
-import { checkName } from './probe-steps.ts';
+import { isTunnelled, type AccessSettings } from '../../contract/access.ts';
+import { observeTransport } from '../connections/way.ts';
+import { createFailure } from '../failure.ts';
+import type { PlatformPorts } from '../ports.ts';
+import { createCancelSource, throwIfCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
+import { ConnectionAttemptTrace, type ConnectionLayer, type ConnectionLayerResult } from './journey.ts';
+import type { ConnectionTestStepResult, ConnectionTestReport } from './probe-report.ts';
+import { checkNameResolution } from './probe-steps.ts';
 
-const SERVERS_AT_ONCE_MAX = 8;
+const MAX_CONCURRENT_SERVERS = 8;
 /** This timeout is long because the user may need to enter a passphrase or touch a security key. */
 const TUNNEL_TIMEOUT_MS = 120_000;
-const LATE = Symbol('late');
+const TIMED_OUT = Symbol('late');
 
-export interface ReachParts {
-  readonly ports: Ports;
-  readonly report: ProbeReport;
-  readonly access: Access;
+export interface ReachabilityDeps {
+  readonly ports: PlatformPorts;
+  readonly report: ConnectionTestReport;
+  readonly access: AccessSettings;
   readonly timeoutMs: number;
 }
 
@@ -35,16 +35,16 @@ export interface ReachParts {
  * @returns The servers that are reachable.
  * @throws CancelledError if the signal is aborted.
  */
-export async function reachServers(
-  parts: ReachParts,
+export async function findReachableServers(
+  parts: ReachabilityDeps,
   servers: readonly ServerAddress[],
   parent: CancelSignal,
 ): Promise<ServerAddress[]> {
-  const source = createCancel(parent);
+  const source = createCancelSource(parent);
   const { signal } = source;
   try {
-    const reached = await mapPooled(servers, SERVERS_AT_ONCE_MAX, signal, async (server) =>
-      (await reach(parts, server, signal)) ? [server] : [],
+    const reached = await mapWithConcurrency(servers, MAX_CONCURRENT_SERVERS, signal, async (server) =>
+      (await testServer(parts, server, signal)) ? [server] : [],
     );
     return reached.flat();
   } finally {
@@ -53,51 +53,51 @@ export async function reachServers(
   }
 }
 
-async function reach(
-  { ports, report, access, timeoutMs }: ReachParts,
+async function testServer(
+  { ports, report, access, timeoutMs }: ReachabilityDeps,
   server: ServerAddress,
   signal: CancelSignal,
 ): Promise<boolean> {
-  const title = formatServer(server);
-  const layers: Layer[] = [
+  const address = formatServer(server);
+  const layers: ConnectionLayer[] = [
     ...(isTunnelled(access) ? ['tunnel' as const] : []),
     'socket',
     ...(access.tls === null ? [] : ['tls' as const]),
   ];
   // Skip the name lookup if the tunnel's remote end resolves the name, or if an address mapping replaces it.
-  const isMapped = access.addresses.some(({ name }) => name === server.host || name === title);
+  const isMapped = access.addresses.some(({ name }) => name === server.host || name === address);
   if (!isTunnelled(access) && !isMapped) {
-    const name = await report.run('name', title, () => checkName(ports, server, timeoutMs, signal));
+    const name = await report.run('name', address, () => checkNameResolution(ports, server, timeoutMs, signal));
     if (name.outcome === 'failed') {
-      for (const layer of layers) report.skip(layer, title, 'noAddress');
+      for (const layer of layers) report.skip(layer, address, 'noAddress');
       return false;
     }
   }
-  const journey = new Journey(ports.transport, server);
+  const trace = new ConnectionAttemptTrace(ports.transport, server);
   try {
     for (const [at, layer] of layers.entries()) {
       const limitMs = layer === 'tunnel' ? TUNNEL_TIMEOUT_MS : timeoutMs;
       const step = layer === 'tunnel' && access.kubernetes !== undefined ? 'kubernetes' : layer;
-      const ending = await report.run(step, title, async () => {
-        const end = await withTimeout(ports.clock, limitMs, signal, () => journey.layer(layer), LATE);
-        if (end === LATE) return late(layer, title, limitMs);
+      const result = await report.run(step, address, async () => {
+        const end = await withTimeout(ports.clock, limitMs, signal, () => trace.waitForLayer(layer), TIMED_OUT);
+        if (end === TIMED_OUT) return toTimeoutResult(layer, address, limitMs);
         if (end.ok && layer === 'socket' && access.kubernetes !== undefined && access.tls === null) {
-          journey.close();
-          return endingOf(layer, (await podRefusal(ports, server, timeoutMs, signal)) ?? end);
+          trace.close();
+          return toStepResult(layer, (await detectPodRefusal(ports, server, timeoutMs, signal)) ?? end);
         }
         // TLS files are read before anything is sent, so their errors must not be attributed to an earlier layer such
         // as the tunnel.
-        const isOfLater =
-          !end.ok && end.failure !== undefined && layers.slice(at + 1).includes(end.failure.layer as Layer);
-        return isOfLater ? { outcome: 'skipped', said: { key: 'notTried', values: {} } } : endingOf(layer, end);
+        const failedInLaterLayer =
+          !end.ok && end.failure !== undefined && layers.slice(at + 1).includes(end.failure.layer as ConnectionLayer);
+        return failedInLaterLayer ? { outcome: 'skipped', said: { key: 'notTried', values: {} } } : toStepResult(layer, end);
       });
-      if (ending.outcome !== 'failed') continue;
-      for (const next of layers.slice(at + 1)) report.skip(next, title, 'endsBefore');
+      if (result.outcome !== 'failed') continue;
+      for (const next of layers.slice(at + 1)) report.skip(next, address, 'endsBefore');
       return false;
     }
     return true;
   } finally {
-    journey.close();
+    trace.close();
   }
 }
 
@@ -107,34 +107,34 @@ async function reach(
  *
  * @throws CancelledError if the signal is aborted.
  */
-async function podRefusal(
-  { transport, clock }: Ports,
+async function detectPodRefusal(
+  { transport, clock }: PlatformPorts,
   server: ServerAddress,
   timeoutMs: number,
   signal: CancelSignal,
-): Promise<LayerEnd | undefined> {
-  let refusal: LayerEnd | undefined;
-  const heard = heardTransport(transport, (failure, reason) => {
+): Promise<ConnectionLayerResult | undefined> {
+  let refusal: ConnectionLayerResult | undefined;
+  const observedTransport = observeTransport(transport, (failure, reason) => {
     if (failure.layer === 'tunnel') refusal = { ok: false, reason, failure };
   });
-  await fourLetterWord(heard, clock, server, 'srvr', { timeoutMs, signal }).catch(() => throwIfCancelled(signal));
+  await sendFourLetterCommand(observedTransport, clock, server, 'srvr', { timeoutMs, signal }).catch(() => throwIfCancelled(signal));
   return refusal;
 }
 
-function late(layer: Layer, title: string, limitMs: number): Ending {
+function toTimeoutResult(layer: ConnectionLayer, address: string, limitMs: number): ConnectionTestStepResult {
   const detail =
-    layer === 'tls' ? `no TLS handshake with ${title} in ${limitMs} ms` : `no connection to ${title} in ${limitMs} ms`;
-  return { outcome: 'failed', detail, failure: makeFailure('weather', 'SocketTimeout', detail) };
+    layer === 'tls' ? `no TLS handshake with ${address} in ${limitMs} ms` : `no connection to ${address} in ${limitMs} ms`;
+  return { outcome: 'failed', detail, failure: createFailure('weather', 'SocketTimeout', detail) };
 }
 
-function endingOf(layer: Layer, end: LayerEnd): Ending {
+function toStepResult(layer: ConnectionLayer, end: ConnectionLayerResult): ConnectionTestStepResult {
   if (!end.ok) {
     const { reason, failure } = end;
     const certificate = failure?.report;
     return {
       outcome: 'failed',
       detail: reason,
-      failure: makeFailure('weather', failure?.code ?? 'SocketFailed', reason),
+      failure: createFailure('weather', failure?.code ?? 'SocketFailed', reason),
       ...(certificate === undefined ? {} : { certificate }),
     };
   }

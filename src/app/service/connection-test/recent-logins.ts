@@ -4,33 +4,33 @@
  */
 
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
-import type { Way } from '../ports.ts';
+import type { ConnectionRoute } from '../ports.ts';
 
-const STAYS_MS = 30_000;
+const KEEP_OPEN_MS = 30_000;
 
-export class RecentLogins {
+export class RecentSshLogins {
   readonly #clock: Clock;
-  readonly #ways = new Map<Way, CancelTimer>();
+  readonly #routes = new Map<ConnectionRoute, CancelTimer>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
   /** Takes ownership of a route and closes it after `KEEP_OPEN_MS`. */
-  keep(way: Way): void {
-    this.#ways.set(
-      way,
-      this.#clock.after(STAYS_MS, () => this.#close(way)),
+  keepOpen(route: ConnectionRoute): void {
+    this.#routes.set(
+      route,
+      this.#clock.after(KEEP_OPEN_MS, () => this.#close(route)),
     );
   }
 
   closeAll(): void {
-    for (const way of [...this.#ways.keys()]) this.#close(way);
+    for (const route of [...this.#routes.keys()]) this.#close(route);
   }
 
-  #close(way: Way): void {
-    this.#ways.get(way)?.();
-    this.#ways.delete(way);
-    way.close();
+  #close(route: ConnectionRoute): void {
+    this.#routes.get(route)?.();
+    this.#routes.delete(route);
+    route.close();
   }
 }

@@ -7,30 +7,30 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { connectZooKeeper } from '../../../core/client/connect-zookeeper.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
-import { fourLetterWord } from '../../../core/client/four-letter.ts';
+import { sendFourLetterCommand } from '../../../core/client/four-letter.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import { CancelledError, ZooError } from '../../../core/model/errors.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
-import type { Ports } from '../ports.ts';
+import type { PlatformPorts } from '../ports.ts';
 
 const TIMEOUT_MS = 5_000;
 /** The default value of `clockskew` in krb5.conf. */
-const SKEW_MAX_MINUTES = 5;
+const MAX_SKEW_MINUTES = 5;
 
-type Parts = Pick<Ports, 'transport' | 'clock' | 'random'>;
+type ClockSkewDeps = Pick<PlatformPorts, 'transport' | 'clock' | 'random'>;
 
 /**
  * Returns why a client's login failed. If the SASL mechanism suspects the server's clock, the skew is measured first.
  *
  * @throws CancelledError if the signal is aborted.
  */
-export async function loginRefusal(
-  parts: Parts,
+export async function explainLoginFailure(
+  deps: ClockSkewDeps,
   { failure, server }: ZooKeeper,
   signal: CancelSignal,
 ): Promise<string> {
   const reason = (failure?.message ?? '').replace(/^the session has ended: /, '');
-  const measured = server !== null && reason.includes('its clock') ? await clockProblem(parts, server, signal) : null;
+  const measured = server !== null && reason.includes('its clock') ? await describeClockSkew(deps, server, signal) : null;
   return measured ?? reason;
 }
 
@@ -40,27 +40,27 @@ export async function loginRefusal(
  * @returns A description of the skew, or null if it is within the limit or cannot be measured.
  * @throws CancelledError if the signal is aborted.
  */
-async function clockProblem(
-  { transport, clock, random }: Parts,
+async function describeClockSkew(
+  { transport, clock, random }: ClockSkewDeps,
   server: ServerAddress,
   signal: CancelSignal,
 ): Promise<string | null> {
   const name = formatServer(server);
   const client = connectZooKeeper({ connectString: name, transport, clock, random });
-  const measure = async (own: CancelSignal): Promise<string | null> => {
-    await client.ready({ signal: own });
-    const hereMs = clock.wallMs();
-    const text = await fourLetterWord(transport, clock, server, 'cons', { timeoutMs: TIMEOUT_MS, signal: own });
-    const thereMs = new RegExp(`sid=0x${BigInt.asUintN(64, client.sessionId).toString(16)},.*?est=(\\d+)`).exec(
+  const measure = async (timeoutSignal: CancelSignal): Promise<string | null> => {
+    await client.ready({ signal: timeoutSignal });
+    const localMs = clock.wallMs();
+    const text = await sendFourLetterCommand(transport, clock, server, 'cons', { timeoutMs: TIMEOUT_MS, signal: timeoutSignal });
+    const serverMs = new RegExp(`sid=0x${BigInt.asUintN(64, client.sessionId).toString(16)},.*?est=(\\d+)`).exec(
       text,
     )?.[1];
-    const minutes = thereMs === undefined ? 0 : Math.round((Number(thereMs) - hereMs) / 60_000);
-    if (Math.abs(minutes) < SKEW_MAX_MINUTES) return null;
-    const off =
+    const minutes = serverMs === undefined ? 0 : Math.round((Number(serverMs) - localMs) / 60_000);
+    if (Math.abs(minutes) < MAX_SKEW_MINUTES) return null;
+    const description =
       minutes > 0
         ? `the clock of ${name} is ${minutes} minutes ahead of this computer`
         : `the clock of ${name} is ${-minutes} minutes behind this computer`;
-    return `${off}; Kerberos allows 5: set the clocks (NTP)`;
+    return `${description}; Kerberos allows 5: set the clocks (NTP)`;
   };
   try {
     return await withTimeout(clock, TIMEOUT_MS, signal, measure, null);

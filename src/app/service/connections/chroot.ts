@@ -6,18 +6,18 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { RequestRecord, ZooKeeper } from '../../../core/client/api.ts';
 import { formatConnectString } from '../../../core/client/connect-string.ts';
-import type { ConnectTarget } from '../../../core/model/connect-string.ts';
+import type { ParsedConnectString } from '../../../core/model/connect-string.ts';
 import { CreateMode } from '../../../core/model/create-mode.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
-import { ConnectionLostError, isAnswer } from '../../../core/model/errors.ts';
+import { ConnectionLostError, isKeeperError } from '../../../core/model/errors.ts';
 import { inheritAcl } from '../../../core/model/inherited-acl.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
 import { listDigestIds } from './own-digests.ts';
-import { readNearestAncestor, unknownAclError, type NearestAncestor } from '../nodes/ancestors.ts';
-import type { CreateSession } from '../nodes/create-once.ts';
-import { createWithParents, type ChosenAcls } from '../nodes/create-with-parents.ts';
-import type { Ports } from '../ports.ts';
-import type { Credentials } from '../profiles/credentials.ts';
+import { readNearestAncestor, createUnknownAclError, type NearestAncestor } from '../nodes/ancestors.ts';
+import type { CreateSessionContext } from '../nodes/create-once.ts';
+import { createWithParents, type NodeAndParentAcls } from '../nodes/create-with-parents.ts';
+import type { PlatformPorts } from '../ports.ts';
+import type { AuthCredentials } from '../profiles/credentials.ts';
 
 const TIMEOUT_MS = 15_000;
 
@@ -26,14 +26,14 @@ const TIMEOUT_MS = 15_000;
  *
  * @returns null if the request says nothing about the chroot.
  */
-export function showsMissing({ path, err }: Pick<RequestRecord, 'path' | 'err'>): boolean | null {
+export function indicatesMissingChroot({ path, err }: Pick<RequestRecord, 'path' | 'err'>): boolean | null {
   if (path !== '/') return null;
   return err === ErrorCode.NoNode ? true : err === 0 ? false : null;
 }
 
-export interface MissingChroot {
-  readonly target: ConnectTarget;
-  readonly credentials: readonly Credentials[];
+export interface CreateChrootOptions {
+  readonly target: ParsedConnectString;
+  readonly credentials: readonly AuthCredentials[];
   /** Opens a session with the connection's settings but a different connect string. */
   readonly openSession: (connectString: string) => ZooKeeper;
   readonly log: (record: RequestRecord) => void;
@@ -45,16 +45,16 @@ export interface MissingChroot {
  * @throws UsageError MaskedAcl if that ACL is masked or unreadable.
  * @throws ConnectionLostError on a timeout, KeeperError if the server rejects a request, or CancelledError.
  */
-export async function makeChroot(
-  { clock, hash }: Pick<Ports, 'clock' | 'hash'>,
-  { target, credentials, openSession, log }: MissingChroot,
+export async function createChroot(
+  { clock, hash }: Pick<PlatformPorts, 'clock' | 'hash'>,
+  { target, credentials, openSession, log }: CreateChrootOptions,
   signal: CancelSignal,
 ): Promise<void> {
   const identities = await listDigestIds(hash, credentials);
   const client = openSession(formatConnectString({ ...target, chroot: '' }));
   const stopLogging = client.requests.on(log);
   try {
-    const create = (own: CancelSignal) => createPath({ client, clock, identities, signal: own }, target.chroot);
+    const create = (timeoutSignal: CancelSignal) => createPath({ client, clock, identities, signal: timeoutSignal }, target.chroot);
     const done = await withTimeout(clock, TIMEOUT_MS, signal, create, false);
     if (!done) throw new ConnectionLostError(`no answer within ${TIMEOUT_MS} ms`, true);
   } finally {
@@ -63,10 +63,10 @@ export async function makeChroot(
   }
 }
 
-async function createPath(session: CreateSession, path: string): Promise<true> {
-  const chooseAcls = (ancestor: NearestAncestor): ChosenAcls => {
+async function createPath(session: CreateSessionContext, path: string): Promise<true> {
+  const chooseAcls = (ancestor: NearestAncestor): NodeAndParentAcls => {
     const inherited = inheritAcl(ancestor.acl, session.identities);
-    if (inherited.kind !== 'known') throw unknownAclError(ancestor.path);
+    if (inherited.kind !== 'known') throw createUnknownAclError(ancestor.path);
     return { acl: inherited.acl, parentAcl: inherited.acl };
   };
   const { missing, ...nearest } = await readNearestAncestor(session.client, path, session.signal);
@@ -77,7 +77,7 @@ async function createPath(session: CreateSession, path: string): Promise<true> {
     await createWithParents({ ...session, chooseAcls }, znode, ancestor, chooseAcls(ancestor));
   } catch (error) {
     // Another client created it first.
-    if (!isAnswer(error, 'NodeExists')) throw error;
+    if (!isKeeperError(error, 'NodeExists')) throw error;
   }
   return true;
 }

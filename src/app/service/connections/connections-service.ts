@@ -3,23 +3,23 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
 import { formatConnectString } from '../../../core/client/connect-string.ts';
-import type { WayFailure } from '../../../core/client/transport.ts';
-import type { ConnectionState, Profile, SessionEnding } from '../../contract/connections.ts';
+import type { RouteFailure } from '../../../core/client/transport.ts';
+import type { ConnectionState, ConnectionProfile, SessionCloseImpact } from '../../contract/connections.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { HandlersOf, Tell } from '../context.ts';
-import type { Ports, Way, WaySettings } from '../ports.ts';
-import { authInfoOf, type Credentials } from '../profiles/credentials.ts';
-import type { Needs } from '../profiles/needs.ts';
+import type { HandlersOf, EmitEvent } from '../context.ts';
+import type { PlatformPorts, ConnectionRoute, RouteSettings } from '../ports.ts';
+import { toAuthInfo, type AuthCredentials } from '../profiles/credentials.ts';
+import type { RequiredSecretsService } from '../profiles/needs.ts';
 import type { ProfilesService } from '../profiles/profiles-service.ts';
-import type { QuestionsService } from '../questions/questions-service.ts';
-import { newId } from '../util/ids.ts';
-import { makeChroot } from './chroot.ts';
+import type { RoutePromptService } from '../questions/questions-service.ts';
+import { createRandomId } from '../util/ids.ts';
+import { createChroot } from './chroot.ts';
 import { OpenConnection, type SessionSettings } from './open-connection.ts';
-import { ephemeralsOf } from './ending.ts';
-import { isOutdated } from './outdated.ts';
-import { heardTransport, helpOf, openWay, saslLoginOf } from './way.ts';
+import { summarizeSessionEphemerals } from './ending.ts';
+import { isSessionOutdated } from './outdated.ts';
+import { observeTransport, createRoutePromptCallbacks, openProfileRoute, createSaslLogin } from './way.ts';
 
-export const CONNECTIONS_MAX = 64;
+export const MAX_OPEN_CONNECTIONS = 64;
 
 export interface ConnectionsService {
   /** @throws UsageError UnknownConnection if no open connection has this id. */
@@ -34,47 +34,47 @@ export interface ConnectionsService {
   close(connectionId: string): Promise<void>;
   reopen(connectionId: string): Promise<ConnectionState>;
   /** Creates the chroot and opens a new session. @throws KeeperError, ConnectionLostError or CancelledError. */
-  makeChroot(connectionId: string, signal: CancelSignal): Promise<ConnectionState>;
+  createChroot(connectionId: string, signal: CancelSignal): Promise<ConnectionState>;
   /**
    * Adds credentials to the session. A server disconnects a client whose credentials it rejects, so they are tried on a
    * temporary session first. Digest credentials are always accepted and need no trial.
    *
    * @throws AuthFailedError, ConnectionLostError or CancelledError.
    */
-  addAuth(connectionId: string, credentials: Credentials, signal: CancelSignal): Promise<void>;
+  addAuth(connectionId: string, credentials: AuthCredentials, signal: CancelSignal): Promise<void>;
   /** Lists what would be lost if the session ended. @throws UsageError UnknownConnection. */
-  ending(connectionId: string, signal: CancelSignal): Promise<SessionEnding>;
+  previewSessionEnd(connectionId: string, signal: CancelSignal): Promise<SessionCloseImpact>;
   list(): ConnectionState[];
   /** Registers a listener that receives the id of each closed connection. */
   onClosed(fn: (connectionId: string) => void): void;
   /** Closes the connection of a profile, if it is open. */
-  closeOf(profileId: string): Promise<void>;
+  closeByProfile(profileId: string): Promise<void>;
   /** Updates the server list of a profile's open connection without ending its session. */
-  takeServers(profileId: string, connectString: string): void;
+  updateServers(profileId: string, connectString: string): void;
   closeAll(): Promise<void>;
 }
 
-export interface ConnectionsParts {
-  readonly ports: Ports;
+export interface ConnectionsDeps {
+  readonly ports: PlatformPorts;
   readonly openClient: (options: ClientOptions) => ZooKeeper;
   readonly profiles: ProfilesService;
-  readonly needs: Needs;
-  readonly questions: QuestionsService;
-  readonly tell: Tell;
+  readonly needs: RequiredSecretsService;
+  readonly questions: RoutePromptService;
+  readonly emit: EmitEvent;
   /** Starts the profile's local server, if it has one, before a session opens. @returns The updated profile. */
-  readonly beforeOpen: (profile: Profile) => Promise<Profile>;
+  readonly beforeOpen: (profile: ConnectionProfile) => Promise<ConnectionProfile>;
   /** Called after a connection's session has been replaced with a new one. */
   readonly afterReopen: (connection: OpenConnection) => Promise<void>;
 }
 
 /** The platform interfaces that a ZooKeeper client needs. */
-export type ClientPorts = Pick<Ports, 'transport' | 'clock' | 'random' | 'logger'>;
+export type ZooKeeperClientPorts = Pick<PlatformPorts, 'transport' | 'clock' | 'random' | 'logger'>;
 
 /** Builds the client options for a profile. The connection test uses the same options. */
-export function clientOptionsOf(
-  ports: ClientPorts,
-  profile: Pick<Profile, 'connectString' | 'sessionTimeoutMs' | 'connectTimeoutMs' | 'canBeReadOnly' | 'juteMaxBuffer'>,
-  credentials: readonly Credentials[],
+export function toClientOptions(
+  ports: ZooKeeperClientPorts,
+  profile: Pick<ConnectionProfile, 'connectString' | 'sessionTimeoutMs' | 'connectTimeoutMs' | 'canBeReadOnly' | 'juteMaxBuffer'>,
+  credentials: readonly AuthCredentials[],
 ): ClientOptions {
   return {
     connectString: profile.connectString,
@@ -82,7 +82,7 @@ export function clientOptionsOf(
     connectTimeoutMs: profile.connectTimeoutMs,
     canBeReadOnly: profile.canBeReadOnly,
     requestBytesMax: profile.juteMaxBuffer,
-    auth: credentials.map(authInfoOf),
+    auth: credentials.map(toAuthInfo),
     transport: ports.transport,
     clock: ports.clock,
     random: ports.random,
@@ -91,37 +91,37 @@ export function clientOptionsOf(
 }
 
 /** Creates the connections service, which all renderers share. */
-export function createConnections(parts: ConnectionsParts): ConnectionsService {
-  return new Connections(parts);
+export function createConnectionsService(deps: ConnectionsDeps): ConnectionsService {
+  return new Connections(deps);
 }
 
 class Connections implements ConnectionsService {
-  readonly #parts: ConnectionsParts;
+  readonly #deps: ConnectionsDeps;
   readonly #open = new Map<string, OpenConnection>();
   /** The pending open of each profile. Concurrent requests (two clicks, two windows) share one promise. */
   readonly #opening = new Map<string, Promise<ConnectionState>>();
   readonly #closedListeners: ((connectionId: string) => void)[] = [];
 
-  constructor(parts: ConnectionsParts) {
-    this.#parts = parts;
-    parts.profiles.changed.on(({ before, now }) => {
-      if (before !== null) parts.needs.changed(before, now);
+  constructor(deps: ConnectionsDeps) {
+    this.#deps = deps;
+    deps.profiles.changed.on(({ before, now }) => {
+      if (before !== null) deps.needs.onProfileChanged(before, now);
       this.#matchProduction().catch((error: unknown) => {
-        parts.ports.logger.log('warn', 'production connections could not be matched', { reason: String(error) });
+        deps.ports.logger.log('warn', 'production connections could not be matched', { reason: String(error) });
       });
       for (const connection of this.#open.values()) {
         if (connection.profile.id !== now?.id) continue;
-        connection.adopt(now);
-        void this.#compare(connection).catch((error: unknown) =>
-          parts.ports.logger.log('warn', 'settings could not be compared', { reason: String(error) }),
+        connection.applyProfileChange(now);
+        void this.#updateOutdated(connection).catch((error: unknown) =>
+          deps.ports.logger.log('warn', 'settings could not be compared', { reason: String(error) }),
         );
       }
     });
   }
 
-  takeServers(profileId: string, connectString: string): void {
+  updateServers(profileId: string, connectString: string): void {
     for (const connection of this.#open.values())
-      if (connection.profile.id === profileId) connection.takeServers(connectString);
+      if (connection.profile.id === profileId) connection.updateServers(connectString);
   }
 
   get(connectionId: string): OpenConnection {
@@ -139,12 +139,12 @@ class Connections implements ConnectionsService {
     return [...this.#open.values()].map((connection) => connection.state());
   }
 
-  async ending(connectionId: string, signal: CancelSignal): Promise<SessionEnding> {
-    const { ports } = this.#parts;
+  async previewSessionEnd(connectionId: string, signal: CancelSignal): Promise<SessionCloseImpact> {
+    const { ports } = this.#deps;
     const connection = this.get(connectionId);
     return {
-      ephemerals: await ephemeralsOf(ports.clock, connection, signal),
-      outdated: await this.#compare(connection),
+      ephemerals: await summarizeSessionEphemerals(ports.clock, connection, signal),
+      outdated: await this.#updateOutdated(connection),
     };
   }
 
@@ -153,25 +153,25 @@ class Connections implements ConnectionsService {
   }
 
   open(profileId: string): Promise<ConnectionState> {
-    return this.#once(profileId, () => this.#openNew(profileId));
+    return this.#openOnce(profileId, () => this.#openNew(profileId));
   }
 
   async reopen(connectionId: string): Promise<ConnectionState> {
     const connection = this.get(connectionId);
-    return this.#once(connection.profile.id, () => this.#reopen(connection));
+    return this.#openOnce(connection.profile.id, () => this.#reopen(connection));
   }
 
-  async makeChroot(connectionId: string, signal: CancelSignal): Promise<ConnectionState> {
+  async createChroot(connectionId: string, signal: CancelSignal): Promise<ConnectionState> {
     const connection = this.get(connectionId);
     const {
       servers,
       client: { chroot },
     } = connection;
     const openSession = (connectString: string): ZooKeeper =>
-      this.#sessionBeside(connection, { connectString, canBeReadOnly: false });
+      this.#openExtraSession(connection, { connectString, canBeReadOnly: false });
     const { credentials } = connection;
-    await makeChroot(
-      this.#parts.ports,
+    await createChroot(
+      this.#deps.ports,
       { target: { servers, chroot }, credentials, openSession, log: (record) => connection.logRequest(record) },
       signal,
     );
@@ -179,12 +179,12 @@ class Connections implements ConnectionsService {
     return this.reopen(connectionId);
   }
 
-  async addAuth(connectionId: string, credentials: Credentials, signal: CancelSignal): Promise<void> {
+  async addAuth(connectionId: string, credentials: AuthCredentials, signal: CancelSignal): Promise<void> {
     const connection = this.get(connectionId);
     const { scheme, user } = credentials;
-    const { auth } = authInfoOf(credentials);
+    const { auth } = toAuthInfo(credentials);
     if (scheme !== 'digest' && !connection.ended) {
-      const trial = this.#sessionBeside(connection, {
+      const trial = this.#openExtraSession(connection, {
         connectString: formatConnectString({ servers: connection.servers, chroot: '' }),
       });
       try {
@@ -199,11 +199,11 @@ class Connections implements ConnectionsService {
   }
 
   /** Opens another session with a connection's route and credentials. The caller must close it. */
-  #sessionBeside({ transport, profile, credentials, waySettings }: OpenConnection, other: Partial<Profile>): ZooKeeper {
-    const { ports, openClient } = this.#parts;
+  #openExtraSession({ transport, profile, credentials, routeSettings }: OpenConnection, overrides: Partial<ConnectionProfile>): ZooKeeper {
+    const { ports, openClient } = this.#deps;
     return openClient({
-      ...clientOptionsOf({ ...ports, transport }, { ...profile, ...other }, credentials),
-      sasl: saslLoginOf(ports, waySettings),
+      ...toClientOptions({ ...ports, transport }, { ...profile, ...overrides }, credentials),
+      sasl: createSaslLogin(ports, routeSettings),
     });
   }
 
@@ -211,13 +211,13 @@ class Connections implements ConnectionsService {
     const connection = this.#open.get(connectionId);
     if (connection === undefined) return;
     this.#open.delete(connectionId);
-    this.#parts.needs.closed(connection.profile.id);
+    this.#deps.needs.onConnectionClosed(connection.profile.id);
     for (const fn of this.#closedListeners) fn(connectionId);
     await connection.close();
-    this.#parts.tell('connections.closed', { connectionId });
+    this.#deps.emit('connections.closed', { connectionId });
   }
 
-  async closeOf(profileId: string): Promise<void> {
+  async closeByProfile(profileId: string): Promise<void> {
     await this.#opening.get(profileId)?.catch(() => undefined);
     const open = [...this.#open.values()].filter(({ profile }) => profile.id === profileId);
     await Promise.all(open.map(({ id }) => this.close(id)));
@@ -230,40 +230,40 @@ class Connections implements ConnectionsService {
     await closeOpen();
   }
 
-  #once(profileId: string, work: () => Promise<ConnectionState>): Promise<ConnectionState> {
+  #openOnce(profileId: string, work: () => Promise<ConnectionState>): Promise<ConnectionState> {
     const pending = this.#opening.get(profileId);
     if (pending !== undefined) return pending;
-    const mine = work().finally(() => this.#opening.delete(profileId));
-    this.#opening.set(profileId, mine);
-    return mine;
+    const opening = work().finally(() => this.#opening.delete(profileId));
+    this.#opening.set(profileId, opening);
+    return opening;
   }
 
   async #openNew(profileId: string): Promise<ConnectionState> {
-    const { ports, profiles, needs, tell, openClient } = this.#parts;
-    const present = [...this.#open.values()].find((connection) => connection.profile.id === profileId);
-    if (present !== undefined) return present.ended ? this.#reopen(present) : present.state();
-    const taken = new Set([...this.#opening.keys(), ...[...this.#open.values()].map(({ profile }) => profile.id)]).size;
-    if (taken >= CONNECTIONS_MAX) {
-      throw new UsageError('TooManyConnections', `${CONNECTIONS_MAX} connections are open: close one of them`, {
+    const { ports, profiles, needs, emit, openClient } = this.#deps;
+    const existing = [...this.#open.values()].find((connection) => connection.profile.id === profileId);
+    if (existing !== undefined) return existing.ended ? this.#reopen(existing) : existing.state();
+    const openCount = new Set([...this.#opening.keys(), ...[...this.#open.values()].map(({ profile }) => profile.id)]).size;
+    if (openCount >= MAX_OPEN_CONNECTIONS) {
+      throw new UsageError('TooManyConnections', `${MAX_OPEN_CONNECTIONS} connections are open: close one of them`, {
         key: 'reason.limit.connections',
-        params: { most: CONNECTIONS_MAX },
+        params: { most: MAX_OPEN_CONNECTIONS },
       });
     }
     const { settings, leftOut } = await this.#prepare(profileId);
     const saved = await profiles.list();
     const connection = new OpenConnection(
       {
-        id: newId(ports.random),
+        id: createRandomId(ports.random),
         ports,
-        tell,
-        openWay: (way, told) => this.#openWay(profileId, way, told),
-        openSession: (transport, { profile, credentials, way }) => {
+        emit,
+        openRoute: (route, onFailure) => this.#openRoute(profileId, route, onFailure),
+        openSession: (transport, { profile, credentials, way: route }) => {
           const client = openClient({
-            ...clientOptionsOf({ ...ports, transport }, profile, credentials),
-            sasl: saslLoginOf(ports, way),
+            ...toClientOptions({ ...ports, transport }, profile, credentials),
+            sasl: createSaslLogin(ports, route),
           });
           client.stateChanges.on(({ state }) => {
-            if (state === 'authFailed') needs.refused(profileId, ['sasl']);
+            if (state === 'authFailed') needs.onSecretsRejected(profileId, ['sasl']);
           });
           return client;
         },
@@ -273,37 +273,37 @@ class Connections implements ConnectionsService {
     );
     connection.productionAlias.update(saved, settings.profile);
     this.#open.set(connection.id, connection);
-    tellLeftOut(connection, leftOut);
-    tell('connections.changed', connection.state());
+    reportSkippedCredentials(connection, leftOut);
+    emit('connections.changed', connection.state());
     await profiles.touch(profileId, ports.clock.wallMs()).catch((error: unknown) => {
       ports.logger.log('warn', 'the time of opening could not be saved', { reason: String(error) });
     });
     return connection.state();
   }
 
-  #openWay(profileId: string, settings: WaySettings, told: (failure: WayFailure) => void): Way {
-    const { ports, needs } = this.#parts;
-    const way = openWay(ports, settings);
-    const transport = heardTransport(way.transport, (failure) => {
-      if (failure.code === 'TlsFilePassword') needs.refused(profileId, ['trustFile', 'certificateFile', 'keyFile']);
-      told(failure);
+  #openRoute(profileId: string, settings: RouteSettings, onFailure: (failure: RouteFailure) => void): ConnectionRoute {
+    const { ports, needs } = this.#deps;
+    const route = openProfileRoute(ports, settings);
+    const transport = observeTransport(route.transport, (failure) => {
+      if (failure.code === 'TlsFilePassword') needs.onSecretsRejected(profileId, ['trustFile', 'certificateFile', 'keyFile']);
+      onFailure(failure);
     });
-    return { transport, close: () => way.close() };
+    return { transport, close: () => route.close() };
   }
 
   /** Saving or removing any connection can change which open connections count as production. */
   async #matchProduction(): Promise<void> {
-    const saved = await this.#parts.profiles.list();
+    const saved = await this.#deps.profiles.list();
     for (const connection of this.#open.values()) connection.productionAlias.update(saved, connection.settings.profile);
   }
 
   /** Marks the connection as outdated if its saved settings differ from those of its session. */
-  async #compare(connection: OpenConnection): Promise<boolean> {
-    const { profiles, needs } = this.#parts;
+  async #updateOutdated(connection: OpenConnection): Promise<boolean> {
+    const { profiles, needs } = this.#deps;
     const saved = (await profiles.list()).find(({ id }) => id === connection.profile.id);
     const outdated =
       saved !== undefined &&
-      isOutdated(connection.settings, connection.added, saved, await needs.secrets(saved).catch(missingAsNull));
+      isSessionOutdated(connection.settings, connection.added, saved, await needs.secrets(saved).catch(missingAsNull));
     connection.setOutdated(outdated);
     return outdated;
   }
@@ -312,23 +312,23 @@ class Connections implements ConnectionsService {
     const { settings, leftOut } = await this.#prepare(connection.profile.id);
     await connection.reopen(settings);
     await this.#matchProduction();
-    tellLeftOut(connection, leftOut);
-    void this.#parts.afterReopen(connection).catch((error: unknown) => {
-      this.#parts.ports.logger.log('error', 'the watches could not be set again', { error });
+    reportSkippedCredentials(connection, leftOut);
+    void this.#deps.afterReopen(connection).catch((error: unknown) => {
+      this.#deps.ports.logger.log('error', 'the watches could not be set again', { error });
     });
     return connection.state();
   }
 
   /** Loads the profile and its secrets, and starts its local server. @throws UsageError SecretsMissing. */
   async #prepare(profileId: string): Promise<{ settings: SessionSettings; leftOut: readonly string[] }> {
-    const { profiles, needs, questions, beforeOpen } = this.#parts;
+    const { profiles, needs, questions, beforeOpen } = this.#deps;
     const saved = await profiles.get(profileId);
     // Check the secrets first, so that no server is started if one is missing.
     const { credentials, accessSecrets, leftOut } = await needs.secrets(saved);
     const profile = await beforeOpen(saved);
     const { id, name, access } = profile;
-    const way = { name, access, secrets: accessSecrets, ...helpOf({ profiles, questions }, id, name) };
-    return { settings: { profile, credentials, way }, leftOut };
+    const route = { name, access, secrets: accessSecrets, ...createRoutePromptCallbacks({ profiles, questions }, id, name) };
+    return { settings: { profile, credentials, way: route }, leftOut };
   }
 }
 
@@ -337,7 +337,7 @@ function missingAsNull(error: unknown): null {
   throw error;
 }
 
-function tellLeftOut(connection: OpenConnection, leftOut: readonly string[]): void {
+function reportSkippedCredentials(connection: OpenConnection, leftOut: readonly string[]): void {
   for (const entry of leftOut) {
     connection.feed.add({
       kind: 'session',
@@ -348,7 +348,7 @@ function tellLeftOut(connection: OpenConnection, leftOut: readonly string[]): vo
 }
 
 /** Creates the `connections.*` handlers for sessions. The sources service handles listing and closing. */
-export function connectionHandlers(
+export function createConnectionHandlers(
   connections: ConnectionsService,
 ): HandlersOf<
   | 'connections.open'
@@ -366,8 +366,8 @@ export function connectionHandlers(
     },
     'connections.open': ({ profileId }) => connections.open(profileId),
     'connections.reopen': ({ connectionId }) => connections.reopen(connectionId),
-    'connections.makeChroot': ({ connectionId }, { signal }) => connections.makeChroot(connectionId, signal),
-    'connections.ending': ({ connectionId }, { signal }) => connections.ending(connectionId, signal),
+    'connections.makeChroot': ({ connectionId }, { signal }) => connections.createChroot(connectionId, signal),
+    'connections.ending': ({ connectionId }, { signal }) => connections.previewSessionEnd(connectionId, signal),
     'connections.addAuth': async ({ connectionId, scheme, user, secret }, { signal }) => {
       await connections.addAuth(connectionId, { scheme, user, secret }, signal);
       return null;

@@ -3,13 +3,13 @@
  * replaced.
  */
 
-import type { SessionEnding } from '../../contract/connections.ts';
-import { statIfShown } from '../../../core/client/presence.ts';
+import type { SessionCloseImpact } from '../../contract/connections.ts';
+import { getStatIfReadable } from '../../../core/client/presence.ts';
 import { ZooError } from '../../../core/model/errors.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { Clock } from '../../../core/base/clock.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
-import { briefOf } from './notes.ts';
+import { summarizeEphemeralPaths } from './notes.ts';
 import type { OpenConnection } from './open-connection.ts';
 
 /** The timeout is short because the user is waiting to close the connection. */
@@ -19,28 +19,28 @@ const TIMEOUT_MS = 2_000;
  * Summarizes a session's ephemeral znodes with getEphemerals. If the server does not support that or does not reply,
  * falls back to the ephemeral znodes that this app created.
  */
-export async function ephemeralsOf(
+export async function summarizeSessionEphemerals(
   clock: Clock,
   connection: OpenConnection,
   signal: CancelSignal,
-): Promise<SessionEnding['ephemerals']> {
+): Promise<SessionCloseImpact['ephemerals']> {
   const { client, notes, ended } = connection;
   if (ended) return { count: 0, first: [] };
   const created = notes.ephemerals.keys();
-  const answering = client.state === 'connected' || client.state === 'connectedReadOnly';
-  const ask = (own: CancelSignal): Promise<readonly string[]> => listed(connection, created, own);
-  const paths = answering
-    ? await withTimeout(clock, TIMEOUT_MS, signal, ask, created).catch((error: unknown) => known(error, created))
+  const isConnected = client.state === 'connected' || client.state === 'connectedReadOnly';
+  const query = (timeoutSignal: CancelSignal): Promise<readonly string[]> => queryEphemerals(connection, created, timeoutSignal);
+  const paths = isConnected
+    ? await withTimeout(clock, TIMEOUT_MS, signal, query, created).catch((error: unknown) => fallBackToCreated(error, created))
     : created;
-  return briefOf(paths);
+  return summarizeEphemeralPaths(paths);
 }
 
-function known(error: unknown, created: readonly string[]): readonly string[] {
+function fallBackToCreated(error: unknown, created: readonly string[]): readonly string[] {
   if (error instanceof ZooError && error.kind !== 'cancelled') return created;
   throw error;
 }
 
-async function listed(
+async function queryEphemerals(
   connection: OpenConnection,
   created: readonly string[],
   signal: CancelSignal,
@@ -49,7 +49,7 @@ async function listed(
   const { features } = await client.identifyServer();
   if (features.getEphemerals === 'yes') return client.getEphemerals('/', { signal });
   const found = await Promise.all(
-    created.map(async (path) => ({ path, stat: await statIfShown(client, path, { signal }) })),
+    created.map(async (path) => ({ path, stat: await getStatIfReadable(client, path, { signal }) })),
   );
   // If the stat is unreadable, the znode still exists. This app created it, so assume that this session owns it.
   return found

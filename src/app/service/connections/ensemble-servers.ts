@@ -6,29 +6,29 @@
 
 import { formatConnectString, formatServer, parseConnectString } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import type { Access } from '../../contract/access.ts';
-import type { EnsembleNews, Profile } from '../../contract/connections.ts';
+import type { AccessSettings } from '../../contract/access.ts';
+import type { EnsembleMembershipDiff, ConnectionProfile } from '../../contract/connections.ts';
 import {
-  ANY_HOST,
-  isAddress,
+  WILDCARD_HOSTS,
+  isIpAddress,
   isLoopback,
   isSameServer,
-  placeOf,
-  readMember,
+  applyAddressOverrides,
+  parseMemberConfigLine,
   type EnsembleMember,
 } from '../../../core/model/server-names.ts';
 
-export interface FollowParts {
+export interface ServerListContext {
   /** The connection's current server list. */
   readonly servers: readonly ServerAddress[];
-  readonly access: Pick<Access, 'tls' | 'addresses'>;
+  readonly access: Pick<AccessSettings, 'tls' | 'addresses'>;
   /** The host names that cannot be resolved on this machine. */
   readonly unknownNames: ReadonlySet<string>;
   /** The servers in the list that an earlier configuration named as members, as `host:port`. */
   readonly wereMembers: ReadonlySet<string>;
 }
 
-export interface Followed {
+export interface ReconciledServerList {
   /** The members that are reachable from this machine, with the addresses that the server list uses for them. */
   readonly members: readonly ServerAddress[];
   /**
@@ -41,20 +41,20 @@ export interface Followed {
 }
 
 /** Returns the members that a configuration lists. The result is empty for a standalone server. */
-export function membersOf(config: string): EnsembleMember[] {
-  return config.split(/\r?\n/).flatMap((line) => readMember(line.trim()));
+export function parseConfigMembers(config: string): EnsembleMember[] {
+  return config.split(/\r?\n/).flatMap((line) => parseMemberConfigLine(line.trim()));
 }
 
 /**
  * Returns the distinct host names that a client must resolve to reach the members. IP addresses, loopback names and
  * mapped names are excluded.
  */
-export function namesOf(members: readonly EnsembleMember[], { tls, addresses }: FollowParts['access']): string[] {
-  const places = members.flatMap((member) => clientOf(member, tls !== null && member.secure !== null) ?? []);
-  const open = places.filter(
-    (place) => !isAddress(place.host) && !isLoopback(place.host) && placeOf(place, addresses) === place,
+export function listMemberHostNames(members: readonly EnsembleMember[], { tls, addresses }: ServerListContext['access']): string[] {
+  const clientAddresses = members.flatMap((member) => getClientAddress(member, tls !== null && member.secure !== null) ?? []);
+  const unmapped = clientAddresses.filter(
+    (address) => !isIpAddress(address.host) && !isLoopback(address.host) && applyAddressOverrides(address, addresses) === address,
   );
-  return [...new Set(open.map(({ host }) => host))];
+  return [...new Set(unmapped.map(({ host }) => host))];
 }
 
 /**
@@ -62,30 +62,30 @@ export function namesOf(members: readonly EnsembleMember[], { tls, addresses }: 
  *
  * @returns null if no member's address matches an entry of the list. The list should then stay unchanged.
  */
-export function followServers(members: readonly EnsembleMember[], parts: FollowParts): Followed | null {
-  const { servers, access, unknownNames, wereMembers } = parts;
-  const placed = (server: ServerAddress): ServerAddress => placeOf(server, access.addresses);
-  const find = (place: ServerAddress): ServerAddress | undefined =>
-    servers.find((server) => isSameServer(server, place)) ??
-    servers.find((server) => isSameServer(placed(server), placed(place)));
+export function reconcileServerList(members: readonly EnsembleMember[], context: ServerListContext): ReconciledServerList | null {
+  const { servers, access, unknownNames, wereMembers } = context;
+  const mapAddress = (server: ServerAddress): ServerAddress => applyAddressOverrides(server, access.addresses);
+  const find = (address: ServerAddress): ServerAddress | undefined =>
+    servers.find((server) => isSameServer(server, address)) ??
+    servers.find((server) => isSameServer(mapAddress(server), mapAddress(address)));
   // With TLS, try the secure client ports first. Then try the plain client ports, which can accept both TLS and
   // plaintext.
   const kinds = access.tls === null ? [false] : [true, false];
   for (const secure of kinds) {
-    const places = members.map((member) => clientOf(member, secure));
-    if (places.some((place) => place === null)) continue;
-    const written = (places as ServerAddress[]).map((place) => ({ place, present: find(place) }));
-    const known = written.flatMap(({ present }) => present ?? []);
+    const clientAddresses = members.map((member) => getClientAddress(member, secure));
+    if (clientAddresses.some((address) => address === null)) continue;
+    const matches = (clientAddresses as ServerAddress[]).map((address) => ({ place: address, present: find(address) }));
+    const known = matches.flatMap(({ present }) => present ?? []);
     if (known.length === 0) continue;
-    const fromHere = ({ host }: ServerAddress): boolean =>
-      isLoopback(host) ? known.every((each) => isLoopback(placed(each).host)) : !unknownNames.has(host);
-    const added = written.flatMap(({ place, present }) =>
-      present === undefined && fromHere(placed(place)) ? place : [],
+    const isReachableFromHere = ({ host }: ServerAddress): boolean =>
+      isLoopback(host) ? known.every((each) => isLoopback(mapAddress(each).host)) : !unknownNames.has(host);
+    const added = matches.flatMap(({ place: address, present }) =>
+      present === undefined && isReachableFromHere(mapAddress(address)) ? address : [],
     );
     const isKnown = (server: ServerAddress): boolean => known.includes(server);
     return {
       members: [...servers.filter(isKnown), ...added],
-      whole: known.length + added.length === places.length,
+      whole: known.length + added.length === clientAddresses.length,
       servers: [...servers.filter((server) => isKnown(server) || !wereMembers.has(formatServer(server))), ...added],
     };
   }
@@ -93,7 +93,7 @@ export function followServers(members: readonly EnsembleMember[], parts: FollowP
 }
 
 /** Whether two lists contain the same servers, in any order. */
-export function namesSame(a: readonly ServerAddress[], b: readonly ServerAddress[]): boolean {
+export function hasSameServers(a: readonly ServerAddress[], b: readonly ServerAddress[]): boolean {
   const isIn =
     (list: readonly ServerAddress[]) =>
     (server: ServerAddress): boolean =>
@@ -105,26 +105,26 @@ export function namesSame(a: readonly ServerAddress[], b: readonly ServerAddress
  * Returns how the ensemble's current servers differ from a saved connection, and which host names still need an address
  * mapping.
  */
-export function newsOf(
+export function diffEnsembleAgainstProfile(
   {
     wanted,
     unknownNames,
   }: { readonly wanted: readonly ServerAddress[] | null; readonly unknownNames: readonly string[] },
-  saved: Profile,
-): EnsembleNews {
+  saved: ConnectionProfile,
+): EnsembleMembershipDiff {
   const { servers, chroot } = parseConnectString(saved.connectString);
   const missing = (from: readonly ServerAddress[], others: readonly ServerAddress[]): string[] =>
     from.filter((server) => !others.some((each) => isSameServer(each, server))).map(formatServer);
   const added = missing(wanted ?? [], servers);
   const removed = wanted === null ? [] : missing(servers, wanted);
   const differs = wanted !== null && added.length + removed.length > 0;
-  const hasPlace = (name: string): boolean =>
-    saved.access.addresses.some((place) => place.name.trim().toLowerCase().replace(/:\d+$/, '') === name);
+  const hasAddressMapping = (name: string): boolean =>
+    saved.access.addresses.some((address) => address.name.trim().toLowerCase().replace(/:\d+$/, '') === name);
   return {
     connectString: differs ? formatConnectString({ servers: wanted, chroot }) : null,
     added,
     removed,
-    unknownNames: unknownNames.filter((name) => !hasPlace(name)),
+    unknownNames: unknownNames.filter((name) => !hasAddressMapping(name)),
   };
 }
 
@@ -132,8 +132,8 @@ export function newsOf(
  * Returns the address at which clients reach a member. If it listens on a wildcard address, its quorum host name is
  * used.
  */
-function clientOf({ client, secure, hosts }: EnsembleMember, overTls: boolean): ServerAddress | null {
-  const place = overTls ? secure : client;
-  const host = place === null || !ANY_HOST.has(place.host) ? place?.host : hosts.find((each) => !ANY_HOST.has(each));
-  return place === null || host === undefined ? null : { host, port: place.port };
+function getClientAddress({ client, secure, hosts }: EnsembleMember, overTls: boolean): ServerAddress | null {
+  const address = overTls ? secure : client;
+  const host = address === null || !WILDCARD_HOSTS.has(address.host) ? address?.host : hosts.find((each) => !WILDCARD_HOSTS.has(each));
+  return address === null || host === undefined ? null : { host, port: address.port };
 }

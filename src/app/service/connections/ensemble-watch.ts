@@ -7,28 +7,28 @@ import { decodeUtf8 } from '../../../core/base/text.ts';
 import type { WatchedEvent, ZooKeeper } from '../../../core/client/api.ts';
 import { formatServer, parseConnectString } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import { isTunnelled, type Access } from '../../contract/access.ts';
+import { isTunnelled, type AccessSettings } from '../../contract/access.ts';
 import { ZooError } from '../../../core/model/errors.ts';
 import { EventType } from '../../../core/model/watch.ts';
-import type { Resolver } from '../ports.ts';
-import { followServers, membersOf, namesOf, namesSame, type Followed } from './ensemble-servers.ts';
+import type { DnsResolver } from '../ports.ts';
+import { reconcileServerList, parseConfigMembers, listMemberHostNames, hasSameServers, type ReconciledServerList } from './ensemble-servers.ts';
 
-const NAMES_MAX = 32;
+const MAX_NAME_LOOKUPS = 32;
 
-export interface EnsembleWatchParts {
+export interface EnsembleConfigWatcherDeps {
   readonly client: ZooKeeper;
   /** The servers of the connect string. */
   readonly servers: readonly ServerAddress[];
-  readonly access: Access;
-  readonly resolver: Resolver;
+  readonly access: AccessSettings;
+  readonly resolver: DnsResolver;
   /** Called after a new configuration has been applied. */
   readonly changed: () => void;
 }
 
-export class EnsembleWatch {
-  readonly #parts: EnsembleWatchParts;
+export class EnsembleConfigWatcher {
+  readonly #parts: EnsembleConfigWatcherDeps;
   #servers: readonly ServerAddress[];
-  #followed: Followed | null = null;
+  #reconciled: ReconciledServerList | null = null;
   #unknownNames: readonly string[] = [];
   #config = '';
   /** The latest read of the configuration. Null before the first read and after a failed read. */
@@ -36,7 +36,7 @@ export class EnsembleWatch {
   #stopped = false;
   #ownEvent: WatchedEvent | null = null;
 
-  constructor(parts: EnsembleWatchParts) {
+  constructor(parts: EnsembleConfigWatcherDeps) {
     this.#parts = parts;
     this.#servers = parts.servers;
   }
@@ -48,16 +48,16 @@ export class EnsembleWatch {
 
   /** The servers that an up-to-date connect string would list, or null if they cannot be determined. */
   get wanted(): readonly ServerAddress[] | null {
-    if (this.#followed === null) return null;
-    return this.#followed.whole ? this.#followed.members : this.#servers;
+    if (this.#reconciled === null) return null;
+    return this.#reconciled.whole ? this.#reconciled.members : this.#servers;
   }
 
   /** Whether a connect string has the session's chroot and lists either its current servers or the up-to-date ones. */
-  goesBy(connectString: string): boolean {
+  matchesConnectString(connectString: string): boolean {
     const { servers, chroot } = parseConnectString(connectString);
     return (
       chroot === this.#parts.client.chroot &&
-      [this.#servers, this.wanted ?? []].some((list) => namesSame(list, servers))
+      [this.#servers, this.wanted ?? []].some((list) => hasSameServers(list, servers))
     );
   }
 
@@ -75,10 +75,10 @@ export class EnsembleWatch {
   }
 
   /** Replaces the server list when the ensemble is known to have changed without a reconfig. */
-  take(servers: readonly ServerAddress[]): void {
-    if (namesSame(servers, this.#servers)) return;
+  setServers(servers: readonly ServerAddress[]): void {
+    if (hasSameServers(servers, this.#servers)) return;
     this.#servers = servers;
-    this.#followed = null;
+    this.#reconciled = null;
     this.#parts.client.updateServerList(servers);
     // No watch fires when zoo.cfg changes, so read the configuration again. Do not apply it, because servers that were
     // not restarted may still list a removed observer.
@@ -86,12 +86,12 @@ export class EnsembleWatch {
   }
 
   /** Reads the configuration when the session connects, unless it has been read already. */
-  stands(): void {
-    if (this.#read === null) this.#begin();
+  onConnected(): void {
+    if (this.#read === null) this.#refresh();
   }
 
   /** Whether an event was delivered to this object's own watch. */
-  isOwn(event: WatchedEvent): boolean {
+  isOwnEvent(event: WatchedEvent): boolean {
     return event === this.#ownEvent;
   }
 
@@ -99,9 +99,9 @@ export class EnsembleWatch {
     this.#stopped = true;
   }
 
-  #begin(): void {
+  #refresh(): void {
     this.#read = this.#readConfig();
-    void this.#read.then((isNew) => (isNew ? this.#follow() : undefined));
+    void this.#read.then((hasConfig) => (hasConfig ? this.#reconcile() : undefined));
   }
 
   /** @returns Whether there is a configuration that can be used to update the server list. */
@@ -121,28 +121,28 @@ export class EnsembleWatch {
 
   readonly #onEvent = (event: WatchedEvent): void => {
     this.#ownEvent = event;
-    if (event.type === EventType.NodeDataChanged && !this.#stopped) this.#begin();
+    if (event.type === EventType.NodeDataChanged && !this.#stopped) this.#refresh();
   };
 
-  async #follow(): Promise<void> {
+  async #reconcile(): Promise<void> {
     const { access, client, changed } = this.#parts;
     const config = this.#config;
-    const members = membersOf(config);
-    const unknownNames = await this.#unknown(namesOf(members, access));
+    const members = parseConfigMembers(config);
+    const unknownNames = await this.#findUnresolvableNames(listMemberHostNames(members, access));
     // If a newer configuration has arrived in the meantime, its own call applies it.
     if (this.#stopped || config !== this.#config) return;
-    const wereMembers = new Set(this.#followed?.members.map(formatServer));
-    const followed = followServers(members, {
+    const wereMembers = new Set(this.#reconciled?.members.map(formatServer));
+    const reconciled = reconcileServerList(members, {
       servers: this.#servers,
       access,
       unknownNames: new Set(unknownNames),
       wereMembers,
     });
     this.#unknownNames = unknownNames;
-    this.#followed = followed;
-    if (followed !== null && !namesSame(followed.servers, this.#servers)) {
-      this.#servers = followed.servers;
-      client.updateServerList(followed.servers);
+    this.#reconciled = reconciled;
+    if (reconciled !== null && !hasSameServers(reconciled.servers, this.#servers)) {
+      this.#servers = reconciled.servers;
+      client.updateServerList(reconciled.servers);
     }
     changed();
   }
@@ -151,10 +151,10 @@ export class EnsembleWatch {
    * Returns the names that DNS reports as nonexistent. Behind a tunnel the remote end resolves names, so none are
    * checked.
    */
-  async #unknown(names: readonly string[]): Promise<string[]> {
+  async #findUnresolvableNames(names: readonly string[]): Promise<string[]> {
     if (isTunnelled(this.#parts.access)) return [];
     const found = await Promise.all(
-      names.slice(0, NAMES_MAX).map(async (name) => ({ name, lookup: await this.#parts.resolver.lookup(name) })),
+      names.slice(0, MAX_NAME_LOOKUPS).map(async (name) => ({ name, lookup: await this.#parts.resolver.lookup(name) })),
     );
     // Only ENOTFOUND counts. Other lookup errors may be transient network failures.
     return found.flatMap(({ name, lookup }) => (!lookup.ok && lookup.code === 'ENOTFOUND' ? name : []));

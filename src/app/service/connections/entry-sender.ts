@@ -7,26 +7,26 @@ import type { Clock } from '../../../core/base/clock.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 
 const SEND_INTERVAL_MS = 200;
-const BATCH_ENTRIES_MAX = 500;
+const MAX_BATCH_ENTRIES = 500;
 
-export interface EntrySource<T> {
+export interface SequencedEntrySource<T> {
   after(seq: number): readonly T[];
 }
 
-export class EntrySender<T extends { readonly seq: number }> {
+export class EntryBatchSender<T extends { readonly seq: number }> {
   readonly #throttle: Throttle;
-  readonly #source: EntrySource<T>;
+  readonly #source: SequencedEntrySource<T>;
   readonly #send: (entries: T[]) => void;
   #sentSeq = 0;
 
-  constructor(clock: Clock, source: EntrySource<T>, send: (entries: T[]) => void) {
+  constructor(clock: Clock, source: SequencedEntrySource<T>, send: (entries: T[]) => void) {
     this.#source = source;
     this.#send = send;
     this.#throttle = createThrottle(clock, SEND_INTERVAL_MS, () => this.#sendNow());
   }
 
   /** Schedules a batch because new entries are available. */
-  wake(): void {
+  scheduleSend(): void {
     this.#throttle.request();
   }
 
@@ -37,7 +37,7 @@ export class EntrySender<T extends { readonly seq: number }> {
   }
 
   #sendNow(): void {
-    const entries = this.#source.after(this.#sentSeq).slice(-BATCH_ENTRIES_MAX);
+    const entries = this.#source.after(this.#sentSeq).slice(-MAX_BATCH_ENTRIES);
     const last = entries.at(-1);
     if (last === undefined) return;
     this.#sentSeq = last.seq;

@@ -6,20 +6,20 @@
 
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
 import type { ReplyInfo } from '../../../core/client/api.ts';
-import { FEED_ENTRIES_MAX, type FeedEntry } from '../../contract/watches.ts';
-import { Ring } from '../util/ring.ts';
+import { MAX_EVENT_FEED_ENTRIES, type EventFeedEntry } from '../../contract/watches.ts';
+import { SequencedRingBuffer } from '../util/ring.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 
 /** The longest time that an entry is held back while its values are read. */
-const HOLD_MS = 1_000;
+const MAX_HOLD_MS = 1_000;
 
-export type NewEntry = Pick<FeedEntry, 'kind' | 'type'> &
-  Partial<Omit<FeedEntry, 'connectionId' | 'seq' | 'kind' | 'type'>>;
+export type NewFeedEntry = Pick<EventFeedEntry, 'kind' | 'type'> &
+  Partial<Omit<EventFeedEntry, 'connectionId' | 'seq' | 'kind' | 'type'>>;
 
-export class Feed {
+export class ActivityFeed {
   readonly #connectionId: string;
   readonly #clock: Clock;
-  readonly #ring = new Ring<FeedEntry>(FEED_ENTRIES_MAX);
+  readonly #ring = new SequencedRingBuffer<EventFeedEntry>(MAX_EVENT_FEED_ENTRIES);
   readonly #held = new Map<number, CancelTimer>();
   readonly #onNew: () => void;
 
@@ -30,7 +30,7 @@ export class Feed {
     this.#onNew = onNew;
   }
 
-  add(entry: NewEntry): FeedEntry {
+  add(entry: NewFeedEntry): EventFeedEntry {
     const added = this.#push(entry);
     this.#onNew();
     return added;
@@ -55,24 +55,24 @@ export class Feed {
   }
 
   /** Adds an entry and holds it back until `complete` is called for it or `MAX_HOLD_MS` has passed. */
-  addHeld(entry: NewEntry): FeedEntry {
+  addHeld(entry: NewFeedEntry): EventFeedEntry {
     const added = this.#push(entry);
     this.#held.set(
       added.seq,
-      this.#clock.after(HOLD_MS, () => this.#release(added.seq)),
+      this.#clock.after(MAX_HOLD_MS, () => this.#release(added.seq)),
     );
     this.#onNew();
     return added;
   }
 
   /** Replaces a held entry with its completed version and releases it. */
-  complete(entry: FeedEntry): void {
+  complete(entry: EventFeedEntry): void {
     this.#ring.replace(entry);
     this.#release(entry.seq);
   }
 
   /** Returns the entries after `seq` that are ready to send, stopping before the first held entry. */
-  after(seq: number): FeedEntry[] {
+  after(seq: number): EventFeedEntry[] {
     const entries = this.#ring.after(seq);
     if (this.#held.size === 0) return entries;
     const firstHeld = Math.min(...this.#held.keys());
@@ -84,7 +84,7 @@ export class Feed {
     this.#held.clear();
   }
 
-  #push(entry: NewEntry): FeedEntry {
+  #push(entry: NewFeedEntry): EventFeedEntry {
     return this.#ring.push((seq) => ({
       atMs: this.#clock.wallMs(),
       path: null,

@@ -6,41 +6,41 @@
 
 import type { Unsubscribe } from '../../../core/base/emitter.ts';
 import type { RequestRecord, StateChange, WatchedEvent, ZooKeeper } from '../../../core/client/api.ts';
-import type { ConnectionState, Profile } from '../../contract/connections.ts';
-import type { FeedEntry, RequestEntry } from '../../contract/watches.ts';
+import type { ConnectionState, ConnectionProfile } from '../../contract/connections.ts';
+import type { EventFeedEntry, RequestLogEntry } from '../../contract/watches.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { EventType } from '../../../core/model/watch.ts';
-import type { Tell } from '../context.ts';
-import type { Ports, Way, WaySettings } from '../ports.ts';
-import { sameUser, type Credentials } from '../profiles/credentials.ts';
+import type { EmitEvent } from '../context.ts';
+import type { PlatformPorts, ConnectionRoute, RouteSettings } from '../ports.ts';
+import { isSameAuthUser, type AuthCredentials } from '../profiles/credentials.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
-import { PersonsWatches } from '../watches/persons-watches.ts';
-import { showsMissing } from './chroot.ts';
-import { newsOf } from './ensemble-servers.ts';
-import { EnsembleWatch } from './ensemble-watch.ts';
-import { EntrySender } from './entry-sender.ts';
-import { Feed } from './feed.ts';
-import { ConnectionNotes, briefOf } from './notes.ts';
-import { ProductionAlias } from './production-alias.ts';
-import { Renewal } from './renewal.ts';
-import { needsPerson } from './way.ts';
+import { UserWatchRegistry } from '../watches/persons-watches.ts';
+import { indicatesMissingChroot } from './chroot.ts';
+import { diffEnsembleAgainstProfile } from './ensemble-servers.ts';
+import { EnsembleConfigWatcher } from './ensemble-watch.ts';
+import { EntryBatchSender } from './entry-sender.ts';
+import { ActivityFeed } from './feed.ts';
+import { ConnectionCache, summarizeEphemeralPaths } from './notes.ts';
+import { ProductionAliasTracker } from './production-alias.ts';
+import { SessionRenewer } from './renewal.ts';
+import { requiresUserAction } from './way.ts';
 import { RequestLog } from './request-log.ts';
-import { SessionFeed } from './session-feed.ts';
-import { StaleTeller } from './stale.ts';
+import { SessionFeedRecorder } from './session-feed.ts';
+import { StaleNodeNotifier } from './stale.ts';
 import { formatServer, parseConnectString } from '../../../core/client/connect-string.ts';
-import type { ServerAddress, Transport, WayFailure } from '../../../core/client/transport.ts';
+import type { ServerAddress, Transport, RouteFailure } from '../../../core/client/transport.ts';
 import { recordWatchEvent } from './watch-feed.ts';
-import { WritePermit } from './write-permit.ts';
+import { TemporaryWritePermit } from './write-permit.ts';
 
 /** State changes are emitted at most four times per second. */
 const STATE_INTERVAL_MS = 250;
 
-export interface ConnectionParts {
+export interface OpenConnectionDeps {
   readonly id: string;
-  readonly ports: Pick<Ports, 'clock' | 'logger' | 'resolver'>;
-  readonly tell: Tell;
+  readonly ports: Pick<PlatformPorts, 'clock' | 'logger' | 'resolver'>;
+  readonly emit: EmitEvent;
   /** @param onFailure Called for each connection attempt that fails along the route. */
-  readonly openWay: (settings: WaySettings, told: (failure: WayFailure) => void) => Way;
+  readonly openRoute: (settings: RouteSettings, onFailure: (failure: RouteFailure) => void) => ConnectionRoute;
   readonly openSession: (transport: Transport, settings: SessionSettings) => ZooKeeper;
   /** Reopens the connection after its session has expired. Rejects with the reason if that is not possible. */
   readonly renew: (id: string) => Promise<unknown>;
@@ -48,36 +48,36 @@ export interface ConnectionParts {
 
 /** The profile, credentials and route settings with which a session is opened. */
 export interface SessionSettings {
-  readonly profile: Profile;
-  readonly credentials: readonly Credentials[];
-  readonly way: WaySettings;
+  readonly profile: ConnectionProfile;
+  readonly credentials: readonly AuthCredentials[];
+  readonly way: RouteSettings;
 }
 
 export class OpenConnection {
   readonly id: string;
-  readonly feed: Feed;
+  readonly feed: ActivityFeed;
   readonly requests: RequestLog;
-  readonly watches: PersonsWatches;
+  readonly watches: UserWatchRegistry;
   /** The watcher for reads. It notifies the UI when data on screen has become stale. */
-  readonly stale: StaleTeller;
-  readonly notes = new ConnectionNotes();
-  readonly writePermit: WritePermit;
-  readonly #parts: ConnectionParts;
+  readonly stale: StaleNodeNotifier;
+  readonly notes = new ConnectionCache();
+  readonly writePermit: TemporaryWritePermit;
+  readonly #parts: OpenConnectionDeps;
   readonly #stateThrottle: Throttle;
-  readonly #sessionFeed: SessionFeed;
-  readonly #feedSender: EntrySender<FeedEntry>;
-  readonly #requestSender: EntrySender<RequestEntry>;
+  readonly #sessionFeed: SessionFeedRecorder;
+  readonly #feedSender: EntryBatchSender<EventFeedEntry>;
+  readonly #requestSender: EntryBatchSender<RequestLogEntry>;
   /** The profile with which the session was opened, plus later changes that need no new session. */
-  #profile: Profile;
+  #profile: ConnectionProfile;
   /** The profile as it is currently saved. */
-  #saved: Profile;
-  #credentials: readonly Credentials[];
+  #saved: ConnectionProfile;
+  #credentials: readonly AuthCredentials[];
   /** Credentials that were added at runtime and are not in the profile. They carry over to a new session. */
-  #added: readonly Credentials[] = [];
-  #waySettings: WaySettings;
-  #way: Way;
+  #added: readonly AuthCredentials[] = [];
+  #routeSettings: RouteSettings;
+  #route: ConnectionRoute;
   #client: ZooKeeper;
-  #ensemble: EnsembleWatch;
+  #ensemble: EnsembleConfigWatcher;
   #unsubscribes: Unsubscribe[] = [];
   #reason: string | null = null;
   #sinceMs: number;
@@ -85,41 +85,41 @@ export class OpenConnection {
   /** Whether the saved settings differ from those of the current session. */
   #outdated = false;
   /** Whether the last connection attempt failed for a reason that retrying cannot fix. */
-  #needsPerson = false;
+  #needsUserAction = false;
   #chrootMissing = false;
-  readonly #renewal: Renewal;
-  readonly productionAlias = new ProductionAlias(() => this.#stateThrottle.request());
+  readonly #renewal: SessionRenewer;
+  readonly productionAlias = new ProductionAliasTracker(() => this.#stateThrottle.request());
   /** The ephemeral znodes that were lost when the session expired. */
-  #lost: readonly string[] = [];
+  #lostEphemerals: readonly string[] = [];
 
-  constructor(parts: ConnectionParts, { profile, credentials, way }: SessionSettings) {
-    const { id, ports, tell } = parts;
+  constructor(parts: OpenConnectionDeps, { profile, credentials, way: route }: SessionSettings) {
+    const { id, ports, emit } = parts;
     const { clock } = ports;
     this.id = id;
     this.#parts = parts;
     this.#profile = profile;
     this.#saved = profile;
     this.#credentials = credentials;
-    this.#waySettings = way;
-    this.#way = parts.openWay(way, this.#onWayFailure);
+    this.#routeSettings = route;
+    this.#route = parts.openRoute(route, this.#onRouteFailure);
     this.#sinceMs = clock.wallMs();
-    this.feed = new Feed(id, clock, () => this.#feedSender.wake());
-    this.#sessionFeed = new SessionFeed(this.feed);
+    this.feed = new ActivityFeed(id, clock, () => this.#feedSender.scheduleSend());
+    this.#sessionFeed = new SessionFeedRecorder(this.feed);
     this.requests = new RequestLog(id);
-    this.watches = new PersonsWatches(
+    this.watches = new UserWatchRegistry(
       id,
       clock,
-      (watches) => tell('watches.changed', { connectionId: id, watches }),
-      (path) => this.stale.uncovered(path),
+      (watches) => emit('watches.changed', { connectionId: id, watches }),
+      (path) => this.stale.onWatchRemoved(path),
     );
-    this.stale = new StaleTeller(id, this.watches, clock, tell);
-    this.#feedSender = new EntrySender(clock, this.feed, (entries) => tell('feed.entries', entries));
-    this.#requestSender = new EntrySender(clock, this.requests, (entries) => tell('requests.entries', entries));
-    this.#stateThrottle = createThrottle(clock, STATE_INTERVAL_MS, () => tell('connections.changed', this.state()));
-    this.writePermit = new WritePermit(clock, () => this.#stateThrottle.request());
-    this.#renewal = new Renewal({ ...ports, renew: () => parts.renew(id), ended: () => this.#stateThrottle.request() });
+    this.stale = new StaleNodeNotifier(id, this.watches, clock, emit);
+    this.#feedSender = new EntryBatchSender(clock, this.feed, (entries) => emit('feed.entries', entries));
+    this.#requestSender = new EntryBatchSender(clock, this.requests, (entries) => emit('requests.entries', entries));
+    this.#stateThrottle = createThrottle(clock, STATE_INTERVAL_MS, () => emit('connections.changed', this.state()));
+    this.writePermit = new TemporaryWritePermit(clock, () => this.#stateThrottle.request());
+    this.#renewal = new SessionRenewer({ ...ports, renew: () => parts.renew(id), ended: () => this.#stateThrottle.request() });
     this.#client = this.#openSession();
-    this.#ensemble = this.#followEnsemble();
+    this.#ensemble = this.#createConfigWatcher();
   }
 
   /**
@@ -127,7 +127,7 @@ export class OpenConnection {
    */
   logRequest(record: RequestRecord): void {
     this.requests.add(record);
-    this.#requestSender.wake();
+    this.#requestSender.scheduleSend();
     this.#stateThrottle.request();
   }
 
@@ -137,12 +137,12 @@ export class OpenConnection {
 
   /** The transport for all traffic to this connection's servers. */
   get transport(): Transport {
-    return this.#way.transport;
+    return this.#route.transport;
   }
 
   /** The route settings, for callers that open their own route because it must outlive this connection. */
-  get waySettings(): WaySettings {
-    return this.#waySettings;
+  get routeSettings(): RouteSettings {
+    return this.#routeSettings;
   }
 
   /** The ensemble's current servers, in the order of the connect string. The client's own list is shuffled. */
@@ -159,17 +159,17 @@ export class OpenConnection {
    * The profile in effect. Its environment is production if another saved connection marks the same servers as
    * production.
    */
-  get profile(): Profile {
+  get profile(): ConnectionProfile {
     return this.productionAlias.apply(this.#profile);
   }
 
   /** The credentials of the profile, plus those that were added at runtime. */
-  get credentials(): readonly Credentials[] {
+  get credentials(): readonly AuthCredentials[] {
     return [...this.#credentials, ...this.#added];
   }
 
   /** The credentials that were added at runtime. */
-  get added(): readonly Credentials[] {
+  get added(): readonly AuthCredentials[] {
     return this.#added;
   }
 
@@ -199,7 +199,7 @@ export class OpenConnection {
       chroot: client.chroot,
       ...(this.#chrootMissing ? { chrootMissing: true } : {}),
       servers: this.servers.map(formatServer),
-      ensemble: newsOf(this.#ensemble, this.#saved),
+      ensemble: diffEnsembleAgainstProfile(this.#ensemble, this.#saved),
       // While an expired session is being replaced, report `connecting`, so that the user sees one continuous outage.
       state: this.#renewal.running && client.state === 'expired' ? 'connecting' : client.state,
       server: client.server === null ? null : formatServer(client.server),
@@ -210,8 +210,8 @@ export class OpenConnection {
       sinceMs: this.#sinceMs,
       juteMaxBuffer: profile.juteMaxBuffer,
       outdated: this.#outdated,
-      needsPerson: this.#needsPerson && client.state === 'connecting',
-      ...(this.#lost.length === 0 ? {} : { lostEphemerals: briefOf(this.#lost) }),
+      needsPerson: this.#needsUserAction && client.state === 'connecting',
+      ...(this.#lostEphemerals.length === 0 ? {} : { lostEphemerals: summarizeEphemeralPaths(this.#lostEphemerals) }),
       load: { ...client.load },
       totals: { ...this.requests.totals },
     };
@@ -222,7 +222,7 @@ export class OpenConnection {
    * their saved values.
    */
   get settings(): SessionSettings {
-    return { profile: this.#profile, credentials: this.#credentials, way: this.#waySettings };
+    return { profile: this.#profile, credentials: this.#credentials, way: this.#routeSettings };
   }
 
   setOutdated(outdated: boolean): void {
@@ -232,17 +232,17 @@ export class OpenConnection {
   }
 
   /** Updates the server list after a local ensemble has added or removed a server. The session continues. */
-  takeServers(connectString: string): void {
-    if (!this.ended) this.#ensemble.take(parseConnectString(connectString).servers);
+  updateServers(connectString: string): void {
+    if (!this.ended) this.#ensemble.setServers(parseConnectString(connectString).servers);
   }
 
   /** Applies the changes to a saved profile that need no new session: name, colour, environment and read-only. */
-  adopt(profile: Profile): void {
+  applyProfileChange(profile: ConnectionProfile): void {
     this.#saved = profile;
     const { name, colour, environment, readOnly } = profile;
     if (readOnly !== this.#profile.readOnly) this.writePermit.set(false);
     // A connect string that was only updated to match the ensemble does not require a new session.
-    const connectString = this.#ensemble.goesBy(profile.connectString)
+    const connectString = this.#ensemble.matchesConnectString(profile.connectString)
       ? profile.connectString
       : this.#profile.connectString;
     this.#profile = { ...this.#profile, name, colour, environment, readOnly, connectString };
@@ -250,10 +250,10 @@ export class OpenConnection {
   }
 
   /** Records credentials that were added to the running session, so that the next session gets them too. */
-  addCredentials(credentials: Credentials): void {
-    this.#added = [...this.#added.filter((entry) => !sameUser(entry, credentials)), credentials];
-    this.notes.forgetRights();
-    void this.watches.readAgain(this.#client);
+  addCredentials(credentials: AuthCredentials): void {
+    this.#added = [...this.#added.filter((entry) => !isSameAuthUser(entry, credentials)), credentials];
+    this.notes.invalidatePermissions();
+    void this.watches.retryUnreadable(this.#client);
   }
 
   /**
@@ -263,24 +263,24 @@ export class OpenConnection {
    *   has the same user.
    * @throws UsageError UnknownConnection if the connection was closed in the meantime.
    */
-  async reopen({ profile, credentials, way }: SessionSettings): Promise<void> {
+  async reopen({ profile, credentials, way: route }: SessionSettings): Promise<void> {
     await this.#endSession();
     if (this.#closed) throw new UsageError('UnknownConnection', `the connection ${this.id} was closed`);
     this.#profile = profile;
     this.#saved = profile;
     this.#credentials = credentials;
-    this.#way.close();
-    this.#waySettings = way;
-    this.#way = this.#parts.openWay(way, this.#onWayFailure);
-    this.#added = this.#added.filter((entry) => !credentials.some((other) => sameUser(other, entry)));
+    this.#route.close();
+    this.#routeSettings = route;
+    this.#route = this.#parts.openRoute(route, this.#onRouteFailure);
+    this.#added = this.#added.filter((entry) => !credentials.some((other) => isSameAuthUser(other, entry)));
     this.#outdated = false;
-    this.#needsPerson = false;
+    this.#needsUserAction = false;
     this.#chrootMissing = false;
-    this.#lost = [];
+    this.#lostEphemerals = [];
     this.#reason = null;
     this.#sinceMs = this.#parts.ports.clock.wallMs();
     this.#client = this.#openSession();
-    this.#ensemble = this.#followEnsemble();
+    this.#ensemble = this.#createConfigWatcher();
     this.feed.add({ kind: 'gap', type: 'newSession', detail: 'a new session: the watches of the last one are gone' });
     this.#stateThrottle.request();
   }
@@ -291,7 +291,7 @@ export class OpenConnection {
     this.#closed = true;
     this.writePermit.set(false);
     await this.#endSession();
-    this.#way.close();
+    this.#route.close();
     this.#feedSender.stop();
     this.#requestSender.stop();
     this.#stateThrottle.stop();
@@ -307,38 +307,38 @@ export class OpenConnection {
     await client.close();
     for (const unsubscribe of this.#unsubscribes) unsubscribe();
     this.#unsubscribes = [];
-    this.watches.endAll();
-    this.stale.forgetAll();
-    this.notes.forgetAll();
+    this.watches.resolveAll();
+    this.stale.clear();
+    this.notes.clear();
     this.#sessionFeed.reset();
   }
 
   #openSession(): ZooKeeper {
-    const client = this.#parts.openSession(this.#way.transport, {
+    const client = this.#parts.openSession(this.#route.transport, {
       profile: this.#profile,
       credentials: this.credentials,
-      way: this.#waySettings,
+      way: this.#routeSettings,
     });
     this.#unsubscribes = [
       client.stateChanges.on((change) => this.#onStateChange(change)),
       client.watchEvents.on((event) => this.#onWatchEvent(event)),
       client.requests.on((record) => {
-        if (client.chroot !== '') this.#chrootMissing = showsMissing(record) ?? this.#chrootMissing;
+        if (client.chroot !== '') this.#chrootMissing = indicatesMissingChroot(record) ?? this.#chrootMissing;
         this.logRequest(record);
       }),
     ];
     return client;
   }
 
-  readonly #onWayFailure = (failure: WayFailure): void => {
-    this.#needsPerson = needsPerson(failure);
+  readonly #onRouteFailure = (failure: RouteFailure): void => {
+    this.#needsUserAction = requiresUserAction(failure);
     this.#stateThrottle.request();
   };
 
-  #followEnsemble(): EnsembleWatch {
+  #createConfigWatcher(): EnsembleConfigWatcher {
     const { access, connectString } = this.#profile;
     const { servers } = parseConnectString(connectString);
-    return new EnsembleWatch({
+    return new EnsembleConfigWatcher({
       client: this.#client,
       servers,
       access,
@@ -350,11 +350,11 @@ export class OpenConnection {
   #onStateChange(change: StateChange): void {
     this.#reason = change.reason;
     this.#sinceMs = change.atMs;
-    const stands = change.state === 'connected' || change.state === 'connectedReadOnly';
-    if (stands) {
-      this.#needsPerson = false;
-      this.notes.forgetServers();
-      this.#ensemble.stands();
+    const isConnected = change.state === 'connected' || change.state === 'connectedReadOnly';
+    if (isConnected) {
+      this.#needsUserAction = false;
+      this.notes.invalidateServerInfo();
+      this.#ensemble.onConnected();
     }
     this.#sessionFeed.record(change);
     if (change.state === 'expired') this.#onExpired();
@@ -362,9 +362,9 @@ export class OpenConnection {
   }
 
   #onExpired(): void {
-    this.watches.endAll();
-    this.#lost = this.notes.ephemerals.keys();
-    if (this.#lost.length === 0) this.#renewal.begin();
+    this.watches.resolveAll();
+    this.#lostEphemerals = this.notes.ephemerals.keys();
+    if (this.#lostEphemerals.length === 0) this.#renewal.start();
   }
 
   /**
@@ -375,7 +375,7 @@ export class OpenConnection {
     const { path } = event;
     if (event.type === EventType.None || path === null) return;
     // The configuration znode is outside the chroot. Inside the chroot, the same path refers to a different znode.
-    if (this.#ensemble.isOwn(event) && this.#client.chroot !== '') return;
+    if (this.#ensemble.isOwnEvent(event) && this.#client.chroot !== '') return;
     this.stale.onEvent(event);
     recordWatchEvent(this, event, path);
   }

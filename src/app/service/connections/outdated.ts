@@ -3,8 +3,8 @@
  * settings are ignored.
  */
 
-import type { Profile } from '../../contract/connections.ts';
-import { sameUser, type Credentials } from '../profiles/credentials.ts';
+import type { ConnectionProfile } from '../../contract/connections.ts';
+import { isSameAuthUser, type AuthCredentials } from '../profiles/credentials.ts';
 import type { SessionSecrets } from '../profiles/needs.ts';
 import type { SessionSettings } from './open-connection.ts';
 
@@ -14,26 +14,26 @@ import type { SessionSettings } from './open-connection.ts';
  * @param added The credentials that were added to the session after it was opened.
  * @param secrets The current secrets. If null, because some are missing, only the settings are compared.
  */
-export function isOutdated(
+export function isSessionOutdated(
   open: SessionSettings,
-  added: readonly Credentials[],
-  saved: Profile,
+  added: readonly AuthCredentials[],
+  saved: ConnectionProfile,
   secrets: SessionSecrets | null,
 ): boolean {
-  if (settingsOf(open.profile) !== settingsOf(saved)) return true;
+  if (serializeSessionSettings(open.profile) !== serializeSessionSettings(saved)) return true;
   const users = [...open.profile.auth, ...added];
-  const isGone = open.profile.auth.some((entry) => !saved.auth.some((other) => sameUser(entry, other)));
-  if (isGone || saved.auth.some((entry) => !users.some((other) => sameUser(entry, other)))) return true;
+  const isUserRemoved = open.profile.auth.some((entry) => !saved.auth.some((other) => isSameAuthUser(entry, other)));
+  if (isUserRemoved || saved.auth.some((entry) => !users.some((other) => isSameAuthUser(entry, other)))) return true;
   if (secrets === null) return false;
-  const held = [...open.credentials, ...added];
-  const isHeld = (entry: Credentials): boolean =>
-    held.some((other) => sameUser(entry, other) && entry.secret === other.secret);
+  const sessionCredentials = [...open.credentials, ...added];
+  const isInSession = (entry: AuthCredentials): boolean =>
+    sessionCredentials.some((other) => isSameAuthUser(entry, other) && entry.secret === other.secret);
   return (
-    !secrets.credentials.every(isHeld) || JSON.stringify(open.way.secrets) !== JSON.stringify(secrets.accessSecrets)
+    !secrets.credentials.every(isInSession) || JSON.stringify(open.way.secrets) !== JSON.stringify(secrets.accessSecrets)
   );
 }
 
-function settingsOf(profile: Profile): string {
+function serializeSessionSettings(profile: ConnectionProfile): string {
   const { connectString, sessionTimeoutMs, connectTimeoutMs, canBeReadOnly, juteMaxBuffer, access } = profile;
   return JSON.stringify([connectString, sessionTimeoutMs, connectTimeoutMs, canBeReadOnly, juteMaxBuffer, access]);
 }

@@ -1,9 +1,9 @@
 /** Tracks whether another saved connection marks the servers of an open connection as production. */
 
-import type { ConnectionState, Profile } from '../../contract/connections.ts';
+import type { ConnectionState, ConnectionProfile } from '../../contract/connections.ts';
 import { findProductionProfile } from '../profiles/production-match.ts';
 
-export class ProductionAlias {
+export class ProductionAliasTracker {
   readonly #onChange: () => void;
   #name: string | undefined;
 
@@ -16,7 +16,7 @@ export class ProductionAlias {
   }
 
   /** @param profile The settings that the session uses, which may differ from the saved ones. */
-  update(saved: readonly Profile[], profile: Profile): void {
+  update(saved: readonly ConnectionProfile[], profile: ConnectionProfile): void {
     const name = findProductionProfile(saved, { ...profile, profile })?.name;
     if (name === this.#name) return;
     this.#name = name;
@@ -27,7 +27,7 @@ export class ProductionAlias {
    * Returns the profile with its environment set to production if it is an alias of a production connection, so that
    * all production safeguards apply.
    */
-  apply(profile: Profile): Profile {
+  apply(profile: ConnectionProfile): ConnectionProfile {
     return this.#name === undefined ? profile : { ...profile, environment: 'production' };
   }
 }

@@ -1,8 +1,8 @@
 import type { ReplyInfo } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
-import type { ReadInfo } from '../../contract/shapes.ts';
+import type { ReadOrigin } from '../../contract/shapes.ts';
 
 /** Extracts the server, zxid and time of a reply, which the UI shows next to the data. */
-export function readInfoOf(reply: ReplyInfo): ReadInfo {
+export function toReadInfo(reply: ReplyInfo): ReadOrigin {
   return { server: formatServer(reply.server), zxid: reply.zxid, atMs: reply.atMs };
 }

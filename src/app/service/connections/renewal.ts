@@ -10,9 +10,9 @@ import type { Logger } from '../../../core/base/logger.ts';
  * The minimum time between two renewals. It is measured with the wall clock, because the monotonic clock may stop while
  * the computer sleeps.
  */
-const INTERVAL_MS = 10_000;
+const MIN_INTERVAL_MS = 10_000;
 
-export interface RenewalParts {
+export interface SessionRenewerDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   /** Opens the new session. Rejects with the reason if that is not possible. */
@@ -21,13 +21,13 @@ export interface RenewalParts {
   readonly ended: () => void;
 }
 
-export class Renewal {
-  readonly #parts: RenewalParts;
+export class SessionRenewer {
+  readonly #parts: SessionRenewerDeps;
   #lastMs = Number.NEGATIVE_INFINITY;
   #timer: CancelTimer | null = null;
   #running = false;
 
-  constructor(parts: RenewalParts) {
+  constructor(parts: SessionRenewerDeps) {
     this.#parts = parts;
   }
 
@@ -36,13 +36,13 @@ export class Renewal {
     return this.#running;
   }
 
-  begin(): void {
+  start(): void {
     if (this.#running) return;
     this.#running = true;
     const sinceMs = this.#parts.clock.wallMs() - this.#lastMs;
     // Do not wait if the wall clock was set back.
-    if (sinceMs < 0 || sinceMs >= INTERVAL_MS) void this.#run();
-    else this.#timer = this.#parts.clock.after(INTERVAL_MS - sinceMs, () => void this.#run());
+    if (sinceMs < 0 || sinceMs >= MIN_INTERVAL_MS) void this.#run();
+    else this.#timer = this.#parts.clock.after(MIN_INTERVAL_MS - sinceMs, () => void this.#run());
   }
 
   /** Cancels a scheduled renewal, because the connection was closed or has already been reopened. */

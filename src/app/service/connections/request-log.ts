@@ -1,12 +1,12 @@
 /** Records the finished requests of one connection, and their total count and size. */
 
 import type { RequestRecord } from '../../../core/client/api.ts';
-import { REQUEST_ENTRIES_MAX, type RequestEntry } from '../../contract/watches.ts';
-import { errorName } from '../../../core/model/error-code.ts';
-import { Ring } from '../util/ring.ts';
+import { MAX_REQUEST_LOG_ENTRIES, type RequestLogEntry } from '../../contract/watches.ts';
+import { getErrorCodeName } from '../../../core/model/error-code.ts';
+import { SequencedRingBuffer } from '../util/ring.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 
-export interface Totals {
+export interface RequestTotals {
   readonly requests: number;
   readonly bytesOut: number;
   readonly bytesIn: number;
@@ -14,8 +14,8 @@ export interface Totals {
 
 export class RequestLog {
   readonly #connectionId: string;
-  readonly #ring = new Ring<RequestEntry>(REQUEST_ENTRIES_MAX);
-  #totals: Totals = { requests: 0, bytesOut: 0, bytesIn: 0 };
+  readonly #ring = new SequencedRingBuffer<RequestLogEntry>(MAX_REQUEST_LOG_ENTRIES);
+  #totals: RequestTotals = { requests: 0, bytesOut: 0, bytesIn: 0 };
 
   constructor(connectionId: string) {
     this.#connectionId = connectionId;
@@ -37,13 +37,13 @@ export class RequestLog {
       bytesOut: record.bytesOut,
       bytesIn: record.bytesIn,
       latencyMs: record.latencyMs,
-      result: record.err === null ? (record.failure ?? 'Lost') : errorName(record.err),
+      result: record.err === null ? (record.failure ?? 'Lost') : getErrorCodeName(record.err),
       zxid: record.zxid,
       server: record.server === null ? null : formatServer(record.server),
     }));
   }
 
-  after(seq: number): RequestEntry[] {
+  after(seq: number): RequestLogEntry[] {
     return this.#ring.after(seq);
   }
 
@@ -51,7 +51,7 @@ export class RequestLog {
     return this.#ring.lastSeq;
   }
 
-  get totals(): Totals {
+  get totals(): RequestTotals {
     return this.#totals;
   }
 }

@@ -2,14 +2,14 @@
 
 import type { StateChange } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
-import type { Feed } from './feed.ts';
+import type { ActivityFeed } from './feed.ts';
 
-export class SessionFeed {
-  readonly #feed: Feed;
+export class SessionFeedRecorder {
+  readonly #feed: ActivityFeed;
   /** When the session lost its connection. Null while it is connected, and before it first connects. */
   #lostAtMs: number | null = null;
 
-  constructor(feed: Feed) {
+  constructor(feed: ActivityFeed) {
     this.#feed = feed;
   }
 

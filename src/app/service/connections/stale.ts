@@ -12,13 +12,13 @@ import type { WatchedEvent, Watcher } from '../../../core/client/api.ts';
 import type { EventPayload } from '../../contract/contract.ts';
 import { EventType } from '../../../core/model/watch.ts';
 import { parentPath } from '../../../core/model/zpath.ts';
-import type { Tell } from '../context.ts';
+import type { EmitEvent } from '../context.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
-import type { PersonsWatches } from '../watches/persons-watches.ts';
+import type { UserWatchRegistry } from '../watches/persons-watches.ts';
 
-type What = EventPayload<'tree.stale'>['what'];
+type ChangeKind = EventPayload<'tree.stale'>['what'];
 
-const WHAT: Partial<Record<number, What>> = {
+const CHANGE_KIND_BY_EVENT_TYPE: Partial<Record<number, ChangeKind>> = {
   [EventType.NodeCreated]: 'created',
   [EventType.NodeDeleted]: 'deleted',
   [EventType.NodeDataChanged]: 'data',
@@ -29,34 +29,34 @@ const WHAT: Partial<Record<number, What>> = {
  * Events from persistent watches are throttled. Unlike one-shot watches, they keep firing without waiting for the UI to
  * read again.
  */
-const COVERED_INTERVAL_MS = 200;
+const THROTTLE_INTERVAL_MS = 200;
 
-export class StaleTeller {
+export class StaleNodeNotifier {
   readonly #connectionId: string;
-  readonly #watches: PersonsWatches;
-  readonly #tell: Tell;
+  readonly #watches: UserWatchRegistry;
+  readonly #emit: EmitEvent;
   readonly #throttle: Throttle;
-  #outstanding = new Map<string, Set<What>>();
+  #pending = new Map<string, Set<ChangeKind>>();
 
-  constructor(connectionId: string, watches: PersonsWatches, clock: Clock, tell: Tell) {
+  constructor(connectionId: string, watches: UserWatchRegistry, clock: Clock, emit: EmitEvent) {
     this.#connectionId = connectionId;
     this.#watches = watches;
-    this.#tell = tell;
-    this.#throttle = createThrottle(clock, COVERED_INTERVAL_MS, () => this.#tellOutstanding());
+    this.#emit = emit;
+    this.#throttle = createThrottle(clock, THROTTLE_INTERVAL_MS, () => this.#emitPending());
   }
 
   /**
    * Returns the watcher for a read. Returns undefined if no watch is requested or one of the user's watches already
    * covers the path.
    */
-  watcherFor(path: string, watch: boolean): Watcher | undefined {
+  getWatcher(path: string, watch: boolean): Watcher | undefined {
     return watch && !this.#watches.covers(path) ? this.#watcher : undefined;
   }
 
   /** Handles an event from any watch, and marks paths as stale if they rely on one of the user's watches. */
   onEvent(event: WatchedEvent): void {
     const { type, path } = event;
-    const what = WHAT[type];
+    const what = CHANGE_KIND_BY_EVENT_TYPE[type];
     if (path === null || what === undefined) return;
     if (this.#watches.covers(path)) this.#add(path, what);
     if (what !== 'created' && what !== 'deleted') return;
@@ -69,15 +69,15 @@ export class StaleTeller {
    * Marks a path as stale after the user's watch on it was removed, so that the UI reads it again and sets its own
    * watch.
    */
-  uncovered(path: string): void {
+  onWatchRemoved(path: string): void {
     if (this.#watches.covers(path)) return;
     this.#add(path, 'data');
     this.#add(path, 'children');
   }
 
   /** Drops the pending notifications after the session has ended. */
-  forgetAll(): void {
-    this.#outstanding.clear();
+  clear(): void {
+    this.#pending.clear();
   }
 
   stop(): void {
@@ -88,22 +88,22 @@ export class StaleTeller {
    * All reads share this function, so reading a path twice before its watch fires does not register a second watcher.
    */
   readonly #watcher: Watcher = ({ type, path }) => {
-    const what = WHAT[type];
-    if (what !== undefined && path !== null) this.#tell('tree.stale', { connectionId: this.#connectionId, path, what });
+    const what = CHANGE_KIND_BY_EVENT_TYPE[type];
+    if (what !== undefined && path !== null) this.#emit('tree.stale', { connectionId: this.#connectionId, path, what });
   };
 
-  #add(path: string, what: What): void {
-    const known = this.#outstanding.get(path) ?? new Set();
-    known.add(what);
-    this.#outstanding.set(path, known);
+  #add(path: string, what: ChangeKind): void {
+    const changeKinds = this.#pending.get(path) ?? new Set();
+    changeKinds.add(what);
+    this.#pending.set(path, changeKinds);
     this.#throttle.request();
   }
 
-  #tellOutstanding(): void {
-    const outstanding = this.#outstanding;
-    this.#outstanding = new Map();
-    for (const [path, whats] of outstanding) {
-      for (const what of whats) this.#tell('tree.stale', { connectionId: this.#connectionId, path, what });
+  #emitPending(): void {
+    const outstanding = this.#pending;
+    this.#pending = new Map();
+    for (const [path, changeKinds] of outstanding) {
+      for (const what of changeKinds) this.#emit('tree.stale', { connectionId: this.#connectionId, path, what });
     }
   }
 }

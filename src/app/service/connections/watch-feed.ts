@@ -2,17 +2,17 @@
 
 import type { WatchedEvent, ZooKeeper } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
-import { EventType, eventName } from '../../../core/model/watch.ts';
-import { plainData } from '../util/plain-bytes.ts';
-import type { PersonsWatches } from '../watches/persons-watches.ts';
-import type { Feed } from './feed.ts';
-import type { ConnectionNotes } from './notes.ts';
+import { EventType, getWatchEventName } from '../../../core/model/watch.ts';
+import { asContractData } from '../util/plain-bytes.ts';
+import type { UserWatchRegistry } from '../watches/persons-watches.ts';
+import type { ActivityFeed } from './feed.ts';
+import type { ConnectionCache } from './notes.ts';
 
 export interface WatchFeedDeps {
   readonly client: ZooKeeper;
-  readonly feed: Feed;
-  readonly watches: PersonsWatches;
-  readonly notes: ConnectionNotes;
+  readonly feed: ActivityFeed;
+  readonly watches: UserWatchRegistry;
+  readonly notes: ConnectionCache;
 }
 
 /**
@@ -22,10 +22,10 @@ export interface WatchFeedDeps {
  */
 export function recordWatchEvent(connection: WatchFeedDeps, event: WatchedEvent, path: string): void {
   const { server } = connection.client;
-  const watch = connection.watches.takeFired(event);
+  const watch = connection.watches.takeEventOwner(event);
   const entry = {
     kind: 'watch' as const,
-    type: eventName(event.type),
+    type: getWatchEventName(event.type),
     path,
     zxid: event.zxid,
     server: server === null ? null : formatServer(server),
@@ -34,11 +34,11 @@ export function recordWatchEvent(connection: WatchFeedDeps, event: WatchedEvent,
   };
   if (watch !== null && event.type === EventType.NodeDataChanged) addDataChange(connection, path, entry);
   else connection.feed.add(entry);
-  if (event.type === EventType.NodeDeleted) connection.notes.deleted(path);
+  if (event.type === EventType.NodeDeleted) connection.notes.onNodeDeleted(path);
 }
 
 /** Adds the entry now, and fills in the old and new values once the new one has been read. */
-function addDataChange(connection: WatchFeedDeps, path: string, entry: Parameters<Feed['addHeld']>[0]): void {
+function addDataChange(connection: WatchFeedDeps, path: string, entry: Parameters<ActivityFeed['addHeld']>[0]): void {
   const read = connection.watches.readValue(connection.client, path);
   if (read === null) {
     connection.feed.add(entry);
@@ -54,8 +54,8 @@ function addDataChange(connection: WatchFeedDeps, path: string, entry: Parameter
     connection.notes.values.set(path, value);
     connection.feed.complete({
       ...added,
-      after: plainData(value.data),
-      ...(before === undefined ? {} : { before: plainData(before.data) }),
+      after: asContractData(value.data),
+      ...(before === undefined ? {} : { before: asContractData(before.data) }),
     });
   });
 }

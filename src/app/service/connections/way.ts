@@ -1,15 +1,15 @@
 /** Opens the route to a profile's servers, sets up its SASL login, and classifies route failures. */
 
 import { formatServer } from '../../../core/client/connect-string.ts';
-import { digestMd5Login, type SaslLogin } from '../../../core/client/sasl.ts';
+import { createDigestMd5Login, type SaslLogin } from '../../../core/client/sasl.ts';
 import { isTunnelled } from '../../contract/access.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { Ports, Way, WaySettings } from '../ports.ts';
-import type { ServerAddress, Transport, WayFailure } from '../../../core/client/transport.ts';
+import type { PlatformPorts, ConnectionRoute, RouteSettings } from '../ports.ts';
+import type { ServerAddress, Transport, RouteFailure } from '../../../core/client/transport.ts';
 import type { ProfilesService } from '../profiles/profiles-service.ts';
-import type { QuestionsService } from '../questions/questions-service.ts';
+import type { RoutePromptService } from '../questions/questions-service.ts';
 
-export type WayPorts = Pick<Ports, 'transport' | 'openWay'>;
+export type RoutePorts = Pick<PlatformPorts, 'transport' | 'openRoute'>;
 
 /**
  * Creates the SASL login (Kerberos or DIGEST-MD5) for a route's settings, or returns undefined if none is configured.
@@ -17,9 +17,9 @@ export type WayPorts = Pick<Ports, 'transport' | 'openWay'>;
  * @throws UsageError NoMd5 if MD5 is unavailable on this machine, or KerberosFailed if the host does not support
  *   Kerberos.
  */
-export function saslLoginOf(
-  { digests, random, kerberos }: Pick<Ports, 'digests' | 'random' | 'kerberos'>,
-  { access, secrets }: WaySettings,
+export function createSaslLogin(
+  { digests, random, kerberos }: Pick<PlatformPorts, 'digests' | 'random' | 'kerberos'>,
+  { access, secrets }: RouteSettings,
 ): SaslLogin | undefined {
   if (access.kerberos !== undefined) {
     if (kerberos === undefined) throw new UsageError('KerberosFailed', 'this app cannot log in by Kerberos');
@@ -27,11 +27,11 @@ export function saslLoginOf(
   }
   return access.sasl === null
     ? undefined
-    : digestMd5Login({ digests, random, user: access.sasl.user, password: secrets.sasl ?? '' });
+    : createDigestMd5Login({ digests, random, user: access.sasl.user, password: secrets.sasl ?? '' });
 }
 
 /** Tunnel failures that can resolve themselves, because the tunnel host or the server behind it may come back. */
-const TUNNEL_WEATHER: readonly string[] = [
+const TRANSIENT_TUNNEL_CODES: readonly string[] = [
   'BastionSilent',
   'BastionRefused',
   'BastionUnreachable',
@@ -47,14 +47,14 @@ const TUNNEL_WEATHER: readonly string[] = [
  * Whether a route failure needs action by the user because retrying cannot fix it. Examples are a bad certificate or
  * file, a rejected SSH login, and a port that serves HTTP.
  */
-export function needsPerson({ layer, code }: WayFailure): boolean {
-  return layer === 'tls' || code === 'SpeaksHttp' || (layer === 'tunnel' && !TUNNEL_WEATHER.includes(code));
+export function requiresUserAction({ layer, code }: RouteFailure): boolean {
+  return layer === 'tls' || code === 'SpeaksHttp' || (layer === 'tunnel' && !TRANSIENT_TUNNEL_CODES.includes(code));
 }
 
 /** The services that a route uses to prompt the user and to store a password that the user wants saved. */
-export interface WayHelpers {
-  readonly questions: QuestionsService;
-  readonly profiles: Pick<ProfilesService, 'keepSecret'>;
+export interface RoutePromptDeps {
+  readonly questions: RoutePromptService;
+  readonly profiles: Pick<ProfilesService, 'saveAccessSecret'>;
 }
 
 /**
@@ -62,36 +62,36 @@ export interface WayHelpers {
  *
  * @param profileId Null if the profile is not saved yet. Passwords cannot be stored in that case.
  */
-export function helpOf(
-  { questions, profiles }: WayHelpers,
+export function createRoutePromptCallbacks(
+  { questions, profiles }: RoutePromptDeps,
   profileId: string | null,
   name: string,
-): Pick<WaySettings, 'ask' | 'keepSecret'> {
-  const ask = questions.asker(name);
+): Pick<RouteSettings, 'ask' | 'keepSecret'> {
+  const ask = questions.createPrompter(name);
   return profileId === null
     ? { ask }
-    : { ask, keepSecret: (secret, value) => void profiles.keepSecret(profileId, secret, value) };
+    : { ask, keepSecret: (secret, value) => void profiles.saveAccessSecret(profileId, secret, value) };
 }
 
-type Told<Result> = (failure: WayFailure, reason: string, server: ServerAddress) => Result;
+type RouteFailureCallback<Result> = (failure: RouteFailure, reason: string, server: ServerAddress) => Result;
 
 /**
  * Wraps a transport and calls `onFailure` for each connection that ends with a classified route failure.
  *
  * @param onServerData Called whenever a server sends data.
  */
-export function heardTransport(transport: Transport, told: Told<void>, speaks?: () => void): Transport {
+export function observeTransport(transport: Transport, onFailure: RouteFailureCallback<void>, onServerData?: () => void): Transport {
   return {
     connect: (server, events) =>
       transport.connect(server, {
         onStep: (step) => events.onStep?.(step),
         onOpen: () => events.onOpen(),
         onData(chunk) {
-          speaks?.();
+          onServerData?.();
           events.onData(chunk);
         },
         onClose(reason, failure) {
-          if (failure !== undefined) told(failure, reason ?? failure.code, server);
+          if (failure !== undefined) onFailure(failure, reason ?? failure.code, server);
           events.onClose(reason, failure);
         },
       }),
@@ -106,25 +106,25 @@ export function heardTransport(transport: Transport, told: Told<void>, speaks?: 
  * @returns The transport to use, and a promise that resolves with all descriptions once every server has failed, or
  *   with null once a server sends data.
  */
-export function hearRefusals<Refusal>(
+export function watchForPermanentFailures<Refusal>(
   transport: Transport,
-  servers: number,
-  judge: Told<Refusal | null>,
+  serverCount: number,
+  classify: RouteFailureCallback<Refusal | null>,
 ): { readonly transport: Transport; readonly refusals: Promise<readonly Refusal[] | null> } {
-  const found = new Map<string, Refusal>();
-  let tell: (refusals: readonly Refusal[] | null) => void = () => undefined;
-  const refusals = new Promise<readonly Refusal[] | null>((resolve) => (tell = resolve));
-  const ended: Told<void> = (failure, reason, server) => {
-    const refusal = judge(failure, reason, server);
-    if (refusal !== null) found.set(formatServer(server), refusal);
-    if (found.size >= servers) tell([...found.values()]);
+  const refusalsByServer = new Map<string, Refusal>();
+  let settle: (refusals: readonly Refusal[] | null) => void = () => undefined;
+  const refusals = new Promise<readonly Refusal[] | null>((resolve) => (settle = resolve));
+  const handleFailure: RouteFailureCallback<void> = (failure, reason, server) => {
+    const refusal = classify(failure, reason, server);
+    if (refusal !== null) refusalsByServer.set(formatServer(server), refusal);
+    if (refusalsByServer.size >= serverCount) settle([...refusalsByServer.values()]);
   };
-  return { transport: heardTransport(transport, ended, () => tell(null)), refusals };
+  return { transport: observeTransport(transport, handleFailure, () => settle(null)), refusals };
 }
 
 /**
  * Opens a route, or uses the default transport if the host does not support routes. The caller must close the result.
  */
-export function openWay({ transport, openWay: open }: WayPorts, settings: WaySettings): Way {
+export function openProfileRoute({ transport, openRoute: open }: RoutePorts, settings: RouteSettings): ConnectionRoute {
   return open === undefined ? { transport, close: () => undefined } : open(settings);
 }

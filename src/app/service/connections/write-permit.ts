@@ -1,11 +1,11 @@
 /** Allows writes on a read-only connection for a few minutes. The permit is never saved and expires automatically. */
 
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
-import { WRITE_PERMIT_MINUTES } from '../../contract/connections.ts';
+import { TEMPORARY_WRITE_ACCESS_MINUTES } from '../../contract/connections.ts';
 
-const LASTS_MS = WRITE_PERMIT_MINUTES * 60_000;
+const PERMIT_DURATION_MS = TEMPORARY_WRITE_ACCESS_MINUTES * 60_000;
 
-export class WritePermit {
+export class TemporaryWritePermit {
   readonly #clock: Clock;
   readonly #changed: () => void;
   #untilMs = 0;
@@ -27,8 +27,8 @@ export class WritePermit {
   set(allowed: boolean): void {
     if (!allowed && this.#untilMs === 0) return;
     this.#cancel?.();
-    this.#untilMs = allowed ? this.#clock.wallMs() + LASTS_MS : 0;
-    if (allowed) this.#cancel = this.#clock.after(LASTS_MS, () => this.set(false));
+    this.#untilMs = allowed ? this.#clock.wallMs() + PERMIT_DURATION_MS : 0;
+    if (allowed) this.#cancel = this.#clock.after(PERMIT_DURATION_MS, () => this.set(false));
     this.#changed();
   }
 }

@@ -5,24 +5,24 @@
 
 import * as v from 'valibot';
 import { crc32Text } from '../../../core/base/checksum.ts';
-import { AclShape } from '../../contract/shapes.ts';
+import { AclSchema } from '../../contract/shapes.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { BeforeImage } from '../../../core/transfer/api.ts';
-import type { Base64 } from '../../../core/transfer/ports.ts';
+import type { Base64Codec } from '../../../core/transfer/ports.ts';
 
-const Id = v.pipe(
+const Int64Schema = v.pipe(
   v.string(),
   v.regex(/^-?\d{1,20}$/),
   v.transform((text) => BigInt(text)),
 );
 
-const StatLine = v.object({
-  czxid: Id,
-  mzxid: Id,
-  ctime: Id,
-  mtime: Id,
-  ephemeralOwner: Id,
-  pzxid: Id,
+const StatSchema = v.object({
+  czxid: Int64Schema,
+  mzxid: Int64Schema,
+  ctime: Int64Schema,
+  mtime: Int64Schema,
+  ephemeralOwner: Int64Schema,
+  pzxid: Int64Schema,
   version: v.number(),
   cversion: v.number(),
   aversion: v.number(),
@@ -30,15 +30,15 @@ const StatLine = v.object({
   numChildren: v.number(),
 });
 
-const EntryLine = v.object({
+const EntrySchema = v.object({
   path: v.string(),
   action: v.picklist(['delete', 'setData', 'setAcl', 'create']),
   data: v.nullable(v.string()),
-  acl: v.nullable(v.array(AclShape)),
+  acl: v.nullable(v.array(AclSchema)),
   aclMasked: v.boolean(),
   kind: v.picklist(['persistent', 'ephemeral', 'container', 'ttl']),
-  ttlMs: v.nullable(Id),
-  stat: StatLine,
+  ttlMs: v.nullable(Int64Schema),
+  stat: StatSchema,
   after: v.nullable(v.string()),
   again: v.optional(v.literal(true)),
   restores: v.optional(v.string()),
@@ -50,7 +50,7 @@ const EntryLine = v.object({
 const CHECKSUM_FIELD = ',"crc":';
 
 /** The state of one znode before a write, as recorded in the undo journal. */
-export interface KeptImage extends BeforeImage {
+export interface JournalEntry extends BeforeImage {
   /** The hash of the data or ACL that replaced this state, or null if it is unknown. */
   readonly after: string | null;
   /** For a znode that an undo recreated: the czxid of the deleted znode, in decimal. */
@@ -58,7 +58,7 @@ export interface KeptImage extends BeforeImage {
 }
 
 /** Formats an entry as one line, without a line ending. */
-export function entryLine(image: KeptImage, base64: Base64): string {
+export function formatJournalEntry(image: JournalEntry, base64: Base64Codec): string {
   const { stat, data, ttlMs, ...rest } = image;
   const plain = Object.fromEntries(
     Object.entries(stat).map(([name, value]) => [
@@ -80,7 +80,7 @@ export function entryLine(image: KeptImage, base64: Base64): string {
  *
  * @throws UsageError HistoryDamaged if the line is malformed or its checksum is wrong.
  */
-export function parseEntry(text: string, base64: Base64): KeptImage {
+export function parseJournalEntry(text: string, base64: Base64Codec): JournalEntry {
   const damaged = (): UsageError => new UsageError('HistoryDamaged', 'the journal of this operation cannot be read');
   const checksumAt = text.lastIndexOf(CHECKSUM_FIELD);
   const checksum = text.slice(checksumAt + CHECKSUM_FIELD.length, -1);
@@ -91,7 +91,7 @@ export function parseEntry(text: string, base64: Base64): KeptImage {
   } catch {
     throw damaged();
   }
-  const parsed = v.safeParse(EntryLine, value);
+  const parsed = v.safeParse(EntrySchema, value);
   if (!parsed.success) throw damaged();
   const { data, ...rest } = parsed.output;
   const bytes = data === null ? null : base64.decode(data);

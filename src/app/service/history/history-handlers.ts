@@ -1,38 +1,38 @@
 /** Handles the `history.*` calls. */
 
 import type { HistoryOperation } from '../../contract/history.ts';
-import { isWithin } from '../../../core/model/zpath.ts';
+import { isInSubtree } from '../../../core/model/zpath.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf } from '../context.ts';
-import type { Ports } from '../ports.ts';
-import type { TransferService } from '../jobs/transfer-service.ts';
-import { endpointSourceOf, type SessionParts } from '../jobs/job-sessions.ts';
-import { plainData } from '../util/plain-bytes.ts';
+import type { PlatformPorts } from '../ports.ts';
+import type { JobService } from '../jobs/transfer-service.ts';
+import { createJobEndpointSource, type JobSessionDeps } from '../jobs/job-sessions.ts';
+import { asContractData } from '../util/plain-bytes.ts';
 import { findUndoObstacle } from './image-of.ts';
-import type { Journal } from './journal.ts';
+import type { UndoJournal } from './journal.ts';
 import { createUndoJob, findUndoRoot } from './undo-job.ts';
 
-export interface HistoryParts extends SessionParts {
-  readonly ports: Ports;
+export interface HistoryDeps extends JobSessionDeps {
+  readonly ports: PlatformPorts;
   readonly connections: ConnectionsService;
-  readonly journal: Journal;
-  readonly transfers: TransferService;
+  readonly journal: UndoJournal;
+  readonly transfers: JobService;
 }
 
-type Names = 'history.list' | 'history.entries' | 'history.value' | 'history.undo' | 'history.forget';
+type HistoryCommandName = 'history.list' | 'history.entries' | 'history.value' | 'history.undo' | 'history.forget';
 
-export function historyHandlers(parts: HistoryParts): HandlersOf<Names> {
-  const { journal } = parts;
+export function createHistoryHandlers(deps: HistoryDeps): HandlersOf<HistoryCommandName> {
+  const { journal } = deps;
   return {
     'history.list': async ({ profileId, path, below, from, count }) => {
       const all = await journal.operations();
-      const found = all.filter(
-        (operation) => (profileId === null || operation.profileId === profileId) && touches(operation, path, below),
+      const matching = all.filter(
+        (operation) => (profileId === null || operation.profileId === profileId) && operationAffectsPath(operation, path, below),
       );
       return {
-        operations: found.slice(from, from + count),
-        total: found.length,
+        operations: matching.slice(from, from + count),
+        total: matching.length,
         bytesOnDisk: await journal.bytesOnDisk(),
       };
     },
@@ -53,7 +53,7 @@ export function historyHandlers(parts: HistoryParts): HandlersOf<Names> {
       for await (const { index: at, data, acl, aclMasked, kind, ttlMs, stat } of journal.entries(operationId)) {
         if (at !== index) continue;
         return {
-          data: plainData(data),
+          data: asContractData(data),
           acl: acl === null ? null : acl.map((entry) => ({ ...entry, id: { ...entry.id } })),
           aclMasked,
           kind,
@@ -63,7 +63,7 @@ export function historyHandlers(parts: HistoryParts): HandlersOf<Names> {
       }
       throw new UsageError('UnknownOperation', `the operation has no entry ${index}`);
     },
-    'history.undo': (params) => undo(parts, params),
+    'history.undo': (params) => startUndo(deps, params),
     'history.forget': async ({ operationIds }) => {
       await journal.forget(operationIds);
       return {};
@@ -75,37 +75,37 @@ export function historyHandlers(parts: HistoryParts): HandlersOf<Names> {
  * Whether an operation may have affected `path`, or also its descendants if `below` is true. An operation on several
  * znodes is indexed only by its topmost path, so it matches every path in that subtree.
  */
-export function touches(operation: HistoryOperation, path: string | null, below: boolean): boolean {
+export function operationAffectsPath(operation: HistoryOperation, path: string | null, below: boolean): boolean {
   if (path === null || operation.path === path) return true;
   const { renamedTo } = operation;
-  if (renamedTo !== undefined && (isWithin(path, renamedTo) || (below && isWithin(renamedTo, path)))) return true;
-  if ((operation.nodes > 1 || operation.below === true) && isWithin(path, operation.path)) return true;
-  return below && isWithin(operation.path, path);
+  if (renamedTo !== undefined && (isInSubtree(path, renamedTo) || (below && isInSubtree(renamedTo, path)))) return true;
+  if ((operation.nodes > 1 || operation.below === true) && isInSubtree(path, operation.path)) return true;
+  return below && isInSubtree(operation.path, path);
 }
 
-async function undo(
-  parts: HistoryParts,
+async function startUndo(
+  deps: HistoryDeps,
   {
     connectionId,
     operationId,
     indexes,
     conflicts,
   }: { connectionId: string; operationId: string; indexes: number[] | null; conflicts: 'leave' | 'overwrite' },
-): ReturnType<TransferService['startOwn']> {
-  const { ports, connections, journal, transfers } = parts;
+): ReturnType<JobService['startCustomJob']> {
+  const { ports, connections, journal, transfers } = deps;
   const { operation } = await journal.get(operationId);
   const connection = connections.get(connectionId);
   const { profile } = connection;
   if (profile.id !== operation.profileId) {
     throw new UsageError('OtherEnsemble', `this was done on ${operation.ensemble}: undo it on that connection`);
   }
-  const source = await endpointSourceOf(parts, connection);
+  const source = await createJobEndpointSource(deps, connection);
   const path = findUndoRoot(operation);
-  const own = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'undo', path });
-  return transfers.startOwn({ kind: 'undo', connectionId, path, operationId }, (listeners) => ({
-    operation: own,
+  const undoOperation = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'undo', path });
+  return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, (listeners) => ({
+    operation: undoOperation,
     job: createUndoJob(
-      { journal, operationId, path, indexes: indexes === null ? null : new Set(indexes), conflicts, own, source },
+      { journal, operationId, path, indexes: indexes === null ? null : new Set(indexes), conflicts, own: undoOperation, source },
       { clock: ports.clock, tools: ports.transfer.tools, ...listeners },
     ),
   }));

@@ -2,11 +2,11 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
-import { isMasked, type Acl } from '../../../core/model/acl.ts';
-import { isAnswer } from '../../../core/model/errors.ts';
+import { hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
+import { isKeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { BeforeImage } from '../../../core/transfer/api.ts';
-import { readWhole } from '../nodes/whole-node.ts';
+import { readFullNode } from '../nodes/whole-node.ts';
 
 /** The `after` value that marks a placeholder: an entry for a znode that could not be read. */
 const UNREADABLE = 'unreadable';
@@ -33,7 +33,7 @@ export const UNKNOWN_STAT: Stat = {
  * @returns null if the znode does not exist or cannot be read.
  * @throws KeeperError other than NoNode and NoAuth, a transient error, or CancelledError.
  */
-export async function imageOf(
+export async function readBeforeImage(
   client: ZooKeeper,
   path: string,
   action: BeforeImage['action'],
@@ -48,7 +48,7 @@ export async function imageOf(
  *
  * @returns null if the znode does not exist.
  */
-export async function imageOrPlaceholder(
+export async function readBeforeImageOrPlaceholder(
   client: ZooKeeper,
   path: string,
   action: BeforeImage['action'],
@@ -58,32 +58,32 @@ export async function imageOrPlaceholder(
   if (image !== UNREADABLE) return image;
   try {
     const { stat } = await client.exists(path, { signal });
-    return stat === null ? null : toPlaceholder(path, action, stat);
+    return stat === null ? null : toPlaceholderImage(path, action, stat);
   } catch (error) {
     // Since ZooKeeper 3.9.2, `exists` needs READ too.
-    if (isAnswer(error, 'NoAuth')) return toPlaceholder(path, action, UNKNOWN_STAT);
+    if (isKeeperError(error, 'NoAuth')) return toPlaceholderImage(path, action, UNKNOWN_STAT);
     throw error;
   }
 }
 
-export const isPlaceholder = (image: BeforeImage): boolean => image.after === UNREADABLE;
+export const isPlaceholderImage = (image: BeforeImage): boolean => image.after === UNREADABLE;
 
 /** Returns the reason why undo cannot restore this image, or null if it can. */
 export function findUndoObstacle(image: BeforeImage): 'notRecorded' | 'ephemeral' | 'aclMasked' | null {
   if (image.action === 'delete' && image.kind === 'ephemeral') return 'ephemeral';
-  if (isPlaceholder(image)) return 'notRecorded';
+  if (isPlaceholderImage(image)) return 'notRecorded';
   if (image.action === 'create' || image.action === 'setData') return null;
   return image.acl === null || image.aclMasked ? 'aclMasked' : null;
 }
 
 /** Builds the journal entry for a znode about which too little is known to undo the change. */
-export function toPlaceholder(path: string, action: BeforeImage['action'], stat: Stat): BeforeImage {
+export function toPlaceholderImage(path: string, action: BeforeImage['action'], stat: Stat): BeforeImage {
   return { ...toAclImage(path, null, stat), action, aclMasked: true, after: UNREADABLE };
 }
 
 function toAclImage(path: string, acl: readonly Acl[] | null, stat: Stat): BeforeImage {
   const kind = stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral';
-  return { path, action: 'setAcl', data: null, acl, aclMasked: acl !== null && isMasked(acl), kind, ttlMs: null, stat };
+  return { path, action: 'setAcl', data: null, acl, aclMasked: acl !== null && hasMaskedDigest(acl), kind, ttlMs: null, stat };
 }
 
 async function readImage(
@@ -93,10 +93,10 @@ async function readImage(
   signal: CancelSignal,
 ): Promise<BeforeImage | typeof UNREADABLE | null> {
   try {
-    const node = await readWhole(client, path, signal);
+    const node = await readFullNode(client, path, signal);
     return node === null ? null : { path, action, ...node };
   } catch (error) {
-    if (!isAnswer(error, 'NoAuth')) throw error;
+    if (!isKeeperError(error, 'NoAuth')) throw error;
   }
   return action === 'setAcl' ? readAclImage(client, path, signal) : UNREADABLE;
 }
@@ -110,8 +110,8 @@ async function readAclImage(
     const { acl, stat } = await client.getACL(path, { signal });
     return toAclImage(path, acl, stat);
   } catch (error) {
-    if (isAnswer(error, 'NoNode')) return null;
-    if (isAnswer(error, 'NoAuth')) return UNREADABLE;
+    if (isKeeperError(error, 'NoNode')) return null;
+    if (isKeeperError(error, 'NoAuth')) return UNREADABLE;
     throw error;
   }
 }

@@ -12,31 +12,31 @@ import type { Random } from '../../../core/base/random.ts';
 import { HistoryOperation } from '../../contract/history.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import type { LogFolder } from '../ports.ts';
-import type { AppendLog, Base64 } from '../../../core/transfer/ports.ts';
-import { newId } from '../util/ids.ts';
-import { parseEntry, type KeptImage } from './entry.ts';
-import { OperationWriter } from './operation-writer.ts';
+import type { AppendOnlyLog, Base64Codec } from '../../../core/transfer/ports.ts';
+import { createRandomId } from '../util/ids.ts';
+import { parseJournalEntry, type JournalEntry } from './entry.ts';
+import { JournalOperationWriter } from './operation-writer.ts';
 
-export type { OpenOperation } from './operation-writer.ts';
+export type { OpenJournalOperation } from './operation-writer.ts';
 
 /**
  * The size limit for all operations together. Above it, the oldest operations are evicted, but never the newest one.
  */
-export const HISTORY_BYTES_MAX = 200 * 1024 * 1024;
-export const HISTORY_OPERATIONS_MAX = 5_000;
+export const MAX_HISTORY_BYTES = 200 * 1024 * 1024;
+export const MAX_HISTORY_OPERATIONS = 5_000;
 /**
  * Create operations beyond this number are evicted first, so that a script cannot push out the copies of deleted data.
  */
-const PROTECTED_CREATES_MAX = 1_000;
-export const HISTORY_INDEX = 'index.log';
+const MAX_PROTECTED_CREATES = 1_000;
+export const HISTORY_INDEX_FILE = 'index.log';
 /** The index is compacted when it has more than this many lines per operation. */
-const INDEX_SLACK = 8;
-const INDEX_LINES_MIN = 1_000;
+const COMPACTION_LINES_PER_OPERATION = 8;
+const MIN_LINES_FOR_COMPACTION = 1_000;
 
 type Operation = HistoryOperation;
 
 /** The metadata that is needed to begin an operation in the journal. */
-export type OperationFacts = Pick<
+export type HistoryOperationInfo = Pick<
   Operation,
   'ensemble' | 'profileId' | 'kind' | 'path' | 'below' | 'renamedTo' | 'job'
 >;
@@ -49,15 +49,15 @@ const IndexLine = v.union([
 ]);
 type IndexLine = v.InferOutput<typeof IndexLine>;
 
-interface Known {
+interface IndexedOperation {
   operation: Operation;
   fileBytes: number;
   readonly undone: Set<number>;
 }
 
-export interface JournalParts {
+export interface UndoJournalDeps {
   readonly folder: LogFolder;
-  readonly base64: Base64;
+  readonly base64: Base64Codec;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -66,18 +66,18 @@ export interface JournalParts {
   readonly bytesMax?: number;
 }
 
-export class Journal {
-  readonly #parts: JournalParts;
-  readonly #known = new Map<string, Known>();
-  readonly #open = new Set<string>();
-  readonly #index: AppendLog;
+export class UndoJournal {
+  readonly #parts: UndoJournalDeps;
+  readonly #operations = new Map<string, IndexedOperation>();
+  readonly #openOperationIds = new Set<string>();
+  readonly #index: AppendOnlyLog;
   #indexLines = 0;
-  #linesUnderWay = 0;
+  #pendingLines = 0;
   #loading: Promise<void> | null = null;
 
-  constructor(parts: JournalParts) {
+  constructor(parts: UndoJournalDeps) {
     this.#parts = parts;
-    this.#index = parts.folder.log(HISTORY_INDEX);
+    this.#index = parts.folder.log(HISTORY_INDEX_FILE);
   }
 
   /**
@@ -85,11 +85,11 @@ export class Journal {
    *
    * @throws UsageError FileFailed if the journal cannot be read. The caller must not overwrite anything in that case.
    */
-  async begin(facts: OperationFacts): Promise<OperationWriter> {
+  async begin(info: HistoryOperationInfo): Promise<JournalOperationWriter> {
     await this.#load();
-    return new OperationWriter(this, {
-      ...facts,
-      operationId: newId(this.#parts.random),
+    return new JournalOperationWriter(this, {
+      ...info,
+      operationId: createRandomId(this.#parts.random),
       atMs: this.#parts.clock.wallMs(),
       nodes: 0,
       bytes: 0,
@@ -100,22 +100,22 @@ export class Journal {
   /** Returns all operations, newest first. */
   async operations(): Promise<readonly Operation[]> {
     await this.#load();
-    return [...this.#known.values()].map(({ operation }) => operation).reverse();
+    return [...this.#operations.values()].map(({ operation }) => operation).reverse();
   }
 
   async bytesOnDisk(): Promise<number> {
     await this.#load();
     let bytes = 0;
-    for (const { fileBytes } of this.#known.values()) bytes += fileBytes;
+    for (const { fileBytes } of this.#operations.values()) bytes += fileBytes;
     return bytes;
   }
 
   /** @throws UsageError UnknownOperation if the journal does not have the operation. */
   async get(operationId: string): Promise<{ readonly operation: Operation; readonly undone: ReadonlySet<number> }> {
     await this.#load();
-    const known = this.#known.get(operationId);
-    if (known === undefined) throw new UsageError('UnknownOperation', 'History does not have this operation any more');
-    return known;
+    const indexed = this.#operations.get(operationId);
+    if (indexed === undefined) throw new UsageError('UnknownOperation', 'History does not have this operation any more');
+    return indexed;
   }
 
   /**
@@ -124,7 +124,7 @@ export class Journal {
    *
    * @throws UsageError UnknownOperation or FileFailed.
    */
-  async *entries(operationId: string): AsyncGenerator<KeptImage & { readonly index: number }> {
+  async *entries(operationId: string): AsyncGenerator<JournalEntry & { readonly index: number }> {
     let index = 0;
     for await (const line of this.lines(operationId)) {
       const image = this.parse(line, operationId);
@@ -144,7 +144,7 @@ export class Journal {
     try {
       yield* log.read();
     } finally {
-      if (!this.#open.has(operationId)) await log.close();
+      if (!this.#openOperationIds.has(operationId)) await log.close();
     }
   }
 
@@ -154,12 +154,12 @@ export class Journal {
    * @param whole Whether the operation is now completely undone.
    */
   async markUndone(operationId: string, indexes: readonly number[], whole: boolean): Promise<void> {
-    const known = this.#known.get(operationId);
-    if (known === undefined) return;
-    for (const index of indexes) known.undone.add(index);
-    known.operation = { ...known.operation, state: whole ? 'undone' : 'partly' };
+    const indexed = this.#operations.get(operationId);
+    if (indexed === undefined) return;
+    for (const index of indexes) indexed.undone.add(index);
+    indexed.operation = { ...indexed.operation, state: whole ? 'undone' : 'partly' };
     await this.#write({ undone: { operationId, indexes: [...indexes], whole } });
-    this.#parts.onChanged(known.operation);
+    this.#parts.onChanged(indexed.operation);
   }
 
   /**
@@ -169,18 +169,18 @@ export class Journal {
    */
   async forget(operationIds: readonly string[] | null): Promise<void> {
     await this.#load();
-    const ids = (operationIds ?? [...this.#known.keys()]).filter((id) => this.#known.has(id) && !this.#open.has(id));
+    const ids = (operationIds ?? [...this.#operations.keys()]).filter((id) => this.#operations.has(id) && !this.#openOperationIds.has(id));
     if (ids.length === 0) return;
     await this.#write({ forget: ids });
-    for (const id of ids) await this.#parts.folder.remove(fileOf(id));
+    for (const id of ids) await this.#parts.folder.remove(toLogFileName(id));
     this.#parts.onForgotten(operationIds === null ? null : ids);
   }
 
   /** Adds an operation to the index and returns its log file. Only OperationWriter calls this. */
-  async start(operation: Operation): Promise<AppendLog> {
-    this.#open.add(operation.operationId);
+  async start(operation: Operation): Promise<AppendOnlyLog> {
+    this.#openOperationIds.add(operation.operationId);
     await this.#write({ op: toStored(operation) }).catch((error: unknown) => {
-      this.#open.delete(operation.operationId);
+      this.#openOperationIds.delete(operation.operationId);
       throw error;
     });
     return this.#log(operation.operationId);
@@ -190,17 +190,17 @@ export class Journal {
    * Records the end of an operation. Only OperationWriter calls this. A disk error is only logged, because the images
    * are already durable.
    */
-  async finish(log: AppendLog, operation: Operation, fileBytes: number): Promise<void> {
+  async finish(log: AppendOnlyLog, operation: Operation, fileBytes: number): Promise<void> {
     const { operationId, nodes, bytes } = operation;
-    const pathChanged = this.#known.get(operationId)?.operation.path !== operation.path;
-    this.#open.delete(operationId);
-    this.#known.set(operationId, { operation, fileBytes, undone: new Set() });
+    const pathChanged = this.#operations.get(operationId)?.operation.path !== operation.path;
+    this.#openOperationIds.delete(operationId);
+    this.#operations.set(operationId, { operation, fileBytes, undone: new Set() });
     this.#parts.onChanged(operation);
     try {
       await log.close();
       if (pathChanged) await this.#write({ op: toStored(operation) });
       await this.#write({ end: { operationId, nodes, bytes, fileBytes } });
-      await (nodes === 0 ? this.forget([operationId]) : this.#makeRoom());
+      await (nodes === 0 ? this.forget([operationId]) : this.#evictOldOperations());
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       this.#parts.logger.log('warn', 'the end of an operation could not be written to History', {
@@ -213,12 +213,12 @@ export class Journal {
     return this.#parts.logger;
   }
 
-  get base64(): Base64 {
+  get base64(): Base64Codec {
     return this.#parts.base64;
   }
 
-  #log(operationId: string): AppendLog {
-    return this.#parts.folder.log(fileOf(operationId));
+  #log(operationId: string): AppendOnlyLog {
+    return this.#parts.folder.log(toLogFileName(operationId));
   }
 
   #load(): Promise<void> {
@@ -230,22 +230,22 @@ export class Journal {
   }
 
   async #read(): Promise<void> {
-    this.#known.clear();
+    this.#operations.clear();
     this.#indexLines = 0;
     for await (const text of this.#index.read()) {
       this.#indexLines++;
-      const line = parseIndex(text);
+      const line = parseIndexLine(text);
       if (line === null) this.#parts.logger.log('warn', 'a line of the history index cannot be read');
-      else this.#take(line);
+      else this.#applyIndexLine(line);
     }
-    for (const [operationId, known] of this.#known)
-      if (known.operation.state === 'kept') await this.#tryRecount(operationId, known);
+    for (const [operationId, indexed] of this.#operations)
+      if (indexed.operation.state === 'kept') await this.#tryRecount(operationId, indexed);
   }
 
   /** Errors are only logged, because one unreadable operation must not disable the whole journal. */
-  async #tryRecount(operationId: string, known: Known): Promise<void> {
+  async #tryRecount(operationId: string, indexed: IndexedOperation): Promise<void> {
     try {
-      await this.#recount(operationId, known);
+      await this.#recount(operationId, indexed);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       this.#parts.logger.log('warn', 'an operation of History cannot be read', { operationId, reason: error.message });
@@ -253,9 +253,9 @@ export class Journal {
   }
 
   /** @returns null if the line is damaged. */
-  parse(line: string, operationId: string): KeptImage | null {
+  parse(line: string, operationId: string): JournalEntry | null {
     try {
-      return parseEntry(line, this.#parts.base64);
+      return parseJournalEntry(line, this.#parts.base64);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       this.#parts.logger.log('warn', 'a line of an operation of History cannot be read', { operationId });
@@ -267,7 +267,7 @@ export class Journal {
    * Counts the entries of an operation that was interrupted when the app exited. Whether its writes were applied is
    * unknown.
    */
-  async #recount(operationId: string, known: Known): Promise<void> {
+  async #recount(operationId: string, indexed: IndexedOperation): Promise<void> {
     const log = this.#log(operationId);
     let nodes = 0;
     let bytes = 0;
@@ -280,26 +280,26 @@ export class Journal {
       bytes += image.data?.length ?? 0;
     }
     await log.close();
-    known.operation = { ...known.operation, nodes, bytes };
-    known.fileBytes = fileBytes;
+    indexed.operation = { ...indexed.operation, nodes, bytes };
+    indexed.fileBytes = fileBytes;
   }
 
-  #take(line: IndexLine): void {
+  #applyIndexLine(line: IndexLine): void {
     if ('op' in line) {
-      this.#known.set(line.op.operationId, { operation: fromStored(line.op), fileBytes: 0, undone: new Set() });
+      this.#operations.set(line.op.operationId, { operation: fromStored(line.op), fileBytes: 0, undone: new Set() });
     } else if ('end' in line) {
-      const known = this.#known.get(line.end.operationId);
-      if (known === undefined) return;
+      const indexed = this.#operations.get(line.end.operationId);
+      if (indexed === undefined) return;
       const { nodes, bytes, fileBytes } = line.end;
-      known.operation = { ...known.operation, nodes, bytes, state: 'done' };
-      known.fileBytes = fileBytes;
+      indexed.operation = { ...indexed.operation, nodes, bytes, state: 'done' };
+      indexed.fileBytes = fileBytes;
     } else if ('undone' in line) {
-      const known = this.#known.get(line.undone.operationId);
-      if (known === undefined) return;
-      for (const index of line.undone.indexes) known.undone.add(index);
-      known.operation = { ...known.operation, state: line.undone.whole ? 'undone' : 'partly' };
+      const indexed = this.#operations.get(line.undone.operationId);
+      if (indexed === undefined) return;
+      for (const index of line.undone.indexes) indexed.undone.add(index);
+      indexed.operation = { ...indexed.operation, state: line.undone.whole ? 'undone' : 'partly' };
     } else {
-      for (const id of line.forget) this.#known.delete(id);
+      for (const id of line.forget) this.#operations.delete(id);
     }
   }
 
@@ -308,20 +308,20 @@ export class Journal {
    */
   async #write(line: IndexLine): Promise<void> {
     this.#indexLines++;
-    this.#linesUnderWay++;
+    this.#pendingLines++;
     try {
       await this.#index.append([JSON.stringify(line)]);
-      this.#take(line);
+      this.#applyIndexLine(line);
     } finally {
-      this.#linesUnderWay--;
+      this.#pendingLines--;
     }
-    if (this.#linesUnderWay === 0 && this.#indexLines > Math.max(INDEX_LINES_MIN, this.#known.size * INDEX_SLACK))
+    if (this.#pendingLines === 0 && this.#indexLines > Math.max(MIN_LINES_FOR_COMPACTION, this.#operations.size * COMPACTION_LINES_PER_OPERATION))
       await this.#compact();
   }
 
   async #compact(): Promise<void> {
     const lines: IndexLine[] = [];
-    for (const [operationId, { operation, fileBytes, undone }] of this.#known) {
+    for (const [operationId, { operation, fileBytes, undone }] of this.#operations) {
       lines.push({ op: toStored(operation) });
       const { nodes, bytes, state } = operation;
       if (state !== 'kept') lines.push({ end: { operationId, nodes, bytes, fileBytes } });
@@ -337,23 +337,23 @@ export class Journal {
     }
   }
 
-  async #makeRoom(): Promise<void> {
-    const { bytesMax = HISTORY_BYTES_MAX } = this.#parts;
-    const excess = this.#known.size - HISTORY_OPERATIONS_MAX;
+  async #evictOldOperations(): Promise<void> {
+    const { bytesMax = MAX_HISTORY_BYTES } = this.#parts;
+    const excess = this.#operations.size - MAX_HISTORY_OPERATIONS;
     if (excess > 0) {
-      const creates = [...this.#known].filter(([, { operation }]) => operation.kind === 'create').map(([id]) => id);
-      await this.forget(creates.slice(0, -PROTECTED_CREATES_MAX).slice(0, excess));
+      const creates = [...this.#operations].filter(([, { operation }]) => operation.kind === 'create').map(([id]) => id);
+      await this.forget(creates.slice(0, -MAX_PROTECTED_CREATES).slice(0, excess));
     }
     let bytes = await this.bytesOnDisk();
-    const gone: string[] = [];
+    const evicted: string[] = [];
     // Never evict the newest operation, however large it is. The user is most likely to want to undo that one.
-    for (const [id, { fileBytes }] of [...this.#known].slice(0, -1)) {
-      if (bytes <= bytesMax && this.#known.size - gone.length <= HISTORY_OPERATIONS_MAX) break;
-      if (this.#open.has(id)) continue;
-      gone.push(id);
+    for (const [id, { fileBytes }] of [...this.#operations].slice(0, -1)) {
+      if (bytes <= bytesMax && this.#operations.size - evicted.length <= MAX_HISTORY_OPERATIONS) break;
+      if (this.#openOperationIds.has(id)) continue;
+      evicted.push(id);
       bytes -= fileBytes;
     }
-    if (gone.length > 0) await this.forget(gone);
+    if (evicted.length > 0) await this.forget(evicted);
   }
 }
 
@@ -366,9 +366,9 @@ function fromStored(stored: Operation): Operation {
   return job === 'create' ? { ...operation, kind: 'create' } : stored;
 }
 
-const fileOf = (operationId: string): string => `${operationId}.log`;
+const toLogFileName = (operationId: string): string => `${operationId}.log`;
 
-function parseIndex(text: string): IndexLine | null {
+function parseIndexLine(text: string): IndexLine | null {
   try {
     const parsed = v.safeParse(IndexLine, JSON.parse(text));
     return parsed.success ? parsed.output : null;

@@ -6,13 +6,13 @@ import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import type { TransferTools } from '../../../core/transfer/ports.ts';
-import { aclPrint, dataPrint } from '../../../core/transfer/prints.ts';
-import { imageOrPlaceholder, isPlaceholder } from './image-of.ts';
-import type { Journal, OpenOperation } from './journal.ts';
+import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
+import { hashAcl, hashNodeData } from '../../../core/transfer/prints.ts';
+import { readBeforeImageOrPlaceholder, isPlaceholderImage } from './image-of.ts';
+import type { UndoJournal, OpenJournalOperation } from './journal.ts';
 
 /** A change that is about to be written, with the identity and version of the znode that it expects to replace. */
-export type Change = { readonly shown?: Pick<Stat, 'czxid' | 'ctime'> | undefined } & (
+export type PendingZnodeChange = { readonly shown?: Pick<Stat, 'czxid' | 'ctime'> | undefined } & (
   | { readonly action: 'setData'; readonly version: number; readonly data: Uint8Array | null }
   | { readonly action: 'setAcl'; readonly aversion: number; readonly acl: readonly Acl[] }
 );
@@ -20,18 +20,18 @@ export type Change = { readonly shown?: Pick<Stat, 'czxid' | 'ctime'> | undefine
 /** Thrown if the znode was changed or recreated after the user saw it. Nothing has been written. */
 export class OtherNode extends Error {}
 
-export interface Kept {
-  readonly tools: TransferTools;
+export interface JournaledWriter {
+  readonly tools: TransferPlatformUtils;
   /**
    * Records the znode in the journal, and then runs the write. A write that could not be undone is refused. Errors from
    * `write` propagate.
    *
    * @throws OtherNode, KeeperError NoNode or NoAuth, or UsageError NotUndoable or FileFailed, before the write is sent.
    */
-  whileKept<T>(
+  recordAndWrite<T>(
     connection: OpenConnection,
     path: string,
-    change: Change,
+    change: PendingZnodeChange,
     signal: CancelSignal,
     write: () => Promise<T>,
   ): Promise<T>;
@@ -41,27 +41,27 @@ export interface Kept {
  * Whether a failed write may still have been applied. A server error means that nothing changed, but after a lost
  * connection the outcome can be unknown.
  */
-export const mayHaveWritten = (error: unknown): boolean =>
+export const mayWriteHaveApplied = (error: unknown): boolean =>
   !(error instanceof KeeperError || (error instanceof ZooError && error.retrySafe));
 
 /**
  * Records the affected znodes in the journal, and then runs a write. The journal operation is deleted again if the
  * write certainly had no effect.
  */
-export async function whileRecorded<T>(
-  journal: Journal,
-  about: Parameters<Journal['begin']>[0],
-  keep: (operation: OpenOperation) => Promise<unknown>,
+export async function runJournaledWrite<T>(
+  journal: UndoJournal,
+  info: Parameters<UndoJournal['begin']>[0],
+  recordImages: (operation: OpenJournalOperation) => Promise<unknown>,
   write: () => Promise<T>,
 ): Promise<T> {
-  const operation = await journal.begin(about);
+  const operation = await journal.begin(info);
   let undoable = false;
   try {
-    await keep(operation);
+    await recordImages(operation);
     undoable = true;
     return await write();
   } catch (error) {
-    undoable &&= mayHaveWritten(error);
+    undoable &&= mayWriteHaveApplied(error);
     throw error;
   } finally {
     await operation.end();
@@ -69,27 +69,27 @@ export async function whileRecorded<T>(
   }
 }
 
-export function createKept(journal: Journal, tools: TransferTools): Kept {
+export function createJournaledWriter(journal: UndoJournal, tools: TransferPlatformUtils): JournaledWriter {
   return {
     tools,
-    async whileKept(connection, path, change, signal, write) {
+    async recordAndWrite(connection, path, change, signal, write) {
       const { profile, client } = connection;
-      const image = await imageOrPlaceholder(client, path, change.action, signal);
+      const image = await readBeforeImageOrPlaceholder(client, path, change.action, signal);
       if (image === null) throw new KeeperError(ErrorCode.NoNode, path);
-      if (isPlaceholder(image)) {
+      if (isPlaceholderImage(image)) {
         // ADMIN permission is enough to read an ACL. The session lacks it, so the server would reject setACL too.
         if (change.action === 'setAcl') throw new KeeperError(ErrorCode.NoAuth, path);
         throw new UsageError('NotUndoable', `${path} cannot be read, so History cannot record its value`);
       }
-      if (!isAsShown(change, image.stat)) throw new OtherNode(path);
-      const after = change.action === 'setData' ? dataPrint(tools, change.data) : aclPrint(tools, change.acl);
-      const about = { ensemble: profile.name, profileId: profile.id, kind: change.action, path };
-      return whileRecorded(journal, about, (operation) => operation.keep([image], after), write);
+      if (!matchesExpectedVersion(change, image.stat)) throw new OtherNode(path);
+      const after = change.action === 'setData' ? hashNodeData(tools, change.data) : hashAcl(tools, change.acl);
+      const info = { ensemble: profile.name, profileId: profile.id, kind: change.action, path };
+      return runJournaledWrite(journal, info, (operation) => operation.save([image], after), write);
     },
   };
 }
 
-function isAsShown(change: Change, stat: Stat): boolean {
+function matchesExpectedVersion(change: PendingZnodeChange, stat: Stat): boolean {
   const { shown } = change;
   if (shown !== undefined && (stat.czxid !== shown.czxid || stat.ctime !== shown.ctime)) return false;
   return change.action === 'setData' ? stat.version === change.version : stat.aversion === change.aversion;

@@ -2,18 +2,18 @@
 
 import type { HistoryOperation } from '../../contract/history.ts';
 import { ZooError } from '../../../core/model/errors.ts';
-import type { BeforeImage, BeforeSink } from '../../../core/transfer/api.ts';
-import type { AppendLog, Base64 } from '../../../core/transfer/ports.ts';
-import { entryLine, parseEntry } from './entry.ts';
+import type { BeforeImage, BeforeImageSink } from '../../../core/transfer/api.ts';
+import type { AppendOnlyLog, Base64Codec } from '../../../core/transfer/ports.ts';
+import { formatJournalEntry, parseJournalEntry } from './entry.ts';
 
 /**
  * Withdrawn images are not removed from a file larger than this, because removing them loads the whole file into
  * memory.
  */
-const REWRITTEN_BYTES = 32 * 1024 * 1024;
+const MAX_REWRITE_BYTES = 32 * 1024 * 1024;
 
 /** A journal operation to which before-images are still being added. */
-export interface OpenOperation extends BeforeSink {
+export interface OpenJournalOperation extends BeforeImageSink {
   readonly operationId: string;
   /** The number of znodes recorded so far. */
   readonly nodes: number;
@@ -22,12 +22,12 @@ export interface OpenOperation extends BeforeSink {
    *
    * @param after The hash of the new value (see JournalEntry). An image's own `after` takes precedence.
    */
-  keep(images: readonly BeforeImage[], after?: string | null): Promise<void>;
+  save(images: readonly BeforeImage[], after?: string | null): Promise<void>;
   /**
    * Marks an image for removal when the operation ends. Use this if the write did not happen, so that History does not
    * list the znode as changed.
    */
-  withdraw(path: string, action: BeforeImage['action']): void;
+  discard(path: string, action: BeforeImage['action']): void;
   /**
    * Ends the operation. An operation without entries is not retained. Repeated calls do nothing, and the promise never
    * rejects.
@@ -37,15 +37,15 @@ export interface OpenOperation extends BeforeSink {
 
 /** The part of the journal that a writer uses. */
 interface OperationStore {
-  readonly base64: Base64;
-  start(operation: HistoryOperation): Promise<AppendLog>;
-  finish(log: AppendLog, operation: HistoryOperation, fileBytes: number): Promise<void>;
+  readonly base64: Base64Codec;
+  start(operation: HistoryOperation): Promise<AppendOnlyLog>;
+  finish(log: AppendOnlyLog, operation: HistoryOperation, fileBytes: number): Promise<void>;
 }
 
-export class OperationWriter implements OpenOperation {
+export class JournalOperationWriter implements OpenJournalOperation {
   readonly #journal: OperationStore;
   #operation: HistoryOperation;
-  #log: Promise<AppendLog> | null = null;
+  #log: Promise<AppendOnlyLog> | null = null;
   #fileBytes = 0;
   readonly #withdrawn = new Set<string>();
 
@@ -67,7 +67,7 @@ export class OperationWriter implements OpenOperation {
    *
    * @throws UsageError FileFailed if the index cannot be written.
    */
-  open(): Promise<AppendLog> {
+  open(): Promise<AppendOnlyLog> {
     this.#log ??= this.#journal.start(this.#operation).catch((error: unknown) => {
       this.#log = null;
       throw error;
@@ -80,10 +80,10 @@ export class OperationWriter implements OpenOperation {
     this.#operation = { ...this.#operation, path };
   }
 
-  async keep(images: readonly BeforeImage[], after: string | null = null): Promise<void> {
+  async save(images: readonly BeforeImage[], after: string | null = null): Promise<void> {
     if (images.length === 0) return;
     const log = await this.open();
-    const lines = images.map((image) => entryLine({ ...image, after: image.after ?? after }, this.#journal.base64));
+    const lines = images.map((image) => formatJournalEntry({ ...image, after: image.after ?? after }, this.#journal.base64));
     await log.append(lines);
     let bytes = 0;
     for (const { data } of images) bytes += data?.length ?? 0;
@@ -91,8 +91,8 @@ export class OperationWriter implements OpenOperation {
     this.#operation = { ...this.#operation, nodes: this.nodes + images.length, bytes: this.#operation.bytes + bytes };
   }
 
-  withdraw(path: string, action: BeforeImage['action']): void {
-    if (this.#fileBytes <= REWRITTEN_BYTES) this.#withdrawn.add(`${action} ${path}`);
+  discard(path: string, action: BeforeImage['action']): void {
+    if (this.#fileBytes <= MAX_REWRITE_BYTES) this.#withdrawn.add(`${action} ${path}`);
   }
 
   async end(): Promise<void> {
@@ -100,16 +100,16 @@ export class OperationWriter implements OpenOperation {
     if (log === null) return;
     this.#log = null;
     this.#operation = { ...this.#operation, state: 'done' };
-    if (this.#withdrawn.size > 0 && this.#fileBytes <= REWRITTEN_BYTES) await this.#dropWithdrawn(await log);
+    if (this.#withdrawn.size > 0 && this.#fileBytes <= MAX_REWRITE_BYTES) await this.#dropWithdrawn(await log);
     await this.#journal.finish(await log, this.#operation, this.#fileBytes);
   }
 
-  async #dropWithdrawn(log: AppendLog): Promise<void> {
+  async #dropWithdrawn(log: AppendOnlyLog): Promise<void> {
     const lines: string[] = [];
     let bytes = 0;
     try {
       for await (const line of log.read()) {
-        const { action, path, data } = parseEntry(line, this.#journal.base64);
+        const { action, path, data } = parseJournalEntry(line, this.#journal.base64);
         if (this.#withdrawn.has(`${action} ${path}`)) continue;
         lines.push(line);
         bytes += data?.length ?? 0;

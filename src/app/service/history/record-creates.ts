@@ -4,13 +4,13 @@ import type { Acl } from '../../../core/model/acl.ts';
 import { ZooError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { BeforeImage } from '../../../core/transfer/api.ts';
-import type { TransferTools } from '../../../core/transfer/ports.ts';
-import { dataPrint } from '../../../core/transfer/prints.ts';
-import { toPlaceholder, UNKNOWN_STAT } from './image-of.ts';
-import type { Journal, OpenOperation, OperationFacts } from './journal.ts';
+import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
+import { hashNodeData } from '../../../core/transfer/prints.ts';
+import { toPlaceholderImage, UNKNOWN_STAT } from './image-of.ts';
+import type { UndoJournal, OpenJournalOperation, HistoryOperationInfo } from './journal.ts';
 
 /** Replaces the sequence number in the path of a sequential znode whose name is unknown. */
-export const UNKNOWN_SEQUENCE = '##########';
+export const UNKNOWN_SEQUENCE_SUFFIX = '##########';
 
 /** A znode that this app created. */
 export interface CreatedZnode {
@@ -39,13 +39,13 @@ export interface CreateRecorder {
  * Records the images of a write that has already succeeded. A disk error is only logged, because throwing would make
  * the caller repeat the write.
  */
-export async function keepAfterWrite(
-  journal: Journal,
-  operation: OpenOperation,
+export async function recordImagesAfterWrite(
+  journal: UndoJournal,
+  operation: OpenJournalOperation,
   images: readonly BeforeImage[],
 ): Promise<void> {
   try {
-    await operation.keep(images);
+    await operation.save(images);
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;
     journal.logger.log('warn', 'created znodes could not be recorded in History', { reason: error.message });
@@ -53,16 +53,16 @@ export async function keepAfterWrite(
 }
 
 /** Builds the journal entry for a created znode. */
-export function toCreateImage(tools: TransferTools, znode: CreatedZnode): BeforeImage {
+export function toCreateImage(tools: TransferPlatformUtils, znode: CreatedZnode): BeforeImage {
   const { path, data, stat, acl = null, kind = 'persistent', ttlMs = null } = znode;
-  const after = dataPrint(tools, data);
+  const after = hashNodeData(tools, data);
   const base = { path, action: 'create', data: null, acl, aclMasked: false } as const;
   return { ...base, kind, ttlMs, stat: stat ?? UNKNOWN_STAT, after };
 }
 
 /** Builds the entry for a sequential create whose reply was lost. Undo reports it under the name without its number. */
 export function toUnnamedCreateImage(prefix: string): BeforeImage {
-  return toPlaceholder(prefix + UNKNOWN_SEQUENCE, 'create', UNKNOWN_STAT);
+  return toPlaceholderImage(prefix + UNKNOWN_SEQUENCE_SUFFIX, 'create', UNKNOWN_STAT);
 }
 
 /**
@@ -71,12 +71,12 @@ export function toUnnamedCreateImage(prefix: string): BeforeImage {
  *
  * @throws UsageError FileFailed if the journal cannot be read or written.
  */
-export async function recordCreates<T>(
-  { journal, tools }: { readonly journal: Journal; readonly tools: TransferTools },
-  about: Pick<OperationFacts, 'ensemble' | 'profileId' | 'path'>,
+export async function recordCreatesInJournal<T>(
+  { journal, tools }: { readonly journal: UndoJournal; readonly tools: TransferPlatformUtils },
+  info: Pick<HistoryOperationInfo, 'ensemble' | 'profileId' | 'path'>,
   create: (recorder: CreateRecorder) => Promise<T>,
 ): Promise<T> {
-  const operation = await journal.begin({ ...about, kind: 'create' });
+  const operation = await journal.begin({ ...info, kind: 'create' });
   // Open the file first, so that a disk failure prevents the create, as it does for every other write.
   await operation.open();
   const images: BeforeImage[] = [];
@@ -85,8 +85,8 @@ export async function recordCreates<T>(
   try {
     return await create({ operationId: operation.operationId, add, addUnnamed });
   } finally {
-    operation.setPath(images[0]?.path ?? about.path);
-    await keepAfterWrite(journal, operation, images);
+    operation.setPath(images[0]?.path ?? info.path);
+    await recordImagesAfterWrite(journal, operation, images);
     await operation.end();
   }
 }

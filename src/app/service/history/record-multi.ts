@@ -4,29 +4,29 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { MultiOp, ZooKeeper } from '../../../core/client/api.ts';
 import { Op } from '../../../core/client/op.ts';
 import type { Acl } from '../../../core/model/acl.ts';
-import { CreateMode, isSequential } from '../../../core/model/create-mode.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
+import { CreateMode, isSequentialMode } from '../../../core/model/create-mode.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { BeforeImage } from '../../../core/transfer/api.ts';
-import type { TransferTools } from '../../../core/transfer/ports.ts';
-import { dataPrint } from '../../../core/transfer/prints.ts';
-import { imageOrPlaceholder, isPlaceholder, UNKNOWN_STAT } from './image-of.ts';
-import type { Journal, OperationFacts } from './journal.ts';
-import { mayHaveWritten } from './keep.ts';
-import { keepAfterWrite, toCreateImage, toUnnamedCreateImage } from './record-creates.ts';
+import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
+import { hashNodeData } from '../../../core/transfer/prints.ts';
+import { readBeforeImageOrPlaceholder, isPlaceholderImage, UNKNOWN_STAT } from './image-of.ts';
+import type { UndoJournal, HistoryOperationInfo } from './journal.ts';
+import { mayWriteHaveApplied } from './keep.ts';
+import { recordImagesAfterWrite, toCreateImage, toUnnamedCreateImage } from './record-creates.ts';
 
 const MAX_CONCURRENT_READS = 16;
 
 type MultiReply = Awaited<ReturnType<ZooKeeper['multi']>>;
 
-export interface Transaction {
+export interface PreparedTransaction {
   readonly ops: readonly MultiOp[];
   /** The existing znodes that the transaction overwrites or deletes. */
   readonly images: readonly BeforeImage[];
 }
 
-export interface MultiDeps {
-  readonly journal: Journal;
-  readonly tools: TransferTools;
+export interface RecordedMultiDeps {
+  readonly journal: UndoJournal;
+  readonly tools: TransferPlatformUtils;
   readonly client: ZooKeeper;
   readonly signal: CancelSignal;
 }
@@ -37,9 +37,9 @@ export interface MultiDeps {
  * History.
  */
 export async function prepareTransaction(
-  { client, tools, signal }: Omit<MultiDeps, 'journal'>,
+  { client, tools, signal }: Omit<RecordedMultiDeps, 'journal'>,
   ops: readonly MultiOp[],
-): Promise<Transaction> {
+): Promise<PreparedTransaction> {
   const effects = new Map<string, { action: 'setData' | 'delete'; after: string | null }>();
   const created = new Set<string>();
   for (const op of ops) {
@@ -48,14 +48,14 @@ export async function prepareTransaction(
     if (isCreate(op)) created.add(path);
     else if (created.has(path)) continue;
     else if (op.type === 2) effects.set(path, { action: 'delete', after: null });
-    else if (op.type === 5) effects.set(path, { action: 'setData', after: dataPrint(tools, op.request.data) });
+    else if (op.type === 5) effects.set(path, { action: 'setData', after: hashNodeData(tools, op.request.data) });
   }
-  const read = await mapPooled([...effects], MAX_CONCURRENT_READS, signal, async ([path, { action, after }]) => {
-    const image = await imageOrPlaceholder(client, path, action, signal);
-    return image === null || isPlaceholder(image) ? image : { ...image, after };
+  const read = await mapWithConcurrency([...effects], MAX_CONCURRENT_READS, signal, async ([path, { action, after }]) => {
+    const image = await readBeforeImageOrPlaceholder(client, path, action, signal);
+    return image === null || isPlaceholderImage(image) ? image : { ...image, after };
   });
   const images = read.filter((image) => image !== null);
-  const readable = images.filter((image) => !isPlaceholder(image));
+  const readable = images.filter((image) => !isPlaceholderImage(image));
   const versions = new Map(readable.map(({ path, stat }) => [path, stat.version]));
   const pinned = ops.map((op): MultiOp => {
     if (op.type !== 2 && op.type !== 5) return op;
@@ -75,29 +75,29 @@ export async function prepareTransaction(
  * @throws UsageError FileFailed if the journal cannot be written. Nothing has been sent in that case.
  */
 export async function sendRecordedMulti(
-  { journal, tools, client, signal }: MultiDeps,
-  about: OperationFacts,
-  { ops, images }: Transaction,
+  { journal, tools, client, signal }: RecordedMultiDeps,
+  info: HistoryOperationInfo,
+  { ops, images }: PreparedTransaction,
   onRecorded?: (operationId: string) => void,
 ): Promise<MultiReply> {
-  const operation = await journal.begin(about);
+  const operation = await journal.begin(info);
   await operation.open();
-  let refused = false;
+  let isRejected = false;
   try {
-    await operation.keep(images);
-    let answer: MultiReply | null = null;
+    await operation.save(images);
+    let response: MultiReply | null = null;
     try {
-      answer = await client.multi(ops, { signal });
-      return answer;
+      response = await client.multi(ops, { signal });
+      return response;
     } catch (error) {
-      refused = !mayHaveWritten(error);
+      isRejected = !mayWriteHaveApplied(error);
       throw error;
     } finally {
-      if (!refused) await keepAfterWrite(journal, operation, listCreated(tools, ops, answer));
+      if (!isRejected) await recordImagesAfterWrite(journal, operation, listCreated(tools, ops, response));
     }
   } finally {
     await operation.end();
-    if (refused) await journal.forget([operation.operationId]);
+    if (isRejected) await journal.forget([operation.operationId]);
     else if (operation.nodes > 0) onRecorded?.(operation.operationId);
   }
 }
@@ -110,21 +110,21 @@ const isCreate = (op: MultiOp): op is CreateOp => 'acl' in op.request;
  * znode.
  */
 export const isSequentialCreate = (op: MultiOp): boolean =>
-  isCreate(op) && isSequential(op.request.flags as CreateMode);
+  isCreate(op) && isSequentialMode(op.request.flags as CreateMode);
 
 /**
  * Returns the journal entries for the znodes that the transaction created and did not delete again.
  *
  * @param response Null if the reply was lost.
  */
-function listCreated(tools: TransferTools, ops: readonly MultiOp[], answer: MultiReply | null): BeforeImage[] {
+function listCreated(tools: TransferPlatformUtils, ops: readonly MultiOp[], response: MultiReply | null): BeforeImage[] {
   const created = new Map<string, { data: Uint8Array | null; acl: readonly Acl[]; kind: BeforeImage['kind'] }>();
   const unnamed: BeforeImage[] = [];
   for (const [index, op] of ops.entries()) {
     const existing = created.get(op.request.path);
     if (isCreate(op)) {
       const { path, data, acl, flags } = op.request;
-      const result = answer?.results[index];
+      const result = response?.results[index];
       // The name of a sequential znode is known only from the reply.
       if (result === undefined && isSequentialCreate(op)) {
         unnamed.push(toUnnamedCreateImage(path));
@@ -137,6 +137,6 @@ function listCreated(tools: TransferTools, ops: readonly MultiOp[], answer: Mult
     else if (op.type === 5 && existing !== undefined) existing.data = op.request.data;
   }
   // The reply to a write carries the zxid of its transaction, which is the czxid of every znode that it created.
-  const stat = answer === null ? null : { ...UNKNOWN_STAT, czxid: answer.reply.zxid };
+  const stat = response === null ? null : { ...UNKNOWN_STAT, czxid: response.reply.zxid };
   return [...unnamed, ...[...created].map(([path, znode]) => toCreateImage(tools, { path, stat, ...znode }))];
 }

@@ -4,14 +4,14 @@
  */
 
 import { ZooError } from '../../../core/model/errors.ts';
-import { isWithin } from '../../../core/model/zpath.ts';
-import type { Journal } from './journal.ts';
+import { isInSubtree } from '../../../core/model/zpath.ts';
+import type { UndoJournal } from './journal.ts';
 
 /** Whether the znode at `path` with the czxid `current` was restored from the one with the czxid `original`. */
-export type RestoredCheck = (path: string, current: bigint, original: bigint) => Promise<boolean>;
+export type RestoredZnodeCheck = (path: string, current: bigint, original: bigint) => Promise<boolean>;
 
 /** Returns the check for the znodes of one operation. The journal is read only when the check is first used. */
-export function createRestoredCheck(journal: Journal, operationId: string, root: string): RestoredCheck {
+export function createRestoredZnodeCheck(journal: UndoJournal, operationId: string, root: string): RestoredZnodeCheck {
   let loading: Promise<Map<string, string>> | null = null;
   return async (path, current, original) => {
     const origins = await (loading ??= readOrigins(journal, operationId, root));
@@ -27,12 +27,12 @@ export function createRestoredCheck(journal: Journal, operationId: string, root:
 }
 
 /** Maps the czxid and path of each znode that a later undo recreated to its former czxid. */
-async function readOrigins(journal: Journal, operationId: string, root: string): Promise<Map<string, string>> {
+async function readOrigins(journal: UndoJournal, operationId: string, root: string): Promise<Map<string, string>> {
   const { profileId } = (await journal.get(operationId)).operation;
   const origins = new Map<string, string>();
   for (const later of await journal.operations()) {
     if (later.operationId === operationId) break;
-    const overlaps = isWithin(later.path, root) || isWithin(root, later.path);
+    const overlaps = isInSubtree(later.path, root) || isInSubtree(root, later.path);
     if (later.kind !== 'undo' || later.profileId !== profileId || !overlaps) continue;
     try {
       for await (const { path, stat, restores } of journal.entries(later.operationId)) {

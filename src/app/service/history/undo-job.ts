@@ -6,25 +6,25 @@
 import type { Clock } from '../../../core/base/clock.ts';
 import type { HistoryOperation } from '../../contract/history.ts';
 import { CancelledError, ZooError } from '../../../core/model/errors.ts';
-import { topOf } from '../../../core/model/zpath.ts';
-import type { Job, JobEnd, JobItem, JobProgress, JobState } from '../../../core/transfer/api.ts';
-import { Control } from '../../../core/transfer/control.ts';
-import { Endpoint, type EndpointSource } from '../../../core/transfer/endpoint.ts';
-import { Meter } from '../../../core/transfer/meter.ts';
-import { isAtOrBelow, relativePath } from '../../../core/transfer/order.ts';
-import type { TransferTools } from '../../../core/transfer/ports.ts';
-import { Report } from '../../../core/transfer/job-report.ts';
+import { findCommonAncestor } from '../../../core/model/zpath.ts';
+import type { JobHandle, JobResult, JobNodeResult, JobProgress, JobState } from '../../../core/transfer/api.ts';
+import { JobController } from '../../../core/transfer/control.ts';
+import { TransferEndpoint, type JobSessionProvider } from '../../../core/transfer/endpoint.ts';
+import { JobProgressMeter } from '../../../core/transfer/meter.ts';
+import { isInRelativeSubtree, toRelativePath } from '../../../core/transfer/order.ts';
+import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
+import { JobReport } from '../../../core/transfer/job-report.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
-import type { KeptImage } from './entry.ts';
-import type { Journal, OpenOperation } from './journal.ts';
-import { createRestoredCheck } from './restored-znodes.ts';
-import { undoNode, type UndoContext } from './undo-node.ts';
-import { loadImages, planUndo, type PlannedEntry, type UndoPlan } from './undo-plan.ts';
+import type { JournalEntry } from './entry.ts';
+import type { UndoJournal, OpenJournalOperation } from './journal.ts';
+import { createRestoredZnodeCheck } from './restored-znodes.ts';
+import { undoJournalEntry, type UndoContext } from './undo-node.ts';
+import { loadUndoImages, planUndo, type PlannedUndoEntry, type UndoPlan } from './undo-plan.ts';
 import { UndoRecorder } from './undo-recorder.ts';
-import { isRestored, skipped, succeeded, type UndoOutcome } from './undo-rules.ts';
+import { isRestoredOutcome, undoSkipped, undoSucceeded, type UndoOutcome } from './undo-rules.ts';
 
-export interface UndoWork {
-  readonly journal: Journal;
+export interface UndoJobRequest {
+  readonly journal: UndoJournal;
   readonly operationId: string;
   /** The topmost path of the operation. The paths of job items are relative to it. */
   readonly path: string;
@@ -32,14 +32,14 @@ export interface UndoWork {
   readonly indexes: ReadonlySet<number> | null;
   readonly conflicts: 'leave' | 'overwrite';
   /** The journal operation that records what the undo itself overwrites. */
-  readonly own: OpenOperation;
-  readonly source: EndpointSource;
+  readonly own: OpenJournalOperation;
+  readonly source: JobSessionProvider;
 }
 
-export interface UndoDeps {
+export interface UndoJobDeps {
   readonly clock: Clock;
-  readonly tools: TransferTools;
-  readonly onItems: (items: readonly JobItem[]) => void;
+  readonly tools: TransferPlatformUtils;
+  readonly onItems: (items: readonly JobNodeResult[]) => void;
   readonly onProgress: (progress: JobProgress) => void;
   readonly observer?: UndoObserver;
 }
@@ -59,25 +59,25 @@ const ACL_DEPENDENT_REASONS = ['NoAuth', 'parentMissing', 'hasChildren', 'source
 
 /** Returns the root of the subtree that contains every znode of an operation. */
 export function findUndoRoot({ path, renamedTo }: HistoryOperation): string {
-  return renamedTo === undefined ? path : topOf([path, renamedTo]);
+  return renamedTo === undefined ? path : findCommonAncestor([path, renamedTo]);
 }
 
 /** Creates an undo job. It does nothing until `run` is called. */
-export function createUndoJob(work: UndoWork, deps: UndoDeps): Job {
-  return new UndoJob(work, deps);
+export function createUndoJob(request: UndoJobRequest, deps: UndoJobDeps): JobHandle {
+  return new UndoJob(request, deps);
 }
 
-class UndoJob implements Job {
-  readonly #work: UndoWork;
-  readonly #control: Control;
-  readonly #endpoint: Endpoint;
-  readonly #meter: Meter;
-  readonly #report: Report;
+class UndoJob implements JobHandle {
+  readonly #request: UndoJobRequest;
+  readonly #control: JobController;
+  readonly #endpoint: TransferEndpoint;
+  readonly #meter: JobProgressMeter;
+  readonly #report: JobReport;
   readonly #throttle: Throttle;
-  readonly #tools: TransferTools;
+  readonly #tools: TransferPlatformUtils;
   readonly #observer: UndoObserver | undefined;
   #waiting = false;
-  #ended: JobEnd['state'] | null = null;
+  #ended: JobResult['state'] | null = null;
   readonly #undone: number[] = [];
   readonly #recorder: UndoRecorder;
   #plan: UndoPlan | null = null;
@@ -89,24 +89,24 @@ class UndoJob implements Job {
   #protectsCopies = false;
   readonly #missingOriginals = new Set<number>();
   /** ACLs that are restored after everything else, and the entries that are retried after them. */
-  readonly #deferredAcls: PlannedEntry[] = [];
-  readonly #retries = new Set<PlannedEntry>();
+  readonly #deferredAcls: PlannedUndoEntry[] = [];
+  readonly #retries = new Set<PlannedUndoEntry>();
 
-  constructor(work: UndoWork, { clock, tools, onItems, onProgress, observer }: UndoDeps) {
-    this.#work = work;
+  constructor(request: UndoJobRequest, { clock, tools, onItems, onProgress, observer }: UndoJobDeps) {
+    this.#request = request;
     this.#tools = tools;
     this.#observer = observer;
-    this.#recorder = new UndoRecorder(work.own);
+    this.#recorder = new UndoRecorder(request.own);
     this.#throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, () => onProgress(this.progress));
-    this.#control = new Control(clock, null, () => onProgress(this.progress));
-    this.#endpoint = new Endpoint(work.source, clock, this.#control.signal, {
+    this.#control = new JobController(clock, null, () => onProgress(this.progress));
+    this.#endpoint = new TransferEndpoint(request.source, clock, this.#control.signal, {
       onWaiting: (waiting) => {
         this.#waiting = waiting;
         this.#throttle.request();
       },
     });
-    this.#meter = new Meter(clock);
-    this.#report = new Report(onItems);
+    this.#meter = new JobProgressMeter(clock);
+    this.#report = new JobReport(onItems);
   }
 
   get progress(): JobProgress {
@@ -131,7 +131,7 @@ class UndoJob implements Job {
     };
   }
 
-  async run(): Promise<JobEnd> {
+  async run(): Promise<JobResult> {
     let failure: ZooError | null = null;
     try {
       await this.#undoAll();
@@ -141,7 +141,7 @@ class UndoJob implements Job {
     } finally {
       this.#report.flush();
       await this.#endpoint.close();
-      await this.#settle().catch((error: unknown) => {
+      await this.#finishJournal().catch((error: unknown) => {
         if (!(error instanceof ZooError)) throw error;
         failure ??= error;
       });
@@ -184,7 +184,7 @@ class UndoJob implements Job {
   }
 
   async #undoAll(): Promise<void> {
-    const { journal, operationId, indexes, path, conflicts, source } = this.#work;
+    const { journal, operationId, indexes, path, conflicts, source } = this.#request;
     const { operation, undone } = await journal.get(operationId);
     const plan = await planUndo(journal, operationId, indexes);
     this.#plan = plan;
@@ -201,8 +201,8 @@ class UndoJob implements Job {
       conflicts,
       contentPending: false,
       recorder: this.#recorder,
-      wasRestored: createRestoredCheck(journal, operationId, path),
-      startZxid: await this.#endpoint.syncedZxid(path),
+      wasRestored: createRestoredZnodeCheck(journal, operationId, path),
+      startZxid: await this.#endpoint.getSyncedZxid(path),
     };
     const contentPending = plan.entries.some(({ stage }) => stage !== 'restoreAcl');
     await this.#undoEntries({ ...context, contentPending }, plan.entries);
@@ -214,15 +214,15 @@ class UndoJob implements Job {
   }
 
   /** Undoes the entries in order. Entries with the same stage and depth run concurrently. */
-  async #undoEntries(context: UndoContext, entries: readonly PlannedEntry[]): Promise<void> {
+  async #undoEntries(context: UndoContext, entries: readonly PlannedUndoEntry[]): Promise<void> {
     const running = new Set<Promise<void>>();
     const failures: unknown[] = [];
-    let previous: PlannedEntry | null = null;
+    let previous: PlannedUndoEntry | null = null;
     try {
-      for await (const { entry, image } of loadImages(this.#work.journal, this.#work.operationId, entries)) {
+      for await (const { entry, image } of loadUndoImages(this.#request.journal, this.#request.operationId, entries)) {
         if (entry.stage !== previous?.stage || entry.depth !== previous.depth) await Promise.all(running);
         previous = entry;
-        await this.#control.grant(1);
+        await this.#control.acquire(1);
         await this.#recorder.flushIfFull();
         while (running.size >= Math.min(MAX_CONCURRENCY, this.#endpoint.pace.window)) await Promise.race(running);
         if (failures.length > 0) break;
@@ -238,18 +238,18 @@ class UndoJob implements Job {
     if (failures.length > 0) throw failures[0];
   }
 
-  async #undoEntry(context: UndoContext, entry: PlannedEntry, image: KeptImage | null): Promise<void> {
+  async #undoEntry(context: UndoContext, entry: PlannedUndoEntry, image: JournalEntry | null): Promise<void> {
     if (image === null) {
       this.#missingOriginals.add(entry.index);
       return this.#reportDamage(1);
     }
-    if (this.#undoneEarlier.has(entry.index)) return this.#reportEntry(entry, image, succeeded('same'));
+    if (this.#undoneEarlier.has(entry.index)) return this.#reportEntry(entry, image, undoSucceeded('same'));
     const isOriginalMissing = this.#missingOriginals.size > 0 || (this.#plan?.damaged ?? 0) > 0;
     const isLastCopy = entry.stage === 'removeCreated' && this.#protectsCopies && isOriginalMissing;
-    const outcome = isLastCopy ? skipped('sourceNotRestored') : await undoNode(context, image);
+    const outcome = isLastCopy ? undoSkipped('sourceNotRestored') : await undoJournalEntry(context, image);
     if (outcome === 'defer') return void this.#deferredAcls.push(entry);
     if (image.action === 'delete' && image.kind !== 'ephemeral') {
-      if (isRestored(outcome)) this.#missingOriginals.delete(entry.index);
+      if (isRestoredOutcome(outcome)) this.#missingOriginals.delete(entry.index);
       else this.#missingOriginals.add(entry.index);
     }
     const mayRetry = context.contentPending && this.#deferredAcls.length > 0 && entry.stage !== 'restoreAcl';
@@ -263,28 +263,28 @@ class UndoJob implements Job {
     this.#report.add({ path: '', differences: [], kind: 'persistent', dataLength: 0, ...outcome });
   }
 
-  #reportEntry({ index }: PlannedEntry, { path, action, kind, data }: KeptImage, outcome: UndoOutcome): void {
-    const { path: top } = this.#work;
-    const relative = isWithinTop(top, path) ? relativePath(top, path) : path;
+  #reportEntry({ index }: PlannedUndoEntry, { path, action, kind, data }: JournalEntry, outcome: UndoOutcome): void {
+    const { path: top } = this.#request;
+    const relative = isWithinTop(top, path) ? toRelativePath(top, path) : path;
     const dataLength = data?.length ?? 0;
     this.#report.add({ path: relative, differences: [], kind, dataLength, ...outcome });
     if (action === 'create') this.#observer?.onCreatedZnode(outcome);
-    if (isRestored(outcome) && !this.#undoneEarlier.has(index)) this.#undone.push(index);
+    if (isRestoredOutcome(outcome) && !this.#undoneEarlier.has(index)) this.#undone.push(index);
     this.#meter.count(relative, dataLength);
     this.#throttle.request();
   }
 
-  async #settle(): Promise<void> {
-    const { journal, operationId } = this.#work;
+  async #finishJournal(): Promise<void> {
+    const { journal, operationId } = this.#request;
     const undone = new Set([...this.#undoneEarlier, ...this.#undone]);
-    const whole = this.#plan?.damaged === 0 && this.#plan.required.every((index) => undone.has(index));
+    const isComplete = this.#plan?.damaged === 0 && this.#plan.required.every((index) => undone.has(index));
     try {
       // Mark the entries first, because ending the undo's own journal operation may evict the original operation.
-      if (this.#undone.length > 0 || whole) await journal.markUndone(operationId, this.#undone, whole);
+      if (this.#undone.length > 0 || isComplete) await journal.markUndone(operationId, this.#undone, isComplete);
     } finally {
       await this.#recorder.end();
     }
   }
 }
 
-const isWithinTop = (top: string, path: string): boolean => isAtOrBelow(path.slice(1), top.slice(1));
+const isWithinTop = (top: string, path: string): boolean => isInRelativeSubtree(path.slice(1), top.slice(1));

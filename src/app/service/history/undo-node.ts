@@ -4,38 +4,38 @@
  */
 
 import type { ZooKeeper } from '../../../core/client/api.ts';
-import { isAnswer, KeeperError, UsageError } from '../../../core/model/errors.ts';
+import { isKeeperError, KeeperError, UsageError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { BeforeImage } from '../../../core/transfer/api.ts';
-import { isPassing, type Endpoint } from '../../../core/transfer/endpoint.ts';
-import { aclPrint, dataPrint } from '../../../core/transfer/prints.ts';
-import { modeOf } from '../../../core/transfer/record.ts';
-import { pause } from '../../../core/tasks/cancel.ts';
-import type { KeptImage } from './entry.ts';
-import { findUndoObstacle, imageOrPlaceholder, isPlaceholder } from './image-of.ts';
-import { mayHaveWritten } from './keep.ts';
+import { isRetryableError, type TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import { hashAcl, hashNodeData } from '../../../core/transfer/prints.ts';
+import { toCreateMode } from '../../../core/transfer/record.ts';
+import { cancellableSleep } from '../../../core/tasks/cancel.ts';
+import type { JournalEntry } from './entry.ts';
+import { findUndoObstacle, readBeforeImageOrPlaceholder, isPlaceholderImage } from './image-of.ts';
+import { mayWriteHaveApplied } from './keep.ts';
 import { toCreateImage } from './record-creates.ts';
-import type { RestoredCheck } from './restored-znodes.ts';
+import type { RestoredZnodeCheck } from './restored-znodes.ts';
 import type { UndoRecorder } from './undo-recorder.ts';
 import {
   decideUndo,
-  isRestored,
-  skipped,
-  succeeded,
+  isRestoredOutcome,
+  undoSkipped,
+  undoSucceeded,
   type CurrentZnode,
   type UndoOutcome,
   type UndoRules,
 } from './undo-rules.ts';
 
 export interface UndoContext extends UndoRules {
-  readonly endpoint: Endpoint;
+  readonly endpoint: TransferEndpoint;
   readonly recorder: UndoRecorder;
-  readonly wasRestored: RestoredCheck;
+  readonly wasRestored: RestoredZnodeCheck;
   /** The zxid of the last transaction before the undo began. */
   readonly startZxid: bigint;
 }
 
-const ATTEMPTS_MAX = 8;
+const MAX_ATTEMPTS = 8;
 const BACKOFF_MS = 200;
 const INVERSE_ACTIONS = { create: 'remove', delete: 'create', setData: 'change', setAcl: 'change' } as const;
 
@@ -45,12 +45,12 @@ const INVERSE_ACTIONS = { create: 'remove', delete: 'create', setData: 'change',
  * @returns The outcome, or `defer` for an ACL that must wait until data and children are restored.
  * @throws ZooError if the ensemble stays unreachable or the journal cannot be written.
  */
-export async function undoNode(context: UndoContext, entry: KeptImage): Promise<UndoOutcome | 'defer'> {
+export async function undoJournalEntry(context: UndoContext, entry: JournalEntry): Promise<UndoOutcome | 'defer'> {
   const undo = new NodeUndo(context, entry);
   try {
     return await undo.run();
   } catch (error) {
-    if (error instanceof KeeperError && !isPassing(error)) {
+    if (error instanceof KeeperError && !isRetryableError(error)) {
       return { action: 'fail', reason: error.code, message: error.message };
     }
     if (error instanceof UsageError && error.code === 'RequestTooLarge') {
@@ -64,16 +64,16 @@ export async function undoNode(context: UndoContext, entry: KeptImage): Promise<
 
 class NodeUndo {
   readonly #context: UndoContext;
-  readonly #entry: KeptImage;
+  readonly #entry: JournalEntry;
   /** The last image that was recorded for this undo's own write. */
-  #recorded: KeptImage | null = null;
+  #recorded: JournalEntry | null = null;
   /** The state of the znode just before a write whose reply was lost. */
   #stateBeforeLostWrite: string | null = null;
   #written = false;
   #conflicts = 0;
   #transientErrors = 0;
 
-  constructor(context: UndoContext, entry: KeptImage) {
+  constructor(context: UndoContext, entry: JournalEntry) {
     this.#context = context;
     this.#entry = entry;
   }
@@ -87,20 +87,20 @@ class NodeUndo {
       const decision = decideUndo(this.#context, entry, current);
       if (decision === 'defer') return decision;
       if (typeof decision !== 'string') return decision.action === 'same' ? this.#confirm(current) : decision;
-      if (![null, describeState(entry, current?.image)].includes(this.#stateBeforeLostWrite)) return skipped('changed');
+      if (![null, describeState(entry, current?.image)].includes(this.#stateBeforeLostWrite)) return undoSkipped('changed');
       if (decision === 'replace') return this.#replace();
       await this.#record(current?.image);
       try {
         return await this.#write(current?.image);
       } catch (error) {
-        if (isAnswer(error, 'NoNode') && entry.action === 'delete') return skipped('parentMissing');
-        if (isPassing(error)) {
+        if (isKeeperError(error, 'NoNode') && entry.action === 'delete') return undoSkipped('parentMissing');
+        if (isRetryableError(error)) {
           await this.#backOff(error, describeState(entry, current?.image));
           continue;
         }
-        const isConflict = isAnswer(error, 'BadVersion', 'NoNode', 'NodeExists', 'NotEmpty');
+        const isConflict = isKeeperError(error, 'BadVersion', 'NoNode', 'NodeExists', 'NotEmpty');
         if (!isConflict && !(assumeAbsent && error instanceof KeeperError)) throw error;
-        if (++this.#conflicts === ATTEMPTS_MAX) throw error;
+        if (++this.#conflicts === MAX_ATTEMPTS) throw error;
       }
     }
   }
@@ -117,20 +117,20 @@ class NodeUndo {
    */
   async #backOff(error: unknown, state: string): Promise<void> {
     const { clock, signal } = this.#context.endpoint;
-    if (mayHaveWritten(error)) this.#stateBeforeLostWrite = state;
-    if (++this.#transientErrors === ATTEMPTS_MAX) throw error;
-    if (this.#transientErrors > 1) await pause(clock, BACKOFF_MS * this.#transientErrors, signal);
+    if (mayWriteHaveApplied(error)) this.#stateBeforeLostWrite = state;
+    if (++this.#transientErrors === MAX_ATTEMPTS) throw error;
+    if (this.#transientErrors > 1) await cancellableSleep(clock, BACKOFF_MS * this.#transientErrors, signal);
   }
 
   async #readCurrent(): Promise<CurrentZnode | null> {
     const { endpoint, wasRestored } = this.#context;
     const { path, action, stat } = this.#entry;
     const inverse = action === 'create' ? 'delete' : action;
-    const image = await endpoint.read('read', (client) => imageOrPlaceholder(client, path, inverse, endpoint.signal));
+    const image = await endpoint.read('read', (client) => readBeforeImageOrPlaceholder(client, path, inverse, endpoint.signal));
     if (image === null) return null;
     const { czxid } = image.stat;
     // The czxid 0 means unknown, except for the znodes that a server starts with.
-    const isKnown = czxid !== 0n || !isPlaceholder(image);
+    const isKnown = czxid !== 0n || !isPlaceholderImage(image);
     if (isKnown && czxid === stat.czxid) return { image, identity: 'same' };
     return { image, identity: (await wasRestored(path, czxid, stat.czxid)) ? 'restored' : 'other' };
   }
@@ -140,13 +140,13 @@ class NodeUndo {
    * attributed to this undo's write.
    */
   #confirm(current: CurrentZnode | null): UndoOutcome {
-    if (this.#stateBeforeLostWrite === null) return succeeded('same');
+    if (this.#stateBeforeLostWrite === null) return undoSucceeded('same');
     if (this.#entry.action === 'delete' && current !== null) {
       // The first create is sent without a read, so an identical znode may have been there all along.
-      if (current.image.stat.czxid <= this.#context.startZxid) return succeeded('same');
+      if (current.image.stat.czxid <= this.#context.startZxid) return undoSucceeded('same');
       this.#recordRecreation(current.image.stat);
     }
-    return succeeded(INVERSE_ACTIONS[this.#entry.action]);
+    return undoSucceeded(INVERSE_ACTIONS[this.#entry.action]);
   }
 
   async #record(current: BeforeImage | undefined): Promise<void> {
@@ -155,8 +155,8 @@ class NodeUndo {
     const { tools, recorder } = this.#context;
     if (this.#recorded !== null && describeState(entry, this.#recorded) === describeState(entry, current)) return;
     let after = current.after ?? null;
-    if (entry.action === 'setData') after = dataPrint(tools, entry.data);
-    if (entry.action === 'setAcl') after = aclPrint(tools, entry.acl ?? []);
+    if (entry.action === 'setData') after = hashNodeData(tools, entry.data);
+    if (entry.action === 'setAcl') after = hashAcl(tools, entry.acl ?? []);
     // The server does not reveal whether a znode is a container or has a TTL, so take that from the journal entry if it
     // is the same znode.
     const { kind, ttlMs } = current.stat.czxid === entry.stat.czxid ? entry : current;
@@ -170,14 +170,14 @@ class NodeUndo {
     const entry = this.#entry;
     if (current === undefined) {
       const { path, data, kind, acl, ttlMs } = entry;
-      const options = { mode: modeOf(kind), acl: acl ?? [], ...(ttlMs !== null && { ttlMs }) };
-      const { stat } = await endpoint.once('write', (client) => client.create(path, data, options));
+      const options = { mode: toCreateMode(kind), acl: acl ?? [], ...(ttlMs !== null && { ttlMs }) };
+      const { stat } = await endpoint.sendOnce('write', (client) => client.create(path, data, options));
       this.#recordRecreation(stat);
     } else {
-      await endpoint.once('write', (client) => sendInverse(client, entry, current.stat));
+      await endpoint.sendOnce('write', (client) => sendInverse(client, entry, current.stat));
     }
     this.#written = true;
-    return succeeded(INVERSE_ACTIONS[entry.action]);
+    return undoSucceeded(INVERSE_ACTIONS[entry.action]);
   }
 
   #recordRecreation(stat: Stat): void {
@@ -192,25 +192,25 @@ class NodeUndo {
    */
   async #replace(): Promise<UndoOutcome> {
     const restore = (action: 'setAcl' | 'setData', contentPending: boolean): Promise<UndoOutcome | 'defer'> =>
-      undoNode({ ...this.#context, contentPending }, { ...this.#entry, action });
+      undoJournalEntry({ ...this.#context, contentPending }, { ...this.#entry, action });
     const early = await restore('setAcl', true);
-    if (early !== 'defer' && !isRestored(early)) return early;
+    if (early !== 'defer' && !isRestoredOutcome(early)) return early;
     let data = await restore('setData', false);
     const acl = early === 'defer' ? await restore('setAcl', false) : early;
     if (early === 'defer' && data !== 'defer' && data.reason === 'NoAuth') data = await restore('setData', false);
-    for (const outcome of [acl, data]) if (outcome !== 'defer' && !isRestored(outcome)) return outcome;
-    return succeeded('change');
+    for (const outcome of [acl, data]) if (outcome !== 'defer' && !isRestoredOutcome(outcome)) return outcome;
+    return undoSucceeded('change');
   }
 }
 
-function sendInverse(client: ZooKeeper, { action, path, data, acl }: KeptImage, current: Stat): Promise<unknown> {
+function sendInverse(client: ZooKeeper, { action, path, data, acl }: JournalEntry, current: Stat): Promise<unknown> {
   if (action === 'create') return client.delete(path, current.version);
   if (action === 'setData') return client.setData(path, data, current.version);
   return client.setACL(path, acl ?? [], current.aversion);
 }
 
 /** Returns a key for the znode's identity and the version (data or ACL) that undoing `entry` would change. */
-function describeState(entry: KeptImage, current: BeforeImage | undefined): string {
+function describeState(entry: JournalEntry, current: BeforeImage | undefined): string {
   if (current === undefined) return 'absent';
   const { czxid, version, aversion } = current.stat;
   return `${czxid} ${entry.action === 'setAcl' ? aversion : version}`;

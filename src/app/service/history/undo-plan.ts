@@ -1,28 +1,28 @@
 /** Orders the entries of an operation for undo, and loads their images in that order within a memory limit. */
 
 import { parentPath } from '../../../core/model/zpath.ts';
-import type { KeptImage } from './entry.ts';
-import type { Journal } from './journal.ts';
+import type { JournalEntry } from './entry.ts';
+import type { UndoJournal } from './journal.ts';
 
 /** The limit on journal text that is held in memory. A larger operation is read in several passes. */
-const LOADED_BYTES_MAX = 64 * 1024 * 1024;
+const MAX_LOADED_BYTES = 64 * 1024 * 1024;
 
 /** The stages of an undo, in order. */
 const STAGES = ['removeReplacement', 'restoreAcl', 'restoreContent', 'removeCreated'] as const;
-export type Stage = (typeof STAGES)[number];
+export type UndoStage = (typeof STAGES)[number];
 
 /** An entry of the operation without its data. */
-export interface PlannedEntry {
+export interface PlannedUndoEntry {
   /** The zero-based line number in the operation's file. */
   readonly index: number;
-  readonly stage: Stage;
+  readonly stage: UndoStage;
   /** Entries of the same stage and depth are independent, and may run concurrently. */
   readonly depth: number;
   readonly bytes: number;
 }
 
 export interface UndoPlan {
-  readonly entries: readonly PlannedEntry[];
+  readonly entries: readonly PlannedUndoEntry[];
   /** The indexes of all entries that a complete undo has to restore, whether they are selected or not. */
   readonly required: readonly number[];
   /** The paths of the znodes that the operation created, whether they are selected or not. */
@@ -31,7 +31,7 @@ export interface UndoPlan {
   readonly damaged: number;
 }
 
-interface ScannedEntry extends Pick<KeptImage, 'path' | 'action'> {
+interface ScannedEntry extends Pick<JournalEntry, 'path' | 'action'> {
   readonly index: number;
   readonly bytes: number;
 }
@@ -42,7 +42,7 @@ interface ScannedEntry extends Pick<KeptImage, 'path' | 'action'> {
  * @param selected The indexes of the entries to undo, or null for all.
  */
 export async function planUndo(
-  journal: Journal,
+  journal: UndoJournal,
   operationId: string,
   selected: ReadonlySet<number> | null,
 ): Promise<UndoPlan> {
@@ -74,15 +74,15 @@ export async function planUndo(
  * Yields each entry with its image, in the given order. The image is null if its line was damaged after the plan was
  * made.
  */
-export async function* loadImages(
-  journal: Journal,
+export async function* loadUndoImages(
+  journal: UndoJournal,
   operationId: string,
-  entries: readonly PlannedEntry[],
-  bytesMax = LOADED_BYTES_MAX,
-): AsyncGenerator<{ readonly entry: PlannedEntry; readonly image: KeptImage | null }> {
-  for (const batch of splitByBytes(entries, bytesMax)) {
+  entries: readonly PlannedUndoEntry[],
+  maxBytes = MAX_LOADED_BYTES,
+): AsyncGenerator<{ readonly entry: PlannedUndoEntry; readonly image: JournalEntry | null }> {
+  for (const batch of splitByBytes(entries, maxBytes)) {
     const wanted = new Set(batch.map(({ index }) => index));
-    const images = new Map<number, KeptImage | null>();
+    const images = new Map<number, JournalEntry | null>();
     let index = 0;
     for await (const line of journal.lines(operationId)) {
       if (wanted.has(index)) images.set(index, journal.parse(line, operationId));
@@ -93,11 +93,11 @@ export async function* loadImages(
   }
 }
 
-function* splitByBytes(entries: readonly PlannedEntry[], bytesMax: number): Generator<readonly PlannedEntry[]> {
-  let batch: PlannedEntry[] = [];
+function* splitByBytes(entries: readonly PlannedUndoEntry[], maxBytes: number): Generator<readonly PlannedUndoEntry[]> {
+  let batch: PlannedUndoEntry[] = [];
   let bytes = 0;
   for (const entry of entries) {
-    if (batch.length > 0 && bytes + entry.bytes > bytesMax) {
+    if (batch.length > 0 && bytes + entry.bytes > maxBytes) {
       yield batch;
       batch = [];
       bytes = 0;
@@ -108,9 +108,9 @@ function* splitByBytes(entries: readonly PlannedEntry[], bytesMax: number): Gene
   if (batch.length > 0) yield batch;
 }
 
-const toKey = (action: KeptImage['action'], path: string): string => `${action} ${path}`;
+const toKey = (action: JournalEntry['action'], path: string): string => `${action} ${path}`;
 
-function toPlannedEntry({ index, path, action, bytes }: ScannedEntry, replaced: ReadonlySet<string>): PlannedEntry {
+function toPlannedEntry({ index, path, action, bytes }: ScannedEntry, replaced: ReadonlySet<string>): PlannedUndoEntry {
   const depth = path === '/' ? 0 : path.split('/').length - 1;
   if (action === 'setAcl') return { index, bytes, depth, stage: 'restoreAcl' };
   if (action !== 'create') return { index, bytes, depth, stage: 'restoreContent' };
@@ -126,7 +126,7 @@ function isAtOrBelowAny(path: string, roots: ReadonlySet<string>): boolean {
 }
 
 /** Parents are restored before their children, and deleted after them. */
-function compareEntries(first: PlannedEntry, second: PlannedEntry): number {
+function compareEntries(first: PlannedUndoEntry, second: PlannedUndoEntry): number {
   if (first.stage !== second.stage) return STAGES.indexOf(first.stage) - STAGES.indexOf(second.stage);
   const direction = first.stage === 'removeCreated' || first.stage === 'removeReplacement' ? -1 : 1;
   return direction * (first.depth - second.depth) || first.index - second.index;

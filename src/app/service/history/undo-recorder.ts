@@ -1,22 +1,22 @@
 /** Records the writes of an undo in the journal, so that the undo can itself be undone. */
 
-import type { KeptImage } from './entry.ts';
-import type { OpenOperation } from './journal.ts';
+import type { JournalEntry } from './entry.ts';
+import type { OpenJournalOperation } from './journal.ts';
 
 /** Recreated znodes are recorded after they are written, in batches of this size. */
 const CREATED_BATCH_SIZE = 256;
 
 export class UndoRecorder {
-  readonly #operation: OpenOperation;
-  readonly #created: KeptImage[] = [];
+  readonly #operation: OpenJournalOperation;
+  readonly #created: JournalEntry[] = [];
   /**
    * The images that are waiting for the previous disk write to finish. They are written together, so they need only one
    * fsync.
    */
-  #next: { readonly images: KeptImage[]; readonly written: Promise<void> } | null = null;
+  #next: { readonly images: JournalEntry[]; readonly written: Promise<void> } | null = null;
   #previous: Promise<unknown> = Promise.resolve();
 
-  constructor(operation: OpenOperation) {
+  constructor(operation: OpenJournalOperation) {
     this.#operation = operation;
   }
 
@@ -25,12 +25,12 @@ export class UndoRecorder {
    *
    * @throws UsageError FileFailed if the journal cannot be written.
    */
-  keep(image: KeptImage): Promise<void> {
+  keep(image: JournalEntry): Promise<void> {
     if (this.#next === null) {
-      const images: KeptImage[] = [];
+      const images: JournalEntry[] = [];
       const written = this.#previous.then(() => {
         this.#next = null;
-        return this.#operation.keep(images);
+        return this.#operation.save(images);
       });
       this.#next = { images, written };
       this.#previous = written.catch(() => undefined);
@@ -40,11 +40,11 @@ export class UndoRecorder {
   }
 
   /** Removes the image of a write that certainly did not take place. */
-  withdraw({ path, action }: KeptImage): void {
-    this.#operation.withdraw(path, action);
+  withdraw({ path, action }: JournalEntry): void {
+    this.#operation.discard(path, action);
   }
 
-  addCreated(image: KeptImage): void {
+  addCreated(image: JournalEntry): void {
     this.#created.push(image);
   }
 
@@ -54,7 +54,7 @@ export class UndoRecorder {
    * @throws UsageError FileFailed if the journal cannot be written.
    */
   async flushIfFull(): Promise<void> {
-    if (this.#created.length >= CREATED_BATCH_SIZE) await this.#operation.keep(this.#created.splice(0));
+    if (this.#created.length >= CREATED_BATCH_SIZE) await this.#operation.save(this.#created.splice(0));
   }
 
   /**
@@ -63,6 +63,6 @@ export class UndoRecorder {
    * @throws UsageError FileFailed if the journal cannot be written.
    */
   async end(): Promise<void> {
-    await this.#operation.keep(this.#created.splice(0)).finally(() => this.#operation.end());
+    await this.#operation.save(this.#created.splice(0)).finally(() => this.#operation.end());
   }
 }

@@ -6,23 +6,23 @@
 import { widensAccess } from '../../../core/model/acl-comparison.ts';
 import type { Acl, Id } from '../../../core/model/acl.ts';
 import { QUOTA_ROOT } from '../../../core/model/quota-nodes.ts';
-import { isWithin, nodeName } from '../../../core/model/zpath.ts';
-import type { BeforeImage, ItemAction } from '../../../core/transfer/api.ts';
-import type { TransferTools } from '../../../core/transfer/ports.ts';
-import { dataPrint } from '../../../core/transfer/prints.ts';
-import { areBareFolders, equalData, sameAcls, type Difference } from '../../../core/transfer/record.ts';
-import { rightsOf } from '../../../core/model/acl-rights.ts';
-import type { KeptImage } from './entry.ts';
-import { findUndoObstacle, isPlaceholder } from './image-of.ts';
-import { matchesAclPrint, matchesRequestedAcl } from './written-acl.ts';
+import { isInSubtree, nodeName } from '../../../core/model/zpath.ts';
+import type { BeforeImage, JobNodeAction } from '../../../core/transfer/api.ts';
+import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
+import { hashNodeData } from '../../../core/transfer/prints.ts';
+import { areBothEmptyParents, isSameNodeData, areAclsEquivalent, type NodeDifference } from '../../../core/transfer/record.ts';
+import { getEffectivePermissions } from '../../../core/model/acl-rights.ts';
+import type { JournalEntry } from './entry.ts';
+import { findUndoObstacle, isPlaceholderImage } from './image-of.ts';
+import { matchesAclHash, matchesRequestedAcl } from './written-acl.ts';
 
 /** The result of undoing one entry. */
 export interface UndoOutcome {
-  readonly action: ItemAction;
+  readonly action: JobNodeAction;
   readonly reason: string | null;
   readonly message: string | null;
   /** If `reason` is `exists`, lists how the existing znode differs from the deleted one. */
-  readonly differences?: readonly Difference[];
+  readonly differences?: readonly NodeDifference[];
 }
 
 /**
@@ -32,7 +32,7 @@ export interface UndoOutcome {
 export type UndoDecision = UndoOutcome | 'write' | 'replace' | 'defer';
 
 export interface UndoRules {
-  readonly tools: TransferTools;
+  readonly tools: TransferPlatformUtils;
   readonly identities: readonly Id[];
   /** The user's choice for znodes that another client has changed since the operation. */
   readonly conflicts: 'leave' | 'overwrite';
@@ -48,9 +48,9 @@ export interface CurrentZnode {
   readonly identity: 'same' | 'restored' | 'other';
 }
 
-export const succeeded = (action: ItemAction): UndoOutcome => ({ action, reason: null, message: null });
-export const skipped = (reason: string): UndoOutcome => ({ action: 'leave', reason, message: null });
-export const isRestored = ({ action }: UndoOutcome): boolean => action !== 'leave' && action !== 'fail';
+export const undoSucceeded = (action: JobNodeAction): UndoOutcome => ({ action, reason: null, message: null });
+export const undoSkipped = (reason: string): UndoOutcome => ({ action: 'leave', reason, message: null });
+export const isRestoredOutcome = ({ action }: UndoOutcome): boolean => action !== 'leave' && action !== 'fail';
 const NO_AUTH: UndoOutcome = { action: 'fail', reason: 'NoAuth', message: null };
 
 /**
@@ -58,91 +58,91 @@ const NO_AUTH: UndoOutcome = { action: 'fail', reason: 'NoAuth', message: null }
  *
  * @param current Null if the znode does not exist.
  */
-export function decideUndo(rules: UndoRules, entry: KeptImage, current: CurrentZnode | null): UndoDecision {
-  if (entry.action === 'create' && isPlaceholder(entry)) return skipped('unconfirmed');
-  if (entry.action === 'create') return current === null ? succeeded('same') : decideRemoval(rules, entry, current);
+export function decideUndo(rules: UndoRules, entry: JournalEntry, current: CurrentZnode | null): UndoDecision {
+  if (entry.action === 'create' && isPlaceholderImage(entry)) return undoSkipped('unconfirmed');
+  if (entry.action === 'create') return current === null ? undoSucceeded('same') : decideRemoval(rules, entry, current);
   if (entry.action === 'delete') return decideRecreation(rules, entry, current);
   const obstacle = findUndoObstacle(entry);
-  if (obstacle !== null) return skipped(obstacle);
-  if (current === null) return skipped('vanished');
-  if (isPlaceholder(current.image)) return NO_AUTH;
+  if (obstacle !== null) return undoSkipped(obstacle);
+  if (current === null) return undoSkipped('vanished');
+  if (isPlaceholderImage(current.image)) return NO_AUTH;
   return entry.action === 'setData' ? decideData(rules, entry, current) : decideAcl(rules, entry, current);
 }
 
 /** Whether the session could lose the permission to restore data and children by setting this ACL. */
-export function blocksRestore(acl: readonly Acl[], identities: readonly Id[]): boolean {
-  const rights = rightsOf(acl, { own: identities, reported: null });
+export function wouldAclBlockRestore(acl: readonly Acl[], identities: readonly Id[]): boolean {
+  const rights = getEffectivePermissions(acl, { own: identities, reported: null });
   return [rights.read, rights.write, rights.create, rights.delete].includes(false);
 }
 
-function decideRemoval(rules: UndoRules, entry: KeptImage, current: CurrentZnode): UndoDecision {
+function decideRemoval(rules: UndoRules, entry: JournalEntry, current: CurrentZnode): UndoDecision {
   if (rules.conflicts === 'leave') {
-    if (entry.stat.czxid === 0n) return skipped('unconfirmed');
-    if (current.identity === 'other') return skipped('changed');
+    if (entry.stat.czxid === 0n) return undoSkipped('unconfirmed');
+    if (current.identity === 'other') return undoSkipped('changed');
     if (!hasCreatedData(rules, entry, current) || !hasCreatedAcl(rules, entry, current)) {
-      return isPlaceholder(current.image) ? NO_AUTH : skipped('changed');
+      return isPlaceholderImage(current.image) ? NO_AUTH : undoSkipped('changed');
     }
   }
-  return current.image.stat.numChildren > 0 ? skipped('hasChildren') : 'write';
+  return current.image.stat.numChildren > 0 ? undoSkipped('hasChildren') : 'write';
 }
 
-function hasCreatedData({ tools }: UndoRules, entry: KeptImage, { image, identity }: CurrentZnode): boolean {
+function hasCreatedData({ tools }: UndoRules, entry: JournalEntry, { image, identity }: CurrentZnode): boolean {
   // The server updates the usage statistics of a quota itself, so that change is not a conflict.
-  const isQuotaUsage = isWithin(entry.path, QUOTA_ROOT) && nodeName(entry.path) === 'zookeeper_stats';
+  const isQuotaUsage = isInSubtree(entry.path, QUOTA_ROOT) && nodeName(entry.path) === 'zookeeper_stats';
   if (image.stat.version === 0 && (identity === 'same' || isQuotaUsage)) return true;
-  return !isPlaceholder(image) && entry.after === dataPrint(tools, image.data);
+  return !isPlaceholderImage(image) && entry.after === hashNodeData(tools, image.data);
 }
 
-function hasCreatedAcl({ identities }: UndoRules, entry: KeptImage, { image, identity }: CurrentZnode): boolean {
+function hasCreatedAcl({ identities }: UndoRules, entry: JournalEntry, { image, identity }: CurrentZnode): boolean {
   // Entries written by older releases do not include the ACL.
   if (entry.acl === null || (identity === 'same' && image.stat.aversion === 0)) return true;
   return image.acl !== null && matchesRequestedAcl(entry.acl, image.acl, identities);
 }
 
-function decideRecreation(rules: UndoRules, entry: KeptImage, current: CurrentZnode | null): UndoDecision {
+function decideRecreation(rules: UndoRules, entry: JournalEntry, current: CurrentZnode | null): UndoDecision {
   // The delete never took place, or it has been undone already.
-  if (current !== null && current.identity !== 'other') return succeeded('same');
+  if (current !== null && current.identity !== 'other') return undoSucceeded('same');
   const obstacle = findUndoObstacle(entry);
-  if (obstacle !== null) return skipped(obstacle);
+  if (obstacle !== null) return undoSkipped(obstacle);
   if (current === null) return 'write';
   const { image } = current;
   // Do not restore into an ephemeral znode, because the data would be lost when its session ends.
-  if (image.kind === 'ephemeral') return skipped(rules.conflicts === 'leave' ? 'exists' : 'kindDiffers');
-  const hasSameAcl = image.acl !== null && sameAcls(image.acl, entry.acl ?? []);
-  const hasSameData = equalData(image.data, entry.data);
-  if (hasSameAcl && hasSameData) return succeeded('same');
+  if (image.kind === 'ephemeral') return undoSkipped(rules.conflicts === 'leave' ? 'exists' : 'kindDiffers');
+  const hasSameAcl = image.acl !== null && areAclsEquivalent(image.acl, entry.acl ?? []);
+  const hasSameData = isSameNodeData(image.data, entry.data);
+  if (hasSameAcl && hasSameData) return undoSucceeded('same');
   if (rules.conflicts === 'overwrite') return 'replace';
-  if (hasSameAcl && areBareFolders(image, entry)) return succeeded('same');
+  if (hasSameAcl && areBothEmptyParents(image, entry)) return undoSucceeded('same');
   // The znode is unreadable, so its differences cannot be listed.
-  if (image.acl === null) return skipped('exists');
-  const differences: Difference[] = hasSameData ? [] : ['data'];
+  if (image.acl === null) return undoSkipped('exists');
+  const differences: NodeDifference[] = hasSameData ? [] : ['data'];
   if (!hasSameAcl && !image.aclMasked) differences.push('acl');
-  return { ...skipped('exists'), differences };
+  return { ...undoSkipped('exists'), differences };
 }
 
-function decideData(rules: UndoRules, entry: KeptImage, current: CurrentZnode): UndoDecision {
+function decideData(rules: UndoRules, entry: JournalEntry, current: CurrentZnode): UndoDecision {
   const { data, stat } = current.image;
-  if (equalData(data, entry.data)) return succeeded('same');
+  if (isSameNodeData(data, entry.data)) return undoSucceeded('same');
   const isOwnWrite =
     entry.after === null
       ? current.identity === 'same' && stat.version === entry.stat.version + 1
-      : current.identity !== 'other' && entry.after === dataPrint(rules.tools, data);
-  return isOwnWrite || rules.conflicts === 'overwrite' ? 'write' : skipped('changed');
+      : current.identity !== 'other' && entry.after === hashNodeData(rules.tools, data);
+  return isOwnWrite || rules.conflicts === 'overwrite' ? 'write' : undoSkipped('changed');
 }
 
-function decideAcl(rules: UndoRules, entry: KeptImage, current: CurrentZnode): UndoDecision {
+function decideAcl(rules: UndoRules, entry: JournalEntry, current: CurrentZnode): UndoDecision {
   const { acl, aclMasked, stat } = current.image;
   const original = entry.acl ?? [];
   // The server masks an ACL only for a session that lacks ADMIN.
   if (acl === null || aclMasked) return NO_AUTH;
-  if (sameAcls(acl, original)) return succeeded('same');
+  if (areAclsEquivalent(acl, original)) return undoSucceeded('same');
   const isOwnWrite =
     entry.after === null
       ? current.identity === 'same' && stat.aversion === entry.stat.aversion + 1
-      : current.identity !== 'other' && matchesAclPrint(rules.tools, entry.after, acl, rules.identities);
-  if (!isOwnWrite && rules.conflicts === 'leave') return skipped('changed');
+      : current.identity !== 'other' && matchesAclHash(rules.tools, entry.after, acl, rules.identities);
+  if (!isOwnWrite && rules.conflicts === 'leave') return undoSkipped('changed');
   // A stricter ACL is restored before the data and a more permissive ACL after it, so that neither value is exposed in
   // between.
-  const mustWait = widensAccess(acl, original) || blocksRestore(original, rules.identities);
+  const mustWait = widensAccess(acl, original) || wouldAclBlockRestore(original, rules.identities);
   return rules.contentPending && mustWait ? 'defer' : 'write';
 }

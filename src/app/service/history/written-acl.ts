@@ -1,30 +1,30 @@
 /** Recognizes an ACL that this app wrote, although the server may store or show it differently. */
 
 import * as v from 'valibot';
-import { equalIds, isMasked, type Acl, type Id } from '../../../core/model/acl.ts';
-import type { TransferTools } from '../../../core/transfer/ports.ts';
-import { aclPrint } from '../../../core/transfer/prints.ts';
+import { equalIds, hasMaskedDigest, type Acl, type Id } from '../../../core/model/acl.ts';
+import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
+import { hashAcl } from '../../../core/transfer/prints.ts';
 
 /**
  * The prefix of a recorded ACL that lists its entries instead of a hash. An ACL with `auth` entries cannot be hashed,
  * because the server expands them.
  */
 const AUTH_PREFIX = 'auth:';
-const ListedEntries = v.array(v.tuple([v.number(), v.string(), v.string()]));
+const ListedEntriesSchema = v.array(v.tuple([v.number(), v.string(), v.string()]));
 
 /**
  * Whether an ACL matches the one that this app wrote.
  *
  * @param hash The hash, or the list of entries, that was recorded for the ACL that was sent.
  */
-export function matchesAclPrint(
-  tools: TransferTools,
-  print: string,
+export function matchesAclHash(
+  tools: TransferPlatformUtils,
+  hash: string,
   actual: readonly Acl[],
   identities: readonly Id[],
 ): boolean {
-  if (!print.startsWith(AUTH_PREFIX)) return print === aclPrint(tools, actual);
-  const listed = v.safeParse(v.pipe(v.string(), v.parseJson(), ListedEntries), print.slice(AUTH_PREFIX.length));
+  if (!hash.startsWith(AUTH_PREFIX)) return hash === hashAcl(tools, actual);
+  const listed = v.safeParse(v.pipe(v.string(), v.parseJson(), ListedEntriesSchema), hash.slice(AUTH_PREFIX.length));
   if (!listed.success) return false;
   const requested = listed.output.map(([perms, scheme, id]) => ({ perms, id: { scheme, id } }));
   return matchesRequestedAcl(requested, actual, identities);
@@ -42,7 +42,7 @@ export function matchesRequestedAcl(
   const matches = (sent: Acl, stored: Acl): boolean => {
     if (sent.perms !== stored.perms) return false;
     if (sent.id.scheme === 'auth') return mayBeOwnLogin(stored.id, identities);
-    return isMasked([stored]) ? isSameDigestUser(sent.id, stored.id) : equalIds(sent.id, stored.id);
+    return hasMaskedDigest([stored]) ? isSameDigestUser(sent.id, stored.id) : equalIds(sent.id, stored.id);
   };
   return (
     requested.every((sent) => actual.some((stored) => matches(sent, stored))) &&

@@ -2,14 +2,14 @@
 
 import type { ExportFileInfo } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { ExportFiles, TransferPorts } from '../ports.ts';
-import { asWritten } from '../../../core/transfer/format/as-written.ts';
-import { checkFile } from '../../../core/transfer/format/open.ts';
+import type { ExportFileSystem, TransferPorts } from '../ports.ts';
+import { normalizeTextStream } from '../../../core/transfer/format/as-written.ts';
+import { validateExportFile } from '../../../core/transfer/format/open.ts';
 import { ExportReader } from '../../../core/transfer/format/read.ts';
 
-const NAMES_TRIED_MAX = 1_000;
+const MAX_NAME_ATTEMPTS = 1_000;
 /** The maximum length of the descriptive part of a file name. File systems limit names to 255 bytes. */
-const STEM_CHARACTERS_MAX = 60;
+const MAX_STEM_LENGTH = 60;
 
 /**
  * Reads the metadata of an export file. For Zooscope's own format only the header is read, and the rest is validated
@@ -17,14 +17,14 @@ const STEM_CHARACTERS_MAX = 60;
  *
  * @throws UsageError BadFileName, FileFailed or BadExport.
  */
-export async function readFileInfo({ files, tools }: TransferPorts, file: string): Promise<ExportFileInfo> {
+export async function readExportFileInfo({ files, tools }: TransferPorts, file: string): Promise<ExportFileInfo> {
   if (!files.isAbsolute(file)) throw new UsageError('BadFileName', `${file} is no absolute path`);
   const bytes = await files.bytes(file);
   const input = { ...files.input(file), edited: true };
   // Allow an edited file here. Edits are reported when a job reads the file, where the user can confirm them.
   const reader = new ExportReader(tools, true);
   try {
-    for await (const chunk of asWritten(input.chunks())) {
+    for await (const chunk of normalizeTextStream(input.chunks())) {
       for (const part of reader.push(chunk)) {
         if (part.kind !== 'header') continue;
         const { source, root, atMs, zxid } = part.header;
@@ -35,7 +35,7 @@ export async function readFileInfo({ files, tools }: TransferPorts, file: string
     // The file is in another format or is damaged. The full check below determines which.
     if (!(error instanceof UsageError) || error.code !== 'BadExport') throw error;
   }
-  const { format, source, root, atMs, zxid } = (await checkFile(input, tools, () => undefined)).facts;
+  const { format, source, root, atMs, zxid } = (await validateExportFile(input, tools, () => undefined)).facts;
   return { file, bytes, format, source, root, atMs, zxid };
 }
 
@@ -45,10 +45,10 @@ export async function readFileInfo({ files, tools }: TransferPorts, file: string
  * @param ensemble The display name of the ensemble.
  * @param path The path of the exported znode.
  */
-export async function suggestFile(files: ExportFiles, ensemble: string, path: string, wallMs: number): Promise<string> {
-  const stem = `${plain(ensemble)}${path === '/' ? '' : `-${plain(path)}`}`.slice(0, STEM_CHARACTERS_MAX);
-  const name = `${files.folder}/${stem}-${dayOf(wallMs)}`;
-  for (let i = 1; i <= NAMES_TRIED_MAX; i++) {
+export async function suggestExportFileName(files: ExportFileSystem, ensemble: string, path: string, wallMs: number): Promise<string> {
+  const stem = `${sanitizeFileName(ensemble)}${path === '/' ? '' : `-${sanitizeFileName(path)}`}`.slice(0, MAX_STEM_LENGTH);
+  const name = `${files.folder}/${stem}-${formatUtcDate(wallMs)}`;
+  for (let i = 1; i <= MAX_NAME_ATTEMPTS; i++) {
     const file = `${name}${i === 1 ? '' : `-${i}`}.jsonl.gz`;
     if (!(await files.exists(file))) return file;
   }
@@ -56,7 +56,7 @@ export async function suggestFile(files: ExportFiles, ensemble: string, path: st
 }
 
 /** Replaces the characters that some file systems do not allow in a name. */
-function plain(text: string): string {
+function sanitizeFileName(text: string): string {
   return text.replace(/[^\p{L}\p{N}._-]+/gu, '-').replace(/^[-.]+|-+$/g, '') || 'export';
 }
 
@@ -68,7 +68,7 @@ const DAYS_PER_ERA = 146_097;
  * Formats a time as a UTC date such as 2026-11-21, with the days-to-civil algorithm for the proleptic Gregorian
  * calendar.
  */
-function dayOf(wallMs: number): string {
+function formatUtcDate(wallMs: number): string {
   const days = Math.floor(wallMs / MS_PER_DAY) + DAYS_TO_EPOCH;
   const era = Math.floor(days / DAYS_PER_ERA);
   const dayOfEra = days - era * DAYS_PER_ERA;
@@ -80,6 +80,6 @@ function dayOf(wallMs: number): string {
   const day = dayOfYear - Math.floor((153 * shifted + 2) / 5) + 1;
   const month = shifted < 10 ? shifted + 3 : shifted - 9;
   const year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0);
-  const two = (value: number): string => String(value).padStart(2, '0');
-  return `${year}-${two(month)}-${two(day)}`;
+  const padTwo = (value: number): string => String(value).padStart(2, '0');
+  return `${year}-${padTwo(month)}-${padTwo(day)}`;
 }

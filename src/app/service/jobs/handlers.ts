@@ -2,16 +2,16 @@
 
 import type { HandlersOf } from '../context.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { Ports } from '../ports.ts';
+import type { PlatformPorts } from '../ports.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { Sources } from '../sources/sources.ts';
-import { readDifference } from './difference.ts';
-import { readFileInfo, suggestFile } from './export-info.ts';
-import type { TransferService } from './transfer-service.ts';
+import type { NodeSourceRegistry } from '../sources/sources.ts';
+import { readNodeDifference } from './difference.ts';
+import { readExportFileInfo, suggestExportFileName } from './export-info.ts';
+import type { JobService } from './transfer-service.ts';
 
-const FILES_SHOWN_MAX = 200;
+const MAX_LISTED_FILES = 200;
 
-type Names =
+type JobCommandName =
   | 'jobs.read'
   | 'jobs.write'
   | 'jobs.list'
@@ -24,31 +24,31 @@ type Names =
   | 'files.info'
   | 'files.choose';
 
-export function transferHandlers(
-  service: TransferService,
+export function createJobHandlers(
+  service: JobService,
   connections: ConnectionsService,
-  sources: Sources,
-  ports: Ports,
-): HandlersOf<Names> {
+  sources: NodeSourceRegistry,
+  ports: PlatformPorts,
+): HandlersOf<JobCommandName> {
   const { files, tools } = ports.transfer;
   return {
     'jobs.read': ({ work, dryRun, nodesPerSecondMax = null }) => {
       const reads = work.kind === 'export' || work.kind === 'compare';
       if (!reads && !dryRun)
         throw new UsageError('InvalidParams', `dryRun: a ${work.kind} writes, and is started by jobs.write`);
-      return service.start(sources.workOn(work), dryRun, nodesPerSecondMax);
+      return service.start(sources.resolveJobSides(work), dryRun, nodesPerSecondMax);
     },
     'jobs.write': ({ connectionId, work, nodesPerSecondMax }) => {
       if (work.kind === 'export' || work.kind === 'compare')
         throw new UsageError('InvalidParams', `work: a ${work.kind} is started by jobs.read`);
       if (work.connectionId !== connectionId)
         throw new UsageError('InvalidParams', 'connectionId: not the connection that the work writes to');
-      return service.start(sources.workOn(work), false, nodesPerSecondMax);
+      return service.start(sources.resolveJobSides(work), false, nodesPerSecondMax);
     },
     'jobs.list': () => service.list(),
     'jobs.items': ({ jobId, actions, from, count }) => service.items(jobId, actions, from, count),
     'jobs.difference': async ({ jobId, path }, { signal }) =>
-      readDifference({ connections, files, tools, opened: sources.files }, await service.get(jobId), path, signal),
+      readNodeDifference({ connections, files, tools, opened: sources.files }, await service.get(jobId), path, signal),
     'jobs.control': async ({ jobId, action }) => {
       await service.control(jobId, action);
       return {};
@@ -58,7 +58,7 @@ export function transferHandlers(
       return {};
     },
     'files.suggestName': async ({ connectionId, path }) => ({
-      file: await suggestFile(
+      file: await suggestExportFileName(
         files,
         sources.files.find(connectionId)?.state.name ?? connections.get(connectionId).profile.name,
         path,
@@ -67,9 +67,9 @@ export function transferHandlers(
     }),
     'files.list': async () => {
       const found = [...(await files.list())].sort((a, b) => b.atMs - a.atMs);
-      return { folder: files.folder, files: found.slice(0, FILES_SHOWN_MAX).map((file) => ({ ...file })) };
+      return { folder: files.folder, files: found.slice(0, MAX_LISTED_FILES).map((file) => ({ ...file })) };
     },
-    'files.info': ({ file }) => readFileInfo(ports.transfer, file),
+    'files.info': ({ file }) => readExportFileInfo(ports.transfer, file),
     'files.choose': ({ mode, suggested }) => files.choose(mode, suggested),
   };
 }

@@ -1,26 +1,26 @@
 /** Looks up, checks and reopens the connections that a job reads from and writes to. */
 
-import type { AnyTransferWork, TransferWork } from '../../contract/jobs.ts';
+import type { AnyTransferJobSpec, TransferJobSpec } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { Ports } from '../ports.ts';
-import { newId } from '../util/ids.ts';
-import type { JobFacts } from './job-record.ts';
-import { connectionsOf, filesOf, withConnections, writtenBy } from './works.ts';
+import type { PlatformPorts } from '../ports.ts';
+import { createRandomId } from '../util/ids.ts';
+import type { JobStartInfo } from './job-record.ts';
+import { getJobConnectionIds, getJobFiles, replaceConnectionIds, listWrittenConnectionIds } from './works.ts';
 
 /** Assigns a new job its ID and start time, and looks up the names of its source and target. */
-export function describeJob(
-  { ports, connections }: { readonly ports: Ports; readonly connections: ConnectionsService },
-  work: AnyTransferWork,
+export function createJobInfo(
+  { ports, connections }: { readonly ports: PlatformPorts; readonly connections: ConnectionsService },
+  work: AnyTransferJobSpec,
   dryRun: boolean,
   nodesPerSecondMax: number | null,
-): JobFacts {
-  const ids = connectionsOf(work);
-  const files = filesOf(work);
+): JobStartInfo {
+  const ids = getJobConnectionIds(work);
+  const files = getJobFiles(work);
   const nameOf = (id: string | null, file: string | null): string | null =>
     id === null ? file : connections.get(id).profile.name;
   return {
-    jobId: newId(ports.random),
+    jobId: createRandomId(ports.random),
     work,
     dryRun,
     nodesPerSecondMax,
@@ -31,15 +31,15 @@ export function describeJob(
 }
 
 /** Maps the job's connection IDs to profile IDs, which remain valid after the app restarts. */
-export function mapProfileIds(connections: ConnectionsService, work: AnyTransferWork): Record<string, string> {
-  const { from, to } = connectionsOf(work);
+export function mapJobConnectionsToProfiles(connections: ConnectionsService, work: AnyTransferJobSpec): Record<string, string> {
+  const { from, to } = getJobConnectionIds(work);
   const ids = [from, to].filter((id) => id !== null);
   return Object.fromEntries(ids.map((id) => [id, connections.get(id).profile.id]));
 }
 
 /** @throws UsageError ReadOnlyConnection if the job would write to a read-only connection. */
-export function refuseReadOnly(connections: ConnectionsService, work: AnyTransferWork): void {
-  for (const connectionId of writtenBy(work)) {
+export function assertJobTargetsWritable(connections: ConnectionsService, work: AnyTransferJobSpec): void {
+  for (const connectionId of listWrittenConnectionIds(work)) {
     const { readOnly, profile } = connections.get(connectionId);
     if (readOnly) throw new UsageError('ReadOnlyConnection', `${profile.name} is read-only: nothing is written there`);
   }
@@ -51,15 +51,15 @@ export function refuseReadOnly(connections: ConnectionsService, work: AnyTransfe
  * @param profiles The result of `mapJobConnectionsToProfiles` from the job's last run.
  * @returns The job's work with the new connection IDs.
  */
-export async function reconnectWork(
+export async function reopenJobConnections(
   connections: ConnectionsService,
   profiles: Readonly<Record<string, string>>,
-  work: TransferWork,
-): Promise<TransferWork> {
+  work: TransferJobSpec,
+): Promise<TransferJobSpec> {
   const renamed: Record<string, string> = {};
   for (const [connectionId, profileId] of Object.entries(profiles)) {
     if (connections.find(connectionId)?.profile.id === profileId) continue;
     renamed[connectionId] = (await connections.open(profileId)).connectionId;
   }
-  return withConnections(work, renamed);
+  return replaceConnectionIds(work, renamed);
 }

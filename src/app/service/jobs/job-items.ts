@@ -4,27 +4,27 @@
  */
 
 import type { TransferAction, TransferItem } from '../../contract/jobs.ts';
-import { compareRelative } from '../../../core/transfer/order.ts';
+import { compareInTraversalOrder } from '../../../core/transfer/order.ts';
 
 /** The maximum number of items of one job in memory. Further items appear only in the job's counts. */
-export const ITEMS_MAX = 200_000;
+export const MAX_JOB_ITEMS = 200_000;
 
-export class JobItems {
+export class JobItemList {
   #items: TransferItem[] = [];
-  #cut = false;
+  #isTruncated = false;
   #sorted: TransferItem[] | null = null;
   #byActions: { readonly key: string; readonly items: readonly TransferItem[] } | null = null;
 
   add(items: readonly TransferItem[]): void {
-    this.#cut ||= this.#items.length + items.length > ITEMS_MAX;
-    for (const item of items) if (this.#items.length < ITEMS_MAX) this.#items.push(item);
+    this.#isTruncated ||= this.#items.length + items.length > MAX_JOB_ITEMS;
+    for (const item of items) if (this.#items.length < MAX_JOB_ITEMS) this.#items.push(item);
     this.#sorted = null;
     this.#byActions = null;
   }
 
   clear(): void {
     this.#items = [];
-    this.#cut = false;
+    this.#isTruncated = false;
     this.#sorted = null;
     this.#byActions = null;
   }
@@ -34,17 +34,17 @@ export class JobItems {
     from: number,
     count: number,
   ): { items: TransferItem[]; total: number; cutAt?: number } {
-    const items = this.#of(actions);
-    return { items: items.slice(from, from + count), total: items.length, ...(this.#cut ? { cutAt: ITEMS_MAX } : {}) };
+    const items = this.#filterByActions(actions);
+    return { items: items.slice(from, from + count), total: items.length, ...(this.#isTruncated ? { cutAt: MAX_JOB_ITEMS } : {}) };
   }
 
   /** Returns up to `max` skipped and failed items, in tree order. */
-  troubles(max: number): readonly TransferItem[] {
-    return this.#of(['leave', 'fail']).slice(0, max);
+  listSkippedAndFailed(max: number): readonly TransferItem[] {
+    return this.#filterByActions(['leave', 'fail']).slice(0, max);
   }
 
-  #of(actions: readonly TransferAction[] | null): readonly TransferItem[] {
-    this.#sorted ??= [...this.#items].sort((a, b) => compareRelative(a.path, b.path));
+  #filterByActions(actions: readonly TransferAction[] | null): readonly TransferItem[] {
+    this.#sorted ??= [...this.#items].sort((a, b) => compareInTraversalOrder(a.path, b.path));
     if (actions === null) return this.#sorted;
     const key = [...actions].sort().join();
     if (this.#byActions?.key !== key)

@@ -1,17 +1,17 @@
 /** Opens the History operation in which a job records what it overwrites or deletes. */
 
-import { kindOfWork, type TransferWork } from '../../contract/jobs.ts';
-import { topOf } from '../../../core/model/zpath.ts';
+import { getTransferJobKind, type TransferJobSpec } from '../../contract/jobs.ts';
+import { findCommonAncestor } from '../../../core/model/zpath.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { Journal, OpenOperation } from '../history/journal.ts';
-import { mapProfileIds } from './job-connections.ts';
-import { splitOperation } from './split-operation.ts';
+import type { UndoJournal, OpenJournalOperation } from '../history/journal.ts';
+import { mapJobConnectionsToProfiles } from './job-connections.ts';
+import { combineMoveOperations } from './split-operation.ts';
 
 /** @returns null for a job that does not write to an ensemble. */
 export async function beginJournalOperation(
-  { connections, journal }: { readonly connections: ConnectionsService; readonly journal: Journal },
-  work: TransferWork,
-): Promise<OpenOperation | null> {
+  { connections, journal }: { readonly connections: ConnectionsService; readonly journal: UndoJournal },
+  work: TransferJobSpec,
+): Promise<OpenJournalOperation | null> {
   if (work.kind === 'export' || work.kind === 'compare') return null;
   const begin = ({
     connectionId,
@@ -19,14 +19,14 @@ export async function beginJournalOperation(
   }: {
     readonly connectionId: string;
     readonly path: string;
-  }): Promise<OpenOperation> => {
+  }): Promise<OpenJournalOperation> => {
     const { profile } = connections.get(connectionId);
-    const what =
-      work.kind === 'delete' ? { kind: 'delete' as const } : { kind: 'transfer' as const, job: kindOfWork(work) };
-    return journal.begin({ ensemble: profile.name, profileId: profile.id, ...what, path });
+    const kindFields =
+      work.kind === 'delete' ? { kind: 'delete' as const } : { kind: 'transfer' as const, job: getTransferJobKind(work) };
+    return journal.begin({ ensemble: profile.name, profileId: profile.id, ...kindFields, path });
   };
   if (work.kind !== 'move') return begin(work);
-  const profiles = new Set(Object.values(mapProfileIds(connections, work)));
-  if (profiles.size === 1) return begin({ ...work, path: topOf([work.from.path, work.path]) });
-  return splitOperation(await begin(work.from), await begin(work));
+  const profiles = new Set(Object.values(mapJobConnectionsToProfiles(connections, work)));
+  if (profiles.size === 1) return begin({ ...work, path: findCommonAncestor([work.from.path, work.path]) });
+  return combineMoveOperations(await begin(work.from), await begin(work));
 }

@@ -4,14 +4,14 @@
  */
 
 import * as v from 'valibot';
-import { TransferItem, TransferJob, type AnyTransferWork } from '../../contract/jobs.ts';
-import type { JobEnd, JobProgress } from '../../../core/transfer/api.ts';
+import { TransferItem, TransferJob, type AnyTransferJobSpec } from '../../contract/jobs.ts';
+import type { JobResult, JobProgress } from '../../../core/transfer/api.ts';
 import { toFailure } from '../failure.ts';
 
 /** The fields of a job that are known when it starts. */
-export interface JobFacts {
+export interface JobStartInfo {
   readonly jobId: string;
-  readonly work: AnyTransferWork;
+  readonly work: AnyTransferJobSpec;
   readonly dryRun: boolean;
   readonly fromName: string | null;
   readonly toName: string | null;
@@ -20,9 +20,9 @@ export interface JobFacts {
 }
 
 /** Returns the initial record of a new job. */
-export function newRecord(facts: JobFacts): TransferJob {
+export function createJobRecord(info: JobStartInfo): TransferJob {
   return {
-    ...facts,
+    ...info,
     state: 'running',
     phase: 'running',
     endedAtMs: null,
@@ -48,7 +48,7 @@ export function newRecord(facts: JobFacts): TransferJob {
 }
 
 /** Returns a copy of the record with the latest progress of the running job. */
-export function withProgress(record: TransferJob, progress: JobProgress): TransferJob {
+export function withJobProgress(record: TransferJob, progress: JobProgress): TransferJob {
   const { state, phase, nodes, nodesTotal, bytes, counts, leftOut, nodesPerSecond } = progress;
   const { remainingMs, elapsedMs, requests, latencyMs, sessionsLost, at } = progress;
   return {
@@ -71,9 +71,9 @@ export function withProgress(record: TransferJob, progress: JobProgress): Transf
 }
 
 /** Returns a copy of the record with the result of the finished job. */
-export function withEnd(record: TransferJob, end: JobEnd, atMs: number): TransferJob {
+export function withJobResult(record: TransferJob, end: JobResult, atMs: number): TransferJob {
   return {
-    ...withProgress(record, end.progress),
+    ...withJobProgress(record, end.progress),
     state: end.state,
     endedAtMs: atMs,
     nodesPerSecond: 0,
@@ -95,23 +95,23 @@ export interface StoredJob {
   readonly profiles: Readonly<Record<string, string>>;
 }
 
-const BIGINT = /^bigint:(-?\d+)$/;
+const BIGINT_PATTERN = /^bigint:(-?\d+)$/;
 
 /** Serializes a job as one line of JSON, without a line ending. */
-export function storedLine(job: StoredJob): string {
+export function serializeStoredJob(job: StoredJob): string {
   return JSON.stringify(job, (_key, value: unknown) => (typeof value === 'bigint' ? `bigint:${value}` : value));
 }
 
-const Stored = v.object({ record: TransferJob, profiles: v.record(v.string(), v.string()) });
+const StoredJobSchema = v.object({ record: TransferJob, profiles: v.record(v.string(), v.string()) });
 
 /** @returns null if the line is not a valid stored job. */
-export function parseStored(text: string): StoredJob | null {
+export function parseStoredJob(text: string): StoredJob | null {
   try {
     const value: unknown = JSON.parse(text, (_key, field: unknown) => {
-      const match = typeof field === 'string' ? BIGINT.exec(field) : null;
+      const match = typeof field === 'string' ? BIGINT_PATTERN.exec(field) : null;
       return match === null ? field : BigInt(match[1] as string);
     });
-    const parsed = v.safeParse(Stored, value);
+    const parsed = v.safeParse(StoredJobSchema, value);
     return parsed.success ? parsed.output : null;
   } catch {
     return null;
@@ -119,7 +119,7 @@ export function parseStored(text: string): StoredJob | null {
 }
 
 /** @returns null if the line is not a valid job item. */
-export function parseItem(text: string): TransferItem | null {
+export function parseStoredJobItem(text: string): TransferItem | null {
   try {
     const parsed = v.safeParse(TransferItem, JSON.parse(text));
     return parsed.success ? parsed.output : null;

@@ -6,18 +6,18 @@
 import type { Logger } from '../../../core/base/logger.ts';
 import type { TransferItem, TransferJob } from '../../contract/jobs.ts';
 import type { LogFolder } from '../ports.ts';
-import type { AppendLog } from '../../../core/transfer/ports.ts';
-import { parseItem, parseStored, storedLine, type StoredJob } from './job-record.ts';
+import type { AppendOnlyLog } from '../../../core/transfer/ports.ts';
+import { parseStoredJobItem, parseStoredJob, serializeStoredJob, type StoredJob } from './job-record.ts';
 
 /** The maximum number of skipped and failed items that are stored for one job. */
-export const TROUBLES_MAX = 10_000;
-const RECORD = '.job';
-const LOG = '.log';
-const ITEMS = '.items';
+export const MAX_STORED_PROBLEM_ITEMS = 10_000;
+const RECORD_SUFFIX = '.job';
+const LOG_SUFFIX = '.log';
+const ITEMS_SUFFIX = '.items';
 
 export class JobStore {
   readonly #folder: LogFolder;
-  readonly #engineLogs = new Map<string, AppendLog>();
+  readonly #engineLogs = new Map<string, AppendOnlyLog>();
   readonly #logger: Logger;
 
   constructor(folder: LogFolder, logger: Logger) {
@@ -29,13 +29,13 @@ export class JobStore {
   async load(): Promise<StoredJob[]> {
     const jobs: StoredJob[] = [];
     for (const name of await this.#folder.names()) {
-      if (!name.endsWith(RECORD)) continue;
+      if (!name.endsWith(RECORD_SUFFIX)) continue;
       const log = this.#folder.log(name);
       let job: StoredJob | null = null;
-      for await (const line of log.read()) job = parseStored(line) ?? job;
+      for await (const line of log.read()) job = parseStoredJob(line) ?? job;
       await log.close();
       if (job === null) this.#logger.log('warn', 'the record of a transfer cannot be read', { name });
-      else jobs.push({ ...job, record: interrupted(job.record) });
+      else jobs.push({ ...job, record: markInterruptedIfUnfinished(job.record) });
     }
     return jobs;
   }
@@ -44,8 +44,8 @@ export class JobStore {
    * Returns the log from which the engine resumes a job after a crash. The same instance is returned until it is
    * closed.
    */
-  engineLog(jobId: string): AppendLog {
-    const log = this.#engineLogs.get(jobId) ?? this.#folder.log(jobId + LOG);
+  engineLog(jobId: string): AppendOnlyLog {
+    const log = this.#engineLogs.get(jobId) ?? this.#folder.log(jobId + LOG_SUFFIX);
     this.#engineLogs.set(jobId, log);
     return log;
   }
@@ -58,25 +58,25 @@ export class JobStore {
 
   /** @throws UsageError FileFailed if the record cannot be written. */
   async save(job: StoredJob): Promise<void> {
-    const log = this.#folder.log(job.record.jobId + RECORD);
-    await log.replace([storedLine(job)]);
+    const log = this.#folder.log(job.record.jobId + RECORD_SUFFIX);
+    await log.replace([serializeStoredJob(job)]);
     await log.close();
   }
 
   /** @throws UsageError FileFailed if the items cannot be written. */
-  async saveTroubles(jobId: string, items: readonly TransferItem[]): Promise<void> {
+  async saveProblemItems(jobId: string, items: readonly TransferItem[]): Promise<void> {
     if (items.length === 0) return;
-    const log = this.#folder.log(jobId + ITEMS);
+    const log = this.#folder.log(jobId + ITEMS_SUFFIX);
     await log.replace(items.map((item) => JSON.stringify(item)));
     await log.close();
   }
 
-  async troubles(jobId: string): Promise<TransferItem[]> {
+  async loadProblemItems(jobId: string): Promise<TransferItem[]> {
     const items: TransferItem[] = [];
-    const log = this.#folder.log(jobId + ITEMS);
+    const log = this.#folder.log(jobId + ITEMS_SUFFIX);
     for await (const line of log.read()) {
-      const item = parseItem(line);
-      if (item !== null && items.length < TROUBLES_MAX) items.push(item);
+      const item = parseStoredJobItem(line);
+      if (item !== null && items.length < MAX_STORED_PROBLEM_ITEMS) items.push(item);
     }
     await log.close();
     return items;
@@ -88,17 +88,17 @@ export class JobStore {
    * @throws UsageError FileFailed if a file cannot be deleted.
    */
   async remove(jobId: string): Promise<void> {
-    for (const suffix of [LOG, ITEMS, RECORD]) await this.#folder.remove(jobId + suffix);
+    for (const suffix of [LOG_SUFFIX, ITEMS_SUFFIX, RECORD_SUFFIX]) await this.#folder.remove(jobId + suffix);
   }
 
   /** Deletes the resume log of a job that can no longer be resumed. */
   removeLog(jobId: string): Promise<void> {
-    return this.#folder.remove(jobId + LOG);
+    return this.#folder.remove(jobId + LOG_SUFFIX);
   }
 }
 
 /** Marks a job as interrupted if it was still running when the app exited. */
-function interrupted(record: TransferJob): TransferJob {
+function markInterruptedIfUnfinished(record: TransferJob): TransferJob {
   if (record.endedAtMs !== null) return record;
   return {
     ...record,

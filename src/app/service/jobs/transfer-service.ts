@@ -4,74 +4,74 @@
  */
 
 import type {
-  AnyTransferWork,
+  AnyTransferJobSpec,
   TransferAction,
   TransferItem,
   TransferJob,
-  TransferWork,
+  TransferJobSpec,
 } from '../../contract/jobs.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { Tell } from '../context.ts';
+import type { EmitEvent } from '../context.ts';
 import { toFailure } from '../failure.ts';
-import type { Journal, OpenOperation } from '../history/journal.ts';
-import type { Ports } from '../ports.ts';
-import type { Notices } from '../shell/notices.ts';
-import type { CreateJob, Job, JobEnd, JobItem, JobProgress } from '../../../core/transfer/api.ts';
-import { describeJob, mapProfileIds, reconnectWork, refuseReadOnly } from './job-connections.ts';
-import { feedEntriesOf } from './job-feed.ts';
-import { JobItems } from './job-items.ts';
+import type { UndoJournal, OpenJournalOperation } from '../history/journal.ts';
+import type { PlatformPorts } from '../ports.ts';
+import type { NoticeService } from '../shell/notices.ts';
+import type { JobFactory, JobHandle, JobResult, JobNodeResult, JobProgress } from '../../../core/transfer/api.ts';
+import { createJobInfo, mapJobConnectionsToProfiles, reopenJobConnections, assertJobTargetsWritable } from './job-connections.ts';
+import { createJobFeedEntries } from './job-feed.ts';
+import { JobItemList } from './job-items.ts';
 import { beginJournalOperation } from './job-journal.ts';
-import { newRecord, withEnd, withProgress, type JobFacts } from './job-record.ts';
-import { JobStore, TROUBLES_MAX } from './job-store.ts';
-import type { SessionParts } from './job-sessions.ts';
-import { engineWork, jobOptionsOf, type WorkParts } from './works.ts';
+import { createJobRecord, withJobResult, withJobProgress, type JobStartInfo } from './job-record.ts';
+import { JobStore, MAX_STORED_PROBLEM_ITEMS } from './job-store.ts';
+import type { JobSessionDeps } from './job-sessions.ts';
+import { toEngineWork, toJobOptions, type EngineWorkDeps } from './works.ts';
 
 /** Jobs are limited because each one has up to two sessions and adds load to the servers. */
-export const RUNNING_MAX = 4;
+export const MAX_RUNNING_JOBS = 4;
 /** How many finished jobs are retained. Previews are held in memory only. */
-const ENDED_MAX = 100;
-const PREVIEWS_MAX = 16;
+const MAX_FINISHED_JOBS = 100;
+const MAX_PREVIEWS = 16;
 
-export interface TransferParts extends SessionParts {
-  readonly ports: Ports;
+export interface JobServiceDeps extends JobSessionDeps {
+  readonly ports: PlatformPorts;
   readonly connections: ConnectionsService;
-  readonly journal: Journal;
-  readonly notices: Notices;
-  readonly tell: Tell;
-  readonly createJob: CreateJob;
-  readonly pastTree: WorkParts['pastTree'];
+  readonly journal: UndoJournal;
+  readonly notices: NoticeService;
+  readonly emit: EmitEvent;
+  readonly createJob: JobFactory;
+  readonly pastTree: EngineWorkDeps['pastTree'];
 }
 
-interface Entry {
+interface JobEntry {
   record: TransferJob;
   /** Maps connection ids to profile ids. */
   profiles: Readonly<Record<string, string>>;
-  readonly items: JobItems;
+  readonly items: JobItemList;
   /** Whether items from an earlier run of the app have yet to be loaded from disk. */
   itemsOnDisk: boolean;
-  job: Job | null;
+  job: JobHandle | null;
   /** Resolves when the job has ended and its result is saved. */
-  over: Promise<void>;
-  operation: OpenOperation | null;
+  finished: Promise<void>;
+  operation: OpenJournalOperation | null;
 }
 
 /** Creates a job that does not run on the transfer engine, such as an undo. */
-export type MakeJob = (tools: {
-  readonly onItems: (items: readonly JobItem[]) => void;
+export type CustomJobFactory = (tools: {
+  readonly onItems: (items: readonly JobNodeResult[]) => void;
   readonly onProgress: (progress: JobProgress) => void;
-}) => { readonly job: Job; readonly operation: OpenOperation | null };
+}) => { readonly job: JobHandle; readonly operation: OpenJournalOperation | null };
 
-export class TransferService {
-  readonly #parts: TransferParts;
+export class JobService {
+  readonly #parts: JobServiceDeps;
   readonly #store: JobStore;
-  readonly #entries = new Map<string, Entry>();
+  readonly #entries = new Map<string, JobEntry>();
   #loading: Promise<void> | null = null;
   #closed = false;
   /** The number of jobs that are being prepared but are not running yet. */
-  #beginnings = 0;
+  #startingCount = 0;
 
-  constructor(parts: TransferParts) {
+  constructor(parts: JobServiceDeps) {
     this.#parts = parts;
     this.#store = new JobStore(parts.ports.transfer.jobs, parts.ports.logger);
   }
@@ -95,19 +95,19 @@ export class TransferService {
    *
    * @throws UsageError TooManyJobs, UnknownConnection, ReadOnlyConnection, BadFileName or FileFailed.
    */
-  async start(work: TransferWork, dryRun: boolean, nodesPerSecondMax: number | null): Promise<TransferJob> {
+  async start(work: TransferJobSpec, dryRun: boolean, nodesPerSecondMax: number | null): Promise<TransferJob> {
     await this.#load();
-    if (!dryRun) refuseReadOnly(this.#parts.connections, work);
-    const entry = this.#newEntry(describeJob(this.#parts, work, dryRun, nodesPerSecondMax));
-    await this.#beginning(() => this.#launch(entry, work, false));
+    if (!dryRun) assertJobTargetsWritable(this.#parts.connections, work);
+    const entry = this.#newEntry(createJobInfo(this.#parts, work, dryRun, nodesPerSecondMax));
+    await this.#withJobSlot(() => this.#launch(entry, work, false));
     return entry.record;
   }
 
   /** Starts a job that does not use the transfer engine. @throws UsageError TooManyJobs or FileFailed. */
-  async startOwn(work: AnyTransferWork, make: MakeJob): Promise<TransferJob> {
+  async startCustomJob(work: AnyTransferJobSpec, make: CustomJobFactory): Promise<TransferJob> {
     await this.#load();
-    const entry = this.#newEntry(describeJob(this.#parts, work, false, null));
-    await this.#beginning(() => {
+    const entry = this.#newEntry(createJobInfo(this.#parts, work, false, null));
+    await this.#withJobSlot(() => {
       const { job, operation } = make(this.#listeners(entry));
       entry.operation = operation;
       return this.#begin(entry, job);
@@ -124,7 +124,7 @@ export class TransferService {
     const entry = await this.#entry(jobId);
     if (entry.itemsOnDisk) {
       entry.itemsOnDisk = false;
-      entry.items.add(await this.#store.troubles(jobId));
+      entry.items.add(await this.#store.loadProblemItems(jobId));
     }
     return entry.items.page(actions, from, count);
   }
@@ -136,7 +136,7 @@ export class TransferService {
     else if (action === 'cancel') entry.job?.cancel();
     else if (action === 'forget') await this.#forget(entry);
     else if (entry.job !== null) entry.job.resume();
-    else await this.#goOn(entry);
+    else await this.#resume(entry);
   }
 
   async setRate(jobId: string, nodesPerSecondMax: number | null): Promise<void> {
@@ -149,10 +149,10 @@ export class TransferService {
   async close(): Promise<void> {
     this.#closed = true;
     for (const { job } of this.#entries.values()) job?.cancel();
-    await Promise.all([...this.#entries.values()].map(({ over }) => over));
+    await Promise.all([...this.#entries.values()].map(({ finished }) => finished));
   }
 
-  get #workParts(): WorkParts {
+  get #workParts(): EngineWorkDeps {
     const { ports, connections } = this.#parts;
     return {
       ...this.#parts,
@@ -162,56 +162,56 @@ export class TransferService {
   }
 
   /** Counts a starting job towards the limit while `begin` runs. @throws UsageError TooManyJobs or Closed. */
-  async #beginning(begin: () => Promise<void>): Promise<void> {
-    if (this.#closed) throw closing();
-    const running = [...this.#entries.values()].filter(({ job }) => job !== null).length + this.#beginnings;
-    if (running >= RUNNING_MAX) {
+  async #withJobSlot(begin: () => Promise<void>): Promise<void> {
+    if (this.#closed) throw appClosingError();
+    const running = [...this.#entries.values()].filter(({ job }) => job !== null).length + this.#startingCount;
+    if (running >= MAX_RUNNING_JOBS) {
       throw new UsageError('TooManyJobs', `${running} jobs are running: wait for one of them, or cancel it`, {
         key: 'reason.limit.jobs',
-        params: { most: RUNNING_MAX },
+        params: { most: MAX_RUNNING_JOBS },
       });
     }
-    this.#beginnings++;
+    this.#startingCount++;
     try {
       await begin();
     } finally {
-      this.#beginnings--;
+      this.#startingCount--;
     }
   }
 
-  async #launch(entry: Entry, work: TransferWork, goesOn: boolean): Promise<void> {
-    await this.#begin(entry, await this.#made(entry, work, goesOn));
+  async #launch(entry: JobEntry, work: TransferJobSpec, isResume: boolean): Promise<void> {
+    await this.#begin(entry, await this.#buildJob(entry, work, isResume));
   }
 
-  async #made(entry: Entry, work: TransferWork, goesOn: boolean): Promise<Job> {
+  async #buildJob(entry: JobEntry, work: TransferJobSpec, isResume: boolean): Promise<JobHandle> {
     const { ports, createJob } = this.#parts;
     const { record } = entry;
-    const engine = await engineWork(this.#workParts, work, goesOn);
+    const engine = await toEngineWork(this.#workParts, work, isResume);
     const operation = record.dryRun ? null : await beginJournalOperation(this.#parts, work);
     entry.operation = operation;
-    const kept = isKept(record);
-    return createJob(engine, jobOptionsOf(work, record.dryRun, record.nodesPerSecondMax), {
+    const persisted = isPersisted(record);
+    return createJob(engine, toJobOptions(work, record.dryRun, record.nodesPerSecondMax), {
       clock: ports.clock,
       tools: ports.transfer.tools,
-      log: kept ? this.#store.engineLog(record.jobId) : null,
+      log: persisted ? this.#store.engineLog(record.jobId) : null,
       before: operation,
       ...this.#listeners(entry),
     });
   }
 
-  async #begin(entry: Entry, job: Job): Promise<void> {
-    if (isKept(entry.record)) await this.#store.save(entry);
+  async #begin(entry: JobEntry, job: JobHandle): Promise<void> {
+    if (isPersisted(entry.record)) await this.#store.save(entry);
     // `close` would not wait for this job. If it was saved, the next run shows it as interrupted.
-    if (this.#closed) throw closing();
+    if (this.#closed) throw appClosingError();
     this.#entries.set(entry.record.jobId, entry);
     entry.job = job;
-    this.#parts.tell('jobs.changed', entry.record);
-    entry.over = this.#run(entry, job);
+    this.#parts.emit('jobs.changed', entry.record);
+    entry.finished = this.#run(entry, job);
   }
 
-  async #run(entry: Entry, job: Job): Promise<void> {
-    const { ports, tell, notices } = this.#parts;
-    const end = await job.run().catch((error: unknown): JobEnd => {
+  async #run(entry: JobEntry, job: JobHandle): Promise<void> {
+    const { ports, emit, notices } = this.#parts;
+    const end = await job.run().catch((error: unknown): JobResult => {
       ports.logger.log('error', 'a transfer failed by a bug', { error });
       return {
         state: 'stopped',
@@ -224,39 +224,39 @@ export class TransferService {
       };
     });
     entry.job = null;
-    entry.record = withEnd(entry.record, end, ports.clock.wallMs());
+    entry.record = withJobResult(entry.record, end, ports.clock.wallMs());
     if (end.state === 'stopped' && end.failure === null)
       entry.record = { ...entry.record, failure: toFailure(new TypeError('see the log')) };
     try {
-      await this.#settle(entry);
+      await this.#recordResult(entry);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       notices.add('error', error.code, `What became of a transfer could not be written down: ${error.message}`);
     }
-    for (const [connectionId, told] of feedEntriesOf(entry.record))
-      this.#parts.connections.find(connectionId)?.feed.add(told);
-    if (!this.#closed) tell('jobs.changed', entry.record);
+    for (const [connectionId, feedEntry] of createJobFeedEntries(entry.record))
+      this.#parts.connections.find(connectionId)?.feed.add(feedEntry);
+    if (!this.#closed) emit('jobs.changed', entry.record);
   }
 
   /** Ends the job's journal operation and saves its result. */
-  async #settle(entry: Entry): Promise<void> {
+  async #recordResult(entry: JobEntry): Promise<void> {
     const { operation } = entry;
     await operation?.end();
     if (operation !== null && operation.nodes > 0)
       entry.record = { ...entry.record, operationId: operation.operationId };
-    if (isKept(entry.record)) await this.#writeDown(entry);
-    await this.#dropOld();
+    if (isPersisted(entry.record)) await this.#persist(entry);
+    await this.#evictOldJobs();
   }
 
-  async #writeDown(entry: Entry): Promise<void> {
+  async #persist(entry: JobEntry): Promise<void> {
     const { jobId, resumable } = entry.record;
-    await this.#store.saveTroubles(jobId, entry.items.troubles(TROUBLES_MAX));
+    await this.#store.saveProblemItems(jobId, entry.items.listSkippedAndFailed(MAX_STORED_PROBLEM_ITEMS));
     await this.#store.closeEngineLog(jobId);
     if (!resumable) await this.#store.removeLog(jobId);
     await this.#store.save(entry);
   }
 
-  async #goOn(entry: Entry): Promise<void> {
+  async #resume(entry: JobEntry): Promise<void> {
     const { record, profiles } = entry;
     if (!record.resumable || record.work.kind === 'undo')
       throw new UsageError('NotResumable', 'this job cannot be gone on with');
@@ -264,7 +264,7 @@ export class TransferService {
     // Update the record before the first await, so that a second resume request is rejected.
     entry.record = { ...record, state: 'running', phase: 'running', endedAtMs: null, failure: null, resumable: false };
     try {
-      await this.#beginning(() => this.#relaunch(entry, work));
+      await this.#withJobSlot(() => this.#relaunch(entry, work));
     } catch (error) {
       entry.record = record;
       entry.profiles = profiles;
@@ -272,46 +272,46 @@ export class TransferService {
     }
   }
 
-  async #relaunch(entry: Entry, former: TransferWork): Promise<void> {
-    const work = await reconnectWork(this.#parts.connections, entry.profiles, former);
-    refuseReadOnly(this.#parts.connections, work);
+  async #relaunch(entry: JobEntry, former: TransferJobSpec): Promise<void> {
+    const work = await reopenJobConnections(this.#parts.connections, entry.profiles, former);
+    assertJobTargetsWritable(this.#parts.connections, work);
     entry.record = { ...entry.record, work };
-    entry.profiles = mapProfileIds(this.#parts.connections, work);
-    const job = await this.#made(entry, work, true);
+    entry.profiles = mapJobConnectionsToProfiles(this.#parts.connections, work);
+    const job = await this.#buildJob(entry, work, true);
     entry.items.clear();
     entry.itemsOnDisk = false;
     await this.#begin(entry, job);
   }
 
-  #listeners(entry: Entry): Parameters<MakeJob>[0] {
+  #listeners(entry: JobEntry): Parameters<CustomJobFactory>[0] {
     return {
       onItems: (items) => entry.items.add(items.map((item) => ({ ...item, differences: [...item.differences] }))),
       onProgress: (progress) => {
         // Only the final record announces the end, because it also carries the failure, warnings and History entry.
         const hasEnded = ['done', 'stopped', 'cancelled'].includes(progress.state);
-        if (entry.job !== null && !hasEnded) this.#update(entry, withProgress(entry.record, progress));
+        if (entry.job !== null && !hasEnded) this.#update(entry, withJobProgress(entry.record, progress));
       },
     };
   }
 
-  #update(entry: Entry, record: TransferJob): void {
+  #update(entry: JobEntry, record: TransferJob): void {
     entry.record = record;
-    if (!this.#closed) this.#parts.tell('jobs.changed', record);
+    if (!this.#closed) this.#parts.emit('jobs.changed', record);
   }
 
-  #newEntry(facts: JobFacts): Entry {
+  #newEntry(info: JobStartInfo): JobEntry {
     return {
-      record: newRecord(facts),
-      profiles: mapProfileIds(this.#parts.connections, facts.work),
-      items: new JobItems(),
+      record: createJobRecord(info),
+      profiles: mapJobConnectionsToProfiles(this.#parts.connections, info.work),
+      items: new JobItemList(),
       itemsOnDisk: false,
       job: null,
-      over: Promise.resolve(),
+      finished: Promise.resolve(),
       operation: null,
     };
   }
 
-  async #entry(jobId: string): Promise<Entry> {
+  async #entry(jobId: string): Promise<JobEntry> {
     await this.#load();
     const entry = this.#entries.get(jobId);
     if (entry === undefined) throw new UsageError('UnknownJob', 'there is no such job any more');
@@ -328,50 +328,50 @@ export class TransferService {
 
   async #read(): Promise<void> {
     for (const { record, profiles } of await this.#store.load()) {
-      const entry: Entry = {
+      const entry: JobEntry = {
         record,
         profiles,
-        items: new JobItems(),
+        items: new JobItemList(),
         itemsOnDisk: true,
         job: null,
-        over: Promise.resolve(),
+        finished: Promise.resolve(),
         operation: null,
       };
       this.#entries.set(record.jobId, entry);
     }
   }
 
-  async #forget(entry: Entry): Promise<void> {
+  async #forget(entry: JobEntry): Promise<void> {
     const { jobId } = entry.record;
-    const begins = entry.record.endedAtMs === null && entry.record.state !== 'interrupted';
-    if (entry.job !== null || begins) throw new UsageError('JobRuns', 'the job is running: cancel it first');
+    const isStarting = entry.record.endedAtMs === null && entry.record.state !== 'interrupted';
+    if (entry.job !== null || isStarting) throw new UsageError('JobRuns', 'the job is running: cancel it first');
     this.#entries.delete(jobId);
-    if (isKept(entry.record)) await this.#store.remove(jobId);
-    this.#parts.tell('jobs.forgotten', { jobId });
+    if (isPersisted(entry.record)) await this.#store.remove(jobId);
+    this.#parts.emit('jobs.forgotten', { jobId });
   }
 
-  async #dropOld(): Promise<void> {
+  async #evictOldJobs(): Promise<void> {
     const ended = [...this.#entries.values()].filter(
       ({ job, record }) => job === null && record.state !== 'interrupted',
     );
     ended.sort((a, b) => a.record.startedAtMs - b.record.startedAtMs);
-    const drop = async (entries: readonly Entry[], max: number): Promise<void> => {
+    const drop = async (entries: readonly JobEntry[], max: number): Promise<void> => {
       for (const entry of entries.slice(0, Math.max(0, entries.length - max))) await this.#forget(entry);
     };
     await drop(
-      ended.filter(({ record }) => isKept(record)),
-      ENDED_MAX,
+      ended.filter(({ record }) => isPersisted(record)),
+      MAX_FINISHED_JOBS,
     );
     await drop(
-      ended.filter(({ record }) => !isKept(record)),
-      PREVIEWS_MAX,
+      ended.filter(({ record }) => !isPersisted(record)),
+      MAX_PREVIEWS,
     );
   }
 }
 
-const closing = (): UsageError => new UsageError('Closed', 'the app is closing');
+const appClosingError = (): UsageError => new UsageError('Closed', 'the app is closing');
 
 /** Previews and comparisons are not saved to disk, because they change nothing and are quick to repeat. */
-function isKept({ dryRun, work }: TransferJob): boolean {
+function isPersisted({ dryRun, work }: TransferJob): boolean {
   return !dryRun && work.kind !== 'compare';
 }

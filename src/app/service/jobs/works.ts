@@ -1,23 +1,23 @@
 /** Converts a job request from the UI into the input of the job engine: sessions, files and options. */
 
-import type { AnyTransferWork, TransferSide, TransferWork } from '../../contract/jobs.ts';
+import type { AnyTransferJobSpec, TransferSide, TransferJobSpec } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import type { ExportFiles } from '../ports.ts';
-import type { JobOptions, LiveSide, Side, Work } from '../../../core/transfer/api.ts';
-import { anew } from '../../../core/transfer/anew.ts';
-import type { OpenedFiles } from '../sources/opened-files.ts';
-import { endpointSourceOf, type SessionParts } from './job-sessions.ts';
+import type { ExportFileSystem } from '../ports.ts';
+import type { JobOptions, LiveSubtreeRef, SubtreeRef, JobSpec } from '../../../core/transfer/api.ts';
+import { withoutPartialExport } from '../../../core/transfer/anew.ts';
+import type { OpenFileRegistry } from '../sources/opened-files.ts';
+import { createJobEndpointSource, type JobSessionDeps } from './job-sessions.ts';
 
-export interface WorkParts extends SessionParts {
-  readonly files: ExportFiles;
-  readonly pastTree: OpenedFiles['pastTree'];
+export interface EngineWorkDeps extends JobSessionDeps {
+  readonly files: ExportFileSystem;
+  readonly pastTree: OpenFileRegistry['pastTree'];
   /** @throws UsageError UnknownConnection if the connection is not open. */
   readonly connection: (connectionId: string) => OpenConnection;
 }
 
 /** Returns the ids of a job's source and target connections. An id is null if that side is not a connection. */
-export function connectionsOf(work: AnyTransferWork): { readonly from: string | null; readonly to: string | null } {
+export function getJobConnectionIds(work: AnyTransferJobSpec): { readonly from: string | null; readonly to: string | null } {
   const idOf = (side: TransferSide): string | null => (side.kind === 'live' ? side.connectionId : null);
   switch (work.kind) {
     case 'export':
@@ -35,7 +35,7 @@ export function connectionsOf(work: AnyTransferWork): { readonly from: string | 
 }
 
 /** Returns the source and target files of a job. A name is null if that side is not a file. */
-export function filesOf(work: AnyTransferWork): { readonly from: string | null; readonly to: string | null } {
+export function getJobFiles(work: AnyTransferJobSpec): { readonly from: string | null; readonly to: string | null } {
   const fileOf = (side: TransferSide): string | null => (side.kind === 'file' ? side.file : null);
   if (work.kind === 'export') return { from: work.from?.file ?? null, to: work.file };
   if (work.kind === 'compare') return { from: fileOf(work.a), to: fileOf(work.b) };
@@ -43,7 +43,7 @@ export function filesOf(work: AnyTransferWork): { readonly from: string | null; 
 }
 
 /** Returns the ids of the connections whose ensembles a job modifies. */
-export function writtenBy(work: AnyTransferWork): readonly string[] {
+export function listWrittenConnectionIds(work: AnyTransferJobSpec): readonly string[] {
   if (work.kind === 'export' || work.kind === 'compare') return [];
   if (work.kind === 'move') return [work.connectionId, work.from.connectionId];
   return [work.connectionId];
@@ -53,7 +53,7 @@ export function writtenBy(work: AnyTransferWork): readonly string[] {
  * Returns the same work with new connection ids. A resumed job needs this, because connection ids are not valid after
  * the app restarts.
  */
-export function withConnections<W extends AnyTransferWork>(work: W, renamed: Readonly<Record<string, string>>): W {
+export function replaceConnectionIds<W extends AnyTransferJobSpec>(work: W, renamed: Readonly<Record<string, string>>): W {
   const rename = (id: string): string => renamed[id] ?? id;
   const side = <S extends TransferSide>(each: S): S =>
     each.kind === 'live' ? { ...each, connectionId: rename(each.connectionId) } : each;
@@ -63,7 +63,7 @@ export function withConnections<W extends AnyTransferWork>(work: W, renamed: Rea
 }
 
 /** Returns the engine options that apply to every kind of job. */
-export function jobOptionsOf(work: TransferWork, dryRun: boolean, nodesPerSecondMax: number | null): JobOptions {
+export function toJobOptions(work: TransferJobSpec, dryRun: boolean, nodesPerSecondMax: number | null): JobOptions {
   return { dryRun, ephemerals: work.ephemerals, acl: work.kind === 'setAcl' || work.acl, nodesPerSecondMax };
 }
 
@@ -74,34 +74,34 @@ export function jobOptionsOf(work: TransferWork, dryRun: boolean, nodesPerSecond
  *   replaced.
  * @throws UsageError UnknownConnection or BadFileName.
  */
-export async function engineWork(parts: WorkParts, work: TransferWork, goesOn: boolean): Promise<Work> {
-  const live = async (connectionId: string, path: string): Promise<LiveSide> => ({
+export async function toEngineWork(parts: EngineWorkDeps, work: TransferJobSpec, isResume: boolean): Promise<JobSpec> {
+  const live = async (connectionId: string, path: string): Promise<LiveSubtreeRef> => ({
     kind: 'live',
     path,
-    source: await endpointSourceOf(parts, parts.connection(connectionId)),
+    source: await createJobEndpointSource(parts, parts.connection(connectionId)),
   });
-  const past = async (each: TransferSide | undefined): Promise<LiveSide | null> => {
+  const replayedSide = async (each: TransferSide | undefined): Promise<LiveSubtreeRef | null> => {
     if (each?.kind !== 'file' || each.at === undefined) return null;
-    const tree = await parts.pastTree(absolute(parts.files, each.file), each.at);
+    const tree = await parts.pastTree(requireAbsolutePath(parts.files, each.file), each.at);
     if (work.kind !== 'compare') tree.requireComplete();
     return tree.toJobSide(`/${each.below}`);
   };
-  const side = async (each: TransferSide): Promise<Side> =>
+  const side = async (each: TransferSide): Promise<SubtreeRef> =>
     each.kind === 'live'
       ? live(each.connectionId, each.path)
-      : ((await past(each)) ?? {
+      : ((await replayedSide(each)) ?? {
           kind: 'file',
-          input: { ...parts.files.input(absolute(parts.files, each.file)), edited: each.edited === true },
+          input: { ...parts.files.input(requireAbsolutePath(parts.files, each.file)), edited: each.edited === true },
           below: each.below,
         });
   switch (work.kind) {
     case 'export': {
-      const file = absolute(parts.files, work.file);
+      const file = requireAbsolutePath(parts.files, work.file);
       const output = parts.files.output({ file, compression: work.compression, overwrite: work.overwriteFile });
       return {
         kind: 'export',
-        from: (await past(work.from)) ?? (await live(work.connectionId, work.path)),
-        to: goesOn ? output : anew(output),
+        from: (await replayedSide(work.from)) ?? (await live(work.connectionId, work.path)),
+        to: isResume ? output : withoutPartialExport(output),
         format: work.format,
         only: work.only,
       };
@@ -132,7 +132,7 @@ export async function engineWork(parts: WorkParts, work: TransferWork, goesOn: b
   }
 }
 
-function absolute(files: ExportFiles, file: string): string {
+function requireAbsolutePath(files: ExportFileSystem, file: string): string {
   if (files.isAbsolute(file)) return file;
   throw new UsageError('BadFileName', `${file} is no absolute path: it has to begin at the root of the disk`);
 }

@@ -2,10 +2,10 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
-import { isRefused, statIfShown } from '../../../core/client/presence.ts';
-import { reason } from '../../contract/reasons.ts';
+import { isNoAuthError, getStatIfReadable } from '../../../core/client/presence.ts';
+import { createFailureReason } from '../../contract/reasons.ts';
 import type { Acl, Id } from '../../../core/model/acl.ts';
-import { ConnectionLostError, UsageError, isAnswer } from '../../../core/model/errors.ts';
+import { ConnectionLostError, UsageError, isKeeperError } from '../../../core/model/errors.ts';
 import { inheritAcl } from '../../../core/model/inherited-acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { parentPath } from '../../../core/model/zpath.ts';
@@ -44,10 +44,10 @@ export async function readNearestAncestor(
     } catch (error) {
       // The caller must not report a lost read as a create with an unknown outcome.
       if (error instanceof ConnectionLostError) throw new ConnectionLostError(error.message, false);
-      const above = parentPath(path);
-      if (above === null || !isAnswer(error, 'NoNode')) throw error;
+      const nextPath = parentPath(path);
+      if (nextPath === null || !isKeeperError(error, 'NoNode')) throw error;
       missing.push(path);
-      path = above;
+      path = nextPath;
     }
   }
 }
@@ -65,14 +65,14 @@ export async function readInheritedAcl(
 ): Promise<readonly Acl[]> {
   const ancestor = await readNearestAncestor(client, path, signal);
   const inherited = inheritAcl(ancestor.acl, identities);
-  if (inherited.kind !== 'known') throw unknownAclError(ancestor.path);
+  if (inherited.kind !== 'known') throw createUnknownAclError(ancestor.path);
   return inherited.acl;
 }
 
 /** Creates the error for an ACL that cannot be inherited because it is masked or unreadable. */
-export function unknownAclError(path: string): UsageError {
+export function createUnknownAclError(path: string): UsageError {
   const message = `this session cannot see the whole ACL of ${path}, so new znodes cannot inherit it`;
-  return new UsageError('MaskedAcl', message, reason('ancestorAclUnknown', { path }));
+  return new UsageError('MaskedAcl', message, createFailureReason('ancestorAclUnknown', { path }));
 }
 
 async function readAclAndStat(
@@ -84,7 +84,7 @@ async function readAclAndStat(
     const { acl, stat } = await client.getACL(path, { signal });
     return { acl, stat };
   } catch (error) {
-    if (!isRefused(error)) throw error;
-    return { acl: null, stat: (await statIfShown(client, path, { signal })) ?? null };
+    if (!isNoAuthError(error)) throw error;
+    return { acl: null, stat: (await getStatIfReadable(client, path, { signal })) ?? null };
   }
 }

@@ -1,36 +1,36 @@
 /** Creates znodes for the UI. They inherit their parent's ACL by default, and History can undo them. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { Params, Result } from '../../contract/contract.ts';
-import type { CreatePlan } from '../../contract/nodes.ts';
-import { isMasked, type Id } from '../../../core/model/acl.ts';
-import { asCommand } from '../../../core/model/as-command.ts';
-import { CreateMode, isEphemeral, isSequential, isTtl, TTL_MS_MAX } from '../../../core/model/create-mode.ts';
+import type { CommandParams, CommandResult } from '../../contract/contract.ts';
+import type { NodeCreatePlan } from '../../contract/nodes.ts';
+import { hasMaskedDigest, type Id } from '../../../core/model/acl.ts';
+import { consoleCommandFormatters } from '../../../core/model/as-command.ts';
+import { CreateMode, isEphemeralMode, isSequentialMode, isTtlMode, MAX_TTL_MS } from '../../../core/model/create-mode.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, UsageError } from '../../../core/model/errors.ts';
 import { listCertainIdentities } from '../../../core/model/acl-rights.ts';
 import { inheritAcl } from '../../../core/model/inherited-acl.ts';
-import { createPathProblem, parentPath } from '../../../core/model/zpath.ts';
-import { identitiesOf, type IdentityParts } from '../acl/identities.ts';
+import { describeInvalidCreatePath, parentPath } from '../../../core/model/zpath.ts';
+import { getSessionIdentities, type IdentityDeps } from '../acl/identities.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import { readInfoOf } from '../connections/read-info.ts';
+import { toReadInfo } from '../connections/read-info.ts';
 import type { HandlersOf } from '../context.ts';
-import type { Journal } from '../history/journal.ts';
-import { recordCreates } from '../history/record-creates.ts';
-import type { Ports } from '../ports.ts';
-import { readNearestAncestor, unknownAclError, type NearestAncestor } from './ancestors.ts';
-import { createWithParents, type ChosenAcls, type CreateContext } from './create-with-parents.ts';
+import type { UndoJournal } from '../history/journal.ts';
+import { recordCreatesInJournal } from '../history/record-creates.ts';
+import type { PlatformPorts } from '../ports.ts';
+import { readNearestAncestor, createUnknownAclError, type NearestAncestor } from './ancestors.ts';
+import { createWithParents, type NodeAndParentAcls, type CreateWithParentsContext } from './create-with-parents.ts';
 
-type CreateParams = Params<'node.create'>;
+type CreateParams = CommandParams<'node.create'>;
 
 interface CreateDeps {
-  readonly ports: Pick<Ports, 'clock' | 'transfer'>;
+  readonly ports: Pick<PlatformPorts, 'clock' | 'transfer'>;
   readonly connections: ConnectionsService;
-  readonly identityParts: IdentityParts;
-  readonly journal: Journal;
+  readonly identityParts: IdentityDeps;
+  readonly journal: UndoJournal;
 }
 
-const MODES: Readonly<Record<CreateParams['kind'], CreateMode>> = {
+const CREATE_MODES: Readonly<Record<CreateParams['kind'], CreateMode>> = {
   persistent: CreateMode.PERSISTENT,
   ephemeral: CreateMode.EPHEMERAL,
   persistentSequential: CreateMode.PERSISTENT_SEQUENTIAL,
@@ -49,12 +49,12 @@ export function createNodeHandlers(deps: CreateDeps): HandlersOf<'node.create' |
 
 async function planCreate(
   deps: CreateDeps,
-  { connectionId, parent, deleted }: Params<'node.createPlan'>,
+  { connectionId, parent, deleted }: CommandParams<'node.createPlan'>,
   signal: CancelSignal,
-): Promise<CreatePlan> {
+): Promise<NodeCreatePlan> {
   const connection = deps.connections.get(connectionId);
   const { path, acl, missing } = await readNearestAncestor(connection.client, parent, signal);
-  const { own, reported } = await identitiesOf(deps.identityParts, connection);
+  const { own, reported } = await getSessionIdentities(deps.identityParts, connection);
   const lastKnown = deleted === undefined ? undefined : connection.notes.acls.get(deleted);
   const previousParents = missing.flatMap((each) => {
     const known = connection.notes.acls.get(each);
@@ -78,13 +78,13 @@ async function createNode(
   deps: CreateDeps,
   params: CreateParams,
   signal: CancelSignal,
-): Promise<Result<'node.create'>> {
+): Promise<CommandResult<'node.create'>> {
   const { path, kind, data } = params;
-  const mode = MODES[kind];
-  const problem = path === '/' ? 'the root is always there' : createPathProblem(path, isSequential(mode));
+  const mode = CREATE_MODES[kind];
+  const problem = path === '/' ? 'the root is always there' : describeInvalidCreatePath(path, isSequentialMode(mode));
   if (problem !== null) throw new UsageError('BadPath', `${path}: ${problem}`);
-  const options = { mode, ...ttlOption(mode, params.ttlMs) };
-  if (params.acl !== null && isMasked(params.acl)) {
+  const options = { mode, ...toTtlOption(mode, params.ttlMs) };
+  if (params.acl !== null && hasMaskedDigest(params.acl)) {
     throw new UsageError('MaskedAcl', 'the ACL holds masked digest ids (user:x): saving it would lock those users out');
   }
 
@@ -94,12 +94,12 @@ async function createNode(
   const ancestor = await readNearestAncestor(client, parentPath(`${path}0`) ?? '/', signal);
   if (ancestor.missing.length > 0 && !params.parents) throw new KeeperError(ErrorCode.NoNode, path);
   const identities = needsIdentities(params, ancestor)
-    ? listCertainIdentities(await identitiesOf(deps.identityParts, connection))
+    ? listCertainIdentities(await getSessionIdentities(deps.identityParts, connection))
     : [];
   const acls = chooseAcls(params, ancestor, identities);
 
   const createdParents: string[] = [];
-  const context: CreateContext = {
+  const context: CreateWithParentsContext = {
     client,
     signal,
     identities,
@@ -111,16 +111,16 @@ async function createNode(
       createdParents.push(parent.path);
     },
   };
-  const created = await recordCreates(
+  const created = await recordCreatesInJournal(
     { journal: deps.journal, tools: deps.ports.transfer.tools },
     { ensemble: profile.name, profileId: profile.id, path },
     (recorder) => createWithParents({ ...context, recorder }, { path, data, ...options }, ancestor, acls),
   );
-  const command = asCommand.create(path, data, { ...options, acl: created.acl, parents: createdParents.length > 0 });
+  const command = consoleCommandFormatters.create(path, data, { ...options, acl: created.acl, parents: createdParents.length > 0 });
   feed.addWrite('create', created.path, created.reply, kind, command);
-  if (isEphemeral(mode)) connection.notes.ephemerals.set(created.path, true);
+  if (isEphemeralMode(mode)) connection.notes.ephemerals.set(created.path, true);
   const { stat, reply, recovered } = created;
-  return { path: created.path, stat, read: readInfoOf(reply), createdParents, ...(recovered ? { recovered } : {}) };
+  return { path: created.path, stat, read: toReadInfo(reply), createdParents, ...(recovered ? { recovered } : {}) };
 }
 
 /**
@@ -129,23 +129,23 @@ async function createNode(
  */
 function needsIdentities({ acl }: CreateParams, ancestor: NearestAncestor): boolean {
   if (ancestor.missing.length > 0) return true;
-  return acl === null ? isMasked(ancestor.acl ?? []) : acl.some(({ id }) => id.scheme === 'auth');
+  return acl === null ? hasMaskedDigest(ancestor.acl ?? []) : acl.some(({ id }) => id.scheme === 'auth');
 }
 
-function chooseAcls(params: CreateParams, ancestor: NearestAncestor, identities: readonly Id[]): ChosenAcls {
+function chooseAcls(params: CreateParams, ancestor: NearestAncestor, identities: readonly Id[]): NodeAndParentAcls {
   const inherited = inheritAcl(ancestor.acl, identities);
   const acl = params.acl ?? (inherited.kind === 'known' ? inherited.acl : null);
-  if (acl === null) throw unknownAclError(ancestor.path);
+  if (acl === null) throw createUnknownAclError(ancestor.path);
   if (ancestor.missing.length === 0) return { acl, parentAcl: acl };
   if (inherited.kind === 'known') return { acl, parentAcl: inherited.acl };
-  if (inherited.fallback === null || params.acceptParentFallback !== true) throw unknownAclError(ancestor.path);
+  if (inherited.fallback === null || params.acceptParentFallback !== true) throw createUnknownAclError(ancestor.path);
   return { acl, parentAcl: inherited.fallback };
 }
 
-function ttlOption(mode: CreateMode, ttlMs: bigint | null): { ttlMs?: bigint } {
-  if (!isTtl(mode)) return {};
-  if (ttlMs === null || ttlMs < 1n || ttlMs > TTL_MS_MAX) {
-    throw new UsageError('BadTtl', `a time to live is 1 to ${TTL_MS_MAX} ms`);
+function toTtlOption(mode: CreateMode, ttlMs: bigint | null): { ttlMs?: bigint } {
+  if (!isTtlMode(mode)) return {};
+  if (ttlMs === null || ttlMs < 1n || ttlMs > MAX_TTL_MS) {
+    throw new UsageError('BadTtl', `a time to live is 1 to ${MAX_TTL_MS} ms`);
   }
   return { ttlMs };
 }

@@ -9,14 +9,14 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ReplyInfo, ZooKeeper } from '../../../core/client/api.ts';
 import { widensAccess } from '../../../core/model/acl-comparison.ts';
 import type { Acl, Id } from '../../../core/model/acl.ts';
-import { isEphemeral, isSequential, type CreateMode } from '../../../core/model/create-mode.ts';
+import { isEphemeralMode, isSequentialMode, type CreateMode } from '../../../core/model/create-mode.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
-import { ConnectionLostError, KeeperError, ZooError, isAnswer } from '../../../core/model/errors.ts';
+import { ConnectionLostError, KeeperError, ZooError, isKeeperError } from '../../../core/model/errors.ts';
 import { expandAuthEntries } from '../../../core/model/inherited-acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import { formatSequence, parentPath } from '../../../core/model/zpath.ts';
+import { formatSequenceSuffix, parentPath } from '../../../core/model/zpath.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 
 /** The time limit for checking the outcome after a lost reply, including the wait for the session to reconnect. */
 const CHECK_TIMEOUT_MS = 10_000;
@@ -24,7 +24,7 @@ const CHECK_TIMEOUT_MS = 10_000;
 const MAX_CANDIDATES = 1_000;
 const MAX_CONCURRENCY = 16;
 
-export interface CreateSession {
+export interface CreateSessionContext {
   readonly client: ZooKeeper;
   readonly clock: Clock;
   /** The identities that the session certainly has. */
@@ -32,7 +32,7 @@ export interface CreateSession {
   readonly signal: CancelSignal;
 }
 
-export interface CreateRequest {
+export interface CreateZnodeRequest {
   readonly path: string;
   readonly data: Uint8Array | null;
   readonly mode: CreateMode;
@@ -40,7 +40,7 @@ export interface CreateRequest {
   readonly ttlMs?: bigint;
 }
 
-export interface CreateResult {
+export interface CreateZnodeResult {
   readonly path: string;
   readonly stat: Stat;
   readonly reply: ReplyInfo;
@@ -54,7 +54,7 @@ interface Baseline {
   readonly zxid: bigint;
 }
 
-type Verdict = CreateResult | 'notApplied' | 'existed' | 'unknown';
+type CreateOutcome = CreateZnodeResult | 'notApplied' | 'existed' | 'unknown';
 
 /**
  * Creates a znode without ever repeating the request.
@@ -62,11 +62,11 @@ type Verdict = CreateResult | 'notApplied' | 'existed' | 'unknown';
  * @param parent The parent's stat, read before this call. Null if the session may not read it.
  * @throws ZooError whose `retrySafe` is false if the znode may have been created.
  */
-export async function createOnce(
-  session: CreateSession,
-  request: CreateRequest,
+export async function createZnodeOnce(
+  session: CreateSessionContext,
+  request: CreateZnodeRequest,
   parent: Stat | null,
-): Promise<CreateResult> {
+): Promise<CreateZnodeResult> {
   const { client, clock, signal } = session;
   const { path, data, ...options } = request;
   const baseline = { parent, zxid: client.lastZxid };
@@ -88,9 +88,9 @@ function toUnknown(error: unknown): 'unknown' {
   return 'unknown';
 }
 
-async function checkOutcome(session: CreateSession, request: CreateRequest, baseline: Baseline): Promise<Verdict> {
+async function checkOutcome(session: CreateSessionContext, request: CreateZnodeRequest, baseline: Baseline): Promise<CreateOutcome> {
   const { client, signal } = session;
-  const sequential = isSequential(request.mode);
+  const sequential = isSequentialMode(request.mode);
   const parent = parentPath(`${request.path}0`) ?? '/';
   await client.ready({ signal });
   // The session may have moved to a server that has not applied the create yet.
@@ -108,10 +108,10 @@ async function checkOutcome(session: CreateSession, request: CreateRequest, base
   if (count === 0) return 'notApplied';
   // Only an ephemeral znode records its creator. If several persistent znodes were created, a matching one could belong
   // to another client.
-  if (!sequential || count < 0 || count > (isEphemeral(request.mode) ? MAX_CANDIDATES : 1)) return 'unknown';
-  const paths = Array.from({ length: count }, (_, index) => request.path + formatSequence(first + index));
+  if (!sequential || count < 0 || count > (isEphemeralMode(request.mode) ? MAX_CANDIDATES : 1)) return 'unknown';
+  const paths = Array.from({ length: count }, (_, index) => request.path + formatSequenceSuffix(first + index));
   const inspect = (path: string) => inspectCandidate(session, request, path, baseline);
-  const verdicts = await mapPooled(paths, MAX_CONCURRENCY, signal, inspect);
+  const verdicts = await mapWithConcurrency(paths, MAX_CONCURRENCY, signal, inspect);
   const [match, ...others] = verdicts.filter((verdict) => verdict !== null && typeof verdict === 'object');
   return match === undefined || others.length > 0 ? 'unknown' : match;
 }
@@ -127,25 +127,25 @@ function countCreatedChildren({ cversion, numChildren }: Stat): number {
  * @returns null if the znode does not exist.
  */
 async function inspectCandidate(
-  { client, identities, signal }: CreateSession,
-  request: CreateRequest,
+  { client, identities, signal }: CreateSessionContext,
+  request: CreateZnodeRequest,
   path: string,
   baseline: Baseline,
-): Promise<Verdict | null> {
+): Promise<CreateOutcome | null> {
   try {
     const { stat, reply } = await client.exists(path, { signal });
     if (stat === null) return null;
     if (stat.czxid <= baseline.zxid) return 'existed';
     const result = { path, stat, reply, recovered: true };
     if (stat.version !== 0 || stat.aversion !== 0) return 'unknown';
-    if (isEphemeral(request.mode)) return stat.ephemeralOwner === client.sessionId ? result : 'unknown';
+    if (isEphemeralMode(request.mode)) return stat.ephemeralOwner === client.sessionId ? result : 'unknown';
     const [{ data }, { acl }] = await Promise.all([client.getData(path, { signal }), client.getACL(path, { signal })]);
     const sameData = data === null || request.data === null ? data === request.data : equalBytes(data, request.data);
     const expected = maskDigests(expandAuthEntries(request.acl, identities));
     const sameAcl = !widensAccess(expected, maskDigests(acl)) && !widensAccess(maskDigests(acl), expected);
     return sameData && sameAcl && stat.ephemeralOwner === 0n ? result : 'unknown';
   } catch (error) {
-    if (isAnswer(error, 'NoNode', 'NoAuth')) return 'unknown';
+    if (isKeeperError(error, 'NoNode', 'NoAuth')) return 'unknown';
     throw error;
   }
 }

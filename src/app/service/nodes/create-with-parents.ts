@@ -1,28 +1,28 @@
 /** Creates a znode and its missing parents. The UI, the console and chroot creation share this code. */
 
 import type { Acl } from '../../../core/model/acl.ts';
-import { CreateMode, isContainer, isEphemeral, isSequential, isTtl } from '../../../core/model/create-mode.ts';
-import { ZooError, isAnswer } from '../../../core/model/errors.ts';
+import { CreateMode, isContainerMode, isEphemeralMode, isSequentialMode, isTtlMode } from '../../../core/model/create-mode.ts';
+import { ZooError, isKeeperError } from '../../../core/model/errors.ts';
 import { restoreParentAcls, type ParentAcl } from '../../../core/model/inherited-acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { CreatedZnode, CreateRecorder } from '../history/record-creates.ts';
 import { readNearestAncestor, type NearestAncestor } from './ancestors.ts';
-import { createOnce, type CreateRequest, type CreateResult, type CreateSession } from './create-once.ts';
+import { createZnodeOnce, type CreateZnodeRequest, type CreateZnodeResult, type CreateSessionContext } from './create-once.ts';
 
-export interface ChosenAcls {
+export interface NodeAndParentAcls {
   readonly acl: readonly Acl[];
   /** The ACL of the missing parents. */
   readonly parentAcl: readonly Acl[];
 }
 
-export interface CreateContext extends CreateSession {
+export interface CreateWithParentsContext extends CreateSessionContext {
   /** Chooses the ACLs again when another client creates a parent first, because that parent may be stricter. */
-  readonly chooseAcls: (ancestor: NearestAncestor) => ChosenAcls | Promise<ChosenAcls>;
+  readonly chooseAcls: (ancestor: NearestAncestor) => NodeAndParentAcls | Promise<NodeAndParentAcls>;
   /** Receives every znode that was created, or may have been. */
   readonly recorder?: Pick<CreateRecorder, 'add' | 'addUnnamed'>;
   /** The ACLs that the missing parents had before they were deleted. */
   readonly previousParents?: readonly ParentAcl[] | undefined;
-  readonly onParentCreated?: (parent: CreateResult) => void;
+  readonly onParentCreated?: (parent: CreateZnodeResult) => void;
 }
 
 /**
@@ -31,11 +31,11 @@ export interface CreateContext extends CreateSession {
  * @throws ZooError whose `retrySafe` is false if a znode may have been created without being reported.
  */
 export async function createWithParents(
-  context: CreateContext,
-  znode: Omit<CreateRequest, 'acl'>,
+  context: CreateWithParentsContext,
+  znode: Omit<CreateZnodeRequest, 'acl'>,
   ancestor: NearestAncestor,
-  acls: ChosenAcls,
-): Promise<CreateResult & { readonly acl: readonly Acl[] }> {
+  acls: NodeAndParentAcls,
+): Promise<CreateZnodeResult & { readonly acl: readonly Acl[] }> {
   let parentStat = ancestor.stat;
   for (const { path, acl } of restoreParentAcls(ancestor.missing, acls.parentAcl, context.previousParents ?? [])) {
     try {
@@ -44,7 +44,7 @@ export async function createWithParents(
       context.onParentCreated?.(parent);
       parentStat = parent.stat;
     } catch (error) {
-      if (!isAnswer(error, 'NodeExists')) throw error;
+      if (!isKeeperError(error, 'NodeExists')) throw error;
       const nearer = await readNearestAncestor(context.client, ancestor.missing.at(-1) ?? path, context.signal);
       if (nearer.missing.length >= ancestor.missing.length) throw error;
       return createWithParents(context, znode, nearer, await context.chooseAcls(nearer));
@@ -53,23 +53,23 @@ export async function createWithParents(
   return { ...(await createAndRecord(context, { ...znode, acl: acls.acl }, parentStat)), acl: acls.acl };
 }
 
-async function createAndRecord(context: CreateContext, request: CreateRequest, parent: Stat | null) {
+async function createAndRecord(context: CreateWithParentsContext, request: CreateZnodeRequest, parent: Stat | null) {
   const { path, data, acl, mode, ttlMs = null } = request;
   const znode = { data, acl, ttlMs, kind: toKind(mode) };
   try {
-    const created = await createOnce(context, request, parent);
+    const created = await createZnodeOnce(context, request, parent);
     context.recorder?.add({ ...znode, path: created.path, stat: created.stat });
     return created;
   } catch (error) {
     if (!(error instanceof ZooError) || error.retrySafe) throw error;
-    if (isSequential(mode)) context.recorder?.addUnnamed(path);
+    if (isSequentialMode(mode)) context.recorder?.addUnnamed(path);
     else context.recorder?.add({ ...znode, path, stat: null });
     throw error;
   }
 }
 
 function toKind(mode: CreateMode): NonNullable<CreatedZnode['kind']> {
-  if (isEphemeral(mode)) return 'ephemeral';
-  if (isContainer(mode)) return 'container';
-  return isTtl(mode) ? 'ttl' : 'persistent';
+  if (isEphemeralMode(mode)) return 'ephemeral';
+  if (isContainerMode(mode)) return 'container';
+  return isTtlMode(mode) ? 'ttl' : 'persistent';
 }

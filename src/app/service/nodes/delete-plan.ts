@@ -1,23 +1,23 @@
 /** Decides which of the scanned znodes a deletion removes. Every count that the user sees comes from this plan. */
 
-import type { ExpectedNode, SelectionSummary } from '../../contract/deletion.ts';
+import type { ExpectedNodeVersion, DeleteSelectionSummary } from '../../contract/deletion.ts';
 import { parentPath } from '../../../core/model/zpath.ts';
-import type { PlannedNode, Walk } from './delete-preview.ts';
+import type { NodeToDelete, DeleteScanResult } from './delete-preview.ts';
 
-const UNSELECTED_SAMPLE_MAX = 5;
+const MAX_UNSELECTED_SAMPLE = 5;
 
 export interface DeleteSelection {
   /** The absolute paths of the selected znodes. */
   readonly paths: ReadonlySet<string>;
-  readonly expected: readonly ExpectedNode[];
+  readonly expected: readonly ExpectedNodeVersion[];
 }
 
 export interface DeletePlan {
   /** The znodes to delete, parents before children. */
-  readonly nodes: readonly PlannedNode[];
+  readonly nodes: readonly NodeToDelete[];
   /** The znodes that cannot be deleted because the session may not list all of their descendants. */
   readonly undeletable: readonly string[];
-  readonly summary: SelectionSummary;
+  readonly summary: DeleteSelectionSummary;
 }
 
 /**
@@ -26,7 +26,7 @@ export interface DeletePlan {
  *
  * @param descended Whether the scan visited the descendants of the selected znodes.
  */
-export function planDeletion(walk: Walk, selection: DeleteSelection, descended: boolean): DeletePlan {
+export function planDeletion(walk: DeleteScanResult, selection: DeleteSelection, descended: boolean): DeletePlan {
   // Sorting by length puts parents first, because a parent's path is shorter than its children's paths.
   const walked = walk.planned.toSorted((a, b) => a.path.length - b.path.length);
   const known = new Set([...walked.map(({ path }) => path), ...walk.closed]);
@@ -52,12 +52,12 @@ export function planDeletion(walk: Walk, selection: DeleteSelection, descended: 
       canIncludeDescendants: incomplete.some((path) => !changed.has(path)),
       missing: selected.filter((path) => !known.has(path)).length,
       unselected: unselected.length,
-      unselectedSample: unselected.slice(0, UNSELECTED_SAMPLE_MAX),
+      unselectedSample: unselected.slice(0, MAX_UNSELECTED_SAMPLE),
     },
   };
 }
 
-function findChanged(walked: readonly PlannedNode[], expected: readonly ExpectedNode[]): Set<string> {
+function findChanged(walked: readonly NodeToDelete[], expected: readonly ExpectedNodeVersion[]): Set<string> {
   const byPath = new Map(walked.map((node) => [node.path, node]));
   const changed = expected.filter(({ path, czxid, version, aversion }) => {
     const node = byPath.get(path);
@@ -66,7 +66,7 @@ function findChanged(walked: readonly PlannedNode[], expected: readonly Expected
   return new Set(changed.map(({ path }) => path));
 }
 
-function findWithUnselectedChildren(walked: readonly PlannedNode[], known: ReadonlySet<string>): string[] {
+function findWithUnselectedChildren(walked: readonly NodeToDelete[], known: ReadonlySet<string>): string[] {
   const selectedChildren = new Map<string | null, number>();
   for (const path of known) {
     const parent = parentPath(path);

@@ -4,8 +4,8 @@ import type { Clock } from '../../../core/base/clock.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { DeletePlan } from './delete-plan.ts';
 
-const PREVIEWS_MAX = 8;
-const PREVIEW_LIFE_MS = 10 * 60_000;
+const MAX_PREVIEWS = 8;
+const PREVIEW_TTL_MS = 10 * 60_000;
 
 interface Preview {
   readonly token: string;
@@ -30,8 +30,8 @@ export class DeletePreviewCache {
   }
 
   add(preview: Omit<Preview, 'expiresMs'>): void {
-    const expiresMs = this.#clock.monotonicMs() + PREVIEW_LIFE_MS;
-    this.#previews = [...this.#previews, { ...preview, expiresMs }].slice(-PREVIEWS_MAX);
+    const expiresMs = this.#clock.monotonicMs() + PREVIEW_TTL_MS;
+    this.#previews = [...this.#previews, { ...preview, expiresMs }].slice(-MAX_PREVIEWS);
   }
 
   /**

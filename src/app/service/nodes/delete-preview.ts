@@ -3,20 +3,20 @@
  * returns the stat but no data. Both the requests in flight and the number of znodes are limited.
  */
 
-import { isAnswer } from '../../../core/model/errors.ts';
+import { isKeeperError } from '../../../core/model/errors.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { findStat, isRefused } from '../../../core/client/presence.ts';
-import { isMasked } from '../../../core/model/acl.ts';
+import { getStatWithAclFallback, isNoAuthError } from '../../../core/client/presence.ts';
+import { hasMaskedDigest } from '../../../core/model/acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import { createCancel, throwIfCancelled } from '../../../core/tasks/cancel.ts';
+import { createCancelSource, throwIfCancelled } from '../../../core/tasks/cancel.ts';
 
-const WALK_AT_ONCE_MAX = 32;
+const MAX_CONCURRENCY = 32;
 /** The hard limit on scanned znodes, regardless of the limit that the UI requests. */
-const NODES_MAX = 500_000;
+const MAX_NODES = 500_000;
 
-export interface PlannedNode {
+export interface NodeToDelete {
   readonly path: string;
   /**
    * The data version, or -1 if the stat is unreadable. Such a znode is deleted even if it has changed since the scan.
@@ -35,16 +35,16 @@ export interface PlannedNode {
   readonly aclMasked?: boolean;
 }
 
-export interface WalkOptions {
+export interface DeleteScanOptions {
   /** If false, only the given znodes are visited, not their descendants. */
   readonly descend?: boolean;
   /** If true, each ACL is also read, to find the ACLs that History cannot record. */
   readonly checkAcls?: boolean;
 }
 
-export interface Walk {
+export interface DeleteScanResult {
   /** The deletable znodes, parents before children. The paths in `closed` are not included. */
-  readonly planned: readonly PlannedNode[];
+  readonly planned: readonly NodeToDelete[];
   /** The number of znodes found, including unreadable ones. */
   readonly found: number;
   readonly unreadable: readonly string[];
@@ -62,32 +62,32 @@ export interface Walk {
  * @param onProgress Receives the number of znodes inspected and the number found so far.
  * @throws KeeperError NoNode if there is a single root and it does not exist, CancelledError, or a transient error.
  */
-export async function walkSubtree(
+export async function scanForDeletion(
   connection: Pick<OpenConnection, 'client'>,
-  tops: readonly string[],
+  roots: readonly string[],
   limit: number,
   signal: CancelSignal,
   onProgress: (done: number, found: number) => void,
-  options: WalkOptions = {},
-): Promise<Walk> {
-  const walker = new Walker(connection, Math.min(limit, NODES_MAX), signal, onProgress, options);
-  return walker.run(tops);
+  options: DeleteScanOptions = {},
+): Promise<DeleteScanResult> {
+  const scanner = new DeleteScanner(connection, Math.min(limit, MAX_NODES), signal, onProgress, options);
+  return scanner.run(roots);
 }
 
-interface Looked {
+interface NodeInspection {
   readonly stat: Stat | null;
   readonly children: readonly string[];
   readonly readable: boolean;
   readonly aclMasked?: boolean;
 }
 
-class Walker {
+class DeleteScanner {
   readonly #connection: Pick<OpenConnection, 'client'>;
   readonly #limit: number;
   readonly #signal: CancelSignal;
   readonly #onProgress: (done: number, found: number) => void;
-  readonly #options: WalkOptions;
-  readonly #planned: PlannedNode[] = [];
+  readonly #options: DeleteScanOptions;
+  readonly #planned: NodeToDelete[] = [];
   readonly #unreadable: string[] = [];
   readonly #closed: string[] = [];
   #found = 0;
@@ -99,7 +99,7 @@ class Walker {
     limit: number,
     signal: CancelSignal,
     onProgress: (done: number, found: number) => void,
-    options: WalkOptions,
+    options: DeleteScanOptions,
   ) {
     this.#options = options;
     this.#connection = connection;
@@ -108,12 +108,12 @@ class Walker {
     this.#onProgress = onProgress;
   }
 
-  async run(tops: readonly string[]): Promise<Walk> {
-    const [only = ''] = tops.length === 1 ? tops : [];
-    this.#found = tops.length;
-    this.#truncated = tops.length > this.#limit;
+  async run(roots: readonly string[]): Promise<DeleteScanResult> {
+    const [only = ''] = roots.length === 1 ? roots : [];
+    this.#found = roots.length;
+    this.#truncated = roots.length > this.#limit;
     // Scanning level by level keeps parents before children without sorting.
-    for (let level = [...tops]; level.length > 0 && !this.#truncated;) level = await this.#walkLevel(level, only);
+    for (let level = [...roots]; level.length > 0 && !this.#truncated;) level = await this.#scanLevel(level, only);
     return {
       planned: this.#planned,
       found: this.#found,
@@ -123,19 +123,19 @@ class Walker {
     };
   }
 
-  async #walkLevel(level: readonly string[], top: string): Promise<string[]> {
+  async #scanLevel(level: readonly string[], root: string): Promise<string[]> {
     const below: string[] = [];
     let next = 0;
-    const source = createCancel(this.#signal);
+    const source = createCancelSource(this.#signal);
     const worker = async (): Promise<void> => {
       while (next < level.length && !this.#truncated) {
         throwIfCancelled(source.signal);
         const path = level[next++] as string;
-        this.#take(path, await this.#look(path, path === top, source.signal), below);
+        this.#addResult(path, await this.#inspect(path, path === root, source.signal), below);
       }
     };
     try {
-      await Promise.all(Array.from({ length: Math.min(WALK_AT_ONCE_MAX, level.length) }, worker));
+      await Promise.all(Array.from({ length: Math.min(MAX_CONCURRENCY, level.length) }, worker));
     } finally {
       source.cancel();
       source.release();
@@ -143,17 +143,17 @@ class Walker {
     return below;
   }
 
-  #take(path: string, looked: Looked | null, below: string[]): void {
+  #addResult(path: string, inspection: NodeInspection | null, below: string[]): void {
     this.#done++;
     // The znode was deleted after its parent was listed.
-    if (looked === null) {
+    if (inspection === null) {
       this.#found--;
     } else {
-      const { stat, readable, aclMasked = false } = looked;
-      const children = this.#options.descend === false ? [] : looked.children;
+      const { stat, readable, aclMasked = false } = inspection;
+      const children = this.#options.descend === false ? [] : inspection.children;
       if (!readable) this.#unreadable.push(path);
       if (!readable && stat !== null && stat.numChildren > 0) this.#closed.push(path);
-      else this.#planned.push(stat === null ? unseen(path) : { ...seen(path, stat), mustRecord: readable, aclMasked });
+      else this.#planned.push(stat === null ? toUnreadableNode(path) : { ...toNodeToDelete(path, stat), mustRecord: readable, aclMasked });
       this.#found += children.length;
       if (this.#found > this.#limit) this.#truncated = true;
       else for (const name of children) below.push(joinPath(path, name));
@@ -162,35 +162,35 @@ class Walker {
   }
 
   /** @returns null if the znode does not exist. A missing root throws NoNode instead. */
-  async #look(path: string, isTop: boolean, signal: CancelSignal): Promise<Looked | null> {
+  async #inspect(path: string, isRoot: boolean, signal: CancelSignal): Promise<NodeInspection | null> {
     try {
       const { children, stat } = await this.#connection.client.getChildren(path, { signal });
       const acl = this.#options.checkAcls === true ? (await this.#connection.client.getACL(path, { signal })).acl : [];
-      return { stat, children, readable: true, aclMasked: isMasked(acl) };
+      return { stat, children, readable: true, aclMasked: hasMaskedDigest(acl) };
     } catch (error) {
-      if (isAnswer(error, 'NoNode') && !isTop) return null;
-      if (!isRefused(error)) throw error;
+      if (isKeeperError(error, 'NoNode') && !isRoot) return null;
+      if (!isNoAuthError(error)) throw error;
     }
-    return this.#lookFromOutside(path, signal);
+    return this.#inspectUnreadable(path, signal);
   }
 
   /**
    * Inspects a znode that the session may not read. It can still be deleted, because that requires a permission on the
    * parent only.
    */
-  async #lookFromOutside(path: string, signal: CancelSignal): Promise<Looked | null> {
+  async #inspectUnreadable(path: string, signal: CancelSignal): Promise<NodeInspection | null> {
     try {
-      const { stat } = await findStat(this.#connection.client, path, { signal });
+      const { stat } = await getStatWithAclFallback(this.#connection.client, path, { signal });
       return stat === null ? null : { stat, children: [], readable: false };
     } catch (error) {
-      if (isRefused(error)) return { stat: null, children: [], readable: false };
+      if (isNoAuthError(error)) return { stat: null, children: [], readable: false };
       throw error;
     }
   }
 }
 
-function seen(path: string, { version, aversion, czxid, ephemeralOwner, dataLength, numChildren }: Stat): PlannedNode {
+function toNodeToDelete(path: string, { version, aversion, czxid, ephemeralOwner, dataLength, numChildren }: Stat): NodeToDelete {
   return { path, version, aversion, czxid, ephemeral: ephemeralOwner !== 0n, dataLength, numChildren };
 }
 
-const unseen = (path: string): PlannedNode => ({ path, version: -1, czxid: null, ephemeral: false, dataLength: 0 });
+const toUnreadableNode = (path: string): NodeToDelete => ({ path, version: -1, czxid: null, ephemeral: false, dataLength: 0 });

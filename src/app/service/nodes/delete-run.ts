@@ -8,35 +8,35 @@ import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { Op } from '../../../core/client/op.ts';
-import { statIfShown } from '../../../core/client/presence.ts';
+import { getStatIfReadable } from '../../../core/client/presence.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import type { DeleteOutcome } from '../../contract/deletion.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
-import { KeeperError, ZooError, isAnswer } from '../../../core/model/errors.ts';
+import { KeeperError, ZooError, isKeeperError } from '../../../core/model/errors.ts';
 import { parentPath } from '../../../core/model/zpath.ts';
-import { imageOrPlaceholder, isPlaceholder } from '../history/image-of.ts';
-import type { OpenOperation } from '../history/journal.ts';
-import { toFailure, makeFailure } from '../failure.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
+import { readBeforeImageOrPlaceholder, isPlaceholderImage } from '../history/image-of.ts';
+import type { OpenJournalOperation } from '../history/journal.ts';
+import { toFailure, createFailure } from '../failure.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { BeforeImage } from '../../../core/transfer/api.ts';
 import { readAfterLostReply } from './after-lost-reply.ts';
-import type { PlannedNode } from './delete-preview.ts';
+import type { NodeToDelete } from './delete-preview.ts';
 
 /** The session that performs a deletion, and the cache to notify of each deleted znode. */
-export interface Deleter {
+export interface DeleteSession {
   readonly client: ZooKeeper;
   readonly ended: boolean;
-  readonly notes: { deleted(path: string): void };
+  readonly notes: { onNodeDeleted(path: string): void };
 }
 
-const DELETES_AT_ONCE_MAX = 32;
+const MAX_CONCURRENCY = 32;
 /** Each image takes one request for the data and one for the ACL. */
 const REQUESTS_PER_IMAGE = 2;
 /** The limits, in znodes and in bytes of data, for one batch that is written to the journal. */
-const KEPT_AT_ONCE_MAX = 256;
-const KEPT_BYTES_MAX = 4 * 1024 * 1024;
+const MAX_BATCH_NODES = 256;
+const MAX_BATCH_BYTES = 4 * 1024 * 1024;
 /** The maximum number of skipped paths that the outcome lists in `left`. */
-const LEFT_MAX = 1_000;
+const MAX_REPORTED_SKIPS = 1_000;
 
 /** The reason why a planned znode is skipped. */
 type SkipReason = 'gone' | 'recreated' | 'modified' | 'unreadable';
@@ -50,49 +50,49 @@ type SkipReason = 'gone' | 'recreated' | 'modified' | 'unreadable';
  * @param journal The operation in which each znode is recorded before it is deleted.
  * @param preferAtomic Whether to use a single transaction if all znodes fit into one and none has changed.
  */
-export async function deletePlanned(
-  connection: Deleter,
+export async function deletePlannedNodes(
+  connection: DeleteSession,
   clock: Clock,
-  planned: readonly PlannedNode[],
-  closed: readonly string[],
+  planned: readonly NodeToDelete[],
+  undeletable: readonly string[],
   signal: CancelSignal,
   onProgress: (done: number) => void,
-  journal: OpenOperation,
-  together: boolean,
+  journal: OpenJournalOperation,
+  preferAtomic: boolean,
 ): Promise<DeleteOutcome> {
   const run = new DeleteRun(connection, clock, planned, signal, onProgress, journal);
-  for (const path of closed) run.leaveClosed(path);
-  return run.run(together && closed.length === 0);
+  for (const path of undeletable) run.skipUndeletable(path);
+  return run.run(preferAtomic && undeletable.length === 0);
 }
 
 class DeleteRun {
-  readonly #connection: Deleter;
+  readonly #connection: DeleteSession;
   readonly #clock: Clock;
-  readonly #planned: readonly PlannedNode[];
+  readonly #planned: readonly NodeToDelete[];
   readonly #signal: CancelSignal;
   readonly #onProgress: (done: number) => void;
-  readonly #journal: OpenOperation;
-  readonly #left: { path: string; failure: Failure }[] = [];
+  readonly #journal: OpenJournalOperation;
+  readonly #notDeleted: { path: string; failure: Failure }[] = [];
   /** The ancestors of skipped znodes. They still have children, so deleting them would fail. */
   readonly #blocked = new Set<string>();
   readonly #skipped = new Map<string, SkipReason>();
   /** The czxid of each znode that is in the journal and not yet known to be deleted. */
   readonly #recorded = new Map<string, bigint>();
-  readonly #lostReplies: { node: PlannedNode; error: ZooError }[] = [];
+  readonly #lostReplies: { node: NodeToDelete; error: ZooError }[] = [];
   readonly #unconfirmed: string[] = [];
   #alreadyGone = 0;
-  #leftCount = 0;
+  #notDeletedCount = 0;
   #deleted = 0;
-  #through = 0;
+  #processed = 0;
   #stopped: Failure | null = null;
 
   constructor(
-    connection: Deleter,
+    connection: DeleteSession,
     clock: Clock,
-    planned: readonly PlannedNode[],
+    planned: readonly NodeToDelete[],
     signal: CancelSignal,
     onProgress: (done: number) => void,
-    journal: OpenOperation,
+    journal: OpenJournalOperation,
   ) {
     this.#connection = connection;
     this.#clock = clock;
@@ -102,30 +102,30 @@ class DeleteRun {
     this.#journal = journal;
   }
 
-  leaveClosed(path: string): void {
-    this.#leave(path, makeFailure('answer', 'NotEmpty', 'it has children that cannot be listed', path));
+  skipUndeletable(path: string): void {
+    this.#reportNotDeleted(path, createFailure('answer', 'NotEmpty', 'it has children that cannot be listed', path));
   }
 
-  async run(together: boolean): Promise<DeleteOutcome> {
+  async run(preferAtomic: boolean): Promise<DeleteOutcome> {
     // ZooKeeper executes a session's requests in order. Going through the plan backwards therefore deletes every child
     // before its parent, even with many requests in flight.
     let end = this.#planned.length;
     while (end > 0 && this.#stopped === null && !this.#signal.aborted) {
-      const start = this.#batchStart(end);
-      if (!(await this.#keep(this.#planned.slice(start, end)))) continue;
-      const isWhole = end - start === this.#planned.length;
-      end = together && isWhole && (await this.#deleteAsOne()) ? 0 : await this.#deleteBatch(start, end);
+      const start = this.#findBatchStart(end);
+      if (!(await this.#recordBatch(this.#planned.slice(start, end)))) continue;
+      const isSingleBatch = end - start === this.#planned.length;
+      end = preferAtomic && isSingleBatch && (await this.#deleteAtomically()) ? 0 : await this.#deleteBatch(start, end);
     }
     await this.#resolveLostReplies();
     // Do not report the run as stopped if every planned znode is known to be gone, even though the connection was lost.
     if (this.#deleted + this.#alreadyGone === this.#planned.length) this.#stopped = null;
     // Undo must not recreate a znode that this run did not delete.
-    for (const path of this.#recorded.keys()) this.#journal.withdraw(path, 'delete');
+    for (const path of this.#recorded.keys()) this.#journal.discard(path, 'delete');
     return {
       deleted: this.#deleted,
-      left: this.#left,
+      left: this.#notDeleted,
       cancelled: this.#signal.aborted,
-      leftCount: this.#leftCount,
+      leftCount: this.#notDeletedCount,
       untouched: end,
       stopped: this.#stopped,
       ...(this.#alreadyGone > 0 && { alreadyGone: this.#alreadyGone }),
@@ -134,11 +134,11 @@ class DeleteRun {
   }
 
   /** Returns the start index of the batch that ends at `end`. */
-  #batchStart(end: number): number {
+  #findBatchStart(end: number): number {
     let start = end;
     let bytes = 0;
-    do bytes += (this.#planned[--start] as PlannedNode).dataLength;
-    while (start > 0 && end - start < KEPT_AT_ONCE_MAX && bytes < KEPT_BYTES_MAX);
+    do bytes += (this.#planned[--start] as NodeToDelete).dataLength;
+    while (start > 0 && end - start < MAX_BATCH_NODES && bytes < MAX_BATCH_BYTES);
     return start;
   }
 
@@ -147,12 +147,12 @@ class DeleteRun {
    *
    * @returns false if that fails. None of them may be deleted in that case.
    */
-  async #keep(nodes: readonly PlannedNode[]): Promise<boolean> {
-    const read = (node: PlannedNode) => this.#readBeforeDelete(node);
+  async #recordBatch(nodes: readonly NodeToDelete[]): Promise<boolean> {
+    const read = (node: NodeToDelete) => this.#readBeforeDelete(node);
     try {
-      const found = await mapPooled(nodes, DELETES_AT_ONCE_MAX / REQUESTS_PER_IMAGE, this.#signal, read);
+      const found = await mapWithConcurrency(nodes, MAX_CONCURRENCY / REQUESTS_PER_IMAGE, this.#signal, read);
       const images = found.filter((image) => image !== null);
-      await this.#journal.keep(images);
+      await this.#journal.save(images);
       for (const { path, stat } of images) this.#recorded.set(path, stat.czxid);
       return true;
     } catch (error) {
@@ -167,8 +167,8 @@ class DeleteRun {
    *
    * @returns The znode's image, or null if it must be skipped.
    */
-  async #readBeforeDelete(node: PlannedNode): Promise<BeforeImage | null> {
-    const image = await imageOrPlaceholder(this.#connection.client, node.path, 'delete', this.#signal);
+  async #readBeforeDelete(node: NodeToDelete): Promise<BeforeImage | null> {
+    const image = await readBeforeImageOrPlaceholder(this.#connection.client, node.path, 'delete', this.#signal);
     const reason = findSkipReason(node, image);
     if (reason === null) return image;
     this.#skipped.set(node.path, reason);
@@ -181,7 +181,7 @@ class DeleteRun {
    * @returns false if nothing was deleted. The caller then deletes them one by one, which reveals the znode that caused
    *   the failure.
    */
-  async #deleteAsOne(): Promise<boolean> {
+  async #deleteAtomically(): Promise<boolean> {
     if (this.#skipped.size > 0 || this.#signal.aborted) return false;
     try {
       await this.#connection.client.multi(
@@ -202,27 +202,27 @@ class DeleteRun {
     let next = end - 1;
     const worker = async (): Promise<void> => {
       while (next >= start && this.#stopped === null && !this.#signal.aborted) {
-        const node = this.#planned[next--] as PlannedNode;
+        const node = this.#planned[next--] as NodeToDelete;
         await this.#deleteOne(node);
-        this.#through++;
-        this.#onProgress(this.#through);
+        this.#processed++;
+        this.#onProgress(this.#processed);
       }
     };
-    await Promise.all(Array.from({ length: Math.min(DELETES_AT_ONCE_MAX, end - start) }, worker));
+    await Promise.all(Array.from({ length: Math.min(MAX_CONCURRENCY, end - start) }, worker));
     return next + 1;
   }
 
   /** Deletes one znode. The request has no cancel signal, because cancelling it would leave its outcome unknown. */
-  async #deleteOne(node: PlannedNode): Promise<void> {
+  async #deleteOne(node: NodeToDelete): Promise<void> {
     const { path, version } = node;
     const reason = this.#skipped.get(path);
     if (reason === 'gone') {
       this.#alreadyGone++;
       return;
     }
-    if (reason !== undefined) return this.#leave(path, skipFailure(path, reason));
+    if (reason !== undefined) return this.#reportNotDeleted(path, toSkipFailure(path, reason));
     if (this.#blocked.has(path)) {
-      return this.#leave(path, makeFailure('answer', 'NotEmpty', 'something below it was left alone', path));
+      return this.#reportNotDeleted(path, createFailure('answer', 'NotEmpty', 'something below it was left alone', path));
     }
     try {
       await this.#connection.client.delete(path, version);
@@ -230,15 +230,15 @@ class DeleteRun {
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       if (error.kind === 'weather') this.#stopped ??= toFailure(error, path);
-      if (isAnswer(error, 'NoNode')) this.#alreadyGone++;
+      if (isKeeperError(error, 'NoNode')) this.#alreadyGone++;
       else if (error.kind === 'weather' && !error.retrySafe) this.#lostReplies.push({ node, error });
-      else this.#leave(path, toFailure(error, path));
+      else this.#reportNotDeleted(path, toFailure(error, path));
     }
   }
 
   #countDeleted(path: string): void {
     this.#recorded.delete(path);
-    this.#connection.notes.deleted(path);
+    this.#connection.notes.onNodeDeleted(path);
     this.#deleted++;
   }
 
@@ -250,9 +250,9 @@ class DeleteRun {
     this.#unconfirmed.push(path);
   }
 
-  #leave(path: string, failure: Failure): void {
-    this.#leftCount++;
-    if (this.#left.length < LEFT_MAX) this.#left.push({ path, failure });
+  #reportNotDeleted(path: string, failure: Failure): void {
+    this.#notDeletedCount++;
+    if (this.#notDeleted.length < MAX_REPORTED_SKIPS) this.#notDeleted.push({ path, failure });
     for (let up = parentPath(path); up !== null && !this.#blocked.has(up); up = parentPath(up)) this.#blocked.add(up);
   }
 
@@ -261,7 +261,7 @@ class DeleteRun {
     const survivors = await this.#findSurvivors(this.#lostReplies.map(({ node }) => node));
     for (const { node, error } of this.#lostReplies) {
       if (survivors === null) this.#countUnconfirmed(node.path);
-      else if (survivors.has(node.path)) this.#leave(node.path, toFailure(error, node.path));
+      else if (survivors.has(node.path)) this.#reportNotDeleted(node.path, toFailure(error, node.path));
       else this.#countDeleted(node.path);
     }
   }
@@ -273,7 +273,7 @@ class DeleteRun {
     for (const { path } of this.#planned) {
       if (survivors === null) this.#countUnconfirmed(path);
       else if (survivors.size === 0) this.#countDeleted(path);
-      else if (survivors.has(path)) this.#leave(path, toFailure(error, path));
+      else if (survivors.has(path)) this.#reportNotDeleted(path, toFailure(error, path));
       else this.#alreadyGone++;
     }
   }
@@ -283,12 +283,12 @@ class DeleteRun {
    *
    * @returns null if the server could not be read in time.
    */
-  async #findSurvivors(nodes: readonly PlannedNode[]): Promise<Set<string> | null> {
+  async #findSurvivors(nodes: readonly NodeToDelete[]): Promise<Set<string> | null> {
     const { client, ended } = this.#connection;
     if (ended) return null;
     return readAfterLostReply(client, this.#clock, async (signal) => {
-      const survivors = await mapPooled(nodes, DELETES_AT_ONCE_MAX, signal, async ({ path, czxid }) => {
-        const stat = await statIfShown(client, path, { signal });
+      const survivors = await mapWithConcurrency(nodes, MAX_CONCURRENCY, signal, async ({ path, czxid }) => {
+        const stat = await getStatIfReadable(client, path, { signal });
         const original = czxid ?? this.#recorded.get(path);
         const recreated = stat != null && original !== undefined && original !== 0n && stat.czxid !== original;
         return stat === null || recreated ? [] : [path];
@@ -298,21 +298,21 @@ class DeleteRun {
   }
 }
 
-function findSkipReason(node: PlannedNode, image: BeforeImage | null): SkipReason | null {
+function findSkipReason(node: NodeToDelete, image: BeforeImage | null): SkipReason | null {
   if (image === null) return 'gone';
   const { stat } = image;
-  if (isPlaceholder(image) && node.mustRecord === true) return 'unreadable';
+  if (isPlaceholderImage(image) && node.mustRecord === true) return 'unreadable';
   // If the stat is unreadable, the placeholder has no czxid to compare.
-  if (isPlaceholder(image) && stat.czxid === 0n) return null;
+  if (isPlaceholderImage(image) && stat.czxid === 0n) return null;
   if (node.czxid !== null && stat.czxid !== node.czxid) return 'recreated';
   // A lower version comes from a server that lags behind. The versioned delete decides in that case.
   const dataChanged = node.version >= 0 && stat.version > node.version;
   return dataChanged || stat.aversion > (node.aversion ?? Infinity) ? 'modified' : null;
 }
 
-function skipFailure(path: string, reason: Exclude<SkipReason, 'gone'>): Failure {
+function toSkipFailure(path: string, reason: Exclude<SkipReason, 'gone'>): Failure {
   if (reason === 'recreated') {
-    return makeFailure('answer', 'BadVersion', 'it was deleted and made anew since the preview', path);
+    return createFailure('answer', 'BadVersion', 'it was deleted and made anew since the preview', path);
   }
   return toFailure(new KeeperError(reason === 'modified' ? ErrorCode.BadVersion : ErrorCode.NoAuth, path), path);
 }

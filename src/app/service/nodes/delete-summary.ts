@@ -2,12 +2,12 @@
 
 import type { DeletePreview } from '../../contract/deletion.ts';
 import type { DeletePlan } from './delete-plan.ts';
-import type { Walk } from './delete-preview.ts';
+import type { DeleteScanResult } from './delete-preview.ts';
 
-const SAMPLE_MAX = 200;
-const UNREADABLE_SHOWN_MAX = 1_000;
+const MAX_SAMPLE_NODES = 200;
+const MAX_LISTED_UNREADABLE = 1_000;
 
-export function summarizePlan(plan: DeletePlan, walk: Walk): Omit<DeletePreview, 'path' | 'token'> {
+export function summarizeDeletePlan(plan: DeletePlan, walk: DeleteScanResult): Omit<DeletePreview, 'path' | 'token'> {
   const { nodes } = plan;
   const unrecorded = nodes.filter((node) => node.mustRecord !== true && !node.ephemeral).length;
   const maskedAcls = nodes.filter((node) => node.aclMasked === true && !node.ephemeral).length;
@@ -19,10 +19,10 @@ export function summarizePlan(plan: DeletePlan, walk: Walk): Omit<DeletePreview,
     ephemerals: nodes.filter((node) => node.ephemeral).length,
     ...(unrecorded > 0 && { unrecorded }),
     ...(maskedAcls > 0 && { maskedAcls }),
-    unreadable: walk.unreadable.slice(0, UNREADABLE_SHOWN_MAX),
+    unreadable: walk.unreadable.slice(0, MAX_LISTED_UNREADABLE),
     truncated: walk.truncated,
     sample: nodes
-      .slice(0, SAMPLE_MAX)
+      .slice(0, MAX_SAMPLE_NODES)
       .map(({ path, ephemeral, dataLength, version }) => ({ path, ephemeral, dataLength, version })),
   };
 }

@@ -5,37 +5,37 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
-import type { Params, Result } from '../../contract/contract.ts';
-import { asCommand } from '../../../core/model/as-command.ts';
+import type { CommandParams, CommandResult } from '../../contract/contract.ts';
+import { consoleCommandFormatters } from '../../../core/model/as-command.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { joinPath, pathLineage, pathProblem } from '../../../core/model/zpath.ts';
+import { joinPath, listPathsFromRoot, describeInvalidPath } from '../../../core/model/zpath.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { Tell } from '../context.ts';
-import type { Journal } from '../history/journal.ts';
-import type { Ports } from '../ports.ts';
-import { newId } from '../util/ids.ts';
+import type { EmitEvent } from '../context.ts';
+import type { UndoJournal } from '../history/journal.ts';
+import type { PlatformPorts } from '../ports.ts';
+import { createRandomId } from '../util/ids.ts';
 import { createThrottle } from '../../../core/tasks/throttle.ts';
 import { planDeletion, type DeletePlan } from './delete-plan.ts';
 import { DeletePreviewCache } from './delete-preview-cache.ts';
-import { walkSubtree } from './delete-preview.ts';
-import { deletePlanned } from './delete-run.ts';
-import { summarizePlan } from './delete-summary.ts';
-import { isUndeletable } from './system-paths.ts';
+import { scanForDeletion } from './delete-preview.ts';
+import { deletePlannedNodes } from './delete-run.ts';
+import { summarizeDeletePlan } from './delete-summary.ts';
+import { isUndeletableSystemPath } from './system-paths.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
 
-export interface Deletions {
-  preview(params: Params<'node.deletePreview'>, signal: CancelSignal): Promise<Result<'node.deletePreview'>>;
-  run(params: Params<'node.delete'>, signal: CancelSignal): Promise<Result<'node.delete'>>;
+export interface DeletionService {
+  preview(params: CommandParams<'node.deletePreview'>, signal: CancelSignal): Promise<CommandResult<'node.deletePreview'>>;
+  run(params: CommandParams<'node.delete'>, signal: CancelSignal): Promise<CommandResult<'node.delete'>>;
 }
 
 /** Creates the deletion service. It holds only the latest few previews, in memory. */
-export function createDeletions(
-  ports: Pick<Ports, 'clock' | 'random'>,
+export function createDeletionService(
+  ports: Pick<PlatformPorts, 'clock' | 'random'>,
   connections: ConnectionsService,
-  journal: Journal,
-  tell: Tell,
-): Deletions {
+  journal: UndoJournal,
+  emit: EmitEvent,
+): DeletionService {
   const { clock, random } = ports;
   const previews = new DeletePreviewCache(clock);
   connections.onClosed((connectionId) => previews.removeConnection(connectionId));
@@ -43,26 +43,26 @@ export function createDeletions(
   return {
     async preview({ connectionId, path, only = null, descendants = true, expected = [], limit, jobId }, signal) {
       const connection = connections.get(connectionId);
-      const paths = selectedPaths(connection.client, path, only);
-      const tops = descendants ? topmost(paths) : [...paths];
-      let found = tops.length;
-      const progress = reportProgress(clock, tell, jobId, () => found);
+      const paths = resolveSelectedPaths(connection.client, path, only);
+      const roots = descendants ? findTopmostPaths(paths) : [...paths];
+      let found = roots.length;
+      const progress = reportProgress(clock, emit, jobId, () => found);
       const onProgress = (done: number, known: number): void => {
         found = known;
         progress.update(done);
       };
       const options = { descend: descendants, checkAcls: true };
-      const walk = await walkSubtree(connection, tops, limit, signal, onProgress, options).finally(progress.end);
+      const walk = await scanForDeletion(connection, roots, limit, signal, onProgress, options).finally(progress.end);
       const plan = planDeletion(walk, { paths, expected }, descendants);
-      const token = walk.truncated ? '' : newId(random);
+      const token = walk.truncated ? '' : createRandomId(random);
       if (!walk.truncated) previews.add({ token, connectionId, path, only, plan });
-      return { path, token, ...summarizePlan(plan, walk), ...(only !== null && { only, selection: plan.summary }) };
+      return { path, token, ...summarizeDeletePlan(plan, walk), ...(only !== null && { only, selection: plan.summary }) };
     },
     async run(params, signal) {
       const connection = connections.get(params.connectionId);
       const { plan, path, only } = previews.take(params);
       const total = plan.nodes.length;
-      const progress = reportProgress(clock, tell, params.jobId, () => total);
+      const progress = reportProgress(clock, emit, params.jobId, () => total);
       const { profile } = connection;
       const operation = await journal.begin({
         ensemble: profile.name,
@@ -71,7 +71,7 @@ export function createDeletions(
         path,
         ...(only === null ? {} : { below: true as const }),
       });
-      const outcome = await deletePlanned(
+      const outcome = await deletePlannedNodes(
         connection,
         clock,
         plan.nodes,
@@ -86,7 +86,7 @@ export function createDeletions(
       const detail =
         deleted === 1 && leftCount === 0 && only === null ? null : `${deleted} nodes deleted, ${leftCount} left alone`;
       // Offer no console command after a partial run, because it would also delete the skipped znodes.
-      const command = deleted === total ? equivalentCommand(plan) : undefined;
+      const command = deleted === total ? toEquivalentCommand(plan) : undefined;
       if (deleted > 0) connection.feed.addWrite(only === null ? 'delete' : 'deleteBelow', path, null, detail, command);
       return outcome;
     },
@@ -94,12 +94,12 @@ export function createDeletions(
 }
 
 /** Emits throttled `node.progress` events for one job. */
-function reportProgress(clock: Ports['clock'], tell: Tell, jobId: string, getTotal: () => number | null) {
+function reportProgress(clock: PlatformPorts['clock'], emit: EmitEvent, jobId: string, getTotal: () => number | null) {
   let done = 0;
-  const emit = (): void => tell('node.progress', { jobId, done, total: getTotal() });
-  const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, emit);
-  const update = (now: number): void => {
-    done = now;
+  const emitProgress = (): void => emit('node.progress', { jobId, done, total: getTotal() });
+  const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, emitProgress);
+  const update = (doneCount: number): void => {
+    done = doneCount;
     throttle.request();
   };
   const end = (): void => {
@@ -114,23 +114,23 @@ function reportProgress(clock: Ports['clock'], tell: Tell, jobId: string, getTot
  *
  * @throws UsageError BadPath if a path is invalid or belongs to ZooKeeper itself.
  */
-function selectedPaths(client: ZooKeeper, path: string, only: readonly string[] | null): Set<string> {
+function resolveSelectedPaths(client: ZooKeeper, path: string, only: readonly string[] | null): Set<string> {
   const paths = new Set(only === null ? [path] : only.map((relative) => joinPath(path, relative)));
   for (const selected of paths) {
-    if (isUndeletable(client, selected)) {
+    if (isUndeletableSystemPath(client, selected)) {
       throw new UsageError('BadPath', `${selected} belongs to ZooKeeper and cannot be deleted`);
     }
-    const problem = only === null ? null : pathProblem(selected);
+    const problem = only === null ? null : describeInvalidPath(selected);
     if (problem !== null) throw new UsageError('BadPath', `${selected}: ${problem}`);
   }
   return paths;
 }
 
 /** Returns the paths that have no ancestor in the set. */
-function topmost(paths: ReadonlySet<string>): string[] {
+function findTopmostPaths(paths: ReadonlySet<string>): string[] {
   return [...paths].filter(
     (path) =>
-      !pathLineage(path)
+      !listPathsFromRoot(path)
         .slice(0, -1)
         .some((ancestor) => paths.has(ancestor)),
   );
@@ -140,6 +140,6 @@ function topmost(paths: ReadonlySet<string>): string[] {
  * Returns the equivalent console command for the feed. It names only planned znodes, so that it cannot delete a skipped
  * one.
  */
-function equivalentCommand({ nodes }: DeletePlan): string {
-  return asCommand.on(nodes.length === 1 ? 'delete' : 'deleteall', topmost(new Set(nodes.map(({ path }) => path))));
+function toEquivalentCommand({ nodes }: DeletePlan): string {
+  return consoleCommandFormatters.on(nodes.length === 1 ? 'delete' : 'deleteall', findTopmostPaths(new Set(nodes.map(({ path }) => path))));
 }

@@ -2,24 +2,24 @@
 
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf } from '../context.ts';
-import type { Journal } from '../history/journal.ts';
-import type { Kept } from '../history/keep.ts';
-import type { Deletions } from './deletions.ts';
-import { writeNode } from './read-write.ts';
+import type { UndoJournal } from '../history/journal.ts';
+import type { JournaledWriter } from '../history/keep.ts';
+import type { DeletionService } from './deletions.ts';
+import { writeNodeValue } from './read-write.ts';
 import { previewRename, renameNode } from './rename.ts';
 
-export function nodeHandlers(
+export function createNodeWriteHandlers(
   connections: ConnectionsService,
-  deletions: Deletions,
-  kept: Kept,
-  journal: Journal,
+  deletions: DeletionService,
+  writer: JournaledWriter,
+  journal: UndoJournal,
 ): HandlersOf<'node.write' | 'node.deletePreview' | 'node.delete' | 'node.renamePreview' | 'node.rename'> {
   return {
-    'node.write': (params, { signal }) => writeNode(connections.get(params.connectionId), kept, params, signal),
+    'node.write': (params, { signal }) => writeNodeValue(connections.get(params.connectionId), writer, params, signal),
     'node.deletePreview': (params, { signal }) => deletions.preview(params, signal),
     'node.delete': (params, { signal }) => deletions.run(params, signal),
     'node.renamePreview': (params, { signal }) => previewRename(connections.get(params.connectionId), params, signal),
     'node.rename': (params, { signal }) =>
-      renameNode(connections.get(params.connectionId), journal, params, signal, kept.tools),
+      renameNode(connections.get(params.connectionId), journal, params, signal, writer.tools),
   };
 }

@@ -4,32 +4,32 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { findStat } from '../../../core/client/presence.ts';
-import type { Params } from '../../contract/contract.ts';
-import type { NodeValue, WriteOutcome } from '../../contract/nodes.ts';
-import { asCommand } from '../../../core/model/as-command.ts';
-import { isAnswer } from '../../../core/model/errors.ts';
+import { getStatWithAclFallback } from '../../../core/client/presence.ts';
+import type { CommandParams } from '../../contract/contract.ts';
+import type { NodeReadResult, NodeWriteOutcome } from '../../contract/nodes.ts';
+import { consoleCommandFormatters } from '../../../core/model/as-command.ts';
+import { isKeeperError } from '../../../core/model/errors.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import { OtherNode, type Kept } from '../history/keep.ts';
-import { readInfoOf } from '../connections/read-info.ts';
-import { plainData } from '../util/plain-bytes.ts';
+import { OtherNode, type JournaledWriter } from '../history/keep.ts';
+import { toReadInfo } from '../connections/read-info.ts';
+import { asContractData } from '../util/plain-bytes.ts';
 
 /**
  * Reads the data and stat of a znode.
  *
  * @param watch Whether to notify the UI when the znode changes.
  */
-export async function readNode(
+export async function readNodeValue(
   connection: OpenConnection,
   path: string,
   watch: boolean,
   signal: CancelSignal,
-): Promise<NodeValue> {
+): Promise<NodeReadResult> {
   const { data, stat, reply } = await connection.client.getData(path, {
     signal,
-    watch: connection.stale.watcherFor(path, watch),
+    watch: connection.stale.getWatcher(path, watch),
   });
-  return { path, data: plainData(data), stat, read: readInfoOf(reply) };
+  return { path, data: asContractData(data), stat, read: toReadInfo(reply) };
 }
 
 /**
@@ -38,24 +38,24 @@ export async function readNode(
  *
  * @throws KeeperError NotReadOnly if the server has lost its quorum.
  */
-export async function readNewest(
+export async function readNodeValueAfterSync(
   connection: OpenConnection,
   path: string,
   watch: boolean,
   signal: CancelSignal,
-): Promise<NodeValue> {
+): Promise<NodeReadResult> {
   await connection.client.sync(path, { signal });
-  return { ...(await readNode(connection, path, watch, signal)), newest: true };
+  return { ...(await readNodeValue(connection, path, watch, signal)), newest: true };
 }
 
 /** Reads only the stat of a znode. Returns null if the znode does not exist. */
-export async function readStat(
+export async function readNodeStat(
   connection: OpenConnection,
   path: string,
   signal: CancelSignal,
-): Promise<Pick<NodeValue, 'stat' | 'read'> | null> {
-  const { stat, reply } = await findStat(connection.client, path, { signal });
-  return stat === null ? null : { stat, read: readInfoOf(reply) };
+): Promise<Pick<NodeReadResult, 'stat' | 'read'> | null> {
+  const { stat, reply } = await getStatWithAclFallback(connection.client, path, { signal });
+  return stat === null ? null : { stat, read: toReadInfo(reply) };
 }
 
 /**
@@ -65,14 +65,14 @@ export async function readStat(
  * @throws KeeperError other than BadVersion and NoNode.
  * @throws ConnectionLostError. Unless its `retrySafe` is true, the data may have been set.
  */
-export async function writeNode(
+export async function writeNodeValue(
   connection: OpenConnection,
-  kept: Kept,
-  { path, data, version, shown }: Params<'node.write'>,
+  writer: JournaledWriter,
+  { path, data, version, shown }: CommandParams<'node.write'>,
   signal: CancelSignal,
-): Promise<WriteOutcome> {
+): Promise<NodeWriteOutcome> {
   try {
-    const { stat, reply } = await kept.whileKept(
+    const { stat, reply } = await writer.recordAndWrite(
       connection,
       path,
       { action: 'setData', version, data, shown },
@@ -84,20 +84,20 @@ export async function writeNode(
       path,
       reply,
       `version ${stat.version}, ${stat.dataLength} bytes`,
-      asCommand.set(path, data),
+      consoleCommandFormatters.set(path, data),
     );
-    return { kind: 'written', stat, read: readInfoOf(reply) };
+    return { kind: 'written', stat, read: toReadInfo(reply) };
   } catch (error) {
-    if (isAnswer(error, 'NoNode')) return { kind: 'gone' };
-    if (!isConflict(error)) throw error;
+    if (isKeeperError(error, 'NoNode')) return { kind: 'gone' };
+    if (!isWriteConflict(error)) throw error;
   }
   try {
-    return { kind: 'conflict', current: await readNode(connection, path, false, signal) };
+    return { kind: 'conflict', current: await readNodeValue(connection, path, false, signal) };
   } catch (error) {
-    if (isAnswer(error, 'NoNode')) return { kind: 'gone' };
+    if (isKeeperError(error, 'NoNode')) return { kind: 'gone' };
     throw error;
   }
 }
 
 /** Whether a write failed because the znode had changed since the user saw it. */
-export const isConflict = (error: unknown): boolean => error instanceof OtherNode || isAnswer(error, 'BadVersion');
+export const isWriteConflict = (error: unknown): boolean => error instanceof OtherNode || isKeeperError(error, 'BadVersion');

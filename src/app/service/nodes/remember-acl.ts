@@ -1,6 +1,6 @@
 /** Remembers the ACLs of znodes, because a server cannot report them once the znodes are deleted. */
 
-import { OPEN_ACL, equalAcls, isMasked, type Acl } from '../../../core/model/acl.ts';
+import { OPEN_ACL, equalAcls, hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 
@@ -12,7 +12,7 @@ export function rememberAcl({ notes }: OpenConnection, path: string, acl: readon
 /** Reads the ACL in the background, unless the remembered one is complete and belongs to `stat`. */
 export function refreshRememberedAcl(connection: OpenConnection, path: string, { czxid, aversion }: Stat): void {
   const known = connection.notes.acls.get(path);
-  if (known?.czxid === czxid && known.aversion === aversion && !isMasked(known.acl)) return;
+  if (known?.czxid === czxid && known.aversion === aversion && !hasMaskedDigest(known.acl)) return;
   connection.client.getACL(path).then(
     ({ acl, stat }) => rememberAcl(connection, path, acl, stat),
     // If the ACL stays unknown, the user chooses one when the znode is recreated.

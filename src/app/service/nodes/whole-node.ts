@@ -2,12 +2,12 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
-import { isMasked } from '../../../core/model/acl.ts';
+import { hasMaskedDigest } from '../../../core/model/acl.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { NodeRecord } from '../../../core/transfer/record.ts';
 
-export type WholeNode = Pick<NodeRecord, 'data' | 'acl' | 'aclMasked' | 'kind' | 'ttlMs'> & { readonly stat: Stat };
+export type FullNode = Pick<NodeRecord, 'data' | 'acl' | 'aclMasked' | 'kind' | 'ttlMs'> & { readonly stat: Stat };
 
 /**
  * Reads the data, stat and ACL of a znode. The ACL is null if the session may not read it, because the data is still
@@ -16,12 +16,12 @@ export type WholeNode = Pick<NodeRecord, 'data' | 'acl' | 'aclMasked' | 'kind' |
  * @returns null if the znode does not exist.
  * @throws KeeperError NoAuth if the data may not be read, a transient error, or CancelledError.
  */
-export async function readWhole(client: ZooKeeper, path: string, signal: CancelSignal): Promise<WholeNode | null> {
+export async function readFullNode(client: ZooKeeper, path: string, signal: CancelSignal): Promise<FullNode | null> {
   try {
     const [{ data, stat }, acl] = await Promise.all([
       client.getData(path, { signal }),
       client.getACL(path, { signal }).then(
-        (got) => got.acl,
+        (result) => result.acl,
         (error: unknown) => {
           if (error instanceof KeeperError && error.code === 'NoAuth') return null;
           throw error;
@@ -31,7 +31,7 @@ export async function readWhole(client: ZooKeeper, path: string, signal: CancelS
     return {
       data,
       acl,
-      aclMasked: acl !== null && isMasked(acl),
+      aclMasked: acl !== null && hasMaskedDigest(acl),
       kind: stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral',
       ttlMs: null,
       stat,

@@ -4,79 +4,79 @@
  * them. A missing secret causes an error and is never sent as an empty string.
  */
 
-import { ACCESS_SECRETS, type AccessSecretName } from '../../contract/access.ts';
-import type { Need, Profile } from '../../contract/connections.ts';
-import { reason } from '../../contract/reasons.ts';
+import { ACCESS_SECRET_NAMES, type AccessSecretName } from '../../contract/access.ts';
+import type { RequiredSecret, ConnectionProfile } from '../../contract/connections.ts';
+import { createFailureReason } from '../../contract/reasons.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { AccessSecrets, SecretStore } from '../ports.ts';
-import { accessNeedId, accessSecretKey, secretKey, type Credentials, type GivenSecret } from './credentials.ts';
+import { toRequiredSecretId, toAccessSecretKey, toAuthSecretKey, type AuthCredentials, type ProvidedSecretLookup } from './credentials.ts';
 
-type Entry = Profile['auth'][number];
+type AuthEntry = ConnectionProfile['auth'][number];
 
 /** All secrets for a session. `leftOut` names the secrets that the user chose to connect without. */
 export interface SessionSecrets {
-  readonly credentials: Credentials[];
+  readonly credentials: AuthCredentials[];
   readonly accessSecrets: AccessSecrets;
   readonly leftOut: readonly string[];
 }
 
-export interface Needs {
+export interface RequiredSecretsService {
   /**
    * Lists the required secrets that are not stored, including those already provided. Add any new kind of secret here.
    */
-  missing(profile: Profile): Promise<Need[]>;
+  missing(profile: ConnectionProfile): Promise<RequiredSecret[]>;
   /** Provides values for required secrets by id. Unknown ids are ignored. */
-  give(
-    profile: Profile,
+  provide(
+    profile: ConnectionProfile,
     secrets: readonly { readonly id: string; readonly secret: string | null }[],
     keep: boolean,
   ): Promise<void>;
   /** Provides the access passwords that were passed when the app started. They are retained until it exits. */
-  handIn(profileId: string, secrets: AccessSecrets): void;
+  provideStartupSecrets(profileId: string, secrets: AccessSecrets): void;
   /**
    * Returns the stored and provided secrets for a session.
    *
    * @throws UsageError SecretsMissing if a required secret has not been provided.
    */
-  secrets(profile: Profile): Promise<SessionSecrets>;
-  readonly given: GivenSecret;
+  secrets(profile: ConnectionProfile): Promise<SessionSecrets>;
+  readonly given: ProvidedSecretLookup;
   /**
    * Drops provided access passwords that were rejected, so that the user is prompted again when the connection is
    * reopened.
    */
-  refused(profileId: string, names: readonly AccessSecretName[]): void;
+  onSecretsRejected(profileId: string, names: readonly AccessSecretName[]): void;
   /** Drops a profile's provided secrets, except those that the user chose to retain. */
-  closed(profileId: string): void;
+  onConnectionClosed(profileId: string): void;
   /** Drops the provided secrets whose settings have changed, or all of them if the profile was removed. */
-  changed(before: Profile, now: Profile | null): void;
+  onProfileChanged(before: ConnectionProfile, current: ConnectionProfile | null): void;
 }
 
-interface Given {
+interface ProvidedSecret {
   /** Null if the user chose to connect without this secret. */
   readonly secret: string | null;
   readonly keep: boolean;
 }
 
-export function createNeeds(store: SecretStore): Needs {
-  const answers = new Map<string, Map<string, Given>>();
-  const given: GivenSecret = (profileId, needId) => answers.get(profileId)?.get(needId)?.secret;
-  const forget = (profileId: string, which: (needId: string, answer: Given) => boolean): void => {
-    const own = answers.get(profileId);
-    for (const [id, answer] of own ?? []) if (which(id, answer)) own?.delete(id);
+export function createRequiredSecretsService(store: SecretStore): RequiredSecretsService {
+  const answers = new Map<string, Map<string, ProvidedSecret>>();
+  const given: ProvidedSecretLookup = (profileId, needId) => answers.get(profileId)?.get(needId)?.secret;
+  const forget = (profileId: string, predicate: (needId: string, answer: ProvidedSecret) => boolean): void => {
+    const profileAnswers = answers.get(profileId);
+    for (const [id, answer] of profileAnswers ?? []) if (predicate(id, answer)) profileAnswers?.delete(id);
   };
-  const stored = { auth: storedAuth(store), access: storedAccess(store) };
+  const stored = { auth: createAuthSecretReader(store), access: createAccessSecretReader(store) };
 
-  async function missing(profile: Profile): Promise<Need[]> {
-    const needs: Omit<Need, 'answered'>[] = [];
+  async function missing(profile: ConnectionProfile): Promise<RequiredSecret[]> {
+    const needs: Omit<RequiredSecret, 'answered'>[] = [];
     for (const entry of profile.auth) {
       const { id, scheme, user } = entry;
       if ((await stored.auth(profile, entry)) === null) needs.push({ id, kind: 'auth', scheme, user });
     }
-    for (const kind of accessNames(profile)) {
+    for (const kind of listRequiredAccessSecrets(profile)) {
       // ssh prompts for its own password only when it needs one, because an agent may have the key.
       if (kind === 'ssh') continue;
       const user = kind === 'sasl' ? (profile.access.sasl?.user ?? '') : '';
-      if ((await stored.access(profile, kind)) === null) needs.push({ id: accessNeedId(kind), kind, scheme: '', user });
+      if ((await stored.access(profile, kind)) === null) needs.push({ id: toRequiredSecretId(kind), kind, scheme: '', user });
     }
     return needs.map((need) => ({ ...need, answered: given(profile.id, need.id) !== undefined }));
   }
@@ -84,43 +84,43 @@ export function createNeeds(store: SecretStore): Needs {
   return {
     missing,
     given,
-    async give(profile, secrets, keep) {
+    async provide(profile, secrets, keep) {
       const needed = new Set((await missing(profile)).map(({ id }) => id));
-      const own = answers.get(profile.id) ?? new Map<string, Given>();
-      for (const { id, secret } of secrets) if (needed.has(id)) own.set(id, { secret, keep: keep && secret !== null });
-      answers.set(profile.id, own);
+      const profileAnswers = answers.get(profile.id) ?? new Map<string, ProvidedSecret>();
+      for (const { id, secret } of secrets) if (needed.has(id)) profileAnswers.set(id, { secret, keep: keep && secret !== null });
+      answers.set(profile.id, profileAnswers);
     },
-    handIn(profileId, secrets) {
-      const own = answers.get(profileId) ?? new Map<string, Given>();
-      for (const name of ACCESS_SECRETS) {
+    provideStartupSecrets(profileId, secrets) {
+      const profileAnswers = answers.get(profileId) ?? new Map<string, ProvidedSecret>();
+      for (const name of ACCESS_SECRET_NAMES) {
         const secret = secrets[name];
-        if (secret !== undefined) own.set(accessNeedId(name), { secret, keep: true });
+        if (secret !== undefined) profileAnswers.set(toRequiredSecretId(name), { secret, keep: true });
       }
-      answers.set(profileId, own);
+      answers.set(profileId, profileAnswers);
     },
     async secrets(profile) {
       const needs = await missing(profile);
-      const open = needs.filter(({ answered }) => !answered);
-      if (open.length > 0) throw secretsMissing(profile, open);
-      const credentials: Credentials[] = [];
+      const unanswered = needs.filter(({ answered }) => !answered);
+      if (unanswered.length > 0) throw createSecretsMissingError(profile, unanswered);
+      const credentials: AuthCredentials[] = [];
       for (const entry of profile.auth) {
         const secret = (await stored.auth(profile, entry)) ?? given(profile.id, entry.id) ?? null;
         if (secret !== null) credentials.push({ scheme: entry.scheme, user: entry.user, secret });
       }
       const accessSecrets: Partial<Record<AccessSecretName, string>> = {};
-      const handedIn = ACCESS_SECRETS.filter((name) => typeof given(profile.id, accessNeedId(name)) === 'string');
-      for (const name of new Set([...accessNames(profile), ...handedIn])) {
-        const secret = (await stored.access(profile, name)) ?? given(profile.id, accessNeedId(name)) ?? null;
+      const startupNames = ACCESS_SECRET_NAMES.filter((name) => typeof given(profile.id, toRequiredSecretId(name)) === 'string');
+      for (const name of new Set([...listRequiredAccessSecrets(profile), ...startupNames])) {
+        const secret = (await stored.access(profile, name)) ?? given(profile.id, toRequiredSecretId(name)) ?? null;
         if (secret !== null) accessSecrets[name] = secret;
       }
-      const leftOut = needs.filter(({ id }) => given(profile.id, id) === null).map(nameOf);
+      const leftOut = needs.filter(({ id }) => given(profile.id, id) === null).map(formatSecretName);
       return { credentials, accessSecrets, leftOut };
     },
-    refused: (profileId, names) => forget(profileId, (id) => names.some((name) => accessNeedId(name) === id)),
-    closed: (profileId) => forget(profileId, (_id, { keep }) => !keep),
-    changed(before, now) {
-      if (now === null) answers.delete(before.id);
-      else forget(before.id, (id) => partOf(before, id) !== partOf(now, id));
+    onSecretsRejected: (profileId, names) => forget(profileId, (id) => names.some((name) => toRequiredSecretId(name) === id)),
+    onConnectionClosed: (profileId) => forget(profileId, (_id, { keep }) => !keep),
+    onProfileChanged(before, current) {
+      if (current === null) answers.delete(before.id);
+      else forget(before.id, (id) => serializeSecretOwner(before, id) !== serializeSecretOwner(current, id));
     },
   };
 }
@@ -129,41 +129,41 @@ export function createNeeds(store: SecretStore): Needs {
  * Returns a function that reads the stored secret of an auth entry. That function returns null if a secret is required
  * but not stored.
  */
-function storedAuth(store: SecretStore) {
-  return async ({ id }: Profile, entry: Entry): Promise<string | null> => {
-    if (entry.hasSecret) return store.get(secretKey(id, entry.id));
+function createAuthSecretReader(store: SecretStore) {
+  return async ({ id }: ConnectionProfile, entry: AuthEntry): Promise<string | null> => {
+    if (entry.hasSecret) return store.get(toAuthSecretKey(id, entry.id));
     // Schemes other than digest may need no secret, for example `ip` or a scheme that authenticates the connection
     // itself.
     return entry.scheme === 'digest' ? null : '';
   };
 }
 
-function storedAccess(store: SecretStore) {
-  return ({ id }: Profile, name: AccessSecretName): Promise<string | null> => store.get(accessSecretKey(id, name));
+function createAccessSecretReader(store: SecretStore) {
+  return ({ id }: ConnectionProfile, name: AccessSecretName): Promise<string | null> => store.get(toAccessSecretKey(id, name));
 }
 
 /** Lists the passwords that the access settings require: the SASL password, and any other that was saved before. */
-function accessNames({ access: { tls, sasl, ssh }, keptSecrets }: Profile): readonly AccessSecretName[] {
-  return ACCESS_SECRETS.filter((name) => {
+function listRequiredAccessSecrets({ access: { tls, sasl, ssh }, keptSecrets }: ConnectionProfile): readonly AccessSecretName[] {
+  return ACCESS_SECRET_NAMES.filter((name) => {
     if (name === 'sasl') return sasl !== null;
     return keptSecrets.includes(name) && (name === 'ssh' ? ssh : (tls?.[name] ?? null)) !== null;
   });
 }
 
 /** Serializes the settings that a required secret belongs to, so that changes to them can be detected. */
-function partOf({ auth, access, keptSecrets }: Profile, needId: string): string {
+function serializeSecretOwner({ auth, access, keptSecrets }: ConnectionProfile, needId: string): string {
   return JSON.stringify(auth.find(({ id }) => id === needId) ?? [access, keptSecrets]);
 }
 
-function nameOf({ kind, scheme, user }: Omit<Need, 'answered'>): string {
+function formatSecretName({ kind, scheme, user }: Omit<RequiredSecret, 'answered'>): string {
   return [kind === 'auth' ? scheme : kind, user].filter((part) => part !== '').join(':');
 }
 
-function secretsMissing({ id, name }: Profile, needs: readonly Need[]): UsageError {
-  const what = needs.map(nameOf).join(', ');
+function createSecretsMissingError({ id, name }: ConnectionProfile, needs: readonly RequiredSecret[]): UsageError {
+  const what = needs.map(formatSecretName).join(', ');
   return new UsageError(
     'SecretsMissing',
     `${name} cannot be opened before its secrets are known: ${what}`,
-    reason('secretsMissing', { profileId: id, name, what }),
+    createFailureReason('secretsMissing', { profileId: id, name, what }),
   );
 }

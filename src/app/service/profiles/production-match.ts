@@ -1,23 +1,23 @@
 /** Recognizes servers that a saved connection marks as production when they are opened under another name. */
 
-import { isTunnelled, type Access } from '../../contract/access.ts';
-import type { Profile } from '../../contract/connections.ts';
-import { readConnectString } from '../../../core/model/connect-string.ts';
-import { addressBytes } from '../../../core/model/ip-address.ts';
-import { isLoopback, placeOf, type HostPort } from '../../../core/model/server-names.ts';
+import { isTunnelled, type AccessSettings } from '../../contract/access.ts';
+import type { ConnectionProfile } from '../../contract/connections.ts';
+import { tryParseConnectString } from '../../../core/model/connect-string.ts';
+import { parseIpAddress } from '../../../core/model/ip-address.ts';
+import { isLoopback, applyAddressOverrides, type HostPort } from '../../../core/model/server-names.ts';
 
-export interface ConnectionTarget {
+export interface ProductionMatchTarget {
   readonly connectString: string;
-  readonly access: Access;
+  readonly access: AccessSettings;
   /** The saved connection that is being opened, if there is one. */
-  readonly profile?: Profile | null | undefined;
+  readonly profile?: ConnectionProfile | null | undefined;
 }
 
 /**
  * Finds a saved production connection that shares a server with the target and has stricter safeguards than the target.
  * Server order and chroots are ignored. Host names are not resolved, so a name does not match its IP address.
  */
-export function findProductionProfile(saved: readonly Profile[], target: ConnectionTarget): Profile | undefined {
+export function findProductionProfile(saved: readonly ConnectionProfile[], target: ProductionMatchTarget): ConnectionProfile | undefined {
   const { profile } = target;
   const matches = saved.filter(
     (other) => other.environment === 'production' && other.id !== profile?.id && sharesServer(other, target),
@@ -27,26 +27,26 @@ export function findProductionProfile(saved: readonly Profile[], target: Connect
   return profile.readOnly ? undefined : readOnlyMatch;
 }
 
-function sharesServer(a: ConnectionTarget, b: ConnectionTarget): boolean {
+function sharesServer(a: ProductionMatchTarget, b: ProductionMatchTarget): boolean {
   const keys = new Set(listServers(a).map(serverKey));
   return listServers(b).some((server) => keys.has(serverKey(server)) && isSameNetwork(a.access, b.access, server));
 }
 
 /** Lists each server under its own name and under the address that the connection maps it to. */
-function listServers({ connectString, access }: ConnectionTarget): HostPort[] {
-  const reading = readConnectString(connectString);
-  return reading.ok ? reading.target.servers.flatMap((server) => [server, placeOf(server, access.addresses)]) : [];
+function listServers({ connectString, access }: ProductionMatchTarget): HostPort[] {
+  const parsed = tryParseConnectString(connectString);
+  return parsed.ok ? parsed.target.servers.flatMap((server) => [server, applyAddressOverrides(server, access.addresses)]) : [];
 }
 
 function serverKey({ host, port }: HostPort): string {
   const name = host.toLowerCase().replace(/\.$/, '');
   if (name === 'localhost') return `loopback:${port}`;
-  const address = addressBytes(name)?.join('.') ?? name;
+  const address = parseIpAddress(name)?.join('.') ?? name;
   return address === '127.0.0.1' || address === `${'0.'.repeat(15)}1` ? `loopback:${port}` : `${address}:${port}`;
 }
 
 /** The same name can mean different servers behind different SSH hosts or in different Kubernetes namespaces. */
-function isSameNetwork(a: Access, b: Access, { host }: HostPort): boolean {
+function isSameNetwork(a: AccessSettings, b: AccessSettings, { host }: HostPort): boolean {
   if (a.kubernetes !== undefined && b.kubernetes !== undefined) {
     const settings = ['context', 'namespace', 'kubeconfig'] as const;
     return settings.every((name) => maybeEqual(a.kubernetes?.[name] ?? null, b.kubernetes?.[name] ?? null));

@@ -7,18 +7,18 @@ import * as v from 'valibot';
 import { Emitter, type Event } from '../../../core/base/emitter.ts';
 import type { Random } from '../../../core/base/random.ts';
 import { errorMessage } from '../../../core/base/thrown.ts';
-import { ACCESS_SECRETS, type AccessSecretName } from '../../contract/access.ts';
-import { Profile, type ProfileDraft } from '../../contract/connections.ts';
-import { plainConnectString } from '../../../core/model/connect-string.ts';
+import { ACCESS_SECRET_NAMES, type AccessSecretName } from '../../contract/access.ts';
+import { ConnectionProfile, type ProfileDraft } from '../../contract/connections.ts';
+import { normalizeConnectString } from '../../../core/model/connect-string.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { openDocument, readDocument, type DocumentSpec } from '../shell/documents.ts';
-import type { Notices } from '../shell/notices.ts';
-import type { HandlersOf, Tell } from '../context.ts';
-import type { SecretStore, Store } from '../ports.ts';
-import { newId } from '../util/ids.ts';
+import { openStoredDocument, readStoredDocument, type StoredDocumentSpec } from '../shell/documents.ts';
+import type { NoticeService } from '../shell/notices.ts';
+import type { HandlersOf, EmitEvent } from '../context.ts';
+import type { SecretStore, DocumentStore } from '../ports.ts';
+import { createRandomId } from '../util/ids.ts';
 import { parseConnectString } from '../../../core/client/connect-string.ts';
-import { accessSecretKey, secretKey } from './credentials.ts';
-import type { Needs } from './needs.ts';
+import { toAccessSecretKey, toAuthSecretKey } from './credentials.ts';
+import type { RequiredSecretsService } from './needs.ts';
 
 /**
  * Version 2 added `access`, and version 3 added Kerberos and Kubernetes to it. An older release must refuse a newer
@@ -26,10 +26,10 @@ import type { Needs } from './needs.ts';
  * name.
  */
 const PROFILES_VERSION = 3;
-const PROFILES_DOCUMENT: DocumentSpec<{ profiles: Profile[] }> = {
+const PROFILES_DOCUMENT: StoredDocumentSpec<{ profiles: ConnectionProfile[] }> = {
   title: 'connections',
   version: PROFILES_VERSION,
-  schema: v.object({ profiles: v.array(Profile) }),
+  schema: v.object({ profiles: v.array(ConnectionProfile) }),
   empty: { profiles: [] },
 };
 
@@ -38,34 +38,34 @@ const PROFILES_DOCUMENT: DocumentSpec<{ profiles: Profile[] }> = {
  *
  * @throws UsageError StoreFailed if the file is damaged or too new.
  */
-export async function readProfiles(store: Pick<Store, 'load' | 'name'>): Promise<Profile[]> {
-  return (await readDocument(store, PROFILES_DOCUMENT)).profiles;
+export async function readProfiles(store: Pick<DocumentStore, 'load' | 'name'>): Promise<ConnectionProfile[]> {
+  return (await readStoredDocument(store, PROFILES_DOCUMENT)).profiles;
 }
 
 export interface ProfilesService {
-  list(): Promise<readonly Profile[]>;
+  list(): Promise<readonly ConnectionProfile[]>;
   /** @throws UsageError UnknownProfile if there is no profile with this id. */
-  get(id: string): Promise<Profile>;
+  get(id: string): Promise<ConnectionProfile>;
   /**
    * Creates or updates a profile.
    *
    * @param labId The id of the local ensemble, if the profile belongs to one.
    * @throws UsageError BadConnectString, UnknownProfile or StoreFailed.
    */
-  save(draft: ProfileDraft, labId?: string): Promise<Profile>;
+  save(draft: ProfileDraft, labId?: string): Promise<ConnectionProfile>;
   /**
    * Saves several new profiles, either all or none.
    *
    * @throws UsageError BadConnectString, StoreFailed or SecretsLocked.
    */
-  addAll(drafts: readonly ProfileDraft[]): Promise<Profile[]>;
+  addAll(drafts: readonly ProfileDraft[]): Promise<ConnectionProfile[]>;
   /** Removes a profile and its secrets. An unknown id is ignored. */
   remove(id: string): Promise<void>;
   /**
    * Saves an access password that the user entered while connecting. The promise never rejects, because a password that
    * cannot be saved is simply prompted for again. An unknown profile is ignored.
    */
-  keepSecret(id: string, name: AccessSecretName, secret: string): Promise<void>;
+  saveAccessSecret(id: string, name: AccessSecretName, secret: string): Promise<void>;
   /** Records the time at which the profile was last opened. */
   touch(id: string, atMs: number): Promise<void>;
   /**
@@ -75,24 +75,24 @@ export interface ProfilesService {
 }
 
 export type ProfileChange =
-  { readonly before: Profile | null; readonly now: Profile } | { readonly before: Profile; readonly now: null };
+  { readonly before: ConnectionProfile | null; readonly now: ConnectionProfile } | { readonly before: ConnectionProfile; readonly now: null };
 
-export function createProfiles(
-  store: Store,
+export function createProfilesService(
+  store: DocumentStore,
   secrets: SecretStore,
   random: Random,
-  notices: Notices,
-  tell: Tell,
+  notices: NoticeService,
+  emit: EmitEvent,
 ): ProfilesService {
-  const document = openDocument(store, notices, PROFILES_DOCUMENT);
+  const document = openStoredDocument(store, notices, PROFILES_DOCUMENT);
   const changed = new Emitter<ProfileChange>();
-  const change = async (edit: (profiles: readonly Profile[]) => Profile[]): Promise<void> => {
+  const change = async (edit: (profiles: readonly ConnectionProfile[]) => ConnectionProfile[]): Promise<void> => {
     const next = await document.update((now) => ({ profiles: edit(now.profiles) }));
-    tell('profiles.changed', next.profiles);
+    emit('profiles.changed', next.profiles);
   };
-  const find = async (id: string): Promise<Profile | undefined> =>
+  const find = async (id: string): Promise<ConnectionProfile | undefined> =>
     (await document.get()).profiles.find((profile) => profile.id === id);
-  const get = async (id: string): Promise<Profile> => {
+  const get = async (id: string): Promise<ConnectionProfile> => {
     const found = await find(id);
     if (found === undefined) throw new UsageError('UnknownProfile', `there is no saved connection ${id}`);
     return found;
@@ -104,33 +104,33 @@ export function createProfiles(
     get,
     async save(draft, labId) {
       const before = draft.id === null ? null : await get(draft.id);
-      const profile = await withSecrets(secrets, profileOf(draft, before, labId ?? null, random), draft);
+      const profile = await storeDraftSecrets(secrets, draftToProfile(draft, before, labId ?? null, random), draft);
       await change((profiles) =>
         before === null ? [...profiles, profile] : profiles.map((entry) => (entry.id === profile.id ? profile : entry)),
       );
-      await forgetSecrets(secrets, profile.id, before, profile);
+      await removeUnusedSecrets(secrets, profile.id, before, profile);
       changed.emit({ before, now: profile });
       return profile;
     },
     async addAll(drafts) {
-      const added: Profile[] = [];
-      for (const draft of drafts) added.push(await withSecrets(secrets, profileOf(draft, null, null, random), draft));
+      const added: ConnectionProfile[] = [];
+      for (const draft of drafts) added.push(await storeDraftSecrets(secrets, draftToProfile(draft, null, null, random), draft));
       if (added.length > 0) await change((profiles) => [...profiles, ...added]);
       for (const now of added) changed.emit({ before: null, now });
       return added;
     },
     async remove(id) {
-      const gone = await find(id);
-      if (gone === undefined) return;
+      const removed = await find(id);
+      if (removed === undefined) return;
       await change((profiles) => profiles.filter((profile) => profile.id !== id));
-      await forgetSecrets(secrets, id, gone, null);
-      changed.emit({ before: gone, now: null });
+      await removeUnusedSecrets(secrets, id, removed, null);
+      changed.emit({ before: removed, now: null });
     },
-    async keepSecret(id, name, secret) {
+    async saveAccessSecret(id, name, secret) {
       try {
         if ((await find(id)) === undefined) return;
-        await secrets.set(accessSecretKey(id, name), secret);
-        const kept = (entry: Profile): Profile => ({
+        await secrets.set(toAccessSecretKey(id, name), secret);
+        const kept = (entry: ConnectionProfile): ConnectionProfile => ({
           ...entry,
           keptSecrets: [...new Set([...entry.keptSecrets, name])],
         });
@@ -144,21 +144,21 @@ export function createProfiles(
   };
 }
 
-function profileOf(draft: ProfileDraft, before: Profile | null, labId: string | null, random: Random): Profile {
+function draftToProfile(draft: ProfileDraft, before: ConnectionProfile | null, labId: string | null, random: Random): ConnectionProfile {
   parseConnectString(draft.connectString);
   const known = new Map((before?.auth ?? []).map((entry) => [entry.id, entry]));
   const auth = draft.auth.map((entry) => {
     // Never reuse an entry id that this profile does not already have, because it could refer to another profile's
     // secret.
     const old = entry.id === null ? undefined : known.get(entry.id);
-    return { id: old?.id ?? newId(random), scheme: entry.scheme, user: entry.user, hasSecret: old?.hasSecret ?? false };
+    return { id: old?.id ?? createRandomId(random), scheme: entry.scheme, user: entry.user, hasSecret: old?.hasSecret ?? false };
   });
   const { accessSecrets: _typed, ...plain } = draft;
   return {
     ...plain,
     // Store the standard form, which older releases and other clients can also parse.
-    connectString: plainConnectString(draft.connectString),
-    id: before?.id ?? newId(random),
+    connectString: normalizeConnectString(draft.connectString),
+    id: before?.id ?? createRandomId(random),
     auth,
     keptSecrets: before?.keptSecrets ?? [],
     labId: labId ?? before?.labId ?? null,
@@ -170,8 +170,8 @@ function profileOf(draft: ProfileDraft, before: Profile | null, labId: string | 
  * Stores a draft's secrets. Call this before saving the profile, because a profile that refers to a missing secret is
  * worse than an unused secret.
  */
-async function withSecrets(secrets: SecretStore, profile: Profile, draft: ProfileDraft): Promise<Profile> {
-  const auth = await storeSecrets(secrets, profile, draft);
+async function storeDraftSecrets(secrets: SecretStore, profile: ConnectionProfile, draft: ProfileDraft): Promise<ConnectionProfile> {
+  const auth = await storeAuthSecrets(secrets, profile, draft);
   return { ...profile, auth, keptSecrets: await storeAccessSecrets(secrets, profile, draft) };
 }
 
@@ -180,14 +180,14 @@ async function withSecrets(secrets: SecretStore, profile: Profile, draft: Profil
  *
  * @returns The entries with `hasSecret` updated.
  */
-async function storeSecrets(secrets: SecretStore, profile: Profile, draft: ProfileDraft): Promise<Profile['auth']> {
-  const out: Profile['auth'] = [];
+async function storeAuthSecrets(secrets: SecretStore, profile: ConnectionProfile, draft: ProfileDraft): Promise<ConnectionProfile['auth']> {
+  const entries: ConnectionProfile['auth'] = [];
   for (const [index, entry] of profile.auth.entries()) {
     const secret = draft.auth[index]?.secret;
-    if (typeof secret === 'string') await secrets.set(secretKey(profile.id, entry.id), secret);
-    out.push(secret === undefined ? entry : { ...entry, hasSecret: secret !== null });
+    if (typeof secret === 'string') await secrets.set(toAuthSecretKey(profile.id, entry.id), secret);
+    entries.push(secret === undefined ? entry : { ...entry, hasSecret: secret !== null });
   }
-  return out;
+  return entries;
 }
 
 /**
@@ -197,14 +197,14 @@ async function storeSecrets(secrets: SecretStore, profile: Profile, draft: Profi
  */
 async function storeAccessSecrets(
   secrets: SecretStore,
-  { id, keptSecrets }: Profile,
+  { id, keptSecrets }: ConnectionProfile,
   draft: ProfileDraft,
 ): Promise<AccessSecretName[]> {
   const kept = new Set(keptSecrets);
-  for (const name of ACCESS_SECRETS) {
+  for (const name of ACCESS_SECRET_NAMES) {
     const secret = draft.accessSecrets?.[name];
     if (typeof secret === 'string') {
-      await secrets.set(accessSecretKey(id, name), secret);
+      await secrets.set(toAccessSecretKey(id, name), secret);
       kept.add(name);
     } else if (secret === null) kept.delete(name);
   }
@@ -212,27 +212,27 @@ async function storeAccessSecrets(
 }
 
 /** Deletes the stored secrets that the profile no longer refers to. */
-async function forgetSecrets(
+async function removeUnusedSecrets(
   secrets: SecretStore,
   profileId: string,
-  before: Profile | null,
-  now: Profile | null,
+  before: ConnectionProfile | null,
+  now: ConnectionProfile | null,
 ): Promise<void> {
   const kept = new Set((now?.auth ?? []).filter((entry) => entry.hasSecret).map((entry) => entry.id));
   for (const entry of before?.auth ?? []) {
-    if (!kept.has(entry.id)) await secrets.remove(secretKey(profileId, entry.id));
+    if (!kept.has(entry.id)) await secrets.remove(toAuthSecretKey(profileId, entry.id));
   }
   for (const name of before?.keptSecrets ?? []) {
-    if (now?.keptSecrets.includes(name) !== true) await secrets.remove(accessSecretKey(profileId, name));
+    if (now?.keptSecrets.includes(name) !== true) await secrets.remove(toAccessSecretKey(profileId, name));
   }
 }
 
 /**
  * Creates the handlers that list, save and remove profiles, and those that request and provide their missing secrets.
  */
-export function profileHandlers(
+export function createProfileHandlers(
   profiles: ProfilesService,
-  needs: Needs,
+  needs: RequiredSecretsService,
 ): HandlersOf<'profiles.list' | 'profiles.save' | 'profiles.remove' | 'connections.needs' | 'connections.give'> {
   return {
     'profiles.list': async () => [...(await profiles.list())],
@@ -243,7 +243,7 @@ export function profileHandlers(
     },
     'connections.needs': async ({ profileId }) => needs.missing(await profiles.get(profileId)),
     'connections.give': async ({ profileId, secrets, keep }) => {
-      await needs.give(await profiles.get(profileId), secrets, keep);
+      await needs.provide(await profiles.get(profileId), secrets, keep);
       return null;
     },
   };

@@ -5,75 +5,75 @@
 
 import type { Random } from '../../../core/base/random.ts';
 import { onCancel } from '../../../core/base/signal.ts';
-import type { Question } from '../../contract/questions.ts';
-import type { Caller, HandlersOf, Tell } from '../context.ts';
-import type { AskPerson, WayAnswer } from '../ports.ts';
-import { newId } from '../util/ids.ts';
+import type { RoutePrompt } from '../../contract/questions.ts';
+import type { Caller, HandlersOf, EmitEvent } from '../context.ts';
+import type { RoutePrompter, RoutePromptAnswer } from '../ports.ts';
+import { createRandomId } from '../util/ids.ts';
 
-interface Waiting {
-  readonly question: Question;
-  readonly answer: (answer: WayAnswer | null) => void;
+interface PendingPrompt {
+  readonly question: RoutePrompt;
+  readonly answer: (answer: RoutePromptAnswer | null) => void;
   /** The renderer that is showing the prompt. */
   shownBy: Caller | null;
 }
 
-export interface QuestionsService {
+export interface RoutePromptService {
   /**
    * Creates the prompt function for one connection.
    *
    * @param connection The connection's name.
    */
-  asker(connection: string): AskPerson;
-  list(): Question[];
-  take(id: string, by: Caller): boolean;
+  createPrompter(connection: string): RoutePrompter;
+  list(): RoutePrompt[];
+  claim(id: string, caller: Caller): boolean;
   /** @param answer Null if the user dismissed the prompt. */
-  answer(id: string, answer: WayAnswer | null): void;
+  answer(id: string, answer: RoutePromptAnswer | null): void;
 }
 
 /** Creates the prompt service, which all connections share. */
-export function createQuestions(random: Random, tell: Tell): QuestionsService {
-  const waiting = new Map<string, Waiting>();
-  const list = (): Question[] => [...waiting.values()].map(({ question }) => question);
-  const changed = (): void => tell('questions.changed', list());
+export function createRoutePromptService(random: Random, emit: EmitEvent): RoutePromptService {
+  const pending = new Map<string, PendingPrompt>();
+  const list = (): RoutePrompt[] => [...pending.values()].map(({ question }) => question);
+  const changed = (): void => emit('questions.changed', list());
   return {
     list,
-    asker: (connection) => (about, signal) =>
+    createPrompter: (connection) => (request, signal) =>
       new Promise((resolve) => {
-        const id = newId(random);
-        let unlisten: () => void = () => undefined;
-        const answer = (given: WayAnswer | null): void => {
-          if (!waiting.delete(id)) return;
-          unlisten();
-          resolve(given);
+        const id = createRandomId(random);
+        let removeCancelListener: () => void = () => undefined;
+        const answer = (response: RoutePromptAnswer | null): void => {
+          if (!pending.delete(id)) return;
+          removeCancelListener();
+          resolve(response);
           changed();
         };
-        waiting.set(id, { question: { ...about, id, connection }, answer, shownBy: null });
+        pending.set(id, { question: { ...request, id, connection }, answer, shownBy: null });
         changed();
-        unlisten = onCancel(signal, () => answer(null));
+        removeCancelListener = onCancel(signal, () => answer(null));
       }),
-    take(id, by) {
-      const entry = waiting.get(id);
-      if (entry === undefined || (entry.shownBy !== null && entry.shownBy !== by)) return false;
-      if (entry.shownBy === by) return true;
-      entry.shownBy = by;
-      by.onGone(() => {
-        if (waiting.get(id) !== entry) return;
+    claim(id, caller) {
+      const entry = pending.get(id);
+      if (entry === undefined || (entry.shownBy !== null && entry.shownBy !== caller)) return false;
+      if (entry.shownBy === caller) return true;
+      entry.shownBy = caller;
+      caller.onGone(() => {
+        if (pending.get(id) !== entry) return;
         entry.shownBy = null;
         changed();
       });
       return true;
     },
-    answer: (id, answer) => waiting.get(id)?.answer(answer),
+    answer: (id, answer) => pending.get(id)?.answer(answer),
   };
 }
 
 /** Creates the handlers for the `questions.*` calls. */
-export function questionHandlers(
-  questions: QuestionsService,
+export function createRoutePromptHandlers(
+  questions: RoutePromptService,
 ): HandlersOf<'questions.list' | 'questions.take' | 'questions.answer'> {
   return {
     'questions.list': () => questions.list(),
-    'questions.take': ({ id }, { caller }) => questions.take(id, caller),
+    'questions.take': ({ id }, { caller }) => questions.claim(id, caller),
     'questions.answer': ({ id, answer, keep }) => {
       questions.answer(id, answer === null ? null : { text: answer, keep });
       return null;

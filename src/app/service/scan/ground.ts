@@ -3,38 +3,38 @@
  * the user sets.
  */
 
-import type { WalkCounts } from '../../contract/scan.ts';
+import type { ScanCounts } from '../../contract/scan.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, UsageError } from '../../../core/model/errors.ts';
 import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
-import type { Control } from '../../../core/transfer/control.ts';
-import type { Endpoint } from '../../../core/transfer/endpoint.ts';
-import { checkFile } from '../../../core/transfer/format/open.ts';
-import { absolutePath, relativePath } from '../../../core/transfer/order.ts';
-import type { ExportInput, TransferTools } from '../../../core/transfer/ports.ts';
-import { partOf } from '../../../core/transfer/read-side.ts';
-import { isLeft, type SourceEntry } from '../../../core/transfer/source.ts';
-import { LiveWalk, type WalkOptions } from '../../../core/transfer/walk/live-walk.ts';
+import type { JobController } from '../../../core/transfer/control.ts';
+import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import { validateExportFile } from '../../../core/transfer/format/open.ts';
+import { toAbsolutePath, toRelativePath } from '../../../core/transfer/order.ts';
+import type { ExportInput, TransferPlatformUtils } from '../../../core/transfer/ports.ts';
+import { extractSubtreeEntries } from '../../../core/transfer/read-side.ts';
+import { isSkippedEntry, type NodeStreamEntry } from '../../../core/transfer/source.ts';
+import { LiveSubtreeWalker, type LiveWalkOptions } from '../../../core/transfer/walk/live-walk.ts';
 
-const UNREADABLE_NAMED_MAX = 20;
+const MAX_UNREADABLE_PATHS = 20;
 
 /** The data that a scan needs of each znode. A file always provides everything that it has. */
-type Needs = Pick<WalkOptions, 'acl' | 'data' | 'within'>;
+type ScanFields = Pick<LiveWalkOptions, 'acl' | 'data' | 'within'>;
 
-export interface Ground {
+export interface ScanSource {
   /** The connection to the live ensemble, or null for a file. */
-  readonly endpoint: Endpoint | null;
+  readonly endpoint: TransferEndpoint | null;
   /** Whether the source can distinguish container and TTL znodes from persistent ones. */
   readonly kinds: boolean;
   readonly acls: boolean;
-  entries(root: string, needs: Needs): AsyncIterable<readonly SourceEntry[]>;
+  entries(root: string, fields: ScanFields): AsyncIterable<readonly NodeStreamEntry[]>;
 }
 
-export interface Walking {
-  readonly ground: Ground;
-  readonly control: Control;
+export interface ScanContext {
+  readonly source: ScanSource;
+  readonly control: JobController;
   /** The counters, which the scan updates as it runs. */
-  readonly counts: WalkCounts;
+  readonly counts: ScanCounts;
   /** Called after every few znodes. The scan awaits it, so that a slow consumer slows the scan down. */
   readonly onStep: () => void | Promise<void>;
 }
@@ -44,14 +44,14 @@ export interface Walking {
  *
  * @throws The endpoint's error if it cannot connect.
  */
-export async function liveGround(endpoint: Endpoint): Promise<Ground> {
+export async function openLiveScanSource(endpoint: TransferEndpoint): Promise<ScanSource> {
   await endpoint.prepare();
   return {
     endpoint,
     kinds: false,
     acls: true,
-    entries: (root, needs) =>
-      new LiveWalk(endpoint, root, { ...needs, ephemerals: true, kinds: null, since: null }).read(null),
+    entries: (root, fields) =>
+      new LiveSubtreeWalker(endpoint, root, { ...fields, ephemerals: true, kinds: null, since: null }).read(null),
   };
 }
 
@@ -60,17 +60,17 @@ export async function liveGround(endpoint: Endpoint): Promise<Ground> {
  *
  * @throws UsageError (BadExport, FileFailed) or CancelledError.
  */
-export async function fileGround(input: ExportInput, tools: TransferTools, { signal }: Control): Promise<Ground> {
-  const checked = await checkFile(input, tools, () => throwIfCancelled(signal));
+export async function openFileScanSource(input: ExportInput, tools: TransferPlatformUtils, { signal }: JobController): Promise<ScanSource> {
+  const checked = await validateExportFile(input, tools, () => throwIfCancelled(signal));
   return {
     endpoint: null,
     kinds: checked.facts.kinds,
     acls: checked.facts.acls,
     async *entries(root) {
       try {
-        for await (const batch of partOf(checked.records(), relativePath('/', root), null)) {
+        for await (const batch of extractSubtreeEntries(checked.records(), toRelativePath('/', root), null)) {
           yield batch;
-          await tools.breathe();
+          await tools.yieldToEventLoop();
         }
       } catch (error) {
         if (!(error instanceof UsageError) || error.code !== 'NotInFile' || (checked.facts.root ?? '/') === '/')
@@ -89,28 +89,28 @@ export async function fileGround(input: ExportInput, tools: TransferTools, { sig
  *
  * @throws KeeperError (NoNode) if `root` does not exist, or any read error of the source.
  */
-export async function visitAll(
-  { ground, control, counts, onStep }: Walking,
+export async function scanSubtree(
+  { source, control, counts, onStep }: ScanContext,
   root: string,
-  needs: Needs,
-  visit: (path: string, entry: SourceEntry) => void,
+  fields: ScanFields,
+  visit: (path: string, entry: NodeStreamEntry) => void,
 ): Promise<void> {
-  for await (const batch of ground.entries(root, needs)) {
-    for (let at = 0; at < batch.length;) {
-      for (const end = at + (await control.grant(batch.length - at)); at < end; at++) {
-        const entry = batch[at] as SourceEntry;
-        if (isLeft(entry) && entry.left !== 'unreadable') {
+  for await (const batch of source.entries(root, fields)) {
+    for (let index = 0; index < batch.length;) {
+      for (const end = index + (await control.acquire(batch.length - index)); index < end; index++) {
+        const entry = batch[index] as NodeStreamEntry;
+        if (isSkippedEntry(entry) && entry.left !== 'unreadable') {
           if (entry.path === '') throw new KeeperError(ErrorCode.NoNode, root);
           continue;
         }
         counts.nodes++;
-        visit(absolutePath(root, entry.path), entry);
+        visit(toAbsolutePath(root, entry.path), entry);
       }
       await onStep();
     }
   }
 }
 
-export function noteUnreadable(counts: WalkCounts, path: string): void {
-  if (counts.unreadable++ < UNREADABLE_NAMED_MAX) counts.unreadablePaths.push(path);
+export function recordUnreadablePath(counts: ScanCounts, path: string): void {
+  if (counts.unreadable++ < MAX_UNREADABLE_PATHS) counts.unreadablePaths.push(path);
 }

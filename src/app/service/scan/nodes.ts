@@ -7,73 +7,73 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ServerTraits } from '../../../core/model/capabilities.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import type { Endpoint } from '../../../core/transfer/endpoint.ts';
-import { NameList } from '../../../core/transfer/walk/name-list.ts';
-import type { Source } from '../sources/source.ts';
-import { findStat } from '../../../core/client/presence.ts';
+import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import { RawChildNameList } from '../../../core/transfer/walk/name-list.ts';
+import type { NodeSource } from '../sources/source.ts';
+import { getStatWithAclFallback } from '../../../core/client/presence.ts';
 
 /** If a znode has more children than this, only their number is reported. */
-export const LISTED_MAX = 20_000;
-const UNREADABLE_SHOWN = 100;
+export const MAX_LISTED_CHILDREN = 20_000;
+const MAX_UNREADABLE_PATHS = 100;
 
 /** The basic reads on a connection or file. Each method sends one request. */
-export interface Nodes {
+export interface NodeReadOperations {
   /** True for an export that has no ephemeral znodes. */
   readonly lacksEphemerals?: boolean;
   /** Returns the server's traits, which are known after the first request. Undefined for a file. */
   readonly getTraits?: () => ServerTraits;
   stat(path: string): Promise<Stat | null>;
-  names(path: string, watch: boolean): Promise<NameList>;
+  names(path: string, watch: boolean): Promise<RawChildNameList>;
   read(path: string): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
 }
 
-export const nodesOfSource = (source: Source, signal: CancelSignal): Nodes => ({
+export const createSourceNodeReads = (source: NodeSource, signal: CancelSignal): NodeReadOperations => ({
   lacksEphemerals: source.lacksEphemerals === true,
   stat: async (path) => (await source.stat(path, signal))?.stat ?? null,
   async names(path, watch) {
     const listed = await source.children(path, { wideAbove: null, watch }, signal);
-    return listed.kind === 'listed' ? new NameList(listed.names, listed.count) : new NameList(new Uint8Array(4), 0);
+    return listed.kind === 'listed' ? new RawChildNameList(listed.names, listed.count) : new RawChildNameList(new Uint8Array(4), 0);
   },
   read: (path) => source.read(path, false, signal),
 });
 
-export const nodesOfEndpoint = (endpoint: Endpoint): Nodes => ({
+export const createEndpointNodeReads = (endpoint: TransferEndpoint): NodeReadOperations => ({
   getTraits: () => endpoint.capabilities,
-  stat: async (path) => (await endpoint.read('read', (client) => findStat(client, path))).stat,
+  stat: async (path) => (await endpoint.read('read', (client) => getStatWithAclFallback(client, path))).stat,
   async names(path) {
     const { names, count } = await endpoint.read('bulk', (client) => client.getChildrenRaw(path));
-    return new NameList(names, count);
+    return new RawChildNameList(names, count);
   },
   read: (path) => endpoint.read('read', (client) => client.getData(path)),
 });
 
-export interface Listed {
+export interface NodeChildListing {
   readonly stat: Stat;
   /** The child names, or null if there are too many to list. */
   readonly names: readonly string[] | null;
 }
 
-export class NodeReader {
-  readonly nodes: Nodes;
-  readonly #requestsMax: number;
+export class BudgetedNodeReader {
+  readonly nodes: NodeReadOperations;
+  readonly #maxRequests: number;
   readonly #onRequest: (() => void) | undefined;
   readonly unreadable: string[] = [];
   unreadableTotal = 0;
   requests = 0;
 
-  constructor(nodes: Nodes, requestsMax: number, onRequest?: () => void) {
+  constructor(nodes: NodeReadOperations, maxRequests: number, onRequest?: () => void) {
     this.#onRequest = onRequest;
     this.nodes = nodes;
-    this.#requestsMax = requestsMax;
+    this.#maxRequests = maxRequests;
   }
 
   /** Whether the request budget is used up. */
-  get isSpent(): boolean {
-    return this.requests >= this.#requestsMax;
+  get isBudgetSpent(): boolean {
+    return this.requests >= this.#maxRequests;
   }
 
   get remaining(): number {
-    return Math.max(0, this.#requestsMax - this.requests);
+    return Math.max(0, this.#maxRequests - this.requests);
   }
 
   /**
@@ -89,8 +89,8 @@ export class NodeReader {
    * Creates a reader with its own budget and its own list of unreadable znodes. Its requests also count against this
    * reader's budget.
    */
-  fork(requestsMax: number): NodeReader {
-    return new NodeReader(this.nodes, requestsMax, () => this.countRequest());
+  fork(maxRequests: number): BudgetedNodeReader {
+    return new BudgetedNodeReader(this.nodes, maxRequests, () => this.countRequest());
   }
 
   /** Counts a request. A caller that uses `nodes` directly calls this for each of its requests. */
@@ -100,36 +100,36 @@ export class NodeReader {
   }
 
   /** Returns a znode's stat and child names, or null if it is missing or unreadable, or the budget is spent. */
-  async list(path: string, watch = false, listedMax = LISTED_MAX): Promise<Listed | null> {
-    const stat = await this.#ask(path, () => this.nodes.stat(path));
+  async list(path: string, watch = false, maxChildren = MAX_LISTED_CHILDREN): Promise<NodeChildListing | null> {
+    const stat = await this.#sendRequest(path, () => this.nodes.stat(path));
     if (stat === null) return null;
-    if (stat.numChildren > listedMax) return { stat, names: null };
+    if (stat.numChildren > maxChildren) return { stat, names: null };
     if (stat.numChildren === 0 && !watch) return { stat, names: [] };
-    const list = await this.#ask(path, () => this.nodes.names(path, watch));
+    const list = await this.#sendRequest(path, () => this.nodes.names(path, watch));
     return list && { stat, names: Array.from({ length: list.count }, (_, index) => list.at(index)) };
   }
 
   /** Returns a znode's stat and value, or null if it is missing or unreadable, or the budget is spent. */
   read(path: string): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null } | null> {
-    return this.#ask(path, () => this.nodes.read(path));
+    return this.#sendRequest(path, () => this.nodes.read(path));
   }
 
-  async #ask<T>(path: string, work: () => Promise<T>): Promise<T | null> {
-    if (this.isSpent) return null;
+  async #sendRequest<T>(path: string, work: () => Promise<T>): Promise<T | null> {
+    if (this.isBudgetSpent) return null;
     this.countRequest();
     try {
       return await work();
     } catch (error) {
       if (!(error instanceof KeeperError)) throw error;
-      if (error.code === 'NoAuth') this.note(path);
+      if (error.code === 'NoAuth') this.recordUnreadable(path);
       return null;
     }
   }
 
   /** Records that the session has no permission to read `path`. */
-  note(path: string): void {
+  recordUnreadable(path: string): void {
     if (this.unreadable.includes(path)) return;
     this.unreadableTotal++;
-    if (this.unreadable.length < UNREADABLE_SHOWN) this.unreadable.push(path);
+    if (this.unreadable.length < MAX_UNREADABLE_PATHS) this.unreadable.push(path);
   }
 }

@@ -10,12 +10,12 @@ import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import { CancelledError, ConnectionLostError, ZooError } from '../../../core/model/errors.ts';
 import { isLoopback } from '../../../core/model/server-names.ts';
-import { noted } from '../cluster/cluster-round.ts';
-import { isRefused } from '../cluster/parse-srvr.ts';
-import { SERVER_TIMEOUT_MS } from '../cluster/server-round.ts';
+import { withRequestLogging } from '../cluster/cluster-round.ts';
+import { isWhitelistRefusal } from '../cluster/parse-srvr.ts';
+import { SERVER_QUERY_TIMEOUT_MS } from '../cluster/server-round.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import type { AskServer } from '../ports.ts';
-import { parseAdmin } from './parse-admin.ts';
+import type { ServerCommandSender } from '../ports.ts';
+import { parseAdminServerReply } from './parse-admin.ts';
 
 /** The default port of Apache's AdminServer. */
 const ADMIN_PORT = 8080;
@@ -24,13 +24,13 @@ const REFUSAL_TTL_MS = 30_000;
 /** A missing AdminServer is remembered for longer, because a filtered port delays the query until it times out. */
 const NO_ADMIN_SERVER_TTL_MS = 600_000;
 
-export interface Asking {
+export interface ServerQueryContext {
   readonly clock: Clock;
   readonly servers: readonly ServerAddress[];
   /** Sends a four-letter command over the connection's route. */
-  readonly ask: AskServer;
+  readonly ask: ServerCommandSender;
   /** Sends a command to the AdminServer at the given address. */
-  readonly askAdmin: AskServer;
+  readonly askAdmin: ServerCommandSender;
   /** Returns the ensemble's dynamic configuration, or an empty string if it is missing or unreadable. */
   readonly config: () => Promise<string>;
   /** The commands that each server has refused. The entry `admin` means that its AdminServer is unavailable. */
@@ -38,7 +38,7 @@ export interface Asking {
 }
 
 interface RefusalCache {
-  readonly refused: Asking['refused'];
+  readonly refused: ServerQueryContext['refused'];
   commandsExpireAtMs: number;
   adminExpiresAtMs: number;
 }
@@ -46,7 +46,7 @@ interface RefusalCache {
 const refusals = new WeakMap<OpenConnection, RefusalCache>();
 
 /** Returns a connection's refusals, after removing those that have expired. */
-function getRefusals(connection: OpenConnection, nowMs: number): Asking['refused'] {
+function getRefusals(connection: OpenConnection, nowMs: number): ServerQueryContext['refused'] {
   const cache: RefusalCache = refusals.get(connection) ?? {
     refused: new Map(),
     commandsExpireAtMs: nowMs,
@@ -65,29 +65,29 @@ function getRefusals(connection: OpenConnection, nowMs: number): Asking['refused
   return cache.refused;
 }
 
-const nobody: AskServer = ({ host }) =>
+const rejectAdminQuery: ServerCommandSender = ({ host }) =>
   Promise.reject(new ConnectionLostError(`${host}: its AdminServer is not asked`, false));
 
 /**
  * Creates the query context for an open connection. Every query appears in the connection's command log. AdminServers
  * are queried only if the last argument is given.
  */
-export function askingOf(connection: OpenConnection, askServer: AskServer, clock: Clock, askAdmin = nobody): Asking {
+export function createServerQueryContext(connection: OpenConnection, askServer: ServerCommandSender, clock: Clock, queryAdminServer = rejectAdminQuery): ServerQueryContext {
   return {
     clock,
     refused: getRefusals(connection, clock.monotonicMs()),
     servers: connection.servers,
-    ask: noted(askServer, connection, clock),
-    askAdmin: askAdmin === nobody ? nobody : noted(askAdmin, connection, clock),
+    ask: withRequestLogging(askServer, connection, clock),
+    askAdmin: queryAdminServer === rejectAdminQuery ? rejectAdminQuery : withRequestLogging(queryAdminServer, connection, clock),
     config: () => connection.config(),
   };
 }
 
-export function refusedBy({ refused }: Asking, server: ServerAddress): Set<string> {
+export function getRefusedCommands({ refused }: ServerQueryContext, server: ServerAddress): Set<string> {
   const name = formatServer(server);
-  const words = refused.get(name) ?? new Set<string>();
-  refused.set(name, words);
-  return words;
+  const commands = refused.get(name) ?? new Set<string>();
+  refused.set(name, commands);
+  return commands;
 }
 
 /**
@@ -96,17 +96,17 @@ export function refusedBy({ refused }: Asking, server: ServerAddress): Set<strin
  * @returns The reply, or null if the server refuses the command, is unreachable, or is not serving requests.
  * @throws CancelledError if `signal` aborts.
  */
-export async function askWord(
-  asking: Asking,
+export async function queryFourLetterCommand(
+  context: ServerQueryContext,
   server: ServerAddress,
-  word: string,
+  command: string,
   signal: CancelSignal | undefined,
 ): Promise<string | null> {
-  const refused = refusedBy(asking, server);
-  if (refused.has(word)) return null;
-  const text = await answerTo(() => asking.ask(server, word, { timeoutMs: SERVER_TIMEOUT_MS, signal }));
-  if (text !== null && isRefused(text)) refused.add(word);
-  return text === null || isRefused(text) || /not currently serving requests/.test(text) ? null : text;
+  const refused = getRefusedCommands(context, server);
+  if (refused.has(command)) return null;
+  const text = await replyOrNull(() => context.ask(server, command, { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal }));
+  if (text !== null && isWhitelistRefusal(text)) refused.add(command);
+  return text === null || isWhitelistRefusal(text) || /not currently serving requests/.test(text) ? null : text;
 }
 
 /**
@@ -115,24 +115,24 @@ export async function askWord(
  * @returns The fields of the reply, or null if the AdminServer is unavailable.
  * @throws CancelledError if `signal` aborts.
  */
-export async function askAdmin(
-  asking: Asking,
+export async function queryAdminServer(
+  context: ServerQueryContext,
   server: ServerAddress,
   command: string,
   signal: CancelSignal | undefined,
-): Promise<ReturnType<typeof parseAdmin>> {
-  const refused = refusedBy(asking, server);
-  const alone = asking.servers.filter(({ host }) => host === server.host).length === 1;
-  if (asking.askAdmin === nobody || refused.has('admin') || isLoopback(server.host) || !alone) return null;
-  const text = await answerTo(() =>
-    asking.askAdmin({ host: server.host, port: ADMIN_PORT }, command, { timeoutMs: SERVER_TIMEOUT_MS, signal }),
+): Promise<ReturnType<typeof parseAdminServerReply>> {
+  const refused = getRefusedCommands(context, server);
+  const isOnlyServerOnHost = context.servers.filter(({ host }) => host === server.host).length === 1;
+  if (context.askAdmin === rejectAdminQuery || refused.has('admin') || isLoopback(server.host) || !isOnlyServerOnHost) return null;
+  const text = await replyOrNull(() =>
+    context.askAdmin({ host: server.host, port: ADMIN_PORT }, command, { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal }),
   );
-  const fields = text === null ? null : parseAdmin(text);
+  const fields = text === null ? null : parseAdminServerReply(text);
   if (fields === null) refused.add('admin');
   return fields;
 }
 
-async function answerTo(ask: () => Promise<string>): Promise<string | null> {
+async function replyOrNull(ask: () => Promise<string>): Promise<string | null> {
   try {
     return await ask();
   } catch (error) {

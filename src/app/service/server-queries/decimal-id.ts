@@ -1,9 +1,9 @@
 /** Parses session ids in the decimal form that the AdminServer's JSON uses. */
 
-export const ANY_ID = /^-?\d{1,19}$/;
+export const DECIMAL_ID_PATTERN = /^-?\d{1,19}$/;
 
 /** @returns Null if the value is not a 64-bit integer. */
-export function parseDecimalId(value: unknown): bigint | null {
+export function parseDecimalSessionId(value: unknown): bigint | null {
   if (typeof value === 'number' && Number.isSafeInteger(value)) return BigInt(value);
-  return typeof value === 'string' && ANY_ID.test(value) ? BigInt.asIntN(64, BigInt(value)) : null;
+  return typeof value === 'string' && DECIMAL_ID_PATTERN.test(value) ? BigInt.asIntN(64, BigInt(value)) : null;
 }

@@ -3,8 +3,8 @@
  * `watches_by_path` and `configuration`. Session ids appear there as numbers that are too large for a double.
  */
 
-import { ANY_ID, parseDecimalId } from './decimal-id.ts';
-import { clientAddress, type ClientConnection } from './parse-cons.ts';
+import { DECIMAL_ID_PATTERN, parseDecimalSessionId } from './decimal-id.ts';
+import { formatClientAddress, type ClientConnection } from './parse-cons.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -13,13 +13,13 @@ type Fields = Readonly<Record<string, unknown>>;
  *
  * @returns Null if the text is not a command's reply, or reports an error.
  */
-export function parseAdmin(text: string): Fields | null {
+export function parseAdminServerReply(text: string): Fields | null {
   let value: unknown;
   try {
     // Strings are matched first, so that digits in a path stay as they are.
     value = JSON.parse(
-      text.replace(/"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g, (word) =>
-        ANY_ID.test(word) && word.length > 15 ? `"${word}"` : word,
+      text.replace(/"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g, (token) =>
+        DECIMAL_ID_PATTERN.test(token) && token.length > 15 ? `"${token}"` : token,
       ),
     );
   } catch {
@@ -31,32 +31,32 @@ export function parseAdmin(text: string): Fields | null {
 
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
-const count = (value: unknown): number | null => (typeof value === 'number' && value >= 0 ? value : null);
+const toCount = (value: unknown): number | null => (typeof value === 'number' && value >= 0 ? value : null);
 
 /** Parses the reply to `connections`, for both the plaintext and the secure port. */
-export function connectionsOf(fields: Fields): ClientConnection[] {
+export function parseAdminConnections(fields: Fields): ClientConnection[] {
   return ['connections', 'secure_connections'].flatMap((name) => {
     const all = fields[name];
-    return Array.isArray(all) ? all.filter(isFields).flatMap(connectionOf) : [];
+    return Array.isArray(all) ? all.filter(isFields).flatMap(parseConnection) : [];
   });
 }
 
-function connectionOf(entry: Fields): ClientConnection[] {
+function parseConnection(entry: Fields): ClientConnection[] {
   const [, host = '', port = ''] = /^(?:[^/]*\/)?(.+):(\d{1,5})$/.exec(String(entry['remote_socket_address'])) ?? [];
   if (port === '') return [];
-  const session = parseDecimalId(entry['session_id']);
+  const session = parseDecimalSessionId(entry['session_id']);
   const operation = entry['last_operation'];
   return [
     {
-      address: clientAddress(host, Number(port)),
+      address: formatClientAddress(host, Number(port)),
       session: session === 0n ? null : session,
       lastOperation: typeof operation === 'string' && operation !== 'NA' ? operation : null,
-      sinceMs: count(entry['established']),
-      timeoutMs: count(entry['session_timeout']),
-      received: count(entry['packets_received']),
-      sent: count(entry['packets_sent']),
-      queued: count(entry['outstanding_requests']),
-      avgLatencyMs: count(entry['avg_latency']),
+      sinceMs: toCount(entry['established']),
+      timeoutMs: toCount(entry['session_timeout']),
+      received: toCount(entry['packets_received']),
+      sent: toCount(entry['packets_sent']),
+      queued: toCount(entry['outstanding_requests']),
+      avgLatencyMs: toCount(entry['avg_latency']),
     },
   ];
 }
@@ -65,28 +65,28 @@ function connectionOf(entry: Fields): ClientConnection[] {
  * Parses each session's ephemeral znodes from the reply to `dump`. Its expiry times are ignored, because they use the
  * server's internal clock.
  */
-export const ephemeralsOf = (fields: Fields): Map<bigint, string[]> =>
-  pathsBySession(fields['session_id_to_ephemeral_paths']);
+export const parseAdminEphemerals = (fields: Fields): Map<bigint, string[]> =>
+  parsePathsBySession(fields['session_id_to_ephemeral_paths']);
 
 /** Parses the reply to `watches`. */
-export const watchesBySessionOf = (fields: Fields): Map<bigint, string[]> =>
-  pathsBySession(fields['session_id_to_watched_paths']);
+export const parseAdminWatchesBySession = (fields: Fields): Map<bigint, string[]> =>
+  parsePathsBySession(fields['session_id_to_watched_paths']);
 
 /** Parses the reply to `watches_by_path`. */
-export function watchesByPathOf(fields: Fields): Map<string, bigint[]> {
+export function parseAdminWatchesByPath(fields: Fields): Map<string, bigint[]> {
   const all = fields['path_to_session_ids'];
   return new Map(
     Object.entries(isFields(all) ? all : {}).map(([path, ids]) => [
       path,
-      (Array.isArray(ids) ? ids : []).flatMap((id) => parseDecimalId(id) ?? []),
+      (Array.isArray(ids) ? ids : []).flatMap((id) => parseDecimalSessionId(id) ?? []),
     ]),
   );
 }
 
-function pathsBySession(value: unknown): Map<bigint, string[]> {
+function parsePathsBySession(value: unknown): Map<bigint, string[]> {
   return new Map(
     Object.entries(isFields(value) ? value : {}).flatMap(([id, paths]) => {
-      const session = parseDecimalId(id);
+      const session = parseDecimalSessionId(id);
       return session === null || !Array.isArray(paths)
         ? []
         : [[session, paths.filter((path) => typeof path === 'string')] as const];
@@ -97,4 +97,4 @@ function pathsBySession(value: unknown): Map<bigint, string[]> {
 /**
  * Returns the client port from the reply to `configuration`. It identifies the server if several run on one machine.
  */
-export const clientPortOf = (fields: Fields): number | null => count(fields['client_port']);
+export const parseAdminClientPort = (fields: Fields): number | null => toCount(fields['client_port']);

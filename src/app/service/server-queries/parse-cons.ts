@@ -3,9 +3,9 @@
  * (KeeperTCPHandler::dumpStats). A connection may have no session. Fields that a line lacks are null.
  */
 
-import { ownLines } from '../../../core/base/text.ts';
+import { splitIntoCopiedLines } from '../../../core/base/text.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
-import { parseId } from '../../../core/model/zxid.ts';
+import { parseHexId } from '../../../core/model/zxid.ts';
 
 /** One connection of a client to one server. */
 export interface ClientConnection {
@@ -25,54 +25,54 @@ export interface ClientConnection {
 }
 
 /** ZooKeeper prints ` name/address:port[1](…)`, and Keeper prints ` address:port(…)`. */
-const LINE = /^\s*(?:[^\s/]*\/)?([^\s/]+):(\d{1,5})(?:\[\d*\])?\((.*=.*)\)\s*$/;
+const CONNECTION_LINE = /^\s*(?:[^\s/]*\/)?([^\s/]+):(\d{1,5})(?:\[\d*\])?\((.*=.*)\)\s*$/;
 /** A blank line, or a connection that ZooKeeper closed while it wrote the reply. */
 const IGNORED_LINE = /^\s*(?:null\[\d*\]\(.*\)\s*)?$/;
 
 /** Returns null if no line is a connection. The list is incomplete if `hasUnreadableConsLine` is true. */
 export function parseCons(text: string): ClientConnection[] | null {
-  const clients = ownLines(text).flatMap((line) => {
-    const match = LINE.exec(line);
+  const clients = splitIntoCopiedLines(text).flatMap((line) => {
+    const match = CONNECTION_LINE.exec(line);
     if (match === null) return [];
     const [, host = '', port = '', inner = ''] = match;
-    return [{ address: clientAddress(host, Number(port)), ...figuresOf(inner) }];
+    return [{ address: formatClientAddress(host, Number(port)), ...parseConnectionStats(inner) }];
   });
   return clients.length === 0 ? null : clients;
 }
 
 /** Whether the reply was truncated, or has a line in an unknown format. */
 export function hasUnreadableConsLine(text: string): boolean {
-  return text.split('\n').some((line) => !LINE.test(line) && !IGNORED_LINE.test(line));
+  return text.split('\n').some((line) => !CONNECTION_LINE.test(line) && !IGNORED_LINE.test(line));
 }
 
 /**
  * Formats a client's address consistently. Java prints IPv6 addresses with brackets since version 14, and without them
  * before.
  */
-export const clientAddress = (host: string, port: number): string =>
+export const formatClientAddress = (host: string, port: number): string =>
   formatServer({ host: host.replace(/^\[(.*)\]$/, '$1').replace(/^0(:0){6}:1$/, '::1'), port });
 
-function figuresOf(inner: string): Omit<ClientConnection, 'address'> {
+function parseConnectionStats(inner: string): Omit<ClientConnection, 'address'> {
   const values = new Map(
     inner.split(',').map((pair) => {
-      const at = pair.indexOf('=');
-      return [pair.slice(0, at), pair.slice(at + 1)];
+      const index = pair.indexOf('=');
+      return [pair.slice(0, index), pair.slice(index + 1)];
     }),
   );
-  const count = (key: string): number | null => {
+  const readCount = (key: string): number | null => {
     const text = values.get(key);
     return text !== undefined && /^\d{1,15}$/.test(text) ? Number(text) : null;
   };
-  const session = parseId(values.get('sid') ?? '');
+  const session = parseHexId(values.get('sid') ?? '');
   return {
     // Keeper prints -1 until the handshake has completed.
     session: session === 0n || session === -1n ? null : session,
     lastOperation: values.get('lop') ?? null,
-    sinceMs: count('est'),
-    timeoutMs: count('to'),
-    received: count('recved'),
-    sent: count('sent'),
-    queued: count('queued'),
-    avgLatencyMs: count('avglat'),
+    sinceMs: readCount('est'),
+    timeoutMs: readCount('to'),
+    received: readCount('recved'),
+    sent: readCount('sent'),
+    queued: readCount('queued'),
+    avgLatencyMs: readCount('avglat'),
   };
 }

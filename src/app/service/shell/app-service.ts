@@ -2,72 +2,72 @@
 
 import * as v from 'valibot';
 import { Emitter, type Event } from '../../../core/base/emitter.ts';
-import { DEFAULT_SETTINGS, Settings } from '../../contract/app.ts';
-import type { Params } from '../../contract/contract.ts';
-import type { HandlersOf, Tell } from '../context.ts';
-import type { AppFacts, Store } from '../ports.ts';
-import { openDocument } from './documents.ts';
-import type { Notices } from './notices.ts';
+import { DEFAULT_APP_SETTINGS, AppSettings } from '../../contract/app.ts';
+import type { CommandParams } from '../../contract/contract.ts';
+import type { HandlersOf, EmitEvent } from '../context.ts';
+import type { AppRuntimeInfo, DocumentStore } from '../ports.ts';
+import { openStoredDocument } from './documents.ts';
+import type { NoticeService } from './notices.ts';
 
 const SETTINGS_VERSION = 1;
 
-const StoredSettings = v.object({ settings: v.fallback(v.partial(Settings), {}) });
+const StoredSettingsSchema = v.object({ settings: v.fallback(v.partial(AppSettings), {}) });
 
 /** A partial update of the settings. Fields that are undefined keep their current value. */
-export type SettingsChange = Params<'settings.set'>;
+export type SettingsChange = CommandParams<'settings.set'>;
 
 export interface SettingsService {
-  get(): Promise<Settings>;
-  set(change: SettingsChange): Promise<Settings>;
-  readonly changed: Event<Settings>;
+  get(): Promise<AppSettings>;
+  set(change: SettingsChange): Promise<AppSettings>;
+  readonly changed: Event<AppSettings>;
 }
 
 /** Creates the settings service. A stored setting that is missing or no longer valid gets its default value. */
-export function createSettings(store: Store, notices: Notices, tell: Tell): SettingsService {
-  const document = openDocument(store, notices, {
+export function createSettingsService(store: DocumentStore, notices: NoticeService, emit: EmitEvent): SettingsService {
+  const document = openStoredDocument(store, notices, {
     title: 'settings',
     version: SETTINGS_VERSION,
-    schema: StoredSettings,
+    schema: StoredSettingsSchema,
     empty: { settings: {} },
   });
-  const changed = new Emitter<Settings>();
+  const changed = new Emitter<AppSettings>();
   return {
     changed,
-    get: async () => whole(await document.get()),
+    get: async () => withDefaults(await document.get()),
     async set(change) {
-      const next = whole(await document.update((now) => ({ settings: { ...now.settings, ...given(change) } })));
-      tell('settings.changed', next);
+      const next = withDefaults(await document.update((current) => ({ settings: { ...current.settings, ...omitUndefined(change) } })));
+      emit('settings.changed', next);
       changed.emit(next);
       return next;
     },
   };
 }
 
-function whole(stored: { readonly settings: SettingsChange }): Settings {
-  return { ...DEFAULT_SETTINGS, ...given(stored.settings) };
+function withDefaults(stored: { readonly settings: SettingsChange }): AppSettings {
+  return { ...DEFAULT_APP_SETTINGS, ...omitUndefined(stored.settings) };
 }
 
-function given(change: SettingsChange): Partial<Settings> {
+function omitUndefined(change: SettingsChange): Partial<AppSettings> {
   return Object.fromEntries(Object.entries(change).filter(([, value]) => value !== undefined));
 }
 
 /** The saved connection or export file that the UI opens at startup. */
-export interface StartChoice {
+export interface StartupTarget {
   readonly profileId: string | null;
   readonly file: string | null;
 }
 
 /** Creates the handlers for the `app.*` and `settings.*` calls. */
-export function appHandlers(
-  facts: AppFacts,
-  start: () => StartChoice | Promise<StartChoice>,
+export function createAppHandlers(
+  appInfo: AppRuntimeInfo,
+  start: () => StartupTarget | Promise<StartupTarget>,
   settings: SettingsService,
-  notices: Notices,
+  notices: NoticeService,
 ): HandlersOf<'app.info' | 'app.notices' | 'settings.get' | 'settings.set'> {
   return {
     'app.info': async () => {
       const { profileId, file } = await start();
-      return { ...facts, startProfileId: profileId, ...(file === null ? {} : { startFile: file }) };
+      return { ...appInfo, startProfileId: profileId, ...(file === null ? {} : { startFile: file }) };
     },
     'app.notices': () => notices.list(),
     'settings.get': () => settings.get(),

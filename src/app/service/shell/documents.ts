@@ -5,17 +5,17 @@
 
 import * as v from 'valibot';
 import { errorMessage } from '../../../core/base/thrown.ts';
-import type { Schema } from '../../contract/define.ts';
+import type { ContractSchema } from '../../contract/define.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { Store, Stored } from '../ports.ts';
-import type { Notices } from './notices.ts';
+import type { DocumentStore, DocumentLoadResult } from '../ports.ts';
+import type { NoticeService } from './notices.ts';
 
-export interface DocumentSpec<T> {
+export interface StoredDocumentSpec<T> {
   /** The name used in messages to the user, such as "connections" or "settings". */
   readonly title: string;
   /** The format version, saved in the field `schema`. A document with a higher version is not loaded. */
   readonly version: number;
-  readonly schema: Schema<T>;
+  readonly schema: ContractSchema<T>;
   readonly empty: T;
 }
 
@@ -31,18 +31,18 @@ export interface StoredDocument<T> {
    *
    * @throws UsageError StoreFailed if saving fails. The document is then unchanged.
    */
-  update(change: (now: T) => T): Promise<T>;
+  update(change: (current: T) => T): Promise<T>;
 }
 
 /** Opens a document. It is loaded lazily, on first use. */
-export function openDocument<T>(store: Store, notices: Notices, spec: DocumentSpec<T>): StoredDocument<T> {
+export function openStoredDocument<T>(store: DocumentStore, notices: NoticeService, spec: StoredDocumentSpec<T>): StoredDocument<T> {
   let loaded: Promise<T> | null = null;
-  let turn: Promise<unknown> = Promise.resolve();
+  let lastUpdate: Promise<unknown> = Promise.resolve();
   const title = store.name === undefined ? spec.title : `${spec.title} in ${store.name}`;
 
   const load = async (): Promise<T> => {
     try {
-      return await read(store, notices, spec);
+      return await loadOrSetAside(store, notices, spec);
     } catch (error) {
       // The next call retries the load. Nothing is saved until a load succeeds, so existing data cannot be overwritten.
       loaded = null;
@@ -50,7 +50,7 @@ export function openDocument<T>(store: Store, notices: Notices, spec: DocumentSp
     }
   };
   const get = (): Promise<T> => (loaded ??= load());
-  const update = async (change: (now: T) => T): Promise<T> => {
+  const update = async (change: (current: T) => T): Promise<T> => {
     const next = change(await get());
     try {
       await store.save({ schema: spec.version, ...(next as object) });
@@ -63,9 +63,9 @@ export function openDocument<T>(store: Store, notices: Notices, spec: DocumentSp
   return {
     get,
     update(change) {
-      const mine = turn.then(() => update(change));
-      turn = mine.catch(() => undefined);
-      return mine;
+      const result = lastUpdate.then(() => update(change));
+      lastUpdate = result.catch(() => undefined);
+      return result;
     },
   };
 }
@@ -75,7 +75,7 @@ export function openDocument<T>(store: Store, notices: Notices, spec: DocumentSp
  *
  * @throws UsageError StoreFailed if the document is damaged or too new.
  */
-export async function readDocument<T>(store: Pick<Store, 'load' | 'name'>, spec: DocumentSpec<T>): Promise<T> {
+export async function readStoredDocument<T>(store: Pick<DocumentStore, 'load' | 'name'>, spec: StoredDocumentSpec<T>): Promise<T> {
   const parsed = parseDocument(await store.load(), spec);
   if (parsed.ok) return parsed.value;
   const problem = `the saved ${spec.title} in ${store.name ?? 'the store'} could not be read: ${parsed.reason}`;
@@ -87,7 +87,7 @@ type ParseResult<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly code: 'StoredDocumentDamaged' | 'StoredDocumentNewer'; readonly reason: string };
 
-function parseDocument<T>(stored: Stored, spec: DocumentSpec<T>): ParseResult<T> {
+function parseDocument<T>(stored: DocumentLoadResult, spec: StoredDocumentSpec<T>): ParseResult<T> {
   if (stored.kind === 'none') return { ok: true, value: spec.empty };
   if (stored.kind === 'damaged') return { ok: false, code: 'StoredDocumentDamaged', reason: stored.reason };
   const version = versionOf(stored.value);
@@ -102,11 +102,11 @@ function parseDocument<T>(stored: Stored, spec: DocumentSpec<T>): ParseResult<T>
   return { ok: false, code: 'StoredDocumentDamaged', reason };
 }
 
-async function read<T>(store: Store, notices: Notices, spec: DocumentSpec<T>): Promise<T> {
+async function loadOrSetAside<T>(store: DocumentStore, notices: NoticeService, spec: StoredDocumentSpec<T>): Promise<T> {
   const parsed = parseDocument(await store.load(), spec);
   if (parsed.ok) return parsed.value;
-  const place = await store.setAside();
-  const problem = `The saved ${spec.title} could not be read: ${parsed.reason}. They are kept as ${place}`;
+  const backupPath = await store.setAside();
+  const problem = `The saved ${spec.title} could not be read: ${parsed.reason}. They are kept as ${backupPath}`;
   const next = `. To restore them, quit Zooscope, repair that file and rename it to ${store.name ?? 'its old name'}`;
   notices.add('error', parsed.code, `${problem}${parsed.code === 'StoredDocumentNewer' ? '' : next}.`);
   return spec.empty;

@@ -6,27 +6,27 @@
 import type { Clock } from '../../../core/base/clock.ts';
 import type { Logger } from '../../../core/base/logger.ts';
 import type { Random } from '../../../core/base/random.ts';
-import type { Notice } from '../../contract/app.ts';
-import type { Tell } from '../context.ts';
-import { newId } from '../util/ids.ts';
+import type { AppNotice } from '../../contract/app.ts';
+import type { EmitEvent } from '../context.ts';
+import { createRandomId } from '../util/ids.ts';
 
-const NOTICES_MAX = 100;
+const MAX_NOTICES = 100;
 
-export interface Notices {
+export interface NoticeService {
   /** @param message One or more complete English sentences. */
-  add(level: Notice['level'], code: string, message: string): void;
-  list(): Notice[];
+  add(level: AppNotice['level'], code: string, message: string): void;
+  list(): AppNotice[];
 }
 
 /** Creates the notice service. Notices are held in memory only. */
-export function createNotices(clock: Clock, random: Random, logger: Logger, tell: Tell): Notices {
-  let notices: Notice[] = [];
+export function createNoticeService(clock: Clock, random: Random, logger: Logger, emit: EmitEvent): NoticeService {
+  let notices: AppNotice[] = [];
   return {
     add(level, code, message) {
-      const notice: Notice = { id: newId(random), atMs: clock.wallMs(), level, code, message };
-      notices = [...notices, notice].slice(-NOTICES_MAX);
+      const notice: AppNotice = { id: createRandomId(random), atMs: clock.wallMs(), level, code, message };
+      notices = [...notices, notice].slice(-MAX_NOTICES);
       logger.log(level === 'warning' ? 'warn' : level, message, { code });
-      tell('app.notice', notice);
+      emit('app.notice', notice);
     },
     list: () => notices,
   };

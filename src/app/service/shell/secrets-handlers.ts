@@ -1,11 +1,11 @@
 /** Handles the calls with which the UI reads and changes where passwords are stored. */
 
-import type { SecretsState } from '../../contract/secrets.ts';
+import type { SecretStorageState } from '../../contract/secrets.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { HandlersOf, Tell } from '../context.ts';
-import type { SecretKeeping, SecretStore } from '../ports.ts';
+import type { HandlersOf, EmitEvent } from '../context.ts';
+import type { SecretStorageControl, SecretStore } from '../ports.ts';
 
-const IN_MEMORY: SecretsState = {
+const IN_MEMORY_STATE: SecretStorageState = {
   kind: 'memory',
   place: 'memory',
   chosen: true,
@@ -18,18 +18,18 @@ const IN_MEMORY: SecretsState = {
  * Creates the handlers for the `secrets.*` calls, and emits `secrets.changed` when the state changes or a passphrase is
  * needed.
  */
-export function secretHandlers(
+export function createSecretsHandlers(
   { keeping }: SecretStore,
-  tell: Tell,
+  emit: EmitEvent,
 ): HandlersOf<'secrets.state' | 'secrets.unlock' | 'secrets.keep'> {
-  keeping?.changed.on((state) => tell('secrets.changed', state));
-  const decided = (): SecretKeeping => {
+  keeping?.changed.on((state) => emit('secrets.changed', state));
+  const requireStorage = (): SecretStorageControl => {
     if (keeping === undefined) throw new UsageError('SecretsLocked', 'passwords stay in memory here');
     return keeping;
   };
   return {
-    'secrets.state': () => keeping?.state() ?? IN_MEMORY,
-    'secrets.unlock': ({ passphrase }) => decided().unlock(passphrase),
-    'secrets.keep': (wish) => decided().keep(wish),
+    'secrets.state': () => keeping?.state() ?? IN_MEMORY_STATE,
+    'secrets.unlock': ({ passphrase }) => requireStorage().unlock(passphrase),
+    'secrets.keep': (request) => requireStorage().keep(request),
   };
 }

@@ -5,39 +5,39 @@
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
-import type { Arrival, PageMenu } from '../../contract/window.ts';
-import type { HandlersOf, Tell } from '../context.ts';
+import type { OpenRequest, NativeMenuDefinition } from '../../contract/window.ts';
+import type { HandlersOf, EmitEvent } from '../context.ts';
 import type { HostWindow } from '../ports.ts';
 
 /**
  * The renderer's response to a request to close the window. `silent` means that there was no response, because the
  * renderer has crashed, hangs or has not started.
  */
-export type Leave = 'leave' | 'stay' | 'silent';
+export type WindowCloseDecision = 'leave' | 'stay' | 'silent';
 
-export interface WindowDesk {
+export interface WindowBridge {
   /** The number of unsaved edits that the renderer last reported. */
   readonly unsaved: number;
   /** Queues a URL or file from the operating system until the renderer fetches it. */
-  arrive(arrival: Arrival): void;
+  queueOpenRequest(request: OpenRequest): void;
   /**
    * Asks the renderer whether the window may close. The renderer may ask the user. A second call repeats the request,
    * and both calls get the same result.
    */
-  mayClose(): Promise<Leave>;
+  requestClose(): Promise<WindowCloseDecision>;
   /** Sets the one listener that is called whenever the renderer's menus change. */
-  onMenus(listener: (menus: readonly PageMenu[]) => void): void;
+  onMenus(listener: (menus: readonly NativeMenuDefinition[]) => void): void;
   /** Tells the renderer to run the command that the user selected in a native menu. */
-  choose(command: string): void;
+  runMenuCommand(command: string): void;
   /** Sets the one listener for the page's requests to bring the window to the front. */
   onActivate(listener: () => void): void;
   /** Records that the renderer is gone, together with its unsaved edits. */
-  pageLost(): void;
+  handleRendererLost(): void;
 }
 
 /** How long a busy renderer may take to acknowledge a close request. */
-const ANSWER_MS = 3_000;
-const KEPT_MAX = 100;
+const CLOSE_RESPONSE_TIMEOUT_MS = 3_000;
+const MAX_QUEUED_OPEN_REQUESTS = 100;
 
 type HostCall = 'window.showLogs' | 'window.details' | 'window.choosePath' | 'window.saveFile' | 'window.manualPage';
 type WindowHandlers = HandlersOf<
@@ -45,45 +45,45 @@ type WindowHandlers = HandlersOf<
 >;
 
 /** @param host The native functions of the window. Omitted if the host has no window. */
-export function createWindowDesk(
+export function createWindowBridge(
   clock: Clock,
-  tell: Tell,
+  emit: EmitEvent,
   host?: HostWindow,
-): WindowDesk & { readonly handlers: WindowHandlers } {
-  let arrivals: Arrival[] = [];
+): WindowBridge & { readonly handlers: WindowHandlers } {
+  let openRequests: OpenRequest[] = [];
   let unsaved = 0;
   let activate: () => void = () => undefined;
-  let waiting: readonly ((leave: Leave) => void)[] = [];
+  let waiting: readonly ((decision: WindowCloseDecision) => void)[] = [];
   let stopTimer: () => void = () => undefined;
-  let showMenus: (menus: readonly PageMenu[]) => void = () => undefined;
+  let showMenus: (menus: readonly NativeMenuDefinition[]) => void = () => undefined;
 
-  const settle = (leave: Leave): void => {
+  const settle = (decision: WindowCloseDecision): void => {
     stopTimer();
     const all = waiting;
     waiting = [];
-    for (const resolve of all) resolve(leave);
+    for (const resolve of all) resolve(decision);
   };
   return {
     get unsaved() {
       return unsaved;
     },
-    arrive(arrival) {
-      arrivals = [...arrivals, arrival].slice(-KEPT_MAX);
-      tell('window.arrived', {});
+    queueOpenRequest(request) {
+      openRequests = [...openRequests, request].slice(-MAX_QUEUED_OPEN_REQUESTS);
+      emit('window.arrived', {});
     },
-    mayClose() {
+    requestClose() {
       stopTimer();
-      const answer = new Promise<Leave>((resolve) => {
+      const answer = new Promise<WindowCloseDecision>((resolve) => {
         waiting = [...waiting, resolve];
       });
-      stopTimer = clock.after(ANSWER_MS, () => settle('silent'));
-      tell('window.closing', {});
+      stopTimer = clock.after(CLOSE_RESPONSE_TIMEOUT_MS, () => settle('silent'));
+      emit('window.closing', {});
       return answer;
     },
     onMenus: (listener) => void (showMenus = listener),
-    choose: (command) => tell('window.chosen', { command }),
+    runMenuCommand: (command) => emit('window.chosen', { command }),
     onActivate: (listener) => void (activate = listener),
-    pageLost() {
+    handleRendererLost() {
       unsaved = 0;
       settle('silent');
     },
@@ -92,7 +92,7 @@ export function createWindowDesk(
         activate();
         return {};
       },
-      'window.arrivals': () => arrivals.splice(0),
+      'window.arrivals': () => openRequests.splice(0),
       'window.leave': ({ answer }) => {
         if (answer === 'asking') stopTimer();
         else settle(answer);

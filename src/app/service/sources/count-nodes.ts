@@ -1,11 +1,11 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { isAnswer } from '../../../core/model/errors.ts';
+import { isKeeperError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { OpenedFiles } from './opened-files.ts';
+import type { OpenFileRegistry } from './opened-files.ts';
 
 /** Counts the nodes at and below a path with one request. Returns null if the source cannot count them. */
 export async function countNodes(
-  files: OpenedFiles,
+  files: OpenFileRegistry,
   connections: ConnectionsService,
   connectionId: string,
   path: string,
@@ -19,7 +19,7 @@ export async function countNodes(
   try {
     return (await connection.client.getAllChildrenNumber(path, { signal })) + 1;
   } catch (error) {
-    if (isAnswer(error, 'NoAuth')) return null;
+    if (isKeeperError(error, 'NoAuth')) return null;
     throw error;
   }
 }

@@ -2,21 +2,21 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { encodeUtf8 } from '../../../core/base/text.ts';
-import type { NodeValue } from '../../contract/nodes.ts';
-import type { ReadInfo } from '../../contract/shapes.ts';
+import type { NodeReadResult } from '../../contract/nodes.ts';
+import type { ReadOrigin } from '../../contract/shapes.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, UsageError } from '../../../core/model/errors.ts';
-import { relativePath } from '../../../core/transfer/order.ts';
-import type { IndexedFile } from '../../../core/transfer/format/index-file.ts';
-import type { IndexedNode } from '../../../core/transfer/format/node-index.ts';
+import { toRelativePath } from '../../../core/transfer/order.ts';
+import type { IndexedExportFile } from '../../../core/transfer/format/index-file.ts';
+import type { IndexedExportNode } from '../../../core/transfer/format/node-index.ts';
 import type { NodeRecord } from '../../../core/transfer/record.ts';
-import { plainData } from '../util/plain-bytes.ts';
-import type { Source } from './source.ts';
+import { asContractData } from '../util/plain-bytes.ts';
+import type { NodeSource } from './source.ts';
 
 /** All permissions are unknown, because a file has no session to which its ACLs could be applied. */
-export const NO_RIGHTS = { read: null, write: null, create: null, delete: null, admin: null };
+export const UNKNOWN_RIGHTS = { read: null, write: null, create: null, delete: null, admin: null };
 
-export interface FileName {
+export interface ExportFileRef {
   /** The absolute path of the file. */
   readonly file: string;
   /** Whether to accept a file that was edited after the export. See ExportInput. */
@@ -24,15 +24,15 @@ export interface FileName {
 }
 
 /** @param read The origin, zxid and time of the export, which every result reports. */
-export function fileSource(name: FileName, indexed: IndexedFile, read: ReadInfo): Source {
-  const find = (path: string): IndexedNode => {
-    const node = indexed.find(relativePath('/', path));
+export function createExportFileSource(name: ExportFileRef, indexed: IndexedExportFile, read: ReadOrigin): NodeSource {
+  const find = (path: string): IndexedExportNode => {
+    const node = indexed.find(toRelativePath('/', path));
     if (node === null) throw new KeeperError(ErrorCode.NoNode, path);
     return node;
   };
-  const recordOf = async (path: string, signal: CancelSignal): Promise<{ node: IndexedNode; record: NodeRecord }> => {
+  const readRecord = async (path: string, signal: CancelSignal): Promise<{ node: IndexedExportNode; record: NodeRecord }> => {
     const node = find(path);
-    return { node, record: await indexed.read(relativePath('/', path), node, signal) };
+    return { node, record: await indexed.read(toRelativePath('/', path), node, signal) };
   };
   return {
     lacksEphemerals: indexed.facts.ephemerals !== true,
@@ -40,37 +40,37 @@ export function fileSource(name: FileName, indexed: IndexedFile, read: ReadInfo)
       const node = find(path);
       const { stat, childCount: count } = node;
       if (wideAbove !== null && count > wideAbove) return Promise.resolve({ kind: 'wide', count, stat, read });
-      return Promise.resolve({ kind: 'listed', count, names: namesVector(indexed.childNames(node)), stat, read });
+      return Promise.resolve({ kind: 'listed', count, names: encodeChildNames(indexed.childNames(node)), stat, read });
     },
     rows: (paths) =>
       Promise.resolve(
         paths.map((path) => {
-          const node = indexed.find(relativePath('/', path));
+          const node = indexed.find(toRelativePath('/', path));
           if (node === null) return { stat: null, locked: null, error: 'NoNode' };
           // Count only the children that are in the file, because the others cannot be opened in the tree.
           return { stat: { ...node.stat, numChildren: node.childCount }, locked: false, error: null };
         }),
       ),
-    async read(path, _watch, signal): Promise<NodeValue> {
-      const { node, record } = await recordOf(path, signal);
-      return { path, data: plainData(record.data), stat: node.stat, read, ...(node.hasStat ? {} : { noStat: true }) };
+    async read(path, _watch, signal): Promise<NodeReadResult> {
+      const { node, record } = await readRecord(path, signal);
+      return { path, data: asContractData(record.data), stat: node.stat, read, ...(node.hasStat ? {} : { noStat: true }) };
     },
     stat(path) {
-      const node = indexed.find(relativePath('/', path));
+      const node = indexed.find(toRelativePath('/', path));
       return Promise.resolve(node === null ? null : { stat: node.stat, read });
     },
     async acl(path, signal) {
-      const { node, record } = await recordOf(path, signal);
+      const { node, record } = await readRecord(path, signal);
       if (record.acl === null) throw new UsageError('NotInFile', `${path}: the file does not have its ACL`);
       const acl = record.acl.map(({ perms, id }) => ({ perms, id: { ...id } }));
-      return { path, acl, stat: node.stat, rights: NO_RIGHTS, identities: null, masked: record.aclMasked, read };
+      return { path, acl, stat: node.stat, rights: UNKNOWN_RIGHTS, identities: null, masked: record.aclMasked, read };
     },
-    side: (path) => ({ kind: 'file', ...name, below: relativePath('/', path) }),
+    side: (path) => ({ kind: 'file', ...name, below: toRelativePath('/', path) }),
   };
 }
 
 /** Encodes child names as a server sends them: the count, followed by the length and UTF-8 bytes of each name. */
-export function namesVector(names: readonly string[]): Uint8Array<ArrayBuffer> {
+export function encodeChildNames(names: readonly string[]): Uint8Array<ArrayBuffer> {
   const encoded = names.map((name) => encodeUtf8(name));
   const out = new Uint8Array(encoded.reduce((length, name) => length + 4 + name.length, 4));
   const view = new DataView(out.buffer);

@@ -1,34 +1,34 @@
 /** Presents a live ensemble as a source of znodes, using the session of an open connection. */
 
 import type { Clock } from '../../../core/base/clock.ts';
-import { readAcl } from '../acl/acl-service.ts';
-import { identitiesOf, type IdentityParts } from '../acl/identities.ts';
+import { readAclWithRights } from '../acl/acl-service.ts';
+import { getSessionIdentities, type IdentityDeps } from '../acl/identities.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import { readNewest, readNode, readStat } from '../nodes/read-write.ts';
+import { readNodeValueAfterSync, readNodeValue, readNodeStat } from '../nodes/read-write.ts';
 import { refreshRememberedAcl } from '../nodes/remember-acl.ts';
 import { listChildren } from '../tree/children.ts';
-import { readRowStats } from '../tree/row-stats.ts';
-import type { Source } from './source.ts';
+import { readTreeRowStats } from '../tree/row-stats.ts';
+import type { NodeSource } from './source.ts';
 
-export interface LiveParts extends IdentityParts {
+export interface LiveSourceDeps extends IdentityDeps {
   readonly ports: { readonly clock: Clock };
 }
 
-export function liveSource(parts: LiveParts, connection: OpenConnection): Source {
+export function createLiveNodeSource(parts: LiveSourceDeps, connection: OpenConnection): NodeSource {
   const nowMs = (): number => parts.ports.clock.monotonicMs();
   return {
     getTraits: () => connection.client.capabilities,
-    children: (path, wish, signal) => listChildren(connection, path, wish, nowMs(), signal),
-    rows: (paths, signal) => readRowStats(connection, () => identitiesOf(parts, connection), paths, nowMs(), signal),
+    children: (path, options, signal) => listChildren(connection, path, options, nowMs(), signal),
+    rows: (paths, signal) => readTreeRowStats(connection, () => getSessionIdentities(parts, connection), paths, nowMs(), signal),
     async read(path, watch, signal, newest) {
-      const value = await (newest === true ? readNewest : readNode)(connection, path, watch, signal);
+      const value = await (newest === true ? readNodeValueAfterSync : readNodeValue)(connection, path, watch, signal);
       // A watched znode is open in a tab. Remember its ACL, because the tab offers to recreate the znode if it is
       // deleted.
       if (watch) refreshRememberedAcl(connection, path, value.stat);
       return value;
     },
-    stat: (path, signal) => readStat(connection, path, signal),
-    acl: (path, signal) => readAcl(parts, connection, path, signal),
+    stat: (path, signal) => readNodeStat(connection, path, signal),
+    acl: (path, signal) => readAclWithRights(parts, connection, path, signal),
     side: (path) => ({ kind: 'live', connectionId: connection.id, path }),
   };
 }

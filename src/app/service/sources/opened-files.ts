@@ -6,26 +6,26 @@
 import { invariant } from '../../../core/base/invariant.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { PROFILE_DEFAULTS, type ConnectionState } from '../../contract/connections.ts';
-import type { StillSource } from '../../contract/sources.ts';
-import type { SessionDeeds } from '../../contract/jobs.ts';
+import type { FileSourceInfo } from '../../contract/sources.ts';
+import type { SessionChangeSelector } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { createCancel } from '../../../core/tasks/cancel.ts';
+import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import { createThrottle } from '../../../core/tasks/throttle.ts';
-import { indexFile, type IndexedFile } from '../../../core/transfer/format/index-file.ts';
-import type { Tell } from '../context.ts';
-import type { Ports } from '../ports.ts';
-import { newId } from '../util/ids.ts';
-import { fileSource, type FileName } from './file-source.ts';
-import type { Source } from './source.ts';
+import { indexExportFile, type IndexedExportFile } from '../../../core/transfer/format/index-file.ts';
+import type { EmitEvent } from '../context.ts';
+import type { PlatformPorts } from '../ports.ts';
+import { createRandomId } from '../util/ids.ts';
+import { createExportFileSource, type ExportFileRef } from './file-source.ts';
+import type { NodeSource } from './source.ts';
 import type { HistoricalTree, PointInTime, SourceProvider } from './source-provider.ts';
 
 /** The number of open files is limited because the index of each (without znode data) is held in memory. */
-export const FILES_MAX = 16;
+export const MAX_OPEN_FILES = 16;
 const PROGRESS_INTERVAL_MS = 200;
 
-export interface OpenedFile {
+export interface OpenFileSource {
   readonly state: ConnectionState;
-  readonly source: Source;
+  readonly source: NodeSource;
   /** Absent for an export. */
   readonly pointInTime?: PointInTime;
   /** Releases the file's resources when the user closes it. */
@@ -33,23 +33,23 @@ export interface OpenedFile {
 }
 
 /** What a provider has opened. */
-export interface ProvidedFile extends Required<Pick<OpenedFile, 'pointInTime' | 'close'>> {
-  readonly info: StillSource;
+export interface ProvidedFile extends Required<Pick<OpenFileSource, 'pointInTime' | 'close'>> {
+  readonly info: FileSourceInfo;
   readonly openedMs: number;
   /** @param name the name under which the app shows the file */
-  createSource(name: string): Source;
+  createSource(name: string): NodeSource;
 }
 
-export class OpenedFiles {
-  readonly #ports: Pick<Ports, 'transfer' | 'clock' | 'random'>;
-  readonly #tell: Tell;
-  readonly #open = new Map<string, OpenedFile>();
-  #beingRead = 0;
+export class OpenFileRegistry {
+  readonly #ports: Pick<PlatformPorts, 'transfer' | 'clock' | 'random'>;
+  readonly #emit: EmitEvent;
+  readonly #open = new Map<string, OpenFileSource>();
+  #loadingCount = 0;
   #provider: SourceProvider | undefined;
 
-  constructor(ports: Pick<Ports, 'transfer' | 'clock' | 'random'>, tell: Tell) {
+  constructor(ports: Pick<PlatformPorts, 'transfer' | 'clock' | 'random'>, emit: EmitEvent) {
     this.#ports = ports;
-    this.#tell = tell;
+    this.#emit = emit;
   }
 
   /** There is at most one provider, because a stored job names only its file and not the provider. */
@@ -58,7 +58,7 @@ export class OpenedFiles {
     this.#provider = provider;
   }
 
-  find(connectionId: string): OpenedFile | undefined {
+  find(connectionId: string): OpenFileSource | undefined {
     return this.#open.get(connectionId);
   }
 
@@ -79,29 +79,29 @@ export class OpenedFiles {
       throw new UsageError('BadFileName', `${file} is no absolute path: it has to begin at the root of the disk`);
     const provider = (await this.#provider?.canOpen(file)) === true ? this.#provider : undefined;
     const bytes = provider === undefined ? await files.bytes(file) : 0;
-    const present = provider === undefined ? this.#present(file, bytes) : undefined;
-    if (present !== undefined) return present.state;
-    if (this.#open.size + this.#beingRead >= FILES_MAX && this.#provider?.isOpen(file) !== true) {
-      throw new UsageError('TooManyConnections', `${FILES_MAX} files are open: close one of them`, {
+    const existing = provider === undefined ? this.#findOpenExport(file, bytes) : undefined;
+    if (existing !== undefined) return existing.state;
+    if (this.#open.size + this.#loadingCount >= MAX_OPEN_FILES && this.#provider?.isOpen(file) !== true) {
+      throw new UsageError('TooManyConnections', `${MAX_OPEN_FILES} files are open: close one of them`, {
         key: 'reason.limit.files',
-        params: { most: FILES_MAX },
+        params: { most: MAX_OPEN_FILES },
       });
     }
     let nodes = 0;
     const progress = createThrottle(this.#ports.clock, PROGRESS_INTERVAL_MS, () =>
-      this.#tell('connections.openingFile', { file, nodes }),
+      this.#emit('connections.openingFile', { file, nodes }),
     );
     const onNodes = (count: number): void => {
       nodes = count;
       progress.request();
     };
-    this.#beingRead++;
+    this.#loadingCount++;
     try {
       if (provider !== undefined) return await provider.open(file, { signal, onNodes });
-      const indexed = await indexFile({ ...files.input(file), edited }, tools, signal, onNodes);
-      return this.#present(file, bytes)?.state ?? this.#take({ file, edited }, bytes, indexed);
+      const indexed = await indexExportFile({ ...files.input(file), edited }, tools, signal, onNodes);
+      return this.#findOpenExport(file, bytes)?.state ?? this.#addExport({ file, edited }, bytes, indexed);
     } finally {
-      this.#beingRead--;
+      this.#loadingCount--;
       progress.stop();
     }
   }
@@ -110,35 +110,35 @@ export class OpenedFiles {
   close(connectionId: string): boolean {
     this.#open.get(connectionId)?.close?.();
     if (!this.#open.delete(connectionId)) return false;
-    this.#tell('connections.closed', { connectionId });
+    this.#emit('connections.closed', { connectionId });
     return true;
   }
 
   /** Adds a provider's file, or replaces the file that has this id, and notifies every view. */
   publish(connectionId: string, file: ProvidedFile): ConnectionState {
     const { info, openedMs, pointInTime, close } = file;
-    const state = stateOf(connectionId, info, '', openedMs);
+    const state = toConnectionState(connectionId, info, '', openedMs);
     this.#open.set(connectionId, { state, source: file.createSource(state.name), pointInTime, close });
-    this.#tell('connections.changed', state);
+    this.#emit('connections.changed', state);
     return state;
   }
 
   /** The tree of a job's side, also when its directory is not open any more. @throws as SourceProvider.readTreeAt */
-  async pastTree(file: string, at: bigint | SessionDeeds, signal = createCancel().signal): Promise<HistoricalTree> {
+  async pastTree(file: string, at: bigint | SessionChangeSelector, signal = createCancelSource().signal): Promise<HistoricalTree> {
     if (this.#provider === undefined) throw new UsageError('BadDataDirectory', 'data directories cannot be read here');
     return await this.#provider.readTreeAt(file, at, signal);
   }
 
   /** Finds an open export by name and size. A different size means that the file has changed and must be read again. */
-  #present(file: string, bytes: number): OpenedFile | undefined {
+  #findOpenExport(file: string, bytes: number): OpenFileSource | undefined {
     return [...this.#open.values()].find(({ state: { source } }) => source?.file === file && source.bytes === bytes);
   }
 
-  #take({ file, edited }: FileName, bytes: number, indexed: IndexedFile): ConnectionState {
+  #addExport({ file, edited }: ExportFileRef, bytes: number, indexed: IndexedExportFile): ConnectionState {
     const nowMs = this.#ports.clock.wallMs();
     const { format, source: from, root, atMs, zxid, acls } = indexed.facts;
     const can = { write: false, watch: false, acls, servers: false };
-    const facts: StillSource = {
+    const sourceInfo: FileSourceInfo = {
       kind: 'file',
       can,
       file,
@@ -150,16 +150,16 @@ export class OpenedFiles {
       atMs,
       zxid,
     };
-    const state = stateOf(newId(this.#ports.random), facts, root === null || root === '/' ? '' : root, nowMs);
-    const source = fileSource({ file, edited }, indexed, { server: state.name, zxid: zxid ?? 0n, atMs: atMs ?? nowMs });
+    const state = toConnectionState(createRandomId(this.#ports.random), sourceInfo, root === null || root === '/' ? '' : root, nowMs);
+    const source = createExportFileSource({ file, edited }, indexed, { server: state.name, zxid: zxid ?? 0n, atMs: atMs ?? nowMs });
     this.#open.set(state.connectionId, { state, source });
-    this.#tell('connections.changed', state);
+    this.#emit('connections.changed', state);
     return state;
   }
 }
 
 /** Presents a file as a connection that is connected and read-only and has no session. */
-function stateOf(connectionId: string, source: StillSource, chroot: string, nowMs: number): ConnectionState {
+function toConnectionState(connectionId: string, source: FileSourceInfo, chroot: string, nowMs: number): ConnectionState {
   const { file, zxid } = source;
   return {
     connectionId,

@@ -1,10 +1,10 @@
 /** The extension point for files other than exports, whose tree can be read at any point in time. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { LiveSide } from '../../../core/transfer/api.ts';
+import type { LiveSubtreeRef } from '../../../core/transfer/api.ts';
 import type { ConnectionState } from '../../contract/connections.ts';
-import type { SessionDeeds, TransferNode } from '../../contract/jobs.ts';
-import type { Ground } from '../scan/ground.ts';
+import type { SessionChangeSelector, TransferNode } from '../../contract/jobs.ts';
+import type { ScanSource } from '../scan/ground.ts';
 
 export interface OpenFileOptions {
   readonly signal: CancelSignal;
@@ -21,7 +21,7 @@ export interface SourceProvider {
   /** Reads the path and publishes it with `OpenedFiles.publish`. */
   open(file: string, options: OpenFileOptions): Promise<ConnectionState>;
   /** Returns the tree at a zxid, or before a session's changes. The path does not have to be open. */
-  readTreeAt(file: string, at: bigint | SessionDeeds, signal: CancelSignal): Promise<HistoricalTree>;
+  readTreeAt(file: string, at: bigint | SessionChangeSelector, signal: CancelSignal): Promise<HistoricalTree>;
 }
 
 /** The point in time that an open source currently shows. */
@@ -40,6 +40,6 @@ export interface HistoricalTree {
   /** @throws UsageError if some znodes of that time are unknown */
   requireComplete(): void;
   /** Returns the subtree at `path` in the form that the job engine reads. */
-  toJobSide(path: string): LiveSide;
-  toScanSource(): Ground;
+  toJobSide(path: string): LiveSubtreeRef;
+  toScanSource(): ScanSource;
 }

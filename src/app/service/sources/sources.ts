@@ -1,34 +1,34 @@
 /** Looks up open connections and files by the id that the UI uses, and handles all calls that read znodes from them. */
 
-import type { TransferSide, TransferWork } from '../../contract/jobs.ts';
-import type { IdentityParts } from '../acl/identities.ts';
+import type { TransferSide, TransferJobSpec } from '../../contract/jobs.ts';
+import type { IdentityDeps } from '../acl/identities.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { HandlersOf, Tell } from '../context.ts';
-import type { Ports } from '../ports.ts';
-import { readBriefs } from '../nodes/brief.ts';
+import type { HandlersOf, EmitEvent } from '../context.ts';
+import type { PlatformPorts } from '../ports.ts';
+import { readValueSummaries } from '../nodes/brief.ts';
 import { countNodes } from './count-nodes.ts';
-import { liveSource } from './live-source.ts';
-import { OpenedFiles } from './opened-files.ts';
-import type { Source } from './source.ts';
+import { createLiveNodeSource } from './live-source.ts';
+import { OpenFileRegistry } from './opened-files.ts';
+import type { NodeSource } from './source.ts';
 
-export interface SourcesParts extends IdentityParts {
-  readonly ports: Pick<Ports, 'transfer' | 'clock' | 'random'>;
+export interface NodeSourceRegistryDeps extends IdentityDeps {
+  readonly ports: Pick<PlatformPorts, 'transfer' | 'clock' | 'random'>;
   readonly connections: ConnectionsService;
-  readonly tell: Tell;
+  readonly emit: EmitEvent;
 }
 
-export class Sources {
-  readonly #parts: SourcesParts;
-  readonly files: OpenedFiles;
+export class NodeSourceRegistry {
+  readonly #parts: NodeSourceRegistryDeps;
+  readonly files: OpenFileRegistry;
 
-  constructor(parts: SourcesParts) {
+  constructor(parts: NodeSourceRegistryDeps) {
     this.#parts = parts;
-    this.files = new OpenedFiles(parts.ports, parts.tell);
+    this.files = new OpenFileRegistry(parts.ports, parts.emit);
   }
 
   /** @throws UsageError UnknownConnection if no connection or file with this id is open. */
-  get(connectionId: string): Source {
-    return this.files.find(connectionId)?.source ?? liveSource(this.#parts, this.#parts.connections.get(connectionId));
+  get(connectionId: string): NodeSource {
+    return this.files.find(connectionId)?.source ?? createLiveNodeSource(this.#parts, this.#parts.connections.get(connectionId));
   }
 
   /** Returns whether a source is read-only, or null if no source with this id is open. */
@@ -42,7 +42,7 @@ export class Sources {
    *
    * @throws UsageError UnknownConnection if a side is not open.
    */
-  workOn<W extends TransferWork>(work: W): W {
+  resolveJobSides<W extends TransferJobSpec>(work: W): W {
     const side = (each: TransferSide): TransferSide =>
       each.kind === 'live' ? this.get(each.connectionId).side(each.path) : each;
     if (work.kind === 'compare') return { ...work, a: side(work.a), b: side(work.b) };
@@ -52,7 +52,7 @@ export class Sources {
   }
 }
 
-type Names =
+type SourceCommandName =
   | 'tree.children'
   | 'tree.stats'
   | 'tree.countNodes'
@@ -64,7 +64,7 @@ type Names =
   | 'connections.close'
   | 'connections.openFile';
 
-export function sourceHandlers(sources: Sources, connections: ConnectionsService): HandlersOf<Names> {
+export function createSourceHandlers(sources: NodeSourceRegistry, connections: ConnectionsService): HandlersOf<SourceCommandName> {
   const { files } = sources;
   return {
     'tree.children': ({ connectionId, path, wideAbove, watch }, { signal }) =>
@@ -73,7 +73,7 @@ export function sourceHandlers(sources: Sources, connections: ConnectionsService
     'tree.countNodes': async ({ connectionId, path }, { signal }) => ({
       nodes: await countNodes(files, connections, connectionId, path, signal),
     }),
-    'node.briefs': ({ connectionId, paths }, { signal }) => readBriefs(sources.get(connectionId), paths, signal),
+    'node.briefs': ({ connectionId, paths }, { signal }) => readValueSummaries(sources.get(connectionId), paths, signal),
     'node.read': ({ connectionId, path, watch, newest }, { signal }) =>
       sources.get(connectionId).read(path, watch, signal, newest),
     'node.stat': ({ connectionId, path }, { signal }) => sources.get(connectionId).stat(path, signal),

@@ -4,16 +4,16 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { Children } from '../../contract/nodes.ts';
+import type { ChildListResult } from '../../contract/nodes.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import { readInfoOf } from '../connections/read-info.ts';
-import type { ListWish } from '../sources/source.ts';
-import { plainBytes } from '../util/plain-bytes.ts';
+import { toReadInfo } from '../connections/read-info.ts';
+import type { ListChildrenOptions } from '../sources/source.ts';
+import { asContractBytes } from '../util/plain-bytes.ts';
 
 /** A cached child count that is older than this is read again before a listing relies on it. */
-const COUNT_FRESH_MS = 30_000;
+const COUNT_CACHE_TTL_MS = 30_000;
 
 /**
  * Returns the children of a znode, or only their count if there are more than `wideAbove`.
@@ -23,26 +23,26 @@ const COUNT_FRESH_MS = 30_000;
 export async function listChildren(
   connection: OpenConnection,
   path: string,
-  { wideAbove, watch }: ListWish,
+  { wideAbove, watch }: ListChildrenOptions,
   nowMs: number,
   signal: CancelSignal,
-): Promise<Children> {
+): Promise<ChildListResult> {
   const { client, notes } = connection;
-  const known = notes.counts.get(path);
-  const surelyNarrow =
-    wideAbove !== null && known !== undefined && known.count <= wideAbove && nowMs - known.atMs < COUNT_FRESH_MS;
-  if (wideAbove !== null && !surelyNarrow) {
+  const cached = notes.counts.get(path);
+  const isKnownBelowLimit =
+    wideAbove !== null && cached !== undefined && cached.count <= wideAbove && nowMs - cached.atMs < COUNT_CACHE_TTL_MS;
+  if (wideAbove !== null && !isKnownBelowLimit) {
     const { stat, reply } = await client.exists(path, { signal });
     if (stat === null) throw new KeeperError(ErrorCode.NoNode, path);
     notes.counts.set(path, { count: stat.numChildren, atMs: nowMs });
     if (stat.numChildren > wideAbove) {
-      return { kind: 'wide', count: stat.numChildren, stat, read: readInfoOf(reply) };
+      return { kind: 'wide', count: stat.numChildren, stat, read: toReadInfo(reply) };
     }
   }
   const { names, count, stat, reply } = await client.getChildrenRaw(path, {
     signal,
-    watch: connection.stale.watcherFor(path, watch),
+    watch: connection.stale.getWatcher(path, watch),
   });
   notes.counts.set(path, { count, atMs: nowMs });
-  return { kind: 'listed', count, names: plainBytes(names), stat, read: readInfoOf(reply) };
+  return { kind: 'listed', count, names: asContractBytes(names), stat, read: toReadInfo(reply) };
 }

@@ -8,20 +8,20 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { RowStat } from '../../contract/nodes.ts';
+import type { TreeRowStat } from '../../contract/nodes.ts';
 import type { InferOutput } from 'valibot';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import { rightsOf } from '../../../core/model/acl-rights.ts';
-import type { Identities } from '../connections/notes.ts';
+import { getEffectivePermissions } from '../../../core/model/acl-rights.ts';
+import type { CachedSessionIdentities } from '../connections/notes.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { rememberAcl } from '../nodes/remember-acl.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 
-type Row = InferOutput<typeof RowStat>;
+type RowResult = InferOutput<typeof TreeRowStat>;
 
 /** Each row has at most two requests in flight. */
-const ROWS_AT_ONCE_MAX = 48;
+const MAX_CONCURRENT_ROWS = 48;
 
 /**
  * Reads the stat and lock state of each path with pipelined requests, and returns them in the same order.
@@ -29,25 +29,25 @@ const ROWS_AT_ONCE_MAX = 48;
  * @param nowMs The current monotonic time.
  * @throws CancelledError, or a transient error such as ConnectionLostError, because those affect every row.
  */
-export async function readRowStats(
+export async function readTreeRowStats(
   connection: OpenConnection,
-  identities: () => Promise<Identities>,
+  identities: () => Promise<CachedSessionIdentities>,
   paths: readonly string[],
   nowMs: number,
   signal: CancelSignal,
-): Promise<Row[]> {
-  return mapPooled(paths, ROWS_AT_ONCE_MAX, signal, async (path) => {
-    const known = connection.notes.locks.get(path);
+): Promise<RowResult[]> {
+  return mapWithConcurrency(paths, MAX_CONCURRENT_ROWS, signal, async (path) => {
+    const cached = connection.notes.locks.get(path);
     // Send both requests together, so that a row takes a single round trip.
     const [stat, lock] = await Promise.all([
       readStat(connection, path, signal),
-      known === undefined ? readLock(connection, identities, path, signal) : undefined,
+      cached === undefined ? readIsLocked(connection, identities, path, signal) : undefined,
     ]);
     if (typeof stat === 'string') return { stat: null, locked: stat === 'NoAuth' ? true : null, error: stat };
     connection.notes.counts.set(path, { count: stat.numChildren, atMs: nowMs });
-    const isSame = known !== undefined && known.czxid === stat.czxid && known.aversion === stat.aversion;
-    if (isSame) return { stat, locked: known.locked, error: null };
-    const locked = lock === undefined ? await readLock(connection, identities, path, signal) : lock;
+    const isSame = cached !== undefined && cached.czxid === stat.czxid && cached.aversion === stat.aversion;
+    if (isSame) return { stat, locked: cached.locked, error: null };
+    const locked = lock === undefined ? await readIsLocked(connection, identities, path, signal) : lock;
     connection.notes.locks.set(path, { czxid: stat.czxid, aversion: stat.aversion, locked });
     return { stat, locked, error: null };
   });
@@ -64,16 +64,16 @@ async function readStat(connection: OpenConnection, path: string, signal: Cancel
   }
 }
 
-async function readLock(
+async function readIsLocked(
   connection: OpenConnection,
-  identities: () => Promise<Identities>,
+  identities: () => Promise<CachedSessionIdentities>,
   path: string,
   signal: CancelSignal,
 ): Promise<boolean | null> {
   try {
     const { acl, stat } = await connection.client.getACL(path, { signal });
     rememberAcl(connection, path, acl, stat);
-    const { read } = rightsOf(acl, await identities());
+    const { read } = getEffectivePermissions(acl, await identities());
     return read === null ? null : !read;
   } catch (error) {
     if (!(error instanceof KeeperError)) throw error;

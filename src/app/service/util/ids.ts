@@ -3,7 +3,7 @@
 import type { Random } from '../../../core/base/random.ts';
 
 /** Returns a random id of 16 lowercase hexadecimal digits. */
-export function newId(random: Random): string {
-  const word = (): string => random.uint32().toString(16).padStart(8, '0');
-  return word() + word();
+export function createRandomId(random: Random): string {
+  const randomHex = (): string => random.uint32().toString(16).padStart(8, '0');
+  return randomHex() + randomHex();
 }

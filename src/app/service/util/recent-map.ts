@@ -1,11 +1,11 @@
 /** A map with a size limit that evicts the least recently used entry. */
 
-export class RecentMap<K, V> {
-  readonly #entriesMax: number;
+export class LruMap<K, V> {
+  readonly #maxEntries: number;
   readonly #map = new Map<K, V>();
 
-  constructor(entriesMax: number) {
-    this.#entriesMax = entriesMax;
+  constructor(maxEntries: number) {
+    this.#maxEntries = maxEntries;
   }
 
   get(key: K): V | undefined {
@@ -19,7 +19,7 @@ export class RecentMap<K, V> {
   set(key: K, value: V): void {
     this.#map.delete(key);
     this.#map.set(key, value);
-    if (this.#map.size <= this.#entriesMax) return;
+    if (this.#map.size <= this.#maxEntries) return;
     const oldest = this.#map.keys().next();
     if (oldest.done !== true) this.#map.delete(oldest.value);
   }

@@ -2,15 +2,15 @@
 
 import { invariant } from '../../../core/base/invariant.ts';
 
-export class Ring<T extends { readonly seq: number }> {
-  readonly #entriesMax: number;
+export class SequencedRingBuffer<T extends { readonly seq: number }> {
+  readonly #maxEntries: number;
   #entries: T[] = [];
   #nextSeq = 1;
 
   /** @param maxEntries The number of entries to retain. Older entries are dropped. */
-  constructor(entriesMax: number) {
-    invariant(entriesMax > 0, `a ring of ${entriesMax} entries`);
-    this.#entriesMax = entriesMax;
+  constructor(maxEntries: number) {
+    invariant(maxEntries > 0, `a ring of ${maxEntries} entries`);
+    this.#maxEntries = maxEntries;
   }
 
   /** Appends the entry that `make` creates for the next sequence number. */
@@ -20,7 +20,7 @@ export class Ring<T extends { readonly seq: number }> {
     this.#nextSeq++;
     this.#entries.push(entry);
     // Trim in large steps, because shifting on every push would move the whole array each time.
-    if (this.#entries.length >= this.#entriesMax * 2) this.#entries = this.#entries.slice(-this.#entriesMax);
+    if (this.#entries.length >= this.#maxEntries * 2) this.#entries = this.#entries.slice(-this.#maxEntries);
     return entry;
   }
 
@@ -32,7 +32,7 @@ export class Ring<T extends { readonly seq: number }> {
 
   /** Returns the entries with a sequence number greater than `seq`, oldest first. */
   after(seq: number): T[] {
-    const oldestAt = Math.max(0, this.#entries.length - this.#entriesMax);
+    const oldestAt = Math.max(0, this.#entries.length - this.#maxEntries);
     return this.#entries.slice(Math.max(oldestAt, this.#indexAfter(seq)));
   }
 

@@ -5,20 +5,20 @@
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { WatchedEvent, Watcher, ZooKeeper } from '../../../core/client/api.ts';
-import { isRefused } from '../../../core/client/presence.ts';
+import { isNoAuthError } from '../../../core/client/presence.ts';
 import type { WatchInfo } from '../../contract/watches.ts';
 import { EventType } from '../../../core/model/watch.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 
 /** Longer values are not shown in the feed. */
-export const FEED_VALUE_BYTES_MAX = 4_096;
+export const MAX_FEED_VALUE_BYTES = 4_096;
 const CHANGED_INTERVAL_MS = 250;
 /** The limit on concurrent reads for the feed. Above it, events are shown without their values. */
-const READS_MAX = 8;
+const MAX_CONCURRENT_READS = 8;
 /** The number of fired one-shot watches that remain listed. The oldest are dropped first. */
-const FIRED_MAX = 100;
+const MAX_FIRED_WATCHES = 100;
 
-export interface PersonsWatch {
+export interface UserWatch {
   readonly watchId: string;
   readonly path: string;
   readonly kind: WatchInfo['kind'];
@@ -32,23 +32,23 @@ export interface PersonsWatch {
   unread: boolean;
 }
 
-export interface NodeValueRead {
+export interface WatchedNodeValue {
   readonly data: Uint8Array | null;
   readonly mzxid: bigint;
 }
 
-export class PersonsWatches {
+export class UserWatchRegistry {
   readonly #connectionId: string;
-  readonly #watches = new Map<string, PersonsWatch>();
+  readonly #watches = new Map<string, UserWatch>();
   /** The number of persistent and recursive watches at each path. */
-  readonly #durable = new Map<string, number>();
-  readonly #owners = new WeakMap<WatchedEvent, PersonsWatch>();
+  readonly #persistentCounts = new Map<string, number>();
+  readonly #owners = new WeakMap<WatchedEvent, UserWatch>();
   readonly #throttle: Throttle;
   readonly #clock: Clock;
   readonly #onUncovered: (path: string) => void;
   #reads = 0;
   /** The number of watch requests that are still waiting for the server's reply. */
-  asked = 0;
+  pendingCount = 0;
 
   /** @param onUncovered Called when the client has removed a persistent or recursive watch. */
   constructor(
@@ -64,8 +64,8 @@ export class PersonsWatches {
   }
 
   /** Creates a watch that is not set on the server yet. Call `add` once it is set. */
-  prepare(watchId: string, path: string, kind: WatchInfo['kind']): PersonsWatch {
-    const watch: PersonsWatch = {
+  prepare(watchId: string, path: string, kind: WatchInfo['kind']): UserWatch {
+    const watch: UserWatch = {
       watchId,
       path,
       kind,
@@ -82,23 +82,23 @@ export class PersonsWatches {
 
   /** Whether a persistent or recursive watch is set, or is being set, at exactly this path. */
   covers(path: string): boolean {
-    return this.#durable.has(path);
+    return this.#persistentCounts.has(path);
   }
 
   /**
    * Marks the path as covered before a persistent or recursive watch is sent, because the server handles later reads
    * after it.
    */
-  begin(watch: PersonsWatch): void {
-    if (!watch.oneShot) this.#durable.set(watch.path, (this.#durable.get(watch.path) ?? 0) + 1);
+  beginCoverage(watch: UserWatch): void {
+    if (!watch.oneShot) this.#persistentCounts.set(watch.path, (this.#persistentCounts.get(watch.path) ?? 0) + 1);
   }
 
   /** Reverts `beginCoverage` after the watch could not be set or was removed. */
-  end(watch: PersonsWatch): void {
-    const count = this.#durable.get(watch.path);
+  endCoverage(watch: UserWatch): void {
+    const count = this.#persistentCounts.get(watch.path);
     if (watch.oneShot || count === undefined) return;
-    if (count > 1) this.#durable.set(watch.path, count - 1);
-    else this.#durable.delete(watch.path);
+    if (count > 1) this.#persistentCounts.set(watch.path, count - 1);
+    else this.#persistentCounts.delete(watch.path);
   }
 
   /** Returns the kinds of the active watches at exactly this path. */
@@ -111,15 +111,15 @@ export class PersonsWatches {
   }
 
   /** Adds a watch that is now set on the server. It replaces a fired watch with the same path and kind. */
-  admit(watch: PersonsWatch): void {
+  add(watch: UserWatch): void {
     for (const { watchId, path, kind } of this.#fired())
       if (path === watch.path && kind === watch.kind) this.#watches.delete(watchId);
     this.#watches.set(watch.watchId, watch);
-    for (const { watchId } of this.#fired().slice(0, -FIRED_MAX)) this.#watches.delete(watchId);
+    for (const { watchId } of this.#fired().slice(0, -MAX_FIRED_WATCHES)) this.#watches.delete(watchId);
     this.#throttle.request();
   }
 
-  find(watchId: string): PersonsWatch | undefined {
+  find(watchId: string): UserWatch | undefined {
     return this.#watches.get(watchId);
   }
 
@@ -128,21 +128,21 @@ export class PersonsWatches {
   }
 
   /** Marks all watches as ended after the session has ended. They remain in the list. */
-  endAll(): void {
+  resolveAll(): void {
     for (const watch of this.#watches.values()) watch.ended ??= 'expired';
-    this.#durable.clear();
+    this.#persistentCounts.clear();
     if (this.#watches.size > 0) this.#throttle.request();
   }
 
   /** Removes and returns the watches that ended with their session, so that they can be set again. */
-  takeEnded(): PersonsWatch[] {
+  takeEnded(): UserWatch[] {
     const ended = [...this.#watches.values()].filter((watch) => watch.ended === 'expired');
     for (const { watchId } of ended) this.#watches.delete(watchId);
     return ended;
   }
 
   /** Returns a watch to the list as ended, because it could not be set again. */
-  putBack(watch: PersonsWatch): void {
+  restoreEnded(watch: UserWatch): void {
     this.#watches.set(watch.watchId, watch);
     this.#throttle.request();
   }
@@ -151,7 +151,7 @@ export class PersonsWatches {
     return [...this.#watches.values()].map((watch) => this.infoOf(watch));
   }
 
-  infoOf(watch: PersonsWatch): WatchInfo {
+  infoOf(watch: UserWatch): WatchInfo {
     const { watcher: _, ...info } = watch;
     return { ...info, connectionId: this.#connectionId };
   }
@@ -164,7 +164,7 @@ export class PersonsWatches {
   /**
    * Returns the user's watch that received an event, or null if it was one of the app's own. Works only once per event.
    */
-  takeFired(event: WatchedEvent): PersonsWatch | null {
+  takeEventOwner(event: WatchedEvent): UserWatch | null {
     const watch = this.#owners.get(event) ?? null;
     this.#owners.delete(event);
     return watch;
@@ -177,18 +177,18 @@ export class PersonsWatches {
    * @returns null if the read is skipped. Otherwise a promise, which resolves with null if the value is too long or
    *   missing.
    */
-  readValue(client: ZooKeeper, path: string): Promise<NodeValueRead | 'refused' | null> | null {
-    if (this.#reads >= READS_MAX || client.load.queued > 0) return null;
+  readValue(client: ZooKeeper, path: string): Promise<WatchedNodeValue | 'refused' | null> | null {
+    if (this.#reads >= MAX_CONCURRENT_READS || client.load.queued > 0) return null;
     this.#reads++;
     return client
       .getData(path)
-      .then(({ data, stat }) => ((data?.length ?? 0) > FEED_VALUE_BYTES_MAX ? null : { data, mzxid: stat.mzxid }))
-      .catch((error: unknown) => (isRefused(error) ? 'refused' : null))
+      .then(({ data, stat }) => ((data?.length ?? 0) > MAX_FEED_VALUE_BYTES ? null : { data, mzxid: stat.mzxid }))
+      .catch((error: unknown) => (isNoAuthError(error) ? 'refused' : null))
       .finally(() => this.#reads--);
   }
 
   /** Retries the znodes that were unreadable. Call this after credentials were added. */
-  async readAgain(client: ZooKeeper): Promise<void> {
+  async retryUnreadable(client: ZooKeeper): Promise<void> {
     for (const watch of [...this.#watches.values()].filter(({ unread }) => unread)) {
       const read = this.readValue(client, watch.path);
       if (read === null) return;
@@ -202,7 +202,7 @@ export class PersonsWatches {
   }
 
   /** Returns the fired one-shot watches, oldest first. */
-  #fired(): PersonsWatch[] {
+  #fired(): UserWatch[] {
     return [...this.#watches.values()].filter(({ ended }) => ended === 'fired');
   }
 
@@ -210,15 +210,15 @@ export class PersonsWatches {
    * Handles a watch that the client removed itself, which happens when the session moves to a server without persistent
    * watches.
    */
-  #onRemoved(watch: PersonsWatch): void {
+  #onRemoved(watch: UserWatch): void {
     if (watch.ended !== null || this.#watches.get(watch.watchId) !== watch) return;
     watch.ended = 'expired';
-    this.end(watch);
+    this.endCoverage(watch);
     this.#onUncovered(watch.path);
     this.#throttle.request();
   }
 
-  #onEvent(watch: PersonsWatch, event: WatchedEvent): void {
+  #onEvent(watch: UserWatch, event: WatchedEvent): void {
     if (event.type === EventType.PersistentWatchRemoved) return this.#onRemoved(watch);
     // Ignore session events and the client's own events about removed watches.
     if (event.type < EventType.NodeCreated || event.type > EventType.NodeChildrenChanged) return;

@@ -3,17 +3,17 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import type { WatchInfo } from '../../contract/watches.ts';
-import { UsageError, ZooError, isAnswer } from '../../../core/model/errors.ts';
+import { UsageError, ZooError, isKeeperError } from '../../../core/model/errors.ts';
 import { AddWatchMode, WatcherType } from '../../../core/model/watch.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import type { HandlersOf } from '../context.ts';
-import type { Ports } from '../ports.ts';
-import { createCancel } from '../../../core/tasks/cancel.ts';
-import { newId } from '../util/ids.ts';
-import { FEED_VALUE_BYTES_MAX, type PersonsWatch } from './persons-watches.ts';
+import type { PlatformPorts } from '../ports.ts';
+import { createCancelSource } from '../../../core/tasks/cancel.ts';
+import { createRandomId } from '../util/ids.ts';
+import { MAX_FEED_VALUE_BYTES, type UserWatch } from './persons-watches.ts';
 
-export const WATCHES_MAX = 1_000;
+export const MAX_USER_WATCHES = 1_000;
 
 /**
  * Sets a watch for the user.
@@ -29,27 +29,27 @@ async function addWatch(
   signal: CancelSignal,
 ): Promise<WatchInfo> {
   const { watches, client } = connection;
-  await refuseConflict(connection, path, kind);
-  if (watches.size + watches.asked >= WATCHES_MAX) {
-    throw new UsageError('TooManyWatches', `${WATCHES_MAX} watches are set already: stop one of them`, {
+  await rejectConflictingWatch(connection, path, kind);
+  if (watches.size + watches.pendingCount >= MAX_USER_WATCHES) {
+    throw new UsageError('TooManyWatches', `${MAX_USER_WATCHES} watches are set already: stop one of them`, {
       key: 'reason.limit.watches',
-      params: { most: WATCHES_MAX },
+      params: { most: MAX_USER_WATCHES },
     });
   }
   const watch = watches.prepare(watchId, path, kind);
-  watches.begin(watch);
-  watches.asked++;
+  watches.beginCoverage(watch);
+  watches.pendingCount++;
   try {
     await setOnServer(connection, watch, signal);
   } catch (error) {
-    if (client === connection.client) watches.end(watch);
-    if (!watch.oneShot) connection.stale.uncovered(path);
+    if (client === connection.client) watches.endCoverage(watch);
+    if (!watch.oneShot) connection.stale.onWatchRemoved(path);
     throw error;
   } finally {
-    watches.asked--;
+    watches.pendingCount--;
   }
   // If the session was replaced in the meantime, the watch ended with the old session.
-  if (client === connection.client) watches.admit(watch);
+  if (client === connection.client) watches.add(watch);
   return watches.infoOf(watch);
 }
 
@@ -57,9 +57,9 @@ async function addWatch(
  * Sets the watches that ended with the previous session again, one at a time. A watch that cannot be set remains listed
  * as ended.
  */
-export async function setWatchesAgain(connection: OpenConnection): Promise<void> {
+export async function restoreUserWatches(connection: OpenConnection): Promise<void> {
   const { client } = connection;
-  const { signal } = createCancel();
+  const { signal } = createCancelSource();
   try {
     await client.ready({ signal });
   } catch (error) {
@@ -71,7 +71,7 @@ export async function setWatchesAgain(connection: OpenConnection): Promise<void>
       await addWatch(connection, watch.watchId, watch.path, watch.kind, signal);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
-      connection.watches.putBack(watch);
+      connection.watches.restoreEnded(watch);
     }
   }
 }
@@ -80,27 +80,27 @@ export async function setWatchesAgain(connection: OpenConnection): Promise<void>
  * Before 3.9, a server stores only one watch mode per session and path (ZOOKEEPER-4466), so a second watch of another
  * kind would silently change the first.
  */
-async function refuseConflict(connection: OpenConnection, path: string, kind: WatchInfo['kind']): Promise<void> {
-  const clash = clashing(connection.watches.kindsAt(path), kind);
-  if (clash === undefined || (await connection.client.identifyServer()).features.mixedWatchModes === 'yes') return;
+async function rejectConflictingWatch(connection: OpenConnection, path: string, kind: WatchInfo['kind']): Promise<void> {
+  const conflictingKind = findConflictingKind(connection.watches.kindsAt(path), kind);
+  if (conflictingKind === undefined || (await connection.client.identifyServer()).features.mixedWatchModes === 'yes') return;
   throw new UsageError(
     'WatchConflict',
-    `a ${clash} watch stands at ${path}, and servers before 3.9 keep only one of it and a ${kind} one`,
+    `a ${conflictingKind} watch stands at ${path}, and servers before 3.9 keep only one of it and a ${kind} one`,
   );
 }
 
-function clashing(present: ReadonlySet<WatchInfo['kind']>, kind: WatchInfo['kind']): WatchInfo['kind'] | undefined {
-  const durable = (['persistent', 'recursive'] as const).filter((each) => each !== kind && present.has(each))[0];
-  return durable ?? (kind === 'recursive' && present.has('children') ? 'children' : undefined);
+function findConflictingKind(existingKinds: ReadonlySet<WatchInfo['kind']>, kind: WatchInfo['kind']): WatchInfo['kind'] | undefined {
+  const persistentKind = (['persistent', 'recursive'] as const).filter((each) => each !== kind && existingKinds.has(each))[0];
+  return persistentKind ?? (kind === 'recursive' && existingKinds.has('children') ? 'children' : undefined);
 }
 
-async function setOnServer(connection: OpenConnection, watch: PersonsWatch, signal: CancelSignal): Promise<void> {
+async function setOnServer(connection: OpenConnection, watch: UserWatch, signal: CancelSignal): Promise<void> {
   const { client } = connection;
   const { path, kind, watcher } = watch;
   switch (kind) {
     case 'data': {
       const { data, stat } = await client.getData(path, { watch: watcher, signal });
-      noteValue(connection, path, data, stat.mzxid);
+      cacheValue(connection, path, data, stat.mzxid);
       return;
     }
     case 'children':
@@ -124,19 +124,19 @@ async function setOnServer(connection: OpenConnection, watch: PersonsWatch, sign
  * Caches the current value, which the feed shows as the old value after a change. If it is unreadable, the watch is
  * flagged because it may receive no events.
  */
-async function readOldValue(connection: OpenConnection, watch: PersonsWatch): Promise<void> {
+async function readOldValue(connection: OpenConnection, watch: UserWatch): Promise<void> {
   const { path } = watch;
   const value = await connection.watches.readValue(connection.client, path);
   if (value === 'refused') watch.unread = true;
-  else if (value !== null) noteValue(connection, path, value.data, value.mzxid);
+  else if (value !== null) cacheValue(connection, path, value.data, value.mzxid);
 }
 
-function noteValue({ notes }: OpenConnection, path: string, data: Uint8Array | null, mzxid: bigint): void {
-  if ((data?.length ?? 0) <= FEED_VALUE_BYTES_MAX) notes.values.set(path, { data, mzxid });
+function cacheValue({ notes }: OpenConnection, path: string, data: Uint8Array | null, mzxid: bigint): void {
+  if ((data?.length ?? 0) <= MAX_FEED_VALUE_BYTES) notes.values.set(path, { data, mzxid });
 }
 
 /** Maps each kind of watch to the server's watcher type. */
-const TYPES: Readonly<Record<WatchInfo['kind'], WatcherType>> = {
+const WATCHER_TYPES: Readonly<Record<WatchInfo['kind'], WatcherType>> = {
   data: WatcherType.Data,
   exists: WatcherType.Data,
   children: WatcherType.Children,
@@ -148,32 +148,32 @@ async function removeWatch(connection: OpenConnection, watchId: string, signal: 
   const watch = connection.watches.find(watchId);
   if (watch === undefined) throw new UsageError('UnknownWatch', `there is no watch ${watchId}`);
   if (watch.ended === null && !connection.ended) await removeFromServer(connection.client, watch, signal);
-  if (watch.ended === null) connection.watches.end(watch);
+  if (watch.ended === null) connection.watches.endCoverage(watch);
   connection.watches.remove(watchId);
-  if (!watch.oneShot) connection.stale.uncovered(watch.path);
+  if (!watch.oneShot) connection.stale.onWatchRemoved(watch.path);
 }
 
 async function removeFromServer(
   client: ZooKeeper,
-  { path, kind, watcher }: PersonsWatch,
+  { path, kind, watcher }: UserWatch,
   signal: CancelSignal,
 ): Promise<void> {
   try {
     // With `local`, the client removes the watch even if the server is unreachable, so it is not set again on
     // reconnect.
-    await client.removeWatches(path, watcher, TYPES[kind], { local: true, signal });
+    await client.removeWatches(path, watcher, WATCHER_TYPES[kind], { local: true, signal });
   } catch (error) {
-    if (!isAnswer(error, 'NoWatcher')) throw error;
+    if (!isKeeperError(error, 'NoWatcher')) throw error;
   }
 }
 
-export function watchHandlers(
+export function createWatchHandlers(
   connections: ConnectionsService,
-  { random }: Pick<Ports, 'random'>,
+  { random }: Pick<PlatformPorts, 'random'>,
 ): HandlersOf<'watches.add' | 'watches.remove' | 'watches.list' | 'feed.history' | 'requests.history'> {
   return {
     'watches.add': ({ connectionId, path, kind }, { signal }) =>
-      addWatch(connections.get(connectionId), newId(random), path, kind, signal),
+      addWatch(connections.get(connectionId), createRandomId(random), path, kind, signal),
     'watches.remove': async ({ connectionId, watchId }, { signal }) => {
       await removeWatch(connections.get(connectionId), watchId, signal);
       return null;

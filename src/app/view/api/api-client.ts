@@ -4,13 +4,13 @@
  */
 
 import { createBirpc } from 'birpc';
-import type { CommandName, EventName, EventPayload, Params, Result } from '../../contract/contract.ts';
+import type { CommandName, EventName, EventPayload, CommandParams, CommandResult } from '../../contract/contract.ts';
 import type { Failure } from '../../contract/shapes.ts';
-import type { CallOutcome, HostFunctions, ViewFunctions } from '../../contract/wire-api.ts';
-import { LinkSendError, Listeners, type Link, type LinkState } from './link.ts';
-import { plainValue } from './plain-value.ts';
+import type { RpcCallOutcome, BackendRpcFunctions, RendererRpcFunctions } from '../../contract/wire-api.ts';
+import { LinkSendError, ListenerSet, type HostLink, type HostLinkState } from './link.ts';
+import { toPlainData } from './plain-value.ts';
 
-export type { Link, LinkState } from './link.ts';
+export type { HostLink, HostLinkState } from './link.ts';
 
 /** A failed API call. `failure` comes from the host, or is created by the client if the host could not be reached. */
 export class ApiError extends Error {
@@ -37,32 +37,32 @@ export interface Api {
    *
    * @throws ApiError if the call fails.
    */
-  call<N extends CommandName>(name: N, params: Params<N>, options?: CallOptions): Promise<Result<N>>;
+  call<N extends CommandName>(name: N, params: CommandParams<N>, options?: CallOptions): Promise<CommandResult<N>>;
   /**
    * Subscribes to an event. Events arrive in the order in which the host sent them.
    *
    * @returns A function that removes the listener.
    */
   on<N extends EventName>(event: N, listener: (payload: EventPayload<N>) => void): () => void;
-  readonly linkState: LinkState;
+  readonly linkState: HostLinkState;
   /** Subscribes to link state changes, and returns a function that removes the listener. */
-  onLinkState(listener: (state: LinkState) => void): () => void;
+  onLinkState(listener: (state: HostLinkState) => void): () => void;
   /** Retries a lost link immediately. */
   reconnect(): void;
   close(): void;
 }
 
-const LOST = 'ConnectionLost';
+const CONNECTION_LOST_CODE = 'ConnectionLost';
 
 /**
  * Creates the typed API client over a link. Calls made before the link first opens wait for it. Calls made while the
  * link is lost fail immediately.
  */
-export function createApi(link: Link): Api {
-  const listeners = new Map<string, Listeners<unknown>>();
-  const event: ViewFunctions['event'] = (name, payload) => {
+export function createApi(link: HostLink): Api {
+  const listeners = new Map<string, ListenerSet<unknown>>();
+  const event: RendererRpcFunctions['event'] = (name, payload) => {
     try {
-      listeners.get(name)?.tell(payload);
+      listeners.get(name)?.emit(payload);
     } catch (error) {
       // Rethrow outside birpc, which would swallow the error, so that the page's global error handler sees it.
       queueMicrotask(() => {
@@ -70,7 +70,7 @@ export function createApi(link: Link): Api {
       });
     }
   };
-  const rpc = createBirpc<HostFunctions, ViewFunctions>(
+  const rpc = createBirpc<BackendRpcFunctions, RendererRpcFunctions>(
     { event },
     {
       post: (frame) => link.send(frame),
@@ -84,23 +84,23 @@ export function createApi(link: Link): Api {
 
   link.onState((state) => {
     if (state.kind === 'open' || state.kind === 'connecting') return;
-    void rpc.$rejectPendingCalls(({ reject }) => reject(new ApiError(lostFailure(state, false))));
+    void rpc.$rejectPendingCalls(({ reject }) => reject(new ApiError(createConnectionLostFailure(state, false))));
   });
 
-  let calls = 0;
+  let callCount = 0;
   const call = async (name: CommandName, params: unknown, options: CallOptions): Promise<unknown> => {
     const { signal } = options;
-    await opened(link, signal);
-    if (signal?.aborted) throw new ApiError(cancelledFailure());
-    const callId = `c${++calls}`;
+    await waitUntilOpen(link, signal);
+    if (signal?.aborted) throw new ApiError(createCancelledFailure());
+    const callId = `c${++callCount}`;
     const cancel = (): void => {
       if (link.state.kind === 'open') void rpc.cancel.asEvent(callId).catch(() => undefined);
     };
     signal?.addEventListener('abort', cancel, { once: true });
     try {
-      return valueOf(await rpc.call(callId, name, plainValue(params)));
+      return unwrapOutcome(await rpc.call(callId, name, toPlainData(params)));
     } catch (error) {
-      throw asApiError(error, link.state);
+      throw toApiError(error, link.state);
     } finally {
       signal?.removeEventListener('abort', cancel);
     }
@@ -109,9 +109,9 @@ export function createApi(link: Link): Api {
   return {
     call: (name, params, options = {}) => call(name, params, options) as Promise<never>,
     on(name, listener) {
-      const own = listeners.get(name) ?? new Listeners<unknown>();
-      listeners.set(name, own);
-      return own.add(listener as (payload: unknown) => void);
+      const eventListeners = listeners.get(name) ?? new ListenerSet<unknown>();
+      listeners.set(name, eventListeners);
+      return eventListeners.add(listener as (payload: unknown) => void);
     },
     get linkState() {
       return link.state;
@@ -126,36 +126,36 @@ export function createApi(link: Link): Api {
  * Resolves when the link is open. Only the first connection attempt is awaited: a lost or closed link rejects
  * immediately.
  */
-function opened(link: Link, signal: AbortSignal | undefined): Promise<void> {
+function waitUntilOpen(link: HostLink, signal: AbortSignal | undefined): Promise<void> {
   if (link.state.kind === 'open') return Promise.resolve();
-  if (link.state.kind !== 'connecting') return Promise.reject(new ApiError(lostFailure(link.state, true)));
+  if (link.state.kind !== 'connecting') return Promise.reject(new ApiError(createConnectionLostFailure(link.state, true)));
   return new Promise((resolve, reject) => {
     const settle = (then: () => void): void => {
       stop();
       signal?.removeEventListener('abort', aborted);
       then();
     };
-    const aborted = (): void => settle(() => reject(new ApiError(cancelledFailure())));
+    const aborted = (): void => settle(() => reject(new ApiError(createCancelledFailure())));
     const stop = link.onState((state) => {
       if (state.kind === 'open') settle(resolve);
-      else if (state.kind !== 'connecting') settle(() => reject(new ApiError(lostFailure(state, true))));
+      else if (state.kind !== 'connecting') settle(() => reject(new ApiError(createConnectionLostFailure(state, true))));
     });
     signal?.addEventListener('abort', aborted);
     if (signal?.aborted) aborted();
   });
 }
 
-function valueOf(outcome: CallOutcome): unknown {
+function unwrapOutcome(outcome: RpcCallOutcome): unknown {
   if (outcome.ok) return outcome.value;
   throw new ApiError(outcome.failure);
 }
 
 /** Converts any error to an ApiError, the only error class that callers handle. */
-function asApiError(error: unknown, state: LinkState): ApiError {
+function toApiError(error: unknown, state: HostLinkState): ApiError {
   if (error instanceof ApiError) return error;
   if (error instanceof LinkSendError) {
     return error.code === 'NotOpen'
-      ? new ApiError(lostFailure(state, true))
+      ? new ApiError(createConnectionLostFailure(state, true))
       : new ApiError(
           failure({ kind: 'usage', code: 'TooLarge', message: error.message, layer: 'request', retrySafe: true }),
         );
@@ -165,15 +165,15 @@ function asApiError(error: unknown, state: LinkState): ApiError {
 }
 
 /** @param unsent True if the call was definitely never sent, which makes a retry safe. */
-function lostFailure(state: LinkState, unsent: boolean): Failure {
+function createConnectionLostFailure(state: HostLinkState, unsent: boolean): Failure {
   const why = state.reason === null ? '' : ` (${state.reason})`;
   const message = unsent
     ? `there is no connection to Zooscope${why}`
     : `the connection to Zooscope was lost before its answer came${why}`;
-  return failure({ kind: 'weather', code: LOST, message, hint: 'hint.appLost', retrySafe: unsent });
+  return failure({ kind: 'weather', code: CONNECTION_LOST_CODE, message, hint: 'hint.appLost', retrySafe: unsent });
 }
 
-function cancelledFailure(): Failure {
+function createCancelledFailure(): Failure {
   return failure({ kind: 'cancelled', code: 'Cancelled', message: 'cancelled', retrySafe: true });
 }
 

@@ -3,23 +3,23 @@
  * host closes it.
  */
 
-import type { ViewBridge } from '../../contract/wire-api.ts';
-import { LinkSendError, Listeners, type Link, type LinkState } from './link.ts';
+import type { PreloadBridge } from '../../contract/wire-api.ts';
+import { LinkSendError, ListenerSet, type HostLink, type HostLinkState } from './link.ts';
 
 /** Creates a link over the preload bridge. The link is open immediately. */
-export function electronLink(bridge: ViewBridge): Link {
-  const states = new Listeners<LinkState>();
-  const frames = new Listeners<unknown>();
-  let state: LinkState = { kind: 'open', reason: null, opened: 1, retryAtMs: null };
-  const move = (change: Partial<LinkState>): void => {
+export function createElectronLink(bridge: PreloadBridge): HostLink {
+  const stateListeners = new ListenerSet<HostLinkState>();
+  const frameListeners = new ListenerSet<unknown>();
+  let state: HostLinkState = { kind: 'open', reason: null, opened: 1, retryAtMs: null };
+  const setState = (change: Partial<HostLinkState>): void => {
     state = { ...state, reason: null, ...change };
-    states.tell(state);
+    stateListeners.emit(state);
   };
 
-  const stops = [
-    bridge.onFrame((frame) => frames.tell(frame)),
+  const unsubscribers = [
+    bridge.onFrame((frame) => frameListeners.emit(frame)),
     bridge.onClose((reason) => {
-      if (state.kind === 'open') move({ kind: 'lost', reason });
+      if (state.kind === 'open') setState({ kind: 'lost', reason });
     }),
   ];
   bridge.open();
@@ -27,21 +27,21 @@ export function electronLink(bridge: ViewBridge): Link {
     get state() {
       return state;
     },
-    onState: (listener) => states.add(listener),
+    onState: (listener) => stateListeners.add(listener),
     send(frame) {
       if (state.kind !== 'open') throw new LinkSendError('NotOpen', 'the link is not open');
       bridge.send(frame);
     },
-    onFrame: (listener) => frames.add(listener),
+    onFrame: (listener) => frameListeners.add(listener),
     reconnect() {
       if (state.kind !== 'lost') return;
       bridge.open();
-      move({ kind: 'open', opened: state.opened + 1 });
+      setState({ kind: 'open', opened: state.opened + 1 });
     },
     close() {
       if (state.kind === 'closed') return;
-      for (const stop of stops) stop();
-      move({ kind: 'closed' });
+      for (const stop of unsubscribers) stop();
+      setState({ kind: 'closed' });
     },
   };
 }

@@ -8,13 +8,13 @@ import { Decoder, Encoder } from '@msgpack/msgpack';
 const decoder = new Decoder({ useBigInt64: true });
 
 /** No value in the API contract is nested deeper than this. */
-const DEPTH_MAX = 64;
+const MAX_DEPTH = 64;
 
 /**
  * Encodes one frame. Each call uses a new encoder, because an encoder retains the largest buffer that it has ever
  * needed.
  */
-export function encodeFrame(frame: unknown): Uint8Array<ArrayBuffer> {
+export function encodeRpcFrame(frame: unknown): Uint8Array<ArrayBuffer> {
   return new Encoder({ useBigInt64: true, ignoreUndefined: true }).encodeSharedRef(frame);
 }
 
@@ -24,18 +24,18 @@ export function encodeFrame(frame: unknown): Uint8Array<ArrayBuffer> {
  *
  * @throws RangeError or MessagePack's DecodeError if the bytes are not one well-formed value.
  */
-export function decodeFrame(bytes: Uint8Array): unknown {
-  return ownBytes(decoder.decode(bytes), 0);
+export function decodeRpcFrame(bytes: Uint8Array): unknown {
+  return copyByteArrays(decoder.decode(bytes), 0);
 }
 
-function ownBytes(value: unknown, depth: number): unknown {
+function copyByteArrays(value: unknown, depth: number): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (value instanceof Uint8Array) return Uint8Array.from(value);
-  if (depth >= DEPTH_MAX) throw new RangeError(`nested deeper than ${DEPTH_MAX}`);
+  if (depth >= MAX_DEPTH) throw new RangeError(`nested deeper than ${MAX_DEPTH}`);
   const holder = value as Record<string, unknown>;
   for (const key of Object.keys(holder)) {
     const member = holder[key];
-    if (typeof member === 'object' && member !== null) holder[key] = ownBytes(member, depth + 1);
+    if (typeof member === 'object' && member !== null) holder[key] = copyByteArrays(member, depth + 1);
   }
   return value;
 }

@@ -3,15 +3,15 @@
  * this, because both are the same machine.
  */
 
-import { FILES_PATH, bearer } from '../../contract/wire-api.ts';
+import { FILE_TRANSFER_URL_PATH, formatBearerHeader } from '../../contract/wire-api.ts';
 import { ApiError } from './api-client.ts';
-import { PageKey } from './page-key.ts';
+import { PageAccessKey } from './page-key.ts';
 
-const addressOf = (asked: Readonly<Record<string, string>>): string =>
-  `${FILES_PATH}?${new URLSearchParams(asked).toString()}`;
+const buildFilesUrl = (query: Readonly<Record<string, string>>): string =>
+  `${FILE_TRANSFER_URL_PATH}?${new URLSearchParams(query).toString()}`;
 
 /** @param status The HTTP status, or 0 if there was no response. */
-function failed(status: number, text: string): ApiError {
+function createFileError(status: number, text: string): ApiError {
   const lost = status === 0;
   return new ApiError({
     kind: lost ? 'weather' : 'usage',
@@ -24,7 +24,7 @@ function failed(status: number, text: string): ApiError {
   });
 }
 
-const STOPPED = {
+const UPLOAD_CANCELLED = {
   kind: 'cancelled',
   code: 'Cancelled',
   message: 'the upload was stopped',
@@ -41,18 +41,18 @@ const STOPPED = {
  * @returns The path of the file on the host.
  * @throws ApiError if the upload fails or is cancelled.
  */
-export function uploadFile(file: File, told: (part: number) => void, signal: AbortSignal): Promise<string> {
+export function uploadFile(file: File, onProgress: (fraction: number) => void, signal: AbortSignal): Promise<string> {
   return new Promise((resolve, reject) => {
     // XMLHttpRequest is used because fetch does not report upload progress.
     const request = new XMLHttpRequest();
-    request.open('POST', addressOf({ name: file.name }));
-    request.setRequestHeader('authorization', bearer(new PageKey(window).current ?? ''));
-    request.upload.addEventListener('progress', ({ loaded, total }) => told(total === 0 ? 1 : loaded / total));
+    request.open('POST', buildFilesUrl({ name: file.name }));
+    request.setRequestHeader('authorization', formatBearerHeader(new PageAccessKey(window).current ?? ''));
+    request.upload.addEventListener('progress', ({ loaded, total }) => onProgress(total === 0 ? 1 : loaded / total));
     request.addEventListener('load', () =>
-      request.status === 200 ? resolve(request.responseText) : reject(failed(request.status, request.responseText)),
+      request.status === 200 ? resolve(request.responseText) : reject(createFileError(request.status, request.responseText)),
     );
-    request.addEventListener('error', () => reject(failed(0, '')));
-    request.addEventListener('abort', () => reject(new ApiError(STOPPED)));
+    request.addEventListener('error', () => reject(createFileError(0, '')));
+    request.addEventListener('abort', () => reject(new ApiError(UPLOAD_CANCELLED)));
     signal.addEventListener('abort', () => request.abort(), { once: true });
     request.send(file);
   });
@@ -64,12 +64,12 @@ export function uploadFile(file: File, told: (part: number) => void, signal: Abo
  * @throws ApiError if the host refuses the request or does not respond.
  */
 export async function downloadFile(file: string): Promise<void> {
-  const headers = { authorization: bearer(new PageKey(window).current ?? '') };
-  const answer = await fetch(addressOf({ take: file }), { method: 'POST', headers }).catch(() => null);
-  const text = (await answer?.text()) ?? '';
-  if (answer?.status !== 200) throw failed(answer?.status ?? 0, text);
+  const headers = { authorization: formatBearerHeader(new PageAccessKey(window).current ?? '') };
+  const response = await fetch(buildFilesUrl({ take: file }), { method: 'POST', headers }).catch(() => null);
+  const text = (await response?.text()) ?? '';
+  if (response?.status !== 200) throw createFileError(response?.status ?? 0, text);
   const link = document.createElement('a');
-  link.href = addressOf({ code: text });
+  link.href = buildFilesUrl({ code: text });
   link.download = '';
   link.click();
 }

@@ -7,7 +7,7 @@
  * - lost: The connection failed. It is retried at `retryAtMs`, or only manually if that is null.
  * - closed: The link has ended, because `close()` was called or the host no longer accepts this page.
  */
-export interface LinkState {
+export interface HostLinkState {
   readonly kind: 'connecting' | 'open' | 'lost' | 'closed';
   /** A short English explanation for the user, or null if there is no problem. */
   readonly reason: string | null;
@@ -17,10 +17,10 @@ export interface LinkState {
   readonly retryAtMs: number | null;
 }
 
-export interface Link {
-  readonly state: LinkState;
+export interface HostLink {
+  readonly state: HostLinkState;
   /** Subscribes to state changes, and returns a function that removes the listener. */
-  onState(listener: (state: LinkState) => void): () => void;
+  onState(listener: (state: HostLinkState) => void): () => void;
   /**
    * Sends one frame.
    *
@@ -47,22 +47,22 @@ export class LinkSendError extends Error {
 }
 
 /** The listeners for one event. A listener that throws does not prevent the others from being called. */
-export class Listeners<T> {
-  readonly #all = new Set<{ readonly fn: (value: T) => void }>();
+export class ListenerSet<T> {
+  readonly #entries = new Set<{ readonly fn: (value: T) => void }>();
 
   add(fn: (value: T) => void): () => void {
     const entry = { fn };
-    this.#all.add(entry);
+    this.#entries.add(entry);
     return () => {
-      this.#all.delete(entry);
+      this.#entries.delete(entry);
     };
   }
 
   /** Calls every listener, then rethrows the first error that a listener threw. */
-  tell(value: T): void {
+  emit(value: T): void {
     let failed = false;
     let thrown: unknown;
-    for (const { fn } of [...this.#all]) {
+    for (const { fn } of [...this.#entries]) {
       try {
         fn(value);
       } catch (error) {
@@ -74,6 +74,6 @@ export class Listeners<T> {
   }
 
   clear(): void {
-    this.#all.clear();
+    this.#entries.clear();
   }
 }

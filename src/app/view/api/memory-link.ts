@@ -2,40 +2,40 @@
  * An in-process link for tests. Frames are cloned as in Electron's IPC, and are delivered asynchronously and in order.
  */
 
-import { LinkSendError, Listeners, type Link, type LinkState } from './link.ts';
+import { LinkSendError, ListenerSet, type HostLink, type HostLinkState } from './link.ts';
 
 /** The host's end of an in-process link. It is compatible with `ViewChannel`. */
-export interface MemoryHostEnd {
+export interface MemoryLinkHostEnd {
   send(frame: unknown): void;
   onFrame(listener: (frame: unknown) => void): void;
   onClose(listener: () => void): void;
   close(reason: string): void;
 }
 
-export interface MemoryPair {
-  readonly link: Link;
-  readonly host: MemoryHostEnd;
+export interface MemoryLinkPair {
+  readonly link: HostLink;
+  readonly host: MemoryLinkHostEnd;
 }
 
 /** Creates an open link together with the host's end of it. */
-export function memoryPair(): MemoryPair {
-  const toView = new Listeners<unknown>();
-  const toHost = new Listeners<unknown>();
-  const states = new Listeners<LinkState>();
-  const closed = new Listeners<undefined>();
-  let state: LinkState = { kind: 'open', reason: null, opened: 1, retryAtMs: null };
+export function createMemoryLinkPair(): MemoryLinkPair {
+  const toView = new ListenerSet<unknown>();
+  const toHost = new ListenerSet<unknown>();
+  const states = new ListenerSet<HostLinkState>();
+  const closed = new ListenerSet<undefined>();
+  let state: HostLinkState = { kind: 'open', reason: null, opened: 1, retryAtMs: null };
 
-  const deliver = (listeners: Listeners<unknown>, frame: unknown): void => {
+  const deliver = (listeners: ListenerSet<unknown>, frame: unknown): void => {
     const copy: unknown = structuredClone(frame);
     queueMicrotask(() => {
-      if (state.kind === 'open') listeners.tell(copy);
+      if (state.kind === 'open') listeners.emit(copy);
     });
   };
   const end = (kind: 'lost' | 'closed', reason: string | null): void => {
     if (state.kind !== 'open') return;
     state = { ...state, kind, reason };
-    closed.tell(undefined);
-    states.tell(state);
+    closed.emit(undefined);
+    states.emit(state);
   };
 
   return {

@@ -3,13 +3,13 @@
  * survives a reload and is shared between tabs, but pages on other ports cannot read it.
  */
 
-import { ENTRY_HASH, KEY_PATH, bearer } from '../../contract/wire-api.ts';
+import { ENTRY_CODE_HASH_PREFIX, KEY_EXCHANGE_URL_PATH, formatBearerHeader } from '../../contract/wire-api.ts';
 
-const STORED_AS = 'zooscope.key';
-const PATIENCE_MS = 10_000;
+const STORAGE_KEY = 'zooscope.key';
+const REQUEST_TIMEOUT_MS = 10_000;
 
 /** The members of the browser's `window` that this module uses. */
-export interface KeyPage {
+export interface AccessKeyWindow {
   readonly location: { readonly hash: string; readonly origin: string; readonly pathname: string };
   readonly history: { replaceState(data: unknown, unused: string, url: string): void };
   readonly localStorage: Pick<Storage, 'getItem' | 'setItem'>;
@@ -17,12 +17,12 @@ export interface KeyPage {
 }
 
 /** The fallback for when localStorage is full or blocked. A key stored here lasts until the page is unloaded. */
-const unstored = new WeakMap<KeyPage, string>();
+const inMemoryKeys = new WeakMap<AccessKeyWindow, string>();
 
-export class PageKey {
-  readonly #page: KeyPage;
+export class PageAccessKey {
+  readonly #page: AccessKeyWindow;
 
-  constructor(page: KeyPage) {
+  constructor(page: AccessKeyWindow) {
     this.#page = page;
   }
 
@@ -31,48 +31,48 @@ export class PageKey {
    * obtained a new one.
    */
   get current(): string | null {
-    const own = unstored.get(this.#page);
-    if (own !== undefined) return own;
+    const inMemoryKey = inMemoryKeys.get(this.#page);
+    if (inMemoryKey !== undefined) return inMemoryKey;
     try {
-      return this.#page.localStorage.getItem(STORED_AS);
+      return this.#page.localStorage.getItem(STORAGE_KEY);
     } catch {
       return null;
     }
   }
 
   /** Exchanges the one-time code in the page's URL for the access key. Does nothing if the URL has no code. */
-  async take(): Promise<void> {
+  async redeemEntryCode(): Promise<void> {
     const { location, history } = this.#page;
-    if (!location.hash.startsWith(ENTRY_HASH)) return;
-    const code = location.hash.slice(ENTRY_HASH.length);
+    if (!location.hash.startsWith(ENTRY_CODE_HASH_PREFIX)) return;
+    const code = location.hash.slice(ENTRY_CODE_HASH_PREFIX.length);
     // Remove the code from the URL immediately, so that it cannot end up in a bookmark.
     history.replaceState(null, '', location.pathname);
-    const key = await this.#ask(code);
-    if (key !== null) this.#keep(key);
+    const key = await this.#requestKey(code);
+    if (key !== null) this.#store(key);
   }
 
   /**
    * Returns null if the code was already used or the host does not respond. A stored key may still be valid in that
    * case.
    */
-  async #ask(code: string): Promise<string | null> {
+  async #requestKey(code: string): Promise<string | null> {
     try {
-      const answer = await this.#page.fetch(`${this.#page.location.origin}${KEY_PATH}`, {
-        headers: { authorization: bearer(code) },
+      const response = await this.#page.fetch(`${this.#page.location.origin}${KEY_EXCHANGE_URL_PATH}`, {
+        headers: { authorization: formatBearerHeader(code) },
         cache: 'no-store',
-        signal: AbortSignal.timeout(PATIENCE_MS),
+        signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
       });
-      return answer.status === 200 ? await answer.text() : null;
+      return response.status === 200 ? await response.text() : null;
     } catch {
       return null;
     }
   }
 
-  #keep(key: string): void {
+  #store(key: string): void {
     try {
-      this.#page.localStorage.setItem(STORED_AS, key);
+      this.#page.localStorage.setItem(STORAGE_KEY, key);
     } catch {
-      unstored.set(this.#page, key);
+      inMemoryKeys.set(this.#page, key);
     }
   }
 }

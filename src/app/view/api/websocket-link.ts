@@ -3,21 +3,21 @@
  * limited number of attempts, only `reconnect()` tries again.
  */
 
-import { VIEW_FRAME_BYTES_MAX, socketProtocols } from '../../contract/wire-api.ts';
-import { decodeFrame, encodeFrame } from './frames.ts';
-import { LinkSendError, Listeners, type Link, type LinkState } from './link.ts';
+import { MAX_RENDERER_FRAME_BYTES, buildWebSocketProtocols } from '../../contract/wire-api.ts';
+import { decodeRpcFrame, encodeRpcFrame } from './frames.ts';
+import { LinkSendError, ListenerSet, type HostLink, type HostLinkState } from './link.ts';
 
-const RETRY_FIRST_MS = 250;
-const RETRY_LONGEST_MS = 5_000;
+const INITIAL_RETRY_DELAY_MS = 250;
+const MAX_RETRY_DELAY_MS = 5_000;
 /** This many attempts take about five minutes. */
-const ATTEMPTS_MAX = 64;
+const MAX_ATTEMPTS = 64;
 const OPEN = 1;
 
 /** Shown when the page has no access key, or has a key from an earlier run of the host. */
-const NOT_KNOWN = 'Zooscope was started anew: open the address that it printed';
+const UNAUTHORIZED_MESSAGE = 'Zooscope was started anew: open the address that it printed';
 
 /** The members of the browser's WebSocket that this module uses. */
-export interface SocketLike {
+export interface WebSocketLike {
   binaryType: string;
   readonly readyState: number;
   send(data: Uint8Array<ArrayBuffer>): void;
@@ -37,7 +37,7 @@ export interface WebSocketLinkOptions {
    */
   readonly key: () => string | null;
   /** Opens a socket. Defaults to the browser's WebSocket. */
-  readonly open?: (url: string, protocols: string[]) => SocketLike;
+  readonly open?: (url: string, protocols: string[]) => WebSocketLike;
   /**
    * Checks before each retry whether the host still accepts this page. A result of false closes the link permanently. A
    * rejection means that the host is unreachable, so the retries continue.
@@ -45,20 +45,20 @@ export interface WebSocketLinkOptions {
   readonly accepted?: () => Promise<boolean>;
 }
 
-const browserSocket = (url: string, protocols: string[]): SocketLike =>
-  new WebSocket(url, protocols) as unknown as SocketLike;
+const openBrowserSocket = (url: string, protocols: string[]): WebSocketLike =>
+  new WebSocket(url, protocols) as unknown as WebSocketLike;
 
 /** Opens a WebSocket to the host, and reconnects whenever the connection is lost. */
-export function webSocketLink(options: WebSocketLinkOptions): Link {
+export function createWebSocketLink(options: WebSocketLinkOptions): HostLink {
   return new WebSocketLink(options);
 }
 
-class WebSocketLink implements Link {
+class WebSocketLink implements HostLink {
   readonly #options: WebSocketLinkOptions;
-  readonly #states = new Listeners<LinkState>();
-  readonly #frames = new Listeners<unknown>();
-  #state: LinkState = { kind: 'connecting', reason: null, opened: 0, retryAtMs: null };
-  #socket: SocketLike | null = null;
+  readonly #stateListeners = new ListenerSet<HostLinkState>();
+  readonly #frameListeners = new ListenerSet<unknown>();
+  #state: HostLinkState = { kind: 'connecting', reason: null, opened: 0, retryAtMs: null };
+  #socket: WebSocketLike | null = null;
   #timer: ReturnType<typeof setTimeout> | null = null;
   #attempts = 0;
 
@@ -67,25 +67,25 @@ class WebSocketLink implements Link {
     void this.#attempt();
   }
 
-  get state(): LinkState {
+  get state(): HostLinkState {
     return this.#state;
   }
 
-  onState(listener: (state: LinkState) => void): () => void {
-    return this.#states.add(listener);
+  onState(listener: (state: HostLinkState) => void): () => void {
+    return this.#stateListeners.add(listener);
   }
 
   onFrame(listener: (frame: unknown) => void): () => void {
-    return this.#frames.add(listener);
+    return this.#frameListeners.add(listener);
   }
 
   send(frame: unknown): void {
     if (this.#socket?.readyState !== OPEN) throw new LinkSendError('NotOpen', 'the link is not open');
-    const bytes = encodeFrame(frame);
-    if (bytes.length > VIEW_FRAME_BYTES_MAX) {
+    const bytes = encodeRpcFrame(frame);
+    if (bytes.length > MAX_RENDERER_FRAME_BYTES) {
       throw new LinkSendError(
         'TooLarge',
-        `${bytes.length} bytes are too many for one request (at most ${VIEW_FRAME_BYTES_MAX})`,
+        `${bytes.length} bytes are too many for one request (at most ${MAX_RENDERER_FRAME_BYTES})`,
       );
     }
     this.#socket.send(bytes);
@@ -107,68 +107,68 @@ class WebSocketLink implements Link {
     this.#attempts++;
     // The first attempt skips the check, because the host has only just served the page.
     const first = this.#attempts === 1 && this.#state.opened === 0;
-    const known = first || (await stillAccepted(this.#options.accepted));
+    const isAccepted = first || (await isStillAccepted(this.#options.accepted));
     if (this.#state.kind === 'closed' || this.#socket !== null) return;
-    const key = known ? this.#options.key() : null;
-    if (key === null) this.#end(NOT_KNOWN);
+    const key = isAccepted ? this.#options.key() : null;
+    if (key === null) this.#end(UNAUTHORIZED_MESSAGE);
     else this.#connect(key);
   }
 
   #connect(key: string): void {
-    const { url, open = browserSocket } = this.#options;
-    let socket: SocketLike;
+    const { url, open = openBrowserSocket } = this.#options;
+    let socket: WebSocketLike;
     try {
-      socket = open(url, socketProtocols(key));
+      socket = open(url, buildWebSocketProtocols(key));
     } catch (error) {
-      this.#lost(error instanceof Error ? error.message : String(error));
+      this.#handleConnectionLoss(error instanceof Error ? error.message : String(error));
       return;
     }
     this.#socket = socket;
     socket.binaryType = 'arraybuffer';
     socket.onopen = () => {
       this.#attempts = 0;
-      this.#move({ kind: 'open', opened: this.#state.opened + 1 });
+      this.#setState({ kind: 'open', opened: this.#state.opened + 1 });
     };
     socket.onmessage = ({ data }) => this.#receive(data);
-    socket.onclose = ({ reason }) => this.#lost(reason === '' ? 'no connection to its host' : reason);
+    socket.onclose = ({ reason }) => this.#handleConnectionLoss(reason === '' ? 'no connection to its host' : reason);
     socket.onerror = () => undefined;
   }
 
   #receive(data: unknown): void {
     const frame = data instanceof ArrayBuffer ? readFrame(data) : undefined;
     if (frame !== undefined) {
-      this.#frames.tell(frame);
+      this.#frameListeners.emit(frame);
       return;
     }
     this.#socket?.close();
-    this.#lost('a message from the host could not be read');
+    this.#handleConnectionLoss('a message from the host could not be read');
   }
 
-  #lost(reason: string): void {
+  #handleConnectionLoss(reason: string): void {
     this.#detach();
-    if (this.#attempts >= ATTEMPTS_MAX) {
-      this.#move({ kind: 'lost', reason });
+    if (this.#attempts >= MAX_ATTEMPTS) {
+      this.#setState({ kind: 'lost', reason });
       return;
     }
-    const delayMs = Math.min(RETRY_FIRST_MS * 2 ** Math.min(this.#attempts, 10), RETRY_LONGEST_MS);
+    const delayMs = Math.min(INITIAL_RETRY_DELAY_MS * 2 ** Math.min(this.#attempts, 10), MAX_RETRY_DELAY_MS);
     this.#stopTimer();
     this.#timer = setTimeout(() => void this.#attempt(), delayMs);
-    this.#move({ kind: 'lost', reason, retryAtMs: Date.now() + delayMs });
+    this.#setState({ kind: 'lost', reason, retryAtMs: Date.now() + delayMs });
   }
 
   #end(reason: string | null): void {
     this.#stopTimer();
     this.#detach()?.close();
-    if (this.#state.kind !== 'closed') this.#move({ kind: 'closed', reason });
+    if (this.#state.kind !== 'closed') this.#setState({ kind: 'closed', reason });
   }
 
-  #move(change: Partial<LinkState>): void {
+  #setState(change: Partial<HostLinkState>): void {
     this.#state = { ...this.#state, reason: null, retryAtMs: null, ...change };
-    this.#states.tell(this.#state);
+    this.#stateListeners.emit(this.#state);
   }
 
   /** Removes the handlers from the current socket, so that its later events are ignored, and returns the socket. */
-  #detach(): SocketLike | null {
+  #detach(): WebSocketLike | null {
     const socket = this.#socket;
     this.#socket = null;
     if (socket === null) return null;
@@ -190,16 +190,16 @@ class WebSocketLink implements Link {
 /** Decodes a message. Returns undefined if the message is malformed. */
 function readFrame(data: ArrayBuffer): unknown {
   try {
-    return decodeFrame(new Uint8Array(data));
+    return decodeRpcFrame(new Uint8Array(data));
   } catch {
     return undefined;
   }
 }
 
-async function stillAccepted(ask: (() => Promise<boolean>) | undefined): Promise<boolean> {
-  if (ask === undefined) return true;
+async function isStillAccepted(check: (() => Promise<boolean>) | undefined): Promise<boolean> {
+  if (check === undefined) return true;
   try {
-    return await ask();
+    return await check();
   } catch {
     return true;
   }

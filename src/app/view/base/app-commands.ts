@@ -20,7 +20,7 @@ import {
 import type { Component } from 'vue';
 
 /** The znode that a command acts on. */
-export interface Subject {
+export interface CommandTarget {
   /** The path of the znode, or null if no znode is selected. */
   readonly path: string | null;
   readonly readOnly: boolean;
@@ -39,7 +39,7 @@ export interface CommandRow {
   /** Shortcuts that apply while the tree has focus. They take priority over global shortcuts. */
   readonly treeKeys?: readonly string[];
   /** Returns whether the command is enabled for a target. If omitted, the command is always enabled. */
-  readonly when?: (subject: Subject) => boolean;
+  readonly when?: (subject: CommandTarget) => boolean;
   /** Whether the command needs a live ensemble. Such a command is not offered for znodes in a file. */
   readonly live?: boolean;
   /** The formats of files on which a `live` command is offered all the same. */
@@ -62,10 +62,10 @@ export interface CommandRow {
   readonly order?: number;
 }
 
-export const onNode = ({ path }: Subject): boolean => path !== null;
-export const writable = ({ path, readOnly }: Subject): boolean => path !== null && !readOnly;
+export const onNode = ({ path }: CommandTarget): boolean => path !== null;
+export const writable = ({ path, readOnly }: CommandTarget): boolean => path !== null && !readOnly;
 /** The root cannot go. */
-export const movable = (subject: Subject): boolean => writable(subject) && subject.path !== '/';
+export const movable = (subject: CommandTarget): boolean => writable(subject) && subject.path !== '/';
 
 /** Type-checks each definition. The returned type keeps only the command IDs and their `menu` literals. */
 const table = <const Rows extends Readonly<Record<string, CommandRow>>>(
@@ -140,9 +140,9 @@ export const COMMANDS = table({
 });
 
 /** The ID of a command in `COMMANDS`. This excludes the generated commands that open views. */
-export type OwnCommandId = keyof typeof COMMANDS;
+export type StaticCommandId = keyof typeof COMMANDS;
 
 /** The commands of this table that act on one znode. */
 export type OwnNodeCommandId = {
-  [Id in OwnCommandId]: (typeof COMMANDS)[Id] extends { readonly menu: `node:${string}` } ? Id : never;
-}[OwnCommandId];
+  [Id in StaticCommandId]: (typeof COMMANDS)[Id] extends { readonly menu: `node:${string}` } ? Id : never;
+}[StaticCommandId];

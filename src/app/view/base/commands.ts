@@ -8,9 +8,9 @@ import {
   COMMANDS,
   type CommandRow,
   type MenuName,
-  type OwnCommandId,
+  type StaticCommandId,
   type OwnNodeCommandId,
-  type Subject,
+  type CommandTarget,
 } from './app-commands.ts';
 
 /** A feature adds the ID of each of its commands here by declaration merging. */
@@ -22,7 +22,7 @@ export interface FeatureCommands {}
 export interface FeatureNodeCommands {}
 
 export type NodeCommandId = OwnNodeCommandId | keyof FeatureNodeCommands;
-export type RegisteredCommandId = OwnCommandId | keyof FeatureCommands | keyof FeatureNodeCommands;
+export type RegisteredCommandId = StaticCommandId | keyof FeatureCommands | keyof FeatureNodeCommands;
 
 export interface NodeTarget {
   readonly connectionId: string;
@@ -41,7 +41,7 @@ export interface NodeCommandDefinition extends CommandDefinition {
 }
 
 const definitions = new Map<string, CommandDefinition & Partial<Pick<NodeCommandDefinition, 'menuTitle' | 'run'>>>(
-  (Object.keys(COMMANDS) as OwnCommandId[]).map((id) => [id, { ...COMMANDS[id], title: `command.${id}` }]),
+  (Object.keys(COMMANDS) as StaticCommandId[]).map((id) => [id, { ...COMMANDS[id], title: `command.${id}` }]),
 );
 
 /** Adds a command. It is enabled while a mounted component handles it with `useCommand`. */
@@ -55,29 +55,29 @@ export function registerNodeCommand(id: keyof FeatureNodeCommands, definition: N
 }
 
 /** The definition of a command, or undefined if it is not registered. */
-export const commandRow = (id: string): ReturnType<typeof definitions.get> => definitions.get(id);
+export const getCommandDefinition = (id: string): ReturnType<typeof definitions.get> => definitions.get(id);
 
 /** Whether a command can be done to a subject. */
-export const canDo = (id: RegisteredCommandId, subject: Subject): boolean => commandRow(id)?.when?.(subject) ?? true;
+export const canRunCommand = (id: RegisteredCommandId, target: CommandTarget): boolean => getCommandDefinition(id)?.when?.(target) ?? true;
 
 /** Returns whether a command is offered for an offline source, such as a file or a data directory. */
-export const isForStill = (id: RegisteredCommandId, format?: string): boolean =>
-  commandRow(id)?.live !== true || commandRow(id)?.fileFormats?.includes(format ?? '') === true;
+export const isCommandAvailableOffline = (id: RegisteredCommandId, format?: string): boolean =>
+  getCommandDefinition(id)?.live !== true || getCommandDefinition(id)?.fileFormats?.includes(format ?? '') === true;
 
 /** The commands in order, by their `menu`. */
 function groupCommands(): readonly (readonly [place: string, ids: readonly RegisteredCommandId[]])[] {
   const groups = new Map<string, RegisteredCommandId[]>();
   for (const [id, { menu = '' }] of definitions)
     groups.set(menu, [...(groups.get(menu) ?? []), id as RegisteredCommandId]);
-  const orderOf = (id: string): number => commandRow(id)?.order ?? 0;
-  return [...groups].map(([place, ids]) => [place, ids.sort((a, b) => orderOf(a) - orderOf(b))]);
+  const orderOf = (id: string): number => getCommandDefinition(id)?.order ?? 0;
+  return [...groups].map(([menuGroup, ids]) => [menuGroup, ids.sort((a, b) => orderOf(a) - orderOf(b))]);
 }
 
 export const listCommandIds = (): readonly RegisteredCommandId[] => groupCommands().flatMap(([, ids]) => ids);
 
 /** Returns the commands of a menu in display order, split into groups. */
-export const menuGroups = (menu: MenuName): readonly (readonly RegisteredCommandId[])[] =>
-  groupCommands().flatMap(([place, ids]) => (place.startsWith(`${menu}:`) ? [ids] : []));
+export const getMenuGroups = (menu: MenuName): readonly (readonly RegisteredCommandId[])[] =>
+  groupCommands().flatMap(([menuGroup, ids]) => (menuGroup.startsWith(`${menu}:`) ? [ids] : []));
 
 /** The commands that act on one znode, in the order of menus. */
-export const listNodeCommands = (): readonly NodeCommandId[] => menuGroups('node').flat() as readonly NodeCommandId[];
+export const listNodeCommands = (): readonly NodeCommandId[] => getMenuGroups('node').flat() as readonly NodeCommandId[];

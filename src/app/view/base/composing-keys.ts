@@ -5,23 +5,23 @@
  */
 
 /** The keyCode of any key that an IME has handled. Safari reports the last such key after the composition has ended. */
-const TAKEN = 229;
+const IME_KEY_CODE = 229;
 
-const isTaken = (event: KeyboardEvent): boolean => event.isComposing || event.keyCode === TAKEN;
+const isImeKey = (event: KeyboardEvent): boolean => event.isComposing || event.keyCode === IME_KEY_CODE;
 
 /** Stops key events that belong to an IME composition from reaching the page's handlers. */
-export function holdComposingKeys(page: Window): void {
+export function blockImeKeyEvents(page: Window): void {
   page.addEventListener(
     'keydown',
     (event) => {
       // Monaco tracks compositions itself and needs these key events.
-      if (isTaken(event) && !(event.target instanceof Element && event.target.closest('.monaco-editor')))
+      if (isImeKey(event) && !(event.target instanceof Element && event.target.closest('.monaco-editor')))
         event.stopPropagation();
     },
     { capture: true },
   );
   // Stop the events that Monaco lets bubble, before they reach the dialogs and commands that listen on the window.
   page.document.addEventListener('keydown', (event) => {
-    if (isTaken(event)) event.stopPropagation();
+    if (isImeKey(event)) event.stopPropagation();
   });
 }

@@ -3,17 +3,17 @@
  * `connection.problem`.
  */
 
-import { readConnectString as read, type ConnectFault } from '../../../core/model/connect-string.ts';
+import { tryParseConnectString as read, type ConnectStringProblem } from '../../../core/model/connect-string.ts';
 import { formatAddress } from '../../../core/model/server-names.ts';
 
-export type ConnectString =
+export type ConnectStringValidation =
   | { readonly ok: true; readonly servers: readonly string[]; readonly chroot: string | null }
-  | { readonly ok: false; readonly problem: ConnectFault };
+  | { readonly ok: false; readonly problem: ConnectStringProblem };
 
 /**
  * Shortens a connect string for narrow spaces, for example to `127.0.0.1:27444 +2 /app`. The string is not validated.
  */
-export function briefConnectString(connectString: string): string {
+export function abbreviateConnectString(connectString: string): string {
   const [servers = '', ...chroot] = connectString.trim().split('/');
   const [first = '', ...others] = servers
     .split(',')
@@ -27,9 +27,9 @@ export function briefConnectString(connectString: string): string {
 }
 
 /** Parses a connect string into its servers and chroot, or returns the reason why it is invalid. */
-export function readConnectString(typed: string): ConnectString {
-  const reading = read(typed);
-  if (!reading.ok) return { ok: false, problem: reading.fault };
-  const { servers, chroot } = reading.target;
+export function validateConnectString(input: string): ConnectStringValidation {
+  const result = read(input);
+  if (!result.ok) return { ok: false, problem: result.fault };
+  const { servers, chroot } = result.target;
   return { ok: true, servers: servers.map(formatAddress), chroot: chroot === '' ? null : chroot };
 }

@@ -1,16 +1,16 @@
 /** Pure functions that turn the checked rows of a comparison tree into the list of znodes to write. */
 
-import type { Difference } from './difference-tree.ts';
+import type { DifferenceTreeItem } from './difference-tree.ts';
 
 /**
  * A difference with its action: `create` if the znode exists only on side B, `remove` if it exists only on side A, and
  * another value otherwise.
  */
-export interface ChoosableDifference extends Difference {
+export interface SelectableDifference extends DifferenceTreeItem {
   readonly action: string;
 }
 
-export interface ChosenNode {
+export interface SelectedDifferenceNode {
   /** The path relative to the root of the comparison. */
   readonly path: string;
   /** Whether the znode's descendants are included. */
@@ -18,19 +18,19 @@ export interface ChosenNode {
 }
 
 /** Returns whether a znode or one of its ancestors is checked. */
-export function isTicked(ticked: ReadonlySet<string>, path: string): boolean {
-  return ticked.has(path) || hasTickAbove(ticked, path);
+export function isPathChecked(checked: ReadonlySet<string>, path: string): boolean {
+  return checked.has(path) || hasCheckedAncestor(checked, path);
 }
 
-export function hasTickAbove(ticked: ReadonlySet<string>, path: string): boolean {
-  return parentsOf(path).some((parent) => ticked.has(parent));
+export function hasCheckedAncestor(checked: ReadonlySet<string>, path: string): boolean {
+  return getAncestorPaths(path).some((parent) => checked.has(parent));
 }
 
 /**
  * Returns the ancestors of a relative path, from the parent up to the root (the empty string). The root has no
  * ancestors.
  */
-function parentsOf(path: string): string[] {
+function getAncestorPaths(path: string): string[] {
   if (path === '') return [];
   const out: string[] = [];
   for (let at = path.lastIndexOf('/'); at > 0; at = path.lastIndexOf('/', at - 1)) out.push(path.slice(0, at));
@@ -47,34 +47,34 @@ function parentsOf(path: string): string[] {
  * @param isComplete Whether `items` holds every difference. If not, a checked branch covers its whole subtree,
  *   displayed or not.
  */
-export function chosenNodes(
-  items: readonly ChoosableDifference[],
-  ticked: ReadonlySet<string>,
+export function getNodesToApply(
+  items: readonly SelectableDifference[],
+  checked: ReadonlySet<string>,
   missing: 'create' | 'remove',
-  all: boolean,
-): ChosenNode[] {
+  isComplete: boolean,
+): SelectedDifferenceNode[] {
   const absent = new Set(items.filter(({ action }) => action === missing).map(({ path }) => path));
-  const chosen = new Map<string, ChosenNode>();
-  const take = (path: string, below: boolean): void => {
-    for (const parent of parentsOf(path)) {
-      if (absent.has(parent) && !chosen.has(parent)) chosen.set(parent, { path: parent, below: false });
+  const selected = new Map<string, SelectedDifferenceNode>();
+  const select = (path: string, below: boolean): void => {
+    for (const parent of getAncestorPaths(path)) {
+      if (absent.has(parent) && !selected.has(parent)) selected.set(parent, { path: parent, below: false });
     }
-    chosen.set(path, { path, below });
+    selected.set(path, { path, below });
   };
-  if (all) for (const { path } of items) if (isTicked(ticked, path)) take(path, false);
-  if (!all) for (const path of ticked) if (!hasTickAbove(ticked, path)) take(path, true);
-  return [...chosen.values()];
+  if (isComplete) for (const { path } of items) if (isPathChecked(checked, path)) select(path, false);
+  if (!isComplete) for (const path of checked) if (!hasCheckedAncestor(checked, path)) select(path, true);
+  return [...selected.values()];
 }
 
 /**
  * Returns the znodes to write for one difference. A znode that exists on only one side is included with its
  * descendants.
  */
-export function nodesOfDifference(
-  items: readonly ChoosableDifference[],
-  item: ChoosableDifference,
+export function getNodesForDifference(
+  items: readonly SelectableDifference[],
+  item: SelectableDifference,
   missing: 'create' | 'remove',
-): ChosenNode[] {
+): SelectedDifferenceNode[] {
   if (item.action === 'change') return [{ path: item.path, below: false }];
-  return chosenNodes(items, new Set([item.path]), missing, true);
+  return getNodesToApply(items, new Set([item.path]), missing, true);
 }

@@ -1,12 +1,12 @@
 /** Arranges differences as a tree of collapsible branches, each with a count of the differences below it. */
 
 /** The fields of a difference that the tree needs. */
-export interface Difference {
+export interface DifferenceTreeItem {
   /** The path relative to the root of the comparison. It is empty for the root itself. */
   readonly path: string;
 }
 
-export interface DifferenceRow<T extends Difference> {
+export interface DifferenceRow<T extends DifferenceTreeItem> {
   readonly path: string;
   readonly name: string;
   readonly depth: number;
@@ -25,7 +25,7 @@ interface Branch<T> {
   readonly children: Map<string, Branch<T>>;
 }
 
-const branch = <T>(path: string, name: string): Branch<T> => ({
+const createBranch = <T>(path: string, name: string): Branch<T> => ({
   path,
   name,
   item: null,
@@ -39,13 +39,13 @@ const branch = <T>(path: string, name: string): Branch<T> => ({
  * @param closed The paths of the collapsed branches.
  * @param rootName The label of the root row.
  */
-export function differenceRows<T extends Difference>(
+export function buildDifferenceRows<T extends DifferenceTreeItem>(
   items: readonly T[],
   closed: ReadonlySet<string>,
   rootName: string,
 ): DifferenceRow<T>[] {
-  const root = branch<T>('', rootName);
-  for (const item of items) place(root, item);
+  const root = createBranch<T>('', rootName);
+  for (const item of items) insertItem(root, item);
   const rows: DifferenceRow<T>[] = [];
   const walk = (at: Branch<T>, depth: number): void => {
     const open = !closed.has(at.path);
@@ -56,14 +56,14 @@ export function differenceRows<T extends Difference>(
   return rows;
 }
 
-function place<T extends Difference>(root: Branch<T>, item: T): void {
+function insertItem<T extends DifferenceTreeItem>(root: Branch<T>, item: T): void {
   let at = root;
   let path = '';
   for (const name of item.path === '' ? [] : item.path.split('/')) {
     at.below++;
     path = path === '' ? name : `${path}/${name}`;
     let next = at.children.get(name);
-    if (next === undefined) at.children.set(name, (next = branch(path, name)));
+    if (next === undefined) at.children.set(name, (next = createBranch(path, name)));
     at = next;
   }
   at.item = item;

@@ -1,8 +1,8 @@
 /** Fuzzy matching of paths, like the quick-open file search in code editors. */
 
-import { decodedName } from '../../../core/model/zpath.ts';
+import { decodeUrlEncodedName } from '../../../core/model/zpath.ts';
 
-function hasInOrder(text: string, letters: string): boolean {
+function containsSubsequence(text: string, letters: string): boolean {
   let at = -1;
   for (const letter of letters) {
     at = text.indexOf(letter, at + 1);
@@ -12,15 +12,15 @@ function hasInOrder(text: string, letters: string): boolean {
 }
 
 /** Ranks how well a path matches a search term. Lower is better, and -1 means no match. */
-function rankOf(path: string, word: string): number {
-  if (!hasInOrder(path, word)) return -1;
+function rankMatch(path: string, term: string): number {
+  if (!containsSubsequence(path, term)) return -1;
   const name = path.slice(path.lastIndexOf('/') + 1);
   return [
-    path.endsWith(`/${word}`),
-    name.startsWith(word),
-    name.includes(word),
-    path.includes(word),
-    hasInOrder(name, word),
+    path.endsWith(`/${term}`),
+    name.startsWith(term),
+    name.includes(term),
+    path.includes(term),
+    containsSubsequence(name, term),
     true,
   ].indexOf(true);
 }
@@ -30,18 +30,18 @@ function rankOf(path: string, word: string): number {
  *
  * @param paths The candidates, which may contain duplicates. Among equal matches, the earlier path comes first.
  */
-export function fuzzyPaths(paths: Iterable<string>, typed: string, most: number): string[] {
-  const words = typed
+export function fuzzyMatchPaths(paths: Iterable<string>, query: string, limit: number): string[] {
+  const terms = query
     .toLowerCase()
     .split(/\s+/)
-    .filter((word) => word !== '');
+    .filter((term) => term !== '');
   const byRank: Set<string>[] = [];
   for (const path of paths) {
-    const text = (decodedName(path) ?? path).toLowerCase();
-    const ranks = words.map((word) => rankOf(text, word));
+    const text = (decodeUrlEncodedName(path) ?? path).toLowerCase();
+    const ranks = terms.map((term) => rankMatch(text, term));
     if (ranks.includes(-1)) continue;
-    const alike = (byRank[ranks.reduce((sum, rank) => sum + rank, 0)] ??= new Set());
-    if (alike.size < most) alike.add(path);
+    const sameRank = (byRank[ranks.reduce((sum, rank) => sum + rank, 0)] ??= new Set());
+    if (sameRank.size < limit) sameRank.add(path);
   }
-  return byRank.flatMap((alike) => [...alike]).slice(0, most);
+  return byRank.flatMap((sameRank) => [...sameRank]).slice(0, limit);
 }

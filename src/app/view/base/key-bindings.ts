@@ -3,7 +3,7 @@
  * scope.
  */
 
-import { commandRow, listCommandIds } from './commands.ts';
+import { getCommandDefinition, listCommandIds } from './commands.ts';
 
 /** Where a key binding applies: everywhere, or only while the tree has focus. */
 export type KeyScope = 'global' | 'tree';
@@ -17,7 +17,7 @@ export interface KeyBinding {
 
 export const listKeyBindings = (): readonly KeyBinding[] =>
   listCommandIds().flatMap((command) => {
-    const { keys = [], treeKeys = [] } = commandRow(command) ?? {};
+    const { keys = [], treeKeys = [] } = getCommandDefinition(command) ?? {};
     const bindings: readonly KeyBinding[] = [
       { command, keys, scope: 'global' },
       { command, keys: treeKeys, scope: 'tree' },
@@ -64,7 +64,7 @@ export interface KeyPress {
  * Converts a key press to shortcut notation, such as `Mod+Shift+P`. If Alt changes the character of a letter or digit
  * key, the physical key is used instead.
  */
-export function pressName(press: KeyPress, mac: boolean): string {
+export function keyPressToShortcut(press: KeyPress, mac: boolean): string {
   const mod = mac ? press.metaKey : press.ctrlKey;
   const other = mac ? press.ctrlKey && 'Ctrl' : press.metaKey && 'Meta';
   const parts = [mod && 'Mod', other, press.shiftKey && 'Shift', press.altKey && 'Alt'];
@@ -84,18 +84,18 @@ function isAltGrText({ key, ctrlKey, altKey }: KeyPress, mac: boolean): boolean 
  * Returns whether a key press moves the caret in a text field, in which case it must not run a command. This conflict
  * exists only on a Mac.
  */
-export const movesCaret = ({ key }: KeyPress, mac: boolean): boolean => mac && key.startsWith('Arrow');
+export const isCaretMovementKey = ({ key }: KeyPress, mac: boolean): boolean => mac && key.startsWith('Arrow');
 
 function keyName({ key, code }: KeyPress): string {
-  const place = /^(?:Key([A-Z])|Digit([0-9]))$/.exec(code);
+  const physicalKey = /^(?:Key([A-Z])|Digit([0-9]))$/.exec(code);
   // With a Latin layout (including Dvorak and AZERTY), use the typed letter. Otherwise use the physical key.
   if (/^[a-z]$/i.test(key)) return key.toUpperCase();
-  return place?.[1] ?? place?.[2] ?? key;
+  return physicalKey?.[1] ?? physicalKey?.[2] ?? key;
 }
 
 /** Returns the command bound to a key press, or null. The scopes are searched in the given order. */
-export function commandFor(press: KeyPress, mac: boolean, scopes: readonly KeyScope[]): string | null {
-  const name = pressName(press, mac);
+export function findCommandForKeyPress(press: KeyPress, mac: boolean, scopes: readonly KeyScope[]): string | null {
+  const name = keyPressToShortcut(press, mac);
   const bindings = listKeyBindings();
   for (const scope of scopes) {
     const found = bindings.find(
@@ -106,7 +106,7 @@ export function commandFor(press: KeyPress, mac: boolean, scopes: readonly KeySc
   return null;
 }
 
-const MAC_SIGNS: Readonly<Record<string, string>> = {
+const MAC_KEY_SYMBOLS: Readonly<Record<string, string>> = {
   Mod: '⌘',
   Ctrl: '⌃',
   Shift: '⇧',
@@ -114,7 +114,7 @@ const MAC_SIGNS: Readonly<Record<string, string>> = {
   Backspace: '⌫',
   Delete: '⌦',
 };
-const SIGNS: Readonly<Record<string, string>> = {
+const KEY_SYMBOLS: Readonly<Record<string, string>> = {
   ArrowLeft: '←',
   ArrowRight: '→',
   ArrowUp: '↑',
@@ -126,18 +126,18 @@ const SIGNS: Readonly<Record<string, string>> = {
 };
 
 /** Formats a shortcut for display, for example `Ctrl+Shift+P`, or `⇧⌘P` on a Mac. */
-export function showKeys(keys: string, mac: boolean): string {
+export function formatShortcut(keys: string, mac: boolean): string {
   const parts = keys.split('+');
-  if (!mac) return parts.map((part) => (part === 'Mod' ? 'Ctrl' : (SIGNS[part] ?? part))).join('+');
+  if (!mac) return parts.map((part) => (part === 'Mod' ? 'Ctrl' : (KEY_SYMBOLS[part] ?? part))).join('+');
   const order = ['Ctrl', 'Alt', 'Shift', 'Mod'];
   return parts
     .toSorted((a, b) => (order.indexOf(a) + 1 || 9) - (order.indexOf(b) + 1 || 9))
-    .map((part) => MAC_SIGNS[part] ?? SIGNS[part] ?? part)
+    .map((part) => MAC_KEY_SYMBOLS[part] ?? KEY_SYMBOLS[part] ?? part)
     .join('');
 }
 
 /** Returns the shortcut that menus show for a command, or undefined if the command has none. */
-export function keysOf(command: string, mac: boolean): string | undefined {
-  const { keys = [], treeKeys = [] } = commandRow(command) ?? {};
+export function getPrimaryShortcut(command: string, mac: boolean): string | undefined {
+  const { keys = [], treeKeys = [] } = getCommandDefinition(command) ?? {};
   return keysOnPlatform(keys.length > 0 ? keys : treeKeys, mac)[0];
 }

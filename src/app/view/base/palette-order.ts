@@ -3,10 +3,10 @@
  * something come last, and are never preselected.
  */
 
-import { commandRow } from './commands.ts';
+import { getCommandDefinition } from './commands.ts';
 
 /** The most commonly needed commands, in display order. All other commands follow alphabetically. */
-const WANTED: readonly string[] = [
+const PRIORITY_COMMANDS: readonly string[] = [
   'goToPath',
   'refresh',
   'filterTree',
@@ -26,54 +26,54 @@ const WANTED: readonly string[] = [
   'compareNode',
 ];
 /** Save writes to the ensemble without confirmation, so it is listed after the other non-destructive commands. */
-const LAST_HARMLESS = 'save';
+const LAST_NON_DESTRUCTIVE_COMMAND = 'save';
 
 export interface PaletteEntry {
   readonly command: string;
   readonly title: string;
 }
 
-export const destroys = (command: string): boolean => commandRow(command)?.destroys ?? false;
+export const isDestructiveCommand = (command: string): boolean => getCommandDefinition(command)?.destroys ?? false;
 
 /** @param recent The recently run commands, newest first. */
-export function paletteOrder<T extends PaletteEntry>(
+export function sortPaletteEntries<T extends PaletteEntry>(
   entries: readonly T[],
   recent: readonly string[],
   language: string,
 ): T[] {
-  const placeIn = (list: readonly string[], command: string): number =>
+  const positionIn = (list: readonly string[], command: string): number =>
     list.includes(command) ? list.indexOf(command) : list.length;
-  const rank = ({ command }: T): number => (destroys(command) ? 2 : command === LAST_HARMLESS ? 1 : 0);
+  const rank = ({ command }: T): number => (isDestructiveCommand(command) ? 2 : command === LAST_NON_DESTRUCTIVE_COMMAND ? 1 : 0);
   return entries.toSorted(
     (a, b) =>
       rank(a) - rank(b) ||
-      placeIn(recent, a.command) - placeIn(recent, b.command) ||
-      placeIn(WANTED, a.command) - placeIn(WANTED, b.command) ||
+      positionIn(recent, a.command) - positionIn(recent, b.command) ||
+      positionIn(PRIORITY_COMMANDS, a.command) - positionIn(PRIORITY_COMMANDS, b.command) ||
       a.title.localeCompare(b.title, language),
   );
 }
 
 /** Returns the index of the entry to preselect: 0, or -1 if the list is empty or has only destructive commands. */
-export const firstChosen = (ordered: readonly PaletteEntry[]): number =>
-  ordered[0] === undefined || destroys(ordered[0].command) ? -1 : 0;
+export const getInitialPaletteIndex = (ordered: readonly PaletteEntry[]): number =>
+  ordered[0] === undefined || isDestructiveCommand(ordered[0].command) ? -1 : 0;
 
-const RECENT_MAX = 5;
-const KEY = 'zooscope.palette';
+const MAX_RECENT_COMMANDS = 5;
+const STORAGE_KEY = 'zooscope.palette';
 
 /** Returns the commands most recently run from the palette, newest first. */
-export function recentCommands(storage: Storage = localStorage): readonly string[] {
+export function loadRecentCommands(storage: Storage = localStorage): readonly string[] {
   try {
-    const kept: unknown = JSON.parse(storage.getItem(KEY) ?? '[]');
-    return Array.isArray(kept) ? kept.filter((entry) => typeof entry === 'string').slice(0, RECENT_MAX) : [];
+    const stored: unknown = JSON.parse(storage.getItem(STORAGE_KEY) ?? '[]');
+    return Array.isArray(stored) ? stored.filter((entry) => typeof entry === 'string').slice(0, MAX_RECENT_COMMANDS) : [];
   } catch {
     return [];
   }
 }
 
-export function noteCommand(command: string, storage: Storage = localStorage): void {
-  const next = [command, ...recentCommands(storage).filter((other) => other !== command)].slice(0, RECENT_MAX);
+export function recordRecentCommand(command: string, storage: Storage = localStorage): void {
+  const next = [command, ...loadRecentCommands(storage).filter((other) => other !== command)].slice(0, MAX_RECENT_COMMANDS);
   try {
-    storage.setItem(KEY, JSON.stringify(next));
+    storage.setItem(STORAGE_KEY, JSON.stringify(next));
   } catch {
     // A storage failure is harmless. It only affects the order of the palette.
   }

@@ -3,15 +3,15 @@
  * registers a flush callback here. Code that saves, closes, replaces or checks for an edit must flush first.
  */
 
-const tellers = new Set<() => void>();
+const flushCallbacks = new Set<() => void>();
 
 /** Registers a flush callback, and returns a function that removes it. */
-export function onSettleEdits(tell: () => void): () => void {
-  tellers.add(tell);
-  return () => void tellers.delete(tell);
+export function onFlushPendingEdits(flush: () => void): () => void {
+  flushCallbacks.add(flush);
+  return () => void flushCallbacks.delete(flush);
 }
 
 /** Makes every editor report its pending changes, so that the stores match the screen. */
-export function settleEdits(): void {
-  for (const tell of tellers) tell();
+export function flushPendingEdits(): void {
+  for (const flush of flushCallbacks) flush();
 }

@@ -17,20 +17,20 @@ import {
 import { ScrollMap } from './tree/scroll-map.ts';
 
 /** The number of extra rows that are rendered above and below the viewport. */
-const SPARE_ROWS = 8;
+const OVERSCAN_ROWS = 8;
 /**
  * Small scroll steps move the scroll bar away from its proportional position (see `ScrollMap`). The bar is corrected
  * after scrolling has stopped for this long.
  */
-const SETTLE_MS = 200;
+const SCROLLBAR_SYNC_DELAY_MS = 200;
 
-export interface Rows {
+export interface VirtualRowsOptions {
   readonly count: () => number;
   /** Returns the row height in pixels: one number for all rows, or a function of the row index. */
   readonly heights: () => number | ((at: number) => number);
 }
 
-export interface RowWindow {
+export interface VirtualRows {
   /** The range of rows to render. `end` is exclusive. */
   readonly range: ComputedRef<{ readonly first: number; readonly end: number }>;
   /** The first and last visible rows. */
@@ -66,7 +66,7 @@ function rowAt(starts: Float64Array, y: number): number {
 }
 
 /** Returns the top position of each row, followed by the bottom position of the last row. */
-function startsOf(count: number, heightOf: (at: number) => number): Float64Array {
+function computeRowOffsets(count: number, heightOf: (at: number) => number): Float64Array {
   const starts = new Float64Array(count + 1);
   for (let at = 0; at < count; at++) starts[at + 1] = (starts[at] as number) + heightOf(at);
   return starts;
@@ -76,13 +76,13 @@ function startsOf(count: number, heightOf: (at: number) => number): Float64Array
  * Converts between row indices and positions. Uniform rows use arithmetic, and rows of varying height use a lookup
  * table.
  */
-function usePlaces({ count, heights }: Rows): {
+function useRowOffsets({ count, heights }: VirtualRowsOptions): {
   readonly startOf: (at: number) => number;
   readonly at: (y: number) => number;
 } {
   const starts = computed(() => {
     const height = heights();
-    return typeof height === 'number' ? null : startsOf(count(), height);
+    return typeof height === 'number' ? null : computeRowOffsets(count(), height);
   });
   return {
     startOf: (at) => (starts.value === null ? at * (heights() as number) : (starts.value[at] ?? 0)),
@@ -116,7 +116,7 @@ function useScrollPosition(scroller: Readonly<Ref<HTMLElement | null>>, map: Com
   const offset = shallowRef<number>(0);
   /** The element's `scrollTop`, in pixels. */
   const bar = shallowRef<number>(0);
-  let settling: ReturnType<typeof setTimeout> | undefined;
+  let syncTimer: ReturnType<typeof setTimeout> | undefined;
 
   function scrollTo(next: number): void {
     offset.value = map.value.clamp(next);
@@ -140,9 +140,9 @@ function useScrollPosition(scroller: Readonly<Ref<HTMLElement | null>>, map: Com
     if (Math.abs(now - bar.value) < 1) return;
     offset.value = map.value.offsetAt(now, { bar: bar.value, offset: offset.value });
     bar.value = now;
-    clearTimeout(settling);
+    clearTimeout(syncTimer);
     if (Math.abs(map.value.barAt(offset.value) - now) >= 1)
-      settling = setTimeout(() => scrollTo(offset.value), SETTLE_MS);
+      syncTimer = setTimeout(() => scrollTo(offset.value), SCROLLBAR_SYNC_DELAY_MS);
   }
 
   watch(map, (now) => {
@@ -152,36 +152,36 @@ function useScrollPosition(scroller: Readonly<Ref<HTMLElement | null>>, map: Com
   onActivated(() => {
     if (scroller.value !== null) scroller.value.scrollTop = bar.value;
   });
-  onBeforeUnmount(() => clearTimeout(settling));
+  onBeforeUnmount(() => clearTimeout(syncTimer));
 
   return { offset, bar, scrollTo, shift, onScroll };
 }
 
-export function useRowWindow(scroller: Readonly<Ref<HTMLElement | null>>, rows: Rows): RowWindow {
+export function useVirtualRows(scroller: Readonly<Ref<HTMLElement | null>>, rows: VirtualRowsOptions): VirtualRows {
   const viewport = useHeight(scroller);
-  const places = usePlaces(rows);
-  const map = computed(() => new ScrollMap(places.startOf(rows.count()), viewport.value));
+  const rowOffsets = useRowOffsets(rows);
+  const map = computed(() => new ScrollMap(rowOffsets.startOf(rows.count()), viewport.value));
   const { offset, bar, scrollTo, shift, onScroll } = useScrollPosition(scroller, map);
   const onScreen = computed(() => ({
-    first: places.at(offset.value),
-    last: places.at(Math.max(0, offset.value + viewport.value - 1)),
+    first: rowOffsets.at(offset.value),
+    last: rowOffsets.at(Math.max(0, offset.value + viewport.value - 1)),
   }));
 
   function reveal(at: number): void {
-    const start = places.startOf(at);
-    const end = places.startOf(at + 1);
+    const start = rowOffsets.startOf(at);
+    const end = rowOffsets.startOf(at + 1);
     if (start < offset.value) scrollTo(start);
     else if (end > offset.value + viewport.value) scrollTo(end - viewport.value);
   }
 
   return {
     range: computed(() => ({
-      first: Math.max(0, onScreen.value.first - SPARE_ROWS),
-      end: Math.min(rows.count(), onScreen.value.last + 1 + SPARE_ROWS),
+      first: Math.max(0, onScreen.value.first - OVERSCAN_ROWS),
+      end: Math.min(rows.count(), onScreen.value.last + 1 + OVERSCAN_ROWS),
     })),
     onScreen,
     height: computed(() => map.value.height),
-    yOf: (at) => bar.value + places.startOf(at) - offset.value,
+    yOf: (at) => bar.value + rowOffsets.startOf(at) - offset.value,
     offset,
     scrollTo,
     shift,

@@ -1,6 +1,6 @@
 /** Tracks notices that the user should see only once, even across restarts of the app. */
 
-const KEY = 'zooscope.said.';
+const STORAGE_KEY_PREFIX = 'zooscope.said.';
 
 /**
  * Records that a notice is being shown.
@@ -8,10 +8,10 @@ const KEY = 'zooscope.said.';
  * @param topic What the notice is about, such as the ID of a profile.
  * @returns False if the same notice was already shown for this topic.
  */
-export function sayOnce(about: string, what: string, storage: Storage = localStorage): boolean {
+export function claimOneTimeNotice(topic: string, notice: string, storage: Storage = localStorage): boolean {
   try {
-    if (storage.getItem(KEY + about) === what) return false;
-    storage.setItem(KEY + about, what);
+    if (storage.getItem(STORAGE_KEY_PREFIX + topic) === notice) return false;
+    storage.setItem(STORAGE_KEY_PREFIX + topic, notice);
   } catch {
     // Without storage, the notice is shown again after the next start.
   }

@@ -1,6 +1,6 @@
 /** Turns selected znodes into the `only` list of an export or a copy. */
 
-export interface TransferChoice {
+export interface TransferSelectionEntry {
   readonly path: string;
   readonly below: boolean;
   readonly ifMissing?: boolean;
@@ -13,7 +13,7 @@ export interface TransferChoice {
  * @param selected The paths relative to the root of the job.
  * @param descendants Whether each selected znode includes its subtree.
  */
-export function selectionChoices(selected: readonly string[], descendants: boolean): TransferChoice[] {
+export function toTransferSelection(selected: readonly string[], descendants: boolean): TransferSelectionEntry[] {
   const paths = new Set(selected);
   const parents = new Set<string>();
   for (const path of selected) {

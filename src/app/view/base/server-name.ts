@@ -1,12 +1,12 @@
 /** Derives a default name for a connection from its first host name and its chroot. */
 
-import { readConnectString } from './connect-string.ts';
+import { validateConnectString } from './connect-string.ts';
 
-const NAME_MAX = 200;
+const MAX_NAME_LENGTH = 200;
 /** Matches host name labels such as `zk-1`, which do not identify an ensemble. */
-const PLAIN = /^(zk|zoo|zookeeper|server|node|host)?[-_]?\d*$/i;
+const GENERIC_HOST_LABEL = /^(zk|zoo|zookeeper|server|node|host)?[-_]?\d*$/i;
 /** Domain labels that are too common to identify an ensemble. */
-const COMMON = new Set([
+const COMMON_DOMAIN_LABELS = new Set([
   'com',
   'net',
   'org',
@@ -22,13 +22,13 @@ const COMMON = new Set([
 ]);
 
 /** Suggests a connection name. For example, `zk-1.orders.internal:2181/kafka` gives `orders kafka`. */
-export function nameOfServers(connectString: string): string {
-  const read = readConnectString(connectString);
-  if (!read.ok) return connectString.trim().slice(0, NAME_MAX);
+export function suggestConnectionName(connectString: string): string {
+  const read = validateConnectString(connectString);
+  if (!read.ok) return connectString.trim().slice(0, MAX_NAME_LENGTH);
   const first = read.servers[0] ?? '';
   const host = first.replace(/:\d+$/, '');
   const isAddress = host.startsWith('[') || /^[\d.]+$/.test(host) || host === 'localhost';
-  const words = isAddress ? [] : host.split('.').filter((word) => !PLAIN.test(word) && !COMMON.has(word.toLowerCase()));
+  const labels = isAddress ? [] : host.split('.').filter((label) => !GENERIC_HOST_LABEL.test(label) && !COMMON_DOMAIN_LABELS.has(label.toLowerCase()));
   const chroot = read.chroot?.split('/').at(-1);
-  return [words[0] ?? first, ...(chroot === undefined ? [] : [chroot])].join(' ').slice(0, NAME_MAX);
+  return [labels[0] ?? first, ...(chroot === undefined ? [] : [chroot])].join(' ').slice(0, MAX_NAME_LENGTH);
 }

@@ -1,24 +1,24 @@
 /** Splits long computations into short steps, so that the window keeps rendering and responding to input. */
 
 /** A computation written as a generator, which yields at every point where it may be paused. */
-export type Steps<Result = void> = Generator<void, Result, void>;
+export type SlicedTask<Result = void> = Generator<void, Result, void>;
 
 /** The maximum time for which a task blocks the page before it yields to the event loop. */
 const SLICE_MS = 8;
 const FIRST_SLICE_MS = 2;
 /** The number of items that can be processed in one or two milliseconds. */
-export const STEP_ITEMS = 16_384;
+export const ITEMS_PER_SLICE = 16_384;
 
 /** Processes a range of indices in chunks, and yields between chunks. */
-export function* inParts(from: number, to: number, work: (from: number, to: number) => void): Steps {
-  for (let at = from; at < to; at += STEP_ITEMS) {
+export function* processInChunks(from: number, to: number, work: (from: number, to: number) => void): SlicedTask {
+  for (let at = from; at < to; at += ITEMS_PER_SLICE) {
     if (at > from) yield;
-    work(at, Math.min(to, at + STEP_ITEMS));
+    work(at, Math.min(to, at + ITEMS_PER_SLICE));
   }
 }
 
 /** Runs a task to completion without pausing. */
-export function atOnce<Result>(steps: Steps<Result>): Result {
+export function runSlicedTaskSync<Result>(steps: SlicedTask<Result>): Result {
   for (;;) {
     const step = steps.next();
     if (step.done === true) return step.value;
@@ -26,34 +26,34 @@ export function atOnce<Result>(steps: Steps<Result>): Result {
 }
 
 /** Runs a task in time slices, and yields to the event loop between them. */
-export async function betweenFrames<Result>(steps: Steps<Result>): Promise<Result> {
+export async function runSlicedTask<Result>(steps: SlicedTask<Result>): Promise<Result> {
   // The first slice is shorter because the caller has already used time in this event loop turn. The result of a long
   // task is likewise delivered in a new turn, because the caller has more work to do.
-  let untilMs = performance.now() + FIRST_SLICE_MS;
-  for (let wasLong = false; ;) {
+  let deadlineMs = performance.now() + FIRST_SLICE_MS;
+  for (let hasYielded = false; ;) {
     const step = steps.next();
-    if (step.done === true) return wasLong ? nextTask().then(() => step.value) : step.value;
-    if (performance.now() < untilMs) continue;
+    if (step.done === true) return hasYielded ? nextTask().then(() => step.value) : step.value;
+    if (performance.now() < deadlineMs) continue;
     await nextTask();
-    wasLong = true;
-    untilMs = performance.now() + SLICE_MS;
+    hasYielded = true;
+    deadlineMs = performance.now() + SLICE_MS;
   }
 }
 
 /** Runs tasks of which only the latest matters, such as filtering while the user types. */
-export class NewestWork {
-  #steps: Steps<unknown> | null = null;
+export class LatestTaskRunner {
+  #steps: SlicedTask<unknown> | null = null;
 
   /**
    * Cancels the running task and runs a new one in time slices.
    *
    * @param onResult Receives the result, unless a newer task has started in the meantime.
    */
-  async run<Result>(steps: Steps<Result>, take: (result: Result) => void): Promise<void> {
+  async run<Result>(steps: SlicedTask<Result>, onResult: (result: Result) => void): Promise<void> {
     this.stop();
     this.#steps = steps;
-    const result = await betweenFrames(steps);
-    if (this.#steps === steps) take(result);
+    const result = await runSlicedTask(steps);
+    if (this.#steps === steps) onResult(result);
   }
 
   stop(): void {

@@ -6,7 +6,7 @@
  * A tab with unsaved edits is never a preview and is never replaced.
  */
 
-export interface Tab {
+export interface WorkbenchTab {
   readonly path: string;
   /** Whether this is a preview tab, which is shown in italics and is replaced by the next single click. */
   readonly preview: boolean;
@@ -15,7 +15,7 @@ export interface Tab {
 }
 
 export interface TabSet {
-  readonly tabs: readonly Tab[];
+  readonly tabs: readonly WorkbenchTab[];
   readonly active: string | null;
   /** The visited paths, oldest first. */
   readonly history: readonly string[];
@@ -24,49 +24,49 @@ export interface TabSet {
 }
 
 /** Returns whether a tab's path names a view rather than a znode. */
-export const isView = (path: string): boolean => !path.startsWith('/');
+export const isViewTabPath = (path: string): boolean => !path.startsWith('/');
 
-export const HISTORY_MAX = 100;
+export const MAX_TAB_HISTORY = 100;
 
-export const NO_TABS: TabSet = { tabs: [], active: null, history: [], at: -1 };
+export const EMPTY_TAB_SET: TabSet = { tabs: [], active: null, history: [], at: -1 };
 
 /**
  * Opens a tab for a path, or activates the existing one.
  *
  * @param pin True for a permanent tab, false for a preview tab.
  */
-export function openTab(set: TabSet, path: string, keep: boolean): TabSet {
-  return visited(shown(set, path, keep), path);
+export function openTab(set: TabSet, path: string, pin: boolean): TabSet {
+  return pushHistory(activateTab(set, path, pin), path);
 }
 
-function shown(set: TabSet, path: string, keep: boolean): TabSet {
+function activateTab(set: TabSet, path: string, pin: boolean): TabSet {
   const { tabs } = set;
   const existing = tabs.findIndex((tab) => tab.path === path);
   if (existing !== -1) {
-    const kept = keep ? tabs.map((tab) => (tab.path === path ? { ...tab, preview: false } : tab)) : tabs;
-    return { ...set, tabs: kept, active: path };
+    const nextTabs = pin ? tabs.map((tab) => (tab.path === path ? { ...tab, preview: false } : tab)) : tabs;
+    return { ...set, tabs: nextTabs, active: path };
   }
-  const fresh: Tab = { path, preview: !keep, dirty: false };
-  const replaced = keep ? -1 : tabs.findIndex((tab) => tab.preview && isView(tab.path) === isView(path));
-  if (replaced !== -1) return { ...set, tabs: tabs.with(replaced, fresh), active: path };
+  const newTab: WorkbenchTab = { path, preview: !pin, dirty: false };
+  const replaced = pin ? -1 : tabs.findIndex((tab) => tab.preview && isViewTabPath(tab.path) === isViewTabPath(path));
+  if (replaced !== -1) return { ...set, tabs: tabs.with(replaced, newTab), active: path };
   const after = tabs.findIndex((tab) => tab.path === set.active);
   const at = after === -1 ? tabs.length : after + 1;
-  return { ...set, tabs: tabs.toSpliced(at, 0, fresh), active: path };
+  return { ...set, tabs: tabs.toSpliced(at, 0, newTab), active: path };
 }
 
-function visited(set: TabSet, path: string): TabSet {
+function pushHistory(set: TabSet, path: string): TabSet {
   if (set.history[set.at] === path) return set;
-  const history = [...set.history.slice(0, set.at + 1), path].slice(-HISTORY_MAX);
+  const history = [...set.history.slice(0, set.at + 1), path].slice(-MAX_TAB_HISTORY);
   return { ...set, history, at: history.length - 1 };
 }
 
 /** Turns a preview tab into a permanent tab. */
-export function keepTab(set: TabSet, path: string): TabSet {
+export function pinTab(set: TabSet, path: string): TabSet {
   return { ...set, tabs: set.tabs.map((tab) => (tab.path === path ? { ...tab, preview: false } : tab)) };
 }
 
 /** Sets whether a tab has unsaved edits. A preview tab with edits becomes permanent. */
-export function markDirty(set: TabSet, path: string, dirty: boolean): TabSet {
+export function markTabDirty(set: TabSet, path: string, dirty: boolean): TabSet {
   const tab = set.tabs.find((entry) => entry.path === path);
   if (tab === undefined || tab.dirty === dirty) return set;
   const next = { ...tab, dirty, preview: tab.preview && !dirty };
@@ -81,7 +81,7 @@ export function closeTab(set: TabSet, path: string): TabSet {
   if (set.active !== path) return { ...set, tabs };
   const next = tabs[at] ?? tabs[at - 1];
   const closed = { ...set, tabs, active: next?.path ?? null };
-  return next === undefined ? closed : visited(closed, next.path);
+  return next === undefined ? closed : pushHistory(closed, next.path);
 }
 
 /**
@@ -89,23 +89,23 @@ export function closeTab(set: TabSet, path: string): TabSet {
  *
  * @param path The tab to keep open, or null to keep only tabs with unsaved edits.
  */
-export function closeOthers(set: TabSet, path: string | null): TabSet {
+export function closeOtherTabs(set: TabSet, path: string | null): TabSet {
   const tabs = set.tabs.filter((tab) => tab.path === path || tab.dirty);
   if (tabs.some((tab) => tab.path === set.active)) return { ...set, tabs };
   const next = tabs.find((tab) => tab.path === path) ?? tabs.at(-1);
   const closed = { ...set, tabs, active: next?.path ?? null };
-  return next === undefined ? closed : visited(closed, next.path);
+  return next === undefined ? closed : pushHistory(closed, next.path);
 }
 
 /** Goes one step back (-1) or forward (1) in the history. A path whose tab was closed reopens as a preview. */
-export function goInHistory(set: TabSet, step: -1 | 1): TabSet {
+export function navigateTabHistory(set: TabSet, step: -1 | 1): TabSet {
   const at = set.at + step;
   const path = set.history[at];
   if (path === undefined) return set;
-  return { ...shown(set, path, false), at };
+  return { ...activateTab(set, path, false), at };
 }
 
-export function canGo(set: TabSet, step: -1 | 1): boolean {
+export function canNavigateTabHistory(set: TabSet, step: -1 | 1): boolean {
   return set.history[set.at + step] !== undefined;
 }
 
@@ -113,7 +113,7 @@ export function canGo(set: TabSet, step: -1 | 1): boolean {
  * Returns the path of the tab before (-1) or after (1) the active tab, wrapping around. Returns null if there are no
  * tabs.
  */
-export function neighbour(set: TabSet, step: -1 | 1): string | null {
+export function getAdjacentTabPath(set: TabSet, step: -1 | 1): string | null {
   const { length } = set.tabs;
   if (length === 0) return null;
   const at = set.tabs.findIndex((tab) => tab.path === set.active);

@@ -18,7 +18,7 @@ export interface Views {
 
 export type ViewName = keyof Views;
 
-export interface ViewRow {
+export interface ViewDefinition {
   /** The view's name, on its tab and in the view list. */
   readonly title: MessageKey;
   /** The name of the command that shows the view. */
@@ -39,12 +39,12 @@ export interface ViewRow {
   /**
    * Returns whether the view has content. If not, it is omitted from the list above the tree but can still be opened.
    */
-  readonly found?: (connectionId: string) => boolean;
+  readonly hasContent?: (connectionId: string) => boolean;
   /** Returns whether the view is available for a connection. By default, it is available for all. */
-  readonly when?: (connection: ConnectionState) => boolean;
+  readonly isAvailable?: (connection: ConnectionState) => boolean;
 }
 
-export interface View extends ViewRow {
+export interface RegisteredView extends ViewDefinition {
   readonly name: ViewName;
   readonly command: `show${Capitalize<ViewName>}`;
 }
@@ -61,15 +61,15 @@ export const HOME_VIEW: ViewName = 'overview';
 const showing = <Name extends ViewName>(view: Name): `show${Capitalize<Name>}` =>
   `show${view.charAt(0).toUpperCase()}${view.slice(1)}` as `show${Capitalize<Name>}`;
 
-const views = defineExtensionPoint<View>();
+const views = defineExtensionPoint<RegisteredView>();
 
-export function registerView(name: ViewName, row: ViewRow): void {
+export function registerView(name: ViewName, row: ViewDefinition): void {
   views.add({ ...row, name, command: showing(name) }, row.order);
 }
 
-export const findView = (name: unknown): View | undefined => views.items.find((view) => view.name === name);
+export const findView = (name: unknown): RegisteredView | undefined => views.items.find((view) => view.name === name);
 
-export function getView(name: ViewName): View {
+export function getView(name: ViewName): RegisteredView {
   const view = findView(name);
   if (view === undefined) throw new Error(`The view "${name}" is declared but not registered. Call registerView.`);
   return view;
@@ -79,8 +79,8 @@ export function getView(name: ViewName): View {
  * Returns the views that are available for a connection, in display order. Pass `place` to get only the panel views or
  * only the tab views.
  */
-export const viewsOf = (connection: ConnectionState | undefined, place?: ViewRow['place']): readonly View[] =>
+export const listConnectionViews = (connection: ConnectionState | undefined, place?: ViewDefinition['place']): readonly RegisteredView[] =>
   views.items.filter(
     (view) =>
-      (place === undefined || view.place === place) && (connection === undefined || (view.when?.(connection) ?? true)),
+      (place === undefined || view.place === place) && (connection === undefined || (view.isAvailable?.(connection) ?? true)),
   );

@@ -2,13 +2,13 @@
 
 import { readonly, ref, type Ref } from 'vue';
 
-const shown = ref<boolean>(typeof document === 'undefined' || document.visibilityState !== 'hidden');
+const visible = ref<boolean>(typeof document === 'undefined' || document.visibilityState !== 'hidden');
 
 if (typeof document !== 'undefined') {
   document.addEventListener('visibilitychange', () => {
-    shown.value = document.visibilityState !== 'hidden';
+    visible.value = document.visibilityState !== 'hidden';
   });
 }
 
 /** False while the window is minimized or its browser tab is in the background. */
-export const windowShown: Readonly<Ref<boolean>> = readonly(shown);
+export const isWindowVisible: Readonly<Ref<boolean>> = readonly(visible);

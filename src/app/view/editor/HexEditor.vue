@@ -8,23 +8,23 @@
  */
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { useText } from '../i18n/use-text.ts';
-import { NO_SELECTION, useHexCursor } from './hex-cursor.ts';
-import { hexState, redo, setDigit, splice, undo, type HexState } from './value/hex-buffer.ts';
-import { ROW_BYTES, asciiOf, formatOffset, hexDump, hexPair, parseHex } from './value/hex-text.ts';
+import { EMPTY_ANNOUNCEMENT, useHexCursor } from './hex-cursor.ts';
+import { createHexEditorState, redo, setHexDigit, spliceHexBytes, undo, type HexEditorState } from './value/hex-buffer.ts';
+import { HEX_ROW_BYTES, byteToPrintableAscii, formatHexOffset, formatHexBytes, byteToHex, parsePastedHex } from './value/hex-text.ts';
 
 const { readOnly = false, label } = defineProps<{ readOnly?: boolean | undefined; label: string }>();
 const bytes = defineModel<Uint8Array<ArrayBuffer>>({ required: true });
 const emit = defineEmits<{ cursor: [offset: number]; refused: [] }>();
 
 const ROW_PX = 20;
-const SPARE_ROWS = 8;
+const OVERSCAN_ROWS = 8;
 /** Copying more bytes than this as hex would freeze the window. */
-const COPY_BYTES_MAX = 1_000_000;
+const MAX_COPY_BYTES = 1_000_000;
 
 const { t } = useText();
-const firstState = (): HexState => hexState(bytes.value);
+const createInitialState = (): HexEditorState => createHexEditorState(bytes.value);
 const scroller = useTemplateRef<HTMLDivElement>('scroller');
-const state = shallowRef<HexState>(firstState());
+const state = shallowRef<HexEditorState>(createInitialState());
 const inserting = ref<boolean>(false);
 const top = ref<number>(0);
 const height = ref<number>(400);
@@ -33,25 +33,25 @@ const length = computed(() => state.value.bytes.length);
 const cursor = useHexCursor(() => length.value);
 
 /** When the last row is full, an extra row provides the position for typing the next byte. */
-const rowCount = computed(() => Math.floor(length.value / ROW_BYTES) + 1);
-const firstRow = computed(() => Math.max(0, Math.floor(top.value / ROW_PX) - SPARE_ROWS));
+const rowCount = computed(() => Math.floor(length.value / HEX_ROW_BYTES) + 1);
+const firstRow = computed(() => Math.max(0, Math.floor(top.value / ROW_PX) - OVERSCAN_ROWS));
 const rows = computed(() => {
-  const last = Math.min(rowCount.value, Math.ceil((top.value + height.value) / ROW_PX) + SPARE_ROWS);
-  return Array.from({ length: Math.max(0, last - firstRow.value) }, (_, i) => (firstRow.value + i) * ROW_BYTES);
+  const last = Math.min(rowCount.value, Math.ceil((top.value + height.value) / ROW_PX) + OVERSCAN_ROWS);
+  return Array.from({ length: Math.max(0, last - firstRow.value) }, (_, i) => (firstRow.value + i) * HEX_ROW_BYTES);
 });
 /** Returns the cursor positions in a row: one for each byte, plus the position after the last byte of the value. */
-function placesOf(start: number): readonly number[] {
-  const count = Math.min(ROW_BYTES, length.value - start + 1);
+function getRowOffsets(start: number): readonly number[] {
+  const count = Math.min(HEX_ROW_BYTES, length.value - start + 1);
   return Array.from({ length: count }, (_, i) => start + i);
 }
 const byteAt = (at: number): number | undefined => state.value.bytes[at];
-const spoken = computed(() => {
+const announcement = computed(() => {
   const byte = byteAt(cursor.at.value);
-  const offset = formatOffset(cursor.at.value);
-  return byte === undefined ? t('node.hex.atEnd', { offset }) : t('node.hex.at', { offset, value: hexPair(byte) });
+  const offset = formatHexOffset(cursor.at.value);
+  return byte === undefined ? t('node.hex.atEnd', { offset }) : t('node.hex.at', { offset, value: byteToHex(byte) });
 });
 
-function apply(next: HexState, at: number): void {
+function apply(next: HexEditorState, at: number): void {
   if (readOnly || next === state.value) return;
   state.value = next;
   cursor.moveTo(at, false);
@@ -60,28 +60,28 @@ function apply(next: HexState, at: number): void {
 
 function typeDigit(digit: number): void {
   const { from, count } = cursor.selection.value;
-  if (count > 1) apply(splice(state.value, from, count, Uint8Array.of()), from);
+  if (count > 1) apply(spliceHexBytes(state.value, from, count, Uint8Array.of()), from);
   const at = cursor.at.value;
   if (!cursor.low.value) {
-    const begun =
+    const nextState =
       inserting.value || at === length.value
-        ? splice(state.value, at, 0, Uint8Array.of(digit << 4))
-        : setDigit(state.value, at, true, digit);
-    apply(begun, at);
+        ? spliceHexBytes(state.value, at, 0, Uint8Array.of(digit << 4))
+        : setHexDigit(state.value, at, true, digit);
+    apply(nextState, at);
     cursor.low.value = true;
   } else {
-    apply(setDigit(state.value, at, false, digit), at + 1);
+    apply(setHexDigit(state.value, at, false, digit), at + 1);
   }
 }
 
 function erase(back: boolean): void {
   const { from, count } = cursor.selection.value;
-  if (count > 1) return apply(splice(state.value, from, count, Uint8Array.of()), from);
+  if (count > 1) return apply(spliceHexBytes(state.value, from, count, Uint8Array.of()), from);
   const at = back && !cursor.low.value ? cursor.at.value - 1 : cursor.at.value;
-  if (at >= 0) apply(splice(state.value, at, 1, Uint8Array.of()), at);
+  if (at >= 0) apply(spliceHexBytes(state.value, at, 1, Uint8Array.of()), at);
 }
 
-function step(back: boolean): void {
+function undoOrRedo(back: boolean): void {
   const done = (back ? undo : redo)(state.value);
   if (done.at !== null) apply(done.state, done.at);
 }
@@ -90,26 +90,26 @@ function onCopy(event: ClipboardEvent, cut: boolean): void {
   const { from, count } = cursor.selection.value;
   if (count === 0) return;
   event.preventDefault();
-  if (count > COPY_BYTES_MAX) return emit('refused');
-  event.clipboardData?.setData('text/plain', hexDump(state.value.bytes.subarray(from, from + count)));
-  if (cut) apply(splice(state.value, from, count, Uint8Array.of()), from);
+  if (count > MAX_COPY_BYTES) return emit('refused');
+  event.clipboardData?.setData('text/plain', formatHexBytes(state.value.bytes.subarray(from, from + count)));
+  if (cut) apply(spliceHexBytes(state.value, from, count, Uint8Array.of()), from);
 }
 
 function onPaste(event: ClipboardEvent): void {
   event.preventDefault();
-  const pasted = parseHex(event.clipboardData?.getData('text/plain') ?? '');
+  const pasted = parsePastedHex(event.clipboardData?.getData('text/plain') ?? '');
   if (pasted === null) return emit('refused');
   const { from, count } = cursor.selection.value;
   const replaced = count > 1 ? count : inserting.value ? 0 : Math.min(pasted.length, length.value - from);
-  apply(splice(state.value, from, replaced, pasted), from + pasted.length);
+  apply(spliceHexBytes(state.value, from, replaced, pasted), from + pasted.length);
 }
 
 function onCommandKey(key: string, shift: boolean): boolean {
   // The case of the letter does not indicate Shift: Caps Lock changes it, and macOS reports lower case while Command is
   // held.
   const letter = key.toLowerCase();
-  if (letter === 'z') step(!shift);
-  else if (letter === 'y' && !shift) step(false);
+  if (letter === 'z') undoOrRedo(!shift);
+  else if (letter === 'y' && !shift) undoOrRedo(false);
   else if (letter === 'a' && !shift) cursor.selectAll();
   else if (letter === 'i' && !shift) inserting.value = !inserting.value;
   else if (key === 'Home') cursor.moveTo(0, false);
@@ -121,28 +121,28 @@ function onCommandKey(key: string, shift: boolean): boolean {
 function onKey(event: KeyboardEvent): void {
   const { key, ctrlKey, metaKey, altKey, shiftKey } = event;
   if (altKey) return;
-  let used = true;
-  if (ctrlKey || metaKey) used = onCommandKey(key, shiftKey);
+  let handled = true;
+  if (ctrlKey || metaKey) handled = onCommandKey(key, shiftKey);
   else if (/^[0-9a-fA-F]$/.test(key)) typeDigit(Number.parseInt(key, 16));
   else if (key === 'Delete' || key === 'Backspace') erase(key === 'Backspace');
   else if (key === 'Insert') inserting.value = !inserting.value;
-  else used = cursor.move(key, shiftKey, Math.max(1, Math.floor(height.value / ROW_PX) - 1));
-  if (used) {
+  else handled = cursor.move(key, shiftKey, Math.max(1, Math.floor(height.value / ROW_PX) - 1));
+  if (handled) {
     event.preventDefault();
     event.stopPropagation();
   }
 }
 
 function onPointer(event: PointerEvent): void {
-  const place = (event.target as HTMLElement).closest<HTMLElement>('[data-at]')?.dataset['at'];
-  if (place === undefined || (event.type === 'pointermove' && event.buttons !== 1)) return;
-  cursor.moveTo(Number(place), event.shiftKey || event.type === 'pointermove');
+  const offset = (event.target as HTMLElement).closest<HTMLElement>('[data-at]')?.dataset['at'];
+  if (offset === undefined || (event.type === 'pointermove' && event.buttons !== 1)) return;
+  cursor.moveTo(Number(offset), event.shiftKey || event.type === 'pointermove');
 }
 
 function reveal(): void {
   const box = scroller.value;
   if (!box) return;
-  const y = Math.floor(cursor.at.value / ROW_BYTES) * ROW_PX;
+  const y = Math.floor(cursor.at.value / HEX_ROW_BYTES) * ROW_PX;
   if (y < box.scrollTop) box.scrollTop = y;
   else if (y + ROW_PX > box.scrollTop + box.clientHeight) box.scrollTop = y + ROW_PX - box.clientHeight;
 }
@@ -157,7 +157,7 @@ watch(scroller, (box) => {
 });
 watch(bytes, (next) => {
   if (next === state.value.bytes) return;
-  state.value = hexState(next);
+  state.value = createHexEditorState(next);
   cursor.moveTo(Math.min(cursor.at.value, next.length), false);
 });
 watch(cursor.at, (at) => {
@@ -193,17 +193,17 @@ defineExpose({ focus: () => scroller.value?.focus() });
         v-for="start in rows"
         :key="start"
         class="row"
-        :style="{ transform: `translateY(${(start / ROW_BYTES) * ROW_PX + 6}px)` }"
+        :style="{ transform: `translateY(${(start / HEX_ROW_BYTES) * ROW_PX + 6}px)` }"
       >
-        <span class="offset">{{ formatOffset(start) }}</span>
+        <span class="offset">{{ formatHexOffset(start) }}</span>
         <span class="bytes">
           <span
-            v-for="at in placesOf(start)"
+            v-for="at in getRowOffsets(start)"
             :key="at"
             class="byte"
             :class="{
               zero: byteAt(at) === 0,
-              half: at % ROW_BYTES === 8,
+              half: at % HEX_ROW_BYTES === 8,
               chosen:
                 at >= cursor.selection.value.from &&
                 at < cursor.selection.value.from + cursor.selection.value.count &&
@@ -214,25 +214,25 @@ defineExpose({ focus: () => scroller.value?.focus() });
               blurred: !hasFocus,
             }"
             :data-at="at"
-            >{{ byteAt(at) === undefined ? '  ' : hexPair(byteAt(at) as number) }}</span
+            >{{ byteAt(at) === undefined ? '  ' : byteToHex(byteAt(at) as number) }}</span
           >
         </span>
         <span class="characters">
           <span
-            v-for="at in placesOf(start)"
+            v-for="at in getRowOffsets(start)"
             :key="at"
             class="character"
             :class="{
               here: at === cursor.at.value,
-              dot: byteAt(at) === undefined || asciiOf(byteAt(at) as number) === '·',
+              dot: byteAt(at) === undefined || byteToPrintableAscii(byteAt(at) as number) === '·',
             }"
             :data-at="at"
-            >{{ byteAt(at) === undefined ? ' ' : asciiOf(byteAt(at) as number) }}</span
+            >{{ byteAt(at) === undefined ? ' ' : byteToPrintableAscii(byteAt(at) as number) }}</span
           >
         </span>
       </div>
     </div>
-    <p class="sr-only" aria-live="polite">{{ hasFocus ? spoken : NO_SELECTION }}</p>
+    <p class="sr-only" aria-live="polite">{{ hasFocus ? announcement : EMPTY_ANNOUNCEMENT }}</p>
   </div>
 </template>
 

@@ -6,11 +6,11 @@
  */
 import { computed, onBeforeUnmount, shallowRef, useTemplateRef, watch } from 'vue';
 import type { editor } from 'monaco-editor/editor';
-import { editorGuards } from './value/view-mode.ts';
-import { firstChange } from './first-change.ts';
-import { sharedOptions } from './editor-options.ts';
+import { getAllowedEditorFeatures } from './value/view-mode.ts';
+import { findFirstChangePosition } from './first-change.ts';
+import { getSharedEditorOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
-import { protectLeadingMark, restoreLineEndings } from './monaco-text.ts';
+import { protectLeadingBom, restoreLineEndings } from './monaco-text.ts';
 
 const {
   original,
@@ -28,15 +28,15 @@ const {
 }>();
 const modified = defineModel<string>('modified', { required: true });
 
-const DIFF_MS_MAX = 2_000;
-const ONE_COLUMN_PX_MAX = 560;
+const DIFF_TIMEOUT_MS = 2_000;
+const MAX_INLINE_WIDTH_PX = 560;
 
 const host = useTemplateRef<HTMLDivElement>('host');
 const { monaco, failed } = useMonaco();
 const instance = shallowRef<editor.IStandaloneDiffEditor | null>(null);
 let models: { original: editor.ITextModel; modified: editor.ITextModel } | null = null;
 let comparison: editor.IDiffEditorViewModel | null = null;
-let told = '';
+let lastEmitted = '';
 /** True while the text is replaced from the props, which must not be reported as an edit. */
 let isReplacing = false;
 const plainText = computed({
@@ -46,51 +46,51 @@ const plainText = computed({
 /**
  * True until the first change in newly supplied texts has been scrolled into view. Typing does not trigger scrolling.
  */
-let unseen = true;
+let shouldRevealChange = true;
 
-const wrapping = (): 'on' | 'off' => (editorGuards(original).wrap && editorGuards(modified.value).wrap ? 'on' : 'off');
+const getWrapMode = (): 'on' | 'off' => (getAllowedEditorFeatures(original).wrap && getAllowedEditorFeatures(modified.value).wrap ? 'on' : 'off');
 
-function showChange(made: editor.IStandaloneDiffEditor): void {
-  const changes = made.getLineChanges();
-  if (!unseen || changes === null || models === null) return;
-  unseen = false;
-  const at = firstChange(changes, models);
-  if (at !== null) made.revealPositionInCenterIfOutsideViewport(at);
+function revealFirstChange(diffEditor: editor.IStandaloneDiffEditor): void {
+  const changes = diffEditor.getLineChanges();
+  if (!shouldRevealChange || changes === null || models === null) return;
+  shouldRevealChange = false;
+  const at = findFirstChangePosition(changes, models);
+  if (at !== null) diffEditor.revealPositionInCenterIfOutsideViewport(at);
 }
 
 function replace(model: editor.ITextModel | undefined, text: string): void {
-  unseen = true;
-  instance.value?.updateOptions({ diffWordWrap: wrapping() });
+  shouldRevealChange = true;
+  instance.value?.updateOptions({ diffWordWrap: getWrapMode() });
   isReplacing = true;
-  model?.setValue(protectLeadingMark(text));
+  model?.setValue(protectLeadingBom(text));
   isReplacing = false;
 }
 
 function create(): void {
   if (!monaco.value || !host.value || instance.value) return;
-  const affordable = editorGuards(original).language && editorGuards(modified.value).language;
-  const mode = affordable ? language : 'plaintext';
+  const isSmallEnough = getAllowedEditorFeatures(original).language && getAllowedEditorFeatures(modified.value).language;
+  const mode = isSmallEnough ? language : 'plaintext';
   const { editor: api } = monaco.value;
   models = {
-    original: api.createModel(protectLeadingMark(original), mode),
-    modified: api.createModel(protectLeadingMark(modified.value), mode),
+    original: api.createModel(protectLeadingBom(original), mode),
+    modified: api.createModel(protectLeadingBom(modified.value), mode),
   };
   if (!modified.value.includes('\r\n')) models.modified.setEOL(api.EndOfLineSequence.LF);
-  const made = api.createDiffEditor(host.value, {
-    ...sharedOptions(),
+  const diffEditor = api.createDiffEditor(host.value, {
+    ...getSharedEditorOptions(),
     automaticLayout: true,
     readOnly,
     originalEditable: false,
     renderSideBySide: !inline,
     useInlineViewWhenSpaceIsLimited: true,
-    renderSideBySideInlineBreakpoint: ONE_COLUMN_PX_MAX,
-    maxComputationTime: DIFF_MS_MAX,
+    renderSideBySideInlineBreakpoint: MAX_INLINE_WIDTH_PX,
+    maxComputationTime: DIFF_TIMEOUT_MS,
     renderMarginRevertIcon: !readOnly,
     renderGutterMenu: false,
     renderOverviewRuler: false,
     ignoreTrimWhitespace: false,
-    hideUnchangedRegions: { enabled: affordable },
-    diffWordWrap: wrapping(),
+    hideUnchangedRegions: { enabled: isSmallEnough },
+    diffWordWrap: getWrapMode(),
     // The left side always has a glyph margin. Enabling it on both sides makes them wrap at the same column.
     glyphMargin: true,
     folding: false,
@@ -98,20 +98,20 @@ function create(): void {
     tabFocusMode: true,
   });
   // Monaco disables wrapping on the left side in one-column mode, and does not enable it again in two-column mode.
-  made.getOriginalEditor().onDidLayoutChange(() => {
-    if (!inline && (host.value?.clientWidth ?? 0) > ONE_COLUMN_PX_MAX)
-      made.getOriginalEditor().updateOptions({ wordWrapOverride2: 'inherit' });
+  diffEditor.getOriginalEditor().onDidLayoutChange(() => {
+    if (!inline && (host.value?.clientWidth ?? 0) > MAX_INLINE_WIDTH_PX)
+      diffEditor.getOriginalEditor().updateOptions({ wordWrapOverride2: 'inherit' });
   });
-  told = modified.value;
-  comparison = made.createViewModel(models);
-  made.onDidUpdateDiff(() => showChange(made));
-  made.setModel(comparison);
+  lastEmitted = modified.value;
+  comparison = diffEditor.createViewModel(models);
+  diffEditor.onDidUpdateDiff(() => revealFirstChange(diffEditor));
+  diffEditor.setModel(comparison);
   models.modified.onDidChangeContent(() => {
     if (models === null || readOnly || isReplacing) return;
-    told = models.modified.getValue();
-    modified.value = told;
+    lastEmitted = models.modified.getValue();
+    modified.value = lastEmitted;
   });
-  instance.value = made;
+  instance.value = diffEditor;
 }
 
 watch([monaco, host], create, { flush: 'post' });
@@ -120,8 +120,8 @@ watch(
   (next) => replace(models?.original, next),
 );
 watch(modified, (next) => {
-  if (next !== told) replace(models?.modified, next);
-  told = next;
+  if (next !== lastEmitted) replace(models?.modified, next);
+  lastEmitted = next;
 });
 watch(
   () => readOnly,

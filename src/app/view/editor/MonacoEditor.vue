@@ -9,13 +9,13 @@
  */
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import type { editor } from 'monaco-editor/editor';
-import { onSettleEdits } from '../base/pending-edits.ts';
+import { onFlushPendingEdits } from '../base/pending-edits.ts';
 import { useText } from '../i18n/use-text.ts';
-import { editorGuards } from './value/view-mode.ts';
-import { sharedOptions } from './editor-options.ts';
+import { getAllowedEditorFeatures } from './value/view-mode.ts';
+import { getSharedEditorOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
-import { protectLeadingMark, restoreLineEndings } from './monaco-text.ts';
-import { letTabLeave, type KeyboardState } from './tab-leaves.ts';
+import { protectLeadingBom, restoreLineEndings } from './monaco-text.ts';
+import { enableTabFocusEscape, type EditorKeyboardState } from './tab-leaves.ts';
 
 const {
   language = 'plaintext',
@@ -41,18 +41,18 @@ const text = defineModel<string>({ required: true });
 const emit = defineEmits<{
   ready: [];
   cursor: [position: { line: number; column: number }];
-  keyboard: [state: KeyboardState];
+  keyboard: [state: EditorKeyboardState];
 }>();
 
-const TOLD_AT_ONCE_UNITS = 200_000;
-const TOLD_EVERY_MS = 200;
+const LARGE_TEXT_LENGTH = 200_000;
+const EMIT_THROTTLE_MS = 200;
 /** The number of characters that are shown as plain text while Monaco loads. */
-const EARLY_UNITS_MAX = 8_000;
+const MAX_PREVIEW_LENGTH = 8_000;
 
-const firstGuards = () => editorGuards(text.value);
+const getInitialGuards = () => getAllowedEditorFeatures(text.value);
 const { t } = useText();
-const wayOut = useId();
-const leaving = ref<boolean>(false);
+const tabHintId = useId();
+const tabMovesFocus = ref<boolean>(false);
 const host = useTemplateRef<HTMLDivElement>('host');
 const { monaco, failed } = useMonaco();
 const instance = shallowRef<editor.IStandaloneCodeEditor | null>(null);
@@ -60,44 +60,44 @@ const instance = shallowRef<editor.IStandaloneCodeEditor | null>(null);
  * The editor features that are fast enough for this text. They are determined when the text is replaced, not on every
  * keystroke.
  */
-const guards = ref<ReturnType<typeof editorGuards>>(firstGuards());
+const guards = ref<ReturnType<typeof getAllowedEditorFeatures>>(getInitialGuards());
 const effectiveLanguage = computed(() => (guards.value.language ? language : 'plaintext'));
 const effectiveWrap = computed(() => wrap && guards.value.wrap);
 const plainText = computed({
   get: () => text.value.replaceAll('\r\n', '\n'),
   set: (typed) => (text.value = restoreLineEndings(typed, text.value)),
 });
-let told = '';
+let lastEmitted = '';
 let timer: ReturnType<typeof setTimeout> | null = null;
-let putting = false;
+let isReplacing = false;
 
-function tell(): void {
+function emitText(): void {
   if (timer !== null) clearTimeout(timer);
   timer = null;
   const model = instance.value?.getModel();
   if (!model) return;
-  told = model.getValue();
-  text.value = told;
+  lastEmitted = model.getValue();
+  text.value = lastEmitted;
 }
 
-function changed(): void {
+function onContentChange(): void {
   const length = instance.value?.getModel()?.getValueLength() ?? 0;
-  if (length <= TOLD_AT_ONCE_UNITS) tell();
-  else timer ??= setTimeout(tell, TOLD_EVERY_MS);
+  if (length <= LARGE_TEXT_LENGTH) emitText();
+  else timer ??= setTimeout(emitText, EMIT_THROTTLE_MS);
 }
 
 /** Replaces the text. The replacement can be undone, unless the text is large. */
-function put(next: string): void {
+function replaceText(next: string): void {
   const model = instance.value?.getModel();
   if (!monaco.value || !model) return;
-  guards.value = editorGuards(next);
+  guards.value = getAllowedEditorFeatures(next);
   // The replacement must not be emitted as a user edit, because an empty text can also represent null data.
-  putting = true;
+  isReplacing = true;
   const eol = next.includes('\r\n')
     ? monaco.value.editor.EndOfLineSequence.CRLF
     : monaco.value.editor.EndOfLineSequence.LF;
-  if (next.length > TOLD_AT_ONCE_UNITS) {
-    model.setValue(protectLeadingMark(next));
+  if (next.length > LARGE_TEXT_LENGTH) {
+    model.setValue(protectLeadingBom(next));
     model.setEOL(eol);
   } else {
     model.setEOL(eol);
@@ -105,21 +105,21 @@ function put(next: string): void {
     model.pushEditOperations([], [{ range: model.getFullModelRange(), text: next }], () => null);
     model.pushStackElement();
   }
-  putting = false;
-  told = next;
+  isReplacing = false;
+  lastEmitted = next;
   if (timer !== null) clearTimeout(timer);
   timer = null;
 }
 
 function create(): void {
   if (!monaco.value || !host.value || instance.value) return;
-  guards.value = editorGuards(text.value);
-  const model = monaco.value.editor.createModel(protectLeadingMark(text.value), effectiveLanguage.value);
+  guards.value = getAllowedEditorFeatures(text.value);
+  const model = monaco.value.editor.createModel(protectLeadingBom(text.value), effectiveLanguage.value);
   // On Windows, Monaco would otherwise use \r\n for new lines in a text that has no line breaks yet.
   if (!text.value.includes('\r\n')) model.setEOL(monaco.value.editor.EndOfLineSequence.LF);
   model.updateOptions({ tabSize: 2 });
-  const made = monaco.value.editor.create(host.value, {
-    ...sharedOptions(),
+  const codeEditor = monaco.value.editor.create(host.value, {
+    ...getSharedEditorOptions(),
     model,
     automaticLayout: true,
     readOnly,
@@ -130,26 +130,26 @@ function create(): void {
     ariaLabel: label,
     placeholder,
   });
-  told = text.value;
+  lastEmitted = text.value;
   model.onDidChangeContent(() => {
-    if (!readOnly && !putting) changed();
+    if (!readOnly && !isReplacing) onContentChange();
   });
-  made.onDidChangeCursorPosition(({ position }) =>
+  codeEditor.onDidChangeCursorPosition(({ position }) =>
     emit('cursor', { line: position.lineNumber, column: position.column }),
   );
-  letTabLeave(made, host.value, (state) => {
-    leaving.value = state === 'leaving';
+  enableTabFocusEscape(codeEditor, host.value, (state) => {
+    tabMovesFocus.value = state === 'leaving';
     emit('keyboard', state);
   });
   // Monaco renders the text field itself, so the attribute has to be set through the DOM.
-  host.value.querySelector('[role=textbox]')?.setAttribute('aria-describedby', wayOut);
-  instance.value = made;
+  host.value.querySelector('[role=textbox]')?.setAttribute('aria-describedby', tabHintId);
+  instance.value = codeEditor;
   emit('ready');
 }
 
 watch([monaco, host], create, { flush: 'post' });
 watch(text, (next) => {
-  if (next !== told) put(next);
+  if (next !== lastEmitted) replaceText(next);
 });
 watch(effectiveLanguage, (next) => {
   const model = instance.value?.getModel();
@@ -169,23 +169,23 @@ watch(
   },
 );
 
-watch([instance, () => problem], ([made, fault]) => {
-  const model = made?.getModel();
+watch([instance, () => problem], ([codeEditor, fault]) => {
+  const model = codeEditor?.getModel();
   if (!monaco.value || !model) return;
   const { line = 1, column = 1, text: message = '' } = fault ?? {};
-  const place = { startLineNumber: line, startColumn: column, endLineNumber: line, endColumn: column + 1 };
+  const range = { startLineNumber: line, startColumn: column, endLineNumber: line, endColumn: column + 1 };
   const severity = monaco.value.MarkerSeverity.Warning;
-  monaco.value.editor.setModelMarkers(model, 'value', fault === null ? [] : [{ ...place, message, severity }]);
+  monaco.value.editor.setModelMarkers(model, 'value', fault === null ? [] : [{ ...range, message, severity }]);
 });
 
 function flush(): void {
-  if (timer !== null) tell();
+  if (timer !== null) emitText();
 }
 
-const stopSettling = onSettleEdits(flush);
+const unregisterFlush = onFlushPendingEdits(flush);
 onBeforeUnmount(() => {
   flush();
-  stopSettling();
+  unregisterFlush();
   const model = instance.value?.getModel();
   instance.value?.dispose();
   model?.dispose();
@@ -220,9 +220,9 @@ defineExpose({
     />
     <template v-else>
       <div ref="host" class="surface" :aria-busy="instance === null" />
-      <pre v-if="instance === null" class="early mono" aria-hidden="true">{{ text.slice(0, EARLY_UNITS_MAX) }}</pre>
-      <p :id="wayOut" hidden>{{ readOnly ? '' : t('node.data.wayOut') }}</p>
-      <p class="sr-only" role="status">{{ leaving && !readOnly ? t('node.data.leaving') : '' }}</p>
+      <pre v-if="instance === null" class="early mono" aria-hidden="true">{{ text.slice(0, MAX_PREVIEW_LENGTH) }}</pre>
+      <p :id="tabHintId" hidden>{{ readOnly ? '' : t('node.data.wayOut') }}</p>
+      <p class="sr-only" role="status">{{ tabMovesFocus && !readOnly ? t('node.data.leaving') : '' }}</p>
     </template>
   </div>
 </template>

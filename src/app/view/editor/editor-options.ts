@@ -2,13 +2,13 @@
 
 import type { editor } from 'monaco-editor/editor';
 import { MONACO_THEME } from './monaco-theme.ts';
-import { tokenValue } from '../theme/theme.ts';
+import { getDesignTokenValue } from '../theme/theme.ts';
 
 /** Returns the options that every Monaco editor in the app uses. */
-export function sharedOptions(): editor.IEditorOptions & editor.IGlobalEditorOptions {
+export function getSharedEditorOptions(): editor.IEditorOptions & editor.IGlobalEditorOptions {
   return {
     theme: MONACO_THEME,
-    fontFamily: tokenValue('--font-mono'),
+    fontFamily: getDesignTokenValue('--font-mono'),
     fontSize: 13,
     lineHeight: 20,
     fontLigatures: false,

@@ -8,41 +8,41 @@ type Side = Pick<editor.ITextModel, 'getValueInRange'>;
  * Returns the position of the first non-whitespace change on the modified side, or else of the first whitespace change.
  * Returns null if there are no changes.
  */
-export function firstChange(
+export function findFirstChangePosition(
   changes: readonly editor.ILineChange[],
   { original, modified }: { readonly original: Side; readonly modified: Side },
 ): IPosition | null {
-  const letters = (
+  const getTextWithoutWhitespace = (
     side: Side,
     startLineNumber: number,
     startColumn: number,
     endLineNumber: number,
     endColumn: number,
   ): string => side.getValueInRange({ startLineNumber, startColumn, endLineNumber, endColumn }).replace(/\s/g, '');
-  const says = (each: editor.ICharChange): boolean =>
-    letters(
+  const isSignificant = (change: editor.ICharChange): boolean =>
+    getTextWithoutWhitespace(
       original,
-      each.originalStartLineNumber,
-      each.originalStartColumn,
-      each.originalEndLineNumber,
-      each.originalEndColumn,
+      change.originalStartLineNumber,
+      change.originalStartColumn,
+      change.originalEndLineNumber,
+      change.originalEndColumn,
     ) !==
-    letters(
+    getTextWithoutWhitespace(
       modified,
-      each.modifiedStartLineNumber,
-      each.modifiedStartColumn,
-      each.modifiedEndLineNumber,
-      each.modifiedEndColumn,
+      change.modifiedStartLineNumber,
+      change.modifiedStartColumn,
+      change.modifiedEndLineNumber,
+      change.modifiedEndColumn,
     );
-  let blanks: IPosition | null = null;
+  let firstWhitespaceChange: IPosition | null = null;
   for (const { charChanges, modifiedStartLineNumber } of changes) {
     // Whole lines were added or removed.
     if (charChanges === undefined) return { lineNumber: Math.max(1, modifiedStartLineNumber), column: 1 };
-    for (const each of charChanges) {
-      const at = { lineNumber: each.modifiedStartLineNumber, column: each.modifiedStartColumn };
-      if (says(each)) return at;
-      blanks ??= at;
+    for (const change of charChanges) {
+      const at = { lineNumber: change.modifiedStartLineNumber, column: change.modifiedStartColumn };
+      if (isSignificant(change)) return at;
+      firstWhitespaceChange ??= at;
     }
   }
-  return blanks;
+  return firstWhitespaceChange;
 }

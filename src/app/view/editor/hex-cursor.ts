@@ -1,10 +1,10 @@
 /** The cursor and selection of the hex editor. The position after the last byte is a valid cursor position. */
 
 import { computed, ref, type ComputedRef, type Ref } from 'vue';
-import { ROW_BYTES } from './value/hex-text.ts';
+import { HEX_ROW_BYTES } from './value/hex-text.ts';
 
 /** The screen reader text while the hex editor does not have focus. */
-export const NO_SELECTION = '';
+export const EMPTY_ANNOUNCEMENT = '';
 
 export interface HexSelection {
   readonly from: number;
@@ -46,16 +46,16 @@ export function useHexCursor(length: () => number): HexCursor {
   }
 
   function move(key: string, extend: boolean, pageRows: number): boolean {
-    const rowStart = at.value - (at.value % ROW_BYTES);
+    const rowStart = at.value - (at.value % HEX_ROW_BYTES);
     const to: Record<string, number> = {
       ArrowLeft: at.value - 1,
       ArrowRight: at.value + 1,
-      ArrowUp: at.value - ROW_BYTES < 0 ? at.value : at.value - ROW_BYTES,
-      ArrowDown: at.value + ROW_BYTES,
-      PageUp: Math.max(at.value % ROW_BYTES, at.value - pageRows * ROW_BYTES),
-      PageDown: at.value + pageRows * ROW_BYTES,
+      ArrowUp: at.value - HEX_ROW_BYTES < 0 ? at.value : at.value - HEX_ROW_BYTES,
+      ArrowDown: at.value + HEX_ROW_BYTES,
+      PageUp: Math.max(at.value % HEX_ROW_BYTES, at.value - pageRows * HEX_ROW_BYTES),
+      PageDown: at.value + pageRows * HEX_ROW_BYTES,
       Home: rowStart,
-      End: rowStart + ROW_BYTES - 1,
+      End: rowStart + HEX_ROW_BYTES - 1,
     };
     const next = to[key];
     if (next === undefined) return false;

@@ -6,7 +6,7 @@
 
 import type { Monaco } from './monaco-type.ts';
 
-export function registerJson(monaco: Monaco): void {
+export function registerJsonLanguage(monaco: Monaco): void {
   monaco.languages.register({ id: 'json' });
   monaco.languages.setLanguageConfiguration('json', {
     brackets: [
@@ -32,7 +32,7 @@ export function registerJson(monaco: Monaco): void {
 }
 
 /** Registers the Java properties format. A key ends at the first `=`, `:` or space, and `#` and `!` start comments. */
-export function registerProperties(monaco: Monaco): void {
+export function registerPropertiesLanguage(monaco: Monaco): void {
   monaco.languages.register({ id: 'properties' });
   monaco.languages.setLanguageConfiguration('properties', { comments: { lineComment: '#' } });
   monaco.languages.setMonarchTokensProvider('properties', {

@@ -6,8 +6,8 @@
 import { shallowRef, type ShallowRef } from 'vue';
 import { useText } from '../i18n/use-text.ts';
 import type { Monaco } from './monaco-type.ts';
-import { tokenValue } from '../theme/theme.ts';
-import { followTheme } from './monaco-theme.ts';
+import { getDesignTokenValue } from '../theme/theme.ts';
+import { syncMonacoTheme } from './monaco-theme.ts';
 
 let loading: Promise<Monaco> | null = null;
 
@@ -23,10 +23,10 @@ export function loadMonaco(): Promise<Monaco> {
 async function load(): Promise<Monaco> {
   if (useText().language.value === 'zh-CN') await import('monaco-editor/nls/lang/zh-cn');
   // Monaco measures character widths only once, so the font must be loaded first.
-  const font = document.fonts.load(`13px ${tokenValue('--font-mono')}`).catch(() => undefined);
+  const font = document.fonts.load(`13px ${getDesignTokenValue('--font-mono')}`).catch(() => undefined);
   const { monaco, translateContextMenu } = await import('./monaco-setup.ts');
   await font;
-  followTheme(monaco);
+  syncMonacoTheme(monaco);
   translateContextMenu();
   return monaco;
 }

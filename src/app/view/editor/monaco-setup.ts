@@ -36,14 +36,14 @@ import 'monaco-editor/features/wordHighlighter/register';
 import 'monaco-editor/features/wordOperations/register';
 import 'monaco-editor/languages/definitions/xml/register';
 import 'monaco-editor/languages/definitions/yaml/register';
-import { registerJson, registerProperties } from './languages.ts';
+import { registerJsonLanguage, registerPropertiesLanguage } from './languages.ts';
 
 (globalThis as { MonacoEnvironment?: monaco.Environment }).MonacoEnvironment = {
   getWorker: () => new EditorWorker(),
 };
 
-registerJson(monaco);
-registerProperties(monaco);
+registerJsonLanguage(monaco);
+registerPropertiesLanguage(monaco);
 
 export { monaco };
 export { translateContextMenu } from './monaco-menu.ts';

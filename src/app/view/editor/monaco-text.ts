@@ -1,17 +1,17 @@
 /** Compensates for the changes that editors make to a text when they load it. */
 
-import { withLineEnding } from './value/text-form.ts';
+import { convertLineEndings } from './value/text-form.ts';
 
-const MARK = '\ufeff';
+const BYTE_ORDER_MARK = '\ufeff';
 
 /**
  * Monaco removes one leading byte order mark (BOM) when it loads a text. This adds an extra BOM for Monaco to remove,
  * so that a value's second BOM stays visible in the editor.
  */
-export const protectLeadingMark = (text: string): string => (text.startsWith(MARK) ? MARK + text : text);
+export const protectLeadingBom = (text: string): string => (text.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK + text : text);
 
 /**
  * Restores CRLF line endings after an edit in the fallback textarea, which reports every line ending as a line feed.
  */
 export const restoreLineEndings = (typed: string, previous: string): string =>
-  previous.includes('\r\n') ? withLineEnding(typed, 'crlf') : typed;
+  previous.includes('\r\n') ? convertLineEndings(typed, 'crlf') : typed;

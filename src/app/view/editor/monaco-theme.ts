@@ -1,13 +1,13 @@
 /** The Monaco theme, built from the app's design tokens. It follows the app's light or dark mode. */
 
 import { nextTick, watch } from 'vue';
-import { themeInForce, type ThemeName } from '../theme/theme.ts';
+import { activeTheme, type ThemeName } from '../theme/theme.ts';
 import type { Monaco } from './monaco-type.ts';
 
 export const MONACO_THEME = 'zooscope';
 
 /** The design token for each Monaco colour. An optional suffix after a slash gives the opacity as two hex digits. */
-const PARTS: Readonly<Record<string, string>> = {
+const EDITOR_COLOUR_TOKENS: Readonly<Record<string, string>> = {
   // Colouring brackets by nesting level adds nothing when the data is already indented.
   'editorBracketHighlight.foreground1': '--text-muted',
   'editorBracketHighlight.foreground2': '--text-muted',
@@ -75,21 +75,21 @@ const SYNTAX: Readonly<Record<ThemeName, SyntaxColours>> = {
 };
 
 /** Defines the Monaco theme, and redefines it whenever the app's theme changes. */
-export function followTheme(monaco: Monaco): void {
-  define(monaco, themeInForce.value);
+export function syncMonacoTheme(monaco: Monaco): void {
+  defineTheme(monaco, activeTheme.value);
   // The design tokens get their new values only after the document's theme attribute has been updated.
-  watch(themeInForce, (name) => void nextTick(() => define(monaco, name)));
+  watch(activeTheme, (name) => void nextTick(() => defineTheme(monaco, name)));
 }
 
-function define(monaco: Monaco, name: ThemeName): void {
+function defineTheme(monaco: Monaco, name: ThemeName): void {
   const { key, string, number, keyword, quiet } = SYNTAX[name];
-  const painter = createPainter();
+  const resolver = createColourResolver();
   monaco.editor.defineTheme(MONACO_THEME, {
     base: name === 'dark' ? 'vs-dark' : 'vs',
     // Some of Monaco's built-in rules are more specific than these and would override them.
     inherit: false,
     rules: [
-      { token: '', foreground: painter.hex('--text').slice(1, 7) },
+      { token: '', foreground: resolver.hex('--text').slice(1, 7) },
       { token: 'string.key', foreground: key },
       { token: 'string.value', foreground: string },
       { token: 'string', foreground: string },
@@ -105,7 +105,7 @@ function define(monaco: Monaco, name: ThemeName): void {
       { token: 'comment', foreground: quiet, fontStyle: 'italic' },
       { token: 'delimiter', foreground: quiet },
     ],
-    colors: Object.fromEntries(Object.entries(PARTS).map(([part, token]) => [part, painter.hex(token)])),
+    colors: Object.fromEntries(Object.entries(EDITOR_COLOUR_TOKENS).map(([part, token]) => [part, resolver.hex(token)])),
   });
   monaco.editor.setTheme(MONACO_THEME);
 }
@@ -114,7 +114,7 @@ function define(monaco: Monaco, name: ThemeName): void {
  * Converts design tokens, which can be any CSS colour, to the hex format that Monaco needs. The conversion paints one
  * pixel on a canvas.
  */
-function createPainter(): { hex(token: string): string } {
+function createColourResolver(): { hex(token: string): string } {
   const probe = document.createElement('span');
   // With `prefers-reduced-motion`, base.css gives every element a very short transition, so the colour would be read
   // before it has changed.

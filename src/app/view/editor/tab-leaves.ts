@@ -9,23 +9,23 @@ import type { editor } from 'monaco-editor/editor';
  * The keyboard state of an editor. `away` means that the editor has lost focus, `typing` that it was focused with the
  * keyboard, and `leaving` that Escape was pressed, so Tab now moves the focus.
  */
-export type KeyboardState = 'away' | 'typing' | 'leaving';
+export type EditorKeyboardState = 'away' | 'typing' | 'leaving';
 
-const KEEPS_LEAVING: ReadonlySet<string> = new Set(['Escape', 'Tab', 'Shift']);
+const TAB_FOCUS_MODE_KEYS: ReadonlySet<string> = new Set(['Escape', 'Tab', 'Shift']);
 
 /** @param host The element that contains the editor. */
-export function letTabLeave(
-  made: editor.IStandaloneCodeEditor,
+export function enableTabFocusEscape(
+  codeEditor: editor.IStandaloneCodeEditor,
   host: HTMLElement,
-  tell: (state: KeyboardState) => void,
+  onStateChange: (state: EditorKeyboardState) => void,
 ): void {
   let pointer = false;
   let leaving = false;
   const setLeaving = (next: boolean): void => {
     if (next === leaving) return;
     leaving = next;
-    made.updateOptions({ tabFocusMode: next });
-    tell(next ? 'leaving' : 'typing');
+    codeEditor.updateOptions({ tabFocusMode: next });
+    onStateChange(next ? 'leaving' : 'typing');
   };
   host.addEventListener(
     'pointerdown',
@@ -40,16 +40,16 @@ export function letTabLeave(
     ({ key }) => {
       pointer = false;
       if (key === 'Escape') setLeaving(true);
-      else if (!KEEPS_LEAVING.has(key)) setLeaving(false);
+      else if (!TAB_FOCUS_MODE_KEYS.has(key)) setLeaving(false);
     },
     { capture: true },
   );
-  made.onDidFocusEditorText(() => {
-    if (!pointer) tell('typing');
+  codeEditor.onDidFocusEditorText(() => {
+    if (!pointer) onStateChange('typing');
   });
-  made.onDidBlurEditorText(() => {
+  codeEditor.onDidBlurEditorText(() => {
     setLeaving(false);
     pointer = false;
-    tell('away');
+    onStateChange('away');
   });
 }

@@ -5,49 +5,49 @@
  */
 
 import type { Language } from './i18n.ts';
-import type { Causes } from './same.ts';
-import { zhCauses } from './zh-cn/causes.ts';
+import type { ErrorCauseTranslations } from './same.ts';
+import { zhCnErrorTranslations } from './zh-cn/causes.ts';
 
-interface Rule {
+interface TranslationRule {
   readonly pattern: RegExp;
   readonly names: readonly string[];
   readonly text: string;
 }
 
-const TABLES: Partial<Record<Language, Causes>> = { 'zh-CN': zhCauses };
-const compiled = new Map<Causes, readonly Rule[]>();
+const TABLES: Partial<Record<Language, ErrorCauseTranslations>> = { 'zh-CN': zhCnErrorTranslations };
+const compiled = new Map<ErrorCauseTranslations, readonly TranslationRule[]>();
 /** Matches a message that starts with a location and a colon. The location is a server, a file or an SSH host. */
-const WHERE = /^(SSH to \S+|\S+): (.+)$/s;
+const LOCATION_PREFIX = /^(SSH to \S+|\S+): (.+)$/s;
 /** Matches a message that ends with a detail or a system error code in parentheses. */
-const ASIDE = /^(.+) \(([^()]+)\)$/s;
+const PARENTHESIZED_SUFFIX = /^(.+) \(([^()]+)\)$/s;
 /**
  * The placeholders whose values are messages that need translating too. Other placeholders hold names, which are left
  * unchanged.
  */
-const CLAUSES: ReadonlySet<string> = new Set(['cause', 'why', 'whose', 'kind', 'state']);
+const NESTED_MESSAGE_PARAMS: ReadonlySet<string> = new Set(['cause', 'why', 'whose', 'kind', 'state']);
 /** The placeholder that holds a comma-separated list of messages. */
-const LIST = 'causes';
+const MESSAGE_LIST_PARAM = 'causes';
 /** The limit on nested messages. Text that exceeds the size limits below is not translated either. */
-const DEPTH_MAX = 4;
-const UNITS_MAX = 2_000;
-const LINES_MAX = 50;
+const MAX_DEPTH = 4;
+const MAX_MESSAGE_LENGTH = 2_000;
+const MAX_LINES = 50;
 
 /**
  * Adds the causes of a feature. The first pattern that matches is used, and the app's come first by default.
  *
  * @param beforeApp For patterns that wrap other causes, which a pattern of the app could match as a whole.
  */
-export function registerCauses(language: Language, causes: Causes, { beforeApp = false } = {}): void {
+export function registerCauses(language: Language, causes: ErrorCauseTranslations, { beforeApp = false } = {}): void {
   TABLES[language] = beforeApp ? { ...causes, ...TABLES[language] } : { ...TABLES[language], ...causes };
 }
 
 /** The English patterns that have a translation, in matching order. */
 export const listCausePatterns = (language: Language): string[] => Object.keys(TABLES[language] ?? {});
 
-function rulesOf(table: Causes): readonly Rule[] {
+function compileRules(table: ErrorCauseTranslations): readonly TranslationRule[] {
   const known = compiled.get(table);
   if (known !== undefined) return known;
-  const rules = Object.entries(table).map(([english, text]): Rule => {
+  const rules = Object.entries(table).map(([english, text]): TranslationRule => {
     const names = [...english.matchAll(/\{(\w+)\}/g)].map(([, name]) => name as string);
     const literal = english.split(/\{\w+\}/).map((part) => part.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
     return { pattern: new RegExp(`^${literal.join('(.+?)')}$`, 's'), names, text };
@@ -57,40 +57,40 @@ function rulesOf(table: Causes): readonly Rule[] {
 }
 
 /** Returns the translated message, or null if no part of it is known. */
-function translate(clause: string, table: Causes, depth = 0): string | null {
-  if (depth > DEPTH_MAX) return null;
-  const within = (part: string): string | null => translate(part, table, depth + 1);
-  for (const { pattern, names, text } of rulesOf(table)) {
-    const match = pattern.exec(clause);
+function translate(message: string, table: ErrorCauseTranslations, depth = 0): string | null {
+  if (depth > MAX_DEPTH) return null;
+  const translateNested = (part: string): string | null => translate(part, table, depth + 1);
+  for (const { pattern, names, text } of compileRules(table)) {
+    const match = pattern.exec(message);
     if (match === null) continue;
     return text.replace(/\{(\w+)\}/g, (_, name: string) => {
       const value = match[names.indexOf(name) + 1] ?? '';
-      if (name === LIST)
+      if (name === MESSAGE_LIST_PARAM)
         return value
           .split(', ')
-          .map((each) => within(each) ?? each)
+          .map((each) => translateNested(each) ?? each)
           .join('，');
-      return (CLAUSES.has(name) ? within(value) : null) ?? value;
+      return (NESTED_MESSAGE_PARAMS.has(name) ? translateNested(value) : null) ?? value;
     });
   }
-  const [, main, aside] = ASIDE.exec(clause) ?? [];
-  const known = main === undefined ? null : within(main);
-  if (known !== null && aside !== undefined) return `${known} (${within(aside) ?? aside})`;
-  const [, where, what] = WHERE.exec(clause) ?? [];
-  const said = what === undefined ? null : within(what);
-  if (said !== null) return `${where}: ${said}`;
-  const parts = clause.split('; ');
-  const translated = parts.length === 1 ? [] : parts.map(within);
+  const [, main, aside] = PARENTHESIZED_SUFFIX.exec(message) ?? [];
+  const known = main === undefined ? null : translateNested(main);
+  if (known !== null && aside !== undefined) return `${known} (${translateNested(aside) ?? aside})`;
+  const [, location, detail] = LOCATION_PREFIX.exec(message) ?? [];
+  const translatedDetail = detail === undefined ? null : translateNested(detail);
+  if (translatedDetail !== null) return `${location}: ${translatedDetail}`;
+  const parts = message.split('; ');
+  const translated = parts.length === 1 ? [] : parts.map(translateNested);
   return translated.some((part) => part !== null) ? parts.map((part, at) => translated[at] ?? part).join('；') : null;
 }
 
 /** Translates an English error message. English, and text without a translation, are returned unchanged. */
-export function causeIn(language: Language, clause: string): string {
+export function translateErrorCause(language: Language, message: string): string {
   const table = TABLES[language];
-  if (table === undefined) return clause;
-  const known = (text: string): string | null => (text.length > UNITS_MAX ? null : translate(text, table));
+  if (table === undefined) return message;
+  const known = (text: string): string | null => (text.length > MAX_MESSAGE_LENGTH ? null : translate(text, table));
   // A multi-line message may be a list with one message per line.
-  const lines = clause.split('\n');
-  const each = lines.length > 1 && lines.length <= LINES_MAX ? lines.map(known) : [null];
-  return each.includes(null) ? (known(clause) ?? clause) : each.join('\n');
+  const lines = message.split('\n');
+  const each = lines.length > 1 && lines.length <= MAX_LINES ? lines.map(known) : [null];
+  return each.includes(null) ? (known(message) ?? message) : each.join('\n');
 }

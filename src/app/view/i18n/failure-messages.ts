@@ -1,7 +1,7 @@
 /** The texts that a feature must provide for the failure codes, hints and reasons in its contract. */
 
 import type { FeatureFailures } from '../../../core/model/failure-codes.ts';
-import type { Hint } from '../../contract/hints.ts';
+import type { FailureHintKey } from '../../contract/hints.ts';
 import type { ReasonsByOwner } from '../../contract/reasons.ts';
 
 /** Requires `failures[Section]` with a text for each name. Without names, it requires nothing. */
@@ -9,7 +9,7 @@ type TextsFor<Section extends string, Name extends PropertyKey> = [Name] extends
   ? unknown
   : { readonly failures: Readonly<Record<Section, Readonly<Record<Name, string>>>> };
 
-type NewHintName<Advice> = Advice extends { readonly hint: Hint }
+type NewHintName<Advice> = Advice extends { readonly hint: FailureHintKey }
   ? never
   : Advice extends { readonly hint: `hint.${infer Name}` }
     ? Name

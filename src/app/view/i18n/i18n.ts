@@ -6,14 +6,14 @@
 import { ref } from 'vue';
 import { createI18n } from 'vue-i18n';
 import { catalogs, type Messages } from './messages.ts';
-import type { KeysOf } from './same.ts';
+import type { MessageKeyPaths } from './same.ts';
 
 export const LANGUAGES = ['en', 'zh-CN'] as const;
 export type Language = (typeof LANGUAGES)[number];
 export type LanguageChoice = Language | 'system';
 
 /** The union of all message keys, which makes a wrong key a compile error. */
-export type MessageKey = KeysOf<Messages>;
+export type MessageKey = MessageKeyPaths<Messages>;
 
 export const i18n = createI18n({
   legacy: false,
@@ -27,7 +27,7 @@ export const i18n = createI18n({
 const choice = ref<LanguageChoice>('system');
 
 /** Returns the first supported language in a list of preferred language tags. The default is English. */
-export function languageFor(preferred: readonly string[]): Language {
+export function pickSupportedLanguage(preferred: readonly string[]): Language {
   for (const tag of preferred) {
     if (/^zh\b/i.test(tag)) return 'zh-CN';
     if (/^en\b/i.test(tag)) return 'en';
@@ -38,7 +38,7 @@ export function languageFor(preferred: readonly string[]): Language {
 /** Activates a language for vue-i18n and sets the document's `lang` attribute. */
 export function applyLanguage(next: LanguageChoice): void {
   choice.value = next;
-  const language = next === 'system' ? languageFor(navigator.languages) : next;
+  const language = next === 'system' ? pickSupportedLanguage(navigator.languages) : next;
   i18n.global.locale.value = language;
   document.documentElement.lang = language;
 }

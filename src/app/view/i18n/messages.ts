@@ -5,7 +5,7 @@
 
 import { en } from './en/index.ts';
 import type { FailureMessages } from './failure-messages.ts';
-import type { Same } from './same.ts';
+import type { TranslationOf } from './same.ts';
 import { zhCn } from './zh-cn/index.ts';
 
 /** Each feature adds its namespace by declaration merging, with the type of its English messages. */
@@ -49,7 +49,7 @@ export function registerMessages<Namespace extends keyof FeatureMessages>(
   namespace: Namespace,
   messages: {
     readonly en: FeatureMessages[Namespace] & FailureMessages<Namespace> & MessageTree;
-    readonly 'zh-CN': Same<FeatureMessages[Namespace]> & MessageTree;
+    readonly 'zh-CN': TranslationOf<FeatureMessages[Namespace]> & MessageTree;
   },
 ): void {
   addNamespace(catalogs.en, namespace, messages.en);

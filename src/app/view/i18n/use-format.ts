@@ -3,7 +3,7 @@
 import { computed, type ComputedRef } from 'vue';
 import { useText } from './use-text.ts';
 
-export interface Format {
+export interface LocaleFormatters {
   /** Formats a number with digit grouping, as in `12,345`. */
   readonly number: (value: number | bigint) => string;
   /** Formats a fraction as a percentage, so that 0.5 becomes `50%`. */
@@ -29,8 +29,8 @@ export interface Format {
   readonly ago: (atMs: number, nowMs: number) => string;
 }
 
-const units = ['kB', 'MB', 'GB', 'TB'] as const;
-const spans = [
+const BYTE_UNITS = ['kB', 'MB', 'GB', 'TB'] as const;
+const RELATIVE_TIME_UNITS = [
   ['minute', 60_000],
   ['hour', 3_600_000],
   ['day', 86_400_000],
@@ -71,8 +71,8 @@ const times = computed(() => ({
 function bytes(value: number): string {
   if (value < 1000) return `${numbers.value.plain.format(value)} B`;
   let scaled = value;
-  let unit: (typeof units)[number] = 'kB';
-  for (const next of units) {
+  let unit: (typeof BYTE_UNITS)[number] = 'kB';
+  for (const next of BYTE_UNITS) {
     scaled /= 1000;
     unit = next;
     if (scaled < 999.5) break;
@@ -110,11 +110,11 @@ function shortTime(atMs: number, nowMs: number): string {
 function ago(atMs: number, nowMs: number): string {
   const span = Math.max(0, nowMs - atMs);
   let best: readonly [Intl.RelativeTimeFormatUnit, number] = ['second', 1000];
-  for (const entry of spans) if (span >= entry[1]) best = entry;
+  for (const entry of RELATIVE_TIME_UNITS) if (span >= entry[1]) best = entry;
   return times.value.relative.format(-Math.floor(span / best[1]), best[0]);
 }
 
-const format: Format = {
+const format: LocaleFormatters = {
   percent: (share) => `${Math.round(share * 100)}%`,
   number: (value) => numbers.value.plain.format(value),
   bytes,
@@ -128,7 +128,7 @@ const format: Format = {
 };
 
 /** Returns the formatters. A template or computed value that uses them updates when the language changes. */
-export function useFormat(): Format {
+export function useFormat(): LocaleFormatters {
   return format;
 }
 
@@ -136,6 +136,6 @@ export function useFormat(): Format {
  * The collator for the active language. Use it only for short lists: it is too slow for many rows, which should be
  * sorted by code unit.
  */
-export const collator: ComputedRef<Intl.Collator> = computed(
+export const localeCollator: ComputedRef<Intl.Collator> = computed(
   () => new Intl.Collator(language.value, { numeric: true }),
 );

@@ -1,13 +1,13 @@
 /** Explains in the active language why a znode path is invalid. */
 
-import { pathFault } from '../../../core/model/zpath.ts';
+import { findPathViolation } from '../../../core/model/zpath.ts';
 import { useText } from './use-text.ts';
 
 /** Returns a function that gives the reason why a path is invalid, or null for a valid path. */
-export function usePathProblem(): (path: string) => string | null {
+export function usePathValidator(): (path: string) => string | null {
   const { t } = useText();
   return (path) => {
-    const fault = pathFault(path);
+    const fault = findPathViolation(path);
     if (fault === null) return null;
     const { kind, ...params } = fault;
     return t(`workbench.pathFault.${kind}`, params);

@@ -1,19 +1,19 @@
 /** Gives components access to translated messages: `const { t } = useText()`. */
 
 import { computed, type ComputedRef } from 'vue';
-import { harmless, visible } from '../../../core/model/visible-text.ts';
-import { causeIn } from './causes.ts';
+import { escapeControlCharacters, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { translateErrorCause } from './causes.ts';
 import { i18n, type Language, type MessageKey } from './i18n.ts';
 
-export type TextParams = Readonly<Record<string, string | number>>;
+export type MessageParams = Readonly<Record<string, string | number>>;
 
-export interface Text {
+export interface Translator {
   /** Returns a message in the active language. `{name}` is replaced with `params.name`. */
-  readonly t: (key: MessageKey, params?: TextParams) => string;
+  readonly t: (key: MessageKey, params?: MessageParams) => string;
   /** Like `t`, but selects the plural form for `n`, and formats `{n}` with digit grouping. */
-  readonly count: (key: MessageKey, n: number, params?: TextParams) => string;
+  readonly count: (key: MessageKey, n: number, params?: MessageParams) => string;
   /** Returns the message for a key that is built at run time, or undefined if the key does not exist. */
-  readonly any: (key: string, params?: TextParams) => string | undefined;
+  readonly any: (key: string, params?: MessageParams) => string | undefined;
   /** Translates a low-level English error message, as far as a translation exists. */
   readonly cause: (clause: string) => string;
   readonly language: ComputedRef<Language>;
@@ -26,24 +26,24 @@ const language = computed<Language>(() => global.locale.value);
  * Escapes untrusted parameters, so that control and bidirectional characters cannot alter the surrounding message. A
  * `path` parameter is escaped like every other displayed path.
  */
-const safe = (params: TextParams): TextParams =>
+const sanitizeParams = (params: MessageParams): MessageParams =>
   Object.fromEntries(
     Object.entries(params).map(([name, value]) => [
       name,
-      typeof value === 'number' ? value : name === 'path' ? visible(value) : harmless(value),
+      typeof value === 'number' ? value : name === 'path' ? escapeForDisplay(value) : escapeControlCharacters(value),
     ]),
   );
 
-const text: Text = {
-  t: (key, params) => (params === undefined ? global.t(key) : global.t(key, safe(params))),
+const translator: Translator = {
+  t: (key, params) => (params === undefined ? global.t(key) : global.t(key, sanitizeParams(params))),
   count: (key, n, params = {}) =>
-    global.t(key, { ...safe(params), n: new Intl.NumberFormat(language.value).format(n) }, n),
-  any: (key, params = {}) => (global.te(key, 'en') ? global.t(key, safe(params)) : undefined),
-  cause: (clause) => causeIn(language.value, harmless(clause)),
+    global.t(key, { ...sanitizeParams(params), n: new Intl.NumberFormat(language.value).format(n) }, n),
+  any: (key, params = {}) => (global.te(key, 'en') ? global.t(key, sanitizeParams(params)) : undefined),
+  cause: (clause) => translateErrorCause(language.value, escapeControlCharacters(clause)),
   language,
 };
 
 /** Returns the translation functions. A template or computed value that uses them updates when the language changes. */
-export function useText(): Text {
-  return text;
+export function useText(): Translator {
+  return translator;
 }

@@ -9,25 +9,25 @@ import JobDetail from '../components/jobs/JobDetail.vue';
 import JobRow from '../components/jobs/JobRow.vue';
 import { useText } from '../i18n/use-text.ts';
 import { useActivityStore } from '../stores/activity.ts';
-import { useTransfersStore } from '../stores/jobs.ts';
+import { useJobsStore } from '../stores/jobs.ts';
 
 const { t } = useText();
 const activity = useActivityStore();
-const transfers = useTransfersStore();
+const jobs = useJobsStore();
 
 const tabs = computed(() => [
   {
     value: 'jobs' as const,
     label: t('jobs.tabs.jobs'),
     icon: ListChecks,
-    note: transfers.running > 0 ? String(transfers.running) : undefined,
+    note: jobs.running > 0 ? String(jobs.running) : undefined,
   },
   { value: 'history' as const, label: t('jobs.tabs.history'), icon: History },
 ]);
-const chosen = computed(() => transfers.list.find(({ jobId }) => jobId === activity.jobId));
+const selectedJob = computed(() => jobs.list.find(({ jobId }) => jobId === activity.jobId));
 
 watchEffect(() => {
-  if (chosen.value === undefined) activity.jobId = transfers.list[0]?.jobId ?? null;
+  if (selectedJob.value === undefined) activity.jobId = jobs.list[0]?.jobId ?? null;
 });
 </script>
 
@@ -35,13 +35,13 @@ watchEffect(() => {
   <div class="activity">
     <Tabs v-model="activity.tab" class="tabs" :label="t('jobs.page')" :tabs="tabs">
       <template #jobs>
-        <div v-if="transfers.list.length > 0" class="jobs">
+        <div v-if="jobs.list.length > 0" class="jobs">
           <ul class="list">
-            <li v-for="job in transfers.list" :key="job.jobId">
+            <li v-for="job in jobs.list" :key="job.jobId">
               <JobRow :job="job" :chosen="job.jobId === activity.jobId" @click="activity.jobId = job.jobId" />
             </li>
           </ul>
-          <JobDetail v-if="chosen" :job="chosen" />
+          <JobDetail v-if="selectedJob" :job="selectedJob" />
           <EmptyState v-else :title="t('jobs.job.choose')" />
         </div>
         <EmptyState v-else :icon="ListChecks" :title="t('jobs.job.none')" :text="t('jobs.job.noneText')" />

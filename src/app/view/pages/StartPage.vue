@@ -2,30 +2,30 @@
 /** The start page, which lists the saved connections and the local servers. */
 import { FolderOpen, Plus } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import type { Profile } from '../../contract/connections.ts';
+import type { ConnectionProfile } from '../../contract/connections.ts';
 import Button from '../components/base/Button.vue';
 import EmptyState from '../components/base/EmptyState.vue';
 import ErrorNote from '../components/base/ErrorNote.vue';
-import { useCopy } from '../components/base/use-copy.ts';
-import Waiting from '../components/base/Waiting.vue';
-import SecretPlace from '../components/passwords/SecretPlace.vue';
+import { useCopyToClipboard } from '../components/base/use-copy.ts';
+import LoadingIndicator from '../components/base/Waiting.vue';
+import PasswordStorageNote from '../components/passwords/SecretPlace.vue';
 import { startSections } from '../components/start/extensions.ts';
 import { groupProfiles } from '../components/start/profile-groups.ts';
 import ProfileTable from '../components/start/ProfileTable.vue';
 import FilterField from '../components/patterns/FilterField.vue';
-import { collator } from '../i18n/use-format.ts';
+import { localeCollator } from '../i18n/use-format.ts';
 import { useText } from '../i18n/use-text.ts';
 import { useAppStore } from '../stores/app.ts';
 import { useConnectionsStore } from '../stores/connections.ts';
 import { useDialogsStore } from '../stores/dialogs.ts';
-import { draftOf, newDraft, useProfilesStore } from '../stores/profiles.ts';
+import { toProfileDraft, createEmptyProfileDraft, useProfilesStore } from '../stores/profiles.ts';
 import { useToastsStore } from '../stores/toasts.ts';
 import { useWorkbenchStore } from '../stores/workbench.ts';
 
 const { t } = useText();
-const copyText = useCopy();
+const copyText = useCopyToClipboard();
 const app = useAppStore();
-const store = useProfilesStore();
+const profilesStore = useProfilesStore();
 const dialogs = useDialogsStore();
 const toasts = useToastsStore();
 const workbench = useWorkbenchStore();
@@ -35,14 +35,14 @@ const search = ref<string>('');
 const busyId = ref<string | null>(null);
 const openIds = computed(() => new Set(connections.list.map(({ profileId }) => profileId)));
 /** The saved connections, excluding those of local servers, which have their own list. */
-const saved = computed(() => store.profiles.filter(({ labId }) => labId === null));
+const saved = computed(() => profilesStore.profiles.filter(({ labId }) => labId === null));
 const sectionRefs = startSections.items.map((useSection) => useSection());
 const sections = computed(() => sectionRefs.map(({ value }) => value));
 /** True when there are no connections and no local servers. The page then offers all the ways to start in one place. */
-const nothing = computed(
+const isEmpty = computed(
   () =>
-    store.loaded &&
-    store.failure === null &&
+    profilesStore.loaded &&
+    profilesStore.failure === null &&
     saved.value.length === 0 &&
     sections.value.every(({ isEmpty }) => isEmpty),
 );
@@ -55,25 +55,25 @@ const groups = computed(() =>
     saved.value,
     search.value,
     { recent: t('start.recent'), ungrouped: t('start.ungrouped') },
-    collator.value,
+    localeCollator.value,
   ),
 );
 
-async function open(profile: Profile): Promise<void> {
+async function open(profile: ConnectionProfile): Promise<void> {
   if (busyId.value !== null) return;
   busyId.value = profile.id;
   try {
     await workbench.openProfile(profile.id);
-  } catch (thrown) {
-    toasts.fail(t('start.openFailed'), thrown);
+  } catch (error) {
+    toasts.showError(t('start.openFailed'), error);
   } finally {
     busyId.value = null;
   }
 }
 
 /** The copy has no secrets, because the UI cannot read stored secrets. */
-function duplicate(profile: Profile): void {
-  const draft = draftOf(profile);
+function duplicate(profile: ConnectionProfile): void {
+  const draft = toProfileDraft(profile);
   const auth = draft.auth.map((entry) => ({ ...entry, id: null }));
   dialogs.open({
     kind: 'connection',
@@ -83,14 +83,14 @@ function duplicate(profile: Profile): void {
 }
 
 function create(): void {
-  dialogs.open({ kind: 'connection', draft: newDraft(), savedAuth: [] });
+  dialogs.open({ kind: 'connection', draft: createEmptyProfileDraft(), savedAuth: [] });
 }
 
 function openFile(): void {
   dialogs.open({ kind: 'openFile', file: null });
 }
 
-async function copy(profile: Profile): Promise<void> {
+async function copy(profile: ConnectionProfile): Promise<void> {
   await copyText(profile.connectString);
 }
 </script>
@@ -105,15 +105,15 @@ async function copy(profile: Profile): Promise<void> {
             {{ t('start.tagline') }}<span v-if="app.info" class="version">{{ app.info.version }}</span>
           </p>
         </div>
-        <Button v-if="!nothing" :icon="FolderOpen" @click="openFile">{{ t('file.open') }}</Button>
-        <Button v-if="!nothing" variant="primary" :icon="Plus" @click="create">{{ t('start.newConnection') }}</Button>
+        <Button v-if="!isEmpty" :icon="FolderOpen" @click="openFile">{{ t('file.open') }}</Button>
+        <Button v-if="!isEmpty" variant="primary" :icon="Plus" @click="create">{{ t('start.newConnection') }}</Button>
       </header>
-      <div class="columns" :class="{ nothing }">
+      <div class="columns" :class="{ nothing: isEmpty }">
         <section class="connections" :aria-label="t('start.connections')">
-          <ErrorNote v-if="store.failure" :failure="store.failure" :title="t('start.loadFailed')">
-            <Button size="small" @click="store.load">{{ t('common.retry') }}</Button>
+          <ErrorNote v-if="profilesStore.failure" :failure="profilesStore.failure" :title="t('start.loadFailed')">
+            <Button size="small" @click="profilesStore.load">{{ t('common.retry') }}</Button>
           </ErrorNote>
-          <Waiting v-else-if="!store.loaded || (app.beginning && saved.length === 0 && !starting)" />
+          <LoadingIndicator v-else-if="!profilesStore.loaded || (app.isStartingUp && saved.length === 0 && !starting)" />
           <component
             :is="starting.component"
             v-else-if="saved.length === 0 && starting"
@@ -127,7 +127,7 @@ async function copy(profile: Profile): Promise<void> {
             :title="t('start.emptyTitle')"
             :text="t(emptyText)"
           >
-            <template v-if="nothing">
+            <template v-if="isEmpty">
               <Button
                 v-for="{ icon, label, isPrimary, run } in sections.flatMap(({ welcomeActions }) => welcomeActions)"
                 :key="label"
@@ -155,7 +155,7 @@ async function copy(profile: Profile): Promise<void> {
               @remove="(profile) => dialogs.open({ kind: 'removeProfile', profileId: profile.id })"
             />
           </template>
-          <p v-if="store.loaded && !starting" class="sharing" :class="{ alone: saved.length === 0 }">
+          <p v-if="profilesStore.loaded && !starting" class="sharing" :class="{ alone: saved.length === 0 }">
             <button type="button" class="link" @click="dialogs.open({ kind: 'importConnections' })">
               {{ t('command.importConnections') }}
             </button>
@@ -169,8 +169,8 @@ async function copy(profile: Profile): Promise<void> {
             </button>
           </p>
         </section>
-        <aside v-if="!app.beginning">
-          <template v-if="!nothing">
+        <aside v-if="!app.isStartingUp">
+          <template v-if="!isEmpty">
             <component
               :is="content.component"
               v-for="({ content }, index) in sections"
@@ -178,7 +178,7 @@ async function copy(profile: Profile): Promise<void> {
               v-bind="content.props"
             />
           </template>
-          <SecretPlace class="secrets" />
+          <PasswordStorageNote class="secrets" />
         </aside>
       </div>
     </div>

@@ -1,13 +1,13 @@
 /** Kerberos and kubectl queries that the connection dialog sends to the host. Every call throws ApiError on failure. */
 
 import type { KerberosAccess, KubernetesAccess } from '../../contract/access.ts';
-import { backend } from './backend.ts';
+import { getBackend } from './backend.ts';
 
-export const accessLookups = {
+export const connectionAccessApi = {
   kerberosIdentity: (access: KerberosAccess, signal: AbortSignal) =>
-    backend().call('access.kerberosIdentity', access, { signal }),
+    getBackend().call('access.kerberosIdentity', access, { signal }),
   kubeContexts: (access: KubernetesAccess, signal: AbortSignal) =>
-    backend().call('access.kubeContexts', access, { signal }),
+    getBackend().call('access.kubeContexts', access, { signal }),
   kubeServers: (access: KubernetesAccess, signal: AbortSignal) =>
-    backend().call('access.kubeServers', access, { signal }),
+    getBackend().call('access.kubeServers', access, { signal }),
 };

@@ -1,8 +1,8 @@
 /** Detects ACL changes made by this app. ZooKeeper has no watch for ACLs, so open views must be refreshed this way. */
 
 import { onScopeDispose } from 'vue';
-import { isWithin } from '../../../core/model/zpath.ts';
-import { backend } from './backend.ts';
+import { isInSubtree } from '../../../core/model/zpath.ts';
+import { getBackend } from './backend.ts';
 
 /**
  * Calls `listener` after a save, console command, job or undo that may have changed ACLs, until the calling scope ends.
@@ -10,15 +10,15 @@ import { backend } from './backend.ts';
  * may reach the same ensemble.
  */
 export function onAclsChanged(listener: (mayAffect: (path: string) => boolean) => void): void {
-  const notify = (changed: string): void => listener((path) => isWithin(path, changed) || isWithin(changed, path));
+  const notify = (changed: string): void => listener((path) => isInSubtree(path, changed) || isInSubtree(changed, path));
   onScopeDispose(
-    backend().on('history.operation', ({ kind, state, path }) => {
+    getBackend().on('history.operation', ({ kind, state, path }) => {
       if (state === 'done' && kind !== 'setData') notify(path);
     }),
   );
   // A job can change ACLs without recording anything in History.
   onScopeDispose(
-    backend().on('jobs.changed', ({ work, dryRun, endedAtMs }) => {
+    getBackend().on('jobs.changed', ({ work, dryRun, endedAtMs }) => {
       if (!dryRun && endedAtMs !== null && work.kind !== 'export' && work.kind !== 'compare') notify(work.path);
     }),
   );

@@ -3,19 +3,19 @@
  * data edits, a read never discards an unsaved edit.
  */
 
-import type { Result } from '../../contract/contract.ts';
-import type { AclValue } from '../../contract/nodes.ts';
+import type { CommandResult } from '../../contract/contract.ts';
+import type { AclReadResult } from '../../contract/nodes.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import type { AclChangeMode } from '../../../core/model/acl-change.ts';
 import { equalAcls, type Acl } from '../../../core/model/acl.ts';
 
-export type AclWriteOutcome = Result<'acl.write'>;
+export type AclWriteOutcome = CommandResult<'acl.write'>;
 
-export interface AclDoc {
-  readonly base: AclValue | null;
+export interface AclEditorState {
+  readonly base: AclReadResult | null;
   readonly draft: readonly Acl[] | null;
   /** The ACL on the server, if it has changed since the edit started. */
-  readonly theirs: AclValue | null;
+  readonly theirs: AclReadResult | null;
   readonly gone: boolean;
   /** The error of the last read, or null if it succeeded. */
   readonly failure: Failure | null;
@@ -28,7 +28,7 @@ export interface AclDoc {
   readonly busy: 'idle' | 'reading' | 'saving';
 }
 
-export const NEW_ACL_DOC: AclDoc = {
+export const INITIAL_ACL_EDITOR_STATE: AclEditorState = {
   base: null,
   draft: null,
   theirs: null,
@@ -41,10 +41,10 @@ export const NEW_ACL_DOC: AclDoc = {
 };
 
 /** Returns the entries that the editor shows: the draft if there is one, otherwise the ACL as it was read. */
-export const entriesOf = (doc: AclDoc): readonly Acl[] => doc.draft ?? doc.base?.acl ?? [];
+export const getCurrentAclEntries = (doc: AclEditorState): readonly Acl[] => doc.draft ?? doc.base?.acl ?? [];
 
-export function aclAfterRead(doc: AclDoc, value: AclValue): AclDoc {
-  const next: AclDoc = { ...doc, failure: null, gone: false, busy: doc.busy === 'reading' ? 'idle' : doc.busy };
+export function applyAclRead(doc: AclEditorState, value: AclReadResult): AclEditorState {
+  const next: AclEditorState = { ...doc, failure: null, gone: false, busy: doc.busy === 'reading' ? 'idle' : doc.busy };
   if (doc.base === null || doc.draft === null || equalAcls(doc.draft, value.acl)) {
     return { ...next, base: value, draft: null, theirs: null, saveFailure: null };
   }
@@ -52,37 +52,37 @@ export function aclAfterRead(doc: AclDoc, value: AclValue): AclDoc {
   return same ? { ...next, base: value, theirs: null } : { ...next, theirs: value };
 }
 
-export function aclAfterReadFailure(doc: AclDoc, failure: Failure): AclDoc {
-  const idle: AclDoc = { ...doc, busy: doc.busy === 'reading' ? 'idle' : doc.busy };
+export function applyAclReadFailure(doc: AclEditorState, failure: Failure): AclEditorState {
+  const idle: AclEditorState = { ...doc, busy: doc.busy === 'reading' ? 'idle' : doc.busy };
   // The session has lost access, so the ACL that was read earlier is certainly outdated.
   if (failure.code === 'NoAuth' && doc.draft === null) return { ...idle, base: null, failure };
   return failure.code === 'NoNode' && doc.base !== null ? { ...idle, gone: true } : { ...idle, failure };
 }
 
-export function aclEdited(doc: AclDoc, acl: readonly Acl[]): AclDoc {
+export function applyAclEdit(doc: AclEditorState, acl: readonly Acl[]): AclEditorState {
   if (doc.base === null) return doc;
   return { ...doc, draft: equalAcls(acl, doc.base.acl) ? null : acl };
 }
 
-export function aclAfterWrite(doc: AclDoc, sent: readonly Acl[], outcome: AclWriteOutcome): AclDoc {
-  const next: AclDoc = { ...doc, busy: 'idle', failure: null, saveFailure: null };
+export function applyAclWriteOutcome(doc: AclEditorState, sent: readonly Acl[], outcome: AclWriteOutcome): AclEditorState {
+  const next: AclEditorState = { ...doc, busy: 'idle', failure: null, saveFailure: null };
   switch (outcome.kind) {
     case 'gone':
       return { ...next, gone: true };
     case 'conflict':
       // The server already has the edit if this save repeats one whose reply was lost.
-      if (equalAcls(entriesOf(doc), outcome.current.acl)) return aclAfterRead(next, outcome.current);
+      if (equalAcls(getCurrentAclEntries(doc), outcome.current.acl)) return applyAclRead(next, outcome.current);
       return { ...next, theirs: outcome.current };
     case 'written': {
       // Show the ACL that the server stored, because the server replaces `auth` entries with concrete IDs.
-      const typed = doc.draft !== null && !equalAcls(doc.draft, sent) ? doc.draft : null;
-      return { ...next, base: outcome.value, draft: typed, theirs: null, gone: false };
+      const newerDraft = doc.draft !== null && !equalAcls(doc.draft, sent) ? doc.draft : null;
+      return { ...next, base: outcome.value, draft: newerDraft, theirs: null, gone: false };
     }
   }
 }
 
 /** Discards the edit and shows the latest known ACL from the server. */
-export function aclReverted(doc: AclDoc): AclDoc {
+export function revertAclEdit(doc: AclEditorState): AclEditorState {
   return { ...doc, base: doc.theirs ?? doc.base, draft: null, theirs: null, saveFailure: null };
 }
 
@@ -90,8 +90,8 @@ export function aclReverted(doc: AclDoc): AclDoc {
  * Sets how the entries are applied. Leaving `add` or `remove` mode for a single-znode save discards the edit, because a
  * list of permissions to add or remove must never be saved as the whole ACL.
  */
-export function withSubtreeMode(doc: AclDoc, subtreeMode: AclChangeMode | null): AclDoc {
+export function setAclSubtreeMode(doc: AclEditorState, subtreeMode: AclChangeMode | null): AclEditorState {
   const isPartialList = doc.subtreeMode === 'add' || doc.subtreeMode === 'remove';
   const excludePaths = subtreeMode === null ? [] : doc.excludePaths;
-  return { ...(subtreeMode === null && isPartialList ? aclReverted(doc) : doc), subtreeMode, excludePaths };
+  return { ...(subtreeMode === null && isPartialList ? revertAclEdit(doc) : doc), subtreeMode, excludePaths };
 }

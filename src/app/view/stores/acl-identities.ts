@@ -2,7 +2,7 @@
 
 import { shallowRef, watch, type ShallowRef } from 'vue';
 import type { SessionIdentities } from '../../../core/model/acl-rights.ts';
-import { backend } from './backend.ts';
+import { getBackend } from './backend.ts';
 
 /**
  * Provides the session's identities, which are null until they have loaded. Callers must not offer to write until then.
@@ -19,7 +19,7 @@ export function useSessionIdentities(
     async (value) => {
       if (value === null) return;
       // The call fails only if the connection is closed or the app is unreachable, which the window already shows.
-      identities.value = await backend()
+      identities.value = await getBackend()
         .call('acl.identities', { connectionId })
         .catch(() => identities.value);
     },

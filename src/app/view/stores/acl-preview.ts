@@ -3,10 +3,10 @@
  * edited entries.
  */
 
-import type { AclScan, PathSample } from '../../contract/acl-editor.ts';
-import type { TransferWork } from '../../contract/jobs.ts';
+import type { AclScanResult, PathSample } from '../../contract/acl-editor.ts';
+import type { TransferJobSpec } from '../../contract/jobs.ts';
 import {
-  aclKey,
+  toCanonicalAclKey,
   applyAclChange,
   assessAclChange,
   resolveAuthEntries,
@@ -14,17 +14,17 @@ import {
   type AclAssessment,
   type AclChangeMode,
 } from '../../../core/model/acl-change.ts';
-import { rightsOf, type SessionIdentities } from '../../../core/model/acl-rights.ts';
+import { getEffectivePermissions, type SessionIdentities } from '../../../core/model/acl-rights.ts';
 import type { Acl } from '../../../core/model/acl.ts';
 
 export type { PathSample };
 
 /** The effect of an ACL change on a set of znodes that currently share one ACL. */
-export interface AssessedChange extends PathSample {
+export interface AssessedAclChange extends PathSample {
   readonly assessment: AclAssessment;
 }
 
-export interface AclChangeGroup extends AssessedChange {
+export interface AclChangeGroup extends AssessedAclChange {
   /** Identifies the group by its current ACL, so the key stays the same when the entries are edited. */
   readonly key: string;
   readonly before: readonly Acl[];
@@ -54,25 +54,25 @@ export interface AclChange {
   readonly identities: SessionIdentities;
 }
 
-const MERGED_PATHS_MAX = 200;
+const MAX_SAMPLE_PATHS = 200;
 
 export const countZnodes = (samples: readonly PathSample[]): number =>
   samples.reduce((sum, { count }) => sum + count, 0);
 
 /** Computes what the change does to each group of the scan. */
-export function buildAclPreview(scan: AclScan, { entries, mode, identities }: AclChange): AclPreview {
+export function buildAclPreview(scan: AclScanResult, { entries, mode, identities }: AclChange): AclPreview {
   const resolved = resolveAuthEntries(entries, identities);
   const groups: AclChangeGroup[] = [];
   const unchanged: PathSample[] = [];
   const emptied: PathSample[] = [];
   for (const { acl: before, ...sample } of scan.groups) {
-    const key = aclKey(before);
+    const key = toCanonicalAclKey(before);
     const after = applyAclChange(before, resolved, mode);
     if (after === null) emptied.push(sample);
-    else if (aclKey(after) === key) unchanged.push(sample);
+    else if (toCanonicalAclKey(after) === key) unchanged.push(sample);
     else {
       const assessment = assessAclChange(before, after, identities);
-      groups.push({ ...sample, key, before, after, assessment, denied: rightsOf(before, identities).admin === false });
+      groups.push({ ...sample, key, before, after, assessment, denied: getEffectivePermissions(before, identities).admin === false });
     }
   }
   return {
@@ -85,12 +85,12 @@ export function buildAclPreview(scan: AclScan, { entries, mode, identities }: Ac
 }
 
 /** Builds the job that changes the included groups. The job skips excluded paths and znodes that have any other ACL. */
-export function buildSetAclWork(
+export function buildSetAclJobSpec(
   target: { readonly connectionId: string; readonly path: string },
   { entries, mode, identities }: AclChange,
   included: readonly AclChangeGroup[],
   excludePaths: readonly string[] = [],
-): Extract<TransferWork, { kind: 'setAcl' }> {
+): Extract<TransferJobSpec, { kind: 'setAcl' }> {
   // The server expands `auth` in what it stores, but a removal is computed here and needs the concrete IDs.
   const acl = mode === 'remove' ? resolveAuthEntries(entries, identities) : entries;
   const onlyIfAcl = included.map(({ before }) => [...before]);
@@ -105,5 +105,5 @@ function rankByRisk({ assessment, denied }: AclChangeGroup): number {
 }
 
 function mergeSamples(samples: readonly PathSample[]): PathSample {
-  return { count: countZnodes(samples), paths: samples.flatMap(({ paths }) => paths).slice(0, MERGED_PATHS_MAX) };
+  return { count: countZnodes(samples), paths: samples.flatMap(({ paths }) => paths).slice(0, MAX_SAMPLE_PATHS) };
 }

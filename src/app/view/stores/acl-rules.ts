@@ -2,12 +2,12 @@
 
 import { equalIds, type Acl, type Id } from '../../../core/model/acl.ts';
 
-export const SCHEMES = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'] as const;
+export const ACL_SCHEMES = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'] as const;
 
 /**
  * A problem with an ACL entry: the server would reject it (PrepRequestProcessor.fixupACL), or it would lock a user out.
  */
-export type EntryProblem =
+export type AclEntryProblem =
   | 'scheme'
   | 'worldId'
   | 'digestId'
@@ -20,7 +20,7 @@ export type EntryProblem =
   | 'authUnknown';
 
 /** The problems that prevent saving. All others are only warnings. */
-const BLOCKING: ReadonlySet<EntryProblem> = new Set([
+const BLOCKING_PROBLEMS: ReadonlySet<AclEntryProblem> = new Set([
   'scheme',
   'worldId',
   'digestId',
@@ -37,17 +37,17 @@ const BLOCKING: ReadonlySet<EntryProblem> = new Set([
  * @param currentAcl The znode's current ACL. A plaintext password that is already stored there does not block changes
  *   to other entries.
  */
-export function isBlocked(
+export function hasBlockingAclProblem(
   acl: readonly Acl[],
   identities: readonly string[] | null,
-  stood: readonly Acl[] = [],
+  currentAcl: readonly Acl[] = [],
 ): boolean {
   return (
     acl.length === 0 ||
     acl.some(({ id }, index) => {
-      const problem = entryProblem(acl, index, identities);
-      if (problem === 'digestPassword' && stood.some((other) => equalIds(other.id, id))) return false;
-      return problem !== null && BLOCKING.has(problem);
+      const problem = findAclEntryProblem(acl, index, identities);
+      if (problem === 'digestPassword' && currentAcl.some((other) => equalIds(other.id, id))) return false;
+      return problem !== null && BLOCKING_PROBLEMS.has(problem);
     })
   );
 }
@@ -61,7 +61,7 @@ const HASH_LENGTHS: ReadonlySet<number> = new Set([24, 28, 40, 44, 64, 88]);
 /**
  * Returns the user and password if a digest ID contains a plaintext password instead of a hash. Otherwise returns null.
  */
-export function passwordIn({ scheme, id }: Id): { readonly user: string; readonly password: string } | null {
+export function findPlaintextDigestPassword({ scheme, id }: Id): { readonly user: string; readonly password: string } | null {
   const [, user, password] = (scheme === 'digest' ? /^([^:]+):(.+)$/s.exec(id) : null) ?? [];
   if (user === undefined || password === undefined || password === 'x') return null;
   return HASH_LENGTHS.has(password.length) && HASH.test(password) ? null : { user, password };
@@ -72,19 +72,19 @@ export function passwordIn({ scheme, id }: Id): { readonly user: string; readonl
  *
  * @param identities The session's identities as `scheme:id`, or null if they are unknown.
  */
-export function entryProblem(
+export function findAclEntryProblem(
   acl: readonly Acl[],
   index: number,
   identities: readonly string[] | null,
-): EntryProblem | null {
+): AclEntryProblem | null {
   const { perms, id } = acl[index] as Acl;
-  const problem = idProblem(id, identities);
+  const problem = findIdProblem(id, identities);
   if (problem !== null) return problem;
   if (acl.some((other, at) => at < index && other.perms === perms && equalIds(other.id, id))) return 'double';
   return perms === 0 ? 'noPerms' : null;
 }
 
-function idProblem({ scheme, id }: Id, identities: readonly string[] | null): EntryProblem | null {
+function findIdProblem({ scheme, id }: Id, identities: readonly string[] | null): AclEntryProblem | null {
   switch (scheme) {
     case '':
       return 'scheme';
@@ -94,7 +94,7 @@ function idProblem({ scheme, id }: Id, identities: readonly string[] | null): En
       return identities !== null && !identities.some(isAuthenticated) ? 'authUnknown' : null;
     case 'digest':
       if (/^[^:]+:x$/.test(id)) return 'digestMasked';
-      if (passwordIn({ scheme, id }) !== null) return 'digestPassword';
+      if (findPlaintextDigestPassword({ scheme, id }) !== null) return 'digestPassword';
       return /^[^:]+:[^:]+$/.test(id) ? null : 'digestId';
     case 'ip':
       return isIpPattern(id) ? null : 'ipId';

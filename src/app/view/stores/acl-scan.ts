@@ -1,13 +1,13 @@
 /** Scans the ACLs of a subtree for as long as its preview is shown. */
 
 import { onScopeDispose, shallowReactive } from 'vue';
-import type { AclScan } from '../../contract/acl-editor.ts';
+import type { AclScanResult } from '../../contract/acl-editor.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { randomId } from '../base/random-id.ts';
 import { onAclsChanged } from './acl-changes.ts';
-import { backend, failureOf, isCancelled } from './backend.ts';
+import { getBackend, toUiFailure, isCancelledCall } from './backend.ts';
 
-export { ACL_SCAN_GROUPS_MAX, ACL_SCAN_NODES_MAX } from '../../contract/acl-editor.ts';
+export { MAX_ACL_SCAN_GROUPS, MAX_ACL_SCAN_NODES } from '../../contract/acl-editor.ts';
 
 export interface AclScanState {
   running: boolean;
@@ -16,7 +16,7 @@ export interface AclScanState {
    * The scan result, or null after the scan failed or was stopped. While a scan runs, this is null or the previous
    * result.
    */
-  result: AclScan | null;
+  result: AclScanResult | null;
   failure: Failure | null;
   /** Whether this app changed the subtree after the scan started. */
   outdated: boolean;
@@ -49,17 +49,17 @@ export function useAclScan(connectionId: string, path: string): AclScanner {
     Object.assign(state, initial, { running: true, result: previous });
     try {
       const params = { connectionId, path, jobId: scan.jobId, excludePaths: [...excludePaths] };
-      const result = await backend().call('acl.scan', params, { signal: scan.abort.signal });
+      const result = await getBackend().call('acl.scan', params, { signal: scan.abort.signal });
       if (current === scan) Object.assign(state, { running: false, result });
-    } catch (thrown) {
-      const failure = isCancelled(thrown) ? null : failureOf(thrown);
+    } catch (error) {
+      const failure = isCancelledCall(error) ? null : toUiFailure(error);
       if (current === scan) Object.assign(state, { running: false, result: null, failure });
     }
   }
 
   onScopeDispose(stop);
   onScopeDispose(
-    backend().on('node.progress', ({ jobId, done }) => {
+    getBackend().on('node.progress', ({ jobId, done }) => {
       if (jobId === current?.jobId) state.scanned = done;
     }),
   );

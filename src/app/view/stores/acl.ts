@@ -9,38 +9,38 @@ import type { AclChangeMode } from '../../../core/model/acl-change.ts';
 import type { Acl } from '../../../core/model/acl.ts';
 import { onAclsChanged } from './acl-changes.ts';
 import {
-  aclAfterRead,
-  aclAfterReadFailure,
-  aclAfterWrite,
-  aclEdited,
-  aclReverted,
-  entriesOf,
-  NEW_ACL_DOC,
-  withSubtreeMode,
-  type AclDoc,
+  applyAclRead,
+  applyAclReadFailure,
+  applyAclWriteOutcome,
+  applyAclEdit,
+  revertAclEdit,
+  getCurrentAclEntries,
+  INITIAL_ACL_EDITOR_STATE,
+  setAclSubtreeMode,
+  type AclEditorState,
 } from './acl-doc.ts';
-import { backend, failureOf } from './backend.ts';
+import { getBackend, toUiFailure } from './backend.ts';
 import { onTabClosed } from './closed-tabs.ts';
 import { onConnectionClosed } from './connection-state.ts';
 import { deleteEntry, setEntry } from './map-ref.ts';
 
-export { entriesOf, type AclDoc } from './acl-doc.ts';
-export { SCHEMES, entryProblem, isBlocked, passwordIn, type EntryProblem } from './acl-rules.ts';
+export { getCurrentAclEntries, type AclEditorState } from './acl-doc.ts';
+export { ACL_SCHEMES, findAclEntryProblem, hasBlockingAclProblem, findPlaintextDigestPassword, type AclEntryProblem } from './acl-rules.ts';
 
 const keyOf = (connectionId: string, path: string): string => `${connectionId}\n${path}`;
 
 /** Creates the map of ACL editor states, keyed by connection and path. */
-function createAclDocs() {
-  const docs = shallowRef<ReadonlyMap<string, AclDoc>>(new Map());
+function createAclEditorStates() {
+  const docs = shallowRef<ReadonlyMap<string, AclEditorState>>(new Map());
 
-  const doc = (connectionId: string, path: string): AclDoc | null => docs.value.get(keyOf(connectionId, path)) ?? null;
+  const doc = (connectionId: string, path: string): AclEditorState | null => docs.value.get(keyOf(connectionId, path)) ?? null;
 
-  function put(connectionId: string, path: string, next: AclDoc | null): void {
+  function put(connectionId: string, path: string, next: AclEditorState | null): void {
     if (next === null) deleteEntry(docs, keyOf(connectionId, path));
     else setEntry(docs, keyOf(connectionId, path), next);
   }
 
-  function change(connectionId: string, path: string, step: (doc: AclDoc) => AclDoc): void {
+  function change(connectionId: string, path: string, step: (doc: AclEditorState) => AclEditorState): void {
     const before = doc(connectionId, path);
     if (before !== null) put(connectionId, path, step(before));
   }
@@ -61,24 +61,24 @@ function createAclDocs() {
  * conflicting version.
  */
 async function saveAcl(
-  { doc, put, change }: ReturnType<typeof createAclDocs>,
+  { doc, put, change }: ReturnType<typeof createAclEditorStates>,
   connectionId: string,
   path: string,
   overwrite: boolean,
 ): Promise<boolean> {
   const found = doc(connectionId, path);
-  const onto = overwrite ? found?.theirs : found?.base;
-  if (found === null || !onto || found.busy === 'saving' || found.subtreeMode !== null) return false;
-  const sent = entriesOf(found);
+  const expected = overwrite ? found?.theirs : found?.base;
+  if (found === null || !expected || found.busy === 'saving' || found.subtreeMode !== null) return false;
+  const sent = getCurrentAclEntries(found);
   put(connectionId, path, { ...found, busy: 'saving', saveFailure: null });
   try {
-    const { aversion, czxid, ctime } = onto.stat;
+    const { aversion, czxid, ctime } = expected.stat;
     const params = { connectionId, path, acl: [...sent], aversion, shown: { czxid, ctime } };
-    const outcome = await backend().call('acl.write', params);
-    change(connectionId, path, (before) => aclAfterWrite(before, sent, outcome));
+    const outcome = await getBackend().call('acl.write', params);
+    change(connectionId, path, (before) => applyAclWriteOutcome(before, sent, outcome));
     return outcome.kind === 'written';
-  } catch (thrown) {
-    change(connectionId, path, (before) => ({ ...before, busy: 'idle', saveFailure: failureOf(thrown) }));
+  } catch (error) {
+    change(connectionId, path, (before) => ({ ...before, busy: 'idle', saveFailure: toUiFailure(error) }));
     return false;
   }
 }
@@ -89,13 +89,13 @@ async function saveAcl(
  * @returns Null if the digests are masked, because a copy would store them as `x`.
  * @throws ApiError if the read fails.
  */
-export async function aclToCopy(connectionId: string, path: string): Promise<readonly Acl[] | null> {
-  const { acl, masked } = await backend().call('acl.read', { connectionId, path });
+export async function readAclForCopy(connectionId: string, path: string): Promise<readonly Acl[] | null> {
+  const { acl, masked } = await getBackend().call('acl.read', { connectionId, path });
   return masked ? null : acl;
 }
 
 export const useAclStore = defineStore('acl', () => {
-  const aclDocs = createAclDocs();
+  const aclDocs = createAclEditorStates();
   const { docs, doc, put, change, list } = aclDocs;
   /** The znode whose view should switch to its ACL tab. That view clears the request. */
   const tabRequest = shallowRef<{ readonly connectionId: string; readonly path: string } | null>(null);
@@ -104,13 +104,13 @@ export const useAclStore = defineStore('acl', () => {
 
   /** Reads the ACL from the server without discarding an unsaved edit. */
   async function read(connectionId: string, path: string): Promise<void> {
-    if (doc(connectionId, path) === null) put(connectionId, path, NEW_ACL_DOC);
+    if (doc(connectionId, path) === null) put(connectionId, path, INITIAL_ACL_EDITOR_STATE);
     change(connectionId, path, (before) => (before.busy === 'idle' ? { ...before, busy: 'reading' } : before));
     try {
-      const value = await backend().call('acl.read', { connectionId, path });
-      change(connectionId, path, (before) => aclAfterRead(before, value));
-    } catch (thrown) {
-      change(connectionId, path, (before) => aclAfterReadFailure(before, failureOf(thrown)));
+      const value = await getBackend().call('acl.read', { connectionId, path });
+      change(connectionId, path, (before) => applyAclRead(before, value));
+    } catch (error) {
+      change(connectionId, path, (before) => applyAclReadFailure(before, toUiFailure(error)));
     }
   }
 
@@ -120,11 +120,11 @@ export const useAclStore = defineStore('acl', () => {
   }
 
   function edit(connectionId: string, path: string, acl: readonly Acl[]): void {
-    change(connectionId, path, (before) => aclEdited(before, acl));
+    change(connectionId, path, (before) => applyAclEdit(before, acl));
   }
 
   function revert(connectionId: string, path: string): void {
-    change(connectionId, path, aclReverted);
+    change(connectionId, path, revertAclEdit);
   }
 
   /** Saves the edit, and returns whether the ACL was written. */
@@ -132,7 +132,7 @@ export const useAclStore = defineStore('acl', () => {
     saveAcl(aclDocs, connectionId, path, overwrite);
 
   function setSubtreeMode(connectionId: string, path: string, mode: AclChangeMode | null): void {
-    change(connectionId, path, (before) => withSubtreeMode(before, mode));
+    change(connectionId, path, (before) => setAclSubtreeMode(before, mode));
   }
 
   function setExcludePaths(connectionId: string, path: string, excludePaths: readonly string[]): void {
@@ -141,8 +141,8 @@ export const useAclStore = defineStore('acl', () => {
 
   /** Shows the ACL tab of an open znode with "Apply to descendants" checked. */
   function showSubtreeEditor(connectionId: string, path: string): void {
-    const current = doc(connectionId, path) ?? NEW_ACL_DOC;
-    put(connectionId, path, withSubtreeMode(current, current.subtreeMode ?? 'replace'));
+    const current = doc(connectionId, path) ?? INITIAL_ACL_EDITOR_STATE;
+    put(connectionId, path, setAclSubtreeMode(current, current.subtreeMode ?? 'replace'));
     tabRequest.value = { connectionId, path };
   }
 
@@ -151,8 +151,8 @@ export const useAclStore = defineStore('acl', () => {
    *
    * @throws ApiError if the call fails.
    */
-  async function digest(user: string, password: string): Promise<string> {
-    return (await backend().call('acl.digest', { user, password })).id;
+  async function computeDigestId(user: string, password: string): Promise<string> {
+    return (await getBackend().call('acl.digest', { user, password })).id;
   }
 
   onConnectionClosed((closedId) => {
@@ -166,5 +166,5 @@ export const useAclStore = defineStore('acl', () => {
   });
 
   const queries = { docs, doc, isAclDirty, tabRequest };
-  return { ...queries, read, release, edit, revert, save, setSubtreeMode, setExcludePaths, showSubtreeEditor, digest };
+  return { ...queries, read, release, edit, revert, save, setSubtreeMode, setExcludePaths, showSubtreeEditor, computeDigestId };
 });

@@ -1,11 +1,11 @@
 /** Brings the app's window to the front. */
 
-import { backend } from './backend.ts';
+import { getBackend } from './backend.ts';
 
 /** In a browser, `window.focus()` is enough. In the desktop app, only the main process can restore the window. */
 export function activateWindow(): void {
   window.focus();
-  void backend()
+  void getBackend()
     .call('window.activate', {})
     .catch(() => undefined);
 }

@@ -2,7 +2,7 @@
 
 import { defineStore } from 'pinia';
 import { ref } from 'vue';
-import { visible } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 
 export const ACTIVITY_TABS = ['jobs', 'history'] as const;
 export type ActivityTab = (typeof ACTIVITY_TABS)[number];
@@ -24,7 +24,7 @@ export const useActivityStore = defineStore('activity', () => {
   function showHistory(of = '', id: string | null = null): void {
     shown.value = true;
     tab.value = 'history';
-    path.value = visible(of);
+    path.value = escapeForDisplay(of);
     if (id !== null) operationId.value = id;
   }
 

@@ -5,24 +5,24 @@
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
-import type { Arrival } from '../../contract/window.ts';
-import { pathsOfDropped } from '../api/dropped-files.ts';
-import { backend } from './backend.ts';
+import type { OpenRequest } from '../../contract/window.ts';
+import { getDroppedFilePaths } from '../api/dropped-files.ts';
+import { getBackend } from './backend.ts';
 
-export type { Arrival } from '../../contract/window.ts';
+export type { OpenRequest } from '../../contract/window.ts';
 
-export const useArrivalsStore = defineStore('arrivals', () => {
-  const waiting = shallowRef<readonly Arrival[]>([]);
+export const useOpenRequestsStore = defineStore('arrivals', () => {
+  const pending = shallowRef<readonly OpenRequest[]>([]);
 
-  function add(...arrived: readonly Arrival[]): void {
-    waiting.value = [...waiting.value, ...arrived];
+  function add(...requests: readonly OpenRequest[]): void {
+    pending.value = [...pending.value, ...requests];
   }
 
-  function drop(arrival: Arrival): void {
-    waiting.value = waiting.value.filter((other) => other !== arrival);
+  function drop(request: OpenRequest): void {
+    pending.value = pending.value.filter((other) => other !== request);
   }
 
-  const fetch = async (): Promise<void> => add(...(await backend().call('window.arrivals', {})));
+  const fetchRequests = async (): Promise<void> => add(...(await getBackend().call('window.arrivals', {})));
 
   /**
    * Fetches the pending requests and subscribes to new ones.
@@ -30,13 +30,13 @@ export const useArrivalsStore = defineStore('arrivals', () => {
    * @throws ApiError if the call fails.
    */
   async function start(): Promise<void> {
-    backend().on('window.arrived', () => void fetch().catch(() => undefined));
-    await fetch();
+    getBackend().on('window.arrived', () => void fetchRequests().catch(() => undefined));
+    await fetchRequests();
   }
 
   /** Queues the files that the user dropped on the page. */
   const addFiles = (files: Iterable<File>): void =>
-    add(...pathsOfDropped(files).map((file) => ({ kind: 'file' as const, file })));
+    add(...getDroppedFilePaths(files).map((file) => ({ kind: 'file' as const, file })));
 
-  return { waiting, start, addFiles, pathsOf: pathsOfDropped, drop };
+  return { pending, start, addFiles, pathsOf: getDroppedFilePaths, drop };
 });

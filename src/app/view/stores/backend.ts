@@ -23,14 +23,14 @@ export function provideBackend(api: Api): void {
  *
  * @throws NoBackendError if `provideBackend` has not been called.
  */
-export function backend(): Api {
+export function getBackend(): Api {
   if (current === null) throw new NoBackendError('the api was not handed in');
   return current;
 }
 
 /** Calls `listener` each time the link to the host reopens, because events may have been missed while it was down. */
-export function onReconnect(listener: () => void): void {
-  const api = backend();
+export function onHostReconnect(listener: () => void): void {
+  const api = getBackend();
   let { opened } = api.linkState;
   api.onLinkState((link) => {
     if (link.kind === 'open' && opened > 0 && link.opened > opened) listener();
@@ -41,12 +41,12 @@ export function onReconnect(listener: () => void): void {
 /**
  * Converts any thrown value to a failure that the UI can display. Anything other than an ApiError is reported as a bug.
  */
-export function failureOf(thrown: unknown): Failure {
-  if (thrown instanceof ApiError) return thrown.failure;
+export function toUiFailure(error: unknown): Failure {
+  if (error instanceof ApiError) return error.failure;
   return {
     kind: 'bug',
     code: 'Bug',
-    message: thrown instanceof Error ? thrown.message : String(thrown),
+    message: error instanceof Error ? error.message : String(error),
     layer: 'app',
     hint: 'hint.report',
     path: null,
@@ -55,6 +55,6 @@ export function failureOf(thrown: unknown): Failure {
 }
 
 /** Returns whether an error comes from a cancelled call, which need not be shown to the user. */
-export function isCancelled(thrown: unknown): boolean {
-  return thrown instanceof ApiError && thrown.failure.kind === 'cancelled';
+export function isCancelledCall(error: unknown): boolean {
+  return error instanceof ApiError && error.failure.kind === 'cancelled';
 }

@@ -4,50 +4,50 @@
  */
 
 import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
-import type { Brief } from '../../contract/nodes.ts';
+import type { NodeBrief } from '../../contract/nodes.ts';
 import type { Failure } from '../../contract/shapes.ts';
-import { readVisible } from '../../../core/model/visible-text.ts';
+import { unescapeDisplayText } from '../../../core/model/visible-text.ts';
 import { joinPath, nodeName, parentPath } from '../../../core/model/zpath.ts';
-import { NewestWork, type Steps } from '../base/steps.ts';
-import { Matches } from '../base/tree/name-filter.ts';
-import { findName, NATURAL } from '../base/tree/name-order.ts';
-import { namesAmong, type Names } from '../base/tree/names.ts';
-import { sortVector } from '../base/tree/sort-names.ts';
+import { LatestTaskRunner, type SlicedTask } from '../base/steps.ts';
+import { NameMatchCache } from '../base/tree/name-filter.ts';
+import { findNameIndex, NATURAL_NAME_ORDER } from '../base/tree/name-order.ts';
+import { createNamesView, type ChildNames } from '../base/tree/names.ts';
+import { sortNameVector } from '../base/tree/sort-names.ts';
 import { useAppStore } from './app.ts';
-import { backend, failureOf, isCancelled } from './backend.ts';
+import { getBackend, toUiFailure, isCancelledCall } from './backend.ts';
 
-export type { Brief } from '../../contract/nodes.ts';
+export type { NodeBrief } from '../../contract/nodes.ts';
 
-export const SORTINGS = ['name', 'size', 'changed'] as const;
-export type Sorting = (typeof SORTINGS)[number];
-export interface Order {
-  readonly by: Sorting;
+export const CHILDREN_SORT_KEYS = ['name', 'size', 'changed'] as const;
+export type ChildrenSortKey = (typeof CHILDREN_SORT_KEYS)[number];
+export interface ChildrenSortOrder {
+  readonly by: ChildrenSortKey;
   readonly descending: boolean;
 }
 
 /** The number of children whose details are requested in one call. */
-const AT_ONCE = 50;
+const BATCH_SIZE = 50;
 /** A busy znode changes in bursts, so it is listed again at most this often. The first change is not held back. */
-const RELIST_AFTER_MS = 1_000;
-const GATHER_MS = 40;
+const MIN_RELIST_INTERVAL_MS = 1_000;
+const DEBOUNCE_MS = 40;
 /**
  * The maximum number of children that can be sorted by size or modification time, because that requires reading every
  * child.
  */
-export const SORTED_MAX = 500;
+export const MAX_STAT_SORTED_CHILDREN = 500;
 
 export interface ChildrenTable {
   /** The filtered and sorted names, or null until the children have been listed. */
-  readonly names: ComputedRef<Names | null>;
-  readonly order: ShallowRef<Order>;
+  readonly names: ComputedRef<ChildNames | null>;
+  readonly order: ShallowRef<ChildrenSortOrder>;
   readonly filter: ShallowRef<string>;
   /** The total number of children. It is set even if there are too many to list automatically. */
   readonly count: ShallowRef<number>;
   readonly isWide: ShallowRef<boolean>;
   readonly failure: ShallowRef<Failure | null>;
-  briefOf(name: string): Brief | undefined;
+  briefOf(name: string): NodeBrief | undefined;
   /** Loads the details of the given children, unless they are cached. Call this whenever the visible rows change. */
-  show(names: Names): void;
+  loadBriefs(names: ChildNames): void;
   /**
    * Lists the children again.
    *
@@ -57,32 +57,32 @@ export interface ChildrenTable {
 }
 
 /** Returns the names that match the filter. */
-function* leftBy(filter: string, listed: Names): Steps<Names> {
-  const query = readVisible(filter.trim());
+function* filterNames(filter: string, listed: ChildNames): SlicedTask<ChildNames> {
+  const query = unescapeDisplayText(filter.trim());
   if (query === '') return listed;
-  const indices = yield* new Matches(query).among(listed);
-  return namesAmong(listed, indices.length, (at) => indices[at] as number);
+  const indices = yield* new NameMatchCache(query).findMatches(listed);
+  return createNamesView(listed, indices.length, (at) => indices[at] as number);
 }
 
 /** @param found The names, already sorted by name. */
-function arranged(found: Names, { by, descending }: Order, briefOf: ChildrenTable['briefOf']): Names {
-  const figure = (name: string): number => {
+function sortChildren(found: ChildNames, { by, descending }: ChildrenSortOrder, briefOf: ChildrenTable['briefOf']): ChildNames {
+  const getSortValue = (name: string): number => {
     const stat = briefOf(name)?.stat;
     if (stat == null) return -1;
     return by === 'size' ? stat.dataLength : Number(stat.mtime);
   };
-  const rising = by === 'name' ? found : [...found].sort((a, b) => figure(a) - figure(b));
-  return descending ? namesAmong(rising, rising.length, (at) => rising.length - 1 - at) : rising;
+  const ascending = by === 'name' ? found : [...found].sort((a, b) => getSortValue(a) - getSortValue(b));
+  return descending ? createNamesView(ascending, ascending.length, (at) => ascending.length - 1 - at) : ascending;
 }
 
 /**
  * Provides the names that match the filter, computed in time slices. The value is null until the first result is ready.
  */
-function useFiltered(listed: Readonly<Ref<Names | null>>, filter: Readonly<Ref<string>>): Readonly<Ref<Names | null>> {
-  const found = shallowRef<Names | null>(null);
-  const filtering = new NewestWork();
+function useFiltered(listed: Readonly<Ref<ChildNames | null>>, filter: Readonly<Ref<string>>): Readonly<Ref<ChildNames | null>> {
+  const found = shallowRef<ChildNames | null>(null);
+  const filtering = new LatestTaskRunner();
   watch([listed, filter], ([all, text]) => {
-    if (all !== null) void filtering.run(leftBy(text, all), (left) => (found.value = left));
+    if (all !== null) void filtering.run(filterNames(text, all), (matches) => (found.value = matches));
   });
   onScopeDispose(() => filtering.stop());
   return found;
@@ -92,7 +92,7 @@ function useFiltered(listed: Readonly<Ref<Names | null>>, filter: Readonly<Ref<s
  * Calls `relist` when children are created or deleted. Changes are coalesced, and are deferred while the table is
  * hidden.
  */
-function useChanges(
+function useChildrenChanges(
   connectionId: string,
   path: string,
   onScreen: Readonly<Ref<boolean>>,
@@ -102,7 +102,7 @@ function useChanges(
   let stale = false;
   let relistedAtMs = -Infinity;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const soon = (): void => {
+  const scheduleRelist = (): void => {
     if (!stale || !onScreen.value || timer !== undefined) return;
     timer = setTimeout(
       () => {
@@ -112,17 +112,17 @@ function useChanges(
         relistedAtMs = performance.now();
         relist();
       },
-      Math.max(GATHER_MS, relistedAtMs + RELIST_AFTER_MS - performance.now()),
+      Math.max(DEBOUNCE_MS, relistedAtMs + MIN_RELIST_INTERVAL_MS - performance.now()),
     );
   };
-  const stop = backend().on('tree.stale', (change) => {
+  const stop = getBackend().on('tree.stale', (change) => {
     if (change.connectionId !== connectionId) return;
     if (parentPath(change.path) === path) reread(nodeName(change.path));
     if (change.path !== path || change.what !== 'children') return;
     stale = true;
-    soon();
+    scheduleRelist();
   });
-  watch(onScreen, soon);
+  watch(onScreen, scheduleRelist);
   onScopeDispose(() => {
     stop();
     clearTimeout(timer);
@@ -130,24 +130,24 @@ function useChanges(
 }
 
 /** Caches the stat and value preview of each child. An invalidated entry stays visible until it is loaded again. */
-function createBriefCache(connectionId: string, path: string, onError: (thrown: unknown) => void) {
-  const briefs = shallowRef<ReadonlyMap<string, Brief>>(new Map());
+function createBriefCache(connectionId: string, path: string, onError: (error: unknown) => void) {
+  const briefs = shallowRef<ReadonlyMap<string, NodeBrief>>(new Map());
   const requested = new Set<string>();
 
-  async function load(wanted: Names): Promise<void> {
-    const fresh = [...wanted].filter((name) => !requested.has(name));
-    for (const name of fresh) requested.add(name);
-    for (let at = 0; at < fresh.length; at += AT_ONCE) {
-      const some = fresh.slice(at, at + AT_ONCE);
+  async function load(wanted: ChildNames): Promise<void> {
+    const missing = [...wanted].filter((name) => !requested.has(name));
+    for (const name of missing) requested.add(name);
+    for (let at = 0; at < missing.length; at += BATCH_SIZE) {
+      const batch = missing.slice(at, at + BATCH_SIZE);
       try {
-        const found = await backend().call('node.briefs', {
+        const found = await getBackend().call('node.briefs', {
           connectionId,
-          paths: some.map((name) => joinPath(path, name)),
+          paths: batch.map((name) => joinPath(path, name)),
         });
-        briefs.value = new Map([...briefs.value, ...some.map((name, index) => [name, found[index] as Brief] as const)]);
-      } catch (thrown) {
-        for (const name of some) requested.delete(name);
-        if (!isCancelled(thrown)) onError(thrown);
+        briefs.value = new Map([...briefs.value, ...batch.map((name, index) => [name, found[index] as NodeBrief] as const)]);
+      } catch (error) {
+        for (const name of batch) requested.delete(name);
+        if (!isCancelledCall(error)) onError(error);
         return;
       }
     }
@@ -155,15 +155,15 @@ function createBriefCache(connectionId: string, path: string, onError: (thrown: 
 
   return {
     load,
-    get: (name: string): Brief | undefined => briefs.value.get(name),
+    get: (name: string): NodeBrief | undefined => briefs.value.get(name),
     /** Reloads one child after a watch on it has fired. Both the tree and the child's own tab set such watches. */
     reload: (name: string): void => {
       if (requested.delete(name)) void load([name]);
     },
     invalidateAll: (): void => requested.clear(),
     /** Invalidates the entries of children that are no longer in the sorted list. */
-    invalidateMissing: (sorted: Names): void => {
-      for (const name of requested) if (findName(sorted, name, NATURAL) === -1) requested.delete(name);
+    invalidateMissing: (sorted: ChildNames): void => {
+      for (const name of requested) if (findNameIndex(sorted, name, NATURAL_NAME_ORDER) === -1) requested.delete(name);
     },
   };
 }
@@ -176,27 +176,27 @@ function createBriefCache(connectionId: string, path: string, onError: (thrown: 
  */
 export function useChildrenTable(connectionId: string, path: string, isShown: Readonly<Ref<boolean>>): ChildrenTable {
   const app = useAppStore();
-  const listed = shallowRef<Names | null>(null);
-  const order = shallowRef<Order>({ by: 'name', descending: false });
+  const listed = shallowRef<ChildNames | null>(null);
+  const order = shallowRef<ChildrenSortOrder>({ by: 'name', descending: false });
   const filter = shallowRef('');
   const count = shallowRef(0);
   const isWide = shallowRef(false);
   const failure = shallowRef<Failure | null>(null);
-  const briefs = createBriefCache(connectionId, path, (thrown) => (failure.value = failureOf(thrown)));
-  const sorting = new NewestWork();
+  const briefs = createBriefCache(connectionId, path, (error) => (failure.value = toUiFailure(error)));
+  const sorting = new LatestTaskRunner();
   onScopeDispose(() => sorting.stop());
   const filtered = useFiltered(listed, filter);
   const briefOf = briefs.get;
-  const names = computed(() => (filtered.value === null ? null : arranged(filtered.value, order.value, briefOf)));
+  const names = computed(() => (filtered.value === null ? null : sortChildren(filtered.value, order.value, briefOf)));
 
   /**
    * @param reloadBriefs Whether to reload the cached details too. Otherwise only the details of new children are
    *   loaded.
    */
-  async function read(all: boolean, anew: boolean): Promise<void> {
+  async function read(all: boolean, reloadBriefs: boolean): Promise<void> {
     try {
       const wideAbove = all ? null : app.settings.wideNodeChildren;
-      const found = await backend().call('tree.children', {
+      const found = await getBackend().call('tree.children', {
         connectionId,
         path,
         wideAbove,
@@ -204,28 +204,28 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
       });
       count.value = found.count;
       isWide.value = found.kind === 'wide';
-      if (found.count > SORTED_MAX && order.value.by !== 'name') order.value = { by: 'name', descending: false };
+      if (found.count > MAX_STAT_SORTED_CHILDREN && order.value.by !== 'name') order.value = { by: 'name', descending: false };
       failure.value = null;
       if (found.kind !== 'listed') return;
-      if (anew) briefs.invalidateAll();
-      await sorting.run(sortVector(found.names, NATURAL), (sorted) => {
+      if (reloadBriefs) briefs.invalidateAll();
+      await sorting.run(sortNameVector(found.names, NATURAL_NAME_ORDER), (sorted) => {
         listed.value = sorted;
         briefs.invalidateMissing(sorted);
         // Sorting by size or time needs the details of every child. When sorting by name, the view requests only the
         // visible rows.
         if (order.value.by !== 'name') void briefs.load(sorted);
       });
-    } catch (thrown) {
-      if (!isCancelled(thrown)) failure.value = failureOf(thrown);
+    } catch (error) {
+      if (!isCancelledCall(error)) failure.value = toUiFailure(error);
     }
   }
 
-  useChanges(connectionId, path, isShown, () => void read(false, false), briefs.reload);
+  useChildrenChanges(connectionId, path, isShown, () => void read(false, false), briefs.reload);
   // The children's own data and children are not watched, so reload their details when the table becomes visible again.
   watch(isShown, (shown) => {
     if (shown && listed.value !== null) void read(isWide.value, true);
   });
   const list = (all = false): Promise<void> => read(all, true);
   void list();
-  return { names, order, filter, count, isWide, failure, list, briefOf, show: (shown) => void briefs.load(shown) };
+  return { names, order, filter, count, isWide, failure, list, briefOf, loadBriefs: (shown) => void briefs.load(shown) };
 }

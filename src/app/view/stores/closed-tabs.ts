@@ -18,8 +18,8 @@ export function onTabClosed(listener: (connectionId: string, path: string) => vo
       })),
     (now, before) => {
       for (const { connectionId, paths } of before) {
-        const left = now.find((desk) => desk.connectionId === connectionId)?.paths;
-        if (left !== undefined) for (const path of paths) if (!left.includes(path)) listener(connectionId, path);
+        const remainingPaths = now.find((entry) => entry.connectionId === connectionId)?.paths;
+        if (remainingPaths !== undefined) for (const path of paths) if (!remainingPaths.includes(path)) listener(connectionId, path);
       }
     },
   );

@@ -2,67 +2,67 @@
 
 import type { ServerStatus } from '../../contract/cluster.ts';
 
-export type Outlier = 'lag' | 'epoch' | 'latency' | 'roundTrip' | 'outstanding' | 'version' | 'nodes';
+export type ServerOutlierKind = 'lag' | 'epoch' | 'latency' | 'roundTrip' | 'outstanding' | 'version' | 'nodes';
 
 /** A lag of fewer transactions can result from the servers being queried at slightly different times. */
-const LAG_MIN = 100;
+const MIN_LAG = 100;
 /** A healthy server has fewer outstanding requests than this. */
-const OUTSTANDING_MIN = 10;
+const MIN_OUTSTANDING = 10;
 /** A latency below this value is never reported as an outlier. */
-const LATENCY_MS_MIN = 20;
-const ROUND_TRIP_MS_MIN = 20;
+const MIN_LATENCY_MS = 20;
+const MIN_ROUND_TRIP_MS = 20;
 /** A metric is an outlier if it exceeds the median by this factor. */
-const FACTOR = 4;
+const MEDIAN_FACTOR = 4;
 /** The fraction by which a server's znode count may differ from the leader's while transactions are in flight. */
-const NODES_SHARE = 0.01;
-const NODES_MIN = 20;
+const NODE_COUNT_TOLERANCE = 0.01;
+const MIN_NODE_COUNT_DIFFERENCE = 20;
 
 /** Returns the metrics in which one server is an outlier. */
-export function outliersOf(server: ServerStatus, all: readonly ServerStatus[]): ReadonlySet<Outlier> {
-  const found = new Set<Outlier>();
+export function findServerOutliers(server: ServerStatus, all: readonly ServerStatus[]): ReadonlySet<ServerOutlierKind> {
+  const found = new Set<ServerOutlierKind>();
   const up = all.filter(({ reach }) => reach === 'up');
   const leader = up.find(({ role }) => role === 'leader');
-  if ((server.lag ?? 0) >= LAG_MIN) found.add('lag');
+  if ((server.lag ?? 0) >= MIN_LAG) found.add('lag');
   // A serving follower has the leader's whole history, but its zxid stays in the previous epoch until the first
   // transaction of the new one.
-  const epochBegins = leader?.counter === 0;
-  if (leader?.epoch != null && server.epoch !== null && server.epoch !== leader.epoch && !epochBegins)
+  const isNewEpoch = leader?.counter === 0;
+  if (leader?.epoch != null && server.epoch !== null && server.epoch !== leader.epoch && !isNewEpoch)
     found.add('epoch');
-  if ((server.outstanding ?? 0) >= OUTSTANDING_MIN) found.add('outstanding');
+  if ((server.outstanding ?? 0) >= MIN_OUTSTANDING) found.add('outstanding');
   // A server without recent traffic contributes its lifetime average to the median, but is never flagged as slow
   // itself.
   if (
-    standsOut(
+    isOutlier(
       server.recentLatencyMs,
       up.map(({ recentLatencyMs, latencyMs }) => recentLatencyMs ?? latencyMs?.avg),
-      LATENCY_MS_MIN,
+      MIN_LATENCY_MS,
     )
   )
     found.add('latency');
   if (
-    standsOut(
+    isOutlier(
       server.roundTripMs,
       up.map(({ roundTripMs }) => roundTripMs),
-      ROUND_TRIP_MS_MIN,
+      MIN_ROUND_TRIP_MS,
     )
   )
     found.add('roundTrip');
   if (differsInVersion(server, up)) found.add('version');
   if (leader?.nodeCount != null && server.nodeCount !== null) {
-    const allowed = Math.max(NODES_MIN, leader.nodeCount * NODES_SHARE);
+    const allowed = Math.max(MIN_NODE_COUNT_DIFFERENCE, leader.nodeCount * NODE_COUNT_TOLERANCE);
     if (Math.abs(server.nodeCount - leader.nodeCount) > allowed) found.add('nodes');
   }
   return found;
 }
 
-type Figure = number | null | undefined;
+type MetricValue = number | null | undefined;
 
-function standsOut(value: Figure, all: readonly Figure[], min: number): boolean {
+function isOutlier(value: MetricValue, all: readonly MetricValue[], min: number): boolean {
   if (value == null || value < min) return false;
   const others = all.filter((other): other is number => other != null).sort((a, b) => a - b);
   // A median of fewer than three servers is meaningless.
   if (others.length < 3) return false;
-  return value > FACTOR * (others[Math.floor((others.length - 1) / 2)] as number);
+  return value > MEDIAN_FACTOR * (others[Math.floor((others.length - 1) / 2)] as number);
 }
 
 /**

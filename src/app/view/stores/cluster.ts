@@ -5,99 +5,99 @@
 
 import { defineStore } from 'pinia';
 import { watch } from 'vue';
-import type { KnownAddress } from '../../contract/access.ts';
+import type { AddressOverride } from '../../contract/access.ts';
 import type { ClusterStatus } from '../../contract/cluster.ts';
 import type { Failure } from '../../contract/shapes.ts';
-import { windowShown } from '../base/window-shown.ts';
-import { backend, failureOf, isCancelled } from './backend.ts';
+import { isWindowVisible } from '../base/window-shown.ts';
+import { getBackend, toUiFailure, isCancelledCall } from './backend.ts';
 import { onConnectionClosed, useConnectionState } from './connection-state.ts';
-import { abilitiesOf, useConnectionsStore } from './connections.ts';
+import { getSourceCapabilities, useConnectionsStore } from './connections.ts';
 
-export { outliersOf, type Outlier } from './cluster-outliers.ts';
+export { findServerOutliers, type ServerOutlierKind } from './cluster-outliers.ts';
 
-export interface ClusterView {
+export interface ClusterStatusState {
   readonly status: ClusterStatus | null;
   /**
    * The time at which `status` was received. It uses this page's clock, because the host may run on another machine.
    */
-  readonly cameMs: number;
+  readonly receivedAtMs: number;
   readonly busy: boolean;
   readonly failure: Failure | null;
 }
 
 /** A status older than this is hidden while the servers are queried again. */
-const OLD_AFTER_MS = 15_000;
-const NOTHING: ClusterView = { status: null, cameMs: 0, busy: false, failure: null };
+const STALE_AFTER_MS = 15_000;
+const EMPTY_STATE: ClusterStatusState = { status: null, receivedAtMs: 0, busy: false, failure: null };
 
 /**
  * Tells the host how often to poll the servers of each open connection.
  *
  * @returns A function to call whenever a connection gains its first viewer or loses its last one.
  */
-function createAsking(
-  isLookedAt: (connectionId: string) => boolean,
-  failed: (connectionId: string, thrown: unknown) => void,
+function createPollingControl(
+  hasViewers: (connectionId: string) => boolean,
+  onError: (connectionId: string, error: unknown) => void,
 ): () => void {
   const connections = useConnectionsStore();
   /** The poll rate that was last sent to the host, by connection. */
-  const asked = new Map<string, 'often' | 'seldom'>();
+  const pollRates = new Map<string, 'often' | 'seldom'>();
 
-  function keepAsking(): void {
+  function syncPolling(): void {
     for (const state of connections.list) {
       const { connectionId } = state;
-      if (!abilitiesOf(state).servers) continue;
-      const wanted = !windowShown.value ? undefined : isLookedAt(connectionId) ? 'often' : 'seldom';
-      if (asked.get(connectionId) === wanted) continue;
-      if (wanted === undefined) asked.delete(connectionId);
-      else asked.set(connectionId, wanted);
-      void backend()
-        .call('cluster.watch', { connectionId, on: wanted !== undefined, seldom: wanted === 'seldom' })
-        .catch((thrown: unknown) => {
-          if (wanted !== undefined && !isCancelled(thrown)) failed(connectionId, thrown);
+      if (!getSourceCapabilities(state).servers) continue;
+      const rate = !isWindowVisible.value ? undefined : hasViewers(connectionId) ? 'often' : 'seldom';
+      if (pollRates.get(connectionId) === rate) continue;
+      if (rate === undefined) pollRates.delete(connectionId);
+      else pollRates.set(connectionId, rate);
+      void getBackend()
+        .call('cluster.watch', { connectionId, on: rate !== undefined, seldom: rate === 'seldom' })
+        .catch((error: unknown) => {
+          if (rate !== undefined && !isCancelledCall(error)) onError(connectionId, error);
         });
     }
   }
 
   // The host forgets the poll rates when the link is lost, so send them again.
-  backend().onLinkState((link) => {
+  getBackend().onLinkState((link) => {
     if (link.kind !== 'open') return;
-    asked.clear();
-    keepAsking();
+    pollRates.clear();
+    syncPolling();
   });
-  onConnectionClosed((connectionId) => asked.delete(connectionId));
-  watch([() => connections.list.map(({ connectionId }) => connectionId).join(), windowShown], keepAsking, {
+  onConnectionClosed((connectionId) => pollRates.delete(connectionId));
+  watch([() => connections.list.map(({ connectionId }) => connectionId).join(), isWindowVisible], syncPolling, {
     immediate: true,
   });
-  return keepAsking;
+  return syncPolling;
 }
 
 export const useClusterStore = defineStore('cluster', () => {
   const viewers = new Map<string, number>();
-  const { byConnection, of, put } = useConnectionState(NOTHING, (connectionId) => viewers.delete(connectionId));
+  const { byConnection, of, put } = useConnectionState(EMPTY_STATE, (connectionId) => viewers.delete(connectionId));
 
-  backend().on('cluster.changed', (status) => put(status.connectionId, { status, cameMs: Date.now(), failure: null }));
+  getBackend().on('cluster.changed', (status) => put(status.connectionId, { status, receivedAtMs: Date.now(), failure: null }));
 
-  const keepAsking = createAsking(
+  const syncPolling = createPollingControl(
     (connectionId) => viewers.has(connectionId),
-    (connectionId, thrown) => put(connectionId, { failure: failureOf(thrown) }),
+    (connectionId, error) => put(connectionId, { failure: toUiFailure(error) }),
   );
 
   /** Queries every server immediately, and then polls frequently until `unsubscribe` is called. */
-  function look(connectionId: string): void {
+  function subscribe(connectionId: string): void {
     const count = viewers.get(connectionId) ?? 0;
     viewers.set(connectionId, count + 1);
     if (count > 0) return;
-    const { status, cameMs } = of(connectionId);
-    if (status !== null && Date.now() - cameMs > OLD_AFTER_MS) put(connectionId, { status: null });
-    keepAsking();
+    const { status, receivedAtMs } = of(connectionId);
+    if (status !== null && Date.now() - receivedAtMs > STALE_AFTER_MS) put(connectionId, { status: null });
+    syncPolling();
     void refresh(connectionId);
   }
 
   /** Ends one `subscribe` call. */
-  function leave(connectionId: string): void {
+  function unsubscribe(connectionId: string): void {
     const count = viewers.get(connectionId) ?? 0;
     if (count > 1) viewers.set(connectionId, count - 1);
-    else if (viewers.delete(connectionId)) keepAsking();
+    else if (viewers.delete(connectionId)) syncPolling();
   }
 
   /** Queries every server once, immediately. */
@@ -106,13 +106,13 @@ export const useClusterStore = defineStore('cluster', () => {
     put(connectionId, { busy: true });
     try {
       put(connectionId, {
-        status: await backend().call('cluster.status', { connectionId }),
-        cameMs: Date.now(),
+        status: await getBackend().call('cluster.status', { connectionId }),
+        receivedAtMs: Date.now(),
         busy: false,
         failure: null,
       });
-    } catch (thrown) {
-      put(connectionId, { busy: false, failure: isCancelled(thrown) ? null : failureOf(thrown) });
+    } catch (error) {
+      put(connectionId, { busy: false, failure: isCancelledCall(error) ? null : toUiFailure(error) });
     }
   }
 
@@ -121,8 +121,8 @@ export const useClusterStore = defineStore('cluster', () => {
    *
    * @throws ApiError if the call fails.
    */
-  const places = (connectionId: string): Promise<readonly KnownAddress[]> =>
-    backend().call('cluster.places', { connectionId });
+  const findMemberAddresses = (connectionId: string): Promise<readonly AddressOverride[]> =>
+    getBackend().call('cluster.places', { connectionId });
 
-  return { byConnection, of, look, leave, refresh, places };
+  return { byConnection, of, subscribe, unsubscribe, refresh, findMemberAddresses };
 });

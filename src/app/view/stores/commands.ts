@@ -6,11 +6,11 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
 import {
-  commandFor,
-  keysOf,
+  findCommandForKeyPress,
+  getPrimaryShortcut,
   keysOnPlatform,
-  pressName,
-  showKeys,
+  keyPressToShortcut,
+  formatShortcut,
   type KeyPress,
   type KeyScope,
 } from '../base/key-bindings.ts';
@@ -19,7 +19,7 @@ import { setEntry } from './map-ref.ts';
 
 export type { CommandId } from '../i18n/command-name.ts';
 
-export interface CommandHandler {
+export interface UiCommandHandler {
   readonly run: () => void;
   /**
    * Returns whether the handler is enabled. A disabled command is hidden from the palette, and its shortcuts are not
@@ -33,49 +33,49 @@ export interface CommandHandler {
 export const isMac = typeof navigator === 'object' && /mac/i.test(navigator.platform);
 
 export const useCommandsStore = defineStore('commands', () => {
-  const handlers = shallowRef<ReadonlyMap<CommandId, readonly CommandHandler[]>>(new Map());
+  const handlers = shallowRef<ReadonlyMap<CommandId, readonly UiCommandHandler[]>>(new Map());
 
   /** Registers a handler, and returns a function that removes it. */
-  function register(id: CommandId, handler: CommandHandler): () => void {
+  function register(id: CommandId, handler: UiCommandHandler): () => void {
     setEntry(handlers, id, [...(handlers.value.get(id) ?? []), handler]);
     return () => {
-      const left = (handlers.value.get(id) ?? []).filter((other) => other !== handler);
-      setEntry(handlers, id, left);
+      const remaining = (handlers.value.get(id) ?? []).filter((other) => other !== handler);
+      setEntry(handlers, id, remaining);
     };
   }
 
-  const handlerOf = (id: CommandId): CommandHandler | undefined =>
+  const findHandler = (id: CommandId): UiCommandHandler | undefined =>
     handlers.value.get(id)?.findLast((handler) => handler.enabled?.() ?? true);
 
   /** Runs a command. Returns false if it has no enabled handler. */
   function run(id: CommandId): boolean {
-    const handler = handlerOf(id);
+    const handler = findHandler(id);
     handler?.run();
     return handler !== undefined;
   }
 
   /** The commands that currently have an enabled handler. */
-  const available = computed(() => [...handlers.value.keys()].filter((id) => handlerOf(id) !== undefined));
+  const available = computed(() => [...handlers.value.keys()].filter((id) => findHandler(id) !== undefined));
 
-  const keysBeside = (id: CommandId): readonly string[] =>
+  const getHandlerShortcuts = (id: CommandId): readonly string[] =>
     keysOnPlatform(handlers.value.get(id)?.at(-1)?.keys ?? [], isMac);
-  const handlerWith = (keys: string): CommandId | null =>
-    [...handlers.value.keys()].find((id) => keysBeside(id).includes(keys)) ?? null;
+  const findCommandByShortcut = (keys: string): CommandId | null =>
+    [...handlers.value.keys()].find((id) => getHandlerShortcuts(id).includes(keys)) ?? null;
 
   /** Runs the command that is bound to a key press, and returns whether a command ran. */
-  function press(event: KeyPress, scopes: readonly KeyScope[]): boolean {
-    const id = commandFor(event, isMac, scopes) ?? handlerWith(pressName(event, isMac));
+  function handleKeyPress(event: KeyPress, scopes: readonly KeyScope[]): boolean {
+    const id = findCommandForKeyPress(event, isMac, scopes) ?? findCommandByShortcut(keyPressToShortcut(event, isMac));
     return id !== null && run(id as CommandId);
   }
 
   /** Returns the shortcut that menus show for a command, in the notation of `COMMANDS`, such as `Mod+P`. */
-  const primaryKeys = (id: CommandId): string | undefined => keysOf(id, isMac) ?? keysBeside(id)[0];
+  const getShortcut = (id: CommandId): string | undefined => getPrimaryShortcut(id, isMac) ?? getHandlerShortcuts(id)[0];
 
   /** Returns a command's shortcut formatted for display, or undefined if it has none. */
-  function keysShown(id: CommandId): string | undefined {
-    const keys = primaryKeys(id);
-    return keys === undefined ? undefined : showKeys(keys, isMac);
+  function getShortcutLabel(id: CommandId): string | undefined {
+    const keys = getShortcut(id);
+    return keys === undefined ? undefined : formatShortcut(keys, isMac);
   }
 
-  return { available, register, run, press, primaryKeys, keysShown };
+  return { available, register, run, handleKeyPress, getShortcut, getShortcutLabel };
 });

@@ -2,20 +2,20 @@
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch, type Ref } from 'vue';
-import type { ConnectionState, SessionEnding } from '../../contract/connections.ts';
-import { ENSEMBLE_ABILITIES, type SourceAbilities } from '../../contract/sources.ts';
-import { backend, onReconnect } from './backend.ts';
+import type { ConnectionState, SessionCloseImpact } from '../../contract/connections.ts';
+import { LIVE_ENSEMBLE_CAPABILITIES, type SourceCapabilities } from '../../contract/sources.ts';
+import { getBackend, onHostReconnect } from './backend.ts';
 import { deleteEntry, setEntry } from './map-ref.ts';
 
-export { WRITE_PERMIT_MINUTES } from '../../contract/connections.ts';
+export { TEMPORARY_WRITE_ACCESS_MINUTES } from '../../contract/connections.ts';
 
 /**
  * A simplified connection state for the UI. `waiting` means that there has been no session yet, and `lost` means that
  * an existing session is reconnecting.
  */
-export type Health = 'fine' | 'waiting' | 'lost' | 'ended';
+export type ConnectionHealth = 'fine' | 'waiting' | 'lost' | 'ended';
 
-export function healthOf({ state, sessionId }: ConnectionState): Health {
+export function getConnectionHealth({ state, sessionId }: ConnectionState): ConnectionHealth {
   if (state === 'connected' || state === 'connectedReadOnly') return 'fine';
   if (state === 'connecting') return sessionId === 0n ? 'waiting' : 'lost';
   return 'ended';
@@ -25,21 +25,21 @@ export function healthOf({ state, sessionId }: ConnectionState): Health {
  * Returns what a source supports besides reading. An unknown source is assumed to support everything, like a live
  * ensemble.
  */
-export const abilitiesOf = (state: ConnectionState | undefined): SourceAbilities =>
-  state?.source?.can ?? ENSEMBLE_ABILITIES;
+export const getSourceCapabilities = (state: ConnectionState | undefined): SourceCapabilities =>
+  state?.source?.can ?? LIVE_ENSEMBLE_CAPABILITIES;
 
 /**
  * Maps each connected connection to its session ID. Returns the previous map unless a session has started, ended or
  * changed. States are emitted every few requests to update their counters, so a watcher that read znodes on every state
  * would loop forever.
  */
-function standingOf(
+function collectLiveSessions(
   states: readonly ConnectionState[],
   before: ReadonlyMap<string, bigint> | undefined,
 ): ReadonlyMap<string, bigint> {
   const now = new Map(
     states
-      .filter((state) => healthOf(state) === 'fine')
+      .filter((state) => getConnectionHealth(state) === 'fine')
       .map(({ connectionId, sessionId }) => [connectionId, sessionId]),
   );
   const isSame = before?.size === now.size && [...now].every(([id, session]) => before.get(id) === session);
@@ -50,10 +50,10 @@ function standingOf(
  * Tracks the connections that have been connected at least once since the page loaded. Data that was read from them can
  * still be shown.
  */
-function seenOnce(standing: Readonly<Ref<ReadonlyMap<string, bigint>>>): Readonly<Ref<ReadonlySet<string>>> {
+function useEverConnected(liveSessions: Readonly<Ref<ReadonlyMap<string, bigint>>>): Readonly<Ref<ReadonlySet<string>>> {
   const seen = shallowRef<ReadonlySet<string>>(new Set());
   watch(
-    standing,
+    liveSessions,
     (now) => {
       if ([...now.keys()].some((id) => !seen.value.has(id))) seen.value = new Set([...seen.value, ...now.keys()]);
     },
@@ -74,11 +74,11 @@ async function readFile(
   onNodes: (nodes: number) => void,
   signal: AbortSignal,
 ): Promise<ConnectionState> {
-  const stop = backend().on('connections.openingFile', (told) => {
-    if (told.file === file) onNodes(told.nodes);
+  const stop = getBackend().on('connections.openingFile', (progress) => {
+    if (progress.file === file) onNodes(progress.nodes);
   });
   try {
-    return await backend().call('connections.openFile', { file, edited }, { signal });
+    return await getBackend().call('connections.openFile', { file, edited }, { signal });
   } finally {
     stop();
   }
@@ -89,14 +89,14 @@ async function readFile(
  *
  * @throws ApiError if the call fails.
  */
-const ending = (connectionId: string): Promise<SessionEnding> => backend().call('connections.ending', { connectionId });
+const getCloseImpact = (connectionId: string): Promise<SessionCloseImpact> => getBackend().call('connections.ending', { connectionId });
 
 /** Mirrors the backend's list of open connections. */
 function createConnectionRegistry() {
   const byId = shallowRef<ReadonlyMap<string, ConnectionState>>(new Map());
   const closedListeners = new Set<(connectionId: string) => void>();
 
-  function take(state: ConnectionState): ConnectionState {
+  function upsert(state: ConnectionState): ConnectionState {
     setEntry(byId, state.connectionId, state);
     return state;
   }
@@ -113,18 +113,18 @@ function createConnectionRegistry() {
    * @throws ApiError if the first load fails.
    */
   async function start(): Promise<void> {
-    const api = backend();
-    api.on('connections.changed', take);
+    const api = getBackend();
+    api.on('connections.changed', upsert);
     api.on('connections.closed', ({ connectionId }) => drop(connectionId));
-    onReconnect(() => void reload().catch(() => undefined));
+    onHostReconnect(() => void reload().catch(() => undefined));
     await reload();
   }
 
   async function reload(): Promise<void> {
-    const open = await backend().call('connections.list', {});
+    const open = await getBackend().call('connections.list', {});
     const ids = new Set(open.map(({ connectionId }) => connectionId));
     for (const id of byId.value.keys()) if (!ids.has(id)) drop(id);
-    for (const state of open) take(state);
+    for (const state of open) upsert(state);
   }
 
   /** Calls `listener` with the ID of each connection that closes. Returns a function that removes the listener. */
@@ -133,13 +133,13 @@ function createConnectionRegistry() {
     return () => closedListeners.delete(listener);
   }
 
-  return { byId, take, drop, start, onClosed };
+  return { byId, upsert, drop, start, onClosed };
 }
 
 export const useConnectionsStore = defineStore('connections', () => {
-  const { byId, take, drop, start, onClosed } = createConnectionRegistry();
+  const { byId, upsert, drop, start, onClosed } = createConnectionRegistry();
   const list = computed(() => [...byId.value.values()]);
-  const standing = computed<ReadonlyMap<string, bigint>>((before) => standingOf(list.value, before));
+  const liveSessions = computed<ReadonlyMap<string, bigint>>((before) => collectLiveSessions(list.value, before));
 
   /**
    * Opens a saved connection.
@@ -147,17 +147,17 @@ export const useConnectionsStore = defineStore('connections', () => {
    * @throws ApiError if the call fails.
    */
   async function open(profileId: string): Promise<ConnectionState> {
-    const state = await backend().call('connections.open', { profileId });
+    const state = await getBackend().call('connections.open', { profileId });
     // An event may already have delivered a newer state, which must not be overwritten.
-    if (!byId.value.has(state.connectionId)) take(state);
+    if (!byId.value.has(state.connectionId)) upsert(state);
     return byId.value.get(state.connectionId) ?? state;
   }
 
-  const openFile = async (...asked: Parameters<typeof readFile>): Promise<ConnectionState> =>
-    take(await readFile(...asked));
+  const openFile = async (...args: Parameters<typeof readFile>): Promise<ConnectionState> =>
+    upsert(await readFile(...args));
   /** @throws ApiError if the connection cannot be closed. */
   async function close(connectionId: string): Promise<void> {
-    await backend().call('connections.close', { connectionId });
+    await getBackend().call('connections.close', { connectionId });
     drop(connectionId);
   }
 
@@ -167,14 +167,14 @@ export const useConnectionsStore = defineStore('connections', () => {
    * @throws ApiError if the call fails.
    */
   const reopen = async (connectionId: string): Promise<void> =>
-    void take(await backend().call('connections.reopen', { connectionId }));
+    void upsert(await getBackend().call('connections.reopen', { connectionId }));
   /**
    * Creates the connection's missing chroot znode and continues in it.
    *
    * @throws ApiError if the call fails.
    */
   const makeChroot = async (connectionId: string): Promise<void> =>
-    void take(await backend().call('connections.makeChroot', { connectionId }));
+    void upsert(await getBackend().call('connections.makeChroot', { connectionId }));
 
   /**
    * Allows writes on a read-only connection for a few minutes, or revokes that permission.
@@ -182,13 +182,13 @@ export const useConnectionsStore = defineStore('connections', () => {
    * @throws ApiError if the call fails.
    */
   const allowWrites = async (connectionId: string, allowed: boolean): Promise<void> =>
-    void take(await backend().call('connections.allowWrites', { connectionId, allowed }));
+    void upsert(await getBackend().call('connections.allowWrites', { connectionId, allowed }));
 
   return {
     byId,
     list,
-    standing,
-    seen: seenOnce(standing),
+    liveSessions,
+    seen: useEverConnected(liveSessions),
     start,
     open,
     openFile,
@@ -196,7 +196,7 @@ export const useConnectionsStore = defineStore('connections', () => {
     reopen,
     makeChroot,
     allowWrites,
-    ending,
+    getCloseImpact,
     onClosed,
   };
 });

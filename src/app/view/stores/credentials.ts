@@ -3,14 +3,14 @@
  */
 
 import { defineStore } from 'pinia';
-import type { Params } from '../../contract/contract.ts';
-import { backend } from './backend.ts';
+import type { CommandParams } from '../../contract/contract.ts';
+import { getBackend } from './backend.ts';
 import { useConnectionsStore } from './connections.ts';
 import { useNodeStore } from './node.ts';
-import { draftOf, useProfilesStore } from './profiles.ts';
+import { toProfileDraft, useProfilesStore } from './profiles.ts';
 import { useTreeStore } from './tree.ts';
 
-export type NewCredentials = Omit<Params<'connections.addAuth'>, 'connectionId'>;
+export type NewCredentials = Omit<CommandParams<'connections.addAuth'>, 'connectionId'>;
 
 export const useCredentialsStore = defineStore('credentials', () => {
   const connections = useConnectionsStore();
@@ -25,9 +25,9 @@ export const useCredentialsStore = defineStore('credentials', () => {
    * @throws ApiError if the credentials cannot be added.
    */
   async function add(connectionId: string, path: string, credentials: NewCredentials): Promise<boolean> {
-    await backend().call('connections.addAuth', { connectionId, ...credentials });
+    await getBackend().call('connections.addAuth', { connectionId, ...credentials });
     void trees.of(connectionId).refreshAll();
-    await nodes.readDenied(connectionId);
+    await nodes.rereadDenied(connectionId);
     return nodes.doc(connectionId, path)?.failure?.code !== 'NoAuth';
   }
 
@@ -36,13 +36,13 @@ export const useCredentialsStore = defineStore('credentials', () => {
    *
    * @throws ApiError if the profile cannot be saved.
    */
-  async function keep(connectionId: string, { scheme, user, secret }: NewCredentials): Promise<void> {
+  async function saveToProfile(connectionId: string, { scheme, user, secret }: NewCredentials): Promise<void> {
     const profile = profiles.byId(connections.byId.get(connectionId)?.profileId ?? '');
     if (profile === undefined) return;
-    const draft = draftOf(profile);
-    const known = draft.auth.find((entry) => entry.scheme === scheme && entry.user === user);
-    const others = draft.auth.filter((entry) => entry !== known);
-    await profiles.save({ ...draft, auth: [...others, { id: known?.id ?? null, scheme, user, secret }] });
+    const draft = toProfileDraft(profile);
+    const existing = draft.auth.find((entry) => entry.scheme === scheme && entry.user === user);
+    const others = draft.auth.filter((entry) => entry !== existing);
+    await profiles.save({ ...draft, auth: [...others, { id: existing?.id ?? null, scheme, user, secret }] });
   }
 
   /**
@@ -54,5 +54,5 @@ export const useCredentialsStore = defineStore('credentials', () => {
       .filter(({ scheme }) => scheme === 'digest')
       .map(({ user }) => user);
 
-  return { add, keep, digestUsersOf };
+  return { add, saveToProfile, digestUsersOf };
 });

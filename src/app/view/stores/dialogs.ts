@@ -5,28 +5,28 @@
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
-import type { Profile, ProfileDraft, SessionEnding } from '../../contract/connections.ts';
-import type { ExpectedNode } from '../../contract/deletion.ts';
+import type { ConnectionProfile, ProfileDraft, SessionCloseImpact } from '../../contract/connections.ts';
+import type { ExpectedNodeVersion } from '../../contract/deletion.ts';
 import type { HistoryOperation } from '../../contract/history.ts';
-import type { TransferWork } from '../../contract/jobs.ts';
+import type { TransferJobSpec } from '../../contract/jobs.ts';
 import type { BoundComponent } from '../base/bound-component.ts';
-import { draftOf } from './profiles.ts';
+import { toProfileDraft } from './profiles.ts';
 
 /** The text or regular expression that a search looked for in values. */
-export interface Sought {
+export interface ValueSearchTerm {
   readonly text: string;
   readonly expression: boolean;
 }
 
 /** Marks a selection as search results. Each result refers only to its own znode, not to its subtree. */
-export interface Found {
-  readonly sought: Sought | undefined;
+export interface SearchResultSelection {
+  readonly sought: ValueSearchTerm | undefined;
   /** The state of each znode at the time of the search. */
-  readonly nodes: readonly ExpectedNode[];
+  readonly nodes: readonly ExpectedNodeVersion[];
 }
 
 /** The lock that deleting a znode would break, and the lock's holder. */
-export interface BrokenLock {
+export interface LockToBreak {
   readonly lock: string;
   readonly who: string;
 }
@@ -56,7 +56,7 @@ export type DialogRequest =
       readonly kind: 'endSession';
       readonly connectionId: string;
       readonly renew: boolean;
-      readonly ephemerals: SessionEnding['ephemerals'];
+      readonly ephemerals: SessionCloseImpact['ephemerals'];
     }
   | { readonly kind: 'removeProfile'; readonly profileId: string }
   /** The app requests this dialog for its own jobs too, and a feature registers it. */
@@ -70,7 +70,7 @@ export type DialogRequest =
       /** True if `only` holds search results, whose descendants are excluded unless the user opts in. */
       readonly exact?: boolean | undefined;
       /** A fully specified job. The dialog skips the form and shows only the preview. */
-      readonly ready?: Exclude<TransferWork, { kind: 'export' | 'compare' }> | undefined;
+      readonly ready?: Exclude<TransferJobSpec, { kind: 'export' | 'compare' }> | undefined;
     }
   | {
       readonly kind: 'undo';
@@ -91,15 +91,15 @@ export type DialogRequest =
       readonly connectionId: string;
       readonly path: string;
       readonly only?: readonly string[] | undefined;
-      readonly found?: Found | undefined;
-      readonly breaks?: BrokenLock;
+      readonly found?: SearchResultSelection | undefined;
+      readonly breaks?: LockToBreak;
     }
   /** The value editor requests this dialog, and a feature registers it. */
   | {
       readonly kind: 'changeValues';
       readonly connectionId: string;
       readonly paths: readonly string[];
-      readonly found?: Found | undefined;
+      readonly found?: SearchResultSelection | undefined;
     }
   | { readonly kind: 'renameNode'; readonly connectionId: string; readonly path: string }
   | { readonly kind: 'watchNode'; readonly connectionId: string; readonly path: string };
@@ -134,9 +134,9 @@ export const useDialogsStore = defineStore('dialogs', () => {
    *
    * @param overrides Values to show instead of the saved ones.
    */
-  function editProfile(profile: Profile, filled: Partial<ProfileDraft> = {}, atAddresses?: boolean): void {
+  function editProfile(profile: ConnectionProfile, overrides: Partial<ProfileDraft> = {}, atAddresses?: boolean): void {
     const savedAuth = profile.auth.filter(({ hasSecret }) => hasSecret).map(({ id }) => id);
-    open({ kind: 'connection', draft: { ...draftOf(profile), ...filled }, savedAuth, atAddresses });
+    open({ kind: 'connection', draft: { ...toProfileDraft(profile), ...overrides }, savedAuth, atAddresses });
   }
 
   function close(): void {

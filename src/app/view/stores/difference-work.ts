@@ -1,18 +1,18 @@
 /** Turns selected differences of a comparison into a write job. */
 
-import type { TransferWork } from '../../contract/jobs.ts';
-import type { ChosenNode } from '../base/difference-choice.ts';
+import type { TransferJobSpec } from '../../contract/jobs.ts';
+import type { SelectedDifferenceNode } from '../base/difference-choice.ts';
 
 /**
  * Builds the job that makes the given znodes on side `to` match the other side.
  *
  * @returns Null if there is no comparison, or if side `to` is a file.
  */
-export function toWriteWork(
-  comparison: Extract<TransferWork, { kind: 'compare' }> | null,
+export function buildDifferenceWriteJob(
+  comparison: Extract<TransferJobSpec, { kind: 'compare' }> | null,
   to: 'a' | 'b',
-  only: ChosenNode[],
-): Extract<TransferWork, { kind: 'write' }> | null {
+  only: SelectedDifferenceNode[],
+): Extract<TransferJobSpec, { kind: 'write' }> | null {
   const target = comparison?.[to];
   if (comparison === null || target?.kind !== 'live') return null;
   return {

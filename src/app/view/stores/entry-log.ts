@@ -3,29 +3,29 @@
  * are in ascending order of sequence number, and entries that could not be fetched appear as a gap row.
  */
 
-export interface Numbered {
+export interface SequencedEntry {
   readonly seq: number;
 }
 
 /** A row that marks a range of entries that are no longer available. */
-export interface Missing {
+export interface EntryLogGap {
   readonly missing: true;
   readonly fromSeq: number;
   readonly toSeq: number;
 }
 
-export interface EntryLog<T extends Numbered> {
-  readonly rows: readonly (T | Missing)[];
+export interface EntryLog<T extends SequencedEntry> {
+  readonly rows: readonly (T | EntryLogGap)[];
   /** The highest sequence number received, or 0 if there is none yet. */
   readonly lastSeq: number;
 }
 
-export const EMPTY_LOG: EntryLog<never> = { rows: [], lastSeq: 0 };
+export const EMPTY_ENTRY_LOG: EntryLog<never> = { rows: [], lastSeq: 0 };
 
-export const isMissing = (row: object): row is Missing => 'missing' in row;
+export const isEntryLogGap = (row: object): row is EntryLogGap => 'missing' in row;
 
 /** Returns the last sequence number before a gap between the log and a batch, or null if there is no gap. */
-export function gapBefore<T extends Numbered>(log: EntryLog<T>, batch: readonly T[]): number | null {
+export function findGapBeforeBatch<T extends SequencedEntry>(log: EntryLog<T>, batch: readonly T[]): number | null {
   const first = batch.find(({ seq }) => seq > log.lastSeq);
   return first !== undefined && first.seq > log.lastSeq + 1 ? log.lastSeq : null;
 }
@@ -36,22 +36,22 @@ export function gapBefore<T extends Numbered>(log: EntryLog<T>, batch: readonly 
  * @param markInitialGap Whether to add a gap row if the very first entry is not number 1. Pass false if the host may
  *   have dropped its oldest entries before tracking began.
  */
-export function append<T extends Numbered>(
+export function appendLogEntries<T extends SequencedEntry>(
   log: EntryLog<T>,
   batch: readonly T[],
-  entriesMax: number,
-  marksFirst = true,
+  maxEntries: number,
+  markInitialGap = true,
 ): EntryLog<T> {
-  const fresh = batch.filter(({ seq }) => seq > log.lastSeq).sort((a, b) => a.seq - b.seq);
-  if (fresh.length === 0) return log;
-  const rows: (T | Missing)[] = [...log.rows];
+  const newEntries = batch.filter(({ seq }) => seq > log.lastSeq).sort((a, b) => a.seq - b.seq);
+  if (newEntries.length === 0) return log;
+  const rows: (T | EntryLogGap)[] = [...log.rows];
   let last = log.lastSeq;
-  for (const entry of fresh) {
+  for (const entry of newEntries) {
     if (entry.seq === last) continue;
-    if (entry.seq > last + 1 && (last > 0 || marksFirst))
+    if (entry.seq > last + 1 && (last > 0 || markInitialGap))
       rows.push({ missing: true, fromSeq: last + 1, toSeq: entry.seq - 1 });
     rows.push(entry);
     last = entry.seq;
   }
-  return { rows: rows.length > entriesMax ? rows.slice(-entriesMax) : rows, lastSeq: last };
+  return { rows: rows.length > maxEntries ? rows.slice(-maxEntries) : rows, lastSeq: last };
 }

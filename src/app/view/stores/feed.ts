@@ -2,23 +2,23 @@
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
-import { FEED_ENTRIES_MAX, type FeedEntry } from '../../contract/watches.ts';
-import { backend } from './backend.ts';
+import { MAX_EVENT_FEED_ENTRIES, type EventFeedEntry } from '../../contract/watches.ts';
+import { getBackend } from './backend.ts';
 import { onConnectionClosed } from './connection-state.ts';
-import { EMPTY_LOG, type EntryLog, type Missing } from './entry-log.ts';
-import { createEntryTracker } from './entry-tracker.ts';
+import { EMPTY_ENTRY_LOG, type EntryLog, type EntryLogGap } from './entry-log.ts';
+import { createEntryLogTracker } from './entry-tracker.ts';
 import { setEntry } from './map-ref.ts';
 
-export { isMissing } from './entry-log.ts';
-export type { FeedEntry };
-export type FeedRow = FeedEntry | Missing;
+export { isEntryLogGap } from './entry-log.ts';
+export type { EventFeedEntry };
+export type FeedRow = EventFeedEntry | EntryLogGap;
 
 export const useFeedStore = defineStore('feed', () => {
-  const tracker = createEntryTracker<FeedEntry>(FEED_ENTRIES_MAX, (connectionId, afterSeq) =>
-    backend().call('feed.history', { connectionId, afterSeq }),
+  const tracker = createEntryLogTracker<EventFeedEntry>(MAX_EVENT_FEED_ENTRIES, (connectionId, afterSeq) =>
+    getBackend().call('feed.history', { connectionId, afterSeq }),
   );
-  backend().on('feed.entries', tracker.take);
-  backend().onLinkState((link) => link.kind === 'open' && tracker.catchUp());
+  getBackend().on('feed.entries', tracker.addBatch);
+  getBackend().onLinkState((link) => link.kind === 'open' && tracker.catchUp());
   onConnectionClosed(tracker.drop);
 
   /**
@@ -28,7 +28,7 @@ export const useFeedStore = defineStore('feed', () => {
    */
   const track = (connectionId: string): Promise<void> => tracker.track(connectionId);
 
-  const log = (connectionId: string): EntryLog<FeedEntry> => tracker.logs.value.get(connectionId) ?? EMPTY_LOG;
+  const log = (connectionId: string): EntryLog<EventFeedEntry> => tracker.logs.value.get(connectionId) ?? EMPTY_ENTRY_LOG;
 
   /** The sequence number up to which the user has cleared the feed, by connection. */
   const cleared = shallowRef<ReadonlyMap<string, number>>(new Map());

@@ -4,14 +4,14 @@
 
 import { defineStore } from 'pinia';
 import { shallowReactive, shallowRef } from 'vue';
-import type { Result } from '../../contract/contract.ts';
+import type { CommandResult } from '../../contract/contract.ts';
 import type { HistoryOperation } from '../../contract/history.ts';
 import type { TransferJob, TransferNode } from '../../contract/jobs.ts';
-import { backend } from './backend.ts';
+import { getBackend } from './backend.ts';
 
 export type { HistoryEntry, HistoryOperation } from '../../contract/history.ts';
-export type HistoryPage = Result<'history.list'>;
-export type EntriesPage = Result<'history.entries'>;
+export type HistoryPage = CommandResult<'history.list'>;
+export type HistoryEntriesPage = CommandResult<'history.entries'>;
 
 export const useHistoryStore = defineStore('history', () => {
   /** A counter that increases with every change to the history, so that views know when to reload. */
@@ -21,13 +21,13 @@ export const useHistoryStore = defineStore('history', () => {
   /** The number of partial undos of each operation since the UI started. */
   const undoCounts = shallowReactive(new Map<string, number>());
 
-  backend().on('history.operation', (operation) => {
+  getBackend().on('history.operation', (operation) => {
     const { operationId, state } = operation;
     if (state === 'partly') undoCounts.set(operationId, (undoCounts.get(operationId) ?? 0) + 1);
     newest.value = operation;
     version.value++;
   });
-  backend().on('history.forgotten', ({ operationIds }) => {
+  getBackend().on('history.forgotten', ({ operationIds }) => {
     if (operationIds?.includes(newest.value?.operationId ?? '') ?? true) newest.value = null;
     version.value++;
   });
@@ -45,15 +45,15 @@ export const useHistoryStore = defineStore('history', () => {
     count: number,
     only: { readonly profileId: string } | null = null,
   ): Promise<HistoryPage> =>
-    backend().call('history.list', { profileId: only?.profileId ?? null, path, below: only === null, from, count });
+    getBackend().call('history.list', { profileId: only?.profileId ?? null, path, below: only === null, from, count });
 
   /**
    * Returns a page of the znodes that an operation changed.
    *
    * @throws ApiError if the call fails.
    */
-  const entries = (operationId: string, from: number, count: number): Promise<EntriesPage> =>
-    backend().call('history.entries', { operationId, from, count });
+  const entries = (operationId: string, from: number, count: number): Promise<HistoryEntriesPage> =>
+    getBackend().call('history.entries', { operationId, from, count });
 
   /**
    * Returns the recorded state of one znode in an operation.
@@ -61,7 +61,7 @@ export const useHistoryStore = defineStore('history', () => {
    * @throws ApiError if the call fails.
    */
   const value = (operationId: string, index: number): Promise<TransferNode> =>
-    backend().call('history.value', { operationId, index });
+    getBackend().call('history.value', { operationId, index });
 
   /**
    * Starts a job that undoes the given entries of an operation, or all of them if `indexes` is null.
@@ -74,7 +74,7 @@ export const useHistoryStore = defineStore('history', () => {
     indexes: readonly number[] | null,
     conflicts: 'leave' | 'overwrite',
   ): Promise<TransferJob> =>
-    backend().call('history.undo', {
+    getBackend().call('history.undo', {
       connectionId,
       operationId,
       indexes: indexes === null ? null : [...indexes],
@@ -87,7 +87,7 @@ export const useHistoryStore = defineStore('history', () => {
    * @throws ApiError if the call fails.
    */
   const forget = async (operationIds: readonly string[] | null): Promise<void> =>
-    void (await backend().call('history.forget', { operationIds: operationIds === null ? null : [...operationIds] }));
+    void (await getBackend().call('history.forget', { operationIds: operationIds === null ? null : [...operationIds] }));
 
   return { version, newest, undoCounts, list, entries, value, undo, forget };
 });

@@ -4,23 +4,23 @@
 
 import { defineStore } from 'pinia';
 import { ref, shallowRef } from 'vue';
-import type { SecretsState, SecretsWish } from '../../contract/secrets.ts';
-import { backend } from './backend.ts';
+import type { SecretStorageState, SecretStorageRequest } from '../../contract/secrets.ts';
+import { getBackend } from './backend.ts';
 
-export const useKeepingStore = defineStore('keeping', () => {
-  const state = shallowRef<SecretsState | null>(null);
+export const usePasswordStorageStore = defineStore('keeping', () => {
+  const state = shallowRef<SecretStorageState | null>(null);
   /** Whether the dialog for choosing the storage is open. That dialog can appear above another one. */
-  const deciding = ref<boolean>(false);
+  const isChoosingStorage = ref<boolean>(false);
   /** Whether the user has asked to enter the passphrase after postponing it earlier. */
-  const unlocking = ref<boolean>(false);
+  const isUnlockRequested = ref<boolean>(false);
 
-  function take(next: SecretsState): void {
+  function setState(next: SecretStorageState): void {
     state.value = next;
   }
 
   async function start(): Promise<void> {
-    backend().on('secrets.changed', take);
-    take(await backend().call('secrets.state', {}));
+    getBackend().on('secrets.changed', setState);
+    setState(await getBackend().call('secrets.state', {}));
   }
 
   /**
@@ -30,8 +30,8 @@ export const useKeepingStore = defineStore('keeping', () => {
    * @throws ApiError if unlocking fails.
    */
   async function unlock(passphrase: string | null): Promise<void> {
-    take(await backend().call('secrets.unlock', { passphrase }));
-    unlocking.value = false;
+    setState(await getBackend().call('secrets.unlock', { passphrase }));
+    isUnlockRequested.value = false;
   }
 
   /**
@@ -39,9 +39,9 @@ export const useKeepingStore = defineStore('keeping', () => {
    *
    * @throws ApiError if the call fails.
    */
-  async function keep(wish: SecretsWish): Promise<void> {
-    take(await backend().call('secrets.keep', wish));
+  async function changeStorage(request: SecretStorageRequest): Promise<void> {
+    setState(await getBackend().call('secrets.keep', request));
   }
 
-  return { state, deciding, unlocking, start, unlock, keep };
+  return { state, isChoosingStorage, isUnlockRequested, start, unlock, changeStorage };
 });

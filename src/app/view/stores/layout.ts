@@ -1,11 +1,11 @@
 /** Saves the workbench layout of each profile as one small entry in localStorage. */
 
-import { isView } from '../base/tab-set.ts';
-import { NATURAL, type NameOrder } from '../base/tree/name-order.ts';
+import { isViewTabPath } from '../base/tab-set.ts';
+import { NATURAL_NAME_ORDER, type NameOrder } from '../base/tree/name-order.ts';
 import { findView } from '../base/views.ts';
-import { viewOfTab, type ViewName } from '../i18n/command-name.ts';
+import { parseViewTabId, type ViewName } from '../i18n/command-name.ts';
 
-export interface Layout {
+export interface WorkbenchLayout {
   /** The open tabs, as znode paths or view names. */
   readonly tabs: readonly string[];
   readonly active: string | null;
@@ -32,7 +32,7 @@ export interface Layout {
   readonly knowsWhitelist: boolean;
 }
 
-export const DEFAULT_LAYOUT: Layout = {
+export const DEFAULT_WORKBENCH_LAYOUT: WorkbenchLayout = {
   tabs: [],
   active: null,
   treePx: 280,
@@ -41,7 +41,7 @@ export const DEFAULT_LAYOUT: Layout = {
   panel: 'feed',
   expanded: ['/'],
   roots: [],
-  order: NATURAL,
+  order: NATURAL_NAME_ORDER,
   recent: [],
   favourites: [],
   searches: [],
@@ -51,85 +51,85 @@ export const DEFAULT_LAYOUT: Layout = {
 };
 
 /** The minimum and maximum width of the tree. */
-export const TREE_PX = { min: 180, max: 720 } as const;
+export const TREE_WIDTH_LIMITS_PX = { min: 180, max: 720 } as const;
 /**
  * Older layouts store `treeShare`, a percentage of the window, instead of `treePx`. This value means that the user
  * never moved the divider.
  */
-const OLD_SHARE_DEFAULT = 26;
+const LEGACY_DEFAULT_TREE_SHARE = 26;
 
-const TABS_MAX = 20;
-const PATHS_MAX = 100;
-const KEY = 'zooscope.layout.';
+const MAX_TABS = 20;
+const MAX_PATHS = 100;
+const STORAGE_KEY_PREFIX = 'zooscope.layout.';
 
 /** Loads the layout of a profile. Missing or invalid fields get their default values. */
-export function loadLayout(profileId: string, storage: Storage = localStorage): Layout {
+export function loadWorkbenchLayout(profileId: string, storage: Storage = localStorage): WorkbenchLayout {
   try {
-    const text = storage.getItem(KEY + profileId);
-    const kept: unknown = text === null ? null : JSON.parse(text);
-    return typeof kept === 'object' && kept !== null ? usable(kept as Record<string, unknown>) : DEFAULT_LAYOUT;
+    const text = storage.getItem(STORAGE_KEY_PREFIX + profileId);
+    const stored: unknown = text === null ? null : JSON.parse(text);
+    return typeof stored === 'object' && stored !== null ? parseLayout(stored as Record<string, unknown>) : DEFAULT_WORKBENCH_LAYOUT;
   } catch {
-    return DEFAULT_LAYOUT;
+    return DEFAULT_WORKBENCH_LAYOUT;
   }
 }
 
-function usable(kept: Record<string, unknown>): Layout {
-  const strings = (value: unknown, or: readonly string[]): readonly string[] =>
-    Array.isArray(value) ? value.filter((entry) => typeof entry === 'string') : or;
-  const paths = (value: unknown, max: number, or: readonly string[]): readonly string[] =>
-    strings(value, or)
+function parseLayout(stored: Record<string, unknown>): WorkbenchLayout {
+  const strings = (value: unknown, fallback: readonly string[]): readonly string[] =>
+    Array.isArray(value) ? value.filter((entry) => typeof entry === 'string') : fallback;
+  const paths = (value: unknown, max: number, fallback: readonly string[]): readonly string[] =>
+    strings(value, fallback)
       .filter((path) => path.startsWith('/'))
       .slice(0, max);
-  const known = (tab: string): boolean => !isView(tab) || findView(viewOfTab(tab).name) !== undefined;
-  const share = (value: unknown, or: number): number =>
-    typeof value === 'number' && value >= 5 && value <= 95 ? value : or;
-  const tabs = strings(kept['tabs'], []).filter(known).slice(0, TABS_MAX);
-  const expanded = paths(kept['expanded'], PATHS_MAX, []);
-  const panel = findView(kept['panel'])?.name;
+  const isKnownTab = (tab: string): boolean => !isViewTabPath(tab) || findView(parseViewTabId(tab).name) !== undefined;
+  const share = (value: unknown, fallback: number): number =>
+    typeof value === 'number' && value >= 5 && value <= 95 ? value : fallback;
+  const tabs = strings(stored['tabs'], []).filter(isKnownTab).slice(0, MAX_TABS);
+  const expanded = paths(stored['expanded'], MAX_PATHS, []);
+  const panel = findView(stored['panel'])?.name;
   return {
     tabs,
-    active: tabs.find((path) => path === kept['active']) ?? tabs[0] ?? null,
-    treePx: treePxOf(kept),
-    panelShare: share(kept['panelShare'], DEFAULT_LAYOUT.panelShare),
-    panelOpen: typeof kept['panelOpen'] === 'boolean' ? kept['panelOpen'] : DEFAULT_LAYOUT.panelOpen,
-    panel: panel ?? DEFAULT_LAYOUT.panel,
-    expanded: expanded.length === 0 ? DEFAULT_LAYOUT.expanded : expanded,
-    roots: paths(kept['roots'], PATHS_MAX, []),
-    order: orderOf(kept['order']),
-    recent: paths(kept['recent'], PATHS_MAX, []),
-    favourites: paths(kept['favourites'], Infinity, []),
-    searches: strings(kept['searches'], []),
-    lastFolder: paths([kept['lastFolder']], 1, [])[0] ?? null,
-    configuration: paths([kept['configuration']], 1, [])[0] ?? null,
-    knowsWhitelist: kept['knowsWhitelist'] === true,
+    active: tabs.find((path) => path === stored['active']) ?? tabs[0] ?? null,
+    treePx: parseTreeWidth(stored),
+    panelShare: share(stored['panelShare'], DEFAULT_WORKBENCH_LAYOUT.panelShare),
+    panelOpen: typeof stored['panelOpen'] === 'boolean' ? stored['panelOpen'] : DEFAULT_WORKBENCH_LAYOUT.panelOpen,
+    panel: panel ?? DEFAULT_WORKBENCH_LAYOUT.panel,
+    expanded: expanded.length === 0 ? DEFAULT_WORKBENCH_LAYOUT.expanded : expanded,
+    roots: paths(stored['roots'], MAX_PATHS, []),
+    order: parseNameOrder(stored['order']),
+    recent: paths(stored['recent'], MAX_PATHS, []),
+    favourites: paths(stored['favourites'], Infinity, []),
+    searches: strings(stored['searches'], []),
+    lastFolder: paths([stored['lastFolder']], 1, [])[0] ?? null,
+    configuration: paths([stored['configuration']], 1, [])[0] ?? null,
+    knowsWhitelist: stored['knowsWhitelist'] === true,
   };
 }
 
 /** Returns the saved tree width. A legacy percentage is converted using the current window width. */
-function treePxOf({ treePx, treeShare }: Record<string, unknown>): number {
-  const within = (px: number): number => Math.min(TREE_PX.max, Math.max(TREE_PX.min, Math.round(px)));
-  if (typeof treePx === 'number' && Number.isFinite(treePx)) return within(treePx);
-  if (typeof treeShare !== 'number' || treeShare < 5 || treeShare > 95 || treeShare === OLD_SHARE_DEFAULT)
-    return DEFAULT_LAYOUT.treePx;
-  return within((treeShare / 100) * (globalThis.innerWidth ?? 1_280));
+function parseTreeWidth({ treePx, treeShare }: Record<string, unknown>): number {
+  const clamp = (px: number): number => Math.min(TREE_WIDTH_LIMITS_PX.max, Math.max(TREE_WIDTH_LIMITS_PX.min, Math.round(px)));
+  if (typeof treePx === 'number' && Number.isFinite(treePx)) return clamp(treePx);
+  if (typeof treeShare !== 'number' || treeShare < 5 || treeShare > 95 || treeShare === LEGACY_DEFAULT_TREE_SHARE)
+    return DEFAULT_WORKBENCH_LAYOUT.treePx;
+  return clamp((treeShare / 100) * (globalThis.innerWidth ?? 1_280));
 }
 
-function orderOf(kept: unknown): NameOrder {
-  const { by, ignoreCase, descending } = (kept ?? {}) as Partial<Record<keyof NameOrder, unknown>>;
+function parseNameOrder(stored: unknown): NameOrder {
+  const { by, ignoreCase, descending } = (stored ?? {}) as Partial<Record<keyof NameOrder, unknown>>;
   return { by: by === 'codeUnit' ? by : 'natural', ignoreCase: ignoreCase === true, descending: descending === true };
 }
 
 /** Saves the layout of a profile. Errors from a full or blocked storage are ignored. */
-export function saveLayout(profileId: string, layout: Layout, storage: Storage = localStorage): void {
-  const limited: Layout = {
+export function saveWorkbenchLayout(profileId: string, layout: WorkbenchLayout, storage: Storage = localStorage): void {
+  const limited: WorkbenchLayout = {
     ...layout,
-    tabs: layout.tabs.slice(0, TABS_MAX),
-    expanded: layout.expanded.slice(0, PATHS_MAX),
-    roots: layout.roots.slice(0, PATHS_MAX),
+    tabs: layout.tabs.slice(0, MAX_TABS),
+    expanded: layout.expanded.slice(0, MAX_PATHS),
+    roots: layout.roots.slice(0, MAX_PATHS),
     recent: layout.recent.slice(0, 30),
   };
   try {
-    storage.setItem(KEY + profileId, JSON.stringify(limited));
+    storage.setItem(STORAGE_KEY_PREFIX + profileId, JSON.stringify(limited));
   } catch {
     // A storage failure is harmless. Only the layout is lost.
   }

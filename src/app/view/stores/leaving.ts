@@ -5,17 +5,17 @@
 
 import { defineStore } from 'pinia';
 import { shallowRef, watch } from 'vue';
-import type { LeaveAnswer } from '../../contract/window.ts';
-import { visible } from '../../../core/model/visible-text.ts';
+import type { WindowCloseResponse } from '../../contract/window.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { activateWindow } from './activate-window.ts';
 import { useAppStore } from './app.ts';
-import { backend } from './backend.ts';
+import { getBackend } from './backend.ts';
 import { useConnectionsStore } from './connections.ts';
 import { useDialogsStore } from './dialogs.ts';
-import { isRunning, useTransfersStore, type TransferJob } from './jobs.ts';
-import { useUnsavedStore } from './unsaved.ts';
+import { isJobActive, useJobsStore, type TransferJob } from './jobs.ts';
+import { useUnsavedEditsStore } from './unsaved.ts';
 
-export interface Losses {
+export interface WindowCloseLosses {
   /** The znodes with unsaved edits, each prefixed with the name of its connection. */
   readonly edits: readonly string[];
   /** Whether a connection or create-znode dialog is open. */
@@ -25,65 +25,65 @@ export interface Losses {
   readonly ephemerals: { readonly count: number; readonly first: readonly string[] };
 }
 
-export const useLeavingStore = defineStore('leaving', () => {
+export const useWindowCloseStore = defineStore('leaving', () => {
   const app = useAppStore();
   const connections = useConnectionsStore();
   const dialogs = useDialogsStore();
-  const transfers = useTransfersStore();
-  const unsaved = useUnsavedStore();
+  const jobsStore = useJobsStore();
+  const unsaved = useUnsavedEditsStore();
   /** The losses that the user is being asked to confirm, or null if no confirmation is open. */
-  const losses = shallowRef<Losses | null>(null);
-  let looking = false;
+  const losses = shallowRef<WindowCloseLosses | null>(null);
+  let isChecking = false;
 
   /** Sends the response to the host. Errors are ignored, because a host that has exited is no longer waiting for it. */
-  const answer = (said: LeaveAnswer): Promise<unknown> =>
-    backend()
-      .call('window.leave', { answer: said })
+  const respond = (response: WindowCloseResponse): Promise<unknown> =>
+    getBackend()
+      .call('window.leave', { answer: response })
       .catch(() => undefined);
 
-  async function ephemerals(): Promise<Losses['ephemerals']> {
+  async function collectEphemerals(): Promise<WindowCloseLosses['ephemerals']> {
     const all = await Promise.all(
       connections.list.map(async ({ connectionId, name }) => {
-        const ending = await connections.ending(connectionId).catch(() => null);
+        const impact = await connections.getCloseImpact(connectionId).catch(() => null);
         return {
-          count: ending?.ephemerals.count ?? 0,
-          first: (ending?.ephemerals.first ?? []).map((path) => `${visible(name)} ${visible(path)}`),
+          count: impact?.ephemerals.count ?? 0,
+          first: (impact?.ephemerals.first ?? []).map((path) => `${escapeForDisplay(name)} ${escapeForDisplay(path)}`),
         };
       }),
     );
     return { count: all.reduce((sum, { count }) => sum + count, 0), first: all.flatMap(({ first }) => first) };
   }
 
-  async function ask(): Promise<void> {
-    await answer('asking');
+  async function handleCloseRequest(): Promise<void> {
+    await respond('asking');
     if (losses.value !== null) activateWindow();
-    if (looking || losses.value !== null) return;
-    looking = true;
-    const gone = await ephemerals();
-    looking = false;
+    if (isChecking || losses.value !== null) return;
+    isChecking = true;
+    const ownedEphemerals = await collectEphemerals();
+    isChecking = false;
     const edits = connections.list.flatMap(({ connectionId, name }) =>
-      unsaved.of(connectionId).map((path) => `${visible(name)} ${visible(path)}`),
+      unsaved.of(connectionId).map((path) => `${escapeForDisplay(name)} ${escapeForDisplay(path)}`),
     );
     const dialog = dialogs.current?.kind === 'connection' || dialogs.current?.kind === 'createNode';
-    const jobs = transfers.list.filter(isRunning);
-    if (edits.length > 0 || dialog || jobs.length > 0 || gone.count > 0) {
-      losses.value = { edits, dialog, jobs, ephemerals: gone };
+    const jobs = jobsStore.list.filter(isJobActive);
+    if (edits.length > 0 || dialog || jobs.length > 0 || ownedEphemerals.count > 0) {
+      losses.value = { edits, dialog, jobs, ephemerals: ownedEphemerals };
       activateWindow();
-    } else await answer('leave');
+    } else await respond('leave');
   }
 
-  async function decide(leaves: boolean): Promise<void> {
+  async function decide(shouldClose: boolean): Promise<void> {
     losses.value = null;
-    await answer(leaves ? 'leave' : 'stay');
+    await respond(shouldClose ? 'leave' : 'stay');
   }
 
   function start(): void {
-    backend().on('window.closing', () => void ask());
+    getBackend().on('window.closing', () => void handleCloseRequest());
     watch(
       () => unsaved.count,
       (edits) => {
         if (app.info?.host === 'electron')
-          void backend()
+          void getBackend()
             .call('window.unsaved', { edits })
             .catch(() => undefined);
       },

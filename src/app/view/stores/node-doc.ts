@@ -4,29 +4,29 @@
  * never overwrites it.
  */
 
-import type { NodeValue, WriteOutcome } from '../../contract/nodes.ts';
-import type { Failure, ReadInfo } from '../../contract/shapes.ts';
+import type { NodeReadResult, NodeWriteOutcome } from '../../contract/nodes.ts';
+import type { Failure, ReadOrigin } from '../../contract/shapes.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import type { LayeredEdit } from '../editor/value/layered-value.ts';
+import type { LayeredValueEdit } from '../editor/value/layered-value.ts';
 
-export type NodeData = NodeValue['data'];
+export type NodeData = NodeReadResult['data'];
 
-export interface NodeDoc {
+export interface NodeEditorState {
   readonly connectionId: string;
   readonly path: string;
   /** The value that is shown, or that the edit started from. It is null until the first read. */
-  readonly base: NodeValue | null;
+  readonly base: NodeReadResult | null;
   /** The edited data, or null if it equals the base value. */
-  readonly draft: { readonly data: NodeData; readonly within?: LayeredEdit | undefined } | null;
+  readonly draft: { readonly data: NodeData; readonly within?: LayeredValueEdit | undefined } | null;
   /** The value on the server, if it has changed since the edit started. */
-  readonly theirs: NodeValue | null;
+  readonly theirs: NodeReadResult | null;
   /**
    * Whether the user has seen `theirs` and chosen to keep editing. This hides the banner, but a save still reports the
    * conflict.
    */
   readonly theirsSeen: boolean;
   /** The server's value that made a save fail with a version conflict. */
-  readonly conflict: NodeValue | null;
+  readonly conflict: NodeReadResult | null;
   /** Whether the znode was deleted after it was read. */
   readonly gone: boolean;
   /** Whether the znode has changed on the server but was not reread, because live refresh is off. */
@@ -37,7 +37,7 @@ export interface NodeDoc {
   readonly refreshes: number;
 }
 
-export function newDoc(connectionId: string, path: string): NodeDoc {
+export function createNodeEditorState(connectionId: string, path: string): NodeEditorState {
   return {
     connectionId,
     path,
@@ -55,17 +55,17 @@ export function newDoc(connectionId: string, path: string): NodeDoc {
 }
 
 /** Returns the data that the editor shows: the draft if there is one, otherwise the value as it was read. */
-export function dataOf(doc: NodeDoc): NodeData {
+export function getCurrentNodeData(doc: NodeEditorState): NodeData {
   return doc.draft === null ? (doc.base?.data ?? null) : doc.draft.data;
 }
 
-export const isDirty = (doc: NodeDoc): boolean => doc.draft !== null;
+export const hasUnsavedData = (doc: NodeEditorState): boolean => doc.draft !== null;
 
 /** Returns the error if the draft cannot be represented in the value's text encoding, otherwise null. */
-export const unwritableOf = (doc: NodeDoc): LayeredEdit['unwritable'] => doc.draft?.within?.unwritable ?? null;
+export const getDraftEncodingError = (doc: NodeEditorState): LayeredValueEdit['unwritable'] => doc.draft?.within?.unwritable ?? null;
 
 /** Compares two values byte by byte. Null equals only null, not an empty value. */
-export function sameData(a: NodeData, b: NodeData): boolean {
+export function isSameNodeData(a: NodeData, b: NodeData): boolean {
   if (a === null || b === null) return a === b;
   if (a.length !== b.length) return false;
   for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
@@ -73,75 +73,75 @@ export function sameData(a: NodeData, b: NodeData): boolean {
 }
 
 /** Returns whether two stats refer to the same data write of the same znode. */
-const sameWrite = (a: Stat, b: Stat): boolean => a.mzxid === b.mzxid && a.czxid === b.czxid;
+const isSameWrite = (a: Stat, b: Stat): boolean => a.mzxid === b.mzxid && a.czxid === b.czxid;
 
 /** Applies the result of a read. An unsaved edit is kept, and a newer server value is recorded in `theirs`. */
-export function afterRead(doc: NodeDoc, value: NodeValue): NodeDoc {
-  const next: NodeDoc = {
+export function applyNodeRead(doc: NodeEditorState, value: NodeReadResult): NodeEditorState {
+  const next: NodeEditorState = {
     ...doc,
     failure: null,
     gone: false,
     stale: false,
     busy: doc.busy === 'reading' ? 'idle' : doc.busy,
   };
-  if (doc.base === null) return rebased(next, value);
-  if (sameWrite(doc.base.stat, value.stat) && !doc.gone)
+  if (doc.base === null) return resetToValue(next, value);
+  if (isSameWrite(doc.base.stat, value.stat) && !doc.gone)
     return { ...next, base: { ...value, data: doc.base.data }, theirs: null, conflict: null };
   if (doc.draft === null) {
-    const changed = !sameData(doc.base.data, value.data);
-    return { ...rebased(next, value), refreshes: doc.refreshes + (changed ? 1 : 0) };
+    const changed = !isSameNodeData(doc.base.data, value.data);
+    return { ...resetToValue(next, value), refreshes: doc.refreshes + (changed ? 1 : 0) };
   }
   // The server already has the edited data, so there is nothing left to save.
-  if (sameData(doc.draft.data, value.data)) return rebased(next, value);
-  const known = doc.theirs !== null && sameWrite(doc.theirs.stat, value.stat);
-  return { ...next, theirs: value, theirsSeen: known && doc.theirsSeen };
+  if (isSameNodeData(doc.draft.data, value.data)) return resetToValue(next, value);
+  const isKnownChange = doc.theirs !== null && isSameWrite(doc.theirs.stat, value.stat);
+  return { ...next, theirs: value, theirsSeen: isKnownChange && doc.theirsSeen };
 }
 
 /** Applies a failed read. NoNode for a znode that was read before marks the znode as deleted. */
-export function afterReadFailure(doc: NodeDoc, failure: Failure): NodeDoc {
-  const idle: NodeDoc = { ...doc, busy: doc.busy === 'reading' ? 'idle' : doc.busy };
-  if (failure.code === 'NoNode' && doc.base !== null) return afterGone(idle);
+export function applyNodeReadFailure(doc: NodeEditorState, failure: Failure): NodeEditorState {
+  const idle: NodeEditorState = { ...doc, busy: doc.busy === 'reading' ? 'idle' : doc.busy };
+  if (failure.code === 'NoNode' && doc.base !== null) return markNodeDeleted(idle);
   return { ...idle, failure };
 }
 
 /** Marks the znode as deleted. The last value that was read stays visible. */
-export function afterGone(doc: NodeDoc): NodeDoc {
+export function markNodeDeleted(doc: NodeEditorState): NodeEditorState {
   return { ...doc, gone: true, stale: false, theirs: null, conflict: null, failure: null };
 }
 
 /** Applies the user's edit. If the data equals the base value again, the draft is dropped. */
-export function edited(doc: NodeDoc, data: NodeData, within?: LayeredEdit): NodeDoc {
+export function applyNodeEdit(doc: NodeEditorState, data: NodeData, within?: LayeredValueEdit): NodeEditorState {
   if (doc.base === null) return doc;
-  if (!sameData(data, doc.base.data)) return { ...doc, draft: { data, within } };
-  return doc.theirs === null ? { ...doc, draft: null } : rebased({ ...doc, refreshes: doc.refreshes + 1 }, doc.theirs);
+  if (!isSameNodeData(data, doc.base.data)) return { ...doc, draft: { data, within } };
+  return doc.theirs === null ? { ...doc, draft: null } : resetToValue({ ...doc, refreshes: doc.refreshes + 1 }, doc.theirs);
 }
 
 /**
  * Applies a stat that was read without data. The stat is ignored if the data has changed, because it would not match
  * the displayed value.
  */
-export function afterStat(doc: NodeDoc, stat: Stat, read: ReadInfo): NodeDoc {
-  if (doc.base === null || !sameWrite(doc.base.stat, stat)) return doc;
+export function applyNodeStat(doc: NodeEditorState, stat: Stat, read: ReadOrigin): NodeEditorState {
+  if (doc.base === null || !isSameWrite(doc.base.stat, stat)) return doc;
   // Clear `newest`, because an ordinary read does not prove that the value is as recent as the leader's.
   const { newest: _newest, ...base } = doc.base;
   return { ...doc, base: { ...base, stat, read } };
 }
 
 /** Applies the outcome of a save. Changes typed during the save remain as a draft on top of the saved value. */
-export function afterWrite(doc: NodeDoc, sent: NodeData, outcome: WriteOutcome): NodeDoc {
-  const next: NodeDoc = { ...doc, busy: 'idle', failure: null };
+export function applyNodeWriteOutcome(doc: NodeEditorState, sent: NodeData, outcome: NodeWriteOutcome): NodeEditorState {
+  const next: NodeEditorState = { ...doc, busy: 'idle', failure: null };
   switch (outcome.kind) {
     case 'gone':
-      return afterGone(next);
+      return markNodeDeleted(next);
     case 'conflict':
       return { ...next, theirs: outcome.current, theirsSeen: true, conflict: outcome.current };
     case 'written': {
-      const base: NodeValue = { path: doc.path, data: sent, stat: outcome.stat, read: outcome.read };
-      const typed = doc.draft !== null && !sameData(doc.draft.data, sent) ? doc.draft : null;
+      const base: NodeReadResult = { path: doc.path, data: sent, stat: outcome.stat, read: outcome.read };
+      const newerDraft = doc.draft !== null && !isSameNodeData(doc.draft.data, sent) ? doc.draft : null;
       return {
         ...next,
         base,
-        draft: typed,
+        draft: newerDraft,
         theirs: null,
         theirsSeen: false,
         conflict: null,
@@ -153,21 +153,21 @@ export function afterWrite(doc: NodeDoc, sent: NodeData, outcome: WriteOutcome):
 }
 
 /** Discards the edit, and shows the server's newer value if there is one, otherwise the base value. */
-export function reverted(doc: NodeDoc): NodeDoc {
+export function revertNodeEdit(doc: NodeEditorState): NodeEditorState {
   const value = doc.theirs ?? doc.base;
   // Returning to the base value does not count as a refresh.
-  return value === null ? doc : { ...rebased(doc, value), refreshes: doc.refreshes + (doc.theirs === null ? 0 : 1) };
+  return value === null ? doc : { ...resetToValue(doc, value), refreshes: doc.refreshes + (doc.theirs === null ? 0 : 1) };
 }
 
 /**
  * Makes `value` the base of the edit, so that the next save uses its version. Call this after the user has compared the
  * two.
  */
-export function rebasedOnto(doc: NodeDoc, value: NodeValue): NodeDoc {
-  const mine = dataOf(doc);
-  return edited({ ...doc, base: value, theirs: null, theirsSeen: false, conflict: null }, mine, doc.draft?.within);
+export function rebaseNodeEdit(doc: NodeEditorState, value: NodeReadResult): NodeEditorState {
+  const mine = getCurrentNodeData(doc);
+  return applyNodeEdit({ ...doc, base: value, theirs: null, theirsSeen: false, conflict: null }, mine, doc.draft?.within);
 }
 
-function rebased(doc: NodeDoc, value: NodeValue): NodeDoc {
+function resetToValue(doc: NodeEditorState, value: NodeReadResult): NodeEditorState {
   return { ...doc, base: value, draft: null, theirs: null, theirsSeen: false, conflict: null, stale: false };
 }

@@ -5,43 +5,43 @@
 
 import { shallowRef, type ShallowRef } from 'vue';
 import { deleteEntry, setEntry } from './map-ref.ts';
-import type { NodeDoc } from './node-doc.ts';
+import type { NodeEditorState } from './node-doc.ts';
 
 /** The store's internal bookkeeping for one open znode. */
-export interface Upkeep {
+export interface OpenNodeTracking {
   /** The number of views that have the znode open. A znode without views is dropped, unless it has unsaved edits. */
-  users: number;
+  viewCount: number;
   /** The number of views in which the znode is visible. A znode in a background tab is not reread until it is shown. */
   active: number;
   readAtMs: number;
   /** The ID of the latest read. Replies to earlier reads are ignored. */
-  readTicket: number;
+  latestReadId: number;
   rereadTimer: ReturnType<typeof setTimeout> | null;
   /** Whether the znode changed while it was not visible in any view. */
-  behind: boolean;
+  needsReread: boolean;
 }
 
-export interface NodeDocs {
-  readonly docs: ShallowRef<ReadonlyMap<string, NodeDoc>>;
-  readonly doc: (connectionId: string, path: string) => NodeDoc | null;
-  readonly upkeep: (connectionId: string, path: string) => Upkeep | undefined;
+export interface OpenNodeRegistry {
+  readonly docs: ShallowRef<ReadonlyMap<string, NodeEditorState>>;
+  readonly doc: (connectionId: string, path: string) => NodeEditorState | null;
+  readonly getTracking: (connectionId: string, path: string) => OpenNodeTracking | undefined;
   /** Returns the bookkeeping for a znode, creating it if necessary. */
-  readonly keep: (connectionId: string, path: string) => Upkeep;
-  readonly put: (doc: NodeDoc) => void;
+  readonly ensureTracking: (connectionId: string, path: string) => OpenNodeTracking;
+  readonly put: (doc: NodeEditorState) => void;
   /** Updates a znode's editor state. Does nothing if the znode has been dropped in the meantime. */
-  readonly change: (connectionId: string, path: string, step: (doc: NodeDoc) => NodeDoc) => void;
+  readonly change: (connectionId: string, path: string, step: (doc: NodeEditorState) => NodeEditorState) => void;
   readonly forget: (connectionId: string, path: string) => void;
-  readonly of: (connectionId: string) => readonly NodeDoc[];
+  readonly of: (connectionId: string) => readonly NodeEditorState[];
 }
 
 const keyOf = (connectionId: string, path: string): string => `${connectionId}\n${path}`;
 
-export function createNodeDocs(): NodeDocs {
-  const docs = shallowRef<ReadonlyMap<string, NodeDoc>>(new Map());
-  const upkeeps = new Map<string, Upkeep>();
+export function createOpenNodeRegistry(): OpenNodeRegistry {
+  const docs = shallowRef<ReadonlyMap<string, NodeEditorState>>(new Map());
+  const trackingByKey = new Map<string, OpenNodeTracking>();
 
-  const doc = (connectionId: string, path: string): NodeDoc | null => docs.value.get(keyOf(connectionId, path)) ?? null;
-  const put = (next: NodeDoc): void => {
+  const doc = (connectionId: string, path: string): NodeEditorState | null => docs.value.get(keyOf(connectionId, path)) ?? null;
+  const put = (next: NodeEditorState): void => {
     setEntry(docs, keyOf(next.connectionId, next.path), next);
   };
 
@@ -49,19 +49,19 @@ export function createNodeDocs(): NodeDocs {
     docs,
     doc,
     put,
-    upkeep: (connectionId, path) => upkeeps.get(keyOf(connectionId, path)),
-    keep(connectionId, path) {
+    getTracking: (connectionId, path) => trackingByKey.get(keyOf(connectionId, path)),
+    ensureTracking(connectionId, path) {
       const key = keyOf(connectionId, path);
-      const own = upkeeps.get(key) ?? {
-        users: 0,
+      const tracking = trackingByKey.get(key) ?? {
+        viewCount: 0,
         active: 0,
         readAtMs: 0,
-        readTicket: 0,
+        latestReadId: 0,
         rereadTimer: null,
-        behind: false,
+        needsReread: false,
       };
-      upkeeps.set(key, own);
-      return own;
+      trackingByKey.set(key, tracking);
+      return tracking;
     },
     change(connectionId, path, step) {
       const before = doc(connectionId, path);
@@ -69,9 +69,9 @@ export function createNodeDocs(): NodeDocs {
     },
     forget(connectionId, path) {
       const key = keyOf(connectionId, path);
-      const timer = upkeeps.get(key)?.rereadTimer;
+      const timer = trackingByKey.get(key)?.rereadTimer;
       if (timer) clearTimeout(timer);
-      upkeeps.delete(key);
+      trackingByKey.delete(key);
       deleteEntry(docs, key);
     },
     of: (connectionId) => [...docs.value.values()].filter((entry) => entry.connectionId === connectionId),

@@ -2,37 +2,37 @@
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
-import type { Params, Result } from '../../contract/contract.ts';
+import type { CommandParams, CommandResult } from '../../contract/contract.ts';
 import type { DeletePreview, RenamePreview } from '../../contract/nodes.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import { backend } from './backend.ts';
+import { getBackend } from './backend.ts';
 import { deleteEntry, setEntry } from './map-ref.ts';
 
-export { NODE_KINDS } from '../../contract/nodes.ts';
-export type NewNode = Params<'node.create'>;
-export type CreatedNode = Result<'node.create'>;
-export type DeletionReport = Result<'node.delete'>;
-export type DeleteRequest = Omit<Params<'node.deletePreview'>, 'limit' | 'jobId'>;
-export type NodeKind = NewNode['kind'];
+export { NODE_CREATE_MODES } from '../../contract/nodes.ts';
+export type CreateNodeRequest = CommandParams<'node.create'>;
+export type CreatedNode = CommandResult<'node.create'>;
+export type NodeDeletionReport = CommandResult<'node.delete'>;
+export type NodeDeleteRequest = Omit<CommandParams<'node.deletePreview'>, 'limit' | 'jobId'>;
+export type NodeCreateKind = CreateNodeRequest['kind'];
 
-export interface JobProgress {
+export interface NodeJobProgress {
   readonly done: number;
   readonly total: number | null;
 }
 
 /** A delete preview stops at this many znodes, and a truncated preview cannot be confirmed. */
-export const DELETE_NODES_MAX = 100_000;
+export const MAX_DELETE_PREVIEW_NODES = 100_000;
 
 /**
  * The store for creating, renaming and deleting znodes. It tracks the progress of each operation by a job ID that the
  * caller supplies.
  */
 export const useNodeJobsStore = defineStore('nodeJobs', () => {
-  const progress = shallowRef<ReadonlyMap<string, JobProgress>>(new Map());
+  const progress = shallowRef<ReadonlyMap<string, NodeJobProgress>>(new Map());
   const running = new Set<string>();
   let count = 0;
 
-  backend().on('node.progress', ({ jobId, done, total }) => {
+  getBackend().on('node.progress', ({ jobId, done, total }) => {
     if (running.has(jobId)) setEntry(progress, jobId, { done, total });
   });
 
@@ -52,15 +52,15 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
   }
 
   /** @throws ApiError if the znode cannot be created. */
-  const create = (node: NewNode): Promise<CreatedNode> => backend().call('node.create', node);
+  const create = (node: CreateNodeRequest): Promise<CreatedNode> => getBackend().call('node.create', node);
 
   /**
    * Returns a znode's stat, or null if the znode does not exist or the call fails. Errors are ignored because the stat
    * only feeds a hint in a form.
    */
-  async function statOf(connectionId: string, path: string): Promise<Stat | null> {
+  async function tryReadStat(connectionId: string, path: string): Promise<Stat | null> {
     try {
-      return (await backend().call('node.stat', { connectionId, path }))?.stat ?? null;
+      return (await getBackend().call('node.stat', { connectionId, path }))?.stat ?? null;
     } catch {
       return null;
     }
@@ -71,9 +71,9 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
    *
    * @throws ApiError if the call fails.
    */
-  function preview(request: DeleteRequest, jobId: string, signal: AbortSignal): Promise<DeletePreview> {
-    const params = { ...request, limit: DELETE_NODES_MAX, jobId };
-    return run(jobId, () => backend().call('node.deletePreview', params, { signal }));
+  function previewDelete(request: NodeDeleteRequest, jobId: string, signal: AbortSignal): Promise<DeletePreview> {
+    const params = { ...request, limit: MAX_DELETE_PREVIEW_NODES, jobId };
+    return run(jobId, () => getBackend().call('node.deletePreview', params, { signal }));
   }
 
   /**
@@ -88,8 +88,8 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
     token: string,
     jobId: string,
     signal: AbortSignal,
-  ): Promise<DeletionReport> {
-    return run(jobId, () => backend().call('node.delete', { connectionId, path, token, jobId }, { signal }));
+  ): Promise<NodeDeletionReport> {
+    return run(jobId, () => getBackend().call('node.delete', { connectionId, path, token, jobId }, { signal }));
   }
 
   /**
@@ -98,7 +98,7 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
    * @throws ApiError if the call fails.
    */
   const renamePreview = (connectionId: string, path: string, signal: AbortSignal): Promise<RenamePreview> =>
-    backend().call('node.renamePreview', { connectionId, path }, { signal });
+    getBackend().call('node.renamePreview', { connectionId, path }, { signal });
 
   /**
    * Renames a znode.
@@ -107,7 +107,7 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
    * @throws ApiError if the call fails.
    */
   const rename = async (connectionId: string, path: string, to: string): Promise<void> =>
-    void (await backend().call('node.rename', { connectionId, path, to }));
+    void (await getBackend().call('node.rename', { connectionId, path, to }));
 
-  return { progress, newJobId, create, statOf, preview, remove, renamePreview, rename };
+  return { progress, newJobId, create, tryReadStat, previewDelete, remove, renamePreview, rename };
 });

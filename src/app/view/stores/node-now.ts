@@ -6,9 +6,9 @@
 import { defineStore } from 'pinia';
 import type { TransferNode } from '../../contract/jobs.ts';
 import { ApiError } from '../api/api-client.ts';
-import { backend } from './backend.ts';
+import { getBackend } from './backend.ts';
 
-export const useNodeNowStore = defineStore('nodeNow', () => {
+export const useNodeSnapshotStore = defineStore('nodeNow', () => {
   /**
    * Reads a znode's data, stat and ACL.
    *
@@ -17,15 +17,15 @@ export const useNodeNowStore = defineStore('nodeNow', () => {
    */
   async function read(connectionId: string, path: string): Promise<TransferNode | null> {
     try {
-      const { data, stat } = await backend().call('node.read', { connectionId, path, watch: false });
-      const rights = await backend()
+      const { data, stat } = await getBackend().call('node.read', { connectionId, path, watch: false });
+      const aclResult = await getBackend()
         .call('acl.read', { connectionId, path })
         .catch(() => null);
       const kind = stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral';
-      return { data, acl: rights?.acl ?? null, aclMasked: rights?.masked ?? false, kind, ttlMs: null, stat };
-    } catch (thrown) {
-      if (thrown instanceof ApiError && thrown.failure.code === 'NoNode') return null;
-      throw thrown;
+      return { data, acl: aclResult?.acl ?? null, aclMasked: aclResult?.masked ?? false, kind, ttlMs: null, stat };
+    } catch (error) {
+      if (error instanceof ApiError && error.failure.code === 'NoNode') return null;
+      throw error;
     }
   }
 

@@ -2,17 +2,17 @@
 
 import { parentPath } from '../../../core/model/zpath.ts';
 import type { EventPayload } from '../../contract/contract.ts';
-import type { NodeValue } from '../../contract/nodes.ts';
-import { settleEdits } from '../base/pending-edits.ts';
+import type { NodeReadResult } from '../../contract/nodes.ts';
+import { flushPendingEdits } from '../base/pending-edits.ts';
 import { useAppStore } from './app.ts';
-import { backend, failureOf, isCancelled } from './backend.ts';
-import { afterGone, afterRead, afterReadFailure, afterStat, isDirty, newDoc, type NodeDoc } from './node-doc.ts';
-import type { NodeDocs } from './node-docs.ts';
+import { getBackend, toUiFailure, isCancelledCall } from './backend.ts';
+import { markNodeDeleted, applyNodeRead, applyNodeReadFailure, applyNodeStat, hasUnsavedData, createNodeEditorState, type NodeEditorState } from './node-doc.ts';
+import type { OpenNodeRegistry } from './node-docs.ts';
 
 /** A znode whose watch fires constantly is reread at most this often. */
 const REREAD_INTERVAL_MS = 250;
 
-export interface NodeReading {
+export interface OpenNodeReader {
   /**
    * Opens a znode for a view, and reads it unless it is already loaded. Each call must be paired with one `release`.
    */
@@ -31,43 +31,43 @@ export interface NodeReading {
    *
    * @returns Null if the read failed.
    */
-  readonly readNewest: (connectionId: string, path: string) => Promise<NodeValue | null>;
+  readonly readNewest: (connectionId: string, path: string) => Promise<NodeReadResult | null>;
   readonly onStale: (event: EventPayload<'tree.stale'>) => void;
 }
 
-export function createNodeReading(nodes: NodeDocs): NodeReading {
+export function createOpenNodeReader(nodes: OpenNodeRegistry): OpenNodeReader {
   const read = async (connectionId: string, path: string): Promise<void> =>
     void (await readNode(nodes, connectionId, path));
-  const rereadSoon = (doc: NodeDoc): void => scheduleReread(nodes, doc, read);
+  const rereadSoon = (doc: NodeEditorState): void => scheduleReread(nodes, doc, read);
 
   return {
     read,
     readNewest(connectionId, path) {
-      nodes.keep(connectionId, path);
-      if (nodes.doc(connectionId, path) === null) nodes.put(newDoc(connectionId, path));
+      nodes.ensureTracking(connectionId, path);
+      if (nodes.doc(connectionId, path) === null) nodes.put(createNodeEditorState(connectionId, path));
       return readNode(nodes, connectionId, path, true);
     },
     open(connectionId, path) {
-      const own = nodes.keep(connectionId, path);
-      own.users++;
-      own.active++;
-      if (nodes.doc(connectionId, path) === null) nodes.put(newDoc(connectionId, path));
+      const tracking = nodes.ensureTracking(connectionId, path);
+      tracking.viewCount++;
+      tracking.active++;
+      if (nodes.doc(connectionId, path) === null) nodes.put(createNodeEditorState(connectionId, path));
       const doc = nodes.doc(connectionId, path);
       if (doc?.base === null && doc.busy !== 'reading') void read(connectionId, path);
     },
     setActive(connectionId, path, active) {
-      const own = nodes.upkeep(connectionId, path);
-      if (own === undefined) return;
-      own.active = Math.min(own.users, Math.max(0, own.active + (active ? 1 : -1)));
-      if (active && own.behind) void read(connectionId, path);
+      const tracking = nodes.getTracking(connectionId, path);
+      if (tracking === undefined) return;
+      tracking.active = Math.min(tracking.viewCount, Math.max(0, tracking.active + (active ? 1 : -1)));
+      if (active && tracking.needsReread) void read(connectionId, path);
     },
     release(connectionId, path) {
-      const own = nodes.upkeep(connectionId, path);
-      if (own === undefined) return;
-      own.users--;
-      own.active = Math.min(own.active, Math.max(0, own.users));
+      const tracking = nodes.getTracking(connectionId, path);
+      if (tracking === undefined) return;
+      tracking.viewCount--;
+      tracking.active = Math.min(tracking.active, Math.max(0, tracking.viewCount));
       const doc = nodes.doc(connectionId, path);
-      if (own.users <= 0 && (doc === null || !isDirty(doc))) nodes.forget(connectionId, path);
+      if (tracking.viewCount <= 0 && (doc === null || !hasUnsavedData(doc))) nodes.forget(connectionId, path);
     },
     onStale({ connectionId, path, what }) {
       const doc = nodes.doc(connectionId, path);
@@ -77,7 +77,7 @@ export function createNodeReading(nodes: NodeDocs): NodeReading {
           if (entry.gone && parentPath(entry.path) === path) rereadSoon(entry);
       }
       if (doc === null) return;
-      if (what === 'deleted') nodes.put(afterGone(doc));
+      if (what === 'deleted') nodes.put(markNodeDeleted(doc));
       else if (what === 'children') void readStat(nodes, connectionId, path);
       else if (useAppStore().settings.liveRefresh || doc.base === null) rereadSoon(doc);
       else nodes.put({ ...doc, stale: true });
@@ -86,54 +86,54 @@ export function createNodeReading(nodes: NodeDocs): NodeReading {
 }
 
 async function readNode(
-  nodes: NodeDocs,
+  nodes: OpenNodeRegistry,
   connectionId: string,
   path: string,
   newest = false,
-): Promise<NodeValue | null> {
-  const own = nodes.upkeep(connectionId, path);
-  if (own === undefined) return null;
-  const ticket = ++own.readTicket;
-  own.readAtMs = Date.now();
-  own.behind = false;
+): Promise<NodeReadResult | null> {
+  const tracking = nodes.getTracking(connectionId, path);
+  if (tracking === undefined) return null;
+  const readId = ++tracking.latestReadId;
+  tracking.readAtMs = Date.now();
+  tracking.needsReread = false;
   nodes.change(connectionId, path, (before) => (before.busy === 'idle' ? { ...before, busy: 'reading' } : before));
   try {
-    const value = await backend().call('node.read', { connectionId, path, watch: true, ...(newest ? { newest } : {}) });
-    if (ticket !== own.readTicket) return value;
+    const value = await getBackend().call('node.read', { connectionId, path, watch: true, ...(newest ? { newest } : {}) });
+    if (readId !== tracking.latestReadId) return value;
     // Flush text that was just typed, so that it counts as an edit and is not overwritten by the read.
-    settleEdits();
-    nodes.change(connectionId, path, (before) => afterRead(before, value));
+    flushPendingEdits();
+    nodes.change(connectionId, path, (before) => applyNodeRead(before, value));
     return value;
-  } catch (thrown) {
-    if (ticket === own.readTicket)
-      nodes.change(connectionId, path, (before) => afterReadFailure(before, failureOf(thrown)));
+  } catch (error) {
+    if (readId === tracking.latestReadId)
+      nodes.change(connectionId, path, (before) => applyNodeReadFailure(before, toUiFailure(error)));
     return null;
   }
 }
 
-function scheduleReread(nodes: NodeDocs, { connectionId, path }: NodeDoc, read: NodeReading['read']): void {
-  const own = nodes.upkeep(connectionId, path);
-  if (own === undefined || own.rereadTimer !== null) return;
-  own.behind = own.active === 0;
-  if (own.behind) return;
-  const waitMs = Math.max(0, own.readAtMs + REREAD_INTERVAL_MS - Date.now());
-  own.rereadTimer = setTimeout(() => {
-    own.rereadTimer = null;
+function scheduleReread(nodes: OpenNodeRegistry, { connectionId, path }: NodeEditorState, read: OpenNodeReader['read']): void {
+  const tracking = nodes.getTracking(connectionId, path);
+  if (tracking === undefined || tracking.rereadTimer !== null) return;
+  tracking.needsReread = tracking.active === 0;
+  if (tracking.needsReread) return;
+  const waitMs = Math.max(0, tracking.readAtMs + REREAD_INTERVAL_MS - Date.now());
+  tracking.rereadTimer = setTimeout(() => {
+    tracking.rereadTimer = null;
     void read(connectionId, path);
   }, waitMs);
 }
 
-async function readStat(nodes: NodeDocs, connectionId: string, path: string): Promise<void> {
+async function readStat(nodes: OpenNodeRegistry, connectionId: string, path: string): Promise<void> {
   try {
-    const found = await backend().call('node.stat', { connectionId, path });
+    const found = await getBackend().call('node.stat', { connectionId, path });
     nodes.change(connectionId, path, (before) =>
-      found === null ? afterGone(before) : afterStat(before, found.stat, found.read),
+      found === null ? markNodeDeleted(before) : applyNodeStat(before, found.stat, found.read),
     );
-  } catch (thrown) {
+  } catch (error) {
     // Report only bugs. Otherwise the old stat stays visible with its read time, and the connection status shows the
     // problem.
-    const failure = failureOf(thrown);
-    if (!isCancelled(thrown) && failure.kind === 'bug')
+    const failure = toUiFailure(error);
+    if (!isCancelledCall(error) && failure.kind === 'bug')
       nodes.change(connectionId, path, (before) => ({ ...before, failure }));
   }
 }

@@ -1,26 +1,26 @@
 /** Applies, saves, compares and discards the edits of open znodes. */
 
 import type { Stat } from '../../../core/model/stat.ts';
-import { settleEdits } from '../base/pending-edits.ts';
-import type { LayeredEdit } from '../editor/value/layered-value.ts';
-import { backend, failureOf } from './backend.ts';
+import { flushPendingEdits } from '../base/pending-edits.ts';
+import type { LayeredValueEdit } from '../editor/value/layered-value.ts';
+import { getBackend, toUiFailure } from './backend.ts';
 import type { NewNodeAcls } from './create-plan.ts';
 import {
-  afterWrite,
-  dataOf,
-  edited,
-  isDirty,
-  reverted,
-  unwritableOf,
+  applyNodeWriteOutcome,
+  getCurrentNodeData,
+  applyNodeEdit,
+  hasUnsavedData,
+  revertNodeEdit,
+  getDraftEncodingError,
   type NodeData,
-  type NodeDoc,
+  type NodeEditorState,
 } from './node-doc.ts';
-import type { NodeDocs } from './node-docs.ts';
+import type { OpenNodeRegistry } from './node-docs.ts';
 import type { CreatedNode } from './node-jobs.ts';
-import type { NodeReading } from './node-reading.ts';
+import type { OpenNodeReader } from './node-reading.ts';
 
-export interface NodeWriting {
-  readonly edit: (connectionId: string, path: string, data: NodeData, within?: LayeredEdit) => void;
+export interface OpenNodeWriter {
+  readonly edit: (connectionId: string, path: string, data: NodeData, within?: LayeredValueEdit) => void;
   /** Saves the edit, conditional on the version that it started from. Returns whether the data was written. */
   readonly save: (connectionId: string, path: string) => Promise<boolean>;
   /**
@@ -39,48 +39,48 @@ export interface NodeWriting {
    *
    * @returns Null on failure, in which case the editor state holds the error.
    */
-  readonly createAgain: (connectionId: string, path: string, acls: NewNodeAcls) => Promise<CreatedNode | null>;
+  readonly recreate: (connectionId: string, path: string, acls: NewNodeAcls) => Promise<CreatedNode | null>;
   readonly dismissFailure: (connectionId: string, path: string) => void;
 }
 
-export function createNodeWriting(nodes: NodeDocs, reading: Pick<NodeReading, 'read'>): NodeWriting {
+export function createOpenNodeWriter(nodes: OpenNodeRegistry, reader: Pick<OpenNodeReader, 'read'>): OpenNodeWriter {
   /** Returns the editor state after flushing any pending edits into it. */
-  const settled = (connectionId: string, path: string): NodeDoc | null => {
-    settleEdits();
+  const getFlushedState = (connectionId: string, path: string): NodeEditorState | null => {
+    flushPendingEdits();
     return nodes.doc(connectionId, path);
   };
   return {
     edit: (connectionId, path, data, within) =>
-      nodes.change(connectionId, path, (before) => edited(before, data, within)),
+      nodes.change(connectionId, path, (before) => applyNodeEdit(before, data, within)),
     save(connectionId, path) {
-      const doc = settled(connectionId, path);
-      return doc?.base && isDirty(doc) ? write(nodes, doc, doc.base.stat) : Promise.resolve(false);
+      const doc = getFlushedState(connectionId, path);
+      return doc?.base && hasUnsavedData(doc) ? write(nodes, doc, doc.base.stat) : Promise.resolve(false);
     },
     overwrite(connectionId, path) {
-      const doc = settled(connectionId, path);
-      const over = doc?.conflict ?? doc?.theirs ?? null;
-      return doc !== null && over !== null ? write(nodes, doc, over.stat) : Promise.resolve(false);
+      const doc = getFlushedState(connectionId, path);
+      const serverValue = doc?.conflict ?? doc?.theirs ?? null;
+      return doc !== null && serverValue !== null ? write(nodes, doc, serverValue.stat) : Promise.resolve(false);
     },
     revert(connectionId, path) {
       // Flush first, because a delayed change event would otherwise restore the edit.
-      settleEdits();
-      nodes.change(connectionId, path, reverted);
+      flushPendingEdits();
+      nodes.change(connectionId, path, revertNodeEdit);
       dropIfUnused(nodes, connectionId, path);
     },
     keepEditing: (connectionId, path) =>
       nodes.change(connectionId, path, (before) => ({ ...before, theirsSeen: true, conflict: null })),
     compare: (connectionId, path) =>
       nodes.change(connectionId, path, (before) => ({ ...before, conflict: before.theirs })),
-    async createAgain(connectionId, path, acls) {
-      const doc = settled(connectionId, path);
+    async recreate(connectionId, path, acls) {
+      const doc = getFlushedState(connectionId, path);
       if (doc === null || doc.busy === 'saving') return null;
       const outcome: { created?: CreatedNode } = {};
-      await saving(nodes, doc, async (data) => {
+      await runWrite(nodes, doc, async (data) => {
         const params = { connectionId, path, kind: 'persistent', data, ttlMs: null, parents: true, ...acls } as const;
-        outcome.created = await backend().call('node.create', params);
+        outcome.created = await getBackend().call('node.create', params);
         return { kind: 'written', stat: outcome.created.stat, read: outcome.created.read };
       });
-      if (outcome.created !== undefined) void reading.read(connectionId, path);
+      if (outcome.created !== undefined) void reader.read(connectionId, path);
       return outcome.created ?? null;
     },
     dismissFailure: (connectionId, path) =>
@@ -88,39 +88,39 @@ export function createNodeWriting(nodes: NodeDocs, reading: Pick<NodeReading, 'r
   };
 }
 
-async function write(nodes: NodeDocs, doc: NodeDoc, { version, czxid, ctime }: Stat): Promise<boolean> {
+async function write(nodes: OpenNodeRegistry, doc: NodeEditorState, { version, czxid, ctime }: Stat): Promise<boolean> {
   if (doc.busy === 'saving') return false;
   const { connectionId, path } = doc;
-  return saving(nodes, doc, (data) =>
-    backend().call('node.write', { connectionId, path, data, version, shown: { czxid, ctime } }),
+  return runWrite(nodes, doc, (data) =>
+    getBackend().call('node.write', { connectionId, path, data, version, shown: { czxid, ctime } }),
   );
 }
 
-type Outcome = Parameters<typeof afterWrite>[2];
+type Outcome = Parameters<typeof applyNodeWriteOutcome>[2];
 
 /** Writes the editor's current data with `send`, and returns whether it was written. */
-async function saving(nodes: NodeDocs, doc: NodeDoc, send: (data: NodeData) => Promise<Outcome>): Promise<boolean> {
+async function runWrite(nodes: OpenNodeRegistry, doc: NodeEditorState, send: (data: NodeData) => Promise<Outcome>): Promise<boolean> {
   const { connectionId, path } = doc;
-  if (unwritableOf(doc) !== null) return false;
-  const sent = dataOf(doc);
+  if (getDraftEncodingError(doc) !== null) return false;
+  const sent = getCurrentNodeData(doc);
   nodes.put({ ...doc, busy: 'saving', failure: null });
   try {
     const outcome = await send(sent);
     // Invalidate reads that started before the write, so that they cannot restore the old value.
-    const own = nodes.upkeep(connectionId, path);
-    if (own !== undefined) own.readTicket++;
-    nodes.change(connectionId, path, (before) => afterWrite(before, sent, outcome));
+    const tracking = nodes.getTracking(connectionId, path);
+    if (tracking !== undefined) tracking.latestReadId++;
+    nodes.change(connectionId, path, (before) => applyNodeWriteOutcome(before, sent, outcome));
     if (outcome.kind === 'written') dropIfUnused(nodes, connectionId, path);
     return outcome.kind === 'written';
-  } catch (thrown) {
-    nodes.change(connectionId, path, (before) => ({ ...before, busy: 'idle', failure: failureOf(thrown) }));
+  } catch (error) {
+    nodes.change(connectionId, path, (before) => ({ ...before, busy: 'idle', failure: toUiFailure(error) }));
     return false;
   }
 }
 
 /** Drops a znode from the store if no view has it open and it has no unsaved edits. */
-function dropIfUnused(nodes: NodeDocs, connectionId: string, path: string): void {
-  const own = nodes.upkeep(connectionId, path);
+function dropIfUnused(nodes: OpenNodeRegistry, connectionId: string, path: string): void {
+  const tracking = nodes.getTracking(connectionId, path);
   const doc = nodes.doc(connectionId, path);
-  if (own !== undefined && own.users <= 0 && doc !== null && !isDirty(doc)) nodes.forget(connectionId, path);
+  if (tracking !== undefined && tracking.viewCount <= 0 && doc !== null && !hasUnsavedData(doc)) nodes.forget(connectionId, path);
 }

@@ -5,60 +5,60 @@
 
 import { defineStore } from 'pinia';
 import { computed, watch } from 'vue';
-import { backend } from './backend.ts';
+import { getBackend } from './backend.ts';
 import { onTabClosed } from './closed-tabs.ts';
 import { onConnectionClosed } from './connection-state.ts';
 import { useConnectionsStore } from './connections.ts';
-import { isDirty } from './node-doc.ts';
-import { createNodeDocs } from './node-docs.ts';
-import { createNodeReading } from './node-reading.ts';
-import { createNodeWriting } from './node-writing.ts';
+import { hasUnsavedData } from './node-doc.ts';
+import { createOpenNodeRegistry } from './node-docs.ts';
+import { createOpenNodeReader } from './node-reading.ts';
+import { createOpenNodeWriter } from './node-writing.ts';
 
-export { dataOf, isDirty, sameData, type NodeData, type NodeDoc } from './node-doc.ts';
+export { getCurrentNodeData, hasUnsavedData, isSameNodeData, type NodeData, type NodeEditorState } from './node-doc.ts';
 
 export const useNodeStore = defineStore('node', () => {
-  const nodes = createNodeDocs();
-  const reading = createNodeReading(nodes);
-  const writing = createNodeWriting(nodes, reading);
+  const nodes = createOpenNodeRegistry();
+  const reader = createOpenNodeReader(nodes);
+  const writer = createOpenNodeWriter(nodes, reader);
   const connections = useConnectionsStore();
   const { docs, doc } = nodes;
 
-  const dirtyDocs = computed(() => [...docs.value.values()].filter(isDirty));
+  const dirtyDocs = computed(() => [...docs.value.values()].filter(hasUnsavedData));
 
   function isNodeDirty(connectionId: string, path: string): boolean {
     const found = doc(connectionId, path);
-    return found !== null && isDirty(found);
+    return found !== null && hasUnsavedData(found);
   }
 
   /** Rereads the open znodes that failed with NoAuth. Call this after adding credentials to the session. */
-  async function readDenied(connectionId: string): Promise<void> {
+  async function rereadDenied(connectionId: string): Promise<void> {
     const denied = nodes.of(connectionId).filter(({ failure }) => failure?.code === 'NoAuth');
-    await Promise.all(denied.map(({ path }) => reading.read(connectionId, path)));
+    await Promise.all(denied.map(({ path }) => reader.read(connectionId, path)));
   }
 
-  backend().on('tree.stale', reading.onStale);
+  getBackend().on('tree.stale', reader.onStale);
   onConnectionClosed((connectionId) => {
     for (const entry of nodes.of(connectionId)) nodes.forget(connectionId, entry.path);
   });
   // Changes made while disconnected were not reported, so reread the open znodes after connecting.
   watch(
-    () => connections.standing,
+    () => connections.liveSessions,
     (now, before) => {
       for (const [id, session] of now) {
         if (before.get(id) === session) continue;
         // Reread edited znodes immediately, even if live refresh is off, because a new session may belong to a
         // different ensemble.
         for (const entry of nodes.of(id)) {
-          if (isDirty(entry)) void reading.read(id, entry.path);
-          else reading.onStale({ connectionId: id, path: entry.path, what: 'created' });
+          if (hasUnsavedData(entry)) void reader.read(id, entry.path);
+          else reader.onStale({ connectionId: id, path: entry.path, what: 'created' });
         }
       }
     },
   );
   // Closing a tab discards its edit. The workbench has already asked the user to confirm.
   onTabClosed((connectionId, path) => {
-    if (isNodeDirty(connectionId, path)) writing.revert(connectionId, path);
+    if (isNodeDirty(connectionId, path)) writer.revert(connectionId, path);
   });
 
-  return { docs, dirtyDocs, doc, isNodeDirty, readDenied, ...reading, ...writing };
+  return { docs, dirtyDocs, doc, isNodeDirty, rereadDenied, ...reader, ...writer };
 });

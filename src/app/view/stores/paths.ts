@@ -7,61 +7,61 @@ import { defineStore } from 'pinia';
 import type { Failure } from '../../contract/shapes.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
 import { defineExtensionPoint } from '../base/extension-point.ts';
-import { betweenFrames } from '../base/steps.ts';
-import { NATURAL } from '../base/tree/name-order.ts';
-import type { Names } from '../base/tree/names.ts';
-import { sortVector } from '../base/tree/sort-names.ts';
-import { backend, failureOf } from './backend.ts';
+import { runSlicedTask } from '../base/steps.ts';
+import { NATURAL_NAME_ORDER } from '../base/tree/name-order.ts';
+import type { ChildNames } from '../base/tree/names.ts';
+import { sortNameVector } from '../base/tree/sort-names.ts';
+import { getBackend, toUiFailure } from './backend.ts';
 import { useTreeStore } from './tree.ts';
 import { useWorkbenchStore } from './workbench.ts';
 
-const KEPT_MS = 10_000;
-const KEPT_MAX = 50;
+const CACHE_TTL_MS = 10_000;
+const MAX_CACHE_ENTRIES = 50;
 /** Matching more paths than this would take longer than the time between two keystrokes. */
-const KNOWN_MAX = 120_000;
+const MAX_KNOWN_PATHS = 120_000;
 /** A znode with more children than this gets no suggestions, because they would not be useful. */
-const WIDE_ABOVE = 20_000;
+const MAX_COMPLETION_CHILDREN = 20_000;
 
-export type PathNames =
-  | { readonly kind: 'names'; readonly names: Names }
+export type ChildNamesResult =
+  | { readonly kind: 'names'; readonly names: ChildNames }
   | { readonly kind: 'wide'; readonly count: number }
   | { readonly kind: 'failed'; readonly failure: Failure };
 
 /** More paths to suggest, after favourites and recent nodes. A source must not ask the server. */
 export const knownPathSources = defineExtensionPoint<(connectionId: string) => readonly string[]>();
 
-export const usePathsStore = defineStore('paths', () => {
+export const usePathCompletionStore = defineStore('paths', () => {
   const tree = useTreeStore();
-  const kept = new Map<string, { readonly atMs: number; readonly found: PathNames }>();
+  const cache = new Map<string, { readonly atMs: number; readonly found: ChildNamesResult }>();
 
-  async function fetchNames(connectionId: string, path: string, signal: AbortSignal): Promise<PathNames> {
+  async function fetchNames(connectionId: string, path: string, signal: AbortSignal): Promise<ChildNamesResult> {
     try {
-      const answer = await backend().call(
+      const reply = await getBackend().call(
         'tree.children',
-        { connectionId, path, wideAbove: WIDE_ABOVE, watch: false },
+        { connectionId, path, wideAbove: MAX_COMPLETION_CHILDREN, watch: false },
         { signal },
       );
-      if (answer.kind === 'wide') return { kind: 'wide', count: answer.count };
-      return { kind: 'names', names: await betweenFrames(sortVector(answer.names, NATURAL)) };
-    } catch (thrown) {
-      return { kind: 'failed', failure: failureOf(thrown) };
+      if (reply.kind === 'wide') return { kind: 'wide', count: reply.count };
+      return { kind: 'names', names: await runSlicedTask(sortNameVector(reply.names, NATURAL_NAME_ORDER)) };
+    } catch (error) {
+      return { kind: 'failed', failure: toUiFailure(error) };
     }
   }
 
   /** Returns the names of a znode's children. Never throws: a cancelled call gives a failure of kind `cancelled`. */
-  async function namesOf(connectionId: string, path: string, signal: AbortSignal): Promise<PathNames> {
+  async function getChildNames(connectionId: string, path: string, signal: AbortSignal): Promise<ChildNamesResult> {
     const { model } = tree.of(connectionId);
-    const place = model.locate(path);
-    const listing = place === null ? undefined : model.listingOf(place);
+    const node = model.locate(path);
+    const listing = node === null ? undefined : model.listingOf(node);
     if (listing !== undefined && listing.names.length > 0) return { kind: 'names', names: listing.names };
     const key = `${connectionId}\n${path}`;
-    const known = kept.get(key);
-    if (known !== undefined && performance.now() - known.atMs < KEPT_MS) return known.found;
+    const known = cache.get(key);
+    if (known !== undefined && performance.now() - known.atMs < CACHE_TTL_MS) return known.found;
     const found = await fetchNames(connectionId, path, signal);
     if (found.kind === 'failed') return found;
-    kept.delete(key);
-    kept.set(key, { atMs: performance.now(), found });
-    if (kept.size > KEPT_MAX) kept.delete(kept.keys().next().value as string);
+    cache.delete(key);
+    cache.set(key, { atMs: performance.now(), found });
+    if (cache.size > MAX_CACHE_ENTRIES) cache.delete(cache.keys().next().value as string);
     return found;
   }
 
@@ -69,23 +69,23 @@ export const usePathsStore = defineStore('paths', () => {
    * Yields the paths that are known without a request: favourites, recent znodes, search hits, and then the tree's
    * listings, smallest first.
    */
-  function* known(connectionId: string): Generator<string> {
-    const desk = useWorkbenchStore().desk(connectionId);
+  function* listKnownPaths(connectionId: string): Generator<string> {
+    const workspace = useWorkbenchStore().getWorkspace(connectionId);
     yield* [
-      ...(desk?.favourites ?? []),
-      ...(desk?.recent ?? []),
+      ...(workspace?.favourites ?? []),
+      ...(workspace?.recent ?? []),
       ...knownPathSources.items.flatMap((listPaths) => listPaths(connectionId)),
     ];
-    let room = KNOWN_MAX;
+    let remaining = MAX_KNOWN_PATHS;
     for (const { path, names } of [...tree.of(connectionId).model.listings()]
       .filter(({ parent }) => parent !== null)
       .sort((a, b) => a.names.length - b.names.length)) {
       for (const name of names) {
-        if (room-- === 0) return;
+        if (remaining-- === 0) return;
         yield joinPath(path, name);
       }
     }
   }
 
-  return { namesOf, known };
+  return { getChildNames, listKnownPaths };
 });

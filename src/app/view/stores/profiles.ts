@@ -2,16 +2,16 @@
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import { PROFILE_DEFAULTS, type Profile, type ProfileDraft, type TestStep } from '../../contract/connections.ts';
+import { PROFILE_DEFAULTS, type ConnectionProfile, type ProfileDraft, type ConnectionTestStep } from '../../contract/connections.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { randomId } from '../base/random-id.ts';
-import { backend, failureOf } from './backend.ts';
+import { getBackend, toUiFailure } from './backend.ts';
 
 /**
  * Converts a profile to a draft for the connection dialog. The draft has no secrets, because the UI can never read
  * them.
  */
-export function draftOf(profile: Profile): ProfileDraft {
+export function toProfileDraft(profile: ConnectionProfile): ProfileDraft {
   const { id, name, group, colour, environment, readOnly, connectString } = profile;
   const { sessionTimeoutMs, connectTimeoutMs, canBeReadOnly, juteMaxBuffer, access } = profile;
   return {
@@ -32,12 +32,12 @@ export function draftOf(profile: Profile): ProfileDraft {
 }
 
 /** Creates the draft for a new connection, with default settings. */
-export function newDraft(): ProfileDraft {
+export function createEmptyProfileDraft(): ProfileDraft {
   return { ...PROFILE_DEFAULTS, id: null, auth: [] };
 }
 
 export const useProfilesStore = defineStore('profiles', () => {
-  const profiles = shallowRef<readonly Profile[]>([]);
+  const profiles = shallowRef<readonly ConnectionProfile[]>([]);
   const loaded = shallowRef<boolean>(false);
   const failure = shallowRef<Failure | null>(null);
 
@@ -47,7 +47,7 @@ export const useProfilesStore = defineStore('profiles', () => {
     ),
   );
 
-  function take(next: readonly Profile[]): void {
+  function setProfiles(next: readonly ConnectionProfile[]): void {
     profiles.value = next;
     loaded.value = true;
     failure.value = null;
@@ -55,29 +55,29 @@ export const useProfilesStore = defineStore('profiles', () => {
 
   async function load(): Promise<void> {
     try {
-      take(await backend().call('profiles.list', {}));
-    } catch (thrown) {
-      failure.value = failureOf(thrown);
+      setProfiles(await getBackend().call('profiles.list', {}));
+    } catch (error) {
+      failure.value = toUiFailure(error);
     }
   }
 
   async function start(): Promise<void> {
-    backend().on('profiles.changed', take);
+    getBackend().on('profiles.changed', setProfiles);
     await load();
   }
 
   /** @throws ApiError if the profile cannot be saved. */
-  async function save(draft: ProfileDraft): Promise<Profile> {
-    const saved = await backend().call('profiles.save', draft);
+  async function save(draft: ProfileDraft): Promise<ConnectionProfile> {
+    const saved = await getBackend().call('profiles.save', draft);
     const others = profiles.value.filter(({ id }) => id !== saved.id);
-    take([...others, saved]);
+    setProfiles([...others, saved]);
     return saved;
   }
 
   /** @throws ApiError if the profile cannot be removed. */
   async function remove(id: string): Promise<void> {
-    await backend().call('profiles.remove', { id });
-    take(profiles.value.filter((profile) => profile.id !== id));
+    await getBackend().call('profiles.remove', { id });
+    setProfiles(profiles.value.filter((profile) => profile.id !== id));
   }
 
   /**
@@ -88,21 +88,21 @@ export const useProfilesStore = defineStore('profiles', () => {
    */
   async function test(
     draft: ProfileDraft,
-    onStep: (index: number, step: TestStep) => void,
+    onStep: (index: number, step: ConnectionTestStep) => void,
     signal: AbortSignal,
-  ): Promise<TestStep[]> {
+  ): Promise<ConnectionTestStep[]> {
     const testId = randomId();
-    const stop = backend().on('profiles.testStep', (told) => {
-      if (told.testId === testId) onStep(told.index, told.step);
+    const stop = getBackend().on('profiles.testStep', (event) => {
+      if (event.testId === testId) onStep(event.index, event.step);
     });
     try {
-      return await backend().call('profiles.test', { testId, draft }, { signal });
+      return await getBackend().call('profiles.test', { testId, draft }, { signal });
     } finally {
       stop();
     }
   }
 
-  const byId = (id: string): Profile | undefined => profiles.value.find((profile) => profile.id === id);
+  const byId = (id: string): ConnectionProfile | undefined => profiles.value.find((profile) => profile.id === id);
 
   return { profiles, loaded, failure, groups, start, load, save, remove, test, byId };
 });

@@ -5,31 +5,31 @@
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import type { Question } from '../../contract/questions.ts';
-import { backend } from './backend.ts';
+import type { RoutePrompt } from '../../contract/questions.ts';
+import { getBackend } from './backend.ts';
 
 /** A hidden window waits this long before it claims a prompt, so that a visible window gets the prompt first. */
-const HIDDEN_WAITS_MS = 1_500;
+const HIDDEN_WINDOW_DELAY_MS = 1_500;
 
-export const useQuestionsStore = defineStore('questions', () => {
-  const waiting = shallowRef<readonly Question[]>([]);
+export const useRoutePromptsStore = defineStore('questions', () => {
+  const pending = shallowRef<readonly RoutePrompt[]>([]);
   const shownId = shallowRef<string | null>(null);
-  const shown = computed(() => waiting.value.find(({ id }) => id === shownId.value) ?? null);
+  const shown = computed(() => pending.value.find(({ id }) => id === shownId.value) ?? null);
 
   async function start(): Promise<void> {
-    backend().on('questions.changed', (questions) => void take(questions));
-    await take(await backend().call('questions.list', {}));
+    getBackend().on('questions.changed', (prompts) => void claimNextPrompt(prompts));
+    await claimNextPrompt(await getBackend().call('questions.list', {}));
   }
 
-  async function take(questions: readonly Question[]): Promise<void> {
-    waiting.value = questions;
-    if (shown.value !== null || questions.length === 0) return;
-    if (document.hidden) await new Promise((resolve) => setTimeout(resolve, HIDDEN_WAITS_MS));
-    for (const { id } of questions) {
+  async function claimNextPrompt(prompts: readonly RoutePrompt[]): Promise<void> {
+    pending.value = prompts;
+    if (shown.value !== null || prompts.length === 0) return;
+    if (document.hidden) await new Promise((resolve) => setTimeout(resolve, HIDDEN_WINDOW_DELAY_MS));
+    for (const { id } of prompts) {
       if (shown.value !== null) return;
       // Replies to concurrent claims can arrive out of order. A prompt that is claimed but not shown would never be
       // answered.
-      if (await backend().call('questions.take', { id })) {
+      if (await getBackend().call('questions.take', { id })) {
         shownId.value = id;
         return;
       }
@@ -43,7 +43,7 @@ export const useQuestionsStore = defineStore('questions', () => {
    * @throws ApiError if the call fails.
    */
   async function answer(id: string, text: string | null, keep: boolean): Promise<void> {
-    await backend().call('questions.answer', { id, answer: text, keep });
+    await getBackend().call('questions.answer', { id, answer: text, keep });
   }
 
   return { shown, start, answer };

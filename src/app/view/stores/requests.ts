@@ -1,14 +1,14 @@
 /** The request log of each connection, mirrored from the host. */
 
 import { defineStore } from 'pinia';
-import { REQUEST_ENTRIES_MAX, type RequestEntry } from '../../contract/watches.ts';
-import { backend } from './backend.ts';
+import { MAX_REQUEST_LOG_ENTRIES, type RequestLogEntry } from '../../contract/watches.ts';
+import { getBackend } from './backend.ts';
 import { onConnectionClosed } from './connection-state.ts';
-import { EMPTY_LOG, isMissing, type EntryLog, type Missing } from './entry-log.ts';
-import { createEntryTracker } from './entry-tracker.ts';
+import { EMPTY_ENTRY_LOG, isEntryLogGap, type EntryLog, type EntryLogGap } from './entry-log.ts';
+import { createEntryLogTracker } from './entry-tracker.ts';
 
-export type { RequestEntry };
-export type RequestRow = RequestEntry | Missing;
+export type { RequestLogEntry };
+export type RequestLogRow = RequestLogEntry | EntryLogGap;
 
 export interface RequestTotals {
   readonly requests: number;
@@ -21,7 +21,7 @@ export interface RequestTotals {
 }
 
 /** Computes the totals of the given rows, ignoring gap rows. */
-export function totalsOf(rows: readonly RequestRow[]): RequestTotals {
+export function computeRequestTotals(rows: readonly RequestLogRow[]): RequestTotals {
   let requests = 0;
   let failed = 0;
   let bytesOut = 0;
@@ -30,7 +30,7 @@ export function totalsOf(rows: readonly RequestRow[]): RequestTotals {
   let sumMs = 0;
   let slowestMs: number | null = null;
   for (const row of rows) {
-    if (isMissing(row)) continue;
+    if (isEntryLogGap(row)) continue;
     requests++;
     if (row.result !== 'Ok') failed++;
     bytesOut += row.bytesOut;
@@ -44,11 +44,11 @@ export function totalsOf(rows: readonly RequestRow[]): RequestTotals {
 }
 
 export const useRequestsStore = defineStore('requests', () => {
-  const tracker = createEntryTracker<RequestEntry>(REQUEST_ENTRIES_MAX, (connectionId, afterSeq) =>
-    backend().call('requests.history', { connectionId, afterSeq }),
+  const tracker = createEntryLogTracker<RequestLogEntry>(MAX_REQUEST_LOG_ENTRIES, (connectionId, afterSeq) =>
+    getBackend().call('requests.history', { connectionId, afterSeq }),
   );
-  backend().on('requests.entries', tracker.take);
-  backend().onLinkState((link) => link.kind === 'open' && tracker.catchUp());
+  getBackend().on('requests.entries', tracker.addBatch);
+  getBackend().onLinkState((link) => link.kind === 'open' && tracker.catchUp());
   onConnectionClosed(tracker.drop);
 
   /**
@@ -58,7 +58,7 @@ export const useRequestsStore = defineStore('requests', () => {
    */
   const track = (connectionId: string): Promise<void> => tracker.track(connectionId);
 
-  const log = (connectionId: string): EntryLog<RequestEntry> => tracker.logs.value.get(connectionId) ?? EMPTY_LOG;
+  const log = (connectionId: string): EntryLog<RequestLogEntry> => tracker.logs.value.get(connectionId) ?? EMPTY_ENTRY_LOG;
 
   return { logs: tracker.logs, track, log };
 });

@@ -6,32 +6,32 @@
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
-import type { Need } from '../../contract/connections.ts';
+import type { RequiredSecret } from '../../contract/connections.ts';
 import { ApiError, type Api } from '../api/api-client.ts';
-import { backend } from './backend.ts';
+import { getBackend } from './backend.ts';
 
 /** The prompt for the missing secrets of one profile. */
-export interface SecretsQuestion {
+export interface SecretsPrompt {
   readonly profileId: string;
   readonly name: string;
-  readonly needs: readonly Need[];
+  readonly needs: readonly RequiredSecret[];
 }
 
-type Ask = (profileId: string, name: string) => Promise<boolean>;
+type PromptForSecrets = (profileId: string, name: string) => Promise<boolean>;
 
 /**
  * Wraps the API client so that a call which lacks secrets prompts for them and is retried. If the user cancels the
  * prompt, the call fails as cancelled.
  */
-export function askingForSecrets(api: Api, ask: Ask): Api {
+export function withSecretPrompts(api: Api, ask: PromptForSecrets): Api {
   const call: Api['call'] = async (name, params, options) => {
     for (;;) {
       try {
         return await api.call(name, params, options);
-      } catch (thrown) {
-        const missing = missingOf(thrown);
-        if (missing === null) throw thrown;
-        if (!(await ask(missing.profileId, missing.name))) throw givenUp(thrown as ApiError);
+      } catch (error) {
+        const missing = parseMissingSecrets(error);
+        if (missing === null) throw error;
+        if (!(await ask(missing.profileId, missing.name))) throw toCancelledError(error as ApiError);
       }
     }
   };
@@ -47,19 +47,19 @@ export function askingForSecrets(api: Api, ask: Ask): Api {
   };
 }
 
-function missingOf(thrown: unknown): { readonly profileId: string; readonly name: string } | null {
-  if (!(thrown instanceof ApiError) || thrown.failure.code !== 'SecretsMissing') return null;
-  const { profileId, name } = thrown.failure.reason?.params ?? {};
+function parseMissingSecrets(error: unknown): { readonly profileId: string; readonly name: string } | null {
+  if (!(error instanceof ApiError) || error.failure.code !== 'SecretsMissing') return null;
+  const { profileId, name } = error.failure.reason?.params ?? {};
   return typeof profileId === 'string' ? { profileId, name: String(name) } : null;
 }
 
-const givenUp = ({ failure }: ApiError): ApiError => new ApiError({ ...failure, kind: 'cancelled', code: 'Cancelled' });
+const toCancelledError = ({ failure }: ApiError): ApiError => new ApiError({ ...failure, kind: 'cancelled', code: 'Cancelled' });
 
 export const useSecretsStore = defineStore('secrets', () => {
-  const question = shallowRef<SecretsQuestion | null>(null);
+  const prompt = shallowRef<SecretsPrompt | null>(null);
   /** The pending prompts by profile ID, so that concurrent calls for one profile share a prompt. */
-  const asked = new Map<string, Promise<boolean>>();
-  let turn: Promise<unknown> = Promise.resolve();
+  const pendingPrompts = new Map<string, Promise<boolean>>();
+  let queue: Promise<unknown> = Promise.resolve();
   let settle: (given: boolean) => void = () => undefined;
 
   /**
@@ -67,17 +67,17 @@ export const useSecretsStore = defineStore('secrets', () => {
    *
    * @throws ApiError if the call fails.
    */
-  const needsOf = (profileId: string): Promise<readonly Need[]> => backend().call('connections.needs', { profileId });
+  const getRequiredSecrets = (profileId: string): Promise<readonly RequiredSecret[]> => getBackend().call('connections.needs', { profileId });
 
-  async function askNow(profileId: string, name: string): Promise<boolean> {
-    const needs = (await needsOf(profileId)).filter(({ answered }) => !answered);
+  async function showPrompt(profileId: string, name: string): Promise<boolean> {
+    const needs = (await getRequiredSecrets(profileId)).filter(({ answered }) => !answered);
     if (needs.length === 0) return true;
     const answer = new Promise<boolean>((resolve) => {
       settle = resolve;
     });
-    question.value = { profileId, name, needs };
+    prompt.value = { profileId, name, needs };
     return answer.finally(() => {
-      question.value = null;
+      prompt.value = null;
     });
   }
 
@@ -88,12 +88,12 @@ export const useSecretsStore = defineStore('secrets', () => {
    * @throws ApiError if the required secrets cannot be determined.
    */
   function ask(profileId: string, name: string): Promise<boolean> {
-    const pending = asked.get(profileId);
+    const pending = pendingPrompts.get(profileId);
     if (pending !== undefined) return pending;
-    const mine = turn.then(() => askNow(profileId, name)).finally(() => asked.delete(profileId));
-    asked.set(profileId, mine);
-    turn = mine.catch(() => undefined);
-    return mine;
+    const result = queue.then(() => showPrompt(profileId, name)).finally(() => pendingPrompts.delete(profileId));
+    pendingPrompts.set(profileId, result);
+    queue = result.catch(() => undefined);
+    return result;
   }
 
   /**
@@ -102,20 +102,20 @@ export const useSecretsStore = defineStore('secrets', () => {
    * @param typed The secrets by ID. The connection is opened without any secret that is missing from the map.
    * @throws ApiError if the call fails.
    */
-  async function give(typed: ReadonlyMap<string, string>, keep: boolean): Promise<void> {
-    const { value: asking } = question;
-    if (asking === null) return;
-    const secrets = asking.needs.map(({ id }) => ({ id, secret: typed.get(id) ?? null }));
-    await backend().call('connections.give', { profileId: asking.profileId, secrets, keep });
+  async function submit(typed: ReadonlyMap<string, string>, keep: boolean): Promise<void> {
+    const { value: currentPrompt } = prompt;
+    if (currentPrompt === null) return;
+    const secrets = currentPrompt.needs.map(({ id }) => ({ id, secret: typed.get(id) ?? null }));
+    await getBackend().call('connections.give', { profileId: currentPrompt.profileId, secrets, keep });
     settle(true);
   }
 
-  const giveUp = (): void => settle(false);
+  const cancel = (): void => settle(false);
   /**
    * Retries the call, because the secrets may have become available another way. The call prompts again for any that
    * are still missing.
    */
-  const lookAgain = (): void => settle(true);
+  const retry = (): void => settle(true);
 
-  return { question, needsOf, ask, give, giveUp, lookAgain };
+  return { prompt, getRequiredSecrets, ask, submit, cancel, retry };
 });

@@ -3,17 +3,17 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
-import { deriveEnsembleStatus, type EnsembleStatus, type ServerState } from '../../core/cluster/ensemble-status.ts';
-import { factsOfLab, factsOfRound, type LocalEnsembleInfo } from '../../core/cluster/health-facts.ts';
+import { deriveEnsembleStatus, type EnsembleStatus, type ServerAvailability } from '../../core/cluster/ensemble-status.ts';
+import { toLocalEnsemblePollResult, toEnsemblePollResult, type LocalEnsembleInfo } from '../../core/cluster/health-facts.ts';
 import { defineExtensionPoint } from '../base/extension-point.ts';
 import { useAppStore } from './app.ts';
 import { useClusterStore } from './cluster.ts';
 import { useConnectionsStore } from './connections.ts';
 import { listLocalEnsembles } from './local-servers.ts';
 
-export type { EnsembleHealth, Verdict } from '../../../core/model/ensemble-health.ts';
+export type { EnsembleHealth, EnsembleHealthVerdict } from '../../../core/model/ensemble-health.ts';
 
-export type { ServerState } from '../../core/cluster/ensemble-status.ts';
+export type { ServerAvailability } from '../../core/cluster/ensemble-status.ts';
 
 /** A firing alarm, as far as it affects the status of its ensemble. */
 export interface StatusAlarm {
@@ -28,7 +28,7 @@ export interface StatusAlarm {
 /** Each lists the firing alarms of a connection. */
 export const alarmSources = defineExtensionPoint<(connectionId: string) => readonly StatusAlarm[]>();
 
-export interface HealthView extends EnsembleStatus {
+export interface EnsembleHealthSummary extends EnsembleStatus {
   /** The firing alerts, except those whose servers have already recovered. */
   readonly alarms: readonly StatusAlarm[];
   /** The colour for the quorum state and the alerts together. `health.tone` covers only the quorum. */
@@ -38,7 +38,7 @@ export interface HealthView extends EnsembleStatus {
 }
 
 /** A status is stale after three slow poll intervals. */
-const OLD_AFTER_MS = 60_000;
+const STALE_AFTER_MS = 60_000;
 
 /** Returns the tone that colours an ensemble's status. It is never green while an alert is firing. */
 function rateTone({ tone }: EnsembleHealth, active: readonly StatusAlarm[]): EnsembleHealth['tone'] {
@@ -46,43 +46,43 @@ function rateTone({ tone }: EnsembleHealth, active: readonly StatusAlarm[]): Ens
   return active.some(({ isCritical }) => isCritical) ? 'bad' : 'warning';
 }
 
-export const useHealthStore = defineStore('health', () => {
+export const useEnsembleStatusStore = defineStore('health', () => {
   const app = useAppStore();
   const cluster = useClusterStore();
   const connections = useConnectionsStore();
 
-  const byConnection = computed<ReadonlyMap<string, HealthView>>(() => {
-    const out = new Map<string, HealthView>();
+  const byConnection = computed<ReadonlyMap<string, EnsembleHealthSummary>>(() => {
+    const summaries = new Map<string, EnsembleHealthSummary>();
     // No status is known while the renderer has no link to the backend.
-    if (app.link.kind !== 'open') return out;
+    if (app.link.kind !== 'open') return summaries;
     for (const { connectionId, profileId } of connections.list) {
-      const { status, cameMs } = cluster.of(connectionId);
+      const { status, receivedAtMs } = cluster.of(connectionId);
       if (status === null) continue;
-      const facts = factsOfRound(
+      const facts = toEnsemblePollResult(
         status,
-        listLocalEnsembles().find((lab) => lab.profileId === profileId),
+        listLocalEnsembles().find((localEnsemble) => localEnsemble.profileId === profileId),
       );
       const ensemble = deriveEnsembleStatus(facts);
-      const alarms = alarmSources.items
+      const alerts = alarmSources.items
         .flatMap((listAlarms) => listAlarms(connectionId))
-        .filter((alarm) => !alarm.hasRecovered(ensemble));
-      out.set(connectionId, {
+        .filter((alert) => !alert.hasRecovered(ensemble));
+      summaries.set(connectionId, {
         ...ensemble,
-        alarms,
-        tone: rateTone(ensemble.health, alarms),
-        oldSinceMs: app.nowMs - cameMs > OLD_AFTER_MS ? status.atMs : null,
+        alarms: alerts,
+        tone: rateTone(ensemble.health, alerts),
+        oldSinceMs: app.nowMs - receivedAtMs > STALE_AFTER_MS ? status.atMs : null,
       });
     }
-    return out;
+    return summaries;
   });
 
   /** Returns the health of a connection, or null before the first poll and while the backend is unreachable. */
-  const of = (connectionId: string): HealthView | null => byConnection.value.get(connectionId) ?? null;
+  const of = (connectionId: string): EnsembleHealthSummary | null => byConnection.value.get(connectionId) ?? null;
 
   /**
    * Returns the health of a saved connection, or null if it is not open. The app never connects only to check health.
    */
-  function ofProfile(profileId: string): HealthView | null {
+  function ofProfile(profileId: string): EnsembleHealthSummary | null {
     const open = connections.list.find((state) => state.profileId === profileId);
     return open === undefined ? null : of(open.connectionId);
   }
@@ -91,17 +91,17 @@ export const useHealthStore = defineStore('health', () => {
    * Returns the health of a local ensemble, whether or not a connection to it is open, or null if none of its servers
    * is running.
    */
-  function ofLab(lab: LocalEnsembleInfo): HealthView | null {
-    const facts = app.link.kind === 'open' ? factsOfLab(lab) : null;
+  function ofLocalEnsemble(localEnsemble: LocalEnsembleInfo): EnsembleHealthSummary | null {
+    const facts = app.link.kind === 'open' ? toLocalEnsemblePollResult(localEnsemble) : null;
     if (facts === null) return null;
     const ensemble = deriveEnsembleStatus(facts);
-    const alarms = ofProfile(lab.profileId)?.alarms.filter((alarm) => !alarm.hasRecovered(ensemble)) ?? [];
-    return { ...ensemble, alarms, tone: rateTone(ensemble.health, alarms), oldSinceMs: null };
+    const alerts = ofProfile(localEnsemble.profileId)?.alarms.filter((alert) => !alert.hasRecovered(ensemble)) ?? [];
+    return { ...ensemble, alarms: alerts, tone: rateTone(ensemble.health, alerts), oldSinceMs: null };
   }
 
   /** Returns the state of one server of an open connection. */
-  const stateOf = (profileId: string, server: string): ServerState =>
+  const getServerState = (profileId: string, server: string): ServerAvailability =>
     ofProfile(profileId)?.states.get(server) ?? 'pending';
 
-  return { byConnection, of, ofProfile, ofLab, stateOf };
+  return { byConnection, of, ofProfile, ofLocalEnsemble, getServerState };
 });

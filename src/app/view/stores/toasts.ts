@@ -3,7 +3,7 @@
 import { defineStore } from 'pinia';
 import { ref } from 'vue';
 import type { Failure } from '../../contract/shapes.ts';
-import { failureOf, isCancelled } from './backend.ts';
+import { toUiFailure, isCancelledCall } from './backend.ts';
 
 export interface Toast {
   readonly id: number;
@@ -18,31 +18,31 @@ export interface Toast {
   readonly action?: { readonly label: string; readonly run: () => void } | undefined;
 }
 
-const SHOWN_MAX = 4;
-const STAYS_MS = 4_000;
-const STAYS_WITH_ACTION_MS = 20_000;
+const MAX_TOASTS = 4;
+const DURATION_MS = 4_000;
+const DURATION_WITH_ACTION_MS = 20_000;
 /** How often dismissal is retried while the user is reading the toasts or is about to click a button in one. */
-const LOOKS_AGAIN_MS = 1_500;
+const PAUSED_RECHECK_MS = 1_500;
 
 /**
  * Removes paths, quoted names and numbers from a message, so that `Saved /a, version 2` and `Saved /b, version 9` count
  * as the same toast.
  */
-export const actionOf = (text: string): string => text.replaceAll(/\/\S*|“[^”]*”|\d[\d.,]*/g, '…');
+export const getToastDedupeKey = (text: string): string => text.replaceAll(/\/\S*|“[^”]*”|\d[\d.,]*/g, '…');
 
-const isSame = (one: Omit<Toast, 'id'>, other: Omit<Toast, 'id'>): boolean =>
-  one.tone === other.tone && one.connectionId === other.connectionId && actionOf(one.text) === actionOf(other.text);
+const isDuplicate = (one: Omit<Toast, 'id'>, other: Omit<Toast, 'id'>): boolean =>
+  one.tone === other.tone && one.connectionId === other.connectionId && getToastDedupeKey(one.text) === getToastDedupeKey(other.text);
 
 export const useToastsStore = defineStore('toasts', () => {
   const toasts = ref<readonly Toast[]>([]);
   /** True while the user is interacting with the toasts. No toast is dismissed automatically during that time. */
-  const held = ref<boolean>(false);
-  let last = 0;
+  const isPaused = ref<boolean>(false);
+  let lastId = 0;
 
   /** Adds a toast, replacing any earlier toast for the same kind of action. */
   function add(toast: Omit<Toast, 'id'>): number {
-    const id = ++last;
-    toasts.value = [...toasts.value.filter((other) => !isSame(other, toast)), { ...toast, id }].slice(-SHOWN_MAX);
+    const id = ++lastId;
+    toasts.value = [...toasts.value.filter((other) => !isDuplicate(other, toast)), { ...toast, id }].slice(-MAX_TOASTS);
     return id;
   }
 
@@ -51,22 +51,22 @@ export const useToastsStore = defineStore('toasts', () => {
   }
 
   function dismissAfter(id: number, ms: number): void {
-    setTimeout(() => (held.value ? dismissAfter(id, LOOKS_AGAIN_MS) : dismiss(id)), ms);
+    setTimeout(() => (isPaused.value ? dismissAfter(id, PAUSED_RECHECK_MS) : dismiss(id)), ms);
   }
 
   /** Shows a toast that disappears automatically. */
-  function say(
+  function show(
     text: string,
     tone: 'info' | 'success' = 'success',
     action?: Toast['action'],
     connectionId?: string,
   ): void {
     const id = add({ tone, text, action, connectionId });
-    dismissAfter(id, action === undefined ? STAYS_MS : STAYS_WITH_ACTION_MS);
+    dismissAfter(id, action === undefined ? DURATION_MS : DURATION_WITH_ACTION_MS);
   }
 
   /** Shows a toast that stays until it is dismissed. Returns the ID to pass to `dismiss`. */
-  function note(text: string, action?: Toast['action'], connectionId?: string): number {
+  function showSticky(text: string, action?: Toast['action'], connectionId?: string): number {
     return add({ tone: 'info', text, action, connectionId });
   }
 
@@ -75,14 +75,14 @@ export const useToastsStore = defineStore('toasts', () => {
    *
    * @param title Describes the action that failed.
    */
-  function fail(doing: string, thrown: unknown, connectionId?: string): void {
-    if (!isCancelled(thrown)) add({ tone: 'error', text: doing, failure: failureOf(thrown), connectionId });
+  function showError(title: string, error: unknown, connectionId?: string): void {
+    if (!isCancelledCall(error)) add({ tone: 'error', text: title, failure: toUiFailure(error), connectionId });
   }
 
-  function act(id: number): void {
+  function runAction(id: number): void {
     toasts.value.find((toast) => toast.id === id)?.action?.run();
     dismiss(id);
   }
 
-  return { toasts, held, say, note, fail, dismiss, act };
+  return { toasts, isPaused, show, showSticky, showError, dismiss, runAction };
 });

@@ -6,57 +6,57 @@
 import { defineStore } from 'pinia';
 import { effectScope, watch, type EffectScope } from 'vue';
 import { useAppStore } from './app.ts';
-import { backend } from './backend.ts';
+import { getBackend } from './backend.ts';
 import { onConnectionClosed } from './connection-state.ts';
-import { healthOf, useConnectionsStore } from './connections.ts';
-import { DEFAULT_LAYOUT } from './layout.ts';
-import { isWithin } from '../../../core/model/zpath.ts';
-import { pathMeant } from './tree/existence.ts';
-import { nextAfter } from './tree/next-after.ts';
+import { getConnectionHealth, useConnectionsStore } from './connections.ts';
+import { DEFAULT_WORKBENCH_LAYOUT } from './layout.ts';
+import { isInSubtree } from '../../../core/model/zpath.ts';
+import { resolveTypedPath } from './tree/existence.ts';
+import { findNextPathAfterDelete } from './tree/next-after.ts';
 import { TreeSession } from './tree/tree-session.ts';
 import { useWorkbenchStore } from './workbench.ts';
 
-export { nearestAbove } from './tree/existence.ts';
-export { pathOfKey } from './tree/row-keys.ts';
+export { findNearestExistingAncestor } from './tree/existence.ts';
+export { rowKeyToPath } from './tree/row-keys.ts';
 export type { TreeSession } from './tree/tree-session.ts';
 
 /**
  * Creates the tree of a connection and keeps it in sync with the connection's state. Call this inside a dedicated
  * effect scope.
  */
-function makeSession(connectionId: string): TreeSession {
+function createTreeSession(connectionId: string): TreeSession {
   const app = useAppStore();
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
-  const { expanded, roots, order } = workbench.desk(connectionId) ?? DEFAULT_LAYOUT;
+  const { expanded, roots, order } = workbench.getWorkspace(connectionId) ?? DEFAULT_WORKBENCH_LAYOUT;
   const tree = new TreeSession({
     connectionId,
-    wideAbove: () => app.settings.wideNodeChildren,
-    live: () => app.settings.liveRefresh,
+    getMaxAutoListChildren: () => app.settings.wideNodeChildren,
+    isLiveRefreshOn: () => app.settings.liveRefresh,
     isConnected() {
       const state = connections.byId.get(connectionId);
-      return state !== undefined && healthOf(state) === 'fine';
+      return state !== undefined && getConnectionHealth(state) === 'fine';
     },
     order,
-    keep(kept) {
-      const own = workbench.desk(connectionId);
-      if (own !== undefined) Object.assign(own, kept);
+    saveState(state) {
+      const workspace = workbench.getWorkspace(connectionId);
+      if (workspace !== undefined) Object.assign(workspace, state);
     },
   });
   let sessionId: bigint | null = null;
-  let wasFine = false;
+  let wasConnected = false;
   watch(
     () => connections.byId.get(connectionId),
     (state) => {
-      const isFine = state !== undefined && healthOf(state) === 'fine';
-      if (isFine && (!wasFine || sessionId !== state.sessionId)) {
+      const isConnected = state !== undefined && getConnectionHealth(state) === 'fine';
+      if (isConnected && (!wasConnected || sessionId !== state.sessionId)) {
         if (sessionId === null) void tree.start(expanded, roots);
         // A new session has none of the previous session's watches, so everything must be listed again.
         else if (sessionId !== state.sessionId) void tree.refreshAll();
         else tree.recover();
         ({ sessionId } = state);
       }
-      wasFine = isFine;
+      wasConnected = isConnected;
     },
     { immediate: true },
   );
@@ -70,25 +70,25 @@ export const useTreeStore = defineStore('tree', () => {
 
   /** Returns the tree of an open connection, creating it on first use. */
   function of(connectionId: string): TreeSession {
-    const known = sessions.get(connectionId);
-    if (known !== undefined) return known.tree;
+    const existing = sessions.get(connectionId);
+    if (existing !== undefined) return existing.tree;
     // Use a detached scope, because the tree outlives the component that first requests it.
     const scope = effectScope(true);
-    const tree = scope.run(() => makeSession(connectionId)) as TreeSession;
+    const tree = scope.run(() => createTreeSession(connectionId)) as TreeSession;
     sessions.set(connectionId, { tree, scope });
     return tree;
   }
 
   /** Opens the znode at a path that the user entered, and reveals it in the tree. */
   async function goTo(connectionId: string, given: string): Promise<void> {
-    const path = await pathMeant(connectionId, connections.byId.get(connectionId)?.chroot ?? '', given);
+    const path = await resolveTypedPath(connectionId, connections.byId.get(connectionId)?.chroot ?? '', given);
     workbench.openNode(connectionId, path);
     await of(connectionId).reveal(path);
   }
 
   /** Tells the tree that this app has created or deleted a znode. */
-  function nodeChanged(connectionId: string, path: string): void {
-    sessions.get(connectionId)?.tree.nodeChanged(path);
+  function notifyNodeChanged(connectionId: string, path: string): void {
+    sessions.get(connectionId)?.tree.notifyNodeChanged(path);
   }
 
   /**
@@ -97,25 +97,25 @@ export const useTreeStore = defineStore('tree', () => {
    * @returns A function to call after the deletion. It closes their tabs, except those with unsaved edits, and moves to
    *   the next sibling of the znode that was open.
    */
-  function leaving(connectionId: string, paths: readonly string[]): () => void {
+  function prepareForDelete(connectionId: string, paths: readonly string[]): () => void {
     const tree = of(connectionId);
-    const goes = (path: string): boolean => path.startsWith('/') && paths.some((top) => isWithin(path, top));
+    const isDeleted = (path: string): boolean => path.startsWith('/') && paths.some((top) => isInSubtree(path, top));
     const nextOf = (path: string | null): string | null =>
-      path !== null && goes(path) ? nextAfter(tree.model, path, paths) : null;
+      path !== null && isDeleted(path) ? findNextPathAfterDelete(tree.model, path, paths) : null;
     const open = workbench.activePath(connectionId);
     const next = { open: nextOf(open), cursor: nextOf(tree.cursor.value) };
     return () => {
-      const left = workbench.tabsOf(connectionId).filter(({ path, dirty }) => goes(path) && !dirty);
-      if (next.open !== null && workbench.activePath(connectionId) === open && left.some(({ path }) => path === open))
+      const tabsToClose = workbench.tabsOf(connectionId).filter(({ path, dirty }) => isDeleted(path) && !dirty);
+      if (next.open !== null && workbench.activePath(connectionId) === open && tabsToClose.some(({ path }) => path === open))
         workbench.openNode(connectionId, next.open);
-      for (const { path } of left) workbench.closeTab(connectionId, path);
-      if (next.cursor !== null) tree.follow(next.cursor);
+      for (const { path } of tabsToClose) workbench.closeTab(connectionId, path);
+      if (next.cursor !== null) tree.selectIfListed(next.cursor);
     };
   }
 
   /** Subscribes to the host's events that affect the trees. */
   function start(): void {
-    const api = backend();
+    const api = getBackend();
     api.on('tree.stale', ({ connectionId, path, what }) => sessions.get(connectionId)?.tree.stale({ path, what }));
     let opened = api.linkState.opened;
     api.onLinkState((link) => {
@@ -132,5 +132,5 @@ export const useTreeStore = defineStore('tree', () => {
     });
   }
 
-  return { of, goTo, nodeChanged, leaving, start };
+  return { of, goTo, notifyNodeChanged, prepareForDelete, start };
 });

@@ -6,7 +6,7 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import { defineExtensionPoint } from '../base/extension-point.ts';
-import { settleEdits } from '../base/pending-edits.ts';
+import { flushPendingEdits } from '../base/pending-edits.ts';
 import { useAclStore } from './acl.ts';
 import { useConnectionsStore } from './connections.ts';
 import { useNodeStore } from './node.ts';
@@ -22,14 +22,14 @@ export const editingViews = defineExtensionPoint<{
 const listUnsavedInView = (connectionId: string, tab: string): readonly string[] | undefined =>
   editingViews.items.find(({ view }) => view === tab)?.listUnsavedPaths(connectionId);
 
-export const useUnsavedStore = defineStore('unsaved', () => {
+export const useUnsavedEditsStore = defineStore('unsaved', () => {
   const nodes = useNodeStore();
   const acls = useAclStore();
   const workbench = useWorkbenchStore();
   const connections = useConnectionsStore();
 
   function isUnsaved(connectionId: string, path: string): boolean {
-    settleEdits();
+    flushPendingEdits();
     const inView = listUnsavedInView(connectionId, path);
     if (inView !== undefined) return inView.length > 0;
     const dirty = nodes.isNodeDirty(connectionId, path) || acls.isAclDirty(connectionId, path);
@@ -44,7 +44,7 @@ export const useUnsavedStore = defineStore('unsaved', () => {
       .filter(({ path }) => isUnsaved(connectionId, path))
       .flatMap(({ path }) => listUnsavedInView(connectionId, path) ?? [path]);
 
-  const any = (): boolean => connections.list.some(({ connectionId }) => of(connectionId).length > 0);
+  const hasAny = (): boolean => connections.list.some(({ connectionId }) => of(connectionId).length > 0);
 
   /** The number of tabs that are marked as having unsaved edits. */
   const count = computed(
@@ -53,5 +53,5 @@ export const useUnsavedStore = defineStore('unsaved', () => {
         .length,
   );
 
-  return { isUnsaved, of, any, count };
+  return { isUnsaved, of, hasAny, count };
 });

@@ -3,55 +3,55 @@
  * pattern.
  */
 
-import { LAYER_NAMES, type LayerName } from '../../../core/values/layers.ts';
-import { READER_NAMES, type ReaderName } from '../../../core/values/readers.ts';
-import { VIEW_MODES, type ViewMode } from '../editor/value/view-mode.ts';
+import { VALUE_LAYER_NAMES, type ValueLayerName } from '../../../core/values/layers.ts';
+import { BINARY_FORMAT_NAMES, type BinaryFormatName } from '../../../core/values/readers.ts';
+import { VALUE_VIEW_MODES, type ValueViewMode } from '../editor/value/view-mode.ts';
 
 /** The ways to display a text value: as stored, pretty-printed, or as a table. */
-export const LOOKS = ['stored', 'formatted', 'table'] as const;
-export type Look = (typeof LOOKS)[number];
+export const VALUE_LAYOUTS = ['stored', 'formatted', 'table'] as const;
+export type ValueLayout = (typeof VALUE_LAYOUTS)[number];
 
 /** The user's choices for viewing a value. A field that is omitted is detected from the value. */
-export interface ViewChoice {
-  readonly mode?: ViewMode | undefined;
-  readonly look?: Look | undefined;
-  readonly layers?: readonly LayerName[] | undefined;
-  readonly reader?: ReaderName | undefined;
+export interface ValueViewPreference {
+  readonly mode?: ValueViewMode | undefined;
+  readonly look?: ValueLayout | undefined;
+  readonly layers?: readonly ValueLayerName[] | undefined;
+  readonly reader?: BinaryFormatName | undefined;
 }
 
-type Kept = Pick<Storage, 'getItem' | 'setItem'>;
+type PreferenceStorage = Pick<Storage, 'getItem' | 'setItem'>;
 
-const KEY = 'zooscope.valueViews.';
+const STORAGE_KEY_PREFIX = 'zooscope.valueViews.';
 const VERSION = 1;
-const KINDS_MAX = 200;
-const IDS = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{16,}|\d+/gi;
+const MAX_PATTERNS = 200;
+const ID_PATTERN = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{16,}|\d+/gi;
 
 /**
  * Reduces a path to a pattern. Paths share a pattern if they have the same first segment, the same depth, and the same
  * last segment apart from numbers and IDs.
  */
-export const kindOfPath = (path: string): string =>
+export const toPathPattern = (path: string): string =>
   path
     .split('/')
-    .map((name, at, all) => (at === all.length - 1 ? name.replace(IDS, '*') : at <= 1 ? name : '*'))
+    .map((name, at, all) => (at === all.length - 1 ? name.replace(ID_PATTERN, '*') : at <= 1 ? name : '*'))
     .join('/');
 
-function choiceOf(stored: unknown): ViewChoice {
+function parsePreference(stored: unknown): ValueViewPreference {
   const { mode, look, layers, reader } = (stored ?? {}) as Record<string, unknown>;
   return {
-    mode: VIEW_MODES.find((each) => each === mode),
-    look: LOOKS.find((each) => each === look),
+    mode: VALUE_VIEW_MODES.find((each) => each === mode),
+    look: VALUE_LAYOUTS.find((each) => each === look),
     layers:
-      Array.isArray(layers) && layers.every((name): name is LayerName => LAYER_NAMES.some((each) => each === name))
+      Array.isArray(layers) && layers.every((name): name is ValueLayerName => VALUE_LAYER_NAMES.some((each) => each === name))
         ? layers
         : undefined,
-    reader: READER_NAMES.find((each) => each === reader),
+    reader: BINARY_FORMAT_NAMES.find((each) => each === reader),
   };
 }
 
-function load(profileId: string, storage: Kept): Map<string, unknown> {
+function load(profileId: string, storage: PreferenceStorage): Map<string, unknown> {
   try {
-    const { version, kinds } = JSON.parse(storage.getItem(KEY + profileId) ?? '{}') as {
+    const { version, kinds } = JSON.parse(storage.getItem(STORAGE_KEY_PREFIX + profileId) ?? '{}') as {
       version?: unknown;
       kinds?: object;
     };
@@ -62,18 +62,18 @@ function load(profileId: string, storage: Kept): Map<string, unknown> {
 }
 
 /** Returns the preference that was last saved for a path with the same pattern. */
-export const rememberedView = (profileId: string, path: string, storage: Kept = localStorage): ViewChoice =>
-  choiceOf(load(profileId, storage).get(kindOfPath(path)));
+export const loadValueViewPreference = (profileId: string, path: string, storage: PreferenceStorage = localStorage): ValueViewPreference =>
+  parsePreference(load(profileId, storage).get(toPathPattern(path)));
 
 /** Saves a preference for a path's pattern. The oldest preferences are dropped when the limit is reached. */
-export function rememberView(profileId: string, path: string, choice: ViewChoice, storage: Kept = localStorage): void {
+export function saveValueViewPreference(profileId: string, path: string, preference: ValueViewPreference, storage: PreferenceStorage = localStorage): void {
   const kinds = load(profileId, storage);
-  kinds.delete(kindOfPath(path));
-  kinds.set(kindOfPath(path), choice);
+  kinds.delete(toPathPattern(path));
+  kinds.set(toPathPattern(path), preference);
   try {
     storage.setItem(
-      KEY + profileId,
-      JSON.stringify({ version: VERSION, kinds: Object.fromEntries([...kinds].slice(-KINDS_MAX)) }),
+      STORAGE_KEY_PREFIX + profileId,
+      JSON.stringify({ version: VERSION, kinds: Object.fromEntries([...kinds].slice(-MAX_PATTERNS)) }),
     );
   } catch {
     // Without storage, the preference lasts only while the znode is open.

@@ -2,16 +2,16 @@
 
 import { defineStore } from 'pinia';
 import type { WatchInfo } from '../../contract/watches.ts';
-import { backend } from './backend.ts';
+import { getBackend } from './backend.ts';
 import { useConnectionState } from './connection-state.ts';
 
 export { WATCH_KINDS } from '../../contract/watches.ts';
-export type WatchKind = WatchInfo['kind'];
+export type UserWatchKind = WatchInfo['kind'];
 
 export const useWatchesStore = defineStore('watches', () => {
   const { byConnection, of, set: put } = useConnectionState<readonly WatchInfo[]>([]);
 
-  backend().on('watches.changed', ({ connectionId, watches }) => put(connectionId, watches));
+  getBackend().on('watches.changed', ({ connectionId, watches }) => put(connectionId, watches));
 
   /**
    * Loads a connection's watches once. Events keep the list up to date afterwards.
@@ -20,16 +20,16 @@ export const useWatchesStore = defineStore('watches', () => {
    */
   async function track(connectionId: string): Promise<void> {
     if (!byConnection.value.has(connectionId))
-      put(connectionId, await backend().call('watches.list', { connectionId }));
+      put(connectionId, await getBackend().call('watches.list', { connectionId }));
   }
 
   /** Returns a connection's watches, excluding one-shot watches that have already fired. */
-  const standing = (connectionId: string): readonly WatchInfo[] =>
+  const getActive = (connectionId: string): readonly WatchInfo[] =>
     of(connectionId).filter(({ ended }) => ended !== 'fired');
 
   /** @throws ApiError if the watch cannot be set. */
-  async function add(connectionId: string, path: string, kind: WatchKind): Promise<void> {
-    const added = await backend().call('watches.add', { connectionId, path, kind });
+  async function add(connectionId: string, path: string, kind: UserWatchKind): Promise<void> {
+    const added = await getBackend().call('watches.add', { connectionId, path, kind });
     if (of(connectionId).some(({ watchId }) => watchId === added.watchId)) return;
     put(connectionId, [
       ...of(connectionId).filter((watch) => watch.path !== path || watch.kind !== kind || watch.ended !== 'fired'),
@@ -39,12 +39,12 @@ export const useWatchesStore = defineStore('watches', () => {
 
   /** @throws ApiError if the watch cannot be removed. */
   async function remove(connectionId: string, watchId: string): Promise<void> {
-    await backend().call('watches.remove', { connectionId, watchId });
+    await getBackend().call('watches.remove', { connectionId, watchId });
     put(
       connectionId,
       of(connectionId).filter((watch) => watch.watchId !== watchId),
     );
   }
 
-  return { byConnection, track, of, standing, add, remove };
+  return { byConnection, track, of, getActive, add, remove };
 });

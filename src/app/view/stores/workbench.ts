@@ -7,83 +7,83 @@ import { defineStore } from 'pinia';
 import { computed, effectScope, reactive, ref, watch, type EffectScope } from 'vue';
 import type { ConnectionState } from '../../contract/connections.ts';
 import {
-  canGo,
-  closeOthers,
+  canNavigateTabHistory,
+  closeOtherTabs,
   closeTab,
-  goInHistory,
-  isView,
-  keepTab,
-  markDirty,
-  neighbour,
-  NO_TABS,
+  navigateTabHistory,
+  isViewTabPath,
+  pinTab,
+  markTabDirty,
+  getAdjacentTabPath,
+  EMPTY_TAB_SET,
   openTab,
-  type Tab,
+  type WorkbenchTab,
   type TabSet,
 } from '../base/tab-set.ts';
 import { useActivityStore } from './activity.ts';
 import { onConnectionClosed } from './connection-state.ts';
 import { useConnectionsStore } from './connections.ts';
-import type { ViewName, ViewTab } from '../i18n/command-name.ts';
-import { loadLayout, saveLayout, type Layout } from './layout.ts';
+import type { ViewName, ViewTabId } from '../i18n/command-name.ts';
+import { loadWorkbenchLayout, saveWorkbenchLayout, type WorkbenchLayout } from './layout.ts';
 
-type Kept = { -readonly [Key in Exclude<keyof Layout, 'tabs' | 'active'>]: Layout[Key] };
+type MutableLayout = { -readonly [Key in Exclude<keyof WorkbenchLayout, 'tabs' | 'active'>]: WorkbenchLayout[Key] };
 
 /** The workbench state of one connection. Changes to its layout fields are saved automatically. */
-export interface Desk extends Kept {
+export interface ConnectionWorkspace extends MutableLayout {
   readonly connectionId: string;
   readonly profileId: string;
   set: TabSet;
 }
 
-const RECENT_MAX = 30;
-const SAVE_AFTER_MS = 400;
+const MAX_RECENT_PATHS = 30;
+const SAVE_DEBOUNCE_MS = 400;
 
-function deskOf({ connectionId, profileId }: ConnectionState): Desk {
-  const { tabs, active, ...kept } = loadLayout(profileId);
-  const opened = tabs.reduce((set, path) => openTab(set, path, true), NO_TABS);
+function loadWorkspace({ connectionId, profileId }: ConnectionState): ConnectionWorkspace {
+  const { tabs, active, ...layout } = loadWorkbenchLayout(profileId);
+  const opened = tabs.reduce((set, path) => openTab(set, path, true), EMPTY_TAB_SET);
   const set = active === null ? opened : openTab(opened, active, true);
   return {
-    ...kept,
+    ...layout,
     connectionId,
     profileId,
     set: { ...set, history: active === null ? [] : [active], at: active === null ? -1 : 0 },
   };
 }
 
-function keep({ connectionId: _connectionId, profileId, set, ...kept }: Desk): void {
+function saveWorkspace({ connectionId: _connectionId, profileId, set, ...layout }: ConnectionWorkspace): void {
   const tabs = set.tabs
-    .filter(({ path, preview }) => !preview || (isView(path) && path === set.active))
+    .filter(({ path, preview }) => !preview || (isViewTabPath(path) && path === set.active))
     .map(({ path }) => path);
-  saveLayout(profileId, { tabs, active: set.active, ...kept });
+  saveWorkbenchLayout(profileId, { tabs, active: set.active, ...layout });
 }
 
 /** Saves the layout of a connection shortly after each change. */
 function createLayoutAutosave() {
   const scopes = new Map<string, EffectScope>();
   /** The delayed saves, by connection. They run immediately when the page is unloaded. */
-  const unkept = new Map<string, () => void>();
+  const pendingSaves = new Map<string, () => void>();
   globalThis.addEventListener?.('pagehide', () => {
-    for (const keepNow of unkept.values()) keepNow();
+    for (const saveNow of pendingSaves.values()) saveNow();
   });
 
-  function start(own: Desk): void {
+  function start(workspace: ConnectionWorkspace): void {
     let timer: ReturnType<typeof setTimeout> | undefined;
     // Use a detached scope, because the watcher must outlive the calling component and last until the connection
     // closes.
     const scope = effectScope(true);
-    scopes.set(own.connectionId, scope);
+    scopes.set(workspace.connectionId, scope);
     scope.run(() =>
       watch(
-        () => ({ ...own }),
+        () => ({ ...workspace }),
         () => {
           clearTimeout(timer);
-          const keepNow = (): void => {
+          const saveNow = (): void => {
             clearTimeout(timer);
-            unkept.delete(own.connectionId);
-            keep(own);
+            pendingSaves.delete(workspace.connectionId);
+            saveWorkspace(workspace);
           };
-          unkept.set(own.connectionId, keepNow);
-          timer = setTimeout(keepNow, SAVE_AFTER_MS);
+          pendingSaves.set(workspace.connectionId, saveNow);
+          timer = setTimeout(saveNow, SAVE_DEBOUNCE_MS);
         },
       ),
     );
@@ -98,75 +98,75 @@ function createLayoutAutosave() {
 }
 
 /** Creates the store's actions for a connection's tabs. */
-function tabActions(desk: (connectionId: string) => Desk | undefined) {
+function createTabActions(getWorkspace: (connectionId: string) => ConnectionWorkspace | undefined) {
   const change = (connectionId: string, step: (set: TabSet) => TabSet): void => {
-    const own = desk(connectionId);
-    if (own !== undefined) own.set = step(own.set);
+    const workspace = getWorkspace(connectionId);
+    if (workspace !== undefined) workspace.set = step(workspace.set);
   };
   return {
     /** Opens a znode in a preview tab, or in a permanent tab if `pin` is true. */
-    openNode(connectionId: string, path: string, stay = false): void {
-      change(connectionId, (set) => openTab(set, path, stay));
-      const own = desk(connectionId);
-      if (own !== undefined) own.recent = [path, ...own.recent.filter((other) => other !== path)].slice(0, RECENT_MAX);
+    openNode(connectionId: string, path: string, pin = false): void {
+      change(connectionId, (set) => openTab(set, path, pin));
+      const workspace = getWorkspace(connectionId);
+      if (workspace !== undefined) workspace.recent = [path, ...workspace.recent.filter((other) => other !== path)].slice(0, MAX_RECENT_PATHS);
     },
     /** Opens a view in a permanent tab, or in a preview tab if `pin` is false. */
-    openView: (connectionId: string, view: ViewTab, stay = true) =>
-      change(connectionId, (set) => openTab(set, view, stay)),
+    openView: (connectionId: string, view: ViewTabId, pin = true) =>
+      change(connectionId, (set) => openTab(set, view, pin)),
     /** Shows a view in the bottom panel. */
     showPanel(connectionId: string, view: ViewName): void {
-      const own = desk(connectionId);
-      if (own !== undefined) Object.assign(own, { panelOpen: true, panel: view });
+      const workspace = getWorkspace(connectionId);
+      if (workspace !== undefined) Object.assign(workspace, { panelOpen: true, panel: view });
     },
-    keepTab: (connectionId: string, path: string) => change(connectionId, (set) => keepTab(set, path)),
+    pinTab: (connectionId: string, path: string) => change(connectionId, (set) => pinTab(set, path)),
     /** Closes a tab without confirmation. For a tab with unsaved edits, open the `closeTab` dialog instead. */
     closeTab: (connectionId: string, path: string) => change(connectionId, (set) => closeTab(set, path)),
-    closeOthers: (connectionId: string, path: string | null) => change(connectionId, (set) => closeOthers(set, path)),
+    closeOthers: (connectionId: string, path: string | null) => change(connectionId, (set) => closeOtherTabs(set, path)),
     /** Sets whether a tab has unsaved edits. The editor calls this. */
     setDirty: (connectionId: string, path: string, dirty: boolean) =>
-      change(connectionId, (set) => markDirty(set, path, dirty)),
-    go: (connectionId: string, step: -1 | 1) => change(connectionId, (set) => goInHistory(set, step)),
-    canGo: (connectionId: string, step: -1 | 1): boolean => canGo(desk(connectionId)?.set ?? NO_TABS, step),
+      change(connectionId, (set) => markTabDirty(set, path, dirty)),
+    go: (connectionId: string, step: -1 | 1) => change(connectionId, (set) => navigateTabHistory(set, step)),
+    canGo: (connectionId: string, step: -1 | 1): boolean => canNavigateTabHistory(getWorkspace(connectionId)?.set ?? EMPTY_TAB_SET, step),
     /** Activates the next (1) or previous (-1) tab. */
-    step(connectionId: string, step: -1 | 1): void {
+    stepTab(connectionId: string, step: -1 | 1): void {
       change(connectionId, (set) => {
-        const next = neighbour(set, step);
+        const next = getAdjacentTabPath(set, step);
         return next === null ? set : openTab(set, next, false);
       });
     },
-    tabsOf: (connectionId: string): readonly Tab[] => desk(connectionId)?.set.tabs ?? [],
+    tabsOf: (connectionId: string): readonly WorkbenchTab[] => getWorkspace(connectionId)?.set.tabs ?? [],
     /** Returns the znode path or view name of the active tab, or null if there is no tab. */
-    activeTab: (connectionId: string): string | null => desk(connectionId)?.set.active ?? null,
+    activeTab: (connectionId: string): string | null => getWorkspace(connectionId)?.set.active ?? null,
     /** Returns the path of the active tab's znode, or null if there is no tab or the tab shows a view. */
     activePath(connectionId: string): string | null {
-      const active = desk(connectionId)?.set.active ?? null;
-      return active === null || isView(active) ? null : active;
+      const active = getWorkspace(connectionId)?.set.active ?? null;
+      return active === null || isViewTabPath(active) ? null : active;
     },
   };
 }
 
 export const useWorkbenchStore = defineStore('workbench', () => {
   const connections = useConnectionsStore();
-  const desks = reactive(new Map<string, Desk>());
+  const workspaces = reactive(new Map<string, ConnectionWorkspace>());
   const autosave = createLayoutAutosave();
   /** The ID of the connection that is shown, or null for the start page. */
   const shownId = ref<string | null>(null);
   const shown = computed(() => (shownId.value === null ? undefined : connections.byId.get(shownId.value)));
 
-  const desk = (connectionId: string): Desk | undefined => desks.get(connectionId);
+  const getWorkspace = (connectionId: string): ConnectionWorkspace | undefined => workspaces.get(connectionId);
 
-  function adopt(state: ConnectionState): void {
-    if (desks.has(state.connectionId)) return;
-    desks.set(state.connectionId, deskOf(state));
+  function ensureWorkspace(state: ConnectionState): void {
+    if (workspaces.has(state.connectionId)) return;
+    workspaces.set(state.connectionId, loadWorkspace(state));
     // The map returns the reactive proxy, which is the object that must be watched.
-    autosave.start(desks.get(state.connectionId) as Desk);
+    autosave.start(workspaces.get(state.connectionId) as ConnectionWorkspace);
   }
 
   /** Shows a connection, or the start page if `connectionId` is null. */
   function show(connectionId: string | null): void {
     useActivityStore().hide();
     const state = connectionId === null ? undefined : connections.byId.get(connectionId);
-    if (state !== undefined) adopt(state);
+    if (state !== undefined) ensureWorkspace(state);
     shownId.value = state === undefined ? null : connectionId;
   }
 
@@ -189,10 +189,10 @@ export const useWorkbenchStore = defineStore('workbench', () => {
   }
 
   onConnectionClosed((connectionId) => {
-    desks.delete(connectionId);
+    workspaces.delete(connectionId);
     autosave.stop(connectionId);
     if (shownId.value === connectionId) show(connections.list.at(-1)?.connectionId ?? null);
   });
 
-  return { shownId, shown, desk, adopt, show, openProfile, stepConnection, ...tabActions(desk) };
+  return { shownId, shown, getWorkspace, ensureWorkspace, show, openProfile, stepConnection, ...createTabActions(getWorkspace) };
 });

@@ -11,16 +11,16 @@ export type ThemeName = 'light' | 'dark';
 const choice = ref<ThemeChoice>('system');
 const systemIsDark = ref(false);
 
-const dark = typeof matchMedia === 'function' ? matchMedia('(prefers-color-scheme: dark)') : null;
-if (dark !== null) {
-  systemIsDark.value = dark.matches;
-  dark.addEventListener('change', (event) => {
+const darkModeQuery = typeof matchMedia === 'function' ? matchMedia('(prefers-color-scheme: dark)') : null;
+if (darkModeQuery !== null) {
+  systemIsDark.value = darkModeQuery.matches;
+  darkModeQuery.addEventListener('change', (event) => {
     systemIsDark.value = event.matches;
   });
 }
 
 /** The active theme, with `system` resolved to light or dark. */
-export const themeInForce: ComputedRef<ThemeName> = computed(() => {
+export const activeTheme: ComputedRef<ThemeName> = computed(() => {
   if (choice.value !== 'system') return choice.value;
   return systemIsDark.value ? 'dark' : 'light';
 });
@@ -38,6 +38,6 @@ export function applyTheme(next: ThemeChoice): void {
  *
  * @param name The custom property name, including the leading `--`.
  */
-export function tokenValue(name: string): string {
+export function getDesignTokenValue(name: string): string {
   return getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 }

@@ -8,21 +8,21 @@ import { Emitter } from '../../base/emitter.ts';
 import { onCancel, type CancelSignal } from '../../base/signal.ts';
 import type { ReadOptions, WatchedEvent, Watcher, ZooKeeper } from '../../client/api.ts';
 import { CancelledError } from '../../model/errors.ts';
-import { reading, type Parts } from './steady.ts';
+import { retryOnConnectionLoss, type RecipeDeps } from './steady.ts';
 
-interface Shared {
+interface SharedWatcher {
   readonly watch: Watcher;
   readonly events: Emitter<WatchedEvent>;
 }
 
-const SHARED = new WeakMap<ZooKeeper, Shared>();
+const SHARED_WATCHERS = new WeakMap<ZooKeeper, SharedWatcher>();
 
-function sharedOf(client: ZooKeeper): Shared {
-  let shared = SHARED.get(client);
+function getSharedWatcher(client: ZooKeeper): SharedWatcher {
+  let shared = SHARED_WATCHERS.get(client);
   if (shared === undefined) {
     const events = new Emitter<WatchedEvent>();
     shared = { events, watch: (event) => events.emit(event) };
-    SHARED.set(client, shared);
+    SHARED_WATCHERS.set(client, shared);
   }
   return shared;
 }
@@ -35,25 +35,25 @@ function sharedOf(client: ZooKeeper): Shared {
  * @param read Sets the watch, and returns false if there is no need to wait.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function changed(
-  parts: Parts,
+export async function waitForNodeChange(
+  deps: RecipeDeps,
   paths: readonly string[],
   signal: CancelSignal | undefined,
   read: (options: ReadOptions) => Promise<boolean>,
 ): Promise<void> {
-  const { watch, events } = sharedOf(parts.client);
-  const stops: (() => void)[] = [];
+  const { watch, events } = getSharedWatcher(deps.client);
+  const cleanups: (() => void)[] = [];
   try {
     await new Promise<void>((resolve, reject) => {
-      stops.push(
+      cleanups.push(
         onCancel(signal, () => reject(new CancelledError())),
         events.on(({ path }) => (path === null || paths.includes(path)) && resolve()),
         // Watchers receive no event when the client is closed.
-        parts.client.stateChanges.on(({ state }) => state === 'closed' && resolve()),
+        deps.client.stateChanges.on(({ state }) => state === 'closed' && resolve()),
       );
-      reading(parts, signal, () => read({ signal, watch })).then((waits) => waits || resolve(), reject);
+      retryOnConnectionLoss(deps, signal, () => read({ signal, watch })).then((waits) => waits || resolve(), reject);
     });
   } finally {
-    for (const stop of stops) stop();
+    for (const stop of cleanups) stop();
   }
 }

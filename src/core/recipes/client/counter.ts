@@ -4,37 +4,37 @@ import type { CancelSignal } from '../../base/signal.ts';
 import { Op } from '../../client/op.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
 import { CreateMode } from '../../model/create-mode.ts';
-import { UsageError, isAnswer } from '../../model/errors.ts';
+import { UsageError, isKeeperError } from '../../model/errors.ts';
 import { commitOnce } from './receipt.ts';
-import { makeFolder, reading, type Parts } from './steady.ts';
+import { ensureRecipePath, retryOnConnectionLoss, type RecipeDeps } from './steady.ts';
 
 /**
  * Adds to a counter exactly once and returns the new value.
  *
  * @throws UsageError NotANumber if the znode does not hold an integer.
  */
-export async function count(
-  parts: Parts,
+export async function addToCounter(
+  deps: RecipeDeps,
   path: string,
   by: bigint,
   { signal }: { readonly signal?: CancelSignal | undefined } = {},
 ): Promise<bigint> {
-  const { client } = parts;
+  const { client } = deps;
   for (;;) {
     try {
-      const { data, stat } = await reading(parts, signal, () => client.getData(path, { signal }));
-      const now = numberIn(path, data) + by;
-      const update = Op.setData(path, encodeUtf8(now.toString()), stat.version);
-      await commitOnce(parts, update, { parent: path, suffix: 'add', signal });
-      return now;
+      const { data, stat } = await retryOnConnectionLoss(deps, signal, () => client.getData(path, { signal }));
+      const newValue = parseCounterValue(path, data) + by;
+      const update = Op.setData(path, encodeUtf8(newValue.toString()), stat.version);
+      await commitOnce(deps, update, { parent: path, suffix: 'add', signal });
+      return newValue;
     } catch (error) {
-      if (isAnswer(error, 'NoNode')) await makeFolder(parts, path, signal, CreateMode.PERSISTENT);
-      else if (!isAnswer(error, 'BadVersion')) throw error;
+      if (isKeeperError(error, 'NoNode')) await ensureRecipePath(deps, path, signal, CreateMode.PERSISTENT);
+      else if (!isKeeperError(error, 'BadVersion')) throw error;
     }
   }
 }
 
-function numberIn(path: string, data: Uint8Array | null): bigint {
+function parseCounterValue(path: string, data: Uint8Array | null): bigint {
   const text = data === null ? '' : decodeUtf8(data).trim();
   if (text === '') return 0n;
   if (!/^[-+]?\d{1,40}$/.test(text)) throw new UsageError('NotANumber', `${path} does not hold a number`);

@@ -3,17 +3,17 @@
  * so Curator clients can share the same lock or election.
  */
 
-import { Place, type Held, type PlaceOptions } from './place.ts';
-import type { Parts } from './steady.ts';
+import { LockContender, type Lock, type LockOptions } from './place.ts';
+import type { RecipeDeps } from './steady.ts';
 
 /** Joins the wait queue of a lock or election without waiting, for callers that want to track their position. */
-export function joinLine(
-  parts: Parts,
+export function joinWaitQueue(
+  deps: RecipeDeps,
   path: string,
-  what: 'lock' | 'election',
-  options: PlaceOptions = {},
-): Promise<Place> {
-  return Place.take(parts, path, what === 'lock' ? 'lock-' : 'latch-', options);
+  recipe: 'lock' | 'election',
+  options: LockOptions = {},
+): Promise<LockContender> {
+  return LockContender.join(deps, path, recipe === 'lock' ? 'lock-' : 'latch-', options);
 }
 
 /**
@@ -22,36 +22,36 @@ export function joinLine(
  * @param path The path of the lock. It is created if it does not exist.
  * @throws CancelledError if the signal is cancelled. The lock is not held in that case.
  */
-export async function takeLock(parts: Parts, path: string, options: PlaceOptions = {}): Promise<Held> {
-  const place = await joinLine(parts, path, 'lock', options);
-  await place.first(options.signal);
-  return place;
+export async function acquireLock(deps: RecipeDeps, path: string, options: LockOptions = {}): Promise<Lock> {
+  const contender = await joinWaitQueue(deps, path, 'lock', options);
+  await contender.waitUntilFirst(options.signal);
+  return contender;
 }
 
-export interface Candidate extends Held {
+export interface ElectionCandidate extends Lock {
   /**
    * Resolves when this candidate becomes the leader.
    *
    * @throws UsageError PlaceLost if the candidate's znode is gone.
    * @throws CancelledError if the signal is cancelled, which also withdraws the candidate.
    */
-  leads(options?: Pick<PlaceOptions, 'signal'>): Promise<void>;
+  leads(options?: Pick<LockOptions, 'signal'>): Promise<void>;
   /** Returns the number of candidates that are ahead of this one. */
-  ahead(options?: Pick<PlaceOptions, 'signal'>): Promise<number>;
+  ahead(options?: Pick<LockOptions, 'signal'>): Promise<number>;
 }
 
 /** Joins a leader election. On the result, `hold` is the state of the candidacy, and `release` withdraws it. */
-export async function standForElection(parts: Parts, path: string, options: PlaceOptions = {}): Promise<Candidate> {
-  const place = await joinLine(parts, path, 'election', options);
+export async function joinElection(deps: RecipeDeps, path: string, options: LockOptions = {}): Promise<ElectionCandidate> {
+  const contender = await joinWaitQueue(deps, path, 'election', options);
   return {
-    path: place.path,
-    fence: place.fence,
+    path: contender.path,
+    fence: contender.fence,
     get hold() {
-      return place.hold;
+      return contender.hold;
     },
-    onChange: (listener) => place.onChange(listener),
-    release: () => place.release(),
-    leads: ({ signal } = {}) => place.first(signal),
-    ahead: ({ signal } = {}) => place.ahead(signal),
+    onChange: (listener) => contender.onChange(listener),
+    release: () => contender.release(),
+    leads: ({ signal } = {}) => contender.waitUntilFirst(signal),
+    ahead: ({ signal } = {}) => contender.countAhead(signal),
   };
 }

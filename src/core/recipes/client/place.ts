@@ -7,13 +7,13 @@
 import type { CancelSignal } from '../../base/signal.ts';
 import type { ReadOptions, StateChange, WatchedEvent } from '../../client/api.ts';
 import { CreateMode } from '../../model/create-mode.ts';
-import { CancelledError, ConnectionLostError, SessionExpiredError, UsageError, isAnswer } from '../../model/errors.ts';
+import { CancelledError, ConnectionLostError, SessionExpiredError, UsageError, isKeeperError } from '../../model/errors.ts';
 import { EventType } from '../../model/watch.ts';
 import { joinPath, nodeName } from '../../model/zpath.ts';
-import { readName } from '../names.ts';
-import { inOrder, isSpent } from '../order.ts';
-import { changed } from './changed.ts';
-import { clearUp, makeOwn, newId, reading, remove, type Made, type Parts } from './steady.ts';
+import { parseRecipeNodeName } from '../names.ts';
+import { sortByCreationOrder, hasOverflowedSequence } from '../order.ts';
+import { waitForNodeChange } from './changed.ts';
+import { deleteOrphanInBackground, createProtectedNode, createRandomUuid, retryOnConnectionLoss, deleteNodeWithRetry, type CreatedNodeInfo, type RecipeDeps } from './steady.ts';
 
 /**
  * The state of a lock.
@@ -22,16 +22,16 @@ import { clearUp, makeOwn, newId, reading, remove, type Made, type Parts } from 
  * - lost: the session has ended, or another client deleted the znode.
  * - released: this client has released the lock.
  */
-export type Hold = 'held' | 'unsure' | 'lost' | 'released';
+export type LockState = 'held' | 'unsure' | 'lost' | 'released';
 
-export interface PlaceOptions {
+export interface LockOptions {
   readonly signal?: CancelSignal | undefined;
   /** The data to store in the lock znode, such as a host name that helps operators identify the holder. */
   readonly data?: Uint8Array | null;
 }
 
 /** A lock that this client has acquired. */
-export interface Held {
+export interface Lock {
   readonly path: string;
   /**
    * A fencing token that increases with each new holder (the czxid of the holder's znode). A storage system can
@@ -39,38 +39,38 @@ export interface Held {
    * lock.
    */
   readonly fence: bigint;
-  readonly hold: Hold;
+  readonly hold: LockState;
   /**
    * Calls the listener whenever `hold` changes.
    *
    * @returns A function that removes the listener.
    */
-  onChange(listener: (hold: Hold) => void): () => void;
+  onChange(listener: (hold: LockState) => void): () => void;
   /** Releases the lock. Resolves when the next contender can acquire it. */
   release(): Promise<void>;
 }
 
 /** This client's entry in the wait queue of a lock or election, whether or not it is first. */
-export class Place implements Held {
+export class LockContender implements Lock {
   readonly path: string;
   readonly fence: bigint;
-  readonly #parts: Parts;
-  readonly #folder: string;
-  readonly #stem: string;
-  readonly #listeners = new Set<(hold: Hold) => void>();
-  readonly #stop: () => void;
-  #hold: Hold = 'held';
+  readonly #deps: RecipeDeps;
+  readonly #parentPath: string;
+  readonly #namePrefix: string;
+  readonly #listeners = new Set<(hold: LockState) => void>();
+  readonly #unsubscribe: () => void;
+  #hold: LockState = 'held';
   /** Counts connection state changes, so that a check from an earlier connection is ignored. */
   #generation = 0;
   #revalidation: Promise<void> = Promise.resolve();
 
-  private constructor(parts: Parts, folder: string, stem: string, { path, czxid }: Made) {
+  private constructor(deps: RecipeDeps, folder: string, namePrefix: string, { path, czxid }: CreatedNodeInfo) {
     this.path = path;
     this.fence = czxid;
-    this.#parts = parts;
-    this.#folder = folder;
-    this.#stem = stem;
-    this.#stop = parts.client.stateChanges.on((change) => this.#stateChanged(change));
+    this.#deps = deps;
+    this.#parentPath = folder;
+    this.#namePrefix = namePrefix;
+    this.#unsubscribe = deps.client.stateChanges.on((change) => this.#onStateChange(change));
   }
 
   /**
@@ -78,26 +78,26 @@ export class Place implements Held {
    *
    * @param namePrefix The prefix that all contenders use in their znode names, such as `lock-`.
    */
-  static async take(parts: Parts, folder: string, stem: string, { signal, data = null }: PlaceOptions): Promise<Place> {
-    const id = newId(parts.random);
+  static async join(deps: RecipeDeps, folder: string, namePrefix: string, { signal, data = null }: LockOptions): Promise<LockContender> {
+    const id = createRandomUuid(deps.random);
     try {
-      return new Place(
-        parts,
+      return new LockContender(
+        deps,
         folder,
-        stem,
-        await makeOwn(parts, folder, id, stem, data, CreateMode.EPHEMERAL_SEQUENTIAL, signal),
+        namePrefix,
+        await createProtectedNode(deps, folder, id, namePrefix, data, CreateMode.EPHEMERAL_SEQUENTIAL, signal),
       );
     } catch (error) {
-      if (error instanceof CancelledError) void clearUp(parts, folder, id);
+      if (error instanceof CancelledError) void deleteOrphanInBackground(deps, folder, id);
       throw error;
     }
   }
 
-  get hold(): Hold {
+  get hold(): LockState {
     return this.#hold;
   }
 
-  onChange(listener: (hold: Hold) => void): () => void {
+  onChange(listener: (hold: LockState) => void): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
   }
@@ -108,18 +108,18 @@ export class Place implements Held {
    * @throws UsageError PlaceLost if the contender's znode is gone.
    * @throws CancelledError if the signal is cancelled.
    */
-  async first(signal?: CancelSignal): Promise<void> {
+  async waitUntilFirst(signal?: CancelSignal): Promise<void> {
     try {
-      for (let before = await this.#before(signal); before !== null; before = await this.#before(signal)) {
+      for (let predecessor = await this.#findPredecessor(signal); predecessor !== null; predecessor = await this.#findPredecessor(signal)) {
         // Also watch this contender's own znode, because it may be released or deleted during the wait.
-        const paths = [joinPath(this.#folder, before), this.path];
-        await changed(this.#parts, paths, signal, async (options) =>
-          (await Promise.all(paths.map((path) => this.#isThere(path, options)))).every(Boolean),
+        const paths = [joinPath(this.#parentPath, predecessor), this.path];
+        await waitForNodeChange(this.#deps, paths, signal, async (options) =>
+          (await Promise.all(paths.map((path) => this.#exists(path, options)))).every(Boolean),
         );
       }
-      await this.#guard();
+      await this.#watchOwnNode();
       await this.#revalidation;
-      if (this.#hold === 'lost') throw this.#lost();
+      if (this.#hold === 'lost') throw this.#markLost();
     } catch (error) {
       void this.release().catch(() => undefined);
       throw error;
@@ -127,16 +127,16 @@ export class Place implements Held {
   }
 
   /** Returns the number of contenders that are ahead of this one. */
-  async ahead(signal?: CancelSignal): Promise<number> {
-    const line = await this.#line(signal);
-    return line.indexOf(nodeName(this.path));
+  async countAhead(signal?: CancelSignal): Promise<number> {
+    const contenders = await this.#listContenders(signal);
+    return contenders.indexOf(nodeName(this.path));
   }
 
   async release(): Promise<void> {
     if (this.#hold === 'released' || this.#hold === 'lost') return;
-    this.#to('released');
+    this.#setState('released');
     try {
-      await remove(this.#parts, this.path);
+      await deleteNodeWithRetry(this.#deps, this.path);
     } catch (error) {
       // If the session has expired, the server has deleted the znode anyway.
       if (!(error instanceof SessionExpiredError)) throw error;
@@ -144,30 +144,30 @@ export class Place implements Held {
   }
 
   /** Returns the znode names of all contenders in queue order. Children without the name prefix are ignored. */
-  async #line(signal?: CancelSignal): Promise<string[]> {
-    const { client } = this.#parts;
-    const { children } = await reading(this.#parts, signal, () => client.getChildren(this.#folder, { signal }));
-    const line = children.flatMap((name) => {
-      const sequence = name.includes(this.#stem) ? readName(name)?.sequence : null;
+  async #listContenders(signal?: CancelSignal): Promise<string[]> {
+    const { client } = this.#deps;
+    const { children } = await retryOnConnectionLoss(this.#deps, signal, () => client.getChildren(this.#parentPath, { signal }));
+    const contenders = children.flatMap((name) => {
+      const sequence = name.includes(this.#namePrefix) ? parseRecipeNodeName(name)?.sequence : null;
       return sequence == null ? [] : [{ name, sequence }];
     });
-    if (!line.some(isSpent)) return inOrder(line).map(({ name }) => name);
+    if (!contenders.some(hasOverflowedSequence)) return sortByCreationOrder(contenders).map(({ name }) => name);
     // Read the stats one at a time, because there may be more contenders than the client's request queue can hold.
-    const dated = [];
-    for (const each of line) {
-      const { stat } = await reading(this.#parts, signal, () =>
-        client.exists(joinPath(this.#folder, each.name), { signal }),
+    const withStats = [];
+    for (const each of contenders) {
+      const { stat } = await retryOnConnectionLoss(this.#deps, signal, () =>
+        client.exists(joinPath(this.#parentPath, each.name), { signal }),
       );
-      if (stat !== null) dated.push({ ...each, stat });
+      if (stat !== null) withStats.push({ ...each, stat });
     }
-    return inOrder(dated).map(({ name }) => name);
+    return sortByCreationOrder(withStats).map(({ name }) => name);
   }
 
-  async #before(signal?: CancelSignal): Promise<string | null> {
-    const line = await this.#line(signal);
-    const at = line.indexOf(nodeName(this.path));
-    if (at < 0) throw this.#lost();
-    return line[at - 1] ?? null;
+  async #findPredecessor(signal?: CancelSignal): Promise<string | null> {
+    const contenders = await this.#listContenders(signal);
+    const at = contenders.indexOf(nodeName(this.path));
+    if (at < 0) throw this.#markLost();
+    return contenders[at - 1] ?? null;
   }
 
   /**
@@ -175,72 +175,72 @@ export class Place implements Held {
    *
    * @throws UsageError PlaceLost if the znode is already gone.
    */
-  async #guard(): Promise<void> {
+  async #watchOwnNode(): Promise<void> {
     const watch = (event: WatchedEvent): void => {
       if (this.#hold === 'released' || this.#hold === 'lost' || event.path === null) return;
-      if (event.type === EventType.NodeDeleted) this.#to('lost');
-      else this.#guard().catch(() => undefined);
+      if (event.type === EventType.NodeDeleted) this.#setState('lost');
+      else this.#watchOwnNode().catch(() => undefined);
     };
-    if (!(await reading(this.#parts, undefined, () => this.#isThere(this.path, { watch })))) throw this.#lost();
+    if (!(await retryOnConnectionLoss(this.#deps, undefined, () => this.#exists(this.path, { watch })))) throw this.#markLost();
   }
 
   /**
    * Uses `getData` instead of `exists`. An `exists` watch on a deleted sequential znode would never fire, and would
    * leak until the session ends.
    */
-  async #isThere(path: string, options: ReadOptions): Promise<boolean> {
-    const { client } = this.#parts;
+  async #exists(path: string, options: ReadOptions): Promise<boolean> {
+    const { client } = this.#deps;
     try {
       await client.getData(path, options);
       return true;
     } catch (error) {
-      if (isAnswer(error, 'NoNode')) return false;
+      if (isKeeperError(error, 'NoNode')) return false;
       // Older servers allow `exists` without READ permission.
-      if (isAnswer(error, 'NoAuth')) return (await client.exists(path, options)).stat !== null;
+      if (isKeeperError(error, 'NoAuth')) return (await client.exists(path, options)).stat !== null;
       throw error;
     }
   }
 
-  #lost(): UsageError {
+  #markLost(): UsageError {
     if (this.#hold === 'released')
       return new UsageError('PlaceLost', `${this.path}: this place in the line was given back`);
-    this.#to('lost');
+    this.#setState('lost');
     return new UsageError(
       'PlaceLost',
       `${this.path}: somebody has deleted this node, and with it the place in the line`,
     );
   }
 
-  #stateChanged({ state }: StateChange): void {
+  #onStateChange({ state }: StateChange): void {
     if (this.#hold === 'released' || this.#hold === 'lost') return;
     this.#generation++;
     if (state === 'connected') this.#revalidation = this.#revalidate(this.#generation);
-    else this.#to(state === 'connecting' || state === 'connectedReadOnly' ? 'unsure' : 'lost');
+    else this.#setState(state === 'connecting' || state === 'connectedReadOnly' ? 'unsure' : 'lost');
   }
 
   /** A live session does not prove that the lock is held: its znode may have been deleted during the disconnect. */
   async #revalidate(generation: number): Promise<void> {
     try {
       // The new server may lag behind the leader.
-      await this.#parts.client.sync(this.path);
-      const exists = await this.#isThere(this.path, {});
-      if (generation === this.#generation && this.#hold === 'unsure') this.#to(exists ? 'held' : 'lost');
+      await this.#deps.client.sync(this.path);
+      const exists = await this.#exists(this.path, {});
+      if (generation === this.#generation && this.#hold === 'unsure') this.#setState(exists ? 'held' : 'lost');
     } catch (error) {
       // After a state change, the next connection repeats the check.
       if (generation !== this.#generation || error instanceof ConnectionLostError) return;
-      this.#parts.logger?.log('warn', `could not check whether ${this.path} still exists`, { error });
+      this.#deps.logger?.log('warn', `could not check whether ${this.path} still exists`, { error });
     }
   }
 
-  #to(hold: Hold): void {
+  #setState(hold: LockState): void {
     if (hold === this.#hold) return;
     this.#hold = hold;
-    if (hold === 'released' || hold === 'lost') this.#stop();
+    if (hold === 'released' || hold === 'lost') this.#unsubscribe();
     for (const listener of this.#listeners) {
       try {
         listener(hold);
       } catch (error) {
-        this.#parts.logger?.log('error', 'a listener threw', { error });
+        this.#deps.logger?.log('error', 'a listener threw', { error });
       }
     }
   }

@@ -6,9 +6,9 @@
 
 import type { CancelSignal } from '../../base/signal.ts';
 import type { MultiOp, ZooKeeper } from '../../client/api.ts';
-import { ConnectionLostError, KeeperError, isAnswer } from '../../model/errors.ts';
+import { ConnectionLostError, KeeperError, isKeeperError } from '../../model/errors.ts';
 import { joinPath } from '../../model/zpath.ts';
-import { makesEphemeral, newId, remove, writing, type Parts } from './steady.ts';
+import { createEphemeralOp, createRandomUuid, deleteNodeWithRetry, writeExactlyOnce, type RecipeDeps } from './steady.ts';
 
 export interface ReceiptOptions {
   /** The znode under which the receipt is created. */
@@ -28,23 +28,23 @@ const undeletableParents = new WeakMap<ZooKeeper, Set<string>>();
  * @throws KeeperError if the operation fails.
  * @throws ConnectionLostError if a reply was lost and no receipt was allowed.
  */
-export async function commitOnce(deps: Parts, operation: MultiOp, options: ReceiptOptions): Promise<void> {
+export async function commitOnce(deps: RecipeDeps, operation: MultiOp, options: ReceiptOptions): Promise<void> {
   if (undeletableParents.get(deps.client)?.has(options.parent) !== true) {
     try {
       return await commitWithReceipt(deps, operation, options);
     } catch (error) {
-      if (!isAnswer(error, 'NoAuth')) throw error;
+      if (!isKeeperError(error, 'NoAuth')) throw error;
     }
   }
   await commitWithoutReceipt(deps, operation, options.signal);
 }
 
-async function commitWithReceipt(deps: Parts, operation: MultiOp, options: ReceiptOptions): Promise<void> {
+async function commitWithReceipt(deps: RecipeDeps, operation: MultiOp, options: ReceiptOptions): Promise<void> {
   const { client } = deps;
   const { parent, suffix, signal } = options;
-  const receipt = joinPath(parent, `_c_${newId(deps.random)}-${suffix}`);
+  const receipt = joinPath(parent, `_c_${createRandomUuid(deps.random)}-${suffix}`);
   const commit = async (): Promise<true> => {
-    await client.multi([operation, makesEphemeral(deps, receipt, null)], { signal });
+    await client.multi([operation, createEphemeralOp(deps, receipt, null)], { signal });
     return true;
   };
   const findReceipt = async (): Promise<true | null> => {
@@ -52,13 +52,13 @@ async function commitWithReceipt(deps: Parts, operation: MultiOp, options: Recei
       return (await client.exists(receipt, { signal })).stat === null ? null : true;
     } catch (error) {
       // Newer servers check the ACL in `exists`, but only for a znode that exists.
-      if (isAnswer(error, 'NoAuth')) return true;
+      if (isKeeperError(error, 'NoAuth')) return true;
       throw error;
     }
   };
   let mayExist = true;
   try {
-    await writing(deps, parent, signal, commit, findReceipt);
+    await writeExactlyOnce(deps, parent, signal, commit, findReceipt);
   } catch (error) {
     mayExist = !(error instanceof KeeperError);
     throw error;
@@ -68,17 +68,17 @@ async function commitWithReceipt(deps: Parts, operation: MultiOp, options: Recei
 }
 
 /** Never rejects: the write has its outcome already, and the receipt is deleted with the session at the latest. */
-async function deleteReceipt(deps: Parts, parent: string, receipt: string): Promise<void> {
+async function deleteReceipt(deps: RecipeDeps, parent: string, receipt: string): Promise<void> {
   try {
-    await remove(deps, receipt);
+    await deleteNodeWithRetry(deps, receipt);
   } catch (error) {
-    if (!isAnswer(error, 'NoAuth')) return;
+    if (!isKeeperError(error, 'NoAuth')) return;
     const parents = undeletableParents.get(deps.client) ?? new Set<string>();
     undeletableParents.set(deps.client, parents.add(parent));
   }
 }
 
-async function commitWithoutReceipt({ client }: Parts, operation: MultiOp, signal?: CancelSignal): Promise<void> {
+async function commitWithoutReceipt({ client }: RecipeDeps, operation: MultiOp, signal?: CancelSignal): Promise<void> {
   for (;;) {
     try {
       await client.multi([operation], { signal });

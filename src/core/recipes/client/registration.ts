@@ -1,15 +1,15 @@
 /** Registers a service instance as an ephemeral znode, in the JSON format of Curator's service discovery. */
 
-import { isAnswer, UsageError } from '../../model/errors.ts';
+import { isKeeperError, UsageError } from '../../model/errors.ts';
 import type { CancelSignal } from '../../base/signal.ts';
 import { encodeUtf8 } from '../../base/text.ts';
 import type { WatchedEvent, ZooKeeper } from '../../client/api.ts';
 import { Op } from '../../client/op.ts';
 import { CreateMode } from '../../model/create-mode.ts';
 import { joinPath, parentPath } from '../../model/zpath.ts';
-import { aclOf, makeFolder, makesEphemeral, reading, type Parts } from './steady.ts';
+import { toAclOption, ensureRecipePath, createEphemeralOp, retryOnConnectionLoss, type RecipeDeps } from './steady.ts';
 
-export interface Instance {
+export interface ServiceInstanceOptions {
   /**
    * An id that is unique within the service. A restarted instance with the same id replaces its old registration. The
    * default is `address:port`.
@@ -21,7 +21,7 @@ export interface Instance {
   readonly payload?: unknown;
 }
 
-export interface Registration {
+export interface ServiceRegistration {
   readonly path: string;
   /** Deregisters the instance. */
   close(): Promise<void>;
@@ -31,7 +31,7 @@ export interface Registration {
  * For each session and path, the function that stops the current registration. A later registration calls it to take
  * over.
  */
-const LATEST = new WeakMap<ZooKeeper, Map<string, () => Promise<void>>>();
+const ACTIVE_REGISTRATIONS = new WeakMap<ZooKeeper, Map<string, () => Promise<void>>>();
 
 /**
  * Registers an instance under `<base>/<service>`, and recreates its znode whenever it is deleted, for as long as the
@@ -41,15 +41,15 @@ const LATEST = new WeakMap<ZooKeeper, Map<string, () => Promise<void>>>();
  * @param atMs The registration time, as Unix time in milliseconds.
  * @throws UsageError BadArguments if the service name or the instance is invalid.
  */
-export async function register(
-  parts: Parts,
+export async function registerService(
+  deps: RecipeDeps,
   base: string,
   service: string,
-  instance: Instance,
+  instance: ServiceInstanceOptions,
   atMs: number,
   { signal }: { readonly signal?: CancelSignal | undefined } = {},
-): Promise<Registration> {
-  const { client } = parts;
+): Promise<ServiceRegistration> {
+  const { client } = deps;
   const { address, port, id = `${address}:${port}`, payload = null } = instance;
   if (
     typeof address !== 'string' ||
@@ -75,39 +75,39 @@ export async function register(
       uriSpec: null,
     }),
   );
-  const latest = LATEST.get(client) ?? new Map<string, () => Promise<void>>();
-  LATEST.set(client, latest);
-  let silent = false;
+  const latest = ACTIVE_REGISTRATIONS.get(client) ?? new Map<string, () => Promise<void>>();
+  ACTIVE_REGISTRATIONS.set(client, latest);
+  let stopped = false;
 
-  const guard = async (): Promise<void> => {
-    while (!silent && (await reading(parts, undefined, () => client.exists(path, { watch }))).stat === null)
-      await make(parts, path, data);
+  const ensureRegistered = async (): Promise<void> => {
+    while (!stopped && (await retryOnConnectionLoss(deps, undefined, () => client.exists(path, { watch }))).stat === null)
+      await tryCreate(deps, path, data);
   };
   const watch = (event: WatchedEvent): void => {
-    if (!silent && event.path !== null) busy = busy.then(guard).catch(() => undefined);
+    if (!stopped && event.path !== null) pending = pending.then(ensureRegistered).catch(() => undefined);
   };
   /**
    * Resolves when no more writes are pending. A create that is retried after a connection loss must not run after the
    * delete.
    */
-  const silence = (): Promise<void> => {
-    silent = true;
-    return busy;
+  const stop = (): Promise<void> => {
+    stopped = true;
+    return pending;
   };
   const close = async (): Promise<void> => {
-    await silence();
-    if (latest.get(path) !== silence) return;
-    await withdraw(parts, path, () => latest.get(path) === silence);
-    if (latest.get(path) === silence) latest.delete(path);
+    await stop();
+    if (latest.get(path) !== stop) return;
+    await deleteIfOwned(deps, path, () => latest.get(path) === stop);
+    if (latest.get(path) === stop) latest.delete(path);
   };
 
-  const first = Promise.resolve(latest.get(path)?.())
-    .then(() => takeOver(parts, path, data, signal))
-    .then(guard);
-  let busy = first.catch(() => undefined);
-  latest.set(path, silence);
+  const initialRegistration = Promise.resolve(latest.get(path)?.())
+    .then(() => takeOver(deps, path, data, signal))
+    .then(ensureRegistered);
+  let pending = initialRegistration.catch(() => undefined);
+  latest.set(path, stop);
   try {
-    await first;
+    await initialRegistration;
   } catch (error) {
     void close().catch(() => undefined);
     throw error;
@@ -116,17 +116,17 @@ export async function register(
 }
 
 /** @returns False if the znode already exists. */
-async function make(parts: Parts, path: string, data: Uint8Array, signal?: CancelSignal): Promise<boolean> {
+async function tryCreate(deps: RecipeDeps, path: string, data: Uint8Array, signal?: CancelSignal): Promise<boolean> {
   for (;;) {
     try {
-      await reading(parts, signal, () =>
-        parts.client.create(path, data, { mode: CreateMode.EPHEMERAL, signal, ...aclOf(parts) }),
+      await retryOnConnectionLoss(deps, signal, () =>
+        deps.client.create(path, data, { mode: CreateMode.EPHEMERAL, signal, ...toAclOption(deps) }),
       );
       return true;
     } catch (error) {
-      if (isAnswer(error, 'NodeExists')) return false;
-      if (!isAnswer(error, 'NoNode')) throw error;
-      await makeFolder(parts, parentPath(path) ?? '/', signal);
+      if (isKeeperError(error, 'NodeExists')) return false;
+      if (!isKeeperError(error, 'NoNode')) throw error;
+      await ensureRecipePath(deps, parentPath(path) ?? '/', signal);
     }
   }
 }
@@ -135,29 +135,29 @@ async function make(parts: Parts, path: string, data: Uint8Array, signal?: Cance
  * Replaces an existing znode. This happens only on the first registration, because two instances would otherwise keep
  * replacing each other forever.
  */
-async function takeOver(parts: Parts, path: string, data: Uint8Array, signal?: CancelSignal): Promise<void> {
-  const { client } = parts;
-  while (!(await make(parts, path, data, signal))) {
+async function takeOver(deps: RecipeDeps, path: string, data: Uint8Array, signal?: CancelSignal): Promise<void> {
+  const { client } = deps;
+  while (!(await tryCreate(deps, path, data, signal))) {
     try {
-      await reading(parts, signal, () =>
-        client.multi([Op.delete(path, -1), makesEphemeral(parts, path, data)], { signal }),
+      await retryOnConnectionLoss(deps, signal, () =>
+        client.multi([Op.delete(path, -1), createEphemeralOp(deps, path, data)], { signal }),
       );
       return;
     } catch (error) {
-      if (!isAnswer(error, 'NoNode')) throw error;
+      if (!isKeeperError(error, 'NoNode')) throw error;
     }
   }
 }
 
 /** Deletes the znode if this session owns it and has not registered the same path again since. */
-async function withdraw(parts: Parts, path: string, isLatest: () => boolean): Promise<void> {
-  const { client } = parts;
+async function deleteIfOwned(deps: RecipeDeps, path: string, isLatest: () => boolean): Promise<void> {
+  const { client } = deps;
   try {
-    await reading(parts, undefined, async () => {
+    await retryOnConnectionLoss(deps, undefined, async () => {
       const { stat } = await client.exists(path);
       if (stat?.ephemeralOwner === client.sessionId && isLatest()) await client.delete(path, -1);
     });
   } catch (error) {
-    if (!isAnswer(error, 'NoNode')) throw error;
+    if (!isKeeperError(error, 'NoNode')) throw error;
   }
 }

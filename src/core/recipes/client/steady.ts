@@ -11,11 +11,11 @@ import type { MultiOp, ZooKeeper } from '../../client/api.ts';
 import { Op } from '../../client/op.ts';
 import type { Acl } from '../../model/acl.ts';
 import { CreateMode } from '../../model/create-mode.ts';
-import { ConnectionLostError, UsageError, isAnswer } from '../../model/errors.ts';
+import { ConnectionLostError, UsageError, isKeeperError } from '../../model/errors.ts';
 import { joinPath, parentPath } from '../../model/zpath.ts';
 
 /** The dependencies of the client recipes. */
-export interface Parts {
+export interface RecipeDeps {
   readonly client: ZooKeeper;
   readonly random: Random;
   /** The ACL of all znodes that a recipe creates. The default is the open ACL, as usual in ZooKeeper. */
@@ -24,15 +24,15 @@ export interface Parts {
   readonly logger?: Logger;
 }
 
-export const aclOf = ({ acl }: Parts): { acl?: readonly Acl[] } => (acl === undefined ? {} : { acl });
+export const toAclOption = ({ acl }: RecipeDeps): { acl?: readonly Acl[] } => (acl === undefined ? {} : { acl });
 
 /** Returns a `multi` operation that creates an ephemeral znode. */
-export const makesEphemeral = (parts: Parts, path: string, data: Uint8Array | null): MultiOp =>
-  Op.create(path, data, { mode: CreateMode.EPHEMERAL, ...aclOf(parts) });
+export const createEphemeralOp = (deps: RecipeDeps, path: string, data: Uint8Array | null): MultiOp =>
+  Op.create(path, data, { mode: CreateMode.EPHEMERAL, ...toAclOption(deps) });
 
 /** Retries an idempotent request after each connection loss. Any other error is rethrown. */
-export async function reading<T>(
-  { client }: Parts,
+export async function retryOnConnectionLoss<T>(
+  { client }: RecipeDeps,
   signal: CancelSignal | undefined,
   read: () => Promise<T>,
 ): Promise<T> {
@@ -52,8 +52,8 @@ export async function reading<T>(
  * @param path The path to pass to `sync`.
  * @param find Called after a lost reply. Returns the result if the write took effect, and null otherwise.
  */
-export async function writing<T>(
-  parts: Parts,
+export async function writeExactlyOnce<T>(
+  deps: RecipeDeps,
   path: string,
   signal: CancelSignal | undefined,
   write: () => Promise<T>,
@@ -64,10 +64,10 @@ export async function writing<T>(
       return await write();
     } catch (error) {
       if (!(error instanceof ConnectionLostError)) throw error;
-      await parts.client.ready({ signal });
+      await deps.client.ready({ signal });
       if (error.retrySafe) continue;
-      const found = await reading(parts, signal, async () => {
-        await parts.client.sync(path, { signal });
+      const found = await retryOnConnectionLoss(deps, signal, async () => {
+        await deps.client.sync(path, { signal });
         return find();
       });
       if (found !== null) return found;
@@ -76,12 +76,12 @@ export async function writing<T>(
 }
 
 /** Returns a random id in UUID format. */
-export function newId(random: Random): string {
+export function createRandomUuid(random: Random): string {
   const hex = Array.from({ length: 4 }, () => random.uint32().toString(16).padStart(8, '0')).join('');
   return [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-');
 }
 
-export interface Made {
+export interface CreatedNodeInfo {
   readonly path: string;
   /** The zxid of the transaction that created the znode. It is larger for znodes created later. */
   readonly czxid: bigint;
@@ -93,41 +93,41 @@ export interface Made {
  *
  * @param namePrefix The part of the name that follows the id.
  */
-export async function makeOwn(
-  parts: Parts,
+export async function createProtectedNode(
+  deps: RecipeDeps,
   folder: string,
   id: string,
-  stem: string,
+  namePrefix: string,
   data: Uint8Array | null,
   mode: CreateMode,
   signal?: CancelSignal,
-): Promise<Made> {
-  const { client } = parts;
-  const write = async (): Promise<Made> => {
-    const { path, stat } = await client.create(joinPath(folder, `_c_${id}-${stem}`), data, {
+): Promise<CreatedNodeInfo> {
+  const { client } = deps;
+  const write = async (): Promise<CreatedNodeInfo> => {
+    const { path, stat } = await client.create(joinPath(folder, `_c_${id}-${namePrefix}`), data, {
       mode,
       signal,
-      ...aclOf(parts),
+      ...toAclOption(deps),
     });
     return { path, czxid: stat.czxid };
   };
   for (;;) {
     try {
-      return await writing(parts, folder, signal, write, () => findOwn(parts, folder, id, signal));
+      return await writeExactlyOnce(deps, folder, signal, write, () => findProtectedNode(deps, folder, id, signal));
     } catch (error) {
-      if (!isAnswer(error, 'NoNode')) throw error;
-      await makeFolder(parts, folder, signal);
+      if (!isKeeperError(error, 'NoNode')) throw error;
+      await ensureRecipePath(deps, folder, signal);
     }
   }
 }
 
 /** Returns the child whose name starts with the protection prefix for `id`, or null if there is none. */
-export async function findOwn(
-  { client }: Parts,
+export async function findProtectedNode(
+  { client }: RecipeDeps,
   folder: string,
   id: string,
   signal?: CancelSignal,
-): Promise<Made | null> {
+): Promise<CreatedNodeInfo | null> {
   try {
     const name = (await client.getChildren(folder, { signal })).children.find((each) => each.startsWith(`_c_${id}-`));
     if (name === undefined) return null;
@@ -135,7 +135,7 @@ export async function findOwn(
     const { stat } = await client.exists(path, { signal });
     return stat === null ? null : { path, czxid: stat.czxid };
   } catch (error) {
-    if (isAnswer(error, 'NoNode')) return null;
+    if (isKeeperError(error, 'NoNode')) return null;
     throw error;
   }
 }
@@ -146,37 +146,37 @@ export async function findOwn(
  *
  * @throws UsageError BadConnectString if the parent of the chroot is missing, because this session cannot create it.
  */
-export async function makeFolder(
-  parts: Parts,
+export async function ensureRecipePath(
+  deps: RecipeDeps,
   path: string,
   signal?: CancelSignal,
   mode: CreateMode = CreateMode.CONTAINER,
 ): Promise<void> {
-  const { client } = parts;
+  const { client } = deps;
   const parent = parentPath(path);
   try {
-    await reading(parts, signal, () =>
-      client.create(path, null, { mode: parent === null ? CreateMode.PERSISTENT : mode, signal, ...aclOf(parts) }),
+    await retryOnConnectionLoss(deps, signal, () =>
+      client.create(path, null, { mode: parent === null ? CreateMode.PERSISTENT : mode, signal, ...toAclOption(deps) }),
     );
   } catch (error) {
-    if (isAnswer(error, 'NodeExists')) return;
+    if (isKeeperError(error, 'NodeExists')) return;
     // Servers check the parent's ACL before they check whether the znode exists.
     if (
-      isAnswer(error, 'NoAuth') &&
-      (await reading(parts, signal, () => client.exists(path, { signal }))).stat !== null
+      isKeeperError(error, 'NoAuth') &&
+      (await retryOnConnectionLoss(deps, signal, () => client.exists(path, { signal }))).stat !== null
     )
       return;
     // Servers before 3.5.3 do not support containers.
-    if (isAnswer(error, 'Unimplemented') && mode === CreateMode.CONTAINER)
-      return makeFolder(parts, path, signal, CreateMode.PERSISTENT);
-    if (!isAnswer(error, 'NoNode')) throw error;
+    if (isKeeperError(error, 'Unimplemented') && mode === CreateMode.CONTAINER)
+      return ensureRecipePath(deps, path, signal, CreateMode.PERSISTENT);
+    if (!isKeeperError(error, 'NoNode')) throw error;
     if (parent === null)
       throw new UsageError(
         'BadConnectString',
         `the chroot ${client.chroot} is not there, nor is its parent: create that in a session without the chroot`,
       );
-    await makeFolder(parts, parent, signal, mode);
-    await makeFolder(parts, path, signal, mode);
+    await ensureRecipePath(deps, parent, signal, mode);
+    await ensureRecipePath(deps, path, signal, mode);
   }
 }
 
@@ -184,11 +184,11 @@ export async function makeFolder(
  * Deletes a znode, and succeeds if it is already gone. The delete is retried, so use this only for paths that no other
  * client recreates.
  */
-export async function remove(parts: Parts, path: string, signal?: CancelSignal): Promise<void> {
+export async function deleteNodeWithRetry(deps: RecipeDeps, path: string, signal?: CancelSignal): Promise<void> {
   try {
-    await reading(parts, signal, () => parts.client.delete(path, -1, { signal }));
+    await retryOnConnectionLoss(deps, signal, () => deps.client.delete(path, -1, { signal }));
   } catch (error) {
-    if (!isAnswer(error, 'NoNode')) throw error;
+    if (!isKeeperError(error, 'NoNode')) throw error;
   }
 }
 
@@ -196,13 +196,13 @@ export async function remove(parts: Parts, path: string, signal?: CancelSignal):
  * Deletes the znode that a cancelled create may have left behind. Never rejects, because the znode disappears with the
  * session anyway.
  */
-export async function clearUp(parts: Parts, folder: string, id: string): Promise<void> {
+export async function deleteOrphanInBackground(deps: RecipeDeps, folder: string, id: string): Promise<void> {
   try {
-    const left = await reading(parts, undefined, async () => {
-      await parts.client.sync(folder);
-      return findOwn(parts, folder, id);
+    const orphan = await retryOnConnectionLoss(deps, undefined, async () => {
+      await deps.client.sync(folder);
+      return findProtectedNode(deps, folder, id);
     });
-    if (left !== null) await remove(parts, left.path);
+    if (orphan !== null) await deleteNodeWithRetry(deps, orphan.path);
   } catch {
     // The session has ended, so the znode is gone too.
   }

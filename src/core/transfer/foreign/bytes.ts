@@ -1,27 +1,27 @@
 /** Limits the size of exports that must be held in memory, and decodes their text strictly. */
 
-import { utf8Text } from '../../base/text.ts';
-import { badExport } from '../format/layout.ts';
+import { decodeUtf8Strict } from '../../base/text.ts';
+import { createBadExportError } from '../format/layout.ts';
 
 /** The maximum uncompressed size of an export that is loaded into memory, such as one from another tool. */
-export const FOREIGN_BYTES_MAX = 128 * 1024 * 1024;
+export const MAX_IN_MEMORY_EXPORT_BYTES = 128 * 1024 * 1024;
 
 /**
  * Passes the chunks through unchanged.
  *
  * @throws UsageError BadExport if their total size exceeds `maxBytes`.
  */
-export async function* bounded(
+export async function* limitStreamSize(
   chunks: AsyncIterable<Uint8Array>,
-  bytesMax = FOREIGN_BYTES_MAX,
+  maxBytes = MAX_IN_MEMORY_EXPORT_BYTES,
 ): AsyncGenerator<Uint8Array> {
   let length = 0;
   for await (const chunk of chunks) {
     length += chunk.length;
-    if (length > bytesMax)
-      throw badExport(
+    if (length > maxBytes)
+      throw createBadExportError(
         0,
-        `longer than ${bytesMax} bytes, the most that is read of another program's export, or of one that has to be sorted`,
+        `longer than ${maxBytes} bytes, the most that is read of another program's export, or of one that has to be sorted`,
       );
     yield chunk;
   }
@@ -32,8 +32,8 @@ export async function* bounded(
  *
  * @throws UsageError BadExport if the bytes are not valid UTF-8.
  */
-export function exactText(bytes: Uint8Array, line: number): string {
-  const text = utf8Text(bytes);
-  if (text === null) throw badExport(line, 'not UTF-8');
+export function decodeExportLine(bytes: Uint8Array, line: number): string {
+  const text = decodeUtf8Strict(bytes);
+  if (text === null) throw createBadExportError(line, 'not UTF-8');
   return text;
 }

@@ -1,21 +1,21 @@
 /** Reads exports from other tools. They are parsed as a stream, and then sorted into traversal order in memory. */
 
-import { badExport } from '../format/layout.ts';
-import type { TransferTools } from '../ports.ts';
+import { createBadExportError } from '../format/layout.ts';
+import type { TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import type { FileFacts } from '../source.ts';
-import { bounded } from './bytes.ts';
-import { ForeignNodes, type ReadPieces } from './in-order.ts';
-import { zkShellPieces } from './zk-shell.ts';
-import { zkuiPieces } from './zkui.ts';
-import { zooNavigatorPieces } from './zoonavigator.ts';
+import type { ExportFileInfo } from '../source.ts';
+import { limitStreamSize } from './bytes.ts';
+import { ExportNodeSorter, type ExportParserFactory } from './in-order.ts';
+import { createZkShellParser } from './zk-shell.ts';
+import { createZkuiParser } from './zkui.ts';
+import { createZooNavigatorParser } from './zoonavigator.ts';
 
-export type ForeignFormat = Exclude<FileFacts['format'], 'zooscope'>;
+export type ThirdPartyExportFormat = Exclude<ExportFileInfo['format'], 'zooscope'>;
 
-const FORMATS: Readonly<Record<ForeignFormat, { readonly read: ReadPieces; readonly acls: boolean }>> = {
-  zk_shell: { read: zkShellPieces, acls: true },
-  zkui: { read: zkuiPieces, acls: false },
-  zoonavigator: { read: zooNavigatorPieces, acls: true },
+const FORMATS: Readonly<Record<ThirdPartyExportFormat, { readonly read: ExportParserFactory; readonly acls: boolean }>> = {
+  zk_shell: { read: createZkShellParser, acls: true },
+  zkui: { read: createZkuiParser, acls: false },
+  zoonavigator: { read: createZooNavigatorParser, acls: true },
 };
 
 /**
@@ -25,23 +25,23 @@ const FORMATS: Readonly<Record<ForeignFormat, { readonly read: ReadPieces; reado
  * @param onNodes Called with the number of znodes read so far. It may throw to abort.
  * @throws UsageError BadExport with the line number and the reason.
  */
-export async function readForeign(
+export async function readThirdPartyExport(
   chunks: AsyncIterable<Uint8Array>,
-  tools: TransferTools,
-  format: ForeignFormat,
+  tools: TransferPlatformUtils,
+  format: ThirdPartyExportFormat,
   onNodes: (nodes: number) => void,
-): Promise<{ readonly facts: FileFacts; readonly records: readonly NodeRecord[] }> {
+): Promise<{ readonly facts: ExportFileInfo; readonly records: readonly NodeRecord[] }> {
   const { read, acls } = FORMATS[format];
   const reader = read(tools);
-  const nodes = new ForeignNodes(tools);
-  for await (const chunk of bounded(chunks)) {
+  const nodes = new ExportNodeSorter(tools);
+  for await (const chunk of limitStreamSize(chunks)) {
     for (const node of reader.push(chunk)) nodes.add(node);
     onNodes(nodes.count);
     // A pipe or a buffer may deliver chunks without ever waiting, so yield explicitly.
-    await tools.breathe();
+    await tools.yieldToEventLoop();
   }
   for (const node of reader.end()) nodes.add(node);
-  if (nodes.count === 0) throw badExport(format === 'zkui' ? 0 : 1, 'no node in it');
-  const facts: FileFacts = { format, source: null, root: '/', atMs: null, zxid: null, kinds: false, acls };
-  return { facts, records: await nodes.inOrder() };
+  if (nodes.count === 0) throw createBadExportError(format === 'zkui' ? 0 : 1, 'no node in it');
+  const info: ExportFileInfo = { format, source: null, root: '/', atMs: null, zxid: null, kinds: false, acls };
+  return { facts: info, records: await nodes.toSortedRecords() };
 }

@@ -4,13 +4,13 @@
  */
 
 import { OPEN_ACL } from '../../model/acl.ts';
-import { badExport } from '../format/layout.ts';
-import { compareRelative, parentOf } from '../order.ts';
-import type { TransferTools } from '../ports.ts';
+import { createBadExportError } from '../format/layout.ts';
+import { compareInTraversalOrder, getRelativeParent } from '../order.ts';
+import type { TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 
 /** A parsed znode with its line number, which is 0 if unknown. */
-export interface ForeignNode {
+export interface ParsedExportNode {
   readonly record: NodeRecord;
   readonly line: number;
 }
@@ -19,16 +19,16 @@ export interface ForeignNode {
  * Creates a streaming parser for one export format. The parser returns znodes in any order, with paths relative to `/`.
  * For invalid input, it throws UsageError BadExport with the line number and the reason.
  */
-export type ReadPieces = (tools: TransferTools) => {
-  push(chunk: Uint8Array): readonly ForeignNode[];
-  end(): readonly ForeignNode[];
+export type ExportParserFactory = (tools: TransferPlatformUtils) => {
+  push(chunk: Uint8Array): readonly ParsedExportNode[];
+  end(): readonly ParsedExportNode[];
 };
 
 /** The number of znodes to process before yielding to the event loop. That takes a few milliseconds. */
-export const SLICE = 10_000;
+export const NODES_PER_YIELD = 10_000;
 
 /** Creates a record for a znode from another tool's export. Such a znode is persistent and has no stat. */
-export function foreignRecord(path: string, data: Uint8Array | null, acl: NodeRecord['acl'] = null): NodeRecord {
+export function createThirdPartyRecord(path: string, data: Uint8Array | null, acl: NodeRecord['acl'] = null): NodeRecord {
   return { path, kind: 'persistent', ttlMs: null, data, acl, aclMasked: false, stat: null, changed: false };
 }
 
@@ -36,27 +36,27 @@ export function foreignRecord(path: string, data: Uint8Array | null, acl: NodeRe
  * Creates a record for a znode that is only needed as a parent (see NodeRecord.implied). When it is created, it
  * inherits its parent's ACL.
  */
-export function impliedRecord(path: string): NodeRecord {
-  return { ...foreignRecord(path, new Uint8Array(0), OPEN_ACL), implied: true };
+export function createImpliedParentRecord(path: string): NodeRecord {
+  return { ...createThirdPartyRecord(path, new Uint8Array(0), OPEN_ACL), implied: true };
 }
 
-type Breathe = TransferTools['breathe'];
-const compare = (a: ForeignNode, b: ForeignNode): number => compareRelative(a.record.path, b.record.path);
+type YieldToEventLoop = TransferPlatformUtils['yieldToEventLoop'];
+const compare = (a: ParsedExportNode, b: ParsedExportNode): number => compareInTraversalOrder(a.record.path, b.record.path);
 
 /** Collects znodes in any order, and returns them in traversal order. */
-export class ForeignNodes {
-  readonly #breathe: Breathe;
-  readonly #sorted: ForeignNode[][] = [];
-  #run: ForeignNode[] = [];
+export class ExportNodeSorter {
+  readonly #yieldToEventLoop: YieldToEventLoop;
+  readonly #sorted: ParsedExportNode[][] = [];
+  #run: ParsedExportNode[] = [];
   count = 0;
 
-  constructor({ breathe }: Pick<TransferTools, 'breathe'>) {
-    this.#breathe = breathe;
+  constructor({ yieldToEventLoop }: Pick<TransferPlatformUtils, 'yieldToEventLoop'>) {
+    this.#yieldToEventLoop = yieldToEventLoop;
   }
 
-  add(node: ForeignNode): void {
+  add(node: ParsedExportNode): void {
     this.count++;
-    if (this.#run.push(node) >= SLICE) this.#endRun();
+    if (this.#run.push(node) >= NODES_PER_YIELD) this.#endRun();
   }
 
   /**
@@ -64,13 +64,13 @@ export class ForeignNodes {
    *
    * @throws UsageError BadExport if a path appears twice.
    */
-  async inOrder(): Promise<NodeRecord[]> {
+  async toSortedRecords(): Promise<NodeRecord[]> {
     this.#endRun();
-    const nodes = await merged(this.#sorted, this.#breathe);
+    const nodes = await mergeRuns(this.#sorted, this.#yieldToEventLoop);
     const out: NodeRecord[] = [];
-    for (let from = 0; from < nodes.length; from += SLICE) {
+    for (let from = 0; from < nodes.length; from += NODES_PER_YIELD) {
       addWithParents(out, nodes, from);
-      await this.#breathe();
+      await this.#yieldToEventLoop();
     }
     return out;
   }
@@ -81,26 +81,26 @@ export class ForeignNodes {
   }
 }
 
-async function merged(sorted: readonly ForeignNode[][], breathe: Breathe): Promise<readonly ForeignNode[]> {
+async function mergeRuns(sorted: readonly ParsedExportNode[][], yieldToEventLoop: YieldToEventLoop): Promise<readonly ParsedExportNode[]> {
   let runs = sorted;
   while (runs.length > 1) {
-    const next: ForeignNode[][] = [];
+    const next: ParsedExportNode[][] = [];
     for (let i = 0; i < runs.length; i += 2)
-      next.push(await mergedPair(runs[i] as ForeignNode[], runs[i + 1] ?? [], breathe));
+      next.push(await mergeTwoRuns(runs[i] as ParsedExportNode[], runs[i + 1] ?? [], yieldToEventLoop));
     runs = next;
   }
   return runs[0] ?? [];
 }
 
 /** The merge is stable, so that a duplicate path is reported at its later line. */
-async function mergedPair(a: ForeignNode[], b: ForeignNode[], breathe: Breathe): Promise<ForeignNode[]> {
+async function mergeTwoRuns(a: ParsedExportNode[], b: ParsedExportNode[], yieldToEventLoop: YieldToEventLoop): Promise<ParsedExportNode[]> {
   const [firstOfB] = b;
   // Fast path: most exports are already sorted.
-  if (firstOfB === undefined || compare(a.at(-1) as ForeignNode, firstOfB) < 0) return a.concat(b);
-  const out: ForeignNode[] = [];
+  if (firstOfB === undefined || compare(a.at(-1) as ParsedExportNode, firstOfB) < 0) return a.concat(b);
+  const out: ParsedExportNode[] = [];
   for (let taken = 0; out.length < a.length + b.length;) {
-    taken = mergeSome(a, b, out, taken);
-    await breathe();
+    taken = mergeSlice(a, b, out, taken);
+    await yieldToEventLoop();
   }
   return out;
 }
@@ -111,10 +111,10 @@ async function mergedPair(a: ForeignNode[], b: ForeignNode[], breathe: Breathe):
  * @param taken The number of elements of `a` merged so far.
  * @returns The new value of `taken`.
  */
-function mergeSome(a: readonly ForeignNode[], b: readonly ForeignNode[], out: ForeignNode[], taken: number): number {
+function mergeSlice(a: readonly ParsedExportNode[], b: readonly ParsedExportNode[], out: ParsedExportNode[], taken: number): number {
   let i = taken;
   let j = out.length - taken;
-  for (let left = SLICE; left > 0; left--) {
+  for (let remaining = NODES_PER_YIELD; remaining > 0; remaining--) {
     const x = a[i];
     const y = b[j];
     if (x !== undefined && (y === undefined || compare(x, y) <= 0)) {
@@ -133,21 +133,21 @@ function mergeSome(a: readonly ForeignNode[], b: readonly ForeignNode[], out: Fo
  *
  * @throws UsageError BadExport if a path appears twice.
  */
-function addWithParents(out: NodeRecord[], nodes: readonly ForeignNode[], from: number): void {
+function addWithParents(out: NodeRecord[], nodes: readonly ParsedExportNode[], from: number): void {
   let last = nodes[from - 1]?.record.path ?? null;
-  for (let i = from; i < Math.min(nodes.length, from + SLICE); i++) {
-    const { record, line } = nodes[i] as ForeignNode;
-    if (record.path === last) throw badExport(line, `/${record.path} is there twice`);
-    for (const missing of missingParents(record.path, last)) out.push(impliedRecord(missing));
+  for (let i = from; i < Math.min(nodes.length, from + NODES_PER_YIELD); i++) {
+    const { record, line } = nodes[i] as ParsedExportNode;
+    if (record.path === last) throw createBadExportError(line, `/${record.path} is there twice`);
+    for (const missing of findMissingAncestors(record.path, last)) out.push(createImpliedParentRecord(missing));
     out.push(record);
     last = record.path;
   }
 }
 
 /** Returns the ancestors of `path` that have not been emitted yet, from the top down. `last` is the previous path. */
-function missingParents(path: string, last: string | null): string[] {
+function findMissingAncestors(path: string, last: string | null): string[] {
   const missing: string[] = [];
-  for (let parent = parentOf(path); parent !== null && !isAbove(parent, last); parent = parentOf(parent))
+  for (let parent = getRelativeParent(path); parent !== null && !wasEmitted(parent, last); parent = getRelativeParent(parent))
     missing.unshift(parent);
   return missing;
 }
@@ -156,7 +156,7 @@ function missingParents(path: string, last: string | null): string[] {
  * Whether `parent` has already been emitted. In traversal order, that is the case exactly if the previous path `last`
  * is in its subtree.
  */
-function isAbove(parent: string, last: string | null): boolean {
+function wasEmitted(parent: string, last: string | null): boolean {
   if (last === null) return false;
   return parent === '' || last === parent || last.startsWith(`${parent}/`);
 }

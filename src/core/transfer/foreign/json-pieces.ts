@@ -4,10 +4,10 @@
  */
 
 import { concatBytes } from '../../base/bytes.ts';
-import { badExport } from '../format/layout.ts';
-import { exactText } from './bytes.ts';
+import { createBadExportError } from '../format/layout.ts';
+import { decodeExportLine } from './bytes.ts';
 
-export interface JsonPiece {
+export interface StreamedJsonValue {
   /** The value's key in its object. Null for an array item. */
   readonly key: string | null;
   readonly value: unknown;
@@ -21,7 +21,7 @@ export interface JsonPiece {
  * @param depth The number of enclosing containers.
  * @param key The container's key, or null for an array item.
  */
-export type GoInto = (depth: number, key: string | null) => boolean;
+export type JsonDescendPredicate = (depth: number, key: string | null) => boolean;
 
 const LINE_FEED = 0x0a;
 const QUOTE = 0x22;
@@ -36,28 +36,28 @@ const CLOSE_OBJECT = 0x7d;
 const isSpace = (byte: number): boolean => byte === 0x20 || byte === LINE_FEED || byte === 0x09 || byte === 0x0d;
 
 /** The token that may come next. In the `first…` states, the end of an empty container is also allowed. */
-type Awaited = 'value' | 'firstValue' | 'key' | 'firstKey' | 'colon' | 'next' | 'nothing';
+type ExpectedToken = 'value' | 'firstValue' | 'key' | 'firstKey' | 'colon' | 'next' | 'nothing';
 
-export class JsonPieces {
-  readonly #goInto: GoInto;
+export class StreamingJsonParser {
+  readonly #shouldDescend: JsonDescendPredicate;
   /** The closing bracket of each container that the parser has descended into. */
-  readonly #ends: number[] = [];
-  #awaited: Awaited = 'value';
+  readonly #closingBrackets: number[] = [];
+  #expected: ExpectedToken = 'value';
   #key: string | null = null;
   #line = 1;
   #pieceLine = 1;
-  readonly #taken = new TakenValue();
+  readonly #scanner = new JsonValueScanner();
 
-  constructor(goInto: GoInto) {
-    this.#goInto = goInto;
+  constructor(shouldDescend: JsonDescendPredicate) {
+    this.#shouldDescend = shouldDescend;
   }
 
   /** @throws UsageError BadExport if the JSON is invalid. */
-  push(chunk: Uint8Array): JsonPiece[] {
-    const out: JsonPiece[] = [];
+  push(chunk: Uint8Array): StreamedJsonValue[] {
+    const out: StreamedJsonValue[] = [];
     for (let at = 0; at < chunk.length;) {
-      if (this.#taken.isOpen) {
-        const end = this.#taken.take(chunk, at);
+      if (this.#scanner.isOpen) {
+        const end = this.#scanner.take(chunk, at);
         if (end === null) break;
         at = end;
         this.#endPiece(out);
@@ -76,17 +76,17 @@ export class JsonPieces {
    * @throws UsageError BadExport if the JSON is truncated.
    */
   end(): void {
-    if (this.#awaited !== 'nothing')
-      throw badExport(this.#line + this.#taken.lines, 'truncated: its JSON ends too early');
+    if (this.#expected !== 'nothing')
+      throw createBadExportError(this.#line + this.#scanner.lines, 'truncated: its JSON ends too early');
   }
 
-  #endPiece(out: JsonPiece[]): void {
-    const { bytes, lines } = this.#taken.close();
+  #endPiece(out: StreamedJsonValue[]): void {
+    const { bytes, lines } = this.#scanner.close();
     const value = this.#parse(bytes);
     this.#line += lines;
-    if (this.#awaited === 'key' || this.#awaited === 'firstKey') {
+    if (this.#expected === 'key' || this.#expected === 'firstKey') {
       this.#key = value as string;
-      this.#awaited = 'colon';
+      this.#expected = 'colon';
       return;
     }
     out.push({ key: this.#key, value, line: this.#pieceLine });
@@ -94,56 +94,56 @@ export class JsonPieces {
   }
 
   #parse(bytes: Uint8Array): unknown {
-    const text = exactText(bytes, this.#line);
+    const text = decodeExportLine(bytes, this.#line);
     try {
       return JSON.parse(text);
     } catch {
-      return this.#refuse();
+      return this.#throwInvalidJson();
     }
   }
 
   /** @returns True if the byte was consumed, or false if it starts a value that the scanner must read. */
   #step(byte: number): boolean {
-    const awaited = this.#awaited;
-    const isFirst = awaited === 'firstValue' || awaited === 'firstKey';
-    if ((isFirst || awaited === 'next') && byte === this.#ends.at(-1)) {
-      this.#ends.pop();
+    const expected = this.#expected;
+    const isFirst = expected === 'firstValue' || expected === 'firstKey';
+    if ((isFirst || expected === 'next') && byte === this.#closingBrackets.at(-1)) {
+      this.#closingBrackets.pop();
       this.#endValue();
       return true;
     }
-    if (awaited === 'value' || awaited === 'firstValue') return this.#beginValue(byte);
-    if (awaited === 'key' || awaited === 'firstKey') {
-      if (byte !== QUOTE) this.#refuse();
+    if (expected === 'value' || expected === 'firstValue') return this.#beginValue(byte);
+    if (expected === 'key' || expected === 'firstKey') {
+      if (byte !== QUOTE) this.#throwInvalidJson();
       this.#pieceLine = this.#line;
-      this.#taken.open();
+      this.#scanner.open();
       return false;
     }
-    if (byte !== (awaited === 'colon' ? COLON : awaited === 'next' ? COMMA : null)) this.#refuse();
-    this.#awaited = awaited === 'colon' || this.#ends.at(-1) === CLOSE_LIST ? 'value' : 'key';
+    if (byte !== (expected === 'colon' ? COLON : expected === 'next' ? COMMA : null)) this.#throwInvalidJson();
+    this.#expected = expected === 'colon' || this.#closingBrackets.at(-1) === CLOSE_LIST ? 'value' : 'key';
     return true;
   }
 
   #beginValue(byte: number): boolean {
-    if (this.#ends.at(-1) === CLOSE_LIST || this.#ends.length === 0) {
+    if (this.#closingBrackets.at(-1) === CLOSE_LIST || this.#closingBrackets.length === 0) {
       this.#key = null;
       this.#pieceLine = this.#line;
     }
     const isContainer = byte === OPEN_OBJECT || byte === OPEN_LIST;
-    if (!isContainer || !this.#goInto(this.#ends.length, this.#key)) {
-      this.#taken.open();
+    if (!isContainer || !this.#shouldDescend(this.#closingBrackets.length, this.#key)) {
+      this.#scanner.open();
       return false;
     }
-    this.#ends.push(byte === OPEN_LIST ? CLOSE_LIST : CLOSE_OBJECT);
-    this.#awaited = byte === OPEN_LIST ? 'firstValue' : 'firstKey';
+    this.#closingBrackets.push(byte === OPEN_LIST ? CLOSE_LIST : CLOSE_OBJECT);
+    this.#expected = byte === OPEN_LIST ? 'firstValue' : 'firstKey';
     return true;
   }
 
   #endValue(): void {
-    this.#awaited = this.#ends.length === 0 ? 'nothing' : 'next';
+    this.#expected = this.#closingBrackets.length === 0 ? 'nothing' : 'next';
   }
 
-  #refuse(): never {
-    throw badExport(this.#line, 'no JSON');
+  #throwInvalidJson(): never {
+    throw createBadExportError(this.#line, 'no JSON');
   }
 }
 
@@ -151,13 +151,13 @@ export class JsonPieces {
  * Collects the bytes of one JSON value across any number of chunks. It finds only the end of the value; `JSON.parse`
  * validates it.
  */
-class TakenValue {
+class JsonValueScanner {
   isOpen = false;
   /** The number of line breaks in the value so far. */
   lines = 0;
-  #parts: Uint8Array[] = [];
+  #chunks: Uint8Array[] = [];
   #depth = 0;
-  #inText = false;
+  #inString = false;
   /** Whether the previous chunk ended inside a string, directly after an escaping backslash. */
   #escapes = false;
 
@@ -167,31 +167,31 @@ class TakenValue {
   }
 
   close(): { readonly bytes: Uint8Array; readonly lines: number } {
-    const bytes = this.#parts.length === 1 ? (this.#parts[0] as Uint8Array) : concatBytes(this.#parts);
-    this.#parts = [];
+    const bytes = this.#chunks.length === 1 ? (this.#chunks[0] as Uint8Array) : concatBytes(this.#chunks);
+    this.#chunks = [];
     this.isOpen = false;
     return { bytes, lines: this.lines };
   }
 
   /** @returns The offset after the value's last byte, or null if the value continues in the next chunk. */
   take(chunk: Uint8Array, from: number): number | null {
-    const end = this.#endIn(chunk, from);
+    const end = this.#findValueEnd(chunk, from);
     // Copy an incomplete value, because the caller may reuse the chunk's buffer.
-    this.#parts.push(end === null ? chunk.slice(from) : chunk.subarray(from, end));
+    this.#chunks.push(end === null ? chunk.slice(from) : chunk.subarray(from, end));
     return end;
   }
 
-  #endIn(chunk: Uint8Array, from: number): number | null {
+  #findValueEnd(chunk: Uint8Array, from: number): number | null {
     for (let at = from; at < chunk.length; at++) {
-      if (this.#inText) {
-        at = this.#endOfText(chunk, at);
+      if (this.#inString) {
+        at = this.#findStringEnd(chunk, at);
         if (at < 0) return null;
-        this.#inText = false;
+        this.#inString = false;
         if (this.#depth === 0) return at + 1;
         continue;
       }
       const byte = chunk[at] as number;
-      if (byte === QUOTE) this.#inText = true;
+      if (byte === QUOTE) this.#inString = true;
       else if (byte === OPEN_OBJECT || byte === OPEN_LIST) this.#depth++;
       else if (this.#depth === 0) {
         if (byte === COMMA || byte === CLOSE_OBJECT || byte === CLOSE_LIST || isSpace(byte)) return at;
@@ -202,7 +202,7 @@ class TakenValue {
   }
 
   /** Returns the offset of the quote that closes the string, or -1 if the string continues in the next chunk. */
-  #endOfText(chunk: Uint8Array, from: number): number {
+  #findStringEnd(chunk: Uint8Array, from: number): number {
     let at = from;
     if (this.#escapes) at++;
     this.#escapes = false;

@@ -3,9 +3,9 @@
  * znode.
  */
 
-import { utf8Text } from '../../base/text.ts';
+import { decodeUtf8Strict } from '../../base/text.ts';
 import { nodeName, parentPath } from '../../model/zpath.ts';
-import { WITHHELD } from './zkui.ts';
+import { ZKUI_REDACTED_VALUE } from './zkui.ts';
 
 /**
  * Why a znode cannot be written in zkui's format.
@@ -13,17 +13,17 @@ import { WITHHELD } from './zkui.ts';
  * - notText: the value is not valid UTF-8.
  * - lineEnds: the value would be read back differently, for example because it has a carriage return or a literal `\n`.
  */
-export type Unfit = 'equalsSign' | 'notText' | 'lineEnds';
+export type ZkuiUnsupportedReason = 'equalsSign' | 'notText' | 'lineEnds';
 
 /**
  * Formats a znode as a `path=name=value` line.
  *
  * @param path An absolute path other than the root, which has no name.
  */
-export function zkuiLine(path: string, data: Uint8Array | null): { readonly line: string } | { readonly unfit: Unfit } {
+export function formatZkuiLine(path: string, data: Uint8Array | null): { readonly line: string } | { readonly unfit: ZkuiUnsupportedReason } {
   if (path.includes('=')) return { unfit: 'equalsSign' };
-  const text = utf8Text(data ?? new Uint8Array(0));
+  const text = decodeUtf8Strict(data ?? new Uint8Array(0));
   if (text === null) return { unfit: 'notText' };
-  if (/\r|\\n/.test(text) || text === WITHHELD) return { unfit: 'lineEnds' };
+  if (/\r|\\n/.test(text) || text === ZKUI_REDACTED_VALUE) return { unfit: 'lineEnds' };
   return { line: `${parentPath(path) ?? '/'}=${nodeName(path)}=${text.replaceAll('\n', '\\n')}\n` };
 }

@@ -7,12 +7,12 @@
  */
 
 import { Perms, type Acl } from '../../model/acl.ts';
-import { pathProblem } from '../../model/zpath.ts';
-import { badExport } from '../format/layout.ts';
-import { relativePath } from '../order.ts';
-import type { Base64 } from '../ports.ts';
-import { foreignRecord, type ForeignNode, type ReadPieces } from './in-order.ts';
-import { JsonPieces, type JsonPiece } from './json-pieces.ts';
+import { describeInvalidPath } from '../../model/zpath.ts';
+import { createBadExportError } from '../format/layout.ts';
+import { toRelativePath } from '../order.ts';
+import type { Base64Codec } from '../ports.ts';
+import { createThirdPartyRecord, type ParsedExportNode, type ExportParserFactory } from './in-order.ts';
+import { StreamingJsonParser, type StreamedJsonValue } from './json-pieces.ts';
 
 const PERMISSIONS: Readonly<Record<string, number>> = {
   create: Perms.CREATE,
@@ -22,12 +22,12 @@ const PERMISSIONS: Readonly<Record<string, number>> = {
   admin: Perms.ADMIN,
 };
 
-export const zooNavigatorPieces: ReadPieces = ({ base64 }) => {
-  const pieces = new JsonPieces((_depth, key) => key === null || key === 't');
+export const createZooNavigatorParser: ExportParserFactory = ({ base64 }) => {
+  const parser = new StreamingJsonParser((_depth, key) => key === null || key === 't');
   return {
-    push: (chunk) => pieces.push(chunk).flatMap((piece) => (piece.key === 'h' ? [nodeOf(piece, base64)] : [])),
+    push: (chunk) => parser.push(chunk).flatMap((piece) => (piece.key === 'h' ? [parseNode(piece, base64)] : [])),
     end() {
-      pieces.end();
+      parser.end();
       return [];
     },
   };
@@ -35,36 +35,36 @@ export const zooNavigatorPieces: ReadPieces = ({ base64 }) => {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const fieldsOf = (value: unknown): Fields => (typeof value === 'object' && value !== null ? (value as Fields) : {});
+const asObject = (value: unknown): Fields => (typeof value === 'object' && value !== null ? (value as Fields) : {});
 
-function nodeOf({ value, line }: JsonPiece, base64: Base64): ForeignNode {
-  const { path, data, acl } = fieldsOf(value);
-  if (typeof path !== 'string') throw badExport(line, 'a node without its path');
-  const refuse = (reason: string): never => {
-    throw badExport(line, `${path}: ${reason}`);
+function parseNode({ value, line }: StreamedJsonValue, base64: Base64Codec): ParsedExportNode {
+  const { path, data, acl } = asObject(value);
+  if (typeof path !== 'string') throw createBadExportError(line, 'a node without its path');
+  const fail = (reason: string): never => {
+    throw createBadExportError(line, `${path}: ${reason}`);
   };
-  const problem = pathProblem(path);
-  if (problem !== null) return refuse(problem);
+  const problem = describeInvalidPath(path);
+  if (problem !== null) return fail(problem);
   const bytes = typeof data === 'string' ? base64.decode(data) : null;
-  if (bytes === null) return refuse('data: not base64');
-  if (!Array.isArray(acl)) return refuse('acl: no list');
+  if (bytes === null) return fail('data: not base64');
+  if (!Array.isArray(acl)) return fail('acl: no list');
   return {
-    record: foreignRecord(
-      relativePath('/', path),
+    record: createThirdPartyRecord(
+      toRelativePath('/', path),
       bytes,
-      acl.map((entry) => entryOf(entry, refuse)),
+      acl.map((entry) => parseAclEntry(entry, fail)),
     ),
     line,
   };
 }
 
-function entryOf(entry: unknown, refuse: (reason: string) => never): Acl {
-  const { scheme, id, permissions } = fieldsOf(entry);
+function parseAclEntry(entry: unknown, fail: (reason: string) => never): Acl {
+  const { scheme, id, permissions } = asObject(entry);
   if (typeof scheme !== 'string' || typeof id !== 'string' || !Array.isArray(permissions))
-    return refuse('acl: no entry');
+    return fail('acl: no entry');
   const perms = permissions.reduce(
     (all: number, name: unknown) =>
-      all | (PERMISSIONS[String(name)] ?? refuse(`acl: ${String(name)} is no permission`)),
+      all | (PERMISSIONS[String(name)] ?? fail(`acl: ${String(name)} is no permission`)),
     0,
   );
   return { perms, id: { scheme, id } };

@@ -9,76 +9,76 @@ import { encodeUtf8 } from '../../base/text.ts';
 
 const CARRIAGE_RETURN = 0x0d;
 const LINE_FEED = 0x0a;
-const UTF8_MARK = [0xef, 0xbb, 0xbf];
+const UTF8_BOM = [0xef, 0xbb, 0xbf];
 /** The number of bytes needed to detect the encoding. */
 const SNIFFED_BYTES = 4;
 
 /** Converts decompressed chunks to UTF-8 with LF line endings and no byte order mark. */
-export async function* asWritten(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  let held = false;
-  for await (const chunk of inUtf8(chunks)) {
+export async function* normalizeTextStream(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let pendingCr = false;
+  for await (const chunk of transcodeToUtf8(chunks)) {
     // A carriage return at the end of a chunk is held back until the next byte is known.
-    const whole: Uint8Array = held ? concatBytes([Uint8Array.of(CARRIAGE_RETURN), chunk]) : chunk;
-    held = whole.at(-1) === CARRIAGE_RETURN;
-    const out = withoutReturns(held ? whole.subarray(0, -1) : whole);
+    const whole: Uint8Array = pendingCr ? concatBytes([Uint8Array.of(CARRIAGE_RETURN), chunk]) : chunk;
+    pendingCr = whole.at(-1) === CARRIAGE_RETURN;
+    const out = convertCrlfToLf(pendingCr ? whole.subarray(0, -1) : whole);
     if (out.length > 0) yield out;
   }
-  if (held) yield Uint8Array.of(CARRIAGE_RETURN);
+  if (pendingCr) yield Uint8Array.of(CARRIAGE_RETURN);
 }
 
-async function* inUtf8(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  let utf16: Utf16 | null = null;
+async function* transcodeToUtf8(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let utf16: Utf16Transcoder | null = null;
   let first: Uint8Array | null = new Uint8Array(0);
   for await (const chunk of chunks) {
     if (first === null) {
-      yield utf16?.take(chunk) ?? chunk;
+      yield utf16?.transcode(chunk) ?? chunk;
       continue;
     }
     first = first.length === 0 ? chunk : concatBytes([first, chunk]);
     if (first.length < SNIFFED_BYTES) continue;
-    utf16 = utf16Of(first);
-    yield utf16?.take(first.subarray(utf16.markBytes)) ?? withoutMark(first);
+    utf16 = detectUtf16(first);
+    yield utf16?.transcode(first.subarray(utf16.markBytes)) ?? stripBom(first);
     first = null;
   }
-  if (first !== null && first.length > 0) yield withoutMark(first);
+  if (first !== null && first.length > 0) yield stripBom(first);
 }
 
 /** Text is UTF-16 if it starts with a UTF-16 byte order mark, or with an ASCII character next to a zero byte. */
-function utf16Of([a = 0, b = 0]: Uint8Array): Utf16 | null {
-  if (a === 0xff && b === 0xfe) return new Utf16(true, 2);
-  if (a === 0xfe && b === 0xff) return new Utf16(false, 2);
-  return (a === 0) === (b === 0) ? null : new Utf16(b === 0, 0);
+function detectUtf16([a = 0, b = 0]: Uint8Array): Utf16Transcoder | null {
+  if (a === 0xff && b === 0xfe) return new Utf16Transcoder(true, 2);
+  if (a === 0xfe && b === 0xff) return new Utf16Transcoder(false, 2);
+  return (a === 0) === (b === 0) ? null : new Utf16Transcoder(b === 0, 0);
 }
 
-class Utf16 {
+class Utf16Transcoder {
   readonly markBytes: number;
   readonly #littleEndian: boolean;
   /** An incomplete code unit or surrogate pair, held until the next chunk. */
-  #held: Uint8Array = new Uint8Array(0);
+  #pending: Uint8Array = new Uint8Array(0);
 
   constructor(littleEndian: boolean, markBytes: number) {
     this.#littleEndian = littleEndian;
     this.markBytes = markBytes;
   }
 
-  take(chunk: Uint8Array): Uint8Array {
-    const bytes = concatBytes([this.#held, chunk]);
+  transcode(chunk: Uint8Array): Uint8Array {
+    const bytes = concatBytes([this.#pending, chunk]);
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     let units = bytes.length >> 1;
-    if (units > 0 && isHigh(view.getUint16(2 * units - 2, this.#littleEndian))) units--;
-    this.#held = bytes.slice(2 * units);
+    if (units > 0 && isHighSurrogate(view.getUint16(2 * units - 2, this.#littleEndian))) units--;
+    this.#pending = bytes.slice(2 * units);
     let text = '';
     for (let i = 0; i < units; i++) text += String.fromCharCode(view.getUint16(2 * i, this.#littleEndian));
     return encodeUtf8(text);
   }
 }
 
-const isHigh = (unit: number): boolean => unit >= 0xd800 && unit < 0xdc00;
+const isHighSurrogate = (unit: number): boolean => unit >= 0xd800 && unit < 0xdc00;
 
-const withoutMark = (bytes: Uint8Array): Uint8Array =>
-  UTF8_MARK.every((byte, i) => bytes[i] === byte) ? bytes.subarray(UTF8_MARK.length) : bytes;
+const stripBom = (bytes: Uint8Array): Uint8Array =>
+  UTF8_BOM.every((byte, i) => bytes[i] === byte) ? bytes.subarray(UTF8_BOM.length) : bytes;
 
-function withoutReturns(bytes: Uint8Array): Uint8Array {
+function convertCrlfToLf(bytes: Uint8Array): Uint8Array {
   let from = bytes.indexOf(CARRIAGE_RETURN);
   if (from < 0) return bytes;
   const out = new Uint8Array(bytes.length);

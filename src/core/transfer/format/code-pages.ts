@@ -1,7 +1,7 @@
 /** Recognises UTF-8 text that was decoded in a Windows code page, such as `涓枃` for `中文` in code page 936. */
 
 import { encodeUtf8 } from '../../base/text.ts';
-import { lenientText } from '../../values/charsets/unicode.ts';
+import { decodeTextLeniently } from '../../values/charsets/unicode.ts';
 
 const HIGH_BYTES = Uint8Array.from({ length: 128 }, (_, index) => 0x80 + index);
 
@@ -11,8 +11,8 @@ const SINGLE_BYTE: Readonly<Record<number, () => string>> = {
     'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0',
   850: () =>
     'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0',
-  866: () => lenientText('ibm866', HIGH_BYTES),
-  1251: () => lenientText('windows-1251', HIGH_BYTES),
+  866: () => decodeTextLeniently('ibm866', HIGH_BYTES),
+  1251: () => decodeTextLeniently('windows-1251', HIGH_BYTES),
   1252: () =>
     `€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ${String.fromCharCode(...HIGH_BYTES.subarray(32))}`,
 };
@@ -37,7 +37,7 @@ function buildDoubleByteTable(label: string): ByteTable {
     [lead],
     ...Array.from({ length: 0xff - 0x40 }, (_, index) => [lead, 0x40 + index]),
   ]);
-  const characters = lenientText(label, Uint8Array.from(codes.flatMap((code) => [...code, 0x0a]))).split('\n');
+  const characters = decodeTextLeniently(label, Uint8Array.from(codes.flatMap((code) => [...code, 0x0a]))).split('\n');
   return new Map(codes.map((code, index) => [characters[index] ?? '', code]));
 }
 
@@ -47,7 +47,7 @@ function restore(text: string, table: ByteTable): { readonly characters: string[
   const bytes = [...text].flatMap((char) =>
     char < '\x80' ? [char.charCodeAt(0)] : ((char === '\ufffd' ? null : table.get(char)) ?? INVALID),
   );
-  const characters = [...lenientText('utf-8', Uint8Array.from(bytes))].filter(
+  const characters = [...decodeTextLeniently('utf-8', Uint8Array.from(bytes))].filter(
     (char) => char >= '\x80' && char !== '\ufffd',
   );
   return { characters, share: encodeUtf8(characters.join('')).length / bytes.filter((byte) => byte >= 0x80).length };

@@ -3,7 +3,7 @@
  * the checksum, but accepting the first would store garbage. The lines are analysed only after a check has failed.
  */
 
-import { utf8Text } from '../../base/text.ts';
+import { decodeUtf8Strict } from '../../base/text.ts';
 import { UsageError } from '../../model/errors.ts';
 import { findWrongCodePage } from './code-pages.ts';
 
@@ -37,7 +37,7 @@ export class EncodingDamage {
 
   /** @param text the decoded `bytes`, without the line ending */
   observe(bytes: Uint8Array, text: string, line: number): void {
-    if (text.includes('\ufffd') && utf8Text(bytes) === null) this.#firstInvalidLine ||= line;
+    if (text.includes('\ufffd') && decodeUtf8Strict(bytes) === null) this.#firstInvalidLine ||= line;
     if (text.length !== bytes.length - 1) {
       this.#firstNonAsciiLine ||= line;
       if (this.#sample.length < SAMPLE_LENGTH_MAX)

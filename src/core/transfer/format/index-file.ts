@@ -4,41 +4,41 @@
  * is no longer at its indexed position.
  */
 
-import { bytesBehind } from '../../base/bytes.ts';
+import { skipLeadingBytes } from '../../base/bytes.ts';
 import type { CancelSignal } from '../../base/signal.ts';
 import { decodeUtf8 } from '../../base/text.ts';
 import { UsageError } from '../../model/errors.ts';
 import { throwIfCancelled } from '../../tasks/cancel.ts';
-import { SLICE } from '../foreign/in-order.ts';
-import type { ExportInput, TransferTools } from '../ports.ts';
+import { NODES_PER_YIELD } from '../foreign/in-order.ts';
+import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import type { FileFacts } from '../source.ts';
-import { asWritten } from './as-written.ts';
+import type { ExportFileInfo } from '../source.ts';
+import { normalizeTextStream } from './as-written.ts';
 import type { ExportHeader } from './layout.ts';
 import { LineSplitter } from './lines.ts';
-import { NodeIndex, type IndexedNode } from './node-index.ts';
-import { factsOfHeader, readIntoMemory, sniff } from './open.ts';
-import { fieldsOf, LineProblem, parseNode } from './parse.ts';
-import { ExportReader, type ExportPart } from './read.ts';
-import { needsSorting } from './unordered.ts';
+import { ExportNodeIndex, type IndexedExportNode } from './node-index.ts';
+import { toExportFileInfo, loadExportIntoMemory, detectExportFormat } from './open.ts';
+import { parseExportLineJson, ExportLineProblem, parseExportNode } from './parse.ts';
+import { ExportReader, type ExportStreamItem } from './read.ts';
+import { isExportOrderError } from './unordered.ts';
 
 /** Each indexed znode takes about 150 bytes of memory. */
-export const INDEXED_NODES_MAX = 4_000_000;
+export const MAX_INDEXED_NODES = 4_000_000;
 
-export interface IndexedFile {
-  readonly facts: FileFacts;
+export interface IndexedExportFile {
+  readonly facts: ExportFileInfo;
   readonly nodes: number;
   /** Looks up a znode by its relative path. Returns null if the file does not contain it. */
-  find(path: string): IndexedNode | null;
+  find(path: string): IndexedExportNode | null;
   /** Returns the sorted names of a znode's children. */
-  childNames(node: IndexedNode): string[];
+  childNames(node: IndexedExportNode): string[];
   /**
    * Reads a znode's data and ACL from the file.
    *
    * @throws UsageError FileFailed if the file cannot be read, or BadExport if it has changed.
    * @throws CancelledError if the signal is cancelled.
    */
-  read(path: string, node: IndexedNode, signal: CancelSignal | undefined): Promise<NodeRecord>;
+  read(path: string, node: IndexedExportNode, signal: CancelSignal | undefined): Promise<NodeRecord>;
 }
 
 /**
@@ -48,66 +48,66 @@ export interface IndexedFile {
  * @throws UsageError BadExport (with the line number and the reason), FileFailed or TooManyNodes.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function indexFile(
+export async function indexExportFile(
   input: ExportInput,
-  tools: TransferTools,
+  tools: TransferPlatformUtils,
   signal: CancelSignal | undefined,
   onNodes: (nodes: number) => void,
-): Promise<IndexedFile> {
-  const format = await sniff(input);
+): Promise<IndexedExportFile> {
+  const format = await detectExportFormat(input);
   if (format === 'zooscope') {
     try {
-      return await indexOwn(input, tools, signal, onNodes);
+      return await indexZooscopeExport(input, tools, signal, onNodes);
     } catch (error) {
-      if (!needsSorting(input, error)) throw error;
+      if (!isExportOrderError(input, error)) throw error;
     }
   }
   return indexInMemory(input, tools, format, signal, onNodes);
 }
 
-async function indexOwn(
+async function indexZooscopeExport(
   input: ExportInput,
-  tools: TransferTools,
+  tools: TransferPlatformUtils,
   signal: CancelSignal | undefined,
   onNodes: (nodes: number) => void,
-): Promise<IndexedFile> {
-  const index = new NodeIndex();
+): Promise<IndexedExportFile> {
+  const index = new ExportNodeIndex();
   const reader = new ExportReader(tools, input.edited);
   let fileBytes = 0;
-  const take = (parts: readonly ExportPart[]): void => {
+  const indexParts = (parts: readonly ExportStreamItem[]): void => {
     throwIfCancelled(signal);
     for (const part of parts) {
       if (part.kind !== 'nodes') continue;
-      if (index.size + part.nodes.length > INDEXED_NODES_MAX) {
+      if (index.size + part.nodes.length > MAX_INDEXED_NODES) {
         throw new UsageError(
           'TooManyNodes',
-          `${input.name}: more than ${INDEXED_NODES_MAX} nodes, the most that can be browsed; it can be imported`,
+          `${input.name}: more than ${MAX_INDEXED_NODES} nodes, the most that can be browsed; it can be imported`,
         );
       }
       part.nodes.forEach((node, i) => index.add(node, part.positions[i] as number));
       onNodes(index.size);
     }
   };
-  for await (const chunk of asWritten(counted(input.chunks(), (bytes) => (fileBytes += bytes))))
-    take(reader.push(chunk));
-  take(reader.end());
+  for await (const chunk of normalizeTextStream(countBytes(input.chunks(), (bytes) => (fileBytes += bytes))))
+    indexParts(reader.push(chunk));
+  indexParts(reader.end());
   index.end();
   // If an editor changed the encoding or the line endings, the indexed offsets differ from the file offsets. Reads must
   // then scan from the start.
-  const isAsWritten = reader.position === fileBytes;
+  const offsetsMatchFile = reader.position === fileBytes;
   const chunksFrom: ChunksFrom = (position) =>
-    isAsWritten ? input.chunks(position) : bytesBehind(position, asWritten(input.chunks()));
+    offsetsMatchFile ? input.chunks(position) : skipLeadingBytes(position, normalizeTextStream(input.chunks()));
   // The file was read to its end without an error, so it has a header.
-  return fileOf(factsOfHeader(reader.header as ExportHeader), index, (path, position, until) =>
+  return createIndexedFile(toExportFileInfo(reader.header as ExportHeader), index, (path, position, until) =>
     readLineAt(input.name, chunksFrom(position), tools, path, until),
   );
 }
 
 type ChunksFrom = (position: number) => AsyncIterable<Uint8Array>;
 
-async function* counted(chunks: AsyncIterable<Uint8Array>, told: (bytes: number) => void): AsyncGenerator<Uint8Array> {
+async function* countBytes(chunks: AsyncIterable<Uint8Array>, onBytes: (bytes: number) => void): AsyncGenerator<Uint8Array> {
   for await (const chunk of chunks) {
-    told(chunk.length);
+    onBytes(chunk.length);
     yield chunk;
   }
 }
@@ -117,28 +117,28 @@ async function* counted(chunks: AsyncIterable<Uint8Array>, told: (bytes: number)
  */
 async function indexInMemory(
   input: ExportInput,
-  tools: TransferTools,
-  format: FileFacts['format'],
+  tools: TransferPlatformUtils,
+  format: ExportFileInfo['format'],
   signal: CancelSignal | undefined,
   onNodes: (nodes: number) => void,
-): Promise<IndexedFile> {
-  const { facts, records } = await readIntoMemory(input, tools, format, (nodes) => {
+): Promise<IndexedExportFile> {
+  const { facts, records } = await loadExportIntoMemory(input, tools, format, (nodes) => {
     throwIfCancelled(signal);
     onNodes(nodes);
   });
-  const index = new NodeIndex();
-  for (let from = 0; from < records.length; from += SLICE) {
-    records.slice(from, from + SLICE).forEach((record, i) => index.add(record, from + i));
-    await tools.breathe();
+  const index = new ExportNodeIndex();
+  for (let from = 0; from < records.length; from += NODES_PER_YIELD) {
+    records.slice(from, from + NODES_PER_YIELD).forEach((record, i) => index.add(record, from + i));
+    await tools.yieldToEventLoop();
   }
   index.end();
   onNodes(index.size);
-  return fileOf(facts, index, (_path, position) => Promise.resolve(records[position] as NodeRecord));
+  return createIndexedFile(facts, index, (_path, position) => Promise.resolve(records[position] as NodeRecord));
 }
 
 type ReadAt = (path: string, position: number, signal: CancelSignal | undefined) => Promise<NodeRecord>;
 
-function fileOf(facts: FileFacts, index: NodeIndex, readAt: ReadAt): IndexedFile {
+function createIndexedFile(facts: ExportFileInfo, index: ExportNodeIndex, readAt: ReadAt): IndexedExportFile {
   return {
     facts,
     nodes: index.size,
@@ -151,7 +151,7 @@ function fileOf(facts: FileFacts, index: NodeIndex, readAt: ReadAt): IndexedFile
 async function readLineAt(
   name: string,
   chunks: AsyncIterable<Uint8Array>,
-  tools: TransferTools,
+  tools: TransferPlatformUtils,
   path: string,
   signal: CancelSignal | undefined,
 ): Promise<NodeRecord> {
@@ -160,7 +160,7 @@ async function readLineAt(
     throwIfCancelled(signal);
     const [line] = lines.push(chunk);
     if (line === undefined) continue;
-    const record = nodeOf(line, tools);
+    const record = tryParseNode(line, tools);
     if (record?.path === path) return record;
     break;
   }
@@ -168,11 +168,11 @@ async function readLineAt(
 }
 
 /** @returns Null if the line is not a valid znode line. */
-function nodeOf(line: Uint8Array, { base64 }: TransferTools): NodeRecord | null {
+function tryParseNode(line: Uint8Array, { base64 }: TransferPlatformUtils): NodeRecord | null {
   try {
-    return parseNode(fieldsOf(decodeUtf8(line, 0, line.length - 1)), base64);
+    return parseExportNode(parseExportLineJson(decodeUtf8(line, 0, line.length - 1)), base64);
   } catch (error) {
-    if (error instanceof LineProblem) return null;
+    if (error instanceof ExportLineProblem) return null;
     throw error;
   }
 }

@@ -6,19 +6,19 @@
 
 import { UsageError } from '../../model/errors.ts';
 
-export const FORMAT_NAME = 'zooscope-export';
-export const FORMAT_VERSION = 1;
+export const EXPORT_FORMAT_NAME = 'zooscope-export';
+export const EXPORT_FORMAT_VERSION = 1;
 
 /** The maximum length of a line. It is many times the size of the largest znode that a server accepts by default. */
-export const LINE_BYTES_MAX = 64 * 1024 * 1024;
+export const MAX_EXPORT_LINE_BYTES = 64 * 1024 * 1024;
 
 /**
  * The trailer ends with this text, the checksum and `"}`. The checksum covers everything up to and including this text.
  */
-export const CHECKSUM_KEY = ',"sha256":"';
-export const TRAILER_START = '{"end":true';
+export const TRAILER_CHECKSUM_PREFIX = ',"sha256":"';
+export const EXPORT_TRAILER_PREFIX = '{"end":true';
 
-export interface ExportOptions {
+export interface ExportHeaderOptions {
   /** Whether the export includes ephemeral znodes. */
   readonly ephemerals: boolean;
   /** Whether the export includes ACLs. */
@@ -42,11 +42,11 @@ export interface ExportHeader {
   readonly atMs: number;
   /** The last zxid before the export started. */
   readonly zxid: bigint | null;
-  readonly options: ExportOptions;
+  readonly options: ExportHeaderOptions;
 }
 
 /** The number of znodes that were not exported, for each reason. */
-export interface LeftOut {
+export interface SkippedNodeCounts {
   readonly ephemeral: number;
   /** The server's own `/zookeeper` subtree. */
   readonly system: number;
@@ -62,17 +62,17 @@ export interface ExportTrailer {
   readonly bytes: number;
   /** The number of znodes that changed while they were being read. */
   readonly changed: number;
-  readonly left: LeftOut;
+  readonly left: SkippedNodeCounts;
   /** The last zxid after the export finished. */
   readonly zxid: bigint | null;
 }
 
 /** Marks the errors that do not apply if the user confirms that the file was edited on purpose (ExportInput.edited). */
-export const EDITED_REASON = 'reason.editedExport';
+export const EDITED_EXPORT_MESSAGE_KEY = 'reason.editedExport';
 
 /** Creates the error for a file whose lines are valid, but whose order or trailer shows that it was edited. */
-export function editedExport(line: number, what: string): UsageError {
-  return new UsageError('BadExport', `line ${line}: ${what}`, { key: EDITED_REASON, params: { line, cause: what } });
+export function createEditedExportError(line: number, cause: string): UsageError {
+  return new UsageError('BadExport', `line ${line}: ${cause}`, { key: EDITED_EXPORT_MESSAGE_KEY, params: { line, cause: cause } });
 }
 
 /**
@@ -80,6 +80,6 @@ export function editedExport(line: number, what: string): UsageError {
  *
  * @param line The line number, starting at 1. Use 0 if the error concerns no particular line.
  */
-export function badExport(line: number, reason: string): UsageError {
+export function createBadExportError(line: number, reason: string): UsageError {
   return new UsageError('BadExport', line === 0 ? reason : `line ${line}: ${reason}`);
 }

@@ -1,18 +1,18 @@
 /** Splits byte chunks into lines of limited length. A line that lies within one chunk is not copied. */
 
 import { concatBytes } from '../../base/bytes.ts';
-import { badExport, LINE_BYTES_MAX } from './layout.ts';
+import { createBadExportError, MAX_EXPORT_LINE_BYTES } from './layout.ts';
 
 const LINE_FEED = 0x0a;
 
 export class LineSplitter {
-  readonly #lineBytesMax: number;
-  #parts: Uint8Array[] = [];
-  #held = 0;
+  readonly #maxLineBytes: number;
+  #pendingChunks: Uint8Array[] = [];
+  #pendingBytes = 0;
   #lines = 0;
 
-  constructor(lineBytesMax: number = LINE_BYTES_MAX) {
-    this.#lineBytesMax = lineBytesMax;
+  constructor(maxLineBytes: number = MAX_EXPORT_LINE_BYTES) {
+    this.#maxLineBytes = maxLineBytes;
   }
 
   /** The number of lines returned so far. */
@@ -21,13 +21,13 @@ export class LineSplitter {
   }
 
   /** The number of buffered bytes after the last line break. */
-  get held(): number {
-    return this.#held;
+  get pendingBytes(): number {
+    return this.#pendingBytes;
   }
 
   /** Returns the buffered bytes after the last line break. */
-  rest(): Uint8Array {
-    return concatBytes(this.#parts);
+  getRemainder(): Uint8Array {
+    return concatBytes(this.#pendingChunks);
   }
 
   /**
@@ -42,17 +42,17 @@ export class LineSplitter {
       const end = chunk.indexOf(LINE_FEED, start);
       if (end < 0) break;
       const tail = chunk.subarray(start, end + 1);
-      out.push(this.#held === 0 ? tail : concatBytes([...this.#parts, tail]));
-      this.#parts = [];
-      this.#held = 0;
+      out.push(this.#pendingBytes === 0 ? tail : concatBytes([...this.#pendingChunks, tail]));
+      this.#pendingChunks = [];
+      this.#pendingBytes = 0;
       this.#lines++;
       start = end + 1;
     }
     if (start < chunk.length) {
       // Copy the remainder, because the caller may reuse the chunk's buffer.
-      this.#parts.push(chunk.slice(start));
-      this.#held += chunk.length - start;
-      if (this.#held > this.#lineBytesMax) throw badExport(this.#lines + 1, `longer than ${this.#lineBytesMax} bytes`);
+      this.#pendingChunks.push(chunk.slice(start));
+      this.#pendingBytes += chunk.length - start;
+      if (this.#pendingBytes > this.#maxLineBytes) throw createBadExportError(this.#lines + 1, `longer than ${this.#maxLineBytes} bytes`);
     }
     return out;
   }

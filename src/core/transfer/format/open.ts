@@ -5,34 +5,34 @@
 
 import { concatBytes } from '../../base/bytes.ts';
 import { decodeUtf8 } from '../../base/text.ts';
-import { readForeign } from '../foreign/foreign.ts';
-import type { ExportInput, TransferTools } from '../ports.ts';
+import { readThirdPartyExport } from '../foreign/foreign.ts';
+import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import type { CheckedFile, CheckFile, FileFacts } from '../source.ts';
-import { asWritten } from './as-written.ts';
-import { badExport, type ExportHeader } from './layout.ts';
+import type { ValidatedExportFile, ExportFileValidator, ExportFileInfo } from '../source.ts';
+import { normalizeTextStream } from './as-written.ts';
+import { createBadExportError, type ExportHeader } from './layout.ts';
 import { readExport } from './read.ts';
-import { needsSorting, readUnordered } from './unordered.ts';
+import { isExportOrderError, readUnsortedExport } from './unordered.ts';
 
 /** The number of bytes used to detect the format, including leading whitespace. */
 const SNIFFED_BYTES = 4096;
 /** The number of znodes per batch for an export that is held in memory. */
-const BATCH = 500;
+const BATCH_SIZE = 500;
 
 /** Detects a file's format and validates the whole file. See ExportFileValidator. */
-export const checkFile: CheckFile = async (input, tools, onNodes) => {
-  const format = await sniff(input);
+export const validateExportFile: ExportFileValidator = async (input, tools, onNodes) => {
+  const format = await detectExportFormat(input);
   if (format === 'zooscope') {
     try {
-      return await checkOwn(input, tools, onNodes);
+      return await validateZooscopeExport(input, tools, onNodes);
     } catch (error) {
-      if (!needsSorting(input, error)) throw error;
+      if (!isExportOrderError(input, error)) throw error;
     }
   }
-  const { facts, records } = await readIntoMemory(input, tools, format, onNodes);
+  const { facts: info, records } = await loadExportIntoMemory(input, tools, format, onNodes);
   onNodes(records.length);
   const bytes = records.reduce((sum, { data }) => sum + (data?.length ?? 0), 0);
-  return { facts, nodes: records.length, bytes, records: () => batches(records) };
+  return { facts: info, nodes: records.length, bytes, records: () => toBatches(records) };
 };
 
 /**
@@ -40,19 +40,19 @@ export const checkFile: CheckFile = async (input, tools, onNodes) => {
  *
  * @throws UsageError BadExport if the file is invalid, or FileFailed if it cannot be read.
  */
-export async function readIntoMemory(
+export async function loadExportIntoMemory(
   input: ExportInput,
-  tools: TransferTools,
-  format: FileFacts['format'],
+  tools: TransferPlatformUtils,
+  format: ExportFileInfo['format'],
   onNodes: (nodes: number) => void,
-): Promise<{ readonly facts: FileFacts; readonly records: readonly NodeRecord[] }> {
-  if (format !== 'zooscope') return readForeign(asWritten(input.chunks()), tools, format, onNodes);
-  const { header, records } = await readUnordered(input, tools, onNodes);
-  return { facts: factsOfHeader(header), records };
+): Promise<{ readonly facts: ExportFileInfo; readonly records: readonly NodeRecord[] }> {
+  if (format !== 'zooscope') return readThirdPartyExport(normalizeTextStream(input.chunks()), tools, format, onNodes);
+  const { header, records } = await readUnsortedExport(input, tools, onNodes);
+  return { facts: toExportFileInfo(header), records };
 }
 
 /** Extracts the file's metadata from the header of a Zooscope export. */
-export function factsOfHeader({ source, root, atMs, zxid, options }: ExportHeader): FileFacts {
+export function toExportFileInfo({ source, root, atMs, zxid, options }: ExportHeader): ExportFileInfo {
   return {
     format: 'zooscope',
     source,
@@ -70,36 +70,36 @@ export function factsOfHeader({ source, root, atMs, zxid, options }: ExportHeade
  *
  * @throws UsageError BadExport if the format is unknown, or FileFailed if the file cannot be read.
  */
-export async function sniff(input: ExportInput): Promise<FileFacts['format']> {
+export async function detectExportFormat(input: ExportInput): Promise<ExportFileInfo['format']> {
   const parts: Uint8Array[] = [];
   let length = 0;
-  for await (const chunk of asWritten(input.chunks())) {
+  for await (const chunk of normalizeTextStream(input.chunks())) {
     parts.push(chunk.slice(0, SNIFFED_BYTES));
     length += chunk.length;
     if (length >= SNIFFED_BYTES) break;
   }
-  if (length === 0) throw badExport(0, 'empty');
+  if (length === 0) throw createBadExportError(0, 'empty');
   const text = decodeUtf8(concatBytes(parts)).trimStart();
   // zk_shell writes an object whose first key is a path. The header of a Zooscope export starts with a different key.
   if (/^\{\s*("\/|\}?$|\})/.test(text)) return 'zk_shell';
   // ZooNavigator writes a list of trees, which may be empty.
   if (/^\[\s*(\{|\]|$)/.test(text)) return 'zoonavigator';
   if (/^\{\n[^]*"zooscope-export"/.test(text))
-    throw badExport(1, 'an export that was laid out: each object needs one line (jq -c writes it so)');
+    throw createBadExportError(1, 'an export that was laid out: each object needs one line (jq -c writes it so)');
   if (text.startsWith('{')) return 'zooscope';
   if (/^(#|\/[^\n]*=|-\/)/.test(text)) return 'zkui';
-  throw badExport(
+  throw createBadExportError(
     1,
     'neither an export of Zooscope nor one of zk_shell or ZooNavigator (JSON), or zkui (path=name=value)',
   );
 }
 
-async function checkOwn(
+async function validateZooscopeExport(
   input: ExportInput,
-  tools: TransferTools,
+  tools: TransferPlatformUtils,
   onNodes: (nodes: number) => void,
-): Promise<CheckedFile> {
-  let facts: FileFacts | null = null;
+): Promise<ValidatedExportFile> {
+  let info: ExportFileInfo | null = null;
   let nodes = 0;
   let bytes = 0;
   for await (const part of readExport(input, tools)) {
@@ -107,20 +107,20 @@ async function checkOwn(
       nodes += part.nodes.length;
       onNodes(nodes);
     } else if (part.kind === 'header') {
-      facts = factsOfHeader(part.header);
+      info = toExportFileInfo(part.header);
     } else {
       bytes = part.trailer.bytes;
     }
   }
-  if (facts === null) throw badExport(0, 'empty');
-  return { facts, nodes, bytes, records: () => ownRecords(input, tools) };
+  if (info === null) throw createBadExportError(0, 'empty');
+  return { facts: info, nodes, bytes, records: () => readZooscopeRecords(input, tools) };
 }
 
 /** The file may have changed since it was validated, so it is validated again while it is read. */
-async function* ownRecords(input: ExportInput, tools: TransferTools): AsyncGenerator<readonly NodeRecord[]> {
+async function* readZooscopeRecords(input: ExportInput, tools: TransferPlatformUtils): AsyncGenerator<readonly NodeRecord[]> {
   for await (const part of readExport(input, tools)) if (part.kind === 'nodes') yield part.nodes;
 }
 
-async function* batches(records: readonly NodeRecord[]): AsyncGenerator<readonly NodeRecord[]> {
-  for (let at = 0; at < records.length; at += BATCH) yield records.slice(at, at + BATCH);
+async function* toBatches(records: readonly NodeRecord[]): AsyncGenerator<readonly NodeRecord[]> {
+  for (let at = 0; at < records.length; at += BATCH_SIZE) yield records.slice(at, at + BATCH_SIZE);
 }

@@ -5,25 +5,25 @@
 
 import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
 import { UsageError } from '../../model/errors.ts';
-import { exactText } from '../foreign/bytes.ts';
-import { compareRelative, isAtOrBelow, parentOf } from '../order.ts';
-import type { ExportInput, Sha256, TransferTools } from '../ports.ts';
+import { decodeExportLine } from '../foreign/bytes.ts';
+import { compareInTraversalOrder, isInRelativeSubtree, getRelativeParent } from '../order.ts';
+import type { ExportInput, Sha256Hasher, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import { asWritten } from './as-written.ts';
+import { normalizeTextStream } from './as-written.ts';
 import { EncodingDamage } from './encoding-damage.ts';
 import {
-  badExport,
-  CHECKSUM_KEY,
-  editedExport,
-  TRAILER_START,
+  createBadExportError,
+  TRAILER_CHECKSUM_PREFIX,
+  createEditedExportError,
+  EXPORT_TRAILER_PREFIX,
   type ExportHeader,
   type ExportTrailer,
 } from './layout.ts';
 import { LineSplitter } from './lines.ts';
-import { fieldsOf, LineProblem, parseHeader, parseNode, parseTrailer } from './parse.ts';
+import { parseExportLineJson, ExportLineProblem, parseExportHeader, parseExportNode, parseExportTrailer } from './parse.ts';
 
 /** An export yields one header, then batches of znodes, and then one trailer. */
-export type ExportPart =
+export type ExportStreamItem =
   | { readonly kind: 'header'; readonly header: ExportHeader }
   /** `positions` holds the offset of each znode's line in the uncompressed file. */
   | { readonly kind: 'nodes'; readonly nodes: readonly NodeRecord[]; readonly positions: readonly number[] }
@@ -35,9 +35,9 @@ export type ExportPart =
  * @throws UsageError BadExport with the line number and the reason if the file is truncated, was edited, has a newer
  *   format or is not an export.
  */
-export async function* readExport(input: ExportInput, tools: TransferTools): AsyncGenerator<ExportPart> {
+export async function* readExport(input: ExportInput, tools: TransferPlatformUtils): AsyncGenerator<ExportStreamItem> {
   const reader = new ExportReader(tools, input.edited === true);
-  for await (const chunk of asWritten(input.chunks())) yield* reader.push(chunk);
+  for await (const chunk of normalizeTextStream(input.chunks())) yield* reader.push(chunk);
   yield* reader.end();
 }
 
@@ -46,9 +46,9 @@ export async function* readExport(input: ExportInput, tools: TransferTools): Asy
  *
  * @throws UsageError BadExport if the file is invalid.
  */
-export async function checkExport(
+export async function validateExport(
   input: ExportInput,
-  tools: TransferTools,
+  tools: TransferPlatformUtils,
 ): Promise<{ readonly header: ExportHeader; readonly trailer: ExportTrailer }> {
   let header: ExportHeader | null = null;
   let trailer: ExportTrailer | null = null;
@@ -56,19 +56,19 @@ export async function checkExport(
     if (part.kind === 'header') header = part.header;
     if (part.kind === 'trailer') trailer = part.trailer;
   }
-  if (header === null || trailer === null) throw badExport(0, 'empty');
+  if (header === null || trailer === null) throw createBadExportError(0, 'empty');
   return { header, trailer };
 }
 
 /** Receives each znode with its line number. */
-type Collect = (node: NodeRecord, line: number) => void;
+type NodeCollector = (node: NodeRecord, line: number) => void;
 
 /** An incremental export parser for callers that supply the chunks themselves. */
 export class ExportReader {
-  readonly #tools: TransferTools;
-  readonly #sum: Sha256;
+  readonly #tools: TransferPlatformUtils;
+  readonly #hash: Sha256Hasher;
   readonly #edited: boolean;
-  readonly #collect: Collect | null;
+  readonly #collect: NodeCollector | null;
   readonly #lines = new LineSplitter();
   readonly #damage = new EncodingDamage();
   #line = 0;
@@ -88,11 +88,11 @@ export class ExportReader {
    * @param edited See ExportInput.edited.
    * @param collect For callers that sort the znodes themselves. If it is given, order and parents are not checked.
    */
-  constructor(tools: TransferTools, edited = false, collect: Collect | null = null) {
+  constructor(tools: TransferPlatformUtils, edited = false, collect: NodeCollector | null = null) {
     this.#collect = collect;
     this.#tools = tools;
     this.#edited = edited;
-    this.#sum = tools.sha256();
+    this.#hash = tools.sha256();
   }
 
   get header(): ExportHeader | null {
@@ -105,18 +105,18 @@ export class ExportReader {
   }
 
   /** Whether the trailer has been read. */
-  get isWhole(): boolean {
+  get isComplete(): boolean {
     return this.#ended;
   }
 
   /** The running checksum of the parsed lines. A resumed export continues it. */
-  get sum(): Sha256 {
-    return this.#sum;
+  get sum(): Sha256Hasher {
+    return this.#hash;
   }
 
   /** @throws UsageError BadExport if a line is invalid. */
-  push(chunk: Uint8Array): ExportPart[] {
-    const out: ExportPart[] = [];
+  push(chunk: Uint8Array): ExportStreamItem[] {
+    const out: ExportStreamItem[] = [];
     let nodes: NodeRecord[] = [];
     let positions: number[] = [];
     for (const line of this.#lines.push(chunk)) {
@@ -124,7 +124,7 @@ export class ExportReader {
       const { position } = this;
       this.position += line.length;
       if (line[0] !== OPENING_BRACE && isBlank(line)) continue;
-      const part = this.#take(line);
+      const part = this.#consumeLine(line);
       if (part.kind === 'node') {
         nodes.push(part.node);
         positions.push(position);
@@ -144,33 +144,33 @@ export class ExportReader {
    *
    * @throws UsageError BadExport if the export is truncated.
    */
-  end(): ExportPart[] {
-    if (this.#lines.held > 0 && (this.#ended || isWholeTrailer(decodeUtf8(this.#lines.rest()))))
+  end(): ExportStreamItem[] {
+    if (this.#lines.pendingBytes > 0 && (this.#ended || isCompleteTrailer(decodeUtf8(this.#lines.getRemainder()))))
       return this.push(LINE_END);
     if (this.#ended) return [];
     const at = this.#line + 1;
-    if (this.#header === null && this.#lines.held === 0) throw badExport(0, 'empty');
+    if (this.#header === null && this.#lines.pendingBytes === 0) throw createBadExportError(0, 'empty');
     // Even an edited export needs a trailer. A pipe that broke between two lines would look the same, but with znodes
     // missing.
-    throw badExport(
+    throw createBadExportError(
       at,
-      `truncated: the export ends here without its trailer${this.#edited ? `; where that was taken away on purpose, a last line ${TRAILER_START}} stands for it` : ''}`,
+      `truncated: the export ends here without its trailer${this.#edited ? `; where that was taken away on purpose, a last line ${EXPORT_TRAILER_PREFIX}} stands for it` : ''}`,
     );
   }
 
-  #take(line: Uint8Array): ExportPart | { readonly kind: 'node'; readonly node: NodeRecord } {
-    if (this.#ended) throw badExport(this.#line, 'something stands behind the trailer');
+  #consumeLine(line: Uint8Array): ExportStreamItem | { readonly kind: 'node'; readonly node: NodeRecord } {
+    if (this.#ended) throw createBadExportError(this.#line, 'something stands behind the trailer');
     // An edited file has no valid checksum, so only strict decoding can detect that an editor saved it in a legacy code
     // page.
-    const text = this.#edited ? exactText(line.subarray(0, -1), this.#line) : decodeUtf8(line, 0, line.length - 1);
+    const text = this.#edited ? decodeExportLine(line.subarray(0, -1), this.#line) : decodeUtf8(line, 0, line.length - 1);
     this.#damage.observe(line, text, this.#line);
     try {
       const taken = this.#parse(text, line);
       this.takenBytes += line.length;
       return taken;
     } catch (error) {
-      if (error instanceof LineProblem)
-        throw this.#damage.explainSyntaxError(text, this.#line) ?? badExport(this.#line, error.reason);
+      if (error instanceof ExportLineProblem)
+        throw this.#damage.explainSyntaxError(text, this.#line) ?? createBadExportError(this.#line, error.reason);
       // Damaged names are out of order or equal. The trailer is explained where its counts are known.
       if (error instanceof UsageError && !this.#ended && !this.#edited)
         throw this.#damage.explainMismatch(null) ?? error;
@@ -178,20 +178,20 @@ export class ExportReader {
     }
   }
 
-  #parse(text: string, line: Uint8Array): ExportPart | { readonly kind: 'node'; readonly node: NodeRecord } {
+  #parse(text: string, line: Uint8Array): ExportStreamItem | { readonly kind: 'node'; readonly node: NodeRecord } {
     if (this.#header === null) {
-      const header = parseHeader(fieldsOf(text));
+      const header = parseExportHeader(parseExportLineJson(text));
       this.#header = header;
-      this.#sum.update(line);
+      this.#hash.update(line);
       return { kind: 'header', header };
     }
-    if (text.startsWith(TRAILER_START)) return { kind: 'trailer', trailer: this.#endWith(text) };
-    const fields = fieldsOf(text);
-    if (isTrailer(fields)) return { kind: 'trailer', trailer: this.#endWith(text) };
-    const node = parseNode(fields, this.#tools.base64);
-    if (this.#collect === null) this.#checkPlace(node.path);
+    if (text.startsWith(EXPORT_TRAILER_PREFIX)) return { kind: 'trailer', trailer: this.#verifyTrailer(text) };
+    const fields = parseExportLineJson(text);
+    if (isTrailer(fields)) return { kind: 'trailer', trailer: this.#verifyTrailer(text) };
+    const node = parseExportNode(fields, this.#tools.base64);
+    if (this.#collect === null) this.#checkOrder(node.path);
     else this.#collect(node, this.#line);
-    this.#sum.update(line);
+    this.#hash.update(line);
     this.nodes++;
     this.bytes += node.data?.length ?? 0;
     if (node.changed) this.changed++;
@@ -199,43 +199,43 @@ export class ExportReader {
   }
 
   /** Checks that a znode follows the previous one in traversal order, and that its parent has been read. */
-  #checkPlace(path: string): void {
+  #checkOrder(path: string): void {
     const last = this.#last;
     if (last === null) {
-      if (path !== '') throw badExport(this.#line, 'the first node is not the root of the export');
+      if (path !== '') throw createBadExportError(this.#line, 'the first node is not the root of the export');
     } else {
-      if (last === path) throw badExport(this.#line, `${path}: out of order, it is there twice`);
-      if (compareRelative(last, path) > 0) throw editedExport(this.#line, `${path}: out of order`);
+      if (last === path) throw createBadExportError(this.#line, `${path}: out of order, it is there twice`);
+      if (compareInTraversalOrder(last, path) > 0) throw createEditedExportError(this.#line, `${path}: out of order`);
       // In traversal order, the parent has been read exactly if the previous znode is the parent or one of its
       // descendants.
-      if (!isAtOrBelow(last, parentOf(path) ?? '')) throw badExport(this.#line, `${path}: its parent is missing`);
+      if (!isInRelativeSubtree(last, getRelativeParent(path) ?? '')) throw createBadExportError(this.#line, `${path}: its parent is missing`);
     }
     this.#last = path;
   }
 
-  #endWith(text: string): ExportTrailer {
+  #verifyTrailer(text: string): ExportTrailer {
     this.#ended = true;
     const { nodes, bytes, changed } = this;
     if (this.#edited) {
       // A bare trailer, without a checksum, declares that text which looks garbled is meant.
       const damage =
-        fieldsOf(text)['sha256'] === undefined || this.#hasValidChecksum(text)
+        parseExportLineJson(text)['sha256'] === undefined || this.#hasValidChecksum(text)
           ? null
           : this.#damage.findCodePageDamage();
       if (damage !== null) throw damage;
       return { nodes, bytes, changed, left: { ephemeral: 0, system: 0, unreadable: 0, vanished: 0 }, zxid: null };
     }
-    const { sha256, ...trailer } = parseTrailer(fieldsOf(text));
+    const { sha256, ...trailer } = parseExportTrailer(parseExportLineJson(text));
     const mismatch = this.#findMismatch(text, trailer, sha256);
     if (mismatch === null) return trailer;
     // A conversion of the encoding neither adds nor removes znodes.
     const damage =
       trailer.nodes === nodes ? this.#damage.explainMismatch(trailer.bytes - bytes) : this.#damage.findCodePageDamage();
-    throw damage ?? editedExport(this.#line, `edited: ${mismatch}`);
+    throw damage ?? createEditedExportError(this.#line, `edited: ${mismatch}`);
   }
 
   #findMismatch(text: string, trailer: ExportTrailer, sha256: string): string | null {
-    if (!text.endsWith(`${CHECKSUM_KEY}${sha256}"}`)) return 'the trailer does not end with its checksum';
+    if (!text.endsWith(`${TRAILER_CHECKSUM_PREFIX}${sha256}"}`)) return 'the trailer does not end with its checksum';
     for (const name of ['nodes', 'bytes', 'changed'] as const) {
       if (trailer[name] !== this[name])
         return `the trailer says ${name}: ${trailer[name]}, what stands above amounts to ${this[name]}`;
@@ -245,24 +245,24 @@ export class ExportReader {
 
   /** Finishes the checksum, so it may be called only once. */
   #hasValidChecksum(trailer: string): boolean {
-    const covered = trailer.slice(0, trailer.lastIndexOf(CHECKSUM_KEY) + CHECKSUM_KEY.length);
-    this.#sum.update(encodeUtf8(covered));
-    return trailer === `${covered}${this.#sum.hex()}"}`;
+    const covered = trailer.slice(0, trailer.lastIndexOf(TRAILER_CHECKSUM_PREFIX) + TRAILER_CHECKSUM_PREFIX.length);
+    this.#hash.update(encodeUtf8(covered));
+    return trailer === `${covered}${this.#hash.hex()}"}`;
   }
 }
 
 /**
  * Recognizes a trailer that a script has reformatted, for example with spaces (Python's json) or sorted keys (jq -S).
  */
-const isTrailer = (fields: ReturnType<typeof fieldsOf>): boolean =>
+const isTrailer = (fields: ReturnType<typeof parseExportLineJson>): boolean =>
   fields['path'] === undefined && fields['end'] === true;
 
 /** Whether a final line without a line break is a complete trailer, and not a truncated line. */
-function isWholeTrailer(text: string): boolean {
+function isCompleteTrailer(text: string): boolean {
   try {
-    return isTrailer(fieldsOf(text));
+    return isTrailer(parseExportLineJson(text));
   } catch (error) {
-    if (error instanceof LineProblem) return false;
+    if (error instanceof ExportLineProblem) return false;
     throw error;
   }
 }

@@ -4,20 +4,20 @@
  */
 
 import { UsageError } from '../../model/errors.ts';
-import { bounded } from '../foreign/bytes.ts';
-import { ForeignNodes } from '../foreign/in-order.ts';
-import type { ExportInput, TransferTools } from '../ports.ts';
+import { limitStreamSize } from '../foreign/bytes.ts';
+import { ExportNodeSorter } from '../foreign/in-order.ts';
+import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import { asWritten } from './as-written.ts';
-import { badExport, EDITED_REASON, type ExportHeader } from './layout.ts';
+import { normalizeTextStream } from './as-written.ts';
+import { createBadExportError, EDITED_EXPORT_MESSAGE_KEY, type ExportHeader } from './layout.ts';
 import { ExportReader } from './read.ts';
 
 /**
  * Whether reading an edited export failed only because its znodes are out of order. No other edit causes this error for
  * such a file.
  */
-export function needsSorting(input: ExportInput, error: unknown): boolean {
-  return input.edited === true && error instanceof UsageError && error.reason?.key === EDITED_REASON;
+export function isExportOrderError(input: ExportInput, error: unknown): boolean {
+  return input.edited === true && error instanceof UsageError && error.reason?.key === EDITED_EXPORT_MESSAGE_KEY;
 }
 
 /**
@@ -26,22 +26,22 @@ export function needsSorting(input: ExportInput, error: unknown): boolean {
  * @param onNodes Called with the number of znodes read so far. It may throw to abort.
  * @throws UsageError BadExport if the file is invalid, or FileFailed if it cannot be read.
  */
-export async function readUnordered(
+export async function readUnsortedExport(
   input: ExportInput,
-  tools: TransferTools,
+  tools: TransferPlatformUtils,
   onNodes: (nodes: number) => void,
 ): Promise<{ readonly header: ExportHeader; readonly records: readonly NodeRecord[] }> {
-  const nodes = new ForeignNodes(tools);
+  const nodes = new ExportNodeSorter(tools);
   const reader = new ExportReader(tools, true, (record, line) => nodes.add({ record, line }));
-  for await (const chunk of bounded(asWritten(input.chunks()))) {
+  for await (const chunk of limitStreamSize(normalizeTextStream(input.chunks()))) {
     reader.push(chunk);
     onNodes(nodes.count);
-    await tools.breathe();
+    await tools.yieldToEventLoop();
   }
   reader.end();
-  const records = await nodes.inOrder();
+  const records = await nodes.toSortedRecords();
   const missing = records.find(({ implied }) => implied === true);
-  if (missing !== undefined) throw badExport(0, `${missing.path} is missing, and there are nodes below it`);
+  if (missing !== undefined) throw createBadExportError(0, `${missing.path} is missing, and there are nodes below it`);
   // The file was read to its end without an error, so it has a header.
   return { header: reader.header as ExportHeader, records };
 }

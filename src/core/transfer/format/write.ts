@@ -1,34 +1,34 @@
 /** Formats the header, znodes and trailer of an export. Each returned line includes its line feed. */
 
-import { encodeUtf8, utf8Text } from '../../base/text.ts';
+import { encodeUtf8, decodeUtf8Strict } from '../../base/text.ts';
 import { equalIds, formatAcl, OPEN_ACL, equalAcls, parseAcl, type Acl } from '../../model/acl.ts';
 import type { Stat } from '../../model/stat.ts';
-import { formatId } from '../../model/zxid.ts';
-import type { Base64, Sha256 } from '../ports.ts';
+import { formatHexId } from '../../model/zxid.ts';
+import type { Base64Codec, Sha256Hasher } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import { CHECKSUM_KEY, FORMAT_NAME, TRAILER_START, type ExportHeader, type ExportTrailer } from './layout.ts';
+import { TRAILER_CHECKSUM_PREFIX, EXPORT_FORMAT_NAME, EXPORT_TRAILER_PREFIX, type ExportHeader, type ExportTrailer } from './layout.ts';
 
 /** Data that starts with a lower byte than this is almost certainly binary. */
 const FIRST_PRINTABLE = 0x09;
 /** Escapes may always add this many bytes, so that a short text is never converted to base64. */
-const ESCAPES_FREE = 64;
+const ESCAPE_ALLOWANCE_BYTES = 64;
 
-export function headerLine({ version, source, server, root, atMs, zxid, options }: ExportHeader): string {
-  const fields = { format: FORMAT_NAME, version, source, server, root, atMs, zxid: idText(zxid), options };
+export function formatExportHeaderLine({ version, source, server, root, atMs, zxid, options }: ExportHeader): string {
+  const fields = { format: EXPORT_FORMAT_NAME, version, source, server, root, atMs, zxid: formatNullableId(zxid), options };
   return `${JSON.stringify(fields)}\n`;
 }
 
-export function nodeLine(record: NodeRecord, base64: Base64): string {
+export function formatExportNodeLine(record: NodeRecord, base64: Base64Codec): string {
   const { path, kind, ttlMs, data, acl, aclMasked, stat, changed } = record;
   let line = `{"path":${JSON.stringify(path)}`;
   if (kind !== 'persistent') line += `,"kind":"${kind}"`;
   if (ttlMs !== null) line += `,"ttlMs":${ttlMs}`;
-  line += dataField(data, base64);
+  line += formatDataField(data, base64);
   if (acl === null) line += ',"acl":null';
-  else if (!equalAcls(acl, OPEN_ACL)) line += `,"acl":${JSON.stringify(acl.map(aclEntry))}`;
+  else if (!equalAcls(acl, OPEN_ACL)) line += `,"acl":${JSON.stringify(acl.map(formatAclEntry))}`;
   if (aclMasked) line += ',"aclMasked":true';
   if (changed) line += ',"changed":true';
-  return `${line}${stat === null ? '' : statField(stat)}}\n`;
+  return `${line}${stat === null ? '' : formatStatField(stat)}}\n`;
 }
 
 /**
@@ -36,56 +36,56 @@ export function nodeLine(record: NodeRecord, base64: Base64): string {
  *
  * @param hash The running hash of all previous lines. This function adds the start of the trailer to it.
  */
-export function trailerLine({ nodes, bytes, changed, left, zxid }: ExportTrailer, sum: Sha256): string {
-  const fields = JSON.stringify({ nodes, bytes, changed, left, zxid: idText(zxid) });
-  const covered = `${TRAILER_START},${fields.slice(1, -1)}${CHECKSUM_KEY}`;
-  sum.update(encodeUtf8(covered));
-  return `${covered}${sum.hex()}"}\n`;
+export function formatExportTrailerLine({ nodes, bytes, changed, left, zxid }: ExportTrailer, hash: Sha256Hasher): string {
+  const fields = JSON.stringify({ nodes, bytes, changed, left, zxid: formatNullableId(zxid) });
+  const covered = `${EXPORT_TRAILER_PREFIX},${fields.slice(1, -1)}${TRAILER_CHECKSUM_PREFIX}`;
+  hash.update(encodeUtf8(covered));
+  return `${covered}${hash.hex()}"}\n`;
 }
 
-const idText = (id: bigint | null): string | null => (id === null ? null : formatId(id));
+const formatNullableId = (id: bigint | null): string | null => (id === null ? null : formatHexId(id));
 
 /**
  * Writes the data as text if it is valid UTF-8 and escaping does not make it longer than base64. Otherwise it uses
  * base64.
  */
-function dataField(data: Uint8Array | null, base64: Base64): string {
+function formatDataField(data: Uint8Array | null, base64: Base64Codec): string {
   if (data === null) return ',"data":null';
-  const text = exactText(data);
+  const text = decodeIfText(data);
   if (text !== null) {
     const quoted = JSON.stringify(text);
     // Only ASCII characters are escaped, so the added characters equal the added bytes. A control character takes six.
     const grownBytes = quoted.length - 2 - text.length;
-    if (grownBytes <= data.length / 3 + ESCAPES_FREE) return `,"text":${quoted}`;
+    if (grownBytes <= data.length / 3 + ESCAPE_ALLOWANCE_BYTES) return `,"text":${quoted}`;
   }
   return `,"base64":"${base64.encode(data)}"`;
 }
 
-function exactText(data: Uint8Array): string | null {
+function decodeIfText(data: Uint8Array): string | null {
   if (data.length === 0) return '';
   if ((data[0] as number) < FIRST_PRINTABLE) return null;
-  return utf8Text(data);
+  return decodeUtf8Strict(data);
 }
 
 /** Uses zkCli's `scheme:id:perms` form if that is lossless, and an object otherwise. */
-function aclEntry(acl: Acl): string | { perms: number; scheme: string; id: string } {
+function formatAclEntry(acl: Acl): string | { perms: number; scheme: string; id: string } {
   const text = formatAcl(acl);
-  const back = parseAcl(text);
-  const exact = back !== null && back.perms === acl.perms && equalIds(back.id, acl.id);
+  const reparsed = parseAcl(text);
+  const exact = reparsed !== null && reparsed.perms === acl.perms && equalIds(reparsed.id, acl.id);
   return exact ? text : { perms: acl.perms, scheme: acl.id.scheme, id: acl.id.id };
 }
 
 /** Writes the fields in the order of the Stat record, with ids as hex strings and times as numbers. */
-function statField(stat: Stat): string {
+function formatStatField(stat: Stat): string {
   const { czxid, mzxid, ctime, mtime, version, cversion, aversion, ephemeralOwner, numChildren, pzxid } = stat;
   return (
-    `,"stat":["${formatId(czxid)}","${formatId(mzxid)}",${timeText(ctime)},${timeText(mtime)},${version},${cversion},` +
-    `${aversion},"${formatId(ephemeralOwner)}",${numChildren},"${formatId(pzxid)}"]`
+    `,"stat":["${formatHexId(czxid)}","${formatHexId(mzxid)}",${formatTime(ctime)},${formatTime(mtime)},${version},${cversion},` +
+    `${aversion},"${formatHexId(ephemeralOwner)}",${numChildren},"${formatHexId(pzxid)}"]`
   );
 }
 
 /** A badly wrong clock can produce a time outside the safe integer range, which is then written as a string. */
-function timeText(time: bigint): string {
+function formatTime(time: bigint): string {
   const ms = Number(time);
   return Number.isSafeInteger(ms) ? `${ms}` : `"${time}"`;
 }

@@ -1,21 +1,21 @@
 /** Compares two subtrees znode by znode. Each may be live or in a file. Nothing is written. */
 
 import { UsageError } from '../../model/errors.ts';
-import type { JobItem, Side, Work } from '../api.ts';
-import { isAtOrBelow } from '../order.ts';
-import { openSide, type OpenSide } from '../read-side.ts';
-import { areBareFolders, differencesOf, type NodeRecord } from '../record.ts';
-import type { JobRun } from '../run.ts';
-import { isLeft, type SourceEntry } from '../source.ts';
-import { mergePairs, type Pair } from '../walk/pairs.ts';
-import { adaptTo } from './write.ts';
+import type { JobNodeResult, SubtreeRef, JobSpec } from '../api.ts';
+import { isInRelativeSubtree } from '../order.ts';
+import { openSubtree, type OpenedSubtree } from '../read-side.ts';
+import { areBothEmptyParents, findNodeDifferences, type NodeRecord } from '../record.ts';
+import type { JobRunContext } from '../run.ts';
+import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
+import { mergeIntoNodePairs, type NodeEntryPair } from '../walk/pairs.ts';
+import { adaptEntriesToTarget } from './write.ts';
 
-export async function runCompare(run: JobRun, { a, b }: Extract<Work, { kind: 'compare' }>): Promise<void> {
+export async function runCompareJob(run: JobRunContext, { a, b }: Extract<JobSpec, { kind: 'compare' }>): Promise<void> {
   const { acl, ephemerals } = run.options;
   const options = { data: true, acl, ephemerals, needsRoot: true };
-  const open = (side: Side): Promise<OpenSide> =>
-    openSide(run, side, options).catch((error: unknown) => {
-      throw a.kind === 'file' && b.kind === 'file' ? naming(side, error) : error;
+  const open = (side: SubtreeRef): Promise<OpenedSubtree> =>
+    openSubtree(run, side, options).catch((error: unknown) => {
+      throw a.kind === 'file' && b.kind === 'file' ? addFileNameToError(side, error) : error;
     });
   const left = await open(a);
   const right = await open(b);
@@ -25,14 +25,14 @@ export async function runCompare(run: JobRun, { a, b }: Extract<Work, { kind: 'c
       : Math.max(left.nodesTotal ?? 0, right.nodesTotal ?? 0);
   run.begin('running', total);
   const kinds = left.source.kinds && right.source.kinds;
-  const comparer = new Comparer(kinds, acl && left.source.acls && right.source.acls);
-  for await (const pairs of mergePairs(
-    adaptTo(run, b, left.source.read(null)),
-    adaptTo(run, a, right.source.read(null)),
+  const comparer = new NodePairComparer(kinds, acl && left.source.acls && right.source.acls);
+  for await (const pairs of mergeIntoNodePairs(
+    adaptEntriesToTarget(run, b, left.source.read(null)),
+    adaptEntriesToTarget(run, a, right.source.read(null)),
   )) {
     for (const pair of pairs) {
       await run.step();
-      const item = comparer.item(pair);
+      const item = comparer.compare(pair);
       if (item === null) run.report.count('leave', 'below');
       else run.report.add(item, item.action === 'leave');
       run.count(pair.path, item?.dataLength ?? 0);
@@ -41,13 +41,13 @@ export async function runCompare(run: JobRun, { a, b }: Extract<Work, { kind: 'c
 }
 
 /** When two files are compared, an error message needs the file name to be unambiguous. */
-function naming(side: Side, error: unknown): unknown {
+function addFileNameToError(side: SubtreeRef, error: unknown): unknown {
   if (side.kind !== 'file' || !(error instanceof UsageError) || error.code !== 'BadExport') return error;
   return new UsageError(error.code, `${side.input.name}: ${error.message}`, error.reason);
 }
 
 /** Compares pairs of znodes, which must be passed in traversal order. */
-export class Comparer {
+export class NodePairComparer {
   readonly #kinds: boolean;
   readonly #acls: boolean;
   readonly #strict: boolean;
@@ -65,10 +65,10 @@ export class Comparer {
   }
 
   /** @returns Null for a descendant of a znode that either side skipped, because it cannot be compared. */
-  item({ path, a, b }: Pair): JobItem | null {
-    if (this.#skipBelow !== null && isAtOrBelow(path, this.#skipBelow)) return null;
+  compare({ path, a, b }: NodeEntryPair): JobNodeResult | null {
+    if (this.#skipBelow !== null && isInRelativeSubtree(path, this.#skipBelow)) return null;
     this.#skipBelow = null;
-    const left = outOf(a) ?? outOf(b);
+    const left = asSkipped(a) ?? asSkipped(b);
     if (left !== null) {
       this.#skipBelow = path;
       return {
@@ -81,25 +81,25 @@ export class Comparer {
         dataLength: 0,
       };
     }
-    return this.#compare(path, thereOf(a), thereOf(b));
+    return this.#compare(path, asRecord(a), asRecord(b));
   }
 
-  #compare(path: string, a: NodeRecord | null, b: NodeRecord | null): JobItem {
-    const shown = b ?? a;
+  #compare(path: string, a: NodeRecord | null, b: NodeRecord | null): JobNodeResult {
+    const node = b ?? a;
     const item = {
       path,
       differences: [],
       reason: null,
       message: null,
-      kind: shown?.kind ?? 'persistent',
-      dataLength: shown?.data?.length ?? 0,
+      kind: node?.kind ?? 'persistent',
+      dataLength: node?.data?.length ?? 0,
     } as const;
     if (a === null) return { ...item, action: b === null ? 'same' : 'create' };
     if (b === null) return { ...item, action: a.implied === true ? 'same' : 'remove' };
     if (a.implied === true || b.implied === true) return { ...item, action: 'same' };
-    const bare = !this.#strict && areBareFolders(a, b);
-    const differences = differencesOf(a, b, this.#kinds).filter(
-      (each) => (each !== 'acl' || this.#acls) && (each !== 'data' || !bare),
+    const bothEmptyParents = !this.#strict && areBothEmptyParents(a, b);
+    const differences = findNodeDifferences(a, b, this.#kinds).filter(
+      (each) => (each !== 'acl' || this.#acls) && (each !== 'data' || !bothEmptyParents),
     );
     const masked = this.#acls && (a.aclMasked || b.aclMasked);
     const changed = a.changed || b.changed;
@@ -108,7 +108,7 @@ export class Comparer {
   }
 }
 
-const outOf = (entry: SourceEntry | null): Extract<SourceEntry, { left: unknown }> | null =>
-  entry !== null && isLeft(entry) && entry.left !== 'vanished' ? entry : null;
+const asSkipped = (entry: NodeStreamEntry | null): Extract<NodeStreamEntry, { left: unknown }> | null =>
+  entry !== null && isSkippedEntry(entry) && entry.left !== 'vanished' ? entry : null;
 
-const thereOf = (entry: SourceEntry | null): NodeRecord | null => (entry === null || isLeft(entry) ? null : entry);
+const asRecord = (entry: NodeStreamEntry | null): NodeRecord | null => (entry === null || isSkippedEntry(entry) ? null : entry);

@@ -4,52 +4,52 @@
  */
 
 import { findExclusions } from '../../model/path-exclusions.ts';
-import type { LiveSide, Work } from '../api.ts';
-import type { Checkpoint } from '../job-log.ts';
-import { absolutePath } from '../order.ts';
-import { openSide, type ReadOptions } from '../read-side.ts';
-import { refuseRoot, refuseSystem } from '../rules.ts';
-import type { JobRun } from '../run.ts';
-import { alone } from '../walk/pairs.ts';
-import { drive } from '../write/drive.ts';
-import { aclStrategy, deleteStrategy, type Strategy } from '../write/strategy.ts';
+import type { LiveSubtreeRef, JobSpec } from '../api.ts';
+import type { JobCheckpoint } from '../job-log.ts';
+import { toAbsolutePath } from '../order.ts';
+import { openSubtree, type SubtreeReadOptions } from '../read-side.ts';
+import { throwIfRootPath, throwIfSystemPath } from '../rules.ts';
+import type { JobRunContext } from '../run.ts';
+import { toOneSidedPairs } from '../walk/pairs.ts';
+import { executeWritePlan } from '../write/drive.ts';
+import { createSetAclStrategy, createDeleteStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
 
-type SetAclWork = Extract<Work, { kind: 'setAcl' }>;
+type SetAclSpec = Extract<JobSpec, { kind: 'setAcl' }>;
 
-export async function runDelete(
-  run: JobRun,
-  { at }: Extract<Work, { kind: 'delete' }>,
-  from: Checkpoint | null,
+export async function runDeleteJob(
+  run: JobRunContext,
+  { at }: Extract<JobSpec, { kind: 'delete' }>,
+  checkpoint: JobCheckpoint | null,
 ): Promise<void> {
-  refuseRoot(at.path, 'deleted');
-  await below(run, at, deleteStrategy(run.options.ephemerals, run.deps.before !== null), from, 'unread');
+  throwIfRootPath(at.path, 'deleted');
+  await applyToSubtree(run, at, createDeleteStrategy(run.options.ephemerals, run.deps.before !== null), checkpoint, 'unread');
 }
 
-export async function runSetAcl(run: JobRun, work: SetAclWork, from: Checkpoint | null): Promise<void> {
-  const session = await run.endpoint(work.at).readIdentities();
-  const strategy = aclStrategy(work.acl, work.mode, session, work.onlyIfAcl);
-  const excluded = new Set(work.excludePaths);
-  const choose: Strategy['choose'] = (path, a, b, ours) =>
-    findExclusions(excluded, absolutePath(work.at.path, path)).length > 0 ? null : strategy.choose(path, a, b, ours);
-  await below(run, work.at, { ...strategy, choose }, from, true);
+export async function runSetAclJob(run: JobRunContext, spec: SetAclSpec, checkpoint: JobCheckpoint | null): Promise<void> {
+  const session = await run.endpoint(spec.at).readIdentities();
+  const strategy = createSetAclStrategy(spec.acl, spec.mode, session, spec.onlyIfAcl);
+  const excluded = new Set(spec.excludePaths);
+  const choose: NodeWriteStrategy['choose'] = (path, a, b, isOwnChange) =>
+    findExclusions(excluded, toAbsolutePath(spec.at.path, path)).length > 0 ? null : strategy.choose(path, a, b, isOwnChange);
+  await applyToSubtree(run, spec.at, { ...strategy, choose }, checkpoint, true);
 }
 
-async function below(
-  run: JobRun,
-  at: LiveSide,
-  strategy: Strategy,
-  from: Checkpoint | null,
-  root: ReadOptions['needsRoot'],
+async function applyToSubtree(
+  run: JobRunContext,
+  at: LiveSubtreeRef,
+  strategy: NodeWriteStrategy,
+  checkpoint: JobCheckpoint | null,
+  root: SubtreeReadOptions['needsRoot'],
 ): Promise<void> {
-  refuseSystem(await run.prepare(at), at.path);
+  throwIfSystemPath(await run.prepare(at), at.path);
   const { data, acl } = strategy;
   // A resumed job does not require the root to exist, because the interrupted run may already have deleted it.
-  const { source, nodesTotal } = await openSide(run, at, {
+  const { source, nodesTotal } = await openSubtree(run, at, {
     data,
     acl,
     ephemerals: true,
     needsRoot: run.resumed ? false : root,
   });
-  run.begin('running', nodesTotal, from?.nodes ?? 0);
-  await drive(run, alone(source.read(from?.at ?? null), 'b'), { target: at, strategy, acls: acl, from });
+  run.begin('running', nodesTotal, checkpoint?.nodes ?? 0);
+  await executeWritePlan(run, toOneSidedPairs(source.read(checkpoint?.at ?? null), 'b'), { target: at, strategy, acls: acl, from: checkpoint });
 }

@@ -1,10 +1,10 @@
 /** Reports the znodes that an export skipped. */
 
-import type { JobRun } from '../run.ts';
-import type { LeftNode } from '../source.ts';
+import type { JobRunContext } from '../run.ts';
+import type { SkippedNodeEntry } from '../source.ts';
 
-export function noteLeft(run: JobRun, { path, kind, left, message }: LeftNode): void {
+export function reportSkippedNode(run: JobRunContext, { path, kind, left, message }: SkippedNodeEntry): void {
   run.report.add({ path, action: 'leave', differences: [], reason: left, message, kind, dataLength: 0 }, true);
   run.meter.at = path;
-  run.touch();
+  run.scheduleProgress();
 }

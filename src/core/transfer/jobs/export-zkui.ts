@@ -4,31 +4,31 @@
  */
 
 import { encodeUtf8 } from '../../base/text.ts';
-import type { LiveSide, Work } from '../api.ts';
-import { zkuiLine } from '../foreign/zkui-line.ts';
-import { absolutePath, isAtOrBelow } from '../order.ts';
+import type { LiveSubtreeRef, JobSpec } from '../api.ts';
+import { formatZkuiLine } from '../foreign/zkui-line.ts';
+import { toAbsolutePath, isInRelativeSubtree } from '../order.ts';
 import type { ExportOutput } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import { leadsTo, openSide } from '../read-side.ts';
-import type { JobRun } from '../run.ts';
-import { isLeft } from '../source.ts';
-import { noteLeft } from './export-notes.ts';
+import { createSelectionWalkFilter, openSubtree } from '../read-side.ts';
+import type { JobRunContext } from '../run.ts';
+import { isSkippedEntry } from '../source.ts';
+import { reportSkippedNode } from './export-notes.ts';
 
-export async function runZkuiExport(
-  run: JobRun,
-  { from, to, only = null }: Extract<Work, { kind: 'export' }>,
+export async function runZkuiExportJob(
+  run: JobRunContext,
+  { from, to, only = null }: Extract<JobSpec, { kind: 'export' }>,
 ): Promise<void> {
   const { ephemerals, dryRun } = run.options;
   const write = (text: string): Promise<void> =>
     dryRun || text === '' ? Promise.resolve() : to.write(encodeUtf8(text));
   try {
     if (!dryRun) await to.begin(0);
-    const { source, nodesTotal } = await openSide(run, from, {
+    const { source, nodesTotal } = await openSubtree(run, from, {
       data: true,
       acl: false,
       ephemerals,
       needsRoot: true,
-      within: leadsTo(only),
+      within: createSelectionWalkFilter(only),
     });
     run.begin('running', only === null ? nodesTotal : null);
     // The header has no timestamp, so that a git diff of the file shows only changed znodes.
@@ -38,25 +38,25 @@ export async function runZkuiExport(
       let text = '';
       for (const entry of batch) {
         await run.step();
-        if (isLeft(entry)) {
-          noteLeft(run, entry);
+        if (isSkippedEntry(entry)) {
+          reportSkippedNode(run, entry);
           continue;
         }
-        if (last !== null) text += lineOf(run, from, last, isAtOrBelow(entry.path, last.path));
-        run.cautions.exported(from.path, entry);
+        if (last !== null) text += formatAndReportNode(run, from, last, isInRelativeSubtree(entry.path, last.path));
+        run.cautions.recordExported(from.path, entry);
         last = entry;
       }
       await write(text);
     }
-    if (last !== null) await write(lineOf(run, from, last, false));
-    run.zxidAfter = await run.endpoint(from).syncedZxid(from.path);
+    if (last !== null) await write(formatAndReportNode(run, from, last, false));
+    run.zxidAfter = await run.endpoint(from).getSyncedZxid(from.path);
     if (!dryRun) await finish(run, to);
   } finally {
     await to.close();
   }
 }
 
-async function finish({ meter }: JobRun, to: ExportOutput): Promise<void> {
+async function finish({ meter }: JobRunContext, to: ExportOutput): Promise<void> {
   await to.finish();
   meter.nodesTotal = meter.nodes;
 }
@@ -64,20 +64,20 @@ async function finish({ meter }: JobRun, to: ExportOutput): Promise<void> {
 /**
  * @param isParent Whether the znode has descendants in the file. If so, it needs its own line only when it has a value.
  */
-function lineOf(run: JobRun, from: LiveSide, { path, data, kind, changed }: NodeRecord, isParent: boolean): string {
-  const absolute = absolutePath(from.path, path);
+function formatAndReportNode(run: JobRunContext, from: LiveSubtreeRef, { path, data, kind, changed }: NodeRecord, isParent: boolean): string {
+  const absolute = toAbsolutePath(from.path, path);
   const dataLength = data?.length ?? 0;
   const needsLine = absolute === '/' ? dataLength > 0 : dataLength > 0 || !isParent;
-  const found = !needsLine ? { line: '' } : absolute === '/' ? { unfit: 'noName' as const } : zkuiLine(absolute, data);
+  const result = !needsLine ? { line: '' } : absolute === '/' ? { unfit: 'noName' as const } : formatZkuiLine(absolute, data);
   const item = { path, differences: [], message: null, kind, dataLength };
   if (changed) run.report.changed++;
-  if ('unfit' in found) {
-    run.report.add({ ...item, action: 'leave', reason: found.unfit });
+  if ('unfit' in result) {
+    run.report.add({ ...item, action: 'leave', reason: result.unfit });
     run.count(path, 0);
     return '';
   }
   if (changed || run.options.dryRun) run.report.add({ ...item, action: 'create', reason: changed ? 'changed' : null });
   else run.report.count('create');
   run.count(path, dataLength);
-  return found.line;
+  return result.line;
 }

@@ -6,44 +6,44 @@
 import { encodeUtf8 } from '../../base/text.ts';
 import { UsageError } from '../../model/errors.ts';
 import { escapeNonAscii } from '../../model/report-json.ts';
-import type { LiveSide, Work } from '../api.ts';
-import type { Checkpoint } from '../job-log.ts';
-import { FORMAT_VERSION } from '../format/layout.ts';
+import type { LiveSubtreeRef, JobSpec } from '../api.ts';
+import type { JobCheckpoint } from '../job-log.ts';
+import { EXPORT_FORMAT_VERSION } from '../format/layout.ts';
 import { ExportReader } from '../format/read.ts';
-import { headerLine, nodeLine, trailerLine } from '../format/write.ts';
-import type { ExportOutput, Sha256 } from '../ports.ts';
+import { formatExportHeaderLine, formatExportNodeLine, formatExportTrailerLine } from '../format/write.ts';
+import type { ExportOutput, Sha256Hasher } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import { leadsTo, openSide } from '../read-side.ts';
-import type { JobRun } from '../run.ts';
-import { isLeft, type RecordSource, type SourceEntry } from '../source.ts';
-import { noteLeft } from './export-notes.ts';
+import { createSelectionWalkFilter, openSubtree } from '../read-side.ts';
+import type { JobRunContext } from '../run.ts';
+import { isSkippedEntry, type NodeRecordSource, type NodeStreamEntry } from '../source.ts';
+import { reportSkippedNode } from './export-notes.ts';
 
 /**
  * A checkpoint is written when both minimums are reached, or after the maximum interval. That limits the work that a
  * crash loses.
  */
-const MARK_NODES = 1_000;
-const MARK_MS = 500;
-const MARK_MS_MAX = 5_000;
+const MIN_CHECKPOINT_NODES = 1_000;
+const MIN_CHECKPOINT_INTERVAL_MS = 500;
+const MAX_CHECKPOINT_INTERVAL_MS = 5_000;
 
-export async function runExport(
-  run: JobRun,
-  { from, to, only = null }: Extract<Work, { kind: 'export' }>,
-  checkpoint: Checkpoint | null,
+export async function runExportJob(
+  run: JobRunContext,
+  { from, to, only = null }: Extract<JobSpec, { kind: 'export' }>,
+  checkpoint: JobCheckpoint | null,
 ): Promise<void> {
   const { acl, ephemerals, dryRun } = run.options;
-  const within = leadsTo(only);
+  const within = createSelectionWalkFilter(only);
   if (dryRun) {
-    const { source, nodesTotal } = await openSide(run, from, { data: false, acl, ephemerals, needsRoot: true, within });
+    const { source, nodesTotal } = await openSubtree(run, from, { data: false, acl, ephemerals, needsRoot: true, within });
     run.begin('running', only === null ? nodesTotal : null);
-    for await (const batch of source.read(null)) for (const entry of batch) await takeNote(run, entry);
-    run.zxidAfter = await run.endpoint(from).syncedZxid(from.path);
+    for await (const batch of source.read(null)) for (const entry of batch) await throttleAndReport(run, entry);
+    run.zxidAfter = await run.endpoint(from).getSyncedZxid(from.path);
     return;
   }
   try {
-    const begun = await goOn(run, to, checkpoint);
-    const since = begun === null ? null : run.zxidBefore;
-    const { source, nodesTotal } = await openSide(run, from, {
+    const partial = await resumePartialExport(run, to, checkpoint);
+    const since = partial === null ? null : run.zxidBefore;
+    const { source, nodesTotal } = await openSubtree(run, from, {
       data: true,
       acl,
       ephemerals,
@@ -51,33 +51,33 @@ export async function runExport(
       since,
       within,
     });
-    run.begin('running', only === null ? nodesTotal : null, begun?.nodes ?? 0);
-    const writer = new ExportWriter(run, to, begun?.sum ?? run.deps.tools.sha256(), begun?.bytes ?? 0);
-    if (begun === null) await writer.begin(from, source);
-    await writer.nodes(from.path, source.read(begun?.last ?? null));
-    run.zxidAfter = await run.endpoint(from).syncedZxid(from.path);
+    run.begin('running', only === null ? nodesTotal : null, partial?.nodes ?? 0);
+    const writer = new ExportWriter(run, to, partial?.sum ?? run.deps.tools.sha256(), partial?.bytes ?? 0);
+    if (partial === null) await writer.begin(from, source);
+    await writer.nodes(from.path, source.read(partial?.last ?? null));
+    run.zxidAfter = await run.endpoint(from).getSyncedZxid(from.path);
     await writer.end();
   } finally {
     await to.close();
   }
 }
 
-interface Begun {
+interface PartialExport {
   readonly last: string | null;
   readonly nodes: number;
   readonly bytes: number;
-  readonly sum: Sha256;
+  readonly sum: Sha256Hasher;
 }
 
 /**
  * Continues the output of an earlier run from its last checkpoint. Returns null if there is no usable output, in which
  * case the export starts over.
  */
-async function goOn(run: JobRun, to: ExportOutput, checkpoint: Checkpoint | null): Promise<Begun | null> {
+async function resumePartialExport(run: JobRunContext, to: ExportOutput, checkpoint: JobCheckpoint | null): Promise<PartialExport | null> {
   const bytes = checkpoint?.fileBytes ?? 0;
-  const reader = bytes === 0 ? null : await readKept(run, to, bytes);
+  const reader = bytes === 0 ? null : await readPartialExport(run, to, bytes);
   if (reader === null || checkpoint === null || reader.takenBytes !== bytes || reader.last !== checkpoint.at) {
-    if (checkpoint !== null) run.forget();
+    if (checkpoint !== null) run.discardResumeState();
     await to.begin(0);
     return null;
   }
@@ -86,16 +86,16 @@ async function goOn(run: JobRun, to: ExportOutput, checkpoint: Checkpoint | null
   return { last: reader.last, nodes: reader.nodes, bytes, sum: reader.sum };
 }
 
-async function readKept(run: JobRun, to: ExportOutput, bytes: number): Promise<ExportReader | null> {
+async function readPartialExport(run: JobRunContext, to: ExportOutput, bytes: number): Promise<ExportReader | null> {
   const reader = new ExportReader(run.deps.tools);
   let left = bytes;
   run.begin('checking', null);
   try {
-    for await (const chunk of to.kept()) {
+    for await (const chunk of to.readPartial()) {
       reader.push(chunk.subarray(0, left));
       left -= Math.min(left, chunk.length);
       run.meter.nodes = reader.nodes;
-      run.touch();
+      run.scheduleProgress();
       if (left === 0) break;
     }
   } catch (error) {
@@ -106,27 +106,27 @@ async function readKept(run: JobRun, to: ExportOutput, bytes: number): Promise<E
 }
 
 class ExportWriter {
-  readonly #run: JobRun;
+  readonly #run: JobRunContext;
   readonly #to: ExportOutput;
-  readonly #sum: Sha256;
+  readonly #hash: Sha256Hasher;
   /** The number of bytes written, before compression. */
   #bytes: number;
-  #unmarked = 0;
-  #markedAtMs: number;
+  #nodesSinceCheckpoint = 0;
+  #lastCheckpointMs: number;
 
-  constructor(run: JobRun, to: ExportOutput, sum: Sha256, bytes: number) {
+  constructor(run: JobRunContext, to: ExportOutput, sum: Sha256Hasher, bytes: number) {
     this.#run = run;
     this.#to = to;
-    this.#sum = sum;
+    this.#hash = sum;
     this.#bytes = bytes;
-    this.#markedAtMs = run.deps.clock.monotonicMs();
+    this.#lastCheckpointMs = run.deps.clock.monotonicMs();
   }
 
-  async begin(from: LiveSide, source: RecordSource): Promise<void> {
+  async begin(from: LiveSubtreeRef, source: NodeRecordSource): Promise<void> {
     const { options, deps, zxidBefore } = this.#run;
     const { server } = await this.#run.endpoint(from).client();
-    const header = headerLine({
-      version: FORMAT_VERSION,
+    const header = formatExportHeaderLine({
+      version: EXPORT_FORMAT_VERSION,
       source: from.source.name,
       server: server === null || from.source.asOfMs !== undefined ? null : `${server.host}:${server.port}`,
       root: from.path,
@@ -141,20 +141,20 @@ class ExportWriter {
     await this.#write(header);
   }
 
-  async nodes(root: string, batches: AsyncIterable<readonly SourceEntry[]>): Promise<void> {
+  async nodes(root: string, batches: AsyncIterable<readonly NodeStreamEntry[]>): Promise<void> {
     for await (const batch of batches) {
       // With a rate limit, each znode is written separately. Otherwise lines are combined into larger writes.
       let text = '';
       for (const entry of batch) {
-        if (!this.#run.stepAtOnce()) await this.#run.step();
-        text += this.#line(entry);
-        if (!isLeft(entry)) this.#run.cautions.exported(root, entry);
-        if (text.length < 64 * 1024 && this.#run.control.open) continue;
+        if (!this.#run.canStepImmediately()) await this.#run.step();
+        text += this.#formatEntry(entry);
+        if (!isSkippedEntry(entry)) this.#run.cautions.recordExported(root, entry);
+        if (text.length < 64 * 1024 && this.#run.control.isUnthrottled) continue;
         await this.#write(text);
         text = '';
       }
       await this.#write(text);
-      await this.#mark(batch);
+      await this.#checkpointIfDue(batch);
     }
   }
 
@@ -163,7 +163,7 @@ class ExportWriter {
     const { ephemeral = 0, system = 0, unreadable = 0, vanished = 0 } = report.leftOut;
     const left = { ephemeral, system, unreadable, vanished };
     const { nodes, bytes } = this.#written;
-    const trailer = trailerLine({ nodes, bytes, changed: report.changed, left, zxid: zxidAfter }, this.#sum);
+    const trailer = formatExportTrailerLine({ nodes, bytes, changed: report.changed, left, zxid: zxidAfter }, this.#hash);
     await this.#to.write(encodeUtf8(trailer));
     await this.#to.finish();
     meter.nodesTotal = meter.nodes;
@@ -173,38 +173,38 @@ class ExportWriter {
     return { nodes: this.#run.report.counts.create, bytes: this.#run.meter.bytes };
   }
 
-  #line(entry: SourceEntry): string {
-    note(this.#run, entry);
-    return isLeft(entry) ? '' : nodeLine(entry, this.#run.deps.tools.base64);
+  #formatEntry(entry: NodeStreamEntry): string {
+    reportEntry(this.#run, entry);
+    return isSkippedEntry(entry) ? '' : formatExportNodeLine(entry, this.#run.deps.tools.base64);
   }
 
   async #write(text: string): Promise<void> {
     if (text === '') return;
     const bytes = encodeUtf8(this.#to.prefersAscii === true ? escapeNonAscii(text) : text);
-    this.#sum.update(bytes);
+    this.#hash.update(bytes);
     this.#bytes += bytes.length;
     await this.#to.write(bytes);
   }
 
-  async #mark(batch: readonly SourceEntry[]): Promise<void> {
+  async #checkpointIfDue(batch: readonly NodeStreamEntry[]): Promise<void> {
     const last = batch[batch.length - 1];
-    this.#unmarked += batch.length;
-    const sinceMs = this.#run.deps.clock.monotonicMs() - this.#markedAtMs;
-    const due = (this.#unmarked >= MARK_NODES && sinceMs >= MARK_MS) || sinceMs >= MARK_MS_MAX;
+    this.#nodesSinceCheckpoint += batch.length;
+    const sinceMs = this.#run.deps.clock.monotonicMs() - this.#lastCheckpointMs;
+    const due = (this.#nodesSinceCheckpoint >= MIN_CHECKPOINT_NODES && sinceMs >= MIN_CHECKPOINT_INTERVAL_MS) || sinceMs >= MAX_CHECKPOINT_INTERVAL_MS;
     // Resuming compares the checkpoint with the last znode in the file, so a checkpoint cannot be at a skipped znode.
-    if (!due || last === undefined || isLeft(last) || !this.#run.log.keeps) return;
-    this.#unmarked = 0;
-    this.#markedAtMs = this.#run.deps.clock.monotonicMs();
+    if (!due || last === undefined || isSkippedEntry(last) || !this.#run.log.isEnabled) return;
+    this.#nodesSinceCheckpoint = 0;
+    this.#lastCheckpointMs = this.#run.deps.clock.monotonicMs();
     await this.#to.checkpoint();
     this.#run.checkpoint(last.path, [], this.#bytes);
   }
 }
 
 /** Counts a znode. It also emits a result if the znode is notable or if this is a dry run. */
-function note(run: JobRun, entry: SourceEntry): void {
-  if (isLeft(entry)) return noteLeft(run, entry);
+function reportEntry(run: JobRunContext, entry: NodeStreamEntry): void {
+  if (isSkippedEntry(entry)) return reportSkippedNode(run, entry);
   const { path, kind } = entry;
-  const dataLength = lengthOf(entry);
+  const dataLength = getDataLength(entry);
   const { dryRun } = run.options;
   if (entry.changed) run.report.changed++;
   if (entry.changed || entry.aclMasked || dryRun) {
@@ -214,9 +214,9 @@ function note(run: JobRun, entry: SourceEntry): void {
   run.count(path, dataLength);
 }
 
-async function takeNote(run: JobRun, entry: SourceEntry): Promise<void> {
+async function throttleAndReport(run: JobRunContext, entry: NodeStreamEntry): Promise<void> {
   await run.step();
-  note(run, entry);
+  reportEntry(run, entry);
 }
 
-const lengthOf = ({ data, stat }: NodeRecord): number => data?.length ?? stat?.dataLength ?? 0;
+const getDataLength = ({ data, stat }: NodeRecord): number => data?.length ?? stat?.dataLength ?? 0;

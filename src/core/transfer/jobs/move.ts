@@ -4,111 +4,111 @@
  */
 
 import { UsageError } from '../../model/errors.ts';
-import type { LiveSide, Work } from '../api.ts';
-import type { Checkpoint } from '../job-log.ts';
-import { absolutePath } from '../order.ts';
-import { openSide } from '../read-side.ts';
-import { refuseRoot, refuseSystem } from '../rules.ts';
-import type { JobRun } from '../run.ts';
-import { isLeft, type SourceEntry } from '../source.ts';
-import { Lookup } from '../walk/target-lookup.ts';
-import type { Pair } from '../walk/pairs.ts';
-import { drive } from '../write/drive.ts';
-import { leave } from '../write/decide.ts';
-import type { Missing } from '../write/planner.ts';
-import { deleteStrategy, type Strategy } from '../write/strategy.ts';
-import { Comparer } from './compare.ts';
-import { adaptTo, openSource, refuseTarget, writeAll } from './write.ts';
+import type { LiveSubtreeRef, JobSpec } from '../api.ts';
+import type { JobCheckpoint } from '../job-log.ts';
+import { toAbsolutePath } from '../order.ts';
+import { openSubtree } from '../read-side.ts';
+import { throwIfRootPath, throwIfSystemPath } from '../rules.ts';
+import type { JobRunContext } from '../run.ts';
+import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
+import { TargetNodeLookup } from '../walk/target-lookup.ts';
+import type { NodeEntryPair } from '../walk/pairs.ts';
+import { executeWritePlan } from '../write/drive.ts';
+import { createSkipDecision } from '../write/decide.ts';
+import type { UncopiedNodeSummary } from '../write/planner.ts';
+import { createDeleteStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
+import { NodePairComparer } from './compare.ts';
+import { adaptEntriesToTarget, openWriteSource, validateWriteTarget, writeSubtree } from './write.ts';
 
-export async function runMove(
-  run: JobRun,
-  work: Extract<Work, { kind: 'move' }>,
-  from: Checkpoint | null,
+export async function runMoveJob(
+  run: JobRunContext,
+  spec: Extract<JobSpec, { kind: 'move' }>,
+  from: JobCheckpoint | null,
 ): Promise<void> {
-  refuseRoot(work.from.path, 'moved');
-  await refuseTarget(run, work.from, work.to, true);
-  refuseSystem(await run.prepare(work.from), work.from.path);
+  throwIfRootPath(spec.from.path, 'moved');
+  await validateWriteTarget(run, spec.from, spec.to, true);
+  throwIfSystemPath(await run.prepare(spec.from), spec.from.path);
   const phase = from?.phase ?? 'running';
   if (phase === 'running' || phase === 'checking') {
-    const source = await openSource(run, work.from);
+    const source = await openWriteSource(run, spec.from);
     run.begin('running', source.nodesTotal, from?.nodes ?? 0);
-    const missing = await writeAll(run, source, {
-      to: work.to,
-      policy: work.policy,
+    const missing = await writeSubtree(run, source, {
+      to: spec.to,
+      policy: spec.policy,
       removeExtra: false,
       only: null,
       from,
     });
-    if (run.options.dryRun && missing.nodes > 0) throw incomplete(missing, work.from.path, 'would be');
+    if (run.options.dryRun && missing.nodes > 0) throw createMoveIncompleteError(missing, spec.from.path, 'would be');
   }
   if (run.options.dryRun) return;
   if (phase !== 'removing') {
     run.begin('verifying', run.meter.nodes);
     run.checkpoint(null, [], null);
-    await verify(run, work.from, work.to);
+    await verifyCopy(run, spec.from, spec.to);
   }
   const at = phase === 'removing' ? from : null;
   run.begin('removing', run.meter.nodes, at?.nodes ?? 0);
   if (at === null) run.checkpoint(null, [], null);
-  const pairs = pairsOf(run, work.from, work.to, at?.at ?? null);
-  await drive(run, swapped(await pairs), {
-    target: work.from,
-    strategy: removal(run),
+  const pairs = pairWithTarget(run, spec.from, spec.to, at?.at ?? null);
+  await executeWritePlan(run, swapSides(await pairs), {
+    target: spec.from,
+    strategy: createRemovalStrategy(run),
     acls: run.options.acl,
     from: at,
   });
-  run.zxidAfter = await run.endpoint(work.from).syncedZxid(work.from.path);
+  run.zxidAfter = await run.endpoint(spec.from).getSyncedZxid(spec.from.path);
 }
 
-async function pairsOf(
-  run: JobRun,
-  from: LiveSide,
-  to: LiveSide,
+async function pairWithTarget(
+  run: JobRunContext,
+  from: LiveSubtreeRef,
+  to: LiveSubtreeRef,
   after: string | null,
-): Promise<AsyncIterable<readonly Pair[]>> {
+): Promise<AsyncIterable<readonly NodeEntryPair[]>> {
   const { acl } = run.options;
   // Undo needs the ACL of each deleted znode, so read ACLs even if they are not copied.
-  const { source } = await openSide(run, from, {
+  const { source } = await openSubtree(run, from, {
     data: true,
     acl: acl || run.deps.before !== null,
     ephemerals: true,
     needsRoot: after === null && run.phase === 'verifying',
   });
-  return new Lookup(run.endpoint(to), to.path, { acl, data: true }).pairs(adaptTo(run, to, source.read(after)));
+  return new TargetNodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(adaptEntriesToTarget(run, to, source.read(after)));
 }
 
 /** @throws UsageError MoveIncomplete if a znode that could be copied is missing or different at the target. */
-async function verify(run: JobRun, from: LiveSide, to: LiveSide): Promise<void> {
+async function verifyCopy(run: JobRunContext, from: LiveSubtreeRef, to: LiveSubtreeRef): Promise<void> {
   const { acl } = run.options;
-  const comparer = new Comparer(false, acl, false);
-  const missing: Missing = { nodes: 0, first: null };
-  for await (const pairs of await pairsOf(run, from, to, null)) {
+  const comparer = new NodePairComparer(false, acl, false);
+  const missing: UncopiedNodeSummary = { nodes: 0, first: null };
+  for await (const pairs of await pairWithTarget(run, from, to, null)) {
     for (const pair of pairs) {
       await run.step();
       run.count(pair.path, 0);
-      if (arrived(comparer, pair, acl)) continue;
+      if (wasCopied(comparer, pair, acl)) continue;
       missing.nodes++;
       missing.first ??= pair.path;
     }
   }
   if (missing.nodes === 0) return;
-  copyAgain(run);
-  throw incomplete(missing, from.path, 'was');
+  resetCheckpointToCopy(run);
+  throw createMoveIncompleteError(missing, from.path, 'was');
 }
 
-function incomplete({ nodes, first }: Missing, root: string, verb: 'was' | 'would be'): UsageError {
+function createMoveIncompleteError({ nodes, first }: UncopiedNodeSummary, root: string, verb: 'was' | 'would be'): UsageError {
   const where = first === '' || first === null ? 'the root of it' : first;
   const are = verb === 'was' ? 'are not' : 'would not be';
   const message = `${nodes} nodes ${are} at the target as they are at the source, the first: ${where}; nothing ${verb} removed`;
   const key = verb === 'was' ? 'reason.moveIncomplete' : 'reason.moveWouldNot';
-  return new UsageError('MoveIncomplete', message, { key, params: { nodes, path: absolutePath(root, first ?? '') } });
+  return new UsageError('MoveIncomplete', message, { key, params: { nodes, path: toAbsolutePath(root, first ?? '') } });
 }
 
 /**
  * Makes a resumed job start with the copy phase. Verifying again would not copy znodes that were added to the source in
  * the meantime.
  */
-function copyAgain(run: JobRun): void {
+function resetCheckpointToCopy(run: JobRunContext): void {
   const { nodes, nodesTotal } = run.meter;
   run.begin('running', null);
   run.checkpoint(null, [], null);
@@ -119,29 +119,29 @@ function copyAgain(run: JobRun): void {
  * Znodes that a copy always skips count as copied, because they stay at the source. A znode with a masked ACL does not,
  * because deleting the source would lose that ACL.
  */
-function arrived(comparer: Comparer, pair: Pair, acl: boolean): boolean {
-  if (pair.a === null || isLeft(pair.a) || pair.a.kind === 'ephemeral') return true;
+function wasCopied(comparer: NodePairComparer, pair: NodeEntryPair, acl: boolean): boolean {
+  if (pair.a === null || isSkippedEntry(pair.a) || pair.a.kind === 'ephemeral') return true;
   if (acl && pair.a.aclMasked) return false;
-  return comparer.item(pair)?.action === 'same';
+  return comparer.compare(pair)?.action === 'same';
 }
 
 /** Swaps the sides of each pair, because the removal phase writes to the source. */
-async function* swapped(batches: AsyncIterable<readonly Pair[]>): AsyncGenerator<readonly Pair[]> {
+async function* swapSides(batches: AsyncIterable<readonly NodeEntryPair[]>): AsyncGenerator<readonly NodeEntryPair[]> {
   for await (const batch of batches) yield batch.map(({ path, a, b }) => ({ path, a: b, b: a }));
 }
 
 /** Deletes a source znode only if it equals its copy. Otherwise it was created or changed after the copy. */
-function removal(run: JobRun): Strategy {
-  const remove = deleteStrategy(false, true);
-  const comparer = new Comparer(false, run.options.acl, false);
+function createRemovalStrategy(run: JobRunContext): NodeWriteStrategy {
+  const remove = createDeleteStrategy(false, true);
+  const comparer = new NodePairComparer(false, run.options.acl, false);
   return {
     ...remove,
     acl: run.options.acl || run.deps.before !== null,
-    choose(path, copy, node, ours) {
-      const choice = remove.choose(path, null, node, ours);
+    choose(path, copy, node, isOwnChange) {
+      const choice = remove.choose(path, null, node, isOwnChange);
       if (choice === null || choice.decision.action !== 'remove') return choice;
-      if (comparer.item({ path, a: node, b: copy as SourceEntry | null })?.action === 'same') return choice;
-      return { decision: leave('changed', 'it is not what was copied', false), want: null };
+      if (comparer.compare({ path, a: node, b: copy as NodeStreamEntry | null })?.action === 'same') return choice;
+      return { decision: createSkipDecision('changed', 'it is not what was copied', false), want: null };
     },
   };
 }

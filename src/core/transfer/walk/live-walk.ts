@@ -4,22 +4,22 @@
  */
 
 import { joinPath } from '../../model/zpath.ts';
-import type { Endpoint } from '../endpoint.ts';
-import { compareRelative, isAtOrBelow } from '../order.ts';
+import type { TransferEndpoint } from '../endpoint.ts';
+import { compareInTraversalOrder, isInRelativeSubtree } from '../order.ts';
 import { isSystemPath } from '../rules.ts';
-import type { LeftReason, RecordSource, SourceEntry } from '../source.ts';
-import { leftHead, NodeReader, ReadBatch, type Absent, type Data, type Head, type Listing } from './node-reader.ts';
-import { classifyNode, toNodeRecord, type RecordOptions } from './slot-record.ts';
-import { findResumeIndex, Marker, Slot, SlotList } from './slots.ts';
+import type { NodeSkipReason, NodeRecordSource, NodeStreamEntry } from '../source.ts';
+import { toSkippedNodeMetadata, NodeReader, NodeReadBatcher, type UnavailableNode, type NodeDataResult, type NodeMetadataResult, type ChildNamesResult } from './node-reader.ts';
+import { resolveNodeKind, toNodeRecord, type NodeRecordOptions } from './slot-record.ts';
+import { findResumeIndex, ChildListCursor, ReadAheadSlot, ReadAheadList } from './slots.ts';
 
-export interface WalkOptions extends RecordOptions {
+export interface LiveWalkOptions extends NodeRecordOptions {
   readonly ephemerals: boolean;
   readonly acl: boolean;
   /**
    * Whether to read data, either for all znodes or decided per znode. If not, only the Stat and ACL are read, and the
    * record's data is null.
    */
-  readonly data: boolean | ((path: string, head: Head) => boolean);
+  readonly data: boolean | ((path: string, head: NodeMetadataResult) => boolean);
   /**
    * Whether a znode or any of its descendants is needed. Other znodes are not read at all. Null means that all are
    * needed.
@@ -27,46 +27,46 @@ export interface WalkOptions extends RecordOptions {
   readonly within: ((relative: string) => boolean) | null;
 }
 
-const AHEAD_NODES = 1_024;
+const READ_AHEAD_NODES = 1_024;
 /** The read-ahead limits for data and for child lists. The znode at the front of the stream may exceed them. */
-const AHEAD_DATA_BYTES = 8 * 1024 * 1024;
-const AHEAD_NAMES_BYTES = 8 * 1024 * 1024;
+const READ_AHEAD_DATA_BYTES = 8 * 1024 * 1024;
+const READ_AHEAD_NAMES_BYTES = 8 * 1024 * 1024;
 /** The assumed size of a child's name before the list has been read. */
-const NAME_BYTES_GUESS = 40;
+const ESTIMATED_NAME_BYTES = 40;
 /** When the read-ahead exceeds its limit by this factor, the furthest znodes are evicted and read again later. */
-const OVER = 2;
+const EVICTION_FACTOR = 2;
 const BATCH_NODES = 256;
 const BATCH_BYTES = 1024 * 1024;
-const RETRIES_MAX = 2;
-const FEW_ASKED = 16;
+const MAX_RETRIES = 2;
+const FLUSH_BELOW_IN_FLIGHT = 16;
 /**
  * Child lists up to this length are batched in a multiRead. Longer lists are requested separately and kept in their
  * wire format.
  */
-const FEW_NAMES = 200;
+const MAX_BATCHED_CHILDREN = 200;
 
-interface Asked {
-  readonly slot: Slot;
+interface PendingRead {
+  readonly slot: ReadAheadSlot;
   readonly part: 'data' | 'names';
 }
 
-export class LiveWalk implements RecordSource {
+export class LiveSubtreeWalker implements NodeRecordSource {
   readonly kinds: boolean;
   readonly acls: boolean;
-  readonly #endpoint: Endpoint;
+  readonly #endpoint: TransferEndpoint;
   readonly #root: string;
-  readonly #options: WalkOptions;
+  readonly #options: LiveWalkOptions;
   readonly #reader: NodeReader;
-  readonly #list = new SlotList();
-  readonly #batch: ReadBatch<Asked>;
+  readonly #list = new ReadAheadList();
+  readonly #batch: NodeReadBatcher<PendingRead>;
   #chroot = '';
   #after: string | null = null;
   #dataBytes = 0;
   /** The number of requests in flight. */
-  #asked = 0;
+  #inFlight = 0;
   #failure: { readonly error: unknown } | null = null;
-  #planDue = false;
-  #over = false;
+  #planScheduled = false;
+  #finished = false;
   #wake: (() => void) | null = null;
 
   /**
@@ -74,41 +74,41 @@ export class LiveWalk implements RecordSource {
    *
    * @param root The absolute path, without the chroot.
    */
-  constructor(endpoint: Endpoint, root: string, options: WalkOptions) {
+  constructor(endpoint: TransferEndpoint, root: string, options: LiveWalkOptions) {
     this.#endpoint = endpoint;
     this.#root = root;
     this.#options = options;
     this.kinds = options.kinds !== null;
     this.acls = options.acl;
     this.#reader = new NodeReader(endpoint, options.acl);
-    this.#batch = new ReadBatch(
+    this.#batch = new NodeReadBatcher(
       endpoint,
       ({ slot }) => slot.path,
-      (asked) => this.#askMany(asked),
+      (pending) => this.#sendBatch(pending),
     );
   }
 
-  async *read(after: string | null): AsyncGenerator<readonly SourceEntry[]> {
+  async *read(after: string | null): AsyncGenerator<readonly NodeStreamEntry[]> {
     this.#after = after;
     this.#chroot = (await this.#endpoint.client()).chroot;
-    this.#list.insertBehind(this.#slot('', this.#root, null, 0), null);
+    this.#list.insertAfter(this.#createSlot('', this.#root, null, 0), null);
     try {
       for (;;) {
         this.#plan();
-        const batch = this.#take();
+        const batch = this.#takeCompleted();
         if (batch.length > 0) yield batch;
         if (this.#list.first === null) return;
         if (this.#failure !== null) throw this.#failure.error;
         if (batch.length === 0) await new Promise<void>((resolve) => (this.#wake = resolve));
       }
     } finally {
-      this.#over = true;
+      this.#finished = true;
     }
   }
 
   /** Removes and returns the completely read znodes at the front of the list. */
-  #take(): SourceEntry[] {
-    const out: SourceEntry[] = [];
+  #takeCompleted(): NodeStreamEntry[] {
+    const out: NodeStreamEntry[] = [];
     let bytes = 0;
     for (
       let entry = this.#list.first;
@@ -120,7 +120,7 @@ export class LiveWalk implements RecordSource {
         this.#list.remove(entry);
         continue;
       }
-      if (!entry.isWhole) break;
+      if (!entry.isComplete) break;
       this.#drop(entry);
       if (entry.silent) continue;
       if (entry.left !== null) {
@@ -134,15 +134,15 @@ export class LiveWalk implements RecordSource {
   }
 
   #planSoon(): void {
-    if (this.#planDue) return;
-    this.#planDue = true;
+    if (this.#planScheduled) return;
+    this.#planScheduled = true;
     // Replies arrive in bursts, so one microtask handles them all together.
     void Promise.resolve().then(() => {
-      this.#planDue = false;
+      this.#planScheduled = false;
       this.#plan();
       const { first } = this.#list;
       // Wake the consumer only if it can make progress, because it would scan the whole list again.
-      if (this.#failure === null && first?.isSlot === true && !first.isWhole) return;
+      if (this.#failure === null && first?.isSlot === true && !first.isComplete) return;
       this.#wake?.();
       this.#wake = null;
     });
@@ -150,34 +150,34 @@ export class LiveWalk implements RecordSource {
 
   /** Scans the list from the front and requests what is missing, within the read-ahead limits. */
   #plan(): void {
-    if (this.#over || this.#failure !== null) return;
+    if (this.#finished || this.#failure !== null) return;
     let nodes = 0;
     let dataBytes = 0;
     let nameBytes = 0;
-    for (let entry = this.#list.first; entry !== null && nodes < AHEAD_NODES; entry = entry.next) {
+    for (let entry = this.#list.first; entry !== null && nodes < READ_AHEAD_NODES; entry = entry.next) {
       if (!entry.isSlot) {
-        nodes += this.#fill(entry, AHEAD_NODES - nodes);
+        nodes += this.#expandChildren(entry, READ_AHEAD_NODES - nodes);
         continue;
       }
       nodes++;
       if (entry.left !== null) continue;
-      if (entry.headPart === 'none' && this.#endpoint.pace.hasRoom) this.#askHead(entry);
+      if (entry.headPart === 'none' && this.#endpoint.pace.hasRoom) this.#requestMetadata(entry);
       if (entry.head === null) continue;
       const { dataLength, numChildren } = entry.head.stat;
-      if (entry.dataPart === 'none' && (nodes === 1 || dataBytes + dataLength <= AHEAD_DATA_BYTES))
-        this.#wantData(entry, dataLength);
+      if (entry.dataPart === 'none' && (nodes === 1 || dataBytes + dataLength <= READ_AHEAD_DATA_BYTES))
+        this.#queueDataRead(entry, dataLength);
       dataBytes += dataLength;
-      const guess = numChildren * NAME_BYTES_GUESS;
-      if (entry.namesPart === 'none' && (nodes === 1 || nameBytes + guess <= AHEAD_NAMES_BYTES))
-        this.#askNames(entry, numChildren);
+      const guess = numChildren * ESTIMATED_NAME_BYTES;
+      if (entry.namesPart === 'none' && (nodes === 1 || nameBytes + guess <= READ_AHEAD_NAMES_BYTES))
+        this.#requestChildren(entry, numChildren);
       nameBytes += guess;
     }
     // While many requests are in flight, wait for the batch to fill up instead of sending it.
-    if (this.#asked < FEW_ASKED) this.#batch.flush();
+    if (this.#inFlight < FLUSH_BELOW_IN_FLIGHT) this.#batch.flush();
     this.#evict();
     // Other users of the session may have filled the request window. No reply will then trigger this walk, so wait for
     // room explicitly.
-    if (this.#asked === 0 && !this.#endpoint.pace.hasRoom) void this.#endpoint.pace.room().then(() => this.#planSoon());
+    if (this.#inFlight === 0 && !this.#endpoint.pace.hasRoom) void this.#endpoint.pace.waitForRoom().then(() => this.#planSoon());
   }
 
   /**
@@ -185,54 +185,54 @@ export class LiveWalk implements RecordSource {
    *
    * @returns The number of slots created.
    */
-  #fill(marker: Marker, most: number): number {
-    let made = 0;
+  #expandChildren(marker: ChildListCursor, maxCount: number): number {
+    let created = 0;
     const { names, slot } = marker;
-    while (made < most && marker.nextIndex < names.count && this.#endpoint.pace.hasRoom) {
+    while (created < maxCount && marker.nextIndex < names.count && this.#endpoint.pace.hasRoom) {
       const index = marker.nextIndex++;
       const name = names.at(index);
       const relative = slot.relative === '' ? name : `${slot.relative}/${name}`;
       if (this.#options.within?.(relative) === false) continue;
-      const child = this.#slot(relative, joinPath(slot.path, name), marker, index);
-      this.#list.insertBehind(child, marker.prev);
-      if (child.left === null) this.#askHead(child);
-      made++;
+      const child = this.#createSlot(relative, joinPath(slot.path, name), marker, index);
+      this.#list.insertAfter(child, marker.prev);
+      if (child.left === null) this.#requestMetadata(child);
+      created++;
     }
-    return made;
+    return created;
   }
 
   #isSystem(path: string): boolean {
     return isSystemPath({ chroot: this.#chroot, capabilities: this.#endpoint.capabilities }, path);
   }
 
-  #slot(relative: string, path: string, from: Marker | null, index: number): Slot {
+  #createSlot(relative: string, path: string, from: ChildListCursor | null, index: number): ReadAheadSlot {
     const after = this.#after;
-    const silent = after !== null && compareRelative(relative, after) <= 0;
-    const slot = new Slot(relative, path, from, index, silent);
+    const silent = after !== null && compareInTraversalOrder(relative, after) <= 0;
+    const slot = new ReadAheadSlot(relative, path, from, index, silent);
     if (from !== null && this.#isSystem(path) && !this.#isSystem(this.#root)) {
-      this.#leave(slot, 'system', null);
+      this.#skip(slot, 'system', null);
     }
     return slot;
   }
 
-  #leave(slot: Slot, left: LeftReason, message: string | null): void {
+  #skip(slot: ReadAheadSlot, left: NodeSkipReason, message: string | null): void {
     this.#dataBytes -= slot.dataBytes;
     slot.dataPart = 'none';
     slot.wantsData = false;
     slot.data = null;
-    this.#dropBelow(slot);
+    this.#dropDescendants(slot);
     const kind =
-      slot.head === null ? 'persistent' : classifyNode(this.#options, this.#chroot, slot.path, slot.head.stat).kind;
-    slot.left = { path: slot.relative, left, kind, message, ...leftHead(slot.head) };
+      slot.head === null ? 'persistent' : resolveNodeKind(this.#options, this.#chroot, slot.path, slot.head.stat).kind;
+    slot.left = { path: slot.relative, left, kind, message, ...toSkippedNodeMetadata(slot.head) };
     this.#planSoon();
   }
 
-  #ask<T>(asked: Promise<T>, got: (answer: T) => void): void {
-    this.#asked++;
-    asked
-      .then((answer) => {
-        this.#asked--;
-        got(answer);
+  #track<T>(pending: Promise<T>, onReply: (reply: T) => void): void {
+    this.#inFlight++;
+    pending
+      .then((reply) => {
+        this.#inFlight--;
+        onReply(reply);
       })
       .catch((error: unknown) => {
         this.#failure ??= { error };
@@ -240,54 +240,54 @@ export class LiveWalk implements RecordSource {
       });
   }
 
-  #askHead(slot: Slot): void {
+  #requestMetadata(slot: ReadAheadSlot): void {
     slot.headPart = 'asked';
-    this.#ask(this.#reader.head(slot.path), (head) => this.#gotHead(slot, head));
+    this.#track(this.#reader.readMetadata(slot.path), (head) => this.#onMetadata(slot, head));
   }
 
-  #gotHead(slot: Slot, head: Head | Absent): void {
+  #onMetadata(slot: ReadAheadSlot, head: NodeMetadataResult | UnavailableNode): void {
     if (slot.dropped) return;
     if (head.absent !== null) {
-      this.#leave(slot, head.absent, head.message);
+      this.#skip(slot, head.absent, head.message);
       return;
     }
     slot.head = head;
     slot.headPart = 'have';
     if (head.stat.ephemeralOwner !== 0n && !this.#options.ephemerals) {
-      this.#leave(slot, 'ephemeral', null);
+      this.#skip(slot, 'ephemeral', null);
       return;
     }
     const { data } = this.#options;
     if (slot.silent || !(typeof data === 'boolean' ? data : data(slot.path, head))) slot.dataPart = 'have';
-    const leads = this.#after !== null && isAtOrBelow(this.#after, slot.relative);
-    const needsNames = head.stat.numChildren > 0 && (!slot.silent || leads);
+    const isOnResumePath = this.#after !== null && isInRelativeSubtree(this.#after, slot.relative);
+    const needsNames = head.stat.numChildren > 0 && (!slot.silent || isOnResumePath);
     if (!needsNames && slot.namesPart === 'none') slot.namesPart = 'have';
     this.#planSoon();
   }
 
-  #wantData(slot: Slot, dataLength: number): void {
+  #queueDataRead(slot: ReadAheadSlot, dataLength: number): void {
     slot.dataPart = 'asked';
     slot.wantsData = true;
     this.#dataBytes += dataLength;
     this.#batch.add({ slot, part: 'data' }, dataLength);
   }
 
-  #askMany(asked: readonly Asked[]): void {
-    this.#ask(this.#reader.readMany(asked.map(({ slot, part }) => ({ path: slot.path, part }))), (results) => {
-      asked.forEach(({ slot, part }, i) => {
-        if (part === 'data') this.#gotData(slot, results[i] as Data | Absent);
-        else this.#gotNames(slot, results[i] as Listing | Absent);
+  #sendBatch(pending: readonly PendingRead[]): void {
+    this.#track(this.#reader.readMany(pending.map(({ slot, part }) => ({ path: slot.path, part }))), (results) => {
+      pending.forEach(({ slot, part }, i) => {
+        if (part === 'data') this.#onData(slot, results[i] as NodeDataResult | UnavailableNode);
+        else this.#onChildren(slot, results[i] as ChildNamesResult | UnavailableNode);
       });
     });
   }
 
-  #gotData(slot: Slot, result: Data | Absent): void {
+  #onData(slot: ReadAheadSlot, result: NodeDataResult | UnavailableNode): void {
     if (slot.dropped || slot.left !== null) return;
     if (result.absent !== null) {
-      this.#leave(slot, result.absent, result.message);
+      this.#skip(slot, result.absent, result.message);
       return;
     }
-    const head = slot.head as Head;
+    const head = slot.head as NodeMetadataResult;
     const { czxid, mzxid, aversion } = head.stat;
     const same = result.stat.czxid === czxid && result.stat.aversion === aversion;
     if (!same || result.stat.mzxid !== mzxid) slot.changed = true;
@@ -297,45 +297,45 @@ export class LiveWalk implements RecordSource {
     slot.dataPart = 'have';
     // The znode was recreated or its ACL changed between the two replies. Read it again, so that data and ACL are
     // consistent.
-    if (!same && slot.retries < RETRIES_MAX) this.#again(slot);
+    if (!same && slot.retries < MAX_RETRIES) this.#reread(slot);
     this.#planSoon();
   }
 
-  #again(slot: Slot): void {
+  #reread(slot: ReadAheadSlot): void {
     slot.retries++;
     this.#dataBytes -= slot.dataBytes;
     slot.dataPart = 'none';
     slot.wantsData = false;
     slot.data = null;
     slot.head = null;
-    this.#askHead(slot);
+    this.#requestMetadata(slot);
   }
 
-  #askNames(slot: Slot, numChildren: number): void {
+  #requestChildren(slot: ReadAheadSlot, numChildren: number): void {
     slot.namesPart = 'asked';
-    if (this.#reader.batches && numChildren <= FEW_NAMES) {
-      this.#batch.add({ slot, part: 'names' }, numChildren * NAME_BYTES_GUESS);
+    if (this.#reader.canBatch && numChildren <= MAX_BATCHED_CHILDREN) {
+      this.#batch.add({ slot, part: 'names' }, numChildren * ESTIMATED_NAME_BYTES);
       return;
     }
-    this.#ask(this.#reader.names(slot.path), (names) => this.#gotNames(slot, names));
+    this.#track(this.#reader.readChildren(slot.path), (names) => this.#onChildren(slot, names));
   }
 
-  #gotNames(slot: Slot, result: Listing | Absent): void {
+  #onChildren(slot: ReadAheadSlot, result: ChildNamesResult | UnavailableNode): void {
     if (slot.dropped || slot.left !== null) return;
     if (result.absent !== null) {
-      this.#leave(slot, result.absent, result.message);
+      this.#skip(slot, result.absent, result.message);
       return;
     }
     slot.namesPart = 'have';
     const { names, bytes } = result;
     slot.listed = names.count;
-    slot.marker = new Marker(slot, names, bytes, findResumeIndex(this.#after, slot, names));
-    this.#list.insertBehind(slot.marker, slot);
+    slot.marker = new ChildListCursor(slot, names, bytes, findResumeIndex(this.#after, slot, names));
+    this.#list.insertAfter(slot.marker, slot);
     this.#planSoon();
   }
 
   /** Drops the descendants of a skipped znode, because no znode may appear without its parent. */
-  #dropBelow(slot: Slot): void {
+  #dropDescendants(slot: ReadAheadSlot): void {
     const { marker } = slot;
     if (marker === null) return;
     slot.marker = null;
@@ -347,7 +347,7 @@ export class LiveWalk implements RecordSource {
     }
   }
 
-  #drop(slot: Slot): void {
+  #drop(slot: ReadAheadSlot): void {
     this.#dataBytes -= slot.dataBytes;
     this.#list.remove(slot);
   }
@@ -358,7 +358,7 @@ export class LiveWalk implements RecordSource {
    */
   #evict(): void {
     const list = this.#list;
-    while (list.count > AHEAD_NODES * OVER || (this.#dataBytes > AHEAD_DATA_BYTES * OVER && list.count > 1)) {
+    while (list.count > READ_AHEAD_NODES * EVICTION_FACTOR || (this.#dataBytes > READ_AHEAD_DATA_BYTES * EVICTION_FACTOR && list.count > 1)) {
       let marker = list.last;
       if (marker === null || marker.isSlot) return;
       // The list ends with the markers of nested parents. The last slot belongs to the innermost of them.

@@ -5,7 +5,7 @@
 
 import { decodeUtf8 } from '../../base/text.ts';
 
-export interface Names {
+export interface SortedChildNames {
   readonly count: number;
   /** Returns the name at an index from 0 to `count - 1`. */
   at(index: number): string;
@@ -14,7 +14,7 @@ export interface Names {
 }
 
 /** Sorts a short list of names that are already decoded. */
-export function shortNames(names: readonly string[]): Names {
+export function sortChildNames(names: readonly string[]): SortedChildNames {
   // Names contain no surrogates, so sorting by code units equals sorting by UTF-8 bytes.
   const sorted = [...names].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
   return {
@@ -27,7 +27,7 @@ export function shortNames(names: readonly string[]): Names {
   };
 }
 
-export class NameList implements Names {
+export class RawChildNameList implements SortedChildNames {
   readonly #bytes: Uint8Array;
   /** The offset of each name, in sorted order. The four bytes before a name hold its length. */
   readonly #starts: Uint32Array;
@@ -39,7 +39,7 @@ export class NameList implements Names {
     let at = 4;
     for (let i = 0; i < count; i++) {
       starts[i] = at + 4;
-      at += 4 + lengthAt(bytes, at);
+      at += 4 + readInt32(bytes, at);
     }
     this.#starts = starts.sort((a, b) => compareNames(bytes, a, b));
   }
@@ -50,7 +50,7 @@ export class NameList implements Names {
 
   at(index: number): string {
     const start = this.#starts[index] as number;
-    return decodeUtf8(this.#bytes, start, start + lengthAt(this.#bytes, start - 4));
+    return decodeUtf8(this.#bytes, start, start + readInt32(this.#bytes, start - 4));
   }
 
   firstFrom(name: string): number {
@@ -65,7 +65,7 @@ export class NameList implements Names {
   }
 }
 
-function lengthAt(bytes: Uint8Array, at: number): number {
+function readInt32(bytes: Uint8Array, at: number): number {
   return (
     ((bytes[at] as number) << 24) |
     ((bytes[at + 1] as number) << 16) |
@@ -75,8 +75,8 @@ function lengthAt(bytes: Uint8Array, at: number): number {
 }
 
 function compareNames(bytes: Uint8Array, a: number, b: number): number {
-  const lengthA = lengthAt(bytes, a - 4);
-  const lengthB = lengthAt(bytes, b - 4);
+  const lengthA = readInt32(bytes, a - 4);
+  const lengthB = readInt32(bytes, b - 4);
   const shorter = Math.min(lengthA, lengthB);
   for (let i = 0; i < shorter; i++) {
     const difference = (bytes[a + i] as number) - (bytes[b + i] as number);

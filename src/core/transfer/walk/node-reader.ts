@@ -4,23 +4,23 @@
  * `TransferEndpoint.read` are thrown.
  */
 
-import { findStat } from '../../client/presence.ts';
+import { getStatWithAclFallback } from '../../client/presence.ts';
 import type { MultiReadOp, MultiResult, ZooKeeper } from '../../client/api.ts';
-import { isMasked, type Acl } from '../../model/acl.ts';
-import { ErrorCode, errorText } from '../../model/error-code.ts';
+import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
+import { ErrorCode, describeErrorCode } from '../../model/error-code.ts';
 import { KeeperError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
-import { isWeather, type Endpoint } from '../endpoint.ts';
-import type { LeftHead } from '../source.ts';
-import { NameList, shortNames, type Names } from './name-list.ts';
+import { isConnectionFailure, type TransferEndpoint } from '../endpoint.ts';
+import type { SkippedNodeMetadata } from '../source.ts';
+import { RawChildNameList, sortChildNames, type SortedChildNames } from './name-list.ts';
 
 /** A znode that was deleted or cannot be read. */
-export interface Absent {
+export interface UnavailableNode {
   readonly absent: 'vanished' | 'unreadable';
   readonly message: string | null;
 }
 
-export interface Head {
+export interface NodeMetadataResult {
   readonly absent: null;
   readonly stat: Stat;
   /** Null if the reader does not read ACLs. */
@@ -28,153 +28,153 @@ export interface Head {
   readonly masked: boolean;
 }
 
-export interface Data {
+export interface NodeDataResult {
   readonly absent: null;
   readonly data: Uint8Array | null;
   readonly stat: Stat;
 }
 
-export interface Listing {
+export interface ChildNamesResult {
   readonly absent: null;
-  readonly names: Names;
+  readonly names: SortedChildNames;
   /** The memory that the names occupy. */
   readonly bytes: number;
 }
 
 /** Requests either the data or the child names of one znode from `readMany`. */
-export interface Want {
+export interface NodeReadRequest {
   readonly path: string;
   readonly part: 'data' | 'names';
 }
 
 /** The limits of one multiRead. The reply is limited because both server and client hold it in memory as a whole. */
-const BATCH_PARTS_MAX = 64;
-const BATCH_BYTES_MAX = 256 * 1024;
+const MAX_BATCH_OPS = 64;
+const MAX_BATCH_REPLY_BYTES = 256 * 1024;
 /** The maximum size of one multiRead operation, excluding its path. */
-const PART_BYTES = 24;
+const OP_OVERHEAD_BYTES = 24;
 /** The memory overhead of a string, excluding its characters. */
-const NAME_BYTES = 24;
+const NAME_OVERHEAD_BYTES = 24;
 const GETDATA = 4;
 const GETCHILDREN = 8;
 
 export class NodeReader {
-  readonly #endpoint: Endpoint;
+  readonly #endpoint: TransferEndpoint;
   readonly #acls: boolean;
-  #batchesFail = false;
+  #multiReadFailed = false;
 
   /** @param acls Whether ACLs are read. */
-  constructor(endpoint: Endpoint, acls: boolean) {
+  constructor(endpoint: TransferEndpoint, acls: boolean) {
     this.#endpoint = endpoint;
     this.#acls = acls;
   }
 
   /** Reads a znode's Stat and, if enabled, its ACL. */
-  async head(path: string): Promise<Head | Absent> {
+  async readMetadata(path: string): Promise<NodeMetadataResult | UnavailableNode> {
     try {
       if (this.#acls) {
         const { stat, acl } = await this.#endpoint.read('read', (client) => client.getACL(path));
-        return { absent: null, stat, acl, masked: isMasked(acl) };
+        return { absent: null, stat, acl, masked: hasMaskedDigest(acl) };
       }
-      const { stat } = await this.#endpoint.read('read', (client) => findStat(client, path));
+      const { stat } = await this.#endpoint.read('read', (client) => getStatWithAclFallback(client, path));
       return stat === null ? VANISHED : { absent: null, stat, acl: null, masked: false };
     } catch (error) {
-      return absentBy(error);
+      return toUnavailableNode(error);
     }
   }
 
   /** Reads the names of a znode's children. */
-  async names(path: string): Promise<Listing | Absent> {
+  async readChildren(path: string): Promise<ChildNamesResult | UnavailableNode> {
     try {
       const { names, count } = await this.#endpoint.read('bulk', (client) => client.getChildrenRaw(path));
-      return { absent: null, names: new NameList(names, count), bytes: names.length + count * 4 };
+      return { absent: null, names: new RawChildNameList(names, count), bytes: names.length + count * 4 };
     } catch (error) {
-      return absentBy(error);
+      return toUnavailableNode(error);
     }
   }
 
   /** Reads a znode's data together with the matching Stat. */
-  async data(path: string): Promise<Data | Absent> {
+  async readData(path: string): Promise<NodeDataResult | UnavailableNode> {
     try {
       const { data, stat } = await this.#endpoint.read('bulk', (client) => client.getData(path));
       return { absent: null, data, stat };
     } catch (error) {
-      return absentBy(error);
+      return toUnavailableNode(error);
     }
   }
 
   /** Whether several znodes can be read in one multiRead. */
-  get batches(): boolean {
-    return this.#endpoint.multiRead && !this.#batchesFail;
+  get canBatch(): boolean {
+    return this.#endpoint.multiRead && !this.#multiReadFailed;
   }
 
   /** Reads the data or child names of several znodes. The results are in request order. */
-  async readMany(wants: readonly Want[]): Promise<readonly (Data | Listing | Absent)[]> {
-    if (!this.batches || wants.length === 1) return this.#readEach(wants);
-    const ops = wants.map(({ path, part }): MultiReadOp => ({
+  async readMany(requests: readonly NodeReadRequest[]): Promise<readonly (NodeDataResult | ChildNamesResult | UnavailableNode)[]> {
+    if (!this.canBatch || requests.length === 1) return this.#readEach(requests);
+    const ops = requests.map(({ path, part }): MultiReadOp => ({
       type: part === 'data' ? GETDATA : GETCHILDREN,
       request: { path, watch: false },
     }));
-    const ask = (client: ZooKeeper): ReturnType<ZooKeeper['multiRead']> => client.multiRead(ops);
+    const request = (client: ZooKeeper): ReturnType<ZooKeeper['multiRead']> => client.multiRead(ops);
     try {
-      const { results } = await this.#endpoint.read('bulk', ask);
-      return wants.map(({ path }, i) => partOf(results[i], path));
+      const { results } = await this.#endpoint.read('bulk', request);
+      return requests.map(({ path }, i) => toReadResult(results[i], path));
     } catch (error) {
       // Fall back to single reads. Something on the network path rejects replies of this size, or the server does not
       // support multiRead.
-      if (!isWeather(error) && !(error instanceof KeeperError)) throw error;
-      this.#batchesFail = true;
-      return this.#readEach(wants);
+      if (!isConnectionFailure(error) && !(error instanceof KeeperError)) throw error;
+      this.#multiReadFailed = true;
+      return this.#readEach(requests);
     }
   }
 
-  #readEach(wants: readonly Want[]): Promise<(Data | Listing | Absent)[]> {
-    return Promise.all(wants.map(({ path, part }) => (part === 'data' ? this.data(path) : this.names(path))));
+  #readEach(requests: readonly NodeReadRequest[]): Promise<(NodeDataResult | ChildNamesResult | UnavailableNode)[]> {
+    return Promise.all(requests.map(({ path, part }) => (part === 'data' ? this.readData(path) : this.readChildren(path))));
   }
 }
 
-function partOf(result: MultiResult | undefined, path: string): Data | Listing | Absent {
+function toReadResult(result: MultiResult | undefined, path: string): NodeDataResult | ChildNamesResult | UnavailableNode {
   if (result?.type === GETDATA) return { absent: null, data: result.data, stat: result.stat };
   if (result?.type === GETCHILDREN) {
-    const bytes = result.children.reduce((sum, name) => sum + name.length * 2 + NAME_BYTES, 0);
-    return { absent: null, names: shortNames(result.children), bytes };
+    const bytes = result.children.reduce((sum, name) => sum + name.length * 2 + NAME_OVERHEAD_BYTES, 0);
+    return { absent: null, names: sortChildNames(result.children), bytes };
   }
   const err = result?.type === -1 ? result.err : ErrorCode.MarshallingError;
-  return err === ErrorCode.NoNode ? VANISHED : { absent: 'unreadable', message: `${errorText(err)}: ${path}` };
+  return err === ErrorCode.NoNode ? VANISHED : { absent: 'unreadable', message: `${describeErrorCode(err)}: ${path}` };
 }
 
 /** Returns the `head` field for a skipped znode, or an empty object if no metadata was read. */
-export function leftHead(head: Head | null): { readonly head?: LeftHead } {
+export function toSkippedNodeMetadata(head: NodeMetadataResult | null): { readonly head?: SkippedNodeMetadata } {
   return head === null ? {} : { head: { stat: head.stat, acl: head.acl, aclMasked: head.masked } };
 }
 
 /** Groups reads for `readMany` into batches that fit in one request. */
-export class ReadBatch<T> {
+export class NodeReadBatcher<T> {
   readonly #pathOf: (item: T) => string;
-  readonly #requestBytesMax: number;
+  readonly #maxRequestBytes: number;
   readonly #send: (items: readonly T[]) => void;
-  readonly #partsMax: number;
+  readonly #maxOps: number;
   #items: T[] = [];
   #replyBytes = 0;
   #requestBytes = 0;
 
   /** @param endpoint Determines the size limits of a batch. */
-  constructor(endpoint: Endpoint, pathOf: (item: T) => string, send: (items: readonly T[]) => void) {
+  constructor(endpoint: TransferEndpoint, pathOf: (item: T) => string, send: (items: readonly T[]) => void) {
     this.#pathOf = pathOf;
-    this.#requestBytesMax = endpoint.requestBytesMax / 2;
-    this.#partsMax = endpoint.multiRead ? BATCH_PARTS_MAX : 1;
+    this.#maxRequestBytes = endpoint.requestBytesMax / 2;
+    this.#maxOps = endpoint.multiRead ? MAX_BATCH_OPS : 1;
     this.#send = send;
   }
 
   /** @param replyBytes The estimated size of the item's reply. */
   add(item: T, replyBytes: number): void {
-    const requestBytes = this.#pathOf(item).length * 3 + PART_BYTES;
+    const requestBytes = this.#pathOf(item).length * 3 + OP_OVERHEAD_BYTES;
     const full =
-      this.#replyBytes + replyBytes > BATCH_BYTES_MAX || this.#requestBytes + requestBytes > this.#requestBytesMax;
+      this.#replyBytes + replyBytes > MAX_BATCH_REPLY_BYTES || this.#requestBytes + requestBytes > this.#maxRequestBytes;
     if (full) this.flush();
     this.#items.push(item);
     this.#replyBytes += replyBytes;
     this.#requestBytes += requestBytes;
-    if (this.#items.length >= this.#partsMax) this.flush();
+    if (this.#items.length >= this.#maxOps) this.flush();
   }
 
   /** Sends the current batch, if it is not empty. */
@@ -188,10 +188,10 @@ export class ReadBatch<T> {
   }
 }
 
-const VANISHED: Absent = { absent: 'vanished', message: null };
+const VANISHED: UnavailableNode = { absent: 'vanished', message: null };
 
 /** Converts a server error to a result. Any other error is rethrown. */
-function absentBy(error: unknown): Absent {
+function toUnavailableNode(error: unknown): UnavailableNode {
   if (!(error instanceof KeeperError)) throw error;
   return error.number === ErrorCode.NoNode ? VANISHED : { absent: 'unreadable', message: error.message };
 }

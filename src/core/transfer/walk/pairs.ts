@@ -1,38 +1,38 @@
 /** Merges two znode streams into pairs with equal paths, in traversal order. */
 
-import { compareRelative } from '../order.ts';
-import { isLeft, type SourceEntry } from '../source.ts';
+import { compareInTraversalOrder } from '../order.ts';
+import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
 
 /** The entries for one path on both sides. A side that lacks the znode is null. */
-export interface Pair {
+export interface NodeEntryPair {
   readonly path: string;
-  readonly a: SourceEntry | null;
-  readonly b: SourceEntry | null;
+  readonly a: NodeStreamEntry | null;
+  readonly b: NodeStreamEntry | null;
 }
 
-export type Entries = AsyncIterable<readonly SourceEntry[]>;
+export type NodeEntryStream = AsyncIterable<readonly NodeStreamEntry[]>;
 
 /** Iterates over a stream one entry at a time. It is synchronous within a batch. */
 class Cursor {
-  readonly #batches: AsyncIterator<readonly SourceEntry[]>;
-  #batch: readonly SourceEntry[] = [];
+  readonly #batches: AsyncIterator<readonly NodeStreamEntry[]>;
+  #batch: readonly NodeStreamEntry[] = [];
   #index = 0;
 
-  constructor(entries: Entries) {
+  constructor(entries: NodeEntryStream) {
     this.#batches = entries[Symbol.asyncIterator]();
   }
 
   /** The current entry, or null if the current batch is exhausted. */
-  get here(): SourceEntry | null {
+  get current(): NodeStreamEntry | null {
     return this.#batch[this.#index] ?? null;
   }
 
-  skip(): void {
+  advance(): void {
     this.#index++;
   }
 
   /** Loads the next batch if necessary. Returns false at the end of the stream. */
-  async more(): Promise<boolean> {
+  async fill(): Promise<boolean> {
     while (this.#index >= this.#batch.length) {
       const next = await this.#batches.next();
       if (next.done === true) return false;
@@ -48,16 +48,16 @@ class Cursor {
 }
 
 /** Merges two complete streams. Closing the result closes both of them. */
-export async function* mergePairs(entriesA: Entries, entriesB: Entries): AsyncGenerator<readonly Pair[]> {
+export async function* mergeIntoNodePairs(entriesA: NodeEntryStream, entriesB: NodeEntryStream): AsyncGenerator<readonly NodeEntryPair[]> {
   const a = new Cursor(entriesA);
   const b = new Cursor(entriesB);
   try {
     for (;;) {
       // Await both sides concurrently, so that each can read ahead in the meantime.
-      const [moreA, moreB] = await Promise.all([a.more(), b.more()]);
+      const [moreA, moreB] = await Promise.all([a.fill(), b.fill()]);
       if (!moreA && !moreB) return;
-      const batch: Pair[] = [];
-      while ((a.here !== null || !moreA) && (b.here !== null || !moreB) && (a.here !== null || b.here !== null)) {
+      const batch: NodeEntryPair[] = [];
+      while ((a.current !== null || !moreA) && (b.current !== null || !moreB) && (a.current !== null || b.current !== null)) {
         batch.push(takeNext(a, b));
       }
       yield batch;
@@ -67,12 +67,12 @@ export async function* mergePairs(entriesA: Entries, entriesB: Entries): AsyncGe
   }
 }
 
-function takeNext(a: Cursor, b: Cursor): Pair {
-  const left = a.here;
-  const right = b.here;
-  const order = left === null ? 1 : right === null ? -1 : compareRelative(left.path, right.path);
-  if (order <= 0) a.skip();
-  if (order >= 0) b.skip();
+function takeNext(a: Cursor, b: Cursor): NodeEntryPair {
+  const left = a.current;
+  const right = b.current;
+  const order = left === null ? 1 : right === null ? -1 : compareInTraversalOrder(left.path, right.path);
+  if (order <= 0) a.advance();
+  if (order >= 0) b.advance();
   return {
     path: (order <= 0 ? left?.path : right?.path) ?? '',
     a: order <= 0 ? left : null,
@@ -81,7 +81,7 @@ function takeNext(a: Cursor, b: Cursor): Pair {
 }
 
 /** Pairs each entry with null, as if the other side were empty. */
-export async function* alone(entries: Entries, side: 'a' | 'b'): AsyncGenerator<readonly Pair[]> {
+export async function* toOneSidedPairs(entries: NodeEntryStream, side: 'a' | 'b'): AsyncGenerator<readonly NodeEntryPair[]> {
   for await (const batch of entries) {
     yield batch.map((entry) =>
       side === 'a' ? { path: entry.path, a: entry, b: null } : { path: entry.path, a: null, b: entry },
@@ -90,6 +90,6 @@ export async function* alone(entries: Entries, side: 'a' | 'b'): AsyncGenerator<
 }
 
 /** Returns the size of the data that an entry holds in memory. */
-export function heldBytes(entry: SourceEntry | null): number {
-  return entry === null || isLeft(entry) ? 0 : (entry.data?.length ?? 0);
+export function getEntryDataBytes(entry: NodeStreamEntry | null): number {
+  return entry === null || isSkippedEntry(entry) ? 0 : (entry.data?.length ?? 0);
 }

@@ -2,13 +2,13 @@
 
 import type { Stat } from '../../model/stat.ts';
 import { NO_ZXID } from '../../model/zxid.ts';
-import type { KindInfo, NodeRecord } from '../record.ts';
-import type { KindTeller } from '../source.ts';
-import type { Head } from './node-reader.ts';
-import type { Slot } from './slots.ts';
+import type { NodeKindInfo, NodeRecord } from '../record.ts';
+import type { NodeKindResolver } from '../source.ts';
+import type { NodeMetadataResult } from './node-reader.ts';
+import type { ReadAheadSlot } from './slots.ts';
 
-export interface RecordOptions {
-  readonly kinds: KindTeller | null;
+export interface NodeRecordOptions {
+  readonly kinds: NodeKindResolver | null;
   /**
    * Znodes modified after this zxid are marked as changed. If it is null, only znodes that changed between two replies
    * are marked.
@@ -16,15 +16,15 @@ export interface RecordOptions {
   readonly since: bigint | null;
 }
 
-const PERSISTENT: KindInfo = { kind: 'persistent', ttlMs: null };
+const PERSISTENT: NodeKindInfo = { kind: 'persistent', ttlMs: null };
 
 /**
  * A znode's children are listed in a later reply than its Stat. A child that was created in between is marked as changed
  * itself, and one that was deleted shows as a different child count.
  */
-export function toNodeRecord(slot: Slot, options: RecordOptions, chroot: string): NodeRecord {
-  const { stat, acl, masked } = slot.head as Head;
-  const { kind, ttlMs } = classifyNode(options, chroot, slot.path, stat);
+export function toNodeRecord(slot: ReadAheadSlot, options: NodeRecordOptions, chroot: string): NodeRecord {
+  const { stat, acl, masked } = slot.head as NodeMetadataResult;
+  const { kind, ttlMs } = resolveNodeKind(options, chroot, slot.path, stat);
   return {
     path: slot.relative,
     kind,
@@ -41,7 +41,7 @@ export function toNodeRecord(slot: Slot, options: RecordOptions, chroot: string)
  * A Stat reveals only whether a znode is ephemeral. The server hides the owner of container and TTL znodes
  * (DataNode.copyStat).
  */
-export function classifyNode(options: RecordOptions, chroot: string, path: string, stat: Stat): KindInfo {
+export function resolveNodeKind(options: NodeRecordOptions, chroot: string, path: string, stat: Stat): NodeKindInfo {
   if (stat.ephemeralOwner !== 0n) return { kind: 'ephemeral', ttlMs: null };
   return options.kinds?.kindOf(`${chroot}${path}`, stat.czxid) ?? PERSISTENT;
 }

@@ -3,23 +3,23 @@
  * marks the position at which the remaining children of a listed znode are inserted.
  */
 
-import { isAtOrBelow } from '../order.ts';
-import type { LeftNode } from '../source.ts';
-import type { Head } from './node-reader.ts';
-import type { Names } from './name-list.ts';
+import { isInRelativeSubtree } from '../order.ts';
+import type { SkippedNodeEntry } from '../source.ts';
+import type { NodeMetadataResult } from './node-reader.ts';
+import type { SortedChildNames } from './name-list.ts';
 
 /** Tracks the children of a listed znode. `nextIndex` is the first child that has no slot yet. */
-export class Marker {
+export class ChildListCursor {
   readonly isSlot = false;
-  readonly slot: Slot;
-  readonly names: Names;
+  readonly slot: ReadAheadSlot;
+  readonly names: SortedChildNames;
   /** The memory that the names occupy. */
   readonly bytes: number;
   nextIndex: number;
-  prev: Entry | null = null;
-  next: Entry | null = null;
+  prev: ReadAheadEntry | null = null;
+  next: ReadAheadEntry | null = null;
 
-  constructor(slot: Slot, names: Names, bytes: number, nextIndex: number) {
+  constructor(slot: ReadAheadSlot, names: SortedChildNames, bytes: number, nextIndex: number) {
     this.slot = slot;
     this.names = names;
     this.bytes = bytes;
@@ -27,40 +27,40 @@ export class Marker {
   }
 }
 
-export type Part = 'none' | 'asked' | 'have';
+export type SlotReadState = 'none' | 'asked' | 'have';
 
 /** A znode that the walk is reading. */
-export class Slot {
+export class ReadAheadSlot {
   readonly isSlot = true;
   /** The path relative to the root of the walk. */
   readonly relative: string;
   readonly path: string;
   /** The child list that contains this znode, or null for the root. `index` is the znode's position in that list. */
-  readonly from: Marker | null;
+  readonly from: ChildListCursor | null;
   readonly index: number;
   /** Whether the znode precedes the resume point. It is then only traversed, and not emitted. */
   readonly silent: boolean;
-  headPart: Part = 'none';
-  dataPart: Part = 'none';
-  namesPart: Part = 'none';
-  head: Head | null = null;
+  headPart: SlotReadState = 'none';
+  dataPart: SlotReadState = 'none';
+  namesPart: SlotReadState = 'none';
+  head: NodeMetadataResult | null = null;
   data: Uint8Array | null = null;
-  left: LeftNode | null = null;
+  left: SkippedNodeEntry | null = null;
   /** Whether read-ahead memory is reserved for the znode's data. */
   wantsData = false;
   /** The number of children that the server listed. */
   listed = 0;
   /** The cursor over this znode's children, which follows it in the list. Null until the children are listed. */
-  marker: Marker | null = null;
+  marker: ChildListCursor | null = null;
   changed = false;
   /** How often the znode was read again because it changed between two replies. */
   retries = 0;
   /** Whether the slot was removed from the list. Late replies for it are ignored. */
   dropped = false;
-  prev: Entry | null = null;
-  next: Entry | null = null;
+  prev: ReadAheadEntry | null = null;
+  next: ReadAheadEntry | null = null;
 
-  constructor(relative: string, path: string, from: Marker | null, index: number, silent: boolean) {
+  constructor(relative: string, path: string, from: ChildListCursor | null, index: number, silent: boolean) {
     this.relative = relative;
     this.path = path;
     this.from = from;
@@ -69,7 +69,7 @@ export class Slot {
   }
 
   /** Whether everything needed for the znode's record has been read. */
-  get isWhole(): boolean {
+  get isComplete(): boolean {
     return this.left !== null || (this.headPart === 'have' && this.dataPart === 'have' && this.namesPart === 'have');
   }
 
@@ -80,31 +80,31 @@ export class Slot {
 }
 
 /** Returns the index of the first child to visit in a walk that resumes after the relative path `after`. */
-export function findResumeIndex(after: string | null, slot: Slot, names: Names): number {
-  if (after === null || after === slot.relative || !isAtOrBelow(after, slot.relative)) return 0;
+export function findResumeIndex(after: string | null, slot: ReadAheadSlot, names: SortedChildNames): number {
+  if (after === null || after === slot.relative || !isInRelativeSubtree(after, slot.relative)) return 0;
   const rest = slot.relative === '' ? after : after.slice(slot.relative.length + 1);
   const slash = rest.indexOf('/');
   return names.firstFrom(slash < 0 ? rest : rest.slice(0, slash));
 }
 
-export type Entry = Slot | Marker;
+export type ReadAheadEntry = ReadAheadSlot | ChildListCursor;
 
-export class SlotList {
-  #first: Entry | null = null;
-  #last: Entry | null = null;
+export class ReadAheadList {
+  #first: ReadAheadEntry | null = null;
+  #last: ReadAheadEntry | null = null;
   /** The number of slots in the list, excluding cursors. */
   count = 0;
 
-  get first(): Entry | null {
+  get first(): ReadAheadEntry | null {
     return this.#first;
   }
 
-  get last(): Entry | null {
+  get last(): ReadAheadEntry | null {
     return this.#last;
   }
 
   /** Inserts an entry after `before`, or at the front if `before` is null. */
-  insertBehind(entry: Entry, before: Entry | null): void {
+  insertAfter(entry: ReadAheadEntry, before: ReadAheadEntry | null): void {
     const after = before === null ? this.#first : before.next;
     entry.prev = before;
     entry.next = after;
@@ -115,7 +115,7 @@ export class SlotList {
     if (entry.isSlot) this.count++;
   }
 
-  remove(entry: Entry): void {
+  remove(entry: ReadAheadEntry): void {
     if (entry.prev === null) this.#first = entry.next;
     else entry.prev.next = entry.next;
     if (entry.next === null) this.#last = entry.prev;

@@ -4,16 +4,16 @@
  */
 
 import { resolveAuthEntries } from '../../model/acl-change.ts';
-import { compareAcls, grantedPerms } from '../../model/acl-comparison.ts';
-import { isLogin, listLogins, rightsOf, type Rights, type SessionIdentities } from '../../model/acl-rights.ts';
-import { ANYONE, equalIds, Perms, type Acl, type Id } from '../../model/acl.ts';
-import { maskAcl, sameAcls, withoutRepeats, type NodeRecord } from '../record.ts';
+import { compareAcls, getGrantedPerms } from '../../model/acl-comparison.ts';
+import { isAuthenticatedIdentity, listAuthenticatedIdentities, getEffectivePermissions, type EffectivePermissions, type SessionIdentities } from '../../model/acl-rights.ts';
+import { WORLD_ANYONE_ID, equalIds, Perms, type Acl, type Id } from '../../model/acl.ts';
+import { maskDigestHashes, areAclsEquivalent, dedupeAclEntries, type NodeRecord } from '../record.ts';
 
 /** Lets the session create the children of a znode and then set its final ACL. */
 const TEMPORARY_PERMS = Perms.CREATE | Perms.ADMIN;
 
 /** The ACL with which a znode is created. */
-export interface Grant {
+export interface InitialAclPlan {
   readonly acl: readonly Acl[];
   /** Replaces `acl` once all descendants exist. Null if `acl` is already final. */
   readonly final: readonly Acl[] | null;
@@ -22,40 +22,40 @@ export interface Grant {
 }
 
 /** Why a znode is not written. */
-export interface Refusal {
+export interface NodeWriteRefusal {
   readonly reason: string;
   readonly message: string;
 }
 
-const UNKNOWN_ACL: Refusal = {
+const UNKNOWN_ACL: NodeWriteRefusal = {
   reason: 'aclMasked',
   message: 'its ACL is not known, and this session has no login that could own it; log in and try again',
 };
 
-const NEEDS_LOGIN: Refusal = {
+const NEEDS_LOGIN: NodeWriteRefusal = {
   reason: 'needsLogin',
   message: 'its ACL would not let this session create its children; log in (any digest user will do) and try again',
 };
 
-export const WOULD_EXPOSE: Refusal = {
+export const WOULD_EXPOSE_DATA_REFUSAL: NodeWriteRefusal = {
   reason: 'wouldExpose',
   message: 'more clients can read it than the source, and its ACL could not be set, so its data was not written',
 };
 
 /** Chooses the ACL for a new znode from the ACL that it should have in the end. */
-export function grantFor(
+export function chooseInitialAcl(
   { acl, aclMasked }: Pick<NodeRecord, 'acl' | 'aclMasked'>,
   hasChildren: boolean,
   session: SessionIdentities,
-): Grant | Refusal {
+): InitialAclPlan | NodeWriteRefusal {
   if (acl === null || aclMasked) {
     const known = (acl ?? []).filter(({ id }) => id.scheme !== 'digest');
-    const entries = [...known, ...listLogins(session).map((id): Acl => ({ perms: Perms.ALL, id }))];
+    const entries = [...known, ...listAuthenticatedIdentities(session).map((id): Acl => ({ perms: Perms.ALL, id }))];
     return entries.length === 0 ? UNKNOWN_ACL : { acl: entries, final: null, masked: true };
   }
-  const mayCreate = !hasChildren || sessionRights(acl, session).create;
+  const mayCreate = !hasChildren || getSessionPermissions(acl, session).create;
   if (mayCreate === true) return { acl, final: null, masked: false };
-  const logins = listLogins(session);
+  const logins = listAuthenticatedIdentities(session);
   const ids = logins.length > 0 ? logins : listAddresses(session);
   // A server before 3.7 does not report the session's address, which may match. The server then decides.
   if (ids.length === 0) return mayCreate === null ? { acl, final: null, masked: false } : NEEDS_LOGIN;
@@ -63,50 +63,50 @@ export function grantFor(
 }
 
 /** The session's permissions once the server has stored `acl`. */
-export function sessionRights(acl: readonly Acl[], session: SessionIdentities): Rights {
-  return rightsOf(hasAuthEntry(acl) ? resolveAuthEntries(acl, session) : acl, session);
+export function getSessionPermissions(acl: readonly Acl[], session: SessionIdentities): EffectivePermissions {
+  return getEffectivePermissions(hasAuthEntry(acl) ? resolveAuthEntries(acl, session) : acl, session);
 }
 
 /**
  * Whether a znode still has the ACL that an interrupted job created it with: the wanted entries, followed by temporary
  * ones. Earlier releases used `world:anyone` for a session without a login.
  */
-export function hasTemporaryAcl(now: NodeRecord, wanted: readonly Acl[], session: SessionIdentities): boolean {
-  if (now.acl === null || now.stat?.aversion !== 0 || now.acl.at(-1)?.perms !== TEMPORARY_PERMS) return false;
-  if ((grantedPerms(wanted, ANYONE) & Perms.CREATE) !== 0) return false;
-  const { length } = withoutRepeats(wanted);
-  const extra = now.acl.slice(length);
-  const candidates = [ANYONE, ...listLogins(session), ...listAddresses(session)];
+export function hasTemporaryAcl(current: NodeRecord, wanted: readonly Acl[], session: SessionIdentities): boolean {
+  if (current.acl === null || current.stat?.aversion !== 0 || current.acl.at(-1)?.perms !== TEMPORARY_PERMS) return false;
+  if ((getGrantedPerms(wanted, WORLD_ANYONE_ID) & Perms.CREATE) !== 0) return false;
+  const { length } = dedupeAclEntries(wanted);
+  const extra = current.acl.slice(length);
+  const candidates = [WORLD_ANYONE_ID, ...listAuthenticatedIdentities(session), ...listAddresses(session)];
   const isTemporary = ({ perms, id }: Acl): boolean =>
     perms === TEMPORARY_PERMS && candidates.some((candidate) => equalIds(candidate, id));
-  return extra.length > 0 && extra.every(isTemporary) && sameAcls(now.acl.slice(0, length), wanted);
+  return extra.length > 0 && extra.every(isTemporary) && areAclsEquivalent(current.acl.slice(0, length), wanted);
 }
 
 /** Whether `current` lets a client read data that `wanted` hides from it. */
-export function exposesData(current: readonly Acl[], wanted: readonly Acl[]): boolean {
+export function aclExposesData(current: readonly Acl[], wanted: readonly Acl[]): boolean {
   return compareAcls(current, wanted).lost.some(({ perms }) => (perms & Perms.READ) !== 0);
 }
 
 /** The ACL during an overwrite: only the new readers can read, and the session keeps its other permissions. */
 export function buildInterimAcl(current: readonly Acl[], wanted: readonly Acl[]): readonly Acl[] {
   const rest = current.map(({ perms, id }) => ({ perms: perms & ~Perms.READ, id }));
-  return withoutRepeats([...wanted, ...rest.filter(({ perms }) => perms !== 0)]);
+  return dedupeAclEntries([...wanted, ...rest.filter(({ perms }) => perms !== 0)]);
 }
 
 /**
  * Whether a znode's ACL can be the result of writing `written`. The server replaces each `auth` entry with the
  * session's logins, and masks digests or hides the whole ACL from a session that has locked itself out.
  */
-export function matchesWrittenAcl(now: Pick<NodeRecord, 'acl' | 'aclMasked'>, written: readonly Acl[]): boolean {
-  const stored = now.acl;
+export function matchesWrittenAcl(current: Pick<NodeRecord, 'acl' | 'aclMasked'>, written: readonly Acl[]): boolean {
+  const stored = current.acl;
   if (stored === null) return true;
-  const expected = now.aclMasked ? maskAcl(written) : written;
-  if (!hasAuthEntry(expected)) return sameAcls(stored, expected);
-  const yields = (entry: Acl, { perms, id }: Acl): boolean =>
-    entry.perms === perms && (entry.id.scheme === 'auth' ? isLogin(id) : equalIds(entry.id, id));
+  const expected = current.aclMasked ? maskDigestHashes(written) : written;
+  if (!hasAuthEntry(expected)) return areAclsEquivalent(stored, expected);
+  const canProduce = (entry: Acl, { perms, id }: Acl): boolean =>
+    entry.perms === perms && (entry.id.scheme === 'auth' ? isAuthenticatedIdentity(id) : equalIds(entry.id, id));
   return (
-    expected.every((entry) => stored.some((other) => yields(entry, other))) &&
-    stored.every((other) => expected.some((entry) => yields(entry, other)))
+    expected.every((entry) => stored.some((other) => canProduce(entry, other))) &&
+    stored.every((other) => expected.some((entry) => canProduce(entry, other)))
   );
 }
 

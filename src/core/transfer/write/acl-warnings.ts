@@ -4,17 +4,17 @@ import { resolveAuthEntries } from '../../model/acl-change.ts';
 import { widensAccess } from '../../model/acl-comparison.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
 import type { Acl } from '../../model/acl.ts';
-import type { WarningKind } from '../../model/job-warnings.ts';
-import { sessionRights } from './acl-rules.ts';
+import type { JobWarningKind } from '../../model/job-warnings.ts';
+import { getSessionPermissions } from './acl-rules.ts';
 
 /** @param before The current ACL, or null for a new znode. */
 export function findAclWarnings(
   before: readonly Acl[] | null,
   after: readonly Acl[],
   session: SessionIdentities,
-): WarningKind[] {
-  const warnings: WarningKind[] = [];
-  const { admin, read, write } = sessionRights(after, session);
+): JobWarningKind[] {
+  const warnings: JobWarningKind[] = [];
+  const { admin, read, write } = getSessionPermissions(after, session);
   // A session with ADMIN can grant itself the rest, and one that can read and write is not locked out.
   if (admin === false && (read === false || write === false)) warnings.push('lockout');
   else if (admin !== true && (read !== true || write !== true)) warnings.push('possibleLockout');

@@ -1,12 +1,12 @@
 /** Provides ACLs for new znodes that have no ACL in the source, and for parents that are created implicitly. */
 
 import { widensAccess } from '../../model/acl-comparison.ts';
-import { isMasked, type Acl, type Id } from '../../model/acl.ts';
+import { hasMaskedDigest, type Acl, type Id } from '../../model/acl.ts';
 import { inheritAcl, intersectAcls } from '../../model/inherited-acl.ts';
-import { isWithin, parentPath } from '../../model/zpath.ts';
+import { isInSubtree, parentPath } from '../../model/zpath.ts';
 import type { NodeRecord } from '../record.ts';
 import type { NodeReader } from '../walk/node-reader.ts';
-import type { Refusal } from './acl-rules.ts';
+import type { NodeWriteRefusal } from './acl-rules.ts';
 
 interface Ancestor {
   readonly path: string;
@@ -14,18 +14,18 @@ interface Ancestor {
   readonly acl: readonly Acl[] | null;
 }
 
-const UNKNOWN_PARENT_ACL: Refusal = {
+const UNKNOWN_PARENT_ACL: NodeWriteRefusal = {
   reason: 'parentAclUnknown',
   message: "it would inherit its parent's ACL, which this session cannot read in full; log in with ADMIN on the parent",
 };
 
-const DISJOINT_ACLS: Refusal = {
+const DISJOINT_ACLS: NodeWriteRefusal = {
   reason: 'parentAclDisjoint',
   message: "it is only needed as a parent, and its ACL shares no access with its own parent's; select it explicitly",
 };
 
 /** Tracks the ACLs on the path to the current znode of a depth-first walk. All paths are absolute. */
-export class AncestorAcls {
+export class AncestorAclTracker {
   readonly #reader: NodeReader;
   readonly #identities: readonly Id[];
   readonly #stack: Ancestor[] = [];
@@ -52,7 +52,7 @@ export class AncestorAcls {
     const parent = parentPath(path) ?? path;
     let acl: readonly Acl[] | null = null;
     for (let at: string | null = parent; at !== null; at = parentPath(at)) {
-      const head = await this.#reader.head(at);
+      const head = await this.#reader.readMetadata(at);
       if (head.absent === 'vanished') continue;
       acl = head.absent === null ? head.acl : null;
       break;
@@ -66,19 +66,19 @@ export class AncestorAcls {
    *
    * @param limit The znode's ACL at the source. The result grants nothing beyond it or beyond the parent's ACL.
    */
-  inherit(limit: NodeRecord['acl']): { readonly acl: readonly Acl[] } | Refusal {
+  inherit(limit: NodeRecord['acl']): { readonly acl: readonly Acl[] } | NodeWriteRefusal {
     const parent = this.#stack.at(-1)?.acl ?? null;
     const inherited = inheritAcl(parent, this.#identities);
     const ceiling = inherited.kind === 'known' ? inherited.acl : parent;
     if (ceiling === null) return UNKNOWN_PARENT_ACL;
     let acl = ceiling;
     if (limit !== null) acl = widensAccess(ceiling, limit) ? intersectAcls(ceiling, limit) : limit;
-    if (acl.length === 0) return isMasked(ceiling) ? UNKNOWN_PARENT_ACL : DISJOINT_ACLS;
-    return isMasked(acl) ? UNKNOWN_PARENT_ACL : { acl };
+    if (acl.length === 0) return hasMaskedDigest(ceiling) ? UNKNOWN_PARENT_ACL : DISJOINT_ACLS;
+    return hasMaskedDigest(acl) ? UNKNOWN_PARENT_ACL : { acl };
   }
 
   #popTo(path: string): void {
-    for (let top = this.#stack.at(-1); top !== undefined && !isWithin(path, top.path); top = this.#stack.at(-1)) {
+    for (let top = this.#stack.at(-1); top !== undefined && !isInSubtree(path, top.path); top = this.#stack.at(-1)) {
       this.#stack.pop();
     }
   }

@@ -1,13 +1,13 @@
 /** Creates the before-images that let History undo a job's writes. */
 
 import type { Stat } from '../../model/stat.ts';
-import { formatId } from '../../model/zxid.ts';
+import { formatHexId } from '../../model/zxid.ts';
 import type { BeforeImage } from '../api.ts';
-import type { TransferTools } from '../ports.ts';
-import { aclPrint, dataPrint } from '../prints.ts';
+import type { TransferPlatformUtils } from '../ports.ts';
+import { hashAcl, hashNodeData } from '../prints.ts';
 import type { NodeRecord } from '../record.ts';
 import type { WriteStep } from './plan.ts';
-import { buildCreatedStat, type Act } from './step.ts';
+import { buildCreatedStat, type NodeWriteOperation } from './step.ts';
 
 /**
  * Returns the images to save before a write. A create needs none.
@@ -15,8 +15,8 @@ import { buildCreatedStat, type Act } from './step.ts';
  * @param path The absolute path, without the chroot.
  * @param again See BeforeImage.again.
  */
-export function imagesFor(tools: TransferTools, path: string, act: Act, now: NodeRecord, again = false): BeforeImage[] {
-  const { data, acl, aclMasked, kind, ttlMs, stat } = now;
+export function createBeforeImages(tools: TransferPlatformUtils, path: string, act: NodeWriteOperation, current: NodeRecord, again = false): BeforeImage[] {
+  const { data, acl, aclMasked, kind, ttlMs, stat } = current;
   if (stat === null || act.kind === 'create') return [];
   const image = (action: BeforeImage['action'], after: string | null): BeforeImage => ({
     path,
@@ -32,8 +32,8 @@ export function imagesFor(tools: TransferTools, path: string, act: Act, now: Nod
   });
   if (act.kind === 'remove') return [image('delete', null)];
   const out: BeforeImage[] = [];
-  if (act.data !== null) out.push(image('setData', dataPrint(tools, act.data.value)));
-  if (act.acl !== null) out.push(image('setAcl', aclPrint(tools, act.acl.value)));
+  if (act.data !== null) out.push(image('setData', hashNodeData(tools, act.data.value)));
+  if (act.acl !== null) out.push(image('setAcl', hashAcl(tools, act.acl.value)));
   return out;
 }
 
@@ -42,17 +42,17 @@ export function imagesFor(tools: TransferTools, path: string, act: Act, now: Nod
  *
  * @param stat Null if it is unknown whether the create was applied.
  */
-export function creationImage(tools: TransferTools, path: string, want: NodeRecord, stat: Stat | null): BeforeImage {
-  const { data, acl, kind, ttlMs } = want;
+export function createNewNodeImage(tools: TransferPlatformUtils, path: string, desired: NodeRecord, stat: Stat | null): BeforeImage {
+  const { data, acl, kind, ttlMs } = desired;
   const image = { path, action: 'create', data: null, acl, aclMasked: false, kind, ttlMs } as const;
-  return { ...image, stat: stat ?? buildCreatedStat(0n), after: dataPrint(tools, data) };
+  return { ...image, stat: stat ?? buildCreatedStat(0n), after: hashNodeData(tools, data) };
 }
 
 /**
  * Creates the entry for a znode that is deleted without being read, so that undo reports it instead of claiming
  * success.
  */
-export function unreadableImage(path: string, { kind, stat }: NodeRecord): BeforeImage {
+export function createUnreadableNodeImage(path: string, { kind, stat }: NodeRecord): BeforeImage {
   const image = { path, action: 'delete', data: null, acl: null, aclMasked: true, kind, ttlMs: null } as const;
   return { ...image, stat: stat ?? buildCreatedStat(0n), after: 'unreadable' };
 }
@@ -62,17 +62,17 @@ export function unreadableImage(path: string, { kind, stat }: NodeRecord): Befor
  * unchanged is skipped: its first image is still correct, and the znode may be in an intermediate state that the job
  * itself caused.
  */
-export function retryImagesFor(tools: TransferTools, step: WriteStep, act: Act, now: NodeRecord): BeforeImage[] {
+export function createRetryBeforeImages(tools: TransferPlatformUtils, step: WriteStep, act: NodeWriteOperation, current: NodeRecord): BeforeImage[] {
   const planned = step.act;
-  const images = imagesFor(tools, step.path, act, now, true);
-  if (planned.kind === 'create' || (step.czxid !== null && step.czxid !== now.stat?.czxid)) return images;
-  if (planned.kind === 'remove') return step.imaged === stateKey(now) ? [] : images;
+  const images = createBeforeImages(tools, step.path, act, current, true);
+  if (planned.kind === 'create' || (step.czxid !== null && step.czxid !== current.stat?.czxid)) return images;
+  if (planned.kind === 'remove') return step.imaged === getNodeStateKey(current) ? [] : images;
   return images.filter(({ action, stat }) =>
     action === 'setData' ? planned.data?.version !== stat.version : planned.acl?.aversion !== stat.aversion,
   );
 }
 
 /** Returns a key that changes whenever the znode is recreated, or its data or ACL is set. */
-export function stateKey({ stat }: NodeRecord): string {
-  return stat === null ? '' : `${formatId(stat.czxid)}:${stat.version}:${stat.aversion}`;
+export function getNodeStateKey({ stat }: NodeRecord): string {
+  return stat === null ? '' : `${formatHexId(stat.czxid)}:${stat.version}:${stat.aversion}`;
 }

@@ -1,18 +1,18 @@
 /** Records the znodes that a job creates in History, in the background, so that writes do not wait for the disk. */
 
-import type { BeforeImage, BeforeSink } from '../api.ts';
+import type { BeforeImage, BeforeImageSink } from '../api.ts';
 
 /** An entry takes about 450 bytes, so one large import would otherwise evict everything else from History. */
 export const MAX_RECORDED_CREATES = 250_000;
 
-export class CreatedJournal {
-  readonly #sink: BeforeSink;
+export class CreatedNodeJournal {
+  readonly #sink: BeforeImageSink;
   #pending: BeforeImage[] = [];
   #writing: Promise<void> | null = null;
   #failure: { readonly error: unknown } | null = null;
   #count = 0;
 
-  constructor(sink: BeforeSink) {
+  constructor(sink: BeforeImageSink) {
     this.#sink = sink;
   }
 
@@ -42,7 +42,7 @@ export class CreatedJournal {
     while (this.#pending.length > 0) {
       const images = this.#pending;
       this.#pending = [];
-      await this.#sink.keep(images).catch((error: unknown) => {
+      await this.#sink.save(images).catch((error: unknown) => {
         this.#failure ??= { error };
       });
     }

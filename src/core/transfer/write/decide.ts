@@ -4,16 +4,16 @@
  */
 
 import { UsageError } from '../../model/errors.ts';
-import type { ItemAction, ItemReason, Policy } from '../api.ts';
-import type { Difference, NodeRecord } from '../record.ts';
-import { areBareFolders, differencesOf, isEphemeralKind, maskAcl } from '../record.ts';
-import { isLeft, type SourceEntry } from '../source.ts';
-import { exposesData, WOULD_EXPOSE } from './acl-rules.ts';
+import type { JobNodeAction, JobNodeReason, ConflictPolicy } from '../api.ts';
+import type { NodeDifference, NodeRecord } from '../record.ts';
+import { areBothEmptyParents, findNodeDifferences, isEphemeralKind, maskDigestHashes } from '../record.ts';
+import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
+import { aclExposesData, WOULD_EXPOSE_DATA_REFUSAL } from './acl-rules.ts';
 
-export interface Decision {
-  readonly action: ItemAction;
-  readonly differences: readonly Difference[];
-  readonly reason: ItemReason | null;
+export interface NodeWriteDecision {
+  readonly action: JobNodeAction;
+  readonly differences: readonly NodeDifference[];
+  readonly reason: JobNodeReason | null;
   readonly message: string | null;
   /** Whether the znode's descendants are skipped too. */
   readonly blocks: boolean;
@@ -21,14 +21,14 @@ export interface Decision {
   readonly stops: boolean;
 }
 
-export interface Rules {
-  readonly policy: Policy;
+export interface WriteDecisionRules {
+  readonly policy: ConflictPolicy;
   readonly acl: boolean;
   readonly removeExtra: boolean;
   /** Whether both sides know their znode kinds. */
   readonly kinds: boolean;
   /** Whether the job itself had begun to change this znode before it was interrupted. */
-  readonly ours: (path: string, now: NodeRecord, want: NodeRecord) => boolean;
+  readonly isOwnChange: (path: string, current: NodeRecord, desired: NodeRecord) => boolean;
 }
 
 /**
@@ -38,50 +38,50 @@ export interface Rules {
  * @param current The target's entry, or null if it has none.
  * @returns Null if there is nothing to do or report, as for a znode that exists only in the target and is kept.
  */
-export function decide(path: string, want: SourceEntry | null, now: SourceEntry | null, rules: Rules): Decision | null {
-  if (want === null) return now === null || !rules.removeExtra ? null : decideExtra(now);
-  if (isLeft(want)) return want.left === 'vanished' && now === null ? null : leave(want.left, want.message, true);
-  if (isEphemeralKind(want)) return leave('ephemeral', 'an ephemeral node belongs to the session that made it', true);
-  if (now === null)
+export function decideNodeAction(path: string, desired: NodeStreamEntry | null, current: NodeStreamEntry | null, rules: WriteDecisionRules): NodeWriteDecision | null {
+  if (desired === null) return current === null || !rules.removeExtra ? null : decideForTargetOnly(current);
+  if (isSkippedEntry(desired)) return desired.left === 'vanished' && current === null ? null : createSkipDecision(desired.left, desired.message, true);
+  if (isEphemeralKind(desired)) return createSkipDecision('ephemeral', 'an ephemeral node belongs to the session that made it', true);
+  if (current === null)
     return { action: 'create', differences: [], reason: null, message: null, blocks: false, stops: false };
-  if (isLeft(now)) {
-    if (now.left === 'ephemeral') return leave('kindDiffers', 'the target has an ephemeral node there', true);
+  if (isSkippedEntry(current)) {
+    if (current.left === 'ephemeral') return createSkipDecision('kindDiffers', 'the target has an ephemeral node there', true);
     // A session that cannot read a znode may still be allowed to create its children.
-    return leave(now.left, now.message, now.left !== 'unreadable');
+    return createSkipDecision(current.left, current.message, current.left !== 'unreadable');
   }
-  return decideBoth(path, want, now, rules);
+  return decideForExisting(path, desired, current, rules);
 }
 
-function decideExtra(now: SourceEntry): Decision {
-  if (isLeft(now)) return leave(now.left, now.message, true);
-  if (isEphemeralKind(now)) return leave('ephemeral', 'an ephemeral node belongs to the session that made it', true);
+function decideForTargetOnly(current: NodeStreamEntry): NodeWriteDecision {
+  if (isSkippedEntry(current)) return createSkipDecision(current.left, current.message, true);
+  if (isEphemeralKind(current)) return createSkipDecision('ephemeral', 'an ephemeral node belongs to the session that made it', true);
   return { action: 'remove', differences: [], reason: null, message: null, blocks: false, stops: false };
 }
 
-function decideBoth(path: string, want: NodeRecord, now: NodeRecord, rules: Rules): Decision {
+function decideForExisting(path: string, desired: NodeRecord, current: NodeRecord, rules: WriteDecisionRules): NodeWriteDecision {
   // The source contains only descendants of this znode, so there is nothing to compare.
-  if (want.implied === true)
+  if (desired.implied === true)
     return { action: 'same', differences: [], reason: null, message: null, blocks: false, stops: false };
-  if (isEphemeralKind(now)) return leave('kindDiffers', 'the target has an ephemeral node there', true);
-  const carriesAcl = rules.acl && want.defaultAcl !== true;
-  const masked = carriesAcl && (want.acl === null || want.aclMasked || now.aclMasked);
+  if (isEphemeralKind(current)) return createSkipDecision('kindDiffers', 'the target has an ephemeral node there', true);
+  const carriesAcl = rules.acl && desired.defaultAcl !== true;
+  const masked = carriesAcl && (desired.acl === null || desired.aclMasked || current.aclMasked);
   // Ignore differences in a masked ACL, because it cannot be written.
-  const differences = differencesOf(want, now, rules.kinds).filter((each) => each !== 'acl' || (carriesAcl && !masked));
+  const differences = findNodeDifferences(desired, current, rules.kinds).filter((each) => each !== 'acl' || (carriesAcl && !masked));
   const kindDiffers = differences.includes('kind');
   const reason = kindDiffers ? 'kindDiffers' : masked ? 'aclMasked' : null;
-  const message = kindDiffers ? `a node's kind cannot be changed: it is ${now.kind}, not ${want.kind}` : null;
+  const message = kindDiffers ? `a node's kind cannot be changed: it is ${current.kind}, not ${desired.kind}` : null;
   const decision = { differences, reason, message, blocks: false, stops: false };
   if (differences.length === 0) return { ...decision, action: 'same' };
   if (differences.every((each) => each === 'kind')) return { ...decision, action: 'leave' };
-  const isUnchanged = rules.policy === 'unchanged' && isAsExported(want, now);
-  if (rules.policy === 'overwrite' || isUnchanged || rules.ours(path, now, want)) {
+  const isUnchanged = rules.policy === 'unchanged' && isUnchangedSinceExport(desired, current);
+  if (rules.policy === 'overwrite' || isUnchanged || rules.isOwnChange(path, current, desired)) {
     // A masked ACL is not written, so nothing would protect the new data.
-    const exposes = masked && want.acl !== null && now.acl !== null && exposesData(maskAcl(now.acl), maskAcl(want.acl));
-    return exposes ? { ...decision, action: 'fail', ...WOULD_EXPOSE } : { ...decision, action: 'change' };
+    const exposes = masked && desired.acl !== null && current.acl !== null && aclExposesData(maskDigestHashes(current.acl), maskDigestHashes(desired.acl));
+    return exposes ? { ...decision, action: 'fail', ...WOULD_EXPOSE_DATA_REFUSAL } : { ...decision, action: 'change' };
   }
-  return decideKept(
+  return decideWithoutOverwrite(
     decision,
-    areBareFolders(want, now) ? differences.filter((each) => each !== 'data') : differences,
+    areBothEmptyParents(desired, current) ? differences.filter((each) => each !== 'data') : differences,
     rules.policy,
   );
 }
@@ -91,18 +91,18 @@ function decideBoth(path: string, want: NodeRecord, now: NodeRecord, rules: Rule
  *
  * @param differences The significant differences.
  */
-function decideKept(decision: Omit<Decision, 'action'>, differences: readonly Difference[], policy: Policy): Decision {
+function decideWithoutOverwrite(decision: Omit<NodeWriteDecision, 'action'>, differences: readonly NodeDifference[], policy: ConflictPolicy): NodeWriteDecision {
   if (differences.length === 0) return { ...decision, differences, action: 'same' };
   if (differences.every((each) => each === 'kind')) return { ...decision, differences, action: 'leave' };
   if (policy === 'unchanged')
     return { ...decision, differences, action: 'leave', reason: 'changed', message: 'it was changed since the export' };
-  const there = {
+  const existing = {
     ...decision,
     differences,
     reason: 'exists',
-    message: `it is there already, and ${differingText(differences)}`,
+    message: `it is there already, and ${describeDifferences(differences)}`,
   };
-  return policy === 'stop' ? { ...there, action: 'fail', stops: true } : { ...there, action: 'leave' };
+  return policy === 'stop' ? { ...existing, action: 'fail', stops: true } : { ...existing, action: 'leave' };
 }
 
 /**
@@ -110,27 +110,27 @@ function decideKept(decision: Omit<Decision, 'action'>, differences: readonly Di
  *
  * @param path The absolute path of the conflicting znode.
  */
-export function existsError(path: string, differences: readonly Difference[]): UsageError {
+export function createConflictError(path: string, differences: readonly NodeDifference[]): UsageError {
   const data = differences.includes('data');
   const acl = differences.includes('acl');
   const key = data && acl ? 'reason.existsBoth' : acl ? 'reason.existsAcl' : 'reason.existsData';
-  return new UsageError('Exists', `${path} is there already, and ${differingText(differences)}`, {
+  return new UsageError('Exists', `${path} is there already, and ${describeDifferences(differences)}`, {
     key,
     params: { path },
   });
 }
 
-function differingText(differences: readonly Difference[]): string {
+function describeDifferences(differences: readonly NodeDifference[]): string {
   const names = { data: 'its data', acl: 'its ACL', kind: 'its kind' };
   return `${differences.map((each) => names[each]).join(' and ')} ${differences.length === 1 ? 'differs' : 'differ'}`;
 }
 
 /** Whether the target znode is the one that was exported, and has not been modified since. */
-function isAsExported({ stat: then }: NodeRecord, { stat: now }: NodeRecord): boolean {
-  if (then === null || now === null) return false;
-  return then.czxid === now.czxid && then.mzxid === now.mzxid && then.aversion === now.aversion;
+function isUnchangedSinceExport({ stat: then }: NodeRecord, { stat: current }: NodeRecord): boolean {
+  if (then === null || current === null) return false;
+  return then.czxid === current.czxid && then.mzxid === current.mzxid && then.aversion === current.aversion;
 }
 
-export function leave(reason: ItemReason, message: string | null, blocks: boolean): Decision {
+export function createSkipDecision(reason: JobNodeReason, message: string | null, blocks: boolean): NodeWriteDecision {
   return { action: 'leave', differences: [], reason, message, blocks, stops: false };
 }

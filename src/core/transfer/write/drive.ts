@@ -1,30 +1,30 @@
 /** Executes the write plan of a job and reports the results. */
 
-import { listLogins } from '../../model/acl-rights.ts';
-import { statIfShown } from '../../client/presence.ts';
-import type { LiveSide } from '../api.ts';
-import type { Checkpoint } from '../job-log.ts';
-import { ahead, isOwnCancel, type JobRun } from '../run.ts';
-import type { SourceEntry } from '../source.ts';
-import { leftHead, NodeReader, type Head } from '../walk/node-reader.ts';
-import type { Pair } from '../walk/pairs.ts';
-import { AncestorAcls } from './ancestor-acls.ts';
-import { CreateGroups } from './create-groups.ts';
-import { CreatedJournal } from './created-journal.ts';
-import { createHooks } from './hooks.ts';
-import { Pipeline } from './pipeline.ts';
-import type { Step } from './plan.ts';
-import { Planner, type LookAt, type Missing } from './planner.ts';
-import type { Strategy } from './strategy.ts';
-import { TemporaryAcls } from './temporary-acls.ts';
+import { listAuthenticatedIdentities } from '../../model/acl-rights.ts';
+import { getStatIfReadable } from '../../client/presence.ts';
+import type { LiveSubtreeRef } from '../api.ts';
+import type { JobCheckpoint } from '../job-log.ts';
+import { prefetchBatches, isJobCancellation, type JobRunContext } from '../run.ts';
+import type { NodeStreamEntry } from '../source.ts';
+import { toSkippedNodeMetadata, NodeReader, type NodeMetadataResult } from '../walk/node-reader.ts';
+import type { NodeEntryPair } from '../walk/pairs.ts';
+import { AncestorAclTracker } from './ancestor-acls.ts';
+import { CreateBatcher } from './create-groups.ts';
+import { CreatedNodeJournal } from './created-journal.ts';
+import { createPipelineHooks } from './hooks.ts';
+import { WritePipeline } from './pipeline.ts';
+import type { WritePlanStep } from './plan.ts';
+import { WritePlanner, type TargetNodeReadFn, type UncopiedNodeSummary } from './planner.ts';
+import type { NodeWriteStrategy } from './strategy.ts';
+import { TemporaryAclTracker } from './temporary-acls.ts';
 
-export interface DriveOptions {
-  readonly target: LiveSide;
-  readonly strategy: Strategy;
+export interface ExecuteWritePlanOptions {
+  readonly target: LiveSubtreeRef;
+  readonly strategy: NodeWriteStrategy;
   /** Whether znodes are created with the source's ACLs. */
   readonly acls: boolean;
   /** The checkpoint to resume from, or null for a new job. */
-  readonly from: Checkpoint | null;
+  readonly from: JobCheckpoint | null;
 }
 
 /**
@@ -34,16 +34,16 @@ export interface DriveOptions {
  * @returns The znodes that would not reach the target, as found by a dry run.
  * @throws UsageError Exists (for the policy `stop`), Unreachable or FileFailed; AuthFailedError; or CancelledError.
  */
-export async function drive(
-  run: JobRun,
-  pairs: AsyncIterable<readonly Pair[]>,
-  options: DriveOptions,
-): Promise<Missing> {
+export async function executeWritePlan(
+  run: JobRunContext,
+  pairs: AsyncIterable<readonly NodeEntryPair[]>,
+  options: ExecuteWritePlanOptions,
+): Promise<UncopiedNodeSummary> {
   const { target, strategy, acls, from } = options;
   const endpoint = run.endpoint(target);
   // Only jobs that create znodes or carry ACLs need to know who the session is.
   const session = strategy.childrenFirst ? { own: [], reported: null } : await endpoint.readIdentities();
-  const planner = new Planner(
+  const planner = new WritePlanner(
     {
       root: target.path,
       client: await endpoint.client(),
@@ -51,32 +51,32 @@ export async function drive(
       acls,
       session,
       openAcl: !run.options.acl && run.options.openAcl === true,
-      ancestors: new AncestorAcls(new NodeReader(endpoint, true), listLogins(session)),
+      ancestors: new AncestorAclTracker(new NodeReader(endpoint, true), listAuthenticatedIdentities(session)),
       requestBytesMax: endpoint.requestBytesMax,
       dryRun: run.options.dryRun,
       before: run.deps.before,
       tools: run.deps.tools,
       log: run.log,
-      look: lookAt(run, target, strategy),
+      look: createNodeRereader(run, target, strategy),
     },
     from?.postponed ?? [],
     from?.at ?? null,
   );
-  const created = run.deps.before === null ? null : new CreatedJournal(run.deps.before);
-  const temporary = new TemporaryAcls();
+  const created = run.deps.before === null ? null : new CreatedNodeJournal(run.deps.before);
+  const temporary = new TemporaryAclTracker();
   if (from !== null) temporary.restore(target.path, from.at, from.postponed);
-  const hooks = createHooks({ run, root: target.path, planner, created, temporary });
-  const pipeline = new Pipeline(endpoint, hooks, new CreateGroups(endpoint));
+  const hooks = createPipelineHooks({ run, root: target.path, planner, created, temporary });
+  const pipeline = new WritePipeline(endpoint, hooks, new CreateBatcher(endpoint));
   try {
-    for await (const steps of ahead(planner.steps(pairs))) {
+    for await (const steps of prefetchBatches(planner.steps(pairs))) {
       await pushAll(run, pipeline, steps);
       created?.throwFailure();
     }
     await pipeline.drain();
   } catch (error) {
     // A cancelled job finishes the writes that are in flight. If that fails too, `abandon` records them.
-    if (isOwnCancel(error, run.control)) await pipeline.drain().catch(() => undefined);
-    await pipeline.settle();
+    if (isJobCancellation(error, run.control)) await pipeline.drain().catch(() => undefined);
+    await pipeline.waitForReplies();
     pipeline.abandon();
     throw error;
   } finally {
@@ -89,32 +89,32 @@ export async function drive(
   return planner.missing;
 }
 
-async function pushAll(run: JobRun, pipeline: Pipeline, steps: readonly Step[]): Promise<void> {
+async function pushAll(run: JobRunContext, pipeline: WritePipeline, steps: readonly WritePlanStep[]): Promise<void> {
   for (const step of steps) {
-    if (step.kind !== 'mark' && !run.stepAtOnce()) await run.step();
+    if (step.kind !== 'mark' && !run.canStepImmediately()) await run.step();
     // Avoid `await` where possible, so that requests from the same tick share one socket write.
-    if (!pipeline.offer(step)) await pipeline.push(step);
+    if (!pipeline.tryPush(step)) await pipeline.push(step);
   }
 }
 
 /** Returns a function that reads the current state of one target znode. */
-function lookAt(run: JobRun, target: LiveSide, strategy: Strategy): LookAt {
+function createNodeRereader(run: JobRunContext, target: LiveSubtreeRef, strategy: NodeWriteStrategy): TargetNodeReadFn {
   const reader = new NodeReader(run.endpoint(target), strategy.acl);
   return async (path, relative, withData) => {
-    const head = await reader.head(path);
-    const left = (message: string | null, known: Head | null): SourceEntry => ({
+    const head = await reader.readMetadata(path);
+    const toUnreadableEntry = (message: string | null, known: NodeMetadataResult | null): NodeStreamEntry => ({
       path: relative,
       left: 'unreadable',
       kind: 'persistent',
       message,
-      ...leftHead(known),
+      ...toSkippedNodeMetadata(known),
     });
     if (head.absent === 'vanished') return null;
     if (head.absent !== null) {
       // The stat can still show whether a write that locked this session out was applied.
-      const shown = await run.endpoint(target).read('read', (client) => statIfShown(client, path));
-      if (shown === null) return null;
-      return left(head.message, shown === undefined ? null : { absent: null, stat: shown, acl: null, masked: false });
+      const visibleStat = await run.endpoint(target).read('read', (client) => getStatIfReadable(client, path));
+      if (visibleStat === null) return null;
+      return toUnreadableEntry(head.message, visibleStat === undefined ? null : { absent: null, stat: visibleStat, acl: null, masked: false });
     }
     const { stat, acl, masked } = head;
     const kind = stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral';
@@ -129,8 +129,8 @@ function lookAt(run: JobRun, target: LiveSide, strategy: Strategy): LookAt {
       changed: false,
     } as const;
     if (!strategy.data || !withData) return record;
-    const data = await reader.data(path);
-    if (data.absent !== null) return data.absent === 'vanished' ? null : left(data.message, head);
+    const data = await reader.readData(path);
+    if (data.absent !== null) return data.absent === 'vanished' ? null : toUnreadableEntry(data.message, head);
     return { ...record, data: data.data, stat: data.stat };
   };
 }

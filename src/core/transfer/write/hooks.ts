@@ -1,51 +1,51 @@
 /** Passes the outcome of each write on to the job's report, its log and History. */
 
-import { absolutePath } from '../order.ts';
-import type { JobRun } from '../run.ts';
-import { creationImage } from './before.ts';
-import { MAX_RECORDED_CREATES, type CreatedJournal } from './created-journal.ts';
+import { toAbsolutePath } from '../order.ts';
+import type { JobRunContext } from '../run.ts';
+import { createNewNodeImage } from './before.ts';
+import { MAX_RECORDED_CREATES, type CreatedNodeJournal } from './created-journal.ts';
 import type { PipelineHooks } from './pipeline.ts';
-import type { Note, NoteStep, WriteStep } from './plan.ts';
-import type { Planner } from './planner.ts';
-import type { Outcome } from './step.ts';
-import type { TemporaryAcls } from './temporary-acls.ts';
+import type { NodeWriteReport, ReportOnlyStep, WriteStep } from './plan.ts';
+import type { WritePlanner } from './planner.ts';
+import type { JobWriteOutcome } from './step.ts';
+import type { TemporaryAclTracker } from './temporary-acls.ts';
 
-export interface HookDeps {
-  readonly run: JobRun;
+export interface PipelineHookDeps {
+  readonly run: JobRunContext;
   /** The absolute path of the target. */
   readonly root: string;
-  readonly planner: Planner;
+  readonly planner: WritePlanner;
   /** Null if the job records nothing for undo. */
-  readonly created: CreatedJournal | null;
-  readonly temporary: TemporaryAcls;
+  readonly created: CreatedNodeJournal | null;
+  readonly temporary: TemporaryAclTracker;
 }
 
-export function createHooks(deps: HookDeps): PipelineHooks {
+export function createPipelineHooks(deps: PipelineHookDeps): PipelineHooks {
   const { run, root, planner } = deps;
   let creates = 0;
   return {
-    settled(step, note) {
-      if (step.kind === 'write' && step.second) return reportFinalAcl(run, step, note);
-      if (note.action === 'create' && ++creates > MAX_RECORDED_CREATES) {
-        run.report.warn('undoLimit', absolutePath(root, step.relative));
+    onSettled(step, report) {
+      if (step.kind === 'write' && step.second) return reportFinalAcl(run, step, report);
+      if (report.action === 'create' && ++creates > MAX_RECORDED_CREATES) {
+        run.report.warn('undoLimit', toAbsolutePath(root, step.relative));
       }
-      reportZnode(run, root, step, note);
+      reportZnode(run, root, step, report);
     },
-    answered(step, outcome, maybeApplied) {
+    onFinalOutcome(step, outcome, maybeApplied) {
       trackTemporaryAcl(deps.temporary, step, outcome, maybeApplied);
       updateJournal(deps, step, outcome, maybeApplied);
     },
-    suppressed(step) {
+    onSuppressed(step) {
       if (step.second) return;
       run.report.count('leave', 'below');
       run.count(step.relative, 0);
     },
-    reached: ({ at, postponed }) => run.checkpoint(at, postponed, null),
-    touching: (looks) => planner.touching(looks),
+    onCheckpoint: ({ at, postponed }) => run.checkpoint(at, postponed, null),
+    onBeforeRetry: (rechecks) => planner.saveRetryImages(rechecks),
   };
 }
 
-function trackTemporaryAcl(temporary: TemporaryAcls, step: WriteStep, outcome: Outcome, maybeApplied: boolean): void {
+function trackTemporaryAcl(temporary: TemporaryAclTracker, step: WriteStep, outcome: JobWriteOutcome, maybeApplied: boolean): void {
   const { act, finalAcl } = step;
   if (finalAcl !== undefined && act.kind !== 'remove' && (outcome.kind === 'done' || maybeApplied)) {
     temporary.add(step.path, finalAcl, act.kind === 'create' ? act.acl : (act.acl?.value ?? null));
@@ -57,39 +57,39 @@ function trackTemporaryAcl(temporary: TemporaryAcls, step: WriteStep, outcome: O
  * If the session can no longer read a znode's ACL, it has lost the ADMIN permission from the temporary ACL. The final
  * ACL must therefore be in place.
  */
-function isLockedOut(outcome: Outcome): boolean {
+function isLockedOut(outcome: JobWriteOutcome): boolean {
   return outcome.kind === 'refused' && (outcome.reason === 'unreadable' || outcome.reason === 'NoAuth');
 }
 
-function updateJournal({ run, created }: HookDeps, step: WriteStep, outcome: Outcome, maybeApplied: boolean): void {
+function updateJournal({ run, created }: PipelineHookDeps, step: WriteStep, outcome: JobWriteOutcome, maybeApplied: boolean): void {
   const { path, act } = step;
   const { before, tools } = run.deps;
   if (act.kind === 'create') {
     const stat = outcome.kind === 'done' ? (outcome.created ?? null) : null;
-    if (stat !== null || maybeApplied) created?.add(creationImage(tools, path, act.want, stat));
+    if (stat !== null || maybeApplied) created?.add(createNewNodeImage(tools, path, act.want, stat));
   } else if (outcome.kind === 'refused' && !maybeApplied) {
-    if (act.kind === 'remove') before?.withdraw?.(path, 'delete');
-    if (act.kind === 'change' && act.data !== null) before?.withdraw?.(path, 'setData');
+    if (act.kind === 'remove') before?.discard?.(path, 'delete');
+    if (act.kind === 'change' && act.data !== null) before?.discard?.(path, 'setData');
     // Keep the image if this is a follow-up step, because the first step may have written an interim ACL.
-    if (act.kind === 'change' && act.acl !== null && !step.second) before?.withdraw?.(path, 'setAcl');
+    if (act.kind === 'change' && act.acl !== null && !step.second) before?.discard?.(path, 'setAcl');
   }
 }
 
 /** The znode was counted with its first step, so only a problem with its ACL remains to be reported. */
-function reportFinalAcl(run: JobRun, step: WriteStep, note: Note): void {
-  const { action, differences, reason, message, kind, dataLength } = note;
+function reportFinalAcl(run: JobRunContext, step: WriteStep, report: NodeWriteReport): void {
+  const { action, differences, reason, message, kind, dataLength } = report;
   if (action !== 'fail' && (action !== 'leave' || reason === 'unreadable')) return;
   run.report.add({ path: step.relative, action: 'fail', differences, reason: 'aclNotSet', message, kind, dataLength });
 }
 
-function reportZnode(run: JobRun, root: string, step: NoteStep | WriteStep, note: Note): void {
-  const { action, differences, reason, message, kind, dataLength } = note;
+function reportZnode(run: JobRunContext, root: string, step: ReportOnlyStep | WriteStep, report: NodeWriteReport): void {
+  const { action, differences, reason, message, kind, dataLength } = report;
   const path = step.relative;
   const isWritten = action === 'create' || action === 'change' || action === 'remove';
-  const warnings = isWritten ? note.warnings : undefined;
-  for (const warning of warnings ?? []) run.report.warn(warning, absolutePath(root, path));
-  if (action === 'create') run.cautions.created(root, path);
-  if (step.kind === 'note' && reason === 'hasChildren') run.deps.before?.withdraw?.(absolutePath(root, path), 'delete');
+  const warnings = isWritten ? report.warnings : undefined;
+  for (const warning of warnings ?? []) run.report.warn(warning, toAbsolutePath(root, path));
+  if (action === 'create') run.cautions.recordCreated(root, path);
+  if (step.kind === 'note' && reason === 'hasChildren') run.deps.before?.discard?.(toAbsolutePath(root, path), 'delete');
   const leftOut = step.kind === 'note' && step.leftOut;
   const isSilent = (step.kind === 'note' && step.silent) || (action === 'same' && !run.options.dryRun);
   const item = { path, action, differences, reason, message, kind, dataLength, ...(warnings && { warnings }) };

@@ -1,11 +1,11 @@
 /** Builds the report that a job emits for each znode. */
 
-import type { WarningKind } from '../../model/job-warnings.ts';
+import type { JobWarningKind } from '../../model/job-warnings.ts';
 import type { NodeRecord } from '../record.ts';
-import type { Decision } from './decide.ts';
-import type { Note, NoteStep } from './plan.ts';
+import type { NodeWriteDecision } from './decide.ts';
+import type { NodeWriteReport, ReportOnlyStep } from './plan.ts';
 
-export const SILENT: Note = {
+export const DEFAULT_SKIP_REPORT: NodeWriteReport = {
   action: 'leave',
   differences: [],
   reason: null,
@@ -16,11 +16,11 @@ export const SILENT: Note = {
 };
 
 /** Whether the znode was skipped by a general rule, and not because of a conflict with its state. */
-export function isRule({ reason }: Note): boolean {
+export function isSkippedByRule({ reason }: NodeWriteReport): boolean {
   return reason === 'ephemeral' || reason === 'system' || reason === 'unreadable' || reason === 'vanished';
 }
 
-export function noteOf({ action, differences, reason, message }: Decision, record: NodeRecord | null): Note {
+export function toNodeReport({ action, differences, reason, message }: NodeWriteDecision, record: NodeRecord | null): NodeWriteReport {
   const dataLength = record?.data?.length ?? record?.stat?.dataLength ?? 0;
   return {
     action,
@@ -33,16 +33,16 @@ export function noteOf({ action, differences, reason, message }: Decision, recor
   };
 }
 
-export function noteStep(relative: string, note: Note, leftOut: boolean, silent: boolean): NoteStep {
+export function createReportStep(relative: string, note: NodeWriteReport, leftOut: boolean, silent: boolean): ReportOnlyStep {
   return { kind: 'note', relative, note, leftOut, silent };
 }
 
-export const MASKED_CREATE = {
+export const MASKED_ACL_CREATE_REASON = {
   reason: 'aclMasked',
   message: "its ACL is only partly known, so it was created with the known entries and this session's logins",
 } as const;
 
-export const REPAIR: Decision = {
+export const ACL_REPAIR_DECISION: NodeWriteDecision = {
   action: 'change',
   differences: ['acl'],
   reason: 'aclRepaired',
@@ -51,6 +51,6 @@ export const REPAIR: Decision = {
   stops: false,
 };
 
-export function withWarnings(note: Note, warnings: WarningKind[]): Note {
+export function addReportWarnings(note: NodeWriteReport, warnings: JobWarningKind[]): NodeWriteReport {
   return warnings.length === 0 ? note : { ...note, warnings };
 }

@@ -1,29 +1,29 @@
 /** Defines the steps of a write plan: reports, checkpoints and writes. They are settled in plan order. */
 
-import type { WarningKind } from '../../model/job-warnings.ts';
-import type { ItemAction, ItemReason } from '../api.ts';
-import type { Postponed } from '../job-log.ts';
-import type { Difference, Kind, NodeRecord } from '../record.ts';
-import type { AclWrite, Act, Outcome } from './step.ts';
+import type { JobWarningKind } from '../../model/job-warnings.ts';
+import type { JobNodeAction, JobNodeReason } from '../api.ts';
+import type { DeferredNodeAction } from '../job-log.ts';
+import type { NodeDifference, NodeKind, NodeRecord } from '../record.ts';
+import type { VersionedAclWrite, NodeWriteOperation, JobWriteOutcome } from './step.ts';
 
 /** What a job reports about one znode. */
-export interface Note {
-  readonly action: ItemAction;
-  readonly differences: readonly Difference[];
-  readonly reason: ItemReason | null;
+export interface NodeWriteReport {
+  readonly action: JobNodeAction;
+  readonly differences: readonly NodeDifference[];
+  readonly reason: JobNodeReason | null;
   readonly message: string | null;
-  readonly kind: Kind;
+  readonly kind: NodeKind;
   readonly dataLength: number;
   /** Whether the znode exists in the target. */
   readonly exists: boolean;
-  readonly warnings?: WarningKind[] | undefined;
+  readonly warnings?: JobWarningKind[] | undefined;
 }
 
 /** A step for a znode that needs no request. */
-export interface NoteStep {
+export interface ReportOnlyStep {
   readonly kind: 'note';
   readonly relative: string;
-  readonly note: Note;
+  readonly note: NodeWriteReport;
   /** Whether a general rule skipped the znode. */
   readonly leftOut: boolean;
   /** Whether the znode is only counted, without emitting a result. */
@@ -31,32 +31,32 @@ export interface NoteStep {
 }
 
 /** A position from which an interrupted job can resume. */
-export interface MarkStep {
+export interface CheckpointStep {
   readonly kind: 'mark';
   readonly at: string;
-  readonly postponed: readonly Postponed[];
+  readonly postponed: readonly DeferredNodeAction[];
 }
 
 /**
  * The result of reading a znode again after a conflict or a lost reply. Either `outcome` settles the step, or `act`
  * must be sent.
  */
-export interface Look {
-  readonly outcome: Outcome | null;
-  readonly act: Act | null;
-  readonly note: Note;
+export interface WriteRecheckResult {
+  readonly outcome: JobWriteOutcome | null;
+  readonly act: NodeWriteOperation | null;
+  readonly note: NodeWriteReport;
   /** The znode's current state, if it is about to be changed. */
   readonly now: NodeRecord | null;
   /** The differences that end the whole job under the policy `stop`. Null if the job continues. */
-  readonly stops: readonly Difference[] | null;
+  readonly stops: readonly NodeDifference[] | null;
 }
 
 export interface WriteStep {
   readonly kind: 'write';
   readonly relative: string;
   readonly path: string;
-  act: Act;
-  note: Note;
+  act: NodeWriteOperation;
+  note: NodeWriteReport;
   /** The czxid that the znode must have. Null if the job created the znode or cannot read its stat. */
   czxid: bigint | null;
   /** The size of the data that the step holds in memory. */
@@ -64,7 +64,7 @@ export interface WriteStep {
   /** Whether a follow-up step for the same znode exists. The follow-up runs only if this step succeeds. */
   readonly leads: boolean;
   /** If this step writes a temporary ACL, the ACL that replaces it later. */
-  readonly finalAcl?: AclWrite | undefined;
+  readonly finalAcl?: VersionedAclWrite | undefined;
   /** Whether this is a follow-up step for a znode that an earlier step has already counted. */
   readonly second: boolean;
   /**
@@ -79,7 +79,7 @@ export interface WriteStep {
    *
    * @param lost Whether any reply for this step was lost, so that the write may have been applied.
    */
-  look(lost: boolean): Promise<Look>;
+  recheck(lost: boolean): Promise<WriteRecheckResult>;
 }
 
-export type Step = NoteStep | MarkStep | WriteStep;
+export type WritePlanStep = ReportOnlyStep | CheckpointStep | WriteStep;

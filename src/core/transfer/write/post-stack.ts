@@ -3,14 +3,14 @@
  * one of its ancestors.
  */
 
-import { formatId, parseId } from '../../model/zxid.ts';
+import { formatHexId, parseHexId } from '../../model/zxid.ts';
 import type { Acl } from '../../model/acl.ts';
-import type { Postponed } from '../job-log.ts';
-import { isAtOrBelow, namesOf } from '../order.ts';
+import type { DeferredNodeAction } from '../job-log.ts';
+import { isInRelativeSubtree, splitRelativePath } from '../order.ts';
 import type { NodeRecord } from '../record.ts';
-import type { Note } from './plan.ts';
+import type { NodeWriteReport } from './plan.ts';
 
-export interface Waiting {
+export interface DeferredWrite {
   readonly relative: string;
   readonly act: 'remove' | 'setAcl';
   /** The version that the write requires: the data version for a removal, and the ACL version otherwise. */
@@ -18,23 +18,23 @@ export interface Waiting {
   readonly acl: readonly Acl[] | null;
   /** The znode's state when the write was planned. */
   readonly former: NodeRecord | null;
-  readonly note: Note;
+  readonly note: NodeWriteReport;
   /** Whether an earlier step has already counted the znode. */
   readonly second: boolean;
   /** Whether a descendant was skipped, so that the znode cannot be removed. */
   blocked: boolean;
 }
 
-export class PostStack {
-  #entries: Waiting[] = [];
+export class DeferredWriteStack {
+  #entries: DeferredWrite[] = [];
 
   /** @param at The relative path of the checkpoint. */
-  static restore(postponed: readonly Postponed[], at: string | null): PostStack {
-    const stack = new PostStack();
-    const names = at === null ? [] : namesOf(at);
+  static restore(postponed: readonly DeferredNodeAction[], at: string | null): DeferredWriteStack {
+    const stack = new DeferredWriteStack();
+    const names = at === null ? [] : splitRelativePath(at);
     for (const { depth, act, version, czxid, aversion, acl, blocked, second } of postponed) {
       const relative = names.slice(0, depth).join('/');
-      const note: Note = {
+      const note: NodeWriteReport = {
         action: act === 'remove' ? 'remove' : 'change',
         differences: act === 'remove' ? [] : ['acl'],
         reason: null,
@@ -43,8 +43,8 @@ export class PostStack {
         dataLength: 0,
         exists: true,
       };
-      const id = parseId(czxid);
-      const former = id === null ? null : formerOf(relative, id, act === 'remove' ? version : 0, aversion);
+      const id = parseHexId(czxid);
+      const former = id === null ? null : createPlaceholderRecord(relative, id, act === 'remove' ? version : 0, aversion);
       stack.push({ relative, act, version, acl, former, note, second, blocked });
     }
     return stack;
@@ -54,41 +54,41 @@ export class PostStack {
     return this.#entries.length === 0;
   }
 
-  push(waiting: Waiting): void {
-    this.#entries.push(waiting);
+  push(deferred: DeferredWrite): void {
+    this.#entries.push(deferred);
   }
 
   /** Marks all ancestors as not removable, because the current znode stays. */
-  block(): void {
+  blockAll(): void {
     for (const entry of this.#entries) entry.blocked = true;
   }
 
   /**
    * Pops the entries whose subtrees are complete when the walk reaches `path`, deepest first. Null pops all entries.
    */
-  leave(path: string | null): Waiting[] {
-    const out: Waiting[] = [];
+  popCompleted(path: string | null): DeferredWrite[] {
+    const out: DeferredWrite[] = [];
     for (;;) {
       const top = this.#entries[this.#entries.length - 1];
-      if (top === undefined || (path !== null && isAtOrBelow(path, top.relative))) return out;
+      if (top === undefined || (path !== null && isInRelativeSubtree(path, top.relative))) return out;
       this.#entries.pop();
       // A znode that stays also prevents the removal of its ancestors.
-      if (top.blocked) this.block();
+      if (top.blocked) this.blockAll();
       out.push(top);
     }
   }
 
-  takeAll(): Waiting[] {
-    return this.leave(null);
+  takeAll(): DeferredWrite[] {
+    return this.popCompleted(null);
   }
 
-  state(): Postponed[] {
+  toCheckpointState(): DeferredNodeAction[] {
     return this.#entries.map(({ relative, act, version, acl, former, second, blocked }) => ({
-      depth: namesOf(relative).length,
+      depth: splitRelativePath(relative).length,
       act,
       version,
       aversion: former?.stat?.aversion ?? 0,
-      czxid: former?.stat == null ? '' : formatId(former.stat.czxid),
+      czxid: former?.stat == null ? '' : formatHexId(former.stat.czxid),
       acl,
       second,
       blocked,
@@ -96,7 +96,7 @@ export class PostStack {
   }
 }
 
-function formerOf(path: string, czxid: bigint, version: number, aversion: number): NodeRecord {
+function createPlaceholderRecord(path: string, czxid: bigint, version: number, aversion: number): NodeRecord {
   const stat = {
     czxid,
     mzxid: czxid,

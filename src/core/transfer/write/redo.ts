@@ -5,40 +5,40 @@
  */
 
 import type { Stat } from '../../model/stat.ts';
-import { equalData, type NodeRecord } from '../record.ts';
-import { isLeft, type LeftNode, type SourceEntry } from '../source.ts';
+import { isSameNodeData, type NodeRecord } from '../record.ts';
+import { isSkippedEntry, type SkippedNodeEntry, type NodeStreamEntry } from '../source.ts';
 import { matchesWrittenAcl } from './acl-rules.ts';
-import type { Decision } from './decide.ts';
-import type { Look, Note } from './plan.ts';
-import { ANY_VERSION, createdAs, DONE, type Act } from './step.ts';
+import type { NodeWriteDecision } from './decide.ts';
+import type { WriteRecheckResult, NodeWriteReport } from './plan.ts';
+import { ANY_VERSION, toCreatedOutcome, WRITE_SUCCEEDED, type NodeWriteOperation } from './step.ts';
 
 /** A planned write, with the function that decides it again. */
-export interface Planned {
-  readonly act: Act;
-  readonly note: Note;
+export interface PlannedWrite {
+  readonly act: NodeWriteOperation;
+  readonly note: NodeWriteReport;
   /** The znode's state when the write was planned. */
   readonly former: NodeRecord | null;
   /** @param ours Whether the job's own request may have caused the difference. */
-  readonly decideAnew: (
-    now: SourceEntry | null,
+  readonly redecide: (
+    current: NodeStreamEntry | null,
     ours: boolean,
-  ) => { readonly decision: Decision | null; readonly act: Act | null };
+  ) => { readonly decision: NodeWriteDecision | null; readonly act: NodeWriteOperation | null };
 }
 
 /**
  * @param lost Whether a reply was lost, so that the write may have been applied.
  * @param seen The znode's current state.
  */
-export function lookAgain({ act, note, former, decideAnew }: Planned, lost: boolean, seen: SourceEntry | null): Look {
-  const look = { outcome: null, act: null, note, now: null, stops: null };
-  const now = lost && seen !== null && isLeft(seen) ? (assumeOwnWrite(act, former, seen) ?? seen) : seen;
-  if (lost && tookPlace(act, former, now)) return { ...look, outcome: doneAs(act, now) };
-  if (act.kind === 'remove' && now !== null && (!isLeft(now) || now.left === 'unreadable')) {
-    if (isLeft(now) ? isStill(act.version, former, now.head?.stat ?? null) : isStill(act.version, former, now.stat)) {
-      return { ...look, act, now: isLeft(now) ? null : now };
+export function recheckWrite({ act, note, former, redecide }: PlannedWrite, lost: boolean, seen: NodeStreamEntry | null): WriteRecheckResult {
+  const emptyResult = { outcome: null, act: null, note, now: null, stops: null };
+  const current = lost && seen !== null && isSkippedEntry(seen) ? (assumeOwnWrite(act, former, seen) ?? seen) : seen;
+  if (lost && wasApplied(act, former, current)) return { ...emptyResult, outcome: toDoneOutcome(act, current) };
+  if (act.kind === 'remove' && current !== null && (!isSkippedEntry(current) || current.left === 'unreadable')) {
+    if (isSkippedEntry(current) ? isSameNodeVersion(act.version, former, current.head?.stat ?? null) : isSameNodeVersion(act.version, former, current.stat)) {
+      return { ...emptyResult, act, now: isSkippedEntry(current) ? null : current };
     }
     return {
-      ...look,
+      ...emptyResult,
       outcome: {
         kind: 'refused',
         action: 'leave',
@@ -49,68 +49,68 @@ export function lookAgain({ act, note, former, decideAnew }: Planned, lost: bool
     };
   }
   const ours =
-    lost && now !== null && !isLeft(now) && (former === null ? isFresh(act, now) : isOneStepOn(act, former, now));
-  const anew = decideAnew(now, ours);
-  if (anew.decision === null || anew.decision.action === 'same')
-    return { ...look, outcome: DONE, note: noteOf(note, anew.decision, lost) };
-  const { action, reason, message, differences, stops, blocks } = anew.decision;
-  if (anew.act === null) {
+    lost && current !== null && !isSkippedEntry(current) && (former === null ? hasInitialAcl(act, current) : isExplainedByOwnWrite(act, former, current));
+  const revised = redecide(current, ours);
+  if (revised.decision === null || revised.decision.action === 'same')
+    return { ...emptyResult, outcome: WRITE_SUCCEEDED, note: reportAsMatching(note, revised.decision, lost) };
+  const { action, reason, message, differences, stops, blocks } = revised.decision;
+  if (revised.act === null) {
     return {
-      ...look,
+      ...emptyResult,
       outcome: { kind: 'refused', action, reason: reason ?? 'changed', message, blocks },
       stops: stops ? differences : null,
     };
   }
-  if (lost && mayBeOverwritten(act, former, now)) {
+  if (lost && mayBeOverwritten(act, former, current)) {
     const outcome = { action: 'leave', reason: 'changed', message: OVERWRITTEN, blocks: false } as const;
-    return { ...look, outcome: { kind: 'refused', ...outcome } };
+    return { ...emptyResult, outcome: { kind: 'refused', ...outcome } };
   }
   return {
-    ...look,
-    act: anew.act,
+    ...emptyResult,
+    act: revised.act,
     note: { ...note, action, reason, message, differences },
-    now: now === null || isLeft(now) ? null : now,
+    now: current === null || isSkippedEntry(current) ? null : current,
   };
 }
 
 const OVERWRITTEN = 'the reply was lost and another client has changed it since, so the write was not repeated';
 
 /** Whether the lost write may have been applied and then overwritten by another client. */
-function mayBeOverwritten(act: Act, former: NodeRecord | null, now: SourceEntry | null): boolean {
-  if (now === null || isLeft(now) || now.stat === null || act.kind === 'remove') return false;
-  const { czxid, version, aversion } = now.stat;
+function mayBeOverwritten(act: NodeWriteOperation, former: NodeRecord | null, current: NodeStreamEntry | null): boolean {
+  if (current === null || isSkippedEntry(current) || current.stat === null || act.kind === 'remove') return false;
+  const { czxid, version, aversion } = current.stat;
   if (act.kind === 'create') return version > 0 || aversion > 0;
   if (former !== null && former.stat?.czxid !== czxid) return false;
   return version > (act.data?.version ?? version) + 1 || aversion > (act.acl?.aversion ?? aversion) + 1;
 }
 
 /** Reconstructs a znode from its stat when the job's own ACL may have made it unreadable. */
-function assumeOwnWrite(act: Act, former: NodeRecord | null, seen: LeftNode): NodeRecord | null {
-  if (act.kind === 'create') return assumeData(seen, act.want.data);
+function assumeOwnWrite(act: NodeWriteOperation, former: NodeRecord | null, seen: SkippedNodeEntry): NodeRecord | null {
+  if (act.kind === 'create') return toRecordWithAssumedData(seen, act.want.data);
   const stat = seen.head?.stat;
   if (act.kind === 'remove' || stat === undefined) return null;
-  if (act.data === null) return stat.aversion === (act.acl?.aversion ?? 0) + 1 ? unreadRecord(seen) : null;
-  if (stat.version === act.data.version + 1) return assumeData(seen, act.data.value);
+  if (act.data === null) return stat.aversion === (act.acl?.aversion ?? 0) + 1 ? toUnreadableNodeRecord(seen) : null;
+  if (stat.version === act.data.version + 1) return toRecordWithAssumedData(seen, act.data.value);
   // The data is still the old one. Any value that differs from the new data leads to the same decision.
   const isUnwritten = stat.version === act.data.version && stat.czxid === former?.stat?.czxid;
-  return isUnwritten ? { ...unreadRecord(seen), data: act.data.value === null ? new Uint8Array(0) : null } : null;
+  return isUnwritten ? { ...toUnreadableNodeRecord(seen), data: act.data.value === null ? new Uint8Array(0) : null } : null;
 }
 
-const doneAs = (act: Act, now: SourceEntry | null): Look['outcome'] =>
-  act.kind === 'create' && now !== null && !isLeft(now) && now.stat !== null ? createdAs(now.stat) : DONE;
+const toDoneOutcome = (act: NodeWriteOperation, current: NodeStreamEntry | null): WriteRecheckResult['outcome'] =>
+  act.kind === 'create' && current !== null && !isSkippedEntry(current) && current.stat !== null ? toCreatedOutcome(current.stat) : WRITE_SUCCEEDED;
 
 /**
  * Whether the znode may still be the one that was to be removed.
  *
  * @param stat Null if the session cannot read the stat. The server's version check then decides.
  */
-function isStill(version: number, former: NodeRecord | null, stat: Stat | null): boolean {
+function isSameNodeVersion(version: number, former: NodeRecord | null, stat: Stat | null): boolean {
   if (version === ANY_VERSION || stat === null) return true;
   return former !== null && stat.czxid === former.stat?.czxid && stat.version === version;
 }
 
 /** Builds a record without data from whatever is known about an unreadable znode. */
-export function unreadRecord({ path, kind, head }: LeftNode): NodeRecord {
+export function toUnreadableNodeRecord({ path, kind, head }: SkippedNodeEntry): NodeRecord {
   return {
     path,
     kind,
@@ -127,34 +127,34 @@ export function unreadRecord({ path, kind, head }: LeftNode): NodeRecord {
  * Builds a record for an unreadable znode, assuming that it holds `data`. Returns null if its data length contradicts
  * that.
  */
-export function assumeData(node: LeftNode, data: Uint8Array | null): NodeRecord | null {
+export function toRecordWithAssumedData(node: SkippedNodeEntry, data: Uint8Array | null): NodeRecord | null {
   if (node.head?.stat.dataLength !== (data?.length ?? 0)) return null;
-  return { ...unreadRecord(node), data };
+  return { ...toUnreadableNodeRecord(node), data };
 }
 
 /**
  * Returns the report for a znode that already has the desired state. It counts as our write if a reply was lost, and as
  * unchanged otherwise.
  */
-function noteOf(note: Note, decision: Decision | null, lost: boolean): Note {
+function reportAsMatching(note: NodeWriteReport, decision: NodeWriteDecision | null, lost: boolean): NodeWriteReport {
   return lost || decision === null ? note : { ...note, action: 'same', differences: [] };
 }
 
-function tookPlace(act: Act, former: NodeRecord | null, now: SourceEntry | null): boolean {
-  if (act.kind === 'remove') return now === null;
-  if (now === null || isLeft(now) || now.stat === null) return false;
+function wasApplied(act: NodeWriteOperation, former: NodeRecord | null, current: NodeStreamEntry | null): boolean {
+  if (act.kind === 'remove') return current === null;
+  if (current === null || isSkippedEntry(current) || current.stat === null) return false;
   if (act.kind === 'create') {
-    return now.stat.version === 0 && equalData(now.data, act.want.data) && matchesWrittenAcl(now, act.acl);
+    return current.stat.version === 0 && isSameNodeData(current.data, act.want.data) && matchesWrittenAcl(current, act.acl);
   }
-  if (former !== null && now.stat.czxid !== former.stat?.czxid) return false;
+  if (former !== null && current.stat.czxid !== former.stat?.czxid) return false;
   const { data, acl } = act;
-  const dataSet = data === null || (now.stat.version === data.version + 1 && equalData(now.data, data.value));
-  const aclSet = acl === null || (now.stat.aversion === acl.aversion + 1 && matchesWrittenAcl(now, acl.value));
+  const dataSet = data === null || (current.stat.version === data.version + 1 && isSameNodeData(current.data, data.value));
+  const aclSet = acl === null || (current.stat.aversion === acl.aversion + 1 && matchesWrittenAcl(current, acl.value));
   return dataSet && aclSet;
 }
 
 /** Whether a znode that the job created still has its temporary ACL. */
-function isFresh(act: Act, { stat }: NodeRecord): boolean {
+function hasInitialAcl(act: NodeWriteOperation, { stat }: NodeRecord): boolean {
   return act.kind === 'change' && stat?.aversion === 0;
 }
 
@@ -162,11 +162,11 @@ function isFresh(act: Act, { stat }: NodeRecord): boolean {
  * Whether the job's own request alone can explain the znode's current state. Any other change must come from another
  * client.
  */
-function isOneStepOn(act: Act, former: NodeRecord, now: NodeRecord): boolean {
-  if (act.kind !== 'change' || former.stat === null || now.stat === null || former.stat.czxid !== now.stat.czxid)
+function isExplainedByOwnWrite(act: NodeWriteOperation, former: NodeRecord, current: NodeRecord): boolean {
+  if (act.kind !== 'change' || former.stat === null || current.stat === null || former.stat.czxid !== current.stat.czxid)
     return false;
-  const data = now.stat.version - former.stat.version;
-  const acl = now.stat.aversion - former.stat.aversion;
-  if (data > 1 || acl > 1 || (data === 1 && (act.data === null || !equalData(now.data, act.data.value)))) return false;
-  return acl !== 1 || (act.acl !== null && matchesWrittenAcl(now, act.acl.value));
+  const data = current.stat.version - former.stat.version;
+  const acl = current.stat.aversion - former.stat.aversion;
+  if (data > 1 || acl > 1 || (data === 1 && (act.data === null || !isSameNodeData(current.data, act.data.value)))) return false;
+  return acl !== 1 || (act.acl !== null && matchesWrittenAcl(current, act.acl.value));
 }

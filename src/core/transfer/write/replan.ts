@@ -1,22 +1,22 @@
 /** Plans a write again for a znode that has changed since the write was first planned. */
 
 import type { NodeRecord } from '../record.ts';
-import { isLeft, type SourceEntry } from '../source.ts';
-import { exposesData } from './acl-rules.ts';
-import type { Decision } from './decide.ts';
+import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
+import { aclExposesData } from './acl-rules.ts';
+import type { NodeWriteDecision } from './decide.ts';
 import type { WriteStep } from './plan.ts';
-import type { Act } from './step.ts';
-import type { Strategy } from './strategy.ts';
+import type { NodeWriteOperation } from './step.ts';
+import type { NodeWriteStrategy } from './strategy.ts';
 
-export interface Replanned {
-  readonly decision: Decision | null;
-  readonly act: Act | null;
+export interface ReplannedWrite {
+  readonly decision: NodeWriteDecision | null;
+  readonly act: NodeWriteOperation | null;
 }
 
 /** @param ours Whether the job's own request may have caused the difference. */
-export function replan(strategy: Strategy, step: WriteStep, now: SourceEntry | null, ours: boolean): Replanned {
+export function replanWrite(strategy: NodeWriteStrategy, step: WriteStep, now: NodeStreamEntry | null, ours: boolean): ReplannedWrite {
   const { act } = step;
-  const current = now === null || isLeft(now) ? null : now;
+  const current = now === null || isSkippedEntry(now) ? null : now;
   const want = strategy.childrenFirst ? null : buildWantedRecord(step, current);
   const choice = strategy.choose(step.relative, want, now, ours);
   if (choice === null) return { decision: null, act: null };
@@ -30,7 +30,7 @@ export function replan(strategy: Strategy, step: WriteStep, now: SourceEntry | n
   const { version, aversion } = current.stat;
   const acl = decision.differences.includes('acl') ? choice.want.acl : null;
   const data = decision.differences.includes('data') ? { value: choice.want.data, version } : null;
-  const aclFirst = data !== null && acl !== null && current.acl !== null && exposesData(current.acl, acl);
+  const aclFirst = data !== null && acl !== null && current.acl !== null && aclExposesData(current.acl, acl);
   return { decision, act: { kind: 'change', data, acl: acl === null ? null : { value: acl, aversion }, aclFirst } };
 }
 

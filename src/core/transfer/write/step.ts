@@ -4,31 +4,31 @@
  * for it.
  */
 
-import { statIfShown } from '../../client/presence.ts';
+import { getStatIfReadable } from '../../client/presence.ts';
 import { ErrorCode } from '../../model/error-code.ts';
 import { CancelledError, ConnectionLostError, KeeperError, ZooError } from '../../model/errors.ts';
 import type { Acl } from '../../model/acl.ts';
 import type { Stat } from '../../model/stat.ts';
-import { isPassing, isWeather, type Endpoint } from '../endpoint.ts';
-import type { ItemAction, ItemReason } from '../api.ts';
-import { modeOf, type NodeRecord } from '../record.ts';
-import { WOULD_EXPOSE } from './acl-rules.ts';
+import { isRetryableError, isConnectionFailure, type TransferEndpoint } from '../endpoint.ts';
+import type { JobNodeAction, JobNodeReason } from '../api.ts';
+import { toCreateMode, type NodeRecord } from '../record.ts';
+import { WOULD_EXPOSE_DATA_REFUSAL } from './acl-rules.ts';
 
 /** The version that disables the server's version check. It is used when the session cannot read a znode's stat. */
 export const ANY_VERSION = -1;
 
-export interface AclWrite {
+export interface VersionedAclWrite {
   readonly value: readonly Acl[];
   readonly aversion: number;
 }
 
 /** A write to one znode. */
-export type Act =
+export type NodeWriteOperation =
   | { readonly kind: 'create'; readonly want: NodeRecord; readonly acl: readonly Acl[] }
   | {
       readonly kind: 'change';
       readonly data: { readonly value: Uint8Array | null; readonly version: number } | null;
-      readonly acl: AclWrite | null;
+      readonly acl: VersionedAclWrite | null;
       /** The current ACL would expose the new data, so the data is sent only after the ACL has been set. */
       readonly aclFirst?: boolean;
     }
@@ -38,17 +38,17 @@ export type Act =
  * The outcome of a write. `again` means that the result is unknown or that another client interfered. `ends` means that
  * the job cannot continue.
  */
-export type Outcome =
+export type JobWriteOutcome =
   | {
       readonly kind: 'done';
-      readonly reason: ItemReason | null;
+      readonly reason: JobNodeReason | null;
       readonly message: string | null;
       readonly created?: Stat;
     }
   | {
       readonly kind: 'refused';
-      readonly action: ItemAction;
-      readonly reason: ItemReason;
+      readonly action: JobNodeAction;
+      readonly reason: JobNodeReason;
       readonly message: string | null;
       readonly blocks: boolean;
       readonly partial?: boolean;
@@ -57,7 +57,7 @@ export type Outcome =
   | { readonly kind: 'again'; readonly error: ZooError; readonly partial?: boolean }
   | { readonly kind: 'ends'; readonly error: unknown };
 
-export const DONE: Outcome = { kind: 'done', reason: null, message: null };
+export const WRITE_SUCCEEDED: JobWriteOutcome = { kind: 'done', reason: null, message: null };
 
 /** Builds the stat of a new znode when only its creation zxid is known. Pass 0 if even that is unknown. */
 export function buildCreatedStat(zxid: bigint): Stat {
@@ -65,7 +65,7 @@ export function buildCreatedStat(zxid: bigint): Stat {
   return { czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: 0n, mtime: 0n, ephemeralOwner: 0n, ...counters };
 }
 
-export const createdAs = (stat: Stat): Outcome => ({ kind: 'done', reason: null, message: null, created: stat });
+export const toCreatedOutcome = (stat: Stat): JobWriteOutcome => ({ kind: 'done', reason: null, message: null, created: stat });
 
 /**
  * Sends a write without waiting for a connection, so that requests keep their call order. Never rejects.
@@ -77,109 +77,109 @@ export const createdAs = (stat: Stat): Outcome => ({ kind: 'done', reason: null,
  *
  * @param czxid The czxid that the znode must have. Null if the job created the znode or cannot read its stat.
  */
-export function perform(endpoint: Endpoint, path: string, act: Act, czxid: bigint | null): Promise<Outcome> {
+export function performNodeWrite(endpoint: TransferEndpoint, path: string, act: NodeWriteOperation, czxid: bigint | null): Promise<JobWriteOutcome> {
   if (act.kind === 'create') return create(endpoint, path, act.want, act.acl);
   if (czxid === null) return act.kind === 'remove' ? remove(endpoint, path, act.version) : change(endpoint, path, act);
-  return ifItIs(endpoint, path, act, czxid);
+  return writeIfSameNode(endpoint, path, act, czxid);
 }
 
-async function ifItIs(
-  endpoint: Endpoint,
+async function writeIfSameNode(
+  endpoint: TransferEndpoint,
   path: string,
-  act: Exclude<Act, { kind: 'create' }>,
+  act: Exclude<NodeWriteOperation, { kind: 'create' }>,
   czxid: bigint,
-): Promise<Outcome> {
+): Promise<JobWriteOutcome> {
   const removes = act.kind === 'remove';
   try {
-    const stat = await endpoint.now('read', (client) => statIfShown(client, path));
-    if (stat === null) return removes ? DONE : { kind: 'again', error: new KeeperError(ErrorCode.NoNode, path) };
+    const stat = await endpoint.sendImmediately('read', (client) => getStatIfReadable(client, path));
+    if (stat === null) return removes ? WRITE_SUCCEEDED : { kind: 'again', error: new KeeperError(ErrorCode.NoNode, path) };
     if (stat !== undefined && stat.czxid !== czxid) {
       return removes
-        ? left('changed', 'it was deleted and made anew meanwhile')
+        ? skipped('changed', 'it was deleted and made anew meanwhile')
         : { kind: 'again', error: new KeeperError(ErrorCode.BadVersion, path) };
     }
   } catch (error) {
-    const outcome = outcomeOf(error);
+    const outcome = classifyWriteError(error);
     // Only the check was lost. The write itself was never sent, so it is safe to retry.
-    return outcome.kind === 'again' && isWeather(error)
+    return outcome.kind === 'again' && isConnectionFailure(error)
       ? { kind: 'again', error: new ConnectionLostError(error.message, false) }
       : outcome;
   }
   return removes ? remove(endpoint, path, act.version) : change(endpoint, path, act);
 }
 
-async function create(endpoint: Endpoint, path: string, want: NodeRecord, acl: readonly Acl[]): Promise<Outcome> {
-  const options = { mode: modeOf(want.kind), acl, ...(want.ttlMs === null ? {} : { ttlMs: want.ttlMs }) };
+async function create(endpoint: TransferEndpoint, path: string, desired: NodeRecord, acl: readonly Acl[]): Promise<JobWriteOutcome> {
+  const options = { mode: toCreateMode(desired.kind), acl, ...(desired.ttlMs === null ? {} : { ttlMs: desired.ttlMs }) };
   try {
-    return createdAs((await endpoint.now('write', (client) => client.create(path, want.data, options))).stat);
+    return toCreatedOutcome((await endpoint.sendImmediately('write', (client) => client.create(path, desired.data, options))).stat);
   } catch (error) {
     // Another client created the znode first, so decide again based on its state.
-    if (isAnswer(error, ErrorCode.NodeExists)) return { kind: 'again', error };
-    if (isAnswer(error, ErrorCode.NoNode)) return { ...refused('NoNode', 'its parent is not there'), blocks: true };
-    const outcome = outcomeOf(error);
+    if (hasErrorCode(error, ErrorCode.NodeExists)) return { kind: 'again', error };
+    if (hasErrorCode(error, ErrorCode.NoNode)) return { ...refused('NoNode', 'its parent is not there'), blocks: true };
+    const outcome = classifyWriteError(error);
     return outcome.kind === 'refused' ? { ...outcome, blocks: true } : outcome;
   }
 }
 
-async function remove(endpoint: Endpoint, path: string, version: number): Promise<Outcome> {
+async function remove(endpoint: TransferEndpoint, path: string, version: number): Promise<JobWriteOutcome> {
   try {
-    await endpoint.now('write', (client) => client.delete(path, version));
-    return DONE;
+    await endpoint.sendImmediately('write', (client) => client.delete(path, version));
+    return WRITE_SUCCEEDED;
   } catch (error) {
     // The znode is already gone, which is the desired result.
-    if (isAnswer(error, ErrorCode.NoNode)) return DONE;
-    if (isAnswer(error, ErrorCode.NotEmpty))
-      return left('hasChildren', 'it has children that were left, or that came meanwhile');
-    if (isAnswer(error, ErrorCode.BadVersion)) return left('changed', 'it was changed meanwhile');
-    return outcomeOf(error);
+    if (hasErrorCode(error, ErrorCode.NoNode)) return WRITE_SUCCEEDED;
+    if (hasErrorCode(error, ErrorCode.NotEmpty))
+      return skipped('hasChildren', 'it has children that were left, or that came meanwhile');
+    if (hasErrorCode(error, ErrorCode.BadVersion)) return skipped('changed', 'it was changed meanwhile');
+    return classifyWriteError(error);
   }
 }
 
 /** Sets the data and then the ACL, in that order, because the new ACL may revoke the permission to set the data. */
-async function change(endpoint: Endpoint, path: string, act: Extract<Act, { kind: 'change' }>): Promise<Outcome> {
+async function change(endpoint: TransferEndpoint, path: string, act: Extract<NodeWriteOperation, { kind: 'change' }>): Promise<JobWriteOutcome> {
   const { data, acl } = act;
-  const setData = async (): Promise<Outcome> => {
-    if (data === null) return DONE;
-    await endpoint.now('write', (client) => client.setData(path, data.value, data.version));
-    return DONE;
+  const setData = async (): Promise<JobWriteOutcome> => {
+    if (data === null) return WRITE_SUCCEEDED;
+    await endpoint.sendImmediately('write', (client) => client.setData(path, data.value, data.version));
+    return WRITE_SUCCEEDED;
   };
-  const setAcl = async (): Promise<Outcome> => {
-    if (acl === null) return DONE;
-    await endpoint.now('write', (client) => client.setACL(path, acl.value, acl.aversion));
-    return DONE;
+  const setAcl = async (): Promise<JobWriteOutcome> => {
+    if (acl === null) return WRITE_SUCCEEDED;
+    await endpoint.sendImmediately('write', (client) => client.setACL(path, acl.value, acl.aversion));
+    return WRITE_SUCCEEDED;
   };
   if (act.aclFirst === true) {
-    const aclOutcome = await setAcl().catch(changeOutcome);
-    if (aclOutcome.kind === 'refused') return refused(WOULD_EXPOSE.reason, WOULD_EXPOSE.message);
-    return aclOutcome.kind === 'done' ? markPartial(await setData().catch(changeOutcome)) : aclOutcome;
+    const aclOutcome = await setAcl().catch(toChangeOutcome);
+    if (aclOutcome.kind === 'refused') return refused(WOULD_EXPOSE_DATA_REFUSAL.reason, WOULD_EXPOSE_DATA_REFUSAL.message);
+    return aclOutcome.kind === 'done' ? markPartial(await setData().catch(toChangeOutcome)) : aclOutcome;
   }
-  const [dataEnd, aclEnd] = await Promise.all([setData().catch(changeOutcome), setAcl().catch(changeOutcome)]);
+  const [dataResult, aclResult] = await Promise.all([setData().catch(toChangeOutcome), setAcl().catch(toChangeOutcome)]);
   const worst =
-    [dataEnd, aclEnd].find(({ kind }) => kind === 'ends') ?? [dataEnd, aclEnd].find(({ kind }) => kind === 'again');
-  const isPartial = data !== null && acl !== null && (dataEnd.kind === 'done' || aclEnd.kind === 'done');
+    [dataResult, aclResult].find(({ kind }) => kind === 'ends') ?? [dataResult, aclResult].find(({ kind }) => kind === 'again');
+  const isPartial = data !== null && acl !== null && (dataResult.kind === 'done' || aclResult.kind === 'done');
   // A version conflict on one request must not hide that the other request's reply was lost.
-  const lost = [dataEnd, aclEnd].find((outcome) => outcome.kind === 'again' && isWeather(outcome.error));
+  const lost = [dataResult, aclResult].find((outcome) => outcome.kind === 'again' && isConnectionFailure(outcome.error));
   if (worst?.kind === 'ends') return worst;
   if (worst !== undefined) return isPartial ? markPartial(lost ?? worst) : (lost ?? worst);
   // The old ACL forbade setting the data, but the new one may allow it.
-  if (dataEnd.kind === 'refused' && acl !== null && aclEnd.kind === 'done') {
-    return markPartial(await setData().catch(changeOutcome));
+  if (dataResult.kind === 'refused' && acl !== null && aclResult.kind === 'done') {
+    return markPartial(await setData().catch(toChangeOutcome));
   }
-  if (dataEnd.kind === 'refused') return dataEnd;
-  if (aclEnd.kind !== 'refused') return DONE;
-  return data === null ? aclEnd : { kind: 'done', reason: 'aclNotSet', message: aclEnd.message };
+  if (dataResult.kind === 'refused') return dataResult;
+  if (aclResult.kind !== 'refused') return WRITE_SUCCEEDED;
+  return data === null ? aclResult : { kind: 'done', reason: 'aclNotSet', message: aclResult.message };
 }
 
-function markPartial(outcome: Outcome): Outcome {
+function markPartial(outcome: JobWriteOutcome): JobWriteOutcome {
   return outcome.kind === 'again' || outcome.kind === 'refused' ? { ...outcome, partial: true } : outcome;
 }
 
-function changeOutcome(error: unknown): Outcome {
-  if (isAnswer(error, ErrorCode.BadVersion) || isAnswer(error, ErrorCode.NoNode)) return { kind: 'again', error };
-  return outcomeOf(error);
+function toChangeOutcome(error: unknown): JobWriteOutcome {
+  if (hasErrorCode(error, ErrorCode.BadVersion) || hasErrorCode(error, ErrorCode.NoNode)) return { kind: 'again', error };
+  return classifyWriteError(error);
 }
 
-const left = (reason: ItemReason, message: string): Outcome => ({
+const skipped = (reason: JobNodeReason, message: string): JobWriteOutcome => ({
   kind: 'refused',
   action: 'leave',
   reason,
@@ -187,7 +187,7 @@ const left = (reason: ItemReason, message: string): Outcome => ({
   blocks: false,
 });
 
-const refused = (reason: ItemReason, message: string): Extract<Outcome, { kind: 'refused' }> => ({
+const refused = (reason: JobNodeReason, message: string): Extract<JobWriteOutcome, { kind: 'refused' }> => ({
   kind: 'refused',
   action: 'fail',
   reason,
@@ -196,20 +196,20 @@ const refused = (reason: ItemReason, message: string): Extract<Outcome, { kind: 
 });
 
 /** Every later request would fail with these errors too, so they end the job. */
-const ENDS = new Set<string>(['AuthFailed', 'SessionClosedRequireSaslAuth']);
+const FATAL_CODES = new Set<string>(['AuthFailed', 'SessionClosedRequireSaslAuth']);
 
 /** Converts an error to the outcome of a write. */
-export function outcomeOf(error: unknown): Outcome {
-  if (!(error instanceof ZooError) || error instanceof CancelledError || ENDS.has(error.code))
+export function classifyWriteError(error: unknown): JobWriteOutcome {
+  if (!(error instanceof ZooError) || error instanceof CancelledError || FATAL_CODES.has(error.code))
     return { kind: 'ends', error };
-  if (isPassing(error)) return { kind: 'again', error };
+  if (isRetryableError(error)) return { kind: 'again', error };
   if (error instanceof KeeperError) return refused(error.code, error.message);
   if (error.code === 'RequestTooLarge') return refused('tooBig', error.message);
   if (error.code === 'BadPath' || error.code === 'BadTtl') return refused(error.code, error.message);
   return { kind: 'ends', error };
 }
 
-function isAnswer(error: unknown, number: number): error is KeeperError {
+function hasErrorCode(error: unknown, number: number): error is KeeperError {
   return error instanceof KeeperError && error.number === number;
 }
 
@@ -219,7 +219,7 @@ function isAnswer(error: unknown, number: number): error is KeeperError {
  *
  * @param path The absolute path, including the chroot.
  */
-export function requestBytes(path: string, act: Act): number {
+export function computeWriteRequestBytes(path: string, act: NodeWriteOperation): number {
   const header = 8 + 4 + utf8Length(path);
   if (act.kind === 'create') {
     return header + 4 + (act.want.data?.length ?? 0) + aclBytes(act.acl) + 4 + (act.want.kind === 'ttl' ? 8 : 0);

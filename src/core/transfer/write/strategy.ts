@@ -1,21 +1,21 @@
 /** Defines what each kind of writing job does with a znode. The rest of the write pipeline is the same for all jobs. */
 
-import { aclKey, applyAclChange, resolveAuthEntries } from '../../model/acl-change.ts';
+import { toCanonicalAclKey, applyAclChange, resolveAuthEntries } from '../../model/acl-change.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
-import { isMasked, type Acl } from '../../model/acl.ts';
+import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import type { NodeRecord } from '../record.ts';
-import { isLeft, type LeftNode, type SourceEntry } from '../source.ts';
-import { decide, leave, type Decision, type Rules } from './decide.ts';
+import { isSkippedEntry, type SkippedNodeEntry, type NodeStreamEntry } from '../source.ts';
+import { decideNodeAction, createSkipDecision, type NodeWriteDecision, type WriteDecisionRules } from './decide.ts';
 
-export interface Choice {
-  readonly decision: Decision;
+export interface WriteStrategyResult {
+  readonly decision: NodeWriteDecision;
   /** The desired state of the znode. Null if it should not exist or is not written. */
   readonly want: NodeRecord | null;
 }
 
-export interface Strategy {
+export interface NodeWriteStrategy {
   /** @returns Null if there is nothing to do or report for the znode. */
-  choose(path: string, a: SourceEntry | null, b: SourceEntry | null, ours: boolean): Choice | null;
+  choose(path: string, a: NodeStreamEntry | null, b: NodeStreamEntry | null, isOwnChange: boolean): WriteStrategyResult | null;
   /** Whether a znode is changed only after all its descendants are complete. */
   readonly childrenFirst: boolean;
   /** Whether the target's data is read. `acl` says the same for its ACLs. */
@@ -24,15 +24,15 @@ export interface Strategy {
 }
 
 /** Creates the strategy that makes the target match the source. */
-export function writeStrategy(rules: Rules): Strategy {
+export function createCopyStrategy(rules: WriteDecisionRules): NodeWriteStrategy {
   return {
     childrenFirst: false,
     data: true,
     acl: rules.acl,
-    choose(path, a, b, ours) {
-      const decision = decide(path, a, b, ours ? { ...rules, ours: () => true } : rules);
+    choose(path, a, b, isOwnChange) {
+      const decision = decideNodeAction(path, a, b, isOwnChange ? { ...rules, isOwnChange: () => true } : rules);
       if (decision === null) return null;
-      return { decision, want: a === null || isLeft(a) ? null : a };
+      return { decision, want: a === null || isSkippedEntry(a) ? null : a };
     },
   };
 }
@@ -44,77 +44,77 @@ export function writeStrategy(rules: Rules): Strategy {
  *
  * @param isJournaled Whether deleted znodes are saved for undo, which requires reading their data and ACLs.
  */
-export function deleteStrategy(ephemerals: boolean, kept: boolean): Strategy {
+export function createDeleteStrategy(ephemerals: boolean, isJournaled: boolean): NodeWriteStrategy {
   return {
     childrenFirst: true,
-    data: kept,
-    acl: kept,
+    data: isJournaled,
+    acl: isJournaled,
     choose(path, _a, b) {
-      if (b === null || (isLeft(b) && b.left === 'vanished')) return null;
-      if (b.kind === 'ephemeral' && !ephemerals) return { decision: leave('ephemeral', null, true), want: null };
-      if (isLeft(b)) return { decision: removeUnread(b, ephemerals || path === ''), want: null };
-      return { decision: plain('remove'), want: null };
+      if (b === null || (isSkippedEntry(b) && b.left === 'vanished')) return null;
+      if (b.kind === 'ephemeral' && !ephemerals) return { decision: createSkipDecision('ephemeral', null, true), want: null };
+      if (isSkippedEntry(b)) return { decision: decideUnreadableRemoval(b, ephemerals || path === ''), want: null };
+      return { decision: createDecision('remove'), want: null };
     },
   };
 }
 
 /** @param allowUnknownKind Whether to delete the znode even if its stat is hidden. */
-function removeUnread({ left, message, head }: LeftNode, unseen: boolean): Decision {
-  if (left !== 'unreadable' || (head !== undefined && head.stat.numChildren > 0)) return leave(left, message, true);
-  if (head === undefined && !unseen)
-    return leave(left, 'it does not show whether it is ephemeral: it goes when ephemerals are deleted, too', true);
+function decideUnreadableRemoval({ left, message, head }: SkippedNodeEntry, allowUnknownKind: boolean): NodeWriteDecision {
+  if (left !== 'unreadable' || (head !== undefined && head.stat.numChildren > 0)) return createSkipDecision(left, message, true);
+  if (head === undefined && !allowUnknownKind)
+    return createSkipDecision(left, 'it does not show whether it is ephemeral: it goes when ephemerals are deleted, too', true);
   const how = head === undefined ? 'it shows no version: it is removed as it is now' : 'it is removed unread';
-  return { ...plain('remove'), reason: left, message: how };
+  return { ...createDecision('remove'), reason: left, message: how };
 }
 
 /**
  * Creates the strategy that changes ACLs. A znode with a masked ACL is skipped, because writing that ACL back would
  * lock out the masked users.
  */
-export function aclStrategy(
+export function createSetAclStrategy(
   acl: readonly Acl[],
   mode: 'replace' | 'add' | 'remove',
   session: SessionIdentities,
   onlyIfAcl?: readonly (readonly Acl[])[],
-): Strategy {
-  const approved = onlyIfAcl === undefined ? null : new Set(onlyIfAcl.map(aclKey));
+): NodeWriteStrategy {
+  const approved = onlyIfAcl === undefined ? null : new Set(onlyIfAcl.map(toCanonicalAclKey));
   return {
     childrenFirst: true,
     data: false,
     acl: true,
     choose(_path, _a, b) {
-      if (b === null || (isLeft(b) && b.left === 'vanished')) return null;
-      if (isLeft(b)) return { decision: leave(b.left, b.message, false), want: null };
+      if (b === null || (isSkippedEntry(b) && b.left === 'vanished')) return null;
+      if (isSkippedEntry(b)) return { decision: createSkipDecision(b.left, b.message, false), want: null };
       if (b.acl === null || b.aclMasked) {
         return {
-          decision: leave('aclMasked', 'its ACL cannot be read whole: this session has no ADMIN', false),
+          decision: createSkipDecision('aclMasked', 'its ACL cannot be read whole: this session has no ADMIN', false),
           want: null,
         };
       }
       const wanted = applyAclChange(b.acl, acl, mode);
       if (wanted === null) {
         return {
-          decision: { ...plain('fail'), reason: 'InvalidAcl', message: 'nothing would be left of its ACL' },
+          decision: { ...createDecision('fail'), reason: 'InvalidAcl', message: 'nothing would be left of its ACL' },
           want: null,
         };
       }
-      const same = aclKey(knowsAllLogins(session) ? resolveAuthEntries(wanted, session) : wanted) === aclKey(b.acl);
-      if (!same && isMasked(wanted)) {
+      const same = toCanonicalAclKey(knowsAllLogins(session) ? resolveAuthEntries(wanted, session) : wanted) === toCanonicalAclKey(b.acl);
+      if (!same && hasMaskedDigest(wanted)) {
         const message = 'the new ACL contains a masked digest (user:x); enter the full hash instead';
-        return { decision: { ...plain('fail'), reason: 'aclMasked', message }, want: null };
+        return { decision: { ...createDecision('fail'), reason: 'aclMasked', message }, want: null };
       }
-      if (!same && approved?.has(aclKey(b.acl)) === false) {
-        return { decision: leave('aclChanged', 'its current ACL was not in the preview', false), want: null };
+      if (!same && approved?.has(toCanonicalAclKey(b.acl)) === false) {
+        return { decision: createSkipDecision('aclChanged', 'its current ACL was not in the preview', false), want: null };
       }
       return {
-        decision: same ? plain('same') : { ...plain('change'), differences: ['acl'] },
+        decision: same ? createDecision('same') : { ...createDecision('change'), differences: ['acl'] },
         want: { ...b, acl: wanted },
       };
     },
   };
 }
 
-function plain(action: Decision['action']): Decision {
+function createDecision(action: NodeWriteDecision['action']): NodeWriteDecision {
   return { action, differences: [], reason: null, message: null, blocks: false, stops: false };
 }
 

@@ -1,20 +1,20 @@
 /** Tracks the znodes that have a temporary ACL, so that a job that ends early can replace it or report it. */
 
-import { isMasked, type Acl } from '../../model/acl.ts';
+import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { ZooError } from '../../model/errors.ts';
-import type { Endpoint } from '../endpoint.ts';
-import type { Postponed } from '../job-log.ts';
-import { absolutePath, namesOf } from '../order.ts';
+import type { TransferEndpoint } from '../endpoint.ts';
+import type { DeferredNodeAction } from '../job-log.ts';
+import { toAbsolutePath, splitRelativePath } from '../order.ts';
 import { matchesWrittenAcl } from './acl-rules.ts';
-import type { AclWrite } from './step.ts';
+import type { VersionedAclWrite } from './step.ts';
 
 interface PendingAcl {
-  readonly final: AclWrite;
+  readonly final: VersionedAclWrite;
   /** The temporary ACL. Null if an earlier run wrote it. */
   readonly written: readonly Acl[] | null;
 }
 
-export class TemporaryAcls {
+export class TemporaryAclTracker {
   /** The keys are absolute paths. */
   readonly #pending = new Map<string, PendingAcl>();
 
@@ -23,17 +23,17 @@ export class TemporaryAcls {
    *
    * @param at The relative path of that job's checkpoint.
    */
-  restore(root: string, at: string | null, postponed: readonly Postponed[]): void {
+  restore(root: string, at: string | null, postponed: readonly DeferredNodeAction[]): void {
     for (const { act, acl, second, version, depth } of postponed) {
       if (act !== 'setAcl' || acl === null || !second) continue;
-      const relative = namesOf(at ?? '')
+      const relative = splitRelativePath(at ?? '')
         .slice(0, depth)
         .join('/');
-      this.add(absolutePath(root, relative), { value: acl, aversion: version }, null);
+      this.add(toAbsolutePath(root, relative), { value: acl, aversion: version }, null);
     }
   }
 
-  add(path: string, final: AclWrite, written: readonly Acl[] | null): void {
+  add(path: string, final: VersionedAclWrite, written: readonly Acl[] | null): void {
     this.#pending.set(path, { final, written });
   }
 
@@ -46,7 +46,7 @@ export class TemporaryAcls {
   }
 
   /** Tries once to set every final ACL. A znode for which that fails stays in `paths`. */
-  async finalize(endpoint: Endpoint): Promise<void> {
+  async finalize(endpoint: TransferEndpoint): Promise<void> {
     const writes = [...this.#pending].map(async ([path, pending]) => {
       if (await replaceTemporaryAcl(endpoint, path, pending)) this.#pending.delete(path);
     });
@@ -55,12 +55,12 @@ export class TemporaryAcls {
 }
 
 /** @returns Whether the znode certainly no longer has a temporary ACL. */
-async function replaceTemporaryAcl(endpoint: Endpoint, path: string, { final, written }: PendingAcl): Promise<boolean> {
+async function replaceTemporaryAcl(endpoint: TransferEndpoint, path: string, { final, written }: PendingAcl): Promise<boolean> {
   try {
     // After a lost reply, the znode may be one that another client created.
-    const { acl } = await endpoint.now('read', (client) => client.getACL(path));
-    if (written !== null && !matchesWrittenAcl({ acl, aclMasked: isMasked(acl) }, written)) return true;
-    await endpoint.now('write', (client) => client.setACL(path, final.value, final.aversion));
+    const { acl } = await endpoint.sendImmediately('read', (client) => client.getACL(path));
+    if (written !== null && !matchesWrittenAcl({ acl, aclMasked: hasMaskedDigest(acl) }, written)) return true;
+    await endpoint.sendImmediately('write', (client) => client.setACL(path, final.value, final.aversion));
     return true;
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;

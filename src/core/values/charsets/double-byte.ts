@@ -5,9 +5,9 @@
  */
 
 import { ByteOutput } from '../byte-streams.ts';
-import type { Codec } from '../codec.ts';
-import { ValueError, wellFormed } from '../value-error.ts';
-import { beginsBinary, lenientText, strictText, textToEncode, utf8Bytes } from './unicode.ts';
+import type { ValueLayerCodec } from '../codec.ts';
+import { ValueError, assertWellFormed } from '../value-error.ts';
+import { startsWithBinaryData, decodeTextLeniently, tryDecodeText, decodeUtf8OrThrow, toUtf8Bytes } from './unicode.ts';
 
 type Ranges = readonly (readonly [first: number, last: number])[];
 
@@ -32,12 +32,12 @@ interface Charset {
 const SAMPLE_CHARACTERS = 500;
 const LINE_FEED = 10;
 
-const widthOf = (code: number): number => (code > 0xffff ? 4 : code > 0xff ? 2 : 1);
+const getCodeWidth = (code: number): number => (code > 0xffff ? 4 : code > 0xff ? 2 : 1);
 
 /** Returns the code of each non-ASCII character, as a big-endian number. */
-function codesIn(bytes: Uint8Array, { width }: Charset, countMax = Infinity): number[] {
+function listNonAsciiCodes(bytes: Uint8Array, { width }: Charset, maxCount = Infinity): number[] {
   const codes: number[] = [];
-  for (let at = 0; at < bytes.length && codes.length < countMax;) {
+  for (let at = 0; at < bytes.length && codes.length < maxCount;) {
     let code = bytes[at++] as number;
     if (code < 0x80) continue;
     for (let left = width(code, bytes[at] ?? 0) - 1; left > 0; left--) code = code * 256 + (bytes[at++] ?? 0);
@@ -46,14 +46,14 @@ function codesIn(bytes: Uint8Array, { width }: Charset, countMax = Infinity): nu
   return codes;
 }
 
-function charactersOf(codes: readonly number[], { decoder }: Charset): string[] {
+function decodeCodes(codes: readonly number[], { decoder }: Charset): string[] {
   const lines = new ByteOutput();
-  for (const code of codes) lines.big(code, widthOf(code)).byte(LINE_FEED);
-  return lenientText(decoder, lines.written()).split('\n');
+  for (const code of codes) lines.readUintBE(code, getCodeWidth(code)).byte(LINE_FEED);
+  return decodeTextLeniently(decoder, lines.written()).split('\n');
 }
 
-function tableOf(codes: readonly number[], charset: Charset): Map<string, number> {
-  const characters = charactersOf(codes, charset);
+function buildEncodingTable(codes: readonly number[], charset: Charset): Map<string, number> {
+  const characters = decodeCodes(codes, charset);
   return new Map(
     codes
       .map((code, at) => [characters[at] ?? '', code] as const)
@@ -63,10 +63,10 @@ function tableOf(codes: readonly number[], charset: Charset): Map<string, number
 }
 
 /** Returns the codes that the original value used for each character, in order of occurrence. */
-function listOwnCodes(outer: Uint8Array, charset: Charset): Map<string, number[]> {
-  const codes = codesIn(outer, charset);
+function listOriginalCodes(outer: Uint8Array, charset: Charset): Map<string, number[]> {
+  const codes = listNonAsciiCodes(outer, charset);
   const distinct = [...new Set(codes)];
-  const characters = new Map(charactersOf(distinct, charset).map((char, at) => [distinct[at], char]));
+  const characters = new Map(decodeCodes(distinct, charset).map((char, at) => [distinct[at], char]));
   const own = new Map<string, number[]>();
   for (const code of codes) {
     const char = characters.get(code) ?? '';
@@ -81,7 +81,7 @@ function listOwnCodes(outer: Uint8Array, charset: Charset): Map<string, number[]
  * Returns a function that gives the original code of each character of an edited text, called in text order.
  * Occurrences in the unchanged end of the text are counted from the end, and all others from the start.
  */
-function matchOwnCodes(own: ReadonlyMap<string, readonly number[]>, original: string, edited: string) {
+function matchOriginalCodes(own: ReadonlyMap<string, readonly number[]>, original: string, edited: string) {
   let suffix = 0;
   while (suffix < edited.length && edited.at(-1 - suffix) === original.at(-1 - suffix)) suffix++;
   const remaining = new Map<string, number>();
@@ -97,25 +97,25 @@ function matchOwnCodes(own: ReadonlyMap<string, readonly number[]>, original: st
   };
 }
 
-function doubleByte(charset: Charset): Codec {
+function createDoubleByteCodec(charset: Charset): ValueLayerCodec {
   let table: Map<string, number> | undefined;
   const allCodes = (): number[] =>
     charset.written
       .flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, at) => first + at))
       .filter((code) => (code & 0xff) >= 0x40);
 
-  const standardCode = (char: string): number | undefined => (table ??= tableOf(allCodes(), charset)).get(char);
+  const standardCode = (char: string): number | undefined => (table ??= buildEncodingTable(allCodes(), charset)).get(char);
 
   function write(inner: Uint8Array, own: ReadonlyMap<string, readonly number[]>, original: string): Uint8Array {
     const out = new ByteOutput();
-    const text = textToEncode(inner);
-    const ownCode = matchOwnCodes(own, original, text);
+    const text = decodeUtf8OrThrow(inner);
+    const ownCode = matchOriginalCodes(own, original, text);
     let offset = 0;
     for (const char of text) {
       const code = char < '\x80' ? char.charCodeAt(0) : (ownCode(char, offset) ?? standardCode(char));
       offset += char.length;
       if (code === undefined) throw new ValueError('character', char);
-      out.big(code, widthOf(code));
+      out.readUintBE(code, getCodeWidth(code));
     }
     return out.written();
   }
@@ -123,8 +123,8 @@ function doubleByte(charset: Charset): Codec {
   return {
     label: charset.label,
     kind: 'encoding',
-    likeness(bytes) {
-      const codes = beginsBinary(bytes) ? [] : codesIn(bytes, charset, SAMPLE_CHARACTERS);
+    scoreLikelihood(bytes) {
+      const codes = startsWithBinaryData(bytes) ? [] : listNonAsciiCodes(bytes, charset, SAMPLE_CHARACTERS);
       const usual = codes.filter(
         (code) =>
           (code & 0xff) >= charset.usualTrailMin &&
@@ -132,25 +132,25 @@ function doubleByte(charset: Charset): Codec {
       );
       if (usual.length === 0) return 0;
       return (
-        (usual.length + charactersOf(usual, charset).filter((char) => charset.frequent.test(char)).length / 2) /
+        (usual.length + decodeCodes(usual, charset).filter((char) => charset.frequent.test(char)).length / 2) /
         codes.length
       );
     },
     unwrap(outer) {
-      const text = strictText(charset.decoder, outer);
-      wellFormed(text !== null);
+      const text = tryDecodeText(charset.decoder, outer);
+      assertWellFormed(text !== null);
       let own: Map<string, number[]> | undefined;
-      return { inner: utf8Bytes(text), wrap: (inner) => write(inner, (own ??= listOwnCodes(outer, charset)), text) };
+      return { inner: toUtf8Bytes(text), wrap: (inner) => write(inner, (own ??= listOriginalCodes(outer, charset)), text) };
     },
     wrap: (inner) => write(inner, new Map(), ''),
   };
 }
 
-const IN_BOTH_SCRIPTS =
+const COMMON_HAN_CHARACTERS =
   '，。：的一是不了在人有我他中大上下到和地出也年生自用要以可方成主名文本日月分行定配置器接北京海台市你好世界新高正常信息理系支付商品';
 
 /** Also decodes the four-byte characters of GB18030, and preserves those that a value already contains. */
-export const gbk = doubleByte({
+export const gbkCodec = createDoubleByteCodec({
   label: 'GBK',
   decoder: 'gb18030',
   width: (lead, next) => (lead === 0x80 ? 1 : next < 0x40 ? 4 : 2),
@@ -161,13 +161,13 @@ export const gbk = doubleByte({
     [0xb0a1, 0xd7f9],
   ],
   usualTrailMin: 0xa1,
-  frequent: new RegExp(`[${IN_BOTH_SCRIPTS}这个为国时会发开关数据库服务测试连户称订单统设产环境]`),
+  frequent: new RegExp(`[${COMMON_HAN_CHARACTERS}这个为国时会发开关数据库服务测试连户称订单统设产环境]`),
 });
 
 /**
  * Characters from the Hong Kong supplement (HKSCS) are preserved if a value already contains them, but cannot be added.
  */
-export const big5 = doubleByte({
+export const big5Codec = createDoubleByteCodec({
   label: 'Big5',
   decoder: 'big5',
   width: () => 2,
@@ -181,11 +181,11 @@ export const big5 = doubleByte({
     [0xa440, 0xc67e],
   ],
   usualTrailMin: 0x40,
-  frequent: new RegExp(`[${IN_BOTH_SCRIPTS}這個為國時會發開關數資料庫服務測試連戶稱訂單統設產環境]`),
+  frequent: new RegExp(`[${COMMON_HAN_CHARACTERS}這個為國時會發開關數資料庫服務測試連戶稱訂單統設產環境]`),
 });
 
 /** Includes the Windows extensions (Java's "windows-31j"). */
-export const shiftJis = doubleByte({
+export const shiftJisCodec = createDoubleByteCodec({
   label: 'Shift_JIS',
   decoder: 'shift_jis',
   width: (lead) => (lead === 0x80 || (lead >= 0xa0 && lead <= 0xdf) ? 1 : 2),

@@ -1,18 +1,18 @@
 /** Codecs for Latin-1, which Java uses for properties files, and for Windows-1252. */
 
-import { WESTERN_RUN, decodeLatin1 } from '../../base/text-file.ts';
-import type { Codec } from '../codec.ts';
+import { WESTERN_NON_ASCII_PATTERN, decodeLatin1 } from '../../base/text-file.ts';
+import type { ValueLayerCodec } from '../codec.ts';
 import { ValueError } from '../value-error.ts';
-import { beginsBinary, textToEncode, utf8Bytes } from './unicode.ts';
+import { startsWithBinaryData, decodeUtf8OrThrow, toUtf8Bytes } from './unicode.ts';
 
 const WINDOWS_80_TO_9F = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
 
 /** @param upper The characters for the bytes 0x80 to 0x9F. */
-function singleByte(label: string, upper: string): Codec {
+function createSingleByteCodec(label: string, upper: string): ValueLayerCodec {
   const decode = (bytes: Uint8Array): string =>
     decodeLatin1(bytes).replace(/[\x80-\x9f]/g, (char) => upper.charAt(char.charCodeAt(0) - 0x80));
   function wrap(inner: Uint8Array): Uint8Array {
-    const text = textToEncode(inner).replace(/[^\0-\x7f\xa0-\xff]/gu, (char) => {
+    const text = decodeUtf8OrThrow(inner).replace(/[^\0-\x7f\xa0-\xff]/gu, (char) => {
       if (!upper.includes(char)) throw new ValueError('character', char);
       return String.fromCharCode(0x80 + upper.indexOf(char));
     });
@@ -21,19 +21,19 @@ function singleByte(label: string, upper: string): Codec {
   return {
     label,
     kind: 'encoding',
-    likeness(bytes) {
-      const text = beginsBinary(bytes) ? '' : decode(bytes);
+    scoreLikelihood(bytes) {
+      const text = startsWithBinaryData(bytes) ? '' : decode(bytes);
       const runs = text.match(/[^\0-\x7f]+/g) ?? [];
       const { length } = runs.join('');
       if (length === 0 || length > 0.4 * text.length || /[\x80-\x9f]/.test(text)) return 0;
-      return runs.filter((run) => WESTERN_RUN.test(run)).join('').length / length;
+      return runs.filter((run) => WESTERN_NON_ASCII_PATTERN.test(run)).join('').length / length;
     },
-    unwrap: (outer) => ({ inner: utf8Bytes(decode(outer)), wrap }),
+    unwrap: (outer) => ({ inner: toUtf8Bytes(decode(outer)), wrap }),
     wrap,
   };
 }
 
 /** The codec for ISO 8859-1. */
-export const latin1 = singleByte('Latin-1', decodeLatin1(Uint8Array.from({ length: 32 }, (_, at) => 0x80 + at)));
+export const latin1Codec = createSingleByteCodec('Latin-1', decodeLatin1(Uint8Array.from({ length: 32 }, (_, at) => 0x80 + at)));
 /** Extends Latin-1 with the euro sign, curly quotes and other characters. */
-export const windows1252 = singleByte('Windows-1252', WINDOWS_80_TO_9F);
+export const windows1252Codec = createSingleByteCodec('Windows-1252', WINDOWS_80_TO_9F);

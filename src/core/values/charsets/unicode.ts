@@ -1,8 +1,8 @@
 /** Helpers for UTF-8, to which all other encodings are converted, and the UTF-16 codecs. */
 
-import { equalBytes, viewOf } from '../../base/bytes.ts';
-import type { Codec } from '../codec.ts';
-import { ValueError, wellFormed } from '../value-error.ts';
+import { equalBytes, toDataView } from '../../base/bytes.ts';
+import type { ValueLayerCodec } from '../codec.ts';
+import { ValueError, assertWellFormed } from '../value-error.ts';
 
 // This is the only place where a pure layer uses TextDecoder and TextEncoder. They have no side effects, and exist in
 // both Node and the renderer. They also provide the East Asian encoding tables, which every bundle would otherwise have
@@ -13,18 +13,18 @@ declare const TextDecoder: new (
 ) => { decode(bytes: Uint8Array): string };
 declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 
-const MARK = '\ufeff';
+const BOM = '\ufeff';
 const encoder = new TextEncoder();
 const lenientUtf8 = new TextDecoder('utf-8', { fatal: false, ignoreBOM: true });
 
 /** Decodes text in a WHATWG encoding, and replaces malformed sequences with U+FFFD. */
-export const lenientText = (label: string, bytes: Uint8Array): string =>
+export const decodeTextLeniently = (label: string, bytes: Uint8Array): string =>
   new TextDecoder(label, { fatal: false, ignoreBOM: true }).decode(bytes);
 
 /**
  * Decodes text in a WHATWG encoding, or returns null if any sequence is malformed. A byte order mark stays in the text.
  */
-export function strictText(label: string, bytes: Uint8Array): string | null {
+export function tryDecodeText(label: string, bytes: Uint8Array): string | null {
   try {
     return new TextDecoder(label, { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
@@ -33,35 +33,35 @@ export function strictText(label: string, bytes: Uint8Array): string | null {
 }
 
 /** Returns null if the bytes are not valid UTF-8. */
-export function strictUtf8(bytes: Uint8Array): string | null {
+export function tryDecodeUtf8(bytes: Uint8Array): string | null {
   const text = lenientUtf8.decode(bytes);
   return text.includes('\ufffd') && !equalBytes(encoder.encode(text), bytes) ? null : text;
 }
 
 /** A lone surrogate becomes U+FFFD. */
-export const utf8Bytes = (text: string): Uint8Array => encoder.encode(text);
+export const toUtf8Bytes = (text: string): Uint8Array => encoder.encode(text);
 
 /**
  * Whether the text contains a control character that suggests binary data: DEL, or any C0 character except tab, line
  * feed, form feed, carriage return and escape.
  */
-export const hasControls = (text: string): boolean =>
+export const hasControlCharacters = (text: string): boolean =>
   /[\u0000-\u0008\u000b\u000e-\u001a\u001c-\u001f\u007f]/.test(text);
 
-const IS_CONTROL = Array.from({ length: 256 }, (_, byte) => hasControls(String.fromCharCode(byte)));
+const IS_CONTROL = Array.from({ length: 256 }, (_, byte) => hasControlCharacters(String.fromCharCode(byte)));
 const HEAD_BYTES = 256;
 
 /** Whether the first bytes contain a control character. This quick check avoids decoding most binary values. */
-export function beginsBinary(bytes: Uint8Array): boolean {
+export function startsWithBinaryData(bytes: Uint8Array): boolean {
   for (let at = 0; at < bytes.length && at < HEAD_BYTES; at++)
     if (IS_CONTROL[bytes[at] as number] === true) return true;
   return false;
 }
 
 /** Decodes UTF-8 text. Returns null if the bytes are invalid or contain control characters. */
-export function plainText(bytes: Uint8Array): string | null {
-  const text = beginsBinary(bytes) ? null : strictUtf8(bytes);
-  return text === null || hasControls(text) ? null : text;
+export function tryDecodePlainText(bytes: Uint8Array): string | null {
+  const text = startsWithBinaryData(bytes) ? null : tryDecodeUtf8(bytes);
+  return text === null || hasControlCharacters(text) ? null : text;
 }
 
 /**
@@ -69,19 +69,19 @@ export function plainText(bytes: Uint8Array): string | null {
  *
  * @throws ValueError if the content is not valid UTF-8.
  */
-export function textToEncode(inner: Uint8Array): string {
-  const text = strictUtf8(inner);
+export function decodeUtf8OrThrow(inner: Uint8Array): string {
+  const text = tryDecodeUtf8(inner);
   if (text === null) throw new ValueError('notText');
   return text;
 }
 
-function utf16(label: string, lowestFirst: boolean): Codec {
-  const writing =
-    (mark: string) =>
+function createUtf16Codec(label: string, littleEndian: boolean): ValueLayerCodec {
+  const createEncoder =
+    (bom: string) =>
     (inner: Uint8Array): Uint8Array => {
-      const text = mark + textToEncode(inner);
+      const text = bom + decodeUtf8OrThrow(inner);
       const view = new DataView(new ArrayBuffer(2 * text.length));
-      for (let at = 0; at < text.length; at++) view.setUint16(2 * at, text.charCodeAt(at), lowestFirst);
+      for (let at = 0; at < text.length; at++) view.setUint16(2 * at, text.charCodeAt(at), littleEndian);
       return new Uint8Array(view.buffer);
     };
   return {
@@ -89,25 +89,25 @@ function utf16(label: string, lowestFirst: boolean): Codec {
     kind: 'encoding',
     // Detect UTF-16 by its byte order mark, or else by at least half of the characters being ASCII. A value of four
     // bytes is more likely a number.
-    likeness(bytes) {
+    scoreLikelihood(bytes) {
       if (bytes.length % 2 !== 0 || bytes.length <= 4) return 0;
-      const view = viewOf(bytes.subarray(0, HEAD_BYTES));
-      if (view.getUint16(0, lowestFirst) === MARK.charCodeAt(0)) return 2;
+      const view = toDataView(bytes.subarray(0, HEAD_BYTES));
+      if (view.getUint16(0, littleEndian) === BOM.charCodeAt(0)) return 2;
       let ascii = 0;
-      for (let at = 0; at < view.byteLength; at += 2) if (view.getUint16(at, lowestFirst) < 0x7f) ascii++;
+      for (let at = 0; at < view.byteLength; at += 2) if (view.getUint16(at, littleEndian) < 0x7f) ascii++;
       return ascii > 2 && 4 * ascii >= view.byteLength ? 1 : 0;
     },
     unwrap(outer) {
-      const text = strictText(label, outer);
-      wellFormed(text !== null);
-      const mark = text.startsWith(MARK) ? MARK : '';
-      return { inner: utf8Bytes(text.slice(mark.length)), wrap: writing(mark) };
+      const text = tryDecodeText(label, outer);
+      assertWellFormed(text !== null);
+      const bom = text.startsWith(BOM) ? BOM : '';
+      return { inner: toUtf8Bytes(text.slice(bom.length)), wrap: createEncoder(bom) };
     },
-    wrap: writing(MARK),
+    wrap: createEncoder(BOM),
   };
 }
 
 /** New values get a byte order mark, as with Java's "UTF-16". */
-export const utf16be = utf16('UTF-16BE', false);
+export const utf16beCodec = createUtf16Codec('UTF-16BE', false);
 /** The byte order that Windows uses. */
-export const utf16le = utf16('UTF-16LE', true);
+export const utf16leCodec = createUtf16Codec('UTF-16LE', true);

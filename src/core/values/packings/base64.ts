@@ -1,11 +1,11 @@
 /** A base64 codec (RFC 4648) that preserves the original alphabet, padding, line length and trailing whitespace. */
 
-import { ByteOutput, magicBytes } from '../byte-streams.ts';
-import { strictUtf8 } from '../charsets/unicode.ts';
-import type { Codec } from '../codec.ts';
-import { wellFormed } from '../value-error.ts';
+import { ByteOutput, toMagicBytes } from '../byte-streams.ts';
+import { tryDecodeUtf8 } from '../charsets/unicode.ts';
+import type { ValueLayerCodec } from '../codec.ts';
+import { assertWellFormed } from '../value-error.ts';
 
-interface Manner {
+interface Base64Style {
   readonly alphabet: Uint8Array;
   readonly padded: boolean;
   readonly lineLength: number;
@@ -14,17 +14,17 @@ interface Manner {
 }
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
-const STANDARD = magicBytes(`${LETTERS}+/`);
-const FOR_URLS = magicBytes(`${LETTERS}-_`);
-const DIGITS = Int8Array.from({ length: 256 }, (_, byte) => Math.max(STANDARD.indexOf(byte), FOR_URLS.indexOf(byte)));
+const STANDARD = toMagicBytes(`${LETTERS}+/`);
+const URL_SAFE = toMagicBytes(`${LETTERS}-_`);
+const DIGITS = Int8Array.from({ length: 256 }, (_, byte) => Math.max(STANDARD.indexOf(byte), URL_SAFE.indexOf(byte)));
 const PAD = 0x3d;
 /** Shorter values are not detected as base64, because ordinary words also consist of base64 characters. */
-const UNPADDED_LINE_MIN = 16;
-const PADDED_MIN = 8;
+const MIN_UNPADDED_LENGTH = 16;
+const MIN_PADDED_LENGTH = 8;
 
-function write(bytes: Uint8Array, { alphabet, padded, lineLength, lineBreak, tail }: Manner): Uint8Array {
+function write(bytes: Uint8Array, { alphabet, padded, lineLength, lineBreak, tail }: Base64Style): Uint8Array {
   const out = new ByteOutput();
-  const between = magicBytes(lineBreak);
+  const between = toMagicBytes(lineBreak);
   const digits = Math.ceil((bytes.length * 4) / 3);
   for (let at = 0; at < digits || (padded && at % 4 !== 0); at++) {
     if (at >= lineLength && at % lineLength === 0) out.put(between);
@@ -32,45 +32,45 @@ function write(bytes: Uint8Array, { alphabet, padded, lineLength, lineBreak, tai
     const pair = ((bytes[bit >> 3] ?? 0) << 8) | (bytes[(bit >> 3) + 1] ?? 0);
     out.byte(at < digits ? (alphabet[(pair >> (10 - (bit & 7))) & 63] as number) : PAD);
   }
-  return out.put(magicBytes(tail)).written();
+  return out.put(toMagicBytes(tail)).written();
 }
 
 /** New values are encoded like Java's `Base64.getEncoder()`. */
-export const base64: Codec = {
+export const base64LayerCodec: ValueLayerCodec = {
   label: 'base64',
   kind: 'packing',
-  mayBe(bytes, isText) {
+  mayMatch(bytes, isText) {
     if (!isText) return false;
     const other = bytes.findIndex((byte) => DIGITS[byte] === -1);
-    if (other === -1) return bytes.length >= UNPADDED_LINE_MIN;
-    if (bytes[other] === PAD) return bytes.length >= PADDED_MIN && other >= bytes.length - 4;
-    return other >= UNPADDED_LINE_MIN && (bytes[other] as number) < 0x20;
+    if (other === -1) return bytes.length >= MIN_UNPADDED_LENGTH;
+    if (bytes[other] === PAD) return bytes.length >= MIN_PADDED_LENGTH && other >= bytes.length - 4;
+    return other >= MIN_UNPADDED_LENGTH && (bytes[other] as number) < 0x20;
   },
-  unwrap(outer, bytesMax) {
-    const whole = strictUtf8(outer);
-    wellFormed(whole !== null && whole.length === outer.length);
+  unwrap(outer, maxBytes) {
+    const whole = tryDecodeUtf8(outer);
+    assertWellFormed(whole !== null && whole.length === outer.length);
     const text = whole.trimEnd();
     const letters = text.replace(/\r?\n/g, '');
     const digits = letters.replace(/==?$/, '');
-    const forUrls = /[-_]/.test(digits);
+    const isUrlSafe = /[-_]/.test(digits);
     const padded = letters.length % 4 === 0;
-    wellFormed(
-      !(forUrls ? /[^\w-]/ : /[^\w+/]/).test(digits) && digits.length % 4 !== 1 && (padded || digits === letters),
+    assertWellFormed(
+      !(isUrlSafe ? /[^\w-]/ : /[^\w+/]/).test(digits) && digits.length % 4 !== 1 && (padded || digits === letters),
     );
-    const out = new ByteOutput(bytesMax);
+    const out = new ByteOutput(maxBytes);
     for (let at = 0, bits = 0; at < digits.length; at++) {
       bits = (bits << 6) | (DIGITS[digits.charCodeAt(at)] as number);
       if (at % 4 !== 0) out.byte(bits >> (6 - 2 * (at % 4)));
     }
     const line = /\r?\n/.exec(text);
-    const manner = {
-      alphabet: forUrls ? FOR_URLS : STANDARD,
+    const style = {
+      alphabet: isUrlSafe ? URL_SAFE : STANDARD,
       padded,
       lineLength: line?.index ?? Infinity,
       lineBreak: line?.[0] ?? '',
       tail: whole.slice(text.length),
     };
-    return { inner: out.written(), wrap: (inner) => write(inner, manner) };
+    return { inner: out.written(), wrap: (inner) => write(inner, style) };
   },
   wrap: (inner) => write(inner, { alphabet: STANDARD, padded: true, lineLength: Infinity, lineBreak: '', tail: '' }),
 };

@@ -1,6 +1,6 @@
 /** The checksums of LZ4 (XXH32), Zstandard (XXH64) and Snappy (CRC-32C) frames. All results are unsigned. */
 
-import { viewOf } from '../../base/bytes.ts';
+import { toDataView } from '../../base/bytes.ts';
 
 const P1 = 0x9e3779b1;
 const P2 = 0x85ebca77;
@@ -11,7 +11,7 @@ const LANE_ROTATIONS = [1, 7, 12, 18];
 const rotate = (value: number, by: number): number => (value << by) | (value >>> (32 - by));
 
 export function xxh32(bytes: Uint8Array, seed = 0): number {
-  const view = viewOf(bytes);
+  const view = toDataView(bytes);
   const lanes = Int32Array.of(seed + P1 + P2, seed + P2, seed, seed - P1);
   let at = 0;
   for (const end = bytes.length & ~15; at < end; at += 4) {
@@ -40,7 +40,7 @@ const round = (lane: bigint, word: bigint): bigint => u64(rotate64(u64(lane + wo
 
 /** Returns the lower 32 bits of XXH64 with seed 0. */
 export function xxh64Low(bytes: Uint8Array): number {
-  const view = viewOf(bytes);
+  const view = toDataView(bytes);
   const lanes = BigUint64Array.of(Q1 + Q2, Q2, 0n, -Q1);
   let at = 0;
   for (const end = bytes.length & ~31; at < end; at += 8) {

@@ -1,59 +1,59 @@
 /** Implements the LZ4 block format, and the four containers that lz4-java and the `lz4` command use. */
 
-import { ByteInput, ByteOutput, magicBytes, piecesOf } from '../byte-streams.ts';
-import type { Codec, Wrap } from '../codec.ts';
-import { ValueError, wellFormed } from '../value-error.ts';
+import { ByteInput, ByteOutput, toMagicBytes, splitIntoChunks } from '../byte-streams.ts';
+import type { ValueLayerCodec, LayerEncodeFn } from '../codec.ts';
+import { ValueError, assertWellFormed } from '../value-error.ts';
 import { xxh32 } from './hashes.ts';
-import { isSkippableFrame, unwrapFrames } from './skippable-frames.ts';
-import { MATCH_BYTES_MIN, findSequences } from './matches.ts';
+import { isSkippableFrame, decodeFrameSequence } from './skippable-frames.ts';
+import { MIN_LZ77_MATCH_BYTES, findLz77Sequences } from './matches.ts';
 
 /** A token nibble with this value means that the length continues in the following bytes. */
-const MORE = 15;
+const EXTENDED_LENGTH = 15;
 
-function unpackBlock(block: Uint8Array, out: ByteOutput): ByteOutput {
+function decompressBlock(block: Uint8Array, out: ByteOutput): ByteOutput {
   const input = new ByteInput(block);
-  function lengthOf(half: number): number {
-    let length = half;
-    for (let byte = half === MORE ? 255 : 0; byte === 255; length += byte) byte = input.byte();
+  function readLength(nibble: number): number {
+    let length = nibble;
+    for (let byte = nibble === EXTENDED_LENGTH ? 255 : 0; byte === 255; length += byte) byte = input.byte();
     return length;
   }
   for (;;) {
     const token = input.byte();
-    out.put(input.take(lengthOf(token >> 4)));
-    if (input.left === 0) {
-      wellFormed((token & MORE) === 0);
+    out.put(input.take(readLength(token >> 4)));
+    if (input.remaining === 0) {
+      assertWellFormed((token & EXTENDED_LENGTH) === 0);
       return out;
     }
-    out.repeat(input.little(2), lengthOf(token & MORE) + MATCH_BYTES_MIN);
+    out.copyBackReference(input.readUintLE(2), readLength(token & EXTENDED_LENGTH) + MIN_LZ77_MATCH_BYTES);
   }
 }
 
-function packBlock(block: Uint8Array): Uint8Array {
+function compressBlock(block: Uint8Array): Uint8Array {
   const out = new ByteOutput();
-  function putRestOf(length: number): void {
-    for (let left = length - MORE; left >= 0; left -= 255) out.byte(Math.min(left, 255));
+  function writeExtendedLength(length: number): void {
+    for (let left = length - EXTENDED_LENGTH; left >= 0; left -= 255) out.byte(Math.min(left, 255));
   }
   function putLiterals(literals: Uint8Array, matchLength: number): void {
-    out.byte((Math.min(literals.length, MORE) << 4) | Math.min(matchLength, MORE));
-    putRestOf(literals.length);
+    out.byte((Math.min(literals.length, EXTENDED_LENGTH) << 4) | Math.min(matchLength, EXTENDED_LENGTH));
+    writeExtendedLength(literals.length);
     out.put(literals);
   }
-  const { sequences, rest } = findSequences(block, 0xffff);
+  const { sequences, rest } = findLz77Sequences(block, 0xffff);
   for (const { literals, distance, length } of sequences) {
-    putLiterals(literals, length - MATCH_BYTES_MIN);
-    out.little(distance, 2);
-    putRestOf(length - MATCH_BYTES_MIN);
+    putLiterals(literals, length - MIN_LZ77_MATCH_BYTES);
+    out.readUintLE(distance, 2);
+    writeExtendedLength(length - MIN_LZ77_MATCH_BYTES);
   }
   putLiterals(rest, 0);
   return out.written();
 }
 
-function packedIfSmaller(block: Uint8Array): Uint8Array {
-  const packed = packBlock(block);
-  return packed.length < block.length ? packed : block;
+function compressIfSmaller(block: Uint8Array): Uint8Array {
+  const compressed = compressBlock(block);
+  return compressed.length < block.length ? compressed : block;
 }
 
-const FRAME_MAGIC = magicBytes('\x04\x22\x4d\x18');
+const FRAME_MAGIC = toMagicBytes('\x04\x22\x4d\x18');
 const FLAG = {
   dictionary: 1,
   contentChecksum: 4,
@@ -62,121 +62,121 @@ const FLAG = {
   independent: 32,
   version1: 64,
 } as const;
-const UNPACKED_BLOCK = 2 ** 31;
+const UNCOMPRESSED_FLAG = 2 ** 31;
 const BLOCKS_OF_64_KB = 4;
 const headerChecksum = (descriptor: Uint8Array): number => (xxh32(descriptor) >> 8) & 0xff;
 
-const writingFrame =
-  (flags: number, sizeCode: number): Wrap =>
+const createFrameWriter =
+  (flags: number, sizeCode: number): LayerEncodeFn =>
   (inner) => {
     const out = new ByteOutput()
       .put(FRAME_MAGIC)
       .byte(flags)
       .byte(sizeCode << 4);
-    if (flags & FLAG.contentSize) out.little(inner.length, 8);
+    if (flags & FLAG.contentSize) out.readUintLE(inner.length, 8);
     out.byte(headerChecksum(out.written(FRAME_MAGIC.length)));
-    for (const block of piecesOf(inner, 1 << (8 + 2 * sizeCode))) {
-      const stored = packedIfSmaller(block);
-      out.little(stored.length + (stored === block ? UNPACKED_BLOCK : 0), 4).put(stored);
-      if (flags & FLAG.blockChecksum) out.little(xxh32(stored), 4);
+    for (const block of splitIntoChunks(inner, 1 << (8 + 2 * sizeCode))) {
+      const stored = compressIfSmaller(block);
+      out.readUintLE(stored.length + (stored === block ? UNCOMPRESSED_FLAG : 0), 4).put(stored);
+      if (flags & FLAG.blockChecksum) out.readUintLE(xxh32(stored), 4);
     }
-    out.little(0, 4);
-    return (flags & FLAG.contentChecksum ? out.little(xxh32(inner), 4) : out).written();
+    out.readUintLE(0, 4);
+    return (flags & FLAG.contentChecksum ? out.readUintLE(xxh32(inner), 4) : out).written();
   };
 
-function readFrame(input: ByteInput, out: ByteOutput): Wrap {
-  wellFormed(input.skips(FRAME_MAGIC));
+function readFrame(input: ByteInput, out: ByteOutput): LayerEncodeFn {
+  assertWellFormed(input.skipMagic(FRAME_MAGIC));
   const start = input.at;
   const from = out.length;
   const flags = input.byte();
   const sizeCode = input.byte() >> 4;
-  wellFormed(flags >> 6 === 1 && sizeCode >= BLOCKS_OF_64_KB && sizeCode <= 7);
+  assertWellFormed(flags >> 6 === 1 && sizeCode >= BLOCKS_OF_64_KB && sizeCode <= 7);
   if (flags & FLAG.dictionary) throw new ValueError('dictionary');
-  const size = flags & FLAG.contentSize ? input.little(8) : null;
-  wellFormed(headerChecksum(input.bytes.subarray(start, input.at)) === input.byte());
-  for (let header = input.little(4); header !== 0; header = input.little(4)) {
-    const stored = input.take(header % UNPACKED_BLOCK);
-    if (flags & FLAG.blockChecksum) wellFormed(input.little(4) === xxh32(stored));
-    if (header >= UNPACKED_BLOCK) out.put(stored);
-    else unpackBlock(stored, out);
+  const size = flags & FLAG.contentSize ? input.readUintLE(8) : null;
+  assertWellFormed(headerChecksum(input.bytes.subarray(start, input.at)) === input.byte());
+  for (let header = input.readUintLE(4); header !== 0; header = input.readUintLE(4)) {
+    const stored = input.take(header % UNCOMPRESSED_FLAG);
+    if (flags & FLAG.blockChecksum) assertWellFormed(input.readUintLE(4) === xxh32(stored));
+    if (header >= UNCOMPRESSED_FLAG) out.put(stored);
+    else decompressBlock(stored, out);
   }
-  if (flags & FLAG.contentChecksum) wellFormed(input.little(4) === xxh32(out.written(from)));
-  wellFormed(size === null || size === out.length - from);
-  return writingFrame(flags, sizeCode);
+  if (flags & FLAG.contentChecksum) assertWellFormed(input.readUintLE(4) === xxh32(out.written(from)));
+  assertWellFormed(size === null || size === out.length - from);
+  return createFrameWriter(flags, sizeCode);
 }
 
 /** The LZ4 frame format, as written by LZ4FrameOutputStream and the `lz4` command. */
-export const lz4: Codec = {
+export const lz4FrameCodec: ValueLayerCodec = {
   label: 'lz4',
   kind: 'packing',
   magic: FRAME_MAGIC,
-  mayBe: (bytes) => isSkippableFrame(bytes),
+  mayMatch: (bytes) => isSkippableFrame(bytes),
   checksummed: true,
-  unwrap: (outer, bytesMax) => unwrapFrames(outer, bytesMax, readFrame),
-  wrap: writingFrame(FLAG.version1 | FLAG.independent | FLAG.contentChecksum, BLOCKS_OF_64_KB),
+  unwrap: (outer, maxBytes) => decodeFrameSequence(outer, maxBytes, readFrame),
+  wrap: createFrameWriter(FLAG.version1 | FLAG.independent | FLAG.contentChecksum, BLOCKS_OF_64_KB),
 };
 
-const JAVA_MAGIC = magicBytes('LZ4Block');
+const JAVA_MAGIC = toMagicBytes('LZ4Block');
 const METHOD = { raw: 0x10, lz4: 0x20 } as const;
 const javaChecksum = (block: Uint8Array): number => (block.length === 0 ? 0 : xxh32(block, 0x9747b28c) & 0xfffffff);
 
 /** @param level The block size is 2^level KiB. */
-const writingJava =
-  (level: number): Wrap =>
+const createJavaBlockWriter =
+  (level: number): LayerEncodeFn =>
   (inner) => {
     const out = new ByteOutput();
-    for (const block of [...piecesOf(inner, 1024 << level), new Uint8Array(0)]) {
-      const stored = packedIfSmaller(block);
+    for (const block of [...splitIntoChunks(inner, 1024 << level), new Uint8Array(0)]) {
+      const stored = compressIfSmaller(block);
       out.put(JAVA_MAGIC).byte((stored === block ? METHOD.raw : METHOD.lz4) | level);
-      out.little(stored.length, 4).little(block.length, 4).little(javaChecksum(block), 4).put(stored);
+      out.readUintLE(stored.length, 4).readUintLE(block.length, 4).readUintLE(javaChecksum(block), 4).put(stored);
     }
     return out.written();
   };
 
 /** The format of lz4-java's LZ4BlockOutputStream, which ends with an empty block. */
-export const lz4Java: Codec = {
+export const lz4JavaCodec: ValueLayerCodec = {
   label: 'lz4-java',
   kind: 'packing',
   magic: JAVA_MAGIC,
-  unwrap(outer, bytesMax) {
+  unwrap(outer, maxBytes) {
     const input = new ByteInput(outer);
-    const out = new ByteOutput(bytesMax);
+    const out = new ByteOutput(maxBytes);
     for (;;) {
-      wellFormed(input.skips(JAVA_MAGIC));
+      assertWellFormed(input.skipMagic(JAVA_MAGIC));
       const from = out.length;
       const token = input.byte();
-      const storedSize = input.little(4);
-      const size = input.little(4);
-      const checksum = input.little(4);
+      const storedSize = input.readUintLE(4);
+      const size = input.readUintLE(4);
+      const checksum = input.readUintLE(4);
       if ((token & 0xf0) === METHOD.raw) out.put(input.take(storedSize));
-      else unpackBlock(input.take(storedSize), out);
-      wellFormed(out.length - from === size && checksum === javaChecksum(out.written(from)));
-      if (size === 0 && input.left === 0) return { inner: out.written(), wrap: writingJava(token & 0x0f) };
+      else decompressBlock(input.take(storedSize), out);
+      assertWellFormed(out.length - from === size && checksum === javaChecksum(out.written(from)));
+      if (size === 0 && input.remaining === 0) return { inner: out.written(), wrap: createJavaBlockWriter(token & 0x0f) };
     }
   },
-  wrap: writingJava(6),
+  wrap: createJavaBlockWriter(6),
 };
 
 /**
  * A single block preceded by its uncompressed length, as written by LZ4CompressorWithLength and Python's `lz4.block`.
  */
-export const lz4Sized: Codec = {
+export const lz4SizePrefixedCodec: ValueLayerCodec = {
   label: 'lz4-sized',
   kind: 'packing',
-  mayBe: (bytes) => bytes.length > 8 && bytes[3] === 0,
-  unwrap(outer, bytesMax) {
-    const inner = unpackBlock(outer.subarray(4), new ByteOutput(bytesMax)).written();
-    wellFormed(inner.length === new ByteInput(outer).little(4));
-    return { inner, wrap: lz4Sized.wrap };
+  mayMatch: (bytes) => bytes.length > 8 && bytes[3] === 0,
+  unwrap(outer, maxBytes) {
+    const inner = decompressBlock(outer.subarray(4), new ByteOutput(maxBytes)).written();
+    assertWellFormed(inner.length === new ByteInput(outer).readUintLE(4));
+    return { inner, wrap: lz4SizePrefixedCodec.wrap };
   },
-  wrap: (inner) => new ByteOutput().little(inner.length, 4).put(packBlock(inner)).written(),
+  wrap: (inner) => new ByteOutput().readUintLE(inner.length, 4).put(compressBlock(inner)).written(),
 };
 
 /** A single block without a header, as written by `LZ4Compressor.compress`. */
-export const lz4Raw: Codec = {
+export const lz4RawCodec: ValueLayerCodec = {
   label: 'lz4-raw',
   kind: 'packing',
-  mayBe: (bytes, isText) => !isText && bytes.length > MORE,
-  unwrap: (outer, bytesMax) => ({ inner: unpackBlock(outer, new ByteOutput(bytesMax)).written(), wrap: packBlock }),
-  wrap: packBlock,
+  mayMatch: (bytes, isText) => !isText && bytes.length > EXTENDED_LENGTH,
+  unwrap: (outer, maxBytes) => ({ inner: decompressBlock(outer, new ByteOutput(maxBytes)).written(), wrap: compressBlock }),
+  wrap: compressBlock,
 };

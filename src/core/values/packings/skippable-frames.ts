@@ -1,16 +1,16 @@
 /** Reads the frame sequences of Zstandard and LZ4, which share the format of skippable frames (RFC 8878, 3.1.2). */
 
-import { ByteInput, ByteOutput, hasMagic, magicBytes } from '../byte-streams.ts';
-import type { Unwrapped, Wrap } from '../codec.ts';
-import { wellFormed } from '../value-error.ts';
+import { ByteInput, ByteOutput, hasMagicBytes, toMagicBytes } from '../byte-streams.ts';
+import type { DecodedLayer, LayerEncodeFn } from '../codec.ts';
+import { assertWellFormed } from '../value-error.ts';
 
-const MAGIC_TAIL = magicBytes('\x2a\x4d\x18');
-const SEEK_TABLE_FOOTER = magicBytes('\xb1\xea\x92\x8f');
+const MAGIC_TAIL = toMagicBytes('\x2a\x4d\x18');
+const SEEK_TABLE_FOOTER = toMagicBytes('\xb1\xea\x92\x8f');
 const HEADER_BYTES = 8;
 
 /** The first byte of the magic number is any of 0x50 to 0x5f. */
 export const isSkippableFrame = (bytes: Uint8Array, at = 0): boolean =>
-  (bytes[at] ?? 0) >> 4 === 5 && hasMagic(bytes, MAGIC_TAIL, at + 1);
+  (bytes[at] ?? 0) >> 4 === 5 && hasMagicBytes(bytes, MAGIC_TAIL, at + 1);
 
 /**
  * Reads data frames and skippable frames. The data is written back as one frame, at the position of the first data
@@ -18,22 +18,22 @@ export const isSkippableFrame = (bytes: Uint8Array, at = 0): boolean =>
  *
  * @param readFrame Reads one data frame, and returns a function that writes a frame with the same options.
  */
-export function unwrapFrames(
+export function decodeFrameSequence(
   outer: Uint8Array,
-  bytesMax: number,
-  readFrame: (input: ByteInput, out: ByteOutput) => Wrap,
-): Unwrapped {
+  maxBytes: number,
+  readFrame: (input: ByteInput, out: ByteOutput) => LayerEncodeFn,
+): DecodedLayer {
   const input = new ByteInput(outer);
-  const out = new ByteOutput(bytesMax);
+  const out = new ByteOutput(maxBytes);
   const leading: Uint8Array[] = [];
   const trailing: Uint8Array[] = [];
-  let wrapData: Wrap | undefined;
-  while (input.left > 0) {
+  let wrapData: LayerEncodeFn | undefined;
+  while (input.remaining > 0) {
     const skipped = wrapData === undefined ? leading : trailing;
     const start = input.at;
     if (isSkippableFrame(outer, start)) {
       input.take(4);
-      input.take(input.little(4));
+      input.take(input.readUintLE(4));
       const frame = outer.subarray(start, input.at);
       if (!isSeekTable(frame)) skipped.push(frame);
     } else {
@@ -42,16 +42,16 @@ export function unwrapFrames(
       if (announcesSize(skipped.at(-1), input.at - start)) skipped.pop();
     }
   }
-  wellFormed(wrapData !== undefined);
-  const wrap: Wrap = (inner) =>
+  assertWellFormed(wrapData !== undefined);
+  const wrap: LayerEncodeFn = (inner) =>
     [...leading, wrapData(inner), ...trailing].reduce((all, frame) => all.put(frame), new ByteOutput()).written();
   return { inner: out.written(), wrap };
 }
 
 /** Zstandard's seekable format ends with a table of frame sizes. */
 const isSeekTable = (frame: Uint8Array): boolean =>
-  frame[0] === 0x5e && hasMagic(frame, SEEK_TABLE_FOOTER, frame.length - SEEK_TABLE_FOOTER.length);
+  frame[0] === 0x5e && hasMagicBytes(frame, SEEK_TABLE_FOOTER, frame.length - SEEK_TABLE_FOOTER.length);
 
 /** pzstd precedes each data frame with a skippable frame that holds its compressed size. */
 const announcesSize = (frame: Uint8Array | undefined, size: number): boolean =>
-  frame?.[0] === 0x50 && frame.length === HEADER_BYTES + 4 && new ByteInput(frame, HEADER_BYTES).little(4) === size;
+  frame?.[0] === 0x50 && frame.length === HEADER_BYTES + 4 && new ByteInput(frame, HEADER_BYTES).readUintLE(4) === size;

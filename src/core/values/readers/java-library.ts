@@ -3,9 +3,9 @@
  * factor.
  */
 
-import { viewOf } from '../../base/bytes.ts';
-import { javaUtfAt } from './java-utf.ts';
-import { mapOf, type Datum } from './reader.ts';
+import { toDataView } from '../../base/bytes.ts';
+import { tryReadJavaUtfAt } from './java-utf.ts';
+import { toMapDatum, type DecodedDatum } from './reader.ts';
 
 const BOXED = /^java\.lang\.(Boolean|Byte|Character|Double|Float|Integer|Long|Short)$/;
 const MAP = /^java\.util\.(HashMap|LinkedHashMap|TreeMap|EnumMap|Hashtable|Properties|concurrent\.ConcurrentHashMap)$/;
@@ -32,8 +32,8 @@ const INTERNALS = [
  * Block data has no type information. A block that is exactly one string, such as Flink's leader address, is shown as
  * that string.
  */
-export function blockOf(block: Uint8Array): Datum {
-  const found = javaUtfAt(block);
+export function decodeJavaBlockData(block: Uint8Array): DecodedDatum {
+  const found = tryReadJavaUtfAt(block);
   return found?.end === block.length && found.text !== '' ? found.text : block;
 }
 
@@ -43,8 +43,8 @@ export function blockOf(block: Uint8Array): Datum {
  *
  * @param objects The objects that the class wrote after its fields.
  */
-export function simplified(className: string, members: Map<string, Datum>, objects: Datum[]): Datum {
-  const showing = (name: string, datum: Datum): Datum => {
+export function simplifyJavaObject(className: string, members: Map<string, DecodedDatum>, objects: DecodedDatum[]): DecodedDatum {
+  const replaceInternals = (name: string, datum: DecodedDatum): DecodedDatum => {
     for (const internal of INTERNALS) members.delete(internal);
     return members.set(name, datum);
   };
@@ -52,13 +52,13 @@ export function simplified(className: string, members: Map<string, Datum>, objec
   const data = members.get('@data');
   if (BOXED.test(className) && value !== undefined && typeof value !== 'object') return value;
   if (className === 'java.util.Date' && Array.isArray(data) && data[0] instanceof Uint8Array && data[0].length === 8) {
-    return showing('time', viewOf(data[0]).getBigInt64(0));
+    return replaceInternals('time', toDataView(data[0]).getBigInt64(0));
   }
   // A serialized ConcurrentHashMap ends with two nulls, and a TreeSet starts with its comparator.
   if (MAP.test(className) || (className === IMMUTABLE && members.get('tag') === IMMUTABLE_MAP_TAG)) {
-    return showing('entries', mapOf(className.endsWith('ConcurrentHashMap') ? objects.slice(0, -2) : objects));
+    return replaceInternals('entries', toMapDatum(className.endsWith('ConcurrentHashMap') ? objects.slice(0, -2) : objects));
   }
   return COLLECTION.test(className) || className === IMMUTABLE
-    ? showing('items', objects.slice(className.endsWith('TreeSet') ? 1 : 0))
+    ? replaceInternals('items', objects.slice(className.endsWith('TreeSet') ? 1 : 0))
     : members;
 }

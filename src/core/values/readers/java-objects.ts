@@ -3,13 +3,13 @@
  * so it needs no classes and runs no code. The constants are named after `ObjectStreamConstants`.
  */
 
-import { ByteInput, hasMagic, magicBytes } from '../byte-streams.ts';
-import { ValueError, wellFormed } from '../value-error.ts';
-import { blockOf, simplified } from './java-library.ts';
+import { ByteInput, hasMagicBytes, toMagicBytes } from '../byte-streams.ts';
+import { ValueError, assertWellFormed } from '../value-error.ts';
+import { decodeJavaBlockData, simplifyJavaObject } from './java-library.ts';
 import { readJavaUtf } from './java-utf.ts';
-import { NESTING_MAX, shortFloat, type Datum, type Reader } from './reader.ts';
+import { MAX_DECODE_DEPTH, toShortestFloat32, type DecodedDatum, type BinaryFormatReader } from './reader.ts';
 
-const STREAM_MAGIC = magicBytes('\xac\xed\x00\x05');
+const STREAM_MAGIC = toMagicBytes('\xac\xed\x00\x05');
 const END_BLOCK_DATA = Uint8Array.of(0x78);
 const RESET = Uint8Array.of(0x79);
 const TC = {
@@ -39,14 +39,14 @@ interface JavaClass {
 
 /** The target of a later back-reference in the stream. */
 interface Handle {
-  datum: Datum;
+  datum: DecodedDatum;
   described?: JavaClass;
 }
 
 /** Data that a class writes in addition to its fields: an object, or a block of primitives. */
-type Content = { readonly block: Uint8Array } | { readonly datum: Datum };
+type Content = { readonly block: Uint8Array } | { readonly datum: DecodedDatum };
 
-const shown = (content: Content): Datum => ('block' in content ? blockOf(content.block) : content.datum);
+const toDatum = (content: Content): DecodedDatum => ('block' in content ? decodeJavaBlockData(content.block) : content.datum);
 
 class ObjectStream {
   readonly #input: ByteInput;
@@ -56,12 +56,12 @@ class ObjectStream {
     this.#input = new ByteInput(bytes);
   }
 
-  readAll(): Datum {
-    wellFormed(this.#input.skips(STREAM_MAGIC));
-    const all: Datum[] = [];
-    while (this.#input.left > 0) {
-      if (this.#input.skips(RESET)) this.#handles = [];
-      else all.push(shown(this.#content(0)));
+  readAll(): DecodedDatum {
+    assertWellFormed(this.#input.skipMagic(STREAM_MAGIC));
+    const all: DecodedDatum[] = [];
+    while (this.#input.remaining > 0) {
+      if (this.#input.skipMagic(RESET)) this.#handles = [];
+      else all.push(toDatum(this.#content(0)));
     }
     return all.length === 1 ? (all[0] ?? null) : all;
   }
@@ -69,22 +69,22 @@ class ObjectStream {
   #content(depth: number): Content {
     const tag = this.#input.byte();
     if (tag !== TC.blockData && tag !== TC.blockDataLong) return { datum: this.#object(depth, tag) };
-    return { block: this.#input.take(this.#input.big(tag === TC.blockData ? 1 : 4)) };
+    return { block: this.#input.take(this.#input.readUintBE(tag === TC.blockData ? 1 : 4)) };
   }
 
   #annotation(depth: number): Content[] {
     const contents: Content[] = [];
-    while (!this.#input.skips(END_BLOCK_DATA)) contents.push(this.#content(depth + 1));
+    while (!this.#input.skipMagic(END_BLOCK_DATA)) contents.push(this.#content(depth + 1));
     return contents;
   }
 
-  #newHandle(datum: Datum): Handle {
+  #newHandle(datum: DecodedDatum): Handle {
     const handle = { datum };
     this.#handles.push(handle);
     return handle;
   }
 
-  #object(depth: number, tag = this.#input.byte()): Datum {
+  #object(depth: number, tag = this.#input.byte()): DecodedDatum {
     switch (tag) {
       case TC.null:
         return null;
@@ -110,10 +110,10 @@ class ObjectStream {
   /**
    * Objects may form cycles, so a reference to an earlier object is shown as `@ref` instead of repeating the object.
    */
-  #reference(): Datum {
-    const id = this.#input.big(4) - BASE_WIRE_HANDLE;
+  #reference(): DecodedDatum {
+    const id = this.#input.readUintBE(4) - BASE_WIRE_HANDLE;
     const datum = this.#handles[id]?.datum;
-    wellFormed(datum !== undefined);
+    assertWellFormed(datum !== undefined);
     if (!(datum instanceof Map)) return datum;
     datum.set('@id', id);
     return new Map([
@@ -124,21 +124,21 @@ class ObjectStream {
 
   #class(depth: number, tag = this.#input.byte()): JavaClass | null {
     const input = this.#input;
-    wellFormed(depth < NESTING_MAX);
+    assertWellFormed(depth < MAX_DECODE_DEPTH);
     if (tag === TC.null) return null;
     if (tag === TC.reference) {
-      const described = this.#handles[input.big(4) - BASE_WIRE_HANDLE]?.described;
-      wellFormed(described !== undefined);
+      const described = this.#handles[input.readUintBE(4) - BASE_WIRE_HANDLE]?.described;
+      assertWellFormed(described !== undefined);
       return described;
     }
-    wellFormed(tag === TC.classDesc || tag === TC.proxyClassDesc);
+    assertWellFormed(tag === TC.classDesc || tag === TC.proxyClassDesc);
     const handle = this.#newHandle(null);
     const own = tag === TC.classDesc ? this.#ordinaryClass(depth) : this.#proxyClass();
     this.#annotation(depth);
     const parent = this.#class(depth + 1);
     handle.datum = own.name;
     handle.described = { ...own, ancestors: parent === null ? [] : [...parent.ancestors, parent] };
-    wellFormed(handle.described.ancestors.length < NESTING_MAX);
+    assertWellFormed(handle.described.ancestors.length < MAX_DECODE_DEPTH);
     return handle.described;
   }
 
@@ -147,7 +147,7 @@ class ObjectStream {
     const name = readJavaUtf(input);
     input.take(8); // serialVersionUID
     const flags = input.byte();
-    const fields = Array.from({ length: input.big(2) }, () => {
+    const fields = Array.from({ length: input.readUintBE(2) }, () => {
       const field = { type: String.fromCharCode(input.byte()), name: readJavaUtf(input) };
       if (field.type === 'L' || field.type === '[') this.#object(depth + 1);
       return field;
@@ -157,14 +157,14 @@ class ObjectStream {
 
   #proxyClass(): Omit<JavaClass, 'ancestors'> {
     const interfaces: string[] = [];
-    for (let left = this.#input.big(4); left > 0; left--) interfaces.push(readJavaUtf(this.#input));
+    for (let left = this.#input.readUintBE(4); left > 0; left--) interfaces.push(readJavaUtf(this.#input));
     return { name: `Proxy(${interfaces.join(', ')})`, flags: 0, fields: [] };
   }
 
-  #instance(depth: number, tag: number): Datum {
+  #instance(depth: number, tag: number): DecodedDatum {
     const described = this.#class(depth);
-    wellFormed(described !== null);
-    const members = new Map<string, Datum>([['@class', described.name]]);
+    assertWellFormed(described !== null);
+    const members = new Map<string, DecodedDatum>([['@class', described.name]]);
     const handle = this.#newHandle(members);
     if (tag === TC.class) handle.datum = `${described.name}.class`;
     else if (tag === TC.enum) handle.datum = this.#object(depth + 1);
@@ -177,43 +177,43 @@ class ObjectStream {
     return datum;
   }
 
-  #array(type: string, depth: number): Datum {
-    const length = this.#input.big(4);
+  #array(type: string, depth: number): DecodedDatum {
+    const length = this.#input.readUintBE(4);
     if (type === 'B') return this.#input.take(length);
-    const items: Datum[] = [];
+    const items: DecodedDatum[] = [];
     while (items.length < length) items.push(this.#field(type, depth));
     return items;
   }
 
-  #members(described: JavaClass, members: Map<string, Datum>, depth: number): Datum {
+  #members(described: JavaClass, members: Map<string, DecodedDatum>, depth: number): DecodedDatum {
     const external = (described.flags & SC.externalizable) !== 0;
-    wellFormed(!external || (described.flags & SC.blockData) !== 0);
+    assertWellFormed(!external || (described.flags & SC.blockData) !== 0);
     const written = (external ? [described] : [...described.ancestors, described]).flatMap((owner) => {
       for (const { type, name } of owner.fields)
         members.set(members.has(name) ? `${owner.name}.${name}` : name, this.#field(type, depth));
       return external || (owner.flags & SC.writeMethod) !== 0 ? this.#annotation(depth) : [];
     });
-    if (written.length > 0) members.set('@data', written.map(shown));
-    return simplified(
+    if (written.length > 0) members.set('@data', written.map(toDatum));
+    return simplifyJavaObject(
       described.name,
       members,
       written.flatMap((content) => ('datum' in content ? [content.datum] : [])),
     );
   }
 
-  #field(type: string, depth: number): Datum {
+  #field(type: string, depth: number): DecodedDatum {
     const input = this.#input;
     switch (type) {
       case 'B':
         return input.view(1).getInt8(0);
       case 'C':
-        return String.fromCharCode(input.big(2));
+        return String.fromCharCode(input.readUintBE(2));
       case 'D':
         return input.view(8).getFloat64(0);
       case 'F':
-        return shortFloat(input.view(4).getFloat32(0));
+        return toShortestFloat32(input.view(4).getFloat32(0));
       case 'I':
-        return input.big(4) | 0;
+        return input.readUintBE(4) | 0;
       case 'J':
         return input.view(8).getBigInt64(0);
       case 'S':
@@ -227,8 +227,8 @@ class ObjectStream {
 }
 
 /** Each object shows its class under `@class`, and any data from its own `writeObject` under `@data`. */
-export const javaObjects: Reader = {
+export const javaSerializationReader: BinaryFormatReader = {
   label: 'Java Serializable',
-  hasMagic: (bytes) => hasMagic(bytes, STREAM_MAGIC),
+  hasMagic: (bytes) => hasMagicBytes(bytes, STREAM_MAGIC),
   read: (bytes) => new ObjectStream(bytes).readAll(),
 };

@@ -4,9 +4,9 @@
  */
 
 import { ByteInput } from '../byte-streams.ts';
-import { hasControls } from '../charsets/unicode.ts';
-import { orNull, wellFormed } from '../value-error.ts';
-import type { Reader } from './reader.ts';
+import { hasControlCharacters } from '../charsets/unicode.ts';
+import { nullOnValueError, assertWellFormed } from '../value-error.ts';
+import type { BinaryFormatReader } from './reader.ts';
 
 /**
  * Reads one string.
@@ -15,42 +15,42 @@ import type { Reader } from './reader.ts';
  * @throws ValueError if the string is malformed.
  */
 export function readJavaUtf(from: ByteInput, lengthBytes = 2): string {
-  const input = new ByteInput(from.take(from.big(lengthBytes)));
-  const sixBits = (): number => {
+  const input = new ByteInput(from.take(from.readUintBE(lengthBytes)));
+  const readContinuationBits = (): number => {
     const byte = input.byte();
-    wellFormed(byte >> 6 === 2);
+    assertWellFormed(byte >> 6 === 2);
     return byte & 0x3f;
   };
   let text = '';
-  while (input.left > 0) {
+  while (input.remaining > 0) {
     const lead = input.byte();
-    wellFormed(lead < 0x80 || (lead >= 0xc0 && lead < 0xf0));
+    assertWellFormed(lead < 0x80 || (lead >= 0xc0 && lead < 0xf0));
     if (lead < 0x80) text += String.fromCharCode(lead);
     else
       text += String.fromCharCode(
-        lead < 0xe0 ? ((lead & 0x1f) << 6) | sixBits() : ((lead & 0x0f) << 12) | (sixBits() << 6) | sixBits(),
+        lead < 0xe0 ? ((lead & 0x1f) << 6) | readContinuationBits() : ((lead & 0x0f) << 12) | (readContinuationBits() << 6) | readContinuationBits(),
       );
   }
   return text;
 }
 
 /** Returns the string at an offset and the offset after it. Returns null if there is no valid string. */
-export function javaUtfAt(bytes: Uint8Array, at = 0): { readonly text: string; readonly end: number } | null {
+export function tryReadJavaUtfAt(bytes: Uint8Array, at = 0): { readonly text: string; readonly end: number } | null {
   const input = new ByteInput(bytes, at);
-  return orNull(() => ({ text: readJavaUtf(input), end: input.at }));
+  return nullOnValueError(() => ({ text: readJavaUtf(input), end: input.at }));
 }
 
 /** Decodes a value that consists of one or more consecutive strings. */
-export const javaUtf: Reader = {
+export const javaUtfReader: BinaryFormatReader = {
   label: 'Java UTF',
   mayBe(bytes) {
-    const first = javaUtfAt(bytes)?.text ?? '';
-    return first !== '' && !hasControls(first);
+    const first = tryReadJavaUtfAt(bytes)?.text ?? '';
+    return first !== '' && !hasControlCharacters(first);
   },
   read(bytes) {
     const input = new ByteInput(bytes);
     const texts: [string, ...string[]] = [readJavaUtf(input)];
-    while (input.left > 0) texts.push(readJavaUtf(input));
+    while (input.remaining > 0) texts.push(readJavaUtf(input));
     return texts.length === 1 ? texts[0] : texts;
   },
 };

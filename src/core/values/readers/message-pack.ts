@@ -4,29 +4,29 @@
  */
 
 import { ByteInput } from '../byte-streams.ts';
-import { strictUtf8 } from '../charsets/unicode.ts';
-import { wellFormed } from '../value-error.ts';
-import { NESTING_MAX, mapOf, shortFloat, type Datum, type Reader } from './reader.ts';
+import { tryDecodeUtf8 } from '../charsets/unicode.ts';
+import { assertWellFormed } from '../value-error.ts';
+import { MAX_DECODE_DEPTH, toMapDatum, toShortestFloat32, type DecodedDatum, type BinaryFormatReader } from './reader.ts';
 
 const TIMESTAMP = -1;
 
 const unsigned = (bytes: Uint8Array): bigint => bytes.reduce((value, byte) => (value << 8n) | BigInt(byte), 0n);
 const signed = (bytes: Uint8Array): bigint => BigInt.asIntN(8 * bytes.length, unsigned(bytes));
 /** Older encoders use the same type for strings and binary data. */
-const stringOf = (bytes: Uint8Array): Datum => strictUtf8(bytes) ?? bytes;
+const decodeStringOrBytes = (bytes: Uint8Array): DecodedDatum => tryDecodeUtf8(bytes) ?? bytes;
 
-function readItems(input: ByteInput, count: number, depth: number): Datum[] {
-  wellFormed(depth < NESTING_MAX);
-  const items: Datum[] = [];
+function readItems(input: ByteInput, count: number, depth: number): DecodedDatum[] {
+  assertWellFormed(depth < MAX_DECODE_DEPTH);
+  const items: DecodedDatum[] = [];
   while (items.length < count) items.push(readItem(input, depth + 1));
   return items;
 }
 
-function readExtension(input: ByteInput, length: number): Datum {
+function readExtension(input: ByteInput, length: number): DecodedDatum {
   const type = input.view(1).getInt8(0);
   const data = input.take(length);
   if (type !== TIMESTAMP || ![4, 8, 12].includes(length))
-    return new Map<string, Datum>([
+    return new Map<string, DecodedDatum>([
       ['@extension', type],
       ['data', data],
     ]);
@@ -40,33 +40,33 @@ function readExtension(input: ByteInput, length: number): Datum {
 }
 
 /** Dispatches on the range of the first byte, in the order of the table in the specification. */
-function readItem(input: ByteInput, depth: number): Datum {
+function readItem(input: ByteInput, depth: number): DecodedDatum {
   const tag = input.byte();
-  wellFormed(tag !== 0xc1);
+  assertWellFormed(tag !== 0xc1);
   if (tag <= 0x7f) return tag;
-  if (tag <= 0x8f) return mapOf(readItems(input, 2 * (tag - 0x80), depth));
+  if (tag <= 0x8f) return toMapDatum(readItems(input, 2 * (tag - 0x80), depth));
   if (tag <= 0x9f) return readItems(input, tag - 0x90, depth);
-  if (tag <= 0xbf) return stringOf(input.take(tag - 0xa0));
+  if (tag <= 0xbf) return decodeStringOrBytes(input.take(tag - 0xa0));
   if (tag <= 0xc3) return tag === 0xc0 ? null : tag === 0xc3;
-  if (tag <= 0xc6) return input.take(input.big(1 << (tag - 0xc4)));
-  if (tag <= 0xc9) return readExtension(input, input.big(1 << (tag - 0xc7)));
-  if (tag <= 0xcb) return tag === 0xca ? shortFloat(input.view(4).getFloat32(0)) : input.view(8).getFloat64(0);
+  if (tag <= 0xc6) return input.take(input.readUintBE(1 << (tag - 0xc4)));
+  if (tag <= 0xc9) return readExtension(input, input.readUintBE(1 << (tag - 0xc7)));
+  if (tag <= 0xcb) return tag === 0xca ? toShortestFloat32(input.view(4).getFloat32(0)) : input.view(8).getFloat64(0);
   if (tag <= 0xcf) return unsigned(input.take(1 << (tag - 0xcc)));
   if (tag <= 0xd3) return signed(input.take(1 << (tag - 0xd0)));
   if (tag <= 0xd8) return readExtension(input, 1 << (tag - 0xd4));
-  if (tag <= 0xdb) return stringOf(input.take(input.big(1 << (tag - 0xd9))));
-  if (tag <= 0xdd) return readItems(input, input.big(2 << (tag - 0xdc)), depth);
-  return tag <= 0xdf ? mapOf(readItems(input, 2 * input.big(2 << (tag - 0xde)), depth)) : tag - 0x100;
+  if (tag <= 0xdb) return decodeStringOrBytes(input.take(input.readUintBE(1 << (tag - 0xd9))));
+  if (tag <= 0xdd) return readItems(input, input.readUintBE(2 << (tag - 0xdc)), depth);
+  return tag <= 0xdf ? toMapDatum(readItems(input, 2 * input.readUintBE(2 << (tag - 0xde)), depth)) : tag - 0x100;
 }
 
 /** The format is detected automatically only if the whole value is one map or array. */
-export const messagePack: Reader = {
+export const messagePackReader: BinaryFormatReader = {
   label: 'MessagePack',
   mayBe: ([tag = 0]) => (tag > 0x80 && tag <= 0x9f) || (tag >= 0xdc && tag <= 0xdf),
   read(bytes) {
     const input = new ByteInput(bytes);
     const datum = readItem(input, 0);
-    wellFormed(input.left === 0);
+    assertWellFormed(input.remaining === 0);
     return datum;
   },
 };

@@ -4,9 +4,9 @@ import { toHex } from '../../base/bytes.ts';
 import { ValueError } from '../value-error.ts';
 
 /** A JSON value, extended with 64-bit integers, byte arrays and ordered maps. */
-export type Datum = null | boolean | number | bigint | string | Uint8Array | Datum[] | Map<string, Datum>;
+export type DecodedDatum = null | boolean | number | bigint | string | Uint8Array | DecodedDatum[] | Map<string, DecodedDatum>;
 
-export interface Reader {
+export interface BinaryFormatReader {
   /** The display name, which is not translated. */
   readonly label: string;
   /** Whether the bytes carry this format's magic number. */
@@ -17,20 +17,20 @@ export interface Reader {
    */
   readonly mayBe?: (bytes: Uint8Array) => boolean;
   /** @throws ValueError unless the whole input is valid in this format. */
-  readonly read: (bytes: Uint8Array) => Datum;
+  readonly read: (bytes: Uint8Array) => DecodedDatum;
 }
 
 /** The maximum nesting depth that readers decode. */
-export const NESTING_MAX = 100;
+export const MAX_DECODE_DEPTH = 100;
 /** The output needs its own limit, because a small Java stream may refer to one long string many times. */
-const TEXT_UNITS_MAX = 16 * 1024 * 1024;
+const MAX_JSON_LENGTH = 16 * 1024 * 1024;
 
 /** Returns the shortest decimal that represents a 32-bit float, such as 0.1 instead of 0.10000000149011612. */
-export const shortFloat = (value: number): number =>
+export const toShortestFloat32 = (value: number): number =>
   [6, 7, 8, 9].map((digits) => Number(value.toPrecision(digits))).find((short) => Math.fround(short) === value) ??
   value;
 
-function scalarJson(datum: Exclude<Datum, Datum[] | Map<string, Datum>>): string {
+function formatScalar(datum: Exclude<DecodedDatum, DecodedDatum[] | Map<string, DecodedDatum>>): string {
   if (datum instanceof Uint8Array) return `"0x${toHex(datum)}"`;
   if (typeof datum === 'number' && !Number.isFinite(datum)) return `"${datum}"`;
   return typeof datum === 'string' ? JSON.stringify(datum) : String(datum);
@@ -41,12 +41,12 @@ function scalarJson(datum: Exclude<Datum, Datum[] | Map<string, Datum>>): string
  *
  * @throws ValueError if the output is too long.
  */
-export function jsonOf(root: Datum): string {
+export function formatDatumAsJson(root: DecodedDatum): string {
   let text = '';
-  function write(datum: Datum, margin: string): void {
-    if (text.length > TEXT_UNITS_MAX) throw new ValueError('tooLarge');
+  function write(datum: DecodedDatum, margin: string): void {
+    if (text.length > MAX_JSON_LENGTH) throw new ValueError('tooLarge');
     if (!(datum instanceof Map) && !Array.isArray(datum)) {
-      text += scalarJson(datum);
+      text += formatScalar(datum);
       return;
     }
     const inner = `${margin}  `;
@@ -66,8 +66,8 @@ export function jsonOf(root: Datum): string {
 /**
  * Converts alternating keys and values to a map. If the keys are not distinct scalars, returns a list of pairs instead.
  */
-export function mapOf(items: readonly Datum[]): Datum {
-  const pairs = Array.from({ length: items.length >> 1 }, (_, at) => items.slice(2 * at, 2 * at + 2) as [Datum, Datum]);
+export function toMapDatum(items: readonly DecodedDatum[]): DecodedDatum {
+  const pairs = Array.from({ length: items.length >> 1 }, (_, at) => items.slice(2 * at, 2 * at + 2) as [DecodedDatum, DecodedDatum]);
   const members = new Map(
     pairs.flatMap(([key, value]) => (typeof key === 'object' ? [] : [[String(key), value] as const])),
   );

@@ -5,7 +5,7 @@ import type { JuteReader } from './jute-reader.ts';
 import type { JuteWriter } from './jute-writer.ts';
 
 /** Reads and writes values of one type in Jute's binary format. */
-export interface Codec<T> {
+export interface JuteCodec<T> {
   readonly name: string;
   /** The minimum encoded size of a value. */
   readonly bytesMin: number;
@@ -15,23 +15,23 @@ export interface Codec<T> {
 }
 
 /** The type of the values that a codec reads and writes. */
-export type Infer<C> = C extends Codec<infer T> ? T : never;
+export type InferCodecValue<C> = C extends JuteCodec<infer T> ? T : never;
 
-export const int: Codec<number> = {
+export const intCodec: JuteCodec<number> = {
   name: 'int',
   bytesMin: 4,
   read: (r) => r.int(),
   write: (w, v) => w.int(v),
 };
 
-export const long: Codec<bigint> = {
+export const longCodec: JuteCodec<bigint> = {
   name: 'long',
   bytesMin: 8,
   read: (r) => r.long(),
   write: (w, v) => w.long(v),
 };
 
-export const bool: Codec<boolean> = {
+export const boolCodec: JuteCodec<boolean> = {
   name: 'boolean',
   bytesMin: 1,
   read: (r) => r.bool(),
@@ -39,7 +39,7 @@ export const bool: Codec<boolean> = {
 };
 
 /** A nullable byte array. */
-export const buffer: Codec<Uint8Array | null> = {
+export const bufferCodec: JuteCodec<Uint8Array | null> = {
   name: 'buffer',
   bytesMin: 4,
   read: (r) => r.buffer(),
@@ -47,7 +47,7 @@ export const buffer: Codec<Uint8Array | null> = {
 };
 
 /** A nullable string. */
-export const nullableUstring: Codec<string | null> = {
+export const nullableUstringCodec: JuteCodec<string | null> = {
   name: 'ustring?',
   bytesMin: 4,
   read: (r) => r.ustring(),
@@ -55,7 +55,7 @@ export const nullableUstring: Codec<string | null> = {
 };
 
 /** A string that must not be null on the wire. */
-export const ustring: Codec<string> = {
+export const ustringCodec: JuteCodec<string> = {
   name: 'ustring',
   bytesMin: 4,
   read(r) {
@@ -67,7 +67,7 @@ export const ustring: Codec<string> = {
 };
 
 /** A string for which null is read as the empty string, because kazoo writes every empty string as null. */
-export const lenientUstring: Codec<string> = {
+export const lenientUstringCodec: JuteCodec<string> = {
   name: 'ustring',
   bytesMin: 4,
   read: (r) => r.ustring() ?? '',
@@ -75,7 +75,7 @@ export const lenientUstring: Codec<string> = {
 };
 
 /** Defines the codec of a nullable vector. */
-export function nullableVector<T>(element: Codec<T>): Codec<T[] | null> {
+export function defineNullableVectorCodec<T>(element: JuteCodec<T>): JuteCodec<T[] | null> {
   return {
     name: `vector<${element.name}>?`,
     bytesMin: 4,
@@ -98,8 +98,8 @@ export function nullableVector<T>(element: Codec<T>): Codec<T[] | null> {
 }
 
 /** Defines the codec of a vector. A null on the wire is read as an empty vector. */
-export function vector<T>(element: Codec<T>): Codec<readonly T[]> {
-  const inner = nullableVector(element);
+export function defineVectorCodec<T>(element: JuteCodec<T>): JuteCodec<readonly T[]> {
+  const inner = defineNullableVectorCodec(element);
   return {
     name: `vector<${element.name}>`,
     bytesMin: 4,
@@ -112,20 +112,20 @@ export function vector<T>(element: Codec<T>): Codec<readonly T[]> {
 }
 
 /** A vector of strings with a faster reader, because a znode may have a million children. */
-export const ustrings: Codec<readonly string[]> = {
-  ...vector(ustring),
+export const ustringVectorCodec: JuteCodec<readonly string[]> = {
+  ...defineVectorCodec(ustringCodec),
   read(r) {
-    const out = new Array<string>(r.count(ustring.bytesMin) ?? 0);
-    for (let i = r.shortUstrings(out, 0); i < out.length; i = r.shortUstrings(out, i + 1)) out[i] = ustring.read(r);
+    const out = new Array<string>(r.count(ustringCodec.bytesMin) ?? 0);
+    for (let i = r.shortUstrings(out, 0); i < out.length; i = r.shortUstrings(out, i + 1)) out[i] = ustringCodec.read(r);
     return out;
   },
 };
 
-type Fields = Readonly<Record<string, Codec<unknown>>>;
-export type RecordOf<F> = { readonly [K in keyof F]: Infer<F[K]> };
+type Fields = Readonly<Record<string, JuteCodec<unknown>>>;
+export type InferRecordValue<F> = { readonly [K in keyof F]: InferCodecValue<F[K]> };
 
 /** Defines the codec of a record. The fields are encoded in the order in which they are listed. */
-export function record<const F extends Readonly<Record<string, unknown>>>(name: string, fields: F): Codec<RecordOf<F>> {
+export function defineRecordCodec<const F extends Readonly<Record<string, unknown>>>(name: string, fields: F): JuteCodec<InferRecordValue<F>> {
   const entries = Object.entries(fields as Fields).map(([key, codec]) => ({ key, codec }));
   const bytesMin = entries.reduce((sum, { codec }) => sum + codec.bytesMin, 0);
   return {
@@ -134,7 +134,7 @@ export function record<const F extends Readonly<Record<string, unknown>>>(name: 
     read(r) {
       const out: Record<string, unknown> = {};
       for (const { key, codec } of entries) out[key] = codec.read(r);
-      return out as RecordOf<F>;
+      return out as InferRecordValue<F>;
     },
     write(w, v) {
       for (const { key, codec } of entries) codec.write(w, (v as Record<string, unknown>)[key]);
@@ -143,7 +143,7 @@ export function record<const F extends Readonly<Record<string, unknown>>>(name: 
 }
 
 /** A record without fields. */
-export const nothing: Codec<null> = {
+export const emptyRecordCodec: JuteCodec<null> = {
   name: 'nothing',
   bytesMin: 0,
   read: () => null,

@@ -1,11 +1,11 @@
 /** Converts single values to and from byte arrays with a Jute codec. */
 
 import { WireError } from '../../model/errors.ts';
-import type { Codec } from './codec.ts';
+import type { JuteCodec } from './codec.ts';
 import { JuteReader } from './jute-reader.ts';
 import { JuteWriter } from './jute-writer.ts';
 
-export function encode<T>(codec: Codec<T>, value: T): Uint8Array {
+export function encodeJute<T>(codec: JuteCodec<T>, value: T): Uint8Array {
   const writer = new JuteWriter();
   codec.write(writer, value);
   return writer.finish();
@@ -16,7 +16,7 @@ export function encode<T>(codec: Codec<T>, value: T): Uint8Array {
  *
  * @throws WireError if the bytes are invalid or if bytes are left over.
  */
-export function decode<T>(codec: Codec<T>, bytes: Uint8Array): T {
+export function decodeJute<T>(codec: JuteCodec<T>, bytes: Uint8Array): T {
   const reader = new JuteReader(bytes);
   const value = codec.read(reader);
   if (reader.remaining > 0) throw new WireError(`${reader.remaining} bytes left after ${codec.name}`);

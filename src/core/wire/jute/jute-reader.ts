@@ -25,7 +25,7 @@ const longView = new DataView(new ArrayBuffer(8));
  */
 const RUN_BYTES = 1_024;
 /** Up to this length, all four bytes of a length prefix are valid ASCII. */
-const ASCII_MAX = 0x7f;
+const MAX_ASCII = 0x7f;
 
 /** Reads a big-endian int without a DataView, because creating one costs more than decoding most records. */
 const intAt = (bytes: Uint8Array, at: number): number =>
@@ -54,20 +54,20 @@ export class JuteReader {
 
   /** @throws TruncatedError if not enough bytes are left. The same applies to all other read methods. */
   byte(): number {
-    return ((this.#bytes[this.#take(1, 'byte')] as number) << 24) >> 24;
+    return ((this.#bytes[this.#advance(1, 'byte')] as number) << 24) >> 24;
   }
 
   /** As in Java, any non-zero byte is true. */
   bool(): boolean {
-    return this.#bytes[this.#take(1, 'boolean')] !== 0;
+    return this.#bytes[this.#advance(1, 'boolean')] !== 0;
   }
 
   int(): number {
-    return intAt(this.#bytes, this.#take(4, 'int'));
+    return intAt(this.#bytes, this.#advance(4, 'int'));
   }
 
   long(): bigint {
-    const at = this.#take(8, 'long');
+    const at = this.#advance(8, 'long');
     longView.setInt32(0, intAt(this.#bytes, at));
     longView.setInt32(4, intAt(this.#bytes, at + 4));
     return longView.getBigInt64(0);
@@ -78,7 +78,7 @@ export class JuteReader {
     const length = this.int();
     if (length === -1) return null;
     if (length < 0) throw new WireError(`a buffer of ${length} bytes at offset ${this.#at - 4}`);
-    const start = this.#take(length, 'buffer');
+    const start = this.#advance(length, 'buffer');
     return this.#bytes.subarray(start, start + length);
   }
 
@@ -86,7 +86,7 @@ export class JuteReader {
     const length = this.int();
     if (length === -1) return null;
     if (length < 0) throw new WireError(`a string of ${length} bytes at offset ${this.#at - 4}`);
-    const start = this.#take(length, 'string');
+    const start = this.#advance(length, 'string');
     return decodeUtf8(this.#bytes, start, start + length);
   }
 
@@ -103,22 +103,22 @@ export class JuteReader {
     const start = this.#at;
     const limit = Math.min(bytes.length, start + RUN_BYTES);
     let end = start;
-    let behind = from;
-    for (; behind < into.length && end + 4 <= limit; behind++) {
+    let nextIndex = from;
+    for (; nextIndex < into.length && end + 4 <= limit; nextIndex++) {
       const length = intAt(bytes, end);
-      if (length < 0 || length > ASCII_MAX || end + 4 + length > limit) break;
+      if (length < 0 || length > MAX_ASCII || end + 4 + length > limit) break;
       end += 4 + length;
     }
     const run = decodeUtf8(bytes, start, end);
     // Byte offsets are valid string offsets only if every byte was decoded to one character.
     const aligned = run.length === end - start;
-    for (let i = from, at = start; i < behind; i++) {
+    for (let i = from, at = start; i < nextIndex; i++) {
       const first = at + 4;
       at = first + (bytes[at + 3] as number);
       into[i] = aligned ? run.slice(first - start, at - start) : decodeUtf8(bytes, first, at);
     }
     this.#at = end;
-    return behind;
+    return nextIndex;
   }
 
   /**
@@ -127,10 +127,10 @@ export class JuteReader {
    *
    * @param minElementBytes The minimum encoded size of one element.
    */
-  count(elementBytesMin = 1): number | null {
+  count(minElementBytes = 1): number | null {
     const count = this.int();
     if (count === -1) return null;
-    const missing = count * elementBytesMin - this.remaining;
+    const missing = count * minElementBytes - this.remaining;
     if (count < 0) throw new WireError(`a vector of ${count} elements`);
     if (missing > 0)
       throw new TruncatedError(`a vector of ${count} elements with ${this.remaining} bytes left`, missing);
@@ -139,7 +139,7 @@ export class JuteReader {
 
   /** Returns a view of the next `length` bytes without copying them. */
   raw(length: number): Uint8Array {
-    const start = this.#take(length, 'bytes');
+    const start = this.#advance(length, 'bytes');
     return this.#bytes.subarray(start, start + length);
   }
 
@@ -149,7 +149,7 @@ export class JuteReader {
   }
 
   skip(length: number): void {
-    this.#take(length, 'bytes');
+    this.#advance(length, 'bytes');
   }
 
   /** Returns a copy of the bytes that have been read since the offset `start`. */
@@ -157,12 +157,12 @@ export class JuteReader {
     return this.#bytes.slice(start, this.#at);
   }
 
-  #take(length: number, what: string): number {
+  #advance(length: number, typeName: string): number {
     const start = this.#at;
     const missing = start + length - this.#bytes.length;
     if (missing > 0)
       throw new TruncatedError(
-        `truncated: ${what} of ${length} bytes at offset ${start} of ${this.#bytes.length}`,
+        `truncated: ${typeName} of ${length} bytes at offset ${start} of ${this.#bytes.length}`,
         missing,
       );
     this.#at = start + length;

@@ -2,9 +2,9 @@
 
 import { encodeUtf8 } from '../../base/text.ts';
 
-const START_BYTES = 128;
+const INITIAL_BYTES = 128;
 /** `clear` releases a buffer that has grown beyond this size. */
-const KEPT_BYTES_MAX = 64 * 1024;
+const MAX_RETAINED_BYTES = 64 * 1024;
 
 export class JuteWriter {
   #bytes: Uint8Array;
@@ -12,7 +12,7 @@ export class JuteWriter {
   #length = 0;
 
   /** @param sizeHint The initial capacity in bytes. */
-  constructor(sizeHint = START_BYTES) {
+  constructor(sizeHint = INITIAL_BYTES) {
     this.#bytes = new Uint8Array(Math.max(sizeHint, 16));
     this.#view = new DataView(this.#bytes.buffer);
   }
@@ -22,7 +22,7 @@ export class JuteWriter {
   }
 
   byte(value: number): void {
-    this.#room(1);
+    this.#ensureCapacity(1);
     this.#view.setUint8(this.#length, value);
     this.#length += 1;
   }
@@ -32,13 +32,13 @@ export class JuteWriter {
   }
 
   int(value: number): void {
-    this.#room(4);
+    this.#ensureCapacity(4);
     this.#view.setInt32(this.#length, value);
     this.#length += 4;
   }
 
   long(value: bigint): void {
-    this.#room(8);
+    this.#ensureCapacity(8);
     this.#view.setBigInt64(this.#length, value);
     this.#length += 8;
   }
@@ -48,18 +48,18 @@ export class JuteWriter {
       this.int(-1);
       return;
     }
-    this.#room(4 + value.length);
+    this.#ensureCapacity(4 + value.length);
     this.int(value.length);
     this.raw(value);
   }
 
   ustring(value: string | null): void {
-    if (value === null || !this.#ascii(value)) this.buffer(value === null ? null : encodeUtf8(value));
+    if (value === null || !this.#tryWriteAscii(value)) this.buffer(value === null ? null : encodeUtf8(value));
   }
 
   /** Writes the bytes unchanged, without a length prefix. */
   raw(value: Uint8Array): void {
-    this.#room(value.length);
+    this.#ensureCapacity(value.length);
     this.#bytes.set(value, this.#length);
     this.#length += value.length;
   }
@@ -89,14 +89,14 @@ export class JuteWriter {
   /** Empties the writer for reuse. */
   clear(): void {
     this.#length = 0;
-    if (this.#bytes.length <= KEPT_BYTES_MAX) return;
-    this.#bytes = new Uint8Array(START_BYTES);
+    if (this.#bytes.length <= MAX_RETAINED_BYTES) return;
+    this.#bytes = new Uint8Array(INITIAL_BYTES);
     this.#view = new DataView(this.#bytes.buffer);
   }
 
   /** Fast path for ASCII text, which includes almost all paths. Returns false and writes nothing for other text. */
-  #ascii(text: string): boolean {
-    this.#room(4 + text.length);
+  #tryWriteAscii(text: string): boolean {
+    this.#ensureCapacity(4 + text.length);
     const bytes = this.#bytes;
     const start = this.#length + 4;
     for (let i = 0; i < text.length; i++) {
@@ -114,10 +114,10 @@ export class JuteWriter {
     this.#length = 0;
   }
 
-  #room(more: number): void {
-    const need = this.#length + more;
-    if (need <= this.#bytes.length) return;
-    const bytes = new Uint8Array(Math.max(need, this.#bytes.length * 2));
+  #ensureCapacity(extraBytes: number): void {
+    const required = this.#length + extraBytes;
+    if (required <= this.#bytes.length) return;
+    const bytes = new Uint8Array(Math.max(required, this.#bytes.length * 2));
     bytes.set(this.#bytes);
     this.#bytes = bytes;
     this.#view = new DataView(bytes.buffer);

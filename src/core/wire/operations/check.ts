@@ -4,13 +4,13 @@
  */
 
 import { Perms } from '../../model/acl.ts';
-import { int, record, ustring, type Infer } from '../jute/codec.ts';
-import { operation } from '../operation.ts';
+import { intCodec, defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
+import { defineOperation } from '../operation.ts';
 
-export const CheckVersionRequest = record('CheckVersionRequest', { path: ustring, version: int });
-export type CheckVersionRequest = Infer<typeof CheckVersionRequest>;
+export const CheckVersionRequest = defineRecordCodec('CheckVersionRequest', { path: ustringCodec, version: intCodec });
+export type CheckVersionRequest = InferCodecValue<typeof CheckVersionRequest>;
 
-export const check = operation({
+export const CHECK_OPERATION = defineOperation({
   name: 'check',
   code: 13,
   request: CheckVersionRequest,

@@ -4,11 +4,11 @@
  */
 
 import { Perms } from '../../model/acl.ts';
-import { operation } from '../operation.ts';
+import { defineOperation } from '../operation.ts';
 import { CreateRequest } from './create.ts';
 import { Create2Response } from './create2.ts';
 
-export const createContainer = operation({
+export const CREATE_CONTAINER_OPERATION = defineOperation({
   name: 'createContainer',
   code: 19,
   request: CreateRequest,

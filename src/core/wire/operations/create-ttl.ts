@@ -4,21 +4,21 @@
  */
 
 import { Perms } from '../../model/acl.ts';
-import { buffer, int, long, nullableVector, record, ustring, type Infer } from '../jute/codec.ts';
-import { operation } from '../operation.ts';
-import { WantedAcl } from '../records/shared.ts';
+import { bufferCodec, intCodec, longCodec, defineNullableVectorCodec, defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
+import { defineOperation } from '../operation.ts';
+import { RequestedAclRecord } from '../records/shared.ts';
 import { Create2Response } from './create2.ts';
 
-export const CreateTtlRequest = record('CreateTTLRequest', {
-  path: ustring,
-  data: buffer,
-  acl: nullableVector(WantedAcl),
-  flags: int,
-  ttl: long,
+export const CreateTtlRequest = defineRecordCodec('CreateTTLRequest', {
+  path: ustringCodec,
+  data: bufferCodec,
+  acl: defineNullableVectorCodec(RequestedAclRecord),
+  flags: intCodec,
+  ttl: longCodec,
 });
-export type CreateTtlRequest = Infer<typeof CreateTtlRequest>;
+export type CreateTtlRequest = InferCodecValue<typeof CreateTtlRequest>;
 
-export const createTtl = operation({
+export const CREATE_TTL_OPERATION = defineOperation({
   name: 'createTTL',
   code: 21,
   request: CreateTtlRequest,

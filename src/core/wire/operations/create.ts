@@ -1,22 +1,22 @@
 /** The create operation creates a znode and returns its path. */
 
 import { Perms } from '../../model/acl.ts';
-import { buffer, int, nullableVector, record, ustring, type Infer } from '../jute/codec.ts';
-import { operation } from '../operation.ts';
-import { WantedAcl } from '../records/shared.ts';
+import { bufferCodec, intCodec, defineNullableVectorCodec, defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
+import { defineOperation } from '../operation.ts';
+import { RequestedAclRecord } from '../records/shared.ts';
 
 /** The request record of create, create2 and createContainer. `flags` is a CreateMode. */
-export const CreateRequest = record('CreateRequest', {
-  path: ustring,
-  data: buffer,
-  acl: nullableVector(WantedAcl),
-  flags: int,
+export const CreateRequest = defineRecordCodec('CreateRequest', {
+  path: ustringCodec,
+  data: bufferCodec,
+  acl: defineNullableVectorCodec(RequestedAclRecord),
+  flags: intCodec,
 });
-export type CreateRequest = Infer<typeof CreateRequest>;
+export type CreateRequest = InferCodecValue<typeof CreateRequest>;
 
-const CreateResponse = record('CreateResponse', { path: ustring });
+const CreateResponse = defineRecordCodec('CreateResponse', { path: ustringCodec });
 
-export const create = operation({
+export const CREATE_OPERATION = defineOperation({
   name: 'create',
   code: 1,
   request: CreateRequest,

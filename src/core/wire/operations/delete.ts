@@ -1,13 +1,13 @@
 /** The delete operation removes a znode that has no children. It requires DELETE permission on the parent. */
 
 import { Perms } from '../../model/acl.ts';
-import { int, record, ustring, type Infer } from '../jute/codec.ts';
-import { operation } from '../operation.ts';
+import { intCodec, defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
+import { defineOperation } from '../operation.ts';
 
-export const DeleteRequest = record('DeleteRequest', { path: ustring, version: int });
-export type DeleteRequest = Infer<typeof DeleteRequest>;
+export const DeleteRequest = defineRecordCodec('DeleteRequest', { path: ustringCodec, version: intCodec });
+export type DeleteRequest = InferCodecValue<typeof DeleteRequest>;
 
-export const deleteNode = operation({
+export const DELETE_OPERATION = defineOperation({
   name: 'delete',
   code: 2,
   request: DeleteRequest,

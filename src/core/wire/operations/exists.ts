@@ -3,18 +3,18 @@
  * permission since ZooKeeper 3.8.4 and 3.9.2.
  */
 
-import { bool, record, ustring, type Infer } from '../jute/codec.ts';
-import { operation } from '../operation.ts';
+import { boolCodec, defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
+import { defineOperation } from '../operation.ts';
 import { StatRecord } from '../records/shared.ts';
 
 /** The request record of exists, getData, getChildren and getChildren2: a path and whether to set a watch. */
-export const PathWatchRequest = record('PathWatchRequest', { path: ustring, watch: bool });
-export type PathWatchRequest = Infer<typeof PathWatchRequest>;
+export const PathWatchRequest = defineRecordCodec('PathWatchRequest', { path: ustringCodec, watch: boolCodec });
+export type PathWatchRequest = InferCodecValue<typeof PathWatchRequest>;
 
 /** The response record of exists, setData and setACL. */
-export const StatResponse = record('StatResponse', { stat: StatRecord });
+export const StatResponse = defineRecordCodec('StatResponse', { stat: StatRecord });
 
-export const exists = operation({
+export const EXISTS_OPERATION = defineOperation({
   name: 'exists',
   code: 3,
   request: PathWatchRequest,

@@ -1,18 +1,18 @@
 /** The getACL operation returns a znode's ACL. Digest ids are masked unless the client has ADMIN permission. */
 
 import { Perms } from '../../model/acl.ts';
-import { record, ustring, vector, type Infer } from '../jute/codec.ts';
-import { operation } from '../operation.ts';
+import { defineRecordCodec, ustringCodec, defineVectorCodec, type InferCodecValue } from '../jute/codec.ts';
+import { defineOperation } from '../operation.ts';
 import { AclRecord, StatRecord } from '../records/shared.ts';
 
 /** The request record of getACL, sync and getAllChildrenNumber, and the response record of sync. */
-export const PathRecord = record('PathRecord', { path: ustring });
-export type PathRecord = Infer<typeof PathRecord>;
+export const PathRecord = defineRecordCodec('PathRecord', { path: ustringCodec });
+export type PathRecord = InferCodecValue<typeof PathRecord>;
 
-export const GetAclResponse = record('GetACLResponse', { acl: vector(AclRecord), stat: StatRecord });
-export type GetAclResponse = Infer<typeof GetAclResponse>;
+export const GetAclResponse = defineRecordCodec('GetACLResponse', { acl: defineVectorCodec(AclRecord), stat: StatRecord });
+export type GetAclResponse = InferCodecValue<typeof GetAclResponse>;
 
-export const getAcl = operation({
+export const GET_ACL_OPERATION = defineOperation({
   name: 'getACL',
   code: 6,
   request: PathRecord,

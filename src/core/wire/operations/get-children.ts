@@ -4,16 +4,16 @@
  */
 
 import { Perms } from '../../model/acl.ts';
-import { record, ustrings, type Infer } from '../jute/codec.ts';
-import { operation } from '../operation.ts';
+import { defineRecordCodec, ustringVectorCodec, type InferCodecValue } from '../jute/codec.ts';
+import { defineOperation } from '../operation.ts';
 import { StatRecord } from '../records/shared.ts';
 import { PathWatchRequest } from './exists.ts';
 
-export const GetChildrenResponse = record('GetChildrenResponse', { children: ustrings });
-export const GetChildren2Response = record('GetChildren2Response', { children: ustrings, stat: StatRecord });
-export type GetChildren2Response = Infer<typeof GetChildren2Response>;
+export const GetChildrenResponse = defineRecordCodec('GetChildrenResponse', { children: ustringVectorCodec });
+export const GetChildren2Response = defineRecordCodec('GetChildren2Response', { children: ustringVectorCodec, stat: StatRecord });
+export type GetChildren2Response = InferCodecValue<typeof GetChildren2Response>;
 
-export const getChildren = operation({
+export const GET_CHILDREN_OPERATION = defineOperation({
   name: 'getChildren',
   code: 8,
   request: PathWatchRequest,
@@ -24,7 +24,7 @@ export const getChildren = operation({
   label: 'GETC',
 });
 
-export const getChildren2 = operation({
+export const GET_CHILDREN2_OPERATION = defineOperation({
   name: 'getChildren2',
   code: 12,
   request: PathWatchRequest,

@@ -1,15 +1,15 @@
 /** The getData operation returns a znode's data and stat. */
 
 import { Perms } from '../../model/acl.ts';
-import { buffer, record, type Infer } from '../jute/codec.ts';
-import { operation } from '../operation.ts';
+import { bufferCodec, defineRecordCodec, type InferCodecValue } from '../jute/codec.ts';
+import { defineOperation } from '../operation.ts';
 import { StatRecord } from '../records/shared.ts';
 import { PathWatchRequest } from './exists.ts';
 
-export const GetDataResponse = record('GetDataResponse', { data: buffer, stat: StatRecord });
-export type GetDataResponse = Infer<typeof GetDataResponse>;
+export const GetDataResponse = defineRecordCodec('GetDataResponse', { data: bufferCodec, stat: StatRecord });
+export type GetDataResponse = InferCodecValue<typeof GetDataResponse>;
 
-export const getData = operation({
+export const GET_DATA_OPERATION = defineOperation({
   name: 'getData',
   code: 4,
   request: PathWatchRequest,

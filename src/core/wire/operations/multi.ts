@@ -6,19 +6,19 @@
 
 import type { Stat } from '../../model/stat.ts';
 import { WireError } from '../../model/errors.ts';
-import type { Codec } from '../jute/codec.ts';
-import { operation } from '../operation.ts';
+import type { JuteCodec } from '../jute/codec.ts';
+import { defineOperation } from '../operation.ts';
 import { ErrorResponse, MultiHeader } from '../records/headers.ts';
-import { check, type CheckVersionRequest } from './check.ts';
-import { create, type CreateRequest } from './create.ts';
-import { create2 } from './create2.ts';
-import { createContainer } from './create-container.ts';
-import { createTtl, type CreateTtlRequest } from './create-ttl.ts';
-import { deleteNode, type DeleteRequest } from './delete.ts';
+import { CHECK_OPERATION, type CheckVersionRequest } from './check.ts';
+import { CREATE_OPERATION, type CreateRequest } from './create.ts';
+import { CREATE2_OPERATION } from './create2.ts';
+import { CREATE_CONTAINER_OPERATION } from './create-container.ts';
+import { CREATE_TTL_OPERATION, type CreateTtlRequest } from './create-ttl.ts';
+import { DELETE_OPERATION, type DeleteRequest } from './delete.ts';
 import type { PathWatchRequest } from './exists.ts';
-import { getChildren } from './get-children.ts';
-import { getData } from './get-data.ts';
-import { setData, type SetDataRequest } from './set-data.ts';
+import { GET_CHILDREN_OPERATION } from './get-children.ts';
+import { GET_DATA_OPERATION } from './get-data.ts';
+import { SET_DATA_OPERATION, type SetDataRequest } from './set-data.ts';
 
 /** One operation in a multi. `type` is its opcode. */
 export type MultiOp =
@@ -41,22 +41,22 @@ export type MultiResult =
   | { readonly type: 8; readonly children: readonly string[] }
   | { readonly type: -1; readonly err: number };
 
-const END: MultiHeader = { type: -1, done: true, err: -1 };
+const END_HEADER: MultiHeader = { type: -1, done: true, err: -1 };
 
-const WRITE_PARTS = new Map<number, Codec<never>>(
-  [create, create2, createContainer, createTtl, deleteNode, setData, check].map((op) => [
+const WRITE_OP_CODECS = new Map<number, JuteCodec<never>>(
+  [CREATE_OPERATION, CREATE2_OPERATION, CREATE_CONTAINER_OPERATION, CREATE_TTL_OPERATION, DELETE_OPERATION, SET_DATA_OPERATION, CHECK_OPERATION].map((op) => [
     op.code,
-    op.request as unknown as Codec<never>,
+    op.request as unknown as JuteCodec<never>,
   ]),
 );
-const READ_PARTS = new Map<number, Codec<never>>(
-  [getChildren, getData].map((op) => [op.code, op.request as unknown as Codec<never>]),
+const READ_OP_CODECS = new Map<number, JuteCodec<never>>(
+  [GET_CHILDREN_OPERATION, GET_DATA_OPERATION].map((op) => [op.code, op.request as unknown as JuteCodec<never>]),
 );
 
 function requestCodec<Op extends { readonly type: number; readonly request: unknown }>(
   name: string,
-  parts: ReadonlyMap<number, Codec<never>>,
-): Codec<readonly Op[]> {
+  parts: ReadonlyMap<number, JuteCodec<never>>,
+): JuteCodec<readonly Op[]> {
   return {
     name,
     bytesMin: 9,
@@ -65,7 +65,7 @@ function requestCodec<Op extends { readonly type: number; readonly request: unkn
       for (;;) {
         const header = MultiHeader.read(r);
         if (header.done) return ops;
-        const codec = parts.get(header.type) as Codec<unknown> | undefined;
+        const codec = parts.get(header.type) as JuteCodec<unknown> | undefined;
         if (codec === undefined) throw new WireError(`operation ${header.type} within a ${name}`);
         ops.push({ type: header.type, request: codec.read(r) } as Op);
       }
@@ -73,21 +73,21 @@ function requestCodec<Op extends { readonly type: number; readonly request: unkn
     write(w, ops) {
       for (const op of ops) {
         MultiHeader.write(w, { type: op.type, done: false, err: -1 });
-        const codec = parts.get(op.type) as Codec<unknown> | undefined;
+        const codec = parts.get(op.type) as JuteCodec<unknown> | undefined;
         if (codec === undefined) throw new WireError(`operation ${op.type} within a ${name}`);
         codec.write(w, op.request);
       }
-      MultiHeader.write(w, END);
+      MultiHeader.write(w, END_HEADER);
     },
   };
 }
 
-const RESULT_PARTS = new Map<number, Codec<unknown>>(
-  [create, create2, setData, getData, getChildren].map((op) => [op.code, op.response as unknown as Codec<unknown>]),
+const RESULT_CODECS = new Map<number, JuteCodec<unknown>>(
+  [CREATE_OPERATION, CREATE2_OPERATION, SET_DATA_OPERATION, GET_DATA_OPERATION, GET_CHILDREN_OPERATION].map((op) => [op.code, op.response as unknown as JuteCodec<unknown>]),
 );
 
 /** The response record of multi and multiRead. */
-export const MultiResponse: Codec<readonly MultiResult[]> = {
+export const MultiResponse: JuteCodec<readonly MultiResult[]> = {
   name: 'MultiResponse',
   bytesMin: 9,
   read(r) {
@@ -105,24 +105,24 @@ export const MultiResponse: Codec<readonly MultiResult[]> = {
       const err = result.type === -1 ? result.err : 0;
       MultiHeader.write(w, { type: result.type, done: false, err });
       if (result.type === -1) ErrorResponse.write(w, { err });
-      else RESULT_PARTS.get(result.type)?.write(w, result);
+      else RESULT_CODECS.get(result.type)?.write(w, result);
     }
-    MultiHeader.write(w, END);
+    MultiHeader.write(w, END_HEADER);
   },
 };
 
-function readResult(type: number, r: Parameters<Codec<unknown>['read']>[0]): MultiResult {
+function readResult(type: number, r: Parameters<JuteCodec<unknown>['read']>[0]): MultiResult {
   if (type === -1) return { type, err: ErrorResponse.read(r).err };
-  if (type === deleteNode.code || type === check.code) return { type: type as 2 | 13 };
-  const codec = RESULT_PARTS.get(type);
+  if (type === DELETE_OPERATION.code || type === CHECK_OPERATION.code) return { type: type as 2 | 13 };
+  const codec = RESULT_CODECS.get(type);
   if (codec === undefined) throw new WireError(`a result of type ${type} within a multi`);
   return { type, ...(codec.read(r) as object) } as MultiResult;
 }
 
-export const MultiRequest = requestCodec<MultiOp>('multi', WRITE_PARTS);
-export const MultiReadRequest = requestCodec<MultiReadOp>('multiRead', READ_PARTS);
+export const MultiRequest = requestCodec<MultiOp>('multi', WRITE_OP_CODECS);
+export const MultiReadRequest = requestCodec<MultiReadOp>('multiRead', READ_OP_CODECS);
 
-export const multi = operation({
+export const MULTI_OPERATION = defineOperation({
   name: 'multi',
   code: 14,
   request: MultiRequest,
@@ -133,7 +133,7 @@ export const multi = operation({
   label: 'MULT',
 });
 
-export const multiRead = operation({
+export const MULTI_READ_OPERATION = defineOperation({
   name: 'multiRead',
   code: 22,
   request: MultiReadRequest,

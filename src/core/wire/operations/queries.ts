@@ -1,15 +1,15 @@
 /** The operations that query the session or a subtree: getEphemerals, getAllChildrenNumber and whoAmI. */
 
 import { Perms } from '../../model/acl.ts';
-import { int, lenientUstring, record, ustring, vector } from '../jute/codec.ts';
-import { operation } from '../operation.ts';
+import { intCodec, lenientUstringCodec, defineRecordCodec, ustringCodec, defineVectorCodec } from '../jute/codec.ts';
+import { defineOperation } from '../operation.ts';
 import { PathRecord } from './get-acl.ts';
 
-const GetEphemeralsRequest = record('GetEphemeralsRequest', { prefixPath: lenientUstring });
-const GetEphemeralsResponse = record('GetEphemeralsResponse', { ephemerals: vector(ustring) });
+const GetEphemeralsRequest = defineRecordCodec('GetEphemeralsRequest', { prefixPath: lenientUstringCodec });
+const GetEphemeralsResponse = defineRecordCodec('GetEphemeralsResponse', { ephemerals: defineVectorCodec(ustringCodec) });
 
 /** Lists the session's own ephemeral znodes whose paths start with a prefix. */
-export const getEphemerals = operation({
+export const GET_EPHEMERALS_OPERATION = defineOperation({
   name: 'getEphemerals',
   code: 103,
   request: GetEphemeralsRequest,
@@ -20,10 +20,10 @@ export const getEphemerals = operation({
   label: 'GETE',
 });
 
-const GetAllChildrenNumberResponse = record('GetAllChildrenNumberResponse', { totalNumber: int });
+const GetAllChildrenNumberResponse = defineRecordCodec('GetAllChildrenNumberResponse', { totalNumber: intCodec });
 
 /** Counts all descendants of a znode, excluding the znode itself. */
-export const getAllChildrenNumber = operation({
+export const GET_ALL_CHILDREN_NUMBER_OPERATION = defineOperation({
   name: 'getAllChildrenNumber',
   code: 104,
   request: PathRecord,
@@ -34,10 +34,10 @@ export const getAllChildrenNumber = operation({
   label: 'GETACN',
 });
 
-const ClientInfo = record('ClientInfo', { authScheme: ustring, user: ustring });
-export const WhoAmIResponse = record('WhoAmIResponse', { clientInfo: vector(ClientInfo) });
+const ClientInfo = defineRecordCodec('ClientInfo', { authScheme: ustringCodec, user: ustringCodec });
+export const WhoAmIResponse = defineRecordCodec('WhoAmIResponse', { clientInfo: defineVectorCodec(ClientInfo) });
 
-export const whoAmI = operation({
+export const WHO_AM_I_OPERATION = defineOperation({
   name: 'whoAmI',
   code: 107,
   request: null,

@@ -1,19 +1,19 @@
 /** The reconfig operation changes the ensemble's membership and returns the new configuration. */
 
 import { Perms } from '../../model/acl.ts';
-import { long, nullableUstring, record, type Infer } from '../jute/codec.ts';
-import { operation } from '../operation.ts';
+import { longCodec, nullableUstringCodec, defineRecordCodec, type InferCodecValue } from '../jute/codec.ts';
+import { defineOperation } from '../operation.ts';
 import { GetDataResponse } from './get-data.ts';
 
-export const ReconfigRequest = record('ReconfigRequest', {
-  joiningServers: nullableUstring,
-  leavingServers: nullableUstring,
-  newMembers: nullableUstring,
-  curConfigId: long,
+export const ReconfigRequest = defineRecordCodec('ReconfigRequest', {
+  joiningServers: nullableUstringCodec,
+  leavingServers: nullableUstringCodec,
+  newMembers: nullableUstringCodec,
+  curConfigId: longCodec,
 });
-export type ReconfigRequest = Infer<typeof ReconfigRequest>;
+export type ReconfigRequest = InferCodecValue<typeof ReconfigRequest>;
 
-export const reconfig = operation({
+export const RECONFIG_OPERATION = defineOperation({
   name: 'reconfig',
   code: 16,
   request: ReconfigRequest,

@@ -1,15 +1,15 @@
 /** The setACL operation replaces a znode's ACL if the expected aversion matches. -1 matches any version. */
 
 import { Perms } from '../../model/acl.ts';
-import { int, nullableVector, record, ustring, type Infer } from '../jute/codec.ts';
-import { operation } from '../operation.ts';
-import { WantedAcl } from '../records/shared.ts';
+import { intCodec, defineNullableVectorCodec, defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
+import { defineOperation } from '../operation.ts';
+import { RequestedAclRecord } from '../records/shared.ts';
 import { StatResponse } from './exists.ts';
 
-export const SetAclRequest = record('SetACLRequest', { path: ustring, acl: nullableVector(WantedAcl), version: int });
-export type SetAclRequest = Infer<typeof SetAclRequest>;
+export const SetAclRequest = defineRecordCodec('SetACLRequest', { path: ustringCodec, acl: defineNullableVectorCodec(RequestedAclRecord), version: intCodec });
+export type SetAclRequest = InferCodecValue<typeof SetAclRequest>;
 
-export const setAcl = operation({
+export const SET_ACL_OPERATION = defineOperation({
   name: 'setACL',
   code: 7,
   request: SetAclRequest,

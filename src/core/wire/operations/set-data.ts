@@ -1,14 +1,14 @@
 /** The setData operation replaces a znode's data if the expected version matches. -1 matches any version. */
 
 import { Perms } from '../../model/acl.ts';
-import { buffer, int, record, ustring, type Infer } from '../jute/codec.ts';
-import { operation } from '../operation.ts';
+import { bufferCodec, intCodec, defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
+import { defineOperation } from '../operation.ts';
 import { StatResponse } from './exists.ts';
 
-export const SetDataRequest = record('SetDataRequest', { path: ustring, data: buffer, version: int });
-export type SetDataRequest = Infer<typeof SetDataRequest>;
+export const SetDataRequest = defineRecordCodec('SetDataRequest', { path: ustringCodec, data: bufferCodec, version: intCodec });
+export type SetDataRequest = InferCodecValue<typeof SetDataRequest>;
 
-export const setData = operation({
+export const SET_DATA_OPERATION = defineOperation({
   name: 'setData',
   code: 5,
   request: SetDataRequest,

@@ -1,9 +1,9 @@
 /** The sync operation makes the connected server catch up with the leader before it answers later reads. */
 
-import { operation } from '../operation.ts';
+import { defineOperation } from '../operation.ts';
 import { PathRecord } from './get-acl.ts';
 
-export const sync = operation({
+export const SYNC_OPERATION = defineOperation({
   name: 'sync',
   code: 9,
   request: PathRecord,

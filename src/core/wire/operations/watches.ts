@@ -1,13 +1,13 @@
 /** The operations that add, check and remove watches, and that register them again after a reconnect. */
 
-import { int, long, record, ustring, vector, type Infer } from '../jute/codec.ts';
-import { operation } from '../operation.ts';
+import { intCodec, longCodec, defineRecordCodec, ustringCodec, defineVectorCodec, type InferCodecValue } from '../jute/codec.ts';
+import { defineOperation } from '../operation.ts';
 import { ErrorResponse } from '../records/headers.ts';
 
 /** The `type` field is a WatcherType. */
-const WatchesRequest = record('CheckWatchesRequest', { path: ustring, type: int });
+const WatchesRequest = defineRecordCodec('CheckWatchesRequest', { path: ustringCodec, type: intCodec });
 
-export const checkWatches = operation({
+export const CHECK_WATCHES_OPERATION = defineOperation({
   name: 'checkWatches',
   code: 17,
   request: WatchesRequest,
@@ -18,7 +18,7 @@ export const checkWatches = operation({
   label: 'CHKW',
 });
 
-export const removeWatches = operation({
+export const REMOVE_WATCHES_OPERATION = defineOperation({
   name: 'removeWatches',
   code: 18,
   request: WatchesRequest,
@@ -30,16 +30,16 @@ export const removeWatches = operation({
 });
 
 const setWatchesFields = {
-  relativeZxid: long,
-  dataWatches: vector(ustring),
-  existWatches: vector(ustring),
-  childWatches: vector(ustring),
+  relativeZxid: longCodec,
+  dataWatches: defineVectorCodec(ustringCodec),
+  existWatches: defineVectorCodec(ustringCodec),
+  childWatches: defineVectorCodec(ustringCodec),
 } as const;
 
-export const SetWatchesRequest = record('SetWatches', setWatchesFields);
-export type SetWatchesRequest = Infer<typeof SetWatchesRequest>;
+export const SetWatchesRequest = defineRecordCodec('SetWatches', setWatchesFields);
+export type SetWatchesRequest = InferCodecValue<typeof SetWatchesRequest>;
 
-export const setWatches = operation({
+export const SET_WATCHES_OPERATION = defineOperation({
   name: 'setWatches',
   code: 101,
   request: SetWatchesRequest,
@@ -50,14 +50,14 @@ export const setWatches = operation({
   label: 'SETW',
 });
 
-export const SetWatches2Request = record('SetWatches2', {
+export const SetWatches2Request = defineRecordCodec('SetWatches2', {
   ...setWatchesFields,
-  persistentWatches: vector(ustring),
-  persistentRecursiveWatches: vector(ustring),
+  persistentWatches: defineVectorCodec(ustringCodec),
+  persistentRecursiveWatches: defineVectorCodec(ustringCodec),
 });
-export type SetWatches2Request = Infer<typeof SetWatches2Request>;
+export type SetWatches2Request = InferCodecValue<typeof SetWatches2Request>;
 
-export const setWatches2 = operation({
+export const SET_WATCHES2_OPERATION = defineOperation({
   name: 'setWatches2',
   code: 105,
   request: SetWatches2Request,
@@ -69,10 +69,10 @@ export const setWatches2 = operation({
 });
 
 /** The `mode` field is an AddWatchMode. */
-const AddWatchRequest = record('AddWatchRequest', { path: ustring, mode: int });
+const AddWatchRequest = defineRecordCodec('AddWatchRequest', { path: ustringCodec, mode: intCodec });
 
 /** This is the only operation whose successful reply is an ErrorResponse, with the code 0. */
-export const addWatch = operation({
+export const ADD_WATCH_OPERATION = defineOperation({
   name: 'addWatch',
   code: 106,
   request: AddWatchRequest,

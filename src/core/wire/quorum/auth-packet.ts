@@ -3,16 +3,16 @@
  * It has no length prefix. It comes first on the quorum port, and after the initial message on the election port.
  */
 
-import { NO_BYTES, concatBytes } from '../../base/bytes.ts';
+import { EMPTY_BYTES, concatBytes } from '../../base/bytes.ts';
 import { JuteReader } from '../jute/jute-reader.ts';
 import { JuteWriter } from '../jute/jute-writer.ts';
 import { QuorumWireError } from './quorum-wire-error.ts';
 
-export const AUTH_STATUS = { inProgress: 0, success: 1, error: -1 } as const;
-export type AuthStatus = (typeof AUTH_STATUS)[keyof typeof AUTH_STATUS];
+export const QUORUM_AUTH_STATUS = { inProgress: 0, success: 1, error: -1 } as const;
+export type QuorumAuthStatus = (typeof QUORUM_AUTH_STATUS)[keyof typeof QUORUM_AUTH_STATUS];
 
-export interface AuthPacket {
-  readonly status: AuthStatus;
+export interface QuorumAuthPacket {
+  readonly status: QuorumAuthStatus;
   readonly token: Uint8Array;
 }
 
@@ -24,9 +24,9 @@ const MAGIC = 0x5f24_3501_3501_edccn;
 const MAGIC_BYTES = 8;
 const HEAD_BYTES = 16;
 /** This limit is larger than any DIGEST-MD5 token. */
-const TOKEN_BYTES_MAX = 16 * 1024;
+const MAX_TOKEN_BYTES = 16 * 1024;
 
-export function encodeAuthPacket({ status, token }: AuthPacket): Uint8Array {
+export function encodeQuorumAuthPacket({ status, token }: QuorumAuthPacket): Uint8Array {
   const writer = new JuteWriter();
   writer.long(MAGIC);
   writer.int(status);
@@ -38,8 +38,8 @@ export function encodeAuthPacket({ status, token }: AuthPacket): Uint8Array {
  * Reads auth packets from a byte stream one at a time, because the bytes after the last packet belong to another
  * protocol.
  */
-export class AuthPacketReader {
-  #bytes: Uint8Array = NO_BYTES;
+export class QuorumAuthPacketReader {
+  #bytes: Uint8Array = EMPTY_BYTES;
 
   push(chunk: Uint8Array): void {
     this.#bytes = this.#bytes.length === 0 ? chunk : concatBytes([this.#bytes, chunk]);
@@ -49,7 +49,7 @@ export class AuthPacketReader {
    * Returns whether the buffered bytes start an auth packet, or null if more bytes are needed
    * (QuorumAuth.nextPacketIsAuth).
    */
-  begins(): boolean | null {
+  nextPacketIsAuth(): boolean | null {
     return this.#bytes.length < MAGIC_BYTES ? null : new JuteReader(this.#bytes).long() === MAGIC;
   }
 
@@ -58,7 +58,7 @@ export class AuthPacketReader {
    *
    * @throws QuorumWireError (AuthPacket) if the packet is invalid.
    */
-  next(): AuthPacket | null {
+  next(): QuorumAuthPacket | null {
     if (this.#bytes.length < HEAD_BYTES) return null;
     const reader = new JuteReader(this.#bytes);
     if (reader.long() !== MAGIC)
@@ -66,10 +66,10 @@ export class AuthPacketReader {
     const status = reader.int();
     const length = reader.int();
     if (!isStatus(status)) throw new QuorumWireError('AuthPacket', `a SASL packet with the status ${status}`);
-    if (length < -1 || length > TOKEN_BYTES_MAX)
+    if (length < -1 || length > MAX_TOKEN_BYTES)
       throw new QuorumWireError('AuthPacket', `a SASL token of ${length} bytes`);
     if (reader.remaining < length) return null;
-    const token = length <= 0 ? NO_BYTES : reader.raw(length);
+    const token = length <= 0 ? EMPTY_BYTES : reader.raw(length);
     this.#bytes = this.#bytes.subarray(HEAD_BYTES + Math.max(0, length));
     return { status, token };
   }
@@ -80,6 +80,6 @@ export class AuthPacketReader {
   }
 }
 
-function isStatus(status: number): status is AuthStatus {
-  return status === AUTH_STATUS.inProgress || status === AUTH_STATUS.success || status === AUTH_STATUS.error;
+function isStatus(status: number): status is QuorumAuthStatus {
+  return status === QUORUM_AUTH_STATUS.inProgress || status === QUORUM_AUTH_STATUS.success || status === QUORUM_AUTH_STATUS.error;
 }

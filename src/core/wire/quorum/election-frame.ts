@@ -3,20 +3,20 @@
  * (QuorumCnxManager).
  */
 
-import { FrameDecoder, encodeFrame, rawPart } from '../framing.ts';
+import { FrameDecoder, encodeFrame, rawFramePart } from '../framing.ts';
 import { WireError } from '../../model/errors.ts';
 import { QuorumWireError } from './quorum-wire-error.ts';
 
 /** This limit is the same as QuorumCnxManager.PACKETMAXSIZE. */
-const ELECTION_FRAME_BYTES_MAX = 512 * 1024;
+const MAX_ELECTION_FRAME_BYTES = 512 * 1024;
 
-export function electionFrame(payload: Uint8Array): Uint8Array {
-  return encodeFrame(rawPart(payload));
+export function encodeElectionFrame(payload: Uint8Array): Uint8Array {
+  return encodeFrame(rawFramePart(payload));
 }
 
 /** Splits the bytes of an election connection into notification payloads. */
 export class ElectionFrameDecoder {
-  readonly #frames = new FrameDecoder(ELECTION_FRAME_BYTES_MAX);
+  readonly #frames = new FrameDecoder(MAX_ELECTION_FRAME_BYTES);
 
   /** The number of received bytes that belong to an incomplete frame. */
   get pendingBytes(): number {

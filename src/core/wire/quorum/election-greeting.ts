@@ -3,14 +3,14 @@
  * sends its id and the addresses at which it can be called back. The other side sends none.
  */
 
-import { NO_BYTES, concatBytes } from '../../base/bytes.ts';
+import { EMPTY_BYTES, concatBytes } from '../../base/bytes.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
 import { splitAddress, type HostPort } from '../../model/server-names.ts';
 import { JuteReader } from '../jute/jute-reader.ts';
 import { JuteWriter } from '../jute/jute-writer.ts';
-import { QuorumWireError, TLS_RECORD_START, tlsNotSpoken } from './quorum-wire-error.ts';
+import { QuorumWireError, TLS_RECORD_START, createUnexpectedTlsError } from './quorum-wire-error.ts';
 
-export interface Greeting {
+export interface ElectionInitialMessage {
   /**
    * Version 0 is a bare server id (before 3.5), version 1 has one address, and version 2 has several
    * (multiAddress.enabled).
@@ -27,10 +27,10 @@ const VERSIONS: ReadonlyMap<bigint, 1 | 2> = new Map([
 ]);
 const VERSION_NUMBERS = { 1: -65_536n, 2: -65_535n } as const;
 /** This limit is the same as QuorumCnxManager.maxBuffer. */
-const ADDRESS_BYTES_MAX = 2048;
-const PORT_MAX = 65_535;
+const MAX_ADDRESS_BYTES = 2048;
+const MAX_PORT = 65_535;
 
-export function encodeGreeting(greeting: Greeting): Uint8Array {
+export function encodeElectionInitialMessage(greeting: ElectionInitialMessage): Uint8Array {
   const writer = new JuteWriter();
   if (greeting.version === 0) {
     writer.long(greeting.sid);
@@ -49,27 +49,27 @@ function formatHostPort({ host, port }: HostPort): string {
 }
 
 /** Buffers received chunks until the initial message is complete. */
-export class GreetingReader {
-  #bytes: Uint8Array = NO_BYTES;
+export class ElectionInitialMessageReader {
+  #bytes: Uint8Array = EMPTY_BYTES;
 
   /**
    * @returns The message and the bytes after it, or null if more bytes are needed.
    * @throws QuorumWireError (GreetingVersion, GreetingLength or GreetingAddress) if the message is invalid.
    */
-  push(chunk: Uint8Array): { readonly greeting: Greeting; readonly rest: Uint8Array } | null {
+  push(chunk: Uint8Array): { readonly greeting: ElectionInitialMessage; readonly rest: Uint8Array } | null {
     this.#bytes = this.#bytes.length === 0 ? chunk : concatBytes([this.#bytes, chunk]);
     const bytes = this.#bytes;
     if (bytes.length < 8) return null;
     const reader = new JuteReader(bytes);
     const first = reader.long();
-    if (first >> 48n === BigInt(TLS_RECORD_START)) throw tlsNotSpoken('GreetingVersion');
+    if (first >> 48n === BigInt(TLS_RECORD_START)) throw createUnexpectedTlsError('GreetingVersion');
     if (first >= 0n) return { greeting: { version: 0, sid: first, addresses: [] }, rest: bytes.subarray(8) };
     const version = VERSIONS.get(first);
     if (version === undefined) throw new QuorumWireError('GreetingVersion', `a greeting of version ${first}`);
     if (bytes.length < 20) return null;
     const sid = reader.long();
     const length = reader.int();
-    if (length <= 0 || length > ADDRESS_BYTES_MAX) {
+    if (length <= 0 || length > MAX_ADDRESS_BYTES) {
       throw new QuorumWireError('GreetingLength', `a greeting of server ${sid} with ${length} bytes of address`);
     }
     if (reader.remaining < length) return null;
@@ -100,12 +100,12 @@ function parseAddresses(text: string): HostPort[] {
 
 /** @throws QuorumWireError (GreetingAddress) if the text is not a valid host:port. */
 function parseHostPort(text: string): HostPort {
-  const found = splitAddress(text);
-  const port = /^[+-]?\d{1,10}$/.test(found?.port ?? '') ? Number(found?.port) : -1;
-  if (found === null || port < 0 || port > PORT_MAX) {
+  const parsed = splitAddress(text);
+  const port = /^[+-]?\d{1,10}$/.test(parsed?.port ?? '') ? Number(parsed?.port) : -1;
+  if (parsed === null || port < 0 || port > MAX_PORT) {
     throw new QuorumWireError('GreetingAddress', `${JSON.stringify(text)} in a greeting is no host:port`);
   }
-  return { host: found.host, port };
+  return { host: parsed.host, port };
 }
 
 /** A wildcard address is useless to another machine, which cannot connect to it. */

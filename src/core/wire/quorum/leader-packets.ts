@@ -3,12 +3,12 @@
  * at this level.
  */
 
-import { NO_BYTES } from '../../base/bytes.ts';
+import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
-import { epochOf, makeZxid } from '../../model/zxid.ts';
+import { getZxidEpoch, makeZxid } from '../../model/zxid.ts';
 import { JuteWriter } from '../jute/jute-writer.ts';
-import { LEARNER_PROTOCOL, PACKET } from './packet-types.ts';
-import { payloadBytes, payloadReader } from './payloads.ts';
+import { LEARNER_PROTOCOL_VERSION, QUORUM_PACKET_TYPE } from './packet-types.ts';
+import { requirePacketData, createPacketDataReader } from './payloads.ts';
 import type { QuorumPacket } from './quorum-packet.ts';
 
 export type LeaderPacket =
@@ -29,12 +29,12 @@ export type LeaderPacket =
   | { readonly kind: 'revalidated'; readonly sessionId: bigint; readonly valid: boolean };
 
 /** The packet types that carry only a zxid. */
-const BARE = {
-  diff: PACKET.diff,
-  trunc: PACKET.trunc,
-  snap: PACKET.snap,
-  commit: PACKET.commit,
-  ping: PACKET.ping,
+const ZXID_ONLY_TYPES = {
+  diff: QUORUM_PACKET_TYPE.diff,
+  trunc: QUORUM_PACKET_TYPE.trunc,
+  snap: QUORUM_PACKET_TYPE.snap,
+  commit: QUORUM_PACKET_TYPE.commit,
+  ping: QUORUM_PACKET_TYPE.ping,
 } as const;
 const UP_TO_DATE_ZXID = -1n;
 const REVALIDATE_ZXID = -1n;
@@ -43,54 +43,54 @@ const DESIGNATED_BYTES = 8;
 const REVALIDATED_BYTES = 9;
 
 /** Converts a message from the leader to a QuorumPacket. */
-export function leaderPacket(message: LeaderPacket): QuorumPacket {
+export function buildLeaderQuorumPacket(message: LeaderPacket): QuorumPacket {
   switch (message.kind) {
     case 'leaderInfo':
       return packet(
-        PACKET.leaderInfo,
+        QUORUM_PACKET_TYPE.leaderInfo,
         makeZxid(message.epoch, 0),
-        data((writer) => writer.int(message.protocolVersion)),
+        buildPayload((writer) => writer.int(message.protocolVersion)),
       );
     case 'diff':
     case 'trunc':
     case 'snap':
     case 'commit':
     case 'ping':
-      return packet(BARE[message.kind], message.zxid, null);
+      return packet(ZXID_ONLY_TYPES[message.kind], message.zxid, null);
     case 'proposal':
-      return packet(PACKET.proposal, message.zxid, message.txn);
+      return packet(QUORUM_PACKET_TYPE.proposal, message.zxid, message.txn);
     case 'inform':
-      return packet(PACKET.inform, message.zxid, message.txn);
+      return packet(QUORUM_PACKET_TYPE.inform, message.zxid, message.txn);
     case 'commitAndActivate':
       return packet(
-        PACKET.commitAndActivate,
+        QUORUM_PACKET_TYPE.commitAndActivate,
         message.zxid,
-        data((writer) => writer.long(message.designatedLeader)),
+        buildPayload((writer) => writer.long(message.designatedLeader)),
       );
     case 'informAndActivate':
       return packet(
-        PACKET.informAndActivate,
+        QUORUM_PACKET_TYPE.informAndActivate,
         message.zxid,
-        data((writer) => {
+        buildPayload((writer) => {
           writer.long(message.designatedLeader);
           writer.raw(message.txn);
         }),
       );
     case 'newLeader':
       return packet(
-        PACKET.newLeader,
+        QUORUM_PACKET_TYPE.newLeader,
         makeZxid(message.epoch, 0),
         message.config === null ? null : encodeUtf8(message.config),
       );
     case 'upToDate':
-      return packet(PACKET.upToDate, UP_TO_DATE_ZXID, null);
+      return packet(QUORUM_PACKET_TYPE.upToDate, UP_TO_DATE_ZXID, null);
     case 'sync':
-      return packet(PACKET.sync, SYNC_ZXID, null);
+      return packet(QUORUM_PACKET_TYPE.sync, SYNC_ZXID, null);
     case 'revalidated':
       return packet(
-        PACKET.revalidate,
+        QUORUM_PACKET_TYPE.revalidate,
         REVALIDATE_ZXID,
-        data((writer) => {
+        buildPayload((writer) => {
           writer.long(message.sessionId);
           writer.bool(message.valid);
         }),
@@ -106,44 +106,44 @@ export function leaderPacket(message: LeaderPacket): QuorumPacket {
 export function readLeaderPacket(packet: QuorumPacket): LeaderPacket | null {
   const { type, zxid } = packet;
   switch (type) {
-    case PACKET.leaderInfo:
+    case QUORUM_PACKET_TYPE.leaderInfo:
       return {
         kind: 'leaderInfo',
-        epoch: epochOf(zxid),
-        protocolVersion: payloadReader(packet, 'LEADERINFO', 4).int(),
+        epoch: getZxidEpoch(zxid),
+        protocolVersion: createPacketDataReader(packet, 'LEADERINFO', 4).int(),
       };
-    case PACKET.diff:
+    case QUORUM_PACKET_TYPE.diff:
       return { kind: 'diff', zxid };
-    case PACKET.trunc:
+    case QUORUM_PACKET_TYPE.trunc:
       return { kind: 'trunc', zxid };
-    case PACKET.snap:
+    case QUORUM_PACKET_TYPE.snap:
       return { kind: 'snap', zxid };
-    case PACKET.commit:
+    case QUORUM_PACKET_TYPE.commit:
       return { kind: 'commit', zxid };
-    case PACKET.ping:
+    case QUORUM_PACKET_TYPE.ping:
       return { kind: 'ping', zxid };
-    case PACKET.proposal:
-      return { kind: 'proposal', zxid, txn: payloadBytes(packet, 'PROPOSAL') };
-    case PACKET.inform:
-      return { kind: 'inform', zxid, txn: payloadBytes(packet, 'INFORM') };
-    case PACKET.commitAndActivate:
+    case QUORUM_PACKET_TYPE.proposal:
+      return { kind: 'proposal', zxid, txn: requirePacketData(packet, 'PROPOSAL') };
+    case QUORUM_PACKET_TYPE.inform:
+      return { kind: 'inform', zxid, txn: requirePacketData(packet, 'INFORM') };
+    case QUORUM_PACKET_TYPE.commitAndActivate:
       return {
         kind: 'commitAndActivate',
         zxid,
-        designatedLeader: payloadReader(packet, 'COMMITANDACTIVATE', DESIGNATED_BYTES).long(),
+        designatedLeader: createPacketDataReader(packet, 'COMMITANDACTIVATE', DESIGNATED_BYTES).long(),
       };
-    case PACKET.informAndActivate: {
-      const reader = payloadReader(packet, 'INFORMANDACTIVATE', DESIGNATED_BYTES);
+    case QUORUM_PACKET_TYPE.informAndActivate: {
+      const reader = createPacketDataReader(packet, 'INFORMANDACTIVATE', DESIGNATED_BYTES);
       return { kind: 'informAndActivate', zxid, designatedLeader: reader.long(), txn: reader.rest() };
     }
-    case PACKET.newLeader:
-      return { kind: 'newLeader', epoch: epochOf(zxid), config: configOf(packet.data ?? NO_BYTES) };
-    case PACKET.upToDate:
+    case QUORUM_PACKET_TYPE.newLeader:
+      return { kind: 'newLeader', epoch: getZxidEpoch(zxid), config: decodeConfig(packet.data ?? EMPTY_BYTES) };
+    case QUORUM_PACKET_TYPE.upToDate:
       return { kind: 'upToDate' };
-    case PACKET.sync:
+    case QUORUM_PACKET_TYPE.sync:
       return { kind: 'sync' };
-    case PACKET.revalidate: {
-      const reader = payloadReader(packet, 'REVALIDATE', REVALIDATED_BYTES);
+    case QUORUM_PACKET_TYPE.revalidate: {
+      const reader = createPacketDataReader(packet, 'REVALIDATE', REVALIDATED_BYTES);
       return { kind: 'revalidated', sessionId: reader.long(), valid: reader.bool() };
     }
     default:
@@ -152,20 +152,20 @@ export function readLeaderPacket(packet: QuorumPacket): LeaderPacket | null {
 }
 
 /** A payload of at most one byte means that there is no configuration (Learner.syncWithLeader). */
-function configOf(bytes: Uint8Array): string | null {
+function decodeConfig(bytes: Uint8Array): string | null {
   return bytes.length > 1 ? decodeUtf8(bytes) : null;
 }
 
 /** Creates a LEADERINFO message in the format that servers use since ZooKeeper 3.4. */
-export function leaderInfo(epoch: number): LeaderPacket {
-  return { kind: 'leaderInfo', epoch, protocolVersion: LEARNER_PROTOCOL };
+export function createLeaderInfoPacket(epoch: number): LeaderPacket {
+  return { kind: 'leaderInfo', epoch, protocolVersion: LEARNER_PROTOCOL_VERSION };
 }
 
 function packet(type: number, zxid: bigint, bytes: Uint8Array | null): QuorumPacket {
   return { type, zxid, data: bytes, authinfo: null };
 }
 
-function data(write: (writer: JuteWriter) => void): Uint8Array {
+function buildPayload(write: (writer: JuteWriter) => void): Uint8Array {
   const writer = new JuteWriter();
   write(writer);
   return writer.finish();

@@ -3,10 +3,10 @@
  */
 
 import type { Id } from '../../model/acl.ts';
-import { epochOf, makeZxid } from '../../model/zxid.ts';
+import { getZxidEpoch, makeZxid } from '../../model/zxid.ts';
 import { JuteWriter } from '../jute/jute-writer.ts';
-import { PACKET } from './packet-types.ts';
-import { payloadReader } from './payloads.ts';
+import { QUORUM_PACKET_TYPE } from './packet-types.ts';
+import { createPacketDataReader } from './payloads.ts';
 import type { QuorumPacket } from './quorum-packet.ts';
 import { QuorumWireError } from './quorum-wire-error.ts';
 
@@ -45,26 +45,26 @@ export type LearnerPacket =
 const INFO_BYTES = { sid: 8, protocol: 12, config: 20 } as const;
 const OLD_PROTOCOL = 1;
 const SESSION_BYTES = 12;
-const REQUEST_BYTES_MIN = 16;
+const MIN_REQUEST_BYTES = 16;
 
 /** Converts a message from a learner to a QuorumPacket. */
-export function learnerPacket(message: LearnerPacket): QuorumPacket {
+export function buildLearnerQuorumPacket(message: LearnerPacket): QuorumPacket {
   switch (message.kind) {
     case 'info':
       return infoPacket(message);
     case 'ackEpoch':
       return packet(
-        PACKET.ackEpoch,
+        QUORUM_PACKET_TYPE.ackEpoch,
         message.lastZxid,
-        data((writer) => writer.int(message.currentEpoch)),
+        buildPayload((writer) => writer.int(message.currentEpoch)),
       );
     case 'ack':
-      return packet(PACKET.ack, message.zxid, null);
+      return packet(QUORUM_PACKET_TYPE.ack, message.zxid, null);
     case 'ping':
       return packet(
-        PACKET.ping,
+        QUORUM_PACKET_TYPE.ping,
         message.zxid,
-        data((writer) => {
+        buildPayload((writer) => {
           for (const { id, timeoutMs } of message.sessions) {
             writer.long(id);
             writer.int(timeoutMs);
@@ -73,15 +73,15 @@ export function learnerPacket(message: LearnerPacket): QuorumPacket {
       );
     case 'revalidate':
       return packet(
-        PACKET.revalidate,
+        QUORUM_PACKET_TYPE.revalidate,
         -1n,
-        data((writer) => {
+        buildPayload((writer) => {
           writer.long(message.sessionId);
           writer.int(message.timeoutMs);
         }),
       );
     case 'request':
-      return { type: PACKET.request, zxid: -1n, data: requestData(message), authinfo: message.identities };
+      return { type: QUORUM_PACKET_TYPE.request, zxid: -1n, data: requestData(message), authinfo: message.identities };
   }
 }
 
@@ -92,21 +92,21 @@ export function learnerPacket(message: LearnerPacket): QuorumPacket {
  */
 export function readLearnerPacket(packet: QuorumPacket): LearnerPacket | null {
   switch (packet.type) {
-    case PACKET.followerInfo:
-    case PACKET.observerInfo:
+    case QUORUM_PACKET_TYPE.followerInfo:
+    case QUORUM_PACKET_TYPE.observerInfo:
       return readInfo(packet);
-    case PACKET.ackEpoch:
-      return { kind: 'ackEpoch', lastZxid: packet.zxid, currentEpoch: payloadReader(packet, 'ACKEPOCH', 4).int() };
-    case PACKET.ack:
+    case QUORUM_PACKET_TYPE.ackEpoch:
+      return { kind: 'ackEpoch', lastZxid: packet.zxid, currentEpoch: createPacketDataReader(packet, 'ACKEPOCH', 4).int() };
+    case QUORUM_PACKET_TYPE.ack:
       return { kind: 'ack', zxid: packet.zxid };
-    case PACKET.ping:
+    case QUORUM_PACKET_TYPE.ping:
       return readPing(packet);
-    case PACKET.revalidate: {
-      const reader = payloadReader(packet, 'REVALIDATE', SESSION_BYTES);
+    case QUORUM_PACKET_TYPE.revalidate: {
+      const reader = createPacketDataReader(packet, 'REVALIDATE', SESSION_BYTES);
       return { kind: 'revalidate', sessionId: reader.long(), timeoutMs: reader.int() };
     }
-    case PACKET.request: {
-      const reader = payloadReader(packet, 'REQUEST', REQUEST_BYTES_MIN);
+    case QUORUM_PACKET_TYPE.request: {
+      const reader = createPacketDataReader(packet, 'REQUEST', MIN_REQUEST_BYTES);
       const sessionId = reader.long();
       const cxid = reader.int();
       const type = reader.int();
@@ -118,12 +118,12 @@ export function readLearnerPacket(packet: QuorumPacket): LearnerPacket | null {
 }
 
 function infoPacket(message: Extract<LearnerPacket, { kind: 'info' }>): QuorumPacket {
-  const type = message.observer ? PACKET.observerInfo : PACKET.followerInfo;
+  const type = message.observer ? QUORUM_PACKET_TYPE.observerInfo : QUORUM_PACKET_TYPE.followerInfo;
   const { sid } = message;
   const info =
     sid === null
       ? null
-      : data((writer) => {
+      : buildPayload((writer) => {
           writer.long(sid);
           writer.int(message.protocolVersion);
           writer.long(message.configVersion);
@@ -134,13 +134,13 @@ function infoPacket(message: Extract<LearnerPacket, { kind: 'info' }>): QuorumPa
 /** Older learners omit the later fields, or send no data at all. */
 function readInfo(packet: QuorumPacket): LearnerPacket {
   const bytes = packet.data?.length ?? 0;
-  const observer = packet.type === PACKET.observerInfo;
+  const observer = packet.type === QUORUM_PACKET_TYPE.observerInfo;
   const name = observer ? 'OBSERVERINFO' : 'FOLLOWERINFO';
-  const reader = packet.data === null ? null : payloadReader(packet, name, INFO_BYTES.sid);
+  const reader = packet.data === null ? null : createPacketDataReader(packet, name, INFO_BYTES.sid);
   return {
     kind: 'info',
     observer,
-    acceptedEpoch: epochOf(packet.zxid),
+    acceptedEpoch: getZxidEpoch(packet.zxid),
     sid: reader?.long() ?? null,
     protocolVersion: reader !== null && bytes >= INFO_BYTES.protocol ? reader.int() : OLD_PROTOCOL,
     configVersion: reader !== null && bytes >= INFO_BYTES.config ? reader.long() : 0n,
@@ -150,7 +150,7 @@ function readInfo(packet: QuorumPacket): LearnerPacket {
 function readPing(packet: QuorumPacket): LearnerPacket {
   const sessions: TouchedSessionEntry[] = [];
   if (packet.data === null) throw new QuorumWireError('PayloadMissing', 'PING without data');
-  const reader = payloadReader(packet, 'PING', 0);
+  const reader = createPacketDataReader(packet, 'PING', 0);
   while (reader.remaining > 0) {
     if (reader.remaining < SESSION_BYTES) {
       throw new QuorumWireError('PayloadTruncated', `PING ends ${reader.remaining} bytes into a session`);
@@ -161,7 +161,7 @@ function readPing(packet: QuorumPacket): LearnerPacket {
 }
 
 function requestData({ sessionId, cxid, type, body }: Extract<LearnerPacket, { kind: 'request' }>): Uint8Array {
-  const writer = new JuteWriter(REQUEST_BYTES_MIN + body.length);
+  const writer = new JuteWriter(MIN_REQUEST_BYTES + body.length);
   writer.long(sessionId);
   writer.int(cxid);
   writer.int(type);
@@ -173,7 +173,7 @@ function packet(type: number, zxid: bigint, bytes: Uint8Array | null): QuorumPac
   return { type, zxid, data: bytes, authinfo: null };
 }
 
-function data(write: (writer: JuteWriter) => void): Uint8Array {
+function buildPayload(write: (writer: JuteWriter) => void): Uint8Array {
   const writer = new JuteWriter();
   write(writer);
   return writer.finish();

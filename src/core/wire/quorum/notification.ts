@@ -4,15 +4,15 @@
  */
 
 import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
-import { epochOf } from '../../model/zxid.ts';
+import { getZxidEpoch } from '../../model/zxid.ts';
 import { JuteReader } from '../jute/jute-reader.ts';
 import { JuteWriter } from '../jute/jute-writer.ts';
 import { QuorumWireError } from './quorum-wire-error.ts';
 
 /** The ordinals of QuorumPeer.ServerState, which describe the state of a notification's sender. */
-export const STATE = { looking: 0, following: 1, leading: 2, observing: 3 } as const;
+export const PEER_STATE = { looking: 0, following: 1, leading: 2, observing: 3 } as const;
 
-export interface Notification {
+export interface ElectionNotification {
   /** The sender's state as a PEER_STATE value. An unknown value is passed on unchanged. */
   readonly state: number;
   /** The id of the proposed leader. */
@@ -41,8 +41,8 @@ const VERSION_WITH_CONFIG = 2;
  * Encodes a version 2 notification, the format used since ZooKeeper 3.5. The config must not be empty, because an
  * unparsable config kills the receiver thread in Apache's server (FastLeaderElection.WorkerReceiver).
  */
-export function encodeNotification(
-  notification: Omit<Notification, 'version'> & { readonly config: string },
+export function encodeElectionNotification(
+  notification: Omit<ElectionNotification, 'version'> & { readonly config: string },
 ): Uint8Array {
   const config = encodeUtf8(notification.config);
   const writer = new JuteWriter(WITH_CONFIG_BYTES + config.length);
@@ -53,7 +53,7 @@ export function encodeNotification(
 }
 
 /** Encodes a notification in the 40-byte format of ZooKeeper 3.4. */
-export function encodeShortNotification(notification: Omit<Notification, 'version' | 'config'>): Uint8Array {
+export function encode40ByteNotification(notification: Omit<ElectionNotification, 'version' | 'config'>): Uint8Array {
   const writer = new JuteWriter(UNVERSIONED_BYTES);
   writeVote(writer, notification);
   writer.int(1);
@@ -61,8 +61,8 @@ export function encodeShortNotification(notification: Omit<Notification, 'versio
 }
 
 /** Encodes a notification in the 28-byte format of the oldest servers. */
-export function encodeOldestNotification(
-  notification: Omit<Notification, 'version' | 'config' | 'peerEpoch'>,
+export function encode28ByteNotification(
+  notification: Omit<ElectionNotification, 'version' | 'config' | 'peerEpoch'>,
 ): Uint8Array {
   const writer = new JuteWriter(OLDEST_BYTES);
   writer.int(notification.state);
@@ -74,7 +74,7 @@ export function encodeOldestNotification(
 
 function writeVote(
   writer: JuteWriter,
-  { state, leader, zxid, round, peerEpoch }: Omit<Notification, 'version' | 'config'>,
+  { state, leader, zxid, round, peerEpoch }: Omit<ElectionNotification, 'version' | 'config'>,
 ): void {
   writer.int(state);
   writer.long(leader);
@@ -88,18 +88,18 @@ function writeVote(
  *
  * @throws QuorumWireError (NotificationTooShort, NotificationTruncated or NotificationConfigLength) if it is malformed.
  */
-export function decodeNotification(bytes: Uint8Array): Notification {
+export function decodeElectionNotification(bytes: Uint8Array): ElectionNotification {
   const { length } = bytes;
   if (length < OLDEST_BYTES) throw new QuorumWireError('NotificationTooShort', `a notification of ${length} bytes`);
   const reader = new JuteReader(bytes);
   const vote = { state: reader.int(), leader: reader.long(), zxid: reader.long(), round: reader.long() };
-  if (length === OLDEST_BYTES) return { ...vote, peerEpoch: BigInt(epochOf(vote.zxid)), version: 0, config: null };
-  need(length, VERSIONED_BYTES);
+  if (length === OLDEST_BYTES) return { ...vote, peerEpoch: BigInt(getZxidEpoch(vote.zxid)), version: 0, config: null };
+  assertLength(length, VERSIONED_BYTES);
   const peerEpoch = reader.long();
   if (length === UNVERSIONED_BYTES) return { ...vote, peerEpoch, version: 0, config: null };
   const version = reader.int();
   if (version < VERSION_WITH_CONFIG) return { ...vote, peerEpoch, version, config: null };
-  need(length, WITH_CONFIG_BYTES);
+  assertLength(length, WITH_CONFIG_BYTES);
   const configBytes = reader.int();
   if (configBytes < 0 || configBytes > length) {
     throw new QuorumWireError(
@@ -107,11 +107,11 @@ export function decodeNotification(bytes: Uint8Array): Notification {
       `${configBytes} bytes of configuration in a notification of ${length}`,
     );
   }
-  need(length, WITH_CONFIG_BYTES + configBytes);
+  assertLength(length, WITH_CONFIG_BYTES + configBytes);
   return { ...vote, peerEpoch, version, config: decodeUtf8(reader.raw(configBytes)) };
 }
 
-function need(have: number, bytes: number): void {
-  if (have >= bytes) return;
-  throw new QuorumWireError('NotificationTruncated', `a notification of ${have} bytes, where ${bytes} are needed`);
+function assertLength(actualBytes: number, bytes: number): void {
+  if (actualBytes >= bytes) return;
+  throw new QuorumWireError('NotificationTruncated', `a notification of ${actualBytes} bytes, where ${bytes} are needed`);
 }

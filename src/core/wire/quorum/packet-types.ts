@@ -1,6 +1,6 @@
 /** The type codes of the packets between the leader and its learners (the constants in Apache's Leader class). */
 
-export const PACKET = {
+export const QUORUM_PACKET_TYPE = {
   request: 1,
   proposal: 2,
   ack: 3,
@@ -22,10 +22,10 @@ export const PACKET = {
   informAndActivate: 19,
 } as const;
 
-export type PacketType = (typeof PACKET)[keyof typeof PACKET];
+export type QuorumPacketType = (typeof QUORUM_PACKET_TYPE)[keyof typeof QUORUM_PACKET_TYPE];
 
 /** The protocol version that both sides announce, which is ZAB 1.0 (LearnerInfo.protocolVersion, LEADERINFO). */
-export const LEARNER_PROTOCOL = 0x1_0000;
+export const LEARNER_PROTOCOL_VERSION = 0x1_0000;
 
 /** The string that follows the snapshot data in a SNAP sync (LearnerHandler). */
 export const SNAPSHOT_SIGNATURE = 'BenWasHere';

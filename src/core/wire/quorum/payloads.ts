@@ -11,11 +11,11 @@ import { QuorumWireError } from './quorum-wire-error.ts';
  * @param minBytes The minimum size of the data.
  * @throws QuorumWireError (PayloadMissing or PayloadTruncated) if the data is absent or too short.
  */
-export function payloadReader(packet: QuorumPacket, name: string, bytesMin: number): JuteReader {
+export function createPacketDataReader(packet: QuorumPacket, name: string, minBytes: number): JuteReader {
   const { data } = packet;
   if (data === null) throw new QuorumWireError('PayloadMissing', `${name} without data`);
-  if (data.length < bytesMin) {
-    throw new QuorumWireError('PayloadTruncated', `${name} with ${data.length} bytes of data; ${bytesMin} are needed`);
+  if (data.length < minBytes) {
+    throw new QuorumWireError('PayloadTruncated', `${name} with ${data.length} bytes of data; ${minBytes} are needed`);
   }
   return new JuteReader(data);
 }
@@ -25,6 +25,6 @@ export function payloadReader(packet: QuorumPacket, name: string, bytesMin: numb
  *
  * @throws QuorumWireError (PayloadMissing) if the packet has none.
  */
-export function payloadBytes(packet: QuorumPacket, name: string): Uint8Array {
-  return payloadReader(packet, name, 0).rest();
+export function requirePacketData(packet: QuorumPacket, name: string): Uint8Array {
+  return createPacketDataReader(packet, name, 0).rest();
 }

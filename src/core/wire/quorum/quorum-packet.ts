@@ -3,14 +3,14 @@
  * (zookeeper.jute). It has no length prefix, so the stream is parsed field by field.
  */
 
-import { NO_BYTES, concatBytes } from '../../base/bytes.ts';
+import { EMPTY_BYTES, concatBytes } from '../../base/bytes.ts';
 import { decodeUtf8 } from '../../base/text.ts';
 import type { Id } from '../../model/acl.ts';
-import { buffer, int, long, nullableVector, record, type Codec } from '../jute/codec.ts';
-import { encode } from '../jute/encode.ts';
+import { bufferCodec, intCodec, longCodec, defineNullableVectorCodec, defineRecordCodec, type JuteCodec } from '../jute/codec.ts';
+import { encodeJute } from '../jute/encode.ts';
 import { JuteWriter } from '../jute/jute-writer.ts';
 import { IdRecord } from '../records/shared.ts';
-import { QuorumWireError, TLS_RECORD_START, tlsNotSpoken } from './quorum-wire-error.ts';
+import { QuorumWireError, TLS_RECORD_START, createUnexpectedTlsError } from './quorum-wire-error.ts';
 
 export interface QuorumPacket {
   readonly type: number;
@@ -19,61 +19,61 @@ export interface QuorumPacket {
   readonly authinfo: readonly Id[] | null;
 }
 
-const QuorumPacketRecord: Codec<QuorumPacket> = record('QuorumPacket', {
-  type: int,
-  zxid: long,
-  data: buffer,
-  authinfo: nullableVector(IdRecord) as Codec<readonly Id[] | null>,
+const QuorumPacketRecord: JuteCodec<QuorumPacket> = defineRecordCodec('QuorumPacket', {
+  type: intCodec,
+  zxid: longCodec,
+  data: bufferCodec,
+  authinfo: defineNullableVectorCodec(IdRecord) as JuteCodec<readonly Id[] | null>,
 });
 
-export function encodePacket(packet: QuorumPacket): Uint8Array {
-  return encode(QuorumPacketRecord, packet);
+export function encodeQuorumPacket(packet: QuorumPacket): Uint8Array {
+  return encodeJute(QuorumPacketRecord, packet);
 }
 
 /** This writer is reused for every packet. */
 const scratch = new JuteWriter();
 
 /** Like `encodeQuorumPacket`, but without allocating. The result is valid only until the next call. */
-export function packetBytes(packet: QuorumPacket): Uint8Array {
+export function encodeQuorumPacketNoCopy(packet: QuorumPacket): Uint8Array {
   scratch.clear();
   QuorumPacketRecord.write(scratch, packet);
   return scratch.finish();
 }
 
 /** The largest buffer or string that Apache's BinaryInputArchive accepts, which is twice the default jute.maxbuffer. */
-export const PACKET_BUFFER_MAX = 2 * 0xf_ffff;
+export const MAX_QUORUM_BUFFER_BYTES = 2 * 0xf_ffff;
 
 /** A generous limit, because a client has only a few identities. Each one takes at least 8 bytes. */
-const IDENTITIES_MAX = 4096;
+const MAX_IDENTITIES = 4096;
 const HEAD_BYTES = 16;
 
 /** Receives the raw snapshot bytes that follow a SNAP packet. */
-export interface RawSink {
+export interface SnapshotByteSink {
   /** @returns The bytes after the end of the snapshot, or null if more data is needed. */
   take(bytes: Uint8Array): Uint8Array | null;
 }
 
 /** Splits the byte stream of a quorum connection into packets. */
 export class QuorumPacketDecoder {
-  readonly #bufferMax: number;
+  readonly #maxBufferBytes: number;
   #parts: Uint8Array[] = [];
-  #have = 0;
+  #bufferedBytes = 0;
   /** The number of bytes that must be buffered before decoding can continue. */
-  #need = HEAD_BYTES;
-  #sink: RawSink | null = null;
+  #requiredBytes = HEAD_BYTES;
+  #sink: SnapshotByteSink | null = null;
 
   /** @param maxBufferBytes The maximum size of a buffer or string field. */
-  constructor(bufferMax: number = PACKET_BUFFER_MAX) {
-    this.#bufferMax = bufferMax;
+  constructor(maxBufferBytes: number = MAX_QUORUM_BUFFER_BYTES) {
+    this.#maxBufferBytes = maxBufferBytes;
   }
 
   /** The number of received bytes that belong to an incomplete packet. */
   get pendingBytes(): number {
-    return this.#have;
+    return this.#bufferedBytes;
   }
 
   /** Sends the following bytes to the sink until it reports their end. Call this from within `onPacket`. */
-  divert(sink: RawSink): void {
+  divert(sink: SnapshotByteSink): void {
     this.#sink = sink;
   }
 
@@ -85,13 +85,13 @@ export class QuorumPacketDecoder {
    */
   push(chunk: Uint8Array, onPacket: (packet: QuorumPacket) => void): void {
     this.#parts.push(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length));
-    this.#have += chunk.length;
-    while (this.#have > 0) {
-      if (this.#sink === null && this.#have < this.#need) return;
+    this.#bufferedBytes += chunk.length;
+    while (this.#bufferedBytes > 0) {
+      if (this.#sink === null && this.#bufferedBytes < this.#requiredBytes) return;
       const bytes = this.#parts.length === 1 ? (this.#parts[0] as Uint8Array) : concatBytes(this.#parts);
-      const rest: Uint8Array = this.#sink === null ? this.#cut(bytes, onPacket) : this.#feed(this.#sink, bytes);
+      const rest: Uint8Array = this.#sink === null ? this.#decodePackets(bytes, onPacket) : this.#feed(this.#sink, bytes);
       this.#parts = rest.length === 0 ? [] : [rest];
-      this.#have = rest.length;
+      this.#bufferedBytes = rest.length;
     }
   }
 
@@ -101,25 +101,25 @@ export class QuorumPacketDecoder {
    * @throws QuorumWireError (PacketTruncated) if it ended in the middle of a packet.
    */
   end(): void {
-    if (this.#have === 0 && this.#sink === null) return;
-    throw new QuorumWireError('PacketTruncated', `the connection ended ${this.#have} bytes into a packet`);
+    if (this.#bufferedBytes === 0 && this.#sink === null) return;
+    throw new QuorumWireError('PacketTruncated', `the connection ended ${this.#bufferedBytes} bytes into a packet`);
   }
 
-  #feed(sink: RawSink, bytes: Uint8Array): Uint8Array {
+  #feed(sink: SnapshotByteSink, bytes: Uint8Array): Uint8Array {
     const rest = sink.take(bytes);
     if (rest !== null) this.#sink = null;
-    return rest ?? NO_BYTES;
+    return rest ?? EMPTY_BYTES;
   }
 
   /** Decodes all complete packets, stopping early if one diverts the stream to a sink. Returns the remaining bytes. */
-  #cut(bytes: Uint8Array, onPacket: (packet: QuorumPacket) => void): Uint8Array {
-    const cursor = new Cursor(bytes, this.#bufferMax);
+  #decodePackets(bytes: Uint8Array, onPacket: (packet: QuorumPacket) => void): Uint8Array {
+    const cursor = new PacketCursor(bytes, this.#maxBufferBytes);
     let end = 0;
-    this.#need = HEAD_BYTES;
+    this.#requiredBytes = HEAD_BYTES;
     while (this.#sink === null && end < bytes.length) {
       const packet = cursor.packet();
       if (packet === null) {
-        this.#need = cursor.need - end;
+        this.#requiredBytes = cursor.need - end;
         break;
       }
       end = cursor.at;
@@ -130,24 +130,24 @@ export class QuorumPacketDecoder {
 }
 
 /** Reads consecutive packets from a byte array until it runs out of data. */
-class Cursor {
+class PacketCursor {
   at = 0;
   /** The minimum length that the array must have for the next attempt to make progress. */
   need = 0;
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
-  readonly #bufferMax: number;
+  readonly #maxBufferBytes: number;
 
-  constructor(bytes: Uint8Array, bufferMax: number) {
+  constructor(bytes: Uint8Array, maxBufferBytes: number) {
     this.#bytes = bytes;
     this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-    this.#bufferMax = bufferMax;
+    this.#maxBufferBytes = maxBufferBytes;
   }
 
   packet(): QuorumPacket | null {
     if (!this.#has(HEAD_BYTES)) return null;
     const type = this.#view.getInt32(this.at);
-    if (type >> 16 === TLS_RECORD_START) throw tlsNotSpoken('PacketType');
+    if (type >> 16 === TLS_RECORD_START) throw createUnexpectedTlsError('PacketType');
     const zxid = this.#view.getBigInt64(this.at + 4);
     this.at += 12;
     const data = this.#buffer('data');
@@ -161,7 +161,7 @@ class Cursor {
     const count = this.#view.getInt32(this.at);
     this.at += 4;
     if (count === -1) return null;
-    if (count < 0 || count > IDENTITIES_MAX)
+    if (count < 0 || count > MAX_IDENTITIES)
       throw new QuorumWireError('PacketLength', `a packet with ${count} identities`);
     const ids: Id[] = [];
     for (let i = 0; i < count; i++) {
@@ -169,18 +169,18 @@ class Cursor {
       if (scheme === undefined) return undefined;
       const id = this.#buffer('identity');
       if (id === undefined) return undefined;
-      ids.push({ scheme: decodeUtf8(scheme ?? NO_BYTES), id: decodeUtf8(id ?? NO_BYTES) });
+      ids.push({ scheme: decodeUtf8(scheme ?? EMPTY_BYTES), id: decodeUtf8(id ?? EMPTY_BYTES) });
     }
     return ids;
   }
 
-  #buffer(what: string): Uint8Array | null | undefined {
+  #buffer(fieldName: string): Uint8Array | null | undefined {
     if (!this.#has(4)) return undefined;
     const length = this.#view.getInt32(this.at);
-    if (length < -1 || length > this.#bufferMax) {
+    if (length < -1 || length > this.#maxBufferBytes) {
       throw new QuorumWireError(
         'PacketLength',
-        `${what} of ${length} bytes in a packet; the limit is ${this.#bufferMax}`,
+        `${fieldName} of ${length} bytes in a packet; the limit is ${this.#maxBufferBytes}`,
       );
     }
     if (!this.#has(4 + Math.max(0, length))) return undefined;

@@ -2,7 +2,7 @@
 
 import { WireError } from '../../model/errors.ts';
 
-export type QuorumProblem =
+export type QuorumWireErrorCode =
   /** The first long of an initial message is neither a server id nor a known version. */
   | 'GreetingVersion'
   /** The length of the address in an initial message is not between 1 and 2048. */
@@ -38,7 +38,7 @@ export type QuorumProblem =
 export const TLS_RECORD_START = 0x1603;
 
 /** Creates the error for a peer that starts a TLS handshake on a plaintext port. */
-export function tlsNotSpoken(problem: 'GreetingVersion' | 'PacketType'): QuorumWireError {
+export function createUnexpectedTlsError(problem: 'GreetingVersion' | 'PacketType'): QuorumWireError {
   return new QuorumWireError(
     problem,
     'it begins a TLS handshake, and this server speaks in the clear (neither sslQuorum nor portUnification)',
@@ -46,9 +46,9 @@ export function tlsNotSpoken(problem: 'GreetingVersion' | 'PacketType'): QuorumW
 }
 
 export class QuorumWireError extends WireError {
-  readonly problem: QuorumProblem;
+  readonly problem: QuorumWireErrorCode;
 
-  constructor(problem: QuorumProblem, message: string) {
+  constructor(problem: QuorumWireErrorCode, message: string) {
     super(message);
     this.problem = problem;
   }

@@ -4,7 +4,7 @@
  */
 
 import { WireError } from '../../model/errors.ts';
-import type { Codec } from '../jute/codec.ts';
+import type { JuteCodec } from '../jute/codec.ts';
 
 export interface ConnectRequest {
   readonly protocolVersion: number;
@@ -29,7 +29,7 @@ export interface ConnectResponse {
   readonly readOnly: boolean | null;
 }
 
-export const ConnectRequest: Codec<ConnectRequest> = {
+export const ConnectRequest: JuteCodec<ConnectRequest> = {
   name: 'ConnectRequest',
   bytesMin: 28,
   read(r) {
@@ -52,7 +52,7 @@ export const ConnectRequest: Codec<ConnectRequest> = {
   },
 };
 
-export const ConnectResponse: Codec<ConnectResponse> = {
+export const ConnectResponse: JuteCodec<ConnectResponse> = {
   name: 'ConnectResponse',
   bytesMin: 20,
   read(r) {
@@ -77,4 +77,4 @@ export const ConnectResponse: Codec<ConnectResponse> = {
   },
 };
 
-export const PASSWORD_BYTES = 16;
+export const SESSION_PASSWORD_BYTES = 16;

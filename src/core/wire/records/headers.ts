@@ -1,24 +1,24 @@
 /** The headers of requests and replies, and other small protocol records. */
 
-import { bool, buffer, int, long, record, ustring, type Infer } from '../jute/codec.ts';
+import { boolCodec, bufferCodec, intCodec, longCodec, defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
 
-export const RequestHeader = record('RequestHeader', { xid: int, type: int });
-export type RequestHeader = Infer<typeof RequestHeader>;
+export const RequestHeader = defineRecordCodec('RequestHeader', { xid: intCodec, type: intCodec });
+export type RequestHeader = InferCodecValue<typeof RequestHeader>;
 
-export const ReplyHeader = record('ReplyHeader', { xid: int, zxid: long, err: int });
-export type ReplyHeader = Infer<typeof ReplyHeader>;
+export const ReplyHeader = defineRecordCodec('ReplyHeader', { xid: intCodec, zxid: longCodec, err: intCodec });
+export type ReplyHeader = InferCodecValue<typeof ReplyHeader>;
 
 /** The xids with a special meaning (ClientCnxn). Ordinary requests use xids from 1 upward. */
-export const Xid = { NOTIFICATION: -1, PING: -2, AUTH: -4, SET_WATCHES: -8 } as const;
+export const ReservedXid = { NOTIFICATION: -1, PING: -2, AUTH: -4, SET_WATCHES: -8 } as const;
 
-export const WatcherEvent = record('WatcherEvent', { type: int, state: int, path: ustring });
-export type WatcherEvent = Infer<typeof WatcherEvent>;
+export const WatcherEvent = defineRecordCodec('WatcherEvent', { type: intCodec, state: intCodec, path: ustringCodec });
+export type WatcherEvent = InferCodecValue<typeof WatcherEvent>;
 
 /** The body of a failed operation in a multi, and of the reply to addWatch. */
-export const ErrorResponse = record('ErrorResponse', { err: int });
+export const ErrorResponse = defineRecordCodec('ErrorResponse', { err: intCodec });
 
-export const AuthPacket = record('AuthPacket', { type: int, scheme: ustring, auth: buffer });
-export type AuthPacket = Infer<typeof AuthPacket>;
+export const AuthPacket = defineRecordCodec('AuthPacket', { type: intCodec, scheme: ustringCodec, auth: bufferCodec });
+export type AuthPacket = InferCodecValue<typeof AuthPacket>;
 
-export const MultiHeader = record('MultiHeader', { type: int, done: bool, err: int });
-export type MultiHeader = Infer<typeof MultiHeader>;
+export const MultiHeader = defineRecordCodec('MultiHeader', { type: intCodec, done: boolCodec, err: intCodec });
+export type MultiHeader = InferCodecValue<typeof MultiHeader>;

@@ -3,7 +3,7 @@
 import type { Acl, Id } from '../../model/acl.ts';
 import type { Stat } from '../../model/stat.ts';
 import { WireError } from '../../model/errors.ts';
-import { int, lenientUstring, record, ustring, type Codec } from '../jute/codec.ts';
+import { intCodec, lenientUstringCodec, defineRecordCodec, ustringCodec, type JuteCodec } from '../jute/codec.ts';
 
 export const STAT_BYTES = 68;
 
@@ -11,7 +11,7 @@ export const STAT_BYTES = 68;
  * The 68-byte Stat record (zookeeper.jute). This codec is written by hand because almost every reply contains a Stat,
  * and building an object literal is several times faster.
  */
-export const StatRecord: Codec<Stat> = {
+export const StatRecord: JuteCodec<Stat> = {
   name: 'Stat',
   bytesMin: STAT_BYTES,
   read: (r) => ({
@@ -43,15 +43,15 @@ export const StatRecord: Codec<Stat> = {
 };
 
 /** The id of the `auth` scheme is empty, and some clients encode that as null. */
-export const IdRecord: Codec<Id> = record('Id', { scheme: ustring, id: lenientUstring });
+export const IdRecord: JuteCodec<Id> = defineRecordCodec('Id', { scheme: ustringCodec, id: lenientUstringCodec });
 
-export const AclRecord: Codec<Acl> = record('ACL', { perms: int, id: IdRecord });
+export const AclRecord: JuteCodec<Acl> = defineRecordCodec('ACL', { perms: intCodec, id: IdRecord });
 
 /**
  * An ACL entry in a request. Apache's server rejects a null scheme as invalid, like an empty one. It fails on a null id
  * unless the scheme is `auth`, for which it fills in the id (PrepRequestProcessor.fixupACL).
  */
-export const WantedAcl: Codec<Acl> = {
+export const RequestedAclRecord: JuteCodec<Acl> = {
   ...AclRecord,
   read(r) {
     const perms = r.int();

@@ -7,55 +7,55 @@ import type { Random } from '../../base/random.ts';
 import { encodeUtf8 } from '../../base/text.ts';
 import type { MessageDigests } from '../../base/message-digests.ts';
 import {
-  digestProof,
-  digestSecret,
-  latin1Text,
-  newNonce,
-  NONCE_COUNT,
-  type DigestLogin,
-  type DigestService,
+  computeDigestMd5Proof,
+  computeDigestMd5Secret,
+  bytesToLatin1,
+  generateNonce,
+  DIGEST_NONCE_COUNT,
+  type DigestMd5ProofInput,
+  type DigestMd5Service,
 } from './digest-proof.ts';
-import { parseDirectives } from './directives.ts';
+import { parseDigestDirectives } from './directives.ts';
 
-export type ClientAnswer =
+export type DigestMd5ClientStep =
   | { readonly kind: 'response'; readonly token: Uint8Array }
   | { readonly kind: 'done' }
   | { readonly kind: 'refused'; readonly reason: string };
 
-export interface ClientLogin {
+export interface DigestMd5ClientOptions {
   readonly random: Random;
   readonly digests: MessageDigests;
-  readonly service: DigestService;
+  readonly service: DigestMd5Service;
   readonly user: string;
   readonly password: string;
 }
 
-const CHALLENGE_BYTES_MAX = 2048;
+const MAX_CHALLENGE_BYTES = 2048;
 
-const refused = (reason: string): ClientAnswer => ({ kind: 'refused', reason });
+const refused = (reason: string): DigestMd5ClientStep => ({ kind: 'refused', reason });
 
 /** One login: the client responds to the server's challenge and then verifies the server's proof. */
 export class DigestMd5ClientExchange {
-  readonly #tools: ClientLogin;
-  #login: DigestLogin | null = null;
+  readonly #options: DigestMd5ClientOptions;
+  #login: DigestMd5ProofInput | null = null;
 
-  constructor(tools: ClientLogin) {
-    this.#tools = tools;
+  constructor(options: DigestMd5ClientOptions) {
+    this.#options = options;
   }
 
   /** Processes the server's next token. */
-  next(token: Uint8Array): ClientAnswer {
-    if (token.length > CHALLENGE_BYTES_MAX) return refused('the challenge is too long');
-    const given = parseDirectives(latin1Text(token));
-    if (given === null) return refused('the challenge is malformed');
-    if (this.#login !== null) return this.#judge(this.#login, given);
-    const nonce = given.get('nonce') ?? '';
+  next(token: Uint8Array): DigestMd5ClientStep {
+    if (token.length > MAX_CHALLENGE_BYTES) return refused('the challenge is too long');
+    const directives = parseDigestDirectives(bytesToLatin1(token));
+    if (directives === null) return refused('the challenge is malformed');
+    if (this.#login !== null) return this.#verifyServerProof(this.#login, directives);
+    const nonce = directives.get('nonce') ?? '';
     if (nonce === '') return refused('there is no nonce in the challenge');
-    if ((given.get('algorithm') ?? '').toLowerCase() !== 'md5-sess') return refused('the algorithm is not md5-sess');
-    const qop = given.get('qop') ?? 'auth';
-    if (!qop.split(',').some((word) => word.trim().toLowerCase() === 'auth'))
+    if ((directives.get('algorithm') ?? '').toLowerCase() !== 'md5-sess') return refused('the algorithm is not md5-sess');
+    const qop = directives.get('qop') ?? 'auth';
+    if (!qop.split(',').some((option) => option.trim().toLowerCase() === 'auth'))
       return refused('the server does not offer qop=auth');
-    return { kind: 'response', token: this.#respond(nonce, given.get('realm') ?? this.#tools.service.realm) };
+    return { kind: 'response', token: this.#respond(nonce, directives.get('realm') ?? this.#options.service.realm) };
   }
 
   #respond(nonce: string, realm: string): Uint8Array {
@@ -65,9 +65,9 @@ export class DigestMd5ClientExchange {
       service: { uri },
       user,
       password,
-    } = this.#tools;
-    const cnonce = newNonce(random);
-    const secret = digestSecret(digests, { user, realm, password, nonce, cnonce, authzid: null });
+    } = this.#options;
+    const cnonce = generateNonce(random);
+    const secret = computeDigestMd5Secret(digests, { user, realm, password, nonce, cnonce, authzid: null });
     const login = { secret, nonce, cnonce, uri };
     this.#login = login;
     return encodeUtf8(
@@ -76,19 +76,19 @@ export class DigestMd5ClientExchange {
         `username=${quoted(user)}`,
         `realm=${quoted(realm)}`,
         `nonce=${quoted(nonce)}`,
-        `nc=${NONCE_COUNT}`,
+        `nc=${DIGEST_NONCE_COUNT}`,
         `cnonce=${quoted(cnonce)}`,
         `digest-uri=${quoted(uri)}`,
         'maxbuf=65536',
-        `response=${digestProof(digests, login, 'AUTHENTICATE')}`,
+        `response=${computeDigestMd5Proof(digests, login, 'AUTHENTICATE')}`,
         'qop=auth',
       ].join(','),
     );
   }
 
-  #judge(login: DigestLogin, given: ReadonlyMap<string, string>): ClientAnswer {
-    const proof = given.get('rspauth');
-    if (proof === digestProof(this.#tools.digests, login, '')) return { kind: 'done' };
+  #verifyServerProof(login: DigestMd5ProofInput, directives: ReadonlyMap<string, string>): DigestMd5ClientStep {
+    const proof = directives.get('rspauth');
+    if (proof === computeDigestMd5Proof(this.#options.digests, login, '')) return { kind: 'done' };
     return refused(proof === undefined ? 'the server proves nothing' : 'the server does not know the password');
   }
 }

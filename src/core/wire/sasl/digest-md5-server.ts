@@ -6,16 +6,16 @@
 import type { Random } from '../../base/random.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
 import type { MessageDigests } from '../../base/message-digests.ts';
-import { CLIENT_SERVICE, digestProof, digestSecret, latin1Text, newNonce, type DigestService } from './digest-proof.ts';
-import { parseDirectives } from './directives.ts';
+import { CLIENT_SASL_SERVICE, computeDigestMd5Proof, computeDigestMd5Secret, bytesToLatin1, generateNonce, type DigestMd5Service } from './digest-proof.ts';
+import { parseDigestDirectives } from './directives.ts';
 
-export type SaslAnswer =
+export type DigestMd5ServerStep =
   | { readonly kind: 'challenge'; readonly token: Uint8Array }
   /** The client has authenticated as this user. */
   | { readonly kind: 'done'; readonly token: Uint8Array; readonly user: string }
   | { readonly kind: 'refused'; readonly reason: string };
 
-export interface SaslTools {
+export interface DigestMd5ServerOptions {
   readonly random: Random;
   readonly digests: MessageDigests;
   /**
@@ -24,85 +24,85 @@ export interface SaslTools {
    */
   readonly users: ReadonlyMap<string, string>;
   /** The service that clients log in to. Defaults to the service of the client port. */
-  readonly service?: DigestService;
+  readonly service?: DigestMd5Service;
 }
 
-const RESPONSE_BYTES_MAX = 4096;
+const MAX_RESPONSE_BYTES = 4096;
 
-const refused = (reason: string): SaslAnswer => ({ kind: 'refused', reason });
+const refused = (reason: string): DigestMd5ServerStep => ({ kind: 'refused', reason });
 
 /** One login: the server sends a challenge, verifies the client's response and returns its own proof. */
-export class DigestMd5Exchange {
-  readonly #tools: SaslTools;
-  readonly #service: DigestService;
+export class DigestMd5ServerExchange {
+  readonly #options: DigestMd5ServerOptions;
+  readonly #service: DigestMd5Service;
   #step: 'new' | 'challenged' | 'over' = 'new';
   #nonce = '';
 
-  constructor(tools: SaslTools) {
-    this.#tools = tools;
-    this.#service = tools.service ?? CLIENT_SERVICE;
+  constructor(options: DigestMd5ServerOptions) {
+    this.#options = options;
+    this.#service = options.service ?? CLIENT_SASL_SERVICE;
   }
 
   /** Processes the client's next token. */
-  next(token: Uint8Array): SaslAnswer {
-    if (token.length > RESPONSE_BYTES_MAX) return refused('the response is too long');
+  next(token: Uint8Array): DigestMd5ServerStep {
+    if (token.length > MAX_RESPONSE_BYTES) return refused('the response is too long');
     if (this.#step === 'new') {
       // DIGEST-MD5 has no initial response, so ignore the first token, as Java's server does.
       this.#step = 'challenged';
-      this.#nonce = newNonce(this.#tools.random);
+      this.#nonce = generateNonce(this.#options.random);
       const text = `realm="${this.#service.realm}",nonce="${this.#nonce}",charset=utf-8,algorithm=md5-sess`;
       return { kind: 'challenge', token: encodeUtf8(text) };
     }
     if (this.#step === 'over') return refused('the exchange is over');
     this.#step = 'over';
-    return this.#judge(token);
+    return this.#verifyResponse(token);
   }
 
-  #judge(token: Uint8Array): SaslAnswer {
-    const given = parseDirectives(latin1Text(token));
-    if (given === null) return refused('the response is malformed');
-    const decode = (name: string): string => textOf(given.get(name) ?? '', given.has('charset'));
+  #verifyResponse(token: Uint8Array): DigestMd5ServerStep {
+    const directives = parseDigestDirectives(bytesToLatin1(token));
+    if (directives === null) return refused('the response is malformed');
+    const decode = (name: string): string => decodeCharset(directives.get(name) ?? '', directives.has('charset'));
     const user = decode('username');
-    const problem = this.#problemOf(given, user);
+    const problem = this.#validateDirectives(directives, user);
     if (problem !== null) return refused(problem);
-    const { digests, users } = this.#tools;
+    const { digests, users } = this.#options;
     const login = {
-      secret: digestSecret(digests, {
+      secret: computeDigestMd5Secret(digests, {
         user,
         realm: decode('realm'),
         password: users.get(user) ?? '',
         nonce: this.#nonce,
-        cnonce: given.get('cnonce') ?? '',
-        authzid: given.has('authzid') ? decode('authzid') : null,
+        cnonce: directives.get('cnonce') ?? '',
+        authzid: directives.has('authzid') ? decode('authzid') : null,
       }),
       nonce: this.#nonce,
-      cnonce: given.get('cnonce') ?? '',
-      uri: given.get('digest-uri') ?? '',
+      cnonce: directives.get('cnonce') ?? '',
+      uri: directives.get('digest-uri') ?? '',
     };
-    if (given.get('response') !== digestProof(digests, login, 'AUTHENTICATE'))
+    if (directives.get('response') !== computeDigestMd5Proof(digests, login, 'AUTHENTICATE'))
       return refused('the password does not fit');
-    return { kind: 'done', token: encodeUtf8(`rspauth=${digestProof(digests, login, '')}`), user };
+    return { kind: 'done', token: encodeUtf8(`rspauth=${computeDigestMd5Proof(digests, login, '')}`), user };
   }
 
   /** Validates the response before the password is checked. Returns the problem, or null if there is none. */
-  #problemOf(given: ReadonlyMap<string, string>, user: string): string | null {
-    const charset = given.get('charset');
+  #validateDirectives(directives: ReadonlyMap<string, string>, user: string): string | null {
+    const charset = directives.get('charset');
     if (charset !== undefined && charset.toLowerCase() !== 'utf-8') return 'the charset is not utf-8';
-    if ((given.get('qop') ?? 'auth') !== 'auth') return 'only qop=auth is offered';
-    if (given.get('nonce') !== this.#nonce) return 'the nonce is not the one that was given';
-    if ((given.get('cnonce') ?? '') === '') return 'there is no cnonce';
-    const realm = given.get('realm');
+    if ((directives.get('qop') ?? 'auth') !== 'auth') return 'only qop=auth is offered';
+    if (directives.get('nonce') !== this.#nonce) return 'the nonce is not the one that was given';
+    if ((directives.get('cnonce') ?? '') === '') return 'there is no cnonce';
+    const realm = directives.get('realm');
     if (realm !== undefined && realm !== this.#service.realm) return 'the realm is not the one that was offered';
-    if ((given.get('digest-uri') ?? '').toLowerCase() !== this.#service.uri)
+    if ((directives.get('digest-uri') ?? '').toLowerCase() !== this.#service.uri)
       return 'the digest-uri is not that of this service';
     const { forOneself } = this.#service;
-    if (forOneself && given.has('authzid') && textOf(given.get('authzid') ?? '', given.has('charset')) !== user)
+    if (forOneself && directives.has('authzid') && decodeCharset(directives.get('authzid') ?? '', directives.has('charset')) !== user)
       return 'it would act for somebody else';
-    return this.#tools.users.has(user) ? null : 'there is no such user';
+    return this.#options.users.has(user) ? null : 'there is no such user';
   }
 }
 
 /** Decodes a string that holds one byte per character, using the client's charset. */
-function textOf(characters: string, isUtf8: boolean): string {
+function decodeCharset(characters: string, isUtf8: boolean): string {
   return isUtf8 ? decodeUtf8(Uint8Array.from(characters, (char) => char.charCodeAt(0))) : characters;
 }

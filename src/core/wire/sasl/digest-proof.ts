@@ -7,7 +7,7 @@ import { encodeUtf8 } from '../../base/text.ts';
 import type { MessageDigests } from '../../base/message-digests.ts';
 
 /** The service that a client logs in to. */
-export interface DigestService {
+export interface DigestMd5Service {
   readonly realm: string;
   /** The digest-uri, made of the protocol and the server name. The server name is the same as the realm. */
   readonly uri: string;
@@ -16,19 +16,19 @@ export interface DigestService {
 }
 
 /** The service of the client port (SaslServerPrincipal, ZooKeeperSaslServer). */
-export const CLIENT_SERVICE: DigestService = { realm: 'zk-sasl-md5', uri: 'zookeeper/zk-sasl-md5', forOneself: false };
+export const CLIENT_SASL_SERVICE: DigestMd5Service = { realm: 'zk-sasl-md5', uri: 'zookeeper/zk-sasl-md5', forOneself: false };
 /** The service of the ports between ensemble members (QuorumAuth). */
-export const QUORUM_SERVICE: DigestService = {
+export const QUORUM_SASL_SERVICE: DigestMd5Service = {
   realm: 'zk-quorum-sasl-md5',
   uri: 'zookeeper-quorum/zk-quorum-sasl-md5',
   forOneself: true,
 };
 
 /** Each nonce is used only once. Java's server uses its own count and ignores the client's. */
-export const NONCE_COUNT = '00000001';
+export const DIGEST_NONCE_COUNT = '00000001';
 const NONCE_WORDS = 8;
 
-export interface Credentials {
+export interface DigestMd5Credentials {
   readonly user: string;
   readonly realm: string;
   readonly password: string;
@@ -37,7 +37,7 @@ export interface Credentials {
   readonly authzid: string | null;
 }
 
-export interface DigestLogin {
+export interface DigestMd5ProofInput {
   /** The result of `computeDigestMd5Secret`. */
   readonly secret: string;
   readonly nonce: string;
@@ -46,9 +46,9 @@ export interface DigestLogin {
 }
 
 /** Computes H(A1) from RFC 2831, in hexadecimal. */
-export function digestSecret(
+export function computeDigestMd5Secret(
   digests: MessageDigests,
-  { user, realm, password, nonce, cnonce, authzid }: Credentials,
+  { user, realm, password, nonce, cnonce, authzid }: DigestMd5Credentials,
 ): string {
   const first = md5(digests, latin1OrUtf8(`${user}:${realm}:${password}`));
   const rest = `:${nonce}:${cnonce}${authzid === null ? '' : `:${authzid}`}`;
@@ -58,24 +58,24 @@ export function digestSecret(
 /**
  * Computes the client's response-value if the method is AUTHENTICATE, or the server's rspauth if the method is empty.
  */
-export function digestProof(
+export function computeDigestMd5Proof(
   digests: MessageDigests,
-  { secret, nonce, cnonce, uri }: DigestLogin,
+  { secret, nonce, cnonce, uri }: DigestMd5ProofInput,
   method: 'AUTHENTICATE' | '',
 ): string {
-  const what = toHex(md5(digests, encodeUtf8(`${method}:${uri}`)));
-  return toHex(md5(digests, encodeUtf8(`${secret}:${nonce}:${NONCE_COUNT}:${cnonce}:auth:${what}`)));
+  const a2Hash = toHex(md5(digests, encodeUtf8(`${method}:${uri}`)));
+  return toHex(md5(digests, encodeUtf8(`${secret}:${nonce}:${DIGEST_NONCE_COUNT}:${cnonce}:auth:${a2Hash}`)));
 }
 
 /** Returns an unpredictable nonce. */
-export function newNonce(random: Random): string {
+export function generateNonce(random: Random): string {
   let nonce = '';
   for (let i = 0; i < NONCE_WORDS; i++) nonce += random.uint32().toString(16).padStart(8, '0');
   return nonce;
 }
 
 /** Decodes Latin-1, which maps each byte to one character. */
-export function latin1Text(bytes: Uint8Array): string {
+export function bytesToLatin1(bytes: Uint8Array): string {
   let text = '';
   for (const byte of bytes) text += String.fromCharCode(byte);
   return text;

@@ -2,48 +2,48 @@
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { Params, Result } from '../../../app/contract/contract.ts';
+import type { CommandParams, CommandResult } from '../../../app/contract/contract.ts';
 import { resolveAuthEntries } from '../../../core/model/acl-change.ts';
 import type { SessionIdentities } from '../../../core/model/acl-rights.ts';
-import { isMasked, type Acl } from '../../../core/model/acl.ts';
-import { asCommand } from '../../../core/model/as-command.ts';
+import { hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
+import { consoleCommandFormatters } from '../../../core/model/as-command.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
-import { isAnswer, KeeperError, UsageError } from '../../../core/model/errors.ts';
-import { topOf } from '../../../core/model/zpath.ts';
+import { isKeeperError, KeeperError, UsageError } from '../../../core/model/errors.ts';
+import { findCommonAncestor } from '../../../core/model/zpath.ts';
 import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
-import type { TransferTools } from '../../../core/transfer/ports.ts';
-import { aclPrint } from '../../../core/transfer/prints.ts';
-import { identitiesOf, type IdentityParts } from '../../../app/service/acl/identities.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
+import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
+import { hashAcl } from '../../../core/transfer/prints.ts';
+import { getSessionIdentities, type IdentityDeps } from '../../../app/service/acl/identities.ts';
 import { setAclOnce } from '../../../app/service/acl/set-acl-once.ts';
 import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
 import { toFailure } from '../../../app/service/failure.ts';
-import { imageOf } from '../../../app/service/history/image-of.ts';
-import type { Journal, OpenOperation } from '../../../app/service/history/journal.ts';
-import { mayHaveWritten } from '../../../app/service/history/keep.ts';
+import { readBeforeImage } from '../../../app/service/history/image-of.ts';
+import type { UndoJournal, OpenJournalOperation } from '../../../app/service/history/journal.ts';
+import { mayWriteHaveApplied } from '../../../app/service/history/keep.ts';
 
 const MAX_CONCURRENCY = 16;
 /** The number of znodes that are journaled together, with their data. */
 const BATCH_SIZE = 64;
 
-type Target = Params<'bulkEdit.writeAcl'>['nodes'][number];
-type Outcome = Result<'bulkEdit.writeAcl'>;
+type AclTarget = CommandParams<'bulkEdit.writeAcl'>['nodes'][number];
+type WriteAclsResult = CommandResult<'bulkEdit.writeAcl'>;
 
 export interface WriteAclsDeps {
-  readonly identityParts: IdentityParts;
-  readonly tools: TransferTools;
+  readonly identityParts: IdentityDeps;
+  readonly tools: TransferPlatformUtils;
   readonly clock: Clock;
 }
 
 interface WriteContext {
   readonly connection: OpenConnection;
   readonly clock: Clock;
-  readonly operation: OpenOperation;
+  readonly operation: OpenJournalOperation;
   readonly acl: readonly Acl[];
   /** The hash of the ACL that the server will store. Undo uses it to recognize this write. */
   readonly aclHash: string | null;
   readonly identities: SessionIdentities;
-  readonly outcome: Outcome;
+  readonly outcome: WriteAclsResult;
   readonly signal: CancelSignal;
 }
 
@@ -56,24 +56,24 @@ interface WriteContext {
  */
 export async function writeAcls(
   connection: OpenConnection,
-  journal: Journal,
-  { acl, nodes }: Params<'bulkEdit.writeAcl'>,
+  journal: UndoJournal,
+  { acl, nodes }: CommandParams<'bulkEdit.writeAcl'>,
   signal: CancelSignal,
-  { identityParts, tools, clock }: WriteAclsDeps,
-): Promise<Outcome> {
-  if (isMasked(acl)) {
+  { identityParts: identityDeps, tools, clock }: WriteAclsDeps,
+): Promise<WriteAclsResult> {
+  if (hasMaskedDigest(acl)) {
     throw new UsageError('MaskedAcl', 'the ACL holds masked digest ids (user:x): saving it would lock those users out');
   }
-  const top = topOf(nodes.map(({ path }) => path));
+  const commonAncestor = findCommonAncestor(nodes.map(({ path }) => path));
   const changed = await findChanged(connection, nodes, signal);
-  const outcome: Outcome = { written: 0, path: top, changed, refused: [] };
+  const outcome: WriteAclsResult = { written: 0, path: commonAncestor, changed, refused: [] };
   if (changed.length > 0) return outcome;
 
-  const identities = await identitiesOf(identityParts, connection);
-  const aclHash = aclPrint(tools, resolveAuthEntries(acl, identities));
+  const identities = await getSessionIdentities(identityDeps, connection);
+  const aclHash = hashAcl(tools, resolveAuthEntries(acl, identities));
   const { name: ensemble, id: profileId } = connection.profile;
-  const below = nodes.every(({ path }) => path !== top) ? { below: true as const } : {};
-  const operation = await journal.begin({ ensemble, profileId, kind: 'setAcl', path: top, ...below });
+  const below = nodes.every(({ path }) => path !== commonAncestor) ? { below: true as const } : {};
+  const operation = await journal.begin({ ensemble, profileId, kind: 'setAcl', path: commonAncestor, ...below });
   const context = { connection, clock, operation, acl, aclHash, identities, outcome, signal };
   try {
     for (let from = 0; from < nodes.length; from += BATCH_SIZE) {
@@ -89,52 +89,52 @@ export async function writeAcls(
 /** Returns the paths of the znodes that no longer match the preview. */
 async function findChanged(
   { client }: OpenConnection,
-  targets: readonly Target[],
+  targets: readonly AclTarget[],
   signal: CancelSignal,
 ): Promise<string[]> {
-  const changed = await mapPooled(targets, MAX_CONCURRENCY, signal, async ({ path, aversion, czxid }) => {
+  const changed = await mapWithConcurrency(targets, MAX_CONCURRENCY, signal, async ({ path, aversion, czxid }) => {
     try {
       const { stat } = await client.getACL(path, { signal });
       return stat.aversion === aversion && stat.czxid === czxid ? [] : [path];
     } catch (error) {
-      if (isAnswer(error, 'NoNode', 'NoAuth')) return [path];
+      if (isKeeperError(error, 'NoNode', 'NoAuth')) return [path];
       throw error;
     }
   });
   return changed.flat();
 }
 
-async function writeBatch(context: WriteContext, targets: readonly Target[]): Promise<void> {
+async function writeBatch(context: WriteContext, targets: readonly AclTarget[]): Promise<void> {
   const { connection, clock, operation, acl, identities, outcome, signal } = context;
   const { client, feed, notes } = connection;
-  const images = await mapPooled(targets, MAX_CONCURRENCY, signal, ({ path }) => {
-    return imageOf(client, path, 'setAcl', signal);
+  const images = await mapWithConcurrency(targets, MAX_CONCURRENCY, signal, ({ path }) => {
+    return readBeforeImage(client, path, 'setAcl', signal);
   });
-  await operation.keep(
+  await operation.save(
     images.filter((image) => image !== null),
     context.aclHash,
   );
 
   // The tasks do not throw, so that every request has settled before the operation ends.
   const fatalErrors: unknown[] = [];
-  await mapPooled(targets, MAX_CONCURRENCY, undefined, async (target, index) => {
+  await mapWithConcurrency(targets, MAX_CONCURRENCY, undefined, async (target, index) => {
     const { path } = target;
     const image = images[index] ?? null;
-    if (fatalErrors.length > 0 || signal.aborted) return operation.withdraw(path, 'setAcl');
+    if (fatalErrors.length > 0 || signal.aborted) return operation.discard(path, 'setAcl');
     try {
       // Skip a znode whose before-image could not be read, because its change could not be undone with the others.
       if (image === null) throw new KeeperError(ErrorCode.NoAuth, path);
       if (image.stat.czxid !== target.czxid) throw new KeeperError(ErrorCode.BadVersion, path);
       const { stat, reply } = await setAclOnce(client, clock, { ...target, acl, identities }, signal);
-      feed.addWrite('setACL', path, reply, `aversion ${stat.aversion}`, asCommand.setAcl(path, acl));
+      feed.addWrite('setACL', path, reply, `aversion ${stat.aversion}`, consoleCommandFormatters.setAcl(path, acl));
       notes.locks.delete(path);
       outcome.written++;
     } catch (error) {
-      if (!mayHaveWritten(error)) operation.withdraw(path, 'setAcl');
+      if (!mayWriteHaveApplied(error)) operation.discard(path, 'setAcl');
       if (error instanceof KeeperError) outcome.refused.push(toFailure(error, path));
       else fatalErrors.push(error);
     }
   });
-  if (fatalErrors.length > 0) throw fatalErrors.find(mayHaveWritten) ?? fatalErrors[0];
+  if (fatalErrors.length > 0) throw fatalErrors.find(mayWriteHaveApplied) ?? fatalErrors[0];
   throwIfCancelled(signal);
 }

@@ -7,43 +7,43 @@ import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ReplyInfo } from '../../../core/client/api.ts';
 import { Op } from '../../../core/client/op.ts';
-import type { ValueChange, ValuesOutcome } from '../contract.ts';
-import { asCommand } from '../../../core/model/as-command.ts';
-import { ConnectionLostError, ZooError, isAnswer } from '../../../core/model/errors.ts';
-import { judgeWrite } from '../../../core/model/write-verdict.ts';
-import { topOf } from '../../../core/model/zpath.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
+import type { BulkValueChange, BulkWriteOutcome } from '../contract.ts';
+import { consoleCommandFormatters } from '../../../core/model/as-command.ts';
+import { ConnectionLostError, ZooError, isKeeperError } from '../../../core/model/errors.ts';
+import { determineWriteOutcome } from '../../../core/model/write-verdict.ts';
+import { findCommonAncestor } from '../../../core/model/zpath.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { BeforeImage } from '../../../core/transfer/api.ts';
-import type { TransferTools } from '../../../core/transfer/ports.ts';
-import { dataPrint } from '../../../core/transfer/prints.ts';
+import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
+import { hashNodeData } from '../../../core/transfer/prints.ts';
 import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
 import { toFailure } from '../../../app/service/failure.ts';
-import { mayHaveWritten } from '../../../app/service/history/keep.ts';
-import type { Journal, OpenOperation } from '../../../app/service/history/journal.ts';
+import { mayWriteHaveApplied } from '../../../app/service/history/keep.ts';
+import type { UndoJournal, OpenJournalOperation } from '../../../app/service/history/journal.ts';
 import { readAfterLostReply } from '../../../app/service/nodes/after-lost-reply.ts';
-import { readNode } from '../../../app/service/nodes/read-write.ts';
-import { readWhole } from '../../../app/service/nodes/whole-node.ts';
+import { readNodeValue } from '../../../app/service/nodes/read-write.ts';
+import { readFullNode } from '../../../app/service/nodes/whole-node.ts';
 
-export interface WriteParts {
+export interface WriteValuesDeps {
   readonly connection: OpenConnection;
-  readonly journal: Journal;
-  readonly tools: TransferTools;
+  readonly journal: UndoJournal;
+  readonly tools: TransferPlatformUtils;
   readonly clock: Clock;
 }
 
 /** A change, together with the state of its znode before the write. */
-interface Ready {
-  readonly change: ValueChange;
+interface PreparedChange {
+  readonly change: BulkValueChange;
   readonly image: BeforeImage;
 }
 
-const READS_AT_ONCE_MAX = 16;
+const MAX_CONCURRENT_READS = 16;
 /**
  * The size limit of one transaction. A transaction travels to every server as a single packet, which must fit in
  * jute.maxbuffer (1 MB by default).
  */
-const BYTES_MAX = 400_000;
-const NODES_MAX = 500;
+const MAX_TRANSACTION_BYTES = 400_000;
+const MAX_TRANSACTION_NODES = 500;
 
 /**
  * Writes the changes in order. After a lost reply it reads the znodes again to find out what happened.
@@ -51,57 +51,57 @@ const NODES_MAX = 500;
  * @throws UsageError (FileFailed, for the journal), KeeperError or a transient error, but only if nothing was written.
  */
 export async function writeValues(
-  parts: WriteParts,
-  changes: readonly ValueChange[],
+  parts: WriteValuesDeps,
+  changes: readonly BulkValueChange[],
   signal: CancelSignal,
-): Promise<ValuesOutcome> {
+): Promise<BulkWriteOutcome> {
   const { connection, journal, tools } = parts;
-  const top = topOf(changes.map(({ path }) => path));
-  const images = await mapPooled(
+  const commonAncestor = findCommonAncestor(changes.map(({ path }) => path));
+  const images = await mapWithConcurrency(
     changes,
-    READS_AT_ONCE_MAX,
+    MAX_CONCURRENT_READS,
     signal,
     async ({ path, data }): Promise<BeforeImage | null> => {
-      const node = await readWhole(connection.client, path, signal);
-      return node && { path, action: 'setData', ...node, after: dataPrint(tools, data) };
+      const node = await readFullNode(connection.client, path, signal);
+      return node && { path, action: 'setData', ...node, after: hashNodeData(tools, data) };
     },
   );
-  const changed = changes.filter((change, index) => !isAsShown(change, images[index] ?? null));
-  if (changed.length > 0) return { written: 0, path: top, changed: await asTheyAre(connection, changed, signal) };
+  const changed = changes.filter((change, index) => !matchesPreview(change, images[index] ?? null));
+  if (changed.length > 0) return { written: 0, path: commonAncestor, changed: await readCurrentValues(connection, changed, signal) };
 
   const { profile } = connection;
-  const below = changes.every(({ path }) => path !== top) ? { below: true as const } : {};
+  const below = changes.every(({ path }) => path !== commonAncestor) ? { below: true as const } : {};
   const operation = await journal.begin({
     ensemble: profile.name,
     profileId: profile.id,
     kind: 'setData',
-    path: top,
+    path: commonAncestor,
     ...below,
   });
-  const run = new WriteRun(connection, operation, parts.clock);
+  const run = new BatchWriter(connection, operation, parts.clock);
   try {
-    for (const some of inTransactions(
+    for (const batch of splitIntoTransactions(
       changes.map((change, index) => ({ change, image: images[index] as BeforeImage })),
-      Math.min(BYTES_MAX, profile.juteMaxBuffer / 2),
+      Math.min(MAX_TRANSACTION_BYTES, profile.juteMaxBuffer / 2),
     )) {
-      if (!(await run.write(some, signal))) {
-        const late = await asTheyAre(
+      if (!(await run.write(batch, signal))) {
+        const currentValues = await readCurrentValues(
           connection,
-          some.map(({ change }) => change),
+          batch.map(({ change }) => change),
           signal,
         );
         return {
           written: run.written,
-          path: top,
-          changed: late.filter(({ current }, index) => !isAsShown(some[index]?.change as ValueChange, current)),
+          path: commonAncestor,
+          changed: currentValues.filter(({ current }, index) => !matchesPreview(batch[index]?.change as BulkValueChange, current)),
         };
       }
     }
-    return { written: run.written, path: top, changed: [] };
+    return { written: run.written, path: commonAncestor, changed: [] };
   } catch (error) {
-    const outcome = { written: run.written, path: top, changed: [] };
-    if (isAnswer(error, 'NoAuth', 'QuotaExceeded')) return { ...outcome, refused: toFailure(error) };
-    if (!(error instanceof ZooError) || (run.written === 0 && !mayHaveWritten(error))) throw error;
+    const outcome = { written: run.written, path: commonAncestor, changed: [] };
+    if (isKeeperError(error, 'NoAuth', 'QuotaExceeded')) return { ...outcome, refused: toFailure(error) };
+    if (!(error instanceof ZooError) || (run.written === 0 && !mayWriteHaveApplied(error))) throw error;
     const { unconfirmed } = run;
     return { ...outcome, stopped: toFailure(error), ...(unconfirmed.length > 0 && { unconfirmed }) };
   } finally {
@@ -110,15 +110,15 @@ export async function writeValues(
   }
 }
 
-class WriteRun {
+class BatchWriter {
   readonly #connection: OpenConnection;
-  readonly #operation: OpenOperation;
+  readonly #operation: OpenJournalOperation;
   readonly #clock: Clock;
   written = 0;
   /** The paths of a transaction that may or may not have been applied. */
   unconfirmed: string[] = [];
 
-  constructor(connection: OpenConnection, operation: OpenOperation, clock: Clock) {
+  constructor(connection: OpenConnection, operation: OpenJournalOperation, clock: Clock) {
     this.#connection = connection;
     this.#operation = operation;
     this.#clock = clock;
@@ -129,21 +129,21 @@ class WriteRun {
    *
    * @returns False if another client has changed one of the znodes, in which case nothing was written.
    */
-  async write(some: readonly Ready[], signal: CancelSignal): Promise<boolean> {
-    const changes = some.map(({ change }) => change);
-    await this.#operation.keep(some.map(({ image }) => image));
+  async write(batch: readonly PreparedChange[], signal: CancelSignal): Promise<boolean> {
+    const changes = batch.map(({ change }) => change);
+    await this.#operation.save(batch.map(({ image }) => image));
     try {
       const ops = changes.map(({ path, data, version }) => Op.setData(path, data, version));
       this.#countWritten(changes, (await this.#connection.client.multi(ops, { signal })).reply);
     } catch (error) {
-      const applied = mayHaveWritten(error) ? await this.#wasApplied(changes) : false;
+      const applied = mayWriteHaveApplied(error) ? await this.#wasApplied(changes) : false;
       if (applied === true) {
         this.#countWritten(changes, null);
         return true;
       }
       if (applied === null) this.unconfirmed = changes.map(({ path }) => path);
-      else for (const { path } of changes) this.#operation.withdraw(path, 'setData');
-      if (isAnswer(error, 'BadVersion', 'NoNode')) return false;
+      else for (const { path } of changes) this.#operation.discard(path, 'setData');
+      if (isKeeperError(error, 'BadVersion', 'NoNode')) return false;
       // The check has shown that the transaction had no effect, so the failure must not say that it may have.
       if (applied === false && error instanceof ConnectionLostError) {
         throw new ConnectionLostError(error.message, false);
@@ -153,11 +153,11 @@ class WriteRun {
     return true;
   }
 
-  #countWritten(changes: readonly ValueChange[], reply: ReplyInfo | null): void {
+  #countWritten(changes: readonly BulkValueChange[], reply: ReplyInfo | null): void {
     this.written += changes.length;
     for (const { path, data, version } of changes) {
       const detail = `version ${version + 1}, ${data?.length ?? 0} bytes`;
-      this.#connection.feed.addWrite('setData', path, reply, detail, asCommand.set(path, data));
+      this.#connection.feed.addWrite('setData', path, reply, detail, consoleCommandFormatters.set(path, data));
     }
   }
 
@@ -167,16 +167,16 @@ class WriteRun {
    *
    * @returns Null if no znode gives a clear verdict.
    */
-  async #wasApplied(changes: readonly ValueChange[]): Promise<boolean | null> {
+  async #wasApplied(changes: readonly BulkValueChange[]): Promise<boolean | null> {
     const { client, ended } = this.#connection;
     if (ended) return null;
     const verdicts = await readAfterLostReply(client, this.#clock, (signal) =>
-      mapPooled(changes, READS_AT_ONCE_MAX, signal, async ({ path, data, version, shown: { czxid } }) => {
+      mapWithConcurrency(changes, MAX_CONCURRENT_READS, signal, async ({ path, data, version, shown: { czxid } }) => {
         const current = await client.getData(path, { signal }).catch((error: unknown) => {
-          if (isAnswer(error, 'NoNode', 'NoAuth')) return null;
+          if (isKeeperError(error, 'NoNode', 'NoAuth')) return null;
           throw error;
         });
-        return judgeWrite({ czxid, version, data }, current);
+        return determineWriteOutcome({ czxid, version, data }, current);
       }),
     );
     if (verdicts === null) return null;
@@ -185,40 +185,40 @@ class WriteRun {
   }
 }
 
-function isAsShown({ version, shown }: ValueChange, node: Pick<BeforeImage, 'stat'> | null): boolean {
+function matchesPreview({ version, shown }: BulkValueChange, node: Pick<BeforeImage, 'stat'> | null): boolean {
   return (
     node !== null && node.stat.version === version && node.stat.czxid === shown.czxid && node.stat.ctime === shown.ctime
   );
 }
 
-function asTheyAre(
+function readCurrentValues(
   connection: OpenConnection,
-  changes: readonly ValueChange[],
+  changes: readonly BulkValueChange[],
   signal: CancelSignal,
-): Promise<ValuesOutcome['changed']> {
-  return mapPooled(changes, READS_AT_ONCE_MAX, signal, async ({ path }) => {
+): Promise<BulkWriteOutcome['changed']> {
+  return mapWithConcurrency(changes, MAX_CONCURRENT_READS, signal, async ({ path }) => {
     try {
-      return { path, current: await readNode(connection, path, false, signal) };
+      return { path, current: await readNodeValue(connection, path, false, signal) };
     } catch (error) {
-      if (isAnswer(error, 'NoNode')) return { path, current: null };
+      if (isKeeperError(error, 'NoNode')) return { path, current: null };
       throw error;
     }
   });
 }
 
 /** Splits the changes into batches that each fit in one transaction. */
-function* inTransactions(all: readonly Ready[], bytesMax: number): Generator<readonly Ready[]> {
-  let some: Ready[] = [];
+function* splitIntoTransactions(all: readonly PreparedChange[], maxBytes: number): Generator<readonly PreparedChange[]> {
+  let batch: PreparedChange[] = [];
   let bytes = 0;
-  for (const each of all) {
-    const size = (each.change.data?.length ?? 0) + each.change.path.length + 20;
-    if (some.length > 0 && (some.length >= NODES_MAX || bytes + size > bytesMax)) {
-      yield some;
-      some = [];
+  for (const prepared of all) {
+    const size = (prepared.change.data?.length ?? 0) + prepared.change.path.length + 20;
+    if (batch.length > 0 && (batch.length >= MAX_TRANSACTION_NODES || bytes + size > maxBytes)) {
+      yield batch;
+      batch = [];
       bytes = 0;
     }
-    some.push(each);
+    batch.push(prepared);
     bytes += size;
   }
-  yield some;
+  yield batch;
 }

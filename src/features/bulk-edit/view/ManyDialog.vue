@@ -1,25 +1,25 @@
-<script setup lang="ts" generic="Node extends Changing">
+<script setup lang="ts" generic="Node extends NodeChangePreview">
 /**
  * The dialog that all bulk edits share. The slot holds the form, and a diff of every change appears below it. Only the
  * changes in the preview are written. If another client modified a znode, its new diff is shown first. On a production
  * connection, the user must type the connection name.
  */
 import { computed, ref, watch } from 'vue';
-import { isTyped, visible } from '../../../core/model/visible-text.ts';
-import { NONE_CHOSEN, toggled, type ChosenRows } from '../../../app/view/base/chosen-rows.ts';
+import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { EMPTY_ROW_SELECTION, toggleRowSelection, type RowSelection } from '../../../app/view/base/chosen-rows.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { MANY_NODES_MAX, type ManyState, type ManyWritten } from './store.ts';
+import { MAX_BULK_EDIT_NODES, type BulkEditState, type BulkWriteResult } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import Checkbox from '../../../app/view/components/base/Checkbox.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import { useUndoAction } from '../../../app/view/components/history/use-undo-action.ts';
+import { useUndoToastAction } from '../../../app/view/components/history/use-undo-action.ts';
 import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
-import { isChanging, type Changing, type Staying } from './preview-rows.ts';
-import PreviewList from './PreviewList.vue';
+import { isNodeChangePreview, type NodeChangePreview, type SkippedNodePreview } from './preview-rows.ts';
+import BulkEditPreview from './PreviewList.vue';
 
 const {
   connectionId,
@@ -32,54 +32,54 @@ const {
   of: 'values' | 'acls';
   /** The number of selected znodes. */
   chosen: number;
-  state: ManyState;
-  nodes: readonly (Node | Staying)[];
-  write: (nodes: readonly Node[]) => Promise<ManyWritten | null>;
+  state: BulkEditState;
+  nodes: readonly (Node | SkippedNodePreview)[];
+  write: (nodes: readonly Node[]) => Promise<BulkWriteResult | null>;
   blocked?: boolean | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const toasts = useToastsStore();
-const undoAction = useUndoAction();
+const undoAction = useUndoToastAction();
 const access = useNodeAccess(
   () => connectionId,
   () => '/',
 );
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
-const leftOut = defineModel<ChosenRows>('leftOut', { default: () => NONE_CHOSEN });
-const revealed = ref<boolean>(false);
-const typed = ref<string>('');
+const leftOut = defineModel<RowSelection>('leftOut', { default: () => EMPTY_ROW_SELECTION });
+const showSecrets = ref<boolean>(false);
+const typedName = ref<string>('');
 
-const ordered = computed(() => {
-  const late = new Set([...state.late, ...state.uncertain, ...state.refused.map(({ path }) => path)]);
-  const rank = (node: Node | Staying): number => (late.has(node.path) ? 0 : isChanging(node) ? 1 : 2);
+const sortedNodes = computed(() => {
+  const flaggedPaths = new Set([...state.late, ...state.uncertain, ...state.refused.map(({ path }) => path)]);
+  const rank = (node: Node | SkippedNodePreview): number => (flaggedPaths.has(node.path) ? 0 : isNodeChangePreview(node) ? 1 : 2);
   return nodes.toSorted((a, b) => rank(a) - rank(b));
 });
-const taken = computed(() =>
-  nodes.filter((node): node is Node => isChanging(node) && !leftOut.value.names.has(node.path)),
+const includedNodes = computed(() =>
+  nodes.filter((node): node is Node => isNodeChangePreview(node) && !leftOut.value.names.has(node.path)),
 );
-function leaveOut(paths: readonly string[]): void {
+function excludePaths(paths: readonly string[]): void {
   if (paths.length === 0) return;
   leftOut.value = { anchor: null, names: new Set([...leftOut.value.names, ...paths]) };
 }
 watch(
   () => state.refused,
-  (refused) => leaveOut(refused.flatMap(({ path }) => path ?? [])),
+  (refused) => excludePaths(refused.flatMap(({ path }) => path ?? [])),
 );
-watch(() => state.uncertain, leaveOut);
-const may = computed(
+watch(() => state.uncertain, excludePaths);
+const canApply = computed(
   () =>
     !blocked &&
     state.busy === null &&
     access.value.canWrite &&
-    taken.value.length > 0 &&
-    (!access.value.production || isTyped(typed.value, access.value.connectionName)),
+    includedNodes.value.length > 0 &&
+    (!access.value.production || matchesTypedConfirmation(typedName.value, access.value.connectionName)),
 );
 
 async function apply(): Promise<void> {
-  const outcome = await write(taken.value);
+  const outcome = await write(includedNodes.value);
   if (outcome !== null && outcome.written > 0)
-    toasts.say(count('bulkEdit.done', outcome.written), 'success', undoAction(connectionId, outcome.path), connectionId);
+    toasts.show(count('bulkEdit.done', outcome.written), 'success', undoAction(connectionId, outcome.path), connectionId);
   if (outcome?.whole === true) emit('close');
 }
 </script>
@@ -92,7 +92,7 @@ async function apply(): Promise<void> {
     :title="count(`bulkEdit.${of}.title`, chosen, { name: access.connectionName })"
     :description="t(`bulkEdit.${of}.text`)"
   >
-    <p v-if="chosen > MANY_NODES_MAX" role="alert">{{ count('bulkEdit.tooMany', MANY_NODES_MAX) }}</p>
+    <p v-if="chosen > MAX_BULK_EDIT_NODES" role="alert">{{ count('bulkEdit.tooMany', MAX_BULK_EDIT_NODES) }}</p>
     <div v-else class="many">
       <slot />
       <div v-if="state.late.length > 0" role="alert">
@@ -131,32 +131,32 @@ async function apply(): Promise<void> {
       <div class="sum">
         <p role="status">
           {{
-            state.busy === 'reading' ? t('common.loading') : count('bulkEdit.sum', nodes.length, { taken: taken.length })
+            state.busy === 'reading' ? t('common.loading') : count('bulkEdit.sum', nodes.length, { taken: includedNodes.length })
           }}
         </p>
-        <Checkbox v-if="of === 'values'" v-model="revealed" :label="t('value.secrets.show')" />
+        <Checkbox v-if="of === 'values'" v-model="showSecrets" :label="t('value.secrets.show')" />
       </div>
-      <PreviewList
-        :nodes="ordered"
+      <BulkEditPreview
+        :nodes="sortedNodes"
         :left-out="leftOut.names"
         :late="state.late"
-        :revealed="revealed || of === 'acls'"
-        @toggle="leftOut = toggled(leftOut, $event)"
+        :revealed="showSecrets || of === 'acls'"
+        @toggle="leftOut = toggleRowSelection(leftOut, $event)"
       />
     </div>
     <template #confirm>
       <TextField
         v-if="access.production"
-        v-model="typed"
+        v-model="typedName"
         mono
-        :label="t('common.typeName', { name: visible(access.connectionName), connection: access.connectionName })"
-        @keydown.enter="may && apply()"
+        :label="t('common.typeName', { name: escapeForDisplay(access.connectionName), connection: access.connectionName })"
+        @keydown.enter="canApply && apply()"
       />
     </template>
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="!may" :busy="state.busy === 'writing'" @click="apply">{{
-        count('bulkEdit.apply', taken.length)
+      <Button variant="primary" :disabled="!canApply" :busy="state.busy === 'writing'" @click="apply">{{
+        count('bulkEdit.apply', includedNodes.length)
       }}</Button>
     </template>
   </Dialog>

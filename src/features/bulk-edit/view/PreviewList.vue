@@ -1,86 +1,86 @@
 <script setup lang="ts">
 /** Lists the diffs of a bulk edit. Each znode has a checkbox to exclude it, and each skipped znode shows the reason. */
 import { computed, ref } from 'vue';
-import { visible } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import RowList from '../../../app/view/components/base/RowList.vue';
-import ChoiceBox from '../../../app/view/components/patterns/ChoiceBox.vue';
-import { toShow } from '../../../app/view/components/patterns/marked-text.ts';
-import MarkedText from '../../../app/view/components/patterns/MarkedText.vue';
-import { isChanging, type Changing, type Staying } from './preview-rows.ts';
+import VirtualList from '../../../app/view/components/base/RowList.vue';
+import RowCheckbox from '../../../app/view/components/patterns/ChoiceBox.vue';
+import { formatSnippetForDisplay } from '../../../app/view/components/patterns/marked-text.ts';
+import HighlightedText from '../../../app/view/components/patterns/MarkedText.vue';
+import { isNodeChangePreview, type NodeChangePreview, type SkippedNodePreview } from './preview-rows.ts';
 
-const ROW_PX = 24;
+const ROW_HEIGHT_PX = 24;
 
 const { nodes, leftOut } = defineProps<{
-  nodes: readonly (Changing | Staying)[];
+  nodes: readonly (NodeChangePreview | SkippedNodePreview)[];
   leftOut: ReadonlySet<string>;
   late: readonly string[];
   revealed: boolean;
 }>();
 const emit = defineEmits<{ toggle: [path: string] }>();
 const { t } = useText();
-const active = ref<number>(-1);
+const activeIndex = ref<number>(-1);
 
 /**
  * A row of the list. Line 0 of a znode shows its path. Each diff then takes two lines: the removed text and the added
  * text.
  */
-interface Row {
-  readonly node: Changing | Staying;
+interface PreviewRow {
+  readonly node: NodeChangePreview | SkippedNodePreview;
   readonly line: number;
 }
 
 /** For each znode, the index just after its last row. */
-const ends = computed(() => {
+const rowEnds = computed(() => {
   let rows = 0;
-  return nodes.map((node) => (rows += isChanging(node) ? 1 + 2 * node.places : 1));
+  return nodes.map((node) => (rows += isNodeChangePreview(node) ? 1 + 2 * node.places : 1));
 });
 
-function rowAt(at: number): Row {
-  const index = ends.value.findIndex((end) => end > at);
-  return { node: nodes[index] as Changing | Staying, line: at - (ends.value[index - 1] ?? 0) };
+function rowAt(at: number): PreviewRow {
+  const index = rowEnds.value.findIndex((end) => end > at);
+  return { node: nodes[index] as NodeChangePreview | SkippedNodePreview, line: at - (rowEnds.value[index - 1] ?? 0) };
 }
 
-const sideOf = ({ line }: Row): 'goes' | 'comes' => (line % 2 === 1 ? 'goes' : 'comes');
-const isTaken = ({ node }: Row): boolean => isChanging(node) && !leftOut.has(node.path);
+const sideOf = ({ line }: PreviewRow): 'goes' | 'comes' => (line % 2 === 1 ? 'goes' : 'comes');
+const isIncluded = ({ node }: PreviewRow): boolean => isNodeChangePreview(node) && !leftOut.has(node.path);
 
 function toggle(at: number): void {
-  const node = at >= 0 && at < (ends.value.at(-1) ?? 0) ? rowAt(at).node : null;
-  if (node !== null && isChanging(node)) emit('toggle', node.path);
+  const node = at >= 0 && at < (rowEnds.value.at(-1) ?? 0) ? rowAt(at).node : null;
+  if (node !== null && isNodeChangePreview(node)) emit('toggle', node.path);
 }
 </script>
 
 <template>
-  <RowList
+  <VirtualList
     v-slot="{ item }"
     class="preview"
     role="listbox"
     aria-multiselectable="true"
     :label="t('bulkEdit.differences')"
-    :count="ends.at(-1) ?? 0"
-    :row-px="ROW_PX"
+    :count="rowEnds.at(-1) ?? 0"
+    :row-px="ROW_HEIGHT_PX"
     :item-of="rowAt"
-    :active="active"
-    :attributes="(row: Row) => ({ 'aria-checked': isTaken(row) })"
-    @activate="active = $event"
-    @click="(row: Row, at: number) => row.line === 0 && toggle(at)"
-    @keydown.space.prevent="toggle(active)"
+    :active="activeIndex"
+    :attributes="(row: PreviewRow) => ({ 'aria-checked': isIncluded(row) })"
+    @activate="activeIndex = $event"
+    @click="(row: PreviewRow, at: number) => row.line === 0 && toggle(at)"
+    @keydown.space.prevent="toggle(activeIndex)"
   >
     <span v-if="item.line === 0" class="line node">
-      <ChoiceBox :class="{ unseen: !isChanging(item.node) }" :state="isTaken(item) ? 'all' : 'none'" />
-      <span class="path mono truncate" :title="visible(item.node.path)">{{ visible(item.node.path) }}</span>
+      <RowCheckbox :class="{ unseen: !isNodeChangePreview(item.node) }" :state="isIncluded(item) ? 'all' : 'none'" />
+      <span class="path mono truncate" :title="escapeForDisplay(item.node.path)">{{ escapeForDisplay(item.node.path) }}</span>
       <span v-if="late.includes(item.node.path)" class="late">{{ t('bulkEdit.readAgain') }}</span>
-      <span v-if="isChanging(item.node)" class="why">{{ isTaken(item) ? '' : t('bulkEdit.leftOut') }}</span>
+      <span v-if="isNodeChangePreview(item.node)" class="why">{{ isIncluded(item) ? '' : t('bulkEdit.leftOut') }}</span>
       <span v-else-if="item.node.stays" class="why">{{ t(`bulkEdit.stays.${item.node.stays}`) }}</span>
     </span>
-    <span v-else-if="isChanging(item.node)" class="line place">
+    <span v-else-if="isNodeChangePreview(item.node)" class="line place">
       <span class="mono why">{{ sideOf(item) === 'goes' ? '-' : '+' }}</span>
-      <MarkedText
+      <HighlightedText
         :tone="sideOf(item)"
-        :text="toShow(item.node.path, item.node.placeAt((item.line - 1) >> 1)[sideOf(item)], revealed)"
+        :text="formatSnippetForDisplay(item.node.path, item.node.getDiff((item.line - 1) >> 1)[sideOf(item)], revealed)"
       />
     </span>
-  </RowList>
+  </VirtualList>
 </template>
 
 <style scoped>

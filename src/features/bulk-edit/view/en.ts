@@ -1,6 +1,6 @@
 /** Messages for bulk edits, which apply one change to many znodes. */
 
-export const many = {
+export const bulkEditMessages = {
   changeValues: 'Change values…',
   changeAcls: 'Set ACL…',
   values: {

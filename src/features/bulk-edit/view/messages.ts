@@ -1,8 +1,8 @@
 /** Registers the messages of this feature as `bulkEdit.*`. */
 
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
-import { many as en } from './en.ts';
-import { many as zhCn } from './zh-cn.ts';
+import { bulkEditMessages as en } from './en.ts';
+import { bulkEditMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {

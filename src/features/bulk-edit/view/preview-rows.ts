@@ -1,33 +1,33 @@
 /** Computes the preview of a bulk edit for each znode. */
 
-import type { OneOfMany } from '../contract.ts';
+import type { BulkEditNode } from '../contract.ts';
 import { equalAcls, formatAcl, type Acl } from '../../../core/model/acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import { UNPACKED_AMONG_MANY_BYTES_MAX, closeValue, openValue, type OpenedValue } from '../../../core/values/open-value.ts';
-import { orNull } from '../../../core/values/value-error.ts';
-import { isEncoding } from '../../../app/view/editor/value/layered-value.ts';
-import { fromText, readText } from '../../../app/view/editor/value/text-form.ts';
-import { spliced, type Splice, type ValueEdit } from '../../../app/view/editor/value/value-edits.ts';
-import type { Marked } from '../../../app/view/components/patterns/marked-text.ts';
+import { MAX_BULK_DECODED_VALUE_BYTES, reencodeValueLayers, decodeValueLayers, type DecodedValue } from '../../../core/values/open-value.ts';
+import { nullOnValueError } from '../../../core/values/value-error.ts';
+import { isTextEncodingLayer } from '../../../app/view/editor/value/layered-value.ts';
+import { encodeUtf8Text, decodeUtf8Text } from '../../../app/view/editor/value/text-form.ts';
+import { applyTextSplices, type TextSplice, type ValueEditFn } from '../../../app/view/editor/value/value-edits.ts';
+import type { HighlightedSnippet } from '../../../app/view/components/patterns/marked-text.ts';
 
 /** The number of characters shown on each side of a change. It is large enough to include the name of a secret. */
-const AROUND_MAX = 160;
+const MAX_CONTEXT_CHARS = 160;
 /** The limit on the total decoded size of all values in one preview. */
-export const UNPACKED_TOGETHER_BYTES_MAX = 32 * 1024 * 1024;
+export const MAX_PREVIEW_DECODED_BYTES = 32 * 1024 * 1024;
 
-export interface Changing {
+export interface NodeChangePreview {
   readonly path: string;
   readonly stat: Stat;
   /** The number of diffs in this znode. Each diff is computed only when it scrolls into view. */
   readonly places: number;
-  readonly placeAt: (index: number) => { readonly goes: Marked; readonly comes: Marked };
+  readonly getDiff: (index: number) => { readonly goes: HighlightedSnippet; readonly comes: HighlightedSnippet };
 }
 
-export interface ChangingValue extends Changing {
+export interface ValueChangePreview extends NodeChangePreview {
   readonly data: Uint8Array<ArrayBuffer>;
 }
 
-export interface Staying {
+export interface SkippedNodePreview {
   readonly path: string;
   /** The reason why the znode is skipped, or null while the user has not specified an edit. */
   readonly stays:
@@ -45,27 +45,27 @@ export interface Staying {
     | null;
 }
 
-export const isChanging = <C extends Changing>(node: C | Staying): node is C => 'places' in node;
+export const isNodeChangePreview = <C extends NodeChangePreview>(node: C | SkippedNodePreview): node is C => 'places' in node;
 
-type ValueNode = Extract<OneOfMany, { kind: 'value' }>;
+type ValueNode = Extract<BulkEditNode, { kind: 'value' }>;
 
 /**
  * Returns a function that decodes each value once and caches the result. Decoding stops when the total decoded size
  * reaches the limit.
  */
-export function valueOpener(): (node: ValueNode) => OpenedValue {
-  const known = new WeakMap<ValueNode, OpenedValue>();
-  let left = UNPACKED_TOGETHER_BYTES_MAX;
+export function createCachingValueDecoder(): (node: ValueNode) => DecodedValue {
+  const cache = new WeakMap<ValueNode, DecodedValue>();
+  let remainingBytes = MAX_PREVIEW_DECODED_BYTES;
   return (node) => {
     const stored = node.data ?? new Uint8Array();
-    const bytesMax = Math.max(stored.length, Math.min(left, UNPACKED_AMONG_MANY_BYTES_MAX));
-    const opened = known.get(node) ?? openValue(stored, { bytesMax });
-    if (!known.has(node))
-      left -= opened.layers.reduce(
+    const bytesMax = Math.max(stored.length, Math.min(remainingBytes, MAX_BULK_DECODED_VALUE_BYTES));
+    const opened = cache.get(node) ?? decodeValueLayers(stored, { bytesMax });
+    if (!cache.has(node))
+      remainingBytes -= opened.layers.reduce(
         (sum, { inner }) => sum + inner.length,
         opened.stopped?.fault === 'tooLarge' ? bytesMax : 0,
       );
-    known.set(node, opened);
+    cache.set(node, opened);
     return opened;
   };
 }
@@ -75,62 +75,62 @@ export function valueOpener(): (node: ValueNode) => OpenedValue {
  *
  * @param bytesMax The size limit for the value and the znode's path together.
  */
-export function valuePreview(
-  node: OneOfMany,
-  edit: ValueEdit | null,
+export function previewValueEdit(
+  node: BulkEditNode,
+  edit: ValueEditFn | null,
   bytesMax: number,
-  open = valueOpener(),
-): ChangingValue | Staying {
+  decode = createCachingValueDecoder(),
+): ValueChangePreview | SkippedNodePreview {
   const { path } = node;
   if (node.kind !== 'value') return { path, stays: node.kind === 'acl' ? null : node.kind };
-  const opened = open(node);
+  const opened = decode(node);
   if (opened.stopped?.fault === 'tooLarge') return { path, stays: 'packed' };
-  const inside = contentPreview(node, opened, edit, bytesMax);
+  const decodedPreview = previewContentEdit(node, opened, edit, bytesMax);
   const [outermost] = opened.layers;
-  if (isChanging(inside) || inside.stays !== 'notThere' || outermost?.name !== 'base64') return inside;
+  if (isNodeChangePreview(decodedPreview) || decodedPreview.stays !== 'notThere' || outermost?.name !== 'base64') return decodedPreview;
   // A base64 token can also be replaced in its encoded form, but only as a whole. A match on part of the encoded text
   // is meaningless.
-  const asStored = contentPreview(node, { layers: [], bytes: outermost.outer, stopped: null }, edit, bytesMax);
-  const place = isChanging(asStored) ? asStored.placeAt(0).goes : null;
-  return place?.before === '' && /^=*$/.test(place.after) ? asStored : inside;
+  const storedPreview = previewContentEdit(node, { layers: [], bytes: outermost.outer, stopped: null }, edit, bytesMax);
+  const firstDiff = isNodeChangePreview(storedPreview) ? storedPreview.getDiff(0).goes : null;
+  return firstDiff?.before === '' && /^=*$/.test(firstDiff.after) ? storedPreview : decodedPreview;
 }
 
 /**
  * Returns a function that encodes new content for storage, or the reason why it cannot be stored. The preview is
  * rebuilt on every keystroke, so compression is deferred unless the result might exceed the size limit.
  */
-function storing(
-  { layers }: OpenedValue,
+function createLazyEncoder(
+  { layers }: DecodedValue,
   content: Uint8Array,
   bytesMax: number,
 ): (() => Uint8Array<ArrayBuffer>) | 'unwritable' | 'tooLarge' {
-  const packings = layers.filter(({ name }) => !isEncoding(name));
-  const encoded = orNull(() => closeValue({ layers: layers.slice(packings.length) }, content));
+  const compressionLayers = layers.filter(({ name }) => !isTextEncodingLayer(name));
+  const encoded = nullOnValueError(() => reencodeValueLayers({ layers: layers.slice(compressionLayers.length) }, content));
   if (encoded === null) return 'unwritable';
   let data: Uint8Array<ArrayBuffer> | undefined;
-  const stored = (): Uint8Array<ArrayBuffer> => (data ??= new Uint8Array(closeValue({ layers: packings }, encoded)));
-  const atWorst = packings.reduceRight((size, { outer }) => 2 * size + outer.length, encoded.length);
-  return atWorst > bytesMax && stored().length > bytesMax ? 'tooLarge' : stored;
+  const stored = (): Uint8Array<ArrayBuffer> => (data ??= new Uint8Array(reencodeValueLayers({ layers: compressionLayers }, encoded)));
+  const worstCaseBytes = compressionLayers.reduceRight((size, { outer }) => 2 * size + outer.length, encoded.length);
+  return worstCaseBytes > bytesMax && stored().length > bytesMax ? 'tooLarge' : stored;
 }
 
-function contentPreview(
+function previewContentEdit(
   { path, stat }: ValueNode,
-  opened: OpenedValue,
-  edit: ValueEdit | null,
+  opened: DecodedValue,
+  edit: ValueEditFn | null,
   bytesMax: number,
-): ChangingValue | Staying {
-  const form = readText(opened.bytes);
+): ValueChangePreview | SkippedNodePreview {
+  const form = decodeUtf8Text(opened.bytes);
   // Binary formats such as Protobuf are often valid UTF-8, but become corrupt when the length of a field changes.
   if (form === null || /[\u0000-\u0008\u000e-\u001f]/.test(form.text)) return { path, stays: 'binary' };
   const { text, bom } = form;
   const all = edit?.(text) ?? null;
   if (all === null || typeof all === 'string') return { path, stays: all };
-  const splices = all.filter(({ start, end, text: put }) => text.slice(start, end) !== put);
+  const splices = all.filter(({ start, end, text: replacement }) => text.slice(start, end) !== replacement);
   if (splices.length === 0) return { path, stays: 'same' };
-  const units = splices.reduce((sum, { start, end, text: put }) => sum + put.length - (end - start), text.length);
-  if (units > (opened.layers.length === 0 ? bytesMax : UNPACKED_AMONG_MANY_BYTES_MAX))
+  const newLength = splices.reduce((sum, { start, end, text: replacement }) => sum + replacement.length - (end - start), text.length);
+  if (newLength > (opened.layers.length === 0 ? bytesMax : MAX_BULK_DECODED_VALUE_BYTES))
     return { path, stays: 'tooLarge' };
-  const stored = storing(opened, fromText(spliced(text, splices), bom), bytesMax - 3 * path.length);
+  const stored = createLazyEncoder(opened, encodeUtf8Text(applyTextSplices(text, splices), bom), bytesMax - 3 * path.length);
   if (typeof stored === 'string') return { path, stays: stored };
   return {
     path,
@@ -139,30 +139,30 @@ function contentPreview(
     get data() {
       return stored();
     },
-    placeAt(index) {
-      const { start, end, text: put } = splices[index] as Splice;
-      const around = {
-        before: text.slice(Math.max(0, start - AROUND_MAX), start).replace(/^[^]*[\r\n]/, ''),
-        after: text.slice(end, end + AROUND_MAX).replace(/[\r\n][^]*/, ''),
+    getDiff(index) {
+      const { start, end, text: replacement } = splices[index] as TextSplice;
+      const context = {
+        before: text.slice(Math.max(0, start - MAX_CONTEXT_CHARS), start).replace(/^[^]*[\r\n]/, ''),
+        after: text.slice(end, end + MAX_CONTEXT_CHARS).replace(/[\r\n][^]*/, ''),
       };
-      const cut = (match: string): string =>
-        match.length > 4 * AROUND_MAX ? `${match.slice(0, 4 * AROUND_MAX)}…` : match;
-      return { goes: { ...around, match: cut(text.slice(start, end)) }, comes: { ...around, match: cut(put) } };
+      const truncate = (match: string): string =>
+        match.length > 4 * MAX_CONTEXT_CHARS ? `${match.slice(0, 4 * MAX_CONTEXT_CHARS)}…` : match;
+      return { goes: { ...context, match: truncate(text.slice(start, end)) }, comes: { ...context, match: truncate(replacement) } };
     },
   };
 }
 
-export function aclPreview(node: OneOfMany, acl: readonly Acl[]): Changing | Staying {
+export function previewAclChange(node: BulkEditNode, acl: readonly Acl[]): NodeChangePreview | SkippedNodePreview {
   const { path } = node;
   if (node.kind !== 'acl') return { path, stays: node.kind === 'value' ? null : node.kind };
   if (equalAcls(node.acl, acl)) return { path, stays: 'same' };
   /** Highlights the entries that only the first ACL has, and appends the entries that both ACLs have. */
-  const beside = (one: readonly string[], other: readonly string[]): Marked => ({
+  const markDifferences = (one: readonly string[], other: readonly string[]): HighlightedSnippet => ({
     before: '',
     match: one.filter((entry) => !other.includes(entry)).join(' '),
     after: ` ${one.filter((entry) => other.includes(entry)).join(' ')}`,
   });
   const old = node.acl.map(formatAcl);
   const next = acl.map(formatAcl);
-  return { path, stat: node.stat, places: 1, placeAt: () => ({ goes: beside(old, next), comes: beside(next, old) }) };
+  return { path, stat: node.stat, places: 1, getDiff: () => ({ goes: markDifferences(old, next), comes: markDifferences(next, old) }) };
 }

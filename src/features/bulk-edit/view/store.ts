@@ -4,19 +4,19 @@
  */
 
 import { onScopeDispose, shallowReactive } from 'vue';
-import { MANY_NODES_MAX, type OneOfMany, type ValueChange, type ValuesOutcome } from '../contract.ts';
+import { MAX_BULK_EDIT_NODES, type BulkEditNode, type BulkValueChange, type BulkWriteOutcome } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import type { Acl } from '../../../core/model/acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import { topOf } from '../../../core/model/zpath.ts';
-import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
-import { UnconfirmedWrites, type ResolvedWrites } from './unconfirmed-writes.ts';
+import { findCommonAncestor } from '../../../core/model/zpath.ts';
+import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
+import { UnconfirmedWrites, type UnconfirmedWriteResults } from './unconfirmed-writes.ts';
 
-export { MANY_NODES_MAX };
+export { MAX_BULK_EDIT_NODES };
 
-export interface ManyState {
+export interface BulkEditState {
   /** The znodes that have not been written yet. */
-  nodes: readonly OneOfMany[];
+  nodes: readonly BulkEditNode[];
   identities: readonly string[] | null;
   /** The paths of the znodes that another client modified after the preview was shown. They have been read again. */
   late: readonly string[];
@@ -33,23 +33,23 @@ export interface ManyState {
  * The result of a bulk write. `path` is the path under which History lists the operation. `whole` is true if every
  * change was written.
  */
-export interface ManyWritten {
+export interface BulkWriteResult {
   readonly written: number;
   readonly path: string;
   readonly whole: boolean;
 }
-interface Shown {
+interface PreviewedNode {
   readonly path: string;
   readonly stat: Stat;
 }
 
-interface NewValue extends Shown {
+interface NewValue extends PreviewedNode {
   readonly data: Uint8Array<ArrayBuffer>;
 }
 
 interface WriteContext {
   readonly connectionId: string;
-  readonly state: ManyState;
+  readonly state: BulkEditState;
   readonly unconfirmed: UnconfirmedWrites;
   readonly signal: AbortSignal;
 }
@@ -57,7 +57,7 @@ interface WriteContext {
 /**
  * Writes the values, and removes each written znode from the preview so that the edit cannot be applied to it twice.
  */
-async function writeValues(context: WriteContext, nodes: readonly NewValue[]): Promise<ManyWritten> {
+async function writeValues(context: WriteContext, nodes: readonly NewValue[]): Promise<BulkWriteResult> {
   const { state, unconfirmed } = context;
   const changes = nodes.map(({ path, data, stat: { version, czxid, ctime } }) => ({
     path,
@@ -66,45 +66,45 @@ async function writeValues(context: WriteContext, nodes: readonly NewValue[]): P
     shown: { czxid, ctime },
   }));
   const outcome = await sendValues(context, changes);
-  const done = new Set(changes.slice(0, outcome.written).map(({ path }) => path));
-  if (done.size === changes.length) return { written: done.size, path: outcome.path, whole: true };
+  const writtenPaths = new Set(changes.slice(0, outcome.written).map(({ path }) => path));
+  if (writtenPaths.size === changes.length) return { written: writtenPaths.size, path: outcome.path, whole: true };
 
-  const lost = new Set(outcome.unconfirmed);
+  const unconfirmedPaths = new Set(outcome.unconfirmed);
   for (const { path, data, version, shown } of changes) {
-    if (lost.has(path)) unconfirmed.add(path, { czxid: shown.czxid, version, data });
+    if (unconfirmedPaths.has(path)) unconfirmed.add(path, { czxid: shown.czxid, version, data });
   }
-  state.nodes = state.nodes.filter(({ path }) => !done.has(path));
+  state.nodes = state.nodes.filter(({ path }) => !writtenPaths.has(path));
   state.refused = outcome.refused === undefined ? [] : [outcome.refused];
   state.failure = outcome.stopped ?? null;
-  state.unconfirmed = lost.size > 0 ? lost.size : state.unconfirmed;
+  state.unconfirmed = unconfirmedPaths.size > 0 ? unconfirmedPaths.size : state.unconfirmed;
   // After a failure the old versions stay in the preview. A retry with them cannot be applied a second time.
-  if (state.failure !== null) return { written: done.size, path: outcome.path, whole: false };
+  if (state.failure !== null) return { written: writtenPaths.size, path: outcome.path, whole: false };
 
   try {
-    const { applied, uncertain } = await readAgain(context);
-    for (const path of applied) done.add(path);
+    const { applied, uncertain } = await reloadValues(context);
+    for (const path of applied) writtenPaths.add(path);
     state.late = outcome.changed.map(({ path }) => path).filter((path) => !applied.has(path) && !uncertain.has(path));
   } catch (thrown) {
-    if (!isCancelled(thrown)) state.failure = failureOf(thrown);
+    if (!isCancelledCall(thrown)) state.failure = toUiFailure(thrown);
   }
-  return { written: done.size, path: outcome.path, whole: changes.every(({ path }) => done.has(path)) };
+  return { written: writtenPaths.size, path: outcome.path, whole: changes.every(({ path }) => writtenPaths.has(path)) };
 }
 
 /** If the call fails, for example because the link to the backend broke, any of the changes may have been written. */
-async function sendValues({ connectionId, signal }: WriteContext, changes: ValueChange[]): Promise<ValuesOutcome> {
+async function sendValues({ connectionId, signal }: WriteContext, changes: BulkValueChange[]): Promise<BulkWriteOutcome> {
   try {
-    return await backend().call('bulkEdit.writeValues', { connectionId, changes }, { signal });
+    return await getBackend().call('bulkEdit.writeValues', { connectionId, changes }, { signal });
   } catch (thrown) {
-    const stopped = failureOf(thrown);
+    const stopped = toUiFailure(thrown);
     if (stopped.retrySafe) throw thrown;
     const paths = changes.map(({ path }) => path);
-    return { written: 0, path: topOf(paths), changed: [], stopped, unconfirmed: paths };
+    return { written: 0, path: findCommonAncestor(paths), changed: [], stopped, unconfirmed: paths };
   }
 }
 
-async function readAgain({ connectionId, state, unconfirmed, signal }: WriteContext): Promise<ResolvedWrites> {
+async function reloadValues({ connectionId, state, unconfirmed, signal }: WriteContext): Promise<UnconfirmedWriteResults> {
   const paths = state.nodes.map(({ path }) => path);
-  const { nodes } = await backend().call('bulkEdit.read', { connectionId, paths, part: 'value' }, { signal });
+  const { nodes } = await getBackend().call('bulkEdit.read', { connectionId, paths, part: 'value' }, { signal });
   const resolved = unconfirmed.resolve(nodes);
   state.nodes = nodes.filter(({ path }) => !resolved.applied.has(path));
   state.uncertain = [...resolved.uncertain];
@@ -112,8 +112,8 @@ async function readAgain({ connectionId, state, unconfirmed, signal }: WriteCont
   return resolved;
 }
 
-export function useMany(connectionId: string, paths: readonly string[], part: 'value' | 'acl') {
-  const state = shallowReactive<ManyState>({
+export function useBulkEdit(connectionId: string, paths: readonly string[], part: 'value' | 'acl') {
+  const state = shallowReactive<BulkEditState>({
     nodes: [],
     identities: null,
     late: [],
@@ -128,28 +128,28 @@ export function useMany(connectionId: string, paths: readonly string[], part: 'v
   const options = { signal: abort.signal };
   onScopeDispose(() => abort.abort());
 
-  async function trying<T>(busy: ManyState['busy'], work: () => Promise<T>): Promise<T | null> {
+  async function runWhileBusy<T>(busy: BulkEditState['busy'], work: () => Promise<T>): Promise<T | null> {
     Object.assign(state, { busy, failure: null, late: [], refused: [] });
     try {
       return await work();
     } catch (thrown) {
-      if (!isCancelled(thrown)) state.failure = failureOf(thrown);
+      if (!isCancelledCall(thrown)) state.failure = toUiFailure(thrown);
       return null;
     } finally {
       state.busy = null;
     }
   }
-  const read = async (some: readonly string[]): Promise<void> =>
-    void Object.assign(state, await backend().call('bulkEdit.read', { connectionId, paths: [...some], part }, options));
-  if (paths.length <= MANY_NODES_MAX) void trying('reading', () => read(paths));
+  const read = async (pathsToRead: readonly string[]): Promise<void> =>
+    void Object.assign(state, await getBackend().call('bulkEdit.read', { connectionId, paths: [...pathsToRead], part }, options));
+  if (paths.length <= MAX_BULK_EDIT_NODES) void runWhileBusy('reading', () => read(paths));
 
   return {
     state,
     writeValues: (nodes: readonly NewValue[]) =>
-      trying('writing', () => writeValues({ connectionId, state, unconfirmed, signal: abort.signal }, nodes)),
-    writeAcl: (nodes: readonly Shown[], acl: readonly Acl[]) =>
-      trying('writing', async (): Promise<ManyWritten> => {
-        const { written, path, changed, refused } = await backend()
+      runWhileBusy('writing', () => writeValues({ connectionId, state, unconfirmed, signal: abort.signal }, nodes)),
+    writeAcl: (nodes: readonly PreviewedNode[], acl: readonly Acl[]) =>
+      runWhileBusy('writing', async (): Promise<BulkWriteResult> => {
+        const { written, path, changed, refused } = await getBackend()
           .call(
             'bulkEdit.writeAcl',
             {

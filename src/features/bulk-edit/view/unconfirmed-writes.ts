@@ -3,10 +3,10 @@
  * a value that already contains it.
  */
 
-import type { OneOfMany } from '../contract.ts';
-import { judgeWrite, type WriteAttempt } from '../../../core/model/write-verdict.ts';
+import type { BulkEditNode } from '../contract.ts';
+import { determineWriteOutcome, type WriteAttempt } from '../../../core/model/write-verdict.ts';
 
-export interface ResolvedWrites {
+export interface UnconfirmedWriteResults {
   /** The paths of the znodes that contain exactly the bytes that were sent. */
   readonly applied: Set<string>;
   /** The paths of the znodes that were overwritten after the attempt, and may or may not contain the change. */
@@ -21,11 +21,11 @@ export class UnconfirmedWrites {
   }
 
   /** Determines the result of each attempted write by comparing it with the znodes as they were just read. */
-  resolve(nodes: readonly OneOfMany[]): ResolvedWrites {
-    const resolved: ResolvedWrites = { applied: new Set(), uncertain: new Set() };
+  resolve(nodes: readonly BulkEditNode[]): UnconfirmedWriteResults {
+    const resolved: UnconfirmedWriteResults = { applied: new Set(), uncertain: new Set() };
     for (const node of nodes) {
       if (node.kind !== 'value') continue;
-      const verdicts = (this.#attempts.get(node.path) ?? []).map((attempt) => judgeWrite(attempt, node));
+      const verdicts = (this.#attempts.get(node.path) ?? []).map((attempt) => determineWriteOutcome(attempt, node));
       if (verdicts.includes('applied')) resolved.applied.add(node.path);
       else if (verdicts.includes('unknown')) resolved.uncertain.add(node.path);
       // The request for an unchanged znode may still be in flight, so its attempts are retained.

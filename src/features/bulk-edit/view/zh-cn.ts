@@ -1,9 +1,9 @@
 /** Messages for bulk edits, which apply one change to many znodes. */
 
 import type * as en from './en.ts';
-import type { Same } from '../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../app/view/i18n/same.ts';
 
-export const many: Same<typeof en.many> = {
+export const bulkEditMessages: TranslationOf<typeof en.bulkEditMessages> = {
   changeValues: '修改值…',
   changeAcls: '设置 ACL…',
   values: {

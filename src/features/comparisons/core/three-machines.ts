@@ -7,22 +7,22 @@
 import { invariant } from '../../../core/base/invariant.ts';
 import type {
   ProtocolDecision,
-  ProtocolFault,
-  ProtocolHappening,
-  ProtocolRun,
+  ProtocolLeaderFault,
+  ProtocolEventKind,
+  ProtocolSimulationResult,
   ProtocolStep,
 } from '../contract.ts';
 
 /** The leader has the highest id, because ZooKeeper elects that server when the logs are equal. */
-export const LEADER = 3;
-export const MACHINES = [1, 2, 3] as const;
+export const LEADER_MACHINE_ID = 3;
+export const MACHINE_IDS = [1, 2, 3] as const;
 /** How long a machine waits for a reply from another machine. */
-export const TIMEOUT_MS = 500;
+export const MACHINE_TIMEOUT_MS = 500;
 const DELAY_MS = 10;
 /** The length of each of the three phases: before the write, during the fault, and after the leader returns. */
 const PHASE_MS = 5_000;
 
-export interface MachineWorld<Message> {
+export interface MachineEnvironment<Message> {
   readonly id: number;
   readonly others: readonly number[];
   readonly nowMs: number;
@@ -30,10 +30,10 @@ export interface MachineWorld<Message> {
   readonly decision: ProtocolDecision | null;
   /** @param label Null for a message that is not drawn and does not count as an action, such as a heartbeat. */
   send(to: number, label: string | null, message: Message): void;
-  note(what: ProtocolHappening): void;
+  note(what: ProtocolEventKind): void;
   decide(decision: ProtocolDecision): void;
   /** Sets the machine's only timer, replacing any previous one. Killing the machine cancels it. */
-  setTimer(delayMs: number, due: () => void): void;
+  setTimer(delayMs: number, callback: () => void): void;
 }
 
 export interface SimulatedMachine<Message> {
@@ -50,63 +50,63 @@ export interface SimulatedMachine<Message> {
   readonly waits: boolean;
 }
 
-export type SimulatedProtocol<Message> = (world: MachineWorld<Message>) => SimulatedMachine<Message>;
-export type Simulated = Pick<ProtocolRun, 'steps' | 'meanwhile' | 'finally' | 'blocked'> & { readonly acts: number };
+export type SimulatedProtocol<Message> = (world: MachineEnvironment<Message>) => SimulatedMachine<Message>;
+export type SimulationResult = Pick<ProtocolSimulationResult, 'steps' | 'meanwhile' | 'finally' | 'blocked'> & { readonly acts: number };
 
 /** Thrown to abort a machine in the middle of an action. */
 class Killed extends Error {}
 
 class Simulation<Message> {
-  readonly #fault: ProtocolFault;
+  readonly #fault: ProtocolLeaderFault;
   readonly #moment: number;
   readonly #machines: SimulatedMachine<Message>[];
-  readonly #decisions: (ProtocolDecision | null)[] = MACHINES.map(() => null);
+  readonly #decisions: (ProtocolDecision | null)[] = MACHINE_IDS.map(() => null);
   readonly #timers = new Map<number, () => void>();
-  readonly #due: { readonly atMs: number; readonly run: () => void }[] = [];
+  readonly #eventQueue: { readonly atMs: number; readonly run: () => void }[] = [];
   /** The recorded steps. Null until the write is requested. */
   #steps: ProtocolStep[] | null = null;
   #nowMs = 0;
-  #acts = 0;
-  #away = false;
+  #leaderActions = 0;
+  #leaderFaulted = false;
 
-  constructor(protocol: SimulatedProtocol<Message>, fault: ProtocolFault, moment: number) {
+  constructor(protocol: SimulatedProtocol<Message>, fault: ProtocolLeaderFault, moment: number) {
     this.#fault = fault;
     this.#moment = moment;
-    this.#machines = MACHINES.map((id) => protocol(this.#worldOf(id)));
+    this.#machines = MACHINE_IDS.map((id) => protocol(this.#createEnvironment(id)));
   }
 
-  run(): Simulated {
-    const leader = this.#machine(LEADER);
-    this.#phase(() => this.#machines.forEach((machine) => machine.start?.()));
+  run(): SimulationResult {
+    const leader = this.#machine(LEADER_MACHINE_ID);
+    this.#runPhase(() => this.#machines.forEach((machine) => machine.start?.()));
     const steps: ProtocolStep[] = (this.#steps = []);
-    this.#phase(() => leader.request());
+    this.#runPhase(() => leader.request());
     const meanwhile = [...this.#decisions];
-    const blocked = MACHINES.filter((id) => id !== LEADER && this.#machine(id).waits);
-    if (this.#away) {
-      this.#away = false;
-      steps.push({ kind: 'happening', machine: LEADER, what: 'back' });
-      this.#phase(() => {
+    const blocked = MACHINE_IDS.filter((id) => id !== LEADER_MACHINE_ID && this.#machine(id).waits);
+    if (this.#leaderFaulted) {
+      this.#leaderFaulted = false;
+      steps.push({ kind: 'happening', machine: LEADER_MACHINE_ID, what: 'back' });
+      this.#runPhase(() => {
         if (this.#fault === 'killed') leader.start?.();
         for (const machine of this.#machines) if (machine.waits) machine.retry?.();
       });
     }
-    return { steps, meanwhile, blocked, finally: this.#decisions, acts: this.#acts };
+    return { steps, meanwhile, blocked, finally: this.#decisions, acts: this.#leaderActions };
   }
 
   #machine(id: number): SimulatedMachine<Message> {
     return this.#machines[id - 1] as SimulatedMachine<Message>;
   }
 
-  #after(delayMs: number, run: () => void): void {
+  #schedule(delayMs: number, run: () => void): void {
     const atMs = this.#nowMs + delayMs;
-    this.#due.splice(this.#due.findLastIndex((each) => each.atMs <= atMs) + 1, 0, { atMs, run });
+    this.#eventQueue.splice(this.#eventQueue.findLastIndex((each) => each.atMs <= atMs) + 1, 0, { atMs, run });
   }
 
-  #phase(begin: () => void): void {
+  #runPhase(begin: () => void): void {
     const endMs = this.#nowMs + PHASE_MS;
-    this.#after(0, begin);
-    for (let [next] = this.#due; next !== undefined && next.atMs <= endMs; [next] = this.#due) {
-      this.#due.shift();
+    this.#schedule(0, begin);
+    for (let [next] = this.#eventQueue; next !== undefined && next.atMs <= endMs; [next] = this.#eventQueue) {
+      this.#eventQueue.shift();
       this.#nowMs = next.atMs;
       try {
         next.run();
@@ -117,11 +117,11 @@ class Simulation<Message> {
     this.#nowMs = endMs;
   }
 
-  #act(id: number, step: ProtocolStep): void {
+  #recordStep(id: number, step: ProtocolStep): void {
     if (this.#steps === null) return;
     this.#steps.push(step);
-    if (id !== LEADER || ++this.#acts !== this.#moment || this.#fault === 'none') return;
-    this.#away = true;
+    if (id !== LEADER_MACHINE_ID || ++this.#leaderActions !== this.#moment || this.#fault === 'none') return;
+    this.#leaderFaulted = true;
     this.#steps.push({ kind: 'happening', machine: id, what: this.#fault });
     if (this.#fault === 'cut') return;
     this.#timers.delete(id);
@@ -135,23 +135,23 @@ class Simulation<Message> {
       from,
       to,
       label: label ?? '',
-      lost: this.#away && (from === LEADER || to === LEADER),
+      lost: this.#leaderFaulted && (from === LEADER_MACHINE_ID || to === LEADER_MACHINE_ID),
     };
-    this.#after(DELAY_MS, () => {
-      step.lost ||= this.#away && to === LEADER;
+    this.#schedule(DELAY_MS, () => {
+      step.lost ||= this.#leaderFaulted && to === LEADER_MACHINE_ID;
       if (!step.lost) this.#machine(to).receive(from, message);
     });
-    if (label !== null) this.#act(from, step);
+    if (label !== null) this.#recordStep(from, step);
   }
 
-  #worldOf(id: number): MachineWorld<Message> {
+  #createEnvironment(id: number): MachineEnvironment<Message> {
     const decisions = this.#decisions;
     const now = (): number => this.#nowMs;
-    const note = (what: ProtocolHappening): void => this.#act(id, { kind: 'happening', machine: id, what });
+    const note = (what: ProtocolEventKind): void => this.#recordStep(id, { kind: 'happening', machine: id, what });
     return {
       id,
       note,
-      others: MACHINES.filter((other) => other !== id).reverse(),
+      others: MACHINE_IDS.filter((other) => other !== id).reverse(),
       get nowMs() {
         return now();
       },
@@ -165,10 +165,10 @@ class Simulation<Message> {
         decisions[id - 1] = decision;
         note(decision);
       },
-      setTimer: (delayMs, due) => {
-        const timer = (): void => (this.#timers.get(id) === timer ? due() : undefined);
+      setTimer: (delayMs, callback) => {
+        const timer = (): void => (this.#timers.get(id) === timer ? callback() : undefined);
         this.#timers.set(id, timer);
-        this.#after(delayMs, timer);
+        this.#schedule(delayMs, timer);
       },
     };
   }
@@ -179,20 +179,20 @@ class Simulation<Message> {
  *
  * @param moment The number of leader actions before the fault, starting at 1.
  */
-export const simulate = <Message>(
+export const runSimulation = <Message>(
   protocol: SimulatedProtocol<Message>,
-  fault: ProtocolFault,
+  fault: ProtocolLeaderFault,
   moment: number,
-): Simulated => new Simulation(protocol, fault, moment).run();
+): SimulationResult => new Simulation(protocol, fault, moment).run();
 
 /**
  * Calls `callback` if the machine is still undecided after its timeout. Machines with lower ids wait longer, so that
  * only one reacts at a time.
  */
-export function onSilence<Message>(world: MachineWorld<Message>, due: () => void): void {
-  world.setTimer(TIMEOUT_MS * (LEADER + 1 - world.id), () => {
+export function setUndecidedTimeout<Message>(world: MachineEnvironment<Message>, callback: () => void): void {
+  world.setTimer(MACHINE_TIMEOUT_MS * (LEADER_MACHINE_ID + 1 - world.id), () => {
     if (world.decision !== null) return;
     world.note('timeout');
-    due();
+    callback();
   });
 }

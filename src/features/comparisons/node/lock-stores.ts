@@ -1,6 +1,6 @@
 /**
- * SQLite and Redis, where they are on the PATH, for the comparison of locks. Must hold: each runs on a folder of its own, and no
- * server that somebody else started is ever asked.
+ * Provides the SQLite and Redis locks for the lock comparison, if those programs are on the PATH. Each one runs in its
+ * own temporary directory. This module never contacts a server that it did not start.
  */
 
 import { execFile, spawn } from 'node:child_process';
@@ -9,18 +9,18 @@ import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { LockStore, OpenLockStore } from '../service/lock-store.ts';
+import type { LockStore, LockStoreFactory } from '../service/lock-store.ts';
 
-const ANSWER_WITHIN_MS = 5_000;
-const START_TRIES = 100;
-const START_PAUSE_MS = 30;
-/** The server ends when its input does, so also when this process is killed. */
+const COMMAND_TIMEOUT_MS = 5_000;
+const MAX_START_ATTEMPTS = 100;
+const START_POLL_INTERVAL_MS = 30;
+/** A shell command that stops Redis when its standard input closes, so Redis also stops if this process is killed. */
 const REDIS_UNTIL_EOF = 'redis-server --port 0 --unixsocket redis.sock --save "" & read -r _; kill $!';
-const DELETE_IF_OWN = 'if redis.call("GET", KEYS[1]) == ARGV[1] then redis.call("DEL", KEYS[1]) end';
+const DELETE_IF_OWNER_SCRIPT = 'if redis.call("GET", KEYS[1]) == ARGV[1] then redis.call("DEL", KEYS[1]) end';
 
-const run = (folder: string, program: string, ...args: readonly string[]): Promise<string> =>
+const runProgram = (folder: string, program: string, ...args: readonly string[]): Promise<string> =>
   new Promise((resolve, reject) => {
-    execFile(program, args, { cwd: folder, timeout: ANSWER_WITHIN_MS, windowsHide: true }, (error, out) =>
+    execFile(program, args, { cwd: folder, timeout: COMMAND_TIMEOUT_MS, windowsHide: true }, (error, out) =>
       error === null
         ? resolve(out.trim())
         : reject(new UsageError('LocalServerFailed', `${program}: ${error.message}`)),
@@ -29,41 +29,41 @@ const run = (folder: string, program: string, ...args: readonly string[]): Promi
 
 async function openSqlite(folder: string): Promise<LockStore> {
   const sql = (text: string): Promise<string> =>
-    run(folder, 'sqlite3', '-init', devNull, '-batch', '-cmd', `.timeout ${ANSWER_WITHIN_MS}`, 'locks.db', text);
+    runProgram(folder, 'sqlite3', '-init', devNull, '-batch', '-cmd', `.timeout ${COMMAND_TIMEOUT_MS}`, 'locks.db', text);
   const version = await sql('CREATE TABLE locks (name TEXT PRIMARY KEY, owner TEXT); SELECT sqlite_version()');
-  const literal = (text: string): string => `'${text.replaceAll("'", "''")}'`;
+  const quoteSqlString = (text: string): string => `'${text.replaceAll("'", "''")}'`;
   return {
     program: `SQLite ${version}`,
     tryTake: async (owner) =>
-      (await sql(`INSERT OR IGNORE INTO locks VALUES ('job', ${literal(owner)}); SELECT changes()`)) === '1',
-    release: async (owner) => void (await sql(`DELETE FROM locks WHERE owner = ${literal(owner)}`)),
+      (await sql(`INSERT OR IGNORE INTO locks VALUES ('job', ${quoteSqlString(owner)}); SELECT changes()`)) === '1',
+    release: async (owner) => void (await sql(`DELETE FROM locks WHERE owner = ${quoteSqlString(owner)}`)),
     close: () => Promise.resolve(),
   };
 }
 
 async function openRedis(folder: string): Promise<LockStore | null> {
   if (process.platform === 'win32') return null;
-  const [, name, version] = /^(\w+).* v=(\S+)/.exec(await run(folder, 'redis-server', '--version')) ?? [];
+  const [, name, version] = /^(\w+).* v=(\S+)/.exec(await runProgram(folder, 'redis-server', '--version')) ?? [];
   const server = spawn('/bin/sh', ['-c', REDIS_UNTIL_EOF], { cwd: folder, stdio: ['pipe', 'ignore', 'ignore'] });
-  const ended = new Promise<void>((resolve) => server.once('exit', () => resolve()).once('error', () => resolve()));
+  const exited = new Promise<void>((resolve) => server.once('exit', () => resolve()).once('error', () => resolve()));
   const close = (): Promise<void> => {
     server.stdin.destroy();
-    return ended;
+    return exited;
   };
-  const redis = (...words: readonly string[]): Promise<string> =>
-    run(folder, 'redis-cli', '-s', 'redis.sock', ...words);
-  for (let tries = 0; (await redis('PING').catch(() => '')) !== 'PONG'; await delay(START_PAUSE_MS)) {
-    if (++tries === START_TRIES) return close().then(() => null);
+  const redis = (...args: readonly string[]): Promise<string> =>
+    runProgram(folder, 'redis-cli', '-s', 'redis.sock', ...args);
+  for (let attempts = 0; (await redis('PING').catch(() => '')) !== 'PONG'; await delay(START_POLL_INTERVAL_MS)) {
+    if (++attempts === MAX_START_ATTEMPTS) return close().then(() => null);
   }
   return {
     close,
     program: `${name ?? 'Redis'} ${version ?? ''}`,
     tryTake: async (owner, leaseMs) => (await redis('SET', 'job', owner, 'NX', 'PX', String(leaseMs))) === 'OK',
-    release: async (owner) => void (await redis('EVAL', DELETE_IF_OWN, '1', 'job', owner)),
+    release: async (owner) => void (await redis('EVAL', DELETE_IF_OWNER_SCRIPT, '1', 'job', owner)),
   };
 }
 
-export const nodeLockStore: OpenLockStore = async (kind) => {
+export const openExternalLockStore: LockStoreFactory = async (kind) => {
   const folder = await mkdtemp(join(tmpdir(), 'zooscope-locks-'));
   const remove = (): Promise<void> => rm(folder, { recursive: true, force: true, maxRetries: 3 });
   const store = await (kind === 'table' ? openSqlite(folder) : openRedis(folder)).catch(() => null);

@@ -1,5 +1,5 @@
 import { registerNodeFeature } from '../../../app/node/features.ts';
 import { createComparisonsFeature } from '../service/register.ts';
-import { nodeLockStore } from './lock-stores.ts';
+import { openExternalLockStore } from './lock-stores.ts';
 
-registerNodeFeature(() => createComparisonsFeature(nodeLockStore));
+registerNodeFeature(() => createComparisonsFeature(openExternalLockStore));

@@ -2,32 +2,32 @@
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { LockRace } from '../contract.ts';
-import type { Params } from '../../../app/contract/contract.ts';
+import type { LockComparisonResult } from '../contract.ts';
+import type { CommandParams } from '../../../app/contract/contract.ts';
 import { ConnectionLostError, UsageError, ZooError } from '../../../core/model/errors.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
-import { runProtocol } from '../core/run-protocol.ts';
+import { simulateProtocolUnderFault } from '../core/run-protocol.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
 import { listDigestIds } from '../../../app/service/connections/own-digests.ts';
-import type { HandlersOf, Tell } from '../../../app/service/context.ts';
+import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
 import { readInheritedAcl } from '../../../app/service/nodes/ancestors.ts';
-import type { Ports } from '../../../app/service/ports.ts';
-import { endpointSourceOf, type SessionParts } from '../../../app/service/jobs/job-sessions.ts';
-import { newId } from '../../../app/service/util/ids.ts';
-import { runLockRace, type RaceParts } from './lock-race.ts';
-import { modelStore, type LockStore, type LockStoreKind, type OpenLockStore } from './lock-store.ts';
+import type { PlatformPorts } from '../../../app/service/ports.ts';
+import { createJobEndpointSource, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
+import { createRandomId } from '../../../app/service/util/ids.ts';
+import { runLockRace, type LockRaceDeps } from './lock-race.ts';
+import { createInMemoryLockStore, type LockStore, type LockStoreKind, type LockStoreFactory } from './lock-store.ts';
 
 /** Deliberately short, so that the servers raise it to their minimum session timeout. */
 const SESSION_TIMEOUT_MS = 1_000;
-const ANSWER_WITHIN_MS = 5_000;
+const REPLY_TIMEOUT_MS = 5_000;
 
-interface ComparisonParts extends SessionParts {
-  readonly ports: Ports;
-  readonly openLockStore: OpenLockStore | undefined;
+interface ComparisonDeps extends JobSessionDeps {
+  readonly ports: PlatformPorts;
+  readonly openLockStore: LockStoreFactory | undefined;
   readonly connections: ConnectionsService;
-  readonly tell: Tell;
+  readonly emit: EmitEvent;
 }
 
 /**
@@ -37,7 +37,7 @@ interface ComparisonParts extends SessionParts {
 async function removeLock({ client }: OpenConnection, clock: Clock, path: string): Promise<void> {
   await withTimeout(
     clock,
-    ANSWER_WITHIN_MS,
+    REPLY_TIMEOUT_MS,
     undefined,
     async (signal) => {
       for (const name of (await client.getChildren(path, { signal })).children)
@@ -51,38 +51,38 @@ async function removeLock({ client }: OpenConnection, clock: Clock, path: string
 }
 
 async function compareLocks(
-  parts: ComparisonParts,
-  { connectionId, raceId, fate }: Params<'comparisons.locks'>,
+  deps: ComparisonDeps,
+  { connectionId, raceId, fate }: CommandParams<'comparisons.locks'>,
   signal: CancelSignal,
-): Promise<LockRace> {
+): Promise<LockComparisonResult> {
   const {
     ports: { clock, random },
     openLockStore,
     connections,
-    tell,
-  } = parts;
+    emit,
+  } = deps;
   const connection = connections.get(connectionId);
   if (connection.profile.environment !== 'local')
     throw new UsageError('NotLocal', 'locks are compared on local ensembles alone');
   if (connection.client.state !== 'connected') throw new ConnectionLostError('the ensemble does not serve', false);
   const toClose: (() => Promise<void>)[] = [];
   const openStore = async (kind: LockStoreKind): Promise<LockStore> => {
-    const store = (await openLockStore?.(kind)) ?? modelStore(kind, clock);
+    const store = (await openLockStore?.(kind)) ?? createInMemoryLockStore(kind, clock);
     toClose.push(() => store.close());
     return store;
   };
-  const openSession: RaceParts['openSession'] = async (session) => {
-    const own = { sessionTimeoutMs: SESSION_TIMEOUT_MS, ...(session === undefined ? {} : { session }) };
-    const source = await endpointSourceOf(
-      { ...parts, openClient: (options) => parts.openClient({ ...options, ...own }) },
+  const openSession: LockRaceDeps['openSession'] = async (session) => {
+    const sessionOptions = { sessionTimeoutMs: SESSION_TIMEOUT_MS, ...(session === undefined ? {} : { session }) };
+    const source = await createJobEndpointSource(
+      { ...deps, openClient: (options) => deps.openClient({ ...options, ...sessionOptions }) },
       connection,
     );
     const client = await source.open();
     toClose.push(() => source.close(client));
     return client;
   };
-  const path = `/compared-lock-${newId(random).slice(0, 8)}`;
-  const identities = await listDigestIds(parts.ports.hash, connection.credentials);
+  const path = `/compared-lock-${createRandomId(random).slice(0, 8)}`;
+  const identities = await listDigestIds(deps.ports.hash, connection.credentials);
   const acl = await readInheritedAcl(connection.client, '/', identities, signal);
   try {
     const stores = { table: await openStore('table'), redis: await openStore('redis') };
@@ -94,7 +94,7 @@ async function compareLocks(
         stores,
         path,
         acl,
-        onProgress: (race) => tell('comparisons.race', { raceId, race }),
+        onProgress: (race) => emit('comparisons.race', { raceId, race }),
       },
       fate,
       signal,
@@ -105,9 +105,9 @@ async function compareLocks(
   }
 }
 
-export const comparisonHandlers = (
-  parts: ComparisonParts,
+export const createComparisonHandlers = (
+  deps: ComparisonDeps,
 ): HandlersOf<'comparisons.protocol' | 'comparisons.locks'> => ({
-  'comparisons.protocol': ({ protocol, fault, moment }) => runProtocol(protocol, fault, moment),
-  'comparisons.locks': (params, { signal }) => compareLocks(parts, params, signal),
+  'comparisons.protocol': ({ protocol, fault, moment }) => simulateProtocolUnderFault(protocol, fault, moment),
+  'comparisons.locks': (params, { signal }) => compareLocks(deps, params, signal),
 });

@@ -8,25 +8,25 @@ import type { Random } from '../../../core/base/random.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { encodeUtf8 } from '../../../core/base/text.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
-import type { HolderFate, LockKind, LockRace, LockTrial } from '../contract.ts';
+import type { LockHolderFault, LockBackend, LockComparisonResult, LockTrialResult } from '../contract.ts';
 import type { Acl } from '../../../core/model/acl.ts';
 import { SessionExpiredError } from '../../../core/model/errors.ts';
-import { takeLock } from '../../../core/recipes/client/lock.ts';
-import type { Held } from '../../../core/recipes/client/place.ts';
-import { pause, createCancel } from '../../../core/tasks/cancel.ts';
+import { acquireLock } from '../../../core/recipes/client/lock.ts';
+import type { Lock } from '../../../core/recipes/client/place.ts';
+import { cancellableSleep, createCancelSource } from '../../../core/tasks/cancel.ts';
 import type { LockStore, LockStoreKind } from './lock-store.ts';
 
-const POLL_EVERY_MS = 250;
+const POLL_INTERVAL_MS = 250;
 /**
  * How long the holder keeps working, as a multiple of the lease. Servers expire sessions only at tick boundaries, and
  * the shortest session lasts two ticks.
  */
-const HOLDER_UNTIL = 1.75;
-const TOTAL = 2;
+const HOLD_TIME_IN_LEASES = 1.75;
+const RACE_TIME_IN_LEASES = 2;
 /** Extra time added to the lease-based durations, because a short lease alone is too tight on a busy machine. */
 const SLACK_MS = 700;
 
-export interface RaceParts {
+export interface LockRaceDeps {
   readonly clock: Clock;
   readonly random: Random;
   /**
@@ -38,64 +38,64 @@ export interface RaceParts {
   readonly path: string;
   /** The ACL of the lock's znodes. Defaults to the open ACL. */
   readonly acl?: readonly Acl[];
-  readonly onProgress: (race: LockRace) => void;
+  readonly onProgress: (race: LockComparisonResult) => void;
 }
 
-interface Running extends RaceParts {
-  readonly fate: HolderFate;
-  readonly race: LockRace;
+interface RaceContext extends LockRaceDeps {
+  readonly fate: LockHolderFault;
+  readonly race: LockComparisonResult;
   /** Aborts when the race ends. */
   readonly signal: CancelSignal;
   readonly elapsedMs: () => number;
 }
 
 async function raceInStore(
-  { clock, fate, race, signal, elapsedMs }: Running,
+  { clock, fate, race, signal, elapsedMs }: RaceContext,
   store: LockStore,
-  trial: LockTrial,
+  trial: LockTrialResult,
 ): Promise<void> {
   async function hold(): Promise<void> {
     if (fate === 'dies') return;
-    await pause(clock, race.holderUntilMs, signal);
+    await cancellableSleep(clock, race.holderUntilMs, signal);
     trial.twoHolders = trial.enteredMs !== null;
     await store.release('A');
   }
   async function wait(): Promise<void> {
     for (trial.requests++; !(await store.tryTake('B', race.totalMs)); trial.requests++)
-      await pause(clock, POLL_EVERY_MS, signal);
+      await cancellableSleep(clock, POLL_INTERVAL_MS, signal);
     trial.enteredMs = elapsedMs();
   }
   await Promise.all([hold(), wait()]);
 }
 
-interface InZooKeeper {
+interface ZooKeeperContenders {
   readonly holder: ZooKeeper;
-  readonly held: Held;
+  readonly held: Lock;
   readonly waiter: ZooKeeper;
 }
 
 async function raceInZooKeeper(
-  { clock, random, openSession, path, acl, fate, race, signal, elapsedMs }: Running,
-  { holder, held, waiter }: InZooKeeper,
-  trial: LockTrial,
+  { clock, random, openSession, path, acl, fate, race, signal, elapsedMs }: RaceContext,
+  { holder, held, waiter }: ZooKeeperContenders,
+  trial: LockTrialResult,
 ): Promise<void> {
   async function hold(): Promise<void> {
     const session = { id: holder.sessionId, password: holder.sessionPassword };
     // The servers cannot distinguish a dead process from a paused one: both stop sending pings.
     if (fate !== 'slow') holder.abandon();
     if (fate === 'dies') return;
-    await pause(clock, race.holderUntilMs, signal);
+    await cancellableSleep(clock, race.holderUntilMs, signal);
     trial.twoHolders = trial.enteredMs !== null;
     if (fate === 'slow') return held.release();
-    const woken = await openSession(session);
-    await woken.ready({ signal }).catch((error: unknown) => {
+    const resumedClient = await openSession(session);
+    await resumedClient.ready({ signal }).catch((error: unknown) => {
       if (!(error instanceof SessionExpiredError)) throw error;
       trial.holderTold = true;
     });
-    await woken.close();
+    await resumedClient.close();
   }
   async function wait(): Promise<void> {
-    await takeLock({ client: waiter, random, acl }, path, { signal, data: encodeUtf8('B') }).finally(
+    await acquireLock({ client: waiter, random, acl }, path, { signal, data: encodeUtf8('B') }).finally(
       waiter.requests.on(() => void trial.requests++),
     );
     trial.enteredMs = elapsedMs();
@@ -108,11 +108,11 @@ async function raceInZooKeeper(
  *
  * @throws CancelledError, or KeeperError if the servers reject a request.
  */
-export async function runLockRace(parts: RaceParts, fate: HolderFate, signal: CancelSignal): Promise<LockRace> {
+export async function runLockRace(parts: LockRaceDeps, fate: LockHolderFault, signal: CancelSignal): Promise<LockComparisonResult> {
   const { clock, random, openSession, stores, path, acl, onProgress } = parts;
   const [holder, waiter] = await Promise.all([openSession(), openSession()]);
   const [held] = await Promise.all([
-    takeLock({ client: holder, random, acl }, path, { signal, data: encodeUtf8('A') }),
+    acquireLock({ client: holder, random, acl }, path, { signal, data: encodeUtf8('A') }),
     waiter.ready({ signal }),
   ]);
   const leaseMs = holder.sessionTimeoutMs;
@@ -121,7 +121,7 @@ export async function runLockRace(parts: RaceParts, fate: HolderFate, signal: Ca
   const startMs = clock.monotonicMs();
   await Promise.all([stores.redis.tryTake('A', leaseMs), holder.exists(path, { signal })]);
 
-  const begun = (kind: LockKind, program: string | null): LockTrial => ({
+  const createTrial = (kind: LockBackend, program: string | null): LockTrialResult => ({
     kind,
     program,
     requests: 0,
@@ -129,37 +129,37 @@ export async function runLockRace(parts: RaceParts, fate: HolderFate, signal: Ca
     twoHolders: false,
     holderTold: false,
   });
-  const table = begun('table', stores.table.program);
-  const redis = begun('redis', stores.redis.program);
-  const zookeeper = begun('zookeeper', 'ZooKeeper');
+  const table = createTrial('table', stores.table.program);
+  const redis = createTrial('redis', stores.redis.program);
+  const zookeeper = createTrial('zookeeper', 'ZooKeeper');
   const race = {
     leaseMs,
-    holderUntilMs: Math.round(leaseMs * HOLDER_UNTIL) + SLACK_MS,
-    totalMs: leaseMs * TOTAL + 2 * SLACK_MS,
+    holderUntilMs: Math.round(leaseMs * HOLD_TIME_IN_LEASES) + SLACK_MS,
+    totalMs: leaseMs * RACE_TIME_IN_LEASES + 2 * SLACK_MS,
     elapsedMs: 0,
     trials: [table, redis, zookeeper],
   };
-  const over = createCancel(signal);
-  const running = { ...parts, fate, race, signal: over.signal, elapsedMs: () => clock.monotonicMs() - startMs };
-  const asItStands = (): LockRace => ({
+  const raceEnd = createCancelSource(signal);
+  const context = { ...parts, fate, race, signal: raceEnd.signal, elapsedMs: () => clock.monotonicMs() - startMs };
+  const takeSnapshot = (): LockComparisonResult => ({
     ...race,
-    elapsedMs: Math.min(race.totalMs, running.elapsedMs()),
+    elapsedMs: Math.min(race.totalMs, context.elapsedMs()),
     trials: race.trials.map((trial) => ({ ...trial })),
   });
-  async function look(): Promise<void> {
-    for (; running.elapsedMs() < race.totalMs; await pause(clock, POLL_EVERY_MS, over.signal)) onProgress(asItStands());
+  async function reportProgress(): Promise<void> {
+    for (; context.elapsedMs() < race.totalMs; await cancellableSleep(clock, POLL_INTERVAL_MS, raceEnd.signal)) onProgress(takeSnapshot());
   }
   try {
-    const looking = look();
+    const reporting = reportProgress();
     const all = [
-      raceInStore(running, stores.table, table),
-      raceInStore(running, stores.redis, redis),
-      raceInZooKeeper(running, { holder, held, waiter }, zookeeper),
+      raceInStore(context, stores.table, table),
+      raceInStore(context, stores.redis, redis),
+      raceInZooKeeper(context, { holder, held, waiter }, zookeeper),
     ];
-    await Promise.race([looking, Promise.all([looking, ...all])]);
-    return asItStands();
+    await Promise.race([reporting, Promise.all([reporting, ...all])]);
+    return takeSnapshot();
   } finally {
-    over.cancel();
-    over.release();
+    raceEnd.cancel();
+    raceEnd.release();
   }
 }

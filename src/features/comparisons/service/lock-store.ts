@@ -4,7 +4,7 @@
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
-import type { LockKind } from '../contract.ts';
+import type { LockBackend } from '../contract.ts';
 
 export interface LockStore {
   /** The name and version of the database program, or null for the in-memory model. */
@@ -20,17 +20,17 @@ export interface LockStore {
   close(): Promise<void>;
 }
 
-export type LockStoreKind = Exclude<LockKind, 'zookeeper'>;
+export type LockStoreKind = Exclude<LockBackend, 'zookeeper'>;
 
 /**
  * Starts the real database program with its own temporary data.
  *
  * @returns Null if the program is not installed or fails to start.
  */
-export type OpenLockStore = (kind: LockStoreKind) => Promise<LockStore | null>;
+export type LockStoreFactory = (kind: LockStoreKind) => Promise<LockStore | null>;
 
 /** Creates an in-memory store that behaves like the real database program. */
-export function modelStore(kind: LockStoreKind, clock: Clock): LockStore {
+export function createInMemoryLockStore(kind: LockStoreKind, clock: Clock): LockStore {
   let entry: { readonly owner: string; readonly untilMs: number } | null = null;
   return {
     program: null,

@@ -4,44 +4,44 @@
  */
 import { Play, Square } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import type { HolderFate, LockKind, LockRace, LockTrial } from '../contract.ts';
+import type { LockHolderFault, LockBackend, LockComparisonResult, LockTrialResult } from '../contract.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { useLockRace } from './store.ts';
+import { useLockComparison } from './store.ts';
 import Badge from '../../../app/view/components/base/Badge.vue';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import Switch from '../../../app/view/components/base/Switch.vue';
+import SegmentedSwitch from '../../../app/view/components/base/Switch.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
 const { duration } = useFormat();
-const { state, run, reset } = useLockRace(connectionId);
-const fate = ref<HolderFate>('dies');
-const fates = computed(() =>
+const { state, run, reset } = useLockComparison(connectionId);
+const holderScenario = ref<LockHolderFault>('dies');
+const scenarioOptions = computed(() =>
   (['dies', 'slow', 'paused'] as const).map((value) => ({ value, label: t(`comparisons.fates.${value}`) })),
 );
-watch(fate, reset);
+watch(holderScenario, reset);
 
-const KINDS: readonly LockKind[] = ['table', 'redis', 'zookeeper'];
+const LOCK_KINDS: readonly LockBackend[] = ['table', 'redis', 'zookeeper'];
 const rows = computed(() =>
-  KINDS.map((kind) => ({ kind, trial: state.race?.trials.find((trial) => trial.kind === kind) })),
+  LOCK_KINDS.map((kind) => ({ kind, trial: state.race?.trials.find((trial) => trial.kind === kind) })),
 );
 
-const widthOf = (race: LockRace, fromMs: number, toMs: number | null) => ({
+const getBarStyle = (race: LockComparisonResult, fromMs: number, toMs: number | null) => ({
   width: `${(100 * Math.max(0, Math.min(toMs ?? Infinity, race.elapsedMs) - fromMs)) / race.totalMs}%`,
 });
 
-function outcomeOf({ holderUntilMs, totalMs }: LockRace, { kind, enteredMs, requests }: LockTrial): string {
+function describeOutcome({ holderUntilMs, totalMs }: LockComparisonResult, { kind, enteredMs, requests }: LockTrialResult): string {
   if (enteredMs === null && state.running !== null) return t('comparisons.entry.waiting', { requests });
   const values = { requests, time: duration(enteredMs ?? totalMs) };
   if (enteredMs === null)
     return t(
-      kind === 'table' && fate.value === 'dies' ? 'comparisons.entry.never' : 'comparisons.entry.notYet',
+      kind === 'table' && holderScenario.value === 'dies' ? 'comparisons.entry.never' : 'comparisons.entry.notYet',
       values,
     );
   return t(
-    `comparisons.entry.${kind === 'table' || (fate.value !== 'dies' && enteredMs >= holderUntilMs) ? 'released' : kind}`,
+    `comparisons.entry.${kind === 'table' || (holderScenario.value !== 'dies' && enteredMs >= holderUntilMs) ? 'released' : kind}`,
     values,
   );
 }
@@ -50,12 +50,12 @@ function outcomeOf({ holderUntilMs, totalMs }: LockRace, { kind, enteredMs, requ
 <template>
   <div class="selectable">
     <div class="choice">
-      <Switch v-model="fate" :label="t('comparisons.fate')" :options="fates" />
+      <SegmentedSwitch v-model="holderScenario" :label="t('comparisons.fate')" :options="scenarioOptions" />
       <Button
         size="small"
         :variant="state.running ? 'secondary' : 'primary'"
         :icon="state.running ? Square : Play"
-        @click="state.running ? reset() : run(fate)"
+        @click="state.running ? reset() : run(holderScenario)"
       >
         {{ t(state.running ? 'comparisons.stop' : 'comparisons.run') }}
       </Button>
@@ -79,18 +79,18 @@ function outcomeOf({ holderUntilMs, totalMs }: LockRace, { kind, enteredMs, requ
       </div>
       <div v-if="state.race && trial">
         <div class="track" aria-hidden="true">
-          <span :class="fate" :style="widthOf(state.race, 0, fate === 'dies' ? null : state.race.holderUntilMs)">{{
-            t(`comparisons.bars.${fate}`)
+          <span :class="holderScenario" :style="getBarStyle(state.race, 0, holderScenario === 'dies' ? null : state.race.holderUntilMs)">{{
+            t(`comparisons.bars.${holderScenario}`)
           }}</span>
         </div>
         <div class="track" aria-hidden="true">
-          <span :style="widthOf(state.race, 0, trial.enteredMs)">{{ t('comparisons.bars.waits') }}</span>
-          <span v-if="trial.enteredMs !== null" class="holds" :style="widthOf(state.race, trial.enteredMs, null)">{{
+          <span :style="getBarStyle(state.race, 0, trial.enteredMs)">{{ t('comparisons.bars.waits') }}</span>
+          <span v-if="trial.enteredMs !== null" class="holds" :style="getBarStyle(state.race, trial.enteredMs, null)">{{
             t('comparisons.bars.holds')
           }}</span>
         </div>
         <p role="status" :aria-busy="state.running !== null">
-          {{ outcomeOf(state.race, trial) }}
+          {{ describeOutcome(state.race, trial) }}
           <strong v-if="trial.twoHolders && !state.running">{{
             t(trial.holderTold ? 'comparisons.twoHoldersTold' : 'comparisons.twoHolders')
           }}</strong>

@@ -4,20 +4,20 @@
  * diagram below.
  */
 import { computed, ref } from 'vue';
-import type { ProtocolFault, ProtocolName, ProtocolRun } from '../contract.ts';
+import type { ProtocolLeaderFault, CommitProtocolName, ProtocolSimulationResult } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { useProtocolRuns } from './store.ts';
+import { useProtocolComparison } from './store.ts';
 import Badge from '../../../app/view/components/base/Badge.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import Switch from '../../../app/view/components/base/Switch.vue';
-import MessageChart from './MessageChart.vue';
+import SegmentedSwitch from '../../../app/view/components/base/Switch.vue';
+import ProtocolSequenceDiagram from './MessageChart.vue';
 
 const { t } = useText();
-const fault = ref<ProtocolFault>('killed');
-const faults = computed(() =>
+const fault = ref<ProtocolLeaderFault>('killed');
+const faultOptions = computed(() =>
   (['killed', 'cut', 'none'] as const).map((value) => ({ value, label: t(`comparisons.faults.${value}`) })),
 );
-const { state, run, protocols } = useProtocolRuns(() => fault.value);
+const { state, run, protocols } = useProtocolComparison(() => fault.value);
 const columns = computed(() =>
   protocols.flatMap((protocol) => {
     const ran = state.runs[protocol];
@@ -25,22 +25,22 @@ const columns = computed(() =>
   }),
 );
 
-function outcomeOf({ verdict, steps, finally: decisions, blocked }: ProtocolRun): string {
+function describeOutcome({ verdict, steps, finally: decisions, blocked }: ProtocolSimulationResult): string {
   if (fault.value === 'none')
     return t('comparisons.outcomes.calm', { n: steps.filter(({ kind }) => kind === 'message').length });
-  const listed = (ids: readonly number[]): string => ids.join(t('comparisons.and'));
-  const who = (decision: string): string =>
-    listed(decisions.flatMap((each, at) => (each === decision ? [at + 1] : [])));
-  return t(`comparisons.outcomes.${verdict}`, { blocked: listed(blocked), commit: who('commit'), abort: who('abort') });
+  const joinIds = (ids: readonly number[]): string => ids.join(t('comparisons.and'));
+  const listMachines = (decision: string): string =>
+    joinIds(decisions.flatMap((each, at) => (each === decision ? [at + 1] : [])));
+  return t(`comparisons.outcomes.${verdict}`, { blocked: joinIds(blocked), commit: listMachines('commit'), abort: listMachines('abort') });
 }
 
-const move = (protocol: ProtocolName, event: Event): void =>
+const onFaultTimeInput = (protocol: CommitProtocolName, event: Event): void =>
   void run(protocol, (event.target as HTMLInputElement).valueAsNumber);
 </script>
 
 <template>
   <div>
-    <div class="choice"><Switch v-model="fault" :label="t('comparisons.fault')" :options="faults" /></div>
+    <div class="choice"><SegmentedSwitch v-model="fault" :label="t('comparisons.fault')" :options="faultOptions" /></div>
     <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('comparisons.failed')" />
     <div class="columns">
       <section
@@ -57,7 +57,7 @@ const move = (protocol: ProtocolName, event: Event): void =>
         </h3>
         <p role="status">
           <strong v-if="fault !== 'none'" :class="ran.verdict">{{ t(`comparisons.verdicts.${ran.verdict}`) }}</strong>
-          {{ outcomeOf(ran) }}
+          {{ describeOutcome(ran) }}
         </p>
         <p class="muted">{{ t(`comparisons.rules.${protocol}`) }}</p>
         <label v-if="fault !== 'none'" class="muted">
@@ -67,9 +67,9 @@ const move = (protocol: ProtocolName, event: Event): void =>
               of: ran.moments,
             })
           }}
-          <input type="range" min="1" :max="ran.moments" :value="ran.moment" @input="move(protocol, $event)" />
+          <input type="range" min="1" :max="ran.moments" :value="ran.moment" @input="onFaultTimeInput(protocol, $event)" />
         </label>
-        <MessageChart class="chart" :steps="ran.steps" />
+        <ProtocolSequenceDiagram class="chart" :steps="ran.steps" />
       </section>
     </div>
   </div>

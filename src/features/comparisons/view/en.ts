@@ -1,6 +1,6 @@
 /** Messages for the view that compares consensus protocols and lock implementations. */
 
-export const comparisons = {
+export const comparisonMessages = {
   subject: 'What is compared',
   failed: 'The comparison could not be run',
   model: 'Model',

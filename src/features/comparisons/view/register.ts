@@ -3,7 +3,7 @@
 import { Scale } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { registerView } from '../../../app/view/base/views.ts';
-import { mayPractise } from '../../playground/view/may-practise.ts';
+import { canUsePlayground } from '../../playground/view/may-practise.ts';
 import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
@@ -18,7 +18,7 @@ registerView('comparisons', {
   order: 120,
   icon: Scale,
   place: 'tab',
-  when: mayPractise,
-  found: () => false,
+  isAvailable: canUsePlayground,
+  hasContent: () => false,
   component: defineAsyncComponent(() => import('./ComparisonsView.vue')),
 });

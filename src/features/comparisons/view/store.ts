@@ -2,19 +2,19 @@
 
 import { onScopeDispose, shallowReactive, watch } from 'vue';
 import {
-  PROTOCOL_NAMES,
-  type HolderFate,
-  type LockRace,
-  type ProtocolFault,
-  type ProtocolName,
-  type ProtocolRun,
+  COMMIT_PROTOCOL_NAMES,
+  type LockHolderFault,
+  type LockComparisonResult,
+  type ProtocolLeaderFault,
+  type CommitProtocolName,
+  type ProtocolSimulationResult,
 } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { randomId } from '../../../app/view/base/random-id.ts';
-import { backend, failureOf } from '../../../app/view/stores/backend.ts';
+import { getBackend, toUiFailure } from '../../../app/view/stores/backend.ts';
 
-export function useProtocolRuns(fault: () => ProtocolFault) {
-  const state = shallowReactive<{ runs: Partial<Record<ProtocolName, ProtocolRun>>; failure: Failure | null }>({
+export function useProtocolComparison(fault: () => ProtocolLeaderFault) {
+  const state = shallowReactive<{ runs: Partial<Record<CommitProtocolName, ProtocolSimulationResult>>; failure: Failure | null }>({
     runs: {},
     failure: null,
   });
@@ -24,21 +24,21 @@ export function useProtocolRuns(fault: () => ProtocolFault) {
    *
    * @param moment The step at which the fault occurs, or null for the worst case.
    */
-  async function run(protocol: ProtocolName, moment: number | null): Promise<void> {
+  async function run(protocol: CommitProtocolName, moment: number | null): Promise<void> {
     try {
-      const answer = await backend().call('comparisons.protocol', { protocol, fault: fault(), moment });
-      Object.assign(state, { runs: { ...state.runs, [protocol]: answer }, failure: null });
+      const result = await getBackend().call('comparisons.protocol', { protocol, fault: fault(), moment });
+      Object.assign(state, { runs: { ...state.runs, [protocol]: result }, failure: null });
     } catch (thrown) {
-      state.failure = failureOf(thrown);
+      state.failure = toUiFailure(thrown);
     }
   }
 
-  watch(fault, () => PROTOCOL_NAMES.forEach((protocol) => void run(protocol, null)), { immediate: true });
-  return { state, run, protocols: PROTOCOL_NAMES };
+  watch(fault, () => COMMIT_PROTOCOL_NAMES.forEach((protocol) => void run(protocol, null)), { immediate: true });
+  return { state, run, protocols: COMMIT_PROTOCOL_NAMES };
 }
 
-export function useLockRace(connectionId: string) {
-  const state = shallowReactive<{ race: LockRace | null; running: AbortController | null; failure: Failure | null }>({
+export function useLockComparison(connectionId: string) {
+  const state = shallowReactive<{ race: LockComparisonResult | null; running: AbortController | null; failure: Failure | null }>({
     race: null,
     running: null,
     failure: null,
@@ -49,21 +49,21 @@ export function useLockRace(connectionId: string) {
     Object.assign(state, { race: null, running: null, failure: null });
   }
 
-  async function run(fate: HolderFate): Promise<void> {
+  async function run(fate: LockHolderFault): Promise<void> {
     reset();
     const running = (state.running = new AbortController());
     const raceId = randomId();
-    const stop = backend().on('comparisons.race', (told) => {
-      if (told.raceId === raceId && state.running === running) state.race = told.race;
+    const unsubscribe = getBackend().on('comparisons.race', (event) => {
+      if (event.raceId === raceId && state.running === running) state.race = event.race;
     });
-    const end = await backend()
+    const outcome = await getBackend()
       .call('comparisons.locks', { connectionId, raceId, fate }, { signal: running.signal })
       .then(
         (race) => ({ race }),
-        (thrown: unknown) => ({ race: null, failure: failureOf(thrown) }),
+        (thrown: unknown) => ({ race: null, failure: toUiFailure(thrown) }),
       );
-    stop();
-    if (state.running === running) Object.assign(state, { running: null }, end);
+    unsubscribe();
+    if (state.running === running) Object.assign(state, { running: null }, outcome);
   }
 
   onScopeDispose(reset);

@@ -1,9 +1,9 @@
 /** Messages for the view that compares consensus protocols and lock implementations. */
 
 import type * as en from './en.ts';
-import type { Same } from '../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../app/view/i18n/same.ts';
 
-export const comparisons: Same<typeof en.comparisons> = {
+export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
   subject: '对比内容',
   failed: '无法运行对比',
   model: '模型',

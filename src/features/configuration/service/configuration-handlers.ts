@@ -2,21 +2,21 @@
 
 import { SERVER_TRAITS } from '../../../core/model/capabilities.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
-import { nodesOfSource } from '../../../app/service/scan/nodes.ts';
-import type { Ports } from '../../../app/service/ports.ts';
-import type { Sources } from '../../../app/service/sources/sources.ts';
+import { createSourceNodeReads } from '../../../app/service/scan/nodes.ts';
+import type { PlatformPorts } from '../../../app/service/ports.ts';
+import type { NodeSourceRegistry } from '../../../app/service/sources/sources.ts';
 import { readSettings } from './read-settings.ts';
 
-export interface ConfigurationParts {
-  readonly ports: Pick<Ports, 'clock'>;
-  readonly sources: Sources;
+export interface ConfigurationDeps {
+  readonly ports: Pick<PlatformPorts, 'clock'>;
+  readonly sources: NodeSourceRegistry;
 }
 
-export const configurationHandlers = ({ ports, sources }: ConfigurationParts): HandlersOf<'configuration.read'> => ({
+export const createConfigurationHandlers = ({ ports, sources }: ConfigurationDeps): HandlersOf<'configuration.read'> => ({
   'configuration.read': async ({ connectionId, path, nodesMax }, { signal }) => {
     const source = sources.get(connectionId);
     const { systemPath } = source.getTraits?.() ?? SERVER_TRAITS.zookeeper;
-    const settings = await readSettings(nodesOfSource(source, signal), path, nodesMax, systemPath, signal);
+    const settings = await readSettings(createSourceNodeReads(source, signal), path, nodesMax, systemPath, signal);
     return { ...settings, atMs: ports.clock.wallMs() };
   },
 });

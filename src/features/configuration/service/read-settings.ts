@@ -4,21 +4,21 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { Setting, SettingsReport } from '../contract.ts';
+import type { ConfigEntry, ConfigEntriesReport } from '../contract.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
-import type { Nodes } from '../../../app/service/scan/nodes.ts';
-import { plainData } from '../../../app/service/util/plain-bytes.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
+import type { NodeReadOperations } from '../../../app/service/scan/nodes.ts';
+import { asContractData } from '../../../app/service/util/plain-bytes.ts';
 
 /** A larger value is not read; only its size is reported. */
-export const VALUE_BYTES_MAX = 64 * 1024;
+export const MAX_SETTING_VALUE_BYTES = 64 * 1024;
 /** The limit for all values together. Once it is reached, only the sizes of further values are reported. */
-const BYTES_MAX = 16 * 1024 * 1024;
-const AT_ONCE_MAX = 16;
+const MAX_TOTAL_BYTES = 16 * 1024 * 1024;
+const MAX_CONCURRENCY = 16;
 
-type Found = Pick<SettingsReport, 'settings' | 'nodes' | 'requests' | 'more'>;
+type SettingsScanResult = Pick<ConfigEntriesReport, 'settings' | 'nodes' | 'requests' | 'more'>;
 
 /**
  * Reads the settings below `root`, breadth first.
@@ -27,42 +27,42 @@ type Found = Pick<SettingsReport, 'settings' | 'nodes' | 'requests' | 'more'>;
  * @throws KeeperError (NoNode) if `root` does not exist, a transient error, or CancelledError.
  */
 export async function readSettings(
-  nodes: Nodes,
+  nodes: NodeReadOperations,
   root: string,
   nodesMax: number,
   systemPath: string,
   signal: CancelSignal,
-): Promise<Found> {
-  const reading = new Reading(nodes);
+): Promise<SettingsScanResult> {
+  const collector = new SettingsCollector(nodes);
   let more = false;
-  let looked = 0;
+  let visitedCount = 0;
   for (let level: string[] = [root]; level.length > 0;) {
-    const taken = level.slice(0, nodesMax - looked);
-    more ||= taken.length < level.length;
-    looked += taken.length;
-    const below = await mapPooled(taken, AT_ONCE_MAX, signal, (path) => reading.look(path, nodesMax));
-    level = below.flat().filter((path) => path !== systemPath);
-    if (looked === 1 && reading.gone === 1) throw new KeeperError(ErrorCode.NoNode, root);
+    const batch = level.slice(0, nodesMax - visitedCount);
+    more ||= batch.length < level.length;
+    visitedCount += batch.length;
+    const children = await mapWithConcurrency(batch, MAX_CONCURRENCY, signal, (path) => collector.visit(path, nodesMax));
+    level = children.flat().filter((path) => path !== systemPath);
+    if (visitedCount === 1 && collector.gone === 1) throw new KeeperError(ErrorCode.NoNode, root);
   }
   return {
-    settings: reading.settings,
-    nodes: looked - reading.gone,
-    requests: reading.requests,
-    more: more || reading.tooWide,
+    settings: collector.settings,
+    nodes: visitedCount - collector.gone,
+    requests: collector.requests,
+    more: more || collector.tooWide,
   };
 }
 
-class Reading {
-  readonly #nodes: Nodes;
+class SettingsCollector {
+  readonly #nodes: NodeReadOperations;
   #bytes = 0;
-  readonly settings: Setting[] = [];
+  readonly settings: ConfigEntry[] = [];
   requests = 0;
   /** The number of znodes that did not exist, or were deleted after their parent was listed. */
   gone = 0;
   /** Whether a znode was not listed because it has more children than the limit allows. */
   tooWide = false;
 
-  constructor(nodes: Nodes) {
+  constructor(nodes: NodeReadOperations) {
     this.#nodes = nodes;
   }
 
@@ -71,33 +71,33 @@ class Reading {
    *
    * @returns The paths of its children.
    */
-  async look(path: string, childrenMax: number): Promise<string[]> {
-    const stat = await this.#ask(() => this.#nodes.stat(path));
+  async visit(path: string, maxChildren: number): Promise<string[]> {
+    const stat = await this.#sendRequest(() => this.#nodes.stat(path));
     if (stat === null) this.gone++;
     if (stat === null || stat === 'denied') {
       if (stat !== null) this.settings.push({ path, stat: null, value: { kind: 'denied' } });
       return [];
     }
-    const isLong = stat.dataLength > VALUE_BYTES_MAX || this.#bytes + stat.dataLength > BYTES_MAX;
+    const isLong = stat.dataLength > MAX_SETTING_VALUE_BYTES || this.#bytes + stat.dataLength > MAX_TOTAL_BYTES;
     if (isLong) this.settings.push({ path, stat, value: { kind: 'long' } });
     else if (stat.dataLength > 0 || stat.numChildren === 0) {
       this.#bytes += stat.dataLength;
-      const read = await this.#ask(() => this.#nodes.read(path));
+      const read = await this.#sendRequest(() => this.#nodes.read(path));
       if (read === 'denied') this.settings.push({ path, stat, value: { kind: 'denied' } });
       else if (read !== null)
-        this.settings.push({ path, stat: read.stat, value: { kind: 'read', data: plainData(read.data) } });
+        this.settings.push({ path, stat: read.stat, value: { kind: 'read', data: asContractData(read.data) } });
     }
     if (stat.numChildren === 0) return [];
-    if (stat.numChildren > childrenMax) {
+    if (stat.numChildren > maxChildren) {
       this.tooWide = true;
       return [];
     }
-    const names = await this.#ask(() => this.#nodes.names(path, false));
+    const names = await this.#sendRequest(() => this.#nodes.names(path, false));
     if (names === null || names === 'denied') return [];
     return Array.from({ length: names.count }, (_, index) => joinPath(path, names.at(index)));
   }
 
-  async #ask<T>(request: () => Promise<T>): Promise<T | 'denied' | null> {
+  async #sendRequest<T>(request: () => Promise<T>): Promise<T | 'denied' | null> {
     this.requests++;
     try {
       return await request();

@@ -5,8 +5,8 @@
  */
 import { X } from '@lucide/vue';
 import { computed, onMounted, ref, watch } from 'vue';
-import { visible } from '../../../core/model/visible-text.ts';
-import { tidyPath } from '../../../app/view/base/path-completion.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { normalizeTypedPath } from '../../../app/view/base/path-completion.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConfigurationStore } from './store.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
@@ -15,8 +15,8 @@ import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
 import Select from '../../../app/view/components/base/Select.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import ReadingAbout from './ReadingAbout.vue';
-import { samePathIn } from './same-path.ts';
+import ConfigLoadStatus from './ReadingAbout.vue';
+import { translatePathBetweenChroots } from './same-path.ts';
 
 const { connectionId, root } = defineProps<{ connectionId: string; root: string }>();
 const onlyDiffering = defineModel<boolean>('onlyDiffering', { required: true });
@@ -27,25 +27,25 @@ const connections = useConnectionsStore();
 
 const reading = computed(() => store.of(connectionId).beside);
 const options = computed(() => connections.list.map(({ connectionId: value, name }) => ({ value, label: name })));
-const pathIn = (id: string): string => samePathIn(root, connections.byId.get(connectionId), connections.byId.get(id));
-const first = (): { readonly id: string; readonly path: string } => {
-  const known = store.of(connectionId).beside;
-  if (known !== null) return { id: known.connectionId, path: known.path };
+const getEquivalentPath = (id: string): string => translatePathBetweenChroots(root, connections.byId.get(connectionId), connections.byId.get(id));
+const getInitialTarget = (): { readonly id: string; readonly path: string } => {
+  const current = store.of(connectionId).beside;
+  if (current !== null) return { id: current.connectionId, path: current.path };
   const id = connections.list.find((each) => each.connectionId !== connectionId)?.connectionId ?? connectionId;
-  return { id, path: pathIn(id) };
+  return { id, path: getEquivalentPath(id) };
 };
-const chosen = ref<string>(first().id);
-const typed = ref<string>(visible(first().path));
-const path = computed(() => tidyPath(typed.value));
+const selectedConnectionId = ref<string>(getInitialTarget().id);
+const pathInput = ref<string>(escapeForDisplay(getInitialTarget().path));
+const path = computed(() => normalizeTypedPath(pathInput.value));
 
 function compare(): void {
-  const isItself = chosen.value === connectionId && path.value === root;
-  const isThere = reading.value?.connectionId === chosen.value && reading.value.path === path.value;
-  if (typed.value.trim().startsWith('/') && !isItself && !isThere)
-    store.compare(connectionId, { connectionId: chosen.value, path: path.value });
+  const isItself = selectedConnectionId.value === connectionId && path.value === root;
+  const isAlreadyCompared = reading.value?.connectionId === selectedConnectionId.value && reading.value.path === path.value;
+  if (pathInput.value.trim().startsWith('/') && !isItself && !isAlreadyCompared)
+    store.compare(connectionId, { connectionId: selectedConnectionId.value, path: path.value });
 }
-watch(chosen, (id) => {
-  typed.value = visible(pathIn(id));
+watch(selectedConnectionId, (id) => {
+  pathInput.value = escapeForDisplay(getEquivalentPath(id));
   compare();
 });
 onMounted(compare);
@@ -54,9 +54,9 @@ onMounted(compare);
 <template>
   <div class="bar" role="group" :aria-label="t('configuration.beside')">
     <span>{{ t('configuration.beside') }}</span>
-    <Select v-model="chosen" class="connection" hide-label :label="t('configuration.beside')" :options="options" />
+    <Select v-model="selectedConnectionId" class="connection" hide-label :label="t('configuration.beside')" :options="options" />
     <TextField
-      v-model="typed"
+      v-model="pathInput"
       class="path"
       mono
       hide-label
@@ -66,7 +66,7 @@ onMounted(compare);
     />
     <Checkbox v-model="onlyDiffering" :label="t('configuration.onlyDiffering')" />
     <div class="about">
-      <ReadingAbout v-if="reading" :reading="reading" @read="store.read(connectionId, 'beside', $event)" />
+      <ConfigLoadStatus v-if="reading" :reading="reading" @read="store.read(connectionId, 'beside', $event)" />
       <IconButton class="end" size="small" :icon="X" :label="t('configuration.endCompare')" @click="emit('end')" />
     </div>
   </div>

@@ -5,26 +5,26 @@
  */
 import { Pencil } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import { visible, visibleValue } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay, escapeValueForDisplay } from '../../../core/model/visible-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
-import { isSecret } from '../../../core/values/secrets.ts';
+import { isSecretName } from '../../../core/values/secrets.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import { useConfigurationStore } from './store.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../app/view/components/base/EmptyState.vue';
-import { useCommand } from '../../../app/view/components/base/use-command.ts';
-import { useOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
+import { useCommandHandler } from '../../../app/view/components/base/use-command.ts';
+import { useIsOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import FilterField from '../../../app/view/components/patterns/FilterField.vue';
-import type { Column } from '../../../app/view/components/patterns/table-rows.ts';
+import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import BesideBar from './BesideBar.vue';
-import ReadingAbout from './ReadingAbout.vue';
-import ReviewDialog from './ReviewDialog.vue';
-import SettingDetail from './SettingDetail.vue';
-import { lineOf, matching, rowsOf, settingLine, type Line, type SettingRow } from './setting-rows.ts';
+import ConfigCompareBar from './BesideBar.vue';
+import ConfigLoadStatus from './ReadingAbout.vue';
+import ConfigReviewDialog from './ReviewDialog.vue';
+import ConfigEntryDetail from './SettingDetail.vue';
+import { summarizeConfigValue, filterConfigRows, buildConfigRows, summarizeConfigEntry, type ConfigValueSummary, type ConfigTableRow } from './setting-rows.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
@@ -33,7 +33,7 @@ const app = useAppStore();
 const store = useConfigurationStore();
 const connections = useConnectionsStore();
 
-const typed = ref<string>('');
+const filterText = ref<string>('');
 const selected = ref<string | null>(null);
 const comparing = ref<boolean>(false);
 const onlyDiffering = ref<boolean>(false);
@@ -41,68 +41,68 @@ const reviewing = ref<boolean>(false);
 /** The names of the rows whose secret values the user has revealed. */
 const revealed = ref<ReadonlySet<string>>(new Set());
 
-const own = computed(() => store.of(connectionId));
-const root = computed(() => own.value.here?.path ?? null);
-const report = computed(() => own.value.here?.report ?? null);
-const edits = computed(() => own.value.edits);
-const beside = computed(() => {
-  const reading = own.value.beside;
+const state = computed(() => store.of(connectionId));
+const root = computed(() => state.value.here?.path ?? null);
+const report = computed(() => state.value.here?.report ?? null);
+const edits = computed(() => state.value.edits);
+const comparedSubtree = computed(() => {
+  const reading = state.value.beside;
   return reading?.report ? { root: reading.path, settings: reading.report.settings } : null;
 });
-const besideName = computed(() => {
-  const reading = own.value.beside;
+const comparedName = computed(() => {
+  const reading = state.value.beside;
   if (reading === null) return '';
   return reading.connectionId === connectionId
-    ? visible(reading.path)
+    ? escapeForDisplay(reading.path)
     : (connections.byId.get(reading.connectionId)?.name ?? '');
 });
-const hereName = computed(() =>
-  own.value.beside?.connectionId === connectionId
-    ? visible(root.value ?? '')
+const localName = computed(() =>
+  state.value.beside?.connectionId === connectionId
+    ? escapeForDisplay(root.value ?? '')
     : (connections.byId.get(connectionId)?.name ?? ''),
 );
 
-const all = computed(() =>
+const allRows = computed(() =>
   report.value === null || root.value === null
     ? []
-    : rowsOf({ root: root.value, settings: report.value.settings }, beside.value),
+    : buildConfigRows({ root: root.value, settings: report.value.settings }, comparedSubtree.value),
 );
-const hides = ({ name }: SettingRow): boolean => isSecret(name) && !revealed.value.has(name);
-const lineHere = (row: SettingRow): Line => settingLine(row.here, edits.value, hides(row));
-const lineThere = ({ there, ...row }: SettingRow): Line =>
+const isMaskedSecret = ({ name }: ConfigTableRow): boolean => isSecretName(name) && !revealed.value.has(name);
+const getLocalSummary = (row: ConfigTableRow): ConfigValueSummary => summarizeConfigEntry(row.here, edits.value, isMaskedSecret(row));
+const getComparedSummary = ({ there, ...row }: ConfigTableRow): ConfigValueSummary =>
   there?.value.kind === 'read'
-    ? lineOf(there.value.data, hides({ there, ...row }))
+    ? summarizeConfigValue(there.value.data, isMaskedSecret({ there, ...row }))
     : { kind: there?.value.kind ?? 'none' };
-const differing = computed(() => all.value.filter(({ differs }) => differs === true));
+const differingRows = computed(() => allRows.value.filter(({ differs }) => differs === true));
 const rows = computed(() =>
-  matching(onlyDiffering.value && beside.value ? differing.value : all.value, typed.value, (row) => [
-    lineHere(row),
-    lineThere(row),
+  filterConfigRows(onlyDiffering.value && comparedSubtree.value ? differingRows.value : allRows.value, filterText.value, (row) => [
+    getLocalSummary(row),
+    getComparedSummary(row),
   ]),
 );
-const shown = computed(() => all.value.find(({ name }) => name === selected.value));
+const selectedRow = computed(() => allRows.value.find(({ name }) => name === selected.value));
 
 const title = computed(() => {
   if (root.value === null) return t('configuration.title.none');
-  const path = visible(root.value);
-  if (report.value === null) return own.value.here?.busy === false ? path : t('configuration.title.reading', { path });
-  if (beside.value !== null)
-    return count('configuration.title.differ', differing.value.length, { name: besideName.value });
-  return count('configuration.title.values', all.value.length, { path });
+  const path = escapeForDisplay(root.value);
+  if (report.value === null) return state.value.here?.busy === false ? path : t('configuration.title.reading', { path });
+  if (comparedSubtree.value !== null)
+    return count('configuration.title.differ', differingRows.value.length, { name: comparedName.value });
+  return count('configuration.title.values', allRows.value.length, { path });
 });
 
-const isEdited = ({ here }: SettingRow): boolean => here !== null && edits.value.has(here.path);
-const sizeOf = ({ here }: SettingRow): number => here?.stat?.dataLength ?? 0;
-const changedMs = ({ here }: SettingRow): number => Number(here?.stat?.mtime ?? 0n);
-const columns = computed((): Column<SettingRow>[] => [
+const isEdited = ({ here }: ConfigTableRow): boolean => here !== null && edits.value.has(here.path);
+const sizeOf = ({ here }: ConfigTableRow): number => here?.stat?.dataLength ?? 0;
+const mtimeMsOf = ({ here }: ConfigTableRow): number => Number(here?.stat?.mtime ?? 0n);
+const columns = computed((): TableColumn<ConfigTableRow>[] => [
   { key: 'path', label: t('configuration.column.path'), width: 'minmax(110px, 2fr)', mono: true },
   {
     key: 'value',
-    label: own.value.beside === null ? t('configuration.column.value') : hereName.value,
+    label: state.value.beside === null ? t('configuration.column.value') : localName.value,
     width: 'minmax(90px, 3fr)',
     mono: true,
   },
-  ...(own.value.beside === null
+  ...(state.value.beside === null
     ? [
         {
           key: 'size',
@@ -110,8 +110,8 @@ const columns = computed((): Column<SettingRow>[] => [
           width: '64px',
           numeric: true,
           spare: true,
-          text: (row: SettingRow) => (sizeOf(row) === 0 ? '' : bytes(sizeOf(row))),
-          compare: (a: SettingRow, b: SettingRow) => sizeOf(b) - sizeOf(a),
+          text: (row: ConfigTableRow) => (sizeOf(row) === 0 ? '' : bytes(sizeOf(row))),
+          compare: (a: ConfigTableRow, b: ConfigTableRow) => sizeOf(b) - sizeOf(a),
         },
         {
           key: 'changed',
@@ -119,14 +119,14 @@ const columns = computed((): Column<SettingRow>[] => [
           width: '96px',
           numeric: true,
           spare: true,
-          text: (row: SettingRow) => (changedMs(row) === 0 ? '' : shortTime(changedMs(row), app.nowMs)),
-          compare: (a: SettingRow, b: SettingRow) => changedMs(b) - changedMs(a),
+          text: (row: ConfigTableRow) => (mtimeMsOf(row) === 0 ? '' : shortTime(mtimeMsOf(row), app.nowMs)),
+          compare: (a: ConfigTableRow, b: ConfigTableRow) => mtimeMsOf(b) - mtimeMsOf(a),
         },
       ]
-    : [{ key: 'there', label: besideName.value, width: 'minmax(90px, 3fr)', mono: true }]),
+    : [{ key: 'there', label: comparedName.value, width: 'minmax(90px, 3fr)', mono: true }]),
 ]);
-const said = (line: Line): string =>
-  line.kind === 'text' ? visibleValue(line.text) : t(`configuration.line.${line.kind}`);
+const formatSummary = (line: ConfigValueSummary): string =>
+  line.kind === 'text' ? escapeValueForDisplay(line.text) : t(`configuration.line.${line.kind}`);
 const folderOf = (name: string): string => name.slice(0, name.lastIndexOf('/') + 1);
 
 function reveal(name: string): void {
@@ -143,18 +143,18 @@ function refresh(): void {
   void store.read(connectionId, 'beside');
 }
 
-useCommand(
+useCommandHandler(
   'save',
   () => (reviewing.value = true),
   () => edits.value.size > 0,
 );
 
-const onScreen = useOnScreen();
-const isUp = computed(() =>
+const onScreen = useIsOnScreen();
+const isConnected = computed(() =>
   ['connected', 'connectedReadOnly'].includes(connections.byId.get(connectionId)?.state ?? ''),
 );
 watch(
-  () => (onScreen.value && isUp.value && root.value === null ? store.firstPlace(connectionId) : null),
+  () => (onScreen.value && isConnected.value && root.value === null ? store.getInitialRoot(connectionId) : null),
   (path) => {
     if (path !== null) store.show(connectionId, path);
   },
@@ -166,13 +166,13 @@ watch(
   <ViewPage
     :label="t('configuration.view.configuration.name')"
     :title="title"
-    :waiting="report === null && own.here?.busy"
-    :failure="own.here?.failure"
+    :waiting="report === null && state.here?.busy"
+    :failure="state.here?.failure"
     :failed="t('configuration.failed', { path: root ?? '' })"
     :refresh="root === null ? undefined : refresh"
   >
     <template #tools>
-      <FilterField v-if="all.length > 0" v-model="typed" :label="t('configuration.filter')" />
+      <FilterField v-if="allRows.length > 0" v-model="filterText" :label="t('configuration.filter')" />
       <Button v-if="root !== null && !comparing" size="small" @click="comparing = true">{{
         t('configuration.compare')
       }}</Button>
@@ -180,11 +180,11 @@ watch(
         count('configuration.review', edits.size)
       }}</Button>
     </template>
-    <template v-if="own.here" #about>
-      <ReadingAbout :reading="own.here" @read="store.read(connectionId, 'here', $event)" />
+    <template v-if="state.here" #about>
+      <ConfigLoadStatus :reading="state.here" @read="store.read(connectionId, 'here', $event)" />
     </template>
 
-    <BesideBar
+    <ConfigCompareBar
       v-if="comparing && root !== null"
       v-model:only-differing="onlyDiffering"
       :connection-id="connectionId"
@@ -192,7 +192,7 @@ watch(
       @end="endCompare"
     />
     <DataTable
-      v-if="all.length > 0"
+      v-if="allRows.length > 0"
       v-model:selected="selected"
       :label="title"
       :columns="columns"
@@ -203,8 +203,8 @@ watch(
       <template #path="{ row }">
         <template v-if="row.name === ''">{{ t('configuration.top') }}</template>
         <template v-else
-          ><span class="folder">{{ visible(folderOf(row.name)) }}</span
-          >{{ visible(row.name.slice(folderOf(row.name).length)) }}</template
+          ><span class="folder">{{ escapeForDisplay(folderOf(row.name)) }}</span
+          >{{ escapeForDisplay(row.name.slice(folderOf(row.name).length)) }}</template
         >
       </template>
       <template #value="{ row }">
@@ -212,48 +212,48 @@ watch(
         <span
           v-else
           :class="{
-            faint: lineHere(row).kind !== 'text',
+            faint: getLocalSummary(row).kind !== 'text',
             edited: isEdited(row),
             differs: row.differs && !isEdited(row),
           }"
         >
           <Pencil v-if="isEdited(row)" :size="12" role="img" :aria-label="t('configuration.edited')" />
-          {{ said(lineHere(row)) }}
+          {{ formatSummary(getLocalSummary(row)) }}
         </span>
       </template>
       <template #there="{ row }">
-        <span v-if="row.there === null" class="faint">{{ beside ? t('configuration.notHere') : '' }}</span>
-        <span v-else :class="{ faint: lineThere(row).kind !== 'text', differs: row.differs && !isEdited(row) }">{{
-          said(lineThere(row))
+        <span v-if="row.there === null" class="faint">{{ comparedSubtree ? t('configuration.notHere') : '' }}</span>
+        <span v-else :class="{ faint: getComparedSummary(row).kind !== 'text', differs: row.differs && !isEdited(row) }">{{
+          formatSummary(getComparedSummary(row))
         }}</span>
       </template>
     </DataTable>
     <EmptyState v-else-if="report" compact drawing="empty" :title="t('configuration.nothing', { path: root ?? '' })" />
     <EmptyState v-else-if="root === null" compact drawing="empty" :text="t('configuration.none')">
       <Button
-        v-for="path in store.places(connectionId)"
+        v-for="path in store.getConfigRoots(connectionId)"
         :key="path"
         size="small"
         @click="store.show(connectionId, path)"
-        >{{ visible(path) }}</Button
+        >{{ escapeForDisplay(path) }}</Button
       >
     </EmptyState>
 
     <template #detail>
-      <SettingDetail
-        v-if="shown && root !== null"
-        :key="`${root} ${shown.name}`"
+      <ConfigEntryDetail
+        v-if="selectedRow && root !== null"
+        :key="`${root} ${selectedRow.name}`"
         :connection-id="connectionId"
         :root="root"
-        :row="shown"
-        :hidden="hides(shown)"
-        :beside-name="besideName"
-        @reveal="reveal(shown.name)"
+        :row="selectedRow"
+        :hidden="isMaskedSecret(selectedRow)"
+        :beside-name="comparedName"
+        @reveal="reveal(selectedRow.name)"
         @close="selected = null"
       />
     </template>
   </ViewPage>
-  <ReviewDialog v-if="reviewing" :connection-id="connectionId" @close="reviewing = false" />
+  <ConfigReviewDialog v-if="reviewing" :connection-id="connectionId" @close="reviewing = false" />
 </template>
 
 <style scoped>

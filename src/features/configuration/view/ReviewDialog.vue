@@ -5,7 +5,7 @@
  * connection.
  */
 import { computed, ref } from 'vue';
-import { isTyped, visible } from '../../../core/model/visible-text.ts';
+import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { nodeName } from '../../../core/model/zpath.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConfigurationStore } from './store.ts';
@@ -15,16 +15,16 @@ import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
 import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
-import { useUndoAction } from '../../../app/view/components/history/use-undo-action.ts';
+import { useUndoToastAction } from '../../../app/view/components/history/use-undo-action.ts';
 import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
-import SettingChange from './SettingChange.vue';
+import ConfigEditDiff from './SettingChange.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const store = useConfigurationStore();
 const toasts = useToastsStore();
-const undoAction = useUndoAction();
+const undoAction = useUndoToastAction();
 
 const edits = computed(() => [...store.of(connectionId).edits.values()]);
 const root = computed(() => store.of(connectionId).here?.path ?? '/');
@@ -33,18 +33,18 @@ const access = useNodeAccess(
   () => root.value,
 );
 const name = computed(() => nodeName(root.value) || '/');
-const undecided = computed(() => edits.value.some(({ theirs }) => theirs !== undefined));
-const typed = ref<string>('');
+const hasConflicts = computed(() => edits.value.some(({ theirs }) => theirs !== undefined));
+const typedName = ref<string>('');
 const { busy, failure, attempt } = useAttempt();
-const late = ref<boolean>(false);
+const hadConcurrentChange = ref<boolean>(false);
 const unconfirmedCount = ref<number>(0);
-const may = computed(
+const canApply = computed(
   () =>
     !busy.value &&
     access.value.canWrite &&
-    !undecided.value &&
+    !hasConflicts.value &&
     edits.value.length > 0 &&
-    (!access.value.production || isTyped(typed.value, name.value)),
+    (!access.value.production || matchesTypedConfirmation(typedName.value, name.value)),
 );
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
@@ -52,17 +52,17 @@ const apply = (): Promise<void> =>
   attempt(async () => {
     const { written, path, changed, refused, stopped, unconfirmed = [] } = await store.write(connectionId);
     if (written > 0)
-      toasts.say(count('configuration.change.done', written), 'success', undoAction(connectionId, path), connectionId);
-    late.value = changed.length > 0;
+      toasts.show(count('configuration.change.done', written), 'success', undoAction(connectionId, path), connectionId);
+    hadConcurrentChange.value = changed.length > 0;
     failure.value = refused ?? stopped ?? null;
     unconfirmedCount.value = unconfirmed.length;
     if (edits.value.length === 0) emit('close');
   });
-function giveUp(path: string): void {
-  store.giveUp(connectionId, [path]);
+function discardEdit(path: string): void {
+  store.discardEdits(connectionId, [path]);
   if (edits.value.length === 0) emit('close');
 }
-void attempt(() => store.check(connectionId));
+void attempt(() => store.checkConflicts(connectionId));
 </script>
 
 <template>
@@ -73,31 +73,31 @@ void attempt(() => store.check(connectionId));
     :title="count('configuration.change.title', edits.length, { name: access.connectionName })"
     :description="t('configuration.change.text')"
   >
-    <p v-if="late" class="notice" role="alert">{{ t('configuration.change.late') }}</p>
+    <p v-if="hadConcurrentChange" class="notice" role="alert">{{ t('configuration.change.late') }}</p>
     <p v-if="unconfirmedCount > 0" class="notice" role="alert">{{ count('bulkEdit.unconfirmed', unconfirmedCount) }}</p>
     <ul class="changes">
-      <SettingChange
+      <ConfigEditDiff
         v-for="edit in edits"
         :key="edit.path"
         :edit="edit"
         :root="root"
-        @give-up="giveUp(edit.path)"
+        @give-up="discardEdit(edit.path)"
         @keep-mine="store.keepMine(connectionId, edit.path)"
       />
     </ul>
-    <p v-if="undecided" class="notice">{{ t('configuration.change.open') }}</p>
+    <p v-if="hasConflicts" class="notice">{{ t('configuration.change.open') }}</p>
     <TextField
       v-else-if="access.production"
-      v-model="typed"
+      v-model="typedName"
       class="name"
       mono
-      :label="t('common.typeName', { name: visible(name), connection: access.connectionName })"
-      @keydown.enter="may && apply()"
+      :label="t('common.typeName', { name: escapeForDisplay(name), connection: access.connectionName })"
+      @keydown.enter="canApply && apply()"
     />
     <ErrorNote v-if="failure" :failure="failure" :title="t('configuration.change.failed')" />
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="!may" :busy="busy" @click="apply">{{
+      <Button variant="primary" :disabled="!canApply" :busy="busy" @click="apply">{{
         count('configuration.change.apply', edits.length)
       }}</Button>
     </template>

@@ -5,40 +5,40 @@
  */
 import { X } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { visible } from '../../../core/model/visible-text.ts';
-import { isWithin } from '../../../core/model/zpath.ts';
-import { detect } from '../../../app/view/editor/value/value-kind.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { isInSubtree } from '../../../core/model/zpath.ts';
+import { detectValueKind } from '../../../app/view/editor/value/value-kind.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import type { SettingData, SettingEdit } from './setting-edits.ts';
+import type { ConfigEntryData, PendingConfigEdit } from './setting-edits.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
-import { changedLines } from '../../../core/model/line-diff.ts';
-import { isSecret } from '../../../core/values/secrets.ts';
+import { findChangedLines } from '../../../core/model/line-diff.ts';
+import { isSecretName } from '../../../core/values/secrets.ts';
 
 /** The limit applies to each side of the diff. */
-const LINES_SHOWN = 12;
+const MAX_LINES_SHOWN = 12;
 
-const { edit, root } = defineProps<{ edit: SettingEdit; root: string }>();
+const { edit, root } = defineProps<{ edit: PendingConfigEdit; root: string }>();
 const emit = defineEmits<{ giveUp: []; keepMine: [] }>();
 const { t, count } = useText();
 const { bytes, time } = useFormat();
 const revealed = ref<boolean>(false);
 
 const name = computed(() =>
-  isWithin(edit.path, root) && edit.path !== root ? edit.path.slice(root === '/' ? 1 : root.length + 1) : edit.path,
+  isInSubtree(edit.path, root) && edit.path !== root ? edit.path.slice(root === '/' ? 1 : root.length + 1) : edit.path,
 );
-const hidden = computed(() => isSecret(name.value) && !revealed.value);
+const hidden = computed(() => isSecretName(name.value) && !revealed.value);
 
-function linesOf(data: SettingData): readonly string[] {
-  const { kind, form } = detect(data);
+function toDisplayLines(data: ConfigEntryData): readonly string[] {
+  const { kind, form } = detectValueKind(data);
   if (kind === 'binary') return [t('configuration.change.binary', { size: bytes(data?.length ?? 0) })];
-  return form === null ? [] : visible(form.text).split(/\r\n?|\n/);
+  return form === null ? [] : escapeForDisplay(form.text).split(/\r\n?|\n/);
 }
 const sides = computed(() => {
-  const before = linesOf(edit.before.data);
-  const after = linesOf(edit.data);
-  const changed = changedLines(before, after);
+  const before = toDisplayLines(edit.before.data);
+  const after = toDisplayLines(edit.data);
+  const changed = findChangedLines(before, after);
   return [
     { side: 'before' as const, sign: '-', lines: before.filter((_, at) => changed.before.has(at)) },
     { side: 'after' as const, sign: '+', lines: after.filter((_, at) => changed.after.has(at)) },
@@ -49,7 +49,7 @@ const sides = computed(() => {
 <template>
   <li :aria-label="edit.path">
     <header>
-      <span class="mono truncate" :title="visible(edit.path)">{{ visible(name) }}</span>
+      <span class="mono truncate" :title="escapeForDisplay(edit.path)">{{ escapeForDisplay(name) }}</span>
       <IconButton
         size="small"
         :icon="X"
@@ -70,11 +70,11 @@ const sides = computed(() => {
         role="group"
         :aria-label="t(`configuration.change.${side}`)"
       >
-        <div v-for="(line, at) in lines.slice(0, LINES_SHOWN)" :key="at">
+        <div v-for="(line, at) in lines.slice(0, MAX_LINES_SHOWN)" :key="at">
           <span aria-hidden="true">{{ `${sign} ` }}</span>{{ line }}
         </div>
-        <div v-if="lines.length > LINES_SHOWN" class="muted">
-          {{ count('configuration.change.lines', lines.length - LINES_SHOWN) }}
+        <div v-if="lines.length > MAX_LINES_SHOWN" class="muted">
+          {{ count('configuration.change.lines', lines.length - MAX_LINES_SHOWN) }}
         </div>
       </div>
     </template>
@@ -87,7 +87,7 @@ const sides = computed(() => {
         }}
       </p>
       <div v-if="edit.theirs && !hidden" class="mono selectable lines">
-        <div v-for="(line, at) in linesOf(edit.theirs.data).slice(0, LINES_SHOWN)" :key="at">{{ line }}</div>
+        <div v-for="(line, at) in toDisplayLines(edit.theirs.data).slice(0, MAX_LINES_SHOWN)" :key="at">{{ line }}</div>
       </div>
       <p class="choices">
         <Button size="small" @click="emit('giveUp')">{{ t('node.conflict.takeTheirs') }}</Button>

@@ -4,31 +4,31 @@
  * watch the znode.
  */
 import { computed, defineAsyncComponent } from 'vue';
-import { visible } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { nodeName } from '../../../core/model/zpath.ts';
-import { jsonProblem } from '../../../core/values/json-text.ts';
-import { editableAsText, fromText, readText } from '../../../app/view/editor/value/text-form.ts';
-import { detect } from '../../../app/view/editor/value/value-kind.ts';
-import { languageOf, shownMode } from '../../../app/view/editor/value/view-mode.ts';
+import { findJsonSyntaxProblem } from '../../../core/values/json-text.ts';
+import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '../../../app/view/editor/value/text-form.ts';
+import { detectValueKind } from '../../../app/view/editor/value/value-kind.ts';
+import { toMonacoLanguage, resolveViewMode } from '../../../app/view/editor/value/view-mode.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConfigurationStore } from './store.ts';
-import { isSameData } from './setting-edits.ts';
+import { isSameConfigData } from './setting-edits.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
-import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
-import SideDetail from '../../../app/view/components/patterns/SideDetail.vue';
-import SettingWatchers from './SettingWatchers.vue';
-import { pathOf, type SettingRow } from './setting-rows.ts';
+import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
+import DetailPane from '../../../app/view/components/patterns/SideDetail.vue';
+import ConfigEntryWatchers from './SettingWatchers.vue';
+import { resolveConfigRowPath, type ConfigTableRow } from './setting-rows.ts';
 
 const MonacoEditor = defineAsyncComponent(() => import('../../../app/view/editor/MonacoEditor.vue'));
 
 const { connectionId, root, row, hidden, besideName } = defineProps<{
   connectionId: string;
   root: string;
-  row: SettingRow;
+  row: ConfigTableRow;
   /** Whether the value is a secret that the user has not revealed. */
   hidden: boolean;
   besideName: string;
@@ -44,54 +44,54 @@ const access = useNodeAccess(
   () => root,
 );
 
-const path = computed(() => pathOf(root, row.name));
+const path = computed(() => resolveConfigRowPath(root, row.name));
 const edit = computed(() => store.of(connectionId).edits.get(path.value));
 const stored = computed(() => (row.here?.value.kind === 'read' ? row.here.value.data : null));
 const data = computed(() => (edit.value === undefined ? stored.value : edit.value.data));
-const before = computed(() => detect(edit.value?.before.data ?? stored.value));
+const before = computed(() => detectValueKind(edit.value?.before.data ?? stored.value));
 /** The text of the pending value. The value may come from another ensemble, with its own BOM and line endings. */
-const form = computed(() => (data.value === null ? null : readText(data.value)));
-const language = computed(() => languageOf(shownMode('auto', detect(data.value), data.value?.length ?? 0).mode));
+const form = computed(() => (data.value === null ? null : decodeUtf8Text(data.value)));
+const language = computed(() => toMonacoLanguage(resolveViewMode('auto', detectValueKind(data.value), data.value?.length ?? 0).mode));
 
 /** The reason why the value cannot be edited here, or null if it can be edited. */
-const locked = computed(() => {
+const notEditableReason = computed(() => {
   const value = row.here?.value;
   if (value === undefined) return t('configuration.detail.missing');
   if (value.kind !== 'read') return t(`configuration.detail.${value.kind}`);
   const isBinary = data.value !== null && form.value === null;
   if (before.value.kind === 'binary' || isBinary) return t('configuration.detail.binary');
-  return form.value === null || editableAsText(form.value.lineEnding) ? null : t('configuration.detail.lineEndings');
+  return form.value === null || isEditableLineEnding(form.value.lineEnding) ? null : t('configuration.detail.lineEndings');
 });
 const text = computed({
   get: () => form.value?.text ?? '',
-  set: (typed) =>
-    store.edit(connectionId, path.value, fromText(typed, form.value?.bom === true) as Uint8Array<ArrayBuffer>),
+  set: (newText) =>
+    store.edit(connectionId, path.value, encodeUtf8Text(newText, form.value?.bom === true) as Uint8Array<ArrayBuffer>),
 });
-const problem = computed(
-  () => before.value.kind === 'json' && edit.value !== undefined && jsonProblem(text.value) !== null,
+const hasJsonError = computed(
+  () => before.value.kind === 'json' && edit.value !== undefined && findJsonSyntaxProblem(text.value) !== null,
 );
 
-const there = computed(() => (row.there?.value.kind === 'read' ? row.there.value.data : null));
-const thereText = computed(() => {
+const comparedData = computed(() => (row.there?.value.kind === 'read' ? row.there.value.data : null));
+const comparedText = computed(() => {
   if (row.there === null) return t('configuration.detail.missing');
   if (row.there.value.kind !== 'read') return t(`configuration.line.${row.there.value.kind}`);
-  const { kind, form } = detect(there.value);
+  const { kind, form } = detectValueKind(comparedData.value);
   return kind === 'binary'
     ? t('configuration.line.binary')
     : form === null
       ? t('configuration.line.none')
-      : visible(form.text);
+      : escapeForDisplay(form.text);
 });
-const canTake = computed(
+const canUseComparedValue = computed(
   () =>
     access.value.canWrite &&
     row.here?.value.kind === 'read' &&
     row.there?.value.kind === 'read' &&
-    !isSameData(data.value, there.value),
+    !isSameConfigData(data.value, comparedData.value),
 );
 /** A znode that exists only in the compared subtree is created by a copy job, which has its own preview. */
 const canCopy = computed(() => access.value.canWrite && row.here === null && row.there !== null);
-function copyHere(): void {
+function copyFromCompared(): void {
   const from = store.of(connectionId).beside;
   if (from === null || row.there === null) return;
   dialogs.open({
@@ -113,7 +113,7 @@ function copyHere(): void {
   });
 }
 
-const facts = computed(() => {
+const metadata = computed(() => {
   const stat = row.here?.stat;
   return stat == null
     ? []
@@ -126,14 +126,14 @@ const facts = computed(() => {
 </script>
 
 <template>
-  <SideDetail :title="visible(nodeName(path)) || '/'" :address="visible(path)" @close="emit('close')">
+  <DetailPane :title="escapeForDisplay(nodeName(path)) || '/'" :address="escapeForDisplay(path)" @close="emit('close')">
     <template v-if="row.here" #address>
       <button type="button" class="link open" @click="workbench.openNode(connectionId, path)">
         {{ t('common.openNode') }}
       </button>
     </template>
-    <DetailPart :title="t('configuration.detail.value')" :note="edit ? t('configuration.edited') : undefined">
-      <p v-if="locked" class="muted">{{ locked }}</p>
+    <DetailSection :title="t('configuration.detail.value')" :note="edit ? t('configuration.edited') : undefined">
+      <p v-if="notEditableReason" class="muted">{{ notEditableReason }}</p>
       <template v-else-if="hidden">
         <p class="muted">{{ t('configuration.detail.hidden') }}</p>
         <Button size="small" @click="emit('reveal')">{{ t('configuration.detail.show') }}</Button>
@@ -148,20 +148,20 @@ const facts = computed(() => {
         :read-only-reason="access.whyReadOnly"
         :label="t('configuration.detail.label', { path })"
       />
-      <p v-if="problem" class="problem">{{ t('configuration.detail.badJson') }}</p>
-      <Button v-if="edit" size="small" @click="store.giveUp(connectionId, [path])">{{ t('node.data.revert') }}</Button>
-    </DetailPart>
-    <DetailPart v-if="besideName" :title="t('configuration.detail.there', { name: besideName })">
-      <pre v-if="!hidden && row.there" class="mono selectable there" tabindex="0">{{ thereText }}</pre>
-      <p v-else class="muted">{{ row.there ? t('configuration.line.hidden') : thereText }}</p>
-      <Button v-if="canTake" size="small" @click="store.edit(connectionId, path, there)">{{
+      <p v-if="hasJsonError" class="problem">{{ t('configuration.detail.badJson') }}</p>
+      <Button v-if="edit" size="small" @click="store.discardEdits(connectionId, [path])">{{ t('node.data.revert') }}</Button>
+    </DetailSection>
+    <DetailSection v-if="besideName" :title="t('configuration.detail.there', { name: besideName })">
+      <pre v-if="!hidden && row.there" class="mono selectable there" tabindex="0">{{ comparedText }}</pre>
+      <p v-else class="muted">{{ row.there ? t('configuration.line.hidden') : comparedText }}</p>
+      <Button v-if="canUseComparedValue" size="small" @click="store.edit(connectionId, path, comparedData)">{{
         t('configuration.detail.takeOver')
       }}</Button>
-      <Button v-if="canCopy" size="small" @click="copyHere">{{ t('configuration.detail.copyNode') }}</Button>
-    </DetailPart>
-    <DetailPart v-if="facts.length > 0" :facts="facts" />
-    <SettingWatchers v-if="row.here && access.can.servers" :connection-id="connectionId" :path="path" />
-  </SideDetail>
+      <Button v-if="canCopy" size="small" @click="copyFromCompared">{{ t('configuration.detail.copyNode') }}</Button>
+    </DetailSection>
+    <DetailSection v-if="metadata.length > 0" :facts="metadata" />
+    <ConfigEntryWatchers v-if="row.here && access.can.servers" :connection-id="connectionId" :path="path" />
+  </DetailPane>
 </template>
 
 <style scoped>

@@ -4,36 +4,36 @@
  * requests it.
  */
 import { computed, shallowRef } from 'vue';
-import { visible } from '../../../core/model/visible-text.ts';
-import { formatId } from '../../../core/model/zxid.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConfigurationStore } from './store.ts';
 import { useSessionsStore } from '../../sessions/view/store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
-import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
+import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const { t } = useText();
 const store = useConfigurationStore();
 const sessions = useSessionsStore();
-const people = shallowRef<Awaited<ReturnType<typeof store.watchersOf>> | null>(null);
+const nodeSessions = shallowRef<Awaited<ReturnType<typeof store.fetchWatchers>> | null>(null);
 const { busy, failure, attempt } = useAttempt();
-const watchers = computed(() => people.value?.watchers ?? null);
+const watchers = computed(() => nodeSessions.value?.watchers ?? null);
 
-async function ask(): Promise<void> {
+async function loadWatchers(): Promise<void> {
   await attempt(async () => {
-    people.value = await store.watchersOf(connectionId, path);
+    nodeSessions.value = await store.fetchWatchers(connectionId, path);
   });
 }
 </script>
 
 <template>
-  <DetailPart :title="t('configuration.detail.watchers')">
-    <p v-if="people === null" class="muted">{{ t('configuration.detail.askCost') }}</p>
+  <DetailSection :title="t('configuration.detail.watchers')">
+    <p v-if="nodeSessions === null" class="muted">{{ t('configuration.detail.askCost') }}</p>
     <p v-else-if="watchers === null" class="muted">{{ t('configuration.detail.untold') }}</p>
-    <p v-else-if="watchers.length === 0 && people.listsAllWatchers" class="muted">
+    <p v-else-if="watchers.length === 0 && nodeSessions.listsAllWatchers" class="muted">
       {{ t('configuration.detail.nobody') }}
     </p>
     <ul v-else-if="watchers.length > 0">
@@ -44,19 +44,19 @@ async function ask(): Promise<void> {
           :title="t('sessions.owner')"
           @click="sessions.show(connectionId, session)"
         >
-          {{ own ? t('sessions.thisWindow') : visible(who ?? formatId(session)) }}
+          {{ own ? t('sessions.thisWindow') : escapeForDisplay(who ?? formatHexId(session)) }}
         </button>
         <span class="mono address">{{ address }}</span>
       </li>
     </ul>
-    <p v-if="watchers !== null && !people?.listsAllWatchers" class="muted">{{ t('sessions.someWatchers') }}</p>
-    <p v-if="people?.setting" class="muted selectable">
-      {{ t('configuration.detail.setting', { line: people.setting }) }}
+    <p v-if="watchers !== null && !nodeSessions?.listsAllWatchers" class="muted">{{ t('sessions.someWatchers') }}</p>
+    <p v-if="nodeSessions?.setting" class="muted selectable">
+      {{ t('configuration.detail.setting', { line: nodeSessions.setting }) }}
     </p>
     <p v-if="watchers !== null" class="muted">{{ t('sessions.dataWatchesOnly') }}</p>
-    <Button size="small" :busy="busy" @click="ask">{{ t('configuration.detail.ask') }}</Button>
+    <Button size="small" :busy="busy" @click="loadWatchers">{{ t('configuration.detail.ask') }}</Button>
     <ErrorNote v-if="failure" compact :failure="failure" :title="t('configuration.detail.watchers')" />
-  </DetailPart>
+  </DetailSection>
 </template>
 
 <style scoped>

@@ -3,35 +3,35 @@
  */
 
 import { shallowRef } from 'vue';
-import type { SettingsReport } from '../contract.ts';
+import type { ConfigEntriesReport } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import type { SettingEdits } from './setting-edits.ts';
+import type { PendingConfigEdits } from './setting-edits.ts';
 import { deleteEntry, setEntry } from '../../../app/view/stores/map-ref.ts';
 
 /** The result of the latest read of one subtree. */
-export interface Reading {
+export interface ConfigSubtreeState {
   readonly connectionId: string;
   readonly path: string;
-  readonly report: SettingsReport | null;
+  readonly report: ConfigEntriesReport | null;
   readonly failure: Failure | null;
   readonly busy: boolean;
   readonly nodesMax: number;
 }
 
-export interface Configuration {
-  readonly here: Reading | null;
+export interface ConfigViewState {
+  readonly here: ConfigSubtreeState | null;
   /** The subtree that the settings are compared with, or null if there is no comparison. */
-  readonly beside: Reading | null;
-  readonly edits: SettingEdits;
+  readonly beside: ConfigSubtreeState | null;
+  readonly edits: PendingConfigEdits;
 }
 
-const NOTHING: Configuration = { here: null, beside: null, edits: new Map() };
+const EMPTY_STATE: ConfigViewState = { here: null, beside: null, edits: new Map() };
 
-export interface Configurations {
-  readonly all: () => ReadonlyMap<string, Configuration>;
-  readonly of: (connectionId: string) => Configuration;
-  readonly put: (connectionId: string, part: Partial<Configuration>) => void;
-  readonly forget: (connectionId: string) => void;
+export interface ConfigViewStateRegistry {
+  readonly all: () => ReadonlyMap<string, ConfigViewState>;
+  readonly of: (connectionId: string) => ConfigViewState;
+  readonly update: (connectionId: string, patch: Partial<ConfigViewState>) => void;
+  readonly remove: (connectionId: string) => void;
 }
 
 /**
@@ -39,17 +39,17 @@ export interface Configurations {
  *
  * @param onEdited Called whenever the pending edits of a connection change.
  */
-export function createConfigurations(onEdited: (connectionId: string, edits: SettingEdits) => void): Configurations {
-  const all = shallowRef<ReadonlyMap<string, Configuration>>(new Map());
-  const of = (connectionId: string): Configuration => all.value.get(connectionId) ?? NOTHING;
+export function createConfigViewStateRegistry(onEdited: (connectionId: string, edits: PendingConfigEdits) => void): ConfigViewStateRegistry {
+  const all = shallowRef<ReadonlyMap<string, ConfigViewState>>(new Map());
+  const of = (connectionId: string): ConfigViewState => all.value.get(connectionId) ?? EMPTY_STATE;
   return {
     all: () => all.value,
     of,
-    put(connectionId, part) {
-      setEntry(all, connectionId, { ...of(connectionId), ...part });
-      if (part.edits !== undefined) onEdited(connectionId, part.edits);
+    update(connectionId, patch) {
+      setEntry(all, connectionId, { ...of(connectionId), ...patch });
+      if (patch.edits !== undefined) onEdited(connectionId, patch.edits);
     },
-    forget(connectionId) {
+    remove(connectionId) {
       deleteEntry(all, connectionId);
     },
   };

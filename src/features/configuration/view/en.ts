@@ -3,7 +3,7 @@
  * ensemble.
  */
 
-export const configuration = {
+export const configurationViewMessages = {
   title: {
     reading: 'Reading {path}',
     values: '{n} value below {path} | {n} values below {path}',

@@ -1,8 +1,8 @@
 /** Registers the messages of this feature as `configuration.*`. */
 
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
-import { configuration as en } from './en.ts';
-import { configuration as zhCn } from './zh-cn.ts';
+import { configurationViewMessages as en } from './en.ts';
+import { configurationViewMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {

@@ -40,9 +40,9 @@ registerView('configuration', {
   order: 90,
   icon: SlidersHorizontal,
   place: 'tab',
-  found: (connectionId) =>
-    useConfigurationStore().places(connectionId).length > 0 ||
-    useConfigurationStore().firstPlace(connectionId) !== null,
+  hasContent: (connectionId) =>
+    useConfigurationStore().getConfigRoots(connectionId).length > 0 ||
+    useConfigurationStore().getInitialRoot(connectionId) !== null,
   component: defineAsyncComponent(() => import('./ConfigurationView.vue')),
 });
 

@@ -3,58 +3,58 @@
  * conflicts with another client's change is not written until the user resolves the conflict.
  */
 
-import type { Setting } from '../contract.ts';
+import type { ConfigEntry } from '../contract.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 
-export type SettingData = Uint8Array<ArrayBuffer> | null;
+export type ConfigEntryData = Uint8Array<ArrayBuffer> | null;
 
 /** The data and stat of a znode at the time it was read. */
-export interface SettingNow {
-  readonly data: SettingData;
+export interface ConfigEntrySnapshot {
+  readonly data: ConfigEntryData;
   readonly stat: Stat;
 }
 
-export interface SettingEdit {
+export interface PendingConfigEdit {
   readonly path: string;
   /** The znode state on which the edit is based. */
-  readonly before: SettingNow;
-  readonly data: SettingData;
+  readonly before: ConfigEntrySnapshot;
+  readonly data: ConfigEntryData;
   /**
    * The znode after a conflicting change by another client. It is null if the znode was deleted, and undefined if there
    * is no conflict.
    */
-  readonly theirs: SettingNow | null | undefined;
+  readonly theirs: ConfigEntrySnapshot | null | undefined;
 }
 
-export type SettingEdits = ReadonlyMap<string, SettingEdit>;
+export type PendingConfigEdits = ReadonlyMap<string, PendingConfigEdit>;
 
 /**
  * Compares two values, and treats null as equal to zero bytes. So typing into a null value and deleting the text again
  * is not an edit.
  */
-export function isSameData(one: SettingData, other: SettingData): boolean {
+export function isSameConfigData(one: ConfigEntryData, other: ConfigEntryData): boolean {
   const a = one ?? new Uint8Array(0);
   const b = other ?? new Uint8Array(0);
   return a.length === b.length && a.every((byte, index) => byte === b[index]);
 }
 
-const isSameNode = (one: Stat, other: Stat): boolean =>
+const isSameNodeVersion = (one: Stat, other: Stat): boolean =>
   one.version === other.version && one.czxid === other.czxid && one.ctime === other.ctime;
 
 /** Returns the data and stat of a setting, or null if its value was not read. */
-export const nowOf = ({ stat, value }: Setting): SettingNow | null =>
+export const toConfigEntrySnapshot = ({ stat, value }: ConfigEntry): ConfigEntrySnapshot | null =>
   stat === null || value.kind !== 'read' ? null : { data: value.data, stat };
 
-export function withEdit(edits: SettingEdits, path: string, now: SettingNow, data: SettingData): SettingEdits {
+export function addConfigEdit(edits: PendingConfigEdits, path: string, current: ConfigEntrySnapshot, data: ConfigEntryData): PendingConfigEdits {
   const next = new Map(edits);
-  const known = edits.get(path);
-  const before = known?.before ?? now;
-  if (isSameData(before.data, data) && known?.theirs === undefined) next.delete(path);
-  else next.set(path, { path, before, data, theirs: known?.theirs });
+  const existing = edits.get(path);
+  const before = existing?.before ?? current;
+  if (isSameConfigData(before.data, data) && existing?.theirs === undefined) next.delete(path);
+  else next.set(path, { path, before, data, theirs: existing?.theirs });
   return next;
 }
 
-export function withoutEdits(edits: SettingEdits, paths: Iterable<string>): SettingEdits {
+export function removeConfigEdits(edits: PendingConfigEdits, paths: Iterable<string>): PendingConfigEdits {
   const next = new Map(edits);
   for (const path of paths) next.delete(path);
   return next;
@@ -65,13 +65,13 @@ export function withoutEdits(edits: SettingEdits, paths: Iterable<string>): Sett
  *
  * @param currentNodes The current state of each path, or null for a deleted znode.
  */
-export function reconciled(edits: SettingEdits, found: Iterable<readonly [string, SettingNow | null]>): SettingEdits {
+export function reconcileConfigEdits(edits: PendingConfigEdits, currentNodes: Iterable<readonly [string, ConfigEntrySnapshot | null]>): PendingConfigEdits {
   const next = new Map(edits);
-  for (const [path, now] of found) {
+  for (const [path, current] of currentNodes) {
     const edit = next.get(path);
     if (edit === undefined) continue;
-    if (now !== null && isSameData(now.data, edit.data)) next.delete(path);
-    else next.set(path, { ...edit, theirs: now !== null && isSameNode(now.stat, edit.before.stat) ? undefined : now });
+    if (current !== null && isSameConfigData(current.data, edit.data)) next.delete(path);
+    else next.set(path, { ...edit, theirs: current !== null && isSameNodeVersion(current.stat, edit.before.stat) ? undefined : current });
   }
   return next;
 }
@@ -80,7 +80,7 @@ export function reconciled(edits: SettingEdits, found: Iterable<readonly [string
  * Resolves a conflict in favour of the user's edit. The edit will overwrite the version that the user has seen, but not
  * a newer one.
  */
-export function withMine(edits: SettingEdits, path: string): SettingEdits {
+export function resolveConflictWithOwnEdit(edits: PendingConfigEdits, path: string): PendingConfigEdits {
   const edit = edits.get(path);
   return edit?.theirs == null ? edits : new Map(edits).set(path, { ...edit, before: edit.theirs, theirs: undefined });
 }

@@ -1,17 +1,17 @@
 /** Loads a limited number of settings on demand, for either the main subtree or the compared subtree. */
 
-import type { SettingsReport } from '../contract.ts';
-import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
-import type { Configurations, Reading } from './configuration-state.ts';
-import { nowOf, reconciled, type SettingNow } from './setting-edits.ts';
+import type { ConfigEntriesReport } from '../contract.ts';
+import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
+import type { ConfigViewStateRegistry, ConfigSubtreeState } from './configuration-state.ts';
+import { toConfigEntrySnapshot, reconcileConfigEdits, type ConfigEntrySnapshot } from './setting-edits.ts';
 
 /** The number of znodes that are read at first. The user can raise the limit to `MAX_CONFIG_NODE_LIMIT`. */
-export const NODES_FIRST = 1_000;
-export const NODES_MOST = 20_000;
+export const DEFAULT_CONFIG_NODE_LIMIT = 1_000;
+export const MAX_CONFIG_NODE_LIMIT = 20_000;
 
 type Side = 'here' | 'beside';
 
-export interface SettingReading {
+export interface ConfigLoader {
   /**
    * Reloads one side of the comparison.
    *
@@ -21,57 +21,57 @@ export interface SettingReading {
   readonly stop: (connectionId: string, side: Side) => void;
 }
 
-export const unread = (connectionId: string, path: string): Reading => ({
+export const createUnloadedConfigSubtree = (connectionId: string, path: string): ConfigSubtreeState => ({
   connectionId,
   path,
   report: null,
   failure: null,
   busy: false,
-  nodesMax: NODES_FIRST,
+  nodesMax: DEFAULT_CONFIG_NODE_LIMIT,
 });
 
-export function createSettingReading({ of, put }: Configurations): SettingReading {
-  const readers = new Map<string, AbortController>();
+export function createConfigLoader({ of, update }: ConfigViewStateRegistry): ConfigLoader {
+  const controllers = new Map<string, AbortController>();
   const stop = (connectionId: string, side: Side): void => {
-    readers.get(`${connectionId} ${side}`)?.abort();
-    readers.delete(`${connectionId} ${side}`);
+    controllers.get(`${connectionId} ${side}`)?.abort();
+    controllers.delete(`${connectionId} ${side}`);
   };
   return {
     stop,
     async read(connectionId, side, nodesMax) {
-      const asked = of(connectionId)[side];
-      if (asked === null) return;
+      const subtree = of(connectionId)[side];
+      if (subtree === null) return;
       stop(connectionId, side);
       const key = `${connectionId} ${side}`;
-      const reader = new AbortController();
-      readers.set(key, reader);
-      const most = nodesMax ?? asked.nodesMax;
+      const controller = new AbortController();
+      controllers.set(key, controller);
+      const nodeLimit = nodesMax ?? subtree.nodesMax;
       // A read that was stopped or replaced by a newer read must not update the state.
-      const tell = (part: Partial<Reading>): boolean => {
-        const isLast = readers.get(key) === reader;
-        if (isLast) put(connectionId, { [side]: { ...asked, nodesMax: most, ...part } });
-        return isLast;
+      const updateIfLatest = (patch: Partial<ConfigSubtreeState>): boolean => {
+        const isLatest = controllers.get(key) === controller;
+        if (isLatest) update(connectionId, { [side]: { ...subtree, nodesMax: nodeLimit, ...patch } });
+        return isLatest;
       };
-      tell({ busy: true });
+      updateIfLatest({ busy: true });
       try {
-        const report = await backend().call(
+        const report = await getBackend().call(
           'configuration.read',
-          { connectionId: asked.connectionId, path: asked.path, nodesMax: most },
-          { signal: reader.signal },
+          { connectionId: subtree.connectionId, path: subtree.path, nodesMax: nodeLimit },
+          { signal: controller.signal },
         );
-        const isLast = tell({ report, failure: null, busy: false });
-        if (isLast && side === 'here')
-          put(connectionId, { edits: reconciled(of(connectionId).edits, valuesOf(report)) });
+        const isLatest = updateIfLatest({ report, failure: null, busy: false });
+        if (isLatest && side === 'here')
+          update(connectionId, { edits: reconcileConfigEdits(of(connectionId).edits, iterateSnapshots(report)) });
       } catch (thrown) {
-        tell({ busy: false, failure: isCancelled(thrown) ? null : failureOf(thrown) });
+        updateIfLatest({ busy: false, failure: isCancelledCall(thrown) ? null : toUiFailure(thrown) });
       }
     },
   };
 }
 
-function* valuesOf({ settings }: SettingsReport): Generator<readonly [string, SettingNow]> {
+function* iterateSnapshots({ settings }: ConfigEntriesReport): Generator<readonly [string, ConfigEntrySnapshot]> {
   for (const setting of settings) {
-    const now = nowOf(setting);
-    if (now !== null) yield [setting.path, now];
+    const snapshot = toConfigEntrySnapshot(setting);
+    if (snapshot !== null) yield [setting.path, snapshot];
   }
 }

@@ -1,26 +1,26 @@
 /** Records edits of settings, checks them for conflicts, and writes them together. */
 
-import type { Setting } from '../contract.ts';
-import type { ValuesOutcome } from '../../bulk-edit/contract.ts';
-import { settleEdits } from '../../../app/view/base/pending-edits.ts';
-import { backend, failureOf } from '../../../app/view/stores/backend.ts';
-import type { Configurations } from './configuration-state.ts';
+import type { ConfigEntry } from '../contract.ts';
+import type { BulkWriteOutcome } from '../../bulk-edit/contract.ts';
+import { flushPendingEdits } from '../../../app/view/base/pending-edits.ts';
+import { getBackend, toUiFailure } from '../../../app/view/stores/backend.ts';
+import type { ConfigViewStateRegistry } from './configuration-state.ts';
 import {
-  nowOf,
-  reconciled,
-  withEdit,
-  withMine,
-  withoutEdits,
-  type SettingData,
-  type SettingEdit,
-  type SettingNow,
+  toConfigEntrySnapshot,
+  reconcileConfigEdits,
+  addConfigEdit,
+  resolveConflictWithOwnEdit,
+  removeConfigEdits,
+  type ConfigEntryData,
+  type PendingConfigEdit,
+  type ConfigEntrySnapshot,
 } from './setting-edits.ts';
 
-const READS_AT_ONCE = 8;
+const MAX_CONCURRENT_READS = 8;
 
-export interface SettingWriting {
-  readonly edit: (connectionId: string, path: string, data: SettingData) => void;
-  readonly giveUp: (connectionId: string, paths: Iterable<string>) => void;
+export interface ConfigWriter {
+  readonly edit: (connectionId: string, path: string, data: ConfigEntryData) => void;
+  readonly discardEdits: (connectionId: string, paths: Iterable<string>) => void;
   /** Resolves a conflict so that the edit overwrites the other client's version, but not a newer one. */
   readonly keepMine: (connectionId: string, path: string) => void;
   /**
@@ -28,54 +28,54 @@ export interface SettingWriting {
    *
    * @throws ApiError
    */
-  readonly check: (connectionId: string) => Promise<void>;
+  readonly checkConflicts: (connectionId: string) => Promise<void>;
   /**
    * Writes all pending edits together.
    *
    * @returns Which edits were written, and which conflicted or were rejected.
    * @throws ApiError if the call fails. Some edits may have been written even then.
    */
-  readonly write: (connectionId: string) => Promise<ValuesOutcome>;
+  readonly write: (connectionId: string) => Promise<BulkWriteOutcome>;
   readonly isWriting: (connectionId: string) => boolean;
 }
 
-export function createSettingWriting(state: Configurations): SettingWriting {
-  const { of, put } = state;
+export function createConfigWriter(state: ConfigViewStateRegistry): ConfigWriter {
+  const { of, update } = state;
   const writing = new Set<string>();
 
-  async function check(connectionId: string): Promise<void> {
-    settleEdits();
+  async function checkConflicts(connectionId: string): Promise<void> {
+    flushPendingEdits();
     const paths = [...of(connectionId).edits.keys()];
-    const found = new Map<string, SettingNow | null>();
-    for (let at = 0; at < paths.length; at += READS_AT_ONCE) {
+    const currentNodes = new Map<string, ConfigEntrySnapshot | null>();
+    for (let at = 0; at < paths.length; at += MAX_CONCURRENT_READS) {
       await Promise.all(
-        paths.slice(at, at + READS_AT_ONCE).map(async (path) => found.set(path, await valueNow(connectionId, path))),
+        paths.slice(at, at + MAX_CONCURRENT_READS).map(async (path) => currentNodes.set(path, await readCurrentValue(connectionId, path))),
       );
     }
-    take(state, connectionId, found);
+    applyCurrentValues(state, connectionId, currentNodes);
   }
 
   return {
-    check,
+    checkConflicts,
     isWriting: (connectionId) => writing.has(connectionId),
-    giveUp: (connectionId, paths) => put(connectionId, { edits: withoutEdits(of(connectionId).edits, paths) }),
-    keepMine: (connectionId, path) => put(connectionId, { edits: withMine(of(connectionId).edits, path) }),
+    discardEdits: (connectionId, paths) => update(connectionId, { edits: removeConfigEdits(of(connectionId).edits, paths) }),
+    keepMine: (connectionId, path) => update(connectionId, { edits: resolveConflictWithOwnEdit(of(connectionId).edits, path) }),
     edit(connectionId, path, data) {
       const { edits, here } = of(connectionId);
       const setting = here?.report?.settings.find((each) => each.path === path);
-      const now = edits.get(path)?.before ?? (setting === undefined ? null : nowOf(setting));
-      if (now !== null) put(connectionId, { edits: withEdit(edits, path, now, data) });
+      const current = edits.get(path)?.before ?? (setting === undefined ? null : toConfigEntrySnapshot(setting));
+      if (current !== null) update(connectionId, { edits: addConfigEdit(edits, path, current, data) });
     },
     async write(connectionId) {
       const edits = [...of(connectionId).edits.values()];
       writing.add(connectionId);
       try {
         const outcome = await send(connectionId, edits).catch(async (thrown: unknown) => {
-          await check(connectionId).catch(() => undefined);
+          await checkConflicts(connectionId).catch(() => undefined);
           throw thrown;
         });
-        await check(connectionId).catch(() => undefined);
-        return settle(state, connectionId, edits, outcome);
+        await checkConflicts(connectionId).catch(() => undefined);
+        return removeWrittenEdits(state, connectionId, edits, outcome);
       } finally {
         writing.delete(connectionId);
       }
@@ -83,7 +83,7 @@ export function createSettingWriting(state: Configurations): SettingWriting {
   };
 }
 
-function send(connectionId: string, edits: readonly SettingEdit[]): Promise<ValuesOutcome> {
+function send(connectionId: string, edits: readonly PendingConfigEdit[]): Promise<BulkWriteOutcome> {
   const changes = edits.map(
     ({
       path,
@@ -93,51 +93,51 @@ function send(connectionId: string, edits: readonly SettingEdit[]): Promise<Valu
       },
     }) => ({ path, data, version, shown: { czxid, ctime } }),
   );
-  return backend().call('bulkEdit.writeValues', { connectionId, changes });
+  return getBackend().call('bulkEdit.writeValues', { connectionId, changes });
 }
 
 /**
  * Removes the written edits, even if the znodes could not be read again. An edit whose bytes were found on the server
  * counts as written: after a lost reply, a retry conflicts with this client's own write.
  */
-function settle(
-  { of, put }: Configurations,
+function removeWrittenEdits(
+  { of, update }: ConfigViewStateRegistry,
   connectionId: string,
-  sent: readonly SettingEdit[],
-  outcome: ValuesOutcome,
-): ValuesOutcome {
-  const edits = withoutEdits(
+  sent: readonly PendingConfigEdit[],
+  outcome: BulkWriteOutcome,
+): BulkWriteOutcome {
+  const edits = removeConfigEdits(
     of(connectionId).edits,
     sent.slice(0, outcome.written).map(({ path }) => path),
   );
-  put(connectionId, { edits });
+  update(connectionId, { edits });
   const written = sent.filter(({ path }) => !edits.has(path)).length;
   if (written === sent.length) return { written, path: outcome.path, changed: [] };
   return { ...outcome, written, changed: outcome.changed.filter(({ path }) => edits.has(path)) };
 }
 
 /** Stores freshly read znodes in the table, and checks the pending edits against them. */
-function take({ of, put }: Configurations, connectionId: string, found: ReadonlyMap<string, SettingNow | null>): void {
+function applyCurrentValues({ of, update }: ConfigViewStateRegistry, connectionId: string, currentNodes: ReadonlyMap<string, ConfigEntrySnapshot | null>): void {
   const { here, edits } = of(connectionId);
-  const settings = here?.report?.settings.flatMap((setting): Setting[] => {
-    const now = found.get(setting.path);
-    return now === undefined
+  const settings = here?.report?.settings.flatMap((setting): ConfigEntry[] => {
+    const current = currentNodes.get(setting.path);
+    return current === undefined
       ? [setting]
-      : now === null
+      : current === null
         ? []
-        : [{ path: setting.path, stat: now.stat, value: { kind: 'read', data: now.data } }];
+        : [{ path: setting.path, stat: current.stat, value: { kind: 'read', data: current.data } }];
   });
   const table =
     here?.report == null || settings === undefined ? {} : { here: { ...here, report: { ...here.report, settings } } };
-  put(connectionId, { ...table, edits: reconciled(edits, found) });
+  update(connectionId, { ...table, edits: reconcileConfigEdits(edits, currentNodes) });
 }
 
 /** Reads a znode. Returns null if it no longer exists. */
-async function valueNow(connectionId: string, path: string): Promise<SettingNow | null> {
+async function readCurrentValue(connectionId: string, path: string): Promise<ConfigEntrySnapshot | null> {
   try {
-    return await backend().call('node.read', { connectionId, path, watch: false });
+    return await getBackend().call('node.read', { connectionId, path, watch: false });
   } catch (thrown) {
-    if (failureOf(thrown).code === 'NoNode') return null;
+    if (toUiFailure(thrown).code === 'NoNode') return null;
     throw thrown;
   }
 }

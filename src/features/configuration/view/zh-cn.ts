@@ -3,10 +3,10 @@
  * ensemble.
  */
 
-import type { configuration as en } from './en.ts';
-import type { Same } from '../../../app/view/i18n/same.ts';
+import type { configurationViewMessages as en } from './en.ts';
+import type { TranslationOf } from '../../../app/view/i18n/same.ts';
 
-export const configuration: Same<typeof en> = {
+export const configurationViewMessages: TranslationOf<typeof en> = {
   title: {
     reading: '正在读取 {path}',
     values: '{path} 下有 {n} 个值',

@@ -1,17 +1,17 @@
-/** `zooscope sh`: what was asked for, and how it is written. */
+/** Defines the command-line syntax of `zooscope sh` and the result of parsing it. */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { namesConnection } from '../../../app/cli/access/access-options.ts';
-import type { Environment } from '../../../app/cli/access/passwords.ts';
+import { hasConnectionOption } from '../../../app/cli/access/access-options.ts';
+import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import { SAVED } from '../../../app/cli/arguments.ts';
-import { lookTextOf, sharedOptions, type LookText } from '../../../app/cli/one-ensemble-options.ts';
+import { lookTextOf, createEnsembleTargetOptions, type EnsembleTargetArguments } from '../../../app/cli/one-ensemble-options.ts';
 
 export interface ShCommand {
   readonly kind: 'sh';
-  readonly at: LookText;
-  /** Of `-c`. */
+  readonly at: EnsembleTargetArguments;
+  /** The values of the `-c` options. */
   readonly texts: readonly string[];
-  /** One command as arguments, as zkCli takes it. */
+  /** A single console command given as separate arguments, as zkCli accepts it. */
   readonly words: readonly string[];
   readonly file: string | null;
   readonly readOnly: boolean;
@@ -21,10 +21,13 @@ export interface ShCommand {
   readonly zkcli: boolean;
 }
 
-/** zkCli's. */
+/** The same default connect string as zkCli. */
 const DEFAULT_CONNECT = 'localhost:2181';
-/** What zkCli and zk_shell call these options; some need none here. */
-const OTHER_NAMES: ReadonlyMap<string, readonly string[]> = new Map([
+/**
+ * Maps option names of zkCli and zk_shell to the equivalent options. An empty list means that the option is not needed
+ * and is dropped.
+ */
+const OPTION_ALIASES: ReadonlyMap<string, readonly string[]> = new Map([
   ['-server', []],
   ['--run-from-stdin', []],
   ['--sync-connect', []],
@@ -34,7 +37,7 @@ const OTHER_NAMES: ReadonlyMap<string, readonly string[]> = new Map([
   ['--tunnel', ['--ssh']],
 ]);
 /** Commands that zkCli users are likely to try first. Zooscope offers them in `zooscope sh`. */
-const OF_THE_CONSOLE = [
+const CONSOLE_COMMANDS = [
   'ls',
   'get',
   'set',
@@ -51,7 +54,7 @@ const OF_THE_CONSOLE = [
   'ruok',
 ];
 
-const MORE = `
+const HELP_FOOTER = `
   zooscope sh zk-1:2181                       type commands; "help" lists them
   zooscope sh zk-1:2181 get /a                one command; results on standard output
   zooscope sh zk-1:2181 get -o a.bin /a       save a value to a file
@@ -62,9 +65,9 @@ const MORE = `
 Exit codes: 0 done, 1 refused or not all done, 2 wrong use, 3 not reached, 130 interrupted. More in docs/console.md.
 `;
 
-const options = (): Option[] => [
+const createOptions = (): Option[] => [
   new Option('-c, --command <text>', 'run these commands and end; may be given again').argParser(
-    (text: string, earlier: readonly string[] = []) => [...earlier, text],
+    (text: string, previous: readonly string[] = []) => [...previous, text],
   ),
   new Option('-f, --file <script>', 'run the commands of a file'),
   new Option('--read-only', 'refuse every write'),
@@ -72,41 +75,48 @@ const options = (): Option[] => [
   new Option('--dry-run', 'show what each write would do, and send none'),
   new Option('-k, --keep-going', 'go on with the next line after one that failed'),
   new Option('--zkcli', 'split each line into arguments exactly as zkCli does'),
-  ...sharedOptions(),
+  ...createEnsembleTargetOptions(),
 ];
 
 /** Points a user who typed a zkCli command as a command of `zooscope` to the console. */
-export const suggestConsole = (word: string): string | undefined =>
-  OF_THE_CONSOLE.includes(word) ? `the console has it: zooscope sh <connect> ${word}` : undefined;
+export const suggestConsole = (argument: string): string | undefined =>
+  CONSOLE_COMMANDS.includes(argument) ? `the console has it: zooscope sh <connect> ${argument}` : undefined;
 
-/** With `--` before a command that is given as arguments, whose flags are its own: `sh HOSTS create -c /a`. */
-export function shArguments(argv: readonly string[]): string[] {
-  const valued = new Set(options().flatMap(({ required, short, long }) => (required ? [short, long] : [])));
+/**
+ * Translates option aliases, and inserts `--` before a console command that is given as arguments. The flags of that
+ * command, such as `-c` in `sh HOSTS create -c /a`, are then not parsed as options of `sh`.
+ */
+export function normalizeShArguments(argv: readonly string[]): string[] {
+  const optionsWithValue = new Set(createOptions().flatMap(({ required, short, long }) => (required ? [short, long] : [])));
   const words: string[] = [];
-  let ownWords = namesConnection(argv) ? 1 : 2;
-  for (const [at, word] of argv.entries()) {
-    if (valued.has(words.at(-1) ?? '')) words.push(word);
-    else if (word === '--') return [...words, ...argv.slice(at)];
-    else if (!word.startsWith('-') && ownWords-- === 0) return [...words, '--', ...argv.slice(at)];
-    else words.push(...(OTHER_NAMES.get(word) ?? [word]));
+  let remainingPositionals = hasConnectionOption(argv) ? 1 : 2;
+  for (const [at, argument] of argv.entries()) {
+    if (optionsWithValue.has(words.at(-1) ?? '')) words.push(argument);
+    else if (argument === '--') return [...words, ...argv.slice(at)];
+    else if (!argument.startsWith('-') && remainingPositionals-- === 0) return [...words, '--', ...argv.slice(at)];
+    else words.push(...(OPTION_ALIASES.get(argument) ?? [argument]));
   }
   return words;
 }
 
-/** Adds it to a program. @param argv a saved connection in it stands for the connect string */
+/**
+ * Registers the `sh` command with the commander program.
+ *
+ * @param argv The command-line arguments. If they name a saved connection, no connect string is expected.
+ */
 export function addShCommand(
   program: Command,
-  choose: (command: ShCommand) => void,
+  onParsed: (command: ShCommand) => void,
   argv: readonly string[],
-  env: Environment,
+  env: EnvironmentVariables,
 ): void {
   const sh = program
     .command('sh [connect] [command...]')
     .description('a console with the commands of zkCli and zk_shell, for people and for pipes')
-    .addHelpText('after', MORE);
-  for (const option of options()) sh.addOption(option);
+    .addHelpText('after', HELP_FOOTER);
+  for (const option of createOptions()) sh.addOption(option);
   sh.action(() => {
-    const [connect = DEFAULT_CONNECT, ...words] = namesConnection(argv) ? [SAVED, ...sh.args] : sh.args;
+    const [connect = DEFAULT_CONNECT, ...words] = hasConnectionOption(argv) ? [SAVED, ...sh.args] : sh.args;
     const {
       command: texts = [],
       file = null,
@@ -123,7 +133,7 @@ export function addShCommand(
       }
       const at = lookTextOf(connect, sh.opts(), env);
       const zkcli = sh.opts()['zkcli'] === true;
-      choose({ kind: 'sh', at, texts, words, file, readOnly, yes, dryRun, keepGoing, zkcli });
+      onParsed({ kind: 'sh', at, texts, words, file, readOnly, yes, dryRun, keepGoing, zkcli });
     } catch (error) {
       if (error instanceof InvalidArgumentError) sh.error(`error: ${error.message}`);
       throw error;

@@ -1,4 +1,4 @@
-/** A value in the person's own editor. */
+/** Lets the user edit a znode value in an external text editor. */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -8,11 +8,15 @@ import { join } from 'node:path';
 import { UsageError } from '../../../core/model/errors.ts';
 import { decodeUnicodeFile } from '../../../core/values/editable-text.ts';
 
-const NOT_UNICODE = 'the editor did not save the value as UTF-8, so nothing was written; set its encoding to UTF-8';
+const NOT_UTF8_MESSAGE = 'the editor did not save the value as UTF-8, so nothing was written; set its encoding to UTF-8';
 
-/** @param say is told where the edited text stays when it could not be saved */
-export const editorOf =
-  (say: (text: string) => void) =>
+/**
+ * Returns a function that opens text in the user's editor and saves the result.
+ *
+ * @param print Reports the path of the temporary file that still holds the edited text if saving fails.
+ */
+export const createExternalEditor =
+  (print: (text: string) => void) =>
   async (text: string, save: (edited: string) => Promise<void>): Promise<void> => {
     const { env, platform } = process;
     const editor = env['VISUAL'] || env['EDITOR'] || (platform === 'win32' ? 'notepad' : 'vi');
@@ -20,10 +24,10 @@ export const editorOf =
     const file = join(folder, 'value');
     await writeFile(file, text, { mode: 0o600 });
     try {
-      // The editor may have arguments of its own, as in `code --wait`.
-      const line = `${editor} "${platform === 'win32' ? '%ZOOSCOPE_VALUE%' : '$ZOOSCOPE_VALUE'}"`;
+      // The editor command runs in a shell because it may include arguments, as in `code --wait`.
+      const commandLine = `${editor} "${platform === 'win32' ? '%ZOOSCOPE_VALUE%' : '$ZOOSCOPE_VALUE'}"`;
       const [code] = (await once(
-        spawn(line, { shell: true, stdio: 'inherit', env: { ...env, ZOOSCOPE_VALUE: file } }),
+        spawn(commandLine, { shell: true, stdio: 'inherit', env: { ...env, ZOOSCOPE_VALUE: file } }),
         'exit',
       )) as [number | null];
       if (code !== 0)
@@ -32,10 +36,10 @@ export const editorOf =
           `${editor} did not end well, so nothing was written; EDITOR names another editor`,
         );
       const edited = decodeUnicodeFile(await readFile(file));
-      if (edited === null) throw new UsageError('FileFailed', NOT_UNICODE);
+      if (edited === null) throw new UsageError('FileFailed', NOT_UTF8_MESSAGE);
       await save(edited);
     } catch (error) {
-      say(`The text stays in ${file}\n`);
+      print(`The text stays in ${file}\n`);
       throw error;
     }
     await rm(folder, { recursive: true, force: true });

@@ -1,25 +1,29 @@
-/** Where commands come from: a person at a prompt, or a script. */
+/** Reads console commands from an interactive prompt or from a script. */
 
 import { createInterface } from 'node:readline';
-import { CONSOLE_INPUT_MAX } from '../contract.ts';
-import { splitCommands } from '../../../core/model/command-words.ts';
+import { MAX_CONSOLE_INPUT_LENGTH } from '../contract.ts';
+import { tokenizeCommands } from '../../../core/model/command-words.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { splitByMode, type QuotingMode } from '../service/quoting.ts';
-import type { Shell } from '../service/shell.ts';
-import { TYPED_LINES_MAX } from '../service/typed-history.ts';
+import { splitByQuotingMode, type QuotingMode } from '../service/quoting.ts';
+import type { ConsoleShell } from '../service/shell.ts';
+import { MAX_COMMAND_HISTORY_LINES } from '../service/typed-history.ts';
 import type { TerminalOutput } from './terminal-output.ts';
 
-export interface Entered {
+export interface ScriptCommand {
   readonly text: string;
-  /** Of its first line, from 1. */
+  /** The number of the line on which the command starts, counted from 1. */
   readonly line: number;
 }
 
-/** The lines of a script as they come, in UTF-8, or UTF-16 with its mark. @throws UsageError FileFailed */
-async function* linesOf(name: string, chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
+/**
+ * Yields the lines of a script as they arrive. The script must be UTF-8, or UTF-16 with a byte order mark.
+ *
+ * @throws UsageError with code FileFailed if the encoding is invalid or a line is too long.
+ */
+async function* readScriptLines(name: string, chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
-  let held = '';
-  let afterReturn = false;
+  let pending = '';
+  let endedWithCarriageReturn = false;
   let linesRead = 0;
   const decode = (chunk?: Uint8Array): string => {
     decoder ??= new TextDecoder(chunk?.[0] === 0xff ? 'utf-16le' : chunk?.[0] === 0xfe ? 'utf-16be' : 'utf-8', {
@@ -38,53 +42,59 @@ async function* linesOf(name: string, chunks: AsyncIterable<Uint8Array>): AsyncG
   for await (const chunk of chunks) {
     const text = decode(chunk);
     if (text === '') continue;
-    const lines = (held + (afterReturn ? text.replace(/^\n/, '') : text)).split(/\r\n?|\n/);
-    held = lines.pop() ?? '';
-    afterReturn = text.endsWith('\r');
-    if (held.length > CONSOLE_INPUT_MAX)
-      throw new UsageError('FileFailed', `${name} has a line of more than ${CONSOLE_INPUT_MAX} characters`);
+    const lines = (pending + (endedWithCarriageReturn ? text.replace(/^\n/, '') : text)).split(/\r\n?|\n/);
+    pending = lines.pop() ?? '';
+    endedWithCarriageReturn = text.endsWith('\r');
+    if (pending.length > MAX_CONSOLE_INPUT_LENGTH)
+      throw new UsageError('FileFailed', `${name} has a line of more than ${MAX_CONSOLE_INPUT_LENGTH} characters`);
     yield* lines;
     linesRead += lines.length;
   }
-  yield held + decode();
+  yield pending + decode();
 }
 
-/** The commands of a script; one goes on in the next line within a quote, and behind a backslash. */
-export async function* scriptInput(
+/**
+ * Yields the commands of a script. A command continues on the next line if a quote is still open or the line ends with
+ * a backslash.
+ */
+export async function* readScriptCommands(
   name: string,
   chunks: AsyncIterable<Uint8Array>,
   currentQuoting: () => QuotingMode = () => 'default',
-): AsyncGenerator<Entered> {
+): AsyncGenerator<ScriptCommand> {
   let text = '';
-  let first = 1;
-  let number = 0;
+  let firstLine = 1;
+  let lineNumber = 0;
   let open: string | null = null;
-  for await (const line of linesOf(name, chunks)) {
-    number++;
-    [text, first] = open === null ? [line, number] : [`${text}\n${line}`, first];
-    if (open === null || open === '\\' || line.includes(open)) ({ open } = splitByMode(text, currentQuoting()));
-    if (open === null) yield { text, line: first };
-    else if (text.length > CONSOLE_INPUT_MAX) break;
+  for await (const line of readScriptLines(name, chunks)) {
+    lineNumber++;
+    [text, firstLine] = open === null ? [line, lineNumber] : [`${text}\n${line}`, firstLine];
+    if (open === null || open === '\\' || line.includes(open)) ({ open } = splitByQuotingMode(text, currentQuoting()));
+    if (open === null) yield { text, line: firstLine };
+    else if (text.length > MAX_CONSOLE_INPUT_LENGTH) break;
   }
-  if (open !== null) yield { text, line: first };
+  if (open !== null) yield { text, line: firstLine };
 }
 
-interface Prompted {
-  /** Several where they were pasted; none after Ctrl+C. */
+interface PromptResult {
+  /** The entered lines. There are several if the user pasted them, and none after Ctrl+C. */
   readonly lines: readonly string[];
-  /** What was typed behind the last of them. */
+  /** The text that follows the last complete line. */
   readonly rest: string;
   readonly ended: boolean;
 }
 
-/** One prompt. It lets go of the terminal afterwards, for questions, passwords and editors. */
+/**
+ * Shows one prompt and reads the input. The terminal is released afterwards, so that confirmations, password prompts
+ * and editors can use it.
+ */
 function prompt(
-  shell: Shell,
+  shell: ConsoleShell,
   output: TerminalOutput,
   label: string,
-  begun: string,
+  initialText: string,
   signal: AbortSignal,
-): Promise<Prompted> {
+): Promise<PromptResult> {
   const reader = createInterface({
     input: process.stdin,
     output: process.stderr,
@@ -94,12 +104,12 @@ function prompt(
     history: shell.state.history.lines
       .filter((line, at, all) => line !== all[at + 1] && !line.includes('\n'))
       .reverse(),
-    historySize: TYPED_LINES_MAX,
-    completer: (text: string, done: (error: null, offers: [string[], string]) => void) =>
+    historySize: MAX_COMMAND_HISTORY_LINES,
+    completer: (text: string, done: (error: null, completions: [string[], string]) => void) =>
       void shell.complete(text, signal).then(({ start, words }) => done(null, [words, text.slice(start)])),
   });
   const lines: string[] = [];
-  return new Promise<Prompted>((resolve) => {
+  return new Promise<PromptResult>((resolve) => {
     reader.on('line', (line) => {
       if (lines.push(line) === 1) setImmediate(() => resolve({ lines, rest: reader.line, ended: false }));
     });
@@ -107,7 +117,7 @@ function prompt(
     reader.once('close', () => resolve({ lines, rest: '', ended: true }));
     output.redrawPrompt = () => reader.prompt(true);
     reader.prompt();
-    reader.write(begun);
+    reader.write(initialText);
   }).finally(() => {
     output.redrawPrompt = null;
     process.stderr.write(lines.length === 0 ? '\n' : '\r\u001b[K');
@@ -115,41 +125,41 @@ function prompt(
   });
 }
 
-interface Typed {
+interface InteractiveCommand {
   readonly text: string;
-  /** Leaves out what was pasted behind it. */
-  readonly dropRest: () => void;
+  /** Discards the lines that were pasted after this command. */
+  readonly discardPastedLines: () => void;
 }
 
-/** What a person types, until Ctrl+D. */
-export async function* typedInput(
-  shell: Shell,
+/** Yields the commands that the user types, until the user presses Ctrl+D. */
+export async function* readInteractiveCommands(
+  shell: ConsoleShell,
   output: TerminalOutput,
   label: () => string,
   signal: AbortSignal,
-): AsyncGenerator<Typed> {
-  let held = '';
-  for (let last: Prompted = { lines: [], rest: '', ended: false }; !last.ended && !signal.aborted;) {
+): AsyncGenerator<InteractiveCommand> {
+  let pending = '';
+  for (let last: PromptResult = { lines: [], rest: '', ended: false }; !last.ended && !signal.aborted;) {
     last = await prompt(
       shell,
       output,
-      held === '' ? label() : `${splitCommands(held).open ?? '\\'} is open, Ctrl+C gives up> `,
+      pending === '' ? label() : `${tokenizeCommands(pending).open ?? '\\'} is open, Ctrl+C gives up> `,
       last.rest,
       signal,
     );
-    if (last.lines.length === 0) held = '';
+    if (last.lines.length === 0) pending = '';
     const waiting = [...last.lines];
-    const say = (text: string): void => output.line({ kind: 'note', parts: [{ text }] });
-    const dropRest = (): void => {
-      const left = waiting.splice(0).filter((line) => line.trim() !== '');
-      if (left.length > 0) say(`Not run:\n${left.join('\n')}`);
+    const printNote = (text: string): void => output.line({ kind: 'note', parts: [{ text }] });
+    const discardPastedLines = (): void => {
+      const discarded = waiting.splice(0).filter((line) => line.trim() !== '');
+      if (discarded.length > 0) printNote(`Not run:\n${discarded.join('\n')}`);
     };
     for (let line = waiting.shift(); line !== undefined; line = waiting.shift()) {
-      const text: string = held + line;
-      held = splitByMode(text, shell.state.quoting).open === null ? '' : `${text}\n`;
-      if (held !== '') continue;
-      if (last.lines.length > 1 && text.trim() !== '') say(`> ${text}`);
-      yield { text, dropRest };
+      const text: string = pending + line;
+      pending = splitByQuotingMode(text, shell.state.quoting).open === null ? '' : `${text}\n`;
+      if (pending !== '') continue;
+      if (last.lines.length > 1 && text.trim() !== '') printNote(`> ${text}`);
+      yield { text, discardPastedLines };
     }
   }
 }

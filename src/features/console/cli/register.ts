@@ -2,7 +2,7 @@
 
 import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
 import { createClientDeps } from '../../../app/cli/run-context.ts';
-import { addShCommand, shArguments, suggestConsole, type ShCommand } from './command.ts';
+import { addShCommand, normalizeShArguments, suggestConsole, type ShCommand } from './command.ts';
 
 export const consoleCli: CliRegistration<ShCommand> = {
   kind: 'sh',
@@ -10,10 +10,10 @@ export const consoleCli: CliRegistration<ShCommand> = {
   group: HELP_GROUPS.app,
   order: 120,
   define: addShCommand,
-  rewriteArguments: shArguments,
+  rewriteArguments: normalizeShArguments,
   suggestAlternative: suggestConsole,
   async run(command, context) {
-    const { runSh } = await import('./run-sh.ts');
-    return runSh({ ...createClientDeps(context), command, version: context.files.version });
+    const { runShCommand } = await import('./run-sh.ts');
+    return runShCommand({ ...createClientDeps(context), command, version: context.files.version });
   },
 };

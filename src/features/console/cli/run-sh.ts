@@ -1,4 +1,6 @@
-/** `zooscope sh`, to its end. Must hold: the session is closed however it ends, so that its ephemerals go at once. */
+/**
+ * Runs `zooscope sh`. The session is closed on every exit path, so that its ephemeral znodes are deleted immediately.
+ */
 
 import { setMaxListeners } from 'node:events';
 import { createReadStream } from 'node:fs';
@@ -6,31 +8,31 @@ import { join } from 'node:path';
 import { addAbortSignal } from 'node:stream';
 import { encodeUtf8 } from '../../../core/base/text.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { harmless, oneLine, visible } from '../../../core/model/visible-text.ts';
-import { nodeConsoleMachine, readBounded } from '../node/console-machine.ts';
-import { sharedLogFolder } from '../node/shared-log.ts';
+import { escapeControlCharacters, toSingleLine, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { createNodeConsoleMachine, readStreamWithLimit } from '../node/console-machine.ts';
+import { createMultiProcessLogFolder } from '../node/shared-log.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeHash } from '../../../platform/runtime/node-hash.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { installNodeText } from '../../../platform/runtime/node-text.ts';
-import { nodeExportFiles } from '../../../platform/transfer/export-files.ts';
-import { fileFailure } from '../../../platform/files/file-failure.ts';
+import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
+import { createNodeExportFiles } from '../../../platform/transfer/export-files.ts';
+import { toFileError } from '../../../platform/files/file-failure.ts';
 import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
-import { explain, type Outcome } from '../service/console-error.ts';
+import { describeCommandError, type CommandOutcome } from '../service/console-error.ts';
 import type { ConsoleHost } from '../service/ports.ts';
-import { Shell } from '../service/shell.ts';
-import { HISTORY_INDEX, Journal } from '../../../app/service/history/journal.ts';
+import { ConsoleShell } from '../service/shell.ts';
+import { HISTORY_INDEX_FILE, UndoJournal } from '../../../app/service/history/journal.ts';
 import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
-import type { OpenParts } from '../../../app/cli/one-ensemble.ts';
+import type { OpenEnsembleDeps } from '../../../app/cli/one-ensemble.ts';
 import { checkPipedInput } from '../../../app/cli/windows-pipes.ts';
-import { checkArgumentEncoding, hasReplacementCharacter, REPLACEMENT_WARNING } from './argument-encoding.ts';
+import { checkArgumentEncoding, hasReplacementCharacter, REPLACEMENT_CHARACTER_WARNING } from './argument-encoding.ts';
 import type { ShCommand } from './command.ts';
-import { editorOf } from './editor.ts';
-import { scriptInput, typedInput } from './input.ts';
-import { sessionOpener } from './sessions.ts';
+import { createExternalEditor } from './editor.ts';
+import { readScriptCommands, readInteractiveCommands } from './input.ts';
+import { createConsoleSessionOpener } from './sessions.ts';
 import { TerminalOutput } from './terminal-output.ts';
 
-const EXIT_CODES: Readonly<Record<Outcome, number>> = {
+const EXIT_CODES: Readonly<Record<CommandOutcome, number>> = {
   done: 0,
   failed: 1,
   usage: EXIT_USAGE,
@@ -38,28 +40,28 @@ const EXIT_CODES: Readonly<Record<Outcome, number>> = {
   cancelled: signalExitCode('SIGINT'),
 };
 
-/** As a shell tells SIGPIPE. Not 0: the rest of a script was not run. */
+/** The exit code that shells report for SIGPIPE. It is not 0 because the rest of the script was not run. */
 const EXIT_BROKEN_PIPE = 141;
 
-export interface ShOptions extends Omit<OpenParts, 'signal'> {
+export interface RunShOptions extends Omit<OpenEnsembleDeps, 'signal'> {
   readonly command: ShCommand;
   readonly version: string;
 }
 
-const readsCommands = ({ texts, words, file }: ShCommand): boolean =>
+const readsCommandsFromStdin = ({ texts, words, file }: ShCommand): boolean =>
   texts.length + words.length === 0 && (file ?? '-') === '-';
 
-function hostOf(options: ShOptions, output: TerminalOutput, signal: AbortSignal): ConsoleHost {
+function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal: AbortSignal): ConsoleHost {
   const { command, version, dataDirectory, logger, terminal, stderr } = options;
-  const machine = nodeConsoleMachine({ dataDirectory, folder: process.cwd(), writesToDevices: true });
+  const machine = createNodeConsoleMachine({ dataDirectory, folder: process.cwd(), writesToDevices: true });
   let input: Promise<Uint8Array> | undefined;
-  const readInput = (bytesMax: number): Promise<Uint8Array> =>
-    (input ??= readsCommands(command)
+  const readInput = (maxBytes: number): Promise<Uint8Array> =>
+    (input ??= readsCommandsFromStdin(command)
       ? Promise.reject(new UsageError('FileFailed', 'standard input has the commands: for @- give them by -c or -f'))
-      : readBounded('standard input', checkPipedInput(addAbortSignal(signal, process.stdin), 'value'), bytesMax));
-  const journal = new Journal({
-    // Not the app's History, which only one process may write.
-    folder: sharedLogFolder(join(dataDirectory, 'console', 'history'), (name) => name === HISTORY_INDEX),
+      : readStreamWithLimit('standard input', checkPipedInput(addAbortSignal(signal, process.stdin), 'value'), maxBytes));
+  const journal = new UndoJournal({
+    // The console has its own history directory, because only one process may write to the app's history.
+    folder: createMultiProcessLogFolder(join(dataDirectory, 'console', 'history'), (name) => name === HISTORY_INDEX_FILE),
     base64: nodeTransferTools.base64,
     clock: nodeClock,
     random: nodeRandom,
@@ -73,22 +75,25 @@ function hostOf(options: ShOptions, output: TerminalOutput, signal: AbortSignal)
     clock: nodeClock,
     hash: nodeHash,
     tools: nodeTransferTools,
-    exports: nodeExportFiles(process.cwd()),
+    exports: createNodeExportFiles(process.cwd()),
     machine: {
       ...machine,
-      readFile: (name, bytesMax) => (name === '-' ? readInput(bytesMax) : machine.readFile(name, bytesMax)),
+      readFile: (name, maxBytes) => (name === '-' ? readInput(maxBytes) : machine.readFile(name, maxBytes)),
       // Opening standard output again would truncate a redirected file, and fails for a socket.
       writeFile: async (name, data) => (name === '/dev/stdout' ? output.bytes(data) : machine.writeFile(name, data)),
     },
-    open: sessionOpener(command, options),
-    edit: terminal.isTty ? editorOf(stderr) : undefined,
+    open: createConsoleSessionOpener(command, options),
+    edit: terminal.isTty ? createExternalEditor(stderr) : undefined,
   };
 }
 
-/** At a prompt Ctrl+C ends a command; every other signal, and a reader that leaves, ends the console. */
-class Interruptions {
-  readonly #all = new AbortController();
-  #command: AbortController | null = null;
+/**
+ * Handles process signals. At the interactive prompt, Ctrl+C cancels only the running command. Any other signal, or a
+ * closed standard output, ends the console.
+ */
+class InterruptHandler {
+  readonly #consoleAbort = new AbortController();
+  #commandAbort: AbortController | null = null;
   exitCode = 0;
 
   constructor() {
@@ -96,7 +101,7 @@ class Interruptions {
     for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
       process.on(name, () => {
         if (this.signal.aborted) process.exit(signalExitCode(name));
-        if (name === 'SIGINT' && this.#command?.signal.aborted === false) this.#command.abort();
+        if (name === 'SIGINT' && this.#commandAbort?.signal.aborted === false) this.#commandAbort.abort();
         else this.#end(signalExitCode(name));
       });
     }
@@ -109,58 +114,62 @@ class Interruptions {
   }
 
   get signal(): AbortSignal {
-    return this.#all.signal;
+    return this.#consoleAbort.signal;
   }
 
-  ofCommand(): AbortSignal {
-    return (this.#command = new AbortController()).signal;
+  createCommandSignal(): AbortSignal {
+    return (this.#commandAbort = new AbortController()).signal;
   }
 
   #end(exitCode: number): void {
     this.exitCode = exitCode;
-    this.#all.abort();
-    this.#command?.abort();
+    this.#consoleAbort.abort();
+    this.#commandAbort?.abort();
   }
 }
 
-async function converse(shell: Shell, output: TerminalOutput, interruptions: Interruptions): Promise<Outcome> {
+async function runInteractive(shell: ConsoleShell, output: TerminalOutput, interrupts: InterruptHandler): Promise<CommandOutcome> {
   const { state } = shell;
-  const session = await state.session(interruptions.signal);
+  const session = await state.session(interrupts.signal);
   await state.history.open(state.host.machine.histories, session.profileId);
-  const trouble = session.trouble?.() ?? null;
+  const failure = session.getConnectError?.() ?? null;
   const text =
-    trouble === null
+    failure === null
       ? '"help" lists the commands, Tab completes, Ctrl+D ends.'
-      : `No session yet: ${trouble}. "srvr --all" asks each server how it is.`;
-  output.line({ kind: trouble === null ? 'note' : 'error', parts: [{ text }] });
+      : `No session yet: ${failure}. "srvr --all" asks each server how it is.`;
+  output.line({ kind: failure === null ? 'note' : 'error', parts: [{ text }] });
   let name = '';
-  const rename = async (): Promise<void> => {
-    name = await state.session(interruptions.signal).then(
+  const updatePromptName = async (): Promise<void> => {
+    name = await state.session(interrupts.signal).then(
       (now) => `${now.name.replace(/,.*/, ',…')}${now.readOnly ? ' (read-only)' : ''}`,
       () => '(closed)',
     );
   };
-  await rename();
-  for await (const typed of typedInput(
+  await updatePromptName();
+  for await (const typed of readInteractiveCommands(
     shell,
     output,
-    () => `${harmless(name)} ${visible(state.directory)}> `,
-    interruptions.signal,
+    () => `${escapeControlCharacters(name)} ${escapeForDisplay(state.directory)}> `,
+    interrupts.signal,
   )) {
-    if (hasReplacementCharacter(typed.text)) output.line({ kind: 'note', parts: [{ text: REPLACEMENT_WARNING }] });
-    if ((await shell.run(typed.text, interruptions.ofCommand())) !== 'done') typed.dropRest();
-    if (state.ended || interruptions.signal.aborted) break;
-    await rename();
+    if (hasReplacementCharacter(typed.text)) output.line({ kind: 'note', parts: [{ text: REPLACEMENT_CHARACTER_WARNING }] });
+    if ((await shell.run(typed.text, interrupts.createCommandSignal())) !== 'done') typed.discardPastedLines();
+    if (state.ended || interrupts.signal.aborted) break;
+    await updatePromptName();
   }
   return 'done';
 }
 
-/** @returns how the first line ended that failed */
+/**
+ * Runs the commands from `-c`, a script file or standard input.
+ *
+ * @returns The outcome of the first command that failed, or `done` if none failed.
+ */
 async function runScript(
-  shell: Shell,
-  { command: { texts, file, keepGoing, at }, stderr }: ShOptions,
+  shell: ConsoleShell,
+  { command: { texts, file, keepGoing, at }, stderr }: RunShOptions,
   signal: AbortSignal,
-): Promise<Outcome> {
+): Promise<CommandOutcome> {
   const name = file === null || file === '-' ? 'standard input' : file;
   async function* chunks(): AsyncGenerator<Uint8Array> {
     try {
@@ -170,44 +179,44 @@ async function runScript(
           ? addAbortSignal(signal, createReadStream(file))
           : checkPipedInput(addAbortSignal(signal, process.stdin), 'text');
     } catch (error) {
-      throw fileFailure(name, error);
+      throw toFileError(name, error);
     }
   }
-  let worst: Outcome = 'done';
-  for await (const { text, line } of scriptInput(name, chunks(), () => shell.state.quoting)) {
+  let firstFailure: CommandOutcome = 'done';
+  for await (const { text, line } of readScriptCommands(name, chunks(), () => shell.state.quoting)) {
     const outcome = await shell.run(text, signal, texts.length > 0 ? null : line);
-    if (worst === 'done') worst = outcome;
+    if (firstFailure === 'done') firstFailure = outcome;
     if (shell.state.ended || signal.aborted) break;
     if (outcome === 'done' || keepGoing) continue;
     if (texts.length === 0 && !at.json)
       stderr(`zooscope: stopped at line ${line} of ${name}; --keep-going goes on after a failure\n`);
     break;
   }
-  return worst;
+  return firstFailure;
 }
 
-/** @returns the exit code */
-export async function runSh(options: ShOptions): Promise<number> {
+/** Runs `zooscope sh` and returns the exit code. */
+export async function runShCommand(options: RunShOptions): Promise<number> {
   const { command, terminal, stderr } = options;
-  installNodeText();
-  const interruptions = new Interruptions();
-  const { signal } = interruptions;
+  installNodeTextRoutines();
+  const interrupts = new InterruptHandler();
+  const { signal } = interrupts;
   const output = new TerminalOutput(terminal);
-  const shell = new Shell(hostOf(options, output, signal), output);
+  const shell = new ConsoleShell(createConsoleHost(options, output, signal), output);
   shell.state.flags = { json: command.at.json, yes: command.yes, dryRun: command.dryRun };
   if (command.zkcli) shell.state.quoting = 'zkcli';
   try {
     await checkArgumentEncoding([...command.texts, ...command.words], stderr);
     const outcome = await (command.words.length > 0
-      ? shell.runWords(command.words, signal)
-      : readsCommands(command) && terminal.isTty
-        ? converse(shell, output, interruptions)
+      ? shell.runArguments(command.words, signal)
+      : readsCommandsFromStdin(command) && terminal.isTty
+        ? runInteractive(shell, output, interrupts)
         : runScript(shell, options, signal));
-    return signal.aborted ? interruptions.exitCode : EXIT_CODES[outcome];
+    return signal.aborted ? interrupts.exitCode : EXIT_CODES[outcome];
   } catch (error) {
-    if (signal.aborted) return interruptions.exitCode;
-    const { outcome, message } = explain(error, 'en');
-    stderr(`zooscope: ${oneLine(message)}\n`);
+    if (signal.aborted) return interrupts.exitCode;
+    const { outcome, message } = describeCommandError(error, 'en');
+    stderr(`zooscope: ${toSingleLine(message)}\n`);
     return EXIT_CODES[outcome];
   } finally {
     await shell.state.close();

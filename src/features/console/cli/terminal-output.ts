@@ -1,9 +1,12 @@
-/** The console on the streams of a process. Must hold: standard output has nothing but results, and a value alone there is its bytes to the last. */
+/**
+ * Writes console output to the process's standard streams. Standard output carries only results. If a single value is
+ * the only result, its bytes are written unchanged, without an added newline.
+ */
 
 import { styleText } from 'node:util';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ConsoleLine } from '../contract.ts';
-import { harmless } from '../../../core/model/visible-text.ts';
+import { escapeControlCharacters } from '../../../core/model/visible-text.ts';
 import type { ConsoleOutput } from '../service/ports.ts';
 import type { Terminal } from '../../../app/cli/terminal.ts';
 
@@ -21,10 +24,10 @@ const STYLES = {
 export class TerminalOutput implements ConsoleOutput {
   readonly piped = !process.stdout.isTTY;
   readonly canAsk: boolean;
-  /** Set while a prompt is shown: events come in between. */
+  /** Redraws the prompt after an event has been printed over it. Null when no prompt is shown. */
   redrawPrompt: (() => void) | null = null;
   readonly #terminal: Terminal;
-  /** A value did not end its line, and gets an end only if something follows it. */
+  /** True if the last value did not end with a newline. A newline is added only if more output follows. */
   #lineOpen = false;
   #showsProgress = false;
 
@@ -37,7 +40,7 @@ export class TerminalOutput implements ConsoleOutput {
     const stream = kind === 'data' || kind === 'event' ? process.stdout : process.stderr;
     const styled = (style: Parameters<typeof styleText>[0] | null, text: string): string =>
       style !== null && stream.isTTY && stream.hasColors() ? styleText(style, text) : text;
-    const text = parts.map((part) => styled(part.strong === true ? 'bold' : null, harmless(part.text))).join('');
+    const text = parts.map((part) => styled(part.strong === true ? 'bold' : null, escapeControlCharacters(part.text))).join('');
     this.progress(null);
     if (this.redrawPrompt !== null) process.stderr.write(CLEAR_LINE);
     if (stream === process.stdout) this.#endLine();

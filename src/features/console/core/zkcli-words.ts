@@ -3,7 +3,7 @@
  * Each line is one command. A quote counts only at the start of an argument, and nothing is escaped.
  */
 
-import type { CommandWord, CommandWords } from '../../../core/model/command-words.ts';
+import type { CommandToken, TokenizedCommands } from '../../../core/model/command-words.ts';
 
 /** Java's `\s` covers only ASCII whitespace. */
 const isSpace = (char: string): boolean => char !== '' && ' \t\n\v\f\r'.includes(char);
@@ -15,8 +15,8 @@ const isSpace = (char: string): boolean => char !== '' && ' \t\n\v\f\r'.includes
 const JAVA_LINE_TERMINATOR = /[\u0085\u2028\u2029]/;
 
 /** Splits one line into arguments. `offset` is the position of the line in a longer text. */
-export function splitZkCliLine(line: string, offset = 0): CommandWord[] {
-  const words: CommandWord[] = [];
+export function splitZkCliLine(line: string, offset = 0): CommandToken[] {
+  const words: CommandToken[] = [];
   let at = 0;
   while (at < line.length) {
     let start = skipSpaces(line, at);
@@ -43,8 +43,8 @@ export function splitZkCliLine(line: string, offset = 0): CommandWord[] {
 }
 
 /** Splits a text into one command per line. Blank lines and `#` lines, which zkCli rejects, are skipped. */
-export function splitZkCliCommands(text: string): CommandWords {
-  const commands: CommandWord[][] = [];
+export function splitZkCliCommands(text: string): TokenizedCommands {
+  const commands: CommandToken[][] = [];
   let offset = 0;
   for (const line of text.split(/[\r\n]/)) {
     commands.push(/^\s*(?:#|$)/.test(line) ? [] : splitZkCliLine(line, offset));
@@ -54,7 +54,7 @@ export function splitZkCliCommands(text: string): CommandWords {
 }
 
 /** Converts an argument that the user's own shell has already split. */
-export function toZkCliWord(text: string): CommandWord {
+export function toZkCliToken(text: string): CommandToken {
   return { text, plain: isPlain(text, true), start: 0, end: 0 };
 }
 

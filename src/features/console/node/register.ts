@@ -1,7 +1,7 @@
 import { registerNodeFeature } from '../../../app/node/features.ts';
 import { createConsoleFeature } from '../service/register.ts';
-import { nodeConsoleMachine } from './console-machine.ts';
+import { createNodeConsoleMachine } from './console-machine.ts';
 
 registerNodeFeature(({ dataDirectory, exportFolder, host }) =>
-  createConsoleFeature(nodeConsoleMachine({ dataDirectory, folder: exportFolder, confined: host === 'web' })),
+  createConsoleFeature(createNodeConsoleMachine({ dataDirectory, folder: exportFolder, confined: host === 'web' })),
 );

@@ -1,22 +1,28 @@
-/** A log that several processes add to at once, as the scripts that call `zooscope sh` do. */
+/**
+ * An append-only log that several processes can write to concurrently, for example scripts that run `zooscope sh` in
+ * parallel.
+ */
 
 import { link, open, rm, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
 import type { LogFolder } from '../../../app/service/ports.ts';
-import type { AppendLog } from '../../../core/transfer/ports.ts';
-import { makeDirectory } from '../../../platform/files/make-directory.ts';
-import { fileAppendLog } from '../../../platform/transfer/append-log.ts';
-import { readAt } from '../../../platform/files/file-bytes.ts';
-import { fileFailure } from '../../../platform/files/file-failure.ts';
-import { nodeLogFolder } from '../../../platform/transfer/log-folder.ts';
+import type { AppendOnlyLog } from '../../../core/transfer/ports.ts';
+import { makeDirectoryRecursive } from '../../../platform/files/make-directory.ts';
+import { createFileAppendLog } from '../../../platform/transfer/append-log.ts';
+import { readFullyAt } from '../../../platform/files/file-bytes.ts';
+import { toFileError } from '../../../platform/files/file-failure.ts';
+import { createNodeLogFolder } from '../../../platform/transfer/log-folder.ts';
 
 const OWNER_ONLY = 0o600;
 const OWNER_ONLY_FOLDER = 0o700;
 
-class SharedLog implements AppendLog {
+class SharedLog implements AppendOnlyLog {
   readonly #file: string;
-  /** What this process has read and written: where the file is longer, others have written too. */
+  /**
+   * The number of bytes that this process has read or written. If the file is longer, another process has written to
+   * it.
+   */
   #knownBytes = 0;
 
   constructor(file: string) {
@@ -25,35 +31,41 @@ class SharedLog implements AppendLog {
 
   async *read(): AsyncGenerator<string> {
     this.#knownBytes = 0;
-    for await (const line of fileAppendLog(this.#file).read()) {
+    for await (const line of createFileAppendLog(this.#file).read()) {
       this.#knownBytes += encodeUtf8(line).length + 1;
       if (line !== '') yield line;
     }
   }
 
-  /** One write, which the system puts at the end whole. It begins with a line end, since a crash may have cut the one before. */
+  /**
+   * Appends the lines with a single write, which the operating system performs atomically. The write starts with a
+   * newline, because a crash may have truncated the previous line.
+   */
   async append(lines: readonly string[]): Promise<void> {
     const bytes = encodeUtf8(`\n${lines.join('\n')}\n`);
-    await this.#opened(async (handle) => {
+    await this.#withOpenFile(async (handle) => {
       await handle.appendFile(bytes);
       await handle.datasync();
     });
     this.#knownBytes += bytes.length;
   }
 
-  /** Does nothing once others have written, whose lines these lack: the next process reads them all. */
+  /**
+   * Replaces the content of the log. Does nothing if another process has written to the log, because its lines would be
+   * lost. The next process then reads all lines.
+   */
   async replace(lines: readonly string[]): Promise<void> {
-    // Another process may append to the old file just before it is replaced, so that file is read once more.
-    // A second name keeps it readable. An open handle would too, but Windows cannot replace an open file.
+    // Another process may append to the old file just before it is replaced, so that file is read once more. A hard
+    // link keeps it readable. An open handle would too, but Windows cannot replace an open file.
     const alias = `${this.#file}.old-${process.pid}`;
     const isLinked = await link(this.#file, alias).then(
       () => true,
       () => false,
     );
     // Some file systems have no hard links.
-    if (!isLinked) return this.#opened((old) => this.#replaceIfUnchanged(lines, (work) => work(old)));
+    if (!isLinked) return this.#withOpenFile((old) => this.#replaceIfUnchanged(lines, (work) => work(old)));
     try {
-      await this.#replaceIfUnchanged(lines, (work) => this.#opened(work, alias));
+      await this.#replaceIfUnchanged(lines, (work) => this.#withOpenFile(work, alias));
     } finally {
       await rm(alias, { force: true }).catch(() => undefined);
     }
@@ -65,40 +77,44 @@ class SharedLog implements AppendLog {
   ): Promise<void> {
     const { size } = await useOldFile((old) => old.stat());
     if (size !== this.#knownBytes) return;
-    await fileAppendLog(this.#file).replace(lines);
-    const late = await useOldFile(async (old) => readAt(old, size, (await old.stat()).size - size));
-    if (late.length > 0) await this.append([decodeUtf8(late)]);
+    await createFileAppendLog(this.#file).replace(lines);
+    const lateBytes = await useOldFile(async (old) => readFullyAt(old, size, (await old.stat()).size - size));
+    if (lateBytes.length > 0) await this.append([decodeUtf8(lateBytes)]);
     this.#knownBytes = lines.reduce((sum, line) => sum + encodeUtf8(line).length + 1, 0);
   }
 
   size(): Promise<number> {
-    return this.#opened(async (handle) => (await handle.stat()).size);
+    return this.#withOpenFile(async (handle) => (await handle.stat()).size);
   }
 
   close(): Promise<void> {
     return Promise.resolve();
   }
 
-  async #opened<T>(work: (handle: FileHandle) => Promise<T>, file = this.#file): Promise<T> {
+  async #withOpenFile<T>(work: (handle: FileHandle) => Promise<T>, file = this.#file): Promise<T> {
     try {
-      await makeDirectory(dirname(this.#file), OWNER_ONLY_FOLDER);
+      await makeDirectoryRecursive(dirname(this.#file), OWNER_ONLY_FOLDER);
       const handle = await open(file, 'a+', OWNER_ONLY);
       return await work(handle).finally(() => handle.close());
     } catch (error) {
-      throw fileFailure(this.#file, error);
+      throw toFileError(this.#file, error);
     }
   }
 }
 
-/** @param isShared which of its logs are; the others have one writer each */
-export function sharedLogFolder(folder: string, isShared: (name: string) => boolean = () => true): LogFolder {
-  const single = nodeLogFolder(folder);
+/**
+ * Returns a log folder whose logs can be written by several processes.
+ *
+ * @param isShared Selects the logs that have several writers. Every other log has a single writer.
+ */
+export function createMultiProcessLogFolder(folder: string, isShared: (name: string) => boolean = () => true): LogFolder {
+  const singleWriterFolder = createNodeLogFolder(folder);
   return {
-    ...single,
+    ...singleWriterFolder,
     log(name) {
-      // It refuses what is no name of a log.
-      const own = single.log(name);
-      return isShared(name) ? new SharedLog(join(folder, name)) : own;
+      // This call also validates the log name, so it is made for shared logs too.
+      const singleWriterLog = singleWriterFolder.log(name);
+      return isShared(name) ? new SharedLog(join(folder, name)) : singleWriterLog;
     },
   };
 }

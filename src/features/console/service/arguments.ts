@@ -3,11 +3,11 @@
  * positional parameters.
  */
 
-import type { CommandWord } from '../../../core/model/command-words.ts';
+import type { CommandToken } from '../../../core/model/command-words.ts';
 import { dropPrefix } from '../../../core/model/windows-words.ts';
-import { misuse } from './console-error.ts';
+import { createUsageError } from './console-error.ts';
 
-export interface Usage {
+export interface CommandUsage {
   /**
    * The usage string. `[-s]` is a flag, `[-t ttl]` a flag with a value, `path` a required argument, `[data]` an
    * optional one, and `path...` takes all remaining arguments.
@@ -20,23 +20,23 @@ export interface Usage {
   readonly older?: string;
 }
 
-export interface Slot {
+export interface PositionalParameter {
   readonly name: string;
   readonly required: boolean;
   readonly many: boolean;
 }
 
-export interface Syntax {
+export interface CommandSyntax {
   /** Maps each flag to whether it takes a value. */
   readonly flags: ReadonlyMap<string, boolean>;
-  readonly slots: readonly Slot[];
+  readonly slots: readonly PositionalParameter[];
 }
 
 /** The flags that every command accepts. */
 const COMMON_FLAGS = '[--json] [--yes] [-y] [--dry-run]';
 /** These parameters hold arbitrary user text, so `version=3` is a literal value there and not a named argument. */
-const FREE_TEXT = new Set(['data', 'value', 'content']);
-const TRUTHS = new Map([
+const FREE_TEXT_PARAMETERS = new Set(['data', 'value', 'content']);
+const BOOLEAN_LITERALS = new Map([
   ['true', true],
   ['watch', true],
   ['1', true],
@@ -44,9 +44,9 @@ const TRUTHS = new Map([
   ['0', false],
 ]);
 
-export function syntaxOf({ usage, older = '' }: Usage): Syntax {
+export function parseUsage({ usage, older = '' }: CommandUsage): CommandSyntax {
   const flags = new Map<string, boolean>();
-  const slots: Slot[] = [];
+  const slots: PositionalParameter[] = [];
   for (const [part] of `${usage} ${older.replace(/\S+/g, '[$&]')} ${COMMON_FLAGS}`.matchAll(/\[[^\]]+\]|\S+/g)) {
     const [name = '', value] = part.replace(/[[\].]/g, '').split(' ');
     if (name.startsWith('-')) flags.set(name, value !== undefined);
@@ -55,25 +55,25 @@ export function syntaxOf({ usage, older = '' }: Usage): Syntax {
   return { flags, slots };
 }
 
-export class Arguments {
-  readonly #given = new Map<string, CommandWord[]>();
-  readonly #slots: Slot[];
+export class CommandArguments {
+  readonly #given = new Map<string, CommandToken[]>();
+  readonly #slots: PositionalParameter[];
 
   /** @throws ConsoleError if a flag is unknown or there are too many arguments. */
-  constructor({ flags, slots }: Syntax, words: readonly CommandWord[]) {
+  constructor({ flags, slots }: CommandSyntax, words: readonly CommandToken[]) {
     this.#slots = [...slots];
     let flagsEnded = false;
-    for (let at = 0; at < words.length; at++) {
-      const word = words[at] as CommandWord;
-      if (flagsEnded) this.#place({ ...word, plain: false });
-      else if (!word.plain || (!/^-[a-zA-Z?-]/.test(word.text) && !flags.has(word.text))) this.#place(word);
+    for (let index = 0; index < words.length; index++) {
+      const word = words[index] as CommandToken;
+      if (flagsEnded) this.#addPositional({ ...word, plain: false });
+      else if (!word.plain || (!/^-[a-zA-Z?-]/.test(word.text) && !flags.has(word.text))) this.#addPositional(word);
       else if (word.text === '--') flagsEnded = true;
-      else at += this.#flag(flags, word, words[at + 1]);
+      else index += this.#addFlag(flags, word, words[index + 1]);
     }
   }
 
   /** The parameter that the next positional argument would fill. */
-  get nextSlot(): Slot | undefined {
+  get nextSlot(): PositionalParameter | undefined {
     return this.#slots[0];
   }
 
@@ -86,7 +86,7 @@ export class Arguments {
     return this.word(...names) !== undefined;
   }
 
-  words(name: string): readonly CommandWord[] {
+  words(name: string): readonly CommandToken[] {
     return this.#given.get(name) ?? [];
   }
 
@@ -97,7 +97,7 @@ export class Arguments {
   /**
    * Returns the argument for the first of these names that was given. If it was given several times, the last one wins.
    */
-  word(...names: readonly string[]): CommandWord | undefined {
+  word(...names: readonly string[]): CommandToken | undefined {
     return names.flatMap((name) => this.words(name).slice(-1))[0];
   }
 
@@ -107,36 +107,36 @@ export class Arguments {
   }
 
   /** Returns whether one of these flags is present, or one of these boolean arguments is true. */
-  on(...names: readonly string[]): boolean {
+  isEnabled(...names: readonly string[]): boolean {
     return names
       .filter((name) => this.has(name))
       .some((name) => {
-        const truth = name.startsWith('-') || TRUTHS.get(this.text(name).toLowerCase());
-        if (truth === undefined) throw misuse('notBoolean', { name, word: this.text(name) });
-        return truth;
+        const enabled = name.startsWith('-') || BOOLEAN_LITERALS.get(this.text(name).toLowerCase());
+        if (enabled === undefined) throw createUsageError('notBoolean', { name, word: this.text(name) });
+        return enabled;
       });
   }
 
-  integer(least: number, ...names: readonly string[]): number | undefined {
+  integer(minimum: number, ...names: readonly string[]): number | undefined {
     const name = names.find((each) => this.has(each));
     if (name === undefined) return undefined;
     const word = this.text(name);
-    if (!/^-?\d{1,15}$/.test(word) || Number(word) < least) throw misuse('notInteger', { name, word, least });
+    if (!/^-?\d{1,15}$/.test(word) || Number(word) < minimum) throw createUsageError('notInteger', { name, word, least: minimum });
     return Number(word);
   }
 
-  #add(name: string, word: CommandWord): void {
+  #add(name: string, word: CommandToken): void {
     const words = this.#given.get(name) ?? [];
     words.push(word);
     this.#given.set(name, words);
   }
 
-  #place(word: CommandWord): void {
+  #addPositional(word: CommandToken): void {
     const next = this.nextSlot;
     if (word.plain && /^(?:\|\|?|>>?|<|&&)$/.test(word.text) && next?.name !== 'filter')
-      throw misuse('noPipes', { word: word.text });
-    if (next === undefined) throw misuse('extraWord', { word: word.text });
-    const mayBeLabelled = word.plain && !next.required && !next.many && !FREE_TEXT.has(next.name);
+      throw createUsageError('noPipes', { word: word.text });
+    if (next === undefined) throw createUsageError('extraWord', { word: word.text });
+    const mayBeLabelled = word.plain && !next.required && !next.many && !FREE_TEXT_PARAMETERS.has(next.name);
     const labelled = mayBeLabelled ? this.#slots.find(({ name }) => word.text.startsWith(`${name}=`)) : undefined;
     const slot = labelled ?? next;
     this.#add(slot.name, labelled === undefined ? word : dropPrefix(word, slot.name.length + 1));
@@ -148,17 +148,17 @@ export class Arguments {
    *
    * @returns The number of following arguments that were consumed as its value.
    */
-  #flag(flags: Syntax['flags'], word: CommandWord, following: CommandWord | undefined): number {
+  #addFlag(flags: CommandSyntax['flags'], word: CommandToken, following: CommandToken | undefined): number {
     const [, flag = '', value] = /^([^=]+)(?:=([^]*))?$/.exec(word.text) ?? [];
     if (flags.get(flag) === true) {
       const given = value === undefined ? following : dropPrefix(word, flag.length + 1);
-      if (given === undefined) throw misuse('flagNeedsValue', { flag });
+      if (given === undefined) throw createUsageError('flagNeedsValue', { flag });
       this.#add(flag, given);
       return value === undefined ? 1 : 0;
     }
-    const together = flags.has(word.text) ? [word.text] : [...word.text.slice(1)].map((letter) => `-${letter}`);
-    if (together.some((each) => flags.get(each) !== false)) throw misuse('unknownFlag', { flag });
-    for (const each of together) this.#add(each, word);
+    const combinedFlags = flags.has(word.text) ? [word.text] : [...word.text.slice(1)].map((letter) => `-${letter}`);
+    if (combinedFlags.some((each) => flags.get(each) !== false)) throw createUsageError('unknownFlag', { flag });
+    for (const each of combinedFlags) this.#add(each, word);
     return 0;
   }
 }

@@ -1,8 +1,8 @@
 /** Quotes and escapes a completion so that the console parses it back to exactly the suggested name. */
 
-import { splitByMode, type QuotingMode } from './quoting.ts';
+import { splitByQuotingMode, type QuotingMode } from './quoting.ts';
 
-export interface PartialWord {
+export interface PartialArgument {
   /** The argument as it was typed, with its quotes. */
   readonly source: string;
   /** The argument after quotes and escapes have been removed. */
@@ -13,12 +13,12 @@ export interface PartialWord {
 }
 
 /** Extends a partial argument so that it parses as `candidate`. Returns null if no extension does. */
-export function spellCompletion(word: PartialWord, candidate: string): string | null {
-  const spellings = spellRest(word, candidate.slice(word.text.length)).map((rest) => word.source + rest);
-  return spellings.find((spelling) => isReadAs(spelling, candidate, word.quoting)) ?? null;
+export function quoteCompletion(word: PartialArgument, candidate: string): string | null {
+  const spellings = quoteSuffix(word, candidate.slice(word.text.length)).map((rest) => word.source + rest);
+  return spellings.find((spelling) => parsesAs(spelling, candidate, word.quoting)) ?? null;
 }
 
-function spellRest({ text, open, quoting }: PartialWord, rest: string): string[] {
+function quoteSuffix({ text, open, quoting }: PartialArgument, rest: string): string[] {
   if (quoting === 'zkcli') return text === '' ? [rest, `"${rest}"`, `'${rest}'`] : [rest];
   if (open === '"') return [`${rest.replace(/["\\]/g, '\\$&')}"`];
   // The open quote is either '…' or $'…'.
@@ -27,8 +27,8 @@ function spellRest({ text, open, quoting }: PartialWord, rest: string): string[]
   return [text === '' ? escaped.replace(/^[-@|<>&]/, '\\$&') : escaped];
 }
 
-function isReadAs(spelling: string, candidate: string, quoting: QuotingMode): boolean {
-  const { commands, open } = splitByMode(`get ${spelling}`, quoting);
+function parsesAs(spelling: string, candidate: string, quoting: QuotingMode): boolean {
+  const { commands, open } = splitByQuotingMode(`get ${spelling}`, quoting);
   const words = commands.flat();
   return open === null && words.length === 2 && words[1]?.text === candidate;
 }

@@ -3,23 +3,23 @@
 import { UnsupportedError } from '../../../core/model/capabilities.ts';
 import { KeeperError, ZooError } from '../../../core/model/errors.ts';
 import { maskCredentials } from '../../../core/model/mask-credentials.ts';
-import { CONFIG_PATH } from '../../../core/model/zpath.ts';
+import { CONFIG_NODE_PATH } from '../../../core/model/zpath.ts';
 import { ValueError } from '../../../core/values/value-error.ts';
-import { isTextKey, textIn, type ConsoleLanguage, type TextKey, type TextValues } from './texts/texts.ts';
+import { isConsoleTextKey, formatConsoleText, type ConsoleLanguage, type ConsoleTextKey, type ConsoleTextParams } from './texts/texts.ts';
 
 /**
  * How a command ended. `failed` means that it was rejected or only partly done, and `usage` that it was invalid and
  * nothing was sent.
  */
-export type Outcome = 'done' | 'failed' | 'usage' | 'unreached' | 'cancelled';
+export type CommandOutcome = 'done' | 'failed' | 'usage' | 'unreached' | 'cancelled';
 
 export class ConsoleError extends Error {
   override readonly name = 'ConsoleError';
-  readonly outcome: Outcome;
-  readonly key: TextKey;
-  readonly params: TextValues;
+  readonly outcome: CommandOutcome;
+  readonly key: ConsoleTextKey;
+  readonly params: ConsoleTextParams;
 
-  constructor(outcome: Outcome, key: TextKey, params: TextValues = {}) {
+  constructor(outcome: CommandOutcome, key: ConsoleTextKey, params: ConsoleTextParams = {}) {
     super(key);
     this.outcome = outcome;
     this.key = key;
@@ -29,11 +29,11 @@ export class ConsoleError extends Error {
   }
 }
 
-export const misuse = (key: TextKey, params?: TextValues): ConsoleError => new ConsoleError('usage', key, params);
-export const refusal = (key: TextKey, params?: TextValues): ConsoleError => new ConsoleError('failed', key, params);
+export const createUsageError = (key: ConsoleTextKey, params?: ConsoleTextParams): ConsoleError => new ConsoleError('usage', key, params);
+export const createCommandError = (key: ConsoleTextKey, params?: ConsoleTextParams): ConsoleError => new ConsoleError('failed', key, params);
 
-export interface Explained {
-  readonly outcome: Outcome;
+export interface CommandErrorDescription {
+  readonly outcome: CommandOutcome;
   /** The machine-readable error code in JSON output. */
   readonly code: string;
   readonly message: string;
@@ -45,41 +45,41 @@ export interface Explained {
  * @param writeStarted Whether the failed command may have sent a write.
  * @throws The error itself if it is of an unexpected type, which indicates a bug.
  */
-export function explain(error: unknown, language: ConsoleLanguage, writeStarted = false): Explained {
+export function describeCommandError(error: unknown, language: ConsoleLanguage, writeStarted = false): CommandErrorDescription {
   if (error instanceof ConsoleError) {
     return {
       outcome: error.outcome,
       code: error.key.replace(/^./, (first) => first.toUpperCase()),
-      message: textIn(language, error.key, error.params),
+      message: formatConsoleText(language, error.key, error.params),
     };
   }
   if (error instanceof ValueError) return { outcome: 'failed', code: 'BadValue', message: error.message };
   if (!(error instanceof ZooError)) throw error;
   const { code, kind, message, retrySafe } = error;
-  if (kind === 'cancelled') return { outcome: 'cancelled', code, message: textIn(language, 'cancelled') };
+  if (kind === 'cancelled') return { outcome: 'cancelled', code, message: formatConsoleText(language, 'cancelled') };
   if (kind === 'weather' || code === 'Unreachable') {
     const mayHaveWritten = writeStarted && !retrySafe;
-    const text = mayHaveWritten ? textIn(language, 'outcomeUnknown', { message }) : message;
+    const text = mayHaveWritten ? formatConsoleText(language, 'outcomeUnknown', { message }) : message;
     return { outcome: 'unreached', code, message: text };
   }
   if (error instanceof UnsupportedError)
-    return { outcome: 'failed', code, message: explainUnsupported(error, language) };
-  const said =
-    error instanceof KeeperError && isTextKey(code)
-      ? textIn(language, code, { path: error.path ?? CONFIG_PATH })
+    return { outcome: 'failed', code, message: describeUnsupported(error, language) };
+  const description =
+    error instanceof KeeperError && isConsoleTextKey(code)
+      ? formatConsoleText(language, code, { path: error.path ?? CONFIG_NODE_PATH })
       : message;
-  return { outcome: kind === 'usage' ? 'usage' : 'failed', code, message: said };
+  return { outcome: kind === 'usage' ? 'usage' : 'failed', code, message: description };
 }
 
 /**
  * Translates an UnsupportedError, whose own message is in English. A feature without a translation is shown by the name
  * of its operation.
  */
-function explainUnsupported({ feature, message, reason }: UnsupportedError, language: ConsoleLanguage): string {
+function describeUnsupported({ feature, message, reason }: UnsupportedError, language: ConsoleLanguage): string {
   if (language === 'en') return message;
   const key = `feature.${feature}`;
-  return textIn(language, 'unsupported', {
+  return formatConsoleText(language, 'unsupported', {
     ...reason.params,
-    feature: isTextKey(key) ? textIn(language, key) : feature,
+    feature: isConsoleTextKey(key) ? formatConsoleText(language, key) : feature,
   });
 }

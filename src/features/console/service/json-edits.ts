@@ -3,22 +3,22 @@
  * whitespace.
  */
 
-import { fieldsAt, type JsonNode, type JsonPath } from '../../../core/filter/json-path.ts';
+import { selectJsonFields, type JsonNode, type JsonPath } from '../../../core/filter/json-path.ts';
 
 /**
  * Returns the field at a JSON path without wildcards. If a key is duplicated, the last one wins, as in JSON parsers.
  */
-export function fieldAt(root: JsonNode, path: JsonPath): JsonNode | undefined {
+export function findJsonField(root: JsonNode, path: JsonPath): JsonNode | undefined {
   let node: JsonNode | undefined = root;
-  for (const step of path) node = node && fieldsAt(node, [step]).at(-1);
+  for (const step of path) node = node && selectJsonFields(node, [step]).at(-1);
   return node;
 }
 
 const endOf = ({ offset, length }: JsonNode): number => offset + length;
-export const sourceOf = (text: string, node: JsonNode): string => text.slice(node.offset, endOf(node));
+export const getJsonNodeSource = (text: string, node: JsonNode): string => text.slice(node.offset, endOf(node));
 
 /** Appends an array item or object member, with the same leading whitespace as the last existing one. */
-export function withMember(text: string, parent: JsonNode, member: string): string {
+export function appendJsonMember(text: string, parent: JsonNode, member: string): string {
   const last = parent.children?.at(-1);
   if (last === undefined) return text.slice(0, parent.offset + 1) + member + text.slice(parent.offset + 1);
   const gap = text.slice(text.slice(0, last.offset).trimEnd().length, last.offset);
@@ -30,31 +30,31 @@ export function withMember(text: string, parent: JsonNode, member: string): stri
  *
  * @returns Null if that would need a new array item, or a member of something that is not an object.
  */
-export function withField(text: string, parent: JsonNode, path: JsonPath, value: string): string | null {
+export function setJsonField(text: string, parent: JsonNode, path: JsonPath, value: string): string | null {
   const [step, ...rest] = path;
   if (step === undefined) return text.slice(0, parent.offset) + value + text.slice(endOf(parent));
-  const field = fieldAt(parent, [step]);
-  if (field !== undefined) return withField(text, field, rest, value);
+  const field = findJsonField(parent, [step]);
+  if (field !== undefined) return setJsonField(text, field, rest, value);
   if (parent.type !== 'object' || path.some(({ key }) => typeof key !== 'string')) return null;
   const colon = text.includes('": ') ? ': ' : ':';
   const nested = rest.reduceRight((inner, { key }) => `{${JSON.stringify(key)}${colon}${inner}}`, value);
-  return withMember(text, parent, `${JSON.stringify(step.key)}${colon}${nested}`);
+  return appendJsonMember(text, parent, `${JSON.stringify(step.key)}${colon}${nested}`);
 }
 
 /** Finds an existing key with dots, such as `retention.ms`, that equals the last steps of the path joined together. */
-export function findDottedKey(root: JsonNode, path: JsonPath): string | null {
+export function findDottedJsonKey(root: JsonNode, path: JsonPath): string | null {
   for (let from = 0; from < path.length - 1; from++) {
     const key = path
       .slice(from)
       .map((step) => step.key)
       .join('.');
-    if (fieldAt(root, [...path.slice(0, from), { key, deep: false }]) !== undefined) return key;
+    if (findJsonField(root, [...path.slice(0, from), { key, deep: false }]) !== undefined) return key;
   }
   return null;
 }
 
 /** Removes items from an array. Each remaining item keeps the separator that was in front of it. */
-export function withoutItems(text: string, { children: items = [] }: JsonNode, removed: ReadonlySet<JsonNode>): string {
+export function removeJsonItems(text: string, { children: items = [] }: JsonNode, removed: ReadonlySet<JsonNode>): string {
   const first = items[0];
   if (first === undefined) return text;
   const remaining: string[] = [];

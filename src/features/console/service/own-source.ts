@@ -8,9 +8,9 @@ import { parseConnectString } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { isLoopback, isSameServer } from '../../../core/model/server-names.ts';
-import type { EndpointSource } from '../../../core/transfer/endpoint.ts';
+import type { JobSessionProvider } from '../../../core/transfer/endpoint.ts';
 
-export const ownSource = (client: ZooKeeper, source: EndpointSource): EndpointSource => ({
+export const createSessionEndpointSource = (client: ZooKeeper, source: JobSessionProvider): JobSessionProvider => ({
   ...source,
   open: () =>
     client.failure === null && client.state !== 'closed'
@@ -24,7 +24,7 @@ export const ownSource = (client: ZooKeeper, source: EndpointSource): EndpointSo
  *
  * @throws UsageError (BadConnectString) if `hosts` is invalid.
  */
-export const areServersOf = (hosts: string, servers: readonly ServerAddress[]): boolean =>
+export const areHostsInEnsemble = (hosts: string, servers: readonly ServerAddress[]): boolean =>
   parseConnectString(hosts).servers.every((typed) =>
     servers.some(
       (own) => isSameServer(typed, own) || (typed.port === own.port && isLoopback(typed.host) && isLoopback(own.host)),

@@ -1,23 +1,23 @@
 /** Resolves the znode paths that the user types in the console. */
 
-import { readVisible } from '../../../core/model/visible-text.ts';
-import { pathProblem } from '../../../core/model/zpath.ts';
-import { misuse } from './console-error.ts';
+import { unescapeDisplayText } from '../../../core/model/visible-text.ts';
+import { describeInvalidPath } from '../../../core/model/zpath.ts';
+import { createUsageError } from './console-error.ts';
 
 /**
  * Resolves a path against the current directory, with `.` and `..` as in a file system.
  *
  * @throws ConsoleError if the result is not a valid znode path.
  */
-export function resolvePath(directory: string, typed: string): string {
+export function resolveConsolePath(directory: string, typed: string): string {
   const names: string[] = [];
-  for (const name of `${typed.startsWith('/') ? '' : directory}/${readVisible(typed)}`.split('/')) {
+  for (const name of `${typed.startsWith('/') ? '' : directory}/${unescapeDisplayText(typed)}`.split('/')) {
     if (name === '..') names.pop();
     else if (name !== '' && name !== '.') names.push(name);
   }
   const path = `/${names.join('/')}`;
-  const problem = pathProblem(path);
-  if (problem !== null) throw misuse('badPath', { path: typed, problem });
+  const problem = describeInvalidPath(path);
+  if (problem !== null) throw createUsageError('badPath', { path: typed, problem });
   return path;
 }
 
@@ -25,9 +25,9 @@ export function resolvePath(directory: string, typed: string): string {
  * Resolves the path of a znode that will be written. Empty segments are rejected, so that `/app/$NAME` with an empty
  * NAME does not become `/app`.
  */
-export function resolveTarget(directory: string, typed: string): string {
+export function resolveConsoleWritePath(directory: string, typed: string): string {
   const rest = typed.startsWith('/') ? typed : `/${typed}`.replace(/^(?:\/\.\.?(?=\/|$))+/, '/x');
-  const problem = pathProblem(typed === '' ? '' : readVisible(rest));
-  if (problem !== null) throw misuse('badPath', { path: typed, problem });
-  return resolvePath(directory, typed);
+  const problem = describeInvalidPath(typed === '' ? '' : unescapeDisplayText(rest));
+  if (problem !== null) throw createUsageError('badPath', { path: typed, problem });
+  return resolveConsolePath(directory, typed);
 }

@@ -4,11 +4,11 @@ import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import type { ConsoleLine } from '../contract.ts';
-import type { EndpointSource } from '../../../core/transfer/endpoint.ts';
-import type { TransferTools } from '../../../core/transfer/ports.ts';
-import type { Journal } from '../../../app/service/history/journal.ts';
-import type { ExportFiles, Hash, LogFolder } from '../../../app/service/ports.ts';
-import type { Asking } from '../../../app/service/server-queries/asking.ts';
+import type { JobSessionProvider } from '../../../core/transfer/endpoint.ts';
+import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
+import type { UndoJournal } from '../../../app/service/history/journal.ts';
+import type { ExportFileSystem, Sha1Hasher, LogFolder } from '../../../app/service/ports.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
 
 /** The console's dedicated session. As in zkCli, `close`, `addauth` and `removewatches` affect only this session. */
 export interface ConsoleSession {
@@ -18,11 +18,11 @@ export interface ConsoleSession {
   readonly production: boolean;
   readonly readOnly: boolean;
   readonly client: ZooKeeper;
-  readonly asking: Asking;
+  readonly asking: ServerQueryContext;
   /** Gives jobs access to this same session. */
-  readonly source: EndpointSource;
+  readonly source: JobSessionProvider;
   /** Returns why the session could not connect if the host has already waited for it, otherwise null. */
-  readonly trouble?: () => string | null;
+  readonly getConnectError?: () => string | null;
   /** Called before each write. The command line uses it to warn about production servers. */
   readonly beforeWrite?: () => void;
   close(): Promise<void>;
@@ -31,11 +31,11 @@ export interface ConsoleSession {
 export interface ConsoleHost {
   readonly version: string;
   readonly clock: Clock;
-  readonly hash: Hash;
-  readonly tools: TransferTools;
-  readonly journal: Journal;
-  readonly machine: ConsoleMachine;
-  readonly exports: Pick<ExportFiles, 'input' | 'output' | 'exists'>;
+  readonly hash: Sha1Hasher;
+  readonly tools: TransferPlatformUtils;
+  readonly journal: UndoJournal;
+  readonly machine: ConsoleEnvironment;
+  readonly exports: Pick<ExportFileSystem, 'input' | 'output' | 'exists'>;
   /**
    * Opens a new session.
    *
@@ -51,7 +51,7 @@ export interface ConsoleHost {
 }
 
 /** The fields of one result in `--json` output. */
-export type Fields = Readonly<Record<string, unknown>>;
+export type JsonResultFields = Readonly<Record<string, unknown>>;
 
 export interface ConsoleOutput {
   /** Whether the output goes to a pipe or file, in which case values are written as raw bytes. */
@@ -75,7 +75,7 @@ export interface ConsoleOutput {
 }
 
 /** Gives the console access to files and the time zone. File methods throw UsageError FileFailed. */
-export interface ConsoleMachine {
+export interface ConsoleEnvironment {
   /** The value of `process.platform`, which decides what a backslash in a file name means. */
   readonly platform: string;
   /** Resolves a file name that the user typed to an absolute path. */

@@ -1,6 +1,6 @@
 /** The rules by which the console splits lines into arguments. */
 
-import { splitCommands, type CommandWords } from '../../../core/model/command-words.ts';
+import { tokenizeCommands, type TokenizedCommands } from '../../../core/model/command-words.ts';
 import { splitZkCliCommands } from '../core/zkcli-words.ts';
 
 /** `default` and `shell` follow the same rules, but only `default` warns where zkCli would write something else. */
@@ -8,6 +8,6 @@ export const QUOTING_MODES = ['default', 'shell', 'zkcli'] as const;
 export type QuotingMode = (typeof QUOTING_MODES)[number];
 
 /** Splits a text into commands and their arguments. */
-export function splitByMode(text: string, mode: QuotingMode): CommandWords {
-  return mode === 'zkcli' ? splitZkCliCommands(text) : splitCommands(text);
+export function splitByQuotingMode(text: string, mode: QuotingMode): TokenizedCommands {
+  return mode === 'zkcli' ? splitZkCliCommands(text) : tokenizeCommands(text);
 }

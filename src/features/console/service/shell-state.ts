@@ -3,48 +3,48 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { Watcher } from '../../../core/client/api.ts';
 import type { Id } from '../../../core/model/acl.ts';
-import { jsonText } from '../../../core/model/report-json.ts';
+import { formatJsonLine } from '../../../core/model/report-json.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import { eventName } from '../../../core/model/watch.ts';
+import { getWatchEventName } from '../../../core/model/watch.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
-import type { PlannedNode } from '../../../app/service/nodes/delete-preview.ts';
-import { RecentMap } from '../../../app/service/util/recent-map.ts';
+import type { NodeToDelete } from '../../../app/service/nodes/delete-preview.ts';
+import { LruMap } from '../../../app/service/util/recent-map.ts';
 import { ConsoleError } from './console-error.ts';
-import { pathPart } from './formats.ts';
+import { toPathSegment } from './formats.ts';
 import type { ConsoleHost, ConsoleOutput, ConsoleSession } from './ports.ts';
 import type { QuotingMode } from './quoting.ts';
-import type { ConsoleLanguage, TextKey } from './texts/texts.ts';
-import type { TypedHistory } from './typed-history.ts';
+import type { ConsoleLanguage, ConsoleTextKey } from './texts/texts.ts';
+import type { CommandHistory } from './typed-history.ts';
 
 /** How long a command waits for a disconnected session to reconnect. */
-const CONNECTED_WITHIN_MS = 10_000;
-const SEEN_MAX = 10_000;
+const CONNECT_TIMEOUT_MS = 10_000;
+const MAX_SEEN_NODES = 10_000;
 
-export interface CreatedNode extends PlannedNode {
+export interface ConsoleCreatedNode extends NodeToDelete {
   /** The hash of the value that the znode was created with, if known. */
   readonly print?: string;
 }
 
 /** The information that `undo` needs about one command that wrote. */
-export interface OwnWrite {
+export interface ConsoleWriteRecord {
   readonly profileId: string;
   readonly command: string;
   /** The id of the History operation that holds the before-images, or null if the write was not recorded. */
   readonly operationId: string | null;
   /** The znodes that the command created, parents before children. */
-  readonly created: readonly CreatedNode[];
+  readonly created: readonly ConsoleCreatedNode[];
 }
 
 /** A watch that stays active until the user stops it, with the number of events for each path. */
-export interface StandingWatch {
+export interface ActiveConsoleWatch {
   readonly watcher: Watcher;
-  readonly counts: RecentMap<string, number>;
+  readonly counts: LruMap<string, number>;
 }
 
-export class ShellState {
+export class ConsoleShellState {
   readonly host: ConsoleHost;
   readonly output: ConsoleOutput;
-  readonly history: TypedHistory;
+  readonly history: CommandHistory;
   language: ConsoleLanguage = 'en';
   /** The flags that apply to all commands. A single command can also enable them for itself. */
   flags = { json: false, yes: false, dryRun: false };
@@ -60,17 +60,17 @@ export class ShellState {
   /** Whether the user has run `quit`. */
   ended = false;
   /** The stat of each znode at the time its value was last printed, used to detect later changes by other clients. */
-  readonly seen = new RecentMap<string, Stat>(SEEN_MAX);
-  readonly writes: OwnWrite[] = [];
-  readonly standing = new Map<string, StandingWatch>();
+  readonly seen = new LruMap<string, Stat>(MAX_SEEN_NODES);
+  readonly writes: ConsoleWriteRecord[] = [];
+  readonly activeWatches = new Map<string, ActiveConsoleWatch>();
   /** The identities that were added with `addauth digest`. */
   readonly identities: Id[] = [];
   /** The hints that have been printed already and are not repeated. */
-  readonly said = new Set<TextKey>();
+  readonly shownHints = new Set<ConsoleTextKey>();
   #hosts: string | null = null;
   #session: Promise<ConsoleSession> | 'closed' | null = null;
 
-  constructor(host: ConsoleHost, output: ConsoleOutput, history: TypedHistory) {
+  constructor(host: ConsoleHost, output: ConsoleOutput, history: CommandHistory) {
     this.host = host;
     this.output = output;
     this.history = history;
@@ -79,10 +79,10 @@ export class ShellState {
   /** The single watcher shared by `-w` and `addWatch`, so that each event is printed once, in zkCli's format. */
   readonly watcher: Watcher = ({ type, path, zxid }) => {
     if (!this.printWatches || path === null) return;
-    const event = eventName(type);
+    const event = getWatchEventName(type);
     const parts = this.flags.json
-      ? [{ text: jsonText({ event, path, zxid }) }]
-      : [{ text: `WatchedEvent state:SyncConnected type:${event} path:` }, pathPart(path)];
+      ? [{ text: formatJsonLine({ event, path, zxid }) }]
+      : [{ text: `WatchedEvent state:SyncConnected type:${event} path:` }, toPathSegment(path)];
     this.output.line({ kind: 'event', parts });
   };
 
@@ -104,24 +104,24 @@ export class ShellState {
    *
    * @throws ConsoleError if the session does not connect, or CancelledError.
    */
-  async awaitConnected({ client, name, trouble }: ConsoleSession, signal: CancelSignal): Promise<void> {
+  async awaitConnected({ client, name, getConnectError }: ConsoleSession, signal: CancelSignal): Promise<void> {
     if (client.state === 'connected' || client.state === 'connectedReadOnly') return;
-    const known = trouble?.() ?? null;
-    if (known !== null)
+    const connectError = getConnectError?.() ?? null;
+    if (connectError !== null)
       throw new ConsoleError('unreached', client.state === 'authFailed' ? 'loginFailed' : 'unreachable', {
         name,
-        reason: known,
+        reason: connectError,
       });
     if (client.state !== 'connecting')
       throw new ConsoleError('unreached', 'sessionOver', { reason: client.failure?.message ?? client.state });
-    const stands = await withTimeout(
+    const isConnected = await withTimeout(
       this.host.clock,
-      CONNECTED_WITHIN_MS,
+      CONNECT_TIMEOUT_MS,
       signal,
-      (own) => client.ready({ signal: own }).then(() => true),
+      (timeoutSignal) => client.ready({ signal: timeoutSignal }).then(() => true),
       false,
     );
-    if (!stands) throw new ConsoleError('unreached', 'noServer', { name });
+    if (!isConnected) throw new ConsoleError('unreached', 'noServer', { name });
   }
 
   /**
@@ -160,7 +160,7 @@ export class ShellState {
     const session = this.#session;
     this.#session = 'closed';
     this.seen.clear();
-    this.standing.clear();
+    this.activeWatches.clear();
     this.identities.length = 0;
     if (session !== 'closed')
       await session?.then(

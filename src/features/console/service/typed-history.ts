@@ -3,24 +3,24 @@
  * likely secret, or starts with whitespace.
  */
 
-import { maskLogins } from '../../../core/model/connect-string.ts';
+import { maskEmbeddedPasswords } from '../../../core/model/connect-string.ts';
 import { ZooError } from '../../../core/model/errors.ts';
-import type { AppendLog } from '../../../core/transfer/ports.ts';
-import { isSecret } from '../../../core/values/secrets.ts';
+import type { AppendOnlyLog } from '../../../core/transfer/ports.ts';
+import { isSecretName } from '../../../core/values/secrets.ts';
 import type { LogFolder } from '../../../app/service/ports.ts';
 
-export const TYPED_LINES_MAX = 1_000;
-const STORED_CHARACTERS_MAX = 4_096;
+export const MAX_COMMAND_HISTORY_LINES = 1_000;
+const MAX_LINE_LENGTH = 4_096;
 
 const isPrivate = (line: string): boolean =>
   /^\s|add_?auth|digest:|auth:|:\/\/[^/\s]*@/i.test(line) ||
   line
     .split(/[\s=:]+/)
     .slice(1)
-    .some(isSecret);
+    .some(isSecretName);
 
 /** Parses one log record of the form `{"version":1,"line":"ls /"}`. Returns an empty array if the record is invalid. */
-function lineIn(stored: string): string[] {
+function parseLogRecord(stored: string): string[] {
   try {
     const { line } = JSON.parse(stored) as { line?: unknown };
     return typeof line === 'string' ? [line] : [];
@@ -29,36 +29,36 @@ function lineIn(stored: string): string[] {
   }
 }
 
-const storedAs = (line: string): string => JSON.stringify({ version: 1, line });
+const toLogRecord = (line: string): string => JSON.stringify({ version: 1, line });
 
 /** Ignores a storage error, because the console also works without a stored history. */
-function passOver(error: unknown): void {
+function ignoreStorageError(error: unknown): void {
   if (!(error instanceof ZooError)) throw error;
 }
 
-export class TypedHistory {
+export class CommandHistory {
   /** The command lines, oldest first. */
   readonly lines: string[] = [];
   /** The history number of `lines[0]`, as used by `redo`. */
   first = 0;
-  #log: AppendLog | null = null;
+  #log: AppendOnlyLog | null = null;
 
   /** Loads the stored history of a profile, and appends later commands to the same log. */
   async open(folder: LogFolder, profileId: string): Promise<void> {
     try {
       this.#log = folder.log(`${profileId}.log`);
       const stored: string[] = [];
-      for await (const line of this.#log.read()) stored.push(...lineIn(line));
-      this.lines.unshift(...stored.slice(-TYPED_LINES_MAX));
-      if (stored.length > 2 * TYPED_LINES_MAX) await this.#log.replace(stored.slice(-TYPED_LINES_MAX).map(storedAs));
+      for await (const line of this.#log.read()) stored.push(...parseLogRecord(line));
+      this.lines.unshift(...stored.slice(-MAX_COMMAND_HISTORY_LINES));
+      if (stored.length > 2 * MAX_COMMAND_HISTORY_LINES) await this.#log.replace(stored.slice(-MAX_COMMAND_HISTORY_LINES).map(toLogRecord));
     } catch (error) {
-      passOver(error);
+      ignoreStorageError(error);
     }
   }
 
   async add(line: string): Promise<void> {
-    if (line.trim() === '' || line.length > STORED_CHARACTERS_MAX) return;
-    if (this.lines.push(line) > TYPED_LINES_MAX) this.first += this.lines.splice(0, 1).length;
-    if (!isPrivate(line) && maskLogins(line) === line) await this.#log?.append([storedAs(line)]).catch(passOver);
+    if (line.trim() === '' || line.length > MAX_LINE_LENGTH) return;
+    if (this.lines.push(line) > MAX_COMMAND_HISTORY_LINES) this.first += this.lines.splice(0, 1).length;
+    if (!isPrivate(line) && maskEmbeddedPasswords(line) === line) await this.#log?.append([toLogRecord(line)]).catch(ignoreStorageError);
   }
 }

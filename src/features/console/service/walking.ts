@@ -1,38 +1,38 @@
 /** Traverses many znodes for console commands, with limited concurrency and no faster than the output is consumed. */
 
 import { onCancel } from '../../../core/base/signal.ts';
-import { noCounts, type WalkCounts } from '../../../app/contract/scan.ts';
-import { CancelledError, isAnswer } from '../../../core/model/errors.ts';
-import { visible } from '../../../core/model/visible-text.ts';
+import { noCounts, type ScanCounts } from '../../../app/contract/scan.ts';
+import { CancelledError, isKeeperError } from '../../../core/model/errors.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
-import { Control } from '../../../core/transfer/control.ts';
-import { Endpoint } from '../../../core/transfer/endpoint.ts';
-import { namesOf, relativePath } from '../../../core/transfer/order.ts';
+import { JobController } from '../../../core/transfer/control.ts';
+import { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import { splitRelativePath, toRelativePath } from '../../../core/transfer/order.ts';
 import type { NodeRecord } from '../../../core/transfer/record.ts';
-import { isLeft } from '../../../core/transfer/source.ts';
-import { liveGround, noteUnreadable, visitAll, type Walking } from '../../../app/service/scan/ground.ts';
-import { refusal } from './console-error.ts';
-import type { Invocation } from './invocation.ts';
+import { isSkippedEntry } from '../../../core/transfer/source.ts';
+import { openLiveScanSource, recordUnreadablePath, scanSubtree, type ScanContext } from '../../../app/service/scan/ground.ts';
+import { createCommandError } from './console-error.ts';
+import type { CommandInvocation } from './invocation.ts';
 
-export const READS_AT_ONCE_MAX = 32;
+export const MAX_CONCURRENT_READS = 32;
 
 /**
  * Runs `work` with a scan context on the console's session, as the search feature does.
  *
  * @throws ConsoleError after the scan if some znodes were unreadable.
  */
-export async function withWalk(call: Invocation, work: (walking: Walking) => Promise<void>): Promise<WalkCounts> {
+export async function runConsoleScan(call: CommandInvocation, work: (context: ScanContext) => Promise<void>): Promise<ScanCounts> {
   const { clock } = call.host;
-  const control = new Control(clock, call.args.integer(1, '--rate') ?? null, () => undefined);
+  const control = new JobController(clock, call.args.integer(1, '--rate') ?? null, () => undefined);
   const stop = onCancel(call.signal, () => control.cancel());
   const counts = noCounts();
   const onStep = (): Promise<void> => {
-    call.progress(counts.nodes);
+    call.reportProgress(counts.nodes);
     return call.output.drain();
   };
   try {
     await work({
-      ground: await liveGround(new Endpoint(call.session.source, clock, control.signal)),
+      source: await openLiveScanSource(new TransferEndpoint(call.session.source, clock, control.signal)),
       control,
       counts,
       onStep,
@@ -44,54 +44,54 @@ export async function withWalk(call: Invocation, work: (walking: Walking) => Pro
     stop();
     control.cancel();
   }
-  refuseUnread(counts);
+  throwIfUnreadable(counts);
   return counts;
 }
 
-function refuseUnread({ unreadable, unreadablePaths }: WalkCounts): void {
+function throwIfUnreadable({ unreadable, unreadablePaths }: ScanCounts): void {
   if (unreadable > 0)
-    throw refusal('unreadable', { nodes: unreadable, paths: unreadablePaths.map(visible).join(', ') });
+    throw createCommandError('unreadable', { nodes: unreadable, paths: unreadablePaths.map(escapeForDisplay).join(', ') });
 }
 
-export const depthBelow = (root: string, path: string): number => namesOf(relativePath(root, path)).length;
+export const getRelativeDepth = (root: string, path: string): number => splitRelativePath(toRelativePath(root, path)).length;
 
 /**
  * Visits `root` and its descendants with their values or ACLs.
  *
  * @param levels The maximum depth, or 0 for no limit.
  */
-export async function eachRecord(
-  call: Invocation,
+export async function forEachNodeRecord(
+  call: CommandInvocation,
   root: string,
   part: 'data' | 'acl',
   levels: number,
   visit: (path: string, node: NodeRecord) => void,
 ): Promise<void> {
-  const needs = {
+  const fields = {
     data: part === 'data',
     acl: part === 'acl',
-    within: (relative: string) => levels === 0 || namesOf(relative).length <= levels,
+    within: (relative: string) => levels === 0 || splitRelativePath(relative).length <= levels,
   };
-  await withWalk(call, (walking) =>
-    visitAll(walking, root, needs, (path, entry) =>
-      isLeft(entry) ? noteUnreadable(walking.counts, path) : visit(path, entry),
+  await runConsoleScan(call, (context) =>
+    scanSubtree(context, root, fields, (path, entry) =>
+      isSkippedEntry(entry) ? recordUnreadablePath(context.counts, path) : visit(path, entry),
     ),
   );
 }
 
 /** Calls `read` for the items in concurrent batches, and yields the results in the order of the items. */
-export async function* inOrder<T, R>(
-  call: Invocation,
+export async function* readInOrderedBatches<T, R>(
+  call: CommandInvocation,
   items: readonly T[],
   read: (item: T) => Promise<R>,
 ): AsyncGenerator<R> {
-  for (let from = 0; from < items.length; from += READS_AT_ONCE_MAX) {
-    yield* await Promise.all(items.slice(from, from + READS_AT_ONCE_MAX).map(read));
+  for (let from = 0; from < items.length; from += MAX_CONCURRENT_READS) {
+    yield* await Promise.all(items.slice(from, from + MAX_CONCURRENT_READS).map(read));
     await call.output.drain();
   }
 }
 
-export interface Listed {
+export interface NodeListing {
   readonly path: string;
   /** The sorted child names, or null if they could not be listed. */
   readonly children: readonly string[] | null;
@@ -107,30 +107,30 @@ export interface Listed {
  *
  * @param levels The maximum depth, or 0 for no limit.
  */
-export async function eachListing(
-  call: Invocation,
+export async function forEachNodeListing(
+  call: CommandInvocation,
   root: string,
   levels: number,
-  visit: (node: Listed) => void,
+  visit: (node: NodeListing) => void,
 ): Promise<void> {
   const counts = noCounts();
-  const list = async (path: string): Promise<Omit<Listed, 'lasts'>> => {
+  const list = async (path: string): Promise<Omit<NodeListing, 'lasts'>> => {
     try {
-      return { path, children: (await call.client.getChildren(path, call.reading)).children.toSorted() };
+      return { path, children: (await call.client.getChildren(path, call.readOptions)).children.toSorted() };
     } catch (error) {
-      if (path === root || !isAnswer(error, 'NoNode', 'NoAuth')) throw error;
-      if (error.code === 'NoAuth') noteUnreadable(counts, path);
+      if (path === root || !isKeeperError(error, 'NoNode', 'NoAuth')) throw error;
+      if (error.code === 'NoAuth') recordUnreadablePath(counts, path);
       return { path, children: null };
     }
   };
-  const descend = async (node: Listed): Promise<void> => {
+  const descend = async (node: NodeListing): Promise<void> => {
     visit(node);
-    call.progress(++counts.nodes);
+    call.reportProgress(++counts.nodes);
     if (node.children === null || (levels > 0 && node.lasts.length >= levels)) return;
-    let left = node.children.length;
-    for await (const child of inOrder(call, node.children, (name) => list(joinPath(node.path, name))))
-      await descend({ ...child, lasts: [...node.lasts, --left === 0] });
+    let remaining = node.children.length;
+    for await (const child of readInOrderedBatches(call, node.children, (name) => list(joinPath(node.path, name))))
+      await descend({ ...child, lasts: [...node.lasts, --remaining === 0] });
   };
   await descend({ ...(await list(root)), lasts: [] });
-  refuseUnread(counts);
+  throwIfUnreadable(counts);
 }

@@ -1,12 +1,12 @@
 /** Finds the lines for which zkCli would write different data than the console does with its default quoting. */
 
 import { encodeUtf8 } from '../../../core/base/text.ts';
-import { splitCommands, type CommandWord } from '../../../core/model/command-words.ts';
-import { readVisible } from '../../../core/model/visible-text.ts';
+import { tokenizeCommands, type CommandToken } from '../../../core/model/command-words.ts';
+import { unescapeDisplayText } from '../../../core/model/visible-text.ts';
 import { splitZkCliCommands } from '../core/zkcli-words.ts';
-import { COMMAND_NAMES } from './commands/table.ts';
-import type { TextKey, TextValues } from './texts/texts.ts';
-import { findIgnoredArguments, readWriteArguments, type WriteArguments } from './zkcli-syntax.ts';
+import { CONSOLE_COMMAND_NAMES } from './commands/table.ts';
+import type { ConsoleTextKey, ConsoleTextParams } from './texts/texts.ts';
+import { findArgumentsIgnoredByZkCli, parseZkCliWriteArguments, type ZkCliWriteArguments } from './zkcli-syntax.ts';
 
 /** A difference never includes a value, because values may be secrets and warnings end up in logs. */
 export interface ZkCliDifference {
@@ -14,11 +14,11 @@ export interface ZkCliDifference {
   readonly start: number;
   /** The line of that command, counted from 0. */
   readonly line: number;
-  readonly key: TextKey;
-  readonly values: TextValues;
+  readonly key: ConsoleTextKey;
+  readonly values: ConsoleTextParams;
 }
 
-type Command = readonly CommandWord[];
+type Command = readonly CommandToken[];
 
 /** The commands that share physical lines, which is usually one command on one line. */
 interface LineGroup {
@@ -50,7 +50,7 @@ const countLineBreaks = (text: string): number => text.split('\n').length - 1;
 
 function groupByLines(text: string): LineGroup[] {
   const groups: LineGroup[] = [];
-  for (const words of splitCommands(text).commands) {
+  for (const words of tokenizeCommands(text).commands) {
     const first = words[0];
     const last = words.at(-1);
     if (first === undefined || last === undefined) continue;
@@ -70,14 +70,14 @@ type Finding = Pick<ZkCliDifference, 'key' | 'values'>;
 
 function compareGroup(source: string, commands: readonly Command[], isScript: boolean): Finding | null {
   const lines = splitZkCliCommands(source).commands;
-  const theirs = lines.map(readWriteArguments).find(isAcceptedByZkCli);
+  const theirs = lines.map(parseZkCliWriteArguments).find(isAcceptedByZkCli);
   if (theirs === undefined) return null;
   const lineCount = countLineBreaks(source.trimEnd()) + 1;
   if (lineCount > 1) return { key: 'zkcliLines', values: { lines: lineCount } };
   const [words = [], second] = commands;
-  const startsCommand = COMMAND_NAMES.includes(second?.[0]?.text ?? '');
+  const startsCommand = CONSOLE_COMMAND_NAMES.includes(second?.[0]?.text ?? '');
   if (!isScript && startsCommand) return compareEach(source, commands);
-  return compareWrite(words, theirs, { isScript, isUnclosed: splitCommands(source).open !== null });
+  return compareWrite(words, theirs, { isScript, isUnclosed: tokenizeCommands(source).open !== null });
 }
 
 /** Compares each command of `a; b` as if it had its own line. */
@@ -91,7 +91,7 @@ function compareEach(source: string, commands: readonly Command[]): Finding | nu
   return null;
 }
 
-function isAcceptedByZkCli(write: WriteArguments | null): write is WriteArguments {
+function isAcceptedByZkCli(write: ZkCliWriteArguments | null): write is ZkCliWriteArguments {
   if (write === null || !write.valid) return false;
   const path = write.operands.get('path')?.text ?? '/';
   const acl = write.operands.get('acl')?.text ?? '::';
@@ -103,13 +103,13 @@ interface Context {
   readonly isUnclosed: boolean;
 }
 
-function compareWrite(words: Command, theirs: WriteArguments, { isScript, isUnclosed }: Context): Finding | null {
-  const ours = readWriteArguments(words);
+function compareWrite(words: Command, theirs: ZkCliWriteArguments, { isScript, isUnclosed }: Context): Finding | null {
+  const ours = parseZkCliWriteArguments(words);
   const otherArguments: Finding = { key: 'zkcliArguments', values: { command: theirs.command } };
   if (ours === null || isUnclosed || ours.flags.join(' ') !== theirs.flags.join(' ')) return otherArguments;
   for (const name of new Set([...theirs.operands.keys(), ...ours.operands.keys()])) {
     const word = ours.operands.get(name);
-    const ourText = name === 'path' && word !== undefined ? readVisible(word.text) : word?.text;
+    const ourText = name === 'path' && word !== undefined ? unescapeDisplayText(word.text) : word?.text;
     const theirText = theirs.operands.get(name)?.text;
     const namesFile = name === 'data' && word?.plain === true && /^@./.test(word.text);
     if (namesFile && isScript) return otherArguments;
@@ -121,5 +121,5 @@ function compareWrite(words: Command, theirs: WriteArguments, { isScript, isUncl
   }
   // Interactive input may use the console's extended forms, such as `deleteall /a /b`. Other extra arguments cause
   // their own error message.
-  return isScript && findIgnoredArguments(words).length > 0 ? otherArguments : null;
+  return isScript && findArgumentsIgnoredByZkCli(words).length > 0 ? otherArguments : null;
 }

@@ -1,6 +1,6 @@
 /** Describes how zkCli parses the arguments of its write commands (org.apache.zookeeper.cli, 3.8.0). */
 
-import type { CommandWord } from '../../../core/model/command-words.ts';
+import type { CommandToken } from '../../../core/model/command-words.ts';
 
 interface WriteSyntax {
   /** The letters of the flags that take no value. */
@@ -27,11 +27,11 @@ const WRITE_SYNTAX = new Map<string, WriteSyntax>([
   ['addauth', { switches: '', valued: '', operands: ['scheme', 'auth'], required: 2 }],
 ]);
 
-export interface WriteArguments {
+export interface ZkCliWriteArguments {
   readonly command: string;
   readonly flags: readonly string[];
-  readonly operands: ReadonlyMap<string, CommandWord>;
-  readonly extra: readonly CommandWord[];
+  readonly operands: ReadonlyMap<string, CommandToken>;
+  readonly extra: readonly CommandToken[];
   /** False if a required operand is missing or a flag is unknown to zkCli. */
   readonly valid: boolean;
 }
@@ -39,12 +39,12 @@ export interface WriteArguments {
 /**
  * Sorts the arguments of a command into flags and operands. Returns null unless it is one of zkCli's write commands.
  */
-export function readWriteArguments([name, ...words]: readonly CommandWord[]): WriteArguments | null {
+export function parseZkCliWriteArguments([name, ...words]: readonly CommandToken[]): ZkCliWriteArguments | null {
   const command = name?.text ?? '';
   const syntax = WRITE_SYNTAX.get(command);
   if (syntax === undefined) return null;
   const flags: string[] = [];
-  const positional: CommandWord[] = [];
+  const positional: CommandToken[] = [];
   let knowsFlags = true;
   let flagsEnded = false;
   let expectsValue = false;
@@ -63,7 +63,7 @@ export function readWriteArguments([name, ...words]: readonly CommandWord[]): Wr
       knowsFlags &&= expectsValue || [...word.text.slice(1)].every((letter) => syntax.switches.includes(letter));
     }
   }
-  const operands = new Map<string, CommandWord>();
+  const operands = new Map<string, CommandToken>();
   for (const [index, operand] of syntax.operands.entries()) {
     const word = positional[index];
     if (word !== undefined) operands.set(operand, word);
@@ -76,8 +76,8 @@ export function readWriteArguments([name, ...words]: readonly CommandWord[]): Wr
  * Returns the arguments that zkCli would ignore. A trailing version, as in zkCli 3.4's `set /a x 3`, is not ignored, so
  * the console still checks it.
  */
-export function findIgnoredArguments(words: readonly CommandWord[]): readonly CommandWord[] {
-  const write = readWriteArguments(words);
+export function findArgumentsIgnoredByZkCli(words: readonly CommandToken[]): readonly CommandToken[] {
+  const write = parseZkCliWriteArguments(words);
   if (write === null || !write.valid) return [];
   const takesVersion = write.command === 'set' || write.command === 'delete';
   const isVersion = takesVersion && write.extra.length === 1 && /^\d+$/.test(write.extra[0]?.text ?? '');

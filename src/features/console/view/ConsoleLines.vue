@@ -4,10 +4,10 @@
  * thousands of them.
  */
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import type { ShownLine } from './store.ts';
+import type { KeyedConsoleLine } from './store.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
-const { connectionId, lines } = defineProps<{ connectionId: string; lines: readonly ShownLine[] }>();
+const { connectionId, lines } = defineProps<{ connectionId: string; lines: readonly KeyedConsoleLine[] }>();
 const { t } = useText();
 const workbench = useWorkbenchStore();
 </script>

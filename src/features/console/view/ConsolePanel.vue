@@ -2,41 +2,41 @@
 /** The console panel. It shows earlier commands and their output, followed by the prompt. */
 import { Square } from '@lucide/vue';
 import { onMounted, useTemplateRef, watch } from 'vue';
-import { visible } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConsoleStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import ConsoleLines from './ConsoleLines.vue';
+import ConsoleOutput from './ConsoleLines.vue';
 import { useConsoleInput } from './use-console-input.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
 const store = useConsoleStore();
 const state = store.of(connectionId);
-const { ghost, listed, onKey } = useConsoleInput(connectionId);
+const { inlineCompletion, listedCompletions, onKey } = useConsoleInput(connectionId);
 const scroller = useTemplateRef<HTMLElement>('scroller');
 const input = useTemplateRef<HTMLTextAreaElement>('input');
 
 const EXAMPLES = ['ls /', 'tree / 2', 'srvr', 'help'];
 /** Automatic scrolling stops when the user has scrolled up by more than this distance. */
 const NEAR_END_PX = 40;
-let follows = true;
+let shouldAutoScroll = true;
 
-const toEnd = (): void => scroller.value?.scrollTo({ top: scroller.value.scrollHeight });
+const scrollToEnd = (): void => scroller.value?.scrollTo({ top: scroller.value.scrollHeight });
 watch(
   () => state.lines,
   () => {
     const { scrollHeight = 0, scrollTop = 0, clientHeight = 0 } = scroller.value ?? {};
-    follows = scrollHeight - scrollTop - clientHeight < NEAR_END_PX;
+    shouldAutoScroll = scrollHeight - scrollTop - clientHeight < NEAR_END_PX;
   },
 );
 watch(
   () => state.lines,
-  () => follows && toEnd(),
+  () => shouldAutoScroll && scrollToEnd(),
   { flush: 'post' },
 );
-watch([() => state.draft, () => state.question, () => state.failure, () => listed.value.length], toEnd, {
+watch([() => state.draft, () => state.question, () => state.failure, () => listedCompletions.value.length], scrollToEnd, {
   flush: 'post',
 });
 
@@ -45,7 +45,7 @@ function focus(): void {
 }
 
 onMounted(() => {
-  toEnd();
+  scrollToEnd();
   // Do not take the focus while the user moves through the panel's tabs with the arrow keys.
   requestAnimationFrame(
     () => document.activeElement?.matches('.panel-area [role=tab]:focus-visible') || input.value?.focus(),
@@ -68,7 +68,7 @@ onMounted(() => {
       </button>
     </p>
     <p v-if="state.dropped > 0" class="muted">{{ count('console.dropped', state.dropped) }}</p>
-    <ConsoleLines :connection-id="connectionId" :lines="state.lines" />
+    <ConsoleOutput :connection-id="connectionId" :lines="state.lines" />
     <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('console.failed')" />
     <div
       class="prompt"
@@ -77,10 +77,10 @@ onMounted(() => {
     >
       <span v-if="state.question" class="question" role="alert">{{ state.question }}</span>
       <span v-else-if="state.running" class="muted late">{{ state.progress ?? t('console.running') }}</span>
-      <span v-else class="directory">{{ `${visible(state.directory)}>` }}</span>
+      <span v-else class="directory">{{ `${escapeForDisplay(state.directory)}>` }}</span>
       <div class="field">
         <div class="mirror" aria-hidden="true">
-          <span class="draft">{{ state.draft }}</span>{{ `${ghost} ` }}
+          <span class="draft">{{ state.draft }}</span>{{ `${inlineCompletion} ` }}
         </div>
         <textarea
           ref="input"
@@ -104,7 +104,7 @@ onMounted(() => {
       >
     </div>
     <p class="offers muted" role="status">
-      <span v-for="word in listed" :key="word">{{ word }}</span>
+      <span v-for="word in listedCompletions" :key="word">{{ word }}</span>
     </p>
   </div>
 </template>

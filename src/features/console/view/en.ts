@@ -2,7 +2,7 @@
  * Messages for the console panel. Command output is translated in the console service, because the CLI prints it too.
  */
 
-export const consolePanel = {
+export const consolePanelMessages = {
   welcome: 'The commands of zkCli and zk_shell, in a session of their own. Tab completes. Try',
   input: 'Command',
   output: 'Output of the console',

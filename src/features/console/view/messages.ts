@@ -1,8 +1,8 @@
 /** Registers the messages of this feature as `console.*`. */
 
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
-import { consolePanel as en } from './en.ts';
-import { consolePanel as zhCn } from './zh-cn.ts';
+import { consolePanelMessages as en } from './en.ts';
+import { consolePanelMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {

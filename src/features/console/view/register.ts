@@ -18,6 +18,6 @@ registerView('console', {
   icon: Terminal,
   place: 'panel',
   keys: ['Mod+Shift+Y'],
-  when: hasServers,
+  isAvailable: hasServers,
   component: defineAsyncComponent(() => import('./ConsolePanel.vue')),
 });

@@ -2,22 +2,22 @@
 
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
-import { CONSOLE_LINES_MAX, lineWeight, type ConsoleLine, type ConsoleOffers } from '../contract.ts';
+import { MAX_CONSOLE_LINES, estimateConsoleLineCost, type ConsoleLine, type ConsoleCompletions } from '../contract.ts';
 import type { EventPayload } from '../../../app/contract/contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { maskLogins } from '../../../core/model/connect-string.ts';
-import { harmless, visible } from '../../../core/model/visible-text.ts';
+import { maskEmbeddedPasswords } from '../../../core/model/connect-string.ts';
+import { escapeControlCharacters, escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { randomId } from '../../../app/view/base/random-id.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
 
-export interface ShownLine extends ConsoleLine {
+export interface KeyedConsoleLine extends ConsoleLine {
   readonly key: number;
 }
 
 export interface ConsoleState {
   consoleId: string;
-  lines: readonly ShownLine[];
+  lines: readonly KeyedConsoleLine[];
   /** The number of earlier lines that were dropped from the output. */
   dropped: number;
   directory: string;
@@ -38,12 +38,12 @@ function print(state: ConsoleState, added: readonly ConsoleLine[]): void {
   let weight = 0;
   const first = Math.min(
     lines.length - 1,
-    lines.findLastIndex((line) => (weight += lineWeight(line)) > CONSOLE_LINES_MAX) + 1,
+    lines.findLastIndex((line) => (weight += estimateConsoleLineCost(line)) > MAX_CONSOLE_LINES) + 1,
   );
   Object.assign(state, { lines: lines.slice(first), dropped: state.dropped + Math.max(0, first) });
 }
 
-function hear(
+function applyOutputEvent(
   state: ConsoleState,
   { cleared, dropped, lines, progress, question }: EventPayload<'console.output'>,
 ): void {
@@ -55,9 +55,9 @@ function hear(
 }
 
 /** Masks the passwords in a command before it is echoed. */
-function withoutPassword(text: string): string {
+function maskPasswords(text: string): string {
   const withoutAuth = text.replace(/(add_?auth\s+\S+\s+[^\s:]*:).*/gi, '$1••••••');
-  return withoutAuth.replace(/(?<=\bconnect\s+)\S+|\bzk:\/\/\S+/gi, maskLogins);
+  return withoutAuth.replace(/(?<=\bconnect\s+)\S+|\bzk:\/\/\S+/gi, maskEmbeddedPasswords);
 }
 
 /** Creates an empty console and loads its command history in the background. */
@@ -74,11 +74,11 @@ function createConsoleState(connectionId: string): ConsoleState {
     question: null,
     failure: null,
   });
-  backend()
+  getBackend()
     .call('console.history', { connectionId, consoleId: state.consoleId })
     .then(
-      (typed) => Object.assign(state, { typed: [...typed, ...state.typed] }),
-      (thrown: unknown) => Object.assign(state, { failure: failureOf(thrown) }),
+      (history) => Object.assign(state, { typed: [...history, ...state.typed] }),
+      (thrown: unknown) => Object.assign(state, { failure: toUiFailure(thrown) }),
     );
   return state;
 }
@@ -88,19 +88,19 @@ async function runCommand(connectionId: string, state: ConsoleState, text: strin
   const running = new AbortController();
   Object.assign(state, { running, failure: null, typed: [...state.typed.filter((each) => each !== text), text] });
   print(state, [
-    { kind: 'typed', parts: [{ text: `${visible(state.directory)}> ` }, { text: harmless(withoutPassword(text)) }] },
+    { kind: 'typed', parts: [{ text: `${escapeForDisplay(state.directory)}> ` }, { text: escapeControlCharacters(maskPasswords(text)) }] },
   ]);
   try {
     Object.assign(
       state,
-      await backend().call(
+      await getBackend().call(
         'console.run',
         { connectionId, consoleId: state.consoleId, text, language: useText().language.value },
         { signal: running.signal },
       ),
     );
   } catch (thrown) {
-    if (!isCancelled(thrown)) state.failure = failureOf(thrown);
+    if (!isCancelledCall(thrown)) state.failure = toUiFailure(thrown);
   } finally {
     Object.assign(state, { running: null, progress: null, question: null });
   }
@@ -109,18 +109,18 @@ async function runCommand(connectionId: string, state: ConsoleState, text: strin
 export const useConsoleStore = defineStore('console', () => {
   const consoles = new Map<string, ConsoleState>();
 
-  backend().on('console.output', (output) => {
-    for (const state of consoles.values()) if (state.consoleId === output.consoleId) hear(state, output);
+  getBackend().on('console.output', (output) => {
+    for (const state of consoles.values()) if (state.consoleId === output.consoleId) applyOutputEvent(state, output);
   });
-  backend().on('connections.closed', ({ connectionId }) => void consoles.delete(connectionId));
+  getBackend().on('connections.closed', ({ connectionId }) => void consoles.delete(connectionId));
   // The backend closes the consoles when it loses its link to the renderer, so each console restarts at the root znode.
-  backend().onLinkState(() => {
+  getBackend().onLinkState(() => {
     for (const state of consoles.values()) Object.assign(state, { consoleId: randomId(), directory: '/' });
   });
 
   function of(connectionId: string): ConsoleState {
-    const present = consoles.get(connectionId);
-    if (present !== undefined) return present;
+    const existing = consoles.get(connectionId);
+    if (existing !== undefined) return existing;
     const state = createConsoleState(connectionId);
     consoles.set(connectionId, state);
     return state;
@@ -134,7 +134,7 @@ export const useConsoleStore = defineStore('console', () => {
    * Submits the input. It is sent as the reply if a prompt is waiting, or else run as a command if no command is
    * running.
    */
-  function enter(connectionId: string): void {
+  function submitInput(connectionId: string): void {
     const state = of(connectionId);
     const { draft, question, running } = state;
     if (question === null && (running !== null || draft.trim() === '')) return;
@@ -142,15 +142,15 @@ export const useConsoleStore = defineStore('console', () => {
     // If the reply cannot be sent, the running command fails too and reports the error.
     void (question === null
       ? run(connectionId, draft)
-      : backend()
+      : getBackend()
           .call('console.answer', { ...idsOf(connectionId), answer: draft })
           .catch(() => undefined));
   }
 
-  const complete = (connectionId: string, text: string): Promise<ConsoleOffers> =>
-    backend()
+  const complete = (connectionId: string, text: string): Promise<ConsoleCompletions> =>
+    getBackend()
       .call('console.complete', { ...idsOf(connectionId), text })
       .catch(() => ({ start: text.length, words: [] }));
 
-  return { of, run, enter, complete };
+  return { of, run, submitInput, complete };
 });

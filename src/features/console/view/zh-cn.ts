@@ -3,9 +3,9 @@
  */
 
 import type * as en from './en.ts';
-import type { Same } from '../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../app/view/i18n/same.ts';
 
-export const consolePanel: Same<typeof en.consolePanel> = {
+export const consolePanelMessages: TranslationOf<typeof en.consolePanelMessages> = {
   welcome: '支持 zkCli 和 zk_shell 的命令，使用独立会话。按 Tab 补全。试试',
   input: '命令',
   output: '控制台输出',

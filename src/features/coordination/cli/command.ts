@@ -1,12 +1,12 @@
 /** The arguments and options of `zooscope locks`. */
 
 import { Option, type Command } from 'commander';
-import type { Environment } from '../../../app/cli/access/passwords.ts';
-import { readPath, readRate } from '../../../app/cli/arguments.ts';
-import type { LookText, OneEnsembleOptions } from '../../../app/cli/one-ensemble-options.ts';
+import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
+import { parsePathArgument, parseRateArgument } from '../../../app/cli/arguments.ts';
+import type { EnsembleTargetArguments, OneEnsembleOptions } from '../../../app/cli/one-ensemble-options.ts';
 import { addQueryCommand } from '../../../app/cli/query-command.ts';
 
-/** `path`: null for the well-known ones; `rate`: nodes a second at most. */
+/** A null `path` searches the well-known paths. `rate` is the maximum number of znodes to read per second. */
 interface LocksTask {
   readonly path: string | null;
   readonly rate: number | null;
@@ -15,7 +15,7 @@ interface LocksTask {
 export interface LocksCommand {
   readonly kind: 'locks';
   readonly task: LocksTask;
-  readonly at: LookText;
+  readonly at: EnsembleTargetArguments;
 }
 
 interface Options extends OneEnsembleOptions {
@@ -26,7 +26,7 @@ export function addLocksCommand(
   program: Command,
   choose: (command: LocksCommand) => void,
   argv: readonly string[],
-  env: Environment,
+  env: EnvironmentVariables,
 ): void {
   addQueryCommand<Options, LocksTask>(program, (task, at) => choose({ kind: 'locks', task, at }), argv, env, {
     name: 'locks',
@@ -34,8 +34,8 @@ export function addLocksCommand(
     description:
       'tell who holds each lock, election, queue and service, and who waits; with a path, everything below it',
     page: 'locks.md',
-    options: [new Option('--rate <nodes>', 'with a path: nodes a second at most').argParser(readRate)],
+    options: [new Option('--rate <nodes>', 'with a path: nodes a second at most').argParser(parseRateArgument)],
     acceptsFiles: true,
-    readTask: (word, { rate }) => ({ path: word === '' ? null : readPath(word), rate: rate ?? null }),
+    readTask: (word, { rate }) => ({ path: word === '' ? null : parsePathArgument(word), rate: rate ?? null }),
   });
 }

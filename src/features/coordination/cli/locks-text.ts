@@ -1,16 +1,19 @@
-/** What `locks` prints: a table of locks, one queue in its order, and what is odd. Pure. */
+/**
+ * Formats the output of `zooscope locks`: the table of locks, the wait queue of one lock, and the findings. These
+ * functions have no side effects.
+ */
 
-import type { Coordination, CoordinationReport, Participant } from '../contract.ts';
+import type { DetectedRecipe, RecipeReport, RecipeParticipantInfo } from '../contract.ts';
 import type { Finding } from '../../../app/contract/finding.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
-import { visible } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { nodeName } from '../../../core/model/zpath.ts';
-import { formatId } from '../../../core/model/zxid.ts';
-import { countText, ageText } from '../../../app/cli/text-format.ts';
-import { describeGap } from '../../sessions/cli/text.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
+import { formatCount, formatCoarseDuration } from '../../../app/cli/text-format.ts';
+import { describeConnectionListGap } from '../../sessions/cli/text.ts';
 import { table } from '../../../app/cli/table.ts';
 
-const KINDS: Readonly<Record<Coordination['kind'], string>> = {
+const KIND_LABELS: Readonly<Record<DetectedRecipe['kind'], string>> = {
   lock: 'lock',
   readWriteLock: 'read-write lock',
   semaphore: 'semaphore',
@@ -23,8 +26,8 @@ const KINDS: Readonly<Record<Coordination['kind'], string>> = {
   nameTable: 'name table',
   sequence: 'sequence',
 };
-/** What its holders do, where that is not to have it. */
-const PARTS: Readonly<Partial<Record<Coordination['kind'], string>>> = {
+/** The label for a holder, for the recipe kinds in which the holder does not hold a lock. */
+const HOLDER_ROLE_LABELS: Readonly<Partial<Record<DetectedRecipe['kind'], string>>> = {
   election: 'leads',
   barrier: 'inside',
   queue: 'taken',
@@ -34,7 +37,7 @@ const PARTS: Readonly<Partial<Record<Coordination['kind'], string>>> = {
   sequence: 'given',
 };
 
-const PLACE_FIELDS = [
+const PARTICIPANT_FIELDS = [
   'node',
   'session',
   'address',
@@ -45,13 +48,13 @@ const PLACE_FIELDS = [
   'sinceMs',
   'mode',
 ] as const;
-const fieldsOf = (one: Participant): Record<string, unknown> => ({
-  ...Object.fromEntries(PLACE_FIELDS.map((name) => [name, one[name]])),
+const toParticipantJson = (one: RecipeParticipantInfo): Record<string, unknown> => ({
+  ...Object.fromEntries(PARTICIPANT_FIELDS.map((name) => [name, one[name]])),
   ...(one.instance === null ? {} : { at: one.instance.address, enabled: one.instance.enabled }),
 });
 
-/** One lock as a line of JSON has it. */
-export function lockFields(one: Coordination, findings: readonly Finding[]): Record<string, unknown> {
+/** Converts one lock or other recipe to the object that `--json` prints. */
+export function toLockJson(one: DetectedRecipe, findings: readonly Finding[]): Record<string, unknown> {
   const {
     path,
     kind,
@@ -66,13 +69,13 @@ export function lockFields(one: Coordination, findings: readonly Finding[]): Rec
     nextNumber = null,
   } = one;
   const [first] = holders;
-  const related = findings.filter((each) => concerns(each, one));
+  const related = findings.filter((each) => isFindingAbout(each, one));
   return {
     path,
     kind,
-    holder: first === undefined ? null : fieldsOf(first),
-    waiting: waiting.map(fieldsOf),
-    holders: holders.map(fieldsOf),
+    holder: first === undefined ? null : toParticipantJson(first),
+    waiting: waiting.map(toParticipantJson),
+    holders: holders.map(toParticipantJson),
     holdersTotal,
     waitingTotal,
     limit,
@@ -88,119 +91,119 @@ export function lockFields(one: Coordination, findings: readonly Finding[]): Rec
   };
 }
 
-const concerns = ({ subject, facts, paths }: Finding, { path }: Coordination): boolean =>
+const isFindingAbout = ({ subject, facts, paths }: Finding, { path }: DetectedRecipe): boolean =>
   (subject.kind === 'node' && subject.path === path) || facts['path'] === path || paths.includes(path);
 
-const whoText = ({ who, session, node, instance }: Participant): string =>
-  visible(instance?.address || (who ?? (session === null ? nodeName(node) : formatId(session)))) +
+const formatParticipant = ({ who, session, node, instance }: RecipeParticipantInfo): string =>
+  escapeForDisplay(instance?.address || (who ?? (session === null ? nodeName(node) : formatHexId(session)))) +
   (instance?.enabled === false ? ' (out of service)' : '');
-/** Empty unless a Dubbo interface has application instances. */
-const applicationsText = ({ dubbo }: Coordination): string =>
+/** Describes the application instances of a Dubbo interface. Returns an empty string if there are none. */
+const formatApplications = ({ dubbo }: DetectedRecipe): string =>
   dubbo?.instances
-    ? `${countText(dubbo.instances)} ${dubbo.instances === 1 ? 'instance' : 'instances'} of ${visible(dubbo.applications.join(', '))}${formatConfidenceLabel(dubbo.exportConfidence)}`
+    ? `${formatCount(dubbo.instances)} ${dubbo.instances === 1 ? 'instance' : 'instances'} of ${escapeForDisplay(dubbo.applications.join(', '))}${formatConfidenceLabel(dubbo.exportConfidence)}`
     : '';
-const whereText = ({ connected, address, lasting }: Participant): string =>
+const formatClientAddress = ({ connected, address, lasting }: RecipeParticipantInfo): string =>
   address ?? (connected === false ? 'not connected' : lasting === true ? 'persistent znode' : '');
-const kindText = ({ kind, confidence, product }: Coordination): string =>
-  `${KINDS[kind]}${product === null || kind === 'service' ? '' : ` of ${visible(product.name)}`}${formatConfidenceLabel(confidence)}`;
-const sinceText = ({ sinceMs }: Participant, nowMs: number): string =>
-  sinceMs === null ? '' : ageText(nowMs - sinceMs);
+const formatKind = ({ kind, confidence, product }: DetectedRecipe): string =>
+  `${KIND_LABELS[kind]}${product === null || kind === 'service' ? '' : ` of ${escapeForDisplay(product.name)}`}${formatConfidenceLabel(confidence)}`;
+const formatParticipantAge = ({ sinceMs }: RecipeParticipantInfo, nowMs: number): string =>
+  sinceMs === null ? '' : formatCoarseDuration(nowMs - sinceMs);
 
-export function locksTable({ found, atMs }: Pick<CoordinationReport, 'found' | 'atMs'>): string {
+export function formatLocksTable({ found, atMs }: Pick<RecipeReport, 'found' | 'atMs'>): string {
   return table(
     ['PATH', 'KIND', 'HOLDER', 'CLIENT', 'FOR', 'WAITING', 'LONGEST'],
     found.map((one) => {
       const { path, kind, holders, holdersTotal, waiting, waitingTotal } = one;
       const [first] = holders;
-      // Consumers do not wait.
+      // The consumers of a service are listed in `waiting`, but they do not wait for anything.
       const [next] = kind === 'service' ? [] : waiting;
-      const others = holdersTotal > 1 ? ` and ${countText(holdersTotal - 1)} more` : '';
+      const others = holdersTotal > 1 ? ` and ${formatCount(holdersTotal - 1)} more` : '';
       return [
-        visible(path),
-        kindText(one),
-        first === undefined ? applicationsText(one) : `${whoText(first)}${others}`,
-        first === undefined ? '' : whereText(first),
-        first === undefined ? '' : sinceText(first, atMs),
-        next === undefined ? '' : countText(waitingTotal),
-        next === undefined ? '' : sinceText(next, atMs),
+        escapeForDisplay(path),
+        formatKind(one),
+        first === undefined ? formatApplications(one) : `${formatParticipant(first)}${others}`,
+        first === undefined ? '' : formatClientAddress(first),
+        first === undefined ? '' : formatParticipantAge(first, atMs),
+        next === undefined ? '' : formatCount(waitingTotal),
+        next === undefined ? '' : formatParticipantAge(next, atMs),
       ];
     }),
   );
 }
 
-/** Those who have it, then those who wait, in their order. */
-export function queueTable(recipe: Coordination, nowMs: number): string {
+/** Formats a table with the holders of a recipe, followed by the waiters in queue order. */
+export function formatLockQueueTable(recipe: DetectedRecipe, nowMs: number): string {
   const { path, kind, holders, waiting, holdersTotal, waitingTotal, limit, nextNumber } = recipe;
   const row =
-    (place: string) =>
-    (one: Participant): string[] => [
-      place,
-      whoText(one),
+    (position: string) =>
+    (one: RecipeParticipantInfo): string[] => [
+      position,
+      formatParticipant(one),
       one.mode ?? '',
-      whereText(one),
-      one.session === null ? '' : formatId(one.session),
-      sinceText(one, nowMs),
-      visible(one.node),
+      formatClientAddress(one),
+      one.session === null ? '' : formatHexId(one.session),
+      formatParticipantAge(one, nowMs),
+      escapeForDisplay(one.node),
     ];
   const rows = [
-    ...holders.map(row(PARTS[kind] ?? 'has it')),
+    ...holders.map(row(HOLDER_ROLE_LABELS[kind] ?? 'has it')),
     ...waiting.map((one, at) => row(kind === 'service' ? 'calls' : String(at + 1))(one)),
   ];
-  const left = holdersTotal + waitingTotal - rows.length;
+  const omitted = holdersTotal + waitingTotal - rows.length;
   const places =
     limit !== null && limit > 1
-      ? `, ${countText(limit)} places`
+      ? `, ${formatCount(limit)} places`
       : nextNumber === undefined
         ? ''
         : `, next number ${nextNumber}`;
-  return `${visible(path)}: ${kindText(recipe)}${places}\n${table(['PLACE', 'WHO', 'MODE', 'CLIENT', 'SESSION', 'FOR', 'NODE'], rows)}${left > 0 ? `and ${countText(left)} more\n` : ''}`;
+  return `${escapeForDisplay(path)}: ${formatKind(recipe)}${places}\n${table(['PLACE', 'WHO', 'MODE', 'CLIENT', 'SESSION', 'FOR', 'NODE'], rows)}${omitted > 0 ? `and ${formatCount(omitted)} more\n` : ''}`;
 }
 
-type Facts = Finding['facts'];
-const text = (facts: Facts, name: string): string => visible(String(facts[name] ?? ''));
-const age = (facts: Facts, name: string): string => ageText(Number(facts[name] ?? 0));
+type FindingValues = Finding['facts'];
+const formatValue = (facts: FindingValues, name: string): string => escapeForDisplay(String(facts[name] ?? ''));
+const formatAgeValue = (facts: FindingValues, name: string): string => formatCoarseDuration(Number(facts[name] ?? 0));
 
-/** What each finding says to people. @param nowMs when it was made */
-const SENTENCES: Readonly<Record<string, (facts: Facts, finding: Finding, nowMs: number) => string>> = {
+/** Maps each finding code to a function that formats its message. `nowMs` is the time of the report. */
+const FINDING_FORMATTERS: Readonly<Record<string, (facts: FindingValues, finding: Finding, nowMs: number) => string>> = {
   holderGone: (facts, _finding, nowMs) => {
     const end =
-      facts['expiresAtMs'] === undefined ? 'at its timeout' : `in ${ageText(Number(facts['expiresAtMs']) - nowMs)}`;
-    const next = facts['next'] === undefined ? '' : `, then ${text(facts, 'next')} gets it`;
-    return `${text(facts, 'path')}: ${text(facts, 'who')} holds it but is not connected to any server; unless it reconnects, its session expires ${end}${next}`;
+      facts['expiresAtMs'] === undefined ? 'at its timeout' : `in ${formatCoarseDuration(Number(facts['expiresAtMs']) - nowMs)}`;
+    const next = facts['next'] === undefined ? '' : `, then ${formatValue(facts, 'next')} gets it`;
+    return `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} holds it but is not connected to any server; unless it reconnects, its session expires ${end}${next}`;
   },
   lastingNode: (facts, { subject }) =>
-    `${subject.kind === 'node' ? visible(subject.path) : ''} is persistent, so it stays after its client has ended; waiting: ${countText(Number(facts['waiting'] ?? 0))}`,
+    `${subject.kind === 'node' ? escapeForDisplay(subject.path) : ''} is persistent, so it stays after its client has ended; waiting: ${formatCount(Number(facts['waiting'] ?? 0))}`,
   lastingInstance: (_facts, { subject }) =>
-    `${subject.kind === 'node' ? visible(subject.path) : ''} is persistent, so it stays registered when the instance stops`,
+    `${subject.kind === 'node' ? escapeForDisplay(subject.path) : ''} is persistent, so it stays registered when the instance stops`,
   twoHolders: (facts) =>
-    `${text(facts, 'path')}: ${text(facts, 'who')} and ${text(facts, 'other')} may both hold it: their libraries ignore each other's znodes by default (${text(facts, 'madeBy')})`,
+    `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} and ${formatValue(facts, 'other')} may both hold it: their libraries ignore each other's znodes by default (${formatValue(facts, 'madeBy')})`,
   heldLong: (facts) =>
-    `${text(facts, 'path')}: ${text(facts, 'who')} holds it and requested it ${age(facts, 'heldMs')} ago; the average is ${age(facts, 'usualMs')}; waiting: ${countText(Number(facts['waiting'] ?? 0))}`,
+    `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} holds it and requested it ${formatAgeValue(facts, 'heldMs')} ago; the average is ${formatAgeValue(facts, 'usualMs')}; waiting: ${formatCount(Number(facts['waiting'] ?? 0))}`,
   deadlock: (facts, { paths }) =>
-    `deadlock: ${text(facts, 'who')} and ${text(facts, 'other')}${Number(facts['clients'] ?? 2) > 2 ? ' and others' : ''} wait for each other at ${paths.map(visible).join(', ')}`,
+    `deadlock: ${formatValue(facts, 'who')} and ${formatValue(facts, 'other')}${Number(facts['clients'] ?? 2) > 2 ? ' and others' : ''} wait for each other at ${paths.map(escapeForDisplay).join(', ')}`,
   emptyFolders: (facts) =>
-    `${countText(Number(facts['count'] ?? 0))} empty znodes below ${text(facts, 'path')} may be left over from locks`,
+    `${formatCount(Number(facts['count'] ?? 0))} empty znodes below ${formatValue(facts, 'path')} may be left over from locks`,
   twoLeaders: (facts) =>
-    `${text(facts, 'path')}: ${text(facts, 'who')} and ${text(facts, 'other')} both claim to be the leader`,
+    `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} and ${formatValue(facts, 'other')} both claim to be the leader`,
   registeredTwice: (facts) =>
-    `${text(facts, 'path')}: ${text(facts, 'address')} is registered ${text(facts, 'count')} times`,
+    `${formatValue(facts, 'path')}: ${formatValue(facts, 'address')} is registered ${formatValue(facts, 'count')} times`,
   noProvider: (facts) => {
-    const who = `${text(facts, 'who')}${Number(facts['count']) > 1 ? ' and others' : ''}`;
+    const who = `${formatValue(facts, 'who')}${Number(facts['count']) > 1 ? ' and others' : ''}`;
     return facts['reason'] === 'interfaceOnly'
-      ? `${text(facts, 'path')}: only application instances are available, but a provider URL is needed by ${who}`
-      : `${text(facts, 'path')}: no provider has the version, group and protocol requested by ${who}`;
+      ? `${formatValue(facts, 'path')}: only application instances are available, but a provider URL is needed by ${who}`
+      : `${formatValue(facts, 'path')}: no provider has the version, group and protocol requested by ${who}`;
   },
   unverifiedProvider: (facts) =>
-    `${text(facts, 'path')}${Number(facts['count']) > 1 ? ` and ${countText(Number(facts['count']) - 1)} more` : ''}: could not determine whether an application instance exports the interface`,
-  noInstance: (facts) => `${text(facts, 'path')}: no instance is registered`,
-  noServingInstance: (facts) => `${text(facts, 'path')}: all instances are out of service`,
+    `${formatValue(facts, 'path')}${Number(facts['count']) > 1 ? ` and ${formatCount(Number(facts['count']) - 1)} more` : ''}: could not determine whether an application instance exports the interface`,
+  noInstance: (facts) => `${formatValue(facts, 'path')}: no instance is registered`,
+  noServingInstance: (facts) => `${formatValue(facts, 'path')}: all instances are out of service`,
 };
 
-/** Says what a report on the whole tree may have missed. */
-function describeCoverage({ coverage, places }: CoordinationReport): string[] {
+/** Describes what a report on the whole tree may have missed. */
+function describeCoverage({ coverage, places }: RecipeReport): string[] {
   if (coverage === null || coverage === 'tree') return [];
   const searched = [
-    ...(places.length === 0 ? [] : [places.map(visible).join(', ')]),
+    ...(places.length === 0 ? [] : [places.map(escapeForDisplay).join(', ')]),
     ...(coverage === 'ephemerals' ? ['the parents of all ephemeral znodes'] : []),
   ].join(' and ');
   return [
@@ -209,23 +212,23 @@ function describeCoverage({ coverage, places }: CoordinationReport): string[] {
   ];
 }
 
-/** The findings, and what could not be examined; for standard error. */
-export function locksNotes(report: CoordinationReport): string {
+/** Formats the findings, and notes on what could not be examined, for standard error. */
+export function formatLocksNotes(report: RecipeReport): string {
   const { found, findings, unreadable, unreadableTotal, more, coverage, gap, setting, atMs } = report;
-  const left = unreadableTotal - unreadable.length;
+  const omitted = unreadableTotal - unreadable.length;
   return [
     ...findings.map(
       (finding) =>
-        (SENTENCES[finding.code]?.(finding.facts, finding, atMs) ?? finding.code) +
+        (FINDING_FORMATTERS[finding.code]?.(finding.facts, finding, atMs) ?? finding.code) +
         formatConfidenceLabel(finding.confidence),
     ),
     ...(found.length > 0 ? [] : ['no locks, elections, queues or services found']),
     ...describeCoverage(report),
     ...(more && coverage === null ? ['the list is incomplete: the search reached its limit'] : []),
-    ...describeGap(gap),
+    ...describeConnectionListGap(gap),
     ...(unreadableTotal === 0
       ? []
-      : [`may not be read: ${unreadable.map(visible).join(', ')}${left > 0 ? ` and ${countText(left)} more` : ''}`]),
+      : [`may not be read: ${unreadable.map(escapeForDisplay).join(', ')}${omitted > 0 ? ` and ${formatCount(omitted)} more` : ''}`]),
     ...(setting === null
       ? []
       : [`to see where holders are and whether they live, in zoo.cfg of each server: ${setting}`]),

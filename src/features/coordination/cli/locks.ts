@@ -1,38 +1,40 @@
-/** `zooscope locks`: who holds what, and who waits, in one ensemble. */
+/** Runs `zooscope locks`, which lists the holders and waiters of the locks in one ensemble. */
 
-import { isThere } from '../../../core/client/presence.ts';
-import type { CoordinationReport } from '../contract.ts';
+import { znodeExists } from '../../../core/client/presence.ts';
+import type { RecipeReport } from '../contract.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
-import { lensFolder } from '../../lenses/node/lens-folder.ts';
+import { createCustomLensFolder } from '../../lenses/node/lens-folder.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { findKnown, readOne, searchAll, type About } from '../service/finder.ts';
-import { nodesOfEndpoint } from '../../../app/service/scan/nodes.ts';
+import { findRecipesWithinBudget, readRecipeAtPath, scanForAllRecipes, type RecipeSearchContext } from '../service/finder.ts';
+import { createEndpointNodeReads } from '../../../app/service/scan/nodes.ts';
 import { loadLenses } from '../../lenses/service/shelf.ts';
 import { listEphemeralPaths } from '../../sessions/service/client-book.ts';
-import { findSessions } from '../../sessions/service/find-sessions.ts';
-import type { Endpoint } from '../../../core/transfer/endpoint.ts';
-import { countText } from '../../../app/cli/text-format.ts';
-import { endpointOf } from '../../../app/cli/endpoint-of.ts';
+import { lookUpSessions } from '../../sessions/service/find-sessions.ts';
+import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import { formatCount } from '../../../app/cli/text-format.ts';
+import { toTransferEndpoint } from '../../../app/cli/endpoint-of.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
-import { lockFields, locksNotes, locksTable, queueTable } from './locks-text.ts';
-import { noSessionText } from '../../../app/cli/one-ensemble.ts';
-import { EXIT_NOT_KNOWN, runQuery, type QueryDeps } from '../../../app/cli/run-query.ts';
+import { toLockJson, formatLocksNotes, formatLocksTable, formatLockQueueTable } from './locks-text.ts';
+import { describeSessionFailure } from '../../../app/cli/one-ensemble.ts';
+import { EXIT_UNKNOWN, runQuery, type QueryDeps } from '../../../app/cli/run-query.ts';
 import { openEnsembleOrFiles, type EnsembleOrFiles } from '../../data-dir/cli/ensemble-or-files.ts';
 import type { LocksCommand } from './command.ts';
 
-/** There is more than was looked at, or something may not be read. */
-const EXIT_NOT_ALL = 1;
-/** Between two words on how far it is. */
-const PROGRESS_EVERY_MS = 5_000;
+/** The exit code if the search did not cover every znode, or if some znodes were not readable. */
+const EXIT_INCOMPLETE = 1;
+const PROGRESS_INTERVAL_MS = 5_000;
 
-interface LocksOptions {
-  /** Null: the well-known paths, and as much of the tree as fits into the request budget. */
+interface ListLocksOptions {
+  /**
+   * The path to search. If null, the command searches the well-known paths and as much of the tree as the request
+   * budget allows.
+   */
   readonly path: string | null;
-  /** Nodes a second at most. */
+  /** The maximum number of znodes to read per second. */
   readonly rate: number | null;
   readonly json: boolean;
-  /** The app's directory, which holds the user's own lenses. */
+  /** The app's data directory, which holds the user's custom lenses. */
   readonly dataDirectory: string;
   readonly stdout: (text: string) => void;
   readonly stderr: (text: string) => void;
@@ -50,24 +52,24 @@ export function runLocks(options: QueryDeps & { readonly command: LocksCommand }
     async answer(ensemble, say) {
       if (ensemble.stands)
         return listLocks(ensemble, { ...task, json: at.json, dataDirectory, stdout, stderr, signal });
-      say(noSessionText(ensemble));
-      return EXIT_NOT_KNOWN;
+      say(describeSessionFailure(ensemble));
+      return EXIT_UNKNOWN;
     },
   });
 }
 
-/** @returns the exit code @throws what an export throws */
-async function listLocks(ensemble: EnsembleOrFiles, options: LocksOptions): Promise<number> {
+/** Finds and prints the locks, and returns the exit code. Throws the same errors as an export. */
+async function listLocks(ensemble: EnsembleOrFiles, options: ListLocksOptions): Promise<number> {
   const { path, json, stdout, stderr, signal } = options;
-  const endpoint = endpointOf(ensemble, signal);
-  const { lenses } = await loadLenses(lensFolder(options.dataDirectory));
-  const about: About =
+  const endpoint = toTransferEndpoint(ensemble, signal);
+  const { lenses } = await loadLenses(createCustomLensFolder(options.dataDirectory));
+  const context: RecipeSearchContext =
     ensemble.past === undefined
       ? {
           signal,
           lenses,
           nowMs: nodeClock.wallMs(),
-          findPlaces: (sessions, own) => findSessions(ensemble.asking, sessions, own),
+          findPlaces: (sessions, own) => lookUpSessions(ensemble.asking, sessions, own),
         }
       : {
           signal,
@@ -77,34 +79,34 @@ async function listLocks(ensemble: EnsembleOrFiles, options: LocksOptions): Prom
         };
   const listEphemerals = (): Promise<string[] | null> =>
     listEphemeralPaths(ensemble.asking, ensemble.client.chroot, signal);
-  const one = path === null ? null : await readOne(nodesOfEndpoint(endpoint), path, false, about);
+  const singleReport = path === null ? null : await readRecipeAtPath(createEndpointNodeReads(endpoint), path, false, context);
   const report =
-    one ??
+    singleReport ??
     (path === null
-      ? await findKnown(nodesOfEndpoint(endpoint), null, about, { listEphemerals })
-      : await search(endpoint, path, options, about));
-  if (json) for (const found of report.found) stdout(jsonLine(lockFields(found, report.findings)));
-  else if (one?.found[0] !== undefined) stdout(queueTable(one.found[0], report.atMs));
-  else if (report.found.length > 0) stdout(locksTable(report));
-  stderr(locksNotes(report));
-  return report.more || report.unreadableTotal > 0 ? EXIT_NOT_ALL : 0;
+      ? await findRecipesWithinBudget(createEndpointNodeReads(endpoint), null, context, { listEphemerals })
+      : await searchSubtree(endpoint, path, options, context));
+  if (json) for (const found of report.found) stdout(jsonLine(toLockJson(found, report.findings)));
+  else if (singleReport?.found[0] !== undefined) stdout(formatLockQueueTable(singleReport.found[0], report.atMs));
+  else if (report.found.length > 0) stdout(formatLocksTable(report));
+  stderr(formatLocksNotes(report));
+  return report.more || report.unreadableTotal > 0 ? EXIT_INCOMPLETE : 0;
 }
 
-async function search(
-  endpoint: Endpoint,
+async function searchSubtree(
+  endpoint: TransferEndpoint,
   path: string,
-  { rate, stderr }: LocksOptions,
-  about: About,
-): Promise<CoordinationReport> {
+  { rate, stderr }: ListLocksOptions,
+  context: RecipeSearchContext,
+): Promise<RecipeReport> {
   const client = await endpoint.prepare();
-  if (!(await isThere(client, path))) throw new KeeperError(ErrorCode.NoNode, path);
-  const total = await endpoint.countAt(path);
-  if (total !== null) stderr(`going through ${countText(total)} nodes below ${path}\n`);
-  let told = nodeClock.monotonicMs();
+  if (!(await znodeExists(client, path))) throw new KeeperError(ErrorCode.NoNode, path);
+  const total = await endpoint.countSubtree(path);
+  if (total !== null) stderr(`going through ${formatCount(total)} nodes below ${path}\n`);
+  let lastProgressMs = nodeClock.monotonicMs();
   const onProgress = (nodes: number, found: number): void => {
-    if (nodeClock.monotonicMs() - told < PROGRESS_EVERY_MS) return;
-    told = nodeClock.monotonicMs();
-    stderr(`${countText(nodes)} nodes, ${countText(found)} found\n`);
+    if (nodeClock.monotonicMs() - lastProgressMs < PROGRESS_INTERVAL_MS) return;
+    lastProgressMs = nodeClock.monotonicMs();
+    stderr(`${formatCount(nodes)} nodes, ${formatCount(found)} found\n`);
   };
-  return searchAll(endpoint, { path, nodesPerSecondMax: rate, onProgress }, about);
+  return scanForAllRecipes(endpoint, { path, nodesPerSecondMax: rate, onProgress }, context);
 }

@@ -1,35 +1,35 @@
 /** Lets a product's lens overrule what generic pattern matching made of that product's znodes. */
 
-import type { Coordination } from '../contract.ts';
-import type { Product } from '../../lenses/contract.ts';
-import type { ProductOwnership } from '../../lenses/core/ownership.ts';
-import type { Found } from './look.ts';
+import type { DetectedRecipe } from '../contract.ts';
+import type { DetectedProduct } from '../../lenses/contract.ts';
+import type { ProductOwnershipResolver } from '../../lenses/core/ownership.ts';
+import type { RecipeMatch } from './look.ts';
 
 /** Marks the recipes that a product owns, and corrects or removes those that were only guessed. */
-export async function deferToLenses(found: readonly Found[], ownership: ProductOwnership): Promise<Found[]> {
-  const results: Found[] = [];
+export async function applyLensOwnership(found: readonly RecipeMatch[], ownership: ProductOwnershipResolver): Promise<RecipeMatch[]> {
+  const results: RecipeMatch[] = [];
   // The request budget may run out, so the recipes that a lens is most likely to correct come first.
-  for (const one of found.toSorted((a, b) => Number(isDoubtful(b)) - Number(isDoubtful(a)))) {
-    const { path, holders, waiting } = one.coordination;
+  for (const match of found.toSorted((a, b) => Number(isDoubtful(b)) - Number(isDoubtful(a)))) {
+    const { path, holders, waiting } = match.coordination;
     const participants = [...holders.slice(0, 1), ...waiting.slice(0, 1)].map(({ node }) => node);
     const product = await ownership.findOwner(path, participants);
-    const result = product === null ? one : product === undefined ? markUnverified(one) : assign(one, product);
+    const result = product === null ? match : product === undefined ? markUnverified(match) : assignProduct(match, product);
     if (result !== null) results.push(result);
   }
   return results;
 }
 
-const isDoubtful = ({ coordination: { confidence, holders, waiting } }: Found): boolean =>
+const isDoubtful = ({ coordination: { confidence, holders, waiting } }: RecipeMatch): boolean =>
   confidence !== 'confirmed' || [...holders, ...waiting].some(({ lasting }) => lasting === true);
 
 /** A product might have a reason for a persistent participant, so it must not be offered for deletion. */
-const markUnverified = (found: Found): Found =>
+const markUnverified = (found: RecipeMatch): RecipeMatch =>
   isDoubtful(found) && found.recipe.ephemeral && found.coordination.kind !== 'service'
     ? { ...found, coordination: { ...found.coordination, confidence: 'inferred' } }
     : found;
 
-function assign(found: Found, { lens, name, root, certain }: Product): Found | null {
-  const coordination: Coordination = { ...found.coordination, product: { lens, name, root } };
+function assignProduct(found: RecipeMatch, { lens, name, root, certain }: DetectedProduct): RecipeMatch | null {
+  const coordination: DetectedRecipe = { ...found.coordination, product: { lens, name, root } };
   if (coordination.confidence === 'confirmed') return { ...found, coordination };
   const { path, kind, holders, madeBy } = coordination;
   const confidence = certain ? 'confirmed' : 'inferred';

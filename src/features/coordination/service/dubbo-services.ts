@@ -1,55 +1,55 @@
 /** Adds the Dubbo lens's details to each Dubbo interface, so that the Services view and the lens agree. */
 
-import type { Coordination } from '../contract.ts';
-import { RegistryReader, type InterfaceListing, type Service } from '../../lenses/core/dubbo/registry.ts';
-import { accepts, paramOf, parseUrl, toOffer } from '../../lenses/core/dubbo/url.ts';
-import type { Reader } from '../../lenses/core/kit/reader.ts';
-import { Tree } from '../../lenses/core/kit/tree.ts';
+import type { DetectedRecipe } from '../contract.ts';
+import { DubboRegistryReader, type DubboInterfaceListing, type DubboService } from '../../lenses/core/dubbo/registry.ts';
+import { consumerAcceptsOffer, getDubboUrlParam, parseDubboRegistryUrl, toDubboServiceOffer } from '../../lenses/core/dubbo/url.ts';
+import type { LensReader } from '../../lenses/core/kit/reader.ts';
+import { LensTree } from '../../lenses/core/kit/tree.ts';
 import { nodeName, parentPath } from '../../../core/model/zpath.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
-import type { Found } from './look.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
+import type { RecipeMatch } from './look.ts';
 
 const MAX_CONCURRENCY = 4;
 
-export const isDubboInterface = ({ coordination }: Found): boolean =>
+export const isDubboInterface = ({ coordination }: RecipeMatch): boolean =>
   coordination.kind === 'service' && coordination.madeBy === 'Dubbo';
 
 /** The recipe has the names of all providers and consumers, even of those that are not shown. */
-const toListing = ({ recipe }: Found) =>
+const toListing = ({ recipe }: RecipeMatch) =>
   ({
     providers: recipe.holders.map(({ node }) => nodeName(node)),
     consumers: recipe.waiting.map(({ node }) => nodeName(node)),
-  }) satisfies InterfaceListing;
+  }) satisfies DubboInterfaceListing;
 
-function hasUnmatchedConsumer(found: Found): boolean {
+function hasUnmatchedConsumer(found: RecipeMatch): boolean {
   const { providers, consumers } = toListing(found);
-  const offers = providers.flatMap((name) => parseUrl(name) ?? []).map(toOffer);
-  return consumers.flatMap((name) => parseUrl(name) ?? []).some((url) => !offers.some((each) => accepts(url, each)));
+  const offers = providers.flatMap((name) => parseDubboRegistryUrl(name) ?? []).map(toDubboServiceOffer);
+  return consumers.flatMap((name) => parseDubboRegistryUrl(name) ?? []).some((url) => !offers.some((each) => consumerAcceptsOffer(url, each)));
 }
 
 /**
  * Returns `found` in the same order, with the Dubbo details added. An interface stays incomplete if the reader's
  * request budget runs out.
  */
-export async function resolveDubboServices(found: readonly Found[], reader: Reader): Promise<Found[]> {
-  const registries = new Map<string, RegistryReader>();
+export async function resolveDubboServices(found: readonly RecipeMatch[], reader: LensReader): Promise<RecipeMatch[]> {
+  const registries = new Map<string, DubboRegistryReader>();
   const interfaces = found.filter(isDubboInterface);
   // The budget goes first to the interfaces that may have a problem.
   const ordered = new Set([...interfaces.filter(hasUnmatchedConsumer), ...interfaces]);
-  const resolved = await mapPooled([...ordered], MAX_CONCURRENCY, reader.source.signal, async (one) => {
-    const path = one.coordination.path.replace(/(?<=.)\/providers$/, '');
+  const resolved = await mapWithConcurrency([...ordered], MAX_CONCURRENCY, reader.source.signal, async (match) => {
+    const path = match.coordination.path.replace(/(?<=.)\/providers$/, '');
     const root = parentPath(path) ?? '/';
-    const registry = registries.get(root) ?? new RegistryReader(new Tree(reader, root));
+    const registry = registries.get(root) ?? new DubboRegistryReader(new LensTree(reader, root));
     registries.set(root, registry);
     const ruleFiles = await registry.listRuleFiles();
-    const dubbo = await registry.readService(nodeName(path), toListing(one));
-    return [one, { ...one, dubbo, coordination: describe(one.coordination, dubbo, ruleFiles) }] as const;
+    const dubbo = await registry.readService(nodeName(path), toListing(match));
+    return [match, { ...match, dubbo, coordination: describe(match.coordination, dubbo, ruleFiles) }] as const;
   });
-  const replacements = new Map<Found, Found>(resolved);
-  return found.map((one) => replacements.get(one) ?? one);
+  const replacements = new Map<RecipeMatch, RecipeMatch>(resolved);
+  return found.map((match) => replacements.get(match) ?? match);
 }
 
-function describe(coordination: Coordination, service: Service, ruleFiles: readonly string[]): Coordination {
+function describe(coordination: DetectedRecipe, service: DubboService, ruleFiles: readonly string[]): DetectedRecipe {
   const { offers, instances, isComplete } = service;
   const states = new Map(service.providers.map(({ path, state }) => [path, state]));
   return {
@@ -70,10 +70,10 @@ function describe(coordination: Coordination, service: Service, ruleFiles: reado
 
 /** A rule file is named after its interface (`NAME:VERSION:GROUP.TYPE`) or its application (`NAME.TYPE`). */
 function hasPlainRouting(
-  { name, providers, consumers, instances, rules }: Service,
+  { name, providers, consumers, instances, rules }: DubboService,
   ruleFiles: readonly string[],
 ): boolean {
-  const subjects = new Set([name, ...[...providers, ...consumers].map((url) => paramOf(url, 'application'))]);
+  const subjects = new Set([name, ...[...providers, ...consumers].map((url) => getDubboUrlParam(url, 'application'))]);
   const withInstance = providers.filter(({ hasInstance }) => hasInstance).length;
   const addresses = new Set(providers.map(({ address }) => address));
   return (

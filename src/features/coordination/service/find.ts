@@ -6,15 +6,15 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
-import { lookAt, type Found, type LookWish } from './look.ts';
-import type { NodeReader } from '../../../app/service/scan/nodes.ts';
-import { isEmptyFolder } from './places.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
+import { inspectRecipeNode, type RecipeMatch, type RecipeInspectOptions } from './look.ts';
+import type { BudgetedNodeReader } from '../../../app/service/scan/nodes.ts';
+import { isEmptyRecipeParent } from './places.ts';
 
-const AT_ONCE_MAX = 16;
+const MAX_CONCURRENCY = 16;
 
-export interface Findable {
-  readonly found: readonly Found[];
+export interface RecipeScanResult {
+  readonly found: readonly RecipeMatch[];
   /** The paths of empty parent znodes, which recipes may have left behind. */
   readonly empty: readonly string[];
   /** Whether a limit stopped the scan before it had covered everything. */
@@ -22,32 +22,32 @@ export interface Findable {
 }
 
 /** @param maxDepth The number of levels to scan below each root. */
-export async function findBelow(
-  reader: NodeReader,
-  places: readonly string[],
-  wish: LookWish,
-  depthMax: number,
+export async function findRecipesBelow(
+  reader: BudgetedNodeReader,
+  roots: readonly string[],
+  options: RecipeInspectOptions,
+  maxDepth: number,
   signal: CancelSignal,
-): Promise<Findable> {
-  const found: Found[] = [];
+): Promise<RecipeScanResult> {
+  const found: RecipeMatch[] = [];
   const empty: string[] = [];
   let more = false;
-  const ownTurn = new Set(places);
-  const queues = places.map((path) => [{ path, depth: 0 }]);
-  while (!reader.isSpent && queues.some((queue) => queue.length > 0)) {
-    const turn = queues.flatMap((queue) =>
-      queue.splice(0, queues.length === 1 ? queue.length : AT_ONCE_MAX).map((next) => ({ ...next, queue })),
+  const rootSet = new Set(roots);
+  const queues = roots.map((path) => [{ path, depth: 0 }]);
+  while (!reader.isBudgetSpent && queues.some((queue) => queue.length > 0)) {
+    const batch = queues.flatMap((queue) =>
+      queue.splice(0, queues.length === 1 ? queue.length : MAX_CONCURRENCY).map((next) => ({ ...next, queue })),
     );
-    await mapPooled(turn, AT_ONCE_MAX, signal, async ({ path, depth, queue }) => {
-      if (depth > 0 && ownTurn.has(path)) return;
-      const looked = await lookAt(reader, path, wish);
-      if (looked === null) return;
-      if (looked.kind === 'found') found.push(looked.found);
-      if (looked.names === null || (depth === depthMax && looked.names.length > 0)) more = true;
-      else if (looked.names.length > 0)
-        for (const name of looked.names) queue.push({ path: joinPath(path, name), depth: depth + 1 });
-      else if (looked.kind === 'folder' && isEmptyFolder(path, looked.stat)) empty.push(path);
+    await mapWithConcurrency(batch, MAX_CONCURRENCY, signal, async ({ path, depth, queue }) => {
+      if (depth > 0 && rootSet.has(path)) return;
+      const inspection = await inspectRecipeNode(reader, path, options);
+      if (inspection === null) return;
+      if (inspection.kind === 'found') found.push(inspection.found);
+      if (inspection.names === null || (depth === maxDepth && inspection.names.length > 0)) more = true;
+      else if (inspection.names.length > 0)
+        for (const name of inspection.names) queue.push({ path: joinPath(path, name), depth: depth + 1 });
+      else if (inspection.kind === 'folder' && isEmptyRecipeParent(path, inspection.stat)) empty.push(path);
     });
   }
-  return { found, empty, more: more || reader.isSpent };
+  return { found, empty, more: more || reader.isBudgetSpent };
 }

@@ -2,35 +2,35 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { onCancel } from '../../../core/base/signal.ts';
-import type { CoordinationReport } from '../contract.ts';
+import type { RecipeReport } from '../contract.ts';
 import type { Lens } from '../../lenses/core/kit/lens.ts';
-import { isWithin, nodeName, parentPath } from '../../../core/model/zpath.ts';
-import { readName } from '../../../core/recipes/names.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
-import { Control } from '../../../core/transfer/control.ts';
-import type { Endpoint } from '../../../core/transfer/endpoint.ts';
-import { findCandidates } from './candidates.ts';
-import { findBelow, type Findable } from './find.ts';
-import { lookAt, type LookWish } from './look.ts';
-import { NodeReader, nodesOfEndpoint, type Nodes } from '../../../app/service/scan/nodes.ts';
-import { usualPlaces } from './places.ts';
-import { reportOf, RESERVED_REQUESTS, type FindPlaces } from './report.ts';
-import { searchBelow } from './search.ts';
-import { scanSmallTree } from './small-tree.ts';
+import { isInSubtree, nodeName, parentPath } from '../../../core/model/zpath.ts';
+import { parseRecipeNodeName } from '../../../core/recipes/names.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
+import { JobController } from '../../../core/transfer/control.ts';
+import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import { findRecipeCandidates } from './candidates.ts';
+import { findRecipesBelow, type RecipeScanResult } from './find.ts';
+import { inspectRecipeNode, type RecipeInspectOptions } from './look.ts';
+import { BudgetedNodeReader, createEndpointNodeReads, type NodeReadOperations } from '../../../app/service/scan/nodes.ts';
+import { findWellKnownRecipePaths } from './places.ts';
+import { buildRecipeReport, REQUESTS_RESERVED_FOR_REPORT, type SessionLocator } from './report.ts';
+import { scanSubtreeForRecipes } from './search.ts';
+import { scanSmallTreeForRecipes } from './small-tree.ts';
 
 /** The request budget of the automatic search, which runs without the user's confirmation. */
-export const FIND_REQUESTS_MAX = 1_000;
+export const MAX_RECIPE_FIND_REQUESTS = 1_000;
 /** The scan of the tree leaves this many requests for inspecting what it finds. */
-const CANDIDATE_REQUESTS_MIN = 200;
+const MIN_CANDIDATE_REQUESTS = 200;
 const MAX_CONCURRENCY = 16;
-const DEPTH_MAX = 4;
+const MAX_DEPTH = 4;
 /** The maximum number of holders, and of waiters, that are listed when a single recipe is read. */
-const QUEUE_MAX = 1_000;
-const HOLDERS_LISTED = 50;
-const WAITING_LISTED = 20;
+const MAX_DETAIL_PARTICIPANTS = 1_000;
+const MAX_LISTED_HOLDERS = 50;
+const MAX_LISTED_WAITERS = 20;
 
-export interface About {
-  readonly findPlaces: FindPlaces;
+export interface RecipeSearchContext {
+  readonly findPlaces: SessionLocator;
   /** The lenses that overrule generic pattern matching. The default is the built-in ones. */
   readonly lenses?: readonly Lens[];
   /** The current wall-clock time, in milliseconds since the epoch. */
@@ -38,15 +38,15 @@ export interface About {
   readonly signal: CancelSignal;
 }
 
-const wishAt = (nowMs: number): LookWish => ({
-  holdersMax: HOLDERS_LISTED,
-  waitingMax: WAITING_LISTED,
+const createInspectOptions = (nowMs: number): RecipeInspectOptions => ({
+  holdersMax: MAX_LISTED_HOLDERS,
+  waitingMax: MAX_LISTED_WAITERS,
   watch: false,
   nowMs,
 });
 
 /** Where to search besides the well-known paths. */
-export interface Hints {
+export interface RecipeSearchHints {
   /** The paths at which an earlier search found recipes. */
   readonly also?: readonly string[];
   /**
@@ -60,24 +60,24 @@ export interface Hints {
  * Searches below `path`. If it is null, searches the well-known paths and then the rest of the tree. At most
  * MAX_RECIPE_FIND_REQUESTS requests are sent.
  */
-export async function findKnown(
-  nodes: Nodes,
+export async function findRecipesWithinBudget(
+  nodes: NodeReadOperations,
   path: string | null,
-  about: About,
-  hints: Hints = {},
-): Promise<CoordinationReport> {
-  const reader = new NodeReader(nodes, FIND_REQUESTS_MAX - RESERVED_REQUESTS);
-  const places = path === null ? [...new Set([...(await usualPlaces(reader)), ...(hints.also ?? [])])] : [path];
-  const known = await findBelow(reader, places, wishAt(about.nowMs), DEPTH_MAX, about.signal);
-  if (path !== null) return reportOf(known, { ...about, reader, places });
-  const { found, coverage } = await findElsewhere(reader, places, about, hints);
-  return reportOf(
+  context: RecipeSearchContext,
+  hints: RecipeSearchHints = {},
+): Promise<RecipeReport> {
+  const reader = new BudgetedNodeReader(nodes, MAX_RECIPE_FIND_REQUESTS - REQUESTS_RESERVED_FOR_REPORT);
+  const roots = path === null ? [...new Set([...(await findWellKnownRecipePaths(reader)), ...(hints.also ?? [])])] : [path];
+  const known = await findRecipesBelow(reader, roots, createInspectOptions(context.nowMs), MAX_DEPTH, context.signal);
+  if (path !== null) return buildRecipeReport(known, { ...context, reader, places: roots });
+  const { found, coverage } = await findElsewhere(reader, roots, context, hints);
+  return buildRecipeReport(
     { ...known, found: [...known.found, ...found] },
     {
-      ...about,
+      ...context,
       reader,
       coverage: known.more || reader.unreadableTotal > 0 ? 'partial' : coverage,
-      places: [...places, ...found.map(({ coordination }) => coordination.path)],
+      places: [...roots, ...found.map(({ coordination }) => coordination.path)],
     },
   );
 }
@@ -87,71 +87,71 @@ export async function findKnown(
  * code.
  */
 async function findElsewhere(
-  reader: NodeReader,
-  places: readonly string[],
-  { nowMs, signal }: About,
-  { listEphemerals }: Hints,
-): Promise<Pick<Findable, 'found'> & Pick<CoordinationReport, 'coverage'>> {
-  const scanBudget = Math.max(0, reader.remaining - CANDIDATE_REQUESTS_MIN);
-  const scan = await scanSmallTree(reader.fork(scanBudget), new Set(places), signal);
-  const ephemerals = scan.isComplete || reader.isSpent ? null : ((await listEphemerals?.()) ?? null);
+  reader: BudgetedNodeReader,
+  roots: readonly string[],
+  { nowMs, signal }: RecipeSearchContext,
+  { listEphemerals }: RecipeSearchHints,
+): Promise<Pick<RecipeScanResult, 'found'> & Pick<RecipeReport, 'coverage'>> {
+  const scanBudget = Math.max(0, reader.remaining - MIN_CANDIDATE_REQUESTS);
+  const scan = await scanSmallTreeForRecipes(reader.fork(scanBudget), new Set(roots), signal);
+  const ephemerals = scan.isComplete || reader.isBudgetSpent ? null : ((await listEphemerals?.()) ?? null);
   // A registry may have thousands of parents, so the znodes that are named like locks come first.
-  const toCandidates = (paths: readonly string[]): string[] => paths.flatMap((path) => findCandidates(path, true));
+  const toCandidates = (paths: readonly string[]): string[] => paths.flatMap((path) => findRecipeCandidates(path, true));
   const listed = [...toCandidates(ephemerals?.filter(isLockName) ?? []), ...toCandidates(ephemerals ?? [])];
   // A well-known path such as /app/leases may be one half of a semaphore.
-  const semaphores = places.filter((place) => place.endsWith('/leases')).map((place) => parentPath(place) ?? '/');
+  const semaphores = roots.filter((root) => root.endsWith('/leases')).map((root) => parentPath(root) ?? '/');
   const candidates = [...new Set([...semaphores, ...listed, ...scan.candidates])].filter(
-    (candidate) => !places.some((place) => isWithin(candidate, place)),
+    (candidate) => !roots.some((root) => isInSubtree(candidate, root)),
   );
   const inspector = reader.fork(reader.remaining);
-  const inspected = await mapPooled(candidates.slice(0, inspector.remaining), MAX_CONCURRENCY, signal, (path) =>
-    lookAt(inspector, path, wishAt(nowMs)),
+  const inspected = await mapWithConcurrency(candidates.slice(0, inspector.remaining), MAX_CONCURRENCY, signal, (path) =>
+    inspectRecipeNode(inspector, path, createInspectOptions(nowMs)),
   );
   const found = inspected.flatMap((result) => (result?.kind === 'found' ? [result.found] : []));
   const hasUnlisted = inspected.some((result) => result?.names === null);
-  if (inspector.isSpent || inspector.unreadableTotal > 0 || hasUnlisted) return { found, coverage: 'partial' };
+  if (inspector.isBudgetSpent || inspector.unreadableTotal > 0 || hasUnlisted) return { found, coverage: 'partial' };
   return { found, coverage: scan.isComplete ? 'tree' : ephemerals === null ? 'partial' : 'ephemerals' };
 }
 
-const isLockName = (path: string): boolean => readName(nodeName(path))?.row?.sequential === true;
+const isLockName = (path: string): boolean => parseRecipeNodeName(nodeName(path))?.row?.sequential === true;
 
 /**
  * Reads the recipe at a path with its holders and waiters. Returns null if the path has no recipe.
  *
  * @param watch Whether to set watches that fire when participants are added or removed.
  */
-export async function readOne(
-  nodes: Nodes,
+export async function readRecipeAtPath(
+  nodes: NodeReadOperations,
   path: string,
   watch: boolean,
-  about: About,
-): Promise<CoordinationReport | null> {
-  const reader = new NodeReader(nodes, Infinity);
-  const looked = await lookAt(reader, path, {
-    nowMs: about.nowMs,
+  context: RecipeSearchContext,
+): Promise<RecipeReport | null> {
+  const reader = new BudgetedNodeReader(nodes, Infinity);
+  const inspection = await inspectRecipeNode(reader, path, {
+    nowMs: context.nowMs,
     watch,
-    holdersMax: QUEUE_MAX,
-    waitingMax: QUEUE_MAX,
+    holdersMax: MAX_DETAIL_PARTICIPANTS,
+    waitingMax: MAX_DETAIL_PARTICIPANTS,
   });
-  if (looked?.kind !== 'found') return null;
-  const report = await reportOf(
-    { found: [looked.found], empty: [], more: false },
-    { ...about, reader, places: [path] },
+  if (inspection?.kind !== 'found') return null;
+  const report = await buildRecipeReport(
+    { found: [inspection.found], empty: [], more: false },
+    { ...context, reader, places: [path] },
   );
   return report.found.length === 0 ? null : report;
 }
 
 /** Finds all recipes below a path in an in-memory tree, without a request budget. */
-export async function findAll(nodes: Nodes, path: string, about: About): Promise<CoordinationReport> {
-  const reader = new NodeReader(nodes, Infinity);
-  return reportOf(await findBelow(reader, [path], wishAt(about.nowMs), Infinity, about.signal), {
-    ...about,
+export async function findAllRecipesInMemory(nodes: NodeReadOperations, path: string, context: RecipeSearchContext): Promise<RecipeReport> {
+  const reader = new BudgetedNodeReader(nodes, Infinity);
+  return buildRecipeReport(await findRecipesBelow(reader, [path], createInspectOptions(context.nowMs), Infinity, context.signal), {
+    ...context,
     reader,
     places: [path],
   });
 }
 
-export interface SearchWish {
+export interface RecipeScanOptions {
   readonly path: string;
   readonly nodesPerSecondMax: number | null;
   readonly onProgress: (nodes: number, found: number) => void;
@@ -162,21 +162,21 @@ export interface SearchWish {
  *
  * @throws The same errors as an export job, or CancelledError.
  */
-export async function searchAll(
-  endpoint: Endpoint,
-  { path, nodesPerSecondMax, onProgress }: SearchWish,
-  about: About,
-): Promise<CoordinationReport> {
-  const control = new Control(endpoint.clock, nodesPerSecondMax, () => undefined);
-  const stop = onCancel(about.signal, () => control.cancel());
+export async function scanForAllRecipes(
+  endpoint: TransferEndpoint,
+  { path, nodesPerSecondMax, onProgress }: RecipeScanOptions,
+  context: RecipeSearchContext,
+): Promise<RecipeReport> {
+  const control = new JobController(endpoint.clock, nodesPerSecondMax, () => undefined);
+  const stop = onCancel(context.signal, () => control.cancel());
   try {
-    const reader = new NodeReader(nodesOfEndpoint(endpoint), Infinity);
-    const found = await searchBelow(
+    const reader = new BudgetedNodeReader(createEndpointNodeReads(endpoint), Infinity);
+    const found = await scanSubtreeForRecipes(
       path,
-      { endpoint, reader, wish: wishAt(about.nowMs), control, onProgress },
-      about.signal,
+      { endpoint, reader, wish: createInspectOptions(context.nowMs), control, onProgress },
+      context.signal,
     );
-    return { ...(await reportOf(found, { ...about, reader, places: [path] })), requests: endpoint.requests };
+    return { ...(await buildRecipeReport(found, { ...context, reader, places: [path] })), requests: endpoint.requests };
   } finally {
     stop();
   }

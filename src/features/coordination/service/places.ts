@@ -4,13 +4,13 @@
  */
 
 import type { Stat } from '../../../core/model/stat.ts';
-import { NAME_TABLE_FOLDERS, SEQUENCE_FOLDERS } from '../../../core/recipes/naming.ts';
-import { inNamespaces, NAMESPACE_CHILDREN_MAX } from '../../../app/core/discovery/namespaces.ts';
-import { WELL_KNOWN } from '../../../app/core/discovery/well-known.ts';
-import type { NodeReader } from '../../../app/service/scan/nodes.ts';
+import { NAME_TABLE_PARENT_NAMES, ID_SEQUENCE_PARENT_NAMES } from '../../../core/recipes/naming.ts';
+import { findPathsInNamespaces, MAX_NAMESPACE_CHILDREN } from '../../../app/core/discovery/namespaces.ts';
+import { WELL_KNOWN_NODE_NAMES } from '../../../app/core/discovery/well-known.ts';
+import type { BudgetedNodeReader } from '../../../app/service/scan/nodes.ts';
 
 /** The paths that known products use, relative to the root. A path is inspected only if its first segment exists. */
-const OF_PRODUCTS = [
+const PRODUCT_PATHS = [
   'controller',
   'brokers/ids',
   'kafka/controller',
@@ -33,11 +33,11 @@ const OF_PRODUCTS = [
 ] as const;
 
 /** The names that applications commonly use, either at the root or below their own top-level znode. */
-const OF_APPLICATIONS = [
-  ...WELL_KNOWN.locks,
-  ...WELL_KNOWN.election,
-  ...WELL_KNOWN.services,
-  ...WELL_KNOWN.queue,
+const APPLICATION_PATHS = [
+  ...WELL_KNOWN_NODE_NAMES.locks,
+  ...WELL_KNOWN_NODE_NAMES.election,
+  ...WELL_KNOWN_NODE_NAMES.services,
+  ...WELL_KNOWN_NODE_NAMES.queue,
   'latch',
   'semaphore',
   'semaphores',
@@ -45,31 +45,31 @@ const OF_APPLICATIONS = [
   'barrier',
   'barriers',
 ];
-const ALL: readonly string[] = [...OF_APPLICATIONS, ...OF_PRODUCTS, ...NAME_TABLE_FOLDERS, ...SEQUENCE_FOLDERS];
+const ALL_PATHS: readonly string[] = [...APPLICATION_PATHS, ...PRODUCT_PATHS, ...NAME_TABLE_PARENT_NAMES, ...ID_SEQUENCE_PARENT_NAMES];
 
 /** Returns the well-known paths that are worth inspecting in this tree, judged by its top-level znodes. */
-export async function usualPlaces(reader: NodeReader): Promise<string[]> {
+export async function findWellKnownRecipePaths(reader: BudgetedNodeReader): Promise<string[]> {
   const names = (await reader.list('/'))?.names ?? [];
-  const namesOf = async (path: string): Promise<readonly string[] | null | undefined> =>
-    (await reader.list(path, false, NAMESPACE_CHILDREN_MAX))?.names;
+  const listChildren = async (path: string): Promise<readonly string[] | null | undefined> =>
+    (await reader.list(path, false, MAX_NAMESPACE_CHILDREN))?.names;
   return [
-    ...ALL.filter((place) => names.includes(place.split('/', 1)[0] as string)).map((place) => `/${place}`),
-    ...(await inNamespaces(
-      names.filter((name) => !ALL.includes(name)),
-      OF_APPLICATIONS,
-      namesOf,
+    ...ALL_PATHS.filter((candidate) => names.includes(candidate.split('/', 1)[0] as string)).map((candidate) => `/${candidate}`),
+    ...(await findPathsInNamespaces(
+      names.filter((name) => !ALL_PATHS.includes(name)),
+      APPLICATION_PATHS,
+      listChildren,
     )),
   ];
 }
 
-const SERVICE_FOLDER = new RegExp(`^/(?:${WELL_KNOWN.services.join('|')})/[^/]+$`);
+const SERVICE_PARENT_PATTERN = new RegExp(`^/(?:${WELL_KNOWN_NODE_NAMES.services.join('|')})/[^/]+$`);
 
 /** Returns whether a path has the usual form of a service's parent znode, such as `/services/NAME`. */
-export const isServiceFolder = (path: string): boolean => SERVICE_FOLDER.test(path);
+export const isServiceParentPath = (path: string): boolean => SERVICE_PARENT_PATTERN.test(path);
 
 /**
  * Returns whether a znode is an empty parent: it once had children, or it belongs to a service that has never had an
  * instance.
  */
-export const isEmptyFolder = (path: string, { numChildren, ephemeralOwner, cversion, dataLength }: Stat): boolean =>
-  numChildren === 0 && ephemeralOwner === 0n && (cversion > 0 || (dataLength === 0 && isServiceFolder(path)));
+export const isEmptyRecipeParent = (path: string, { numChildren, ephemeralOwner, cversion, dataLength }: Stat): boolean =>
+  numChildren === 0 && ephemeralOwner === 0n && (cversion > 0 || (dataLength === 0 && isServiceParentPath(path)));

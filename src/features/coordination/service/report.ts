@@ -1,41 +1,41 @@
 /** Builds the report from the recipes that a search found, adding the client of each session and the findings. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { Coordination, CoordinationReport, Participant } from '../contract.ts';
-import { BUILT_IN } from '../../lenses/core/built-in.ts';
+import type { DetectedRecipe, RecipeReport, RecipeParticipantInfo } from '../contract.ts';
+import { BUILT_IN_LENSES } from '../../lenses/core/built-in.ts';
 import type { Lens } from '../../lenses/core/kit/lens.ts';
-import { ProductOwnership } from '../../lenses/core/ownership.ts';
+import { ProductOwnershipResolver } from '../../lenses/core/ownership.ts';
 import { parentPath } from '../../../core/model/zpath.ts';
-import { NOBODY } from '../../../core/recipes/node.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
-import type { SessionPlace, SessionPlaces } from '../../sessions/service/find-sessions.ts';
-import { deferToLenses } from './defer-to-lenses.ts';
+import { RECIPE_DEFAULTS } from '../../../core/recipes/node.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
+import type { SessionLocation, SessionLookupResult } from '../../sessions/service/find-sessions.ts';
+import { applyLensOwnership } from './defer-to-lenses.ts';
 import { isDubboInterface, resolveDubboServices } from './dubbo-services.ts';
-import type { Findable } from './find.ts';
-import { findingsOf } from './findings.ts';
-import type { Found } from './look.ts';
-import type { NodeReader } from '../../../app/service/scan/nodes.ts';
-import { isServiceFolder } from './places.ts';
+import type { RecipeScanResult } from './find.ts';
+import { collectRecipeFindings } from './findings.ts';
+import type { RecipeMatch } from './look.ts';
+import type { BudgetedNodeReader } from '../../../app/service/scan/nodes.ts';
+import { isServiceParentPath } from './places.ts';
 import { openLensReader } from '../../lenses/service/lens-reads.ts';
 
 /** Looks up the client address and server of each session. For a file, the result is always empty. */
-export type FindPlaces = (sessions: readonly bigint[], signal: CancelSignal) => Promise<SessionPlaces>;
+export type SessionLocator = (sessions: readonly bigint[], signal: CancelSignal) => Promise<SessionLookupResult>;
 
 /** The request budget for recognizing products, if the search itself has a budget. */
-const LENS_REQUESTS_MAX = 100;
-const UNBOUNDED_SEARCH_LENS_REQUESTS_MAX = 2_000;
+const MAX_LENS_REQUESTS = 100;
+const MAX_LENS_REQUESTS_UNBOUNDED = 2_000;
 /** The request budget for checking that the znodes of disconnected sessions still exist. */
-const RECHECK_REQUESTS_MAX = 50;
+const MAX_RECHECK_REQUESTS = 50;
 /** The number of requests that `buildRecipeReport` may add to a search that has a budget. */
-export const RESERVED_REQUESTS = LENS_REQUESTS_MAX + RECHECK_REQUESTS_MAX;
+export const REQUESTS_RESERVED_FOR_REPORT = MAX_LENS_REQUESTS + MAX_RECHECK_REQUESTS;
 const REQUESTS_PER_DUBBO_INTERFACE = 50;
 const MAX_CONCURRENCY = 16;
 
-export interface ReportParts {
-  readonly reader: NodeReader;
+export interface RecipeReportDeps {
+  readonly reader: BudgetedNodeReader;
   readonly places: readonly string[];
-  readonly coverage?: CoordinationReport['coverage'];
-  readonly findPlaces: FindPlaces;
+  readonly coverage?: RecipeReport['coverage'];
+  readonly findPlaces: SessionLocator;
   /** Defaults to the built-in lenses. */
   readonly lenses?: readonly Lens[];
   /** The current wall-clock time, in milliseconds since the epoch. */
@@ -43,17 +43,17 @@ export interface ReportParts {
   readonly signal: CancelSignal;
 }
 
-export async function reportOf({ found: all, empty, more }: Findable, parts: ReportParts): Promise<CoordinationReport> {
-  const { reader, places, coverage = null, lenses = BUILT_IN, nowMs } = parts;
+export async function buildRecipeReport({ found: all, empty, more }: RecipeScanResult, parts: RecipeReportDeps): Promise<RecipeReport> {
+  const { reader, places, coverage = null, lenses = BUILT_IN_LENSES, nowMs } = parts;
   const covered = new Set(all.flatMap(({ covers }) => covers));
   const outermost = all.filter(({ coordination }) => !covered.has(coordination.path));
   const unspent = reader.remaining;
-  const lensRequests = unspent === Infinity ? UNBOUNDED_SEARCH_LENS_REQUESTS_MAX : LENS_REQUESTS_MAX;
+  const lensRequests = unspent === Infinity ? MAX_LENS_REQUESTS_UNBOUNDED : MAX_LENS_REQUESTS;
   const lensReader = openLensReader(reader, parts, lensRequests);
   // An export without ephemeral znodes would make every service appear empty, so none is reported.
-  const services = lensReader.source.hasEphemerals ? emptyServices(outermost, empty) : [];
+  const services = lensReader.source.hasEphemerals ? findEmptyServices(outermost, empty) : [];
   const idle = new Set(services.map(({ coordination }) => coordination.path));
-  const owned = await deferToLenses([...outermost, ...services], new ProductOwnership(lensReader, lenses));
+  const owned = await applyLensOwnership([...outermost, ...services], new ProductOwnershipResolver(lensReader, lenses));
   // Dubbo interfaces get the requests that the search and the lenses have left over.
   const dubboRequests =
     Math.min(unspent, owned.filter(isDubboInterface).length * REQUESTS_PER_DUBBO_INTERFACE) +
@@ -61,11 +61,11 @@ export async function reportOf({ found: all, empty, more }: Findable, parts: Rep
   const recipes = await resolveDubboServices(owned, openLensReader(reader, parts, dubboRequests));
   const { at, setting, gap = null } = await locateSessions(recipes, parts);
   const found = recipes
-    .map((one): Found => ({ ...one, coordination: placed(one.coordination, at) }))
+    .map((match): RecipeMatch => ({ ...match, coordination: withSessionLocations(match.coordination, at) }))
     .sort((a, b) => (a.coordination.path < b.coordination.path ? -1 : 1));
   return {
     found: found.map(({ coordination }) => coordination),
-    findings: findingsOf({ found, empty: empty.filter((path) => !idle.has(path) && !covered.has(path)), nowMs }),
+    findings: collectRecipeFindings({ found, empty: empty.filter((path) => !idle.has(path) && !covered.has(path)), nowMs }),
     places: [...places],
     unreadable: [...reader.unreadable],
     unreadableTotal: reader.unreadableTotal,
@@ -84,9 +84,9 @@ export async function reportOf({ found: all, empty, more }: Findable, parts: Rep
  * listed.
  */
 async function locateSessions(
-  found: readonly Found[],
-  { reader, findPlaces, signal }: ReportParts,
-): Promise<SessionPlaces> {
+  found: readonly RecipeMatch[],
+  { reader, findPlaces, signal }: RecipeReportDeps,
+): Promise<SessionLookupResult> {
   // Holders come first, because the budget for the second read may not cover every session.
   const participants = [
     ...found.flatMap(({ coordination }) => coordination.holders),
@@ -97,36 +97,36 @@ async function locateSessions(
   );
   const located = await findPlaces([...znodes.keys()], signal);
   const at = new Map(located.at);
-  const recheck = reader.fork(reader.remaining === Infinity ? Infinity : RECHECK_REQUESTS_MAX);
-  await mapPooled([...znodes], MAX_CONCURRENCY, signal, async ([session, path]) => {
-    const place = at.get(session);
-    if (place?.connected !== false) return;
-    if ((await recheck.list(path))?.stat.ephemeralOwner !== session) at.set(session, { ...place, connected: null });
+  const recheck = reader.fork(reader.remaining === Infinity ? Infinity : MAX_RECHECK_REQUESTS);
+  await mapWithConcurrency([...znodes], MAX_CONCURRENCY, signal, async ([session, path]) => {
+    const location = at.get(session);
+    if (location?.connected !== false) return;
+    if ((await recheck.list(path))?.stat.ephemeralOwner !== session) at.set(session, { ...location, connected: null });
   });
   return { ...located, at };
 }
 
-function placed(coordination: Coordination, at: ReadonlyMap<bigint, SessionPlace>): Coordination {
-  const place = (participant: Participant): Participant => {
+function withSessionLocations(coordination: DetectedRecipe, at: ReadonlyMap<bigint, SessionLocation>): DetectedRecipe {
+  const location = (participant: RecipeParticipantInfo): RecipeParticipantInfo => {
     const found = participant.session === null ? undefined : at.get(participant.session);
     if (found === undefined) return participant;
     const { address, server, connected, expiresAtMs } = found;
     return { ...participant, address, server, connected, expiresAtMs };
   };
-  return { ...coordination, holders: coordination.holders.map(place), waiting: coordination.waiting.map(place) };
+  return { ...coordination, holders: coordination.holders.map(location), waiting: coordination.waiting.map(location) };
 }
 
 /**
  * Reports an empty znode as a service without instances if it is a sibling of Curator services or lies at a usual
  * service path.
  */
-function emptyServices(found: readonly Found[], empty: readonly string[]): Found[] {
+function findEmptyServices(found: readonly RecipeMatch[], empty: readonly string[]): RecipeMatch[] {
   const bases = new Set(
     found.filter(({ recipe }) => recipe.madeBy === 'Curator').map(({ coordination }) => parentPath(coordination.path)),
   );
-  return empty.flatMap((path): Found[] => {
+  return empty.flatMap((path): RecipeMatch[] => {
     const madeBy = bases.has(parentPath(path)) ? 'Curator' : null;
-    if (madeBy === null && !isServiceFolder(path)) return [];
+    if (madeBy === null && !isServiceParentPath(path)) return [];
     const none = {
       holders: [],
       holdersTotal: 0,
@@ -139,7 +139,7 @@ function emptyServices(found: readonly Found[], empty: readonly string[]): Found
     return [
       {
         covers: [],
-        recipe: { ...NOBODY, kind: 'service', madeBy },
+        recipe: { ...RECIPE_DEFAULTS, kind: 'service', madeBy },
         coordination: { ...none, path, kind: 'service', confidence: 'inferred', product: null, madeBy },
       },
     ];

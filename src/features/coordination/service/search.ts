@@ -4,40 +4,40 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { isWithin, joinPath } from '../../../core/model/zpath.ts';
-import { recogniseSequence } from '../../../core/recipes/naming.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
-import type { Control } from '../../../core/transfer/control.ts';
-import type { Endpoint } from '../../../core/transfer/endpoint.ts';
-import { isLeft, type SourceEntry } from '../../../core/transfer/source.ts';
-import { LiveWalk } from '../../../core/transfer/walk/live-walk.ts';
-import { findCandidates } from './candidates.ts';
-import type { Findable } from './find.ts';
-import { lookAt, type Found, type LookWish } from './look.ts';
-import type { NodeReader } from '../../../app/service/scan/nodes.ts';
-import { isEmptyFolder } from './places.ts';
+import { isInSubtree, joinPath } from '../../../core/model/zpath.ts';
+import { recognizeIdSequence } from '../../../core/recipes/naming.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
+import type { JobController } from '../../../core/transfer/control.ts';
+import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import { isSkippedEntry, type NodeStreamEntry } from '../../../core/transfer/source.ts';
+import { LiveSubtreeWalker } from '../../../core/transfer/walk/live-walk.ts';
+import { findRecipeCandidates } from './candidates.ts';
+import type { RecipeScanResult } from './find.ts';
+import { inspectRecipeNode, type RecipeMatch, type RecipeInspectOptions } from './look.ts';
+import type { BudgetedNodeReader } from '../../../app/service/scan/nodes.ts';
+import { isEmptyRecipeParent } from './places.ts';
 
 /** The scan stops after finding this many recipes. */
-export const FOUND_MAX = 10_000;
-const EMPTY_MAX = 100_000;
-const AT_ONCE_MAX = 16;
+export const MAX_FOUND_RECIPES = 10_000;
+const MAX_EMPTY_PARENTS = 100_000;
+const MAX_CONCURRENCY = 16;
 
-export interface SearchParts {
-  readonly endpoint: Endpoint;
-  readonly reader: NodeReader;
-  readonly wish: LookWish;
-  readonly control: Control;
+export interface RecipeScanDeps {
+  readonly endpoint: TransferEndpoint;
+  readonly reader: BudgetedNodeReader;
+  readonly wish: RecipeInspectOptions;
+  readonly control: JobController;
   readonly onProgress: (nodes: number, found: number) => void;
 }
 
 /** @throws The same errors as the tree walk of an export, or CancelledError. */
-export async function searchBelow(
+export async function scanSubtreeForRecipes(
   root: string,
-  { endpoint, reader, wish, control, onProgress }: SearchParts,
+  { endpoint, reader, wish: options, control, onProgress }: RecipeScanDeps,
   signal: CancelSignal,
-): Promise<Findable> {
+): Promise<RecipeScanResult> {
   await endpoint.prepare();
-  const walk = new LiveWalk(endpoint, root, {
+  const walk = new LiveSubtreeWalker(endpoint, root, {
     ephemerals: true,
     acl: false,
     data: false,
@@ -45,48 +45,48 @@ export async function searchBelow(
     kinds: null,
     since: null,
   });
-  const found: Found[] = [];
+  const found: RecipeMatch[] = [];
   const empty: string[] = [];
-  const seen = new Seen();
+  const tracker = new CandidateTracker();
   let nodes = 0;
-  const look = async (paths: readonly string[]): Promise<void> => {
-    await mapPooled(paths.slice(0, FOUND_MAX - found.length), AT_ONCE_MAX, signal, async (path) => {
-      const looked = await lookAt(reader, path, wish);
-      if (looked?.kind === 'found') found.push(looked.found);
+  const inspect = async (paths: readonly string[]): Promise<void> => {
+    await mapWithConcurrency(paths.slice(0, MAX_FOUND_RECIPES - found.length), MAX_CONCURRENCY, signal, async (path) => {
+      const inspection = await inspectRecipeNode(reader, path, options);
+      if (inspection?.kind === 'found') found.push(inspection.found);
     });
   };
   for await (const batch of walk.read(null)) {
-    for (let taken = 0; taken < batch.length;) taken += await control.grant(batch.length - taken);
+    for (let granted = 0; granted < batch.length;) granted += await control.acquire(batch.length - granted);
     const candidates: string[] = [];
     for (const entry of batch) {
       const path = entry.path === '' ? root : joinPath(root, entry.path);
-      candidates.push(...seen.see(path, entry));
-      if (!isLeft(entry) && entry.stat !== null && isEmptyFolder(path, entry.stat)) {
-        if (recogniseSequence({ path, stat: entry.stat, children: [] }) !== null) candidates.push(path);
-        else if (empty.length < EMPTY_MAX) empty.push(path);
+      candidates.push(...tracker.takeNewCandidates(path, entry));
+      if (!isSkippedEntry(entry) && entry.stat !== null && isEmptyRecipeParent(path, entry.stat)) {
+        if (recognizeIdSequence({ path, stat: entry.stat, children: [] }) !== null) candidates.push(path);
+        else if (empty.length < MAX_EMPTY_PARENTS) empty.push(path);
       }
-      if (isLeft(entry) && entry.left === 'unreadable') reader.note(path);
+      if (isSkippedEntry(entry) && entry.left === 'unreadable') reader.recordUnreadable(path);
     }
     nodes += batch.length;
-    await look(candidates);
+    await inspect(candidates);
     onProgress(nodes, found.length);
-    if (found.length >= FOUND_MAX) break;
+    if (found.length >= MAX_FOUND_RECIPES) break;
   }
-  return { found, empty, more: found.length >= FOUND_MAX };
+  return { found, empty, more: found.length >= MAX_FOUND_RECIPES };
 }
 
 /**
  * Removes duplicate candidates. A candidate is remembered only while the walk is inside the subtree that could produce
  * it again.
  */
-class Seen {
+class CandidateTracker {
   #open: { readonly folder: string; readonly scope: string }[] = [];
 
   /** Returns the candidates for this znode that have not been returned before. */
-  see(path: string, entry: SourceEntry): string[] {
-    this.#open = this.#open.filter(({ scope }) => isWithin(path, scope));
-    const isEphemeral = !isLeft(entry) && entry.stat !== null && entry.stat.ephemeralOwner !== 0n;
-    const candidates = findCandidates(path, isEphemeral);
+  takeNewCandidates(path: string, entry: NodeStreamEntry): string[] {
+    this.#open = this.#open.filter(({ scope }) => isInSubtree(path, scope));
+    const isEphemeral = !isSkippedEntry(entry) && entry.stat !== null && entry.stat.ephemeralOwner !== 0n;
+    const candidates = findRecipeCandidates(path, isEphemeral);
     const [scope = path] = candidates;
     const fresh = candidates.filter((folder) => !this.#open.some((each) => each.folder === folder));
     this.#open.push(...fresh.map((folder) => ({ folder, scope })));

@@ -1,21 +1,21 @@
 /** Derives findings about service registries (Dubbo, Spring Cloud, Curator and others). */
 
-import type { Coordination, Participant } from '../contract.ts';
+import type { DetectedRecipe, RecipeParticipantInfo } from '../contract.ts';
 import type { Finding } from '../../../app/contract/finding.ts';
-import { SESSION_EXPIRY_GRACE_MS, type Service } from '../../lenses/core/dubbo/registry.ts';
-import { paramOf } from '../../lenses/core/dubbo/url.ts';
-import { grouped } from '../../lenses/core/kit/report.ts';
+import { SESSION_EXPIRY_GRACE_MS, type DubboService } from '../../lenses/core/dubbo/registry.ts';
+import { getDubboUrlParam } from '../../lenses/core/dubbo/url.ts';
+import { groupByKeys } from '../../lenses/core/kit/report.ts';
 import { weakestConfidence } from '../../../core/model/confidence.ts';
 import { nodeName, parentPath } from '../../../core/model/zpath.ts';
-import type { Found } from './look.ts';
+import type { RecipeMatch } from './look.ts';
 
-const PATHS_MAX = 100;
+const MAX_PATHS = 100;
 
 /** No finding offers to delete a znode, because the znodes never prove that an instance is dead. */
 const createFinding = (
   code: string,
   tone: Finding['tone'],
-  { path, confidence }: Pick<Coordination, 'path' | 'confidence'>,
+  { path, confidence }: Pick<DetectedRecipe, 'path' | 'confidence'>,
   facts: Finding['facts'] = {},
   paths: readonly string[] = [],
 ): Finding => ({
@@ -24,12 +24,12 @@ const createFinding = (
   confidence,
   subject: { kind: 'node', path },
   facts: { path, ...facts },
-  paths: paths.slice(0, PATHS_MAX),
+  paths: paths.slice(0, MAX_PATHS),
   repair: 'open',
 });
 
 /** Returns the findings for the services in `found`. Other recipes are ignored. */
-export function checkServices(found: readonly Found[], nowMs: number): Finding[] {
+export function collectServiceFindings(found: readonly RecipeMatch[], nowMs: number): Finding[] {
   const services = found.filter(({ coordination }) => coordination.kind === 'service');
   const isDubboApplication = identifyDubboApplications(services);
   return [
@@ -43,10 +43,10 @@ export function checkServices(found: readonly Found[], nowMs: number): Finding[]
   ];
 }
 
-function findPersistentInstances(service: Coordination): Finding[] {
+function findPersistentInstances(service: DetectedRecipe): Finding[] {
   return service.holders
     .filter(({ lasting }) => lasting === true)
-    .slice(0, PATHS_MAX)
+    .slice(0, MAX_PATHS)
     .map(({ node, instance, who, sinceMs }) => ({
       ...createFinding('lastingInstance', 'risky', service, {
         who: instance?.address || (who ?? node),
@@ -61,7 +61,7 @@ function findPersistentInstances(service: Coordination): Finding[] {
  * Returns a predicate for Dubbo applications. An application counts as one if a Dubbo interface is mapped to it, or if
  * its siblings have Dubbo instances.
  */
-function identifyDubboApplications(services: readonly Found[]): (path: string) => boolean {
+function identifyDubboApplications(services: readonly RecipeMatch[]): (path: string) => boolean {
   const names = new Set(services.flatMap(({ dubbo }) => dubbo?.applications ?? []));
   const parents = new Set(
     services
@@ -71,7 +71,7 @@ function identifyDubboApplications(services: readonly Found[]): (path: string) =
   return (path) => names.has(nodeName(path)) || parents.has(parentPath(path));
 }
 
-function checkAvailability(service: Coordination, isDubboApplication: (path: string) => boolean): Finding[] {
+function checkAvailability(service: DetectedRecipe, isDubboApplication: (path: string) => boolean): Finding[] {
   const { path, holders, holdersTotal } = service;
   // Dubbo's consumers also watch retired applications, so an empty one is only information. Missing providers are
   // detected per interface instead.
@@ -85,14 +85,14 @@ function checkAvailability(service: Coordination, isDubboApplication: (path: str
  * Finds instances that are registered twice at the same address. After a crash and restart, the older ephemeral znode
  * is normal until its session expires.
  */
-function findDuplicates(service: Coordination, nowMs: number): Finding[] {
+function findDuplicates(service: DetectedRecipe, nowMs: number): Finding[] {
   const serving = service.holders
     .filter(({ instance }) => instance?.enabled === true && /.:\d+$/.test(instance.address))
     .toSorted((a, b) => (a.sinceMs ?? 0) - (b.sinceMs ?? 0));
-  const isExpiring = (same: readonly Participant[]): boolean =>
+  const isExpiring = (same: readonly RecipeParticipantInfo[]): boolean =>
     nowMs - (same.at(-1)?.sinceMs ?? 0) < SESSION_EXPIRY_GRACE_MS &&
     same.slice(0, -1).every(({ lasting }) => lasting === false);
-  return [...grouped(serving, ({ instance }) => instance?.address ?? '')]
+  return [...groupByKeys(serving, ({ instance }) => instance?.address ?? '')]
     .filter(([, same]) => same.length > 1)
     .map(([address, same]) =>
       describeDuplicate(
@@ -104,15 +104,15 @@ function findDuplicates(service: Coordination, nowMs: number): Finding[] {
     );
 }
 
-const describeDuplicate = (service: Coordination, address: string, paths: string[], isExpiring: boolean): Finding =>
+const describeDuplicate = (service: DetectedRecipe, address: string, paths: string[], isExpiring: boolean): Finding =>
   createFinding('registeredTwice', isExpiring ? 'note' : 'risky', service, { address, count: paths.length }, paths);
 
-function checkDubboInterface(service: Coordination, dubbo: Service): Finding[] {
+function checkDubboInterface(service: DetectedRecipe, dubbo: DubboService): Finding[] {
   const { unserved, duplicates, providers, consumers, instances, isComplete } = dubbo;
   // Dubbo keeps the znodes of an interface after its last provider and consumer have gone.
   const isUnused = isComplete && providers.length + consumers.length + instances.length === 0;
-  const failures = [...grouped(unserved, ({ reason }) => reason)].map(([reason, same]) => {
-    const [who = ''] = same.map(({ consumer }) => `${paramOf(consumer, 'application')} ${consumer.address}`.trim());
+  const failures = [...groupByKeys(unserved, ({ reason }) => reason)].map(([reason, same]) => {
+    const [who = ''] = same.map(({ consumer }) => `${getDubboUrlParam(consumer, 'application')} ${consumer.address}`.trim());
     return createFinding(
       'noProvider',
       'wrong',
@@ -139,7 +139,7 @@ function checkDubboInterface(service: Coordination, dubbo: Service): Finding[] {
  * Returns one finding for all unverified interfaces together, because with application-level registration every
  * interface would have one.
  */
-function findUnverifiedInterfaces(services: readonly Found[]): Finding[] {
+function findUnverifiedInterfaces(services: readonly RecipeMatch[]): Finding[] {
   const paths = services
     .filter(({ dubbo }) => dubbo !== undefined && dubbo.unverified.length + dubbo.unjudged.length > 0)
     .map(({ coordination }) => coordination.path);

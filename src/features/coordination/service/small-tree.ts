@@ -2,13 +2,13 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
-import { findCandidates } from './candidates.ts';
-import type { NodeReader } from '../../../app/service/scan/nodes.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
+import { findRecipeCandidates } from './candidates.ts';
+import type { BudgetedNodeReader } from '../../../app/service/scan/nodes.ts';
 
 const MAX_CONCURRENCY = 16;
 
-export interface TreeScan {
+export interface SmallTreeScanResult {
   /** The paths that may be recipes. */
   readonly candidates: readonly string[];
   /** Whether every znode was seen. */
@@ -22,23 +22,23 @@ export interface TreeScan {
  * @param reader A reader that is used only by this scan.
  * @param skipped The roots of subtrees that have already been inspected.
  */
-export async function scanSmallTree(
-  reader: NodeReader,
+export async function scanSmallTreeForRecipes(
+  reader: BudgetedNodeReader,
   skipped: ReadonlySet<string>,
   signal: CancelSignal,
-): Promise<TreeScan> {
+): Promise<SmallTreeScanResult> {
   const candidates = new Set<string>();
   const pending = ['/'];
   let isTooLarge = false;
   const visit = async (path: string): Promise<void> => {
     const listed = await reader.list(path, false, reader.remaining);
     if (listed === null) return;
-    for (const each of findCandidates(path, listed.stat.ephemeralOwner !== 0n)) candidates.add(each);
+    for (const each of findRecipeCandidates(path, listed.stat.ephemeralOwner !== 0n)) candidates.add(each);
     if (listed.names === null) isTooLarge = true;
     else pending.push(...listed.names.map((name) => joinPath(path, name)).filter((child) => !skipped.has(child)));
   };
   const fits = (): boolean => !isTooLarge && pending.length < reader.remaining;
   while (pending.length > 0 && fits())
-    await mapPooled(pending.splice(0, MAX_CONCURRENCY), MAX_CONCURRENCY, signal, visit);
+    await mapWithConcurrency(pending.splice(0, MAX_CONCURRENCY), MAX_CONCURRENCY, signal, visit);
   return { candidates: [...candidates], isComplete: fits() && reader.unreadableTotal === 0 };
 }

@@ -1,6 +1,6 @@
 /** Messages for the Locks and Services views, and for the problems that they report. */
 
-export const locks = {
+export const lockMessages = {
   title: {
     held: '{n} lock held | {n} locks held',
     others: 'Elections, queues and groups',
@@ -115,7 +115,7 @@ export const locks = {
   },
 };
 
-export const services = {
+export const serviceRegistryMessages = {
   title: {
     all: '{n} service | {n} services',
     instances: '{services}, {n} instance | {services}, {n} instances',
@@ -184,7 +184,7 @@ export const services = {
 };
 
 /** The title and explanation of each lock or service problem, keyed by finding code. */
-export const finding = {
+export const coordinationFindingMessages = {
   holderGone: {
     title: '{name} is held by a disconnected client',
     ends: 'No server has a connection for {who}. Unless it reconnects, its session expires in {time}.',
@@ -246,9 +246,9 @@ export const finding = {
 };
 
 export const coordination = {
-  locks,
-  services,
-  finding,
+  locks: lockMessages,
+  services: serviceRegistryMessages,
+  finding: coordinationFindingMessages,
   view: {
     locks: { name: 'Locks', show: 'Show who holds locks' },
     services: { name: 'Services', show: 'Show the services' },

@@ -17,7 +17,7 @@ declare module '../../../app/view/base/views.ts' {
 
 sourceMovedListeners.add((connectionId) => {
   const coordination = useCoordinationStore();
-  if (coordination.of(connectionId).report !== null) coordination.leaveSearch(connectionId);
+  if (coordination.of(connectionId).report !== null) coordination.clearSearch(connectionId);
 });
 
 registerView('locks', {

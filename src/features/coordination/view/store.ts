@@ -5,21 +5,21 @@
 
 import { defineStore } from 'pinia';
 import { onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue';
-import type { Coordination, CoordinationReport } from '../contract.ts';
+import type { DetectedRecipe, RecipeReport } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { isWithin } from '../../../core/model/zpath.ts';
+import { isInSubtree } from '../../../core/model/zpath.ts';
 import { randomId } from '../../../app/view/base/random-id.ts';
-import { windowShown } from '../../../app/view/base/window-shown.ts';
-import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { isWindowVisible } from '../../../app/view/base/window-shown.ts';
+import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
 import { useConnectionState } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 
-export type { Coordination, CoordinationReport, Participant } from '../contract.ts';
+export type { DetectedRecipe, RecipeReport, RecipeParticipantInfo } from '../contract.ts';
 export type { Finding } from '../../../app/contract/finding.ts';
 
-export interface CoordinationFacts {
+export interface RecipeScanState {
   /** The latest report, or null before the first read. */
-  readonly report: CoordinationReport | null;
+  readonly report: RecipeReport | null;
   readonly failure: Failure | null;
   /** The root of the subtree search whose result is shown, or null while the well-known paths are polled. */
   readonly searched: string | null;
@@ -29,40 +29,40 @@ export interface CoordinationFacts {
   readonly search: { readonly path: string; readonly nodes: number; readonly found: number } | null;
 }
 
-const NOTHING: CoordinationFacts = { report: null, failure: null, searched: null, also: [], search: null };
-const ALSO_MAX = 50;
+const EMPTY_STATE: RecipeScanState = { report: null, failure: null, searched: null, also: [], search: null };
+const MAX_EXTRA_PATHS = 50;
 /** Local servers are polled often because they are used for experiments. Other servers may carry a real workload. */
-const AGAIN_LOCAL_MS = 3_000;
-const AGAIN_MS = 15_000;
+const LOCAL_POLL_INTERVAL_MS = 3_000;
+const POLL_INTERVAL_MS = 15_000;
 /** The poll interval is at least this long for each request of the last poll, so large trees are polled less often. */
-const REST_MS = 100;
-const REST_LOCAL_MS = 20;
+const POLL_DELAY_PER_REQUEST_MS = 100;
+const LOCAL_POLL_DELAY_PER_REQUEST_MS = 20;
 
 export const useCoordinationStore = defineStore('coordination', () => {
   const connections = useConnectionsStore();
-  const { of, put } = useConnectionState(NOTHING, (connectionId) => {
+  const { of, put: update } = useConnectionState(EMPTY_STATE, (connectionId) => {
     stopSearch(connectionId);
-    rounds.end(connectionId);
+    poller.end(connectionId);
   });
 
   async function refresh(connectionId: string): Promise<void> {
     if (connections.byId.get(connectionId)?.state !== 'connected' || of(connectionId).searched !== null) return;
     try {
-      const report = await backend().call('coordination.find', {
+      const report = await getBackend().call('coordination.find', {
         connectionId,
         path: null,
         also: of(connectionId).also,
       });
-      if (of(connectionId).searched === null) put(connectionId, { report, failure: null });
+      if (of(connectionId).searched === null) update(connectionId, { report, failure: null });
     } catch (thrown) {
-      if (!isCancelled(thrown)) put(connectionId, { failure: failureOf(thrown) });
+      if (!isCancelledCall(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
     }
   }
 
-  const rounds = createRounds(refresh, (connectionId) => {
+  const poller = createPoller(refresh, (connectionId) => {
     const { report } = of(connectionId);
     const isLocal = connections.byId.get(connectionId)?.environment === 'local';
-    return Math.max(isLocal ? AGAIN_LOCAL_MS : AGAIN_MS, (report?.requests ?? 0) * (isLocal ? REST_LOCAL_MS : REST_MS));
+    return Math.max(isLocal ? LOCAL_POLL_INTERVAL_MS : POLL_INTERVAL_MS, (report?.requests ?? 0) * (isLocal ? LOCAL_POLL_DELAY_PER_REQUEST_MS : POLL_DELAY_PER_REQUEST_MS));
   });
 
   /**
@@ -70,55 +70,55 @@ export const useCoordinationStore = defineStore('coordination', () => {
    *
    * @throws ApiError
    */
-  const costOf = async (connectionId: string, path: string): Promise<number | null> =>
-    (await backend().call('tree.countNodes', { connectionId, path })).nodes;
+  const countNodes = async (connectionId: string, path: string): Promise<number | null> =>
+    (await getBackend().call('tree.countNodes', { connectionId, path })).nodes;
 
-  const { search, stopSearch } = createSubtreeSearches(of, put, refresh);
+  const { search, stopSearch } = createSubtreeSearches(of, update, refresh);
 
   /** Discards the search result and resumes polling the well-known paths. */
-  function leaveSearch(connectionId: string): void {
-    put(connectionId, { searched: null });
+  function clearSearch(connectionId: string): void {
+    update(connectionId, { searched: null });
     void refresh(connectionId);
   }
 
-  return { of, put, look: rounds.look, leave: rounds.leave, refresh, costOf, search, stopSearch, leaveSearch };
+  return { of, update, subscribe: poller.subscribe, unsubscribe: poller.unsubscribe, refresh, countNodes, search, stopSearch, clearSearch };
 });
 
 /** Runs at most one subtree search per connection, and stores its progress and result through `update`. */
 function createSubtreeSearches(
-  of: (connectionId: string) => CoordinationFacts,
-  put: (connectionId: string, part: Partial<CoordinationFacts>) => void,
+  of: (connectionId: string) => RecipeScanState,
+  update: (connectionId: string, patch: Partial<RecipeScanState>) => void,
   refresh: (connectionId: string) => Promise<void>,
 ) {
   const searches = new Map<string, { readonly searchId: string; readonly abort: AbortController }>();
 
-  backend().on('coordination.progress', ({ searchId, nodes, found }) => {
+  getBackend().on('coordination.progress', ({ searchId, nodes, found }) => {
     for (const [connectionId, each] of searches) {
       const { search } = of(connectionId);
-      if (each.searchId === searchId && search !== null) put(connectionId, { search: { ...search, nodes, found } });
+      if (each.searchId === searchId && search !== null) update(connectionId, { search: { ...search, nodes, found } });
     }
   });
 
   /** Scans the whole subtree at `path` for recipes. */
   async function search(connectionId: string, path: string, nodesPerSecondMax: number | null): Promise<void> {
     searches.get(connectionId)?.abort.abort();
-    const own = { searchId: randomId(), abort: new AbortController() };
-    searches.set(connectionId, own);
-    put(connectionId, { search: { path, nodes: 0, found: 0 }, failure: null });
+    const entry = { searchId: randomId(), abort: new AbortController() };
+    searches.set(connectionId, entry);
+    update(connectionId, { search: { path, nodes: 0, found: 0 }, failure: null });
     try {
-      const report = await backend().call(
+      const report = await getBackend().call(
         'coordination.search',
-        { connectionId, path, searchId: own.searchId, nodesPerSecondMax },
-        { signal: own.abort.signal },
+        { connectionId, path, searchId: entry.searchId, nodesPerSecondMax },
+        { signal: entry.abort.signal },
       );
-      put(connectionId, afterSearch(of(connectionId), path, report));
+      update(connectionId, mergeSearchResult(of(connectionId), path, report));
       await refresh(connectionId);
     } catch (thrown) {
-      if (!isCancelled(thrown)) put(connectionId, { failure: failureOf(thrown) });
+      if (!isCancelledCall(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
     }
-    if (searches.get(connectionId) !== own) return;
+    if (searches.get(connectionId) !== entry) return;
     searches.delete(connectionId);
-    put(connectionId, { search: null });
+    update(connectionId, { search: null });
   }
 
   const stopSearch = (connectionId: string): void => searches.get(connectionId)?.abort.abort();
@@ -127,37 +127,37 @@ function createSubtreeSearches(
 }
 
 /** Selects the message for an empty list. `none` is used only if every znode in the scope was examined. */
-export function whyNone({ search, searched, report }: CoordinationFacts): 'reading' | 'none' | 'noneUsual' {
+export function getEmptyRecipeListReason({ search, searched, report }: RecipeScanState): 'reading' | 'none' | 'noneUsual' {
   if (search !== null) return 'reading';
   return searched !== null || report?.coverage === 'tree' ? 'none' : 'noneUsual';
 }
 
-function afterSearch(before: CoordinationFacts, path: string, report: CoordinationReport): Partial<CoordinationFacts> {
-  const also = [...new Set([...before.also, ...report.found.map((one) => one.path)])];
-  return report.found.length === 0 || also.length > ALSO_MAX
+function mergeSearchResult(before: RecipeScanState, path: string, report: RecipeReport): Partial<RecipeScanState> {
+  const extraPaths = [...new Set([...before.also, ...report.found.map((recipe) => recipe.path)])];
+  return report.found.length === 0 || extraPaths.length > MAX_EXTRA_PATHS
     ? { report, searched: path }
-    : { report, searched: null, also };
+    : { report, searched: null, also: extraPaths };
 }
 
 /**
  * Updates a lock's table row as soon as its holder changes. With a stale row, the user might break the lock a second
  * time.
  */
-function showInTable(connectionId: string, now: Coordination): void {
+function updateTableRow(connectionId: string, current: DetectedRecipe): void {
   const store = useCoordinationStore();
   const { report } = store.of(connectionId);
   if (report !== null)
-    store.put(connectionId, {
-      report: { ...report, found: report.found.map((one) => (one.path === now.path ? now : one)) },
+    store.update(connectionId, {
+      report: { ...report, found: report.found.map((recipe) => (recipe.path === current.path ? current : recipe)) },
     });
-  if (report?.findings.some(({ paths }) => paths.some((path) => isWithin(path, now.path))) === true)
+  if (report?.findings.some(({ paths }) => paths.some((path) => isInSubtree(path, current.path))) === true)
     void store.refresh(connectionId);
 }
 
-interface Rounds {
+interface Poller {
   /** Starts polling. Polling continues until `unsubscribe` has been called as many times as `subscribe`. */
-  readonly look: (connectionId: string) => void;
-  readonly leave: (connectionId: string) => void;
+  readonly subscribe: (connectionId: string) => void;
+  readonly unsubscribe: (connectionId: string) => void;
   readonly end: (connectionId: string) => void;
 }
 
@@ -166,35 +166,35 @@ interface Rounds {
  *
  * @param getIntervalMs Returns the delay between the end of one poll and the start of the next.
  */
-function createRounds(
+function createPoller(
   refresh: (connectionId: string) => Promise<void>,
-  restMsOf: (connectionId: string) => number,
-): Rounds {
-  const looking = new Map<string, { views: number; timer: ReturnType<typeof setTimeout> | undefined }>();
-  async function round(connectionId: string): Promise<void> {
-    const own = looking.get(connectionId);
-    if (own === undefined) return;
-    if (windowShown.value) await refresh(connectionId);
-    if (looking.get(connectionId) === own)
-      own.timer = setTimeout(() => void round(connectionId), restMsOf(connectionId));
+  getIntervalMs: (connectionId: string) => number,
+): Poller {
+  const subscriptions = new Map<string, { views: number; timer: ReturnType<typeof setTimeout> | undefined }>();
+  async function poll(connectionId: string): Promise<void> {
+    const entry = subscriptions.get(connectionId);
+    if (entry === undefined) return;
+    if (isWindowVisible.value) await refresh(connectionId);
+    if (subscriptions.get(connectionId) === entry)
+      entry.timer = setTimeout(() => void poll(connectionId), getIntervalMs(connectionId));
   }
   const end = (connectionId: string): void => {
-    clearTimeout(looking.get(connectionId)?.timer);
-    looking.delete(connectionId);
+    clearTimeout(subscriptions.get(connectionId)?.timer);
+    subscriptions.delete(connectionId);
   };
   return {
-    look(connectionId) {
-      const present = looking.get(connectionId);
-      if (present !== undefined) {
-        present.views++;
+    subscribe(connectionId) {
+      const existing = subscriptions.get(connectionId);
+      if (existing !== undefined) {
+        existing.views++;
         return;
       }
-      looking.set(connectionId, { views: 1, timer: undefined });
-      void round(connectionId);
+      subscriptions.set(connectionId, { views: 1, timer: undefined });
+      void poll(connectionId);
     },
-    leave(connectionId) {
-      const present = looking.get(connectionId);
-      if (present !== undefined && --present.views === 0) end(connectionId);
+    unsubscribe(connectionId) {
+      const existing = subscriptions.get(connectionId);
+      if (existing !== undefined && --existing.views === 0) end(connectionId);
     },
     end,
   };
@@ -204,8 +204,8 @@ function createRounds(
  * A busy lock changes in bursts, so reloads are throttled. The delay grows with the number of requests that the last
  * read needed.
  */
-const REREAD_AFTER_MS = 250;
-const REREAD_REST_MS = 10;
+const MIN_RELOAD_DELAY_MS = 250;
+const RELOAD_DELAY_PER_REQUEST_MS = 10;
 
 /**
  * Returns one lock with all its waiters. Watches on its znodes keep it up to date while the calling component is
@@ -214,9 +214,9 @@ const REREAD_REST_MS = 10;
  * @param getListedLock Returns the lock's row in the table; its path must not change. A disconnect changes no znode and
  *   fires no watch, so it is detected from this row.
  */
-export function useOneLock(connectionId: string, listedOf: () => Coordination): ShallowRef<Coordination | null> {
-  const { path } = listedOf();
-  const one = shallowRef<Coordination | null>(null);
+export function useLiveLock(connectionId: string, getListedLock: () => DetectedRecipe): ShallowRef<DetectedRecipe | null> {
+  const { path } = getListedLock();
+  const recipe = shallowRef<DetectedRecipe | null>(null);
   let timer: ReturnType<typeof setTimeout> | undefined;
   let busy = false;
   let stale = false;
@@ -225,39 +225,39 @@ export function useOneLock(connectionId: string, listedOf: () => Coordination): 
     busy = true;
     stale = false;
     try {
-      const report = await backend().call('coordination.read', { connectionId, path, watch: true });
-      one.value = report?.found[0] ?? { ...listedOf(), holders: [], holdersTotal: 0, waiting: [], waitingTotal: 0 };
+      const report = await getBackend().call('coordination.read', { connectionId, path, watch: true });
+      recipe.value = report?.found[0] ?? { ...getListedLock(), holders: [], holdersTotal: 0, waiting: [], waitingTotal: 0 };
       requests = report?.requests ?? 0;
-      if (one.value.holders[0]?.node !== listedOf().holders[0]?.node) showInTable(connectionId, one.value);
+      if (recipe.value.holders[0]?.node !== getListedLock().holders[0]?.node) updateTableRow(connectionId, recipe.value);
     } catch {
       // The main view reports the failure. This panel keeps the last result.
     }
     busy = false;
-    if (stale) readSoon();
+    if (stale) scheduleRead();
   }
-  function readSoon(): void {
+  function scheduleRead(): void {
     stale = true;
     if (busy) return;
     busy = true;
-    timer = setTimeout(() => void read(), Math.max(REREAD_AFTER_MS, requests * REREAD_REST_MS));
+    timer = setTimeout(() => void read(), Math.max(MIN_RELOAD_DELAY_MS, requests * RELOAD_DELAY_PER_REQUEST_MS));
   }
-  const stop = backend().on('tree.stale', (change) => {
+  const unsubscribe = getBackend().on('tree.stale', (change) => {
     // Semaphores and queues store their znodes below their own path or in a sibling of it.
-    if (change.connectionId === connectionId && (isWithin(change.path, path) || change.path === `${path}-__lock__`))
-      readSoon();
+    if (change.connectionId === connectionId && (isInSubtree(change.path, path) || change.path === `${path}-__lock__`))
+      scheduleRead();
   });
   watch(
     () =>
-      [...listedOf().holders, ...listedOf().waiting]
+      [...getListedLock().holders, ...getListedLock().waiting]
         .map(({ node, session, address }) => `${node} ${session} ${address}`)
         .join(),
-    readSoon,
+    scheduleRead,
   );
   onScopeDispose(() => {
-    stop();
+    unsubscribe();
     stale = false;
     clearTimeout(timer);
   });
   void read();
-  return one;
+  return recipe;
 }

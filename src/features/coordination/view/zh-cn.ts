@@ -1,9 +1,9 @@
 /** Messages for the Locks and Services views, and for the problems that they report. */
 
-import type { Same } from '../../../app/view/i18n/same.ts';
-import type { coordination as en, finding as enFinding, locks as enLocks, services as enServices } from './en.ts';
+import type { TranslationOf } from '../../../app/view/i18n/same.ts';
+import type { coordination as en, coordinationFindingMessages as enFinding, lockMessages as enLocks, serviceRegistryMessages as enServices } from './en.ts';
 
-const locks: Same<typeof enLocks> = {
+const lockMessages: TranslationOf<typeof enLocks> = {
   title: {
     held: '已持有 {n} 个锁',
     others: '选举、队列和组',
@@ -112,7 +112,7 @@ const locks: Same<typeof enLocks> = {
   },
 };
 
-const services: Same<typeof enServices> = {
+const serviceRegistryMessages: TranslationOf<typeof enServices> = {
   title: {
     all: '{n} 个服务',
     instances: '{services}，{n} 个实例',
@@ -172,7 +172,7 @@ const services: Same<typeof enServices> = {
   },
 };
 
-const finding: Same<typeof enFinding> = {
+const coordinationFindingMessages: TranslationOf<typeof enFinding> = {
   holderGone: {
     title: '{name} 由已断开的客户端持有',
     ends: '没有服务器与 {who} 保持连接。若未重连，其会话将在 {time}后过期。',
@@ -223,10 +223,10 @@ const finding: Same<typeof enFinding> = {
   repair: { delete: '删除…', open: '显示' },
 };
 
-export const coordination: Same<typeof en> = {
-  locks,
-  services,
-  finding,
+export const coordination: TranslationOf<typeof en> = {
+  locks: lockMessages,
+  services: serviceRegistryMessages,
+  finding: coordinationFindingMessages,
   view: {
     locks: { name: '锁', show: '显示锁的持有者' },
     services: { name: '服务', show: '显示服务' },

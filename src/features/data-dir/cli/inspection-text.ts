@@ -1,75 +1,75 @@
-/** The text output of `inspect`. */
+/** Formats the text output of `zooscope inspect`. */
 
-import type { Inspection, LogSpan, SkippedFile } from '../contract.ts';
+import type { DataDirInspection, ContiguousTxnRange, SkippedFile } from '../contract.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
-import { FILE_PROBLEMS, REMEDIES, SKIP_REASONS, VERDICT_ASSUMPTION } from '../contract/file-problems.ts';
-import { SUSPECT_LOG_TEXTS, type SuspectLog } from '../core/suspect-logs.ts';
-import { visible } from '../../../core/model/visible-text.ts';
-import { formatId } from '../../../core/model/zxid.ts';
-import { bytesText, countText, nodesText } from '../../../app/cli/text-format.ts';
+import { DATA_DIR_PROBLEMS, RECOVERY_ADVICE_MESSAGES, SKIPPED_FILE_MESSAGES, STARTUP_VERDICT_DISCLAIMER } from '../contract/file-problems.ts';
+import { SUSPECT_LOG_TEXTS, type SuspectTxnLog } from '../core/suspect-logs.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
+import { formatByteSize, formatCount, formatNodeCount } from '../../../app/cli/text-format.ts';
 import { table } from '../../../app/cli/table.ts';
-import { momentText, spansText } from './report-text.ts';
+import { formatZxidWithTime, formatLogSpans } from './report-text.ts';
 
-const SKIPPED_SHOWN_MAX = 20;
+const MAX_SKIPPED_FILES_SHOWN = 20;
 
-const fill = (text: string, values: Readonly<Record<string, string | number | undefined>>): string =>
-  text.replace(/\{(\w+)\}/g, (_placeholder, name: string) => visible(String(values[name])));
+const fillPlaceholders = (text: string, values: Readonly<Record<string, string | number | undefined>>): string =>
+  text.replace(/\{(\w+)\}/g, (_placeholder, name: string) => escapeForDisplay(String(values[name])));
 
-/** One line for each file, up to a limit. */
+/** Formats one line for each skipped file, up to `MAX_SKIPPED_FILES_SHOWN` files. */
 export function formatSkippedFiles(skipped: readonly SkippedFile[]): string {
   const lines = skipped
-    .slice(0, SKIPPED_SHOWN_MAX)
-    .map((file) => `${fill(SKIP_REASONS[file.reason], file)}${formatConfidenceLabel(file.confidence)}\n`);
+    .slice(0, MAX_SKIPPED_FILES_SHOWN)
+    .map((file) => `${fillPlaceholders(SKIPPED_FILE_MESSAGES[file.reason], file)}${formatConfidenceLabel(file.confidence)}\n`);
   const more = skipped.length - lines.length;
   return (
-    lines.join('') + (more === 0 ? '' : `Skipped ${countText(more)} more; zooscope inspect --json lists them all\n`)
+    lines.join('') + (more === 0 ? '' : `Skipped ${formatCount(more)} more; zooscope inspect --json lists them all\n`)
   );
 }
 
-/** One warning about a log that may be from another server or ensemble. */
-export function formatSuspectLog(log: SuspectLog, text: keyof typeof SUSPECT_LOG_TEXTS): string {
-  const values = { name: log.name, other: log.other, first: formatId(log.firstZxid), last: formatId(log.lastZxid) };
-  return `warning: ${fill(SUSPECT_LOG_TEXTS[text], values)}${formatConfidenceLabel(log.confidence)}\n`;
+/** Formats a warning about a transaction log that may come from another server or ensemble. */
+export function formatSuspectLog(log: SuspectTxnLog, text: keyof typeof SUSPECT_LOG_TEXTS): string {
+  const values = { name: log.name, other: log.other, first: formatHexId(log.firstZxid), last: formatHexId(log.lastZxid) };
+  return `warning: ${fillPlaceholders(SUSPECT_LOG_TEXTS[text], values)}${formatConfidenceLabel(log.confidence)}\n`;
 }
 
-function formatVerdict({ starts, confidence }: Inspection): string {
+function formatVerdict({ starts, confidence }: DataDirInspection): string {
   if (confidence === 'unknown') return 'It is unknown whether a server starts: these may be only some of its files.\n';
   const label = formatConfidenceLabel(confidence);
   return starts
-    ? `A server starts on these files.${label}\n${VERDICT_ASSUMPTION}\n`
+    ? `A server starts on these files.${label}\n${STARTUP_VERDICT_DISCLAIMER}\n`
     : `A server does not start on these files, or starts with changes missing.${label}\n`;
 }
 
-function formatProblem({ reason, fatal, file, bytes, detail, confidence }: Inspection['problems'][number]): string {
+function formatProblem({ reason, fatal, file, bytes, detail, confidence }: DataDirInspection['problems'][number]): string {
   const severity = fatal && confidence !== 'unknown' ? 'error' : 'note';
-  const text = fill(FILE_PROBLEMS[reason].text, { file, bytes });
-  return `${severity}: ${text}${detail === '' ? '' : ` (${visible(detail)})`}${formatConfidenceLabel(confidence)}\n`;
+  const text = fillPlaceholders(DATA_DIR_PROBLEMS[reason].text, { file, bytes });
+  return `${severity}: ${text}${detail === '' ? '' : ` (${escapeForDisplay(detail)})`}${formatConfidenceLabel(confidence)}\n`;
 }
 
-/** The verdict first, then the problems and the files. */
-export function formatInspection(inspection: Inspection, spans: readonly LogSpan[]): string {
+/** Formats the inspection report: first whether a server would start, then the problems and the files. */
+export function formatDataDirInspection(inspection: DataDirInspection, spans: readonly ContiguousTxnRange[]): string {
   const { files, problems, skipped, whole } = inspection;
   const rows = files.map(({ name, kind, bytes, sound, count, lastZxid }) => [
-    visible(name),
-    bytesText(bytes),
-    kind === 'log' ? `${countText(count)} transactions` : nodesText(count),
-    lastZxid === null ? '' : formatId(lastZxid),
+    escapeForDisplay(name),
+    formatByteSize(bytes),
+    kind === 'log' ? `${formatCount(count)} transactions` : formatNodeCount(count),
+    lastZxid === null ? '' : formatHexId(lastZxid),
     sound ? 'valid' : 'DAMAGED',
   ]);
   return [
     formatVerdict(inspection),
     ...problems.map(formatProblem),
     formatSkippedFiles(skipped),
-    `\n${table(['FILE', 'SIZE', 'CONTENT', 'LAST ZXID', 'CHECKSUMS'], rows)}\n${spansText(spans)}`,
+    `\n${table(['FILE', 'SIZE', 'CONTENT', 'LAST ZXID', 'CHECKSUMS'], rows)}\n${formatLogSpans(spans)}`,
     whole === null
       ? 'The files give no recoverable state.\n'
-      : `The last recoverable state is ${momentText(whole)}, with ${nodesText(whole.nodes)}.\n`,
-    whole === null || whole.lost === 0 ? '' : `${countText(whole.lost)} later transactions cannot be applied.\n`,
+      : `The last recoverable state is ${formatZxidWithTime(whole)}, with ${formatNodeCount(whole.nodes)}.\n`,
+    whole === null || whole.lost === 0 ? '' : `${formatCount(whole.lost)} later transactions cannot be applied.\n`,
   ].join('');
 }
 
-/** Empty if nothing can be recommended beyond what the problems say. */
-export const formatRemedies = ({ remedies }: Inspection): string =>
+/** Formats the recommended repairs. Returns an empty string if there are none. */
+export const formatInspectionRemedies = ({ remedies }: DataDirInspection): string =>
   remedies
-    .map((remedy) => `\n${REMEDIES[remedy]}${remedy === 'repairedCopy' ? ' Use --repair-to NEW-FOLDER.' : ''}\n`)
+    .map((remedy) => `\n${RECOVERY_ADVICE_MESSAGES[remedy]}${remedy === 'repairedCopy' ? ' Use --repair-to NEW-FOLDER.' : ''}\n`)
     .join('');

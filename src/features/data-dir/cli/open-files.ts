@@ -1,82 +1,96 @@
-/** A server's files for one command. */
+/** Opens a server's snapshots and transaction logs for the duration of one CLI command. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { visible } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { DataDir } from '../core/data-dir.ts';
-import { countAfter } from '../core/inspect.ts';
-import { newestTree, treeAt, zxidAtTime } from '../core/moments.ts';
-import type { PastTree } from '../core/past-tree.ts';
-import type { ReadWatch } from '../core/ports.ts';
-import { treeSide } from '../core/tree-session.ts';
+import { countTransactionsAfter } from '../core/inspect.ts';
+import { rebuildLatestTree, rebuildTreeAtZxid, findZxidAtTime } from '../core/moments.ts';
+import type { ReplayedTree } from '../core/past-tree.ts';
+import type { DataDirReadOptions } from '../core/ports.ts';
+import { createTreeJobSource } from '../core/tree-session.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
 import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
-import type { LiveSide } from '../../../core/transfer/api.ts';
-import { appDataDisk } from '../node/app-data-disk.ts';
-import { nodesText } from '../../../app/cli/text-format.ts';
+import type { LiveSubtreeRef } from '../../../core/transfer/api.ts';
+import { createAppDataDirFileSystem } from '../node/app-data-disk.ts';
+import { formatNodeCount } from '../../../app/cli/text-format.ts';
 import { formatSkippedFiles, formatSuspectLog } from './inspection-text.ts';
-import { momentText } from './report-text.ts';
-import type { TypedMoment } from '../../../app/cli/server-files/words.ts';
+import { formatZxidWithTime } from './report-text.ts';
+import type { PointInTimeArgument } from '../../../app/cli/server-files/words.ts';
 
-const PROGRESS_EVERY_MS = 5_000;
+const PROGRESS_INTERVAL_MS = 5_000;
 
-export interface FilesParts {
-  /** The app's directory. */
+export interface OpenDataDirDeps {
+  /** The app's own data directory, not the server's. */
   readonly dataDirectory: string;
   readonly stderr: (text: string) => void;
   readonly signal: CancelSignal;
-  /** The caller reports skipped and suspect files itself. Otherwise they are named on standard error. */
+  /** True if the caller reports skipped and suspect files itself. Otherwise they are listed on standard error. */
   readonly listsSkipped?: boolean;
 }
 
-/** Opens them for some work, which says now and then how far it is. @throws UsageError BadDataDirectory, FileFailed; CancelledError */
-export async function withFiles<T>(
+/**
+ * Opens the server's files, runs `work` and closes the files. Progress is printed periodically on standard error.
+ *
+ * @throws UsageError with code BadDataDirectory or FileFailed if the files cannot be opened.
+ * @throws CancelledError if the signal is aborted.
+ */
+export async function withDataDir<T>(
   path: string,
-  { dataDirectory, stderr, signal, listsSkipped = false }: FilesParts,
-  work: (dir: DataDir, watch: ReadWatch) => Promise<T>,
+  { dataDirectory, stderr, signal, listsSkipped = false }: OpenDataDirDeps,
+  work: (dir: DataDir, readOptions: DataDirReadOptions) => Promise<T>,
 ): Promise<T> {
-  let toldMs = nodeClock.monotonicMs();
-  const tell = (text: string): void => {
-    if (nodeClock.monotonicMs() - toldMs < PROGRESS_EVERY_MS) return;
-    toldMs = nodeClock.monotonicMs();
+  let lastProgressMs = nodeClock.monotonicMs();
+  const printProgress = (text: string): void => {
+    if (nodeClock.monotonicMs() - lastProgressMs < PROGRESS_INTERVAL_MS) return;
+    lastProgressMs = nodeClock.monotonicMs();
     stderr(`${text}\n`);
   };
-  const files = await appDataDisk(dataDirectory).open(path, signal);
-  const watch: ReadWatch = {
+  const files = await createAppDataDirFileSystem(dataDirectory).open(path, signal);
+  const readOptions: DataDirReadOptions = {
     signal,
-    onNodes: (nodes) => tell(`reading a snapshot: ${nodesText(nodes)}`),
-    onPart: (part) => tell(`reading logs: ${Math.floor(part * 100)}%`),
+    onNodes: (nodes) => printProgress(`reading a snapshot: ${formatNodeCount(nodes)}`),
+    onPart: (fraction) => printProgress(`reading logs: ${Math.floor(fraction * 100)}%`),
   };
   const dir = await DataDir.open(files, signal);
   if (!listsSkipped && dir.skipped.length > 0) stderr(formatSkippedFiles(dir.skipped));
   if (!listsSkipped) for (const log of dir.suspectLogs) stderr(formatSuspectLog(log, 'reason'));
-  return work(dir, watch).finally(() => files.close());
+  return work(dir, readOptions).finally(() => files.close());
 }
 
-/** @throws UsageError NoSuchMoment */
-export const zxidOfMoment = async (dir: DataDir, at: TypedMoment, watch: ReadWatch): Promise<bigint> =>
-  'zxid' in at ? at.zxid : await zxidAtTime(dir, at.atMs, watch);
+/**
+ * Returns the zxid that a zxid or time argument refers to.
+ *
+ * @throws UsageError with code NoSuchMoment if the files do not cover that time.
+ */
+export const resolvePointInTimeToZxid = async (dir: DataDir, at: PointInTimeArgument, readOptions: DataDirReadOptions): Promise<bigint> =>
+  'zxid' in at ? at.zxid : await findZxidAtTime(dir, at.atMs, readOptions);
 
-/** The tree of a moment, or the newest; says which it is, and what is doubtful of it. @throws as withFiles, treeAt */
-export function readTree(path: string, at: TypedMoment | undefined, parts: FilesParts): Promise<PastTree> {
-  return withFiles(path, parts, async (dir, watch) => {
-    const past = await (at === undefined
-      ? newestTree(dir, watch)
-      : treeAt(dir, await zxidOfMoment(dir, at, watch), watch));
+/**
+ * Rebuilds the tree at the given point in time, or the latest tree if `at` is undefined. Prints the zxid of the tree
+ * and any accuracy warnings on standard error.
+ *
+ * @throws UsageError if the files cannot be opened or do not cover that point in time.
+ */
+export function readTreeFromDataDir(path: string, at: PointInTimeArgument | undefined, deps: OpenDataDirDeps): Promise<ReplayedTree> {
+  return withDataDir(path, deps, async (dir, readOptions) => {
+    const tree = await (at === undefined
+      ? rebuildLatestTree(dir, readOptions)
+      : rebuildTreeAtZxid(dir, await resolvePointInTimeToZxid(dir, at, readOptions), readOptions));
     const notes = {
       exact: '',
       about: '; approximate: the files do not confirm this tree',
       partial: '; only nodes that the logs name, since no snapshot leads there',
     };
-    parts.stderr(`${visible(path)} as of ${momentText(past)}${notes[past.precision]}\n`);
-    const suspect = past.findSuspectSource(dir);
-    if (suspect !== undefined) parts.stderr(formatSuspectLog(suspect, 'tree'));
-    if (at === undefined && (await countAfter(dir, past.zxid, watch)) > 0)
-      parts.stderr('later transactions follow a gap or a damaged entry and were not applied: run zooscope inspect\n');
-    return past;
+    deps.stderr(`${escapeForDisplay(path)} as of ${formatZxidWithTime(tree)}${notes[tree.precision]}\n`);
+    const suspect = tree.findSuspectSource(dir);
+    if (suspect !== undefined) deps.stderr(formatSuspectLog(suspect, 'tree'));
+    if (at === undefined && (await countTransactionsAfter(dir, tree.zxid, readOptions)) > 0)
+      deps.stderr('later transactions follow a gap or a damaged entry and were not applied: run zooscope inspect\n');
+    return tree;
   });
 }
 
-/** A subtree of it as jobs read it. */
-export const sideOfTree = (name: string, past: PastTree, path: string): LiveSide =>
-  treeSide(name, past, path, { clock: nodeClock, random: nodeRandom, breathe: nodeTransferTools.breathe });
+/** Wraps a subtree of a replayed tree so that transfer jobs can read it like a live ensemble. */
+export const toReplayedSubtreeRef = (name: string, tree: ReplayedTree, path: string): LiveSubtreeRef =>
+  createTreeJobSource(name, tree, path, { clock: nodeClock, random: nodeRandom, yieldToEventLoop: nodeTransferTools.yieldToEventLoop });

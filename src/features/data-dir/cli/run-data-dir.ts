@@ -1,60 +1,67 @@
-/** `log` or `inspect`, to its end. Must hold: standard output has nothing but results; a reader that leaves ends the search. */
+/**
+ * Runs `zooscope log` or `zooscope inspect`. Standard output carries only results. The search stops when the reader
+ * closes standard output.
+ */
 
 import { isUtf8 } from 'node:buffer';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Logger } from '../../../core/base/logger.ts';
-import type { ChangeQuery } from '../contract.ts';
+import type { TxnSearchFilter } from '../contract.ts';
 import { formatAcl } from '../../../core/model/acl.ts';
 import { CancelledError, KeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
 import { findSuspectLog } from '../core/suspect-logs.ts';
-import { harmless, oneLine, visible } from '../../../core/model/visible-text.ts';
-import { formatId } from '../../../core/model/zxid.ts';
-import { findChanges, headerFields } from '../core/changes.ts';
-import { ZXID_MAX, type DataDir } from '../core/data-dir.ts';
-import { countAfter, inspectFiles } from '../core/inspect.ts';
-import { createsEphemeral, type TxnPart } from '../core/log/parts.ts';
-import { newestTree } from '../core/moments.ts';
-import { repairedFiles } from '../core/new-data-dir.ts';
-import type { ReadWatch } from '../core/ports.ts';
-import { findDeletions, spansOf, summariseLogs, tallySession } from '../core/summary.ts';
-import { localTime } from '../../../platform/runtime/local-time.ts';
+import { escapeControlCharacters, toSingleLine, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
+import { searchTxnLogs, toLoggedChangeHeader } from '../core/changes.ts';
+import { MAX_ZXID, type DataDir } from '../core/data-dir.ts';
+import { countTransactionsAfter, inspectDataDir } from '../core/inspect.ts';
+import { createsEphemeral, type TxnOperation } from '../core/log/parts.ts';
+import { rebuildLatestTree } from '../core/moments.ts';
+import { createRepairedDataDirFiles } from '../core/new-data-dir.ts';
+import type { DataDirReadOptions } from '../core/ports.ts';
+import { findLargestDeletionRuns, listContiguousLogSpans, summarizeTxnLogs, summarizeSessionChanges } from '../core/summary.ts';
+import { formatLocalIsoTime } from '../../../platform/runtime/local-time.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { installNodeText } from '../../../platform/runtime/node-text.ts';
-import { nodeLogFolder } from '../../../platform/transfer/log-folder.ts';
-import { PastSessions } from '../service/past-sessions.ts';
-import { RememberedSessions } from '../../sessions/service/remembered.ts';
-import { appDataDisk } from '../node/app-data-disk.ts';
+import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
+import { createNodeLogFolder } from '../../../platform/transfer/log-folder.ts';
+import { PastSessionResolver } from '../service/past-sessions.ts';
+import { SessionHistory } from '../../sessions/service/remembered.ts';
+import { createAppDataDirFileSystem } from '../node/app-data-disk.ts';
 import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
-import type { DataDirCommand, InspectTask, LogTask } from './command.ts';
-import { formatInspection, formatRemedies, formatSuspectLog } from './inspection-text.ts';
-import { withFiles, type FilesParts } from './open-files.ts';
-import { clientText, deletionsTable, putBackHint, spansText, tallyText } from './report-text.ts';
+import type { DataDirCommand, InspectDataDirTask, TxnLogSearchTask } from './command.ts';
+import { formatDataDirInspection, formatInspectionRemedies, formatSuspectLog } from './inspection-text.ts';
+import { withDataDir, type OpenDataDirDeps } from './open-files.ts';
+import { formatClientIdentity, formatDeletionsTable, formatRestoreHint, formatLogSpans, formatSessionChangeCounts } from './report-text.ts';
 
 const EXIT_DOES_NOT_START = 1;
 const FLUSH_LENGTH = 32 * 1024;
-const DELETIONS_SHOWN = 20;
-/** Sessions that are said to be somebody, below a list. */
-const NAMED_MAX = 10;
+const DEFAULT_DELETIONS_SHOWN = 20;
+/** The clients of the listed sessions are identified below the list only if there are at most this many sessions. */
+const MAX_IDENTIFIED_SESSIONS = 10;
 
-export interface DataDirOptions extends FilesParts {
+export interface RunDataDirOptions extends OpenDataDirDeps {
   readonly command: DataDirCommand;
   readonly logger: Logger;
   readonly stdout: NodeJS.WritableStream;
 }
 
-interface Run extends DataDirOptions {
+interface CommandContext extends RunDataDirOptions {
   readonly dir: DataDir;
-  readonly watch: ReadWatch;
-  readonly sessions: PastSessions;
-  /** @throws CancelledError when nobody reads on */
+  readonly watch: DataDirReadOptions;
+  readonly sessions: PastSessionResolver;
+  /**
+   * Writes to standard output.
+   *
+   * @throws CancelledError if the reader has closed the stream.
+   */
   readonly print: (text: string) => Promise<void>;
 }
 
-/** @returns the exit code */
-export async function runDataDir(options: DataDirOptions): Promise<number> {
+/** Runs `zooscope log` or `zooscope inspect` and returns the exit code. */
+export async function runDataDirCommand(options: RunDataDirOptions): Promise<number> {
   const {
     command: { path, task },
     dataDirectory,
@@ -63,11 +70,11 @@ export async function runDataDir(options: DataDirOptions): Promise<number> {
     stderr,
     signal,
   } = options;
-  installNodeText();
+  installNodeTextRoutines();
   const print = (text: string): Promise<void> =>
-    new Promise((done, fail) => stdout.write(harmless(text), (error) => (error ? fail(new CancelledError()) : done())));
-  const memory = new RememberedSessions({
-    folder: nodeLogFolder(join(dataDirectory, 'sessions')),
+    new Promise((done, fail) => stdout.write(escapeControlCharacters(text), (error) => (error ? fail(new CancelledError()) : done())));
+  const rememberedSessions = new SessionHistory({
+    folder: createNodeLogFolder(join(dataDirectory, 'sessions')),
     clock: nodeClock,
     random: nodeRandom,
     logger,
@@ -78,8 +85,8 @@ export async function runDataDir(options: DataDirOptions): Promise<number> {
         'BadDataDirectory',
         `${task.verb} reads a server's files, not its port: name its dataDir, or a copy of it`,
       );
-    return await withFiles(path, { ...options, listsSkipped: task.verb === 'inspect' }, async (dir, watch) => {
-      const run = { ...options, dir, watch, print, sessions: new PastSessions(dir, memory) };
+    return await withDataDir(path, { ...options, listsSkipped: task.verb === 'inspect' }, async (dir, readOptions) => {
+      const run = { ...options, dir, watch: readOptions, print, sessions: new PastSessionResolver(dir, rememberedSessions) };
       if (task.verb === 'inspect') return inspect(task, { ...run, dir: dir.withoutIndexes() });
       if (dir.logs.length + dir.unusedLogs.length === 0)
         throw new UsageError(
@@ -87,63 +94,69 @@ export async function runDataDir(options: DataDirOptions): Promise<number> {
           `${path} has no transaction log: if dataLogDir is elsewhere, name zoo.cfg or the folder above dataDir and dataLogDir`,
         );
       const found = await (task.deletions ? listDeletions(task, run) : listChanges(task, run));
-      if (found === 0) stderr(`nothing found in\n${spansText(await spansOf(dir, watch)) || '0 transactions\n'}`);
-      if (found < task.limit) await sayHoles(task.query, run);
+      if (found === 0) stderr(`nothing found in\n${formatLogSpans(await listContiguousLogSpans(dir, readOptions)) || '0 transactions\n'}`);
+      if (found < task.limit) await reportLogGaps(task.query, run);
       return 0;
     });
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;
     if (error instanceof CancelledError) return signal.aborted ? signalExitCode('SIGINT') : 0;
-    stderr(`zooscope: ${oneLine(error.message)}\n`);
+    stderr(`zooscope: ${toSingleLine(error.message)}\n`);
     return EXIT_USAGE;
   }
 }
 
-/** For the first JSON object of a listing. A line of its own would break scripts that expect one kind of object. */
+/**
+ * Returns the fields about skipped and suspect files, which are added to the first JSON object of a listing. A separate
+ * line would break scripts that expect one kind of object.
+ */
 const describeFiles = ({ skipped, suspectLogs }: DataDir): object => ({
   ...(skipped.length > 0 && { skipped }),
   ...(suspectLogs.length > 0 && { suspectLogs }),
 });
 
-/** For each listed item that comes from a log that may be foreign. */
+/**
+ * Returns a `suspectLog` field if the zxid range comes from a transaction log that may belong to another server or
+ * ensemble.
+ */
 function describeOrigin({ suspectLogs }: DataDir, firstZxid: bigint, lastZxid = firstZxid): { suspectLog?: string } {
   const log = findSuspectLog(suspectLogs, firstZxid, lastZxid);
   return log === undefined ? {} : { suspectLog: log.name };
 }
 
-/** What was not found may have stood there. */
-async function sayHoles(
-  { firstZxid = 0n, lastZxid = ZXID_MAX }: ChangeQuery,
-  { dir, watch, stderr }: Run,
+/** Reports gaps in the transaction logs, because changes that the search did not find may be in those gaps. */
+async function reportLogGaps(
+  { firstZxid = 0n, lastZxid = MAX_ZXID }: TxnSearchFilter,
+  { dir, watch: readOptions, stderr }: CommandContext,
 ): Promise<void> {
-  let reached: bigint | null = null;
-  for await (const [block] of dir.blocks(firstZxid, lastZxid, false, watch)) {
-    if (reached !== null && !dir.adjoins(reached, block.firstZxid))
-      stderr(`transactions are missing between ${formatId(reached)} and ${formatId(block.firstZxid)}\n`);
-    reached = block.lastZxid;
+  let lastSeenZxid: bigint | null = null;
+  for await (const [block] of dir.blocks(firstZxid, lastZxid, false, readOptions)) {
+    if (lastSeenZxid !== null && !dir.hasNoGapBetween(lastSeenZxid, block.firstZxid))
+      stderr(`transactions are missing between ${formatHexId(lastSeenZxid)} and ${formatHexId(block.firstZxid)}\n`);
+    lastSeenZxid = block.lastZxid;
   }
-  if (lastZxid === ZXID_MAX && (await countAfter(dir, reached ?? firstZxid, watch)) > 0)
+  if (lastZxid === MAX_ZXID && (await countTransactionsAfter(dir, lastSeenZxid ?? firstZxid, readOptions)) > 0)
     stderr('later transactions follow a damaged entry and were not searched: run zooscope inspect\n');
 }
 
 async function inspect(
-  { repairTo, juteMaxBuffer }: InspectTask,
-  { command, dir, watch, print, stderr, dataDirectory }: Run,
+  { repairTo, juteMaxBuffer }: InspectDataDirTask,
+  { command, dir, watch: readOptions, print, stderr, dataDirectory }: CommandContext,
 ): Promise<number> {
-  const report = await inspectFiles(dir, watch, juteMaxBuffer);
-  const spans = await spansOf(dir, watch);
-  await print(command.json ? jsonLine({ ...report, spans }) : formatInspection(report, spans));
+  const report = await inspectDataDir(dir, readOptions, juteMaxBuffer);
+  const spans = await listContiguousLogSpans(dir, readOptions);
+  await print(command.json ? jsonLine({ ...report, spans }) : formatDataDirInspection(report, spans));
   if (repairTo === null) {
-    if (report.remedies.length > 0) stderr(formatRemedies(report));
+    if (report.remedies.length > 0) stderr(formatInspectionRemedies(report));
     return report.starts ? 0 : EXIT_DOES_NOT_START;
   }
-  await appDataDisk(dataDirectory).write(
+  await createAppDataDirFileSystem(dataDirectory).write(
     repairTo,
-    await repairedFiles(dir, await newestTree(dir, watch)),
+    await createRepairedDataDirFiles(dir, await rebuildLatestTree(dir, readOptions)),
     dir.files.path,
   );
   stderr(
-    `\nWritten to ${visible(repairTo)}. Stop the server, make its user the owner of that folder, set it as dataDir and dataLogDir, and start the server. Keep the old files.\n`,
+    `\nWritten to ${escapeForDisplay(repairTo)}. Stop the server, make its user the owner of that folder, set it as dataDir and dataLogDir, and start the server. Keep the old files.\n`,
   );
   if (report.confidence === 'unknown' || report.skipped.some(({ reason }) => reason === 'conflict'))
     stderr('warning: the copy lacks the changes in any file that was skipped or not opened\n');
@@ -151,23 +164,23 @@ async function inspect(
 }
 
 async function listDeletions(
-  { query, limit }: LogTask,
-  { command, dir, watch, sessions, print, stderr }: Run,
+  { query, limit }: TxnLogSearchTask,
+  { command, dir, watch: readOptions, sessions, print, stderr }: CommandContext,
 ): Promise<number> {
-  const isNarrowed = Object.values(query).some((value) => value !== undefined && value !== false);
-  const all = isNarrowed ? await findDeletions(dir, query, watch) : (await summariseLogs(dir, watch)).deletions;
+  const hasFilter = Object.values(query).some((value) => value !== undefined && value !== false);
+  const all = hasFilter ? await findLargestDeletionRuns(dir, query, readOptions) : (await summarizeTxnLogs(dir, readOptions)).deletions;
   const runs = [];
-  for (const run of all.slice(0, limit === Infinity && !command.json ? DELETIONS_SHOWN : limit))
+  for (const run of all.slice(0, limit === Infinity && !command.json ? DEFAULT_DELETIONS_SHOWN : limit))
     runs.push({
       ...run,
-      ...(await sessions.identify(run.session, watch)),
+      ...(await sessions.identify(run.session, readOptions)),
       ...describeOrigin(dir, run.firstZxid, run.lastZxid),
     });
   if (runs[0] === undefined) return 0;
   await print(
     command.json
       ? runs.map((run, index) => jsonLine({ ...run, ...(index === 0 && describeFiles(dir)) })).join('')
-      : deletionsTable(runs),
+      : formatDeletionsTable(runs),
   );
   if (runs[0].toldBy === null)
     stderr(
@@ -178,49 +191,49 @@ async function listDeletions(
   if (command.json) return runs.length;
   const suspect = findSuspectLog(dir.suspectLogs, runs[0].firstZxid, runs[0].lastZxid);
   stderr(
-    tallyText(runs[0].session, await tallySession(dir, runs[0].session, watch)) +
+    formatSessionChangeCounts(runs[0].session, await summarizeSessionChanges(dir, runs[0].session, readOptions)) +
       (suspect === undefined
-        ? putBackHint(dir.files.path, runs[0], dir.suspectLogs.length === 0)
+        ? formatRestoreHint(dir.files.path, runs[0], dir.suspectLogs.length === 0)
         : formatSuspectLog(suspect, 'restore')),
   );
   return runs.length;
 }
 
 async function listChanges(
-  { query, values, reverse, limit }: LogTask,
-  { command: { json }, dir, watch, sessions, print, stderr }: Run,
+  { query, values, reverse, limit }: TxnLogSearchTask,
+  { command: { json }, dir, watch: readOptions, sessions, print, stderr }: CommandContext,
 ): Promise<number> {
   const seen = new Set<bigint>();
   let text = '';
   let found = 0;
-  for await (const { header, parts, multi } of findChanges(dir, { ...query, back: reverse }, watch)) {
-    const fields = headerFields(header);
-    const head = `${localTime(fields.atMs)}  ${formatId(fields.zxid)}  ${formatId(fields.session)}  ${multi ? 'multi ' : ''}`;
+  for await (const { header, parts, multi } of searchTxnLogs(dir, { ...query, back: reverse }, readOptions)) {
+    const fields = toLoggedChangeHeader(header);
+    const head = `${formatLocalIsoTime(fields.atMs)}  ${formatHexId(fields.zxid)}  ${formatHexId(fields.session)}  ${multi ? 'multi ' : ''}`;
     text += json
       ? jsonLine({
           ...fields,
           multi,
-          parts: parts.map((part) => partFields(part, values)),
+          parts: parts.map((part) => toChangeJson(part, values)),
           ...describeOrigin(dir, fields.zxid),
           ...(found === 0 && describeFiles(dir)),
         })
-      : parts.map((part) => `${head}${partText(part, values)}\n`).join('');
-    if (seen.size <= NAMED_MAX) seen.add(fields.session);
+      : parts.map((part) => `${head}${formatChange(part, values)}\n`).join('');
+    if (seen.size <= MAX_IDENTIFIED_SESSIONS) seen.add(fields.session);
     if (++found === limit) break;
     if (text.length < FLUSH_LENGTH) continue;
     await print(text);
     text = '';
   }
   await print(text);
-  for (const session of json || seen.size > NAMED_MAX || found === limit ? [] : seen) {
-    const client = clientText(await sessions.identify(session, watch));
-    if (client !== '') stderr(`${formatId(session)} was ${client}\n`);
+  for (const session of json || seen.size > MAX_IDENTIFIED_SESSIONS || found === limit ? [] : seen) {
+    const client = formatClientIdentity(await sessions.identify(session, readOptions));
+    if (client !== '') stderr(`${formatHexId(session)} was ${client}\n`);
   }
   return found;
 }
 
-function partFields({ kind, path, body }: TxnPart, values: boolean): Record<string, unknown> {
-  const valueOf = (data: Uint8Array | null): object =>
+function toChangeJson({ kind, path, body }: TxnOperation, values: boolean): Record<string, unknown> {
+  const toDataFields = (data: Uint8Array | null): object =>
     data === null || isUtf8(data)
       ? { data: data && Buffer.from(data).toString() }
       : { base64: Buffer.from(data).toString('base64') };
@@ -232,15 +245,15 @@ function partFields({ kind, path, body }: TxnPart, values: boolean): Record<stri
     ...('acl' in body && (values || kind === 'setACL') && { acl: body.acl.map(formatAcl) }),
     ...('timeoutMs' in body && { timeoutMs: body.timeoutMs }),
     ...('err' in body && { error: new KeeperError(body.err).code }),
-    ...('data' in body && { dataLength: body.data?.length ?? 0, ...(values && valueOf(body.data)) }),
+    ...('data' in body && { dataLength: body.data?.length ?? 0, ...(values && toDataFields(body.data)) }),
   };
 }
 
-function partText(part: TxnPart, values: boolean): string {
-  const { kind: _kind, path: _path, ...more } = partFields(part, values);
+function formatChange(part: TxnOperation, values: boolean): string {
+  const { kind: _kind, path: _path, ...more } = toChangeJson(part, values);
   return [
     part.kind,
-    ...(part.path === null ? [] : [visible(part.path)]),
+    ...(part.path === null ? [] : [escapeForDisplay(part.path)]),
     ...Object.entries(more).map(([name, value]) => `${name}=${JSON.stringify(value)}`),
   ].join('  ');
 }

@@ -3,7 +3,7 @@
  * that appears in JSON output. `{file}`, `{detail}`, `{bytes}`, `{name}` and `{other}` are placeholders.
  */
 
-export const FILE_PROBLEMS = {
+export const DATA_DIR_PROBLEMS = {
   snapshotDamaged: { code: 'snapshotDamaged', text: '{file} is damaged' },
   logDamaged: { code: 'logDamaged', text: '{file} is damaged' },
   logUnknownEntry: {
@@ -94,10 +94,10 @@ export const FILE_PROBLEMS = {
     text: '{file} begins more than a day before the previous log ends. The clock was set back, or one of them is from another ensemble',
   },
 } as const;
-export type FileProblemReason = keyof typeof FILE_PROBLEMS;
+export type DataDirProblemReason = keyof typeof DATA_DIR_PROBLEMS;
 
 /** The messages that explain why a file in a data directory was skipped. */
-export const SKIP_REASONS = {
+export const SKIPPED_FILE_MESSAGES = {
   conflict:
     'Skipped {name}: it has other transactions than {other} at the same zxids, and fits the remaining files less well. It may be from another ensemble; open it by itself to read it',
   duplicate: 'Skipped {name}: {other} has the same transactions',
@@ -109,17 +109,17 @@ export const SKIP_REASONS = {
   empty: 'Skipped {name}: it is empty',
   unreadable: 'Skipped {name}: it cannot be opened. Check its permissions',
 } as const;
-export type SkipReason = keyof typeof SKIP_REASONS;
+export type FileSkipReason = keyof typeof SKIPPED_FILE_MESSAGES;
 
 /** The recovery steps that may be recommended when a server cannot start. */
-export const REMEDIES = {
+export const RECOVERY_ADVICE_MESSAGES = {
   resync:
     'If the other servers have a quorum without this one: stop it, move version-2 out of both dataDir and dataLogDir, keep myid, and start it. It copies all data from the leader.',
   restoreSnapshot: 'Without such a quorum, add a valid snapshot and its logs from a backup or from another server.',
   repairedCopy:
     'For a standalone server, or if no other server has the data, write the last recoverable state as a repaired copy. These files stay as they are.',
 } as const;
-export type Remedy = keyof typeof REMEDIES;
+export type RecoveryAdvice = keyof typeof RECOVERY_ADVICE_MESSAGES;
 
-export const VERDICT_ASSUMPTION =
+export const STARTUP_VERDICT_DISCLAIMER =
   'This assumes the ZooKeeper release and settings that wrote the files. File permissions and other settings were not checked.';

@@ -3,32 +3,32 @@
 import { decodeUtf8 } from '../../../core/base/text.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { SkippedFile } from '../contract.ts';
-import { follows } from '../../../server/log/log-format.ts';
+import { isConsecutiveZxid } from '../../../server/log/log-format.ts';
 import { readSnapshot } from '../../../server/log/snapshot-reader.ts';
 import { StorageError } from '../../../server/log/storage-error.ts';
 import type { SnapshotNode, SnapshotTarget } from '../../../server/txn/snapshot-content.ts';
-import type { SuspectLog } from './suspect-logs.ts';
-import { counterOf } from '../../../core/model/zxid.ts';
+import type { SuspectTxnLog } from './suspect-logs.ts';
+import { getZxidCounter } from '../../../core/model/zxid.ts';
 import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
-import { DISCARDING_TARGET, identifyFiles, unpackSnapshot, type Catalog, type SnapshotFile } from './catalog.ts';
+import { NOOP_SNAPSHOT_TARGET, identifyDataDirFiles, decompressSnapshot, type DataDirCatalog, type SnapshotFile } from './catalog.ts';
 import type { LogBlock } from './log/index-format.ts';
-import { readRange, type IndexedLog } from './log/indexed-log.ts';
-import type { DataFiles, ReadWatch } from './ports.ts';
+import { readDataFileRange, type IndexedTxnLog } from './log/indexed-log.ts';
+import type { DataDirFileSet, DataDirReadOptions } from './ports.ts';
 
 /** An upper bound for all zxids. */
-export const ZXID_MAX = (1n << 63n) - 1n;
-const NODES_BETWEEN_NEWS = 4_096;
+export const MAX_ZXID = (1n << 63n) - 1n;
+const PROGRESS_INTERVAL_NODES = 4_096;
 
-export class DataDir implements Catalog {
-  readonly files: DataFiles;
+export class DataDir implements DataDirCatalog {
+  readonly files: DataDirFileSet;
   /** The snapshots, oldest first. */
   readonly snapshots: readonly SnapshotFile[];
-  readonly logs: readonly IndexedLog[];
-  readonly unusedLogs: readonly IndexedLog[];
+  readonly logs: readonly IndexedTxnLog[];
+  readonly unusedLogs: readonly IndexedTxnLog[];
   readonly skipped: readonly SkippedFile[];
-  readonly suspectLogs: readonly SuspectLog[];
+  readonly suspectLogs: readonly SuspectTxnLog[];
 
-  private constructor(files: DataFiles, catalog: Catalog) {
+  private constructor(files: DataDirFileSet, catalog: DataDirCatalog) {
     this.files = files;
     this.snapshots = catalog.snapshots;
     this.logs = catalog.logs;
@@ -43,9 +43,9 @@ export class DataDir implements Catalog {
    * @throws UsageError FileFailed if a file cannot be read.
    * @throws CancelledError if the signal is cancelled.
    */
-  static async open(files: DataFiles, signal: CancelSignal): Promise<DataDir> {
+  static async open(files: DataDirFileSet, signal: CancelSignal): Promise<DataDir> {
     try {
-      return new DataDir(files, await identifyFiles(files, signal));
+      return new DataDir(files, await identifyDataDirFiles(files, signal));
     } catch (error) {
       await files.close();
       throw error;
@@ -64,7 +64,7 @@ export class DataDir implements Catalog {
    * Returns the logs that may contain `zxid` or later transactions. An empty log is no starting point, because it does
    * not show where the previous log ends.
    */
-  logsFrom(zxid: bigint): IndexedLog[] {
+  logsFrom(zxid: bigint): IndexedTxnLog[] {
     return this.logs.slice(
       Math.max(
         0,
@@ -77,16 +77,16 @@ export class DataDir implements Catalog {
   async *blocks(
     firstZxid: bigint,
     lastZxid: bigint,
-    back: boolean,
-    { signal, onPart }: ReadWatch,
-  ): AsyncGenerator<readonly [LogBlock, IndexedLog]> {
+    newestFirst: boolean,
+    { signal, onPart }: DataDirReadOptions,
+  ): AsyncGenerator<readonly [LogBlock, IndexedTxnLog]> {
     const logs = this.logsFrom(firstZxid).filter(({ zxid }) => zxid <= lastZxid);
-    for (const [done, log] of (back ? logs.reverse() : logs).entries()) {
+    for (const [done, log] of (newestFirst ? logs.reverse() : logs).entries()) {
       onPart?.(done / logs.length);
       const blocks = (await log.index(signal)).blocks.filter(
         (block) => block.lastZxid >= firstZxid && block.firstZxid <= lastZxid,
       );
-      for (const block of back ? blocks.reverse() : blocks) {
+      for (const block of newestFirst ? blocks.reverse() : blocks) {
         throwIfCancelled(signal);
         yield [block, log];
       }
@@ -97,11 +97,11 @@ export class DataDir implements Catalog {
    * Whether no transaction is missing between two zxids. At an epoch change, only a snapshot named after a zxid in
    * between can reveal a gap.
    */
-  adjoins(before: bigint, after: bigint): boolean {
+  hasNoGapBetween(before: bigint, after: bigint): boolean {
     if (after <= before + 1n) return true;
     return (
-      follows(before, after) &&
-      !this.snapshots.some(({ zxid }) => zxid > before && zxid < after && counterOf(zxid) !== 0)
+      isConsecutiveZxid(before, after) &&
+      !this.snapshots.some(({ zxid }) => zxid > before && zxid < after && getZxidCounter(zxid) !== 0)
     );
   }
 
@@ -115,18 +115,18 @@ export class DataDir implements Catalog {
   async readSnapshot(
     { file, zxid }: SnapshotFile,
     target: Partial<SnapshotTarget>,
-    { signal, onNodes }: ReadWatch,
+    { signal, onNodes }: DataDirReadOptions,
   ): Promise<string | null> {
     let nodes = 0;
     const addNode = (node: SnapshotNode): void => {
       target.addNode?.(node);
-      if (++nodes % NODES_BETWEEN_NEWS !== 0) return;
+      if (++nodes % PROGRESS_INTERVAL_NODES !== 0) return;
       throwIfCancelled(signal);
       onNodes?.(nodes);
     };
     try {
-      const chunks = unpackSnapshot(this.files, file);
-      await readSnapshot(file.name, zxid, chunks, { ...DISCARDING_TARGET, ...target, addNode });
+      const chunks = decompressSnapshot(this.files, file);
+      await readSnapshot(file.name, zxid, chunks, { ...NOOP_SNAPSHOT_TARGET, ...target, addNode });
       return null;
     } catch (error) {
       if (error instanceof StorageError) return error.message;
@@ -137,6 +137,6 @@ export class DataDir implements Catalog {
   /** Reads `myid` or an epoch file as text. Returns null if the file does not exist. */
   async readSmallFile(name: string): Promise<string | null> {
     const file = this.files.files.find((each) => each.name === name);
-    return file === undefined ? null : decodeUtf8(await readRange(file, 0, 64));
+    return file === undefined ? null : decodeUtf8(await readDataFileRange(file, 0, 64));
   }
 }

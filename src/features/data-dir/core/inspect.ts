@@ -4,19 +4,19 @@
  * server.
  */
 
-import type { Inspection, LogSpan } from '../contract.ts';
+import type { DataDirInspection, ContiguousTxnRange } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { formatId } from '../../../core/model/zxid.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
 import type { DataDir } from './data-dir.ts';
-import { checkLogs } from './inspect/logs.ts';
+import { checkTxnLogs } from './inspect/logs.ts';
 import { checkRecordSizes } from './inspect/max-buffer.ts';
-import { checkMemberFiles } from './inspect/member-files.ts';
-import { createProblem, type CheckContext, type CheckedProblem } from './inspect/problem.ts';
+import { checkMyidAndEpochFiles } from './inspect/member-files.ts';
+import { createDataDirProblem, type DataDirCheckContext, type DataDirCheckProblem } from './inspect/problem.ts';
 import { checkSnapshots } from './inspect/snapshots.ts';
-import { decideVerdict, mayBeIncomplete } from './inspect/verdict.ts';
-import { newestTree } from './moments.ts';
-import type { ReadWatch } from './ports.ts';
-import { spansOf } from './summary.ts';
+import { decideStartupVerdict, mayLackDataDirFiles } from './inspect/verdict.ts';
+import { rebuildLatestTree } from './moments.ts';
+import type { DataDirReadOptions } from './ports.ts';
+import { listContiguousLogSpans } from './summary.ts';
 
 /**
  * @param dir The result of `withoutIndexes`, so that every byte is checked.
@@ -24,19 +24,19 @@ import { spansOf } from './summary.ts';
  * @throws UsageError FileFailed if a file cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function inspectFiles(
+export async function inspectDataDir(
   dir: DataDir,
-  watch: ReadWatch,
+  readOptions: DataDirReadOptions,
   maxBuffer: number | null = null,
-): Promise<Inspection> {
-  const spans = await spansOf(dir, watch);
-  const past = await newestTree(dir, { signal: watch.signal }).catch((error: unknown) => {
+): Promise<DataDirInspection> {
+  const spans = await listContiguousLogSpans(dir, readOptions);
+  const past = await rebuildLatestTree(dir, { signal: readOptions.signal }).catch((error: unknown) => {
     if (error instanceof UsageError && error.code === 'BadDataDirectory') return null;
     throw error;
   });
-  const context: CheckContext = { dir, past, baseZxid: past?.snapshot?.zxid ?? 0n, watch };
+  const context: DataDirCheckContext = { dir, past, baseZxid: past?.snapshot?.zxid ?? 0n, readOptions };
   const snapshots = await checkSnapshots(context);
-  const logs = await checkLogs(context);
+  const logs = await checkTxnLogs(context);
   const problems = [
     ...snapshots.problems,
     ...logs.problems,
@@ -44,68 +44,68 @@ export async function inspectFiles(
     ...checkGaps(context, spans),
     ...checkTree(context),
     ...checkRecordSizes([...snapshots.records, ...logs.records], maxBuffer, past?.hasDigests === true),
-    ...(await checkMemberFiles(context)),
-    ...dir.files.misplaced.slice(0, 1).map((file) => createProblem('misplaced', { fatal: true, file })),
+    ...(await checkMyidAndEpochFiles(context)),
+    ...dir.files.misplaced.slice(0, 1).map((file) => createDataDirProblem('misplaced', { fatal: true, file })),
   ].sort((a, b) => Number(b.fatal) - Number(a.fatal));
   const whole =
     past === null || past.precision === 'partial'
       ? null
-      : { zxid: past.zxid, atMs: past.atMs, nodes: past.nodes, lost: await countAfter(dir, past.zxid, watch) };
+      : { zxid: past.zxid, atMs: past.atMs, nodes: past.nodes, lost: await countTransactionsAfter(dir, past.zxid, readOptions) };
   return {
     files: [...snapshots.files, ...logs.files],
     problems: problems.map(({ castsDoubt: _internal, ...problem }) => problem),
-    ...decideVerdict(context, problems, whole),
+    ...decideStartupVerdict(context, problems, whole),
     whole,
     skipped: [...dir.skipped],
   };
 }
 
 /** A log that may be from another ensemble affects the verdict only if a server would replay it. */
-function checkSuspectLogs({ dir, baseZxid }: CheckContext): CheckedProblem[] {
+function checkSuspectLogs({ dir, baseZxid }: DataDirCheckContext): DataDirCheckProblem[] {
   return dir.suspectLogs.map(({ name, other, lastZxid, confidence }) =>
-    createProblem('otherHistory', { file: name, detail: other, confidence, castsDoubt: lastZxid > baseZxid }),
+    createDataDirProblem('otherHistory', { file: name, detail: other, confidence, castsDoubt: lastZxid > baseZxid }),
   );
 }
 
-function checkGaps({ dir, past, baseZxid }: CheckContext, spans: readonly LogSpan[]): CheckedProblem[] {
+function checkGaps({ dir, past, baseZxid }: DataDirCheckContext, spans: readonly ContiguousTxnRange[]): DataDirCheckProblem[] {
   return spans.flatMap(({ firstZxid }, at) => {
     const before = spans[at - 1]?.lastZxid ?? past?.snapshot?.zxid;
-    if (before === undefined || dir.adjoins(before, firstZxid)) return [];
-    const fatal = !dir.adjoins(baseZxid, firstZxid);
-    const detail = `${formatId(before)} … ${formatId(firstZxid)}`;
-    return [createProblem(fatal ? 'gap' : 'gapBeforeSnapshot', { fatal, detail })];
+    if (before === undefined || dir.hasNoGapBetween(before, firstZxid)) return [];
+    const fatal = !dir.hasNoGapBetween(baseZxid, firstZxid);
+    const detail = `${formatHexId(before)} … ${formatHexId(firstZxid)}`;
+    return [createDataDirProblem(fatal ? 'gap' : 'gapBeforeSnapshot', { fatal, detail })];
   });
 }
 
 /** Checks that a snapshot and the logs lead to a consistent tree. */
-function checkTree(context: CheckContext): CheckedProblem[] {
+function checkTree(context: DataDirCheckContext): DataDirCheckProblem[] {
   const { dir, past } = context;
-  const isIncomplete = mayBeIncomplete(context);
-  const problems: CheckedProblem[] = [];
+  const isIncomplete = mayLackDataDirFiles(context);
+  const problems: DataDirCheckProblem[] = [];
   if (past?.snapshot == null) {
     const hasFullLog = past !== null && past.precision !== 'partial';
     // With complete logs, 3.4 starts without a snapshot, and so do later releases with snapshot.trust.empty. The files
     // show neither the release nor the setting.
     const confidence = hasFullLog ? 'inferred' : 'confirmed';
     if (dir.snapshots.length > 0 || !(isIncomplete || hasFullLog))
-      problems.push(createProblem('noSnapshot', { fatal: true, confidence }));
+      problems.push(createDataDirProblem('noSnapshot', { fatal: true, confidence }));
     else if (hasFullLog && dir.files.scope !== 'file')
-      problems.push(createProblem('noSnapshotFullLog', { fatal: true, confidence }));
-    else problems.push(createProblem('snapshotsElsewhere', { fatal: true, confidence: 'unknown' }));
-  } else if (isIncomplete && dir.logs.length === 0) problems.push(createProblem('noLogs', { confidence: 'unknown' }));
+      problems.push(createDataDirProblem('noSnapshotFullLog', { fatal: true, confidence }));
+    else problems.push(createDataDirProblem('snapshotsElsewhere', { fatal: true, confidence: 'unknown' }));
+  } else if (isIncomplete && dir.logs.length === 0) problems.push(createDataDirProblem('noLogs', { confidence: 'unknown' }));
   if (past?.precision !== 'about') return problems;
   const file = past.snapshot?.file.name ?? dir.logs[0]?.file.name ?? '';
-  if (past.zxid < past.horizon) return [...problems, createProblem('logsEndEarly', { fatal: true, file })];
+  if (past.zxid < past.horizon) return [...problems, createDataDirProblem('logsEndEarly', { fatal: true, file })];
   return [
     ...problems,
     past.hasDigestMismatch
-      ? createProblem('digestMismatch', { file, castsDoubt: true })
-      : createProblem('unverified', { file, confidence: 'unknown', castsDoubt: true }),
+      ? createDataDirProblem('digestMismatch', { file, castsDoubt: true })
+      : createDataDirProblem('unverified', { file, confidence: 'unknown', castsDoubt: true }),
   ];
 }
 
 /** Counts the logged transactions after a zxid, including damaged ones. */
-export async function countAfter(dir: DataDir, zxid: bigint, { signal }: ReadWatch): Promise<number> {
+export async function countTransactionsAfter(dir: DataDir, zxid: bigint, { signal }: DataDirReadOptions): Promise<number> {
   let lost = 0;
   for (const log of dir.logsFrom(zxid)) {
     const {

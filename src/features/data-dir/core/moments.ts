@@ -1,17 +1,17 @@
 /** Rebuilds the tree at a point in time, by choosing a snapshot and replaying the logs from it. */
 
 import { UsageError } from '../../../core/model/errors.ts';
-import { counterOf, formatId } from '../../../core/model/zxid.ts';
-import { firstChange } from './changes.ts';
-import { ZXID_MAX, type DataDir } from './data-dir.ts';
-import { PastTree } from './past-tree.ts';
-import type { ReadWatch } from './ports.ts';
-import { spansOf } from './summary.ts';
+import { getZxidCounter, formatHexId } from '../../../core/model/zxid.ts';
+import { findFirstTransaction } from './changes.ts';
+import { MAX_ZXID, type DataDir } from './data-dir.ts';
+import { ReplayedTree } from './past-tree.ts';
+import type { DataDirReadOptions } from './ports.ts';
+import { listContiguousLogSpans } from './summary.ts';
 
 /** Returns the last zxid at or before `zxid` that the files contain, or null if there is none. */
-async function zxidAtOrBefore(dir: DataDir, zxid: bigint, watch: ReadWatch): Promise<bigint | null> {
+async function findZxidAtOrBefore(dir: DataDir, zxid: bigint, readOptions: DataDirReadOptions): Promise<bigint | null> {
   const named = dir.snapshots.findLast((snapshot) => snapshot.zxid <= zxid)?.zxid ?? null;
-  const newest = await dir.blocks(named ?? 0n, zxid, true, watch).next();
+  const newest = await dir.blocks(named ?? 0n, zxid, true, readOptions).next();
   if (newest.done === true) return named;
   const [{ lastZxid }] = newest.value;
   return lastZxid < zxid ? lastZxid : zxid;
@@ -22,8 +22,8 @@ async function zxidAtOrBefore(dir: DataDir, zxid: bigint, watch: ReadWatch): Pro
  *
  * @throws UsageError NoSuchMoment if the logs have no transaction that early.
  */
-export async function zxidAtTime(dir: DataDir, atMs: number, watch: ReadWatch): Promise<bigint> {
-  const found = await firstChange(dir, { untilMs: atMs, back: true }, watch);
+export async function findZxidAtTime(dir: DataDir, atMs: number, readOptions: DataDirReadOptions): Promise<bigint> {
+  const found = await findFirstTransaction(dir, { untilMs: atMs, back: true }, readOptions);
   if (found === null)
     throw new UsageError(
       'NoSuchMoment',
@@ -39,19 +39,19 @@ export async function zxidAtTime(dir: DataDir, atMs: number, watch: ReadWatch): 
  *   file cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function newestTree(dir: DataDir, watch: ReadWatch): Promise<PastTree> {
-  let past: PastTree | null = null;
-  for (const snapshot of dir.snapshots.toReversed()) past ??= await PastTree.ofSnapshot(dir, snapshot, watch);
+export async function rebuildLatestTree(dir: DataDir, readOptions: DataDirReadOptions): Promise<ReplayedTree> {
+  let past: ReplayedTree | null = null;
+  for (const snapshot of dir.snapshots.toReversed()) past ??= await ReplayedTree.fromSnapshot(dir, snapshot, readOptions);
   if (past === null) {
-    const first = await dir.blocks(0n, ZXID_MAX, false, watch).next();
+    const first = await dir.blocks(0n, MAX_ZXID, false, readOptions).next();
     if (first.done === true)
       throw new UsageError(
         'BadDataDirectory',
         `${dir.files.path}: there is no valid snapshot and no readable transaction; run zooscope inspect to see what is wrong with each file`,
       );
-    past = PastTree.before(first.value[0].firstZxid);
+    past = ReplayedTree.createEmptyBefore(first.value[0].firstZxid);
   }
-  await past.advance(dir, ZXID_MAX, watch);
+  await past.advance(dir, MAX_ZXID, readOptions);
   return past;
 }
 
@@ -61,36 +61,36 @@ export async function newestTree(dir: DataDir, watch: ReadWatch): Promise<PastTr
  * @throws UsageError NoSuchMoment if the files lack the zxid, or FileFailed if a file cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function treeAt(dir: DataDir, wanted: bigint, watch: ReadWatch): Promise<PastTree> {
-  const zxid = await zxidAtOrBefore(dir, wanted, watch);
-  if (zxid === null && counterOf(wanted) === 0 && dir.logs[0]?.zxid === wanted + 1n)
-    return PastTree.before(wanted + 1n);
+export async function rebuildTreeAtZxid(dir: DataDir, wanted: bigint, readOptions: DataDirReadOptions): Promise<ReplayedTree> {
+  const zxid = await findZxidAtOrBefore(dir, wanted, readOptions);
+  if (zxid === null && getZxidCounter(wanted) === 0 && dir.logs[0]?.zxid === wanted + 1n)
+    return ReplayedTree.createEmptyBefore(wanted + 1n);
   // A zxid with counter 0 is not a transaction. It represents the state at the start of its epoch.
-  const beginsEpoch = counterOf(wanted) === 0 && (await zxidAtOrBefore(dir, wanted + 1n, watch)) === wanted + 1n;
-  if (zxid === null || (zxid !== wanted && !beginsEpoch)) throw noSuchMoment(wanted, zxid);
-  let inexact: PastTree | null = null;
+  const beginsEpoch = getZxidCounter(wanted) === 0 && (await findZxidAtOrBefore(dir, wanted + 1n, readOptions)) === wanted + 1n;
+  if (zxid === null || (zxid !== wanted && !beginsEpoch)) throw createZxidNotFoundError(wanted, zxid);
+  let inexact: ReplayedTree | null = null;
   for (const snapshot of dir.snapshots.filter((each) => each.zxid <= zxid).reverse()) {
-    const past = await PastTree.ofSnapshot(dir, snapshot, watch);
+    const past = await ReplayedTree.fromSnapshot(dir, snapshot, readOptions);
     if (past === null) continue;
-    await past.advance(dir, zxid, watch);
+    await past.advance(dir, zxid, readOptions);
     if (past.zxid !== zxid) break;
     if (past.precision === 'exact') return past;
     // This second snapshot was already complete at the target zxid, so older snapshots would give the same result.
     if (inexact !== null) return inexact;
     inexact = past;
   }
-  const span = (await spansOf(dir, watch, zxid)).find(({ lastZxid }) => lastZxid >= zxid);
-  const bare = span === undefined ? null : PastTree.before(span.firstZxid);
-  if (inexact !== null && bare?.precision !== 'exact') return inexact;
-  if (bare === null) throw noSuchMoment(wanted, null);
-  await bare.advance(dir, zxid, watch);
-  return bare;
+  const span = (await listContiguousLogSpans(dir, readOptions, zxid)).find(({ lastZxid }) => lastZxid >= zxid);
+  const fromLogsOnly = span === undefined ? null : ReplayedTree.createEmptyBefore(span.firstZxid);
+  if (inexact !== null && fromLogsOnly?.precision !== 'exact') return inexact;
+  if (fromLogsOnly === null) throw createZxidNotFoundError(wanted, null);
+  await fromLogsOnly.advance(dir, zxid, readOptions);
+  return fromLogsOnly;
 }
 
-function noSuchMoment(wanted: bigint, nearest: bigint | null): UsageError {
+function createZxidNotFoundError(wanted: bigint, nearest: bigint | null): UsageError {
   return new UsageError(
     'NoSuchMoment',
-    `the files do not have ${formatId(wanted)}${nearest === null ? '' : `; the last before it is ${formatId(nearest)}`}`,
+    `the files do not have ${formatHexId(wanted)}${nearest === null ? '' : `; the last before it is ${formatHexId(nearest)}`}`,
   );
 }
 
@@ -99,10 +99,10 @@ function noSuchMoment(wanted: bigint, nearest: bigint | null): UsageError {
  *
  * @throws UsageError NoSuchMoment if the tree was built without a snapshot and is incomplete.
  */
-export function refusePartial({ precision, zxid }: PastTree): void {
+export function throwIfPartialTree({ precision, zxid }: ReplayedTree): void {
   if (precision === 'partial')
     throw new UsageError(
       'NoSuchMoment',
-      `no snapshot leads to ${formatId(zxid)}, so values and ACLs are missing: add an older snapshot with its logs`,
+      `no snapshot leads to ${formatHexId(zxid)}, so values and ACLs are missing: add an older snapshot with its logs`,
     );
 }

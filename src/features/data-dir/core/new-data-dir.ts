@@ -4,40 +4,40 @@
  */
 
 import { encodeUtf8 } from '../../../core/base/text.ts';
-import { snapshotName } from '../../../server/log/file-names.ts';
-import { snapshotChunks } from '../../../server/log/snapshot-writer.ts';
-import type { Chunks } from '../../../server/log/stream-codec.ts';
-import { epochOf } from '../../../core/model/zxid.ts';
+import { formatSnapshotFileName } from '../../../server/log/file-names.ts';
+import { serializeSnapshotFile } from '../../../server/log/snapshot-writer.ts';
+import type { ByteChunks } from '../../../server/log/stream-codec.ts';
+import { getZxidEpoch } from '../../../core/model/zxid.ts';
 import type { DataDir } from './data-dir.ts';
-import { refusePartial } from './moments.ts';
-import type { PastTree } from './past-tree.ts';
-import type { NewFiles } from './ports.ts';
+import { throwIfPartialTree } from './moments.ts';
+import type { ReplayedTree } from './past-tree.ts';
+import type { NewDataDirFiles } from './ports.ts';
 
 /**
  * The caller must not use the tree afterwards.
  *
  * @throws UsageError NoSuchMoment if the tree is incomplete.
  */
-export function filesOfTree(past: PastTree): Map<string, Chunks> {
-  refusePartial(past);
+export function createDataDirFiles(past: ReplayedTree): Map<string, ByteChunks> {
+  throwIfPartialTree(past);
   // The server must not reuse a zxid that a znode already has.
   if (past.horizon > past.zxid) past.tree.lastZxid = past.horizon;
   const source = past.database.snapshot();
   // With digests switched off, 3.9 mistakes a digest for the last zxid and rejects the snapshot.
-  const chunks = snapshotChunks(past.hasDigests ? source : { ...source, digest: () => null });
-  return new Map([[`version-2/${snapshotName(past.zxid)}`, chunks]]);
+  const chunks = serializeSnapshotFile(past.hasDigests ? source : { ...source, digest: () => null });
+  return new Map([[`version-2/${formatSnapshotFileName(past.zxid)}`, chunks]]);
 }
 
 /** Like `createDataDirFiles`, but adds the files of an ensemble member: `myid` and consistent epoch files. */
-export async function repairedFiles(dir: DataDir, past: PastTree): Promise<NewFiles> {
-  const files = filesOfTree(past);
+export async function createRepairedDataDirFiles(dir: DataDir, past: ReplayedTree): Promise<NewDataDirFiles> {
+  const files = createDataDirFiles(past);
   const [myid, current, accepted] = await Promise.all(
     ['myid', 'currentEpoch', 'acceptedEpoch'].map(async (name) => (await dir.readSmallFile(name))?.trim()),
   );
   if (myid != null) files.set('myid', [encodeUtf8(`${myid}\n`)]);
   if (current == null && accepted == null) return files;
   // If currentEpoch were newer than the data, this server would win elections against members that have more data.
-  const epoch = epochOf(past.zxid);
+  const epoch = getZxidEpoch(past.zxid);
   files.set('version-2/currentEpoch', [encodeUtf8(String(epoch))]);
   files.set('version-2/acceptedEpoch', [
     encodeUtf8(String(Math.max(epoch, Number(current) || 0, Number(accepted) || 0))),

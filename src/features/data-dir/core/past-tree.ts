@@ -3,28 +3,28 @@
  * include some later changes, so the tree is exact only after the replay has passed those changes.
  */
 
-import type { Precision } from '../../../app/contract/sources.ts';
+import type { ReconstructionPrecision } from '../../../app/contract/sources.ts';
 import type { DataTree } from '../../../server/tree/data-tree.ts';
 import { ZkDatabase } from '../../../server/tree/zk-database.ts';
 import type { Transaction } from '../../../server/txn/transaction.ts';
-import { findSuspectLog, type SuspectLog } from './suspect-logs.ts';
-import { pathLineage } from '../../../core/model/zpath.ts';
-import { counterOf, epochOf } from '../../../core/model/zxid.ts';
+import { findSuspectLog, type SuspectTxnLog } from './suspect-logs.ts';
+import { listPathsFromRoot } from '../../../core/model/zpath.ts';
+import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
 import type { SnapshotFile } from './catalog.ts';
-import { ZXID_MAX, type DataDir } from './data-dir.ts';
-import { partsOf } from './log/parts.ts';
-import type { ReadWatch } from './ports.ts';
-import { parseServerName } from './server-names.ts';
+import { MAX_ZXID, type DataDir } from './data-dir.ts';
+import { listTxnOperations } from './log/parts.ts';
+import type { DataDirReadOptions } from './ports.ts';
+import { parseZxidFromFileName } from './server-names.ts';
 
 /**
  * An upper bound on the time needed to write a snapshot. Before 3.6, a snapshot does not record when it was finished,
  * and deletes during the write leave no trace in it.
  */
-const SNAPSHOT_MS_MAX = 10 * 60_000;
+const MAX_SNAPSHOT_DURATION_MS = 10 * 60_000;
 
-const later = (a: bigint, b: bigint): bigint => (a > b ? a : b);
+const maxBigInt = (a: bigint, b: bigint): bigint => (a > b ? a : b);
 
-export class PastTree {
+export class ReplayedTree {
   readonly database = new ZkDatabase({ extendedTypes: true, digestEnabled: true });
   /** The time of the last replayed transaction, or of the newest znode in the snapshot. */
   atMs = 0;
@@ -44,8 +44,8 @@ export class PastTree {
   #last: Transaction | null = null;
 
   /** Returns null if the snapshot is damaged. Throws the same errors as `DataDir.readSnapshot`. */
-  static async ofSnapshot(dir: DataDir, snapshot: SnapshotFile, watch: ReadWatch): Promise<PastTree | null> {
-    const past = new PastTree();
+  static async fromSnapshot(dir: DataDir, snapshot: SnapshotFile, readOptions: DataDirReadOptions): Promise<ReplayedTree | null> {
+    const past = new ReplayedTree();
     const { database } = past;
     let newest = snapshot.zxid;
     let mtime = 0n;
@@ -56,22 +56,22 @@ export class PastTree {
         addAcl: (acl) => database.addAcl(acl),
         addNode(node) {
           database.addNode(node);
-          newest = later(newest, later(node.mzxid, node.pzxid));
-          mtime = later(mtime, node.mtime);
+          newest = maxBigInt(newest, maxBigInt(node.mzxid, node.pzxid));
+          mtime = maxBigInt(mtime, node.mtime);
         },
         finish(zxid, digest) {
           database.finish(zxid, null);
-          past.horizon = later(newest, digest?.zxid ?? 0n);
+          past.horizon = maxBigInt(newest, digest?.zxid ?? 0n);
           // A snapshot named after the start of an epoch was taken while no writes were in progress.
-          past.#bounded = digest !== null || counterOf(zxid) === 0;
+          past.#bounded = digest !== null || getZxidCounter(zxid) === 0;
           past.#snapshotHasDigest = digest !== null;
-          const isRenamed = parseServerName(snapshot.file.name, 'snapshot') === null;
+          const isRenamed = parseZxidFromFileName(snapshot.file.name, 'snapshot') === null;
           past.#mayLackChanges = isRenamed && digest?.digest !== database.tree.digest && digest?.zxid !== 0n;
         },
       },
-      watch,
+      readOptions,
     );
-    database.setBetween(true);
+    database.setFuzzy(true);
     past.atMs = Number(mtime);
     past.snapshot = snapshot;
     past.#baseZxid = snapshot.zxid;
@@ -82,11 +82,11 @@ export class PastTree {
    * Creates an empty tree for logs without a snapshot. The tree is complete only if the logs start at the very first
    * transaction, as they can in 3.4.
    */
-  static before(firstZxid: bigint): PastTree {
-    const past = new PastTree();
+  static createEmptyBefore(firstZxid: bigint): ReplayedTree {
+    const past = new ReplayedTree();
     past.tree.lastZxid = firstZxid - 1n;
     past.#baseZxid = firstZxid - 1n;
-    past.#partial = counterOf(firstZxid) !== 1 || epochOf(firstZxid) > 1;
+    past.#partial = getZxidCounter(firstZxid) !== 1 || getZxidEpoch(firstZxid) > 1;
     return past;
   }
 
@@ -115,16 +115,16 @@ export class PastTree {
    * How exact the tree is. Since 3.6, each transaction carries the digest of the resulting tree, which settles the
    * question.
    */
-  get precision(): Precision {
+  get precision(): ReconstructionPrecision {
     if (this.#partial) return 'partial';
     if (this.zxid < this.horizon) return 'about';
     if (this.#last?.digest != null) return this.#last.digest === this.tree.digest ? 'exact' : 'about';
     if (this.#mayLackChanges) return 'about';
-    return this.#bounded || this.atMs - (this.#firstMs ?? this.atMs) > SNAPSHOT_MS_MAX ? 'exact' : 'about';
+    return this.#bounded || this.atMs - (this.#firstMs ?? this.atMs) > MAX_SNAPSHOT_DURATION_MS ? 'exact' : 'about';
   }
 
   /** Returns the first replayed log that may be from another server or ensemble. */
-  findSuspectSource({ suspectLogs }: DataDir): SuspectLog | undefined {
+  findSuspectSource({ suspectLogs }: DataDir): SuspectTxnLog | undefined {
     return findSuspectLog(suspectLogs, this.#baseZxid + 1n, this.zxid);
   }
 
@@ -133,14 +133,14 @@ export class PastTree {
    *
    * @param onBeforeApply Called with each transaction before it is applied.
    */
-  async advance(dir: DataDir, zxid: bigint, watch: ReadWatch, before?: (txn: Transaction) => void): Promise<void> {
-    for await (const [block, log] of dir.blocks(this.zxid, zxid, false, watch)) {
-      if (!dir.adjoins(this.zxid, block.firstZxid)) return;
+  async advance(dir: DataDir, zxid: bigint, readOptions: DataDirReadOptions, onBeforeApply?: (txn: Transaction) => void): Promise<void> {
+    for await (const [block, log] of dir.blocks(this.zxid, zxid, false, readOptions)) {
+      if (!dir.hasNoGapBetween(this.zxid, block.firstZxid)) return;
       for (const txn of await log.read(block)) {
         if (txn.header.zxid < this.zxid || txn.header.zxid > zxid) continue;
         if (txn.header.zxid > this.zxid) {
-          before?.(txn);
-          if (this.#partial) this.#supplyMissing(txn);
+          onBeforeApply?.(txn);
+          if (this.#partial) this.#createMissingNodes(txn);
           this.database.replay(txn);
         }
         this.#last = txn;
@@ -153,13 +153,13 @@ export class PastTree {
     const base = this.snapshot?.zxid ?? 0n;
     this.#bounded ||=
       dir.snapshots.some((next) => next.zxid > base && next.zxid <= this.zxid) ||
-      (this.zxid > base && (await dir.blocks(this.zxid + 1n, ZXID_MAX, false, watch).next()).done === true);
+      (this.zxid > base && (await dir.blocks(this.zxid + 1n, MAX_ZXID, false, readOptions).next()).done === true);
   }
 
   /** Creates empty placeholders for the znodes that must have existed for this transaction to succeed. */
-  #supplyMissing({ body }: Transaction): void {
-    for (const { kind, path } of partsOf(body)) {
-      const lineage = path === null ? [] : pathLineage(path);
+  #createMissingNodes({ body }: Transaction): void {
+    for (const { kind, path } of listTxnOperations(body)) {
+      const lineage = path === null ? [] : listPathsFromRoot(path);
       for (const missing of (kind === 'create' ? lineage.slice(0, -1) : lineage).filter(
         (each) => !this.tree.has(each),
       )) {

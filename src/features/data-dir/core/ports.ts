@@ -4,19 +4,19 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { Chunks, StreamCodec } from '../../../server/log/stream-codec.ts';
+import type { ByteChunks, CompressionCodec } from '../../../server/log/stream-codec.ts';
 
 /** The format of a file, as detected from its first bytes. */
-export interface FileContent {
+export interface DataFileFormat {
   readonly kind: 'snapshot' | 'log' | 'other' | 'unreadable';
   readonly compression: 'gz' | 'snappy' | null;
 }
 
-export interface DataFile {
+export interface DataDirFile {
   /** The file name without its directory. */
   readonly name: string;
   readonly bytes: number;
-  readonly content: FileContent;
+  readonly content: DataFileFormat;
   /**
    * Streams the bytes from offset `from` (inclusive) to `to` (exclusive).
    *
@@ -26,34 +26,34 @@ export interface DataFile {
   /** Whether a server has written to the file since it was listed. */
   hasChanged(): Promise<boolean>;
   /** Returns the index that `saveCachedIndex` stored for this version of the file, or null if there is none. */
-  keptIndex(): Promise<Uint8Array | null>;
+  loadCachedIndex(): Promise<Uint8Array | null>;
   /** Stores the index in the app's data directory. Never rejects, because a missing index is simply rebuilt. */
-  keepIndex(index: Uint8Array): Promise<void>;
+  saveCachedIndex(index: Uint8Array): Promise<void>;
 }
 
-export interface DataFiles {
+export interface DataDirFileSet {
   /** The absolute path of the directory, file or archive that was opened. */
   readonly path: string;
   /** What `path` refers to. Only a zoo.cfg (`config`) is certain to cover both dataDir and dataLogDir. */
   readonly scope: 'file' | 'folder' | 'config';
   /** All files in the snapshot and log directories of one server, plus its `myid`. */
-  readonly files: readonly DataFile[];
+  readonly files: readonly DataDirFile[];
   /** The paths of snapshots and logs in other folders, which are not read. */
   readonly elsewhere: readonly string[];
   /** The paths of logs in dataDir and of snapshots in dataLogDir, if zoo.cfg sets both. */
   readonly misplaced: readonly string[];
   /** The audit logs and server logs that were found next to the data files. */
-  readonly texts: readonly DataFile[];
-  readonly gzip: StreamCodec;
+  readonly texts: readonly DataDirFile[];
+  readonly gzip: CompressionCodec;
   /** Deletes any files that were extracted from an archive. */
   close(): Promise<void>;
 }
 
 /** The content of a new data directory, keyed by relative path. */
-export type NewFiles = ReadonlyMap<string, Chunks>;
+export type NewDataDirFiles = ReadonlyMap<string, ByteChunks>;
 
 /** Cancellation and progress callbacks for a long read. */
-export interface ReadWatch {
+export interface DataDirReadOptions {
   readonly signal: CancelSignal;
   /** Called with the number of snapshot znodes read so far. */
   readonly onNodes?: (nodes: number) => void;
@@ -61,21 +61,21 @@ export interface ReadWatch {
   readonly onPart?: (part: number) => void;
 }
 
-export interface DataDisk {
+export interface DataDirFileSystem {
   /** Whether the path refers to a server's data files, as opposed to an export file. */
   recognises(path: string): Promise<boolean>;
   /**
    * @throws UsageError BadDataDirectory or FileFailed if the path cannot be opened as a data directory.
    * @throws CancelledError if the signal is cancelled.
    */
-  open(path: string, signal: CancelSignal): Promise<DataFiles>;
+  open(path: string, signal: CancelSignal): Promise<DataDirFileSet>;
   /**
    * Writes a new data directory, either completely or not at all. `folder` must be new or empty, and must not be inside
    * `original`.
    *
    * @throws UsageError FileExists, BadFileName or FileFailed.
    */
-  write(folder: string, files: NewFiles, original: string): Promise<void>;
+  write(folder: string, files: NewDataDirFiles, original: string): Promise<void>;
   /** Like `write`, but initializes the only server of a local ensemble that has never been started. */
-  seed(ensembleDirectory: string, files: NewFiles): Promise<void>;
+  seed(ensembleDirectory: string, files: NewDataDirFiles): Promise<void>;
 }

@@ -3,26 +3,26 @@
  * it.
  */
 
-import type { SessionDeeds } from '../../../app/contract/jobs.ts';
+import type { SessionChangeSelector } from '../../../app/contract/jobs.ts';
 import type { DataTree } from '../../../server/tree/data-tree.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { isWithin, pathLineage } from '../../../core/model/zpath.ts';
-import { formatId } from '../../../core/model/zxid.ts';
-import type { Choice } from '../../../core/transfer/api.ts';
-import { relativePath } from '../../../core/transfer/order.ts';
-import { firstChange, partFits, type LogQuery } from './changes.ts';
-import { ZXID_MAX, type DataDir } from './data-dir.ts';
-import { createsEphemeral, partsOf } from './log/parts.ts';
-import { refusePartial, treeAt } from './moments.ts';
-import { PastTree } from './past-tree.ts';
-import type { ReadWatch } from './ports.ts';
+import { isInSubtree, listPathsFromRoot } from '../../../core/model/zpath.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
+import type { NodeSelection } from '../../../core/transfer/api.ts';
+import { toRelativePath } from '../../../core/transfer/order.ts';
+import { findFirstTransaction, operationMatchesQuery, type TxnLogSearchOptions } from './changes.ts';
+import { MAX_ZXID, type DataDir } from './data-dir.ts';
+import { createsEphemeral, listTxnOperations } from './log/parts.ts';
+import { throwIfPartialTree, rebuildTreeAtZxid } from './moments.ts';
+import { ReplayedTree } from './past-tree.ts';
+import type { DataDirReadOptions } from './ports.ts';
 
 /** The maximum number of individual znodes that can be passed to a job. */
-export const DEEDS_NODES_MAX = 100_000;
+export const MAX_SESSION_UNDO_NODES = 100_000;
 
-export interface BeforeDeeds {
+export interface SessionUndoState {
   /** The znodes that existed before the session changed them, and their ancestors. */
-  readonly past: PastTree;
+  readonly past: ReplayedTree;
   /** The paths that the session changed or created, excluding ephemeral znodes. */
   readonly touched: ReadonlySet<string>;
 }
@@ -32,39 +32,39 @@ export interface BeforeDeeds {
  *   or FileFailed if a file cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function beforeDeeds(dir: DataDir, deeds: SessionDeeds, watch: ReadWatch): Promise<BeforeDeeds> {
-  const query: LogQuery = {
-    ...deeds,
-    kinds: deeds.onlyDeletions ? ['delete'] : ['create', 'setData', 'setACL', 'delete'],
+export async function rebuildStateBeforeSession(dir: DataDir, sessionChanges: SessionChangeSelector, readOptions: DataDirReadOptions): Promise<SessionUndoState> {
+  const query: TxnLogSearchOptions = {
+    ...sessionChanges,
+    kinds: sessionChanges.onlyDeletions ? ['delete'] : ['create', 'setData', 'setACL', 'delete'],
   };
-  const first = await firstChange(dir, query, watch);
-  const last = await firstChange(dir, { ...query, back: true }, watch);
-  const nothing = new UsageError(
+  const first = await findFirstTransaction(dir, query, readOptions);
+  const last = await findFirstTransaction(dir, { ...query, back: true }, readOptions);
+  const noChangesError = new UsageError(
     'NothingToPutBack',
-    `in these logs the session ${formatId(deeds.session)} changed no persistent node at or below ${deeds.path}`,
+    `in these logs the session ${formatHexId(sessionChanges.session)} changed no persistent node at or below ${sessionChanges.path}`,
   );
-  if (first === null || last === null) throw nothing;
-  const running = await treeAt(dir, first.header.zxid - 1n, watch);
-  refusePartial(running);
-  const past = new PastTree();
+  if (first === null || last === null) throw noChangesError;
+  const running = await rebuildTreeAtZxid(dir, first.header.zxid - 1n, readOptions);
+  throwIfPartialTree(running);
+  const past = new ReplayedTree();
   past.atMs = running.atMs;
   past.tree.lastZxid = running.zxid;
-  if (running.precision !== 'exact') past.horizon = ZXID_MAX;
+  if (running.precision !== 'exact') past.horizon = MAX_ZXID;
   const touched = new Set<string>();
-  await running.advance(dir, last.header.zxid, watch, ({ header, body }) => {
-    if (header.sessionId !== deeds.session) return;
-    for (const part of partsOf(body)) {
+  await running.advance(dir, last.header.zxid, readOptions, ({ header, body }) => {
+    if (header.sessionId !== sessionChanges.session) return;
+    for (const part of listTxnOperations(body)) {
       const { path } = part;
       if (
         path === null ||
         touched.has(path) ||
-        !partFits(part, query) ||
+        !operationMatchesQuery(part, query) ||
         createsEphemeral(part.body) ||
         (running.tree.stat(path)?.ephemeralOwner ?? 0n) !== 0n
       )
         continue;
       // Znodes that the session itself created are not copied, and neither are their descendants.
-      for (const each of pathLineage(path))
+      for (const each of listPathsFromRoot(path))
         if (!touched.has(each) && (each === path || !past.tree.has(each))) copyNode(running.tree, past.tree, each);
       touched.add(path);
     }
@@ -72,9 +72,9 @@ export async function beforeDeeds(dir: DataDir, deeds: SessionDeeds, watch: Read
   if (running.zxid !== last.header.zxid)
     throw new UsageError(
       'NoSuchMoment',
-      `the logs have a hole after ${formatId(running.zxid)}, while that session was at work`,
+      `the logs have a hole after ${formatHexId(running.zxid)}, while that session was at work`,
     );
-  if (touched.size === 0) throw nothing;
+  if (touched.size === 0) throw noChangesError;
   return { past, touched };
 }
 
@@ -95,9 +95,9 @@ function copyNode(from: DataTree, to: DataTree, path: string): void {
  * Converts paths to the selection for a job that is rooted at `root`. Their ancestors are created if they are missing,
  * and are otherwise left unchanged.
  */
-export function choicesOf(root: string, paths: ReadonlySet<string>, below: boolean): Choice[] {
-  const all = new Set([...paths].flatMap((path) => pathLineage(path)));
+export function toRestoreSelections(root: string, paths: ReadonlySet<string>, below: boolean): NodeSelection[] {
+  const all = new Set([...paths].flatMap((path) => listPathsFromRoot(path)));
   return [...all]
-    .filter((path) => isWithin(path, root))
-    .map((path) => ({ path: relativePath(root, path), below: below && paths.has(path), ifMissing: !paths.has(path) }));
+    .filter((path) => isInSubtree(path, root))
+    .map((path) => ({ path: toRelativePath(root, path), below: below && paths.has(path), ifMissing: !paths.has(path) }));
 }

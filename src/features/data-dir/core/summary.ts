@@ -1,18 +1,18 @@
 /** Summarizes all logs from their indexes: the zxid ranges that they cover, large deletions, and activity over time. */
 
-import type { ChangeQuery, DeletionRun, LogSpan, LogSummary, SessionTally, TimeBar } from '../contract.ts';
+import type { TxnSearchFilter, DeletionBurst, ContiguousTxnRange, TxnLogSummary, SessionChangeCounts, TxnHistogramBucket } from '../contract.ts';
 import { nodeName } from '../../../core/model/zpath.ts';
-import { counterOf, epochOf } from '../../../core/model/zxid.ts';
-import { readName } from '../../../core/recipes/names.ts';
-import { Op } from '../../../core/wire/operations.ts';
-import { findChanges, headerFields } from './changes.ts';
-import { ZXID_MAX, type DataDir } from './data-dir.ts';
-import { commonAncestor, DeletionRuns } from './log/deletion-runs.ts';
-import { partsOf } from './log/parts.ts';
-import type { ReadWatch } from './ports.ts';
+import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
+import { parseRecipeNodeName } from '../../../core/recipes/names.ts';
+import { OpCode } from '../../../core/wire/operations.ts';
+import { searchTxnLogs, toLoggedChangeHeader } from './changes.ts';
+import { MAX_ZXID, type DataDir } from './data-dir.ts';
+import { getCommonAncestorPath, DeletionRunCollector } from './log/deletion-runs.ts';
+import { listTxnOperations } from './log/parts.ts';
+import type { DataDirReadOptions } from './ports.ts';
 
-const BARS = 200;
-const TALLIED_TXNS_MAX = 100_000;
+const HISTOGRAM_BUCKETS = 200;
+const MAX_COUNTED_TXNS = 100_000;
 
 /**
  * Returns the gap-free ranges that the logs cover up to a zxid, oldest first.
@@ -20,11 +20,11 @@ const TALLIED_TXNS_MAX = 100_000;
  * @throws UsageError FileFailed if a log cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function spansOf(dir: DataDir, watch: ReadWatch, upTo = ZXID_MAX): Promise<LogSpan[]> {
-  const spans: LogSpan[] = [];
-  for await (const [{ firstZxid, lastZxid, firstMs, lastMs, count }] of dir.blocks(0n, upTo, false, watch)) {
+export async function listContiguousLogSpans(dir: DataDir, readOptions: DataDirReadOptions, upTo = MAX_ZXID): Promise<ContiguousTxnRange[]> {
+  const spans: ContiguousTxnRange[] = [];
+  for await (const [{ firstZxid, lastZxid, firstMs, lastMs, count }] of dir.blocks(0n, upTo, false, readOptions)) {
     const span = spans.at(-1);
-    if (span === undefined || !dir.adjoins(span.lastZxid, firstZxid))
+    if (span === undefined || !dir.hasNoGapBetween(span.lastZxid, firstZxid))
       spans.push({ firstZxid, lastZxid, firstMs, lastMs, count });
     else if (lastZxid > span.lastZxid) {
       span.count += Math.min(count, Number(lastZxid - span.lastZxid));
@@ -36,19 +36,19 @@ export async function spansOf(dir: DataDir, watch: ReadWatch, upTo = ZXID_MAX): 
 }
 
 /** Throws the same errors as `listContiguousLogSpans`. */
-export async function summariseLogs(dir: DataDir, watch: ReadWatch): Promise<LogSummary> {
-  const spans = await spansOf(dir, watch);
-  const runs = new DeletionRuns();
+export async function summarizeTxnLogs(dir: DataDir, readOptions: DataDirReadOptions): Promise<TxnLogSummary> {
+  const spans = await listContiguousLogSpans(dir, readOptions);
+  const runs = new DeletionRunCollector();
   const electionsMs: number[] = [];
   for (const log of dir.logs) {
-    const { blocks, deletions: own } = await log.index(watch.signal);
+    const { blocks, deletions: own } = await log.index(readOptions.signal);
     for (const run of own) runs.add(run);
     for (const { firstZxid, firstMs } of blocks)
-      if (counterOf(firstZxid) === 1 && epochOf(firstZxid) > 1) electionsMs.push(firstMs);
+      if (getZxidCounter(firstZxid) === 1 && getZxidEpoch(firstZxid) > 1) electionsMs.push(firstMs);
   }
   // If a lock znode was created in one log and deleted in the next, the index does not know that it was ephemeral.
   // Recognize it by its name.
-  const deletions = runs.largest().filter(({ nodes, path }) => nodes > 1 || readName(nodeName(path))?.row == null);
+  const deletions = runs.getLargestRuns().filter(({ nodes, path }) => nodes > 1 || parseRecipeNodeName(nodeName(path))?.row == null);
   return { spans, deletions, electionsMs };
 }
 
@@ -56,30 +56,30 @@ export async function summariseLogs(dir: DataDir, watch: ReadWatch): Promise<Log
  * Returns the largest deletion runs that match a query. It reads the logs themselves, because the indexes omit small
  * runs.
  */
-export async function findDeletions(dir: DataDir, query: ChangeQuery, watch: ReadWatch): Promise<DeletionRun[]> {
-  const runs = new DeletionRuns();
-  for await (const { header, parts } of findChanges(dir, { ...query, kinds: ['delete'] }, watch)) {
-    const { zxid, atMs, session } = headerFields(header);
+export async function findLargestDeletionRuns(dir: DataDir, query: TxnSearchFilter, readOptions: DataDirReadOptions): Promise<DeletionBurst[]> {
+  const runs = new DeletionRunCollector();
+  for await (const { header, parts } of searchTxnLogs(dir, { ...query, kinds: ['delete'] }, readOptions)) {
+    const { zxid, atMs, session } = toLoggedChangeHeader(header);
     for (const { path } of parts)
       runs.add({ session, path: path ?? '/', nodes: 1, firstZxid: zxid, lastZxid: zxid, firstMs: atMs, lastMs: atMs });
   }
-  return runs.largest();
+  return runs.getLargestRuns();
 }
 
 /** Counts a session's changes by kind, so that a single overwritten value stands out among thousands of deletes. */
-export async function tallySession(dir: DataDir, session: bigint, watch: ReadWatch): Promise<SessionTally> {
-  const kinds: SessionTally['kinds'] = [];
+export async function summarizeSessionChanges(dir: DataDir, session: bigint, readOptions: DataDirReadOptions): Promise<SessionChangeCounts> {
+  const kinds: SessionChangeCounts['kinds'] = [];
   let txns = 0;
-  for await (const { parts } of findChanges(
+  for await (const { parts } of searchTxnLogs(
     dir,
     { session, kinds: ['create', 'setData', 'setACL', 'delete'], back: true },
-    watch,
+    readOptions,
   )) {
-    if (txns++ === TALLIED_TXNS_MAX) return { kinds, more: true };
+    if (txns++ === MAX_COUNTED_TXNS) return { kinds, more: true };
     for (const { kind, path } of parts) {
       const row = kinds.find((each) => each.kind === kind);
       if (row === undefined) kinds.push({ kind, count: 1, path: path ?? '/' });
-      else Object.assign(row, { count: row.count + 1, path: commonAncestor(row.path, path ?? '/') });
+      else Object.assign(row, { count: row.count + 1, path: getCommonAncestorPath(row.path, path ?? '/') });
     }
   }
   return { kinds, more: false };
@@ -89,17 +89,17 @@ export async function tallySession(dir: DataDir, session: bigint, watch: ReadWat
  * Counts the transactions of a time range in buckets of equal width. Only blocks that span a bucket boundary are read;
  * the index covers the rest.
  */
-export async function timeBars(dir: DataDir, sinceMs: number, untilMs: number, watch: ReadWatch): Promise<TimeBar[]> {
-  const bars = Array.from({ length: BARS }, () => ({ count: 0, deleted: 0, closed: 0 }));
-  const barAt = (atMs: number): number => Math.floor(((atMs - sinceMs) * BARS) / (untilMs + 1 - sinceMs));
-  const add = (atMs: number, { count, deleted, closed }: TimeBar): void => {
+export async function buildActivityHistogram(dir: DataDir, sinceMs: number, untilMs: number, readOptions: DataDirReadOptions): Promise<TxnHistogramBucket[]> {
+  const bars = Array.from({ length: HISTOGRAM_BUCKETS }, () => ({ count: 0, deleted: 0, closed: 0 }));
+  const barAt = (atMs: number): number => Math.floor(((atMs - sinceMs) * HISTOGRAM_BUCKETS) / (untilMs + 1 - sinceMs));
+  const add = (atMs: number, { count, deleted, closed }: TxnHistogramBucket): void => {
     const bar = bars[barAt(atMs)];
     if (bar === undefined) return;
     bar.count += count;
     bar.deleted += deleted;
     bar.closed += closed;
   };
-  for await (const [block, log] of dir.blocks(0n, ZXID_MAX, false, watch)) {
+  for await (const [block, log] of dir.blocks(0n, MAX_ZXID, false, readOptions)) {
     if (block.lastMs < sinceMs || block.firstMs > untilMs) continue;
     if (barAt(block.firstMs) === barAt(block.lastMs)) {
       add(block.firstMs, block);
@@ -108,8 +108,8 @@ export async function timeBars(dir: DataDir, sinceMs: number, untilMs: number, w
     for (const { header, body } of await log.read(block)) {
       add(Number(header.timeMs), {
         count: 1,
-        deleted: partsOf(body).filter(({ kind }) => kind === 'delete').length,
-        closed: Number(body.type === Op.closeSession),
+        deleted: listTxnOperations(body).filter(({ kind }) => kind === 'delete').length,
+        closed: Number(body.type === OpCode.closeSession),
       });
     }
   }

@@ -2,7 +2,7 @@
 
 import type { Confidence } from '../../../core/model/confidence.ts';
 
-export interface SuspectLog {
+export interface SuspectTxnLog {
   readonly name: string;
   /** The name of the log that this log contradicts. */
   readonly other: string;
@@ -13,10 +13,10 @@ export interface SuspectLog {
 
 /** Returns the first log that has a transaction in the given zxid range. Both bounds are inclusive. */
 export const findSuspectLog = (
-  logs: readonly SuspectLog[],
+  logs: readonly SuspectTxnLog[],
   firstZxid: bigint,
   lastZxid = firstZxid,
-): SuspectLog | undefined =>
+): SuspectTxnLog | undefined =>
   firstZxid > lastZxid ? undefined : logs.find((log) => log.firstZxid <= lastZxid && log.lastZxid >= firstZxid);
 
 /** English messages about suspect logs, shared by the UI and the CLI. */

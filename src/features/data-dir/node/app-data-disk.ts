@@ -1,18 +1,18 @@
-/** Servers' files as the app and the command line open them: both use the same indexes. */
+/** Opens servers' data directories for the app and the CLI, which share the same index cache. */
 
 import { join, resolve } from 'node:path';
-import { parseProperties } from '../../../server/config/properties.ts';
+import { parseJavaProperties } from '../../../server/config/properties.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { DataDisk } from '../core/ports.ts';
-import { nodeDataDisk } from './data-disk.ts';
+import type { DataDirFileSystem } from '../core/ports.ts';
+import { createNodeDataDirFileSystem } from './data-disk.ts';
 import { readTextFile } from '../../../platform/files/text-files.ts';
 
-/** @param dataDirectory the app's own */
-export const appDataDisk = (dataDirectory: string): DataDisk => nodeDataDisk(join(dataDirectory, 'indexes'), foldersOf);
+/** @param dataDirectory The app's own data directory, in which the indexes are cached. */
+export const createAppDataDirFileSystem = (dataDirectory: string): DataDirFileSystem => createNodeDataDirFileSystem(join(dataDirectory, 'indexes'), readConfiguredFolders);
 
-async function foldersOf(zooCfg: string): Promise<readonly string[]> {
-  const keys = parseProperties(await readTextFile(zooCfg));
-  const folders = ['dataDir', 'dataLogDir'].map((key) => keys.get(key)?.trim() ?? '').filter((folder) => folder !== '');
+async function readConfiguredFolders(zooCfg: string): Promise<readonly string[]> {
+  const properties = parseJavaProperties(await readTextFile(zooCfg));
+  const folders = ['dataDir', 'dataLogDir'].map((key) => properties.get(key)?.trim() ?? '').filter((folder) => folder !== '');
   if (folders.length === 0) throw new UsageError('BadDataDirectory', `${zooCfg} names no dataDir`);
   return [...new Set(folders.map((folder) => resolve(folder)))];
 }

@@ -1,4 +1,7 @@
-/** Unpacks a server's files from tar and zip. Must hold: no name from an archive becomes a path on the disk. */
+/**
+ * Unpacks a server's files from tar and zip archives. Entry names are never used as paths on disk, which rules out path
+ * traversal.
+ */
 
 import { createReadStream, createWriteStream } from 'node:fs';
 import { stat, statfs } from 'node:fs/promises';
@@ -9,69 +12,78 @@ import { promisify } from 'node:util';
 import { createGunzip } from 'node:zlib';
 import { extract } from 'tar-stream';
 import yauzl from 'yauzl';
-import { concatBytes, NO_BYTES } from '../../../core/base/bytes.ts';
+import { concatBytes, EMPTY_BYTES } from '../../../core/base/bytes.ts';
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import { CancelledError, UsageError } from '../../../core/model/errors.ts';
-import { fileFailure } from '../../../platform/files/file-failure.ts';
-import { classifyFile, classifyHead, HEAD_BYTES, toFileContent } from '../../../platform/files/file-content.ts';
-import { isServerFile, OTHER_FILES_MAX, type FoundFile } from './find-files.ts';
+import { toFileError } from '../../../platform/files/file-failure.ts';
+import { detectFileType, detectFileTypeFromBytes, FILE_TYPE_PROBE_BYTES, toFileContent } from '../../../platform/files/file-content.ts';
+import { isServerFileName, MAX_UNRECOGNIZED_FILES_TO_EXAMINE, type DataDirFileEntry } from './find-files.ts';
 
-const FILES_MAX = 100_000;
-const SPARE_BYTES = 256 * 1024 * 1024;
+const MAX_ARCHIVE_FILES = 100_000;
+const MIN_FREE_DISK_BYTES = 256 * 1024 * 1024;
 
 interface Unpacker {
-  wants(name: string): boolean;
-  /** Unpacks a file of a server. Any other is only listed, and its stream is left unfinished. */
-  take(name: string, bytes: number, content: Readable): Promise<void>;
+  shouldUnpack(name: string): boolean;
+  /**
+   * Unpacks the entry if it is a server's file. Any other entry is only listed, and its stream is not read to the end.
+   */
+  unpack(name: string, bytes: number, content: Readable): Promise<void>;
 }
 
-/** Reads the first bytes of a stream. @returns them, and the whole stream */
+/**
+ * Reads the first bytes of a stream without losing them.
+ *
+ * @returns The first bytes, and an iterable over the whole stream.
+ */
 async function peek(
   content: Readable,
 ): Promise<{ readonly head: Uint8Array; readonly all: AsyncIterable<Uint8Array> }> {
   const chunks = content.iterator({ destroyOnReturn: false }) as AsyncIterableIterator<Uint8Array>;
-  let start = NO_BYTES;
+  let start = EMPTY_BYTES;
   for await (const chunk of chunks) {
     start = concatBytes([start, chunk]);
-    if (start.length >= HEAD_BYTES) break;
+    if (start.length >= FILE_TYPE_PROBE_BYTES) break;
   }
   async function* readAll(): AsyncIterable<Uint8Array> {
     yield start;
     if (!content.readableEnded) yield* content as AsyncIterable<Uint8Array>;
   }
-  return { head: start.subarray(0, HEAD_BYTES), all: readAll() };
+  return { head: start.subarray(0, FILE_TYPE_PROBE_BYTES), all: readAll() };
 }
 
 /**
- * @param within only what lies at or below this: the archive's path, or that of a folder in it
- * @throws UsageError BadDataDirectory, FileFailed; CancelledError
+ * Unpacks a server's files from an archive into `folder`.
+ *
+ * @param within The path of the archive, or of a directory inside it. Only entries below this path are unpacked.
+ * @throws UsageError with code BadDataDirectory or FileFailed if the archive cannot be unpacked.
+ * @throws CancelledError if the signal is aborted.
  */
-export async function unpackArchive(
+export async function unpackServerArchive(
   archive: string,
   within: string,
   folder: string,
   signal: CancelSignal,
-): Promise<FoundFile[]> {
-  const found: FoundFile[] = [];
+): Promise<DataDirFileEntry[]> {
+  const found: DataDirFileEntry[] = [];
   const { mtimeMs: modifiedMs } = await stat(archive);
-  const placeOf = (name: string): string => join(archive, join('/', name));
+  const toDisplayPath = (name: string): string => join(archive, join('/', name));
   const abort = new AbortController();
   const release = onCancel(signal, () => abort.abort());
   const unpacker: Unpacker = {
-    wants: (name) => placeOf(name).startsWith(join(within, '/')),
-    async take(name, bytes, stream) {
+    shouldUnpack: (name) => toDisplayPath(name).startsWith(join(within, '/')),
+    async unpack(name, bytes, stream) {
       const { head, all } = await peek(stream);
-      const content = toFileContent(classifyHead(head));
+      const content = toFileContent(detectFileTypeFromBytes(head));
       const file = join(folder, String(found.length));
-      const place = placeOf(name);
+      const place = toDisplayPath(name);
       const isUsed =
-        content.kind !== 'other' || isServerFile(basename(name)) || /^(?:log|snapshot)\./.test(basename(name));
-      if (!isUsed && found.length >= OTHER_FILES_MAX) return;
-      if (found.push({ place, file, bytes, modifiedMs, content }) > FILES_MAX)
-        throw new UsageError('BadDataDirectory', `${archive} has more than ${FILES_MAX} files`);
+        content.kind !== 'other' || isServerFileName(basename(name)) || /^(?:log|snapshot)\./.test(basename(name));
+      if (!isUsed && found.length >= MAX_UNRECOGNIZED_FILES_TO_EXAMINE) return;
+      if (found.push({ place, file, bytes, modifiedMs, content }) > MAX_ARCHIVE_FILES)
+        throw new UsageError('BadDataDirectory', `${archive} has more than ${MAX_ARCHIVE_FILES} files`);
       if (!isUsed) return;
       const { bavail, bsize } = await statfs(folder);
-      if (bytes + SPARE_BYTES > bavail * bsize)
+      if (bytes + MIN_FREE_DISK_BYTES > bavail * bsize)
         throw new UsageError(
           'FileFailed',
           `there is no room in ${folder} for ${name}: unpack ${archive} elsewhere, and open that folder`,
@@ -80,14 +92,14 @@ export async function unpackArchive(
     },
   };
   try {
-    const { kind, compression } = classifyFile(archive);
+    const { kind, compression } = detectFileType(archive);
     const isZip = kind === 'zip' || (kind !== 'tar' && /\.zip$/i.test(archive));
     await (isZip ? unzip(archive, unpacker) : untar(archive, compression === 'gz', unpacker, abort.signal));
     return found;
   } catch (error) {
     throw signal.aborted
       ? new CancelledError()
-      : fileFailure(archive, error, 'unpack it yourself, and open that folder');
+      : toFileError(archive, error, 'unpack it yourself, and open that folder');
   } finally {
     abort.abort();
     release();
@@ -99,13 +111,13 @@ function untar(archive: string, isGzipped: boolean, unpacker: Unpacker, signal: 
     const entries = extract();
     entries.on('entry', ({ name, type, size = 0 }, content, next) => {
       content.on('error', fail);
-      const isPlain = type === 'file' && !name.includes('GNUSparseFile');
-      const isUnsupported = !isPlain && type !== 'directory' && type !== 'symlink' && isServerFile(basename(name));
-      if (!unpacker.wants(name) || (!isPlain && !isUnsupported)) content.on('end', () => next()).resume();
-      else if (isPlain) {
+      const isRegularFile = type === 'file' && !name.includes('GNUSparseFile');
+      const isUnsupported = !isRegularFile && type !== 'directory' && type !== 'symlink' && isServerFileName(basename(name));
+      if (!unpacker.shouldUnpack(name) || (!isRegularFile && !isUnsupported)) content.on('end', () => next()).resume();
+      else if (isRegularFile) {
         const stream = (content as unknown as Readable).pipe(new PassThrough());
         unpacker
-          .take(name, size, stream)
+          .unpack(name, size, stream)
           .then(() => finished(stream.resume()))
           .then(() => next(), fail);
       } else
@@ -125,19 +137,19 @@ function untar(archive: string, isGzipped: boolean, unpacker: Unpacker, signal: 
 async function unzip(archive: string, unpacker: Unpacker): Promise<void> {
   const zip = await promisify<string, yauzl.Options, yauzl.ZipFile>(yauzl.open)(archive, { lazyEntries: true });
   const open = promisify<yauzl.Entry, Readable>(zip.openReadStream.bind(zip));
-  const take = async (entry: yauzl.Entry): Promise<void> => {
+  const unpackEntry = async (entry: yauzl.Entry): Promise<void> => {
     const { fileName: name, uncompressedSize } = entry;
-    // Other files may be encrypted, or compressed with a method that yauzl lacks.
+    // Unrelated files may be encrypted, or compressed with a method that yauzl does not support.
     const isReadable = !entry.isEncrypted() && [0, 8].includes(entry.compressionMethod);
-    if (unpacker.wants(name) && !name.endsWith('/') && (isReadable || isServerFile(basename(name)))) {
+    if (unpacker.shouldUnpack(name) && !name.endsWith('/') && (isReadable || isServerFileName(basename(name)))) {
       const stream = await open(entry);
-      await unpacker.take(name, uncompressedSize, stream).finally(() => stream.destroy());
+      await unpacker.unpack(name, uncompressedSize, stream).finally(() => stream.destroy());
     }
     zip.readEntry();
   };
   await new Promise((done, fail) => {
     zip
-      .on('entry', (entry: yauzl.Entry) => void take(entry).catch(fail))
+      .on('entry', (entry: yauzl.Entry) => void unpackEntry(entry).catch(fail))
       .on('error', fail)
       .on('end', done)
       .readEntry();

@@ -1,44 +1,50 @@
-/** What is kept of opened data directories beside the app's data: indexes, and archives while they are open. All of it can go at any time. */
+/**
+ * Manages the cache for opened data directories, which is stored in the app's data directory. It holds file indexes and
+ * the unpacked content of open archives. The cache can be deleted at any time.
+ */
 
 import { createHash } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { systemCode } from '../../../core/base/thrown.ts';
-import type { DataFile } from '../core/ports.ts';
+import { getSystemErrorCode } from '../../../core/base/thrown.ts';
+import type { DataDirFile } from '../core/ports.ts';
 
-const KEPT_MS = 30 * 86_400_000;
+const INDEX_RETENTION_MS = 30 * 86_400_000;
 const OWNER_ONLY = { recursive: true, mode: 0o700 };
 
 const sha256 = (text: string): Buffer => createHash('sha256').update(text).digest();
 
-/** Where the index of a file is kept: one for each place, behind the hash of the state that it is of. */
-export function indexKeeper(cache: string, place: string, stamp: string): Pick<DataFile, 'keptIndex' | 'keepIndex'> {
-  const file = join(cache, `${sha256(place).toString('hex', 0, 16)}.index`);
-  const seal = sha256(stamp);
+/**
+ * Returns functions that load and save the cached index of a file. There is one cache file for each source path. It
+ * starts with the hash of `stamp`, so an index is ignored after its source has changed.
+ */
+export function createFileIndexCache(cacheFolder: string, sourcePath: string, stamp: string): Pick<DataDirFile, 'loadCachedIndex' | 'saveCachedIndex'> {
+  const file = join(cacheFolder, `${sha256(sourcePath).toString('hex', 0, 16)}.index`);
+  const stampHash = sha256(stamp);
   return {
-    async keptIndex() {
-      const kept = await readFile(file).catch(() => null);
-      return kept?.subarray(0, seal.length).equals(seal) === true ? new Uint8Array(kept.subarray(seal.length)) : null;
+    async loadCachedIndex() {
+      const cached = await readFile(file).catch(() => null);
+      return cached?.subarray(0, stampHash.length).equals(stampHash) === true ? new Uint8Array(cached.subarray(stampHash.length)) : null;
     },
-    keepIndex: (index) =>
-      mkdir(cache, OWNER_ONLY)
-        .then(() => writeFile(file, [seal, index], { mode: 0o600 }))
+    saveCachedIndex: (index) =>
+      mkdir(cacheFolder, OWNER_ONLY)
+        .then(() => writeFile(file, [stampHash, index], { mode: 0o600 }))
         .catch(() => undefined),
   };
 }
 
-/** A folder that goes with this process at the latest. */
-export async function unpackingFolder(
-  cache: string,
+/** Creates a temporary directory for unpacking an archive. It is removed by `remove`, or when this process exits. */
+export async function createUnpackFolder(
+  cacheFolder: string,
 ): Promise<{ readonly folder: string; readonly remove: () => Promise<void> }> {
-  await mkdir(cache, OWNER_ONLY);
-  const folder = await mkdtemp(join(cache, `unpacked-${process.pid}-`));
+  await mkdir(cacheFolder, OWNER_ONLY);
+  const folder = await mkdtemp(join(cacheFolder, `unpacked-${process.pid}-`));
   const atExit = (): void => {
     try {
       rmSync(folder, { recursive: true, force: true });
     } catch {
-      // Windows may refuse to delete a folder with open files. The next `sweepCache` removes it.
+      // Windows may refuse to delete a folder with open files. The next call of `removeStaleDataDirCache` removes it.
     }
   };
   process.once('exit', atExit);
@@ -52,26 +58,26 @@ export async function unpackingFolder(
   };
 }
 
-/** Removes old indexes, and what a killed process had unpacked. Never rejects. */
-export async function sweepCache(cache: string): Promise<void> {
-  for (const name of await readdir(cache).catch(() => [])) {
+/** Removes old indexes, and files that were unpacked by a process that has since been killed. Never rejects. */
+export async function removeStaleDataDirCache(cacheFolder: string): Promise<void> {
+  for (const name of await readdir(cacheFolder).catch(() => [])) {
     const [, pid] = /^unpacked-(\d+)-/.exec(name) ?? [];
-    const path = join(cache, name);
+    const path = join(cacheFolder, name);
     const isStale =
       pid === undefined
         ? await stat(path).then(
-            ({ mtimeMs }) => Date.now() - mtimeMs > KEPT_MS,
+            ({ mtimeMs }) => Date.now() - mtimeMs > INDEX_RETENTION_MS,
             () => false,
           )
-        : hasEnded(Number(pid));
+        : hasProcessExited(Number(pid));
     if (isStale) await rm(path, { recursive: true, force: true }).catch(() => undefined);
   }
 }
 
-function hasEnded(pid: number): boolean {
+function hasProcessExited(pid: number): boolean {
   try {
     return !process.kill(pid, 0);
   } catch (error) {
-    return systemCode(error) === 'ESRCH';
+    return getSystemErrorCode(error) === 'ESRCH';
   }
 }

@@ -1,96 +1,101 @@
-/** Servers' files on this machine. Must hold: they are opened for reading alone, since a server may be running on them. */
+/**
+ * Reads servers' data directories on this machine. Files are opened read-only, because a running server may be using
+ * them.
+ */
 
 import { createReadStream } from 'node:fs';
 import { readdir, rm, rmdir, stat } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
-import type { DataDisk, DataFile, DataFiles, NewFiles } from '../core/ports.ts';
-import { pathsOf } from '../../local-ensemble/node/layout.ts';
+import type { DataDirFileSystem, DataDirFile, DataDirFileSet, NewDataDirFiles } from '../core/ports.ts';
+import { getLocalServerPaths } from '../../local-ensemble/node/layout.ts';
 import { nodeGzip } from '../../../platform/runtime/node-gzip.ts';
-import { nodeStorage } from '../../../platform/server/node-storage.ts';
-import { fileFailure } from '../../../platform/files/file-failure.ts';
-import { indexKeeper, sweepCache, unpackingFolder } from './cache.ts';
-import { classifyFile, hasServerContent } from '../../../platform/files/file-content.ts';
+import { openNodeStorage } from '../../../platform/server/node-storage.ts';
+import { toFileError } from '../../../platform/files/file-failure.ts';
+import { createFileIndexCache, removeStaleDataDirCache, createUnpackFolder } from './cache.ts';
+import { detectFileType, isServerDataOrArchiveFile } from '../../../platform/files/file-content.ts';
 import {
-  DATA_NAME,
-  describeFile,
-  examineFile,
-  filesBelow,
-  isConfigName,
-  textsBeside,
-  type FoundFile,
+  SNAPSHOT_OR_LOG_NAME_PATTERN,
+  statDataDirFile,
+  examineDataDirFile,
+  findServerFiles,
+  isConfigFileName,
+  findNearbyTextLogs,
+  type DataDirFileEntry,
 } from './find-files.ts';
 import { selectServerFiles } from './select-files.ts';
 
 interface Listing {
-  readonly scope: DataFiles['scope'];
-  readonly found: readonly FoundFile[];
-  /** The folders that a zoo.cfg names. */
+  readonly scope: DataDirFileSet['scope'];
+  readonly found: readonly DataDirFileEntry[];
+  /** The dataDir and dataLogDir from zoo.cfg. Empty if the opened path is not a zoo.cfg. */
   readonly configured: readonly string[];
 }
 
-/** An archive, and perhaps a folder in it. */
-const ARCHIVE = /^(.*\.(?:zip|tar|tgz|tar\.gz))(?:[\\/].*)?$/i;
+/** Matches the path of an archive, optionally followed by a directory inside it. */
+const ARCHIVE_PATH_PATTERN = /^(.*\.(?:zip|tar|tgz|tar\.gz))(?:[\\/].*)?$/i;
 const CHUNK_BYTES = 1024 * 1024;
 
-/** Whether a name alone says that it is a server's file, an archive, or a zoo.cfg. */
-const isDataName = (path: string): boolean =>
-  DATA_NAME.test(basename(path)) || ARCHIVE.test(path) || isConfigName(path);
+/** Returns whether the file name alone identifies a snapshot, a transaction log, an archive or a zoo.cfg. */
+const hasKnownFileName = (path: string): boolean =>
+  SNAPSHOT_OR_LOG_NAME_PATTERN.test(basename(path)) || ARCHIVE_PATH_PATTERN.test(path) || isConfigFileName(path);
 
-/** @returns the archive that a path names or leads into; null if there is none */
+/** Returns the archive that the path names or points into, or null if there is none. */
 async function findArchive(path: string): Promise<string | null> {
-  const file = ARCHIVE.exec(path)?.[1] ?? path;
-  const { kind } = classifyFile(file);
+  const file = ARCHIVE_PATH_PATTERN.exec(path)?.[1] ?? path;
+  const { kind } = detectFileType(file);
   if (kind === 'tar' || kind === 'zip') return file;
   // Old tar files have no magic number.
-  return ARCHIVE.test(path) && kind !== 'snapshot' && kind !== 'log' && (await stat(file)).isFile() ? file : null;
+  return ARCHIVE_PATH_PATTERN.test(path) && kind !== 'snapshot' && kind !== 'log' && (await stat(file)).isFile() ? file : null;
 }
 
 /**
- * @param cache a folder of the app's own
- * @param foldersOf the dataDir and dataLogDir of a zoo.cfg
+ * Creates the adapter that opens and writes servers' data directories on the local disk.
+ *
+ * @param cacheFolder The directory for cached indexes and unpacked archives.
+ * @param readConfiguredFolders Returns the dataDir and dataLogDir of a zoo.cfg.
  */
-export function nodeDataDisk(cache: string, foldersOf: (zooCfg: string) => Promise<readonly string[]>): DataDisk {
-  async function find(path: string): Promise<Listing> {
-    if ((await stat(path)).isDirectory()) return { scope: 'folder', found: await filesBelow(path), configured: [] };
-    if (!isConfigName(path)) return { scope: 'file', found: await examineFile(path), configured: [] };
-    const configured = await foldersOf(path);
-    const all = (await Promise.all(configured.map(filesBelow))).flat();
+export function createNodeDataDirFileSystem(cacheFolder: string, readConfiguredFolders: (zooCfg: string) => Promise<readonly string[]>): DataDirFileSystem {
+  async function listFiles(path: string): Promise<Listing> {
+    if ((await stat(path)).isDirectory()) return { scope: 'folder', found: await findServerFiles(path), configured: [] };
+    if (!isConfigFileName(path)) return { scope: 'file', found: await examineDataDirFile(path), configured: [] };
+    const configured = await readConfiguredFolders(path);
+    const all = (await Promise.all(configured.map(findServerFiles))).flat();
     // dataLogDir may be inside dataDir, and is then listed twice.
     return { scope: 'config', found: [...new Map(all.map((file) => [file.place, file])).values()], configured };
   }
   return {
     recognises: async (path) =>
-      isDataName(path) || hasServerContent(path) || (await stat(path).catch(() => null))?.isDirectory() === true,
-    async open(given, signal) {
-      const path = resolve(given);
+      hasKnownFileName(path) || isServerDataOrArchiveFile(path) || (await stat(path).catch(() => null))?.isDirectory() === true,
+    async open(inputPath, signal) {
+      const path = resolve(inputPath);
       let close = (): Promise<void> => Promise.resolve();
       const unpack = async (file: string): Promise<Listing> => {
-        const { folder, remove } = await unpackingFolder(cache);
+        const { folder, remove } = await createUnpackFolder(cacheFolder);
         close = remove;
-        const { unpackArchive } = await import('./archives.ts');
-        return { scope: 'folder', found: await unpackArchive(file, path, folder, signal), configured: [] };
+        const { unpackServerArchive } = await import('./archives.ts');
+        return { scope: 'folder', found: await unpackServerArchive(file, path, folder, signal), configured: [] };
       };
       try {
-        await sweepCache(cache);
+        await removeStaleDataDirCache(cacheFolder);
         const archive = await findArchive(path);
-        const { scope, found, configured } = await (archive === null ? find(path) : unpack(archive));
+        const { scope, found, configured } = await (archive === null ? listFiles(path) : unpack(archive));
         const { files, texts, elsewhere, misplaced } = selectServerFiles(path, found, configured);
-        const beside = await textsBeside([path, ...files.map(({ file }) => file)]);
-        texts.push(...beside.filter(({ file }) => !texts.some((text) => text.file === file)));
+        const nearbyLogs = await findNearbyTextLogs([path, ...files.map(({ file }) => file)]);
+        texts.push(...nearbyLogs.filter(({ file }) => !texts.some((text) => text.file === file)));
         return {
           path,
           scope,
           elsewhere: elsewhere.map(({ place }) => (scope === 'config' ? place : relative(path, place))),
           misplaced: misplaced.map(({ place }) => place),
-          files: files.map((file) => dataFile(file, cache)),
-          texts: texts.map((file) => dataFile(file, cache)),
+          files: files.map((file) => toDataFile(file, cacheFolder)),
+          texts: texts.map((file) => toDataFile(file, cacheFolder)),
           gzip: nodeGzip,
           close,
         };
       } catch (error) {
         await close();
-        throw error instanceof ZooError ? error : fileFailure(path, error);
+        throw error instanceof ZooError ? error : toFileError(path, error);
       }
     },
     async write(folder, files, original) {
@@ -108,17 +113,17 @@ export function nodeDataDisk(cache: string, foldersOf: (zooCfg: string) => Promi
         throw new UsageError('FileExists', `${folder} is not empty: name a new folder`);
       await writeAll(folder, files);
     },
-    seed: (directory, files) => writeAll(pathsOf(directory, 1).dataDir, files),
+    seed: (directory, files) => writeAll(getLocalServerPaths(directory, 1).dataDir, files),
   };
 }
 
-function dataFile({ place, file, bytes, modifiedMs, content }: FoundFile, cache: string): DataFile {
+function toDataFile({ place, file, bytes, modifiedMs, content }: DataDirFileEntry, cacheFolder: string): DataDirFile {
   const stamp = `${place} ${bytes} ${modifiedMs}`;
   return {
     name: basename(place),
     bytes,
     content: content ?? { kind: 'other', compression: null },
-    ...indexKeeper(cache, place, stamp),
+    ...createFileIndexCache(cacheFolder, place, stamp),
     async *chunks(from = 0, to = bytes) {
       if (from >= to) return;
       try {
@@ -130,20 +135,20 @@ function dataFile({ place, file, bytes, modifiedMs, content }: FoundFile, cache:
           yield new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
         }
       } catch (error) {
-        throw fileFailure(place, error);
+        throw toFileError(place, error);
       }
     },
-    hasChanged: async () => file === place && (await describeFile(file))[0]?.modifiedMs !== modifiedMs,
+    hasChanged: async () => file === place && (await statDataDirFile(file))[0]?.modifiedMs !== modifiedMs,
   };
 }
 
-async function writeAll(folder: string, files: NewFiles): Promise<void> {
+async function writeAll(folder: string, files: NewDataDirFiles): Promise<void> {
   try {
     for (const [name, chunks] of files)
-      await (await nodeStorage(dirname(join(folder, name)))).writeWhole(basename(name), chunks);
+      await (await openNodeStorage(dirname(join(folder, name)))).writeAtomically(basename(name), chunks);
   } catch (error) {
     await Promise.allSettled([...files.keys()].map((name) => rm(join(folder, name))));
     await rmdir(join(folder, 'version-2')).catch(() => undefined);
-    throw fileFailure(folder, error);
+    throw toFileError(folder, error);
   }
 }

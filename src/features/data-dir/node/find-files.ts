@@ -2,94 +2,111 @@
 
 import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { systemCode } from '../../../core/base/thrown.ts';
-import type { FileContent } from '../core/ports.ts';
-import { fileFailure } from '../../../platform/files/file-failure.ts';
-import { classifyFile, toFileContent } from '../../../platform/files/file-content.ts';
+import { getSystemErrorCode } from '../../../core/base/thrown.ts';
+import type { DataFileFormat } from '../core/ports.ts';
+import { toFileError } from '../../../platform/files/file-failure.ts';
+import { detectFileType, toFileContent } from '../../../platform/files/file-content.ts';
 
-export interface FoundFile {
-  /** As a person would look for it; within an archive, the archive's path and its own. */
+export interface DataDirFileEntry {
+  /** The path shown to the user. For a file in an archive, this is the archive's path followed by the entry's path. */
   readonly place: string;
-  /** Where it can be read. */
+  /** The path on disk from which the file can be read. */
   readonly file: string;
   readonly bytes: number;
   readonly modifiedMs: number;
-  /** Missing if the file was not examined. */
-  readonly content?: FileContent;
+  /** The detected file type. Undefined if the file's content was not examined. */
+  readonly content?: DataFileFormat;
 }
 
-/** A snapshot or a transaction log. */
-export const DATA_NAME = /^(?:snapshot\.[0-9a-f]{1,15}(?:\.gz|\.snappy)?|log\.[0-9a-f]{1,15})$/i;
-export const NOTE_NAME = /^(?:myid|currentEpoch(?:\.tmp)?|acceptedEpoch|updatingEpoch)$/;
-export const TEXT_NAME = /^(?!\.).*(?:zookeeper|audit|server).*\.(?:log|out)(?:\.[\d-]+)?$/i;
-/** As in `backup/zk-1/data/version-2`. */
-const DEPTH_MAX = 3;
-const FOLDERS_MAX = 2_000;
-/** How many files with other names are examined, those nearest to the opened folder first. */
-export const OTHER_FILES_MAX = 10_000;
+/** Matches the file name of a snapshot or a transaction log. */
+export const SNAPSHOT_OR_LOG_NAME_PATTERN = /^(?:snapshot\.[0-9a-f]{1,15}(?:\.gz|\.snappy)?|log\.[0-9a-f]{1,15})$/i;
+export const MYID_OR_EPOCH_NAME_PATTERN = /^(?:myid|currentEpoch(?:\.tmp)?|acceptedEpoch|updatingEpoch)$/;
+export const TEXT_LOG_NAME_PATTERN = /^(?!\.).*(?:zookeeper|audit|server).*\.(?:log|out)(?:\.[\d-]+)?$/i;
+/** The number of directory levels to search. Three levels reach a path such as `backup/zk-1/data/version-2`. */
+const MAX_DEPTH = 3;
+const MAX_FOLDERS = 2_000;
+/**
+ * The maximum number of files with unrecognized names whose content is examined. Files nearest to the opened directory
+ * come first.
+ */
+export const MAX_UNRECOGNIZED_FILES_TO_EXAMINE = 10_000;
 
-/** zoo.cfg, or Kafka's zookeeper.properties. */
-export const isConfigName = (path: string): boolean => /\.(?:cfg|properties)$/i.test(path);
+/** Returns whether the name is that of a configuration file, such as zoo.cfg or Kafka's zookeeper.properties. */
+export const isConfigFileName = (path: string): boolean => /\.(?:cfg|properties)$/i.test(path);
 
-/** Whether a file of this name is of use, whatever it contains. */
-export const isServerFile = (name: string): boolean =>
-  DATA_NAME.test(name) || NOTE_NAME.test(name) || TEXT_NAME.test(name);
+/**
+ * Returns whether the name identifies a snapshot, transaction log, myid file, epoch file or text log, regardless of the
+ * content.
+ */
+export const isServerFileName = (name: string): boolean =>
+  SNAPSHOT_OR_LOG_NAME_PATTERN.test(name) || MYID_OR_EPOCH_NAME_PATTERN.test(name) || TEXT_LOG_NAME_PATTERN.test(name);
 
-/** @returns none for what is no regular file, or was purged meanwhile */
-export async function describeFile(file: string): Promise<FoundFile[]> {
+/**
+ * Returns an array with the file's entry, or an empty array if the path is not a regular file or the file has been
+ * purged.
+ */
+export async function statDataDirFile(file: string): Promise<DataDirFileEntry[]> {
   const found = await stat(file).catch((error: unknown) => {
-    if (systemCode(error) === 'ENOENT') return null;
-    throw fileFailure(file, error);
+    if (getSystemErrorCode(error) === 'ENOENT') return null;
+    throw toFileError(file, error);
   });
   return found?.isFile() === true ? [{ place: file, file, bytes: found.size, modifiedMs: found.mtimeMs }] : [];
 }
 
-/** Like describeFile, with the content. */
-export const examineFile = async (file: string): Promise<FoundFile[]> =>
-  (await describeFile(file)).map((found) => ({ ...found, content: toFileContent(classifyFile(file)) }));
+/** Works like `statDataDirFile`, and also detects the file type from the content. */
+export const examineDataDirFile = async (file: string): Promise<DataDirFileEntry[]> =>
+  (await statDataDirFile(file)).map((found) => ({ ...found, content: toFileContent(detectFileType(file)) }));
 
-/** What is of use in a folder and a few levels below it. @throws UsageError FileFailed */
-export async function filesBelow(top: string): Promise<FoundFile[]> {
-  const found = basename(top) === 'version-2' ? await examineFile(join(top, '..', 'myid')) : [];
+/**
+ * Finds the files that may belong to a server in a directory and up to `MAX_DEPTH` levels below it.
+ *
+ * @throws UsageError with code FileFailed if the directory cannot be read.
+ */
+export async function findServerFiles(root: string): Promise<DataDirFileEntry[]> {
+  const found = basename(root) === 'version-2' ? await examineDataDirFile(join(root, '..', 'myid')) : [];
   const others: string[] = [];
-  const folders = [{ folder: top, depth: 0 }];
+  const folders = [{ folder: root, depth: 0 }];
   for (const { folder, depth } of folders) {
     const entries = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
-      // Such as lost+found.
+      // Ignore unreadable subdirectories such as lost+found.
       if (depth > 0 && basename(folder) !== 'version-2') return [];
-      throw fileFailure(folder, error);
+      throw toFileError(folder, error);
     });
     for (const entry of entries) {
       const path = join(folder, entry.name);
-      if (isServerFile(entry.name)) found.push(...(await examineFile(path)));
+      if (isServerFileName(entry.name)) found.push(...(await examineDataDirFile(path)));
       else if (!entry.isDirectory()) others.push(path);
-      if (!isServerFile(entry.name) && !entry.isFile() && depth < DEPTH_MAX && folders.length < FOLDERS_MAX)
+      if (!isServerFileName(entry.name) && !entry.isFile() && depth < MAX_DEPTH && folders.length < MAX_FOLDERS)
         folders.push({ folder: path, depth: depth + 1 });
     }
   }
-  // Where both kinds have their usual names, only the files beside them matter.
-  const named = found.filter(({ place }) => DATA_NAME.test(basename(place)));
+  // If both snapshots and logs were found under their usual names, examine only the other files in the same
+  // directories.
+  const named = found.filter(({ place }) => SNAPSHOT_OR_LOG_NAME_PATTERN.test(basename(place)));
   const dataFolders = new Set(named.map(({ place }) => dirname(place)));
   const hasBothKinds = new Set(named.map(({ place }) => basename(place).split('.')[0])).size > 1;
   const examined = others.filter((path) => !hasBothKinds || dataFolders.has(dirname(path)));
-  for (const path of examined.slice(0, OTHER_FILES_MAX)) found.push(...(await examineFile(path).catch(() => [])));
+  for (const path of examined.slice(0, MAX_UNRECOGNIZED_FILES_TO_EXAMINE)) found.push(...(await examineDataDirFile(path).catch(() => [])));
   return found;
 }
 
-/** Audit logs and server logs where an installation has them: in `logs` beside the dataDir, or beside zoo.cfg or its folder. Never rejects. */
-export async function textsBeside(files: readonly string[]): Promise<FoundFile[]> {
+/**
+ * Finds audit logs and server logs in the usual places of an installation: a `logs` directory next to the dataDir, next
+ * to zoo.cfg, or next to the directory of zoo.cfg. Never rejects.
+ */
+export async function findNearbyTextLogs(files: readonly string[]): Promise<DataDirFileEntry[]> {
   const homes = files.flatMap((file) =>
     basename(dirname(file)) === 'version-2'
       ? [join(file, '../../..')]
-      : isConfigName(file)
+      : isConfigFileName(file)
         ? [dirname(file), join(file, '../..')]
         : [],
   );
-  const found: FoundFile[] = [];
+  const found: DataDirFileEntry[] = [];
   for (const folder of new Set(homes.map((home) => join(home, 'logs')))) {
     const names = await readdir(folder).catch(() => []);
-    for (const name of names.filter((each) => TEXT_NAME.test(each)))
-      found.push(...(await describeFile(join(folder, name)).catch(() => [])));
+    for (const name of names.filter((each) => TEXT_LOG_NAME_PATTERN.test(each)))
+      found.push(...(await statDataDirFile(join(folder, name)).catch(() => [])));
   }
   return found;
 }

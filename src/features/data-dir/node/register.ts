@@ -1,5 +1,5 @@
 import { registerNodeFeature } from '../../../app/node/features.ts';
 import { createDataDirFeature } from '../service/register.ts';
-import { appDataDisk } from './app-data-disk.ts';
+import { createAppDataDirFileSystem } from './app-data-disk.ts';
 
-registerNodeFeature(({ dataDirectory }) => createDataDirFeature(appDataDisk(dataDirectory)));
+registerNodeFeature(({ dataDirectory }) => createDataDirFeature(createAppDataDirFileSystem(dataDirectory)));

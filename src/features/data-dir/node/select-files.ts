@@ -1,33 +1,37 @@
-/** Selects the files of one server among those that were found. */
+/** Selects the files that belong to one server from all the files that were found. */
 
 import { basename, dirname, join } from 'node:path';
 import { UsageError } from '../../../core/model/errors.ts';
-import { DATA_NAME, NOTE_NAME, TEXT_NAME, type FoundFile } from './find-files.ts';
+import { SNAPSHOT_OR_LOG_NAME_PATTERN, MYID_OR_EPOCH_NAME_PATTERN, TEXT_LOG_NAME_PATTERN, type DataDirFileEntry } from './find-files.ts';
 
-export interface SelectedFiles {
-  /** Everything in the selected folders, apart from `texts`, and `myid`. */
-  readonly files: FoundFile[];
-  readonly texts: FoundFile[];
-  /** Snapshots and logs in other folders. */
-  readonly elsewhere: FoundFile[];
-  /** Logs in dataDir and snapshots in dataLogDir, if zoo.cfg sets both. */
-  readonly misplaced: FoundFile[];
+export interface SelectedServerFiles {
+  /** The `myid` file and all files in the selected directories, except the text logs in `texts`. */
+  readonly files: DataDirFileEntry[];
+  readonly texts: DataDirFileEntry[];
+  /** Snapshots and transaction logs in directories that were not selected. */
+  readonly elsewhere: DataDirFileEntry[];
+  /** Transaction logs in dataDir and snapshots in dataLogDir, if zoo.cfg sets both. */
+  readonly misplaced: DataDirFileEntry[];
 }
 
 const KINDS = ['snapshot', 'log'] as const;
 type Kind = (typeof KINDS)[number];
 
-const hasName = (pattern: RegExp, { place }: FoundFile): boolean => pattern.test(basename(place));
-const hasPrefix = (kind: Kind, { place }: FoundFile): boolean => basename(place).startsWith(`${kind}.`);
-const listFolders = (files: readonly FoundFile[]): string[] => [...new Set(files.map(({ place }) => dirname(place)))];
+const hasName = (pattern: RegExp, { place }: DataDirFileEntry): boolean => pattern.test(basename(place));
+const hasPrefix = (kind: Kind, { place }: DataDirFileEntry): boolean => basename(place).startsWith(`${kind}.`);
+const listFolders = (files: readonly DataDirFileEntry[]): string[] => [...new Set(files.map(({ place }) => dirname(place)))];
 
-/** @returns null if no file is of this kind @throws UsageError BadDataDirectory if several folders are equally likely */
-function selectFolder(path: string, kind: Kind, found: readonly FoundFile[], home: string): string | null {
-  const named = found.filter((file) => hasName(DATA_NAME, file) && hasPrefix(kind, file));
+/**
+ * Returns the directory that holds the server's files of this kind, or null if there are no such files.
+ *
+ * @throws UsageError with code BadDataDirectory if several directories are equally likely.
+ */
+function selectFolder(path: string, kind: Kind, found: readonly DataDirFileEntry[], home: string): string | null {
+  const named = found.filter((file) => hasName(SNAPSHOT_OR_LOG_NAME_PATTERN, file) && hasPrefix(kind, file));
   const all = listFolders(named.length > 0 ? named : found.filter(({ content }) => content?.kind === kind));
-  // A server reads its version-2, whatever copies lie beside it.
-  const own = [join(home, 'version-2'), home].find((folder) => all.includes(folder));
-  if (own !== undefined || all.length <= 1) return own ?? all[0] ?? null;
+  // A server reads its own `version-2` directory, so prefer that over any copies next to it.
+  const preferred = [join(home, 'version-2'), home].find((folder) => all.includes(folder));
+  if (preferred !== undefined || all.length <= 1) return preferred ?? all[0] ?? null;
   throw new UsageError(
     'BadDataDirectory',
     `${path} has the files of several servers; name one of them: ${all.sort().slice(0, 7).join(', ')}`,
@@ -35,14 +39,14 @@ function selectFolder(path: string, kind: Kind, found: readonly FoundFile[], hom
 }
 
 /**
- * @param configured dataDir and, if it differs, dataLogDir; empty unless `path` is a zoo.cfg
- * @throws UsageError BadDataDirectory if the files belong to no server, or to several
+ * @param configured The dataDir and, if it differs, the dataLogDir. Empty unless `path` is a zoo.cfg.
+ * @throws UsageError with code BadDataDirectory if the files belong to no server or to several servers.
  */
 export function selectServerFiles(
   path: string,
-  found: readonly FoundFile[],
+  found: readonly DataDirFileEntry[],
   configured: readonly string[],
-): SelectedFiles {
+): SelectedServerFiles {
   const homes = { snapshot: configured[0] ?? path, log: configured.at(-1) ?? path };
   const folders = {
     snapshot: selectFolder(path, 'snapshot', found, homes.snapshot),
@@ -54,15 +58,15 @@ export function selectServerFiles(
       'BadDataDirectory',
       `${path} has no snapshot and no transaction log: they are in version-2, below the dataDir and dataLogDir of zoo.cfg`,
     );
-  const result: SelectedFiles = { files: [], texts: [], elsewhere: [], misplaced: [] };
+  const result: SelectedServerFiles = { files: [], texts: [], elsewhere: [], misplaced: [] };
   for (const file of found) {
     const folder = dirname(file.place);
     const kind = KINDS.find((each) => each === file.content?.kind) ?? KINDS.find((each) => hasPrefix(each, file));
-    const isOwnNote = hasName(NOTE_NAME, file) && selected.some((own) => file.place === join(own, '..', 'myid'));
-    if (kind === undefined && hasName(TEXT_NAME, file)) result.texts.push(file);
-    else if (kind === undefined ? isOwnNote || selected.includes(folder) : folder === (folders[kind] ?? selected[0]))
+    const isOwnMyid = hasName(MYID_OR_EPOCH_NAME_PATTERN, file) && selected.some((preferred) => file.place === join(preferred, '..', 'myid'));
+    if (kind === undefined && hasName(TEXT_LOG_NAME_PATTERN, file)) result.texts.push(file);
+    else if (kind === undefined ? isOwnMyid || selected.includes(folder) : folder === (folders[kind] ?? selected[0]))
       result.files.push(file);
-    else if (kind !== undefined && (hasName(DATA_NAME, file) || file.content?.kind === kind))
+    else if (kind !== undefined && (hasName(SNAPSHOT_OR_LOG_NAME_PATTERN, file) || file.content?.kind === kind))
       result.elsewhere.push(file);
     const isIn = (home: string): boolean => configured.length > 1 && folder === join(home, 'version-2');
     if ((hasPrefix('log', file) && isIn(homes.snapshot)) || (hasPrefix('snapshot', file) && isIn(homes.log)))

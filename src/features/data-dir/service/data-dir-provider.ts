@@ -1,41 +1,41 @@
 /** Opens data directories as sources of the app, and keeps track of the open ones. */
 
 import type { ConnectionState } from '../../../app/contract/connections.ts';
-import type { SessionDeeds } from '../../../app/contract/jobs.ts';
-import type { LogFolder, Ports } from '../../../app/service/ports.ts';
-import type { OpenedFiles } from '../../../app/service/sources/opened-files.ts';
+import type { SessionChangeSelector } from '../../../app/contract/jobs.ts';
+import type { LogFolder, PlatformPorts } from '../../../app/service/ports.ts';
+import type { OpenFileRegistry } from '../../../app/service/sources/opened-files.ts';
 import type { HistoricalTree, PointInTime, SourceProvider } from '../../../app/service/sources/source-provider.ts';
-import { newId } from '../../../app/service/util/ids.ts';
+import { createRandomId } from '../../../app/service/util/ids.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { RememberedSessions } from '../../sessions/service/remembered.ts';
+import { SessionHistory } from '../../sessions/service/remembered.ts';
 import { DataDir } from '../core/data-dir.ts';
-import { newestTree } from '../core/moments.ts';
-import type { PastTree } from '../core/past-tree.ts';
-import type { DataDisk, ReadWatch } from '../core/ports.ts';
-import { dataDirFacts, dataDirSource } from './data-dir-source.ts';
+import { rebuildLatestTree } from '../core/moments.ts';
+import type { ReplayedTree } from '../core/past-tree.ts';
+import type { DataDirFileSystem, DataDirReadOptions } from '../core/ports.ts';
+import { describeDataDirSource, createDataDirSource } from './data-dir-source.ts';
 import { toHistoricalTree } from './historical-tree.ts';
-import { OpenDataDir, treeFor } from './open-data-dir.ts';
-import { PastSessions } from './past-sessions.ts';
+import { OpenDataDir, loadTreeForJob } from './open-data-dir.ts';
+import { PastSessionResolver } from './past-sessions.ts';
 
-export interface DataDirProviderPorts extends Pick<Ports, 'transfer' | 'clock' | 'random' | 'logger'> {
-  readonly dataDisk?: DataDisk | undefined;
+export interface DataDirProviderPorts extends Pick<PlatformPorts, 'transfer' | 'clock' | 'random' | 'logger'> {
+  readonly dataDisk?: DataDirFileSystem | undefined;
   readonly sessionsFolder: LogFolder;
 }
 
 export class DataDirProvider implements SourceProvider {
   readonly #ports: DataDirProviderPorts;
-  readonly #files: OpenedFiles;
+  readonly #files: OpenFileRegistry;
   /** The open directories, by connection id. */
   readonly #open = new Map<string, OpenDataDir>();
 
-  constructor(ports: DataDirProviderPorts, files: OpenedFiles) {
+  constructor(ports: DataDirProviderPorts, files: OpenFileRegistry) {
     this.#ports = ports;
     this.#files = files;
   }
 
   /** @throws UsageError BadDataDirectory if this host cannot read data directories. */
-  get dataDisk(): DataDisk {
+  get dataDisk(): DataDirFileSystem {
     if (this.#ports.dataDisk === undefined)
       throw new UsageError('BadDataDirectory', 'data directories cannot be read here');
     return this.#ports.dataDisk;
@@ -57,26 +57,26 @@ export class DataDirProvider implements SourceProvider {
    * Opens a data directory. If it is already open, it is reloaded under the same id, because its server may have
    * written more.
    */
-  async open(file: string, watch: ReadWatch): Promise<ConnectionState> {
+  async open(file: string, watch: DataDirReadOptions): Promise<ConnectionState> {
     const { clock, random, logger, sessionsFolder } = this.#ports;
     const dir = await DataDir.open(await this.dataDisk.open(file, watch.signal), watch.signal);
-    const shown = await newestTree(dir, watch).catch(async (error: unknown) => {
+    const shown = await rebuildLatestTree(dir, watch).catch(async (error: unknown) => {
       await dir.files.close();
       throw error;
     });
     const [formerId, former] = this.#dataDirAt(dir.files.path) ?? [];
     void former?.dir.files.close();
-    const sessions = new PastSessions(dir, new RememberedSessions({ folder: sessionsFolder, clock, random, logger }));
-    return this.showDataDir(formerId ?? newId(random), new OpenDataDir(dir, shown, sessions, clock.wallMs()));
+    const sessions = new PastSessionResolver(dir, new SessionHistory({ folder: sessionsFolder, clock, random, logger }));
+    return this.showDataDir(formerId ?? createRandomId(random), new OpenDataDir(dir, shown, sessions, clock.wallMs()));
   }
 
   /** Registers a data directory at its selected point in time, and emits the new state to all renderers. */
   showDataDir(connectionId: string, dataDir: OpenDataDir): ConnectionState {
     this.#open.set(connectionId, dataDir);
     return this.#files.publish(connectionId, {
-      info: dataDirFacts(dataDir),
+      info: describeDataDirSource(dataDir),
       openedMs: dataDir.openedMs,
-      createSource: (name) => dataDirSource(name, dataDir),
+      createSource: (name) => createDataDirSource(name, dataDir),
       pointInTime: trackPointInTime(dataDir),
       close: () => {
         void dataDir.dir.files.close();
@@ -86,15 +86,15 @@ export class DataDirProvider implements SourceProvider {
   }
 
   /** @throws as treeFor */
-  async readTreeAt(file: string, at: bigint | SessionDeeds, signal: CancelSignal): Promise<HistoricalTree> {
+  async readTreeAt(file: string, at: bigint | SessionChangeSelector, signal: CancelSignal): Promise<HistoricalTree> {
     return toHistoricalTree(file, await this.#readPastTree(file, at, signal), this.#ports);
   }
 
-  async #readPastTree(file: string, at: bigint | SessionDeeds, signal: CancelSignal): Promise<PastTree> {
+  async #readPastTree(file: string, at: bigint | SessionChangeSelector, signal: CancelSignal): Promise<ReplayedTree> {
     const [, open] = this.#dataDirAt(file) ?? [];
-    if (open !== undefined) return (await open.lend(at, { signal })).past;
+    if (open !== undefined) return (await open.borrowTree(at, { signal })).past;
     const files = await this.dataDisk.open(file, signal);
-    return (await treeFor(await DataDir.open(files, signal), at, { signal }).finally(() => files.close())).past;
+    return (await loadTreeForJob(await DataDir.open(files, signal), at, { signal }).finally(() => files.close())).past;
   }
 
   #dataDirAt(file: string): readonly [connectionId: string, dataDir: OpenDataDir] | undefined {
@@ -111,6 +111,6 @@ function trackPointInTime(dataDir: OpenDataDir): PointInTime {
     get isPartial() {
       return dataDir.shown.precision === 'partial';
     },
-    countNodes: (path) => dataDir.inTurn(({ tree }) => tree.allChildrenNumber(path) + 1),
+    countNodes: (path) => dataDir.runExclusive(({ tree }) => tree.allChildrenNumber(path) + 1),
   };
 }

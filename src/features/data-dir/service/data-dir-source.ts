@@ -1,28 +1,28 @@
 /** Presents a data directory as a read-only source that shows the tree at the selected point in time. */
 
-import type { ReadInfo } from '../../../app/contract/shapes.ts';
-import type { StillSource } from '../../../app/contract/sources.ts';
+import type { ReadOrigin } from '../../../app/contract/shapes.ts';
+import type { FileSourceInfo } from '../../../app/contract/sources.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import type { PastTree } from '../core/past-tree.ts';
-import { relativePath } from '../../../core/transfer/order.ts';
+import type { ReplayedTree } from '../core/past-tree.ts';
+import { toRelativePath } from '../../../core/transfer/order.ts';
 import type { OpenDataDir } from './open-data-dir.ts';
-import { plainData } from '../../../app/service/util/plain-bytes.ts';
-import { namesVector, NO_RIGHTS } from '../../../app/service/sources/file-source.ts';
-import type { Source } from '../../../app/service/sources/source.ts';
+import { asContractData } from '../../../app/service/util/plain-bytes.ts';
+import { encodeChildNames, UNKNOWN_RIGHTS } from '../../../app/service/sources/file-source.ts';
+import type { NodeSource } from '../../../app/service/sources/source.ts';
 
 /** @param name The name that is reported in place of a server for each read. */
-export function dataDirSource(name: string, open: OpenDataDir): Source {
-  const readOf = ({ zxid, atMs }: PastTree): ReadInfo => ({ server: name, zxid, atMs });
+export function createDataDirSource(name: string, open: OpenDataDir): NodeSource {
+  const toReadInfo = ({ zxid, atMs }: ReplayedTree): ReadOrigin => ({ server: name, zxid, atMs });
   const withNode = <T>(
     path: string,
-    answer: (found: { stat: Stat; read: ReadInfo }, tree: PastTree['tree']) => T,
+    toReply: (found: { stat: Stat; read: ReadOrigin }, tree: ReplayedTree['tree']) => T,
   ): Promise<T> =>
-    open.inTurn((past) => {
+    open.runExclusive((past) => {
       const stat = past.tree.stat(path);
       if (stat === undefined) throw new KeeperError(ErrorCode.NoNode, path);
-      return answer({ stat, read: readOf(past) }, past.tree);
+      return toReply({ stat, read: toReadInfo(past) }, past.tree);
     });
   return {
     children: (path, { wideAbove }) =>
@@ -30,10 +30,10 @@ export function dataDirSource(name: string, open: OpenDataDir): Source {
         const count = found.stat.numChildren;
         return wideAbove !== null && count > wideAbove
           ? { kind: 'wide', count, ...found }
-          : { kind: 'listed', count, names: namesVector(tree.children(path) ?? []), ...found };
+          : { kind: 'listed', count, names: encodeChildNames(tree.children(path) ?? []), ...found };
       }),
     rows: (paths) =>
-      open.inTurn(({ tree }) =>
+      open.runExclusive(({ tree }) =>
         paths.map((path) => {
           const stat = tree.stat(path);
           return stat === undefined
@@ -42,27 +42,27 @@ export function dataDirSource(name: string, open: OpenDataDir): Source {
         }),
       ),
     read: (path) =>
-      withNode(path, (found, tree) => ({ path, data: plainData(tree.node(path)?.data ?? null), ...found })),
+      withNode(path, (found, tree) => ({ path, data: asContractData(tree.node(path)?.data ?? null), ...found })),
     stat: (path) =>
-      open.inTurn((past) => {
+      open.runExclusive((past) => {
         const stat = past.tree.stat(path);
-        return stat === undefined ? null : { stat, read: readOf(past) };
+        return stat === undefined ? null : { stat, read: toReadInfo(past) };
       }),
     acl: (path) =>
       withNode(path, (found, tree) => ({
         path,
         acl: [...(tree.summary(path)?.acl ?? [])],
-        rights: NO_RIGHTS,
+        rights: UNKNOWN_RIGHTS,
         identities: null,
         masked: false,
         ...found,
       })),
-    side: (path) => ({ kind: 'file', file: open.dir.files.path, below: relativePath('/', path), at: open.shown.zxid }),
+    side: (path) => ({ kind: 'file', file: open.dir.files.path, below: toRelativePath('/', path), at: open.shown.zxid }),
   };
 }
 
 /** Describes an open data directory for the UI. */
-export function dataDirFacts({ dir, shown, openedMs }: OpenDataDir): StillSource {
+export function describeDataDirSource({ dir, shown, openedMs }: OpenDataDir): FileSourceInfo {
   const { nodes, atMs, zxid, precision } = shown;
   return {
     kind: 'file',

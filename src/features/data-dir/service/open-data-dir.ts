@@ -3,34 +3,34 @@
  * tree that a job has borrowed is never modified.
  */
 
-import type { MomentWish } from '../contract.ts';
-import type { SessionDeeds } from '../../../app/contract/jobs.ts';
-import { firstChange } from '../core/changes.ts';
-import { ZXID_MAX, type DataDir } from '../core/data-dir.ts';
-import { newestTree, treeAt, zxidAtTime } from '../core/moments.ts';
-import type { PastTree } from '../core/past-tree.ts';
-import type { ReadWatch } from '../core/ports.ts';
-import { beforeDeeds, type BeforeDeeds } from '../core/put-back.ts';
-import { createCancel, throwIfCancelled } from '../../../core/tasks/cancel.ts';
-import type { PastSessions } from './past-sessions.ts';
+import type { PointInTimeRequest } from '../contract.ts';
+import type { SessionChangeSelector } from '../../../app/contract/jobs.ts';
+import { findFirstTransaction } from '../core/changes.ts';
+import { MAX_ZXID, type DataDir } from '../core/data-dir.ts';
+import { rebuildLatestTree, rebuildTreeAtZxid, findZxidAtTime } from '../core/moments.ts';
+import type { ReplayedTree } from '../core/past-tree.ts';
+import type { DataDirReadOptions } from '../core/ports.ts';
+import { rebuildStateBeforeSession, type SessionUndoState } from '../core/put-back.ts';
+import { createCancelSource, throwIfCancelled } from '../../../core/tasks/cancel.ts';
+import type { PastSessionResolver } from './past-sessions.ts';
 
 /** Replaying more transactions than this in place is slower than loading a snapshot, and cannot be cancelled. */
-const IN_PLACE_TXNS_MAX = 100_000n;
+const MAX_IN_PLACE_REPLAY_TXNS = 100_000n;
 
 export class OpenDataDir {
   readonly dir: DataDir;
-  readonly sessions: PastSessions;
+  readonly sessions: PastSessionResolver;
   readonly openedMs: number;
-  #shown: PastTree;
-  #lent = false;
-  #turn: Promise<unknown> = Promise.resolve();
+  #shown: ReplayedTree;
+  #isTreeShared = false;
+  #queue: Promise<unknown> = Promise.resolve();
   /**
    * The tree that was last loaded for a job. It is cached because the preview, its diffs and the job itself all read
    * the same tree.
    */
-  #other: { readonly key: string; readonly found: BeforeDeeds } | null = null;
+  #cachedTree: { readonly key: string; readonly found: SessionUndoState } | null = null;
 
-  constructor(dir: DataDir, shown: PastTree, sessions: PastSessions, openedMs: number) {
+  constructor(dir: DataDir, shown: ReplayedTree, sessions: PastSessionResolver, openedMs: number) {
     this.dir = dir;
     this.#shown = shown;
     this.sessions = sessions;
@@ -38,14 +38,14 @@ export class OpenDataDir {
   }
 
   /** The current tree. A seek may be modifying it, so read znodes through `runExclusive`. */
-  get shown(): PastTree {
+  get shown(): ReplayedTree {
     return this.#shown;
   }
 
   /** Runs `work` on the current tree after all earlier seeks and reads have finished. */
-  inTurn<T>(work: (shown: PastTree) => T | Promise<T>): Promise<T> {
-    const result = this.#turn.then(() => work(this.#shown));
-    this.#turn = result.catch(() => undefined);
+  runExclusive<T>(work: (shown: ReplayedTree) => T | Promise<T>): Promise<T> {
+    const result = this.#queue.then(() => work(this.#shown));
+    this.#queue = result.catch(() => undefined);
     return result;
   }
 
@@ -55,15 +55,15 @@ export class OpenDataDir {
    * @returns False if there is no next or previous change to step to.
    * @throws UsageError (NoSuchMoment, FileFailed) or CancelledError. The position is then unchanged.
    */
-  move(wish: MomentWish, watch: ReadWatch): Promise<boolean> {
-    return this.inTurn(async (shown) => {
-      throwIfCancelled(watch.signal);
-      const zxid = await this.#zxidOf(wish, watch);
+  seek(target: PointInTimeRequest, readOptions: DataDirReadOptions): Promise<boolean> {
+    return this.runExclusive(async (shown) => {
+      throwIfCancelled(readOptions.signal);
+      const zxid = await this.#resolveZxid(target, readOptions);
       if (zxid === null) return false;
-      if (await this.#isJustAhead(zxid, watch)) await shown.advance(this.dir, zxid, { signal: createCancel().signal });
+      if (await this.#canReplayInPlace(zxid, readOptions)) await shown.advance(this.dir, zxid, { signal: createCancelSource().signal });
       if (shown.zxid === zxid) return true;
-      this.#shown = await (wish.to === 'newest' ? newestTree(this.dir, watch) : treeAt(this.dir, zxid, watch));
-      this.#lent = false;
+      this.#shown = await (target.to === 'newest' ? rebuildLatestTree(this.dir, readOptions) : rebuildTreeAtZxid(this.dir, zxid, readOptions));
+      this.#isTreeShared = false;
       return true;
     });
   }
@@ -73,35 +73,35 @@ export class OpenDataDir {
    *
    * @throws The same errors as `loadTreeForJob`.
    */
-  lend(at: bigint | SessionDeeds, watch: ReadWatch): Promise<BeforeDeeds> {
-    return this.inTurn(async (shown) => {
+  borrowTree(at: bigint | SessionChangeSelector, readOptions: DataDirReadOptions): Promise<SessionUndoState> {
+    return this.runExclusive(async (shown) => {
       if (at === shown.zxid) {
-        this.#lent = true;
+        this.#isTreeShared = true;
         return { past: shown, touched: new Set<string>() };
       }
       const key =
         typeof at === 'bigint' ? String(at) : [at.session, at.firstZxid, at.lastZxid, at.onlyDeletions, at.path].join();
-      if (this.#other?.key !== key) this.#other = { key, found: await treeFor(this.dir, at, watch) };
-      return this.#other.found;
+      if (this.#cachedTree?.key !== key) this.#cachedTree = { key, found: await loadTreeForJob(this.dir, at, readOptions) };
+      return this.#cachedTree.found;
     });
   }
 
-  async #isJustAhead(zxid: bigint, watch: ReadWatch): Promise<boolean> {
+  async #canReplayInPlace(zxid: bigint, readOptions: DataDirReadOptions): Promise<boolean> {
     const ahead = zxid - this.#shown.zxid;
-    if (this.#lent || this.#shown.precision !== 'exact' || ahead <= 0n || ahead > IN_PLACE_TXNS_MAX) return false;
+    if (this.#isTreeShared || this.#shown.precision !== 'exact' || ahead <= 0n || ahead > MAX_IN_PLACE_REPLAY_TXNS) return false;
     let reached = this.#shown.zxid;
-    for await (const [block] of this.dir.blocks(reached, zxid, false, watch))
+    for await (const [block] of this.dir.blocks(reached, zxid, false, readOptions))
       if (block.firstZxid <= reached + 1n) reached = block.lastZxid;
     return reached >= zxid;
   }
 
-  async #zxidOf(wish: MomentWish, watch: ReadWatch): Promise<bigint | null> {
-    if (wish.to === 'newest') return ZXID_MAX;
-    if (wish.to === 'zxid') return wish.zxid;
-    if (wish.to === 'time') return zxidAtTime(this.dir, wish.atMs, watch);
-    const { back, path } = wish;
+  async #resolveZxid(target: PointInTimeRequest, readOptions: DataDirReadOptions): Promise<bigint | null> {
+    if (target.to === 'newest') return MAX_ZXID;
+    if (target.to === 'zxid') return target.zxid;
+    if (target.to === 'time') return findZxidAtTime(this.dir, target.atMs, readOptions);
+    const { back, path } = target;
     const range = back ? { lastZxid: this.#shown.zxid - 1n } : { firstZxid: this.#shown.zxid + 1n };
-    return (await firstChange(this.dir, { ...range, back, path, exact: true }, watch))?.header.zxid ?? null;
+    return (await findFirstTransaction(this.dir, { ...range, back, path, exact: true }, readOptions))?.header.zxid ?? null;
   }
 }
 
@@ -110,8 +110,8 @@ export class OpenDataDir {
  *
  * @throws UsageError if that state cannot be reconstructed, or CancelledError.
  */
-export async function treeFor(dir: DataDir, at: bigint | SessionDeeds, watch: ReadWatch): Promise<BeforeDeeds> {
+export async function loadTreeForJob(dir: DataDir, at: bigint | SessionChangeSelector, readOptions: DataDirReadOptions): Promise<SessionUndoState> {
   return typeof at === 'bigint'
-    ? { past: await treeAt(dir, at, watch), touched: new Set() }
-    : beforeDeeds(dir, at, watch);
+    ? { past: await rebuildTreeAtZxid(dir, at, readOptions), touched: new Set() }
+    : rebuildStateBeforeSession(dir, at, readOptions);
 }

@@ -4,24 +4,24 @@
  */
 
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
-import type { ChangeKind, PastSession } from '../contract.ts';
+import type { TxnChangeKind, PastSessionInfo } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { parseId } from '../../../core/model/zxid.ts';
-import { firstChange } from '../core/changes.ts';
+import { parseHexId } from '../../../core/model/zxid.ts';
+import { findFirstTransaction } from '../core/changes.ts';
 import type { DataDir } from '../core/data-dir.ts';
-import type { DataFile, ReadWatch } from '../core/ports.ts';
-import type { RememberedSessions } from '../../sessions/service/remembered.ts';
-import { sayingOf, whoOf } from '../../sessions/service/who-of.ts';
+import type { DataDirFile, DataDirReadOptions } from '../core/ports.ts';
+import type { SessionHistory } from '../../sessions/service/remembered.ts';
+import { parseClientIdentityHint, guessClientName } from '../../sessions/service/who-of.ts';
 
-type Identity = Pick<PastSession, 'address' | 'who' | 'toldBy'>;
+type SessionIdentity = Pick<PastSessionInfo, 'address' | 'who' | 'toldBy'>;
 
-const SESSIONS_MAX = 500_000;
-const LINE_LENGTH_MAX = 4_096;
+const MAX_SESSIONS = 500_000;
+const MAX_LINE_LENGTH = 4_096;
 /**
  * Log lines that name both a session and its client. Only 3.4 logs every session at INFO. Later releases do so at
  * DEBUG, and otherwise only when a client adds credentials or disconnects without closing its session.
  */
-const LINES = [
+const SESSION_LOG_PATTERNS = [
   // Written by Apache's AuditEvent.
   /\bsession=(?<id>0x[0-9a-f]+)\s+(?:user=(?<user>[^\t]{1,200}?)\s+)?ip=(?<address>\S+)/,
   // Written by ZooKeeperServer.finishSessionInit and processPacket.
@@ -32,12 +32,12 @@ const LINES = [
   /Closed socket connection for client \/?(?<address>\S+) which had sessionid (?<id>0x[0-9a-f]+)/,
 ];
 
-export class PastSessions {
+export class PastSessionResolver {
   readonly #dir: DataDir;
-  readonly #memory: RememberedSessions;
-  #logged: Promise<ReadonlyMap<bigint, Identity>> | null = null;
+  readonly #memory: SessionHistory;
+  #logged: Promise<ReadonlyMap<bigint, SessionIdentity>> | null = null;
 
-  constructor(dir: DataDir, memory: RememberedSessions) {
+  constructor(dir: DataDir, memory: SessionHistory) {
     this.#dir = dir;
     this.#memory = memory;
   }
@@ -47,20 +47,20 @@ export class PastSessions {
    *
    * @throws UsageError (FileFailed) or CancelledError.
    */
-  async describe(session: bigint, watch: ReadWatch): Promise<PastSession> {
-    const timeOf = async (kind: ChangeKind): Promise<number | null> => {
-      const found = await firstChange(
+  async describe(session: bigint, readOptions: DataDirReadOptions): Promise<PastSessionInfo> {
+    const findTime = async (kind: TxnChangeKind): Promise<number | null> => {
+      const found = await findFirstTransaction(
         this.#dir,
         { session, introductions: true, kinds: [kind], back: kind === 'closeSession' },
-        watch,
+        readOptions,
       );
       return found && Number(found.header.timeMs);
     };
     return {
       session,
-      ...(await this.identify(session, watch)),
-      openedMs: await timeOf('createSession'),
-      closedMs: await timeOf('closeSession'),
+      ...(await this.identify(session, readOptions)),
+      openedMs: await findTime('createSession'),
+      closedMs: await findTime('closeSession'),
     };
   }
 
@@ -69,27 +69,27 @@ export class PastSessions {
    *
    * @throws UsageError (FileFailed) or CancelledError.
    */
-  async identify(session: bigint, watch: ReadWatch): Promise<Identity> {
-    const logged = (await (this.#logged ??= readTexts(this.#dir.files.texts))).get(session);
+  async identify(session: bigint, readOptions: DataDirReadOptions): Promise<SessionIdentity> {
+    const logged = (await (this.#logged ??= readServerLogs(this.#dir.files.texts))).get(session);
     if (logged !== undefined) return logged;
     const seen = await this.#memory.findAnywhere(session);
     if (seen !== null) return { address: seen.address, who: seen.who, toldBy: 'seen' };
-    const body = (await firstChange(this.#dir, { session, introductions: true, kinds: ['create'] }, watch))?.parts[0]
+    const body = (await findFirstTransaction(this.#dir, { session, introductions: true, kinds: ['create'] }, readOptions))?.parts[0]
       ?.body;
     if (body === undefined || !('data' in body)) return { address: null, who: null, toldBy: null };
-    const saying = sayingOf(body.data);
-    return { address: saying.machine, who: whoOf([body.path], saying) ?? body.path, toldBy: 'node' };
+    const selfDescription = parseClientIdentityHint(body.data);
+    return { address: selfDescription.machine, who: guessClientName([body.path], selfDescription) ?? body.path, toldBy: 'node' };
   }
 }
 
-async function readTexts(files: readonly DataFile[]): Promise<ReadonlyMap<bigint, Identity>> {
-  const known = new Map<bigint, Identity>();
-  const take = (line: string): void => {
-    const { id = '', user = '', address = '' } = LINES.map((pattern) => pattern.exec(line)?.groups).find(Boolean) ?? {};
-    const session = parseId(id);
+async function readServerLogs(files: readonly DataDirFile[]): Promise<ReadonlyMap<bigint, SessionIdentity>> {
+  const known = new Map<bigint, SessionIdentity>();
+  const parseLine = (line: string): void => {
+    const { id = '', user = '', address = '' } = SESSION_LOG_PATTERNS.map((pattern) => pattern.exec(line)?.groups).find(Boolean) ?? {};
+    const session = parseHexId(id);
     // A connection that never had a session is logged as 0x0.
     if (session === null || session === 0n || address === 'null') return;
-    if (known.size >= SESSIONS_MAX || known.get(session)?.who) return;
+    if (known.size >= MAX_SESSIONS || known.get(session)?.who) return;
     // Copy the text, because a substring would keep the whole chunk in memory.
     const copy = (text: string): string => decodeUtf8(encodeUtf8(text));
     known.set(session, {
@@ -109,10 +109,10 @@ async function readTexts(files: readonly DataFile[]): Promise<ReadonlyMap<bigint
     try {
       for await (const chunk of file.chunks()) {
         const lines = (rest + decodeUtf8(chunk)).split('\n');
-        rest = lines.pop()?.slice(0, LINE_LENGTH_MAX) ?? '';
-        lines.forEach(take);
+        rest = lines.pop()?.slice(0, MAX_LINE_LENGTH) ?? '';
+        lines.forEach(parseLine);
       }
-      take(rest);
+      parseLine(rest);
     } catch (error) {
       // Skip an unreadable text log. The transactions can be shown without it.
       if (!(error instanceof UsageError)) throw error;

@@ -2,18 +2,18 @@ import { defineFeature, type BackendFeature } from '../../../app/service/feature
 import { dataDirCommands, dataDirEvents, dataDirFailures } from '../contract.ts';
 import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensembles.ts';
 import { SESSIONS_FOLDER } from '../../sessions/service/remembered.ts';
-import type { DataDisk } from '../core/ports.ts';
-import { dataDirHandlers } from './data-dir-handlers.ts';
+import type { DataDirFileSystem } from '../core/ports.ts';
+import { createDataDirHandlers } from './data-dir-handlers.ts';
 
 /** Without a disk, no data directory can be opened. */
-export function createDataDirFeature(dataDisk: DataDisk | undefined): BackendFeature {
+export function createDataDirFeature(dataDisk: DataDirFileSystem | undefined): BackendFeature {
   return defineFeature({
     commands: dataDirCommands,
     events: dataDirEvents,
     failures: dataDirFailures,
     activate(app) {
       const ports = { ...app.ports, dataDisk, sessionsFolder: app.registry.get(SESSIONS_FOLDER) };
-      return dataDirHandlers({ ...app, ports, lab: app.registry.get(LOCAL_ENSEMBLES) });
+      return createDataDirHandlers({ ...app, ports, lab: app.registry.get(LOCAL_ENSEMBLES) });
     },
   });
 }

@@ -3,30 +3,30 @@
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
-import { kindOfOwner } from '../core/life.ts';
-import type { PastTree } from '../core/past-tree.ts';
-import { relativePath } from '../../../core/transfer/order.ts';
-import type { TransferTools } from '../../../core/transfer/ports.ts';
+import { getNodeKindFromOwner } from '../core/life.ts';
+import type { ReplayedTree } from '../core/past-tree.ts';
+import { toRelativePath } from '../../../core/transfer/order.ts';
+import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import type { NodeRecord } from '../../../core/transfer/record.ts';
-import type { Ground } from '../../../app/service/scan/ground.ts';
+import type { ScanSource } from '../../../app/service/scan/ground.ts';
 
-const BATCH_NODES = 512;
+const BATCH_SIZE = 512;
 
 /** The tree must not be modified while the scan is running. */
-export function treeGround({ tree }: PastTree, { breathe }: TransferTools): Ground {
+export function createTreeScanSource({ tree }: ReplayedTree, { yieldToEventLoop }: TransferPlatformUtils): ScanSource {
   return {
     endpoint: null,
     kinds: true,
     acls: true,
     async *entries(root, { within }) {
-      const waiting = [root];
+      const stack = [root];
       const batch: NodeRecord[] = [];
-      for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
-        const relative = relativePath(root, path);
+      for (let path = stack.pop(); path !== undefined; path = stack.pop()) {
+        const relative = toRelativePath(root, path);
         if (relative !== '' && (path === '/zookeeper' || within?.(relative) === false)) continue;
         const node = tree.node(path);
         if (node === undefined) throw new KeeperError(ErrorCode.NoNode, path);
-        const { kind, ttlMs } = kindOfOwner(node.ephemeralOwner);
+        const { kind, ttlMs } = getNodeKindFromOwner(node.ephemeralOwner);
         batch.push({
           path: relative,
           kind,
@@ -38,10 +38,10 @@ export function treeGround({ tree }: PastTree, { breathe }: TransferTools): Grou
           changed: false,
         });
         if (node.childCount > 0)
-          for (const name of (tree.children(path) ?? []).toSorted().reverse()) waiting.push(joinPath(path, name));
-        if (batch.length < BATCH_NODES) continue;
+          for (const name of (tree.children(path) ?? []).toSorted().reverse()) stack.push(joinPath(path, name));
+        if (batch.length < BATCH_SIZE) continue;
         yield batch.splice(0);
-        await breathe();
+        await yieldToEventLoop();
       }
       yield batch;
     },

@@ -4,73 +4,73 @@
  * first.
  */
 import { computed, reactive, ref, shallowRef, watch } from 'vue';
-import type { ChangeQuery, LoggedChange, PutBackWish } from '../contract.ts';
-import { readVisible, visible } from '../../../core/model/visible-text.ts';
-import { pathProblem } from '../../../core/model/zpath.ts';
-import { formatId, parseId } from '../../../core/model/zxid.ts';
+import type { TxnSearchFilter, LoggedTransaction, RestoreRequest } from '../contract.ts';
+import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { describeInvalidPath } from '../../../core/model/zpath.ts';
+import { formatHexId, parseHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { CHANGE_KINDS, useAsked, useDataDirStore } from './store.ts';
+import { TXN_CHANGE_KINDS, useDataDirQuery, useDataDirStore } from './store.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../app/view/components/base/EmptyState.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import Select from '../../../app/view/components/base/Select.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import { rememberPart } from '../../../app/view/components/node/last-part.ts';
-import NodeSides from '../../../app/view/components/jobs/NodeSides.vue';
+import { rememberNodeViewTab } from '../../../app/view/components/node/last-part.ts';
+import NodeDiff from '../../../app/view/components/jobs/NodeSides.vue';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
-import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
-import SideDetail from '../../../app/view/components/patterns/SideDetail.vue';
+import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
+import DetailPane from '../../../app/view/components/patterns/SideDetail.vue';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import type { Column } from '../../../app/view/components/patterns/table-rows.ts';
-import PutBack from './PutBack.vue';
-import SessionName from './SessionName.vue';
-import { wishOfSession } from './put-back-wishes.ts';
-import { typedMoment } from './typed-moment.ts';
+import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
+import DataDirRestorePanel from './PutBack.vue';
+import TxnLogSessionInfo from './SessionName.vue';
+import { createSessionUndoRequest } from './put-back-wishes.ts';
+import { parsePointInTime } from './typed-moment.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
 const { dateTime } = useFormat();
 const dataDirs = useDataDirStore();
 const trees = useTreeStore();
-const desk = dataDirs.of(connectionId);
+const state = dataDirs.of(connectionId);
 
 const form = reactive({ path: '', session: '', since: '', until: '', kind: 'all' });
-const query = shallowRef<ChangeQuery>({});
+const query = shallowRef<TxnSearchFilter>({});
 const problems = shallowRef<Partial<Record<keyof typeof form, string>>>({});
 const olderThan = ref<bigint | null>(null);
 const selected = ref<string | null>(null);
-const found = useAsked('dataDir.changes', () => ({
+const searchResult = useDataDirQuery('dataDir.changes', () => ({
   connectionId,
   query: { ...query.value, ...(olderThan.value !== null && { lastZxid: olderThan.value - 1n }) },
 }));
-const rows = computed(() => found.value?.changes ?? []);
-const chosen = computed(() => rows.value.find(({ zxid }) => String(zxid) === selected.value));
+const rows = computed(() => searchResult.value?.changes ?? []);
+const selectedChange = computed(() => rows.value.find(({ zxid }) => String(zxid) === selected.value));
 /** The path that the selected transaction changed, or null unless it has exactly one operation. */
-const changed = computed(() => (chosen.value?.partsTotal === 1 ? (chosen.value.parts[0]?.path ?? null) : null));
-const sides = useAsked('dataDir.difference', () =>
-  chosen.value === undefined || changed.value === null
+const changedPath = computed(() => (selectedChange.value?.partsTotal === 1 ? (selectedChange.value.parts[0]?.path ?? null) : null));
+const diff = useDataDirQuery('dataDir.difference', () =>
+  selectedChange.value === undefined || changedPath.value === null
     ? null
-    : { connectionId, path: changed.value, zxid: chosen.value.zxid },
+    : { connectionId, path: changedPath.value, zxid: selectedChange.value.zxid },
 );
 const undoText = computed(
   () =>
     `${t('dataDir.putBack.sessionText')} ${query.value.path === undefined ? '' : t('dataDir.putBack.within', { path: query.value.path })}`,
 );
-const kinds = computed(() =>
-  (['all', ...CHANGE_KINDS] as const).map((value) => ({ value, label: t(`dataDir.kinds.${value}`) })),
+const kindOptions = computed(() =>
+  (['all', ...TXN_CHANGE_KINDS] as const).map((value) => ({ value, label: t(`dataDir.kinds.${value}`) })),
 );
 
 function search(): void {
   const path =
-    readVisible(form.path.trim())
+    unescapeDisplayText(form.path.trim())
       .replace(/(.)\/$/, '$1')
       .replace(/^[^/]/, '/$&') || undefined;
-  const session = form.session.trim() === '' ? undefined : parseId(form.session.trim().toLowerCase());
-  const [since, until] = [form.since, form.until].map((text) => (text.trim() === '' ? undefined : typedMoment(text)));
+  const session = form.session.trim() === '' ? undefined : parseHexId(form.session.trim().toLowerCase());
+  const [since, until] = [form.since, form.until].map((text) => (text.trim() === '' ? undefined : parsePointInTime(text)));
   problems.value = {
-    ...(path !== undefined && pathProblem(path) !== null && { path: t('dataDir.changes.badPath') }),
+    ...(path !== undefined && describeInvalidPath(path) !== null && { path: t('dataDir.changes.badPath') }),
     ...(session === null && { session: t('dataDir.changes.badSession') }),
     ...(since === null && { since: t('dataDir.time.forms') }),
     ...(until === null && { until: t('dataDir.time.forms') }),
@@ -80,63 +80,63 @@ function search(): void {
   query.value = {
     path,
     session: session ?? undefined,
-    kinds: CHANGE_KINDS.filter((kind) => form.kind === 'all' || form.kind === kind),
+    kinds: TXN_CHANGE_KINDS.filter((kind) => form.kind === 'all' || form.kind === kind),
     ...(since && (since.to === 'zxid' ? { firstZxid: since.zxid } : { sinceMs: since.atMs })),
     ...(until && (until.to === 'zxid' ? { lastZxid: until.zxid } : { untilMs: until.atMs })),
   };
 }
 watch(() => form.kind, search);
 watch(
-  () => desk.sought,
+  () => state.sought,
   ({ path = '', session, firstZxid, lastZxid, kinds: [kind = 'all'] = [] }) => {
-    const id = (value?: bigint): string => (value === undefined ? '' : formatId(value));
-    Object.assign(form, { path, kind, session: id(session), since: id(firstZxid), until: id(lastZxid) });
+    const formatOptionalId = (value?: bigint): string => (value === undefined ? '' : formatHexId(value));
+    Object.assign(form, { path, kind, session: formatOptionalId(session), since: formatOptionalId(firstZxid), until: formatOptionalId(lastZxid) });
     search();
   },
   { immediate: true },
 );
 
-const kindOf = ({ multi, parts: [first], partsTotal }: LoggedChange): string =>
+const formatChangeKind = ({ multi, parts: [first], partsTotal }: LoggedTransaction): string =>
   multi && partsTotal > 1 ? count('dataDir.changes.multi', partsTotal) : t(`dataDir.kinds.${first?.kind ?? 'error'}`);
-const columns = computed<Column<LoggedChange>[]>(() => [
+const columns = computed<TableColumn<LoggedTransaction>[]>(() => [
   { key: 'when', label: t('dataDir.columns.when'), width: '176px', text: ({ atMs }) => dateTime(atMs) },
-  { key: 'kind', label: t('dataDir.columns.kind'), width: '120px', text: kindOf },
+  { key: 'kind', label: t('dataDir.columns.kind'), width: '120px', text: formatChangeKind },
   {
     key: 'path',
     label: t('dataDir.columns.path'),
     width: 'minmax(110px, 2fr)',
     mono: true,
-    text: ({ parts }) => visible(parts[0]?.path ?? ''),
+    text: ({ parts }) => escapeForDisplay(parts[0]?.path ?? ''),
   },
   { key: 'who', label: t('dataDir.who.title'), width: 'minmax(110px, 1fr)', spare: true },
-  { key: 'zxid', label: 'zxid', width: '100px', mono: true, spare: true, text: ({ zxid }) => formatId(zxid) },
+  { key: 'zxid', label: 'zxid', width: '100px', mono: true, spare: true, text: ({ zxid }) => formatHexId(zxid) },
 ]);
 const title = computed(() =>
-  found.busy
+  searchResult.busy
     ? t('dataDir.searching')
-    : count(found.value?.more === true ? 'dataDir.changes.more' : 'dataDir.changes.found', rows.value.length),
+    : count(searchResult.value?.more === true ? 'dataDir.changes.more' : 'dataDir.changes.found', rows.value.length),
 );
 
-const offersOf = ({ session, zxid }: LoggedChange): { label: string; wish: PutBackWish }[] => [
-  { label: t('dataDir.putBack.change'), wish: wishOfSession(session, query.value.path, zxid, zxid) },
-  { label: t('dataDir.putBack.sessionSince'), wish: wishOfSession(session, query.value.path, zxid) },
-  { label: t('dataDir.putBack.session'), wish: wishOfSession(session, query.value.path) },
+const getRestoreOptions = ({ session, zxid }: LoggedTransaction): { label: string; wish: RestoreRequest }[] => [
+  { label: t('dataDir.putBack.change'), wish: createSessionUndoRequest(session, query.value.path, zxid, zxid) },
+  { label: t('dataDir.putBack.sessionSince'), wish: createSessionUndoRequest(session, query.value.path, zxid) },
+  { label: t('dataDir.putBack.session'), wish: createSessionUndoRequest(session, query.value.path) },
 ];
 
-function openLife(path: string): void {
-  rememberPart(connectionId, 'life');
+function openNodeHistory(path: string): void {
+  rememberNodeViewTab(connectionId, 'life');
   void trees.goTo(connectionId, path);
 }
 </script>
 
 <template>
-  <ViewPage :label="t('dataDir.view.changes.name')" :title="title" :waiting="found.busy">
+  <ViewPage :label="t('dataDir.view.changes.name')" :title="title" :waiting="searchResult.busy">
     <template #about>
       <span>{{ t('dataDir.changes.about') }}</span>
       <button v-if="olderThan !== null" type="button" class="link" @click="olderThan = null">
         {{ t('dataDir.newest') }}
       </button>
-      <button v-if="found.value?.more" type="button" class="link" @click="olderThan = rows.at(-1)?.zxid ?? null">
+      <button v-if="searchResult.value?.more" type="button" class="link" @click="olderThan = rows.at(-1)?.zxid ?? null">
         {{ t('dataDir.older') }}
       </button>
     </template>
@@ -150,10 +150,10 @@ function openLife(path: string): void {
       />
       <TextField v-model="form.until" :label="t('dataDir.changes.until')" :problem="problems.until" />
       <TextField v-model="form.session" mono :label="t('dataDir.who.session')" :problem="problems.session" />
-      <Select v-model="form.kind" :label="t('dataDir.columns.kind')" :options="kinds" />
+      <Select v-model="form.kind" :label="t('dataDir.columns.kind')" :options="kindOptions" />
       <Button type="submit" class="go">{{ t('dataDir.changes.search') }}</Button>
     </form>
-    <ErrorNote v-if="found.failure" :failure="found.failure" :title="t('dataDir.failed')" />
+    <ErrorNote v-if="searchResult.failure" :failure="searchResult.failure" :title="t('dataDir.failed')" />
     <DataTable
       v-else-if="rows.length > 0"
       v-model:selected="selected"
@@ -162,49 +162,49 @@ function openLife(path: string): void {
       :rows="rows"
       :key-of="(row) => String(row.zxid)"
     >
-      <template #who="{ row }"><SessionName :connection-id="connectionId" :session="row.session" /></template>
+      <template #who="{ row }"><TxnLogSessionInfo :connection-id="connectionId" :session="row.session" /></template>
     </DataTable>
-    <EmptyState v-else-if="!found.busy" compact drawing="empty" :title="t('dataDir.changes.none')" />
-    <div v-if="changed && sides.value && !sides.busy" class="difference">
-      <NodeSides
-        :path="changed"
-        :a="sides.value.before"
-        :b="sides.value.after"
+    <EmptyState v-else-if="!searchResult.busy" compact drawing="empty" :title="t('dataDir.changes.none')" />
+    <div v-if="changedPath && diff.value && !diff.busy" class="difference">
+      <NodeDiff
+        :path="changedPath"
+        :a="diff.value.before"
+        :b="diff.value.after"
         :label-a="t('dataDir.life.before')"
         :label-b="t('dataDir.life.after')"
       />
     </div>
     <template #detail>
-      <SideDetail
-        v-if="chosen"
-        :key="String(chosen.zxid)"
-        :title="kindOf(chosen)"
-        :address="formatId(chosen.zxid)"
+      <DetailPane
+        v-if="selectedChange"
+        :key="String(selectedChange.zxid)"
+        :title="formatChangeKind(selectedChange)"
+        :address="formatHexId(selectedChange.zxid)"
         @close="selected = null"
       >
-        <DetailPart :title="dateTime(chosen.atMs)">
+        <DetailSection :title="dateTime(selectedChange.atMs)">
           <div class="parts">
-            <p v-for="({ path, kind }, at) in chosen.parts" :key="at">
+            <p v-for="({ path, kind }, at) in selectedChange.parts" :key="at">
               {{ t(`dataDir.kinds.${kind}`) }}
-              <button v-if="path" type="button" class="link mono" @click="openLife(path)">{{ visible(path) }}</button>
+              <button v-if="path" type="button" class="link mono" @click="openNodeHistory(path)">{{ escapeForDisplay(path) }}</button>
             </p>
           </div>
-          <p v-if="chosen.partsTotal > chosen.parts.length">
-            {{ count('common.andMore', chosen.partsTotal - chosen.parts.length) }}
+          <p v-if="selectedChange.partsTotal > selectedChange.parts.length">
+            {{ count('common.andMore', selectedChange.partsTotal - selectedChange.parts.length) }}
           </p>
           <p>
             <button
               type="button"
               class="link"
-              @click="dataDirs.move(connectionId, { to: 'zxid', zxid: chosen.zxid - 1n })"
+              @click="dataDirs.seek(connectionId, { to: 'zxid', zxid: selectedChange.zxid - 1n })"
             >
               {{ t('dataDir.treeBefore') }}
             </button>
           </p>
-        </DetailPart>
-        <PutBack :connection-id="connectionId" :text="undoText" :offers="offersOf(chosen)" />
-        <SessionName whole :connection-id="connectionId" :session="chosen.session" />
-      </SideDetail>
+        </DetailSection>
+        <DataDirRestorePanel :connection-id="connectionId" :text="undoText" :offers="getRestoreOptions(selectedChange)" />
+        <TxnLogSessionInfo whole :connection-id="connectionId" :session="selectedChange.session" />
+      </DetailPane>
     </template>
   </ViewPage>
 </template>

@@ -4,12 +4,12 @@
  * a server can start from these files.
  */
 import { computed, ref, watch } from 'vue';
-import type { DeletionRun, PutBackWish } from '../contract.ts';
-import type { StillSource } from '../../../app/contract/sources.ts';
-import { visible } from '../../../core/model/visible-text.ts';
+import type { DeletionBurst, RestoreRequest } from '../contract.ts';
+import type { FileSourceInfo } from '../../../app/contract/sources.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { useAsked, useDataDirStore } from './store.ts';
+import { useDataDirQuery, useDataDirStore } from './store.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';
@@ -17,49 +17,49 @@ import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import ConfidenceBadge from '../../../app/view/components/patterns/ConfidenceBadge.vue';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
-import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
-import SideDetail from '../../../app/view/components/patterns/SideDetail.vue';
+import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
+import DetailPane from '../../../app/view/components/patterns/SideDetail.vue';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import type { Column } from '../../../app/view/components/patterns/table-rows.ts';
-import FileHealth from './FileHealth.vue';
-import PutBack from './PutBack.vue';
-import SessionName from './SessionName.vue';
-import SkippedFiles from './SkippedFiles.vue';
-import SuspectLogs from './SuspectLogs.vue';
-import { wishOfDeletion, wishOfSession } from './put-back-wishes.ts';
+import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
+import DataDirCheckReport from './FileHealth.vue';
+import DataDirRestorePanel from './PutBack.vue';
+import TxnLogSessionInfo from './SessionName.vue';
+import SkippedDataFileList from './SkippedFiles.vue';
+import SuspectTxnLogList from './SuspectLogs.vue';
+import { createDeletionRestoreRequest, createSessionUndoRequest } from './put-back-wishes.ts';
 
-const { connectionId, source } = defineProps<{ connectionId: string; source: StillSource }>();
+const { connectionId, source } = defineProps<{ connectionId: string; source: FileSourceInfo }>();
 const { t, count } = useText();
 const { number, dateTime, span, bytes } = useFormat();
 const dataDirs = useDataDirStore();
 const dialogs = useDialogsStore();
 const toasts = useToastsStore();
 const trees = useTreeStore();
-const desk = dataDirs.of(connectionId);
+const state = dataDirs.of(connectionId);
 
 /** Larger directories are checked only when the user requests it. */
-const CHECKED_BYTES_MAX = 1e9;
-const DELETIONS_SHOWN = 6;
+const MAX_AUTO_CHECK_BYTES = 1e9;
+const MAX_DELETIONS_SHOWN = 6;
 
-const checks = ref<boolean>(source.bytes <= CHECKED_BYTES_MAX);
-const health = useAsked('dataDir.inspect', () => (checks.value && !desk.summary.busy ? { connectionId } : null));
-const spans = computed(() => desk.summary.value?.spans ?? []);
-const deletions = computed(() => desk.summary.value?.deletions ?? []);
+const isCheckEnabled = ref<boolean>(source.bytes <= MAX_AUTO_CHECK_BYTES);
+const health = useDataDirQuery('dataDir.inspect', () => (isCheckEnabled.value && !state.summary.busy ? { connectionId } : null));
+const spans = computed(() => state.summary.value?.spans ?? []);
+const deletions = computed(() => state.summary.value?.deletions ?? []);
 const showsAll = ref<boolean>(false);
 const selected = ref<string | null>(null);
-const chosen = computed(() => deletions.value.find(({ firstZxid }) => String(firstZxid) === selected.value));
+const selectedDeletion = computed(() => deletions.value.find(({ firstZxid }) => String(firstZxid) === selected.value));
 /** The total number of changes by the session that made the selected deletion. */
-const sessionChanges = ref<number>(0);
-watch(selected, () => (sessionChanges.value = 0));
+const sessionChangeCount = ref<number>(0);
+watch(selected, () => (sessionChangeCount.value = 0));
 /**
  * Undoing a whole session overwrites and deletes znodes, so it is not offered if a log may come from another server or
  * ensemble.
  */
-const didMore = ({ session, nodes }: DeletionRun): boolean =>
-  source.dataDir?.suspectLogs.length === 0 && session !== 0n && sessionChanges.value > nodes;
-const offersOf = (run: DeletionRun): { label: string; wish: PutBackWish }[] => [
-  { label: count('dataDir.putBack.all', run.nodes), wish: wishOfDeletion(run) },
-  ...(didMore(run) ? [{ label: t('dataDir.putBack.session'), wish: wishOfSession(run.session) }] : []),
+const canOfferSessionUndo = ({ session, nodes }: DeletionBurst): boolean =>
+  source.dataDir?.suspectLogs.length === 0 && session !== 0n && sessionChangeCount.value > nodes;
+const getRestoreOptions = (deletion: DeletionBurst): { label: string; wish: RestoreRequest }[] => [
+  { label: count('dataDir.putBack.all', deletion.nodes), wish: createDeletionRestoreRequest(deletion) },
+  ...(canOfferSessionUndo(deletion) ? [{ label: t('dataDir.putBack.session'), wish: createSessionUndoRequest(deletion.session) }] : []),
 ];
 const verdict = computed(() => {
   if (health.value === null) return 'title';
@@ -79,13 +79,13 @@ const title = computed(() => {
     { span: span(last.lastMs - first.firstMs) },
   );
 });
-const columns = computed<Column<DeletionRun>[]>(() => [
+const columns = computed<TableColumn<DeletionBurst>[]>(() => [
   {
     key: 'path',
     label: t('dataDir.columns.below'),
     width: 'minmax(110px, 2fr)',
     mono: true,
-    text: ({ path }) => visible(path),
+    text: ({ path }) => escapeForDisplay(path),
   },
   {
     key: 'nodes',
@@ -110,12 +110,12 @@ const columns = computed<Column<DeletionRun>[]>(() => [
 const starting = ref<boolean>(false);
 async function startLocal(): Promise<void> {
   starting.value = true;
-  await dataDirs.startLocal(connectionId).catch((thrown: unknown) => toasts.fail(t('dataDir.notStarted'), thrown));
+  await dataDirs.startLocalServer(connectionId).catch((thrown: unknown) => toasts.showError(t('dataDir.notStarted'), thrown));
   starting.value = false;
 }
 
-async function showBefore({ firstZxid, path }: DeletionRun): Promise<void> {
-  await dataDirs.move(connectionId, { to: 'zxid', zxid: firstZxid - 1n });
+async function showTreeBeforeDeletion({ firstZxid, path }: DeletionBurst): Promise<void> {
+  await dataDirs.seek(connectionId, { to: 'zxid', zxid: firstZxid - 1n });
   await trees.of(connectionId).refreshAll();
   await trees.goTo(connectionId, path);
 }
@@ -144,13 +144,13 @@ async function showBefore({ firstZxid, path }: DeletionRun): Promise<void> {
         {{ t('common.readAgain') }}
       </button>
     </template>
-    <SuspectLogs :source="source" />
-    <SkippedFiles :connection-id="connectionId" />
+    <SuspectTxnLogList :source="source" />
+    <SkippedDataFileList :connection-id="connectionId" />
     <h3 class="part-title">{{ t('dataDir.deletions.title') }}</h3>
-    <ErrorNote v-if="desk.summary.failure" :failure="desk.summary.failure" :title="t('dataDir.failed')" />
+    <ErrorNote v-if="state.summary.failure" :failure="state.summary.failure" :title="t('dataDir.failed')" />
     <p v-else-if="deletions.length === 0" class="line">
       {{
-        desk.summary.busy ? t('dataDir.indexing', { part: Math.floor(100 * desk.part) }) : t('dataDir.deletions.none')
+        state.summary.busy ? t('dataDir.indexing', { part: Math.floor(100 * state.part) }) : t('dataDir.deletions.none')
       }}
     </p>
     <template v-else>
@@ -158,22 +158,22 @@ async function showBefore({ firstZxid, path }: DeletionRun): Promise<void> {
         v-model:selected="selected"
         :label="t('dataDir.deletions.title')"
         :columns="columns"
-        :rows="showsAll ? deletions : deletions.slice(0, DELETIONS_SHOWN)"
-        :key-of="(run) => String(run.firstZxid)"
+        :rows="showsAll ? deletions : deletions.slice(0, MAX_DELETIONS_SHOWN)"
+        :key-of="(deletion) => String(deletion.firstZxid)"
       >
-        <template #who="{ row }"><SessionName :connection-id="connectionId" :session="row.session" /></template>
+        <template #who="{ row }"><TxnLogSessionInfo :connection-id="connectionId" :session="row.session" /></template>
         <template #act
           ><span class="link">{{ t('dataDir.putBack.open') }}</span></template
         >
       </DataTable>
       <p class="line">
         <button
-          v-if="!showsAll && deletions.length > DELETIONS_SHOWN"
+          v-if="!showsAll && deletions.length > MAX_DELETIONS_SHOWN"
           type="button"
           class="link"
           @click="showsAll = true"
         >
-          {{ count('common.moreRows', deletions.length - DELETIONS_SHOWN) }}
+          {{ count('common.moreRows', deletions.length - MAX_DELETIONS_SHOWN) }}
         </button>
         <button type="button" class="link" @click="dataDirs.showChanges(connectionId, { kinds: ['delete'] })">
           {{ t('dataDir.deletions.search') }}
@@ -184,44 +184,44 @@ async function showBefore({ firstZxid, path }: DeletionRun): Promise<void> {
       {{ t(`dataDir.health.${isFailureInTitle ? 'title' : verdict}`)
       }}<ConfidenceBadge v-if="health.value" :confidence="health.value.confidence" />
     </h3>
-    <Button v-if="!checks" size="small" @click="checks = true">{{
+    <Button v-if="!isCheckEnabled" size="small" @click="isCheckEnabled = true">{{
       t('dataDir.health.check', { size: bytes(source.bytes) })
     }}</Button>
     <ErrorNote v-else-if="health.failure" :failure="health.failure" :title="t('dataDir.failed')" />
-    <FileHealth v-else-if="health.value" :connection-id="connectionId" :inspection="health.value" :path="source.file" />
+    <DataDirCheckReport v-else-if="health.value" :connection-id="connectionId" :inspection="health.value" :path="source.file" />
     <p v-else class="line">
-      {{ t('dataDir.health.checking', { part: Math.floor(100 * desk.part) })
-      }}<button type="button" class="link" @click="checks = false">{{ t('common.cancel') }}</button>
+      {{ t('dataDir.health.checking', { part: Math.floor(100 * state.part) })
+      }}<button type="button" class="link" @click="isCheckEnabled = false">{{ t('common.cancel') }}</button>
     </p>
     <template #detail>
-      <SideDetail
-        v-if="chosen"
-        :key="String(chosen.firstZxid)"
-        :title="count('dataDir.deletions.one', chosen.nodes, { span: span(chosen.lastMs - chosen.firstMs) })"
-        :address="visible(chosen.path)"
+      <DetailPane
+        v-if="selectedDeletion"
+        :key="String(selectedDeletion.firstZxid)"
+        :title="count('dataDir.deletions.one', selectedDeletion.nodes, { span: span(selectedDeletion.lastMs - selectedDeletion.firstMs) })"
+        :address="escapeForDisplay(selectedDeletion.path)"
         @close="selected = null"
       >
-        <DetailPart :title="dateTime(chosen.firstMs)">
+        <DetailSection :title="dateTime(selectedDeletion.firstMs)">
           <p>
-            <button type="button" class="link" @click="showBefore(chosen)">{{ t('dataDir.treeBefore') }}</button>
+            <button type="button" class="link" @click="showTreeBeforeDeletion(selectedDeletion)">{{ t('dataDir.treeBefore') }}</button>
           </p>
           <p>
             <button
               type="button"
               class="link"
-              @click="dataDirs.showChanges(connectionId, { ...chosen, kinds: ['delete'] })"
+              @click="dataDirs.showChanges(connectionId, { ...selectedDeletion, kinds: ['delete'] })"
             >
               {{ t('dataDir.deletions.list') }}
             </button>
           </p>
-        </DetailPart>
-        <PutBack
+        </DetailSection>
+        <DataDirRestorePanel
           :connection-id="connectionId"
-          :text="t(didMore(chosen) ? 'dataDir.putBack.didMoreText' : 'dataDir.putBack.deletionText')"
-          :offers="offersOf(chosen)"
+          :text="t(canOfferSessionUndo(selectedDeletion) ? 'dataDir.putBack.didMoreText' : 'dataDir.putBack.deletionText')"
+          :offers="getRestoreOptions(selectedDeletion)"
         />
-        <SessionName whole :connection-id="connectionId" :session="chosen.session" @counted="sessionChanges = $event" />
-      </SideDetail>
+        <TxnLogSessionInfo whole :connection-id="connectionId" :session="selectedDeletion.session" @counted="sessionChangeCount = $event" />
+      </DetailPane>
     </template>
   </ViewPage>
 </template>

@@ -1,24 +1,24 @@
 <script setup lang="ts">
 /** Shows the problems in a server's data files, how to recover from them, and the list of files. */
 import { computed, ref, shallowRef } from 'vue';
-import type { Inspection } from '../contract.ts';
+import type { DataDirInspection } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { visible } from '../../../core/model/visible-text.ts';
-import { formatId } from '../../../core/model/zxid.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { failureOf } from '../../../app/view/stores/backend.ts';
+import { toUiFailure } from '../../../app/view/stores/backend.ts';
 import { useDataDirStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import LocalPathField from '../../../app/view/components/base/LocalPathField.vue';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
-import type { Column } from '../../../app/view/components/patterns/table-rows.ts';
+import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
 
 const { connectionId, inspection, path } = defineProps<{
   connectionId: string;
-  inspection: Inspection;
+  inspection: DataDirInspection;
   path: string;
 }>();
 const { t, count, cause } = useText();
@@ -26,16 +26,16 @@ const { bytes, dateTime } = useFormat();
 const dataDirs = useDataDirStore();
 
 const folder = ref<string>(`${path.replace(/[\\/]version-2(?:[\\/].*)?$/, '')}-repaired`);
-const listed = ref<boolean>(false);
+const showFiles = ref<boolean>(false);
 const state = ref<'idle' | 'writing' | 'written'>('idle');
 const failure = shallowRef<Failure | null>(null);
-const columns = computed<Column<Inspection['files'][number]>[]>(() => [
+const columns = computed<TableColumn<DataDirInspection['files'][number]>[]>(() => [
   {
     key: 'name',
     label: t('dataDir.columns.file'),
     width: 'minmax(110px, 1fr)',
     mono: true,
-    text: ({ name }) => visible(name),
+    text: ({ name }) => escapeForDisplay(name),
   },
   { key: 'sound', label: t('dataDir.columns.checksums'), width: '90px' },
   {
@@ -44,7 +44,7 @@ const columns = computed<Column<Inspection['files'][number]>[]>(() => [
     width: '110px',
     mono: true,
     spare: true,
-    text: ({ lastZxid }) => (lastZxid === null ? '' : formatId(lastZxid)),
+    text: ({ lastZxid }) => (lastZxid === null ? '' : formatHexId(lastZxid)),
   },
   {
     key: 'count',
@@ -59,7 +59,7 @@ const columns = computed<Column<Inspection['files'][number]>[]>(() => [
 async function repair(): Promise<void> {
   state.value = 'writing';
   failure.value = null;
-  failure.value = await dataDirs.repair(connectionId, folder.value.trim()).catch(failureOf);
+  failure.value = await dataDirs.repair(connectionId, folder.value.trim()).catch(toUiFailure);
   state.value = failure.value === null ? 'written' : 'idle';
 }
 </script>
@@ -72,7 +72,7 @@ async function repair(): Promise<void> {
     <p v-if="inspection.whole" class="selectable">
       {{
         count('dataDir.health.whole', inspection.whole.nodes, {
-          zxid: formatId(inspection.whole.zxid),
+          zxid: formatHexId(inspection.whole.zxid),
           time: inspection.whole.atMs ? dateTime(inspection.whole.atMs) : t('dataDir.time.beginning'),
         })
       }}
@@ -85,7 +85,7 @@ async function repair(): Promise<void> {
         :tone="problem.fatal && problem.confidence !== 'unknown' ? 'wrong' : 'note'"
         :confidence="problem.confidence"
         :title="
-          t(`dataDir.health.problems.${problem.reason}`, { file: visible(problem.file), bytes: String(problem.bytes) })
+          t(`dataDir.health.problems.${problem.reason}`, { file: escapeForDisplay(problem.file), bytes: String(problem.bytes) })
         "
         :text="cause(problem.detail)"
       />
@@ -101,8 +101,8 @@ async function repair(): Promise<void> {
       </form>
       <ErrorNote v-if="failure" :failure="failure" :title="t('dataDir.health.notWritten')" />
     </template>
-    <p v-if="!listed && inspection.problems.length === 0">
-      <button type="button" class="link" @click="listed = true">{{ t('dataDir.showFiles') }}</button>
+    <p v-if="!showFiles && inspection.problems.length === 0">
+      <button type="button" class="link" @click="showFiles = true">{{ t('dataDir.showFiles') }}</button>
     </p>
     <DataTable
       v-else

@@ -3,19 +3,19 @@
  * Shows the history of a znode: each change with its session, the diff of the selected change, and the restore options.
  */
 import { computed, ref, watch } from 'vue';
-import type { LifeEvent, PutBackWish } from '../contract.ts';
-import { formatId } from '../../../core/model/zxid.ts';
+import type { NodeHistoryEvent, RestoreRequest } from '../contract.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { useAsked, useDataDirStore } from './store.ts';
+import { useDataDirQuery, useDataDirStore } from './store.ts';
 import { useNodeStore } from '../../../app/view/stores/node.ts';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import Waiting from '../../../app/view/components/base/Waiting.vue';
-import NodeSides from '../../../app/view/components/jobs/NodeSides.vue';
-import PutBack from './PutBack.vue';
-import SessionName from './SessionName.vue';
-import { wishOfDeletion } from './put-back-wishes.ts';
+import LoadingIndicator from '../../../app/view/components/base/Waiting.vue';
+import NodeDiff from '../../../app/view/components/jobs/NodeSides.vue';
+import DataDirRestorePanel from './PutBack.vue';
+import TxnLogSessionInfo from './SessionName.vue';
+import { createDeletionRestoreRequest } from './put-back-wishes.ts';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const { t, count } = useText();
@@ -25,53 +25,53 @@ const connections = useConnectionsStore();
 const nodes = useNodeStore();
 
 const lastZxid = ref<bigint>();
-const life = useAsked('dataDir.life', () => ({ connectionId, path, lastZxid: lastZxid.value }));
-const events = computed(() => life.value?.events ?? []);
-const shownZxid = computed(() => connections.byId.get(connectionId)?.lastZxid ?? 0n);
-const picked = ref<bigint | null>(null);
-watch(shownZxid, () => (picked.value = null));
-const chosen = computed(
-  () => events.value.find(({ zxid }) => zxid <= (picked.value ?? shownZxid.value)) ?? events.value.at(-1),
+const history = useDataDirQuery('dataDir.life', () => ({ connectionId, path, lastZxid: lastZxid.value }));
+const events = computed(() => history.value?.events ?? []);
+const currentZxid = computed(() => connections.byId.get(connectionId)?.lastZxid ?? 0n);
+const selectedZxid = ref<bigint | null>(null);
+watch(currentZxid, () => (selectedZxid.value = null));
+const selectedEvent = computed(
+  () => events.value.find(({ zxid }) => zxid <= (selectedZxid.value ?? currentZxid.value)) ?? events.value.at(-1),
 );
-const sides = useAsked('dataDir.difference', () =>
-  chosen.value === undefined ? null : { connectionId, path, zxid: chosen.value.zxid },
+const diff = useDataDirQuery('dataDir.difference', () =>
+  selectedEvent.value === undefined ? null : { connectionId, path, zxid: selectedEvent.value.zxid },
 );
-const isEnd = ({ kind }: LifeEvent): boolean => kind === 'delete' || kind === 'closeSession';
+const isDeletion = ({ kind }: NodeHistoryEvent): boolean => kind === 'delete' || kind === 'closeSession';
 /**
  * The zxid at which the znode had the state after the selected change. For a deletion, it is the last zxid at which the
  * znode existed.
  */
-const chosenZxid = computed(() =>
-  chosen.value === undefined ? shownZxid.value : chosen.value.zxid - BigInt(isEnd(chosen.value)),
+const restoreZxid = computed(() =>
+  selectedEvent.value === undefined ? currentZxid.value : selectedEvent.value.zxid - BigInt(isDeletion(selectedEvent.value)),
 );
 
-function titleOf({ kind, fields, deletion }: LifeEvent): string {
+function formatEventTitle({ kind, fields, deletion }: NodeHistoryEvent): string {
   if (deletion !== null && deletion.nodes > 1) return count('dataDir.life.deletedWith', deletion.nodes - 1);
   return fields.length > 0 ? t('dataDir.life.fields', { fields: fields.join(', ') }) : t(`dataDir.kinds.${kind}`);
 }
 
-const offers = computed(() => {
-  const deletion = chosen.value?.deletion ?? events.value[0]?.deletion;
+const restoreOptions = computed(() => {
+  const deletion = selectedEvent.value?.deletion ?? events.value[0]?.deletion;
   const doc = nodes.doc(connectionId, path);
   const children = doc?.gone === false ? doc.base?.stat.numChildren : undefined;
-  const node = (zxid: bigint, below: boolean): PutBackWish => ({ what: 'node', path, below, zxid });
-  const offered: { label: string; wish: PutBackWish }[] = [];
+  const createRequest = (zxid: bigint, below: boolean): RestoreRequest => ({ what: 'node', path, below, zxid });
+  const options: { label: string; wish: RestoreRequest }[] = [];
   if (deletion && deletion.nodes > 1)
-    offered.push({ label: count('dataDir.putBack.all', deletion.nodes), wish: wishOfDeletion(deletion) });
-  if (chosen.value !== undefined || children !== undefined)
-    offered.push({ label: t('dataDir.putBack.node'), wish: node(chosenZxid.value, false) });
-  if (chosen.value?.kind === 'setData' || chosen.value?.kind === 'setACL')
-    offered.push({ label: t('dataDir.putBack.nodeBefore'), wish: node(chosenZxid.value - 1n, false) });
-  if (children) offered.push({ label: t('dataDir.putBack.subtree'), wish: node(shownZxid.value, true) });
-  return offered;
+    options.push({ label: count('dataDir.putBack.all', deletion.nodes), wish: createDeletionRestoreRequest(deletion) });
+  if (selectedEvent.value !== undefined || children !== undefined)
+    options.push({ label: t('dataDir.putBack.node'), wish: createRequest(restoreZxid.value, false) });
+  if (selectedEvent.value?.kind === 'setData' || selectedEvent.value?.kind === 'setACL')
+    options.push({ label: t('dataDir.putBack.nodeBefore'), wish: createRequest(restoreZxid.value - 1n, false) });
+  if (children) options.push({ label: t('dataDir.putBack.subtree'), wish: createRequest(currentZxid.value, true) });
+  return options;
 });
 </script>
 
 <template>
   <div class="life">
     <div class="story">
-      <ErrorNote v-if="life.failure" :failure="life.failure" :title="t('dataDir.failed')" />
-      <p v-else-if="life.busy" class="muted">{{ t('dataDir.searching') }}</p>
+      <ErrorNote v-if="history.failure" :failure="history.failure" :title="t('dataDir.failed')" />
+      <p v-else-if="history.busy" class="muted">{{ t('dataDir.searching') }}</p>
       <p v-else-if="events.length === 0" class="muted">{{ t('dataDir.life.none') }}</p>
       <ul v-else :aria-label="t('dataDir.life.tab')">
         <li v-if="lastZxid !== undefined">
@@ -81,62 +81,62 @@ const offers = computed(() => {
           <button
             type="button"
             class="event"
-            :aria-pressed="event === chosen"
-            :title="formatId(event.zxid)"
-            @click="picked = event.zxid"
+            :aria-pressed="event === selectedEvent"
+            :title="formatHexId(event.zxid)"
+            @click="selectedZxid = event.zxid"
           >
-            <span class="dot" :class="{ end: isEnd(event), begin: event.kind === 'create' }" />
+            <span class="dot" :class="{ end: isDeletion(event), begin: event.kind === 'create' }" />
             <span class="numeric muted">{{ dateTime(event.atMs) }}</span>
-            <span class="truncate">{{ titleOf(event) }}</span>
+            <span class="truncate">{{ formatEventTitle(event) }}</span>
             <span class="who muted truncate"
-              ><SessionName :connection-id="connectionId" :session="event.session"
+              ><TxnLogSessionInfo :connection-id="connectionId" :session="event.session"
             /></span>
           </button>
         </li>
-        <li v-if="life.value?.more">
+        <li v-if="history.value?.more">
           <button type="button" class="link" @click="lastZxid = (events.at(-1)?.zxid ?? 1n) - 1n">
             {{ t('dataDir.older') }}
           </button>
         </li>
         <li v-else-if="events.at(-1)?.kind !== 'create'" class="muted">{{ t('dataDir.life.older') }}</li>
       </ul>
-      <PutBack
-        v-if="offers.length > 0"
+      <DataDirRestorePanel
+        v-if="restoreOptions.length > 0"
         :connection-id="connectionId"
         :text="t('dataDir.putBack.nodeText')"
-        :offers="offers"
+        :offers="restoreOptions"
       />
     </div>
-    <div v-if="chosen" class="change">
+    <div v-if="selectedEvent" class="change">
       <header>
-        <h3>{{ dateTime(chosen.atMs) }}</h3>
+        <h3>{{ dateTime(selectedEvent.atMs) }}</h3>
         <button
           type="button"
           class="link"
           @click="
-            dataDirs.move(connectionId, {
+            dataDirs.seek(connectionId, {
               to: 'zxid',
-              zxid: chosen.deletion ? chosen.deletion.firstZxid - 1n : chosenZxid,
+              zxid: selectedEvent.deletion ? selectedEvent.deletion.firstZxid - 1n : restoreZxid,
             })
           "
         >
-          {{ t(isEnd(chosen) ? 'dataDir.treeBefore' : 'dataDir.treeAfter') }}
+          {{ t(isDeletion(selectedEvent) ? 'dataDir.treeBefore' : 'dataDir.treeAfter') }}
         </button>
-        <button type="button" class="link" @click="dataDirs.showChanges(connectionId, { session: chosen.session })">
+        <button type="button" class="link" @click="dataDirs.showChanges(connectionId, { session: selectedEvent.session })">
           {{ t('dataDir.who.all') }}
         </button>
       </header>
-      <ErrorNote v-if="sides.failure" :failure="sides.failure" :title="t('dataDir.failed')" />
-      <Waiting v-else-if="sides.busy || !sides.value" />
+      <ErrorNote v-if="diff.failure" :failure="diff.failure" :title="t('dataDir.failed')" />
+      <LoadingIndicator v-else-if="diff.busy || !diff.value" />
       <template v-else>
-        <p v-if="sides.value.before === null && chosen.kind !== 'create'" class="muted">
+        <p v-if="diff.value.before === null && selectedEvent.kind !== 'create'" class="muted">
           {{ t('dataDir.life.unknownBefore') }}
         </p>
-        <NodeSides
+        <NodeDiff
           class="both"
           :path="path"
-          :a="sides.value.before"
-          :b="sides.value.after"
+          :a="diff.value.before"
+          :b="diff.value.after"
           :label-a="t('dataDir.life.before')"
           :label-b="t('dataDir.life.after')"
         />

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Lets the user select the target ensemble and what to restore. Each button opens the preview of a restore job. */
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
-import type { PutBackWish } from '../contract.ts';
+import type { RestoreRequest } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { findSuspectLog } from '../core/suspect-logs.ts';
-import { visible } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { failureOf } from '../../../app/view/stores/backend.ts';
+import { toUiFailure } from '../../../app/view/stores/backend.ts';
 import { useCommandsStore } from '../../../app/view/stores/commands.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useDataDirStore } from './store.ts';
@@ -14,13 +14,13 @@ import { useProfilesStore } from '../../../app/view/stores/profiles.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import Select from '../../../app/view/components/base/Select.vue';
-import NoteBar from '../../../app/view/components/node/NoteBar.vue';
-import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
+import NoticeBar from '../../../app/view/components/node/NoteBar.vue';
+import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
 
 const { connectionId, offers } = defineProps<{
   connectionId: string;
   text: string;
-  offers: readonly { readonly label: string; readonly wish: PutBackWish }[];
+  offers: readonly { readonly label: string; readonly wish: RestoreRequest }[];
 }>();
 const { t } = useText();
 const dataDirs = useDataDirStore();
@@ -31,10 +31,10 @@ const connections = useConnectionsStore();
 /**
  * A log that one of the restore options would use and that may come from another server or ensemble, if there is one.
  */
-const suspect = computed(() => {
+const suspectLog = computed(() => {
   const logs = connections.byId.get(connectionId)?.source?.dataDir?.suspectLogs ?? [];
   return offers
-    .map(({ wish }) => (wish.what === 'node' ? wish.zxid : wish.deeds.firstZxid))
+    .map(({ wish: request }) => (request.what === 'node' ? request.zxid : request.deeds.firstZxid))
     .map((zxid) => (zxid === undefined ? undefined : findSuspectLog(logs, zxid)))
     .find((log) => log !== undefined);
 });
@@ -44,26 +44,26 @@ const target = computed({
   get: () => dataDirs.targetProfileId(connectionId) ?? '',
   set: (id) => (dataDirs.of(connectionId).targetProfileId = id),
 });
-const isChosen = computed(() => options.value.some(({ value }) => value === target.value));
-const busy = ref<number | null>(null);
+const hasTarget = computed(() => options.value.some(({ value }) => value === target.value));
+const busyIndex = ref<number | null>(null);
 const failure = shallowRef<Failure | null>(null);
-const gone = new AbortController();
-onBeforeUnmount(() => gone.abort());
+const unmountAbort = new AbortController();
+onBeforeUnmount(() => unmountAbort.abort());
 
-async function begin(wish: PutBackWish, at: number): Promise<void> {
-  busy.value = at;
+async function openPreview(request: RestoreRequest, at: number): Promise<void> {
+  busyIndex.value = at;
   failure.value = null;
   await dataDirs
-    .putBack(connectionId, wish, gone.signal)
-    .catch((thrown: unknown) => (failure.value = failureOf(thrown)));
-  busy.value = null;
+    .previewRestore(connectionId, request, unmountAbort.signal)
+    .catch((thrown: unknown) => (failure.value = toUiFailure(thrown)));
+  busyIndex.value = null;
 }
 </script>
 
 <template>
-  <DetailPart :title="t('dataDir.putBack.title')">
+  <DetailSection :title="t('dataDir.putBack.title')">
     <div class="put-back">
-      <NoteBar v-if="suspect" tone="warning" :text="t('dataDir.suspect.restore', { name: visible(suspect.name) })" />
+      <NoticeBar v-if="suspectLog" tone="warning" :text="t('dataDir.suspect.restore', { name: escapeForDisplay(suspectLog.name) })" />
       <p>{{ text }} {{ t(options.length > 0 ? 'dataDir.putBack.preview' : 'dataDir.putBack.noTarget') }}</p>
       <Select
         v-if="options.length > 0"
@@ -77,20 +77,20 @@ async function begin(wish: PutBackWish, at: number): Promise<void> {
           t('command.newConnection')
         }}</Button>
         <Button
-          v-for="({ label, wish }, at) in offers"
+          v-for="({ label, wish: request }, at) in offers"
           :key="label"
           size="small"
-          :variant="at === 0 && !suspect ? 'primary' : 'secondary'"
-          :disabled="!isChosen"
-          :busy="busy === at"
-          @click="begin(wish, at)"
+          :variant="at === 0 && !suspectLog ? 'primary' : 'secondary'"
+          :disabled="!hasTarget"
+          :busy="busyIndex === at"
+          @click="openPreview(request, at)"
         >
           {{ label }}
         </Button>
       </div>
       <ErrorNote v-if="failure" :failure="failure" :title="t('dataDir.putBack.failed')" />
     </div>
-  </DetailPart>
+  </DetailSection>
 </template>
 
 <style scoped>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Identifies the client of a session in the transaction logs, either as a short label or with all known details. */
 import { computed, watch } from 'vue';
-import { visible } from '../../../core/model/visible-text.ts';
-import { formatId } from '../../../core/model/zxid.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { useAsked, useDataDirStore } from './store.ts';
-import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
+import { useDataDirQuery, useDataDirStore } from './store.ts';
+import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
 
 const {
   connectionId,
@@ -20,26 +20,26 @@ const emit = defineEmits<{ counted: [changes: number] }>();
 const { t } = useText();
 const { dateTime, number } = useFormat();
 const dataDirs = useDataDirStore();
-const known = computed(() => (session === 0n ? undefined : dataDirs.of(connectionId).session(session)));
+const sessionInfo = computed(() => (session === 0n ? undefined : dataDirs.of(connectionId).session(session)));
 const client = computed(() =>
   session === 0n
     ? t('dataDir.who.itself')
-    : visible([known.value?.who, known.value?.address].filter(Boolean).join(', ')),
+    : escapeForDisplay([sessionInfo.value?.who, sessionInfo.value?.address].filter(Boolean).join(', ')),
 );
-const asked = computed(() => (whole ? session : null));
-const tally = useAsked('dataDir.tally', () => (asked.value === null ? null : { connectionId, session: asked.value }));
+const sessionToCount = computed(() => (whole ? session : null));
+const tally = useDataDirQuery('dataDir.tally', () => (sessionToCount.value === null ? null : { connectionId, session: sessionToCount.value }));
 watch(
   () => tally.value,
-  (told) => {
-    if (told !== null) emit('counted', told.more ? Infinity : told.kinds.reduce((sum, { count }) => sum + count, 0));
+  (result) => {
+    if (result !== null) emit('counted', result.more ? Infinity : result.kinds.reduce((sum, { count }) => sum + count, 0));
   },
 );
-const facts = computed(() => {
-  const { openedMs, closedMs, toldBy } = known.value ?? {};
+const details = computed(() => {
+  const { openedMs, closedMs, toldBy } = sessionInfo.value ?? {};
   return [
     { label: t('dataDir.who.client'), text: client.value || (toldBy === null ? t('dataDir.who.unknown') : '') },
     { label: t('dataDir.who.toldBy'), text: toldBy ? t(`dataDir.who.by.${toldBy}`) : '' },
-    { label: t('dataDir.who.session'), text: formatId(session), mono: true },
+    { label: t('dataDir.who.session'), text: formatHexId(session), mono: true },
     { label: t('dataDir.who.server'), text: session === 0n ? '' : String(BigInt.asUintN(64, session) >> 56n) },
     { label: t('dataDir.who.opened'), text: openedMs ? dateTime(openedMs) : '' },
     { label: t('dataDir.who.closed'), text: closedMs ? dateTime(closedMs) : '' },
@@ -48,21 +48,21 @@ const facts = computed(() => {
 </script>
 
 <template>
-  <DetailPart v-if="whole" :title="t('dataDir.who.title')" :facts="facts">
-    <p v-if="known?.toldBy === null" class="hint">{{ t('dataDir.who.hint') }}</p>
-  </DetailPart>
-  <DetailPart v-if="whole" :title="t(tally.value?.more ? 'dataDir.who.didLast' : 'dataDir.who.did')">
+  <DetailSection v-if="whole" :title="t('dataDir.who.title')" :facts="details">
+    <p v-if="sessionInfo?.toldBy === null" class="hint">{{ t('dataDir.who.hint') }}</p>
+  </DetailSection>
+  <DetailSection v-if="whole" :title="t(tally.value?.more ? 'dataDir.who.didLast' : 'dataDir.who.did')">
     <p v-for="{ kind, count, path } in tally.value?.kinds" :key="kind" class="truncate">
       <button type="button" class="link" @click="dataDirs.showChanges(connectionId, { session, kinds: [kind] })">
         {{ t(`dataDir.kinds.${kind}`) }} {{ number(count) }}
       </button>
-      {{ ' ' }}<span class="mono">{{ visible(path) }}</span>
+      {{ ' ' }}<span class="mono">{{ escapeForDisplay(path) }}</span>
     </p>
     <button type="button" class="link" @click="dataDirs.showChanges(connectionId, { session })">
       {{ t('dataDir.who.all') }}
     </button>
-  </DetailPart>
-  <span v-else :class="{ mono: !client }" :title="formatId(session)">{{ client || formatId(session) }}</span>
+  </DetailSection>
+  <span v-else :class="{ mono: !client }" :title="formatHexId(session)">{{ client || formatHexId(session) }}</span>
 </template>
 
 <style scoped>

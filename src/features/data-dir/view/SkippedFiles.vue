@@ -1,20 +1,20 @@
 <script setup lang="ts">
 /** Lists the files of a data directory that were skipped, each with the reason. */
 import { computed, ref } from 'vue';
-import { visible } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { useAsked } from './store.ts';
+import { useDataDirQuery } from './store.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
 
-const FIRST_ROWS = 3;
-const MORE_ROWS = 100;
+const INITIAL_ROW_COUNT = 3;
+const ROW_COUNT_STEP = 100;
 
-const request = useAsked('dataDir.skipped', () => ({ connectionId }));
+const request = useDataDirQuery('dataDir.skipped', () => ({ connectionId }));
 const skipped = computed(() => request.value ?? []);
-const limit = ref<number>(FIRST_ROWS);
+const limit = ref<number>(INITIAL_ROW_COUNT);
 </script>
 
 <template>
@@ -26,10 +26,10 @@ const limit = ref<number>(FIRST_ROWS);
         :key="name"
         :tone="reason === 'conflict' ? 'risky' : 'note'"
         :confidence="confidence"
-        :title="t(`dataDir.skipped.reasons.${reason}`, { name: visible(name), other: visible(other) })"
+        :title="t(`dataDir.skipped.reasons.${reason}`, { name: escapeForDisplay(name), other: escapeForDisplay(other) })"
       />
     </ul>
-    <button v-if="skipped.length > limit" type="button" class="link" @click="limit += MORE_ROWS">
+    <button v-if="skipped.length > limit" type="button" class="link" @click="limit += ROW_COUNT_STEP">
       {{ count('common.moreRows', skipped.length - limit) }}
     </button>
   </section>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** Lists the transaction logs in a data directory that may come from another server or ensemble. */
 import { computed } from 'vue';
-import type { StillSource } from '../../../app/contract/sources.ts';
-import { visible } from '../../../core/model/visible-text.ts';
-import { formatId } from '../../../core/model/zxid.ts';
+import type { FileSourceInfo } from '../../../app/contract/sources.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
-const { source } = defineProps<{ source: StillSource }>();
+const { source } = defineProps<{ source: FileSourceInfo }>();
 const { t } = useText();
 const logs = computed(() => source.dataDir?.suspectLogs ?? []);
 </script>
@@ -21,10 +21,10 @@ const logs = computed(() => source.dataDir?.suspectLogs ?? []);
       :confidence="confidence"
       :title="
         t('dataDir.suspect.reason', {
-          name: visible(name),
-          other: visible(other),
-          first: formatId(firstZxid),
-          last: formatId(lastZxid),
+          name: escapeForDisplay(name),
+          other: escapeForDisplay(other),
+          first: formatHexId(firstZxid),
+          last: formatHexId(lastZxid),
         })
       "
     />

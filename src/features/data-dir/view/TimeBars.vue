@@ -5,56 +5,56 @@
  */
 import { ZoomIn, ZoomOut } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { LogSummary, TimeBar } from '../contract.ts';
+import type { TxnLogSummary, TxnHistogramBucket } from '../contract.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { useAsked, useDataDirStore } from './store.ts';
+import { useDataDirQuery, useDataDirStore } from './store.ts';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
-import { placeOfTime, timeMarks, timeTicks, type TimeRange } from './time-marks.ts';
+import { toFractionOfTimeRange, computeHistogramMarkers, computeHistogramTicks, type TimeRange } from './time-marks.ts';
 
-const { connectionId, summary, atMs } = defineProps<{ connectionId: string; summary: LogSummary; atMs: number }>();
+const { connectionId, summary, atMs } = defineProps<{ connectionId: string; summary: TxnLogSummary; atMs: number }>();
 const emit = defineEmits<{ step: [back: boolean] }>();
 const { t, count } = useText();
 const { time, shortTime, dateTime } = useFormat();
 const dataDirs = useDataDirStore();
 
-const ZOOM = 4;
-const NARROWEST_MS = 1_000;
-const SECONDS_SHOWN_BELOW_MS = 600_000;
+const ZOOM_FACTOR = 4;
+const MIN_RANGE_MS = 1_000;
+const MAX_RANGE_WITH_SECONDS_MS = 600_000;
 
-const whole = computed<TimeRange>(() => {
+const fullRange = computed<TimeRange>(() => {
   const sinceMs = Math.min(...summary.spans.map(({ firstMs }) => firstMs));
-  return { sinceMs, untilMs: Math.max(sinceMs + NARROWEST_MS, ...summary.spans.map(({ lastMs }) => lastMs)) };
+  return { sinceMs, untilMs: Math.max(sinceMs + MIN_RANGE_MS, ...summary.spans.map(({ lastMs }) => lastMs)) };
 });
 const zoomed = shallowRef<TimeRange | null>(null);
-const range = computed(() => zoomed.value ?? whole.value);
+const range = computed(() => zoomed.value ?? fullRange.value);
 const widthMs = computed(() => range.value.untilMs - range.value.sinceMs);
-const asked = useAsked('dataDir.bars', () => ({ connectionId, ...range.value }));
-const bars = computed(() => asked.value ?? []);
-const most = computed(() => ({
+const barsQuery = useDataDirQuery('dataDir.bars', () => ({ connectionId, ...range.value }));
+const bars = computed(() => barsQuery.value ?? []);
+const maxima = computed(() => ({
   count: Math.max(1, ...bars.value.map((bar) => bar.count)),
   deleted: Math.max(1, ...bars.value.map((bar) => bar.deleted)),
 }));
 /** Uses a square-root scale, so that one large burst does not make the other bars invisible. */
-const height = (bar: TimeBar, of: 'count' | 'deleted'): string =>
-  bar[of] === 0 ? '0' : `max(2px, ${Math.sqrt(bar[of] / most.value[of]) * (of === 'count' ? 30 : 14)}px)`;
-const marks = computed(() => timeMarks(summary, bars.value, range.value));
-const ticks = computed(() => timeTicks(range.value, -new Date(atMs).getTimezoneOffset() * 60_000));
-const percent = (ms: number): number => 100 * Math.min(1, Math.max(0, placeOfTime(ms, range.value)));
-const holes = computed(() =>
+const getBarHeight = (bar: TxnHistogramBucket, of: 'count' | 'deleted'): string =>
+  bar[of] === 0 ? '0' : `max(2px, ${Math.sqrt(bar[of] / maxima.value[of]) * (of === 'count' ? 30 : 14)}px)`;
+const marks = computed(() => computeHistogramMarkers(summary, bars.value, range.value));
+const ticks = computed(() => computeHistogramTicks(range.value, -new Date(atMs).getTimezoneOffset() * 60_000));
+const toPercent = (ms: number): number => 100 * Math.min(1, Math.max(0, toFractionOfTimeRange(ms, range.value)));
+const gaps = computed(() =>
   summary.spans.slice(1).map(({ firstMs }, at) => ({
-    left: `${percent(summary.spans[at]?.lastMs ?? 0)}%`,
-    right: `${100 - percent(firstMs)}%`,
+    left: `${toPercent(summary.spans[at]?.lastMs ?? 0)}%`,
+    right: `${100 - toPercent(firstMs)}%`,
   })),
 );
-const pointedMs = ref<number | null>(null);
-const heldMs = ref<number | null>(null);
-const handle = computed(() => percent(heldMs.value ?? atMs));
+const hoverMs = ref<number | null>(null);
+const dragMs = ref<number | null>(null);
+const handlePercent = computed(() => toPercent(dragMs.value ?? atMs));
 
 function zoom(factor: number): void {
-  const width = Math.max(NARROWEST_MS, widthMs.value * factor);
-  const sinceMs = Math.max(whole.value.sinceMs, Math.min(atMs - width / 2, whole.value.untilMs - width));
-  zoomed.value = width >= whole.value.untilMs - whole.value.sinceMs ? null : { sinceMs, untilMs: sinceMs + width };
+  const width = Math.max(MIN_RANGE_MS, widthMs.value * factor);
+  const sinceMs = Math.max(fullRange.value.sinceMs, Math.min(atMs - width / 2, fullRange.value.untilMs - width));
+  zoomed.value = width >= fullRange.value.untilMs - fullRange.value.sinceMs ? null : { sinceMs, untilMs: sinceMs + width };
 }
 watch(
   () => atMs,
@@ -63,19 +63,19 @@ watch(
   },
 );
 
-function point(event: PointerEvent): void {
+function onPointerMove(event: PointerEvent): void {
   const plot = event.currentTarget as HTMLElement;
   const { left, width } = plot.getBoundingClientRect();
   if (event.type === 'pointerdown' && event.button === 0) plot.setPointerCapture(event.pointerId);
-  pointedMs.value = Math.round(
+  hoverMs.value = Math.round(
     range.value.sinceMs + Math.min(1, Math.max(0, (event.clientX - left) / width)) * widthMs.value,
   );
-  if (plot.hasPointerCapture(event.pointerId)) heldMs.value = pointedMs.value;
+  if (plot.hasPointerCapture(event.pointerId)) dragMs.value = hoverMs.value;
 }
 
 async function goTo(ms: number | null): Promise<void> {
-  if (ms !== null) await dataDirs.move(connectionId, { to: 'time', atMs: ms });
-  if (heldMs.value === ms) heldMs.value = null;
+  if (ms !== null) await dataDirs.seek(connectionId, { to: 'time', atMs: ms });
+  if (dragMs.value === ms) dragMs.value = null;
 }
 </script>
 
@@ -85,25 +85,25 @@ async function goTo(ms: number | null): Promise<void> {
     role="slider"
     tabindex="0"
     :aria-label="t('dataDir.time.line')"
-    :aria-valuenow="Math.round(handle)"
+    :aria-valuenow="Math.round(handlePercent)"
     :aria-valuetext="dateTime(atMs)"
-    @pointerdown="point"
-    @pointermove="point"
-    @pointerup="goTo(heldMs)"
-    @pointercancel="heldMs = null"
-    @pointerleave="pointedMs = null"
+    @pointerdown="onPointerMove"
+    @pointermove="onPointerMove"
+    @pointerup="goTo(dragMs)"
+    @pointercancel="dragMs = null"
+    @pointerleave="hoverMs = null"
     @keydown.left.exact.prevent="emit('step', true)"
     @keydown.right.exact.prevent="emit('step', false)"
-    @keydown.home.prevent="goTo(whole.sinceMs)"
-    @keydown.end.prevent="goTo(whole.untilMs)"
+    @keydown.home.prevent="goTo(fullRange.sinceMs)"
+    @keydown.end.prevent="goTo(fullRange.untilMs)"
   >
-    <span v-for="(hole, at) in holes" :key="at" class="hole" :style="hole" :title="t('dataDir.time.hole')" />
+    <span v-for="(hole, at) in gaps" :key="at" class="hole" :style="hole" :title="t('dataDir.time.hole')" />
     <span
       v-for="(bar, at) in bars"
       :key="at"
       class="bar"
-      :class="{ later: (100 * at) / bars.length > handle }"
-      :style="{ '--up': height(bar, 'count'), '--down': height(bar, 'deleted') }"
+      :class="{ later: (100 * at) / bars.length > handlePercent }"
+      :style="{ '--up': getBarHeight(bar, 'count'), '--down': getBarHeight(bar, 'deleted') }"
     />
     <span
       v-for="mark in marks"
@@ -114,32 +114,32 @@ async function goTo(ms: number | null): Promise<void> {
     >
       {{ count(`dataDir.time.marks.${mark.kind}`, mark.count) }}
     </span>
-    <span v-for="tick in ticks" :key="tick" class="tick mono" :style="{ left: `${percent(tick)}%` }">{{
-      widthMs > SECONDS_SHOWN_BELOW_MS ? shortTime(tick, atMs) : time(tick)
+    <span v-for="tick in ticks" :key="tick" class="tick mono" :style="{ left: `${toPercent(tick)}%` }">{{
+      widthMs > MAX_RANGE_WITH_SECONDS_MS ? shortTime(tick, atMs) : time(tick)
     }}</span>
     <span
-      v-if="pointedMs !== null"
+      v-if="hoverMs !== null"
       class="tick pointed mono"
-      :class="{ last: percent(pointedMs) > 80 }"
-      :style="{ left: `${percent(pointedMs)}%` }"
-      >{{ dateTime(pointedMs) }}</span
+      :class="{ last: toPercent(hoverMs) > 80 }"
+      :style="{ left: `${toPercent(hoverMs)}%` }"
+      >{{ dateTime(hoverMs) }}</span
     >
-    <span class="handle" :style="{ left: `${handle}%` }" />
+    <span class="handle" :style="{ left: `${handlePercent}%` }" />
   </div>
   <div class="zoom">
     <IconButton
       size="small"
       :icon="ZoomIn"
       :label="t('dataDir.time.zoomIn')"
-      :disabled="widthMs === NARROWEST_MS"
-      @click="zoom(1 / ZOOM)"
+      :disabled="widthMs === MIN_RANGE_MS"
+      @click="zoom(1 / ZOOM_FACTOR)"
     />
     <IconButton
       size="small"
       :icon="ZoomOut"
       :label="t('dataDir.time.zoomOut')"
       :disabled="zoomed === null"
-      @click="zoom(ZOOM)"
+      @click="zoom(ZOOM_FACTOR)"
     />
   </div>
 </template>

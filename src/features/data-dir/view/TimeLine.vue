@@ -5,9 +5,9 @@
  */
 import { ChevronLast, ChevronLeft, ChevronRight } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import type { StillSource } from '../../../app/contract/sources.ts';
-import { visible } from '../../../core/model/visible-text.ts';
-import { formatId } from '../../../core/model/zxid.ts';
+import type { FileSourceInfo } from '../../../app/contract/sources.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useDataDirStore } from './store.ts';
@@ -15,51 +15,51 @@ import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
-import Switch from '../../../app/view/components/base/Switch.vue';
-import NoteBar from '../../../app/view/components/node/NoteBar.vue';
-import TimeBars from './TimeBars.vue';
-import { typedMoment } from './typed-moment.ts';
+import SegmentedSwitch from '../../../app/view/components/base/Switch.vue';
+import NoticeBar from '../../../app/view/components/node/NoteBar.vue';
+import TxnHistogram from './TimeBars.vue';
+import { parsePointInTime } from './typed-moment.ts';
 
-const { connectionId, source } = defineProps<{ connectionId: string; source: StillSource }>();
+const { connectionId, source } = defineProps<{ connectionId: string; source: FileSourceInfo }>();
 const { t } = useText();
 const { time, date } = useFormat();
 const dataDirs = useDataDirStore();
 const workbench = useWorkbenchStore();
 const toasts = useToastsStore();
-const desk = dataDirs.of(connectionId);
+const state = dataDirs.of(connectionId);
 
 const MINUTE_MS = 60_000;
-const STEPS = ['change', 'minute', 'node'] as const;
-const by = ref<(typeof STEPS)[number]>('change');
+const STEP_UNITS = ['change', 'minute', 'node'] as const;
+const stepUnit = ref<(typeof STEP_UNITS)[number]>('change');
 const atMs = computed(() => source.atMs ?? 0);
-const isAbout = computed(() => source.dataDir?.precision === 'about' || source.dataDir?.logs === 0);
-const typed = ref<string>('');
+const isApproximate = computed(() => source.dataDir?.precision === 'about' || source.dataDir?.logs === 0);
+const timeInput = ref<string>('');
 watch(
   () => source,
-  ({ zxid }) => (typed.value = formatId(zxid ?? 0n)),
+  ({ zxid }) => (timeInput.value = formatHexId(zxid ?? 0n)),
   { immediate: true },
 );
-const say = (text: string): void => toasts.say(text, 'info', undefined, connectionId);
+const notify = (text: string): void => toasts.show(text, 'info', undefined, connectionId);
 
 async function step(back: boolean): Promise<void> {
-  if (desk.moving !== null) return;
+  if (state.moving !== null) return;
   const path = workbench.activePath(connectionId);
   const { zxid } = source;
-  if (by.value === 'node')
-    return path === null ? say(t('dataDir.time.noNode')) : dataDirs.move(connectionId, { to: 'step', back, path });
-  if (by.value === 'minute')
-    await dataDirs.move(connectionId, {
+  if (stepUnit.value === 'node')
+    return path === null ? notify(t('dataDir.time.noNode')) : dataDirs.seek(connectionId, { to: 'step', back, path });
+  if (stepUnit.value === 'minute')
+    await dataDirs.seek(connectionId, {
       to: 'time',
-      atMs: Math.max(atMs.value + (back ? -MINUTE_MS : MINUTE_MS), desk.summary.value?.spans[0]?.firstMs ?? 0),
+      atMs: Math.max(atMs.value + (back ? -MINUTE_MS : MINUTE_MS), state.summary.value?.spans[0]?.firstMs ?? 0),
     });
   // Step by one transaction. This is also the fallback when there was no transaction in that minute.
-  if (source.zxid === zxid) await dataDirs.move(connectionId, { to: 'step', back });
+  if (source.zxid === zxid) await dataDirs.seek(connectionId, { to: 'step', back });
 }
 
-function goToTyped(): void {
-  const wish = typedMoment(typed.value);
-  if (wish === null) say(t('dataDir.time.forms'));
-  else void dataDirs.move(connectionId, wish);
+function goToEnteredTime(): void {
+  const request = parsePointInTime(timeInput.value);
+  if (request === null) notify(t('dataDir.time.forms'));
+  else void dataDirs.seek(connectionId, request);
 }
 </script>
 
@@ -70,23 +70,23 @@ function goToTyped(): void {
         <strong v-if="atMs === 0">{{ t('dataDir.time.beginning') }}</strong>
         <template v-else>
           <strong class="numeric">{{
-            isAbout ? t('dataDir.time.about', { time: time(atMs).slice(0, 5) }) : time(atMs)
+            isApproximate ? t('dataDir.time.about', { time: time(atMs).slice(0, 5) }) : time(atMs)
           }}</strong>
           {{ date(atMs) }}
         </template>
-        <template v-if="desk.moving"
-          ><Spinner /><button type="button" class="link" @click="desk.moving?.abort()">
+        <template v-if="state.moving"
+          ><Spinner /><button type="button" class="link" @click="state.moving?.abort()">
             {{ t('common.cancel') }}
           </button></template
         >
       </p>
       <input
-        v-model="typed"
+        v-model="timeInput"
         class="mono"
         :aria-label="t('dataDir.time.goTo')"
         :title="t('dataDir.time.forms')"
         spellcheck="false"
-        @keydown.enter="goToTyped"
+        @keydown.enter="goToEnteredTime"
       />
       <div class="steps">
         <IconButton size="small" :icon="ChevronLeft" :label="t('dataDir.time.back')" @click="step(true)" />
@@ -95,31 +95,31 @@ function goToTyped(): void {
           size="small"
           :icon="ChevronLast"
           :label="t('dataDir.time.newest')"
-          @click="dataDirs.move(connectionId, { to: 'newest' })"
+          @click="dataDirs.seek(connectionId, { to: 'newest' })"
         />
-        <Switch
-          v-model="by"
+        <SegmentedSwitch
+          v-model="stepUnit"
           :label="t('dataDir.time.stepBy')"
-          :options="STEPS.map((value) => ({ value, label: t(`dataDir.time.steps.${value}`) }))"
+          :options="STEP_UNITS.map((value) => ({ value, label: t(`dataDir.time.steps.${value}`) }))"
         />
       </div>
     </div>
-    <p v-if="desk.summary.failure" class="note selectable">{{ visible(desk.summary.failure.message) }}</p>
-    <p v-else-if="!desk.summary.value" class="note numeric">
-      <Spinner />{{ t('dataDir.indexing', { part: Math.floor(100 * desk.part) }) }}
+    <p v-if="state.summary.failure" class="note selectable">{{ escapeForDisplay(state.summary.failure.message) }}</p>
+    <p v-else-if="!state.summary.value" class="note numeric">
+      <Spinner />{{ t('dataDir.indexing', { part: Math.floor(100 * state.part) }) }}
     </p>
-    <p v-else-if="desk.summary.value.spans.length === 0" class="note">{{ t('dataDir.health.problems.noLogs') }}</p>
-    <TimeBars v-else :connection-id="connectionId" :summary="desk.summary.value" :at-ms="atMs" @step="step" />
+    <p v-else-if="state.summary.value.spans.length === 0" class="note">{{ t('dataDir.health.problems.noLogs') }}</p>
+    <TxnHistogram v-else :connection-id="connectionId" :summary="state.summary.value" :at-ms="atMs" @step="step" />
   </section>
-  <NoteBar
+  <NoticeBar
     v-if="source.dataDir && source.dataDir.precision !== 'exact'"
     tone="warning"
     :text="t(`dataDir.precision.${source.dataDir.precision}`)"
   />
-  <NoteBar
+  <NoticeBar
     v-if="source.dataDir?.suspectSource"
     tone="warning"
-    :text="t('dataDir.suspect.tree', { name: visible(source.dataDir.suspectSource) })"
+    :text="t('dataDir.suspect.tree', { name: escapeForDisplay(source.dataDir.suspectSource) })"
   />
 </template>
 

@@ -1,19 +1,19 @@
 /** Messages for an opened data directory: the timeline, transaction search, node history, restore and file checks. */
 
 import {
-  FILE_PROBLEMS,
-  REMEDIES,
-  SKIP_REASONS,
-  VERDICT_ASSUMPTION,
-  type FileProblemReason,
+  DATA_DIR_PROBLEMS,
+  RECOVERY_ADVICE_MESSAGES,
+  SKIPPED_FILE_MESSAGES,
+  STARTUP_VERDICT_DISCLAIMER,
+  type DataDirProblemReason,
 } from '../contract/file-problems.ts';
 import { SUSPECT_LOG_TEXTS } from '../core/suspect-logs.ts';
 
-const problems = Object.fromEntries(
-  Object.entries(FILE_PROBLEMS).map(([reason, { text }]) => [reason, text]),
-) as Record<FileProblemReason, string>;
+const fileProblemMessages = Object.fromEntries(
+  Object.entries(DATA_DIR_PROBLEMS).map(([reason, { text }]) => [reason, text]),
+) as Record<DataDirProblemReason, string>;
 
-export const dataDir = {
+export const dataDirMessages = {
   title: '{n} transaction in {span} | {n} transactions in {span}',
   covers: '{from} to {to}',
   noHole: 'no gap found',
@@ -170,27 +170,27 @@ export const dataDir = {
     starts: 'A server could start from these files',
     fails: 'A server would not start from these files, or would miss changes',
     unknown: 'These may be only some of the server’s files',
-    assumption: VERDICT_ASSUMPTION,
+    assumption: STARTUP_VERDICT_DISCLAIMER,
     check: 'Check all {size}',
     checking: 'Checking every checksum: {part}%',
     whole: 'The last recoverable state is {zxid} ({time}), with {n} nodes.',
     lost: '{n} later change cannot be applied. | {n} later changes cannot be applied.',
     sound: 'Valid',
     damaged: 'Damaged',
-    remedies: REMEDIES,
+    remedies: RECOVERY_ADVICE_MESSAGES,
     folder: 'New folder',
     repair: 'Write the repaired copy',
     written:
       'Written to {folder}. Stop the server, make its user the owner of that folder, set it as dataDir and dataLogDir, and start the server. Keep the old files.',
     notWritten: 'The copy was not written',
-    problems,
+    problems: fileProblemMessages,
   },
   suspect: {
     reason: SUSPECT_LOG_TEXTS.reason,
     tree: `${SUSPECT_LOG_TEXTS.tree} (inferred).`,
     restore: `${SUSPECT_LOG_TEXTS.restore} (inferred).`,
   },
-  skipped: { title: '{n} file was skipped | {n} files were skipped', reasons: SKIP_REASONS },
+  skipped: { title: '{n} file was skipped | {n} files were skipped', reasons: SKIPPED_FILE_MESSAGES },
   lost: 'Something deleted? Open a server’s files…',
   showFiles: 'Show the files',
   view: {

@@ -1,8 +1,8 @@
 /** Registers the messages of this feature as `dataDir.*`. */
 
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
-import { dataDir as en } from './en.ts';
-import { dataDir as zhCn } from './zh-cn.ts';
+import { dataDirMessages as en } from './en.ts';
+import { dataDirMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {

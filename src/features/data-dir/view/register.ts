@@ -38,7 +38,7 @@ registerView('changes', {
   order: 40,
   icon: Clock,
   place: 'tab',
-  when: isDataDir,
+  isAvailable: isDataDir,
   component: defineAsyncComponent(() => import('./ChangesView.vue')),
 });
 

@@ -6,11 +6,11 @@
 import { defineStore } from 'pinia';
 import { computed, effectScope, onScopeDispose, shallowReactive, watch, type EffectScope } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';
-import type { CommandName, Params, Result } from '../../../app/contract/contract.ts';
-import type { ChangeQuery, LogSummary, MomentWish, PastSession, PutBackWish } from '../contract.ts';
+import type { CommandName, CommandParams, CommandResult } from '../../../app/contract/contract.ts';
+import type { TxnSearchFilter, TxnLogSummary, PointInTimeRequest, PastSessionInfo, RestoreRequest } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
 import { onConnectionClosed } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
@@ -20,11 +20,11 @@ import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
-export { CHANGE_KINDS } from '../contract.ts';
+export { TXN_CHANGE_KINDS } from '../contract.ts';
 
-type Question = Extract<CommandName, `dataDir.${string}`>;
+type DataDirCallName = Extract<CommandName, `dataDir.${string}`>;
 
-export interface Asked<T> {
+export interface DataDirQueryState<T> {
   /** The latest result. It is retained while the next request is in flight. */
   readonly value: T | null;
   readonly failure: Failure | null;
@@ -35,34 +35,34 @@ export interface Asked<T> {
  * Runs a query, and runs it again whenever its parameters change or the directory is reopened. If the parameters are
  * null, the query is cancelled. It stops when the current effect scope ends.
  */
-export function useAsked<N extends Question>(name: N, paramsOf: () => Params<N> | null): Asked<Result<N>> {
+export function useDataDirQuery<N extends DataDirCallName>(name: N, getParams: () => CommandParams<N> | null): DataDirQueryState<CommandResult<N>> {
   const connections = useConnectionsStore();
-  const asked = shallowReactive({ value: null as Result<N> | null, failure: null as Failure | null, busy: false });
-  const question = computed(paramsOf);
-  const openedMs = computed(() => connections.byId.get(question.value?.connectionId ?? '')?.source?.dataDir?.openedMs);
+  const asked = shallowReactive({ value: null as CommandResult<N> | null, failure: null as Failure | null, busy: false });
+  const currentParams = computed(getParams);
+  const openedMs = computed(() => connections.byId.get(currentParams.value?.connectionId ?? '')?.source?.dataDir?.openedMs);
   watch(
-    [question, openedMs],
+    [currentParams, openedMs],
     async (_now, _before, onCleanup) => {
-      const params = openedMs.value === undefined ? null : question.value;
+      const params = openedMs.value === undefined ? null : currentParams.value;
       Object.assign(asked, { failure: null, busy: params !== null, ...(params === null && { value: null }) });
       if (params === null) return;
       const abort = new AbortController();
       onCleanup(() => abort.abort());
-      const end = await backend()
+      const outcome = await getBackend()
         .call(name, params, { signal: abort.signal })
         .then(
           (value) => ({ value }),
-          (thrown: unknown) => ({ value: null, failure: failureOf(thrown) }),
+          (thrown: unknown) => ({ value: null, failure: toUiFailure(thrown) }),
         );
-      if (!abort.signal.aborted) Object.assign(asked, end, { busy: false });
+      if (!abort.signal.aborted) Object.assign(asked, outcome, { busy: false });
     },
     { immediate: true },
   );
   return asked;
 }
 
-export interface DataDirDesk {
-  readonly summary: Asked<LogSummary>;
+export interface DataDirViewState {
+  readonly summary: DataDirQueryState<TxnLogSummary>;
   /** The fraction of the logs that has been scanned, from 0 to 1. */
   part: number;
   /** Aborts the running seek to another point in time. It is null if no seek is running. */
@@ -70,19 +70,19 @@ export interface DataDirDesk {
   /** The saved connection that the user selected as the restore target. */
   targetProfileId: string | null;
   /** The query that the Changes view should run. */
-  sought: ChangeQuery;
+  sought: TxnSearchFilter;
   /** Returns the details of a session, or undefined until they are loaded. */
-  readonly session: (session: bigint) => PastSession | undefined;
+  readonly session: (session: bigint) => PastSessionInfo | undefined;
 }
 
 /**
  * Caches session details. Each session is queried once, and the queries run one at a time because a table can list
  * hundreds of sessions.
  */
-function sessionBook(connectionId: string): DataDirDesk['session'] {
-  const known = shallowReactive(new Map<bigint, PastSession>());
+function createSessionCache(connectionId: string): DataDirViewState['session'] {
+  const known = shallowReactive(new Map<bigint, PastSessionInfo>());
   const asked = new Set<bigint>();
-  let turn: Promise<unknown> = Promise.resolve();
+  let queue: Promise<unknown> = Promise.resolve();
   watch(
     () => useConnectionsStore().byId.get(connectionId)?.sinceMs,
     () => {
@@ -93,8 +93,8 @@ function sessionBook(connectionId: string): DataDirDesk['session'] {
   return (session) => {
     // If the query fails, the UI shows only the session ID.
     if (!asked.has(session))
-      turn = turn
-        .then(async () => known.set(session, await backend().call('dataDir.session', { connectionId, session })))
+      queue = queue
+        .then(async () => known.set(session, await getBackend().call('dataDir.session', { connectionId, session })))
         .catch(() => undefined);
     asked.add(session);
     return known.get(session);
@@ -105,33 +105,33 @@ function sessionBook(connectionId: string): DataDirDesk['session'] {
  * Updates all views after a seek, so that none shows another point in time. Cheap data is reloaded, and the results of
  * full-tree scans are discarded.
  */
-function followMoment(connectionId: string): void {
+function refreshViewsAfterSeek(connectionId: string): void {
   void useTreeStore().of(connectionId).refreshAll();
   for (const listener of sourceMovedListeners.items) listener(connectionId);
 }
 
-function createDesk(connectionId: string): DataDirDesk {
+function createViewState(connectionId: string): DataDirViewState {
   const connections = useConnectionsStore();
-  const desk = shallowReactive<DataDirDesk>({
-    summary: useAsked('dataDir.summary', () => ({ connectionId })),
-    session: sessionBook(connectionId),
+  const state = shallowReactive<DataDirViewState>({
+    summary: useDataDirQuery('dataDir.summary', () => ({ connectionId })),
+    session: createSessionCache(connectionId),
     part: 0,
     moving: null,
     targetProfileId: null,
     sought: {},
   });
   onScopeDispose(
-    backend().on('dataDir.progress', (told) => {
-      if (told.connectionId === connectionId) desk.part = told.part;
+    getBackend().on('dataDir.progress', (event) => {
+      if (event.connectionId === connectionId) state.part = event.part;
     }),
   );
   watch(
     () => connections.byId.get(connectionId)?.lastZxid,
     (zxid) => {
-      if (zxid !== undefined) followMoment(connectionId);
+      if (zxid !== undefined) refreshViewsAfterSeek(connectionId);
     },
   );
-  return desk;
+  return state;
 }
 
 /**
@@ -139,8 +139,8 @@ function createDesk(connectionId: string): DataDirDesk {
  *
  * @throws ApiError
  */
-const startLocal = async (connectionId: string): Promise<void> =>
-  useWorkbenchStore().openProfile((await backend().call('dataDir.startLocal', { connectionId })).profileId);
+const startLocalServer = async (connectionId: string): Promise<void> =>
+  useWorkbenchStore().openProfile((await getBackend().call('dataDir.startLocal', { connectionId })).profileId);
 
 /**
  * Writes a repaired copy of the data directory to `folder`.
@@ -148,42 +148,42 @@ const startLocal = async (connectionId: string): Promise<void> =>
  * @throws ApiError
  */
 const repair = (connectionId: string, folder: string): Promise<null> =>
-  backend().call('dataDir.repair', { connectionId, folder });
+  getBackend().call('dataDir.repair', { connectionId, folder });
 
 export const useDataDirStore = defineStore('dataDir', () => {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
-  const desks = new Map<string, { readonly desk: DataDirDesk; readonly scope: EffectScope }>();
+  const states = new Map<string, { readonly desk: DataDirViewState; readonly scope: EffectScope }>();
   onConnectionClosed((connectionId) => {
-    desks.get(connectionId)?.desk.moving?.abort();
-    desks.get(connectionId)?.scope.stop();
-    desks.delete(connectionId);
+    states.get(connectionId)?.desk.moving?.abort();
+    states.get(connectionId)?.scope.stop();
+    states.delete(connectionId);
   });
 
-  function of(connectionId: string): DataDirDesk {
-    const known = desks.get(connectionId);
+  function of(connectionId: string): DataDirViewState {
+    const known = states.get(connectionId);
     if (known !== undefined) return known.desk;
     const scope = effectScope(true);
-    const desk = scope.run(() => createDesk(connectionId)) as DataDirDesk;
-    desks.set(connectionId, { desk, scope });
-    return desk;
+    const state = scope.run(() => createViewState(connectionId)) as DataDirViewState;
+    states.set(connectionId, { desk: state, scope });
+    return state;
   }
 
   /** Moves to another point in time, and cancels any seek that is still running. A failure is shown as a toast. */
-  async function move(connectionId: string, wish: MomentWish): Promise<void> {
-    const desk = of(connectionId);
+  async function seek(connectionId: string, request: PointInTimeRequest): Promise<void> {
+    const state = of(connectionId);
     const abort = new AbortController();
     const toasts = useToastsStore();
     const { t } = useText();
-    desk.moving?.abort();
-    desk.moving = abort;
+    state.moving?.abort();
+    state.moving = abort;
     try {
-      if (!(await backend().call('dataDir.move', { connectionId, wish }, { signal: abort.signal })))
-        toasts.say(t('dataDir.time.noStep'), 'info', undefined, connectionId);
+      if (!(await getBackend().call('dataDir.move', { connectionId, wish: request }, { signal: abort.signal })))
+        toasts.show(t('dataDir.time.noStep'), 'info', undefined, connectionId);
     } catch (thrown) {
-      if (!isCancelled(thrown)) toasts.fail(t('dataDir.time.failed'), thrown, connectionId);
+      if (!isCancelledCall(thrown)) toasts.showError(t('dataDir.time.failed'), thrown, connectionId);
     }
-    if (desk.moving === abort) desk.moving = null;
+    if (state.moving === abort) state.moving = null;
   }
 
   /**
@@ -196,7 +196,7 @@ export const useDataDirStore = defineStore('dataDir', () => {
     return of(connectionId).targetProfileId ?? (ids.length === 1 ? (ids[0] ?? null) : null);
   }
 
-  const target = (connectionId: string): ConnectionState | undefined =>
+  const getTargetConnection = (connectionId: string): ConnectionState | undefined =>
     connections.list.find(({ profileId }) => profileId === targetProfileId(connectionId));
 
   /**
@@ -204,17 +204,17 @@ export const useDataDirStore = defineStore('dataDir', () => {
    *
    * @throws ApiError
    */
-  async function putBack(connectionId: string, wish: PutBackWish, signal: AbortSignal): Promise<void> {
+  async function previewRestore(connectionId: string, request: RestoreRequest, signal: AbortSignal): Promise<void> {
     const targetId =
-      target(connectionId)?.connectionId ?? (await connections.open(targetProfileId(connectionId) ?? '')).connectionId;
-    const ready = await backend().call('dataDir.planPutBack', { connectionId, targetId, wish }, { signal });
+      getTargetConnection(connectionId)?.connectionId ?? (await connections.open(targetProfileId(connectionId) ?? '')).connectionId;
+    const ready = await getBackend().call('dataDir.planPutBack', { connectionId, targetId, wish: request }, { signal });
     useDialogsStore().open({ kind: 'transfer', what: 'copy', connectionId: targetId, path: ready.path, ready });
   }
 
-  function showChanges(connectionId: string, query: ChangeQuery): void {
+  function showChanges(connectionId: string, query: TxnSearchFilter): void {
     of(connectionId).sought = query;
     workbench.openView(connectionId, 'changes');
   }
 
-  return { of, move, targetProfileId, target, putBack, showChanges, startLocal, repair };
+  return { of, seek, targetProfileId, getTargetConnection, previewRestore, showChanges, startLocalServer, repair };
 });

@@ -1,27 +1,27 @@
 /** Computes the ticks and markers of the transaction histogram. Positions are fractions of its width, from 0 to 1. */
 
-import type { LogSummary, TimeBar } from '../contract.ts';
+import type { TxnLogSummary, TxnHistogramBucket } from '../contract.ts';
 
 export interface TimeRange {
   readonly sinceMs: number;
   readonly untilMs: number;
 }
 
-export interface TimeMark {
+export interface TxnHistogramMarker {
   readonly kind: 'deleted' | 'election' | 'closed' | 'dense';
   readonly place: number;
   readonly count: number;
 }
 
-const TICKS_MAX = 7;
-const STEPS_S = [1, 2, 5, 15, 30, 60, 120, 300, 900, 1_800, 3_600, 10_800, 21_600, 43_200, 86_400];
+const MAX_TICKS = 7;
+const TICK_STEPS_S = [1, 2, 5, 15, 30, 60, 120, 300, 900, 1_800, 3_600, 10_800, 21_600, 43_200, 86_400];
 /** The minimum distance between two markers, so that their labels do not overlap. */
-const APART = 0.16;
+const MIN_MARKER_DISTANCE = 0.16;
 /** A bar is marked as a peak when its count is at least this many times the mean. */
-const OUTSTANDING = 5;
+const PEAK_FACTOR = 5;
 
 /** Returns the position of a time within a range. The result is below 0 or above 1 for a time outside the range. */
-export const placeOfTime = (atMs: number, { sinceMs, untilMs }: TimeRange): number =>
+export const toFractionOfTimeRange = (atMs: number, { sinceMs, untilMs }: TimeRange): number =>
   (atMs - sinceMs) / (untilMs - sinceMs);
 
 /**
@@ -29,12 +29,12 @@ export const placeOfTime = (atMs: number, { sinceMs, untilMs }: TimeRange): numb
  *
  * @param zoneMs The offset of local time from UTC.
  */
-export function timeTicks({ sinceMs, untilMs }: TimeRange, zoneMs: number): number[] {
-  const leastS = (untilMs - sinceMs) / 1_000 / TICKS_MAX;
-  const stepMs = 1_000 * (STEPS_S.find((step) => step >= leastS) ?? Math.ceil(leastS / 86_400) * 86_400);
+export function computeHistogramTicks({ sinceMs, untilMs }: TimeRange, zoneMs: number): number[] {
+  const minStepS = (untilMs - sinceMs) / 1_000 / MAX_TICKS;
+  const stepMs = 1_000 * (TICK_STEPS_S.find((step) => step >= minStepS) ?? Math.ceil(minStepS / 86_400) * 86_400);
   const firstMs = Math.ceil((sinceMs + zoneMs) / stepMs) * stepMs - zoneMs;
-  return Array.from({ length: TICKS_MAX }, (_, at) => firstMs + at * stepMs).filter(
-    (atMs) => placeOfTime(atMs, { sinceMs, untilMs }) < 0.93,
+  return Array.from({ length: MAX_TICKS }, (_, at) => firstMs + at * stepMs).filter(
+    (atMs) => toFractionOfTimeRange(atMs, { sinceMs, untilMs }) < 0.93,
   );
 }
 
@@ -42,38 +42,38 @@ export function timeTicks({ sinceMs, untilMs }: TimeRange, zoneMs: number): numb
  * Returns the markers to draw. Deletions go below the axis, and all others above it. Of two markers that are too close,
  * the more important one is used.
  */
-export function timeMarks(
-  { deletions, electionsMs }: LogSummary,
-  bars: readonly TimeBar[],
+export function computeHistogramMarkers(
+  { deletions, electionsMs }: TxnLogSummary,
+  bars: readonly TxnHistogramBucket[],
   range: TimeRange,
-): TimeMark[] {
-  const peaks = (kind: TimeMark['kind'], counts: readonly number[]): TimeMark[] => {
-    const least = OUTSTANDING * Math.max(1, counts.reduce((sum, count) => sum + count, 0) / counts.length);
+): TxnHistogramMarker[] {
+  const findPeaks = (kind: TxnHistogramMarker['kind'], counts: readonly number[]): TxnHistogramMarker[] => {
+    const threshold = PEAK_FACTOR * Math.max(1, counts.reduce((sum, count) => sum + count, 0) / counts.length);
     return counts
       .map((count, at) => ({ kind, count, place: (at + 0.5) / counts.length }))
-      .filter(({ count }) => count >= least)
+      .filter(({ count }) => count >= threshold)
       .sort((a, b) => b.count - a.count)
       .slice(0, 2);
   };
-  const wanted: TimeMark[] = [
+  const candidates: TxnHistogramMarker[] = [
     ...deletions
       .filter(({ nodes }) => nodes > 1)
-      .map(({ nodes, lastMs }) => ({ kind: 'deleted' as const, count: nodes, place: placeOfTime(lastMs, range) })),
-    ...electionsMs.map((atMs) => ({ kind: 'election' as const, count: 1, place: placeOfTime(atMs, range) })),
-    ...peaks(
+      .map(({ nodes, lastMs }) => ({ kind: 'deleted' as const, count: nodes, place: toFractionOfTimeRange(lastMs, range) })),
+    ...electionsMs.map((atMs) => ({ kind: 'election' as const, count: 1, place: toFractionOfTimeRange(atMs, range) })),
+    ...findPeaks(
       'closed',
       bars.map(({ closed }) => closed),
     ),
-    ...peaks(
+    ...findPeaks(
       'dense',
       bars.map(({ count, deleted }) => Math.max(0, count - deleted)),
     ),
   ];
-  const marks: TimeMark[] = [];
-  for (const mark of wanted.filter(({ place }) => place >= 0 && place <= 1)) {
+  const marks: TxnHistogramMarker[] = [];
+  for (const mark of candidates.filter(({ place }) => place >= 0 && place <= 1)) {
     if (
       !marks.some(
-        ({ kind, place }) => (kind === 'deleted') === (mark.kind === 'deleted') && Math.abs(place - mark.place) < APART,
+        ({ kind, place }) => (kind === 'deleted') === (mark.kind === 'deleted') && Math.abs(place - mark.place) < MIN_MARKER_DISTANCE,
       )
     )
       marks.push(mark);

@@ -1,9 +1,9 @@
 /** Messages for an opened data directory: the timeline, transaction search, node history, restore and file checks. */
 
-import type { dataDir as en } from './en.ts';
-import type { Same } from '../../../app/view/i18n/same.ts';
+import type { dataDirMessages as en } from './en.ts';
+import type { TranslationOf } from '../../../app/view/i18n/same.ts';
 
-export const dataDir: Same<typeof en> = {
+export const dataDirMessages: TranslationOf<typeof en> = {
   title: '{span} 内有 {n} 个事务',
   covers: '{from} 至 {to}',
   noHole: '未发现缺口',

@@ -1,59 +1,63 @@
-/** `zooscope check`: the check-up as a report and an exit code. */
+/** Runs `zooscope check`, which prints a health report and sets the exit code. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { CheckupPoint } from '../contract.ts';
-import type { Rules } from '../core/rules/rules.ts';
-import { POINTS, type PointName } from '../core/messages/points.ts';
-import { findingText, findSource, formatReason, reportText, sourceOf } from '../core/messages/wording.ts';
-import { runCheckup } from '../service/run-checkup.ts';
+import type { HealthCheckResult } from '../contract.ts';
+import type { AlertRulesConfig } from '../core/rules/rules.ts';
+import { HEALTH_CHECK_TITLES, type HealthCheckName } from '../core/messages/points.ts';
+import { formatHealthFinding, getFindingDocsUrl, formatUnknownCheckReason, formatHealthCheckReport, getHealthCheckDocsUrl } from '../core/messages/wording.ts';
+import { runHealthCheck } from '../service/run-checkup.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
-import type { MonitoringOptions } from './command.ts';
+import type { HealthCommandOptions } from './command.ts';
 import type { MonitoredEnsemble } from './monitored-ensemble.ts';
 
-const EXIT = { fine: 0, risky: 1, wrong: 3, unreachable: 4 };
+const EXIT_CODES = { fine: 0, risky: 1, wrong: 3, unreachable: 4 };
 
-export interface CheckParts {
-  readonly rules: Rules;
-  readonly options: MonitoringOptions;
+export interface HealthCheckDeps {
+  readonly rules: AlertRulesConfig;
+  readonly options: HealthCommandOptions;
   readonly json: boolean;
   readonly stdout: NodeJS.WriteStream;
   readonly signal: CancelSignal;
 }
 
-const pointJson = ({ point, state, confidence, reason, needs, findings }: CheckupPoint): string =>
+const formatPointJson = ({ point, state, confidence, reason, needs, findings }: HealthCheckResult): string =>
   jsonLine({
     point,
     state,
     confidence,
-    checks: POINTS[point as PointName],
-    reason: reason === undefined ? null : formatReason(reason, needs),
-    source: findings[0] === undefined ? sourceOf(point) : findSource(point, findings[0]),
-    findings: findings.map((finding) => ({ ...finding, ...findingText(finding) })),
+    checks: HEALTH_CHECK_TITLES[point as HealthCheckName],
+    reason: reason === undefined ? null : formatUnknownCheckReason(reason, needs),
+    source: findings[0] === undefined ? getHealthCheckDocsUrl(point) : getFindingDocsUrl(point, findings[0]),
+    findings: findings.map((finding) => ({ ...finding, ...formatHealthFinding(finding) })),
   });
 
-/** @returns the exit code @throws CancelledError */
+/**
+ * Runs the health check, prints the report and returns the exit code.
+ *
+ * @throws CancelledError if the signal is aborted.
+ */
 export async function check(
   ensemble: MonitoredEnsemble,
-  { rules, options: { skip = [], failOn }, json, stdout, signal }: CheckParts,
+  { rules, options: { skip = [], failOn }, json, stdout, signal }: HealthCheckDeps,
 ): Promise<number> {
-  const checkup = await runCheckup(
+  const checkup = await runHealthCheck(
     { target: ensemble, rules, round: () => ensemble.round(), requests: () => ensemble.requests },
     signal,
   );
-  const isUnreached = checkup.points.every(
+  const isUnreachable = checkup.points.every(
     ({ state, reason, findings }) =>
       (state === 'unknown' && reason !== 'partial') || findings[0]?.code === 'unreachable',
   );
   const points = checkup.points.filter(({ point }) => !skip.includes(point));
-  const count = (wanted: CheckupPoint['state']): number => points.filter(({ state }) => state === wanted).length;
+  const count = (wanted: HealthCheckResult['state']): number => points.filter(({ state }) => state === wanted).length;
   const summary = `${count('wrong')} wrong, ${count('risky')} risky, ${count('note')} to know, ${count('unknown')} not checked, ${count('fine')} fine`;
-  const shown = points.filter(({ state }) => !isUnreached || state !== 'unknown');
+  const visiblePoints = points.filter(({ state }) => !isUnreachable || state !== 'unknown');
   stdout.write(
     json
-      ? points.map(pointJson).join('')
-      : `${reportText({ ...checkup, points: shown })}\n${summary}; ${checkup.requests} requests\n`,
+      ? points.map(formatPointJson).join('')
+      : `${formatHealthCheckReport({ ...checkup, points: visiblePoints })}\n${summary}; ${checkup.requests} requests\n`,
   );
-  if (isUnreached) return EXIT.unreachable;
-  if (count('wrong') > 0) return EXIT.wrong;
-  return count('risky') > 0 && failOn !== 'wrong' ? EXIT.risky : EXIT.fine;
+  if (isUnreachable) return EXIT_CODES.unreachable;
+  if (count('wrong') > 0) return EXIT_CODES.wrong;
+  return count('risky') > 0 && failOn !== 'wrong' ? EXIT_CODES.risky : EXIT_CODES.fine;
 }

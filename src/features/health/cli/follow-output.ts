@@ -1,23 +1,28 @@
-/** What `zooscope watch` prints: events and alarms as they come, and a status line; or all of it as JSON. */
+/**
+ * Prints the output of `zooscope watch`: events and alerts as they occur, and a status line. With `--json`, everything
+ * is printed as JSON lines.
+ */
 
 import type { HealthEvent } from '../contract.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
 import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
-import { oneLine } from '../../../core/model/visible-text.ts';
-import { METRIC_NAMES, METRICS, overallOf, valueOf, type MetricName } from '../core/metrics.ts';
-import type { Alarms } from '../core/rules/alarms.ts';
-import type { Evidence } from '../core/rules/breaches.ts';
-import { formatValue, MINUTE } from '../core/units.ts';
-import { SERVER_STATES } from '../../../app/core/server-states.ts';
-import { localClock } from '../../../platform/runtime/local-time.ts';
-import type { Outcome } from '../service/monitor.ts';
-import { messageOf, type AlarmMessage } from '../service/outbox.ts';
+import { toSingleLine } from '../../../core/model/visible-text.ts';
+import { HEALTH_METRIC_NAMES, HEALTH_METRICS, aggregateAcrossServers, getSampleValue, type HealthMetricName } from '../core/metrics.ts';
+import type { AlertTracker } from '../core/rules/alarms.ts';
+import type { AlertRuleInput } from '../core/rules/breaches.ts';
+import { formatMetricValue, MS_PER_MINUTE } from '../core/units.ts';
+import { SERVER_STATE_LABELS } from '../../../app/core/server-states.ts';
+import { formatLocalDateTime } from '../../../platform/runtime/local-time.ts';
+import type { HealthPollResult } from '../service/monitor.ts';
+import { toAlertMessage, type AlertMessage } from '../service/outbox.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
 
 const CLEAR_LINE = '\r\u001b[K';
-/** A reader that takes nothing must stop no alarm, and fill no memory. */
-const UNREAD_BYTES_MAX = 1 << 20;
-const IN_STATUS: readonly (readonly [MetricName, string])[] = [
+/**
+ * Output is dropped while more than this is buffered, so that a stalled reader cannot block alerts or exhaust memory.
+ */
+const MAX_BUFFERED_OUTPUT_BYTES = 1 << 20;
+const STATUS_LINE_METRICS: readonly (readonly [HealthMetricName, string])[] = [
   ['latency', 'latency'],
   ['requests', 'requests/s'],
   ['outstanding', 'waiting'],
@@ -27,7 +32,7 @@ const IN_STATUS: readonly (readonly [MetricName, string])[] = [
   ['nodes', 'nodes'],
 ];
 
-function eventText(event: HealthEvent): string | null {
+function formatEvent(event: HealthEvent): string | null {
   switch (event.kind) {
     case 'down':
       return `${event.server} stopped answering`;
@@ -38,15 +43,15 @@ function eventText(event: HealthEvent): string | null {
     case 'majorityLost':
       return `the majority is lost: nothing can be written${formatConfidenceLabel(event.confidence)}`;
     case 'election':
-      return `${event.server || 'another server'} leads now${event.leaderlessMs === null ? '' : `, after ${formatValue(event.leaderlessMs, 'ms')} without a leader`}`;
+      return `${event.server || 'another server'} leads now${event.leaderlessMs === null ? '' : `, after ${formatMetricValue(event.leaderlessMs, 'ms')} without a leader`}`;
     default:
       return null;
   }
 }
 
-function alarmText({ state, tone, confidence, title, why, next, sinceMs, atMs }: AlarmMessage): string {
-  if (state === 'resolved') return `OVER after ${formatValue(atMs - sinceMs, 'ms')}: ${title}`;
-  return `ALARM (${tone}) since ${localClock(sinceMs).slice(11)}: ${title}${formatConfidenceLabel(confidence)}\n    ${why}\n    ${next}`;
+function formatAlert({ state, tone, confidence, title, why, next, sinceMs, atMs }: AlertMessage): string {
+  if (state === 'resolved') return `OVER after ${formatMetricValue(atMs - sinceMs, 'ms')}: ${title}`;
+  return `ALARM (${tone}) since ${formatLocalDateTime(sinceMs).slice(11)}: ${title}${formatConfidenceLabel(confidence)}\n    ${why}\n    ${next}`;
 }
 
 function formatUpCount({ verdict, confidence, up, all }: EnsembleHealth): string {
@@ -62,8 +67,8 @@ function formatUpCount({ verdict, confidence, up, all }: EnsembleHealth): string
   }
 }
 
-function standingText({ health, states, sample }: Evidence, { firing, pending }: Alarms): string {
-  const named = (label: string, list: typeof firing): string[] =>
+function formatEnsembleState({ health, states, sample }: AlertRuleInput, { firing, pending }: AlertTracker): string {
+  const formatRuleList = (label: string, list: typeof firing): string[] =>
     list.length === 0 ? [] : [`${label}: ${[...new Set(list.map(({ rule }) => rule))].join(' ')}`];
   const leader =
     sample.leader === null
@@ -71,82 +76,85 @@ function standingText({ health, states, sample }: Evidence, { firing, pending }:
       : sample.leader === '' || health.all === 1
         ? []
         : [`leader ${sample.leader}`];
-  const troubled = [...states].filter(([, state]) => state !== 'up' && state !== 'unknown');
+  const unhealthy = [...states].filter(([, state]) => state !== 'up' && state !== 'unknown');
   return [
     formatUpCount(health),
-    ...(firing.length === 0 ? ['no alarm'] : named('alarms', firing)),
-    ...named('pending', pending),
-    ...troubled.map(([server, state]) => `${server} ${SERVER_STATES[state]}`),
+    ...(firing.length === 0 ? ['no alarm'] : formatRuleList('alarms', firing)),
+    ...formatRuleList('pending', pending),
+    ...unhealthy.map(([server, state]) => `${server} ${SERVER_STATE_LABELS[state]}`),
     ...leader,
   ].join(', ');
 }
 
-function figuresText({ sample }: Evidence): string {
-  return IN_STATUS.map(([metric, label]) => {
-    const value = overallOf(
+function formatMetrics({ sample }: AlertRuleInput): string {
+  return STATUS_LINE_METRICS.map(([metric, label]) => {
+    const value = aggregateAcrossServers(
       metric,
-      sample.servers.map((server) => valueOf(sample, server, metric)),
+      sample.servers.map((server) => getSampleValue(sample, server, metric)),
       -1,
     );
-    return Number.isNaN(value) ? '' : `, ${label} ${formatValue(value, METRICS[metric].unit)}`;
+    return Number.isNaN(value) ? '' : `, ${label} ${formatMetricValue(value, HEALTH_METRICS[metric].unit)}`;
   }).join('');
 }
 
-/** On a terminal the status line is rewritten; into a file it goes when it says something new, and once a minute. */
-export class FollowOutput {
-  /** Nobody reads any more, as behind `| head`. */
-  gone = false;
+/**
+ * Prints monitoring results. On a terminal, the status line is rewritten in place. In a file or pipe, it is printed
+ * when the state changes, and otherwise once a minute.
+ */
+export class HealthMonitorOutput {
+  /** True if the reader has closed standard output, as `| head` does. */
+  isClosed = false;
   readonly #stdout: NodeJS.WriteStream;
   readonly #json: boolean;
   readonly #ensemble: { readonly name: string; readonly requests: number };
   #lineOpen = false;
-  #printed = { standing: '', atMs: 0 };
+  #lastPrinted = { standing: '', atMs: 0 };
 
   constructor(
     stdout: NodeJS.WriteStream,
     json: boolean,
     ensemble: { readonly name: string; readonly requests: number },
   ) {
-    this.#stdout = stdout.on('error', () => (this.gone = true));
+    this.#stdout = stdout.on('error', () => (this.isClosed = true));
     this.#json = json;
     this.#ensemble = ensemble;
   }
 
-  /** @param each a line for every reading */
-  print(outcome: Outcome, alarms: Alarms, each: boolean): void {
-    if (this.#stdout.writableLength > UNREAD_BYTES_MAX) return;
-    const messages = outcome.news.map((news) => messageOf(this.#ensemble.name, news));
+  /** @param printEverySample Whether to print a separate status line for every sample. */
+  print(outcome: HealthPollResult, alarms: AlertTracker, printEverySample: boolean): void {
+    if (this.#stdout.writableLength > MAX_BUFFERED_OUTPUT_BYTES) return;
+    const messages = outcome.news.map((change) => toAlertMessage(this.#ensemble.name, change));
     this.#stdout.write(
-      this.#json ? this.#asJson(outcome, messages, alarms) : this.#asText(outcome, messages, alarms, each),
+      this.#json ? this.#formatJson(outcome, messages, alarms) : this.#formatText(outcome, messages, alarms, printEverySample),
     );
   }
 
-  /** Before something else is written to the terminal. */
+  /** Ends the status line. Call this before writing anything else to the terminal. */
   endLine(): void {
     if (this.#lineOpen) this.#stdout.write('\n');
     this.#lineOpen = false;
   }
 
-  #asText({ evidence, events }: Outcome, messages: readonly AlarmMessage[], alarms: Alarms, each: boolean): string {
+  #formatText({ evidence, events }: HealthPollResult, messages: readonly AlertMessage[], alarms: AlertTracker, printEverySample: boolean): string {
     const { atMs } = evidence.sample;
-    const lines = [...events.flatMap((event) => eventText(event) ?? []).map(oneLine), ...messages.map(alarmText)]
-      .map((line) => `${localClock(atMs)} ${line}\n`)
+    const lines = [...events.flatMap((event) => formatEvent(event) ?? []).map(toSingleLine), ...messages.map(formatAlert)]
+      .map((line) => `${formatLocalDateTime(atMs)} ${line}\n`)
       .join('');
-    const standing = standingText(evidence, alarms);
-    const status = oneLine(`${localClock(atMs)} ${standing}${figuresText(evidence)}`);
-    if (this.#stdout.isTTY && !each) {
+    const standing = formatEnsembleState(evidence, alarms);
+    const status = toSingleLine(`${formatLocalDateTime(atMs)} ${standing}${formatMetrics(evidence)}`);
+    if (this.#stdout.isTTY && !printEverySample) {
       this.#lineOpen = true;
       return CLEAR_LINE + lines + status.slice(11).slice(0, (this.#stdout.columns || 80) - 1);
     }
-    if (!each && standing === this.#printed.standing && Math.abs(atMs - this.#printed.atMs) < MINUTE) return lines;
-    this.#printed = { standing, atMs };
+    if (!printEverySample && standing === this.#lastPrinted.standing && Math.abs(atMs - this.#lastPrinted.atMs) < MS_PER_MINUTE) return lines;
+    this.#lastPrinted = { standing, atMs };
     return `${lines}${status}\n`;
   }
 
-  #asJson(
-    { evidence: { sample, status, health, states }, events }: Outcome,
-    messages: readonly AlarmMessage[],
-    { firing, pending }: Alarms,
+  #formatJson(
+    { evidence: { sample, status, health, states }, events }: HealthPollResult,
+    messages: readonly AlertMessage[],
+    { firing, pending }: AlertTracker,
   ): string {
     const servers = status.servers.map(({ server, reach, role, zxid }) => ({
       server,
@@ -154,9 +162,9 @@ export class FollowOutput {
       state: states.get(server),
       role,
       zxid,
-      ...Object.fromEntries(METRIC_NAMES.map((metric) => [metric, valueOf(sample, server, metric)])),
+      ...Object.fromEntries(HEALTH_METRIC_NAMES.map((metric) => [metric, getSampleValue(sample, server, metric)])),
     }));
-    const reading = {
+    const sampleRecord = {
       type: 'reading',
       atMs: sample.atMs,
       up: health.up,
@@ -169,7 +177,7 @@ export class FollowOutput {
       requestsSent: this.#ensemble.requests,
       servers,
     };
-    const happened = events.filter((event) => !('finding' in event)).map((event) => ({ type: 'event', ...event }));
-    return [reading, ...happened, ...messages.map((message) => ({ type: 'alarm', ...message }))].map(jsonLine).join('');
+    const eventRecords = events.filter((event) => !('finding' in event)).map((event) => ({ type: 'event', ...event }));
+    return [sampleRecord, ...eventRecords, ...messages.map((message) => ({ type: 'alarm', ...message }))].map(jsonLine).join('');
   }
 }

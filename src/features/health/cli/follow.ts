@@ -1,131 +1,144 @@
-/** `zooscope watch`: reads the servers until it is ended, whatever becomes of them. */
+/** Runs `zooscope watch`, which polls the servers until it is stopped, even while they are down. */
 
 import { createServer, type Server } from 'node:http';
 import type { Logger } from '../../../core/base/logger.ts';
 import type { HealthFinding } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { formatAddress, type HostPort } from '../../../core/model/server-names.ts';
-import { metricsPage } from '../core/exports/metrics-page.ts';
-import { findingOf, tagProduct, type Evidence } from '../core/rules/breaches.ts';
-import { findingText, KEEPER_COMMANDS } from '../core/messages/wording.ts';
+import { formatHealthMetricsPage } from '../core/exports/metrics-page.ts';
+import { createHealthFinding, tagKeeperFinding, type AlertRuleInput } from '../core/rules/breaches.ts';
+import { formatHealthFinding, KEEPER_MONITORING_COMMANDS } from '../core/messages/wording.ts';
 import { WHITELIST } from '../../../app/core/cluster/whitelist.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { listenExclusively } from '../../../platform/network/listen-exclusively.ts';
-import { nodeMessenger, runWithInput } from '../node/node-messenger.ts';
-import { Monitor } from '../service/monitor.ts';
-import { environmentOf, messageOf, Outbox, receiversOf, testReceivers, type Receiver } from '../service/outbox.ts';
-import { pause } from '../../../core/tasks/cancel.ts';
-import type { CheckParts } from './check.ts';
-import { FollowOutput } from './follow-output.ts';
+import { createNodeAlertSender, runProgramWithStdin } from '../node/node-messenger.ts';
+import { HealthMonitor } from '../service/monitor.ts';
+import { toAlertEnvironment, toAlertMessage, AlertOutbox, createAlertReceivers, sendTestAlerts, type AlertReceiver } from '../service/outbox.ts';
+import { cancellableSleep } from '../../../core/tasks/cancel.ts';
+import type { HealthCheckDeps } from './check.ts';
+import { HealthMonitorOutput } from './follow-output.ts';
 import type { MonitoredEnsemble } from './monitored-ensemble.ts';
 
-const EVERY_MS = 5_000;
+const DEFAULT_POLL_INTERVAL_MS = 5_000;
 
-export interface FollowParts extends CheckParts {
+export interface HealthMonitorCommandDeps extends HealthCheckDeps {
   readonly dataDirectory: string;
   readonly logger: Logger;
-  /** One line on standard error. */
-  readonly say: (message: string) => void;
+  /** Prints one line on standard error. */
+  readonly printMessage: (message: string) => void;
 }
 
-function allReceivers({ rules, options: { exec }, dataDirectory }: FollowParts): Receiver[] {
-  const receivers = receiversOf(rules, nodeMessenger(dataDirectory), nodeClock);
+function createReceivers({ rules, options: { exec }, dataDirectory }: HealthMonitorCommandDeps): AlertReceiver[] {
+  const receivers = createAlertReceivers(rules, createNodeAlertSender(dataDirectory), nodeClock);
   if (exec === undefined) return receivers;
   return [
     ...receivers,
     {
       id: '--exec',
       name: '--exec',
-      send: (message) => runWithInput(exec, true, JSON.stringify(message), environmentOf(message)),
+      send: (message) => runProgramWithStdin(exec, true, JSON.stringify(message), toAlertEnvironment(message)),
     },
   ];
 }
 
-/** @returns the exit code @throws UsageError where there is nobody to send it to */
-export async function sendTest(ensemble: string, parts: FollowParts): Promise<number> {
-  const receivers = allReceivers(parts);
+/**
+ * Sends a test alert to every receiver and returns the exit code.
+ *
+ * @throws UsageError if no receiver is configured.
+ */
+export async function sendTestAlert(ensemble: string, deps: HealthMonitorCommandDeps): Promise<number> {
+  const receivers = createReceivers(deps);
   if (receivers.length === 0)
     throw new UsageError('InvalidParams', '--test needs --webhook, --exec, or rules that name a webhook or command');
-  const failures = await testReceivers(receivers, ensemble, nodeClock.wallMs());
-  for (const failure of failures) parts.say(failure);
-  parts.say(`the test reached ${receivers.length - failures.length} of ${receivers.length}`);
+  const failures = await sendTestAlerts(receivers, ensemble, nodeClock.wallMs());
+  for (const failure of failures) deps.printMessage(failure);
+  deps.printMessage(`the test reached ${receivers.length - failures.length} of ${receivers.length}`);
   return failures.length === 0 ? 0 : 1;
 }
 
-/** @returns the exit code @throws CancelledError; UsageError */
-export async function follow(ensemble: MonitoredEnsemble, parts: FollowParts): Promise<number> {
+/**
+ * Polls the ensemble, prints the results, sends alerts and returns the exit code.
+ *
+ * @throws CancelledError if the signal is aborted.
+ * @throws UsageError if the probe is enabled on a read-only connection, or the metrics port is unavailable.
+ */
+export async function runHealthMonitor(ensemble: MonitoredEnsemble, deps: HealthMonitorCommandDeps): Promise<number> {
   const {
     rules,
-    options: { every = EVERY_MS, count = Infinity, listen },
+    options: { every = DEFAULT_POLL_INTERVAL_MS, count = Infinity, listen },
     signal,
-  } = parts;
+  } = deps;
   if (rules.probe !== null && ensemble.readOnly)
     throw new UsageError('InvalidParams', `the probe writes, and ${ensemble.name} is saved as read-only`);
-  const monitor = new Monitor(() => ensemble, rules, parts.logger);
-  const output = new FollowOutput(parts.stdout, parts.json, ensemble);
-  const say = (message: string): void => {
+  const monitor = new HealthMonitor(() => ensemble, rules, deps.logger);
+  const output = new HealthMonitorOutput(deps.stdout, deps.json, ensemble);
+  const printMessage = (message: string): void => {
     output.endLine();
-    parts.say(message);
+    deps.printMessage(message);
   };
-  const outbox = new Outbox(
+  const outbox = new AlertOutbox(
     nodeClock,
-    (_receiver, failure) => failure !== null && say(`an alarm was not delivered: ${failure}`),
+    (_receiver, failure) => failure !== null && printMessage(`an alarm was not delivered: ${failure}`),
   );
-  const page = listen === undefined ? null : await servePage(listen, monitor, say);
-  const said = new Set<string>();
-  const saidUnmeasured = new Set<string>();
+  const metricsServer = listen === undefined ? null : await startMetricsServer(listen, monitor, printMessage);
+  const reportedCodes = new Set<string>();
+  const reportedUnmeasuredRules = new Set<string>();
   try {
-    for (let reading = 1; ; reading++) {
-      const outcome = await monitor.take(await ensemble.round());
-      for (const finding of blindSpots(monitor, outcome.evidence).filter(({ code }) => !said.has(code))) {
-        const { title, why, next } = findingText(finding);
-        say(`${title}. ${why} ${next}`);
-        said.add(finding.code);
+    for (let sampleNumber = 1; ; sampleNumber++) {
+      const outcome = await monitor.processPoll(await ensemble.round());
+      for (const finding of findMonitoringGaps(monitor, outcome.evidence).filter(({ code }) => !reportedCodes.has(code))) {
+        const { title, why, next } = formatHealthFinding(finding);
+        printMessage(`${title}. ${why} ${next}`);
+        reportedCodes.add(finding.code);
       }
-      const unmeasured = monitor.unmeasured.filter((rule) => !saidUnmeasured.has(rule));
+      const unmeasured = monitor.unmeasured.filter((rule) => !reportedUnmeasuredRules.has(rule));
       if (unmeasured.length > 0)
-        say(`no server reports the metrics for these rules, so they cannot fire: ${unmeasured.join(', ')}`);
-      for (const rule of unmeasured) saidUnmeasured.add(rule);
-      for (const news of outcome.news) outbox.send(allReceivers(parts), messageOf(ensemble.name, news));
+        printMessage(`no server reports the metrics for these rules, so they cannot fire: ${unmeasured.join(', ')}`);
+      for (const rule of unmeasured) reportedUnmeasuredRules.add(rule);
+      for (const change of outcome.news) outbox.send(createReceivers(deps), toAlertMessage(ensemble.name, change));
       output.print(outcome, monitor.alarms, count !== Infinity);
-      if (reading >= count || output.gone) return 0;
-      await pause(nodeClock, every, signal);
+      if (sampleNumber >= count || output.isClosed) return 0;
+      await cancellableSleep(nodeClock, every, signal);
     }
   } finally {
     output.endLine();
-    page?.close().closeAllConnections();
+    metricsServer?.close().closeAllConnections();
     await Promise.all([monitor.close(), outbox.close()]);
   }
 }
 
-/** What keeps alarms from coming, which whoever starts it has to hear at once. */
-function blindSpots({ withoutFigures, alarms }: Monitor, { status }: Evidence): HealthFinding[] {
+/** Returns the problems that prevent alerts from firing. The user must be told about them immediately. */
+function findMonitoringGaps({ serversWithoutMetrics, alarms }: HealthMonitor, { status }: AlertRuleInput): HealthFinding[] {
   const { members, servers } = status;
-  const setting = status.isKeeper === true ? KEEPER_COMMANDS : WHITELIST;
+  const setting = status.isKeeper === true ? KEEPER_MONITORING_COMMANDS : WHITELIST;
   return [
-    ...(withoutFigures.length > 0 ? [tagProduct(findingOf('words', 'note', withoutFigures, { setting }), status)] : []),
+    ...(serversWithoutMetrics.length > 0 ? [tagKeeperFinding(createHealthFinding('words', 'note', serversWithoutMetrics, { setting }), status)] : []),
     ...(members !== null && members.length > servers.length
-      ? [findingOf('unlisted', 'note', [], { value: servers.length, all: members.length })]
+      ? [createHealthFinding('unlisted', 'note', [], { value: servers.length, all: members.length })]
       : []),
     ...alarms.pending.filter(({ code }) => ['probeRefused', 'noPath', 'unchecked'].includes(code)),
   ];
 }
 
-/** A scrape asks no server: it gets the last reading. @throws UsageError PortTaken */
-export async function servePage(place: HostPort, monitor: Monitor, say: FollowParts['say']): Promise<Server> {
+/**
+ * Starts the HTTP server for Prometheus. A scrape returns the latest sample and sends no request to ZooKeeper.
+ *
+ * @throws UsageError with code PortTaken if the address cannot be bound.
+ */
+export async function startMetricsServer(address: HostPort, monitor: HealthMonitor, printMessage: HealthMonitorCommandDeps['printMessage']): Promise<Server> {
   const server = createServer(({ url = '' }, response) => {
     const { rules, last, alarms } = monitor;
     response.setHeader('content-type', 'text/plain; version=0.0.4; charset=utf-8');
     if (url.split('?')[0] !== '/metrics') response.writeHead(404).end('The figures are at /metrics\n');
     else if (last === null) response.writeHead(503).end('The servers have not been read yet\n');
-    else response.end(metricsPage(rules, last, alarms.firing));
+    else response.end(formatHealthMetricsPage(rules, last, alarms.firing));
   });
-  const port = await listenExclusively(server, { host: place.host, port: place.port }).catch((error: unknown) => {
+  const port = await listenExclusively(server, { host: address.host, port: address.port }).catch((error: unknown) => {
     throw new UsageError(
       'PortTaken',
-      `cannot listen on ${formatAddress(place)} (${(error as NodeJS.ErrnoException).code}): give --listen another port or address`,
+      `cannot listen on ${formatAddress(address)} (${(error as NodeJS.ErrnoException).code}): give --listen another port or address`,
     );
   });
-  say(`figures for Prometheus at http://${formatAddress({ ...place, port })}/metrics`);
+  printMessage(`figures for Prometheus at http://${formatAddress({ ...address, port })}/metrics`);
   return server;
 }

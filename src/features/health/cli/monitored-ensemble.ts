@@ -1,4 +1,4 @@
-/** The ensemble of `check` and `watch`: its rounds, and a session that is replaced when it is over. */
+/** The ensemble that `check` and `watch` poll. Its session is replaced after it expires. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { decodeUtf8 } from '../../../core/base/text.ts';
@@ -7,78 +7,83 @@ import { formatConnectString } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { ClusterStatus } from '../../../app/contract/cluster.ts';
 import { ZooError } from '../../../core/model/errors.ts';
-import { MINUTE } from '../core/units.ts';
-import { askAll, nothingKept, type Kept } from '../../../app/service/cluster/cluster-round.ts';
-import { isConnected, type MonitorTarget } from '../service/target.ts';
-import type { AskServer } from '../../../app/service/ports.ts';
-import type { Asking } from '../../../app/service/server-queries/asking.ts';
-import { createCancel } from '../../../core/tasks/cancel.ts';
-import type { OneEnsemble } from '../../../app/cli/one-ensemble.ts';
-import type { MonitoringOptions } from './command.ts';
+import { MS_PER_MINUTE } from '../core/units.ts';
+import { pollAllServers, createClusterPollState, type ClusterPollState } from '../../../app/service/cluster/cluster-round.ts';
+import { isClientConnected, type MonitorTarget } from '../service/target.ts';
+import type { ServerCommandSender } from '../../../app/service/ports.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import { createCancelSource } from '../../../core/tasks/cancel.ts';
+import type { CliEnsembleConnection } from '../../../app/cli/one-ensemble.ts';
+import type { HealthCommandOptions } from './command.ts';
 
 export class MonitoredEnsemble implements MonitorTarget {
   readonly name: string;
-  readonly asking: Asking;
+  readonly asking: ServerQueryContext;
   readonly readOnly: boolean;
   readonly lacksLogin: boolean;
   readonly packetBytesMax: number;
   client: ZooKeeper;
-  /** All that were sent, without pings. */
+  /** The number of requests sent so far, not counting pings. */
   requests = 0;
-  readonly #ensemble: OneEnsemble;
-  readonly #kept: Kept;
+  readonly #ensemble: CliEnsembleConnection;
+  readonly #pollState: ClusterPollState;
   #config = '';
-  #configMs = -Infinity;
+  #configReadMs = -Infinity;
   #connectedMs: number;
 
-  constructor(ensemble: OneEnsemble, { name, requestBytesMax }: MonitoringOptions, signal: CancelSignal) {
+  constructor(ensemble: CliEnsembleConnection, { name, requestBytesMax }: HealthCommandOptions, signal: CancelSignal) {
     const { asking, profile, connect } = ensemble;
-    const counted =
-      (ask: AskServer): AskServer =>
-      (...question) => {
+    const withRequestCount =
+      (query: ServerCommandSender): ServerCommandSender =>
+      (...args) => {
         this.requests++;
-        return ask(...question);
+        return query(...args);
       };
     this.#ensemble = ensemble;
-    this.#kept = nothingKept(createCancel(signal));
+    this.#pollState = createClusterPollState(createCancelSource(signal));
     this.#connectedMs = asking.clock.monotonicMs();
     this.name = name ?? profile?.name ?? connect;
     this.readOnly = profile?.readOnly ?? false;
     this.lacksLogin = ensemble.lacksLogin ?? false;
     this.packetBytesMax = requestBytesMax ?? ensemble.requestBytesMax;
-    this.client = this.#counted(ensemble.client);
+    this.client = this.#countRequests(ensemble.client);
     this.asking = {
       ...asking,
-      ask: counted(asking.ask),
-      askAdmin: counted(asking.askAdmin),
+      ask: withRequestCount(asking.ask),
+      askAdmin: withRequestCount(asking.askAdmin),
       config: () => this.#readConfig(),
     };
   }
 
   async openSession(server: ServerAddress): Promise<ZooKeeper> {
-    return this.#counted(
+    return this.#countRequests(
       await this.#ensemble.openSession(formatConnectString({ servers: [server], chroot: this.client.chroot })),
     );
   }
 
-  /** Asks every server for its figures. @throws CancelledError */
+  /**
+   * Polls every server for its metrics.
+   *
+   * @throws CancelledError if the signal is aborted.
+   */
   async round(): Promise<ClusterStatus> {
-    const { clock, ask, servers, config } = this.asking;
+    const { clock, ask: query, servers, config } = this.asking;
     const { connect } = this.#ensemble;
-    if (isConnected(this.client)) this.#connectedMs = clock.monotonicMs();
-    // Servers that were set up anew turn away a session that has seen more than they have, and never say that it expired.
+    if (isClientConnected(this.client)) this.#connectedMs = clock.monotonicMs();
+    // Servers that were rebuilt from scratch reject a client that has seen a higher zxid, but never report its session
+    // as expired. So the session is also replaced after a minute without a connection.
     else if (
       this.client.state === 'expired' ||
-      (this.client.state !== 'authFailed' && !this.lacksLogin && clock.monotonicMs() - this.#connectedMs > MINUTE)
+      (this.client.state !== 'authFailed' && !this.lacksLogin && clock.monotonicMs() - this.#connectedMs > MS_PER_MINUTE)
     ) {
       this.client.abandon();
-      this.client = this.#counted(await this.#ensemble.openSession(connect));
+      this.client = this.#countRequests(await this.#ensemble.openSession(connect));
       this.#connectedMs = clock.monotonicMs();
     }
-    return askAll(
-      { clock, askServer: ask },
+    return pollAllServers(
+      { clock, askServer: query },
       { id: '', client: this.client, servers, config, profile: { connectString: connect } },
-      this.#kept,
+      this.#pollState,
       true,
     );
   }
@@ -88,16 +93,18 @@ export class MonitoredEnsemble implements MonitorTarget {
     await this.#ensemble.close();
   }
 
-  #counted(client: ZooKeeper): ZooKeeper {
+  #countRequests(client: ZooKeeper): ZooKeeper {
     client.requests.on(() => this.requests++);
     return client;
   }
 
-  /** Once a minute; what was known stays while it cannot be read. */
+  /**
+   * Reads the ensemble's configuration at most once a minute. Returns the last known configuration if the read fails.
+   */
   async #readConfig(): Promise<string> {
     const nowMs = this.asking.clock.monotonicMs();
-    if (!isConnected(this.client) || nowMs - this.#configMs < MINUTE) return this.#config;
-    this.#configMs = nowMs;
+    if (!isClientConnected(this.client) || nowMs - this.#configReadMs < MS_PER_MINUTE) return this.#config;
+    this.#configReadMs = nowMs;
     try {
       const { data } = await this.client.getConfig();
       this.#config = data === null ? '' : decodeUtf8(data);

@@ -2,16 +2,16 @@
 
 import type { CliRegistration } from '../../../app/cli/registration.ts';
 import { createClientDeps, endSignal } from '../../../app/cli/run-context.ts';
-import { addMonitoringCommands, MONITORING_VERBS, type MonitoringCommand } from './command.ts';
+import { addHealthCommands, HEALTH_COMMAND_NAMES, type HealthCommand } from './command.ts';
 
-export const healthCli: CliRegistration<MonitoringCommand> = {
+export const healthCli: CliRegistration<HealthCommand> = {
   kind: 'monitoring',
-  names: MONITORING_VERBS,
+  names: HEALTH_COMMAND_NAMES,
   group: 'Health:',
   order: 400,
-  define: addMonitoringCommands,
+  define: addHealthCommands,
   async run(command, context) {
-    const { runMonitoring } = await import('./run-monitoring.ts');
-    return runMonitoring({ ...createClientDeps(context), command, stdout: process.stdout, signal: endSignal() });
+    const { runHealthCommand } = await import('./run-monitoring.ts');
+    return runHealthCommand({ ...createClientDeps(context), command, stdout: process.stdout, signal: endSignal() });
   },
 };

@@ -1,28 +1,31 @@
-/** One of `check`, `watch` and `rules`, to its end. */
+/** Runs `zooscope check`, `watch` or `rules`. */
 
 import { setMaxListeners } from 'node:events';
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { CancelledError, UsageError, ZooError } from '../../../core/model/errors.ts';
-import { oneLine } from '../../../core/model/visible-text.ts';
-import { grafanaDashboard } from '../core/exports/grafana-dashboard.ts';
-import { prometheusRules } from '../core/exports/prometheus-rules.ts';
-import { formatRules, parseRulesFile, problemText, RULES_BYTES_MAX } from '../core/rules/rules-file.ts';
-import { DEFAULT_RULES, type Rules } from '../core/rules/rules.ts';
+import { toSingleLine } from '../../../core/model/visible-text.ts';
+import { buildGrafanaDashboard } from '../core/exports/grafana-dashboard.ts';
+import { formatPrometheusRules } from '../core/exports/prometheus-rules.ts';
+import { formatAlertRules, parseAlertRulesFile, formatRuleParseProblem, MAX_RULES_FILE_BYTES } from '../core/rules/rules-file.ts';
+import { DEFAULT_ALERT_RULES, type AlertRulesConfig } from '../core/rules/rules.ts';
 import { formatWebhook, isWebhookUrl } from '../core/webhooks/webhook.ts';
-import { installNodeText } from '../../../platform/runtime/node-text.ts';
-import { fileFailure } from '../../../platform/files/file-failure.ts';
-import { JUTE_MAX_BUFFER_DEFAULT } from '../../../core/wire/framing.ts';
+import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
+import { toFileError } from '../../../platform/files/file-failure.ts';
+import { DEFAULT_JUTE_MAX_BUFFER } from '../../../core/wire/framing.ts';
 import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
-import { openEnsemble, type OpenParts } from '../../../app/cli/one-ensemble.ts';
+import { openEnsemble, type OpenEnsembleDeps } from '../../../app/cli/one-ensemble.ts';
 import { check } from './check.ts';
-import type { MonitoringCommand, MonitoringOptions } from './command.ts';
-import { follow, sendTest } from './follow.ts';
+import type { HealthCommand, HealthCommandOptions } from './command.ts';
+import { runHealthMonitor, sendTestAlert } from './follow.ts';
 import { MonitoredEnsemble } from './monitored-ensemble.ts';
 
-/** Each request that is under way listens to the signal; Node suspects a leak above 10. */
-const SIGNAL_LISTENERS_MAX = 1_000;
-const EXAMPLES = `
+/**
+ * Each request in flight adds a listener to the abort signal, and by default Node warns about a leak above 10
+ * listeners.
+ */
+const MAX_SIGNAL_LISTENERS = 1_000;
+const RULE_EXAMPLES = `
 # "off" in place of a limit ends a rule. What else a line can say (docs/alarm-rules.md):
 # in /brokers/ids at least 3 for 2 min
 # in / only name like {kafka,config,locks}
@@ -32,14 +35,14 @@ const EXAMPLES = `
 # webhook https://oapi.dingtalk.com/robot/send?access_token=TOKEN dingtalk secret KEY
 `;
 
-export interface MonitoringRun extends OpenParts {
-  readonly command: MonitoringCommand;
+export interface RunHealthOptions extends OpenEnsembleDeps {
+  readonly command: HealthCommand;
   readonly stdout: NodeJS.WriteStream;
   readonly signal: AbortSignal;
 }
 
-/** @returns the exit code */
-export async function runMonitoring(run: MonitoringRun): Promise<number> {
+/** Runs `zooscope check`, `watch` or `rules` and returns the exit code. */
+export async function runHealthCommand(run: RunHealthOptions): Promise<number> {
   const {
     command,
     command: { options },
@@ -47,33 +50,37 @@ export async function runMonitoring(run: MonitoringRun): Promise<number> {
     stderr,
     signal,
   } = run;
-  installNodeText();
-  setMaxListeners(SIGNAL_LISTENERS_MAX, signal);
-  const say = (message: string): void => stderr(`zooscope: ${oneLine(message)}\n`);
+  installNodeTextRoutines();
+  setMaxListeners(MAX_SIGNAL_LISTENERS, signal);
+  const printMessage = (message: string): void => stderr(`zooscope: ${toSingleLine(message)}\n`);
   try {
-    const rules = await rulesOf(options);
+    const rules = await loadRules(options);
     if (command.verb === 'rules') {
-      stdout.write(rulesText(rules, options));
+      stdout.write(formatRulesOutput(rules, options));
       return 0;
     }
-    const parts = { ...run, rules, options, json: command.at.json, say };
+    const deps = { ...run, rules, options, json: command.at.json, printMessage };
     if (options.test === true)
-      return await sendTest(options.name ?? command.at.access?.connection ?? command.at.connect, parts);
+      return await sendTestAlert(options.name ?? command.at.access?.connection ?? command.at.connect, deps);
     const opened = await openEnsemble(command.at, run);
     const ensemble = new MonitoredEnsemble(opened, options, signal);
-    if (!opened.stands) say(`no session, so no node can be read: ${opened.trouble() ?? 'no server took one in time'}`);
-    return await (command.verb === 'check' ? check : follow)(ensemble, parts).finally(() => ensemble.close());
+    if (!opened.stands) printMessage(`no session, so no node can be read: ${opened.describeFailure() ?? 'no server took one in time'}`);
+    return await (command.verb === 'check' ? check : runHealthMonitor)(ensemble, deps).finally(() => ensemble.close());
   } catch (error) {
     if (error instanceof CancelledError || (signal.aborted && error instanceof ZooError))
       return command.verb === 'watch' ? 0 : signalExitCode('SIGINT');
     if (!(error instanceof UsageError)) throw error;
-    say(error.message);
+    printMessage(error.message);
     return EXIT_USAGE;
   }
 }
 
-/** @throws UsageError */
-async function rulesOf({ rules: file, probe, webhook: url, webhookFormat }: MonitoringOptions): Promise<Rules> {
+/**
+ * Loads the rules file, or the default rules, and applies the command-line options.
+ *
+ * @throws UsageError if the file or an option is invalid.
+ */
+async function loadRules({ rules: file, probe, webhook: url, webhookFormat }: HealthCommandOptions): Promise<AlertRulesConfig> {
   if (url !== undefined && !isWebhookUrl(url))
     throw new UsageError('InvalidParams', '--webhook: expected a URL that begins with https:// or http://');
   if (url === undefined && webhookFormat !== undefined)
@@ -82,7 +89,7 @@ async function rulesOf({ rules: file, probe, webhook: url, webhookFormat }: Moni
       '--webhook-format needs --webhook. In a rules file, add the format after the URL.',
     );
   const webhook = url === undefined ? undefined : formatWebhook({ url, format: webhookFormat ?? 'json', secret: null });
-  const rules = file === undefined ? DEFAULT_RULES : await readRules(file);
+  const rules = file === undefined ? DEFAULT_ALERT_RULES : await readRulesFile(file);
   return {
     ...rules,
     probe: probe ?? rules.probe,
@@ -90,16 +97,16 @@ async function rulesOf({ rules: file, probe, webhook: url, webhookFormat }: Moni
   };
 }
 
-async function readRules(file: string): Promise<Rules> {
-  const bytes = await buffer(createReadStream(file, { end: RULES_BYTES_MAX })).catch((error: unknown) => {
-    throw fileFailure(file, error);
+async function readRulesFile(file: string): Promise<AlertRulesConfig> {
+  const bytes = await buffer(createReadStream(file, { end: MAX_RULES_FILE_BYTES })).catch((error: unknown) => {
+    throw toFileError(file, error);
   });
-  if (bytes.length > RULES_BYTES_MAX)
-    throw new UsageError('FileFailed', `${file}: rules take at most ${RULES_BYTES_MAX / 1000} kB`);
+  if (bytes.length > MAX_RULES_FILE_BYTES)
+    throw new UsageError('FileFailed', `${file}: rules take at most ${MAX_RULES_FILE_BYTES / 1000} kB`);
   const {
     rules,
     problems: [first, ...others],
-  } = parseRulesFile(bytes);
+  } = parseAlertRulesFile(bytes);
   if (first === undefined) return rules;
   const more =
     others.length === 0
@@ -108,15 +115,15 @@ async function readRules(file: string): Promise<Rules> {
           .slice(0, 10)
           .map(({ line }) => line)
           .join(', ')}`;
-  throw new UsageError('InvalidParams', `${file}, ${problemText(first)}${more}`);
+  throw new UsageError('InvalidParams', `${file}, ${formatRuleParseProblem(first)}${more}`);
 }
 
-function rulesText(
-  rules: Rules,
-  { for: tool, release = '3.9', job = 'zookeeper', requestBytesMax = JUTE_MAX_BUFFER_DEFAULT }: MonitoringOptions,
+function formatRulesOutput(
+  rules: AlertRulesConfig,
+  { for: tool, release = '3.9', job = 'zookeeper', requestBytesMax = DEFAULT_JUTE_MAX_BUFFER }: HealthCommandOptions,
 ): string {
-  if (tool === undefined) return formatRules(rules, true) + EXAMPLES;
-  return (tool === 'grafana' ? grafanaDashboard : prometheusRules)(rules, {
+  if (tool === undefined) return formatAlertRules(rules, true) + RULE_EXAMPLES;
+  return (tool === 'grafana' ? buildGrafanaDashboard : formatPrometheusRules)(rules, {
     release,
     job,
     packetBytesMax: requestBytesMax,

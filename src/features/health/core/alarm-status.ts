@@ -1,17 +1,17 @@
 /** Combines the status of an ensemble with its alarms. */
 
-import { isLeaderless, type EnsembleStatus } from '../../../app/core/cluster/ensemble-status.ts';
-import type { Alarm } from '../contract.ts';
-import { AVAILABILITY_RULES } from './rules/rules.ts';
+import { isEnsembleLeaderless, type EnsembleStatus } from '../../../app/core/cluster/ensemble-status.ts';
+import type { HealthAlert } from '../contract.ts';
+import { AVAILABILITY_RULE_NAMES } from './rules/rules.ts';
 
 /**
  * Returns whether the current status shows that an availability alert's problem is over. The alert itself resolves only
  * after a delay.
  */
-export function hasRecovered({ rule, code, servers }: Alarm, { health, states }: EnsembleStatus): boolean {
+export function hasAlertRecovered({ rule, code, servers }: HealthAlert, { health, states }: EnsembleStatus): boolean {
   const anyUp = [...states.values()].includes('up');
   if (rule === 'unreachable') return anyUp;
-  if (code === 'noLeader') return anyUp && !isLeaderless(health);
+  if (code === 'noLeader') return anyUp && !isEnsembleLeaderless(health);
   if (code === 'missing') return anyUp && health.up === health.all;
   if (rule !== 'down') return false;
   const noted = health.notes.flatMap((note) => note.servers);
@@ -19,7 +19,7 @@ export function hasRecovered({ rule, code, servers }: Alarm, { health, states }:
 }
 
 /** Whether an alarm turns the status of its ensemble red. */
-export function isCritical({ tone, rule }: Alarm): boolean {
+export function isCritical({ tone, rule }: HealthAlert): boolean {
   // A missing server is already reflected in the quorum's tone.
   return tone === 'wrong' && rule !== 'down';
 }
@@ -28,5 +28,5 @@ export function isCritical({ tone, rule }: Alarm): boolean {
  * Availability alerts are not counted, because the verdict already covers them. The exception is the alert about two
  * leaders.
  */
-export const isInVerdict = ({ rule, code }: Alarm): boolean =>
-  code !== 'twoLeaders' && AVAILABILITY_RULES.includes(rule);
+export const isInVerdict = ({ rule, code }: HealthAlert): boolean =>
+  code !== 'twoLeaders' && AVAILABILITY_RULE_NAMES.includes(rule);

@@ -1,9 +1,9 @@
 /** Defines the metrics that are collected from each server, and the sample that holds their values. */
 
-import type { Unit } from './units.ts';
+import type { MetricUnit } from './units.ts';
 
-export interface Metric {
-  readonly unit: Unit;
+export interface HealthMetricDefinition {
+  readonly unit: MetricUnit;
   /** How samples are aggregated when downsampling. Metrics that indicate trouble keep their maximum. */
   readonly thin: 'max' | 'mean' | 'sum';
   /** How the servers' values are combined into one value for the ensemble. */
@@ -12,7 +12,7 @@ export interface Metric {
   readonly sparse?: true;
 }
 
-const TABLE = {
+const METRIC_TABLE = {
   latency: { unit: 'ms', thin: 'max', overall: 'leader', sparse: true },
   requests: { unit: 'count', thin: 'mean', overall: 'total' },
   outstanding: { unit: 'count', thin: 'max', overall: 'total' },
@@ -32,15 +32,15 @@ const TABLE = {
   leaderless: { unit: 'ms', thin: 'sum', overall: 'total' },
   errors: { unit: 'count', thin: 'max', overall: 'total' },
   processor: { unit: 'percent', thin: 'mean', overall: 'max' },
-} as const satisfies Record<string, Metric>;
+} as const satisfies Record<string, HealthMetricDefinition>;
 
-export type MetricName = keyof typeof TABLE;
-export const METRICS: Readonly<Record<MetricName, Metric>> = TABLE;
+export type HealthMetricName = keyof typeof METRIC_TABLE;
+export const HEALTH_METRICS: Readonly<Record<HealthMetricName, HealthMetricDefinition>> = METRIC_TABLE;
 /** The metric names in storage order. Add new metrics at the end. */
-export const METRIC_NAMES = Object.keys(TABLE) as readonly MetricName[];
+export const HEALTH_METRIC_NAMES = Object.keys(METRIC_TABLE) as readonly HealthMetricName[];
 
 /** The metrics of all servers at one time, or an aggregate of several such samples. */
-export interface Sample {
+export interface HealthSample {
   readonly atMs: number;
   /** Whether this sample follows the previous one without a gap. */
   readonly joined: boolean;
@@ -59,9 +59,9 @@ export interface Sample {
 }
 
 /** Returns one server's value for a metric, or NaN if it is missing. */
-export function valueOf({ servers, values }: Sample, server: string, metric: MetricName): number {
+export function getSampleValue({ servers, values }: HealthSample, server: string, metric: HealthMetricName): number {
   const index = servers.indexOf(server);
-  return index < 0 ? NaN : (values[index * METRIC_NAMES.length + METRIC_NAMES.indexOf(metric)] ?? NaN);
+  return index < 0 ? NaN : (values[index * HEALTH_METRIC_NAMES.length + HEALTH_METRIC_NAMES.indexOf(metric)] ?? NaN);
 }
 
 /**
@@ -69,13 +69,13 @@ export function valueOf({ servers, values }: Sample, server: string, metric: Met
  *
  * @param leader The leader's index in `values`.
  */
-export function overallOf(metric: MetricName, values: readonly number[], leader: number): number {
+export function aggregateAcrossServers(metric: HealthMetricName, values: readonly number[], leader: number): number {
   const known = values.filter((value) => !Number.isNaN(value));
   if (known.length === 0) return NaN;
-  if (METRICS[metric].overall === 'total') return known.reduce((sum, value) => sum + value);
-  const leaders = METRICS[metric].overall === 'leader' ? (values[leader] ?? NaN) : NaN;
-  return Number.isNaN(leaders) ? Math.max(...known) : leaders;
+  if (HEALTH_METRICS[metric].overall === 'total') return known.reduce((sum, value) => sum + value);
+  const leaderValue = HEALTH_METRICS[metric].overall === 'leader' ? (values[leader] ?? NaN) : NaN;
+  return Number.isNaN(leaderValue) ? Math.max(...known) : leaderValue;
 }
 
 /** Rounds to three decimals, which is more precise than any server's measurements. */
-export const rounded = (value: number): number => Math.round(value * 1000) / 1000;
+export const roundMetricValue = (value: number): number => Math.round(value * 1000) / 1000;

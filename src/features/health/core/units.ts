@@ -1,23 +1,23 @@
 /** Formats and parses metric values with units. The unit symbols are the same in every language. */
 
-import { COUNTS, readAmount, SIZES, SPANS, type Units } from '../../../core/filter/amounts.ts';
+import { COUNT_UNITS, parseAmountWithUnit, SIZE_UNITS, DURATION_UNITS, type UnitFactors } from '../../../core/filter/amounts.ts';
 
-export const SECOND = 1_000;
-export const MINUTE = 60 * SECOND;
-export const HOUR = 60 * MINUTE;
-export const DAY = 24 * HOUR;
+export const MS_PER_SECOND = 1_000;
+export const MS_PER_MINUTE = 60 * MS_PER_SECOND;
+export const MS_PER_HOUR = 60 * MS_PER_MINUTE;
+export const MS_PER_DAY = 24 * MS_PER_HOUR;
 
-export type Unit = 'count' | 'ms' | 'bytes' | 'percent';
+export type MetricUnit = 'count' | 'ms' | 'bytes' | 'percent';
 
-const STEPS: Readonly<Record<Unit, readonly (readonly [sign: string, factor: number])[]>> = {
+const DISPLAY_UNITS: Readonly<Record<MetricUnit, readonly (readonly [sign: string, factor: number])[]>> = {
   count: [['', 1]],
   percent: [['%', 1]],
   ms: [
     [' ms', 1],
-    [' s', SECOND],
-    [' min', MINUTE],
-    [' h', HOUR],
-    [' d', DAY],
+    [' s', MS_PER_SECOND],
+    [' min', MS_PER_MINUTE],
+    [' h', MS_PER_HOUR],
+    [' d', MS_PER_DAY],
   ],
   bytes: [
     [' B', 1],
@@ -26,31 +26,31 @@ const STEPS: Readonly<Record<Unit, readonly (readonly [sign: string, factor: num
     [' GB', 1e9],
   ],
 };
-const TYPED: Readonly<Record<Unit, Units>> = {
-  count: COUNTS,
+const INPUT_UNITS: Readonly<Record<MetricUnit, UnitFactors>> = {
+  count: COUNT_UNITS,
   percent: new Map([['', 1]]),
-  ms: new Map([...SPANS, ['ms', 1]]),
-  bytes: SIZES,
+  ms: new Map([...DURATION_UNITS, ['ms', 1]]),
+  bytes: SIZE_UNITS,
 };
 
-const grouped = (value: number): string =>
+const addThousandsSeparators = (value: number): string =>
   String(value).replace(/^\d+/, (digits) => digits.replace(/\B(?=(\d{3})+$)/g, ','));
 
 /** Formats a rounded value for display, such as `148 ms`, `2.4 s` or `9,840`. */
-export function formatValue(value: number, unit: Unit): string {
-  const [sign, factor] = STEPS[unit].findLast(([, step]) => step === 1 || value >= step) ?? ['', 1];
+export function formatMetricValue(value: number, unit: MetricUnit): string {
+  const [symbol, factor] = DISPLAY_UNITS[unit].findLast(([, step]) => step === 1 || value >= step) ?? ['', 1];
   const scaled = value / factor;
-  return grouped(Number(scaled.toFixed(scaled < 10 ? 1 : 0))) + sign;
+  return addThousandsSeparators(Number(scaled.toFixed(scaled < 10 ? 1 : 0))) + symbol;
 }
 
 /** Formats a value without rounding, so that `parseMetricValue` returns the same number. */
-export function writeValue(value: number, unit: Unit): string {
+export function formatExactMetricValue(value: number, unit: MetricUnit): string {
   if (value === 0 && unit === 'ms') return '0 s';
-  const [sign, factor] = STEPS[unit].findLast(([, step]) => step === 1 || (value >= step && value % step === 0)) ?? [
+  const [symbol, factor] = DISPLAY_UNITS[unit].findLast(([, step]) => step === 1 || (value >= step && value % step === 0)) ?? [
     '',
     1,
   ];
-  return grouped(value / factor) + sign;
+  return addThousandsSeparators(value / factor) + symbol;
 }
 
 /**
@@ -58,9 +58,9 @@ export function writeValue(value: number, unit: Unit): string {
  *
  * @returns Null if the text is not a valid value.
  */
-export function readValue(text: string, unit: Unit): number | null {
+export function parseMetricValue(text: string, unit: MetricUnit): number | null {
   if (text.trim() === '0') return 0;
-  const value = readAmount(unit === 'percent' ? text.replace(/%\s*$/, '') : text, TYPED[unit]);
+  const value = parseAmountWithUnit(unit === 'percent' ? text.replace(/%\s*$/, '') : text, INPUT_UNITS[unit]);
   return value === null || value < 0 || value > (unit === 'percent' ? 100 : 1e12)
     ? null
     : Math.round(value * 1000) / 1000;

@@ -1,23 +1,26 @@
-/** Sends alarms to webhooks and programs. Must hold: an alarm's text is never part of a command line; no error repeats a webhook's path. */
+/**
+ * Sends alerts to webhooks and programs. The text of an alert never becomes part of a command line. Error messages
+ * never include the path of a webhook URL.
+ */
 
 import { spawn } from 'node:child_process';
 import { createHmac } from 'node:crypto';
 import { join } from 'node:path';
 import type { Messenger } from '../service/ports.ts';
-import { killChild } from '../../../platform/processes/windows-command.ts';
-import { RUNTIME_NAME } from '../../../platform/runtime/crypto-library.ts';
+import { killChildProcess } from '../../../platform/processes/windows-command.ts';
+import { CRYPTO_RUNTIME_LABEL } from '../../../platform/runtime/crypto-library.ts';
 import { postJson } from '../../../platform/network/post-json.ts';
 
 const POST_TIMEOUT_MS = 10_000;
 const RUN_TIMEOUT_MS = 30_000;
-const SAID_MAX = 200;
+const MAX_STDERR_CHARS = 200;
 
 class NotDelivered extends Error {}
 
 function describePostError({ code, message }: NodeJS.ErrnoException): string {
   if (/handshake.failure/i.test(message))
-    return `the TLS handshake failed; the server may need a client certificate, or a cipher suite or certificate type that ${RUNTIME_NAME} does not support`;
-  // Node reports a TLS error during a write as EPROTO, and has the reason only in the message.
+    return `the TLS handshake failed; the server may need a client certificate, or a cipher suite or certificate type that ${CRYPTO_RUNTIME_LABEL} does not support`;
+  // Node reports a TLS error during a write as EPROTO, and gives the reason only in the message.
   const tlsReason = /SSL routines:[^:]*:([^:]+)/.exec(message)?.[1];
   return `it cannot be reached (${tlsReason ?? code ?? message})`;
 }
@@ -32,8 +35,12 @@ async function post(address: string, json: string): ReturnType<Messenger['post']
   });
 }
 
-/** Runs a program, or with `shell` a line of the shell, to its end. @throws Error unless that is exit code 0, in time */
-export function runWithInput(
+/**
+ * Runs a program, or a shell command line if `shell` is true, and waits for it to exit.
+ *
+ * @throws Error if the program times out or its exit code is not 0.
+ */
+export function runProgramWithStdin(
   program: string,
   shell: boolean,
   input: string,
@@ -46,7 +53,7 @@ export function runWithInput(
       stdio: ['pipe', 'ignore', 'pipe'],
       windowsHide: true,
     });
-    let said = '';
+    let stderrTail = '';
     const end = (problem: string | null): void => {
       clearTimeout(timer);
       child.stderr.destroy();
@@ -54,29 +61,32 @@ export function runWithInput(
       else reject(new NotDelivered(problem));
     };
     const timer = setTimeout(() => {
-      killChild(child, 'SIGKILL');
+      killChildProcess(child, 'SIGKILL');
       end(`it did not end within ${RUN_TIMEOUT_MS / 1000} s`);
     }, RUN_TIMEOUT_MS);
-    child.stderr.setEncoding('utf8').on('data', (text: string) => (said = (said + text).slice(-SAID_MAX)));
+    child.stderr.setEncoding('utf8').on('data', (text: string) => (stderrTail = (stderrTail + text).slice(-MAX_STDERR_CHARS)));
     child.on('error', ({ code }: NodeJS.ErrnoException) =>
       end(`${program} ${code === 'ENOENT' ? 'does not exist' : `is not executable (${code})`}`),
     );
     child.on('exit', (code) => code === 0 && end(null));
-    child.on('close', (code, signal) => end(`it ended with ${code ?? signal}${said === '' ? '' : `: ${said.trim()}`}`));
-    // It need not read its input.
+    child.on('close', (code, signal) => end(`it ended with ${code ?? signal}${stderrTail === '' ? '' : `: ${stderrTail.trim()}`}`));
+    // Ignore write errors, because the program does not have to read its input.
     child.stdin.on('error', () => undefined).end(`${input}\n`);
   });
 }
 
-/** Rules name only programs that somebody has put into one folder: neither a file that is passed on nor a browser can run others. */
-export function nodeMessenger(dataDirectory: string): Messenger {
+/**
+ * Creates the sender for alerts. Rules can run only programs from the `alarm-commands` directory, so neither a shared
+ * rules file nor a browser client can run arbitrary programs.
+ */
+export function createNodeAlertSender(dataDirectory: string): Messenger {
   return {
     post,
     hmacSha256: (key, message) => createHmac('sha256', key).update(message).digest('base64'),
     run(name, json, env) {
       const file = join(dataDirectory, 'alarm-commands', name);
       const isBatch = process.platform === 'win32' && /\.(bat|cmd)$/i.test(name);
-      return runWithInput(isBatch ? `"${file}"` : file, isBatch, json, env);
+      return runProgramWithStdin(isBatch ? `"${file}"` : file, isBatch, json, env);
     },
   };
 }

@@ -7,25 +7,25 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import { ANYONE, Perms } from '../../../core/model/acl.ts';
+import { WORLD_ANYONE_ID, Perms } from '../../../core/model/acl.ts';
 import { CreateMode } from '../../../core/model/create-mode.ts';
-import { AuthFailedError, CancelledError, isAnswer, ZooError } from '../../../core/model/errors.ts';
+import { AuthFailedError, CancelledError, isKeeperError, ZooError } from '../../../core/model/errors.ts';
 import { EventType } from '../../../core/model/watch.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
-import { formatId } from '../../../core/model/zxid.ts';
-import type { ProbeResult } from '../core/rules/breaches.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
+import type { WriteProbeResult } from '../core/rules/breaches.ts';
 import { throwIfCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
 import type { MonitorTarget } from './target.ts';
 
 /** The name prefix of the probe's ephemeral znodes. */
-export const PROBE_PREFIX = 'zooscope-probe-';
+export const PROBE_NODE_PREFIX = 'zooscope-probe-';
 const TIMEOUT_MS = 10_000;
-const FAILED: ProbeResult = { kind: 'failed' };
-const ACL = [{ perms: Perms.READ | Perms.WRITE, id: ANYONE }];
+const FAILED: WriteProbeResult = { kind: 'failed' };
+const ACL = [{ perms: Perms.READ | Perms.WRITE, id: WORLD_ANYONE_ID }];
 const EMPTY = new Uint8Array(0);
 
 /** Runs the probe, and keeps one session per server open between runs. */
-export class DeliveryProbe {
+export class WatchDeliveryProbe {
   readonly #target: () => MonitorTarget;
   readonly #sessions = new Map<string, Promise<ZooKeeper>>();
 
@@ -38,32 +38,32 @@ export class DeliveryProbe {
    *
    * @throws CancelledError if `signal` aborts.
    */
-  async run(address: ServerAddress, parent: string, signal: CancelSignal): Promise<ProbeResult> {
+  async run(address: ServerAddress, parent: string, signal: CancelSignal): Promise<WriteProbeResult> {
     throwIfCancelled(signal);
     const server = formatServer(address);
     const session = this.#sessions.get(server) ?? this.#target().openSession(address);
     this.#sessions.set(server, session);
-    const work = async (own: CancelSignal): Promise<ProbeResult> => this.#writeAndWait(await session, parent, own);
+    const work = async (timeoutSignal: CancelSignal): Promise<WriteProbeResult> => this.#writeAndWait(await session, parent, timeoutSignal);
     const result = await withTimeout(this.#target().asking.clock, TIMEOUT_MS, signal, work, FAILED).catch(
-      (error: unknown): ProbeResult => {
+      (error: unknown): WriteProbeResult => {
         if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
-        if (isAnswer(error, 'NoNode')) return { kind: 'refused', reason: `${parent} does not exist` };
+        if (isKeeperError(error, 'NoNode')) return { kind: 'refused', reason: `${parent} does not exist` };
         const isRefusal = error.kind === 'answer' || error instanceof AuthFailedError;
         return isRefusal ? { kind: 'refused', reason: `${error.code}, ${parent}` } : FAILED;
       },
     );
-    if (result.kind === 'failed') await this.#end(server);
+    if (result.kind === 'failed') await this.#closeSession(server);
     return result;
   }
 
   /** Closes the sessions on all other servers, which also deletes their znodes. */
-  async keepOnly(servers: readonly string[]): Promise<void> {
+  async closeAllExcept(servers: readonly string[]): Promise<void> {
     await Promise.all(
-      [...this.#sessions.keys()].filter((server) => !servers.includes(server)).map((server) => this.#end(server)),
+      [...this.#sessions.keys()].filter((server) => !servers.includes(server)).map((server) => this.#closeSession(server)),
     );
   }
 
-  async #end(server: string): Promise<void> {
+  async #closeSession(server: string): Promise<void> {
     const session = this.#sessions.get(server);
     this.#sessions.delete(server);
     // Ignore a session that failed to open, because `run` has already reported that failure.
@@ -73,16 +73,16 @@ export class DeliveryProbe {
     );
   }
 
-  async #writeAndWait(client: ZooKeeper, parent: string, signal: CancelSignal): Promise<ProbeResult> {
+  async #writeAndWait(client: ZooKeeper, parent: string, signal: CancelSignal): Promise<WriteProbeResult> {
     const { clock } = this.#target().asking;
     await client.ready({ signal });
-    const path = joinPath(parent, PROBE_PREFIX + formatId(client.sessionId));
+    const path = joinPath(parent, PROBE_NODE_PREFIX + formatHexId(client.sessionId));
     let notify = (): void => undefined;
     const notified = new Promise<void>((resolve) => (notify = resolve));
     const watch = (): Promise<unknown> =>
       client.getData(path, { signal, watch: ({ type }) => type === EventType.NodeDataChanged && notify() });
     await watch().catch(async (error: unknown) => {
-      if (!isAnswer(error, 'NoNode')) throw error;
+      if (!isKeeperError(error, 'NoNode')) throw error;
       await client.create(path, EMPTY, { mode: CreateMode.EPHEMERAL, acl: ACL, signal });
       await watch();
     });

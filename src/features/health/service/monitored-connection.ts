@@ -7,67 +7,67 @@ import type { Clock } from '../../../core/base/clock.ts';
 import type { Logger } from '../../../core/base/logger.ts';
 import { errorMessage } from '../../../core/base/thrown.ts';
 import type { ClusterStatus } from '../../../app/contract/cluster.ts';
-import type { MonitorState } from '../contract.ts';
+import type { HealthMonitorState } from '../contract.ts';
 import { CancelledError } from '../../../core/model/errors.ts';
-import { formatRules, parseRules, problemText } from '../core/rules/rules-file.ts';
-import { DEFAULT_RULES, type Rules } from '../core/rules/rules.ts';
-import { MINUTE, SECOND } from '../core/units.ts';
-import type { RoundReader } from '../../../app/service/cluster/cluster-service.ts';
-import type { Tell } from '../../../app/service/context.ts';
+import { formatAlertRules, parseAlertRules, formatRuleParseProblem } from '../core/rules/rules-file.ts';
+import { DEFAULT_ALERT_RULES, type AlertRulesConfig } from '../core/rules/rules.ts';
+import { MS_PER_MINUTE, MS_PER_SECOND } from '../core/units.ts';
+import type { ClusterMetricsConsumer } from '../../../app/service/cluster/cluster-service.ts';
+import type { EmitEvent } from '../../../app/service/context.ts';
 import type { MonitoringPorts } from './ports.ts';
-import { Monitor } from './monitor.ts';
-import { messageOf, Outbox, receiversOf } from './outbox.ts';
-import { StoredTimeline } from './stored-timeline.ts';
+import { HealthMonitor } from './monitor.ts';
+import { toAlertMessage, AlertOutbox, createAlertReceivers } from './outbox.ts';
+import { StoredHealthTimeline } from './stored-timeline.ts';
 import type { MonitorTarget } from './target.ts';
 
 /** A poll that arrives sooner than this after the last one is ignored, which limits the number of samples per day. */
-const SPACING_MS = 4 * SECOND;
+const MIN_SAMPLE_INTERVAL_MS = 4 * MS_PER_SECOND;
 /** The poll interval while a rule is violated but its alert has not fired yet, so that the alert fires on time. */
-const ALERT_MS = 10 * SECOND;
+const PENDING_ALERT_POLL_MS = 10 * MS_PER_SECOND;
 
-export interface MonitoredParts extends MonitoringPorts {
+export interface MonitoredConnectionDeps extends MonitoringPorts {
   readonly connectionId: string;
   /** The prefix of this connection's file names. */
   readonly key: string;
   readonly target: () => MonitorTarget;
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly tell: Tell;
+  readonly emit: EmitEvent;
 }
 
-type Trouble = MonitorState['troubles'][number];
+type MonitorProblem = HealthMonitorState['troubles'][number];
 
-export class MonitoredConnection implements RoundReader {
-  readonly monitor: Monitor;
-  readonly stored: StoredTimeline;
+export class MonitoredConnection implements ClusterMetricsConsumer {
+  readonly monitor: HealthMonitor;
+  readonly stored: StoredHealthTimeline;
   /** Resolves when the stored rules and history have been loaded. It never rejects. */
   readonly loaded: Promise<unknown>;
-  readonly #parts: MonitoredParts;
-  readonly #outbox: Outbox;
-  readonly #troubles = new Map<string, Trouble>();
+  readonly #parts: MonitoredConnectionDeps;
+  readonly #outbox: AlertOutbox;
+  readonly #problems = new Map<string, MonitorProblem>();
   #busy = false;
 
   /** @param previousClosed Resolves when the previous user of the same files has finished writing them. */
-  constructor(parts: MonitoredParts, after: Promise<unknown>) {
+  constructor(parts: MonitoredConnectionDeps, previousClosed: Promise<unknown>) {
     this.#parts = parts;
-    this.monitor = new Monitor(parts.target, DEFAULT_RULES, parts.logger);
-    this.stored = new StoredTimeline(parts.folder, parts.key);
-    this.#outbox = new Outbox(parts.clock, ({ id }, reason) => {
-      if (reason === null) this.#troubles.delete(`to ${id}`);
-      else this.#troubles.set(`to ${id}`, { part: 'delivery', reason });
-      this.changed();
+    this.monitor = new HealthMonitor(parts.target, DEFAULT_ALERT_RULES, parts.logger);
+    this.stored = new StoredHealthTimeline(parts.folder, parts.key);
+    this.#outbox = new AlertOutbox(parts.clock, ({ id }, reason) => {
+      if (reason === null) this.#problems.delete(`to ${id}`);
+      else this.#problems.set(`to ${id}`, { part: 'delivery', reason });
+      this.emitState();
     });
-    this.loaded = after.then(() =>
-      Promise.all([this.#loadRules().catch(this.#noting('rules')), this.stored.load().catch(this.#noting('history'))]),
+    this.loaded = previousClosed.then(() =>
+      Promise.all([this.#loadRules().catch(this.#recordProblem('rules')), this.stored.load().catch(this.#recordProblem('history'))]),
     );
   }
 
-  state(): MonitorState {
+  state(): HealthMonitorState {
     const {
       alarms: { firing, pending },
       last,
       rules,
-      withoutFigures,
+      serversWithoutMetrics,
       unmeasured,
     } = this.monitor;
     return {
@@ -75,37 +75,37 @@ export class MonitoredConnection implements RoundReader {
       atMs: last?.sample.atMs ?? null,
       alarms: firing,
       pending,
-      withoutFigures,
+      withoutFigures: serversWithoutMetrics,
       unmeasured,
       quietSinceMs: last === null || firing.length > 0 ? null : this.stored.timeline.quietSinceMs(),
-      rules: formatRules(rules, false),
-      troubles: [...this.#troubles.values()],
+      rules: formatAlertRules(rules, false),
+      troubles: [...this.#problems.values()],
     };
   }
 
   /** Sends the current state to the renderer. */
-  changed(): void {
-    this.#parts.tell('health.changed', this.state());
+  emitState(): void {
+    this.#parts.emit('health.changed', this.state());
   }
 
   everyMs(): number {
-    return this.monitor.alarms.pending.length > 0 ? ALERT_MS : MINUTE;
+    return this.monitor.alarms.pending.length > 0 ? PENDING_ALERT_POLL_MS : MS_PER_MINUTE;
   }
 
   async take(status: ClusterStatus): Promise<void> {
-    const { connectionId, target, messenger, clock, logger, tell } = this.#parts;
-    if (this.#busy || Math.abs(status.atMs - (this.monitor.last?.sample.atMs ?? -Infinity)) < SPACING_MS) return;
+    const { connectionId, target, messenger, clock, logger, emit } = this.#parts;
+    if (this.#busy || Math.abs(status.atMs - (this.monitor.last?.sample.atMs ?? -Infinity)) < MIN_SAMPLE_INTERVAL_MS) return;
     this.#busy = true;
     try {
       await this.loaded;
-      const { evidence, events, news } = await this.monitor.take(status);
+      const { evidence, events, news } = await this.monitor.processPoll(status);
       void this.stored
         .add(evidence.sample, events)
-        .then((written) => written && this.#troubles.delete('history'), this.#noting('history'));
-      this.changed();
+        .then((written) => written && this.#problems.delete('history'), this.#recordProblem('history'));
+      this.emitState();
       for (const each of news) {
-        tell('health.news', { connectionId, desktop: this.monitor.rules.desktop, news: each });
-        this.#outbox.send(receiversOf(this.monitor.rules, messenger, clock), messageOf(target().name, each));
+        emit('health.news', { connectionId, desktop: this.monitor.rules.desktop, news: each });
+        this.#outbox.send(createAlertReceivers(this.monitor.rules, messenger, clock), toAlertMessage(target().name, each));
       }
     } catch (error) {
       if (!(error instanceof CancelledError)) logger.log('error', 'a round could not be judged', { error });
@@ -119,15 +119,15 @@ export class MonitoredConnection implements RoundReader {
    *
    * @throws UsageError (FileFailed), in which case the old rules stay in effect.
    */
-  async saveRules(rules: Rules): Promise<void> {
+  async saveRules(rules: AlertRulesConfig): Promise<void> {
     const { folder, key, clock } = this.#parts;
     // Back up a rules file that failed to parse, because its lines may come from a newer release.
-    if (this.#troubles.has('rules'))
-      await folder.log(`${key}.rules-${clock.wallMs()}.bad`).replace(await this.#ruleLines());
-    await folder.log(`${key}.rules`).replace(formatRules(rules, false).trimEnd().split('\n'));
-    for (const name of this.#troubles.keys()) if (name !== 'history') this.#troubles.delete(name);
+    if (this.#problems.has('rules'))
+      await folder.log(`${key}.rules-${clock.wallMs()}.bad`).replace(await this.#readRuleLines());
+    await folder.log(`${key}.rules`).replace(formatAlertRules(rules, false).trimEnd().split('\n'));
+    for (const name of this.#problems.keys()) if (name !== 'history') this.#problems.delete(name);
     await this.monitor.setRules(rules);
-    this.changed();
+    this.emitState();
   }
 
   /** Stops monitoring and writes any pending samples. It never rejects. */
@@ -135,7 +135,7 @@ export class MonitoredConnection implements RoundReader {
     await Promise.allSettled([this.#outbox.close(), this.monitor.close(), this.loaded.then(() => this.stored.flush())]);
   }
 
-  async #ruleLines(): Promise<string[]> {
+  async #readRuleLines(): Promise<string[]> {
     const lines: string[] = [];
     for await (const line of this.#parts.folder.log(`${this.#parts.key}.rules`).read()) lines.push(line);
     return lines;
@@ -145,12 +145,12 @@ export class MonitoredConnection implements RoundReader {
     const {
       rules,
       problems: [problem],
-    } = parseRules((await this.#ruleLines()).join('\n'));
+    } = parseAlertRules((await this.#readRuleLines()).join('\n'));
     await this.monitor.setRules(rules);
-    if (problem !== undefined) this.#noting('rules')(problemText(problem));
+    if (problem !== undefined) this.#recordProblem('rules')(formatRuleParseProblem(problem));
   }
 
-  #noting(part: Trouble['part']): (error: unknown) => void {
-    return (error) => void this.#troubles.set(part, { part, reason: errorMessage(error) });
+  #recordProblem(part: MonitorProblem['part']): (error: unknown) => void {
+    return (error) => void this.#problems.set(part, { part, reason: errorMessage(error) });
   }
 }

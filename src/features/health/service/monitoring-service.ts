@@ -4,83 +4,83 @@ import type { Event } from '../../../core/base/emitter.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
 import { formatConnectString } from '../../../core/client/connect-string.ts';
 import type { monitoringCommands } from '../contract.ts';
-import { kindOfWork, type TransferJob } from '../../../app/contract/jobs.ts';
+import { getTransferJobKind, type TransferJob } from '../../../app/contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { parseRules, problemText } from '../core/rules/rules-file.ts';
-import type { Rules } from '../core/rules/rules.ts';
+import { parseAlertRules, formatRuleParseProblem } from '../core/rules/rules-file.ts';
+import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import type { ClusterService } from '../../../app/service/cluster/cluster-service.ts';
-import { clientOptionsOf, type ConnectionsService } from '../../../app/service/connections/connections-service.ts';
+import { toClientOptions, type ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
-import { saslLoginOf } from '../../../app/service/connections/way.ts';
-import type { HandlersOf, ServiceEvent, Tell } from '../../../app/service/context.ts';
-import type { AskServer, Ports } from '../../../app/service/ports.ts';
+import { createSaslLogin } from '../../../app/service/connections/way.ts';
+import type { HandlersOf, ServiceEvent, EmitEvent } from '../../../app/service/context.ts';
+import type { ServerCommandSender, PlatformPorts } from '../../../app/service/ports.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
-import { askingOf, type Asking } from '../../../app/service/server-queries/asking.ts';
+import { createServerQueryContext, type ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
 import { MonitoredConnection } from './monitored-connection.ts';
-import { receiversOf, testReceivers } from './outbox.ts';
+import { createAlertReceivers, sendTestAlerts } from './outbox.ts';
 import type { MonitoringPorts } from './ports.ts';
-import { runCheckup } from './run-checkup.ts';
+import { runHealthCheck } from './run-checkup.ts';
 import type { MonitorTarget } from './target.ts';
 
-export interface MonitoringParts {
-  readonly ports: Ports;
+export interface HealthServiceDeps {
+  readonly ports: PlatformPorts;
   readonly monitoring: MonitoringPorts | undefined;
   readonly openClient: (options: ClientOptions) => ZooKeeper;
-  readonly askServer: AskServer;
-  readonly askAdmin: AskServer;
+  readonly askServer: ServerCommandSender;
+  readonly askAdmin: ServerCommandSender;
   readonly connections: ConnectionsService;
   readonly cluster: ClusterService;
-  readonly isOnStage: (labId: string) => boolean;
+  readonly isInLab: (labId: string) => boolean;
   readonly isStopped: (labId: string) => boolean;
   readonly profiles: Pick<ProfilesService, 'changed'>;
   readonly events: Event<ServiceEvent>;
-  readonly tell: Tell;
+  readonly emit: EmitEvent;
 }
 
-const keyOf = (profileId: string): string => `c${profileId.replace(/[^A-Za-z0-9]/g, '-')}`;
+const toFilePrefix = (profileId: string): string => `c${profileId.replace(/[^A-Za-z0-9]/g, '-')}`;
 
-function readRules(text: string): Rules {
+function parseRulesOrThrow(text: string): AlertRulesConfig {
   const {
     rules,
     problems: [problem],
-  } = parseRules(text);
-  if (problem !== undefined) throw new UsageError('InvalidParams', `the rules, ${problemText(problem)}`);
+  } = parseAlertRules(text);
+  if (problem !== undefined) throw new UsageError('InvalidParams', `the rules, ${formatRuleParseProblem(problem)}`);
   return rules;
 }
 
 /** Implements the `health.*` calls. */
-export class MonitoringService {
-  readonly #parts: MonitoringParts;
+export class HealthService {
+  readonly #parts: HealthServiceDeps;
   readonly #monitored = new Map<string, MonitoredConnection>();
   readonly #runningJobs = new Set<string>();
   /** Resolves when all stopped monitors have finished closing. */
   #closing: Promise<unknown> = Promise.resolve();
   readonly #stopListening: () => void;
 
-  constructor(parts: MonitoringParts) {
+  constructor(parts: HealthServiceDeps) {
     this.#parts = parts;
     this.#stopListening = parts.events.on((event) => {
-      if (event.name === 'connections.changed') this.#begin(event.payload.connectionId);
-      else if (event.name === 'jobs.changed') this.#noteJob(event.payload);
+      if (event.name === 'connections.changed') this.#startMonitoring(event.payload.connectionId);
+      else if (event.name === 'jobs.changed') this.#recordJobStart(event.payload);
     });
-    parts.connections.onClosed((connectionId) => this.#end(connectionId));
+    parts.connections.onClosed((connectionId) => this.#stopMonitoring(connectionId));
     parts.profiles.changed.on(({ before, now }) => {
-      if (before !== null && now === null) this.#forget(before.id);
+      if (before !== null && now === null) this.#deleteRules(before.id);
     });
   }
 
   readonly handlers: HandlersOf<keyof typeof monitoringCommands> = {
     'health.state': async ({ connectionId }) => (await this.#get(connectionId)).state(),
     'health.span': async ({ connectionId, fromMs, toMs, pointsMax }) =>
-      (await this.#get(connectionId)).stored.timeline.span(fromMs, toMs, pointsMax),
+      (await this.#get(connectionId)).stored.timeline.getTimeSeries(fromMs, toMs, pointsMax),
     'health.saveRules': async ({ connectionId, rules }) =>
-      (await this.#get(connectionId)).saveRules(readRules(rules)).then(() => null),
+      (await this.#get(connectionId)).saveRules(parseRulesOrThrow(rules)).then(() => null),
     'health.check': async ({ connectionId }, { signal }) => {
       const { connections, cluster } = this.#parts;
       const { rules } = (await this.#get(connectionId)).monitor;
       const connection = connections.get(connectionId);
-      const target = this.#targetOf(connection, new Map());
-      return runCheckup(
+      const target = this.#createTarget(connection, new Map());
+      return runHealthCheck(
         {
           target,
           rules,
@@ -96,9 +96,9 @@ export class MonitoringService {
         monitoring,
         connections,
       } = this.#parts;
-      if (monitoring === undefined) throw notMonitored(connectionId);
-      return testReceivers(
-        receiversOf(readRules(rules), monitoring.messenger, clock),
+      if (monitoring === undefined) throw createNotMonitoredError(connectionId);
+      return sendTestAlerts(
+        createAlertReceivers(parseRulesOrThrow(rules), monitoring.messenger, clock),
         connections.get(connectionId).profile.name,
         clock.wallMs(),
       );
@@ -106,7 +106,7 @@ export class MonitoringService {
     'health.silence': async ({ connectionId, key, forMs }) => {
       const monitored = await this.#get(connectionId);
       monitored.monitor.alarms.silence(key, forMs === 0 ? null : this.#parts.ports.clock.wallMs() + forMs);
-      monitored.changed();
+      monitored.emitState();
       return null;
     },
   };
@@ -114,45 +114,45 @@ export class MonitoringService {
   /** Stops the probes and writes any pending samples. */
   async close(): Promise<void> {
     this.#stopListening();
-    for (const connectionId of this.#monitored.keys()) this.#end(connectionId);
+    for (const connectionId of this.#monitored.keys()) this.#stopMonitoring(connectionId);
     await this.#closing;
   }
 
   async #get(connectionId: string): Promise<MonitoredConnection> {
     const monitored = this.#monitored.get(connectionId);
-    if (monitored === undefined) throw notMonitored(connectionId);
+    if (monitored === undefined) throw createNotMonitoredError(connectionId);
     await monitored.loaded;
     return monitored;
   }
 
-  #begin(connectionId: string): void {
+  #startMonitoring(connectionId: string): void {
     const {
       ports: { clock, logger },
       monitoring,
       connections,
       cluster,
-      tell,
+      emit,
     } = this.#parts;
     const connection = connections.find(connectionId);
     if (monitoring === undefined || connection === undefined || this.#monitored.has(connectionId)) return;
-    const refused: Asking['refused'] = new Map();
+    const refused: ServerQueryContext['refused'] = new Map();
     const target = (): MonitorTarget => {
       const labId = connection.profile.labId ?? '';
       return {
-        ...this.#targetOf(connection, refused),
-        inLab: this.#parts.isOnStage(labId),
+        ...this.#createTarget(connection, refused),
+        inLab: this.#parts.isInLab(labId),
         stopped: this.#parts.isStopped(labId),
       };
     };
     const monitored = new MonitoredConnection(
-      { ...monitoring, connectionId, key: keyOf(connection.profile.id), target, clock, logger, tell },
+      { ...monitoring, connectionId, key: toFilePrefix(connection.profile.id), target, clock, logger, emit },
       this.#closing,
     );
     this.#monitored.set(connectionId, monitored);
     cluster.monitor(connectionId, monitored);
   }
 
-  #end(connectionId: string): void {
+  #stopMonitoring(connectionId: string): void {
     const closed = this.#monitored.get(connectionId)?.close();
     this.#closing = this.#closing.then(() => closed);
     this.#monitored.delete(connectionId);
@@ -162,41 +162,41 @@ export class MonitoringService {
    * Deletes the rules of a deleted profile, because they may contain a webhook's secret. Its metrics are removed later,
    * when they expire.
    */
-  #forget(profileId: string): void {
+  #deleteRules(profileId: string): void {
     const { monitoring } = this.#parts;
     const { logger } = this.#parts.ports;
-    monitoring?.folder.remove(`${keyOf(profileId)}.rules`).catch((error: unknown) => logger.log('warn', String(error)));
+    monitoring?.folder.remove(`${toFilePrefix(profileId)}.rules`).catch((error: unknown) => logger.log('warn', String(error)));
   }
 
   /**
    * Adds an event to the timeline when one of the app's own jobs starts, because the job's load shows in the metrics.
    */
-  #noteJob({ jobId, state, dryRun, work }: TransferJob): void {
+  #recordJobStart({ jobId, state, dryRun, work }: TransferJob): void {
     if (state !== 'running') this.#runningJobs.delete(jobId);
     if (state !== 'running' || dryRun || work.kind === 'compare' || this.#runningJobs.has(jobId)) return;
     this.#runningJobs.add(jobId);
     this.#monitored
       .get(work.connectionId)
-      ?.stored.addEvent({ kind: 'job', atMs: this.#parts.ports.clock.wallMs(), job: kindOfWork(work) });
+      ?.stored.addEvent({ kind: 'job', atMs: this.#parts.ports.clock.wallMs(), job: getTransferJobKind(work) });
   }
 
-  #targetOf(connection: OpenConnection, refused: Asking['refused']): MonitorTarget {
+  #createTarget(connection: OpenConnection, refused: ServerQueryContext['refused']): MonitorTarget {
     const { ports, askServer, askAdmin, openClient } = this.#parts;
-    const { client, profile, transport, credentials, waySettings } = connection;
+    const { client, profile, transport, credentials, routeSettings } = connection;
     return {
       name: profile.name,
       client,
       readOnly: profile.readOnly,
       packetBytesMax: profile.juteMaxBuffer,
-      asking: { ...askingOf(connection, askServer, ports.clock, askAdmin), refused },
+      asking: { ...createServerQueryContext(connection, askServer, ports.clock, askAdmin), refused },
       openSession(server) {
         const connectString = formatConnectString({ servers: [server], chroot: client.chroot });
-        const options = clientOptionsOf(
+        const options = toClientOptions(
           { ...ports, transport },
           { ...profile, connectString, canBeReadOnly: false },
           credentials,
         );
-        const session = openClient({ ...options, sasl: saslLoginOf(ports, waySettings) });
+        const session = openClient({ ...options, sasl: createSaslLogin(ports, routeSettings) });
         session.requests.on((record) => connection.logRequest(record));
         return Promise.resolve(session);
       },
@@ -204,5 +204,5 @@ export class MonitoringService {
   }
 }
 
-const notMonitored = (connectionId: string): UsageError =>
+const createNotMonitoredError = (connectionId: string): UsageError =>
   new UsageError('UnknownConnection', `no connection ${connectionId} is monitored`);

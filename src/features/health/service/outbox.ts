@@ -5,38 +5,38 @@
 
 import type { Clock } from '../../../core/base/clock.ts';
 import { errorMessage } from '../../../core/base/thrown.ts';
-import type { AlarmNews } from '../contract.ts';
+import type { AlertTransition } from '../contract.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
-import { oneLine } from '../../../core/model/visible-text.ts';
-import { findingOf } from '../core/rules/breaches.ts';
-import type { Rules } from '../core/rules/rules.ts';
-import { formatValue, MINUTE, SECOND } from '../core/units.ts';
+import { toSingleLine } from '../../../core/model/visible-text.ts';
+import { createHealthFinding } from '../core/rules/breaches.ts';
+import type { AlertRulesConfig } from '../core/rules/rules.ts';
+import { formatMetricValue, MS_PER_MINUTE, MS_PER_SECOND } from '../core/units.ts';
 import { buildWebhookRequest } from '../core/webhooks/request.ts';
-import { findDeliveryFailure } from '../core/webhooks/response.ts';
+import { findWebhookDeliveryFailure } from '../core/webhooks/response.ts';
 import { formatWebhook, getWebhookHost, parseWebhook, type Webhook } from '../core/webhooks/webhook.ts';
-import { findingText, sourceOf, viewOf } from '../core/messages/wording.ts';
-import { createCancel, pause, withTimeout } from '../../../core/tasks/cancel.ts';
+import { formatHealthFinding, getHealthCheckDocsUrl, getViewForFinding } from '../core/messages/wording.ts';
+import { createCancelSource, cancellableSleep, withTimeout } from '../../../core/tasks/cancel.ts';
 import type { Messenger } from './ports.ts';
 
-const AGAIN_AFTER_MS = [5 * SECOND, 30 * SECOND, 2 * MINUTE];
-const WAITING_MAX = 100;
-const LAST_CHANCE_MS = 3 * SECOND;
+const RETRY_DELAYS_MS = [5 * MS_PER_SECOND, 30 * MS_PER_SECOND, 2 * MS_PER_MINUTE];
+const MAX_QUEUE_LENGTH = 100;
+const CLOSE_GRACE_MS = 3 * MS_PER_SECOND;
 
 class DeliveryError extends Error {}
 
 /**
  * Builds the documented JSON payload that receivers get for an alert. Slack and Mattermost display its `text` field.
  */
-export function messageOf(ensemble: string, { state, atMs, alarm }: AlarmNews) {
+export function toAlertMessage(ensemble: string, { state, atMs, alarm }: AlertTransition) {
   const { key, rule, code, tone, confidence, servers, paths, facts, sinceMs } = alarm;
-  const { title, why, next } = findingText(alarm);
-  const lasted = formatValue(Math.max(0, atMs - sinceMs), 'ms');
-  const says =
+  const { title, why, next } = formatHealthFinding(alarm);
+  const duration = formatMetricValue(Math.max(0, atMs - sinceMs), 'ms');
+  const summary =
     state === 'resolved'
-      ? `over after ${lasted}: ${title}`
-      : `${title}${formatConfidenceLabel(confidence)}${atMs > sinceMs ? ` (for ${lasted})` : ''}. ${why} ${next}`;
+      ? `over after ${duration}: ${title}`
+      : `${title}${formatConfidenceLabel(confidence)}${atMs > sinceMs ? ` (for ${duration})` : ''}. ${why} ${next}`;
   // Chat services treat <...> as a mention or link, and znode names are untrusted input.
-  const text = oneLine(`${ensemble}: ${says}`).replace(/<(?=[^\s=])/g, '‹');
+  const text = toSingleLine(`${ensemble}: ${summary}`).replace(/<(?=[^\s=])/g, '‹');
   return {
     version: 1,
     ensemble,
@@ -54,46 +54,46 @@ export function messageOf(ensemble: string, { state, atMs, alarm }: AlarmNews) {
     title,
     why,
     next,
-    view: viewOf(alarm),
-    source: facts['product'] === 'keeper' ? null : sourceOf(rule),
+    view: getViewForFinding(alarm),
+    source: facts['product'] === 'keeper' ? null : getHealthCheckDocsUrl(rule),
     text,
   };
 }
 
-export type AlarmMessage = ReturnType<typeof messageOf>;
+export type AlertMessage = ReturnType<typeof toAlertMessage>;
 
-export interface Receiver {
+export interface AlertReceiver {
   readonly id: string;
   /** A display name that contains no secrets. */
   readonly name: string;
-  send(message: AlarmMessage): Promise<void>;
+  send(message: AlertMessage): Promise<void>;
 }
 
 /** Returns the environment variables that are passed to an alert command. */
-export function environmentOf({ ensemble, state, rule, tone, title, text }: AlarmMessage): Record<string, string> {
+export function toAlertEnvironment({ ensemble, state, rule, tone, title, text }: AlertMessage): Record<string, string> {
   return Object.fromEntries(
     Object.entries({ ensemble, state, rule, tone, title, text }).map(([name, value]) => [
       `ZOOSCOPE_ALARM_${name.toUpperCase()}`,
-      oneLine(value),
+      toSingleLine(value),
     ]),
   );
 }
 
-function createWebhookReceiver(name: string, webhook: Webhook, messenger: Messenger, clock: Clock): Receiver {
+function createWebhookReceiver(name: string, webhook: Webhook, messenger: Messenger, clock: Clock): AlertReceiver {
   return {
     id: formatWebhook(webhook),
     name,
     async send(message) {
       const signer = { nowMs: clock.wallMs(), hmacSha256: messenger.hmacSha256 };
       const { url, body } = buildWebhookRequest(webhook, message, signer);
-      const failure = findDeliveryFailure(webhook, await messenger.post(url, body));
+      const failure = findWebhookDeliveryFailure(webhook, await messenger.post(url, body));
       if (failure !== null) throw new DeliveryError(failure);
     },
   };
 }
 
 /** Creates a receiver for each webhook and command in the rules. */
-export function receiversOf({ webhooks, commands }: Rules, messenger: Messenger, clock: Clock): Receiver[] {
+export function createAlertReceivers({ webhooks, commands }: AlertRulesConfig, messenger: Messenger, clock: Clock): AlertReceiver[] {
   return [
     ...webhooks
       .flatMap((text) => parseWebhook(text) ?? [])
@@ -102,19 +102,19 @@ export function receiversOf({ webhooks, commands }: Rules, messenger: Messenger,
         const position = webhooks.length > 1 ? `${index + 1} at ` : '';
         return createWebhookReceiver(`webhook ${position}${getWebhookHost(webhook)}`, webhook, messenger, clock);
       }),
-    ...commands.map((id): Receiver => ({
+    ...commands.map((id): AlertReceiver => ({
       id,
       name: `command ${id}`,
-      send: (message) => messenger.run(id, JSON.stringify(message), environmentOf(message)),
+      send: (message) => messenger.run(id, JSON.stringify(message), toAlertEnvironment(message)),
     })),
   ];
 }
 
 /** @returns The reason why delivery failed, or null on success. */
-const sendOnce = (receiver: Receiver, message: AlarmMessage): Promise<string | null> =>
+const sendOnce = (receiver: AlertReceiver, message: AlertMessage): Promise<string | null> =>
   receiver.send(message).then(
     () => null,
-    (error: unknown) => oneLine(`${receiver.name}: ${errorMessage(error)}`),
+    (error: unknown) => toSingleLine(`${receiver.name}: ${errorMessage(error)}`),
   );
 
 /**
@@ -122,53 +122,53 @@ const sendOnce = (receiver: Receiver, message: AlarmMessage): Promise<string | n
  *
  * @returns A message for each delivery that failed.
  */
-export async function testReceivers(receivers: readonly Receiver[], ensemble: string, atMs: number): Promise<string[]> {
-  const alarm = { ...findingOf('test', 'note'), key: 'test', rule: 'test', sinceMs: atMs, silentUntilMs: null };
-  const message = messageOf(ensemble, { state: 'firing', atMs, alarm });
+export async function sendTestAlerts(receivers: readonly AlertReceiver[], ensemble: string, atMs: number): Promise<string[]> {
+  const alarm = { ...createHealthFinding('test', 'note'), key: 'test', rule: 'test', sinceMs: atMs, silentUntilMs: null };
+  const message = toAlertMessage(ensemble, { state: 'firing', atMs, alarm });
   return (await Promise.all(receivers.map((receiver) => sendOnce(receiver, message)))).filter(
     (failure) => failure !== null,
   );
 }
 
 /** Keeps a queue of alerts for each receiver, and makes up to four attempts to deliver each alert. */
-export class Outbox {
+export class AlertOutbox {
   readonly #clock: Clock;
-  readonly #tried: (receiver: Receiver, failure: string | null) => void;
-  readonly #queues = new Map<string, AlarmMessage[]>();
-  readonly #cancel = createCancel();
+  readonly #onAttempt: (receiver: AlertReceiver, failure: string | null) => void;
+  readonly #queues = new Map<string, AlertMessage[]>();
+  readonly #cancel = createCancelSource();
   #drained = Promise.resolve();
 
   /** @param onAttempt Called after each delivery attempt, with null if it succeeded. */
-  constructor(clock: Clock, tried: (receiver: Receiver, failure: string | null) => void) {
+  constructor(clock: Clock, onAttempt: (receiver: AlertReceiver, failure: string | null) => void) {
     this.#clock = clock;
-    this.#tried = tried;
+    this.#onAttempt = onAttempt;
   }
 
-  send(receivers: readonly Receiver[], message: AlarmMessage): void {
+  send(receivers: readonly AlertReceiver[], message: AlertMessage): void {
     for (const receiver of receivers) {
       const queue = this.#queues.get(receiver.id);
       if (queue === undefined)
         this.#drained = Promise.all([this.#drained, this.#drain(receiver, [message])]).then(() => undefined);
-      else if (queue.push(message) > WAITING_MAX) queue.shift();
+      else if (queue.push(message) > MAX_QUEUE_LENGTH) queue.shift();
     }
   }
 
   /** Waits up to CLOSE_GRACE_MS for pending deliveries. Nothing is sent after that. */
   async close(): Promise<void> {
-    if (this.#queues.size > 0) await withTimeout(this.#clock, LAST_CHANCE_MS, undefined, () => this.#drained, null);
+    if (this.#queues.size > 0) await withTimeout(this.#clock, CLOSE_GRACE_MS, undefined, () => this.#drained, null);
     this.#cancel.cancel();
   }
 
-  async #drain(receiver: Receiver, queue: AlarmMessage[]): Promise<void> {
+  async #drain(receiver: AlertReceiver, queue: AlertMessage[]): Promise<void> {
     const { signal } = this.#cancel;
     this.#queues.set(receiver.id, queue);
     for (let message = queue.shift(); message !== undefined; message = queue.shift()) {
       for (let attempt = 0; !signal.aborted; attempt++) {
         const failure = await sendOnce(receiver, message);
-        const waitMs = AGAIN_AFTER_MS[attempt];
-        this.#tried(receiver, failure);
+        const waitMs = RETRY_DELAYS_MS[attempt];
+        this.#onAttempt(receiver, failure);
         if (failure === null || waitMs === undefined) break;
-        await pause(this.#clock, waitMs, signal).catch(() => undefined);
+        await cancellableSleep(this.#clock, waitMs, signal).catch(() => undefined);
       }
     }
     this.#queues.delete(receiver.id);

@@ -1,14 +1,14 @@
 /** The ports through which Health stores its data and delivers alerts. */
 
 import type { LogFolder } from '../../../app/service/ports.ts';
-import type { Signer } from '../core/webhooks/request.ts';
+import type { WebhookSigner } from '../core/webhooks/request.ts';
 import type { WebhookResponse } from '../core/webhooks/response.ts';
 
 /** Sends health alerts. Each method ends within seconds, and its errors are one English line without secrets. */
 export interface Messenger {
   /** Posts JSON to a webhook. Resolves for any HTTP status. */
   post(url: string, json: string): Promise<WebhookResponse>;
-  readonly hmacSha256: Signer['hmacSha256'];
+  readonly hmacSha256: WebhookSigner['hmacSha256'];
   /** Runs a program from the folder of alert programs, with the JSON as its standard input. */
   run(name: string, json: string, env: Readonly<Record<string, string>>): Promise<void>;
 }

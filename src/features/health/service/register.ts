@@ -1,7 +1,7 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { monitoringCommands, monitoringEvents } from '../contract.ts';
 import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensembles.ts';
-import { MonitoringService } from './monitoring-service.ts';
+import { HealthService } from './monitoring-service.ts';
 import type { MonitoringPorts } from './ports.ts';
 
 /** Without ports, connections are not monitored. */
@@ -10,8 +10,8 @@ export function createHealthFeature(monitoring: MonitoringPorts | undefined): Ba
     commands: monitoringCommands,
     events: monitoringEvents,
     activate(app) {
-      const { isOnStage, isStopped } = app.registry.get(LOCAL_ENSEMBLES);
-      const service = new MonitoringService({ ...app, monitoring, isOnStage, isStopped });
+      const { isInLab, isStopped } = app.registry.get(LOCAL_ENSEMBLES);
+      const service = new HealthService({ ...app, monitoring, isInLab, isStopped });
       app.hooks.onShutdown('beforeConnections', () => service.close());
       return service.handlers;
     },

@@ -7,47 +7,47 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { ClusterStatus, ServerStatus } from '../../../app/contract/cluster.ts';
-import type { Values } from '../core/sampler.ts';
+import type { ServerMetricValues } from '../core/sampler.ts';
 import { pickFigures } from '../../../app/core/cluster/figures.ts';
-import { SECOND } from '../core/units.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
-import { askAdmin, askWord, refusedBy, type Asking } from '../../../app/service/server-queries/asking.ts';
-import { clientPortOf, connectionsOf } from '../../../app/service/server-queries/parse-admin.ts';
+import { MS_PER_SECOND } from '../core/units.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
+import { queryAdminServer, queryFourLetterCommand, getRefusedCommands, type ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import { parseAdminClientPort, parseAdminConnections } from '../../../app/service/server-queries/parse-admin.ts';
 import {
   hasUnreadableConsLine,
   parseCons,
   type ClientConnection,
 } from '../../../app/service/server-queries/parse-cons.ts';
 
-const SERVERS_AT_ONCE_MAX = 16;
+const MAX_CONCURRENT_SERVERS = 16;
 
 /** Queries one server. Every method may throw CancelledError. */
-export class ServerQuestions {
+export class ServerDetailsQuery {
   /**
    * Marks the servers whose AdminServer has been verified to belong to them. The key is the server's set of refused
    * commands, so the check is repeated when that set is discarded.
    */
   static readonly #confirmed = new WeakSet<Set<string>>();
   readonly address: ServerAddress;
-  readonly #asking: Asking;
+  readonly #queryContext: ServerQueryContext;
   readonly #signal: CancelSignal;
 
-  constructor(asking: Asking, address: ServerAddress, signal: CancelSignal) {
-    this.#asking = asking;
+  constructor(queryContext: ServerQueryContext, address: ServerAddress, signal: CancelSignal) {
+    this.#queryContext = queryContext;
     this.address = address;
     this.#signal = signal;
   }
 
   /** Returns the memory usage as a percentage and the disk usage in bytes. */
-  async resources({ product, version }: ServerStatus): Promise<Values> {
+  async fetchResourceUsage({ product, version }: ServerStatus): Promise<ServerMetricValues> {
     // ZooKeeper 3.4 reports neither value, and logs an error when it receives `dirs`.
     if (version?.startsWith('3.4.') === true) return { memory: NaN, disk: NaN };
     if (product === 'keeper') {
-      const sizes = await this.#pairs('dirs', null);
+      const sizes = await this.#fetchPairs('dirs', null);
       return { memory: NaN, disk: Number(sizes?.get('snapshot_dir_size')) + Number(sizes?.get('log_dir_size')) };
     }
-    const environment = await this.#pairs('envi', 'environment');
-    const dirs = await this.#pairs('dirs', 'dirs');
+    const environment = await this.#fetchPairs('envi', 'environment');
+    const dirs = await this.#fetchPairs('dirs', 'dirs');
     // 3.10 renamed os.memory.* to jvm.memory.* (ZOOKEEPER-4792).
     const memory = (part: string): number =>
       parseFloat(environment?.get(`jvm.memory.${part}`) ?? environment?.get(`os.memory.${part}`) ?? '');
@@ -64,8 +64,8 @@ export class ServerQuestions {
    * Returns the server's settings under the names that `conf` uses. `membership` holds only the ids and roles of the
    * members, because their addresses may differ between servers.
    */
-  async settings(): Promise<Map<string, string> | null> {
-    const pairs = await this.#pairs('conf', 'configuration');
+  async fetchSettings(): Promise<Map<string, string> | null> {
+    const pairs = await this.#fetchPairs('conf', 'configuration');
     if (pairs === null) return null;
     const settings = new Map(
       [...pairs].map(([name, value]) => [
@@ -80,21 +80,21 @@ export class ServerQuestions {
     return members.length === 0 ? settings : settings.set('membership', members.sort().join(' '));
   }
 
-  async clients(): Promise<ClientConnection[] | null> {
-    const text = await askWord(this.#asking, this.address, 'cons', this.#signal);
+  async fetchClients(): Promise<ClientConnection[] | null> {
+    const text = await queryFourLetterCommand(this.#queryContext, this.address, 'cons', this.#signal);
     if (text !== null) return hasUnreadableConsLine(text) ? null : parseCons(text);
-    const fields = await this.#admin('connections');
-    return fields === null ? null : connectionsOf(fields);
+    const fields = await this.#queryAdminServer('connections');
+    return fields === null ? null : parseAdminConnections(fields);
   }
 
-  async snapshotAtMs(): Promise<number | null> {
-    const seconds = Number((await this.#admin('last_snapshot'))?.['timestamp']);
-    return seconds > 0 ? seconds * SECOND : null;
+  async fetchLastSnapshotTime(): Promise<number | null> {
+    const seconds = Number((await this.#queryAdminServer('last_snapshot'))?.['timestamp']);
+    return seconds > 0 ? seconds * MS_PER_SECOND : null;
   }
 
   /** Fetches from the AdminServer the metrics that `mntr` would have returned. */
-  async figures(): Promise<Record<string, number> | null> {
-    const fields = await this.#admin('monitor');
+  async fetchMetrics(): Promise<Record<string, number> | null> {
+    const fields = await this.#queryAdminServer('monitor');
     return fields === null ? null : pickFigures((name) => (typeof fields[name] === 'number' ? fields[name] : null));
   }
 
@@ -104,14 +104,14 @@ export class ServerQuestions {
    * @param command The equivalent AdminServer command, if there is one.
    * @returns Null if no reply contains a pair.
    */
-  async #pairs(word: string, command: string | null): Promise<Map<string, string> | null> {
-    const text = await askWord(this.#asking, this.address, word, this.#signal);
+  async #fetchPairs(word: string, command: string | null): Promise<Map<string, string> | null> {
+    const text = await queryFourLetterCommand(this.#queryContext, this.address, word, this.#signal);
     if (text !== null) {
       const pairs = [...text.matchAll(/^([\w.]+)[=:] ?(.*)$/gm)];
       return pairs.length === 0 ? null : new Map(pairs.map(([, name = '', value = '']) => [name, value]));
     }
     const fields =
-      command !== null && refusedBy(this.#asking, this.address).has(word) ? await this.#admin(command) : null;
+      command !== null && getRefusedCommands(this.#queryContext, this.address).has(word) ? await this.#queryAdminServer(command) : null;
     return fields === null ? null : new Map(Object.entries(fields).map(([name, value]) => [name, String(value)]));
   }
 
@@ -119,16 +119,16 @@ export class ServerQuestions {
    * Sends an AdminServer command. The client port is verified first, because the AdminServer on that host may belong to
    * another ZooKeeper server.
    */
-  async #admin(command: string): ReturnType<typeof askAdmin> {
-    const refused = refusedBy(this.#asking, this.address);
-    if (!ServerQuestions.#confirmed.has(refused)) {
-      const fields = await askAdmin(this.#asking, this.address, 'configuration', this.#signal);
-      if (fields === null || clientPortOf(fields) !== this.address.port) refused.add('admin');
-      else ServerQuestions.#confirmed.add(refused);
+  async #queryAdminServer(command: string): ReturnType<typeof queryAdminServer> {
+    const refused = getRefusedCommands(this.#queryContext, this.address);
+    if (!ServerDetailsQuery.#confirmed.has(refused)) {
+      const fields = await queryAdminServer(this.#queryContext, this.address, 'configuration', this.#signal);
+      if (fields === null || parseAdminClientPort(fields) !== this.address.port) refused.add('admin');
+      else ServerDetailsQuery.#confirmed.add(refused);
     }
-    const fields = await askAdmin(this.#asking, this.address, command, this.#signal);
+    const fields = await queryAdminServer(this.#queryContext, this.address, command, this.#signal);
     // An AdminServer that has replied before was only busy, so do not mark it as unavailable.
-    if (ServerQuestions.#confirmed.has(refused)) refused.delete('admin');
+    if (ServerDetailsQuery.#confirmed.has(refused)) refused.delete('admin');
     return fields;
   }
 }
@@ -139,24 +139,24 @@ export class ServerQuestions {
  * @returns The results, keyed by server.
  * @throws CancelledError if `signal` aborts.
  */
-export async function askServing<T>(
-  asking: Asking,
+export async function queryServingServers<T>(
+  queryContext: ServerQueryContext,
   { servers }: ClusterStatus,
   signal: CancelSignal,
-  ask: (questions: ServerQuestions, status: ServerStatus) => Promise<T>,
+  fetchOne: (query: ServerDetailsQuery, status: ServerStatus) => Promise<T>,
 ): Promise<Map<string, T>> {
-  const serving = asking.servers.flatMap((address) =>
+  const serving = queryContext.servers.flatMap((address) =>
     servers
       .filter(({ server, reach }) => reach === 'up' && server === formatServer(address))
       .map((status) => ({ address, status })),
   );
   return new Map(
-    await mapPooled(
+    await mapWithConcurrency(
       serving,
-      SERVERS_AT_ONCE_MAX,
+      MAX_CONCURRENT_SERVERS,
       signal,
       async ({ address, status }) =>
-        [status.server, await ask(new ServerQuestions(asking, address, signal), status)] as const,
+        [status.server, await fetchOne(new ServerDetailsQuery(queryContext, address, signal), status)] as const,
     ),
   );
 }
@@ -166,16 +166,16 @@ export async function askServing<T>(
  *
  * @throws CancelledError if `signal` aborts.
  */
-export async function withAdminFigures(
-  asking: Asking,
+export async function addAdminServerMetrics(
+  queryContext: ServerQueryContext,
   status: ClusterStatus,
   signal: CancelSignal,
 ): Promise<ClusterStatus> {
-  const told = await askServing(asking, status, signal, async (questions, { refused, product }) =>
-    refused.includes('mntr') && product !== 'keeper' ? questions.figures() : null,
+  const metricsByServer = await queryServingServers(queryContext, status, signal, async (query, { refused, product }) =>
+    refused.includes('mntr') && product !== 'keeper' ? query.fetchMetrics() : null,
   );
   return {
     ...status,
-    servers: status.servers.map((each) => ({ ...each, figures: told.get(each.server) ?? each.figures ?? {} })),
+    servers: status.servers.map((each) => ({ ...each, figures: metricsByServer.get(each.server) ?? each.figures ?? {} })),
   };
 }

@@ -8,71 +8,71 @@ import type { Logger } from '../../../core/base/logger.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ClusterStatus } from '../../../app/contract/cluster.ts';
 import { CancelledError } from '../../../core/model/errors.ts';
-import { valueOf, type Sample } from '../core/metrics.ts';
-import type { BusiestClient, ProbeResult } from '../core/rules/breaches.ts';
-import type { Rules } from '../core/rules/rules.ts';
-import type { Values } from '../core/sampler.ts';
-import { MINUTE, SECOND } from '../core/units.ts';
-import { createCancel, pause } from '../../../core/tasks/cancel.ts';
-import { DeliveryProbe } from './delivery-probe.ts';
-import { checkPathRule, type PathCheck } from './path-rules.ts';
-import { askServing, type ServerQuestions } from './server-details.ts';
-import { isConnected, type MonitorTarget } from './target.ts';
+import { getSampleValue, type HealthSample } from '../core/metrics.ts';
+import type { BusiestClient, WriteProbeResult } from '../core/rules/breaches.ts';
+import type { AlertRulesConfig } from '../core/rules/rules.ts';
+import type { ServerMetricValues } from '../core/sampler.ts';
+import { MS_PER_MINUTE, MS_PER_SECOND } from '../core/units.ts';
+import { createCancelSource, cancellableSleep } from '../../../core/tasks/cancel.ts';
+import { WatchDeliveryProbe } from './delivery-probe.ts';
+import { checkPathRule, type PathRuleCheckResult } from './path-rules.ts';
+import { queryServingServers, type ServerDetailsQuery } from './server-details.ts';
+import { isClientConnected, type MonitorTarget } from './target.ts';
 
-const EVERY_MS = { resources: MINUTE, probe: 10 * SECOND, paths: 0, busiest: 30 * SECOND };
+const CHECK_INTERVAL_MS = { resources: MS_PER_MINUTE, probe: 10 * MS_PER_SECOND, paths: 0, busiest: 30 * MS_PER_SECOND };
 /** A path rule is checked every 20 seconds, or less often if that would read more than 1,000 znodes per minute. */
-const PATH_PACE = { leastMs: 20 * SECOND, perNodeMs: MINUTE / 1_000 };
-const CLIENTS_COMPARED_MS = 2 * SECOND;
+const PATH_RULE_PACING = { leastMs: 20 * MS_PER_SECOND, perNodeMs: MS_PER_MINUTE / 1_000 };
+const CLIENT_RATE_WINDOW_MS = 2 * MS_PER_SECOND;
 
 /** Runs the background checks, and holds their latest results for the next sample. */
-export class SideChecks {
-  probes: ReadonlyMap<string, ProbeResult> = new Map();
-  readonly paths = new Map<string, PathCheck & { readonly dueMs: number }>();
+export class BackgroundHealthChecks {
+  probes: ReadonlyMap<string, WriteProbeResult> = new Map();
+  readonly paths = new Map<string, PathRuleCheckResult & { readonly dueMs: number }>();
   busiest: BusiestClient | null = null;
-  #resources: ReadonlyMap<string, Values> = new Map();
+  #resources: ReadonlyMap<string, ServerMetricValues> = new Map();
   readonly #target: () => MonitorTarget;
   readonly #logger: Logger;
-  readonly #probe: DeliveryProbe;
-  readonly #dueMs = new Map<keyof typeof EVERY_MS, number>();
-  #cancel = createCancel();
+  readonly #probe: WatchDeliveryProbe;
+  readonly #dueMs = new Map<keyof typeof CHECK_INTERVAL_MS, number>();
+  #cancel = createCancelSource();
 
   constructor(target: () => MonitorTarget, logger: Logger) {
     this.#target = target;
     this.#logger = logger;
-    this.#probe = new DeliveryProbe(target);
+    this.#probe = new WatchDeliveryProbe(target);
   }
 
   /** Returns the metrics that the background checks have measured for a server. */
-  valuesOf(server: string): Values {
+  getMetrics(server: string): ServerMetricValues {
     const probe = this.probes.get(server);
     return { ...this.#resources.get(server), ...(probe?.kind === 'delivered' && { probe: probe.ms }) };
   }
 
   /** Starts the checks that are due, without waiting for them. */
-  begin(rules: Rules, status: ClusterStatus, sample: Sample): void {
+  startDueChecks(rules: AlertRulesConfig, status: ClusterStatus, sample: HealthSample): void {
     const { asking, client } = this.#target();
-    if (!isConnected(client)) for (const [rule, result] of this.paths) this.paths.set(rule, { ...result, stale: true });
-    this.#whenDue('resources', async (signal) => {
-      this.#resources = await askServing(asking, status, signal, (questions, own) => questions.resources(own));
+    if (!isClientConnected(client)) for (const [rule, result] of this.paths) this.paths.set(rule, { ...result, stale: true });
+    this.#runIfDue('resources', async (signal) => {
+      this.#resources = await queryServingServers(asking, status, signal, (query, serverStatus) => query.fetchResourceUsage(serverStatus));
     });
-    this.#whenDue('probe', (signal) => this.#runProbe(rules, status, signal));
-    this.#whenDue('paths', (signal) => this.#checkPaths(rules, signal));
+    this.#runIfDue('probe', (signal) => this.#runProbe(rules, status, signal));
+    this.#runIfDue('paths', (signal) => this.#checkPaths(rules, signal));
     const { on, limit } = rules.settings.flood;
-    const busy = status.servers.filter(({ server }) => on && valueOf(sample, server, 'requests') > limit);
+    const busy = status.servers.filter(({ server }) => on && getSampleValue(sample, server, 'requests') > limit);
     if (busy.length === 0) this.busiest = null;
-    else this.#whenDue('busiest', (signal) => this.#findBusiest({ ...status, servers: busy }, signal));
+    else this.#runIfDue('busiest', (signal) => this.#findBusiest({ ...status, servers: busy }, signal));
   }
 
   /** Cancels the running checks and closes the probe's sessions. The next `startDueChecks` starts from scratch. */
   async stop(): Promise<void> {
     this.#cancel.cancel();
-    this.#cancel = createCancel();
+    this.#cancel = createCancelSource();
     this.#dueMs.clear();
     this.probes = new Map();
-    await this.#probe.keepOnly([]);
+    await this.#probe.closeAllExcept([]);
   }
 
-  #whenDue(name: keyof typeof EVERY_MS, work: (signal: CancelSignal) => Promise<void>): void {
+  #runIfDue(name: keyof typeof CHECK_INTERVAL_MS, work: (signal: CancelSignal) => Promise<void>): void {
     const nowMs = this.#target().asking.clock.monotonicMs();
     const { signal } = this.#cancel;
     if (nowMs < (this.#dueMs.get(name) ?? -Infinity)) return;
@@ -81,20 +81,20 @@ export class SideChecks {
       .catch((error: unknown) => {
         if (!(error instanceof CancelledError)) this.#logger.log('error', `monitoring failed at: ${name}`, { error });
       })
-      .then(() => signal.aborted || this.#dueMs.set(name, nowMs + EVERY_MS[name]));
+      .then(() => signal.aborted || this.#dueMs.set(name, nowMs + CHECK_INTERVAL_MS[name]));
   }
 
-  async #runProbe({ probe }: Rules, status: ClusterStatus, signal: CancelSignal): Promise<void> {
+  async #runProbe({ probe }: AlertRulesConfig, status: ClusterStatus, signal: CancelSignal): Promise<void> {
     const { asking, readOnly } = this.#target();
     const members = probe === null || readOnly ? [] : status.servers;
-    await this.#probe.keepOnly(members.map(({ server }) => server));
+    await this.#probe.closeAllExcept(members.map(({ server }) => server));
     const servers = members.filter(({ role }) => role !== 'read-only');
-    this.probes = await askServing(asking, { ...status, servers }, signal, ({ address }) =>
+    this.probes = await queryServingServers(asking, { ...status, servers }, signal, ({ address }) =>
       this.#probe.run(address, probe ?? '/', signal),
     );
   }
 
-  async #checkPaths({ paths, probe }: Rules, signal: CancelSignal): Promise<void> {
+  async #checkPaths({ paths, probe }: AlertRulesConfig, signal: CancelSignal): Promise<void> {
     const { clock } = this.#target().asking;
     for (const known of this.paths.keys()) if (!paths.some(({ text }) => text === known)) this.paths.delete(known);
     for (const rule of paths) {
@@ -103,27 +103,27 @@ export class SideChecks {
       if (result !== null)
         this.paths.set(rule.text, {
           ...result,
-          dueMs: clock.monotonicMs() + Math.max(PATH_PACE.leastMs, result.nodes * PATH_PACE.perNodeMs),
+          dueMs: clock.monotonicMs() + Math.max(PATH_RULE_PACING.leastMs, result.nodes * PATH_RULE_PACING.perNodeMs),
         });
     }
   }
 
   async #findBusiest(status: ClusterStatus, signal: CancelSignal): Promise<void> {
     const { asking } = this.#target();
-    const ratesAt = async (questions: ServerQuestions, server: string): Promise<BusiestClient[]> => {
-      const before = new Map((await questions.clients())?.map(({ address, received }) => [address, received]));
+    const measureClientRates = async (query: ServerDetailsQuery, server: string): Promise<BusiestClient[]> => {
+      const before = new Map((await query.fetchClients())?.map(({ address, received }) => [address, received]));
       if (before.size === 0) return [];
       const startedMs = asking.clock.monotonicMs();
-      await pause(asking.clock, CLIENTS_COMPARED_MS, signal);
-      const clients = (await questions.clients()) ?? [];
-      const seconds = (asking.clock.monotonicMs() - startedMs) / SECOND;
+      await cancellableSleep(asking.clock, CLIENT_RATE_WINDOW_MS, signal);
+      const clients = (await query.fetchClients()) ?? [];
+      const seconds = (asking.clock.monotonicMs() - startedMs) / MS_PER_SECOND;
       return clients.map(({ address, received }) => ({
         server,
         client: address,
         perSecond: ((received ?? 0) - (before.get(address) ?? 0)) / seconds,
       }));
     };
-    const rates = await askServing(asking, status, signal, (questions, { server }) => ratesAt(questions, server));
+    const rates = await queryServingServers(asking, status, signal, (query, { server }) => measureClientRates(query, server));
     this.busiest = [...rates.values()].flat().sort((a, b) => b.perSecond - a.perSecond)[0] ?? null;
   }
 }

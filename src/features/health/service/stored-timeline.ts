@@ -5,19 +5,19 @@
 
 import * as v from 'valibot';
 import { HealthEvent } from '../contract.ts';
-import { EVENTS_MAX, RAW_KEPT_MS, THIN_KEPT_MS, Timeline } from '../core/history/timeline.ts';
-import { METRIC_NAMES, type Sample } from '../core/metrics.ts';
-import { DAY, SECOND } from '../core/units.ts';
+import { MAX_HEALTH_EVENTS, RAW_SAMPLE_RETENTION_MS, DOWNSAMPLED_RETENTION_MS, HealthTimeline } from '../core/history/timeline.ts';
+import { HEALTH_METRIC_NAMES, type HealthSample } from '../core/metrics.ts';
+import { MS_PER_DAY, MS_PER_SECOND } from '../core/units.ts';
 import type { LogFolder } from '../../../app/service/ports.ts';
 
 /** The most data that a crash can lose. Syncing after each sample would disturb servers that share this disk. */
-const FLUSH_MS = 30 * SECOND;
+const FLUSH_INTERVAL_MS = 30 * MS_PER_SECOND;
 /** How long each kind of file is retained. The files are loaded in the order of these keys. */
-const KEPT_MS = { thin: THIN_KEPT_MS, raw: RAW_KEPT_MS, events: THIN_KEPT_MS };
-type Kind = keyof typeof KEPT_MS;
-const FILE = /^(.+)\.(thin|raw|events)\.(\d+)\.v1\.jsonl$/;
+const RETENTION_MS = { thin: DOWNSAMPLED_RETENTION_MS, raw: RAW_SAMPLE_RETENTION_MS, events: DOWNSAMPLED_RETENTION_MS };
+type FileKind = keyof typeof RETENTION_MS;
+const FILE_NAME_PATTERN = /^(.+)\.(thin|raw|events)\.(\d+)\.v1\.jsonl$/;
 
-const StoredSample = v.tuple([
+const StoredSampleSchema = v.tuple([
   v.number(),
   v.boolean(),
   v.nullable(v.string()),
@@ -25,22 +25,22 @@ const StoredSample = v.tuple([
   v.record(v.string(), v.custom<unknown[]>(Array.isArray)),
 ]);
 
-function lineOf({ atMs, joined, leader, epoch, servers, values }: Sample): string {
+function serializeSample({ atMs, joined, leader, epoch, servers, values }: HealthSample): string {
   const rows = servers.map((server, index) => [
     server,
-    values.slice(index * METRIC_NAMES.length, (index + 1) * METRIC_NAMES.length),
+    values.slice(index * HEALTH_METRIC_NAMES.length, (index + 1) * HEALTH_METRIC_NAMES.length),
   ]);
   return JSON.stringify([atMs, joined, leader, epoch, Object.fromEntries(rows)]);
 }
 
-function sampleOf([atMs, joined, leader, epoch, rows]: v.InferOutput<typeof StoredSample>): Sample {
+function toSample([atMs, joined, leader, epoch, rows]: v.InferOutput<typeof StoredSampleSchema>): HealthSample {
   const values: number[] = [];
   for (const row of Object.values(rows))
-    METRIC_NAMES.forEach((_name, index) => values.push(typeof row[index] === 'number' ? row[index] : NaN));
+    HEALTH_METRIC_NAMES.forEach((_name, index) => values.push(typeof row[index] === 'number' ? row[index] : NaN));
   return { atMs, joined, leader, epoch, servers: Object.keys(rows), values };
 }
 
-function parsed<T>(schema: v.GenericSchema<unknown, T>, line: string): T | null {
+function parseLine<T>(schema: v.GenericSchema<unknown, T>, line: string): T | null {
   try {
     return v.parse(schema, JSON.parse(line));
   } catch {
@@ -52,12 +52,12 @@ function parsed<T>(schema: v.GenericSchema<unknown, T>, line: string): T | null 
  * The health timeline of one saved connection. Methods that use the disk may throw UsageError (FileFailed), but the
  * timeline in memory stays complete.
  */
-export class StoredTimeline {
-  readonly timeline = new Timeline();
+export class StoredHealthTimeline {
+  readonly timeline = new HealthTimeline();
   readonly #folder: LogFolder;
   readonly #key: string;
   /** The lines that have not been written yet, keyed by file name. */
-  #waiting = new Map<string, string[]>();
+  #pendingLines = new Map<string, string[]>();
   #writing: Promise<unknown> = Promise.resolve();
   #flushedMs = 0;
   #day = 0;
@@ -72,8 +72,8 @@ export class StoredTimeline {
   /** Loads the stored files. Call it once, before anything is added. */
   async load(): Promise<void> {
     const names = [...(await this.#folder.names())].sort();
-    for (const kind of Object.keys(KEPT_MS) as Kind[]) {
-      for (const name of names.filter((each) => FILE.test(each) && each.startsWith(`${this.#key}.${kind}.`))) {
+    for (const kind of Object.keys(RETENTION_MS) as FileKind[]) {
+      for (const name of names.filter((each) => FILE_NAME_PATTERN.test(each) && each.startsWith(`${this.#key}.${kind}.`))) {
         for await (const line of this.#folder.log(name).read()) this.#loadLine(kind, line);
       }
     }
@@ -84,11 +84,11 @@ export class StoredTimeline {
    *
    * @returns True if they were written to disk now, false if they were only buffered.
    */
-  async add(sample: Sample, events: readonly HealthEvent[]): Promise<boolean> {
-    this.#remember(sample);
-    this.#queue('raw', sample.atMs, lineOf(sample));
+  async add(sample: HealthSample, events: readonly HealthEvent[]): Promise<boolean> {
+    this.#addToTimeline(sample);
+    this.#queue('raw', sample.atMs, serializeSample(sample));
     for (const event of events) this.addEvent(event);
-    if (events.length === 0 && Math.abs(sample.atMs - this.#flushedMs) < FLUSH_MS) return false;
+    if (events.length === 0 && Math.abs(sample.atMs - this.#flushedMs) < FLUSH_INTERVAL_MS) return false;
     this.#flushedMs = sample.atMs;
     // Prune even if the flush fails, because the disk may be full.
     await this.flush().finally(() => this.#prune(sample.atMs));
@@ -97,48 +97,48 @@ export class StoredTimeline {
 
   addEvent(event: HealthEvent): void {
     this.timeline.addEvent(event);
-    if (this.#eventsToday++ < EVENTS_MAX) this.#queue('events', event.atMs, JSON.stringify(event));
+    if (this.#eventsToday++ < MAX_HEALTH_EVENTS) this.#queue('events', event.atMs, JSON.stringify(event));
   }
 
   flush(): Promise<void> {
-    const waiting = this.#waiting;
-    this.#waiting = new Map();
-    const mine = this.#writing.then(async () => {
-      for (const [name, lines] of waiting) {
+    const pendingLines = this.#pendingLines;
+    this.#pendingLines = new Map();
+    const write = this.#writing.then(async () => {
+      for (const [name, lines] of pendingLines) {
         const log = this.#folder.log(name);
         await log.append(lines).finally(() => log.close());
       }
     });
-    this.#writing = mine.catch(() => undefined);
-    return mine;
+    this.#writing = write.catch(() => undefined);
+    return write;
   }
 
-  #loadLine(kind: Kind, line: string): void {
-    const event = kind === 'events' ? parsed(HealthEvent, line) : null;
-    const stored = kind === 'events' ? null : parsed(StoredSample, line);
+  #loadLine(kind: FileKind, line: string): void {
+    const event = kind === 'events' ? parseLine(HealthEvent, line) : null;
+    const stored = kind === 'events' ? null : parseLine(StoredSampleSchema, line);
     if (event !== null) this.timeline.addEvent(event);
-    else if (stored !== null && kind === 'thin') this.timeline.addThin(sampleOf(stored));
-    else if (stored !== null) this.#remember(sampleOf(stored));
+    else if (stored !== null && kind === 'thin') this.timeline.addDownsampled(toSample(stored));
+    else if (stored !== null) this.#addToTimeline(toSample(stored));
   }
 
-  #remember(sample: Sample): void {
+  #addToTimeline(sample: HealthSample): void {
     const thin = this.timeline.add(sample);
-    if (thin !== null) this.#queue('thin', thin.atMs, lineOf(thin));
+    if (thin !== null) this.#queue('thin', thin.atMs, serializeSample(thin));
   }
 
-  #queue(kind: Kind, atMs: number, line: string): void {
-    const name = `${this.#key}.${kind}.${Math.floor(atMs / DAY)}.v1.jsonl`;
-    if (this.#waiting.get(name)?.push(line) === undefined) this.#waiting.set(name, [line]);
+  #queue(kind: FileKind, atMs: number, line: string): void {
+    const name = `${this.#key}.${kind}.${Math.floor(atMs / MS_PER_DAY)}.v1.jsonl`;
+    if (this.#pendingLines.get(name)?.push(line) === undefined) this.#pendingLines.set(name, [line]);
   }
 
   /** Deletes expired files once a day, including those of connections that are no longer opened. */
   async #prune(nowMs: number): Promise<void> {
-    if (this.#day === Math.floor(nowMs / DAY)) return;
-    this.#day = Math.floor(nowMs / DAY);
+    if (this.#day === Math.floor(nowMs / MS_PER_DAY)) return;
+    this.#day = Math.floor(nowMs / MS_PER_DAY);
     this.#eventsToday = 0;
     for (const name of await this.#folder.names()) {
-      const [, , kind, day] = FILE.exec(name) ?? [];
-      if (kind !== undefined && (Number(day) + 1) * DAY <= nowMs - KEPT_MS[kind as Kind])
+      const [, , kind, day] = FILE_NAME_PATTERN.exec(name) ?? [];
+      if (kind !== undefined && (Number(day) + 1) * MS_PER_DAY <= nowMs - RETENTION_MS[kind as FileKind])
         await this.#folder.remove(name);
     }
   }

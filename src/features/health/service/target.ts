@@ -2,14 +2,14 @@
 
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import type { Asking } from '../../../app/service/server-queries/asking.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
 
 /** The monitored ensemble. Fetch it again for each use, because its session, servers and settings may change. */
 export interface MonitorTarget {
   /** The name of the ensemble in alert messages. */
   readonly name: string;
   readonly client: ZooKeeper;
-  readonly asking: Asking;
+  readonly asking: ServerQueryContext;
   readonly readOnly: boolean;
   /** Whether the servers are already known to require a login that the session does not have. */
   readonly lacksLogin?: boolean;
@@ -27,4 +27,4 @@ export interface MonitorTarget {
 }
 
 /** Returns whether the client is connected, so that a request would be sent immediately. */
-export const isConnected = ({ state }: ZooKeeper): boolean => state === 'connected' || state === 'connectedReadOnly';
+export const isClientConnected = ({ state }: ZooKeeper): boolean => state === 'connected' || state === 'connectedReadOnly';

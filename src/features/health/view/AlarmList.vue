@@ -1,71 +1,71 @@
 <script setup lang="ts">
 /** Lists the firing alerts with their start time, impact and suggested action. Pending alerts are listed below them. */
 import { computed } from 'vue';
-import type { Alarm, MonitorState } from '../contract.ts';
-import { hasRecovered } from '../core/alarm-status.ts';
-import type { RuleName } from '../core/rules/rules.ts';
-import { HOUR } from '../core/units.ts';
-import { wordFinding } from './monitoring-text.ts';
+import type { HealthAlert, HealthMonitorState } from '../contract.ts';
+import { hasAlertRecovered } from '../core/alarm-status.ts';
+import type { AlertRuleName } from '../core/rules/rules.ts';
+import { MS_PER_HOUR } from '../core/units.ts';
+import { localizeHealthFinding } from './monitoring-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { useHealthStore } from '../../../app/view/stores/status-store.ts';
-import { useMonitoringStore } from './store.ts';
+import { useEnsembleStatusStore } from '../../../app/view/stores/status-store.ts';
+import { useHealthStore } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
-import FindingAdvice from './FindingAdvice.vue';
+import HealthFindingAdvice from './FindingAdvice.vue';
 
-const { state, servers } = defineProps<{ state: MonitorState; servers: readonly string[] }>();
+const { state, servers } = defineProps<{ state: HealthMonitorState; servers: readonly string[] }>();
 const { t } = useText();
 const { shortTime, time } = useFormat();
-const monitoring = useMonitoringStore();
-const ensembles = useHealthStore();
+const healthStore = useHealthStore();
+const ensembleStatus = useEnsembleStatusStore();
 const toasts = useToastsStore();
-function isOver(alarm: Alarm): boolean {
-  const status = ensembles.of(state.connectionId);
-  return status !== null && hasRecovered(alarm, status);
+function isRecovered(alert: HealthAlert): boolean {
+  const status = ensembleStatus.of(state.connectionId);
+  return status !== null && hasAlertRecovered(alert, status);
 }
-const alarms = computed(() => state.alarms.map((alarm) => ({ alarm, ...wordFinding(alarm, servers) })));
-const pending = computed(() => state.pending.filter((alarm) => !isOver(alarm)));
+const alerts = computed(() => state.alarms.map((alert) => ({ alarm: alert, ...localizeHealthFinding(alert, servers) })));
+const pending = computed(() => state.pending.filter((alert) => !isRecovered(alert)));
 const unmeasured = computed(() =>
-  state.unmeasured.map((rule) => t(`health.rules.names.${rule as RuleName}`)).join(t('common.between')),
+  state.unmeasured.map((rule) => t(`health.rules.names.${rule as AlertRuleName}`)).join(t('common.between')),
 );
-const when = (atMs: number): { time: string } => ({ time: shortTime(atMs, state.atMs ?? atMs) });
+const toTimeParam = (atMs: number): { time: string } => ({ time: shortTime(atMs, state.atMs ?? atMs) });
 
-function toggleSilence({ key, silentUntilMs }: Alarm): void {
-  monitoring
-    .silence(state.connectionId, key, silentUntilMs === null ? HOUR : 0)
-    .catch((thrown: unknown) => toasts.fail(t('health.actionFailed'), thrown));
+function toggleSilence({ key, silentUntilMs }: HealthAlert): void {
+  healthStore
+    .silence(state.connectionId, key, silentUntilMs === null ? MS_PER_HOUR : 0)
+    .catch((thrown: unknown) => toasts.showError(t('health.actionFailed'), thrown));
 }
 </script>
 
 <template>
-  <p v-if="alarms.length + pending.length === 0" class="muted">{{ t('health.alarms.none') }}</p>
+  <p v-if="alerts.length + pending.length === 0" class="muted">{{ t('health.alarms.none') }}</p>
   <ul>
-    <template v-for="{ alarm, title, why, next } in alarms" :key="alarm.key">
+    <template v-for="{ alarm: alert, title, why, next } in alerts" :key="alert.key">
       <FindingRow
-        :tone="isOver(alarm) ? 'note' : alarm.tone"
-        :confidence="alarm.confidence"
+        :tone="isRecovered(alert) ? 'note' : alert.tone"
+        :confidence="alert.confidence"
         :title="title"
-        :text="isOver(alarm) ? t('health.alarms.recovered') : why"
-        >{{ title }} <span class="muted since">{{ t('health.alarms.since', when(alarm.sinceMs)) }}</span></FindingRow
+        :text="isRecovered(alert) ? t('health.alarms.recovered') : why"
+        >{{ title }} <span class="muted since">{{ t('health.alarms.since', toTimeParam(alert.sinceMs)) }}</span></FindingRow
       >
-      <FindingAdvice :connection-id="state.connectionId" :finding="alarm" :point="alarm.rule" :advice="next">
-        <button type="button" class="link" @click="toggleSilence(alarm)">
+      <HealthFindingAdvice :connection-id="state.connectionId" :finding="alert" :point="alert.rule" :advice="next">
+        <button type="button" class="link" @click="toggleSilence(alert)">
           {{
-            alarm.silentUntilMs === null
+            alert.silentUntilMs === null
               ? t('health.alarms.silence')
-              : t('health.alarms.silent', when(alarm.silentUntilMs))
+              : t('health.alarms.silent', toTimeParam(alert.silentUntilMs))
           }}
         </button>
-      </FindingAdvice>
+      </HealthFindingAdvice>
     </template>
     <FindingRow
-      v-for="alarm in pending"
-      :confidence="alarm.confidence"
-      :key="`pending ${alarm.key}`"
+      v-for="alert in pending"
+      :confidence="alert.confidence"
+      :key="`pending ${alert.key}`"
       tone="note"
-      :title="wordFinding(alarm, servers).title"
-      :text="t('health.alarms.pending', { time: time(alarm.sinceMs) })"
+      :title="localizeHealthFinding(alert, servers).title"
+      :text="t('health.alarms.pending', { time: time(alert.sinceMs) })"
     />
     <FindingRow v-if="unmeasured" tone="note" :title="t('health.alarms.unmeasured')" :text="unmeasured" />
     <FindingRow

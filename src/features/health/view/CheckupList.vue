@@ -4,21 +4,21 @@
  * are collapsed.
  */
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
-import type { Checkup, HealthFinding } from '../contract.ts';
+import type { HealthCheckReport, HealthFinding } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { pointText, reportText, type ReportWords } from '../core/messages/wording.ts';
-import { wordConfidence, wordFinding } from './monitoring-text.ts';
+import { formatHealthCheckLine, formatHealthCheckReport, type HealthReportFormatter } from '../core/messages/wording.ts';
+import { formatConfidenceSuffix, localizeHealthFinding } from './monitoring-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
-import { useMonitoringStore } from './store.ts';
+import { toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
+import { useHealthStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
-import FindingAdvice from './FindingAdvice.vue';
-import { saveText } from './save-files.ts';
+import HealthFindingAdvice from './FindingAdvice.vue';
+import { saveTextAsFile } from './save-files.ts';
 
-const FOLDED = ['unknown', 'fine'] as const;
+const COLLAPSED_STATES = ['unknown', 'fine'] as const;
 
 const { connectionId, name, servers } = defineProps<{
   connectionId: string;
@@ -27,55 +27,55 @@ const { connectionId, name, servers } = defineProps<{
 }>();
 const { t } = useText();
 const { time, dateTime } = useFormat();
-const monitoring = useMonitoringStore();
+const healthStore = useHealthStore();
 const running = shallowRef<AbortController | null>(null);
 const failure = shallowRef<Failure | null>(null);
-const opened = ref<number>(-1);
+const expandedIndex = ref<number>(-1);
 
-const checkup = computed(() => monitoring.checkupOf(connectionId));
-const pointsIn = (wanted: string): Checkup['points'] =>
-  checkup.value?.points.filter(({ state }) => state === wanted) ?? [];
-const words: ReportWords = {
+const report = computed(() => healthStore.getCheckReport(connectionId));
+const getChecksInState = (checkState: string): HealthCheckReport['points'] =>
+  report.value?.points.filter(({ state }) => state === checkState) ?? [];
+const formatter: HealthReportFormatter = {
   heading: (state) => t(`health.headings.${state}`),
   point: (point) => t(`health.points.${point}`),
   notKnown: (point, reason, needs) =>
     t('health.notKnown', { point, reason: t(`health.reasons.${reason}`, { needs }) }),
-  confidence: wordConfidence,
-  finding: (finding) => wordFinding(finding, servers),
+  confidence: formatConfidenceSuffix,
+  finding: (finding) => localizeHealthFinding(finding, servers),
 };
-const isAlarm = ({ code, facts }: HealthFinding): boolean =>
-  monitoring.of(connectionId)?.alarms.some((alarm) => alarm.code === code && alarm.facts['rule'] === facts['rule']) ??
+const isFiringAlert = ({ code, facts }: HealthFinding): boolean =>
+  healthStore.of(connectionId)?.alarms.some((alert) => alert.code === code && alert.facts['rule'] === facts['rule']) ??
   false;
 const rows = computed(() =>
-  checkup.value?.points.flatMap(({ point, findings }) =>
-    findings.map((finding) => ({ point, finding, ...wordFinding(finding, servers) })),
+  report.value?.points.flatMap(({ point, findings }) =>
+    findings.map((finding) => ({ point, finding, ...localizeHealthFinding(finding, servers) })),
   ),
 );
-const summary = ({ points, atMs, requests }: Checkup): string =>
+const formatSummary = ({ points, atMs, requests }: HealthCheckReport): string =>
   t('health.checkup.summary', {
     all: points.length,
-    wrong: pointsIn('wrong').length,
-    risky: pointsIn('risky').length,
-    unknown: pointsIn('unknown').length,
+    wrong: getChecksInState('wrong').length,
+    risky: getChecksInState('risky').length,
+    unknown: getChecksInState('unknown').length,
     time: time(atMs),
     requests,
   });
 
 async function run(): Promise<void> {
-  const own = new AbortController();
-  running.value = own;
+  const controller = new AbortController();
+  running.value = controller;
   failure.value = null;
-  opened.value = -1;
-  await monitoring
-    .check(connectionId, own.signal)
-    .catch((thrown: unknown) => (failure.value = isCancelled(thrown) ? null : failureOf(thrown)));
+  expandedIndex.value = -1;
+  await healthStore
+    .runChecks(connectionId, controller.signal)
+    .catch((thrown: unknown) => (failure.value = isCancelledCall(thrown) ? null : toUiFailure(thrown)));
   running.value = null;
 }
 onBeforeUnmount(() => running.value?.abort());
 
-function saveReport(whole: Checkup): void {
-  const text = reportText(whole, words);
-  saveText(`${name}-check-up.txt`, `${name}, ${dateTime(whole.atMs)}\n${summary(whole)}\n\n${text}`);
+function saveReport(completedReport: HealthCheckReport): void {
+  const text = formatHealthCheckReport(completedReport, formatter);
+  saveTextAsFile(`${name}-check-up.txt`, `${name}, ${dateTime(completedReport.atMs)}\n${formatSummary(completedReport)}\n\n${text}`);
 }
 </script>
 
@@ -84,18 +84,18 @@ function saveReport(whole: Checkup): void {
     <header>
       <h3 class="part-title">{{ t('health.checkup.title') }}</h3>
       <Button size="small" @click="running ? running.abort() : run()">{{
-        t(running ? 'common.cancel' : checkup ? 'health.checkup.again' : 'health.checkup.run')
+        t(running ? 'common.cancel' : report ? 'health.checkup.again' : 'health.checkup.run')
       }}</Button>
     </header>
     <p class="muted" role="status">
-      {{ running ? t('health.checkup.running') : checkup ? summary(checkup) : t('health.checkup.about') }}
+      {{ running ? t('health.checkup.running') : report ? formatSummary(report) : t('health.checkup.about') }}
     </p>
     <ErrorNote v-if="failure" :failure="failure" :title="t('health.checkup.failed')" />
-    <template v-if="checkup">
+    <template v-if="report">
       <ul>
         <template v-for="({ point, finding, title, why, next }, index) in rows" :key="index">
           <FindingRow
-            v-if="isAlarm(finding)"
+            v-if="isFiringAlert(finding)"
             :confidence="finding.confidence"
             :tone="finding.tone"
             :title="title"
@@ -108,10 +108,10 @@ function saveReport(whole: Checkup): void {
             :title="title"
             :text="why"
             :repair="t('health.checkup.repair')"
-            @repair="opened = opened === index ? -1 : index"
+            @repair="expandedIndex = expandedIndex === index ? -1 : index"
           />
-          <FindingAdvice
-            v-if="opened === index"
+          <HealthFindingAdvice
+            v-if="expandedIndex === index"
             :connection-id="connectionId"
             :finding="finding"
             :point="point"
@@ -119,17 +119,17 @@ function saveReport(whole: Checkup): void {
           />
         </template>
       </ul>
-      <details v-for="state in FOLDED.filter((each) => pointsIn(each).length > 0)" :key="state" class="muted">
+      <details v-for="state in COLLAPSED_STATES.filter((each) => getChecksInState(each).length > 0)" :key="state" class="muted">
         <summary>
           {{
-            t('health.checkup.group', { heading: t(`health.headings.${state}`), count: pointsIn(state).length })
+            t('health.checkup.group', { heading: t(`health.headings.${state}`), count: getChecksInState(state).length })
           }}
         </summary>
         <ul>
-          <li v-for="each in pointsIn(state)" :key="each.point">{{ pointText(each, words) }}</li>
+          <li v-for="each in getChecksInState(state)" :key="each.point">{{ formatHealthCheckLine(each, formatter) }}</li>
         </ul>
       </details>
-      <button type="button" class="link report" @click="saveReport(checkup)">
+      <button type="button" class="link report" @click="saveReport(report)">
         {{ t('health.checkup.report') }}
       </button>
     </template>

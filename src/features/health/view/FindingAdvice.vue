@@ -2,7 +2,7 @@
 /** Shows the suggested action for a finding, with links to the related view and to Apache's documentation. */
 import { computed } from 'vue';
 import type { HealthFinding } from '../contract.ts';
-import { findSource, viewOf } from '../core/messages/wording.ts';
+import { getFindingDocsUrl, getViewForFinding } from '../core/messages/wording.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
@@ -14,8 +14,8 @@ const { connectionId, finding, point } = defineProps<{
 }>();
 const { t } = useText();
 const workbench = useWorkbenchStore();
-const view = computed(() => viewOf(finding));
-const source = computed(() => findSource(point, finding));
+const view = computed(() => getViewForFinding(finding));
+const sourceUrl = computed(() => getFindingDocsUrl(point, finding));
 
 function show(): void {
   if (view.value === 'node') workbench.openNode(connectionId, finding.paths[0] ?? '/');
@@ -30,7 +30,7 @@ function show(): void {
     <button v-if="view !== 'health'" type="button" class="link" @click="show">
       {{ t(`health.open.${view}`) }}
     </button>
-    <a v-if="source" class="link" :href="source" target="_blank" rel="noreferrer">{{ t('health.open.source') }}</a>
+    <a v-if="sourceUrl" class="link" :href="sourceUrl" target="_blank" rel="noreferrer">{{ t('health.open.source') }}</a>
     <slot />
   </li>
 </template>

@@ -1,37 +1,37 @@
 <script setup lang="ts">
 /** Charts all metrics, leaders and events on one time axis. Hover to read values, and drag to zoom. */
 import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue';
-import type { HealthSpan } from '../contract.ts';
-import { THIN_STEP_MS } from '../core/history/timeline.ts';
-import { METRICS } from '../core/metrics.ts';
-import type { Rules } from '../core/rules/rules.ts';
-import { DAY, formatValue, MINUTE } from '../core/units.ts';
-import { shortName } from './monitoring-text.ts';
+import type { HealthTimeSeries } from '../contract.ts';
+import { DOWNSAMPLE_INTERVAL_MS } from '../core/history/timeline.ts';
+import { HEALTH_METRICS } from '../core/metrics.ts';
+import type { AlertRulesConfig } from '../core/rules/rules.ts';
+import { MS_PER_DAY, formatMetricValue, MS_PER_MINUTE } from '../core/units.ts';
+import { getShortServerName } from './monitoring-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import {
-  figuresAt,
-  LAYOUT,
-  nearest,
-  rowsOf,
-  STROKES,
-  termsOf,
-  textWidth,
-  ticksOf,
-  timeAt,
-  xOf,
-  yOf,
-  type ChartRow,
+  getMetricValuesAt,
+  HEALTH_CHART_LAYOUT,
+  findNearestIndex,
+  buildHealthChartRows,
+  CHART_LINE_STYLES,
+  buildLeaderTermBands,
+  estimateTextWidth,
+  computeTimeAxisTicks,
+  chartXToTime,
+  timeToChartX,
+  valueToChartY,
+  type HealthChartRow,
 } from './chart-geometry.ts';
-import { eventText } from './event-text.ts';
+import { formatHealthEvent } from './event-text.ts';
 
-const DRAG_LEAST = 6;
-const NAME_WIDTH_MAX = 60;
+const MIN_DRAG_PX = 6;
+const MAX_NAME_WIDTH_PX = 60;
 
 const { span, before, rules, zoomed } = defineProps<{
-  span: HealthSpan;
-  before: HealthSpan | null;
-  rules: Rules;
+  span: HealthTimeSeries;
+  before: HealthTimeSeries | null;
+  rules: AlertRulesConfig;
   zoomed: boolean;
 }>();
 const emit = defineEmits<{ zoom: [range: readonly [number, number] | null] }>();
@@ -51,63 +51,63 @@ onBeforeUnmount(() => observer.disconnect());
 const times = computed(() => span.points.map(({ atMs }) => atMs));
 /** While the history is shorter than the selected range, the axis covers only the recorded time. */
 const axis = computed(() => ({
-  fromMs: zoomed || before?.points.length ? span.fromMs : Math.min(times.value[0] ?? span.fromMs, span.toMs - MINUTE),
+  fromMs: zoomed || before?.points.length ? span.fromMs : Math.min(times.value[0] ?? span.fromMs, span.toMs - MS_PER_MINUTE),
   toMs: span.toMs,
-  left: LAYOUT.label,
-  right: width.value - LAYOUT.value,
+  left: HEALTH_CHART_LAYOUT.label,
+  right: width.value - HEALTH_CHART_LAYOUT.value,
 }));
-const rows = computed(() => rowsOf(span, before, rules, axis.value));
-const bottom = computed(() => LAYOUT.head + rows.value.length * LAYOUT.row);
+const rows = computed(() => buildHealthChartRows(span, before, rules, axis.value));
+const bottom = computed(() => HEALTH_CHART_LAYOUT.head + rows.value.length * HEALTH_CHART_LAYOUT.row);
 
 /** Shortens a long server name to its end, which is usually the part that differs between servers. */
-function briefName(server = ''): string {
-  const name = shortName(server, span.servers);
-  return textWidth(name) <= NAME_WIDTH_MAX ? name : (/:\d+$/.exec(name)?.[0] ?? `…${name.slice(-7)}`);
+function abbreviateName(server = ''): string {
+  const name = getShortServerName(server, span.servers);
+  return estimateTextWidth(name) <= MAX_NAME_WIDTH_PX ? name : (/:\d+$/.exec(name)?.[0] ?? `…${name.slice(-7)}`);
 }
 
 const terms = computed(() =>
-  termsOf(span, axis.value).map((term) => {
-    const server = term.leader === null ? t('health.chart.none') : shortName(term.leader, span.servers);
+  buildLeaderTermBands(span, axis.value).map((term) => {
+    const server = term.leader === null ? t('health.chart.none') : getShortServerName(term.leader, span.servers);
     const title =
       term.leader === null || term.epoch === null ? server : t('health.chart.epoch', { server, epoch: term.epoch });
     return {
       ...term,
       title,
-      text: [title, server, briefName(term.leader ?? '')].find((text) => textWidth(text) + 14 < term.width),
+      text: [title, server, abbreviateName(term.leader ?? '')].find((text) => estimateTextWidth(text) + 14 < term.width),
     };
   }),
 );
 
 const ticks = computed(() => {
-  const { stepMs, times: all } = ticksOf(axis.value, -new Date(span.toMs).getTimezoneOffset() * MINUTE);
+  const { stepMs, times: all } = computeTimeAxisTicks(axis.value, -new Date(span.toMs).getTimezoneOffset() * MS_PER_MINUTE);
   const day = new Intl.DateTimeFormat(language.value, { month: 'short', day: 'numeric' });
   return all.map((atMs) => ({
-    x: xOf(axis.value, atMs),
+    x: timeToChartX(axis.value, atMs),
     text:
-      stepMs >= DAY
-        ? day.format(atMs + DAY / 2)
+      stepMs >= MS_PER_DAY
+        ? day.format(atMs + MS_PER_DAY / 2)
         : time(atMs)
             .replace(/^24/, '00')
-            .slice(0, stepMs < MINUTE ? 8 : 5),
+            .slice(0, stepMs < MS_PER_MINUTE ? 8 : 5),
   }));
 });
 
 /** Merges nearby events into one marker. Its label is drawn to the left if there is room. */
 const marks = computed(() => {
-  const spots: { x: number; room: number; events: HealthSpan['events'] }[] = [];
+  const spots: { x: number; room: number; events: HealthTimeSeries['events'] }[] = [];
   for (const event of span.events) {
-    const x = Math.max(LAYOUT.label, xOf(axis.value, event.atMs));
+    const x = Math.max(HEALTH_CHART_LAYOUT.label, timeToChartX(axis.value, event.atMs));
     const last = spots.at(-1);
     if (last !== undefined && x - last.x < 8) last.events.push(event);
-    else spots.push({ x, room: x - (last?.x ?? LAYOUT.label / 2) - 16, events: [event] });
+    else spots.push({ x, room: x - (last?.x ?? HEALTH_CHART_LAYOUT.label / 2) - 16, events: [event] });
   }
   return spots.map(({ x, room, events }) => {
-    const texts = events.slice(0, 10).map((event) => eventText(event, span.servers));
+    const texts = events.slice(0, 10).map((event) => formatHealthEvent(event, span.servers));
     return {
       x,
       bad: events.some(({ kind }) => kind === 'firing'),
       title: texts.join('\n'),
-      text: texts.find((text) => textWidth(text) < room),
+      text: texts.find((text) => estimateTextWidth(text) < room),
     };
   });
 });
@@ -115,76 +115,76 @@ const marks = computed(() => {
 const pointer = ref<{ x: number; y: number } | null>(null);
 const dragFrom = ref<number | null>(null);
 const at = computed(() =>
-  pointer.value === null ? times.value.length - 1 : nearest(times.value, timeAt(axis.value, pointer.value.x)),
+  pointer.value === null ? times.value.length - 1 : findNearestIndex(times.value, chartXToTime(axis.value, pointer.value.x)),
 );
 const atMs = computed(() => times.value[at.value] ?? span.toMs);
 
 /** Returns the overall value, with a note for the hovered server, a server over the limit, or yesterday. */
-function readOut({ metric, top, limit }: ChartRow, index: number): { value: string; note: string; bad: boolean } {
-  const text = (value = NaN): string => (Number.isNaN(value) ? '–' : formatValue(value, METRICS[metric].unit));
-  const { each, overall } = figuresAt(span, metric, at.value);
-  const y = (pointer.value?.y ?? -1) - LAYOUT.head - index * LAYOUT.row;
+function readOut({ metric, top, limit }: HealthChartRow, index: number): { value: string; note: string; bad: boolean } {
+  const text = (value = NaN): string => (Number.isNaN(value) ? '–' : formatMetricValue(value, HEALTH_METRICS[metric].unit));
+  const { each, overall } = getMetricValuesAt(span, metric, at.value);
+  const y = (pointer.value?.y ?? -1) - HEALTH_CHART_LAYOUT.head - index * HEALTH_CHART_LAYOUT.row;
   const server =
-    y >= 0 && y < LAYOUT.row
-      ? nearest(
-          each.map((value) => yOf(top, value)),
+    y >= 0 && y < HEALTH_CHART_LAYOUT.row
+      ? findNearestIndex(
+          each.map((value) => valueToChartY(top, value)),
           y,
         )
       : each.indexOf(Math.max(...each.filter((value) => value > limit)));
   if (server >= 0)
     return {
       value: text(overall),
-      note: `${briefName(span.servers[server])}: ${text(each[server])}`,
+      note: `${abbreviateName(span.servers[server])}: ${text(each[server])}`,
       bad: (each[server] ?? 0) > limit,
     };
-  const earlier = before?.points.map((point) => point.atMs + DAY) ?? [];
-  const then = nearest(earlier, atMs.value);
+  const earlier = before?.points.map((position) => position.atMs + MS_PER_DAY) ?? [];
+  const then = findNearestIndex(earlier, atMs.value);
   const isNear =
-    Math.abs((earlier[then] ?? Infinity) - atMs.value) <= Math.max(THIN_STEP_MS, (span.toMs - span.fromMs) / 100);
+    Math.abs((earlier[then] ?? Infinity) - atMs.value) <= Math.max(DOWNSAMPLE_INTERVAL_MS, (span.toMs - span.fromMs) / 100);
   return {
     value: text(overall),
     note:
       before !== null && isNear
-        ? t('health.chart.before', { value: text(figuresAt(before, metric, then).overall) })
+        ? t('health.chart.before', { value: text(getMetricValuesAt(before, metric, then).overall) })
         : '',
     bad: false,
   };
 }
 const readOuts = computed(() => rows.value.map(readOut));
-const spoken = computed(() =>
+const ariaValueText = computed(() =>
   [
     dateTime(atMs.value),
     ...readOuts.value.map(
       ({ value, note }, index) =>
-        `${t(`health.metrics.${(rows.value[index] as ChartRow).metric}.name`)} ${value} ${note}`,
+        `${t(`health.metrics.${(rows.value[index] as HealthChartRow).metric}.name`)} ${value} ${note}`,
     ),
   ].join(t('common.between')),
 );
 
-function point({ clientX, clientY }: PointerEvent): number {
+function position({ clientX, clientY }: PointerEvent): number {
   const { left, top } = (frame.value as HTMLElement).getBoundingClientRect();
   pointer.value = { x: Math.min(axis.value.right, Math.max(axis.value.left, clientX - left)), y: clientY - top };
   return pointer.value.x;
 }
 
 function beginDrag(event: PointerEvent): void {
-  dragFrom.value = point(event);
+  dragFrom.value = position(event);
   frame.value?.setPointerCapture(event.pointerId);
 }
 
 function endDrag(event: PointerEvent): void {
   const from = dragFrom.value;
-  const to = point(event);
+  const to = position(event);
   dragFrom.value = null;
-  if (from !== null && Math.abs(to - from) >= DRAG_LEAST)
-    emit('zoom', [timeAt(axis.value, Math.min(from, to)), timeAt(axis.value, Math.max(from, to))]);
+  if (from !== null && Math.abs(to - from) >= MIN_DRAG_PX)
+    emit('zoom', [chartXToTime(axis.value, Math.min(from, to)), chartXToTime(axis.value, Math.max(from, to))]);
 }
 
 function onKey(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   const next = { ArrowLeft: at.value - 1, ArrowRight: at.value + 1, Home: 0, End: times.value.length - 1 }[event.key];
   const quarterMs = (axis.value.toMs - axis.value.fromMs) / 4;
-  if (next !== undefined) pointer.value = { x: xOf(axis.value, times.value[next] ?? atMs.value), y: -1 };
+  if (next !== undefined) pointer.value = { x: timeToChartX(axis.value, times.value[next] ?? atMs.value), y: -1 };
   else if (event.key === '+') emit('zoom', [atMs.value - quarterMs, Math.min(span.toMs, atMs.value + quarterMs)]);
   else if (event.key === '-') emit('zoom', null);
   else return;
@@ -202,8 +202,8 @@ function onKey(event: KeyboardEvent): void {
     :aria-valuemin="0"
     :aria-valuemax="times.length - 1"
     :aria-valuenow="at"
-    :aria-valuetext="spoken"
-    @pointermove="point"
+    :aria-valuetext="ariaValueText"
+    @pointermove="position"
     @pointerdown.left="beginDrag"
     @pointerup="endDrag"
     @pointerleave="pointer = dragFrom = null"
@@ -211,7 +211,7 @@ function onKey(event: KeyboardEvent): void {
     @keydown="onKey"
     @blur="pointer = null"
   >
-    <svg ref="svg" :width="width" :height="bottom + LAYOUT.axis" aria-hidden="true">
+    <svg ref="svg" :width="width" :height="bottom + HEALTH_CHART_LAYOUT.axis" aria-hidden="true">
       <text y="14">{{ t('health.chart.leader') }}</text>
       <g v-for="(term, index) in terms" :key="index" class="term" :class="{ none: term.leader === null }">
         <title>{{ term.title }}</title>
@@ -221,7 +221,7 @@ function onKey(event: KeyboardEvent): void {
       <text class="small end" :x="width" y="14">{{ time(atMs) }}</text>
       <text y="42">{{ t('health.chart.events') }}</text>
       <g v-for="tick in ticks" :key="tick.x">
-        <path class="grid" :d="`M${Math.round(tick.x) + 0.5} ${LAYOUT.head}V${bottom}`" />
+        <path class="grid" :d="`M${Math.round(tick.x) + 0.5} ${HEALTH_CHART_LAYOUT.head}V${bottom}`" />
         <text class="small tick" :x="tick.x" :y="bottom + 16">{{ tick.text }}</text>
       </g>
       <g v-for="(mark, index) in marks" :key="index" class="mark" :class="{ bad: mark.bad }">
@@ -234,19 +234,19 @@ function onKey(event: KeyboardEvent): void {
         v-for="(row, index) in rows"
         :key="row.metric"
         :data-metric="row.metric"
-        :transform="`translate(0 ${LAYOUT.head + index * LAYOUT.row})`"
+        :transform="`translate(0 ${HEALTH_CHART_LAYOUT.head + index * HEALTH_CHART_LAYOUT.row})`"
       >
         <text y="21">{{ t(`health.metrics.${row.metric}.name`) }}</text>
         <text class="small" y="37">{{ t(`health.metrics.${row.metric}.unit`) }}</text>
-        <path v-if="row.paths.beyond" class="limit" :d="`M${axis.left} ${yOf(row.top, row.limit)}H${axis.right}`" />
-        <path v-for="stroke in STROKES" :key="stroke" class="line" :class="stroke" :d="row.paths[stroke]" />
+        <path v-if="row.paths.beyond" class="limit" :d="`M${axis.left} ${valueToChartY(row.top, row.limit)}H${axis.right}`" />
+        <path v-for="stroke in CHART_LINE_STYLES" :key="stroke" class="line" :class="stroke" :d="row.paths[stroke]" />
         <text class="value end" :x="width" y="21">{{ readOuts[index]?.value }}</text>
         <text class="small end" :class="{ bad: readOuts[index]?.bad }" :x="width" y="37">
           {{ readOuts[index]?.note }}
         </text>
-        <path class="grid" :d="`M0 ${LAYOUT.row - 0.5}H${width}`" />
+        <path class="grid" :d="`M0 ${HEALTH_CHART_LAYOUT.row - 0.5}H${width}`" />
       </g>
-      <path v-if="pointer" class="cursor" :d="`M${xOf(axis, atMs)} ${LAYOUT.head}V${bottom}`" />
+      <path v-if="pointer" class="cursor" :d="`M${timeToChartX(axis, atMs)} ${HEALTH_CHART_LAYOUT.head}V${bottom}`" />
       <rect
         v-if="pointer && dragFrom !== null"
         class="range"

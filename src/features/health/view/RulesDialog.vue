@@ -6,29 +6,29 @@
 import { computed, reactive, ref, shallowRef, watch } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { grafanaDashboard } from '../core/exports/grafana-dashboard.ts';
-import { prometheusRules } from '../core/exports/prometheus-rules.ts';
-import { formatRules, parseRulesFile, RULES_BYTES_MAX } from '../core/rules/rules-file.ts';
-import { DEFAULT_RULES, type RuleName, type Rules } from '../core/rules/rules.ts';
-import { readValue, type Unit } from '../core/units.ts';
-import { wordProblem } from './monitoring-text.ts';
+import { buildGrafanaDashboard } from '../core/exports/grafana-dashboard.ts';
+import { formatPrometheusRules } from '../core/exports/prometheus-rules.ts';
+import { formatAlertRules, parseAlertRulesFile, MAX_RULES_FILE_BYTES } from '../core/rules/rules-file.ts';
+import { DEFAULT_ALERT_RULES, type AlertRuleName, type AlertRulesConfig } from '../core/rules/rules.ts';
+import { parseMetricValue, type MetricUnit } from '../core/units.ts';
+import { localizeRuleProblem } from './monitoring-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { failureOf } from '../../../app/view/stores/backend.ts';
+import { toUiFailure } from '../../../app/view/stores/backend.ts';
 import { useClusterStore } from '../../../app/view/stores/cluster.ts';
-import { notificationPermission, useMonitoringStore } from './store.ts';
+import { getNotificationPermission, useHealthStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import Checkbox from '../../../app/view/components/base/Checkbox.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import Menu from '../../../app/view/components/base/Menu.vue';
-import Switch from '../../../app/view/components/base/Switch.vue';
+import DropdownMenu from '../../../app/view/components/base/Menu.vue';
+import SegmentedSwitch from '../../../app/view/components/base/Switch.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import { pickFile } from '../../../app/view/components/node/files.ts';
-import { formOf, readForm } from './rules-form.ts';
-import { saveText } from './save-files.ts';
+import { pickLocalFile } from '../../../app/view/components/node/files.ts';
+import { toAlertRulesForm, parseAlertRulesForm } from './rules-form.ts';
+import { saveTextAsFile } from './save-files.ts';
 
-const PARTS = ['limits', 'paths', 'receivers'] as const;
-const BEYOND_SRVR: readonly RuleName[] = [
+const TABS = ['limits', 'paths', 'receivers'] as const;
+const RULES_NEEDING_MORE_THAN_SRVR: readonly AlertRuleName[] = [
   'errors',
   'fsync',
   'flood',
@@ -42,91 +42,91 @@ const BEYOND_SRVR: readonly RuleName[] = [
 const EXAMPLES =
   'in /brokers/ids at least 3\nin / only name like {kafka,config,locks}\nbelow /config never size > 100 kB for 5 min';
 
-const { connection, rules } = defineProps<{ connection: ConnectionState; rules: Rules }>();
+const { connection, rules } = defineProps<{ connection: ConnectionState; rules: AlertRulesConfig }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
-const monitoring = useMonitoringStore();
+const healthStore = useHealthStore();
 const cluster = useClusterStore();
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
-const part = ref<(typeof PARTS)[number]>('limits');
-const form = reactive(formOf(rules));
-const reading = computed(() => readForm(form));
+const activeTab = ref<(typeof TABS)[number]>('limits');
+const form = reactive(toAlertRulesForm(rules));
+const parsedForm = computed(() => parseAlertRulesForm(form));
 const busy = ref<boolean>(false);
 const failure = shallowRef<Failure | null>(null);
-const complaints = ref<readonly string[]>([]);
+const errorMessages = ref<readonly string[]>([]);
 const tested = ref<boolean>(false);
-const permission = ref<NotificationPermission>(notificationPermission());
+const permission = ref<NotificationPermission>(getNotificationPermission());
 
 // A test result is valid only for the receivers that were tested, so it is cleared when they change.
 watch([() => form.webhooks, () => form.commands], () => (tested.value = false));
 
-const labelOf = (column: 'limit' | 'duration', name: RuleName): string =>
+const labelOf = (column: 'limit' | 'duration', name: AlertRuleName): string =>
   t('health.rules.of', { column: t(`health.rules.${column}`), rule: t(`health.rules.names.${name}`) });
-const valueProblem = (text: string, unit: Unit): string | undefined =>
-  readValue(text, unit) === null ? t('health.rules.expected', { what: t(`health.problems.${unit}`) }) : undefined;
-const problemIn = (field: 'paths' | 'webhooks' | 'commands'): string | undefined =>
-  reading.value.problems[field] && wordProblem(reading.value.problems[field]);
+const valueProblem = (text: string, unit: MetricUnit): string | undefined =>
+  parseMetricValue(text, unit) === null ? t('health.rules.expected', { what: t(`health.problems.${unit}`) }) : undefined;
+const getFieldProblem = (field: 'paths' | 'webhooks' | 'commands'): string | undefined =>
+  parsedForm.value.problems[field] && localizeRuleProblem(parsedForm.value.problems[field]);
 
 /** Returns the reason why a rule cannot fire with the current setup, or undefined if it can. */
-function unarmedHint(name: RuleName): string | undefined {
+function getInactiveRuleHint(name: AlertRuleName): string | undefined {
   if (name === 'delivery') return form.probe ? undefined : t('health.rules.probeOff');
-  return BEYOND_SRVR.includes(name) && monitoring.of(connection.connectionId)?.withoutFigures.length
+  return RULES_NEEDING_MORE_THAN_SRVR.includes(name) && healthStore.of(connection.connectionId)?.withoutFigures.length
     ? t('health.rules.untold')
     : undefined;
 }
 
-async function attempt(work: () => Promise<unknown> | void): Promise<void> {
+async function runWhileBusy(work: () => Promise<unknown> | void): Promise<void> {
   busy.value = true;
   failure.value = null;
-  complaints.value = [];
+  errorMessages.value = [];
   tested.value = false;
-  await work()?.catch((thrown: unknown) => (failure.value = failureOf(thrown)));
+  await work()?.catch((thrown: unknown) => (failure.value = toUiFailure(thrown)));
   busy.value = false;
 }
 
 /** Wraps an action so that it runs only if the form is valid. Otherwise, the first tab with an error is shown. */
-const withRules = (work: (typed: Rules) => Promise<unknown> | void) => (): void => {
-  if (reading.value.wrongPart === null) void attempt(() => work(reading.value.rules));
-  else part.value = reading.value.wrongPart;
+const withValidRules = (work: (enteredRules: AlertRulesConfig) => Promise<unknown> | void) => (): void => {
+  if (parsedForm.value.wrongPart === null) void runWhileBusy(() => work(parsedForm.value.rules));
+  else activeTab.value = parsedForm.value.wrongPart;
 };
-const save = withRules((typed) =>
-  monitoring.saveRules(connection.connectionId, formatRules(typed, false)).then(() => emit('close')),
+const save = withValidRules((enteredRules) =>
+  healthStore.saveRules(connection.connectionId, formatAlertRules(enteredRules, false)).then(() => emit('close')),
 );
-const sendTest = withRules(async (typed) => {
-  complaints.value = await monitoring.testDelivery(connection.connectionId, formatRules(typed, false));
-  tested.value = complaints.value.length === 0;
+const sendTest = withValidRules(async (enteredRules) => {
+  errorMessages.value = await healthStore.testDelivery(connection.connectionId, formatAlertRules(enteredRules, false));
+  tested.value = errorMessages.value.length === 0;
 });
 
 async function load(): Promise<void> {
-  const file = await pickFile();
+  const file = await pickLocalFile();
   if (file === null) return;
-  const read = file.size > RULES_BYTES_MAX ? null : parseRulesFile(new Uint8Array(await file.arrayBuffer()));
-  complaints.value = read?.problems.slice(0, 3).map(wordProblem) ?? [t('health.rules.tooLarge')];
+  const read = file.size > MAX_RULES_FILE_BYTES ? null : parseAlertRulesFile(new Uint8Array(await file.arrayBuffer()));
+  errorMessages.value = read?.problems.slice(0, 3).map(localizeRuleProblem) ?? [t('health.rules.tooLarge')];
   if (read === null || read.problems.length > 0) return;
-  Object.assign(form, formOf(read.rules));
+  Object.assign(form, toAlertRulesForm(read.rules));
   // The probe writes to the ensemble, so show its tab before the user saves an imported file that enables it.
-  if (form.probe) part.value = 'paths';
+  if (form.probe) activeTab.value = 'paths';
 }
 
-async function allow(): Promise<void> {
+async function requestNotificationPermission(): Promise<void> {
   permission.value = await Notification.requestPermission();
 }
 
-const files = computed(() => {
+const fileMenuItems = computed(() => {
   const release =
     cluster.of(connection.connectionId).status?.servers.find(({ version }) => version !== null)?.version ?? '3.9';
   const target = { release, job: 'zookeeper', packetBytesMax: connection.juteMaxBuffer };
-  const saving = (id: 'file' | 'prometheus' | 'grafana', ending: string, text: (typed: Rules) => string) => ({
+  const createExportItem = (id: 'file' | 'prometheus' | 'grafana', suffix: string, text: (enteredRules: AlertRulesConfig) => string) => ({
     id,
     label: t(`health.rules.${id}`),
-    run: withRules((typed) => saveText(connection.name + ending, text(typed))),
+    run: withValidRules((enteredRules) => saveTextAsFile(connection.name + suffix, text(enteredRules))),
   });
   return [
-    { id: 'load', label: t('health.rules.load'), run: () => void attempt(load) },
+    { id: 'load', label: t('health.rules.load'), run: () => void runWhileBusy(load) },
     { id: 'line', kind: 'separator' as const },
-    saving('file', '.rules', (typed) => formatRules(typed, true)),
-    saving('prometheus', '-alerts.yml', (typed) => prometheusRules(typed, target)),
-    saving('grafana', '-dashboard.json', (typed) => grafanaDashboard(typed, target)),
+    createExportItem('file', '.rules', (enteredRules) => formatAlertRules(enteredRules, true)),
+    createExportItem('prometheus', '-alerts.yml', (enteredRules) => formatPrometheusRules(enteredRules, target)),
+    createExportItem('grafana', '-dashboard.json', (enteredRules) => buildGrafanaDashboard(enteredRules, target)),
   ];
 });
 </script>
@@ -140,21 +140,21 @@ const files = computed(() => {
     :description="t('health.rules.about')"
   >
     <div class="parts">
-      <Switch
-        v-model="part"
+      <SegmentedSwitch
+        v-model="activeTab"
         :label="t('health.rules.title', { name: connection.name })"
-        :options="PARTS.map((value) => ({ value, label: t(`health.rules.parts.${value}`) }))"
+        :options="TABS.map((value) => ({ value, label: t(`health.rules.parts.${value}`) }))"
       />
       <button
-        v-if="part === 'limits'"
+        v-if="activeTab === 'limits'"
         type="button"
         class="link"
-        @click="form.settings = formOf(DEFAULT_RULES).settings"
+        @click="form.settings = toAlertRulesForm(DEFAULT_ALERT_RULES).settings"
       >
         {{ t('health.rules.reset') }}
       </button>
     </div>
-    <div v-if="part === 'limits'" class="part limits">
+    <div v-if="activeTab === 'limits'" class="part limits">
       <span class="head table-head">{{ t('health.rules.rule') }}</span><span class="head table-head">{{
         t('health.rules.limit')
       }}</span
@@ -163,7 +163,7 @@ const files = computed(() => {
         <Checkbox
           v-model="setting.on"
           :label="t(`health.rules.names.${setting.name}`)"
-          :hint="unarmedHint(setting.name)"
+          :hint="getInactiveRuleHint(setting.name)"
         />
         <TextField
           v-if="setting.unit"
@@ -181,7 +181,7 @@ const files = computed(() => {
         />
       </template>
     </div>
-    <div v-else-if="part === 'paths'" class="part">
+    <div v-else-if="activeTab === 'paths'" class="part">
       <TextField
         v-model="form.paths"
         mono
@@ -189,7 +189,7 @@ const files = computed(() => {
         :label="t('health.rules.paths')"
         :hint="t('health.rules.pathsHint')"
         :placeholder="EXAMPLES"
-        :problem="problemIn('paths')"
+        :problem="getFieldProblem('paths')"
       />
       <Checkbox
         v-model="form.probe"
@@ -202,7 +202,7 @@ const files = computed(() => {
         v-model="form.probePath"
         mono
         :label="t('health.rules.probePath')"
-        :problem="reading.badProbePath ? t('health.rules.expected', { what: t('filter.expected.path') }) : undefined"
+        :problem="parsedForm.badProbePath ? t('health.rules.expected', { what: t('filter.expected.path') }) : undefined"
       />
     </div>
     <div v-else class="part">
@@ -212,7 +212,7 @@ const files = computed(() => {
         :hint="permission === 'denied' ? t('health.rules.desktopDenied') : undefined"
       />
       <p v-if="form.desktop && permission === 'default'">
-        <Button size="small" @click="allow">{{ t('health.rules.allow') }}</Button>
+        <Button size="small" @click="requestNotificationPermission">{{ t('health.rules.allow') }}</Button>
       </p>
       <TextField
         v-model="form.webhooks"
@@ -220,7 +220,7 @@ const files = computed(() => {
         :rows="2"
         :label="t('health.rules.webhooks')"
         :hint="t('health.rules.webhooksHint')"
-        :problem="problemIn('webhooks')"
+        :problem="getFieldProblem('webhooks')"
       />
       <TextField
         v-model="form.commands"
@@ -228,7 +228,7 @@ const files = computed(() => {
         :rows="2"
         :label="t('health.rules.commands')"
         :hint="t('health.rules.commandsHint')"
-        :problem="problemIn('commands')"
+        :problem="getFieldProblem('commands')"
       />
       <p>
         <Button size="small" :busy="busy" :disabled="(form.webhooks + form.commands).trim() === ''" @click="sendTest">{{
@@ -237,12 +237,12 @@ const files = computed(() => {
       </p>
       <p role="status">{{ tested ? t('health.rules.tested') : '' }}</p>
     </div>
-    <p v-for="complaint in complaints" :key="complaint" class="complaint selectable" role="alert">{{ complaint }}</p>
+    <p v-for="message in errorMessages" :key="message" class="complaint selectable" role="alert">{{ message }}</p>
     <ErrorNote v-if="failure" :failure="failure" :title="t('health.actionFailed')" />
     <template #footer>
       <span class="files"
-        ><Menu :items="files"
-          ><Button>{{ t('health.rules.files') }}</Button></Menu
+        ><DropdownMenu :items="fileMenuItems"
+          ><Button>{{ t('health.rules.files') }}</Button></DropdownMenu
         ></span
       >
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>

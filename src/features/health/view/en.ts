@@ -2,22 +2,22 @@
  * Messages for the Health view. The English messages that the CLI also prints are imported from the monitoring code.
  */
 
-import { FINDINGS } from '../core/messages/findings.ts';
-import { KEEPER_FINDINGS } from '../core/messages/keeper-findings.ts';
-import { METRIC_WORDS } from '../core/messages/metrics.ts';
-import { POINTS, REASONS } from '../core/messages/points.ts';
-import { PROBLEMS } from '../core/messages/problems.ts';
-import { HEADINGS } from '../core/messages/wording.ts';
+import { HEALTH_FINDING_TEXTS } from '../core/messages/findings.ts';
+import { KEEPER_FINDING_TEXT_OVERRIDES } from '../core/messages/keeper-findings.ts';
+import { HEALTH_METRIC_LABELS } from '../core/messages/metrics.ts';
+import { HEALTH_CHECK_TITLES, HEALTH_CHECK_UNKNOWN_REASON_TEXTS } from '../core/messages/points.ts';
+import { RULE_SYNTAX_EXPECTATIONS } from '../core/messages/problems.ts';
+import { HEALTH_REPORT_HEADINGS } from '../core/messages/wording.ts';
 
-export const monitoring = {
-  findings: FINDINGS,
-  keeperFindings: KEEPER_FINDINGS,
-  metrics: METRIC_WORDS,
-  points: POINTS,
+export const healthMonitoringMessages = {
+  findings: HEALTH_FINDING_TEXTS,
+  keeperFindings: KEEPER_FINDING_TEXT_OVERRIDES,
+  metrics: HEALTH_METRIC_LABELS,
+  points: HEALTH_CHECK_TITLES,
   notKnown: 'Not known whether {point}: {reason}',
-  reasons: REASONS,
-  problems: PROBLEMS,
-  headings: HEADINGS,
+  reasons: HEALTH_CHECK_UNKNOWN_REASON_TEXTS,
+  problems: RULE_SYNTAX_EXPECTATIONS,
+  headings: HEALTH_REPORT_HEADINGS,
   reading: 'Reading from the servers',
   quiet: 'No alarm',
   recovered: 'Recovered',

@@ -1,22 +1,22 @@
 /** Formats a health event as a short localized text. */
 
 import type { HealthEvent } from '../contract.ts';
-import { formatValue } from '../core/units.ts';
-import { shortName, wordConfidence, wordFinding } from './monitoring-text.ts';
+import { formatMetricValue } from '../core/units.ts';
+import { getShortServerName, formatConfidenceSuffix, localizeHealthFinding } from './monitoring-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
 /** @param servers The addresses of all servers in the ensemble, which are needed to shorten server names. */
-export function eventText(event: HealthEvent, servers: readonly string[]): string {
+export function formatHealthEvent(event: HealthEvent, servers: readonly string[]): string {
   const { t, any } = useText();
   if (event.kind === 'job') return any(`jobs.kinds.${event.job}`) ?? event.job;
-  if (event.kind === 'majorityLost') return t('health.events.majorityLost') + wordConfidence(event.confidence);
+  if (event.kind === 'majorityLost') return t('health.events.majorityLost') + formatConfidenceSuffix(event.confidence);
   if ('finding' in event)
     return (
-      t(`health.events.${event.kind}`, { title: wordFinding(event.finding, servers).title }) +
-      wordConfidence(event.finding.confidence)
+      t(`health.events.${event.kind}`, { title: localizeHealthFinding(event.finding, servers).title }) +
+      formatConfidenceSuffix(event.finding.confidence)
     );
-  const server = shortName(event.server, servers) || '?';
+  const server = getShortServerName(event.server, servers) || '?';
   if (event.kind === 'election' && event.leaderlessMs !== null)
-    return t('health.events.leaderless', { server, time: formatValue(event.leaderlessMs, 'ms') });
+    return t('health.events.leaderless', { server, time: formatMetricValue(event.leaderlessMs, 'ms') });
   return t(`health.events.${event.kind}`, { server });
 }

@@ -8,7 +8,7 @@ import { viewBadges } from '../../../app/view/components/workbench/extensions.ts
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { alarmSources } from '../../../app/view/stores/status-store.ts';
 import { listStatusAlarms } from './active-alarms.ts';
-import { useMonitoringStore } from './store.ts';
+import { useHealthStore } from './store.ts';
 import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
@@ -25,16 +25,16 @@ registerView('health', {
   order: 30,
   icon: ChartLine,
   place: 'tab',
-  when: hasServers,
+  isAvailable: hasServers,
   component: defineAsyncComponent(() => import('./HealthView.vue')),
 });
 
 // The store announces alarms, so it must exist before the view is opened.
-startHooks.add(() => void useMonitoringStore());
+startHooks.add(() => void useHealthStore());
 
 viewBadges.add((connection) =>
   computed(() => {
-    const figure = useMonitoringStore().of(connection().connectionId)?.alarms.length ?? 0;
+    const figure = useHealthStore().of(connection().connectionId)?.alarms.length ?? 0;
     return figure > 0 ? { health: { figure, note: useText().count('status.alarmCount', figure), troubled: true } } : {};
   }),
 );

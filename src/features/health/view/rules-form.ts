@@ -1,12 +1,12 @@
 /** Converts alert rules to the form fields of their dialog, and back. */
 
-import { pathProblem } from '../../../core/model/zpath.ts';
-import { parseRules, type RulesProblem } from '../core/rules/rules-file.ts';
-import { RULE_NAMES, RULES, type RuleName, type Rules } from '../core/rules/rules.ts';
-import { readValue, writeValue, type Unit } from '../core/units.ts';
+import { describeInvalidPath } from '../../../core/model/zpath.ts';
+import { parseAlertRules, type AlertRuleParseProblem } from '../core/rules/rules-file.ts';
+import { ALERT_RULE_NAMES, BUILT_IN_ALERT_RULES, type AlertRuleName, type AlertRulesConfig } from '../core/rules/rules.ts';
+import { parseMetricValue, formatExactMetricValue, type MetricUnit } from '../core/units.ts';
 
-export interface RulesForm {
-  settings: { readonly name: RuleName; readonly unit: Unit | null; on: boolean; limit: string; duration: string }[];
+export interface AlertRulesForm {
+  settings: { readonly name: AlertRuleName; readonly unit: MetricUnit | null; on: boolean; limit: string; duration: string }[];
   paths: string;
   probe: boolean;
   probePath: string;
@@ -15,12 +15,12 @@ export interface RulesForm {
   commands: string;
 }
 
-export function formOf({ settings, paths, probe, desktop, webhooks, commands }: Rules): RulesForm {
+export function toAlertRulesForm({ settings, paths, probe, desktop, webhooks, commands }: AlertRulesConfig): AlertRulesForm {
   return {
-    settings: RULE_NAMES.map((name) => {
+    settings: ALERT_RULE_NAMES.map((name) => {
       const { on, limit, forMs } = settings[name];
-      const unit = RULES[name].limit?.[1] ?? null;
-      return { name, unit, on, limit: writeValue(limit, unit ?? 'count'), duration: writeValue(forMs, 'ms') };
+      const unit = BUILT_IN_ALERT_RULES[name].limit?.[1] ?? null;
+      return { name, unit, on, limit: formatExactMetricValue(limit, unit ?? 'count'), duration: formatExactMetricValue(forMs, 'ms') };
     }),
     paths: paths.map(({ text }) => text).join('\n'),
     probe: probe !== null,
@@ -31,38 +31,38 @@ export function formOf({ settings, paths, probe, desktop, webhooks, commands }: 
   };
 }
 
-export interface FormReading {
+export interface ParsedAlertRulesForm {
   /** The parsed rules. They are valid only if `wrongPart` is null. */
-  readonly rules: Rules;
-  readonly problems: Readonly<Record<'paths' | 'webhooks' | 'commands', RulesProblem | undefined>>;
+  readonly rules: AlertRulesConfig;
+  readonly problems: Readonly<Record<'paths' | 'webhooks' | 'commands', AlertRuleParseProblem | undefined>>;
   readonly badProbePath: boolean;
   /** The first dialog tab that contains an error, or null if the form is valid. */
   readonly wrongPart: 'limits' | 'paths' | 'receivers' | null;
 }
 
-export function readForm(form: RulesForm): FormReading {
-  const listed = (word: string, text: string): ReturnType<typeof parseRules> =>
-    parseRules(text.replace(/^(?=.*\S)/gm, `${word} `));
-  const paths = parseRules(form.paths);
-  const webhooks = listed('webhook', form.webhooks);
-  const commands = listed('command', form.commands);
+export function parseAlertRulesForm(form: AlertRulesForm): ParsedAlertRulesForm {
+  const parseWithKeyword = (keyword: string, text: string): ReturnType<typeof parseAlertRules> =>
+    parseAlertRules(text.replace(/^(?=.*\S)/gm, `${keyword} `));
+  const paths = parseAlertRules(form.paths);
+  const webhooks = parseWithKeyword('webhook', form.webhooks);
+  const commands = parseWithKeyword('command', form.commands);
   // Reject lines that are not path rules. Otherwise they would be parsed and then silently dropped.
-  const stray = form.paths.split('\n').findIndex((line) => !/^\s*(?:$|#|(?:in|below)\b)/i.test(line));
+  const invalidLineIndex = form.paths.split('\n').findIndex((line) => !/^\s*(?:$|#|(?:in|below)\b)/i.test(line));
   const problems = {
-    paths: stray < 0 ? paths.problems[0] : { line: stray + 1, expected: 'demand' as const },
+    paths: invalidLineIndex < 0 ? paths.problems[0] : { line: invalidLineIndex + 1, expected: 'demand' as const },
     webhooks: webhooks.problems[0],
     commands: commands.problems[0],
   };
   const settings = form.settings.map(
     ({ name, unit, on, limit, duration }) =>
-      [name, { on, limit: readValue(limit, unit ?? 'count') ?? NaN, forMs: readValue(duration, 'ms') ?? NaN }] as const,
+      [name, { on, limit: parseMetricValue(limit, unit ?? 'count') ?? NaN, forMs: parseMetricValue(duration, 'ms') ?? NaN }] as const,
   );
   const probe = form.probe ? form.probePath.trim() : null;
-  const badProbePath = probe !== null && pathProblem(probe) !== null;
+  const badProbePath = probe !== null && describeInvalidPath(probe) !== null;
   const badLimit = settings.some(([, { limit, forMs }]) => Number.isNaN(limit + forMs));
   return {
     rules: {
-      settings: Object.fromEntries(settings) as Rules['settings'],
+      settings: Object.fromEntries(settings) as AlertRulesConfig['settings'],
       paths: paths.rules.paths,
       probe,
       desktop: form.desktop,

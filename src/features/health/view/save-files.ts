@@ -1,8 +1,8 @@
 /** Saves text and the health chart as files. */
 
-import { saveAsFile } from '../../../app/view/components/node/files.ts';
+import { saveLocalFileOrShowError } from '../../../app/view/components/node/files.ts';
 
-const PAINT = [
+const INLINED_STYLE_PROPERTIES = [
   'fill',
   'stroke',
   'stroke-width',
@@ -16,30 +16,30 @@ const PAINT = [
 ];
 const SCALE = 2;
 const MARGIN = 16;
-const CAPTION = 28;
+const CAPTION_HEIGHT = 28;
 
-export const saveText = (name: string, text: string): void => saveAsFile(name, new TextEncoder().encode(text));
+export const saveTextAsFile = (name: string, text: string): void => saveLocalFileOrShowError(name, new TextEncoder().encode(text));
 
 /** Saves the chart as a PNG file, with the colours that it has on the screen. */
-export async function savePicture(name: string, caption: string, chart: SVGSVGElement): Promise<void> {
+export async function saveChartAsPng(name: string, caption: string, chart: SVGSVGElement): Promise<void> {
   const copy = chart.cloneNode(true) as SVGSVGElement;
   const copies = copy.querySelectorAll('*');
   chart.querySelectorAll('*').forEach((element, index) => {
     const style = getComputedStyle(element);
-    for (const property of PAINT) copies[index]?.setAttribute(property, style.getPropertyValue(property));
+    for (const property of INLINED_STYLE_PROPERTIES) copies[index]?.setAttribute(property, style.getPropertyValue(property));
   });
   const image = new Image();
   image.src = `data:image/svg+xml,${encodeURIComponent(new XMLSerializer().serializeToString(copy))}`;
   await image.decode();
-  const canvas = new OffscreenCanvas((image.width + 2 * MARGIN) * SCALE, (image.height + CAPTION + 2 * MARGIN) * SCALE);
+  const canvas = new OffscreenCanvas((image.width + 2 * MARGIN) * SCALE, (image.height + CAPTION_HEIGHT + 2 * MARGIN) * SCALE);
   const context = canvas.getContext('2d') as OffscreenCanvasRenderingContext2D;
   const { backgroundColor, color, fontFamily } = getComputedStyle(chart);
   context.scale(SCALE, SCALE);
   context.fillStyle = backgroundColor;
   context.fillRect(0, 0, canvas.width, canvas.height);
-  context.drawImage(image, MARGIN, MARGIN + CAPTION);
+  context.drawImage(image, MARGIN, MARGIN + CAPTION_HEIGHT);
   context.fillStyle = color;
   context.font = `600 13px ${fontFamily}`;
   context.fillText(caption, MARGIN, MARGIN + 12, image.width);
-  saveAsFile(name, new Uint8Array(await (await canvas.convertToBlob()).arrayBuffer()));
+  saveLocalFileOrShowError(name, new Uint8Array(await (await canvas.convertToBlob()).arrayBuffer()));
 }

@@ -1,55 +1,55 @@
 /** Loads the metrics for the selected time range, and reloads them after each new sample while the view is visible. */
 
 import { ref, shallowRef, watch } from 'vue';
-import type { HealthSpan } from '../contract.ts';
+import type { HealthTimeSeries } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { THIN_KEPT_MS } from '../core/history/timeline.ts';
-import { DAY, HOUR, SECOND } from '../core/units.ts';
-import { failureOf } from '../../../app/view/stores/backend.ts';
-import { useMonitoringStore } from './store.ts';
-import { useOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
+import { DOWNSAMPLED_RETENTION_MS } from '../core/history/timeline.ts';
+import { MS_PER_DAY, MS_PER_HOUR, MS_PER_SECOND } from '../core/units.ts';
+import { toUiFailure } from '../../../app/view/stores/backend.ts';
+import { useHealthStore } from './store.ts';
+import { useIsOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
 
-export const SPANS = { hour: HOUR, hours: 6 * HOUR, day: DAY, week: 7 * DAY, month: THIN_KEPT_MS };
+export const HEALTH_TIME_RANGES_MS = { hour: MS_PER_HOUR, hours: 6 * MS_PER_HOUR, day: MS_PER_DAY, week: 7 * MS_PER_DAY, month: DOWNSAMPLED_RETENTION_MS };
 /** This gives about one point for every two pixels. */
-const POINTS_MAX = 360;
-const ZOOM_LEAST_MS = 20 * SECOND;
+const MAX_CHART_POINTS = 360;
+const MIN_ZOOM_RANGE_MS = 20 * MS_PER_SECOND;
 
-export function useSpan(connectionId: string) {
-  const monitoring = useMonitoringStore();
-  const onScreen = useOnScreen();
-  const chosen = ref<keyof typeof SPANS>('hour');
+export function useHealthTimeSeries(connectionId: string) {
+  const healthStore = useHealthStore();
+  const onScreen = useIsOnScreen();
+  const selectedRange = ref<keyof typeof HEALTH_TIME_RANGES_MS>('hour');
   const zoom = shallowRef<readonly [number, number] | null>(null);
   const compare = ref<boolean>(false);
-  const shown = shallowRef<{
-    readonly span: HealthSpan;
-    readonly before: HealthSpan | null;
+  const chartData = shallowRef<{
+    readonly span: HealthTimeSeries;
+    readonly before: HealthTimeSeries | null;
     readonly zoomed: boolean;
   } | null>(null);
   const failure = shallowRef<Failure | null>(null);
-  let readings = 0;
+  let latestRequestId = 0;
 
   async function read(): Promise<void> {
-    const mine = ++readings;
-    if (monitoring.of(connectionId) === undefined) await monitoring.read(connectionId);
+    const requestId = ++latestRequestId;
+    if (healthStore.of(connectionId) === undefined) await healthStore.read(connectionId);
     // Use the backend's clock, because the backend may run on another machine.
-    const toMs = zoom.value?.[1] ?? monitoring.of(connectionId)?.atMs ?? Date.now();
-    const fromMs = Math.min(zoom.value?.[0] ?? toMs - SPANS[chosen.value], toMs - ZOOM_LEAST_MS);
-    const earlier = (byMs: number): Promise<HealthSpan> =>
-      monitoring.span(connectionId, fromMs - byMs, toMs - byMs, POINTS_MAX);
-    const [span, before] = await Promise.all([earlier(0), compare.value ? earlier(DAY) : null]);
-    if (mine === readings) {
-      shown.value = { span, before, zoomed: zoom.value !== null };
+    const toMs = zoom.value?.[1] ?? healthStore.of(connectionId)?.atMs ?? Date.now();
+    const fromMs = Math.min(zoom.value?.[0] ?? toMs - HEALTH_TIME_RANGES_MS[selectedRange.value], toMs - MIN_ZOOM_RANGE_MS);
+    const fetchShifted = (offsetMs: number): Promise<HealthTimeSeries> =>
+      healthStore.fetchTimeSeries(connectionId, fromMs - offsetMs, toMs - offsetMs, MAX_CHART_POINTS);
+    const [span, before] = await Promise.all([fetchShifted(0), compare.value ? fetchShifted(MS_PER_DAY) : null]);
+    if (requestId === latestRequestId) {
+      chartData.value = { span, before, zoomed: zoom.value !== null };
       failure.value = null;
     }
   }
 
-  watch(chosen, () => (zoom.value = null), { flush: 'sync' });
+  watch(selectedRange, () => (zoom.value = null), { flush: 'sync' });
   watch(
-    [chosen, zoom, compare, onScreen, () => monitoring.of(connectionId)?.atMs],
+    [selectedRange, zoom, compare, onScreen, () => healthStore.of(connectionId)?.atMs],
     () => {
-      if (onScreen.value) read().catch((thrown: unknown) => (failure.value = failureOf(thrown)));
+      if (onScreen.value) read().catch((thrown: unknown) => (failure.value = toUiFailure(thrown)));
     },
     { immediate: true },
   );
-  return { chosen, zoom, compare, shown, failure };
+  return { selectedRange, zoom, compare, chartData, failure };
 }

@@ -2,13 +2,13 @@
  * Messages for the Health view. The English messages that the CLI also prints are imported from the monitoring code.
  */
 
-import type { monitoring as en } from './en.ts';
-import type { Same } from '../../../app/view/i18n/same.ts';
-import { findings, keeperFindings } from './messages/findings-zh-cn.ts';
+import type { healthMonitoringMessages as en } from './en.ts';
+import type { TranslationOf } from '../../../app/view/i18n/same.ts';
+import { healthFindingMessages, keeperFindingMessages } from './messages/findings-zh-cn.ts';
 
-export const monitoring: Same<typeof en> = {
-  findings,
-  keeperFindings,
+export const healthMonitoringMessages: TranslationOf<typeof en> = {
+  findings: healthFindingMessages,
+  keeperFindings: keeperFindingMessages,
   metrics: {
     latency: { name: '延迟', unit: '每个请求' },
     requests: { name: '请求', unit: '每秒' },

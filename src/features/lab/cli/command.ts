@@ -1,11 +1,11 @@
-/** What `zooscope lab` was asked for, and how it is written on the command line. */
+/** Defines the command-line syntax of `zooscope lab` and the result of parsing it. */
 
 import { Argument, Option, type Command } from 'commander';
-import { LAB_ENGINES, type EngineName } from '../../local-ensemble/contract.ts';
-import { FORMS } from '../core/script/forms.ts';
+import { LOCAL_SERVER_ENGINES, type LocalServerEngineName } from '../../local-ensemble/contract.ts';
+import { LAB_SCRIPT_GRAMMAR } from '../core/script/forms.ts';
 
 interface LabOptions {
-  readonly engine?: EngineName;
+  readonly engine?: LocalServerEngineName;
   readonly zookeeper?: string;
   readonly json?: boolean;
   readonly junit?: string;
@@ -19,9 +19,9 @@ export interface LabCommand extends LabOptions {
   readonly file: string;
 }
 
-const MORE = `
+const HELP_FOOTER = `
 The lines of a script (docs/lab-scripts.md):
-${Object.values(FORMS)
+${Object.values(LAB_SCRIPT_GRAMMAR)
   .map((form) => `  ${form}`)
   .join('\n')}
 
@@ -39,23 +39,23 @@ TEXT and VALUE with blanks stand in quotes. "says" looks at what came after the 
 Exit code: 0 all steps passed, 1 one failed, 2 the script is wrong or could not be begun, 130 interrupted.
 `;
 
-/** Adds the command to a program. */
-export function addLabCommand(program: Command, choose: (command: LabCommand) => void): void {
+/** Registers the `lab` command with the commander program. */
+export function addLabCommand(program: Command, onParsed: (command: LabCommand) => void): void {
   program
     .command('lab')
     .description('test a service against faults: run a script on an ensemble that is made for it')
     .usage('run|check [options] <file>')
     .addArgument(new Argument('<action>', 'run the script, or only read it').choices(['run', 'check']))
     .argument('<file>', 'the script')
-    .addOption(new Option('--engine <engine>', 'whose servers, whatever the script says').choices(LAB_ENGINES))
+    .addOption(new Option('--engine <engine>', 'whose servers, whatever the script says').choices(LOCAL_SERVER_ENGINES))
     .option('--zookeeper <folder>', 'where Apache ZooKeeper is')
     .option('--story', 'tell what the ensemble did also when all steps pass')
     .option('--json', 'print the report as JSON')
     .option('--junit <file>', 'write the report as JUnit XML')
     .option('--events <file>', 'write the events as lines of JSON')
-    .addHelpText('after', MORE)
+    .addHelpText('after', HELP_FOOTER)
     .allowExcessArguments(false)
     .action((action: LabCommand['action'], file: string, options: LabOptions) =>
-      choose({ kind: 'lab', action, file, ...options }),
+      onParsed({ kind: 'lab', action, file, ...options }),
     );
 }

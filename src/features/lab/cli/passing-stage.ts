@@ -1,90 +1,101 @@
-/** A stage for one run, in a temporary directory. Must hold: no process and no file of it is left afterwards. */
+/**
+ * Creates a lab session for a single run in a temporary directory. All its processes and files are removed afterwards.
+ */
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Logger } from '../../../core/base/logger.ts';
-import { fourLetterWord } from '../../../core/client/four-letter.ts';
+import { sendFourLetterCommand } from '../../../core/client/four-letter.ts';
 import { connectZooKeeper } from '../../../core/client/connect-zookeeper.ts';
-import type { ScriptShape } from '../core/script/shape.ts';
-import { programStarter } from '../node/programs.ts';
+import type { ScriptEnsembleConfig } from '../core/script/shape.ts';
+import { createLabProgramStarter } from '../node/programs.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { nodeTransport } from '../../../platform/network/node-transport.ts';
-import { changeTextFile } from '../../../platform/files/text-files.ts';
-import { EnsembleRun } from '../../local-ensemble/service/ensemble-run.ts';
-import { Stage } from '../service/stage.ts';
-import type { AskServer } from '../../../app/service/ports.ts';
-import type { AppFiles } from '../../../app/node/app-files.ts';
-import { createAppGuard } from '../../local-ensemble/node/app-guard.ts';
-import { guardOf } from '../../local-ensemble/node/guard-command.ts';
-import { localServers } from '../../local-ensemble/node/local-servers.ts';
-import { placesOf } from '../../local-ensemble/node/places.ts';
-import { stageMachine } from '../node/stage-machine.ts';
+import { createNodeTcpTransport } from '../../../platform/network/node-transport.ts';
+import { updateTextFile } from '../../../platform/files/text-files.ts';
+import { LocalEnsembleRunner } from '../../local-ensemble/service/ensemble-run.ts';
+import { LabSession } from '../service/stage.ts';
+import type { ServerCommandSender } from '../../../app/service/ports.ts';
+import type { AppFilePaths } from '../../../app/node/app-files.ts';
+import { createAppProcessGuard } from '../../local-ensemble/node/app-guard.ts';
+import { createGuardCommand } from '../../local-ensemble/node/guard-command.ts';
+import { createLocalServers } from '../../local-ensemble/node/local-servers.ts';
+import { readLocalServers } from '../../local-ensemble/node/places.ts';
+import { nodeLabMachine } from '../node/stage-machine.ts';
 
-export interface PassingStage extends ScriptShape {
-  readonly files: AppFiles;
+export interface TemporaryLabSessionOptions extends ScriptEnsembleConfig {
+  readonly files: AppFilePaths;
   readonly logger: Logger;
   readonly zookeeper: string | null;
-  /** Where programs run. */
+  /** The working directory of the programs that the script starts. */
   readonly cwd: string;
   readonly signal: AbortSignal;
 }
 
-/** What the usual tick of 2 s gives. A short tick is to hasten the noticing of faults, not to cut starts and sessions short. */
-const INIT_MS = 20_000;
-const SESSION_MS_MAX = 40_000;
+/**
+ * The limits that result from the usual tickTime of 2 s. A shorter tick should only speed up fault detection. It should
+ * not shorten the time allowed for start-up or the maximum session timeout.
+ */
+const INIT_LIMIT_MS = 20_000;
+const MAX_SESSION_TIMEOUT_MS = 40_000;
 
-async function setTick(dir: string, tickMs: number): Promise<void> {
-  const lines = `tickTime=${tickMs}\ninitLimit=${Math.max(10, Math.ceil(INIT_MS / tickMs))}\nmaxSessionTimeout=${Math.max(SESSION_MS_MAX, 20 * tickMs)}\n`;
-  for (const { configFile } of await placesOf(dir))
-    await changeTextFile(configFile, (text) => text.replace(/^(tickTime|initLimit)=.*\n/gm, '') + lines);
+async function setTickTime(dir: string, tickMs: number): Promise<void> {
+  const lines = `tickTime=${tickMs}\ninitLimit=${Math.max(10, Math.ceil(INIT_LIMIT_MS / tickMs))}\nmaxSessionTimeout=${Math.max(MAX_SESSION_TIMEOUT_MS, 20 * tickMs)}\n`;
+  for (const { configFile } of await readLocalServers(dir))
+    await updateTextFile(configFile, (text) => text.replace(/^(tickTime|initLimit)=.*\n/gm, '') + lines);
 }
 
-/** @param work is given servers that all serve @throws UsageError when they do not start; CancelledError */
-export async function withPassingStage<T>(
-  { files, logger, cwd, signal, engine, zookeeper, ...shape }: PassingStage,
-  work: (stage: Stage) => Promise<T>,
+/**
+ * Starts a temporary ensemble, runs `work` and removes the ensemble.
+ *
+ * @param work Called after all servers are serving requests.
+ * @throws UsageError if the servers do not start.
+ * @throws CancelledError if the signal is aborted.
+ */
+export async function withTemporaryLabSession<T>(
+  { files, logger, cwd, signal, engine, zookeeper, ...shape }: TemporaryLabSessionOptions,
+  work: (labSession: LabSession) => Promise<T>,
 ): Promise<T> {
   const directory = await mkdtemp(join(tmpdir(), 'zooscope-lab-'));
-  const guard = guardOf(files.cliEntry);
-  const servers = localServers({
+  const guard = createGuardCommand(files.cliEntry);
+  const servers = createLocalServers({
     directory,
     command: process.execPath,
     entry: files.serverEntry,
     guard,
     guardDirectory: directory,
   });
-  const programs = createAppGuard(guard, join(directory, 'programs'), () =>
+  const programs = createAppProcessGuard(guard, join(directory, 'programs'), () =>
     logger.log('warn', 'programs would outlive a kill of this command'),
   );
   try {
     const { dir } = await servers.create('ensemble', { ...shape, clientPort: null });
-    await setTick(dir, shape.tickMs);
+    await setTickTime(dir, shape.tickMs);
     const ports = {
-      transport: nodeTransport({ random: nodeRandom }),
+      transport: createNodeTcpTransport({ random: nodeRandom }),
       clock: nodeClock,
       random: nodeRandom,
       logger,
       localServers: servers,
     };
-    const askServer: AskServer = (server, word, options) =>
-      fourLetterWord(ports.transport, nodeClock, server, word, options);
-    const parts = { ports, dir, askServer, openClient: connectZooKeeper };
-    const how = { engine, zookeeper, stays: false, movesPort: true, staged: (id: number) => stage.portsFor(id) };
-    const run = new EnsembleRun({ ...parts, how: () => how, changed: () => undefined });
-    const startProgram = programStarter(cwd, {
+    const askServer: ServerCommandSender = (server, command, options) =>
+      sendFourLetterCommand(ports.transport, nodeClock, server, command, options);
+    const deps = { ports, dir, askServer, openClient: connectZooKeeper };
+    const runSettings = { engine, zookeeper, stays: false, movesPort: true, staged: (id: number) => labSession.openServerPorts(id) };
+    const run = new LocalEnsembleRunner({ ...deps, how: () => runSettings, changed: () => undefined });
+    const startProgram = createLabProgramStarter(cwd, {
       add: (pid) => programs.add(pid, false),
       remove: (pid) => programs.remove(pid),
     });
-    const stage: Stage = new Stage({ ...parts, run, engine: () => engine, machine: stageMachine, startProgram });
+    const labSession: LabSession = new LabSession({ ...deps, run, engine: () => engine, machine: nodeLabMachine, startProgram });
     try {
       await run.reload();
-      await Promise.all(stage.seen.servers.map(({ id }) => run.startServer(id)));
-      await stage.settled(signal);
-      return await work(stage);
+      await Promise.all(labSession.observer.servers.map(({ id }) => run.startServer(id)));
+      await labSession.waitUntilStable(signal);
+      return await work(labSession);
     } finally {
-      await stage.close();
+      await labSession.close();
     }
   } finally {
     await Promise.all([servers.close(), programs.close()]);

@@ -11,7 +11,7 @@ export const labCli: CliRegistration<LabCommand> = {
   order: 620,
   define: addLabCommand,
   async run(command, { deps, files }) {
-    const { runLab } = await import('./run-lab.ts');
-    return runLab({ ...deps, command, files, signal: endSignal() });
+    const { runLabCommand } = await import('./run-lab.ts');
+    return runLabCommand({ ...deps, command, files, signal: endSignal() });
   },
 };

@@ -1,6 +1,8 @@
-/** The report of a run: for people, and as JUnit XML. As JSON it is this record. */
+/**
+ * Formats the report of a lab script run as text and as JUnit XML. The JSON output is the `LabReport` object itself.
+ */
 
-import type { StepResult } from '../service/run-script.ts';
+import type { LabStepResult } from '../service/run-script.ts';
 
 export interface LabReport {
   readonly version: 1;
@@ -8,36 +10,39 @@ export interface LabReport {
   readonly engine: string;
   readonly ok: boolean;
   readonly ms: number;
-  readonly steps: readonly StepResult[];
-  /** How many came after the one that failed. */
+  readonly steps: readonly LabStepResult[];
+  /** The number of steps that were not run because an earlier step failed. */
   readonly notRun: number;
-  /** `ms` since the first server started. */
+  /** The timeline of events. `ms` is the time since the first server started. */
   readonly story: readonly { readonly ms: number; readonly text: string }[];
 }
 
-const seconds = (ms: number): string => (ms / 1_000).toFixed(2);
+const formatSeconds = (ms: number): string => (ms / 1_000).toFixed(2);
 
-/** One step, as it ends. */
-export function stepLine({ ok, line, text, ms, note }: StepResult): string {
-  const head = `${ok ? 'ok  ' : 'FAIL'} ${seconds(ms).padStart(6)} s ${String(line).padStart(3)}  ${text}`;
+/** Formats the line that is printed when a step finishes. */
+export function formatLabStepResult({ ok, line, text, ms, note }: LabStepResult): string {
+  const head = `${ok ? 'ok  ' : 'FAIL'} ${formatSeconds(ms).padStart(6)} s ${String(line).padStart(3)}  ${text}`;
   return note === '' ? `${head}\n` : `${head}  (${note})\n`;
 }
 
-export const storyText = (story: LabReport['story']): string =>
-  story.map(({ ms, text }) => `${seconds(ms).padStart(11)} s  ${text}\n`).join('');
+export const formatLabTimeline = (story: LabReport['story']): string =>
+  story.map(({ ms, text }) => `${formatSeconds(ms).padStart(11)} s  ${text}\n`).join('');
 
-/** The last line. */
-export function verdict({ file, steps, ms }: LabReport): string {
+/** Formats the last line of the report, which says whether the script passed. */
+export function formatLabSummary({ file, steps, ms }: LabReport): string {
   const failed = steps.find(({ ok }) => !ok);
   if (failed !== undefined) return `${file}:${failed.line}: failed: ${failed.text}: ${failed.note}`;
-  return `${file}: ${steps.length} ${steps.length === 1 ? 'step' : 'steps'} passed in ${seconds(ms)} s`;
+  return `${file}: ${steps.length} ${steps.length === 1 ? 'step' : 'steps'} passed in ${formatSeconds(ms)} s`;
 }
 
-const xml = (text: string): string =>
+const escapeXml = (text: string): string =>
   text.replace(/[^\n\t\P{C}]/gu, '\ufffd').replace(/[<>&"]/g, (char) => `&#${char.charCodeAt(0)};`);
 
-/** Of a script that could not be begun: an error, where a step that fails is a failure. */
-export function junitErrorXml(
+/**
+ * Formats the JUnit report for a script that could not be started. It is reported as an `error`, whereas a failed step
+ * is a `failure`.
+ */
+export function formatJunitError(
   file: string,
   engine: string,
   { code, message }: { readonly code: string; readonly message: string },
@@ -45,22 +50,22 @@ export function junitErrorXml(
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     '<testsuite name="zooscope lab" tests="1" failures="0" errors="1" time="0.00">',
-    `  <testcase classname="lab.${engine}" name="${xml(file)}" time="0.00">`,
-    `    <error type="${xml(code)}" message="${xml(`${file}: ${message.split('\n')[0]}`)}">${xml(message)}</error>`,
+    `  <testcase classname="lab.${engine}" name="${escapeXml(file)}" time="0.00">`,
+    `    <error type="${escapeXml(code)}" message="${escapeXml(`${file}: ${message.split('\n')[0]}`)}">${escapeXml(message)}</error>`,
     '  </testcase>',
     '</testsuite>\n',
   ].join('\n');
 }
 
-/** The script is one test case. */
-export function junitXml(report: LabReport): string {
+/** Formats the report as JUnit XML, with the whole script as one test case. */
+export function formatJunitReport(report: LabReport): string {
   const { file, engine, ok, ms, steps, story } = report;
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuite name="zooscope lab" tests="1" failures="${ok ? 0 : 1}" errors="0" time="${seconds(ms)}">`,
-    `  <testcase classname="lab.${engine}" name="${xml(file)}" time="${seconds(ms)}">`,
-    ...(ok ? [] : [`    <failure message="${xml(verdict(report))}"/>`]),
-    `    <system-out>${xml(`${steps.map(stepLine).join('')}\n${storyText(story)}`)}</system-out>`,
+    `<testsuite name="zooscope lab" tests="1" failures="${ok ? 0 : 1}" errors="0" time="${formatSeconds(ms)}">`,
+    `  <testcase classname="lab.${engine}" name="${escapeXml(file)}" time="${formatSeconds(ms)}">`,
+    ...(ok ? [] : [`    <failure message="${escapeXml(formatLabSummary(report))}"/>`]),
+    `    <system-out>${escapeXml(`${steps.map(formatLabStepResult).join('')}\n${formatLabTimeline(story)}`)}</system-out>`,
     '  </testcase>',
     '</testsuite>\n',
   ].join('\n');

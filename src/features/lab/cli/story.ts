@@ -1,74 +1,83 @@
-/** What happened in a run: all of it, and the part that explains a failure. */
+/** Builds the timeline of a lab script run, and selects the part that explains a failure. */
 
-import { marksOf } from '../core/timeline/marks.ts';
-import { en } from '../core/narration/en.ts';
-import { Narrator } from '../core/narration/narrator.ts';
+import { buildTimelineMarks } from '../core/timeline/marks.ts';
+import { timelineMessagesEn } from '../core/narration/en.ts';
+import { TimelineNarrator } from '../core/narration/narrator.ts';
 import type { LabEvent } from '../../../core/model/server-events.ts';
 import type { LabReport } from './report.ts';
 
-const LAST_LINES = 40;
-/** Of a longer story since the last fault, so many lines of its beginning are told before its last ones. */
-const FIRST_LINES = 60;
-/** A shorter run of like lines is told whole. */
-const FOLDED_FROM = 4;
-const MENDING: readonly string[] = ['heal', 'resume', 'start', 'add'];
+const TAIL_LINES = 40;
+/**
+ * If the timeline since the last fault is too long, this many lines from its start are shown before the last
+ * `TAIL_LINES` lines.
+ */
+const HEAD_LINES = 60;
+/** A series of similar lines is collapsed only if it has at least this many lines. */
+const MIN_LINES_TO_COLLAPSE = 4;
+const RECOVERY_ACTIONS: readonly string[] = ['heal', 'resume', 'start', 'add'];
 
-export interface StoryLine {
+export interface LabTimelineEntry {
   readonly ms: number;
   readonly text: string;
   readonly event: LabEvent;
 }
 
-/** What the ensemble, the clients and the programs did, without the single commits. */
-export function storyOf(events: readonly LabEvent[], sessions: Readonly<Record<string, string>>): StoryLine[] {
-  const narrator = new Narrator(en, events, sessions);
-  const marks = marksOf(events, sessions);
-  const news = marks.filter((mark) => narrator.isNews(mark) && mark.event.kind !== 'quorum');
-  return news.map((mark) => ({
+/** Lists what the ensemble, the clients and the programs did. Individual commits are omitted. */
+export function buildLabTimeline(events: readonly LabEvent[], sessions: Readonly<Record<string, string>>): LabTimelineEntry[] {
+  const narrator = new TimelineNarrator(timelineMessagesEn, events, sessions);
+  const marks = buildTimelineMarks(events, sessions);
+  const notable = marks.filter((mark) => narrator.isNoteworthy(mark) && mark.event.kind !== 'quorum');
+  return notable.map((mark) => ({
     ms: Math.round(mark.event.at - (marks[0]?.event.at ?? 0)),
-    text: narrator.sentence(mark),
+    text: narrator.formatSentence(mark),
     event: mark.event,
   }));
 }
 
 /**
- * Of lines of one program that differ only in numbers, the first and the last stay, each at its time: so it is still seen
- * when two programs worked at once. A switch or another line of that program ends the run.
+ * Collapses consecutive output lines of one program that differ only in their numbers. The first and last line keep
+ * their timestamps, so it remains visible when two programs were active at the same time. A Lab action or a different
+ * line from that program ends the series.
  */
-function folded(story: readonly StoryLine[]): StoryLine[] {
-  const runs: StoryLine[][] = [];
-  const open = new Map<string, { readonly shape: string; readonly lines: StoryLine[] }>();
-  for (const line of story) {
+function collapseRepeatedLines(timeline: readonly LabTimelineEntry[]): LabTimelineEntry[] {
+  const runs: LabTimelineEntry[][] = [];
+  const open = new Map<string, { readonly shape: string; readonly lines: LabTimelineEntry[] }>();
+  for (const line of timeline) {
     const { event } = line;
     if (event.kind === 'action') open.clear();
     if (event.kind !== 'said') continue;
-    const shape = event.text.replace(/\b(?:0x)?[\da-f]*\d[\da-f]*\b|\d+/gi, '0');
+    const pattern = event.text.replace(/\b(?:0x)?[\da-f]*\d[\da-f]*\b|\d+/gi, '0');
     const run = open.get(event.client);
-    if (run?.shape === shape) run.lines.push(line);
+    if (run?.shape === pattern) run.lines.push(line);
     else {
       const lines = [line];
       runs.push(lines);
-      open.set(event.client, { shape, lines });
+      open.set(event.client, { shape: pattern, lines });
     }
   }
-  const long = runs.filter(({ length }) => length >= FOLDED_FROM);
+  const long = runs.filter(({ length }) => length >= MIN_LINES_TO_COLLAPSE);
   const hidden = new Set(long.flatMap((lines) => lines.slice(1, -1)));
   const ends = new Map(long.map((lines) => [lines.at(-1), `  (the last of ${lines.length} like lines)`]));
-  return story
+  return timeline
     .filter((line) => !hidden.has(line))
     .map((line) => ({ ...line, text: line.text + (ends.get(line) ?? '') }));
 }
 
-/** The end of a story, back to its last fault at least, and bounded. @returns the story itself where nothing is left out */
-export function lastOf(story: readonly StoryLine[]): LabReport['story'] {
-  const lines = folded(story);
-  const fault = lines.findLastIndex(({ event }) => event.kind === 'action' && !MENDING.includes(event.verb));
-  const told = lines.slice(Math.max(0, Math.min(fault < 0 ? Infinity : fault, lines.length - LAST_LINES)));
-  const left = told.slice(FIRST_LINES, -LAST_LINES);
-  if (left.length < 2) return told.length === story.length ? story : told;
+/**
+ * Returns the end of the timeline, starting no later than the last fault. The middle is omitted if the result is too
+ * long.
+ *
+ * @returns The same array as `timeline` if nothing was omitted.
+ */
+export function selectFailureTimeline(timeline: readonly LabTimelineEntry[]): LabReport['story'] {
+  const lines = collapseRepeatedLines(timeline);
+  const fault = lines.findLastIndex(({ event }) => event.kind === 'action' && !RECOVERY_ACTIONS.includes(event.verb));
+  const shown = lines.slice(Math.max(0, Math.min(fault < 0 ? Infinity : fault, lines.length - TAIL_LINES)));
+  const omitted = shown.slice(HEAD_LINES, -TAIL_LINES);
+  if (omitted.length < 2) return shown.length === timeline.length ? timeline : shown;
   return [
-    ...told.slice(0, FIRST_LINES),
-    { ms: left[0]?.ms ?? 0, text: `… ${left.length} lines are left out …` },
-    ...told.slice(-LAST_LINES),
+    ...shown.slice(0, HEAD_LINES),
+    { ms: omitted[0]?.ms ?? 0, text: `… ${omitted.length} lines are left out …` },
+    ...shown.slice(-TAIL_LINES),
   ];
 }

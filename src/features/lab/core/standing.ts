@@ -3,7 +3,7 @@
  * isolated server keeps reporting its old role for a while.
  */
 
-import { counterOf, epochOf } from '../../../core/model/zxid.ts';
+import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
 
 interface Server {
   readonly id: number;
@@ -14,60 +14,60 @@ interface Server {
   readonly zxid: bigint | null;
 }
 
-export interface Standing {
+export interface LabClusterState {
   readonly servers: readonly Server[];
   readonly lines: readonly { readonly a: string; readonly b: string; readonly cut: boolean }[];
 }
 
-const isCut = ({ lines }: Standing, one: number, other: number): boolean =>
+const isCut = ({ lines }: LabClusterState, one: number, other: number): boolean =>
   lines.some(({ a, b, cut }) => cut && [a, b].every((end) => Number(end) === one || Number(end) === other));
 
 /** Returns the leader. If two servers claim to lead, returns the one with the higher epoch. */
-export function leaderOf<S extends Server>(servers: readonly S[]): S | undefined {
+export function findCurrentLeader<S extends Server>(servers: readonly S[]): S | undefined {
   return servers.filter(({ role }) => role === 'leader').sort((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0))[0];
 }
 
 /** Whether more than half of the voters are serving and have a working link to the leader. */
-export function reachesQuorum(standing: Standing, leader: number): boolean {
-  const voters = standing.servers.filter(({ observer }) => !observer);
-  return voters.filter(({ id, role }) => role !== 'looking' && !isCut(standing, id, leader)).length * 2 > voters.length;
+export function canReachQuorum(cluster: LabClusterState, leader: number): boolean {
+  const voters = cluster.servers.filter(({ observer }) => !observer);
+  return voters.filter(({ id, role }) => role !== 'looking' && !isCut(cluster, id, leader)).length * 2 > voters.length;
 }
 
 /** Whether the server's links to all other voters are cut. */
-export function isCutOff(standing: Standing, server: number): boolean {
-  return standing.servers.every(({ id, observer }) => id === server || observer || isCut(standing, id, server));
+export function isServerIsolated(cluster: LabClusterState, server: number): boolean {
+  return cluster.servers.every(({ id, observer }) => id === server || observer || isCut(cluster, id, server));
 }
 
 /**
  * Returns how many transactions the server lags behind the leader. Returns 0 if the zxids cannot be compared, for
  * example across epochs.
  */
-export function behindBy({ servers }: Standing, { zxid }: Server): number {
-  const ahead = leaderOf(servers)?.zxid ?? null;
-  return zxid === null || ahead === null || epochOf(zxid) !== epochOf(ahead) ? 0 : Math.max(0, Number(ahead - zxid));
+export function countTransactionsBehind({ servers }: LabClusterState, { zxid }: Server): number {
+  const leaderZxid = findCurrentLeader(servers)?.zxid ?? null;
+  return zxid === null || leaderZxid === null || getZxidEpoch(zxid) !== getZxidEpoch(leaderZxid) ? 0 : Math.max(0, Number(leaderZxid - zxid));
 }
 
 /**
  * Whether the server only appears to lag. Until the first write of a new epoch, only the leader's zxid carries that
  * epoch.
  */
-export function awaitsFirstWrite({ servers }: Standing, { zxid, epoch }: Server): boolean {
-  const ahead = leaderOf(servers)?.zxid ?? null;
-  return ahead !== null && counterOf(ahead) === 0 && epoch === epochOf(ahead) && zxid !== ahead;
+export function awaitsFirstWriteOfEpoch({ servers }: LabClusterState, { zxid, epoch }: Server): boolean {
+  const leaderZxid = findCurrentLeader(servers)?.zxid ?? null;
+  return leaderZxid !== null && getZxidCounter(leaderZxid) === 0 && epoch === getZxidEpoch(leaderZxid) && zxid !== leaderZxid;
 }
 
 /** Returns the reason why no quorum can form, or null if one will form eventually. */
-export function obstacleOf(standing: Standing): 'tooFew' | 'unreached' | null {
-  const voters = standing.servers.filter(({ observer }) => !observer);
+export function findQuorumObstacle(cluster: LabClusterState): 'tooFew' | 'unreached' | null {
+  const voters = cluster.servers.filter(({ observer }) => !observer);
   const running = voters.filter(({ state }) => state === 'running');
   if (running.length * 2 <= voters.length) return 'tooFew';
-  return running.some((one) => running.filter(({ id }) => !isCut(standing, id, one.id)).length * 2 > voters.length)
+  return running.some((one) => running.filter(({ id }) => !isCut(cluster, id, one.id)).length * 2 > voters.length)
     ? null
     : 'unreached';
 }
 
 /** Returns a script that undoes all injected faults. */
-export function mendingScript({ servers, lines }: Standing): string {
+export function buildLabRepairScript({ servers, lines }: LabClusterState): string {
   const starts = servers
     .filter(({ state }) => state !== 'running')
     .map(({ id, state }) => `${state === 'paused' ? 'resume' : 'start'} ${id}`);

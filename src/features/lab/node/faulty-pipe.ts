@@ -1,53 +1,57 @@
 /**
- * One direction of a connection through the lab's proxy. Must hold, as with TCP: bytes arrive in order and without
- * holes, however late; a cut line says nothing, not even that the other end is gone.
+ * Forwards one direction of a connection through the Lab's proxy and injects faults. As with TCP, bytes may be delayed
+ * but arrive in order and without gaps. A cut link delivers nothing, not even the close of the other end.
  */
 
 import type { Socket } from 'node:net';
-import { below, type Random } from '../../../core/base/random.ts';
-import type { LineFault } from '../service/stage-ports.ts';
+import { randomIntBelow, type Random } from '../../../core/base/random.ts';
+import type { LinkFault } from '../service/stage-ports.ts';
 
-const HELD_BYTES_MAX = 4 * 1024 * 1024;
-/** Linux's least time before a lost segment is sent again; it doubles with each further loss. */
-const RESEND_MS = 200;
-const RESENDS_MAX = 6;
+const MAX_QUEUED_BYTES = 4 * 1024 * 1024;
+/** The minimum time after which Linux retransmits a lost segment. It doubles with each further loss. */
+const MIN_RETRANSMIT_TIMEOUT_MS = 200;
+const MAX_RETRANSMISSIONS = 6;
 
-function lossMs(percent: number, random: Random): number {
+function sampleLossDelayMs(percent: number, random: Random): number {
   let losses = 0;
-  while (percent > 0 && losses < RESENDS_MAX && below(random, 100) < percent) losses++;
-  return RESEND_MS * (2 ** losses - 1);
+  while (percent > 0 && losses < MAX_RETRANSMISSIONS && randomIntBelow(random, 100) < percent) losses++;
+  return MIN_RETRANSMIT_TIMEOUT_MS * (2 ** losses - 1);
 }
 
-/** Carries bytes until `from` closes. @returns what to call when the fault has changed */
-export function faultyPipe(from: Socket, to: Socket, fault: () => LineFault, random: Random): () => void {
-  let held: { readonly bytes: Buffer; readonly atMs: number; readonly lostMs: number }[] = [];
-  let heldBytes = 0;
+/**
+ * Forwards bytes until `from` closes.
+ *
+ * @returns A function that must be called whenever the fault changes.
+ */
+export function pipeWithFaults(from: Socket, to: Socket, fault: () => LinkFault, random: Random): () => void {
+  let queue: { readonly bytes: Buffer; readonly atMs: number; readonly lostMs: number }[] = [];
+  let queuedBytes = 0;
   let timer: NodeJS.Timeout | undefined;
   const flush = (): void => {
     clearTimeout(timer);
     const { cut, delayMs, lossPercent } = fault();
-    // Whoever gave up behind a cut line sends nothing again.
+    // A sender that closed its socket while the link was cut never retransmits, so its queued bytes are dropped.
     if (to.destroyed || (cut && from.destroyed)) {
-      held = [];
-      heldBytes = 0;
+      queue = [];
+      queuedBytes = 0;
     }
-    for (let next = held[0]; next !== undefined && !cut && !to.writableNeedDrain; next = held[0]) {
+    for (let next = queue[0]; next !== undefined && !cut && !to.writableNeedDrain; next = queue[0]) {
       const waitMs = next.atMs + delayMs + (lossPercent > 0 ? next.lostMs : 0) - performance.now();
       if (waitMs > 0) {
         timer = setTimeout(flush, waitMs);
         break;
       }
-      held.shift();
-      heldBytes -= next.bytes.length;
+      queue.shift();
+      queuedBytes -= next.bytes.length;
       to.write(next.bytes);
     }
-    if (heldBytes > HELD_BYTES_MAX) from.pause();
+    if (queuedBytes > MAX_QUEUED_BYTES) from.pause();
     else from.resume();
-    if (from.destroyed && !cut && held.length === 0) to.destroySoon();
+    if (from.destroyed && !cut && queue.length === 0) to.destroySoon();
   };
   from.on('close', flush).on('data', (bytes: Buffer) => {
-    held.push({ bytes, atMs: performance.now(), lostMs: lossMs(fault().lossPercent, random) });
-    heldBytes += bytes.length;
+    queue.push({ bytes, atMs: performance.now(), lostMs: sampleLossDelayMs(fault().lossPercent, random) });
+    queuedBytes += bytes.length;
     flush();
   });
   to.on('drain', flush).on('close', flush);

@@ -1,43 +1,49 @@
-/** The programs that a script of the lab starts: without a shell, each in a process group of its own. */
+/** Starts the programs of a lab script. Each program runs without a shell, in its own process group. */
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { Program, StartProgram } from '../service/stage-ports.ts';
-import { killChild, planSpawn } from '../../../platform/processes/windows-command.ts';
+import type { LabProgram, LabProgramLauncher } from '../service/stage-ports.ts';
+import { killChildProcess, prepareSpawnArguments } from '../../../platform/processes/windows-command.ts';
 
 const SIGNALS = { kill: ['SIGKILL'], stop: ['SIGTERM', 'SIGCONT'], pause: ['SIGSTOP'], resume: ['SIGCONT'] } as const;
-const ON_WINDOWS = process.platform === 'win32';
-/** For the last lines of one that has ended, whose children may keep its output open. */
-const LAST_LINES_MS = 500;
+const IS_WINDOWS = process.platform === 'win32';
+/**
+ * How long to wait for the remaining output of a program that has exited. The wait is limited because its child
+ * processes may keep the output open.
+ */
+const OUTPUT_DRAIN_MS = 500;
 
-function send(child: ChildProcess, what: keyof typeof SIGNALS): void {
-  // The script's step has already refused to pause or resume a program on Windows.
-  if (ON_WINDOWS) return killChild(child, 'SIGKILL');
+function sendSignal(child: ChildProcess, action: keyof typeof SIGNALS): void {
+  // On Windows, pause and resume steps are rejected earlier, so only stop and kill reach this point.
+  if (IS_WINDOWS) return killChildProcess(child, 'SIGKILL');
   try {
-    for (const signal of SIGNALS[what]) process.kill(-(child.pid as number), signal);
+    for (const signal of SIGNALS[action]) process.kill(-(child.pid as number), signal);
   } catch {
-    // It has ended in this moment.
+    // The process has just exited.
   }
 }
 
-/** @param cwd where they run @param guard told of each process, and of its end */
-export function programStarter(
+/**
+ * @param cwd The working directory of the programs.
+ * @param guard Notified when each process starts and when it exits.
+ */
+export function createLabProgramStarter(
   cwd: string,
   guard: { add(pid: number): void; remove(pid: number): void },
-): StartProgram {
-  return async (argv, connectString, onLine): Promise<Program> => {
-    const [command = '', ...args] = argv.map((word) =>
-      word.replace(/\$ZOOKEEPER_CONNECT\b|\$\{ZOOKEEPER_CONNECT\}/g, connectString),
+): LabProgramLauncher {
+  return async (argv, connectString, onLine): Promise<LabProgram> => {
+    const [command = '', ...args] = argv.map((argument) =>
+      argument.replace(/\$ZOOKEEPER_CONNECT\b|\$\{ZOOKEEPER_CONNECT\}/g, connectString),
     );
     if (command === '') throw new UsageError('LabStepFailed', 'the program has no name');
     const env = { ...process.env, ZOOKEEPER_CONNECT: connectString };
-    const plan = planSpawn(command, args, { platform: process.platform, cwd, env });
+    const plan = prepareSpawnArguments(command, args, { platform: process.platform, cwd, env });
     const child = spawn(plan.command, plan.args, {
       ...plan.options,
       cwd,
-      detached: !ON_WINDOWS,
+      detached: !IS_WINDOWS,
       windowsHide: true,
       stdio: ['ignore', 'pipe', 'pipe'],
     });
@@ -50,18 +56,18 @@ export function programStarter(
     const pid = child.pid as number;
     guard.add(pid);
     for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', onLine);
-    let gone = false;
+    let isClosed = false;
     const program = {
-      exit: null as Program['exit'],
-      signal: (what: keyof typeof SIGNALS) => (gone ? undefined : send(child, what)),
+      exit: null as LabProgram['exit'],
+      signal: (action: keyof typeof SIGNALS) => (isClosed ? undefined : sendSignal(child, action)),
     };
     child.once('exit', (code, signal) => {
       guard.remove(pid);
-      setTimeout(() => (program.exit = code ?? signal), LAST_LINES_MS).unref();
+      setTimeout(() => (program.exit = code ?? signal), OUTPUT_DRAIN_MS).unref();
     });
     child.once('close', (code, signal) => {
-      if (!ON_WINDOWS) send(child, 'kill');
-      gone = true;
+      if (!IS_WINDOWS) sendSignal(child, 'kill');
+      isClosed = true;
       program.exit = code ?? signal;
     });
     return program;

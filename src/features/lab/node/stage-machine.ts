@@ -1,43 +1,46 @@
-/** What the lab's stage needs of this machine: its sockets, and one server more or less in the files of an ensemble. */
+/**
+ * Gives a lab session access to this machine. It opens the proxy network, and adds or removes a server in the files of
+ * an ensemble.
+ */
 
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorMessage } from '../../../core/base/thrown.ts';
-import { fineClock } from '../../../platform/runtime/fine-time.ts';
-import { NodeStageNetwork } from './stage-network.ts';
-import { pathsOf, propertyValue, serverLine } from '../../local-ensemble/node/layout.ts';
-import { freePorts } from '../../local-ensemble/node/ports.ts';
-import { changeTextFile, readTextFile } from '../../../platform/files/text-files.ts';
-import type { StageMachine } from '../service/stage-ports.ts';
-import { failed, placesOf, type Place } from '../../local-ensemble/node/places.ts';
+import { createHighResolutionWallClock } from '../../../platform/runtime/fine-time.ts';
+import { NodeLabNetwork } from './stage-network.ts';
+import { getLocalServerPaths, escapePathForProperties, formatServerConfigLine } from '../../local-ensemble/node/layout.ts';
+import { findFreePorts } from '../../local-ensemble/node/ports.ts';
+import { updateTextFile, readTextFile } from '../../../platform/files/text-files.ts';
+import type { LabMachine } from '../service/stage-ports.ts';
+import { createLocalServerError, readLocalServers, type ConfiguredLocalServer } from '../../local-ensemble/node/places.ts';
 
-/** Keys that two servers of one machine cannot share. */
-const OWN_LINES = /^[ \t]*(dataDir|dataLogDir|clientPort|secureClientPort|peerType)[ \t=:].*\r?\n?/gm;
+/** Matches the zoo.cfg settings that two servers on one machine cannot share. */
+const PER_SERVER_CONFIG_LINES = /^[ \t]*(dataDir|dataLogDir|clientPort|secureClientPort|peerType)[ \t=:].*\r?\n?/gm;
 
-const peerPortsOf = ({ peers }: Place): number[] => (peers === null ? [] : [peers.quorumPort, peers.electionPort]);
+const peerPortsOf = ({ peers }: ConfiguredLocalServer): number[] => (peers === null ? [] : [peers.quorumPort, peers.electionPort]);
 
-export const stageMachine: StageMachine = {
+export const nodeLabMachine: LabMachine = {
   canPause: process.platform !== 'win32',
-  fineClock,
-  openNetwork: () => new NodeStageNetwork(),
-  peerPorts: async (dir) =>
-    new Map((await placesOf(dir)).flatMap((place) => peerPortsOf(place).map((port) => [port, place.id] as const))),
+  createPreciseClock: createHighResolutionWallClock,
+  openNetwork: () => new NodeLabNetwork(),
+  readPeerPorts: async (dir) =>
+    new Map((await readLocalServers(dir)).flatMap((server) => peerPortsOf(server).map((port) => [port, server.id] as const))),
 
   async addServer(dir, observer) {
-    const places = await placesOf(dir);
-    const id = Math.max(...places.map((place) => place.id)) + 1;
-    const taken = new Set(places.flatMap((place) => [place.clientPort, ...peerPortsOf(place)]));
-    const [clientPort = 0, quorumPort = 0, electionPort = 0] = await freePorts(3, taken);
-    const place = { id, observer, clientPort, peers: { quorumPort, electionPort }, ...pathsOf(dir, id) };
-    const withLine = (text: string): string => `${text.trimEnd()}\n${serverLine(place).join('')}\n`;
-    const own = `dataDir=${propertyValue(place.dataDir)}\nclientPort=${clientPort}\n${observer ? 'peerType=observer\n' : ''}`;
-    await changeAll(places, withLine, async (model) => {
+    const servers = await readLocalServers(dir);
+    const id = Math.max(...servers.map((server) => server.id)) + 1;
+    const usedPorts = new Set(servers.flatMap((server) => [server.clientPort, ...peerPortsOf(server)]));
+    const [clientPort = 0, quorumPort = 0, electionPort = 0] = await findFreePorts(3, usedPorts);
+    const server = { id, observer, clientPort, peers: { quorumPort, electionPort }, ...getLocalServerPaths(dir, id) };
+    const appendServerLine = (text: string): string => `${text.trimEnd()}\n${formatServerConfigLine(server).join('')}\n`;
+    const serverSettings = `dataDir=${escapePathForProperties(server.dataDir)}\nclientPort=${clientPort}\n${observer ? 'peerType=observer\n' : ''}`;
+    await updateAllConfigs(servers, appendServerLine, async (template) => {
       try {
-        await mkdir(place.dataDir, { recursive: true, mode: 0o700 });
-        await writeFile(join(place.dataDir, 'myid'), `${id}\n`);
-        await writeFile(place.configFile, `${withLine(model.replace(OWN_LINES, ''))}${own}`);
+        await mkdir(server.dataDir, { recursive: true, mode: 0o700 });
+        await writeFile(join(server.dataDir, 'myid'), `${id}\n`);
+        await writeFile(server.configFile, `${appendServerLine(template.replace(PER_SERVER_CONFIG_LINES, ''))}${serverSettings}`);
       } catch (error) {
-        await rm(place.directory, { recursive: true, force: true });
+        await rm(server.directory, { recursive: true, force: true });
         throw error;
       }
     });
@@ -46,33 +49,37 @@ export const stageMachine: StageMachine = {
 
   async removeServer(dir, id) {
     const line = new RegExp(`^[ \\t]*server\\.${id}[ \\t=:].*\\r?\\n?`, 'gm');
-    await changeAll(
-      await placesOf(dir),
+    await updateAllConfigs(
+      await readLocalServers(dir),
       (text) => text.replace(line, ''),
-      () => rm(pathsOf(dir, id).directory, { recursive: true, maxRetries: 5 }),
+      () => rm(getLocalServerPaths(dir, id).directory, { recursive: true, maxRetries: 5 }),
     );
   },
 };
 
-/** Changes every zoo.cfg and does the rest, or puts them back. @param rest is given the first as it was */
-async function changeAll(
-  places: readonly Place[],
+/**
+ * Changes every zoo.cfg and then calls `finish`. If any step fails, the original files are restored.
+ *
+ * @param finish Receives the original text of the first zoo.cfg.
+ */
+async function updateAllConfigs(
+  servers: readonly ConfiguredLocalServer[],
   change: (text: string) => string,
-  rest: (model: string) => Promise<void>,
+  finish: (template: string) => Promise<void>,
 ): Promise<void> {
-  const before = await Promise.all(
-    places.map(async ({ configFile }) => ({ configFile, text: await readTextFile(configFile) })),
+  const originals = await Promise.all(
+    servers.map(async ({ configFile }) => ({ configFile, text: await readTextFile(configFile) })),
   );
-  if (before.some(({ text }) => /^\s*(dynamicConfigFile|group\.)/m.test(text))) {
-    throw failed(
+  if (originals.some(({ text }) => /^\s*(dynamicConfigFile|group\.)/m.test(text))) {
+    throw createLocalServerError(
       'this ensemble has a dynamic configuration or groups: change its members with reconfig in the console',
     );
   }
   try {
-    for (const { configFile } of before) await changeTextFile(configFile, change);
-    await rest(before[0]?.text ?? '');
+    for (const { configFile } of originals) await updateTextFile(configFile, change);
+    await finish(originals[0]?.text ?? '');
   } catch (error) {
-    await Promise.allSettled(before.map(({ configFile, text }) => changeTextFile(configFile, () => text)));
-    throw failed(`the files of the servers could not be changed: ${errorMessage(error)}`);
+    await Promise.allSettled(originals.map(({ configFile, text }) => updateTextFile(configFile, () => text)));
+    throw createLocalServerError(`the files of the servers could not be changed: ${errorMessage(error)}`);
   }
 }

@@ -1,25 +1,25 @@
 /**
- * The lab's sockets: the proxy between its processes, and the port to which servers send their events.
- * Must hold: it listens on 127.0.0.1, and connects to nothing but the ports there that the stage names.
+ * Manages the Lab's sockets: the proxy between its processes, and the port to which servers send their events. It
+ * listens only on 127.0.0.1, and connects only to the ports on that address that the lab session specifies.
  */
 
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { concatBytes } from '../../../core/base/bytes.ts';
-import { seededRandom } from '../../../core/base/random.ts';
-import type { ForwardedPort, Route, StageNetwork, StagePort } from '../service/stage-ports.ts';
-import { LOOPBACK } from '../../local-ensemble/node/layout.ts';
+import { createSeededRandom } from '../../../core/base/random.ts';
+import type { LabForwardedPort, LabProxyTarget, LabNetwork, LabListener } from '../service/stage-ports.ts';
+import { LOOPBACK_ADDRESS } from '../../local-ensemble/node/layout.ts';
 import { listenExclusively } from '../../../platform/network/listen-exclusively.ts';
-import { faultyPipe } from './faulty-pipe.ts';
-import { socksReply, socksRequest } from '../../../platform/network/socks.ts';
+import { pipeWithFaults } from './faulty-pipe.ts';
+import { encodeSocksReply, readSocksRequest } from '../../../platform/network/socks.ts';
 
-export class NodeStageNetwork implements StageNetwork {
+export class NodeLabNetwork implements LabNetwork {
   readonly #servers = new Set<Server>();
   readonly #sockets = new Map<Socket, () => void>();
-  /** Seeded, so that a script meets the same row of losses in every run. */
-  readonly #losses = seededRandom(1);
+  /** The generator is seeded, so that a script sees the same sequence of packet losses in every run. */
+  readonly #lossRandom = createSeededRandom(1);
 
-  events(onLine: (line: string) => void): Promise<StagePort> {
+  listenForEvents(onLine: (line: string) => void): Promise<LabListener> {
     return this.#listen((input) =>
       createInterface({ input })
         .on('line', onLine)
@@ -27,31 +27,32 @@ export class NodeStageNetwork implements StageNetwork {
     );
   }
 
-  socks(routeTo: (port: number) => Route | null): Promise<StagePort> {
+  openSocksProxy(routeTo: (port: number) => LabProxyTarget | null): Promise<LabListener> {
     return this.#listen(
-      (caller) =>
-        void socksRequest(caller).then(
+      (clientSocket) =>
+        void readSocksRequest(clientSocket).then(
           (port) => {
             const route = routeTo(port);
-            if (route === null) caller.end(socksReply(false));
-            else this.#carry(caller, route, (connected) => caller.write(socksReply(connected)));
+            if (route === null) clientSocket.end(encodeSocksReply(false));
+            else this.#proxy(clientSocket, route, (connected) => clientSocket.write(encodeSocksReply(connected)));
           },
-          () => caller.destroy(),
+          () => clientSocket.destroy(),
         ),
     );
   }
 
-  async forward(route: () => Route): Promise<ForwardedPort> {
-    const callers = new Set<Socket>();
-    const port = await this.#listen((caller) => {
-      callers.add(caller.once('close', () => callers.delete(caller)));
-      this.#carry(caller, route(), () => undefined);
+  async openForwardedPort(route: () => LabProxyTarget): Promise<LabForwardedPort> {
+    const clientSockets = new Set<Socket>();
+    const port = await this.#listen((clientSocket) => {
+      clientSockets.add(clientSocket.once('close', () => clientSockets.delete(clientSocket)));
+      this.#proxy(clientSocket, route(), () => undefined);
     });
-    // A server that does not serve takes a connection too, and closes it without a word.
-    return { ...port, inUse: () => [...callers].some((caller) => caller.writable && caller.bytesWritten > 0) };
+    // A server that is not serving requests also accepts a connection, but closes it without sending data. So only
+    // connections that carried a reply count as in use.
+    return { ...port, isInUse: () => [...clientSockets].some((clientSocket) => clientSocket.writable && clientSocket.bytesWritten > 0) };
   }
 
-  changed(): void {
+  notifyFaultsChanged(): void {
     for (const wake of [...this.#sockets.values()]) wake();
   }
 
@@ -61,17 +62,17 @@ export class NodeStageNetwork implements StageNetwork {
     for (const socket of this.#sockets.keys()) socket.destroy();
   }
 
-  async #listen(accept: (socket: Socket) => void): Promise<StagePort> {
-    const server = createServer({ noDelay: true }, (socket) => accept(this.#keep(socket)));
+  async #listen(accept: (socket: Socket) => void): Promise<LabListener> {
+    const server = createServer({ noDelay: true }, (socket) => accept(this.#track(socket)));
     this.#servers.add(server);
-    const port = await listenExclusively(server, { host: LOOPBACK, port: 0 });
+    const port = await listenExclusively(server, { host: LOOPBACK_ADDRESS, port: 0 });
     // close() may have been called while the address was being probed.
     if (!this.#servers.has(server)) server.close();
     server.once('close', () => this.#servers.delete(server));
     return { port, close: () => void server.close() };
   }
 
-  #keep(socket: Socket): Socket {
+  #track(socket: Socket): Socket {
     this.#onChange(socket, () => undefined);
     return socket.on('error', () => undefined).once('close', () => this.#sockets.delete(socket));
   }
@@ -80,30 +81,30 @@ export class NodeStageNetwork implements StageNetwork {
     if (!socket.destroyed) this.#sockets.set(socket, wake);
   }
 
-  #carry(caller: Socket, { port, fault }: Route, answer: (connected: boolean) => void): void {
-    // Read while it waits, or its giving up would not be noticed.
-    const early: Buffer[] = [];
-    const hold = (bytes: Buffer): void => {
-      if (early.push(bytes) > 64) caller.pause();
+  #proxy(clientSocket: Socket, { port, fault }: LabProxyTarget, onResult: (connected: boolean) => void): void {
+    // Keep reading from the client while it waits for the connection. Otherwise its disconnect would not be detected.
+    const earlyChunks: Buffer[] = [];
+    const bufferChunk = (bytes: Buffer): void => {
+      if (earlyChunks.push(bytes) > 64) clientSocket.pause();
     };
-    caller.on('data', hold).resume();
-    const call = (): void => {
+    clientSocket.on('data', bufferChunk).resume();
+    const connectToTarget = (): void => {
       if (fault().cut) return;
-      this.#onChange(caller, () => undefined);
-      const callee = this.#keep(connect({ host: LOOPBACK, port, noDelay: true }));
-      const refused = (): void => {
-        answer(false);
-        caller.destroySoon();
+      this.#onChange(clientSocket, () => undefined);
+      const targetSocket = this.#track(connect({ host: LOOPBACK_ADDRESS, port, noDelay: true }));
+      const onRefused = (): void => {
+        onResult(false);
+        clientSocket.destroySoon();
       };
-      callee.once('close', refused).once('connect', () => {
-        answer(true);
-        caller.off('data', hold).pause();
-        if (early.length > 0 && caller.readable) caller.unshift(concatBytes(early));
-        this.#onChange(callee.off('close', refused), faultyPipe(caller, callee, fault, this.#losses));
-        this.#onChange(caller, faultyPipe(callee, caller, fault, this.#losses));
+      targetSocket.once('close', onRefused).once('connect', () => {
+        onResult(true);
+        clientSocket.off('data', bufferChunk).pause();
+        if (earlyChunks.length > 0 && clientSocket.readable) clientSocket.unshift(concatBytes(earlyChunks));
+        this.#onChange(targetSocket.off('close', onRefused), pipeWithFaults(clientSocket, targetSocket, fault, this.#lossRandom));
+        this.#onChange(clientSocket, pipeWithFaults(targetSocket, clientSocket, fault, this.#lossRandom));
       });
     };
-    this.#onChange(caller, call);
-    call();
+    this.#onChange(clientSocket, connectToTarget);
+    connectToTarget();
   }
 }

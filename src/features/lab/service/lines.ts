@@ -3,45 +3,45 @@
  * string, or the name of a client.
  */
 
-import type { StageLine } from '../contract.ts';
-import type { LineFault } from './stage-ports.ts';
+import type { LabLinkFault } from '../contract.ts';
+import type { LinkFault } from './stage-ports.ts';
 
-export const WHOLE: LineFault = { cut: false, delayMs: 0, lossPercent: 0 };
+export const NO_LINK_FAULT: LinkFault = { cut: false, delayMs: 0, lossPercent: 0 };
 
-const keyOf = (a: string, b: string): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
+const toLinkKey = (a: string, b: string): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
 
-export class Lines {
-  readonly #faults = new Map<string, StageLine>();
-  readonly #changed: () => void;
+export class LinkFaultTable {
+  readonly #faults = new Map<string, LabLinkFault>();
+  readonly #onChange: () => void;
 
-  constructor(changed: () => void) {
-    this.#changed = changed;
+  constructor(onChange: () => void) {
+    this.#onChange = onChange;
   }
 
-  get faulty(): StageLine[] {
+  get faulty(): LabLinkFault[] {
     return [...this.#faults.values()];
   }
 
-  between(a: string, b: string): LineFault {
-    return this.#faults.get(keyOf(a, b)) ?? WHOLE;
+  getFault(a: string, b: string): LinkFault {
+    return this.#faults.get(toLinkKey(a, b)) ?? NO_LINK_FAULT;
   }
 
   /** Applies a fault to every link between `sources` and `targets`, all at the same instant. */
-  change(these: readonly string[], those: readonly string[], fault: Partial<LineFault>): void {
-    for (const a of these) {
-      for (const b of those.filter((each) => each !== a)) {
-        const line = { ...this.between(a, b), ...fault, a, b };
-        if (line.cut || line.delayMs > 0 || line.lossPercent > 0) this.#faults.set(keyOf(a, b), line);
-        else this.#faults.delete(keyOf(a, b));
+  applyFault(sources: readonly string[], targets: readonly string[], fault: Partial<LinkFault>): void {
+    for (const a of sources) {
+      for (const b of targets.filter((each) => each !== a)) {
+        const link = { ...this.getFault(a, b), ...fault, a, b };
+        if (link.cut || link.delayMs > 0 || link.lossPercent > 0) this.#faults.set(toLinkKey(a, b), link);
+        else this.#faults.delete(toLinkKey(a, b));
       }
     }
-    this.#changed();
+    this.#onChange();
   }
 
   /** Removes the faults from all links of one endpoint, or from all links if none is given. */
   heal(party?: string): void {
     for (const [key, { a, b }] of this.#faults)
       if (party === undefined || a === party || b === party) this.#faults.delete(key);
-    this.#changed();
+    this.#onChange();
   }
 }

@@ -2,18 +2,18 @@ import { defineFeature, type BackendFeature } from '../../../app/service/feature
 import { labFailures, stageCommands } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensembles.ts';
-import type { StageMachine } from './stage-ports.ts';
-import { Stages } from './stages.ts';
+import type { LabMachine } from './stage-ports.ts';
+import { LabService } from './stages.ts';
 
 /** Without a machine, the Lab cannot be opened. */
-export function createLabFeature(machine: StageMachine | undefined): BackendFeature {
+export function createLabFeature(machine: LabMachine | undefined): BackendFeature {
   return defineFeature({
     commands: stageCommands,
     failures: labFailures,
     activate({ ports, openClient, askServer, registry }) {
       const ensembles = registry.get(LOCAL_ENSEMBLES);
-      const stages = new Stages({
-        async partsOf(labId) {
+      const stages = new LabService({
+        async getSessionDeps(labId) {
           const ensemble = await ensembles.getRuntime(labId);
           if (machine === undefined) throw new UsageError('LabStepFailed', 'this host has no lab');
           return { ...ensemble, ports, openClient, askServer, machine };

@@ -1,17 +1,17 @@
 /** Runs the steps of a lab script in order, and stops at the first one that fails. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { HEAD_FORMS, type FormName, type Step } from '../core/script/forms.ts';
-import { badScript } from '../core/script/parse.ts';
+import { HEADER_STEP_KINDS, type LabStepKind, type LabScriptStep } from '../core/script/forms.ts';
+import { createBadScriptError } from '../core/script/parse.ts';
 import { CancelledError, ZooError } from '../../../core/model/errors.ts';
-import { pause, throwIfCancelled } from '../../../core/tasks/cancel.ts';
-import type { Stage } from './stage.ts';
-import { ACTOR_STEPS } from './steps/actors.ts';
-import { EXPECT_STEPS } from './steps/expectations.ts';
-import { FAULT_STEPS } from './steps/faults.ts';
-import type { RunStep } from './steps/step-context.ts';
+import { cancellableSleep, throwIfCancelled } from '../../../core/tasks/cancel.ts';
+import type { LabSession } from './stage.ts';
+import { LAB_ACTOR_STEPS } from './steps/actors.ts';
+import { LAB_EXPECT_STEPS } from './steps/expectations.ts';
+import { LAB_FAULT_STEPS } from './steps/faults.ts';
+import type { LabStepHandler } from './steps/step-context.ts';
 
-export interface StepResult {
+export interface LabStepResult {
   readonly line: number;
   readonly text: string;
   readonly ok: boolean;
@@ -20,13 +20,13 @@ export interface StepResult {
   readonly note: string;
 }
 
-type RunForm = Exclude<FormName, 'servers' | 'observers' | 'engine' | 'tick'>;
+type RunnableForm = Exclude<LabStepKind, 'servers' | 'observers' | 'engine' | 'tick'>;
 
-const STEPS: Readonly<Record<RunForm, RunStep>> = {
-  ...FAULT_STEPS,
-  ...ACTOR_STEPS,
-  ...EXPECT_STEPS,
-  wait: ({ ms }, { stage, signal }) => pause(stage.parts.ports.clock, ms ?? 0, signal).then(() => undefined),
+const STEP_HANDLERS: Readonly<Record<RunnableForm, LabStepHandler>> = {
+  ...LAB_FAULT_STEPS,
+  ...LAB_ACTOR_STEPS,
+  ...LAB_EXPECT_STEPS,
+  wait: ({ ms }, { stage: lab, signal }) => cancellableSleep(lab.parts.ports.clock, ms ?? 0, signal).then(() => undefined),
 };
 
 /**
@@ -34,37 +34,37 @@ const STEPS: Readonly<Record<RunForm, RunStep>> = {
  *
  * @throws UsageError (BadLabScript) before any step runs, or CancelledError.
  */
-export async function* runScript(
-  stage: Stage,
-  steps: readonly Step[],
+export async function* runLabScript(
+  lab: LabSession,
+  steps: readonly LabScriptStep[],
   signal: CancelSignal,
-): AsyncGenerator<StepResult> {
+): AsyncGenerator<LabStepResult> {
   const {
     ports: { clock },
     startProgram,
-  } = stage.parts;
+  } = lab.parts;
   const program = steps.find(({ command }) => command.length > 0);
   if (program !== undefined && startProgram === undefined)
-    throw badScript([{ ...program, why: 'programs are started by “zooscope lab run”, not from the window' }]);
-  for (const step of steps.filter(({ form }) => !HEAD_FORMS.includes(form))) {
+    throw createBadScriptError([{ ...program, why: 'programs are started by “zooscope lab run”, not from the window' }]);
+  for (const step of steps.filter(({ form }) => !HEADER_STEP_KINDS.includes(form))) {
     throwIfCancelled(signal);
-    const beganMs = clock.monotonicMs();
-    const result = (ok: boolean, note = ''): StepResult => ({
+    const startMs = clock.monotonicMs();
+    const result = (ok: boolean, note = ''): LabStepResult => ({
       line: step.line,
       text: step.text,
       ok,
-      ms: Math.round(clock.monotonicMs() - beganMs),
+      ms: Math.round(clock.monotonicMs() - startMs),
       note,
     });
-    stage.doing = step.text;
+    lab.doing = step.text;
     try {
-      yield result(true, await STEPS[step.form as RunForm](step, { stage, signal, steps }));
+      yield result(true, await STEP_HANDLERS[step.form as RunnableForm](step, { stage: lab, signal, steps }));
     } catch (error) {
       if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
       yield result(false, error.message);
       return;
     } finally {
-      stage.doing = null;
+      lab.doing = null;
     }
   }
 }

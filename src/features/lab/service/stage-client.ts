@@ -7,52 +7,52 @@ import type { Random } from '../../../core/base/random.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
 import type { Watcher, ZooKeeper } from '../../../core/client/api.ts';
-import type { Step } from '../core/script/forms.ts';
+import type { LabScriptStep } from '../core/script/forms.ts';
 import { CreateMode } from '../../../core/model/create-mode.ts';
 import { KeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
-import { AddWatchMode, eventName } from '../../../core/model/watch.ts';
+import { AddWatchMode, getWatchEventName } from '../../../core/model/watch.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
-import { takeLock } from '../../../core/recipes/client/lock.ts';
-import type { Held } from '../../../core/recipes/client/place.ts';
+import { acquireLock } from '../../../core/recipes/client/lock.ts';
+import type { Lock } from '../../../core/recipes/client/place.ts';
 
 /** Converts a znode's value to the text that scripts compare with. */
-export const valueText = (data: Uint8Array | null): string => (data === null ? '' : decodeUtf8(data));
+export const decodeScriptValue = (data: Uint8Array | null): string => (data === null ? '' : decodeUtf8(data));
 
 /** A catch handler that returns null for NoNode and rethrows any other error. */
-export function unlessMissing(error: unknown): null {
+export function ignoreNoNodeError(error: unknown): null {
   if (error instanceof KeeperError && error.code === 'NoNode') return null;
   throw error;
 }
 
 /** This watcher does nothing, because all watch events are printed by a listener on the session. */
-const WATCHER: Watcher = () => undefined;
+const NOOP_WATCHER: Watcher = () => undefined;
 
-function modeOf(flags: readonly string[]): CreateMode {
+function toCreateMode(flags: readonly string[]): CreateMode {
   if (flags.includes('-e')) return flags.includes('-s') ? CreateMode.EPHEMERAL_SEQUENTIAL : CreateMode.EPHEMERAL;
   return flags.includes('-s') ? CreateMode.PERSISTENT_SEQUENTIAL : CreateMode.PERSISTENT;
 }
 
-export class StageClient {
+export class LabScriptClient {
   readonly session: ZooKeeper;
   readonly #random: Random;
-  readonly #say: (text: string) => void;
-  readonly #locks = new Map<string, Held>();
-  #unanswered = 0;
+  readonly #print: (text: string) => void;
+  readonly #locks = new Map<string, Lock>();
+  #outstanding = 0;
 
-  constructor(session: ZooKeeper, random: Random, say: (text: string) => void) {
+  constructor(session: ZooKeeper, random: Random, print: (text: string) => void) {
     this.session = session;
     this.#random = random;
-    this.#say = say;
-    session.watchEvents.on(({ type, path }) => path === null || say(`${eventName(type)} ${path}`));
+    this.#print = print;
+    session.watchEvents.on(({ type, path }) => path === null || print(`${getWatchEventName(type)} ${path}`));
     session.stateChanges.on(({ state, previous }) => {
       if (state !== previous && state !== 'closed')
-        say(state === 'connecting' ? 'Disconnected' : state === 'expired' ? 'Expired' : 'SyncConnected');
+        print(state === 'connecting' ? 'Disconnected' : state === 'expired' ? 'Expired' : 'SyncConnected');
     });
   }
 
   /** Whether any request of this client is still waiting for its reply. */
-  get waits(): boolean {
-    return this.#unanswered > 0;
+  get hasOutstandingRequests(): boolean {
+    return this.#outstanding > 0;
   }
 
   /**
@@ -61,60 +61,60 @@ export class StageClient {
    * @returns The reply as text.
    * @throws ZooError, after printing its code.
    */
-  async request(step: Step, signal?: CancelSignal): Promise<string> {
+  async request(step: LabScriptStep, signal?: CancelSignal): Promise<string> {
     const verb = step.choice === '' ? step.form : step.choice;
-    this.#unanswered++;
+    this.#outstanding++;
     try {
       if (this.session.sessionId === 0n) await this.session.ready({ signal });
-      const answer = await this.#answer(verb, step, signal);
-      this.#say(`${verb} ${step.path}: ${answer}`);
-      return answer;
+      const reply = await this.#execute(verb, step, signal);
+      this.#print(`${verb} ${step.path}: ${reply}`);
+      return reply;
     } catch (error) {
-      if (error instanceof ZooError) this.#say(`${verb} ${step.path}: ${error.code}`);
+      if (error instanceof ZooError) this.#print(`${verb} ${step.path}: ${error.code}`);
       throw error;
     } finally {
-      this.#unanswered--;
+      this.#outstanding--;
     }
   }
 
-  async #answer(verb: string, { path, value, flags }: Step, signal: CancelSignal | undefined): Promise<string> {
+  async #execute(verb: string, { path, value, flags }: LabScriptStep, signal: CancelSignal | undefined): Promise<string> {
     const { session } = this;
     const data = encodeUtf8(value ?? '');
-    const options = { signal, watch: flags.includes('-w') ? WATCHER : undefined };
-    if (verb === 'get') return valueText((await session.getData(path, options)).data);
+    const options = { signal, watch: flags.includes('-w') ? NOOP_WATCHER : undefined };
+    if (verb === 'get') return decodeScriptValue((await session.getData(path, options)).data);
     if (verb === 'ls') return `[${[...(await session.getChildren(path, options)).children].sort().join(', ')}]`;
     if (verb === 'exists') return String((await session.exists(path, options)).stat !== null);
-    if (verb === 'take') return this.#take(path, signal);
+    if (verb === 'take') return this.#dequeue(path, signal);
     if (verb === 'create')
-      return `OK ${(await session.create(path, data, { signal, mode: modeOf(flags) })).path.slice(path.length)}`.trimEnd();
+      return `OK ${(await session.create(path, data, { signal, mode: toCreateMode(flags) })).path.slice(path.length)}`.trimEnd();
     if (verb === 'set') await session.setData(path, data, -1, options);
     else if (verb === 'delete') await session.delete(path, -1, options);
     else if (verb === 'sync') await session.sync(path, options);
-    else if (verb === 'watch') await session.addWatch(path, AddWatchMode.PERSISTENT, WATCHER, options);
+    else if (verb === 'watch') await session.addWatch(path, AddWatchMode.PERSISTENT, NOOP_WATCHER, options);
     else if (verb === 'lock')
-      this.#locks.set(path, await takeLock({ client: session, random: this.#random }, path, { signal }));
+      this.#locks.set(path, await acquireLock({ client: session, random: this.#random }, path, { signal }));
     else await this.#unlock(path);
     return 'OK';
   }
 
   async #unlock(path: string): Promise<void> {
-    const held = this.#locks.get(path);
-    if (held === undefined) throw new UsageError('LabStepFailed', `it does not hold ${path}`);
+    const lock = this.#locks.get(path);
+    if (lock === undefined) throw new UsageError('LabStepFailed', `it does not hold ${path}`);
     this.#locks.delete(path);
-    await held.release();
+    await lock.release();
   }
 
   /**
    * Takes an entry as in ZooKeeper's queue recipe: the first child belongs to the client that succeeds in deleting it.
    */
-  async #take(path: string, signal: CancelSignal | undefined): Promise<string> {
+  async #dequeue(path: string, signal: CancelSignal | undefined): Promise<string> {
     for (const name of [...(await this.session.getChildren(path, { signal })).children].sort()) {
       try {
         const { data } = await this.session.getData(joinPath(path, name), { signal });
         await this.session.delete(joinPath(path, name), -1, { signal });
-        return valueText(data);
+        return decodeScriptValue(data);
       } catch (error) {
-        unlessMissing(error);
+        ignoreNoNodeError(error);
       }
     }
     return '[]';

@@ -1,41 +1,41 @@
 /** The interfaces through which a lab session uses the network, processes and files. */
 
 /** The faults injected into a network link. They apply in both directions. */
-export interface LineFault {
+export interface LinkFault {
   readonly cut: boolean;
   readonly delayMs: number;
   readonly lossPercent: number;
 }
 
 /** The port on 127.0.0.1 that a proxied connection goes to, and a function that returns the link's current fault. */
-export interface Route {
+export interface LabProxyTarget {
   readonly port: number;
-  readonly fault: () => LineFault;
+  readonly fault: () => LinkFault;
 }
 
-export interface StagePort {
+export interface LabListener {
   readonly port: number;
   close(): void;
 }
 
-export interface ForwardedPort extends StagePort {
+export interface LabForwardedPort extends LabListener {
   /** Returns whether a connection through this port is open at both ends and has received a reply from the server. */
-  inUse(): boolean;
+  isInUse(): boolean;
 }
 
-export interface StageNetwork {
+export interface LabNetwork {
   /** Opens the port to which the servers send their event streams. */
-  events(onLine: (line: string) => void): Promise<StagePort>;
+  listenForEvents(onLine: (line: string) => void): Promise<LabListener>;
   /**
    * Opens a SOCKS proxy for one server's connections to its peers.
    *
    * @param routeTo Returns the target for a requested port, or null to refuse the connection.
    */
-  socks(routeTo: (port: number) => Route | null): Promise<StagePort>;
+  openSocksProxy(routeTo: (port: number) => LabProxyTarget | null): Promise<LabListener>;
   /** Opens a port that forwards one client's connections to one server. */
-  forward(route: () => Route): Promise<ForwardedPort>;
+  openForwardedPort(route: () => LabProxyTarget): Promise<LabForwardedPort>;
   /** Notifies the proxies that a link's fault has changed. */
-  changed(): void;
+  notifyFaultsChanged(): void;
   close(): void;
 }
 
@@ -43,14 +43,14 @@ export interface StageNetwork {
  * The operating system services of a lab session. The methods that take a directory throw UsageError
  * (LocalServerFailed).
  */
-export interface StageMachine {
+export interface LabMachine {
   /** Whether processes can be paused. Windows has no signal for that. */
   readonly canPause: boolean;
   /** Returns the same high-resolution clock that the servers use to timestamp their events. */
-  fineClock(): () => number;
-  openNetwork(): StageNetwork;
+  createPreciseClock(): () => number;
+  openNetwork(): LabNetwork;
   /** Maps each quorum and election port to the id of its server. */
-  peerPorts(dir: string): Promise<ReadonlyMap<number, number>>;
+  readPeerPorts(dir: string): Promise<ReadonlyMap<number, number>>;
   /**
    * Adds a server to the ensemble's files.
    *
@@ -62,7 +62,7 @@ export interface StageMachine {
 }
 
 /** A user's program that a lab script has started. */
-export interface Program {
+export interface LabProgram {
   /** The exit code or signal name, or null while the program is running. */
   readonly exit: number | string | null;
   /** Sends a signal to the program and all its child processes. */
@@ -75,8 +75,8 @@ export interface Program {
  * @param onLine Called for each line that the program prints.
  * @throws UsageError if the program cannot be started.
  */
-export type StartProgram = (
+export type LabProgramLauncher = (
   argv: readonly string[],
   connectString: string,
   onLine: (line: string) => void,
-) => Promise<Program>;
+) => Promise<LabProgram>;

@@ -5,28 +5,28 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
-import type { EngineName } from '../../local-ensemble/contract.ts';
-import type { StageServer, StageState } from '../contract.ts';
-import { guestOf, ROLE_WORDS } from '../core/script/forms.ts';
-import { leaderOf } from '../core/standing.ts';
-import { WALKTHROUGH_GUEST } from '../core/walkthroughs/walkthrough.ts';
+import type { LocalServerEngineName } from '../../local-ensemble/contract.ts';
+import type { LabServerState, LabSessionState } from '../contract.ts';
+import { parseServerOfReference, SERVER_ROLE_KEYWORDS } from '../core/script/forms.ts';
+import { findCurrentLeader } from '../core/standing.ts';
+import { WALKTHROUGH_OBSERVER_NAME } from '../core/walkthroughs/walkthrough.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { pause, throwIfCancelled, withTimeout, createCancel } from '../../../core/tasks/cancel.ts';
-import type { AskServer } from '../../../app/service/ports.ts';
-import { localClient, type ClientParts } from '../../local-ensemble/service/first-write.ts';
-import type { EnsembleRun } from '../../local-ensemble/service/ensemble-run.ts';
-import { Lines } from './lines.ts';
-import { Observation } from './observation.ts';
-import type { StageClient } from './stage-client.ts';
-import type { ForwardedPort, Program, StageMachine, StageNetwork, StagePort, StartProgram } from './stage-ports.ts';
-import type { Transcript } from './transcript.ts';
+import { cancellableSleep, throwIfCancelled, withTimeout, createCancelSource } from '../../../core/tasks/cancel.ts';
+import type { ServerCommandSender } from '../../../app/service/ports.ts';
+import { openLocalClient, type LocalClientDeps } from '../../local-ensemble/service/first-write.ts';
+import type { LocalEnsembleRunner } from '../../local-ensemble/service/ensemble-run.ts';
+import { LinkFaultTable } from './lines.ts';
+import { LabServerObserver } from './observation.ts';
+import type { LabScriptClient } from './stage-client.ts';
+import type { LabForwardedPort, LabProgram, LabMachine, LabNetwork, LabListener, LabProgramLauncher } from './stage-ports.ts';
+import type { LabOutputTranscript } from './transcript.ts';
 
 /** How long a step waits if the script gives no timeout. */
-export const WITHIN_MS = 30_000;
-const LOOK_MS = 40;
-const ASK_MS = 400;
-const GOODBYE_MS = 2_000;
-const STANDING = {
+export const DEFAULT_STEP_TIMEOUT_MS = 30_000;
+const CONDITION_POLL_MS = 40;
+const SERVER_POLL_MS = 400;
+const SESSION_CLOSE_TIMEOUT_MS = 2_000;
+const STATE_DESCRIPTIONS = {
   leader: 'leads',
   follower: 'follows',
   observer: 'observes',
@@ -38,32 +38,32 @@ const STANDING = {
   failed: 'has crashed',
 };
 
-export interface StageParts extends ClientParts {
-  readonly run: EnsembleRun;
+export interface LabSessionDeps extends LocalClientDeps {
+  readonly run: LocalEnsembleRunner;
   readonly dir: string;
-  readonly engine: () => EngineName;
-  readonly machine: StageMachine;
-  readonly askServer: AskServer;
+  readonly engine: () => LocalServerEngineName;
+  readonly machine: LabMachine;
+  readonly askServer: ServerCommandSender;
   /** If undefined, scripts cannot start programs. */
-  readonly startProgram?: StartProgram;
+  readonly startProgram?: LabProgramLauncher;
 }
 
 /** A client or program started by a script. It has its own network link to each server. */
-export interface Actor {
-  readonly transcript: Transcript;
-  readonly ports: ReadonlyMap<number, ForwardedPort>;
-  client?: StageClient;
-  program?: Program;
+export interface LabActor {
+  readonly transcript: LabOutputTranscript;
+  readonly ports: ReadonlyMap<number, LabForwardedPort>;
+  client?: LabScriptClient;
+  program?: LabProgram;
 }
 
 /** Creates the error for a step that did not have the result that the script expects. */
-export const stepFailed = (why: string): UsageError => new UsageError('LabStepFailed', why);
+export const createStepError = (describeFailure: string): UsageError => new UsageError('LabStepFailed', describeFailure);
 
-export class Stage {
-  readonly parts: StageParts;
-  readonly lines: Lines;
-  readonly seen: Observation;
-  readonly actors = new Map<string, Actor>();
+export class LabSession {
+  readonly parts: LabSessionDeps;
+  readonly links: LinkFaultTable;
+  readonly observer: LabServerObserver;
+  readonly actors = new Map<string, LabActor>();
   /** Maps the names that scripts have given to servers to the server ids. */
   readonly names = new Map<string, number>();
   /** Maps session ids to client names. */
@@ -71,46 +71,46 @@ export class Stage {
   doing: string | null = null;
   /** The ids of the servers that existed when the current walkthrough started, or null if none is running. */
   beforeWalkthrough: readonly number[] | null = null;
-  readonly #network: StageNetwork;
-  readonly #proxies = new Map<number, StagePort>();
-  readonly #over = createCancel();
+  readonly #network: LabNetwork;
+  readonly #proxies = new Map<number, LabListener>();
+  readonly #closed = createCancelSource();
   readonly #openedAt: number;
-  #eventPort: Promise<StagePort> | null = null;
+  #eventPort: Promise<LabListener> | null = null;
   #peerPorts: ReadonlyMap<number, number> = new Map();
 
-  constructor(parts: StageParts) {
+  constructor(parts: LabSessionDeps) {
     const { machine, run, askServer, engine } = parts;
-    const now = machine.fineClock();
+    const now = machine.createPreciseClock();
     this.parts = parts;
     this.#openedAt = now();
     this.#network = machine.openNetwork();
-    this.lines = new Lines(() => this.#network.changed());
-    this.seen = new Observation({
-      servers: () => run.shown().servers,
-      streams: () => engine() === 'embedded',
+    this.links = new LinkFaultTable(() => this.#network.notifyFaultsChanged());
+    this.observer = new LabServerObserver({
+      servers: () => run.getStatus().servers,
+      hasEventStream: () => engine() === 'embedded',
       askServer,
-      lines: this.lines,
+      links: this.links,
       now,
     });
-    void this.#keepAsking();
+    void this.#pollContinuously();
   }
 
-  get state(): StageState {
+  get state(): LabSessionState {
     const clients = [...this.actors].flatMap(([name, { client, ports }]) => {
       if (client === undefined || !client.session.state.startsWith('connect')) return [];
       const { state, server } = client.session;
       return [
         {
           name,
-          waits: client.waits,
+          waits: client.hasOutstandingRequests,
           server: [...ports].find(([, { port }]) => state === 'connected' && port === server?.port)?.[0] ?? null,
         },
       ];
     });
     return {
       openedAt: this.#openedAt,
-      servers: this.seen.servers,
-      lines: this.lines.faulty,
+      servers: this.observer.servers,
+      lines: this.links.faulty,
       clients,
       doing: this.doing,
       sessions: Object.fromEntries(this.sessions),
@@ -118,37 +118,37 @@ export class Stage {
     };
   }
 
-  get leader(): StageServer | undefined {
-    return leaderOf(this.seen.servers);
+  get leader(): LabServerState | undefined {
+    return findCurrentLeader(this.observer.servers);
   }
 
   /** Describes all servers for error messages, as in `server 1 is killed, server 2 follows, server 3 leads`. */
-  get standing(): string {
-    return this.seen.servers
-      .map(({ id, state, role }) => `server ${id} ${STANDING[state === 'running' ? role : state]}`)
+  get statusText(): string {
+    return this.observer.servers
+      .map(({ id, state, role }) => `server ${id} ${STATE_DESCRIPTIONS[state === 'running' ? role : state]}`)
       .join(', ');
   }
 
   /** Returns the proxy port and event port for a server that is about to start, and opens them if necessary. */
-  async portsFor(id: number): Promise<{ readonly proxy: number; readonly events: number }> {
-    this.seen.forget(id);
-    this.#peerPorts = await this.parts.machine.peerPorts(this.parts.dir);
+  async openServerPorts(id: number): Promise<{ readonly proxy: number; readonly events: number }> {
+    this.observer.resetServer(id);
+    this.#peerPorts = await this.parts.machine.readPeerPorts(this.parts.dir);
     const proxy =
       this.#proxies.get(id) ??
-      (await this.#network.socks((port) => {
+      (await this.#network.openSocksProxy((port) => {
         const to = this.#peerPorts.get(port);
-        return to === undefined ? null : { port, fault: () => this.lines.between(String(id), String(to)) };
+        return to === undefined ? null : { port, fault: () => this.links.getFault(String(id), String(to)) };
       }));
     this.#proxies.set(id, proxy);
-    this.#eventPort ??= this.#network.events((line) => this.seen.hear(line));
+    this.#eventPort ??= this.#network.listenForEvents((line) => this.observer.handleEventLine(line));
     return { proxy: proxy.port, events: (await this.#eventPort).port };
   }
 
   /** Opens a port through which the named client or program reaches a server. */
-  lineTo(name: string, { id, clientPort }: StageServer): Promise<ForwardedPort> {
-    const fault = () => this.lines.between(name, String(id));
-    return this.#network.forward(() => ({
-      port: this.seen.servers.find((each) => each.id === id)?.clientPort ?? clientPort,
+  openLink(name: string, { id, clientPort }: LabServerState): Promise<LabForwardedPort> {
+    const fault = () => this.links.getFault(name, String(id));
+    return this.#network.openForwardedPort(() => ({
+      port: this.observer.servers.find((each) => each.id === id)?.clientPort ?? clientPort,
       fault,
     }));
   }
@@ -159,19 +159,19 @@ export class Stage {
    * @param describeFailure Describes the actual state for the timeout error.
    * @throws UsageError (LabStepFailed) on timeout, or CancelledError.
    */
-  async until<T>(
-    look: () => T | undefined | false | Promise<T | false>,
-    why: () => string,
+  async waitUntil<T>(
+    check: () => T | undefined | false | Promise<T | false>,
+    describeFailure: () => string,
     signal: CancelSignal,
-    withinMs: number | null = null,
+    timeoutMs: number | null = null,
   ): Promise<T> {
     const { clock } = this.parts.ports;
-    const ms = withinMs ?? WITHIN_MS;
-    for (const endMs = clock.monotonicMs() + ms; ; await pause(clock, LOOK_MS, signal)) {
-      throwIfCancelled(this.#over.signal);
-      const found = await look();
+    const ms = timeoutMs ?? DEFAULT_STEP_TIMEOUT_MS;
+    for (const endMs = clock.monotonicMs() + ms; ; await cancellableSleep(clock, CONDITION_POLL_MS, signal)) {
+      throwIfCancelled(this.#closed.signal);
+      const found = await check();
       if (found !== undefined && found !== false) return found;
-      if (clock.monotonicMs() >= endMs) throw stepFailed(`after ${ms / 1_000} s, ${why()}`);
+      if (clock.monotonicMs() >= endMs) throw createStepError(`after ${ms / 1_000} s, ${describeFailure()}`);
     }
   }
 
@@ -179,128 +179,128 @@ export class Stage {
    * Resolves a script's reference to a server: an id, a name, a role, or the server of a client. It waits for the role
    * or connection to exist. If several servers have the role, the first unnamed one is chosen.
    */
-  async server(who: string, signal: CancelSignal, except: readonly string[] = []): Promise<StageServer> {
-    const guest = guestOf(who);
-    if (guest !== undefined) return this.#serverOf(guest, signal);
-    if (ROLE_WORDS.includes(who)) {
-      const pick = (): StageServer | undefined => {
-        const all = this.seen.servers.filter(({ id, role }) => role === who && !except.includes(String(id)));
+  async resolveServer(who: string, signal: CancelSignal, except: readonly string[] = []): Promise<LabServerState> {
+    const guest = parseServerOfReference(who);
+    if (guest !== undefined) return this.#findConnectedServer(guest, signal);
+    if (SERVER_ROLE_KEYWORDS.includes(who)) {
+      const pick = (): LabServerState | undefined => {
+        const all = this.observer.servers.filter(({ id, role }) => role === who && !except.includes(String(id)));
         return who === 'leader'
           ? this.leader
           : (all.find(({ id }) => ![...this.names.values()].includes(id)) ?? all[0]);
       };
-      return this.until(pick, () => `no server is ${who}: ${this.standing}`, signal);
+      return this.waitUntil(pick, () => `no server is ${who}: ${this.statusText}`, signal);
     }
-    const found = this.seen.servers.find(({ id }) => id === (this.names.get(who) ?? Number(who)));
-    if (found === undefined) throw stepFailed(`there is no server ${who}: ${this.standing}`);
+    const found = this.observer.servers.find(({ id }) => id === (this.names.get(who) ?? Number(who)));
+    if (found === undefined) throw createStepError(`there is no server ${who}: ${this.statusText}`);
     return found;
   }
 
   /** Waits until there is exactly one leader and no running server is still in an election. */
-  async settled(signal: CancelSignal): Promise<void> {
-    const roles = (): string[] => this.seen.servers.filter(({ state }) => state === 'running').map(({ role }) => role);
-    await this.until(
+  async waitUntilStable(signal: CancelSignal): Promise<void> {
+    const roles = (): string[] => this.observer.servers.filter(({ state }) => state === 'running').map(({ role }) => role);
+    await this.waitUntil(
       () => !roles().includes('looking') && roles().filter((role) => role === 'leader').length === 1,
-      () => `not all serve: ${this.standing}`,
+      () => `not all serve: ${this.statusText}`,
       signal,
-      2 * WITHIN_MS,
+      2 * DEFAULT_STEP_TIMEOUT_MS,
     );
   }
 
   /** Runs `work` with a temporary session that bypasses the proxy. */
-  async withSession<T>(work: (session: ZooKeeper) => Promise<T>): Promise<T> {
+  async withDirectSession<T>(work: (session: ZooKeeper) => Promise<T>): Promise<T> {
     const {
       leader,
-      seen: { servers },
+      observer: { servers },
     } = this;
-    const cutOff = ({ id }: StageServer): boolean =>
-      this.lines.faulty.some(({ a, b }) => a === String(id) || b === String(id));
-    const session = localClient(
+    const hasFaultyLink = ({ id }: LabServerState): boolean =>
+      this.links.faulty.some(({ a, b }) => a === String(id) || b === String(id));
+    const session = openLocalClient(
       this.parts,
-      (leader === undefined || cutOff(leader) ? servers : [leader]).map(({ clientPort }) => clientPort),
+      (leader === undefined || hasFaultyLink(leader) ? servers : [leader]).map(({ clientPort }) => clientPort),
     );
     try {
       return await work(session);
     } finally {
-      await this.goodbye(session);
+      await this.closeSession(session);
     }
   }
 
   /** Closes a session, or abandons it to expire if no server replies in time. */
-  async goodbye(session: ZooKeeper): Promise<void> {
-    await withTimeout(this.parts.ports.clock, GOODBYE_MS, undefined, () => session.close(), undefined);
+  async closeSession(session: ZooKeeper): Promise<void> {
+    await withTimeout(this.parts.ports.clock, SESSION_CLOSE_TIMEOUT_MS, undefined, () => session.close(), undefined);
     session.abandon();
   }
 
   /** Terminates the named clients and programs, or all of them by default. */
-  async dismiss(names: readonly string[] = [...this.actors.keys()]): Promise<void> {
+  async removeActors(names: readonly string[] = [...this.actors.keys()]): Promise<void> {
     await Promise.all(
       names.map(async (name) => {
         const actor = this.actors.get(name);
         this.actors.delete(name);
-        this.lines.heal(name);
+        this.links.heal(name);
         actor?.program?.signal('kill');
-        if (actor?.client !== undefined) await this.goodbye(actor.client.session);
+        if (actor?.client !== undefined) await this.closeSession(actor.client.session);
         for (const port of actor?.ports.values() ?? []) port.close();
       }),
     );
   }
 
   /** Stops a server and deletes its files. */
-  async takeAway(id: number): Promise<void> {
+  async removeServer(id: number): Promise<void> {
     const { run, machine, dir } = this.parts;
     await run.stopServer(id);
     await machine.removeServer(dir, id);
     await run.reload();
-    this.lines.heal(String(id));
+    this.links.heal(String(id));
     for (const [name, named] of this.names) if (named === id) this.names.delete(name);
   }
 
   /** Removes the observer that a walkthrough added. A server that the user added is never removed. */
-  async dismissGuest(): Promise<void> {
-    const guest = this.seen.servers.find(({ id, observer }) => observer && id === this.names.get(WALKTHROUGH_GUEST));
+  async removeWalkthroughObserver(): Promise<void> {
+    const guest = this.observer.servers.find(({ id, observer }) => observer && id === this.names.get(WALKTHROUGH_OBSERVER_NAME));
     if (guest === undefined || this.beforeWalkthrough === null || this.beforeWalkthrough.includes(guest.id)) return;
-    this.seen.note({ kind: 'action', verb: 'remove', parties: [String(guest.id)] }, guest.id);
-    await this.takeAway(guest.id);
+    this.observer.recordEvent({ kind: 'action', verb: 'remove', parties: [String(guest.id)] }, guest.id);
+    await this.removeServer(guest.id);
   }
 
   /** Stops the clients, programs, servers and the proxy. */
   async close(): Promise<void> {
-    this.#over.cancel();
-    await this.dismiss();
+    this.#closed.cancel();
+    await this.removeActors();
     await this.parts.run.stop();
     this.#network.close();
-    await this.dismissGuest();
+    await this.removeWalkthroughObserver();
   }
 
   /**
    * Finds the server that a client or program is connected to. The proxy provides this, so it works for any program and
    * for both server engines.
    */
-  async #serverOf(name: string, signal: CancelSignal): Promise<StageServer> {
+  async #findConnectedServer(name: string, signal: CancelSignal): Promise<LabServerState> {
     const actor = this.actors.get(name);
-    if (actor === undefined) throw stepFailed(`${name} is no client and no program`);
-    const used = (): StageServer[] =>
-      this.seen.servers.filter(
-        ({ id, state }) => (state === 'running' || state === 'paused') && actor.ports.get(id)?.inUse() === true,
+    if (actor === undefined) throw createStepError(`${name} is no client and no program`);
+    const connectedServers = (): LabServerState[] =>
+      this.observer.servers.filter(
+        ({ id, state }) => (state === 'running' || state === 'paused') && actor.ports.get(id)?.isInUse() === true,
       );
-    const why = (): string =>
-      used().length > 1
-        ? `${name} is connected to several servers: ${used()
+    const describeFailure = (): string =>
+      connectedServers().length > 1
+        ? `${name} is connected to several servers: ${connectedServers()
             .map(({ id }) => id)
             .join(', ')}`
-        : `${name} is connected to no server: ${this.standing}`;
-    return this.until(() => used().length === 1 && used()[0], why, signal);
+        : `${name} is connected to no server: ${this.statusText}`;
+    return this.waitUntil(() => connectedServers().length === 1 && connectedServers()[0], describeFailure, signal);
   }
 
-  async #keepAsking(): Promise<void> {
-    const { signal } = this.#over;
+  async #pollContinuously(): Promise<void> {
+    const { signal } = this.#closed;
     while (
-      await pause(this.parts.ports.clock, ASK_MS, signal).then(
+      await cancellableSleep(this.parts.ports.clock, SERVER_POLL_MS, signal).then(
         () => true,
         () => false,
       )
     )
-      await this.seen.ask();
+      await this.observer.pollServers();
   }
 }

@@ -5,22 +5,22 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { CommandName } from '../../../app/contract/contract.ts';
-import { HEAD_FORMS, type Step } from '../core/script/forms.ts';
-import { parseScript } from '../core/script/parse.ts';
-import { WALKTHROUGH_GUEST } from '../core/walkthroughs/walkthrough.ts';
-import { createCancel } from '../../../core/tasks/cancel.ts';
+import { HEADER_STEP_KINDS, type LabScriptStep } from '../core/script/forms.ts';
+import { parseLabScript } from '../core/script/parse.ts';
+import { WALKTHROUGH_OBSERVER_NAME } from '../core/walkthroughs/walkthrough.ts';
+import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
-import type { LocalServerStart } from '../../local-ensemble/service/ports.ts';
+import type { LocalServerStartOptions } from '../../local-ensemble/service/ports.ts';
 import type { EnsembleController } from '../../local-ensemble/service/ensemble-controller.ts';
-import { resetStage } from './reset.ts';
-import { runScript } from './run-script.ts';
-import { Stage, stepFailed, type StageParts } from './stage.ts';
+import { resetLabSession } from './reset.ts';
+import { runLabScript } from './run-script.ts';
+import { LabSession, createStepError, type LabSessionDeps } from './stage.ts';
 
-type StageHandlers = HandlersOf<Extract<CommandName, `lab.${string}`>>;
+type LabHandlers = HandlersOf<Extract<CommandName, `lab.${string}`>>;
 
 /** The operations that the Lab needs from the service that manages local ensembles. */
-export interface StageKeeper {
-  partsOf(labId: string): Promise<StageParts>;
+export interface LabEnsembleProvider {
+  getSessionDeps(labId: string): Promise<LabSessionDeps>;
   start(labId: string): Promise<unknown>;
   stop(labId: string): Promise<unknown>;
   /** Reports that servers may have been added or removed. */
@@ -31,42 +31,42 @@ export interface StageKeeper {
  * `name follower` picks an unnamed server. So if a script names servers, release the names from earlier scripts that it
  * does not rely on.
  */
-function forgetNames({ names }: Stage, steps: readonly Step[]): void {
+function releaseUnusedNames({ names }: LabSession, steps: readonly LabScriptStep[]): void {
   if (!steps.some(({ form }) => form === 'name')) return;
   for (const name of names.keys()) {
-    const uses = ({ who, others }: Step): boolean => [...who, ...others].includes(name);
+    const uses = ({ who, others }: LabScriptStep): boolean => [...who, ...others].includes(name);
     const first = steps.find((step) => step.name === name || uses(step));
-    if (name !== WALKTHROUGH_GUEST && (first === undefined || !uses(first))) names.delete(name);
+    if (name !== WALKTHROUGH_OBSERVER_NAME && (first === undefined || !uses(first))) names.delete(name);
   }
 }
 
-export class Stages implements EnsembleController {
-  readonly #keeper: StageKeeper;
-  readonly #open = new Map<string, Stage>();
+export class LabService implements EnsembleController {
+  readonly #provider: LabEnsembleProvider;
+  readonly #open = new Map<string, LabSession>();
   readonly #steps = new Map<string, { readonly n: number; readonly all: number }>();
   readonly #work = new Map<string, Map<Promise<unknown>, () => void>>();
 
-  readonly handlers: StageHandlers = {
-    'lab.open': ({ labId }, { signal }) => this.#inTurn(labId, signal, () => this.#begin(labId)),
+  readonly handlers: LabHandlers = {
+    'lab.open': ({ labId }, { signal }) => this.#runExclusive(labId, signal, () => this.#openSession(labId)),
     'lab.close': async ({ labId }) => {
-      if (await this.close(labId)) await this.#keeper.start(labId);
+      if (await this.close(labId)) await this.#provider.start(labId);
       return null;
     },
     'lab.read': ({ labId, after }) => {
-      const stage = this.#open.get(labId);
+      const lab = this.#open.get(labId);
       const step = this.#steps.get(labId);
-      return stage === undefined
+      return lab === undefined
         ? null
-        : { state: { ...stage.state, ...(step && { step }) }, events: stage.seen.after(after) };
+        : { state: { ...lab.state, ...(step && { step }) }, events: lab.observer.getEventsAfter(after) };
     },
     'lab.run': ({ labId, script }, { signal }) =>
-      this.#inTurn(labId, signal, (within) => this.#run(labId, script, within)),
+      this.#runExclusive(labId, signal, (workSignal) => this.#run(labId, script, workSignal)),
     'lab.reset': ({ labId, walkthrough }, { signal }) =>
-      this.#inTurn(labId, signal, (within) => this.#reset(labId, walkthrough, within)),
+      this.#runExclusive(labId, signal, (workSignal) => this.#reset(labId, walkthrough, workSignal)),
   };
 
-  constructor(keeper: StageKeeper) {
-    this.#keeper = keeper;
+  constructor(provider: LabEnsembleProvider) {
+    this.#provider = provider;
   }
 
   has(labId: string): boolean {
@@ -77,9 +77,9 @@ export class Stages implements EnsembleController {
    * Returns the start options for the servers of a lab session. They must not outlive the app, because they depend on
    * its proxy.
    */
-  how(labId: string): Partial<LocalServerStart> {
-    const stage = this.#open.get(labId);
-    return stage === undefined ? {} : { stays: false, staged: (id) => stage.portsFor(id) };
+  getStartOptions(labId: string): Partial<LocalServerStartOptions> {
+    const lab = this.#open.get(labId);
+    return lab === undefined ? {} : { stays: false, staged: (id) => lab.openServerPorts(id) };
   }
 
   /**
@@ -91,56 +91,56 @@ export class Stages implements EnsembleController {
     const work = [...(this.#work.get(labId) ?? [])];
     for (const [, cancel] of work) cancel();
     await Promise.allSettled(work.map(([done]) => done));
-    const stage = this.#open.get(labId);
-    if (stage === undefined) return false;
-    await stage.close().finally(() => this.#open.delete(labId));
-    await this.#keeper.changed(labId);
+    const lab = this.#open.get(labId);
+    if (lab === undefined) return false;
+    await lab.close().finally(() => this.#open.delete(labId));
+    await this.#provider.changed(labId);
     return true;
   }
 
-  async #begin(labId: string): Promise<void> {
+  async #openSession(labId: string): Promise<void> {
     if (this.has(labId)) return;
-    const parts = await this.#keeper.partsOf(labId);
-    if (parts.run.shown().servers.length < 2)
-      throw stepFailed('a server alone has nobody to talk to: make a local ensemble of three');
-    await this.#keeper.stop(labId);
-    this.#open.set(labId, new Stage(parts));
-    await this.#keeper.start(labId);
+    const parts = await this.#provider.getSessionDeps(labId);
+    if (parts.run.getStatus().servers.length < 2)
+      throw createStepError('a server alone has nobody to talk to: make a local ensemble of three');
+    await this.#provider.stop(labId);
+    this.#open.set(labId, new LabSession(parts));
+    await this.#provider.start(labId);
   }
 
   async #run(labId: string, script: string, signal: CancelSignal): Promise<void> {
-    const stage = this.#stage(labId);
+    const lab = this.#getSession(labId);
     try {
-      const steps = parseScript(script, [...stage.names.keys(), ...stage.actors.keys()]);
-      const all = steps.filter(({ form }) => !HEAD_FORMS.includes(form)).length;
+      const steps = parseLabScript(script, [...lab.names.keys(), ...lab.actors.keys()]);
+      const all = steps.filter(({ form }) => !HEADER_STEP_KINDS.includes(form)).length;
       let n = 1;
-      forgetNames(stage, steps);
+      releaseUnusedNames(lab, steps);
       this.#steps.set(labId, { n, all });
-      for await (const { ok, line, text, note } of runScript(stage, steps, signal)) {
+      for await (const { ok, line, text, note } of runLabScript(lab, steps, signal)) {
         if (!ok)
-          throw stepFailed(steps.length > 1 ? `line ${line}: “${text}”: ${note}` : `the step “${text}”: ${note}`);
+          throw createStepError(steps.length > 1 ? `line ${line}: “${text}”: ${note}` : `the step “${text}”: ${note}`);
         this.#steps.set(labId, { n: Math.min(all, ++n), all });
       }
     } finally {
       this.#steps.delete(labId);
       // The observer that a walkthrough adds is temporary, so do not update the saved connection during a walkthrough.
-      if (stage.beforeWalkthrough === null) await this.#keeper.changed(labId);
+      if (lab.beforeWalkthrough === null) await this.#provider.changed(labId);
     }
   }
 
   #reset(labId: string, walkthrough: boolean, signal: CancelSignal): Promise<void> {
-    return resetStage(this.#stage(labId), walkthrough, signal).finally(() => this.#keeper.changed(labId));
+    return resetLabSession(this.#getSession(labId), walkthrough, signal).finally(() => this.#provider.changed(labId));
   }
 
-  #stage(labId: string): Stage {
-    const stage = this.#open.get(labId);
-    if (stage === undefined) throw stepFailed('the lab is not open on this ensemble');
-    return stage;
+  #getSession(labId: string): LabSession {
+    const lab = this.#open.get(labId);
+    if (lab === undefined) throw createStepError('the lab is not open on this ensemble');
+    return lab;
   }
 
-  async #inTurn(labId: string, signal: CancelSignal, work: (signal: CancelSignal) => Promise<void>): Promise<null> {
+  async #runExclusive(labId: string, signal: CancelSignal, work: (signal: CancelSignal) => Promise<void>): Promise<null> {
     const waiting = this.#work.get(labId) ?? new Map<Promise<unknown>, () => void>();
-    const source = createCancel(signal);
+    const source = createCancelSource(signal);
     const done = Promise.allSettled(waiting.keys()).then(() => work(source.signal));
     this.#work.set(
       labId,

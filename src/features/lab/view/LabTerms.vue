@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Lists the terms that the Lab uses, each with its definition. */
 import { computed } from 'vue';
-import type { Term } from '../core/walkthroughs/walkthrough.ts';
+import type { GlossaryTerm } from '../core/walkthroughs/walkthrough.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
-const { terms } = defineProps<{ terms: readonly Term[] }>();
+const { terms } = defineProps<{ terms: readonly GlossaryTerm[] }>();
 const { t } = useText();
 const rows = computed(() =>
   terms.map((term) => {

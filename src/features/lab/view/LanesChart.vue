@@ -4,78 +4,78 @@
  * newest one.
  */
 import { computed, onMounted, ref, useTemplateRef, watch } from 'vue';
-import type { StageServer } from '../contract.ts';
-import { isServerLane, type Layout, type Placed } from '../core/timeline/layout.ts';
-import { OTHER_CLIENTS, type Mark } from '../core/timeline/marks.ts';
+import type { LabServerState } from '../contract.ts';
+import { isServerLane, type TimelineLayout, type PositionedTimelineMark } from '../core/timeline/layout.ts';
+import { OTHER_CLIENTS_LANE, type TimelineMark } from '../core/timeline/marks.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { roleText } from './role-text.ts';
+import { formatLabServerRole } from './role-text.ts';
 
-const TOP = 32;
-const SERVER_LANE = 37;
-const CLIENT_LANE = 26;
+const TOP_MARGIN_PX = 32;
+const SERVER_LANE_PX = 37;
+const CLIENT_LANE_PX = 26;
 /** The width of the area at the left edge in which the drawing fades out. */
-const FADE = 14;
-const STROKES = ['PROPOSAL', 'ACK', 'COMMIT', 'NOTIFICATION', 'message'] as const;
+const FADE_WIDTH_PX = 14;
+const LEGEND_STROKES = ['PROPOSAL', 'ACK', 'COMMIT', 'NOTIFICATION', 'message'] as const;
 const { layout, lanes, chosen, deciding, servers } = defineProps<{
-  layout: Layout;
+  layout: TimelineLayout;
   lanes: readonly string[];
-  chosen: Mark | undefined;
+  chosen: TimelineMark | undefined;
   /** The mark to scroll to while no mark is selected. */
-  deciding: Mark | undefined;
+  deciding: TimelineMark | undefined;
   legend: boolean;
   /** The server states at the selected mark, or the current states if no mark is selected. */
-  servers: readonly Pick<StageServer, 'id' | 'state' | 'role'>[];
+  servers: readonly Pick<LabServerState, 'id' | 'state' | 'role'>[];
 }>();
-const emit = defineEmits<{ choose: [mark: Mark] }>();
+const emit = defineEmits<{ choose: [mark: TimelineMark] }>();
 const { t } = useText();
 const { time, duration } = useFormat();
 const scroller = useTemplateRef<HTMLElement>('scroller');
 
-const below = (above: readonly string[]): number =>
-  above.reduce((y, lane) => y + (isServerLane(lane) ? SERVER_LANE : CLIENT_LANE), TOP);
-const yOf = (lane: string): number => below(lanes.slice(0, lanes.indexOf(lane)));
-const height = computed(() => below(lanes) + 6);
-const nameOf = (lane: string): string =>
-  isServerLane(lane) ? t('lab.server', { id: lane }) : lane === OTHER_CLIENTS ? t('lab.others') : lane;
-const tickText = (at: number): string => `${time(at)}.${String(Math.floor(at % 1_000)).padStart(3, '0')}`;
+const getYBelowLanes = (above: readonly string[]): number =>
+  above.reduce((y, lane) => y + (isServerLane(lane) ? SERVER_LANE_PX : CLIENT_LANE_PX), TOP_MARGIN_PX);
+const getLaneY = (lane: string): number => getYBelowLanes(lanes.slice(0, lanes.indexOf(lane)));
+const height = computed(() => getYBelowLanes(lanes) + 6);
+const getLaneLabel = (lane: string): string =>
+  isServerLane(lane) ? t('lab.server', { id: lane }) : lane === OTHER_CLIENTS_LANE ? t('lab.others') : lane;
+const formatTick = (at: number): string => `${time(at)}.${String(Math.floor(at % 1_000)).padStart(3, '0')}`;
 const roles = computed(() => servers.filter(({ id }) => lanes.includes(String(id))));
-const scrolled = ref(0);
+const scrollOffset = ref(0);
 /** Labels that are partly scrolled out of view are hidden, because a truncated word could be misread. */
-const isWhole = (x: number): boolean => x >= scrolled.value + FADE;
+const isFullyVisible = (x: number): boolean => x >= scrollOffset.value + FADE_WIDTH_PX;
 
 /** Places a label on the side of its lane that the mark's arrow does not cross. */
-function labelY({ mark: { event, to = '' }, labelLane: lane }: Placed): number {
+function getLabelY({ mark: { event, to = '' }, labelLane: lane }: PositionedTimelineMark): number {
   if (lane === '') return 12;
-  return yOf(lane) + (isServerLane(lane) && !(event.kind === 'sent' && yOf(to) < yOf(lane)) ? -8 : 14);
+  return getLaneY(lane) + (isServerLane(lane) && !(event.kind === 'sent' && getLaneY(to) < getLaneY(lane)) ? -8 : 14);
 }
 
-function pathOf({ mark: { event, lane, to }, x, endX }: Placed): string {
-  const y = yOf(lane);
+function buildMarkPath({ mark: { event, lane, to }, x, endX }: PositionedTimelineMark): string {
+  const y = getLaneY(lane);
   if (lane === '') return `M${x - 3} 2V${height.value - 16}`;
   if (event.kind === 'logged') return `M${x - 3} ${y}a3 3 0 1 0 6 0a3 3 0 1 0 -6 0`;
   if (to === undefined) return event.kind === 'quorum' ? `M${x} ${y - 6}v12` : `M${x - 3} ${y}l3 -3l3 3l-3 3z`;
-  if (event.kind === 'sent' && endX === null) return `M${x} ${y}l6 ${Math.sign(yOf(to) - y) * 20}m-3 -3l6 6m0 -6l-6 6`;
+  if (event.kind === 'sent' && endX === null) return `M${x} ${y}l6 ${Math.sign(getLaneY(to) - y) * 20}m-3 -3l6 6m0 -6l-6 6`;
   const tipX = endX ?? x;
-  const tipY = yOf(to);
+  const tipY = getLaneY(to);
   const angle = Math.atan2(y - tipY, x - tipX);
   return `M${x} ${y}L${tipX} ${tipY}${[-0.4, 0.4].map((turn) => `M${tipX} ${tipY}l${7 * Math.cos(angle + turn)} ${7 * Math.sin(angle + turn)}`).join('')}`;
 }
 
-const classOf = ({ event, arrival }: Mark): string[] =>
+const classOf = ({ event, arrival }: TimelineMark): string[] =>
   event.kind === 'sent' ? [event.packet, arrival === undefined ? 'lost' : ''] : [event.kind];
 
-function follow(): void {
+function scrollToFocusedMark(): void {
   const x = layout.placed.find(({ mark }) => mark === (chosen ?? deciding))?.x ?? layout.width;
   scroller.value?.scrollTo({ left: x - scroller.value.clientWidth / 2 });
 }
-onMounted(follow);
-watch([() => chosen ?? deciding, () => layout.width], follow, { flush: 'post' });
+onMounted(scrollToFocusedMark);
+watch([() => chosen ?? deciding, () => layout.width], scrollToFocusedMark, { flush: 'post' });
 </script>
 
 <template>
   <div v-if="legend" class="legend">
-    <span v-for="stroke in STROKES" :key="stroke"
+    <span v-for="stroke in LEGEND_STROKES" :key="stroke"
       ><svg width="20" height="8" :class="stroke" aria-hidden="true"><path d="M0 4h16" /></svg
       >{{ t(`lab.${stroke}`) }}</span
     >
@@ -85,15 +85,15 @@ watch([() => chosen ?? deciding, () => layout.width], follow, { flush: 'post' })
   </div>
   <div class="chart">
     <svg class="names" width="80" :height="height" aria-hidden="true">
-      <text v-for="lane in lanes" :key="lane" :y="yOf(lane) + 4">{{ nameOf(lane) }}</text>
+      <text v-for="lane in lanes" :key="lane" :y="getLaneY(lane) + 4">{{ getLaneLabel(lane) }}</text>
       <text
         v-for="server in roles"
         :key="server.id"
         class="role"
         :class="server.state === 'running' ? server.role : 'down'"
-        :y="yOf(String(server.id)) + 17"
+        :y="getLaneY(String(server.id)) + 17"
       >
-        {{ roleText(server) }}
+        {{ formatLabServerRole(server) }}
       </text>
     </svg>
     <div
@@ -102,22 +102,22 @@ watch([() => chosen ?? deciding, () => layout.width], follow, { flush: 'post' })
       tabindex="0"
       role="img"
       :aria-label="t('lab.lanes')"
-      @scroll="scrolled = scroller?.scrollLeft ?? 0"
+      @scroll="scrollOffset = scroller?.scrollLeft ?? 0"
     >
       <svg :width="layout.width" :height="height">
-        <line v-for="lane in lanes" :key="lane" x2="100%" :y1="yOf(lane)" :y2="yOf(lane)" />
+        <line v-for="lane in lanes" :key="lane" x2="100%" :y1="getLaneY(lane)" :y2="getLaneY(lane)" />
         <g v-for="{ x, ms } in layout.gaps" :key="x" class="axis">
           <rect :x="x - 6" y="18" width="12" :height="height - 36" />
-          <text v-if="isWhole(x - 24)" :x="x" y="12" text-anchor="middle">{{ duration(ms) }}</text>
+          <text v-if="isFullyVisible(x - 24)" :x="x" y="12" text-anchor="middle">{{ duration(ms) }}</text>
         </g>
         <text
-          v-for="{ x, at } in layout.ticks.filter((tick) => isWhole(tick.x))"
+          v-for="{ x, at } in layout.ticks.filter((tick) => isFullyVisible(tick.x))"
           :key="x"
           class="axis"
           :x="x"
           :y="height - 4"
         >
-          {{ tickText(at) }}
+          {{ formatTick(at) }}
         </text>
         <g
           v-for="each in layout.placed"
@@ -126,11 +126,11 @@ watch([() => chosen ?? deciding, () => layout.width], follow, { flush: 'post' })
           :class="[classOf(each.mark), { chosen: each.mark === chosen }]"
           @click="emit('choose', each.mark)"
         >
-          <path class="target" :d="pathOf(each)" />
-          <path :d="pathOf(each)" />
+          <path class="target" :d="buildMarkPath(each)" />
+          <path :d="buildMarkPath(each)" />
         </g>
         <template v-for="each in layout.placed" :key="each.mark.event.seq">
-          <text v-if="each.label && isWhole(each.x)" :x="each.x" :y="labelY(each)" @click="emit('choose', each.mark)">
+          <text v-if="each.label && isFullyVisible(each.x)" :x="each.x" :y="getLabelY(each)" @click="emit('choose', each.mark)">
             {{ each.label }}
           </text>
         </template>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** Shows the timeline of a saved recording instead of the live lab session. */
 import { computed } from 'vue';
-import type { ReadRecording } from '../core/timeline/events-file.ts';
+import type { ParsedLabEventRecording } from '../core/timeline/events-file.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import LanesSection from './LanesSection.vue';
+import LabTimelineSection from './LanesSection.vue';
 
-const { saved } = defineProps<{ saved: ReadRecording & { readonly name: string } }>();
+const { saved } = defineProps<{ saved: ParsedLabEventRecording & { readonly name: string } }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const outside = computed(() => saved.events.some(({ kind }) => kind === 'role'));
@@ -24,6 +24,6 @@ const outside = computed(() => saved.events.some(({ kind }) => kind === 'role'))
         count('lab.passedOver', saved.passedOver.length, { line: saved.passedOver[0] ?? 0 })
       }}</span>
     </template>
-    <LanesSection :events="saved.events" :names="saved.sessions" :outside="outside" />
+    <LabTimelineSection :events="saved.events" :names="saved.sessions" :outside="outside" />
   </ViewPage>
 </template>

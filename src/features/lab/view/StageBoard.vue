@@ -5,22 +5,22 @@
  */
 import { Scissors } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import type { StageServer, StageState } from '../contract.ts';
-import { loggedBy } from '../core/timeline/past.ts';
-import { awaitsFirstWrite, behindBy, isCutOff } from '../core/standing.ts';
+import type { LabServerState, LabSessionState } from '../contract.ts';
+import { findLastLoggedZxid } from '../core/timeline/past.ts';
+import { awaitsFirstWriteOfEpoch, countTransactionsBehind, isServerIsolated } from '../core/standing.ts';
 import type { LabEvent } from '../../../core/model/server-events.ts';
-import { counterOf, epochOf, formatId } from '../../../core/model/zxid.ts';
+import { getZxidCounter, getZxidEpoch, formatHexId } from '../../../core/model/zxid.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ConfirmDialog from '../../../app/view/components/base/ConfirmDialog.vue';
-import Menu from '../../../app/view/components/base/Menu.vue';
+import DropdownMenu from '../../../app/view/components/base/Menu.vue';
 import type { MenuItem } from '../../../app/view/components/base/menu-item.ts';
-import { roleText } from './role-text.ts';
+import { formatLabServerRole } from './role-text.ts';
 
-const LEVEL = 26;
+const ARC_LEVEL_HEIGHT_PX = 26;
 const { state, session, events } = defineProps<{
-  state: StageState;
+  state: LabSessionState;
   events: readonly LabEvent[];
   session: string;
   disabled: boolean;
@@ -28,10 +28,10 @@ const { state, session, events } = defineProps<{
 const emit = defineEmits<{ line: [line: string]; write: [id: number] }>();
 const { t } = useText();
 const app = useAppStore();
-const leaving = ref<number | null>(null);
+const serverIdToRemove = ref<number | null>(null);
 
 /** The network links, drawn as arcs above the cards. Shorter arcs are drawn lower. */
-const arches = computed(() => {
+const linkArcs = computed(() => {
   const { servers, lines } = state;
   const pairs = servers
     .flatMap((a, from) => servers.map((b, to) => ({ a, b, from, to })))
@@ -55,8 +55,8 @@ const arches = computed(() => {
         lossPercent = 0,
       } = lines.find((line) => [line.a, line.b].every((end) => Number(end) === a || Number(end) === b)) ?? {};
       const inset = 0.3 / (to - from);
-      const height = (level + 0.6) * LEVEL;
-      const share = (columns: number): string => `${(100 * columns) / servers.length}%`;
+      const height = (level + 0.6) * ARC_LEVEL_HEIGHT_PX;
+      const toPercent = (columns: number): string => `${(100 * columns) / servers.length}%`;
       const note = [delayMs > 0 && `${delayMs} ms`, lossPercent > 0 && `${lossPercent}%`].filter(Boolean).join(' ');
       const label = t(cut ? 'lab.mendLine' : 'lab.cutLine', { a, b });
       return {
@@ -65,15 +65,15 @@ const arches = computed(() => {
         note,
         label,
         height,
-        style: { left: share(from + 0.5 + inset), width: share(to - from - 2 * inset), height: `${height}px` },
+        style: { left: toPercent(from + 0.5 + inset), width: toPercent(to - from - 2 * inset), height: `${height}px` },
       };
     });
 });
 
-const roleOf = (server: StageServer): string =>
-  isCutOff(state, server.id) ? t('lab.cutOff', { role: roleText(server) }) : roleText(server);
-const addressOf = ({ clientPort }: StageServer): string => `127.0.0.1:${clientPort}`;
-function verbsOf(server: StageServer): ('kill' | 'pause' | 'resume' | 'start')[] {
+const formatRole = (server: LabServerState): string =>
+  isServerIsolated(state, server.id) ? t('lab.cutOff', { role: formatLabServerRole(server) }) : formatLabServerRole(server);
+const addressOf = ({ clientPort }: LabServerState): string => `127.0.0.1:${clientPort}`;
+function getAvailableActions(server: LabServerState): ('kill' | 'pause' | 'resume' | 'start')[] {
   if (server.state === 'paused') return ['kill', 'resume'];
   if (server.state !== 'running') return ['start'];
   // Windows has no signal that pauses a process.
@@ -84,15 +84,15 @@ function verbsOf(server: StageServer): ('kill' | 'pause' | 'resume' | 'start')[]
  * Returns the applied and logged zxids of an isolated or electing server whose log is ahead of its tree. On other
  * servers, the two differ only for milliseconds.
  */
-function unapplied({ id, zxid, role, state: running }: StageServer): { applied: string; logged: string } | null {
-  const logged = running === 'running' && (role === 'looking' || isCutOff(state, id)) ? loggedBy(events, id) : null;
+function getUnappliedZxids({ id, zxid, role, state: processState }: LabServerState): { applied: string; logged: string } | null {
+  const logged = processState === 'running' && (role === 'looking' || isServerIsolated(state, id)) ? findLastLoggedZxid(events, id) : null;
   if (zxid === null || logged === null || logged <= zxid) return null;
   const text = (each: bigint): string =>
-    epochOf(zxid) === epochOf(logged) ? `…${counterOf(each).toString(16)}` : formatId(each);
+    getZxidEpoch(zxid) === getZxidEpoch(logged) ? `…${getZxidCounter(each).toString(16)}` : formatHexId(each);
   return { applied: text(zxid), logged: text(logged) };
 }
 
-function clientsOf({ id, sessions }: StageServer): string {
+function formatClients({ id, sessions }: LabServerState): string {
   const n = sessions.filter((each) => each !== session && state.sessions[each] === undefined).length;
   const named = state.clients.filter(({ server }) => server === id).map(({ name }) => name);
   return [...named, sessions.includes(session) && t('lab.you'), n > 0 && t('lab.unnamed', { n })]
@@ -100,7 +100,7 @@ function clientsOf({ id, sessions }: StageServer): string {
     .join(t('common.list'));
 }
 
-function itemsOf({ id }: StageServer): MenuItem[] {
+function buildServerMenu({ id }: LabServerState): MenuItem[] {
   const item = (line: string, label: string): MenuItem => ({ id: line, label, run: () => emit('line', line) });
   return [
     ...[200, 2_000].map((ms) => item(`slow ${id} ${ms}ms`, t('lab.slow', { ms }))),
@@ -108,22 +108,22 @@ function itemsOf({ id }: StageServer): MenuItem[] {
     item(`cut ${id}`, t('lab.isolate')),
     item(`heal ${id}`, t('lab.heal')),
     item(`stop ${id}`, t('lab.stop')),
-    { id: 'remove', label: t('lab.remove'), danger: true, run: () => (leaving.value = id) },
+    { id: 'remove', label: t('lab.remove'), danger: true, run: () => (serverIdToRemove.value = id) },
   ];
 }
 
 function remove(): void {
-  emit('line', `remove ${String(leaving.value)}`);
-  leaving.value = null;
+  emit('line', `remove ${String(serverIdToRemove.value)}`);
+  serverIdToRemove.value = null;
 }
 </script>
 
 <template>
   <div class="board">
     <div class="grid" :style="{ gridTemplateColumns: `repeat(${state.servers.length}, minmax(112px, 1fr))` }">
-      <div class="arches" :style="{ height: `${Math.max(...arches.map(({ height }) => height)) + LEVEL / 2}px` }">
+      <div class="arches" :style="{ height: `${Math.max(...linkArcs.map(({ height }) => height)) + ARC_LEVEL_HEIGHT_PX / 2}px` }">
         <div
-          v-for="{ ends, cut, note, label, style } in arches"
+          v-for="{ ends, cut, note, label, style } in linkArcs"
           :key="ends"
           class="arch"
           :class="{ cut, faulty: note }"
@@ -146,26 +146,26 @@ function remove(): void {
         role="group"
         :aria-label="t('lab.server', { id: server.id })"
       >
-        <div class="card" :class="[server.role, { apart: isCutOff(state, server.id) }]">
+        <div class="card" :class="[server.role, { apart: isServerIsolated(state, server.id) }]">
           <p>
-            <strong>{{ t('lab.server', { id: server.id }) }}</strong><span class="role">{{ roleOf(server) }}</span>
+            <strong>{{ t('lab.server', { id: server.id }) }}</strong><span class="role">{{ formatRole(server) }}</span>
           </p>
           <p class="facts">
             <span class="mono selectable">{{ addressOf(server) }}</span>
             <span v-if="server.epoch !== null">{{ t('lab.epoch', { n: server.epoch }) }}</span>
           </p>
-          <p v-if="unapplied(server)" class="facts" :title="t('lab.unappliedAbout')">
-            {{ t('lab.unapplied', unapplied(server) ?? {}) }}
+          <p v-if="getUnappliedZxids(server)" class="facts" :title="t('lab.unappliedAbout')">
+            {{ t('lab.unapplied', getUnappliedZxids(server) ?? {}) }}
           </p>
           <p v-else class="facts">
             <span v-if="server.zxid !== null" :title="t('lab.term.zxid')"
-              >{{ t('lab.zxid') }} <span class="mono">{{ formatId(server.zxid) }}</span></span
+              >{{ t('lab.zxid') }} <span class="mono">{{ formatHexId(server.zxid) }}</span></span
             >
-            <span v-if="behindBy(state, server) > 0">{{ t('lab.behind', { n: behindBy(state, server) }) }}</span>
-            <span v-else-if="awaitsFirstWrite(state, server)">{{ t('lab.current') }}</span>
+            <span v-if="countTransactionsBehind(state, server) > 0">{{ t('lab.behind', { n: countTransactionsBehind(state, server) }) }}</span>
+            <span v-else-if="awaitsFirstWriteOfEpoch(state, server)">{{ t('lab.current') }}</span>
           </p>
           <Button
-            v-for="verb in verbsOf(server)"
+            v-for="verb in getAvailableActions(server)"
             :key="verb"
             size="small"
             variant="ghost"
@@ -181,19 +181,19 @@ function remove(): void {
             @click="emit('write', server.id)"
             >{{ t('lab.write') }}</Button
           >
-          <Menu :items="itemsOf(server)"
-            ><Button size="small" variant="ghost" :disabled="disabled">{{ t('lab.more') }}</Button></Menu
+          <DropdownMenu :items="buildServerMenu(server)"
+            ><Button size="small" variant="ghost" :disabled="disabled">{{ t('lab.more') }}</Button></DropdownMenu
           >
         </div>
-        <p class="clients" :class="{ some: clientsOf(server) }">{{ clientsOf(server) }}</p>
+        <p class="clients" :class="{ some: formatClients(server) }">{{ formatClients(server) }}</p>
       </div>
     </div>
     <ConfirmDialog
-      :open="leaving !== null"
-      :title="t('lab.removeTitle', { id: leaving ?? 0 })"
+      :open="serverIdToRemove !== null"
+      :title="t('lab.removeTitle', { id: serverIdToRemove ?? 0 })"
       :text="t('lab.removeText')"
       :confirm="t('lab.remove')"
-      @update:open="leaving = null"
+      @update:open="serverIdToRemove = null"
       @confirm="remove"
     />
   </div>

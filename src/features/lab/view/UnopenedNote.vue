@@ -11,9 +11,9 @@ import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 const { failure } = defineProps<{ failure: Failure }>();
 const { t } = useText();
 const note = useTemplateRef<HTMLElement>('note');
-const show = (): void => note.value?.scrollIntoView({ block: 'nearest' });
-onMounted(show);
-watch(() => failure, show, { flush: 'post' });
+const scrollIntoView = (): void => note.value?.scrollIntoView({ block: 'nearest' });
+onMounted(scrollIntoView);
+watch(() => failure, scrollIntoView, { flush: 'post' });
 </script>
 
 <template>

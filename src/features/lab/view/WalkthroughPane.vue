@@ -4,34 +4,34 @@
  */
 import { computed, ref, useTemplateRef, watch } from 'vue';
 import {
-  TERMS,
+  GLOSSARY_TERMS,
   WALKTHROUGH_ROOT,
-  WALKTHROUGH_VOTERS,
-  withServers,
+  WALKTHROUGH_VOTER_COUNT,
+  interpolateServerIds,
   type WalkthroughStep,
 } from '../core/walkthroughs/walkthrough.ts';
 import { WALKTHROUGHS } from '../core/walkthroughs/walkthroughs.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { useStageStore } from './store.ts';
+import { useLabStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
-import LabTerms from './LabTerms.vue';
+import LabGlossary from './LabTerms.vue';
 
 const { labId } = defineProps<{ labId: string; voters: number }>();
 const { t, language } = useText();
-const stage = useStageStore().of(labId);
-const { shown } = stage;
+const labSession = useLabStore().of(labId);
+const { viewState } = labSession;
 const guess = ref<number | null>(null);
-const current = computed(() => WALKTHROUGHS[shown.walk?.index ?? -1]);
-const fill = (text = ''): string => withServers(text, shown.state?.names ?? {});
+const currentWalkthrough = computed(() => WALKTHROUGHS[viewState.walk?.index ?? -1]);
+const insertServerNames = (text = ''): string => interpolateServerIds(text, viewState.state?.names ?? {});
 const answerOf = (step: WalkthroughStep, at = 0): { answer: string } => ({
-  answer: fill(step[language.value].answers[at]),
+  answer: insertServerNames(step[language.value].answers[at]),
 });
 const steps = useTemplateRef<HTMLElement>('steps');
 
 // Scroll to the latest answer, and to as much of the next question as fits.
 watch(
-  () => shown.walk?.guesses.length,
+  () => viewState.walk?.guesses.length,
   (done = 0) => {
     if (done === 0) return;
     (steps.value?.children[done] ?? steps.value?.nextElementSibling)?.scrollIntoView({ block: 'nearest' });
@@ -40,96 +40,96 @@ watch(
   { flush: 'post' },
 );
 
-async function begin(index: number): Promise<void> {
+async function startWalkthrough(index: number): Promise<void> {
   const walk = { index, guesses: [], phase: 'preparing' } as const;
-  shown.walk = walk;
+  viewState.walk = walk;
   guess.value = null;
   const ok =
-    (await stage.reset(true)) && shown.walk === walk && (await stage.run(WALKTHROUGHS[index]?.setup.join('\n') ?? ''));
-  if (shown.walk === walk) shown.walk = { ...walk, phase: ok ? 'ready' : 'broken' };
+    (await labSession.reset(true)) && viewState.walk === walk && (await labSession.run(WALKTHROUGHS[index]?.setup.join('\n') ?? ''));
+  if (viewState.walk === walk) viewState.walk = { ...walk, phase: ok ? 'ready' : 'broken' };
 }
 
-async function attempt(step: WalkthroughStep): Promise<void> {
-  const walk = shown.walk;
+async function runStep(step: WalkthroughStep): Promise<void> {
+  const walk = viewState.walk;
   const guessed = guess.value;
   if (walk === null || guessed === null) return;
-  shown.tried = { after: shown.events.at(-1)?.seq ?? 0, step };
-  const ok = await stage.run(step.script.join('\n'));
+  viewState.tried = { after: viewState.events.at(-1)?.seq ?? 0, step };
+  const ok = await labSession.run(step.script.join('\n'));
   guess.value = null;
-  if (shown.walk === walk)
-    shown.walk = ok ? { ...walk, guesses: [...walk.guesses, guessed] } : { ...walk, phase: 'broken' };
+  if (viewState.walk === walk)
+    viewState.walk = ok ? { ...walk, guesses: [...walk.guesses, guessed] } : { ...walk, phase: 'broken' };
 }
 </script>
 
 <template>
   <aside :aria-label="t('lab.walkthroughs')">
-    <template v-if="shown.walk && current">
+    <template v-if="viewState.walk && currentWalkthrough">
       <p class="head muted">
-        {{ t('lab.walkOf', { n: shown.walk.index + 1, all: WALKTHROUGHS.length }) }}
-        <Button size="small" variant="ghost" @click="stage.leaveWalkthrough()">{{ t('lab.all') }}</Button>
+        {{ t('lab.walkOf', { n: viewState.walk.index + 1, all: WALKTHROUGHS.length }) }}
+        <Button size="small" variant="ghost" @click="labSession.leaveWalkthrough()">{{ t('lab.all') }}</Button>
       </p>
-      <h2>{{ current.title[language] }}</h2>
-      <p v-if="shown.walk.guesses.length === 0" class="muted">{{ t('lab.guessFirst') }}</p>
-      <Spinner v-if="shown.walk.phase === 'preparing'" />
+      <h2>{{ currentWalkthrough.title[language] }}</h2>
+      <p v-if="viewState.walk.guesses.length === 0" class="muted">{{ t('lab.guessFirst') }}</p>
+      <Spinner v-if="viewState.walk.phase === 'preparing'" />
       <ol v-else ref="steps" aria-live="polite">
         <li
-          v-for="(step, at) in current.steps.slice(0, shown.walk.guesses.length + 1)"
+          v-for="(step, at) in currentWalkthrough.steps.slice(0, viewState.walk.guesses.length + 1)"
           :key="at"
           class="step selectable"
         >
           <p>
-            <strong>{{ fill(step[language].action) }}</strong> {{ fill(step[language].question) }}
+            <strong>{{ insertServerNames(step[language].action) }}</strong> {{ insertServerNames(step[language].question) }}
           </p>
-          <template v-if="at < shown.walk.guesses.length">
-            <p v-if="shown.walk.guesses[at] !== step.right" class="wrong">
-              {{ t('lab.wrong', answerOf(step, shown.walk.guesses[at])) }}
+          <template v-if="at < viewState.walk.guesses.length">
+            <p v-if="viewState.walk.guesses[at] !== step.right" class="wrong">
+              {{ t('lab.wrong', answerOf(step, viewState.walk.guesses[at])) }}
             </p>
             <p class="verdict">
               {{
-                t(shown.walk.guesses[at] === step.right ? 'lab.right' : 'lab.answer', answerOf(step, step.right))
+                t(viewState.walk.guesses[at] === step.right ? 'lab.right' : 'lab.answer', answerOf(step, step.right))
               }}
             </p>
-            <p class="muted">{{ fill(step[language].why) }}</p>
+            <p class="muted">{{ insertServerNames(step[language].why) }}</p>
           </template>
-          <form v-else-if="shown.walk.phase === 'ready'" @submit.prevent="attempt(step)">
+          <form v-else-if="viewState.walk.phase === 'ready'" @submit.prevent="runStep(step)">
             <label v-for="(answer, value) in step[language].answers" :key="value">
-              <input v-model="guess" type="radio" name="guess" :value="value" :disabled="shown.busy > 0" />{{
-                fill(answer)
+              <input v-model="guess" type="radio" name="guess" :value="value" :disabled="viewState.busy > 0" />{{
+                insertServerNames(answer)
               }}
             </label>
-            <Button type="submit" variant="primary" :disabled="guess === null" :busy="shown.busy > 0">{{
+            <Button type="submit" variant="primary" :disabled="guess === null" :busy="viewState.busy > 0">{{
               t('lab.try')
             }}</Button>
           </form>
         </li>
       </ol>
-      <p v-if="shown.walk.phase === 'broken' || shown.walk.guesses.length === current.steps.length" class="head">
-        <Button @click="begin(shown.walk.index)">{{ t('lab.again') }}</Button>
+      <p v-if="viewState.walk.phase === 'broken' || viewState.walk.guesses.length === currentWalkthrough.steps.length" class="head">
+        <Button @click="startWalkthrough(viewState.walk.index)">{{ t('lab.again') }}</Button>
         <Button
-          v-if="shown.walk.index + 1 < WALKTHROUGHS.length && shown.walk.phase === 'ready'"
+          v-if="viewState.walk.index + 1 < WALKTHROUGHS.length && viewState.walk.phase === 'ready'"
           variant="primary"
-          @click="begin(shown.walk.index + 1)"
+          @click="startWalkthrough(viewState.walk.index + 1)"
           >{{ t('lab.next') }}</Button
         >
       </p>
       <h3 class="muted">{{ t('lab.words') }}</h3>
-      <LabTerms :terms="current.terms" />
+      <LabGlossary :terms="currentWalkthrough.terms" />
     </template>
     <template v-else>
       <h2>{{ t('lab.walkthroughs') }}</h2>
       <p class="muted">
-        {{ voters === WALKTHROUGH_VOTERS ? t('lab.walkAbout', { path: WALKTHROUGH_ROOT }) : t('lab.walkNeeds') }}
+        {{ voters === WALKTHROUGH_VOTER_COUNT ? t('lab.walkAbout', { path: WALKTHROUGH_ROOT }) : t('lab.walkNeeds') }}
       </p>
       <ol>
         <li v-for="({ title }, at) in WALKTHROUGHS" :key="at">
-          <button type="button" class="choice" :disabled="voters !== WALKTHROUGH_VOTERS" @click="begin(at)">
+          <button type="button" class="choice" :disabled="voters !== WALKTHROUGH_VOTER_COUNT" @click="startWalkthrough(at)">
             {{ title[language] }}
           </button>
         </li>
       </ol>
       <slot />
       <h3 class="muted">{{ t('lab.words') }}</h3>
-      <LabTerms :terms="TERMS" />
+      <LabGlossary :terms="GLOSSARY_TERMS" />
     </template>
   </aside>
 </template>

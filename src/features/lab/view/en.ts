@@ -1,6 +1,6 @@
 /** Messages for the Lab view. The Lab's core code has the messages for the timeline and the walkthroughs. */
 
-export const stage = {
+export const labMessages = {
   title: 'Learn how ZooKeeper works, on this ensemble',
   intro:
     'Follow walkthroughs, or kill, pause and cut off servers yourself, and see every vote and proposal. Opening and closing the lab restart the servers; the data stay.',

@@ -1,15 +1,15 @@
 /** Determines which connections can use the Lab. */
 
 import type { ConnectionState } from '../../../app/contract/connections.ts';
-import type { Lab } from '../../local-ensemble/contract.ts';
+import type { LocalEnsembleInfo } from '../../local-ensemble/contract.ts';
 import { useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
 
 /**
  * Returns the local ensemble of a connection. Returns undefined for a read-only connection, which must not inject
  * faults.
  */
-export function labOf(connection: ConnectionState | undefined): Lab | undefined {
+export function findLabEnsemble(connection: ConnectionState | undefined): LocalEnsembleInfo | undefined {
   return connection?.readOnly === false
-    ? useLocalEnsemblesStore().labs.find(({ profileId }) => profileId === connection.profileId)
+    ? useLocalEnsemblesStore().ensembles.find(({ profileId }) => profileId === connection.profileId)
     : undefined;
 }

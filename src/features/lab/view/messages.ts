@@ -2,9 +2,9 @@
 
 import { registerCauses } from '../../../app/view/i18n/causes.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
-import { stage as en } from './en.ts';
-import { labCauses } from './messages/causes-zh-cn.ts';
-import { stage as zhCn } from './zh-cn.ts';
+import { labMessages as en } from './en.ts';
+import { labErrorTranslations } from './messages/causes-zh-cn.ts';
+import { labMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {
@@ -13,4 +13,4 @@ declare module '../../../app/view/i18n/messages.ts' {
 }
 
 registerMessages('lab', { en, 'zh-CN': zhCn });
-registerCauses('zh-CN', labCauses, { beforeApp: true });
+registerCauses('zh-CN', labErrorTranslations, { beforeApp: true });

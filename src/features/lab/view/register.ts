@@ -6,7 +6,7 @@ import { registerView } from '../../../app/view/base/views.ts';
 import { statusWarnings } from '../../../app/view/components/workbench/extensions.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
-import { labOf } from './lab-of.ts';
+import { findLabEnsemble } from './lab-of.ts';
 import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
@@ -21,12 +21,12 @@ registerView('lab', {
   order: 100,
   icon: Microscope,
   place: 'tab',
-  when: (state) => labOf(state) !== undefined,
+  isAvailable: (state) => findLabEnsemble(state) !== undefined,
   component: defineAsyncComponent(() => import('./LabView.vue')),
 });
 
 statusWarnings.add((connection) => {
-  if (labOf(connection)?.onStage !== true) return undefined;
+  if (findLabEnsemble(connection)?.onStage !== true) return undefined;
   const { t } = useText();
   const run = (): void => useWorkbenchStore().openView(connection.connectionId, 'lab');
   return { icon: Microscope, label: t('lab.isOpen'), tooltip: t('lab.isOpenAbout'), run };

@@ -1,10 +1,10 @@
 /** Formats the status of a server in the Lab. */
 
-import type { StageServer } from '../contract.ts';
+import type { LabServerState } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
 /** Returns the role of a running server, or else its process state, such as paused or killed. */
-export function roleText({ state, role }: Pick<StageServer, 'state' | 'role'>): string {
+export function formatLabServerRole({ state, role }: Pick<LabServerState, 'state' | 'role'>): string {
   const { t } = useText();
   if (state !== 'running') return t(`lab.${state}`);
   return role === 'looking' ? t('lab.looking') : role;

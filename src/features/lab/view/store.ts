@@ -5,22 +5,22 @@
 
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
-import type { StageState } from '../contract.ts';
+import type { LabSessionState } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { switchScript, writeScript } from '../core/by-hand.ts';
-import { EVENTS_FILE_BYTES_MAX, readRecording, type ReadRecording } from '../core/timeline/events-file.ts';
-import { keptEvents } from '../core/timeline/kept-events.ts';
-import { Recorder } from '../core/recorder.ts';
-import { SCRIPT_BYTES_MAX, scriptText } from '../core/script/parse.ts';
-import { mendingScript } from '../core/standing.ts';
+import { buildLabControlScript, buildLabWriteScript } from '../core/by-hand.ts';
+import { MAX_EVENTS_FILE_BYTES, parseLabRecording, type ParsedLabEventRecording } from '../core/timeline/events-file.ts';
+import { trimLabEvents } from '../core/timeline/kept-events.ts';
+import { LabScriptRecorder } from '../core/recorder.ts';
+import { MAX_LAB_SCRIPT_BYTES, decodeLabScriptFile } from '../core/script/parse.ts';
+import { buildLabRepairScript } from '../core/standing.ts';
 import type { WalkthroughStep } from '../core/walkthroughs/walkthrough.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { LabEvent } from '../../../core/model/server-events.ts';
-import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
 
-export interface StageShown {
+export interface LabViewState {
   /** The state of the lab session, or null if no session is open. */
-  state: StageState | null;
+  state: LabSessionState | null;
   events: readonly LabEvent[];
   /**
    * The sequence number of the last event before a walkthrough started or ended. The live timeline starts after this
@@ -28,7 +28,7 @@ export interface StageShown {
    */
   sceneAfter: number;
   /** A saved recording that is shown instead of the live session. */
-  saved: (ReadRecording & { readonly name: string }) | null;
+  saved: (ParsedLabEventRecording & { readonly name: string }) | null;
   /** The reason why the last selected recording could not be opened. */
   unopened: Failure | null;
   script: string;
@@ -46,7 +46,7 @@ export interface StageShown {
   } | null;
 }
 
-const AT_FIRST: StageShown = {
+const INITIAL_STATE: LabViewState = {
   state: null,
   events: [],
   sceneAfter: 0,
@@ -60,18 +60,18 @@ const AT_FIRST: StageShown = {
   walk: null,
 };
 
-async function read(labId: string, shown: StageShown): Promise<void> {
-  const last = (): number => shown.events.at(-1)?.seq ?? 0;
+async function read(ensembleId: string, viewState: LabViewState): Promise<void> {
+  const getLastSeq = (): number => viewState.events.at(-1)?.seq ?? 0;
   // Errors are ignored here, because the window already reports a lost link to the backend.
-  const answer = await backend()
-    .call('lab.read', { labId, after: last() })
+  const reply = await getBackend()
+    .call('lab.read', { labId: ensembleId, after: getLastSeq() })
     .catch(() => undefined);
-  if (answer === undefined) return;
-  const fresh = answer?.events.filter(({ seq }) => seq > last()) ?? [];
-  if (shown.state !== null && shown.state.openedAt !== answer?.state.openedAt)
-    Object.assign(shown, { events: [], sceneAfter: 0, walk: null, tried: null });
-  else if (fresh.length > 0) shown.events = keptEvents([...shown.events, ...fresh]);
-  shown.state = answer?.state ?? null;
+  if (reply === undefined) return;
+  const newEvents = reply?.events.filter(({ seq }) => seq > getLastSeq()) ?? [];
+  if (viewState.state !== null && viewState.state.openedAt !== reply?.state.openedAt)
+    Object.assign(viewState, { events: [], sceneAfter: 0, walk: null, tried: null });
+  else if (newEvents.length > 0) viewState.events = trimLabEvents([...viewState.events, ...newEvents]);
+  viewState.state = reply?.state ?? null;
 }
 
 /**
@@ -80,24 +80,24 @@ async function read(labId: string, shown: StageShown): Promise<void> {
  *
  * @param failureField The state field in which a failure is stored.
  */
-async function takeFile(
-  shown: StageShown,
+async function loadFile(
+  viewState: LabViewState,
   file: File | null,
   bytesMax: number,
-  where: 'failure' | 'unopened',
-  take: (bytes: Uint8Array, name: string) => Partial<StageShown>,
+  failureField: 'failure' | 'unopened',
+  parse: (bytes: Uint8Array, name: string) => Partial<LabViewState>,
 ): Promise<void> {
   if (file === null) return;
   try {
-    Object.assign(shown, take(new Uint8Array(await file.slice(0, bytesMax + 1).arrayBuffer()), file.name), {
-      [where]: null,
+    Object.assign(viewState, parse(new Uint8Array(await file.slice(0, bytesMax + 1).arrayBuffer()), file.name), {
+      [failureField]: null,
     });
   } catch (thrown) {
-    const failure = { ...failureOf(thrown), path: file.name };
-    if (thrown instanceof DOMException) shown[where] = { ...failure, kind: 'usage', code: 'FileFailed', hint: null };
+    const failure = { ...toUiFailure(thrown), path: file.name };
+    if (thrown instanceof DOMException) viewState[failureField] = { ...failure, kind: 'usage', code: 'FileFailed', hint: null };
     // The file was read successfully, so the error is about its content.
     else
-      shown[where] =
+      viewState[failureField] =
         thrown instanceof UsageError && thrown.code === 'FileFailed'
           ? { ...failure, code: 'BadLabEvents', hint: null }
           : failure;
@@ -105,82 +105,82 @@ async function takeFile(
 }
 
 /** Runs the user's script and stores the outcome. */
-async function play(shown: StageShown, run: (script: string) => Promise<boolean>): Promise<void> {
-  const running = run(shown.script);
-  Object.assign(shown, { played: 'running', tried: null });
-  shown.played = (await running)
+async function play(viewState: LabViewState, run: (script: string) => Promise<boolean>): Promise<void> {
+  const running = run(viewState.script);
+  Object.assign(viewState, { played: 'running', tried: null });
+  viewState.played = (await running)
     ? 'done'
-    : shown.failure === null
+    : viewState.failure === null
       ? 'cancelled'
-      : shown.failure.code === 'BadLabScript'
+      : viewState.failure.code === 'BadLabScript'
         ? null
         : 'failed';
 }
 
 /** Runs the user's manual actions one at a time and records them in the script. */
-function createManualActions(shown: StageShown, run: (script: string) => Promise<boolean>) {
-  const recorder = new Recorder();
-  let switchedMs: number | null = null;
-  let brokenByHand = false;
-  let lastSwitch = Promise.resolve();
+function createManualActions(viewState: LabViewState, run: (script: string) => Promise<boolean>) {
+  const recorder = new LabScriptRecorder();
+  let lastActionMs: number | null = null;
+  let hasManualFaults = false;
+  let lastAction = Promise.resolve();
 
   /**
    * Queues an action. Its script lines are computed from the state after the previous action, then run, and recorded
    * together with the time since that action.
    */
-  function enqueue(linesFor: (state: StageState) => string, signal: AbortSignal): Promise<void> {
-    lastSwitch = lastSwitch.then(async () => {
-      if (shown.state === null || signal.aborted) return;
-      const seconds = Math.min(30, Math.round((Date.now() - (switchedMs ?? Date.now())) / 1_000));
-      const before = shown.state;
-      const lines = linesFor(shown.state);
-      shown.tried = null;
+  function enqueue(getLines: (state: LabSessionState) => string, signal: AbortSignal): Promise<void> {
+    lastAction = lastAction.then(async () => {
+      if (viewState.state === null || signal.aborted) return;
+      const seconds = Math.min(30, Math.round((Date.now() - (lastActionMs ?? Date.now())) / 1_000));
+      const before = viewState.state;
+      const lines = getLines(viewState.state);
+      viewState.tried = null;
       if (!(await run(lines))) return;
-      switchedMs = Date.now();
-      brokenByHand = true;
-      shown.script = recorder.add(shown.script, lines, [before, shown.state ?? before], seconds);
+      lastActionMs = Date.now();
+      hasManualFaults = true;
+      viewState.script = recorder.add(viewState.script, lines, [before, viewState.state ?? before], seconds);
     });
-    return lastSwitch;
+    return lastAction;
   }
 
   /** Records the lines that undo the manual faults. Call it before the lab session is reset. */
   function recordRepair(): void {
     // Without the repair lines, a replay of the script would try to kill a server that is already dead.
-    const mending = shown.state === null || !brokenByHand ? '' : mendingScript(shown.state);
-    if (shown.state !== null && mending !== '')
-      shown.script = recorder.add(shown.script, mending, [shown.state, shown.state]);
-    brokenByHand = false;
+    const repairScript = viewState.state === null || !hasManualFaults ? '' : buildLabRepairScript(viewState.state);
+    if (viewState.state !== null && repairScript !== '')
+      viewState.script = recorder.add(viewState.script, repairScript, [viewState.state, viewState.state]);
+    hasManualFaults = false;
   }
 
-  return { enqueue, recordRepair, idle: (): Promise<void> => lastSwitch };
+  return { enqueue, recordRepair, idle: (): Promise<void> => lastAction };
 }
 
-function createStage(labId: string) {
-  const shown = shallowReactive({ ...AT_FIRST });
+function createLabSessionController(ensembleId: string) {
+  const viewState = shallowReactive({ ...INITIAL_STATE });
   let abort = new AbortController();
   /** Awaits a backend call and returns whether it succeeded. A failure is stored for display. */
-  async function attempt(call: Promise<null>): Promise<boolean> {
-    shown.busy++;
-    Object.assign(shown, { failure: null, unopened: null, played: null });
+  async function runCall(call: Promise<null>): Promise<boolean> {
+    viewState.busy++;
+    Object.assign(viewState, { failure: null, unopened: null, played: null });
     try {
       await call;
       return true;
     } catch (thrown) {
-      if (!isCancelled(thrown)) shown.failure = failureOf(thrown);
+      if (!isCancelledCall(thrown)) viewState.failure = toUiFailure(thrown);
       return false;
     } finally {
-      await read(labId, shown);
-      shown.busy--;
+      await read(ensembleId, viewState);
+      viewState.busy--;
     }
   }
   const run = (script: string): Promise<boolean> =>
-    attempt(backend().call('lab.run', { labId, script }, { signal: abort.signal }));
-  const manual = createManualActions(shown, run);
+    runCall(getBackend().call('lab.run', { labId: ensembleId, script }, { signal: abort.signal }));
+  const manual = createManualActions(viewState, run);
   async function reset(walkthrough: boolean): Promise<boolean> {
     await manual.idle();
     manual.recordRepair();
-    const ok = await attempt(backend().call('lab.reset', { labId, walkthrough }, { signal: abort.signal }));
-    Object.assign(shown, { sceneAfter: shown.events.at(-1)?.seq ?? 0, tried: null });
+    const ok = await runCall(getBackend().call('lab.reset', { labId: ensembleId, walkthrough }, { signal: abort.signal }));
+    Object.assign(viewState, { sceneAfter: viewState.events.at(-1)?.seq ?? 0, tried: null });
     return ok;
   }
   function cancel(): void {
@@ -188,39 +188,39 @@ function createStage(labId: string) {
     abort = new AbortController();
   }
   return {
-    shown,
+    viewState,
     run,
     reset,
     cancel,
-    read: () => read(labId, shown),
-    open: () => attempt(backend().call('lab.open', { labId })),
+    read: () => read(ensembleId, viewState),
+    open: () => runCall(getBackend().call('lab.open', { labId: ensembleId })),
     close(): Promise<boolean> {
       cancel();
-      return attempt(backend().call('lab.close', { labId }));
+      return runCall(getBackend().call('lab.close', { labId: ensembleId }));
     },
-    play: () => play(shown, run),
-    openSaved: (file: File | null) =>
-      takeFile(shown, file, EVENTS_FILE_BYTES_MAX, 'unopened', (bytes, name) => ({
-        saved: { ...readRecording(bytes), name },
+    play: () => play(viewState, run),
+    openRecording: (file: File | null) =>
+      loadFile(viewState, file, MAX_EVENTS_FILE_BYTES, 'unopened', (bytes, name) => ({
+        saved: { ...parseLabRecording(bytes), name },
       })),
     openScript: (file: File | null) =>
-      takeFile(shown, file, SCRIPT_BYTES_MAX, 'failure', (bytes) => ({ script: scriptText(bytes) })),
-    byHand: (line: string) => manual.enqueue((state) => switchScript(state, line), abort.signal),
-    write: (id: number) => manual.enqueue((state) => writeScript(state, id, shown.events), abort.signal),
+      loadFile(viewState, file, MAX_LAB_SCRIPT_BYTES, 'failure', (bytes) => ({ script: decodeLabScriptFile(bytes) })),
+    runManualAction: (line: string) => manual.enqueue((state) => buildLabControlScript(state, line), abort.signal),
+    write: (id: number) => manual.enqueue((state) => buildLabWriteScript(state, id, viewState.events), abort.signal),
     leaveWalkthrough(): Promise<boolean> {
-      shown.walk = null;
+      viewState.walk = null;
       cancel();
       return reset(false);
     },
   };
 }
 
-export const useStageStore = defineStore('stage', () => {
-  const stages = new Map<string, ReturnType<typeof createStage>>();
-  function of(labId: string): ReturnType<typeof createStage> {
-    const stage = stages.get(labId) ?? createStage(labId);
-    stages.set(labId, stage);
-    return stage;
+export const useLabStore = defineStore('stage', () => {
+  const controllers = new Map<string, ReturnType<typeof createLabSessionController>>();
+  function of(ensembleId: string): ReturnType<typeof createLabSessionController> {
+    const controller = controllers.get(ensembleId) ?? createLabSessionController(ensembleId);
+    controllers.set(ensembleId, controller);
+    return controller;
   }
   return { of };
 });

@@ -1,9 +1,9 @@
 /** Messages for the Lab view. The Lab's core code has the messages for the timeline and the walkthroughs. */
 
-import type { Same } from '../../../app/view/i18n/same.ts';
-import type { stage as en } from './en.ts';
+import type { TranslationOf } from '../../../app/view/i18n/same.ts';
+import type { labMessages as en } from './en.ts';
 
-export const stage: Same<typeof en> = {
+export const labMessages: TranslationOf<typeof en> = {
   title: '在这个集群上学习 ZooKeeper 的原理',
   intro: '跟随导览，或亲手杀掉、暂停、隔离服务器，观察每一次投票和提议。打开和关闭实验室都会重启服务器；数据保持不变。',
   samplesRest: '示例客户端会连同其锁和服务暂时离开，直到实验室关闭。',

@@ -1,13 +1,13 @@
-/** `zooscope lens`: what was asked for, and how it is written. */
+/** Defines the command-line syntax of `zooscope lens` and the result of parsing it. */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { namesConnection } from '../../../app/cli/access/access-options.ts';
-import { readPath, SAVED } from '../../../app/cli/arguments.ts';
-import type { Environment } from '../../../app/cli/access/passwords.ts';
-import { lookTextOf, sharedOptions, type LookText } from '../../../app/cli/one-ensemble-options.ts';
+import { hasConnectionOption } from '../../../app/cli/access/access-options.ts';
+import { parsePathArgument, SAVED } from '../../../app/cli/arguments.ts';
+import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
+import { lookTextOf, createEnsembleTargetOptions, type EnsembleTargetArguments } from '../../../app/cli/one-ensemble-options.ts';
 
 interface LensOptions {
-  /** An export, in place of an ensemble. */
+  /** An export file to read instead of a live ensemble. */
   readonly file?: string;
   readonly edited?: true;
   readonly lens?: string;
@@ -20,12 +20,12 @@ interface LensOptions {
 
 export interface LensCommand {
   readonly kind: 'lens';
-  readonly at: LookText;
+  readonly at: EnsembleTargetArguments;
   readonly path: string;
   readonly options: LensOptions;
 }
 
-const MORE = `
+const HELP_FOOTER = `
 Examples:
   zooscope lens zk1:2181                                 every product, and what is odd in it
   zooscope lens zk1:2181 /kafka                          one, with its tables and the ways out
@@ -35,18 +35,22 @@ Nothing is changed. Exit codes: 0 told, 1 not reached, not recognised or not all
 3 with --check: something is wrong or risky, 130 interrupted. More in docs/lenses.md and docs/writing-a-lens.md.
 `;
 
-/** Adds it to a program. @param argv a saved connection or a file in it stands for the connect string */
+/**
+ * Registers the `lens` command with the commander program.
+ *
+ * @param argv The command-line arguments. If they name a saved connection or a file, no connect string is expected.
+ */
 export function addLensCommand(
   program: Command,
-  choose: (command: LensCommand) => void,
+  onParsed: (command: LensCommand) => void,
   argv: readonly string[],
-  env: Environment,
+  env: EnvironmentVariables,
 ): void {
-  const named = namesConnection(argv) || argv.some((word) => /^--file(?:=|$)/.test(word));
+  const hasNamedSource = hasConnectionOption(argv) || argv.some((argument) => /^--file(?:=|$)/.test(argument));
   const command = program
-    .command(`lens ${named ? '' : '<connect> '}[path]`)
+    .command(`lens ${hasNamedSource ? '' : '<connect> '}[path]`)
     .allowExcessArguments(false)
-    .addHelpText('after', MORE)
+    .addHelpText('after', HELP_FOOTER)
     .description(
       'tell how Kafka, ClickHouse, Dubbo, Solr, HDFS, YARN, HBase, Patroni or Helix are, by their nodes; or what one node is',
     )
@@ -63,14 +67,14 @@ export function addLensCommand(
     .option('--check', 'end with 3 where something is wrong or risky')
     .option('--file <export>', 'read an export; it stands in place of <connect>')
     .option('--edited', 'the export was changed on purpose');
-  for (const option of sharedOptions()) command.addOption(option);
+  for (const option of createEnsembleTargetOptions()) command.addOption(option);
   command.action(() => {
-    const [connect = '', path = '/'] = named ? [SAVED, ...command.args] : command.args;
+    const [connect = '', path = '/'] = hasNamedSource ? [SAVED, ...command.args] : command.args;
     try {
-      choose({
+      onParsed({
         kind: 'lens',
         at: lookTextOf(connect, command.opts(), env),
-        path: readPath(path),
+        path: parsePathArgument(path),
         options: command.opts<LensOptions>(),
       });
     } catch (error) {

@@ -1,73 +1,73 @@
-/** What `zooscope lens` prints, for people and as JSON. Pure. */
+/** Formats the output of `zooscope lens` as text and as JSON. These functions have no side effects. */
 
 import type {
-  Cell,
+  LensCell,
   LensColumn,
   LensFinding,
   LensReport,
   LensTable,
-  NodeMeaning,
-  Phrase,
-  Product,
+  NodeExplanation,
+  LocalizedText,
+  DetectedProduct,
 } from '../contract.ts';
-import { inLanguage } from '../core/kit/phrases.ts';
+import { formatInLanguage } from '../core/kit/phrases.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
-import { oneLine, visible } from '../../../core/model/visible-text.ts';
-import { pathWithoutSecrets } from '../../../core/values/secrets.ts';
-import { bytesText, countText, ageText } from '../../../app/cli/text-format.ts';
+import { toSingleLine, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { maskSecretsInPath } from '../../../core/values/secrets.ts';
+import { formatByteSize, formatCount, formatCoarseDuration } from '../../../app/cli/text-format.ts';
 import { table } from '../../../app/cli/table.ts';
 
-const ROWS_SHOWN = 12;
-const CELL_WIDTH_MAX = 70;
-const COPY_MARKS = { leader: '*', inSync: '', behind: '(behind)', gone: '(gone)', unknown: '(?)' };
+const MAX_ROWS_SHOWN = 12;
+const MAX_CELL_WIDTH = 70;
+const REPLICA_MARKERS = { leader: '*', inSync: '', behind: '(behind)', gone: '(gone)', unknown: '(?)' };
 
-const english = (phrase: Phrase): string => inLanguage(phrase, 'en');
-const line = (phrase: Phrase): string => oneLine(english(phrase));
-const masked = (path: string | null): string | null => (path === null ? null : pathWithoutSecrets(path));
-const placeOf = ({ name, root, certain }: Product): string =>
-  `${certain ? '' : 'Looks like '}${line(name)} in ${visible(root)}`;
+const toEnglish = (phrase: LocalizedText): string => formatInLanguage(phrase, 'en');
+const line = (phrase: LocalizedText): string => toSingleLine(toEnglish(phrase));
+const maskPath = (path: string | null): string | null => (path === null ? null : maskSecretsInPath(path));
+const formatProductLocation = ({ name, root, certain }: DetectedProduct): string =>
+  `${certain ? '' : 'Looks like '}${line(name)} in ${escapeForDisplay(root)}`;
 
-function cellValue(cell: Cell) {
+function toCellValue(cell: LensCell) {
   if (cell === null || typeof cell !== 'object') return cell;
-  return 'copies' in cell ? cell.copies : english('tone' in cell ? cell.text : cell);
+  return 'copies' in cell ? cell.copies : toEnglish('tone' in cell ? cell.text : cell);
 }
 
-function cellText(cell: Cell, { kind }: LensColumn): string {
-  const value = cellValue(cell) ?? '';
+function formatCell(cell: LensCell, { kind }: LensColumn): string {
+  const value = toCellValue(cell) ?? '';
   if (typeof value !== 'number')
-    return oneLine(
-      typeof value === 'string' ? value : value.map(({ name, state }) => name + COPY_MARKS[state]).join(' '),
+    return toSingleLine(
+      typeof value === 'string' ? value : value.map(({ name, state }) => name + REPLICA_MARKERS[state]).join(' '),
     );
-  if (kind === 'span') return ageText(value);
-  return kind === 'bytes' ? bytesText(value) : countText(value);
+  if (kind === 'span') return formatCoarseDuration(value);
+  return kind === 'bytes' ? formatByteSize(value) : formatCount(value);
 }
 
-/** All rows, each with its node. */
-export const wholeTable = ({ columns, rows }: LensTable): string =>
+/** Formats all rows of a table, with an extra column for each row's znode. */
+export const formatFullLensTable = ({ columns, rows }: LensTable): string =>
   table(
     [...columns.map(({ label }) => line(label).toUpperCase()), 'NODE'],
     rows.map(({ cells, path }) => [
-      ...columns.map((column, at) => cellText(cells[at] ?? null, column)),
-      visible(masked(path) ?? ''),
+      ...columns.map((column, at) => formatCell(cells[at] ?? null, column)),
+      escapeForDisplay(maskPath(path) ?? ''),
     ]),
   );
 
-function shortTable({ key, title, columns, rows }: LensTable): string {
+function formatShortTable({ key, title, columns, rows }: LensTable): string {
   if (rows.length === 0) return '';
-  const cut = (text: string): string => (text.length > CELL_WIDTH_MAX ? `${text.slice(0, CELL_WIDTH_MAX)}…` : text);
+  const truncate = (text: string): string => (text.length > MAX_CELL_WIDTH ? `${text.slice(0, MAX_CELL_WIDTH)}…` : text);
   const body = table(
     columns.map(({ label }) => line(label).toUpperCase()),
-    rows.slice(0, ROWS_SHOWN).map(({ cells }) => columns.map((column, at) => cut(cellText(cells[at] ?? null, column)))),
+    rows.slice(0, MAX_ROWS_SHOWN).map(({ cells }) => columns.map((column, at) => truncate(formatCell(cells[at] ?? null, column)))),
   );
-  return `\n${line(title)} (${rows.length > ROWS_SHOWN ? `${ROWS_SHOWN} of ${countText(rows.length)}; all with ` : ''}--table ${key})\n${body}`;
+  return `\n${line(title)} (${rows.length > MAX_ROWS_SHOWN ? `${MAX_ROWS_SHOWN} of ${formatCount(rows.length)}; all with ` : ''}--table ${key})\n${body}`;
 }
 
-function findingText({ tone, confidence, title, text, steps, paths }: LensFinding, withSteps: boolean): string {
-  const ways = steps.flatMap((step) => [
+function formatFinding({ tone, confidence, title, text, steps, paths }: LensFinding, withSteps: boolean): string {
+  const stepLines = steps.flatMap((step) => [
     `- ${step.destructive ? 'Destructive: ' : ''}${line(step.text)}`,
-    ...(step.command === null ? [] : [`    ${oneLine(step.command)}`]),
+    ...(step.command === null ? [] : [`    ${toSingleLine(step.command)}`]),
   ]);
-  const below = [
+  const detailLines = [
     line(text),
     ...(withSteps
       ? [
@@ -75,78 +75,80 @@ function findingText({ tone, confidence, title, text, steps, paths }: LensFindin
             .slice(0, 1)
             .map(
               (path) =>
-                `node: ${visible(pathWithoutSecrets(path))}${paths.length > 1 ? ' and more, which --json lists' : ''}`,
+                `node: ${escapeForDisplay(maskSecretsInPath(path))}${paths.length > 1 ? ' and more, which --json lists' : ''}`,
             ),
-          ...ways,
+          ...stepLines,
         ]
       : []),
   ];
-  return `  ${tone.padEnd(7)}${line(title)}${formatConfidenceLabel(confidence)}\n${below
+  return `  ${tone.padEnd(7)}${line(title)}${formatConfidenceLabel(confidence)}\n${detailLines
     .filter((each) => each !== '')
     .map((each) => `         ${each}\n`)
     .join('')}`;
 }
 
-/** @param inFull with the ways out, questions and tables */
-export function reportText({ product, headline, findings, answers, tables }: LensReport, inFull: boolean): string {
-  const head = `${placeOf(product)}${headline === product.name ? '' : `: ${line(headline)}`} (${line(product.brief)})\n${findings.map((each) => findingText(each, inFull)).join('')}`;
-  if (!inFull) return head;
+/** @param isDetailed Whether to include the repair steps, the questions with their answers, and the tables. */
+export function formatLensReport({ product, headline, findings, answers, tables }: LensReport, isDetailed: boolean): string {
+  const head = `${formatProductLocation(product)}${headline === product.name ? '' : `: ${line(headline)}`} (${line(product.brief)})\n${findings.map((each) => formatFinding(each, isDetailed)).join('')}`;
+  if (!isDetailed) return head;
   const width = Math.max(...answers.map(({ question }) => line(question).length));
-  return `${head}\n${answers.map(({ question, answer }) => `${line(question).padEnd(width)}  ${line(answer)}\n`).join('')}${tables.map(shortTable).join('')}`;
+  return `${head}\n${answers.map(({ question, answer }) => `${line(question).padEnd(width)}  ${line(answer)}\n`).join('')}${tables.map(formatShortTable).join('')}`;
 }
 
-/** One line for each. */
-export const productsText = (products: readonly Product[]): string =>
+/** Formats a table with one line for each detected product. */
+export const formatDetectedProducts = (products: readonly DetectedProduct[]): string =>
   table(
     ['LENS', 'PATH', 'SEEN'],
     products.map(({ lens, root, brief, certain }) => [
       line(lens),
-      visible(root),
+      escapeForDisplay(root),
       `${line(brief)}${certain ? '' : ' (by names only)'}`,
     ]),
   );
 
-/** What a node is, and below it what its value says. */
-export const meaningText = ({ product, text, fields, secret }: NodeMeaning): string =>
-  `${placeOf(product)}: ${line(text)}${secret ? ' Its value is secret.' : ''}\n${fields.map(([name, value]) => `  ${line(name)}: ${line(value)}\n`).join('')}`;
+/** Formats the explanation of a znode, followed by the fields decoded from its value. */
+export const formatNodeExplanation = ({ product, text, fields, secret }: NodeExplanation): string =>
+  `${formatProductLocation(product)}: ${line(text)}${secret ? ' Its value is secret.' : ''}\n${fields.map(([name, value]) => `  ${line(name)}: ${line(value)}\n`).join('')}`;
 
-/** The objects of `--json`, as docs/lenses.md has them. */
-export const productJson = ({ lens, name, root, certain, brief }: Product) => ({
+/**
+ * This function and those below build the objects that `--json` prints. The lens documentation describes their fields.
+ */
+export const toDetectedProductJson = ({ lens, name, root, certain, brief }: DetectedProduct) => ({
   lens,
   name,
   root,
   certain,
-  brief: english(brief),
+  brief: toEnglish(brief),
 });
-export const meaningJson = (path: string, { product, text, fields, secret }: NodeMeaning) => ({
-  ...productJson(product),
-  path: masked(path),
-  text: english(text),
+export const toNodeExplanationJson = (path: string, { product, text, fields, secret }: NodeExplanation) => ({
+  ...toDetectedProductJson(product),
+  path: maskPath(path),
+  text: toEnglish(text),
   secret,
   fields: Object.fromEntries(fields),
 });
-export const rowsJson = ({ columns, rows }: LensTable) =>
+export const toLensRowsJson = ({ columns, rows }: LensTable) =>
   rows.map(({ path, session, subsets, cells }) => ({
-    path: masked(path),
+    path: maskPath(path),
     session,
     is: subsets,
-    cells: Object.fromEntries(columns.map(({ key }, at) => [key, cellValue(cells[at] ?? null)])),
+    cells: Object.fromEntries(columns.map(({ key }, at) => [key, toCellValue(cells[at] ?? null)])),
   }));
-export const reportJson = ({ product, headline, findings, answers, tables, ...rest }: LensReport) => ({
-  ...productJson(product),
-  headline: english(headline),
+export const toLensReportJson = ({ product, headline, findings, answers, tables, ...rest }: LensReport) => ({
+  ...toDetectedProductJson(product),
+  headline: toEnglish(headline),
   ...rest,
   findings: findings.map((each) => ({
     ...each,
-    title: english(each.title),
-    text: english(each.text),
-    paths: each.paths.map(pathWithoutSecrets),
-    steps: each.steps.map((step) => ({ ...step, text: english(step.text) })),
+    title: toEnglish(each.title),
+    text: toEnglish(each.text),
+    paths: each.paths.map(maskSecretsInPath),
+    steps: each.steps.map((step) => ({ ...step, text: toEnglish(step.text) })),
   })),
   answers: answers.map(({ question, answer, path }) => ({
-    question: english(question),
-    answer: english(answer),
-    path: masked(path),
+    question: toEnglish(question),
+    answer: toEnglish(answer),
+    path: maskPath(path),
   })),
-  tables: Object.fromEntries(tables.map((each) => [each.key, rowsJson(each)])),
+  tables: Object.fromEntries(tables.map((each) => [each.key, toLensRowsJson(each)])),
 });

@@ -11,7 +11,7 @@ export const lensesCli: CliRegistration<LensCommand> = {
   order: 330,
   define: addLensCommand,
   async run(command, context) {
-    const { runLens } = await import('./run-lens.ts');
-    return runLens({ ...createClientDeps(context), command, signal: endSignal() });
+    const { runLensCommand } = await import('./run-lens.ts');
+    return runLensCommand({ ...createClientDeps(context), command, signal: endSignal() });
   },
 };

@@ -1,102 +1,102 @@
-/** `zooscope lens`, to its end. Must hold: standard output has nothing but results. */
+/** Runs `zooscope lens`. Standard output carries only results. */
 
 import { join } from 'node:path';
-import type { LensReport, Product } from '../contract.ts';
+import type { LensReport, DetectedProduct } from '../contract.ts';
 import { explainNode } from '../core/explain.ts';
-import { findAbove, findBelow } from '../core/find.ts';
+import { findEnclosingProducts, findProductsBelow } from '../core/find.ts';
 import type { Lens } from '../core/kit/lens.ts';
-import { BOUNDS, Reader, type LensSource } from '../core/kit/reader.ts';
-import { readProduct } from '../core/read.ts';
+import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../core/kit/reader.ts';
+import { readLensReport } from '../core/read.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
-import { oneLine, visible } from '../../../core/model/visible-text.ts';
-import { lensFolder } from '../node/lens-folder.ts';
+import { toSingleLine, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { createCustomLensFolder } from '../node/lens-folder.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { installNodeText } from '../../../platform/runtime/node-text.ts';
-import { fileExportInput } from '../../../platform/transfer/export-input.ts';
+import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
+import { createFileExportInput } from '../../../platform/transfer/export-input.ts';
 import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
-import { nodesOfEndpoint } from '../../../app/service/scan/nodes.ts';
-import { ensembleForLenses, fileForLenses, pastForLenses } from '../service/lens-source.ts';
+import { createEndpointNodeReads } from '../../../app/service/scan/nodes.ts';
+import { createEnsembleLensSource, createFileLensSource, createPastTreeLensSource } from '../service/lens-source.ts';
 import { loadLenses } from '../service/shelf.ts';
-import { fileSource } from '../../../app/service/sources/file-source.ts';
-import { createCancel } from '../../../core/tasks/cancel.ts';
-import { indexFile } from '../../../core/transfer/format/index-file.ts';
+import { createExportFileSource } from '../../../app/service/sources/file-source.ts';
+import { createCancelSource } from '../../../core/tasks/cancel.ts';
+import { indexExportFile } from '../../../core/transfer/format/index-file.ts';
 import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
-import { readTree } from '../../data-dir/cli/open-files.ts';
-import { isFiles } from '../../../app/cli/server-files/words.ts';
-import { endpointOf } from '../../../app/cli/endpoint-of.ts';
+import { readTreeFromDataDir } from '../../data-dir/cli/open-files.ts';
+import { isDataDirSource } from '../../../app/cli/server-files/words.ts';
+import { toTransferEndpoint } from '../../../app/cli/endpoint-of.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
-import { noSessionText, openEnsemble, type OpenParts } from '../../../app/cli/one-ensemble.ts';
-import { countText } from '../../../app/cli/text-format.ts';
+import { describeSessionFailure, openEnsemble, type OpenEnsembleDeps } from '../../../app/cli/one-ensemble.ts';
+import { formatCount } from '../../../app/cli/text-format.ts';
 import type { LensCommand } from './command.ts';
 import {
-  meaningJson,
-  meaningText,
-  productJson,
-  productsText,
-  reportJson,
-  reportText,
-  rowsJson,
-  wholeTable,
+  toNodeExplanationJson,
+  formatNodeExplanation,
+  toDetectedProductJson,
+  formatDetectedProducts,
+  toLensReportJson,
+  formatLensReport,
+  toLensRowsJson,
+  formatFullLensTable,
 } from './lens-text.ts';
 
-const EXIT_NOT_ALL = 1;
+const EXIT_INCOMPLETE = 1;
 const EXIT_FINDINGS = 3;
-const PROGRESS_EVERY = 25_000;
+const REQUESTS_PER_PROGRESS_LINE = 25_000;
 
-export interface LensRun extends OpenParts {
+export interface RunLensOptions extends OpenEnsembleDeps {
   readonly command: LensCommand;
   readonly stdout: (text: string) => void;
 }
 
-/** @returns the exit code */
-export async function runLens(run: LensRun): Promise<number> {
+/** Runs `zooscope lens` and returns the exit code. */
+export async function runLensCommand(run: RunLensOptions): Promise<number> {
   const {
     command: { options },
     stderr,
     signal,
   } = run;
-  installNodeText();
-  const { lenses: all, own } = await loadLenses(lensFolder(run.dataDirectory));
-  for (const { file, problem } of own.problems)
-    stderr(`zooscope: ${visible(join(own.folder, file))}: ${oneLine(problem)}\n`);
-  const lenses = all.filter(
+  installNodeTextRoutines();
+  const { lenses: allLenses, own: custom } = await loadLenses(createCustomLensFolder(run.dataDirectory));
+  for (const { file, problem } of custom.problems)
+    stderr(`zooscope: ${escapeForDisplay(join(custom.folder, file))}: ${toSingleLine(problem)}\n`);
+  const lenses = allLenses.filter(
     ({ id, name }) => options.lens === undefined || [id, name.toLowerCase()].includes(options.lens.toLowerCase()),
   );
   if (lenses.length === 0) {
-    if (own.problems.some(({ file }) => file.toLowerCase().startsWith(`${options.lens?.toLowerCase()}.`)))
-      return EXIT_NOT_ALL;
+    if (custom.problems.some(({ file }) => file.toLowerCase().startsWith(`${options.lens?.toLowerCase()}.`)))
+      return EXIT_INCOMPLETE;
     stderr(
-      `zooscope: there is no lens ${visible(options.lens ?? '')}; there are ${all.map(({ id }) => id).join(', ')}. Your own go into ${own.folder}\n`,
+      `zooscope: there is no lens ${escapeForDisplay(options.lens ?? '')}; there are ${allLenses.map(({ id }) => id).join(', ')}. Your own go into ${custom.folder}\n`,
     );
     return EXIT_USAGE;
   }
   try {
     const code = await withSource(run, (source) =>
-      options.explain ? explain(source, lenses, run) : look(source, lenses, run),
+      options.explain ? printNodeExplanation(source, lenses, run) : reportOnProducts(source, lenses, run),
     );
-    return code === 0 && own.problems.length > 0 && options.lens === undefined && run.command.path === '/'
-      ? EXIT_NOT_ALL
+    return code === 0 && custom.problems.length > 0 && options.lens === undefined && run.command.path === '/'
+      ? EXIT_INCOMPLETE
       : code;
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;
     if (signal.aborted) return signalExitCode('SIGINT');
-    stderr(`zooscope: ${oneLine(error.message)}\n`);
-    return EXIT_NOT_ALL;
+    stderr(`zooscope: ${toSingleLine(error.message)}\n`);
+    return EXIT_INCOMPLETE;
   }
 }
 
-async function withSource(run: LensRun, work: (source: LensSource) => Promise<number>): Promise<number> {
+async function withSource(run: RunLensOptions, work: (source: LensSource) => Promise<number>): Promise<number> {
   const {
     at,
     options: { file, edited = false },
   } = run.command;
-  // Dozens of requests listen to it at once, which Node's own signal takes for a leak.
-  const { signal } = createCancel(run.signal);
+  // Dozens of concurrent requests listen to the signal, which makes a native AbortSignal warn about a leak.
+  const { signal } = createCancelSource(run.signal);
   if (file !== undefined) {
-    const indexed = await indexFile({ ...fileExportInput(file), edited }, nodeTransferTools, signal, () => undefined);
+    const indexed = await indexExportFile({ ...createFileExportInput(file), edited }, nodeTransferTools, signal, () => undefined);
     return work(
-      await fileForLenses(
-        fileSource({ file, edited }, indexed, {
+      await createFileLensSource(
+        createExportFileSource({ file, edited }, indexed, {
           server: file,
           zxid: 0n,
           atMs: indexed.facts.atMs ?? nodeClock.wallMs(),
@@ -105,78 +105,85 @@ async function withSource(run: LensRun, work: (source: LensSource) => Promise<nu
       ),
     );
   }
-  if (isFiles(at.connect)) return work(pastForLenses(await readTree(at.connect, at.moment, run), signal));
+  if (isDataDirSource(at.connect)) return work(createPastTreeLensSource(await readTreeFromDataDir(at.connect, at.moment, run), signal));
   const ensemble = await openEnsemble(at, run);
   try {
-    if (!ensemble.stands) throw new UsageError('Unreachable', noSessionText(ensemble));
-    return await work(ensembleForLenses(nodesOfEndpoint(endpointOf(ensemble, signal)), ensemble.asking, signal));
+    if (!ensemble.stands) throw new UsageError('Unreachable', describeSessionFailure(ensemble));
+    return await work(createEnsembleLensSource(createEndpointNodeReads(toTransferEndpoint(ensemble, signal)), ensemble.asking, signal));
   } finally {
     await ensemble.close();
   }
 }
 
-/** Also a node that is missing: what it would be is what one wants to know then. */
-async function explain(
+/**
+ * Prints what a znode means to its product. A missing znode is explained too, because the user then wants to know what
+ * it would be for.
+ */
+async function printNodeExplanation(
   source: LensSource,
   lenses: readonly Lens[],
-  { command: { path, at }, stdout, stderr }: LensRun,
+  { command: { path, at }, stdout, stderr }: RunLensOptions,
 ): Promise<number> {
-  const reader = new Reader(source, BOUNDS.search);
-  const meaning = await explainNode(reader, lenses, await findAbove(reader, lenses, path), path);
-  if (meaning !== null) stdout(at.json ? jsonLine(meaningJson(path, meaning)) : meaningText(meaning));
+  const reader = new LensReader(source, LENS_READ_BUDGETS.search);
+  const meaning = await explainNode(reader, lenses, await findEnclosingProducts(reader, lenses, path), path);
+  if (meaning !== null) stdout(at.json ? jsonLine(toNodeExplanationJson(path, meaning)) : formatNodeExplanation(meaning));
   const isMissing = (await reader.stat(path)) === null;
   if (isMissing || meaning === null)
-    stderr(`zooscope: ${visible(path)} ${isMissing ? 'does not exist' : 'is no node that a lens knows'}\n`);
-  return isMissing || meaning === null ? EXIT_NOT_ALL : 0;
+    stderr(`zooscope: ${escapeForDisplay(path)} ${isMissing ? 'does not exist' : 'is no node that a lens knows'}\n`);
+  return isMissing || meaning === null ? EXIT_INCOMPLETE : 0;
 }
 
-/** Those at or below the path, else the one that it lies in. @throws UsageError where there is none */
-async function productsAt(
+/**
+ * Returns the products at or below the path, or otherwise the product that contains the path.
+ *
+ * @throws UsageError if no product is recognized.
+ */
+async function findProductsAt(
   source: LensSource,
   lenses: readonly Lens[],
-  { command: { path }, stderr }: LensRun,
-): Promise<Product[]> {
-  const reader = new Reader(source, BOUNDS.search);
+  { command: { path }, stderr }: RunLensOptions,
+): Promise<DetectedProduct[]> {
+  const reader = new LensReader(source, LENS_READ_BUDGETS.search);
   if ((await reader.stat(path)) === null)
-    throw new UsageError('BadPath', `${path === '/' ? 'the chroot' : visible(path)} does not exist`);
-  const around =
+    throw new UsageError('BadPath', `${path === '/' ? 'the chroot' : escapeForDisplay(path)} does not exist`);
+  const enclosing =
     path === '/'
       ? null
       : await explainNode(
           reader,
           lenses,
-          await findAbove(
+          await findEnclosingProducts(
             reader,
-            lenses.filter(({ gathers }) => gathers !== true),
+            lenses.filter(({ mergesSubtrees }) => mergesSubtrees !== true),
             path,
           ),
           path,
         );
-  const below = around === null ? await findBelow(reader, lenses, path) : [around.product];
+  const below = enclosing === null ? await findProductsBelow(reader, lenses, path) : [enclosing.product];
   const products =
     below.length > 0
       ? below
-      : (await findAbove(new Reader(source, BOUNDS.glance), lenses, path))
+      : (await findEnclosingProducts(new LensReader(source, LENS_READ_BUDGETS.glance), lenses, path))
           .filter(({ root }) => root !== '/')
           .slice(0, 1);
-  const [closed] = around === null ? reader.denied : [];
-  if (around === null && reader.unread > 0)
+  const [deniedPath] = enclosing === null ? reader.denied : [];
+  if (enclosing === null && reader.unread > 0)
     stderr(
-      `the search for products ended after ${countText(reader.requests)} requests: name the path of one that lies deeper\n`,
+      `the search for products ended after ${formatCount(reader.requests)} requests: name the path of one that lies deeper\n`,
     );
-  if (closed !== undefined)
+  if (deniedPath !== undefined)
     stderr(
-      `${visible(closed)}${reader.denied.size > 1 ? ' and others' : ''} may not be read: --auth gives credentials\n`,
+      `${escapeForDisplay(deniedPath)}${reader.denied.size > 1 ? ' and others' : ''} may not be read: --auth gives credentials\n`,
     );
   if (products.length === 0)
     throw new UsageError(
       'BadPath',
-      `nothing at ${visible(path)} is recognised as ${lenses.map(({ name }) => name).join(', ')}`,
+      `nothing at ${escapeForDisplay(path)} is recognised as ${lenses.map(({ name }) => name).join(', ')}`,
     );
   return products;
 }
 
-async function look(source: LensSource, lenses: readonly Lens[], run: LensRun): Promise<number> {
+async function reportOnProducts(source: LensSource, lenses: readonly Lens[], run: RunLensOptions): Promise<number> {
   const {
     command: {
       options,
@@ -185,31 +192,35 @@ async function look(source: LensSource, lenses: readonly Lens[], run: LensRun): 
     stdout,
     stderr,
   } = run;
-  const products = await productsAt(source, lenses, run);
+  const products = await findProductsAt(source, lenses, run);
   if (options.list) {
-    stdout(json ? products.map((product) => jsonLine(productJson(product))).join('') : productsText(products));
+    stdout(json ? products.map((product) => jsonLine(toDetectedProductJson(product))).join('') : formatDetectedProducts(products));
     return 0;
   }
   const reports: LensReport[] = [];
   for (const { lens: id, name, root } of products) {
-    const reader: Reader = new Reader(source, options.all ? BOUNDS.all : BOUNDS.first, () => {
-      if (reader.requests % PROGRESS_EVERY === 0) stderr(`${countText(reader.requests)} requests\n`);
+    const reader: LensReader = new LensReader(source, options.all ? LENS_READ_BUDGETS.all : LENS_READ_BUDGETS.first, () => {
+      if (reader.requests % REQUESTS_PER_PROGRESS_LINE === 0) stderr(`${formatCount(reader.requests)} requests\n`);
     });
-    const report = await readProduct(reader, lenses.find((lens) => lens.id === id) as Lens, root);
+    const report = await readLensReport(reader, lenses.find((lens) => lens.id === id) as Lens, root);
     if (report !== null) reports.push(report);
     if (reader.unread > 0)
       stderr(
-        `${oneLine(name)} in ${visible(root)}: at least ${countText(reader.unread)} nodes were not read${options.all ? '' : '; --all reads on'}\n`,
+        `${toSingleLine(name)} in ${escapeForDisplay(root)}: at least ${formatCount(reader.unread)} nodes were not read${options.all ? '' : '; --all reads on'}\n`,
       );
   }
-  if (!print(reports, run)) return EXIT_USAGE;
+  if (!printReports(reports, run)) return EXIT_USAGE;
   if (options.check && reports.some(({ findings }) => findings.some(({ tone }) => tone !== 'note')))
     return EXIT_FINDINGS;
-  return reports.length === products.length && reports.every(({ whole }) => whole) ? 0 : EXIT_NOT_ALL;
+  return reports.length === products.length && reports.every(({ whole }) => whole) ? 0 : EXIT_INCOMPLETE;
 }
 
-/** @returns false where the table that was asked for is none of theirs */
-function print(
+/**
+ * Prints the reports.
+ *
+ * @returns False if `--table` names a table that none of the reports has.
+ */
+function printReports(
   reports: readonly LensReport[],
   {
     command: {
@@ -218,33 +229,33 @@ function print(
     },
     stdout,
     stderr,
-  }: LensRun,
+  }: RunLensOptions,
 ): boolean {
   if (options.table !== undefined) {
     const tables = reports.flatMap((report) => report.tables);
     const wanted = tables.filter(({ key }) => key === options.table?.toLowerCase());
     if (wanted.length === 0)
       stderr(
-        `zooscope: there is no table ${visible(options.table)}; there are ${[...new Set(tables.map(({ key }) => key))].join(', ')}\n`,
+        `zooscope: there is no table ${escapeForDisplay(options.table)}; there are ${[...new Set(tables.map(({ key }) => key))].join(', ')}\n`,
       );
     stdout(
       json
-        ? wanted.flatMap(rowsJson).map(jsonLine).join('')
+        ? wanted.flatMap(toLensRowsJson).map(jsonLine).join('')
         : wanted
             .filter(({ rows }) => rows.length > 0)
-            .map(wholeTable)
+            .map(formatFullLensTable)
             .join('\n'),
     );
     return wanted.length > 0;
   }
-  const worthTelling = reports.filter(
+  const relevantReports = reports.filter(
     ({ product, findings }) => reports.length === 1 || !product.ordinary || findings.length > 0,
   );
   stdout(
     json
-      ? reports.map((report) => jsonLine(reportJson(report))).join('')
-      : worthTelling.map((report) => reportText(report, worthTelling.length === 1)).join('\n'),
+      ? reports.map((report) => jsonLine(toLensReportJson(report))).join('')
+      : relevantReports.map((report) => formatLensReport(report, relevantReports.length === 1)).join('\n'),
   );
-  if (!json && worthTelling.length > 1) stderr('\nname a path or a --lens for its tables and the ways out\n');
+  if (!json && relevantReports.length > 1) stderr('\nname a path or a --lens for its tables and the ways out\n');
   return true;
 }

@@ -1,34 +1,34 @@
 /** Explains the role of a znode in the product that owns it. */
 
-import type { NodeMeaning, Product } from '../contract.ts';
-import { isWithin } from '../../../core/model/zpath.ts';
+import type { NodeExplanation, DetectedProduct } from '../contract.ts';
+import { isInSubtree } from '../../../core/model/zpath.ts';
 import type { Lens } from './kit/lens.ts';
-import { matchPath, partsOf } from './kit/patterns.ts';
-import { say } from './kit/phrases.ts';
-import type { Reader } from './kit/reader.ts';
-import { Tree } from './kit/tree.ts';
+import { matchPathPattern, splitPathSegments } from './kit/patterns.ts';
+import { renderBilingual } from './kit/phrases.ts';
+import type { LensReader } from './kit/reader.ts';
+import { LensTree } from './kit/tree.ts';
 
 /**
  * Explains a znode using the nearest product that describes it. It reads at most that znode, and never reads one that
  * is marked as secret.
  */
 export async function explainNode(
-  reader: Reader,
+  reader: LensReader,
   lenses: readonly Lens[],
-  products: readonly Product[],
+  products: readonly DetectedProduct[],
   path: string,
-): Promise<NodeMeaning | null> {
+): Promise<NodeExplanation | null> {
   for (const product of products
-    .filter(({ root }) => isWithin(path, root))
+    .filter(({ root }) => isInSubtree(path, root))
     .sort((a, b) => b.root.length - a.root.length)) {
-    const names = partsOf(path.slice(product.root.length));
-    for (const [pattern, words, value] of lenses.find(({ id }) => id === product.lens)?.nodes ?? []) {
-      const captures = matchPath(pattern, names);
+    const names = splitPathSegments(path.slice(product.root.length));
+    for (const [pattern, texts, value] of lenses.find(({ id }) => id === product.lens)?.nodes ?? []) {
+      const captures = matchPathPattern(pattern, names);
       if (captures === null) continue;
-      const meaning = { product, text: say(words, captures), fields: [], secret: value === 'secret' };
-      if (typeof value !== 'function') return meaning;
-      const node = await new Tree(reader, path).read('');
-      return node == null ? meaning : { ...meaning, fields: value(node) };
+      const explanation = { product, text: renderBilingual(texts, captures), fields: [], secret: value === 'secret' };
+      if (typeof value !== 'function') return explanation;
+      const node = await new LensTree(reader, path).read('');
+      return node == null ? explanation : { ...explanation, fields: value(node) };
     }
   }
   return null;

@@ -1,44 +1,44 @@
 /** Detects the products in a tree: at their default paths, below a path, or above a path. */
 
-import type { Product } from '../contract.ts';
-import { isWithin, joinPath, pathLineage } from '../../../core/model/zpath.ts';
+import type { DetectedProduct } from '../contract.ts';
+import { isInSubtree, joinPath, listPathsFromRoot } from '../../../core/model/zpath.ts';
 import type { Lens } from './kit/lens.ts';
-import { expand } from './kit/patterns.ts';
-import { byName, type Reader } from './kit/reader.ts';
-import { Tree } from './kit/tree.ts';
+import { expandPathPattern } from './kit/patterns.ts';
+import { compareNamesNaturally, type LensReader } from './kit/reader.ts';
+import { LensTree } from './kit/tree.ts';
 
 /** The maximum number of znodes that are examined for each of a lens's default path patterns. */
-const USUAL_MAX = 12;
-const SIBLINGS_A_ROUND = 12;
+const MAX_MATCHES_PER_PATTERN = 12;
+const SIBLINGS_PER_ROUND = 12;
 
 /** Returns the product whose root is this znode, or null if the lens does not recognise it. */
-export async function recogniseAt(reader: Reader, lens: Lens, root: string, expected = false): Promise<Product | null> {
-  const names = await reader.names(root);
-  const seen = names == null ? null : await lens.recognise(new Tree(reader, root), names, expected);
+export async function detectProductAt(reader: LensReader, lens: Lens, root: string, expected = false): Promise<DetectedProduct | null> {
+  const names = await reader.listChildren(root);
+  const recognition = names == null ? null : await lens.recognise(new LensTree(reader, root), names, expected);
   return (
-    seen && {
+    recognition && {
       lens: lens.id,
       name: lens.name,
       root,
-      certain: seen.certain,
-      brief: seen.brief,
-      ordinary: seen.ordinary ?? false,
+      certain: recognition.certain,
+      brief: recognition.brief,
+      ordinary: recognition.ordinary ?? false,
     }
   );
 }
 
 /** Finds the products at `/` and at the default paths that their documentation suggests. */
-export async function findUsual(reader: Reader, lenses: readonly Lens[]): Promise<Product[]> {
+export async function findProductsAtDefaultPaths(reader: LensReader, lenses: readonly Lens[]): Promise<DetectedProduct[]> {
   // A chroot or an export hides the name of the root znode, which some lenses rely on.
-  const isChroot = (await reader.names('/'))?.includes('zookeeper') === false;
+  const isChroot = (await reader.listChildren('/'))?.includes('zookeeper') === false;
   const found = await Promise.all(
     lenses.map(async (lens) => {
-      const products: Product[] = [];
-      for (const pattern of ['', ...lens.usual]) {
-        for (const { path } of await expand(new Tree(reader, '/'), pattern, USUAL_MAX)) {
-          const product = products.some(({ root }) => covers(lens, root, path))
+      const products: DetectedProduct[] = [];
+      for (const pattern of ['', ...lens.defaultPaths]) {
+        for (const { path } of await expandPathPattern(new LensTree(reader, '/'), pattern, MAX_MATCHES_PER_PATTERN)) {
+          const product = products.some(({ root }) => coversPath(lens, root, path))
             ? null
-            : await recogniseAt(reader, lens, path, path === '/' && isChroot && lens.gathers !== true);
+            : await detectProductAt(reader, lens, path, path === '/' && isChroot && lens.mergesSubtrees !== true);
           if (product !== null) products.push(product);
         }
       }
@@ -52,51 +52,51 @@ export async function findUsual(reader: Reader, lenses: readonly Lens[]): Promis
  * Returns whether a product at `root` includes `path`. A product at `/` does not include its descendants, because other
  * installations may have chroots there.
  */
-const covers = (lens: Lens, root: string, path: string): boolean =>
-  root === '/' && lens.gathers !== true ? path === root : isWithin(path, root);
+const coversPath = (lens: Lens, root: string, path: string): boolean =>
+  root === '/' && lens.mergesSubtrees !== true ? path === root : isInSubtree(path, root);
 
 /** Finds the products at or below a path until the request budget runs out. It does not search inside a product. */
-export async function findBelow(reader: Reader, lenses: readonly Lens[], top: string): Promise<Product[]> {
-  const found = top === '/' ? await findUsual(reader, lenses) : [];
-  const isTaken = (path: string): boolean => found.some(({ root }) => root !== '/' && isWithin(path, root));
+export async function findProductsBelow(reader: LensReader, lenses: readonly Lens[], top: string): Promise<DetectedProduct[]> {
+  const found = top === '/' ? await findProductsAtDefaultPaths(reader, lenses) : [];
+  const isInsideProduct = (path: string): boolean => found.some(({ root }) => root !== '/' && isInSubtree(path, root));
   const visit = async (path: string): Promise<string[]> => {
-    for (const lens of isTaken(path) || reader.isSpent ? [] : lenses) {
-      const product = await recogniseAt(reader, lens, path, path === top && lens.gathers !== true);
+    for (const lens of isInsideProduct(path) || reader.isBudgetExhausted ? [] : lenses) {
+      const product = await detectProductAt(reader, lens, path, path === top && lens.mergesSubtrees !== true);
       if (product === null) continue;
-      const widest = await widened(reader, lens, product, top);
-      if (!found.some((other) => other.lens === lens.id && covers(lens, other.root, widest.root))) found.push(widest);
+      const widest = await widenProductRoot(reader, lens, product, top);
+      if (!found.some((other) => other.lens === lens.id && coversPath(lens, other.root, widest.root))) found.push(widest);
     }
-    return isTaken(path) ? [] : ((await reader.names(path)) ?? []).map((name) => joinPath(path, name));
+    return isInsideProduct(path) ? [] : ((await reader.listChildren(path)) ?? []).map((name) => joinPath(path, name));
   };
   // The search is breadth-first, but visits only a few children of each znode per round, so that one large queue cannot
   // exhaust the budget.
   for (let siblings = [[top]]; siblings.length > 0;) {
-    const below = await new Tree(reader, top).each(
-      siblings.flatMap((paths) => paths.splice(0, SIBLINGS_A_ROUND)),
+    const childPaths = await new LensTree(reader, top).mapConcurrently(
+      siblings.flatMap((paths) => paths.splice(0, SIBLINGS_PER_ROUND)),
       visit,
     );
-    siblings = [...siblings, ...below].filter((paths) => paths.length > 0);
-    if (reader.isSpent && reader.unread > 0) break;
+    siblings = [...siblings, ...childPaths].filter((paths) => paths.length > 0);
+    if (reader.isBudgetExhausted && reader.unread > 0) break;
   }
-  const rank = ({ lens }: Product): number => lenses.findIndex(({ id }) => id === lens);
-  return found.sort((a, b) => rank(a) - rank(b) || byName(a.root, b.root));
+  const rank = ({ lens }: DetectedProduct): number => lenses.findIndex(({ id }) => id === lens);
+  return found.sort((a, b) => rank(a) - rank(b) || compareNamesNaturally(a.root, b.root));
 }
 
 /** For a lens with `mergesSubtrees`, moves the product's root up to its highest ancestor within `top`. */
-async function widened(reader: Reader, lens: Lens, product: Product, top: string): Promise<Product> {
-  if (lens.gathers !== true) return product;
-  const root = pathLineage(product.root).find((path) => path !== '/' && isWithin(path, top)) ?? product.root;
-  return (await recogniseAt(reader, lens, root, true)) ?? product;
+async function widenProductRoot(reader: LensReader, lens: Lens, product: DetectedProduct, top: string): Promise<DetectedProduct> {
+  if (lens.mergesSubtrees !== true) return product;
+  const root = listPathsFromRoot(product.root).find((path) => path !== '/' && isInSubtree(path, top)) ?? product.root;
+  return (await detectProductAt(reader, lens, root, true)) ?? product;
 }
 
 /** Finds the products that contain a znode, nearest first. */
-export async function findAbove(reader: Reader, lenses: readonly Lens[], path: string): Promise<Product[]> {
-  const found: Product[] = [];
+export async function findEnclosingProducts(reader: LensReader, lenses: readonly Lens[], path: string): Promise<DetectedProduct[]> {
+  const found: DetectedProduct[] = [];
   for (const lens of lenses) {
-    for (const root of pathLineage(path).reverse()) {
-      const product = await recogniseAt(reader, lens, root, lens.gathers !== true);
+    for (const root of listPathsFromRoot(path).reverse()) {
+      const product = await detectProductAt(reader, lens, root, lens.mergesSubtrees !== true);
       if (product === null) continue;
-      found.push(await widened(reader, lens, product, '/'));
+      found.push(await widenProductRoot(reader, lens, product, '/'));
       break;
     }
   }

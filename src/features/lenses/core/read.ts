@@ -1,15 +1,15 @@
 /** Runs a lens on one product, and adds findings about the znodes that could not be read. */
 
 import type { LensReport } from '../contract.ts';
-import { recogniseAt } from './find.ts';
+import { detectProductAt } from './find.ts';
 import type { Lens } from './kit/lens.ts';
-import type { Reader } from './kit/reader.ts';
-import { findingsBy, limitConfidence } from './kit/report.ts';
-import { Tree } from './kit/tree.ts';
+import type { LensReader } from './kit/reader.ts';
+import { createLensFindingFactory, capFindingConfidence } from './kit/report.ts';
+import { LensTree } from './kit/tree.ts';
 
-const TONES = ['wrong', 'risky', 'note'];
+const SEVERITY_ORDER = ['wrong', 'risky', 'note'];
 
-const finding = findingsBy({
+const createFindings = createLensFindingFactory({
   malformed: {
     tone: 'risky',
     confidence: 'confirmed',
@@ -64,15 +64,15 @@ const finding = findingsBy({
  * @returns Null if the product is not at `root`.
  * @throws Any error from the source other than NoNode and NoAuth.
  */
-export async function readProduct(reader: Reader, lens: Lens, root: string): Promise<LensReport | null> {
-  const product = await recogniseAt(reader, lens, root, true);
+export async function readLensReport(reader: LensReader, lens: Lens, root: string): Promise<LensReport | null> {
+  const product = await detectProductAt(reader, lens, root, true);
   if (product === null) return null;
   const isPartial = reader.source.isPartial === true;
   const { headline, findings, answers, tables } = isPartial
     ? { headline: null, findings: [], answers: [], tables: [] }
-    : await lens.read(new Tree(reader, root));
-  const about = (code: Parameters<typeof finding>[0], paths: Iterable<string>) =>
-    finding(
+    : await lens.read(new LensTree(reader, root));
+  const reportPaths = (code: Parameters<typeof createFindings>[0], paths: Iterable<string>) =>
+    createFindings(
       code,
       [...paths].sort().map((path) => ({ name: path, path })),
       () => ({ product: lens.name }),
@@ -83,17 +83,17 @@ export async function readProduct(reader: Reader, lens: Lens, root: string): Pro
     answers: [...answers],
     tables: [...tables],
     findings: [
-      ...about('uncertain', product.certain ? [] : [root]),
-      ...about('noEphemerals', reader.missedEphemerals ? [root] : []),
-      ...about('partial', isPartial ? [root] : []),
-      ...about('denied', reader.denied),
+      ...reportPaths('uncertain', product.certain ? [] : [root]),
+      ...reportPaths('noEphemerals', reader.missedEphemerals ? [root] : []),
+      ...reportPaths('partial', isPartial ? [root] : []),
+      ...reportPaths('denied', reader.denied),
       // A finding about a product is no more certain than the recognition of that product.
-      ...findings.map((each) => limitConfidence(each, product.certain ? 'confirmed' : 'inferred')),
-      ...about('malformed', reader.malformed),
-    ].sort((a, b) => TONES.indexOf(a.tone) - TONES.indexOf(b.tone)),
+      ...findings.map((each) => capFindingConfidence(each, product.certain ? 'confirmed' : 'inferred')),
+      ...reportPaths('malformed', reader.malformed),
+    ].sort((a, b) => SEVERITY_ORDER.indexOf(a.tone) - SEVERITY_ORDER.indexOf(b.tone)),
     requests: reader.requests,
     unread: reader.unread,
-    whole: reader.isWhole,
+    whole: reader.hasReadEverything,
     atMs: reader.source.atMs,
   };
 }

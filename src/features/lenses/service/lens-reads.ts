@@ -1,14 +1,14 @@
 /** Lets lenses read through the app's znode readers. */
 
-import type { NodeReader, Nodes } from '../../../app/service/scan/nodes.ts';
+import type { BudgetedNodeReader, NodeReadOperations } from '../../../app/service/scan/nodes.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { BOUNDS, Reader, type LensSource } from '../core/kit/reader.ts';
+import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../core/kit/reader.ts';
 
 /** Adapts `nodes` to the read operations of a lens's source. */
-export const toLensReads = (nodes: Nodes): Pick<LensSource, 'stat' | 'names' | 'read'> => ({
+export const toLensReads = (nodes: NodeReadOperations): Pick<LensSource, 'stat' | 'listChildren' | 'read'> => ({
   stat: (path) => nodes.stat(path),
   read: (path) => nodes.read(path),
-  async names(path) {
+  async listChildren(path) {
     const list = await nodes.names(path, false);
     return Array.from({ length: list.count }, (_, index) => list.at(index));
   },
@@ -16,10 +16,10 @@ export const toLensReads = (nodes: Nodes): Pick<LensSource, 'stat' | 'names' | '
 
 /** A reader for lenses, with its own budget. Its requests count for `parent` too. It cannot locate sessions. */
 export function openLensReader(
-  parent: NodeReader,
+  parent: BudgetedNodeReader,
   { nowMs, signal }: { readonly nowMs: number; readonly signal: CancelSignal },
   requestsMax: number,
-): Reader {
+): LensReader {
   const source: LensSource = {
     ...toLensReads(parent.nodes),
     signal,
@@ -27,5 +27,5 @@ export function openLensReader(
     hasEphemerals: parent.nodes.lacksEphemerals !== true,
     owners: () => Promise.resolve(new Map()),
   };
-  return new Reader(source, { ...BOUNDS.glance, requests: requestsMax }, () => parent.countRequest());
+  return new LensReader(source, { ...LENS_READ_BUDGETS.glance, requests: requestsMax }, () => parent.countRequest());
 }

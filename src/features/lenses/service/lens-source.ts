@@ -4,33 +4,33 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { LensSource } from '../core/kit/reader.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
-import type { PastTree } from '../../data-dir/core/past-tree.ts';
-import { pause } from '../../../core/tasks/cancel.ts';
-import { nodesOfSource, type Nodes } from '../../../app/service/scan/nodes.ts';
+import type { ReplayedTree } from '../../data-dir/core/past-tree.ts';
+import { cancellableSleep } from '../../../core/tasks/cancel.ts';
+import { createSourceNodeReads, type NodeReadOperations } from '../../../app/service/scan/nodes.ts';
 import { toLensReads } from './lens-reads.ts';
-import type { Asking } from '../../../app/service/server-queries/asking.ts';
-import { findSessions } from '../../sessions/service/find-sessions.ts';
-import type { Source } from '../../../app/service/sources/source.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import { lookUpSessions } from '../../sessions/service/find-sessions.ts';
+import type { NodeSource } from '../../../app/service/sources/source.ts';
 
 /** Creates a source for a live ensemble. It queries the servers to find the owners of sessions. */
-export const ensembleForLenses = (nodes: Nodes, asking: Asking, signal: CancelSignal): LensSource => ({
+export const createEnsembleLensSource = (nodes: NodeReadOperations, queryContext: ServerQueryContext, signal: CancelSignal): LensSource => ({
   ...toLensReads(nodes),
   signal,
   hasEphemerals: true,
-  atMs: asking.clock.wallMs(),
-  sleep: (ms) => pause(asking.clock, ms, signal),
-  owners: async (sessions) => (await findSessions(asking, sessions, signal)).at,
+  atMs: queryContext.clock.wallMs(),
+  sleep: (ms) => cancellableSleep(queryContext.clock, ms, signal),
+  owners: async (sessions) => (await lookUpSessions(queryContext, sessions, signal)).at,
 });
 
 /** Creates a source for a data directory at one point in time. */
-export const pastForLenses = ({ tree, atMs, precision }: PastTree, signal: CancelSignal): LensSource => ({
+export const createPastTreeLensSource = ({ tree, atMs, precision }: ReplayedTree, signal: CancelSignal): LensSource => ({
   signal,
   atMs,
   hasEphemerals: true,
   isPartial: precision === 'partial',
   owners: () => Promise.resolve(new Map()),
   stat: (path) => Promise.resolve(tree.stat(path) ?? null),
-  names: (path) => Promise.resolve(tree.children(path) ?? []),
+  listChildren: (path) => Promise.resolve(tree.children(path) ?? []),
   read(path) {
     const stat = tree.stat(path);
     return stat === undefined
@@ -40,8 +40,8 @@ export const pastForLenses = ({ tree, atMs, precision }: PastTree, signal: Cance
 });
 
 /** Creates a source for an opened file. Ages are measured from the point in time that the file shows. */
-export const fileForLenses = async (source: Source, signal: CancelSignal): Promise<LensSource> => ({
-  ...toLensReads(nodesOfSource(source, signal)),
+export const createFileLensSource = async (source: NodeSource, signal: CancelSignal): Promise<LensSource> => ({
+  ...toLensReads(createSourceNodeReads(source, signal)),
   signal,
   hasEphemerals: source.lacksEphemerals !== true,
   atMs: (await source.stat('/', signal))?.read.atMs ?? 0,

@@ -3,42 +3,42 @@
  * effect immediately.
  */
 
-import type { ProductSearch } from '../contract.ts';
-import { BUILT_IN } from '../core/built-in.ts';
+import type { ProductSearchResult } from '../contract.ts';
+import { BUILT_IN_LENSES } from '../core/built-in.ts';
 import type { Lens } from '../core/kit/lens.ts';
-import { parseLensFile } from '../core/custom/lens-file.ts';
-import { ownLens } from '../core/custom/own-lens.ts';
+import { parseCustomLensFile } from '../core/custom/lens-file.ts';
+import { createCustomLens } from '../core/custom/own-lens.ts';
 import { ServiceKey } from '../../../app/service/service-registry.ts';
 
 /** The folder that holds the user's custom lens files. */
-export interface LensFolder {
+export interface CustomLensFolder {
   readonly path: string;
   /** Returns each file with its text, or with the reason why it is unreadable. A missing folder has no files. */
   files(): Promise<readonly ({ readonly file: string } & ({ readonly text: string } | { readonly problem: string }))[]>;
 }
 
 /** The folder of user-defined lenses, if the host has one. */
-export const LENS_FOLDER = new ServiceKey<LensFolder | undefined>('lens folder');
+export const LENS_FOLDER = new ServiceKey<CustomLensFolder | undefined>('lens folder');
 
-export interface Shelf {
+export interface LensRegistry {
   readonly lenses: readonly Lens[];
-  readonly own: ProductSearch['own'];
+  readonly own: ProductSearchResult['own'];
 }
 
 /** Loads all lenses. An invalid file is reported with its problem, and does not affect the others. */
-export async function loadLenses(folder: LensFolder | undefined): Promise<Shelf> {
-  const lenses = [...BUILT_IN];
+export async function loadLenses(folder: CustomLensFolder | undefined): Promise<LensRegistry> {
+  const lenses = [...BUILT_IN_LENSES];
   const problems = [];
   for (const entry of (await folder?.files()) ?? []) {
     const id = entry.file.replace(/\.jsonc?$/i, '').toLowerCase();
-    const parsed = 'text' in entry ? parseLensFile(entry.text) : entry.problem;
+    const parsed = 'text' in entry ? parseCustomLensFile(entry.text) : entry.problem;
     if (typeof parsed === 'string') problems.push({ file: entry.file, problem: parsed });
     else if (lenses.some((lens) => lens.id === id))
       problems.push({ file: entry.file, problem: `there is a lens called ${id} already: rename the file` });
-    else lenses.push(ownLens(id, parsed));
+    else lenses.push(createCustomLens(id, parsed));
   }
   return {
     lenses,
-    own: { folder: folder?.path ?? '', names: lenses.slice(BUILT_IN.length).map(({ name }) => name), problems },
+    own: { folder: folder?.path ?? '', names: lenses.slice(BUILT_IN_LENSES.length).map(({ name }) => name), problems },
   };
 }

@@ -11,18 +11,18 @@ const lenses = useLensesStore();
 const running = shallowRef<symbol | null>(null);
 
 async function check(): Promise<void> {
-  const own = Symbol('check');
-  running.value = own;
+  const runId = Symbol('check');
+  running.value = runId;
   await lenses.find(connectionId, '/');
   for (const product of lenses.of(connectionId).products) {
-    if (running.value === own) await lenses.read(connectionId, product, false);
+    if (running.value === runId) await lenses.read(connectionId, product, false);
   }
-  if (running.value === own) running.value = null;
+  if (running.value === runId) running.value = null;
 }
 
 function cancel(): void {
   running.value = null;
-  for (const product of lenses.of(connectionId).products) lenses.readingOf(connectionId, product).running?.abort();
+  for (const product of lenses.of(connectionId).products) lenses.getReportState(connectionId, product).running?.abort();
 }
 </script>
 

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Shows one replica. Its state is indicated by fill and border style, not only by colour. */
-import type { CopyState } from '../contract.ts';
-import { visible } from '../../../core/model/visible-text.ts';
+import type { ReplicaSyncState } from '../contract.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
-defineProps<{ name: string; state: CopyState }>();
+defineProps<{ name: string; state: ReplicaSyncState }>();
 const { t } = useText();
 </script>
 
@@ -15,7 +15,7 @@ const { t } = useText();
     role="img"
     :aria-label="`${name} ${t(`lenses.copy.${state}`)}`"
     :title="t(`lenses.copy.${state}`)"
-    >{{ visible(name) }}</span
+    >{{ escapeForDisplay(name) }}</span
   >
 </template>
 

@@ -2,44 +2,44 @@
 /** Shows a lens finding with the steps to fix it. Commands can be copied, but the app never runs them. */
 import { ref } from 'vue';
 import type { LensFinding } from '../contract.ts';
-import { oneLine } from '../../../core/model/visible-text.ts';
+import { toSingleLine } from '../../../core/model/visible-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { useCopy } from '../../../app/view/components/base/use-copy.ts';
-import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
-import SideDetail from '../../../app/view/components/patterns/SideDetail.vue';
-import { worded } from './lens-text.ts';
-import NodeLinks from './NodeLinks.vue';
+import { useCopyToClipboard } from '../../../app/view/components/base/use-copy.ts';
+import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
+import DetailPane from '../../../app/view/components/patterns/SideDetail.vue';
+import { localizePhrase } from './lens-text.ts';
+import LensSourceLinks from './NodeLinks.vue';
 
 defineProps<{ connectionId: string; finding: LensFinding }>();
 const { t } = useText();
-const copyText = useCopy();
+const copyText = useCopyToClipboard();
 const copied = ref<string | null>(null);
 
 async function copy(command: string): Promise<void> {
-  if (await copyText(oneLine(command), null)) copied.value = command;
+  if (await copyText(toSingleLine(command), null)) copied.value = command;
 }
 </script>
 
 <template>
-  <SideDetail :title="worded(finding.title)">
-    <p class="selectable words">{{ worded(finding.text) }}</p>
+  <DetailPane :title="localizePhrase(finding.title)">
+    <p class="selectable words">{{ localizePhrase(finding.text) }}</p>
     <p v-if="finding.confidence !== 'confirmed'" class="confidence">
       {{ t(`common.confidenceHint.${finding.confidence}`) }}
     </p>
-    <DetailPart v-if="finding.steps.length > 0" :title="t('lenses.whatToDo')">
+    <DetailSection v-if="finding.steps.length > 0" :title="t('lenses.whatToDo')">
       <div v-for="({ text, command, destructive }, at) in finding.steps" :key="at" class="step words">
         <p v-if="destructive" class="destructive">{{ t('lenses.destructiveStep') }}</p>
-        <p class="selectable">{{ worded(text) }}</p>
+        <p class="selectable">{{ localizePhrase(text) }}</p>
         <template v-if="command">
-          <code class="mono selectable">{{ oneLine(command) }}</code>
+          <code class="mono selectable">{{ toSingleLine(command) }}</code>
           <button type="button" class="link" @click="copy(command)">
             {{ t(copied === command ? 'common.copied' : 'lenses.copyCommand') }}
           </button>
         </template>
       </div>
-    </DetailPart>
-    <NodeLinks :connection-id="connectionId" :paths="finding.paths" :session="finding.session" />
-  </SideDetail>
+    </DetailSection>
+    <LensSourceLinks :connection-id="connectionId" :paths="finding.paths" :session="finding.session" />
+  </DetailPane>
 </template>
 
 <style scoped>

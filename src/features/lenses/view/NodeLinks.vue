@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Links to the znodes that a table row or a finding is based on, and to the session that owns the first of them. */
-import { visible } from '../../../core/model/visible-text.ts';
-import { decodedName } from '../../../core/model/zpath.ts';
-import { formatId } from '../../../core/model/zxid.ts';
-import { withoutSecrets } from '../../../core/values/secrets.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { decodeUrlEncodedName } from '../../../core/model/zpath.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
+import { maskSecretsInText } from '../../../core/values/secrets.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useLensesStore } from './store.ts';
 import { useSessionsStore } from '../../sessions/view/store.ts';
-import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
+import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
 
 defineProps<{ connectionId: string; paths: readonly string[]; session: bigint | null }>();
 const { t, count } = useText();
@@ -16,16 +16,16 @@ const connections = useConnectionsStore();
 const sessions = useSessionsStore();
 const lenses = useLensesStore();
 
-const shown = (path: string): string => visible(withoutSecrets(decodedName(path)?.replace(/\?.*/s, '?…') ?? path));
+const formatPath = (path: string): string => escapeForDisplay(maskSecretsInText(decodeUrlEncodedName(path)?.replace(/\?.*/s, '?…') ?? path));
 </script>
 
 <template>
-  <DetailPart v-if="session !== null && !connections.byId.get(connectionId)?.source" :title="t('lenses.session')">
+  <DetailSection v-if="session !== null && !connections.byId.get(connectionId)?.source" :title="t('lenses.session')">
     <button type="button" class="link mono" @click="sessions.show(connectionId, session)">
-      {{ formatId(session) }}
+      {{ formatHexId(session) }}
     </button>
-  </DetailPart>
-  <DetailPart v-if="paths.length > 0" :title="count('lenses.nodes', paths.length)">
+  </DetailSection>
+  <DetailSection v-if="paths.length > 0" :title="count('lenses.nodes', paths.length)">
     <button
       v-for="path in paths"
       :key="path"
@@ -33,9 +33,9 @@ const shown = (path: string): string => visible(withoutSecrets(decodedName(path)
       class="link mono"
       @click="lenses.showNode(connectionId, path)"
     >
-      {{ shown(path) }}
+      {{ formatPath(path) }}
     </button>
-  </DetailPart>
+  </DetailSection>
 </template>
 
 <style scoped>

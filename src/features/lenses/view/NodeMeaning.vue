@@ -4,10 +4,10 @@
  * znodes.
  */
 import { computed, shallowRef, watch } from 'vue';
-import type { NodeMeaning } from '../contract.ts';
+import type { NodeExplanation } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useLensesStore } from './store.ts';
-import { productName, worded } from './lens-text.ts';
+import { formatProductName, localizePhrase } from './lens-text.ts';
 
 const { connectionId, path, mzxid } = defineProps<{
   connectionId: string;
@@ -20,42 +20,42 @@ const { connectionId, path, mzxid } = defineProps<{
 const { t } = useText();
 const lenses = useLensesStore();
 
-const meaning = shallowRef<NodeMeaning | null>(null);
-const troubles = computed(() => lenses.troubles(connectionId).filter(({ paths }) => paths.includes(path)));
+const meaning = shallowRef<NodeExplanation | null>(null);
+const problems = computed(() => lenses.getProblems(connectionId).filter(({ paths }) => paths.includes(path)));
 
-let asked = 0;
-async function ask(): Promise<void> {
-  const own = ++asked;
-  const answer = await lenses.explain(connectionId, path);
-  if (own === asked) meaning.value = answer;
+let latestRequestId = 0;
+async function loadMeaning(): Promise<void> {
+  const requestId = ++latestRequestId;
+  const result = await lenses.explain(connectionId, path);
+  if (requestId === latestRequestId) meaning.value = result;
 }
 watch(
   () => lenses.of(connectionId).products.length,
-  () => meaning.value ?? void ask(),
+  () => meaning.value ?? void loadMeaning(),
   { immediate: true },
 );
 watch(
   () => mzxid,
-  () => meaning.value?.fields.length && void ask(),
+  () => meaning.value?.fields.length && void loadMeaning(),
 );
 </script>
 
 <template>
   <div v-if="meaning" class="meaning" :class="{ plain: inDialog }" role="note" :aria-label="t('lenses.whatIsIt')">
-    <strong v-if="inDialog">{{ productName(meaning.product) }}</strong>
+    <strong v-if="inDialog">{{ formatProductName(meaning.product) }}</strong>
     <button v-else type="button" class="link" @click="lenses.show(connectionId, meaning.product)">
-      {{ productName(meaning.product) }}
+      {{ formatProductName(meaning.product) }}
     </button>
     <div class="selectable">
       <p>
-        {{ worded(meaning.text) }} <template v-if="meaning.secret">{{ t('lenses.secret') }}</template>
+        {{ localizePhrase(meaning.text) }} <template v-if="meaning.secret">{{ t('lenses.secret') }}</template>
       </p>
       <p v-if="meaning.fields.length > 0" class="fields mono">
         <span v-for="([name, value], at) in meaning.fields" :key="at"
-          >{{ worded(name) }} <span class="value">{{ worded(value) }}</span></span
+          >{{ localizePhrase(name) }} <span class="value">{{ localizePhrase(value) }}</span></span
         >
       </p>
-      <p v-for="{ code, tone, title } in troubles" :key="code" :class="tone">{{ worded(title) }}</p>
+      <p v-for="{ code, tone, title } in problems" :key="code" :class="tone">{{ localizePhrase(title) }}</p>
     </div>
   </div>
 </template>

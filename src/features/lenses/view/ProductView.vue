@@ -8,20 +8,20 @@ import type { LensRow, LensTable } from '../contract.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { placeOf, STALE_MS, useLensesStore } from './store.ts';
+import { parseProductTabId, LENS_REPORT_STALE_AFTER_MS, useLensesStore } from './store.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../app/view/components/base/EmptyState.vue';
-import { useOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
-import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
+import { useIsOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
+import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
 import FilterField from '../../../app/view/components/patterns/FilterField.vue';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
-import SideDetail from '../../../app/view/components/patterns/SideDetail.vue';
+import DetailPane from '../../../app/view/components/patterns/SideDetail.vue';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import FindingDetail from './FindingDetail.vue';
-import { cellText, productName, worded } from './lens-text.ts';
-import NodeLinks from './NodeLinks.vue';
-import ProductTable from './ProductTable.vue';
+import LensFindingDetail from './FindingDetail.vue';
+import { formatLensCell, formatProductName, localizePhrase } from './lens-text.ts';
+import LensSourceLinks from './NodeLinks.vue';
+import LensReportTable from './ProductTable.vue';
 
 const { connectionId, subject } = defineProps<{ connectionId: string; subject: string }>();
 const { t, count } = useText();
@@ -30,29 +30,29 @@ const connections = useConnectionsStore();
 const lenses = useLensesStore();
 const workbench = useWorkbenchStore();
 
-const place = computed(() => placeOf(subject));
-const reading = computed(() => lenses.readingOf(connectionId, place.value));
-const report = computed(() => reading.value.report);
-const name = computed(() => worded(lenses.titleOf(connectionId, place.value)));
+const productRef = computed(() => parseProductTabId(subject));
+const reportState = computed(() => lenses.getReportState(connectionId, productRef.value));
+const report = computed(() => reportState.value.report);
+const name = computed(() => localizePhrase(lenses.getProductTitle(connectionId, productRef.value)));
 const file = computed(() => connections.byId.get(connectionId)?.source);
-const isUp = computed(() =>
+const isConnected = computed(() =>
   ['connected', 'connectedReadOnly'].includes(connections.byId.get(connectionId)?.state ?? ''),
 );
 
 const filter = ref<string>('');
 /** The selection is either the code of a finding or a table row. */
-const chosen = shallowRef<string | { readonly table: LensTable; readonly row: LensRow } | null>(null);
-const finding = computed(() => report.value?.findings.find(({ code }) => code === chosen.value));
-const picked = computed(() =>
-  typeof chosen.value === 'object' && report.value?.tables.includes(chosen.value?.table as LensTable)
-    ? chosen.value
+const selection = shallowRef<string | { readonly table: LensTable; readonly row: LensRow } | null>(null);
+const finding = computed(() => report.value?.findings.find(({ code }) => code === selection.value));
+const selectedRow = computed(() =>
+  typeof selection.value === 'object' && report.value?.tables.includes(selection.value?.table as LensTable)
+    ? selection.value
     : null,
 );
 const cells = computed(() =>
-  (picked.value?.table.columns ?? [])
+  (selectedRow.value?.table.columns ?? [])
     .map((column, at) => ({
-      label: worded(column.label),
-      text: cellText(picked.value?.row.cells[at], column),
+      label: localizePhrase(column.label),
+      text: formatLensCell(selectedRow.value?.row.cells[at], column),
       mono: column.kind === 'mono',
     }))
     .filter(({ text }) => text !== ''),
@@ -62,18 +62,18 @@ const rowTitle = computed(() => {
   const [first] = cells.value;
   return first !== undefined && first.text.length <= 40
     ? `${first.label} ${first.text}`
-    : worded(picked.value?.table.title ?? '');
+    : localizePhrase(selectedRow.value?.table.title ?? '');
 });
 
-const read = (all?: boolean): void => void lenses.read(connectionId, place.value, all);
+const read = (all?: boolean): void => void lenses.read(connectionId, productRef.value, all);
 const open = (path: string): void => lenses.showNode(connectionId, path);
 
-const onScreen = useOnScreen();
+const onScreen = useIsOnScreen();
 watch(
-  [onScreen, isUp, () => file.value?.zxid],
+  [onScreen, isConnected, () => file.value?.zxid],
   () => {
-    const isStale = !report.value || (!file.value && !reading.value.all && Date.now() - report.value.atMs > STALE_MS);
-    if (onScreen.value && isUp.value && isStale && reading.value.running === null) read();
+    const isStale = !report.value || (!file.value && !reportState.value.all && Date.now() - report.value.atMs > LENS_REPORT_STALE_AFTER_MS);
+    if (onScreen.value && isConnected.value && isStale && reportState.value.running === null) read();
   },
   { immediate: true, flush: 'post' },
 );
@@ -82,28 +82,28 @@ watch(
 <template>
   <ViewPage
     :label="name"
-    :title="report ? worded(report.headline) : name"
-    :waiting="!report && reading.running !== null"
-    :failure="reading.failure"
+    :title="report ? localizePhrase(report.headline) : name"
+    :waiting="!report && reportState.running !== null"
+    :failure="reportState.failure"
     :failed="t('lenses.failed', { name })"
     :refresh="read"
-    @keydown.esc="chosen = null"
+    @keydown.esc="selection = null"
   >
     <template v-if="report" #tools><FilterField v-model="filter" :label="t('lenses.filter')" /></template>
     <template #about>
       <template v-if="report">
-        <span>{{ t('lenses.place', { name: productName(report.product), path: place.root }) }}</span>
-        <span>{{ worded(report.product.brief) }}</span>
+        <span>{{ t('lenses.place', { name: formatProductName(report.product), path: productRef.root }) }}</span>
+        <span>{{ localizePhrase(report.product.brief) }}</span>
         <span>{{
-          file || !isUp
+          file || !isConnected
             ? t('lenses.asOf', { time: dateTime(report.atMs) })
             : count('common.readWith', report.requests, { time: time(report.atMs) })
         }}</span>
       </template>
-      <span v-if="reading.running">{{ count('lenses.reading', reading.requests) }}</span>
-      <span v-if="isUp">
-        <button type="button" class="link" @click="reading.running ? reading.running.abort() : read()">
-          {{ t(reading.running ? 'search.walk.stop' : 'common.readAgain') }}
+      <span v-if="reportState.running">{{ count('lenses.reading', reportState.requests) }}</span>
+      <span v-if="isConnected">
+        <button type="button" class="link" @click="reportState.running ? reportState.running.abort() : read()">
+          {{ t(reportState.running ? 'search.walk.stop' : 'common.readAgain') }}
         </button>
       </span>
       <span v-else-if="!report">{{ t('lenses.unread') }}</span>
@@ -113,7 +113,7 @@ watch(
       v-if="report === null"
       compact
       drawing="empty"
-      :title="t('lenses.gone', { name, path: place.root })"
+      :title="t('lenses.gone', { name, path: productRef.root })"
       :text="t('lenses.goneText')"
     >
       <Button size="small" @click="workbench.openView(connectionId, 'products')">{{
@@ -126,8 +126,8 @@ watch(
           v-if="report.unread > 0"
           tone="risky"
           :title="count('lenses.partly', report.unread)"
-          :text="t(reading.all ? 'lenses.beyond' : 'lenses.partlyText')"
-          :repair="reading.all || reading.running ? undefined : t('lenses.readAll')"
+          :text="t(reportState.all ? 'lenses.beyond' : 'lenses.partlyText')"
+          :repair="reportState.all || reportState.running ? undefined : t('lenses.readAll')"
           @repair="read(true)"
         />
         <FindingRow
@@ -135,17 +135,17 @@ watch(
           :key="code"
           :tone="tone"
           :confidence="confidence"
-          :title="worded(title)"
-          :text="worded(text)"
+          :title="localizePhrase(title)"
+          :text="localizePhrase(text)"
           :repair="t(steps.length > 0 ? 'lenses.whatToDo' : 'lenses.showNodes')"
-          @repair="chosen = code"
+          @repair="selection = code"
         />
       </ul>
       <dl v-if="filter.trim() === '' && report.answers.length > 0">
         <template v-for="({ question, answer, path }, at) in report.answers" :key="at">
-          <dt>{{ worded(question) }}</dt>
+          <dt>{{ localizePhrase(question) }}</dt>
           <dd>
-            <span class="selectable">{{ worded(answer) }}</span><button
+            <span class="selectable">{{ localizePhrase(answer) }}</span><button
               v-if="path"
               type="button"
               class="link"
@@ -156,35 +156,35 @@ watch(
           </dd>
         </template>
       </dl>
-      <ProductTable
+      <LensReportTable
         v-for="table in report.tables"
         :key="table.key"
         :table="table"
-        :root="place.root"
+        :root="productRef.root"
         :filter="filter"
-        :selected="picked?.row ?? null"
-        :beside-detail="Boolean(finding ?? picked)"
-        @update:selected="chosen = $event && { table, row: $event }"
+        :selected="selectedRow?.row ?? null"
+        :beside-detail="Boolean(finding ?? selectedRow)"
+        @update:selected="selection = $event && { table, row: $event }"
         @open="open"
       />
       <p v-if="filter.trim() !== ''" class="none">{{ t('common.noMatch') }}</p>
     </template>
 
     <template #detail>
-      <FindingDetail v-if="finding" :connection-id="connectionId" :finding="finding" @close="chosen = null" />
-      <SideDetail v-else-if="picked" :title="rowTitle" @close="chosen = null">
-        <DetailPart :facts="cells" />
-        <NodeLinks
+      <LensFindingDetail v-if="finding" :connection-id="connectionId" :finding="finding" @close="selection = null" />
+      <DetailPane v-else-if="selectedRow" :title="rowTitle" @close="selection = null">
+        <DetailSection :facts="cells" />
+        <LensSourceLinks
           :connection-id="connectionId"
-          :paths="picked.row.path ? [picked.row.path] : []"
-          :session="picked.row.session"
+          :paths="selectedRow.row.path ? [selectedRow.row.path] : []"
+          :session="selectedRow.row.session"
         />
-        <DetailPart v-if="picked.row.fields.length > 0" :title="t('lenses.says')">
-          <p v-for="([label, text], at) in picked.row.fields" :key="at" class="field mono selectable">
-            <span>{{ worded(label) }}</span> {{ worded(text) }}
+        <DetailSection v-if="selectedRow.row.fields.length > 0" :title="t('lenses.says')">
+          <p v-for="([label, text], at) in selectedRow.row.fields" :key="at" class="field mono selectable">
+            <span>{{ localizePhrase(label) }}</span> {{ localizePhrase(text) }}
           </p>
-        </DetailPart>
-      </SideDetail>
+        </DetailSection>
+      </DetailPane>
     </template>
   </ViewPage>
 </template>

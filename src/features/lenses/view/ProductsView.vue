@@ -4,36 +4,36 @@
  * paths.
  */
 import { computed, onMounted, ref } from 'vue';
-import type { Product } from '../contract.ts';
-import { readVisible, visible } from '../../../core/model/visible-text.ts';
-import { usePathProblem } from '../../../app/view/i18n/use-path-problem.ts';
+import type { DetectedProduct } from '../contract.ts';
+import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { usePathValidator } from '../../../app/view/i18n/use-path-problem.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { placeOf, subjectOf, useLensesStore } from './store.ts';
+import { parseProductTabId, toProductTabId, useLensesStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
-import type { Column } from '../../../app/view/components/patterns/table-rows.ts';
+import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import CheckAll from './CheckAll.vue';
-import { productName, worded } from './lens-text.ts';
-import { useProductStatus } from './use-product-status.ts';
+import CheckAllProductsButton from './CheckAll.vue';
+import { formatProductName, localizePhrase } from './lens-text.ts';
+import { useDetectedProductStatus } from './use-product-status.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
 const lenses = useLensesStore();
-const describeStatus = useProductStatus();
-const problemOf = usePathProblem();
+const describeStatus = useDetectedProductStatus();
+const getPathProblem = usePathValidator();
 
-const found = computed(() => lenses.of(connectionId));
-const own = computed(() => found.value.search?.own);
-const typed = ref<string>('/');
-const below = computed(() => readVisible(typed.value.trim()).replace(/(.)\/$/, '$1'));
-const problem = computed(() => problemOf(below.value) ?? undefined);
+const state = computed(() => lenses.of(connectionId));
+const customLenses = computed(() => state.value.search?.own);
+const pathInput = ref<string>('/');
+const searchRoot = computed(() => unescapeDisplayText(pathInput.value.trim()).replace(/(.)\/$/, '$1'));
+const problem = computed(() => getPathProblem(searchRoot.value) ?? undefined);
 
-const columns = computed<Column<Product>[]>(() => [
-  { key: 'name', label: t('lenses.product'), width: 'minmax(0, 2fr)', text: productName },
-  { key: 'root', label: t('common.path'), width: 'minmax(0, 3fr)', mono: true, text: ({ root }) => visible(root) },
+const columns = computed<TableColumn<DetectedProduct>[]>(() => [
+  { key: 'name', label: t('lenses.product'), width: 'minmax(0, 2fr)', text: formatProductName },
+  { key: 'root', label: t('common.path'), width: 'minmax(0, 3fr)', mono: true, text: ({ root }) => escapeForDisplay(root) },
   {
     key: 'seen',
     label: t('lenses.seen'),
@@ -54,17 +54,17 @@ onMounted(() => void lenses.find(connectionId));
 <template>
   <ViewPage
     :label="t('lenses.view.products.name')"
-    :title="found.search ? count('lenses.recognised', found.products.length) : t('lenses.view.products.name')"
-    :waiting="!found.search && found.busy"
-    :failure="found.failure"
+    :title="state.search ? count('lenses.recognised', state.products.length) : t('lenses.view.products.name')"
+    :waiting="!state.search && state.busy"
+    :failure="state.failure"
     :failed="t('lenses.livesFailed')"
     :refresh="() => lenses.find(connectionId)"
   >
-    <template #tools><CheckAll :connection-id="connectionId" /></template>
+    <template #tools><CheckAllProductsButton :connection-id="connectionId" /></template>
     <template #about>
-      <span v-if="found.search">{{
-        count(found.search.below === null ? 'lenses.lookedUsual' : 'lenses.lookedBelow', found.search.requests, {
-          path: found.search.below ?? '',
+      <span v-if="state.search">{{
+        count(state.search.below === null ? 'lenses.lookedUsual' : 'lenses.lookedBelow', state.search.requests, {
+          path: state.search.below ?? '',
         })
       }}</span>
       <span
@@ -74,36 +74,36 @@ onMounted(() => void lenses.find(connectionId));
       >
     </template>
     <DataTable
-      v-if="found.products.length > 0"
+      v-if="state.products.length > 0"
       :label="t('lenses.view.products.name')"
       :columns="columns"
-      :rows="found.products"
-      :key-of="subjectOf"
+      :rows="state.products"
+      :key-of="toProductTabId"
       :selected="null"
-      @update:selected="$event && lenses.show(connectionId, placeOf($event))"
+      @update:selected="$event && lenses.show(connectionId, parseProductTabId($event))"
     />
-    <ul v-if="found.search?.more">
+    <ul v-if="state.search?.more">
       <FindingRow tone="note" :title="t('lenses.notEverywhere')" :text="t('lenses.notEverywhereText')" />
     </ul>
 
     <h3 class="part-title">{{ t('lenses.missing') }}</h3>
     <p>{{ t('lenses.missingText') }}</p>
-    <form @submit.prevent="problem || lenses.find(connectionId, below)">
-      <TextField v-model="typed" mono hide-label :label="t('lenses.below')" :problem="problem" />
-      <Button type="submit" :busy="found.busy" :disabled="problem !== undefined">{{ t('lenses.search') }}</Button>
+    <form @submit.prevent="problem || lenses.find(connectionId, searchRoot)">
+      <TextField v-model="pathInput" mono hide-label :label="t('lenses.below')" :problem="problem" />
+      <Button type="submit" :busy="state.busy" :disabled="problem !== undefined">{{ t('lenses.search') }}</Button>
     </form>
 
-    <template v-if="own">
+    <template v-if="customLenses">
       <h3 class="part-title">{{ t('lenses.own') }}</h3>
-      <p class="selectable">{{ t('lenses.ownText', { path: own.folder }) }}</p>
-      <p v-if="own.names.length > 0">{{ t('lenses.loaded', { names: own.names.join(t('common.list')) }) }}</p>
+      <p class="selectable">{{ t('lenses.ownText', { path: customLenses.folder }) }}</p>
+      <p v-if="customLenses.names.length > 0">{{ t('lenses.loaded', { names: customLenses.names.join(t('common.list')) }) }}</p>
       <ul>
         <FindingRow
-          v-for="each in own.problems"
+          v-for="each in customLenses.problems"
           :key="each.file"
           tone="wrong"
           :title="t('lenses.notLoaded', { path: each.file })"
-          :text="worded(each.problem)"
+          :text="localizePhrase(each.problem)"
         />
       </ul>
     </template>

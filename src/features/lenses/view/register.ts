@@ -7,9 +7,9 @@ import { nodeBannerSlot, secretDetectors } from '../../../app/view/components/no
 import { treeDecorators } from '../../../app/view/components/tree/decorations.ts';
 import { viewListRows } from '../../../app/view/components/workbench/extensions.ts';
 import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
-import NodeMeaning from './NodeMeaning.vue';
-import { placeOf, useLensesStore } from './store.ts';
-import { useProductRows } from './use-product-rows.ts';
+import LensNodeExplanation from './NodeMeaning.vue';
+import { parseProductTabId, useLensesStore } from './store.ts';
+import { useProductSidebarRows } from './use-product-rows.ts';
 import { useTroubleDecorations } from './use-trouble-decorations.ts';
 import './messages.ts';
 
@@ -19,14 +19,14 @@ declare module '../../../app/view/base/views.ts' {
   }
 }
 
-nodeBannerSlot.add(NodeMeaning);
+nodeBannerSlot.add(LensNodeExplanation);
 treeDecorators.add(useTroubleDecorations);
 secretDetectors.add((connectionId, path) => useLensesStore().isSecret(connectionId, path));
 
 sourceMovedListeners.add((connectionId) => {
   const lenses = useLensesStore();
   for (const product of lenses.of(connectionId).products)
-    if (lenses.readingOf(connectionId, product).report) void lenses.read(connectionId, product);
+    if (lenses.getReportState(connectionId, product).report) void lenses.read(connectionId, product);
   void lenses.find(connectionId);
 });
 
@@ -37,12 +37,12 @@ registerView('products', {
   icon: Share2,
   place: 'tab',
   // The list above the tree shows each product instead of this view.
-  found: () => false,
+  hasContent: () => false,
   each: {
     component: defineAsyncComponent(() => import('./ProductView.vue')),
-    title: (connectionId, subject) => useLensesStore().titleOf(connectionId, placeOf(subject)),
+    title: (connectionId, subject) => useLensesStore().getProductTitle(connectionId, parseProductTabId(subject)),
   },
   component: defineAsyncComponent(() => import('./ProductsView.vue')),
 });
 
-viewListRows.add(useProductRows);
+viewListRows.add(useProductSidebarRows);

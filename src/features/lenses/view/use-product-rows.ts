@@ -7,13 +7,13 @@ import { computed, watch, type ComputedRef } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { subjectOf, useLensesStore } from './store.ts';
-import { worded } from './lens-text.ts';
-import { useProductStatus } from './use-product-status.ts';
+import { toProductTabId, useLensesStore } from './store.ts';
+import { localizePhrase } from './lens-text.ts';
+import { useDetectedProductStatus } from './use-product-status.ts';
 
-const SHOWN_MAX = 3;
+const MAX_PRODUCT_ROWS = 3;
 
-export interface ProductRow {
+export interface ProductSidebarRow {
   readonly tab: 'products' | `products:${string}`;
   readonly name: string;
   /** The result and time of the application's last check. */
@@ -24,16 +24,16 @@ export interface ProductRow {
 }
 
 /** Call this in the component that lists the views of a connection. */
-export function useProductRows(connection: () => ConnectionState): ComputedRef<ProductRow[]> {
+export function useProductSidebarRows(connection: () => ConnectionState): ComputedRef<ProductSidebarRow[]> {
   const { t } = useText();
   const { number } = useFormat();
   const lenses = useLensesStore();
-  const describeStatus = useProductStatus();
+  const describeStatus = useDetectedProductStatus();
 
   watch(
     () => ['connected', 'connectedReadOnly'].includes(connection().state),
-    (isUp) => {
-      if (isUp) lenses.glance(connection().connectionId);
+    (isConnected) => {
+      if (isConnected) lenses.findIfStale(connection().connectionId);
     },
     { immediate: true },
   );
@@ -41,7 +41,7 @@ export function useProductRows(connection: () => ConnectionState): ComputedRef<P
   watch(
     () => connection().source?.zxid,
     () => {
-      lenses.forgetReadings(connection().connectionId);
+      lenses.clearReports(connection().connectionId);
       void lenses.find(connection().connectionId);
     },
   );
@@ -49,19 +49,19 @@ export function useProductRows(connection: () => ConnectionState): ComputedRef<P
   return computed(() => {
     const { connectionId } = connection();
     const products = lenses.of(connectionId).products.filter(({ ordinary }) => !ordinary);
-    const rows = products.slice(0, SHOWN_MAX).map((product): ProductRow => {
+    const rows = products.slice(0, MAX_PRODUCT_ROWS).map((product): ProductSidebarRow => {
       const { verdict, problems, isStale } = describeStatus(connectionId, product);
       return {
-        tab: `products:${subjectOf(product)}`,
-        name: worded(lenses.titleOf(connectionId, product)),
+        tab: `products:${toProductTabId(product)}`,
+        name: localizePhrase(lenses.getProductTitle(connectionId, product)),
         note: verdict,
         figure: problems,
         troubled: !isStale,
       };
     });
-    const figure = products.length - SHOWN_MAX;
-    return figure > 0
-      ? [...rows, { tab: 'products', name: t('lenses.more'), note: number(figure), figure, troubled: false }]
+    const hiddenCount = products.length - MAX_PRODUCT_ROWS;
+    return hiddenCount > 0
+      ? [...rows, { tab: 'products', name: t('lenses.more'), note: number(hiddenCount), figure: hiddenCount, troubled: false }]
       : rows;
   });
 }

@@ -3,15 +3,15 @@
  * it was read.
  */
 
-import type { Product } from '../contract.ts';
+import type { DetectedProduct } from '../contract.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { STALE_MS, useLensesStore } from './store.ts';
-import { worded } from './lens-text.ts';
+import { LENS_REPORT_STALE_AFTER_MS, useLensesStore } from './store.ts';
+import { localizePhrase } from './lens-text.ts';
 
-export interface ProductStatus {
+export interface DetectedProductStatus {
   /** The result of the last check, with its time. */
   readonly verdict: string;
   /** A summary such as `1 broker, 1 topic`. Its time is appended once it is stale. */
@@ -22,7 +22,7 @@ export interface ProductStatus {
   readonly isStale: boolean;
 }
 
-export function useProductStatus(): (connectionId: string, product: Product) => ProductStatus {
+export function useDetectedProductStatus(): (connectionId: string, product: DetectedProduct) => DetectedProductStatus {
   const { t, count } = useText();
   const { shortTime } = useFormat();
   const app = useAppStore();
@@ -32,14 +32,14 @@ export function useProductStatus(): (connectionId: string, product: Product) => 
   return (connectionId, product) => {
     // The contents of a file do not change, so its results never become stale.
     const isLive = connections.byId.get(connectionId)?.source === undefined;
-    const isOld = (atMs: number): boolean => isLive && app.nowMs - atMs > STALE_MS;
+    const isOld = (atMs: number): boolean => isLive && app.nowMs - atMs > LENS_REPORT_STALE_AFTER_MS;
     const addTime = (text: string, atMs: number): string =>
       isLive ? t('lenses.dated', { text, time: shortTime(atMs, app.nowMs) }) : text;
 
-    const brief = worded(product.brief);
+    const brief = localizePhrase(product.brief);
     const seenAtMs = lenses.seenAtMs(product);
     const summary = brief !== '' && isOld(seenAtMs) ? addTime(brief, seenAtMs) : brief;
-    const { report } = lenses.readingOf(connectionId, product);
+    const { report } = lenses.getReportState(connectionId, product);
     if (report == null) return { verdict: t('lenses.unchecked'), summary, problems: 0, isStale: false };
 
     const problems = report.findings.filter(({ tone }) => tone !== 'note').length;

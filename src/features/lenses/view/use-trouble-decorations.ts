@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 import type { TreeDecorations } from '../../../app/view/components/tree/decorations.ts';
-import { worded } from './lens-text.ts';
+import { localizePhrase } from './lens-text.ts';
 import { useLensesStore } from './store.ts';
 
 export function useTroubleDecorations({ connectionId }: ConnectionState): TreeDecorations {
@@ -13,9 +13,9 @@ export function useTroubleDecorations({ connectionId }: ConnectionState): TreeDe
     () =>
       new Map(
         lenses
-          .troubles(connectionId)
+          .getProblems(connectionId)
           .toReversed()
-          .flatMap(({ paths, title }) => paths.map((path) => [path, worded(title)] as const)),
+          .flatMap(({ paths, title }) => paths.map((path) => [path, localizePhrase(title)] as const)),
       ),
   );
   return { problemOf: (path) => troubles.value.get(path) };

@@ -1,9 +1,9 @@
 /** Messages that all lenses share. Each lens keeps its product-specific messages in its own folder. */
 
 import type * as en from './en.ts';
-import type { Same } from '../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../app/view/i18n/same.ts';
 
-export const lens: Same<typeof en.lens> = {
+export const lensMessages: TranslationOf<typeof en.lensMessages> = {
   looksLike: '疑似 {name}',
   place: '{name}，位于 {path}',
   asOf: '截至 {time}',

@@ -1,77 +1,77 @@
-/** The launcher as a client of its own servers: the proof that they work, and the sample tree. */
+/** Connects the launcher to its own servers as a client, to verify that they work and to create the sample tree. */
 
 import { connectZooKeeper } from '../../../core/client/connect-zookeeper.ts';
-import { fourLetterWord } from '../../../core/client/four-letter.ts';
+import { sendFourLetterCommand } from '../../../core/client/four-letter.ts';
 import { silentLogger } from '../../../core/base/logger.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { LOOPBACK, type ServerPlace } from '../node/layout.ts';
+import { LOOPBACK_ADDRESS, type LocalServerLayout } from '../node/layout.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeHash } from '../../../platform/runtime/node-hash.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { nodeTransport } from '../../../platform/network/node-transport.ts';
-import { firstWrite, localClient, type ClientParts } from '../service/first-write.ts';
-import { plantSampleTree } from '../service/sample-tree.ts';
+import { createNodeTcpTransport } from '../../../platform/network/node-transport.ts';
+import { waitForFirstWrite, openLocalClient, type LocalClientDeps } from '../service/first-write.ts';
+import { installSampleTree } from '../service/sample-tree.ts';
 
-const ASK_WITHIN_MS = 1_000;
+const PROBE_TIMEOUT_MS = 1_000;
 
-const transport = nodeTransport({ random: nodeRandom });
-const parts: ClientParts = {
+const transport = createNodeTcpTransport({ random: nodeRandom });
+const deps: LocalClientDeps = {
   ports: { transport, clock: nodeClock, random: nodeRandom, logger: silentLogger },
   openClient: connectZooKeeper,
 };
 
 /**
- * Waits until the servers commit a transaction, which changes nothing in the tree; then a little for those that do not
- * serve yet, so that a client finds every one of them.
+ * Waits until the ensemble commits a transaction that does not change the tree. It then waits briefly for servers that
+ * are not serving yet, so that clients can connect to any server.
  *
- * @param withinMs ms
- * @throws UsageError NoQuorum when they do not in time; CancelledError when the signal came
+ * @throws UsageError with code NoQuorum if no write succeeds in time.
+ * @throws CancelledError if the signal is aborted.
  */
 export async function waitForWrite(
-  places: readonly ServerPlace[],
-  withinMs: number,
+  servers: readonly LocalServerLayout[],
+  timeoutMs: number,
   signal: AbortSignal,
 ): Promise<void> {
-  const { written, serving } = await firstWrite(parts, () => servingOf(places), {
-    withinMs,
+  const { written, serving } = await waitForFirstWrite(deps, () => findServingPorts(servers), {
+    withinMs: timeoutMs,
     signal,
-    servers: places.length,
+    servers: servers.length,
   });
   if (!written)
     throw new UsageError(
       'NoQuorum',
-      `no write succeeded within ${Math.round(withinMs / 1000)} s (${serving} of ${places.length} servers serve)`,
+      `no write succeeded within ${Math.round(timeoutMs / 1000)} s (${serving} of ${servers.length} servers serve)`,
     );
 }
 
 /**
- * Plants the sample tree, unless it was planted before.
+ * Creates the sample tree, unless it has been created before.
  *
- * @param text of resources/sample-tree.json
- * @returns whether it did
- * @throws a ZooError, when the ensemble does not take it
+ * @param text The content of sample-tree.json.
+ * @returns Whether the tree was created.
+ * @throws ZooError if the ensemble rejects a write.
  */
-export async function plantSample(places: readonly ServerPlace[], text: string): Promise<boolean> {
-  const client = localClient(
-    parts,
-    places.map(({ clientPort }) => clientPort),
+export async function seedSampleTreeOnServers(servers: readonly LocalServerLayout[], text: string): Promise<boolean> {
+  const client = openLocalClient(
+    deps,
+    servers.map(({ clientPort }) => clientPort),
   );
   try {
-    return await plantSampleTree(client, text, nodeHash);
+    return await installSampleTree(client, text, nodeHash);
   } finally {
     await client.close();
   }
 }
 
-/** The client ports of those that say that they serve. */
-async function servingOf(places: readonly ServerPlace[]): Promise<readonly number[]> {
-  const ports = places.map(({ clientPort }) => clientPort);
-  const answers = await Promise.all(
+/** Returns the client ports of the servers whose `srvr` response shows that they are serving. */
+async function findServingPorts(servers: readonly LocalServerLayout[]): Promise<readonly number[]> {
+  const ports = servers.map(({ clientPort }) => clientPort);
+  const responses = await Promise.all(
     ports.map((port) =>
-      fourLetterWord(transport, nodeClock, { host: LOOPBACK, port }, 'srvr', { timeoutMs: ASK_WITHIN_MS }).catch(
+      sendFourLetterCommand(transport, nodeClock, { host: LOOPBACK_ADDRESS, port }, 'srvr', { timeoutMs: PROBE_TIMEOUT_MS }).catch(
         () => '',
       ),
     ),
   );
-  return ports.filter((_port, index) => /^Mode: (leader|follower|observer|standalone)/m.test(answers[index] ?? ''));
+  return ports.filter((_port, index) => /^Mode: (leader|follower|observer|standalone)/m.test(responses[index] ?? ''));
 }

@@ -1,40 +1,45 @@
-/** What `zooscope ensemble` was asked for, and how it is written on the command line. */
+/** Defines the command-line syntax of `zooscope ensemble` and the result of parsing it. */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { LAB_ENGINES, type EngineName } from '../contract.ts';
-import { readPort } from '../../../app/cli/arguments.ts';
+import { LOCAL_SERVER_ENGINES, type LocalServerEngineName } from '../contract.ts';
+import { parsePort } from '../../../app/cli/arguments.ts';
 
 export interface EnsembleCommand {
   readonly kind: 'ensemble';
-  /** Those that vote; null: what the directory holds, or three. */
+  /**
+   * The number of voting servers. Null means the number that the directory already has, or three for a new directory.
+   */
   readonly servers: number | null;
-  /** null: what the directory holds, or none. */
+  /** The number of observers. Null means the number that the directory already has, or none for a new directory. */
   readonly observers: number | null;
-  readonly engine: EngineName;
-  /** As it was typed; null: one below the app's own. */
+  readonly engine: LocalServerEngineName;
+  /** The ensemble's directory, as the user typed it. Null means a default directory inside the app's data directory. */
   readonly dir: string | null;
-  /** The first; 0 for any that are free; null: what the directory says, or the usual one. */
+  /**
+   * The client port of the first server. 0 selects free ports. Null means the port in the existing configuration, or
+   * 2181.
+   */
   readonly clientPort: number | null;
-  /** A folder with Apache ZooKeeper; null: look for it. */
+  /** The directory of an Apache ZooKeeper installation. If null, the usual locations are searched. */
   readonly zookeeper: string | null;
   readonly sample: boolean;
   readonly json: boolean;
-  /** Not there: it stays in the foreground until a signal comes. */
-  readonly mode?: EnsembleMode;
+  /** If undefined, the ensemble runs in the foreground until the process receives a signal. */
+  readonly mode?: EnsembleRunMode;
 }
 
-export type EnsembleMode =
-  /** Runs a shell's command on the ensemble, and ends with it. */
+export type EnsembleRunMode =
+  /** Runs a shell command against the ensemble, and stops the ensemble when the command exits. */
   | { readonly kind: 'exec'; readonly line: string }
-  /** Goes on in the background once it works. */
+  /** Continues in the background once the ensemble is ready. */
   | { readonly kind: 'detach' }
-  /** Ends one that another process runs. */
+  /** Stops an ensemble that another process is running. */
   | { readonly kind: 'stop' };
 
-interface Options {
+interface RawOptions {
   readonly servers?: number;
   readonly observers?: number;
-  readonly engine: EngineName;
+  readonly engine: LocalServerEngineName;
   readonly dir?: string;
   readonly clientPort?: number;
   readonly zookeeper?: string;
@@ -45,37 +50,37 @@ interface Options {
   readonly stop?: true;
 }
 
-const SERVERS_MAX = 9;
-const OBSERVERS_MAX = 9;
+const MAX_SERVERS = 9;
+const MAX_OBSERVERS = 9;
 
-const MORE = `
+const HELP_FOOTER = `
 Runs in the foreground and prints the connect string when a write has succeeded; SIGINT and SIGTERM stop every server.
 With --exec "npm test" it lives as long as that command, which finds the connect string in ZOOKEEPER_CONNECT.
 Started again on the same directory it goes on with what is there. docs/ensemble.md has the rest.
 `;
 
 /** Adds the command to a program. */
-export function addEnsembleCommand(program: Command, choose: (command: EnsembleCommand) => void): void {
+export function addEnsembleCommand(program: Command, onParsed: (command: EnsembleCommand) => void): void {
   const command = program
     .command('ensemble')
     .description('run an ensemble of servers on this machine, each a process of its own')
     .addOption(
-      new Option('--servers <n>', `servers that vote, 1 to ${SERVERS_MAX} (3); 1 stands alone`).argParser((text) =>
-        readCount(text, 1, SERVERS_MAX),
+      new Option('--servers <n>', `servers that vote, 1 to ${MAX_SERVERS} (3); 1 stands alone`).argParser((text) =>
+        parseCountArgument(text, 1, MAX_SERVERS),
       ),
     )
     .addOption(
-      new Option('--observers <n>', `servers that do not, up to ${OBSERVERS_MAX} (0)`).argParser((text) =>
-        readCount(text, 0, OBSERVERS_MAX),
+      new Option('--observers <n>', `servers that do not, up to ${MAX_OBSERVERS} (0)`).argParser((text) =>
+        parseCountArgument(text, 0, MAX_OBSERVERS),
       ),
     )
-    .addOption(new Option('--engine <engine>', 'whose servers').choices(LAB_ENGINES).default('embedded'))
+    .addOption(new Option('--engine <engine>', 'whose servers').choices(LOCAL_SERVER_ENGINES).default('embedded'))
     .option('--dir <folder>', 'where their files are; made if it is not there')
     .addOption(
       new Option(
         '--client-port <port>',
         'of the first server; the others count up (2181); 0 for any free ones',
-      ).argParser(readPort),
+      ).argParser(parsePort),
     )
     .option('--zookeeper <folder>', 'Apache ZooKeeper, with --engine apache; else it is looked for')
     .option('--sample', 'plant the sample tree')
@@ -83,17 +88,17 @@ export function addEnsembleCommand(program: Command, choose: (command: EnsembleC
     .option('--exec <command>', 'run this with ZOOKEEPER_CONNECT set, stop everything, end with its exit code')
     .option('--detach', 'go on in the background once it works; --stop ends it')
     .option('--stop', 'stop the one that runs in this directory')
-    .addHelpText('after', MORE)
+    .addHelpText('after', HELP_FOOTER)
     .allowExcessArguments(false);
   command.action(() => {
-    const options = command.opts<Options>();
-    const problem = problemOf(options);
+    const options = command.opts<RawOptions>();
+    const problem = validateOptions(options);
     if (problem !== null) command.error(`error: ${problem}`);
-    choose(ensembleCommand(options));
+    onParsed(toEnsembleCommand(options));
   });
 }
 
-function ensembleCommand({
+function toEnsembleCommand({
   servers,
   observers,
   engine,
@@ -103,8 +108,8 @@ function ensembleCommand({
   sample,
   json,
   ...options
-}: Options): EnsembleCommand {
-  const mode = modeOf(options);
+}: RawOptions): EnsembleCommand {
+  const mode = toRunMode(options);
   return {
     kind: 'ensemble',
     servers: servers ?? null,
@@ -119,13 +124,13 @@ function ensembleCommand({
   };
 }
 
-function modeOf({ exec, detach, stop }: Pick<Options, 'exec' | 'detach' | 'stop'>): EnsembleMode | null {
+function toRunMode({ exec, detach, stop }: Pick<RawOptions, 'exec' | 'detach' | 'stop'>): EnsembleRunMode | null {
   if (exec !== undefined) return { kind: 'exec', line: exec };
   if (detach === true) return { kind: 'detach' };
   return stop === true ? { kind: 'stop' } : null;
 }
 
-function problemOf({ servers, observers, engine, dir, zookeeper, json, exec, detach, stop }: Options): string | null {
+function validateOptions({ servers, observers, engine, dir, zookeeper, json, exec, detach, stop }: RawOptions): string | null {
   if ([exec, detach, stop].filter((one) => one !== undefined).length > 1)
     return 'only one of --exec, --detach and --stop can be meant';
   if (exec?.trim() === '') return '--exec needs a command';
@@ -137,7 +142,7 @@ function problemOf({ servers, observers, engine, dir, zookeeper, json, exec, det
   return null;
 }
 
-function readCount(text: string, min: number, max: number): number {
+function parseCountArgument(text: string, min: number, max: number): number {
   const count = Number(text);
   if (!/^\d{1,3}$/.test(text) || count < min || count > max)
     throw new InvalidArgumentError(`It must be a number from ${min} to ${max}.`);

@@ -1,79 +1,80 @@
 /**
- * `zooscope ensemble --detach`: the launcher works in a process of its own, and tells the one that was typed what to
- * print until the ensemble works. Afterwards nothing that was opened for the typed command is held, so that
+ * Implements `zooscope ensemble --detach`. The launcher runs in a background process and sends its output to the
+ * foreground command until the ensemble is ready. After that it holds none of the foreground command's streams, so that
  * `$(zooscope ensemble --detach)` returns.
  */
 
 import { spawn } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { harmless } from '../../../core/model/visible-text.ts';
-import { runAsNodeEnv } from '../../../platform/processes/run-as-node.ts';
+import { escapeControlCharacters } from '../../../core/model/visible-text.ts';
+import { getRunAsNodeEnv } from '../../../platform/processes/run-as-node.ts';
 
-type Line = { readonly out: string } | { readonly err: string };
+type OutputMessage = { readonly out: string } | { readonly err: string };
 
-export interface Output {
+export interface LauncherOutput {
   readonly stdout: (line: string) => void;
   readonly stderr: (line: string) => void;
 }
 
-/** Set for the process that goes on. */
-const MARK = 'ZOOSCOPE_ENSEMBLE_DETACHED';
+/** The environment variable that marks the background process. */
+const DETACHED_ENV_VARIABLE = 'ZOOSCOPE_ENSEMBLE_DETACHED';
 const LOG_NAME = 'launcher.log';
 
 /**
- * In the process that goes on: what it prints goes to the one that was typed, and later to a file of the directory.
+ * Creates the output of the background launcher. It goes to the foreground command at first, and later to launcher.log
+ * in the ensemble's directory.
  *
- * @returns null in any other process
+ * @returns Null if this process is not the background launcher.
  */
-export function detachedOutput(directory: string): Output | null {
-  if (process.env[MARK] === undefined || process.send === undefined) return null;
-  // The servers are to know nothing of it.
-  delete process.env[MARK];
-  const send = (line: Line): void => void process.send?.(line, undefined, undefined, () => undefined);
+export function createDetachedLauncherOutput(directory: string): LauncherOutput | null {
+  if (process.env[DETACHED_ENV_VARIABLE] === undefined || process.send === undefined) return null;
+  // The server processes must not inherit the variable.
+  delete process.env[DETACHED_ENV_VARIABLE];
+  const send = (line: OutputMessage): void => void process.send?.(line, undefined, undefined, () => undefined);
   return {
     stdout(line) {
       send({ out: line });
-      // The ensemble works: whoever typed the command has what they wanted.
+      // A line on standard output means that the ensemble is ready, so the foreground command can exit.
       process.disconnect?.();
     },
     stderr(line) {
       if (process.connected) send({ err: line });
-      else appendFileSync(join(directory, LOG_NAME), harmless(`${new Date().toISOString()} ${line}`), { mode: 0o600 });
+      else appendFileSync(join(directory, LOG_NAME), escapeControlCharacters(`${new Date().toISOString()} ${line}`), { mode: 0o600 });
     },
   };
 }
 
 /**
- * Starts this very command once more, in the background.
+ * Runs the current command line again in a background process.
  *
- * @returns 0 when the ensemble works, else the exit code of the launcher, which has said why
+ * @returns 0 once the ensemble is ready. Otherwise the exit code of the launcher, which has already printed the reason.
  */
-export function detach({ stdout, stderr }: Output, signal: AbortSignal): Promise<number> {
+export function spawnDetachedLauncher({ stdout, stderr }: LauncherOutput, signal: AbortSignal): Promise<number> {
   return new Promise((resolve) => {
     const child = spawn(process.execPath, process.argv.slice(1), {
       detached: true,
       windowsHide: true,
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
-      env: { ...process.env, ...runAsNodeEnv(), [MARK]: '1' },
+      env: { ...process.env, ...getRunAsNodeEnv(), [DETACHED_ENV_VARIABLE]: '1' },
     });
     const stop = (): void => void child.kill('SIGTERM');
     signal.addEventListener('abort', stop, { once: true });
-    let works = false;
-    child.on('message', (line: Line) => {
+    let isReady = false;
+    child.on('message', (line: OutputMessage) => {
       if ('err' in line) return stderr(line.err);
       stdout(line.out);
-      works = true;
+      isReady = true;
     });
     child.once('error', (error) => {
       stderr(`zooscope: ${error.message}\n`);
       resolve(1);
     });
     child.once('disconnect', () => {
-      if (!works) return;
+      if (!isReady) return;
       child.unref();
       resolve(0);
     });
-    child.once('exit', (code) => resolve(works ? 0 : (code ?? 1)));
+    child.once('exit', (code) => resolve(isReady ? 0 : (code ?? 1)));
   });
 }

@@ -1,73 +1,76 @@
-/** What the launcher says: to programs on standard output, to people on standard error. */
+/** Formats the launcher's messages. Standard output is for programs, and standard error is for the user. */
 
-import type { EngineName } from '../contract.ts';
-import type { ProcessExit } from '../../../platform/processes/node-processes.ts';
+import type { LocalServerEngineName } from '../contract.ts';
+import type { ServerProcessExit } from '../../../platform/processes/node-processes.ts';
 import {
-  clientAddress,
-  connectStringOf,
-  shapeText,
-  type EnsembleShape,
+  formatLocalClientAddress,
+  formatLocalConnectString,
+  formatEnsembleSize,
+  type EnsembleSize,
 } from '../node/layout.ts';
-import { logCause } from '../service/log-cause.ts';
-import type { RunningServer, ServerEnd, Servers } from './servers.ts';
+import { findExitCauseInLog } from '../service/log-cause.ts';
+import type { LaunchedServer, LaunchedServerExit, ServerProcessGroup } from './servers.ts';
 
-/** One line of JSON. */
-export function jsonLine(servers: Servers, engine: EngineName): string {
-  const shown = servers.all.map(({ place, pid }) => ({
+/** Formats the connect string and the running servers as one line of JSON. */
+export function formatEnsembleReadyJson(servers: ServerProcessGroup, engine: LocalServerEngineName): string {
+  const entries = servers.all.map(({ place, pid }) => ({
     id: place.id,
     pid,
-    client: clientAddress(place),
+    client: formatLocalClientAddress(place),
     config: place.configFile,
     engine,
   }));
-  return `${JSON.stringify({ connect: connectStringOf(servers.all.map(({ place }) => place)), servers: shown })}\n`;
+  return `${JSON.stringify({ connect: formatLocalConnectString(servers.all.map(({ place }) => place)), servers: entries })}\n`;
 }
 
-/** The servers, a line each, for people. */
-export function peopleLines(
-  servers: Servers,
-  shape: EnsembleShape,
-  engine: EngineName,
+/** Formats a summary for the user, with one line for each server. */
+export function formatEnsembleReadyText(
+  servers: ServerProcessGroup,
+  shape: EnsembleSize,
+  engine: LocalServerEngineName,
   directory: string,
   howToStop = 'Ctrl-C',
 ): string {
-  const line = ({ place, pid }: RunningServer): string =>
-    `  ${place.id}  ${clientAddress(place)}  pid ${pid}${place.observer ? '  observer' : ''}\n`;
-  return `zooscope: ${shapeText(shape)} (${engine}) in ${directory}; ${howToStop} stops ${servers.all.length === 1 ? 'it' : 'them'}\n${servers.all.map(line).join('')}`;
+  const formatServer = ({ place, pid }: LaunchedServer): string =>
+    `  ${place.id}  ${formatLocalClientAddress(place)}  pid ${pid}${place.observer ? '  observer' : ''}\n`;
+  return `zooscope: ${formatEnsembleSize(shape)} (${engine}) in ${directory}; ${howToStop} stops ${servers.all.length === 1 ? 'it' : 'them'}\n${servers.all.map(formatServer).join('')}`;
 }
 
-/** A server that ended before the ensemble worked. */
-export function startFailure({ place, exit }: ServerEnd): string {
-  return `server ${place.id} did not start: ${howText(exit)}${causeText(exit)}; its log: ${place.logFile}`;
+/** Formats the message for a server that exited before the ensemble was ready. */
+export function formatServerStartFailure({ place, exit }: LaunchedServerExit): string {
+  return `server ${place.id} did not start: ${formatExitStatus(exit)}${formatExitCause(exit)}; its log: ${place.logFile}`;
 }
 
-/** A server that ended by itself afterwards, and what that means for the rest. */
-export function endText({ place, pid, exit }: ServerEnd, servers: Servers, shape: EnsembleShape): string {
-  const what = `server ${place.id} (pid ${pid}) ended by itself: ${howText(exit)}${causeText(exit)}; its log: ${place.logFile}`;
-  const running = servers.running();
-  if (running === 0) return `${what}. No server runs any more`;
-  const rest = `${running} of ${shape.servers + shape.observers} run on, and it is not started again`;
+/** Formats the message for a server that exited after start-up, including the effect on the quorum. */
+export function formatUnexpectedServerExit({ place, pid, exit }: LaunchedServerExit, servers: ServerProcessGroup, shape: EnsembleSize): string {
+  const description = `server ${place.id} (pid ${pid}) ended by itself: ${formatExitStatus(exit)}${formatExitCause(exit)}; its log: ${place.logFile}`;
+  const running = servers.countRunning();
+  if (running === 0) return `${description}. No server runs any more`;
+  const remaining = `${running} of ${shape.servers + shape.observers} run on, and it is not started again`;
   const quorum =
-    servers.voters() * 2 > shape.servers ? '' : '; these are no majority, and serve nothing until others are started';
-  return `${what}. ${rest}${quorum}`;
+    servers.countRunningVoters() * 2 > shape.servers ? '' : '; these are no majority, and serve nothing until others are started';
+  return `${description}. ${remaining}${quorum}`;
 }
 
-function howText({ code, signal }: ProcessExit): string {
+function formatExitStatus({ code, signal }: ServerProcessExit): string {
   return signal === null ? `exit code ${code ?? 'unknown'}` : `signal ${signal}`;
 }
 
-/** Nobody's log says why it was killed. */
-function causeText({ signal, logTail }: ProcessExit): string {
-  const cause = signal === null ? logCause(logTail) : null;
+/** Extracts the cause of an exit from the server's log. A server that was killed by a signal has not logged a cause. */
+function formatExitCause({ signal, logTail }: ServerProcessExit): string {
+  const cause = signal === null ? findExitCauseInLog(logTail) : null;
   return cause === null ? '' : `: ${cause}`;
 }
 
-/** Where an ensemble is when nobody says: one for each shape, so that another shape does not meet its files. */
-export function usualName({ servers, observers }: EnsembleShape): string {
+/**
+ * Returns the name of the default directory. It includes the numbers of servers and observers, so that ensembles of
+ * different sizes do not share files.
+ */
+export function getDefaultEnsembleName({ servers, observers }: EnsembleSize): string {
   return observers === 0 ? `servers-${servers}` : `servers-${servers}-observers-${observers}`;
 }
 
-/** Errors of the system, for a person: what was to be done, and the system's own words. */
-export function systemText(directory: string, error: Error): string {
+/** Formats a file system error for the user, with the directory and the original error message. */
+export function formatDirectoryError(directory: string, error: Error): string {
   return `${directory} cannot be used: ${error.message}`;
 }

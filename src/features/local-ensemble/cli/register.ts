@@ -12,8 +12,8 @@ export const localEnsembleCli: CliRegistration<EnsembleCommand> = {
   order: 600,
   define: addEnsembleCommand,
   async run(command, { deps, files }) {
-    const { ensembleFromHere } = await import('./from-here.ts');
-    return ensembleFromHere({ ...deps, command, files, signal: endSignal() });
+    const { runEnsembleCommand } = await import('./from-here.ts');
+    return runEnsembleCommand({ ...deps, command, files, signal: endSignal() });
   },
 };
 
@@ -24,7 +24,7 @@ export const demoCli: CliRegistration<DemoCommand> = {
   order: 610,
   define: addDemoCommand,
   async run(command, { deps }) {
-    const { runDemo } = await import('./demo/run-demo.ts');
-    return runDemo({ command, stderr: deps.stderr, signal: endSignal() });
+    const { runDemoCommand } = await import('./demo/run-demo.ts');
+    return runDemoCommand({ command, stderr: deps.stderr, signal: endSignal() });
   },
 };

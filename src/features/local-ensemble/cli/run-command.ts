@@ -1,34 +1,38 @@
-/** `zooscope ensemble --exec`: somebody's own command, such as their tests, on the ensemble that was started for it. */
+/**
+ * Implements `zooscope ensemble --exec`, which runs a user's command, such as a test suite, against the ensemble that
+ * was started for it.
+ */
 
 import { spawn } from 'node:child_process';
-import { killChild } from '../../../platform/processes/windows-command.ts';
+import { killChildProcess } from '../../../platform/processes/windows-command.ts';
 import { signalExitCode } from '../../../app/node/exit-codes.ts';
 
-/** Where the command finds the ensemble. */
+/** The environment variable that passes the connect string to the command. */
 const CONNECT_VARIABLE = 'ZOOKEEPER_CONNECT';
-/** What a shell gives when there is no such command. */
+/** The exit code that shells use for "command not found". */
 const EXIT_NOT_FOUND = 127;
 
 /**
- * Runs a line of the shell, whose input and output are ours.
+ * Runs a shell command line that inherits this process's standard streams.
  *
- * @returns its exit code, as a shell would give it
+ * @returns The command's exit code, as a shell would report it.
  */
-export function runCommand(line: string, connectString: string): Promise<number> {
+export function execWithConnectString(commandLine: string, connectString: string): Promise<number> {
   return new Promise((resolve) => {
-    const child = spawn(line, {
+    const child = spawn(commandLine, {
       shell: true,
       stdio: 'inherit',
       env: { ...process.env, [CONNECT_VARIABLE]: connectString },
     });
-    // A terminal tells SIGINT to the command as well; these two come to this process alone.
-    const passed = (['SIGTERM', 'SIGHUP'] as const).map((name) => [name, (): void => killChild(child, name)] as const);
-    for (const [name, pass] of passed) process.on(name, pass);
-    const end = (code: number): void => {
-      for (const [name, pass] of passed) process.off(name, pass);
+    // The terminal sends SIGINT to the command as well. SIGTERM and SIGHUP reach only this process, so they are
+    // forwarded.
+    const forwarders = (['SIGTERM', 'SIGHUP'] as const).map((name) => [name, (): void => killChildProcess(child, name)] as const);
+    for (const [name, forward] of forwarders) process.on(name, forward);
+    const finish = (code: number): void => {
+      for (const [name, forward] of forwarders) process.off(name, forward);
       resolve(code);
     };
-    child.once('error', () => end(EXIT_NOT_FOUND));
-    child.once('exit', (code, signal) => end(signal === null ? (code ?? EXIT_NOT_FOUND) : signalExitCode(signal)));
+    child.once('error', () => finish(EXIT_NOT_FOUND));
+    child.once('exit', (code, signal) => finish(signal === null ? (code ?? EXIT_NOT_FOUND) : signalExitCode(signal)));
   });
 }

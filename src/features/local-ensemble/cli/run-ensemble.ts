@@ -1,65 +1,68 @@
 /**
- * `zooscope ensemble`: servers of one ensemble in the foreground. In: what was asked for, and a signal to end. Out: one
- * line when a write has succeeded, reports, an exit code.
- * Must hold: no server outlives this process, however it ends; nothing is started where something is in the way.
+ * Runs the servers of `zooscope ensemble` in the foreground, and prints the connect string after the first successful
+ * write. No server outlives this process, however it exits. Nothing is started if the directory or a port is in use.
  */
 
 import { realpath } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { isSystemError } from '../../../core/base/thrown.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
-import { takeInstanceLock } from '../../../platform/files/instance-lock.ts';
-import { checkIds, openEnsembleDirectory, type EnsembleDirectory } from '../node/directory.ts';
-import { startGuard, type GuardCommand, type ProcessGuard } from '../node/guard.ts';
-import { connectStringOf } from '../node/layout.ts';
-import { findRunning } from '../node/running-record.ts';
-import { checkPorts } from '../node/ports.ts';
-import { aborted } from '../../../core/tasks/cancel.ts';
+import { acquireInstanceLock } from '../../../platform/files/instance-lock.ts';
+import { checkMyidFiles, openEnsembleDirectory, type EnsembleDirectory } from '../node/directory.ts';
+import { startProcessGuard, type GuardProcessCommand, type ProcessGuard } from '../node/guard.ts';
+import { formatLocalConnectString } from '../node/layout.ts';
+import { findRunningServer } from '../node/running-record.ts';
+import { checkEnsemblePortsFree } from '../node/ports.ts';
+import { whenAborted } from '../../../core/tasks/cancel.ts';
 import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
 import type { EnsembleCommand } from './command.ts';
-import type { Engine } from '../node/engines.ts';
-import { readConfigFacts } from '../node/read-config.ts';
-import { checkServersByHand, stopCommand } from './by-hand.ts';
-import { plantSample, waitForWrite } from './clients.ts';
-import { runCommand } from './run-command.ts';
-import { endText, jsonLine, peopleLines, startFailure, systemText, usualName } from './launcher-report.ts';
-import { startServers, type ServerEnd, type Servers } from './servers.ts';
+import type { ServerLaunchSpec } from '../node/engines.ts';
+import { readLocalServerConfig } from '../node/read-config.ts';
+import { checkForUnmanagedServers, formatEnsembleStopCommand } from './by-hand.ts';
+import { seedSampleTreeOnServers, waitForWrite } from './clients.ts';
+import { execWithConnectString } from './run-command.ts';
+import { formatUnexpectedServerExit, formatEnsembleReadyJson, formatEnsembleReadyText, formatServerStartFailure, formatDirectoryError, getDefaultEnsembleName } from './launcher-report.ts';
+import { startServerProcesses, type LaunchedServerExit, type ServerProcessGroup } from './servers.ts';
 
 export interface RunEnsembleOptions {
   readonly command: EnsembleCommand;
-  /** Where ensembles are that no directory was named for. */
+  /** The parent directory of ensembles that are started without `--dir`. */
   readonly usualDirectory: string;
-  /** @throws UsageError when something of it is missing */
-  readonly findEngine: () => Promise<Engine>;
-  readonly guard: GuardCommand;
+  /**
+   * Locates the server program.
+   *
+   * @throws UsageError if Java or Apache ZooKeeper is needed but not found.
+   */
+  readonly findEngine: () => Promise<ServerLaunchSpec>;
+  readonly guard: GuardProcessCommand;
   readonly readSample: () => Promise<string>;
   readonly stdout: (line: string) => void;
   readonly stderr: (line: string) => void;
-  /** Ends it. */
+  /** Aborting this signal stops the ensemble. */
   readonly signal: AbortSignal;
-  /** Time to the first write, ms. */
+  /** The time allowed until the first successful write, in milliseconds. */
   readonly startWithinMs?: number;
 }
 
 const EXIT_OK = 0;
 const EXIT_FAILED = 1;
-/** A large tree takes its time to read. */
-const START_WITHIN_MS = 120_000;
+/** The timeout is long because loading a large tree takes time. */
+const START_TIMEOUT_MS = 120_000;
 
 /**
- * Runs until the signal comes or no server is left.
+ * Runs the ensemble until the signal is aborted or all servers have exited.
  *
- * @returns 0 after a clean stop, 1 when the ensemble did not go on, 2 when it could not begin
+ * @returns 0 after a clean stop, 1 if the ensemble failed, or 2 if it could not be started.
  */
-export async function runEnsemble(options: RunEnsembleOptions): Promise<number> {
-  const { command, usualDirectory, stderr } = options;
-  let directory = directoryOf(command, usualDirectory);
+export async function runEnsembleLauncher(options: RunEnsembleOptions): Promise<number> {
+  const { command, usualDirectory: defaultRoot, stderr } = options;
+  let directory = resolveEnsembleDirectory(command, defaultRoot);
   const stop = new AbortController();
   const signal = AbortSignal.any([options.signal, stop.signal]);
   try {
     const engine = await options.findEngine();
-    for (const clause of engine.passedOver ?? []) stderr(`zooscope: ${clause}\n`);
-    const lock = await takeInstanceLock(directory, () => stop.abort());
+    for (const warning of engine.warnings ?? []) stderr(`zooscope: ${warning}\n`);
+    const lock = await acquireInstanceLock(directory, () => stop.abort());
     if (lock === null)
       throw new UsageError(
         'AlreadyRunning',
@@ -67,54 +70,58 @@ export async function runEnsemble(options: RunEnsembleOptions): Promise<number> 
       );
     try {
       directory = await realpath(directory);
-      return await inDirectory(directory, engine, { ...options, signal });
+      return await launchInDirectory(directory, engine, { ...options, signal });
     } finally {
       await lock.release();
     }
   } catch (error) {
     if (!(error instanceof UsageError) && !isSystemError(error)) throw error;
-    const text = error instanceof UsageError ? error.message : systemText(directory, error);
+    const text = error instanceof UsageError ? error.message : formatDirectoryError(directory, error);
     stderr(`zooscope: ${text.replace(/\s*\n\s*/g, ' ')}\n`);
     return error instanceof UsageError && error.code === 'NoQuorum' ? EXIT_FAILED : EXIT_USAGE;
   }
 }
 
-/** Where the ensemble is, or is to be: absolute. */
-export function directoryOf({ dir, servers, observers }: EnsembleCommand, usualDirectory: string): string {
-  return resolve(dir ?? join(usualDirectory, usualName({ servers: servers ?? 3, observers: observers ?? 0 })));
+/** Returns the absolute path of the ensemble's directory, which may not exist yet. */
+export function resolveEnsembleDirectory({ dir, servers, observers }: EnsembleCommand, defaultRoot: string): string {
+  return resolve(dir ?? join(defaultRoot, getDefaultEnsembleName({ servers: servers ?? 3, observers: observers ?? 0 })));
 }
 
-async function inDirectory(directory: string, engine: Engine, options: RunEnsembleOptions): Promise<number> {
+async function launchInDirectory(directory: string, engine: ServerLaunchSpec, options: RunEnsembleOptions): Promise<number> {
   const { command, stderr } = options;
-  const opened = await openEnsembleDirectory({ directory, ...command, readConfig: readConfigFacts });
-  const guard = startGuard(options.guard, directory, () => {
+  const opened = await openEnsembleDirectory({ directory, ...command, readConfig: readLocalServerConfig });
+  const guard = startProcessGuard(options.guard, directory, () => {
     stderr(
       'zooscope: the process that ends the servers when this one is killed could not be started: then they would go on\n',
     );
   });
   try {
-    // What was made a moment ago nobody can have servers in.
+    // A newly created ensemble cannot have servers from an earlier run.
     if (!opened.fresh && !(await guard.alone)) {
       throw new UsageError(
         'AlreadyRunning',
         `${directory}: servers of an earlier run are still ending; try again in a moment`,
       );
     }
-    await checkLeft(opened);
-    if (!opened.fresh) await checkIds(opened.places);
-    await checkServersByHand(directory, opened.places);
-    await checkPorts(opened.places);
+    await checkForServersLeftByApp(opened);
+    if (!opened.fresh) await checkMyidFiles(opened.places);
+    await checkForUnmanagedServers(directory, opened.places);
+    await checkEnsemblePortsFree(opened.places);
     await opened.write();
-    return await new Launch(directory, opened, engine, guard, options).run();
+    return await new EnsembleLaunch(directory, opened, engine, guard, options).run();
   } finally {
     await guard.release();
   }
 }
 
-/** The app may have left its servers running. @throws UsageError AlreadyRunning */
-async function checkLeft({ places }: EnsembleDirectory): Promise<void> {
+/**
+ * Checks for servers that the desktop app left running.
+ *
+ * @throws UsageError with code AlreadyRunning if there is one.
+ */
+async function checkForServersLeftByApp({ places }: EnsembleDirectory): Promise<void> {
   for (const { id, configFile } of places) {
-    const found = await findRunning(configFile);
+    const found = await findRunningServer(configFile);
     if (found !== null)
       throw new UsageError(
         'AlreadyRunning',
@@ -123,26 +130,26 @@ async function checkLeft({ places }: EnsembleDirectory): Promise<void> {
   }
 }
 
-/** Servers from their start to the end of the last one. */
-class Launch {
+/** Manages the servers of one launch, from their start until the last one has exited. */
+class EnsembleLaunch {
   readonly #directory: string;
   readonly #opened: EnsembleDirectory;
-  readonly #engine: Engine;
+  readonly #engine: ServerLaunchSpec;
   readonly #options: RunEnsembleOptions;
-  readonly #servers: Servers;
-  /** Comes when one ends before the ensemble works, and when the whole is to end. */
-  readonly #givesUp = new AbortController();
+  readonly #servers: ServerProcessGroup;
+  /** Aborted when a server exits before the ensemble is ready, or when the launcher is asked to stop. */
+  readonly #startAbort = new AbortController();
   #state: 'starting' | 'works' | 'stopping' = 'starting';
-  #firstEnd: ServerEnd | null = null;
-  #tellNoneLeft: () => void = () => undefined;
-  readonly #noneLeft = new Promise<void>((resolve) => {
-    this.#tellNoneLeft = resolve;
+  #firstExit: LaunchedServerExit | null = null;
+  #resolveAllExited: () => void = () => undefined;
+  readonly #allExited = new Promise<void>((resolve) => {
+    this.#resolveAllExited = resolve;
   });
 
   constructor(
     directory: string,
     opened: EnsembleDirectory,
-    engine: Engine,
+    engine: ServerLaunchSpec,
     guard: ProcessGuard,
     options: RunEnsembleOptions,
   ) {
@@ -150,24 +157,24 @@ class Launch {
     this.#opened = opened;
     this.#engine = engine;
     this.#options = options;
-    const listenWithinMs = options.startWithinMs ?? START_WITHIN_MS;
-    this.#servers = startServers(opened.places, { engine, guard, listenWithinMs, onEnd: (end) => this.#ended(end) });
+    const listenWithinMs = options.startWithinMs ?? START_TIMEOUT_MS;
+    this.#servers = startServerProcesses(opened.places, { engine, guard, listenWithinMs, onExit: (serverExit) => this.#onServerExit(serverExit) });
   }
 
   async run(): Promise<number> {
     const { signal } = this.#options;
-    const stop = (): void => this.#givesUp.abort();
+    const stop = (): void => this.#startAbort.abort();
     signal.addEventListener('abort', stop, { once: true });
     if (signal.aborted) stop();
     try {
       await this.#start();
       const { mode } = this.#options.command;
-      if (mode?.kind === 'exec') return await runCommand(mode.line, connectStringOf(this.#opened.places));
-      this.#tellReady();
-      await Promise.race([aborted(signal), this.#noneLeft]);
+      if (mode?.kind === 'exec') return await execWithConnectString(mode.line, formatLocalConnectString(this.#opened.places));
+      this.#reportReady();
+      await Promise.race([whenAborted(signal), this.#allExited]);
       return signal.aborted ? EXIT_OK : EXIT_FAILED;
     } catch (error) {
-      if (this.#firstEnd !== null) return this.#failedStart(this.#firstEnd);
+      if (this.#firstExit !== null) return this.#reportStartFailure(this.#firstExit);
       if (signal.aborted) return EXIT_OK;
       throw error;
     } finally {
@@ -178,60 +185,64 @@ class Launch {
   }
 
   async #start(): Promise<void> {
-    const { command, startWithinMs = START_WITHIN_MS } = this.#options;
+    const { command, startWithinMs = START_TIMEOUT_MS } = this.#options;
     const { places } = this.#opened;
-    const { signal } = this.#givesUp;
-    await untilAborted(signal, Promise.all([this.#servers.listening(), waitForWrite(places, startWithinMs, signal)]));
-    if (command.sample) await untilAborted(signal, this.#plant());
+    const { signal } = this.#startAbort;
+    await raceWithAbort(signal, Promise.all([this.#servers.waitUntilListening(), waitForWrite(places, startWithinMs, signal)]));
+    if (command.sample) await raceWithAbort(signal, this.#seedSampleTree());
     signal.throwIfAborted();
     this.#state = 'works';
   }
 
-  async #plant(): Promise<void> {
+  async #seedSampleTree(): Promise<void> {
     const { readSample, stderr } = this.#options;
     try {
-      const planted = await plantSample(this.#opened.places, await readSample());
-      if (!planted) stderr('zooscope: the sample tree was planted before\n');
+      const wasCreated = await seedSampleTreeOnServers(this.#opened.places, await readSample());
+      if (!wasCreated) stderr('zooscope: the sample tree was planted before\n');
     } catch (error) {
-      if (!(error instanceof ZooError) || this.#givesUp.signal.aborted) throw error;
+      if (!(error instanceof ZooError) || this.#startAbort.signal.aborted) throw error;
       stderr(`zooscope: the sample tree could not be planted: ${error.message}\n`);
     }
   }
 
-  #tellReady(): void {
+  #reportReady(): void {
     const { command, stdout, stderr } = this.#options;
     const { shape, places } = this.#opened;
     if (command.json) {
-      stdout(jsonLine(this.#servers, this.#engine.name));
+      stdout(formatEnsembleReadyJson(this.#servers, this.#engine.name));
       return;
     }
-    const howToStop = command.mode?.kind === 'detach' ? stopCommand(this.#directory) : 'Ctrl-C';
-    stderr(peopleLines(this.#servers, shape, this.#engine.name, this.#directory, howToStop));
-    stdout(`${connectStringOf(places)}\n`);
+    const howToStop = command.mode?.kind === 'detach' ? formatEnsembleStopCommand(this.#directory) : 'Ctrl-C';
+    stderr(formatEnsembleReadyText(this.#servers, shape, this.#engine.name, this.#directory, howToStop));
+    stdout(`${formatLocalConnectString(places)}\n`);
   }
 
-  #ended(end: ServerEnd): void {
+  #onServerExit(serverExit: LaunchedServerExit): void {
     if (this.#state === 'stopping' || this.#options.signal.aborted) return;
     if (this.#state === 'starting') {
-      this.#firstEnd ??= end;
-      this.#givesUp.abort();
+      this.#firstExit ??= serverExit;
+      this.#startAbort.abort();
       return;
     }
-    this.#options.stderr(`zooscope: ${endText(end, this.#servers, this.#opened.shape)}\n`);
-    if (this.#servers.running() === 0) this.#tellNoneLeft();
+    this.#options.stderr(`zooscope: ${formatUnexpectedServerExit(serverExit, this.#servers, this.#opened.shape)}\n`);
+    if (this.#servers.countRunning() === 0) this.#resolveAllExited();
   }
 
-  #failedStart(end: ServerEnd): number {
-    this.#options.stderr(`zooscope: ${startFailure(end)}\n`);
-    return end.exit.code === EXIT_USAGE ? EXIT_USAGE : EXIT_FAILED;
+  #reportStartFailure(serverExit: LaunchedServerExit): number {
+    this.#options.stderr(`zooscope: ${formatServerStartFailure(serverExit)}\n`);
+    return serverExit.exit.code === EXIT_USAGE ? EXIT_USAGE : EXIT_FAILED;
   }
 }
 
-/** The work's result. @throws the signal's reason, should it come first */
-async function untilAborted<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
-  // Both may fail; what fails second is of no interest.
+/**
+ * Returns the result of `work`.
+ *
+ * @throws The signal's reason if the signal is aborted first.
+ */
+async function raceWithAbort<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
+  // If `work` rejects after the abort, ignore that error instead of leaving the rejection unhandled.
   work.catch(() => undefined);
-  await Promise.race([work, aborted(signal)]);
+  await Promise.race([work, whenAborted(signal)]);
   signal.throwIfAborted();
   return work;
 }

@@ -1,74 +1,77 @@
 /**
- * The processes of an ensemble: started, watched, stopped. In: where each server is and how the engine starts it. Out:
- * their numbers, and the end of each as it comes. Must hold: every process is known to the guard before it can do anything.
+ * Starts, monitors and stops the server processes of an ensemble. Each process is registered with the guard before it
+ * is allowed to run.
  */
 
 import {
   ProcessFailedError,
   spawnServerProcess,
-  type ProcessExit,
-  type StartedProcess,
+  type ServerProcessExit,
+  type SpawnedServerProcess,
 } from '../../../platform/processes/node-processes.ts';
 import type { ProcessGuard } from '../node/guard.ts';
-import type { ServerPlace } from '../node/layout.ts';
-import type { Engine } from '../node/engines.ts';
+import type { LocalServerLayout } from '../node/layout.ts';
+import type { ServerLaunchSpec } from '../node/engines.ts';
 
-export interface RunningServer {
-  readonly place: ServerPlace;
+export interface LaunchedServer {
+  readonly place: LocalServerLayout;
   readonly pid: number;
 }
 
-export interface ServerEnd {
-  readonly place: ServerPlace;
+export interface LaunchedServerExit {
+  readonly place: LocalServerLayout;
   readonly pid: number;
-  readonly exit: ProcessExit;
+  readonly exit: ServerProcessExit;
 }
 
-export interface Servers {
-  readonly all: readonly RunningServer[];
-  /** How many of those that vote run. */
-  voters(): number;
-  running(): number;
-  /** Resolves when each accepts connections of clients, which is when it has read its data; also when one ended. */
-  listening(): Promise<void>;
+export interface ServerProcessGroup {
+  readonly all: readonly LaunchedServer[];
+  /** Returns the number of voting servers that are running. */
+  countRunningVoters(): number;
+  countRunning(): number;
+  /**
+   * Resolves when every server has either exited or started to accept client connections. A server accepts connections
+   * after it has loaded its data.
+   */
+  waitUntilListening(): Promise<void>;
   stop(): Promise<void>;
 }
 
-export interface ServersOptions {
-  readonly engine: Engine;
+export interface StartServersOptions {
+  readonly engine: ServerLaunchSpec;
   readonly guard: ProcessGuard;
   readonly listenWithinMs: number;
-  /** Each once, in the order in which they end; also of those that `stop` ends. */
-  readonly onEnd: (end: ServerEnd) => void;
+  /** Called once for each server that exits, in the order of the exits. This includes servers ended by `stop`. */
+  readonly onExit: (end: LaunchedServerExit) => void;
 }
 
-/** Starts them all. */
-export function startServers(places: readonly ServerPlace[], options: ServersOptions): Servers {
-  const live = new Map<number, StartedProcess>();
-  const all = places.map((place) => start(place, live, options));
+/** Starts one process for each server. */
+export function startServerProcesses(servers: readonly LocalServerLayout[], options: StartServersOptions): ServerProcessGroup {
+  const runningById = new Map<number, SpawnedServerProcess>();
+  const all = servers.map((place) => startServer(place, runningById, options));
   return {
     all: all.map(({ place, process }) => ({ place, pid: process.pid })),
-    voters: () => places.filter(({ id, observer }) => !observer && live.has(id)).length,
-    running: () => live.size,
-    async listening() {
-      await Promise.all(all.map(({ process }) => process.listening().catch(onlyFailed)));
+    countRunningVoters: () => servers.filter(({ id, observer }) => !observer && runningById.has(id)).length,
+    countRunning: () => runningById.size,
+    async waitUntilListening() {
+      await Promise.all(all.map(({ process }) => process.waitUntilListening().catch(ignoreProcessFailure)));
     },
     async stop() {
-      await Promise.all([...live.values()].map((process) => process.stop()));
+      await Promise.all([...runningById.values()].map((process) => process.stop()));
     },
   };
 }
 
-function start(
-  place: ServerPlace,
-  live: Map<number, StartedProcess>,
-  options: ServersOptions,
-): { place: ServerPlace; process: StartedProcess } {
-  const { engine, guard, listenWithinMs, onEnd } = options;
+function startServer(
+  place: LocalServerLayout,
+  runningById: Map<number, SpawnedServerProcess>,
+  options: StartServersOptions,
+): { place: LocalServerLayout; process: SpawnedServerProcess } {
+  const { engine, guard, listenWithinMs, onExit } = options;
   const process = spawnServerProcess(
     {
       command: engine.command,
-      args: engine.argsFor(place.configFile),
+      args: engine.buildArgs(place.configFile),
       env: engine.env ?? {},
       cwd: place.directory,
       logFile: place.logFile,
@@ -78,17 +81,17 @@ function start(
     },
     (exit) => {
       guard.remove(process.pid);
-      live.delete(place.id);
-      onEnd({ place, pid: process.pid, exit });
+      runningById.delete(place.id);
+      onExit({ place, pid: process.pid, exit });
     },
   );
   guard.add(process.pid);
-  if (engine.waitsForLine) process.tell('go');
-  live.set(place.id, process);
+  if (engine.waitsForLine) process.writeLine('go');
+  runningById.set(place.id, process);
   return { place, process };
 }
 
-/** Its end is told where all ends are. */
-function onlyFailed(error: unknown): void {
+/** Ignores ProcessFailedError, because the exit is already reported through the exit callback. */
+function ignoreProcessFailure(error: unknown): void {
   if (!(error instanceof ProcessFailedError)) throw error;
 }

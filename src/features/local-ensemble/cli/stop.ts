@@ -1,64 +1,70 @@
-/** `zooscope ensemble --stop`: ends the launcher of a directory, and with it every server; then those started by hand. */
+/**
+ * Implements `zooscope ensemble --stop`. It stops the launcher of a directory, which stops its servers, and then any
+ * servers that were started manually.
+ */
 
 import { existsSync } from 'node:fs';
 import { realpath } from 'node:fs/promises';
 import { UsageError } from '../../../core/model/errors.ts';
-import { askHolderToStop } from '../../../platform/files/instance-lock.ts';
+import { requestLockHolderStop } from '../../../platform/files/instance-lock.ts';
 import { openEnsembleDirectory } from '../node/directory.ts';
-import type { ServerPlace } from '../node/layout.ts';
-import { findRunning } from '../node/running-record.ts';
+import type { LocalServerLayout } from '../node/layout.ts';
+import { findRunningServer } from '../node/running-record.ts';
 import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
-import { readConfigFacts } from '../node/read-config.ts';
-import { serversThatRun } from './by-hand.ts';
+import { readLocalServerConfig } from '../node/read-config.ts';
+import { findRunningServers } from './by-hand.ts';
 
 const EXIT_OK = 0;
 const EXIT_FAILED = 1;
 
 /**
- * Waits until the servers have ended.
+ * Stops the ensemble and waits until its servers have exited.
  *
- * @returns 0 also when nothing ran, as it is called to make sure of that; 1 when something does not end on request; 2
- *   when there is no such directory
+ * @returns 0 if no server is running afterwards, even if none was running before. 1 if a process did not stop. 2 if the
+ *   directory does not exist.
  */
-export async function stopEnsemble(directory: string, stderr: (line: string) => void): Promise<number> {
-  const tell = (line: string): void => stderr(`zooscope: ${line}\n`);
+export async function stopLocalEnsemble(directory: string, stderr: (line: string) => void): Promise<number> {
+  const print = (line: string): void => stderr(`zooscope: ${line}\n`);
   if (!existsSync(directory)) {
-    tell(`there is no ensemble in ${directory}: name its directory with --dir`);
+    print(`there is no ensemble in ${directory}: name its directory with --dir`);
     return EXIT_USAGE;
   }
-  const launcher = await askHolderToStop(directory);
+  const launcher = await requestLockHolderStop(directory);
   if (launcher === 'deaf') {
-    tell(`${directory} is held by a launcher that does not end on request: end its process`);
+    print(`${directory} is held by a launcher that does not end on request: end its process`);
     return EXIT_FAILED;
   }
-  let ended = launcher === 'stopped' ? 1 : 0;
-  const places = await placesIn(directory);
-  for (const { id, configFile, dataDir } of places) {
-    if ((await findRunning(configFile)) !== null) {
-      tell(`server ${id} is run by the app: stop it there`);
+  let stoppedCount = launcher === 'stopped' ? 1 : 0;
+  const servers = await readServers(directory);
+  for (const { id, configFile, dataDir } of servers) {
+    if ((await findRunningServer(configFile)) !== null) {
+      print(`server ${id} is run by the app: stop it there`);
       return EXIT_FAILED;
     }
-    if (existsSync(dataDir) && (await askHolderToStop(dataDir)) === 'stopped') ended++;
+    if (existsSync(dataDir) && (await requestLockHolderStop(dataDir)) === 'stopped') stoppedCount++;
   }
-  const left = await serversThatRun(places);
-  for (const { id, clientPort } of left)
-    tell(
+  const stillRunning = await findRunningServers(servers);
+  for (const { id, clientPort } of stillRunning)
+    print(
       `server ${id} on port ${clientPort} was started by another program and does not end on request: end its process`,
     );
-  if (left.length > 0) return EXIT_FAILED;
-  if (ended === 0) tell(`nothing runs in ${directory}`);
+  if (stillRunning.length > 0) return EXIT_FAILED;
+  if (stoppedCount === 0) print(`nothing runs in ${directory}`);
   return EXIT_OK;
 }
 
-/** None where there is no ensemble, or one that cannot be read: then nothing of it runs by these files. */
-async function placesIn(directory: string): Promise<readonly ServerPlace[]> {
+/**
+ * Returns the servers configured in the directory. The list is empty if the directory has no readable ensemble, because
+ * no server can then be running from it.
+ */
+async function readServers(directory: string): Promise<readonly LocalServerLayout[]> {
   try {
     const opened = await openEnsembleDirectory({
       directory: await realpath(directory),
       servers: null,
       observers: null,
       clientPort: null,
-      readConfig: readConfigFacts,
+      readConfig: readLocalServerConfig,
     });
     return opened.fresh ? [] : opened.places;
   } catch (error) {

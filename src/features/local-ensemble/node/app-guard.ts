@@ -1,48 +1,48 @@
 /**
- * The one guard of the app: it ends the servers that are to end with the app when the app cannot, killed or crashed. In:
- * the servers that run, and which of them stay. Must hold: one that stays is never told to it.
+ * The app's single guard process, which stops local servers if the app is killed or crashes. Servers that should
+ * outlive the app are never registered with the guard.
  */
 
-import { startGuard, type GuardCommand, type ProcessGuard } from './guard.ts';
+import { startProcessGuard, type GuardProcessCommand, type ProcessGuard } from './guard.ts';
 
-export interface AppGuard {
-  /** Started by the app a moment ago, or found; `stays` may change. */
-  add(pid: number, stays: boolean): void;
-  setStays(pid: number, stays: boolean): void;
-  /** It has ended. */
+export interface AppProcessGuard {
+  /** Tracks a server that the app has just started or found running. `outlivesApp` can be changed later. */
+  add(pid: number, outlivesApp: boolean): void;
+  setOutlivesApp(pid: number, outlivesApp: boolean): void;
+  /** Stops tracking a process that has exited. */
   remove(pid: number): void;
-  /** Resolves when the guard of an earlier app, which may still be ending servers, is gone. */
-  alone(): Promise<void>;
-  /** Ends those that do not stay. */
+  /** Resolves when the guard of an earlier app instance has exited. That guard may still be stopping servers. */
+  waitForPreviousGuard(): Promise<void>;
+  /** Stops the servers that should not outlive the app. */
   close(): Promise<void>;
 }
 
 /**
- * A guard that is started when there is something to guard.
+ * Creates a guard whose process is started only when it is first needed.
  *
- * @param directory holds its lock; one for each home of the app
- * @param onLost called when the guard was killed again and again
+ * @param directory The directory that holds the guard's lock. There is one for each app data directory.
+ * @param onLost Called if the guard process was killed too often to be restarted.
  */
-export function createAppGuard(command: GuardCommand, directory: string, onLost: () => void): AppGuard {
+export function createAppProcessGuard(command: GuardProcessCommand, directory: string, onLost: () => void): AppProcessGuard {
   let guard: ProcessGuard | null = null;
   const guarded = new Set<number>();
-  const started = (): ProcessGuard => (guard ??= startGuard(command, directory, onLost));
-  const setStays = (pid: number, stays: boolean): void => {
-    if (stays === !guarded.has(pid)) return;
-    if (stays) {
+  const ensureStarted = (): ProcessGuard => (guard ??= startProcessGuard(command, directory, onLost));
+  const setOutlivesApp = (pid: number, outlivesApp: boolean): void => {
+    if (outlivesApp === !guarded.has(pid)) return;
+    if (outlivesApp) {
       guarded.delete(pid);
       guard?.remove(pid);
     } else {
       guarded.add(pid);
-      started().add(pid);
+      ensureStarted().add(pid);
     }
   };
   return {
-    add: setStays,
-    setStays,
-    remove: (pid) => setStays(pid, true),
-    async alone() {
-      await started().alone;
+    add: setOutlivesApp,
+    setOutlivesApp,
+    remove: (pid) => setOutlivesApp(pid, true),
+    async waitForPreviousGuard() {
+      await ensureStarted().alone;
     },
     async close() {
       const last = guard;

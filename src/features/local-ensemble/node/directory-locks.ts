@@ -1,34 +1,42 @@
-/** One lock for each directory, held as long as one of its servers is known to run. The launcher holds the same one. */
+/**
+ * Holds one lock for each ensemble directory while any of its servers is known to be running. The CLI launcher uses the
+ * same lock.
+ */
 
 import { join } from 'node:path';
 import { errorMessage } from '../../../core/base/thrown.ts';
-import { takeInstanceLock } from '../../../platform/files/instance-lock.ts';
-import { failed } from './places.ts';
+import { acquireInstanceLock } from '../../../platform/files/instance-lock.ts';
+import { createLocalServerError } from './places.ts';
 
-export interface DirectoryLocks {
-  /** @returns lets go, once however often it is called @throws UsageError LocalServerFailed when another process has it */
-  take(dir: string): Promise<() => void>;
-  /** Resolves when what was let go of last is free for others. */
-  idle(dir: string): Promise<void>;
+export interface EnsembleDirectoryLocks {
+  /**
+   * Acquires the lock of a directory.
+   *
+   * @returns An idempotent function that releases the lock.
+   * @throws UsageError with code LocalServerFailed if another process holds the lock.
+   */
+  acquire(dir: string): Promise<() => void>;
+  /** Resolves when a pending release of the directory's lock has finished, so that other processes can acquire it. */
+  waitForRelease(dir: string): Promise<void>;
 }
 
-/** The locks of this process. */
-export function createDirectoryLocks(): DirectoryLocks {
-  const held = new Map<string, { users: number; readonly lock: ReturnType<typeof takeInstanceLock> }>();
+/** Creates the reference-counted directory locks of this process. */
+export function createEnsembleDirectoryLocks(): EnsembleDirectoryLocks {
+  const locks = new Map<string, { users: number; readonly lock: ReturnType<typeof acquireInstanceLock> }>();
   const releasing = new Map<string, Promise<void>>();
   return {
-    idle: async (dir) => releasing.get(dir),
-    async take(dir) {
+    waitForRelease: async (dir) => releasing.get(dir),
+    async acquire(dir) {
       await releasing.get(dir);
-      const entry = held.get(dir) ?? { users: 0, lock: takeInstanceLock(join(dir, '.guard')) };
-      held.set(dir, entry);
+      const entry = locks.get(dir) ?? { users: 0, lock: acquireInstanceLock(join(dir, '.guard')) };
+      locks.set(dir, entry);
       entry.users++;
-      let over = false;
+      let isReleased = false;
       const release = (): void => {
-        if (over) return;
-        over = true;
+        if (isReleased) return;
+        isReleased = true;
         if (--entry.users > 0) return;
-        held.delete(dir);
+        locks.delete(dir);
         const done = entry.lock
           .then(
             (lock) => lock?.release(),
@@ -39,11 +47,11 @@ export function createDirectoryLocks(): DirectoryLocks {
       };
       const lock = await entry.lock.catch((error: unknown) => {
         release();
-        throw failed(`${dir} cannot be written: ${errorMessage(error)}`);
+        throw createLocalServerError(`${dir} cannot be written: ${errorMessage(error)}`);
       });
       if (lock !== null) return release;
       release();
-      throw failed(`the servers in ${dir} are run by another program (zooscope ensemble?)`);
+      throw createLocalServerError(`the servers in ${dir} are run by another program (zooscope ensemble?)`);
     },
   };
 }

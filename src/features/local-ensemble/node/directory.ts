@@ -1,99 +1,114 @@
 /**
- * The directory of a local ensemble: made where there is none, else read. In: what was asked for, and what each zoo.cfg
- * says. Out: the servers. Must hold: nothing that holds data is written over, and a directory of another kind is
- * left as it is.
+ * Creates or reads the directory of a local ensemble. Files that hold data are never overwritten, and a directory that
+ * does not contain an ensemble is left unchanged.
  */
 
 import { existsSync } from 'node:fs';
 import { readdir, rm, writeFile } from 'node:fs/promises';
 import { isAbsolute, join, resolve } from 'node:path';
 import { UsageError } from '../../../core/model/errors.ts';
-import { makeDirectory } from '../../../platform/files/make-directory.ts';
-import { replaceFile } from '../../../platform/files/node-store.ts';
-import { changeTextFile, readTextFile } from '../../../platform/files/text-files.ts';
+import { makeDirectoryRecursive } from '../../../platform/files/make-directory.ts';
+import { replaceFileAtomically } from '../../../platform/files/node-store.ts';
+import { updateTextFile, readTextFile } from '../../../platform/files/text-files.ts';
 import {
-  idOfName,
-  pathsOf,
-  propertyValue,
-  shapeText,
-  zooCfgText,
-  type EnsembleShape,
+  parseServerDirectoryId,
+  getLocalServerPaths,
+  escapePathForProperties,
+  formatEnsembleSize,
+  formatLocalZooCfg,
+  type EnsembleSize,
   type PeerPorts,
-  type ServerPlace,
+  type LocalServerLayout,
 } from './layout.ts';
-import { freePorts, freePortsInRow } from './ports.ts';
+import { findFreePorts, findConsecutiveFreePorts } from './ports.ts';
 
-/** What a zoo.cfg, with its dynamic file, says. */
-export interface ConfigFacts {
+/** The settings read from a zoo.cfg and its dynamic configuration file. */
+export interface ParsedZooCfg {
   readonly dataDir: string;
-  /** null: it does not say; then the server's own line may. */
+  /** Null if `clientPort` is not set. The server's own `server.N` line may then specify the port. */
   readonly clientPort: number | null;
-  /** By id; empty: the server stands alone. */
-  readonly members: ReadonlyMap<number, MemberFacts>;
+  /** The members by server id. Empty for a standalone server. */
+  readonly members: ReadonlyMap<number, EnsembleMemberConfig>;
 }
 
-export interface MemberFacts extends PeerPorts {
+export interface EnsembleMemberConfig extends PeerPorts {
   readonly observer: boolean;
   readonly clientPort: number | null;
 }
 
-export interface DirectoryRequest {
-  /** Absolute. */
+export interface OpenEnsembleDirectoryOptions {
+  /** An absolute path. */
   readonly directory: string;
-  /** null, each: what the directory holds, or the default. */
+  /**
+   * For `servers` and `observers`, null means the number that the directory already has, or the default for a new
+   * directory.
+   */
   readonly servers: number | null;
   readonly observers: number | null;
-  /** The first; 0 for any that are free, null for what the directory says, or the default. */
+  /**
+   * The client port of the first server. 0 selects free ports. Null means the port in the existing configuration, or
+   * the default.
+   */
   readonly clientPort: number | null;
-  /** @throws UsageError naming what is wrong in the file */
-  readonly readConfig: (file: string) => Promise<ConfigFacts>;
+  /**
+   * Reads a zoo.cfg.
+   *
+   * @throws UsageError if the file is invalid.
+   */
+  readonly readConfig: (file: string) => Promise<ParsedZooCfg>;
 }
 
 export interface EnsembleDirectory {
-  readonly shape: EnsembleShape;
-  /** By id. */
-  readonly places: readonly ServerPlace[];
-  /** Whether there was no ensemble in it before. */
+  readonly shape: EnsembleSize;
+  /** The servers, sorted by id. */
+  readonly places: readonly LocalServerLayout[];
+  /** True if the directory did not contain an ensemble before. */
   readonly fresh: boolean;
-  /** Writes what is not there yet, or what is to change. @throws the system's error */
+  /**
+   * Writes the files that are missing or need to change.
+   *
+   * @throws The file system's error if a write fails.
+   */
   write(): Promise<void>;
 }
 
-const SHAPE_DEFAULT: EnsembleShape = { servers: 3, observers: 0 };
-const CLIENT_PORT_DEFAULT = 2181;
+const DEFAULT_SIZE: EnsembleSize = { servers: 3, observers: 0 };
+const DEFAULT_CLIENT_PORT = 2181;
 const CLIENT_PORT_LINE = /^[ \t\f]*clientPort[ \t\f]*[=: \t\f].*$/m;
-/** Names that do not make a directory somebody else's. */
-const NOT_CONTENT = /^\.|^(instance\.sock|launcher\.log|lost\+found)$/;
-/** What a server's directory has before its first start. */
-const BEFORE_START = new Set(['zoo.cfg', 'data', 'server.log']);
+/** Matches the file names that are ignored when deciding whether a directory has unrelated content. */
+const IGNORED_NAME_PATTERN = /^\.|^(instance\.sock|launcher\.log|lost\+found)$/;
+/** The entries that a server's directory can have before the server has ever run. */
+const FILES_BEFORE_FIRST_START = new Set(['zoo.cfg', 'data', 'server.log']);
 
 /**
- * Opens the directory, which is made if it is not there. Nothing else is written before `write`.
+ * Opens an ensemble directory, and creates the directory if it is missing. Nothing else is written until `write` is
+ * called.
  *
- * @throws UsageError EnsembleDirectory, one line; the system's error when something cannot be read or written
+ * @throws UsageError with code EnsembleDirectory if the content is not a matching ensemble.
+ * @throws The file system's error if a file cannot be read or written.
  */
-export async function openEnsembleDirectory(request: DirectoryRequest): Promise<EnsembleDirectory> {
-  const { directory } = request;
-  await makeDirectory(directory, 0o700);
-  const names = (await readdir(directory)).filter((name) => !NOT_CONTENT.test(name));
-  const others = names.filter((name) => idOfName(name) === null);
+export async function openEnsembleDirectory(options: OpenEnsembleDirectoryOptions): Promise<EnsembleDirectory> {
+  const { directory } = options;
+  await makeDirectoryRecursive(directory, 0o700);
+  const names = (await readdir(directory)).filter((name) => !IGNORED_NAME_PATTERN.test(name));
+  const others = names.filter((name) => parseServerDirectoryId(name) === null);
   const ids = names
-    .map(idOfName)
+    .map(parseServerDirectoryId)
     .filter((id) => id !== null)
     .sort((a, b) => a - b);
   if (ids.length === 0) {
     if (others.length > 0)
-      throw refused(
-        `${directory} holds other things (${others.slice(0, 3).join(', ')}) and no ensemble: choose an empty or a new directory${ofOneServer(directory, others)}`,
+      throw createDirectoryError(
+        `${directory} holds other things (${others.slice(0, 3).join(', ')}) and no ensemble: choose an empty or a new directory${formatSingleServerHint(directory, others)}`,
       );
-    return make(request);
+    return planNewEnsemble(options);
   }
-  if (await wasNeverStarted(directory, ids)) return make(request, ids);
-  return takeUp(request, ids);
+  if (await wasCreationInterrupted(directory, ids)) return planNewEnsemble(options, ids);
+  return openExistingEnsemble(options, ids);
 }
 
-/** Somebody wants to run what Apache's server, or ours, has left there. */
-function ofOneServer(directory: string, names: readonly string[]): string {
+/** Returns a hint to use `zooscope server` if the directory holds the configuration or the data of a single server. */
+function formatSingleServerHint(directory: string, names: readonly string[]): string {
   const file = [...names, join('conf', 'zoo.cfg')].find(
     (name) => name.endsWith('.cfg') && existsSync(join(directory, name)),
   );
@@ -101,157 +116,161 @@ function ofOneServer(directory: string, names: readonly string[]): string {
   if (file !== undefined)
     return `. One server with its own configuration is started by: zooscope server ${/[\s&()]/.test(path) ? `"${path}"` : path}`;
   return names.includes('version-2')
-    ? `. The data of one server are served by: zooscope server zoo.cfg, with dataDir=${propertyValue(directory)} in zoo.cfg`
+    ? `. The data of one server are served by: zooscope server zoo.cfg, with dataDir=${escapePathForProperties(directory)} in zoo.cfg`
     : '';
 }
 
-function refused(message: string): UsageError {
+function createDirectoryError(message: string): UsageError {
   return new UsageError('EnsembleDirectory', message);
 }
 
-/** Its making was cut short: a configuration is missing, and there is nothing but what the making itself writes. */
-async function wasNeverStarted(directory: string, ids: readonly number[]): Promise<boolean> {
-  let whole = true;
+/**
+ * Returns whether the creation of the ensemble was interrupted: a zoo.cfg is missing, and there are only the files that
+ * the creation itself writes.
+ */
+async function wasCreationInterrupted(directory: string, ids: readonly number[]): Promise<boolean> {
+  let isComplete = true;
   for (const id of ids) {
-    const { directory: own, dataDir } = pathsOf(directory, id);
+    const { directory: own, dataDir } = getLocalServerPaths(directory, id);
     const names = await readdir(own);
-    whole &&= names.includes('zoo.cfg');
+    isComplete &&= names.includes('zoo.cfg');
     const inData = names.includes('data') ? await readdir(dataDir) : [];
     if (
-      names.some((name) => !BEFORE_START.has(name) && !name.startsWith('zoo.cfg.new-')) ||
+      names.some((name) => !FILES_BEFORE_FIRST_START.has(name) && !name.startsWith('zoo.cfg.new-')) ||
       inData.some((name) => name !== 'myid')
     )
       return false;
   }
-  return !whole || !ids.includes(1);
+  return !isComplete || !ids.includes(1);
 }
 
-/** @param leftovers servers whose making was cut short */
-async function make(
-  { directory, servers, observers, clientPort }: DirectoryRequest,
+/** @param leftovers The ids of servers left by an interrupted creation. Their directories are deleted. */
+async function planNewEnsemble(
+  { directory, servers, observers, clientPort }: OpenEnsembleDirectoryOptions,
   leftovers: readonly number[] = [],
 ): Promise<EnsembleDirectory> {
-  const shape = { servers: servers ?? SHAPE_DEFAULT.servers, observers: observers ?? SHAPE_DEFAULT.observers };
+  const shape = { servers: servers ?? DEFAULT_SIZE.servers, observers: observers ?? DEFAULT_SIZE.observers };
   const count = shape.servers + shape.observers;
-  const first = await firstPort(clientPort ?? CLIENT_PORT_DEFAULT, count);
+  const first = await resolveFirstClientPort(clientPort ?? DEFAULT_CLIENT_PORT, count);
   const clientPorts = new Set(Array.from({ length: count }, (_, index) => first + index));
-  const peerPorts = count === 1 ? [] : await freePorts(2 * count, clientPorts);
-  const places = [...clientPorts].map((port, index): ServerPlace => {
+  const peerPorts = count === 1 ? [] : await findFreePorts(2 * count, clientPorts);
+  const places = [...clientPorts].map((port, index): LocalServerLayout => {
     const [quorumPort, electionPort] = peerPorts.slice(2 * index);
     const peers = quorumPort === undefined || electionPort === undefined ? null : { quorumPort, electionPort };
     return {
       id: index + 1,
       observer: index >= shape.servers,
-      ...pathsOf(directory, index + 1),
+      ...getLocalServerPaths(directory, index + 1),
       clientPort: port,
       peers,
     };
   });
   const write = async (): Promise<void> => {
-    for (const id of leftovers) await rm(pathsOf(directory, id).directory, { recursive: true });
-    await writeAll(places);
+    for (const id of leftovers) await rm(getLocalServerPaths(directory, id).directory, { recursive: true });
+    await writeServerFiles(places);
   };
   return { shape, places, fresh: true, write };
 }
 
-async function writeAll(places: readonly ServerPlace[]): Promise<void> {
-  // The first server's file comes last: without it, an ensemble is known not to be whole.
-  for (const place of [...places].reverse()) {
-    await makeDirectory(place.dataDir, 0o700);
-    if (place.peers !== null) await writeFile(join(place.dataDir, 'myid'), `${place.id}\n`);
-    await replaceFile(place.configFile, zooCfgText(place, places));
+async function writeServerFiles(places: readonly LocalServerLayout[]): Promise<void> {
+  // The first server's zoo.cfg is written last, so its absence shows that the ensemble is incomplete.
+  for (const server of [...places].reverse()) {
+    await makeDirectoryRecursive(server.dataDir, 0o700);
+    if (server.peers !== null) await writeFile(join(server.dataDir, 'myid'), `${server.id}\n`);
+    await replaceFileAtomically(server.configFile, formatLocalZooCfg(server, places));
   }
 }
 
-async function firstPort(asked: number, count: number): Promise<number> {
-  if (asked === 0) return freePortsInRow(count);
-  if (asked + count - 1 > 65_535)
+async function resolveFirstClientPort(requested: number, count: number): Promise<number> {
+  if (requested === 0) return findConsecutiveFreePorts(count);
+  if (requested + count - 1 > 65_535)
     throw new UsageError(
       'BadOption',
-      `the client ports would run from ${asked} to ${asked + count - 1}, and 65535 is the highest`,
+      `the client ports would run from ${requested} to ${requested + count - 1}, and 65535 is the highest`,
     );
-  return asked;
+  return requested;
 }
 
-async function takeUp(request: DirectoryRequest, ids: readonly number[]): Promise<EnsembleDirectory> {
-  const { directory, servers, observers, clientPort } = request;
-  const places: ServerPlace[] = [];
-  for (const id of ids) places.push(await readPlace(request, id, ids));
+async function openExistingEnsemble(options: OpenEnsembleDirectoryOptions, ids: readonly number[]): Promise<EnsembleDirectory> {
+  const { directory, servers, observers, clientPort } = options;
+  const places: LocalServerLayout[] = [];
+  for (const id of ids) places.push(await readServerLayout(options, id, ids));
   const shape = {
     servers: places.filter(({ observer }) => !observer).length,
     observers: places.filter(({ observer }) => observer).length,
   };
-  const asked = { servers: servers ?? shape.servers, observers: observers ?? shape.observers };
-  if (asked.servers !== shape.servers || asked.observers !== shape.observers) {
-    throw refused(
-      `${directory} holds an ensemble of ${shapeText(shape)}, not of ${shapeText(asked)}: choose another directory`,
+  const requested = { servers: servers ?? shape.servers, observers: observers ?? shape.observers };
+  if (requested.servers !== shape.servers || requested.observers !== shape.observers) {
+    throw createDirectoryError(
+      `${directory} holds an ensemble of ${formatEnsembleSize(shape)}, not of ${formatEnsembleSize(requested)}: choose another directory`,
     );
   }
   if (clientPort === null) return { shape, places, fresh: false, write: () => Promise.resolve() };
-  const first = await firstPort(clientPort, places.length);
-  const moved = places.map((place, index) => ({ ...place, clientPort: first + index }));
+  const first = await resolveFirstClientPort(clientPort, places.length);
+  const moved = places.map((server, index) => ({ ...server, clientPort: first + index }));
   const write = async (): Promise<void> => {
-    for (const place of moved) await moveClientPort(place);
+    for (const server of moved) await writeClientPort(server);
   };
   return { shape, places: moved, fresh: false, write };
 }
 
-async function readPlace(
-  { directory, clientPort: asked, readConfig }: DirectoryRequest,
+async function readServerLayout(
+  { directory, clientPort: requested, readConfig }: OpenEnsembleDirectoryOptions,
   id: number,
   ids: readonly number[],
-): Promise<ServerPlace> {
-  const paths = pathsOf(directory, id);
+): Promise<LocalServerLayout> {
+  const paths = getLocalServerPaths(directory, id);
   const { dataDir, clientPort, members } = await readConfig(paths.configFile);
-  const wrong = (what: string): UsageError => refused(`${paths.configFile}: ${what}`);
-  // A server resolves it where it happens to be started.
+  const createConfigError = (problem: string): UsageError => createDirectoryError(`${paths.configFile}: ${problem}`);
+  // A relative dataDir is rejected, because a server would resolve it against its working directory.
   if (!isAbsolute(dataDir) || resolve(dataDir) !== paths.dataDir) {
-    throw wrong(`dataDir is ${dataDir}, not ${paths.dataDir}: was the directory moved or copied? Correct the line`);
+    throw createConfigError(`dataDir is ${dataDir}, not ${paths.dataDir}: was the directory moved or copied? Correct the line`);
   }
-  const known = [...members.keys()].sort((a, b) => a - b);
-  const alone = ids.length === 1 && known.length === 0;
-  if (!alone && known.join() !== ids.join()) {
-    // A server that a reconfiguration took out leaves its files behind.
-    const spare = ids.filter((one) => !members.has(one)).map((one) => `server-${one}`);
+  const memberIds = [...members.keys()].sort((a, b) => a - b);
+  const isStandalone = ids.length === 1 && memberIds.length === 0;
+  if (!isStandalone && memberIds.join() !== ids.join()) {
+    // A server that was removed by `reconfig` leaves its files behind.
+    const removedServers = ids.filter((one) => !members.has(one)).map((one) => `server-${one}`);
     const advice =
-      known.length > 0 && known.every((one) => ids.includes(one))
-        ? `. What a reconfiguration took out must be moved away: ${spare.join(', ')}`
+      memberIds.length > 0 && memberIds.every((one) => ids.includes(one))
+        ? `. What a reconfiguration took out must be moved away: ${removedServers.join(', ')}`
         : '';
-    throw wrong(
-      `it speaks of servers ${known.join(', ') || 'none'}, and ${directory} has ${ids.join(', ')}: this is no ensemble that was made here${advice}`,
+    throw createConfigError(
+      `it speaks of servers ${memberIds.join(', ') || 'none'}, and ${directory} has ${ids.join(', ')}: this is no ensemble that was made here${advice}`,
     );
   }
   const own = members.get(id);
-  if (asked !== null && typeof own?.clientPort === 'number')
-    throw wrong(`the client port cannot be changed here: it stands in the line server.${id} of every member`);
+  if (requested !== null && typeof own?.clientPort === 'number')
+    throw createConfigError(`the client port cannot be changed here: it stands in the line server.${id} of every member`);
   const port = clientPort ?? own?.clientPort ?? 0;
-  if (port === 0) throw wrong('clientPort is not set');
+  if (port === 0) throw createConfigError('clientPort is not set');
   return { id, ...paths, clientPort: port, observer: own?.observer ?? false, peers: own ?? null };
 }
 
 /**
- * Looks who the servers say that they are: two with one id would take each other's place.
+ * Checks that the myid file of each server holds the expected id. Two servers with the same id would displace each
+ * other.
  *
- * @throws UsageError EnsembleDirectory naming the first myid that is wrong, or is not there
+ * @throws UsageError with code EnsembleDirectory for the first myid file that is wrong or missing.
  */
-export async function checkIds(places: readonly ServerPlace[]): Promise<void> {
+export async function checkMyidFiles(places: readonly LocalServerLayout[]): Promise<void> {
   for (const { id, dataDir, peers } of places) {
     if (peers === null) continue;
     const file = join(dataDir, 'myid');
     const text = await readTextFile(file).catch((error: unknown) => {
       if (error instanceof Error && 'code' in error && error.code === 'ENOENT')
-        throw refused(`${file} is not there: it has to hold ${id}, the number of this server`);
+        throw createDirectoryError(`${file} is not there: it has to hold ${id}, the number of this server`);
       throw error;
     });
     const found = text.trim();
     if (!/^\d+$/.test(found) || Number(found) !== id)
-      throw refused(`${file} holds ${JSON.stringify(found)}, and this is server ${id}: correct it`);
+      throw createDirectoryError(`${file} holds ${JSON.stringify(found)}, and this is server ${id}: correct it`);
   }
 }
 
-async function moveClientPort({ configFile, clientPort }: ServerPlace): Promise<void> {
-  await changeTextFile(configFile, (text) => {
-    if (!CLIENT_PORT_LINE.test(text)) throw refused(`${configFile}: there is no line clientPort=... to change`);
+async function writeClientPort({ configFile, clientPort }: LocalServerLayout): Promise<void> {
+  await updateTextFile(configFile, (text) => {
+    if (!CLIENT_PORT_LINE.test(text)) throw createDirectoryError(`${configFile}: there is no line clientPort=... to change`);
     return text.replace(CLIENT_PORT_LINE, `clientPort=${clientPort}`);
   });
 }

@@ -1,75 +1,90 @@
-/** The two engines: how a server of each is started from its zoo.cfg. */
+/** Describes how to start a server from its zoo.cfg, for the embedded server and for Apache ZooKeeper. */
 
-import type { EngineName } from '../contract.ts';
+import type { LocalServerEngineName } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { findJava } from './apache/java.ts';
-import { findZooKeeper } from './apache/zookeeper.ts';
-import { variable, type Surroundings } from './apache/search.ts';
-import { runAsNodeEnv } from '../../../platform/processes/run-as-node.ts';
+import { findZooKeeperJars } from './apache/zookeeper.ts';
+import { readEnvVariable, type HostEnvironment } from './apache/search.ts';
+import { getRunAsNodeEnv } from '../../../platform/processes/run-as-node.ts';
 
-export interface Engine {
-  readonly name: EngineName;
+export interface ServerLaunchSpec {
+  readonly name: LocalServerEngineName;
   readonly command: string;
-  /** Variables that the command needs. */
+  /** The environment variables that the command needs. */
   readonly env?: Readonly<Record<string, string>>;
-  /** @param configFile absolute */
-  argsFor(configFile: string): readonly string[];
-  /** It begins only when it reads a line, so that it can be made known to the guard before. */
+  /** @param configFile The absolute path of zoo.cfg. */
+  buildArgs(configFile: string): readonly string[];
+  /**
+   * True if the process starts the server only after it reads a line on standard input. This lets the caller register
+   * it with the guard first.
+   */
   readonly waitsForLine: boolean;
-  /** What a person set that was of no use, and what is used in its place: clauses. */
-  readonly passedOver?: readonly string[];
+  /** Warnings about environment variables that were ignored. Each one says what was used instead. */
+  readonly warnings?: readonly string[];
 }
 
-/** zkServer.sh gives a server as much, MB. */
-const HEAP_MB = '1000';
+/** The same default heap size as in zkServer.sh. */
+const DEFAULT_HEAP_MB = '1000';
 
-// No --enable-source-maps: the build keeps all names, and reading the maps costs each server 10 MB and a tenth of its start.
+// --enable-source-maps is not used. The build keeps all names, and loading the maps would cost each server 10 MB and a
+// tenth of its start-up time.
 
-/** Our own server; it ends with its parent. @param entry the built program @param command runs JavaScript */
-export function embeddedEngine(command: string, entry: string): Engine {
+/**
+ * Describes how to start an embedded server that exits together with its parent process.
+ *
+ * @param command The executable that runs JavaScript.
+ * @param entry The path of the built server script.
+ */
+export function createEmbeddedLaunchSpec(command: string, entry: string): ServerLaunchSpec {
   return {
     name: 'embedded',
     command,
-    env: runAsNodeEnv(),
-    argsFor: (configFile) => [entry, '--exit-with-parent', configFile],
-    // It sees by itself when its parent is gone.
+    env: getRunAsNodeEnv(),
+    buildArgs: (configFile) => [entry, '--exit-with-parent', configFile],
+    // The server detects by itself that its parent has exited, so it does not need to wait for the guard.
     waitsForLine: false,
   };
 }
 
-/** Our own server, which ends only when it is told to. @param entry the built program @param command runs JavaScript */
-export function lastingEngine(
+/**
+ * Describes how to start an embedded server that keeps running after its parent process exits.
+ *
+ * @param command The executable that runs JavaScript.
+ * @param entry The path of the built server script.
+ */
+export function createDetachedEmbeddedLaunchSpec(
   platform: string,
   command: string,
   entry: string,
   options: readonly string[] = [],
-): Engine {
+): ServerLaunchSpec {
   return {
     name: 'embedded',
-    env: runAsNodeEnv(),
-    ...afterLine(platform, command, (configFile) => [entry, ...options, configFile]),
+    env: getRunAsNodeEnv(),
+    ...delayUntilStdinLine(platform, command, (configFile) => [entry, ...options, configFile]),
   };
 }
 
 /**
- * Apache's server. ZK_SERVER_HEAP, JVMFLAGS and SERVER_JVMFLAGS count as they do for zkServer.sh.
+ * Describes how to start an Apache ZooKeeper server. ZK_SERVER_HEAP, JVMFLAGS and SERVER_JVMFLAGS have the same effect
+ * as in zkServer.sh.
  *
- * @param chosen the folder with the jars, as a person chose it; null: they are looked for
- * @throws UsageError NoJava or NoZooKeeper, saying where was looked
+ * @param userFolder The installation folder that the user selected, or null to search for one.
+ * @throws UsageError with code NoJava or NoZooKeeper. The message lists the locations that were searched.
  */
-export async function apacheEngine(
-  surroundings: Surroundings,
-  chosen: string | null,
-  moreFlags: readonly string[] = [],
-): Promise<Engine> {
-  const zookeeper = findZooKeeper(surroundings, chosen);
+export async function createApacheLaunchSpec(
+  hostEnv: HostEnvironment,
+  userFolder: string | null,
+  extraFlags: readonly string[] = [],
+): Promise<ServerLaunchSpec> {
+  const zookeeper = findZooKeeperJars(hostEnv, userFolder);
   if (zookeeper.found === null) {
     throw new UsageError(
       'NoZooKeeper',
       `Apache ZooKeeper was not found: ${zookeeper.looked.join('; ')}. Name its folder with --zookeeper or ZOOKEEPER_HOME (on Debian: apt install zookeeper)`,
     );
   }
-  const java = await findJava(surroundings);
+  const java = await findJava(hostEnv);
   if (java.found === null) {
     throw new UsageError(
       'NoJava',
@@ -77,59 +92,68 @@ export async function apacheEngine(
     );
   }
   const { classpath } = zookeeper.found;
-  const flags = [...jvmFlags(surroundings.env), ...moreFlags];
-  const argsOfJava = (configFile: string): string[] => [
+  const flags = [...buildJvmFlags(hostEnv.env), ...extraFlags];
+  const buildJavaArgs = (configFile: string): string[] => [
     ...flags,
     '-cp',
     classpath,
     'org.apache.zookeeper.server.quorum.QuorumPeerMain',
     configFile,
   ];
-  const passedOver = [
-    ...(chosen === null ? passedOverFor(surroundings, 'ZOOKEEPER_HOME', zookeeper.looked, zookeeper.found.folder) : []),
-    ...passedOverFor(surroundings, 'JAVA_HOME', java.looked, java.found.file),
+  const warnings = [
+    ...(userFolder === null ? warnAboutIgnoredVariable(hostEnv, 'ZOOKEEPER_HOME', zookeeper.looked, zookeeper.found.folder) : []),
+    ...warnAboutIgnoredVariable(hostEnv, 'JAVA_HOME', java.looked, java.found.file),
   ];
   return {
     name: 'apache',
-    ...afterLine(surroundings.platform, java.found.file, argsOfJava, (args) => localeFor(surroundings, args)),
-    passedOver,
+    ...delayUntilStdinLine(hostEnv.platform, java.found.file, buildJavaArgs, (args) => buildLocaleExport(hostEnv, args)),
+    warnings,
   };
 }
 
-/** Who has set a variable expects it to be followed, and must hear when it leads nowhere. */
-function passedOverFor(surroundings: Surroundings, name: string, looked: readonly string[], used: string): string[] {
-  const value = variable(surroundings, name);
-  const why = value === null ? undefined : looked.find((clause) => clause.startsWith(value));
-  return why === undefined ? [] : [`${name} is passed over, as ${why}; used is ${used}`];
+/**
+ * Returns a warning if the variable is set but does not point to a usable installation, because the user expects it to
+ * be used.
+ */
+function warnAboutIgnoredVariable(hostEnv: HostEnvironment, name: string, failures: readonly string[], used: string): string[] {
+  const value = readEnvVariable(hostEnv, name);
+  const reason = value === null ? undefined : failures.find((message) => message.startsWith(value));
+  return reason === undefined ? [] : [`${name} is passed over, as ${reason}; used is ${used}`];
 }
 
-/** A launcher that is killed before it has told the guard of a server must not have started it. No line, no server. */
-function afterLine(
+/**
+ * Wraps a command in a shell that first waits for a line on standard input. If the launcher is killed before it has
+ * registered the process with the guard, the server therefore never starts.
+ */
+function delayUntilStdinLine(
   platform: string,
   command: string,
-  argsFor: Engine['argsFor'],
-  shellFor: (args: readonly string[]) => string = () => '',
-): Omit<Engine, 'name'> {
-  if (platform === 'win32') return { command, argsFor, waitsForLine: false };
-  const argsOfShell = (configFile: string): string[] => {
-    const args = argsFor(configFile);
-    return ['-c', `read -r line && ${shellFor(args)}exec "$0" "$@"`, command, ...args];
+  buildArgs: ServerLaunchSpec['buildArgs'],
+  buildShellPrefix: (args: readonly string[]) => string = () => '',
+): Omit<ServerLaunchSpec, 'name'> {
+  if (platform === 'win32') return { command, buildArgs, waitsForLine: false };
+  const buildShellArgs = (configFile: string): string[] => {
+    const args = buildArgs(configFile);
+    return ['-c', `read -r line && ${buildShellPrefix(args)}exec "$0" "$@"`, command, ...args];
   };
-  return { command: '/bin/sh', argsFor: argsOfShell, waitsForLine: true };
+  return { command: '/bin/sh', buildArgs: buildShellArgs, waitsForLine: true };
 }
 
-/** On Linux, Java reads file names by the locale, and in the plain one, as in containers and services, finds no file whose name is not ASCII. */
-function localeFor(surroundings: Surroundings, args: readonly string[]): string {
+/**
+ * Returns a shell prefix that selects a UTF-8 locale if one is needed. On Linux, Java decodes file names with the
+ * locale. In the C locale, which is common in containers and services, it cannot find files with non-ASCII names.
+ */
+function buildLocaleExport(hostEnv: HostEnvironment, args: readonly string[]): string {
   const locale =
-    variable(surroundings, 'LC_ALL') ?? variable(surroundings, 'LC_CTYPE') ?? variable(surroundings, 'LANG') ?? 'C';
-  const plain = surroundings.platform === 'linux' && !/utf-?8/i.test(locale);
-  return plain && args.some((arg) => /[^ -~]/.test(arg)) ? 'export LC_ALL=C.UTF-8 && ' : '';
+    readEnvVariable(hostEnv, 'LC_ALL') ?? readEnvVariable(hostEnv, 'LC_CTYPE') ?? readEnvVariable(hostEnv, 'LANG') ?? 'C';
+  const lacksUtf8Locale = hostEnv.platform === 'linux' && !/utf-?8/i.test(locale);
+  return lacksUtf8Locale && args.some((arg) => /[^ -~]/.test(arg)) ? 'export LC_ALL=C.UTF-8 && ' : '';
 }
 
-function jvmFlags(env: Surroundings['env']): string[] {
-  const words = (name: string): string[] => (env[name] ?? '').split(/\s+/).filter((word) => word !== '');
-  const [heap = HEAP_MB] = words('ZK_SERVER_HEAP');
-  // The logger of Debian's package; others do not read it.
+function buildJvmFlags(env: HostEnvironment['env']): string[] {
+  const splitVariable = (name: string): string[] => (env[name] ?? '').split(/\s+/).filter((flag) => flag !== '');
+  const [heap = DEFAULT_HEAP_MB] = splitVariable('ZK_SERVER_HEAP');
+  // These properties configure the logger of the Debian package. Other installations ignore them.
   const log = ['-Dorg.slf4j.simpleLogger.showDateTime=true', '-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS'];
-  return [`-Xmx${heap}m`, '-XX:+ExitOnOutOfMemoryError', ...log, ...words('JVMFLAGS'), ...words('SERVER_JVMFLAGS')];
+  return [`-Xmx${heap}m`, '-XX:+ExitOnOutOfMemoryError', ...log, ...splitVariable('JVMFLAGS'), ...splitVariable('SERVER_JVMFLAGS')];
 }

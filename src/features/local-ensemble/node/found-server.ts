@@ -1,101 +1,102 @@
 /**
- * A server that an earlier start of the app left running: watched, stopped and killed although it is nobody's child here.
- * Must hold: no signal goes to a process that is not, at that moment, the one that was written down.
+ * Monitors, stops and kills a server that an earlier run of the app left running. That server is not a child of this
+ * process. Before each signal, the process is checked to be the recorded one, because process ids are reused.
  */
 
 import { dirname, join } from 'node:path';
-import { askHolderToStop } from '../../../platform/files/instance-lock.ts';
+import { requestLockHolderStop } from '../../../platform/files/instance-lock.ts';
 import {
   ProcessFailedError,
-  refusePauseOn,
-  STOP_WITHIN_MS,
-  tailOf,
-  type ProcessExit,
+  assertPauseSupported,
+  SERVER_STOP_TIMEOUT_MS,
+  readLogTail,
+  type ServerProcessExit,
   type ServerProcess,
 } from '../../../platform/processes/node-processes.ts';
 import { processExists, ProcessQueryError } from '../../../platform/processes/process-facts.ts';
-import { isRunning, type FoundServer } from './running-record.ts';
+import { isRecordedServerRunning, type RunningServerInfo } from './running-record.ts';
 
-/** How soon its end is noticed. */
-const WATCH_MS = 250;
-const POLL_MS = 20;
+/** How often to check whether the server has exited. */
+const MONITOR_INTERVAL_MS = 250;
+const STOP_POLL_INTERVAL_MS = 20;
 
-export interface FoundServerFiles {
+export interface AdoptedServerFiles {
   readonly configFile: string;
   readonly logFile: string;
 }
 
 /**
- * Takes it up.
+ * Takes control of a server that is already running.
  *
- * @param onExit called once when it is gone, also after stop(); how it ended nobody can tell
+ * @param onExit Called once when the server has exited, including after `stop()`. The exit code and the signal are
+ *   unknown.
  */
-export function takeUpServer(
-  { configFile, logFile }: FoundServerFiles,
-  found: FoundServer,
-  onExit: (exit: ProcessExit) => void,
+export function adoptRunningServer(
+  { configFile, logFile }: AdoptedServerFiles,
+  identity: RunningServerInfo,
+  onExit: (exit: ServerProcessExit) => void,
   platform: string = process.platform,
 ): ServerProcess {
-  const { pid } = found;
-  let over = false;
-  const end = (): void => {
-    if (over) return;
-    over = true;
-    clearInterval(watch);
-    onExit({ code: null, signal: null, logTail: tailOf(logFile) });
+  const { pid } = identity;
+  let hasExited = false;
+  const markExited = (): void => {
+    if (hasExited) return;
+    hasExited = true;
+    clearInterval(monitorTimer);
+    onExit({ code: null, signal: null, logTail: readLogTail(logFile) });
   };
-  const look = async (): Promise<boolean> => {
-    // Outside Linux, checking the identity starts a program, which is too expensive to poll.
-    if (!over && !(platform === 'linux' ? await isRunning(configFile, found, platform) : processExists(pid))) end();
-    return over;
+  const checkExited = async (): Promise<boolean> => {
+    // Outside Linux, checking the identity of a process starts a program, which is too expensive for polling.
+    if (!hasExited && !(platform === 'linux' ? await isRecordedServerRunning(configFile, identity, platform) : processExists(pid))) markExited();
+    return hasExited;
   };
-  const watch = setInterval(() => void look(), WATCH_MS);
-  watch.unref();
-  const untilGone = async (withinMs: number): Promise<void> => {
-    const deadline = performance.now() + withinMs;
-    while (!(await look()) && performance.now() < deadline)
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+  const monitorTimer = setInterval(() => void checkExited(), MONITOR_INTERVAL_MS);
+  monitorTimer.unref();
+  const waitForExit = async (timeoutMs: number): Promise<void> => {
+    const deadline = performance.now() + timeoutMs;
+    while (!(await checkExited()) && performance.now() < deadline)
+      await new Promise((resolve) => setTimeout(resolve, STOP_POLL_INTERVAL_MS));
   };
   const send = async (...signals: readonly NodeJS.Signals[]): Promise<void> => {
     try {
-      if (over || !(await isRunning(configFile, found, platform))) return end();
+      if (hasExited || !(await isRecordedServerRunning(configFile, identity, platform))) return markExited();
       for (const signal of signals) sendSignal(pid, signal);
     } catch (error) {
       if (!(error instanceof ProcessQueryError)) throw error;
       const isEnding = signals.includes('SIGTERM') || signals.includes('SIGKILL');
-      if (isEnding && (await requestStop(configFile))) await untilGone(STOP_WITHIN_MS);
-      if (!over)
+      if (isEnding && (await requestStop(configFile))) await waitForExit(SERVER_STOP_TIMEOUT_MS);
+      if (!hasExited)
         throw new ProcessFailedError(`${error.message}, so no signal was sent. Try again, or end it yourself.`);
     }
   };
   const kill = async (): Promise<void> => {
     await send('SIGKILL');
-    await untilGone(STOP_WITHIN_MS);
-    if (!over) throw new ProcessFailedError(`process ${pid} does not end`);
+    await waitForExit(SERVER_STOP_TIMEOUT_MS);
+    if (!hasExited) throw new ProcessFailedError(`process ${pid} does not end`);
   };
   return {
     pid,
     async stop() {
-      // One that was paused hears it only when it goes on.
+      // A paused process handles SIGTERM only after it resumes.
       await send('SIGTERM', ...(platform === 'win32' ? [] : (['SIGCONT'] as const)));
-      await untilGone(STOP_WITHIN_MS);
-      if (!over) await kill();
+      await waitForExit(SERVER_STOP_TIMEOUT_MS);
+      if (!hasExited) await kill();
     },
     kill,
     async pause() {
-      refusePauseOn(platform);
+      assertPauseSupported(platform);
       await send('SIGSTOP');
     },
     resume: () => send('SIGCONT'),
   };
 }
 
-/** An embedded server also stops on a request to the lock of its data directory, which needs no process id. */
+/** Asks an embedded server to stop through the lock on its data directory, which works without a process id. */
 function requestStop(configFile: string): Promise<boolean> {
   return new Promise((resolve) => {
     // A server that hangs never replies.
-    setTimeout(() => resolve(false), STOP_WITHIN_MS).unref();
-    askHolderToStop(join(dirname(configFile), 'data')).then(
+    setTimeout(() => resolve(false), SERVER_STOP_TIMEOUT_MS).unref();
+    requestLockHolderStop(join(dirname(configFile), 'data')).then(
       (result) => resolve(result !== 'free'),
       () => resolve(false),
     );
@@ -106,6 +107,6 @@ function sendSignal(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
   } catch {
-    // It has ended in this moment.
+    // The process has just exited.
   }
 }

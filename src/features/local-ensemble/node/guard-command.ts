@@ -1,17 +1,17 @@
-/** How the guard of local servers is started: the `zooscope` command with a word that is not for people. */
+/** Builds the command that starts the guard process for local servers. It is a hidden subcommand of `zooscope`. */
 
-import type { GuardCommand } from './guard.ts';
-import { runAsNodeEnv } from '../../../platform/processes/run-as-node.ts';
+import type { GuardProcessCommand } from './guard.ts';
+import { getRunAsNodeEnv } from '../../../platform/processes/run-as-node.ts';
 
-/** Behind it is the guard's own program (platform/local-ensemble/guard.ts). */
-export const GUARD_WORD = 'ensemble-guard';
+/** The hidden subcommand that runs the guard process. */
+export const GUARD_SUBCOMMAND = 'ensemble-guard';
 
 /**
- * The command.
+ * Returns the command that starts the guard process.
  *
- * @param cliEntry the built `zooscope` command
- * @param env what makes this program a plain Node, where it is Electron
+ * @param cliEntry The path of the built `zooscope` script.
+ * @param env The variables that make Electron run as plain Node.
  */
-export function guardOf(cliEntry: string, env: Readonly<Record<string, string>> = runAsNodeEnv()): GuardCommand {
-  return { command: process.execPath, args: [cliEntry, GUARD_WORD], env };
+export function createGuardCommand(cliEntry: string, env: Readonly<Record<string, string>> = getRunAsNodeEnv()): GuardProcessCommand {
+  return { command: process.execPath, args: [cliEntry, GUARD_SUBCOMMAND], env };
 }

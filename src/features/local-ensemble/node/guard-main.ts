@@ -1,100 +1,104 @@
 /**
- * The guard's own program (guard.ts says what for). In: a directory, processes that run, and on standard input lines `add PID` and
- * `remove PID`; the end of the input says that the launcher is gone. Out: one line, whether the directory was free.
+ * The guard process, which stops local servers after their launcher has died. It reads the lines `add PID` and
+ * `remove PID` from standard input, and the end of the input means that the launcher is gone. It prints one line that
+ * says whether it acquired the directory's lock.
  */
 
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
-import { takeInstanceLock, type InstanceLock } from '../../../platform/files/instance-lock.ts';
+import { acquireInstanceLock, type InstanceLock } from '../../../platform/files/instance-lock.ts';
 
-export const GUARD_READY = 'ready';
-const GUARD_BUSY = 'busy';
+export const GUARD_READY_MESSAGE = 'ready';
+const GUARD_BUSY_MESSAGE = 'busy';
 
-/** Time to end cleanly. */
-const STOP_WITHIN_MS = 4_000;
-const KILL_WITHIN_MS = 2_000;
-const POLL_MS = 20;
-/** Longer than a guard needs to end what an earlier launcher left. */
-const LOCK_WITHIN_MS = STOP_WITHIN_MS + KILL_WITHIN_MS + 2_000;
+/** The time that a process gets to exit cleanly before it is killed. */
+const STOP_TIMEOUT_MS = 4_000;
+const KILL_TIMEOUT_MS = 2_000;
+const POLL_INTERVAL_MS = 20;
+/** This is longer than the guard of an earlier launcher needs to stop its servers and release the lock. */
+const LOCK_TIMEOUT_MS = STOP_TIMEOUT_MS + KILL_TIMEOUT_MS + 2_000;
 
 /**
- * Runs until the input ends and every process it was told of is gone.
+ * Runs until standard input closes, then stops all registered processes.
  *
- * @param argv the directory, and numbers of processes
- * @returns the exit code
+ * @param argv The directory, followed by the ids of processes that are already running.
+ * @returns The exit code.
  */
-export async function guardMain([directory = '.', ...running]: readonly string[]): Promise<number> {
-  // Its work begins when others are told to end.
+export async function runGuardProcess([directory = '.', ...initialPids]: readonly string[]): Promise<number> {
+  // Ignore termination signals, because the guard is needed exactly when the other processes receive them.
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, () => undefined);
   process.stdout.on('error', () => undefined);
   const pids = new Set<number>();
-  for (const pid of running) note(pids, `add ${pid}`);
-  const ended = new Promise<void>((resolve) => {
+  for (const pid of initialPids) applyCommand(pids, `add ${pid}`);
+  const inputClosed = new Promise<void>((resolve) => {
     const lines = createInterface({ input: process.stdin });
-    lines.on('line', (line) => note(pids, line)).once('close', resolve);
+    lines.on('line', (line) => applyCommand(pids, line)).once('close', resolve);
     process.stdin.once('error', () => resolve());
   });
-  const lock = await takeLock(join(directory, '.guard'), ended);
-  process.stdout.write(lock === null ? `${GUARD_BUSY}\n` : `${GUARD_READY}\n`);
-  await ended;
-  await endAll(pids);
+  const lock = await acquireLock(join(directory, '.guard'), inputClosed);
+  process.stdout.write(lock === null ? `${GUARD_BUSY_MESSAGE}\n` : `${GUARD_READY_MESSAGE}\n`);
+  await inputClosed;
+  await terminateAll(pids);
   await lock?.release();
   return 0;
 }
 
-function note(pids: Set<number>, line: string): void {
+function applyCommand(pids: Set<number>, line: string): void {
   const [verb, text] = line.split(' ');
   const pid = Number(text);
-  // 0 and below are whole groups to the system.
+  // Never accept such an id: `kill` treats 0 and negative ids as process groups.
   if (!Number.isSafeInteger(pid) || pid < 2) return;
   if (verb === 'add') pids.add(pid);
   else pids.delete(pid);
 }
 
-async function takeLock(directory: string, ended: Promise<void>): Promise<InstanceLock | null> {
-  let over = false;
-  void ended.then(() => {
-    over = true;
+async function acquireLock(directory: string, inputClosed: Promise<void>): Promise<InstanceLock | null> {
+  let isInputClosed = false;
+  void inputClosed.then(() => {
+    isInputClosed = true;
   });
-  const deadline = performance.now() + LOCK_WITHIN_MS;
+  const deadline = performance.now() + LOCK_TIMEOUT_MS;
   for (;;) {
     try {
-      const lock = await takeInstanceLock(directory);
+      const lock = await acquireInstanceLock(directory);
       if (lock !== null) return lock;
     } catch {
       return null;
     }
-    if (over || performance.now() > deadline) return null;
-    await delay(POLL_MS);
+    if (isInputClosed || performance.now() > deadline) return null;
+    await delay(POLL_INTERVAL_MS);
   }
 }
 
-async function endAll(pids: Set<number>): Promise<void> {
-  // On Windows this already kills them, which loses no acknowledged write.
-  send(pids, 'SIGTERM');
+async function terminateAll(pids: Set<number>): Promise<void> {
+  // On Windows, SIGTERM kills the processes immediately. No acknowledged write is lost by that.
+  signalAll(pids, 'SIGTERM');
   // A paused process handles SIGTERM only after it resumes.
-  if (process.platform !== 'win32') send(pids, 'SIGCONT');
-  if (await areGone(pids, STOP_WITHIN_MS)) return;
-  send(pids, 'SIGKILL');
-  await areGone(pids, KILL_WITHIN_MS);
+  if (process.platform !== 'win32') signalAll(pids, 'SIGCONT');
+  if (await waitForExit(pids, STOP_TIMEOUT_MS)) return;
+  signalAll(pids, 'SIGKILL');
+  await waitForExit(pids, KILL_TIMEOUT_MS);
 }
 
-function send(pids: ReadonlySet<number>, signal: NodeJS.Signals): void {
-  for (const pid of pids) isSent(pid, signal);
+function signalAll(pids: ReadonlySet<number>, signal: NodeJS.Signals): void {
+  for (const pid of pids) trySendSignal(pid, signal);
 }
 
-/** Removes each process from the set once it has ended, because its id may be reused. */
-async function areGone(pids: Set<number>, withinMs: number): Promise<boolean> {
-  for (const deadline = performance.now() + withinMs; ; await delay(POLL_MS)) {
-    for (const pid of pids) if (!isSent(pid, 0)) pids.delete(pid);
+/**
+ * Waits until all processes have exited, and returns false on timeout. A process is removed from the set as soon as it
+ * exits, because its id may be reused.
+ */
+async function waitForExit(pids: Set<number>, timeoutMs: number): Promise<boolean> {
+  for (const deadline = performance.now() + timeoutMs; ; await delay(POLL_INTERVAL_MS)) {
+    for (const pid of pids) if (!trySendSignal(pid, 0)) pids.delete(pid);
     if (pids.size === 0) return true;
     if (performance.now() > deadline) return false;
   }
 }
 
-/** @param signal 0: only asks whether the process is there */
-function isSent(pid: number, signal: NodeJS.Signals | 0): boolean {
+/** @param signal The signal to send. 0 only checks whether the process exists. */
+function trySendSignal(pid: number, signal: NodeJS.Signals | 0): boolean {
   try {
     process.kill(pid, signal);
     return true;

@@ -1,40 +1,45 @@
 /**
- * A second process that ends servers when this one cannot: killed, or crashed. It also holds a lock on their directory
- * for as long as one of them may run, so that nobody starts others on the same files before.
- * Must hold: a server told of is ended at the latest a few seconds after this process is gone, however that ended.
+ * Starts the guard, a second process that stops the servers if this process is killed or crashes. Every registered
+ * server is stopped within a few seconds after this process exits, whatever the cause. The guard also locks the
+ * servers' directory while any of them may be running, so that no other servers start on the same files.
  */
 
 import { spawn, type ChildProcess } from 'node:child_process';
-import { GUARD_READY } from './guard-main.ts';
+import { GUARD_READY_MESSAGE } from './guard-main.ts';
 
-export interface GuardCommand {
-  /** Runs JavaScript: process.execPath. */
+export interface GuardProcessCommand {
+  /** The executable that runs JavaScript, normally `process.execPath`. */
   readonly command: string;
-  /** Leads to `guardMain`; the directory, and the processes that run, are added. */
+  /** The arguments that start `runGuardProcess`. The directory and the ids of the running processes are appended. */
   readonly args: readonly string[];
-  /** What makes `command` a plain Node, where it is Electron. */
+  /** The variables that make `command` run as plain Node if it is Electron. */
   readonly env?: Readonly<Record<string, string>>;
 }
 
 export interface ProcessGuard {
-  /** Whether nobody else runs servers in the directory; waits for those of an earlier run that are still ending. */
+  /**
+   * Resolves to true if no other process runs servers in the directory. It first waits for servers of an earlier run
+   * that are still stopping.
+   */
   readonly alone: Promise<boolean>;
   add(pid: number): void;
-  /** Once it is gone: its number may be given to another program. */
+  /** Unregisters a process. Call this when the process has exited, because its id may be reused by another program. */
   remove(pid: number): void;
-  /** Lets the guard go, which it does when nothing it was told of runs. */
+  /**
+   * Tells the guard to finish and waits for it to exit. The guard first stops any processes that are still registered.
+   */
   release(): Promise<void>;
 }
 
-/** A guard that is killed is replaced, but not without end. */
-const STARTS_MAX = 5;
+/** A guard process that was killed is restarted, up to this total number of starts. */
+const MAX_GUARD_STARTS = 5;
 
 /**
- * Starts a guard.
+ * Starts a guard process for the servers in a directory.
  *
- * @param onLost called when there is none any more and no other could be started
+ * @param onLost Called if the guard process has died and could not be restarted.
  */
-export function startGuard(command: GuardCommand, directory: string, onLost: () => void): ProcessGuard {
+export function startProcessGuard(command: GuardProcessCommand, directory: string, onLost: () => void): ProcessGuard {
   const guard = new Guard(command, directory, onLost);
   guard.start();
   return guard;
@@ -42,29 +47,29 @@ export function startGuard(command: GuardCommand, directory: string, onLost: () 
 
 class Guard implements ProcessGuard {
   readonly alone: Promise<boolean>;
-  readonly #command: GuardCommand;
+  readonly #command: GuardProcessCommand;
   readonly #directory: string;
   readonly #onLost: () => void;
   readonly #pids = new Set<number>();
   #child: ChildProcess | null = null;
   #starts = 0;
   #released = false;
-  #tellAlone: (alone: boolean) => void = () => undefined;
+  #resolveHasLock: (alone: boolean) => void = () => undefined;
 
-  constructor(command: GuardCommand, directory: string, onLost: () => void) {
+  constructor(command: GuardProcessCommand, directory: string, onLost: () => void) {
     this.#command = command;
     this.#directory = directory;
     this.#onLost = onLost;
     this.alone = new Promise((resolve) => {
-      this.#tellAlone = resolve;
+      this.#resolveHasLock = resolve;
     });
   }
 
   start(): void {
     this.#starts++;
     const { command, args, env } = this.#command;
-    // Detached, so that neither a signal to this process group nor, on Windows, the end of this process kills it.
-    // What runs already stands in the command, so that there is no moment in which this guard does not know of it.
+    // The guard is detached, so that it survives a signal to this process group and, on Windows, the exit of this
+    // process. Running processes are passed as arguments, so that a restarted guard knows them from its first moment.
     const child = spawn(command, [...args, this.#directory, ...[...this.#pids].map(String)], {
       env: { ...process.env, ...env },
       stdio: ['pipe', 'pipe', 'ignore'],
@@ -72,50 +77,50 @@ class Guard implements ProcessGuard {
       detached: true,
     });
     this.#child = child;
-    let said = '';
+    let output = '';
     child.stdout?.setEncoding('utf8').on('data', (text: string) => {
-      said += text;
-      if (said.includes('\n')) this.#tellAlone(said.startsWith(GUARD_READY));
+      output += text;
+      if (output.includes('\n')) this.#resolveHasLock(output.startsWith(GUARD_READY_MESSAGE));
     });
     child.stdin?.on('error', () => undefined);
-    let over = false;
-    const ended = (): void => {
-      if (over) return;
-      over = true;
-      this.#ended();
+    let hasExited = false;
+    const handleExit = (): void => {
+      if (hasExited) return;
+      hasExited = true;
+      this.#onExit();
     };
-    child.once('error', ended).once('close', ended);
+    child.once('error', handleExit).once('close', handleExit);
   }
 
   add(pid: number): void {
     this.#pids.add(pid);
-    this.#say(`add ${pid}`);
+    this.#writeLine(`add ${pid}`);
   }
 
   remove(pid: number): void {
     this.#pids.delete(pid);
-    this.#say(`remove ${pid}`);
+    this.#writeLine(`remove ${pid}`);
   }
 
   async release(): Promise<void> {
     this.#released = true;
     const child = this.#child;
     if (child === null) return;
-    const gone = new Promise<void>((resolve) => child.once('close', () => resolve()).once('error', () => resolve()));
+    const exited = new Promise<void>((resolve) => child.once('close', () => resolve()).once('error', () => resolve()));
     child.stdin?.end();
-    await gone;
+    await exited;
   }
 
-  /** What is written goes to the pipe at once, also before the guard has begun to read. */
-  #say(line: string): void {
+  /** Sends a line to the guard. The line enters the pipe immediately, even if the guard has not started reading yet. */
+  #writeLine(line: string): void {
     this.#child?.stdin?.write(`${line}\n`);
   }
 
-  #ended(): void {
+  #onExit(): void {
     this.#child = null;
-    this.#tellAlone(false);
+    this.#resolveHasLock(false);
     if (this.#released) return;
-    if (this.#starts < STARTS_MAX) this.start();
+    if (this.#starts < MAX_GUARD_STARTS) this.start();
     else this.#onLost();
   }
 }

@@ -1,25 +1,25 @@
-/** What lies where in the directory of a local ensemble, and the text of its files. */
+/** Defines the directory layout of a local ensemble and the content of its configuration files. */
 
 import { join } from 'node:path';
 
-export interface EnsembleShape {
-  /** Those that vote. */
+export interface EnsembleSize {
+  /** The number of voting servers. */
   readonly servers: number;
   readonly observers: number;
 }
 
-/** One server of it. */
-export interface ServerPlace {
-  /** From 1; observers behind those that vote. */
+/** The paths and ports of one server of a local ensemble. */
+export interface LocalServerLayout {
+  /** The server id, starting at 1. Observers are numbered after the voting servers. */
   readonly id: number;
   readonly observer: boolean;
-  /** Absolute, as all paths here. */
+  /** The server's own directory. This path and all the others are absolute. */
   readonly directory: string;
   readonly configFile: string;
   readonly dataDir: string;
   readonly logFile: string;
   readonly clientPort: number;
-  /** null: it stands alone. */
+  /** The quorum and election ports, or null for a standalone server. */
   readonly peers: PeerPorts | null;
 }
 
@@ -28,52 +28,55 @@ export interface PeerPorts {
   readonly electionPort: number;
 }
 
-export const LOOPBACK = '127.0.0.1';
+export const LOOPBACK_ADDRESS = '127.0.0.1';
 
-/** The paths of one server. */
-export function pathsOf(
+/** Returns the paths of a server inside the ensemble's directory. */
+export function getLocalServerPaths(
   directory: string,
   id: number,
-): Pick<ServerPlace, 'directory' | 'configFile' | 'dataDir' | 'logFile'> {
-  const own = join(directory, `server-${id}`);
+): Pick<LocalServerLayout, 'directory' | 'configFile' | 'dataDir' | 'logFile'> {
+  const serverDirectory = join(directory, `server-${id}`);
   return {
-    directory: own,
-    configFile: join(own, 'zoo.cfg'),
-    dataDir: join(own, 'data'),
-    logFile: join(own, 'server.log'),
+    directory: serverDirectory,
+    configFile: join(serverDirectory, 'zoo.cfg'),
+    dataDir: join(serverDirectory, 'data'),
+    logFile: join(serverDirectory, 'server.log'),
   };
 }
 
-/** The id in the name of a server's directory; null for any other name. */
-export function idOfName(name: string): number | null {
+/** Returns the id in a directory name such as `server-2`, or null for any other name. */
+export function parseServerDirectoryId(name: string): number | null {
   const digits = /^server-([1-9]\d{0,2})$/.exec(name)?.[1];
   return digits === undefined ? null : Number(digits);
 }
 
-/** `3 servers and 2 observers` */
-export function shapeText({ servers, observers }: EnsembleShape): string {
-  const plural = (count: number, word: string): string => `${count} ${word}${count === 1 ? '' : 's'}`;
+/** Formats the size of an ensemble, for example `3 servers and 2 observers`. */
+export function formatEnsembleSize({ servers, observers }: EnsembleSize): string {
+  const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
   return observers === 0
     ? plural(servers, 'server')
     : `${plural(servers, 'server')} and ${plural(observers, 'observer')}`;
 }
 
-/** `127.0.0.1:2181` */
-export const clientAddress = ({ clientPort }: Pick<ServerPlace, 'clientPort'>): string => `${LOOPBACK}:${clientPort}`;
+/** Formats the client address of a local server, for example `127.0.0.1:2181`. */
+export const formatLocalClientAddress = ({ clientPort }: Pick<LocalServerLayout, 'clientPort'>): string => `${LOOPBACK_ADDRESS}:${clientPort}`;
 
-/** Every server, comma separated. */
-export const connectStringOf = (places: readonly ServerPlace[]): string => places.map(clientAddress).join(',');
+/** Returns the connect string that lists all the given servers. */
+export const formatLocalConnectString = (servers: readonly LocalServerLayout[]): string => servers.map(formatLocalClientAddress).join(',');
 
-/** zoo.cfg of one of them: nothing in it that only one of the two engines would understand. */
-export function zooCfgText(place: ServerPlace, all: readonly ServerPlace[]): string {
+/**
+ * Returns the zoo.cfg of one server. It uses only settings that both the embedded server and Apache ZooKeeper
+ * understand.
+ */
+export function formatLocalZooCfg(server: LocalServerLayout, all: readonly LocalServerLayout[]): string {
   const lines = [
     '# A server of a local ensemble that Zooscope made. Apache ZooKeeper starts from this file as well.',
     'tickTime=2000',
     'initLimit=10',
     'syncLimit=5',
-    `dataDir=${propertyValue(place.dataDir)}`,
-    `clientPort=${place.clientPort}`,
-    `clientPortAddress=${LOOPBACK}`,
+    `dataDir=${escapePathForProperties(server.dataDir)}`,
+    `clientPort=${server.clientPort}`,
+    `clientPortAddress=${LOOPBACK_ADDRESS}`,
     '4lw.commands.whitelist=*',
     'admin.enableServer=false',
     '# TTL nodes',
@@ -81,21 +84,24 @@ export function zooCfgText(place: ServerPlace, all: readonly ServerPlace[]): str
     'autopurge.purgeInterval=1',
     '# Logs grow by 1 MB: a start reads the unused end of the last one.',
     'preAllocSize=1024',
-    ...(place.observer ? ['peerType=observer'] : []),
-    ...all.flatMap(serverLine),
+    ...(server.observer ? ['peerType=observer'] : []),
+    ...all.flatMap(formatServerConfigLine),
   ];
   return `${lines.join('\n')}\n`;
 }
 
-/** Its line in every zoo.cfg; none for a server alone. */
-export function serverLine({ id, observer, peers }: ServerPlace): string[] {
+/** Returns the `server.N` line for zoo.cfg as an array, which is empty for a standalone server. */
+export function formatServerConfigLine({ id, observer, peers }: LocalServerLayout): string[] {
   return peers === null
     ? []
-    : [`server.${id}=${LOOPBACK}:${peers.quorumPort}:${peers.electionPort}${observer ? ':observer' : ''}`];
+    : [`server.${id}=${LOOPBACK_ADDRESS}:${peers.quorumPort}:${peers.electionPort}${observer ? ':observer' : ''}`];
 }
 
-/** A path as java.util.Properties reads it, byte by byte: file names take slashes on every system, the rest is escaped. */
-export function propertyValue(path: string): string {
-  const slashed = process.platform === 'win32' ? path.replaceAll('\\', '/') : path.replaceAll('\\', '\\\\');
-  return slashed.replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+/**
+ * Escapes a path for java.util.Properties, which reads its file byte by byte. Windows separators become slashes, which
+ * Java accepts on every system. Other backslashes and non-ASCII characters are escaped.
+ */
+export function escapePathForProperties(path: string): string {
+  const normalized = process.platform === 'win32' ? path.replaceAll('\\', '/') : path.replaceAll('\\', '\\\\');
+  return normalized.replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }

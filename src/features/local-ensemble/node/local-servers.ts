@@ -1,95 +1,96 @@
 /**
- * Local servers as processes of their own, embedded or Apache's. A directory for each ensemble, laid out as `zooscope
- * ensemble` does it, so that either opens what the other made.
- * Must hold: servers of one directory are run by one process at a time, this one or a launcher; a server that is to end
- * with the app is known to the guard before it can do anything; one that stays is written down before.
+ * Runs local servers, embedded or Apache's, as separate processes. Each ensemble has a directory with the same layout
+ * that `zooscope ensemble` uses, so the app and the CLI can open each other's ensembles.
+ *
+ * Only one process at a time, the app or a CLI launcher, runs the servers of a directory. Before a server is allowed to
+ * run, it is recorded on disk and, unless it should outlive the app, registered with the guard.
  */
 
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { errorMessage } from '../../../core/base/thrown.ts';
-import { reason } from '../../../app/contract/reasons.ts';
+import { createFailureReason } from '../../../app/contract/reasons.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
-import type { Surroundings } from './apache/search.ts';
+import type { HostEnvironment } from './apache/search.ts';
 import { findJava } from './apache/java.ts';
-import { findZooKeeper } from './apache/zookeeper.ts';
+import { findZooKeeperJars } from './apache/zookeeper.ts';
 import { openEnsembleDirectory } from './directory.ts';
-import { takeUpServer } from './found-server.ts';
-import type { GuardCommand } from './guard.ts';
-import { findRunning, forgetRunning, writeRunning } from './running-record.ts';
+import { adoptRunningServer } from './found-server.ts';
+import type { GuardProcessCommand } from './guard.ts';
+import { findRunningServer, removeServerProcessRecord, writeServerProcessRecord } from './running-record.ts';
 import {
   ProcessFailedError,
   spawnServerProcess,
   type ServerProcess,
-  type StartedProcess,
+  type SpawnedServerProcess,
 } from '../../../platform/processes/node-processes.ts';
-import { endReason } from '../service/end-reason.ts';
-import type { LocalServerExit, LocalServerProcess, LocalServers, LocalServerStart } from '../service/ports.ts';
-import { createAppGuard, type AppGuard } from './app-guard.ts';
-import { createDirectoryLocks } from './directory-locks.ts';
-import { apacheEngine, lastingEngine, type Engine } from './engines.ts';
+import { describeServerExit } from '../service/end-reason.ts';
+import type { LocalServerExit, LocalServerProcess, LocalServerManager, LocalServerStartOptions } from '../service/ports.ts';
+import { createAppProcessGuard, type AppProcessGuard } from './app-guard.ts';
+import { createEnsembleDirectoryLocks } from './directory-locks.ts';
+import { createApacheLaunchSpec, createDetachedEmbeddedLaunchSpec, type ServerLaunchSpec } from './engines.ts';
 import {
-  checkChosenPorts,
-  checkPeerPorts,
-  failed,
-  filesOf,
-  placeOf,
-  placesOf,
-  settledPort,
-  type Place,
+  checkClientPortRangeFree,
+  checkPeerPortsFree,
+  createLocalServerError,
+  readServerConfigAndLog,
+  readLocalServer,
+  readLocalServers,
+  ensureFreeClientPort,
+  type ConfiguredLocalServer,
 } from './places.ts';
-import { readConfigFacts } from './read-config.ts';
+import { readLocalServerConfig } from './read-config.ts';
 
 export interface LocalServersOptions {
-  /** Holds a directory for each ensemble. */
+  /** The parent directory, with one subdirectory for each ensemble. */
   readonly directory: string;
-  /** Runs JavaScript: process.execPath. */
+  /** The executable that runs JavaScript, normally `process.execPath`. */
   readonly command: string;
-  /** The built server entry. */
+  /** The path of the built server script. */
   readonly entry: string;
-  /** What makes `command` a plain Node, where it is Electron. */
+  /** The variables that make `command` run as plain Node if it is Electron. */
   readonly env?: Readonly<Record<string, string>>;
-  readonly guard: GuardCommand;
-  /** Holds the guard's lock. */
+  readonly guard: GuardProcessCommand;
+  /** The directory that holds the guard's lock. */
   readonly guardDirectory: string;
-  /** process.env and process.platform, unless a test says otherwise. */
-  readonly surroundings?: Surroundings;
-  /** Called when servers would outlive a kill of the app. */
+  /** Defaults to `process.env` and `process.platform`. Tests can override it. */
+  readonly surroundings?: HostEnvironment;
+  /** Called if the guard process is lost, which means that servers would keep running if the app were killed. */
   readonly onGuardLost?: () => void;
 }
 
-const LAB_ID = /^[A-Za-z0-9]{1,64}$/;
-const REMOVE_TRIES = 5;
-/** A JVM on a busy machine takes its time. */
-const LISTEN_WITHIN_MS = { embedded: 20_000, apache: 60_000 };
+const ENSEMBLE_ID_PATTERN = /^[A-Za-z0-9]{1,64}$/;
+const MAX_REMOVE_RETRIES = 5;
+/** Apache's timeout is longer because a JVM starts slowly on a busy machine. */
+const LISTEN_TIMEOUT_MS = { embedded: 20_000, apache: 60_000 };
 
-/** The local servers of one data directory. */
-export function localServers(options: LocalServersOptions): LocalServers {
-  return new OwnServers(options);
+/** Creates the manager for the local ensembles below one parent directory. */
+export function createLocalServers(options: LocalServersOptions): LocalServerManager {
+  return new NodeLocalServers(options);
 }
 
-class OwnServers implements LocalServers {
+class NodeLocalServers implements LocalServerManager {
   readonly #options: LocalServersOptions;
-  readonly #surroundings: Surroundings;
-  readonly #locks = createDirectoryLocks();
-  readonly #guard: AppGuard;
-  /** By configuration: the record of a process that has ended, until it is removed. */
-  readonly #forgetting = new Map<string, Promise<void>>();
+  readonly #hostEnv: HostEnvironment;
+  readonly #locks = createEnsembleDirectoryLocks();
+  readonly #guard: AppProcessGuard;
+  /** The pending removals of the records of exited processes, by configuration file. */
+  readonly #pendingRecordRemovals = new Map<string, Promise<void>>();
 
   constructor(options: LocalServersOptions) {
     this.#options = options;
-    this.#surroundings = options.surroundings ?? { env: process.env, platform: process.platform };
-    this.#guard = createAppGuard(options.guard, options.guardDirectory, options.onGuardLost ?? (() => undefined));
+    this.#hostEnv = options.surroundings ?? { env: process.env, platform: process.platform };
+    this.#guard = createAppProcessGuard(options.guard, options.guardDirectory, options.onGuardLost ?? (() => undefined));
   }
 
   async create(
-    labId: string,
-    { servers, observers, clientPort }: Parameters<LocalServers['create']>[1],
+    ensembleId: string,
+    { servers, observers, clientPort }: Parameters<LocalServerManager['create']>[1],
   ): Promise<{ dir: string }> {
-    if (!LAB_ID.test(labId)) throw new UsageError('BadLabId', `not an id of a local server: ${labId}`);
-    if (clientPort !== null) await checkChosenPorts(clientPort, servers + observers);
-    const dir = join(this.#options.directory, labId);
+    if (!ENSEMBLE_ID_PATTERN.test(ensembleId)) throw new UsageError('BadLabId', `not an id of a local server: ${ensembleId}`);
+    if (clientPort !== null) await checkClientPortRangeFree(clientPort, servers + observers);
+    const dir = join(this.#options.directory, ensembleId);
     const isNew = !existsSync(dir);
     try {
       const ensemble = await openEnsembleDirectory({
@@ -97,50 +98,50 @@ class OwnServers implements LocalServers {
         servers,
         observers,
         clientPort: clientPort ?? 0,
-        readConfig: readConfigFacts,
+        readConfig: readLocalServerConfig,
       });
       await ensemble.write();
     } catch (error) {
-      // Nobody would list what was made of it.
+      // Remove the partly created directory, because no ensemble in the app would refer to it.
       if (isNew) await rm(dir, { recursive: true, force: true }).catch(() => undefined);
       if (error instanceof ZooError) throw error;
       const why = errorMessage(error);
       throw new UsageError(
         'FileFailed',
         `the files of the local servers could not be made in ${dir}: ${why}`,
-        reason('notMade', { dir, why }),
+        createFailureReason('notMade', { dir, why }),
       );
     }
     return { dir };
   }
 
-  async read(dir: string): ReturnType<LocalServers['read']> {
-    return (await placesOf(dir)).map(({ id, clientPort, observer }) => ({ id, clientPort, observer }));
+  async read(dir: string): ReturnType<LocalServerManager['read']> {
+    return (await readLocalServers(dir)).map(({ id, clientPort, observer }) => ({ id, clientPort, observer }));
   }
 
   async start(
     dir: string,
     id: number,
-    how: LocalServerStart,
+    startOptions: LocalServerStartOptions,
     onExit: (exit: LocalServerExit) => void,
   ): Promise<LocalServerProcess> {
-    const place = await placeOf(dir, id);
-    const release = await this.#locks.take(dir);
+    const serverLayout = await readLocalServer(dir, id);
+    const release = await this.#locks.acquire(dir);
     try {
-      if ((await findRunning(place.configFile)) !== null)
-        throw failed(`server ${id} runs already, started by another program`, reason('runsAlready', { id }));
-      const engine = await this.#engine(how, id);
-      const clientPort = await settledPort(place, how.movesPort);
-      await checkPeerPorts(place);
-      const started = await this.#launch({ ...place, clientPort }, engine, how, (exit) => {
+      if ((await findRunningServer(serverLayout.configFile)) !== null)
+        throw createLocalServerError(`server ${id} runs already, started by another program`, createFailureReason('runsAlready', { id }));
+      const engine = await this.#createLaunchSpec(startOptions, id);
+      const clientPort = await ensureFreeClientPort(serverLayout, startOptions.movesPort);
+      await checkPeerPortsFree(serverLayout);
+      const started = await this.#launch({ ...serverLayout, clientPort }, engine, startOptions, (exit) => {
         release();
         onExit(exit);
       });
-      await started.listening();
-      return this.#handle(started, clientPort);
+      await started.waitUntilListening();
+      return this.#toProcessHandle(started, clientPort);
     } catch (error) {
       release();
-      if (error instanceof ProcessFailedError) throw startFailed(id, how, error);
+      if (error instanceof ProcessFailedError) throw createStartError(id, startOptions, error);
       throw error;
     }
   }
@@ -148,35 +149,35 @@ class OwnServers implements LocalServers {
   async find(
     dir: string,
     id: number,
-    stays: boolean,
+    outlivesApp: boolean,
     onExit: (exit: LocalServerExit) => void,
-  ): ReturnType<LocalServers['find']> {
-    const { configFile, logFile } = await placeOf(dir, id);
-    if ((await findRunning(configFile)) === null) return null;
-    // An app that was killed has a guard that may be about to end it.
-    await this.#guard.alone();
-    const found = await findRunning(configFile);
+  ): ReturnType<LocalServerManager['find']> {
+    const { configFile, logFile } = await readLocalServer(dir, id);
+    if ((await findRunningServer(configFile)) === null) return null;
+    // If the previous app instance was killed, its guard may be about to stop this server.
+    await this.#guard.waitForPreviousGuard();
+    const found = await findRunningServer(configFile);
     if (found === null) return null;
-    const release = await this.#locks.take(dir);
-    const server = takeUpServer({ configFile, logFile }, found, (exit) => {
-      this.#gone(configFile, found.pid);
+    const release = await this.#locks.acquire(dir);
+    const server = adoptRunningServer({ configFile, logFile }, found, (exit) => {
+      this.#onProcessExit(configFile, found.pid);
       release();
       onExit(exit);
     });
-    const handle = { ...this.#handle(server, found.clientPort), paused: found.paused };
-    // The guard kills by process id alone, so it must not learn of a process that may be another program.
+    const handle = { ...this.#toProcessHandle(server, found.clientPort), paused: found.paused };
+    // The guard kills by process id alone, so it must not be given a process that may be another program.
     if (found.unverified === true) return { ...handle, setStays: () => undefined };
-    this.#guard.add(found.pid, stays);
+    this.#guard.add(found.pid, outlivesApp);
     return handle;
   }
 
-  async files(dir: string, id: number): ReturnType<LocalServers['files']> {
-    return filesOf(await placeOf(dir, id));
+  async files(dir: string, id: number): ReturnType<LocalServerManager['files']> {
+    return readServerConfigAndLog(await readLocalServer(dir, id));
   }
 
-  async findApache(zookeeper: string | null): ReturnType<LocalServers['findApache']> {
-    const jars = findZooKeeper(this.#surroundings, zookeeper);
-    const java = await findJava(this.#surroundings);
+  async findApache(zookeeper: string | null): ReturnType<LocalServerManager['findApache']> {
+    const jars = findZooKeeperJars(this.#hostEnv, zookeeper);
+    const java = await findJava(this.#hostEnv);
     return {
       java: java.found,
       javaLooked: [...java.looked],
@@ -186,18 +187,18 @@ class OwnServers implements LocalServers {
   }
 
   async remove(dir: string): Promise<void> {
-    const own = resolve(dir);
-    // What is removed for good is named by a stored document, which anything may have changed.
-    if (dirname(own) !== resolve(this.#options.directory) || !LAB_ID.test(basename(own)))
-      throw failed(`${dir} is not a directory that was made here`);
-    if (!existsSync(own)) return;
-    (await this.#locks.take(own))();
-    await this.#locks.idle(own);
-    await Promise.all(this.#forgetting.values());
+    const resolvedDir = resolve(dir);
+    // The path comes from a stored document that may have been modified, so validate it before deleting anything.
+    if (dirname(resolvedDir) !== resolve(this.#options.directory) || !ENSEMBLE_ID_PATTERN.test(basename(resolvedDir)))
+      throw createLocalServerError(`${dir} is not a directory that was made here`);
+    if (!existsSync(resolvedDir)) return;
+    (await this.#locks.acquire(resolvedDir))();
+    await this.#locks.waitForRelease(resolvedDir);
+    await Promise.all(this.#pendingRecordRemovals.values());
     try {
-      await rm(own, { recursive: true, maxRetries: REMOVE_TRIES });
+      await rm(resolvedDir, { recursive: true, maxRetries: MAX_REMOVE_RETRIES });
     } catch (error) {
-      throw failed(`${own} could not be removed: ${errorMessage(error)}`);
+      throw createLocalServerError(`${resolvedDir} could not be removed: ${errorMessage(error)}`);
     }
   }
 
@@ -205,93 +206,96 @@ class OwnServers implements LocalServers {
     return this.#guard.close();
   }
 
-  async #engine({ engine, zookeeper, staged }: LocalServerStart, id: number): Promise<Engine> {
+  async #createLaunchSpec({ engine, zookeeper, staged }: LocalServerStartOptions, id: number): Promise<ServerLaunchSpec> {
     const { command, entry } = this.#options;
     const ports = await staged?.(id);
     if (engine === 'embedded') {
       const options =
         ports === undefined ? [] : ['--events', `tcp:${ports.events}`, '--lab-proxy', String(ports.proxy)];
-      return lastingEngine(this.#surroundings.platform, command, entry, options);
+      return createDetachedEmbeddedLaunchSpec(this.#hostEnv.platform, command, entry, options);
     }
-    // Without the empty list Java goes to 127.0.0.1 past any proxy.
+    // Without an empty `socksNonProxyHosts`, Java bypasses the proxy for 127.0.0.1.
     const flags =
       ports === undefined
         ? []
         : ['-DsocksProxyHost=127.0.0.1', `-DsocksProxyPort=${ports.proxy}`, '-DsocksNonProxyHosts='];
-    return apacheEngine(this.#surroundings, zookeeper, flags);
+    return createApacheLaunchSpec(this.#hostEnv, zookeeper, flags);
   }
 
-  /** The process, which does nothing before it is known to those who have to end it or to find it. */
+  /**
+   * Starts the server process. The server is allowed to run only after it is registered with the guard and recorded on
+   * disk.
+   */
   async #launch(
-    place: Place,
-    engine: Engine,
-    { stays }: LocalServerStart,
+    serverLayout: ConfiguredLocalServer,
+    engine: ServerLaunchSpec,
+    { stays: outlivesApp }: LocalServerStartOptions,
     onExit: (exit: LocalServerExit) => void,
-  ): Promise<StartedProcess> {
-    const { configFile, directory, logFile, clientPort } = place;
+  ): Promise<SpawnedServerProcess> {
+    const { configFile, directory, logFile, clientPort } = serverLayout;
     const { env = {} } = this.#options;
-    // Elections and the like are few lines, and what a person who breaks servers wants to read.
-    const logging = { ZOOSCOPE_LOG: this.#surroundings.env['ZOOSCOPE_LOG'] ?? 'info' };
+    // The `info` level adds only a few lines, such as elections, and a user who injects faults wants to read them.
+    const logging = { ZOOSCOPE_LOG: this.#hostEnv.env['ZOOSCOPE_LOG'] ?? 'info' };
     const command = {
       command: engine.command,
-      args: engine.argsFor(configFile),
+      args: engine.buildArgs(configFile),
       cwd: directory,
       logFile,
       port: clientPort,
-      listenWithinMs: LISTEN_WITHIN_MS[engine.name],
+      listenWithinMs: LISTEN_TIMEOUT_MS[engine.name],
       ownGroup: true,
       outlives: true,
       env: { ...logging, ...engine.env, ...env },
     };
     const started = spawnServerProcess(command, (exit) => {
-      this.#gone(configFile, started.pid);
+      this.#onProcessExit(configFile, started.pid);
       onExit(exit);
     });
     if (started.pid === 0) return started;
-    this.#guard.add(started.pid, stays);
+    this.#guard.add(started.pid, outlivesApp);
     try {
-      await this.#forgetting.get(configFile);
-      await writeRunning(configFile, started.pid, clientPort);
+      await this.#pendingRecordRemovals.get(configFile);
+      await writeServerProcessRecord(configFile, started.pid, clientPort);
     } catch (error) {
       await started.kill();
-      throw failed(`${directory} cannot be written: ${errorMessage(error)}`);
+      throw createLocalServerError(`${directory} cannot be written: ${errorMessage(error)}`);
     }
-    if (engine.waitsForLine) started.tell('go');
+    if (engine.waitsForLine) started.writeLine('go');
     return started;
   }
 
-  #gone(configFile: string, pid: number): void {
+  #onProcessExit(configFile: string, pid: number): void {
     this.#guard.remove(pid);
-    // What is left behind means a process that is not there: it is not taken for one.
-    const done = forgetRunning(configFile, pid)
+    // Errors are ignored. A stale record is harmless, because it is checked against the process before it is used.
+    const done = removeServerProcessRecord(configFile, pid)
       .catch(() => undefined)
-      .finally(() => this.#forgetting.delete(configFile));
-    this.#forgetting.set(configFile, done);
+      .finally(() => this.#pendingRecordRemovals.delete(configFile));
+    this.#pendingRecordRemovals.set(configFile, done);
   }
 
-  #handle(server: ServerProcess, clientPort: number): LocalServerProcess {
+  #toProcessHandle(server: ServerProcess, clientPort: number): LocalServerProcess {
     const { pid } = server;
-    const work = async (doing: Promise<void>): Promise<void> => {
+    const translateError = async (operation: Promise<void>): Promise<void> => {
       try {
-        await doing;
+        await operation;
       } catch (error) {
-        throw error instanceof ProcessFailedError ? failed(error.message) : error;
+        throw error instanceof ProcessFailedError ? createLocalServerError(error.message) : error;
       }
     };
     return {
       pid,
       clientPort,
-      stop: () => work(server.stop()),
-      kill: () => work(server.kill()),
-      pause: () => work(server.pause()),
-      resume: () => work(server.resume()),
-      setStays: (stays) => this.#guard.setStays(pid, stays),
+      stop: () => translateError(server.stop()),
+      kill: () => translateError(server.kill()),
+      pause: () => translateError(server.pause()),
+      resume: () => translateError(server.resume()),
+      setStays: (outlivesApp) => this.#guard.setOutlivesApp(pid, outlivesApp),
     };
   }
 }
 
-function startFailed(id: number, { engine }: LocalServerStart, { message, exit }: ProcessFailedError): UsageError {
-  const seconds = LISTEN_WITHIN_MS[engine] / 1_000;
-  const why = exit === null ? reason('startSilent', { id, seconds }) : endReason(id, exit, false).reason;
-  return failed(`server ${id} did not start: ${message}`, why);
+function createStartError(id: number, { engine }: LocalServerStartOptions, { message, exit }: ProcessFailedError): UsageError {
+  const seconds = LISTEN_TIMEOUT_MS[engine] / 1_000;
+  const why = exit === null ? createFailureReason('startSilent', { id, seconds }) : describeServerExit(id, exit, false).reason;
+  return createLocalServerError(`server ${id} did not start: ${message}`, why);
 }

@@ -1,148 +1,170 @@
 /**
- * The servers of a directory that the app made: read from their files, their ports looked at. Directories of earlier
- * releases hold one server, without a folder of its own.
+ * Reads the servers of an ensemble directory that the app created, and checks their ports. A directory from an earlier
+ * release holds a single server without a subdirectory.
  */
 
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorMessage } from '../../../core/base/thrown.ts';
-import type { LabFiles } from '../contract.ts';
-import { reason } from '../../../app/contract/reasons.ts';
-import { UsageError, type Reason } from '../../../core/model/errors.ts';
+import type { LocalServerFiles } from '../contract.ts';
+import { createFailureReason } from '../../../app/contract/reasons.ts';
+import { UsageError, type TranslatableMessage } from '../../../core/model/errors.ts';
 import { openEnsembleDirectory } from './directory.ts';
 import type { PeerPorts } from './layout.ts';
-import { isPortFree, portTrouble } from './ports.ts';
-import { freeLoopbackPort, tailOf } from '../../../platform/processes/node-processes.ts';
-import { changeTextFile, readTextFile } from '../../../platform/files/text-files.ts';
-import { readConfigFacts } from './read-config.ts';
+import { isPortFree, describePortProblem } from './ports.ts';
+import { findFreeLoopbackPort, readLogTail } from '../../../platform/processes/node-processes.ts';
+import { updateTextFile, readTextFile } from '../../../platform/files/text-files.ts';
+import { readLocalServerConfig } from './read-config.ts';
 
 const PORT_LINE = /^\s*clientPort\s*[=:]\s*(\d+)\s*$/m;
-const LOG_BYTES_MAX = 128 * 1024;
+const MAX_LOG_BYTES = 128 * 1024;
 
-export interface Place {
+export interface ConfiguredLocalServer {
   readonly id: number;
   readonly observer: boolean;
   readonly directory: string;
   readonly configFile: string;
   readonly logFile: string;
   readonly clientPort: number;
-  /** null: it stands alone. */
+  /** The quorum and election ports, or null for a standalone server. */
   readonly peers: PeerPorts | null;
 }
 
-/** @returns the error that every trouble with local servers becomes */
-export function failed(message: string, why: Reason | null = null): UsageError {
+/** Creates a UsageError with code LocalServerFailed, the general error for problems with local servers. */
+export function createLocalServerError(message: string, why: TranslatableMessage | null = null): UsageError {
   return new UsageError('LocalServerFailed', message, why);
 }
 
-/** @returns the error of a port that cannot be had: no log says more about it */
-function taken(message: string, why: Reason): UsageError {
+/** Creates a UsageError with code PortTaken. It has its own code because the server's log has no further details. */
+function createPortTakenError(message: string, why: TranslatableMessage): UsageError {
   return new UsageError('PortTaken', message, why);
 }
 
-/** Every server of a directory, by id. @throws UsageError LocalServerFailed */
-export async function placesOf(dir: string): Promise<readonly Place[]> {
+/**
+ * Returns all servers of an ensemble directory, sorted by id.
+ *
+ * @throws UsageError with code LocalServerFailed if the files cannot be read.
+ */
+export async function readLocalServers(dir: string): Promise<readonly ConfiguredLocalServer[]> {
   try {
-    const old = join(dir, 'zoo.cfg');
-    if (existsSync(old)) {
-      const clientPort = portIn(await readTextFile(old), old);
+    const legacyConfigFile = join(dir, 'zoo.cfg');
+    if (existsSync(legacyConfigFile)) {
+      const clientPort = parseClientPort(await readTextFile(legacyConfigFile), legacyConfigFile);
       return [
         {
           id: 1,
           observer: false,
           directory: dir,
-          configFile: old,
+          configFile: legacyConfigFile,
           logFile: join(dir, 'server.log'),
           clientPort,
           peers: null,
         },
       ];
     }
-    // Opening makes what is not there; here, that is a loss to be told.
-    if (!existsSync(dir)) throw failed('the directory is gone');
+    // `openEnsembleDirectory` would create a missing directory, but here a missing directory is an error.
+    if (!existsSync(dir)) throw createLocalServerError('the directory is gone');
     const { places, fresh } = await openEnsembleDirectory({
       directory: dir,
       servers: null,
       observers: null,
       clientPort: null,
-      readConfig: readConfigFacts,
+      readConfig: readLocalServerConfig,
     });
-    if (fresh) throw failed('there are no servers in it');
+    if (fresh) throw createLocalServerError('there are no servers in it');
     return places;
   } catch (error) {
-    throw failed(`the files of the local servers in ${dir} cannot be read: ${errorMessage(error)}`);
+    throw createLocalServerError(`the files of the local servers in ${dir} cannot be read: ${errorMessage(error)}`);
   }
 }
 
-/** One server of a directory. @throws UsageError LocalServerFailed */
-export async function placeOf(dir: string, id: number): Promise<Place> {
-  const place = (await placesOf(dir)).find((each) => each.id === id);
-  if (place === undefined) throw failed(`there is no server ${id} in ${dir}`);
-  return place;
+/**
+ * Returns one server of an ensemble directory.
+ *
+ * @throws UsageError with code LocalServerFailed if there is no server with this id.
+ */
+export async function readLocalServer(dir: string, id: number): Promise<ConfiguredLocalServer> {
+  const server = (await readLocalServers(dir)).find((each) => each.id === id);
+  if (server === undefined) throw createLocalServerError(`there is no server ${id} in ${dir}`);
+  return server;
 }
 
-function portIn(text: string, file: string): number {
+function parseClientPort(text: string, file: string): number {
   const match = PORT_LINE.exec(text);
-  if (match === null) throw failed(`${file} has no clientPort`);
+  if (match === null) throw createLocalServerError(`${file} has no clientPort`);
   return Number(match[1]);
 }
 
 /**
- * The client port to start on; when somebody else has the configured one, another is written to zoo.cfg.
+ * Returns the client port on which the server should start. If another program uses the configured port, a free port is
+ * written to zoo.cfg.
  *
- * @param moves false: then it is not moved
- * @throws UsageError PortTaken
+ * @param canChangePort Whether a different port may be selected.
+ * @throws UsageError with code PortTaken if the port is in use and may not be changed.
  */
-export async function settledPort({ id, configFile, clientPort }: Place, moves: boolean): Promise<number> {
+export async function ensureFreeClientPort({ id, configFile, clientPort }: ConfiguredLocalServer, canChangePort: boolean): Promise<number> {
   if (await isPortFree(clientPort)) return clientPort;
-  if (!moves) {
-    const why = reason('portClient', { port: clientPort, id, file: configFile });
-    throw taken(
+  if (!canChangePort) {
+    const why = createFailureReason('portClient', { port: clientPort, id, file: configFile });
+    throw createPortTakenError(
       `the client port ${clientPort} of server ${id} is taken by another program: end that, or change the line clientPort in ${configFile}`,
       why,
     );
   }
-  const port = await freeLoopbackPort(0);
-  await changeTextFile(configFile, (text) => text.replace(PORT_LINE, `clientPort=${port}`));
+  const port = await findFreeLoopbackPort(0);
+  await updateTextFile(configFile, (text) => text.replace(PORT_LINE, `clientPort=${port}`));
   return port;
 }
 
-/** The other servers know these ports, so they cannot be moved for one server alone. @throws UsageError PortTaken */
-export async function checkPeerPorts({ id, configFile, peers }: Place): Promise<void> {
+/**
+ * Checks that the quorum and election ports are free. They cannot be changed for one server alone, because the other
+ * servers have them in their configuration.
+ *
+ * @throws UsageError with code PortTaken if a port is in use.
+ */
+export async function checkPeerPortsFree({ id, configFile, peers }: ConfiguredLocalServer): Promise<void> {
   if (peers === null) return;
-  for (const [what, port] of [
+  for (const [portKind, port] of [
     ['quorum', peers.quorumPort],
     ['election', peers.electionPort],
   ] as const) {
     if (await isPortFree(port)) continue;
-    const why = reason(what === 'quorum' ? 'portQuorum' : 'portElection', { port, id, file: configFile });
-    throw taken(
-      `the ${what} port ${port} of server ${id} is taken by another program: end that, or choose another port in the line server.${id} of every zoo.cfg, as in ${configFile}`,
+    const why = createFailureReason(portKind === 'quorum' ? 'portQuorum' : 'portElection', { port, id, file: configFile });
+    throw createPortTakenError(
+      `the ${portKind} port ${port} of server ${id} is taken by another program: end that, or choose another port in the line server.${id} of every zoo.cfg, as in ${configFile}`,
       why,
     );
   }
 }
 
-/** Ports that a person chose, before anything is made. @throws UsageError PortTaken naming the first that is taken */
-export async function checkChosenPorts(first: number, count: number): Promise<void> {
+/**
+ * Checks the client ports that the user requested, before any file is created.
+ *
+ * @throws UsageError with code PortTaken for the first port that is unavailable.
+ */
+export async function checkClientPortRangeFree(first: number, count: number): Promise<void> {
   for (let port = first; port < first + count; port++) {
     const last = first + count - 1;
     if (port > 65_535)
-      throw taken(
+      throw createPortTakenError(
         `the client ports would run from ${first} to ${last}, and 65535 is the highest`,
-        reason('portsTooHigh', { first, last }),
+        createFailureReason('portsTooHigh', { first, last }),
       );
-    const trouble = await portTrouble(port);
-    if (trouble === null) continue;
-    throw trouble === 'taken'
-      ? taken(`port ${port} is taken by another program: choose another client port`, reason('portChosen', { port }))
-      : taken(`port ${port} is ${trouble}: choose another client port`, reason('portForbidden', { port }));
+    const problem = await describePortProblem(port);
+    if (problem === null) continue;
+    throw problem === 'taken'
+      ? createPortTakenError(`port ${port} is taken by another program: choose another client port`, createFailureReason('portChosen', { port }))
+      : createPortTakenError(`port ${port} is ${problem}: choose another client port`, createFailureReason('portForbidden', { port }));
   }
 }
 
-/** What a person may want to read of a server. @throws UsageError LocalServerFailed */
-export async function filesOf({ configFile, logFile }: Place): Promise<LabFiles> {
+/**
+ * Reads a server's configuration and the end of its log for display.
+ *
+ * @throws UsageError with code LocalServerFailed if the files cannot be read.
+ */
+export async function readServerConfigAndLog({ configFile, logFile }: ConfiguredLocalServer): Promise<LocalServerFiles> {
   try {
     const config = await readTextFile(configFile);
     const dynamic = /^\s*dynamicConfigFile\s*[=:]\s*(\S.*)$/m.exec(config)?.[1]?.trim();
@@ -155,10 +177,10 @@ export async function filesOf({ configFile, logFile }: Place): Promise<LabFiles>
       configFile,
       config: `${config}${members}`,
       logFile,
-      log: tailOf(logFile, LOG_BYTES_MAX),
-      cut: bytes > LOG_BYTES_MAX,
+      log: readLogTail(logFile, MAX_LOG_BYTES),
+      cut: bytes > MAX_LOG_BYTES,
     };
   } catch (error) {
-    throw failed(`the files of the server cannot be read: ${errorMessage(error)}`);
+    throw createLocalServerError(`the files of the server cannot be read: ${errorMessage(error)}`);
   }
 }

@@ -1,39 +1,42 @@
-/** Ports of local servers on 127.0.0.1: which are free, and which to choose. */
+/** Checks and selects ports on 127.0.0.1 for local servers. */
 
 import { randomInt } from 'node:crypto';
 import { UsageError } from '../../../core/model/errors.ts';
 import { checkCanListen } from '../../../platform/network/listen-exclusively.ts';
-import { LOOPBACK, type ServerPlace } from './layout.ts';
+import { LOOPBACK_ADDRESS, type LocalServerLayout } from './layout.ts';
 
-/** Below those that systems give to outgoing connections, so that they are still free at the next start. */
-const LOWEST = 20_000;
-const HIGHEST = 31_999;
-const TRIES = 200;
+/**
+ * The range is below the ephemeral ports that operating systems assign to outgoing connections, so the ports are likely
+ * to be free at the next start too.
+ */
+const MIN_PORT = 20_000;
+const MAX_PORT = 31_999;
+const MAX_ATTEMPTS = 200;
 
-/** Whether somebody could listen on it now. */
+/** Returns whether a server could listen on this port now. */
 export async function isPortFree(port: number): Promise<boolean> {
-  return (await portTrouble(port)) === null;
+  return (await describePortProblem(port)) === null;
 }
 
-/** Why nobody could listen on it now, as it goes on after "port N is"; null when somebody could. */
-export function portTrouble(port: number): Promise<string | null> {
-  return checkCanListen({ host: LOOPBACK, port }).then(
+/** Returns why a server cannot listen on this port, as text that completes "port N is", or null if the port is free. */
+export function describePortProblem(port: number): Promise<string | null> {
+  return checkCanListen({ host: LOOPBACK_ADDRESS, port }).then(
     () => null,
     (error: unknown) => ((error as NodeJS.ErrnoException).code === 'EACCES' ? 'for the administrator alone' : 'taken'),
   );
 }
 
 /**
- * The lowest of `count` free ports in a row, by chance.
+ * Finds a random range of `count` consecutive free ports and returns the lowest one.
  *
- * @throws UsageError NoFreePort
+ * @throws UsageError with code NoFreePort if no such range is found.
  */
-export async function freePortsInRow(count: number): Promise<number> {
-  for (let tries = 0; tries < TRIES; tries++) {
-    const first = randomInt(LOWEST, HIGHEST + 2 - count);
+export async function findConsecutiveFreePorts(count: number): Promise<number> {
+  for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
+    const first = randomInt(MIN_PORT, MAX_PORT + 2 - count);
     if (await areFree(first, count)) return first;
   }
-  throw new UsageError('NoFreePort', `no ${count} free ports in a row between ${LOWEST} and ${HIGHEST}`);
+  throw new UsageError('NoFreePort', `no ${count} free ports in a row between ${MIN_PORT} and ${MAX_PORT}`);
 }
 
 async function areFree(first: number, count: number): Promise<boolean> {
@@ -42,40 +45,39 @@ async function areFree(first: number, count: number): Promise<boolean> {
 }
 
 /**
- * Different free ports.
+ * Returns `count` distinct free ports that are not in `excluded`.
  *
- * @param except not these
- * @throws UsageError NoFreePort
+ * @throws UsageError with code NoFreePort if not enough ports are found.
  */
-export async function freePorts(count: number, except: ReadonlySet<number>): Promise<number[]> {
-  const out = new Set<number>();
-  for (let tries = 0; out.size < count; tries++) {
-    if (tries === TRIES) throw new UsageError('NoFreePort', `no ${count} free ports between ${LOWEST} and ${HIGHEST}`);
-    const port = randomInt(LOWEST, HIGHEST + 1);
-    if (!except.has(port) && !out.has(port) && (await isPortFree(port))) out.add(port);
+export async function findFreePorts(count: number, excluded: ReadonlySet<number>): Promise<number[]> {
+  const ports = new Set<number>();
+  for (let attempts = 0; ports.size < count; attempts++) {
+    if (attempts === MAX_ATTEMPTS) throw new UsageError('NoFreePort', `no ${count} free ports between ${MIN_PORT} and ${MAX_PORT}`);
+    const port = randomInt(MIN_PORT, MAX_PORT + 1);
+    if (!excluded.has(port) && !ports.has(port) && (await isPortFree(port))) ports.add(port);
   }
-  return [...out];
+  return [...ports];
 }
 
 /**
- * Looks at every port of the servers, before any of them is started.
+ * Checks all ports of all servers before any server is started.
  *
- * @throws UsageError PortTaken, naming the first that somebody has, or that two of them have
+ * @throws UsageError with code PortTaken for the first port that is in use or is configured twice.
  */
-export async function checkPorts(places: readonly ServerPlace[]): Promise<void> {
-  const users = new Map<number, string>();
-  const check = async (what: string, id: number, port: number, advice: string): Promise<void> => {
-    const user = users.get(port);
-    const trouble = user === undefined ? await portTrouble(port) : `the ${user} too`;
-    if (trouble !== null)
-      throw new UsageError('PortTaken', `${what} port ${port} of server ${id} is ${trouble}: ${advice}`);
-    users.set(port, `${what} port of server ${id}`);
+export async function checkEnsemblePortsFree(servers: readonly LocalServerLayout[]): Promise<void> {
+  const usageByPort = new Map<number, string>();
+  const check = async (portKind: string, id: number, port: number, advice: string): Promise<void> => {
+    const existingUsage = usageByPort.get(port);
+    const problem = existingUsage === undefined ? await describePortProblem(port) : `the ${existingUsage} too`;
+    if (problem !== null)
+      throw new UsageError('PortTaken', `${portKind} port ${port} of server ${id} is ${problem}: ${advice}`);
+    usageByPort.set(port, `${portKind} port of server ${id}`);
   };
-  for (const { id, clientPort, peers, configFile } of places) {
+  for (const { id, clientPort, peers, configFile } of servers) {
     await check('client', id, clientPort, 'choose others with --client-port');
-    const inLines = `choose another in the line server.${id} of every zoo.cfg, as in ${configFile}`;
+    const peerPortAdvice = `choose another in the line server.${id} of every zoo.cfg, as in ${configFile}`;
     if (peers === null) continue;
-    await check('quorum', id, peers.quorumPort, inLines);
-    await check('election', id, peers.electionPort, inLines);
+    await check('quorum', id, peers.quorumPort, peerPortAdvice);
+    await check('election', id, peers.electionPort, peerPortAdvice);
   }
 }

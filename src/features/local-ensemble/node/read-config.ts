@@ -1,26 +1,26 @@
-/** A zoo.cfg with its dynamic file, as far as the launcher has to know what it says. */
+/** Reads the settings that the launcher needs from a zoo.cfg and its dynamic configuration file. */
 
 import { resolve } from 'node:path';
 import { ConfigError } from '../../../server/config/config-error.ts';
-import { parseProperties } from '../../../server/config/properties.ts';
-import { withWordOnComments } from '../../../server/config/trailing-comments.ts';
-import { parseWhole } from '../../../server/config/values.ts';
-import { readAgreedFile } from '../../../server/replication/quorum/agreed.ts';
+import { parseJavaProperties } from '../../../server/config/properties.ts';
+import { appendTrailingCommentHint } from '../../../server/config/trailing-comments.ts';
+import { parseConfigInteger } from '../../../server/config/values.ts';
+import { parsePartialDynamicConfigFile } from '../../../server/replication/quorum/agreed.ts';
 import { isMembershipKey, parseMembership } from '../../../server/replication/quorum/membership.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { ConfigFacts } from './directory.ts';
+import type { ParsedZooCfg } from './directory.ts';
 import { readTextFile } from '../../../platform/files/text-files.ts';
 
-const PORT = { min: 0, max: 65_535 };
+const PORT_RANGE = { min: 0, max: 65_535 };
 
 /**
  * Reads a server's configuration.
  *
- * @throws UsageError naming the file and what is wrong
+ * @throws UsageError with the file name and the problem if the configuration is invalid.
  */
-export async function readConfigFacts(file: string): Promise<ConfigFacts> {
+export async function readLocalServerConfig(file: string): Promise<ParsedZooCfg> {
   try {
-    const entries = parseProperties(await readTextFile(file));
+    const entries = parseJavaProperties(await readTextFile(file));
     const dynamicFile = entries.get('dynamicConfigFile')?.trim();
     const dynamic = dynamicFile === undefined ? null : await readTextFile(resolve(dynamicFile));
     const dataDir = entries.get('dataDir')?.trim();
@@ -28,21 +28,21 @@ export async function readConfigFacts(file: string): Promise<ConfigFacts> {
     const port = entries.get('clientPort')?.trim();
     return {
       dataDir,
-      clientPort: port === undefined ? null : parseWhole('clientPort', port, PORT),
-      members: membersOf(entries, dynamic),
+      clientPort: port === undefined ? null : parseConfigInteger('clientPort', port, PORT_RANGE),
+      members: parseMembers(entries, dynamic),
     };
   } catch (error) {
     if (!(error instanceof Error)) throw error;
-    throw new UsageError('EnsembleDirectory', `${file}: ${withWordOnComments(error.message)}`);
+    throw new UsageError('EnsembleDirectory', `${file}: ${appendTrailingCommentHint(error.message)}`);
   }
 }
 
-function membersOf(config: ReadonlyMap<string, string>, dynamic: string | null): ConfigFacts['members'] {
-  const entries = dynamic === null ? config : parseProperties(dynamic);
+function parseMembers(config: ReadonlyMap<string, string>, dynamic: string | null): ParsedZooCfg['members'] {
+  const entries = dynamic === null ? config : parseJavaProperties(dynamic);
   if (![...entries.keys()].some(isMembershipKey)) return new Map();
-  // Whether one voter with observers may be is for the server to say.
+  // The server decides whether a single voter with observers is valid, so it is accepted here.
   const { members } =
-    (dynamic === null ? null : readAgreedFile(dynamic, 1n)) ?? parseMembership(entries, { standaloneEnabled: false });
+    (dynamic === null ? null : parsePartialDynamicConfigFile(dynamic, 1n)) ?? parseMembership(entries, { standaloneEnabled: false });
   return new Map(
     [...members.values()].map(({ sid, role, addresses: [address], client }) => {
       const { quorumPort, electionPort } = address ?? { quorumPort: 0, electionPort: 0 };

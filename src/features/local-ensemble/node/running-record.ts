@@ -1,120 +1,136 @@
 /**
- * What is written down beside a server while it runs, so that a later start of the app finds it again. Must hold: a
- * process counts as that server only when it is the very one that was started: same number, same time of start, and its
- * command names the server's configuration. One that is just ending has no command any more, but its ports still.
+ * Records a running server's process in a file next to its zoo.cfg, so that a later run of the app can find it. A
+ * process matches the record only if it has the same id and start time and its command line contains the configuration
+ * file. An exiting process also matches: it has no command line any more, but still holds its ports.
  */
 
 import { readFile, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { replaceFile } from '../../../platform/files/node-store.ts';
-import { accepts } from '../../../platform/processes/node-processes.ts';
-import { processFacts, ProcessQueryError, type ProcessFacts } from '../../../platform/processes/process-facts.ts';
+import { replaceFileAtomically } from '../../../platform/files/node-store.ts';
+import { isLoopbackPortOpen } from '../../../platform/processes/node-processes.ts';
+import { queryProcessInfo, ProcessQueryError, type ProcessInfo } from '../../../platform/processes/process-facts.ts';
 
-export interface RunningRecord {
+export interface ServerProcessRecord {
   readonly pid: number;
-  /** The start time from `processFacts`. On Windows it is when the record was written, in the same unit. */
+  /**
+   * The start time that the operating system reports. On Windows, it is the time at which the record was written, in
+   * the same unit.
+   */
   readonly started: string;
-  /** That it was started to listen on. */
+  /** The client port with which the server was started. */
   readonly clientPort: number;
 }
 
-/** A server that runs, with what the system says of its process now. */
-export interface FoundServer extends RunningRecord {
+/** The record of a running server, with the current state of its process. */
+export interface RunningServerInfo extends ServerProcessRecord {
   readonly paused: boolean;
-  /** The process exists and the port is open, but the system did not confirm that it is the server. Never signal it. */
+  /**
+   * Set if the process exists and the port is open, but the operating system did not confirm that it is the server.
+   * Never send it a signal.
+   */
   readonly unverified?: true;
 }
 
-const NAME = 'running.json';
+const RECORD_FILE_NAME = 'running.json';
 /** Windows counts time in steps of 100 ns since 1601. */
 const TICKS_PER_MS = 10_000n;
 const MS_FROM_1601_TO_1970 = 11_644_473_600_000n;
-/** The clocks of Node and of the kernel advance in different steps. */
+/** The clocks of Node and of the kernel have different resolutions. */
 const CLOCK_TOLERANCE_MS = 1_000n;
 
 /**
- * Writes down a process that was started a moment ago.
+ * Records a server process that has just been started.
  *
- * @param configFile of the server, absolute
- * @returns null if the process has already ended
- * @throws the system's error when it cannot be written
+ * @param configFile The absolute path of the server's zoo.cfg.
+ * @returns The record, or null if the process has already exited.
+ * @throws The file system's error if the record cannot be written.
  */
-export async function writeRunning(
+export async function writeServerProcessRecord(
   configFile: string,
   pid: number,
   clientPort: number,
   platform: string = process.platform,
-): Promise<RunningRecord | null> {
+): Promise<ServerProcessRecord | null> {
   const started = await readStartTime(pid, platform);
   if (started === undefined) return null;
-  const record: RunningRecord = { pid, started, clientPort };
-  await replaceFile(fileOf(configFile), `${JSON.stringify(record)}\n`);
+  const record: ServerProcessRecord = { pid, started, clientPort };
+  await replaceFileAtomically(getRecordPath(configFile), `${JSON.stringify(record)}\n`);
   return record;
 }
 
-/** @returns an empty string if it is unknown; the command line alone then identifies the server */
+/**
+ * Returns the start time of a process, or undefined if it has exited. An empty string means that the time is unknown,
+ * and the command line alone then identifies the server.
+ */
 async function readStartTime(pid: number, platform: string): Promise<string | undefined> {
-  // PowerShell would delay every start by seconds. A process that reuses the id starts later than now.
+  // Querying PowerShell would delay every start by seconds. The current time is enough, because a process that reuses
+  // the id starts later.
   if (platform === 'win32') return String((BigInt(Date.now()) + MS_FROM_1601_TO_1970) * TICKS_PER_MS);
   try {
-    return (await processFacts(pid, platform))?.started;
+    return (await queryProcessInfo(pid, platform))?.started;
   } catch (error) {
     if (error instanceof ProcessQueryError) return '';
     throw error;
   }
 }
 
-/** Forgets a process that has ended; another one's record stays. */
-export async function forgetRunning(configFile: string, pid: number): Promise<void> {
-  if ((await readRecord(configFile))?.pid === pid) await rm(fileOf(configFile), { force: true });
+/** Removes the record of a process that has exited. A record with a different process id is kept. */
+export async function removeServerProcessRecord(configFile: string, pid: number): Promise<void> {
+  if ((await readRecord(configFile))?.pid === pid) await rm(getRecordPath(configFile), { force: true });
 }
 
-/** The server of a configuration, if the process that was written down still is one. */
-export async function findRunning(
+/**
+ * Returns the running server for a configuration file, or null if there is no record or the recorded process is gone.
+ */
+export async function findRunningServer(
   configFile: string,
   platform: string = process.platform,
-): Promise<FoundServer | null> {
+): Promise<RunningServerInfo | null> {
   const record = await readRecord(configFile);
   if (record === null) return null;
   try {
-    const facts = await factsOf(configFile, record, platform);
-    return facts === null ? null : { ...record, paused: facts.paused };
+    const info = await findMatchingProcess(configFile, record, platform);
+    return info === null ? null : { ...record, paused: info.paused };
   } catch (error) {
     if (!(error instanceof ProcessQueryError)) throw error;
-    return (await accepts(record.clientPort)) ? { ...record, paused: false, unverified: true } : null;
+    return (await isLoopbackPortOpen(record.clientPort)) ? { ...record, paused: false, unverified: true } : null;
   }
 }
 
-/** Whether the process of a record still exists and is still that server. @throws ProcessQueryError */
-export async function isRunning(
+/**
+ * Returns whether the recorded process still exists and is still that server.
+ *
+ * @throws ProcessQueryError if the operating system cannot be queried.
+ */
+export async function isRecordedServerRunning(
   configFile: string,
-  record: RunningRecord,
+  record: ServerProcessRecord,
   platform: string = process.platform,
 ): Promise<boolean> {
-  return (await factsOf(configFile, record, platform)) !== null;
+  return (await findMatchingProcess(configFile, record, platform)) !== null;
 }
 
-async function factsOf(configFile: string, record: RunningRecord, platform: string): Promise<ProcessFacts | null> {
-  const facts = await processFacts(record.pid, platform);
-  if (facts === null) return null;
-  if (platform === 'win32') return isSameOnWindows(configFile, record, facts) ? facts : null;
-  const namesConfig = facts.command.includes(configFile);
+async function findMatchingProcess(configFile: string, record: ServerProcessRecord, platform: string): Promise<ProcessInfo | null> {
+  const info = await queryProcessInfo(record.pid, platform);
+  if (info === null) return null;
+  if (platform === 'win32') return isSameOnWindows(configFile, record, info) ? info : null;
+  const mentionsConfig = info.command.includes(configFile);
   const isSame =
-    facts.started === record.started ? namesConfig || facts.command === '' : record.started === '' && namesConfig;
-  return isSame ? facts : null;
+    info.started === record.started ? mentionsConfig || info.command === '' : record.started === '' && mentionsConfig;
+  return isSame ? info : null;
 }
 
-function isSameOnWindows(configFile: string, { pid, started }: RunningRecord, facts: ProcessFacts): boolean {
-  if (!/^\d+$/.test(started) || BigInt(facts.started) > BigInt(started) + CLOCK_TOLERANCE_MS * TICKS_PER_MS)
+function isSameOnWindows(configFile: string, { pid, started }: ServerProcessRecord, info: ProcessInfo): boolean {
+  if (!/^\d+$/.test(started) || BigInt(info.started) > BigInt(started) + CLOCK_TOLERANCE_MS * TICKS_PER_MS)
     return false;
-  if (facts.command === '') throw new ProcessQueryError(`Windows hides the command line of process ${pid}`);
-  return facts.command.toLowerCase().includes(configFile.toLowerCase());
+  if (info.command === '') throw new ProcessQueryError(`Windows hides the command line of process ${pid}`);
+  return info.command.toLowerCase().includes(configFile.toLowerCase());
 }
 
-async function readRecord(configFile: string): Promise<RunningRecord | null> {
+async function readRecord(configFile: string): Promise<ServerProcessRecord | null> {
   try {
-    const value: unknown = JSON.parse(await readFile(fileOf(configFile), 'utf8'));
-    const { pid, started, clientPort } = value as Partial<RunningRecord>;
+    const value: unknown = JSON.parse(await readFile(getRecordPath(configFile), 'utf8'));
+    const { pid, started, clientPort } = value as Partial<ServerProcessRecord>;
     return typeof pid === 'number' && typeof started === 'string' && typeof clientPort === 'number'
       ? { pid, started, clientPort }
       : null;
@@ -123,4 +139,4 @@ async function readRecord(configFile: string): Promise<RunningRecord | null> {
   }
 }
 
-const fileOf = (configFile: string): string => join(dirname(configFile), NAME);
+const getRecordPath = (configFile: string): string => join(dirname(configFile), RECORD_FILE_NAME);

@@ -1,27 +1,30 @@
-/** The small clients of a sample tree as a process: `zooscope demo`, which ends when its standard input does. */
+/**
+ * Runs the demo clients for a sample tree in a `zooscope demo` child process, which exits when its standard input
+ * closes.
+ */
 
 import { spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
-import type { SampleClients } from '../service/ports.ts';
+import type { SampleClientsProcess } from '../service/ports.ts';
 
-/** Longer than they take to say goodbye to servers that are gone. */
-const STOP_WITHIN_MS = 4_000;
-/** The window that waited for the same servers has the processors first. */
-const START_AFTER_MS = 600;
+/** This is longer than the clients need to give up closing their sessions if the servers are gone. */
+const STOP_TIMEOUT_MS = 4_000;
+/** The start is delayed so that the app's window, which was waiting for the same servers, gets the CPU first. */
+const START_DELAY_MS = 600;
 
 /**
- * Starts them in a moment.
+ * Starts the demo clients after a short delay.
  *
- * @param cliEntry the built `zooscope` command
- * @param env what makes this program a plain Node, where it is Electron
+ * @param cliEntry The path of the built `zooscope` script.
+ * @param env The variables that make Electron run as plain Node.
  */
 export function startSampleClients(
   cliEntry: string,
   env: Readonly<Record<string, string>>,
   connectString: string,
-): SampleClients {
-  let started: SampleClients | undefined;
-  const timer = setTimeout(() => (started = spawnClients(cliEntry, env, connectString)), START_AFTER_MS).unref();
+): SampleClientsProcess {
+  let started: SampleClientsProcess | undefined;
+  const timer = setTimeout(() => (started = spawnClients(cliEntry, env, connectString)), START_DELAY_MS).unref();
   return {
     async stop() {
       clearTimeout(timer);
@@ -30,24 +33,25 @@ export function startSampleClients(
   };
 }
 
-function spawnClients(cliEntry: string, env: Readonly<Record<string, string>>, connectString: string): SampleClients {
+function spawnClients(cliEntry: string, env: Readonly<Record<string, string>>, connectString: string): SampleClientsProcess {
   const child = spawn(process.execPath, [cliEntry, 'demo', '--exit-with-parent', connectString], {
     env: { ...process.env, ...env },
     stdio: ['pipe', 'ignore', 'ignore'],
     windowsHide: true,
   });
-  const gone = new Promise<void>((resolve) => child.once('exit', () => resolve()).once('error', () => resolve()));
+  const exited = new Promise<void>((resolve) => child.once('exit', () => resolve()).once('error', () => resolve()));
   child.stdin.on('error', () => undefined);
-  // The app does not wait for them at its end, which is theirs.
+  // The child must not keep the app alive. It exits by itself when the app does.
   child.unref();
   (child.stdin as Socket).unref();
   return {
     async stop() {
-      // No signal: on Windows that would be a kill, and what they hold would stay for as long as a session lasts.
+      // Close standard input instead of sending a signal. On Windows a signal kills the process, and its ephemeral
+      // znodes would remain until the sessions expire.
       child.stdin.end();
-      const timer = setTimeout(() => child.kill('SIGKILL'), STOP_WITHIN_MS);
+      const timer = setTimeout(() => child.kill('SIGKILL'), STOP_TIMEOUT_MS);
       child.ref();
-      await gone;
+      await exited;
       clearTimeout(timer);
     },
   };

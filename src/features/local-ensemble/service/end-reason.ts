@@ -1,22 +1,22 @@
 /** Describes how a local server exited, both as English text and as a translatable reason. */
 
-import { reason } from '../../../app/contract/reasons.ts';
-import type { Reason } from '../../../core/model/errors.ts';
+import { createFailureReason } from '../../../app/contract/reasons.ts';
+import type { TranslatableMessage } from '../../../core/model/errors.ts';
 import type { LocalServerExit } from './ports.ts';
-import { logCause } from './log-cause.ts';
+import { findExitCauseInLog } from './log-cause.ts';
 
 /** @param started Whether the server had finished starting before it exited. */
-export function endReason(
+export function describeServerExit(
   id: number,
   { code, signal, logTail }: LocalServerExit,
   started: boolean,
-): { readonly text: string; readonly reason: Reason } {
-  const known = signal === null ? `exit code ${code ?? ''}` : `signal ${signal}`;
-  const how = signal === null && code === null ? 'how is not known' : known;
+): { readonly text: string; readonly reason: TranslatableMessage } {
+  const exitStatus = signal === null ? `exit code ${code ?? ''}` : `signal ${signal}`;
+  const how = signal === null && code === null ? 'how is not known' : exitStatus;
   const text = `${started ? 'the server ended' : `server ${id} did not start: it ended`} (${how}). The end of its log:\n${logTail}`;
   // A process that was killed by a signal has not logged the cause.
-  if (signal !== null) return { text, reason: reason(started ? 'endedSignal' : 'startSignal', { id, signal }) };
-  const cause = logCause(logTail) ?? '';
-  if (code === null) return { text, reason: reason(started ? 'endedUnknown' : 'startUnknown', { id, cause }) };
-  return { text, reason: reason(started ? 'endedCode' : 'startCode', { id, code, cause }) };
+  if (signal !== null) return { text, reason: createFailureReason(started ? 'endedSignal' : 'startSignal', { id, signal }) };
+  const cause = findExitCauseInLog(logTail) ?? '';
+  if (code === null) return { text, reason: createFailureReason(started ? 'endedUnknown' : 'startUnknown', { id, cause }) };
+  return { text, reason: createFailureReason(started ? 'endedCode' : 'startCode', { id, code, cause }) };
 }

@@ -1,28 +1,28 @@
 /** The extension point through which another feature takes temporary control of a local ensemble. */
 
-import type { EngineName } from '../contract.ts';
-import type { EnsembleRun } from './ensemble-run.ts';
-import type { LocalServerStart } from './ports.ts';
+import type { LocalServerEngineName } from '../contract.ts';
+import type { LocalEnsembleRunner } from './ensemble-run.ts';
+import type { LocalServerStartOptions } from './ports.ts';
 
 /** While an ensemble is controlled, its sample clients do not run and its servers cannot outlive the app. */
 export interface EnsembleController {
   /** Whether it controls the ensemble now. */
   has(labId: string): boolean;
   /** Overrides the options with which the ensemble's servers start. */
-  how(labId: string): Partial<LocalServerStart>;
+  getStartOptions(labId: string): Partial<LocalServerStartOptions>;
   /** Releases the ensemble and stops its servers. Returns false if the ensemble was not controlled. */
   close(labId: string): Promise<boolean>;
 }
 
 /** Gives a controller direct access to an ensemble's servers and files. */
 export interface EnsembleRuntime {
-  readonly run: EnsembleRun;
+  readonly run: LocalEnsembleRunner;
   readonly dir: string;
-  readonly engine: () => EngineName;
+  readonly engine: () => LocalServerEngineName;
 }
 
 export const NO_CONTROLLER: EnsembleController = {
   has: () => false,
-  how: () => ({}),
+  getStartOptions: () => ({}),
   close: () => Promise.resolve(false),
 };

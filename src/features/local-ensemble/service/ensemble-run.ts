@@ -4,45 +4,45 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { Lab, LabServer } from '../contract.ts';
-import { reason } from '../../../app/contract/reasons.ts';
+import type { LocalEnsembleInfo, LocalServerInfo } from '../contract.ts';
+import { createFailureReason } from '../../../app/contract/reasons.ts';
 import { CancelledError, UsageError } from '../../../core/model/errors.ts';
 import { toFailure } from '../../../app/service/failure.ts';
-import type { AskServer } from '../../../app/service/ports.ts';
-import type { LocalServerStart, LocalEnsemblePorts } from './ports.ts';
-import { createCancel, throwIfCancelled, type CancelSource } from '../../../core/tasks/cancel.ts';
-import { firstWrite, localConnectString, type ClientParts } from './first-write.ts';
-import { LocalMember } from './local-member.ts';
+import type { ServerCommandSender } from '../../../app/service/ports.ts';
+import type { LocalServerStartOptions, LocalEnsemblePorts } from './ports.ts';
+import { createCancelSource, throwIfCancelled, type CancelSource } from '../../../core/tasks/cancel.ts';
+import { waitForFirstWrite, formatLocalConnectString, type LocalClientDeps } from './first-write.ts';
+import { LocalEnsembleMember } from './local-member.ts';
 
-export interface RunParts extends ClientParts {
-  readonly ports: ClientParts['ports'] & Pick<LocalEnsemblePorts, 'localServers'>;
-  readonly askServer: AskServer;
+export interface LocalEnsembleRunnerDeps extends LocalClientDeps {
+  readonly ports: LocalClientDeps['ports'] & Pick<LocalEnsemblePorts, 'localServers'>;
+  readonly askServer: ServerCommandSender;
   readonly dir: string;
   /** Returns the start options that the user chose. */
-  readonly how: () => LocalServerStart;
+  readonly how: () => LocalServerStartOptions;
   /** @param moved True if a server started, exited or changed its role. False if only its zxid advanced. */
   readonly changed: (moved: boolean) => void;
 }
 
 /** Writes initial data to an ensemble that has just started serving. It stops when `signal` aborts. */
-export type Fill = (signal: CancelSignal) => Promise<void>;
+export type InitialDataWriter = (signal: CancelSignal) => Promise<void>;
 
 /** Apache's Java server takes longer to start than the embedded one. */
-const WRITE_WITHIN_MS = { embedded: 20_000, apache: 60_000 };
-const SERVING: ReadonlySet<LabServer['role']> = new Set(['leader', 'follower', 'observer', 'standalone'] as const);
+const FIRST_WRITE_TIMEOUT_MS = { embedded: 20_000, apache: 60_000 };
+const SERVING_ROLES: ReadonlySet<LocalServerInfo['role']> = new Set(['leader', 'follower', 'observer', 'standalone'] as const);
 
-export class EnsembleRun {
-  readonly #parts: RunParts;
-  readonly #members = new Map<number, LocalMember>();
-  #phase: Lab['phase'] = null;
-  #failure: Lab['failure'] = null;
+export class LocalEnsembleRunner {
+  readonly #parts: LocalEnsembleRunnerDeps;
+  readonly #members = new Map<number, LocalEnsembleMember>();
+  #phase: LocalEnsembleInfo['phase'] = null;
+  #failure: LocalEnsembleInfo['failure'] = null;
   #starting: Promise<void> | null = null;
   #cancel: CancelSource | null = null;
   #stopping = false;
-  #leaving = false;
+  #detaching = false;
   #closed = false;
 
-  constructor(parts: RunParts) {
+  constructor(parts: LocalEnsembleRunnerDeps) {
     this.#parts = parts;
   }
 
@@ -52,7 +52,7 @@ export class EnsembleRun {
    */
   async load(): Promise<void> {
     try {
-      await this.#read();
+      await this.#readMembers();
       await Promise.all([...this.#members.values()].map((member) => member.adopt()));
     } catch (error) {
       this.#failure = toFailure(error);
@@ -65,26 +65,26 @@ export class EnsembleRun {
    * @throws UsageError (LocalServerFailed) if the files are unreadable.
    */
   async reload(): Promise<void> {
-    const places = await this.#parts.ports.localServers.read(this.#parts.dir);
-    for (const known of this.#members.keys()) if (!places.some(({ id }) => id === known)) this.#members.delete(known);
-    await this.#read();
+    const configs = await this.#parts.ports.localServers.read(this.#parts.dir);
+    for (const known of this.#members.keys()) if (!configs.some(({ id }) => id === known)) this.#members.delete(known);
+    await this.#readMembers();
     this.#parts.changed(true);
   }
 
-  shown(): Pick<Lab, 'state' | 'phase' | 'connectString' | 'servers' | 'failure'> {
+  getStatus(): Pick<LocalEnsembleInfo, 'state' | 'phase' | 'connectString' | 'servers' | 'failure'> {
     const { state } = this;
     const members = [...this.#members.values()];
-    const ofServer = members.find(({ failure }) => failure !== null)?.failure ?? null;
+    const serverFailure = members.find(({ failure }) => failure !== null)?.failure ?? null;
     return {
       state,
       phase: this.#phase,
       connectString: this.connectString,
-      servers: members.map((member) => member.shown()),
-      failure: this.#failure ?? (state === 'failed' ? ofServer : null),
+      servers: members.map((member) => member.getStatus()),
+      failure: this.#failure ?? (state === 'failed' ? serverFailure : null),
     };
   }
 
-  get state(): Lab['state'] {
+  get state(): LocalEnsembleInfo['state'] {
     if (this.#phase !== null) return 'starting';
     if (this.#hasMajority) return 'running';
     if (this.#count('starting') > 0) return 'starting';
@@ -105,7 +105,7 @@ export class EnsembleRun {
   }
 
   get connectString(): string | null {
-    return this.#members.size === 0 ? null : localConnectString(this.#clientPorts());
+    return this.#members.size === 0 ? null : formatLocalConnectString(this.#clientPorts());
   }
 
   /**
@@ -116,9 +116,9 @@ export class EnsembleRun {
    * @throws UsageError (LocalServerFailed), after stopping the servers that this call started. Also CancelledError if
    *   the ensemble was stopped meanwhile, or the error of `writeInitialData`.
    */
-  async start(fill: Fill | null = null): Promise<void> {
+  async start(writeInitialData: InitialDataWriter | null = null): Promise<void> {
     if (this.#starting === null && this.#members.size > 0 && this.#count('running') === this.#members.size) return;
-    this.#starting ??= this.#startAll(fill).finally(() => {
+    this.#starting ??= this.#startAll(writeInitialData).finally(() => {
       this.#starting = null;
     });
     await this.#starting;
@@ -127,7 +127,7 @@ export class EnsembleRun {
   async stop(): Promise<void> {
     this.#stopping = true;
     this.#cancel?.cancel();
-    await Promise.all([...this.#members.values()].map((member) => member.end('stopped')));
+    await Promise.all([...this.#members.values()].map((member) => member.terminate('stopped')));
     // Keep `#stopping` set until an interrupted start has finished, so that it can see that the stop was deliberate.
     await this.#starting?.catch(() => undefined);
     this.#stopping = false;
@@ -139,15 +139,15 @@ export class EnsembleRun {
    * Detaches from the servers and leaves them running. A start in progress is cancelled, but its servers also keep
    * running.
    */
-  async leave(): Promise<void> {
-    this.#leaving = true;
+  async detach(): Promise<void> {
+    this.#detaching = true;
     this.#cancel?.cancel();
     await this.#starting?.catch(() => undefined);
   }
 
   /** Sets whether the servers keep running after the app exits. It also applies to servers that are already running. */
-  setStays(stays: boolean): void {
-    for (const member of this.#members.values()) member.setStays(stays);
+  setKeepRunning(keepRunning: boolean): void {
+    for (const member of this.#members.values()) member.setKeepRunning(keepRunning);
   }
 
   /** Stops the ensemble and rejects any further start. */
@@ -162,23 +162,23 @@ export class EnsembleRun {
   }
 
   async startServer(id: number): Promise<void> {
-    this.#refuseClosed();
+    this.#throwIfClosed();
     const member = this.#member(id);
-    await this.#read();
+    await this.#readMembers();
     this.#failure = null;
     await member.start();
   }
 
   async stopServer(id: number): Promise<void> {
-    await this.#member(id).end('stopped');
+    await this.#member(id).terminate('stopped');
   }
 
   async killServer(id: number): Promise<void> {
-    await this.#member(id).end('killed');
+    await this.#member(id).terminate('killed');
   }
 
   async restartServer(id: number): Promise<void> {
-    await this.#member(id).end('stopped');
+    await this.#member(id).terminate('stopped');
     await this.startServer(id);
   }
 
@@ -196,12 +196,12 @@ export class EnsembleRun {
    *
    * @returns The client ports of the servers that are serving.
    */
-  async look(): Promise<readonly number[]> {
+  async pollRoles(): Promise<readonly number[]> {
     const members = [...this.#members.values()];
     const before = members.map(({ role }) => role).join();
-    const changes = await Promise.all(members.map((member) => member.ask()));
+    const changes = await Promise.all(members.map((member) => member.pollRole()));
     if (changes.some(Boolean)) this.#parts.changed(before !== members.map(({ role }) => role).join());
-    return members.filter(({ role }) => SERVING.has(role)).map(({ clientPort }) => clientPort);
+    return members.filter(({ role }) => SERVING_ROLES.has(role)).map(({ clientPort }) => clientPort);
   }
 
   /** Whether a quorum of the voting servers is running. */
@@ -210,7 +210,7 @@ export class EnsembleRun {
     return voters.filter(({ state }) => state === 'running').length * 2 > voters.length;
   }
 
-  #count(state: LabServer['state']): number {
+  #count(state: LocalServerInfo['state']): number {
     return [...this.#members.values()].filter((member) => member.state === state).length;
   }
 
@@ -218,72 +218,72 @@ export class EnsembleRun {
     return [...this.#members.values()].map(({ clientPort }) => clientPort);
   }
 
-  #member(id: number): LocalMember {
+  #member(id: number): LocalEnsembleMember {
     const found = this.#members.get(id);
     if (found === undefined) throw new UsageError('UnknownLab', `there is no server ${id} in this ensemble`);
     return found;
   }
 
-  #refuseClosed(): void {
+  #throwIfClosed(): void {
     if (this.#closed) throw new UsageError('UnknownLab', 'these local servers are being removed');
   }
 
-  async #read(): Promise<void> {
+  async #readMembers(): Promise<void> {
     const {
       ports: { localServers },
       askServer,
       dir,
       how,
     } = this.#parts;
-    const changed = (member: LocalMember, was: LabServer['role']): void => this.#memberChanged(member, was);
-    for (const place of await localServers.read(dir)) {
-      const known = this.#members.get(place.id);
+    const changed = (member: LocalEnsembleMember, previousRole: LocalServerInfo['role']): void => this.#onMemberChanged(member, previousRole);
+    for (const config of await localServers.read(dir)) {
+      const known = this.#members.get(config.id);
       if (known === undefined)
-        this.#members.set(place.id, new LocalMember({ localServers, askServer, dir, how, changed }, place));
-      else known.placeAt(place.clientPort);
+        this.#members.set(config.id, new LocalEnsembleMember({ localServers, askServer, dir, how, changed }, config));
+      else known.setClientPort(config.clientPort);
     }
   }
 
-  #memberChanged({ state }: LocalMember, was: LabServer['role']): void {
+  #onMemberChanged({ state }: LocalEnsembleMember, previousRole: LocalServerInfo['role']): void {
     if (state !== 'running' && state !== 'starting') {
       // Without the leader or without a quorum, the known roles of all servers are out of date.
-      const leaderStays = this.#hasMajority && (was === 'follower' || was === 'observer');
-      if (!leaderStays) for (const member of this.#members.values()) member.forget();
+      const leaderStays = this.#hasMajority && (previousRole === 'follower' || previousRole === 'observer');
+      if (!leaderStays) for (const member of this.#members.values()) member.clearRole();
       if (this.#phase === 'write' && !this.#hasMajority) this.#cancel?.cancel();
     }
     this.#parts.changed(true);
   }
 
-  #setPhase(phase: Lab['phase']): void {
+  #setPhase(phase: LocalEnsembleInfo['phase']): void {
     this.#phase = phase;
     this.#parts.changed(true);
   }
 
-  async #startAll(fill: Fill | null): Promise<void> {
-    this.#refuseClosed();
-    const cancel = createCancel();
+  async #startAll(writeInitialData: InitialDataWriter | null): Promise<void> {
+    this.#throwIfClosed();
+    const cancel = createCancelSource();
     this.#cancel = cancel;
     this.#failure = null;
     this.#setPhase('servers');
-    const started: LocalMember[] = [];
-    let serves = false;
+    const started: LocalEnsembleMember[] = [];
+    let isServing = false;
     try {
-      await this.#read();
+      await this.#readMembers();
       started.push(...[...this.#members.values()].filter(({ state }) => state !== 'running'));
       await this.#launch(started, cancel);
       this.#setPhase('write');
-      await this.#firstWrite(cancel);
-      serves = true;
-      if (fill !== null) {
+      await this.#waitForFirstWrite(cancel);
+      isServing = true;
+      if (writeInitialData !== null) {
         this.#setPhase('sample');
-        await fill(cancel.signal);
+        await writeInitialData(cancel.signal);
       }
       // Poll once more, to get each server's role after the election.
-      await this.look();
-      if (this.#stopping) throw stoppedMeanwhile();
+      await this.pollRoles();
+      if (this.#stopping) throw createStoppedError();
     } catch (error) {
-      if (!serves) throw await this.#startFailed(started, error);
-      throw this.#stopping ? stoppedMeanwhile() : error;
+      if (!isServing) throw await this.#cleanUpFailedStart(started, error);
+      throw this.#stopping ? createStoppedError() : error;
     } finally {
       this.#cancel = null;
       this.#setPhase(null);
@@ -291,7 +291,7 @@ export class EnsembleRun {
   }
 
   /** @throws The error of the first server that failed to start, if there is no quorum. Also CancelledError. */
-  async #launch(members: readonly LocalMember[], { signal }: CancelSource): Promise<void> {
+  async #launch(members: readonly LocalEnsembleMember[], { signal }: CancelSource): Promise<void> {
     const outcomes = await Promise.allSettled(members.map((member) => member.start()));
     throwIfCancelled(signal);
     if (this.#hasMajority) return;
@@ -300,15 +300,15 @@ export class EnsembleRun {
   }
 
   /** @throws UsageError (LocalServerFailed) if no write succeeds in time, or CancelledError. */
-  async #firstWrite({ signal }: CancelSource): Promise<void> {
-    const withinMs = WRITE_WITHIN_MS[this.#parts.how().engine];
-    const { written, serving } = await firstWrite(this.#parts, () => this.look(), { withinMs, signal });
+  async #waitForFirstWrite({ signal }: CancelSource): Promise<void> {
+    const timeoutMs = FIRST_WRITE_TIMEOUT_MS[this.#parts.how().engine];
+    const { written, serving } = await waitForFirstWrite(this.#parts, () => this.pollRoles(), { withinMs: timeoutMs, signal });
     if (written) return;
-    const seconds = withinMs / 1_000;
+    const seconds = timeoutMs / 1_000;
     throw new UsageError(
       'LocalServerFailed',
       `no write succeeded within ${seconds} s; ${serving} of the servers serve`,
-      reason('noWrite', { seconds, serving }),
+      createFailureReason('noWrite', { seconds, serving }),
     );
   }
 
@@ -317,16 +317,16 @@ export class EnsembleRun {
    *
    * @returns The error to throw.
    */
-  async #startFailed(started: readonly LocalMember[], error: unknown): Promise<unknown> {
-    if (this.#leaving) return error;
+  async #cleanUpFailedStart(started: readonly LocalEnsembleMember[], error: unknown): Promise<unknown> {
+    if (this.#detaching) return error;
     const wasStopped = this.#stopping;
     // If a server exited during the wait, its own failure is more informative than the cancellation of the wait.
-    const said = error instanceof CancelledError ? started.find(({ failure }) => failure !== null)?.failure : undefined;
+    const serverFailure = error instanceof CancelledError ? started.find(({ failure }) => failure !== null)?.failure : undefined;
     await Promise.all(
-      started.filter(({ state }) => wasStopped || state === 'running').map((member) => member.end('stopped')),
+      started.filter(({ state }) => wasStopped || state === 'running').map((member) => member.terminate('stopped')),
     );
-    if (wasStopped) return stoppedMeanwhile();
-    this.#failure = said ?? toFailure(error);
+    if (wasStopped) return createStoppedError();
+    this.#failure = serverFailure ?? toFailure(error);
     return error instanceof CancelledError
       ? new UsageError('LocalServerFailed', this.#failure.message, this.#failure.reason ?? null)
       : error;
@@ -337,6 +337,6 @@ export class EnsembleRun {
  * Returns a CancelledError, because the user who stopped the servers does not need an error saying that they did not
  * start.
  */
-function stoppedMeanwhile(): CancelledError {
+function createStoppedError(): CancelledError {
   return new CancelledError('the servers were stopped while they started');
 }

@@ -4,18 +4,18 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
 import { PROFILE_DEFAULTS } from '../../../app/contract/connections.ts';
 import { KeeperError, ZooError } from '../../../core/model/errors.ts';
-import { clientOptionsOf, type ClientPorts } from '../../../app/service/connections/connections-service.ts';
-import { pause, throwIfCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
+import { toClientOptions, type ZooKeeperClientPorts } from '../../../app/service/connections/connections-service.ts';
+import { cancellableSleep, throwIfCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
 
 const POLL_MS = 40;
-const ATTEMPT_WITHIN_MS = 5_000;
+const ATTEMPT_TIMEOUT_MS = 5_000;
 /** How long to wait after the first write for the remaining servers to sync with the leader. */
-const OTHERS_WITHIN_MS = 3_000;
+const CATCH_UP_TIMEOUT_MS = 3_000;
 /** The value of Apache's OpCode.check. */
-const CHECK = 13;
+const CHECK_OPCODE = 13;
 
-export interface ClientParts {
-  readonly ports: ClientPorts;
+export interface LocalClientDeps {
+  readonly ports: ZooKeeperClientPorts;
   readonly openClient: (options: ClientOptions) => ZooKeeper;
 }
 
@@ -29,7 +29,7 @@ export interface FirstWriteOptions {
   readonly servers?: number;
 }
 
-export interface FirstWrite {
+export interface FirstWriteResult {
   /** False if no write succeeded before the timeout. */
   readonly written: boolean;
   /** The number of servers that were serving at the last poll. */
@@ -37,13 +37,13 @@ export interface FirstWrite {
 }
 
 /** Formats client ports as a connect string such as `127.0.0.1:20001,127.0.0.1:20002`. */
-export const localConnectString = (clientPorts: readonly number[]): string =>
+export const formatLocalConnectString = (clientPorts: readonly number[]): string =>
   clientPorts.map((port) => `127.0.0.1:${port}`).join(',');
 
 /** Opens a session on the local servers with these client ports. */
-export function localClient({ ports, openClient }: ClientParts, clientPorts: readonly number[]): ZooKeeper {
+export function openLocalClient({ ports, openClient }: LocalClientDeps, clientPorts: readonly number[]): ZooKeeper {
   return openClient(
-    clientOptionsOf(ports, { ...PROFILE_DEFAULTS, connectString: localConnectString(clientPorts) }, []),
+    toClientOptions(ports, { ...PROFILE_DEFAULTS, connectString: formatLocalConnectString(clientPorts) }, []),
   );
 }
 
@@ -53,23 +53,23 @@ export function localClient({ ports, openClient }: ClientParts, clientPorts: rea
  * @param serving Returns the client ports of the servers that are serving now.
  * @throws CancelledError if `signal` aborts.
  */
-export async function firstWrite(
-  parts: ClientParts,
+export async function waitForFirstWrite(
+  parts: LocalClientDeps,
   serving: () => Promise<readonly number[]>,
   { withinMs, signal, servers = 0 }: FirstWriteOptions,
-): Promise<FirstWrite> {
+): Promise<FirstWriteResult> {
   const { clock } = parts.ports;
   let deadlineMs = clock.monotonicMs() + withinMs;
   for (let written = false; ;) {
     throwIfCancelled(signal);
     const clientPorts = await serving();
-    if (!written && clientPorts.length > 0 && (await commits(parts, clientPorts, signal))) {
+    if (!written && clientPorts.length > 0 && (await tryCommit(parts, clientPorts, signal))) {
       written = true;
-      deadlineMs = clock.monotonicMs() + OTHERS_WITHIN_MS;
+      deadlineMs = clock.monotonicMs() + CATCH_UP_TIMEOUT_MS;
     }
     const enough = written && clientPorts.length >= servers;
     if (enough || clock.monotonicMs() >= deadlineMs) return { written, serving: clientPorts.length };
-    await pause(clock, POLL_MS, signal);
+    await cancellableSleep(clock, POLL_MS, signal);
   }
 }
 
@@ -77,16 +77,16 @@ export async function firstWrite(
  * Sends a multi with a single check. Like any write it passes through the leader, the transaction logs and a quorum,
  * but it changes nothing.
  */
-async function commits(parts: ClientParts, clientPorts: readonly number[], signal: CancelSignal): Promise<boolean> {
-  const client = localClient(parts, clientPorts);
+async function tryCommit(parts: LocalClientDeps, clientPorts: readonly number[], signal: CancelSignal): Promise<boolean> {
+  const client = openLocalClient(parts, clientPorts);
   try {
     return await withTimeout(
       parts.ports.clock,
-      ATTEMPT_WITHIN_MS,
+      ATTEMPT_TIMEOUT_MS,
       signal,
-      async (within) => {
-        await client.ready({ signal: within });
-        await client.multi([{ type: CHECK, request: { path: '/', version: -1 } }], { signal: within });
+      async (timeoutSignal) => {
+        await client.ready({ signal: timeoutSignal });
+        await client.multi([{ type: CHECK_OPCODE, request: { path: '/', version: -1 } }], { signal: timeoutSignal });
         return true;
       },
       false,

@@ -2,38 +2,38 @@
 
 import type { CommandName } from '../../../app/contract/contract.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
-import type { LocalEnsembles, ServerAction } from './local-ensembles.ts';
+import type { LocalEnsembleService, LocalServerAction } from './local-ensembles.ts';
 
-type LabCommand = Extract<CommandName, `localEnsemble.${string}`>;
+type LocalEnsembleCommand = Extract<CommandName, `localEnsemble.${string}`>;
 type ServerRef = { readonly labId: string; readonly serverId: number };
 
 /** The calls that change an ensemble return its new state. */
-export function localEnsembleHandlers(lab: LocalEnsembles): HandlersOf<LabCommand> {
-  const server =
-    (action: ServerAction) =>
+export function createLocalEnsembleHandlers(ensembles: LocalEnsembleService): HandlersOf<LocalEnsembleCommand> {
+  const createServerHandler =
+    (action: LocalServerAction) =>
     ({ labId, serverId }: ServerRef) =>
-      lab.serverDo(action, labId, serverId);
+      ensembles.runServerAction(action, labId, serverId);
   return {
-    'localEnsemble.list': () => lab.list(),
-    'localEnsemble.create': (options) => lab.create(options),
-    'localEnsemble.findApache': ({ zookeeper }) => lab.findApache(zookeeper),
-    'localEnsemble.setStays': ({ labId, stays }) => lab.setStays(labId, stays),
-    'localEnsemble.setEngine': ({ labId, engine, zookeeper }) => lab.setEngine(labId, engine, zookeeper),
-    'localEnsemble.start': ({ labId }) => lab.start(labId),
-    'localEnsemble.stop': ({ labId }) => lab.stop(labId),
-    'localEnsemble.startServer': server('startServer'),
-    'localEnsemble.stopServer': server('stopServer'),
-    'localEnsemble.killServer': server('killServer'),
-    'localEnsemble.restartServer': server('restartServer'),
-    'localEnsemble.pauseServer': server('pauseServer'),
-    'localEnsemble.resumeServer': server('resumeServer'),
-    'localEnsemble.files': ({ labId, serverId }) => lab.files(labId, serverId),
+    'localEnsemble.list': () => ensembles.list(),
+    'localEnsemble.create': (options) => ensembles.create(options),
+    'localEnsemble.findApache': ({ zookeeper }) => ensembles.findApache(zookeeper),
+    'localEnsemble.setStays': ({ labId, stays }) => ensembles.setKeepRunning(labId, stays),
+    'localEnsemble.setEngine': ({ labId, engine, zookeeper }) => ensembles.setEngine(labId, engine, zookeeper),
+    'localEnsemble.start': ({ labId }) => ensembles.start(labId),
+    'localEnsemble.stop': ({ labId }) => ensembles.stop(labId),
+    'localEnsemble.startServer': createServerHandler('startServer'),
+    'localEnsemble.stopServer': createServerHandler('stopServer'),
+    'localEnsemble.killServer': createServerHandler('killServer'),
+    'localEnsemble.restartServer': createServerHandler('restartServer'),
+    'localEnsemble.pauseServer': createServerHandler('pauseServer'),
+    'localEnsemble.resumeServer': createServerHandler('resumeServer'),
+    'localEnsemble.files': ({ labId, serverId }) => ensembles.files(labId, serverId),
     'localEnsemble.remove': async ({ labId, typedName }) => {
-      await lab.remove(labId, typedName);
+      await ensembles.remove(labId, typedName);
       return null;
     },
     'localEnsemble.watch': ({ on }, { caller }) => {
-      lab.watch(on, caller);
+      ensembles.watch(on, caller);
       return null;
     },
   };

@@ -5,49 +5,49 @@
 
 import { Emitter, type Event } from '../../../core/base/emitter.ts';
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
-import type { ApacheFound, EngineName, Lab, LabFiles, LabOptions } from '../contract.ts';
+import type { ApacheInstallationInfo, LocalServerEngineName, LocalEnsembleInfo, LocalServerFiles, LocalEnsembleOptions } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { Notices } from '../../../app/service/shell/notices.ts';
-import type { Caller, Tell } from '../../../app/service/context.ts';
-import type { AskServer, Ports } from '../../../app/service/ports.ts';
+import type { NoticeService } from '../../../app/service/shell/notices.ts';
+import type { Caller, EmitEvent } from '../../../app/service/context.ts';
+import type { ServerCommandSender, PlatformPorts } from '../../../app/service/ports.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
 import { ServiceKey } from '../../../app/service/service-registry.ts';
-import { newId } from '../../../app/service/util/ids.ts';
-import { localClient, type ClientParts } from './first-write.ts';
-import { SampleLife } from './sample-life.ts';
-import { keepProfile } from './local-profile.ts';
-import { EnsembleRun, type Fill } from './ensemble-run.ts';
+import { createRandomId } from '../../../app/service/util/ids.ts';
+import { openLocalClient, type LocalClientDeps } from './first-write.ts';
+import { SampleClientsRunner } from './sample-life.ts';
+import { upsertLocalEnsembleProfile } from './local-profile.ts';
+import { LocalEnsembleRunner, type InitialDataWriter } from './ensemble-run.ts';
 import { NO_CONTROLLER, type EnsembleController, type EnsembleRuntime } from './ensemble-controller.ts';
 import type { LocalEnsemblePorts } from './ports.ts';
-import { createRolePoll, type RolePoll } from './role-poll.ts';
-import { plantSampleTree } from './sample-tree.ts';
+import { createRolePoller, type RolePoller } from './role-poll.ts';
+import { installSampleTree } from './sample-tree.ts';
 import {
   checkEnsembleLimit,
-  findFreeName,
+  findFreeEnsembleName,
   openEnsembleDocument,
   saveNewEnsemble,
-  toStartOptions,
+  toServerStartOptions,
   type EnsembleDocument,
   type StoredEnsemble,
 } from './stored-ensembles.ts';
 
-export { LABS_MAX } from './stored-ensembles.ts';
+export { MAX_LOCAL_ENSEMBLES } from './stored-ensembles.ts';
 
 /** The actions on a single server, named after the methods of LocalEnsembleRunner. */
-export type ServerAction =
+export type LocalServerAction =
   'startServer' | 'stopServer' | 'killServer' | 'restartServer' | 'pauseServer' | 'resumeServer';
 
-export interface LocalEnsembles {
-  list(): Promise<Lab[]>;
+export interface LocalEnsembleService {
+  list(): Promise<LocalEnsembleInfo[]>;
   /** @param seed Writes initial data into the ensemble's directory before its first start. */
-  create(options: LabOptions, seed?: (dir: string) => Promise<void>): Promise<Lab>;
-  findApache(zookeeper: string | null): Promise<ApacheFound>;
-  setStays(labId: string, stays: boolean): Promise<Lab>;
-  setEngine(labId: string, engine: EngineName, zookeeper: string | null): Promise<Lab>;
-  files(labId: string, serverId: number): Promise<LabFiles>;
-  start(labId: string): Promise<Lab>;
-  stop(labId: string): Promise<Lab>;
-  serverDo(action: ServerAction, labId: string, serverId: number): Promise<Lab>;
+  create(options: LocalEnsembleOptions, seed?: (dir: string) => Promise<void>): Promise<LocalEnsembleInfo>;
+  findApache(zookeeper: string | null): Promise<ApacheInstallationInfo>;
+  setKeepRunning(labId: string, stays: boolean): Promise<LocalEnsembleInfo>;
+  setEngine(labId: string, engine: LocalServerEngineName, zookeeper: string | null): Promise<LocalEnsembleInfo>;
+  files(labId: string, serverId: number): Promise<LocalServerFiles>;
+  start(labId: string): Promise<LocalEnsembleInfo>;
+  stop(labId: string): Promise<LocalEnsembleInfo>;
+  runServerAction(action: LocalServerAction, labId: string, serverId: number): Promise<LocalEnsembleInfo>;
   remove(labId: string, typedName: string): Promise<void>;
   watch(on: boolean, caller: Caller): void;
   /** Stops all servers except those set to keep running. Called when the app exits. */
@@ -59,70 +59,70 @@ export interface LocalEnsembles {
   /** Updates the profile and its open connections after a controller has added or removed servers. */
   syncMembers(labId: string): Promise<void>;
   /** Returns whether the ensemble has an open lab session. */
-  readonly isOnStage: (labId: string) => boolean;
+  readonly isInLab: (labId: string) => boolean;
   /** Returns whether none of the ensemble's servers is running and none has failed. */
   readonly isStopped: (labId: string) => boolean;
 }
 
-export const LOCAL_ENSEMBLES = new ServiceKey<LocalEnsembles>('local ensembles');
+export const LOCAL_ENSEMBLES = new ServiceKey<LocalEnsembleService>('local ensembles');
 
-export interface LabParts extends ClientParts {
-  readonly ports: Ports & LocalEnsemblePorts;
-  readonly askServer: AskServer;
+export interface LocalEnsembleDeps extends LocalClientDeps {
+  readonly ports: PlatformPorts & LocalEnsemblePorts;
+  readonly askServer: ServerCommandSender;
   readonly profiles: ProfilesService;
-  readonly notices: Notices;
-  readonly tell: Tell;
+  readonly notices: NoticeService;
+  readonly emit: EmitEvent;
   /** Called before the profile of an ensemble is removed. */
   readonly closeConnections: (profileId: string) => Promise<void>;
   /** Called when the Lab may have changed an ensemble's members, before its profile is updated. */
   readonly membersChanged: (profileId: string, connectString: string) => void;
 }
 
-export function createLab(parts: LabParts): LocalEnsembles {
-  return new Labs(parts);
+export function createLocalEnsembleService(parts: LocalEnsembleDeps): LocalEnsembleService {
+  return new EnsembleManager(parts);
 }
 
 /** A stored ensemble, with its running servers and sample clients. */
-interface Held {
+interface Entry {
   stored: StoredEnsemble;
-  readonly run: EnsembleRun;
-  readonly clients: SampleLife;
+  readonly run: LocalEnsembleRunner;
+  readonly clients: SampleClientsRunner;
 }
 
-class Labs implements LocalEnsembles {
-  readonly #parts: LabParts;
+class EnsembleManager implements LocalEnsembleService {
+  readonly #parts: LocalEnsembleDeps;
   readonly #document: EnsembleDocument;
-  readonly #held = new Map<string, Promise<Held>>();
+  readonly #entries = new Map<string, Promise<Entry>>();
   /** The entries that have finished loading. */
-  readonly #known = new Set<Held>();
-  readonly #poll: RolePoll;
+  readonly #loaded = new Set<Entry>();
+  readonly #poll: RolePoller;
   readonly moved = new Emitter<string>();
   #controller = NO_CONTROLLER;
-  readonly isOnStage = (labId: string): boolean => this.#controller.has(labId);
+  readonly isInLab = (labId: string): boolean => this.#controller.has(labId);
   readonly isStopped = (labId: string): boolean =>
-    [...this.#known].some(({ stored, run }) => stored.labId === labId && run.state === 'stopped');
+    [...this.#loaded].some(({ stored, run }) => stored.labId === labId && run.state === 'stopped');
 
-  constructor(parts: LabParts) {
+  constructor(parts: LocalEnsembleDeps) {
     this.#parts = parts;
     this.#document = openEnsembleDocument(parts.ports, parts.notices);
-    this.#poll = createRolePoll(parts.ports.clock, () => [...this.#known].map(({ run }) => run));
+    this.#poll = createRolePoller(parts.ports.clock, () => [...this.#loaded].map(({ run }) => run));
   }
 
-  async list(): Promise<Lab[]> {
+  async list(): Promise<LocalEnsembleInfo[]> {
     return Promise.all(
-      (await this.#document.get()).servers.map(async (stored) => this.#shown(await this.#hold(stored))),
+      (await this.#document.get()).servers.map(async (stored) => this.#describe(await this.#load(stored))),
     );
   }
 
-  async create(options: LabOptions, seed?: (dir: string) => Promise<void>): Promise<Lab> {
+  async create(options: LocalEnsembleOptions, seed?: (dir: string) => Promise<void>): Promise<LocalEnsembleInfo> {
     const { ports } = this.#parts;
     const { name, servers: voters, observers, clientPort, engine, stays, sampleTree } = options;
     if (voters === 1 && observers > 0)
       throw new UsageError('BadOptions', 'observers need at least two servers to observe');
     const { servers } = await this.#document.get();
     checkEnsembleLimit(servers);
-    const zookeeper = await this.#checkedEngine(engine, options.zookeeper);
-    const labId = newId(ports.random);
+    const zookeeper = await this.#checkEngine(engine, options.zookeeper);
+    const labId = createRandomId(ports.random);
     const { dir } = await ports.localServers.create(labId, { servers: voters, observers, clientPort });
     await seed?.(dir).catch(async (error: unknown) => {
       await ports.localServers.remove(dir);
@@ -130,7 +130,7 @@ class Labs implements LocalEnsembles {
     });
     const stored = await saveNewEnsemble(this.#parts, this.#document, {
       labId,
-      name: name ?? findFreeName(servers, voters),
+      name: name ?? findFreeEnsembleName(servers, voters),
       dir,
       profileId: '',
       engine,
@@ -139,59 +139,59 @@ class Labs implements LocalEnsembles {
       ownPorts: clientPort !== null,
       clients: sampleTree,
     });
-    const held = await this.#hold(stored);
-    return this.#start(held, sampleTree ? (signal) => this.#fillIn(held.run, signal) : null);
+    const entry = await this.#load(stored);
+    return this.#start(entry, sampleTree ? (signal) => this.#writeSample(entry.run, signal) : null);
   }
 
-  findApache(zookeeper: string | null): Promise<ApacheFound> {
+  findApache(zookeeper: string | null): Promise<ApacheInstallationInfo> {
     return this.#parts.ports.localServers.findApache(zookeeper);
   }
 
-  async setStays(labId: string, stays: boolean): Promise<Lab> {
-    const held = await this.#find(labId);
-    await this.#store(held, { stays });
-    held.run.setStays(stays && !this.#controller.has(labId));
-    return this.#told(held);
+  async setKeepRunning(labId: string, stays: boolean): Promise<LocalEnsembleInfo> {
+    const entry = await this.#find(labId);
+    await this.#store(entry, { stays });
+    entry.run.setKeepRunning(stays && !this.#controller.has(labId));
+    return this.#publish(entry);
   }
 
-  async setEngine(labId: string, engine: EngineName, zookeeper: string | null): Promise<Lab> {
-    const held = await this.#find(labId);
-    const chosen = await this.#checkedEngine(engine, zookeeper);
-    if (held.run.isActive) throw new UsageError('LabRuns', 'its servers run: stop them first');
-    await this.#store(held, { engine, zookeeper: chosen });
-    return this.#told(held);
+  async setEngine(labId: string, engine: LocalServerEngineName, zookeeper: string | null): Promise<LocalEnsembleInfo> {
+    const entry = await this.#find(labId);
+    const chosen = await this.#checkEngine(engine, zookeeper);
+    if (entry.run.isActive) throw new UsageError('LabRuns', 'its servers run: stop them first');
+    await this.#store(entry, { engine, zookeeper: chosen });
+    return this.#publish(entry);
   }
 
-  async files(labId: string, serverId: number): Promise<LabFiles> {
+  async files(labId: string, serverId: number): Promise<LocalServerFiles> {
     return this.#parts.ports.localServers.files((await this.#find(labId)).stored.dir, serverId);
   }
 
-  async start(labId: string): Promise<Lab> {
+  async start(labId: string): Promise<LocalEnsembleInfo> {
     return this.#start(await this.#find(labId), null);
   }
 
-  async stop(labId: string): Promise<Lab> {
-    const held = await this.#find(labId);
-    await this.#stop(held);
-    return this.#shown(held);
+  async stop(labId: string): Promise<LocalEnsembleInfo> {
+    const entry = await this.#find(labId);
+    await this.#stop(entry);
+    return this.#describe(entry);
   }
 
-  async serverDo(action: ServerAction, labId: string, serverId: number): Promise<Lab> {
-    const held = await this.#find(labId);
-    await held.run[action](serverId);
-    await this.#followPorts(held);
-    this.#enliven(held);
-    return this.#shown(held);
+  async runServerAction(action: LocalServerAction, labId: string, serverId: number): Promise<LocalEnsembleInfo> {
+    const entry = await this.#find(labId);
+    await entry.run[action](serverId);
+    await this.#syncProfile(entry);
+    this.#startClients(entry);
+    return this.#describe(entry);
   }
 
   async remove(labId: string, typedName: string): Promise<void> {
-    const { ports, profiles, tell, closeConnections } = this.#parts;
-    const held = await this.#find(labId);
+    const { ports, profiles, emit, closeConnections } = this.#parts;
+    const entry = await this.#find(labId);
     const {
       stored: { name, profileId, dir },
       run,
       clients,
-    } = held;
+    } = entry;
     if (typedName !== name) throw new UsageError('NameMismatch', `the name is “${name}”, and another was typed`);
     await closeConnections(profileId);
     await clients.stop();
@@ -204,9 +204,9 @@ class Labs implements LocalEnsembles {
       throw error;
     }
     await this.#document.update(({ servers }) => ({ servers: servers.filter((each) => each.labId !== labId) }));
-    this.#held.delete(labId);
-    this.#known.delete(held);
-    tell('localEnsemble.removed', { labId });
+    this.#entries.delete(labId);
+    this.#loaded.delete(entry);
+    emit('localEnsemble.removed', { labId });
     await profiles.remove(profileId);
   }
 
@@ -219,135 +219,135 @@ class Labs implements LocalEnsembles {
   }
 
   async getRuntime(labId: string): Promise<EnsembleRuntime> {
-    const held = await this.#find(labId);
-    return { run: held.run, dir: held.stored.dir, engine: () => held.stored.engine };
+    const entry = await this.#find(labId);
+    return { run: entry.run, dir: entry.stored.dir, engine: () => entry.stored.engine };
   }
 
   async syncMembers(labId: string): Promise<void> {
-    await this.#followMembers(await this.#find(labId));
+    await this.#syncMembers(await this.#find(labId));
   }
 
   async stopAll(): Promise<void> {
     this.#poll.stop();
     // Servers that should keep running are restarted without the Lab's proxy, which exits with the app.
     await Promise.allSettled(
-      [...this.#known].map(async ({ stored, run }) => {
-        const ran = run.isActive;
-        if ((await this.#controller.close(stored.labId)) && ran && stored.stays) await run.start();
+      [...this.#loaded].map(async ({ stored, run }) => {
+        const wasActive = run.isActive;
+        if ((await this.#controller.close(stored.labId)) && wasActive && stored.stays) await run.start();
       }),
     );
-    const active = [...this.#known].filter(({ run }) => run.isActive);
+    const active = [...this.#loaded].filter(({ run }) => run.isActive);
     const { app, localServers } = this.#parts.ports;
     await Promise.all(
-      active.map((held) => (held.stored.stays && app.serversMayStay ? this.#leave(held) : this.#stop(held))),
+      active.map((entry) => (entry.stored.stays && app.serversMayStay ? this.#detach(entry) : this.#stop(entry))),
     );
     await localServers.close();
   }
 
   /** Stops the clients first. Otherwise their ephemeral znodes would linger after the next start. */
-  async #stop({ run, clients }: Held): Promise<void> {
+  async #stop({ run, clients }: Entry): Promise<void> {
     await clients.stop();
     await run.stop();
   }
 
-  async #leave({ run, clients }: Held): Promise<void> {
+  async #detach({ run, clients }: Entry): Promise<void> {
     await clients.stop();
-    await run.leave();
+    await run.detach();
   }
 
   /** Starts the sample clients if the ensemble is running and was created with the sample tree. */
-  #enliven({ stored, run: { state, connectString }, clients }: Held): void {
+  #startClients({ stored, run: { state, connectString }, clients }: Entry): void {
     // In the Lab's timeline, their requests would hide the user's own actions.
     if (this.#controller.has(stored.labId)) return;
     if (stored.clients && state === 'running' && connectString !== null) clients.start(connectString);
   }
 
-  async #find(labId: string): Promise<Held> {
+  async #find(labId: string): Promise<Entry> {
     const found = (await this.#document.get()).servers.find((server) => server.labId === labId);
     if (found === undefined) throw new UsageError('UnknownLab', `there is no local ensemble ${labId}`);
-    return this.#hold(found);
+    return this.#load(found);
   }
 
   /** Returns the entry of an ensemble, and reads its files on first use. */
-  #hold(stored: StoredEnsemble): Promise<Held> {
-    const present = this.#held.get(stored.labId);
-    if (present !== undefined) return present;
+  #load(stored: StoredEnsemble): Promise<Entry> {
+    const existing = this.#entries.get(stored.labId);
+    if (existing !== undefined) return existing;
     const { ports, openClient, askServer } = this.#parts;
-    const run = new EnsembleRun({
+    const run = new LocalEnsembleRunner({
       ports,
       openClient,
       askServer,
       dir: stored.dir,
-      changed: (moved) => this.#changed(held, moved),
-      how: () => ({ ...toStartOptions(held.stored), ...this.#controller.how(stored.labId) }),
+      changed: (moved) => this.#onChanged(entry, moved),
+      how: () => ({ ...toServerStartOptions(entry.stored), ...this.#controller.getStartOptions(stored.labId) }),
     });
-    const held: Held = { stored, run, clients: new SampleLife(ports.startSampleClients) };
+    const entry: Entry = { stored, run, clients: new SampleClientsRunner(ports.startSampleClients) };
     const loaded = run.load().then(() => {
-      this.#known.add(held);
-      this.#enliven(held);
+      this.#loaded.add(entry);
+      this.#startClients(entry);
       // Poll the roles of any servers that were already running.
-      this.#poll.moved();
-      return held;
+      this.#poll.notifyChange();
+      return entry;
     });
-    this.#held.set(stored.labId, loaded);
+    this.#entries.set(stored.labId, loaded);
     return loaded;
   }
 
-  #changed(held: Held, moved: boolean): void {
-    this.#parts.tell('localEnsemble.changed', this.#shown(held));
+  #onChanged(entry: Entry, moved: boolean): void {
+    this.#parts.emit('localEnsemble.changed', this.#describe(entry));
     if (!moved) return;
-    if (!held.run.isActive) void held.clients.stop();
-    this.#poll.moved();
-    this.moved.emit(held.stored.profileId);
+    if (!entry.run.isActive) void entry.clients.stop();
+    this.#poll.notifyChange();
+    this.moved.emit(entry.stored.profileId);
   }
 
-  async #start(held: Held, fill: Fill | null): Promise<Lab> {
-    await held.run.start(fill);
-    this.#enliven(held);
-    await this.#followPorts(held);
-    return this.#shown(held);
+  async #start(entry: Entry, fill: InitialDataWriter | null): Promise<LocalEnsembleInfo> {
+    await entry.run.start(fill);
+    this.#startClients(entry);
+    await this.#syncProfile(entry);
+    return this.#describe(entry);
   }
 
-  async #followMembers(held: Held): Promise<void> {
+  async #syncMembers(entry: Entry): Promise<void> {
     const {
       stored: { profileId },
       run: { connectString },
-    } = held;
+    } = entry;
     if (connectString !== null) this.#parts.membersChanged(profileId, connectString);
-    await this.#followPorts(held);
+    await this.#syncProfile(entry);
     this.moved.emit(profileId);
   }
 
   /** Updates the saved connection, because a server moves to another port if its own is in use. */
-  async #followPorts(held: Held): Promise<void> {
+  async #syncProfile(entry: Entry): Promise<void> {
     const {
       stored,
       run: { connectString },
-    } = held;
+    } = entry;
     if (connectString === null) return;
-    const profileId = await keepProfile(this.#parts.profiles, stored, connectString);
-    if (stored.profileId !== profileId) await this.#store(held, { profileId });
+    const profileId = await upsertLocalEnsembleProfile(this.#parts.profiles, stored, connectString);
+    if (stored.profileId !== profileId) await this.#store(entry, { profileId });
   }
 
-  async #store(held: Held, change: Partial<StoredEnsemble>): Promise<void> {
-    const { labId } = held.stored;
+  async #store(entry: Entry, change: Partial<StoredEnsemble>): Promise<void> {
+    const { labId } = entry.stored;
     await this.#document.update(({ servers }) => ({
       servers: servers.map((server) => (server.labId === labId ? { ...server, ...change } : server)),
     }));
-    held.stored = { ...held.stored, ...change };
+    entry.stored = { ...entry.stored, ...change };
   }
 
-  #shown(held: Held): Lab {
-    return { ...shown(held), ...(this.#controller.has(held.stored.labId) && { onStage: true }) };
+  #describe(entry: Entry): LocalEnsembleInfo {
+    return { ...toEnsembleInfo(entry), ...(this.#controller.has(entry.stored.labId) && { onStage: true }) };
   }
 
-  #told(held: Held): Lab {
-    this.#changed(held, false);
-    return this.#shown(held);
+  #publish(entry: Entry): LocalEnsembleInfo {
+    this.#onChanged(entry, false);
+    return this.#describe(entry);
   }
 
   /** Returns the ZooKeeper folder to store. @throws UsageError (NoZooKeeper, NoJava) with the searched paths. */
-  async #checkedEngine(engine: EngineName, folder: string | null): Promise<string | null> {
+  async #checkEngine(engine: LocalServerEngineName, folder: string | null): Promise<string | null> {
     if (engine === 'embedded') return null;
     const { java, javaLooked, zookeeper, zookeeperLooked } = await this.findApache(folder);
     if (zookeeper === null)
@@ -356,21 +356,21 @@ class Labs implements LocalEnsembles {
     return folder;
   }
 
-  async #fillIn(run: EnsembleRun, signal: CancelSignal): Promise<void> {
+  async #writeSample(run: LocalEnsembleRunner, signal: CancelSignal): Promise<void> {
     const { ports } = this.#parts;
     const text = await ports.readResource('sample-tree.json');
-    const client = localClient(this.#parts, await run.look());
+    const client = openLocalClient(this.#parts, await run.pollRoles());
     // Close the client on cancel, or it would wait for the stopping servers until its session times out.
-    const forget = onCancel(signal, () => void client.close());
+    const unsubscribe = onCancel(signal, () => void client.close());
     try {
-      await plantSampleTree(client, text, ports.hash);
+      await installSampleTree(client, text, ports.hash);
     } finally {
-      forget();
+      unsubscribe();
       await client.close();
     }
   }
 }
 
-function shown({ stored: { labId, name, dir, profileId, engine, zookeeper, stays, clients }, run }: Held): Lab {
-  return { labId, name, engine, zookeeper, stays, clients, dataDir: dir, profileId, ...run.shown() };
+function toEnsembleInfo({ stored: { labId, name, dir, profileId, engine, zookeeper, stays, clients }, run }: Entry): LocalEnsembleInfo {
+  return { labId, name, engine, zookeeper, stays, clients, dataDir: dir, profileId, ...run.getStatus() };
 }

@@ -3,54 +3,54 @@
  * server is marked `failed` if its process exits without being stopped from here.
  */
 
-import type { Lab, LabServer } from '../contract.ts';
+import type { LocalEnsembleInfo, LocalServerInfo } from '../contract.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import { parseSrvr } from '../../../app/service/cluster/parse-srvr.ts';
-import { makeFailure, toFailure } from '../../../app/service/failure.ts';
-import type { AskServer } from '../../../app/service/ports.ts';
-import type { LocalServerExit, LocalServerPlace, LocalServerProcess, LocalServers, LocalServerStart } from './ports.ts';
-import { endReason } from './end-reason.ts';
+import { createFailure, toFailure } from '../../../app/service/failure.ts';
+import type { ServerCommandSender } from '../../../app/service/ports.ts';
+import type { LocalServerExit, LocalServerConfig, LocalServerProcess, LocalServerManager, LocalServerStartOptions } from './ports.ts';
+import { describeServerExit } from './end-reason.ts';
 
-const ASK_WITHIN_MS = 1_000;
+const REPLY_TIMEOUT_MS = 1_000;
 
-type Said = Pick<LabServer, 'role' | 'zxid'>;
+type ReportedState = Pick<LocalServerInfo, 'role' | 'zxid'>;
 
-const NOTHING: Said = { role: null, zxid: null };
+const NO_REPORT: ReportedState = { role: null, zxid: null };
 
-export interface MemberParts {
-  readonly localServers: LocalServers;
-  readonly askServer: AskServer;
+export interface LocalMemberDeps {
+  readonly localServers: LocalServerManager;
+  readonly askServer: ServerCommandSender;
   readonly dir: string;
-  readonly how: () => LocalServerStart;
+  readonly how: () => LocalServerStartOptions;
   /**
    * Called after every change of the process state, but not when only the reported role changes.
    *
    * @param previousRole The server's role before the change.
    */
-  readonly changed: (member: LocalMember, was: LabServer['role']) => void;
+  readonly changed: (member: LocalEnsembleMember, previousRole: LocalServerInfo['role']) => void;
 }
 
-export class LocalMember {
+export class LocalEnsembleMember {
   readonly id: number;
   readonly observer: boolean;
-  readonly #parts: MemberParts;
+  readonly #parts: LocalMemberDeps;
   #clientPort: number;
-  #state: LabServer['state'] = 'stopped';
-  #failure: Lab['failure'] = null;
+  #state: LocalServerInfo['state'] = 'stopped';
+  #failure: LocalEnsembleInfo['failure'] = null;
   #process: LocalServerProcess | null = null;
   #starting: Promise<void> | null = null;
   /** Set once the process is being terminated deliberately, so that its exit is not treated as a failure. */
   #ending: 'stopped' | 'killed' | null = null;
-  #said: Said = NOTHING;
+  #reported: ReportedState = NO_REPORT;
 
-  constructor(parts: MemberParts, { id, clientPort, observer }: LocalServerPlace) {
+  constructor(parts: LocalMemberDeps, { id, clientPort, observer }: LocalServerConfig) {
     this.#parts = parts;
     this.id = id;
     this.observer = observer;
     this.#clientPort = clientPort;
   }
 
-  get state(): LabServer['state'] {
+  get state(): LocalServerInfo['state'] {
     return this.#state;
   }
 
@@ -58,28 +58,28 @@ export class LocalMember {
     return this.#clientPort;
   }
 
-  get failure(): Lab['failure'] {
+  get failure(): LocalEnsembleInfo['failure'] {
     return this.#failure;
   }
 
-  get role(): LabServer['role'] {
-    return this.#said.role;
+  get role(): LocalServerInfo['role'] {
+    return this.#reported.role;
   }
 
-  shown(): LabServer {
+  getStatus(): LocalServerInfo {
     return {
       id: this.id,
       observer: this.observer,
       state: this.#state,
       pid: this.#process?.pid ?? null,
       clientPort: this.#clientPort,
-      ...this.#said,
+      ...this.#reported,
       failure: this.#failure,
     };
   }
 
   /** Takes the port from zoo.cfg, unless the server is running or starting. */
-  placeAt(clientPort: number): void {
+  setClientPort(clientPort: number): void {
     if (this.#process === null && this.#starting === null) this.#clientPort = clientPort;
   }
 
@@ -103,20 +103,20 @@ export class LocalMember {
    */
   async adopt(): Promise<void> {
     const { localServers, dir, how } = this.#parts;
-    let over = false;
+    let hasExited = false;
     const found = await localServers.find(dir, this.id, how().stays, (exit) => {
-      over = true;
-      this.#ended(exit);
+      hasExited = true;
+      this.#onExit(exit);
     });
-    if (found === null || over) return;
+    if (found === null || hasExited) return;
     this.#process = found;
     this.#clientPort = found.clientPort;
-    this.#set(found.paused ? 'paused' : 'running', null);
+    this.#setState(found.paused ? 'paused' : 'running', null);
   }
 
   /** Sets whether the running process keeps running after the app exits. */
-  setStays(stays: boolean): void {
-    this.#process?.setStays(stays);
+  setKeepRunning(keepRunning: boolean): void {
+    this.#process?.setStays(keepRunning);
   }
 
   /** @throws UsageError (LocalServerFailed) if the process cannot be paused. */
@@ -137,7 +137,7 @@ export class LocalMember {
    *
    * @param how `stopped` for a clean shutdown, or `killed` for SIGKILL.
    */
-  async end(how: 'stopped' | 'killed'): Promise<void> {
+  async terminate(how: 'stopped' | 'killed'): Promise<void> {
     // Wait for a start in progress, because its process cannot be terminated yet.
     await this.#starting?.catch(() => undefined);
     const process = this.#process;
@@ -145,13 +145,13 @@ export class LocalMember {
       this.#ending = how;
       await (how === 'killed' ? process.kill() : process.stop());
     } else if (how === 'stopped') {
-      this.#set('stopped', null);
+      this.#setState('stopped', null);
     }
   }
 
   /** Discards the last reported role, because the leader may be gone. */
-  forget(): void {
-    this.#said = NOTHING;
+  clearRole(): void {
+    this.#reported = NO_REPORT;
   }
 
   /**
@@ -159,76 +159,76 @@ export class LocalMember {
    *
    * @returns Whether its role or zxid has changed.
    */
-  async ask(): Promise<boolean> {
+  async pollRole(): Promise<boolean> {
     const process = this.#process;
     if (process === null || this.#state !== 'running') return false;
-    const said = await this.#answer(process.clientPort);
+    const reported = await this.#querySrvr(process.clientPort);
     // Discard the reply if the process exited, was paused or was replaced in the meantime.
-    if (this.#process !== process || this.#state !== ('running' as LabServer['state'])) return false;
-    const { role, zxid } = this.#said;
-    this.#said = said;
-    return said.role !== role || said.zxid !== zxid;
+    if (this.#process !== process || this.#state !== ('running' as LocalServerInfo['state'])) return false;
+    const { role, zxid } = this.#reported;
+    this.#reported = reported;
+    return reported.role !== role || reported.zxid !== zxid;
   }
 
-  async #answer(port: number): Promise<Said> {
+  async #querySrvr(port: number): Promise<ReportedState> {
     try {
       const report = parseSrvr(
-        await this.#parts.askServer({ host: '127.0.0.1', port }, 'srvr', { timeoutMs: ASK_WITHIN_MS }),
+        await this.#parts.askServer({ host: '127.0.0.1', port }, 'srvr', { timeoutMs: REPLY_TIMEOUT_MS }),
       );
-      return report === null ? NOTHING : { role: report.role, zxid: report.zxid };
+      return report === null ? NO_REPORT : { role: report.role, zxid: report.zxid };
     } catch (error) {
-      if (error instanceof ZooError) return NOTHING;
+      if (error instanceof ZooError) return NO_REPORT;
       throw error;
     }
   }
 
   async #launch(): Promise<void> {
     this.#ending = null;
-    this.#set('starting', null);
+    this.#setState('starting', null);
     let end: LocalServerExit | null = null;
     const { localServers, dir, how } = this.#parts;
     try {
       const process = await localServers.start(dir, this.id, how(), (exit) => {
         end = exit;
-        this.#ended(exit);
+        this.#onExit(exit);
       });
       // The process may have exited after it started listening.
-      if (end !== null) throw this.#failedWith(end);
+      if (end !== null) throw this.#createStartError(end);
       this.#process = process;
       this.#clientPort = process.clientPort;
       // Apply the option again, because the user may have changed it during the start.
       process.setStays(how().stays);
-      this.#set('running', null);
+      this.#setState('running', null);
     } catch (error) {
       // If the server exited during the start, keep the failure that its exit has already recorded.
-      this.#set('failed', this.#failure ?? toFailure(error));
+      this.#setState('failed', this.#failure ?? toFailure(error));
       throw error;
     }
   }
 
-  #ended(exit: LocalServerExit): void {
+  #onExit(exit: LocalServerExit): void {
     this.#process = null;
     if (this.#ending === null) {
-      const { text, reason } = endReason(this.id, exit, this.#state !== 'starting');
-      this.#set('failed', makeFailure('weather', 'LocalServerFailed', text, null, reason));
-    } else this.#set(this.#ending, null);
+      const { text, reason } = describeServerExit(this.id, exit, this.#state !== 'starting');
+      this.#setState('failed', createFailure('weather', 'LocalServerFailed', text, null, reason));
+    } else this.#setState(this.#ending, null);
   }
 
-  #failedWith(exit: LocalServerExit): UsageError {
-    const { text, reason } = endReason(this.id, exit, false);
+  #createStartError(exit: LocalServerExit): UsageError {
+    const { text, reason } = describeServerExit(this.id, exit, false);
     return new UsageError('LocalServerFailed', text, reason);
   }
 
   /** Sets the state, unless the process has exited in the meantime. */
   #setRunning(state: 'running' | 'paused'): void {
-    if (this.#process !== null) this.#set(state, null);
+    if (this.#process !== null) this.#setState(state, null);
   }
 
-  #set(state: LabServer['state'], failure: Lab['failure']): void {
-    const was = this.#said.role;
+  #setState(state: LocalServerInfo['state'], failure: LocalEnsembleInfo['failure']): void {
+    const previousRole = this.#reported.role;
     this.#state = state;
     this.#failure = failure;
-    this.#said = NOTHING;
-    this.#parts.changed(this, was);
+    this.#reported = NO_REPORT;
+    this.#parts.changed(this, previousRole);
   }
 }

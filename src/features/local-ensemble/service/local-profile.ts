@@ -1,10 +1,10 @@
 /** Keeps the saved connection of a local ensemble in sync with its client ports. */
 
 import { parseConnectString } from '../../../core/client/connect-string.ts';
-import { PROFILE_DEFAULTS, type Profile } from '../../../app/contract/connections.ts';
+import { PROFILE_DEFAULTS, type ConnectionProfile } from '../../../app/contract/connections.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
 
-export interface LabOwner {
+export interface LocalEnsembleIdentity {
   readonly labId: string;
   readonly name: string;
   readonly profileId: string;
@@ -16,13 +16,13 @@ export interface LabOwner {
  * @param servers The connect string, without a chroot.
  * @returns The id of the profile.
  */
-export async function keepProfile(
+export async function upsertLocalEnsembleProfile(
   profiles: ProfilesService,
-  { labId, name, profileId }: LabOwner,
+  { labId, name, profileId }: LocalEnsembleIdentity,
   servers: string,
 ): Promise<string> {
-  const present: Profile | undefined = (await profiles.list()).find(({ id }) => id === profileId);
-  if (present === undefined) {
+  const existing: ConnectionProfile | undefined = (await profiles.list()).find(({ id }) => id === profileId);
+  if (existing === undefined) {
     const draft = {
       ...PROFILE_DEFAULTS,
       id: null,
@@ -34,8 +34,8 @@ export async function keepProfile(
     } as const;
     return (await profiles.save({ ...draft, auth: [] }, labId)).id;
   }
-  const connectString = `${servers}${parseConnectString(present.connectString).chroot}`;
-  if (present.connectString === connectString) return present.id;
-  const auth = present.auth.map(({ id, scheme, user }) => ({ id, scheme, user }));
-  return (await profiles.save({ ...present, auth, connectString }, labId)).id;
+  const connectString = `${servers}${parseConnectString(existing.connectString).chroot}`;
+  if (existing.connectString === connectString) return existing.id;
+  const auth = existing.auth.map(({ id, scheme, user }) => ({ id, scheme, user }));
+  return (await profiles.save({ ...existing, auth, connectString }, labId)).id;
 }

@@ -1,6 +1,6 @@
 /** The ports through which local ensembles use processes and files. */
 
-import type { ApacheFound, EngineName, LabFiles } from '../contract.ts';
+import type { ApacheInstallationInfo, LocalServerEngineName, LocalServerFiles } from '../contract.ts';
 
 export interface LocalServerExit {
   readonly code: number | null;
@@ -27,12 +27,12 @@ export interface LocalServerProcess {
 }
 
 /** A local server that an earlier run of the app left running. */
-export interface FoundLocalServer extends LocalServerProcess {
+export interface AdoptedLocalServer extends LocalServerProcess {
   readonly paused: boolean;
 }
 
 /** One server of a local ensemble, as configured in its zoo.cfg. */
-export interface LocalServerPlace {
+export interface LocalServerConfig {
   /** The server id from `myid`, starting at 1. */
   readonly id: number;
   /** On 127.0.0.1. */
@@ -40,7 +40,7 @@ export interface LocalServerPlace {
   readonly observer: boolean;
 }
 
-export interface LocalServersShape {
+export interface LocalEnsembleLayout {
   /** The number of voting servers. A single server runs standalone. */
   readonly servers: number;
   readonly observers: number;
@@ -48,8 +48,8 @@ export interface LocalServersShape {
   readonly clientPort: number | null;
 }
 
-export interface LocalServerStart {
-  readonly engine: EngineName;
+export interface LocalServerStartOptions {
+  readonly engine: LocalServerEngineName;
   /** The Apache ZooKeeper installation directory, or null to search for one. */
   readonly zookeeper: string | null;
   readonly stays: boolean;
@@ -63,7 +63,7 @@ export interface LocalServerStart {
  * Runs local ZooKeeper servers as separate processes. Each ensemble or standalone server has a directory, which
  * contains one subdirectory with a zoo.cfg per server.
  */
-export interface LocalServers {
+export interface LocalServerManager {
   /**
    * Creates the directory of an ensemble. Each server gets a zoo.cfg with free loopback ports, an empty data directory
    * and, unless it is standalone, a `myid` file. Nothing is left behind on failure.
@@ -72,13 +72,13 @@ export interface LocalServers {
    * @returns The absolute path of the directory.
    * @throws UsageError `PortTaken` if a requested port is in use, or `FileFailed` on a disk error.
    */
-  create(labId: string, shape: LocalServersShape): Promise<{ readonly dir: string }>;
+  create(labId: string, shape: LocalEnsembleLayout): Promise<{ readonly dir: string }>;
   /**
    * Returns the servers of an ensemble directory, ordered by id.
    *
    * @throws UsageError `LocalServerFailed` if its files cannot be read.
    */
-  read(dir: string): Promise<readonly LocalServerPlace[]>;
+  read(dir: string): Promise<readonly LocalServerConfig[]>;
   /**
    * Starts one server, and resolves when its client port accepts connections. If that port is in use and `movesPort` is
    * set, another port is chosen and written to zoo.cfg.
@@ -90,7 +90,7 @@ export interface LocalServers {
   start(
     dir: string,
     id: number,
-    how: LocalServerStart,
+    how: LocalServerStartOptions,
     onExit: (exit: LocalServerExit) => void,
   ): Promise<LocalServerProcess>;
   /**
@@ -105,11 +105,11 @@ export interface LocalServers {
     id: number,
     stays: boolean,
     onExit: (exit: LocalServerExit) => void,
-  ): Promise<FoundLocalServer | null>;
+  ): Promise<AdoptedLocalServer | null>;
   /** Returns a server's files for display. @throws UsageError `LocalServerFailed` if they cannot be read. */
-  files(dir: string, id: number): Promise<LabFiles>;
+  files(dir: string, id: number): Promise<LocalServerFiles>;
   /** Locates Apache ZooKeeper and Java. @param zookeeper If not null, only this folder is searched. */
-  findApache(zookeeper: string | null): Promise<ApacheFound>;
+  findApache(zookeeper: string | null): Promise<ApacheInstallationInfo>;
   /** Deletes an ensemble directory. @throws UsageError `LocalServerFailed` if it is in use or not this app's. */
   remove(dir: string): Promise<void>;
   /** Stops all servers except those that are set to outlive the app. */
@@ -117,18 +117,18 @@ export interface LocalServers {
 }
 
 /** A process with demo clients for the sample tree. They hold a lock, join an election and register services. */
-export interface SampleClients {
+export interface SampleClientsProcess {
   /** Closes the clients' sessions if possible, and resolves when the process has exited. Safe to call twice. */
   stop(): Promise<void>;
 }
 
 export interface LocalEnsemblePorts {
-  readonly localServers: LocalServers;
+  readonly localServers: LocalServerManager;
   /**
    * Starts the sample clients in a child process that always ends with this one. It is harmless if that process fails
    * to start or exits early. If omitted, sample trees have no clients.
    */
-  readonly startSampleClients?: (connectString: string) => SampleClients;
+  readonly startSampleClients?: (connectString: string) => SampleClientsProcess;
   /** Reads a text file from the app's resources. */
   readonly readResource: (name: 'sample-tree.json') => Promise<string>;
 }

@@ -7,41 +7,41 @@ import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
 import type { Caller } from '../../../app/service/context.ts';
 
 /** The poll interval during a leader election. */
-const QUICK_MS = 150;
+const FAST_POLL_MS = 150;
 /** Fast polling ends after this time, because an ensemble with too few servers never elects a leader. */
-const UNSETTLED_MS = 15_000;
-const WATCHED_MS = 2_000;
+const MAX_FAST_POLLING_MS = 15_000;
+const SLOW_POLL_MS = 2_000;
 
-export interface Asked {
+export interface RolePollTarget {
   readonly isActive: boolean;
   readonly isUnsettled: boolean;
-  look(): Promise<unknown>;
+  pollRoles(): Promise<unknown>;
 }
 
-export interface RolePoll {
+export interface RolePoller {
   watch(on: boolean, caller: Caller): void;
   /** Reports that a server has started, exited or changed its role. */
-  moved(): void;
+  notifyChange(): void;
   stop(): void;
 }
 
 /** @param getTargets Returns all ensembles that may need polling. */
-export function createRolePoll(clock: Clock, all: () => readonly Asked[]): RolePoll {
-  return new Poll(clock, all);
+export function createRolePoller(clock: Clock, getTargets: () => readonly RolePollTarget[]): RolePoller {
+  return new TimerRolePoller(clock, getTargets);
 }
 
-class Poll implements RolePoll {
+class TimerRolePoller implements RolePoller {
   readonly #clock: Clock;
-  readonly #all: () => readonly Asked[];
+  readonly #getTargets: () => readonly RolePollTarget[];
   readonly #callers = new Map<Caller, () => void>();
   #timer: CancelTimer | null = null;
-  #round = false;
+  #isPolling = false;
   #stopped = false;
-  #movedMs = Number.NEGATIVE_INFINITY;
+  #lastChangeMs = Number.NEGATIVE_INFINITY;
 
-  constructor(clock: Clock, all: () => readonly Asked[]) {
+  constructor(clock: Clock, getTargets: () => readonly RolePollTarget[]) {
     this.#clock = clock;
-    this.#all = all;
+    this.#getTargets = getTargets;
   }
 
   watch(on: boolean, caller: Caller): void {
@@ -52,16 +52,16 @@ class Poll implements RolePoll {
       const stopListening = caller.onGone(() => {
         gone = true;
         this.#callers.delete(caller);
-        this.#plan();
+        this.#schedule();
       });
       if (!gone) this.#callers.set(caller, stopListening);
     }
-    this.#plan();
+    this.#schedule();
   }
 
-  moved(): void {
-    this.#movedMs = this.#clock.monotonicMs();
-    this.#plan();
+  notifyChange(): void {
+    this.#lastChangeMs = this.#clock.monotonicMs();
+    this.#schedule();
   }
 
   stop(): void {
@@ -70,30 +70,30 @@ class Poll implements RolePoll {
     this.#timer = null;
   }
 
-  #plan(): void {
+  #schedule(): void {
     this.#timer?.();
     this.#timer = null;
-    if (this.#stopped || this.#round) return;
-    const active = this.#all().filter(({ isActive }) => isActive);
+    if (this.#stopped || this.#isPolling) return;
+    const active = this.#getTargets().filter(({ isActive }) => isActive);
     if (active.length === 0) return;
-    const isQuick =
-      this.#clock.monotonicMs() - this.#movedMs < UNSETTLED_MS && active.some(({ isUnsettled }) => isUnsettled);
-    if (isQuick || this.#callers.size > 0)
-      this.#timer = this.#clock.after(isQuick ? QUICK_MS : WATCHED_MS, () => void this.#ask());
+    const isFast =
+      this.#clock.monotonicMs() - this.#lastChangeMs < MAX_FAST_POLLING_MS && active.some(({ isUnsettled }) => isUnsettled);
+    if (isFast || this.#callers.size > 0)
+      this.#timer = this.#clock.after(isFast ? FAST_POLL_MS : SLOW_POLL_MS, () => void this.#poll());
   }
 
-  async #ask(): Promise<void> {
+  async #poll(): Promise<void> {
     this.#timer = null;
-    this.#round = true;
+    this.#isPolling = true;
     try {
       await Promise.all(
-        this.#all()
+        this.#getTargets()
           .filter(({ isActive }) => isActive)
-          .map((each) => each.look()),
+          .map((each) => each.pollRoles()),
       );
     } finally {
-      this.#round = false;
-      this.#plan();
+      this.#isPolling = false;
+      this.#schedule();
     }
   }
 }

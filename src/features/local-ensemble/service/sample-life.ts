@@ -2,11 +2,11 @@
  * Runs the demo clients of an ensemble's sample tree. They run only while its servers do, and are never started twice.
  */
 
-import type { SampleClients, LocalEnsemblePorts } from './ports.ts';
+import type { SampleClientsProcess, LocalEnsemblePorts } from './ports.ts';
 
-export class SampleLife {
+export class SampleClientsRunner {
   readonly #start: LocalEnsemblePorts['startSampleClients'];
-  #running: SampleClients | null = null;
+  #running: SampleClientsProcess | null = null;
 
   /** @param start Starts the clients. If it is undefined, no clients run. */
   constructor(start: LocalEnsemblePorts['startSampleClients']) {

@@ -5,17 +5,17 @@ import { fromHex } from '../../../core/base/bytes.ts';
 import { encodeUtf8 } from '../../../core/base/text.ts';
 import { errorMessage } from '../../../core/base/thrown.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
-import { isThere } from '../../../core/client/presence.ts';
+import { znodeExists } from '../../../core/client/presence.ts';
 import { OPEN_ACL, parsePerms, type Acl } from '../../../core/model/acl.ts';
 import { CreateMode } from '../../../core/model/create-mode.ts';
 import { KeeperError, UsageError } from '../../../core/model/errors.ts';
-import { createPathProblem } from '../../../core/model/zpath.ts';
-import { digestId } from '../../../app/service/acl/digest.ts';
-import type { Hash } from '../../../app/service/ports.ts';
+import { describeInvalidCreatePath } from '../../../core/model/zpath.ts';
+import { computeDigestId } from '../../../app/service/acl/digest.ts';
+import type { Sha1Hasher } from '../../../app/service/ports.ts';
 
-const COPIES_MAX = 1_000;
+const MAX_COPIES = 1_000;
 
-const Entry = v.object({
+const AclEntrySchema = v.object({
   perms: v.string(),
   scheme: v.string(),
   id: v.optional(v.string(), ''),
@@ -23,7 +23,7 @@ const Entry = v.object({
   password: v.optional(v.string()),
 });
 
-const Node = v.object({
+const NodeSpec = v.object({
   path: v.string(),
   /** At most one of `text`, `lines`, `json` and `hex` is given. Without any, the data is null. */
   text: v.optional(v.string()),
@@ -35,15 +35,15 @@ const Node = v.object({
   container: v.optional(v.boolean(), false),
   /** The server deletes a TTL znode if it has no children and has not been modified for this long. */
   ttlSeconds: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1))),
-  acl: v.optional(v.array(Entry)),
+  acl: v.optional(v.array(AclEntrySchema)),
   /** The number of copies to create. `#` in the path and text is replaced by the copy's number, starting at 1. */
-  copies: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(COPIES_MAX))),
+  copies: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_COPIES))),
 });
-type Node = v.InferOutput<typeof Node>;
+type NodeSpec = v.InferOutput<typeof NodeSpec>;
 
-const SampleTree = v.object({ about: v.optional(v.string()), nodes: v.array(Node) });
+const SampleTreeSchema = v.object({ about: v.optional(v.string()), nodes: v.array(NodeSpec) });
 
-export interface SampleNode {
+export interface SampleTreeNode {
   readonly path: string;
   readonly data: Uint8Array | null;
   readonly mode: CreateMode;
@@ -57,19 +57,19 @@ export interface SampleNode {
  *
  * @throws UsageError (BadSampleTree), which names the problem.
  */
-export async function parseSampleTree(text: string, hash: Hash): Promise<SampleNode[]> {
-  const result = v.safeParse(SampleTree, parseJson(text));
-  if (!result.success) throw bad(`${v.getDotPath(result.issues[0]) ?? 'document'}: ${result.issues[0].message}`);
-  const out: SampleNode[] = [];
+export async function parseSampleTree(text: string, hash: Sha1Hasher): Promise<SampleTreeNode[]> {
+  const result = v.safeParse(SampleTreeSchema, parseJson(text));
+  if (!result.success) throw createParseError(`${v.getDotPath(result.issues[0]) ?? 'document'}: ${result.issues[0].message}`);
+  const out: SampleTreeNode[] = [];
   for (const node of result.output.nodes) {
-    const acl = await aclOf(node, hash);
-    const mode = modeOf(node);
+    const acl = await buildAcl(node, hash);
+    const mode = toCreateMode(node);
     const ttlMs = node.ttlSeconds === undefined ? null : BigInt(node.ttlSeconds) * 1_000n;
     for (let copy = 1; copy <= (node.copies ?? 1); copy++) {
-      const path = numbered(node, node.path, copy);
-      const problem = createPathProblem(path, node.sequential);
-      if (problem !== null) throw bad(`${path}: ${problem}`);
-      out.push({ path, data: dataOf(node, copy), mode, acl, ttlMs });
+      const path = insertCopyNumber(node, node.path, copy);
+      const problem = describeInvalidCreatePath(path, node.sequential);
+      if (problem !== null) throw createParseError(`${path}: ${problem}`);
+      out.push({ path, data: buildData(node, copy), mode, acl, ttlMs });
     }
   }
   return out;
@@ -82,10 +82,10 @@ export async function parseSampleTree(text: string, hash: Hash): Promise<SampleN
  * @returns Whether the tree was written.
  * @throws UsageError (BadSampleTree), or a ZooError if the servers reject a write.
  */
-export async function plantSampleTree(client: ZooKeeper, text: string, hash: Hash): Promise<boolean> {
+export async function installSampleTree(client: ZooKeeper, text: string, hash: Sha1Hasher): Promise<boolean> {
   const nodes = await parseSampleTree(text, hash);
   const [first] = nodes;
-  if (first === undefined || (await isThere(client, first.path))) return false;
+  if (first === undefined || (await znodeExists(client, first.path))) return false;
   await writeSampleTree(client, nodes);
   return true;
 }
@@ -96,7 +96,7 @@ export async function plantSampleTree(client: ZooKeeper, text: string, hash: Has
  *
  * @throws Any other error of the client.
  */
-export async function writeSampleTree(client: ZooKeeper, nodes: readonly SampleNode[]): Promise<void> {
+export async function writeSampleTree(client: ZooKeeper, nodes: readonly SampleTreeNode[]): Promise<void> {
   // A session's requests are executed in the order sent, so there is no need to wait for a parent before creating its
   // children.
   await Promise.all(
@@ -113,9 +113,9 @@ export async function writeSampleTree(client: ZooKeeper, nodes: readonly SampleN
 }
 
 /** @throws UsageError (BadSampleTree) if more than one of `sequential`, `container` and `ttlSeconds` is set. */
-function modeOf({ path, sequential, container, ttlSeconds }: Node): CreateMode {
+function toCreateMode({ path, sequential, container, ttlSeconds }: NodeSpec): CreateMode {
   if ([sequential, container, ttlSeconds !== undefined].filter(Boolean).length > 1)
-    throw bad(`${path}: a node is of one kind`);
+    throw createParseError(`${path}: a node is of one kind`);
   if (container) return CreateMode.CONTAINER;
   if (ttlSeconds !== undefined) return CreateMode.PERSISTENT_WITH_TTL;
   return sequential ? CreateMode.PERSISTENT_SEQUENTIAL : CreateMode.PERSISTENT;
@@ -125,32 +125,32 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
-    throw bad(errorMessage(error));
+    throw createParseError(errorMessage(error));
   }
 }
 
-function dataOf(node: Node, copy: number): Uint8Array | null {
+function buildData(node: NodeSpec, copy: number): Uint8Array | null {
   if (node.hex !== undefined) return fromHex(node.hex);
   if (node.json !== undefined) return encodeUtf8(`${JSON.stringify(node.json, null, 2)}\n`);
   if (node.lines !== undefined) return encodeUtf8(`${node.lines.join('\n')}\n`);
-  return node.text === undefined ? null : encodeUtf8(numbered(node, node.text, copy));
+  return node.text === undefined ? null : encodeUtf8(insertCopyNumber(node, node.text, copy));
 }
 
-function numbered(node: Node, text: string, copy: number): string {
+function insertCopyNumber(node: NodeSpec, text: string, copy: number): string {
   return node.copies === undefined ? text : text.replaceAll('#', String(copy).padStart(3, '0'));
 }
 
-async function aclOf(node: Node, hash: Hash): Promise<readonly Acl[]> {
+async function buildAcl(node: NodeSpec, hash: Sha1Hasher): Promise<readonly Acl[]> {
   if (node.acl === undefined) return OPEN_ACL;
   const out: Acl[] = [];
   for (const { perms: letters, scheme, id, password } of node.acl) {
     const perms = parsePerms(letters);
-    if (perms === null) throw bad(`${node.path}: permissions ${letters}`);
-    out.push({ perms, id: { scheme, id: password === undefined ? id : await digestId(hash, id, password) } });
+    if (perms === null) throw createParseError(`${node.path}: permissions ${letters}`);
+    out.push({ perms, id: { scheme, id: password === undefined ? id : await computeDigestId(hash, id, password) } });
   }
   return out;
 }
 
-function bad(message: string): UsageError {
+function createParseError(message: string): UsageError {
   return new UsageError('BadSampleTree', `the sample tree cannot be read: ${message}`);
 }

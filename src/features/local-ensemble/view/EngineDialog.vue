@@ -4,31 +4,31 @@
  * data files stay the same.
  */
 import { computed, ref } from 'vue';
-import type { EngineName, Lab } from '../contract.ts';
+import type { LocalServerEngineName, LocalEnsembleInfo } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useLocalEnsemblesStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
-import EnginePicker from './EnginePicker.vue';
+import ServerEnginePicker from './EnginePicker.vue';
 
-const { lab } = defineProps<{ lab: Lab }>();
+const { lab } = defineProps<{ lab: LocalEnsembleInfo }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const store = useLocalEnsemblesStore();
 
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
-const engine = ref<EngineName>(lab.engine);
+const engine = ref<LocalServerEngineName>(lab.engine);
 const folder = ref<string>(lab.zookeeper ?? '');
 const ready = ref<boolean>(true);
 const { busy, failure, attempt } = useAttempt();
 
 async function save(): Promise<void> {
   if (!ready.value || busy.value) return;
-  const where = folder.value.trim();
+  const trimmedFolder = folder.value.trim();
   await attempt(async () => {
-    await store.setEngine(lab.labId, engine.value, engine.value === 'apache' && where !== '' ? where : null);
+    await store.setEngine(lab.labId, engine.value, engine.value === 'apache' && trimmedFolder !== '' ? trimmedFolder : null);
     emit('close');
   });
 }
@@ -42,7 +42,7 @@ async function save(): Promise<void> {
     :description="t('localEnsemble.engineText')"
   >
     <form id="lab-engine" @submit.prevent="save">
-      <EnginePicker v-model:engine="engine" v-model:folder="folder" :disabled="busy" @ready="ready = $event" />
+      <ServerEnginePicker v-model:engine="engine" v-model:folder="folder" :disabled="busy" @ready="ready = $event" />
     </form>
     <ErrorNote v-if="failure" class="failure" :failure="failure" />
     <template #footer>

@@ -5,18 +5,18 @@
  */
 import { CircleCheck, CircleX } from '@lucide/vue';
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
-import type { ApacheFound, EngineName } from '../contract.ts';
+import type { ApacheInstallationInfo, LocalServerEngineName } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { failureOf } from '../../../app/view/stores/backend.ts';
+import { toUiFailure } from '../../../app/view/stores/backend.ts';
 import { useLocalEnsemblesStore } from './store.ts';
-import Choices from '../../../app/view/components/base/Choices.vue';
+import SegmentedField from '../../../app/view/components/base/Choices.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import LocalPathField from '../../../app/view/components/base/LocalPathField.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
 
 const { disabled = false } = defineProps<{ disabled?: boolean | undefined }>();
-const engine = defineModel<EngineName>('engine', { required: true });
+const engine = defineModel<LocalServerEngineName>('engine', { required: true });
 /** The Apache ZooKeeper installation directory. If it is empty, the directory is detected automatically. */
 const folder = defineModel<string>('folder', { required: true });
 /** The `ready` event reports whether everything that the selected engine needs was found. */
@@ -24,18 +24,18 @@ const emit = defineEmits<{ ready: [is: boolean] }>();
 const { t } = useText();
 const store = useLocalEnsemblesStore();
 
-const LOOK_AFTER_MS = 250;
-const found = shallowRef<ApacheFound | null>(null);
+const DETECT_DEBOUNCE_MS = 250;
+const installation = shallowRef<ApacheInstallationInfo | null>(null);
 const failure = shallowRef<Failure | null>(null);
-const looking = ref<boolean>(false);
+const detecting = ref<boolean>(false);
 const ready = computed(
   () =>
     engine.value === 'embedded' ||
-    (!looking.value && found.value !== null && found.value.java !== null && found.value.zookeeper !== null),
+    (!detecting.value && installation.value !== null && installation.value.java !== null && installation.value.zookeeper !== null),
 );
-const parts = computed(() => {
-  if (found.value === null) return [];
-  const { java, javaLooked, zookeeper, zookeeperLooked } = found.value;
+const requirements = computed(() => {
+  if (installation.value === null) return [];
+  const { java, javaLooked, zookeeper, zookeeperLooked } = installation.value;
   const version = (text: string | null): string => text ?? t('common.unknown');
   return [
     {
@@ -57,38 +57,38 @@ const parts = computed(() => {
 });
 
 let timer: ReturnType<typeof setTimeout> | undefined;
-let turn = 0;
+let latestRequestId = 0;
 watch(
   [engine, folder],
-  ([now, where], before) => {
+  ([currentEngine, folderPath], before) => {
     clearTimeout(timer);
-    turn++;
-    looking.value = now === 'apache';
-    if (now === 'apache') timer = setTimeout(() => void look(where, turn), before[1] === where ? 0 : LOOK_AFTER_MS);
+    latestRequestId++;
+    detecting.value = currentEngine === 'apache';
+    if (currentEngine === 'apache') timer = setTimeout(() => void detectInstallation(folderPath, latestRequestId), before[1] === folderPath ? 0 : DETECT_DEBOUNCE_MS);
   },
   { immediate: true },
 );
 onBeforeUnmount(() => clearTimeout(timer));
-watch(ready, (is) => emit('ready', is), { immediate: true });
+watch(ready, (isReady) => emit('ready', isReady), { immediate: true });
 
-async function look(where: string, mine: number): Promise<void> {
+async function detectInstallation(folderPath: string, requestId: number): Promise<void> {
   try {
-    const answer = await store.findApache(where.trim() === '' ? null : where.trim());
-    if (mine !== turn) return;
-    found.value = answer;
+    const result = await store.findApache(folderPath.trim() === '' ? null : folderPath.trim());
+    if (requestId !== latestRequestId) return;
+    installation.value = result;
     failure.value = null;
   } catch (thrown) {
-    if (mine !== turn) return;
-    found.value = null;
-    failure.value = failureOf(thrown);
+    if (requestId !== latestRequestId) return;
+    installation.value = null;
+    failure.value = toUiFailure(thrown);
   }
-  looking.value = false;
+  detecting.value = false;
 }
 </script>
 
 <template>
   <div class="engine">
-    <Choices
+    <SegmentedField
       v-model="engine"
       :label="t('localEnsemble.engine')"
       :disabled="disabled"
@@ -108,17 +108,17 @@ async function look(where: string, mine: number): Promise<void> {
         :disabled="disabled"
       />
       <ErrorNote v-if="failure" compact :failure="failure" />
-      <ul v-else class="parts" role="status" :class="{ looking }">
-        <li v-if="parts.length === 0" class="part">
+      <ul v-else class="parts" role="status" :class="{ looking: detecting }">
+        <li v-if="requirements.length === 0" class="part">
           <Spinner :size="12" /><span class="title">{{ t('localEnsemble.looking') }}</span>
         </li>
-        <li v-for="part in parts" :key="part.id" class="part">
-          <CircleCheck v-if="part.there" class="there" :size="14" aria-hidden="true" />
+        <li v-for="requirement in requirements" :key="requirement.id" class="part">
+          <CircleCheck v-if="requirement.there" class="there" :size="14" aria-hidden="true" />
           <CircleX v-else class="missing" :size="14" aria-hidden="true" />
           <div class="words selectable">
-            <p class="title">{{ part.title }}</p>
-            <p v-for="place in part.places" :key="place" class="place" :class="{ mono: part.there }">{{ place }}</p>
-            <p v-if="part.help" class="help">{{ part.help }}</p>
+            <p class="title">{{ requirement.title }}</p>
+            <p v-for="place in requirement.places" :key="place" class="place" :class="{ mono: requirement.there }">{{ place }}</p>
+            <p v-if="requirement.help" class="help">{{ requirement.help }}</p>
           </div>
         </li>
       </ul>

@@ -4,20 +4,20 @@
  */
 import { Cog, Ellipsis, FolderOpen, FolderSearch, Link2, Pin, Play, Square, Trash2, X } from '@lucide/vue';
 import { computed } from 'vue';
-import type { Lab } from '../contract.ts';
+import type { LocalEnsembleInfo } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
-import { useHealthStore } from '../../../app/view/stores/status-store.ts';
+import { useEnsembleStatusStore } from '../../../app/view/stores/status-store.ts';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
-import Menu from '../../../app/view/components/base/Menu.vue';
+import DropdownMenu from '../../../app/view/components/base/Menu.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
 import type { MenuItem } from '../../../app/view/components/base/menu-item.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import HealthLine from '../../../app/view/components/status/HealthLine.vue';
-import StartFailure from './StartFailure.vue';
+import HealthSummaryLine from '../../../app/view/components/status/HealthLine.vue';
+import LocalServerFailureNote from './StartFailure.vue';
 import LocalServerRow from './LocalServerRow.vue';
 
-const { lab } = defineProps<{ lab: Lab }>();
+const { lab } = defineProps<{ lab: LocalEnsembleInfo }>();
 const emit = defineEmits<{
   open: [];
   start: [];
@@ -30,20 +30,20 @@ const emit = defineEmits<{
 }>();
 const { t } = useText();
 const app = useAppStore();
-const ensembles = useHealthStore();
+const ensembleStatus = useEnsembleStatusStore();
 
 const starting = computed(() => lab.state === 'starting');
 /** The user can cancel a start only while the whole ensemble is starting. */
 const cancellable = computed(() => starting.value && lab.phase !== null);
-const runs = computed(() =>
+const hasLiveServer = computed(() =>
   lab.servers.some(({ state }) => state === 'running' || state === 'paused' || state === 'starting'),
 );
-const missing = computed(() => lab.servers.some(({ state }) => state !== 'running' && state !== 'starting'));
+const hasInactiveServer = computed(() => lab.servers.some(({ state }) => state !== 'running' && state !== 'starting'));
 /** The quorum health. It is null for a standalone server and during startup. */
-const ensemble = computed(() => (lab.servers.length > 1 && lab.phase === null ? ensembles.ofLab(lab) : null));
+const healthSummary = computed(() => (lab.servers.length > 1 && lab.phase === null ? ensembleStatus.ofLocalEnsemble(lab) : null));
 /** A lost quorum is shown as `running` here, because the health line below reports it. */
-const state = computed(() => (ensemble.value !== null && lab.state === 'noQuorum' ? 'running' : lab.state));
-const what = computed(() => (lab.phase === null ? t(`localEnsemble.state.${state.value}`) : t(`localEnsemble.phase.${lab.phase}`)));
+const state = computed(() => (healthSummary.value !== null && lab.state === 'noQuorum' ? 'running' : lab.state));
+const statusText = computed(() => (lab.phase === null ? t(`localEnsemble.state.${state.value}`) : t(`localEnsemble.phase.${lab.phase}`)));
 const menu = computed<MenuItem[]>(() => {
   const { connectString, dataDir } = lab;
   return [
@@ -51,16 +51,16 @@ const menu = computed<MenuItem[]>(() => {
     { kind: 'separator', id: 's1' },
     {
       id: 'start',
-      label: runs.value ? t('localEnsemble.startAll') : t('localEnsemble.start'),
+      label: hasLiveServer.value ? t('localEnsemble.startAll') : t('localEnsemble.start'),
       icon: Play,
-      disabled: starting.value || !missing.value,
+      disabled: starting.value || !hasInactiveServer.value,
       run: () => emit('start'),
     },
     {
       id: 'stop',
       label: t('localEnsemble.stop'),
       icon: Square,
-      disabled: !runs.value || cancellable.value,
+      disabled: !hasLiveServer.value || cancellable.value,
       run: () => emit('stop'),
     },
     { kind: 'separator', id: 's2' },
@@ -79,7 +79,7 @@ const menu = computed<MenuItem[]>(() => {
       id: 'engine',
       label: t('localEnsemble.engineAction'),
       icon: Cog,
-      disabled: runs.value || starting.value,
+      disabled: hasLiveServer.value || starting.value,
       run: () => emit('engine'),
     },
     { kind: 'separator', id: 's4' },
@@ -112,9 +112,9 @@ const menu = computed<MenuItem[]>(() => {
       <button type="button" class="name truncate" :title="lab.name" :disabled="starting" @click="emit('open')">
         {{ lab.name }}
       </button>
-      <span class="what" :class="state" role="status">{{ what }}</span>
+      <span class="what" :class="state" role="status">{{ statusText }}</span>
       <Button
-        v-if="!starting && !runs"
+        v-if="!starting && !hasLiveServer"
         size="small"
         :icon="Play"
         :aria-label="t('localEnsemble.startOne', { name: lab.name })"
@@ -128,9 +128,9 @@ const menu = computed<MenuItem[]>(() => {
         :label="t('localEnsemble.cancelStart', { name: lab.name })"
         @click="emit('cancel')"
       />
-      <Menu :items="menu" align="end">
+      <DropdownMenu :items="menu" align="end">
         <IconButton size="small" :icon="Ellipsis" :label="t('localEnsemble.actionsOf', { name: lab.name })" />
-      </Menu>
+      </DropdownMenu>
     </div>
     <p class="how">
       <span>{{ t(`localEnsemble.engines.${lab.engine}`) }}</span><span aria-hidden="true">·</span>
@@ -138,8 +138,8 @@ const menu = computed<MenuItem[]>(() => {
         ><Pin v-if="lab.stays" :size="11" aria-hidden="true" />{{ t(lab.stays ? 'localEnsemble.stays' : 'localEnsemble.ends') }}</span
       >
     </p>
-    <HealthLine v-if="ensemble" class="ensemble" :view="ensemble" />
-    <StartFailure v-if="lab.failure" :lab-id="lab.labId" :failure="lab.failure" />
+    <HealthSummaryLine v-if="healthSummary" class="ensemble" :view="healthSummary" />
+    <LocalServerFailureNote v-if="lab.failure" :lab-id="lab.labId" :failure="lab.failure" />
     <ul>
       <LocalServerRow v-for="server in lab.servers" :key="server.id" :lab="lab" :server="server" />
     </ul>

@@ -5,21 +5,21 @@
  */
 import { Play, Plus, SlidersHorizontal, Waypoints } from '@lucide/vue';
 import { computed, onBeforeUnmount, onMounted, ref, shallowRef, watch } from 'vue';
-import type { Lab, LabOptions } from '../contract.ts';
+import type { LocalEnsembleInfo, LocalEnsembleOptions } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { failureOf } from '../../../app/view/stores/backend.ts';
-import { DEFAULT_OPTIONS, isSaidInList, useLocalEnsemblesStore } from './store.ts';
+import { toUiFailure } from '../../../app/view/stores/backend.ts';
+import { DEFAULT_LOCAL_ENSEMBLE_OPTIONS, isErrorShownInServerList, useLocalEnsemblesStore } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ConfirmDialog from '../../../app/view/components/base/ConfirmDialog.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
-import { useCopy } from '../../../app/view/components/base/use-copy.ts';
-import EngineDialog from './EngineDialog.vue';
-import EnsembleCard from './EnsembleCard.vue';
-import NewEnsembleDialog from './NewEnsembleDialog.vue';
-import RemoveEnsembleDialog from './RemoveEnsembleDialog.vue';
+import { useCopyToClipboard } from '../../../app/view/components/base/use-copy.ts';
+import ServerEngineDialog from './EngineDialog.vue';
+import LocalEnsembleCard from './EnsembleCard.vue';
+import NewLocalEnsembleDialog from './NewEnsembleDialog.vue';
+import RemoveLocalEnsembleDialog from './RemoveEnsembleDialog.vue';
 
 const { asksAtOnce = false } = defineProps<{
   /** Whether to open the options dialog immediately. */
@@ -27,80 +27,80 @@ const { asksAtOnce = false } = defineProps<{
 }>();
 const emit = defineEmits<{ create: [servers: 1 | 3] }>();
 const { t } = useText();
-const copy = useCopy();
+const copy = useCopyToClipboard();
 const store = useLocalEnsemblesStore();
 const toasts = useToastsStore();
 const workbench = useWorkbenchStore();
-const stopping = ref<Lab | null>(null);
-const removing = ref<Lab | null>(null);
-const switching = ref<Lab | null>(null);
+const ensembleToStop = ref<LocalEnsembleInfo | null>(null);
+const ensembleToRemove = ref<LocalEnsembleInfo | null>(null);
+const ensembleToSwitch = ref<LocalEnsembleInfo | null>(null);
 /** The initial server count for the options dialog, or null while the dialog is closed. */
-const asking = ref<number | null>(asksAtOnce ? DEFAULT_OPTIONS.servers : null);
-const refused = shallowRef<Failure | null>(null);
-const knownFolder = computed(() => store.labs.find(({ zookeeper }) => zookeeper !== null)?.zookeeper ?? null);
+const dialogServerCount = ref<number | null>(asksAtOnce ? DEFAULT_LOCAL_ENSEMBLE_OPTIONS.servers : null);
+const createFailure = shallowRef<Failure | null>(null);
+const knownFolder = computed(() => store.ensembles.find(({ zookeeper }) => zookeeper !== null)?.zookeeper ?? null);
 /** Whether an ensemble is being created but does not appear in the list yet. */
-const making = computed(() => store.creating !== null && store.labs.every(({ state }) => state !== 'starting'));
+const isCreating = computed(() => store.creating !== null && store.ensembles.every(({ state }) => state !== 'starting'));
 
-async function attempt(doing: string, work: () => Promise<unknown>): Promise<void> {
+async function runOrShowError(failureTitle: string, work: () => Promise<unknown>): Promise<void> {
   try {
     await work();
   } catch (thrown) {
-    toasts.fail(doing, thrown);
+    toasts.showError(failureTitle, thrown);
   }
 }
 
 /** Starts an ensemble. Failures that the list already shows are not repeated in a toast. */
-async function start({ labId }: Lab): Promise<void> {
-  await attempt(t('localEnsemble.startFailed'), () =>
-    store.run(labId).catch((thrown: unknown) => {
-      if (!isSaidInList(thrown)) throw thrown;
+async function start({ labId }: LocalEnsembleInfo): Promise<void> {
+  await runOrShowError(t('localEnsemble.startFailed'), () =>
+    store.startEnsemble(labId).catch((thrown: unknown) => {
+      if (!isErrorShownInServerList(thrown)) throw thrown;
     }),
   );
 }
 
 async function stop(): Promise<void> {
-  const lab = stopping.value;
-  stopping.value = null;
-  if (lab !== null) await attempt(t('localEnsemble.stopFailed'), () => store.stop(lab.labId));
+  const ensemble = ensembleToStop.value;
+  ensembleToStop.value = null;
+  if (ensemble !== null) await runOrShowError(t('localEnsemble.stopFailed'), () => store.stop(ensemble.labId));
 }
 
 /**
  * Creates and opens an ensemble. A failure is shown in the options dialog while that is still open, and otherwise in a
  * toast.
  */
-async function create(options: LabOptions): Promise<void> {
-  refused.value = null;
+async function create(options: LocalEnsembleOptions): Promise<void> {
+  createFailure.value = null;
   try {
     const { profileId } = await store.create(options);
-    asking.value = null;
+    dialogServerCount.value = null;
     await workbench.openProfile(profileId);
   } catch (thrown) {
-    if (asking.value !== null) refused.value = failureOf(thrown);
-    else toasts.fail(t('localEnsemble.createFailed'), thrown);
+    if (dialogServerCount.value !== null) createFailure.value = toUiFailure(thrown);
+    else toasts.showError(t('localEnsemble.createFailed'), thrown);
   }
 }
 
-function ask(servers: number | null): void {
-  asking.value = servers;
-  refused.value = null;
+function openCreateDialog(servers: number | null): void {
+  dialogServerCount.value = servers;
+  createFailure.value = null;
 }
 
 watch(
-  () => store.labs.length,
+  () => store.ensembles.length,
   (now, before) => {
-    if (now > before) asking.value = null;
+    if (now > before) dialogServerCount.value = null;
   },
 );
 
-defineExpose({ ask });
-onMounted(store.look);
-onBeforeUnmount(store.leave);
+defineExpose({ ask: openCreateDialog });
+onMounted(store.subscribe);
+onBeforeUnmount(store.unsubscribe);
 </script>
 
 <template>
   <section :aria-label="t('localEnsemble.title')">
     <h2>{{ t('localEnsemble.title') }}</h2>
-    <div v-if="store.labs.length === 0" class="buttons">
+    <div v-if="store.ensembles.length === 0" class="buttons">
       <Button
         :icon="Waypoints"
         :busy="store.creating !== null && store.creating.servers > 1"
@@ -123,25 +123,25 @@ onBeforeUnmount(store.leave);
         variant="ghost"
         :icon="SlidersHorizontal"
         :disabled="store.creating !== null"
-        @click="ask(DEFAULT_OPTIONS.servers)"
+        @click="openCreateDialog(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.servers)"
         >{{ t('localEnsemble.withOptions') }}</Button
       >
     </div>
-    <ul v-if="store.labs.length > 0 || making">
-      <EnsembleCard
-        v-for="lab in store.labs"
-        :key="lab.labId"
-        :lab="lab"
-        @open="attempt(t('localEnsemble.openFailed'), () => workbench.openProfile(lab.profileId))"
-        @start="start(lab)"
-        @stop="stopping = lab"
-        @cancel="attempt(t('localEnsemble.stopFailed'), () => store.stop(lab.labId))"
-        @remove="removing = lab"
-        @engine="switching = lab"
-        @stays="(stays) => attempt(t('localEnsemble.staysFailed'), () => store.setStays(lab.labId, stays))"
+    <ul v-if="store.ensembles.length > 0 || isCreating">
+      <LocalEnsembleCard
+        v-for="ensemble in store.ensembles"
+        :key="ensemble.labId"
+        :lab="ensemble"
+        @open="runOrShowError(t('localEnsemble.openFailed'), () => workbench.openProfile(ensemble.profileId))"
+        @start="start(ensemble)"
+        @stop="ensembleToStop = ensemble"
+        @cancel="runOrShowError(t('localEnsemble.stopFailed'), () => store.stop(ensemble.labId))"
+        @remove="ensembleToRemove = ensemble"
+        @engine="ensembleToSwitch = ensemble"
+        @stays="(stays) => runOrShowError(t('localEnsemble.staysFailed'), () => store.setKeepRunning(ensemble.labId, stays))"
         @copy="copy"
       />
-      <li v-if="making" class="making" role="status">
+      <li v-if="isCreating" class="making" role="status">
         <Spinner :size="10" />
         <span>{{ t('localEnsemble.making') }}</span>
       </li>
@@ -149,34 +149,34 @@ onBeforeUnmount(store.leave);
     <p v-else class="note">{{ t('localEnsemble.empty') }}</p>
     <!-- This is a secondary button, because the user usually wants to start an existing ensemble from its own card. -->
     <Button
-      v-if="store.labs.length > 0"
+      v-if="store.ensembles.length > 0"
       class="another"
       size="small"
       :icon="Plus"
       :disabled="store.creating !== null"
-      @click="ask(DEFAULT_OPTIONS.servers)"
+      @click="openCreateDialog(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.servers)"
       >{{ t('localEnsemble.another') }}</Button
     >
     <p class="note aside">{{ t('localEnsemble.stopWithApp') }}</p>
     <ConfirmDialog
-      :open="stopping !== null"
-      :title="t('localEnsemble.stopTitle', { name: stopping?.name ?? '' })"
+      :open="ensembleToStop !== null"
+      :title="t('localEnsemble.stopTitle', { name: ensembleToStop?.name ?? '' })"
       :text="t('localEnsemble.stopText')"
       :confirm="t('localEnsemble.stopConfirm')"
-      @update:open="stopping = null"
+      @update:open="ensembleToStop = null"
       @confirm="stop"
     />
-    <NewEnsembleDialog
-      v-if="asking !== null"
-      :asked="asking"
+    <NewLocalEnsembleDialog
+      v-if="dialogServerCount !== null"
+      :asked="dialogServerCount"
       :busy="store.creating !== null"
-      :failure="refused"
+      :failure="createFailure"
       :known-folder="knownFolder"
       @create="create"
-      @close="ask(null)"
+      @close="openCreateDialog(null)"
     />
-    <EngineDialog v-if="switching" :lab="switching" @close="switching = null" />
-    <RemoveEnsembleDialog v-if="removing" :lab="removing" @close="removing = null" />
+    <ServerEngineDialog v-if="ensembleToSwitch" :lab="ensembleToSwitch" @close="ensembleToSwitch = null" />
+    <RemoveLocalEnsembleDialog v-if="ensembleToRemove" :lab="ensembleToRemove" @close="ensembleToRemove = null" />
   </section>
 </template>
 

@@ -2,36 +2,36 @@
 /** Shows one server of a local ensemble with its state, client port and menu. */
 import { Crown, Ellipsis } from '@lucide/vue';
 import { computed } from 'vue';
-import type { Lab, LabServer } from '../contract.ts';
-import { formatId } from '../../../core/model/zxid.ts';
+import type { LocalEnsembleInfo, LocalServerInfo } from '../contract.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import Badge from '../../../app/view/components/base/Badge.vue';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
-import Menu from '../../../app/view/components/base/Menu.vue';
-import StartFailure from './StartFailure.vue';
-import { useServerMenu } from './use-server-menu.ts';
+import DropdownMenu from '../../../app/view/components/base/Menu.vue';
+import LocalServerFailureNote from './StartFailure.vue';
+import { useLocalServerMenu } from './use-server-menu.ts';
 
-const { lab, server } = defineProps<{ lab: Lab; server: LabServer }>();
+const { lab, server } = defineProps<{ lab: LocalEnsembleInfo; server: LocalServerInfo }>();
 const { t } = useText();
-const menuOf = useServerMenu(true);
-const menu = computed(() => menuOf(lab, server));
+const buildServerMenu = useLocalServerMenu(true);
+const menu = computed(() => buildServerMenu(lab, server));
 /** The server's role, or the reason why it has none. */
-const what = computed(() => {
+const statusText = computed(() => {
   if (server.state !== 'running') return t(`localEnsemble.serverState.${server.state}`);
   return server.role === null
     ? t(lab.servers.length === 1 ? 'localEnsemble.notServing' : 'localEnsemble.electing')
     : t(`panels.clusterPanel.roles.${server.role}`);
 });
-const about = computed(() =>
+const tooltip = computed(() =>
   server.zxid === null || server.pid === null
     ? undefined
-    : t('localEnsemble.zxidTitle', { zxid: formatId(server.zxid), pid: server.pid }),
+    : t('localEnsemble.zxidTitle', { zxid: formatHexId(server.zxid), pid: server.pid }),
 );
 </script>
 
 <template>
   <li>
-    <div class="line" :class="server.state" :title="about">
+    <div class="line" :class="server.state" :title="tooltip">
       <span
         class="state"
         :class="[server.state, { leaderless: server.state === 'running' && server.role === null }]"
@@ -41,23 +41,23 @@ const about = computed(() =>
       <span class="what" :class="{ leads: server.role === 'leader' }">
         <Crown v-if="server.role === 'leader'" class="crown" :size="12" aria-hidden="true" /><span
           class="truncate"
-          :title="what"
-          >{{ what }}</span
+          :title="statusText"
+          >{{ statusText }}</span
         >
       </span>
       <Badge v-if="server.observer && server.role !== 'observer'" class="observer">{{
         t('panels.clusterPanel.roles.observer')
       }}</Badge>
       <span class="mono port">:{{ server.clientPort }}</span>
-      <Menu :items="menu" align="end">
+      <DropdownMenu :items="menu" align="end">
         <IconButton
           size="small"
           :icon="Ellipsis"
           :label="t('localEnsemble.actionsOfServer', { id: server.id, name: lab.name })"
         />
-      </Menu>
+      </DropdownMenu>
     </div>
-    <StartFailure
+    <LocalServerFailureNote
       v-if="server.failure && lab.failure === null"
       :lab-id="lab.labId"
       :server-id="server.id"

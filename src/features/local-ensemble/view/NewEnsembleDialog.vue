@@ -1,19 +1,19 @@
 <script setup lang="ts">
 /** Prompts for the options of a new local ensemble. The one-click buttons use the same defaults. */
 import { computed, ref, useTemplateRef, watch } from 'vue';
-import type { EngineName, LabOptions } from '../contract.ts';
+import type { LocalServerEngineName, LocalEnsembleOptions } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
-import { useLocalEnsemblesStore, DEFAULT_OPTIONS } from './store.ts';
+import { useLocalEnsemblesStore, DEFAULT_LOCAL_ENSEMBLE_OPTIONS } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import Checkbox from '../../../app/view/components/base/Checkbox.vue';
-import Choices from '../../../app/view/components/base/Choices.vue';
+import SegmentedField from '../../../app/view/components/base/Choices.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import EnginePicker from './EnginePicker.vue';
-import StaysChoice from './StaysChoice.vue';
+import ServerEnginePicker from './EnginePicker.vue';
+import KeepRunningOnExitField from './StaysChoice.vue';
 
 const { busy, failure, knownFolder, asked } = defineProps<{
   busy: boolean;
@@ -23,56 +23,56 @@ const { busy, failure, knownFolder, asked } = defineProps<{
   /** The initially selected number of servers. */
   asked: number;
 }>();
-const emit = defineEmits<{ create: [options: LabOptions]; close: [] }>();
+const emit = defineEmits<{ create: [options: LocalEnsembleOptions]; close: [] }>();
 const { t } = useText();
 
-const NAME_MAX = 200;
+const MAX_NAME_LENGTH = 200;
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const name = ref<string>('');
 const servers = ref<number>(asked);
-const observers = ref<number>(DEFAULT_OPTIONS.observers);
+const observers = ref<number>(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.observers);
 const port = ref<string>('');
-const engine = ref<EngineName>(DEFAULT_OPTIONS.engine);
+const engine = ref<LocalServerEngineName>(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.engine);
 const folder = ref<string>(knownFolder ?? '');
 const app = useAppStore();
-const stays = ref<boolean>(DEFAULT_OPTIONS.stays);
+const stays = ref<boolean>(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.stays);
 /** Only the first ensemble gets sample data by default. Later ones are usually for the user's own data. */
-const sampleTree = ref<boolean>(useLocalEnsemblesStore().labs.length === 0);
+const sampleTree = ref<boolean>(useLocalEnsemblesStore().ensembles.length === 0);
 const engineReady = ref<boolean>(true);
 
-const counts = (...values: number[]): { value: number; label: string }[] =>
+const toOptions = (...values: number[]): { value: number; label: string }[] =>
   values.map((value) => ({ value, label: String(value) }));
-const count = computed(() => servers.value + (servers.value === 1 ? 0 : observers.value));
+const totalServers = computed(() => servers.value + (servers.value === 1 ? 0 : observers.value));
 const firstPort = computed(() => (/^\s*\d{1,5}\s*$/.test(port.value) ? Number(port.value) : null));
 const portProblem = computed(() => {
   if (port.value.trim() === '') return undefined;
-  const last = (firstPort.value ?? 0) + count.value - 1;
+  const last = (firstPort.value ?? 0) + totalServers.value - 1;
   return firstPort.value === null || firstPort.value < 1 || last > 65_535
-    ? t('localEnsemble.badPort', { last: 65_536 - count.value })
+    ? t('localEnsemble.badPort', { last: 65_536 - totalServers.value })
     : undefined;
 });
 const portHint = computed(() => {
   if (firstPort.value === null) return t('localEnsemble.portHintAny');
-  return count.value === 1 ? t('localEnsemble.portHintOne') : t('localEnsemble.portHintLast', { last: firstPort.value + count.value - 1 });
+  return totalServers.value === 1 ? t('localEnsemble.portHintOne') : t('localEnsemble.portHintLast', { last: firstPort.value + totalServers.value - 1 });
 });
 const note = useTemplateRef<HTMLElement>('note');
 // Scroll to the error, which could be out of view on a small screen.
-watch(note, (shown) => shown?.scrollIntoView({ block: 'nearest' }), { flush: 'post' });
+watch(note, (element) => element?.scrollIntoView({ block: 'nearest' }), { flush: 'post' });
 const ready = computed(
-  () => portProblem.value === undefined && engineReady.value && name.value.trim().length <= NAME_MAX,
+  () => portProblem.value === undefined && engineReady.value && name.value.trim().length <= MAX_NAME_LENGTH,
 );
 
 function create(): void {
   if (!ready.value || busy) return;
-  const typed = name.value.trim();
-  const where = folder.value.trim();
+  const trimmedName = name.value.trim();
+  const trimmedFolder = folder.value.trim();
   emit('create', {
-    name: typed === '' ? null : typed,
+    name: trimmedName === '' ? null : trimmedName,
     servers: servers.value,
     observers: servers.value === 1 ? 0 : observers.value,
     clientPort: firstPort.value,
     engine: engine.value,
-    zookeeper: engine.value === 'apache' && where !== '' ? where : null,
+    zookeeper: engine.value === 'apache' && trimmedFolder !== '' ? trimmedFolder : null,
     stays: stays.value,
     sampleTree: sampleTree.value,
   });
@@ -84,17 +84,17 @@ function create(): void {
     <form id="new-lab" class="form" @submit.prevent="create">
       <TextField v-model="name" :label="t('localEnsemble.name')" :placeholder="t('localEnsemble.namePlaceholder')" :disabled="busy" />
       <div class="pair">
-        <Choices
+        <SegmentedField
           v-model="servers"
           :label="t('localEnsemble.servers')"
-          :options="counts(1, 3, 5)"
+          :options="toOptions(1, 3, 5)"
           :hint="t(servers === 1 ? 'localEnsemble.oneHint' : servers === 3 ? 'localEnsemble.threeHint' : 'localEnsemble.fiveHint')"
           :disabled="busy"
         />
-        <Choices
+        <SegmentedField
           v-model="observers"
           :label="t('localEnsemble.observers')"
-          :options="counts(0, 1, 2, 3)"
+          :options="toOptions(0, 1, 2, 3)"
           :hint="t(servers === 1 ? 'localEnsemble.observersNone' : 'localEnsemble.observersHint')"
           :disabled="busy || servers === 1"
         />
@@ -109,8 +109,8 @@ function create(): void {
         :problem="portProblem"
         :disabled="busy"
       />
-      <EnginePicker v-model:engine="engine" v-model:folder="folder" :disabled="busy" @ready="engineReady = $event" />
-      <StaysChoice v-if="app.info?.serversMayStay !== false" v-model="stays" :disabled="busy" />
+      <ServerEnginePicker v-model:engine="engine" v-model:folder="folder" :disabled="busy" @ready="engineReady = $event" />
+      <KeepRunningOnExitField v-if="app.info?.serversMayStay !== false" v-model="stays" :disabled="busy" />
       <Checkbox v-model="sampleTree" :label="t('localEnsemble.sampleTree')" :hint="t('localEnsemble.sampleTreeHint')" :disabled="busy" />
     </form>
     <div v-if="failure" ref="note" class="failure"><ErrorNote :failure="failure" :title="t('localEnsemble.createFailed')" /></div>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Deletes a local ensemble and its data after the user has typed its name. */
 import { computed, ref, useTemplateRef, watch } from 'vue';
-import type { Lab } from '../contract.ts';
+import type { LocalEnsembleInfo } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useLocalEnsemblesStore } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
@@ -11,23 +11,23 @@ import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
 import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
 
-const { lab } = defineProps<{ lab: Lab }>();
+const { lab } = defineProps<{ lab: LocalEnsembleInfo }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const store = useLocalEnsemblesStore();
 const toasts = useToastsStore();
-const typed = ref<string>('');
+const typedName = ref<string>('');
 const { busy, failure, attempt } = useAttempt();
 const nameField = useTemplateRef<InstanceType<typeof TextField>>('nameField');
 const open = computed({ get: () => true, set: (next) => next || busy.value || emit('close') });
 
 async function remove(): Promise<void> {
-  if (busy.value || typed.value !== lab.name) return;
+  if (busy.value || typedName.value !== lab.name) return;
   // Copy these fields first, because the removal event may arrive before the reply.
   const { labId, name } = lab;
   await attempt(async () => {
-    await store.remove(labId, typed.value);
-    toasts.say(t('localEnsemble.deleted', { name }), 'success');
+    await store.remove(labId, typedName.value);
+    toasts.show(t('localEnsemble.deleted', { name }), 'success');
     emit('close');
   });
 }
@@ -44,7 +44,7 @@ watch(nameField, (field) => field?.focus());
     <form id="remove-lab" @submit.prevent="remove">
       <TextField
         ref="nameField"
-        v-model="typed"
+        v-model="typedName"
         :label="t('localEnsemble.deleteType', { name: lab.name })"
         :disabled="busy"
       />
@@ -52,7 +52,7 @@ watch(nameField, (field) => field?.focus());
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('localEnsemble.deleteFailed')" />
     <template #footer>
       <Button :disabled="busy" @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="danger" type="submit" form="remove-lab" :busy="busy" :disabled="typed !== lab.name">{{
+      <Button variant="danger" type="submit" form="remove-lab" :busy="busy" :disabled="typedName !== lab.name">{{
         t('localEnsemble.deleteConfirm')
       }}</Button>
     </template>

@@ -2,71 +2,71 @@
 /** Shows the live log and the configuration of a local server, both read-only. */
 import { Copy } from '@lucide/vue';
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { visible } from '../../../core/model/visible-text.ts';
-import type { LabFiles } from '../contract.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import type { LocalServerFiles } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { failureOf } from '../../../app/view/stores/backend.ts';
+import { toUiFailure } from '../../../app/view/stores/backend.ts';
 import { useLocalEnsemblesStore } from './store.ts';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
 import Tabs from '../../../app/view/components/base/Tabs.vue';
-import { useCopy } from '../../../app/view/components/base/use-copy.ts';
+import { useCopyToClipboard } from '../../../app/view/components/base/use-copy.ts';
 
 const { labId, serverId } = defineProps<{ labId: string; serverId: number }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
-const copyText = useCopy();
+const copyText = useCopyToClipboard();
 const store = useLocalEnsemblesStore();
 
 /** Frequent polling is cheap, because the files are local and are polled only while the dialog is open. */
-const READ_EVERY_MS = 1_500;
-const AT_END_PX = 24;
+const POLL_INTERVAL_MS = 1_500;
+const NEAR_END_PX = 24;
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const name = computed(() => store.byId.get(labId)?.name ?? '');
 const tab = ref<'log' | 'config'>('log');
-const files = shallowRef<LabFiles | null>(null);
+const files = shallowRef<LocalServerFiles | null>(null);
 const failure = shallowRef<Failure | null>(null);
 const logArea = useTemplateRef<HTMLElement>('logArea');
-const shown = computed(() => {
+const activeFile = computed(() => {
   if (files.value === null) return { file: '', text: '' };
   const { logFile, log, configFile, config } = files.value;
   return tab.value === 'log' ? { file: logFile, text: log } : { file: configFile, text: config };
 });
 
-let over = false;
+let isUnmounted = false;
 let timer: ReturnType<typeof setTimeout> | undefined;
 async function read(): Promise<void> {
   const area = logArea.value;
   // Do not scroll to the end if the user has scrolled up.
-  const follows = area === null || area.scrollHeight - area.scrollTop - area.clientHeight < AT_END_PX;
+  const shouldAutoScroll = area === null || area.scrollHeight - area.scrollTop - area.clientHeight < NEAR_END_PX;
   try {
-    const now = await store.files(labId, serverId);
-    if (over) return;
-    const same = files.value?.log === now.log && files.value.config === now.config;
-    if (!same) files.value = now;
+    const latest = await store.readServerFiles(labId, serverId);
+    if (isUnmounted) return;
+    const isUnchanged = files.value?.log === latest.log && files.value.config === latest.config;
+    if (!isUnchanged) files.value = latest;
     failure.value = null;
-    if (!same && follows) await toEnd();
+    if (!isUnchanged && shouldAutoScroll) await scrollToEnd();
   } catch (thrown) {
-    failure.value = failureOf(thrown);
+    failure.value = toUiFailure(thrown);
   }
-  if (!over) timer = setTimeout(() => void read(), READ_EVERY_MS);
+  if (!isUnmounted) timer = setTimeout(() => void read(), POLL_INTERVAL_MS);
 }
 
-async function toEnd(): Promise<void> {
+async function scrollToEnd(): Promise<void> {
   await nextTick();
   if (logArea.value !== null) logArea.value.scrollTop = logArea.value.scrollHeight;
 }
 
 async function copy(): Promise<void> {
-  await copyText(shown.value.text);
+  await copyText(activeFile.value.text);
 }
 
-watch(tab, () => void toEnd());
+watch(tab, () => void scrollToEnd());
 onBeforeUnmount(() => {
-  over = true;
+  isUnmounted = true;
   clearTimeout(timer);
 });
 void read();
@@ -85,7 +85,7 @@ void read();
         ]"
       >
         <template #end
-          ><IconButton size="small" :icon="Copy" :label="t('common.copy')" :disabled="shown.text === ''" @click="copy"
+          ><IconButton size="small" :icon="Copy" :label="t('common.copy')" :disabled="activeFile.text === ''" @click="copy"
         /></template>
         <template #log>
           <p v-if="files?.cut" class="cut">{{ t('localEnsemble.logCut') }}</p>
@@ -103,7 +103,7 @@ void read();
           <pre class="text mono selectable" tabindex="0" :aria-label="t('localEnsemble.configuration')">{{ files?.config }}</pre>
         </template>
       </Tabs>
-      <p class="file mono selectable">{{ visible(shown.file) }}</p>
+      <p class="file mono selectable">{{ escapeForDisplay(activeFile.file) }}</p>
     </div>
   </Dialog>
 </template>

@@ -19,20 +19,20 @@ const {
 }>();
 const { t } = useText();
 const dialogs = useDialogsStore();
-const whose = computed(() => serverId ?? failure.reason?.params['id']);
+const failedServerId = computed(() => serverId ?? failure.reason?.params['id']);
 /** The hint only says where to find the log, so it is removed when the log button is shown. */
-const shown = computed<Failure>(() =>
-  typeof whose.value === 'number' && failure.hint === 'hint.localServer' ? { ...failure, hint: null } : failure,
+const displayedFailure = computed<Failure>(() =>
+  typeof failedServerId.value === 'number' && failure.hint === 'hint.localServer' ? { ...failure, hint: null } : failure,
 );
 
 function openLog(): void {
-  if (typeof whose.value === 'number') dialogs.open({ kind: 'serverFiles', labId, serverId: whose.value });
+  if (typeof failedServerId.value === 'number') dialogs.open({ kind: 'serverFiles', labId, serverId: failedServerId.value });
 }
 </script>
 
 <template>
-  <ErrorNote class="lab-failure" :failure="shown">
-    <Button v-if="typeof whose === 'number'" size="small" @click="openLog">{{ t('localEnsemble.filesAction') }}</Button>
+  <ErrorNote class="lab-failure" :failure="displayedFailure">
+    <Button v-if="typeof failedServerId === 'number'" size="small" @click="openLog">{{ t('localEnsemble.filesAction') }}</Button>
   </ErrorNote>
 </template>
 

@@ -2,7 +2,7 @@
 /** Selects whether the servers keep running after the app exits, and explains the consequences. */
 import { computed } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import Choices from '../../../app/view/components/base/Choices.vue';
+import SegmentedField from '../../../app/view/components/base/Choices.vue';
 
 const { disabled = false } = defineProps<{ disabled?: boolean | undefined }>();
 const model = defineModel<boolean>({ required: true });
@@ -11,7 +11,7 @@ const choice = computed({ get: () => (model.value ? 'stay' : 'stop'), set: (next
 </script>
 
 <template>
-  <Choices
+  <SegmentedField
     v-model="choice"
     :label="t('localEnsemble.whenAppEnds')"
     :options="[

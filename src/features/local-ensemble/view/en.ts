@@ -1,6 +1,6 @@
 /** Messages for local servers and ensembles, on the start page and in the cluster panel. */
 
-export const lab = {
+export const localEnsembleMessages = {
   title: 'Local servers',
   empty: 'None yet. They run on this machine, need no Java, keep their data, and are yours to break.',
   startEnsemble: 'Start a local ensemble',

@@ -12,15 +12,15 @@ import { useLocalEnsemblesStore } from './store.ts';
  */
 async function startServers(labId: string): Promise<void> {
   try {
-    await useLocalEnsemblesStore().run(labId);
+    await useLocalEnsemblesStore().startEnsemble(labId);
   } catch (thrown) {
-    useToastsStore().fail(useText().t('localEnsemble.startFailed'), thrown);
+    useToastsStore().showError(useText().t('localEnsemble.startFailed'), thrown);
   }
 }
 
 export function findManagedServers(connection: ConnectionState): ManagedServers | undefined {
   const { t } = useText();
-  const lab = useLocalEnsemblesStore().labs.find(({ profileId }) => profileId === connection.profileId);
+  const lab = useLocalEnsemblesStore().ensembles.find(({ profileId }) => profileId === connection.profileId);
   if (lab === undefined) return undefined;
   return {
     downReason: lab.state === 'running' ? null : t(`localEnsemble.banner.${lab.state}`),

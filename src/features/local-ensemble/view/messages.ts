@@ -2,8 +2,8 @@
 
 import { registerCauses } from '../../../app/view/i18n/causes.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
-import { lab as en } from './en.ts';
-import { causes, lab as zhCn } from './zh-cn.ts';
+import { localEnsembleMessages as en } from './en.ts';
+import { causes, localEnsembleMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {

@@ -9,7 +9,7 @@ import { serverManagers } from '../../../app/view/components/workbench/extension
 import { registerDialog } from '../../../app/view/stores/dialogs.ts';
 import { localEnsembleSources } from '../../../app/view/stores/local-servers.ts';
 import { findManagedServers } from './managed-servers.ts';
-import ServerFilesDialog from './ServerFilesDialog.vue';
+import LocalServerFilesDialog from './ServerFilesDialog.vue';
 import { useLocalEnsemblesStore } from './store.ts';
 import { useServerControls } from './use-server-controls.ts';
 import { useStartSection } from './use-start-section.ts';
@@ -28,12 +28,12 @@ declare module '../../../app/view/stores/dialogs.ts' {
   }
 }
 
-localEnsembleSources.add(() => useLocalEnsemblesStore().labs);
+localEnsembleSources.add(() => useLocalEnsemblesStore().ensembles);
 serverControlProviders.add(useServerControls);
 
 registerCommand('startLocalEnsemble', { title: 'localEnsemble.command.startLocalEnsemble', menu: 'file:new' });
 registerCommand('startLocalServer', { title: 'localEnsemble.command.startLocalServer', menu: 'file:new' });
-registerDialog('serverFiles', ({ labId, serverId }) => withProps(ServerFilesDialog, { labId, serverId }));
+registerDialog('serverFiles', ({ labId, serverId }) => withProps(LocalServerFilesDialog, { labId, serverId }));
 
 startHooks.add(() => useLocalEnsemblesStore().start());
 startSections.add(useStartSection);

@@ -2,15 +2,15 @@
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { ApacheFound, EngineName, Lab, LabFiles, LabOptions, LabServer } from '../contract.ts';
+import type { ApacheInstallationInfo, LocalServerEngineName, LocalEnsembleInfo, LocalServerFiles, LocalEnsembleOptions, LocalServerInfo } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { windowShown } from '../../../app/view/base/window-shown.ts';
-import { backend, failureOf } from '../../../app/view/stores/backend.ts';
-import { DEFAULT_LAYOUT, loadLayout, saveLayout } from '../../../app/view/stores/layout.ts';
+import { isWindowVisible } from '../../../app/view/base/window-shown.ts';
+import { getBackend, toUiFailure } from '../../../app/view/stores/backend.ts';
+import { DEFAULT_WORKBENCH_LAYOUT, loadWorkbenchLayout, saveWorkbenchLayout } from '../../../app/view/stores/layout.ts';
 import { deleteEntry, setEntry } from '../../../app/view/stores/map-ref.ts';
 
 /** The options that the one-click buttons use. */
-export const DEFAULT_OPTIONS: LabOptions = {
+export const DEFAULT_LOCAL_ENSEMBLE_OPTIONS: LocalEnsembleOptions = {
   name: null,
   servers: 3,
   observers: 0,
@@ -22,77 +22,77 @@ export const DEFAULT_OPTIONS: LabOptions = {
 };
 
 /** The codes of the startup errors that the server list already shows. */
-const IN_LIST: ReadonlySet<string> = new Set(['LocalServerFailed', 'PortTaken', 'NoZooKeeper', 'NoJava']);
+const CODES_SHOWN_IN_LIST: ReadonlySet<string> = new Set(['LocalServerFailed', 'PortTaken', 'NoZooKeeper', 'NoJava']);
 
 /** Whether the server list already shows this error, so that no toast is needed. */
-export function isSaidInList(thrown: unknown): boolean {
-  return IN_LIST.has(failureOf(thrown).code);
+export function isErrorShownInServerList(thrown: unknown): boolean {
+  return CODES_SHOWN_IN_LIST.has(toUiFailure(thrown).code);
 }
 
-export type ServerAction =
+export type LocalServerAction =
   'startServer' | 'stopServer' | 'killServer' | 'restartServer' | 'pauseServer' | 'resumeServer';
 
 /** Creates the backend actions for local ensembles. An action that changes an ensemble also stores its new state. */
-function labCalls(take: (lab: Lab) => Lab, drop: (labId: string) => void) {
+function createEnsembleActions(storeEnsemble: (ensemble: LocalEnsembleInfo) => LocalEnsembleInfo, removeEnsemble: (ensembleId: string) => void) {
   return {
     /**
      * Starts the ensemble.
      *
      * @throws ApiError
      */
-    run: async (labId: string): Promise<Lab> => take(await backend().call('localEnsemble.start', { labId })),
+    startEnsemble: async (ensembleId: string): Promise<LocalEnsembleInfo> => storeEnsemble(await getBackend().call('localEnsemble.start', { labId: ensembleId })),
     /**
      * Stops the ensemble.
      *
      * @throws ApiError
      */
-    stop: async (labId: string): Promise<Lab> => take(await backend().call('localEnsemble.stop', { labId })),
+    stop: async (ensembleId: string): Promise<LocalEnsembleInfo> => storeEnsemble(await getBackend().call('localEnsemble.stop', { labId: ensembleId })),
     /**
      * Starts, stops, kills, restarts, pauses or resumes one server.
      *
      * @throws ApiError
      */
-    serverDo: async (action: ServerAction, labId: string, serverId: number): Promise<Lab> =>
-      take(await backend().call(`localEnsemble.${action}`, { labId, serverId })),
+    runServerAction: async (action: LocalServerAction, ensembleId: string, serverId: number): Promise<LocalEnsembleInfo> =>
+      storeEnsemble(await getBackend().call(`localEnsemble.${action}`, { labId: ensembleId, serverId })),
     /**
      * Sets whether the servers keep running after the app exits.
      *
      * @throws ApiError
      */
-    setStays: async (labId: string, stays: boolean): Promise<Lab> =>
-      take(await backend().call('localEnsemble.setStays', { labId, stays })),
+    setKeepRunning: async (ensembleId: string, stays: boolean): Promise<LocalEnsembleInfo> =>
+      storeEnsemble(await getBackend().call('localEnsemble.setStays', { labId: ensembleId, stays })),
     /**
      * Sets the server implementation.
      *
      * @param zookeeper The Apache ZooKeeper directory, or null to detect it.
      * @throws ApiError
      */
-    setEngine: async (labId: string, engine: EngineName, zookeeper: string | null): Promise<Lab> =>
-      take(await backend().call('localEnsemble.setEngine', { labId, engine, zookeeper })),
+    setEngine: async (ensembleId: string, engine: LocalServerEngineName, zookeeper: string | null): Promise<LocalEnsembleInfo> =>
+      storeEnsemble(await getBackend().call('localEnsemble.setEngine', { labId: ensembleId, engine, zookeeper })),
     /**
      * Searches for Apache ZooKeeper and Java.
      *
      * @param zookeeper The directory that the user selected, or null to detect it.
      * @throws ApiError
      */
-    findApache: (zookeeper: string | null): Promise<ApacheFound> =>
-      backend().call('localEnsemble.findApache', { zookeeper }),
+    findApache: (zookeeper: string | null): Promise<ApacheInstallationInfo> =>
+      getBackend().call('localEnsemble.findApache', { zookeeper }),
     /**
      * Reads a server's log and configuration.
      *
      * @throws ApiError
      */
-    files: (labId: string, serverId: number): Promise<LabFiles> =>
-      backend().call('localEnsemble.files', { labId, serverId }),
+    readServerFiles: (ensembleId: string, serverId: number): Promise<LocalServerFiles> =>
+      getBackend().call('localEnsemble.files', { labId: ensembleId, serverId }),
     /**
      * Deletes the ensemble and its data.
      *
      * @param typedName The name that the user typed as confirmation.
      * @throws ApiError
      */
-    async remove(labId: string, typedName: string): Promise<void> {
-      await backend().call('localEnsemble.remove', { labId, typedName });
-      drop(labId);
+    async remove(ensembleId: string, typedName: string): Promise<void> {
+      await getBackend().call('localEnsemble.remove', { labId: ensembleId, typedName });
+      removeEnsemble(ensembleId);
     },
   };
 }
@@ -101,9 +101,9 @@ function labCalls(take: (lab: Lab) => Lab, drop: (labId: string) => void) {
  * For an ensemble with demo clients, adds a `/readme` tab next to the Overview, unless the user already has a saved
  * layout.
  */
-function layOutReadme({ clients, profileId }: Lab): void {
-  if (clients !== true || profileId === '' || loadLayout(profileId) !== DEFAULT_LAYOUT) return;
-  saveLayout(profileId, { ...DEFAULT_LAYOUT, tabs: ['overview', '/readme'], active: 'overview', recent: ['/readme'] });
+function addReadmeTab({ clients, profileId }: LocalEnsembleInfo): void {
+  if (clients !== true || profileId === '' || loadWorkbenchLayout(profileId) !== DEFAULT_WORKBENCH_LAYOUT) return;
+  saveWorkbenchLayout(profileId, { ...DEFAULT_WORKBENCH_LAYOUT, tabs: ['overview', '/readme'], active: 'overview', recent: ['/readme'] });
 }
 
 /**
@@ -111,8 +111,8 @@ function layOutReadme({ clients, profileId }: Lab): void {
  *
  * @param base The default name in the user's language.
  */
-function freeName(labs: readonly Lab[], base: string): string {
-  const taken = new Set(labs.map(({ name }) => name));
+function findUnusedName(ensembles: readonly LocalEnsembleInfo[], base: string): string {
+  const taken = new Set(ensembles.map(({ name }) => name));
   for (let number = 1; ; number++) {
     const name = number === 1 ? base : `${base} ${number}`;
     if (!taken.has(name)) return name;
@@ -121,20 +121,20 @@ function freeName(labs: readonly Lab[], base: string): string {
 
 export const useLocalEnsemblesStore = defineStore('lab', () => {
   const { t } = useText();
-  const byId = shallowRef<ReadonlyMap<string, Lab>>(new Map());
-  const labs = computed(() => [...byId.value.values()]);
+  const byId = shallowRef<ReadonlyMap<string, LocalEnsembleInfo>>(new Map());
+  const ensembles = computed(() => [...byId.value.values()]);
   /** The options of the ensemble that is being created, or null. */
-  const creating = shallowRef<LabOptions | null>(null);
-  let viewers = 0;
+  const creating = shallowRef<LocalEnsembleOptions | null>(null);
+  let subscriberCount = 0;
 
-  function take(lab: Lab): Lab {
-    if (!byId.value.has(lab.labId)) layOutReadme(lab);
-    setEntry(byId, lab.labId, lab);
-    return lab;
+  function storeEnsemble(ensemble: LocalEnsembleInfo): LocalEnsembleInfo {
+    if (!byId.value.has(ensemble.labId)) addReadmeTab(ensemble);
+    setEntry(byId, ensemble.labId, ensemble);
+    return ensemble;
   }
 
-  function drop(labId: string): void {
-    deleteEntry(byId, labId);
+  function removeEnsemble(ensembleId: string): void {
+    deleteEntry(byId, ensembleId);
   }
 
   /**
@@ -143,32 +143,32 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
    * @throws ApiError
    */
   async function start(): Promise<void> {
-    backend().on('localEnsemble.changed', take);
-    backend().on('localEnsemble.removed', ({ labId }) => drop(labId));
+    getBackend().on('localEnsemble.changed', storeEnsemble);
+    getBackend().on('localEnsemble.removed', ({ labId: ensembleId }) => removeEnsemble(ensembleId));
     // The backend forgets the subscription when the link is lost, so subscribe again after a reconnect.
-    backend().onLinkState((link) => {
-      if (link.kind === 'open' && viewers > 0 && windowShown.value) askRoles(true);
+    getBackend().onLinkState((link) => {
+      if (link.kind === 'open' && subscriberCount > 0 && isWindowVisible.value) setRolePolling(true);
     });
-    for (const lab of await backend().call('localEnsemble.list', {})) take(lab);
+    for (const ensemble of await getBackend().call('localEnsemble.list', {})) storeEnsemble(ensemble);
   }
 
-  function askRoles(on: boolean): void {
+  function setRolePolling(on: boolean): void {
     // Errors are ignored, because the only effect is that the displayed roles are less current.
-    void backend()
+    void getBackend()
       .call('localEnsemble.watch', { on })
       .catch(() => undefined);
   }
 
   /** Makes the backend poll the server roles until `unsubscribe` is called. */
-  function look(): void {
-    if (++viewers === 1 && windowShown.value) askRoles(true);
+  function subscribe(): void {
+    if (++subscriberCount === 1 && isWindowVisible.value) setRolePolling(true);
   }
 
-  function leave(): void {
-    if (--viewers === 0) askRoles(false);
+  function unsubscribe(): void {
+    if (--subscriberCount === 0) setRolePolling(false);
   }
-  watch(windowShown, (shown) => {
-    if (viewers > 0) askRoles(shown);
+  watch(isWindowVisible, (isVisible) => {
+    if (subscriberCount > 0) setRolePolling(isVisible);
   });
 
   /**
@@ -177,13 +177,13 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
    * @param options If the name is null, an unused name is generated.
    * @throws ApiError
    */
-  async function create(options: LabOptions): Promise<Lab> {
+  async function create(options: LocalEnsembleOptions): Promise<LocalEnsembleInfo> {
     creating.value = options;
     const name =
       options.name ??
-      freeName(labs.value, t(options.servers === 1 ? 'localEnsemble.serverName' : 'localEnsemble.ensembleName'));
+      findUnusedName(ensembles.value, t(options.servers === 1 ? 'localEnsemble.serverName' : 'localEnsemble.ensembleName'));
     try {
-      return take(await backend().call('localEnsemble.create', { ...options, name }));
+      return storeEnsemble(await getBackend().call('localEnsemble.create', { ...options, name }));
     } finally {
       creating.value = null;
     }
@@ -194,11 +194,11 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
    *
    * @param address The address as `host:port`.
    */
-  function serverAt(profileId: string, address: string): { readonly lab: Lab; readonly server: LabServer } | null {
-    const lab = labs.value.find((each) => each.profileId === profileId);
-    const server = lab?.servers.find(({ clientPort }) => address === `127.0.0.1:${clientPort}`);
-    return lab === undefined || server === undefined ? null : { lab, server };
+  function findServerByAddress(profileId: string, address: string): { readonly lab: LocalEnsembleInfo; readonly server: LocalServerInfo } | null {
+    const ensemble = ensembles.value.find((each) => each.profileId === profileId);
+    const server = ensemble?.servers.find(({ clientPort }) => address === `127.0.0.1:${clientPort}`);
+    return ensemble === undefined || server === undefined ? null : { lab: ensemble, server };
   }
 
-  return { labs, byId, creating, start, look, leave, create, serverAt, ...labCalls(take, drop) };
+  return { ensembles, byId, creating, start, subscribe, unsubscribe, create, findServerByAddress, ...createEnsembleActions(storeEnsemble, removeEnsemble) };
 });

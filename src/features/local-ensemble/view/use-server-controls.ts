@@ -2,16 +2,16 @@
 
 import type { FindServerControls } from '../../../app/view/components/panels/server-controls.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import type { LabServer } from '../contract.ts';
+import type { LocalServerInfo } from '../contract.ts';
 import { useLocalEnsemblesStore } from './store.ts';
-import { useServerMenu } from './use-server-menu.ts';
+import { useLocalServerMenu } from './use-server-menu.ts';
 
 export function useServerControls(): FindServerControls {
   const { t, any } = useText();
   const labs = useLocalEnsemblesStore();
-  const menuOf = useServerMenu(false);
+  const menuOf = useLocalServerMenu(false);
 
-  function explainDown({ state, failure }: LabServer): string | null {
+  function explainDown({ state, failure }: LocalServerInfo): string | null {
     if (state === 'running') return null;
     const known = failure?.reason;
     const ended = known === undefined || state !== 'failed' ? undefined : any(known.key, known.params);
@@ -19,7 +19,7 @@ export function useServerControls(): FindServerControls {
   }
 
   return (profileId, address) => {
-    const found = labs.serverAt(profileId, address);
+    const found = labs.findServerByAddress(profileId, address);
     if (found === null) return null;
     const { lab, server } = found;
     return {

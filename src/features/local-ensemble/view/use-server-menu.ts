@@ -1,21 +1,21 @@
 /** Builds the action menu of a local server. The start page and the cluster panel share it. */
 
 import { FileText, Pause, Play, RotateCw, Square, OctagonX } from '@lucide/vue';
-import type { Lab, LabServer } from '../contract.ts';
+import type { LocalEnsembleInfo, LocalServerInfo } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
-import { isSaidInList, useLocalEnsemblesStore, type ServerAction } from './store.ts';
+import { isErrorShownInServerList, useLocalEnsemblesStore, type LocalServerAction } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import type { MenuItem } from '../../../app/view/components/base/menu-item.ts';
 
 /** Creates the handler of a menu item. `failureTitle` is shown when the action fails. */
-type HandlerFactory = (action: ServerAction, failureTitle: string) => () => void;
+type HandlerFactory = (action: LocalServerAction, failureTitle: string) => () => void;
 
-const isAlive = (state: LabServer['state']): boolean => state === 'running' || state === 'paused';
+const isAlive = (state: LocalServerInfo['state']): boolean => state === 'running' || state === 'paused';
 
 /** Creates the items that start, stop and restart the server gracefully. */
-function createLifecycleItems(state: LabServer['state'], run: HandlerFactory): MenuItem[] {
+function createLifecycleItems(state: LocalServerInfo['state'], run: HandlerFactory): MenuItem[] {
   const { t } = useText();
   return [
     {
@@ -43,7 +43,7 @@ function createLifecycleItems(state: LabServer['state'], run: HandlerFactory): M
 }
 
 /** Creates the items that send a signal to the server's process. */
-function createSignalItems(state: LabServer['state'], run: HandlerFactory, isWindows: boolean): MenuItem[] {
+function createSignalItems(state: LocalServerInfo['state'], run: HandlerFactory, isWindows: boolean): MenuItem[] {
   const { t } = useText();
   const pause: MenuItem =
     state === 'paused'
@@ -79,16 +79,16 @@ function createSignalItems(state: LabServer['state'], run: HandlerFactory, isWin
  *
  * @param showsFailuresInline Whether the page itself shows startup failures, so that no toast is needed for them.
  */
-export function useServerMenu(shown: boolean): (lab: Lab, server: LabServer) => MenuItem[] {
+export function useLocalServerMenu(showsFailuresInline: boolean): (lab: LocalEnsembleInfo, server: LocalServerInfo) => MenuItem[] {
   const { t } = useText();
   const store = useLocalEnsemblesStore();
   const app = useAppStore();
   const dialogs = useDialogsStore();
   const toasts = useToastsStore();
   return ({ labId }, { id, state }) => {
-    const run: HandlerFactory = (action, doing) => () => {
-      store.serverDo(action, labId, id).catch((thrown: unknown) => {
-        if (!shown || !isSaidInList(thrown)) toasts.fail(doing, thrown);
+    const run: HandlerFactory = (action, failureTitle) => () => {
+      store.runServerAction(action, labId, id).catch((thrown: unknown) => {
+        if (!showsFailuresInline || !isErrorShownInServerList(thrown)) toasts.showError(failureTitle, thrown);
       });
     };
     return [

@@ -3,15 +3,15 @@
 import { Play, SlidersHorizontal, Waypoints } from '@lucide/vue';
 import { computed, ref, type ComputedRef } from 'vue';
 import { withProps } from '../../../app/view/base/bound-component.ts';
-import { useCommand } from '../../../app/view/components/base/use-command.ts';
+import { useCommandHandler } from '../../../app/view/components/base/use-command.ts';
 import type { StartSection } from '../../../app/view/components/start/extensions.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import LocalEnsembleSection from './LocalEnsembleSection.vue';
-import StartingSteps from './StartingSteps.vue';
-import { DEFAULT_OPTIONS, useLocalEnsemblesStore } from './store.ts';
+import LocalEnsembleStartProgress from './StartingSteps.vue';
+import { DEFAULT_LOCAL_ENSEMBLE_OPTIONS, useLocalEnsemblesStore } from './store.ts';
 
 interface SectionInstance {
   ask(servers: number): void;
@@ -36,29 +36,29 @@ export function useStartSection(): ComputedRef<StartSection> {
    * is open.
    */
   const starting = computed(() =>
-    lab.labs.find(
-      ({ state, profileId }) => state === 'starting' || (app.beginning && profileId === app.info?.startProfileId),
+    lab.ensembles.find(
+      ({ state, profileId }) => state === 'starting' || (app.isStartingUp && profileId === app.info?.startProfileId),
     ),
   );
 
   /** The first local ensemble is created with one click. For any further one, the user must confirm the options. */
   async function startLocal(servers: 1 | 3): Promise<void> {
     if (lab.creating !== null) return;
-    if (lab.labs.length > 0) return labSection?.ask(servers);
+    if (lab.ensembles.length > 0) return labSection?.ask(servers);
     try {
-      const made = await lab.create({ ...DEFAULT_OPTIONS, servers });
+      const made = await lab.create({ ...DEFAULT_LOCAL_ENSEMBLE_OPTIONS, servers });
       await workbench.openProfile(made.profileId);
     } catch (thrown) {
-      toasts.fail(t('localEnsemble.createFailed'), thrown);
+      toasts.showError(t('localEnsemble.createFailed'), thrown);
     }
   }
 
-  useCommand(
+  useCommandHandler(
     'startLocalEnsemble',
     () => void startLocal(3),
     () => lab.creating === null,
   );
-  useCommand(
+  useCommandHandler(
     'startLocalServer',
     () => void startLocal(1),
     () => lab.creating === null,
@@ -70,13 +70,13 @@ export function useStartSection(): ComputedRef<StartSection> {
       asksAtOnce: asksOptions.value,
       onCreate: (servers: 1 | 3) => void startLocal(servers),
     }),
-    isEmpty: lab.labs.length === 0 && lab.creating === null && !asksOptions.value,
+    isEmpty: lab.ensembles.length === 0 && lab.creating === null && !asksOptions.value,
     welcomeActions: [
       { icon: Waypoints, label: 'localEnsemble.startEnsemble', isPrimary: true, run: () => void startLocal(3) },
       { icon: Play, label: 'localEnsemble.startServer', run: () => void startLocal(1) },
       { icon: SlidersHorizontal, label: 'localEnsemble.withOptions', run: () => (asksOptions.value = true) },
     ],
-    noConnectionsText: lab.labs.length === 0 ? undefined : 'start.emptyTextLocal',
-    progress: starting.value && withProps(StartingSteps, { lab: starting.value }),
+    noConnectionsText: lab.ensembles.length === 0 ? undefined : 'start.emptyTextLocal',
+    progress: starting.value && withProps(LocalEnsembleStartProgress, { lab: starting.value }),
   }));
 }

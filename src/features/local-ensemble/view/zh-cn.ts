@@ -1,9 +1,9 @@
 /** Messages for local servers and ensembles, on the start page and in the cluster panel. */
 
-import type { Causes, Same } from '../../../app/view/i18n/same.ts';
-import type { lab as en } from './en.ts';
+import type { ErrorCauseTranslations, TranslationOf } from '../../../app/view/i18n/same.ts';
+import type { localEnsembleMessages as en } from './en.ts';
 
-export const lab: Same<typeof en> = {
+export const localEnsembleMessages: TranslationOf<typeof en> = {
   title: '本地服务器',
   empty: '暂无。它们在本机运行，无需 Java，数据会保留，可随意折腾。',
   startEnsemble: '启动本地集群',
@@ -186,7 +186,7 @@ export const lab: Same<typeof en> = {
   },
 };
 
-export const causes: Causes = {
+export const causes: ErrorCauseTranslations = {
   'there are {n} local ensembles already: delete one of them': '已有 {n} 个本地集群：请先删除一个',
   'its servers run: stop them first': '其服务器正在运行：请先停止',
 };

@@ -4,27 +4,27 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { NodeValue } from '../../../app/contract/nodes.ts';
-import type { Inhabitant } from '../contract.ts';
+import type { NodeReadResult } from '../../../app/contract/nodes.ts';
+import type { DetectedUsage } from '../contract.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { joinPath, nodeName } from '../../../core/model/zpath.ts';
-import { recognise } from '../../../core/recipes/recognise.ts';
-import { whoOf } from '../../../core/recipes/who.ts';
-import { NameList } from '../../../core/transfer/walk/name-list.ts';
-import type { Source } from '../../../app/service/sources/source.ts';
-import { inNamespaces } from '../../../app/core/discovery/namespaces.ts';
-import { PRODUCTS, WELL_KNOWN } from '../../../app/core/discovery/well-known.ts';
+import { recognizeRecipe } from '../../../core/recipes/recognise.ts';
+import { extractParticipantIdentity } from '../../../core/recipes/who.ts';
+import { RawChildNameList } from '../../../core/transfer/walk/name-list.ts';
+import type { NodeSource } from '../../../app/service/sources/source.ts';
+import { findPathsInNamespaces } from '../../../app/core/discovery/namespaces.ts';
+import { PRODUCT_MARKER_PATHS, WELL_KNOWN_NODE_NAMES } from '../../../app/core/discovery/well-known.ts';
 
 /** Enough for an ensemble that has every kind of usage. A typical one needs about a third of this. */
-const READS_MAX = 52;
+const MAX_READS = 52;
 /** If a znode has more children than this, only their number is reported. */
-const LISTED_MAX = 2_000;
-const LOCKS_LOOKED_AT_MAX = 5;
-const LOCKS_SHOWN = 3;
-const SERVICES_SHOWN = 3;
+const MAX_LISTED_CHILDREN = 2_000;
+const MAX_INSPECTED_LOCKS = 5;
+const MAX_LOCKS_SHOWN = 3;
+const MAX_SERVICES_SHOWN = 3;
 
-interface Listed {
+interface ChildListing {
   readonly count: number;
   /** The child names, or null if there are too many to list. */
   readonly names: readonly string[] | null;
@@ -34,35 +34,35 @@ interface Listed {
 type OwnershipCheck = (path: string, holder: string) => Promise<boolean>;
 
 /** Reads znodes until MAX_READS requests have been sent. */
-class Reader {
-  readonly #source: Source;
+class BoundedReader {
+  readonly #source: NodeSource;
   readonly #signal: CancelSignal;
   readonly isOwnedByProduct: OwnershipCheck;
   readonly unreadable: string[] = [];
-  #left = READS_MAX;
+  #remaining = MAX_READS;
 
-  constructor(source: Source, signal: CancelSignal, isOwnedByProduct: OwnershipCheck) {
+  constructor(source: NodeSource, signal: CancelSignal, isOwnedByProduct: OwnershipCheck) {
     this.isOwnedByProduct = isOwnedByProduct;
     this.#source = source;
     this.#signal = signal;
   }
 
   /** Lists a znode's children. Returns null if the znode is unreadable or the budget is spent. */
-  async list(path: string): Promise<Listed | null> {
+  async list(path: string): Promise<ChildListing | null> {
     const children = await this.#try(path, () =>
-      this.#source.children(path, { wideAbove: LISTED_MAX, watch: false }, this.#signal),
+      this.#source.children(path, { wideAbove: MAX_LISTED_CHILDREN, watch: false }, this.#signal),
     );
     if (children === null) return null;
     if (children.kind === 'wide') return { count: children.count, names: null };
-    const list = new NameList(children.names, children.count);
+    const list = new RawChildNameList(children.names, children.count);
     return { count: list.count, names: Array.from({ length: list.count }, (_, index) => list.at(index)) };
   }
 
-  read = (path: string): Promise<NodeValue | null> =>
+  read = (path: string): Promise<NodeReadResult | null> =>
     this.#try(path, () => this.#source.read(path, false, this.#signal));
 
   async #try<T>(path: string, work: () => Promise<T>): Promise<T | null> {
-    if (this.#left-- <= 0) return null;
+    if (this.#remaining-- <= 0) return null;
     try {
       return await work();
     } catch (error) {
@@ -74,26 +74,26 @@ class Reader {
 }
 
 /** @throws Any error of the source except KeeperError. */
-export async function findInhabitants(
-  source: Source,
+export async function detectEnsembleUsage(
+  source: NodeSource,
   signal: CancelSignal,
   isOwnedByProduct: OwnershipCheck = () => Promise.resolve(false),
-): Promise<{ inhabitants: Inhabitant[]; children: number; unreadable: string[] }> {
-  const reader = new Reader(source, signal, isOwnedByProduct);
+): Promise<{ inhabitants: DetectedUsage[]; children: number; unreadable: string[] }> {
+  const reader = new BoundedReader(source, signal, isOwnedByProduct);
   const root = await reader.list('/');
   const names = new Set(root?.names);
-  const found: (Inhabitant | null)[] = [];
-  for (const { product, path } of PRODUCTS)
+  const found: (DetectedUsage | null)[] = [];
+  for (const { product, path } of PRODUCT_MARKER_PATHS)
     if (names.has(path.slice(1))) found.push({ kind: 'product', path, product });
-  const nested = await inNamespaces(
+  const nested = await findPathsInNamespaces(
     [...names],
-    Object.values(WELL_KNOWN).flat(),
+    Object.values(WELL_KNOWN_NODE_NAMES).flat(),
     async (path) => (await reader.list(path))?.names,
   );
   for (const paths of [[...names].map((name) => `/${name}`), nested]) {
-    for (const [kind, look] of Object.entries(LOOKS) as [keyof typeof WELL_KNOWN, Look][]) {
-      for (const path of WELL_KNOWN[kind].flatMap((name) => paths.filter((each) => nodeName(each) === name)))
-        found.push(await look(reader, path));
+    for (const [kind, detect] of Object.entries(DETECTORS) as [keyof typeof WELL_KNOWN_NODE_NAMES, UsageDetector][]) {
+      for (const path of WELL_KNOWN_NODE_NAMES[kind].flatMap((name) => paths.filter((each) => nodeName(each) === name)))
+        found.push(await detect(reader, path));
     }
   }
   return {
@@ -103,12 +103,12 @@ export async function findInhabitants(
   };
 }
 
-type Look = (reader: Reader, path: string) => Promise<Inhabitant | null>;
+type UsageDetector = (reader: BoundedReader, path: string) => Promise<DetectedUsage | null>;
 
-const LOOKS: Readonly<Record<keyof typeof WELL_KNOWN, Look>> = {
-  locks: locksAt,
-  election: electionAt,
-  services: servicesAt,
+const DETECTORS: Readonly<Record<keyof typeof WELL_KNOWN_NODE_NAMES, UsageDetector>> = {
+  locks: detectLocks,
+  election: detectElection,
+  services: detectServices,
   async queue(reader, path) {
     const listed = await reader.list(path);
     return listed === null || listed.count === 0 ? null : { kind: 'queue', path, waiting: listed.count };
@@ -123,20 +123,20 @@ const LOOKS: Readonly<Record<keyof typeof WELL_KNOWN, Look>> = {
  * Returns the child names that take part in a lock or election, holder first. The list is empty if the znode is
  * neither.
  */
-function lineAt(path: string, names: readonly string[]): readonly string[] {
-  const recipe = recognise({ path, children: names.map((name) => ({ name })) });
+function listContenders(path: string, names: readonly string[]): readonly string[] {
+  const recipe = recognizeRecipe({ path, children: names.map((name) => ({ name })) });
   if (recipe === null || recipe.wants.length > 0 || !['lock', 'readWriteLock', 'election'].includes(recipe.kind))
     return [];
   return [...recipe.holders, ...recipe.waiting].map(({ node }) => node.slice(1));
 }
 
-type Holder = Extract<Inhabitant, { kind: 'election' }>['leader'];
+type Holder = Extract<DetectedUsage, { kind: 'election' }>['leader'];
 
 /**
  * Reads the first participant, and rates the recipe's confidence as the Locks view does. Returns null if it turns out
  * not to be a lock.
  */
-async function readHolder(reader: Reader, path: string, line: readonly string[]): Promise<Holder | null> {
+async function readHolder(reader: BoundedReader, path: string, line: readonly string[]): Promise<Holder | null> {
   const [name = ''] = line;
   const node = await reader.read(joinPath(path, name));
   // Assume that a just deleted or unreadable znode is ephemeral, as recipes create it, so that it causes no warning.
@@ -146,28 +146,28 @@ async function readHolder(reader: Reader, path: string, line: readonly string[])
   const last = ephemeral || line.length === 1 ? null : await reader.read(joinPath(path, line.at(-1) ?? ''));
   const statAt = (at: number): Stat | undefined =>
     at === 0 ? node?.stat : at === line.length - 1 ? last?.stat : undefined;
-  const recipe = recognise({ path, children: line.map((each, at) => ({ name: each, stat: statAt(at) })) });
-  return recipe && { who: whoOf(node?.data) ?? name, ephemeral, confidence: recipe.confidence };
+  const recipe = recognizeRecipe({ path, children: line.map((each, at) => ({ name: each, stat: statAt(at) })) });
+  return recipe && { who: extractParticipantIdentity(node?.data) ?? name, ephemeral, confidence: recipe.confidence };
 }
 
-async function locksAt(reader: Reader, path: string): Promise<Inhabitant | null> {
+async function detectLocks(reader: BoundedReader, path: string): Promise<DetectedUsage | null> {
   const listed = await reader.list(path);
   if (listed === null) return null;
   const names = listed.names ?? [];
   // The path may be a lock itself, and not a parent of several locks.
-  const own = lineAt(path, names);
-  const looked = own.length > 0 ? [''] : names.slice(0, LOCKS_LOOKED_AT_MAX);
+  const directContenders = listContenders(path, names);
+  const inspected = directContenders.length > 0 ? [''] : names.slice(0, MAX_INSPECTED_LOCKS);
   const queues: { readonly name: string; readonly at: string; readonly line: readonly string[] }[] = [];
-  let isComplete = listed.names !== null && (own.length > 0 || looked.length === names.length);
-  for (const name of looked) {
+  let isComplete = listed.names !== null && (directContenders.length > 0 || inspected.length === names.length);
+  for (const name of inspected) {
     const at = name === '' ? path : joinPath(path, name);
     const children = name === '' ? listed : await reader.list(at);
-    const line = lineAt(at, children?.names ?? []);
+    const line = listContenders(at, children?.names ?? []);
     if (line.length > 0) queues.push({ name, at, line });
     // An unreadable child, a semaphore or a further level of paths may contain held locks.
     else if (children?.count !== 0) isComplete = false;
   }
-  const shown = queues.toSorted((a, b) => b.line.length - a.line.length).slice(0, LOCKS_SHOWN);
+  const shown = queues.toSorted((a, b) => b.line.length - a.line.length).slice(0, MAX_LOCKS_SHOWN);
   const locks = [];
   for (const { name, at, line } of shown) {
     const holder = await readHolder(reader, at, line);
@@ -181,17 +181,17 @@ async function locksAt(reader: Reader, path: string): Promise<Inhabitant | null>
   };
 }
 
-async function electionAt(reader: Reader, path: string): Promise<Inhabitant | null> {
-  const line = lineAt(path, (await reader.list(path))?.names ?? []);
+async function detectElection(reader: BoundedReader, path: string): Promise<DetectedUsage | null> {
+  const line = listContenders(path, (await reader.list(path))?.names ?? []);
   const leader = line.length === 0 ? null : await readHolder(reader, path, line);
   return leader && { kind: 'election', path, leader, standby: line.length - 1 };
 }
 
-async function servicesAt(reader: Reader, path: string): Promise<Inhabitant | null> {
+async function detectServices(reader: BoundedReader, path: string): Promise<DetectedUsage | null> {
   const listed = await reader.list(path);
   if (listed === null || listed.count === 0) return null;
   const services = [];
-  for (const name of (listed.names ?? []).slice(0, SERVICES_SHOWN))
+  for (const name of (listed.names ?? []).slice(0, MAX_SERVICES_SHOWN))
     services.push({ name, instances: (await reader.list(joinPath(path, name)))?.count ?? 0 });
   return { kind: 'services', path, services, more: listed.count - services.length };
 }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A row in one of the Overview's lists. Clicking it opens the related znode or view. */
-import { visible } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 
 const { path = null, fresh = false } = defineProps<{
   path?: string | null;
@@ -14,7 +14,7 @@ const emit = defineEmits<{ open: [] }>();
   <li>
     <button type="button" :class="['line', { fresh }]" @click="emit('open')">
       <slot />
-      <span v-if="path" class="mono truncate at">{{ visible(path) }}</span>
+      <span v-if="path" class="mono truncate at">{{ escapeForDisplay(path) }}</span>
     </button>
   </li>
 </template>

@@ -5,43 +5,43 @@
  */
 import { Copy } from '@lucide/vue';
 import { computed, onMounted, watch } from 'vue';
-import type { Product } from '../../lenses/contract.ts';
-import { visible } from '../../../core/model/visible-text.ts';
-import { isWithin, parentPath } from '../../../core/model/zpath.ts';
+import type { DetectedProduct } from '../../lenses/contract.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { isInSubtree, parentPath } from '../../../core/model/zpath.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useClusterStore } from '../../../app/view/stores/cluster.ts';
 import { useCommandsStore } from '../../../app/view/stores/commands.ts';
 import { useConfigurationStore } from '../../configuration/view/store.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { isMissing, useFeedStore, type FeedEntry } from '../../../app/view/stores/feed.ts';
-import { useHealthStore } from '../../../app/view/stores/status-store.ts';
-import { subjectOf, useLensesStore } from '../../lenses/view/store.ts';
-import { countConnectedSessions, useOverviewStore, type Inhabitant } from './store.ts';
+import { isEntryLogGap, useFeedStore, type EventFeedEntry } from '../../../app/view/stores/feed.ts';
+import { useEnsembleStatusStore } from '../../../app/view/stores/status-store.ts';
+import { toProductTabId, useLensesStore } from '../../lenses/view/store.ts';
+import { countConnectedSessions, useOverviewStore, type DetectedUsage } from './store.ts';
 import { useProfilesStore } from '../../../app/view/stores/profiles.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Badge from '../../../app/view/components/base/Badge.vue';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import Term from '../../../app/view/components/base/Term.vue';
-import { useCopy } from '../../../app/view/components/base/use-copy.ts';
-import { useOnScreen, whileOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
-import HealthLine from '../../../app/view/components/status/HealthLine.vue';
-import { labOf } from '../../lab/view/lab-of.ts';
-import CheckAll from '../../lenses/view/CheckAll.vue';
-import { productName } from '../../lenses/view/lens-text.ts';
-import { useProductStatus } from '../../lenses/view/use-product-status.ts';
-import { whatOf } from '../../../app/view/components/panels/feed-text.ts';
+import GlossaryTerm from '../../../app/view/components/base/Term.vue';
+import { useCopyToClipboard } from '../../../app/view/components/base/use-copy.ts';
+import { useIsOnScreen, runWhileOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
+import HealthSummaryLine from '../../../app/view/components/status/HealthLine.vue';
+import { findLabEnsemble } from '../../lab/view/lab-of.ts';
+import CheckAllProductsButton from '../../lenses/view/CheckAll.vue';
+import { formatProductName } from '../../lenses/view/lens-text.ts';
+import { useDetectedProductStatus } from '../../lenses/view/use-product-status.ts';
+import { formatFeedEntryType } from '../../../app/view/components/panels/feed-text.ts';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import OverviewLine from './OverviewLine.vue';
-import ServerCard from './ServerCard.vue';
+import OverviewListItem from './OverviewLine.vue';
+import OverviewServerCard from './ServerCard.vue';
 import ConfidenceBadge from '../../../app/view/components/patterns/ConfidenceBadge.vue';
-import { rateInhabitant } from './inhabitant-confidence.ts';
-import { useInhabitantText } from './use-inhabitant-text.ts';
-import WorthALook from './WorthALook.vue';
+import { getDetectedUsageConfidence } from './inhabitant-confidence.ts';
+import { useDetectedUsageFormatter } from './use-inhabitant-text.ts';
+import OverviewWarnings from './WorthALook.vue';
 
-const CHANGES_SHOWN = 6;
-const RECENT_SHOWN = 5;
+const MAX_CHANGES_SHOWN = 6;
+const MAX_RECENT_SHOWN = 5;
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const text = useText();
@@ -51,34 +51,34 @@ const cluster = useClusterStore();
 const commands = useCommandsStore();
 const connections = useConnectionsStore();
 const feed = useFeedStore();
-const health = useHealthStore();
+const ensembleStatus = useEnsembleStatusStore();
 const configurations = useConfigurationStore();
 const lenses = useLensesStore();
 const overview = useOverviewStore();
 const profiles = useProfilesStore();
-const copy = useCopy();
+const copy = useCopyToClipboard();
 const workbench = useWorkbenchStore();
-const { nameOf, textOf } = useInhabitantText();
-const describeStatus = useProductStatus();
+const { formatUsageName, describeUsage } = useDetectedUsageFormatter();
+const describeStatus = useDetectedProductStatus();
 
 const connection = computed(() => connections.byId.get(connectionId));
 const profile = computed(() => profiles.byId(connection.value?.profileId ?? ''));
-const hasLab = computed(() => (labOf(connection.value)?.servers.length ?? 0) > 1);
-const isUp = computed(() => connection.value?.state === 'connected');
+const hasLab = computed(() => (findLabEnsemble(connection.value)?.servers.length ?? 0) > 1);
+const isConnected = computed(() => connection.value?.state === 'connected');
 const servers = computed(() => cluster.of(connectionId).status?.servers ?? []);
-const healthView = computed(() => health.of(connectionId));
-const facts = computed(() => overview.of(connectionId));
+const healthSummary = computed(() => ensembleStatus.of(connectionId));
+const state = computed(() => overview.of(connectionId));
 const products = computed(() => lenses.of(connectionId).products.filter(({ ordinary }) => !ordinary));
 /** Omits usages that belong to a detected application. For example, Patroni's `/service` is not a service registry. */
-const inhabitants = computed(() =>
-  (facts.value.inhabitants ?? []).filter(
+const usages = computed(() =>
+  (state.value.inhabitants ?? []).filter(
     ({ path }) =>
-      !products.value.some(({ root }) => root !== '/' && (isWithin(path, root) || path === parentPath(root))),
+      !products.value.some(({ root }) => root !== '/' && (isInSubtree(path, root) || path === parentPath(root))),
   ),
 );
 
 /** The statistics come from the leader, or from the first reachable server if there is no leader. */
-const figures = computed(() => {
+const stats = computed(() => {
   const up = servers.value.filter(({ reach }) => reach === 'up');
   const told = up.find(({ role }) => role === 'leader') ?? up[0];
   const product = told?.product === 'keeper' ? 'ClickHouse Keeper' : 'ZooKeeper';
@@ -103,52 +103,52 @@ interface Change {
   readonly path: string;
   readonly what: string;
 }
-const isChange = (entry: FeedEntry): boolean =>
+const isChange = (entry: EventFeedEntry): boolean =>
   entry.path !== null && (entry.kind === 'watch' || entry.kind === 'write');
 const changes = computed(() => {
-  const found: Change[] = facts.value.news.map(({ atMs, inhabitant }) => ({
-    key: `${atMs} ${inhabitant.path}`,
+  const entries: Change[] = state.value.news.map(({ atMs, inhabitant: usage }) => ({
+    key: `${atMs} ${usage.path}`,
     atMs,
-    path: inhabitant.path,
-    what: textOf(inhabitant),
+    path: usage.path,
+    what: describeUsage(usage),
   }));
   // Iterate from the end and stop early, because the feed can be long and this runs after every change.
   const { rows } = feed.log(connectionId);
-  for (let at = rows.length - 1, told = 0; at >= 0 && told < CHANGES_SHOWN; at--) {
+  for (let at = rows.length - 1, told = 0; at >= 0 && told < MAX_CHANGES_SHOWN; at--) {
     const entry = rows[at];
-    if (entry === undefined || isMissing(entry) || !isChange(entry)) continue;
+    if (entry === undefined || isEntryLogGap(entry) || !isChange(entry)) continue;
     told++;
-    found.push({ key: String(entry.seq), atMs: entry.atMs, path: entry.path ?? '', what: whatOf(entry, text) });
+    entries.push({ key: String(entry.seq), atMs: entry.atMs, path: entry.path ?? '', what: formatFeedEntryType(entry, text) });
   }
-  return found.sort((one, other) => other.atMs - one.atMs).slice(0, CHANGES_SHOWN);
+  return entries.sort((one, other) => other.atMs - one.atMs).slice(0, MAX_CHANGES_SHOWN);
 });
-const recent = computed(() => workbench.desk(connectionId)?.recent.slice(0, RECENT_SHOWN) ?? []);
+const recent = computed(() => workbench.getWorkspace(connectionId)?.recent.slice(0, MAX_RECENT_SHOWN) ?? []);
 
-function describeProduct(product: Product): string {
+function describeProduct(product: DetectedProduct): string {
   const { verdict, summary } = describeStatus(connectionId, product);
   return [verdict, summary].filter(Boolean).join(' · ');
 }
 
 const open = (path: string): void => workbench.openNode(connectionId, path);
 /** Opens the dedicated view for locks, elections, services or configuration. Other usages open their znode. */
-function openInhabitant({ kind, path }: Inhabitant): void {
+function openUsage({ kind, path }: DetectedUsage): void {
   if (kind === 'locks' || kind === 'election') workbench.openView(connectionId, 'locks');
   else if (kind === 'services') workbench.openView(connectionId, 'services');
   else if (kind === 'config') configurations.show(connectionId, path);
   else open(path);
 }
 
-const onScreen = useOnScreen();
-whileOnScreen(
+const onScreen = useIsOnScreen();
+runWhileOnScreen(
   () => {
-    for (const store of [cluster, overview]) store.look(connectionId);
-    if (isUp.value) lenses.glance(connectionId);
+    for (const store of [cluster, overview]) store.subscribe(connectionId);
+    if (isConnected.value) lenses.findIfStale(connectionId);
   },
   () => {
-    for (const store of [cluster, overview]) store.leave(connectionId);
+    for (const store of [cluster, overview]) store.unsubscribe(connectionId);
   },
 );
-watch(isUp, (up) => {
+watch(isConnected, (up) => {
   if (up && onScreen.value) void overview.refresh(connectionId);
 });
 onMounted(() => void feed.track(connectionId).catch(() => undefined));
@@ -174,16 +174,16 @@ onMounted(() => void feed.track(connectionId).catch(() => undefined));
     </template>
     <template #about>
       <span v-if="profile?.labId">{{ t('overview.ownServers') }}</span>
-      <HealthLine v-if="healthView" :view="healthView" judged />
+      <HealthSummaryLine v-if="healthSummary" :view="healthSummary" judged />
       <span v-else>{{ t('overview.asking') }}</span>
-      <span v-for="{ text: figure, word } in figures" :key="figure"
-        ><Term v-if="word" :word="word">{{ figure }}</Term
-        ><template v-else>{{ figure }}</template></span
+      <span v-for="{ text: statText, word } in stats" :key="statText"
+        ><GlossaryTerm v-if="word" :word="word">{{ statText }}</GlossaryTerm
+        ><template v-else>{{ statText }}</template></span
       >
     </template>
 
     <ul v-if="servers.length > 0" class="cards" :aria-label="t('overview.servers')">
-      <ServerCard v-for="server in servers" :key="server.server" :server="server" :profile-id="connection.profileId" />
+      <OverviewServerCard v-for="server in servers" :key="server.server" :server="server" :profile-id="connection.profileId" />
     </ul>
 
     <div class="columns">
@@ -196,52 +196,52 @@ onMounted(() => void feed.track(connectionId).catch(() => undefined));
             </button>
           </h3>
           <ErrorNote
-            v-if="facts.failure && !facts.inhabitants"
+            v-if="state.failure && !state.inhabitants"
             compact
-            :failure="facts.failure"
+            :failure="state.failure"
             :title="t('lenses.livesFailed')"
           />
-          <ul v-else-if="products.length + inhabitants.length > 0">
-            <OverviewLine
+          <ul v-else-if="products.length + usages.length > 0">
+            <OverviewListItem
               v-for="one in products"
-              :key="subjectOf(one)"
+              :key="toProductTabId(one)"
               :path="one.root"
               @open="lenses.show(connectionId, one)"
             >
-              <span class="kind truncate">{{ productName(one) }}</span>
+              <span class="kind truncate">{{ formatProductName(one) }}</span>
               <span class="truncate says" :title="describeProduct(one)">{{ describeProduct(one) }}</span>
-            </OverviewLine>
-            <OverviewLine v-for="one in inhabitants" :key="one.path" :path="one.path" @open="openInhabitant(one)">
-              <span class="kind">{{ nameOf(one) }}</span><span class="truncate says">{{ textOf(one) }}</span>
-              <ConfidenceBadge :confidence="rateInhabitant(one)" />
-            </OverviewLine>
+            </OverviewListItem>
+            <OverviewListItem v-for="one in usages" :key="one.path" :path="one.path" @open="openUsage(one)">
+              <span class="kind">{{ formatUsageName(one) }}</span><span class="truncate says">{{ describeUsage(one) }}</span>
+              <ConfidenceBadge :confidence="getDetectedUsageConfidence(one)" />
+            </OverviewListItem>
           </ul>
           <p v-else class="none">
             {{
               t(
-                !facts.inhabitants
+                !state.inhabitants
                   ? 'lenses.unread'
-                  : facts.unreadable?.length
+                  : state.unreadable?.length
                     ? 'overview.livesLocked'
                     : 'overview.livesNothing',
               )
             }}
           </p>
-          <p v-if="facts.inhabitants" class="none check">{{ t('overview.usualPathsOnly') }}</p>
-          <div v-if="isUp && products.length > 0" class="check"><CheckAll :connection-id="connectionId" /></div>
+          <p v-if="state.inhabitants" class="none check">{{ t('overview.usualPathsOnly') }}</p>
+          <div v-if="isConnected && products.length > 0" class="check"><CheckAllProductsButton :connection-id="connectionId" /></div>
         </section>
         <section v-if="recent.length > 0" :aria-label="t('overview.recent')">
           <h3 class="part-title">{{ t('overview.recent') }}</h3>
           <ul>
-            <OverviewLine v-for="path in recent" :key="path" @open="open(path)"
-              ><span class="mono truncate path">{{ visible(path) }}</span></OverviewLine
+            <OverviewListItem v-for="path in recent" :key="path" @open="open(path)"
+              ><span class="mono truncate path">{{ escapeForDisplay(path) }}</span></OverviewListItem
             >
           </ul>
         </section>
       </div>
       <div class="column">
-        <WorthALook :connection-id="connectionId"
-          ><h3 class="part-title">{{ t('overview.odd') }}</h3></WorthALook
+        <OverviewWarnings :connection-id="connectionId"
+          ><h3 class="part-title">{{ t('overview.odd') }}</h3></OverviewWarnings
         >
         <section :aria-label="t('overview.changes')">
           <h3 class="part-title">
@@ -251,12 +251,12 @@ onMounted(() => void feed.track(connectionId).catch(() => undefined));
             </button>
           </h3>
           <ul v-if="changes.length > 0">
-            <OverviewLine v-for="change in changes" :key="change.key" fresh @open="open(change.path)">
+            <OverviewListItem v-for="change in changes" :key="change.key" fresh @open="open(change.path)">
               <span class="mono at">{{ time(change.atMs) }}</span><span class="mono truncate where">{{
-                visible(change.path)
+                escapeForDisplay(change.path)
               }}</span
               ><span class="truncate what">{{ change.what }}</span>
-            </OverviewLine>
+            </OverviewListItem>
           </ul>
           <p v-else class="none">{{ t('overview.changesNothing') }}</p>
           <p class="check">

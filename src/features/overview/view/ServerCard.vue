@@ -5,90 +5,90 @@ import { computed } from 'vue';
 import type { ServerStatus } from '../../../app/contract/cluster.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { useHealthStore } from '../../../app/view/stores/status-store.ts';
+import { useEnsembleStatusStore } from '../../../app/view/stores/status-store.ts';
 import { useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
-import { sessionsAt } from './store.ts';
+import { countServerSessions } from './store.ts';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
-import Menu from '../../../app/view/components/base/Menu.vue';
-import Term from '../../../app/view/components/base/Term.vue';
+import DropdownMenu from '../../../app/view/components/base/Menu.vue';
+import GlossaryTerm from '../../../app/view/components/base/Term.vue';
 import { useHealthText } from '../../../app/view/components/status/use-health-text.ts';
-import { useServerMenu } from '../../local-ensemble/view/use-server-menu.ts';
+import { useLocalServerMenu } from '../../local-ensemble/view/use-server-menu.ts';
 
 const { server, profileId } = defineProps<{ server: ServerStatus; profileId: string }>();
 const { t, count } = useText();
 const { duration } = useFormat();
 const { explainFailure } = useHealthText();
-const ensembles = useHealthStore();
-const labs = useLocalEnsemblesStore();
-const menuOf = useServerMenu(false);
+const ensembleStatus = useEnsembleStatusStore();
+const localEnsembles = useLocalEnsemblesStore();
+const buildServerMenu = useLocalServerMenu(false);
 
-const local = computed(() => labs.serverAt(profileId, server.server));
+const local = computed(() => localEnsembles.findServerByAddress(profileId, server.server));
 const state = computed(() => local.value?.server.state ?? 'running');
-const serverState = computed(() => ensembles.stateOf(profileId, server.server));
-const answers = computed(() => serverState.value === 'up');
-const rests = computed(() => state.value === 'stopped' || state.value === 'killed');
-const leads = computed(() => answers.value && server.role === 'leader');
+const serverState = computed(() => ensembleStatus.getServerState(profileId, server.server));
+const isUp = computed(() => serverState.value === 'up');
+const isStoppedByUser = computed(() => state.value === 'stopped' || state.value === 'killed');
+const isLeader = computed(() => isUp.value && server.role === 'leader');
 
 const role = computed(() => {
-  if (!answers.value)
+  if (!isUp.value)
     return state.value === 'running'
       ? t(`status.state.${serverState.value}`)
       : t(`localEnsemble.endedHere.${state.value}`);
   return server.role === null ? '' : t(`panels.clusterPanel.roles.${server.role}`);
 });
-const here = computed(() =>
-  answers.value && server.current ? `${role.value === '' ? '' : ' · '}${t('overview.here')}` : '',
+const currentServerLabel = computed(() =>
+  isUp.value && server.current ? `${role.value === '' ? '' : ' · '}${t('overview.here')}` : '',
 );
-const explained = computed(() =>
-  answers.value && (server.role === 'leader' || server.role === 'follower' || server.role === 'observer')
+const glossaryRole = computed(() =>
+  isUp.value && (server.role === 'leader' || server.role === 'follower' || server.role === 'observer')
     ? server.role
     : null,
 );
-const why = computed(() =>
-  answers.value || rests.value || server.failure === null ? null : explainFailure(serverState.value, server),
+const failureText = computed(() =>
+  isUp.value || isStoppedByUser.value || server.failure === null ? null : explainFailure(serverState.value, server),
 );
 
 /** Runs an item of the server's menu. The user can stop the leader to see an election, and then start it again. */
-function act(what: 'start' | 'stop'): void {
+function runMenuAction(actionId: 'start' | 'stop'): void {
   if (local.value === null) return;
-  const action = menuOf(local.value.lab, local.value.server).find(({ id }) => id === what);
+  const action = buildServerMenu(local.value.lab, local.value.server).find(({ id }) => id === actionId);
   if (action !== undefined && 'run' in action) action.run();
 }
 </script>
 
 <template>
-  <li class="card" :class="{ leads, gone: !answers && !rests }">
+  <li class="card" :class="{ leads: isLeader, gone: !isUp && !isStoppedByUser }">
     <div class="row">
       <strong class="name truncate" :class="{ mono: !local }" :title="server.server">{{
         local ? t('overview.server', { id: local.server.id }) : server.server
       }}</strong>
       <span class="role"
-        ><Term v-if="explained" :word="explained">{{ role }}</Term
+        ><GlossaryTerm v-if="glossaryRole" :word="glossaryRole">{{ role }}</GlossaryTerm
         ><template v-else>{{ role }}</template
-        >{{ here }}</span
+        >{{ currentServerLabel }}</span
       >
     </div>
     <span v-if="local" class="mono address">{{ server.server }}</span>
-    <p v-if="why" class="why">{{ why }}</p>
+    <p v-if="failureText" class="why">{{ failureText }}</p>
     <div class="row foot numeric">
-      <span>{{ server.roundTripMs === null || !answers ? '–' : duration(server.roundTripMs) }}</span>
+      <span>{{ server.roundTripMs === null || !isUp ? '–' : duration(server.roundTripMs) }}</span>
       <span class="fill" />
-      <span v-if="answers && server.connections !== null">{{
-        count('overview.facts.sessions', sessionsAt(server))
+      <span v-if="isUp && server.connections !== null">{{
+        count('overview.facts.sessions', countServerSessions(server))
       }}</span>
-      <button v-if="local && leads" type="button" class="act" @click="act('stop')">
+      <button v-if="local && isLeader" type="button" class="act" @click="runMenuAction('stop')">
         {{ t('overview.stopLeader') }}
       </button>
-      <button v-if="local && rests" type="button" class="act" @click="act('start')">
+      <button v-if="local && isStoppedByUser" type="button" class="act" @click="runMenuAction('start')">
         {{ t('overview.startAgain') }}
       </button>
-      <Menu v-if="local" :items="menuOf(local.lab, local.server)">
+      <DropdownMenu v-if="local" :items="buildServerMenu(local.lab, local.server)">
         <IconButton
           size="small"
           :icon="Ellipsis"
           :label="t('localEnsemble.actionsOfServer', { id: local.server.id, name: local.lab.name })"
         />
-      </Menu>
+      </DropdownMenu>
     </div>
   </li>
 </template>

@@ -1,59 +1,59 @@
 <script setup lang="ts">
 /** Lists the warnings that follow from data the Overview has already loaded. Renders nothing if there are none. */
 import { computed } from 'vue';
-import { visible } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { listAlarmsBeyondVerdict } from '../../health/view/active-alarms.ts';
-import { wordFinding } from '../../health/view/monitoring-text.ts';
+import { localizeHealthFinding } from '../../health/view/monitoring-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { useHealthStore } from '../../../app/view/stores/status-store.ts';
-import { subjectOf, useLensesStore } from '../../lenses/view/store.ts';
+import { useEnsembleStatusStore } from '../../../app/view/stores/status-store.ts';
+import { toProductTabId, useLensesStore } from '../../lenses/view/store.ts';
 import { useOverviewStore } from './store.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import { useHealthText } from '../../../app/view/components/status/use-health-text.ts';
-import { worded } from '../../lenses/view/lens-text.ts';
-import { usePasswordDoubt } from '../../../app/view/components/node/use-password-doubt.ts';
+import { localizePhrase } from '../../lenses/view/lens-text.ts';
+import { useWrongPasswordHint } from '../../../app/view/components/node/use-password-doubt.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
-import { heldForGood } from './odd-holders.ts';
+import { findPersistentLockHolders } from './odd-holders.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
 const { time } = useFormat();
-const { notesOf } = useHealthText();
-const ensembles = useHealthStore();
+const { formatNotes } = useHealthText();
+const ensembleStatus = useEnsembleStatusStore();
 const connections = useConnectionsStore();
 const lenses = useLensesStore();
 const overview = useOverviewStore();
 const workbench = useWorkbenchStore();
 
-const health = computed(() => ensembles.of(connectionId)?.health);
-const missing = computed(() => (health.value === undefined ? [] : notesOf(health.value)));
-const held = computed(() => heldForGood(overview.of(connectionId).inhabitants ?? []));
+const health = computed(() => ensembleStatus.of(connectionId)?.health);
+const unavailableNotes = computed(() => (health.value === undefined ? [] : formatNotes(health.value)));
+const persistentHolders = computed(() => findPersistentLockHolders(overview.of(connectionId).inhabitants ?? []));
 /** Omits availability alerts, because the notes about unavailable servers already cover them. */
-const alarms = computed(() =>
-  listAlarmsBeyondVerdict(connectionId).map((alarm) => ({
-    ...alarm,
-    ...wordFinding(alarm, connections.byId.get(connectionId)?.servers ?? []),
+const alerts = computed(() =>
+  listAlarmsBeyondVerdict(connectionId).map((alert) => ({
+    ...alert,
+    ...localizeHealthFinding(alert, connections.byId.get(connectionId)?.servers ?? []),
   })),
 );
 /** The most severe problem of each application whose report has been loaded. */
-const troubles = computed(() =>
-  lenses.troubles(connectionId).filter(({ product }, at, all) => all[at - 1]?.product !== product),
+const productProblems = computed(() =>
+  lenses.getProblems(connectionId).filter(({ product }, at, all) => all[at - 1]?.product !== product),
 );
 const unreadable = computed(() => overview.of(connectionId).unreadable ?? []);
-const doubtOf = usePasswordDoubt();
+const getPasswordHint = useWrongPasswordHint();
 </script>
 
 <template>
   <section
-    v-if="missing.length + alarms.length + held.length + troubles.length + unreadable.length > 0"
+    v-if="unavailableNotes.length + alerts.length + persistentHolders.length + productProblems.length + unreadable.length > 0"
     :aria-label="t('overview.odd')"
   >
     <slot />
     <ul>
       <FindingRow
-        v-for="note in missing"
+        v-for="note in unavailableNotes"
         :key="note"
         :tone="health?.tone === 'bad' ? 'wrong' : 'risky'"
         :title="note"
@@ -61,17 +61,17 @@ const doubtOf = usePasswordDoubt();
         @repair="workbench.showPanel(connectionId, 'cluster')"
       />
       <FindingRow
-        v-for="alarm in alarms"
-        :key="alarm.key"
-        :tone="alarm.tone"
-        :confidence="alarm.confidence"
-        :title="alarm.title"
-        :text="alarm.why"
+        v-for="alert in alerts"
+        :key="alert.key"
+        :tone="alert.tone"
+        :confidence="alert.confidence"
+        :title="alert.title"
+        :text="alert.why"
         :repair="t('health.alarms.show')"
         @repair="workbench.openView(connectionId, 'health')"
       />
       <FindingRow
-        v-for="{ path, confidence } in held"
+        v-for="{ path, confidence } in persistentHolders"
         :key="path"
         :tone="confidence === 'confirmed' ? 'wrong' : 'risky'"
         :confidence="confidence"
@@ -81,20 +81,20 @@ const doubtOf = usePasswordDoubt();
         @repair="workbench.openNode(connectionId, path)"
       />
       <FindingRow
-        v-for="{ product, tone, confidence, title } in troubles"
-        :key="subjectOf(product)"
+        v-for="{ product, tone, confidence, title } in productProblems"
+        :key="toProductTabId(product)"
         :tone="tone"
         :confidence="confidence"
-        :title="worded(title)"
-        :text="t('lenses.asOf', { time: time(lenses.readingOf(connectionId, product).report?.atMs ?? 0) })"
+        :title="localizePhrase(title)"
+        :text="t('lenses.asOf', { time: time(lenses.getReportState(connectionId, product).report?.atMs ?? 0) })"
         :repair="t('lenses.open', { name: product.name })"
         @repair="lenses.show(connectionId, product)"
       />
       <FindingRow
         v-if="unreadable.length > 0"
         tone="risky"
-        :title="t('overview.unreadable', { paths: unreadable.slice(0, 3).map(visible).join(t('common.list')) })"
-        :text="doubtOf(connectionId) || t('overview.unreadableText')"
+        :title="t('overview.unreadable', { paths: unreadable.slice(0, 3).map(escapeForDisplay).join(t('common.list')) })"
+        :text="getPasswordHint(connectionId) || t('overview.unreadableText')"
         :repair="t('common.openNode')"
         @repair="workbench.openNode(connectionId, unreadable[0] ?? '/')"
       />

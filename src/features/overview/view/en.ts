@@ -1,6 +1,6 @@
 /** Messages for a connection's Overview and its list of views. */
 
-export const overview = {
+export const overviewMessages = {
   asking: 'Asking the servers',
   facts: {
     nodes: '{n} node | {n} nodes',

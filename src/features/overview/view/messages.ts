@@ -1,8 +1,8 @@
 /** Registers the messages of this feature as `overview.*`. */
 
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
-import { overview as en } from './en.ts';
-import { overview as zhCn } from './zh-cn.ts';
+import { overviewMessages as en } from './en.ts';
+import { overviewMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {

@@ -2,18 +2,18 @@
 
 import type { Confidence } from '../../../core/model/confidence.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
-import type { Inhabitant } from './store.ts';
+import type { DetectedUsage } from './store.ts';
 
 /** Returns the locks and elections whose holder znode is persistent, each with the confidence of its detection. */
-export function heldForGood(inhabitants: readonly Inhabitant[]): { path: string; confidence: Confidence }[] {
-  return inhabitants.flatMap((one) => {
-    if (one.kind === 'election')
-      return one.leader.ephemeral ? [] : [{ path: one.path, confidence: one.leader.confidence }];
-    if (one.kind !== 'locks') return [];
-    return one.locks
+export function findPersistentLockHolders(usages: readonly DetectedUsage[]): { path: string; confidence: Confidence }[] {
+  return usages.flatMap((usage) => {
+    if (usage.kind === 'election')
+      return usage.leader.ephemeral ? [] : [{ path: usage.path, confidence: usage.leader.confidence }];
+    if (usage.kind !== 'locks') return [];
+    return usage.locks
       .filter(({ holder }) => !holder.ephemeral)
       .map(({ name, holder }) => ({
-        path: name === '' ? one.path : joinPath(one.path, name),
+        path: name === '' ? usage.path : joinPath(usage.path, name),
         confidence: holder.confidence,
       }));
   });

@@ -1,40 +1,40 @@
 /** Holds the detected usages of each connection, and polls them while the Overview is visible. */
 
 import { defineStore } from 'pinia';
-import type { Inhabitant } from '../contract.ts';
+import type { DetectedUsage } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { windowShown } from '../../../app/view/base/window-shown.ts';
-import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { isWindowVisible } from '../../../app/view/base/window-shown.ts';
+import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
 import { useConnectionState } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 
-export type { Inhabitant } from '../contract.ts';
+export type { DetectedUsage } from '../contract.ts';
 
-export interface OverviewFacts {
-  readonly inhabitants: readonly Inhabitant[] | null;
+export interface OverviewState {
+  readonly inhabitants: readonly DetectedUsage[] | null;
   readonly unreadable?: readonly string[];
   /** The wall-clock time of the last read in milliseconds, or 0 before the first read. */
   readonly atMs: number;
   readonly failure: Failure | null;
   /** The usages that changed between two polls, newest first. */
-  readonly news: readonly News[];
+  readonly news: readonly DetectedUsageChange[];
 }
 
-export interface News {
+export interface DetectedUsageChange {
   readonly atMs: number;
-  readonly inhabitant: Inhabitant;
+  readonly inhabitant: DetectedUsage;
 }
 
-const NOTHING: OverviewFacts = { inhabitants: null, atMs: 0, failure: null, news: [] };
+const EMPTY_STATE: OverviewState = { inhabitants: null, atMs: 0, failure: null, news: [] };
 /** Local servers are polled often because they are used for experiments. Other servers may carry a real workload. */
-const AGAIN_LOCAL_MS = 3_000;
+const LOCAL_POLL_INTERVAL_MS = 3_000;
 /** The second poll comes early, because the demo clients start shortly after their servers. */
-const SECOND_LOCAL_MS = 1_200;
-const AGAIN_MS = 60_000;
-const NEWS_MAX = 10;
+const LOCAL_SECOND_POLL_DELAY_MS = 1_200;
+const POLL_INTERVAL_MS = 60_000;
+const MAX_USAGE_CHANGES = 10;
 
 /** Returns a server's connection count minus one, because the server also counts the connection that queries it. */
-export const sessionsAt = ({ connections }: { readonly connections: number | null }): number =>
+export const countServerSessions = ({ connections }: { readonly connections: number | null }): number =>
   Math.max(0, (connections ?? 0) - 1);
 
 /**
@@ -45,34 +45,34 @@ export function countConnectedSessions(
   servers: readonly { readonly reach: string; readonly connections: number | null }[],
 ): number | null {
   const reporting = servers.filter(({ reach, connections }) => reach === 'up' && connections !== null);
-  return reporting.length === 0 ? null : reporting.reduce((sum, server) => sum + sessionsAt(server), 0);
+  return reporting.length === 0 ? null : reporting.reduce((sum, server) => sum + countServerSessions(server), 0);
 }
 
 /**
  * Adds the usages that differ from the previous poll to the list of changes. Each path appears once, so that a busy
  * queue cannot displace the other entries.
  */
-export function newsAfter(
-  { inhabitants: before, news }: OverviewFacts,
-  after: readonly Inhabitant[],
+export function mergeUsageChanges(
+  { inhabitants: before, news }: OverviewState,
+  after: readonly DetectedUsage[],
   atMs: number,
-): News[] {
-  const known = new Map(before?.map((one) => [one.path, JSON.stringify(one)]));
-  const fresh = after
-    .filter((one) => known.has(one.path) && known.get(one.path) !== JSON.stringify(one))
+): DetectedUsageChange[] {
+  const previousByPath = new Map(before?.map((usage) => [usage.path, JSON.stringify(usage)]));
+  const newChanges = after
+    .filter((usage) => previousByPath.has(usage.path) && previousByPath.get(usage.path) !== JSON.stringify(usage))
     .map((inhabitant) => ({ atMs, inhabitant }));
   return [
-    ...fresh,
-    ...news.filter((old) => fresh.every(({ inhabitant }) => inhabitant.path !== old.inhabitant.path)),
-  ].slice(0, NEWS_MAX);
+    ...newChanges,
+    ...news.filter((old) => newChanges.every(({ inhabitant }) => inhabitant.path !== old.inhabitant.path)),
+  ].slice(0, MAX_USAGE_CHANGES);
 }
 
 export const useOverviewStore = defineStore('overview', () => {
   const connections = useConnectionsStore();
   const timers = new Map<string, ReturnType<typeof setTimeout>>();
-  const { of, put } = useConnectionState(NOTHING, leave);
+  const { of, put: update } = useConnectionState(EMPTY_STATE, unsubscribe);
 
-  function leave(connectionId: string): void {
+  function unsubscribe(connectionId: string): void {
     clearTimeout(timers.get(connectionId));
     timers.delete(connectionId);
   }
@@ -80,31 +80,31 @@ export const useOverviewStore = defineStore('overview', () => {
   async function refresh(connectionId: string): Promise<void> {
     if (connections.byId.get(connectionId)?.state !== 'connected') return;
     try {
-      const { inhabitants, unreadable } = await backend().call('overview.inhabitants', { connectionId });
+      const { inhabitants, unreadable } = await getBackend().call('overview.inhabitants', { connectionId });
       const atMs = Date.now();
-      put(connectionId, {
+      update(connectionId, {
         inhabitants,
         unreadable,
         atMs,
         failure: null,
-        news: newsAfter(of(connectionId), inhabitants, atMs),
+        news: mergeUsageChanges(of(connectionId), inhabitants, atMs),
       });
     } catch (thrown) {
-      if (!isCancelled(thrown)) put(connectionId, { failure: failureOf(thrown) });
+      if (!isCancelledCall(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
     }
   }
 
   /** Polls until `unsubscribe` is called. Polls are skipped while the window is hidden. */
-  function look(connectionId: string): void {
-    leave(connectionId);
+  function subscribe(connectionId: string): void {
+    unsubscribe(connectionId);
     const isLocal = connections.byId.get(connectionId)?.environment === 'local';
-    const again = (): void => {
-      timers.set(connectionId, setTimeout(again, isLocal ? AGAIN_LOCAL_MS : AGAIN_MS));
-      if (windowShown.value) void refresh(connectionId);
+    const poll = (): void => {
+      timers.set(connectionId, setTimeout(poll, isLocal ? LOCAL_POLL_INTERVAL_MS : POLL_INTERVAL_MS));
+      if (isWindowVisible.value) void refresh(connectionId);
     };
-    timers.set(connectionId, setTimeout(again, isLocal ? SECOND_LOCAL_MS : AGAIN_MS));
+    timers.set(connectionId, setTimeout(poll, isLocal ? LOCAL_SECOND_POLL_DELAY_MS : POLL_INTERVAL_MS));
     void refresh(connectionId);
   }
 
-  return { of, look, leave, refresh };
+  return { of, subscribe, unsubscribe, refresh };
 });

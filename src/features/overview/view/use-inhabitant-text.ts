@@ -1,43 +1,43 @@
 /** Formats each detected usage of an ensemble as one line of text. */
 
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import type { Inhabitant } from './store.ts';
+import type { DetectedUsage } from './store.ts';
 
-export interface InhabitantText {
-  readonly nameOf: (one: Inhabitant) => string;
-  readonly textOf: (one: Inhabitant) => string;
+export interface DetectedUsageFormatter {
+  readonly formatUsageName: (usage: DetectedUsage) => string;
+  readonly describeUsage: (usage: DetectedUsage) => string;
 }
 
-export function useInhabitantText(): InhabitantText {
+export function useDetectedUsageFormatter(): DetectedUsageFormatter {
   const { t, count } = useText();
-  const list = (parts: readonly string[]): string => parts.join(t('common.list'));
+  const joinList = (parts: readonly string[]): string => parts.join(t('common.list'));
 
-  function locks({ locks: shown, held }: Extract<Inhabitant, { kind: 'locks' }>): string {
-    if (shown.length === 0) return t(held === null ? 'overview.is.manyLocks' : 'overview.is.noLocks');
-    const texts = shown.map(({ name, holder, waiting }) =>
+  function describeLocks({ locks: listedLocks, held }: Extract<DetectedUsage, { kind: 'locks' }>): string {
+    if (listedLocks.length === 0) return t(held === null ? 'overview.is.manyLocks' : 'overview.is.noLocks');
+    const texts = listedLocks.map(({ name, holder, waiting }) =>
       count(name === '' ? 'overview.is.lockOwn' : 'overview.is.lock', waiting, { name, holder: holder.who }),
     );
-    const more = (held ?? 0) - shown.length;
+    const more = (held ?? 0) - listedLocks.length;
     return [...texts, ...(more > 0 ? [count('overview.is.moreLocks', more)] : [])].join(t('common.between'));
   }
 
   return {
-    nameOf: (one) => (one.kind === 'product' ? one.product : t(`overview.kind.${one.kind}`)),
-    textOf(one) {
-      switch (one.kind) {
+    formatUsageName: (usage) => (usage.kind === 'product' ? usage.product : t(`overview.kind.${usage.kind}`)),
+    describeUsage(usage) {
+      switch (usage.kind) {
         case 'locks':
-          return locks(one);
+          return describeLocks(usage);
         case 'election':
-          return count('overview.is.election', one.standby, { leader: one.leader.who });
+          return count('overview.is.election', usage.standby, { leader: usage.leader.who });
         case 'services':
-          return list([
-            ...one.services.map(({ name, instances }) => count('overview.is.service', instances, { name })),
-            ...(one.more > 0 ? [count('overview.is.moreServices', one.more)] : []),
+          return joinList([
+            ...usage.services.map(({ name, instances }) => count('overview.is.service', instances, { name })),
+            ...(usage.more > 0 ? [count('overview.is.moreServices', usage.more)] : []),
           ]);
         case 'queue':
-          return count('overview.is.queue', one.waiting);
+          return count('overview.is.queue', usage.waiting);
         case 'config':
-          return count('overview.is.config', one.entries);
+          return count('overview.is.config', usage.entries);
         case 'product':
           return t('overview.is.product');
       }

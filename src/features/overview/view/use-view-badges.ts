@@ -11,7 +11,7 @@ import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import { useCoordinationStore } from '../../coordination/view/store.ts';
 import { useSessionsStore } from '../../sessions/view/store.ts';
 import { countConnectedSessions, useOverviewStore } from './store.ts';
-import { viewCounts } from './view-counts.ts';
+import { computeViewBadgeCounts } from './view-counts.ts';
 
 export function useViewBadges(connection: () => ConnectionState): ComputedRef<ViewBadges> {
   const { t, count } = useText();
@@ -36,7 +36,7 @@ export function useViewBadges(connection: () => ConnectionState): ComputedRef<Vi
 
   return computed(() => {
     const { connectionId } = connection();
-    const { held, waiting, services } = viewCounts(overview.of(connectionId), coordination.of(connectionId).report);
+    const { held, waiting, services } = computeViewBadgeCounts(overview.of(connectionId), coordination.of(connectionId).report);
     // The Sessions view's own list is refreshed only while it is open, so the count comes from the servers' status.
     const connected = countConnectedSessions(cluster.of(connectionId).status?.servers ?? []);
     const clients = sessions.of(connectionId).report === null ? 0 : (connected ?? 0);

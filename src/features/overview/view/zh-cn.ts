@@ -1,9 +1,9 @@
 /** Messages for a connection's Overview and its list of views. */
 
-import type { Same } from '../../../app/view/i18n/same.ts';
-import type { overview as en } from './en.ts';
+import type { TranslationOf } from '../../../app/view/i18n/same.ts';
+import type { overviewMessages as en } from './en.ts';
 
-export const overview: Same<typeof en> = {
+export const overviewMessages: TranslationOf<typeof en> = {
   asking: '正在询问服务器',
   facts: {
     nodes: '{n} 个节点',

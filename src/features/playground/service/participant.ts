@@ -7,19 +7,19 @@ import type { Clock } from '../../../core/base/clock.ts';
 import type { Random } from '../../../core/base/random.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ClientState, ZooKeeper } from '../../../core/client/api.ts';
-import type { PracticeClient } from '../contract.ts';
+import type { PlaygroundClientInfo } from '../contract.ts';
 import type { Id } from '../../../core/model/acl.ts';
 import { CancelledError, SessionExpiredError, UsageError } from '../../../core/model/errors.ts';
-import { changed } from '../../../core/recipes/client/changed.ts';
-import { reading, type Parts } from '../../../core/recipes/client/steady.ts';
-import { createCancel, pause, type CancelSource } from '../../../core/tasks/cancel.ts';
+import { waitForNodeChange } from '../../../core/recipes/client/changed.ts';
+import { retryOnConnectionLoss, type RecipeDeps } from '../../../core/recipes/client/steady.ts';
+import { createCancelSource, cancellableSleep, type CancelSource } from '../../../core/tasks/cancel.ts';
 import { toFailure } from '../../../app/service/failure.ts';
 import { readInheritedAcl } from '../../../app/service/nodes/ancestors.ts';
-import { TAKE, type LastingRecipe, type Taken } from './taking.ts';
+import { RECIPE_ACQUIRERS, type AcquirableRecipe, type AcquiredRecipe } from './taking.ts';
 
-const LOOK_AGAIN_MS = 1_000;
+const RETRY_DELAY_MS = 1_000;
 
-export interface Session {
+export interface PlaygroundSession {
   readonly client: ZooKeeper;
   /** The identities that the session certainly has. */
   readonly identities: readonly Id[];
@@ -27,40 +27,40 @@ export interface Session {
   close(): Promise<void>;
 }
 
-export interface ParticipantParts {
+export interface PlaygroundParticipantDeps {
   readonly clock: Clock;
   readonly random: Random;
-  readonly openSession: () => Promise<Session>;
+  readonly openSession: () => Promise<PlaygroundSession>;
   /** Returns a separate session that stays alive when this participant's session is abandoned. */
   readonly observer: () => ZooKeeper;
-  readonly told: () => void;
+  readonly onChange: () => void;
 }
 
 /** One attempt to acquire a recipe. It lasts from the request until the recipe is released or lost. */
-interface Stay {
+interface Attempt {
   readonly cancel: CancelSource;
-  session: Session | null;
-  taken: Taken | null;
+  session: PlaygroundSession | null;
+  taken: AcquiredRecipe | null;
 }
 
-const NOTHING = { node: null, ahead: null, entry: null } as const;
+const CLEARED_FIELDS = { node: null, ahead: null, entry: null } as const;
 
-export class Participant {
-  readonly #parts: ParticipantParts;
-  #shown: PracticeClient;
-  #stay: Stay | null = null;
-  #errands = 0;
-  readonly #closing = createCancel();
+export class PlaygroundParticipant {
+  readonly #parts: PlaygroundParticipantDeps;
+  #status: PlaygroundClientInfo;
+  #attempt: Attempt | null = null;
+  #pendingTasks = 0;
+  readonly #closing = createCancelSource();
   /** Cancels the wait for an abandoned session to expire. */
-  #wake: CancelSource | null = null;
+  #expiryWatch: CancelSource | null = null;
 
-  constructor(parts: ParticipantParts, { recipe, who, path }: Pick<PracticeClient, 'recipe' | 'who' | 'path'>) {
+  constructor(parts: PlaygroundParticipantDeps, { recipe, who, path }: Pick<PlaygroundClientInfo, 'recipe' | 'who' | 'path'>) {
     this.#parts = parts;
-    this.#shown = {
+    this.#status = {
       recipe,
       who,
       path,
-      ...NOTHING,
+      ...CLEARED_FIELDS,
       state: 'idle',
       sinceMs: parts.clock.wallMs(),
       session: null,
@@ -71,23 +71,23 @@ export class Participant {
     };
   }
 
-  get shown(): PracticeClient {
-    return this.#shown;
+  get status(): PlaygroundClientInfo {
+    return this.#status;
   }
 
   /** The number of sessions that this participant has open or is opening. */
-  get sessions(): number {
-    return this.#errands + (this.#stay === null ? 0 : 1);
+  get sessionCount(): number {
+    return this.#pendingTasks + (this.#attempt === null ? 0 : 1);
   }
 
   /** Starts to acquire the recipe. It does nothing if the participant is already waiting or holding. */
-  begin(recipe: LastingRecipe, path: string, name: string): void {
-    if (this.#stay !== null) return;
-    this.#wake?.cancel();
-    const stay: Stay = { cancel: createCancel(), session: null, taken: null };
-    this.#stay = stay;
-    this.#to({ ...NOTHING, state: 'connecting', path, session: null, fence: null, failure: null });
-    this.#take(stay, recipe, path, name).catch((error: unknown) => this.#failed(stay, error));
+  begin(recipe: AcquirableRecipe, path: string, name: string): void {
+    if (this.#attempt !== null) return;
+    this.#expiryWatch?.cancel();
+    const attempt: Attempt = { cancel: createCancelSource(), session: null, taken: null };
+    this.#attempt = attempt;
+    this.#update({ ...CLEARED_FIELDS, state: 'connecting', path, session: null, fence: null, failure: null });
+    this.#acquire(attempt, recipe, path, name).catch((error: unknown) => this.#onFailure(attempt, error));
   }
 
   /**
@@ -96,19 +96,19 @@ export class Participant {
    * @throws The error of a failed release. The session is closed even then.
    */
   async end(): Promise<void> {
-    this.#wake?.cancel();
-    const stay = this.#stay;
-    if (stay === null) return;
-    this.#stay = null;
+    this.#expiryWatch?.cancel();
+    const attempt = this.#attempt;
+    if (attempt === null) return;
+    this.#attempt = null;
     try {
       // While disconnected, a release would block. Closing the session has the same effect.
-      if (stay.session?.client.state === 'connected') await stay.taken?.giveBack();
+      if (attempt.session?.client.state === 'connected') await attempt.taken?.release();
     } catch (error) {
       if (!(error instanceof SessionExpiredError)) throw error;
     } finally {
-      stay.cancel.cancel();
-      this.#to({ ...NOTHING, state: 'idle', session: null });
-      await stay.session?.close();
+      attempt.cancel.cancel();
+      this.#update({ ...CLEARED_FIELDS, state: 'idle', session: null });
+      await attempt.session?.close();
     }
   }
 
@@ -120,44 +120,44 @@ export class Participant {
 
   /** Drops the connection without closing the session, as a killed process would. */
   crash(): void {
-    const stay = this.#stay;
-    if (stay === null) return;
-    this.#stay = null;
-    stay.session?.client.abandon();
-    stay.cancel.cancel();
-    void stay.session?.close();
-    const left = stay.taken?.passing ?? this.#shown.node;
-    if (left === null) {
-      this.#to({ ...NOTHING, state: 'idle', session: null });
+    const attempt = this.#attempt;
+    if (attempt === null) return;
+    this.#attempt = null;
+    attempt.session?.client.abandon();
+    attempt.cancel.cancel();
+    void attempt.session?.close();
+    const leftoverNode = attempt.taken?.ephemeralPath ?? this.#status.node;
+    if (leftoverNode === null) {
+      this.#update({ ...CLEARED_FIELDS, state: 'idle', session: null });
       return;
     }
-    this.#wake = createCancel();
-    this.#to({ state: 'crashed', ahead: null, sinceMs: this.#parts.clock.wallMs() });
-    this.#watchEnd(left, this.#wake.signal).catch(() => undefined);
+    this.#expiryWatch = createCancelSource();
+    this.#update({ state: 'crashed', ahead: null, sinceMs: this.#parts.clock.wallMs() });
+    this.#waitForExpiry(leftoverNode, this.#expiryWatch.signal).catch(() => undefined);
   }
 
   /**
    * Runs a short task in the current session, or in a temporary one. A failure is reported in the status and not
    * thrown.
    */
-  async errand(
+  async runTask(
     path: string,
-    run: (parts: Parts, signal: CancelSignal) => Promise<Partial<PracticeClient>>,
+    run: (parts: RecipeDeps, signal: CancelSignal) => Promise<Partial<PlaygroundClientInfo>>,
   ): Promise<void> {
     const { openSession } = this.#parts;
     const { signal } = this.#closing;
-    const present = this.#stay?.session ?? null;
-    this.#errands++;
-    let own: Session | null = null;
+    const existing = this.#attempt?.session ?? null;
+    this.#pendingTasks++;
+    let temporary: PlaygroundSession | null = null;
     try {
-      own = present === null ? await openSession() : null;
-      const parts = await this.#prepareRecipe((present ?? own) as Session, path, signal);
-      this.#to({ ...(await run(parts, signal)), failure: null, ...(this.#stay === null ? { path } : {}) });
+      temporary = existing === null ? await openSession() : null;
+      const parts = await this.#prepareRecipe((existing ?? temporary) as PlaygroundSession, path, signal);
+      this.#update({ ...(await run(parts, signal)), failure: null, ...(this.#attempt === null ? { path } : {}) });
     } catch (error) {
-      if (!(error instanceof CancelledError)) this.#to({ failure: toFailure(error, path) });
+      if (!(error instanceof CancelledError)) this.#update({ failure: toFailure(error, path) });
     } finally {
-      this.#errands--;
-      await own?.close();
+      this.#pendingTasks--;
+      await temporary?.close();
     }
   }
 
@@ -165,71 +165,71 @@ export class Participant {
    * Recipes create znodes with the open ACL by default. In the app they inherit the parent's ACL, like every other new
    * znode.
    */
-  async #prepareRecipe({ client, identities }: Session, path: string, signal: CancelSignal): Promise<Parts> {
+  async #prepareRecipe({ client, identities }: PlaygroundSession, path: string, signal: CancelSignal): Promise<RecipeDeps> {
     const parts = { client, random: this.#parts.random };
-    return { ...parts, acl: await reading(parts, signal, () => readInheritedAcl(client, path, identities, signal)) };
+    return { ...parts, acl: await retryOnConnectionLoss(parts, signal, () => readInheritedAcl(client, path, identities, signal)) };
   }
 
-  async #take(stay: Stay, recipe: LastingRecipe, path: string, name: string): Promise<void> {
+  async #acquire(attempt: Attempt, recipe: AcquirableRecipe, path: string, name: string): Promise<void> {
     const { clock, openSession } = this.#parts;
-    const { signal } = stay.cancel;
+    const { signal } = attempt.cancel;
     const session = await openSession();
-    stay.session = session;
+    attempt.session = session;
     if (signal.aborted) {
       await session.close();
       return;
     }
     const { client } = session;
-    client.stateChanges.on(({ state }) => this.#stateChanged(stay, state));
+    client.stateChanges.on(({ state }) => this.#onStateChange(attempt, state));
     await client.ready({ signal });
-    this.#to({ session: client.sessionId, sessionTimeoutMs: client.sessionTimeoutMs });
+    this.#update({ session: client.sessionId, sessionTimeoutMs: client.sessionTimeoutMs });
     const parts = await this.#prepareRecipe(session, path, signal);
-    const taken = await TAKE[recipe]({
+    const acquired = await RECIPE_ACQUIRERS[recipe]({
       parts,
       path,
       name,
       signal,
-      who: this.#shown.who,
+      who: this.#status.who,
       nowMs: clock.wallMs(),
-      waits: (node, ahead) => {
-        if (this.#stay !== stay || stay.taken !== null) return;
-        this.#to({
+      onWaiting: (node, ahead) => {
+        if (this.#attempt !== attempt || attempt.taken !== null) return;
+        this.#update({
           node,
           ahead,
-          ...(this.#shown.state === 'waits' ? {} : { state: 'waits', sinceMs: clock.wallMs() }),
+          ...(this.#status.state === 'waits' ? {} : { state: 'waits', sinceMs: clock.wallMs() }),
         });
       },
-      deleted: () => this.#lost(stay, client.state === 'connected' ? 'deleted' : 'over'),
+      onDeleted: () => this.#onLost(attempt, client.state === 'connected' ? 'deleted' : 'over'),
     });
-    if (this.#stay !== stay) return;
-    stay.taken = taken;
-    const { node, fence, entry } = taken;
-    this.#to({ state: 'has', sinceMs: clock.wallMs(), node, fence, entry, ahead: null });
+    if (this.#attempt !== attempt) return;
+    attempt.taken = acquired;
+    const { node, fence, entry } = acquired;
+    this.#update({ state: 'has', sinceMs: clock.wallMs(), node, fence, entry, ahead: null });
   }
 
-  #failed(stay: Stay, error: unknown): void {
-    if (error instanceof CancelledError || this.#stay !== stay) return;
-    if (error instanceof SessionExpiredError) this.#lost(stay, 'over');
-    else if (error instanceof UsageError && error.code === 'PlaceLost') this.#lost(stay, 'deleted');
+  #onFailure(attempt: Attempt, error: unknown): void {
+    if (error instanceof CancelledError || this.#attempt !== attempt) return;
+    if (error instanceof SessionExpiredError) this.#onLost(attempt, 'over');
+    else if (error instanceof UsageError && error.code === 'PlaceLost') this.#onLost(attempt, 'deleted');
     else {
-      this.#lost(stay, 'idle');
-      this.#to({ failure: toFailure(error, this.#shown.path) });
+      this.#onLost(attempt, 'idle');
+      this.#update({ failure: toFailure(error, this.#status.path) });
     }
   }
 
-  #stateChanged(stay: Stay, state: ClientState): void {
-    if (this.#stay !== stay) return;
-    if (state === 'expired') this.#lost(stay, 'over');
-    else if (state === 'connected' && this.#shown.state === 'unsure') this.#to({ state: 'has' });
-    else if (state === 'connecting' && this.#shown.state === 'has') this.#to({ state: 'unsure' });
+  #onStateChange(attempt: Attempt, state: ClientState): void {
+    if (this.#attempt !== attempt) return;
+    if (state === 'expired') this.#onLost(attempt, 'over');
+    else if (state === 'connected' && this.#status.state === 'unsure') this.#update({ state: 'has' });
+    else if (state === 'connecting' && this.#status.state === 'has') this.#update({ state: 'unsure' });
   }
 
-  #lost(stay: Stay, state: 'over' | 'deleted' | 'idle'): void {
-    if (this.#stay !== stay) return;
-    this.#stay = null;
-    stay.cancel.cancel();
-    void stay.session?.close();
-    this.#to({ ...NOTHING, state, session: null });
+  #onLost(attempt: Attempt, state: 'over' | 'deleted' | 'idle'): void {
+    if (this.#attempt !== attempt) return;
+    this.#attempt = null;
+    attempt.cancel.cancel();
+    void attempt.session?.close();
+    this.#update({ ...CLEARED_FIELDS, state, session: null });
   }
 
   /**
@@ -237,26 +237,26 @@ export class Participant {
    *
    * @param node An ephemeral znode of that session, which disappears when it expires.
    */
-  async #watchEnd(node: string, signal: CancelSignal): Promise<void> {
+  async #waitForExpiry(node: string, signal: CancelSignal): Promise<void> {
     const { clock, random, observer } = this.#parts;
     for (let isThere = true; isThere;) {
       const client = observer();
       try {
-        await changed({ client, random }, [node], signal, async (options) => {
+        await waitForNodeChange({ client, random }, [node], signal, async (options) => {
           isThere = (await client.exists(node, options)).stat !== null;
           return isThere;
         });
       } catch (error) {
         if (signal.aborted) throw error;
         // The observing session may have been replaced, so retry after a delay.
-        await pause(clock, LOOK_AGAIN_MS, signal);
+        await cancellableSleep(clock, RETRY_DELAY_MS, signal);
       }
     }
-    this.#to({ ...NOTHING, state: 'over', session: null });
+    this.#update({ ...CLEARED_FIELDS, state: 'over', session: null });
   }
 
-  #to(part: Partial<PracticeClient>): void {
-    this.#shown = { ...this.#shown, ...part };
-    this.#parts.told();
+  #update(change: Partial<PlaygroundClientInfo>): void {
+    this.#status = { ...this.#status, ...change };
+    this.#parts.onChange();
   }
 }

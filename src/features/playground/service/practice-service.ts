@@ -4,44 +4,44 @@
  */
 
 import { encodeUtf8 } from '../../../core/base/text.ts';
-import { PRACTICE_SESSIONS_MAX, type PracticeClient } from '../contract.ts';
+import { MAX_PLAYGROUND_SESSIONS, type PlaygroundClientInfo } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { count } from '../../../core/recipes/client/counter.ts';
+import { addToCounter } from '../../../core/recipes/client/counter.ts';
 import { openQueue } from '../../../core/recipes/client/queue.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
-import type { HandlersOf, Tell } from '../../../app/service/context.ts';
-import { endpointSourceOf, type SessionParts } from '../../../app/service/jobs/job-sessions.ts';
-import { Participant, type Session } from './participant.ts';
+import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
+import { createJobEndpointSource, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
+import { PlaygroundParticipant, type PlaygroundSession } from './participant.ts';
 
 /** Long enough to see that the others wait for a crashed client, and short enough to see what happens next. */
 const SESSION_TIMEOUT_MS = 10_000;
 
-export interface PracticeParts extends SessionParts {
+export interface PlaygroundDeps extends JobSessionDeps {
   readonly connections: ConnectionsService;
-  readonly tell: Tell;
+  readonly emit: EmitEvent;
 }
 
-type Names = 'playground.list' | 'playground.begin' | 'playground.end' | 'playground.crash' | 'playground.put' | 'playground.count';
-type Who = Pick<PracticeClient, 'recipe' | 'who'>;
+type CallName = 'playground.list' | 'playground.begin' | 'playground.end' | 'playground.crash' | 'playground.put' | 'playground.count';
+type ParticipantKey = Pick<PlaygroundClientInfo, 'recipe' | 'who'>;
 
-export interface PracticeService {
-  readonly handlers: HandlersOf<Names>;
+export interface PlaygroundService {
+  readonly handlers: HandlersOf<CallName>;
   /** Resolves when all sessions have ended. */
   close(): Promise<void>;
 }
 
-export function createPractice(parts: PracticeParts): PracticeService {
+export function createPlaygroundService(parts: PlaygroundDeps): PlaygroundService {
   const {
     connections,
-    tell,
+    emit,
     ports: { clock, random },
   } = parts;
-  const groups = new Map<string, Map<string, Participant>>();
+  const groups = new Map<string, Map<string, PlaygroundParticipant>>();
 
-  const clientsOf = (connectionId: string): PracticeClient[] =>
-    [...(groups.get(connectionId)?.values() ?? [])].map(({ shown }) => shown);
-  const find = (connectionId: string, { recipe, who }: Who): Participant | undefined =>
+  const listClients = (connectionId: string): PlaygroundClientInfo[] =>
+    [...(groups.get(connectionId)?.values() ?? [])].map(({ status }) => status);
+  const find = (connectionId: string, { recipe, who }: ParticipantKey): PlaygroundParticipant | undefined =>
     groups.get(connectionId)?.get(`${recipe} ${who}`);
 
   /**
@@ -49,81 +49,81 @@ export function createPractice(parts: PracticeParts): PracticeService {
    *
    * @throws UsageError (NotLocal, TooManyParticipants, UnknownConnection).
    */
-  function enter(connectionId: string, { recipe, who }: Who, path: string): Participant {
+  function enter(connectionId: string, { recipe, who }: ParticipantKey, path: string): PlaygroundParticipant {
     const connection = connections.get(connectionId);
     if (connection.profile.environment !== 'local')
       throw new UsageError('NotLocal', 'locks and their like are tried on local ensembles alone');
     const sessions = [...groups.values()]
       .flatMap((group) => [...group.values()])
-      .reduce((sum, each) => sum + each.sessions, 0);
-    if (sessions >= PRACTICE_SESSIONS_MAX)
+      .reduce((sum, each) => sum + each.sessionCount, 0);
+    if (sessions >= MAX_PLAYGROUND_SESSIONS)
       throw new UsageError('TooManyParticipants', `${sessions} clients take part: let one of them end`);
-    const present = find(connectionId, { recipe, who });
-    if (present !== undefined) return present;
-    const group = groups.get(connectionId) ?? new Map<string, Participant>();
+    const existing = find(connectionId, { recipe, who });
+    if (existing !== undefined) return existing;
+    const group = groups.get(connectionId) ?? new Map<string, PlaygroundParticipant>();
     groups.set(connectionId, group);
-    const made = new Participant(
+    const participant = new PlaygroundParticipant(
       {
         clock,
         random,
         openSession: () => openSession(parts, connection),
         observer: () => connection.client,
-        told: () =>
+        onChange: () =>
           groups.get(connectionId) === group &&
-          tell('playground.changed', { connectionId, clients: clientsOf(connectionId) }),
+          emit('playground.changed', { connectionId, clients: listClients(connectionId) }),
       },
       { recipe, who, path },
     );
-    group.set(`${recipe} ${who}`, made);
-    return made;
+    group.set(`${recipe} ${who}`, participant);
+    return participant;
   }
 
-  async function leave(connectionId: string): Promise<void> {
+  async function closeParticipants(connectionId: string): Promise<void> {
     const group = groups.get(connectionId);
     groups.delete(connectionId);
     await Promise.allSettled([...(group?.values() ?? [])].map((each) => each.close()));
   }
-  connections.onClosed((connectionId) => void leave(connectionId));
+  connections.onClosed((connectionId) => void closeParticipants(connectionId));
 
   return {
-    handlers: createHandlers({ list: clientsOf, find, enter }),
-    close: async () => void (await Promise.all([...groups.keys()].map(leave))),
+    handlers: createHandlers({ list: listClients, find, enter }),
+    close: async () => void (await Promise.all([...groups.keys()].map(closeParticipants))),
   };
 }
 
 /** The participants of all connections, as the handlers use them. */
 interface ParticipantRegistry {
-  readonly list: (connectionId: string) => PracticeClient[];
-  readonly find: (connectionId: string, who: Who) => Participant | undefined;
+  readonly list: (connectionId: string) => PlaygroundClientInfo[];
+  readonly find: (connectionId: string, who: ParticipantKey) => PlaygroundParticipant | undefined;
   /** Returns the participant, and creates it first if necessary. */
-  readonly enter: (connectionId: string, who: Who, path: string) => Participant;
+  readonly enter: (connectionId: string, who: ParticipantKey, path: string) => PlaygroundParticipant;
 }
 
-function createHandlers({ list, find, enter }: ParticipantRegistry): HandlersOf<Names> {
+function createHandlers({ list, find, enter }: ParticipantRegistry): HandlersOf<CallName> {
   return {
     'playground.list': ({ connectionId }) => list(connectionId),
     'playground.begin'({ connectionId, recipe, who, path, name }) {
       enter(connectionId, { recipe, who }, path).begin(recipe, path, name);
       return null;
     },
-    async 'playground.end'({ connectionId, ...one }) {
-      await find(connectionId, one)?.end();
+    async 'playground.end'({ connectionId, ...key }) {
+      await find(connectionId, key)?.end();
       return null;
     },
-    'playground.crash'({ connectionId, ...one }) {
-      find(connectionId, one)?.crash();
+    'playground.crash'({ connectionId, ...key }) {
+      find(connectionId, key)?.crash();
       return null;
     },
     async 'playground.put'({ connectionId, who, path, text }) {
-      await enter(connectionId, { recipe: 'queue', who }, path).errand(path, async (own, signal) => {
-        await openQueue(own, path).put(encodeUtf8(text), { signal });
+      await enter(connectionId, { recipe: 'queue', who }, path).runTask(path, async (recipeDeps, signal) => {
+        await openQueue(recipeDeps, path).put(encodeUtf8(text), { signal });
         return {};
       });
       return null;
     },
     async 'playground.count'({ connectionId, who, path }) {
-      await enter(connectionId, { recipe: 'counter', who }, path).errand(path, async (own, signal) => ({
-        number: await count(own, path, 1n, { signal }),
+      await enter(connectionId, { recipe: 'counter', who }, path).runTask(path, async (recipeDeps, signal) => ({
+        number: await addToCounter(recipeDeps, path, 1n, { signal }),
       }));
       return null;
     },
@@ -131,8 +131,8 @@ function createHandlers({ list, find, enter }: ParticipantRegistry): HandlersOf<
 }
 
 /** Opens a session with the connection's settings, but with the playground's session timeout. */
-async function openSession(parts: SessionParts, connection: OpenConnection): Promise<Session> {
-  const source = await endpointSourceOf(
+async function openSession(parts: JobSessionDeps, connection: OpenConnection): Promise<PlaygroundSession> {
+  const source = await createJobEndpointSource(
     { ...parts, openClient: (options) => parts.openClient({ ...options, sessionTimeoutMs: SESSION_TIMEOUT_MS }) },
     connection,
   );

@@ -1,6 +1,6 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { playgroundFailures, practiceCommands, practiceEvents } from '../contract.ts';
-import { createPractice } from './practice-service.ts';
+import { createPlaygroundService } from './practice-service.ts';
 
 export function createPlaygroundFeature(): BackendFeature {
   return defineFeature({
@@ -8,7 +8,7 @@ export function createPlaygroundFeature(): BackendFeature {
     events: practiceEvents,
     failures: playgroundFailures,
     activate(app) {
-      const service = createPractice(app);
+      const service = createPlaygroundService(app);
       app.hooks.onShutdown('withConnections', () => service.close());
       return service.handlers;
     },

@@ -1,20 +1,20 @@
 <script setup lang="ts">
 /** Shows one of the two playground clients: its state, its znode, its session and its available actions. */
 import { computed, ref } from 'vue';
-import { visible } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { usePracticeStore, type PracticeRecipe, type PracticeWho } from './store.ts';
+import { usePlaygroundStore, type PlaygroundRecipe, type PlaygroundClientId } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import { isAtIt } from './practice-words.ts';
+import { isPlaygroundClientActive } from './practice-words.ts';
 
 const { connectionId, who, recipe, path, canBegin, nowMs } = defineProps<{
   connectionId: string;
-  who: PracticeWho;
-  recipe: PracticeRecipe;
+  who: PlaygroundClientId;
+  recipe: PlaygroundRecipe;
   path: string;
   /** Whether the client can start. It is false while the path is invalid. */
   canBegin: boolean;
@@ -22,62 +22,62 @@ const { connectionId, who, recipe, path, canBegin, nowMs } = defineProps<{
 }>();
 const { t, count } = useText();
 const { span, number } = useFormat();
-const practice = usePracticeStore();
+const playground = usePlaygroundStore();
 const workbench = useWorkbenchStore();
 const toasts = useToastsStore();
 
 const client = computed(() =>
-  practice.of(connectionId).clients.find((each) => each.who === who && each.recipe === recipe),
+  playground.of(connectionId).clients.find((each) => each.who === who && each.recipe === recipe),
 );
 const state = computed(() => client.value?.state ?? 'idle');
-const active = computed(() => client.value !== undefined && isAtIt(client.value) && state.value !== 'crashed');
+const active = computed(() => client.value !== undefined && isPlaygroundClientActive(client.value) && state.value !== 'crashed');
 const busy = ref<boolean>(false);
 /** The last entry that this client added to the queue. */
-const put = ref<string | null>(null);
+const lastEnqueued = ref<string | null>(null);
 
-const sentence = computed(() => {
-  const { value: one } = client;
+const statusText = computed(() => {
+  const { value: info } = client;
   if (recipe === 'counter')
-    return one?.number == null ? t('playground.countsNothing') : t('playground.counted', { n: number(one.number) });
-  if (put.value !== null && state.value === 'idle') return t('playground.hasPut', { entry: put.value });
-  if (one === undefined) return t('playground.state.idle');
-  const time = span(Math.max(0, nowMs - one.sinceMs));
-  if (one.state === 'has') return t(`playground.has.${recipe}`, { time, entry: visible(one.entry ?? '') });
-  if (one.state === 'waits')
-    return one.ahead === null
+    return info?.number == null ? t('playground.countsNothing') : t('playground.counted', { n: number(info.number) });
+  if (lastEnqueued.value !== null && state.value === 'idle') return t('playground.hasPut', { entry: lastEnqueued.value });
+  if (info === undefined) return t('playground.state.idle');
+  const time = span(Math.max(0, nowMs - info.sinceMs));
+  if (info.state === 'has') return t(`playground.has.${recipe}`, { time, entry: escapeForDisplay(info.entry ?? '') });
+  if (info.state === 'waits')
+    return info.ahead === null
       ? t('playground.state.waitsForEntry', { time })
-      : count('playground.state.comesNext', one.ahead, { time });
-  if (one.state !== 'crashed') return t(`playground.state.${one.state}`);
-  const leftMs = one.sinceMs + one.sessionTimeoutMs - nowMs;
-  return leftMs > 0 ? t('playground.state.crashed', { time: span(leftMs) }) : t('playground.state.crashedEnds');
+      : count('playground.state.comesNext', info.ahead, { time });
+  if (info.state !== 'crashed') return t(`playground.state.${info.state}`);
+  const remainingMs = info.sinceMs + info.sessionTimeoutMs - nowMs;
+  return remainingMs > 0 ? t('playground.state.crashed', { time: span(remainingMs) }) : t('playground.state.crashedEnds');
 });
-const hex = (id: bigint): string => `0x${BigInt.asUintN(64, id).toString(16)}`;
-const session = computed(() => (client.value?.session == null ? null : hex(client.value.session)));
-const fence = computed(() => (client.value?.fence == null || recipe !== 'lock' ? null : hex(client.value.fence)));
+const formatHex = (id: bigint): string => `0x${BigInt.asUintN(64, id).toString(16)}`;
+const session = computed(() => (client.value?.session == null ? null : formatHex(client.value.session)));
+const fencingToken = computed(() => (client.value?.fence == null || recipe !== 'lock' ? null : formatHex(client.value.fence)));
 /**
  * The znode name without its protected-mode GUID prefix. Only the sequence number at the end determines the queue
  * order.
  */
 const nodeName = computed(() => {
   const path = client.value?.node;
-  return path == null ? null : visible(path.slice(path.lastIndexOf('/') + 1).replace(/^_c_[0-9a-f-]{36}-/, '…'));
+  return path == null ? null : escapeForDisplay(path.slice(path.lastIndexOf('/') + 1).replace(/^_c_[0-9a-f-]{36}-/, '…'));
 });
 
-async function run(work: (actions: ReturnType<typeof practice.actions>) => Promise<unknown>): Promise<void> {
+async function run(work: (actions: ReturnType<typeof playground.actions>) => Promise<unknown>): Promise<void> {
   busy.value = true;
   try {
-    await work(practice.actions(connectionId, who));
+    await work(playground.actions(connectionId, who));
   } catch (thrown) {
-    toasts.fail(t('playground.failed'), thrown);
+    toasts.showError(t('playground.failed'), thrown);
   } finally {
     busy.value = false;
   }
 }
-const putEntry = (): Promise<void> =>
+const enqueueEntry = (): Promise<void> =>
   run(async (actions) => {
-    const entry = t('playground.entry', { n: practice.nextEntry() });
+    const entry = t('playground.entry', { n: playground.nextEntryNumber() });
     await actions.put(path, entry);
-    put.value = client.value?.failure == null ? entry : null;
+    lastEnqueued.value = client.value?.failure == null ? entry : null;
   });
 </script>
 
@@ -88,16 +88,16 @@ const putEntry = (): Promise<void> =>
         session
       }}</span>
     </p>
-    <p class="state" role="status">{{ sentence }}</p>
-    <p v-if="nodeName || fence" class="facts">
+    <p class="state" role="status">{{ statusText }}</p>
+    <p v-if="nodeName || fencingToken" class="facts">
       <span v-if="client?.node" class="truncate"
         >{{ t('playground.node') }}
         <button type="button" class="link mono" @click="workbench.openNode(connectionId, client.node)">
           {{ nodeName }}
         </button></span
       >
-      <span v-if="fence"
-        >{{ t('playground.fence') }} <span class="mono selectable">{{ fence }}</span></span
+      <span v-if="fencingToken"
+        >{{ t('playground.fence') }} <span class="mono selectable">{{ fencingToken }}</span></span
       >
     </p>
     <ErrorNote v-if="client?.failure" compact :failure="client.failure" />
@@ -126,7 +126,7 @@ const putEntry = (): Promise<void> =>
             t('playground.crash')
           }}</Button>
         </template>
-        <Button v-if="recipe === 'queue'" size="small" :disabled="!canBegin || busy" @click="putEntry">{{
+        <Button v-if="recipe === 'queue'" size="small" :disabled="!canBegin || busy" @click="enqueueEntry">{{
           t('playground.put')
         }}</Button>
       </template>

@@ -4,38 +4,38 @@
  * the tree and the views above it show the effects.
  */
 import { computed, onMounted } from 'vue';
-import { readVisible, visible } from '../../../core/model/visible-text.ts';
+import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
-import { usePathProblem } from '../../../app/view/i18n/use-path-problem.ts';
+import { usePathValidator } from '../../../app/view/i18n/use-path-problem.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { CLIENTS, RECIPES, usePracticeStore } from './store.ts';
+import { CLIENTS, RECIPES, usePlaygroundStore } from './store.ts';
 import Select from '../../../app/view/components/base/Select.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import { useSeconds } from '../../../app/view/components/base/use-seconds.ts';
-import ClientCard from './ClientCard.vue';
-import { explanation, isAtIt } from './practice-words.ts';
+import { useCurrentTimeMs } from '../../../app/view/components/base/use-seconds.ts';
+import PlaygroundClientCard from './ClientCard.vue';
+import { getPlaygroundExplanationKey, isPlaygroundClientActive } from './practice-words.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
 const { duration } = useFormat();
-const practice = usePracticeStore();
-const problemOf = usePathProblem();
-const nowMs = useSeconds();
+const playground = usePlaygroundStore();
+const getPathProblem = usePathValidator();
+const nowMs = useCurrentTimeMs();
 
-const current = computed(() => practice.of(connectionId));
-const clients = computed(() => current.value.clients.filter(({ recipe }) => recipe === current.value.recipe));
-const recipe = computed({ get: () => current.value.recipe, set: (next) => practice.choose(connectionId, next) });
-const path = computed(() => current.value.paths[current.value.recipe]);
-const typed = computed({
-  get: () => visible(path.value),
-  set: (next) => practice.setPath(connectionId, readVisible(next.trim())),
+const playgroundState = computed(() => playground.of(connectionId));
+const clients = computed(() => playgroundState.value.clients.filter(({ recipe }) => recipe === playgroundState.value.recipe));
+const recipe = computed({ get: () => playgroundState.value.recipe, set: (next) => playground.selectRecipe(connectionId, next) });
+const path = computed(() => playgroundState.value.paths[playgroundState.value.recipe]);
+const pathInput = computed({
+  get: () => escapeForDisplay(path.value),
+  set: (next) => playground.setPath(connectionId, unescapeDisplayText(next.trim())),
 });
-const problem = computed(() => problemOf(path.value) ?? undefined);
+const problem = computed(() => getPathProblem(path.value) ?? undefined);
 const options = computed(() => RECIPES.map((value) => ({ value, label: t(`playground.recipe.${value}`) })));
-const said = computed(() => {
+const explanationText = computed(() => {
   const timeoutMs = clients.value.find(({ state }) => state === 'crashed')?.sessionTimeoutMs ?? 0;
   return t(
-    explanation(
+    getPlaygroundExplanationKey(
       recipe.value,
       clients.value.map(({ state }) => state),
     ),
@@ -43,7 +43,7 @@ const said = computed(() => {
   );
 });
 
-onMounted(() => void practice.load(connectionId).catch(() => undefined));
+onMounted(() => void playground.load(connectionId).catch(() => undefined));
 </script>
 
 <template>
@@ -51,16 +51,16 @@ onMounted(() => void practice.load(connectionId).catch(() => undefined));
     <div class="choice">
       <Select v-model="recipe" :label="t('playground.what')" :options="options" />
       <TextField
-        v-model="typed"
+        v-model="pathInput"
         mono
         :label="t('playground.path')"
         :hint="t('playground.pathHint')"
         :problem="problem"
-        :disabled="clients.some(isAtIt)"
+        :disabled="clients.some(isPlaygroundClientActive)"
       />
     </div>
     <div class="clients">
-      <ClientCard
+      <PlaygroundClientCard
         v-for="who in CLIENTS"
         :key="`${recipe} ${who}`"
         :connection-id="connectionId"
@@ -70,7 +70,7 @@ onMounted(() => void practice.load(connectionId).catch(() => undefined));
         :can-begin="problem === undefined"
         :now-ms="nowMs"
       />
-      <p class="said" aria-live="polite">{{ said }}</p>
+      <p class="said" aria-live="polite">{{ explanationText }}</p>
     </div>
   </section>
 </template>

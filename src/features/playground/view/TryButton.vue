@@ -3,29 +3,29 @@
 import { computed } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { usePracticeStore } from './store.ts';
+import { usePlaygroundStore } from './store.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import { mayPractise } from './may-practise.ts';
+import { canUsePlayground } from './may-practise.ts';
 
 const { connectionId, recipe } = defineProps<{ connectionId: string; recipe: 'lock' | 'service' }>();
 const { t } = useText();
 const connections = useConnectionsStore();
-const practice = usePracticeStore();
+const playground = usePlaygroundStore();
 const workbench = useWorkbenchStore();
 
-const isThere = computed(() => {
+const isAvailable = computed(() => {
   const connection = connections.byId.get(connectionId);
-  return connection !== undefined && mayPractise(connection);
+  return connection !== undefined && canUsePlayground(connection);
 });
 const label = computed(() => t(recipe === 'lock' ? 'playground.tryLock' : 'playground.tryService'));
 
-function show(): void {
-  practice.choose(connectionId, recipe);
+function openPlayground(): void {
+  playground.selectRecipe(connectionId, recipe);
   workbench.showPanel(connectionId, 'practice');
 }
 </script>
 
 <template>
-  <Button v-if="isThere" size="small" @click="show">{{ label }}</Button>
+  <Button v-if="isAvailable" size="small" @click="openPlayground">{{ label }}</Button>
 </template>

@@ -1,6 +1,6 @@
 /** Messages for the playground, where two clients try locks and other recipes on a local ensemble. */
 
-export const practice = {
+export const playgroundMessages = {
   label: 'Try locks, elections, queues, counters and services',
   what: 'What to try',
   path: 'Path',

@@ -2,5 +2,5 @@
 
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 
-export const mayPractise = ({ environment, readOnly, source }: ConnectionState): boolean =>
+export const canUsePlayground = ({ environment, readOnly, source }: ConnectionState): boolean =>
   environment === 'local' && !readOnly && source === undefined;

@@ -2,8 +2,8 @@
 
 import { registerCauses } from '../../../app/view/i18n/causes.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
-import { practice as en } from './en.ts';
-import { causes, practice as zhCn } from './zh-cn.ts';
+import { playgroundMessages as en } from './en.ts';
+import { causes, playgroundMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {

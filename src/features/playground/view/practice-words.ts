@@ -4,20 +4,20 @@
  */
 
 import type { MessageKey } from '../../../app/view/i18n/i18n.ts';
-import type { PracticeClient, PracticeRecipe } from './store.ts';
+import type { PlaygroundClientInfo, PlaygroundRecipe } from './store.ts';
 
 /** @param states The states of both clients, in any order. A client that has not started may be omitted. */
-export function explanation(recipe: PracticeRecipe, states: readonly PracticeClient['state'][]): MessageKey {
+export function getPlaygroundExplanationKey(recipe: PlaygroundRecipe, states: readonly PlaygroundClientInfo['state'][]): MessageKey {
   if (recipe === 'counter') return 'playground.explain.counter';
-  const some = (...wanted: PracticeClient['state'][]): boolean => states.some((state) => wanted.includes(state));
-  if (some('crashed')) return `playground.explain.${recipe}.crashed`;
+  const anyClientIs = (...candidates: PlaygroundClientInfo['state'][]): boolean => states.some((state) => candidates.includes(state));
+  if (anyClientIs('crashed')) return `playground.explain.${recipe}.crashed`;
   if (recipe !== 'service') {
-    if (some('over') && some('has')) return `playground.explain.${recipe}.tookOver`;
-    if (some('waits')) return `playground.explain.${recipe}.waits`;
+    if (anyClientIs('over') && anyClientIs('has')) return `playground.explain.${recipe}.tookOver`;
+    if (anyClientIs('waits')) return `playground.explain.${recipe}.waits`;
   }
-  return some('has', 'unsure') ? `playground.explain.${recipe}.alone` : `playground.explain.${recipe}.idle`;
+  return anyClientIs('has', 'unsure') ? `playground.explain.${recipe}.alone` : `playground.explain.${recipe}.idle`;
 }
 
 /** Whether a client is taking part in a recipe. The path cannot be changed while any client is active. */
-export const isAtIt = ({ state }: PracticeClient): boolean =>
+export const isPlaygroundClientActive = ({ state }: PlaygroundClientInfo): boolean =>
   state !== 'idle' && state !== 'over' && state !== 'deleted';

@@ -4,7 +4,7 @@ import { FlaskConical } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { registerView } from '../../../app/view/base/views.ts';
 import { recipeToolsSlot } from '../../coordination/view/extensions.ts';
-import { mayPractise } from './may-practise.ts';
+import { canUsePlayground } from './may-practise.ts';
 import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
@@ -21,6 +21,6 @@ registerView('practice', {
   order: 170,
   icon: FlaskConical,
   place: 'panel',
-  when: mayPractise,
+  isAvailable: canUsePlayground,
   component: defineAsyncComponent(() => import('./PracticePanel.vue')),
 });

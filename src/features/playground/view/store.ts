@@ -1,20 +1,20 @@
 /** Holds the playground state of each connection: the selected recipe, its path, and the states of the two clients. */
 
 import { defineStore } from 'pinia';
-import { PRACTICE_RECIPES, type PracticeClient, type PracticeRecipe, type PracticeWho } from '../contract.ts';
-import { backend } from '../../../app/view/stores/backend.ts';
+import { PLAYGROUND_RECIPES, type PlaygroundClientInfo, type PlaygroundRecipe, type PlaygroundClientId } from '../contract.ts';
+import { getBackend } from '../../../app/view/stores/backend.ts';
 import { useConnectionState } from '../../../app/view/stores/connection-state.ts';
 
-export { PRACTICE_CLIENTS as CLIENTS, PRACTICE_RECIPES as RECIPES } from '../contract.ts';
-export type { PracticeClient, PracticeRecipe, PracticeWho } from '../contract.ts';
+export { PLAYGROUND_CLIENT_IDS as CLIENTS, PLAYGROUND_RECIPES as RECIPES } from '../contract.ts';
+export type { PlaygroundClientInfo, PlaygroundRecipe, PlaygroundClientId } from '../contract.ts';
 
 /**
  * A recipe that a client joins and later leaves. The counter is excluded because an increment is a single operation.
  */
-export type LastingRecipe = Exclude<PracticeRecipe, 'counter'>;
+export type LongRunningPlaygroundRecipe = Exclude<PlaygroundRecipe, 'counter'>;
 
 /** These paths are below the well-known paths that the Locks and Services views scan by default. */
-const PATHS: Readonly<Record<PracticeRecipe, string>> = {
+const DEFAULT_PATHS: Readonly<Record<PlaygroundRecipe, string>> = {
   lock: '/locks/try',
   election: '/election/try',
   queue: '/queue/try',
@@ -22,18 +22,18 @@ const PATHS: Readonly<Record<PracticeRecipe, string>> = {
   service: '/services/try',
 };
 
-export interface Practice {
-  readonly recipe: PracticeRecipe;
-  readonly paths: Readonly<Record<PracticeRecipe, string>>;
-  readonly clients: readonly PracticeClient[];
+export interface PlaygroundState {
+  readonly recipe: PlaygroundRecipe;
+  readonly paths: Readonly<Record<PlaygroundRecipe, string>>;
+  readonly clients: readonly PlaygroundClientInfo[];
 }
 
-const BEGINNING: Practice = { recipe: PRACTICE_RECIPES[0], paths: PATHS, clients: [] };
+const INITIAL_STATE: PlaygroundState = { recipe: PLAYGROUND_RECIPES[0], paths: DEFAULT_PATHS, clients: [] };
 
-export const usePracticeStore = defineStore('practice', () => {
-  const { of, put } = useConnectionState(BEGINNING);
+export const usePlaygroundStore = defineStore('practice', () => {
+  const { of, put: update } = useConnectionState(INITIAL_STATE);
 
-  backend().on('playground.changed', ({ connectionId, clients }) => put(connectionId, { clients }));
+  getBackend().on('playground.changed', ({ connectionId, clients }) => update(connectionId, { clients }));
 
   /**
    * Loads the clients that are already running, which another window may have started.
@@ -41,27 +41,27 @@ export const usePracticeStore = defineStore('practice', () => {
    * @throws ApiError
    */
   const load = async (connectionId: string): Promise<void> =>
-    put(connectionId, { clients: await backend().call('playground.list', { connectionId }) });
+    update(connectionId, { clients: await getBackend().call('playground.list', { connectionId }) });
 
-  const choose = (connectionId: string, recipe: PracticeRecipe): void => put(connectionId, { recipe });
+  const selectRecipe = (connectionId: string, recipe: PlaygroundRecipe): void => update(connectionId, { recipe });
   function setPath(connectionId: string, path: string): void {
     const { recipe, paths } = of(connectionId);
-    put(connectionId, { paths: { ...paths, [recipe]: path } });
+    update(connectionId, { paths: { ...paths, [recipe]: path } });
   }
 
-  let entries = 0;
+  let entryCount = 0;
   /** Returns a new number, so that the queue entries have distinct texts. */
-  const nextEntry = (): number => ++entries;
+  const nextEntryNumber = (): number => ++entryCount;
 
   /** Returns the actions of one client. Each action can throw ApiError. */
-  const actions = (connectionId: string, who: PracticeWho) => ({
-    begin: (recipe: LastingRecipe, path: string, name: string) =>
-      backend().call('playground.begin', { connectionId, who, recipe, path, name }),
-    end: (recipe: LastingRecipe) => backend().call('playground.end', { connectionId, who, recipe }),
-    crash: (recipe: LastingRecipe) => backend().call('playground.crash', { connectionId, who, recipe }),
-    put: (path: string, text: string) => backend().call('playground.put', { connectionId, who, path, text }),
-    count: (path: string) => backend().call('playground.count', { connectionId, who, path }),
+  const actions = (connectionId: string, clientId: PlaygroundClientId) => ({
+    begin: (recipe: LongRunningPlaygroundRecipe, path: string, name: string) =>
+      getBackend().call('playground.begin', { connectionId, who: clientId, recipe, path, name }),
+    end: (recipe: LongRunningPlaygroundRecipe) => getBackend().call('playground.end', { connectionId, who: clientId, recipe }),
+    crash: (recipe: LongRunningPlaygroundRecipe) => getBackend().call('playground.crash', { connectionId, who: clientId, recipe }),
+    put: (path: string, text: string) => getBackend().call('playground.put', { connectionId, who: clientId, path, text }),
+    count: (path: string) => getBackend().call('playground.count', { connectionId, who: clientId, path }),
   });
 
-  return { of, load, choose, setPath, nextEntry, actions };
+  return { of, load, selectRecipe, setPath, nextEntryNumber, actions };
 });

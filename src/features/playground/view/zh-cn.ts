@@ -1,9 +1,9 @@
 /** Messages for the playground, where two clients try locks and other recipes on a local ensemble. */
 
-import type { practice as en } from './en.ts';
-import type { Causes, Same } from '../../../app/view/i18n/same.ts';
+import type { playgroundMessages as en } from './en.ts';
+import type { ErrorCauseTranslations, TranslationOf } from '../../../app/view/i18n/same.ts';
 
-export const practice: Same<typeof en> = {
+export const playgroundMessages: TranslationOf<typeof en> = {
   label: '试用锁、选举、队列、计数器和服务',
   what: '试用内容',
   path: '路径',
@@ -82,7 +82,7 @@ export const practice: Same<typeof en> = {
   },
 };
 
-export const causes: Causes = {
+export const causes: ErrorCauseTranslations = {
   '{n} clients take part: let one of them end': '已有 {n} 个客户端参与：请先结束一个',
   'locks and their like are tried on local ensembles alone': '锁等协调功能只能在本地集群上试用',
   'a service has a name below a path': '服务需要在某个路径下有名称',

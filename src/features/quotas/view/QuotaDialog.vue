@@ -5,8 +5,8 @@
  */
 import { computed, reactive, ref, watch } from 'vue';
 import type { QuotaLimits } from '../contract.ts';
-import { COUNTS, readAmount, SIZES } from '../../../core/filter/amounts.ts';
-import { isTyped, visible } from '../../../core/model/visible-text.ts';
+import { COUNT_UNITS, parseAmountWithUnit, SIZE_UNITS } from '../../../core/filter/amounts.ts';
+import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { nodeName } from '../../../core/model/zpath.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -21,11 +21,11 @@ import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
 import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
-const FIELDS = { count: 'count', countHardLimit: 'count', bytes: 'bytes', byteHardLimit: 'bytes' } as const;
-type Key = keyof QuotaLimits;
-const KEYS = Object.keys(FIELDS) as Key[];
-const each = <T,>(of: (key: Key) => T): Record<Key, T> =>
-  Object.fromEntries(KEYS.map((key) => [key, of(key)])) as Record<Key, T>;
+const MEASURE_BY_LIMIT = { count: 'count', countHardLimit: 'count', bytes: 'bytes', byteHardLimit: 'bytes' } as const;
+type LimitKey = keyof QuotaLimits;
+const LIMIT_KEYS = Object.keys(MEASURE_BY_LIMIT) as LimitKey[];
+const mapLimits = <T,>(getValue: (key: LimitKey) => T): Record<LimitKey, T> =>
+  Object.fromEntries(LIMIT_KEYS.map((key) => [key, getValue(key)])) as Record<LimitKey, T>;
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const emit = defineEmits<{ close: [] }>();
@@ -39,51 +39,51 @@ const access = useNodeAccess(
 );
 const { state, reachable, write, countNodes } = useQuotas(connectionId, () => path);
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
-const typed = reactive(each(() => ''));
-const name = ref<string>('');
+const inputs = reactive(mapLimits(() => ''));
+const typedName = ref<string>('');
 const { busy, failure, attempt } = useAttempt();
 
-const own = computed(() => state.quotas?.find((quota) => quota.path === path));
-const other = computed(() => (own.value === undefined ? state.quotas?.[0] : undefined));
+const ownQuota = computed(() => state.quotas?.find((quota) => quota.path === path));
+const conflictingQuota = computed(() => (ownQuota.value === undefined ? state.quotas?.[0] : undefined));
 watch(
-  () => own.value?.mzxid,
+  () => ownQuota.value?.mzxid,
   () =>
     Object.assign(
-      typed,
-      each((key) => String(own.value?.limits[key] ?? '')),
+      inputs,
+      mapLimits((key) => String(ownQuota.value?.limits[key] ?? '')),
     ),
 );
 
-const nodes = ref<number | null>(null);
+const nodeCount = ref<number | null>(null);
 watch(
   () => state.quotas?.length === 0,
-  async (isNew) => (nodes.value = isNew ? await countNodes() : null),
+  async (isNew) => (nodeCount.value = isNew ? await countNodes() : null),
 );
-const used = computed(() => own.value?.used ?? { count: nodes.value, bytes: null });
+const used = computed(() => ownQuota.value?.used ?? { count: nodeCount.value, bytes: null });
 
 /** The parsed limits. An empty field gives null, and invalid input gives NaN. */
 const limits = computed(() =>
-  each((key) => {
-    if (typed[key].trim() === '') return null;
-    const amount = Math.round(readAmount(typed[key], FIELDS[key] === 'bytes' ? SIZES : COUNTS) ?? NaN);
+  mapLimits((key) => {
+    if (inputs[key].trim() === '') return null;
+    const amount = Math.round(parseAmountWithUnit(inputs[key], MEASURE_BY_LIMIT[key] === 'bytes' ? SIZE_UNITS : COUNT_UNITS) ?? NaN);
     return Number.isSafeInteger(amount) && amount >= 0 ? amount : NaN;
   }),
 );
-const allowed = computed(
-  () => access.value.canWrite && !busy.value && (!access.value.production || isTyped(name.value, nodeName(path))),
+const canEdit = computed(
+  () => access.value.canWrite && !busy.value && (!access.value.production || matchesTypedConfirmation(typedName.value, nodeName(path))),
 );
-const may = computed(
+const canSave = computed(
   () =>
-    allowed.value &&
-    !KEYS.some((key) => Number.isNaN(limits.value[key])) &&
-    KEYS.some((key) => limits.value[key] !== (own.value?.limits[key] ?? null)),
+    canEdit.value &&
+    !LIMIT_KEYS.some((key) => Number.isNaN(limits.value[key])) &&
+    LIMIT_KEYS.some((key) => limits.value[key] !== (ownQuota.value?.limits[key] ?? null)),
 );
 
 async function save(next: QuotaLimits): Promise<void> {
   await attempt(async () => {
-    await write(next, own.value);
-    toasts.say(
-      t(KEYS.every((key) => next[key] === null) ? 'quotas.removed' : 'quotas.saved', { path }),
+    await write(next, ownQuota.value);
+    toasts.show(
+      t(LIMIT_KEYS.every((key) => next[key] === null) ? 'quotas.removed' : 'quotas.saved', { path }),
       'success',
       undefined,
       connectionId,
@@ -97,45 +97,45 @@ async function save(next: QuotaLimits): Promise<void> {
   <Dialog v-model:open="open" :width="520" :title="t('quotas.title', { path })" :description="t('quotas.text')">
     <p v-if="!reachable">{{ t('quotas.chroot') }}</p>
     <ErrorNote v-else-if="state.failure" :failure="state.failure" :title="t('quotas.notRead')" />
-    <ul v-else-if="other">
+    <ul v-else-if="conflictingQuota">
       <FindingRow
         tone="note"
-        :title="t('quotas.other', { path: other.path })"
+        :title="t('quotas.other', { path: conflictingQuota.path })"
         :text="t('quotas.otherText')"
         :repair="t('quotas.show')"
-        @repair="dialogs.open({ kind: 'quota', connectionId, path: other.path })"
+        @repair="dialogs.open({ kind: 'quota', connectionId, path: conflictingQuota.path })"
       />
     </ul>
-    <div v-else class="form" @keydown.enter="may && save(limits)">
+    <div v-else class="form" @keydown.enter="canSave && save(limits)">
       <p v-if="used.count !== null" class="wide">
-        {{ count(own ? 'quotas.used' : 'quotas.usedNodes', used.count, { size: bytes(used.bytes ?? 0) }) }}
+        {{ count(ownQuota ? 'quotas.used' : 'quotas.usedNodes', used.count, { size: bytes(used.bytes ?? 0) }) }}
       </p>
       <TextField
-        v-for="key in KEYS"
+        v-for="key in LIMIT_KEYS"
         :key="key"
-        v-model="typed[key]"
+        v-model="inputs[key]"
         :label="t(`quotas.limits.${key}`)"
         :placeholder="t('quotas.noLimit')"
         :disabled="access.readOnly"
-        :problem="Number.isNaN(limits[key]) ? t(`quotas.bad.${FIELDS[key]}`) : undefined"
-        :hint="(limits[key] ?? Infinity) < (used[FIELDS[key]] ?? 0) ? t('quotas.exceeded') : undefined"
+        :problem="Number.isNaN(limits[key]) ? t(`quotas.bad.${MEASURE_BY_LIMIT[key]}`) : undefined"
+        :hint="(limits[key] ?? Infinity) < (used[MEASURE_BY_LIMIT[key]] ?? 0) ? t('quotas.exceeded') : undefined"
       />
       <p class="wide muted">{{ access.whyReadOnly || t('quotas.effect') }}</p>
       <div v-if="access.production && !access.readOnly" class="wide">
         <TextField
-          v-model="name"
+          v-model="typedName"
           mono
-          :label="t('common.typeName', { name: visible(nodeName(path)), connection: access.connectionName })"
+          :label="t('common.typeName', { name: escapeForDisplay(nodeName(path)), connection: access.connectionName })"
         />
       </div>
       <ErrorNote v-if="failure" class="wide" :failure="failure" :title="t('quotas.failed')" />
     </div>
     <template #footer>
-      <Button v-if="own" class="remove" :disabled="!allowed" @click="save(each(() => null))">{{
+      <Button v-if="ownQuota" class="remove" :disabled="!canEdit" @click="save(mapLimits(() => null))">{{
         t('quotas.remove')
       }}</Button>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="!may" :busy="busy" @click="save(limits)">{{ t('common.save') }}</Button>
+      <Button variant="primary" :disabled="!canSave" :busy="busy" @click="save(limits)">{{ t('common.save') }}</Button>
     </template>
   </Dialog>
 </template>

@@ -6,17 +6,17 @@
 import { computed } from 'vue';
 import type { Quota } from '../contract.ts';
 import { mayHaveQuota } from '../../../core/model/quota-nodes.ts';
-import { visible } from '../../../core/model/visible-text.ts';
-import { isWithin } from '../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { isInSubtree } from '../../../core/model/zpath.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import { useQuotas } from './store.ts';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
-import ShareBar from '../../../app/view/components/patterns/ShareBar.vue';
-import type { Column } from '../../../app/view/components/patterns/table-rows.ts';
-import { QUOTA_MEASURES, useOf, type QuotaMeasure } from './quota-use.ts';
+import ProportionBar from '../../../app/view/components/patterns/ShareBar.vue';
+import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
+import { QUOTA_MEASURES, getQuotaUsage, type QuotaMeasure } from './quota-use.ts';
 
 const { connectionId, path, selected } = defineProps<{ connectionId: string; path: string; selected: string | null }>();
 const { t } = useText();
@@ -24,22 +24,22 @@ const { bytes, number } = useFormat();
 const dialogs = useDialogsStore();
 const { state, reachable } = useQuotas(connectionId, () => '/');
 const rows = computed(
-  () => state.quotas?.filter((quota) => isWithin(quota.path, path) || isWithin(path, quota.path)) ?? [],
+  () => state.quotas?.filter((quota) => isInSubtree(quota.path, path) || isInSubtree(path, quota.path)) ?? [],
 );
-const subject = computed(() => (selected !== null && isWithin(selected, path) ? selected : path));
-const columns = computed<Column<Quota>[]>(() => [
+const editPath = computed(() => (selected !== null && isInSubtree(selected, path) ? selected : path));
+const columns = computed<TableColumn<Quota>[]>(() => [
   {
     key: 'path',
     label: t('common.path'),
     width: 'minmax(110px, 1fr)',
     mono: true,
-    text: (quota) => visible(quota.path),
+    text: (quota) => escapeForDisplay(quota.path),
   },
   ...QUOTA_MEASURES.map((key) => ({ key, label: t(`quotas.${key}`), width: 'minmax(0, 240px)', numeric: true })),
 ]);
 
-function useInWords(quota: Quota, measure: QuotaMeasure): string {
-  const { used, limit, hard } = useOf(quota, measure);
+function formatUsage(quota: Quota, measure: QuotaMeasure): string {
+  const { used, limit, hard } = getQuotaUsage(quota, measure);
   const format = (amount: number | null): string =>
     amount === null ? t('common.unknown') : (measure === 'bytes' ? bytes : number)(amount);
   return limit === null
@@ -54,8 +54,8 @@ const edit = (at: string | null): void => void (at !== null && dialogs.open({ ki
   <div v-if="reachable">
     <div class="head">
       <h3 class="part-title">{{ t('quotas.all') }}</h3>
-      <button v-if="mayHaveQuota(subject)" type="button" class="link truncate" @click="edit(subject)">
-        {{ t('quotas.edit', { path: subject }) }}
+      <button v-if="mayHaveQuota(editPath)" type="button" class="link truncate" @click="edit(editPath)">
+        {{ t('quotas.edit', { path: editPath }) }}
       </button>
     </div>
     <ErrorNote v-if="state.failure" compact :failure="state.failure" :title="t('quotas.notRead')" />
@@ -69,8 +69,8 @@ const edit = (at: string | null): void => void (at !== null && dialogs.open({ ki
       @update:selected="edit"
     >
       <template v-for="measure in QUOTA_MEASURES" :key="measure" #[measure]="{ row }">
-        {{ useInWords(row, measure) }}
-        <ShareBar v-if="useOf(row, measure).limit !== null" v-bind="useOf(row, measure).bar" />
+        {{ formatUsage(row, measure) }}
+        <ProportionBar v-if="getQuotaUsage(row, measure).limit !== null" v-bind="getQuotaUsage(row, measure).bar" />
       </template>
     </DataTable>
     <p v-else-if="state.quotas">{{ t('quotas.none') }}</p>

@@ -4,14 +4,14 @@ import type { Quota } from '../contract.ts';
 
 export const QUOTA_MEASURES = ['count', 'bytes'] as const;
 export type QuotaMeasure = (typeof QUOTA_MEASURES)[number];
-export const HARD_LIMITS = { count: 'countHardLimit', bytes: 'byteHardLimit' } as const;
+export const QUOTA_HARD_LIMIT_KEYS = { count: 'countHardLimit', bytes: 'byteHardLimit' } as const;
 
 /**
  * Returns the usage and the effective limit. Servers ignore the soft limit if a hard limit is set
  * (ZooKeeperServer.checkQuota).
  */
-export function useOf({ limits, used }: Quota, measure: QuotaMeasure) {
-  const hard = limits[HARD_LIMITS[measure]];
+export function getQuotaUsage({ limits, used }: Quota, measure: QuotaMeasure) {
+  const hard = limits[QUOTA_HARD_LIMIT_KEYS[measure]];
   const limit = hard ?? limits[measure];
   const share = limit === null ? 0 : (used[measure] ?? 0) / limit;
   return {

@@ -5,7 +5,7 @@ import { defineAsyncComponent } from 'vue';
 import { withProps } from '../../../app/view/base/bound-component.ts';
 import { registerNodeCommand } from '../../../app/view/base/commands.ts';
 import { registerDialog, useDialogsStore } from '../../../app/view/stores/dialogs.ts';
-import { mayHaveQuota, quotaSubject } from '../../../core/model/quota-nodes.ts';
+import { mayHaveQuota, resolveQuotaTargetPath } from '../../../core/model/quota-nodes.ts';
 import './messages.ts';
 
 declare module '../../../app/view/base/commands.ts' {
@@ -30,6 +30,6 @@ registerNodeCommand('editQuota', {
   menu: 'node:subtree',
   order: 70,
   live: true,
-  when: ({ path }) => path !== null && mayHaveQuota(quotaSubject(path)),
-  run: ({ connectionId, path }) => useDialogsStore().open({ kind: 'quota', connectionId, path: quotaSubject(path) }),
+  when: ({ path }) => path !== null && mayHaveQuota(resolveQuotaTargetPath(path)),
+  run: ({ connectionId, path }) => useDialogsStore().open({ kind: 'quota', connectionId, path: resolveQuotaTargetPath(path) }),
 });

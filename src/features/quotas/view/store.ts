@@ -3,32 +3,32 @@
 import { ref, shallowReactive, watch } from 'vue';
 import type { Quota, QuotaLimits } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { backend, failureOf } from '../../../app/view/stores/backend.ts';
-import { abilitiesOf, useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { getBackend, toUiFailure } from '../../../app/view/stores/backend.ts';
+import { getSourceCapabilities, useConnectionsStore } from '../../../app/view/stores/connections.ts';
 
 /** Incremented after each quota write from this window, so that all components that show quotas reload them. */
-const writes = ref(0);
+const writeCount = ref(0);
 
 export function useQuotas(connectionId: string, path: () => string) {
   const connection = useConnectionsStore().byId.get(connectionId);
   /** Quotas are not available for an opened file, and are not visible inside a chroot. */
-  const reachable = abilitiesOf(connection).servers && (connection?.chroot.length ?? 0) <= 1;
+  const reachable = getSourceCapabilities(connection).servers && (connection?.chroot.length ?? 0) <= 1;
   const state = shallowReactive<{ quotas: readonly Quota[] | null; more: boolean; failure: Failure | null }>({
     quotas: null,
     more: false,
     failure: null,
   });
-  let readings = 0;
+  let latestRequestId = 0;
 
   async function read(): Promise<void> {
     if (!reachable) return;
-    const mine = ++readings;
-    const answer = await backend()
+    const requestId = ++latestRequestId;
+    const result = await getBackend()
       .call('quotas.list', { connectionId, path: path() })
-      .catch((thrown: unknown) => ({ failure: failureOf(thrown) }));
-    if (mine === readings) Object.assign(state, { failure: null }, answer);
+      .catch((thrown: unknown) => ({ failure: toUiFailure(thrown) }));
+    if (requestId === latestRequestId) Object.assign(state, { failure: null }, result);
   }
-  watch([path, writes], read, { immediate: true });
+  watch([path, writeCount], read, { immediate: true });
 
   /**
    * Writes the limits.
@@ -36,17 +36,17 @@ export function useQuotas(connectionId: string, path: () => string) {
    * @param displayedQuota The quota that the user saw. It is used to detect a concurrent change.
    * @throws ApiError
    */
-  async function write(limits: QuotaLimits, shown: Quota | undefined): Promise<void> {
-    await backend()
-      .call('quotas.write', { connectionId, path: path(), limits, shown: shown?.mzxid ?? null })
-      .finally(() => writes.value++);
+  async function write(limits: QuotaLimits, displayedQuota: Quota | undefined): Promise<void> {
+    await getBackend()
+      .call('quotas.write', { connectionId, path: path(), limits, shown: displayedQuota?.mzxid ?? null })
+      .finally(() => writeCount.value++);
   }
   /**
    * Counts the znodes in the subtree, for a path that has no quota statistics yet. Returns null if the count is not
    * available.
    */
   const countNodes = (): Promise<number | null> =>
-    backend()
+    getBackend()
       .call('tree.countNodes', { connectionId, path: path() })
       .then(
         ({ nodes }) => nodes,

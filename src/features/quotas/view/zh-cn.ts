@@ -1,9 +1,9 @@
 /** The quota dialog and the quota summary of a znode. */
 
-import type { Same } from '../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../app/view/i18n/same.ts';
 import type * as en from './en.ts';
 
-export const quota: Same<typeof en.quota> = {
+export const quota: TranslationOf<typeof en.quota> = {
   all: '配额',
   none: '此处没有配额。选中一个子树即可为其设置。',
   more: '配额过多，未全部读取：可在节点菜单中查看其配额。',

@@ -1,22 +1,22 @@
-/** `find` and `du`: what was asked for, and how it is written. */
+/** Defines the command-line syntax of `zooscope find` and `zooscope du` and the result of parsing it. */
 
 import { InvalidArgumentError, type Command } from 'commander';
-import { WORDS } from '../../../core/filter/filter.ts';
-import { FIND_OPTIONS, joinFilter } from '../../../core/filter/find-options.ts';
-import { namesConnection } from '../../../app/cli/access/access-options.ts';
-import { readPath, readRate, SAVED } from '../../../app/cli/arguments.ts';
-import type { Environment } from '../../../app/cli/access/passwords.ts';
-import { lookTextOf, sharedOptions, type LookText } from '../../../app/cli/one-ensemble-options.ts';
+import { FILTER_KEYWORD_EXAMPLES } from '../../../core/filter/filter.ts';
+import { FIND_COMMAND_OPTIONS, joinFilterArguments } from '../../../core/filter/find-options.ts';
+import { hasConnectionOption } from '../../../app/cli/access/access-options.ts';
+import { parsePathArgument, parseRateArgument, SAVED } from '../../../app/cli/arguments.ts';
+import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
+import { lookTextOf, createEnsembleTargetOptions, type EnsembleTargetArguments } from '../../../app/cli/one-ensemble-options.ts';
 
-export const SEARCH_VERBS = ['find', 'du'] as const;
+export const SEARCH_COMMAND_NAMES = ['find', 'du'] as const;
 
-/** `filters`: in the filter's own words, all of which must hold. */
+/** The arguments of `find`. `filters` holds expressions in the filter language, and a znode must match all of them. */
 export interface FindTask {
   readonly verb: 'find';
   readonly filters: readonly string[];
   readonly limit: number;
 }
-export interface DuTask {
+export interface DiskUsageTask {
   readonly verb: 'du';
   readonly depth: number;
   readonly top: number;
@@ -26,46 +26,50 @@ export interface DuTask {
 
 export interface SearchCommand {
   readonly kind: 'search';
-  readonly task: FindTask | DuTask;
-  readonly at: LookText;
-  /** An export in the place of the ensemble. */
+  readonly task: FindTask | DiskUsageTask;
+  readonly at: EnsembleTargetArguments;
+  /** An export file to search instead of a live ensemble. */
   readonly file: { readonly name: string; readonly edited: boolean } | null;
   readonly path: string;
-  /** Nodes a second at most. */
+  /** The maximum number of znodes to read per second. */
   readonly rate: number | null;
   readonly quiet: boolean;
 }
 
-const MORE =
+const HELP_FOOTER =
   '\nNothing is changed. Exit codes: 0 gone through, 1 not reached or not all readable, 2 wrong use, 130 interrupted. More in docs/search.md.\n';
-const TOP_MAX = 1_000;
+const MAX_TOP = 1_000;
 
-const wholeNumber =
-  (least: number, most = Number.MAX_SAFE_INTEGER) =>
+const createIntegerParser =
+  (min: number, max = Number.MAX_SAFE_INTEGER) =>
   (text: string): number => {
-    if (/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most) return Number(text);
+    if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
     throw new InvalidArgumentError(
-      `It must be a whole number from ${least}${most === Number.MAX_SAFE_INTEGER ? ' on' : ` to ${most}`}.`,
+      `It must be a whole number from ${min}${max === Number.MAX_SAFE_INTEGER ? ' on' : ` to ${max}`}.`,
     );
   };
 
-/** Adds them to a program. @param argv a saved connection or a file in it stands for the connect string */
+/**
+ * Registers the `find` and `du` commands with the commander program.
+ *
+ * @param argv The command-line arguments. If they name a saved connection or a file, no connect string is expected.
+ */
 export function addSearchCommands(
   program: Command,
-  choose: (command: SearchCommand) => void,
+  onParsed: (command: SearchCommand) => void,
   argv: readonly string[],
-  env: Environment,
+  env: EnvironmentVariables,
 ): void {
-  const named = namesConnection(argv) || argv.some((word) => /^--file(?:=|$)/.test(word));
-  const finish: FinishCommand = (command, taskOf) => {
+  const hasNamedSource = hasConnectionOption(argv) || argv.some((argument) => /^--file(?:=|$)/.test(argument));
+  const finish: FinishCommand = (command, createTask) => {
     command
       .allowExcessArguments(false)
-      .addHelpText('after', MORE)
+      .addHelpText('after', HELP_FOOTER)
       .option('--file <export>', 'go through an export; it stands in place of <connect>')
       .option('--edited', 'the export was changed on purpose')
-      .option('--rate <nodes>', 'nodes a second at most', readRate)
+      .option('--rate <nodes>', 'nodes a second at most', parseRateArgument)
       .option('-q, --quiet', 'say nothing of cost and progress');
-    for (const option of sharedOptions()) command.addOption(option);
+    for (const option of createEnsembleTargetOptions()) command.addOption(option);
     command.action(() => {
       const {
         file,
@@ -73,15 +77,15 @@ export function addSearchCommands(
         rate = null,
         quiet = false,
       } = command.opts<{ file?: string; edited?: boolean; rate?: number; quiet?: boolean }>();
-      const [connect = '', path = '/', ...words] = named ? [SAVED, ...command.args] : command.args;
+      const [connect = '', path = '/', ...words] = hasNamedSource ? [SAVED, ...command.args] : command.args;
       try {
         const at = lookTextOf(connect, command.opts(), env);
-        choose({
+        onParsed({
           kind: 'search',
-          task: taskOf(words),
+          task: createTask(words),
           at,
           file: file === undefined ? null : { name: file, edited },
-          path: readPath(path),
+          path: parsePathArgument(path),
           rate,
           quiet,
         });
@@ -91,43 +95,43 @@ export function addSearchCommands(
       }
     });
   };
-  const where = named ? '[path]' : '<connect> [path]';
-  addFind(program, where, finish);
-  addDu(program, where, finish);
+  const positionals = hasNamedSource ? '[path]' : '<connect> [path]';
+  addFindCommand(program, positionals, finish);
+  addDuCommand(program, positionals, finish);
 }
 
 /** Adds the options and the action that `find` and `du` share. */
-type FinishCommand = (command: Command, taskOf: (words: readonly string[]) => SearchCommand['task']) => void;
+type FinishCommand = (command: Command, createTask: (words: readonly string[]) => SearchCommand['task']) => void;
 
-function addFind(program: Command, where: string, finish: FinishCommand): void {
+function addFindCommand(program: Command, positionals: string, finish: FinishCommand): void {
   const filters: string[] = [];
   const find = program
-    .command(`find ${where} [filter...]`)
+    .command(`find ${positionals} [filter...]`)
     .description('print the path of each node that fits: by name, value, size, age, owner, ACL')
     .addHelpText(
       'after',
-      `\nA filter is one argument, such as 'name *.json value db-7 not kind ephemeral' (docs/filter.md):\n  ${Object.values(WORDS).join('\n  ')}`,
+      `\nA filter is one argument, such as 'name *.json value db-7 not kind ephemeral' (docs/filter.md):\n  ${Object.values(FILTER_KEYWORD_EXAMPLES).join('\n  ')}`,
     );
-  for (const [flags, help, words] of FIND_OPTIONS)
+  for (const [flags, help, words] of FIND_COMMAND_OPTIONS)
     find.option(flags, help, (text: string) => filters.push(words(text)));
-  find.option('--limit <hits>', 'stop after so many', wholeNumber(1));
+  find.option('--limit <hits>', 'stop after so many', createIntegerParser(1));
   finish(find, (words) => ({
     verb: 'find',
-    filters: [...filters, joinFilter(words)],
+    filters: [...filters, joinFilterArguments(words)],
     limit: find.opts<{ limit?: number }>().limit ?? Infinity,
   }));
 }
 
-function addDu(program: Command, where: string, finish: FinishCommand): void {
+function addDuCommand(program: Command, positionals: string, finish: FinishCommand): void {
   const du = program
-    .command(`du ${where}`)
+    .command(`du ${positionals}`)
     .description('tell what fills the tree: the largest subtrees, and what is near jute.maxbuffer')
-    .option('--depth <levels>', 'list subtrees down to so many levels below the path', wholeNumber(0), 1)
-    .option('--top <count>', 'list so many of the largest', wholeNumber(1, TOP_MAX), 30);
+    .option('--depth <levels>', 'list subtrees down to so many levels below the path', createIntegerParser(0), 1)
+    .option('--top <count>', 'list so many of the largest', createIntegerParser(1, MAX_TOP), 30);
   du.addOption(du.createOption('--by <what>', 'what counts as large').choices(['bytes', 'nodes']).default('bytes'));
   du.option('--sample', 'estimate from a few thousand nodes');
   finish(du, () => {
-    const { depth, top, by, sample = false } = du.opts<Omit<DuTask, 'sample'> & { sample?: true }>();
+    const { depth, top, by, sample = false } = du.opts<Omit<DiskUsageTask, 'sample'> & { sample?: true }>();
     return { verb: 'du', depth, top, by, sample };
   });
 }

@@ -1,66 +1,69 @@
-/** `find` or `du`, to its end. Must hold: standard output has nothing but results; a reader that leaves ends the walk. */
+/**
+ * Runs `zooscope find` or `zooscope du`. Standard output carries only results. The scan stops when the reader closes
+ * standard output.
+ */
 
 import { onCancel } from '../../../core/base/signal.ts';
-import { isThere } from '../../../core/client/presence.ts';
-import { noCounts, type WalkCounts } from '../../../app/contract/scan.ts';
-import type { Filter } from '../../../core/filter/filter.ts';
-import { rootOf } from '../../../core/filter/matcher.ts';
-import { widerFilter } from '../../../core/filter/offers.ts';
-import { CancelledError, isAnswer, UsageError, ZooError } from '../../../core/model/errors.ts';
-import { harmless, oneLine, visible } from '../../../core/model/visible-text.ts';
-import { zoneMinutes } from '../../../platform/runtime/local-time.ts';
+import { znodeExists } from '../../../core/client/presence.ts';
+import { noCounts, type ScanCounts } from '../../../app/contract/scan.ts';
+import type { NodeFilter } from '../../../core/filter/filter.ts';
+import { getFilterRootPath } from '../../../core/filter/matcher.ts';
+import { suggestBroaderFilter } from '../../../core/filter/offers.ts';
+import { CancelledError, isKeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
+import { escapeControlCharacters, toSingleLine, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { getUtcOffsetMinutes } from '../../../platform/runtime/local-time.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { installNodeText } from '../../../platform/runtime/node-text.ts';
-import { fileExportInput } from '../../../platform/transfer/export-input.ts';
+import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
+import { createFileExportInput } from '../../../platform/transfer/export-input.ts';
 import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
-import { findNodes } from '../service/find-nodes.ts';
-import { fileGround, liveGround, type Ground, type Walking } from '../../../app/service/scan/ground.ts';
-import { sessionsOfMachines } from '../service/machines.ts';
-import { measureSpace } from '../service/measure-space.ts';
-import { sampleSpace } from '../service/sample-space.ts';
-import { treeGround } from '../../data-dir/service/tree-ground.ts';
-import type { Asking } from '../../../app/service/server-queries/asking.ts';
-import { Control } from '../../../core/transfer/control.ts';
-import { JUTE_MAX_BUFFER_DEFAULT } from '../../../core/wire/framing.ts';
+import { findMatchingNodes } from '../service/find-nodes.ts';
+import { openFileScanSource, openLiveScanSource, type ScanSource, type ScanContext } from '../../../app/service/scan/ground.ts';
+import { resolveFilterHostSessions } from '../service/machines.ts';
+import { measureSpaceUsage } from '../service/measure-space.ts';
+import { estimateSpaceUsage } from '../service/sample-space.ts';
+import { createTreeScanSource } from '../../data-dir/service/tree-ground.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import { JobController } from '../../../core/transfer/control.ts';
+import { DEFAULT_JUTE_MAX_BUFFER } from '../../../core/wire/framing.ts';
 import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
-import { endpointOf } from '../../../app/cli/endpoint-of.ts';
-import { noSessionText, type OpenParts } from '../../../app/cli/one-ensemble.ts';
-import { countText, nodesText } from '../../../app/cli/text-format.ts';
+import { toTransferEndpoint } from '../../../app/cli/endpoint-of.ts';
+import { describeSessionFailure, type OpenEnsembleDeps } from '../../../app/cli/one-ensemble.ts';
+import { formatCount, formatNodeCount } from '../../../app/cli/text-format.ts';
 import { openEnsembleOrFiles } from '../../data-dir/cli/ensemble-or-files.ts';
 import type { SearchCommand } from './command.ts';
-import { filterOf, hitLine, spaceLines, spaceNotes, unreadableNote } from './search-text.ts';
+import { parseSearchFilters, formatSearchHit, formatSpaceReport, formatSpaceNotes, formatUnreadableNodesNote } from './search-text.ts';
 
-const EXIT_NOT_ALL = 1;
-const PROGRESS_EVERY_MS = 5_000;
-/** Fewer nodes are through before anybody has read what they cost. */
-const COST_SAID_FROM = 10_000;
+const EXIT_INCOMPLETE = 1;
+const PROGRESS_INTERVAL_MS = 5_000;
+/** A smaller scan finishes before the user could read a notice about its cost. */
+const MIN_NODES_FOR_COST_NOTICE = 10_000;
 
-export interface SearchOptions extends OpenParts {
+export interface RunSearchOptions extends OpenEnsembleDeps {
   readonly command: SearchCommand;
   readonly stdout: NodeJS.WritableStream;
   readonly signal: AbortSignal;
 }
 
-/** @returns the exit code */
-export async function runSearch(options: SearchOptions): Promise<number> {
+/** Runs `zooscope find` or `zooscope du` and returns the exit code. */
+export async function runSearchCommand(options: RunSearchOptions): Promise<number> {
   const {
     command: { task, at, file, path, rate },
     stderr,
     signal,
   } = options;
-  const filter = filterOf(path, task.verb === 'find' ? task.filters : []);
+  const filter = parseSearchFilters(path, task.verb === 'find' ? task.filters : []);
   if (typeof filter === 'string') {
     stderr(filter);
     return EXIT_USAGE;
   }
-  installNodeText();
-  const control = new Control(nodeClock, rate, () => undefined);
+  installNodeTextRoutines();
+  const control = new JobController(nodeClock, rate, () => undefined);
   onCancel(signal, () => control.cancel());
   try {
     if (file !== null)
-      return await goThrough(
-        await fileGround({ ...fileExportInput(file.name), edited: file.edited }, nodeTransferTools, control),
+      return await scanAndPrint(
+        await openFileScanSource({ ...createFileExportInput(file.name), edited: file.edited }, nodeTransferTools, control),
         null,
         filter,
         control,
@@ -69,13 +72,13 @@ export async function runSearch(options: SearchOptions): Promise<number> {
     const ensemble = await openEnsembleOrFiles(at, options);
     try {
       if (ensemble.past !== undefined)
-        return await goThrough(treeGround(ensemble.past, nodeTransferTools), null, filter, control, options);
-      if (!ensemble.stands) throw new UsageError('Unreachable', noSessionText(ensemble));
+        return await scanAndPrint(createTreeScanSource(ensemble.past, nodeTransferTools), null, filter, control, options);
+      if (!ensemble.stands) throw new UsageError('Unreachable', describeSessionFailure(ensemble));
       const { client } = ensemble;
-      if (client.chroot !== '' && !(await isThere(client, '/')))
-        throw new UsageError('BadPath', `the chroot ${visible(client.chroot)} does not exist`);
-      return await goThrough(
-        await liveGround(endpointOf(ensemble, control.signal)),
+      if (client.chroot !== '' && !(await znodeExists(client, '/')))
+        throw new UsageError('BadPath', `the chroot ${escapeForDisplay(client.chroot)} does not exist`);
+      return await scanAndPrint(
+        await openLiveScanSource(toTransferEndpoint(ensemble, control.signal)),
         ensemble.asking,
         filter,
         control,
@@ -88,21 +91,21 @@ export async function runSearch(options: SearchOptions): Promise<number> {
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;
     if (signal.aborted) return signalExitCode('SIGINT');
-    // Enough was found, or nobody reads on.
+    // The scan was cancelled because it reached `--limit` or the reader closed standard output.
     if (error instanceof CancelledError) return 0;
     stderr(
-      `zooscope: ${isAnswer(error, 'NoNode') ? `${visible(rootOf(filter))} does not exist` : oneLine(error.message)}\n`,
+      `zooscope: ${isKeeperError(error, 'NoNode') ? `${escapeForDisplay(getFilterRootPath(filter))} does not exist` : toSingleLine(error.message)}\n`,
     );
-    return EXIT_NOT_ALL;
+    return EXIT_INCOMPLETE;
   }
 }
 
-async function goThrough(
-  ground: Ground,
-  asking: Asking | null,
-  filter: Filter,
-  control: Control,
-  { command, stdout, stderr }: SearchOptions,
+async function scanAndPrint(
+  source: ScanSource,
+  queryContext: ServerQueryContext | null,
+  filter: NodeFilter,
+  control: JobController,
+  { command, stdout, stderr }: RunSearchOptions,
 ): Promise<number> {
   const {
     task,
@@ -114,72 +117,76 @@ async function goThrough(
   const lines: string[] = [];
   const flush = (): Promise<void> =>
     new Promise((resolve) =>
-      stdout.write(harmless(lines.splice(0).join('')), (error) => {
+      stdout.write(escapeControlCharacters(lines.splice(0).join('')), (error) => {
         if (error) control.cancel();
         resolve();
       }),
     );
-  const tell =
-    quiet || (task.verb === 'du' && task.sample) ? null : await progressOf(ground, rootOf(filter), counts, stderr);
-  const walking: Walking = {
-    ground,
+  const reportProgress =
+    quiet || (task.verb === 'du' && task.sample) ? null : await createProgressReporter(source, getFilterRootPath(filter), counts, stderr);
+  const context: ScanContext = {
+    source,
     control,
     counts,
     async onStep() {
-      tell?.();
+      reportProgress?.();
       if (lines.length > 0) await flush();
     },
   };
   if (task.verb === 'find') {
-    const around = {
+    const filterContext = {
       nowMs: nodeClock.wallMs(),
-      zoneMinutes: zoneMinutes(),
-      ...(await sessionsOfMachines(filter, asking, control.signal)),
+      zoneMinutes: getUtcOffsetMinutes(),
+      ...(await resolveFilterHostSessions(filter, queryContext, control.signal)),
     };
-    await findNodes(walking, filter, around, (hit) => {
-      if (counts.found <= task.limit) lines.push(hitLine(hit, json));
+    await findMatchingNodes(context, filter, filterContext, (hit) => {
+      if (counts.found <= task.limit) lines.push(formatSearchHit(hit, json));
       if (counts.found >= task.limit) control.cancel();
     });
     const { unopened, ownerUnknown } = counts;
     if (ownerUnknown !== undefined)
       stderr(
-        `skipped ${nodesText(ownerUnknown.count)} whose owner no server lists; the first is ${visible(ownerUnknown.path)}. Run zooscope who on it for the reason\n`,
+        `skipped ${formatNodeCount(ownerUnknown.count)} whose owner no server lists; the first is ${escapeForDisplay(ownerUnknown.path)}. Run zooscope who on it for the reason\n`,
       );
     if (unopened !== undefined)
       stderr(
-        `not searched inside the packed values of ${nodesText(unopened.count)}, damaged or too large; the first is ${visible(unopened.path)}\n`,
+        `not searched inside the packed values of ${formatNodeCount(unopened.count)}, damaged or too large; the first is ${escapeForDisplay(unopened.path)}\n`,
       );
-    const wider = widerFilter(filter);
+    const wider = suggestBroaderFilter(filter);
     if (counts.found === 0 && !quiet)
       stderr(
-        `nothing found in ${nodesText(counts.nodes)}${wider === null ? '' : `; to look within values: ${wider}`}\n`,
+        `nothing found in ${formatNodeCount(counts.nodes)}${wider === null ? '' : `; to look within values: ${wider}`}\n`,
       );
   } else {
     const report = await (task.sample
-      ? sampleSpace(walking, path, nodeRandom, task.depth)
-      : measureSpace(walking, path, task.depth));
-    lines.push(spaceLines(report, task, json));
+      ? estimateSpaceUsage(context, path, nodeRandom, task.depth)
+      : measureSpaceUsage(context, path, task.depth));
+    lines.push(formatSpaceReport(report, task, json));
     await flush();
-    stderr(spaceNotes(report, task, ground.endpoint?.requestBytesMax ?? JUTE_MAX_BUFFER_DEFAULT));
+    stderr(formatSpaceNotes(report, task, source.endpoint?.requestBytesMax ?? DEFAULT_JUTE_MAX_BUFFER));
   }
-  stderr(unreadableNote(counts));
-  return counts.unreadable > 0 ? EXIT_NOT_ALL : 0;
+  stderr(formatUnreadableNodesNote(counts));
+  return counts.unreadable > 0 ? EXIT_INCOMPLETE : 0;
 }
 
-/** Says what it will cost. @returns what says, now and then, how far it is */
-async function progressOf(
-  { endpoint }: Ground,
+/**
+ * Prints a notice if the scan is large.
+ *
+ * @returns A function that prints the progress at most once per interval.
+ */
+async function createProgressReporter(
+  { endpoint }: ScanSource,
   root: string,
-  counts: WalkCounts,
+  counts: ScanCounts,
   stderr: (text: string) => void,
 ): Promise<() => void> {
-  const total = (await endpoint?.countAt(root)) ?? 0;
-  if (total >= COST_SAID_FROM)
-    stderr(`going through ${nodesText(total)} at ${visible(root)}, a small request each; --rate slows it down\n`);
-  let toldMs = nodeClock.monotonicMs();
+  const total = (await endpoint?.countSubtree(root)) ?? 0;
+  if (total >= MIN_NODES_FOR_COST_NOTICE)
+    stderr(`going through ${formatNodeCount(total)} at ${escapeForDisplay(root)}, a small request each; --rate slows it down\n`);
+  let lastProgressMs = nodeClock.monotonicMs();
   return () => {
-    if (nodeClock.monotonicMs() - toldMs < PROGRESS_EVERY_MS) return;
-    toldMs = nodeClock.monotonicMs();
-    stderr(`${nodesText(counts.nodes)}${counts.found > 0 ? `, ${countText(counts.found)} found` : ''}\n`);
+    if (nodeClock.monotonicMs() - lastProgressMs < PROGRESS_INTERVAL_MS) return;
+    lastProgressMs = nodeClock.monotonicMs();
+    stderr(`${formatNodeCount(counts.nodes)}${counts.found > 0 ? `, ${formatCount(counts.found)} found` : ''}\n`);
   };
 }

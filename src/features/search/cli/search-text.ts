@@ -1,36 +1,40 @@
-/** What `find` and `du` print. */
+/** Formats the output of `zooscope find` and `zooscope du`. */
 
-import type { Bulk, Hit, SpaceReport } from '../contract.ts';
-import type { WalkCounts } from '../../../app/contract/scan.ts';
-import type { Filter } from '../../../core/filter/filter.ts';
+import type { NodeReplySize, SearchHit, SpaceUsageReport } from '../contract.ts';
+import type { ScanCounts } from '../../../app/contract/scan.ts';
+import type { NodeFilter } from '../../../core/filter/filter.ts';
 import { parseFilter } from '../../../core/filter/parse-filter.ts';
-import { visible } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
-import { bytesText, countText, nodesText } from '../../../app/cli/text-format.ts';
+import { formatByteSize, formatCount, formatNodeCount } from '../../../app/cli/text-format.ts';
 import { table } from '../../../app/cli/table.ts';
-import type { DuTask } from './command.ts';
+import type { DiskUsageTask } from './command.ts';
 
-/** All of several filters, below a path. @returns the message, which points at the place, where one cannot be read */
-export function filterOf(path: string, texts: readonly string[]): Filter | string {
-  const of: Filter[] = [{ on: 'below', path }];
+/**
+ * Parses filter expressions and combines them into one filter for the znodes below `path`.
+ *
+ * @returns The filter, or an error message that marks the position of a syntax error.
+ */
+export function parseSearchFilters(path: string, texts: readonly string[]): NodeFilter | string {
+  const filters: NodeFilter[] = [{ on: 'below', path }];
   for (const text of texts) {
     const { filter, problem } = parseFilter(text);
     if (filter === null)
       return `zooscope: in the filter, ${problem.message}\n  ${text}\n  ${' '.repeat(problem.start)}${'^'.repeat(Math.max(1, problem.end - problem.start))}\n`;
-    of.push(filter);
+    filters.push(filter);
   }
-  return { on: 'all', of };
+  return { on: 'all', of: filters };
 }
 
-export const hitLine = ({ path, stat, excerpt }: Hit, json: boolean): string =>
+export const formatSearchHit = ({ path, stat, excerpt }: SearchHit, json: boolean): string =>
   json
     ? jsonLine({ path, stat: stat && { ...stat, ctime: Number(stat.ctime), mtime: Number(stat.mtime) }, excerpt })
-    : `${visible(path)}\n`;
+    : `${escapeForDisplay(path)}\n`;
 
-/** The total, then the largest subtrees. */
-export function spaceLines(
-  { total, subtrees, values, lists, estimated }: SpaceReport,
-  { by, top }: DuTask,
+/** Formats the output of `du`: the total, followed by the largest subtrees. */
+export function formatSpaceReport(
+  { total, subtrees, values, lists, estimated }: SpaceUsageReport,
+  { by, top }: DiskUsageTask,
   json: boolean,
 ): string {
   const rows = subtrees.toSorted((a, b) => b[by] - a[by] || (a.path < b.path ? -1 : 1)).slice(0, top);
@@ -41,43 +45,46 @@ export function spaceLines(
   return table(
     ['SIZE', 'NODES', 'EPHEMERAL', 'PATH'],
     [total, ...rows].map(({ bytes, nodes, ephemerals, path }) => [
-      bytesText(bytes),
-      countText(nodes),
-      countText(ephemerals),
-      visible(path),
+      formatByteSize(bytes),
+      formatCount(nodes),
+      formatCount(ephemerals),
+      escapeForDisplay(path),
     ]),
   );
 }
 
-/** What the table leaves out, the largest value and list, and all others that take more than half of a reply. */
-export function spaceNotes(
-  { subtrees, values, lists, estimated, counts }: SpaceReport,
-  { top }: DuTask,
+/**
+ * Formats the notes below the `du` table. They say what the table omits, and list the largest value, the largest child
+ * list, and all others above half of jute.maxbuffer.
+ */
+export function formatSpaceNotes(
+  { subtrees, values, lists, estimated, counts }: SpaceUsageReport,
+  { top }: DiskUsageTask,
   juteMaxBuffer: number,
 ): string {
-  const isNear = ({ bytes }: Bulk): boolean => bytes > juteMaxBuffer / 2;
-  const told = (bulks: readonly Bulk[], what: string, more: (bulk: Bulk) => string): string[] =>
-    bulks
-      .filter((bulk, at) => at === 0 || isNear(bulk))
+  const isNearLimit = ({ bytes }: NodeReplySize): boolean => bytes > juteMaxBuffer / 2;
+  const describeLargest = (items: readonly NodeReplySize[], label: string, formatDetail: (item: NodeReplySize) => string): string[] =>
+    items
+      .filter((item, at) => at === 0 || isNearLimit(item))
       .map(
-        (bulk, at) =>
-          `${at === 0 ? 'largest' : 'large'} ${what}: ${visible(bulk.path)}, ${more(bulk)}${bytesText(bulk.bytes)}${isNear(bulk) ? `: ${Math.round((100 * bulk.bytes) / juteMaxBuffer)}% of jute.maxbuffer` : ''}`,
+        (item, at) =>
+          `${at === 0 ? 'largest' : 'large'} ${label}: ${escapeForDisplay(item.path)}, ${formatDetail(item)}${formatByteSize(item.bytes)}${isNearLimit(item) ? `: ${Math.round((100 * item.bytes) / juteMaxBuffer)}% of jute.maxbuffer` : ''}`,
       );
   return [
     ...(estimated
       ? [
-          `estimated from ${nodesText(counts.nodes)}: where a few values are far larger than the rest, sizes can be several times too high or too low`,
+          `estimated from ${formatNodeCount(counts.nodes)}: where a few values are far larger than the rest, sizes can be several times too high or too low`,
         ]
       : []),
     ...(subtrees.length > top ? ['smaller subtrees are in the total, and not listed: --top lists more'] : []),
-    ...told(values, 'value', () => ''),
-    ...told(lists, 'list of children', ({ children }) => `${nodesText(children)} in `),
+    ...describeLargest(values, 'value', () => ''),
+    ...describeLargest(lists, 'list of children', ({ children }) => `${formatNodeCount(children)} in `),
   ]
     .map((line) => `${line}\n`)
     .join('');
 }
 
-export const unreadableNote = ({ unreadable, unreadablePaths }: WalkCounts): string =>
+export const formatUnreadableNodesNote = ({ unreadable, unreadablePaths }: ScanCounts): string =>
   unreadable === 0
     ? ''
-    : `zooscope: ${nodesText(unreadable)} could not be read (--auth gives credentials): ${unreadablePaths.map(visible).join(', ')}${unreadable > unreadablePaths.length ? ', ...' : ''}\n`;
+    : `zooscope: ${formatNodeCount(unreadable)} could not be read (--auth gives credentials): ${unreadablePaths.map(escapeForDisplay).join(', ')}${unreadable > unreadablePaths.length ? ', ...' : ''}\n`;

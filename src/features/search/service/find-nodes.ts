@@ -4,33 +4,33 @@
  */
 
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
-import type { Hit } from '../contract.ts';
-import { conditionsOf, readsValues, type Filter } from '../../../core/filter/filter.ts';
-import { mayLeadTo, placeIn, rootOf, verdictOn, type Candidate, type Circumstances } from '../../../core/filter/matcher.ts';
+import type { SearchHit } from '../contract.ts';
+import { listFilterConditions, filterNeedsValues, type NodeFilter } from '../../../core/filter/filter.ts';
+import { canMatchInSubtree, findValueMatchRange, getFilterRootPath, evaluateFilter, type FilterCandidateNode, type FilterContext } from '../../../core/filter/matcher.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { absolutePath } from '../../../core/transfer/order.ts';
-import { isLeft, type LeftHead } from '../../../core/transfer/source.ts';
-import { UNPACKED_AMONG_MANY_BYTES_MAX } from '../../../core/values/open-value.ts';
-import { valueText } from '../../../core/values/value-text.ts';
-import { noteUnreadable, visitAll, type Walking } from '../../../app/service/scan/ground.ts';
+import { toAbsolutePath } from '../../../core/transfer/order.ts';
+import { isSkippedEntry, type SkippedNodeMetadata } from '../../../core/transfer/source.ts';
+import { MAX_BULK_DECODED_VALUE_BYTES } from '../../../core/values/open-value.ts';
+import { decodeValueAsText } from '../../../core/values/value-text.ts';
+import { recordUnreadablePath, scanSubtree, type ScanContext } from '../../../app/service/scan/ground.ts';
 
 /** The maximum length of each part of an excerpt: the match, and the text before and after it. */
-const EXCERPT_MAX = 160;
+const MAX_EXCERPT_LENGTH = 160;
 
 /**
  * @throws UsageError (KindsUnknown, NotInFile) if the source lacks the data that the filter needs, or any error of
  *   `scanSubtree`.
  */
-export async function findNodes(
-  walking: Walking,
-  filter: Filter,
-  around: Circumstances,
-  onHit: (hit: Hit) => void,
+export async function findMatchingNodes(
+  context: ScanContext,
+  filter: NodeFilter,
+  filterContext: FilterContext,
+  onHit: (hit: SearchHit) => void,
 ): Promise<void> {
-  const { ground, counts } = walking;
-  const conditions = conditionsOf(filter);
+  const { source, counts } = context;
+  const conditions = listFilterConditions(filter);
   if (
-    !ground.kinds &&
+    !source.kinds &&
     conditions.some((each) => each.on === 'kind' && (each.kind === 'container' || each.kind === 'ttl'))
   ) {
     throw new UsageError(
@@ -39,50 +39,50 @@ export async function findNodes(
     );
   }
   const acl = conditions.some(({ on }) => on === 'acl');
-  if (acl && !ground.acls) throw new UsageError('NotInFile', 'the file has no ACLs');
-  const root = rootOf(filter);
-  const values = readsValues(filter);
-  await visitAll(
-    walking,
+  if (acl && !source.acls) throw new UsageError('NotInFile', 'the file has no ACLs');
+  const root = getFilterRootPath(filter);
+  const values = filterNeedsValues(filter);
+  await scanSubtree(
+    context,
     root,
     {
       acl,
-      data: values && ((path, head) => verdictOn(filter, byHead(path, head), around) === null),
-      within: (relative) => mayLeadTo(filter, absolutePath(root, relative)),
+      data: values && ((path, head) => evaluateFilter(filter, toCandidate(path, head), filterContext) === null),
+      within: (relative) => canMatchInSubtree(filter, toAbsolutePath(root, relative)),
     },
     (path, entry) => {
-      let node: Candidate = isLeft(entry)
-        ? byHead(path, entry.head)
+      let node: FilterCandidateNode = isSkippedEntry(entry)
+        ? toCandidate(path, entry.head)
         : { path, kind: entry.kind, stat: entry.stat, acl: entry.acl, text: null, bytes: entry.data?.length ?? 0 };
-      let verdict = verdictOn(filter, node, around);
-      if (verdict === null && values && !isLeft(entry)) {
+      let verdict = evaluateFilter(filter, node, filterContext);
+      if (verdict === null && values && !isSkippedEntry(entry)) {
         counts.values++;
-        const { unopened, ...texts } = textsOf(entry.data);
+        const { unopened, ...texts } = extractTexts(entry.data);
         if (unopened)
           counts.unopened = { count: (counts.unopened?.count ?? 0) + 1, path: counts.unopened?.path ?? path };
         node = { ...node, ...texts };
-        verdict = verdictOn(filter, node, around);
+        verdict = evaluateFilter(filter, node, filterContext);
       }
       const lacksOnlyOwner =
-        verdict === null && verdictOn(filter, node, { ...around, listedSessions: undefined }) !== null;
+        verdict === null && evaluateFilter(filter, node, { ...filterContext, listedSessions: undefined }) !== null;
       if (lacksOnlyOwner)
         counts.ownerUnknown = { count: (counts.ownerUnknown?.count ?? 0) + 1, path: counts.ownerUnknown?.path ?? path };
-      if ((verdict === null && !lacksOnlyOwner) || isLeft(entry)) noteUnreadable(counts, path);
+      if ((verdict === null && !lacksOnlyOwner) || isSkippedEntry(entry)) recordUnreadablePath(counts, path);
       if (verdict !== true) return;
       counts.found++;
       onHit({
         path,
         stat: node.stat,
-        excerpt: excerptOf(filter, node.text) ?? excerptOf(filter, node.storedText ?? null),
+        excerpt: buildExcerpt(filter, node.text) ?? buildExcerpt(filter, node.storedText ?? null),
       });
     },
   );
 }
 
 /** Decodes a value into searchable text. Bytes in an unknown format are read as UTF-8 as far as possible. */
-function textsOf(data: Uint8Array | null): Pick<Candidate, 'text' | 'storedText'> & { readonly unopened: boolean } {
+function extractTexts(data: Uint8Array | null): Pick<FilterCandidateNode, 'text' | 'storedText'> & { readonly unopened: boolean } {
   if (data === null) return { text: '', unopened: false };
-  const { opened, text, reader } = valueText(data, { bytesMax: UNPACKED_AMONG_MANY_BYTES_MAX });
+  const { opened, text, reader } = decodeValueAsText(data, { bytesMax: MAX_BULK_DECODED_VALUE_BYTES });
   const stored = opened.layers[0]?.name === 'base64' ? data : reader === null ? undefined : opened.bytes;
   return {
     text: (text ?? decodeUtf8(opened.bytes)).replace(/^\ufeff/, ''),
@@ -91,7 +91,7 @@ function textsOf(data: Uint8Array | null): Pick<Candidate, 'text' | 'storedText'
   };
 }
 
-function byHead(path: string, head: Pick<LeftHead, 'stat' | 'acl'> | undefined): Candidate {
+function toCandidate(path: string, head: Pick<SkippedNodeMetadata, 'stat' | 'acl'> | undefined): FilterCandidateNode {
   if (head === undefined) return { path, kind: null, stat: null, acl: null, text: null };
   return {
     path,
@@ -102,17 +102,17 @@ function byHead(path: string, head: Pick<LeftHead, 'stat' | 'acl'> | undefined):
   };
 }
 
-function excerptOf(filter: Filter, text: string | null): Hit['excerpt'] {
+function buildExcerpt(filter: NodeFilter, text: string | null): SearchHit['excerpt'] {
   if (text === null) return null;
-  const place = placeIn(filter, text);
-  if (place === null) return null;
-  const { start } = place;
-  const end = Math.min(place.end, start + EXCERPT_MAX);
+  const range = findValueMatchRange(filter, text);
+  if (range === null) return null;
+  const { start } = range;
+  const end = Math.min(range.end, start + MAX_EXCERPT_LENGTH);
   // Copy the text, because a slice would keep the whole value in memory and may end in half a surrogate pair.
-  const part = (from: number, to: number): string => decodeUtf8(encodeUtf8(text.slice(Math.max(0, from), to)));
+  const copySlice = (from: number, to: number): string => decodeUtf8(encodeUtf8(text.slice(Math.max(0, from), to)));
   return {
-    before: part(start - EXCERPT_MAX, start).replace(/^[^]*[\r\n]/, ''),
-    match: part(start, end),
-    after: part(end, end + EXCERPT_MAX).replace(/[\r\n][^]*/, ''),
+    before: copySlice(start - MAX_EXCERPT_LENGTH, start).replace(/^[^]*[\r\n]/, ''),
+    match: copySlice(start, end),
+    after: copySlice(end, end + MAX_EXCERPT_LENGTH).replace(/[\r\n][^]*/, ''),
   };
 }

@@ -4,14 +4,14 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { conditionsOf, type Filter } from '../../../core/filter/filter.ts';
-import type { Circumstances } from '../../../core/filter/matcher.ts';
+import { listFilterConditions, type NodeFilter } from '../../../core/filter/filter.ts';
+import type { FilterContext } from '../../../core/filter/matcher.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { ipMatches } from '../../../core/model/ip-address.ts';
+import { matchesIpPattern } from '../../../core/model/ip-address.ts';
 import { splitAddress } from '../../../core/model/server-names.ts';
-import { askClients } from '../../sessions/service/ask-clients.ts';
-import type { Asking } from '../../../app/service/server-queries/asking.ts';
-import { connectionsBySession } from '../../sessions/service/find-sessions.ts';
+import { queryEnsembleClients } from '../../sessions/service/ask-clients.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import { indexConnectionsBySession } from '../../sessions/service/find-sessions.ts';
 
 /**
  * Returns the sessions of each host that a filter names. No server is queried if it names none.
@@ -19,33 +19,33 @@ import { connectionsBySession } from '../../sessions/service/find-sessions.ts';
  * @param queryContext Null for a file.
  * @throws UsageError (ClientsUnknown) unless every serving server lists its clients, or CancelledError.
  */
-export async function sessionsOfMachines(
-  filter: Filter,
-  asking: Asking | null,
+export async function resolveFilterHostSessions(
+  filter: NodeFilter,
+  queryContext: ServerQueryContext | null,
   signal: CancelSignal,
-): Promise<Pick<Circumstances, 'sessionsOf' | 'listedSessions'>> {
-  const machines = conditionsOf(filter).flatMap((each) => (each.on === 'machine' ? [each.address] : []));
-  if (machines.length === 0) return { sessionsOf: new Map() };
-  if (asking === null)
+): Promise<Pick<FilterContext, 'sessionsOf' | 'listedSessions'>> {
+  const hosts = listFilterConditions(filter).flatMap((each) => (each.on === 'machine' ? [each.address] : []));
+  if (hosts.length === 0) return { sessionsOf: new Map() };
+  if (queryContext === null)
     throw new UsageError(
       'ClientsUnknown',
       'a file does not know the machines of sessions: name the owner by its session',
     );
-  const round = await askClients(asking, false, signal);
-  const silent = round.servers.filter(({ toldBy }) => toldBy === null);
-  if (silent.length === round.servers.length || silent.some(({ connections }) => connections !== null)) {
+  const snapshot = await queryEnsembleClients(queryContext, false, signal);
+  const unlistedServers = snapshot.servers.filter(({ toldBy }) => toldBy === null);
+  if (unlistedServers.length === snapshot.servers.length || unlistedServers.some(({ connections }) => connections !== null)) {
     throw new UsageError(
       'ClientsUnknown',
-      `${silent.map(({ server }) => server).join(', ')}: add cons to 4lw.commands.whitelist, or name the owner by its session`,
+      `${unlistedServers.map(({ server }) => server).join(', ')}: add cons to 4lw.commands.whitelist, or name the owner by its session`,
     );
   }
-  const connected = [...connectionsBySession(round)];
-  const sessionsOf = (machine: string): bigint[] =>
+  const connected = [...indexConnectionsBySession(snapshot)];
+  const sessionsOf = (host: string): bigint[] =>
     connected
-      .filter(([, { address }]) => ipMatches(splitAddress(address)?.host ?? '', machine) === true)
+      .filter(([, { address }]) => matchesIpPattern(splitAddress(address)?.host ?? '', host) === true)
       .map(([session]) => session);
   return {
-    sessionsOf: new Map(machines.map((machine) => [machine, new Set(sessionsOf(machine))])),
-    listedSessions: round.gap === null ? undefined : new Set(connected.map(([session]) => session)),
+    sessionsOf: new Map(hosts.map((host) => [host, new Set(sessionsOf(host))])),
+    listedSessions: snapshot.gap === null ? undefined : new Set(connected.map(([session]) => session)),
   };
 }

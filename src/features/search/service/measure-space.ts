@@ -4,56 +4,56 @@
  */
 
 import { encodeUtf8 } from '../../../core/base/text.ts';
-import type { Bulk, SpaceReport, Subtree } from '../contract.ts';
-import type { WalkCounts } from '../../../app/contract/scan.ts';
+import type { NodeReplySize, SpaceUsageReport, SubtreeSize } from '../contract.ts';
+import type { ScanCounts } from '../../../app/contract/scan.ts';
 import { nodeName, parentPath } from '../../../core/model/zpath.ts';
-import { isLeft } from '../../../core/transfer/source.ts';
-import { noteUnreadable, visitAll, type Walking } from '../../../app/service/scan/ground.ts';
+import { isSkippedEntry } from '../../../core/transfer/source.ts';
+import { recordUnreadablePath, scanSubtree, type ScanContext } from '../../../app/service/scan/ground.ts';
 
 /** The number of largest subtrees that are kept by size, and again by znode count. */
-const SUBTREES_MAX = 1_000;
-const BULKS_MAX = 50;
+const MAX_SUBTREES = 1_000;
+const MAX_LARGEST_REPLIES = 50;
 /** The size of a getChildren reply with no names: the header and the count. */
 const EMPTY_LIST_BYTES = 20;
 
 /** Returns the bytes that a znode's name adds to its parent's getChildren reply. */
-const listedBytes = (path: string): number => 4 + encodeUtf8(nodeName(path)).length;
+const getListEntrySize = (path: string): number => 4 + encodeUtf8(nodeName(path)).length;
 
 /**
  * Keeps the largest items of a stream. On a tie the shorter path wins, so that no znode is kept without its ancestors.
  */
-class Largest<T extends { readonly path: string }> {
-  readonly #most: number;
+class TopItems<T extends { readonly path: string }> {
+  readonly #limit: number;
   readonly #order: (a: T, b: T) => number;
-  #kept: T[] = [];
+  #items: T[] = [];
   #last: T | undefined;
 
-  constructor(most: number, sizeOf: (item: T) => number) {
-    this.#most = most;
+  constructor(limit: number, sizeOf: (item: T) => number) {
+    this.#limit = limit;
     this.#order = (a, b) => sizeOf(b) - sizeOf(a) || a.path.length - b.path.length;
   }
 
   add(item: T): void {
     if (this.#last !== undefined && this.#order(item, this.#last) >= 0) return;
-    if (this.#kept.push(item) < 2 * this.#most) return;
-    this.#kept = this.list();
-    this.#last = this.#kept.at(-1);
+    if (this.#items.push(item) < 2 * this.#limit) return;
+    this.#items = this.list();
+    this.#last = this.#items.at(-1);
   }
 
   list(): T[] {
-    return this.#kept.toSorted(this.#order).slice(0, this.#most);
+    return this.#items.toSorted(this.#order).slice(0, this.#limit);
   }
 }
 
 /** The size of a znode's subtree, which is complete once all its children have been added. */
-export interface Measured extends Subtree {
+export interface MeasuredSubtree extends SubtreeSize {
   readonly depth: number;
   readonly ownBytes: number;
   children: number;
   namesBytes: number;
 }
 
-const subtreeOf = ({ path, bytes, nodes, ephemerals }: Subtree): Subtree => ({
+const toSubtreeSize = ({ path, bytes, nodes, ephemerals }: SubtreeSize): SubtreeSize => ({
   path,
   bytes: Math.round(bytes),
   nodes: Math.round(nodes),
@@ -61,35 +61,35 @@ const subtreeOf = ({ path, bytes, nodes, ephemerals }: Subtree): Subtree => ({
 });
 
 /** Collects the largest subtrees, values and child lists for a space usage report. */
-export class SpaceTally {
-  readonly #depthMax: number;
+export class SpaceReportBuilder {
+  readonly #maxDepth: number;
   /**
    * The children of the root have separate lists, so that the contents of one large subtree cannot push out its smaller
    * siblings.
    */
   readonly #subtrees = [0, 1].map(() => [
-    new Largest<Subtree>(SUBTREES_MAX, ({ bytes }) => bytes),
-    new Largest<Subtree>(SUBTREES_MAX, ({ nodes }) => nodes),
+    new TopItems<SubtreeSize>(MAX_SUBTREES, ({ bytes }) => bytes),
+    new TopItems<SubtreeSize>(MAX_SUBTREES, ({ nodes }) => nodes),
   ]);
-  readonly #values = new Largest<Bulk>(BULKS_MAX, ({ bytes }) => bytes);
-  readonly #lists = new Largest<Bulk>(BULKS_MAX, ({ bytes }) => bytes);
+  readonly #values = new TopItems<NodeReplySize>(MAX_LARGEST_REPLIES, ({ bytes }) => bytes);
+  readonly #lists = new TopItems<NodeReplySize>(MAX_LARGEST_REPLIES, ({ bytes }) => bytes);
 
-  constructor(depthMax: number) {
-    this.#depthMax = depthMax;
+  constructor(maxDepth: number) {
+    this.#maxDepth = maxDepth;
   }
 
-  add(node: Measured): void {
+  add(node: MeasuredSubtree): void {
     const { path, depth, ownBytes, children, namesBytes } = node;
-    if (depth > 0 && depth <= this.#depthMax)
+    if (depth > 0 && depth <= this.#maxDepth)
       for (const largest of this.#subtrees.slice(0, depth === 1 ? 2 : 1).flat()) largest.add(node);
     if (ownBytes > 0) this.#values.add({ path, bytes: ownBytes, children });
     if (children > 0) this.#lists.add({ path, bytes: EMPTY_LIST_BYTES + Math.round(namesBytes), children });
   }
 
-  report(total: Subtree, counts: WalkCounts, estimated: boolean): SpaceReport {
-    const subtrees = [...new Set(this.#subtrees.flat().flatMap((largest) => largest.list()))].map(subtreeOf);
+  report(total: SubtreeSize, counts: ScanCounts, estimated: boolean): SpaceUsageReport {
+    const subtrees = [...new Set(this.#subtrees.flat().flatMap((largest) => largest.list()))].map(toSubtreeSize);
     return {
-      total: subtreeOf(total),
+      total: toSubtreeSize(total),
       subtrees,
       values: this.#values.list(),
       lists: this.#lists.list(),
@@ -99,7 +99,7 @@ export class SpaceTally {
   }
 }
 
-export const measured = (path: string, depth: number, bytes: number, ephemeral: boolean): Measured => ({
+export const createMeasuredSubtree = (path: string, depth: number, bytes: number, ephemeral: boolean): MeasuredSubtree => ({
   path,
   depth,
   bytes,
@@ -115,11 +115,11 @@ export const measured = (path: string, depth: number, bytes: number, ephemeral: 
  *
  * @param weight The number of children that this one represents in a sample.
  */
-export function addChild(parent: Measured, child: Measured, weight: number): void {
+export function addChildMeasurement(parent: MeasuredSubtree, child: MeasuredSubtree, weight: number): void {
   parent.bytes += child.bytes * weight;
   parent.nodes += child.nodes * weight;
   parent.ephemerals += child.ephemerals * weight;
-  parent.namesBytes += listedBytes(child.path) * weight;
+  parent.namesBytes += getListEntrySize(child.path) * weight;
 }
 
 /**
@@ -128,26 +128,26 @@ export function addChild(parent: Measured, child: Measured, weight: number): voi
  * @param maxDepth Deeper subtrees are included in the totals, but not listed.
  * @throws Any error of `scanSubtree`.
  */
-export async function measureSpace(walking: Walking, root: string, depthMax = Infinity): Promise<SpaceReport> {
-  const tally = new SpaceTally(depthMax);
-  const open: Measured[] = [];
-  const closeUpTo = (path: string | null): void => {
+export async function measureSpaceUsage(context: ScanContext, root: string, maxDepth = Infinity): Promise<SpaceUsageReport> {
+  const builder = new SpaceReportBuilder(maxDepth);
+  const open: MeasuredSubtree[] = [];
+  const finishSubtreesUpTo = (path: string | null): void => {
     while (open.length > 1 && open.at(-1)?.path !== path) {
-      const node = open.pop() as Measured;
-      const parent = open.at(-1) as Measured;
-      tally.add(node);
-      addChild(parent, node, 1);
+      const node = open.pop() as MeasuredSubtree;
+      const parent = open.at(-1) as MeasuredSubtree;
+      builder.add(node);
+      addChildMeasurement(parent, node, 1);
       parent.children++;
     }
   };
-  await visitAll(walking, root, { acl: false, data: false, within: null }, (path, entry) => {
-    closeUpTo(parentPath(path));
-    if (isLeft(entry)) noteUnreadable(walking.counts, path);
-    const bytes = isLeft(entry) ? entry.head?.stat.dataLength : (entry.data?.length ?? entry.stat?.dataLength);
-    open.push(measured(path, open.length, bytes ?? 0, entry.kind === 'ephemeral'));
+  await scanSubtree(context, root, { acl: false, data: false, within: null }, (path, entry) => {
+    finishSubtreesUpTo(parentPath(path));
+    if (isSkippedEntry(entry)) recordUnreadablePath(context.counts, path);
+    const bytes = isSkippedEntry(entry) ? entry.head?.stat.dataLength : (entry.data?.length ?? entry.stat?.dataLength);
+    open.push(createMeasuredSubtree(path, open.length, bytes ?? 0, entry.kind === 'ephemeral'));
   });
-  closeUpTo(root);
-  const total = open[0] as Measured;
-  tally.add(total);
-  return tally.report(total, walking.counts, false);
+  finishSubtreesUpTo(root);
+  const total = open[0] as MeasuredSubtree;
+  builder.add(total);
+  return builder.report(total, context.counts, false);
 }

@@ -1,12 +1,12 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { searchCommands, searchEvents, searchFailures } from '../contract.ts';
-import { Walks } from './walks.ts';
+import { ScanService } from './walks.ts';
 
 export function createSearchFeature(): BackendFeature {
   return defineFeature({
     commands: searchCommands,
     events: searchEvents,
     failures: searchFailures,
-    activate: (app) => new Walks(app).handlers,
+    activate: (app) => new ScanService(app).handlers,
   });
 }

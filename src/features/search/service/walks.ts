@@ -4,47 +4,47 @@
  */
 
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
-import type { Params } from '../../../app/contract/contract.ts';
-import { HITS_MAX, type Hit } from '../contract.ts';
+import type { CommandParams } from '../../../app/contract/contract.ts';
+import { MAX_SEARCH_HITS, type SearchHit } from '../contract.ts';
 import { noCounts } from '../../../app/contract/scan.ts';
 import type { TransferSide } from '../../../app/contract/jobs.ts';
 import { parseFilter } from '../../../core/filter/parse-filter.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { createThrottle } from '../../../core/tasks/throttle.ts';
-import { Control } from '../../../core/transfer/control.ts';
-import { Endpoint } from '../../../core/transfer/endpoint.ts';
+import { JobController } from '../../../core/transfer/control.ts';
+import { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
-import type { HandlersOf, Tell } from '../../../app/service/context.ts';
-import type { AskServer, Ports } from '../../../app/service/ports.ts';
-import { askingOf } from '../../../app/service/server-queries/asking.ts';
-import type { Sources } from '../../../app/service/sources/sources.ts';
-import { endpointSourceOf, type SessionParts } from '../../../app/service/jobs/job-sessions.ts';
-import { findNodes } from './find-nodes.ts';
-import { fileGround, liveGround, type Ground, type Walking } from '../../../app/service/scan/ground.ts';
-import { sessionsOfMachines } from './machines.ts';
-import { measureSpace } from './measure-space.ts';
-import { sampleSpace } from './sample-space.ts';
+import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
+import type { ServerCommandSender, PlatformPorts } from '../../../app/service/ports.ts';
+import { createServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import type { NodeSourceRegistry } from '../../../app/service/sources/sources.ts';
+import { createJobEndpointSource, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
+import { findMatchingNodes } from './find-nodes.ts';
+import { openFileScanSource, openLiveScanSource, type ScanSource, type ScanContext } from '../../../app/service/scan/ground.ts';
+import { resolveFilterHostSessions } from './machines.ts';
+import { measureSpaceUsage } from './measure-space.ts';
+import { estimateSpaceUsage } from './sample-space.ts';
 
-export const WALKS_MAX = 4;
+export const MAX_CONCURRENT_SCANS = 4;
 const PROGRESS_INTERVAL_MS = 150;
 /** More hits in one event would make the renderer drop a frame. */
-const HITS_AT_ONCE_MAX = 500;
+const MAX_HITS_PER_EVENT = 500;
 
-export interface WalksParts extends SessionParts {
-  readonly ports: Ports;
-  readonly askAdmin: AskServer;
+export interface ScanServiceDeps extends JobSessionDeps {
+  readonly ports: PlatformPorts;
+  readonly askAdmin: ServerCommandSender;
   readonly connections: ConnectionsService;
-  readonly sources: Sources;
-  readonly tell: Tell;
+  readonly sources: NodeSourceRegistry;
+  readonly emit: EmitEvent;
 }
 
-type Asked = Pick<Params<'search.run'>, 'connectionId' | 'walkId' | 'nodesPerSecondMax'>;
+type ScanRequest = Pick<CommandParams<'search.run'>, 'connectionId' | 'walkId' | 'nodesPerSecondMax'>;
 
-export class Walks {
-  readonly #parts: WalksParts;
-  readonly #running = new Map<Control, Asked>();
+export class ScanService {
+  readonly #parts: ScanServiceDeps;
+  readonly #running = new Map<JobController, ScanRequest>();
 
-  constructor(parts: WalksParts) {
+  constructor(parts: ScanServiceDeps) {
     this.#parts = parts;
     parts.connections.onClosed((closed) => {
       for (const [control, { connectionId }] of this.#running) if (connectionId === closed) control.cancel();
@@ -53,7 +53,7 @@ export class Walks {
 
   readonly handlers: HandlersOf<'search.steer' | 'search.run' | 'search.measure'> = {
     'search.steer': ({ walkId, paused, nodesPerSecondMax }) => {
-      const [control] = [...this.#running].find(([, asked]) => asked.walkId === walkId) ?? [];
+      const [control] = [...this.#running].find(([, request]) => request.walkId === walkId) ?? [];
       control?.setNodesPerSecondMax(nodesPerSecondMax);
       if (paused) control?.pause();
       else control?.resume();
@@ -70,28 +70,28 @@ export class Walks {
       if (filter === null)
         throw new UsageError('InvalidParams', `the filter, at character ${problem.start + 1}: ${problem.message}`);
       const connection = connections.find(params.connectionId);
-      return this.#walk(params, signal, async (walking, onHit) => {
-        const owners = await sessionsOfMachines(
+      return this.#runScan(params, signal, async (context, onHit) => {
+        const owners = await resolveFilterHostSessions(
           filter,
-          connection === undefined ? null : askingOf(connection, askServer, clock, askAdmin),
+          connection === undefined ? null : createServerQueryContext(connection, askServer, clock, askAdmin),
           signal,
         );
-        await findNodes(walking, filter, { nowMs: clock.wallMs(), zoneMinutes: params.zoneMinutes, ...owners }, onHit);
-        return walking.counts;
+        await findMatchingNodes(context, filter, { nowMs: clock.wallMs(), zoneMinutes: params.zoneMinutes, ...owners }, onHit);
+        return context.counts;
       });
     },
     'search.measure': (params, { signal }) =>
-      this.#walk(params, signal, (walking) =>
+      this.#runScan(params, signal, (context) =>
         params.sample
-          ? sampleSpace(walking, params.path, this.#parts.ports.random)
-          : measureSpace(walking, params.path),
+          ? estimateSpaceUsage(context, params.path, this.#parts.ports.random)
+          : measureSpaceUsage(context, params.path),
       ),
   };
 
-  async #stillGround(
+  async #openFileSource(
     { file, edited = false, at }: Extract<TransferSide, { kind: 'file' }>,
-    control: Control,
-  ): Promise<Ground> {
+    control: JobController,
+  ): Promise<ScanSource> {
     const {
       ports: {
         transfer: { files, tools },
@@ -99,53 +99,53 @@ export class Walks {
       sources,
     } = this.#parts;
     return at === undefined
-      ? fileGround({ ...files.input(file), edited }, tools, control)
+      ? openFileScanSource({ ...files.input(file), edited }, tools, control)
       : (await sources.files.pastTree(file, at, control.signal)).toScanSource();
   }
 
-  async #walk<T>(
-    asked: Asked,
+  async #runScan<T>(
+    request: ScanRequest,
     signal: CancelSignal,
-    work: (walking: Walking, onHit: (hit: Hit) => void) => Promise<T>,
+    work: (context: ScanContext, onHit: (hit: SearchHit) => void) => Promise<T>,
   ): Promise<T> {
     const {
       ports: { clock },
       connections,
       sources,
-      tell,
+      emit,
     } = this.#parts;
-    const side = sources.get(asked.connectionId).side('/');
-    if ([...this.#running.keys()].filter(({ cancelled }) => !cancelled).length >= WALKS_MAX) {
-      throw new UsageError('TooManyJobs', `${WALKS_MAX} searches and measurings run already: stop one`);
+    const side = sources.get(request.connectionId).side('/');
+    if ([...this.#running.keys()].filter(({ cancelled }) => !cancelled).length >= MAX_CONCURRENT_SCANS) {
+      throw new UsageError('TooManyJobs', `${MAX_CONCURRENT_SCANS} searches and measurings run already: stop one`);
     }
-    const control = new Control(clock, asked.nodesPerSecondMax, () => undefined);
+    const control = new JobController(clock, request.nodesPerSecondMax, () => undefined);
     const counts = noCounts();
-    const hits: Hit[] = [];
+    const hits: SearchHit[] = [];
     let waiting = false;
     const send = (): void =>
-      tell('search.progress', { walkId: asked.walkId, counts: { ...counts }, hits: hits.splice(0), waiting });
+      emit('search.progress', { walkId: request.walkId, counts: { ...counts }, hits: hits.splice(0), waiting });
     const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, send);
     const onWaiting = (now: boolean): void => {
       waiting = now;
       throttle.request();
     };
     const release = onCancel(signal, () => control.cancel());
-    this.#running.set(control, asked);
-    let endpoint: Endpoint | undefined;
+    this.#running.set(control, request);
+    let endpoint: TransferEndpoint | undefined;
     try {
-      const ground =
+      const source =
         side.kind === 'file'
-          ? await this.#stillGround(side, control)
-          : await liveGround(
-              (endpoint = new Endpoint(
-                await endpointSourceOf(this.#parts, connections.get(asked.connectionId)),
+          ? await this.#openFileSource(side, control)
+          : await openLiveScanSource(
+              (endpoint = new TransferEndpoint(
+                await createJobEndpointSource(this.#parts, connections.get(request.connectionId)),
                 clock,
                 control.signal,
                 { onWaiting },
               )),
             );
-      return await work({ ground, control, counts, onStep: () => throttle.request() }, (hit) => {
-        if (counts.found <= HITS_MAX && (hits.push(hit) >= HITS_AT_ONCE_MAX || counts.found === 1)) send();
+      return await work({ source, control, counts, onStep: () => throttle.request() }, (hit) => {
+        if (counts.found <= MAX_SEARCH_HITS && (hits.push(hit) >= MAX_HITS_PER_EVENT || counts.found === 1)) send();
       });
     } finally {
       throttle.stop();

@@ -5,24 +5,24 @@ import { parseFilter } from '../../../core/filter/parse-filter.ts';
 
 const { text, judged = false } = defineProps<{ text: string; judged?: boolean | undefined }>();
 
-const pieces = computed(() => {
+const segments = computed(() => {
   const { words, problem } = parseFilter(text);
-  const wrong = judged && problem !== null ? [problem] : [];
-  const cuts = [...new Set([0, ...[...words, ...wrong].flatMap(({ start, end }) => [start, end])])].sort(
+  const errors = judged && problem !== null ? [problem] : [];
+  const boundaries = [...new Set([0, ...[...words, ...errors].flatMap(({ start, end }) => [start, end])])].sort(
     (a, b) => a - b,
   );
-  return cuts.map((from, at) => ({
-    text: text.slice(from, cuts[at + 1]),
+  return boundaries.map((from, at) => ({
+    text: text.slice(from, boundaries[at + 1]),
     word: words.some(({ start }) => start === from),
-    wrong: wrong[0]?.start === from,
+    wrong: errors[0]?.start === from,
   }));
 });
 </script>
 
 <template>
   <span class="mono"
-    ><span v-for="(piece, at) in pieces" :key="at" :class="{ word: piece.word, wrong: piece.wrong }">{{
-      piece.text
+    ><span v-for="(segment, at) in segments" :key="at" :class="{ word: segment.word, wrong: segment.wrong }">{{
+      segment.text
     }}</span></span
   >
 </template>

@@ -5,66 +5,66 @@
  */
 import { ChevronDown, ChevronRight, Zap } from '@lucide/vue';
 import { computed, ref, shallowRef } from 'vue';
-import type { Hit } from '../contract.ts';
-import { visible } from '../../../core/model/visible-text.ts';
+import type { SearchHit } from '../contract.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { nodeName } from '../../../core/model/zpath.ts';
-import { NONE_CHOSEN, toggled, type ChosenRows } from '../../../app/view/base/chosen-rows.ts';
+import { EMPTY_ROW_SELECTION, toggleRowSelection, type RowSelection } from '../../../app/view/base/chosen-rows.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import type { MenuAction } from '../../../app/view/components/base/menu-item.ts';
-import RowList from '../../../app/view/components/base/RowList.vue';
-import ChoiceBox from '../../../app/view/components/patterns/ChoiceBox.vue';
-import { toShow } from '../../../app/view/components/patterns/marked-text.ts';
-import MarkedText from '../../../app/view/components/patterns/MarkedText.vue';
+import VirtualList from '../../../app/view/components/base/RowList.vue';
+import RowCheckbox from '../../../app/view/components/patterns/ChoiceBox.vue';
+import { formatSnippetForDisplay } from '../../../app/view/components/patterns/marked-text.ts';
+import HighlightedText from '../../../app/view/components/patterns/MarkedText.vue';
 import SortButton from '../../../app/view/components/patterns/SortButton.vue';
-import { directionOf, nextOrder, type Order } from '../../../app/view/components/patterns/table-rows.ts';
-import { pressOnChosen, useChosenRows } from '../../../app/view/components/patterns/use-chosen-rows.ts';
-import { byParent, HIT_COLUMNS, sortedHits, type HitRow } from './hit-rows.ts';
+import { getColumnSortDirection, getNextSortOrder, type TableSortOrder } from '../../../app/view/components/patterns/table-rows.ts';
+import { runSelectionShortcut, useRowSelection } from '../../../app/view/components/patterns/use-chosen-rows.ts';
+import { groupSearchHitsByParent, SEARCH_HIT_COLUMNS, sortSearchHits, type SearchHitRow } from './hit-rows.ts';
 
-const ROW_PX = 30;
+const ROW_HEIGHT_PX = 30;
 
 const { hits, grouped, actions } = defineProps<{
-  hits: readonly Hit[];
+  hits: readonly SearchHit[];
   grouped: boolean;
   excerpts: boolean;
   actions: readonly MenuAction[];
 }>();
-const chosen = defineModel<ChosenRows>('chosen', { required: true });
+const chosen = defineModel<RowSelection>('chosen', { required: true });
 const emit = defineEmits<{ open: [path: string] }>();
 const { t } = useText();
 const { bytes, number, shortTime } = useFormat();
 const app = useAppStore();
-const order = ref<Order>({ key: 'path', reversed: false });
-const closed = shallowRef<ChosenRows>(NONE_CHOSEN);
-const active = ref<number>(-1);
+const order = ref<TableSortOrder>({ key: 'path', reversed: false });
+const collapsedGroups = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
+const activeIndex = ref<number>(-1);
 const rows = computed(() =>
-  grouped ? byParent(sortedHits(hits, order.value), closed.value.names) : sortedHits(hits, order.value),
+  grouped ? groupSearchHitsByParent(sortSearchHits(hits, order.value), collapsedGroups.value.names) : sortSearchHits(hits, order.value),
 );
 
-const pathsOf = (row: HitRow | undefined): readonly string[] =>
+const pathsOf = (row: SearchHitRow | undefined): readonly string[] =>
   (row === undefined ? [] : 'rows' in row ? row.rows : [row]).map(({ path }) => path);
-const { stateOf, toggle, ...choice } = useChosenRows(
+const { getState, toggle, ...choice } = useRowSelection(
   {
     names: computed(() => hits.map(({ path }) => path)),
-    active,
+    active: activeIndex,
     groups: {
       namesAt: (at) => pathsOf(rows.value[at]),
-      inSight: () => rows.value.flatMap((row) => ('rows' in row ? [] : row.path)),
+      getVisibleNames: () => rows.value.flatMap((row) => ('rows' in row ? [] : row.path)),
     },
   },
   chosen,
 );
 
-function open(row: HitRow): void {
-  if ('rows' in row) closed.value = toggled(closed.value, row.name);
+function open(row: SearchHitRow): void {
+  if ('rows' in row) collapsedGroups.value = toggleRowSelection(collapsedGroups.value, row.name);
   else emit('open', row.path);
 }
 
 function onKey(event: KeyboardEvent): void {
-  const row = rows.value[active.value];
+  const row = rows.value[activeIndex.value];
   if (event.key === 'Enter' && row !== undefined) open(row);
-  else if (!choice.key(event) && !(chosen.value.names.size > 0 && pressOnChosen(event, actions))) return;
+  else if (!choice.handleKey(event) && !(chosen.value.names.size > 0 && runSelectionShortcut(event, actions))) return;
   event.preventDefault();
   event.stopPropagation();
 }
@@ -77,55 +77,55 @@ function onKey(event: KeyboardEvent): void {
         type="button"
         class="choose"
         role="checkbox"
-        :aria-checked="stateOf() === 'some' ? 'mixed' : stateOf() === 'all'"
+        :aria-checked="getState() === 'some' ? 'mixed' : getState() === 'all'"
         :aria-label="t('common.chooseAll')"
         @click="toggle()"
       >
-        <ChoiceBox :state="stateOf()" />
+        <RowCheckbox :state="getState()" />
       </button>
-      <template v-for="key in HIT_COLUMNS" :key="key">
+      <template v-for="key in SEARCH_HIT_COLUMNS" :key="key">
         <SortButton
-          :direction="directionOf(order, key, key !== 'path')"
+          :direction="getColumnSortDirection(order, key, key !== 'path')"
           :class="{ numeric: key !== 'path' }"
           :aria-pressed="order.key === key"
-          @click="order = nextOrder(order, key)"
+          @click="order = getNextSortOrder(order, key)"
         >
           {{ t(`search.columns.${key}`) }}
         </SortButton>
         <span v-if="key === 'path' && excerpts">{{ t('search.columns.found') }}</span>
       </template>
     </div>
-    <RowList
+    <VirtualList
       v-slot="{ item, at }"
       class="list"
       role="listbox"
       aria-multiselectable="true"
       :label="t('search.results')"
       :count="rows.length"
-      :row-px="ROW_PX"
-      :item-of="(at: number) => rows[at] as HitRow"
-      :active="active"
-      :attributes="(row: HitRow) => ({ 'aria-selected': stateOf(pathsOf(row)) === 'all' })"
-      @activate="active = $event"
-      @click="(row: HitRow, at: number, event: MouseEvent) => choice.click(at, event) || open(row)"
+      :row-px="ROW_HEIGHT_PX"
+      :item-of="(at: number) => rows[at] as SearchHitRow"
+      :active="activeIndex"
+      :attributes="(row: SearchHitRow) => ({ 'aria-selected': getState(pathsOf(row)) === 'all' })"
+      @activate="activeIndex = $event"
+      @click="(row: SearchHitRow, at: number, event: MouseEvent) => choice.handleClick(at, event) || open(row)"
       @keydown="onKey"
     >
       <span class="line">
-        <span class="choose" @click.stop="$event.shiftKey ? choice.click(at, $event) : toggle(pathsOf(item))"
-          ><ChoiceBox :state="stateOf(pathsOf(item))"
+        <span class="choose" @click.stop="$event.shiftKey ? choice.handleClick(at, $event) : toggle(pathsOf(item))"
+          ><RowCheckbox :state="getState(pathsOf(item))"
         /></span>
         <span v-if="'rows' in item" class="group">
-          <component :is="closed.names.has(item.name) ? ChevronRight : ChevronDown" :size="14" aria-hidden="true" />
-          <span class="mono truncate">{{ visible(item.name) }}</span><span class="numeric">{{
+          <component :is="collapsedGroups.names.has(item.name) ? ChevronRight : ChevronDown" :size="14" aria-hidden="true" />
+          <span class="mono truncate">{{ escapeForDisplay(item.name) }}</span><span class="numeric">{{
             number(item.rows.length)
           }}</span>
         </span>
         <template v-else>
-          <span class="name" :class="{ within: grouped }" :title="visible(item.path)">
-            <span class="mono truncate">{{ visible((grouped && nodeName(item.path)) || item.path) }}</span>
+          <span class="name" :class="{ within: grouped }" :title="escapeForDisplay(item.path)">
+            <span class="mono truncate">{{ escapeForDisplay((grouped && nodeName(item.path)) || item.path) }}</span>
             <Zap v-if="item.stat?.ephemeralOwner" :size="12" role="img" :aria-label="t('tree.marks.ephemeral')" />
           </span>
-          <MarkedText v-if="item.excerpt" tone="found" :text="toShow(item.path, item.excerpt, false)" />
+          <HighlightedText v-if="item.excerpt" tone="found" :text="formatSnippetForDisplay(item.path, item.excerpt, false)" />
           <span v-else-if="excerpts" />
           <template v-if="item.stat">
             <span class="numeric">{{ item.stat.dataLength ? bytes(item.stat.dataLength) : '' }}</span>
@@ -135,7 +135,7 @@ function onKey(event: KeyboardEvent): void {
           </template>
         </template>
       </span>
-    </RowList>
+    </VirtualList>
   </div>
 </template>
 

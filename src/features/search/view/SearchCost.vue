@@ -3,46 +3,46 @@
 import { computed, ref, watch } from 'vue';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { failureOf } from '../../../app/view/stores/backend.ts';
-import { GENTLE_RATE, type Walk } from './walk.ts';
+import { toUiFailure } from '../../../app/view/stores/backend.ts';
+import { THROTTLED_SCAN_NODES_PER_SECOND, type ScanController } from './walk.ts';
 
-const ASK_AFTER_MS = 400;
+const COUNT_DEBOUNCE_MS = 400;
 
-const { walk, root, values, live } = defineProps<{ walk: Walk; root: string; values: boolean; live: boolean }>();
+const { walk, root, values, live } = defineProps<{ walk: ScanController; root: string; values: boolean; live: boolean }>();
 const { t, count } = useText();
 const { span, number } = useFormat();
-const nodes = ref<number | 'counting' | 'unknown' | 'missing'>('counting');
+const nodeCount = ref<number | 'counting' | 'unknown' | 'missing'>('counting');
 
 watch(
   () => root,
   (path, before, onCleanup) => {
-    nodes.value = 'counting';
-    const ask = async (): Promise<void> => {
-      const answer = await walk
-        .costOf(path)
-        .catch((thrown: unknown) => (failureOf(thrown).code === 'NoNode' ? ('missing' as const) : null));
-      if (path === root) nodes.value = answer ?? 'unknown';
+    nodeCount.value = 'counting';
+    const loadCount = async (): Promise<void> => {
+      const result = await walk
+        .countNodes(path)
+        .catch((thrown: unknown) => (toUiFailure(thrown).code === 'NoNode' ? ('missing' as const) : null));
+      if (path === root) nodeCount.value = result ?? 'unknown';
     };
-    const timer = setTimeout(() => void ask(), before === undefined ? 0 : ASK_AFTER_MS);
+    const timer = setTimeout(() => void loadCount(), before === undefined ? 0 : COUNT_DEBOUNCE_MS);
     onCleanup(() => clearTimeout(timer));
   },
   { immediate: true },
 );
 
 const parts = computed(() => {
-  const amount = nodes.value;
-  const many =
+  const amount = nodeCount.value;
+  const countText =
     typeof amount === 'number'
       ? count('search.cost.nodes', amount, { path: root })
       : t(`search.cost.${amount}`, { path: root });
-  if (!live || amount === 'missing') return [many];
-  const rate = number(GENTLE_RATE);
+  if (!live || amount === 'missing') return [countText];
+  const rate = number(THROTTLED_SCAN_NODES_PER_SECOND);
   const { pace } = walk.state;
   const time =
     pace === 'gentle' && typeof amount === 'number'
-      ? t('search.cost.time', { time: span((amount * 1_000) / GENTLE_RATE), rate })
+      ? t('search.cost.time', { time: span((amount * 1_000) / THROTTLED_SCAN_NODES_PER_SECOND), rate })
       : t(`search.walk.${pace}Text`, { rate });
-  return [many, t(values ? 'search.cost.values' : 'search.cost.names'), time];
+  return [countText, t(values ? 'search.cost.values' : 'search.cost.names'), time];
 });
 </script>
 

@@ -5,87 +5,87 @@
  */
 import { Search } from '@lucide/vue';
 import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
-import { WORDS, type Word } from '../../../core/filter/filter.ts';
-import { offersFor } from '../../../core/filter/offers.ts';
+import { FILTER_KEYWORD_EXAMPLES, type FilterKeyword } from '../../../core/filter/filter.ts';
+import { getFilterCompletions } from '../../../core/filter/offers.ts';
 import type { FilterProblem } from '../../../core/filter/problem.ts';
-import { asToken } from '../../../core/filter/tokens.ts';
-import { visible } from '../../../core/model/visible-text.ts';
+import { quoteFilterTextIfNeeded } from '../../../core/filter/tokens.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import { useCompletion } from '../../../app/view/components/workbench/use-completion.ts';
-import FilterText from './FilterText.vue';
+import { usePathCompletion } from '../../../app/view/components/workbench/use-completion.ts';
+import HighlightedFilterText from './FilterText.vue';
 
-const PATHS_MAX = 12;
+const MAX_PATH_COMPLETIONS = 12;
 
 const { connectionId, problem } = defineProps<{ connectionId: string; problem: FilterProblem | null }>();
-const typed = defineModel<string>({ required: true });
+const filterText = defineModel<string>({ required: true });
 const emit = defineEmits<{ start: [] }>();
 const { t, any } = useText();
 const id = useId();
 const input = useTemplateRef<HTMLInputElement>('input');
 const caret = ref<number>(0);
-const scrolled = ref<number>(0);
-const offering = ref<boolean>(false);
-const tried = ref<boolean>(false);
-const chosen = ref<number>(-1);
+const scrollOffset = ref<number>(0);
+const showCompletions = ref<boolean>(false);
+const submitted = ref<boolean>(false);
+const activeIndex = ref<number>(-1);
 
-const offers = computed(() => offersFor(typed.value.slice(0, caret.value)));
-const begun = computed(() => typed.value.slice(offers.value.start, caret.value));
-const paths = useCompletion(
+const completions = computed(() => getFilterCompletions(filterText.value.slice(0, caret.value)));
+const currentToken = computed(() => filterText.value.slice(completions.value.start, caret.value));
+const paths = usePathCompletion(
   () => connectionId,
-  computed(() => begun.value || '/'),
-  computed(() => offering.value && offers.value.isPath),
+  computed(() => currentToken.value || '/'),
+  computed(() => showCompletions.value && completions.value.isPath),
 );
 const choices = computed(() =>
-  !offering.value
+  !showCompletions.value
     ? []
-    : offers.value.isPath
-      ? paths.offered.value.slice(0, PATHS_MAX).map((path) => asToken(visible(path)))
-      : offers.value.words,
+    : completions.value.isPath
+      ? paths.offered.value.slice(0, MAX_PATH_COMPLETIONS).map((path) => quoteFilterTextIfNeeded(escapeForDisplay(path)))
+      : completions.value.words,
 );
 /** An error at the caret is not shown until the user submits, because the token may be incomplete. */
-const said = computed(() => (problem !== null && (tried.value || problem.end < caret.value) ? problem : null));
-watch([typed, offering], () => (chosen.value = -1));
+const visibleProblem = computed(() => (problem !== null && (submitted.value || problem.end < caret.value) ? problem : null));
+watch([filterText, showCompletions], () => (activeIndex.value = -1));
 
-function follow(): void {
+function syncCaretAndScroll(): void {
   caret.value = input.value?.selectionStart ?? 0;
-  scrolled.value = input.value?.scrollLeft ?? 0;
+  scrollOffset.value = input.value?.scrollLeft ?? 0;
 }
 
 /** Updates the model during IME composition too, because the visible text is rendered from the model. */
 function onInput(): void {
-  typed.value = input.value?.value ?? '';
-  offering.value = true;
-  tried.value = false;
-  follow();
+  filterText.value = input.value?.value ?? '';
+  showCompletions.value = true;
+  submitted.value = false;
+  syncCaretAndScroll();
 }
 
-async function take(choice: string): Promise<void> {
-  const { start, isPath } = offers.value;
-  const before = `${typed.value.slice(0, start)}${choice}${isPath ? '' : ' '}`;
-  typed.value = before + typed.value.slice(caret.value);
-  offering.value = !isPath;
+async function acceptCompletion(choice: string): Promise<void> {
+  const { start, isPath } = completions.value;
+  const before = `${filterText.value.slice(0, start)}${choice}${isPath ? '' : ' '}`;
+  filterText.value = before + filterText.value.slice(caret.value);
+  showCompletions.value = !isPath;
   await nextTick();
   input.value?.setSelectionRange(before.length, before.length);
-  follow();
+  syncCaretAndScroll();
 }
 
-function begin(): void {
-  offering.value = false;
-  tried.value = true;
+function submit(): void {
+  showCompletions.value = false;
+  submitted.value = true;
   if (problem === null) emit('start');
 }
 
 function onKey(event: KeyboardEvent): void {
   const { length } = choices.value;
-  const choice = choices.value[event.key === 'Tab' && begun.value !== '' ? Math.max(0, chosen.value) : chosen.value];
+  const choice = choices.value[event.key === 'Tab' && currentToken.value !== '' ? Math.max(0, activeIndex.value) : activeIndex.value];
   if (event.shiftKey) return;
-  if ((event.key === 'Tab' || event.key === 'Enter') && choice !== undefined) void take(choice);
-  else if (event.key === 'Enter') begin();
-  else if (event.key === 'ArrowDown' && length === 0) offering.value = true;
-  else if (event.key === 'ArrowDown') chosen.value = (chosen.value + 1) % length;
-  else if (event.key === 'ArrowUp' && length > 0) chosen.value = (Math.max(0, chosen.value) + length - 1) % length;
-  else if (event.key === 'Escape' && length > 0) offering.value = false;
+  if ((event.key === 'Tab' || event.key === 'Enter') && choice !== undefined) void acceptCompletion(choice);
+  else if (event.key === 'Enter') submit();
+  else if (event.key === 'ArrowDown' && length === 0) showCompletions.value = true;
+  else if (event.key === 'ArrowDown') activeIndex.value = (activeIndex.value + 1) % length;
+  else if (event.key === 'ArrowUp' && length > 0) activeIndex.value = (Math.max(0, activeIndex.value) + length - 1) % length;
+  else if (event.key === 'Escape' && length > 0) showCompletions.value = false;
   else return;
   event.preventDefault();
 }
@@ -95,19 +95,19 @@ defineExpose({ focus: () => input.value?.focus() });
 
 <template>
   <div class="search-field">
-    <div class="box" :class="{ bad: said }">
+    <div class="box" :class="{ bad: visibleProblem }">
       <Search :size="15" :stroke-width="1.75" aria-hidden="true" />
       <div class="text">
-        <FilterText
+        <HighlightedFilterText
           class="drawn"
           aria-hidden="true"
-          :text="typed"
-          :judged="said !== null"
-          :style="{ translate: `${-scrolled}px` }"
+          :text="filterText"
+          :judged="visibleProblem !== null"
+          :style="{ translate: `${-scrollOffset}px` }"
         />
         <input
           ref="input"
-          :value="typed"
+          :value="filterText"
           class="mono"
           type="text"
           role="combobox"
@@ -118,35 +118,35 @@ defineExpose({ focus: () => input.value?.focus() });
           :placeholder="t('search.placeholder')"
           :aria-expanded="choices.length > 0"
           :aria-controls="`${id}-list`"
-          :aria-activedescendant="chosen < 0 ? undefined : `${id}-${chosen}`"
-          :aria-invalid="said !== null"
+          :aria-activedescendant="activeIndex < 0 ? undefined : `${id}-${activeIndex}`"
+          :aria-invalid="visibleProblem !== null"
           @input="onInput"
           @keydown="onKey"
-          @keyup="follow"
-          @click="follow"
-          @scroll="follow"
-          @blur="offering = false"
+          @keyup="syncCaretAndScroll"
+          @click="syncCaretAndScroll"
+          @scroll="syncCaretAndScroll"
+          @blur="showCompletions = false"
         />
       </div>
       <slot />
-      <Button size="small" variant="primary" @click="begin">{{ t('search.start') }}</Button>
+      <Button size="small" variant="primary" @click="submit">{{ t('search.start') }}</Button>
     </div>
-    <p v-if="said" class="problem" role="alert">
-      {{ t('search.expectedHere', { what: t(`filter.expected.${said.expected}`) }) }}
+    <p v-if="visibleProblem" class="problem" role="alert">
+      {{ t('search.expectedHere', { what: t(`filter.expected.${visibleProblem.expected}`) }) }}
     </p>
-    <div v-show="choices.length > 0" class="offers" :style="{ '--caret': offers.start }" @mousedown.prevent>
+    <div v-show="choices.length > 0" class="offers" :style="{ '--caret': completions.start }" @mousedown.prevent>
       <ul :id="`${id}-list`" role="listbox" :aria-label="t('search.offers')">
         <li
           v-for="(choice, at) in choices"
           :id="`${id}-${at}`"
           :key="choice"
           role="option"
-          :aria-selected="at === chosen"
-          @click="take(choice)"
+          :aria-selected="at === activeIndex"
+          @click="acceptCompletion(choice)"
         >
           <span class="word mono truncate">{{ choice }}</span>
-          <span v-if="!offers.isPath" class="meaning truncate">{{ any(`search.words.${choice}`) }}</span>
-          <span class="mono">{{ WORDS[choice as Word] }}</span>
+          <span v-if="!completions.isPath" class="meaning truncate">{{ any(`search.words.${choice}`) }}</span>
+          <span class="mono">{{ FILTER_KEYWORD_EXAMPLES[choice as FilterKeyword] }}</span>
         </li>
       </ul>
       <p>{{ t('search.offersText') }}</p>

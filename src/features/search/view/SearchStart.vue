@@ -4,11 +4,11 @@
  * not start a search.
  */
 import { computed } from 'vue';
-import { WORDS, type Word } from '../../../core/filter/filter.ts';
+import { FILTER_KEYWORD_EXAMPLES, type FilterKeyword } from '../../../core/filter/filter.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import FilterText from './FilterText.vue';
+import HighlightedFilterText from './FilterText.vue';
 
-const OFTEN = {
+const EXAMPLE_FILTERS = {
   large: 'size > 512 kB',
   open: 'acl world can write',
   wide: 'children > 10000',
@@ -26,8 +26,8 @@ const columns = computed(() => [
     { title: t('search.lately'), rows: lately.map((filter) => ({ filter, meaning: '' })) },
     {
       title: t('search.oftenAsked'),
-      rows: (Object.keys(OFTEN) as (keyof typeof OFTEN)[]).map((key) => ({
-        filter: OFTEN[key],
+      rows: (Object.keys(EXAMPLE_FILTERS) as (keyof typeof EXAMPLE_FILTERS)[]).map((key) => ({
+        filter: EXAMPLE_FILTERS[key],
         meaning: t(`search.often.${key}`),
       })),
     },
@@ -35,7 +35,7 @@ const columns = computed(() => [
   [
     {
       title: t('search.allWords'),
-      rows: (Object.keys(WORDS) as Word[]).map((word) => ({ filter: WORDS[word], meaning: t(`search.words.${word}`) })),
+      rows: (Object.keys(FILTER_KEYWORD_EXAMPLES) as FilterKeyword[]).map((word) => ({ filter: FILTER_KEYWORD_EXAMPLES[word], meaning: t(`search.words.${word}`) })),
     },
   ],
 ]);
@@ -47,7 +47,7 @@ const columns = computed(() => [
       <template v-for="list in lists" :key="list.title">
         <h2>{{ list.title }}</h2>
         <button v-for="{ filter, meaning } in list.rows" :key="filter" type="button" @click="emit('fill', filter)">
-          <FilterText class="truncate" :text="filter" /><span class="meaning truncate">{{ meaning }}</span>
+          <HighlightedFilterText class="truncate" :text="filter" /><span class="meaning truncate">{{ meaning }}</span>
         </button>
       </template>
     </div>

@@ -6,13 +6,13 @@
 import { Download, Replace } from '@lucide/vue';
 import { computed, onActivated, onMounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { HistoryOperation } from '../../../app/contract/history.ts';
-import type { Hit } from '../contract.ts';
-import { readsNamesOnly, readsValues } from '../../../core/filter/filter.ts';
-import { rootOf } from '../../../core/filter/matcher.ts';
-import { widerFilter } from '../../../core/filter/offers.ts';
+import type { SearchHit } from '../contract.ts';
+import { isNameOnlyFilter, filterNeedsValues } from '../../../core/filter/filter.ts';
+import { getFilterRootPath } from '../../../core/filter/matcher.ts';
+import { suggestBroaderFilter } from '../../../core/filter/offers.ts';
 import { parseFilter } from '../../../core/filter/parse-filter.ts';
-import { visible } from '../../../core/model/visible-text.ts';
-import { NONE_CHOSEN, type ChosenRows } from '../../../app/view/base/chosen-rows.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { EMPTY_ROW_SELECTION, type RowSelection } from '../../../app/view/base/chosen-rows.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useHistoryStore } from '../../../app/view/stores/history.ts';
 import { useSearchStore } from './store.ts';
@@ -21,24 +21,24 @@ import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../app/view/components/base/EmptyState.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import Menu from '../../../app/view/components/base/Menu.vue';
-import Switch from '../../../app/view/components/base/Switch.vue';
-import { saveAsFile } from '../../../app/view/components/node/files.ts';
-import { useManyCommands } from '../../../app/view/components/node/use-many-commands.ts';
+import DropdownMenu from '../../../app/view/components/base/Menu.vue';
+import SegmentedSwitch from '../../../app/view/components/base/Switch.vue';
+import { saveLocalFileOrShowError } from '../../../app/view/components/node/files.ts';
+import { useBulkNodeCommands } from '../../../app/view/components/node/use-many-commands.ts';
 import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
-import AllowWrites from '../../../app/view/components/connection/AllowWrites.vue';
-import ChosenBar from '../../../app/view/components/patterns/ChosenBar.vue';
+import AllowWritesButton from '../../../app/view/components/connection/AllowWrites.vue';
+import SelectionActionBar from '../../../app/view/components/patterns/ChosenBar.vue';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
-import { toShow } from '../../../app/view/components/patterns/marked-text.ts';
-import ShareBar from '../../../app/view/components/patterns/ShareBar.vue';
-import { foundBy, hitsAsCsv } from './hit-rows.ts';
-import HitTable from './HitTable.vue';
-import SearchCost from './SearchCost.vue';
-import SearchField from './SearchField.vue';
-import SearchStart from './SearchStart.vue';
-import UnreadableNodes from './UnreadableNodes.vue';
-import { walkText } from './walk-text.ts';
-import WalkTools from './WalkTools.vue';
+import { formatSnippetForDisplay } from '../../../app/view/components/patterns/marked-text.ts';
+import ProportionBar from '../../../app/view/components/patterns/ShareBar.vue';
+import { toSearchResultSelection, formatSearchHitsAsCsv } from './hit-rows.ts';
+import SearchHitTable from './HitTable.vue';
+import SearchCostEstimate from './SearchCost.vue';
+import SearchFilterInput from './SearchField.vue';
+import SearchStartPage from './SearchStart.vue';
+import SkippedNodeNotes from './UnreadableNodes.vue';
+import { formatScanProgress } from './walk-text.ts';
+import ScanControls from './WalkTools.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
@@ -50,59 +50,59 @@ const access = useNodeAccess(
   () => connectionId,
   () => '/',
 );
-const manyCommands = useManyCommands();
+const getBulkCommands = useBulkNodeCommands();
 const { search } = store.of(connectionId);
 const { walk } = search;
 const { state } = walk;
 const field = useTemplateRef<{ focus: () => void }>('field');
 const layout = ref<'parents' | 'list'>('parents');
-const chosen = shallowRef<ChosenRows>(NONE_CHOSEN);
+const selection = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
 /** The newest operation in History when the search started. A later write makes the results outdated. */
-const writtenBefore = shallowRef<HistoryOperation | null>(history.newest);
+const lastWriteBeforeSearch = shallowRef<HistoryOperation | null>(history.newest);
 const outdated = computed(
-  () => history.newest !== writtenBefore.value && history.newest?.profileId === workbench.desk(connectionId)?.profileId,
+  () => history.newest !== lastWriteBeforeSearch.value && history.newest?.profileId === workbench.getWorkspace(connectionId)?.profileId,
 );
 
-const reading = computed(() => parseFilter(search.typed));
+const parsedInput = computed(() => parseFilter(search.typed));
 /** The inputs of the cost estimate. They come from the last valid filter. */
 const cost = computed<{ root: string; values: boolean }>((before) => {
-  const { filter } = reading.value;
+  const { filter } = parsedInput.value;
   return filter === null
     ? (before ?? { root: '/', values: false })
-    : { root: rootOf(filter), values: readsValues(filter) };
+    : { root: getFilterRootPath(filter), values: filterNeedsValues(filter) };
 });
-const ran = computed(() => parseFilter(search.ran).filter);
-const byName = computed(() => ran.value !== null && readsNamesOnly(ran.value));
-const byValue = computed(() => ran.value !== null && readsValues(ran.value));
+const executedFilter = computed(() => parseFilter(search.ran).filter);
+const byName = computed(() => executedFilter.value !== null && isNameOnlyFilter(executedFilter.value));
+const byValue = computed(() => executedFilter.value !== null && filterNeedsValues(executedFilter.value));
 const noneText = computed(() =>
   byName.value ? t('search.noNameText') : t(byValue.value ? 'search.noValueText' : 'search.noneText'),
 );
-const inValues = computed(() => ran.value && widerFilter(ran.value));
-const forChosen = computed(() =>
-  manyCommands(connectionId, [...chosen.value.names].sort(), access.value.readOnly, () =>
-    foundBy(ran.value, search.hits),
+const valueSearchFilter = computed(() => executedFilter.value && suggestBroaderFilter(executedFilter.value));
+const selectionActions = computed(() =>
+  getBulkCommands(connectionId, [...selection.value.names].sort(), access.value.readOnly, () =>
+    toSearchResultSelection(executedFilter.value, search.hits),
   ),
 );
 const layouts = computed(() => (['parents', 'list'] as const).map((value) => ({ value, label: t(`search.${value}`) })));
 
-const found = ({ path, excerpt }: Hit): string =>
-  excerpt === null ? '' : Object.values(toShow(path, excerpt, false)).join('');
-const save = (name: string, text: string): void => saveAsFile(name, new TextEncoder().encode(text));
-const files = computed(() => [
-  { id: 'csv', label: t('search.asCsv'), run: () => save('search.csv', hitsAsCsv(search.hits, found)) },
+const formatExcerpt = ({ path, excerpt }: SearchHit): string =>
+  excerpt === null ? '' : Object.values(formatSnippetForDisplay(path, excerpt, false)).join('');
+const save = (name: string, text: string): void => saveLocalFileOrShowError(name, new TextEncoder().encode(text));
+const exportMenuItems = computed(() => [
+  { id: 'csv', label: t('search.asCsv'), run: () => save('search.csv', formatSearchHitsAsCsv(search.hits, formatExcerpt)) },
   {
     id: 'paths',
     label: t('search.asPaths'),
-    run: () => save('search.txt', search.hits.map(({ path }) => `${visible(path)}\n`).join('')),
+    run: () => save('search.txt', search.hits.map(({ path }) => `${escapeForDisplay(path)}\n`).join('')),
   },
 ]);
 
-function start(typed = search.typed): void {
-  search.typed = typed;
-  chosen.value = NONE_CHOSEN;
-  writtenBefore.value = history.newest;
-  if (typed.trim() === '') walk.stop('idle');
-  else if (reading.value.filter !== null) void store.run(connectionId, cost.value.root);
+function start(filterText = search.typed): void {
+  search.typed = filterText;
+  selection.value = EMPTY_ROW_SELECTION;
+  lastWriteBeforeSearch.value = history.newest;
+  if (filterText.trim() === '') walk.stop('idle');
+  else if (parsedInput.value.filter !== null) void store.run(connectionId, cost.value.root);
 }
 
 /**
@@ -110,9 +110,9 @@ function start(typed = search.typed): void {
  * only selects them, and the selection bar offers to allow writes.
  */
 function replace(): void {
-  if (chosen.value.names.size === 0)
-    chosen.value = { anchor: null, names: new Set(search.hits.map(({ path }) => path)) };
-  if (!access.value.readOnly) forChosen.value.find(({ id }) => id === 'changeValues')?.run();
+  if (selection.value.names.size === 0)
+    selection.value = { anchor: null, names: new Set(search.hits.map(({ path }) => path)) };
+  if (!access.value.readOnly) selectionActions.value.find(({ id }) => id === 'changeValues')?.run();
 }
 
 function fill(filter: string): void {
@@ -124,16 +124,16 @@ function fill(filter: string): void {
  * Handles a request from another view. On a production connection the search does not start automatically, so that the
  * user sees the cost first.
  */
-function arrive(): void {
+function handlePendingRequest(): void {
   if (search.wish === 'run' && !access.value.production) start();
   search.wish = null;
   field.value?.focus();
 }
-onMounted(arrive);
-onActivated(arrive);
+onMounted(handlePendingRequest);
+onActivated(handlePendingRequest);
 watch(
   () => search.wish,
-  (wish) => wish === null || arrive(),
+  (request) => request === null || handlePendingRequest(),
   { flush: 'post' },
 );
 </script>
@@ -141,38 +141,38 @@ watch(
 <template>
   <section class="search" :aria-label="t('search.view.search.name')">
     <div class="top">
-      <SearchField
+      <SearchFilterInput
         ref="field"
         v-model="search.typed"
         :connection-id="connectionId"
-        :problem="reading.problem"
+        :problem="parsedInput.problem"
         @start="start()"
       >
-        <WalkTools v-if="access.can.servers || walk.isUnderWay" :walk="walk" />
-      </SearchField>
-      <SearchCost
+        <ScanControls v-if="access.can.servers || walk.isActive" :walk="walk" />
+      </SearchFilterInput>
+      <SearchCostEstimate
         v-if="state.phase === 'idle' || search.typed.trim() !== search.ran"
         v-bind="cost"
         :walk="walk"
         :live="access.can.servers"
       />
       <template v-if="state.phase !== 'idle'">
-        <ShareBar
+        <ProportionBar
           class="progress"
-          :class="{ over: !walk.isUnderWay }"
+          :class="{ over: !walk.isActive }"
           tone="accent"
           :share="state.total ? state.counts.nodes / state.total : 0"
         />
         <header v-if="!state.failure || state.counts.nodes > 0">
           <h2 class="numeric">{{ count(byName ? 'search.foundByName' : 'search.found', state.counts.found) }}</h2>
-          <p class="numeric truncate" :role="walk.isUnderWay ? undefined : 'status'">{{ walkText(state) }}</p>
+          <p class="numeric truncate" :role="walk.isActive ? undefined : 'status'">{{ formatScanProgress(state) }}</p>
           <template v-if="search.hits.length > 0">
-            <Switch v-model="layout" :label="t('search.layout')" :options="layouts" />
+            <SegmentedSwitch v-model="layout" :label="t('search.layout')" :options="layouts" />
             <Button v-if="byValue && access.can.write" size="small" :icon="Replace" @click="replace">{{
               t('search.replace')
             }}</Button>
-            <Menu :items="files" align="end"
-              ><Button size="small" :icon="Download">{{ t('search.save') }}</Button></Menu
+            <DropdownMenu :items="exportMenuItems" align="end"
+              ><Button size="small" :icon="Download">{{ t('search.save') }}</Button></DropdownMenu
             >
           </template>
         </header>
@@ -190,13 +190,13 @@ watch(
         </ul>
       </template>
     </div>
-    <SearchStart v-if="state.phase === 'idle'" :lately="workbench.desk(connectionId)?.searches ?? []" @fill="fill" />
+    <SearchStartPage v-if="state.phase === 'idle'" :lately="workbench.getWorkspace(connectionId)?.searches ?? []" @fill="fill" />
     <template v-else>
-      <HitTable
+      <SearchHitTable
         v-if="search.hits.length > 0"
-        v-model:chosen="chosen"
+        v-model:chosen="selection"
         :hits="search.hits"
-        :actions="forChosen"
+        :actions="selectionActions"
         :grouped="layout === 'parents'"
         :excerpts="byValue"
         @open="tree.goTo(connectionId, $event)"
@@ -208,21 +208,21 @@ watch(
         :title="t(byName ? 'search.noName' : 'search.none')"
         :text="noneText"
       >
-        <Button v-if="inValues" size="small" @click="start(inValues)">{{ t('search.inValues') }}</Button>
+        <Button v-if="valueSearchFilter" size="small" @click="start(valueSearchFilter)">{{ t('search.inValues') }}</Button>
       </EmptyState>
       <div class="notes">
         <ul v-if="state.counts.found > search.hits.length">
           <FindingRow tone="note" :title="count('search.more', search.hits.length)" :text="t('search.moreText')" />
         </ul>
-        <UnreadableNodes :connection-id="connectionId" :counts="state.counts" />
+        <SkippedNodeNotes :connection-id="connectionId" :counts="state.counts" />
       </div>
-      <ChosenBar
-        v-if="chosen.names.size > 0"
-        :count="chosen.names.size"
-        :items="forChosen"
-        @clear="chosen = NONE_CHOSEN"
-        ><AllowWrites :connection-id="connectionId"
-      /></ChosenBar>
+      <SelectionActionBar
+        v-if="selection.names.size > 0"
+        :count="selection.names.size"
+        :items="selectionActions"
+        @clear="selection = EMPTY_ROW_SELECTION"
+        ><AllowWritesButton :connection-id="connectionId"
+      /></SelectionActionBar>
     </template>
   </section>
 </template>

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Reports the znodes that a scan could not fully examine, with their count and example paths. */
-import type { WalkCounts } from '../../../app/contract/scan.ts';
-import { visible } from '../../../core/model/visible-text.ts';
+import type { ScanCounts } from '../../../app/contract/scan.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
-const NAMED_MAX = 4;
+const MAX_LISTED_PATHS = 4;
 
-defineProps<{ connectionId: string; counts: WalkCounts }>();
+defineProps<{ connectionId: string; counts: ScanCounts }>();
 const { t, count } = useText();
 const tree = useTreeStore();
 </script>
@@ -20,7 +20,7 @@ const tree = useTreeStore();
       tone="note"
       confidence="unknown"
       :title="count('search.walk.ownerUnknown', counts.ownerUnknown.count)"
-      :text="visible(counts.ownerUnknown.path) + (counts.ownerUnknown.count > 1 ? ', …' : '')"
+      :text="escapeForDisplay(counts.ownerUnknown.path) + (counts.ownerUnknown.count > 1 ? ', …' : '')"
       :repair="t('common.openNode')"
       @repair="tree.goTo(connectionId, counts.ownerUnknown.path)"
     />
@@ -28,7 +28,7 @@ const tree = useTreeStore();
       v-if="counts.unopened"
       tone="note"
       :title="count('search.walk.unopened', counts.unopened.count)"
-      :text="visible(counts.unopened.path) + (counts.unopened.count > 1 ? ', …' : '')"
+      :text="escapeForDisplay(counts.unopened.path) + (counts.unopened.count > 1 ? ', …' : '')"
       :repair="t('common.openNode')"
       @repair="tree.goTo(connectionId, counts.unopened.path)"
     />
@@ -37,8 +37,8 @@ const tree = useTreeStore();
       tone="note"
       :title="count('search.walk.unreadable', counts.unreadable)"
       :text="
-        counts.unreadablePaths.slice(0, NAMED_MAX).map(visible).join(', ') +
-        (counts.unreadable > NAMED_MAX ? ', …' : '')
+        counts.unreadablePaths.slice(0, MAX_LISTED_PATHS).map(escapeForDisplay).join(', ') +
+        (counts.unreadable > MAX_LISTED_PATHS ? ', …' : '')
       "
       :repair="t('common.openNode')"
       @repair="tree.goTo(connectionId, counts.unreadablePaths[0] ?? '/')"

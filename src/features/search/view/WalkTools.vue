@@ -4,32 +4,32 @@ import { Pause, Play } from '@lucide/vue';
 import { computed } from 'vue';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { GENTLE_RATE, type Walk } from './walk.ts';
+import { THROTTLED_SCAN_NODES_PER_SECOND, type ScanController } from './walk.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import Switch from '../../../app/view/components/base/Switch.vue';
+import SegmentedSwitch from '../../../app/view/components/base/Switch.vue';
 
-const { walk } = defineProps<{ walk: Walk }>();
+const { walk } = defineProps<{ walk: ScanController }>();
 const { t } = useText();
 const { number } = useFormat();
-const paces = computed(() =>
+const speedOptions = computed(() =>
   (['gentle', 'quick'] as const).map((value) => ({
     value,
     label: t(`search.walk.${value}`),
-    title: t(`search.walk.${value}Text`, { rate: number(GENTLE_RATE) }),
+    title: t(`search.walk.${value}Text`, { rate: number(THROTTLED_SCAN_NODES_PER_SECOND) }),
   })),
 );
 const paused = computed(() => walk.state.phase === 'paused');
 </script>
 
 <template>
-  <Switch
+  <SegmentedSwitch
     :model-value="walk.state.pace"
     :label="t('search.walk.pace')"
-    :options="paces"
-    @update:model-value="walk.steer($event)"
+    :options="speedOptions"
+    @update:model-value="walk.setSpeed($event)"
   />
-  <template v-if="walk.isUnderWay">
-    <Button size="small" :icon="paused ? Play : Pause" @click="walk.steer(walk.state.pace, !paused)">{{
+  <template v-if="walk.isActive">
+    <Button size="small" :icon="paused ? Play : Pause" @click="walk.setSpeed(walk.state.pace, !paused)">{{
       t(paused ? 'search.walk.resume' : 'search.walk.pause')
     }}</Button>
     <Button size="small" @click="walk.stop()">{{ t('search.walk.stop') }}</Button>

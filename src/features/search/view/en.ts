@@ -1,8 +1,8 @@
 /** Messages for the Search view and its filter syntax, and the progress messages that all tree scans share. */
 
-import { space } from './messages/space-en.ts';
+import { spaceUsageMessages } from './messages/space-en.ts';
 
-export const walk = {
+export const treeScanMessages = {
   pace: 'Pace',
   gentle: 'Gentle',
   quick: 'Quick',
@@ -26,7 +26,7 @@ export const walk = {
     '{n} node could not be read: what is in and below it may be missing | {n} nodes could not be read: what is in and below them may be missing',
 };
 
-export const search = {
+export const searchMessages = {
   field: 'Filter',
   placeholder: 'A name, or words such as: below /config value db-7',
   start: 'Search',
@@ -101,8 +101,8 @@ export const search = {
   outdatedText: 'The results show them as they were found.',
   again: 'Search again',
   wholeTree: 'Search the whole tree for “{text}”',
-  walk,
-  space,
+  walk: treeScanMessages,
+  space: spaceUsageMessages,
   view: {
     search: { name: 'Search', show: 'Search the tree' },
     space: { name: 'Space', show: 'Show what fills the tree' },

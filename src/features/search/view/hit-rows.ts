@@ -1,19 +1,19 @@
 /** Converts search hits to table rows and to CSV. */
 
-import type { Hit } from '../contract.ts';
-import { conditionsOf, type Filter } from '../../../core/filter/filter.ts';
-import { escaped } from '../../../core/filter/text-pattern.ts';
+import type { SearchHit } from '../contract.ts';
+import { listFilterConditions, type NodeFilter } from '../../../core/filter/filter.ts';
+import { escapeRegExp } from '../../../core/filter/text-pattern.ts';
 import { parentPath } from '../../../core/model/zpath.ts';
-import { formatId } from '../../../core/model/zxid.ts';
-import type { Found } from '../../../app/view/stores/dialogs.ts';
-import { inGroups, type Group, type Order } from '../../../app/view/components/patterns/table-rows.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
+import type { SearchResultSelection } from '../../../app/view/stores/dialogs.ts';
+import { groupTableRows, type TableRowGroup, type TableSortOrder } from '../../../app/view/components/patterns/table-rows.ts';
 
-export const HIT_COLUMNS = ['path', 'dataLength', 'numChildren', 'mtime', 'version'] as const;
-export type HitRow = Hit | Group<Hit>;
+export const SEARCH_HIT_COLUMNS = ['path', 'dataLength', 'numChildren', 'mtime', 'version'] as const;
+export type SearchHitRow = SearchHit | TableRowGroup<SearchHit>;
 
 /** Sorts the hits. They already arrive in path order. The other columns sort with the largest or newest value first. */
-export function sortedHits(hits: readonly Hit[], { key, reversed }: Order): readonly Hit[] {
-  const field = HIT_COLUMNS.find((column) => column === key) ?? 'path';
+export function sortSearchHits(hits: readonly SearchHit[], { key, reversed }: TableSortOrder): readonly SearchHit[] {
+  const field = SEARCH_HIT_COLUMNS.find((column) => column === key) ?? 'path';
   const sorted =
     field === 'path'
       ? hits
@@ -25,17 +25,17 @@ export function sortedHits(hits: readonly Hit[], { key, reversed }: Order): read
 }
 
 /** Returns a row for each parent, followed by its hits unless the group is collapsed. */
-export const byParent = (hits: readonly Hit[], closed: ReadonlySet<string>): readonly HitRow[] =>
-  inGroups(hits, ({ path }) => parentPath(path) ?? '/').flatMap((group): HitRow[] =>
-    closed.has(group.name) ? [group] : [group, ...group.rows],
+export const groupSearchHitsByParent = (hits: readonly SearchHit[], collapsed: ReadonlySet<string>): readonly SearchHitRow[] =>
+  groupTableRows(hits, ({ path }) => parentPath(path) ?? '/').flatMap((group): SearchHitRow[] =>
+    collapsed.has(group.name) ? [group] : [group, ...group.rows],
   );
 
 /**
  * Returns the znode versions and the search text for a bulk edit of the hits. The replacement must match everything
  * that the search matched, so it ignores case when necessary.
  */
-export function foundBy(filter: Filter | null, hits: readonly Hit[]): Found {
-  const [pattern] = (filter === null ? [] : conditionsOf(filter, true)).flatMap((each) =>
+export function toSearchResultSelection(filter: NodeFilter | null, hits: readonly SearchHit[]): SearchResultSelection {
+  const [pattern] = (filter === null ? [] : listFilterConditions(filter, true)).flatMap((each) =>
     each.on === 'value' ? each.pattern : [],
   );
   const nodes = hits.flatMap(({ path, stat }) =>
@@ -43,11 +43,11 @@ export function foundBy(filter: Filter | null, hits: readonly Hit[]): Found {
   );
   if (pattern === undefined || pattern.how === 'glob' || pattern.how === 'differs') return { nodes, sought: undefined };
   const { text, how } = pattern;
-  const otherCase =
+  const hasOtherCase =
     how === 'contains' && hits.some(({ excerpt }) => excerpt?.match !== text && excerpt?.match.toLowerCase() === text);
   return {
     nodes,
-    sought: otherCase ? { text: `(?i)${escaped(text)}`, expression: true } : { text, expression: how === 'expression' },
+    sought: hasOtherCase ? { text: `(?i)${escapeRegExp(text)}`, expression: true } : { text, expression: how === 'expression' },
   };
 }
 
@@ -55,7 +55,7 @@ export function foundBy(filter: Filter | null, hits: readonly Hit[]): Found {
  * Quotes a CSV cell. Text that starts like a formula gets an apostrophe prefix, because spreadsheets evaluate it even
  * inside quotes.
  */
-const cell = (text: string): string =>
+const escapeCsvCell = (text: string): string =>
   `"${(/^\s*[=+\-@]|^[\t\r]/.test(text) ? `'${text}` : text).replaceAll('"', '""')}"`;
 
 /**
@@ -63,12 +63,12 @@ const cell = (text: string): string =>
  *
  * @param formatExcerpt Returns the text to show for a hit's value.
  */
-export function hitsAsCsv(hits: readonly Hit[], found: (hit: Hit) => string): string {
+export function formatSearchHitsAsCsv(hits: readonly SearchHit[], formatExcerpt: (hit: SearchHit) => string): string {
   const lines = hits.map((hit) => {
     const { path, stat } = hit;
     const mtime = stat && new Date(Number(stat.mtime)).toJSON();
-    const owner = stat?.ephemeralOwner ? formatId(stat.ephemeralOwner) : '';
-    return [cell(path), stat?.dataLength, stat?.numChildren, mtime, stat?.version, owner, cell(found(hit))].join(',');
+    const owner = stat?.ephemeralOwner ? formatHexId(stat.ephemeralOwner) : '';
+    return [escapeCsvCell(path), stat?.dataLength, stat?.numChildren, mtime, stat?.version, owner, escapeCsvCell(formatExcerpt(hit))].join(',');
   });
-  return `\ufeff${[[...HIT_COLUMNS, 'ephemeralOwner', 'found'].join(','), ...lines].join('\r\n')}\r\n`;
+  return `\ufeff${[[...SEARCH_HIT_COLUMNS, 'ephemeralOwner', 'found'].join(','), ...lines].join('\r\n')}\r\n`;
 }

@@ -1,8 +1,8 @@
 /** Registers the messages of this feature as `search.*`. */
 
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
-import { search as en } from './en.ts';
-import { search as zhCn } from './zh-cn.ts';
+import { searchMessages as en } from './en.ts';
+import { searchMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {

@@ -8,8 +8,8 @@ import { registerView } from '../../../app/view/base/views.ts';
 import { nameSearches } from '../../../app/view/components/workbench/extensions.ts';
 import { knownPathSources } from '../../../app/view/stores/paths.ts';
 import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
-import { asToken } from '../../../core/filter/tokens.ts';
-import { visible } from '../../../core/model/visible-text.ts';
+import { quoteFilterTextIfNeeded } from '../../../core/filter/tokens.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
 import { useSearchStore } from './store.ts';
 import './messages.ts';
 
@@ -65,7 +65,7 @@ registerNodeCommand('searchBelow', {
   menu: 'node:read',
   when: onNode,
   run: ({ connectionId, path }) =>
-    useSearchStore().showSearch(connectionId, `below ${asToken(visible(path))} `, 'focus'),
+    useSearchStore().showSearch(connectionId, `below ${quoteFilterTextIfNeeded(escapeForDisplay(path))} `, 'focus'),
 });
 
 registerNodeCommand('spaceBelow', {

@@ -5,44 +5,44 @@
 
 import { defineStore } from 'pinia';
 import { effectScope, markRaw, shallowReactive, watch } from 'vue';
-import type { Hit, SpaceReport } from '../contract.ts';
-import { backend } from '../../../app/view/stores/backend.ts';
+import type { SearchHit, SpaceUsageReport } from '../contract.ts';
+import { getBackend } from '../../../app/view/stores/backend.ts';
 import { onConnectionClosed } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { Walk } from './walk.ts';
+import { ScanController } from './walk.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
-const LATELY_MAX = 8;
+const MAX_RECENT_SEARCHES = 8;
 
-export interface SearchState {
-  readonly walk: Walk;
+export interface SearchViewState {
+  readonly walk: ScanController;
   /** The text in the filter input. */
   typed: string;
   /** The filter that produced the current hits. */
   ran: string;
-  hits: readonly Hit[];
+  hits: readonly SearchHit[];
   /** An action that another part of the UI has requested. The view resets it to null after handling it. */
   wish: 'focus' | 'run' | null;
 }
 
-export interface SpaceState {
-  readonly walk: Walk;
+export interface SpaceUsageViewState {
+  readonly walk: ScanController;
   /** The path of the displayed subtree: the root of the report or one of its descendants. */
   path: string;
-  report: SpaceReport | null;
+  report: SpaceUsageReport | null;
 }
 
 /** The state of the Search and Space views of one connection. */
 interface ViewStates {
-  readonly search: SearchState;
-  readonly space: SpaceState;
+  readonly search: SearchViewState;
+  readonly space: SpaceUsageViewState;
 }
 
 function createViewStates(connectionId: string, isProduction: boolean): ViewStates {
-  const walk = (): Walk => markRaw(new Walk(connectionId, isProduction ? 'gentle' : 'quick'));
+  const createScan = (): ScanController => markRaw(new ScanController(connectionId, isProduction ? 'gentle' : 'quick'));
   return {
-    search: shallowReactive<SearchState>({ walk: walk(), typed: '', ran: '', hits: [], wish: null }),
-    space: shallowReactive<SpaceState>({ walk: walk(), path: '/', report: null }),
+    search: shallowReactive<SearchViewState>({ walk: createScan(), typed: '', ran: '', hits: [], wish: null }),
+    space: shallowReactive<SpaceUsageViewState>({ walk: createScan(), path: '/', report: null }),
   };
 }
 
@@ -51,7 +51,7 @@ function createViewStates(connectionId: string, isProduction: boolean): ViewStat
  *
  * @returns A function that removes the watchers.
  */
-function stopWalksOnTabClose(states: ViewStates, isTabOpen: (view: keyof ViewStates) => boolean): () => void {
+function stopScansOnTabClose(states: ViewStates, isTabOpen: (view: keyof ViewStates) => boolean): () => void {
   // The scope is detached so that it outlives the component that first asked for the state.
   const scope = effectScope(true);
   for (const view of ['search', 'space'] as const) {
@@ -72,12 +72,12 @@ export const useSearchStore = defineStore('search', () => {
   const states = new Map<string, ViewStates & { readonly end: () => void }>();
 
   function of(connectionId: string): ViewStates {
-    const present = states.get(connectionId);
-    if (present !== undefined) return present;
-    const own = createViewStates(connectionId, connections.byId.get(connectionId)?.environment === 'production');
-    const end = stopWalksOnTabClose(own, (view) => workbench.tabsOf(connectionId).some(({ path }) => path === view));
-    states.set(connectionId, { ...own, end });
-    return own;
+    const existing = states.get(connectionId);
+    if (existing !== undefined) return existing;
+    const viewStates = createViewStates(connectionId, connections.byId.get(connectionId)?.environment === 'production');
+    const end = stopScansOnTabClose(viewStates, (view) => workbench.tabsOf(connectionId).some(({ path }) => path === view));
+    states.set(connectionId, { ...viewStates, end });
+    return viewStates;
   }
 
   onConnectionClosed((connectionId) => {
@@ -94,13 +94,13 @@ export const useSearchStore = defineStore('search', () => {
     const { search } = of(connectionId);
     const filter = search.typed.trim();
     Object.assign(search, { ran: filter, hits: [] });
-    const desk = workbench.desk(connectionId);
-    if (desk !== undefined)
-      desk.searches = [filter, ...desk.searches.filter((other) => other !== filter)].slice(0, LATELY_MAX);
+    const workspace = workbench.getWorkspace(connectionId);
+    if (workspace !== undefined)
+      workspace.searches = [filter, ...workspace.searches.filter((other) => other !== filter)].slice(0, MAX_RECENT_SEARCHES);
     await search.walk.run(
       root,
-      (asked, signal) =>
-        backend().call('search.run', { ...asked, filter, zoneMinutes: -new Date().getTimezoneOffset() }, { signal }),
+      (params, signal) =>
+        getBackend().call('search.run', { ...params, filter, zoneMinutes: -new Date().getTimezoneOffset() }, { signal }),
       (hits) => {
         search.hits = search.hits.concat(hits);
       },
@@ -110,8 +110,8 @@ export const useSearchStore = defineStore('search', () => {
   async function measure(connectionId: string, sample: boolean): Promise<void> {
     const { space } = of(connectionId);
     const { path } = space;
-    const report = await space.walk.run(sample ? null : path, (asked, signal) =>
-      backend().call('search.measure', { ...asked, path, sample }, { signal }),
+    const report = await space.walk.run(sample ? null : path, (params, signal) =>
+      getBackend().call('search.measure', { ...params, path, sample }, { signal }),
     );
     if (report !== null) Object.assign(space, { report, path });
   }
@@ -120,10 +120,10 @@ export const useSearchStore = defineStore('search', () => {
     of,
     run,
     measure,
-    showSearch(connectionId: string, typed: string, wish: SearchState['wish']): void {
+    showSearch(connectionId: string, filterText: string, action: SearchViewState['wish']): void {
       const { search } = of(connectionId);
       search.walk.stop('idle');
-      Object.assign(search, { typed, wish, hits: [] });
+      Object.assign(search, { typed: filterText, wish: action, hits: [] });
       workbench.openView(connectionId, 'search');
     },
     showSpace(connectionId: string, path: string): void {

@@ -4,19 +4,19 @@
 
 import { shallowReactive } from 'vue';
 import type { EventPayload } from '../../../app/contract/contract.ts';
-import type { Hit } from '../contract.ts';
-import { noCounts, type WalkCounts } from '../../../app/contract/scan.ts';
+import type { SearchHit } from '../contract.ts';
+import { noCounts, type ScanCounts } from '../../../app/contract/scan.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { randomId } from '../../../app/view/base/random-id.ts';
-import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
 
-export const GENTLE_RATE = 2_000;
-export type WalkPace = 'gentle' | 'quick';
+export const THROTTLED_SCAN_NODES_PER_SECOND = 2_000;
+export type ScanSpeed = 'gentle' | 'quick';
 
-export interface WalkState {
+export interface ScanProgressState {
   phase: 'idle' | 'running' | 'paused' | 'stopped' | 'failed' | 'done';
-  pace: WalkPace;
-  counts: WalkCounts;
+  pace: ScanSpeed;
+  counts: ScanCounts;
   /** The total number of znodes to scan, or null if it is unknown. */
   total: number | null;
   /** The recent scan rate in znodes per second, or 0 before the first measurement. */
@@ -27,23 +27,23 @@ export interface WalkState {
   endedAtMs: number;
 }
 
-interface Asked {
+interface ScanParams {
   readonly connectionId: string;
   readonly walkId: string;
   readonly nodesPerSecondMax: number | null;
 }
 
-const COST_KEPT_MS = 60_000;
-const RATE_OVER_MS = 1_000;
+const NODE_COUNT_CACHE_TTL_MS = 60_000;
+const RATE_WINDOW_MS = 1_000;
 
-export class Walk {
-  readonly state: WalkState;
+export class ScanController {
+  readonly state: ScanProgressState;
   readonly #connectionId: string;
   #current: { readonly walkId: string; readonly abort: AbortController } | null = null;
-  #cost: { readonly path: string; readonly atMs: number; readonly nodes: number | null } | null = null;
-  #mark = { atMs: 0, nodes: 0 };
+  #cachedCount: { readonly path: string; readonly atMs: number; readonly nodes: number | null } | null = null;
+  #rateSample = { atMs: 0, nodes: 0 };
 
-  constructor(connectionId: string, pace: WalkPace) {
+  constructor(connectionId: string, pace: ScanSpeed) {
     this.#connectionId = connectionId;
     this.state = shallowReactive({
       phase: 'idle',
@@ -57,12 +57,12 @@ export class Walk {
     });
   }
 
-  get isUnderWay(): boolean {
+  get isActive(): boolean {
     return this.state.phase === 'running' || this.state.phase === 'paused';
   }
 
   get #rate(): number | null {
-    return this.state.pace === 'gentle' ? GENTLE_RATE : null;
+    return this.state.pace === 'gentle' ? THROTTLED_SCAN_NODES_PER_SECOND : null;
   }
 
   /**
@@ -71,10 +71,10 @@ export class Walk {
    *
    * @throws ApiError
    */
-  async costOf(path: string): Promise<number | null> {
-    if (this.#cost?.path === path && Date.now() - this.#cost.atMs < COST_KEPT_MS) return this.#cost.nodes;
-    const { nodes } = await backend().call('tree.countNodes', { connectionId: this.#connectionId, path });
-    this.#cost = { path, nodes, atMs: Date.now() };
+  async countNodes(path: string): Promise<number | null> {
+    if (this.#cachedCount?.path === path && Date.now() - this.#cachedCount.atMs < NODE_COUNT_CACHE_TTL_MS) return this.#cachedCount.nodes;
+    const { nodes } = await getBackend().call('tree.countNodes', { connectionId: this.#connectionId, path });
+    this.#cachedCount = { path, nodes, atMs: Date.now() };
     return nodes;
   }
 
@@ -86,68 +86,68 @@ export class Walk {
    */
   async run<T>(
     root: string | null,
-    call: (asked: Asked, signal: AbortSignal) => Promise<T>,
-    onHits?: (hits: readonly Hit[]) => void,
+    call: (params: ScanParams, signal: AbortSignal) => Promise<T>,
+    onHits?: (hits: readonly SearchHit[]) => void,
   ): Promise<T | null> {
     this.stop();
-    const mine = { walkId: randomId(), abort: new AbortController() };
-    this.#current = mine;
-    const set = (change: Partial<WalkState>): void =>
-      void (this.#current === mine && Object.assign(this.state, change));
-    set({ phase: 'running', counts: noCounts(), total: null, perSecond: 0, waiting: false, failure: null });
-    this.#mark = { atMs: Date.now(), nodes: 0 };
-    const stop = backend().on('search.progress', (progress) => {
-      if (progress.walkId !== mine.walkId || this.#current !== mine) return;
-      this.#follow(progress);
+    const scan = { walkId: randomId(), abort: new AbortController() };
+    this.#current = scan;
+    const update = (change: Partial<ScanProgressState>): void =>
+      void (this.#current === scan && Object.assign(this.state, change));
+    update({ phase: 'running', counts: noCounts(), total: null, perSecond: 0, waiting: false, failure: null });
+    this.#rateSample = { atMs: Date.now(), nodes: 0 };
+    const unsubscribe = getBackend().on('search.progress', (progress) => {
+      if (progress.walkId !== scan.walkId || this.#current !== scan) return;
+      this.#applyProgress(progress);
       if (progress.hits.length > 0) onHits?.(progress.hits);
     });
     // Errors of the count are ignored. The same error also fails the scan, which reports it.
     if (root !== null)
-      this.costOf(root).then(
-        (total) => set({ total }),
+      this.countNodes(root).then(
+        (total) => update({ total }),
         () => undefined,
       );
     try {
       const result = await call(
-        { connectionId: this.#connectionId, walkId: mine.walkId, nodesPerSecondMax: this.#rate },
-        mine.abort.signal,
+        { connectionId: this.#connectionId, walkId: scan.walkId, nodesPerSecondMax: this.#rate },
+        scan.abort.signal,
       );
-      set({ phase: 'done', endedAtMs: Date.now() });
-      return this.#current === mine ? result : null;
+      update({ phase: 'done', endedAtMs: Date.now() });
+      return this.#current === scan ? result : null;
     } catch (thrown) {
-      set(isCancelled(thrown) ? { phase: 'stopped' } : { phase: 'failed', failure: failureOf(thrown) });
+      update(isCancelledCall(thrown) ? { phase: 'stopped' } : { phase: 'failed', failure: toUiFailure(thrown) });
       return null;
     } finally {
-      stop();
+      unsubscribe();
     }
   }
 
-  #follow({ counts, waiting }: EventPayload<'search.progress'>): void {
+  #applyProgress({ counts, waiting }: EventPayload<'search.progress'>): void {
     Object.assign(this.state, { counts, waiting });
-    const sinceMs = Date.now() - this.#mark.atMs;
-    if (sinceMs < RATE_OVER_MS) return;
-    this.state.perSecond = ((counts.nodes - this.#mark.nodes) * 1_000) / sinceMs;
-    this.#mark = { atMs: Date.now(), nodes: counts.nodes };
+    const sinceMs = Date.now() - this.#rateSample.atMs;
+    if (sinceMs < RATE_WINDOW_MS) return;
+    this.state.perSecond = ((counts.nodes - this.#rateSample.nodes) * 1_000) / sinceMs;
+    this.#rateSample = { atMs: Date.now(), nodes: counts.nodes };
   }
 
   /** Stops the scan and clears the cached count. Call it when the tree has been replaced. */
   reset(): void {
     this.stop('idle');
-    this.#cost = null;
+    this.#cachedCount = null;
   }
 
-  steer(pace: WalkPace, paused = this.state.phase === 'paused'): void {
+  setSpeed(pace: ScanSpeed, paused = this.state.phase === 'paused'): void {
     this.state.pace = pace;
-    if (this.#current === null || !this.isUnderWay) return;
+    if (this.#current === null || !this.isActive) return;
     this.state.phase = paused ? 'paused' : 'running';
-    this.#mark = { atMs: Date.now(), nodes: this.state.counts.nodes };
-    backend()
+    this.#rateSample = { atMs: Date.now(), nodes: this.state.counts.nodes };
+    getBackend()
       .call('search.steer', { walkId: this.#current.walkId, paused, nodesPerSecondMax: this.#rate })
       .catch(() => this.stop());
   }
 
   stop(phase: 'stopped' | 'idle' = 'stopped'): void {
-    if (this.isUnderWay || phase === 'idle') this.state.phase = phase;
+    if (this.isActive || phase === 'idle') this.state.phase = phase;
     this.#current?.abort.abort();
     this.#current = null;
   }

@@ -1,10 +1,10 @@
 /** Messages for the Search view and its filter syntax, and the progress messages that all tree scans share. */
 
 import type * as en from './en.ts';
-import type { Same } from '../../../app/view/i18n/same.ts';
-import { space } from './messages/space-zh-cn.ts';
+import type { TranslationOf } from '../../../app/view/i18n/same.ts';
+import { spaceUsageMessages } from './messages/space-zh-cn.ts';
 
-const walk: Same<typeof en.walk> = {
+const treeScanMessages: TranslationOf<typeof en.treeScanMessages> = {
   pace: '速度',
   gentle: '温和',
   quick: '快速',
@@ -25,7 +25,7 @@ const walk: Same<typeof en.walk> = {
   unreadable: '有 {n} 个节点无法读取：结果可能缺少它们及其下的内容',
 };
 
-export const search: Same<typeof en.search> = {
+export const searchMessages: TranslationOf<typeof en.searchMessages> = {
   field: '筛选条件',
   placeholder: '输入名称，或条件，例如：below /config value db-7',
   start: '搜索',
@@ -99,8 +99,8 @@ export const search: Same<typeof en.search> = {
   outdatedText: '结果显示的仍是搜索时的内容。',
   again: '重新搜索',
   wholeTree: '在整棵树中搜索“{text}”',
-  walk,
-  space,
+  walk: treeScanMessages,
+  space: spaceUsageMessages,
   view: {
     search: { name: '搜索', show: '搜索节点树' },
     space: { name: '空间', show: '显示空间占用' },

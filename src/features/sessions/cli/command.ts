@@ -1,13 +1,13 @@
 /** Commands that look at one ensemble and change nothing: `sessions` and `who`. What was asked for, and how it is written. */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { parseId } from '../../../core/model/zxid.ts';
-import type { Environment } from '../../../app/cli/access/passwords.ts';
-import { readPath } from '../../../app/cli/arguments.ts';
-import type { LookText, OneEnsembleOptions } from '../../../app/cli/one-ensemble-options.ts';
+import { parseHexId } from '../../../core/model/zxid.ts';
+import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
+import { parsePathArgument } from '../../../app/cli/arguments.ts';
+import type { EnsembleTargetArguments, OneEnsembleOptions } from '../../../app/cli/one-ensemble-options.ts';
 import { addQueryCommand } from '../../../app/cli/query-command.ts';
 
-export type LookTask =
+export type EnsembleQueryTask =
   | { readonly verb: 'sessions'; readonly watches: boolean; readonly everything: boolean; readonly further: boolean }
   | {
       readonly verb: 'who';
@@ -15,33 +15,33 @@ export type LookTask =
       readonly watches: boolean;
     };
 
-export interface LookCommand {
+export interface EnsembleQueryCommand {
   readonly kind: 'look';
-  readonly task: LookTask;
-  readonly at: LookText;
+  readonly task: EnsembleQueryTask;
+  readonly at: EnsembleTargetArguments;
 }
 
-export const LOOK_VERBS = ['sessions', 'who'] as const;
+export const ENSEMBLE_QUERY_COMMAND_NAMES = ['sessions', 'who'] as const;
 
-interface Options extends OneEnsembleOptions {
+interface RawOptions extends OneEnsembleOptions {
   readonly watches?: true;
   readonly everything?: true;
   readonly further?: true;
 }
 
 /**
- * Adds them to a program.
+ * Registers the `sessions`, `who` and `locks` commands with the commander program.
  *
- * @param argv a saved connection in it stands for the connect string
- * @param env where credentials may stand
+ * @param argv The command-line arguments. If they name a saved connection, no connect string is expected.
+ * @param env The environment variables, which may hold credentials.
  */
-export function addLookCommands(
+export function addEnsembleQueryCommands(
   program: Command,
-  choose: (command: LookCommand) => void,
+  onParsed: (command: EnsembleQueryCommand) => void,
   argv: readonly string[],
-  env: Environment,
+  env: EnvironmentVariables,
 ): void {
-  const chooseTask = (task: LookTask, at: LookText): void => choose({ kind: 'look', task, at });
+  const chooseTask = (createTask: EnsembleQueryTask, at: EnsembleTargetArguments): void => onParsed({ kind: 'look', task: createTask, at });
   const everything = new Option(
     '--everything',
     'ask for all ephemeral nodes although there are very many: the leader feels it',
@@ -50,36 +50,36 @@ export function addLookCommands(
     '--further',
     'where servers do not tell who owns what: read a few thousand nodes for it, not only well-known paths',
   );
-  addQueryCommand<Options, LookTask>(program, chooseTask, argv, env, {
+  addQueryCommand<RawOptions, EnsembleQueryTask>(program, chooseTask, argv, env, {
     name: 'sessions',
     description: 'list the clients of all servers: who, from where, since when, what is theirs',
     page: 'sessions.md',
-    options: [watchesOption(), everything, further],
-    readTask: (_word, options) => ({
+    options: [createWatchesOption(), everything, further],
+    readTask: (_argument, options) => ({
       verb: 'sessions',
       watches: options.watches === true,
       everything: options.everything === true,
       further: options.further === true,
     }),
   });
-  addQueryCommand<Options, LookTask>(program, chooseTask, argv, env, {
+  addQueryCommand<RawOptions, EnsembleQueryTask>(program, chooseTask, argv, env, {
     name: 'who',
     argument: '<path-or-session>',
     description: 'tell whose a node is, or who a session is: machine, server, what else it has',
     page: 'sessions.md',
-    options: [watchesOption()],
-    readTask: (word, { watches }) => ({ verb: 'who', of: subjectOf(word), watches: watches === true }),
+    options: [createWatchesOption()],
+    readTask: (argument, { watches }) => ({ verb: 'who', of: parsePathOrSession(argument), watches: watches === true }),
   });
 }
 
-const watchesOption = (): Option =>
+const createWatchesOption = (): Option =>
   new Option('--watches', 'also ask who watches what: with many watches this slows the servers down');
 
 /** @throws InvalidArgumentError if the text is not an integer from 1024 to 2^31 - 1. */
-function subjectOf(word: string): { readonly path: string } | { readonly session: bigint } {
-  if (word.startsWith('/')) return { path: readPath(word) };
-  const session = parseId(word);
+function parsePathOrSession(argument: string): { readonly path: string } | { readonly session: bigint } {
+  if (argument.startsWith('/')) return { path: parsePathArgument(argument) };
+  const session = parseHexId(argument);
   if (session === null)
-    throw new InvalidArgumentError(`'${word}' is neither a path (/app/lock) nor a session (0x1000a1f3c5e0003).`);
+    throw new InvalidArgumentError(`'${argument}' is neither a path (/app/lock) nor a session (0x1000a1f3c5e0003).`);
   return { session };
 }

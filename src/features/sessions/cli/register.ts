@@ -2,16 +2,16 @@
 
 import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
 import { createClientDeps, endSignal } from '../../../app/cli/run-context.ts';
-import { addLookCommands, LOOK_VERBS, type LookCommand } from './command.ts';
+import { addEnsembleQueryCommands, ENSEMBLE_QUERY_COMMAND_NAMES, type EnsembleQueryCommand } from './command.ts';
 
-export const sessionsCli: CliRegistration<LookCommand> = {
+export const sessionsCli: CliRegistration<EnsembleQueryCommand> = {
   kind: 'look',
-  names: LOOK_VERBS,
+  names: ENSEMBLE_QUERY_COMMAND_NAMES,
   group: HELP_GROUPS.contents,
   order: 300,
-  define: addLookCommands,
+  define: addEnsembleQueryCommands,
   async run(command, context) {
-    const { runLook } = await import('./run-look.ts');
-    return runLook({ ...createClientDeps(context), command, signal: endSignal() });
+    const { runEnsembleQueryCommand } = await import('./run-look.ts');
+    return runEnsembleQueryCommand({ ...createClientDeps(context), command, signal: endSignal() });
   },
 };

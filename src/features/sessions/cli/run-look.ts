@@ -1,146 +1,149 @@
-/** One command that looks at an ensemble, to its end. */
+/** Runs `zooscope sessions`, `who` or `locks`. */
 
 import { join } from 'node:path';
-import { formatId } from '../../../core/model/zxid.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { nodeLogFolder } from '../../../platform/transfer/log-folder.ts';
-import { ClientBook } from '../service/client-book.ts';
-import { RememberedSessions } from '../service/remembered.ts';
-import type { LookCommand, LookTask } from './command.ts';
-import { noSessionText, openEnsemble, type OneEnsemble } from '../../../app/cli/one-ensemble.ts';
+import { createNodeLogFolder } from '../../../platform/transfer/log-folder.ts';
+import { ClientRegistry } from '../service/client-book.ts';
+import { SessionHistory } from '../service/remembered.ts';
+import type { EnsembleQueryCommand, EnsembleQueryTask } from './command.ts';
+import { describeSessionFailure, openEnsemble, type CliEnsembleConnection } from '../../../app/cli/one-ensemble.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
-import { EXIT_NOT_KNOWN, runQuery, type QueryDeps, type Say } from '../../../app/cli/run-query.ts';
-import { lastText, peopleText, sessionsNotes, sessionsTable, sessionText } from './text.ts';
+import { EXIT_UNKNOWN, runQuery, type QueryDeps, type PrintMessage } from '../../../app/cli/run-query.ts';
+import { formatSessionLastSeen, formatNodeOwnerAndWatchers, formatSessionsNotes, formatSessionsTable, formatSessionDetails } from './text.ts';
 
-const EXIT_TOLD = 0;
+const EXIT_OK = 0;
 
-export interface LookOptions extends QueryDeps {
-  readonly command: LookCommand;
+export interface RunEnsembleQueryOptions extends QueryDeps {
+  readonly command: EnsembleQueryCommand;
 }
 
-/** @returns the exit code */
-export function runLook(options: LookOptions): Promise<number> {
+/** Runs `zooscope sessions`, `who` or `locks` and returns the exit code. */
+export function runEnsembleQueryCommand(options: RunEnsembleQueryOptions): Promise<number> {
   const { task, at } = options.command;
   const path = pathOf(task);
   return runQuery(options, {
     path,
     readsNodes: path !== null,
     open: () => openEnsemble(at, options),
-    answer: (ensemble, say) => look(task, ensemble, options, say),
+    answer: (ensemble, printMessage) => look(task, ensemble, options, printMessage),
   });
 }
 
-type Report = Awaited<ReturnType<ClientBook['list']>>;
-const pathOf = (task: LookTask): string | null => (task.verb === 'who' && 'path' in task.of ? task.of.path : null);
+type Report = Awaited<ReturnType<ClientRegistry['list']>>;
+const pathOf = (task: EnsembleQueryTask): string | null => (task.verb === 'who' && 'path' in task.of ? task.of.path : null);
 
-function look(task: LookTask, ensemble: OneEnsemble, options: LookOptions, say: Say): Promise<number> {
-  const memory = new RememberedSessions({
-    folder: nodeLogFolder(join(options.dataDirectory, 'sessions')),
+function look(task: EnsembleQueryTask, ensemble: CliEnsembleConnection, options: RunEnsembleQueryOptions, printMessage: PrintMessage): Promise<number> {
+  const rememberedSessions = new SessionHistory({
+    folder: createNodeLogFolder(join(options.dataDirectory, 'sessions')),
     clock: nodeClock,
     random: nodeRandom,
     logger: options.logger,
   });
-  const book = new ClientBook({
+  const registry = new ClientRegistry({
     asking: () => ensemble.asking,
     client: () => ensemble.client,
-    // The app remembers; a command only reads it.
-    memory: { see: () => Promise.resolve(), find: (session, servers) => memory.find(session, servers) },
+    // Only the app records sessions. The CLI just reads those records.
+    memory: { recordConnected: () => Promise.resolve(), find: (session, servers) => rememberedSessions.find(session, servers) },
   });
-  if (task.verb === 'sessions') return listSessions(task, book, ensemble, options, say);
+  if (task.verb === 'sessions') return printSessions(task, registry, ensemble, options, printMessage);
   return 'path' in task.of
-    ? tellNode(task.of.path, task.watches, book, ensemble, options, say)
-    : tellSession(task.of.session, task.watches, book, ensemble, options, say);
+    ? printNodeOwner(task.of.path, task.watches, registry, ensemble, options, printMessage)
+    : printSession(task.of.session, task.watches, registry, ensemble, options, printMessage);
 }
 
-/** Servers may tell something although no session stands. */
-const isUnreached = ({ stands }: OneEnsemble, { servers }: Report): boolean =>
+/**
+ * Servers may respond to four-letter commands even without a session, so the ensemble is unreachable only if both have
+ * failed.
+ */
+const isUnreachable = ({ stands }: CliEnsembleConnection, { servers }: Report): boolean =>
   !stands && servers.every(({ connections }) => connections === null);
 
-async function listSessions(
-  { watches, everything, further }: LookTask & { verb: 'sessions' },
-  book: ClientBook,
-  ensemble: OneEnsemble,
-  { command, stdout, stderr, signal }: LookOptions,
-  say: Say,
+async function printSessions(
+  { watches, everything, further }: EnsembleQueryTask & { verb: 'sessions' },
+  registry: ClientRegistry,
+  ensemble: CliEnsembleConnection,
+  { command, stdout, stderr, signal }: RunEnsembleQueryOptions,
+  printMessage: PrintMessage,
 ): Promise<number> {
-  if (watches) await book.listWatches(signal);
-  const report = await book.list({ everything, further }, signal);
-  if (isUnreached(ensemble, report)) {
-    say(noSessionText(ensemble));
-    return EXIT_NOT_KNOWN;
+  if (watches) await registry.listWatches(signal);
+  const report = await registry.list({ everything, further }, signal);
+  if (isUnreachable(ensemble, report)) {
+    printMessage(describeSessionFailure(ensemble));
+    return EXIT_UNKNOWN;
   }
   if (!ensemble.stands)
-    say(`no session, so no node can be read: ${ensemble.trouble() ?? 'no server took one in time'}`);
+    printMessage(`no session, so no node can be read: ${ensemble.describeFailure() ?? 'no server took one in time'}`);
   if (command.at.json) for (const session of report.sessions) stdout(jsonLine({ ...session }));
-  else if (report.sessions.length > 0) stdout(sessionsTable(report));
-  stderr(sessionsNotes(report));
-  return EXIT_TOLD;
+  else if (report.sessions.length > 0) stdout(formatSessionsTable(report));
+  stderr(formatSessionsNotes(report));
+  return EXIT_OK;
 }
 
-async function tellNode(
+async function printNodeOwner(
   path: string,
   watches: boolean,
-  book: ClientBook,
-  ensemble: OneEnsemble,
-  { command, stdout, signal }: LookOptions,
-  say: Say,
+  registry: ClientRegistry,
+  ensemble: CliEnsembleConnection,
+  { command, stdout, signal }: RunEnsembleQueryOptions,
+  printMessage: PrintMessage,
 ): Promise<number> {
   if (!ensemble.stands) {
-    say(noSessionText(ensemble));
-    return EXIT_NOT_KNOWN;
+    printMessage(describeSessionFailure(ensemble));
+    return EXIT_UNKNOWN;
   }
-  const people = await book.people(path, watches, signal);
-  const all = people.owner === null ? [] : book.belongings(people.owner.session).nodes;
-  const nodes = all.length === 0 ? (people.owner?.nodes ?? []) : all;
+  const nodeClients = await registry.getOwnerAndWatchers(path, watches, signal);
+  const ownedNodes = nodeClients.owner === null ? [] : registry.getSessionPaths(nodeClients.owner.session).nodes;
+  const nodes = ownedNodes.length === 0 ? (nodeClients.owner?.nodes ?? []) : ownedNodes;
   if (command.at.json)
     stdout(
       jsonLine({
         path,
-        kind: people.owner === null ? 'persistent' : 'ephemeral',
-        owner: people.owner === null ? null : { ...people.owner, nodes },
-        watchers: people.watchers,
-        listsAllWatchers: people.listsAllWatchers,
-        gap: people.gap,
-        setting: people.setting,
+        kind: nodeClients.owner === null ? 'persistent' : 'ephemeral',
+        owner: nodeClients.owner === null ? null : { ...nodeClients.owner, nodes },
+        watchers: nodeClients.watchers,
+        listsAllWatchers: nodeClients.listsAllWatchers,
+        gap: nodeClients.gap,
+        setting: nodeClients.setting,
       }),
     );
-  else stdout(peopleText(people, nodes, ensemble.asking.clock.wallMs()));
-  return EXIT_TOLD;
+  else stdout(formatNodeOwnerAndWatchers(nodeClients, nodes, ensemble.asking.clock.wallMs()));
+  return EXIT_OK;
 }
 
-async function tellSession(
+async function printSession(
   session: bigint,
   watches: boolean,
-  book: ClientBook,
-  ensemble: OneEnsemble,
-  { command, stdout, stderr, signal }: LookOptions,
-  say: Say,
+  registry: ClientRegistry,
+  ensemble: CliEnsembleConnection,
+  { command, stdout, stderr, signal }: RunEnsembleQueryOptions,
+  printMessage: PrintMessage,
 ): Promise<number> {
-  if (watches) await book.listWatches(signal);
-  const report = await book.list({}, signal);
+  if (watches) await registry.listWatches(signal);
+  const report = await registry.list({}, signal);
   const found = report.sessions.find((each) => each.session === session);
-  if (isUnreached(ensemble, report)) {
-    say(noSessionText(ensemble));
-    return EXIT_NOT_KNOWN;
+  if (isUnreachable(ensemble, report)) {
+    printMessage(describeSessionFailure(ensemble));
+    return EXIT_UNKNOWN;
   }
-  const last = found === undefined ? await book.remembered(session) : null;
+  const last = found === undefined ? await registry.findLastSeen(session) : null;
   if (last !== null) {
     const connected = report.gap === null && report.more === 0 ? false : null;
-    stdout(command.at.json ? jsonLine({ session, connected, last }) : `${formatId(session)} was ${lastText(last)}\n`);
-    if (connected === null) stderr(sessionsNotes(report));
-    return EXIT_TOLD;
+    stdout(command.at.json ? jsonLine({ session, connected, last }) : `${formatHexId(session)} was ${formatSessionLastSeen(last)}\n`);
+    if (connected === null) stderr(formatSessionsNotes(report));
+    return EXIT_OK;
   }
   if (found === undefined) {
-    say(
+    printMessage(
       report.listsAllSessions
-        ? `there is no session ${formatId(session)}: it has ended`
-        : `no server lists the session ${formatId(session)}; whether it has ended is unknown`,
+        ? `there is no session ${formatHexId(session)}: it has ended`
+        : `no server lists the session ${formatHexId(session)}; whether it has ended is unknown`,
     );
-    stderr(sessionsNotes(report));
-    return EXIT_NOT_KNOWN;
+    stderr(formatSessionsNotes(report));
+    return EXIT_UNKNOWN;
   }
-  const { nodes, watched } = book.belongings(session);
-  stdout(command.at.json ? jsonLine({ ...found, nodes, watched }) : sessionText(found, nodes, watched, report.atMs));
-  return EXIT_TOLD;
+  const { nodes, watched } = registry.getSessionPaths(session);
+  stdout(command.at.json ? jsonLine({ ...found, nodes, watched }) : formatSessionDetails(found, nodes, watched, report.atMs));
+  return EXIT_OK;
 }

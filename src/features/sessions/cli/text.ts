@@ -1,13 +1,13 @@
-/** What commands that look print for people: a table of clients, and all about one of them. Pure. */
+/** Formats the text output of `zooscope sessions` and `zooscope who`. These functions have no side effects. */
 
-import type { ClientSession, ConnectionListGap, LastSeen, NodePeople, SessionsReport } from '../contract.ts';
+import type { ClientSession, ConnectionListGap, SessionLastSeen, NodeOwnerAndWatchers, SessionsReport } from '../contract.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
-import { visible } from '../../../core/model/visible-text.ts';
-import { formatId } from '../../../core/model/zxid.ts';
-import { countText, ageText } from '../../../app/cli/text-format.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
+import { formatCount, formatCoarseDuration } from '../../../app/cli/text-format.ts';
 import { table } from '../../../app/cli/table.ts';
 
-const HEADS = [
+const SESSION_TABLE_HEADERS = [
   'SESSION',
   'WHO',
   'CLIENT',
@@ -21,43 +21,46 @@ const HEADS = [
   'TIMEOUT',
   'ENDS',
 ];
-const orNothing = <T>(value: T | null, text: (value: T) => string): string => (value === null ? '' : text(value));
+const formatOrEmpty = <T>(value: T | null, text: (value: T) => string): string => (value === null ? '' : text(value));
 
-/** When it ends matters for those who are silent: the others move it on. */
-const endsText = ({ connected, expiresAtMs }: ClientSession, nowMs: number): string => {
+/** Formats the expiry time of a disconnected session. Connected sessions show none, because they keep renewing it. */
+const formatExpiry = ({ connected, expiresAtMs }: ClientSession, nowMs: number): string => {
   if (connected !== false) return '';
-  return expiresAtMs === null ? 'at its timeout' : `in ${ageText(expiresAtMs - nowMs)}`;
+  return expiresAtMs === null ? 'at its timeout' : `in ${formatCoarseDuration(expiresAtMs - nowMs)}`;
 };
 
-export function sessionsTable({ sessions, atMs }: Pick<SessionsReport, 'sessions' | 'atMs'>): string {
+export function formatSessionsTable({ sessions, atMs }: Pick<SessionsReport, 'sessions' | 'atMs'>): string {
   return table(
-    HEADS,
-    sessions.map((one) => [
-      formatId(one.session),
-      formatWho(one),
-      clientText(one),
-      one.server ?? (one.connected === false ? 'not connected' : 'unknown'),
-      one.server === null ? (one.beganOn ?? '') : '',
-      orNothing(one.sinceMs, (ms) => ageText(atMs - ms)),
-      one.lastOperation ?? '',
-      orNothing(one.requests, countText),
-      orNothing(one.ephemerals, countText),
-      orNothing(one.watches, countText),
-      orNothing(one.timeoutMs, ageText),
-      endsText(one, atMs),
+    SESSION_TABLE_HEADERS,
+    sessions.map((clientSession) => [
+      formatHexId(clientSession.session),
+      formatWho(clientSession),
+      formatClientAddress(clientSession),
+      clientSession.server ?? (clientSession.connected === false ? 'not connected' : 'unknown'),
+      clientSession.server === null ? (clientSession.beganOn ?? '') : '',
+      formatOrEmpty(clientSession.sinceMs, (ms) => formatCoarseDuration(atMs - ms)),
+      clientSession.lastOperation ?? '',
+      formatOrEmpty(clientSession.requests, formatCount),
+      formatOrEmpty(clientSession.ephemerals, formatCount),
+      formatOrEmpty(clientSession.watches, formatCount),
+      formatOrEmpty(clientSession.timeoutMs, formatCoarseDuration),
+      formatExpiry(clientSession, atMs),
     ]),
   );
 }
 
 const formatWho = ({ who, whoFromPath }: Pick<ClientSession, 'who' | 'whoFromPath'>): string =>
-  who === null ? '' : `${visible(who)}${whoFromPath ? formatConfidenceLabel('inferred') : ''}`;
+  who === null ? '' : `${escapeForDisplay(who)}${whoFromPath ? formatConfidenceLabel('inferred') : ''}`;
 
-/** The source of a remembered name is not stored, so the name is always labelled as inferred. */
-export const lastText = ({ address, who, server, atMs }: LastSeen): string =>
+/**
+ * Formats where and when a session was last seen. The source of a remembered name is not stored, so the name is always
+ * labelled as inferred.
+ */
+export const formatSessionLastSeen = ({ address, who, server, atMs }: SessionLastSeen): string =>
   `${address}${who === null ? '' : ` (${formatWho({ who, whoFromPath: true })})`} on ${server} until ${new Date(atMs).toISOString()}`;
 
-const clientText = ({ address, says }: ClientSession): string =>
-  address ?? (says === null ? '' : `${visible(says)} (from znode data)`);
+const formatClientAddress = ({ address, says }: ClientSession): string =>
+  address ?? (says === null ? '' : `${escapeForDisplay(says)} (from znode data)`);
 
 const GAP_REASONS: Readonly<Record<ConnectionListGap, string>> = {
   noList: 'a server did not return a readable list of its connections',
@@ -66,12 +69,15 @@ const GAP_REASONS: Readonly<Record<ConnectionListGap, string>> = {
   membersMissing: 'a member is missing from the connect string, or could not be identified by its address or by conf',
 };
 
-/** The note that explains why some sessions are neither connected nor disconnected. It has no line without a gap. */
-export const describeGap = (gap: ConnectionListGap | null): string[] =>
+/**
+ * Returns a note that explains why the connection state of some sessions is unknown. The array is empty if `gap` is
+ * null.
+ */
+export const describeConnectionListGap = (gap: ConnectionListGap | null): string[] =>
   gap === null ? [] : [`unlisted sessions may still be connected: ${GAP_REASONS[gap]}`];
 
-/** What the table lacks, and what would give it; for standard error. */
-export function sessionsNotes({
+/** Formats notes for standard error that say what the table lacks and how to get it. */
+export function formatSessionsNotes({
   servers,
   more,
   nodesBy,
@@ -82,47 +88,47 @@ export function sessionsNotes({
 }: Omit<SessionsReport, 'connectionId'>): string {
   const silent = servers.filter(({ toldBy }) => toldBy === null);
   const known = servers.flatMap(({ server, connections }) =>
-    connections === null ? [] : [`${server} ${countText(connections)}`],
+    connections === null ? [] : [`${server} ${formatCount(connections)}`],
   );
   return [
     ...(silent.length === 0 ? [] : [`no list of connections from ${silent.map(({ server }) => server).join(', ')}`]),
     ...(silent.length > 0 && known.length > 0 ? [`connections: ${known.join(', ')}`] : []),
-    ...(silent.length === 0 ? describeGap(gap) : []),
+    ...(silent.length === 0 ? describeConnectionListGap(gap) : []),
     ...(nodesBy === 'reading'
       ? [
-          `known through their nodes below ${looked.length === 0 ? 'no well-known path' : looked.map(visible).join(', ')} (--further looks at more)`,
+          `known through their nodes below ${looked.length === 0 ? 'no well-known path' : looked.map(escapeForDisplay).join(', ')} (--further looks at more)`,
         ]
       : []),
     ...(dumpLeft ? ['there are very many ephemeral nodes: --everything asks for them'] : []),
-    ...(more > 0 ? [`${countText(more)} more sessions are left out`] : []),
+    ...(more > 0 ? [`${formatCount(more)} more sessions are left out`] : []),
     ...(setting === null ? [] : [`to see all, in zoo.cfg of each server: ${setting}`]),
   ]
     .map((line) => `${line}\n`)
     .join('');
 }
 
-/** All about one session, a line for each fact that is known. */
-export function sessionText(
-  one: ClientSession,
+/** Formats the details of one session, with one line for each known field. */
+export function formatSessionDetails(
+  clientSession: ClientSession,
   nodes: readonly string[],
   watched: readonly string[] | null,
   nowMs: number,
 ): string {
-  const facts: readonly (readonly [label: string, text: string])[] = [
-    ['session', formatId(one.session)],
-    ['who', formatWho(one)],
-    ['client', clientText(one)],
-    ['server', serverText(one, nowMs)],
-    ['was', one.last === null ? '' : lastText(one.last)],
-    ['last', one.lastOperation ?? ''],
-    ['requests', orNothing(one.requests, countText)],
-    ['timeout', orNothing(one.timeoutMs, ageText)],
-    ['ends', endsText(one, nowMs)],
-    ...nodes.map((path, at) => [at === 0 ? 'owns' : '', visible(path)] as const),
-    [nodes.length === 0 ? 'owns' : '', describeUnlistedNodes(one, nodes.length)],
-    ...(watched ?? []).map((path, at) => [at === 0 ? 'watches' : '', visible(path)] as const),
+  const fields: readonly (readonly [label: string, text: string])[] = [
+    ['session', formatHexId(clientSession.session)],
+    ['who', formatWho(clientSession)],
+    ['client', formatClientAddress(clientSession)],
+    ['server', formatServer(clientSession, nowMs)],
+    ['was', clientSession.last === null ? '' : formatSessionLastSeen(clientSession.last)],
+    ['last', clientSession.lastOperation ?? ''],
+    ['requests', formatOrEmpty(clientSession.requests, formatCount)],
+    ['timeout', formatOrEmpty(clientSession.timeoutMs, formatCoarseDuration)],
+    ['ends', formatExpiry(clientSession, nowMs)],
+    ...nodes.map((path, at) => [at === 0 ? 'owns' : '', escapeForDisplay(path)] as const),
+    [nodes.length === 0 ? 'owns' : '', describeUnlistedNodes(clientSession, nodes.length)],
+    ...(watched ?? []).map((path, at) => [at === 0 ? 'watches' : '', escapeForDisplay(path)] as const),
   ];
-  return facts
+  return fields
     .filter(([, text]) => text !== '')
     .map(([label, text]) => `  ${label.padEnd(10)}${text}\n`)
     .join('');
@@ -130,20 +136,24 @@ export function sessionText(
 
 function describeUnlistedNodes({ ephemerals, countsAllEphemerals }: ClientSession, listed: number): string {
   if (!countsAllEphemerals) return listed === 0 ? 'unknown' : "(may be incomplete: the leader's dump was not read)";
-  return ephemerals !== null && ephemerals > listed ? `(and ${countText(ephemerals - listed)} more)` : '';
+  return ephemerals !== null && ephemerals > listed ? `(and ${formatCount(ephemerals - listed)} more)` : '';
 }
 
-function serverText({ server, beganOn, sinceMs, connected }: ClientSession, nowMs: number): string {
+function formatServer({ server, beganOn, sinceMs, connected }: ClientSession, nowMs: number): string {
   if (server !== null)
-    return `${server}${sinceMs === null ? '' : `, since ${new Date(sinceMs).toISOString()} (${ageText(nowMs - sinceMs)})`}`;
-  const began = beganOn === null ? '' : `created on ${beganOn}`;
-  if (connected === false) return ['not connected to any server', began].filter((text) => text !== '').join('; ');
-  return began === '' ? 'unknown' : `unknown; ${began}`;
+    return `${server}${sinceMs === null ? '' : `, since ${new Date(sinceMs).toISOString()} (${formatCoarseDuration(nowMs - sinceMs)})`}`;
+  const origin = beganOn === null ? '' : `created on ${beganOn}`;
+  if (connected === false) return ['not connected to any server', origin].filter((text) => text !== '').join('; ');
+  return origin === '' ? 'unknown' : `unknown; ${origin}`;
 }
 
-/** Whose a node is. @param nodes all of the owner's */
-export function peopleText(
-  { path, stat, owner, watchers, listsAllWatchers, gap, setting }: NodePeople,
+/**
+ * Formats the owner and the watchers of a znode.
+ *
+ * @param nodes All ephemeral znodes of the owning session.
+ */
+export function formatNodeOwnerAndWatchers(
+  { path, stat, owner, watchers, listsAllWatchers, gap, setting }: NodeOwnerAndWatchers,
   nodes: readonly string[],
   nowMs: number,
 ): string {
@@ -151,24 +161,24 @@ export function peopleText(
   const lines =
     owner === null
       ? [
-          `${visible(path)} is persistent: it belongs to no session, and ZooKeeper does not keep who made it`,
+          `${escapeForDisplay(path)} is persistent: it belongs to no session, and ZooKeeper does not keep who made it`,
           `  created   ${created}, changed ${new Date(Number(stat.mtime)).toISOString()}`,
         ]
       : [
-          `${visible(path)} is ephemeral, made ${created} by its owner:`,
-          sessionText(owner, nodes, null, nowMs).trimEnd(),
+          `${escapeForDisplay(path)} is ephemeral, made ${created} by its owner:`,
+          formatSessionDetails(owner, nodes, null, nowMs).trimEnd(),
         ];
-  const watching = (watchers ?? []).map(
-    (one, at) =>
-      `  ${(at === 0 ? 'watched by' : '').padEnd(10)} ${[clientText(one), formatWho(one), formatId(one.session)].filter((text) => text !== '').join('  ')}`,
+  const watcherLines = (watchers ?? []).map(
+    (clientSession, at) =>
+      `  ${(at === 0 ? 'watched by' : '').padEnd(10)} ${[formatClientAddress(clientSession), formatWho(clientSession), formatHexId(clientSession.session)].filter((text) => text !== '').join('  ')}`,
   );
   if (watchers !== null && !listsAllWatchers)
-    watching.push('  there may be other watchers: not every server listed its watches');
-  else if (watchers?.length === 0) watching.push('  no session watches its data');
+    watcherLines.push('  there may be other watchers: not every server listed its watches');
+  else if (watchers?.length === 0) watcherLines.push('  no session watches its data');
   return [
     ...lines,
-    ...watching,
-    ...describeGap(gap),
+    ...watcherLines,
+    ...describeConnectionListGap(gap),
     ...(setting === null ? [] : [`to see more, in zoo.cfg of each server: ${setting}`]),
     '',
   ].join('\n');

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { registerNodeFeature } from '../../../app/node/features.ts';
-import { nodeLogFolder } from '../../../platform/transfer/log-folder.ts';
+import { createNodeLogFolder } from '../../../platform/transfer/log-folder.ts';
 import { createSessionsFeature } from '../service/register.ts';
 
-registerNodeFeature(({ dataDirectory }) => createSessionsFeature(nodeLogFolder(join(dataDirectory, 'sessions'))));
+registerNodeFeature(({ dataDirectory }) => createSessionsFeature(createNodeLogFolder(join(dataDirectory, 'sessions'))));

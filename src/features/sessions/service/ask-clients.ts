@@ -8,28 +8,28 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { ClusterMember } from '../../../app/contract/cluster.ts';
-import type { ConnectionListGap, SessionsServer } from '../contract.ts';
+import type { ConnectionListGap, ServerConnectionSummary } from '../contract.ts';
 import { SERVER_TRAITS } from '../../../core/model/capabilities.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
-import { parseConfig } from '../../../app/service/cluster/parse-config.ts';
-import { numberOf, parseMntr, parseSrvr, type SrvrReport } from '../../../app/service/cluster/parse-srvr.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
+import { parseEnsembleConfig } from '../../../app/service/cluster/parse-config.ts';
+import { parseReportNumber, parseMntr, parseSrvr, type SrvrReport } from '../../../app/service/cluster/parse-srvr.ts';
 import { matchByServerId, needsServerId, parseServerId } from '../../../app/service/cluster/server-ids.ts';
-import { SERVER_TIMEOUT_MS } from '../../../app/service/cluster/server-round.ts';
-import { askAdmin, askWord, refusedBy, type Asking } from '../../../app/service/server-queries/asking.ts';
-import { listConnections, NO_CONNECTION_LIST, type ConnectionList } from './list-connections.ts';
-import { ephemeralsOf } from '../../../app/service/server-queries/parse-admin.ts';
-import { parseDump, type SessionDump } from './parse-dump.ts';
+import { SERVER_QUERY_TIMEOUT_MS } from '../../../app/service/cluster/server-round.ts';
+import { queryAdminServer, queryFourLetterCommand, getRefusedCommands, type ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import { listClientConnections, NO_CONNECTION_LIST, type ClientConnectionList } from './list-connections.ts';
+import { parseAdminEphemerals } from '../../../app/service/server-queries/parse-admin.ts';
+import { parseSessionDump, type SessionDump } from './parse-dump.ts';
 import { parseWatchSummary } from './parse-watches.ts';
 
-export const SERVERS_AT_ONCE_MAX = 16;
+export const MAX_CONCURRENT_SERVER_QUERIES = 16;
 /** With more ephemeral znodes and sessions than this, `dump` puts a noticeable load on a busy leader. */
-const DUMP_LINES_MAX = 20_000;
+const MAX_DUMP_LINES = 20_000;
 
-export type ServerClients = SessionsServer & ConnectionList;
+export type ServerClientList = ServerConnectionSummary & ClientConnectionList;
 
-export interface ClientsRound {
+export interface EnsembleClientsSnapshot {
   readonly atMs: number;
-  readonly servers: readonly ServerClients[];
+  readonly servers: readonly ServerClientList[];
   readonly dump: SessionDump | null;
   /** Whether `dump` was skipped because its reply would be large. */
   readonly dumpLeft: boolean;
@@ -46,7 +46,7 @@ interface ServerState {
   readonly report: SrvrReport | null;
 }
 
-type ServerReply = ServerClients & ServerState;
+type ServerReply = ServerClientList & ServerState;
 
 /**
  * Collects the connections, sessions and ephemeral znodes of an ensemble.
@@ -54,16 +54,16 @@ type ServerReply = ServerClients & ServerState;
  * @param forceDump Whether to request `dump` even if its reply is large.
  * @throws CancelledError if `signal` aborts.
  */
-export async function askClients(asking: Asking, everything: boolean, signal?: CancelSignal): Promise<ClientsRound> {
-  const first = await mapPooled(asking.servers, SERVERS_AT_ONCE_MAX, signal, (server) =>
-    askServerClients(asking, server, signal),
+export async function queryEnsembleClients(context: ServerQueryContext, forceDump: boolean, signal?: CancelSignal): Promise<EnsembleClientsSnapshot> {
+  const first = await mapWithConcurrency(context.servers, MAX_CONCURRENT_SERVER_QUERIES, signal, (server) =>
+    queryServerClients(context, server, signal),
   );
-  const { dump, dumpLeft } = await askDump(asking, first.find(isLeader), everything, signal);
-  const members = await readMembers(asking, first, signal);
+  const { dump, dumpLeft } = await queryDump(context, first.find(isLeader), forceDump, signal);
+  const members = await readMembers(context, first, signal);
   const mustRecheck = findGap(first, members) === null && hasUnlistedSession(first, dump);
-  const servers = mustRecheck ? await listAgain(asking, first, signal) : first;
+  const servers = mustRecheck ? await listAgain(context, first, signal) : first;
   return {
-    atMs: asking.clock.wallMs(),
+    atMs: context.clock.wallMs(),
     servers,
     dump,
     dumpLeft,
@@ -78,27 +78,27 @@ export async function askClients(asking: Asking, everything: boolean, signal?: C
  *
  * @throws CancelledError if `signal` aborts.
  */
-export async function readDump(asking: Asking, signal?: CancelSignal): Promise<SessionDump | null> {
-  const servers = await mapPooled(asking.servers, SERVERS_AT_ONCE_MAX, signal, async (address) => ({
+export async function fetchSessionDump(context: ServerQueryContext, signal?: CancelSignal): Promise<SessionDump | null> {
+  const servers = await mapWithConcurrency(context.servers, MAX_CONCURRENT_SERVER_QUERIES, signal, async (address) => ({
     address,
-    report: parseSrvr((await askWord(asking, address, 'srvr', signal)) ?? ''),
+    report: parseSrvr((await queryFourLetterCommand(context, address, 'srvr', signal)) ?? ''),
   }));
-  return (await askDump(asking, servers.find(isLeader), false, signal)).dump;
+  return (await queryDump(context, servers.find(isLeader), false, signal)).dump;
 }
 
 /** Reads the member list. Servers that match no member by address are queried for their id. */
 async function readMembers(
-  asking: Asking,
+  context: ServerQueryContext,
   servers: readonly ServerReply[],
   signal: CancelSignal | undefined,
 ): Promise<ClusterMember[] | null> {
-  const members = parseConfig(await asking.config(), asking.servers);
+  const members = parseEnsembleConfig(await context.config(), context.servers);
   if (members === null) return null;
   const unmatched = servers.filter(
     ({ server, report }) => report?.product !== 'keeper' && needsServerId(members, server, report?.role ?? null),
   );
-  const ids = await mapPooled(unmatched, SERVERS_AT_ONCE_MAX, signal, async ({ server, address }) => {
-    const conf = await askWord(asking, address, 'conf', signal);
+  const ids = await mapWithConcurrency(unmatched, MAX_CONCURRENT_SERVER_QUERIES, signal, async ({ server, address }) => {
+    const conf = await queryFourLetterCommand(context, address, 'conf', signal);
     return [server, parseServerId(conf ?? '')] as const;
   });
   return matchByServerId(members, new Map(ids));
@@ -140,35 +140,35 @@ function hasUnlistedSession(servers: readonly ServerReply[], dump: SessionDump |
  * from the first lists.
  */
 function listAgain(
-  asking: Asking,
+  context: ServerQueryContext,
   servers: readonly ServerReply[],
   signal: CancelSignal | undefined,
 ): Promise<ServerReply[]> {
-  return mapPooled(servers, SERVERS_AT_ONCE_MAX, signal, async (server) => {
-    const report = parseSrvr((await askWord(asking, server.address, 'srvr', signal)) ?? '');
+  return mapWithConcurrency(servers, MAX_CONCURRENT_SERVER_QUERIES, signal, async (server) => {
+    const report = parseSrvr((await queryFourLetterCommand(context, server.address, 'srvr', signal)) ?? '');
     const { clients, gap } =
-      report === null ? NO_CONNECTION_LIST : await listConnections(asking, server.address, report, signal);
+      report === null ? NO_CONNECTION_LIST : await listClientConnections(context, server.address, report, signal);
     const listed = new Set(server.clients.map(({ session }) => session));
     const added = clients.filter(({ session }) => session !== null && !listed.has(session));
     return { ...server, clients: [...server.clients, ...added], gap };
   });
 }
 
-async function askServerClients(
-  asking: Asking,
+async function queryServerClients(
+  context: ServerQueryContext,
   address: ServerAddress,
   signal: CancelSignal | undefined,
 ): Promise<ServerReply> {
   const server = formatServer(address);
-  const beganMs = asking.clock.monotonicMs();
-  const srvr = await askWord(asking, address, 'srvr', signal);
+  const startMs = context.clock.monotonicMs();
+  const srvr = await queryFourLetterCommand(context, address, 'srvr', signal);
   // Give up on a server that hangs. Each further command would wait just as long, and meanwhile the UI would show a
   // lock's old holder.
-  if (srvr === null && asking.clock.monotonicMs() - beganMs > SERVER_TIMEOUT_MS / 2)
+  if (srvr === null && context.clock.monotonicMs() - startMs > SERVER_QUERY_TIMEOUT_MS / 2)
     return { ...NO_CONNECTION_LIST, server, address, report: null, connections: null, watches: null, refused: [] };
   const report = srvr === null ? null : parseSrvr(srvr);
-  const list = await listConnections(asking, address, report, signal);
-  const wchs = await askWord(asking, address, 'wchs', signal);
+  const list = await listClientConnections(context, address, report, signal);
+  const wchs = await queryFourLetterCommand(context, address, 'wchs', signal);
   return {
     ...list,
     server,
@@ -176,24 +176,24 @@ async function askServerClients(
     report,
     connections: report?.connections ?? null,
     watches: wchs === null ? null : (parseWatchSummary(wchs)?.watches ?? null),
-    refused: [...refusedBy(asking, address)].filter((word) => word !== 'admin'),
+    refused: [...getRefusedCommands(context, address)].filter((word) => word !== 'admin'),
   };
 }
 
-async function askDump(
-  asking: Asking,
+async function queryDump(
+  context: ServerQueryContext,
   leader: ServerState | undefined,
-  everything: boolean,
+  forceDump: boolean,
   signal: CancelSignal | undefined,
-): Promise<Pick<ClientsRound, 'dump' | 'dumpLeft'>> {
+): Promise<Pick<EnsembleClientsSnapshot, 'dump' | 'dumpLeft'>> {
   if (leader?.report == null) return { dump: null, dumpLeft: false };
   const { address, report } = leader;
-  if (!everything && (await isLong(asking, address, report, signal))) return { dump: null, dumpLeft: true };
-  const text = await askWord(asking, address, 'dump', signal);
-  if (text !== null) return { dump: parseDump(text, asking.clock.wallMs()), dumpLeft: false };
-  const fields = await askAdmin(asking, address, 'dump', signal);
+  if (!forceDump && (await isDumpLarge(context, address, report, signal))) return { dump: null, dumpLeft: true };
+  const text = await queryFourLetterCommand(context, address, 'dump', signal);
+  if (text !== null) return { dump: parseSessionDump(text, context.clock.wallMs()), dumpLeft: false };
+  const fields = await queryAdminServer(context, address, 'dump', signal);
   if (fields?.['session_id_to_ephemeral_paths'] == null) return { dump: null, dumpLeft: false };
-  const dump = { sessions: null, expiresAtMs: new Map(), timeoutMs: new Map(), ephemerals: ephemeralsOf(fields) };
+  const dump = { sessions: null, expiresAtMs: new Map(), timeoutMs: new Map(), ephemerals: parseAdminEphemerals(fields) };
   return { dump, dumpLeft: false };
 }
 
@@ -201,14 +201,14 @@ async function askDump(
  * Returns whether `dump` would be large. There cannot be more ephemeral znodes than znodes, so `mntr` is needed only
  * for a large tree.
  */
-async function isLong(
-  asking: Asking,
+async function isDumpLarge(
+  context: ServerQueryContext,
   server: ServerAddress,
   { nodeCount }: SrvrReport,
   signal: CancelSignal | undefined,
 ): Promise<boolean> {
-  if (nodeCount !== null && nodeCount <= DUMP_LINES_MAX) return false;
-  const mntr = parseMntr((await askWord(asking, server, 'mntr', signal)) ?? '');
-  const [ephemerals, sessions] = ['ephemerals_count', 'global_sessions'].map((key) => numberOf(mntr.get(key)));
-  return ephemerals == null || ephemerals + (sessions ?? 0) > DUMP_LINES_MAX;
+  if (nodeCount !== null && nodeCount <= MAX_DUMP_LINES) return false;
+  const mntr = parseMntr((await queryFourLetterCommand(context, server, 'mntr', signal)) ?? '');
+  const [ephemerals, sessions] = ['ephemerals_count', 'global_sessions'].map((key) => parseReportNumber(mntr.get(key)));
+  return ephemerals == null || ephemerals + (sessions ?? 0) > MAX_DUMP_LINES;
 }

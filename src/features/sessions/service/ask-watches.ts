@@ -5,11 +5,11 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
-import { askAdmin, askWord, type Asking } from '../../../app/service/server-queries/asking.ts';
-import { watchesByPathOf, watchesBySessionOf } from '../../../app/service/server-queries/parse-admin.ts';
+import { queryAdminServer, queryFourLetterCommand, type ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import { parseAdminWatchesByPath, parseAdminWatchesBySession } from '../../../app/service/server-queries/parse-admin.ts';
 import { isWatchList, parseWatchesByPath, parseWatchesBySession } from './parse-watches.ts';
 
-export interface WatchList<T> {
+export interface WatchQueryResult<T> {
   readonly found: T;
   /** The servers that listed their watches. Nothing is known about the clients of the others. */
   readonly servers: ReadonlySet<string>;
@@ -20,11 +20,11 @@ export interface WatchList<T> {
  *
  * @throws CancelledError if `signal` aborts.
  */
-export async function watchesBySession(
-  asking: Asking,
+export async function queryWatchesBySession(
+  context: ServerQueryContext,
   signal?: CancelSignal,
-): Promise<WatchList<ReadonlyMap<bigint, readonly string[]>> | null> {
-  const lists = await fromEach(asking, ['wchc', parseWatchesBySession], ['watches', watchesBySessionOf], signal);
+): Promise<WatchQueryResult<ReadonlyMap<bigint, readonly string[]>> | null> {
+  const lists = await queryEachServer(context, ['wchc', parseWatchesBySession], ['watches', parseAdminWatchesBySession], signal);
   return lists && { ...lists, found: new Map(lists.found.flatMap((list) => [...list])) };
 }
 
@@ -34,27 +34,27 @@ export async function watchesBySession(
  * @param path The full server-side path, including any chroot.
  * @throws CancelledError if `signal` aborts.
  */
-export async function watchersOf(
-  asking: Asking,
+export async function queryWatchersOfPath(
+  context: ServerQueryContext,
   path: string,
   signal?: CancelSignal,
-): Promise<WatchList<readonly bigint[]> | null> {
-  const lists = await fromEach(asking, ['wchp', parseWatchesByPath], ['watches_by_path', watchesByPathOf], signal);
+): Promise<WatchQueryResult<readonly bigint[]> | null> {
+  const lists = await queryEachServer(context, ['wchp', parseWatchesByPath], ['watches_by_path', parseAdminWatchesByPath], signal);
   return lists && { ...lists, found: [...new Set(lists.found.flatMap((list) => list.get(path) ?? []))] };
 }
 
-type Fields = Parameters<typeof watchesByPathOf>[0];
+type Fields = Parameters<typeof parseAdminWatchesByPath>[0];
 
-async function fromEach<T>(
-  asking: Asking,
-  [word, parse]: readonly [string, (text: string) => T],
+async function queryEachServer<T>(
+  context: ServerQueryContext,
+  [fourLetterCommand, parse]: readonly [string, (text: string) => T],
   [command, read]: readonly [string, (fields: Fields) => T],
   signal: CancelSignal | undefined,
-): Promise<WatchList<T[]> | null> {
+): Promise<WatchQueryResult<T[]> | null> {
   const lists = new Map<string, T>();
-  for (const server of asking.servers) {
-    const text = await askWord(asking, server, word, signal);
-    const fields = text === null ? await askAdmin(asking, server, command, signal) : null;
+  for (const server of context.servers) {
+    const text = await queryFourLetterCommand(context, server, fourLetterCommand, signal);
+    const fields = text === null ? await queryAdminServer(context, server, command, signal) : null;
     if (text !== null && isWatchList(text)) lists.set(formatServer(server), parse(text));
     else if (fields !== null) lists.set(formatServer(server), read(fields));
   }

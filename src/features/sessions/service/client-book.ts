@@ -7,51 +7,51 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
-import type { ClientSession, LastSeen, NodePeople, SessionsReport } from '../contract.ts';
+import type { ClientSession, SessionLastSeen, NodeOwnerAndWatchers, SessionsReport } from '../contract.ts';
 import { KeeperError, ZooError } from '../../../core/model/errors.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
-import { askClients, readDump, type ClientsRound } from './ask-clients.ts';
-import { watchersOf, watchesBySession } from './ask-watches.ts';
-import type { Asking } from '../../../app/service/server-queries/asking.ts';
-import { connectionsBySession } from './find-sessions.ts';
-import { readOwners } from './known-by-nodes.ts';
-import type { RememberedSessions } from './remembered.ts';
-import { findWatchedPaths, reportOf, sessionOf, type Owned, type Seen } from './report.ts';
-import { settingFor } from './setting.ts';
-import { sayingOf, type Saying } from './who-of.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
+import { queryEnsembleClients, fetchSessionDump, type EnsembleClientsSnapshot } from './ask-clients.ts';
+import { queryWatchersOfPath, queryWatchesBySession } from './ask-watches.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import { indexConnectionsBySession } from './find-sessions.ts';
+import { scanEphemeralOwners } from './known-by-nodes.ts';
+import type { SessionHistory } from './remembered.ts';
+import { findWatchedPaths, buildSessionsReport, buildClientSession, type EphemeralOwnership, type SessionReportInputs } from './report.ts';
+import { suggestWhitelistSetting } from './setting.ts';
+import { parseClientIdentityHint, type ClientIdentityHint } from './who-of.ts';
 
 /** The maximum number of values that are read per refresh to find the names of clients. */
-const NAMES_READ_MAX = 50;
-const READS_AT_ONCE_MAX = 8;
+const MAX_NAME_READS = 50;
+const MAX_CONCURRENT_READS = 8;
 /** Limits the list of a session's ephemeral znodes, and the list of its watches. */
-const BELONGINGS_MAX = 1_000;
+const MAX_PATHS_PER_SESSION = 1_000;
 
-export type BookClient = Pick<ZooKeeper, 'getData' | 'getChildren' | 'chroot' | 'sessionId' | 'state'>;
+export type ClientRegistrySession = Pick<ZooKeeper, 'getData' | 'getChildren' | 'chroot' | 'sessionId' | 'state'>;
 
-export interface BookParts {
+export interface ClientRegistryDeps {
   /** Returns a query context for the ensemble's current servers. */
-  readonly asking: () => Asking;
-  readonly client: () => BookClient;
+  readonly asking: () => ServerQueryContext;
+  readonly client: () => ClientRegistrySession;
   /** The stored history of sessions from recent days. */
-  readonly memory: Pick<RememberedSessions, 'see' | 'find'>;
+  readonly memory: Pick<SessionHistory, 'recordConnected' | 'find'>;
 }
 
-export interface Wish {
+export interface SessionListOptions {
   /** Whether to discard the cached refusals and earlier results. */
   readonly anew?: boolean | undefined;
   readonly everything?: boolean | undefined;
   readonly further?: boolean | undefined;
 }
 
-export class ClientBook {
-  readonly #parts: BookParts;
+export class ClientRegistry {
+  readonly #parts: ClientRegistryDeps;
   /** The name and host of each session. They are cached because they rarely change, even if the session's znodes do. */
-  readonly #sayings = new Map<bigint, Saying>();
-  #round: ClientsRound | null = null;
-  #read: Owned | null = null;
-  #watches: Seen['watches'] = null;
+  readonly #hints = new Map<bigint, ClientIdentityHint>();
+  #snapshot: EnsembleClientsSnapshot | null = null;
+  #scannedOwners: EphemeralOwnership | null = null;
+  #watches: SessionReportInputs['watches'] = null;
 
-  constructor(parts: BookParts) {
+  constructor(parts: ClientRegistryDeps) {
     this.#parts = parts;
   }
 
@@ -61,32 +61,32 @@ export class ClientBook {
    * @throws CancelledError if `signal` aborts.
    */
   async list(
-    { anew, everything, further }: Wish,
+    { anew: refresh, everything: forceDump, further: deepScan }: SessionListOptions,
     signal?: CancelSignal,
   ): Promise<Omit<SessionsReport, 'connectionId'>> {
-    const asking = this.#parts.asking();
-    if (anew === true) asking.refused.clear();
+    const context = this.#parts.asking();
+    if (refresh === true) context.refused.clear();
     // Retry the unnamed sessions, because newly added credentials may make their znodes readable.
-    if (anew === true)
-      for (const [session, { name }] of this.#sayings) if (name === null) this.#sayings.delete(session);
-    const round = await askClients(asking, everything === true, signal);
-    const owned = await this.#ownedOf(round, anew === true || further === true, further === true, signal);
+    if (refresh === true)
+      for (const [session, { name }] of this.#hints) if (name === null) this.#hints.delete(session);
+    const round = await queryEnsembleClients(context, forceDump === true, signal);
+    const owned = await this.#findOwners(round, refresh === true || deepScan === true, deepScan === true, signal);
     await this.#learnNames(owned, signal);
-    const seen = this.#seen(round, owned);
-    this.#round = round;
-    const report = reportOf(seen);
-    void this.#parts.memory.see(
+    const inputs = this.#buildInputs(round, owned);
+    this.#snapshot = round;
+    const report = buildSessionsReport(inputs);
+    void this.#parts.memory.recordConnected(
       report.sessions.flatMap(({ session, address, server, who }) =>
         address === null || server === null ? [] : [{ session, address, server, who }],
       ),
-      namesOf(asking),
+      listServerNames(context),
     );
-    return { ...report, sessions: await this.#withLast(report.sessions) };
+    return { ...report, sessions: await this.#addLastSeen(report.sessions) };
   }
 
   /** Returns where a session was last seen. The session may have ended since. */
-  remembered(session: bigint): Promise<LastSeen | null> {
-    return this.#parts.memory.find(session, namesOf(this.#parts.asking()));
+  findLastSeen(session: bigint): Promise<SessionLastSeen | null> {
+    return this.#parts.memory.find(session, listServerNames(this.#parts.asking()));
   }
 
   /**
@@ -96,26 +96,26 @@ export class ClientBook {
    * @throws CancelledError if `signal` aborts.
    */
   async listWatches(signal?: CancelSignal): Promise<{ atMs: number; watches: number } | null> {
-    const asking = this.#parts.asking();
-    const list = await watchesBySession(asking, signal);
+    const context = this.#parts.asking();
+    const list = await queryWatchesBySession(context, signal);
     if (list === null) return null;
-    const atMs = asking.clock.wallMs();
+    const atMs = context.clock.wallMs();
     this.#watches = { ...list, atMs };
     return { atMs, watches: [...list.found.values()].reduce((sum, paths) => sum + paths.length, 0) };
   }
 
   /** Returns a session's ephemeral znodes and watched paths, from the cached results. */
-  belongings(session: bigint): { nodes: string[]; watched: string[] | null } {
+  getSessionPaths(session: bigint): { nodes: string[]; watched: string[] | null } {
     const { chroot } = this.#parts.client();
-    const own = this.#round?.dump?.ephemerals.get(session);
-    const connection = this.#round === null ? undefined : connectionsBySession(this.#round).get(session);
+    const own = this.#snapshot?.dump?.ephemerals.get(session);
+    const connection = this.#snapshot === null ? undefined : indexConnectionsBySession(this.#snapshot).get(session);
     const watched = findWatchedPaths(session, connection, this.#watches);
     return {
-      nodes: (own === undefined ? [...(this.#read?.ephemerals.get(session) ?? [])] : within(own, chroot)).slice(
+      nodes: (own === undefined ? [...(this.#scannedOwners?.ephemerals.get(session) ?? [])] : toClientPaths(own, chroot)).slice(
         0,
-        BELONGINGS_MAX,
+        MAX_PATHS_PER_SESSION,
       ),
-      watched: watched && within(watched, chroot).slice(0, BELONGINGS_MAX),
+      watched: watched && toClientPaths(watched, chroot).slice(0, MAX_PATHS_PER_SESSION),
     };
   }
 
@@ -124,103 +124,103 @@ export class ClientBook {
    *
    * @throws KeeperError (NoNode, NoAuth) or CancelledError.
    */
-  async people(path: string, watchers: boolean, signal?: CancelSignal): Promise<NodePeople> {
+  async getOwnerAndWatchers(path: string, watchers: boolean, signal?: CancelSignal): Promise<NodeOwnerAndWatchers> {
     const client = this.#parts.client();
     const { stat, data } = await client.getData(path, { signal });
-    const asking = this.#parts.asking();
+    const context = this.#parts.asking();
     const owner = stat.ephemeralOwner;
-    const round = await askClients(asking, false, signal);
-    const ids = watchers ? await watchersOf(asking, withChroot(path, client.chroot), signal) : null;
-    const known = ownedByDump(round, client.chroot);
+    const round = await queryEnsembleClients(context, false, signal);
+    const ids = watchers ? await queryWatchersOfPath(context, prependChroot(path, client.chroot), signal) : null;
+    const known = getOwnersFromDump(round, client.chroot);
     const owned = known ?? { ephemerals: owner === 0n ? new Map() : new Map([[owner, [path]]]), looked: [] };
-    if (owner !== 0n) this.#sayings.set(owner, sayingOf(data));
+    if (owner !== 0n) this.#hints.set(owner, parseClientIdentityHint(data));
     await this.#learnNames(owned, signal);
-    const seen = this.#seen(round, owned);
-    this.#round = round;
-    const person = (session: bigint): ClientSession => sessionOf(session, seen);
-    const [ownerSession = null] = owner === 0n ? [] : await this.#withLast([person(owner)]);
+    const inputs = this.#buildInputs(round, owned);
+    this.#snapshot = round;
+    const describe = (session: bigint): ClientSession => buildClientSession(session, inputs);
+    const [ownerSession = null] = owner === 0n ? [] : await this.#addLastSeen([describe(owner)]);
     return {
       path,
       stat,
       // Without `dump`, the owner may have more ephemeral znodes than this one, so the count is unknown.
       owner: ownerSession === null ? null : { ...ownerSession, ...(known === null ? { ephemerals: null } : {}) },
-      watchers: ids?.found.map(person) ?? null,
-      listsAllWatchers: ids?.servers.size === asking.servers.length && round.listsAllMembers,
+      watchers: ids?.found.map(describe) ?? null,
+      listsAllWatchers: ids?.servers.size === context.servers.length && round.listsAllMembers,
       gap: ownerSession?.connected === null ? round.gap : null,
-      setting: settingFor(round, watchers && ids === null),
+      setting: suggestWhitelistSetting(round, watchers && ids === null),
     };
   }
 
-  #withLast(sessions: readonly ClientSession[]): Promise<ClientSession[]> {
+  #addLastSeen(sessions: readonly ClientSession[]): Promise<ClientSession[]> {
     return Promise.all(
       sessions.map(async (one) =>
-        one.connected === true ? one : { ...one, last: await this.remembered(one.session) },
+        one.connected === true ? one : { ...one, last: await this.findLastSeen(one.session) },
       ),
     );
   }
 
-  #seen(round: ClientsRound, owned: Owned | null): Seen {
+  #buildInputs(round: EnsembleClientsSnapshot, owned: EphemeralOwnership | null): SessionReportInputs {
     const { chroot, sessionId } = this.#parts.client();
     return {
       round,
-      before: this.#round,
+      before: this.#snapshot,
       owned,
       watches: this.#watches,
-      sayings: this.#sayings,
+      sayings: this.#hints,
       own: sessionId,
       chroot,
     };
   }
 
   /** Finds the owners of ephemeral znodes from `dump`, or by reading znodes if `dump` is unavailable. */
-  async #ownedOf(
-    round: ClientsRound,
-    again: boolean,
-    further: boolean,
+  async #findOwners(
+    round: EnsembleClientsSnapshot,
+    rescan: boolean,
+    deepScan: boolean,
     signal: CancelSignal | undefined,
-  ): Promise<Owned | null> {
+  ): Promise<EphemeralOwnership | null> {
     const client = this.#parts.client();
-    const told = ownedByDump(round, client.chroot);
-    if (told !== null || round.dumpLeft) {
-      this.#read = null;
-      return told;
+    const fromDump = getOwnersFromDump(round, client.chroot);
+    if (fromDump !== null || round.dumpLeft) {
+      this.#scannedOwners = null;
+      return fromDump;
     }
-    if (this.#read !== null && !again) return this.#read;
-    if (!stands(client)) return this.#read;
-    const { ephemerals, sayings, looked } = await readOwners(client, further, signal);
-    for (const [session, saying] of sayings) this.#sayings.set(session, saying);
-    this.#read = { ephemerals, looked };
-    return this.#read;
+    if (this.#scannedOwners !== null && !rescan) return this.#scannedOwners;
+    if (!isConnected(client)) return this.#scannedOwners;
+    const { ephemerals, sayings: hints, looked } = await scanEphemeralOwners(client, deepScan, signal);
+    for (const [session, hint] of hints) this.#hints.set(session, hint);
+    this.#scannedOwners = { ephemerals, looked };
+    return this.#scannedOwners;
   }
 
   /** Reads the value of each session's first ephemeral znode, which names the client if the paths do not. */
-  async #learnNames(owned: Owned | null, signal: CancelSignal | undefined): Promise<void> {
+  async #learnNames(owned: EphemeralOwnership | null, signal: CancelSignal | undefined): Promise<void> {
     const client = this.#parts.client();
-    if (!stands(client)) return;
+    if (!isConnected(client)) return;
     const unknown = [...(owned?.ephemerals ?? [])].flatMap(([session, [path]]) =>
-      path === undefined || this.#sayings.has(session) ? [] : [{ session, path }],
+      path === undefined || this.#hints.has(session) ? [] : [{ session, path }],
     );
-    await mapPooled(unknown.slice(0, NAMES_READ_MAX), READS_AT_ONCE_MAX, signal, async ({ session, path }) => {
+    await mapWithConcurrency(unknown.slice(0, MAX_NAME_READS), MAX_CONCURRENT_READS, signal, async ({ session, path }) => {
       try {
-        this.#sayings.set(session, sayingOf((await client.getData(path, { signal })).data));
+        this.#hints.set(session, parseClientIdentityHint((await client.getData(path, { signal })).data));
       } catch (error) {
         // The znode may be deleted or unreadable. A lost connection is reported elsewhere.
         if (!(error instanceof ZooError)) throw error;
-        if (error instanceof KeeperError) this.#sayings.set(session, { name: null, machine: null });
+        if (error instanceof KeeperError) this.#hints.set(session, { name: null, machine: null });
       }
     });
   }
 }
 
-const namesOf = ({ servers }: Asking): string[] => servers.map(formatServer);
-const stands = ({ state }: BookClient): boolean => state === 'connected' || state === 'connectedReadOnly';
+const listServerNames = ({ servers }: ServerQueryContext): string[] => servers.map(formatServer);
+const isConnected = ({ state }: ClientRegistrySession): boolean => state === 'connected' || state === 'connectedReadOnly';
 
 /** Converts a client path to the full path that servers report, because they know nothing of a chroot. */
-export const withChroot = (path: string, chroot: string): string =>
+export const prependChroot = (path: string, chroot: string): string =>
   path === '/' && chroot !== '' ? chroot : `${chroot}${path}`;
 
 /** Keeps the server paths that are inside the chroot, and makes them relative to it. */
-function within(paths: readonly string[], chroot: string): string[] {
+function toClientPaths(paths: readonly string[], chroot: string): string[] {
   if (chroot === '') return [...paths];
   return paths.flatMap((path) =>
     path === chroot ? ['/'] : path.startsWith(`${chroot}/`) ? [path.slice(chroot.length)] : [],
@@ -233,19 +233,19 @@ function within(paths: readonly string[], chroot: string): string[] {
  * @throws CancelledError if `signal` aborts.
  */
 export async function listEphemeralPaths(
-  asking: Asking,
+  context: ServerQueryContext,
   chroot: string,
   signal?: CancelSignal,
 ): Promise<string[] | null> {
-  const dump = await readDump(asking, signal);
-  return dump && within([...dump.ephemerals.values()].flat(), chroot);
+  const dump = await fetchSessionDump(context, signal);
+  return dump && toClientPaths([...dump.ephemerals.values()].flat(), chroot);
 }
 
 /** Returns each session's ephemeral znodes relative to the chroot, or null if there is no `dump`. */
-function ownedByDump({ dump }: ClientsRound, chroot: string): Owned | null {
+function getOwnersFromDump({ dump }: EnsembleClientsSnapshot, chroot: string): EphemeralOwnership | null {
   if (dump === null) return null;
   return {
-    ephemerals: new Map([...dump.ephemerals].map(([session, paths]) => [session, within(paths, chroot)])),
+    ephemerals: new Map([...dump.ephemerals].map(([session, paths]) => [session, toClientPaths(paths, chroot)])),
     looked: null,
   };
 }

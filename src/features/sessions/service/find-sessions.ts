@@ -5,12 +5,12 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ConnectionListGap } from '../contract.ts';
-import { askClients, type ClientsRound } from './ask-clients.ts';
-import type { Asking } from '../../../app/service/server-queries/asking.ts';
+import { queryEnsembleClients, type EnsembleClientsSnapshot } from './ask-clients.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
 import type { ClientConnection } from '../../../app/service/server-queries/parse-cons.ts';
-import { settingFor } from './setting.ts';
+import { suggestWhitelistSetting } from './setting.ts';
 
-export interface SessionPlace {
+export interface SessionLocation {
   readonly session: bigint;
   /** The client's address, such as `10.0.5.17:40112`. Null if it is disconnected or no server reports it. */
   readonly address: string | null;
@@ -25,8 +25,8 @@ export interface SessionPlace {
   readonly expiresAtMs: number | null;
 }
 
-export interface SessionPlaces {
-  readonly at: ReadonlyMap<bigint, SessionPlace>;
+export interface SessionLookupResult {
+  readonly at: ReadonlyMap<bigint, SessionLocation>;
   /** The zoo.cfg line that would make the servers report the missing details, or null if nothing is missing. */
   readonly setting: string | null;
   /** Why `connected` is null for some of these sessions. */
@@ -39,32 +39,32 @@ export interface SessionPlaces {
  * @returns An entry for every requested id.
  * @throws CancelledError if `signal` aborts.
  */
-export async function findSessions(
-  asking: Asking,
+export async function lookUpSessions(
+  context: ServerQueryContext,
   sessions: readonly bigint[],
   signal?: CancelSignal,
-): Promise<SessionPlaces> {
+): Promise<SessionLookupResult> {
   if (sessions.length === 0) return { at: new Map(), setting: null };
-  const round = await askClients(asking, false, signal);
-  const connected = connectionsBySession(round);
+  const snapshot = await queryEnsembleClients(context, false, signal);
+  const connected = indexConnectionsBySession(snapshot);
   return {
-    at: new Map(sessions.map((session) => [session, placeOf(session, connected.get(session), round)])),
-    setting: settingFor(round, false),
-    gap: sessions.every((session) => connected.has(session)) ? null : round.gap,
+    at: new Map(sessions.map((session) => [session, toSessionLocation(session, connected.get(session), snapshot)])),
+    setting: suggestWhitelistSetting(snapshot, false),
+    gap: sessions.every((session) => connected.has(session)) ? null : snapshot.gap,
   };
 }
 
-export type Connected = ClientConnection & { readonly server: string };
+export type ServerClientConnection = ClientConnection & { readonly server: string };
 
 /** Maps each connected session to its connection. */
-export const connectionsBySession = ({ servers }: ClientsRound): ReadonlyMap<bigint, Connected> =>
+export const indexConnectionsBySession = ({ servers }: EnsembleClientsSnapshot): ReadonlyMap<bigint, ServerClientConnection> =>
   new Map(
     servers.flatMap(({ server, clients }) =>
       clients.flatMap((client) => (client.session === null ? [] : [[client.session, { ...client, server }] as const])),
     ),
   );
 
-export const placeOf = (session: bigint, at: Connected | undefined, { dump, gap }: ClientsRound): SessionPlace => ({
+export const toSessionLocation = (session: bigint, at: ServerClientConnection | undefined, { dump, gap }: EnsembleClientsSnapshot): SessionLocation => ({
   session,
   address: at?.address ?? null,
   server: at?.server ?? null,

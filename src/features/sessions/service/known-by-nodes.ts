@@ -7,24 +7,24 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import { joinPath } from '../../../core/model/zpath.ts';
-import { mapPooled } from '../../../core/tasks/pool.ts';
-import { inNamespaces, NAMESPACE_CHILDREN_MAX } from '../../../app/core/discovery/namespaces.ts';
-import { HBASE_ROOTS, KAFKA_ROOTS, PRODUCTS, WELL_KNOWN } from '../../../app/core/discovery/well-known.ts';
-import { sayingOf, type Saying } from './who-of.ts';
+import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
+import { findPathsInNamespaces, MAX_NAMESPACE_CHILDREN } from '../../../app/core/discovery/namespaces.ts';
+import { HBASE_ROOT_NAMES, KAFKA_ROOT_NAMES, PRODUCT_MARKER_PATHS, WELL_KNOWN_NODE_NAMES } from '../../../app/core/discovery/well-known.ts';
+import { parseClientIdentityHint, type ClientIdentityHint } from './who-of.ts';
 
-const READS_MAX = 300;
-const FURTHER_READS_MAX = 5_000;
-const AT_ONCE_MAX = 16;
+const MAX_READS = 300;
+const MAX_DEEP_SCAN_READS = 5_000;
+const MAX_CONCURRENCY = 16;
 /** The maximum number of children that are read under one znode. */
-const SAMPLED_MAX = 100;
+const MAX_SAMPLED_CHILDREN = 100;
 /** These top-level znodes are not expected to have ephemeral descendants. */
-const OWNERLESS = ['zookeeper', ...WELL_KNOWN.config];
+const SKIPPED_ROOTS = ['zookeeper', ...WELL_KNOWN_NODE_NAMES.config];
 
-export type NodeReader = Pick<ZooKeeper, 'getData' | 'getChildren'>;
+export type OwnerScanClient = Pick<ZooKeeper, 'getData' | 'getChildren'>;
 
-export interface KnownByNodes {
+export interface EphemeralOwnerScanResult {
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]>;
-  readonly sayings: ReadonlyMap<bigint, Saying>;
+  readonly sayings: ReadonlyMap<bigint, ClientIdentityHint>;
   /** The paths of the subtrees that were scanned. */
   readonly looked: readonly string[];
 }
@@ -35,70 +35,70 @@ export interface KnownByNodes {
  * @param deepScan Whether to scan below all top-level znodes, with a budget of thousands of reads.
  * @throws Any error of the client except KeeperError.
  */
-export async function readOwners(client: NodeReader, further: boolean, signal?: CancelSignal): Promise<KnownByNodes> {
+export async function scanEphemeralOwners(client: OwnerScanClient, deepScan: boolean, signal?: CancelSignal): Promise<EphemeralOwnerScanResult> {
   const ephemerals = new Map<bigint, string[]>();
-  const sayings = new Map<bigint, Saying>();
-  const names = (await childrenOf(client, '/', signal)).filter((name) => !OWNERLESS.includes(name));
-  const looked = (further ? names : names.filter((name) => USUAL.has(name))).map((name) => `/${name}`);
-  if (!further)
-    looked.push(
-      ...(await inNamespaces(
-        names.filter((name) => !USUAL.has(name)),
-        OF_APPLICATIONS,
-        (path) => fewChildrenOf(client, path, signal),
+  const hints = new Map<bigint, ClientIdentityHint>();
+  const names = (await listChildren(client, '/', signal)).filter((name) => !SKIPPED_ROOTS.includes(name));
+  const roots = (deepScan ? names : names.filter((name) => WELL_KNOWN_ROOTS.has(name))).map((name) => `/${name}`);
+  if (!deepScan)
+    roots.push(
+      ...(await findPathsInNamespaces(
+        names.filter((name) => !WELL_KNOWN_ROOTS.has(name)),
+        APPLICATION_NAMES,
+        (path) => listChildrenIfFew(client, path, signal),
       )),
     );
-  let left = further ? FURTHER_READS_MAX : READS_MAX;
-  let level: readonly string[] = looked;
-  while (level.length > 0 && left > 0) {
-    const now = level.slice(0, left);
-    left -= now.length;
-    const below = await mapPooled(now, AT_ONCE_MAX, signal, async (path) => {
-      const node = await orNull(() => client.getData(path, { signal }));
+  let remaining = deepScan ? MAX_DEEP_SCAN_READS : MAX_READS;
+  let level: readonly string[] = roots;
+  while (level.length > 0 && remaining > 0) {
+    const batch = level.slice(0, remaining);
+    remaining -= batch.length;
+    const below = await mapWithConcurrency(batch, MAX_CONCURRENCY, signal, async (path) => {
+      const node = await readOrNull(() => client.getData(path, { signal }));
       if (node === null) return [];
       const owner = node.stat.ephemeralOwner;
       if (owner !== 0n) {
         ephemerals.set(owner, [...(ephemerals.get(owner) ?? []), path]);
-        sayings.set(owner, { ...sayingOf(node.data), ...withoutNulls(sayings.get(owner)) });
+        hints.set(owner, { ...parseClientIdentityHint(node.data), ...withoutNulls(hints.get(owner)) });
       }
       if (node.stat.numChildren === 0) return [];
-      return (await childrenOf(client, path, signal)).slice(0, SAMPLED_MAX).map((name) => joinPath(path, name));
+      return (await listChildren(client, path, signal)).slice(0, MAX_SAMPLED_CHILDREN).map((name) => joinPath(path, name));
     });
     level = below.flat();
   }
-  return { ephemerals, sayings, looked };
+  return { ephemerals, sayings: hints, looked: roots };
 }
 
-const OF_APPLICATIONS = [...WELL_KNOWN.locks, ...WELL_KNOWN.election, ...WELL_KNOWN.services];
-const USUAL: ReadonlySet<string> = new Set([
-  ...OF_APPLICATIONS,
-  ...KAFKA_ROOTS,
-  ...HBASE_ROOTS,
+const APPLICATION_NAMES = [...WELL_KNOWN_NODE_NAMES.locks, ...WELL_KNOWN_NODE_NAMES.election, ...WELL_KNOWN_NODE_NAMES.services];
+const WELL_KNOWN_ROOTS: ReadonlySet<string> = new Set([
+  ...APPLICATION_NAMES,
+  ...KAFKA_ROOT_NAMES,
+  ...HBASE_ROOT_NAMES,
   'brokers',
   'controller',
   'live_nodes',
-  ...PRODUCTS.map(({ path }) => path.split('/')[1] ?? ''),
+  ...PRODUCT_MARKER_PATHS.map(({ path }) => path.split('/')[1] ?? ''),
 ]);
 
-const withoutNulls = (saying: Saying | undefined): Partial<Saying> =>
-  Object.fromEntries(Object.entries(saying ?? {}).filter(([, value]) => value !== null));
+const withoutNulls = (hint: ClientIdentityHint | undefined): Partial<ClientIdentityHint> =>
+  Object.fromEntries(Object.entries(hint ?? {}).filter(([, value]) => value !== null));
 
-const childrenOf = async (
-  client: NodeReader,
+const listChildren = async (
+  client: OwnerScanClient,
   path: string,
   signal: CancelSignal | undefined,
-): Promise<readonly string[]> => (await orNull(() => client.getChildren(path, { signal })))?.children ?? [];
+): Promise<readonly string[]> => (await readOrNull(() => client.getChildren(path, { signal })))?.children ?? [];
 
-async function fewChildrenOf(
-  client: NodeReader,
+async function listChildrenIfFew(
+  client: OwnerScanClient,
   path: string,
   signal: CancelSignal | undefined,
 ): Promise<readonly string[]> {
-  const count = (await orNull(() => client.getData(path, { signal })))?.stat.numChildren ?? 0;
-  return count === 0 || count > NAMESPACE_CHILDREN_MAX ? [] : childrenOf(client, path, signal);
+  const count = (await readOrNull(() => client.getData(path, { signal })))?.stat.numChildren ?? 0;
+  return count === 0 || count > MAX_NAMESPACE_CHILDREN ? [] : listChildren(client, path, signal);
 }
 
-async function orNull<T>(read: () => Promise<T>): Promise<T | null> {
+async function readOrNull<T>(read: () => Promise<T>): Promise<T | null> {
   try {
     return await read();
   } catch (error) {

@@ -2,20 +2,20 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import type { ConnectionListGap, SessionsServer } from '../contract.ts';
+import type { ConnectionListGap, ServerConnectionSummary } from '../contract.ts';
 import type { SrvrReport } from '../../../app/service/cluster/parse-srvr.ts';
-import { askAdmin, askWord, type Asking } from '../../../app/service/server-queries/asking.ts';
-import { connectionsOf } from '../../../app/service/server-queries/parse-admin.ts';
+import { queryAdminServer, queryFourLetterCommand, type ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import { parseAdminConnections } from '../../../app/service/server-queries/parse-admin.ts';
 import { hasUnreadableConsLine, parseCons, type ClientConnection } from '../../../app/service/server-queries/parse-cons.ts';
 
-export interface ConnectionList {
-  readonly toldBy: SessionsServer['toldBy'];
+export interface ClientConnectionList {
+  readonly toldBy: ServerConnectionSummary['toldBy'];
   readonly clients: readonly ClientConnection[];
   /** Why the server may have more connections than `clients`. Null if the list is complete. */
   readonly gap: ConnectionListGap | null;
 }
 
-export const NO_CONNECTION_LIST: ConnectionList = { toldBy: null, clients: [], gap: 'noList' };
+export const NO_CONNECTION_LIST: ClientConnectionList = { toldBy: null, clients: [], gap: 'noList' };
 
 /**
  * Lists a server's connections with `cons`, or with the AdminServer if `cons` is unavailable or incomplete.
@@ -23,26 +23,26 @@ export const NO_CONNECTION_LIST: ConnectionList = { toldBy: null, clients: [], g
  * @param report The server's reply to `srvr` from just before this call.
  * @throws CancelledError if `signal` aborts.
  */
-export async function listConnections(
-  asking: Asking,
+export async function listClientConnections(
+  context: ServerQueryContext,
   server: ServerAddress,
   report: SrvrReport | null,
   signal: CancelSignal | undefined,
-): Promise<ConnectionList> {
-  const list = await listWithCons(asking, server, report, signal);
+): Promise<ClientConnectionList> {
+  const list = await listWithCons(context, server, report, signal);
   if (list.gap === null) return list;
-  const fields = await askAdmin(asking, server, 'connections', signal);
+  const fields = await queryAdminServer(context, server, 'connections', signal);
   if (fields === null || !Array.isArray(fields['connections'])) return list;
-  return { toldBy: 'adminServer', clients: connectionsOf(fields), gap: null };
+  return { toldBy: 'adminServer', clients: parseAdminConnections(fields), gap: null };
 }
 
 async function listWithCons(
-  asking: Asking,
+  context: ServerQueryContext,
   server: ServerAddress,
   report: SrvrReport | null,
   signal: CancelSignal | undefined,
-): Promise<ConnectionList> {
-  const reply = await askWord(asking, server, 'cons', signal);
+): Promise<ClientConnectionList> {
+  const reply = await queryFourLetterCommand(context, server, 'cons', signal);
   if (reply === null) return NO_CONNECTION_LIST;
   const isKeeper = report?.product === 'keeper';
   // Keeper does not list the connection that sent `cons`, so its reply is empty when it has no clients.
@@ -53,7 +53,7 @@ async function listWithCons(
   const isComplete =
     isKeeper ||
     accountsForAllConnections(clients, report) ||
-    hasOneClientPort(await askWord(asking, server, 'conf', signal));
+    hasOneClientPort(await queryFourLetterCommand(context, server, 'conf', signal));
   return { toldBy: 'cons', clients, gap: isComplete ? null : 'otherPort' };
 }
 

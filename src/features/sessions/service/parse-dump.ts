@@ -4,8 +4,8 @@
  * a follower adds the timeouts (LearnerSessionTracker). Keeper adds neither (KeeperStorage::dumpSessionsAndEphemerals).
  */
 
-import { ownLines } from '../../../core/base/text.ts';
-import { parseId } from '../../../core/model/zxid.ts';
+import { splitIntoCopiedLines } from '../../../core/base/text.ts';
+import { parseHexId } from '../../../core/model/zxid.ts';
 
 export interface SessionDump {
   /** All sessions, except local sessions on other servers. Null if the reply lists only those with ephemeral znodes. */
@@ -22,17 +22,17 @@ export interface SessionDump {
 
 const EPHEMERALS_HEADING = /^Sessions with Ephemerals \((\d+)\):/;
 const DEADLINE = /^\d+ expire at \w{3} \w{3} \d+ \d+:(\d{2}):(\d{2}) /;
-const QUARTER_MS = 15 * 60_000;
+const QUARTER_HOUR_MS = 15 * 60_000;
 /** A deadline may be this far in the past, because clocks differ and a session expires shortly after its deadline. */
-const PAST_MS = 60_000;
+const MAX_DEADLINE_AGE_MS = 60_000;
 
 /**
  * @param nowMs The wall-clock time of the reply.
  * @returns Null if the reply has an unknown format or was truncated.
  */
-export function parseDump(text: string, nowMs: number): SessionDump | null {
+export function parseSessionDump(text: string, nowMs: number): SessionDump | null {
   if (!/^(?:SessionTracker dump|Sessions dump \(\d+\)):/.test(text) || !text.endsWith('\n')) return null;
-  const lines = ownLines(text);
+  const lines = splitIntoCopiedLines(text);
   const headingAt = lines.findIndex((line) => EPHEMERALS_HEADING.test(line));
   const ownerCount = EPHEMERALS_HEADING.exec(lines[headingAt] ?? '')?.[1];
   if (ownerCount === undefined) return null;
@@ -48,13 +48,13 @@ function parseSessions(lines: readonly string[], nowMs: number): Omit<SessionDum
   let deadlineMs: number | null = null;
   for (const line of lines) {
     const deadline = DEADLINE.exec(line);
-    if (deadline !== null) deadlineMs = momentOf(Number(deadline[1]), Number(deadline[2]), nowMs);
+    if (deadline !== null) deadlineMs = resolveDeadline(Number(deadline[1]), Number(deadline[2]), nowMs);
     const [id = '', timeout] = line.trim().split('\t');
-    const session = id.startsWith('0x') ? parseId(id) : null;
+    const session = id.startsWith('0x') ? parseHexId(id) : null;
     if (session === null) continue;
     sessions.add(session);
-    const agreedMs = /^(\d{1,12})ms$/.exec(timeout ?? '')?.[1];
-    if (agreedMs !== undefined) timeoutMs.set(session, Number(agreedMs));
+    const negotiatedMs = /^(\d{1,12})ms$/.exec(timeout ?? '')?.[1];
+    if (negotiatedMs !== undefined) timeoutMs.set(session, Number(negotiatedMs));
     else if (deadlineMs !== null) expiresAtMs.set(session, deadlineMs);
   }
   return { sessions, expiresAtMs, timeoutMs };
@@ -66,7 +66,7 @@ function parseEphemerals(lines: readonly string[]): Map<bigint, string[]> {
   for (const line of lines) {
     if (line.startsWith('Connections dump:')) break;
     const owner = /^(0x[0-9a-f]+):?\r?$/.exec(line)?.[1];
-    const session = owner === undefined ? null : parseId(owner);
+    const session = owner === undefined ? null : parseHexId(owner);
     if (session !== null) ephemerals.set(session, (paths = []));
     // A server on Windows ends its lines with CRLF. A path cannot contain a carriage return.
     else if (/^\s\//.test(line)) paths?.push(line.slice(1).replace(/\r$/, ''));
@@ -78,8 +78,8 @@ function parseEphemerals(lines: readonly string[]): Map<bigint, string[]> {
  * Converts the minutes and seconds of a Java date to a timestamp near `nowMs`. The date's time zone name is ambiguous,
  * but zones differ by multiples of 15 minutes and a session expires within that time, so the hour is not needed.
  */
-function momentOf(minutes: number, seconds: number, nowMs: number): number {
-  const within = ((minutes % 15) * 60 + seconds) * 1_000;
-  const from = nowMs - PAST_MS;
-  return from + ((((within - from) % QUARTER_MS) + QUARTER_MS) % QUARTER_MS);
+function resolveDeadline(minutes: number, seconds: number, nowMs: number): number {
+  const offsetMs = ((minutes % 15) * 60 + seconds) * 1_000;
+  const from = nowMs - MAX_DEADLINE_AGE_MS;
+  return from + ((((offsetMs - from) % QUARTER_HOUR_MS) + QUARTER_HOUR_MS) % QUARTER_HOUR_MS);
 }

@@ -3,17 +3,17 @@
  * data watches, because servers report no others.
  */
 
-import { ownLines } from '../../../core/base/text.ts';
-import { parseId } from '../../../core/model/zxid.ts';
+import { splitIntoCopiedLines } from '../../../core/base/text.ts';
+import { parseHexId } from '../../../core/model/zxid.ts';
 
 /** Parses the reply to `wchc` into the paths that each session watches. */
 export function parseWatchesBySession(text: string): Map<bigint, string[]> {
   const found = new Map<bigint, string[]>();
   let paths: string[] | null = null;
-  for (const line of ownLines(text)) {
+  for (const line of splitIntoCopiedLines(text)) {
     if (line.startsWith('\t')) paths?.push(line.slice(1));
     else {
-      const session = line.startsWith('0x') ? parseId(line) : null;
+      const session = line.startsWith('0x') ? parseHexId(line) : null;
       paths = session === null ? null : [];
       if (session !== null && paths !== null) found.set(session, paths);
     }
@@ -25,8 +25,8 @@ export function parseWatchesBySession(text: string): Map<bigint, string[]> {
 export function parseWatchesByPath(text: string): Map<string, bigint[]> {
   const found = new Map<string, bigint[]>();
   let sessions: bigint[] | null = null;
-  for (const line of ownLines(text)) {
-    const session = line.startsWith('\t') ? parseId(line) : null;
+  for (const line of splitIntoCopiedLines(text)) {
+    const session = line.startsWith('\t') ? parseHexId(line) : null;
     if (session !== null) sessions?.push(session);
     else if (line.startsWith('/')) found.set(line, (sessions = []));
   }

@@ -2,14 +2,14 @@ import { defineFeature, type BackendFeature } from '../../../app/service/feature
 import type { LogFolder } from '../../../app/service/ports.ts';
 import { sessionCommands } from '../contract.ts';
 import { SESSIONS_FOLDER } from './remembered.ts';
-import { sessionHandlers } from './sessions-service.ts';
+import { createSessionHandlers } from './sessions-service.ts';
 
 export function createSessionsFeature(folder: LogFolder): BackendFeature {
   return defineFeature({
     commands: sessionCommands,
     activate(app) {
       app.registry.provide(SESSIONS_FOLDER, folder);
-      return sessionHandlers({ ...app, folder });
+      return createSessionHandlers({ ...app, folder });
     },
   });
 }

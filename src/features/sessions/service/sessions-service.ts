@@ -5,22 +5,22 @@
 
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
-import type { AskServer, LogFolder, Ports } from '../../../app/service/ports.ts';
-import { askingOf } from '../../../app/service/server-queries/asking.ts';
-import { ClientBook } from './client-book.ts';
-import { RememberedSessions } from './remembered.ts';
+import type { ServerCommandSender, LogFolder, PlatformPorts } from '../../../app/service/ports.ts';
+import { createServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import { ClientRegistry } from './client-book.ts';
+import { SessionHistory } from './remembered.ts';
 
-export interface SessionsParts {
-  readonly ports: Pick<Ports, 'clock' | 'random' | 'logger'>;
+export interface SessionsDeps {
+  readonly ports: Pick<PlatformPorts, 'clock' | 'random' | 'logger'>;
   readonly folder: LogFolder;
-  readonly askServer: AskServer;
-  readonly askAdmin: AskServer;
+  readonly askServer: ServerCommandSender;
+  readonly askAdmin: ServerCommandSender;
   readonly connections: ConnectionsService;
 }
 
 /** The handlers of `sessions.*`. */
-export function sessionHandlers(
-  parts: SessionsParts,
+export function createSessionHandlers(
+  deps: SessionsDeps,
 ): HandlersOf<'sessions.list' | 'sessions.watches' | 'sessions.belongings' | 'sessions.remembered' | 'sessions.who'> {
   const {
     ports: { clock, random, logger },
@@ -28,31 +28,31 @@ export function sessionHandlers(
     askServer,
     askAdmin,
     connections,
-  } = parts;
-  const memory = new RememberedSessions({ folder, clock, random, logger });
-  const books = new Map<string, ClientBook>();
-  connections.onClosed((connectionId) => void books.delete(connectionId));
-  const bookOf = (connectionId: string): ClientBook => {
+  } = deps;
+  const memory = new SessionHistory({ folder, clock, random, logger });
+  const registries = new Map<string, ClientRegistry>();
+  connections.onClosed((connectionId) => void registries.delete(connectionId));
+  const getRegistry = (connectionId: string): ClientRegistry => {
     const connection = connections.get(connectionId);
-    const book =
-      books.get(connectionId) ??
-      new ClientBook({
-        asking: () => askingOf(connection, askServer, clock, askAdmin),
+    const registry =
+      registries.get(connectionId) ??
+      new ClientRegistry({
+        asking: () => createServerQueryContext(connection, askServer, clock, askAdmin),
         client: () => connection.client,
         memory,
       });
-    books.set(connectionId, book);
-    return book;
+    registries.set(connectionId, registry);
+    return registry;
   };
   return {
-    'sessions.list': async ({ connectionId, ...wish }, { signal }) => ({
+    'sessions.list': async ({ connectionId, ...options }, { signal }) => ({
       connectionId,
-      ...(await bookOf(connectionId).list(wish, signal)),
+      ...(await getRegistry(connectionId).list(options, signal)),
     }),
-    'sessions.watches': ({ connectionId }, { signal }) => bookOf(connectionId).listWatches(signal),
-    'sessions.belongings': ({ connectionId, session }) => bookOf(connectionId).belongings(session),
-    'sessions.remembered': ({ connectionId, session }) => bookOf(connectionId).remembered(session),
+    'sessions.watches': ({ connectionId }, { signal }) => getRegistry(connectionId).listWatches(signal),
+    'sessions.belongings': ({ connectionId, session }) => getRegistry(connectionId).getSessionPaths(session),
+    'sessions.remembered': ({ connectionId, session }) => getRegistry(connectionId).findLastSeen(session),
     'sessions.who': ({ connectionId, path, watchers }, { signal }) =>
-      bookOf(connectionId).people(path, watchers, signal),
+      getRegistry(connectionId).getOwnerAndWatchers(path, watchers, signal),
   };
 }

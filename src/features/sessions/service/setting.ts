@@ -1,9 +1,9 @@
 /** Suggests the four-letter command whitelist that servers need in order to report their clients. */
 
 import { WHITELIST } from '../../../app/core/cluster/whitelist.ts';
-import type { ClientsRound } from './ask-clients.ts';
+import type { EnsembleClientsSnapshot } from './ask-clients.ts';
 
-const FOR_WATCHES = ['wchc', 'wchp'];
+const WATCH_COMMANDS = ['wchc', 'wchp'];
 
 /**
  * Returns the zoo.cfg line that enables the missing commands, or null if none is missing. It replaces the existing
@@ -11,11 +11,11 @@ const FOR_WATCHES = ['wchc', 'wchp'];
  *
  * @param watches Whether the watch lists were needed but unavailable.
  */
-export function settingFor({ servers }: ClientsRound, watches: boolean): string | null {
-  const missed = servers.some(
+export function suggestWhitelistSetting({ servers }: EnsembleClientsSnapshot, watches: boolean): string | null {
+  const isIncomplete = servers.some(
     ({ toldBy, refused }) =>
       (toldBy === null && refused.includes('cons')) || (toldBy === 'cons' && refused.includes('dump')),
   );
-  if (!missed && !watches) return null;
-  return [WHITELIST, ...(watches ? FOR_WATCHES : [])].join(',');
+  if (!isIncomplete && !watches) return null;
+  return [WHITELIST, ...(watches ? WATCH_COMMANDS : [])].join(',');
 }

@@ -2,7 +2,7 @@
 
 import { decodeUtf8 } from '../../../core/base/text.ts';
 
-export interface Saying {
+export interface ClientIdentityHint {
   /** A short name for the client. */
   readonly name: string | null;
   /** The client's host name or IP address. */
@@ -10,9 +10,9 @@ export interface Saying {
 }
 
 /** A longer value is not treated as a name. */
-const NAME_LENGTH_MAX = 40;
+const MAX_NAME_LENGTH = 40;
 /** A larger value is not even decoded to look for a host. */
-const READ_BYTES_MAX = 16 * 1024;
+const MAX_PARSED_BYTES = 16 * 1024;
 
 const IP = String.raw`\d{1,3}(?:\.\d{1,3}){3}`;
 const ADDRESS = new RegExp(`^(${IP})(?::\\d{1,5})?$`);
@@ -20,20 +20,20 @@ const ADDRESS = new RegExp(`^(${IP})(?::\\d{1,5})?$`);
 const HOST_FIELD = /"(?:host|address|hostname|ip)"\s*:\s*"([^"\\]{1,253})"/;
 
 /** Extracts the name or host that a znode's value reveals about its owner. */
-export function sayingOf(data: Uint8Array | null): Saying {
-  const text = data === null || data.length > READ_BYTES_MAX ? '' : decodeUtf8(data).trim();
+export function parseClientIdentityHint(data: Uint8Array | null): ClientIdentityHint {
+  const text = data === null || data.length > MAX_PARSED_BYTES ? '' : decodeUtf8(data).trim();
   const address = ADDRESS.exec(text)?.[1];
   if (address !== undefined) return { name: null, machine: address };
   const isName =
     text.length > 0 &&
-    text.length <= NAME_LENGTH_MAX &&
+    text.length <= MAX_NAME_LENGTH &&
     /^[\p{L}\p{N}][\p{L}\p{N} ._:@/()-]*$/u.test(text) &&
     /\p{L}/u.test(text);
   return { name: isName ? text : null, machine: HOST_FIELD.exec(text)?.[1] ?? null };
 }
 
 /** Paths that are typical of one kind of client. Any client can create them, so these names are guesses. */
-const KINDS: readonly (readonly [path: RegExp, name: string])[] = [
+const CLIENT_PATH_PATTERNS: readonly (readonly [path: RegExp, name: string])[] = [
   [/\/brokers\/ids\/(-?\d+)$/, 'Kafka broker $1'],
   [/\/live_nodes\/([^/]+?)_[^/]*$/, 'Solr $1'],
   [/^\/hbase[^/]*\/rs\/([^/,]+)[^/]*$/, 'HBase region server $1'],
@@ -45,12 +45,12 @@ const KINDS: readonly (readonly [path: RegExp, name: string])[] = [
 ];
 
 /** Returns a name derived from the paths, or else the name from the hint. Returns null if there is neither. */
-export function whoOf(paths: readonly string[], saying: Saying | undefined): string | null {
-  return guessNameFromPaths(paths) ?? saying?.name ?? null;
+export function guessClientName(paths: readonly string[], hint: ClientIdentityHint | undefined): string | null {
+  return guessNameFromPaths(paths) ?? hint?.name ?? null;
 }
 
 export function guessNameFromPaths(paths: readonly string[]): string | null {
-  for (const [pattern, name] of KINDS) {
+  for (const [pattern, name] of CLIENT_PATH_PATTERNS) {
     const match = paths.map((path) => pattern.exec(path)).find((found) => found !== null);
     if (match) return name.replace('$1', match[1] ?? '');
   }

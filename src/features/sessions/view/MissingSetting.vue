@@ -8,14 +8,14 @@ import { computed, ref } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
-import { useCopy } from '../../../app/view/components/base/use-copy.ts';
+import { useCopyToClipboard } from '../../../app/view/components/base/use-copy.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
 const { connectionId } = defineProps<{ connectionId: string; title: string; text: string; setting: string }>();
 const { t } = useText();
-const copyText = useCopy();
+const copyText = useCopyToClipboard();
 const workbench = useWorkbenchStore();
-const desk = computed(() => workbench.desk(connectionId));
+const workspace = computed(() => workbench.getWorkspace(connectionId));
 
 const copied = ref(false);
 async function copy(line: string): Promise<void> {
@@ -24,10 +24,10 @@ async function copy(line: string): Promise<void> {
 </script>
 
 <template>
-  <ul v-if="desk && !desk.knowsWhitelist" class="notes">
+  <ul v-if="workspace && !workspace.knowsWhitelist" class="notes">
     <FindingRow tone="note" :title="title" :text="text">
       <template #end
-        ><IconButton size="small" :icon="X" :label="t('common.dismiss')" @click="desk.knowsWhitelist = true"
+        ><IconButton size="small" :icon="X" :label="t('common.dismiss')" @click="workspace.knowsWhitelist = true"
       /></template>
     </FindingRow>
     <li class="setting">

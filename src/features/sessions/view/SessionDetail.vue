@@ -5,15 +5,15 @@
  */
 import { computed } from 'vue';
 import type { ClientSession } from '../contract.ts';
-import { visible } from '../../../core/model/visible-text.ts';
-import { formatId } from '../../../core/model/zxid.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useSessionsStore } from './store.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import DetailPart from '../../../app/view/components/patterns/DetailPart.vue';
-import SideDetail from '../../../app/view/components/patterns/SideDetail.vue';
+import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
+import DetailPane from '../../../app/view/components/patterns/SideDetail.vue';
 
 const { connectionId, session, client } = defineProps<{
   connectionId: string;
@@ -26,27 +26,27 @@ const { number, duration, dateTime } = useFormat();
 const sessions = useSessionsStore();
 const workbench = useWorkbenchStore();
 
-const facts = computed(() => sessions.of(connectionId));
-const last = computed(() => client?.last ?? facts.value.last);
-const hasEnded = computed(() => facts.value.report?.listsAllSessions === true);
+const state = computed(() => sessions.of(connectionId));
+const lastSeen = computed(() => client?.last ?? state.value.last);
+const hasEnded = computed(() => state.value.report?.listsAllSessions === true);
 const title = computed(() => {
   if (client === null)
-    return last.value?.who ?? t(hasEnded.value ? 'sessions.detail.ended' : 'sessions.detail.unlisted');
+    return lastSeen.value?.who ?? t(hasEnded.value ? 'sessions.detail.ended' : 'sessions.detail.unlisted');
   return client.who ?? t(client.own ? 'sessions.thisWindow' : 'sessions.unknownWho');
 });
 /** A name from an earlier poll is treated as inferred too, because its source is not stored. */
-const isNameInferred = computed(() => (client === null ? last.value?.who != null : client.whoFromPath));
+const isNameInferred = computed(() => (client === null ? lastSeen.value?.who != null : client.whoFromPath));
 const rows = computed(() => {
   const all: [label: string, text: string | null | undefined, mono?: boolean][] = [
-    [t('sessions.detail.session'), formatId(session), true],
-    [t('sessions.detail.connected'), connected(client)],
+    [t('sessions.detail.session'), formatHexId(session), true],
+    [t('sessions.detail.connected'), formatConnection(client)],
     [
       t('sessions.detail.was'),
-      last.value &&
+      lastSeen.value &&
         t('sessions.detail.wasAt', {
-          address: last.value.address,
-          server: last.value.server,
-          time: dateTime(last.value.atMs),
+          address: lastSeen.value.address,
+          server: lastSeen.value.server,
+          time: dateTime(lastSeen.value.atMs),
         }),
     ],
     [t('sessions.detail.began'), client?.server === null ? client.beganOn : null],
@@ -58,31 +58,31 @@ const rows = computed(() => {
   return all.flatMap(([label, text, mono]) => (text ? [{ label, text, mono }] : []));
 });
 
-function connected(of: ClientSession | null): string | null {
-  if (of === null) return null;
-  if (of.server === null) return t(of.connected === false ? 'sessions.gone' : 'common.unknown');
-  return of.sinceMs === null
-    ? of.server
-    : t('sessions.detail.since', { server: of.server, time: dateTime(of.sinceMs) });
+function formatConnection(clientSession: ClientSession | null): string | null {
+  if (clientSession === null) return null;
+  if (clientSession.server === null) return t(clientSession.connected === false ? 'sessions.gone' : 'common.unknown');
+  return clientSession.sinceMs === null
+    ? clientSession.server
+    : t('sessions.detail.since', { server: clientSession.server, time: dateTime(clientSession.sinceMs) });
 }
 
 const open = (path: string): void => workbench.openNode(connectionId, path);
 </script>
 
 <template>
-  <SideDetail :title="title" :address="client?.address ?? undefined" @close="sessions.select(connectionId, null)">
+  <DetailPane :title="title" :address="client?.address ?? undefined" @close="sessions.select(connectionId, null)">
     <p v-if="!client && !hasEnded" class="muted">{{ t('sessions.detail.endedUnknown') }}</p>
     <p v-if="isNameInferred" class="muted">{{ t('sessions.detail.nameInferred') }}</p>
-    <DetailPart :facts="rows" />
+    <DetailSection :facts="rows" />
     <template v-if="client">
-      <DetailPart
+      <DetailSection
         :title="t('sessions.detail.nodes')"
         :note="client.ephemerals === null ? undefined : number(client.ephemerals)"
       >
-        <ul v-if="facts.belongings && facts.belongings.nodes.length > 0" class="paths">
-          <li v-for="path in facts.belongings.nodes" :key="path">
-            <button type="button" class="mono truncate" :title="visible(path)" @click="open(path)">
-              {{ visible(path) }}
+        <ul v-if="state.belongings && state.belongings.nodes.length > 0" class="paths">
+          <li v-for="path in state.belongings.nodes" :key="path">
+            <button type="button" class="mono truncate" :title="escapeForDisplay(path)" @click="open(path)">
+              {{ escapeForDisplay(path) }}
             </button>
           </li>
         </ul>
@@ -92,33 +92,33 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
         <p v-if="client.ephemerals !== null && !client.countsAllEphemerals" class="muted">
           {{ t('sessions.detail.nodesPartial') }}
         </p>
-      </DetailPart>
-      <DetailPart
+      </DetailSection>
+      <DetailSection
         :title="t('sessions.detail.watches')"
         :note="client.watches === null ? undefined : number(client.watches)"
       >
-        <ul v-if="facts.belongings?.watched && facts.belongings.watched.length > 0" class="paths">
-          <li v-for="path in facts.belongings.watched" :key="path">
-            <button type="button" class="mono truncate" :title="visible(path)" @click="open(path)">
-              {{ visible(path) }}
+        <ul v-if="state.belongings?.watched && state.belongings.watched.length > 0" class="paths">
+          <li v-for="path in state.belongings.watched" :key="path">
+            <button type="button" class="mono truncate" :title="escapeForDisplay(path)" @click="open(path)">
+              {{ escapeForDisplay(path) }}
             </button>
           </li>
         </ul>
-        <p v-else-if="facts.belongings?.watched" class="muted">{{ t('sessions.detail.noWatches') }}</p>
+        <p v-else-if="state.belongings?.watched" class="muted">{{ t('sessions.detail.noWatches') }}</p>
         <template v-else>
           <p class="muted">{{ t('sessions.detail.warning') }}</p>
           <Button
             size="small"
             class="list"
-            :busy="facts.busy === 'watches'"
+            :busy="state.busy === 'watches'"
             @click="sessions.listWatches(connectionId)"
             >{{ t('sessions.detail.list') }}</Button
           >
         </template>
-      </DetailPart>
+      </DetailSection>
       <p v-if="!client.own" class="muted">{{ t('sessions.detail.cannotEnd') }}</p>
     </template>
-  </SideDetail>
+  </DetailPane>
 </template>
 
 <style scoped>

@@ -7,8 +7,8 @@ import type { SessionsReport } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useSessionsStore } from './store.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
-import GapNote from './GapNote.vue';
-import MissingSetting from './MissingSetting.vue';
+import SessionListGapNote from './GapNote.vue';
+import MissingServerSettingNote from './MissingSetting.vue';
 
 const { report } = defineProps<{ report: SessionsReport }>();
 const { t } = useText();
@@ -16,7 +16,7 @@ const sessions = useSessionsStore();
 </script>
 
 <template>
-  <MissingSetting
+  <MissingServerSettingNote
     v-if="report.setting"
     :connection-id="report.connectionId"
     :title="
@@ -25,7 +25,7 @@ const sessions = useSessionsStore();
     :text="t('sessions.setting.text')"
     :setting="report.setting"
   />
-  <GapNote v-if="report.gap && !(report.setting && report.gap === 'noList')" :gap="report.gap" />
+  <SessionListGapNote v-if="report.gap && !(report.setting && report.gap === 'noList')" :gap="report.gap" />
   <ul v-if="report.dumpLeft" class="notes">
     <FindingRow
       tone="note"

@@ -4,24 +4,24 @@
  * visible.
  */
 import { computed, ref } from 'vue';
-import { visible } from '../../../core/model/visible-text.ts';
-import { formatId } from '../../../core/model/zxid.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useSessionsStore, type ClientSession } from './store.ts';
 import EmptyState from '../../../app/view/components/base/EmptyState.vue';
 import Select from '../../../app/view/components/base/Select.vue';
-import { whileOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
-import { useSeconds } from '../../../app/view/components/base/use-seconds.ts';
+import { runWhileOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
+import { useCurrentTimeMs } from '../../../app/view/components/base/use-seconds.ts';
 import ConfidenceBadge from '../../../app/view/components/patterns/ConfidenceBadge.vue';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import FilterField from '../../../app/view/components/patterns/FilterField.vue';
-import ShareBar from '../../../app/view/components/patterns/ShareBar.vue';
+import ProportionBar from '../../../app/view/components/patterns/ShareBar.vue';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import { isFound, loadOf, machineOf, machinesOf, sharesOf } from './session-text.ts';
+import { matchesSessionFilter, getSessionLoad, getSessionHost, countSessionHosts, computeLoadShareByHost } from './session-text.ts';
 import SessionDetail from './SessionDetail.vue';
-import SessionsNotes from './SessionsNotes.vue';
-import { useSessionColumns } from './use-session-columns.ts';
+import SessionListNotes from './SessionsNotes.vue';
+import { useSessionTableColumns } from './use-session-columns.ts';
 
 type Grouping = 'load' | 'machine' | 'server';
 
@@ -30,19 +30,19 @@ const { t, count } = useText();
 const { number, percent, span, time } = useFormat();
 const sessions = useSessionsStore();
 
-const typed = ref('');
-const by = ref<Grouping>('load');
-const nowMs = useSeconds();
-const facts = computed(() => sessions.of(connectionId));
-const report = computed(() => facts.value.report);
-const all = computed(() => report.value?.sessions ?? []);
+const filterText = ref('');
+const grouping = ref<Grouping>('load');
+const nowMs = useCurrentTimeMs();
+const state = computed(() => sessions.of(connectionId));
+const report = computed(() => state.value.report);
+const allSessions = computed(() => report.value?.sessions ?? []);
 const rows = computed(() =>
-  typed.value.trim() === '' ? all.value : all.value.filter((one) => isFound(one, typed.value)),
+  filterText.value.trim() === '' ? allSessions.value : allSessions.value.filter((clientSession) => matchesSessionFilter(clientSession, filterText.value)),
 );
-const columns = useSessionColumns(() => report.value);
-const tellers = computed(() => report.value?.servers.filter(({ toldBy }) => toldBy !== null).length ?? 0);
-const busiest = computed(() => Math.max(1, ...all.value.map(loadOf)));
-const shares = computed(() => sharesOf(all.value));
+const columns = useSessionTableColumns(() => report.value);
+const reportingServerCount = computed(() => report.value?.servers.filter(({ toldBy }) => toldBy !== null).length ?? 0);
+const maxLoad = computed(() => Math.max(1, ...allSessions.value.map(getSessionLoad)));
+const loadShareByHost = computed(() => computeLoadShareByHost(allSessions.value));
 const groupings = computed(
   () =>
     [
@@ -55,9 +55,9 @@ const groupings = computed(
 const title = computed(() => {
   if (report.value === null) return t('sessions.asking');
   const { servers, more } = report.value;
-  const known = all.value.length + more;
-  if (tellers.value > 0)
-    return count('sessions.title', known, { machines: count('sessions.machines', machinesOf(all.value)) });
+  const known = allSessions.value.length + more;
+  if (reportingServerCount.value > 0)
+    return count('sessions.title', known, { machines: count('sessions.machines', countSessionHosts(allSessions.value)) });
   return count(
     'sessions.partly',
     servers.reduce((sum, { connections }) => sum + (connections ?? 0), 0),
@@ -65,44 +65,44 @@ const title = computed(() => {
   );
 });
 
-const answers = computed(() => {
+const coverageText = computed(() => {
   const servers = report.value?.servers.length ?? 0;
-  if (tellers.value === servers) return count('sessions.answered', servers);
-  return tellers.value === 0
+  if (reportingServerCount.value === servers) return count('sessions.answered', servers);
+  return reportingServerCount.value === 0
     ? count('sessions.noneTells', servers)
-    : count('sessions.tell', servers, { told: tellers.value });
+    : count('sessions.tell', servers, { told: reportingServerCount.value });
 });
 
 const groupOf = computed(() => {
-  if (by.value === 'load') return undefined;
-  if (by.value === 'server')
+  if (grouping.value === 'load') return undefined;
+  if (grouping.value === 'server')
     return ({ server, beganOn }: ClientSession): string => server ?? beganOn ?? t('sessions.elsewhere');
-  return (one: ClientSession): string => {
-    const machine = machineOf(one);
-    const share = percent(shares.value.get(machine ?? '') ?? 0);
-    const name = machine === null ? t('sessions.noneSaid') : visible(machine);
-    return tellers.value === 0 ? name : t('sessions.share', { machine: name, share });
+  return (clientSession: ClientSession): string => {
+    const machine = getSessionHost(clientSession);
+    const share = percent(loadShareByHost.value.get(machine ?? '') ?? 0);
+    const name = machine === null ? t('sessions.noneSaid') : escapeForDisplay(machine);
+    return reportingServerCount.value === 0 ? name : t('sessions.share', { machine: name, share });
   };
 });
 
 const selected = computed({
-  get: () => (facts.value.selected === null ? null : formatId(facts.value.selected)),
+  get: () => (state.value.selected === null ? null : formatHexId(state.value.selected)),
   set: (id) =>
     void sessions.select(
       connectionId,
-      id === null ? null : (all.value.find(({ session }) => formatId(session) === id)?.session ?? null),
+      id === null ? null : (allSessions.value.find(({ session }) => formatHexId(session) === id)?.session ?? null),
     ),
 });
-const client = computed(() => all.value.find(({ session }) => session === facts.value.selected) ?? null);
+const client = computed(() => allSessions.value.find(({ session }) => session === state.value.selected) ?? null);
 
-const endOf = ({ expiresAtMs }: ClientSession): string =>
+const formatExpiry = ({ expiresAtMs }: ClientSession): string =>
   expiresAtMs === null ? t('sessions.endsSoon') : t('sessions.endsIn', { span: span(expiresAtMs - nowMs.value) });
 
 const refresh = (): void => void sessions.refresh(connectionId, { anew: true });
 
-whileOnScreen(
-  () => sessions.look(connectionId),
-  () => sessions.leave(connectionId),
+runWhileOnScreen(
+  () => sessions.subscribe(connectionId),
+  () => sessions.unsubscribe(connectionId),
 );
 </script>
 
@@ -111,41 +111,41 @@ whileOnScreen(
     :label="t('sessions.view.sessions.name')"
     :title="title"
     :waiting="report === null"
-    :failure="facts.failure"
+    :failure="state.failure"
     :failed="t('sessions.failed')"
     :refresh="refresh"
   >
     <template #tools>
-      <FilterField v-if="all.length > 0" v-model="typed" :label="t('sessions.filter')" />
-      <Select v-if="tellers > 0" v-model="by" size="small" :label="t('sessions.by')" hide-label :options="groupings" />
+      <FilterField v-if="allSessions.length > 0" v-model="filterText" :label="t('sessions.filter')" />
+      <Select v-if="reportingServerCount > 0" v-model="grouping" size="small" :label="t('sessions.by')" hide-label :options="groupings" />
     </template>
     <template v-if="report" #about>
-      <span>{{ answers }}</span>
+      <span>{{ coverageText }}</span>
       <span>{{ t('common.readAt', { time: time(report.atMs) }) }}</span>
-      <button type="button" class="link" :disabled="facts.busy !== null" @click="refresh">
+      <button type="button" class="link" :disabled="state.busy !== null" @click="refresh">
         {{ t('common.readAgain') }}
       </button>
     </template>
 
     <template v-if="report">
-      <SessionsNotes :report="report" />
+      <SessionListNotes :report="report" />
       <p v-if="report.nodesBy === 'reading'" class="looked">
         <span>{{
           report.looked.length === 0
             ? t('sessions.lookedNowhere')
-            : t('sessions.looked', { paths: report.looked.map(visible).join(', ') })
+            : t('sessions.looked', { paths: report.looked.map(escapeForDisplay).join(', ') })
         }}</span>
         <button
           type="button"
           class="link"
           :title="t('sessions.furtherCost')"
-          :disabled="facts.busy !== null"
+          :disabled="state.busy !== null"
           @click="sessions.refresh(connectionId, { further: true })"
         >
           {{ t('sessions.further') }}
         </button>
       </p>
-      <EmptyState v-if="all.length === 0" compact drawing="empty" :text="t('sessions.none')" />
+      <EmptyState v-if="allSessions.length === 0" compact drawing="empty" :text="t('sessions.none')" />
       <DataTable
         v-else
         v-model:selected="selected"
@@ -153,20 +153,20 @@ whileOnScreen(
         :columns="columns"
         :rows="rows"
         filtered
-        :key-of="({ session }) => formatId(session)"
+        :key-of="({ session }) => formatHexId(session)"
         :group-of="groupOf"
       >
         <template #who="{ row }">
           <span v-if="row.who" class="who">
-            <strong class="truncate">{{ visible(row.who) }}</strong>
+            <strong class="truncate">{{ escapeForDisplay(row.who) }}</strong>
             <ConfidenceBadge v-if="row.whoFromPath" confidence="inferred" />
           </span>
           <span v-else-if="row.own" class="muted">{{ t('sessions.thisWindow') }}</span>
-          <span v-else class="muted mono">{{ formatId(row.session) }}</span>
+          <span v-else class="muted mono">{{ formatHexId(row.session) }}</span>
         </template>
         <template #machine="{ row }"
           ><span :class="{ muted: !row.address }">{{
-            row.address ?? visible(machineOf(row) ?? t('sessions.noneSaid'))
+            row.address ?? escapeForDisplay(getSessionHost(row) ?? t('sessions.noneSaid'))
           }}</span></template
         >
         <template #since="{ row }">
@@ -174,10 +174,10 @@ whileOnScreen(
           <template v-else>{{ row.sinceMs === null ? '' : span(report.atMs - row.sinceMs) }}</template>
         </template>
         <template #load="{ row }">
-          <span v-if="row.connected === false" class="wrong">{{ endOf(row) }}</span>
+          <span v-if="row.connected === false" class="wrong">{{ formatExpiry(row) }}</span>
           <span v-else-if="row.requests !== null" class="load">
-            <ShareBar :share="loadOf(row) / busiest" />
-            <span class="figure">{{ number(Math.round(loadOf(row) * 10) / 10) }}</span>
+            <ProportionBar :share="getSessionLoad(row) / maxLoad" />
+            <span class="figure">{{ number(Math.round(getSessionLoad(row) * 10) / 10) }}</span>
           </span>
         </template>
       </DataTable>
@@ -185,9 +185,9 @@ whileOnScreen(
     </template>
     <template #detail
       ><SessionDetail
-        v-if="facts.selected !== null"
+        v-if="state.selected !== null"
         :connection-id="connectionId"
-        :session="facts.selected"
+        :session="state.selected"
         :client="client"
     /></template>
   </ViewPage>

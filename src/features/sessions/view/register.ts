@@ -24,6 +24,6 @@ registerView('sessions', {
   order: 50,
   icon: Users,
   place: 'tab',
-  when: hasServers,
+  isAvailable: hasServers,
   component: defineAsyncComponent(() => import('./SessionsView.vue')),
 });

@@ -4,32 +4,32 @@
  */
 
 import { defineStore } from 'pinia';
-import type { Params, Result } from '../../../app/contract/contract.ts';
+import type { CommandParams, CommandResult } from '../../../app/contract/contract.ts';
 import type { SessionsReport } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { windowShown } from '../../../app/view/base/window-shown.ts';
-import { backend, failureOf, isCancelled } from '../../../app/view/stores/backend.ts';
+import { isWindowVisible } from '../../../app/view/base/window-shown.ts';
+import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
 import { useConnectionState } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
 export type { ClientSession, SessionsReport } from '../contract.ts';
 
-export interface SessionsFacts {
+export interface SessionsViewState {
   readonly report: SessionsReport | null;
   readonly failure: Failure | null;
   /** The request that the user started and is waiting for, or null. */
   readonly busy: 'list' | 'watches' | null;
   readonly selected: bigint | null;
   /** The ephemeral znodes and the watches of the selected session. */
-  readonly belongings: Result<'sessions.belongings'> | null;
+  readonly belongings: CommandResult<'sessions.belongings'> | null;
   /** Where the selected session was last seen, if it is no longer listed. */
-  readonly last: Result<'sessions.remembered'>;
+  readonly last: CommandResult<'sessions.remembered'>;
 }
 
-type Wish = Omit<Params<'sessions.list'>, 'connectionId'>;
+type RefreshOptions = Omit<CommandParams<'sessions.list'>, 'connectionId'>;
 
-const NOTHING: SessionsFacts = {
+const EMPTY_STATE: SessionsViewState = {
   report: null,
   failure: null,
   busy: null,
@@ -37,18 +37,18 @@ const NOTHING: SessionsFacts = {
   belongings: null,
   last: null,
 };
-const AGAIN_MS = 10_000;
+const POLL_INTERVAL_MS = 10_000;
 
 /** Fetches a session's znodes and watches, or its last known location if the report no longer lists it. */
-async function readOne(
+async function fetchSessionDetails(
   connectionId: string,
   session: bigint,
   report: SessionsReport | null,
-): Promise<Pick<SessionsFacts, 'belongings' | 'last'>> {
+): Promise<Pick<SessionsViewState, 'belongings' | 'last'>> {
   const params = { connectionId, session };
   if (report?.sessions.some((each) => each.session === session) === true)
-    return { belongings: await backend().call('sessions.belongings', params), last: null };
-  return { belongings: null, last: await backend().call('sessions.remembered', params) };
+    return { belongings: await getBackend().call('sessions.belongings', params), last: null };
+  return { belongings: null, last: await getBackend().call('sessions.remembered', params) };
 }
 
 /** Refreshes a connection from `start` until `stop`. It skips a refresh while the window is hidden. */
@@ -60,7 +60,7 @@ function createPoller(refresh: (connectionId: string) => Promise<void>) {
     stop(connectionId);
     timers.set(
       connectionId,
-      setInterval(() => windowShown.value && void refresh(connectionId), AGAIN_MS),
+      setInterval(() => isWindowVisible.value && void refresh(connectionId), POLL_INTERVAL_MS),
     );
     void refresh(connectionId);
   }
@@ -71,45 +71,45 @@ function createPoller(refresh: (connectionId: string) => Promise<void>) {
 export const useSessionsStore = defineStore('sessions', () => {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
-  const asking = new Set<string>();
+  const inFlight = new Set<string>();
 
-  const { start: look, stop: leave } = createPoller(refresh);
-  const state = useConnectionState(NOTHING, leave);
+  const { start: subscribe, stop: unsubscribe } = createPoller(refresh);
+  const state = useConnectionState(EMPTY_STATE, unsubscribe);
   const { of } = state;
-  const put = (connectionId: string, part: Partial<SessionsFacts>): void => {
-    if (connections.byId.has(connectionId)) state.put(connectionId, part);
+  const update = (connectionId: string, patch: Partial<SessionsViewState>): void => {
+    if (connections.byId.has(connectionId)) state.put(connectionId, patch);
   };
 
   /**
    * Reloads the sessions. A poll is skipped while another request is in flight. A manual refresh always runs, and shows
    * a busy indicator.
    */
-  async function refresh(connectionId: string, wish: Wish = {}): Promise<void> {
-    const byHand = Object.keys(wish).length > 0;
-    if (asking.has(connectionId) && !byHand) return;
-    asking.add(connectionId);
-    if (byHand) put(connectionId, { busy: 'list' });
+  async function refresh(connectionId: string, options: RefreshOptions = {}): Promise<void> {
+    const isManual = Object.keys(options).length > 0;
+    if (inFlight.has(connectionId) && !isManual) return;
+    inFlight.add(connectionId);
+    if (isManual) update(connectionId, { busy: 'list' });
     try {
-      put(connectionId, { report: await backend().call('sessions.list', { connectionId, ...wish }), failure: null });
-      await readBelongings(connectionId);
+      update(connectionId, { report: await getBackend().call('sessions.list', { connectionId, ...options }), failure: null });
+      await loadSelectedSession(connectionId);
     } catch (thrown) {
-      if (!isCancelled(thrown)) put(connectionId, { failure: failureOf(thrown) });
+      if (!isCancelledCall(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
     } finally {
-      asking.delete(connectionId);
-      if (byHand) put(connectionId, { busy: null });
+      inFlight.delete(connectionId);
+      if (isManual) update(connectionId, { busy: null });
     }
   }
 
-  async function readBelongings(connectionId: string): Promise<void> {
+  async function loadSelectedSession(connectionId: string): Promise<void> {
     const { selected, report } = of(connectionId);
     if (selected === null) return;
-    const part = await readOne(connectionId, selected, report);
-    if (of(connectionId).selected === selected) put(connectionId, part);
+    const patch = await fetchSessionDetails(connectionId, selected, report);
+    if (of(connectionId).selected === selected) update(connectionId, patch);
   }
 
   async function select(connectionId: string, session: bigint | null): Promise<void> {
-    put(connectionId, { selected: session, belongings: null, last: null });
-    await readBelongings(connectionId).catch((thrown: unknown) => put(connectionId, { failure: failureOf(thrown) }));
+    update(connectionId, { selected: session, belongings: null, last: null });
+    await loadSelectedSession(connectionId).catch((thrown: unknown) => update(connectionId, { failure: toUiFailure(thrown) }));
   }
 
   /** Opens the Sessions view with one session selected, for example the owner of an ephemeral znode. */
@@ -120,13 +120,13 @@ export const useSessionsStore = defineStore('sessions', () => {
 
   /** Lists all watches. This can put noticeable load on the servers. */
   async function listWatches(connectionId: string): Promise<void> {
-    put(connectionId, { busy: 'watches' });
-    await backend()
+    update(connectionId, { busy: 'watches' });
+    await getBackend()
       .call('sessions.watches', { connectionId })
-      .catch((thrown: unknown) => put(connectionId, { failure: failureOf(thrown) }));
+      .catch((thrown: unknown) => update(connectionId, { failure: toUiFailure(thrown) }));
     await refresh(connectionId, {});
-    put(connectionId, { busy: null });
+    update(connectionId, { busy: null });
   }
 
-  return { of, look, leave, refresh, select, show, listWatches };
+  return { of, subscribe, unsubscribe, refresh, select, show, listWatches };
 });

@@ -2,22 +2,22 @@
 
 import { computed, type ComputedRef } from 'vue';
 import type { ClientSession, SessionsReport } from '../contract.ts';
-import { visible } from '../../../core/model/visible-text.ts';
-import { formatId } from '../../../core/model/zxid.ts';
+import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import type { Column } from '../../../app/view/components/patterns/table-rows.ts';
-import { loadOf } from './session-text.ts';
+import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
+import { getSessionLoad } from './session-text.ts';
 
-type SessionColumn = Column<ClientSession>;
-const byText =
-  (of: (row: ClientSession) => string | null) =>
+type SessionColumn = TableColumn<ClientSession>;
+const compareByText =
+  (getValue: (row: ClientSession) => string | null) =>
   (one: ClientSession, other: ClientSession): number =>
-    (of(one) ?? '~').localeCompare(of(other) ?? '~', undefined, { numeric: true });
-const most =
-  (of: (row: ClientSession) => number | null) =>
+    (getValue(one) ?? '~').localeCompare(getValue(other) ?? '~', undefined, { numeric: true });
+const compareDescending =
+  (getValue: (row: ClientSession) => number | null) =>
   (one: ClientSession, other: ClientSession): number =>
-    (of(other) ?? -1) - (of(one) ?? -1);
+    (getValue(other) ?? -1) - (getValue(one) ?? -1);
 
 /** Formats a count for a cell. Zero and unknown counts leave the cell empty. */
 const formatCount = (value: number | null): string => (value === null || value === 0 ? '' : useFormat().number(value));
@@ -26,7 +26,7 @@ const createClientColumn = (): SessionColumn => ({
   key: 'who',
   label: useText().t('sessions.column.who'),
   width: 'minmax(110px, 1.4fr)',
-  compare: byText((row) => row.who),
+  compare: compareByText((row) => row.who),
 });
 
 const createEphemeralsColumn = (): SessionColumn => ({
@@ -36,13 +36,13 @@ const createEphemeralsColumn = (): SessionColumn => ({
   numeric: true,
   spare: true,
   text: (row) => formatCount(row.ephemerals),
-  compare: most((row) => row.ephemerals),
+  compare: compareDescending((row) => row.ephemerals),
 });
 
 /** Creates the columns for an ensemble in which at least one server lists its clients. */
 function createFullColumns(all: SessionsReport): SessionColumn[] {
   const { t } = useText();
-  const rates = all.sessions.some(({ perSecond }) => perSecond !== null);
+  const hasRates = all.sessions.some(({ perSecond }) => perSecond !== null);
   return [
     createClientColumn(),
     {
@@ -50,7 +50,7 @@ function createFullColumns(all: SessionsReport): SessionColumn[] {
       label: t('sessions.column.machine'),
       width: 'minmax(130px, 1fr)',
       mono: true,
-      compare: byText((row) => row.address),
+      compare: compareByText((row) => row.address),
     },
     {
       key: 'server',
@@ -59,7 +59,7 @@ function createFullColumns(all: SessionsReport): SessionColumn[] {
       mono: true,
       spare: true,
       text: ({ server, beganOn }) => server ?? beganOn ?? '',
-      compare: byText((row) => row.server),
+      compare: compareByText((row) => row.server),
     },
     {
       key: 'since',
@@ -70,10 +70,10 @@ function createFullColumns(all: SessionsReport): SessionColumn[] {
     },
     {
       key: 'load',
-      label: t(rates ? 'sessions.column.load' : 'sessions.column.total'),
+      label: t(hasRates ? 'sessions.column.load' : 'sessions.column.total'),
       width: '116px',
       numeric: true,
-      compare: most(loadOf),
+      compare: compareDescending(getSessionLoad),
     },
     createEphemeralsColumn(),
     ...(all.watchesAtMs === null
@@ -86,7 +86,7 @@ function createFullColumns(all: SessionsReport): SessionColumn[] {
             numeric: true,
             spare: true,
             text: ({ watches }: ClientSession) => formatCount(watches),
-            compare: most((row) => row.watches),
+            compare: compareDescending((row) => row.watches),
           },
         ]),
   ];
@@ -105,7 +105,7 @@ function createLimitedColumns(all: SessionsReport): SessionColumn[] {
       label: t('sessions.column.says'),
       width: 'minmax(130px, 1fr)',
       mono: true,
-      compare: byText((row) => row.says),
+      compare: compareByText((row) => row.says),
     },
     {
       key: 'began',
@@ -113,7 +113,7 @@ function createLimitedColumns(all: SessionsReport): SessionColumn[] {
       width: 'minmax(90px, .9fr)',
       mono: true,
       text: ({ beganOn }) => beganOn ?? '',
-      compare: byText((row) => row.beganOn),
+      compare: compareByText((row) => row.beganOn),
     },
     {
       key: 'session',
@@ -121,7 +121,7 @@ function createLimitedColumns(all: SessionsReport): SessionColumn[] {
       width: '150px',
       mono: true,
       spare: true,
-      text: ({ session }) => formatId(session),
+      text: ({ session }) => formatHexId(session),
     },
     createEphemeralsColumn(),
     {
@@ -129,14 +129,14 @@ function createLimitedColumns(all: SessionsReport): SessionColumn[] {
       label: t('sessions.column.among'),
       width: 'minmax(120px, 2fr)',
       mono: true,
-      text: ({ nodes }) => visible(nodes[0] ?? ''),
+      text: ({ nodes }) => escapeForDisplay(nodes[0] ?? ''),
     },
   ];
   const knowsFirstServer = all.sessions.some(({ beganOn }) => beganOn !== null);
   return columns.filter(({ key }) => key !== 'began' || knowsFirstServer);
 }
 
-export function useSessionColumns(report: () => SessionsReport | null): ComputedRef<readonly SessionColumn[]> {
+export function useSessionTableColumns(report: () => SessionsReport | null): ComputedRef<readonly SessionColumn[]> {
   return computed(() => {
     const all = report();
     if (all === null) return [];

@@ -1,9 +1,9 @@
 /** Messages for the Sessions view, which lists the clients of an ensemble. */
 
-import type { Same } from '../../../app/view/i18n/same.ts';
-import type { sessions as en } from './en.ts';
+import type { TranslationOf } from '../../../app/view/i18n/same.ts';
+import type { sessionMessages as en } from './en.ts';
 
-export const sessions: Same<typeof en> = {
+export const sessionMessages: TranslationOf<typeof en> = {
   asking: '正在询问服务器',
   title: '{n} 个会话，来自 {machines}',
   machines: '{n} 台机器',

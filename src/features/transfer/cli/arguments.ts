@@ -1,18 +1,18 @@
 /** Parsers for the arguments that only transfer commands have: sides, parts of a file and policies. */
 
 import { InvalidArgumentError } from 'commander';
-import { POLICIES, type Policy } from '../../../core/transfer/api.ts';
-import { readPath, readSource } from '../../../app/cli/arguments.ts';
-import { namesFiles } from '../../../app/cli/server-files/words.ts';
-import type { FileText, LiveText, SideText } from './typed-command.ts';
+import { CONFLICT_POLICIES, type ConflictPolicy } from '../../../core/transfer/api.ts';
+import { parsePathArgument, parseSourceArgument } from '../../../app/cli/arguments.ts';
+import { looksLikeDataDirPath } from '../../../app/cli/server-files/words.ts';
+import type { FileSideArgument, LiveSideArgument, TransferSideArgument } from './typed-command.ts';
 
 /**
  * Parses the source and path that identify a subtree of an ensemble. The source may be a saved connection.
  *
  * @throws InvalidArgumentError if either is invalid.
  */
-export function readLive(connect: string, path: string): LiveText {
-  return { kind: 'live', connect: readSource(connect), path: readPath(path) };
+export function readLive(connect: string, path: string): LiveSideArgument {
+  return { kind: 'live', connect: parseSourceArgument(connect), path: parsePathArgument(path) };
 }
 
 /**
@@ -22,14 +22,14 @@ export function readLive(connect: string, path: string): LiveText {
  * @throws InvalidArgumentError if the path is invalid.
  */
 export function readPart(text: string): string {
-  const path = readPath(text.startsWith('/') ? text : `/${text}`);
+  const path = parsePathArgument(text.startsWith('/') ? text : `/${text}`);
   return path.slice(1);
 }
 
 /** @throws InvalidArgumentError if the text is not an integer from 1024 to 2^31 - 1. */
-export function readPolicy(text: string): Policy {
-  const policy = POLICIES.find((each) => each === text);
-  if (policy === undefined) throw new InvalidArgumentError(`It must be one of ${POLICIES.join(', ')}.`);
+export function readPolicy(text: string): ConflictPolicy {
+  const policy = CONFLICT_POLICIES.find((each) => each === text);
+  if (policy === undefined) throw new InvalidArgumentError(`It must be one of ${CONFLICT_POLICIES.join(', ')}.`);
   return policy;
 }
 
@@ -38,7 +38,7 @@ export function readPolicy(text: string): Policy {
  *
  * @param edited Whether the user has deliberately edited the file.
  */
-export const fileText = (file: string, part: string, edited: boolean): FileText => ({
+export const fileText = (file: string, part: string, edited: boolean): FileSideArgument => ({
   kind: 'file',
   file,
   part,
@@ -51,13 +51,13 @@ export const fileText = (file: string, part: string, edited: boolean): FileText 
  *
  * @throws InvalidArgumentError if the arguments do not form two valid sides.
  */
-export function readSides(words: readonly string[], part: string, edited = false): readonly [SideText, SideText] {
+export function readSides(words: readonly string[], part: string, edited = false): readonly [TransferSideArgument, TransferSideArgument] {
   const [first = '', second = '', third = '', fourth = ''] = words;
-  const file = (name: string): SideText => fileText(name, part, edited);
+  const file = (name: string): TransferSideArgument => fileText(name, part, edited);
   if (words.length === 2) return [file(first), file(second)];
   if (words.length === 4) return [readLive(first, second), readLive(third, fourth)];
   if (words.length !== 3) throw new InvalidArgumentError('Two sides are needed, each a FILE or a <connect> <path>.');
-  const beginsWithExport = /\.(?:jsonl?|txt)(?:\.gz|\.zst)?$/i.test(first) && namesFiles(second);
+  const beginsWithExport = /\.(?:jsonl?|txt)(?:\.gz|\.zst)?$/i.test(first) && looksLikeDataDirPath(second);
   return second.startsWith('/') && !beginsWithExport
     ? [readLive(first, second), file(third)]
     : [file(first), readLive(second, third)];

@@ -1,56 +1,58 @@
-/** The commands of transfers, as the command line has them: `export`, `import`, `copy`, `move`, `delete`, `diff`. */
+/**
+ * Defines the command-line syntax of the transfer commands: `export`, `import`, `copy`, `move`, `delete` and `diff`.
+ */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { JUTE_MAX_BUFFER_DEFAULT } from '../../../core/wire/framing.ts';
-import type { ExportFormat, Policy } from '../../../core/transfer/api.ts';
+import { DEFAULT_JUTE_MAX_BUFFER } from '../../../core/wire/framing.ts';
+import type { ExportFormat, ConflictPolicy } from '../../../core/transfer/api.ts';
 import type { ExportCompression } from '../../../core/transfer/ports.ts';
-import { atOption, readMoment, readSessionId } from '../../../app/cli/server-files/words.ts';
+import { createPointInTimeOption, parsePointInTimeArgument, parseSessionIdArgument } from '../../../app/cli/server-files/words.ts';
 import {
-  readAuths,
-  readAuthVariable,
-  readBytes,
-  readRate,
-  readSeconds,
-  type AuthText,
+  parseAuthArguments,
+  readAuthFromEnv,
+  parseByteLimitArgument,
+  parseRateArgument,
+  parseSecondsToMs,
+  type AuthArgument,
 } from '../../../app/cli/arguments.ts';
 import {
-  accessOptions,
-  namesConnection,
-  readAccess,
-  type AccessOptions,
-  type Suffix,
+  createAccessOptions,
+  hasConnectionOption,
+  parseAccessOptions,
+  type RawAccessOptions,
+  type AccessOptionSuffix,
 } from '../../../app/cli/access/access-options.ts';
-import type { Environment } from '../../../app/cli/access/passwords.ts';
-import { withPastSides, type PastOptions } from './past-sides.ts';
-import type { TransferCommand, TransferSettings, TransferTask } from './typed-command.ts';
-import { missingWords } from './saved-sides.ts';
+import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
+import { applyPointInTimeOptions, type PointInTimeOptions } from './past-sides.ts';
+import type { TransferCommand, TransferCommandSettings, TransferTask } from './typed-command.ts';
+import { insertConnectionPlaceholders } from './saved-sides.ts';
 import { fileText, readLive, readPart, readPolicy, readSides } from './arguments.ts';
 
-type Choose = (command: TransferCommand) => void;
+type OnParsed = (command: TransferCommand) => void;
 
-export const TRANSFER_VERBS = ['export', 'import', 'copy', 'move', 'delete', 'diff'] as const;
+export const TRANSFER_COMMAND_NAMES = ['export', 'import', 'copy', 'move', 'delete', 'diff'] as const;
 
-const MORE =
+const HELP_FOOTER =
   '\nExit codes: 0 all done (diff: equal), 1 something differs, was left or failed, 2 wrong use,\n3 stopped and can be gone on with (--resume), 4 stopped, 130 interrupted. More in docs/transfer.md.\n';
-const SIDES =
+const TWO_ENSEMBLES_HELP =
   '\nWhat says how an ensemble is reached (--tls to --connection) holds for both; with -from or -to behind it, as in --ca-to, for one.\n';
-const SESSION_TIMEOUT_MS = 30_000;
+const DEFAULT_SESSION_TIMEOUT_MS = 30_000;
 
-/** What commander gathers, by option. */
-interface Options extends AccessOptions, PastOptions {
+/** The option values that commander collects. The property names are derived from the flags. */
+interface RawOptions extends RawAccessOptions, PointInTimeOptions {
   readonly output?: string;
   readonly gzip?: true;
   readonly zstd?: true;
   readonly overwriteFile?: true;
   readonly format?: ExportFormat;
-  readonly policy?: Policy;
+  readonly policy?: ConflictPolicy;
   readonly removeExtra?: true;
   readonly part?: string;
   readonly edited?: true;
   readonly recursive?: true;
   readonly yes?: true;
   readonly dryRun?: true;
-  /** False by --no-acl. */
+  /** False if `--no-acl` is given. */
   readonly acl: boolean;
   readonly inheritAcl?: true;
   readonly ephemerals?: true;
@@ -68,59 +70,59 @@ interface Options extends AccessOptions, PastOptions {
 }
 
 /**
- * Adds them to a program.
+ * Registers the transfer commands with the commander program.
  *
- * @param argv a saved connection in it may stand for connect strings
- * @param env where credentials may stand, so that they need not be in the list of processes
+ * @param argv The command-line arguments. A saved connection named in them replaces a connect string.
+ * @param env The environment variables. They can hold credentials, which keeps those out of the process list.
  */
-export function addTransferCommands(program: Command, choose: Choose, argv: readonly string[], env: Environment): void {
-  const named = namesConnection(argv);
-  const add = (spec: Spec, task: (words: readonly string[], options: Options) => TransferTask): void => {
+export function addTransferCommands(program: Command, onParsed: OnParsed, argv: readonly string[], env: EnvironmentVariables): void {
+  const named = hasConnectionOption(argv);
+  const add = (spec: CommandSpec, task: (args: readonly string[], options: RawOptions) => TransferTask): void => {
     const [verb = ''] = spec.usage.split(' ', 1);
     const command = program
       .command(named ? `${verb} [words...]` : spec.usage)
-      .description(spec.what)
+      .description(spec.description)
       .allowExcessArguments(false)
-      .addHelpText('after', spec.two ? SIDES + MORE : MORE);
-    for (const option of [...spec.options, ...shared(spec)]) command.addOption(option);
-    command.action((...given: unknown[]) => {
-      // Commander hands in the words, the options and the command itself.
-      const typed = given.slice(0, -2).flat().map(String);
-      const options = command.opts<Options>();
-      const chosen = attempt(command, () => {
-        const settings = settingsOf(options, env, spec.two);
+      .addHelpText('after', spec.hasTwoEnsembles ? TWO_ENSEMBLES_HELP + HELP_FOOTER : HELP_FOOTER);
+    for (const option of [...spec.options, ...createSharedOptions(spec)]) command.addOption(option);
+    command.action((...values: unknown[]) => {
+      // Commander passes the positional arguments, then the options, then the command itself.
+      const positionals = values.slice(0, -2).flat().map(String);
+      const options = command.opts<RawOptions>();
+      const parsed = parseOrExit(command, () => {
+        const settings = toTransferSettings(options, env, spec.hasTwoEnsembles);
         return {
           kind: 'transfer' as const,
-          task: withPastSides(task(named ? missingWords(spec.usage, typed, settings) : typed, options), options),
+          task: applyPointInTimeOptions(task(named ? insertConnectionPlaceholders(spec.usage, positionals, settings) : positionals, options), options),
           settings,
         };
       });
-      choose(chosen);
+      onParsed(parsed);
     });
   };
-  addReading(add);
-  addWriting(add);
-  addDelete(add);
+  addReadCommands(add);
+  addWriteCommands(add);
+  addDeleteCommand(add);
 }
 
-interface Spec {
+interface CommandSpec {
   readonly usage: string;
-  readonly what: string;
+  readonly description: string;
   readonly options: readonly Option[];
-  /** Two ensembles take part. */
-  readonly two: boolean;
-  /** It can be interrupted and gone on with. */
-  readonly resumes: boolean;
+  /** Whether the command involves two ensembles. */
+  readonly hasTwoEnsembles: boolean;
+  /** Whether an interrupted run can be resumed. */
+  readonly isResumable: boolean;
 }
-type Add = (spec: Spec, task: (words: readonly string[], options: Options) => TransferTask) => void;
+type AddCommand = (spec: CommandSpec, task: (args: readonly string[], options: RawOptions) => TransferTask) => void;
 
-function addReading(add: Add): void {
+function addReadCommands(add: AddCommand): void {
   add(
     {
       usage: 'export <connect> <path>',
-      what: 'write a subtree to a file',
-      two: false,
-      resumes: true,
+      description: 'write a subtree to a file',
+      hasTwoEnsembles: false,
+      isResumable: true,
       options: [
         new Option('-o, --output <file>', 'the file; - for standard output').makeOptionMandatory(),
         new Option('--gzip', 'compress it (the default when its name ends with .gz)'),
@@ -134,8 +136,8 @@ function addReading(add: Add): void {
         ).choices(['zkui']),
         new Option('--overwrite-file', 'replace the file if it is there'),
         new Option('--ephemerals', 'take ephemeral nodes along'),
-        dataDir(),
-        atOption(),
+        createDataDirOption(),
+        createPointInTimeOption(),
       ],
     },
     ([connect = '', path = ''], { output = '', gzip, zstd, overwriteFile, format, json }) => {
@@ -145,7 +147,7 @@ function addReading(add: Add): void {
         verb: 'export',
         from: readLive(connect, path),
         file: output,
-        compression: compressionOf(output, gzip === true, zstd === true),
+        compression: selectCompression(output, gzip === true, zstd === true),
         overwriteFile: overwriteFile === true,
         ...(format === undefined ? {} : { format }),
       };
@@ -154,31 +156,31 @@ function addReading(add: Add): void {
   add(
     {
       usage: 'diff <sides...>',
-      what: 'compare two sides, each a FILE or a <connect> <path>',
-      two: true,
-      resumes: false,
+      description: 'compare two sides, each a FILE or a <connect> <path>',
+      hasTwoEnsembles: true,
+      isResumable: false,
       options: [
-        part('of files, only this part of them'),
-        edited(),
+        createPartOption('of files, only this part of them'),
+        createEditedOption(),
         new Option('--ephemerals', 'compare ephemeral nodes, too'),
-        dataDir(),
-        atOption(),
-        atTo(),
+        createDataDirOption(),
+        createPointInTimeOption(),
+        createAtToOption(),
       ],
     },
-    (words, options) => {
-      const [a, b] = readSides(words, options.part ?? '', options.edited === true);
+    (args, options) => {
+      const [a, b] = readSides(args, options.part ?? '', options.edited === true);
       return { verb: 'diff', a, b };
     },
   );
 }
 
-function compressionOf(file: string, gzip: boolean, zstd: boolean): ExportCompression {
+function selectCompression(file: string, gzip: boolean, zstd: boolean): ExportCompression {
   if (zstd || (!gzip && file.endsWith('.zst'))) return 'zstd';
   return gzip || file.endsWith('.gz') ? 'gzip' : 'none';
 }
 
-function addWriting(add: Add): void {
+function addWriteCommands(add: AddCommand): void {
   const policy = new Option(
     '--policy <policy>',
     'for nodes that are there and differ: skip, unchanged, overwrite or stop',
@@ -191,57 +193,57 @@ function addWriting(add: Add): void {
   add(
     {
       usage: 'import <file> <connect> <path>',
-      what: "write a file's nodes to a subtree; - reads standard input",
-      two: false,
-      resumes: true,
-      options: [policy, removeExtra, inheritAcl, part('only this part of the file'), edited()],
+      description: "write a file's nodes to a subtree; - reads standard input",
+      hasTwoEnsembles: false,
+      isResumable: true,
+      options: [policy, removeExtra, inheritAcl, createPartOption('only this part of the file'), createEditedOption()],
     },
     ([file = '', connect = '', path = ''], options) => ({
       verb: 'import',
       from: fileText(file, options.part ?? '', options.edited === true),
       to: readLive(connect, path),
-      ...conflicts(options),
+      ...parseConflictOptions(options),
     }),
   );
   add(
     {
       usage: 'copy <connect> <path> <to-connect> <to-path>',
-      what: 'copy a subtree',
-      two: true,
-      resumes: true,
-      options: [policy, removeExtra, inheritAcl, dataDir(), atOption(), undoSession()],
+      description: 'copy a subtree',
+      hasTwoEnsembles: true,
+      isResumable: true,
+      options: [policy, removeExtra, inheritAcl, createDataDirOption(), createPointInTimeOption(), createUndoSessionOption()],
     },
     ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
       verb: 'copy',
       from: readLive(connect, path),
       to: readLive(toConnect, toPath),
-      ...conflicts(options),
+      ...parseConflictOptions(options),
     }),
   );
   add(
     {
       usage: 'move <connect> <path> <to-connect> <to-path>',
-      what: 'copy a subtree, check it, then delete its source',
-      two: true,
-      resumes: true,
-      options: [policy, inheritAcl, dataDir()],
+      description: 'copy a subtree, check it, then delete its source',
+      hasTwoEnsembles: true,
+      isResumable: true,
+      options: [policy, inheritAcl, createDataDirOption()],
     },
     ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
       verb: 'move',
       from: readLive(connect, path),
       to: readLive(toConnect, toPath),
-      policy: conflicts(options).policy,
+      policy: parseConflictOptions(options).policy,
     }),
   );
 }
 
-function addDelete(add: Add): void {
+function addDeleteCommand(add: AddCommand): void {
   add(
     {
       usage: 'delete <connect> <path>',
-      what: 'delete a subtree',
-      two: false,
-      resumes: true,
+      description: 'delete a subtree',
+      hasTwoEnsembles: false,
+      isResumable: true,
       options: [
         new Option('-r, --recursive', 'with everything below it (needed)'),
         new Option('-y, --yes', 'do not ask'),
@@ -256,64 +258,64 @@ function addDelete(add: Add): void {
   );
 }
 
-const dataDir = (): Option =>
+const createDataDirOption = (): Option =>
   new Option(
     '--data-dir <folder>',
     'the data directory of a server of the (first) ensemble: tells containers and TTL nodes',
   );
-const atTo = (): Option =>
-  new Option('--at-to <moment>', 'the same for the second of two data directories').argParser(readMoment);
-const undoSession = (): Option =>
+const createAtToOption = (): Option =>
+  new Option('--at-to <moment>', 'the same for the second of two data directories').argParser(parsePointInTimeArgument);
+const createUndoSessionOption = (): Option =>
   new Option(
     '--undo-session <id>',
     'from a data directory: only nodes that this session changed (after --at), each as it was before',
-  ).argParser(readSessionId);
-const edited = (): Option =>
+  ).argParser(parseSessionIdArgument);
+const createEditedOption = (): Option =>
   new Option('--edited', 'take a file that was changed on purpose: its checksum and counts need not fit');
-const part = (what: string): Option => new Option('--part <path>', what).argParser(readPart);
+const createPartOption = (what: string): Option => new Option('--part <path>', what).argParser(readPart);
 
-function conflicts({ policy = 'stop', removeExtra }: Options): { policy: Policy; removeExtra: boolean } {
+function parseConflictOptions({ policy = 'stop', removeExtra }: RawOptions): { policy: ConflictPolicy; removeExtra: boolean } {
   if (removeExtra === true && (policy === 'skip' || policy === 'stop')) {
     throw new InvalidArgumentError('--remove-extra goes with --policy unchanged or overwrite.');
   }
   return { policy, removeExtra: removeExtra === true };
 }
 
-function shared({ two, resumes }: Spec): Option[] {
-  // Read later: what commander says of a wrong word repeats it, and this may be a password.
+function createSharedOptions({ hasTwoEnsembles, isResumable }: CommandSpec): Option[] {
+  // The value is validated later, because commander's error message would repeat it and it may be a password.
   const auth = (flags: string, what: string): Option =>
-    new Option(flags, what).argParser((text: string, earlier: readonly string[] = []) => [...earlier, text]);
+    new Option(flags, what).argParser((text: string, previous: readonly string[] = []) => [...previous, text]);
   return [
-    ...(resumes
+    ...(isResumable
       ? [
           new Option('--dry-run', 'write nothing; say what would be done'),
           new Option('--resume', 'go on with an interrupted run of the same command'),
           new Option('--anew', 'begin again, although an interrupted run could be gone on with').conflicts('resume'),
         ]
       : []),
-    new Option('--rate <nodes>', 'nodes a second at most').argParser(readRate),
+    new Option('--rate <nodes>', 'nodes a second at most').argParser(parseRateArgument),
     auth(
       '--auth <scheme:credentials>',
       'such as digest:user:password; may be given again; or ZOOSCOPE_AUTH, one a line',
     ),
-    ...(two
+    ...(hasTwoEnsembles
       ? [
           auth('--auth-from <scheme:credentials>', 'for the first ensemble only; or ZOOSCOPE_AUTH_FROM'),
           auth('--auth-to <scheme:credentials>', 'for the second ensemble only; or ZOOSCOPE_AUTH_TO'),
         ]
       : []),
-    ...accessOptions(two),
+    ...createAccessOptions(hasTwoEnsembles),
     new Option('--no-acl', 'ignore ACLs; new znodes are open to everyone'),
-    new Option('--timeout <seconds>', 'session timeout to ask for (30)').argParser(readSeconds),
-    new Option('--request-bytes-max <bytes>', "the servers' jute.maxbuffer (1048575)").argParser(readBytes),
+    new Option('--timeout <seconds>', 'session timeout to ask for (30)').argParser(parseSecondsToMs),
+    new Option('--request-bytes-max <bytes>', "the servers' jute.maxbuffer (1048575)").argParser(parseByteLimitArgument),
     new Option('--json', 'print JSON, one object a line'),
     new Option('-q, --quiet', 'no progress and no warnings'),
   ];
 }
 
-function settingsOf(options: Options, env: Environment, two: boolean): TransferSettings {
-  const variable = (name: string, option: string, given: readonly string[] | undefined): readonly AuthText[] =>
-    given === undefined ? named(name, () => readAuthVariable(env, name)) : named(option, () => readAuths(given));
+function toTransferSettings(options: RawOptions, env: EnvironmentVariables, two: boolean): TransferCommandSettings {
+  const readAuth = (name: string, option: string, values: readonly string[] | undefined): readonly AuthArgument[] =>
+    values === undefined ? named(name, () => readAuthFromEnv(env, name)) : named(option, () => parseAuthArguments(values));
   return {
     dryRun: options.dryRun === true,
     acl: options.acl && options.inheritAcl !== true,
@@ -321,23 +323,26 @@ function settingsOf(options: Options, env: Environment, two: boolean): TransferS
     ephemerals: options.ephemerals === true,
     rate: options.rate ?? null,
     resume: options.resume === true ? 'go-on' : options.anew === true ? 'anew' : 'none',
-    auth: variable('ZOOSCOPE_AUTH', '--auth', options.auth),
-    authFrom: variable('ZOOSCOPE_AUTH_FROM', '--auth-from', options.authFrom),
-    authTo: variable('ZOOSCOPE_AUTH_TO', '--auth-to', options.authTo),
-    ...accessOf(options, two),
-    sessionTimeoutMs: options.timeout ?? SESSION_TIMEOUT_MS,
-    requestBytesMax: options.requestBytesMax ?? JUTE_MAX_BUFFER_DEFAULT,
+    auth: readAuth('ZOOSCOPE_AUTH', '--auth', options.auth),
+    authFrom: readAuth('ZOOSCOPE_AUTH_FROM', '--auth-from', options.authFrom),
+    authTo: readAuth('ZOOSCOPE_AUTH_TO', '--auth-to', options.authTo),
+    ...parseAccessSettings(options, two),
+    sessionTimeoutMs: options.timeout ?? DEFAULT_SESSION_TIMEOUT_MS,
+    requestBytesMax: options.requestBytesMax ?? DEFAULT_JUTE_MAX_BUFFER,
     dataDir: options.dataDir ?? null,
     json: options.json === true,
     quiet: options.quiet === true,
   };
 }
 
-/** A command with one ensemble reads or writes it: both sides are the same then. */
-function accessOf(options: Options, two: boolean): Pick<TransferSettings, 'accessFrom' | 'accessTo'> {
-  const of = (suffix: Suffix): ReturnType<typeof readAccess> => readAccess(options, two ? suffix : '');
-  const accessFrom = of('From');
-  const accessTo = of('To');
+/**
+ * Parses the connection options for the source and the target. For a command with one ensemble, both get the same
+ * options.
+ */
+function parseAccessSettings(options: RawOptions, two: boolean): Pick<TransferCommandSettings, 'accessFrom' | 'accessTo'> {
+  const parseSide = (suffix: AccessOptionSuffix): ReturnType<typeof parseAccessOptions> => parseAccessOptions(options, two ? suffix : '');
+  const accessFrom = parseSide('From');
+  const accessTo = parseSide('To');
   return { ...(accessFrom === null ? {} : { accessFrom }), ...(accessTo === null ? {} : { accessTo }) };
 }
 
@@ -350,8 +355,8 @@ function named<T>(name: string, read: () => T): T {
   }
 }
 
-/** A word that does not do ends the command as a wrong option does. */
-function attempt<T>(command: Command, read: () => T): T {
+/** Runs a parser and reports an InvalidArgumentError in the same way as commander reports an invalid option. */
+function parseOrExit<T>(command: Command, read: () => T): T {
   try {
     return read();
   } catch (error) {

@@ -1,21 +1,23 @@
-/** How a job's end becomes the exit code of the command (docs/transfer.md). */
+/** Maps the result of a transfer job to the exit code of the command. */
 
 import { UsageError, type ZooError } from '../../../core/model/errors.ts';
-import type { JobEnd } from '../../../core/transfer/api.ts';
+import type { JobResult } from '../../../core/transfer/api.ts';
 import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
 
 const EXIT_DONE = 0;
-/** diff: something differs. Else: nodes failed, or were left where they should not have been. */
-export const EXIT_NOT_ALL = 1;
-/** Ended before its end; `--resume` goes on. */
+/**
+ * The exit code if `diff` found differences, or if another command had znodes that failed or were unexpectedly skipped.
+ */
+export const EXIT_TRANSFER_INCOMPLETE = 1;
+/** The job stopped early and can be continued with `--resume`. */
 const EXIT_STOPPED = 3;
-/** Ended before its end, and cannot be gone on with. */
-export const EXIT_FAILED = 4;
+/** The exit code of a job that stopped early and cannot be resumed. */
+export const EXIT_TRANSFER_FAILED = 4;
 
-/** Left by a rule that the person knows of, or asked for: nothing is wrong. */
-const BY_RULE = ['ephemeral', 'system', 'vanished'];
+/** Znodes skipped for these reasons follow a documented rule and do not count as errors. */
+const EXPECTED_SKIP_REASONS = ['ephemeral', 'system', 'vanished'];
 
-/** Codes of what was asked for in a wrong way, so that nothing was begun. */
+/** The error codes that indicate invalid usage, provided that the job has not written anything. */
 const USAGE_CODES = [
   'BadExport',
   'FileExists',
@@ -33,46 +35,50 @@ const USAGE_CODES = [
 ];
 
 /**
- * Codes of a job that ends at nodes that differ. A dry run ends by them where the job would: it has found out what it
- * was asked for, and that not all would be done.
+ * The error codes of a job that stops because znodes in the target differ. A dry run that ends with one of them has
+ * done its task: it has found that the real job would be incomplete.
  */
-const AT_OTHERS = ['Exists', 'MoveIncomplete'];
+const CONFLICT_CODES = ['Exists', 'MoveIncomplete'];
 
-/** Whether a job ended, or in a dry run would, at nodes that differ. */
-export const endsAtOthers = ({ failure }: JobEnd): boolean => failure !== null && AT_OTHERS.includes(failure.code);
+/** Returns whether a job stopped, or in a dry run would stop, because znodes in the target differ. */
+export const hasStoppedOnConflict = ({ failure }: JobResult): boolean => failure !== null && CONFLICT_CODES.includes(failure.code);
 
-/** A pipe, a device or a folder stands where a file was named: no disk is to blame, and nothing changes with time. */
-const isNoFile = (failure: ZooError): boolean =>
+/**
+ * Returns whether the path was a pipe, a device or a directory instead of a file. That is a usage error, and a retry
+ * cannot help.
+ */
+const isNotRegularFile = (failure: ZooError): boolean =>
   failure instanceof UsageError &&
   ['reason.file.device', 'reason.file.folder', 'reason.file.windowsName'].includes(failure.reason?.key ?? '');
 
-export interface EndFacts {
-  readonly end: JobEnd;
+export interface TransferExitInfo {
+  readonly end: JobResult;
   readonly isDiff: boolean;
   readonly dryRun: boolean;
-  /** A file is read: one that cannot be is refused as a damaged one is. */
+  /** Whether the job reads a file. An unreadable file is then a usage error, like a damaged one. */
   readonly readsFile: boolean;
-  /** Nodes that were left because they were there, which the policy `skip` asks for. */
+  /** The number of existing znodes that were skipped because the policy is `skip`. */
   readonly skipped: number;
-  /** Nodes that are there, but without their own ACL. */
+  /** The number of znodes that were written without their original ACL. */
   readonly withoutAcl: number;
 }
 
-/** The exit code of a job that was not interrupted. */
-export function exitCodeOf({ end, isDiff, dryRun, readsFile, skipped, withoutAcl }: EndFacts): number {
+/** Returns the exit code of a job that was not interrupted by a signal. */
+export function getTransferExitCode({ end, isDiff, dryRun, readsFile, skipped, withoutAcl }: TransferExitInfo): number {
   const { state, failure, resumable, progress } = end;
   const { counts, leftOut } = progress;
-  if (dryRun && endsAtOthers(end)) return EXIT_NOT_ALL;
+  if (dryRun && hasStoppedOnConflict(end)) return EXIT_TRANSFER_INCOMPLETE;
   if (state === 'stopped' || state === 'cancelled') {
-    // A file that is changed while it is imported is refused half way: that is no refusal of what was asked for.
-    const begun = counts.create + counts.change + counts.remove > 0;
-    const refused =
+    // A file that changes during an import is rejected midway. That is not a usage error, because znodes were already
+    // written.
+    const hasWritten = counts.create + counts.change + counts.remove > 0;
+    const isUsageError =
       failure !== null &&
-      (USAGE_CODES.includes(failure.code) || (readsFile && failure.code === 'FileFailed') || isNoFile(failure));
-    if (refused && !begun) return EXIT_USAGE;
-    return resumable ? EXIT_STOPPED : EXIT_FAILED;
+      (USAGE_CODES.includes(failure.code) || (readsFile && failure.code === 'FileFailed') || isNotRegularFile(failure));
+    if (isUsageError && !hasWritten) return EXIT_USAGE;
+    return resumable ? EXIT_STOPPED : EXIT_TRANSFER_FAILED;
   }
-  const byRule = BY_RULE.reduce((sum, reason) => sum + (leftOut[reason] ?? 0), 0);
+  const expectedSkips = EXPECTED_SKIP_REASONS.reduce((sum, reason) => sum + (leftOut[reason] ?? 0), 0);
   const differs = isDiff && counts.create + counts.change + counts.remove > 0;
-  return differs || counts.fail > 0 || withoutAcl > 0 || counts.leave > byRule + skipped ? EXIT_NOT_ALL : EXIT_DONE;
+  return differs || counts.fail > 0 || withoutAcl > 0 || counts.leave > expectedSkips + skipped ? EXIT_TRANSFER_INCOMPLETE : EXIT_DONE;
 }

@@ -1,29 +1,32 @@
-/** A transfer in this process: its signals, its terminal, its text routines. */
+/** The entry point of the transfer commands. It connects a transfer to the signals and the terminal of this process. */
 
 import { setMaxListeners } from 'node:events';
-import { installNodeText } from '../../../platform/runtime/node-text.ts';
+import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
 import { createJob } from '../../../core/transfer/job.ts';
 import { signalExitCode } from '../../../app/node/exit-codes.ts';
-import { processTerminal } from '../../../app/cli/terminal.ts';
+import { createProcessTerminal } from '../../../app/cli/terminal.ts';
 import { runTransfer, type RunTransferOptions } from './run-transfer.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-const COLUMNS = 80;
-/** Each request that is under way listens to the job's signal; Node suspects a leak above 10. */
-const SIGNAL_LISTENERS_MAX = 1_000;
+const DEFAULT_COLUMNS = 80;
+/**
+ * Each request in flight adds a listener to the job's signal, and by default Node warns about a leak above 10
+ * listeners.
+ */
+const MAX_SIGNAL_LISTENERS = 1_000;
 
-/** Runs it to its end. @returns the exit code */
-export function transferFromHere(
+/** Runs a transfer command in this process and returns the exit code. */
+export function runTransferCommand(
   options: Pick<RunTransferOptions, 'command' | 'dataDirectory' | 'logger' | 'stdout' | 'stderr' | 'env'>,
 ): Promise<number> {
-  installNodeText();
-  setMaxListeners(SIGNAL_LISTENERS_MAX);
+  installNodeTextRoutines();
+  setMaxListeners(MAX_SIGNAL_LISTENERS);
   return runTransfer({
     ...options,
     createJob,
-    // Some terminals do not tell.
-    columns: process.stderr.isTTY ? process.stderr.columns || COLUMNS : null,
-    terminal: processTerminal(),
+    // Some terminals report a width of 0.
+    columns: process.stderr.isTTY ? process.stderr.columns || DEFAULT_COLUMNS : null,
+    terminal: createProcessTerminal(),
     onSignal,
     exitNow: (exitCode) => process.exit(exitCode),
   });

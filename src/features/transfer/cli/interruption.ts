@@ -1,54 +1,59 @@
-/** A signal to end while a transfer runs: what is under way is waited for, but only while something comes. */
+/**
+ * Handles a termination signal during a transfer. The transfer waits for the requests in flight, but only while replies
+ * keep arriving.
+ */
 
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import type { Silence } from './silence.ts';
+import type { JobIdleTimer } from './silence.ts';
 
-/** A busy server takes its time for what it has. */
-const SILENCE_MS = 5_000;
+/**
+ * How long to wait without any reply before giving up. A busy server may need several seconds for its outstanding
+ * requests.
+ */
+const MAX_SILENCE_MS = 5_000;
 
-export interface Signals {
-  /** As in RunTransferOptions. */
+export interface ProcessSignalHooks {
+  /**
+   * Registers a signal handler and returns a function that removes it. The handler receives the exit code for the
+   * signal.
+   */
   readonly onSignal: (fn: (exitCode: number) => void) => () => void;
   readonly exitNow: (exitCode: number) => void;
 }
 
-export interface Interruption {
-  /** That stands for the signal; null: none has come. */
+export interface TransferInterruption {
+  /** Returns the exit code for the received signal, or null if no signal has arrived. */
   readonly exitCode: () => number | null;
-  /** Resolves when a signal has come and no answer comes any more. */
-  readonly inVain: Promise<null>;
-  /** No signal is heard any more. */
+  /** Resolves when a signal has arrived and the servers have stopped replying. */
+  readonly drainTimedOut: Promise<null>;
+  /** Stops listening for signals. */
   stop(): void;
 }
 
-/**
- * Listens. A second signal ends the process at once.
- *
- * @param begin called with the first
- */
-export function hearInterruption({ onSignal, exitNow }: Signals, silence: Silence, begin: () => void): Interruption {
-  let interrupted: number | null = null;
-  let cancelLook = (): void => undefined;
+/** Listens for termination signals. A second signal exits the process immediately. */
+export function listenForInterruption({ onSignal, exitNow }: ProcessSignalHooks, silence: JobIdleTimer, onFirstSignal: () => void): TransferInterruption {
+  let signalExitCode: number | null = null;
+  let cancelCheck = (): void => undefined;
   let giveUp: (nothing: null) => void = () => undefined;
-  const inVain = new Promise<null>((resolve) => {
+  const drainTimedOut = new Promise<null>((resolve) => {
     giveUp = resolve;
   });
-  const look = (beganMs: number): void => {
-    const leftMs = SILENCE_MS - Math.min(silence.ms(), nodeClock.monotonicMs() - beganMs);
-    if (leftMs <= 0) giveUp(null);
-    else cancelLook = nodeClock.after(leftMs, () => look(beganMs));
+  const checkSilence = (signalledAtMs: number): void => {
+    const remainingMs = MAX_SILENCE_MS - Math.min(silence.getIdleMs(), nodeClock.monotonicMs() - signalledAtMs);
+    if (remainingMs <= 0) giveUp(null);
+    else cancelCheck = nodeClock.after(remainingMs, () => checkSilence(signalledAtMs));
   };
   const stopListening = onSignal((exitCode) => {
-    if (interrupted !== null) return exitNow(exitCode);
-    interrupted = exitCode;
-    begin();
-    look(nodeClock.monotonicMs());
+    if (signalExitCode !== null) return exitNow(exitCode);
+    signalExitCode = exitCode;
+    onFirstSignal();
+    checkSilence(nodeClock.monotonicMs());
   });
   return {
-    exitCode: () => interrupted,
-    inVain,
+    exitCode: () => signalExitCode,
+    drainTimedOut,
     stop() {
-      cancelLook();
+      cancelCheck();
       stopListening();
     },
   };

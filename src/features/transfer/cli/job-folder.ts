@@ -1,83 +1,91 @@
 /**
- * What an interrupted run leaves behind to be gone on with: a folder below the app's own, named after the command.
- * Must hold: one process at a time for each command; a run that came to its end leaves nothing.
+ * Manages the folder that lets an interrupted transfer be resumed. It is in the app's data directory and is named after
+ * the command. Only one process at a time can run the same command, and a completed run removes its folder.
  */
 
 import { createHash } from 'node:crypto';
 import { rm, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { UsageError } from '../../../core/model/errors.ts';
-import { takeInstanceLock } from '../../../platform/files/instance-lock.ts';
-import { fileAppendLog } from '../../../platform/transfer/append-log.ts';
-import type { AppendLog } from '../../../core/transfer/ports.ts';
-import type { SideText, TransferCommand, TransferTask } from './typed-command.ts';
+import { acquireInstanceLock } from '../../../platform/files/instance-lock.ts';
+import { createFileAppendLog } from '../../../platform/transfer/append-log.ts';
+import type { AppendOnlyLog } from '../../../core/transfer/ports.ts';
+import type { TransferSideArgument, TransferCommand, TransferTask } from './typed-command.ts';
 
-export interface JobFolder {
+export interface TransferJobFolder {
   readonly folder: string;
-  readonly log: AppendLog;
-  /** Whether an earlier run stands in the log. */
+  readonly log: AppendOnlyLog;
+  /** Whether the log has entries from an earlier run. */
   readonly interrupted: boolean;
-  /** Whether the log holds more than what the job is. */
-  holdsProgress(): Promise<boolean>;
-  /** Lets go of it. @param keep whether there is something left to go on with */
+  /** Returns whether the log has any entries after the job's description. */
+  hasProgress(): Promise<boolean>;
+  /**
+   * Releases the folder's lock.
+   *
+   * @param keep Whether to keep the folder so that the job can be resumed.
+   */
   release(keep: boolean): Promise<void>;
 }
 
 /**
- * The folder of a command, taken for this process.
+ * Opens and locks the job folder of a command.
  *
- * @param home the app's directory (ZOOSCOPE_HOME)
- * @throws UsageError AlreadyRunning when the same command runs just now; the system's error when it cannot be made
+ * @param home The app's data directory (ZOOSCOPE_HOME).
+ * @throws UsageError with code AlreadyRunning if the same command is running in another process.
+ * @throws The file system's error if the folder cannot be created.
  */
-export async function openJobFolder(home: string, command: TransferCommand): Promise<JobFolder> {
-  const folder = join(home, 'transfers', await keyOf(command));
-  const lock = await takeInstanceLock(folder);
+export async function openTransferJobFolder(home: string, command: TransferCommand): Promise<TransferJobFolder> {
+  const folder = join(home, 'transfers', await computeJobKey(command));
+  const lock = await acquireInstanceLock(folder);
   if (lock === null) throw new UsageError('AlreadyRunning', 'the same command is running already');
-  const log = fileAppendLog(join(folder, 'job.log'));
+  const log = createFileAppendLog(join(folder, 'job.log'));
   return {
     folder,
     log,
     interrupted: (await log.size()) > 0,
-    holdsProgress: () => hasLines(log, 2),
+    hasProgress: () => hasLines(log, 2),
     async release(keep) {
       await log.close();
-      // While it is ours: behind the release it may be that of the next run of the command.
+      // Delete the folder while holding the lock. After the release, it may belong to the next run of the command.
       if (!keep) await rm(folder, { recursive: true, force: true });
       await lock.release();
     },
   };
 }
 
-async function hasLines(log: AppendLog, wanted: number): Promise<boolean> {
+async function hasLines(log: AppendOnlyLog, minLines: number): Promise<boolean> {
   let lines = 0;
-  for await (const _line of log.read()) if (++lines === wanted) return true;
+  for await (const _line of log.read()) if (++lines === minLines) return true;
   return false;
 }
 
-/** The same for the same work on the same files; credentials, speed and how it is reported do not count. */
-async function keyOf({ task, settings, networks = [] }: TransferCommand): Promise<string> {
+/**
+ * Returns a key that is the same for the same task on the same files. Credentials, the rate limit and output options do
+ * not affect it.
+ */
+async function computeJobKey({ task, settings, networks = [] }: TransferCommand): Promise<string> {
   const { acl, ephemerals, inheritAcl } = settings;
-  const files = await Promise.all(filesOf(task).map(fingerprint));
-  const work = [
+  const files = await Promise.all(listTaskFiles(task).map(fingerprint));
+  const identity = [
     { ...task, yes: undefined },
     { acl, ephemerals, inheritAcl },
     files,
     ...(networks.some((network) => network !== undefined) ? networks : []),
   ];
-  const text = JSON.stringify(work, (_key, value: unknown) => (typeof value === 'bigint' ? String(value) : value));
+  const text = JSON.stringify(identity, (_key, value: unknown) => (typeof value === 'bigint' ? String(value) : value));
   return `${task.verb}-${createHash('sha256').update(text).digest('hex').slice(0, 16)}`;
 }
 
-function filesOf(task: TransferTask): readonly string[] {
+function listTaskFiles(task: TransferTask): readonly string[] {
   if (task.verb === 'export') return [task.file];
-  const sides: readonly SideText[] =
+  const sides: readonly TransferSideArgument[] =
     task.verb === 'import' ? [task.from] : task.verb === 'diff' ? [task.a, task.b] : [];
   return sides.flatMap((side) => (side.kind === 'file' ? [side.file] : []));
 }
 
-/** A file that was changed meanwhile is another one. */
+/** Identifies a file by its path, size and modification time, so that a modified file counts as a different file. */
 async function fingerprint(file: string): Promise<readonly (string | number)[]> {
   const path = resolve(file);
-  const found = await stat(path).catch(() => null);
-  return found === null ? [path] : [path, found.size, Math.floor(found.mtimeMs)];
+  const stats = await stat(path).catch(() => null);
+  return stats === null ? [path] : [path, stats.size, Math.floor(stats.mtimeMs)];
 }

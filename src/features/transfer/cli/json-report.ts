@@ -1,50 +1,51 @@
-/** The report for programs: JSON, one object a line, 64-bit ids as hex text (docs/transfer.md). */
+/**
+ * Writes the machine-readable report of a transfer: one JSON object per line, with 64-bit ids as hexadecimal strings.
+ */
 
-import { jsonText } from '../../../core/model/report-json.ts';
-import { formatId } from '../../../core/model/zxid.ts';
-import type { JobEnd, JobProgress } from '../../../core/transfer/api.ts';
-import type { Report } from './text-report.ts';
-import { listWarnings } from './warning-text.ts';
+import { formatJsonLine } from '../../../core/model/report-json.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
+import type { JobResult, JobProgress } from '../../../core/transfer/api.ts';
+import type { TransferReport } from './text-report.ts';
+import { listPrintableJobWarnings } from './warning-text.ts';
 
-/** Between two lines of progress. */
-const PROGRESS_MS = 1_000;
+const PROGRESS_INTERVAL_MS = 1_000;
 
-export interface JsonReport extends Report {
+export interface JsonTransferReport extends TransferReport {
   progress(progress: JobProgress): void;
-  /** What keeps a command from being begun. */
-  refused(code: string, message: string): void;
+  /** Reports an error that prevented the command from starting. */
+  reportUsageError(code: string, message: string): void;
 }
 
-/** A report of JSON lines. */
-export function jsonReport(write: (text: string) => void, nowMs: () => number): JsonReport {
-  const line = (fields: Readonly<Record<string, unknown>>): void => write(`${jsonText(fields)}\n`);
+/** Creates a report that writes JSON lines. */
+export function createJsonTransferReport(write: (text: string) => void, nowMs: () => number): JsonTransferReport {
+  const writeLine = (fields: Readonly<Record<string, unknown>>): void => write(`${formatJsonLine(fields)}\n`);
   let shownAtMs = nowMs();
   return {
     items(items) {
-      for (const item of items) line({ type: 'item', ...item });
+      for (const item of items) writeLine({ type: 'item', ...item });
     },
     progress(progress) {
-      if (nowMs() - shownAtMs < PROGRESS_MS) return;
+      if (nowMs() - shownAtMs < PROGRESS_INTERVAL_MS) return;
       shownAtMs = nowMs();
-      line({ type: 'progress', ...progress });
+      writeLine({ type: 'progress', ...progress });
     },
-    end(end: JobEnd, goesOn: boolean) {
+    end(end: JobResult, isResumable: boolean) {
       const { state, failure, progress, zxidBefore, zxidAfter, changed } = end;
-      const warnings = listWarnings(end);
-      line({
+      const warnings = listPrintableJobWarnings(end);
+      writeLine({
         type: 'end',
         state,
-        resumable: goesOn,
+        resumable: isResumable,
         changed,
-        zxidBefore: idText(zxidBefore),
-        zxidAfter: idText(zxidAfter),
+        zxidBefore: formatIdOrNull(zxidBefore),
+        zxidAfter: formatIdOrNull(zxidAfter),
         failure: failure === null ? null : { code: failure.code, message: failure.message },
         progress,
         ...(warnings.length > 0 && { warnings }),
       });
     },
-    refused: (code, message) => line({ type: 'end', state: 'refused', resumable: false, failure: { code, message } }),
+    reportUsageError: (code, message) => writeLine({ type: 'end', state: 'refused', resumable: false, failure: { code, message } }),
   };
 }
 
-const idText = (id: bigint | null): string | null => (id === null ? null : formatId(id));
+const formatIdOrNull = (id: bigint | null): string | null => (id === null ? null : formatHexId(id));

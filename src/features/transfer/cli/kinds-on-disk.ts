@@ -1,6 +1,7 @@
 /**
- * Which nodes are containers and TTL nodes, from the data directory of a server: its newest sound snapshot, and the
- * logs behind it. Must hold: nothing there is changed, the server may be running on it; only such nodes are kept.
+ * Finds out which znodes are containers or TTL nodes, by reading a server's newest valid snapshot and the transaction
+ * logs after it. The files are only read, because the server may be running. Only those two kinds of znodes are kept in
+ * memory.
  */
 
 import { open, readdir, readFile, stat } from 'node:fs/promises';
@@ -8,129 +9,137 @@ import { join } from 'node:path';
 import { decodeUtf8 } from '../../../core/base/text.ts';
 import { errorMessage } from '../../../core/base/thrown.ts';
 import { SnapshotCodecs } from '../../../server/log/compression.ts';
-import { logsCovering, logsOf, snapshotsOf, type NamedFile } from '../../../server/log/file-names.ts';
-import { readLog } from '../../../server/log/log-format.ts';
+import { selectLogsFromZxid, filterLogFiles, filterSnapshotFiles, type ZxidFile } from '../../../server/log/file-names.ts';
+import { parseLogBytes } from '../../../server/log/log-format.ts';
 import { readSnapshot } from '../../../server/log/snapshot-reader.ts';
 import { StorageError } from '../../../server/log/storage-error.ts';
 import type { SnapshotNode, SnapshotTarget } from '../../../server/txn/snapshot-content.ts';
 import type { Transaction, TxnBody } from '../../../server/txn/transaction.ts';
-import { ownerKind, ttlOf } from '../../../core/model/create-mode.ts';
+import { classifyEphemeralOwner, decodeTtlFromOwner } from '../../../core/model/create-mode.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { nodeGzip } from '../../../platform/runtime/node-gzip.ts';
-import { chunksOf } from '../../../platform/files/file-bytes.ts';
-import type { KindTeller } from '../../../core/transfer/source.ts';
+import { readFileHandleChunks } from '../../../platform/files/file-bytes.ts';
+import type { NodeKindResolver } from '../../../core/transfer/source.ts';
 
-/** Where servers keep snapshots and logs below dataDir. */
+/** The subdirectory of dataDir in which a server stores snapshots and transaction logs. */
 const VERSION_FOLDER = 'version-2';
 
 /**
- * Reads a data directory.
+ * Reads the container and TTL nodes from a data directory.
  *
- * @param folder a server's dataDir, or its version-2; logs that are elsewhere (dataLogDir) are not seen
- * @throws UsageError BadDataDirectory when there is nothing in it, or nothing that can be read
+ * @param folder A server's dataDir or its `version-2` directory. Logs in a separate dataLogDir are not read.
+ * @throws UsageError with code BadDataDirectory if there is no readable snapshot or log.
  */
-export async function kindsOnDisk(folder: string): Promise<KindTeller> {
-  const place = await dataFolder(folder);
-  const names = await readdir(place).catch((error: unknown) => refuse(folder, error));
+export async function readNodeKindsFromDataDir(folder: string): Promise<NodeKindResolver> {
+  const versionFolder = await resolveVersionFolder(folder);
+  const names = await readdir(versionFolder).catch((error: unknown) => throwBadDataDirectory(folder, error));
   const kinds = new KindCollector();
-  const zxid = await newestSnapshot(place, snapshotsOf(names).reverse(), kinds);
-  const logs = logsOf(names);
+  const zxid = await loadNewestSnapshot(versionFolder, filterSnapshotFiles(names).reverse(), kinds);
+  const logs = filterLogFiles(names);
   if (zxid === null && logs.length === 0)
-    return refuse(folder, 'neither a snapshot nor a log is there that can be read');
-  for (const { name } of logsCovering(logs, zxid ?? 0n)) await replay(place, name, kinds);
+    return throwBadDataDirectory(folder, 'neither a snapshot nor a log is there that can be read');
+  for (const { name } of selectLogsFromZxid(logs, zxid ?? 0n)) await replay(versionFolder, name, kinds);
   return kinds;
 }
 
-async function dataFolder(folder: string): Promise<string> {
-  const below = join(folder, VERSION_FOLDER);
-  const found = await stat(below).catch(() => null);
-  return found?.isDirectory() === true ? below : folder;
+async function resolveVersionFolder(folder: string): Promise<string> {
+  const candidate = join(folder, VERSION_FOLDER);
+  const stats = await stat(candidate).catch(() => null);
+  return stats?.isDirectory() === true ? candidate : folder;
 }
 
-function refuse(folder: string, why: unknown): never {
-  throw new UsageError('BadDataDirectory', `${folder}: ${errorMessage(why)}`);
+function throwBadDataDirectory(folder: string, cause: unknown): never {
+  throw new UsageError('BadDataDirectory', `${folder}: ${errorMessage(cause)}`);
 }
 
-/** @param snapshots newest first @returns its zxid; null where there is none. One that is just being written is no sound one */
-async function newestSnapshot(
-  place: string,
-  snapshots: readonly NamedFile[],
+/**
+ * Loads the newest valid snapshot. A snapshot that is still being written is invalid and is skipped.
+ *
+ * @param snapshots The snapshots, newest first.
+ * @returns The zxid of the loaded snapshot, or null if none is valid.
+ */
+async function loadNewestSnapshot(
+  versionFolder: string,
+  snapshots: readonly ZxidFile[],
   kinds: KindCollector,
 ): Promise<bigint | null> {
   const codecs = new SnapshotCodecs(nodeGzip);
   for (const { name, zxid } of snapshots) {
     try {
-      await readSnapshot(name, zxid, codecs.unpack(name, fileChunks(join(place, name))), kinds);
+      await readSnapshot(name, zxid, codecs.decompress(name, readFileChunks(join(versionFolder, name))), kinds);
       return zxid;
     } catch (error) {
       if (!(error instanceof StorageError)) throw error;
-      kinds.forget();
+      kinds.clear();
     }
   }
   return null;
 }
 
-async function* fileChunks(file: string): AsyncGenerator<Uint8Array> {
+async function* readFileChunks(file: string): AsyncGenerator<Uint8Array> {
   const handle = await open(file, 'r');
   try {
-    yield* chunksOf(handle);
+    yield* readFileHandleChunks(handle);
   } finally {
     await handle.close();
   }
 }
 
-/** The end of a log is where the server writes: what cannot be read there is not there yet. */
-async function replay(place: string, name: string, kinds: KindCollector): Promise<void> {
-  const bytes = await readFile(join(place, name));
-  for (const { txn } of readLog(name, new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length))) kinds.replay(txn);
+/**
+ * Replays a transaction log. An unreadable entry at the end is not an error, because the server may still be writing
+ * it.
+ */
+async function replay(versionFolder: string, name: string, kinds: KindCollector): Promise<void> {
+  const bytes = await readFile(join(versionFolder, name));
+  for (const { txn } of parseLogBytes(name, new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length))) kinds.replay(txn);
 }
 
-interface Known {
+interface SpecialNodeInfo {
   readonly czxid: bigint;
   readonly kind: 'container' | 'ttl';
   readonly ttlMs: bigint | null;
 }
 
-class KindCollector implements SnapshotTarget, KindTeller {
+class KindCollector implements SnapshotTarget, NodeKindResolver {
   readonly awaitedDigest = null;
-  #known = new Map<string, Known>();
+  #specialNodes = new Map<string, SpecialNodeInfo>();
 
-  kindOf(path: string, czxid: bigint): Known | null {
-    const known = this.#known.get(path);
-    // Another node has had this name since.
-    return known?.czxid === czxid ? known : null;
+  kindOf(path: string, czxid: bigint): SpecialNodeInfo | null {
+    const info = this.#specialNodes.get(path);
+    // A different czxid means that the znode has been deleted and recreated.
+    return info?.czxid === czxid ? info : null;
   }
 
   addNode({ path, czxid, ephemeralOwner }: SnapshotNode): void {
-    const kind = ownerKind(ephemeralOwner, true);
+    const kind = classifyEphemeralOwner(ephemeralOwner, true);
     if (kind !== 'container' && kind !== 'ttl') return;
-    this.#known.set(decodeUtf8(path), { czxid, kind, ttlMs: kind === 'ttl' ? ttlOf(ephemeralOwner) : null });
+    this.#specialNodes.set(decodeUtf8(path), { czxid, kind, ttlMs: kind === 'ttl' ? decodeTtlFromOwner(ephemeralOwner) : null });
   }
 
   replay({ header, body }: Transaction): void {
-    this.#take(body, header.zxid);
+    this.#applyTxn(body, header.zxid);
   }
 
   addSession(): void {
-    // Ephemerals are told by the protocol.
+    // Sessions are not needed, because the client protocol already identifies ephemeral znodes.
   }
 
   addAcl(): void {
-    // Read from the server, where they are whole.
+    // ACLs are not needed, because they are read from the live server.
   }
 
   finish(): void {
-    // The digest is over nodes that are not kept here.
+    // The digest cannot be checked, because it covers znodes that this collector does not keep.
   }
 
-  forget(): void {
-    this.#known.clear();
+  clear(): void {
+    this.#specialNodes.clear();
   }
 
-  #take(body: TxnBody, czxid: bigint): void {
-    if (body.type === 14) for (const part of body.parts) this.#take(part, czxid);
-    else if (body.type === 19) this.#known.set(body.path, { czxid, kind: 'container', ttlMs: null });
-    else if (body.type === 21) this.#known.set(body.path, { czxid, kind: 'ttl', ttlMs: body.ttlMs });
-    else if (body.type === 2 || body.type === 20) this.#known.delete(body.path);
+  #applyTxn(body: TxnBody, czxid: bigint): void {
+    if (body.type === 14) for (const part of body.parts) this.#applyTxn(part, czxid);
+    else if (body.type === 19) this.#specialNodes.set(body.path, { czxid, kind: 'container', ttlMs: null });
+    else if (body.type === 21) this.#specialNodes.set(body.path, { czxid, kind: 'ttl', ttlMs: body.ttlMs });
+    else if (body.type === 2 || body.type === 20) this.#specialNodes.delete(body.path);
   }
 }

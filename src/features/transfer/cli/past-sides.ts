@@ -1,29 +1,34 @@
-/** Which sides of a command are a server's files, and at which moment. */
+/** Determines which sides of a transfer are a server's files, and at which point in time they are read. */
 
 import { InvalidArgumentError } from 'commander';
-import { isFiles, needsFiles, type TypedMoment } from '../../../app/cli/server-files/words.ts';
-import type { PastText, SideText, TransferTask } from './typed-command.ts';
+import { isDataDirSource, requireDataDirForOption, type PointInTimeArgument } from '../../../app/cli/server-files/words.ts';
+import type { PointInTimeArguments, TransferSideArgument, TransferTask } from './typed-command.ts';
 
-export interface PastOptions {
-  readonly at?: TypedMoment;
-  readonly atTo?: TypedMoment;
+export interface PointInTimeOptions {
+  readonly at?: PointInTimeArgument;
+  readonly atTo?: PointInTimeArgument;
   readonly undoSession?: bigint;
 }
 
-const connectOf = (side: SideText): string => (side.kind === 'live' ? side.connect : '');
-const marked = <S extends SideText>(side: S, past: PastText): S =>
-  isFiles(connectOf(side)) ? { ...side, past } : side;
+const connectOf = (side: TransferSideArgument): string => (side.kind === 'live' ? side.connect : '');
+const withPointInTime = <S extends TransferSideArgument>(side: S, past: PointInTimeArguments): S =>
+  isDataDirSource(connectOf(side)) ? { ...side, past } : side;
 
-/** @throws InvalidArgumentError for files that would be written, and for a moment without files */
-export function withPastSides(task: TransferTask, { at, atTo, undoSession }: PastOptions): TransferTask {
+/**
+ * Applies `--at`, `--at-to` and `--undo-session` to the sides that are data directories.
+ *
+ * @throws InvalidArgumentError if the task would write to a data directory, or if one of these options is given without
+ *   a data directory.
+ */
+export function applyPointInTimeOptions(task: TransferTask, { at, atTo, undoSession }: PointInTimeOptions): TransferTask {
   if (task.verb === 'diff') {
-    const isFirst = isFiles(connectOf(task.a));
-    needsFiles('--at', at, connectOf(isFirst ? task.a : task.b));
-    needsFiles('--at-to', atTo, connectOf(task.b));
+    const isFirstDataDir = isDataDirSource(connectOf(task.a));
+    requireDataDirForOption('--at', at, connectOf(isFirstDataDir ? task.a : task.b));
+    requireDataDirForOption('--at-to', atTo, connectOf(task.b));
     return {
       ...task,
-      a: marked(task.a, { moment: at }),
-      b: marked(task.b, { moment: atTo ?? (isFirst ? undefined : at) }),
+      a: withPointInTime(task.a, { moment: at }),
+      b: withPointInTime(task.b, { moment: atTo ?? (isFirstDataDir ? undefined : at) }),
     };
   }
   const written =
@@ -34,13 +39,13 @@ export function withPastSides(task: TransferTask, { at, atTo, undoSession }: Pas
         : task.verb === 'move'
           ? [task.from, task.to]
           : [task.to];
-  const files = written.find(({ connect }) => isFiles(connect));
-  if (files !== undefined)
+  const dataDirSide = written.find(({ connect }) => isDataDirSource(connect));
+  if (dataDirSide !== undefined)
     throw new InvalidArgumentError(
-      `'${files.connect}' is no connect string, and a data directory is only read: export, copy and diff take from it.`,
+      `'${dataDirSide.connect}' is no connect string, and a data directory is only read: export, copy and diff take from it.`,
     );
   if (task.verb !== 'export' && task.verb !== 'copy') return task;
-  needsFiles('--at', at, task.from.connect);
-  needsFiles('--undo-session', undoSession, task.from.connect);
-  return { ...task, from: marked(task.from, { moment: at, undoSession }) };
+  requireDataDirForOption('--at', at, task.from.connect);
+  requireDataDirForOption('--undo-session', undoSession, task.from.connect);
+  return { ...task, from: withPointInTime(task.from, { moment: at, undoSession }) };
 }

@@ -3,28 +3,28 @@
  * periodically.
  */
 
-import { harmless, oneLine } from '../../../core/model/visible-text.ts';
+import { escapeControlCharacters, toSingleLine } from '../../../core/model/visible-text.ts';
 import type { JobProgress } from '../../../core/transfer/api.ts';
-import { bytesText, countText, nodesText, timeText } from '../../../app/cli/text-format.ts';
+import { formatByteSize, formatCount, formatNodeCount, formatElapsedTime } from '../../../app/cli/text-format.ts';
 
 /** The interval between progress lines when the output is not a terminal. */
-const SPARSE_MS = 10_000;
+const LOG_INTERVAL_MS = 10_000;
 
 /**
  * Every job starts by waiting for a connection, so waiting is not reported for this long. The delay is shorter if an
  * attempt has already failed.
  */
-const BEGINS_MS = 2_000;
-const REFUSED_MS = 1_000;
+const INITIAL_QUIET_MS = 2_000;
+const INITIAL_QUIET_AFTER_FAILURE_MS = 1_000;
 /** How long a server may send no reply before that is reported. A server that is only busy replies sooner. */
-const SILENCE_TOLD_MS = 5_000;
+const REPORT_SILENCE_AFTER_MS = 5_000;
 
 export interface ProgressLine {
   /**
    * @param failure Why the ensemble is unreachable, or null if no reason is known.
    * @param silentMs The time since the last reply.
    */
-  show(progress: JobProgress, trouble: string | null, silentMs?: number): void;
+  show(progress: JobProgress, failure: string | null, silentMs?: number): void;
   /** Erases the progress line so that other output can be printed. */
   clear(): void;
 }
@@ -38,16 +38,16 @@ export interface ProgressLineOptions {
 }
 
 /** Creates the progress display that commands write to standard error. */
-export function progressLine({ columns, write, nowMs }: ProgressLineOptions): ProgressLine {
+export function createProgressLine({ columns, write, nowMs }: ProgressLineOptions): ProgressLine {
   let shownAtMs = nowMs();
   let shown = '';
   let state = '';
   let written = '';
-  let told: string | null = null;
+  let reportedFailure: string | null = null;
   return {
-    show(progress, trouble, silentMs = 0) {
-      const text = harmless(progressText(progress, trouble, silentMs));
-      const waits = progress.state === 'waiting';
+    show(progress, failure, silentMs = 0) {
+      const text = escapeControlCharacters(formatProgress(progress, failure, silentMs));
+      const isWaiting = progress.state === 'waiting';
       if (columns !== null) {
         const line = text.slice(0, Math.max(1, columns - 1));
         if (line === shown) return;
@@ -56,20 +56,20 @@ export function progressLine({ columns, write, nowMs }: ProgressLineOptions): Pr
         return;
       }
       // The wait has ended, but there is either no progress to report yet or the final report is about to be printed.
-      if (state === 'waiting' && !waits && (progress.nodes === 0 || progress.phase === 'finished')) {
+      if (state === 'waiting' && !isWaiting && (progress.nodes === 0 || progress.phase === 'finished')) {
         state = progress.state;
         shownAtMs = nowMs();
         return;
       }
-      const why = waits ? trouble : null;
-      const begins = progress.nodes === 0 && progress.elapsedMs < (why === null ? BEGINS_MS : REFUSED_MS);
+      const waitReason = isWaiting ? failure : null;
+      const isStarting = progress.nodes === 0 && progress.elapsedMs < (waitReason === null ? INITIAL_QUIET_MS : INITIAL_QUIET_AFTER_FAILURE_MS);
       const changed =
-        !begins && ((progress.state !== state && (waits || state === 'waiting')) || (why !== null && why !== told));
-      if (!begins) state = progress.state;
-      if (!changed && (nowMs() - shownAtMs < SPARSE_MS || (waits && text === written))) return;
+        !isStarting && ((progress.state !== state && (isWaiting || state === 'waiting')) || (waitReason !== null && waitReason !== reportedFailure));
+      if (!isStarting) state = progress.state;
+      if (!changed && (nowMs() - shownAtMs < LOG_INTERVAL_MS || (isWaiting && text === written))) return;
       shownAtMs = nowMs();
       written = text;
-      told = why;
+      reportedFailure = waitReason;
       write(`zooscope: ${text}\n`);
     },
     clear() {
@@ -79,7 +79,7 @@ export function progressLine({ columns, write, nowMs }: ProgressLineOptions): Pr
   };
 }
 
-const PHASES: Readonly<Record<JobProgress['phase'], string>> = {
+const PHASE_LABELS: Readonly<Record<JobProgress['phase'], string>> = {
   checking: 'checking',
   running: '',
   verifying: 'verifying',
@@ -91,26 +91,26 @@ const PHASES: Readonly<Record<JobProgress['phase'], string>> = {
  * Formats the progress as one line without a line ending. A connection failure is placed first because a narrow
  * terminal cuts off the end. Rates are omitted in that case, since the job is stalled.
  */
-function progressText(progress: JobProgress, trouble: string | null, silentMs = 0): string {
+function formatProgress(progress: JobProgress, failure: string | null, silentMs = 0): string {
   const { state, phase, nodes, nodesTotal, bytes, nodesPerSecond, remainingMs, counts } = progress;
   const share =
     nodesTotal === null || nodesTotal === 0
       ? ''
-      : ` of ${countText(nodesTotal)} (${Math.floor((nodes / nodesTotal) * 100)}%)`;
-  if (state === 'waiting' && trouble !== null) {
-    return [`waiting: ${oneLine(trouble)}`, PHASES[phase], nodes === 0 ? '' : `${nodesText(nodes)}${share}`]
+      : ` of ${formatCount(nodesTotal)} (${Math.floor((nodes / nodesTotal) * 100)}%)`;
+  if (state === 'waiting' && failure !== null) {
+    return [`waiting: ${toSingleLine(failure)}`, PHASE_LABELS[phase], nodes === 0 ? '' : `${formatNodeCount(nodes)}${share}`]
       .filter((text) => text !== '')
       .join(', ');
   }
   const parts = [
-    PHASES[phase],
-    `${nodesText(nodes)}${share}`,
-    `${countText(nodesPerSecond)}/s`,
-    bytes > 0 ? bytesText(bytes) : '',
-    remainingMs === null || phase === 'finished' ? '' : `${timeText(remainingMs)} left`,
-    counts.leave > 0 ? `${countText(counts.leave)} left out` : '',
-    counts.fail > 0 ? `${countText(counts.fail)} failed` : '',
-    state === 'running' && silentMs >= SILENCE_TOLD_MS ? `no answer for ${timeText(silentMs)}` : '',
+    PHASE_LABELS[phase],
+    `${formatNodeCount(nodes)}${share}`,
+    `${formatCount(nodesPerSecond)}/s`,
+    bytes > 0 ? formatByteSize(bytes) : '',
+    remainingMs === null || phase === 'finished' ? '' : `${formatElapsedTime(remainingMs)} left`,
+    counts.leave > 0 ? `${formatCount(counts.leave)} left out` : '',
+    counts.fail > 0 ? `${formatCount(counts.fail)} failed` : '',
+    state === 'running' && silentMs >= REPORT_SILENCE_AFTER_MS ? `no answer for ${formatElapsedTime(silentMs)}` : '',
     state === 'waiting' ? 'waiting for the ensemble' : state === 'paused' ? 'paused' : '',
   ];
   return parts.filter((text) => text !== '').join(', ');

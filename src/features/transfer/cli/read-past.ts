@@ -1,36 +1,42 @@
-/** A side of a job from a server's files. */
+/** Builds one side of a transfer job from a server's snapshots and transaction logs. */
 
 import { UsageError } from '../../../core/model/errors.ts';
-import { formatId } from '../../../core/model/zxid.ts';
-import { refusePartial } from '../../data-dir/core/moments.ts';
-import { beforeDeeds, choicesOf } from '../../data-dir/core/put-back.ts';
-import type { Choice, LiveSide } from '../../../core/transfer/api.ts';
-import { readTree, sideOfTree, withFiles, zxidOfMoment, type FilesParts } from '../../data-dir/cli/open-files.ts';
-import type { LiveText } from './typed-command.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
+import { throwIfPartialTree } from '../../data-dir/core/moments.ts';
+import { rebuildStateBeforeSession, toRestoreSelections } from '../../data-dir/core/put-back.ts';
+import type { NodeSelection, LiveSubtreeRef } from '../../../core/transfer/api.ts';
+import { readTreeFromDataDir, toReplayedSubtreeRef, withDataDir, resolvePointInTimeToZxid, type OpenDataDirDeps } from '../../data-dir/cli/open-files.ts';
+import type { LiveSideArgument } from './typed-command.ts';
 
-export interface PastSide {
-  readonly side: LiveSide;
-  /** Null: all of it. */
-  readonly only: readonly Choice[] | null;
+export interface DataDirTransferSide {
+  readonly side: LiveSubtreeRef;
+  /** The znodes to transfer, or null for the whole subtree. */
+  readonly only: readonly NodeSelection[] | null;
 }
 
-/** @param whole what is read is written somewhere @throws UsageError NoNode, and as readTree, beforeDeeds */
-export async function readPastSide(
-  { connect, path, past: { moment, undoSession: session } = {} }: LiveText,
-  whole: boolean,
-  parts: FilesParts,
-): Promise<PastSide> {
+/**
+ * Rebuilds the requested tree from a server's files and returns it as the side of a job.
+ *
+ * @param requireCompleteTree True if the data will be written somewhere. The tree must then be complete and contain the
+ *   path.
+ * @throws UsageError with code NoNode if the path is missing, or with another code if the tree cannot be rebuilt.
+ */
+export async function readDataDirTransferSide(
+  { connect, path, past: { moment, undoSession: session } = {} }: LiveSideArgument,
+  requireCompleteTree: boolean,
+  deps: OpenDataDirDeps,
+): Promise<DataDirTransferSide> {
   const { past, touched } =
     session === undefined
-      ? { past: await readTree(connect, moment, parts), touched: null }
-      : await withFiles(connect, parts, async (dir, watch) => {
-          const firstZxid = moment && (await zxidOfMoment(dir, moment, watch)) + 1n;
-          return beforeDeeds(dir, { session, path, firstZxid, onlyDeletions: false }, watch);
+      ? { past: await readTreeFromDataDir(connect, moment, deps), touched: null }
+      : await withDataDir(connect, deps, async (dir, readOptions) => {
+          const firstZxid = moment && (await resolvePointInTimeToZxid(dir, moment, readOptions)) + 1n;
+          return rebuildStateBeforeSession(dir, { session, path, firstZxid, onlyDeletions: false }, readOptions);
         });
-  if (whole) refusePartial(past);
-  if (whole && !past.tree.has(path)) {
-    const help = touched === null ? 'zooscope log --node tells when it was, and --at goes there' : 'name its parent';
-    throw new UsageError('NoNode', `${path} is not there at ${formatId(past.zxid)}: ${help}`);
+  if (requireCompleteTree) throwIfPartialTree(past);
+  if (requireCompleteTree && !past.tree.has(path)) {
+    const advice = touched === null ? 'zooscope log --node tells when it was, and --at goes there' : 'name its parent';
+    throw new UsageError('NoNode', `${path} is not there at ${formatHexId(past.zxid)}: ${advice}`);
   }
-  return { side: sideOfTree(connect, past, path), only: touched && choicesOf(path, touched, false) };
+  return { side: toReplayedSubtreeRef(connect, past, path), only: touched && toRestoreSelections(path, touched, false) };
 }

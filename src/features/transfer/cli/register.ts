@@ -3,20 +3,20 @@
 import { createArgumentMask } from '../../../app/cli/mask-arguments.ts';
 import type { CliRegistration } from '../../../app/cli/registration.ts';
 import { streams } from '../../../app/cli/run-context.ts';
-import { addTransferCommands, TRANSFER_VERBS } from './commands.ts';
+import { addTransferCommands, TRANSFER_COMMAND_NAMES } from './commands.ts';
 import type { TransferCommand } from './typed-command.ts';
 
 export const transferCli: CliRegistration<TransferCommand> = {
   kind: 'transfer',
-  names: TRANSFER_VERBS,
+  names: TRANSFER_COMMAND_NAMES,
   group: 'Subtrees:',
   order: 200,
   define: addTransferCommands,
   async run(command, { deps, env }) {
-    const { transferFromHere } = await import('./from-here.ts');
+    const { runTransferCommand } = await import('./from-here.ts');
     // The JSON report contains error messages. Exported data does not pass through this function.
     const mask = createArgumentMask(process.argv.slice(2));
     const report = { ...streams, stdout: (text: string) => streams.stdout(mask(text)) };
-    return transferFromHere({ ...deps, ...report, command, env });
+    return runTransferCommand({ ...deps, ...report, command, env });
   },
 };

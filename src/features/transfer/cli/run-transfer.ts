@@ -1,92 +1,96 @@
 /**
- * One transfer from the command line, to its end. Must hold: a signal leaves a state that is known and can be gone on
- * with; what an interrupted run left is neither dropped nor gone on with unless that was said.
+ * Runs one transfer from the command line. A signal leaves the job in a known state from which it can be resumed. An
+ * interrupted run is resumed or discarded only if the user asks for that.
  */
 
 import type { Logger } from '../../../core/base/logger.ts';
-import { cautionWords, CAUTION_ENGLISH } from '../../../core/model/caution-words.ts';
-import { oneLine } from '../../../core/model/visible-text.ts';
+import { getJobWarningMessageParams, CAUTION_ENGLISH } from '../../../core/model/caution-words.ts';
+import { toSingleLine } from '../../../core/model/visible-text.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { fileFailure } from '../../../platform/files/file-failure.ts';
+import { toFileError } from '../../../platform/files/file-failure.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { STANDARD_STREAM } from '../../../platform/transfer/standard-streams.ts';
+import { STANDARD_STREAM_ARGUMENT } from '../../../platform/transfer/standard-streams.ts';
 import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
-import type { CreateJob, Job, JobEnd, JobItem } from '../../../core/transfer/api.ts';
-import { EDITED_REASON } from '../../../core/transfer/format/layout.ts';
+import type { JobFactory, JobHandle, JobResult, JobNodeResult } from '../../../core/transfer/api.ts';
+import { EDITED_EXPORT_MESSAGE_KEY } from '../../../core/transfer/format/layout.ts';
 import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
-import { printer, type Terminal } from '../../../app/cli/terminal.ts';
-import { confirmDelete } from './ask.ts';
+import { createSafePrinter, type Terminal } from '../../../app/cli/terminal.ts';
+import { confirmSubtreeDeletion } from './ask.ts';
 import type { TransferCommand, TransferTask } from './typed-command.ts';
-import { exitCodeOf } from './exit.ts';
-import { hearInterruption } from './interruption.ts';
-import { openJobFolder, type JobFolder } from './job-folder.ts';
-import { jsonReport } from './json-report.ts';
-import { progressLine } from './progress.ts';
-import { textReport } from './text-report.ts';
-import { openSides, type Sides } from './sides.ts';
-import { createSilence } from './silence.ts';
-import { formatWarning, listNotices, listWarnings } from './warning-text.ts';
-import { jobOptionsOf, workOf } from './work.ts';
+import { getTransferExitCode } from './exit.ts';
+import { listenForInterruption } from './interruption.ts';
+import { openTransferJobFolder, type TransferJobFolder } from './job-folder.ts';
+import { createJsonTransferReport } from './json-report.ts';
+import { createProgressLine } from './progress.ts';
+import { createTextTransferReport } from './text-report.ts';
+import { openTransferSides, type TransferSides } from './sides.ts';
+import { createJobIdleTimer } from './silence.ts';
+import { formatCliJobWarning, listTransferNotices, listPrintableJobWarnings } from './warning-text.ts';
+import { toTransferJobOptions, prepareTransferWork } from './work.ts';
 
 export interface RunTransferOptions {
   readonly command: TransferCommand;
-  readonly createJob: CreateJob;
-  /** The app's directory. */
+  readonly createJob: JobFactory;
+  /** The app's data directory. */
   readonly dataDirectory: string;
   readonly logger: Logger;
   readonly stdout: (text: string) => void;
-  /** As it is, since progress steers the terminal. */
+  /** Writes to standard error without sanitizing, because the progress line uses terminal control sequences. */
   readonly stderr: (text: string) => void;
-  /** Columns of the terminal that standard error is; null when it is none. */
+  /** The width of the terminal on standard error, or null if standard error is not a terminal. */
   readonly columns: number | null;
   readonly terminal: Terminal;
-  /** Where passwords may stand. */
+  /** The environment variables, which may hold passwords. */
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Calls `fn` for a signal to end, with the exit code that stands for it. @returns what ends that */
+  /**
+   * Registers `fn` for termination signals. It receives the exit code for the signal.
+   *
+   * @returns A function that removes the handler.
+   */
   readonly onSignal: (fn: (exitCode: number) => void) => () => void;
-  /** Ends the process now. */
+  /** Exits the process immediately. */
   readonly exitNow: (exitCode: number) => void;
 }
 
 interface RunOptions extends RunTransferOptions {
-  /** Standard error for what is no text. */
-  readonly steer: (text: string) => void;
+  /** Writes terminal control sequences to standard error without sanitizing them. */
+  readonly writeRawStderr: (text: string) => void;
 }
 
 const nowMs = (): number => nodeClock.monotonicMs();
 
-/** Runs it. @returns the exit code */
-export async function runTransfer(given: RunTransferOptions): Promise<number> {
+/** Runs a transfer and returns the exit code. */
+export async function runTransfer(rawOptions: RunTransferOptions): Promise<number> {
   const options: RunOptions = {
-    ...given,
-    stdout: printer(given.stdout),
-    stderr: printer(given.stderr),
-    steer: given.stderr,
+    ...rawOptions,
+    stdout: createSafePrinter(rawOptions.stdout),
+    stderr: createSafePrinter(rawOptions.stderr),
+    writeRawStderr: rawOptions.stderr,
   };
   const { command, stdout, stderr } = options;
   try {
-    const sides = await openSides(options);
+    const sides = await openTransferSides(options);
     try {
-      return await runOn(sides, { ...options, command: sides.command });
+      return await runWithSides(sides, { ...options, command: sides.command });
     } finally {
       sides.close();
     }
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    if (command.settings.json) jsonReport(stdout, nowMs).refused(error.code, error.message);
-    stderr(`zooscope: ${oneLine(error.message)}\n`);
+    if (command.settings.json) createJsonTransferReport(stdout, nowMs).reportUsageError(error.code, error.message);
+    stderr(`zooscope: ${toSingleLine(error.message)}\n`);
     return EXIT_USAGE;
   }
 }
 
-async function runOn(sides: Sides, options: RunOptions): Promise<number> {
-  await confirm(options);
-  sayLimits(options);
-  const folder = await folderOf(options);
+async function runWithSides(sides: TransferSides, options: RunOptions): Promise<number> {
+  await confirmIfDeleting(options);
+  warnAboutFormatLimits(options);
+  const folder = await openFolderIfResumable(options);
   if (folder === null) return (await runJob(sides, options, null)).exitCode;
   let keep = true;
   try {
-    await settleResumption(options, folder);
+    await applyResumeOption(options, folder);
     const outcome = await runJob(sides, options, folder);
     keep = outcome.keep;
     return outcome.exitCode;
@@ -95,7 +99,7 @@ async function runOn(sides: Sides, options: RunOptions): Promise<number> {
   }
 }
 
-async function confirm({ command: { task, settings }, terminal }: RunTransferOptions): Promise<void> {
+async function confirmIfDeleting({ command: { task, settings }, terminal }: RunTransferOptions): Promise<void> {
   if (task.verb !== 'delete' || task.yes || settings.dryRun) return;
   if (!terminal.isTty)
     throw new UsageError(
@@ -103,30 +107,30 @@ async function confirm({ command: { task, settings }, terminal }: RunTransferOpt
       'a deletion needs --yes where nobody can be asked (--dry-run shows what would go)',
     );
   const { connect, path } = task.at;
-  if (!(await confirmDelete(terminal, connect, path)))
+  if (!(await confirmSubtreeDeletion(terminal, connect, path)))
     throw new UsageError('NotConfirmed', 'that is not its name: nothing was deleted');
 }
 
-/** What the format cannot hold is said before anything is written. */
-function sayLimits({ command: { task, settings }, stderr }: RunTransferOptions): void {
+/** Warns about what the zkui format cannot store, before anything is written. */
+function warnAboutFormatLimits({ command: { task, settings }, stderr }: RunTransferOptions): void {
   if (task.verb !== 'export' || task.format !== 'zkui' || settings.quiet) return;
   stderr(
     `zooscope: zkui's format has no ACLs and kinds, and null is empty in it; values that are no text are left out${settings.dryRun ? '' : ' (--dry-run lists them)'}\n`,
   );
 }
 
-/** Where the run is written down; null for one that has nothing to go on with. */
-async function folderOf({ command, dataDirectory }: RunTransferOptions): Promise<JobFolder | null> {
+/** Opens the folder that records the job's progress. Returns null for a job that cannot be resumed. */
+async function openFolderIfResumable({ command, dataDirectory }: RunTransferOptions): Promise<TransferJobFolder | null> {
   const { task, settings } = command;
-  if (settings.dryRun || task.verb === 'diff' || streams(task)) return null;
-  return openJobFolder(dataDirectory, command).catch((error: unknown) => {
-    throw fileFailure(dataDirectory, error, 'set ZOOSCOPE_HOME to a writable folder');
+  if (settings.dryRun || task.verb === 'diff' || exportsToStdout(task)) return null;
+  return openTransferJobFolder(dataDirectory, command).catch((error: unknown) => {
+    throw toFileError(dataDirectory, error, 'set ZOOSCOPE_HOME to a writable folder');
   });
 }
 
-async function settleResumption(
+async function applyResumeOption(
   { command: { settings }, stderr }: RunTransferOptions,
-  folder: JobFolder,
+  folder: TransferJobFolder,
 ): Promise<void> {
   if (settings.resume === 'go-on' && !folder.interrupted)
     stderr('zooscope: no interrupted run of this command is left: it begins anew\n');
@@ -140,32 +144,36 @@ async function settleResumption(
   await folder.log.replace([]);
 }
 
-/** Standard output is the export's own. */
-const streams = (task: TransferTask): boolean => task.verb === 'export' && task.file === STANDARD_STREAM;
+/** Returns whether the export is written to standard output, which is then not available for the report. */
+const exportsToStdout = (task: TransferTask): boolean => task.verb === 'export' && task.file === STANDARD_STREAM_ARGUMENT;
 
-/** It was read or written, but its ACL could not be. */
-function isWithoutAcl({ action, reason }: JobItem): boolean {
+/** Returns whether the znode was transferred but its ACL could not be read or set. */
+function isWithoutAcl({ action, reason }: JobNodeResult): boolean {
   return (action === 'create' || action === 'change') && (reason === 'aclMasked' || reason === 'aclNotSet');
 }
 
-/** An ensemble was waited for in vain: the job knows that, the way to it knows why. */
-function withTrouble(end: JobEnd, trouble: string | null): JobEnd {
-  if (trouble === null || end.failure?.code !== 'Unreachable') return end;
-  return { ...end, failure: new UsageError('Unreachable', `${end.failure.message}; ${trouble}`) };
+/** Adds the cause to an Unreachable failure. The job knows only that it timed out, but the route knows why. */
+function addConnectionFailure(end: JobResult, connectionFailure: string | null): JobResult {
+  if (connectionFailure === null || end.failure?.code !== 'Unreachable') return end;
+  return { ...end, failure: new UsageError('Unreachable', `${end.failure.message}; ${connectionFailure}`) };
 }
 
-/** Below a chroot that does not exist no node does: the person may have meant another one. */
-async function withChroot(end: JobEnd, sides: Sides): Promise<JobEnd> {
+/**
+ * Adds a hint to a NoNode failure if the chroot itself does not exist, because the user may have mistyped the chroot.
+ */
+async function addMissingChrootHint(end: JobResult, sides: TransferSides): Promise<JobResult> {
   const { failure } = end;
   if (failure?.code !== 'NoNode') return end;
-  const chroot = await sides.missingChroot();
+  const chroot = await sides.findMissingChroot();
   return chroot === null
     ? end
     : { ...end, failure: new UsageError('NoNode', `the chroot ${chroot} does not exist: ${failure.message}`) };
 }
 
-/** What helps is an option, which nobody finds in the refusal alone. */
-function withAdvice(end: JobEnd, isExport: boolean): JobEnd {
+/**
+ * Adds the command-line option that solves a failure to its message, because the original message does not mention it.
+ */
+function addOptionHint(end: JobResult, isExport: boolean): JobResult {
   const { failure } = end;
   if (failure?.code === 'BadExport' && failure.message === 'empty')
     return { ...end, failure: new UsageError(failure.code, 'the file is empty: it is no export') };
@@ -178,7 +186,7 @@ function withAdvice(end: JobEnd, isExport: boolean): JobEnd {
       ...end,
       failure: new UsageError(failure.code, `${failure.message} (-o - writes to standard output)`, failure.reason),
     };
-  if (failure.reason?.key !== EDITED_REASON) return end;
+  if (failure.reason?.key !== EDITED_EXPORT_MESSAGE_KEY) return end;
   return {
     ...end,
     failure: new UsageError(
@@ -189,86 +197,87 @@ function withAdvice(end: JobEnd, isExport: boolean): JobEnd {
   };
 }
 
-/** On standard error, so that what scripts read stays as it is. */
-function sayEnd(end: JobEnd, { command: { settings }, stderr }: RunTransferOptions): void {
+/** Prints the warnings and the failure on standard error, so that standard output stays parsable for scripts. */
+function printWarningsAndFailure(end: JobResult, { command: { settings }, stderr }: RunTransferOptions): void {
   const { state, failure, cautions = [] } = end;
-  for (const warning of listWarnings(end)) {
+  for (const warning of listPrintableJobWarnings(end)) {
     // --quiet must not hide that a znode is more accessible than requested.
-    if (!settings.quiet || warning.kind === 'temporaryAcl') stderr(`zooscope: ${formatWarning(warning)}\n`);
+    if (!settings.quiet || warning.kind === 'temporaryAcl') stderr(`zooscope: ${formatCliJobWarning(warning)}\n`);
   }
   if (!settings.quiet)
-    for (const { key, paths } of cautions.map(cautionWords))
+    for (const { key, paths } of cautions.map(getJobWarningMessageParams))
       stderr(`zooscope: ${CAUTION_ENGLISH[`caution.${key}`].replace('{paths}', () => paths)}\n`);
-  if (failure !== null && state === 'stopped') stderr(`zooscope: ${oneLine(failure.message)}\n`);
+  if (failure !== null && state === 'stopped') stderr(`zooscope: ${toSingleLine(failure.message)}\n`);
 }
 
-interface Outcome {
+interface JobRunResult {
   readonly exitCode: number;
-  /** Whether there is something to go on with. */
+  /** Whether to keep the job folder so that the job can be resumed. */
   readonly keep: boolean;
 }
 
-async function runJob(sides: Sides, options: RunOptions, folder: JobFolder | null): Promise<Outcome> {
-  const { command, createJob, stdout, stderr, steer, columns } = options;
+async function runJob(sides: TransferSides, options: RunOptions, folder: TransferJobFolder | null): Promise<JobRunResult> {
+  const { command, createJob, stdout, stderr, writeRawStderr, columns } = options;
   const { task, settings } = command;
-  const goesOn = folder !== null && folder.interrupted && settings.resume === 'go-on';
-  // While files are read nothing is under way: a signal simply ends the process.
-  const work = await workOf(sides, goesOn, { ...options, signal: new AbortController().signal });
-  if (!settings.quiet) for (const notice of listNotices(command)) stderr(`zooscope: ${notice}\n`);
-  const line = progressLine({ columns, write: steer, nowMs });
-  const machine = settings.json ? jsonReport(stdout, nowMs) : null;
-  const report = machine ?? textReport({ task, dryRun: settings.dryRun, write: streams(task) ? stderr : stdout });
+  const isResuming = folder !== null && folder.interrupted && settings.resume === 'go-on';
+  // No request is in flight while the files are read, so a signal may simply end the process.
+  const work = await prepareTransferWork(sides, isResuming, { ...options, signal: new AbortController().signal });
+  if (!settings.quiet) for (const notice of listTransferNotices(command)) stderr(`zooscope: ${notice}\n`);
+  const progressDisplay = createProgressLine({ columns, write: writeRawStderr, nowMs });
+  const jsonOutput = settings.json ? createJsonTransferReport(stdout, nowMs) : null;
+  const report = jsonOutput ?? createTextTransferReport({ task, dryRun: settings.dryRun, write: exportsToStdout(task) ? stderr : stdout });
   const count = { skipped: 0, withoutAcl: 0 };
-  const silence = createSilence(nowMs);
-  const job: Job = createJob(work, jobOptionsOf(settings), {
+  const idleTimer = createJobIdleTimer(nowMs);
+  const job: JobHandle = createJob(work, toTransferJobOptions(settings), {
     clock: nodeClock,
     tools: nodeTransferTools,
     log: folder?.log ?? null,
     before: null,
-    onItems(items: readonly JobItem[]) {
+    onItems(items: readonly JobNodeResult[]) {
       if ('policy' in task && task.policy === 'skip')
         count.skipped += items.filter(({ action, reason }) => action === 'leave' && reason === 'exists').length;
       count.withoutAcl += items.filter(isWithoutAcl).length;
-      line.clear();
+      progressDisplay.clear();
       report.items(items);
     },
     onProgress(progress) {
-      silence.see(progress);
-      machine?.progress(progress);
-      if (!settings.quiet) line.show(progress, sides.trouble(), silence.ms());
+      idleTimer.update(progress);
+      jsonOutput?.progress(progress);
+      if (!settings.quiet) progressDisplay.show(progress, sides.describeFailure(), idleTimer.getIdleMs());
     },
   });
-  const interruption = hearInterruption(options, silence, () => {
-    line.clear();
+  const interruption = listenForInterruption(options, idleTimer, () => {
+    progressDisplay.clear();
     stderr('zooscope: ending when what is under way is finished (again: at once)\n');
-    sides.stopAsking();
+    sides.cancelPrompts();
     job.cancel();
   });
   try {
-    const ended = await Promise.race([job.run(), interruption.inVain]);
+    const ended = await Promise.race([job.run(), interruption.drainTimedOut]);
     const interrupted = interruption.exitCode();
     if (ended === null) {
       stderr('zooscope: no answer comes any more: ending without it\n');
-      return { exitCode: interrupted ?? EXIT_USAGE, keep: folder !== null && (await folder.holdsProgress()) };
+      return { exitCode: interrupted ?? EXIT_USAGE, keep: folder !== null && (await folder.hasProgress()) };
     }
-    const end = withAdvice(await withChroot(withTrouble(ended, sides.trouble()), sides), task.verb === 'export');
-    // A run that wrote down no more than what it is leaves nothing to go on with, and is simply run again.
-    const keep = end.state !== 'done' && end.resumable && folder !== null && (await folder.holdsProgress());
-    line.clear();
+    const end = addOptionHint(await addMissingChrootHint(addConnectionFailure(ended, sides.describeFailure()), sides), task.verb === 'export');
+    // If the log holds only the job's description, there is nothing to resume and the user can simply run the command
+    // again.
+    const keep = end.state !== 'done' && end.resumable && folder !== null && (await folder.hasProgress());
+    progressDisplay.clear();
     const exitCode =
       end.state === 'cancelled' && interrupted !== null
         ? interrupted
-        : exitCodeOf({
+        : getTransferExitCode({
             end,
             isDiff: task.verb === 'diff',
             dryRun: settings.dryRun,
             readsFile: task.verb === 'import' || task.verb === 'diff',
             ...count,
           });
-    // Of what was never begun there is nothing to report but why.
-    const begun = Object.values(end.progress.counts).some((nodes) => nodes > 0);
-    if (machine !== null || exitCode !== EXIT_USAGE || begun) report.end(end, keep);
-    sayEnd(end, options);
+    // If a usage error prevented the job from starting, print only the error and no summary.
+    const hasStarted = Object.values(end.progress.counts).some((nodes) => nodes > 0);
+    if (jsonOutput !== null || exitCode !== EXIT_USAGE || hasStarted) report.end(end, keep);
+    printWarningsAndFailure(end, options);
     return { exitCode, keep };
   } finally {
     interruption.stop();

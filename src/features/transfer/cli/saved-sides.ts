@@ -6,9 +6,9 @@
 import { statSync } from 'node:fs';
 import { InvalidArgumentError } from 'commander';
 import { SAVED } from '../../../app/cli/arguments.ts';
-import type { TransferSettings } from './typed-command.ts';
+import type { TransferCommandSettings } from './typed-command.ts';
 
-type Sides = Pick<TransferSettings, 'accessFrom' | 'accessTo'>;
+type SideAccessSettings = Pick<TransferCommandSettings, 'accessFrom' | 'accessTo'>;
 
 /**
  * Inserts the saved-connection placeholder wherever a connect string was omitted. The omission can be detected because
@@ -18,56 +18,56 @@ type Sides = Pick<TransferSettings, 'accessFrom' | 'accessTo'>;
  * @throws InvalidArgumentError if there are too few or too many arguments, or if a side has both a connect string and a
  *   saved connection.
  */
-export function missingWords(
+export function insertConnectionPlaceholders(
   usage: string,
-  typed: readonly string[],
-  { accessFrom, accessTo }: Sides,
+  givenArgs: readonly string[],
+  { accessFrom, accessTo }: SideAccessSettings,
 ): readonly string[] {
-  const [verb = '', ...wanted] = usage.split(' ');
+  const [verb = '', ...expected] = usage.split(' ');
   const saved = [accessFrom, accessTo].map((access) => typeof access?.connection === 'string');
-  const words = [...typed];
-  if (verb === 'diff') return diffWords(words, saved);
+  const args = [...givenArgs];
+  if (verb === 'diff') return insertDiffPlaceholders(args, saved);
   const first = verb === 'import' ? 1 : 0;
   const connects: number[] = [];
-  for (let at = first; at < wanted.length; at += 2) {
-    if (saved[connects.length] === true && isSlashed(words[at])) words.splice(at, 0, SAVED);
+  for (let at = first; at < expected.length; at += 2) {
+    if (saved[connects.length] === true && startsWithSlash(args[at])) args.splice(at, 0, SAVED);
     connects.push(at);
   }
-  const missing = wanted[words.length];
+  const missing = expected[args.length];
   if (missing !== undefined)
     throw new InvalidArgumentError(`missing required argument '${missing.replace(/[<>]/g, '')}'`);
-  if (words.length > wanted.length) throw new InvalidArgumentError(`too many arguments for '${verb}'.`);
-  refuseBoth(
-    connects.map((at) => words[at]),
+  if (args.length > expected.length) throw new InvalidArgumentError(`too many arguments for '${verb}'.`);
+  rejectRedundantConnectString(
+    connects.map((at) => args[at]),
     saved,
     connects.length > 1,
   );
-  return words;
+  return args;
 }
 
 /** Handles `diff`, where each side is a file, a path in a saved connection, or a connect string followed by a path. */
-function diffWords(words: string[], saved: readonly boolean[]): readonly string[] {
+function insertDiffPlaceholders(args: string[], saved: readonly boolean[]): readonly string[] {
   const [from = false, to = false] = saved;
-  const isPath = (at: number): boolean => isSlashed(words[at]) && !isExport(words[at] ?? '');
-  if (from && isPath(0)) words.splice(0, 0, SAVED);
+  const isPath = (at: number): boolean => startsWithSlash(args[at]) && !isExportFile(args[at] ?? '');
+  if (from && isPath(0)) args.splice(0, 0, SAVED);
   // A connect string is always followed by a path.
-  const second = isSlashed(words[1]) && words.length > 2 ? 2 : 1;
-  if (to && isPath(second) && words.length === second + 1) words.splice(second, 0, SAVED);
+  const second = startsWithSlash(args[1]) && args.length > 2 ? 2 : 1;
+  if (to && isPath(second) && args.length === second + 1) args.splice(second, 0, SAVED);
   const isLive = [
-    words.length === 4 || (words.length === 3 && second === 2),
-    words.length === 4 || (words.length === 3 && second === 1),
+    args.length === 4 || (args.length === 3 && second === 2),
+    args.length === 4 || (args.length === 3 && second === 1),
   ];
-  refuseBoth([isLive[0] === true ? words[0] : undefined, isLive[1] === true ? words[second] : undefined], saved, true);
-  return words;
+  rejectRedundantConnectString([isLive[0] === true ? args[0] : undefined, isLive[1] === true ? args[second] : undefined], saved, true);
+  return args;
 }
 
-const isSlashed = (word: string | undefined): boolean => word?.startsWith('/') === true;
+const startsWithSlash = (argument: string | undefined): boolean => argument?.startsWith('/') === true;
 
 /** Whether an argument that looks like a znode path is really a local export file. */
-function isExport(word: string): boolean {
-  if (!/\.(?:jsonl?|gz|zst)$/.test(word)) return false;
+function isExportFile(argument: string): boolean {
+  if (!/\.(?:jsonl?|gz|zst)$/.test(argument)) return false;
   try {
-    return statSync(word).isFile();
+    return statSync(argument).isFile();
   } catch {
     return false;
   }
@@ -80,13 +80,13 @@ function isExport(word: string): boolean {
  * @param connects The connect string of each side, or undefined for a file.
  * @throws InvalidArgumentError if a side has both.
  */
-function refuseBoth(connects: readonly (string | undefined)[], saved: readonly boolean[], two: boolean): void {
-  const typed = connects.find(
-    (connect, side) => saved[side] === true && connect !== undefined && connect !== SAVED && !isSlashed(connect),
+function rejectRedundantConnectString(connects: readonly (string | undefined)[], saved: readonly boolean[], hasTwoEnsembles: boolean): void {
+  const givenArgs = connects.find(
+    (connect, side) => saved[side] === true && connect !== undefined && connect !== SAVED && !startsWithSlash(connect),
   );
-  if (typed === undefined) return;
-  const one = two ? ' (--connection-from and --connection-to are for one ensemble of two)' : '';
+  if (givenArgs === undefined) return;
+  const hint = hasTwoEnsembles ? ' (--connection-from and --connection-to are for one ensemble of two)' : '';
   throw new InvalidArgumentError(
-    `--connection stands in place of the connect string '${typed}': leave one of them out${one}.`,
+    `--connection stands in place of the connect string '${givenArgs}': leave one of them out${hint}.`,
   );
 }

@@ -6,90 +6,90 @@
 import { join } from 'node:path';
 import type { Logger } from '../../../core/base/logger.ts';
 import { onCancel } from '../../../core/base/signal.ts';
-import { direct, networkOf } from '../../../app/contract/access.ts';
+import { createDirectAccess, getKubernetesNetworkKey } from '../../../app/contract/access.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { nodeStore } from '../../../platform/files/node-store.ts';
-import { nodeWays } from '../../../platform/routes/node-way.ts';
-import { sshHost, sshTunnels } from '../../../platform/routes/ssh/ssh-route.ts';
-import type { AskPerson, Way, WaySettings } from '../../../app/service/ports.ts';
-import type { EndpointSource } from '../../../core/transfer/endpoint.ts';
-import { JUTE_MAX_BUFFER_DEFAULT } from '../../../core/wire/framing.ts';
+import { createJsonFileStore } from '../../../platform/files/node-store.ts';
+import { createNodeRouteFactory } from '../../../platform/routes/node-way.ts';
+import { createLocalSshEnvironment, createSshTunnelOpener } from '../../../platform/routes/ssh/ssh-route.ts';
+import type { RoutePrompter, ConnectionRoute, RouteSettings } from '../../../app/service/ports.ts';
+import type { JobSessionProvider } from '../../../core/transfer/endpoint.ts';
+import { DEFAULT_JUTE_MAX_BUFFER } from '../../../core/wire/framing.ts';
 import { openAppSecrets } from '../../../app/node/app-secrets.ts';
-import { openAccess, type SideAccess } from '../../../app/cli/access/open-access.ts';
-import { passwordsOf, type Environment, type SideName } from '../../../app/cli/access/passwords.ts';
-import { checkProduction } from '../../../app/cli/access/production-warning.ts';
-import { openedAt } from '../../../app/cli/access/saved-passwords.ts';
-import { troubleOf } from '../../../app/cli/access/trouble.ts';
-import type { AccessText } from '../../../app/cli/access/access-options.ts';
-import { isFiles } from '../../../app/cli/server-files/words.ts';
+import { resolveEnsembleAccess, type ResolvedEnsembleAccess } from '../../../app/cli/access/open-access.ts';
+import { createPasswordProviders, type EnvironmentVariables, type TransferSideName } from '../../../app/cli/access/passwords.ts';
+import { checkProductionTarget } from '../../../app/cli/access/production-warning.ts';
+import { withPassphrasePrompt } from '../../../app/cli/access/saved-passwords.ts';
+import { combineEnsembleFailures } from '../../../app/cli/access/trouble.ts';
+import type { AccessArguments } from '../../../app/cli/access/access-options.ts';
+import { isDataDirSource } from '../../../app/cli/server-files/words.ts';
 import type { Terminal } from '../../../app/cli/terminal.ts';
-import { terminalAsker } from '../../../app/cli/way-questions.ts';
-import type { LiveText, SideText, TransferCommand, TransferSettings, TransferTask } from './typed-command.ts';
-import { ensembleSource, type EnsembleSource } from '../../../app/cli/ensemble.ts';
+import { createTerminalRoutePrompter } from '../../../app/cli/way-questions.ts';
+import type { LiveSideArgument, TransferSideArgument, TransferCommand, TransferCommandSettings, TransferTask } from './typed-command.ts';
+import { createEnsembleSource, type EnsembleSource } from '../../../app/cli/ensemble.ts';
 import { SAVED } from '../../../app/cli/arguments.ts';
 
-export interface Sides {
+export interface TransferSides {
   readonly command: TransferCommand;
   /** Creates the session factory for one side of the command. */
-  source(side: LiveText, which: SideName): Promise<EndpointSource>;
+  createSource(side: LiveSideArgument, which: TransferSideName): Promise<JobSessionProvider>;
   /**
    * Returns why an ensemble is currently unreachable, and which one if there are two. Returns null if no reason is
    * known.
    */
-  trouble(): string | null;
+  describeFailure(): string | null;
   /** Returns the first chroot of the command's ensembles that does not exist, or null if none is missing. */
-  missingChroot(): Promise<string | null>;
+  findMissingChroot(): Promise<string | null>;
   /** Cancels any open SSH prompt so that the command can exit. */
-  stopAsking(): void;
+  cancelPrompts(): void;
   /** Closes the routes and their tunnels. */
   close(): void;
 }
 
-export interface SidesOptions {
+export interface OpenTransferSidesOptions {
   readonly command: TransferCommand;
   /** The app's data directory. */
   readonly dataDirectory: string;
-  readonly env: Environment;
+  readonly env: EnvironmentVariables;
   readonly terminal: Terminal;
   readonly logger: Logger;
 }
 
 /** @throws UsageError if the access options or the saved connections cannot be used. */
-export async function openSides(options: SidesOptions): Promise<Sides> {
+export async function openTransferSides(options: OpenTransferSidesOptions): Promise<TransferSides> {
   const {
     command: { task, settings },
     dataDirectory,
     logger,
     terminal,
   } = options;
-  const [from, to] = liveSides(task);
-  const open = accessOpener(options);
+  const [from, to] = getLiveSides(task);
+  const resolveAccess = createAccessResolver(options);
   const access = {
-    FROM: from && (await open(settings.accessFrom, from, 'FROM')),
-    TO: to && (await open(settings.accessTo, to, 'TO')),
+    FROM: from && (await resolveAccess(settings.accessFrom, from, 'FROM')),
+    TO: to && (await resolveAccess(settings.accessTo, to, 'TO')),
   };
   if (!settings.dryRun) {
-    refuseReadOnly(task, access.FROM, access.TO);
+    rejectReadOnlyTargets(task, access.FROM, access.TO);
     if (task.verb === 'move') await warnIfProduction(options, from, access.FROM);
     if (task.verb !== 'diff') await warnIfProduction(options, to, access.TO);
   }
-  const openWay = nodeWays({ random: nodeRandom, openTunnel: sshTunnels(sshHost(dataDirectory)) });
-  const over = new AbortController();
-  const person = asked(terminalAsker(terminal), over.signal);
-  const networks = [access.FROM, access.TO].map((side) => networkOf(side?.way.access ?? direct()));
-  const ways: Way[] = [];
-  const sources: Partial<Record<SideName, EnsembleSource>> = {};
+  const openRoute = createNodeRouteFactory({ random: nodeRandom, openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory)) });
+  const promptAbort = new AbortController();
+  const promptSettings = toCancellablePrompt(createTerminalRoutePrompter(terminal), promptAbort.signal);
+  const networks = [access.FROM, access.TO].map((side) => getKubernetesNetworkKey(side?.route.access ?? createDirectAccess()));
+  const routes: ConnectionRoute[] = [];
+  const sources: Partial<Record<TransferSideName, EnsembleSource>> = {};
   return {
-    command: { kind: 'transfer', settings, networks, task: withConnects(task, access.FROM, access.TO) },
-    async source({ connect }, which) {
+    command: { kind: 'transfer', settings, networks, task: withSavedConnectStrings(task, access.FROM, access.TO) },
+    async createSource({ connect }, which) {
       const side = access[which];
-      const settingsOfWay: WaySettings = {
-        ...(side?.way ?? { name: connect, access: direct(), secrets: {} }),
-        ...person,
+      const routeSettings: RouteSettings = {
+        ...(side?.route ?? { name: connect, access: createDirectAccess(), secrets: {} }),
+        ...promptSettings,
       };
-      const way = openWay(settingsOfWay);
-      ways.push(way);
+      const route = openRoute(routeSettings);
+      routes.push(route);
       const auth = [
         ...(side?.auth ?? []),
         ...settings.auth,
@@ -97,47 +97,47 @@ export async function openSides(options: SidesOptions): Promise<Sides> {
       ];
       const limits = {
         sessionTimeoutMs: settings.sessionTimeoutMs,
-        requestBytesMax: requestBytesMaxOf(settings, side),
+        requestBytesMax: resolveMaxRequestBytes(settings, side),
       };
-      const source = await ensembleSource(
-        { connect, auth, ...limits, way, settings: settingsOfWay, typed: side?.profile == null },
+      const source = await createEnsembleSource(
+        { connect, auth, ...limits, way: route, settings: routeSettings, typed: side?.profile == null },
         logger,
       );
       sources[which] = source;
       return source;
     },
-    trouble: () =>
-      troubleOf(sources.FROM?.trouble() ?? null, sources.TO?.trouble() ?? null, from !== null && to !== null),
-    async missingChroot() {
+    describeFailure: () =>
+      combineEnsembleFailures(sources.FROM?.describeFailure() ?? null, sources.TO?.describeFailure() ?? null, from !== null && to !== null),
+    async findMissingChroot() {
       for (const source of [sources.FROM, sources.TO]) {
-        const chroot = (await source?.missingChroot()) ?? null;
+        const chroot = (await source?.findMissingChroot()) ?? null;
         if (chroot !== null) return chroot;
       }
       return null;
     },
-    stopAsking: () => over.abort(),
-    close: () => ways.forEach((way) => way.close()),
+    cancelPrompts: () => promptAbort.abort(),
+    close: () => routes.forEach((route) => route.close()),
   };
 }
 
 async function warnIfProduction(
-  options: SidesOptions,
-  side: LiveText | null,
-  opened: SideAccess | null,
+  options: OpenTransferSidesOptions,
+  side: LiveSideArgument | null,
+  opened: ResolvedEnsembleAccess | null,
 ): Promise<void> {
   if (side === null) return;
-  const target = { connect: side.connect, access: opened?.way.access, profile: opened?.profile };
-  (await checkProduction(options.dataDirectory, target, (text) => options.terminal.say(text))).warn();
+  const target = { connect: side.connect, access: opened?.route.access, profile: opened?.profile };
+  (await checkProductionTarget(options.dataDirectory, target, (text) => options.terminal.print(text))).warn();
 }
 
 /** @param promptAbort Cancels every prompt, in addition to each prompt's own signal. */
-function asked(ask: AskPerson | undefined, over: AbortSignal): Pick<WaySettings, 'ask'> {
+function toCancellablePrompt(ask: RoutePrompter | undefined, promptAbort: AbortSignal): Pick<RouteSettings, 'ask'> {
   if (ask === undefined) return {};
   return {
     ask(question, signal) {
-      const either = new AbortController();
-      for (const each of [signal, over]) onCancel(each, () => either.abort());
-      return ask(question, either.signal);
+      const combined = new AbortController();
+      for (const each of [signal, promptAbort]) onCancel(each, () => combined.abort());
+      return ask(question, combined.signal);
     },
   };
 }
@@ -146,17 +146,17 @@ function asked(ask: AskPerson | undefined, over: AbortSignal): Pick<WaySettings,
  * Returns the request size limit from the option if it differs from the default, or else the limit of the saved
  * connection.
  */
-const requestBytesMaxOf = ({ requestBytesMax }: TransferSettings, side: SideAccess | null): number =>
-  requestBytesMax === JUTE_MAX_BUFFER_DEFAULT ? (side?.profile?.juteMaxBuffer ?? requestBytesMax) : requestBytesMax;
+const resolveMaxRequestBytes = ({ requestBytesMax }: TransferCommandSettings, side: ResolvedEnsembleAccess | null): number =>
+  requestBytesMax === DEFAULT_JUTE_MAX_BUFFER ? (side?.profile?.juteMaxBuffer ?? requestBytesMax) : requestBytesMax;
 
-function accessOpener({ command: { settings }, dataDirectory, env, terminal, logger }: SidesOptions) {
-  const secrets = openedAt(terminal, openAppSecrets({ dataDirectory, logger }));
-  const passwords = passwordsOf(env, terminal);
-  return async (text: AccessText | undefined, { connect }: LiveText, side: SideName): Promise<SideAccess | null> => {
-    if (text === undefined || isFiles(connect)) return null;
+function createAccessResolver({ command: { settings }, dataDirectory, env, terminal, logger }: OpenTransferSidesOptions) {
+  const secrets = withPassphrasePrompt(terminal, openAppSecrets({ dataDirectory, logger }));
+  const passwords = createPasswordProviders(env, terminal);
+  return async (text: AccessArguments | undefined, { connect }: LiveSideArgument, side: TransferSideName): Promise<ResolvedEnsembleAccess | null> => {
+    if (text === undefined || isDataDirSource(connect)) return null;
     const own = side === 'FROM' ? settings.authFrom : settings.authTo;
-    return openAccess(text, connect, {
-      store: nodeStore(join(dataDirectory, 'profiles.json')),
+    return resolveEnsembleAccess(text, connect, {
+      store: createJsonFileStore(join(dataDirectory, 'profiles.json')),
       secrets,
       passwords: passwords(side),
       hasAuth: settings.auth.length + own.length > 0,
@@ -167,26 +167,26 @@ function accessOpener({ command: { settings }, dataDirectory, env, terminal, log
 /**
  * Returns the live side that is read and the live side that is written. For `diff`, returns its first and second side.
  */
-function liveSides(task: TransferTask): readonly [LiveText | null, LiveText | null] {
-  const live = (side: SideText): LiveText | null => (side.kind === 'live' ? side : null);
+function getLiveSides(task: TransferTask): readonly [LiveSideArgument | null, LiveSideArgument | null] {
+  const live = (side: TransferSideArgument): LiveSideArgument | null => (side.kind === 'live' ? side : null);
   if (task.verb === 'export') return [task.from, null];
   if (task.verb === 'import') return [null, task.to];
   if (task.verb === 'delete') return [null, task.at];
   return task.verb === 'diff' ? [live(task.a), live(task.b)] : [task.from, task.to];
 }
 
-function refuseReadOnly({ verb }: TransferTask, from: SideAccess | null, to: SideAccess | null): void {
+function rejectReadOnlyTargets({ verb }: TransferTask, from: ResolvedEnsembleAccess | null, to: ResolvedEnsembleAccess | null): void {
   const written = verb === 'export' || verb === 'diff' ? [] : verb === 'move' ? [from, to] : [to];
-  const found = written.find((side) => side?.profile?.readOnly === true)?.profile;
-  if (found)
+  const readOnlyProfile = written.find((side) => side?.profile?.readOnly === true)?.profile;
+  if (readOnlyProfile)
     throw new UsageError(
       'ReadOnlyConnection',
-      `the connection '${found.name}' is read-only: it can be changed in the app`,
+      `the connection '${readOnlyProfile.name}' is read-only: it can be changed in the app`,
     );
 }
 
-function withConnects(task: TransferTask, from: SideAccess | null, to: SideAccess | null): TransferTask {
-  const fill = <S extends SideText>(side: S, access: SideAccess | null): S =>
+function withSavedConnectStrings(task: TransferTask, from: ResolvedEnsembleAccess | null, to: ResolvedEnsembleAccess | null): TransferTask {
+  const fill = <S extends TransferSideArgument>(side: S, access: ResolvedEnsembleAccess | null): S =>
     side.kind === 'live' && side.connect === SAVED && access?.profile
       ? { ...side, connect: access.profile.connectString }
       : side;

@@ -1,23 +1,26 @@
-/** How long nothing has come of a job: a server may answer pings, and so keep its session, and no request. */
+/**
+ * Measures how long a job has made no progress. A server can keep a session alive by replying to pings while it replies
+ * to no other request.
+ */
 
 import type { JobProgress } from '../../../core/transfer/api.ts';
 
-export interface Silence {
-  see(progress: JobProgress): void;
-  /** Since something came, or since the job began or went on. */
-  ms(): number;
+export interface JobIdleTimer {
+  update(progress: JobProgress): void;
+  /** Returns the time since the job last made progress, started or resumed. */
+  getIdleMs(): number;
 }
 
-/** Begins to count now. */
-export function createSilence(nowMs: () => number): Silence {
+/** Creates a timer that starts counting immediately. */
+export function createJobIdleTimer(nowMs: () => number): JobIdleTimer {
   let sinceMs = nowMs();
   let last = '';
   return {
-    see({ state, phase, nodes, bytes, counts }) {
-      const now = JSON.stringify([state, phase, nodes, bytes, counts]);
-      if (now !== last) sinceMs = nowMs();
-      last = now;
+    update({ state, phase, nodes, bytes, counts }) {
+      const current = JSON.stringify([state, phase, nodes, bytes, counts]);
+      if (current !== last) sinceMs = nowMs();
+      last = current;
     },
-    ms: () => nowMs() - sinceMs,
+    getIdleMs: () => nowMs() - sinceMs,
   };
 }

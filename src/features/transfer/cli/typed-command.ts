@@ -1,31 +1,31 @@
-/** What a command of transfers was asked for, word for word: the command line read, nothing opened yet. */
+/** The types of a parsed transfer command line. At this stage, no connection or file has been opened. */
 
-import type { ExportFormat, Policy } from '../../../core/transfer/api.ts';
+import type { ExportFormat, ConflictPolicy } from '../../../core/transfer/api.ts';
 import type { ExportCompression } from '../../../core/transfer/ports.ts';
-import type { AccessText } from '../../../app/cli/access/access-options.ts';
-import type { TypedMoment } from '../../../app/cli/server-files/words.ts';
-import type { AuthText } from '../../../app/cli/arguments.ts';
+import type { AccessArguments } from '../../../app/cli/access/access-options.ts';
+import type { PointInTimeArgument } from '../../../app/cli/server-files/words.ts';
+import type { AuthArgument } from '../../../app/cli/arguments.ts';
 
-/** Where a server's files stand for the connect string: which tree of them. */
-export interface PastText {
-  readonly moment?: TypedMoment | undefined;
-  /** Only what this session changed (after the moment), as it was before. */
+/** Selects which state of the tree to read when a server's files are given instead of a connect string. */
+export interface PointInTimeArguments {
+  readonly moment?: PointInTimeArgument | undefined;
+  /** Selects only the znodes that this session changed after `moment`, each in its state before the change. */
   readonly undoSession?: bigint | undefined;
 }
 
-/** A subtree of an ensemble, or a file, or a part of one. */
-export type SideText =
-  | { readonly kind: 'live'; readonly connect: string; readonly path: string; readonly past?: PastText }
+/** One side of a transfer: a subtree of an ensemble, or all or part of an export file. */
+export type TransferSideArgument =
+  | { readonly kind: 'live'; readonly connect: string; readonly path: string; readonly past?: PointInTimeArguments }
   | { readonly kind: 'file'; readonly file: string; readonly part: string; readonly edited?: boolean };
 
-export type LiveText = Extract<SideText, { kind: 'live' }>;
-export type FileText = Extract<SideText, { kind: 'file' }>;
+export type LiveSideArgument = Extract<TransferSideArgument, { kind: 'live' }>;
+export type FileSideArgument = Extract<TransferSideArgument, { kind: 'file' }>;
 
-/** What is done with what. The first side is read, the second is written. */
+/** The operation of a transfer command and its operands. `from` is read and `to` is written. */
 export type TransferTask =
   | {
       readonly verb: 'export';
-      readonly from: LiveText;
+      readonly from: LiveSideArgument;
       readonly file: string;
       readonly compression: ExportCompression;
       readonly overwriteFile: boolean;
@@ -33,44 +33,50 @@ export type TransferTask =
     }
   | {
       readonly verb: 'import';
-      readonly from: FileText;
-      readonly to: LiveText;
-      readonly policy: Policy;
+      readonly from: FileSideArgument;
+      readonly to: LiveSideArgument;
+      readonly policy: ConflictPolicy;
       readonly removeExtra: boolean;
     }
   | {
       readonly verb: 'copy';
-      readonly from: LiveText;
-      readonly to: LiveText;
-      readonly policy: Policy;
+      readonly from: LiveSideArgument;
+      readonly to: LiveSideArgument;
+      readonly policy: ConflictPolicy;
       readonly removeExtra: boolean;
     }
-  | { readonly verb: 'move'; readonly from: LiveText; readonly to: LiveText; readonly policy: Policy }
-  | { readonly verb: 'delete'; readonly at: LiveText; readonly yes: boolean }
-  | { readonly verb: 'diff'; readonly a: SideText; readonly b: SideText };
+  | { readonly verb: 'move'; readonly from: LiveSideArgument; readonly to: LiveSideArgument; readonly policy: ConflictPolicy }
+  | { readonly verb: 'delete'; readonly at: LiveSideArgument; readonly yes: boolean }
+  | { readonly verb: 'diff'; readonly a: TransferSideArgument; readonly b: TransferSideArgument };
 
-export interface TransferSettings {
+export interface TransferCommandSettings {
   readonly dryRun: boolean;
   readonly acl: boolean;
-  /** Without ACLs, new znodes inherit their parent's ACL instead of being open. */
+  /** If `acl` is false, new znodes inherit their parent's ACL instead of being open to everyone. */
   readonly inheritAcl?: true;
   readonly ephemerals: boolean;
-  /** Nodes a second; null for no limit. */
+  /** The maximum number of znodes per second, or null for no limit. */
   readonly rate: number | null;
-  /** `go-on` with an interrupted run, begin `anew` although there is one, or neither. */
+  /** How to treat an interrupted run: `go-on` resumes it, `anew` discards it, and `none` reports an error. */
   readonly resume: 'none' | 'go-on' | 'anew';
-  /** For both ensembles; then for each by itself. */
-  readonly auth: readonly AuthText[];
-  readonly authFrom: readonly AuthText[];
-  readonly authTo: readonly AuthText[];
-  /** How the first ensemble is reached, and the second (or only) one that is written; left out: by plain TCP. */
-  readonly accessFrom?: AccessText;
-  readonly accessTo?: AccessText;
-  /** Asked of the server, ms. */
+  /** The credentials for both ensembles. `authFrom` and `authTo` each apply to one ensemble only. */
+  readonly auth: readonly AuthArgument[];
+  readonly authFrom: readonly AuthArgument[];
+  readonly authTo: readonly AuthArgument[];
+  /**
+   * The connection options for the source. `accessTo` has those for the target. If omitted, a plain TCP connection is
+   * used.
+   */
+  readonly accessFrom?: AccessArguments;
+  readonly accessTo?: AccessArguments;
+  /** The session timeout to request from the server. */
   readonly sessionTimeoutMs: number;
-  /** The servers' jute.maxbuffer, bytes. */
+  /** The servers' jute.maxbuffer, in bytes. */
   readonly requestBytesMax: number;
-  /** Of a server of the first ensemble, for containers and TTL nodes; null for none. */
+  /**
+   * The data directory of a server in the source ensemble, used to detect containers and TTL nodes. Null if none was
+   * given.
+   */
   readonly dataDir: string | null;
   readonly json: boolean;
   readonly quiet: boolean;
@@ -79,7 +85,10 @@ export interface TransferSettings {
 export interface TransferCommand {
   readonly kind: 'transfer';
   readonly task: TransferTask;
-  readonly settings: TransferSettings;
-  /** Of both sides, once they are opened: where the names of their servers count (EndpointSource.network). */
+  readonly settings: TransferCommandSettings;
+  /**
+   * For each side, the network in which its server names are resolved (`EndpointSource.network`). It is set after the
+   * sides are opened.
+   */
   readonly networks?: readonly (string | undefined)[];
 }

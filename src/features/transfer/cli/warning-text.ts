@@ -1,12 +1,12 @@
-/** The warnings that transfer commands print on standard error. */
+/** Formats the warnings that transfer commands print on standard error. */
 
-import { formatWarningPaths, type JobWarning, type WarningKind } from '../../../core/model/job-warnings.ts';
-import type { JobEnd } from '../../../core/transfer/api.ts';
-import { nodesText } from '../../../app/cli/text-format.ts';
+import { formatWarningPaths, type JobWarning, type JobWarningKind } from '../../../core/model/job-warnings.ts';
+import type { JobResult } from '../../../core/transfer/api.ts';
+import { formatNodeCount } from '../../../app/cli/text-format.ts';
 import type { TransferCommand } from './typed-command.ts';
 
-/** Warnings about History do not apply, because these commands record nothing there. */
-const TEXTS: Partial<Record<WarningKind, (nodes: string, paths: string) => string>> = {
+/** Warnings about History are missing on purpose, because CLI transfers are not recorded in History. */
+const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: string) => string>> = {
   lockout: (nodes, paths) =>
     `the new ACLs lock this session out of ${nodes}: ${paths}. To keep access, log in as a user that they name.`,
   possibleLockout: (nodes, paths) =>
@@ -16,16 +16,16 @@ const TEXTS: Partial<Record<WarningKind, (nodes: string, paths: string) => strin
     `a temporary ACL may remain on ${nodes}: ${paths}. Run the command again with --resume to replace it.`,
 };
 
-export function listWarnings({ warnings = [] }: JobEnd): JobWarning[] {
-  return warnings.filter(({ kind }) => kind in TEXTS);
+export function listPrintableJobWarnings({ warnings = [] }: JobResult): JobWarning[] {
+  return warnings.filter(({ kind }) => kind in WARNING_FORMATTERS);
 }
 
-export function formatWarning(warning: JobWarning): string {
-  return `warning: ${TEXTS[warning.kind]?.(nodesText(warning.count), formatWarningPaths(warning))}`;
+export function formatCliJobWarning(warning: JobWarning): string {
+  return `warning: ${WARNING_FORMATTERS[warning.kind]?.(formatNodeCount(warning.count), formatWarningPaths(warning))}`;
 }
 
-/** What a user must know before a command starts to write. */
-export function listNotices({ task, settings }: TransferCommand): string[] {
+/** Returns the notices that the user must see before a command starts to write. */
+export function listTransferNotices({ task, settings }: TransferCommand): string[] {
   if (task.verb === 'export' || task.verb === 'diff') return [];
   const notices: string[] = [];
   if (!settings.dryRun) notices.push(`this ${task.verb} is not recorded in History and cannot be undone`);

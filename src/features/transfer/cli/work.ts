@@ -1,98 +1,99 @@
-/** What was asked for, as the job engine takes it: sessions, files, rules. */
+/** Converts a parsed transfer command to the input of the job engine: sessions, files and options. */
 
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { UsageError } from '../../../core/model/errors.ts';
-import { fileExportInput } from '../../../platform/transfer/export-input.ts';
-import { fileExportOutput } from '../../../platform/transfer/export-output.ts';
-import { pipedExportInput, STANDARD_STREAM, streamExportOutput } from '../../../platform/transfer/standard-streams.ts';
-import { anew } from '../../../core/transfer/anew.ts';
-import type { FileSide, JobOptions, LiveSide, Side, Work } from '../../../core/transfer/api.ts';
-import type { FilesParts } from '../../data-dir/cli/open-files.ts';
+import { createFileExportInput } from '../../../platform/transfer/export-input.ts';
+import { createFileExportOutput } from '../../../platform/transfer/export-output.ts';
+import { createPipedExportInput, STANDARD_STREAM_ARGUMENT, createStreamExportOutput } from '../../../platform/transfer/standard-streams.ts';
+import { withoutPartialExport } from '../../../core/transfer/anew.ts';
+import type { FileSubtreeRef, JobOptions, LiveSubtreeRef, SubtreeRef, JobSpec } from '../../../core/transfer/api.ts';
+import type { OpenDataDirDeps } from '../../data-dir/cli/open-files.ts';
 import { checkPipedInput, findPipePeer } from '../../../app/cli/windows-pipes.ts';
-import type { PastSide } from './read-past.ts';
-import type { FileText, LiveText, SideText, TransferSettings } from './typed-command.ts';
+import type { DataDirTransferSide } from './read-past.ts';
+import type { FileSideArgument, LiveSideArgument, TransferSideArgument, TransferCommandSettings } from './typed-command.ts';
 import type { ExportInput } from '../../../core/transfer/ports.ts';
-import { kindsOnDisk } from './kinds-on-disk.ts';
-import type { Sides } from './sides.ts';
+import { readNodeKindsFromDataDir } from './kinds-on-disk.ts';
+import type { TransferSides } from './sides.ts';
 
-/** What every job is told besides its work. */
-export function jobOptionsOf({ dryRun, ephemerals, acl, inheritAcl, rate }: TransferSettings): JobOptions {
+/** Converts the command-line settings to the options that apply to every kind of job. */
+export function toTransferJobOptions({ dryRun, ephemerals, acl, inheritAcl, rate }: TransferCommandSettings): JobOptions {
   return { dryRun, ephemerals, acl, nodesPerSecondMax: rate, ...(acl || inheritAcl ? {} : { openAcl: true }) };
 }
 
 /**
- * The work of a command.
+ * Opens the sources and targets of a command and returns the description of the job.
  *
- * @param goesOn whether an interrupted run is gone on with: then what is left of its file counts
+ * @param isResuming Whether an interrupted run is resumed. Its partial export file is then continued instead of
+ *   discarded.
  */
-export async function workOf(sides: Sides, goesOn: boolean, parts: FilesParts): Promise<Work> {
+export async function prepareTransferWork(sides: TransferSides, isResuming: boolean, deps: OpenDataDirDeps): Promise<JobSpec> {
   const { task, settings } = sides.command;
-  const kinds = settings.dataDir === null ? null : await kindsOnDisk(settings.dataDir);
-  const past = async (side: LiveText): Promise<PastSide | null> =>
-    side.past === undefined ? null : (await import('./read-past.ts')).readPastSide(side, task.verb !== 'diff', parts);
-  const from = async (side: LiveText): Promise<LiveSide> =>
-    (await past(side))?.side ?? { kind: 'live', path: side.path, source: await sides.source(side, 'FROM'), kinds };
-  const to = async (side: LiveText): Promise<LiveSide> =>
-    (await past(side))?.side ?? { kind: 'live', path: side.path, source: await sides.source(side, 'TO') };
-  const either = (side: SideText, ofLive: (side: LiveText) => Promise<LiveSide>): Promise<Side> =>
-    side.kind === 'file' ? fileSide(side) : ofLive(side);
+  const kinds = settings.dataDir === null ? null : await readNodeKindsFromDataDir(settings.dataDir);
+  const readDataDirSide = async (side: LiveSideArgument): Promise<DataDirTransferSide | null> =>
+    side.past === undefined ? null : (await import('./read-past.ts')).readDataDirTransferSide(side, task.verb !== 'diff', deps);
+  const openSource = async (side: LiveSideArgument): Promise<LiveSubtreeRef> =>
+    (await readDataDirSide(side))?.side ?? { kind: 'live', path: side.path, source: await sides.createSource(side, 'FROM'), kinds };
+  const openTarget = async (side: LiveSideArgument): Promise<LiveSubtreeRef> =>
+    (await readDataDirSide(side))?.side ?? { kind: 'live', path: side.path, source: await sides.createSource(side, 'TO') };
+  const openSide = (side: TransferSideArgument, openLive: (side: LiveSideArgument) => Promise<LiveSubtreeRef>): Promise<SubtreeRef> =>
+    side.kind === 'file' ? openFileSide(side) : openLive(side);
   switch (task.verb) {
     case 'export': {
       const { file, compression } = task;
-      if (settings.dryRun && !task.overwriteFile && file !== STANDARD_STREAM) await refuseExistingFile(file);
+      if (settings.dryRun && !task.overwriteFile && file !== STANDARD_STREAM_ARGUMENT) await rejectExistingFile(file);
       const output =
-        file === STANDARD_STREAM
-          ? { ...streamExportOutput(process.stdout, compression), prefersAscii: findPipePeer(process.stdout) !== null }
-          : fileExportOutput({ file, compression, overwrite: task.overwriteFile });
-      return { kind: 'export', from: await from(task.from), to: goesOn ? output : anew(output), format: task.format };
+        file === STANDARD_STREAM_ARGUMENT
+          ? { ...createStreamExportOutput(process.stdout, compression), prefersAscii: findPipePeer(process.stdout) !== null }
+          : createFileExportOutput({ file, compression, overwrite: task.overwriteFile });
+      return { kind: 'export', from: await openSource(task.from), to: isResuming ? output : withoutPartialExport(output), format: task.format };
     }
     case 'import':
       return {
         kind: 'write',
-        from: await fileSide(task.from),
-        to: await to(task.to),
+        from: await openFileSide(task.from),
+        to: await openTarget(task.to),
         policy: task.policy,
         removeExtra: task.removeExtra,
         only: null,
       };
     case 'copy': {
-      const { side, only } = (await past(task.from)) ?? { side: await from(task.from), only: null };
+      const { side, only } = (await readDataDirSide(task.from)) ?? { side: await openSource(task.from), only: null };
       return {
         kind: 'write',
         from: side,
-        to: await to(task.to),
+        to: await openTarget(task.to),
         policy: task.policy,
         removeExtra: task.removeExtra,
         only,
       };
     }
     case 'move':
-      return { kind: 'move', from: await from(task.from), to: await to(task.to), policy: task.policy };
+      return { kind: 'move', from: await openSource(task.from), to: await openTarget(task.to), policy: task.policy };
     case 'delete':
-      return { kind: 'delete', at: await to(task.at) };
+      return { kind: 'delete', at: await openTarget(task.at) };
     case 'diff':
-      return { kind: 'compare', a: await either(task.a, from), b: await either(task.b, to) };
+      return { kind: 'compare', a: await openSide(task.a, openSource), b: await openSide(task.b, openTarget) };
   }
 }
 
-/** A dry run never opens its output, so it would not notice that the real run is refused. */
-async function refuseExistingFile(file: string): Promise<void> {
+/** A dry run never opens its output file, so it needs this check to report that the real run would fail. */
+async function rejectExistingFile(file: string): Promise<void> {
   if ((await stat(file).catch(() => null))?.isFile() !== true) return;
   throw new UsageError('FileExists', `${file} is there already; --overwrite-file replaces it`);
 }
 
-async function fileSide({ file, part, edited }: FileText): Promise<FileSide> {
-  const input = await inputOf(file);
+async function openFileSide({ file, part, edited }: FileSideArgument): Promise<FileSubtreeRef> {
+  const input = await openInput(file);
   return { kind: 'file', input: edited === true ? { ...input, edited } : input, below: part };
 }
 
-/** A shell may hand in a pipe by a name: `import <(ssh host cat app.jsonl)`. */
-async function inputOf(file: string): Promise<ExportInput> {
-  if (file === STANDARD_STREAM) return pipedExportInput(Readable.from(checkPipedInput(process.stdin, 'text')));
-  const found = await stat(file).catch(() => null);
-  return found?.isFIFO() === true || found?.isCharacterDevice() === true
-    ? pipedExportInput(createReadStream(file))
-    : fileExportInput(file);
+/** Opens an export for reading. The path may be a named pipe, as in `import <(ssh host cat app.jsonl)`. */
+async function openInput(file: string): Promise<ExportInput> {
+  if (file === STANDARD_STREAM_ARGUMENT) return createPipedExportInput(Readable.from(checkPipedInput(process.stdin, 'text')));
+  const stats = await stat(file).catch(() => null);
+  return stats?.isFIFO() === true || stats?.isCharacterDevice() === true
+    ? createPipedExportInput(createReadStream(file))
+    : createFileExportInput(file);
 }

@@ -6,18 +6,18 @@
 import { computed } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import LiveSideFields from './LiveSideFields.vue';
-import type { ImportPlaces } from './transfer-form.ts';
+import ConnectionPathFields from './LiveSideFields.vue';
+import type { ImportPathSuggestions } from './transfer-form.ts';
 
 const { places } = defineProps<{
   /** The suggested target paths, or null until a file has been read. */
-  places: ImportPlaces | null;
+  places: ImportPathSuggestions | null;
 }>();
 const connectionId = defineModel<string>('connectionId', { required: true });
 const path = defineModel<string>('path', { required: true });
 const { t } = useText();
 
-const others = computed(() => {
+const suggestions = computed(() => {
   if (places === null) return [];
   const { original, below } = places;
   const all = [
@@ -30,10 +30,10 @@ const others = computed(() => {
 
 <template>
   <div class="target">
-    <LiveSideFields v-model:connection-id="connectionId" v-model:path="path" writing />
+    <ConnectionPathFields v-model:connection-id="connectionId" v-model:path="path" writing />
     <p class="note">{{ t('transfer.form.becomes', { path }) }}</p>
-    <div v-if="others.length > 0" class="others">
-      <Button v-for="{ what, to } in others" :key="what" size="small" @click="path = to">{{
+    <div v-if="suggestions.length > 0" class="others">
+      <Button v-for="{ what, to } in suggestions" :key="what" size="small" @click="path = to">{{
         t(`transfer.form.places.${what}`, { path: to })
       }}</Button>
     </div>

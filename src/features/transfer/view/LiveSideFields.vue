@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** The fields that select an open connection and a znode path on it. */
 import { computed } from 'vue';
-import { usePathProblem } from '../../../app/view/i18n/use-path-problem.ts';
+import { usePathValidator } from '../../../app/view/i18n/use-path-problem.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { abilitiesOf, useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import Field from '../../../app/view/components/base/Field.vue';
+import { getSourceCapabilities, useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import FormField from '../../../app/view/components/base/Field.vue';
 import Select from '../../../app/view/components/base/Select.vue';
-import PathField from '../../../app/view/components/workbench/PathField.vue';
+import NodePathField from '../../../app/view/components/workbench/PathField.vue';
 
 const { writing = false } = defineProps<{
   /** Whether only writable connections can be selected. */
@@ -16,16 +16,16 @@ const connectionId = defineModel<string>('connectionId', { required: true });
 const path = defineModel<string>('path', { required: true });
 const { t } = useText();
 const connections = useConnectionsStore();
-const whyBad = usePathProblem();
+const getPathProblem = usePathValidator();
 
 const options = computed(() =>
   connections.list
-    .filter((state) => !writing || abilitiesOf(state).write)
+    .filter((state) => !writing || getSourceCapabilities(state).write)
     .map((state) => ({ value: state.connectionId, label: state.name, disabled: writing && state.readOnly })),
 );
 const noTarget = computed(() => options.value.every(({ disabled }) => disabled));
 const problem = computed(() => {
-  const why = whyBad(path.value);
+  const why = getPathProblem(path.value);
   return why === null ? undefined : t('workbench.pathInvalid', { why });
 });
 </script>
@@ -33,9 +33,9 @@ const problem = computed(() => {
 <template>
   <div class="side">
     <Select v-model="connectionId" class="connection" :label="t('transfer.form.connection')" :options="options" />
-    <Field class="path" :label="t('transfer.form.path')" :problem="problem">
-      <PathField :connection-id="connectionId" :path="path" :label="t('transfer.form.path')" keep @go="path = $event" />
-    </Field>
+    <FormField class="path" :label="t('transfer.form.path')" :problem="problem">
+      <NodePathField :connection-id="connectionId" :path="path" :label="t('transfer.form.path')" keep @go="path = $event" />
+    </FormField>
     <p v-if="noTarget" class="none" role="status">{{ t('file.noTarget') }}</p>
   </div>
 </template>

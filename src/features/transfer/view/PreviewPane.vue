@@ -5,43 +5,43 @@
  */
 import { computed, ref, watch } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { isRunning, type TransferAction, type TransferJob } from '../../../app/view/stores/jobs.ts';
+import { isJobActive, type TransferAction, type TransferJob } from '../../../app/view/stores/jobs.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
-import ItemList from '../../../app/view/components/jobs/ItemList.vue';
-import JobConsistency from '../../../app/view/components/jobs/JobConsistency.vue';
+import JobItemList from '../../../app/view/components/jobs/ItemList.vue';
+import JobConsistencyNotes from '../../../app/view/components/jobs/JobConsistency.vue';
 import JobCounts from '../../../app/view/components/jobs/JobCounts.vue';
-import JobDifference from '../../../app/view/components/jobs/JobDifference.vue';
+import JobItemDiff from '../../../app/view/components/jobs/JobDifference.vue';
 import JobWarnings from '../../../app/view/components/jobs/JobWarnings.vue';
-import { endsAtOthers } from '../../../app/view/components/jobs/job-words.ts';
+import { hasFailedOnConflict } from '../../../app/view/components/jobs/job-words.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const emit = defineEmits<{ takeEdited: [] }>();
 const { t, count } = useText();
 const filter = ref<TransferAction | null>(null);
-const chosen = ref<string | null>(null);
-const making = computed(() => isRunning(job));
-const changes = computed(() => job.counts.create + job.counts.change + job.counts.remove);
-const DEFAULT: readonly TransferAction[] = ['create', 'change', 'remove', 'leave', 'fail'];
-const actions = computed(() => (filter.value === null ? DEFAULT : [filter.value]));
+const selectedPath = ref<string | null>(null);
+const isBuilding = computed(() => isJobActive(job));
+const changeCount = computed(() => job.counts.create + job.counts.change + job.counts.remove);
+const DEFAULT_ACTIONS: readonly TransferAction[] = ['create', 'change', 'remove', 'leave', 'fail'];
+const actions = computed(() => (filter.value === null ? DEFAULT_ACTIONS : [filter.value]));
 const hasPolicy = computed(() => job.work.kind === 'write' || job.work.kind === 'move');
-const meanwhile = computed(() =>
+const concurrentChangeNote = computed(() =>
   job.work.kind === 'write' || job.work.kind === 'move'
     ? t('transfer.preview.changedSince', { what: t(`transfer.form.policies.${job.work.policy}`) })
     : t('transfer.preview.takesNow'),
 );
-const left = computed(() => job.counts.leave + job.counts.fail);
+const skippedCount = computed(() => job.counts.leave + job.counts.fail);
 const hasUndoWarning = computed(() => job.warnings?.some(({ kind }) => kind !== 'widensAccess') === true);
-const stops = computed(() => endsAtOthers(job));
+const abortsOnConflict = computed(() => hasFailedOnConflict(job));
 /** Whether the export file is well-formed but its checksum does not match, which means that it was edited. */
-const edited = computed(() => job.work.kind === 'write' && job.failure?.reason?.key === 'reason.editedExport');
+const isEditedExport = computed(() => job.work.kind === 'write' && job.failure?.reason?.key === 'reason.editedExport');
 
 // If the job would abort, show the conflicting znodes first, because the user needs their diffs to decide what to do.
 watch(
-  stops,
-  (is) => {
-    if (is) filter.value = job.counts.fail > 0 ? 'fail' : 'leave';
+  abortsOnConflict,
+  (aborts) => {
+    if (aborts) filter.value = job.counts.fail > 0 ? 'fail' : 'leave';
   },
   { immediate: true },
 );
@@ -49,7 +49,7 @@ watch(
 
 <template>
   <div class="preview">
-    <div v-if="making" class="making" role="status">
+    <div v-if="isBuilding" class="making" role="status">
       <Spinner />
       <span>{{ t('transfer.preview.making') }}</span>
       <span class="numeric muted">{{ count('jobs.preview.looked', job.nodes) }}</span>
@@ -58,39 +58,39 @@ watch(
       <ErrorNote
         v-if="job.failure"
         :failure="job.failure"
-        :title="t(stops ? 'transfer.preview.wouldStop' : 'transfer.preview.failed')"
+        :title="t(abortsOnConflict ? 'transfer.preview.wouldStop' : 'transfer.preview.failed')"
       >
-        <template v-if="edited" #default
+        <template v-if="isEditedExport" #default
           ><Button size="small" @click="emit('takeEdited')">{{ t('jobs.preview.takeEdited') }}</Button></template
         >
       </ErrorNote>
       <JobWarnings :warnings="job.warnings" />
       <JobCounts v-model:filter="filter" :job="job" words="actions" />
-      <p v-if="changes === 0 && left === 0 && !job.failure" class="nothing">{{ t('transfer.preview.nothing') }}</p>
-      <template v-else-if="changes + left > 0 || filter !== null">
+      <p v-if="changeCount === 0 && skippedCount === 0 && !job.failure" class="nothing">{{ t('transfer.preview.nothing') }}</p>
+      <template v-else-if="changeCount + skippedCount > 0 || filter !== null">
         <p class="muted">
-          {{ meanwhile }} {{ t(hasUndoWarning ? 'transfer.preview.partlyUndoable' : 'transfer.preview.undoable') }}
+          {{ concurrentChangeNote }} {{ t(hasUndoWarning ? 'transfer.preview.partlyUndoable' : 'transfer.preview.undoable') }}
         </p>
-        <div class="panes" :class="{ split: chosen !== null }" :style="{ '--rows': changes + left }">
-          <ItemList
-            v-model:chosen="chosen"
+        <div class="panes" :class="{ split: selectedPath !== null }" :style="{ '--rows': changeCount + skippedCount }">
+          <JobItemList
+            v-model:chosen="selectedPath"
             choose-first
             class="list"
             :job-id="job.jobId"
             :actions="actions"
             words="actions"
           />
-          <JobDifference
-            v-if="chosen !== null"
+          <JobItemDiff
+            v-if="selectedPath !== null"
             class="difference"
             :job-id="job.jobId"
-            :path="chosen"
+            :path="selectedPath"
             swap
             :label-a="t('transfer.preview.now')"
             :label-b="t(hasPolicy ? 'transfer.preview.source' : 'transfer.preview.after')"
           />
         </div>
-        <JobConsistency :job="job" />
+        <JobConsistencyNotes :job="job" />
       </template>
     </template>
   </div>

@@ -5,29 +5,29 @@ import type { ExportFileInfo } from '../../../app/contract/jobs.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { failureOf } from '../../../app/view/stores/backend.ts';
+import { toUiFailure } from '../../../app/view/stores/backend.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { useTransfersStore } from '../../../app/view/stores/jobs.ts';
+import { useJobsStore } from '../../../app/view/stores/jobs.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import Checkbox from '../../../app/view/components/base/Checkbox.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import Select from '../../../app/view/components/base/Select.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import FileField from '../../../app/view/components/files/FileField.vue';
-import ImportTarget from './ImportTarget.vue';
-import LiveSideFields from './LiveSideFields.vue';
+import FilePickerField from '../../../app/view/components/files/FileField.vue';
+import ImportTargetFields from './ImportTarget.vue';
+import ConnectionPathFields from './LiveSideFields.vue';
 import {
-  compressionOf,
-  COMPRESSIONS,
+  inferCompressionFromFileName,
+  EXPORT_COMPRESSIONS,
   EXPORT_FORMATS,
-  importPlaces,
-  mayRemoveExtra,
-  otherPlaces,
-  POLICIES,
-  withEnding,
-  withFormat,
+  suggestImportPaths,
+  canDeleteExtraNodes,
+  suggestTransferTargetPaths,
+  TRANSFER_CONFLICT_POLICIES,
+  setCompressionExtension,
+  setExportFormatExtension,
   type TransferForm,
   type TransferKind,
 } from './transfer-form.ts';
@@ -48,22 +48,22 @@ const form = defineModel<TransferForm>({ required: true });
 const emit = defineEmits<{ refused: [is: boolean] }>();
 const { t } = useText();
 const { bytes, dateTime } = useFormat();
-const transfers = useTransfersStore();
+const transfers = useJobsStore();
 const connections = useConnectionsStore();
 
 const app = useAppStore();
-const compressions = computed(() => COMPRESSIONS.filter((value) => value !== 'zstd' || app.info?.zstd === true));
+const compressions = computed(() => EXPORT_COMPRESSIONS.filter((value) => value !== 'zstd' || app.info?.zstd === true));
 watch(
   () => form.value.compression,
   (compression) => {
-    form.value.file = withEnding(form.value.file, compression);
+    form.value.file = setCompressionExtension(form.value.file, compression);
   },
 );
 
 watch(
   () => form.value.format,
   (format) => {
-    form.value.file = withFormat(form.value.file, format);
+    form.value.file = setExportFormatExtension(form.value.file, format);
   },
 );
 
@@ -71,32 +71,32 @@ watch(
 watch(
   () => (kind === 'export' ? form.value.file : ''),
   (file) => {
-    form.value.compression = compressionOf(file) ?? form.value.compression;
+    form.value.compression = inferCompressionFromFileName(file) ?? form.value.compression;
   },
 );
 
-const INFO_AFTER_MS = 200;
+const FILE_INFO_DEBOUNCE_MS = 200;
 const info = shallowRef<ExportFileInfo | null>(null);
-const badFile = shallowRef<Failure | null>(null);
+const fileFailure = shallowRef<Failure | null>(null);
 const readsFile = computed(() => kind === 'import' || (kind === 'compare' && form.value.against === 'file'));
-const writes = computed(() => kind === 'import' || kind === 'copy' || kind === 'move');
+const isWriteJob = computed(() => kind === 'import' || kind === 'copy' || kind === 'move');
 const infoText = computed(() => {
   if (info.value === null) return '';
   const { format, bytes: size, atMs, source, root } = info.value;
-  const what = { format: t(`jobs.form.formats.${format}`), size: bytes(size) };
+  const params = { format: t(`jobs.form.formats.${format}`), size: bytes(size) };
   return atMs === null
-    ? t('transfer.form.infoForeign', what)
-    : t('transfer.form.info', { ...what, time: dateTime(atMs), source: source ?? '', root: root ?? '' });
+    ? t('transfer.form.infoForeign', params)
+    : t('transfer.form.info', { ...params, time: dateTime(atMs), source: source ?? '', root: root ?? '' });
 });
 
-const places = computed(() =>
+const importPaths = computed(() =>
   kind === 'import' && info.value !== null
-    ? importPlaces(info.value, path, connections.byId.get(form.value.otherId)?.chroot ?? '')
+    ? suggestImportPaths(info.value, path, connections.byId.get(form.value.otherId)?.chroot ?? '')
     : null,
 );
 /** The import target defaults to the original path of the export, unless the user has changed it. */
 watch(
-  () => places.value?.original ?? path,
+  () => importPaths.value?.original ?? path,
   (now, before) => {
     if (form.value.otherPath === before) form.value.otherPath = now;
   },
@@ -107,33 +107,33 @@ const workbench = useWorkbenchStore();
  * A user who enters a parent path usually wants the znode to go below it under its current name, so that path is
  * suggested.
  */
-const proposed = computed(() => {
+const suggestedPaths = computed(() => {
   if (many || (kind !== 'copy' && kind !== 'move')) return [];
   const { otherId, otherPath } = form.value;
-  return otherPlaces(path, otherPath, workbench.desk(otherId)?.lastFolder ?? null);
+  return suggestTransferTargetPaths(path, otherPath, workbench.getWorkspace(otherId)?.lastFolder ?? null);
 });
 
-const asked = ref<string>('');
-watch(badFile, (failure) => emit('refused', failure !== null));
+const requestedFile = ref<string>('');
+watch(fileFailure, (failure) => emit('refused', failure !== null));
 let timer: ReturnType<typeof setTimeout> | undefined;
 watch(
   () => (readsFile.value ? form.value.file.trim() : ''),
   (file) => {
     clearTimeout(timer);
     info.value = null;
-    badFile.value = null;
-    asked.value = file;
-    if (file !== '') timer = setTimeout(() => void look(file), INFO_AFTER_MS);
+    fileFailure.value = null;
+    requestedFile.value = file;
+    if (file !== '') timer = setTimeout(() => void loadFileInfo(file), FILE_INFO_DEBOUNCE_MS);
   },
   { immediate: true },
 );
 
-async function look(file: string): Promise<void> {
+async function loadFileInfo(file: string): Promise<void> {
   try {
-    const found = await transfers.fileInfo(file);
-    if (asked.value === file) info.value = found;
+    const fileInfo = await transfers.fileInfo(file);
+    if (requestedFile.value === file) info.value = fileInfo;
   } catch (thrown) {
-    if (asked.value === file) badFile.value = failureOf(thrown);
+    if (requestedFile.value === file) fileFailure.value = toUiFailure(thrown);
   }
 }
 </script>
@@ -146,7 +146,7 @@ async function look(file: string): Promise<void> {
       :label="t('transfer.form.against')"
       :options="(['live', 'file'] as const).map((value) => ({ value, label: t(`transfer.form.sides.${value}`) }))"
     />
-    <FileField
+    <FilePickerField
       v-if="kind === 'export' || readsFile"
       v-model="form.file"
       :mode="kind === 'export' ? 'save' : 'open'"
@@ -167,37 +167,37 @@ async function look(file: string): Promise<void> {
       :options="compressions.map((value) => ({ value, label: t(`transfer.form.compressions.${value}`) }))"
     />
     <p v-if="infoText" class="info">{{ infoText }}</p>
-    <ErrorNote v-if="badFile" :failure="badFile" :title="t('transfer.form.badFile')" />
-    <ImportTarget
+    <ErrorNote v-if="fileFailure" :failure="fileFailure" :title="t('transfer.form.badFile')" />
+    <ImportTargetFields
       v-if="kind === 'import'"
       v-model:connection-id="form.otherId"
       v-model:path="form.otherPath"
-      :places="places"
+      :places="importPaths"
     />
-    <LiveSideFields
+    <ConnectionPathFields
       v-if="kind === 'copy' || kind === 'move' || (kind === 'compare' && form.against === 'live')"
       v-model:connection-id="form.otherId"
       v-model:path="form.otherPath"
-      :writing="writes"
+      :writing="isWriteJob"
     />
     <p v-if="many && kind === 'copy'" class="info">{{ t('transfer.form.manyBelow') }}</p>
-    <div v-if="proposed.length > 0" class="places">
-      <Button v-for="place in proposed" :key="place" size="small" @click="form.otherPath = place">{{
-        t('transfer.form.placeAt', { path: place })
+    <div v-if="suggestedPaths.length > 0" class="places">
+      <Button v-for="suggestedPath in suggestedPaths" :key="suggestedPath" size="small" @click="form.otherPath = suggestedPath">{{
+        t('transfer.form.placeAt', { path: suggestedPath })
       }}</Button>
     </div>
     <Select
-      v-if="writes"
+      v-if="isWriteJob"
       v-model="form.policy"
       :label="t('transfer.form.policy')"
-      :options="POLICIES.map((value) => ({ value, label: t(`transfer.form.policies.${value}`) }))"
+      :options="TRANSFER_CONFLICT_POLICIES.map((value) => ({ value, label: t(`transfer.form.policies.${value}`) }))"
     />
     <div class="checks">
       <Checkbox
         v-if="form.format !== 'zkui'"
         v-model="form.acl"
         :label="t('transfer.form.acl')"
-        :hint="writes ? t('transfer.form.aclHint') : undefined"
+        :hint="isWriteJob ? t('transfer.form.aclHint') : undefined"
       />
       <Checkbox
         v-if="kind === 'export' || kind === 'compare'"
@@ -208,7 +208,7 @@ async function look(file: string): Promise<void> {
       <Checkbox
         v-if="kind === 'import' || kind === 'copy'"
         v-model="form.removeExtra"
-        :disabled="!mayRemoveExtra(form)"
+        :disabled="!canDeleteExtraNodes(form)"
         :label="t('transfer.form.removeExtra')"
       />
       <Checkbox v-if="kind === 'export'" v-model="form.overwriteFile" :label="t('transfer.form.overwriteFile')" />

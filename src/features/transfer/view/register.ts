@@ -4,11 +4,11 @@ import { Download, FolderInput, GitCompare, MoveRight, Upload } from '@lucide/vu
 import { movable, onNode, writable } from '../../../app/view/base/app-commands.ts';
 import { withProps } from '../../../app/view/base/bound-component.ts';
 import { registerNodeCommand, type NodeTarget } from '../../../app/view/base/commands.ts';
-import { together } from '../../../app/view/base/together.ts';
+import { groupUnderCommonParent } from '../../../app/view/base/together.ts';
 import { jobConflictSlot } from '../../../app/view/components/jobs/extensions.ts';
 import { registerSelectionCommand, type NodeSelection } from '../../../app/view/components/node/use-many-commands.ts';
 import { registerDialog, useDialogsStore } from '../../../app/view/stores/dialogs.ts';
-import OtherPolicy from './OtherPolicy.vue';
+import RetryWithPolicyButtons from './OtherPolicy.vue';
 import type { TransferKind } from './transfer-form.ts';
 import TransferDialog from './TransferDialog.vue';
 import './messages.ts';
@@ -23,7 +23,7 @@ declare module '../../../app/view/base/commands.ts' {
   }
 }
 
-jobConflictSlot.add(OtherPolicy);
+jobConflictSlot.add(RetryWithPolicyButtons);
 
 registerDialog('transfer', ({ what, connectionId, path, only, exact, ready }) =>
   withProps(TransferDialog, { kind: what, connectionId, path, only, exact, ready }),
@@ -37,7 +37,7 @@ const openForNode =
 const openForSelection =
   (what: TransferKind) =>
   ({ connectionId, paths, found }: NodeSelection): void =>
-    useDialogsStore().open({ kind: 'transfer', what, connectionId, exact: found !== undefined, ...together(paths) });
+    useDialogsStore().open({ kind: 'transfer', what, connectionId, exact: found !== undefined, ...groupUnderCommonParent(paths) });
 
 registerNodeCommand('exportNode', {
   title: 'transfer.command.exportNode',

@@ -1,15 +1,15 @@
 /** Defines the form of the transfer dialog, and converts it to a job specification. */
 
 import type { ExportFileInfo } from '../../../app/contract/jobs.ts';
-import { isWithin, joinPath, nodeName, pathProblem } from '../../../core/model/zpath.ts';
-import type { TransferSide, TransferWork } from '../../../app/view/stores/jobs.ts';
-import type { TransferChoice } from '../../../app/view/base/selection-choices.ts';
+import { isInSubtree, joinPath, nodeName, describeInvalidPath } from '../../../core/model/zpath.ts';
+import type { TransferSide, TransferJobSpec } from '../../../app/view/stores/jobs.ts';
+import type { TransferSelectionEntry } from '../../../app/view/base/selection-choices.ts';
 
 export const TRANSFER_KINDS = ['export', 'import', 'copy', 'move', 'compare'] as const;
 /** `delete` has no form. The dialog receives it as a complete job specification. */
 export type TransferKind = (typeof TRANSFER_KINDS)[number] | 'delete';
-export const POLICIES = ['skip', 'unchanged', 'overwrite', 'stop'] as const;
-export const COMPRESSIONS = ['gzip', 'zstd', 'none'] as const;
+export const TRANSFER_CONFLICT_POLICIES = ['skip', 'unchanged', 'overwrite', 'stop'] as const;
+export const EXPORT_COMPRESSIONS = ['gzip', 'zstd', 'none'] as const;
 export const EXPORT_FORMATS = ['zooscope', 'zkui'] as const;
 
 export interface TransferForm {
@@ -22,17 +22,17 @@ export interface TransferForm {
   otherPath: string;
   against: 'live' | 'file';
   format: (typeof EXPORT_FORMATS)[number];
-  compression: (typeof COMPRESSIONS)[number];
+  compression: (typeof EXPORT_COMPRESSIONS)[number];
   overwriteFile: boolean;
   acl: boolean;
   ephemerals: boolean;
-  policy: (typeof POLICIES)[number];
+  policy: (typeof TRANSFER_CONFLICT_POLICIES)[number];
   removeExtra: boolean;
   rate: string;
 }
 
 /** The information from which the default target path is derived. */
-export interface OtherEnd {
+export interface TransferTargetContext {
   readonly isSameEnsemble: boolean;
   /** The parent path of the last transfer to the target connection, or null if there was none. */
   readonly lastFolder: string | null;
@@ -45,10 +45,10 @@ export interface OtherEnd {
  * parent that was used last. Without such a parent, a copy gets a `-copy` suffix, and a move starts with the source
  * path for the user to edit.
  */
-export function otherPath(kind: TransferKind, path: string, { isSameEnsemble, lastFolder, many }: OtherEnd): string {
+export function getDefaultTransferTargetPath(kind: TransferKind, path: string, { isSameEnsemble, lastFolder, many }: TransferTargetContext): string {
   if (!isSameEnsemble || (kind !== 'copy' && kind !== 'move')) return path;
   const below = lastFolder === null ? path : many ? lastFolder : joinPath(lastFolder, nodeName(path));
-  if (below !== path && !isWithin(below, path)) return below;
+  if (below !== path && !isInSubtree(below, path)) return below;
   return kind === 'copy' && !many ? `${path === '/' ? '' : path}-copy` : path;
 }
 
@@ -56,20 +56,20 @@ export function otherPath(kind: TransferKind, path: string, { isSameEnsemble, la
  * Suggests other target paths for a copy or a move: the znode's current name below the entered path, and below the
  * parent that was used last.
  */
-export function otherPlaces(path: string, typed: string, lastFolder: string | null): readonly string[] {
+export function suggestTransferTargetPaths(path: string, enteredPath: string, lastFolder: string | null): readonly string[] {
   const name = nodeName(path);
-  if (name === '' || pathProblem(typed) !== null) return [];
-  const places = [
-    ...(nodeName(typed) === name || typed === `${path}-copy` ? [] : [typed]),
+  if (name === '' || describeInvalidPath(enteredPath) !== null) return [];
+  const candidates = [
+    ...(nodeName(enteredPath) === name || enteredPath === `${path}-copy` ? [] : [enteredPath]),
     ...(lastFolder === null ? [] : [lastFolder]),
   ].map((folder) => joinPath(folder, name));
-  return [...new Set(places)].filter((place) => place !== typed && place !== path && !isWithin(place, path));
+  return [...new Set(candidates)].filter((candidate) => candidate !== enteredPath && candidate !== path && !isInSubtree(candidate, path));
 }
 
 /**
  * The suggested targets for the root znode of an imported file: its original path, or a path below the selected znode.
  */
-export interface ImportPlaces {
+export interface ImportPathSuggestions {
   readonly original: string;
   readonly below: string;
 }
@@ -80,21 +80,21 @@ export interface ImportPlaces {
  * @param here The path of the selected znode.
  * @param chroot The chroot of the target connection.
  */
-export function importPlaces(
+export function suggestImportPaths(
   { format, source, root }: Pick<ExportFileInfo, 'format' | 'source' | 'root'>,
   here: string,
   chroot: string,
-): ImportPlaces {
+): ImportPathSuggestions {
   // A ZooNavigator export does not record its original location, and ZooNavigator imports it below the selected znode.
   if (format === 'zoonavigator') return { original: here, below: here };
   // The other third-party formats contain absolute paths.
   if (source === null || root === null) return { original: '/', below: here };
   // The app records the connection name as the source. The CLI records the connect string, which may include a chroot.
   const [, sourceChroot = ''] = /^[^/\s]+:\d+(\/.*)$/.exec(source) ?? [];
-  const whole = `${sourceChroot}${root === '/' ? '' : root}` || '/';
-  const isSeen = chroot !== '' && (whole === chroot || whole.startsWith(`${chroot}/`));
-  const original = isSeen ? whole.slice(chroot.length) || '/' : root;
-  const name = nodeName(whole);
+  const serverPath = `${sourceChroot}${root === '/' ? '' : root}` || '/';
+  const isInsideChroot = chroot !== '' && (serverPath === chroot || serverPath.startsWith(`${chroot}/`));
+  const original = isInsideChroot ? serverPath.slice(chroot.length) || '/' : root;
+  const name = nodeName(serverPath);
   return { original, below: name === '' ? here : joinPath(here, name) };
 }
 
@@ -103,7 +103,7 @@ export function importPlaces(
  *
  * @param other The initial second connection and path.
  */
-export function newForm(other: Pick<TransferForm, 'otherId' | 'otherPath'>): TransferForm {
+export function createTransferForm(other: Pick<TransferForm, 'otherId' | 'otherPath'>): TransferForm {
   return {
     file: '',
     ...other,
@@ -119,25 +119,25 @@ export function newForm(other: Pick<TransferForm, 'otherId' | 'otherPath'>): Tra
   };
 }
 
-const ENDINGS = { none: '', gzip: '.gz', zstd: '.zst' } as const;
+const COMPRESSION_EXTENSIONS = { none: '', gzip: '.gz', zstd: '.zst' } as const;
 
 /** Returns the compression that a file extension implies, or null for an unknown extension. */
-export function compressionOf(file: string): TransferForm['compression'] | null {
-  const [, packed] = /(\.gz|\.zst)$/i.exec(file.trim()) ?? [];
-  if (packed !== undefined) return packed.toLowerCase() === '.gz' ? 'gzip' : 'zstd';
+export function inferCompressionFromFileName(file: string): TransferForm['compression'] | null {
+  const [, extension] = /(\.gz|\.zst)$/i.exec(file.trim()) ?? [];
+  if (extension !== undefined) return extension.toLowerCase() === '.gz' ? 'gzip' : 'zstd';
   return /\.(jsonl?|txt)$/i.test(file.trim()) ? 'none' : null;
 }
 
 /** Changes the extension of a `.jsonl` file name to match the compression. Other names are returned unchanged. */
-export function withEnding(file: string, compression: TransferForm['compression']): string {
-  return file.replace(/(\.jsonl)(\.gz|\.zst)?$/i, (_all, name: string) => `${name}${ENDINGS[compression]}`);
+export function setCompressionExtension(file: string, compression: TransferForm['compression']): string {
+  return file.replace(/(\.jsonl)(\.gz|\.zst)?$/i, (_all, name: string) => `${name}${COMPRESSION_EXTENSIONS[compression]}`);
 }
 
 /**
  * Changes a default file extension to match the format, and leaves custom extensions unchanged. A zkui file is not
  * compressed, because users edit it.
  */
-export function withFormat(file: string, format: TransferForm['format']): string {
+export function setExportFormatExtension(file: string, format: TransferForm['format']): string {
   return format === 'zkui' ? file.replace(/\.jsonl(\.gz|\.zst)?$/i, '.txt') : file.replace(/\.txt$/i, '.jsonl.gz');
 }
 
@@ -147,20 +147,20 @@ export function withFormat(file: string, format: TransferForm['format']): string
  *
  * @param choices The selected znodes of an export or a copy, or null for all.
  */
-export function workOf(
+export function buildTransferJobSpec(
   kind: TransferKind,
   connectionId: string,
   path: string,
   form: TransferForm,
-  choices: TransferChoice[] | null = null,
-): TransferWork | null {
+  choices: TransferSelectionEntry[] | null = null,
+): TransferJobSpec | null {
   const { acl, ephemerals, policy, removeExtra } = form;
   const here = { connectionId, path };
   const other = { connectionId: form.otherId, path: form.otherPath };
   const live: TransferSide = { kind: 'live', ...here };
   const file = form.file.trim();
   const isItself = kind !== 'import' && other.connectionId === connectionId && other.path === path;
-  const otherFits = other.connectionId !== '' && pathProblem(other.path) === null && !isItself;
+  const isOtherValid = other.connectionId !== '' && describeInvalidPath(other.path) === null && !isItself;
   switch (kind) {
     case 'export': {
       const format = form.format === 'zkui' ? { format: form.format } : {};
@@ -179,7 +179,7 @@ export function workOf(
           };
     }
     case 'import':
-      return file === '' || !otherFits
+      return file === '' || !isOtherValid
         ? null
         : {
             kind: 'write',
@@ -192,11 +192,11 @@ export function workOf(
             ephemerals: false,
           };
     case 'copy':
-      return otherFits
+      return isOtherValid
         ? { kind: 'write', from: live, ...other, policy, removeExtra, only: choices, acl, ephemerals: false }
         : null;
     case 'move':
-      return otherFits
+      return isOtherValid
         ? {
             kind: 'move',
             from: live as Extract<TransferSide, { kind: 'live' }>,
@@ -209,7 +209,7 @@ export function workOf(
     case 'compare': {
       if (form.against === 'file')
         return file === '' ? null : { kind: 'compare', a: live, b: { kind: 'file', file, below: '' }, acl, ephemerals };
-      return otherFits ? { kind: 'compare', a: live, b: { kind: 'live', ...other }, acl, ephemerals } : null;
+      return isOtherValid ? { kind: 'compare', a: live, b: { kind: 'live', ...other }, acl, ephemerals } : null;
     }
     case 'delete':
       return { kind: 'delete', ...here, acl: true, ephemerals };
@@ -217,4 +217,4 @@ export function workOf(
 }
 
 /** Whether the form's conflict policy allows deleting znodes that exist only in the target. */
-export const mayRemoveExtra = ({ policy }: TransferForm): boolean => policy === 'overwrite' || policy === 'unchanged';
+export const canDeleteExtraNodes = ({ policy }: TransferForm): boolean => policy === 'overwrite' || policy === 'unchanged';

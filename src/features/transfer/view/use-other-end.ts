@@ -1,21 +1,21 @@
 /** Provides the default target of a copy, a move or a comparison, and remembers the parent path that was used last. */
 
 import { parentPath } from '../../../core/model/zpath.ts';
-import { abilitiesOf, useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import type { TransferWork } from '../../../app/view/stores/jobs.ts';
+import { getSourceCapabilities, useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import type { TransferJobSpec } from '../../../app/view/stores/jobs.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
-import { otherPath, type TransferKind } from './transfer-form.ts';
+import { getDefaultTransferTargetPath, type TransferKind } from './transfer-form.ts';
 
-export interface OtherEndProposal {
+export interface TransferTargetDefaults {
   /** The ID of the default target connection. It is empty if no suitable connection is open. */
   readonly id: string;
-  readonly pathAt: (connectionId: string) => string;
+  readonly getDefaultPath: (connectionId: string) => string;
   /** Stores the job's target parent path as the default for the next transfer. */
-  readonly remember: (work: TransferWork) => void;
+  readonly remember: (spec: TransferJobSpec) => void;
 }
 
 /** @param many Whether several znodes go below the target path, each under its own name. */
-export function useOtherEnd({
+export function useTransferTargetDefaults({
   kind,
   connectionId,
   path,
@@ -25,36 +25,36 @@ export function useOtherEnd({
   connectionId: string;
   path: string;
   many: boolean;
-}): OtherEndProposal {
+}): TransferTargetDefaults {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
-  const here = connections.byId.get(connectionId);
-  const isFile = here?.source !== undefined;
-  const others = connections.list.filter((state) => state.connectionId !== connectionId && abilitiesOf(state).write);
+  const sourceConnection = connections.byId.get(connectionId);
+  const isFile = sourceConnection?.source !== undefined;
+  const otherWritableConnections = connections.list.filter((state) => state.connectionId !== connectionId && getSourceCapabilities(state).write);
   /** Data from a file defaults to the first writable connection. A comparison defaults to another ensemble. */
-  const partner = isFile
+  const preferredId = isFile
     ? (connections.list.find((state) => !state.readOnly)?.connectionId ?? '')
     : kind === 'compare'
-      ? others[0]?.connectionId
+      ? otherWritableConnections[0]?.connectionId
       : undefined;
 
   return {
-    id: partner ?? connectionId,
-    pathAt(id) {
+    id: preferredId ?? connectionId,
+    getDefaultPath(id) {
       // Data from a file defaults to its original path.
-      if (isFile) return `${here.chroot}${path === '/' ? '' : path}` || '/';
-      return otherPath(kind, path, {
+      if (isFile) return `${sourceConnection.chroot}${path === '/' ? '' : path}` || '/';
+      return getDefaultTransferTargetPath(kind, path, {
         isSameEnsemble: id === connectionId,
-        lastFolder: workbench.desk(id)?.lastFolder ?? null,
+        lastFolder: workbench.getWorkspace(id)?.lastFolder ?? null,
         many,
       });
     },
-    remember(work) {
-      if (work.kind !== 'write' && work.kind !== 'move') return;
-      const desk = workbench.desk(work.connectionId);
-      const folder = many ? work.path : parentPath(work.path);
-      const isBeside = work.connectionId === connectionId && folder !== null && folder === parentPath(path);
-      if (desk !== undefined && folder !== null && !isBeside) desk.lastFolder = folder;
+    remember(spec) {
+      if (spec.kind !== 'write' && spec.kind !== 'move') return;
+      const workspace = workbench.getWorkspace(spec.connectionId);
+      const folder = many ? spec.path : parentPath(spec.path);
+      const isSiblingOfSource = spec.connectionId === connectionId && folder !== null && folder === parentPath(path);
+      if (workspace !== undefined && folder !== null && !isSiblingOfSource) workspace.lastFolder = folder;
     },
   };
 }

@@ -1,9 +1,9 @@
 /** The dialogs that export, import, copy, move and compare subtrees. */
 
-import type { Same } from '../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../app/view/i18n/same.ts';
 import type * as en from './en.ts';
 
-export const transfer: Same<typeof en.transfer> = {
+export const transfer: TranslationOf<typeof en.transfer> = {
   titles: {
     export: '导出 {name}',
     import: '导入文件',

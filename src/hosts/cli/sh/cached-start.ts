@@ -1,18 +1,21 @@
-/** Starts the one file of `zooscope sh` with what V8 compiled of it the last time, which is a third of a call. */
+/**
+ * Starts the `zooscope sh` bundle with the V8 code cache from an earlier run. Without the cache, compiling takes a
+ * third of the time of each call.
+ */
 
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { dataDirectory } from '../../../platform/files/data-directory.ts';
-import { CompiledProgram } from '../../../platform/processes/code-cache.ts';
+import { resolveAppDataDirectory } from '../../../platform/files/data-directory.ts';
+import { CodeCachedScript } from '../../../platform/processes/code-cache.ts';
 
 const cache = join(
-  dataDirectory({ env: process.env, platform: process.platform, home: homedir() }),
+  resolveAppDataDirectory({ env: process.env, platform: process.platform, home: homedir() }),
   'console',
   'code-cache',
 );
-const program = new CompiledProgram(join(import.meta.dirname, 'sh.cjs'), cache);
-// At the end, since V8 compiles a function when it is first called.
+const program = new CodeCachedScript(join(import.meta.dirname, 'sh.cjs'), cache);
+// The cache is saved at exit, because V8 compiles a function only when it is first called.
 if (!program.wasCached && !process.argv.includes('--help'))
-  process.once('exit', (code) => code === 0 && program.keep(cache));
-// This file is built as CommonJS, beside the program.
+  process.once('exit', (code) => code === 0 && program.saveCache(cache));
+// This file is built as CommonJS in the same directory as the bundle, so the bundle can use this `require`.
 program.run(require);

@@ -1,12 +1,15 @@
-/** What kubectl complains of, as a code and a clause with what to do. Its own words stay where they say more. */
+/**
+ * Converts kubectl's error output to an error code and a message with advice. The original text is included where it
+ * adds detail.
+ */
 
-import type { KubernetesCode } from '../../../core/model/failure-codes.ts';
+import type { KubernetesErrorCode } from '../../../core/model/failure-codes.ts';
 import { DialError } from '../dial.ts';
 
-const SAID_MAX = 400;
+const MAX_DETAIL_LENGTH = 400;
 
-/** A failure on the way into a cluster. */
-export const kubeError = (code: KubernetesCode, message: string): DialError =>
+/** Creates the error for a failure to reach a server through Kubernetes. */
+export const createKubernetesError = (code: KubernetesErrorCode, message: string): DialError =>
   new DialError(message, { layer: 'tunnel', code });
 
 /** Older releases of kubectl name the ports before the cause. Newer ones, such as 1.37, append them as log fields. */
@@ -16,46 +19,46 @@ const REFUSED_PORT =
 /** A cause that contains a line break, as socat's does, is logged as an indented block between `err=<` and `>`. */
 const joinLogBlocks = (stderr: string): string => stderr.replace(/\r?\n(?=\t| >)/g, '');
 
-/** @returns null unless a pod has refused a connection that kubectl took */
-export function podRefusal(stderr: string): DialError | null {
+/** Returns an error if kubectl's output shows that the pod refused a forwarded connection. Otherwise returns null. */
+export function findPodRefusalError(stderr: string): DialError | null {
   const ports = REFUSED_PORT.exec(joinLogBlocks(stderr))?.groups;
   const port = ports?.['before'] ?? ports?.['after'];
   return port === undefined
     ? null
-    : kubeError(
+    : createKubernetesError(
         'PodUnreachable',
         `nothing in the pod listens on port ${port} of localhost: check the port, and clientPortAddress`,
       );
 }
 
-/** @param stderr of a kubectl that has ended */
-export function kubectlFailure(stderr: string): DialError {
+/** Converts the standard error of an exited kubectl process to a DialError. */
+export function parseKubectlError(stderr: string): DialError {
   const lines = stderr
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line !== '');
   const line = lines.findLast((each) => /^(error|unable|the connection)/i.test(each)) ?? lines.at(-1) ?? '';
-  const said = line.replace(/^error: /, '').slice(0, SAID_MAX);
-  if (/forbidden/i.test(said))
-    return kubeError(
+  const detail = line.replace(/^error: /, '').slice(0, MAX_DETAIL_LENGTH);
+  if (/forbidden/i.test(detail))
+    return createKubernetesError(
       'KubeDenied',
-      `the cluster does not allow it: ask for the rights to get pods and services, and to create pods/portforward; ${said}`,
+      `the cluster does not allow it: ask for the rights to get pods and services, and to create pods/portforward; ${detail}`,
     );
-  if (/Unauthorized|must be logged in|provide credentials|getting credentials/.test(said)) {
-    return kubeError(
+  if (/Unauthorized|must be logged in|provide credentials|getting credentials/.test(detail)) {
+    return createKubernetesError(
       'KubeDenied',
-      `the cluster does not take your login: log in again, so that kubectl works in a terminal; ${said}`,
+      `the cluster does not take your login: log in again, so that kubectl works in a terminal; ${detail}`,
     );
   }
-  if (said.includes('(NotFound)')) return kubeError('KubeNotFound', said);
-  if (/loading config file|no such file|invalid configuration|x509/.test(said))
-    return kubeError('KubeConfig', `the kubeconfig cannot be used; ${said}`);
-  if (/Unable to connect to the server|connection to the server|dial tcp|ServiceUnavailable/.test(said))
-    return kubeError('KubeUnreachable', `the cluster cannot be reached; ${said}`);
-  if (/pod is not running|lost connection to pod|error upgrading connection|timed out waiting/.test(said)) {
-    return podRefusal(stderr) ?? kubeError('PodUnreachable', `the pod cannot be reached; ${said}`);
+  if (detail.includes('(NotFound)')) return createKubernetesError('KubeNotFound', detail);
+  if (/loading config file|no such file|invalid configuration|x509/.test(detail))
+    return createKubernetesError('KubeConfig', `the kubeconfig cannot be used; ${detail}`);
+  if (/Unable to connect to the server|connection to the server|dial tcp|ServiceUnavailable/.test(detail))
+    return createKubernetesError('KubeUnreachable', `the cluster cannot be reached; ${detail}`);
+  if (/pod is not running|lost connection to pod|error upgrading connection|timed out waiting/.test(detail)) {
+    return findPodRefusalError(stderr) ?? createKubernetesError('PodUnreachable', `the pod cannot be reached; ${detail}`);
   }
-  return said === ''
-    ? kubeError('PodUnreachable', 'kubectl has ended')
-    : kubeError('KubectlFailed', `kubectl: ${said}`);
+  return detail === ''
+    ? createKubernetesError('PodUnreachable', 'kubectl has ended')
+    : createKubernetesError('KubectlFailed', `kubectl: ${detail}`);
 }

@@ -1,44 +1,53 @@
-/** Streams to the services and pods of a Kubernetes cluster. A kubectl that has ended is started anew by the next stream. */
+/**
+ * Opens streams to the services and pods of a Kubernetes cluster. If a kubectl process has exited, the next stream
+ * starts a new one.
+ */
 
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { Duplex, PassThrough } from 'node:stream';
-import type { ServerAddress, WayStep } from '../../../core/client/transport.ts';
+import type { ServerAddress, RouteStep } from '../../../core/client/transport.ts';
 import type { KubernetesAccess } from '../../../app/service/access-ports.ts';
-import { DialError, type DialRoute } from '../dial.ts';
-import { LateStream } from '../late-stream.ts';
-import { kubeError } from './kubectl-failures.ts';
-import { pinContext, type PinnedAccess } from './lookups.ts';
-import { PortForward } from './port-forward.ts';
+import { DialError, type ClosableDialer } from '../dial.ts';
+import { DeferredStream } from '../late-stream.ts';
+import { createKubernetesError } from './kubectl-failures.ts';
+import { resolveKubernetesContext, type PinnedKubernetesAccess } from './lookups.ts';
+import { KubectlPortForward } from './port-forward.ts';
 
-/** kubectl ends all its connections when one of them fails: so four-letter words get another one than the session. */
+/**
+ * kubectl closes all its connections when one of them fails, so four-letter commands use a different process than the
+ * session.
+ */
 const FORWARDS_PER_SERVER = 2;
-/** A failure stands this long, so that attempts do not hammer the cluster's API. */
-const PAUSE_MS = 5_000;
-/** What kubectl says of a connection comes by another pipe than its end. */
-const COMPLAINT_MS = 200;
+/** After a failure, new attempts fail immediately for this long, so that retries do not overload the cluster's API. */
+const FAILURE_BACKOFF_MS = 5_000;
+/**
+ * How long to wait for kubectl's error message after a connection has closed. The message arrives separately, on
+ * standard error.
+ */
+const STDERR_WAIT_MS = 200;
 
-interface Destination {
-  forwards: PortForward[];
+interface ServerForwardState {
+  forwards: KubectlPortForward[];
   failure: { readonly error: DialError; readonly untilMs: number } | null;
   wasReached: boolean;
 }
 
-/** Nothing is started before its first stream. */
-export function kubectlRoute(access: KubernetesAccess): DialRoute {
-  const destinations = new Map<string, Destination>();
+/** Creates a route through `kubectl port-forward`. No process is started until the first stream is opened. */
+export function createKubectlRoute(access: KubernetesAccess): ClosableDialer {
+  const destinations = new Map<string, ServerForwardState>();
   const closed = new AbortController();
-  let pinned: Promise<PinnedAccess> | null = null;
-  const pin = (): Promise<PinnedAccess> =>
-    (pinned ??= pinContext(access, closed.signal).catch((error: unknown) => {
+  let pinned: Promise<PinnedKubernetesAccess> | null = null;
+  const getPinnedAccess = (): Promise<PinnedKubernetesAccess> =>
+    (pinned ??= resolveKubernetesContext(access, closed.signal).catch((error: unknown) => {
       pinned = null;
       throw error;
     }));
 
-  function forwardTo(destination: Destination, server: ServerAddress): PortForward {
+  function selectForward(destination: ServerForwardState, server: ServerAddress): KubectlPortForward {
     const running = destination.forwards.filter(({ ended }) => !ended);
     const forward =
-      running.find(({ isFree }) => isFree) ?? running[FORWARDS_PER_SERVER - 1] ?? new PortForward(pin(), server);
+      running.find(({ isFree }) => isFree) ?? running[FORWARDS_PER_SERVER - 1] ?? new KubectlPortForward(getPinnedAccess(), server);
     destination.forwards = [...new Set([...running, forward])];
     return forward;
   }
@@ -48,15 +57,15 @@ export function kubectlRoute(access: KubernetesAccess): DialRoute {
       const key = `${server.host} ${server.port}`;
       const destination = destinations.get(key) ?? { forwards: [], failure: null, wasReached: false };
       destinations.set(key, destination);
-      const stream = new LateStream();
+      const stream = new DeferredStream();
       if (destination.failure !== null && performance.now() < destination.failure.untilMs)
         return stream.destroy(destination.failure.error);
-      const forward = forwardTo(destination, server);
+      const forward = selectForward(destination, server);
       const fail = (error: unknown): void => {
         forward.close();
-        stream.destroy(noteFailure(destination, error as Error));
+        stream.destroy(recordFailure(destination, error as Error));
       };
-      stream.once('close', forward.use()).once('connect', () => (destination.wasReached = true));
+      stream.once('close', forward.acquire()).once('connect', () => (destination.wasReached = true));
       Promise.resolve()
         .then(() => attach(stream, forward, onStep, fail))
         .catch(fail);
@@ -69,21 +78,21 @@ export function kubectlRoute(access: KubernetesAccess): DialRoute {
   };
 }
 
-function noteFailure(destination: Destination, cause: Error): Error {
-  if (!(cause instanceof DialError)) return kubeError('PodUnreachable', `the pod cannot be reached; ${cause.message}`);
-  // A pod that is being replaced is gone for a moment.
+function recordFailure(destination: ServerForwardState, cause: Error): Error {
+  if (!(cause instanceof DialError)) return createKubernetesError('PodUnreachable', `the pod cannot be reached; ${cause.message}`);
+  // A pod that was reachable before may be missing briefly while it is replaced, so treat that as a transient error.
   const error =
     destination.wasReached && cause.failure.code === 'KubeNotFound'
-      ? kubeError('PodUnreachable', cause.message)
+      ? createKubernetesError('PodUnreachable', cause.message)
       : cause;
-  destination.failure = { error, untilMs: performance.now() + PAUSE_MS };
+  destination.failure = { error, untilMs: performance.now() + FAILURE_BACKOFF_MS };
   return error;
 }
 
 async function attach(
-  stream: LateStream,
-  forward: PortForward,
-  onStep: (step: WayStep) => void,
+  stream: DeferredStream,
+  forward: KubectlPortForward,
+  onStep: (step: RouteStep) => void,
   fail: (error: DialError) => void,
 ): Promise<void> {
   if (!stream.closed) onStep({ layer: 'tunnel', detail: 'kubectl port-forward', waits: true });
@@ -94,27 +103,30 @@ async function attach(
   stream.once('close', () => socket.destroy());
   await once(socket, 'connect');
   stream.attach(
-    withLateEnd(socket, () => {
-      const refusal = forward.refusal();
+    withDelayedEnd(socket, () => {
+      const refusal = forward.findRefusalError();
       if (refusal !== null) fail(refusal);
     }),
   );
 }
 
-/** The socket, but where it ends without a byte there is time to find out why. */
-function withLateEnd(socket: Socket, explain: () => void): Duplex {
+/**
+ * Wraps a socket. If the socket closes without receiving any data, the end is delayed so that kubectl's error message
+ * can be checked first.
+ */
+function withDelayedEnd(socket: Socket, checkForRefusal: () => void): Duplex {
   const readable = new PassThrough();
   const writable = new PassThrough();
   writable.pipe(socket).pipe(readable, { end: false });
-  // Whatever it is, it is of the local stretch, and says nothing of the server.
+  // Ignore socket errors. They concern the local connection to kubectl and say nothing about the server.
   socket
     .on('error', () => undefined)
     .once('close', () => {
       if (socket.bytesRead > 0) return void readable.end();
       setTimeout(() => {
-        explain();
+        checkForRefusal();
         readable.end();
-      }, COMPLAINT_MS);
+      }, STDERR_WAIT_MS);
     });
   return Duplex.from({ readable, writable });
 }

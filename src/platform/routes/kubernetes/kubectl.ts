@@ -1,102 +1,120 @@
-/** The installed kubectl as a process; ZOOSCOPE_KUBECTL names another. Must hold: none outlives this process, however that ends. */
+/**
+ * Runs the installed kubectl, or the program named by ZOOSCOPE_KUBECTL. No kubectl process outlives this process,
+ * however it exits.
+ */
 
 import { spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import { CancelledError } from '../../../core/model/errors.ts';
 import type { KubernetesAccess } from '../../../app/service/access-ports.ts';
-import { homeFolder } from '../../files/home-folder.ts';
+import { nodeHomeFolder } from '../../files/home-folder.ts';
 import { waitForLoginPath } from '../../processes/login-path.ts';
-import { killChild, planSpawn } from '../../processes/windows-command.ts';
+import { killChildProcess, prepareSpawnArguments } from '../../processes/windows-command.ts';
 import type { DialError } from '../dial.ts';
-import { kubeError, kubectlFailure } from './kubectl-failures.ts';
+import { createKubernetesError, parseKubectlError } from './kubectl-failures.ts';
 
-/** A plug-in for credentials may wait for a login in the browser. */
+/** The timeout is long because a credential plugin may wait for a login in the browser. */
 export const KUBECTL_TIMEOUT_MS = 60_000;
-const OUTPUT_MAX = 64 * 1024 * 1024;
-const COMPLAINTS_MAX = 8_192;
-/** What a shell ends with where it cannot run or find a program. */
-const NOT_RUN: readonly (number | null)[] = [126, 127];
-/** kubectl does not notice that its parent is gone: this ends it and its plug-ins when their input closes. Windows does so by itself. */
-const WITH_PARENT = 'exec 3<&0; (read -r line <&3; kill 0) >/dev/null 2>&1 & exec "$@" </dev/null 3<&-';
+const MAX_STDOUT_LENGTH = 64 * 1024 * 1024;
+const MAX_STDERR_LENGTH = 8_192;
+/** The exit codes with which a shell reports that it cannot execute or find a program. */
+const CANNOT_EXECUTE_EXIT_CODES: readonly (number | null)[] = [126, 127];
+/**
+ * kubectl does not notice when its parent exits. This shell script kills kubectl and its plugins when standard input
+ * closes. Windows kills child processes by itself.
+ */
+const EXIT_WITH_PARENT_SCRIPT = 'exec 3<&0; (read -r line <&3; kill 0) >/dev/null 2>&1 & exec "$@" </dev/null 3<&-';
 
-export interface Kubectl {
+export interface KubectlProcess {
   readonly stdout: Readable;
-  /** Why it has ended; null: it went well. */
+  /** Resolves when the process exits, with the error, or with null on success. */
   readonly ended: Promise<DialError | null>;
-  /** The end of what it has written to stderr. */
-  complaints(): string;
-  /** @param why what `ended` is to say */
-  stop(why?: DialError): void;
+  /** Returns the most recent output on standard error. */
+  getStderrTail(): string;
+  /**
+   * Stops the process.
+   *
+   * @param reason The error with which `ended` resolves.
+   */
+  stop(reason?: DialError): void;
 }
 
-/** Starts it with the options of a connection, which no shell reads. */
-export function startKubectl({ context, namespace, kubeconfig }: KubernetesAccess, words: readonly string[]): Kubectl {
-  const { ZOOSCOPE_KUBECTL: named = '' } = process.env;
-  const program = named === '' ? 'kubectl' : named;
+/**
+ * Starts kubectl with the context, namespace and kubeconfig of a connection. The arguments are never interpreted by a
+ * shell.
+ */
+export function startKubectl({ context, namespace, kubeconfig }: KubernetesAccess, commandArgs: readonly string[]): KubectlProcess {
+  const { ZOOSCOPE_KUBECTL: override = '' } = process.env;
+  const program = override === '' ? 'kubectl' : override;
   const options = Object.entries({
     context,
     namespace,
-    kubeconfig: kubeconfig === null ? null : homeFolder.expand(kubeconfig),
+    kubeconfig: kubeconfig === null ? null : nodeHomeFolder.expand(kubeconfig),
   });
-  const args = [...words, ...options.flatMap(([name, value]) => (value === null ? [] : `--${name}=${value}`))];
-  const plan = planSpawn(program, args, { platform: process.platform, cwd: process.cwd(), env: process.env });
+  const args = [...commandArgs, ...options.flatMap(([name, value]) => (value === null ? [] : `--${name}=${value}`))];
+  const plan = prepareSpawnArguments(program, args, { platform: process.platform, cwd: process.cwd(), env: process.env });
   const child =
     process.platform === 'win32'
       ? spawn(plan.command, plan.args, { ...plan.options, windowsHide: true })
-      : spawn('/bin/sh', ['-c', WITH_PARENT, 'sh', program, ...args], { detached: true });
-  let complaints = '';
-  let stoppedFor: DialError | undefined;
+      : spawn('/bin/sh', ['-c', EXIT_WITH_PARENT_SCRIPT, 'sh', program, ...args], { detached: true });
+  let stderrTail = '';
+  let stopReason: DialError | undefined;
   child.stderr
     .setEncoding('utf8')
-    .on('data', (text: string) => (complaints = (complaints + text).slice(-COMPLAINTS_MAX)));
-  const missing = kubeError('NoKubectl', `${program} was not found: install kubectl, or name it in ZOOSCOPE_KUBECTL`);
+    .on('data', (text: string) => (stderrTail = (stderrTail + text).slice(-MAX_STDERR_LENGTH)));
+  const notFoundError = createKubernetesError('NoKubectl', `${program} was not found: install kubectl, or name it in ZOOSCOPE_KUBECTL`);
   return {
     stdout: child.stdout.setEncoding('utf8'),
     ended: new Promise((resolve) => {
-      child.on('error', () => resolve(missing));
+      child.on('error', () => resolve(notFoundError));
       child.once('close', (code) => {
-        if (NOT_RUN.includes(code)) resolve(missing);
-        else resolve(stoppedFor ?? (code === 0 ? null : kubectlFailure(complaints)));
+        if (CANNOT_EXECUTE_EXIT_CODES.includes(code)) resolve(notFoundError);
+        else resolve(stopReason ?? (code === 0 ? null : parseKubectlError(stderrTail)));
       });
     }),
-    complaints: () => complaints,
-    stop(why) {
-      stoppedFor = why;
-      // Only a batch file needs its whole process tree ended.
+    getStderrTail: () => stderrTail,
+    stop(reason) {
+      stopReason = reason;
+      // The whole process tree must be killed only if kubectl was started through a batch file.
       if (plan.command === program) child.kill();
-      else killChild(child, 'SIGTERM');
+      else killChildProcess(child, 'SIGTERM');
     },
   };
 }
 
-/** What a kubectl is stopped for when its time is up. */
-export const tooLate = (): DialError =>
-  kubeError('KubeUnreachable', `kubectl got no answer from the cluster in ${KUBECTL_TIMEOUT_MS / 1_000} seconds`);
+/** Creates the error that is reported when kubectl times out. */
+export const createKubectlTimeoutError = (): DialError =>
+  createKubernetesError('KubeUnreachable', `kubectl got no answer from the cluster in ${KUBECTL_TIMEOUT_MS / 1_000} seconds`);
 
-/** Runs it to its end. @throws DialError; CancelledError */
-export async function kubectlJson(
+/**
+ * Runs kubectl with `--output=json` and returns the parsed output.
+ *
+ * @throws DialError if kubectl fails or times out.
+ * @throws CancelledError if the signal is aborted.
+ */
+export async function runKubectlJson(
   access: KubernetesAccess,
-  words: readonly string[],
+  commandArgs: readonly string[],
   signal: CancelSignal,
 ): Promise<unknown> {
   await waitForLoginPath();
-  const kubectl = startKubectl(access, [...words, '--output=json']);
+  const kubectl = startKubectl(access, [...commandArgs, '--output=json']);
   let output = '';
   kubectl.stdout.on('data', (text: string) => {
-    if (output.length < OUTPUT_MAX) output += text;
-    else kubectl.stop(kubeError('KubectlFailed', 'the namespace has too much to list: type the names of the servers'));
+    if (output.length < MAX_STDOUT_LENGTH) output += text;
+    else kubectl.stop(createKubernetesError('KubectlFailed', 'the namespace has too much to list: type the names of the servers'));
   });
-  const timer = setTimeout(() => kubectl.stop(tooLate()), KUBECTL_TIMEOUT_MS);
-  const stopHearing = onCancel(signal, () => kubectl.stop());
+  const timer = setTimeout(() => kubectl.stop(createKubectlTimeoutError()), KUBECTL_TIMEOUT_MS);
+  const removeCancelListener = onCancel(signal, () => kubectl.stop());
   const failure = await kubectl.ended;
   clearTimeout(timer);
-  stopHearing();
+  removeCancelListener();
   if (signal.aborted) throw new CancelledError();
   if (failure !== null) throw failure;
   try {
     return JSON.parse(output);
   } catch {
-    throw kubeError('KubectlFailed', 'kubectl answered with something that is no JSON');
+    throw createKubernetesError('KubectlFailed', 'kubectl answered with something that is no JSON');
   }
 }

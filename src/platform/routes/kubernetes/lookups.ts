@@ -1,19 +1,20 @@
-/** What kubectl knows: the contexts of a kubeconfig, and what in a namespace looks like ZooKeeper. */
+/**
+ * Uses kubectl to list the contexts of a kubeconfig, and the pods and services in a namespace that look like ZooKeeper.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { KubeContext, Kubernetes, KubernetesAccess, KubeServers } from '../../../app/service/access-ports.ts';
+import type { KubeContext, KubernetesPort, KubernetesAccess, KubeServerGroup } from '../../../app/service/access-ports.ts';
 import { DialError } from '../dial.ts';
-import { kubeError } from './kubectl-failures.ts';
-import { kubectlJson } from './kubectl.ts';
+import { createKubernetesError } from './kubectl-failures.ts';
+import { runKubectlJson } from './kubectl.ts';
 
 interface KubeConfig {
   readonly 'current-context'?: string;
   readonly contexts?: readonly { readonly name: string; readonly context?: { readonly namespace?: string } }[] | null;
 }
 
-/** A pod or a service. */
-interface Resource {
+interface PodOrService {
   readonly kind: string;
   readonly metadata: {
     readonly name: string;
@@ -27,21 +28,23 @@ interface Resource {
   };
 }
 
-/** Nothing of it is left to what is current. */
-export type PinnedAccess = KubernetesAccess & { readonly context: string; readonly namespace: string };
+/**
+ * Kubernetes settings with an explicit context and namespace, so that they do not depend on kubectl's current context.
+ */
+export type PinnedKubernetesAccess = KubernetesAccess & { readonly context: string; readonly namespace: string };
 
-/** ZooKeeper's, the usual ones for TLS, and ClickHouse Keeper's. */
+/** ZooKeeper's default client port, the ports commonly used for TLS, and ClickHouse Keeper's port. */
 const CLIENT_PORTS = [2181, 2281, 2182, 3181, 9181];
-const NAMED_MAX = 10;
+const MAX_CONTEXTS_IN_MESSAGE = 10;
 
-async function contextsOf({ kubeconfig }: KubernetesAccess, signal: CancelSignal): Promise<KubeContext[]> {
-  const config = (await kubectlJson(
+async function listContexts({ kubeconfig }: KubernetesAccess, signal: CancelSignal): Promise<KubeContext[]> {
+  const config = (await runKubectlJson(
     { kubeconfig, context: null, namespace: null },
     ['config', 'view'],
     signal,
   )) as KubeConfig;
   const contexts = config.contexts ?? [];
-  if (contexts.length === 0) throw kubeError('KubeConfig', 'kubectl knows no cluster: name a kubeconfig');
+  if (contexts.length === 0) throw createKubernetesError('KubeConfig', 'kubectl knows no cluster: name a kubeconfig');
   return contexts.map(({ name, context }) => ({
     name,
     namespace: context?.namespace ?? 'default',
@@ -49,31 +52,38 @@ async function contextsOf({ kubeconfig }: KubernetesAccess, signal: CancelSignal
   }));
 }
 
-/** A session must not follow `kubectl config use-context` into another cluster. @throws DialError; CancelledError */
-export async function pinContext(access: KubernetesAccess, signal: CancelSignal): Promise<PinnedAccess> {
-  const contexts = await contextsOf(access, signal);
+/**
+ * Fixes the context and the namespace, so that a later `kubectl config use-context` cannot move a session to another
+ * cluster.
+ *
+ * @throws DialError if kubectl fails or the context does not exist.
+ * @throws CancelledError if the signal is aborted.
+ */
+export async function resolveKubernetesContext(access: KubernetesAccess, signal: CancelSignal): Promise<PinnedKubernetesAccess> {
+  const contexts = await listContexts(access, signal);
   const found = contexts.find(({ name, current }) => (access.context === null ? current : name === access.context));
   if (found !== undefined) return { ...access, context: found.name, namespace: access.namespace ?? found.namespace };
-  const all = contexts
-    .slice(0, NAMED_MAX)
+  const contextNames = contexts
+    .slice(0, MAX_CONTEXTS_IN_MESSAGE)
     .map(({ name }) => name)
     .join(', ');
-  if (access.context === null) throw kubeError('KubeConfig', `kubectl has no current context; name one of ${all}`);
-  throw kubeError('KubeConfig', `kubectl has no context ${access.context}; name one of ${all}`);
+  if (access.context === null) throw createKubernetesError('KubeConfig', `kubectl has no current context; name one of ${contextNames}`);
+  throw createKubernetesError('KubeConfig', `kubectl has no context ${access.context}; name one of ${contextNames}`);
 }
 
-async function serversOf(access: KubernetesAccess, signal: CancelSignal): Promise<KubeServers[]> {
-  const { items } = (await kubectlJson(await pinContext(access, signal), ['get', 'pods,services'], signal)) as {
-    readonly items: readonly Resource[];
+async function discoverServers(access: KubernetesAccess, signal: CancelSignal): Promise<KubeServerGroup[]> {
+  const { items } = (await runKubectlJson(await resolveKubernetesContext(access, signal), ['get', 'pods,services'], signal)) as {
+    readonly items: readonly PodOrService[];
   };
-  const found = new Map<string, KubeServers>();
+  const found = new Map<string, KubeServerGroup>();
   for (const { kind, metadata, spec } of items) {
     const isPod = kind === 'Pod';
     const ports = isPod
       ? spec.containers?.flatMap((container) => container.ports ?? []).map(({ containerPort }) => containerPort)
       : spec.ports?.map(({ port }) => port);
     const name = (isPod ? metadata.ownerReferences?.[0]?.name : undefined) ?? metadata.name;
-    // By its whole name a pod stands in the ensemble's configuration, its certificate and its principal.
+    // Use the pod's fully qualified name, because the ensemble's configuration, the certificate and the Kerberos
+    // principal use that name.
     const host =
       spec.subdomain === undefined
         ? metadata.name
@@ -88,13 +98,13 @@ async function serversOf(access: KubernetesAccess, signal: CancelSignal): Promis
   return [...found.values()];
 }
 
-/** For a failure that is met outside of a stream. @throws UsageError in the place of a DialError */
-export function throwAsUsage(error: unknown): never {
+/** Rethrows an error, converting a DialError to a UsageError. Use it for failures that occur outside a stream. */
+export function rethrowDialErrorAsUsageError(error: unknown): never {
   throw error instanceof DialError ? new UsageError(error.failure.code, error.message) : error;
 }
 
-/** By the installed kubectl. */
-export const kubectlLookups: Kubernetes = {
-  contexts: (access, signal) => contextsOf(access, signal).catch(throwAsUsage),
-  servers: (access, signal) => serversOf(access, signal).catch(throwAsUsage),
+/** Lists Kubernetes contexts and ZooKeeper servers with the installed kubectl. */
+export const kubectlDiscovery: KubernetesPort = {
+  contexts: (access, signal) => listContexts(access, signal).catch(rethrowDialErrorAsUsageError),
+  servers: (access, signal) => discoverServers(access, signal).catch(rethrowDialErrorAsUsageError),
 };

@@ -1,31 +1,34 @@
-/** One `kubectl port-forward`: a port of 127.0.0.1 that leads to one server. Must hold: it ends when nobody has used it for a while. */
+/**
+ * Manages one `kubectl port-forward` process, which forwards a port on 127.0.0.1 to one server. The process is stopped
+ * after it has been idle for a while.
+ */
 
 import { createInterface } from 'node:readline';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import { clusterTargets } from '../../../core/model/cluster-names.ts';
+import { guessKubernetesTargets } from '../../../core/model/cluster-names.ts';
 import { DialError } from '../dial.ts';
-import { kubeError, kubectlFailure, podRefusal } from './kubectl-failures.ts';
-import { KUBECTL_TIMEOUT_MS, startKubectl, tooLate, type Kubectl } from './kubectl.ts';
-import type { PinnedAccess } from './lookups.ts';
+import { createKubernetesError, parseKubectlError, findPodRefusalError } from './kubectl-failures.ts';
+import { KUBECTL_TIMEOUT_MS, startKubectl, createKubectlTimeoutError, type KubectlProcess } from './kubectl.ts';
+import type { PinnedKubernetesAccess } from './lookups.ts';
 
-const IDLE_MS = 60_000;
+const IDLE_TIMEOUT_MS = 60_000;
 
-export interface Listening {
+export interface PortForwardEndpoint {
   readonly port: number;
-  /** For people: where it leads. */
+  /** A description of the target for the user. */
   readonly detail: string;
 }
 
-/** It begins at once, and is not started again. */
-export class PortForward {
-  /** Rejects with a DialError. */
-  readonly listening: Promise<Listening>;
-  #kubectl: Kubectl | null = null;
-  #idle: NodeJS.Timeout | undefined;
-  #streams = 0;
+/** A port forward that starts immediately and is never restarted. */
+export class KubectlPortForward {
+  /** Resolves when the local port is listening. Rejects with a DialError. */
+  readonly listening: Promise<PortForwardEndpoint>;
+  #kubectl: KubectlProcess | null = null;
+  #idleTimer: NodeJS.Timeout | undefined;
+  #streamCount = 0;
   #ended = false;
 
-  constructor(access: Promise<PinnedAccess>, server: ServerAddress) {
+  constructor(access: Promise<PinnedKubernetesAccess>, server: ServerAddress) {
     this.listening = access.then((pinned) => this.#open(pinned, server));
     this.listening
       .then(() => this.#kubectl?.ended)
@@ -40,53 +43,60 @@ export class PortForward {
   }
 
   get isFree(): boolean {
-    return this.#streams === 0;
+    return this.#streamCount === 0;
   }
 
-  /** Counts a stream. @returns to be called when that has closed */
-  use(): () => void {
-    this.#streams++;
-    clearTimeout(this.#idle);
+  /**
+   * Registers a stream that uses this forward.
+   *
+   * @returns A function to call when the stream has closed.
+   */
+  acquire(): () => void {
+    this.#streamCount++;
+    clearTimeout(this.#idleTimer);
     return () => {
-      if (--this.#streams === 0 && !this.#ended) this.#idle = setTimeout(() => this.close(), IDLE_MS).unref();
+      if (--this.#streamCount === 0 && !this.#ended) this.#idleTimer = setTimeout(() => this.close(), IDLE_TIMEOUT_MS).unref();
     };
   }
 
-  /** kubectl takes every connection, and says afterwards that the pod did not. */
-  refusal(): DialError | null {
-    return podRefusal(this.#kubectl?.complaints() ?? '');
+  /**
+   * Returns an error if the pod refused a connection. kubectl accepts every local connection and reports the refusal
+   * only afterwards.
+   */
+  findRefusalError(): DialError | null {
+    return findPodRefusalError(this.#kubectl?.getStderrTail() ?? '');
   }
 
   close(): void {
     this.#ended = true;
-    clearTimeout(this.#idle);
+    clearTimeout(this.#idleTimer);
     this.#kubectl?.stop();
   }
 
-  async #open(access: PinnedAccess, { host, port }: ServerAddress): Promise<Listening> {
+  async #open(access: PinnedKubernetesAccess, { host, port }: ServerAddress): Promise<PortForwardEndpoint> {
     const tried: string[] = [];
-    for (const target of clusterTargets(host)) {
+    for (const target of guessKubernetesTargets(host)) {
       const namespace = target.namespace ?? access.namespace;
-      const found = await this.#start({ ...access, namespace }, `${target.kind}/${target.name}`, port);
+      const result = await this.#start({ ...access, namespace }, `${target.kind}/${target.name}`, port);
       const title = `${target.kind} ${namespace}/${target.name}`;
-      if (!(found instanceof DialError)) return { port: found, detail: `${title}, ${access.context}` };
-      if (found.failure.code !== 'KubeNotFound') throw found;
+      if (!(result instanceof DialError)) return { port: result, detail: `${title}, ${access.context}` };
+      if (result.failure.code !== 'KubeNotFound') throw result;
       tried.push(title);
     }
     if (tried.length === 0)
-      throw kubeError(
+      throw createKubernetesError(
         'KubeNotFound',
         `${host} is no name of a service or a pod: name the servers as the cluster does, such as zookeeper:2181`,
       );
-    throw kubeError(
+    throw createKubernetesError(
       'KubeNotFound',
       `not found in the context ${access.context}: ${tried.join(', ')}; check the name and the namespace`,
     );
   }
 
-  /** @returns the local port */
-  async #start(access: PinnedAccess, resource: string, port: number): Promise<number | DialError> {
-    if (this.#ended) return kubectlFailure('');
+  /** Starts kubectl for one resource, and returns the local port or the error. */
+  async #start(access: PinnedKubernetesAccess, resource: string, port: number): Promise<number | DialError> {
+    if (this.#ended) return parseKubectlError('');
     const kubectl = startKubectl(access, [
       'port-forward',
       resource,
@@ -95,14 +105,14 @@ export class PortForward {
       '--pod-running-timeout=5s',
     ]);
     this.#kubectl = kubectl;
-    const timer = setTimeout(() => kubectl.stop(tooLate()), KUBECTL_TIMEOUT_MS);
-    const listens = new Promise<number>((resolve) => {
+    const timer = setTimeout(() => kubectl.stop(createKubectlTimeoutError()), KUBECTL_TIMEOUT_MS);
+    const portPromise = new Promise<number>((resolve) => {
       createInterface(kubectl.stdout).on('line', (line) => {
         const local = /^Forwarding from 127\.0\.0\.1:(\d+)/.exec(line)?.[1];
         if (local !== undefined) resolve(Number(local));
       });
     });
-    const ends = kubectl.ended.then((failure) => failure ?? kubectlFailure(kubectl.complaints()));
-    return Promise.race([listens, ends]).finally(() => clearTimeout(timer));
+    const exitPromise = kubectl.ended.then((failure) => failure ?? parseKubectlError(kubectl.getStderrTail()));
+    return Promise.race([portPromise, exitPromise]).finally(() => clearTimeout(timer));
   }
 }

@@ -1,250 +1,288 @@
 /**
- * The answers to what ssh asks for one bastion. Must hold: what was taken once is not asked again while the tunnel is in
- * use; a kept password is tried once and never again after it was refused; only what was taken is kept. A saved password
- * belongs to the destination, and is never sent to a jump host. A saved passphrase is never sent to any host.
+ * Answers the prompts of ssh for one bastion. An accepted answer is not requested again while the tunnel is in use, and
+ * only accepted answers are saved. A saved password is not retried after it was refused.
+ *
+ * A saved password belongs to the destination and is never sent to a jump host. A saved passphrase is never sent to any
+ * host.
  */
 
-import type { AskPerson, WayAnswer, WayQuestion, WaySettings } from '../../../app/service/ports.ts';
+import type { RoutePrompter, RoutePromptAnswer, RoutePromptRequest, RouteSettings } from '../../../app/service/ports.ts';
 import type { DialError } from '../dial.ts';
-import { formatSavedSecret, parseSavedSecret, type SavedSecret } from './saved-secret.ts';
-import type { Prompt } from './ssh-prompts.ts';
-import { tunnelError } from './ssh-report.ts';
+import { formatSavedSshSecret, parseSavedSshSecret, type SavedSshSecret } from './saved-secret.ts';
+import type { SshPrompt } from './ssh-prompts.ts';
+import { createSshTunnelError } from './ssh-report.ts';
 
-/** Whoever uses the tunnel: asked for the answers, with the password that is kept for it. */
-export interface TunnelUser {
-  readonly ask: AskPerson | undefined;
-  readonly keepSecret: WaySettings['keepSecret'];
+/**
+ * A connection or job that uses a tunnel. It provides a way to prompt the user, a way to save a secret, and its saved
+ * SSH secret.
+ */
+export interface SshTunnelConsumer {
+  readonly promptUser: RoutePrompter | undefined;
+  readonly keepSecret: RouteSettings['keepSecret'];
   readonly secret: string | undefined;
 }
 
-/** Where a prompt comes from. With ProxyJump, several ssh processes ask in turn, possibly with the same text. */
-export interface PromptOrigin {
+/**
+ * Identifies where a prompt comes from. With ProxyJump, several ssh processes prompt in turn, possibly with the same
+ * text.
+ */
+export interface SshPromptOrigin {
   readonly pid: number;
-  /** The login in progress as `user@host:port`; null if the ssh that asks does not report it. */
+  /** The login in progress as `user@host:port`. Null if the prompting ssh does not report it. */
   readonly hop: string | null;
-  /** False for a jump host, and whenever it is not certain. */
+  /** True only if the prompt is known to come from the destination and not from a jump host. */
   readonly isDestination: boolean;
 }
 
-interface LocatedPrompt extends Prompt, PromptOrigin {}
+interface LocatedPrompt extends SshPrompt, SshPromptOrigin {}
 
-interface Given {
+interface GivenAnswer {
   readonly prompt: LocatedPrompt;
   readonly text: string;
-  /** Who typed the answer and wants it saved; null otherwise. */
-  readonly saveFor: TunnelUser | null;
+  /** The consumer whose user typed the answer and asked to save it. Otherwise null. */
+  readonly saveFor: SshTunnelConsumer | null;
 }
 
-/** Names what an answer unlocks: a key file, whichever hop uses it, or one prompt of one hop. */
-const secretScope = ({ kind, text, hop }: LocatedPrompt): string => (kind === 'password' ? `${hop} ${text}` : text);
+/** Returns a key for what an answer unlocks: a key file, whichever hop uses it, or one password prompt of one hop. */
+const getSecretScope = ({ kind, text, hop }: LocatedPrompt): string => (kind === 'password' ? `${hop} ${text}` : text);
 
-/** A password that a host has refused is not offered to it again, whichever authentication method asks. */
-const refusalKey = ({ kind, text, hop }: LocatedPrompt, secret: string): string =>
+/**
+ * Returns the key under which a refused secret is remembered. A password that a host has refused is not offered to it
+ * again, whichever authentication method asks.
+ */
+const getRefusalKey = ({ kind, text, hop }: LocatedPrompt, secret: string): string =>
   `${kind === 'password' ? hop : text}\n${secret}`;
 
-/** A connection has one saved SSH secret. A passphrase stays on this machine, so any hop may use it. */
+/**
+ * Returns whether the connection's one saved SSH secret may answer this prompt. A passphrase stays on this machine, so
+ * any hop may use it.
+ */
 const allowsSavedSecret = ({ kind, isDestination }: LocatedPrompt): boolean =>
   kind === 'passphrase' || (kind === 'password' && isDestination);
 
-/** What is the same at the next login. Codes are not, and a PIN may only be wrong a few times. */
-const LASTING: readonly WayQuestion['kind'][] = ['password', 'passphrase'];
+/**
+ * The kinds of prompt whose answers can be reused at the next login. One-time codes change, and a PIN allows only a few
+ * wrong attempts.
+ */
+const REUSABLE_PROMPT_KINDS: readonly RoutePromptRequest['kind'][] = ['password', 'passphrase'];
 
-const PASSPHRASE_WITHHELD =
+const PASSPHRASE_WITHHELD_MESSAGE =
   'the host asks for a password, but the given secret is the passphrase of a key and was not sent: authorize the key on the host, or set PubkeyAuthentication no for the host if the secret is also its password';
 
-export class Answers {
-  readonly #through: string;
-  readonly #taken = new Map<string, string>();
-  readonly #users = new Map<TunnelUser, AbortController>();
+export class SshPromptResponder {
+  readonly #destination: string;
+  readonly #acceptedAnswers = new Map<string, string>();
+  readonly #consumers = new Map<SshTunnelConsumer, AbortController>();
   readonly #refusedSecrets = new Set<string>();
-  /** For secrets that were saved without their kind: whether each is known to unlock a key. */
+  /** For each secret that was saved without its kind, whether it is known to unlock a key. */
   readonly #isPassphrase = new Map<string, boolean>();
 
-  /** @param through the bastion, as the person calls it */
-  constructor(through: string) {
-    this.#through = through;
+  /** @param destination The bastion's name as the user entered it. */
+  constructor(destination: string) {
+    this.#destination = destination;
   }
 
-  add(user: TunnelUser): void {
-    this.#users.set(user, new AbortController());
+  add(consumer: SshTunnelConsumer): void {
+    this.#consumers.set(consumer, new AbortController());
   }
 
-  /** What it was being asked is put to somebody else who uses the tunnel. */
-  remove(user: TunnelUser): void {
-    const gone = this.#users.get(user);
-    this.#users.delete(user);
-    gone?.abort();
-  }
-
-  /** The answers to one ssh. @param onGivenUp the person does not want to, or nobody is there: the ssh has to end */
-  forLogin(onGivenUp: (error: DialError) => void): LoginAnswers {
-    return new LoginAnswers(this, this.#through, onGivenUp);
-  }
-
-  get #savedSecrets(): SavedSecret[] {
-    return [...this.#users.keys()].flatMap(({ secret }) => (secret === undefined ? [] : [parseSavedSecret(secret)]));
+  /** Removes a consumer. If it has an open prompt, that prompt moves to another consumer of the tunnel. */
+  remove(consumer: SshTunnelConsumer): void {
+    const removal = this.#consumers.get(consumer);
+    this.#consumers.delete(consumer);
+    removal?.abort();
   }
 
   /**
-   * Tests the secrets whose kind is unknown. Call it before a password prompt is answered: ssh does not ask for the
-   * passphrase of a key that the host rejects or the agent holds, so the prompts alone do not reveal the kind.
+   * Creates the responder for one run of ssh.
+   *
+   * @param onAbandoned Called if the user cancels or cannot be prompted. The caller must then stop ssh.
+   */
+  createLoginResponder(onAbandoned: (error: DialError) => void): SshLoginResponder {
+    return new SshLoginResponder(this, this.#destination, onAbandoned);
+  }
+
+  get #savedSecrets(): SavedSshSecret[] {
+    return [...this.#consumers.keys()].flatMap(({ secret }) => (secret === undefined ? [] : [parseSavedSshSecret(secret)]));
+  }
+
+  /**
+   * Tests whether the secrets of unknown kind are key passphrases. Call it before a password prompt is answered. The
+   * prompts alone do not reveal the kind, because ssh does not ask for the passphrase of a key that the host rejects or
+   * the agent holds.
    */
   async findPassphrases(unlocksKey: (secret: string) => Promise<boolean>): Promise<void> {
     for (const { text, kind } of this.#savedSecrets) {
       if (kind !== null || this.#isPassphrase.has(text)) continue;
-      // A secret that cannot be tested is not sent.
+      // A secret that cannot be tested is treated as a passphrase, so that it is never sent to a host.
       this.#isPassphrase.set(text, await unlocksKey(text).catch(() => true));
     }
   }
 
-  #isKnownPassphrase({ text, kind }: SavedSecret): boolean {
+  #isKnownPassphrase({ text, kind }: SavedSshSecret): boolean {
     return kind === null ? this.#isPassphrase.get(text) === true : kind === 'passphrase';
   }
 
-  /** Whether a saved secret is withheld from password prompts. */
+  /** Whether any saved secret is a key passphrase and is therefore withheld from password prompts. */
   get hasSavedPassphrase(): boolean {
     return this.#savedSecrets.some((secret) => this.#isKnownPassphrase(secret));
   }
 
-  /** An answer that needs no person. @param current the answers of this login that were not refused */
-  known(prompt: LocatedPrompt, current: readonly Given[]): string | null {
-    if (!LASTING.includes(prompt.kind)) return null;
-    const scope = secretScope(prompt);
-    const earlier = current.find((given) => prompt.kind === 'passphrase' && secretScope(given.prompt) === scope);
-    const taken = earlier?.text ?? this.#taken.get(scope);
-    if (taken !== undefined) return taken;
+  /**
+   * Returns an answer that is available without prompting the user, or null.
+   *
+   * @param current The answers of this login that have not been refused.
+   */
+  findKnownAnswer(prompt: LocatedPrompt, current: readonly GivenAnswer[]): string | null {
+    if (!REUSABLE_PROMPT_KINDS.includes(prompt.kind)) return null;
+    const scope = getSecretScope(prompt);
+    const earlier = current.find((given) => prompt.kind === 'passphrase' && getSecretScope(given.prompt) === scope);
+    const accepted = earlier?.text ?? this.#acceptedAnswers.get(scope);
+    if (accepted !== undefined) return accepted;
     if (!allowsSavedSecret(prompt)) return null;
     for (const saved of this.#savedSecrets) {
       const secret = saved.text;
-      if (this.#refusedSecrets.has(refusalKey(prompt, secret))) continue;
+      if (this.#refusedSecrets.has(getRefusalKey(prompt, secret))) continue;
       if (prompt.kind === 'password' && this.#isKnownPassphrase(saved)) continue;
-      // A secret that this login has used is not sent to a host: it was a passphrase, or has been sent already.
+      // A secret that this login has already used is not sent to a host, because it was either a passphrase or has been
+      // sent before.
       if (prompt.kind === 'passphrase' || !current.some(({ text }) => text === secret)) return secret;
     }
     return null;
   }
 
-  refused({ prompt, text }: Given): void {
-    this.#taken.delete(secretScope(prompt));
-    this.#refusedSecrets.add(refusalKey(prompt, text));
+  markRefused({ prompt, text }: GivenAnswer): void {
+    this.#acceptedAnswers.delete(getSecretScope(prompt));
+    this.#refusedSecrets.add(getRefusalKey(prompt, text));
   }
 
-  /** Nobody said whether it was right. */
-  unjudged({ prompt, text }: Given): void {
-    if (LASTING.includes(prompt.kind)) this.#taken.set(secretScope(prompt), text);
+  /** Remembers an answer that the host neither accepted nor refused, so that the next attempt reuses it. */
+  markUnconfirmed({ prompt, text }: GivenAnswer): void {
+    if (REUSABLE_PROMPT_KINDS.includes(prompt.kind)) this.#acceptedAnswers.set(getSecretScope(prompt), text);
   }
 
-  taken({ prompt, text, saveFor }: Given): void {
-    if (!LASTING.includes(prompt.kind)) return;
-    this.#taken.set(secretScope(prompt), text);
-    this.#refusedSecrets.delete(refusalKey(prompt, text));
+  markAccepted({ prompt, text, saveFor }: GivenAnswer): void {
+    if (!REUSABLE_PROMPT_KINDS.includes(prompt.kind)) return;
+    this.#acceptedAnswers.set(getSecretScope(prompt), text);
+    this.#refusedSecrets.delete(getRefusalKey(prompt, text));
     const kind = prompt.kind === 'passphrase' ? 'passphrase' : 'password';
     if (kind === 'passphrase') this.#isPassphrase.set(text, true);
-    if (allowsSavedSecret(prompt)) saveFor?.keepSecret?.('ssh', formatSavedSecret(text, kind));
+    if (allowsSavedSecret(prompt)) saveFor?.keepSecret?.('ssh', formatSavedSshSecret(text, kind));
   }
 
-  /** @returns null when the person gave up; `nobody` when there is none to ask */
-  async ask(
-    question: WayQuestion,
-    over: AbortSignal,
-  ): Promise<(WayAnswer & { readonly user: TunnelUser }) | 'nobody' | null> {
+  /**
+   * Shows a prompt through the first consumer that can prompt.
+   *
+   * @returns The answer, null if the prompt was cancelled, or `nobody` if no consumer can prompt.
+   */
+  async promptUser(
+    question: RoutePromptRequest,
+    signal: AbortSignal,
+  ): Promise<(RoutePromptAnswer & { readonly user: SshTunnelConsumer }) | 'nobody' | null> {
     for (;;) {
-      const found = [...this.#users].find(([{ ask }]) => ask !== undefined);
+      const found = [...this.#consumers].find(([{ promptUser }]) => promptUser !== undefined);
       if (found === undefined) return 'nobody';
-      const [user, gone] = found;
-      const canKeep = question.canKeep && user.keepSecret !== undefined;
-      const answer = await user.ask?.({ ...question, canKeep }, AbortSignal.any([over, gone.signal]));
-      if (answer !== null && answer !== undefined) return { ...answer, user };
-      if (over.aborted || !gone.signal.aborted) return null;
+      const [consumer, removal] = found;
+      const canKeep = question.canKeep && consumer.keepSecret !== undefined;
+      const answer = await consumer.promptUser?.({ ...question, canKeep }, AbortSignal.any([signal, removal.signal]));
+      if (answer !== null && answer !== undefined) return { ...answer, user: consumer };
+      if (signal.aborted || !removal.signal.aborted) return null;
     }
   }
 }
 
-/** The answers of one login. An answer was wrong if the same ssh process asks for the same secret again. */
-export class LoginAnswers {
-  readonly #all: Answers;
-  readonly #through: string;
-  readonly #onGivenUp: (error: DialError) => void;
-  readonly #last = new Map<string, Given>();
-  /** Whether a person answered anything. */
-  askedPerson = false;
+/**
+ * Answers the prompts of one SSH login. An answer counts as wrong if the same ssh process asks for the same secret
+ * again.
+ */
+export class SshLoginResponder {
+  readonly #responder: SshPromptResponder;
+  readonly #destination: string;
+  readonly #onAbandoned: (error: DialError) => void;
+  readonly #lastAnswers = new Map<string, GivenAnswer>();
+  /** Whether the user answered any prompt during this login. */
+  hasUserAnswered = false;
 
-  constructor(all: Answers, through: string, onGivenUp: (error: DialError) => void) {
-    this.#all = all;
-    this.#through = through;
-    this.#onGivenUp = onGivenUp;
+  constructor(responder: SshPromptResponder, destination: string, onAbandoned: (error: DialError) => void) {
+    this.#responder = responder;
+    this.#destination = destination;
+    this.#onAbandoned = onAbandoned;
   }
 
-  /** @returns null: there is none */
-  async answer(asked: Prompt, origin: PromptOrigin, over: AbortSignal): Promise<string | null> {
-    const prompt = { ...asked, ...origin };
-    const key = `${origin.pid} ${origin.hop} ${secretScope(prompt)}`;
-    const last = this.#last.get(key);
+  /** Returns the answer to a prompt, or null if no answer is available. */
+  async answer(rawPrompt: SshPrompt, origin: SshPromptOrigin, signal: AbortSignal): Promise<string | null> {
+    const prompt = { ...rawPrompt, ...origin };
+    const key = `${origin.pid} ${origin.hop} ${getSecretScope(prompt)}`;
+    const last = this.#lastAnswers.get(key);
     if (last !== undefined) this.#reject(last);
-    const known = this.#all.known(prompt, [...this.#last.values()]);
+    const known = this.#responder.findKnownAnswer(prompt, [...this.#lastAnswers.values()]);
     if (known !== null) {
-      this.#last.set(key, { prompt, text: known, saveFor: null });
+      this.#lastAnswers.set(key, { prompt, text: known, saveFor: null });
       return known;
     }
     const question = {
-      ...asked,
-      through: this.#through,
+      ...rawPrompt,
+      through: this.#destination,
       refused: last !== undefined,
       canKeep: allowsSavedSecret(prompt),
     };
-    const answer = await this.#all.ask(question, over);
-    if (answer === 'nobody') this.#onGivenUp(this.#explainMissingAnswer(prompt, last !== undefined));
-    // A notice, and any question, may also end because ssh goes on.
-    else if (answer === null && !over.aborted) this.#onGivenUp(givenUp(prompt, this.#through));
+    const answer = await this.#responder.promptUser(question, signal);
+    if (answer === 'nobody') this.#onAbandoned(this.#explainMissingAnswer(prompt, last !== undefined));
+    // A prompt or notice can also close because ssh has moved on. Only a cancellation by the user abandons the login.
+    else if (answer === null && !signal.aborted) this.#onAbandoned(createCancelledLoginError(prompt, this.#destination));
     if (answer === null || answer === 'nobody') return null;
-    this.askedPerson = true;
-    this.#last.set(key, { prompt, text: answer.text, saveFor: answer.keep ? answer.user : null });
+    this.hasUserAnswered = true;
+    this.#lastAnswers.set(key, { prompt, text: answer.text, saveFor: answer.keep ? answer.user : null });
     return answer.text;
   }
 
   #explainMissingAnswer(prompt: LocatedPrompt, refused: boolean): DialError {
-    const isWithheld = prompt.kind === 'password' && prompt.isDestination && this.#all.hasSavedPassphrase;
-    const why = isWithheld ? PASSPHRASE_WITHHELD : nobodyToAsk(prompt, this.#through, refused);
-    return tunnelError(this.#through, 'NobodyToAsk', why);
+    const isWithheld = prompt.kind === 'password' && prompt.isDestination && this.#responder.hasSavedPassphrase;
+    const why = isWithheld ? PASSPHRASE_WITHHELD_MESSAGE : explainNonInteractiveFailure(prompt, this.#destination, refused);
+    return createSshTunnelError(this.#destination, 'NobodyToAsk', why);
   }
 
-  /** Forgets a wrong answer, also where an earlier hop was given it for the same key file. */
-  #reject(wrong: Given): void {
-    this.#all.refused(wrong);
-    for (const [key, { prompt }] of this.#last)
-      if (secretScope(prompt) === secretScope(wrong.prompt)) this.#last.delete(key);
+  /** Forgets a wrong answer, including copies that earlier hops were given for the same key file. */
+  #reject(wrong: GivenAnswer): void {
+    this.#responder.markRefused(wrong);
+    for (const [key, { prompt }] of this.#lastAnswers)
+      if (getSecretScope(prompt) === getSecretScope(wrong.prompt)) this.#lastAnswers.delete(key);
   }
 
-  /** The host was gone before it could say whether the last answers were right. */
-  unjudged(): void {
-    for (const given of this.#last.values()) this.#all.unjudged(given);
-    this.#last.clear();
+  /** Records that the host disconnected before it accepted or refused the latest answers. */
+  markUnconfirmed(): void {
+    for (const given of this.#lastAnswers.values()) this.#responder.markUnconfirmed(given);
+    this.#lastAnswers.clear();
   }
 
-  /** The host has let us in: the last answers were right. */
-  accepted(): void {
-    for (const given of this.#last.values()) this.#all.taken(given);
-    this.#last.clear();
+  /** Records that the login succeeded, so the latest answers were correct. */
+  markAccepted(): void {
+    for (const given of this.#lastAnswers.values()) this.#responder.markAccepted(given);
+    this.#lastAnswers.clear();
   }
 }
 
-function givenUp({ kind, about }: Prompt, through: string): DialError {
+function createCancelledLoginError({ kind, about }: SshPrompt, destination: string): DialError {
   if (kind === 'hostKey')
-    return tunnelError(through, 'HostKeyRefused', `the host key of ${about ?? 'the host'} was not accepted`);
-  return tunnelError(through, 'LoginCancelled', 'the login was cancelled; open the connection again to be asked again');
+    return createSshTunnelError(destination, 'HostKeyRefused', `the host key of ${about ?? 'the host'} was not accepted`);
+  return createSshTunnelError(destination, 'LoginCancelled', 'the login was cancelled; open the connection again to be asked again');
 }
 
-/** @param refused an answer that was handed in was not taken */
-function nobodyToAsk({ kind, about, text, isDestination }: LocatedPrompt, through: string, refused: boolean): string {
-  const here = 'nobody can be asked here';
-  const handIn = 'set ZOOSCOPE_SSH_PASSWORD';
+/**
+ * Explains why the login failed when no user can be prompted.
+ *
+ * @param refused Whether a supplied secret was already tried and refused.
+ */
+function explainNonInteractiveFailure({ kind, about, text, isDestination }: LocatedPrompt, destination: string, refused: boolean): string {
+  const cannotPrompt = 'nobody can be asked here';
+  const setVariableAdvice = 'set ZOOSCOPE_SSH_PASSWORD';
   if (kind === 'hostKey')
-    return `the host key of ${about ?? 'the host'} is not known, and ${here}: run "ssh ${through}" once in a terminal, and compare the fingerprint`;
+    return `the host key of ${about ?? 'the host'} is not known, and ${cannotPrompt}: run "ssh ${destination}" once in a terminal, and compare the fingerprint`;
   if (kind === 'passphrase' && refused) return `the passphrase that was given is not that of the key ${about ?? ''}`;
   if (kind === 'passphrase')
-    return `the key ${about ?? ''} has a passphrase, and ${here}: ${handIn}, or add the key to the agent with ssh-add`;
+    return `the key ${about ?? ''} has a passphrase, and ${cannotPrompt}: ${setVariableAdvice}, or add the key to the agent with ssh-add`;
   if (kind === 'password' && !isDestination)
-    return `the jump host ${about ?? ''} asks for a password, and a saved password or ZOOSCOPE_SSH_PASSWORD is only sent to ${through}: use a key for the jump host, or run the command in a terminal`;
+    return `the jump host ${about ?? ''} asks for a password, and a saved password or ZOOSCOPE_SSH_PASSWORD is only sent to ${destination}: use a key for the jump host, or run the command in a terminal`;
   if (kind === 'password' && refused) return `the password that was given for ${about ?? 'it'} was refused`;
-  return `it asks "${text}", and ${here}: ${kind === 'password' ? `${handIn}, or ` : ''}use a key of the agent, or a terminal`;
+  return `it asks "${text}", and ${cannotPrompt}: ${kind === 'password' ? `${setVariableAdvice}, or ` : ''}use a key of the agent, or a terminal`;
 }

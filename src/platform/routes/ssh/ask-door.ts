@@ -1,7 +1,7 @@
 /**
- * Where the questions of ssh come in: it starts our askpass program, which speaks to this socket. Must hold: an answer
- * passes through the socket and the program's output and stands nowhere else; who does not know the secret of this door
- * is not heard.
+ * Receives the prompts of ssh. ssh starts our askpass program, which connects to this socket. An answer passes only
+ * through the socket and the program's output, and is never stored. Requests without the listener's random secret are
+ * rejected.
  */
 
 import { randomBytes, timingSafeEqual } from 'node:crypto';
@@ -9,36 +9,41 @@ import { createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { encodeUtf8 } from '../../../core/base/text.ts';
 import { buildWin32AskpassEnv, type SshVariant } from './askpass-command.ts';
-import type { ScriptFile } from './private-folder.ts';
+import type { ExecutableScriptFile } from './private-folder.ts';
 
-/** How plain JavaScript is run: process.execPath, and what makes that a plain Node where it is Electron. */
-export interface NodeProgram {
+/** The command that runs JavaScript: `process.execPath`, and the variables that make Electron run as plain Node. */
+export interface NodeExecutable {
   readonly command: string;
   readonly env?: Readonly<Record<string, string>>;
 }
 
 export interface AskpassRequest {
   readonly prompt: string;
-  /** SSH_ASKPASS_PROMPT. */
+  /** The value of SSH_ASKPASS_PROMPT. */
   readonly hint: string;
-  /** The ssh process that asks; each jump host has its own. */
+  /** The id of the ssh process that is prompting. Each jump host has its own process. */
   readonly pid: number;
 }
 
-/** @param signal the question is over: ssh has ended, or what it waited for has happened */
-export type OnAsked = (request: AskpassRequest, signal: AbortSignal) => Promise<string | null>;
+/**
+ * Returns the answer to a prompt, or null if there is none.
+ *
+ * @param signal Aborted when the prompt is obsolete, because ssh has exited or the event it was waiting for has
+ *   occurred.
+ */
+export type AskpassHandler = (request: AskpassRequest, signal: AbortSignal) => Promise<string | null>;
 
-export interface AskDoor {
-  /** For the ssh that may ask. */
+export interface AskpassListener {
+  /** The environment variables that let an ssh process send its prompts to this listener. */
   readonly env: Readonly<Record<string, string>>;
   close(): void;
 }
 
 const SECRET_BYTES = 32;
 const NAME_BYTES = 4;
-const REQUEST_CHARACTERS_MAX = 100_000;
+const MAX_REQUEST_LENGTH = 100_000;
 
-const ASKPASS = `'use strict';
+const ASKPASS_SOURCE = `'use strict';
 const { ZOOSCOPE_ASK_SOCKET: path, ZOOSCOPE_ASK_SECRET: secret, SSH_ASKPASS_PROMPT: hint = '' } = process.env;
 const pid = Number(process.env.ZOOSCOPE_ASK_PID ?? process.ppid);
 const prompt = process.argv.slice(require.main === module ? 2 : 1).join(' ');
@@ -50,13 +55,13 @@ socket.setEncoding('utf8').on('data', (text) => { answer += text; }).on('error',
 socket.on('end', () => (answer.endsWith('\\n') ? process.stdout.write(answer, () => process.exit(0)) : process.exit(1)));
 `;
 
-const PROGRAM: ScriptFile = { name: 'askpass.cjs', text: ASKPASS };
+const ASKPASS_PROGRAM_FILE: ExecutableScriptFile = { name: 'askpass.cjs', text: ASKPASS_SOURCE };
 /**
- * A POSIX ssh can be given a program, but no arguments. Setting ELECTRON_RUN_AS_NODE here keeps it from a ProxyCommand.
- * The other variables are for Git for Windows, where the shell stays between ssh and Node, and would rewrite
- * arguments that look like paths.
+ * A wrapper script, because SSH_ASKPASS cannot include arguments on POSIX. ELECTRON_RUN_AS_NODE is set here so that a
+ * ProxyCommand does not inherit it. The other variables are for Git for Windows, where the shell stays between ssh and
+ * Node and would rewrite arguments that look like paths.
  */
-const SCRIPT: ScriptFile = {
+const ASKPASS_WRAPPER_FILE: ExecutableScriptFile = {
   name: 'askpass',
   text: `#!/bin/sh
 export ELECTRON_RUN_AS_NODE=1 ZOOSCOPE_ASK_PID=$PPID MSYS2_ARG_CONV_EXCL='*'
@@ -64,22 +69,21 @@ exec "$ZOOSCOPE_ASK_NODE" "$ZOOSCOPE_ASK_PROGRAM" "$@"
 `,
 };
 
-/** What has to stand in the private folder. */
-export const ASKPASS_FILES: readonly ScriptFile[] = [SCRIPT, PROGRAM];
+/** The files that must be written to the tunnel's private folder. */
+export const ASKPASS_FILES: readonly ExecutableScriptFile[] = [ASKPASS_WRAPPER_FILE, ASKPASS_PROGRAM_FILE];
 
 /**
- * Opens a door, for one ssh.
+ * Opens a listener for the prompts of one ssh process.
  *
- * @param folder holds ASKPASS_FILES
- *
- * @throws the system's error when the socket cannot be made
+ * @param folder The private folder that contains `ASKPASS_FILES`.
+ * @throws The operating system's error if the socket cannot be created.
  */
-export async function openAskDoor(
+export async function openAskpassListener(
   folder: string,
-  node: NodeProgram,
+  node: NodeExecutable,
   variant: SshVariant,
-  onAsked: OnAsked,
-): Promise<AskDoor> {
+  onPrompt: AskpassHandler,
+): Promise<AskpassListener> {
   const secret = randomBytes(SECRET_BYTES).toString('hex');
   const own = randomBytes(NAME_BYTES).toString('hex');
   const name = process.platform === 'win32' ? `\\\\.\\pipe\\zooscope-${own}` : join(folder, `a${own}`);
@@ -87,7 +91,7 @@ export async function openAskDoor(
   const server = createServer({ allowHalfOpen: true }, (socket) => {
     sockets.add(socket);
     socket.once('close', () => sockets.delete(socket));
-    serve(socket, secret, onAsked);
+    serve(socket, secret, onPrompt);
   });
   await new Promise<void>((resolve, reject) => server.once('error', reject).listen(name, resolve));
   server.unref();
@@ -95,12 +99,12 @@ export async function openAskDoor(
     env: {
       ...(variant === 'win32'
         ? { ...node.env, ...buildWin32AskpassEnv(node.command, process.env) }
-        : { SSH_ASKPASS: join(folder, SCRIPT.name) }),
+        : { SSH_ASKPASS: join(folder, ASKPASS_WRAPPER_FILE.name) }),
       SSH_ASKPASS_REQUIRE: 'force',
-      // Before 8.4 the program is only asked where there is a display, and no terminal.
+      // Before OpenSSH 8.4, the askpass program is used only if DISPLAY is set and there is no terminal.
       DISPLAY: process.env['DISPLAY'] ?? ':0',
       ZOOSCOPE_ASK_NODE: node.command,
-      ZOOSCOPE_ASK_PROGRAM: join(folder, PROGRAM.name),
+      ZOOSCOPE_ASK_PROGRAM: join(folder, ASKPASS_PROGRAM_FILE.name),
       ZOOSCOPE_ASK_SOCKET: name,
       ZOOSCOPE_ASK_SECRET: secret,
     },
@@ -111,23 +115,23 @@ export async function openAskDoor(
   };
 }
 
-function serve(socket: Socket, secret: string, onAsked: OnAsked): void {
-  const over = new AbortController();
-  let said = '';
-  let heard = false;
+function serve(socket: Socket, secret: string, onPrompt: AskpassHandler): void {
+  const abort = new AbortController();
+  let received = '';
+  let hasRequest = false;
   socket.setEncoding('utf8');
   socket.on('error', () => undefined);
   socket.once('end', () => socket.destroy());
-  socket.once('close', () => over.abort());
+  socket.once('close', () => abort.abort());
   socket.on('data', (text: string) => {
-    if (heard) return;
-    said += text;
-    if (said.length > REQUEST_CHARACTERS_MAX) socket.destroy();
-    if (!said.includes('\n')) return;
-    heard = true;
-    const request = readRequest(said, secret);
+    if (hasRequest) return;
+    received += text;
+    if (received.length > MAX_REQUEST_LENGTH) socket.destroy();
+    if (!received.includes('\n')) return;
+    hasRequest = true;
+    const request = readRequest(received, secret);
     if (request === null) socket.destroy();
-    else void onAsked(request, over.signal).then((answer) => socket.end(answer === null ? '' : `${answer}\n`));
+    else void onPrompt(request, abort.signal).then((answer) => socket.end(answer === null ? '' : `${answer}\n`));
   });
 }
 

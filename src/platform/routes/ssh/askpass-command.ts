@@ -13,7 +13,10 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 const VERSION_TIMEOUT_MS = 10_000;
 
-/** @param version the output of `ssh -V` on Windows; Microsoft's port prints `OpenSSH_for_Windows_9.5p1` */
+/**
+ * Determines the variant from the output of `ssh -V` on Windows. Microsoft's port prints, for example,
+ * `OpenSSH_for_Windows_9.5p1`.
+ */
 export const parseSshVariant = (version: string): SshVariant => (/^OpenSSH_\d/m.test(version) ? 'posix' : 'win32');
 
 /** Determines the variant of an ssh program. It runs the program only on Windows. */
@@ -27,8 +30,9 @@ export function detectSshVariant(program: string, platform: string = process.pla
 }
 
 /**
- * The variables that make Microsoft's ssh start Node directly. If SSH_ASKPASS begins with a quote, that ssh uses it
- * as the start of a command line and appends the prompt (build_commandline_string in win32compat/misc.c, 8.1 and newer).
+ * Returns the variables that make Microsoft's ssh start Node directly. If SSH_ASKPASS begins with a quote, that ssh
+ * uses it as the start of a command line and appends the prompt (build_commandline_string in win32compat/misc.c, 8.1
+ * and newer).
  *
  * It reads the variable in the ANSI code page but treats it as UTF-8, so the value must be ASCII. The script is
  * therefore named by another variable, and an executable in a folder such as `C:\Users\张三` is found through PATH.

@@ -1,53 +1,57 @@
 /**
- * The way through one bastion, shared by all connections, tests and jobs that take it. Must hold: it is closed when the
- * last of them lets go; a login that was refused is not tried again and again.
+ * The SSH tunnel through one bastion, shared by all connections, connection tests and jobs that use it. It closes when
+ * its last consumer is removed. A refused login is retried only after a backoff.
  */
 
-import type { ServerAddress, WayStep } from '../../../core/client/transport.ts';
+import type { ServerAddress, RouteStep } from '../../../core/client/transport.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { waitForLoginPath } from '../../processes/login-path.ts';
 import type { DialError } from '../dial.ts';
-import { Answers, type TunnelUser } from './answers.ts';
+import { SshPromptResponder, type SshTunnelConsumer } from './answers.ts';
 import { ASKPASS_FILES } from './ask-door.ts';
-import { OwnLogins } from './own-logins.ts';
-import { openPrivateFolder, type PrivateFolder } from './private-folder.ts';
-import { SharedLogin } from './shared-login.ts';
-import type { Destination } from './ssh-command.ts';
-import { REFUSALS, tunnelError } from './ssh-report.ts';
-import type { StreamProgram } from './ssh-stream.ts';
-import type { SshHost, Tunnel, TunnelParts } from './tunnel.ts';
+import { PerStreamLoginTunnel } from './own-logins.ts';
+import { createSshPrivateFolder, type SshPrivateFolder } from './private-folder.ts';
+import { SharedLoginTunnel } from './shared-login.ts';
+import type { SshDestination } from './ssh-command.ts';
+import { SSH_LOGIN_REFUSED_CODES, createSshTunnelError } from './ssh-report.ts';
+import type { SshStreamProcessSpec } from './ssh-stream.ts';
+import type { LocalSshEnvironment, SshTunnel, SshTunnelDeps } from './tunnel.ts';
 
-/** Hosts that lock out whoever fails often must not do so with us. */
-const REFUSED_PAUSE_MS = 30_000;
-const REFUSED_PAUSE_MAX_MS = 300_000;
+/** The delay after a refused login. It prevents a lockout by hosts that ban clients after repeated failures. */
+const INITIAL_BACKOFF_MS = 30_000;
+const MAX_BACKOFF_MS = 300_000;
 
-export class Bastion {
-  readonly #host: SshHost;
-  readonly #to: Destination;
-  readonly #answers: Answers;
-  #folder: PrivateFolder | null = null;
-  #tunnel: Tunnel | null = null;
-  #users = 0;
+export class SshBastion {
+  readonly #host: LocalSshEnvironment;
+  readonly #destination: SshDestination;
+  readonly #responder: SshPromptResponder;
+  #folder: SshPrivateFolder | null = null;
+  #tunnel: SshTunnel | null = null;
+  #consumerCount = 0;
   #refusal: { readonly error: DialError; readonly untilMs: number } | null = null;
-  #pauseMs = REFUSED_PAUSE_MS;
+  #backoffMs = INITIAL_BACKOFF_MS;
 
-  constructor(host: SshHost, to: Destination) {
+  constructor(host: LocalSshEnvironment, to: SshDestination) {
     this.#host = host;
-    this.#to = to;
-    this.#answers = new Answers(to.destination);
+    this.#destination = to;
+    this.#responder = new SshPromptResponder(to.destination);
   }
 
-  /** Somebody begins to use it: what was refused before is tried again. */
-  add(user: TunnelUser): void {
-    this.#users++;
-    this.#answers.add(user);
+  /** Adds a consumer. This clears an earlier refusal, so the login is tried again. */
+  add(consumer: SshTunnelConsumer): void {
+    this.#consumerCount++;
+    this.#responder.add(consumer);
     this.#refusal = null;
   }
 
-  /** @returns whether nobody uses it any more: it is closed then */
-  remove(user: TunnelUser): boolean {
-    this.#answers.remove(user);
-    if (--this.#users > 0) return false;
+  /**
+   * Removes a consumer.
+   *
+   * @returns True if it was the last consumer, in which case the tunnel has been closed.
+   */
+  remove(consumer: SshTunnelConsumer): boolean {
+    this.#responder.remove(consumer);
+    if (--this.#consumerCount > 0) return false;
     this.#tunnel?.close();
     this.#folder?.close();
     this.#tunnel = null;
@@ -55,38 +59,38 @@ export class Bastion {
     return true;
   }
 
-  async stream(server: ServerAddress, onStep: (step: WayStep) => void, end: () => void): Promise<StreamProgram> {
+  async stream(server: ServerAddress, onStep: (step: RouteStep) => void, stopSsh: () => void): Promise<SshStreamProcessSpec> {
     await waitForLoginPath();
-    if (this.#users === 0) throw tunnelError(this.#to.destination, 'TunnelClosed', 'the connection was closed');
+    if (this.#consumerCount === 0) throw createSshTunnelError(this.#destination.destination, 'TunnelClosed', 'the connection was closed');
     if (this.#refusal !== null && performance.now() < this.#refusal.untilMs) throw this.#refusal.error;
     this.#tunnel ??= this.#open();
-    const told = (step: WayStep): void => {
-      this.#pauseMs = REFUSED_PAUSE_MS;
+    const onStepAndResetBackoff = (step: RouteStep): void => {
+      this.#backoffMs = INITIAL_BACKOFF_MS;
       onStep(step);
     };
-    return this.#tunnel.stream(server, told, end);
+    return this.#tunnel.stream(server, onStepAndResetBackoff, stopSsh);
   }
 
-  #open(): Tunnel {
+  #open(): SshTunnel {
     const { ssh, node, folders, shares } = this.#host;
     const folder = (this.#folder = this.#openFolder(folders));
-    const refuse: TunnelParts['refuse'] = (error, needsPerson) => {
-      if (needsPerson) this.#refusal = { error, untilMs: Infinity };
-      else if (REFUSALS.includes(error.failure.code)) {
-        this.#refusal = { error, untilMs: performance.now() + this.#pauseMs };
-        this.#pauseMs = Math.min(REFUSED_PAUSE_MAX_MS, this.#pauseMs * 2);
+    const refuse: SshTunnelDeps['recordLoginFailure'] = (error, needsUserAction) => {
+      if (needsUserAction) this.#refusal = { error, untilMs: Infinity };
+      else if (SSH_LOGIN_REFUSED_CODES.includes(error.failure.code)) {
+        this.#refusal = { error, untilMs: performance.now() + this.#backoffMs };
+        this.#backoffMs = Math.min(MAX_BACKOFF_MS, this.#backoffMs * 2);
       }
       return error;
     };
-    const parts = { ssh, node, to: this.#to, folder, answers: this.#answers, refuse };
-    return shares ? new SharedLogin(parts) : new OwnLogins(parts);
+    const deps = { ssh, node, to: this.#destination, folder, answers: this.#responder, recordLoginFailure: refuse };
+    return shares ? new SharedLoginTunnel(deps) : new PerStreamLoginTunnel(deps);
   }
 
-  #openFolder(others: readonly string[]): PrivateFolder {
+  #openFolder(fallbackFolders: readonly string[]): SshPrivateFolder {
     try {
-      return openPrivateFolder(ASKPASS_FILES, others);
+      return createSshPrivateFolder(ASKPASS_FILES, fallbackFolders);
     } catch (error) {
-      throw error instanceof UsageError ? tunnelError(this.#to.destination, 'NoPrivateFolder', error.message) : error;
+      throw error instanceof UsageError ? createSshTunnelError(this.#destination.destination, 'NoPrivateFolder', error.message) : error;
     }
   }
 }

@@ -2,12 +2,12 @@
 
 import { execFile } from 'node:child_process';
 import { homedir } from 'node:os';
-import { PLAIN_WORDS, printConfigArgs, type Destination, type SshProgram } from './ssh-command.ts';
+import { ENGLISH_LOCALE_ENV, buildSshPrintConfigArgs, type SshDestination, type SshProgram } from './ssh-command.ts';
 
 const TIMEOUT_MS = 10_000;
 
-export interface EffectiveConfig {
-  /** The destination as `user@host:port`, in the form of `SshReport.hop`. */
+export interface EffectiveSshConfig {
+  /** The destination as `user@host:port`, in the same form as `SshOutputParser.hop`. */
   readonly hop: string;
   /** The destination as ssh names it in a password prompt. */
   readonly promptName: string;
@@ -16,30 +16,33 @@ export interface EffectiveConfig {
   readonly keyFiles: readonly string[];
 }
 
-/** @returns null if the output does not name a user, a host and a port */
-export function parseEffectiveConfig(output: string, home = homedir()): EffectiveConfig | null {
-  const valueOf = (key: string): string | undefined => new RegExp(`^${key} (.+?)\\r?$`, 'm').exec(output)?.[1];
-  const [user, host, port] = ['user', 'hostname', 'port'].map(valueOf);
+/** Parses the output of `ssh -G`. Returns null if it lacks the user, the host or the port. */
+export function parseEffectiveSshConfig(output: string, home = homedir()): EffectiveSshConfig | null {
+  const readValue = (key: string): string | undefined => new RegExp(`^${key} (.+?)\\r?$`, 'm').exec(output)?.[1];
+  const [user, host, port] = ['user', 'hostname', 'port'].map(readValue);
   if (user === undefined || host === undefined || port === undefined) return null;
   const tokens: Readonly<Record<string, string>> = { '~': home, '%d': home, '%h': host, '%r': user, '%p': port };
-  const usesKeys = !['no', 'false'].includes(valueOf('pubkeyauthentication') ?? '');
+  const usesKeys = !['no', 'false'].includes(readValue('pubkeyauthentication') ?? '');
   const keyFiles = [...output.matchAll(/^identityfile (.+?)(?:\.pub)?\r?$/gm)].map(([, file = '']) =>
     file.replace(/^~(?=[/\\])|%[dhrp]/g, (token) => tokens[token] ?? token),
   );
   return {
     keyFiles: usesKeys ? keyFiles : [],
     hop: `${user}@${host}:${port}`,
-    promptName: `${user}@${valueOf('hostkeyalias') ?? host}`,
-    forksAfterAuthentication: valueOf('forkafterauthentication') === 'yes',
+    promptName: `${user}@${readValue('hostkeyalias') ?? host}`,
+    forksAfterAuthentication: readValue('forkafterauthentication') === 'yes',
   };
 }
 
-/** @returns null if ssh fails. The login that follows then fails too, and reports the reason. */
-export function readEffectiveConfig(ssh: SshProgram, to: Destination): Promise<EffectiveConfig | null> {
-  const options = { env: { ...process.env, ...PLAIN_WORDS }, timeout: TIMEOUT_MS, windowsHide: true };
+/**
+ * Runs `ssh -G` for a destination. Returns null if ssh fails. The login that follows then fails too, and reports the
+ * reason.
+ */
+export function readEffectiveSshConfig(ssh: SshProgram, to: SshDestination): Promise<EffectiveSshConfig | null> {
+  const options = { env: { ...process.env, ...ENGLISH_LOCALE_ENV }, timeout: TIMEOUT_MS, windowsHide: true };
   return new Promise((resolve) => {
-    execFile(ssh.program, printConfigArgs(ssh, to), options, (error, output) =>
-      resolve(error === null ? parseEffectiveConfig(output) : null),
+    execFile(ssh.program, buildSshPrintConfigArgs(ssh, to), options, (error, output) =>
+      resolve(error === null ? parseEffectiveSshConfig(output) : null),
     ).stdin?.end();
   });
 }

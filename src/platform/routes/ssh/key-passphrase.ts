@@ -3,30 +3,33 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { openAskDoor } from './ask-door.ts';
+import { openAskpassListener } from './ask-door.ts';
 import type { SshVariant } from './askpass-command.ts';
-import { PLAIN_WORDS } from './ssh-command.ts';
-import type { TunnelParts } from './tunnel.ts';
+import { ENGLISH_LOCALE_ENV } from './ssh-command.ts';
+import type { SshTunnelDeps } from './tunnel.ts';
 
 const TIMEOUT_MS = 30_000;
 
-/** @returns false also for keys that ssh-keygen cannot read, and if it is not installed */
-export async function isKeyPassphrase(
-  { ssh, node, folder }: TunnelParts,
+/**
+ * Returns whether the secret unlocks any of the key files. The result is also false if ssh-keygen is not installed or
+ * cannot read the keys.
+ */
+export async function isSshKeyPassphrase(
+  { ssh, node, folder }: SshTunnelDeps,
   variant: SshVariant,
   keyFiles: readonly string[],
   secret: string,
 ): Promise<boolean> {
   const keygen = basename(ssh.program) === ssh.program ? 'ssh-keygen' : join(dirname(ssh.program), 'ssh-keygen');
   for (const file of keyFiles.filter((each) => existsSync(each))) {
-    // A key without a passphrase is read without a prompt.
+    // Record the prompts, because a key without a passphrase is read successfully without any prompt.
     const prompts: string[] = [];
-    const listener = await openAskDoor(folder.path, node, variant, ({ prompt }) => {
+    const listener = await openAskpassListener(folder.path, node, variant, ({ prompt }) => {
       prompts.push(prompt);
       return Promise.resolve(secret);
     });
     const options = {
-      env: { ...process.env, ...PLAIN_WORDS, ...listener.env },
+      env: { ...process.env, ...ENGLISH_LOCALE_ENV, ...listener.env },
       timeout: TIMEOUT_MS,
       windowsHide: true,
     };

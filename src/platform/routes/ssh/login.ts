@@ -1,51 +1,55 @@
-/** One run of ssh that logs in: its questions, its words, its end. */
+/** Tracks one SSH login: its prompts, its debug output and its result. */
 
 import { spawn, type ChildProcess } from 'node:child_process';
-import { openAskDoor, type AskDoor } from './ask-door.ts';
-import type { LoginAnswers } from './answers.ts';
+import { openAskpassListener, type AskpassListener } from './ask-door.ts';
+import type { SshLoginResponder } from './answers.ts';
 import { detectSshVariant } from './askpass-command.ts';
-import { isKeyPassphrase } from './key-passphrase.ts';
+import { isSshKeyPassphrase } from './key-passphrase.ts';
 import type { DialError } from '../dial.ts';
-import { readEffectiveConfig, type EffectiveConfig } from './effective-config.ts';
-import { FOREGROUND_ARGS, howToGetSsh, PLAIN_WORDS } from './ssh-command.ts';
-import { readPrompt, type Prompt } from './ssh-prompts.ts';
-import { REFUSALS, SshReport, tunnelError } from './ssh-report.ts';
-import type { TunnelParts } from './tunnel.ts';
+import { readEffectiveSshConfig, type EffectiveSshConfig } from './effective-config.ts';
+import { SSH_FOREGROUND_ARGS, getSshInstallAdvice, ENGLISH_LOCALE_ENV } from './ssh-command.ts';
+import { parseSshPrompt, type SshPrompt } from './ssh-prompts.ts';
+import { SSH_LOGIN_REFUSED_CODES, SshOutputParser, createSshTunnelError } from './ssh-report.ts';
+import type { SshTunnelDeps } from './tunnel.ts';
 
-/** The way of an ssh to its questions. */
-export class Login {
-  readonly report = new SshReport();
-  readonly answers: LoginAnswers;
-  readonly #through: string;
-  readonly #config: EffectiveConfig | null;
-  #askpassListener: AskDoor | null = null;
-  /** Why it was ended from here. */
-  #givenUp: DialError | null = null;
+/** The state of one ssh process that is logging in, including the listener for its prompts. */
+export class SshLogin {
+  readonly report = new SshOutputParser();
+  readonly answers: SshLoginResponder;
+  readonly #destination: string;
+  readonly #config: EffectiveSshConfig | null;
+  #askpassListener: AskpassListener | null = null;
+  /** The reason why this process stopped ssh, or null if it did not. */
+  #abandonReason: DialError | null = null;
 
-  private constructor({ to, answers }: TunnelParts, config: EffectiveConfig | null, end: () => void) {
-    this.#through = to.destination;
+  private constructor({ to, answers }: SshTunnelDeps, config: EffectiveSshConfig | null, stopSsh: () => void) {
+    this.#destination = to.destination;
     this.#config = config;
-    this.answers = answers.forLogin((error) => {
-      this.#givenUp ??= error;
-      end();
+    this.answers = answers.createLoginResponder((error) => {
+      this.#abandonReason ??= error;
+      stopSsh();
     });
   }
 
-  /** @param end ends the ssh: what it needs to know will not come */
-  static async open(parts: TunnelParts, end: () => void): Promise<Login> {
-    const { ssh, to, folder, node, answers } = parts;
-    const [config, variant] = await Promise.all([readEffectiveConfig(ssh, to), detectSshVariant(ssh.program)]);
-    const login = new Login(parts, config, end);
-    login.#askpassListener = await openAskDoor(
+  /**
+   * Prepares a login and opens the listener for its prompts.
+   *
+   * @param stopSsh Stops the ssh process. It is called when a prompt cannot be answered.
+   */
+  static async open(deps: SshTunnelDeps, stopSsh: () => void): Promise<SshLogin> {
+    const { ssh, to, folder, node, answers } = deps;
+    const [config, variant] = await Promise.all([readEffectiveSshConfig(ssh, to), detectSshVariant(ssh.program)]);
+    const login = new SshLogin(deps, config, stopSsh);
+    login.#askpassListener = await openAskpassListener(
       folder.path,
       node,
       variant,
-      async ({ prompt: text, hint, pid }, over) => {
-        const prompt = readPrompt(text, hint);
-        const asker = { pid, hop: login.report.hop, isDestination: login.#isFromDestination(prompt) };
-        if (prompt.kind === 'password' && asker.isDestination)
-          await answers.findPassphrases((secret) => isKeyPassphrase(parts, variant, config?.keyFiles ?? [], secret));
-        return login.answers.answer(prompt, asker, over);
+      async ({ prompt: text, hint, pid }, signal) => {
+        const prompt = parseSshPrompt(text, hint);
+        const origin = { pid, hop: login.report.hop, isDestination: login.#isFromDestination(prompt) };
+        if (prompt.kind === 'password' && origin.isDestination)
+          await answers.findPassphrases((secret) => isSshKeyPassphrase(deps, variant, config?.keyFiles ?? [], secret));
+        return login.answers.answer(prompt, origin, signal);
       },
     );
     return login;
@@ -53,7 +57,7 @@ export class Login {
 
   /** Arguments that override the user's configuration. They go before all others. */
   get overrides(): readonly string[] {
-    return this.#config?.forksAfterAuthentication === true ? FOREGROUND_ARGS : [];
+    return this.#config?.forksAfterAuthentication === true ? SSH_FOREGROUND_ARGS : [];
   }
 
   /** Whether the destination, and not only a jump host, has accepted the login. */
@@ -63,58 +67,67 @@ export class Login {
   }
 
   /**
-   * Both checks are needed. A prompt does not name the port, and a jump host's banner can imitate ssh's debug output,
-   * but not the name that ssh puts into the prompt.
+   * Returns whether a prompt comes from the destination and not from a jump host. Both the hop and the name must match.
+   * A prompt does not name the port, and a jump host's banner can imitate ssh's debug output, but not the name that ssh
+   * puts into the prompt.
    */
-  #isFromDestination({ about }: Prompt): boolean {
+  #isFromDestination({ about }: SshPrompt): boolean {
     const { usesProxy, hop } = this.report;
     if (!usesProxy) return hop !== null;
     return hop === this.#config?.hop && about === this.#config.promptName;
   }
 
   get env(): NodeJS.ProcessEnv {
-    return { ...process.env, ...PLAIN_WORDS, ...this.#askpassListener?.env };
+    return { ...process.env, ...ENGLISH_LOCALE_ENV, ...this.#askpassListener?.env };
   }
 
-  /** `user@host:port (publickey)` */
+  /** Describes the login for the user, for example `user@host:port (publickey)`. */
   get detail(): string {
     const { hop, method } = this.report;
-    const who = hop ?? this.#through;
-    return method === null ? who : `${who} (${method})`;
+    const target = hop ?? this.#destination;
+    return method === null ? target : `${target} (${method})`;
   }
 
   /**
-   * It did not come about. What a person answered to a host that had closed meanwhile was not judged: it is the answer at
-   * the next try.
+   * Records that the login failed. If the host disconnected before it checked the user's answers, they are reused for
+   * the next attempt.
    *
-   * @returns whether the person has said no, or was refused: trying again by itself would only ask again
+   * @returns True if the user cancelled or the user's answers were refused. An automatic retry would then only prompt
+   *   again.
    */
-  failed({ failure }: DialError): boolean {
-    if (this.#givenUp !== null) return true;
-    if (REFUSALS.includes(failure.code)) return this.answers.askedPerson;
-    this.answers.unjudged();
+  recordFailure({ failure }: DialError): boolean {
+    if (this.#abandonReason !== null) return true;
+    if (SSH_LOGIN_REFUSED_CODES.includes(failure.code)) return this.answers.hasUserAnswered;
+    this.answers.markUnconfirmed();
     return false;
   }
 
-  /** Why it did not come about. @param error the system's, when ssh could not be started */
-  failure(error: Error | null): DialError {
-    if (error !== null) return startFailure(this.#through, error);
-    return this.#givenUp ?? this.report.error(this.#through);
+  /**
+   * Returns the reason why the login failed.
+   *
+   * @param error The operating system's error if ssh could not be started, or null.
+   */
+  getFailure(error: Error | null): DialError {
+    if (error !== null) return createSshStartError(this.#destination, error);
+    return this.#abandonReason ?? this.report.error(this.#destination);
   }
 
-  /** Nothing more will be asked. */
+  /** Closes the listener for prompts. */
   close(): void {
     this.#askpassListener?.close();
   }
 }
 
-export function startFailure(through: string, error: Error): DialError {
+export function createSshStartError(destination: string, error: Error): DialError {
   if ((error as NodeJS.ErrnoException).code !== 'ENOENT')
-    return tunnelError(through, 'SshFailed', `ssh could not be started (${error.message})`);
-  return tunnelError(through, 'NoSsh', `there is no ssh on this machine: ${howToGetSsh(process.platform)}`);
+    return createSshTunnelError(destination, 'SshFailed', `ssh could not be started (${error.message})`);
+  return createSshTunnelError(destination, 'NoSsh', `there is no ssh on this machine: ${getSshInstallAdvice(process.platform)}`);
 }
 
-/** Starts an ssh that only speaks on its standard error, out of reach of what a terminal sends. */
-export function startQuietly(program: string, args: readonly string[], env: NodeJS.ProcessEnv): ChildProcess {
+/**
+ * Starts ssh with only standard error connected. It runs in its own process group, so signals from the terminal do not
+ * reach it.
+ */
+export function spawnDetachedSsh(program: string, args: readonly string[], env: NodeJS.ProcessEnv): ChildProcess {
   return spawn(program, args, { env, stdio: ['ignore', 'ignore', 'pipe'], detached: true });
 }

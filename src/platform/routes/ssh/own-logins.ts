@@ -1,89 +1,93 @@
 /**
- * A login for each stream, where ssh cannot share one (Windows). Until the first has come about they go one by one, so
- * that the person is asked once.
+ * An SSH tunnel with a separate login for each stream, for Windows, where ssh cannot share a connection. Logins run one
+ * at a time until the first succeeds, so that the user is prompted only once.
  */
 
-import type { ServerAddress, WayStep } from '../../../core/client/transport.ts';
-import { Login, startFailure } from './login.ts';
-import { ownStreamArgs } from './ssh-command.ts';
-import { forwardError } from './ssh-report.ts';
-import type { StreamProgram } from './ssh-stream.ts';
-import type { Tunnel, TunnelParts } from './tunnel.ts';
+import type { ServerAddress, RouteStep } from '../../../core/client/transport.ts';
+import { SshLogin, createSshStartError } from './login.ts';
+import { buildSshStandaloneStreamArgs } from './ssh-command.ts';
+import { createSshForwardError } from './ssh-report.ts';
+import type { SshStreamProcessSpec } from './ssh-stream.ts';
+import type { SshTunnel, SshTunnelDeps } from './tunnel.ts';
 
-export class OwnLogins implements Tunnel {
-  readonly #parts: TunnelParts;
-  #letIn = false;
-  #last: Promise<void> = Promise.resolve();
+export class PerStreamLoginTunnel implements SshTunnel {
+  readonly #deps: SshTunnelDeps;
+  #hasLoggedIn = false;
+  #queueTail: Promise<void> = Promise.resolve();
 
-  constructor(parts: TunnelParts) {
-    this.#parts = parts;
+  constructor(deps: SshTunnelDeps) {
+    this.#deps = deps;
   }
 
-  async stream(server: ServerAddress, onStep: (step: WayStep) => void, end: () => void): Promise<StreamProgram> {
-    const { ssh, to, refuse } = this.#parts;
+  async stream(server: ServerAddress, onStep: (step: RouteStep) => void, stopSsh: () => void): Promise<SshStreamProcessSpec> {
+    const { ssh, to, recordLoginFailure } = this.#deps;
     onStep({ layer: 'tunnel', detail: to.destination, waits: true });
-    const done = await this.#turn();
-    const login = await Login.open(this.#parts, end).catch((error: unknown) => {
-      done();
+    const releaseTurn = await this.#waitForTurn();
+    const login = await SshLogin.open(this.#deps, stopSsh).catch((error: unknown) => {
+      releaseTurn();
       throw error;
     });
     let refusal: string | null = null;
-    let told = false;
-    const read = (line: string): boolean => {
-      // Until then, the lines about channels come from the ssh of a jump host.
+    let isAuthReported = false;
+    const handleLine = (line: string): boolean => {
+      // Before the destination has accepted the login, any lines about channels come from the ssh of a jump host.
       if (!login.isAuthenticated) return false;
       refusal ??= /^channel 0: open failed: (.+)$/.exec(line)?.[1] ?? null;
-      if (!told) {
-        told = true;
-        this.#letIn = true;
-        login.answers.accepted();
+      if (!isAuthReported) {
+        isAuthReported = true;
+        this.#hasLoggedIn = true;
+        login.answers.markAccepted();
         onStep({ layer: 'tunnel', detail: login.detail });
-        done();
+        releaseTurn();
       }
       return /open confirm rwindow/.test(line);
     };
-    const over = (): void => {
+    const finish = (): void => {
       login.close();
-      done();
+      releaseTurn();
     };
     return {
       program: ssh.program,
-      args: [...login.overrides, ...ownStreamArgs(ssh, to, server)],
+      args: [...login.overrides, ...buildSshStandaloneStreamArgs(ssh, to, server)],
       env: login.env,
-      // Each line is judged by the state of the login at that line.
-      hear: (text) =>
+      // Feed the lines one at a time, so that each is interpreted with the login state at that line.
+      onStderr: (text) =>
         text
           .split(/(?<=\n)/)
-          .flatMap((part) => login.report.add(part).map(read))
+          .flatMap((part) => login.report.add(part).map(handleLine))
           .includes(true),
-      failedStart: (error) => {
-        over();
-        return refuse(startFailure(to.destination, error), false);
+      onSpawnError: (error) => {
+        finish();
+        return recordLoginFailure(createSshStartError(to.destination, error), false);
       },
-      ended: (opened, exitCode) => {
-        over();
+      onExit: (opened, exitCode) => {
+        finish();
         if (opened && exitCode === 0) return Promise.resolve(null);
         if (refusal !== null)
-          return Promise.resolve(forwardError(to.destination, `${server.host}:${server.port}`, refusal));
-        const failure = login.failure(null);
-        return Promise.resolve(told ? failure : refuse(failure, login.failed(failure)));
+          return Promise.resolve(createSshForwardError(to.destination, `${server.host}:${server.port}`, refusal));
+        const failure = login.getFailure(null);
+        return Promise.resolve(isAuthReported ? failure : recordLoginFailure(failure, login.recordFailure(failure)));
       },
     };
   }
 
   close(): void {
-    // Each stream ends with its own user.
+    // There is nothing to close, because each stream stops its own ssh process.
   }
 
-  /** @returns lets the next one go */
-  async #turn(): Promise<() => void> {
-    if (this.#letIn) return () => undefined;
-    const before = this.#last;
-    let done: () => void = () => undefined;
-    this.#last = new Promise((resolve) => {
-      done = resolve;
+  /**
+   * Waits until this login may start.
+   *
+   * @returns A function that lets the next login start.
+   */
+  async #waitForTurn(): Promise<() => void> {
+    if (this.#hasLoggedIn) return () => undefined;
+    const previous = this.#queueTail;
+    let releaseTurn: () => void = () => undefined;
+    this.#queueTail = new Promise((resolve) => {
+      releaseTurn = resolve;
     });
-    await before;
-    return done;
+    await previous;
+    return releaseTurn;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A folder that only this user can open, for the sockets of a tunnel, and a small process beside it that outlives this
- * one. Must hold: however this process ends, the tunnel's ssh is ended and the folder is gone a moment later.
+ * Creates a folder for a tunnel's sockets that only this user can access, and a small cleanup process that outlives
+ * this process. However this process exits, the cleanup process stops the tunnel's ssh and deletes the folder.
  */
 
 import { spawn, type ChildProcess } from 'node:child_process';
@@ -11,46 +11,52 @@ import { encodeUtf8 } from '../../../core/base/text.ts';
 import { errorMessage } from '../../../core/base/thrown.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 
-/** A socket's path has room for 103 bytes on macOS; ssh adds 17 to its own while it makes it. */
-const PATH_BYTES_MAX = 80;
-const OWNER_EXECUTES = 0o700;
+/**
+ * A socket path may have at most 103 bytes on macOS, and ssh appends 17 bytes to the path while it creates its control
+ * socket.
+ */
+const MAX_SOCKET_PATH_BYTES = 80;
+const OWNER_EXECUTABLE_MODE = 0o700;
 
-/** Reads the number of the process to end, anew for each login; an empty line: there is none. */
-const WATCH = 'pid=; while read -r line; do pid=$line; done; [ -z "$pid" ] || kill "$pid" 2>/dev/null; rm -rf "$1"';
+/**
+ * The script reads a process id for each login, and an empty line when none is running. When its input closes, it kills
+ * the latest process and deletes the folder.
+ */
+const CLEANUP_SCRIPT = 'pid=; while read -r line; do pid=$line; done; [ -z "$pid" ] || kill "$pid" 2>/dev/null; rm -rf "$1"';
 
-export interface PrivateFolder {
+export interface SshPrivateFolder {
   readonly path: string;
-  /** The process that ends with this one; null: none runs. */
-  guard(pid: number | null): void;
-  /** Ends that process, removes the folder. Safe to call twice. */
+  /** Sets the process to kill when this process exits. Null means that none is running. */
+  setGuardedPid(pid: number | null): void;
+  /** Kills the guarded process and deletes the folder. Idempotent. */
   close(): void;
 }
 
-export interface ScriptFile {
+export interface ExecutableScriptFile {
   readonly name: string;
   readonly text: string;
 }
 
 /**
- * Makes the folder, with files in it that can be run: where a system lets nothing run from its temporary folder,
- * another place is taken.
+ * Creates the private folder with the given executable files. If the temporary directory does not allow execution, the
+ * next candidate is used.
  *
- * @param others tried after the system's temporary folder
- * @throws UsageError NoPrivateFolder when there is no such place
+ * @param fallbackParents The directories to try after the system's temporary directory.
+ * @throws UsageError with code NoPrivateFolder if no candidate works.
  */
-export function openPrivateFolder(files: readonly ScriptFile[], others: readonly string[]): PrivateFolder {
-  const windows = process.platform === 'win32';
+export function createSshPrivateFolder(files: readonly ExecutableScriptFile[], fallbackParents: readonly string[]): SshPrivateFolder {
+  const isWindows = process.platform === 'win32';
   let failure = 'the paths are too long for a socket';
-  for (const parent of [tmpdir(), ...(windows ? [] : ['/tmp']), ...others]) {
-    if (!windows && encodeUtf8(parent).length > PATH_BYTES_MAX - 'zooscope-123456/a12345678'.length) continue;
+  for (const parent of [tmpdir(), ...(isWindows ? [] : ['/tmp']), ...fallbackParents]) {
+    if (!isWindows && encodeUtf8(parent).length > MAX_SOCKET_PATH_BYTES - 'zooscope-123456/a12345678'.length) continue;
     try {
       const path = mkdtempSync(join(parent, 'zooscope-'));
       try {
         for (const { name, text } of files) {
-          writeFileSync(join(path, name), text, { mode: OWNER_EXECUTES });
+          writeFileSync(join(path, name), text, { mode: OWNER_EXECUTABLE_MODE });
           accessSync(join(path, name), constants.X_OK);
         }
-        return windows ? unwatched(path) : watched(path);
+        return isWindows ? withoutCleanupProcess(path) : withCleanupProcess(path);
       } catch (error) {
         rmSync(path, { recursive: true, force: true });
         throw error;
@@ -65,9 +71,10 @@ export function openPrivateFolder(files: readonly ScriptFile[], others: readonly
   );
 }
 
-function watched(path: string): PrivateFolder {
-  // A group of its own: what a terminal sends to everything in it must not end this before its work.
-  const child: ChildProcess = spawn('/bin/sh', ['-c', WATCH, 'zooscope-tunnel', path], {
+function withCleanupProcess(path: string): SshPrivateFolder {
+  // The cleanup process has its own process group, so that a signal from the terminal cannot kill it before it has
+  // cleaned up.
+  const child: ChildProcess = spawn('/bin/sh', ['-c', CLEANUP_SCRIPT, 'zooscope-tunnel', path], {
     cwd: '/',
     stdio: ['pipe', 'ignore', 'ignore'],
     detached: true,
@@ -77,12 +84,12 @@ function watched(path: string): PrivateFolder {
   child.unref();
   return {
     path,
-    guard: (pid) => void child.stdin?.write(`${pid ?? ''}\n`),
+    setGuardedPid: (pid) => void child.stdin?.write(`${pid ?? ''}\n`),
     close: () => void child.stdin?.end(),
   };
 }
 
-/** On Windows nothing has to be ended: each ssh there reads the end of its input. */
-function unwatched(path: string): PrivateFolder {
-  return { path, guard: () => undefined, close: () => rmSync(path, { recursive: true, force: true }) };
+/** Windows needs no cleanup process, because each ssh there exits when its standard input closes. */
+function withoutCleanupProcess(path: string): SshPrivateFolder {
+  return { path, setGuardedPid: () => undefined, close: () => rmSync(path, { recursive: true, force: true }) };
 }

@@ -4,19 +4,19 @@
  * that do not know the second line can still use the secret.
  */
 
-export type SecretKind = 'password' | 'passphrase';
+export type SshSecretKind = 'password' | 'passphrase';
 
-export interface SavedSecret {
+export interface SavedSshSecret {
   readonly text: string;
-  /** Null for a secret from the connection form, the environment or an older release. */
-  readonly kind: SecretKind | null;
+  /** The kind is null for a secret from the connection form, the environment or an older release. */
+  readonly kind: SshSecretKind | null;
 }
 
 /** Formats an accepted answer for the password store. */
-export const formatSavedSecret = (text: string, kind: SecretKind): string => `${text}\n${kind}`;
+export const formatSavedSshSecret = (text: string, kind: SshSecretKind): string => `${text}\n${kind}`;
 
-/** Reads a secret with or without its kind. */
-export function parseSavedSecret(stored: string): SavedSecret {
+/** Parses a stored SSH secret, whose kind may be missing. */
+export function parseSavedSshSecret(stored: string): SavedSshSecret {
   const kind = (['password', 'passphrase'] as const).find((each) => stored.endsWith(`\n${each}`)) ?? null;
   return { text: kind === null ? stored : stored.slice(0, -kind.length - 1), kind };
 }

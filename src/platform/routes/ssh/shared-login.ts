@@ -1,62 +1,66 @@
 /**
- * One login for all streams: an ssh that holds the connection (a control master of our own, never the person's), and for
- * each stream a small one that goes through it. It is made anew after it was cut.
+ * An SSH tunnel with one login for all streams. A dedicated ControlMaster process holds the connection, and each stream
+ * uses a small ssh client that goes through it. The user's own ControlMaster is never used. After a disconnect, the
+ * next stream logs in again.
  */
 
 import type { ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { ServerAddress, WayStep } from '../../../core/client/transport.ts';
-import { Login, startFailure, startQuietly } from './login.ts';
-import { masterArgs, PLAIN_WORDS, sharedStreamArgs } from './ssh-command.ts';
-import { forwardError, SshReport, tunnelError } from './ssh-report.ts';
-import type { StreamProgram } from './ssh-stream.ts';
-import type { TunnelParts, Tunnel } from './tunnel.ts';
+import type { ServerAddress, RouteStep } from '../../../core/client/transport.ts';
+import { SshLogin, createSshStartError, spawnDetachedSsh } from './login.ts';
+import { buildSshControlMasterArgs, ENGLISH_LOCALE_ENV, buildSshSharedStreamArgs } from './ssh-command.ts';
+import { createSshForwardError, SshOutputParser, createSshTunnelError } from './ssh-report.ts';
+import type { SshStreamProcessSpec } from './ssh-stream.ts';
+import type { SshTunnelDeps, SshTunnel } from './tunnel.ts';
 
-/** The two ssh tell their ends one after the other. */
-const SECOND_WORD_MS = 100;
+/**
+ * When a stream's ssh exits, wait this long to see whether the master exits too. The two exits are reported one after
+ * the other.
+ */
+const MASTER_EXIT_GRACE_MS = 100;
 
-/** A master that stands. */
-interface Master {
+/** A ControlMaster process that has logged in. */
+interface ControlMaster {
   readonly controlPath: string;
   readonly detail: string;
   readonly gone: Promise<void>;
-  readonly refusals: Refusals;
+  readonly refusals: ForwardFailureTracker;
 }
 
-export class SharedLogin implements Tunnel {
-  readonly #parts: TunnelParts;
-  #logins = 0;
-  #current: Promise<Master> | null = null;
+export class SharedLoginTunnel implements SshTunnel {
+  readonly #deps: SshTunnelDeps;
+  #loginCount = 0;
+  #current: Promise<ControlMaster> | null = null;
   #child: ChildProcess | null = null;
-  #stands = false;
+  #isConnected = false;
   #closed = false;
 
-  constructor(parts: TunnelParts) {
-    this.#parts = parts;
+  constructor(deps: SshTunnelDeps) {
+    this.#deps = deps;
   }
 
-  async stream(server: ServerAddress, onStep: (step: WayStep) => void): Promise<StreamProgram> {
-    const { ssh, to } = this.#parts;
-    if (!this.#stands) onStep({ layer: 'tunnel', detail: to.destination, waits: true });
+  async stream(server: ServerAddress, onStep: (step: RouteStep) => void): Promise<SshStreamProcessSpec> {
+    const { ssh, to } = this.#deps;
+    if (!this.#isConnected) onStep({ layer: 'tunnel', detail: to.destination, waits: true });
     const master = await (this.#current ??= this.#logIn());
     onStep({ layer: 'tunnel', detail: master.detail });
-    const report = new SshReport();
+    const report = new SshOutputParser();
     return {
       program: ssh.program,
-      args: sharedStreamArgs(master.controlPath, server),
-      env: { ...process.env, ...PLAIN_WORDS },
-      hear: (text) => report.add(text).some((line) => line.includes('master session id')),
-      failedStart: (error) => startFailure(to.destination, error),
-      ended: async (opened) => {
-        const cut = await Promise.race([master.gone.then(() => true), delay(SECOND_WORD_MS, false)]);
-        if (cut) return tunnelError(to.destination, 'TunnelCut', 'the connection was cut');
+      args: buildSshSharedStreamArgs(master.controlPath, server),
+      env: { ...process.env, ...ENGLISH_LOCALE_ENV },
+      onStderr: (text) => report.add(text).some((line) => line.includes('master session id')),
+      onSpawnError: (error) => createSshStartError(to.destination, error),
+      onExit: async (opened) => {
+        const isMasterGone = await Promise.race([master.gone.then(() => true), delay(MASTER_EXIT_GRACE_MS, false)]);
+        if (isMasterGone) return createSshTunnelError(to.destination, 'TunnelCut', 'the connection was cut');
         if (opened) return null;
-        const reason = master.refusals.take(server);
+        const reason = master.refusals.getReason(server);
         return reason === null
           ? report.error(to.destination)
-          : forwardError(to.destination, `${server.host}:${server.port}`, reason);
+          : createSshForwardError(to.destination, `${server.host}:${server.port}`, reason);
       },
     };
   }
@@ -66,44 +70,45 @@ export class SharedLogin implements Tunnel {
     this.#child?.kill();
   }
 
-  async #logIn(): Promise<Master> {
-    const { ssh, to, folder } = this.#parts;
-    const controlPath = join(folder.path, `c${++this.#logins}`);
-    const refusals = new Refusals();
+  async #logIn(): Promise<ControlMaster> {
+    const { ssh, to, folder } = this.#deps;
+    const controlPath = join(folder.path, `c${++this.#loginCount}`);
+    const refusals = new ForwardFailureTracker();
     try {
-      const login = await Login.open(this.#parts, () => this.#child?.kill());
+      const login = await SshLogin.open(this.#deps, () => this.#child?.kill());
       if (this.#closed) {
         login.close();
-        throw tunnelError(to.destination, 'TunnelClosed', 'the connection was closed');
+        throw createSshTunnelError(to.destination, 'TunnelClosed', 'the connection was closed');
       }
-      const child = startQuietly(ssh.program, [...login.overrides, ...masterArgs(ssh, to, controlPath)], login.env);
+      const child = spawnDetachedSsh(ssh.program, [...login.overrides, ...buildSshControlMasterArgs(ssh, to, controlPath)], login.env);
       this.#child = child;
-      folder.guard(child.pid ?? null);
-      return await new Promise<Master>((resolve, reject) => {
+      folder.setGuardedPid(child.pid ?? null);
+      return await new Promise<ControlMaster>((resolve, reject) => {
         const gone = new Promise<void>((resolveGone) => {
-          const end = (error: Error | null): void => {
+          const handleExit = (error: Error | null): void => {
             login.close();
-            folder.guard(null);
+            folder.setGuardedPid(null);
             this.#child = null;
             resolveGone();
-            if (this.#stands) this.#current = null;
+            if (this.#isConnected) this.#current = null;
             else {
-              const failure = login.failure(error);
-              reject(this.#parts.refuse(failure, login.failed(failure)));
+              const failure = login.getFailure(error);
+              reject(this.#deps.recordLoginFailure(failure, login.recordFailure(failure)));
             }
-            this.#stands = false;
+            this.#isConnected = false;
           };
-          // Whoever is being asked holds on to its standard error.
+          // Close the askpass listener on `exit`. A running askpass program keeps ssh's standard error open, which
+          // would delay `close`.
           child
-            .once('error', end)
+            .once('error', handleExit)
             .once('exit', () => login.close())
-            .once('close', () => end(null));
+            .once('close', () => handleExit(null));
         });
         child.stderr?.setEncoding('utf8').on('data', (text: string) => {
           for (const line of login.report.add(text)) refusals.read(line);
-          if (this.#stands || login.report.method === null || !existsSync(controlPath)) return;
-          this.#stands = true;
-          login.answers.accepted();
+          if (this.#isConnected || login.report.method === null || !existsSync(controlPath)) return;
+          this.#isConnected = true;
+          login.answers.markAccepted();
           resolve({ controlPath, detail: login.detail, gone, refusals });
         });
       });
@@ -114,23 +119,25 @@ export class SharedLogin implements Tunnel {
   }
 }
 
-/** Why the host did not open streams, which only the master says: by the server that each was for. */
-class Refusals {
+/**
+ * Collects the reasons why the SSH host refused to open streams, by target server. Only the master process prints them.
+ */
+class ForwardFailureTracker {
   readonly #targets = new Map<string, string>();
   readonly #reasons = new Map<string, string>();
-  #asked = '';
+  #lastTarget = '';
 
   read(line: string): void {
     const target = /channel_connect_stdio_fwd:? (.+:\d+)$/.exec(line)?.[1];
-    if (target !== undefined) this.#asked = target;
+    if (target !== undefined) this.#lastTarget = target;
     const channel = /channel (\d+): new .*stdio-forward/.exec(line)?.[1];
-    if (channel !== undefined) this.#targets.set(channel, this.#asked);
+    if (channel !== undefined) this.#targets.set(channel, this.#lastTarget);
     const failed = /^channel (\d+): open failed: (.+)$/.exec(line);
     const server = this.#targets.get(failed?.[1] ?? '');
     if (failed !== null && server !== undefined) this.#reasons.set(server, failed[2] ?? '');
   }
 
-  take({ host, port }: ServerAddress): string | null {
+  getReason({ host, port }: ServerAddress): string | null {
     return this.#reasons.get(`${host}:${port}`) ?? null;
   }
 }

@@ -1,33 +1,33 @@
 /**
- * The command lines of `ssh`. In: where it goes. Out: arguments and environment.
- * Must hold: a destination can never be an option; no shell, no remote command, no forwarding of the person's own
- * configuration, no port that others could use; everything else is as the person has configured it.
+ * Builds the command lines for `ssh`. A destination can never be mistaken for an option. No shell or remote command
+ * runs, the port forwardings in the user's configuration are disabled, and no port is opened that others could use. The
+ * rest of the user's configuration applies.
  */
 
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import { formatAddress } from '../../../core/model/server-names.ts';
 
 export interface SshProgram {
-  /** A name to be found in PATH, or a path. */
+  /** A program name to look up on the PATH, or a path. */
   readonly program: string;
-  /** In the place of ~/.ssh/config and the system's; null: those. */
+  /** A file to use instead of ~/.ssh/config and the system-wide configuration. Null uses those defaults. */
   readonly configFile: string | null;
 }
 
-export interface Destination {
-  /** `[user@]host`, a name of ~/.ssh/config, or `ssh://[user@]host[:port]`. */
+export interface SshDestination {
+  /** `[user@]host`, a host alias from ~/.ssh/config, or `ssh://[user@]host[:port]`. */
   readonly destination: string;
   readonly port: number | null;
 }
 
-/** A bastion that keeps silent is given up after this long, s. */
-const CONNECT_WITHIN_S = 10;
-/** One that fell silent later is noticed after three times this, s. */
-const ALIVE_EVERY_S = 5;
-const ALIVE_MISSED_MAX = 3;
+/** The connection timeout for a bastion that does not respond, in seconds. */
+const CONNECT_TIMEOUT_S = 10;
+/** The keepalive interval in seconds. A dead connection is detected after `MAX_MISSED_KEEPALIVES` intervals. */
+const KEEPALIVE_INTERVAL_S = 5;
+const MAX_MISSED_KEEPALIVES = 3;
 
-/** What the person's configuration may ask for that has no place here. */
-const NOTHING_ELSE = [
+/** Disables features that the user's configuration may enable but that a tunnel must not use. */
+const DISABLED_FEATURE_OPTIONS = [
   'ClearAllForwardings=yes',
   'PermitLocalCommand=no',
   'Tunnel=no',
@@ -35,25 +35,31 @@ const NOTHING_ELSE = [
   'RequestTTY=no',
 ];
 
-/** ZOOSCOPE_SSH names another program, ZOOSCOPE_SSH_CONFIG another configuration file. */
-export function sshProgram(env: Readonly<Record<string, string | undefined>>): SshProgram {
-  const own = (name: string): string | null => (env[name] === undefined || env[name] === '' ? null : env[name]);
-  return { program: own('ZOOSCOPE_SSH') ?? 'ssh', configFile: own('ZOOSCOPE_SSH_CONFIG') };
+/**
+ * Returns the ssh program and configuration file to use. ZOOSCOPE_SSH overrides the program, and ZOOSCOPE_SSH_CONFIG
+ * the file.
+ */
+export function resolveSshProgram(env: Readonly<Record<string, string | undefined>>): SshProgram {
+  const readVariable = (name: string): string | null => (env[name] === undefined || env[name] === '' ? null : env[name]);
+  return { program: readVariable('ZOOSCOPE_SSH') ?? 'ssh', configFile: readVariable('ZOOSCOPE_SSH_CONFIG') };
 }
 
 /**
- * Why a destination is not handed to ssh, or null. What newer releases of ssh refuse as well (9.6): in a ProxyCommand
- * or `Match exec` of the person's configuration these characters would be read by a shell.
+ * Returns why a destination must not be passed to ssh, or null if it is valid. A shell would interpret the rejected
+ * characters in a ProxyCommand or `Match exec` of the user's configuration. OpenSSH 9.6 and later reject them too.
  */
-export function destinationProblem(destination: string): string | null {
+export function validateSshDestination(destination: string): string | null {
   if (destination === '' || destination.startsWith('-')) return 'it is not a host';
   if (/[\s\p{Cc}'`";&<>|(){}]/u.test(destination)) return 'it has characters that no host and no user has';
   const host = destination.slice(destination.lastIndexOf('@') + 1);
   return host === '' || host.startsWith('-') || /[$\\]/.test(host) ? 'it has characters that no host has' : null;
 }
 
-/** Prints the configuration that applies to a destination. Without -N, ssh rejects ForkAfterAuthentication here. */
-export function printConfigArgs({ configFile }: SshProgram, to: Destination): string[] {
+/**
+ * Returns the arguments that make ssh print the configuration for a destination. Without -N, ssh rejects
+ * ForkAfterAuthentication here.
+ */
+export function buildSshPrintConfigArgs({ configFile }: SshProgram, to: SshDestination): string[] {
   return ['-G', '-N', ...configArgs(configFile), ...destinationArgs(to)];
 }
 
@@ -61,10 +67,12 @@ export function printConfigArgs({ configFile }: SshProgram, to: Destination): st
  * Keeps ssh in the foreground, where Zooscope can end it. Releases before 8.7 reject the option, so it is passed only
  * if the user's configuration turns it on.
  */
-export const FOREGROUND_ARGS: readonly string[] = ['-o', 'ForkAfterAuthentication=no'];
+export const SSH_FOREGROUND_ARGS: readonly string[] = ['-o', 'ForkAfterAuthentication=no'];
 
-/** One login that serves all streams, which come in through a socket of our own. */
-export function masterArgs({ configFile }: SshProgram, to: Destination, controlPath: string): string[] {
+/**
+ * Returns the arguments for the ControlMaster process. It logs in once and serves all streams through a private socket.
+ */
+export function buildSshControlMasterArgs({ configFile }: SshProgram, to: SshDestination, controlPath: string): string[] {
   return [
     '-v',
     '-N',
@@ -76,15 +84,18 @@ export function masterArgs({ configFile }: SshProgram, to: Destination, controlP
       'ControlMaster=yes',
       `ControlPath=${controlPath}`,
       'ControlPersist=no',
-      ...NOTHING_ELSE,
-      ...limits(),
+      ...DISABLED_FEATURE_OPTIONS,
+      ...timeoutOptions(),
     ]),
     ...destinationArgs(to),
   ];
 }
 
-/** A stream through that login. Should it be gone, this must not begin another one: hence a proxy that fails. */
-export function sharedStreamArgs(controlPath: string, server: ServerAddress): string[] {
+/**
+ * Returns the arguments for a stream through the ControlMaster. `ProxyCommand=false` makes ssh fail instead of logging
+ * in again if the master is gone.
+ */
+export function buildSshSharedStreamArgs(controlPath: string, server: ServerAddress): string[] {
   return [
     '-v',
     '-F',
@@ -98,8 +109,8 @@ export function sharedStreamArgs(controlPath: string, server: ServerAddress): st
   ];
 }
 
-/** A stream with a login of its own, for systems whose ssh cannot share one. */
-export function ownStreamArgs({ configFile }: SshProgram, to: Destination, server: ServerAddress): string[] {
+/** Returns the arguments for a stream with its own login, for systems on which ssh cannot share a connection. */
+export function buildSshStandaloneStreamArgs({ configFile }: SshProgram, to: SshDestination, server: ServerAddress): string[] {
   return [
     '-v',
     '-v',
@@ -107,31 +118,35 @@ export function ownStreamArgs({ configFile }: SshProgram, to: Destination, serve
     '-x',
     '-a',
     ...configArgs(configFile),
-    ...optionArgs(['ControlMaster=no', 'ControlPath=none', ...NOTHING_ELSE, ...limits()]),
+    ...optionArgs(['ControlMaster=no', 'ControlPath=none', ...DISABLED_FEATURE_OPTIONS, ...timeoutOptions()]),
     '-W',
     formatAddress(server),
     ...destinationArgs(to),
   ];
 }
 
-/** ssh speaks English then, whatever the system's language. */
-export const PLAIN_WORDS = { LC_ALL: 'C', LANGUAGE: '' } as const;
+/** The environment variables that make ssh print English messages, whatever the system's language is. */
+export const ENGLISH_LOCALE_ENV = { LC_ALL: 'C', LANGUAGE: '' } as const;
 
-/** What to do where there is no ssh, by process.platform. */
-export function howToGetSsh(platform: string): string {
+/**
+ * Returns advice on how to install ssh.
+ *
+ * @param platform The value of `process.platform`.
+ */
+export function getSshInstallAdvice(platform: string): string {
   if (platform === 'win32') return 'Windows has it under Settings, System, Optional features: "OpenSSH Client"';
   if (platform === 'darwin') return 'macOS brings it as /usr/bin/ssh: look at PATH';
   return 'install the package openssh-client (Debian, Ubuntu), openssh-clients (Fedora, Red Hat, SUSE) or openssh (Arch, Alpine)';
 }
 
-const limits = (): string[] => [
-  `ConnectTimeout=${CONNECT_WITHIN_S}`,
-  `ServerAliveInterval=${ALIVE_EVERY_S}`,
-  `ServerAliveCountMax=${ALIVE_MISSED_MAX}`,
+const timeoutOptions = (): string[] => [
+  `ConnectTimeout=${CONNECT_TIMEOUT_S}`,
+  `ServerAliveInterval=${KEEPALIVE_INTERVAL_S}`,
+  `ServerAliveCountMax=${MAX_MISSED_KEEPALIVES}`,
 ];
 const configArgs = (file: string | null): string[] => (file === null ? [] : ['-F', file]);
 const optionArgs = (options: readonly string[]): string[] => options.flatMap((option) => ['-o', option]);
-const destinationArgs = ({ destination, port }: Destination): string[] => [
+const destinationArgs = ({ destination, port }: SshDestination): string[] => [
   ...(port === null ? [] : ['-p', `${port}`]),
   '--',
   destination,

@@ -1,25 +1,31 @@
-/** What `ssh -v` says on its standard error, line by line: who it logged in as, and why it ended, in words. Pure. */
+/**
+ * Parses the standard error of `ssh -v` line by line, to find out how ssh logged in and why it exited. This module does
+ * no I/O.
+ */
 
-import type { TunnelCode } from '../../../core/model/failure-codes.ts';
+import type { SshTunnelErrorCode } from '../../../core/model/failure-codes.ts';
 import { DialError } from '../dial.ts';
 
-/** Lines that are kept; the reason stands among the last. */
-const LINES_MAX = 100;
-const LINE_CHARACTERS_MAX = 1_000;
+/** The number of recent lines to keep. The reason for a failure is among the last lines. */
+const MAX_LINES = 100;
+const MAX_LINE_LENGTH = 1_000;
 
-/** The host does not let this person in. */
-export const REFUSALS: readonly string[] = ['LoginRefused', 'TooManyKeys'];
+/** The error codes that mean that the SSH host refused the user's credentials. */
+export const SSH_LOGIN_REFUSED_CODES: readonly string[] = ['LoginRefused', 'TooManyKeys'];
 
-type Rule = readonly [pattern: RegExp, code: TunnelCode, say: (match: RegExpExecArray, report: SshReport) => string];
+type FailureRule = readonly [pattern: RegExp, code: SshTunnelErrorCode, say: (match: RegExpExecArray, report: SshOutputParser) => string];
 
-/** The first that fits any line is the reason: a jump host's failure makes others come after it. */
-const RULES: readonly Rule[] = [
+/**
+ * The first rule that matches any line determines the error. The order matters, because a failure at a jump host causes
+ * follow-up errors.
+ */
+const FAILURE_RULES: readonly FailureRule[] = [
   [
     /^Offending (\S+) key in (.+)$/m,
     'HostKeyChanged',
-    ([, type, place], report) =>
-      `the host key has changed: it is not the ${type} key of ${place}. Either the host was set up anew, or somebody stands between. ` +
-      `When you are sure that it was set up anew, remove the old key${report.removal === null ? ' there' : `: ${report.removal}`}`,
+    ([, type, location], report) =>
+      `the host key has changed: it is not the ${type} key of ${location}. Either the host was set up anew, or somebody stands between. ` +
+      `When you are sure that it was set up anew, remove the old key${report.keyRemovalCommand === null ? ' there' : `: ${report.keyRemovalCommand}`}`,
   ],
   [
     /^Host key for (\S+) has changed/m,
@@ -67,8 +73,8 @@ const RULES: readonly Rule[] = [
   [
     /^(?:(\S+): )?Permission denied(?: \((.+)\))?/m,
     'LoginRefused',
-    ([, who, ways], report) =>
-      `the login${who === undefined ? '' : ` of ${who}`} was refused (tried: ${report.tried}${ways === undefined ? '' : `; the host takes: ${ways}`})`,
+    ([, who, methods], report) =>
+      `the login${who === undefined ? '' : ` of ${who}`} was refused (tried: ${report.triedMethods}${methods === undefined ? '' : `; the host takes: ${methods}`})`,
   ],
   [
     /no matching (.+) found\. Their offer: (.+)$/m,
@@ -88,93 +94,108 @@ const RULES: readonly Rule[] = [
   ],
 ];
 
-export class SshReport {
+export class SshOutputParser {
   readonly #lines: string[] = [];
-  readonly #tried = new Set<string>();
-  #rest = '';
+  readonly #triedMethods = new Set<string>();
+  #partialLine = '';
   /** Whether ssh reaches the destination through ProxyJump or ProxyCommand. */
   usesProxy = false;
-  /** The login in progress, which may be that of a jump host. `method` is null until it has succeeded. */
+  /**
+   * `user` and `host` identify the login in progress, which may be that of a jump host. `method` is null until the
+   * login has succeeded.
+   */
   user: string | null = null;
   host: string | null = null;
   method: string | null = null;
 
-  /** @returns the whole lines that were completed by this */
+  /** Parses a chunk of standard error and returns the lines that it completes. */
   add(text: string): string[] {
-    const lines = (this.#rest + text).split(/\r?\n/);
-    this.#rest = (lines.pop() ?? '').slice(-LINE_CHARACTERS_MAX);
+    const lines = (this.#partialLine + text).split(/\r?\n/);
+    this.#partialLine = (lines.pop() ?? '').slice(-MAX_LINE_LENGTH);
     for (const line of lines) this.#read(line);
     return lines;
   }
 
-  /** The login in progress as `user@host:port`; null before the first. */
+  /** The login in progress as `user@host:port`. Null before the first login starts. */
   get hop(): string | null {
     return this.host === null ? null : `${this.user ?? ''}@${this.host}`;
   }
 
-  /** The ways that were tried, for people. */
-  get tried(): string {
-    return this.#tried.size === 0 ? 'none' : [...this.#tried].join(', ');
+  /** The authentication methods and keys that were tried, formatted for the user. */
+  get triedMethods(): string {
+    return this.#triedMethods.size === 0 ? 'none' : [...this.#triedMethods].join(', ');
   }
 
-  /** The command that takes the old host key away, as ssh says it. */
-  get removal(): string | null {
+  /** The command that ssh suggests for removing the old host key, or null if it printed none. */
+  get keyRemovalCommand(): string | null {
     return this.#lines.find((line) => /^\s*ssh-keygen .*-R /.test(line))?.trim() ?? null;
   }
 
-  /** @param through what the person calls the host */
-  error(through: string): DialError {
+  /**
+   * Returns the error that best explains why ssh failed.
+   *
+   * @param destination The SSH host's name as the user entered it.
+   */
+  error(destination: string): DialError {
     const text = this.#lines.join('\n');
-    for (const [pattern, code, say] of RULES) {
+    for (const [pattern, code, formatMessage] of FAILURE_RULES) {
       const match = pattern.exec(text);
-      if (match !== null) return tunnelError(through, code, say(match, this));
+      if (match !== null) return createSshTunnelError(destination, code, formatMessage(match, this));
     }
     const last = this.#lines.filter((line) => line.trim() !== '').at(-1);
-    return tunnelError(through, 'SshFailed', last === undefined ? 'ssh ended without a word' : last.trim());
+    return createSshTunnelError(destination, 'SshFailed', last === undefined ? 'ssh ended without a word' : last.trim());
   }
 
   #read(line: string): void {
     const debug = /^debug\d: (.*)$/.exec(line)?.[1];
     if (debug === undefined) {
-      this.#lines.push(line.slice(0, LINE_CHARACTERS_MAX));
-      if (this.#lines.length > LINES_MAX) this.#lines.shift();
+      this.#lines.push(line.slice(0, MAX_LINE_LENGTH));
+      if (this.#lines.length > MAX_LINES) this.#lines.shift();
     }
-    const said = debug ?? line;
-    if (/^Executing proxy (?:dialer )?command/.test(said)) this.usesProxy = true;
-    const to = /^Authenticating to (\S+) as '(.*)'$/.exec(said);
+    const message = debug ?? line;
+    if (/^Executing proxy (?:dialer )?command/.test(message)) this.usesProxy = true;
+    const to = /^Authenticating to (\S+) as '(.*)'$/.exec(message);
     if (to !== null) {
       this.host = to[1] ?? null;
       this.user = to[2] ?? null;
       this.method = null;
-      this.#tried.clear();
+      this.#triedMethods.clear();
     }
-    const done = /^Authenticat(?:ed to .* using "|ion succeeded \()([\w-]+)[")]/.exec(said);
-    if (done !== null) this.method = done[1] ?? null;
-    const key = /^(?:Offering public key|Trying private key): (.+?)(?: (?:RSA|DSA|ECDSA|ED25519)\S* .*)?$/.exec(said);
-    if (key !== null) this.#tried.add(`key ${key[1]}`);
-    const way = /^Next authentication method: (\S+)$/.exec(said)?.[1];
-    if (way !== undefined && way !== 'publickey') this.#tried.add(way);
+    const authenticated = /^Authenticat(?:ed to .* using "|ion succeeded \()([\w-]+)[")]/.exec(message);
+    if (authenticated !== null) this.method = authenticated[1] ?? null;
+    const key = /^(?:Offering public key|Trying private key): (.+?)(?: (?:RSA|DSA|ECDSA|ED25519)\S* .*)?$/.exec(message);
+    if (key !== null) this.#triedMethods.add(`key ${key[1]}`);
+    const methodName = /^Next authentication method: (\S+)$/.exec(message)?.[1];
+    if (methodName !== undefined && methodName !== 'publickey') this.#triedMethods.add(methodName);
   }
 }
 
-/** A failure of the tunnel. @param why one clause */
-export function tunnelError(through: string, code: TunnelCode, why: string): DialError {
-  return new DialError(`SSH to ${through}: ${why}`, { layer: 'tunnel', code });
+/**
+ * Creates the error for a failure of an SSH tunnel.
+ *
+ * @param why The cause, as a single clause.
+ */
+export function createSshTunnelError(destination: string, code: SshTunnelErrorCode, why: string): DialError {
+  return new DialError(`SSH to ${destination}: ${why}`, { layer: 'tunnel', code });
 }
 
-/** Why the host did not open a stream to a server behind it. @param reason what follows `open failed:` */
-export function forwardError(through: string, server: string, reason: string): DialError {
+/**
+ * Creates the error for an SSH host that could not forward a stream to a server.
+ *
+ * @param reason The text after `open failed:` in ssh's output.
+ */
+export function createSshForwardError(destination: string, server: string, reason: string): DialError {
   if (/administratively prohibited/.test(reason)) {
-    return tunnelError(
-      through,
+    return createSshTunnelError(
+      destination,
       'ForwardingForbidden',
       `the host does not allow to go on to ${server} (AllowTcpForwarding or PermitOpen of its sshd, or of your key)`,
     );
   }
   const why = /connect failed: (.+)$/.exec(reason)?.[1] ?? reason;
   if (/refused/i.test(why))
-    return tunnelError(through, 'ServerRefused', `seen from there, ${server} refused the connection`);
+    return createSshTunnelError(destination, 'ServerRefused', `seen from there, ${server} refused the connection`);
   if (/not known|no address|name resolution|nodename/i.test(why))
-    return tunnelError(through, 'ServerUnknown', `the name of ${server} is not known there (${why})`);
-  return tunnelError(through, 'ServerUnreachable', `${server} cannot be reached from there (${why})`);
+    return createSshTunnelError(destination, 'ServerUnknown', `the name of ${server} is not known there (${why})`);
+  return createSshTunnelError(destination, 'ServerUnreachable', `${server} cannot be reached from there (${why})`);
 }

@@ -1,59 +1,66 @@
-/** Streams to servers that only a bastion can reach, by the system's own `ssh`: so its configuration, agent and known hosts count. */
+/**
+ * Opens streams to servers behind an SSH bastion. It uses the system's `ssh`, so the user's configuration, agent and
+ * known hosts apply.
+ */
 
 import { invariant } from '../../../core/base/invariant.ts';
-import type { WaySettings } from '../../../app/service/ports.ts';
-import { runAsNodeEnv } from '../../processes/run-as-node.ts';
-import type { DialRoute } from '../dial.ts';
-import type { TunnelUser } from './answers.ts';
-import { Bastion } from './bastion.ts';
-import { destinationProblem, sshProgram, type Destination } from './ssh-command.ts';
-import { tunnelError } from './ssh-report.ts';
+import type { RouteSettings } from '../../../app/service/ports.ts';
+import { getRunAsNodeEnv } from '../../processes/run-as-node.ts';
+import type { ClosableDialer } from '../dial.ts';
+import type { SshTunnelConsumer } from './answers.ts';
+import { SshBastion } from './bastion.ts';
+import { validateSshDestination, resolveSshProgram, type SshDestination } from './ssh-command.ts';
+import { createSshTunnelError } from './ssh-report.ts';
 import { SshStream } from './ssh-stream.ts';
-import type { SshHost } from './tunnel.ts';
-
-/** Opens the tunnel of a way whose access has one. Nothing is started before its first stream; close() lets go of the login. */
-export type OpenTunnel = (settings: WaySettings) => DialRoute;
+import type { LocalSshEnvironment } from './tunnel.ts';
 
 /**
- * This machine's ssh. ZOOSCOPE_SSH names another program, ZOOSCOPE_SSH_CONFIG another configuration file.
- *
- * @param folder where private folders may be made if the system's temporary one will not do
- * @param nodeEnv what makes process.execPath a plain Node, where it is Electron
+ * Opens the SSH tunnel of a route. No process is started until the first stream is opened. `close()` releases the
+ * login.
  */
-export function sshHost(folder: string, nodeEnv: Readonly<Record<string, string>> = runAsNodeEnv()): SshHost {
+export type OpenSshTunnel = (settings: RouteSettings) => ClosableDialer;
+
+/**
+ * Describes how to run ssh on this machine. ZOOSCOPE_SSH overrides the program, and ZOOSCOPE_SSH_CONFIG the
+ * configuration file.
+ *
+ * @param folder The fallback parent for private folders if the system's temporary directory is unusable.
+ * @param nodeEnv The variables that make `process.execPath` run as plain Node if it is Electron.
+ */
+export function createLocalSshEnvironment(folder: string, nodeEnv: Readonly<Record<string, string>> = getRunAsNodeEnv()): LocalSshEnvironment {
   const { env, execPath, platform } = process;
   return {
-    ssh: sshProgram(env),
+    ssh: resolveSshProgram(env),
     node: { command: execPath, env: nodeEnv },
     folders: [folder],
     shares: platform !== 'win32',
   };
 }
 
-/** The tunnels of one app: those through the same bastion share a login. */
-export function sshTunnels(host: SshHost): OpenTunnel {
-  const bastions = new Map<string, Bastion>();
-  return ({ access: { ssh }, secrets, ask, keepSecret }) => {
+/** Returns a function that opens SSH tunnels. Tunnels through the same bastion share one login. */
+export function createSshTunnelOpener(sshEnvironment: LocalSshEnvironment): OpenSshTunnel {
+  const bastions = new Map<string, SshBastion>();
+  return ({ access: { ssh }, secrets, ask: promptUser, keepSecret }) => {
     invariant(ssh !== null, 'a tunnel is asked for where there is none');
-    const problem = destinationProblem(ssh.destination);
-    if (problem !== null) return refusing(ssh, problem);
+    const problem = validateSshDestination(ssh.destination);
+    if (problem !== null) return createRejectingRoute(ssh, problem);
     const key = `${ssh.port ?? ''} ${ssh.destination}`;
-    const bastion = bastions.get(key) ?? new Bastion(host, ssh);
+    const bastion = bastions.get(key) ?? new SshBastion(sshEnvironment, ssh);
     bastions.set(key, bastion);
-    return routeThrough(bastion, { ask, keepSecret, secret: secrets.ssh }, () => {
+    return createRoute(bastion, { promptUser, keepSecret, secret: secrets.ssh }, () => {
       if (bastions.get(key) === bastion) bastions.delete(key);
     });
   };
 }
 
-/** @param onUnused nobody has a route through it any more */
-function routeThrough(bastion: Bastion, user: TunnelUser, onUnused: () => void): DialRoute {
+/** @param onUnused Called when the last route through the bastion has been closed. */
+function createRoute(bastion: SshBastion, consumer: SshTunnelConsumer, onUnused: () => void): ClosableDialer {
   const streams = new Set<SshStream>();
   let closed = false;
-  bastion.add(user);
+  bastion.add(consumer);
   return {
     dial(server, onStep) {
-      const stream = new SshStream((end) => bastion.stream(server, onStep, end));
+      const stream = new SshStream((stopSsh) => bastion.stream(server, onStep, stopSsh));
       if (closed) stream.destroy();
       streams.add(stream);
       stream.once('close', () => streams.delete(stream));
@@ -63,12 +70,12 @@ function routeThrough(bastion: Bastion, user: TunnelUser, onUnused: () => void):
       if (closed) return;
       closed = true;
       for (const stream of streams) stream.destroy();
-      if (bastion.remove(user)) onUnused();
+      if (bastion.remove(consumer)) onUnused();
     },
   };
 }
 
-function refusing(to: Destination, problem: string): DialRoute {
-  const error = tunnelError(to.destination, 'BadDestination', `this is no destination for ssh: ${problem}`);
+function createRejectingRoute(to: SshDestination, problem: string): ClosableDialer {
+  const error = createSshTunnelError(to.destination, 'BadDestination', `this is no destination for ssh: ${problem}`);
   return { dial: () => new SshStream(() => Promise.reject(error)), close: () => undefined };
 }

@@ -1,44 +1,58 @@
-/** The standard input and output of `ssh -W` as one byte stream. It emits `connect` when the server behind has taken the connection. */
+/**
+ * Exposes the standard input and output of `ssh -W` as one byte stream. It emits `connect` when the target server has
+ * accepted the connection.
+ */
 
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { Duplex } from 'node:stream';
 
-/** An ssh for one stream. Either `failedStart` or `ended` is called, once, whatever becomes of the stream. */
-export interface StreamProgram {
+/**
+ * Describes the ssh process for one stream. Exactly one of `onSpawnError` and `onExit` is called, once, whatever
+ * happens to the stream.
+ */
+export interface SshStreamProcessSpec {
   readonly program: string;
   readonly args: readonly string[];
   readonly env: NodeJS.ProcessEnv;
-  /** Reads its standard error. @returns whether it says that the stream is open */
-  readonly hear: (text: string) => boolean;
-  readonly failedStart: (error: Error) => Error;
-  /** @param opened whether the stream was ever open @returns why it failed; null for a plain end */
-  readonly ended: (opened: boolean, exitCode: number | null) => Promise<Error | null>;
+  /** Receives a chunk of standard error. Returns true if the chunk shows that the stream is open. */
+  readonly onStderr: (text: string) => boolean;
+  readonly onSpawnError: (error: Error) => Error;
+  /**
+   * Called when ssh has exited.
+   *
+   * @param opened Whether the stream was ever open.
+   * @returns The failure, or null for a normal close.
+   */
+  readonly onExit: (opened: boolean, exitCode: number | null) => Promise<Error | null>;
 }
 
-/** What was written is still delivered after the stream is done with; then its ssh has to go. */
+/** After the stream is destroyed, ssh gets this long to deliver pending writes before it is killed. */
 const LINGER_MS = 2_000;
 
 export class SshStream extends Duplex {
   #child: ChildProcessWithoutNullStreams | null = null;
   #opened = false;
 
-  /** @param prepare what has to be there first: the login. It may call `end` to end the ssh that it gave */
-  constructor(prepare: (end: () => void) => Promise<StreamProgram>) {
+  /**
+   * @param prepare Prepares the login and returns the ssh process to start. It may call `stopSsh` to kill that process.
+   */
+  constructor(prepare: (stopSsh: () => void) => Promise<SshStreamProcessSpec>) {
     super();
-    // Nothing may be told before whoever opens this has it.
+    // Start asynchronously, so that no event is emitted before the caller has received the stream.
     Promise.resolve()
       .then(() => prepare(() => this.#child?.kill()))
       .then(
         (program) => {
-          if (this.destroyed) void program.ended(false, null);
+          if (this.destroyed) void program.onExit(false, null);
           else this.#start(program);
         },
         (error: unknown) => void this.destroy(error as Error),
       );
   }
 
-  #start({ program, args, env, hear, failedStart, ended }: StreamProgram): void {
-    // A group of its own: what a terminal sends to everything in it must not cut the session before it said goodbye.
+  #start({ program, args, env, onStderr, onSpawnError, onExit }: SshStreamProcessSpec): void {
+    // ssh gets its own process group, so that Ctrl+C in a terminal does not cut the tunnel before the ZooKeeper session
+    // is closed.
     const child = spawn(program, args, {
       env,
       stdio: 'pipe',
@@ -52,18 +66,18 @@ export class SshStream extends Duplex {
       if (!this.push(chunk)) child.stdout.pause();
     });
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
-      if (!hear(text) || this.#opened || this.destroyed) return;
+      if (!onStderr(text) || this.#opened || this.destroyed) return;
       this.#opened = true;
       this.emit('connect');
     });
     child.once('error', (error) => {
       if (child.pid !== undefined) return;
       started = false;
-      this.destroy(failedStart(error));
+      this.destroy(onSpawnError(error));
     });
     child.once('close', (exitCode) => {
       if (!started) return;
-      void ended(this.#opened, exitCode).then((failure) => {
+      void onExit(this.#opened, exitCode).then((failure) => {
         if (failure !== null) this.destroy(failure);
         else this.push(null);
       });

@@ -1,33 +1,44 @@
-/** What the two kinds of tunnels have in common: one login for all streams, and one for each. */
+/**
+ * The types that both kinds of SSH tunnel share: the one with a single login for all streams, and the one with a login
+ * for each stream.
+ */
 
-import type { ServerAddress, WayStep } from '../../../core/client/transport.ts';
+import type { ServerAddress, RouteStep } from '../../../core/client/transport.ts';
 import type { DialError } from '../dial.ts';
-import type { Answers } from './answers.ts';
-import type { NodeProgram } from './ask-door.ts';
-import type { PrivateFolder } from './private-folder.ts';
-import type { Destination, SshProgram } from './ssh-command.ts';
-import type { StreamProgram } from './ssh-stream.ts';
+import type { SshPromptResponder } from './answers.ts';
+import type { NodeExecutable } from './ask-door.ts';
+import type { SshPrivateFolder } from './private-folder.ts';
+import type { SshDestination, SshProgram } from './ssh-command.ts';
+import type { SshStreamProcessSpec } from './ssh-stream.ts';
 
-export interface SshHost {
+export interface LocalSshEnvironment {
   readonly ssh: SshProgram;
-  readonly node: NodeProgram;
-  /** Where a private folder may be made when the system's temporary one will not do. */
+  readonly node: NodeExecutable;
+  /** The fallback parents for the private folder if the system's temporary directory is unusable. */
   readonly folders: readonly string[];
-  /** Whether one login can serve all streams: everywhere but on Windows. */
+  /** Whether one login can serve all streams. This is true everywhere except on Windows. */
   readonly shares: boolean;
 }
 
-export interface TunnelParts extends Pick<SshHost, 'ssh' | 'node'> {
-  readonly to: Destination;
-  readonly folder: PrivateFolder;
-  readonly answers: Answers;
-  /** Notes that a login failed. @param needsPerson there is no use in trying again without one @returns the error */
-  readonly refuse: (error: DialError, needsPerson: boolean) => DialError;
+export interface SshTunnelDeps extends Pick<LocalSshEnvironment, 'ssh' | 'node'> {
+  readonly to: SshDestination;
+  readonly folder: SshPrivateFolder;
+  readonly answers: SshPromptResponder;
+  /**
+   * Records a failed login and returns the same error.
+   *
+   * @param needsUserAction True if a retry is pointless until the user does something.
+   */
+  readonly recordLoginFailure: (error: DialError, needsUserAction: boolean) => DialError;
 }
 
-/** How streams come to be. */
-export interface Tunnel {
-  /** @param end ends the ssh of this stream */
-  stream(server: ServerAddress, onStep: (step: WayStep) => void, end: () => void): Promise<StreamProgram>;
+/** Opens streams to servers through an SSH host. */
+export interface SshTunnel {
+  /**
+   * Prepares the ssh process for a stream to a server.
+   *
+   * @param stopSsh Stops the ssh process of this stream.
+   */
+  stream(server: ServerAddress, onStep: (step: RouteStep) => void, stopSsh: () => void): Promise<SshStreamProcessSpec>;
   close(): void;
 }

@@ -1,12 +1,15 @@
-/** Whom the system trusts: Node's own list, and the system's store where it can be read. */
+/**
+ * Loads the CA certificates that are trusted by default: Node's built-in list, and the operating system's store if it
+ * can be read.
+ */
 
 import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import * as tls from 'node:tls';
-import { isPem, readPem, textOf } from '../../key-files/pem.ts';
+import { isPem, readPem, decodePemText } from '../../key-files/pem.ts';
 
-/** Where systems keep all authorities in one file: Debian, Red Hat, SUSE, Alpine and macOS. */
-const SYSTEM_FILES: readonly string[] = [
+/** The locations of the system CA bundle on Debian, Red Hat, SUSE, Alpine and macOS. */
+const SYSTEM_CA_BUNDLES: readonly string[] = [
   '/etc/ssl/certs/ca-certificates.crt',
   '/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem',
   '/etc/pki/tls/certs/ca-bundle.crt',
@@ -14,61 +17,70 @@ const SYSTEM_FILES: readonly string[] = [
   '/etc/ssl/cert.pem',
 ];
 
-/** Since Node 22.15; it reads the stores of Windows and macOS, too. */
-type ListsAuthorities = { readonly getCACertificates?: (of: 'system') => readonly string[] };
+/** `getCACertificates` exists since Node 22.15. It also reads the certificate stores of Windows and macOS. */
+type TlsWithCaList = { readonly getCACertificates?: (of: 'system') => readonly string[] };
 
-let known: Promise<readonly string[]> | null = null;
+let cached: Promise<readonly string[]> | null = null;
 
-/** PEM texts, each once. Read once a process: the list changes with updates of the system. */
-export function systemAuthorities(): Promise<readonly string[]> {
-  known ??= readAll();
-  return known;
+/**
+ * Returns the trusted CA certificates as distinct PEM strings. They are read once per process, because they change only
+ * with system updates.
+ */
+export function loadSystemCaCertificates(): Promise<readonly string[]> {
+  cached ??= readAll();
+  return cached;
 }
 
 async function readAll(): Promise<readonly string[]> {
-  const named = [process.env['SSL_CERT_FILE'], process.env['NODE_EXTRA_CA_CERTS']].filter(
+  const extraFiles = [process.env['SSL_CERT_FILE'], process.env['NODE_EXTRA_CA_CERTS']].filter(
     (file) => file !== undefined && file !== '',
   );
-  const extra = await Promise.all(named.map((file) => readAuthorities(file as string)));
-  const all = [...tls.rootCertificates, ...(await ofSystem()), ...extra.flat()];
+  const extra = await Promise.all(extraFiles.map((file) => readCaFile(file as string)));
+  const all = [...tls.rootCertificates, ...(await readSystemStore()), ...extra.flat()];
   return [...new Map(all.map((pem) => [pem.replace(/\s/g, ''), pem])).values()];
 }
 
-async function ofSystem(): Promise<readonly string[]> {
-  const listed = (tls as ListsAuthorities).getCACertificates?.('system');
+async function readSystemStore(): Promise<readonly string[]> {
+  const listed = (tls as TlsWithCaList).getCACertificates?.('system');
   if (listed !== undefined && listed.length > 0) return listed;
-  for (const file of SYSTEM_FILES) {
-    const found = await readAuthorities(file);
+  for (const file of SYSTEM_CA_BUNDLES) {
+    const found = await readCaFile(file);
     if (found.length > 0) return found;
   }
   return [];
 }
 
-/** None where the file is not there or damaged: the system's own files are not this app's to mend. */
-async function readAuthorities(file: string): Promise<readonly string[]> {
+/**
+ * Reads the certificates in a CA bundle. A missing or damaged file gives an empty list, because the app cannot repair
+ * system files.
+ */
+async function readCaFile(file: string): Promise<readonly string[]> {
   try {
-    const text = textOf(await readFile(file));
+    const text = decodePemText(await readFile(file));
     return isPem(text) ? readPem(text, null).certificates : [];
   } catch {
     return [];
   }
 }
 
-/** Whether one of a chain is trusted itself, or signed by somebody who is. Dates do not matter. */
+/**
+ * Returns whether a certificate in the chain is trusted itself or is signed by a trusted CA. Validity dates are not
+ * checked.
+ */
 export function hasTrustedSigner(chain: readonly X509Certificate[], trusted: readonly string[]): boolean {
   const authorities = trusted.map((pem) => new X509Certificate(pem));
   return chain.some((certificate, index) => {
-    const signedBefore = chain.slice(0, index).every((one, at) => signs(chain[at + 1] as X509Certificate, one));
+    const isChainValidSoFar = chain.slice(0, index).every((one, at) => isSignerOf(chain[at + 1] as X509Certificate, one));
     return (
-      signedBefore &&
+      isChainValidSoFar &&
       authorities.some(
-        (authority) => authority.fingerprint256 === certificate.fingerprint256 || signs(authority, certificate),
+        (authority) => authority.fingerprint256 === certificate.fingerprint256 || isSignerOf(authority, certificate),
       )
     );
   });
 }
 
-function signs(signer: X509Certificate, certificate: X509Certificate): boolean {
+function isSignerOf(signer: X509Certificate, certificate: X509Certificate): boolean {
   try {
     return certificate.checkIssued(signer) && certificate.verify(signer.publicKey);
   } catch {

@@ -1,33 +1,33 @@
-/** What a handshake showed, for people (model/certificate.ts). */
+/** Builds the report about a server's certificate that is shown to the user after a TLS handshake. */
 
 import type { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import type { Certificate, CertificateProblem, CertificateReport } from '../../../core/model/certificate.ts';
+import type { CertificateInfo, CertificateProblem, TlsHandshakeReport } from '../../../core/model/certificate.ts';
 import { hasTrustedSigner } from './authorities.ts';
 import type { TlsAccess } from './tls-files.ts';
 
-/** How long a chain may be before somebody is joking. */
-const CHAIN_MAX = 20;
+/** Limits the length of a chain, because no legitimate chain is longer. */
+const MAX_CHAIN_LENGTH = 20;
 
-/** The certificates that the server has sent, in its order; none before they have come. */
-export function sentChain(socket: TLSSocket): readonly X509Certificate[] {
+/** Returns the certificates that the server sent, in the order sent. The list is empty until they have arrived. */
+export function getPeerCertificateChain(socket: TLSSocket): readonly X509Certificate[] {
   const chain: X509Certificate[] = [];
   let next = socket.getPeerX509Certificate();
-  while (next !== undefined && chain.length < CHAIN_MAX) {
-    // OpenSSL's list begins with the server's own certificate once more.
+  while (next !== undefined && chain.length < MAX_CHAIN_LENGTH) {
+    // OpenSSL's chain repeats the server's own certificate, so skip the duplicate.
     if (chain.at(-1)?.fingerprint256 !== next.fingerprint256) chain.push(next);
     next = next.issuerCertificate;
   }
   return chain;
 }
 
-function describeCertificate(certificate: X509Certificate): Certificate {
+function describeCertificate(certificate: X509Certificate): CertificateInfo {
   return {
-    subject: shortName(certificate.subject),
-    names: namesOf(certificate),
-    issuer: shortName(certificate.issuer),
+    subject: getDisplayName(certificate.subject),
+    names: listHostNames(certificate),
+    issuer: getDisplayName(certificate.issuer),
     fromMs: Date.parse(certificate.validFrom),
     untilMs: Date.parse(certificate.validTo),
     fingerprint: certificate.fingerprint256,
@@ -35,8 +35,8 @@ function describeCertificate(certificate: X509Certificate): Certificate {
   };
 }
 
-/** The common name, or all of a name without one. Node writes a part a line. */
-function shortName(name: string | undefined): string {
+/** Returns the common name, or the whole distinguished name if it has none. Node prints one attribute per line. */
+function getDisplayName(name: string | undefined): string {
   const lines = (name ?? '').split('\n');
   const common = lines
     .filter((line) => line.startsWith('CN='))
@@ -45,31 +45,38 @@ function shortName(name: string | undefined): string {
   return common ?? lines.join(', ');
 }
 
-/** Host names and addresses of subjectAltName; the common name counts only where there is none (RFC 6125, 6.4.4). */
-function namesOf(certificate: X509Certificate): string[] {
-  // A name with a comma or a quote stands in quotes, as JSON has it.
+/**
+ * Returns the host names and IP addresses in subjectAltName. The common name is used only if there are none (RFC 6125,
+ * 6.4.4).
+ */
+function listHostNames(certificate: X509Certificate): string[] {
+  // Node formats a name that contains a comma or a quote as a JSON string.
   const parts = (certificate.subjectAltName ?? '').match(/(?:[^,"]|"(?:[^"\\]|\\.)*")+/g) ?? [];
   const names = parts.flatMap((part) => /^\s*(?:DNS|IP Address):"?(.*?)"?$/.exec(part)?.[1] ?? []);
   const common = /^CN=(.*)$/m.exec(certificate.subject)?.[1];
   return names.length > 0 || common === undefined ? names : [common];
 }
 
-export interface Seen {
+export interface CertificateCheckContext {
   readonly protocol: string;
-  /** OpenSSL's word, such as CERT_HAS_EXPIRED; null when it has nothing against the chain. */
+  /** OpenSSL's verification error code, such as CERT_HAS_EXPIRED. Null if the chain is valid. */
   readonly verdict: string | null;
   readonly server: ServerAddress;
-  /** Authorities, in PEM. */
+  /** The trusted CA certificates, in PEM. */
   readonly trusted: readonly string[];
   readonly accepted: TlsAccess['accepted'];
 }
 
-/** @param chain as the server sent it; at least its own certificate */
-export function reportOf(
+/**
+ * Checks a server's certificate chain and builds the report.
+ *
+ * @param chain The chain as the server sent it. It must contain at least the server's own certificate.
+ */
+export function buildCertificateReport(
   chain: readonly X509Certificate[],
-  { protocol, verdict, server, trusted, accepted }: Seen,
-): CertificateReport {
-  const problem = problemOf(chain, server.host, verdict, trusted);
+  { protocol, verdict, server, trusted, accepted }: CertificateCheckContext,
+): TlsHandshakeReport {
+  const problem = findCertificateProblem(chain, server.host, verdict, trusted);
   const fingerprint = chain[0]?.fingerprint256;
   return {
     host: server.host,
@@ -78,17 +85,17 @@ export function reportOf(
     problem,
     accepted:
       problem !== null &&
-      accepted.some((one) => isServer(one.server, server) && one.fingerprint.toUpperCase() === fingerprint),
+      accepted.some((one) => matchesServer(one.server, server) && one.fingerprint.toUpperCase() === fingerprint),
   };
 }
 
-/** `host:port`, an IPv6 address in brackets. */
-function isServer(text: string, { host, port }: ServerAddress): boolean {
+/** Returns whether the text is the server's address in the form `host:port`, with an IPv6 address in brackets. */
+function matchesServer(text: string, { host, port }: ServerAddress): boolean {
   return text.toLowerCase() === (host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`).toLowerCase();
 }
 
-const DATES: readonly string[] = ['CERT_HAS_EXPIRED', 'CERT_NOT_YET_VALID'];
-const STRANGERS: readonly string[] = [
+const DATE_ERROR_CODES: readonly string[] = ['CERT_HAS_EXPIRED', 'CERT_NOT_YET_VALID'];
+const UNTRUSTED_ERROR_CODES: readonly string[] = [
   'UNABLE_TO_GET_ISSUER_CERT',
   'UNABLE_TO_GET_ISSUER_CERT_LOCALLY',
   'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
@@ -97,31 +104,37 @@ const STRANGERS: readonly string[] = [
   'CERT_UNTRUSTED',
 ];
 
-/** The gravest thing first: who is not known can be anybody, whatever the names and dates are. OpenSSL tells the last thing it saw. */
-function problemOf(
+/**
+ * Returns the most serious problem of a chain. Trust is checked first, because names and dates mean nothing in an
+ * untrusted certificate. OpenSSL reports only the last error that it found.
+ */
+function findCertificateProblem(
   chain: readonly X509Certificate[],
   host: string,
   verdict: string | null,
   trusted: readonly string[],
 ): CertificateProblem | null {
-  const own = chain[0] as X509Certificate;
+  const leaf = chain[0] as X509Certificate;
   if (
     verdict !== null &&
-    (STRANGERS.includes(verdict) || (DATES.includes(verdict) && !hasTrustedSigner(chain, trusted)))
+    (UNTRUSTED_ERROR_CODES.includes(verdict) || (DATE_ERROR_CODES.includes(verdict) && !hasTrustedSigner(chain, trusted)))
   ) {
-    return own.checkIssued(own) ? 'selfSigned' : 'untrusted';
+    return leaf.checkIssued(leaf) ? 'selfSigned' : 'untrusted';
   }
-  if (!isFor(own, host)) return 'name';
+  if (!matchesHost(leaf, host)) return 'name';
   if (verdict === null) return null;
   return verdict === 'CERT_HAS_EXPIRED' ? 'expired' : verdict === 'CERT_NOT_YET_VALID' ? 'notYetValid' : 'other';
 }
 
-function isFor(certificate: X509Certificate, host: string): boolean {
+function matchesHost(certificate: X509Certificate, host: string): boolean {
   return (isIP(host) === 0 ? certificate.checkHost(host.replace(/\.$/, '')) : certificate.checkIP(host)) !== undefined;
 }
 
-/** What OpenSSL would say of a chain, where the handshake ended before it was asked. */
-export function verdictOn(chain: readonly X509Certificate[], trusted: readonly string[]): string | null {
+/**
+ * Returns the error code that OpenSSL would report for a chain. It is used when the handshake failed before OpenSSL
+ * verified the chain.
+ */
+export function inferChainVerificationError(chain: readonly X509Certificate[], trusted: readonly string[]): string | null {
   if (!hasTrustedSigner(chain, trusted)) return 'CERT_UNTRUSTED';
   const nowMs = Date.now();
   if (chain.some(({ validTo }) => Date.parse(validTo) < nowMs)) return 'CERT_HAS_EXPIRED';

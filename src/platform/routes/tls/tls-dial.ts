@@ -1,6 +1,6 @@
 /**
- * TLS on top of any way to a server. Must hold: not a byte of the client's goes to a server whose certificate does not
- * fit, unless a person has accepted that certificate for that server.
+ * Adds TLS on top of any route to a server. No client data is sent to a server with an invalid certificate, unless the
+ * user has accepted that certificate for that server.
  */
 
 import type { X509Certificate } from 'node:crypto';
@@ -8,51 +8,52 @@ import { isIP } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import type { CertificateReport } from '../../../core/model/certificate.ts';
-import { DialError, type Dial } from '../dial.ts';
-import { SPEAKS_HTTP, type Looks } from '../first-words.ts';
-import { LateStream } from '../late-stream.ts';
-import { reportOf, sentChain, verdictOn } from './certificate-report.ts';
+import type { TlsHandshakeReport } from '../../../core/model/certificate.ts';
+import { DialError, type StreamDialer } from '../dial.ts';
+import { HTTP_PORT_DIAGNOSIS, type ProtocolProber } from '../first-words.ts';
+import { DeferredStream } from '../late-stream.ts';
+import { buildCertificateReport, getPeerCertificateChain, inferChainVerificationError } from './certificate-report.ts';
 import {
-  certificateError,
-  closedAfterAll,
-  createUnverifiableError,
-  ENDED,
-  handshakeError,
+  createServerCertificateError,
+  createClientCertificateError,
+  createUnverifiableCertificateError,
+  TLS_HANDSHAKE_CLOSED_DIAGNOSIS,
+  toTlsHandshakeError,
   isTlsError,
-  SPEAKS_PLAIN,
-  TOO_SLOW,
+  PLAINTEXT_PORT_DIAGNOSIS,
+  TLS_HANDSHAKE_TIMEOUT_DIAGNOSIS,
 } from './tls-failures.ts';
-import type { TlsAccess, TlsFiles, TlsKeys } from './tls-files.ts';
+import type { TlsAccess, TlsCredentialsLoader, TlsClientCredentials } from './tls-files.ts';
 import { findUnverifiableAlgorithm } from './unverifiable-chain.ts';
 
 export interface TlsDialOptions {
-  /** What TLS goes over. */
-  readonly dial: Dial;
-  readonly files: TlsFiles;
+  /** Opens the underlying stream for TLS. */
+  readonly dial: StreamDialer;
+  readonly files: TlsCredentialsLoader;
   readonly settings: TlsAccess;
-  readonly looks: Looks;
-  /** How long a handshake may take, in ms. Default 10,000, as long as Apache's server gives it. */
+  readonly prober: ProtocolProber;
+  /** The handshake timeout in milliseconds. The default is 10,000, the same as in Apache's server. */
   readonly handshakeMs?: number;
 }
 
-const HANDSHAKE_MS = 10_000;
+const HANDSHAKE_TIMEOUT_MS = 10_000;
 
-export function tlsDial(options: TlsDialOptions): Dial {
+export function createTlsDialer(options: TlsDialOptions): StreamDialer {
   return (server, onStep) => {
-    const stream = new LateStream();
+    const stream = new DeferredStream();
     const open = async (): Promise<void> => {
-      const keys = await options.files.keys();
+      const keys = await options.files.load();
       if (stream.destroyed) return;
-      const under = options.dial(server, onStep);
-      stream.once('close', () => under.destroy());
-      await opened(under);
-      const { socket, report, error } = await new Handshake(options, server, keys).shake(under);
+      const rawStream = options.dial(server, onStep);
+      stream.once('close', () => rawStream.destroy());
+      await waitForConnect(rawStream);
+      const { socket, report, error } = await new Handshake(options, server, keys).run(rawStream);
       if (report !== null) onStep({ layer: 'tls', report });
       if (error !== null) throw error;
-      // Over TLS 1.3 a server looks at the client's certificate when the client takes the handshake for done.
-      stream.attach(socket, (late) =>
-        isTlsError(late) ? handshakeError(late, { hasOwn: keys.hasOwn, report }) : late,
+      // In TLS 1.3, the server checks the client certificate after the client considers the handshake complete, so a
+      // rejection arrives as a later error.
+      stream.attach(socket, (lateError) =>
+        isTlsError(lateError) ? toTlsHandshakeError(lateError, { hasOwn: keys.hasOwn, report }) : lateError,
       );
     };
     void open().catch((error: unknown) => stream.destroy(error as Error));
@@ -60,8 +61,8 @@ export function tlsDial(options: TlsDialOptions): Dial {
   };
 }
 
-/** @throws what the stream ended with */
-function opened(stream: Duplex): Promise<void> {
+/** Resolves when the stream connects. Rejects with the stream's error if it fails or closes first. */
+function waitForConnect(stream: Duplex): Promise<void> {
   return new Promise((resolve, reject) => {
     stream.once('connect', resolve);
     stream.on('error', reject);
@@ -69,73 +70,75 @@ function opened(stream: Duplex): Promise<void> {
   });
 }
 
-interface Shaken {
+interface HandshakeResult {
   readonly socket: TLSSocket;
-  /** Null when the server's certificate never came. */
-  readonly report: CertificateReport | null;
-  /** The socket is gone then. */
+  /** Null if the server's certificate was never received. */
+  readonly report: TlsHandshakeReport | null;
+  /** The reason for a failed handshake. If it is set, the socket has been destroyed. */
   readonly error: DialError | null;
 }
 
-/** An error of the socket, or that the server closed the connection. */
-type Failed = Error | 'ended';
+/** A socket error, or `ended` if the server closed the connection. */
+type HandshakeFailure = Error | 'ended';
 
 class Handshake {
   readonly #options: TlsDialOptions;
   readonly #server: ServerAddress;
-  readonly #keys: TlsKeys;
+  readonly #keys: TlsClientCredentials;
   #chain: readonly X509Certificate[] = [];
   #protocol = '';
 
-  constructor(options: TlsDialOptions, server: ServerAddress, keys: TlsKeys) {
+  constructor(options: TlsDialOptions, server: ServerAddress, keys: TlsClientCredentials) {
     this.#options = options;
     this.#server = server;
     this.#keys = keys;
   }
 
-  async shake(under: Duplex): Promise<Shaken> {
+  async run(rawStream: Duplex): Promise<HandshakeResult> {
     const { host } = this.#server;
     const socket = connectTls({
-      socket: under,
+      socket: rawStream,
       secureContext: this.#keys.context,
-      // Judged below, where it can be told what is wrong, and what a person has accepted.
+      // The certificate is verified below instead, so that the error can be specific and certificates accepted by the
+      // user can pass.
       rejectUnauthorized: false,
       checkServerIdentity: () => undefined,
       ...(isIP(host) === 0 ? { servername: host.replace(/\.$/, '') } : {}),
     });
-    // Told before the handshake ends: the only moment to see the certificate of a server that goes on to refuse the client.
-    const look = (): void => this.#look(socket);
-    socket.on('keylog', look);
-    const failed = await this.#finish(socket);
-    socket.off('keylog', look);
-    if (failed === null) look();
-    // Node's type says Error; it is OpenSSL's word.
+    // `keylog` fires before the handshake ends. That is the only chance to see the certificate of a server that then
+    // rejects the client.
+    const capturePeerInfo = (): void => this.#capturePeerInfo(socket);
+    socket.on('keylog', capturePeerInfo);
+    const handshakeFailure = await this.#waitForCompletion(socket);
+    socket.off('keylog', capturePeerInfo);
+    if (handshakeFailure === null) capturePeerInfo();
+    // Node's type declarations say Error, but the value is OpenSSL's error code as a string.
     const verdict =
-      failed === null
+      handshakeFailure === null
         ? ((socket.authorizationError as unknown as string | null | undefined) ?? null)
-        : verdictOn(this.#chain, this.#keys.trusted);
-    const report = this.#chain.length === 0 ? null : this.#report(verdict);
-    const error = await this.#judge(failed, report);
+        : inferChainVerificationError(this.#chain, this.#keys.trusted);
+    const report = this.#chain.length === 0 ? null : this.#buildReport(verdict);
+    const error = await this.#toError(handshakeFailure, report);
     if (error !== null) {
       socket.destroy();
-      under.destroy();
+      rawStream.destroy();
     }
     return { socket, report, error };
   }
 
-  #look(socket: TLSSocket): void {
-    if (this.#chain.length === 0) this.#chain = sentChain(socket);
+  #capturePeerInfo(socket: TLSSocket): void {
+    if (this.#chain.length === 0) this.#chain = getPeerCertificateChain(socket);
     this.#protocol = socket.getProtocol() ?? this.#protocol;
   }
 
-  /** @returns what went wrong until the handshake was over */
-  #finish(socket: TLSSocket): Promise<Failed | null> {
+  /** Waits for the handshake to end, and returns its failure or null on success. */
+  #waitForCompletion(socket: TLSSocket): Promise<HandshakeFailure | null> {
     return new Promise((resolve) => {
       const timer = setTimeout(
-        () => resolve(new DialError(TOO_SLOW.reason, TOO_SLOW.failure)),
-        this.#options.handshakeMs ?? HANDSHAKE_MS,
+        () => resolve(new DialError(TLS_HANDSHAKE_TIMEOUT_DIAGNOSIS.reason, TLS_HANDSHAKE_TIMEOUT_DIAGNOSIS.failure)),
+        this.#options.handshakeMs ?? HANDSHAKE_TIMEOUT_MS,
       );
-      const settle = (result: Failed | null): void => {
+      const settle = (result: HandshakeFailure | null): void => {
         clearTimeout(timer);
         resolve(result);
       };
@@ -145,9 +148,9 @@ class Handshake {
     });
   }
 
-  #report(verdict: string | null): CertificateReport {
+  #buildReport(verdict: string | null): TlsHandshakeReport {
     const { settings } = this.#options;
-    return reportOf(this.#chain, {
+    return buildCertificateReport(this.#chain, {
       protocol: this.#protocol,
       verdict,
       server: this.#server,
@@ -156,24 +159,25 @@ class Handshake {
     });
   }
 
-  async #judge(failed: Failed | null, report: CertificateReport | null): Promise<DialError | null> {
-    // Also where the server refuses the client: to a stranger no certificate has to be shown.
+  async #toError(handshakeFailure: HandshakeFailure | null, report: TlsHandshakeReport | null): Promise<DialError | null> {
+    // Report a bad server certificate first, even if the server also rejected the client. The user should not be told
+    // to present a certificate to an untrusted server.
     if (report !== null && report.problem !== null && !report.accepted) {
       const mayBeValid = report.problem === 'other' || report.problem === 'untrusted';
       const algorithm = mayBeValid ? findUnverifiableAlgorithm(this.#chain, this.#keys.trusted) : null;
       return algorithm === null
-        ? certificateError(report, this.#options.settings.trustFile !== null)
-        : createUnverifiableError(report, algorithm);
+        ? createServerCertificateError(report, this.#options.settings.trustFile !== null)
+        : createUnverifiableCertificateError(report, algorithm);
     }
-    if (failed === null || failed instanceof DialError) return failed;
+    if (handshakeFailure === null || handshakeFailure instanceof DialError) return handshakeFailure;
     const error =
-      failed !== 'ended' && isTlsError(failed) ? handshakeError(failed, { hasOwn: this.#keys.hasOwn, report }) : null;
+      handshakeFailure !== 'ended' && isTlsError(handshakeFailure) ? toTlsHandshakeError(handshakeFailure, { hasOwn: this.#keys.hasOwn, report }) : null;
     if (error !== null && error.failure.code !== 'SpeaksPlain') return error;
-    if (report !== null) return closedAfterAll(report, this.#keys.hasOwn);
-    const { dial, looks } = this.#options;
-    const answer = await looks.ask('plain', dial, this.#server);
-    if (error !== null && answer !== 'http') return error;
-    const { reason, failure } = answer === 'http' ? SPEAKS_HTTP : answer === 'plain' ? SPEAKS_PLAIN : ENDED;
+    if (report !== null) return createClientCertificateError(report, this.#keys.hasOwn);
+    const { dial, prober } = this.#options;
+    const probeResult = await prober.sendRuok('plain', dial, this.#server);
+    if (error !== null && probeResult !== 'http') return error;
+    const { reason, failure } = probeResult === 'http' ? HTTP_PORT_DIAGNOSIS : probeResult === 'plain' ? PLAINTEXT_PORT_DIAGNOSIS : TLS_HANDSHAKE_CLOSED_DIAGNOSIS;
     return new DialError(reason, failure);
   }
 }

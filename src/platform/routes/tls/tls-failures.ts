@@ -1,13 +1,13 @@
-/** What goes wrong with TLS, as one clause for a person that says what to do. */
+/** Converts TLS failures to short messages that tell the user what to do. */
 
-import type { Certificate, CertificateProblem, CertificateReport } from '../../../core/model/certificate.ts';
-import type { TlsCode } from '../../../core/model/failure-codes.ts';
-import { socketReason } from '../../network/socket-reason.ts';
-import { getTlsReason, USES_BORINGSSL } from '../../runtime/crypto-library.ts';
+import type { CertificateInfo, CertificateProblem, TlsHandshakeReport } from '../../../core/model/certificate.ts';
+import type { TlsErrorCode } from '../../../core/model/failure-codes.ts';
+import { describeSocketError } from '../../network/socket-reason.ts';
+import { getTlsErrorReason, USES_BORINGSSL } from '../../runtime/crypto-library.ts';
 import { DialError } from '../dial.ts';
-import type { Explained } from '../first-words.ts';
+import type { ConnectionDiagnosis } from '../first-words.ts';
 
-const CODES: Readonly<Record<CertificateProblem, TlsCode>> = {
+const ERROR_CODES_BY_PROBLEM: Readonly<Record<CertificateProblem, TlsErrorCode>> = {
   name: 'CertificateName',
   expired: 'CertificateExpired',
   notYetValid: 'CertificateNotYetValid',
@@ -16,51 +16,54 @@ const CODES: Readonly<Record<CertificateProblem, TlsCode>> = {
   other: 'CertificateRefused',
 };
 
-const explained = (code: TlsCode, reason: string): Explained => ({ reason, failure: { layer: 'tls', code } });
+const createDiagnosis = (code: TlsErrorCode, reason: string): ConnectionDiagnosis => ({ reason, failure: { layer: 'tls', code } });
 
-export const SPEAKS_TLS = explained(
+export const TLS_ONLY_PORT_DIAGNOSIS = createDiagnosis(
   'SpeaksTls',
   'this port takes TLS alone: turn TLS on for the connection, or use the port in the clear',
 );
-export const SPEAKS_PLAIN = explained(
+export const PLAINTEXT_PORT_DIAGNOSIS = createDiagnosis(
   'SpeaksPlain',
   'this port does not speak TLS: turn TLS off for the connection, or use the port for TLS',
 );
-export const NEEDS_CERTIFICATE = explained(
+export const CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS = createDiagnosis(
   'ClientCertificateNeeded',
   'the server asks for a client certificate: choose the file with yours',
 );
-const REFUSES_CERTIFICATE = 'the server refuses the client certificate';
-export const REFUSED_CERTIFICATE = explained(
+const CERTIFICATE_REFUSED_PREFIX = 'the server refuses the client certificate';
+export const CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS = createDiagnosis(
   'ClientCertificateRefused',
-  `${REFUSES_CERTIFICATE}: take one that an authority has signed which the server trusts`,
+  `${CERTIFICATE_REFUSED_PREFIX}: take one that an authority has signed which the server trusts`,
 );
 
-const VERSION = explained(
+const TLS_VERSION_DIAGNOSIS = createDiagnosis(
   'TlsVersion',
   'the server speaks neither TLS 1.2 nor 1.3: allow one of them on the server (ssl.enabledProtocols)',
 );
 /** A server's handshake_failure alert does not say which algorithm was missing, so the message lists the candidates. */
-const NO_CIPHER = explained(
+const NO_COMMON_CIPHER_DIAGNOSIS = createDiagnosis(
   'TlsCiphers',
   USES_BORINGSSL
     ? 'the server and the desktop app have no cipher suite or certificate type in common. The desktop app does not support DHE suites, most CBC suites with SHA-2, or RSA-PSS, Ed448 and DSA keys. Enable an ECDHE suite with GCM (ssl.ciphersuites) and use an RSA, ECDSA or Ed25519 certificate, or run Zooscope on Node'
     : 'the server and Zooscope have no cipher suite or certificate type in common. Enable an ECDHE suite with GCM (ssl.ciphersuites) and use an RSA, ECDSA or Ed25519 certificate',
 );
-export const TOO_SLOW = explained(
+export const TLS_HANDSHAKE_TIMEOUT_DIAGNOSIS = createDiagnosis(
   'TlsTimeout',
   'the server did not end the TLS handshake in time: try again, and look at the load of the server',
 );
 /** Apache's server can close the connection without an alert when no cipher suite matches. */
-export const ENDED = explained(
+export const TLS_HANDSHAKE_CLOSED_DIAGNOSIS = createDiagnosis(
   'TlsEnded',
   USES_BORINGSSL
     ? 'the server closed the connection during the TLS handshake. Check its log; it may need an algorithm that the desktop app does not support: DHE suites, most CBC suites with SHA-2, or RSA-PSS, Ed448 and DSA keys'
     : 'the server closed the connection during the TLS handshake. Check its log; it may have no cipher suite or certificate type in common with Zooscope',
 );
 
-/** What the alert of a server that does not take a certificate says of it (RFC 8446, 6.2), by the end of OpenSSL's code. */
-const REFUSALS: Readonly<Record<string, string>> = {
+/**
+ * Explains the alerts with which a server rejects a client certificate (RFC 8446, 6.2). The keys are suffixes of
+ * OpenSSL's error codes.
+ */
+const MESSAGES_BY_ALERT: Readonly<Record<string, string>> = {
   ALERT_BAD_CERTIFICATE: 'it is not valid for it',
   ALERT_UNSUPPORTED_CERTIFICATE: 'it is of a kind that it does not take',
   ALERT_CERTIFICATE_REVOKED: 'it was revoked',
@@ -71,35 +74,35 @@ const REFUSALS: Readonly<Record<string, string>> = {
   ALERT_CERTIFICATE_REQUIRED: 'it does not count as one',
 };
 
-export interface Handshake {
-  /** Whether a certificate of one's own was there to be shown. */
+export interface TlsHandshakeInfo {
+  /** Whether the client had a certificate to present. */
   readonly hasOwn: boolean;
-  /** Null when the server's certificate had not come. */
-  readonly report: CertificateReport | null;
+  /** Null if the server's certificate had not been received. */
+  readonly report: TlsHandshakeReport | null;
 }
 
 export const isTlsError = (error: Error & { readonly code?: string }): boolean =>
   error.code?.startsWith('ERR_SSL_') ?? false;
 
-/** @param error of the socket, during the handshake or after it */
-export function handshakeError(error: Error, handshake: Handshake): DialError {
-  const { reason, failure } = explain(error, handshake);
+/** Converts a TLS socket error, from during or after the handshake, to a DialError with advice. */
+export function toTlsHandshakeError(error: Error, handshake: TlsHandshakeInfo): DialError {
+  const { reason, failure } = diagnoseTlsError(error, handshake);
   return new DialError(reason, handshake.report === null ? failure : { ...failure, report: handshake.report });
 }
 
 /**
- * The server showed its certificate, heard everything of the client and closed without a word: it had nothing left to
- * dislike but the client's certificate.
+ * Creates the error for a server that sent its certificate, received the client's whole handshake and then closed
+ * without an alert. At that point, only the client certificate can be the cause.
  */
-export function closedAfterAll(report: CertificateReport, hasOwn: boolean): DialError {
-  const { reason, failure } = hasOwn ? REFUSED_CERTIFICATE : NEEDS_CERTIFICATE;
+export function createClientCertificateError(report: TlsHandshakeReport, hasOwn: boolean): DialError {
+  const { reason, failure } = hasOwn ? CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS : CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS;
   return new DialError(reason, { ...failure, report });
 }
 
-function explain(
+function diagnoseTlsError(
   error: Error & { readonly code?: string; readonly reason?: string },
-  { hasOwn, report }: Handshake,
-): Explained {
+  { hasOwn, report }: TlsHandshakeInfo,
+): ConnectionDiagnosis {
   const code = error.code ?? '';
   if (
     /WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|HTTP_REQUEST|UNKNOWN_PROTOCOL|BAD_RECORD_TYPE|UNEXPECTED_MESSAGE/.test(
@@ -107,88 +110,95 @@ function explain(
     ) &&
     report === null
   )
-    return SPEAKS_PLAIN;
-  if (/ALERT_PROTOCOL_VERSION|UNSUPPORTED_PROTOCOL/.test(code)) return VERSION;
-  const refusal = Object.entries(REFUSALS).find(([end]) => code.endsWith(end))?.[1];
+    return PLAINTEXT_PORT_DIAGNOSIS;
+  if (/ALERT_PROTOCOL_VERSION|UNSUPPORTED_PROTOCOL/.test(code)) return TLS_VERSION_DIAGNOSIS;
+  const refusal = Object.entries(MESSAGES_BY_ALERT).find(([suffix]) => code.endsWith(suffix))?.[1];
   if (refusal !== undefined) {
-    if (!hasOwn) return NEEDS_CERTIFICATE;
-    return explained('ClientCertificateRefused', `${REFUSES_CERTIFICATE}: ${refusal}`);
+    if (!hasOwn) return CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS;
+    return createDiagnosis('ClientCertificateRefused', `${CERTIFICATE_REFUSED_PREFIX}: ${refusal}`);
   }
   if (/HANDSHAKE_FAILURE|ALERT_INSUFFICIENT_SECURITY|NO_SHARED_CIPHER/.test(code))
-    return report !== null && !hasOwn ? NEEDS_CERTIFICATE : NO_CIPHER;
-  return explained('TlsFailed', `the TLS handshake failed: ${getTlsReason(error) ?? socketReason(error)}`);
+    return report !== null && !hasOwn ? CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS : NO_COMMON_CIPHER_DIAGNOSIS;
+  return createDiagnosis('TlsFailed', `the TLS handshake failed: ${getTlsErrorReason(error) ?? describeSocketError(error)}`);
 }
 
-/** What is wrong with a server's certificate. @param trustsFile whether a person has chosen whom to trust */
-export function certificateError(report: CertificateReport, trustsFile: boolean): DialError {
+/**
+ * Creates the error for an invalid server certificate.
+ *
+ * @param usesTrustFile Whether the user has configured a file of trusted CA certificates.
+ */
+export function createServerCertificateError(report: TlsHandshakeReport, usesTrustFile: boolean): DialError {
   const problem = report.problem ?? 'other';
-  return new DialError(certificateClause(report, problem, Date.now(), trustsFile), {
+  return new DialError(describeCertificateProblem(report, problem, Date.now(), usesTrustFile), {
     layer: 'tls',
-    code: CODES[problem],
+    code: ERROR_CODES_BY_PROBLEM[problem],
     report,
   });
 }
 
-/** The chain may be valid, but the desktop app cannot check one of its signatures. */
-export function createUnverifiableError(report: CertificateReport, algorithm: string): DialError {
+/** Creates the error for a chain that may be valid, but has a signature that the desktop app cannot check. */
+export function createUnverifiableCertificateError(report: TlsHandshakeReport, algorithm: string): DialError {
   return new DialError(
     `the desktop app cannot verify the server's certificate, because its chain uses ${algorithm}. Compare the fingerprint and accept the certificate, or run Zooscope on Node`,
     { layer: 'tls', code: 'CertificateRefused', report },
   );
 }
 
-const day = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
-const AUTHORITY = 'the certificate of the authority';
+const formatDay = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
+const CA_CERTIFICATE_LABEL = 'the certificate of the authority';
 
-function certificateClause(
-  { host, chain }: CertificateReport,
+function describeCertificateProblem(
+  { host, chain }: TlsHandshakeReport,
   problem: CertificateProblem,
   nowMs: number,
-  trustsFile: boolean,
+  usesTrustFile: boolean,
 ): string {
-  const [own] = chain;
-  if (own === undefined) return 'the server shows no certificate';
-  const theirs = (one: Certificate): string =>
-    one === own ? 'the certificate of the server' : `${AUTHORITY} ${one.subject}`;
+  const [leaf] = chain;
+  if (leaf === undefined) return 'the server shows no certificate';
+  const describeOwner = (one: CertificateInfo): string =>
+    one === leaf ? 'the certificate of the server' : `${CA_CERTIFICATE_LABEL} ${one.subject}`;
   switch (problem) {
     case 'name':
-      return `the certificate is for ${listed(own.names)} and not for ${host}: connect by such a name, or accept this certificate for this server`;
+      return `the certificate is for ${formatNameList(leaf.names)} and not for ${host}: connect by such a name, or accept this certificate for this server`;
     case 'expired': {
-      const old = chain.find(({ untilMs }) => untilMs < nowMs) ?? own;
-      return `${theirs(old)} ended on ${day(old.untilMs)}: it has to be renewed on the server`;
+      const expired = chain.find(({ untilMs }) => untilMs < nowMs) ?? leaf;
+      return `${describeOwner(expired)} ended on ${formatDay(expired.untilMs)}: it has to be renewed on the server`;
     }
     case 'notYetValid': {
-      const young = chain.find(({ fromMs }) => fromMs > nowMs) ?? own;
-      return `${theirs(young)} begins on ${day(young.fromMs)}: look at the clocks of this machine and of the server`;
+      const notYetValid = chain.find(({ fromMs }) => fromMs > nowMs) ?? leaf;
+      return `${describeOwner(notYetValid)} begins on ${formatDay(notYetValid.fromMs)}: look at the clocks of this machine and of the server`;
     }
     case 'selfSigned':
       return 'the certificate of the server is signed by nobody but itself: compare its fingerprint, then accept it or add it to the trusted ones';
     case 'untrusted':
-      return strangerClause(chain, trustsFile);
+      return describeUntrustedChain(chain, usesTrustFile);
     case 'other':
       return 'the certificate of the server cannot be used for this: it has to be made anew';
   }
 }
 
-/** A server that shows its own certificate alone has often been given no other, although an authority in between has signed it. */
-function strangerClause(chain: readonly Certificate[], trustsFile: boolean): string {
-  const last = chain.at(-1) as Certificate;
-  const add = trustsFile
+/**
+ * Explains an untrusted chain. A server that sends only its own certificate often lacks the intermediate CA certificate
+ * in its key store.
+ */
+function describeUntrustedChain(chain: readonly CertificateInfo[], usesTrustFile: boolean): string {
+  const last = chain.at(-1) as CertificateInfo;
+  const advice = usesTrustFile
     ? 'add its certificate to the file of trusted authorities'
     : 'choose a file with its certificate as the trusted authorities';
   if (last.subject === last.issuer)
-    return `the certificate of the server comes from ${last.issuer}, which is not trusted: ${add}`;
+    return `the certificate of the server comes from ${last.issuer}, which is not trusted: ${advice}`;
   return (
     `the server does not send the certificate of ${last.issuer}, which has signed ${chain.length === 1 ? 'its own' : last.subject}, and it is not trusted here: ` +
-    `if that is an intermediate authority, the server has to send it too; else ${add}`
+    `if that is an intermediate authority, the server has to send it too; else ${advice}`
   );
 }
 
-const NAMES_SHOWN = 3;
+const MAX_NAMES_SHOWN = 3;
 
-function listed(names: readonly string[]): string {
+function formatNameList(names: readonly string[]): string {
   if (names.length === 0) return 'no name at all';
-  return names.length <= NAMES_SHOWN
+  return names.length <= MAX_NAMES_SHOWN
     ? names.join(', ')
-    : `${names.slice(0, NAMES_SHOWN).join(', ')} and ${names.length - NAMES_SHOWN} more`;
+    : `${names.slice(0, MAX_NAMES_SHOWN).join(', ')} and ${names.length - MAX_NAMES_SHOWN} more`;
 }

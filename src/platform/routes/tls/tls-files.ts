@@ -1,144 +1,152 @@
-/** The files of a connection's TLS settings, as Node's TLS takes them. They are read again when they have changed. */
+/**
+ * Loads the key and certificate files of a connection's TLS settings into the form that Node's TLS needs. They are
+ * reloaded when they change.
+ */
 
 import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
-import type { WaySettings } from '../../../app/service/ports.ts';
+import type { RouteSettings } from '../../../app/service/ports.ts';
 import { Unreadable, type KeyFileContents } from '../../key-files/contents.ts';
-import { identityOf, readKeyFile, type Identity } from '../../key-files/key-file.ts';
-import { TLS_ALGORITHMS } from '../../runtime/crypto-library.ts';
-import { fileSignature } from '../../tls/store-watch.ts';
-import { readRegular } from '../../transfer/regular-file.ts';
+import { findKeyWithChain, readKeyFile, type PemKeyWithChain } from '../../key-files/key-file.ts';
+import { TLS_ALGORITHM_OPTIONS } from '../../runtime/crypto-library.ts';
+import { computeFilesSignature } from '../../tls/store-watch.ts';
+import { readRegularFile } from '../../transfer/regular-file.ts';
 import { DialError } from '../dial.ts';
-import { systemAuthorities } from './authorities.ts';
+import { loadSystemCaCertificates } from './authorities.ts';
 
-export type TlsAccess = NonNullable<WaySettings['access']['tls']>;
-export type TlsFileName = 'trustFile' | 'certificateFile' | 'keyFile';
+export type TlsAccess = NonNullable<RouteSettings['access']['tls']>;
+export type TlsFileSetting = 'trustFile' | 'certificateFile' | 'keyFile';
 
-/** A file of the settings that cannot be used. */
+/** Thrown if a file in the TLS settings cannot be used. `file` names the setting. */
 export class TlsFileError extends DialError {
-  readonly file: TlsFileName;
+  readonly file: TlsFileSetting;
 
-  constructor(file: TlsFileName, message: string, code: 'TlsFile' | 'TlsFilePassword') {
+  constructor(file: TlsFileSetting, message: string, code: 'TlsFile' | 'TlsFilePassword') {
     super(message, { layer: 'tls', code });
     this.file = file;
   }
 }
 
-export interface TlsKeys {
+export interface TlsClientCredentials {
   readonly context: SecureContext;
-  /** Authorities, in PEM. */
+  /** The trusted CA certificates, in PEM. */
   readonly trusted: readonly string[];
-  /** Whether there is a certificate of one's own to show. */
+  /** Whether a client certificate is configured. */
   readonly hasOwn: boolean;
 }
 
-const NAMES: Readonly<Record<TlsFileName, string>> = {
+const FILE_LABELS: Readonly<Record<TlsFileSetting, string>> = {
   trustFile: 'the file of trusted authorities',
   certificateFile: 'the file with the client certificate',
   keyFile: 'the file with the key of the client certificate',
 };
 
-const NOT_READ: Readonly<Record<string, string>> = {
+const READ_ERROR_MESSAGES: Readonly<Record<string, string>> = {
   ENOENT: 'it is not there',
   FileFailed: 'it is a folder, a pipe or a device, not a file',
 };
 
-export class TlsFiles {
+export class TlsCredentialsLoader {
   readonly #settings: TlsAccess;
-  readonly #secrets: WaySettings['secrets'];
+  readonly #secrets: RouteSettings['secrets'];
   #signature: string | null = null;
-  #keys: Promise<TlsKeys> | null = null;
+  #credentials: Promise<TlsClientCredentials> | null = null;
 
-  constructor(settings: TlsAccess, secrets: WaySettings['secrets']) {
+  constructor(settings: TlsAccess, secrets: RouteSettings['secrets']) {
     this.#settings = settings;
     this.#secrets = secrets;
   }
 
-  /** @throws TlsFileError TlsFile, or TlsFilePassword where another password may help; each names the file */
-  async keys(): Promise<TlsKeys> {
+  /**
+   * Returns the credentials, and reads the files again if they have changed.
+   *
+   * @throws TlsFileError with code TlsFilePassword if a different password may help, and otherwise with code TlsFile.
+   */
+  async load(): Promise<TlsClientCredentials> {
     const { trustFile, certificateFile, keyFile } = this.#settings;
-    const signature = await fileSignature([trustFile, certificateFile, keyFile].filter((file) => file !== null));
-    if (this.#keys === null || signature !== this.#signature) {
+    const signature = await computeFilesSignature([trustFile, certificateFile, keyFile].filter((file) => file !== null));
+    if (this.#credentials === null || signature !== this.#signature) {
       this.#signature = signature;
-      this.#keys = this.#read();
+      this.#credentials = this.#read();
     }
-    return this.#keys;
+    return this.#credentials;
   }
 
-  async #read(): Promise<TlsKeys> {
+  async #read(): Promise<TlsClientCredentials> {
     const { trustFile } = this.#settings;
-    const trusted = trustFile === null ? await systemAuthorities() : await this.#trusted();
-    const own = await this.#identity();
+    const trusted = trustFile === null ? await loadSystemCaCertificates() : await this.#readTrustedCertificates();
+    const identity = await this.#readClientIdentity();
     const options: SecureContextOptions = {
-      ...TLS_ALGORITHMS,
+      ...TLS_ALGORITHM_OPTIONS,
       ca: [...trusted],
-      // Whatever somebody puts into a file of trusted certificates is trusted by itself, as in Java.
+      // Every certificate in the trust file is a trust anchor, even an intermediate one, as in Java.
       allowPartialTrustChain: trustFile !== null,
       minVersion: 'TLSv1.2',
       maxVersion: 'TLSv1.3',
-      ...(own === null ? {} : { key: own.key, cert: own.certificates.join('') }),
+      ...(identity === null ? {} : { key: identity.key, cert: identity.certificates.join('') }),
     };
     try {
-      return { context: createSecureContext(options), trusted, hasOwn: own !== null };
+      return { context: createSecureContext(options), trusted, hasOwn: identity !== null };
     } catch (error) {
       const { code } = error as { readonly code?: string };
-      throw failure(
-        own === null ? 'trustFile' : 'certificateFile',
-        own === null ? trustFile : this.#settings.certificateFile,
+      throw createFileError(
+        identity === null ? 'trustFile' : 'certificateFile',
+        identity === null ? trustFile : this.#settings.certificateFile,
         new Unreadable(`TLS cannot use it (${code ?? 'unknown error'})`),
       );
     }
   }
 
-  async #trusted(): Promise<readonly string[]> {
-    return this.#use('trustFile', ({ certificates }) => {
+  async #readTrustedCertificates(): Promise<readonly string[]> {
+    return this.#withKeyFile('trustFile', ({ certificates }) => {
       if (certificates.length === 0) throw new Unreadable('no certificate is in it');
       return certificates;
     });
   }
 
-  async #identity(): Promise<Identity | null> {
+  async #readClientIdentity(): Promise<PemKeyWithChain | null> {
     const { certificateFile, keyFile } = this.#settings;
     if (certificateFile === null && keyFile === null) return null;
     if (certificateFile === null)
-      throw failure(
+      throw createFileError(
         'keyFile',
         keyFile,
         new Unreadable('the certificate that belongs to it is missing: choose its file as well'),
       );
     if (keyFile === null) {
-      return this.#use('certificateFile', ({ keys, certificates }) => {
+      return this.#withKeyFile('certificateFile', ({ keys, certificates }) => {
         if (certificates.length === 0) throw new Unreadable('no certificate is in it');
         if (keys.length === 0) throw new Unreadable('its key is not in it: choose the file with the key as well');
-        return identityOf(keys, certificates);
+        return findKeyWithChain(keys, certificates);
       });
     }
-    const certificates = await this.#use('certificateFile', (contents) => {
+    const certificates = await this.#withKeyFile('certificateFile', (contents) => {
       if (contents.certificates.length === 0) throw new Unreadable('no certificate is in it');
       return contents.certificates;
     });
-    return this.#use('keyFile', ({ keys }) => identityOf(keys, certificates));
+    return this.#withKeyFile('keyFile', ({ keys }) => findKeyWithChain(keys, certificates));
   }
 
-  /** Reads a file and makes something of it; what goes wrong is told with its name. */
-  async #use<T>(name: TlsFileName, make: (contents: KeyFileContents) => T): Promise<T> {
+  /** Reads a key file and passes its contents to `extract`. Any error becomes a TlsFileError that names the file. */
+  async #withKeyFile<T>(name: TlsFileSetting, extract: (contents: KeyFileContents) => T): Promise<T> {
     const file = this.#settings[name] as string;
     try {
-      return make(readKeyFile(await readRegular(file), this.#secrets[name] ?? null));
+      return extract(readKeyFile(await readRegularFile(file), this.#secrets[name] ?? null));
     } catch (error) {
-      // The disk may do better the next time; what is in the file stays as it is.
+      // An I/O error may be transient, so read the file again next time. Invalid content stays invalid until the file
+      // changes.
       if (!(error instanceof Unreadable)) this.#signature = null;
-      throw failure(name, file, error);
+      throw createFileError(name, file, error);
     }
   }
 }
 
-function failure(name: TlsFileName, file: string | null, error: unknown): TlsFileError {
-  const known = error instanceof Unreadable;
+function createFileError(name: TlsFileSetting, file: string | null, error: unknown): TlsFileError {
+  const isContentError = error instanceof Unreadable;
   const { code } = error as { readonly code?: string };
-  const reason = known ? error.message : (NOT_READ[code ?? ''] ?? `it cannot be read (${code ?? 'unknown error'})`);
+  const reason = isContentError ? error.message : (READ_ERROR_MESSAGES[code ?? ''] ?? `it cannot be read (${code ?? 'unknown error'})`);
   return new TlsFileError(
     name,
-    `${NAMES[name]}, ${file ?? ''}: ${reason}`,
-    known && error.password ? 'TlsFilePassword' : 'TlsFile',
+    `${FILE_LABELS[name]}, ${file ?? ''}: ${reason}`,
+    isContentError && error.password ? 'TlsFilePassword' : 'TlsFile',
   );
 }

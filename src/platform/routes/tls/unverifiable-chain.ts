@@ -1,13 +1,13 @@
 /** Recognizes certificate chains that OpenSSL can verify and BoringSSL cannot. */
 
 import { X509Certificate } from 'node:crypto';
-import { derElement, derElements, DerTag, type DerElement } from '../../../core/base/der.ts';
-import { getOid } from '../../key-files/asn1.ts';
+import { readDerElement, readDerElements, DerTag, type DerElement } from '../../../core/base/der.ts';
+import { getDerOid } from '../../key-files/asn1.ts';
 import { findUnsupportedKeyType } from '../../key-files/private-key.ts';
 import { USES_BORINGSSL } from '../../runtime/crypto-library.ts';
 
 const RSA_PSS = '1.2.840.113549.1.1.10';
-/** DSA, ECDSA and RSA signatures with SHA-3. */
+/** Matches the object identifiers of DSA, ECDSA and RSA signatures with SHA-3. */
 const SHA3_SIGNATURE = /^2\.16\.840\.1\.101\.3\.4\.3\.([5-9]|1[0-6])$/;
 const PSS_SALT_LENGTH_TAG = 0xa2;
 /** BoringSSL accepts RSA-PSS only with SHA-256, SHA-384 or SHA-512, and a salt as long as the digest. */
@@ -18,30 +18,32 @@ const PSS_SALT_BYTES: ReadonlyMap<string, number> = new Map([
 ]);
 
 const listChildren = (element: DerElement | null | undefined): readonly DerElement[] =>
-  element == null ? [] : (derElements(element.contents) ?? []);
+  element == null ? [] : (readDerElements(element.contents) ?? []);
 
 function findUnsupportedKey({ raw }: X509Certificate): string | null {
-  const [body] = listChildren(derElement(raw));
+  const [body] = listChildren(readDerElement(raw));
   // After the optional version come the serial number, signature algorithm, issuer, validity, subject and public key.
   const publicKey = listChildren(body).filter(({ tag }) => tag !== DerTag.context0)[5];
   return findUnsupportedKeyType(listChildren(publicKey)[0]);
 }
 
 function findUnsupportedSignature({ raw }: X509Certificate): string | null {
-  const [type, parameters] = listChildren(listChildren(derElement(raw))[1]);
-  if (SHA3_SIGNATURE.test(getOid(type))) return 'SHA-3';
-  if (getOid(type) !== RSA_PSS) return null;
+  const [type, parameters] = listChildren(listChildren(readDerElement(raw))[1]);
+  if (SHA3_SIGNATURE.test(getDerOid(type))) return 'SHA-3';
+  if (getDerOid(type) !== RSA_PSS) return null;
   const getField = (tag: number): DerElement | undefined =>
     listChildren(listChildren(parameters).find((field) => field.tag === tag))[0];
-  const expected = PSS_SALT_BYTES.get(getOid(listChildren(getField(DerTag.context0))[0]));
+  const expected = PSS_SALT_BYTES.get(getDerOid(listChildren(getField(DerTag.context0))[0]));
   const salt = getField(PSS_SALT_LENGTH_TAG)?.contents;
   return salt?.length === 1 && salt[0] === expected ? null : 'RSA-PSS';
 }
 
 /**
- * @param chain the certificates that the server sent
- * @param trusted CA certificates in PEM
- * @returns the name of an algorithm in the chain, or of its trusted issuer, that this runtime cannot verify
+ * Returns the name of an algorithm in the chain, or in its trusted issuer, that this runtime cannot verify. Returns
+ * null if there is none.
+ *
+ * @param chain The certificates that the server sent.
+ * @param trusted The trusted CA certificates, in PEM.
  */
 export function findUnverifiableAlgorithm(
   chain: readonly X509Certificate[],

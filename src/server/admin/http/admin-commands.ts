@@ -3,75 +3,75 @@
  * HTTP handler appends the `command` and `error` fields.
  */
 
-import type { AdminView, ConnectionView } from '../admin-view.ts';
-import { connectionsOn } from '../connection-words.ts';
-import { figures } from '../mntr.ts';
-import { javaDouble } from '../java-text.ts';
+import type { AdminView, AdminConnectionView } from '../admin-view.ts';
+import { listConnectionsOnPort } from '../connection-words.ts';
+import { listServerMetrics } from '../mntr.ts';
+import { formatJavaDouble } from '../java-text.ts';
 import { SERVER_VERSION } from '../version.ts';
-import { leaderFields, observerFields, proposalFields, votingFields, zabFields } from './ensemble-commands.ts';
-import { Raw, type Json, type JsonObject } from './json.ts';
+import { getLeaderCommandFields, getObserversCommandFields, getProposalStatsFields, getVotingViewFields, getZabStateFields } from './ensemble-commands.ts';
+import { RawJsonNumber, type AdminJsonValue, type AdminJsonObject } from './json.ts';
 
 /** The result of an admin command. An error is reported together with any other fields. */
-export interface CommandResult {
-  readonly fields: JsonObject;
+export interface AdminCommandResult {
+  readonly fields: AdminJsonObject;
   readonly error: string | null;
 }
 
 export interface AdminCommand {
   /** The primary name, followed by its aliases. */
   readonly names: readonly string[];
-  run(view: AdminView, query: ReadonlyMap<string, string>): Promise<CommandResult> | CommandResult;
+  run(view: AdminView, query: ReadonlyMap<string, string>): Promise<AdminCommandResult> | AdminCommandResult;
 }
 
-const done = (fields: JsonObject): CommandResult => ({ fields, error: null });
+const success = (fields: AdminJsonObject): AdminCommandResult => ({ fields, error: null });
 
 /** Defines a command that takes no query parameters and never reports an error. */
-const shows = (
+const defineCommand = (
   names: readonly string[],
-  look: (view: AdminView) => JsonObject | Promise<JsonObject>,
+  getFields: (view: AdminView) => AdminJsonObject | Promise<AdminJsonObject>,
 ): AdminCommand => ({
   names,
-  run: async (view) => done(await look(view)),
+  run: async (view) => success(await getFields(view)),
 });
 
 /** The value of Java's SelectionKey.OP_READ. */
-const READING = 1;
-const SECRET = /pass(word|wd)|superdigest|secret/i;
+const OP_READ = 1;
+const SECRET_KEY_PATTERN = /pass(word|wd)|superdigest|secret/i;
 
 /** The commands, in the order in which `/commands` lists them. */
 export const ADMIN_COMMANDS: readonly AdminCommand[] = [
-  shows(['configuration', 'conf', 'config'], (view) => snakeCase(view.configuration())),
-  shows(['connection_stat_reset', 'crst'], (view) => {
+  defineCommand(['configuration', 'conf', 'config'], (view) => toSnakeCaseFields(view.configuration())),
+  defineCommand(['connection_stat_reset', 'crst'], (view) => {
     for (const { stats } of view.connections()) stats.reset();
     return {};
   }),
-  shows(['connections', 'cons'], (view) => allConnections(view, false)),
-  shows(['dirs'], async (view) => {
+  defineCommand(['connections', 'cons'], (view) => listConnectionFields(view, false)),
+  defineCommand(['dirs'], async (view) => {
     const { dataBytes, logBytes } = await view.directorySizes();
     return { datadir_size: dataBytes, logdir_size: logBytes };
   }),
-  shows(['dump'], (view) => ({
-    expiry_time_to_session_ids: expiryTimes(view),
+  defineCommand(['dump'], (view) => ({
+    expiry_time_to_session_ids: groupSessionsByExpiry(view),
     session_id_to_ephemeral_paths: Object.fromEntries(
       view.tree.sessionsWithEphemerals().map((id) => [String(id), [...view.tree.ephemeralsOf(id)]]),
     ),
   })),
-  shows(['environment', 'env', 'envi'], (view) =>
+  defineCommand(['environment', 'env', 'envi'], (view) =>
     Object.fromEntries([['zookeeper.version', SERVER_VERSION], ...view.environment()]),
   ),
-  shows(['get_trace_mask', 'gtmk'], (view) => ({ tracemask: view.traceMask })),
-  shows(['hash'], (view) => ({
+  defineCommand(['get_trace_mask', 'gtmk'], (view) => ({ tracemask: view.traceMask })),
+  defineCommand(['hash'], (view) => ({
     digests: view.digestHistory.map(({ zxid, digestVersion, digest }) => ({
       zxid,
       digest,
       digest_version: digestVersion,
     })),
   })),
-  shows(['initial_configuration', 'icfg'], (view) => ({
-    initial_configuration: withoutSecrets(view.configurationText),
+  defineCommand(['initial_configuration', 'icfg'], (view) => ({
+    initial_configuration: redactSecrets(view.configurationText),
   })),
-  shows(['is_read_only', 'isro'], (view) => ({ read_only: view.mode === 'read-only' })),
-  shows(['last_snapshot', 'lsnp'], async (view) => {
+  defineCommand(['is_read_only', 'isro'], (view) => ({ read_only: view.mode === 'read-only' })),
+  defineCommand(['last_snapshot', 'lsnp'], async (view) => {
     const last = await view.lastSnapshot();
     return last === null
       ? { zxid: '-1', timestamp: -1 }
@@ -80,47 +80,47 @@ export const ADMIN_COMMANDS: readonly AdminCommand[] = [
   {
     names: ['leader', 'lead'],
     run: (view) => {
-      const fields = leaderFields(view);
-      return fields === null ? { fields: {}, error: 'server is not initialized' } : done(fields);
+      const fields = getLeaderCommandFields(view);
+      return fields === null ? { fields: {}, error: 'server is not initialized' } : success(fields);
     },
   },
-  shows(['monitor', 'mntr'], (view) =>
-    Object.fromEntries(figures(view).map(([name, value]) => [name, monitorValue(name, value)])),
+  defineCommand(['monitor', 'mntr'], (view) =>
+    Object.fromEntries(listServerMetrics(view).map(([name, value]) => [name, toMonitorValue(name, value)])),
   ),
-  shows(['observer_connection_stat_reset', 'orst'], ({ ensemble }) => {
+  defineCommand(['observer_connection_stat_reset', 'orst'], ({ ensemble }) => {
     ensemble?.leading?.resetObservers();
     return {};
   }),
-  shows(['observers', 'obsr'], observerFields),
-  shows(['ruok'], () => ({})),
-  shows(['server_stats', 'srvr'], serverStats),
+  defineCommand(['observers', 'obsr'], getObserversCommandFields),
+  defineCommand(['ruok'], () => ({})),
+  defineCommand(['server_stats', 'srvr'], serverStats),
   { names: ['set_trace_mask', 'stmk'], run: setTraceMask },
-  shows(['stat_reset', 'srst'], (view) => {
+  defineCommand(['stat_reset', 'srst'], (view) => {
     view.stats.reset();
     return {};
   }),
-  shows(['stats', 'stat'], async (view) => ({ ...(await serverStats(view)), ...allConnections(view, true) })),
-  shows(['system_properties', 'sysp'], (view) => systemProperties(view)),
-  shows(['voting_view'], votingFields),
-  shows(['watch_summary', 'wchs'], (view) => {
+  defineCommand(['stats', 'stat'], async (view) => ({ ...(await serverStats(view)), ...listConnectionFields(view, true) })),
+  defineCommand(['system_properties', 'sysp'], (view) => systemProperties(view)),
+  defineCommand(['voting_view'], getVotingViewFields),
+  defineCommand(['watch_summary', 'wchs'], (view) => {
     const { connections, paths, watches } = view.watches.summary();
     return { num_connections: connections, num_paths: paths, num_total_watches: watches };
   }),
-  shows(['watches', 'wchc'], (view) => {
-    const idOf = sessionIds(view);
+  defineCommand(['watches', 'wchc'], (view) => {
+    const idOf = createSessionIdLookup(view);
     return {
       session_id_to_watched_paths: Object.fromEntries(
         [...view.watches.byConnection()].map(([key, paths]) => [String(idOf(key)), [...paths]]),
       ),
     };
   }),
-  shows(['watches_by_path', 'wchp'], (view) => {
-    const idOf = sessionIds(view);
+  defineCommand(['watches_by_path', 'wchp'], (view) => {
+    const idOf = createSessionIdLookup(view);
     return {
       path_to_session_ids: Object.fromEntries([...view.watches.byPath()].map(([path, keys]) => [path, keys.map(idOf)])),
     };
   }),
-  shows(['zabstate'], zabFields),
+  defineCommand(['zabstate'], getZabStateFields),
 ];
 
 const BY_NAME = new Map(ADMIN_COMMANDS.flatMap((command) => command.names.map((name) => [name, command] as const)));
@@ -130,7 +130,7 @@ export function findAdminCommand(name: string): AdminCommand | undefined {
 }
 
 /** As in Apache's server, the result is empty on a learner, even if it has local sessions. */
-function expiryTimes(view: AdminView): JsonObject {
+function groupSessionsByExpiry(view: AdminView): AdminJsonObject {
   if (view.knownSessions() !== null) return {};
   const all = new Map<number, bigint[]>();
   for (const { deadlineMs, sessions } of [...(view.localSessionBuckets() ?? []), ...view.sessionBuckets()]) {
@@ -140,7 +140,7 @@ function expiryTimes(view: AdminView): JsonObject {
 }
 
 /** Converts the keys to snake case. For example, maxClientCnxns becomes max_client_cnxns. */
-function snakeCase(pairs: readonly (readonly [string, string | number])[]): JsonObject {
+function toSnakeCaseFields(pairs: readonly (readonly [string, string | number])[]): AdminJsonObject {
   const named = pairs.map(
     ([name, value]) => [name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`), value] as const,
   );
@@ -153,17 +153,17 @@ function snakeCase(pairs: readonly (readonly [string, string | number])[]): Json
   return { ...rest, server_id: serverId ?? 0, client_port_listen_backlog: backlog ?? -1 };
 }
 
-function allConnections(view: AdminView, brief: boolean): JsonObject {
-  const on = (securePort: boolean): Json =>
-    connectionsOn(view, securePort).map((connection) => connectionFields(connection, brief));
+function listConnectionFields(view: AdminView, brief: boolean): AdminJsonObject {
+  const on = (securePort: boolean): AdminJsonValue =>
+    listConnectionsOnPort(view, securePort).map((connection) => connectionFields(connection, brief));
   return { connections: on(false), secure_connections: on(true) };
 }
 
-function connectionFields(connection: ConnectionView, brief: boolean): JsonObject {
+function connectionFields(connection: AdminConnectionView, brief: boolean): AdminJsonObject {
   const { stats, sessionId, remoteAddress } = connection;
   const head = {
     remote_socket_address: `${remoteAddress.includes(':') ? `[${remoteAddress}]` : remoteAddress}:${connection.remotePort}`,
-    interest_ops: connection.reading ? READING : 0,
+    interest_ops: connection.reading ? OP_READ : 0,
     outstanding_requests: connection.outstanding,
     packets_received: stats.received,
     packets_sent: stats.sent,
@@ -185,7 +185,7 @@ function connectionFields(connection: ConnectionView, brief: boolean): JsonObjec
   };
 }
 
-async function serverStats(view: AdminView): Promise<JsonObject> {
+async function serverStats(view: AdminView): Promise<AdminJsonObject> {
   const { stats, tree } = view;
   const { dataBytes, logBytes } = await view.directorySizes();
   const { last, min, max } = stats.replySizes;
@@ -205,7 +205,7 @@ async function serverStats(view: AdminView): Promise<JsonObject> {
       server_state: view.mode,
       last_processed_zxid: tree.lastZxid,
       outstanding_requests: view.outstanding,
-      avg_latency: new Raw(javaDouble(stats.latency.average)),
+      avg_latency: new RawJsonNumber(formatJavaDouble(stats.latency.average)),
       max_latency: stats.latency.max,
       min_latency: stats.latency.min,
       num_alive_client_connections: view.connections().length,
@@ -215,12 +215,12 @@ async function serverStats(view: AdminView): Promise<JsonObject> {
       uptime: Math.floor(view.uptimeMs),
     },
     client_response: sizes,
-    ...proposalFields(view),
+    ...getProposalStatsFields(view),
     node_count: tree.nodeCount,
   };
 }
 
-function setTraceMask(view: AdminView, query: ReadonlyMap<string, string>): CommandResult {
+function setTraceMask(view: AdminView, query: ReadonlyMap<string, string>): AdminCommandResult {
   const text = query.get('traceMask');
   if (text === undefined) return { fields: {}, error: 'setTraceMask requires long traceMask argument' };
   const mask = /^[+-]?\d{1,19}$/.test(text) ? BigInt(text.replace('+', '')) : null;
@@ -228,31 +228,31 @@ function setTraceMask(view: AdminView, query: ReadonlyMap<string, string>): Comm
     return { fields: {}, error: `setTraceMask requires long traceMask argument, got ${text}` };
   }
   view.traceMask = mask;
-  return done({ tracemask: view.traceMask });
+  return success({ tracemask: view.traceMask });
 }
 
 /**
  * Hides the values of secret keys in zoo.cfg, such as key store passwords. A trailing backslash continues a value on
  * the next line.
  */
-function withoutSecrets(configuration: string): string {
+function redactSecrets(configuration: string): string {
   const entry = /^([ \t\f]*[^#!\s=:][^\s=:]*[ \t\f]*[=: \t\f])((?:[^\n\\]|\\[^]?)*)/gm;
-  return configuration.replace(entry, (whole, name: string) => (SECRET.test(name) ? `${name}(hidden)` : whole));
+  return configuration.replace(entry, (whole, name: string) => (SECRET_KEY_PATTERN.test(name) ? `${name}(hidden)` : whole));
 }
 
 /** Unlike Apache's server, this omits properties that contain secrets, because the command needs no authentication. */
-function systemProperties(view: AdminView): JsonObject {
-  const open = [...view.properties].filter(([name]) => !SECRET.test(name));
-  return Object.fromEntries(open.sort(([a], [b]) => (a < b ? -1 : 1)));
+function systemProperties(view: AdminView): AdminJsonObject {
+  const visible = [...view.properties].filter(([name]) => !SECRET_KEY_PATTERN.test(name));
+  return Object.fromEntries(visible.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /** The metrics hold doubles as formatted strings, but JSON must print them as numbers. */
-function monitorValue(name: string, value: string | number): Json {
+function toMonitorValue(name: string, value: string | number): AdminJsonValue {
   const isText = name === 'version' || name === 'server_state';
-  return typeof value === 'string' && !isText ? new Raw(value) : value;
+  return typeof value === 'string' && !isText ? new RawJsonNumber(value) : value;
 }
 
-function sessionIds(view: AdminView): (key: number) => bigint {
+function createSessionIdLookup(view: AdminView): (key: number) => bigint {
   const ids = new Map(view.connections().map(({ key, sessionId }) => [key, sessionId]));
   return (key) => ids.get(key) ?? 0n;
 }

@@ -3,22 +3,22 @@
  * ZabStateCommand).
  */
 
-import { counterOf, epochOf } from '../../../core/model/zxid.ts';
+import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
 import type { AdminView } from '../admin-view.ts';
-import { quorumOf, type EnsembleView, type MemberView, type ObserverView } from '../ensemble-view.ts';
-import type { JsonObject } from './json.ts';
-import { hex } from '../java-text.ts';
+import { getActiveEnsembleView, type EnsembleAdminView, type MemberAdminView, type ObserverConnectionView } from '../ensemble-view.ts';
+import type { AdminJsonObject } from './json.ts';
+import { toUnsignedHex } from '../java-text.ts';
 
 /** Returns the fields that identify the leader, or null on a standalone or read-only server. */
-export function leaderFields(view: AdminView): JsonObject | null {
-  const ensemble = quorumOf(view);
+export function getLeaderCommandFields(view: AdminView): AdminJsonObject | null {
+  const ensemble = getActiveEnsembleView(view);
   if (ensemble === null) return null;
   return { is_leader: ensemble.leading !== null, leader_id: ensemble.leader.sid, leader_ip: ensemble.leader.host };
 }
 
 /** Returns the voting members. The result is empty on a standalone or read-only server. */
-export function votingFields(view: AdminView): JsonObject {
-  const ensemble = quorumOf(view);
+export function getVotingViewFields(view: AdminView): AdminJsonObject {
+  const ensemble = getActiveEnsembleView(view);
   if (ensemble === null) return { current_config: {} };
   return {
     current_config: Object.fromEntries(ensemble.voters.map((voter) => [String(voter.sid), memberFields(voter)])),
@@ -26,8 +26,8 @@ export function votingFields(view: AdminView): JsonObject {
 }
 
 /** Returns the fields of `zabstate`, which describe this server's role and progress in the ZAB protocol. */
-export function zabFields(view: AdminView): JsonObject {
-  const ensemble = quorumOf(view);
+export function getZabStateFields(view: AdminView): AdminJsonObject {
+  const ensemble = getActiveEnsembleView(view);
   const { lastZxid } = view.tree;
   if (ensemble === null) return { voting: false, zabstate: '' };
   const own = ensemble.own;
@@ -38,23 +38,23 @@ export function zabFields(view: AdminView): JsonObject {
     election_address: addressFields(own?.electionAddresses ?? []),
     client_address: own?.clientAddress ?? '',
     voting: !ensemble.observer,
-    last_zxid: `0x${hex(lastZxid)}`,
-    zab_epoch: epochOf(lastZxid),
-    zab_counter: counterOf(lastZxid),
+    last_zxid: `0x${toUnsignedHex(lastZxid)}`,
+    zab_epoch: getZxidEpoch(lastZxid),
+    zab_counter: getZxidCounter(lastZxid),
     zabstate: 'broadcast',
   };
 }
 
 /** Returns the observers that sync from this server, which is either the leader or an observer master. */
-export function observerFields({ ensemble }: AdminView): JsonObject {
+export function getObserversCommandFields({ ensemble }: AdminView): AdminJsonObject {
   const leading = ensemble?.leading ?? null;
   return {
     synced_observers: leading?.syncedObservers ?? ensemble?.learning?.syncedObservers ?? 0,
-    observers: leading?.observers.map(oneObserver) ?? [],
+    observers: leading?.observers.map(toObserverFields) ?? [],
   };
 }
 
-function oneObserver(view: ObserverView): JsonObject {
+function toObserverFields(view: ObserverConnectionView): AdminJsonObject {
   return {
     remote_socket_address: `/${view.remote}`,
     sid: view.sid,
@@ -69,13 +69,13 @@ function oneObserver(view: ObserverView): JsonObject {
 }
 
 /** Returns the leader's proposal sizes for `server_stats`. Other servers return no fields. */
-export function proposalFields({ ensemble }: AdminView): JsonObject {
+export function getProposalStatsFields({ ensemble }: AdminView): AdminJsonObject {
   const sizes = ensemble?.leading?.proposalSizes ?? null;
   if (sizes === null) return {};
   return { proposal_stats: { last_buffer_size: sizes.last, min_buffer_size: sizes.min, max_buffer_size: sizes.max } };
 }
 
-function memberFields({ quorumAddresses, electionAddresses, clientAddress, role }: MemberView): JsonObject {
+function memberFields({ quorumAddresses, electionAddresses, clientAddress, role }: MemberAdminView): AdminJsonObject {
   return {
     server_addresses: [...quorumAddresses],
     election_addresses: [...electionAddresses],
@@ -84,7 +84,7 @@ function memberFields({ quorumAddresses, electionAddresses, clientAddress, role 
   };
 }
 
-function addressFields(addresses: EnsembleView['voters'][number]['quorumAddresses']): JsonObject {
+function addressFields(addresses: EnsembleAdminView['voters'][number]['quorumAddresses']): AdminJsonObject {
   const all = [...addresses];
   const one = all[0] ?? '';
   const ports = all.map((address) => Number(address.slice(address.lastIndexOf(':') + 1)));

@@ -4,29 +4,29 @@
  */
 
 import type { AdminView } from '../admin-view.ts';
-import { counters, gauges, quorumGauges, sumOf, summaries } from '../mntr.ts';
+import { listServerCounters, listServerGauges, listQuorumGauges, getSummaryTotal, listServerSummaries } from '../mntr.ts';
 
 /** Returns the complete response body of the metrics endpoint. */
-export function prometheusText(view: AdminView): string {
+export function formatPrometheusMetrics(view: AdminView): string {
   const lines: string[] = [];
-  for (const [name, value] of [...gauges(view), ...quorumGauges(view)])
-    lines.push(...family(name, 'gauge'), `${name} ${double(value)}`);
-  for (const [name, value] of counters(view)) lines.push(...family(name, 'counter'), `${name} ${double(value)}`);
-  for (const { name, values } of summaries(view)) {
+  for (const [name, value] of [...listServerGauges(view), ...listQuorumGauges(view)])
+    lines.push(...formatFamilyHeader(name, 'gauge'), `${name} ${formatDouble(value)}`);
+  for (const [name, value] of listServerCounters(view)) lines.push(...formatFamilyHeader(name, 'counter'), `${name} ${formatDouble(value)}`);
+  for (const { name, values } of listServerSummaries(view)) {
     lines.push(
-      ...family(name, 'summary'),
-      `${name}_count ${double(values.count)}`,
-      `${name}_sum ${double(sumOf(values))}`,
+      ...formatFamilyHeader(name, 'summary'),
+      `${name}_count ${formatDouble(values.count)}`,
+      `${name}_sum ${formatDouble(getSummaryTotal(values))}`,
     );
   }
   return `${lines.join('\n')}\n`;
 }
 
-function family(name: string, type: string): string[] {
+function formatFamilyHeader(name: string, type: string): string[] {
   return [`# HELP ${name} ${name}`, `# TYPE ${name} ${type}`];
 }
 
 /** Prometheus values are always doubles, so integers get the suffix ".0". */
-function double(value: string | number): string {
+function formatDouble(value: string | number): string {
   return typeof value === 'number' && Number.isInteger(value) ? `${value}.0` : String(value);
 }

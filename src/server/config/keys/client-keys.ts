@@ -1,36 +1,36 @@
 /** The configuration keys for directories, ports, timeouts and load limits. */
 
-import { decimal, flag, hexWhole, port, text, whole, withoutEffect, type KeyRow } from './key-row.ts';
+import { decimalKey, booleanKey, hexIntegerKey, portKey, textKey, integerKey, ignoredKey, type ConfigKeyDefinition } from './key-row.ts';
 
-export const PLACES: readonly KeyRow[] = [
-  text(
+export const BASIC_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
+  textKey(
     'dataDir',
     null,
     'where the snapshots are, in `version-2`; also the logs, unless `dataLogDir` is set ([data-directory.md](data-directory.md))',
     { named: 'in file' },
   ),
-  text('dataLogDir', null, 'where the transaction logs are; the audit log too', { named: 'in file' }),
-  port(
+  textKey('dataLogDir', null, 'where the transaction logs are; the audit log too', { named: 'in file' }),
+  portKey(
     'clientPort',
     null,
     '0: any free port. The server’s own line `server.N=...;[address:]port` may say it instead, also that of the only server; it counts then, with its address, and a `clientPort` that says something else is refused',
     { named: 'in file' },
   ),
-  text('clientPortAddress', null, 'one address; without it, all', { named: 'in file' }),
-  whole('clientPortListenBacklog', '-1', '-1: what the system does by itself', { min: -1, named: 'in file' }),
-  port('secureClientPort', null, 'TLS; may stand in place of `clientPort`', { named: 'in file' }),
-  text('secureClientPortAddress', null, 'one address; without it, all', { named: 'in file' }),
-  flag('client.portUnification', 'false', '`clientPort` takes clients over TLS and in the clear'),
-  whole('tickTime', '3000', 'ms', { min: 1, named: 'in file' }),
-  whole('minSessionTimeout', '-1', 'ms; -1: two ticks', { min: -1, named: 'in file' }),
-  whole('maxSessionTimeout', '-1', 'ms; -1: twenty ticks', { min: -1, named: 'in file' }),
-  flag(
+  textKey('clientPortAddress', null, 'one address; without it, all', { named: 'in file' }),
+  integerKey('clientPortListenBacklog', '-1', '-1: what the system does by itself', { min: -1, named: 'in file' }),
+  portKey('secureClientPort', null, 'TLS; may stand in place of `clientPort`', { named: 'in file' }),
+  textKey('secureClientPortAddress', null, 'one address; without it, all', { named: 'in file' }),
+  booleanKey('client.portUnification', 'false', '`clientPort` takes clients over TLS and in the clear'),
+  integerKey('tickTime', '3000', 'ms', { min: 1, named: 'in file' }),
+  integerKey('minSessionTimeout', '-1', 'ms; -1: two ticks', { min: -1, named: 'in file' }),
+  integerKey('maxSessionTimeout', '-1', 'ms; -1: twenty ticks', { min: -1, named: 'in file' }),
+  booleanKey(
     'localSessionsEnabled',
     'false',
     'on members of an ensemble: sessions begin without a transaction, and their server alone knows of them ([below](#local-sessions)). A server standing alone does not ask, nor does Apache’s',
     { named: 'in file' },
   ),
-  flag(
+  booleanKey(
     'localSessionsUpgradingEnabled',
     'false',
     'they become the whole ensemble’s when they create an ephemeral node; otherwise that is refused',
@@ -38,81 +38,81 @@ export const PLACES: readonly KeyRow[] = [
   ),
 ];
 
-export const LIMITS: readonly KeyRow[] = [
-  whole('maxClientCnxns', '60', 'connections from one address, for each port; 0 or less: no limit', {
+export const LIMIT_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
+  integerKey('maxClientCnxns', '60', 'connections from one address, for each port; 0 or less: no limit', {
     named: 'in file',
   }),
-  hexWhole('maxCnxns', '0', 'connections in all; 0: no limit', { min: 0 }),
-  hexWhole(
+  hexIntegerKey('maxCnxns', '0', 'connections in all; 0: no limit', { min: 0 }),
+  hexIntegerKey(
     'jute.maxbuffer',
     '1048575',
     'bytes of a request, also as `0x200000`; the property has no `zookeeper.` before it. Apache’s server does not see it in zoo.cfg, ours does',
     { min: 1, named: 'both' },
   ),
-  withoutEffect(
+  ignoredKey(
     'jute.maxbuffer.extrasize',
     null,
     'entries of the log may be as long as `jute.maxbuffer` and their own fields need',
   ),
-  hexWhole(
+  hexIntegerKey(
     'globalOutstandingLimit',
     '1000',
     'requests in hand above which connections with requests of their own are not read. The voters of an ensemble have it together: of three each takes half, of five a quarter; an observer has all of it',
     { min: 1 },
   ),
-  hexWhole('nio.sessionlessCnxnTimeout', '10000', 'ms that a connection may be without a session', { min: 1 }),
-  hexWhole('largeRequestThreshold', '-1', 'bytes from which a request is large; -1: none is', { min: -1 }),
-  hexWhole('largeRequestMaxBytes', '104857600', 'bytes of large requests at one time', { min: 1 }),
-  hexWhole('multiRead.maxOps', '1000', 'operations in one `multiRead`; 0 or less: no limit'),
-  hexWhole(
+  hexIntegerKey('nio.sessionlessCnxnTimeout', '10000', 'ms that a connection may be without a session', { min: 1 }),
+  hexIntegerKey('largeRequestThreshold', '-1', 'bytes from which a request is large; -1: none is', { min: -1 }),
+  hexIntegerKey('largeRequestMaxBytes', '104857600', 'bytes of large requests at one time', { min: 1 }),
+  hexIntegerKey('multiRead.maxOps', '1000', 'operations in one `multiRead`; 0 or less: no limit'),
+  hexIntegerKey(
     'multiRead.maxResponseBytes',
     '67108864',
     'bytes of data and child names in the response to one `multiRead`; 0 or less: no limit',
   ),
-  hexWhole('request_throttle_max_requests', '0', 'requests in the stages at one time; 0: no limit', { min: 0 }),
-  hexWhole('request_throttle_stall_time', '100', 'ms', { min: 1 }),
-  flag('request_throttle_drop_stale', 'true', ''),
-  flag('request_stale_connection_check', 'true', ''),
-  flag('request_stale_latency_check', 'false', ''),
-  hexWhole('throttled_op_wait_time', '0', 'ms after which a waiting request is turned away; 0: never', { min: 0 }),
-  hexWhole('connection_throttle_tokens', '0', '0: off', { min: 0 }),
-  hexWhole('connection_throttle_fill_time', '1', 'ms', { min: 1 }),
-  hexWhole('connection_throttle_fill_count', '1', '', { min: 0 }),
-  hexWhole('connection_throttle_freeze_time', '-1', 'ms; -1: nobody is turned away by chance', { min: -1 }),
-  decimal('connection_throttle_drop_increase', '0.02', ''),
-  decimal('connection_throttle_drop_decrease', '0.002', ''),
-  decimal('connection_throttle_decrease_ratio', '0', ''),
-  flag('connection_throttle_weight_enabled', 'false', ''),
-  hexWhole('connection_throttle_global_session_weight', '3', ''),
-  hexWhole('connection_throttle_local_session_weight', '1', ''),
-  hexWhole('connection_throttle_renew_session_weight', '2', ''),
-  withoutEffect('request_throttler.shutdownTimeout', null, 'stopping waits for what has begun, and no longer'),
-  withoutEffect('nio.numSelectorThreads', null, 'one thread serves all connections'),
-  withoutEffect('nio.numWorkerThreads', null, 'likewise'),
-  withoutEffect('nio.directBufferBytes', null, 'likewise'),
-  withoutEffect('nio.shutdownTimeout', null, 'likewise'),
-  withoutEffect('serverCnxnFactory', null, 'TLS and plain clients come through the same code'),
-  whole('netty.server.outstandingHandshake.limit', '0', 'TLS handshakes at one time; 0: no limit'),
-  withoutEffect(
+  hexIntegerKey('request_throttle_max_requests', '0', 'requests in the stages at one time; 0: no limit', { min: 0 }),
+  hexIntegerKey('request_throttle_stall_time', '100', 'ms', { min: 1 }),
+  booleanKey('request_throttle_drop_stale', 'true', ''),
+  booleanKey('request_stale_connection_check', 'true', ''),
+  booleanKey('request_stale_latency_check', 'false', ''),
+  hexIntegerKey('throttled_op_wait_time', '0', 'ms after which a waiting request is turned away; 0: never', { min: 0 }),
+  hexIntegerKey('connection_throttle_tokens', '0', '0: off', { min: 0 }),
+  hexIntegerKey('connection_throttle_fill_time', '1', 'ms', { min: 1 }),
+  hexIntegerKey('connection_throttle_fill_count', '1', '', { min: 0 }),
+  hexIntegerKey('connection_throttle_freeze_time', '-1', 'ms; -1: nobody is turned away by chance', { min: -1 }),
+  decimalKey('connection_throttle_drop_increase', '0.02', ''),
+  decimalKey('connection_throttle_drop_decrease', '0.002', ''),
+  decimalKey('connection_throttle_decrease_ratio', '0', ''),
+  booleanKey('connection_throttle_weight_enabled', 'false', ''),
+  hexIntegerKey('connection_throttle_global_session_weight', '3', ''),
+  hexIntegerKey('connection_throttle_local_session_weight', '1', ''),
+  hexIntegerKey('connection_throttle_renew_session_weight', '2', ''),
+  ignoredKey('request_throttler.shutdownTimeout', null, 'stopping waits for what has begun, and no longer'),
+  ignoredKey('nio.numSelectorThreads', null, 'one thread serves all connections'),
+  ignoredKey('nio.numWorkerThreads', null, 'likewise'),
+  ignoredKey('nio.directBufferBytes', null, 'likewise'),
+  ignoredKey('nio.shutdownTimeout', null, 'likewise'),
+  ignoredKey('serverCnxnFactory', null, 'TLS and plain clients come through the same code'),
+  integerKey('netty.server.outstandingHandshake.limit', '0', 'TLS handshakes at one time; 0: no limit'),
+  ignoredKey(
     'netty.server.earlyDropSecureConnectionHandshakes',
     null,
     'no handshake is begun without a place for the connection',
   ),
-  withoutEffect(
+  ignoredKey(
     'netty.advancedFlowControl.enabled',
     null,
     'it is always so: a connection that does not take its answers is not read',
   ),
-  withoutEffect(
+  ignoredKey(
     'clientTcpKeepAlive',
     null,
     'a connection that keeps silent is closed after its session’s timeout in any case',
   ),
-  withoutEffect('commitProcessor.numWorkerThreads', null, 'one thread'),
-  withoutEffect('commitProcessor.maxReadBatchSize', null, 'likewise'),
-  withoutEffect('commitProcessor.maxCommitBatchSize', null, 'likewise'),
-  withoutEffect('commitProcessor.shutdownTimeout', null, 'likewise'),
-  withoutEffect('maxResponseCacheSize', null, 'each answer is made from the tree'),
-  withoutEffect('maxGetChildrenResponseCacheSize', null, 'the last 400 lists of children are kept, within 8 MiB'),
-  withoutEffect('intBufferStartingSizeBytes', null, 'buffers grow by themselves'),
+  ignoredKey('commitProcessor.numWorkerThreads', null, 'one thread'),
+  ignoredKey('commitProcessor.maxReadBatchSize', null, 'likewise'),
+  ignoredKey('commitProcessor.maxCommitBatchSize', null, 'likewise'),
+  ignoredKey('commitProcessor.shutdownTimeout', null, 'likewise'),
+  ignoredKey('maxResponseCacheSize', null, 'each answer is made from the tree'),
+  ignoredKey('maxGetChildrenResponseCacheSize', null, 'the last 400 lists of children are kept, within 8 MiB'),
+  ignoredKey('intBufferStartingSizeBytes', null, 'buffers grow by themselves'),
 ];

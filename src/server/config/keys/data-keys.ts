@@ -1,73 +1,73 @@
 /** The configuration keys for the transaction log, snapshots and znodes. */
 
-import { flag, hexWhole, leftOut, refused, text, whole, withoutEffect, yesNo, type KeyRow } from './key-row.ts';
+import { booleanKey, hexIntegerKey, ignoredKeyWithWarning, rejectedKey, textKey, integerKey, ignoredKey, yesNoKey, type ConfigKeyDefinition } from './key-row.ts';
 
-export const LOG: readonly KeyRow[] = [
-  hexWhole('snapCount', '100000', 'a snapshot after half of so many transactions, and up to as much again by chance', {
+export const STORAGE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
+  hexIntegerKey('snapCount', '100000', 'a snapshot after half of so many transactions, and up to as much again by chance', {
     min: 0,
   }),
-  hexWhole('snapSizeLimitInKb', '4194304', 'the same by bytes of log; 0 or less: by count only', { min: -1024 }),
-  hexWhole('txnLogSizeLimitInKb', '-1', 'a log that has grown past it is followed by a new one', { min: -1 }),
-  hexWhole('preAllocSize', '65536', 'KiB of room made ahead in a log; 0: none', { min: 0 }),
-  yesNo('forceSync', 'yes', '`no`: do not wait for the disk'),
-  hexWhole(
+  hexIntegerKey('snapSizeLimitInKb', '4194304', 'the same by bytes of log; 0 or less: by count only', { min: -1024 }),
+  hexIntegerKey('txnLogSizeLimitInKb', '-1', 'a log that has grown past it is followed by a new one', { min: -1 }),
+  hexIntegerKey('preAllocSize', '65536', 'KiB of room made ahead in a log; 0: none', { min: 0 }),
+  yesNoKey('forceSync', 'yes', '`no`: do not wait for the disk'),
+  hexIntegerKey(
     'fsync.warningthresholdms',
     '1000',
     'an fsync that takes longer is logged and counted; with and without `zookeeper.`',
     { min: 0, named: 'both' },
   ),
-  withoutEffect('flushDelay', null, 'a sync begins as soon as the one before has ended, with all that came meanwhile'),
-  withoutEffect('maxWriteQueuePollTime', null, 'likewise'),
-  withoutEffect('maxBatchSize', null, 'likewise; at most 1000 transactions for one sync'),
-  whole('autopurge.snapRetainCount', '3', 'at least 3', { named: 'in file' }),
-  text('autopurge.purgeInterval', '0', 'hours, or with a unit as from 3.10 on: `90s`, `10m`, `2d`; 0 or less: off', {
+  ignoredKey('flushDelay', null, 'a sync begins as soon as the one before has ended, with all that came meanwhile'),
+  ignoredKey('maxWriteQueuePollTime', null, 'likewise'),
+  ignoredKey('maxBatchSize', null, 'likewise; at most 1000 transactions for one sync'),
+  integerKey('autopurge.snapRetainCount', '3', 'at least 3', { named: 'in file' }),
+  textKey('autopurge.purgeInterval', '0', 'hours, or with a unit as from 3.10 on: `90s`, `10m`, `2d`; 0 or less: off', {
     named: 'in file',
   }),
-  text(
+  textKey(
     'snapshot.compression.method',
     null,
     '`gz`, `snappy`, or nothing. A word that Apache’s server takes for nothing is refused',
   ),
-  flag('snapshot.trust.empty', 'false', 'start from logs without a snapshot'),
-  flag(
+  booleanKey('snapshot.trust.empty', 'false', 'start from logs without a snapshot'),
+  booleanKey(
     'serializeLastProcessedZxid.enabled',
     'true',
     'every snapshot ends with the last zxid, which servers before 3.9 pass over; `false`: none does, and `snapshot` and `restore` are off',
   ),
-  flag('digest.enabled', 'true', 'digests of the tree in log and snapshots, and their comparison'),
-  flag('closeSessionTxn.enabled', 'true', 'the end of a session names its ephemerals in the log'),
-  refused('datadir.autocreate', 'true', '`false` is'),
-  refused('db.autocreate', 'true', '`false` is'),
-  refused('testingonly.initialZxid', null, 'for Apache’s own tests'),
+  booleanKey('digest.enabled', 'true', 'digests of the tree in log and snapshots, and their comparison'),
+  booleanKey('closeSessionTxn.enabled', 'true', 'the end of a session names its ephemerals in the log'),
+  rejectedKey('datadir.autocreate', 'true', '`false` is'),
+  rejectedKey('db.autocreate', 'true', '`false` is'),
+  rejectedKey('testingonly.initialZxid', null, 'for Apache’s own tests'),
 ];
 
-export const NODES: readonly KeyRow[] = [
-  flag('extendedTypesEnabled', 'false', 'TTL nodes'),
-  leftOut('emulate353TTLNodes', 'false', 'TTL nodes that a server of 3.5.3 made stay when their time is up'),
-  hexWhole(
+export const ZNODE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
+  booleanKey('extendedTypesEnabled', 'false', 'TTL nodes'),
+  ignoredKeyWithWarning('emulate353TTLNodes', 'false', 'TTL nodes that a server of 3.5.3 made stay when their time is up'),
+  hexIntegerKey(
     'znode.container.checkIntervalMs',
     '60000',
     'with and without `zookeeper.`; Apache’s server does not see it in zoo.cfg',
     { min: 1, named: 'both' },
   ),
-  hexWhole('znode.container.maxPerMinute', '10000', 'likewise', { min: 1, named: 'both' }),
-  hexWhole(
+  hexIntegerKey('znode.container.maxPerMinute', '10000', 'likewise', { min: 1, named: 'both' }),
+  hexIntegerKey(
     'znode.container.maxNeverUsedIntervalMs',
     '0',
     'likewise; 0: containers that never had a child stay (3.10 takes them away after 5 minutes)',
     { min: 0, named: 'both' },
   ),
-  flag('enforceQuota', 'false', 'hard limits are'),
-  yesNo('skipACL', 'no', '`yes`: everybody may do everything'),
-  withoutEffect('watchManagerName', null, 'there is one kind of watch table'),
-  withoutEffect('bitHashCacheSize', null, 'likewise'),
-  withoutEffect('watcherCleanThreadsNum', null, 'likewise'),
-  withoutEffect('watcherCleanIntervalInSeconds', null, 'likewise'),
-  withoutEffect('watcherCleanThreshold', null, 'likewise'),
-  withoutEffect('maxInProcessingDeadWatchers', null, 'likewise'),
-  flag('zooscope.existsNeedsRead', 'true', 'ours: `false` for `exists` without the right to read, as before 3.8.4'),
-  flag('zooscope.eventsNeedRead', 'true', 'ours: `false` for watch events without the right to read, as before 3.8.4'),
-  flag(
+  booleanKey('enforceQuota', 'false', 'hard limits are'),
+  yesNoKey('skipACL', 'no', '`yes`: everybody may do everything'),
+  ignoredKey('watchManagerName', null, 'there is one kind of watch table'),
+  ignoredKey('bitHashCacheSize', null, 'likewise'),
+  ignoredKey('watcherCleanThreadsNum', null, 'likewise'),
+  ignoredKey('watcherCleanIntervalInSeconds', null, 'likewise'),
+  ignoredKey('watcherCleanThreshold', null, 'likewise'),
+  ignoredKey('maxInProcessingDeadWatchers', null, 'likewise'),
+  booleanKey('zooscope.existsNeedsRead', 'true', 'ours: `false` for `exists` without the right to read, as before 3.8.4'),
+  booleanKey('zooscope.eventsNeedRead', 'true', 'ours: `false` for watch events without the right to read, as before 3.8.4'),
+  booleanKey(
     'zooscope.replayedEventsNeedRead',
     'true',
     'ours: `false` skips the READ check for the events that are replayed after a reconnect, as before 3.8.7 and 3.9.6',

@@ -1,160 +1,160 @@
 /** The configuration keys for ensemble membership, leader election and replication. */
 
 import {
-  decimal,
-  flag,
-  hexWhole,
-  port,
-  refusedByPart,
-  text,
-  whole,
-  withoutEffect,
-  yesNo,
-  type KeyRow,
+  decimalKey,
+  booleanKey,
+  hexIntegerKey,
+  portKey,
+  rejectedKeyIfFeatureEnabled,
+  textKey,
+  integerKey,
+  ignoredKey,
+  yesNoKey,
+  type ConfigKeyDefinition,
 } from './key-row.ts';
 
-export const ENSEMBLES: readonly KeyRow[] = [
-  text(
+export const ENSEMBLE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
+  textKey(
     'server.N',
     null,
     '`host:port:port[:role][;[host:]clientPort][;[host:]secureClientPort]`, see below. Also `group.N` and `weight.N`: quorums of groups, in any mixture with Apache’s servers',
     { of: 'ensemble', named: 'in file' },
   ),
-  text('dynamicConfigFile', null, 'with it, `server.N`, `group.N` and `weight.N` stand there and not in zoo.cfg', {
+  textKey('dynamicConfigFile', null, 'with it, `server.N`, `group.N` and `weight.N` stand there and not in zoo.cfg', {
     of: 'ensemble',
     named: 'in file',
   }),
-  whole('initLimit', null, 'ticks', { min: 0, of: 'ensemble', named: 'in file' }),
-  whole('syncLimit', null, 'ticks', { min: 0, of: 'ensemble', named: 'in file' }),
-  text('peerType', 'participant', '', { of: 'ensemble', named: 'in file' }),
-  flag('standaloneEnabled', 'true', '', { of: 'ensemble', named: 'in file' }),
-  flag(
+  integerKey('initLimit', null, 'ticks', { min: 0, of: 'ensemble', named: 'in file' }),
+  integerKey('syncLimit', null, 'ticks', { min: 0, of: 'ensemble', named: 'in file' }),
+  textKey('peerType', 'participant', '', { of: 'ensemble', named: 'in file' }),
+  booleanKey('standaloneEnabled', 'true', '', { of: 'ensemble', named: 'in file' }),
+  booleanKey(
     'reconfigEnabled',
     'false',
     'the same for all members, as with Apache’s servers: one without it leads nobody who has a later configuration. Alone: which of two errors `reconfig` gives',
     { named: 'in file' },
   ),
-  whole('connectToLearnerMasterLimit', '0', 'ticks to reach the leader; 0: `initLimit`', {
+  integerKey('connectToLearnerMasterLimit', '0', 'ticks to reach the leader; 0: `initLimit`', {
     min: 0,
     of: 'ensemble',
     named: 'in file',
   }),
-  whole('electionAlg', '3', 'others are refused', { of: 'ensemble', named: 'in file' }),
-  withoutEffect(
+  integerKey('electionAlg', '3', 'others are refused', { of: 'ensemble', named: 'in file' }),
+  ignoredKey(
     'syncEnabled',
     'true',
     'an observer always keeps log and snapshots, and so comes back by what it lacks',
   ),
-  flag('quorumListenOnAllIPs', 'false', '`true`: election and leader port are on every address', {
+  booleanKey('quorumListenOnAllIPs', 'false', '`true`: election and leader port are on every address', {
     of: 'ensemble',
     named: 'in file',
   }),
-  withoutEffect('quorum.cnxn.threads.size', '20', 'one thread'),
-  withoutEffect('multiAddress.reachabilityCheckEnabled', 'true', 'a member has one address'),
-  withoutEffect('multiAddress.reachabilityCheckTimeoutMs', '1000', 'likewise'),
-  refusedByPart('multiAddress.enabled', 'false', '`true` is', { named: 'in file' }),
-  flag(
+  ignoredKey('quorum.cnxn.threads.size', '20', 'one thread'),
+  ignoredKey('multiAddress.reachabilityCheckEnabled', 'true', 'a member has one address'),
+  ignoredKey('multiAddress.reachabilityCheckTimeoutMs', '1000', 'likewise'),
+  rejectedKeyIfFeatureEnabled('multiAddress.enabled', 'false', '`true` is', { named: 'in file' }),
+  booleanKey(
     'readonlymode.enabled',
     null,
     'a property only, without `zookeeper.` before it: `true`: without a leader for two seconds (or a tick, if that is longer) members serve clients that may read only, see below. It also allows the word `isro`. A server alone always has its quorum',
     { of: 'ensemble', named: 'alone' },
   ),
-  port(
+  portKey(
     'observerMasterPort',
     null,
     'followers take observers on this port, and observers go to followers instead of the leader: to the next one when one is gone. The same port for all members. Secured as the leader port is',
     { of: 'ensemble' },
   ),
-  refusedByPart(
+  rejectedKeyIfFeatureEnabled(
     'oraclePath',
     null,
     'a file would let one of two servers commit alone, and nothing would keep the other from doing the same',
     { named: 'in file' },
   ),
-  withoutEffect('tcpKeepAlive', null, 'members ping each other'),
+  ignoredKey('tcpKeepAlive', null, 'members ping each other'),
 ];
 
-export const MEMBERS: readonly KeyRow[] = [
-  hexWhole('cnxTimeout', '5000', 'ms to reach another member for elections', { min: 1, of: 'ensemble' }),
-  hexWhole(
+export const REPLICATION_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
+  hexIntegerKey('cnxTimeout', '5000', 'ms to reach another member for elections', { min: 1, of: 'ensemble' }),
+  hexIntegerKey(
     'quorumCnxnTimeoutMs',
     '-1',
     'ms that whoever connects for elections may take to say who it is; below 1: `syncLimit` ticks',
     { min: -1, of: 'ensemble' },
   ),
-  hexWhole('electionPortBindRetry', '3', 'so often the election port is tried, a second apart; 0: without end', {
+  hexIntegerKey('electionPortBindRetry', '3', 'so often the election port is tried, a second apart; 0: without end', {
     min: 0,
     of: 'ensemble',
   }),
-  hexWhole(
+  hexIntegerKey(
     'fastleader.minNotificationInterval',
     '200',
     'ms after which a vote that nobody answers is told again; doubled each time',
     { min: 1, of: 'ensemble' },
   ),
-  hexWhole('fastleader.maxNotificationInterval', '60000', 'ms: the longest of these times', { min: 1, of: 'ensemble' }),
-  hexWhole(
+  hexIntegerKey('fastleader.maxNotificationInterval', '60000', 'ms: the longest of these times', { min: 1, of: 'ensemble' }),
+  hexIntegerKey(
     'leader.maxTimeToWaitForEpoch',
     '-1',
     'ms after which a leader without a quorum gives up when one of those that elected it looks again; below 0: it waits for `initLimit`',
     { min: -1, of: 'ensemble' },
   ),
-  hexWhole('leaderConnectDelayDuringRetryMs', '100', 'ms between tries to reach the leader', {
+  hexIntegerKey('leaderConnectDelayDuringRetryMs', '100', 'ms between tries to reach the leader', {
     min: 0,
     of: 'ensemble',
   }),
-  yesNo(
+  yesNoKey(
     'leaderServes',
     'yes',
     '`no`: a leader takes no clients and answers only `ruok` and `isro`; AdminServer shows it',
     { of: 'ensemble' },
   ),
-  hexWhole(
+  hexIntegerKey(
     'leader.maxConcurrentSnapSyncs',
     '10',
     'learners that are sent snapshots at one time before an observer is turned away',
     { min: 1, of: 'ensemble' },
   ),
-  hexWhole('leader.maxConcurrentDiffSyncs', '100', 'likewise of those that are sent transactions', {
+  hexIntegerKey('leader.maxConcurrentDiffSyncs', '100', 'likewise of those that are sent transactions', {
     min: 1,
     of: 'ensemble',
   }),
-  hexWhole('commitLogCount', '500', 'committed transactions kept in memory for learners that come back; at least 500', {
+  hexIntegerKey('commitLogCount', '500', 'committed transactions kept in memory for learners that come back; at least 500', {
     min: 0,
     of: 'ensemble',
   }),
-  decimal(
+  decimalKey(
     'snapshotSizeFactor',
     '0.33',
     'what is read from the log for one learner, as a part of the newest snapshot; below 0: nothing, above 1: the default. Without the key it is at least 4 MiB',
     { of: 'ensemble' },
   ),
-  flag('forceSnapshotSync', 'false', '`true`: learners always get a snapshot; for tests', { of: 'ensemble' }),
-  hexWhole(
+  booleanKey('forceSnapshotSync', 'false', '`true`: learners always get a snapshot; for tests', { of: 'ensemble' }),
+  hexIntegerKey(
     'observer.election.DelayMs',
     '200',
     'ms that an observer waits at most, by chance, before it looks for a leader again',
     { min: 0, of: 'ensemble' },
   ),
-  hexWhole('observer.reconnectDelayMs', '0', 'ms that it waits at most, by chance, before it connects to the leader', {
+  hexIntegerKey('observer.reconnectDelayMs', '0', 'ms that it waits at most, by chance, before it connects to the leader', {
     min: 0,
     of: 'ensemble',
   }),
-  withoutEffect('observer.syncEnabled', null, 'see `syncEnabled`'),
-  withoutEffect(
+  ignoredKey('observer.syncEnabled', null, 'see `syncEnabled`'),
+  ignoredKey(
     'observerMaster.sizeLimit',
     null,
     'what an observer lacks comes from the transactions that are kept for everybody, in memory and on disk',
   ),
-  withoutEffect('leader.nodelay', null, 'packets are never held back'),
-  withoutEffect('follower.nodelay', null, 'likewise'),
-  withoutEffect('leader.closeSocketAsync', null, 'nothing waits for a socket to close'),
-  withoutEffect('learner.closeSocketAsync', null, 'likewise'),
-  withoutEffect('learner.asyncSending', null, 'it is always so'),
-  withoutEffect('follower.skipLearnerRequestToNextProcessor', null, 'requests take the shortest way in any case'),
-  withoutEffect('forward_learner_requests_to_commit_processor_disabled', null, 'likewise'),
-  withoutEffect('leader.ackLoggingFrequency', null, 'acknowledgements are not logged'),
-  withoutEffect('messageTracker.Enabled', null, 'for looking into Apache’s servers'),
-  withoutEffect('messageTracker.BufferSize', null, 'likewise'),
-  withoutEffect('test.allowDiscontinuousProposals', null, 'for Apache’s own tests'),
+  ignoredKey('leader.nodelay', null, 'packets are never held back'),
+  ignoredKey('follower.nodelay', null, 'likewise'),
+  ignoredKey('leader.closeSocketAsync', null, 'nothing waits for a socket to close'),
+  ignoredKey('learner.closeSocketAsync', null, 'likewise'),
+  ignoredKey('learner.asyncSending', null, 'it is always so'),
+  ignoredKey('follower.skipLearnerRequestToNextProcessor', null, 'requests take the shortest way in any case'),
+  ignoredKey('forward_learner_requests_to_commit_processor_disabled', null, 'likewise'),
+  ignoredKey('leader.ackLoggingFrequency', null, 'acknowledgements are not logged'),
+  ignoredKey('messageTracker.Enabled', null, 'for looking into Apache’s servers'),
+  ignoredKey('messageTracker.BufferSize', null, 'likewise'),
+  ignoredKey('test.allowDiscontinuousProposals', null, 'for Apache’s own tests'),
 ];

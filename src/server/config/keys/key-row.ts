@@ -7,20 +7,20 @@
  * The type of a key's value. `hexWhole` is an integer that may also be hexadecimal, like Java's system properties.
  * `yesNo` is the legacy boolean format of keys such as skipACL.
  */
-export type KeyKind = 'text' | 'whole' | 'hexWhole' | 'port' | 'decimal' | 'flag' | 'yesNo';
+export type ConfigValueKind = 'text' | 'whole' | 'hexWhole' | 'port' | 'decimal' | 'flag' | 'yesNo';
 
 /** How this server treats a key. `ensemble` means that only ensemble members use it, not a standalone server. */
-export type Standing = 'honoured' | 'ensemble' | 'no effect' | 'refused';
+export type ConfigKeySupport = 'honoured' | 'ensemble' | 'no effect' | 'refused';
 
-export interface KeyRow {
+export interface ConfigKeyDefinition {
   readonly key: string;
-  readonly kind: KeyKind;
+  readonly kind: ConfigValueKind;
   /**
    * The default value as it would be written in zoo.cfg, or null if there is none. A rejected key accepts only this
    * value.
    */
   readonly standard: string | null;
-  readonly here: Standing;
+  readonly here: ConfigKeySupport;
   /** The key's description in the documentation, in Markdown. */
   readonly does: string;
   /** The minimum value of a numeric key. */
@@ -36,32 +36,32 @@ export interface KeyRow {
   readonly byPart?: true;
 }
 
-type Options = Pick<KeyRow, 'min' | 'named'> & { readonly of?: 'ensemble' };
-type MakeRow = (key: string, standard: string | null, does: string, options?: Options) => KeyRow;
+type Options = Pick<ConfigKeyDefinition, 'min' | 'named'> & { readonly of?: 'ensemble' };
+type DefineKey = (key: string, standard: string | null, does: string, options?: Options) => ConfigKeyDefinition;
 
-const heeded =
-  (kind: KeyKind): MakeRow =>
+const defineSupportedKey =
+  (kind: ConfigValueKind): DefineKey =>
   (key, standard, does, { of, ...options } = {}) => ({ key, kind, standard, here: of ?? 'honoured', does, ...options });
-const passedOver =
-  (here: Standing): MakeRow =>
+const defineUnsupportedKey =
+  (here: ConfigKeySupport): DefineKey =>
   (key, standard, does) => ({ key, kind: 'text', standard, here, does });
 
-export const text = heeded('text');
-export const whole = heeded('whole');
-export const hexWhole = heeded('hexWhole');
-export const port = heeded('port');
-export const decimal = heeded('decimal');
-export const flag = heeded('flag');
-export const yesNo = heeded('yesNo');
+export const textKey = defineSupportedKey('text');
+export const integerKey = defineSupportedKey('whole');
+export const hexIntegerKey = defineSupportedKey('hexWhole');
+export const portKey = defineSupportedKey('port');
+export const decimalKey = defineSupportedKey('decimal');
+export const booleanKey = defineSupportedKey('flag');
+export const yesNoKey = defineSupportedKey('yesNo');
 /**
  * Defines a key that tunes or monitors a component that this server implements differently. Its value is never read.
  */
-export const withoutEffect = passedOver('no effect');
+export const ignoredKey = defineUnsupportedKey('no effect');
 /** Defines a key for an optional feature that this server does not implement. Setting it logs a warning. */
-export const leftOut: MakeRow = (key, standard, does) => ({ ...withoutEffect(key, standard, does), told: true });
-export const refused = passedOver('refused');
-export const refusedByPart: MakeRow = (key, standard, does, { named } = {}) => ({
-  ...refused(key, standard, does),
+export const ignoredKeyWithWarning: DefineKey = (key, standard, does) => ({ ...ignoredKey(key, standard, does), told: true });
+export const rejectedKey = defineUnsupportedKey('refused');
+export const rejectedKeyIfFeatureEnabled: DefineKey = (key, standard, does, { named } = {}) => ({
+  ...rejectedKey(key, standard, does),
   byPart: true,
   ...(named === undefined ? {} : { named }),
 });

@@ -1,34 +1,34 @@
 /** Lists every zoo.cfg key and system property that this server or Apache's server knows, in documentation order. */
 
 import { InvariantError } from '../../../core/base/invariant.ts';
-import { ADMINISTRATION } from './admin-keys.ts';
-import { LIMITS, PLACES } from './client-keys.ts';
-import { LOG, NODES } from './data-keys.ts';
-import { ENSEMBLES, MEMBERS } from './ensemble-keys.ts';
-import type { KeyRow } from './key-row.ts';
-import { BETWEEN_MEMBERS } from './member-security-keys.ts';
-import { IDENTITIES, TLS } from './security-keys.ts';
+import { ADMIN_CONFIG_KEYS } from './admin-keys.ts';
+import { LIMIT_CONFIG_KEYS, BASIC_CONFIG_KEYS } from './client-keys.ts';
+import { STORAGE_CONFIG_KEYS, ZNODE_CONFIG_KEYS } from './data-keys.ts';
+import { ENSEMBLE_CONFIG_KEYS, REPLICATION_CONFIG_KEYS } from './ensemble-keys.ts';
+import type { ConfigKeyDefinition } from './key-row.ts';
+import { QUORUM_SECURITY_CONFIG_KEYS } from './member-security-keys.ts';
+import { AUTH_CONFIG_KEYS, CLIENT_TLS_CONFIG_KEYS } from './security-keys.ts';
 
 /** Each group corresponds to one table in the configuration reference. */
-export const KEY_TABLES: readonly (readonly KeyRow[])[] = [
-  PLACES,
-  LIMITS,
-  LOG,
-  NODES,
-  IDENTITIES,
-  TLS,
-  ADMINISTRATION,
-  ENSEMBLES,
-  MEMBERS,
-  BETWEEN_MEMBERS,
+export const CONFIG_KEY_GROUPS: readonly (readonly ConfigKeyDefinition[])[] = [
+  BASIC_CONFIG_KEYS,
+  LIMIT_CONFIG_KEYS,
+  STORAGE_CONFIG_KEYS,
+  ZNODE_CONFIG_KEYS,
+  AUTH_CONFIG_KEYS,
+  CLIENT_TLS_CONFIG_KEYS,
+  ADMIN_CONFIG_KEYS,
+  ENSEMBLE_CONFIG_KEYS,
+  REPLICATION_CONFIG_KEYS,
+  QUORUM_SECURITY_CONFIG_KEYS,
 ];
 
-const ROWS: ReadonlyMap<string, KeyRow> = new Map(KEY_TABLES.flat().map((row) => [row.key, row]));
+const DEFINITIONS: ReadonlyMap<string, ConfigKeyDefinition> = new Map(CONFIG_KEY_GROUPS.flat().map((definition) => [definition.key, definition]));
 
 /** Returns whether the name, given without its `zookeeper.` prefix, is a known system property. */
-export function isPropertyKey(key: string): boolean {
-  const row = ROWS.get(key);
-  return row !== undefined && (row.named === undefined || row.named === 'both');
+export function isKnownSystemProperty(key: string): boolean {
+  const definition = DEFINITIONS.get(key);
+  return definition !== undefined && (definition.named === undefined || definition.named === 'both');
 }
 
 /**
@@ -36,8 +36,8 @@ export function isPropertyKey(key: string): boolean {
  *
  * @throws InvariantError if the key is unknown.
  */
-export function keyRow(key: string): KeyRow {
-  const row = ROWS.get(key);
-  if (row === undefined) throw new InvariantError(`${key} has no row among the keys of the configuration`);
-  return row;
+export function getKeyDefinition(key: string): ConfigKeyDefinition {
+  const definition = DEFINITIONS.get(key);
+  if (definition === undefined) throw new InvariantError(`${key} has no row among the keys of the configuration`);
+  return definition;
 }

@@ -4,9 +4,9 @@
  */
 
 import { equalIds, type Acl, type Id } from '../../../core/model/acl.ts';
-import { digestProvider } from './digest-provider.ts';
-import { inApacheOrder } from './identity-order.ts';
-import { ipProvider } from './ip-provider.ts';
+import { createDigestAuthProvider } from './digest-provider.ts';
+import { sortIdentitiesLikeApache } from './identity-order.ts';
+import { ipAuthProvider } from './ip-provider.ts';
 import type { MessageDigests } from '../../../core/base/message-digests.ts';
 import type { AuthProvider, AuthProviders } from './provider.ts';
 
@@ -30,9 +30,9 @@ export class AccessControl {
 
   constructor(options: AccessControlOptions, digests: MessageDigests) {
     this.#skip = options.skipAcl;
-    const providers: AuthProvider[] = [ipProvider];
+    const providers: AuthProvider[] = [ipAuthProvider];
     if (options.digestEnabled) {
-      providers.push(digestProvider({ algorithm: options.digestAlgorithm, superDigest: options.superDigest }, digests));
+      providers.push(createDigestAuthProvider({ algorithm: options.digestAlgorithm, superDigest: options.superDigest }, digests));
     }
     if (options.sasl != null) providers.push(options.sasl);
     if (options.x509 != null) providers.push(options.x509);
@@ -40,7 +40,7 @@ export class AccessControl {
   }
 
   /** Returns whether the server has a provider for the scheme. */
-  knows(scheme: string): boolean {
+  hasScheme(scheme: string): boolean {
     return this.#providers.has(scheme);
   }
 
@@ -54,11 +54,11 @@ export class AccessControl {
     return acl.some((entry) => (entry.perms & perm) !== 0 && this.#matches(entry.id, identities));
   }
 
-  #matches(wanted: Id, identities: readonly Id[]): boolean {
-    if (isAnyone(wanted)) return true;
-    const provider = this.#providers.get(wanted.scheme);
+  #matches(aclId: Id, identities: readonly Id[]): boolean {
+    if (isAnyone(aclId)) return true;
+    const provider = this.#providers.get(aclId.scheme);
     if (provider === undefined) return false;
-    return identities.some((held) => held.scheme === wanted.scheme && provider.matches(held.id, wanted.id));
+    return identities.some((identity) => identity.scheme === aclId.scheme && provider.matches(identity.id, aclId.id));
   }
 
   /**
@@ -75,9 +75,9 @@ export class AccessControl {
       if (isAnyone(entry.id)) {
         out.push(entry);
       } else if (scheme === 'auth') {
-        const own = identities.filter((held) => this.#providers.get(held.scheme)?.authenticates === true);
-        if (own.length === 0) return null;
-        for (const held of own) out.push({ perms: entry.perms, id: held });
+        const authenticated = identities.filter((identity) => this.#providers.get(identity.scheme)?.authenticates === true);
+        if (authenticated.length === 0) return null;
+        for (const identity of authenticated) out.push({ perms: entry.perms, id: identity });
       } else {
         if (this.#providers.get(scheme)?.isValid(id) !== true) return null;
         out.push(entry);
@@ -94,9 +94,9 @@ export class AccessControl {
     remoteAddress: string,
     certificateOwner: string | null = null,
   ): readonly Id[] | null {
-    const proved = this.#providers.get(scheme)?.authenticate(credential, remoteAddress, certificateOwner) ?? null;
-    if (proved === null) return null;
-    return withIdentities(identities, proved);
+    const granted = this.#providers.get(scheme)?.authenticate(credential, remoteAddress, certificateOwner) ?? null;
+    if (granted === null) return null;
+    return mergeIdentities(identities, granted);
   }
 
   /** Returns the user name that whoAmI reports for an identity. It is empty for `super`. */
@@ -106,9 +106,9 @@ export class AccessControl {
 }
 
 /** Adds identities to those of a connection, without duplicates and in Apache's order. */
-export function withIdentities(identities: readonly Id[], more: readonly Id[]): readonly Id[] {
-  const added = more.filter((id) => !identities.some((held) => equalIds(held, id)));
-  return added.length === 0 ? identities : inApacheOrder([...identities, ...added]);
+export function mergeIdentities(identities: readonly Id[], additional: readonly Id[]): readonly Id[] {
+  const added = additional.filter((id) => !identities.some((identity) => equalIds(identity, id)));
+  return added.length === 0 ? identities : sortIdentitiesLikeApache([...identities, ...added]);
 }
 
 function withoutDuplicates(acl: readonly Acl[]): readonly Acl[] {

@@ -7,9 +7,9 @@ import type { Id } from '../../../core/model/acl.ts';
 import type { AuthProvider } from './provider.ts';
 import type { MessageDigests } from '../../../core/base/message-digests.ts';
 
-export const SUPER: Id = { scheme: 'super', id: '' };
+export const SUPER_USER_ID: Id = { scheme: 'super', id: '' };
 
-export interface DigestOptions {
+export interface DigestProviderOptions {
   /** The hash algorithm (DigestAuthenticationProvider.digestAlg). */
   readonly algorithm: string;
   /** The digest id of the super user, who has all permissions (DigestAuthenticationProvider.superDigest). */
@@ -17,7 +17,7 @@ export interface DigestOptions {
 }
 
 /** Computes the ACL id for a credential of the form `user:password`. */
-export function digestId(userAndPassword: string, algorithm: string, digests: MessageDigests): string {
+export function computeDigestAclId(userAndPassword: string, algorithm: string, digests: MessageDigests): string {
   const colon = userAndPassword.indexOf(':');
   const user = colon < 0 ? userAndPassword : userAndPassword.slice(0, colon);
   const hash = digests.digest(algorithm, encodeUtf8(userAndPassword));
@@ -25,17 +25,17 @@ export function digestId(userAndPassword: string, algorithm: string, digests: Me
   return `${user}:${toBase64(hash)}`;
 }
 
-export function digestProvider(options: DigestOptions, digests: MessageDigests): AuthProvider {
+export function createDigestAuthProvider(options: DigestProviderOptions, digests: MessageDigests): AuthProvider {
   return {
     scheme: 'digest',
     isValid: (id) => id.replace(/:+$/, '').split(':').length === 2,
-    matches: (held, expression) => held === expression,
+    matches: (identity, expression) => identity === expression,
     authenticates: true,
     authenticate(credential) {
       if (credential === null) return null;
-      const id = digestId(decodeUtf8(credential), options.algorithm, digests);
-      const own: Id = { scheme: 'digest', id };
-      return id === options.superDigest ? [SUPER, own] : [own];
+      const id = computeDigestAclId(decodeUtf8(credential), options.algorithm, digests);
+      const digestIdentity: Id = { scheme: 'digest', id };
+      return id === options.superDigest ? [SUPER_USER_ID, digestIdentity] : [digestIdentity];
     },
     userName: (id) => id.split(':')[0] as string,
   };

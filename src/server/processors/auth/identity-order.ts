@@ -4,17 +4,17 @@
  * be identical on all servers.
  */
 
-import { binsOfHashMap, inHashOrder, javaHashOfText } from '../../../core/base/java-hash.ts';
+import { computeHashMapCapacity, sortInJavaHashOrder, javaStringHashCode } from '../../../core/base/java-hash.ts';
 import type { Id } from '../../../core/model/acl.ts';
 
 /** Sorts identities from insertion order into Apache's iteration order. */
-export function inApacheOrder(identities: readonly Id[]): readonly Id[] {
+export function sortIdentitiesLikeApache(identities: readonly Id[]): readonly Id[] {
   // Add 1 because a ConcurrentHashMap resizes on reaching 75% load, which is one item earlier than a HashMap.
-  return inHashOrder(identities, hashOfId, binsOfHashMap(identities.length + 1));
+  return sortInJavaHashOrder(identities, computeIdHashCode, computeHashMapCapacity(identities.length + 1));
 }
 
 /** Computes the same value as `hashCode` in Apache's generated Id class. */
-function hashOfId({ scheme, id }: Id): number {
-  const first = (Math.imul(37, 17) + javaHashOfText(scheme)) | 0;
-  return (Math.imul(37, first) + javaHashOfText(id)) | 0;
+function computeIdHashCode({ scheme, id }: Id): number {
+  const first = (Math.imul(37, 17) + javaStringHashCode(scheme)) | 0;
+  return (Math.imul(37, first) + javaStringHashCode(id)) | 0;
 }

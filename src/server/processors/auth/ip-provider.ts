@@ -3,11 +3,11 @@
 import type { AuthProvider } from './provider.ts';
 
 /** Returns the 4 or 16 bytes of an IP address, or null if the text is not a valid address. */
-export function addressBytes(text: string): Uint8Array | null {
-  return text.includes(':') ? v6Bytes(text) : v4Bytes(text);
+export function parseIpAddressBytes(text: string): Uint8Array | null {
+  return text.includes(':') ? parseIpv6(text) : parseIpv4(text);
 }
 
-function v4Bytes(text: string): Uint8Array | null {
+function parseIpv4(text: string): Uint8Array | null {
   const parts = text.split('.');
   if (parts.length !== 4) return null;
   const out = new Uint8Array(4);
@@ -19,11 +19,11 @@ function v4Bytes(text: string): Uint8Array | null {
   return out;
 }
 
-function v6Bytes(text: string): Uint8Array | null {
+function parseIpv6(text: string): Uint8Array | null {
   const halves = text.split('::');
   if (halves.length > 2) return null;
-  const head = v6Groups(halves[0] as string);
-  const tail = halves.length === 2 ? v6Groups(halves[1] as string) : [];
+  const head = parseIpv6Groups(halves[0] as string);
+  const tail = halves.length === 2 ? parseIpv6Groups(halves[1] as string) : [];
   if (head === null || tail === null) return null;
   const missing = 16 - head.length - tail.length;
   if (halves.length === 2 ? missing < 2 : missing !== 0) return null;
@@ -34,13 +34,13 @@ function v6Bytes(text: string): Uint8Array | null {
 }
 
 /** Parses colon-separated groups of up to four hex digits. The last group may be an IPv4 address. */
-function v6Groups(text: string): number[] | null {
+function parseIpv6Groups(text: string): number[] | null {
   if (text === '') return [];
   const groups = text.split(':');
   const out: number[] = [];
   for (const [at, group] of groups.entries()) {
     if (at === groups.length - 1 && group.includes('.')) {
-      const v4 = v4Bytes(group);
+      const v4 = parseIpv4(group);
       if (v4 === null) return null;
       out.push(...v4);
       continue;
@@ -59,7 +59,7 @@ interface Network {
 
 function parseNetwork(expression: string): Network | null {
   const slash = expression.indexOf('/');
-  const bytes = addressBytes(slash < 0 ? expression : expression.slice(0, slash));
+  const bytes = parseIpAddressBytes(slash < 0 ? expression : expression.slice(0, slash));
   if (bytes === null) return null;
   if (slash < 0) return { bytes, bits: bytes.length * 8 };
   const bitsText = expression.slice(slash + 1);
@@ -67,24 +67,24 @@ function parseNetwork(expression: string): Network | null {
   return { bytes, bits: Number(bitsText) };
 }
 
-function sameNetwork(held: Uint8Array, network: Network): boolean {
-  if (held.length !== network.bytes.length) return false;
+function isInNetwork(address: Uint8Array, network: Network): boolean {
+  if (address.length !== network.bytes.length) return false;
   for (let bit = 0; bit < network.bits; bit += 8) {
     const left = network.bits - bit;
     const mask = left >= 8 ? 0xff : (0xff << (8 - left)) & 0xff;
     const at = bit >> 3;
-    if ((((held[at] as number) ^ (network.bytes[at] as number)) & mask) !== 0) return false;
+    if ((((address[at] as number) ^ (network.bytes[at] as number)) & mask) !== 0) return false;
   }
   return true;
 }
 
-export const ipProvider: AuthProvider = {
+export const ipAuthProvider: AuthProvider = {
   scheme: 'ip',
   isValid: (id) => parseNetwork(id) !== null,
-  matches(held, expression) {
+  matches(address, expression) {
     const network = parseNetwork(expression);
-    const bytes = addressBytes(held);
-    return network !== null && bytes !== null && sameNetwork(bytes, network);
+    const bytes = parseIpAddressBytes(address);
+    return network !== null && bytes !== null && isInNetwork(bytes, network);
   },
   authenticates: false,
   authenticate: (_credential, remoteAddress) => [{ scheme: 'ip', id: remoteAddress }],

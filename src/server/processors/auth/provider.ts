@@ -7,7 +7,7 @@ export interface AuthProvider {
   /** Returns whether the id is valid in an ACL of this scheme. */
   isValid(id: string): boolean;
   /** Returns whether a connection's identity matches the id expression of an ACL entry. */
-  matches(held: string, expression: string): boolean;
+  matches(identity: string, expression: string): boolean;
   /** Whether an `auth` entry in an ACL expands to the connection's identities of this scheme. */
   readonly authenticates: boolean;
   /**
@@ -18,7 +18,7 @@ export interface AuthProvider {
   authenticate(
     credential: Uint8Array | null,
     remoteAddress: string,
-    certificateOwner: string | null,
+    certificateSubject: string | null,
   ): readonly Id[] | null;
   /** Returns the user name that whoAmI and the logs show for an id. */
   userName(id: string): string;

@@ -4,20 +4,20 @@
  */
 
 import { invariant } from '../../../core/base/invariant.ts';
-import { inOrderOfClone } from '../../../core/base/java-hash.ts';
+import { sortLikeClonedHashSet } from '../../../core/base/java-hash.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import type { NodeSummary, TreeReader } from '../../tree/tree-reader.ts';
-import { contentChecksum, digestOfContent, isDigested, moveDigest } from '../../txn/tree-digest.ts';
-import { refuse } from '../refusal.ts';
+import { computeNodeContentChecksum, computeDigestFromContent, isIncludedInDigest, updateTreeDigest } from '../../txn/tree-digest.ts';
+import { rejectRequest } from '../refusal.ts';
 
 /** A mutable copy of a znode's metadata, used to build its next state. */
-export type NodeDraft = { -readonly [K in keyof NodeSummary]: NodeSummary[K] };
+export type MutableNodeSummary = { -readonly [K in keyof NodeSummary]: NodeSummary[K] };
 
 /**
  * Returns a mutable copy of the znode's metadata. The fields are copied explicitly, because object spread is several
  * times slower and every write runs this code.
  */
-export function draftOf(node: NodeSummary): NodeDraft {
+export function copyNodeSummary(node: NodeSummary): MutableNodeSummary {
   return {
     path: node.path,
     dataBytes: node.dataBytes,
@@ -37,7 +37,7 @@ export function draftOf(node: NodeSummary): NodeDraft {
   };
 }
 
-interface Change {
+interface ChangeRecord {
   readonly zxid: bigint;
   readonly path: string;
   /** The znode's new state, or null if the change deletes it. */
@@ -47,14 +47,14 @@ interface Change {
 export class OutstandingChanges {
   readonly #tree: TreeReader;
   readonly #digestEnabled: boolean;
-  readonly #newest = new Map<string, Change>();
-  #queue: Change[] = [];
+  readonly #newest = new Map<string, ChangeRecord>();
+  #queue: ChangeRecord[] = [];
   #head = 0;
   #digest: bigint;
   #undo: {
     readonly length: number;
     readonly digest: bigint;
-    readonly previous: [string, Change | undefined][];
+    readonly previous: [string, ChangeRecord | undefined][];
   } | null = null;
 
   constructor(tree: TreeReader, digestEnabled: boolean) {
@@ -86,30 +86,30 @@ export class OutstandingChanges {
   }
 
   /** Computes the `content` checksum of a znode. It is 0 if the znode is not part of the digest. */
-  contentOf(path: string, data: Uint8Array | null): number {
-    return this.#digestEnabled && isDigested(path) ? contentChecksum(path, data) : 0;
+  computeContentChecksum(path: string, data: Uint8Array | null): number {
+    return this.#digestEnabled && isIncludedInDigest(path) ? computeNodeContentChecksum(path, data) : 0;
   }
 
   /** @throws KeeperError (NoNode) if the znode will not exist. */
   get(path: string): NodeSummary {
-    return this.find(path) ?? refuse(ErrorCode.NoNode);
+    return this.find(path) ?? rejectRequest(ErrorCode.NoNode);
   }
 
   /** Records the creation of a znode. */
   add(zxid: bigint, node: NodeSummary): void {
-    this.#move(0, this.#digestOf(node));
+    this.#updateDigest(0, this.#digestOf(node));
     this.#push({ zxid, path: node.path, node });
   }
 
   /** Records a change to an existing znode. */
   update(zxid: bigint, before: NodeSummary, after: NodeSummary): void {
-    this.#move(this.#digestOf(before), this.#digestOf(after));
+    this.#updateDigest(this.#digestOf(before), this.#digestOf(after));
     this.#push({ zxid, path: after.path, node: after });
   }
 
   /** Records the deletion of a znode. */
   remove(zxid: bigint, before: NodeSummary): void {
-    this.#move(this.#digestOf(before), 0);
+    this.#updateDigest(this.#digestOf(before), 0);
     this.#push({ zxid, path: before.path, node: null });
   }
 
@@ -120,7 +120,7 @@ export class OutstandingChanges {
   }
 
   /** Keeps the changes that were made since `begin`. */
-  keep(): void {
+  commit(): void {
     this.#undo = null;
   }
 
@@ -138,10 +138,10 @@ export class OutstandingChanges {
   }
 
   /** Discards the change records up to this zxid, because the tree now contains them. */
-  applied(zxid: bigint): void {
+  onApplied(zxid: bigint): void {
     const queue = this.#queue;
     while (this.#head < queue.length) {
-      const change = queue[this.#head] as Change;
+      const change = queue[this.#head] as ChangeRecord;
       if (change.zxid > zxid) break;
       if (this.#newest.get(change.path) === change) this.#newest.delete(change.path);
       this.#head++;
@@ -161,38 +161,38 @@ export class OutstandingChanges {
    */
   ephemeralsOf(sessionId: bigint): string[] {
     const applied = this.#tree.ephemeralsOf(sessionId);
-    const order = new Set(inOrderOfClone(applied));
-    const more = new Set<string>();
+    const order = new Set(sortLikeClonedHashSet(applied));
+    const added = new Set<string>();
     for (let i = this.#head; i < this.#queue.length; i++) {
-      const { node, path } = this.#queue[i] as Change;
+      const { node, path } = this.#queue[i] as ChangeRecord;
       if (node === null) {
         order.delete(path);
-        more.delete(path);
-      } else if (node.ephemeralOwner === sessionId && !order.has(path)) more.add(path);
+        added.delete(path);
+      } else if (node.ephemeralOwner === sessionId && !order.has(path)) added.add(path);
     }
-    return more.size === 0
+    return added.size === 0
       ? [...order]
-      : inOrderOfClone(
+      : sortLikeClonedHashSet(
           applied.filter((path) => order.has(path)),
-          [...more],
+          [...added],
         );
   }
 
-  #push(change: Change): void {
+  #push(change: ChangeRecord): void {
     this.#undo?.previous.push([change.path, this.#newest.get(change.path)]);
     this.#queue.push(change);
     this.#newest.set(change.path, change);
   }
 
-  #move(removed: number, added: number): void {
+  #updateDigest(removed: number, added: number): void {
     if (!this.#digestEnabled) return;
     if (this.#head === this.#queue.length) this.#digest = this.#tree.digest;
-    this.#digest = moveDigest(this.#digest, removed, added);
+    this.#digest = updateTreeDigest(this.#digest, removed, added);
   }
 
   #digestOf(node: NodeSummary): number {
-    if (!this.#digestEnabled || !isDigested(node.path)) return 0;
-    if (node.digest < 0) node.digest = digestOfContent(node.content, node);
+    if (!this.#digestEnabled || !isIncludedInDigest(node.path)) return 0;
+    if (node.digest < 0) node.digest = computeDigestFromContent(node.content, node);
     return node.digest;
   }
 }

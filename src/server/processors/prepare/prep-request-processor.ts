@@ -14,31 +14,31 @@ import { MultiRequest } from '../../../core/wire/operations/multi.ts';
 import { ReconfigRequest } from '../../../core/wire/operations/reconfig.ts';
 import { SetAclRequest } from '../../../core/wire/operations/set-acl.ts';
 import { SetDataRequest } from '../../../core/wire/operations/set-data.ts';
-import { int } from '../../../core/wire/jute/codec.ts';
+import { intCodec } from '../../../core/wire/jute/codec.ts';
 import type { Transaction, TxnBody } from '../../txn/transaction.ts';
-import { Op, type Request } from '../request.ts';
-import { decodeBody, PrepareContext, type PrepareTools } from './prepare-context.ts';
+import { OpCode, type ServerRequest } from '../request.ts';
+import { decodeRequestBody, PrepareContext, type PrepareDeps } from './prepare-context.ts';
 import { prepareCreate } from './prepare-create.ts';
 import { prepareDelete, prepareDeleteContainer } from './prepare-delete.ts';
 import { prepareMulti } from './prepare-multi.ts';
 import { prepareReconfig } from './prepare-reconfig.ts';
-import { refuse } from '../refusal.ts';
+import { rejectRequest } from '../refusal.ts';
 import { prepareCloseSession, prepareCreateSession } from './prepare-session.ts';
 import { prepareSetAcl } from './prepare-set-acl.ts';
 import { prepareSetData } from './prepare-set-data.ts';
 
-export interface PrepareTime {
+export interface PrepareTimestamps {
   readonly wallMs: number;
   readonly monotonicMs: number;
 }
 
 export class PrepRequestProcessor {
-  readonly #tools: PrepareTools;
+  readonly #deps: PrepareDeps;
   #zxid: bigint;
 
   /** @param lastZxid The zxid of the last logged transaction. */
-  constructor(tools: PrepareTools, lastZxid: bigint) {
-    this.#tools = tools;
+  constructor(deps: PrepareDeps, lastZxid: bigint) {
+    this.#deps = deps;
     this.#zxid = lastZxid;
   }
 
@@ -48,15 +48,15 @@ export class PrepRequestProcessor {
   }
 
   /** Validates a write and returns its transaction. Every call consumes one zxid. */
-  prepare(request: Request, now: PrepareTime): Transaction {
+  prepare(request: ServerRequest, now: PrepareTimestamps): Transaction {
     const zxid = ++this.#zxid;
     const timeMs = BigInt(Math.floor(now.wallMs));
-    const context = new PrepareContext(this.#tools, request, zxid, timeMs, now.monotonicMs);
-    const body = this.#decide(context);
+    const context = new PrepareContext(this.#deps, request, zxid, timeMs, now.monotonicMs);
+    const body = this.#buildBody(context);
     return {
       header: { sessionId: request.sessionId, cxid: request.cxid, zxid, timeMs, type: body.type },
       body,
-      digest: this.#namesNothing(body) ? null : this.#tools.outstanding.digest,
+      digest: this.#mustOmitDigest(body) ? null : this.#deps.outstanding.digest,
     };
   }
 
@@ -64,18 +64,18 @@ export class PrepRequestProcessor {
    * A closeSession without its path list must have no digest, because readers would parse the digest as that list
    * (SerializeUtils.deserializeTxn).
    */
-  #namesNothing(body: TxnBody): boolean {
-    return body.type === -11 && body.paths === null && this.#tools.options.closeSessionPaths;
+  #mustOmitDigest(body: TxnBody): boolean {
+    return body.type === -11 && body.paths === null && this.#deps.options.closeSessionPaths;
   }
 
   /** Removes the changes of an applied transaction from the outstanding changes. */
-  applied(zxid: bigint): void {
-    this.#tools.outstanding.applied(zxid);
+  onApplied(zxid: bigint): void {
+    this.#deps.outstanding.onApplied(zxid);
   }
 
-  #decide(context: PrepareContext): TxnBody {
+  #buildBody(context: PrepareContext): TxnBody {
     try {
-      return bodyFor(context);
+      return prepareBody(context);
     } catch (error) {
       if (error instanceof KeeperError) return { type: -1, err: error.number };
       if (error instanceof WireError) return { type: -1, err: ErrorCode.MarshallingError };
@@ -84,34 +84,34 @@ export class PrepRequestProcessor {
   }
 }
 
-function bodyFor(context: PrepareContext): TxnBody {
+function prepareBody(context: PrepareContext): TxnBody {
   const { request } = context;
   switch (request.type) {
-    case Op.create:
-    case Op.create2:
-    case Op.createContainer:
-      return prepareCreate(context, request.type, decodeBody(CreateRequest, request));
-    case Op.createTtl: {
-      const wanted = decodeBody(CreateTtlRequest, request);
-      return prepareCreate(context, request.type, wanted, wanted.ttl);
+    case OpCode.create:
+    case OpCode.create2:
+    case OpCode.createContainer:
+      return prepareCreate(context, request.type, decodeRequestBody(CreateRequest, request));
+    case OpCode.createTtl: {
+      const createRequest = decodeRequestBody(CreateTtlRequest, request);
+      return prepareCreate(context, request.type, createRequest, createRequest.ttl);
     }
-    case Op.delete:
-      return prepareDelete(context, decodeBody(DeleteRequest, request));
-    case Op.setData:
-      return prepareSetData(context, decodeBody(SetDataRequest, request));
-    case Op.setAcl:
-      return prepareSetAcl(context, decodeBody(SetAclRequest, request));
-    case Op.multi:
-      return prepareMulti(context, decodeBody(MultiRequest, request));
-    case Op.createSession:
-      return prepareCreateSession(context, decodeBody(int, request));
-    case Op.closeSession:
+    case OpCode.delete:
+      return prepareDelete(context, decodeRequestBody(DeleteRequest, request));
+    case OpCode.setData:
+      return prepareSetData(context, decodeRequestBody(SetDataRequest, request));
+    case OpCode.setAcl:
+      return prepareSetAcl(context, decodeRequestBody(SetAclRequest, request));
+    case OpCode.multi:
+      return prepareMulti(context, decodeRequestBody(MultiRequest, request));
+    case OpCode.createSession:
+      return prepareCreateSession(context, decodeRequestBody(intCodec, request));
+    case OpCode.closeSession:
       return prepareCloseSession(context);
-    case Op.deleteContainer:
+    case OpCode.deleteContainer:
       return prepareDeleteContainer(context, decodeUtf8(request.body));
-    case Op.reconfig:
-      return prepareReconfig(context, decodeBody(ReconfigRequest, request));
+    case OpCode.reconfig:
+      return prepareReconfig(context, decodeRequestBody(ReconfigRequest, request));
     default:
-      return refuse(ErrorCode.Unimplemented);
+      return rejectRequest(ErrorCode.Unimplemented);
   }
 }

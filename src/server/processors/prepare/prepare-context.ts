@@ -2,16 +2,16 @@
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import type { Acl } from '../../../core/model/acl.ts';
-import { CONFIG_PATH, pathProblem } from '../../../core/model/zpath.ts';
-import type { Codec } from '../../../core/wire/jute/codec.ts';
+import { CONFIG_NODE_PATH, describeInvalidPath } from '../../../core/model/zpath.ts';
+import type { JuteCodec } from '../../../core/wire/jute/codec.ts';
 import { JuteReader } from '../../../core/wire/jute/jute-reader.ts';
 import type { ReconfigRequest } from '../../../core/wire/operations/reconfig.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
 import type { AccessControl } from '../auth/access-control.ts';
-import type { Request } from '../request.ts';
-import type { DecidingSessions } from '../sessions.ts';
+import type { ServerRequest } from '../request.ts';
+import type { SessionValidator } from '../sessions.ts';
 import type { OutstandingChanges } from './outstanding-changes.ts';
-import { refuse } from '../refusal.ts';
+import { rejectRequest } from '../refusal.ts';
 
 export interface PrepareOptions {
   readonly extendedTypes: boolean;
@@ -29,54 +29,54 @@ export interface PrepareOptions {
  *
  * @throws KeeperError with the error code for the client if the request is rejected.
  */
-export type Reconfigure = (request: ReconfigRequest, zxid: bigint) => Uint8Array;
+export type ReconfigHandler = (request: ReconfigRequest, zxid: bigint) => Uint8Array;
 
 /**
  * @param quotaRoot The path on which the quota is set.
  * @param used The usage that the write would result in.
  * @param hard Whether this is a hard limit, which rejects the write.
  */
-export type QuotaNote = (top: string, what: 'count' | 'bytes', used: number, limit: number, hard: boolean) => void;
+export type QuotaExceededListener = (quotaRoot: string, limitKind: 'count' | 'bytes', used: number, limit: number, hard: boolean) => void;
 
 /** The dependencies that are the same for every write. */
-export interface PrepareTools {
+export interface PrepareDeps {
   readonly options: PrepareOptions;
   readonly tree: TreeReader;
   readonly outstanding: OutstandingChanges;
   readonly access: AccessControl;
-  readonly sessions: DecidingSessions;
+  readonly sessions: SessionValidator;
   /** Called when a write would exceed a quota, so that it can be logged. */
-  readonly quotaPassed?: QuotaNote | undefined;
+  readonly quotaPassed?: QuotaExceededListener | undefined;
   /** Absent on a standalone server, which cannot be reconfigured. */
-  readonly reconfigure?: Reconfigure | undefined;
+  readonly reconfigure?: ReconfigHandler | undefined;
 }
 
 /**
  * Holds one write request, its zxid and timestamp, and the shared dependencies. It is a class because copying the
  * dependencies with object spread would take longer than preparing a typical write.
  */
-export class PrepareContext implements PrepareTools {
+export class PrepareContext implements PrepareDeps {
   readonly options: PrepareOptions;
   readonly tree: TreeReader;
   readonly outstanding: OutstandingChanges;
   readonly access: AccessControl;
-  readonly sessions: DecidingSessions;
-  readonly quotaPassed: QuotaNote | undefined;
-  readonly reconfigure: Reconfigure | undefined;
-  readonly request: Request;
+  readonly sessions: SessionValidator;
+  readonly quotaPassed: QuotaExceededListener | undefined;
+  readonly reconfigure: ReconfigHandler | undefined;
+  readonly request: ServerRequest;
   readonly zxid: bigint;
   readonly timeMs: bigint;
   /** The monotonic time, which is used for session deadlines. */
   readonly nowMs: number;
 
-  constructor(tools: PrepareTools, request: Request, zxid: bigint, timeMs: bigint, nowMs: number) {
-    this.options = tools.options;
-    this.tree = tools.tree;
-    this.outstanding = tools.outstanding;
-    this.access = tools.access;
-    this.sessions = tools.sessions;
-    this.quotaPassed = tools.quotaPassed;
-    this.reconfigure = tools.reconfigure;
+  constructor(deps: PrepareDeps, request: ServerRequest, zxid: bigint, timeMs: bigint, nowMs: number) {
+    this.options = deps.options;
+    this.tree = deps.tree;
+    this.outstanding = deps.outstanding;
+    this.access = deps.access;
+    this.sessions = deps.sessions;
+    this.quotaPassed = deps.quotaPassed;
+    this.reconfigure = deps.reconfigure;
     this.request = request;
     this.zxid = zxid;
     this.timeMs = timeMs;
@@ -89,25 +89,25 @@ export class PrepareContext implements PrepareTools {
  *
  * @throws WireError if the body is malformed.
  */
-export function decodeBody<T>(codec: Codec<T>, request: Request): T {
+export function decodeRequestBody<T>(codec: JuteCodec<T>, request: ServerRequest): T {
   return codec.read(new JuteReader(request.body));
 }
 
 /** @throws KeeperError if the session is unknown, has expired or has moved to another server. */
-export function checkSession(context: PrepareContext): void {
+export function assertSessionValid(context: PrepareContext): void {
   const { sessionId, owner } = context.request;
   const code = context.sessions.check(sessionId, owner);
-  if (code !== 0) refuse(code);
+  if (code !== 0) rejectRequest(code);
 }
 
 /** @throws KeeperError (BadArguments) if the path is invalid. */
-export function checkPath(path: string): void {
-  if (pathProblem(path) !== null) refuse(ErrorCode.BadArguments);
+export function assertPathValid(path: string): void {
+  if (describeInvalidPath(path) !== null) rejectRequest(ErrorCode.BadArguments);
 }
 
 /** @throws KeeperError (NoAuth) if the ACL does not grant the permission to the requester. */
-export function checkAccess(context: PrepareContext, acl: readonly Acl[], perm: number): void {
-  if (!context.access.allows(acl, perm, context.request.identities)) refuse(ErrorCode.NoAuth);
+export function assertAccessAllowed(context: PrepareContext, acl: readonly Acl[], perm: number): void {
+  if (!context.access.allows(acl, perm, context.request.identities)) rejectRequest(ErrorCode.NoAuth);
 }
 
 /**
@@ -115,8 +115,8 @@ export function checkAccess(context: PrepareContext, acl: readonly Acl[], perm: 
  *
  * @throws KeeperError (InvalidAcl) if the ACL is invalid.
  */
-export function fixedAcl(context: PrepareContext, acl: readonly Acl[] | null): readonly Acl[] {
-  return context.access.fixup(acl, context.request.identities) ?? refuse(ErrorCode.InvalidAcl);
+export function resolveRequestedAcl(context: PrepareContext, acl: readonly Acl[] | null): readonly Acl[] {
+  return context.access.fixup(acl, context.request.identities) ?? rejectRequest(ErrorCode.InvalidAcl);
 }
 
 /**
@@ -125,8 +125,8 @@ export function fixedAcl(context: PrepareContext, acl: readonly Acl[] | null): r
  * @param expected The version that the client expects, or -1 to match any version.
  * @throws KeeperError (BadVersion) if the versions differ.
  */
-export function nextVersion(current: number, expected: number): number {
-  if (expected !== -1 && expected !== current) refuse(ErrorCode.BadVersion);
+export function checkAndIncrementVersion(current: number, expected: number): number {
+  if (expected !== -1 && expected !== current) rejectRequest(ErrorCode.BadVersion);
   return (current + 1) | 0;
 }
 
@@ -134,11 +134,11 @@ export function nextVersion(current: number, expected: number): number {
  * Returns the text before the last slash, as Apache's server does, so the root is ''. The path is not validated, and
  * the caller must ensure that it contains a slash.
  */
-export function rawParent(path: string): string {
+export function getUncheckedParentPath(path: string): string {
   return path.slice(0, path.lastIndexOf('/'));
 }
 
 /** Returns whether the path is a system znode that cannot be deleted (DataTree.isSpecialPath). */
 export function isSpecialPath(path: string): boolean {
-  return path === '/' || path === '/zookeeper' || path === '/zookeeper/quota' || path === CONFIG_PATH;
+  return path === '/' || path === '/zookeeper' || path === '/zookeeper/quota' || path === CONFIG_NODE_PATH;
 }

@@ -3,29 +3,29 @@
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import type { Acl } from '../../../core/model/acl.ts';
 import {
-  CONTAINER_OWNER,
-  TTL_MS_MAX,
+  CONTAINER_EPHEMERAL_OWNER,
+  MAX_TTL_MS,
   isCreateMode,
-  isEphemeral,
-  isSequential,
-  isTtl,
-  ownerKind,
-  ttlOwner,
+  isEphemeralMode,
+  isSequentialMode,
+  isTtlMode,
+  classifyEphemeralOwner,
+  encodeTtlOwner,
   type CreateMode,
 } from '../../../core/model/create-mode.ts';
-import { formatSequence } from '../../../core/model/zpath.ts';
-import { permsOf } from '../../../core/wire/operation.ts';
-import { create } from '../../../core/wire/operations/create.ts';
+import { formatSequenceSuffix } from '../../../core/model/zpath.ts';
+import { getRequiredPerms } from '../../../core/wire/operation.ts';
+import { CREATE_OPERATION } from '../../../core/wire/operations/create.ts';
 import type { NodeSummary } from '../../tree/tree-reader.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
-import { Op } from '../request.ts';
-import { checkAccess, checkPath, checkSession, fixedAcl, rawParent, type PrepareContext } from './prepare-context.ts';
-import { draftOf } from './outstanding-changes.ts';
+import { OpCode } from '../request.ts';
+import { assertAccessAllowed, assertPathValid, assertSessionValid, resolveRequestedAcl, getUncheckedParentPath, type PrepareContext } from './prepare-context.ts';
+import { copyNodeSummary } from './outstanding-changes.ts';
 import { checkQuota } from './quota-check.ts';
 import { validateQuotaNode } from './quota-validation.ts';
-import { refuse } from '../refusal.ts';
+import { rejectRequest } from '../refusal.ts';
 
-export interface CreateArguments {
+export interface CreateRequestFields {
   readonly path: string;
   readonly data: Uint8Array | null;
   readonly acl: readonly Acl[] | null;
@@ -37,50 +37,50 @@ export interface CreateArguments {
  * @param ttlMs The time to live for createTTL, and -1 for the other operations.
  * @throws KeeperError with the error code for the client if the request is rejected.
  */
-export function prepareCreate(context: PrepareContext, type: number, wanted: CreateArguments, ttlMs = -1n): TxnBody {
-  const mode = checkMode(context, type, wanted, ttlMs);
-  const asked = wanted.path;
-  if (!asked.includes('/') || asked.includes('\0')) refuse(ErrorCode.BadArguments);
-  const acl = fixedAcl(context, wanted.acl);
-  const parent = context.outstanding.get(rawParent(asked));
-  checkAccess(context, parent.acl, permsOf(create));
-  const path = isSequential(mode) ? asked + formatSequence(parent.cversion) : asked;
-  checkPath(path);
-  if (context.outstanding.find(path) !== undefined) refuse(ErrorCode.NodeExists);
-  if (ownerKind(parent.ephemeralOwner, context.options.extendedTypes) === 'session') {
-    refuse(ErrorCode.NoChildrenForEphemerals);
+export function prepareCreate(context: PrepareContext, type: number, request: CreateRequestFields, ttlMs = -1n): TxnBody {
+  const mode = checkMode(context, type, request, ttlMs);
+  const requestedPath = request.path;
+  if (!requestedPath.includes('/') || requestedPath.includes('\0')) rejectRequest(ErrorCode.BadArguments);
+  const acl = resolveRequestedAcl(context, request.acl);
+  const parent = context.outstanding.get(getUncheckedParentPath(requestedPath));
+  assertAccessAllowed(context, parent.acl, getRequiredPerms(CREATE_OPERATION));
+  const path = isSequentialMode(mode) ? requestedPath + formatSequenceSuffix(parent.cversion) : requestedPath;
+  assertPathValid(path);
+  if (context.outstanding.find(path) !== undefined) rejectRequest(ErrorCode.NodeExists);
+  if (classifyEphemeralOwner(parent.ephemeralOwner, context.options.extendedTypes) === 'session') {
+    rejectRequest(ErrorCode.NoChildrenForEphemerals);
   }
-  validateQuotaNode(path, wanted.data);
-  checkQuota(context, path, wanted.data?.length ?? 0, 1);
+  validateQuotaNode(path, request.data);
+  checkQuota(context, path, request.data?.length ?? 0, 1);
 
-  const { data } = wanted;
+  const { data } = request;
   const parentCVersion = (parent.cversion + 1) | 0;
   const { outstanding, zxid } = context;
-  const parentAfter = draftOf(parent);
+  const parentAfter = copyNodeSummary(parent);
   parentAfter.childCount++;
   parentAfter.cversion = parentCVersion;
   parentAfter.pzxid = zxid;
   outstanding.update(zxid, parent, parentAfter);
-  outstanding.add(zxid, newNode(context, path, data, acl, ownerFor(context, type, mode, ttlMs)));
-  if (type === Op.createContainer) return { type: 19, path, data, acl, parentCVersion };
-  if (type === Op.createTtl) return { type: 21, path, data, acl, parentCVersion, ttlMs };
-  return { type: type as 1 | 15, path, data, acl, ephemeral: isEphemeral(mode), parentCVersion };
+  outstanding.add(zxid, newNode(context, path, data, acl, getEphemeralOwner(context, type, mode, ttlMs)));
+  if (type === OpCode.createContainer) return { type: 19, path, data, acl, parentCVersion };
+  if (type === OpCode.createTtl) return { type: 21, path, data, acl, parentCVersion, ttlMs };
+  return { type: type as 1 | 15, path, data, acl, ephemeral: isEphemeralMode(mode), parentCVersion };
 }
 
 /** Validates the flags, the TTL and the session. These checks run before the path is validated. */
-function checkMode(context: PrepareContext, type: number, wanted: CreateArguments, ttl: bigint): CreateMode {
-  const { flags: mode } = wanted;
-  if (!isCreateMode(mode)) refuse(ErrorCode.BadArguments);
-  if (isTtl(mode) && !context.options.extendedTypes) refuse(ErrorCode.Unimplemented);
-  const badTtl = isTtl(mode) ? ttl <= 0n || ttl > TTL_MS_MAX : ttl >= 0n;
+function checkMode(context: PrepareContext, type: number, request: CreateRequestFields, ttl: bigint): CreateMode {
+  const { flags: mode } = request;
+  if (!isCreateMode(mode)) rejectRequest(ErrorCode.BadArguments);
+  if (isTtlMode(mode) && !context.options.extendedTypes) rejectRequest(ErrorCode.Unimplemented);
+  const badTtl = isTtlMode(mode) ? ttl <= 0n || ttl > MAX_TTL_MS : ttl >= 0n;
   // Reject createTTL without a TTL mode, because that transaction cannot be applied. Apache's server accepts it.
-  if (badTtl || (type === Op.createTtl && !isTtl(mode))) refuse(ErrorCode.BadArguments);
-  if (isEphemeral(mode)) {
+  if (badTtl || (type === OpCode.createTtl && !isTtlMode(mode))) rejectRequest(ErrorCode.BadArguments);
+  if (isEphemeralMode(mode)) {
     const { sessionId, owner, ephemeralRefusal } = context.request;
     const code = ephemeralRefusal ?? context.sessions.checkGlobal(sessionId, owner);
-    if (code !== 0) refuse(code);
+    if (code !== 0) rejectRequest(code);
   } else {
-    checkSession(context);
+    assertSessionValid(context);
   }
   return mode;
 }
@@ -88,10 +88,10 @@ function checkMode(context: PrepareContext, type: number, wanted: CreateArgument
 /**
  * Returns the ephemeralOwner that applying the transaction will store. It depends on the opcode, not only on the flags.
  */
-function ownerFor(context: PrepareContext, type: number, mode: CreateMode, ttl: bigint): bigint {
-  if (type === Op.createContainer) return CONTAINER_OWNER;
-  if (type === Op.createTtl) return ttlOwner(ttl);
-  return isEphemeral(mode) ? context.request.sessionId : 0n;
+function getEphemeralOwner(context: PrepareContext, type: number, mode: CreateMode, ttl: bigint): bigint {
+  if (type === OpCode.createContainer) return CONTAINER_EPHEMERAL_OWNER;
+  if (type === OpCode.createTtl) return encodeTtlOwner(ttl);
+  return isEphemeralMode(mode) ? context.request.sessionId : 0n;
 }
 
 function newNode(
@@ -105,7 +105,7 @@ function newNode(
   return {
     path,
     dataBytes: data?.length ?? 0,
-    content: context.outstanding.contentOf(path, data),
+    content: context.outstanding.computeContentChecksum(path, data),
     acl,
     czxid: zxid,
     mzxid: zxid,

@@ -4,32 +4,32 @@
  */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
-import { ownerKind } from '../../../core/model/create-mode.ts';
-import { permsOf } from '../../../core/wire/operation.ts';
-import { deleteNode, type DeleteRequest } from '../../../core/wire/operations/delete.ts';
+import { classifyEphemeralOwner } from '../../../core/model/create-mode.ts';
+import { getRequiredPerms } from '../../../core/wire/operation.ts';
+import { DELETE_OPERATION, type DeleteRequest } from '../../../core/wire/operations/delete.ts';
 import type { NodeSummary } from '../../tree/tree-reader.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import {
-  checkAccess,
-  checkSession,
+  assertAccessAllowed,
+  assertSessionValid,
   isSpecialPath,
-  nextVersion,
-  rawParent,
+  checkAndIncrementVersion,
+  getUncheckedParentPath,
   type PrepareContext,
 } from './prepare-context.ts';
-import { draftOf } from './outstanding-changes.ts';
-import { refuse } from '../refusal.ts';
+import { copyNodeSummary } from './outstanding-changes.ts';
+import { rejectRequest } from '../refusal.ts';
 
 /** @throws KeeperError with the error code for the client if the request is rejected. */
-export function prepareDelete(context: PrepareContext, wanted: DeleteRequest): TxnBody {
-  checkSession(context);
-  const { path } = wanted;
-  const parent = parentOf(context, path);
-  checkAccess(context, parent.acl, permsOf(deleteNode));
+export function prepareDelete(context: PrepareContext, request: DeleteRequest): TxnBody {
+  assertSessionValid(context);
+  const { path } = request;
+  const parent = getValidatedParent(context, path);
+  assertAccessAllowed(context, parent.acl, getRequiredPerms(DELETE_OPERATION));
   const node = context.outstanding.get(path);
-  nextVersion(node.version, wanted.version);
-  if (node.childCount > 0) refuse(ErrorCode.NotEmpty);
-  removeNode(context, parent, node);
+  checkAndIncrementVersion(node.version, request.version);
+  if (node.childCount > 0) rejectRequest(ErrorCode.NotEmpty);
+  recordNodeRemoval(context, parent, node);
   return { type: 2, path };
 }
 
@@ -38,23 +38,23 @@ export function prepareDelete(context: PrepareContext, wanted: DeleteRequest): T
  * it was selected.
  */
 export function prepareDeleteContainer(context: PrepareContext, path: string): TxnBody {
-  const parent = parentOf(context, path);
+  const parent = getValidatedParent(context, path);
   const node = context.outstanding.get(path);
-  if (node.childCount > 0) refuse(ErrorCode.NotEmpty);
-  if (ownerKind(node.ephemeralOwner, context.options.extendedTypes) === 'session') refuse(ErrorCode.BadVersion);
-  removeNode(context, parent, node);
+  if (node.childCount > 0) rejectRequest(ErrorCode.NotEmpty);
+  if (classifyEphemeralOwner(node.ephemeralOwner, context.options.extendedTypes) === 'session') rejectRequest(ErrorCode.BadVersion);
+  recordNodeRemoval(context, parent, node);
   return { type: 20, path };
 }
 
-function parentOf(context: PrepareContext, path: string): NodeSummary {
-  if (!path.includes('/') || path.includes('\0') || isSpecialPath(path)) refuse(ErrorCode.BadArguments);
-  return context.outstanding.get(rawParent(path));
+function getValidatedParent(context: PrepareContext, path: string): NodeSummary {
+  if (!path.includes('/') || path.includes('\0') || isSpecialPath(path)) rejectRequest(ErrorCode.BadArguments);
+  return context.outstanding.get(getUncheckedParentPath(path));
 }
 
 /** Records the two changes of a deletion: the update of the parent, then the removal of the znode. */
-export function removeNode(context: PrepareContext, parent: NodeSummary, node: NodeSummary): void {
+export function recordNodeRemoval(context: PrepareContext, parent: NodeSummary, node: NodeSummary): void {
   const { outstanding, zxid } = context;
-  const after = draftOf(parent);
+  const after = copyNodeSummary(parent);
   after.childCount--;
   after.pzxid = zxid;
   outstanding.update(zxid, parent, after);

@@ -5,57 +5,57 @@
  */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
-import { CreateMode, isCreateMode, isTtl } from '../../../core/model/create-mode.ts';
+import { CreateMode, isCreateMode, isTtlMode } from '../../../core/model/create-mode.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { MultiOp } from '../../../core/wire/operations/multi.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
-import { Op } from '../request.ts';
+import { OpCode } from '../request.ts';
 import { prepareCheck } from './prepare-check.ts';
 import type { PrepareContext } from './prepare-context.ts';
 import { prepareCreate } from './prepare-create.ts';
 import { prepareDelete } from './prepare-delete.ts';
-import { refuse } from '../refusal.ts';
+import { rejectRequest } from '../refusal.ts';
 import { prepareSetData } from './prepare-set-data.ts';
 
 /** @throws KeeperError (MarshallingError) if an operation is malformed. No change of the multi remains in that case. */
 export function prepareMulti(context: PrepareContext, ops: readonly MultiOp[]): TxnBody {
-  if (ops.some(isUnreadable)) refuse(ErrorCode.MarshallingError);
+  if (ops.some(isMalformedCreate)) rejectRequest(ErrorCode.MarshallingError);
   const parts: TxnBody[] = [];
   let failed = false;
   context.outstanding.begin();
   for (const op of ops) {
     if (failed) {
-      parts.push({ type: Op.error, err: ErrorCode.RuntimeInconsistency });
+      parts.push({ type: OpCode.error, err: ErrorCode.RuntimeInconsistency });
       continue;
     }
     try {
-      parts.push(preparePart(context, op));
+      parts.push(prepareOp(context, op));
     } catch (error) {
       context.outstanding.rollBack();
       if (!(error instanceof KeeperError) || error.number === ErrorCode.MarshallingError) throw error;
       failed = true;
-      parts.push({ type: Op.error, err: error.number });
+      parts.push({ type: OpCode.error, err: error.number });
     }
   }
-  if (!failed) context.outstanding.keep();
-  return { type: Op.multi, parts };
+  if (!failed) context.outstanding.commit();
+  return { type: OpCode.multi, parts };
 }
 
-function preparePart(context: PrepareContext, op: MultiOp): TxnBody {
+function prepareOp(context: PrepareContext, op: MultiOp): TxnBody {
   switch (op.type) {
-    case Op.create:
-    case Op.create2:
-    case Op.createContainer:
-      return prepareCreate(context, createType(op.type, op.request.flags), op.request);
-    case Op.createTtl:
+    case OpCode.create:
+    case OpCode.create2:
+    case OpCode.createContainer:
+      return prepareCreate(context, normalizeCreateType(op.type, op.request.flags), op.request);
+    case OpCode.createTtl:
       return hasTtl(op.request.flags)
         ? prepareCreate(context, op.type, op.request, op.request.ttl)
-        : prepareCreate(context, createType(op.type, op.request.flags), op.request);
-    case Op.delete:
+        : prepareCreate(context, normalizeCreateType(op.type, op.request.flags), op.request);
+    case OpCode.delete:
       return prepareDelete(context, op.request);
-    case Op.setData:
+    case OpCode.setData:
       return prepareSetData(context, op.request);
-    case Op.check:
+    case OpCode.check:
       return prepareCheck(context, op.request);
   }
 }
@@ -63,9 +63,9 @@ function preparePart(context: PrepareContext, op: MultiOp): TxnBody {
 /**
  * Returns whether a create has unknown flags, or TTL flags without a time to live (MultiOperationRecord.deserialize).
  */
-function isUnreadable(op: MultiOp): boolean {
-  if (op.type !== Op.create && op.type !== Op.create2 && op.type !== Op.createContainer) return false;
-  return !isCreateMode(op.request.flags) || isTtl(op.request.flags);
+function isMalformedCreate(op: MultiOp): boolean {
+  if (op.type !== OpCode.create && op.type !== OpCode.create2 && op.type !== OpCode.createContainer) return false;
+  return !isCreateMode(op.request.flags) || isTtlMode(op.request.flags);
 }
 
 /**
@@ -73,8 +73,8 @@ function isUnreadable(op: MultiOp): boolean {
  * create (Op.create). create2 is also logged as a plain create. Newer Apache servers log create2, but servers before
  * 3.8.2 would not apply it.
  */
-function createType(type: number, flags: number): number {
-  return type === Op.createContainer || flags === CreateMode.CONTAINER ? Op.createContainer : Op.create;
+function normalizeCreateType(type: number, flags: number): number {
+  return type === OpCode.createContainer || flags === CreateMode.CONTAINER ? OpCode.createContainer : OpCode.create;
 }
 
-const hasTtl = (flags: number): boolean => isCreateMode(flags) && isTtl(flags);
+const hasTtl = (flags: number): boolean => isCreateMode(flags) && isTtlMode(flags);

@@ -4,32 +4,32 @@
  */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
-import { CONFIG_PATH } from '../../../core/model/zpath.ts';
-import { permsOf } from '../../../core/wire/operation.ts';
-import { reconfig, type ReconfigRequest } from '../../../core/wire/operations/reconfig.ts';
+import { CONFIG_NODE_PATH } from '../../../core/model/zpath.ts';
+import { getRequiredPerms } from '../../../core/wire/operation.ts';
+import { RECONFIG_OPERATION, type ReconfigRequest } from '../../../core/wire/operations/reconfig.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
-import { checkAccess, checkSession, type PrepareContext } from './prepare-context.ts';
-import { draftOf } from './outstanding-changes.ts';
-import { refuse } from '../refusal.ts';
+import { assertAccessAllowed, assertSessionValid, type PrepareContext } from './prepare-context.ts';
+import { copyNodeSummary } from './outstanding-changes.ts';
+import { rejectRequest } from '../refusal.ts';
 
 /** The config znode always has this version. The configuration's own version is stored in the znode's data. */
-const NODE_VERSION = -1;
+const CONFIG_ZNODE_VERSION = -1;
 
 /** @throws KeeperError with the error code for the client if the request is rejected. */
-export function prepareReconfig(context: PrepareContext, wanted: ReconfigRequest): TxnBody {
-  if (!context.options.reconfigEnabled) return refuse(ErrorCode.ReconfigDisabled);
-  checkSession(context);
+export function prepareReconfig(context: PrepareContext, request: ReconfigRequest): TxnBody {
+  if (!context.options.reconfigEnabled) return rejectRequest(ErrorCode.ReconfigDisabled);
+  assertSessionValid(context);
   const { reconfigure, outstanding, zxid, timeMs } = context;
-  if (reconfigure === undefined) return refuse(ErrorCode.Unimplemented);
-  const data = reconfigure(wanted, zxid);
-  const node = outstanding.get(CONFIG_PATH);
-  checkAccess(context, node.acl, permsOf(reconfig));
-  const after = draftOf(node);
+  if (reconfigure === undefined) return rejectRequest(ErrorCode.Unimplemented);
+  const data = reconfigure(request, zxid);
+  const node = outstanding.get(CONFIG_NODE_PATH);
+  assertAccessAllowed(context, node.acl, getRequiredPerms(RECONFIG_OPERATION));
+  const after = copyNodeSummary(node);
   after.dataBytes = data.length;
-  after.content = outstanding.contentOf(CONFIG_PATH, data);
-  after.version = NODE_VERSION;
+  after.content = outstanding.computeContentChecksum(CONFIG_NODE_PATH, data);
+  after.version = CONFIG_ZNODE_VERSION;
   after.mzxid = zxid;
   after.mtime = timeMs;
   outstanding.update(zxid, node, after);
-  return { type: 16, path: CONFIG_PATH, data, version: NODE_VERSION };
+  return { type: 16, path: CONFIG_NODE_PATH, data, version: CONFIG_ZNODE_VERSION };
 }

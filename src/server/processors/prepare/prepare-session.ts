@@ -3,13 +3,13 @@
 import { encodeUtf8 } from '../../../core/base/text.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import type { PrepareContext } from './prepare-context.ts';
-import { rawParent } from './prepare-context.ts';
-import { removeNode } from './prepare-delete.ts';
+import { getUncheckedParentPath } from './prepare-context.ts';
+import { recordNodeRemoval } from './prepare-delete.ts';
 
 /** The size of the length prefix before each path. */
 const LENGTH_BYTES = 4;
 /** One UTF-16 code unit takes at most this many bytes in UTF-8. */
-const CHARACTER_BYTES_MAX = 3;
+const MAX_BYTES_PER_CODE_UNIT = 3;
 
 /** Starts tracking the session immediately, so that the client's next requests pass the session check. */
 export function prepareCreateSession(context: PrepareContext, timeoutMs: number): TxnBody {
@@ -28,13 +28,13 @@ export function prepareCloseSession(context: PrepareContext): TxnBody {
   const paths = outstanding.ephemeralsOf(request.sessionId);
   for (const path of paths) {
     const node = outstanding.find(path);
-    const parent = outstanding.find(rawParent(path));
-    if (node !== undefined && parent !== undefined) removeNode(context, parent, node);
+    const parent = outstanding.find(getUncheckedParentPath(path));
+    if (node !== undefined && parent !== undefined) recordNodeRemoval(context, parent, node);
   }
   context.sessions.setClosing(request.sessionId);
   return {
     type: -11,
-    paths: context.options.closeSessionPaths && fits(paths, context.options.requestBytesMax) ? paths : null,
+    paths: context.options.closeSessionPaths && fitsInMaxBuffer(paths, context.options.requestBytesMax) ? paths : null,
   };
 }
 
@@ -42,11 +42,11 @@ export function prepareCloseSession(context: PrepareContext): TxnBody {
  * Returns whether a closeSession transaction that lists these paths fits in jute.maxbuffer. Apache followers reject a
  * larger one and drop out of the quorum (ZOOKEEPER-4306).
  */
-function fits(paths: readonly string[], bytesMax: number): boolean {
-  const bytes = (ofPath: (path: string) => number): number =>
-    paths.reduce((sum, path) => sum + LENGTH_BYTES + ofPath(path), 0);
+function fitsInMaxBuffer(paths: readonly string[], maxBytes: number): boolean {
+  const totalBytes = (sizeOf: (path: string) => number): number =>
+    paths.reduce((sum, path) => sum + LENGTH_BYTES + sizeOf(path), 0);
   return (
-    bytes((path) => path.length * CHARACTER_BYTES_MAX) <= bytesMax ||
-    bytes((path) => encodeUtf8(path).length) <= bytesMax
+    totalBytes((path) => path.length * MAX_BYTES_PER_CODE_UNIT) <= maxBytes ||
+    totalBytes((path) => encodeUtf8(path).length) <= maxBytes
   );
 }

@@ -3,22 +3,22 @@
  * (PrepRequestProcessor.pRequest2Txn).
  */
 
-import { permsOf } from '../../../core/wire/operation.ts';
-import { setAcl, type SetAclRequest } from '../../../core/wire/operations/set-acl.ts';
+import { getRequiredPerms } from '../../../core/wire/operation.ts';
+import { SET_ACL_OPERATION, type SetAclRequest } from '../../../core/wire/operations/set-acl.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
-import { checkAccess, checkPath, checkSession, fixedAcl, nextVersion, type PrepareContext } from './prepare-context.ts';
-import { draftOf } from './outstanding-changes.ts';
+import { assertAccessAllowed, assertPathValid, assertSessionValid, resolveRequestedAcl, checkAndIncrementVersion, type PrepareContext } from './prepare-context.ts';
+import { copyNodeSummary } from './outstanding-changes.ts';
 
 /** @throws KeeperError with the error code for the client if the request is rejected. */
-export function prepareSetAcl(context: PrepareContext, wanted: SetAclRequest): TxnBody {
-  checkSession(context);
-  const { path } = wanted;
-  checkPath(path);
-  const acl = fixedAcl(context, wanted.acl);
+export function prepareSetAcl(context: PrepareContext, request: SetAclRequest): TxnBody {
+  assertSessionValid(context);
+  const { path } = request;
+  assertPathValid(path);
+  const acl = resolveRequestedAcl(context, request.acl);
   const node = context.outstanding.get(path);
-  checkAccess(context, node.acl, permsOf(setAcl));
-  const version = nextVersion(node.aversion, wanted.version);
-  const after = draftOf(node);
+  assertAccessAllowed(context, node.acl, getRequiredPerms(SET_ACL_OPERATION));
+  const version = checkAndIncrementVersion(node.aversion, request.version);
+  const after = copyNodeSummary(node);
   after.acl = acl;
   after.aversion = version;
   context.outstanding.update(context.zxid, node, after);

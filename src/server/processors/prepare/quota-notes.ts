@@ -2,23 +2,23 @@
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { Logger } from '../../../core/base/logger.ts';
-import type { QuotaNote } from './prepare-context.ts';
+import type { QuotaExceededListener } from './prepare-context.ts';
 
-const EVERY_MS = 60_000;
+const LOG_INTERVAL_MS = 60_000;
 /** With more exceeded quotas than this, the oldest one may be logged again before its interval has passed. */
-const REMEMBERED_MAX = 1000;
+const MAX_TRACKED_QUOTAS = 1000;
 
 /** Creates a listener that logs at most one warning per minute for each quota path and kind of limit. */
-export function quotaNotes(logger: Logger, clock: Clock): QuotaNote {
-  const toldMs = new Map<string, number>();
+export function createQuotaLogger(logger: Logger, clock: Clock): QuotaExceededListener {
+  const loggedAtMs = new Map<string, number>();
   return (path, what, used, limit, hard) => {
     const key = `${what} ${path}`;
     const nowMs = clock.monotonicMs();
-    if (nowMs - (toldMs.get(key) ?? -EVERY_MS) < EVERY_MS) return;
-    toldMs.delete(key);
-    toldMs.set(key, nowMs);
-    const [oldest] = toldMs.keys();
-    if (toldMs.size > REMEMBERED_MAX && oldest !== undefined) toldMs.delete(oldest);
+    if (nowMs - (loggedAtMs.get(key) ?? -LOG_INTERVAL_MS) < LOG_INTERVAL_MS) return;
+    loggedAtMs.delete(key);
+    loggedAtMs.set(key, nowMs);
+    const [oldest] = loggedAtMs.keys();
+    if (loggedAtMs.size > MAX_TRACKED_QUOTAS && oldest !== undefined) loggedAtMs.delete(oldest);
     logger.log('warn', hard ? 'a quota is used up: what would go over it is refused' : 'a quota is passed', {
       path,
       what,

@@ -5,18 +5,18 @@
 
 import { decodeUtf8 } from '../../../core/base/text.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
-import { limitsPath, QUOTA_ROOT, quotaSubject, statsPath } from '../../../core/model/quota-nodes.ts';
-import { refuse } from '../refusal.ts';
+import { getQuotaLimitsPath, QUOTA_ROOT, resolveQuotaTargetPath, getQuotaStatsPath } from '../../../core/model/quota-nodes.ts';
+import { rejectRequest } from '../refusal.ts';
 
 /** These would describe a quota on the empty path. */
-const NODES_WITHOUT_SUBJECT = [limitsPath(''), statsPath('')];
+const NODES_WITHOUT_SUBJECT = [getQuotaLimitsPath(''), getQuotaStatsPath('')];
 
 /** @throws KeeperError BadArguments if the path is a limits or stats znode that Apache's servers could not parse */
 export function validateQuotaNode(path: string, data: Uint8Array | null): void {
   if (!path.startsWith(QUOTA_ROOT)) return;
-  if (NODES_WITHOUT_SUBJECT.includes(path)) refuse(ErrorCode.BadArguments);
-  if (quotaSubject(path) === path) return;
-  if (data === null || !splitLikeJava(decodeUtf8(data), /[,;]+/).every(isValidEntry)) refuse(ErrorCode.BadArguments);
+  if (NODES_WITHOUT_SUBJECT.includes(path)) rejectRequest(ErrorCode.BadArguments);
+  if (resolveQuotaTargetPath(path) === path) return;
+  if (data === null || !splitLikeJava(decodeUtf8(data), /[,;]+/).every(isValidEntry)) rejectRequest(ErrorCode.BadArguments);
 }
 
 /** Text after a second `=` is ignored, because the format ends the `bytes` entry with one. */

@@ -7,20 +7,20 @@ import { ErrorCode } from '../../../core/model/error-code.ts';
 import type { Id } from '../../../core/model/acl.ts';
 import { Perms } from '../../../core/model/acl.ts';
 import { KeeperError, WireError } from '../../../core/model/errors.ts';
-import { Xid } from '../../../core/wire/records/headers.ts';
-import type { ApplyResult, TreeReader } from '../../tree/tree-reader.ts';
+import { ReservedXid } from '../../../core/wire/records/headers.ts';
+import type { TxnApplyResult, TreeReader } from '../../tree/tree-reader.ts';
 import type { TreeChange } from '../../tree/changes.ts';
-import type { ConnectionKey, WatchNotice, WatchManagers } from '../../watches/watch-managers.ts';
+import type { ConnectionKey, WatchNotification, ServerWatchRegistry } from '../../watches/watch-managers.ts';
 import type { AccessControl } from '../auth/access-control.ts';
-import { isEagerRefusal } from '../eager-check.ts';
-import { Op, type Request } from '../request.ts';
-import { eventFrame, replyFrame } from './reply-frames.ts';
-import { NODE_READERS } from './reads.ts';
-import type { Answer, Asked, Reader, ReplyOptions, ReplyTools } from './reply-tools.ts';
-import { WATCH_READERS } from './watch-requests.ts';
-import { writeAnswer } from './writes.ts';
+import { isRejectedByEagerAclCheck } from '../eager-check.ts';
+import { OpCode, type ServerRequest } from '../request.ts';
+import { encodeWatchEventFrame, encodeReplyFrame } from './reply-frames.ts';
+import { ZNODE_READ_HANDLERS } from './reads.ts';
+import type { ReplyPayload, ReadRequestContext, ReadHandler, ReadPermissionOptions, ReadHandlerDeps } from './reply-tools.ts';
+import { WATCH_REQUEST_HANDLERS } from './watch-requests.ts';
+import { buildWriteReply } from './writes.ts';
 
-export interface Reply {
+export interface EncodedReply {
   /** The encoded frame, which is valid only until the next reply is built. */
   readonly frame: Uint8Array;
   readonly zxid: bigint;
@@ -28,27 +28,27 @@ export interface Reply {
 }
 
 /** Delivers watch events to client connections. */
-export interface EventSink {
+export interface WatchEventSink {
   /** Returns the identities of a connection, or null if it has closed. */
   identitiesOf(connection: ConnectionKey): readonly Id[] | null;
-  sendEvent(connection: ConnectionKey, frame: Uint8Array, notice: WatchNotice): void;
+  sendEvent(connection: ConnectionKey, frame: Uint8Array, notice: WatchNotification): void;
 }
 
-export interface FinalProcessorParts {
-  readonly options: ReplyOptions;
+export interface FinalRequestProcessorDeps {
+  readonly options: ReadPermissionOptions;
   readonly tree: TreeReader;
-  readonly watches: WatchManagers;
+  readonly watches: ServerWatchRegistry;
   readonly access: AccessControl;
-  readonly events: EventSink;
+  readonly events: WatchEventSink;
 }
 
 export class FinalRequestProcessor {
-  readonly #parts: FinalProcessorParts;
-  readonly #tools: ReplyTools;
+  readonly #deps: FinalRequestProcessorDeps;
+  readonly #replyDeps: ReadHandlerDeps;
 
-  constructor(parts: FinalProcessorParts) {
-    this.#parts = parts;
-    this.#tools = {
+  constructor(parts: FinalRequestProcessorDeps) {
+    this.#deps = parts;
+    this.#replyDeps = {
       options: parts.options,
       tree: parts.tree,
       watches: parts.watches,
@@ -58,63 +58,63 @@ export class FinalRequestProcessor {
   }
 
   /** Executes a read and returns its reply. */
-  read(connection: ConnectionKey, request: Request): Reply {
+  processRead(connection: ConnectionKey, request: ServerRequest): EncodedReply {
     return this.#reply(request, () => {
       if (request.refusal !== undefined) return request.refusal;
-      return readAnswer(this.#tools, { connection, request });
+      return dispatchRead(this.#replyDeps, { connection, request });
     });
   }
 
   /** Returns the reply to a write that has been applied. */
-  written(request: Request, result: ApplyResult): Reply {
+  processWrite(request: ServerRequest, result: TxnApplyResult): EncodedReply {
     return this.#reply(request, () => {
       // The leader reports an unknown local session as expired, so use the more precise local error
       // (FinalRequestProcessor).
-      if (request.ephemeralRefusal !== undefined && result.type !== Op.multi) return request.ephemeralRefusal;
-      return writeAnswer(result, request);
+      if (request.ephemeralRefusal !== undefined && result.type !== OpCode.multi) return request.ephemeralRefusal;
+      return buildWriteReply(result, request);
     });
   }
 
   /** Sends the watch events that the changes trigger. */
-  announce(changes: readonly TreeChange[]): void {
-    for (const change of changes) this.#send(this.#parts.watches.trigger(change));
+  triggerWatches(changes: readonly TreeChange[]): void {
+    for (const change of changes) this.#send(this.#deps.watches.trigger(change));
   }
 
-  #send(events: readonly WatchNotice[]): void {
-    let last: WatchNotice | null = null;
+  #send(events: readonly WatchNotification[]): void {
+    let last: WatchNotification | null = null;
     let frame: Uint8Array | null = null;
     for (const event of events) {
-      const identities = this.#parts.events.identitiesOf(event.connection);
+      const identities = this.#deps.events.identitiesOf(event.connection);
       if (identities === null) continue;
       const hidden =
-        this.#parts.options.eventsNeedRead &&
+        this.#deps.options.eventsNeedRead &&
         event.acl !== null &&
-        !this.#parts.access.allows(event.acl, Perms.READ, identities);
+        !this.#deps.access.allows(event.acl, Perms.READ, identities);
       if (hidden) continue;
       if (frame === null || last?.type !== event.type || last.path !== event.path || last.zxid !== event.zxid) {
-        frame = eventFrame(event.type, event.path, event.zxid);
+        frame = encodeWatchEventFrame(event.type, event.path, event.zxid);
       }
       last = event;
-      this.#parts.events.sendEvent(event.connection, frame, event);
+      this.#deps.events.sendEvent(event.connection, frame, event);
     }
   }
 
-  #reply(request: Request, make: () => Answer): Reply {
-    const made = answerOf(make);
-    const err = typeof made === 'number' ? made : 0;
-    const answer = typeof made === 'number' ? null : made;
+  #reply(request: ServerRequest, getResult: () => ReplyPayload): EncodedReply {
+    const result = catchAsErrorCode(getResult);
+    const err = typeof result === 'number' ? result : 0;
+    const payload = typeof result === 'number' ? null : result;
     // A request that the eager ACL check rejected has no transaction, so its reply has zxid 0
     // (ZooKeeperServer.authWriteRequest).
-    const zxid = isEagerRefusal(request) ? 0n : this.#parts.tree.lastZxid;
-    const xid = request.type === Op.ping && err === 0 ? Xid.PING : request.cxid;
-    const frame = replyFrame(xid, zxid, err, answer?.codec ?? null, answer?.body as never);
+    const zxid = isRejectedByEagerAclCheck(request) ? 0n : this.#deps.tree.lastZxid;
+    const xid = request.type === OpCode.ping && err === 0 ? ReservedXid.PING : request.cxid;
+    const frame = encodeReplyFrame(xid, zxid, err, payload?.codec ?? null, payload?.body as never);
     return { frame, zxid, err };
   }
 }
 
-function answerOf(make: () => Answer): Answer {
+function catchAsErrorCode(getResult: () => ReplyPayload): ReplyPayload {
   try {
-    return make();
+    return getResult();
   } catch (error) {
     if (error instanceof KeeperError) return error.number;
     if (error instanceof WireError) return ErrorCode.MarshallingError;
@@ -123,15 +123,15 @@ function answerOf(make: () => Answer): Answer {
 }
 
 /** The handlers of requests that do not change the tree. closeSession arrives here only for local sessions. */
-const READERS: ReadonlyMap<number, Reader> = new Map([
-  [Op.ping, () => null],
-  [Op.closeSession, () => null],
-  ...NODE_READERS,
-  ...WATCH_READERS,
+const READ_HANDLERS: ReadonlyMap<number, ReadHandler> = new Map([
+  [OpCode.ping, () => null],
+  [OpCode.closeSession, () => null],
+  ...ZNODE_READ_HANDLERS,
+  ...WATCH_REQUEST_HANDLERS,
 ]);
 
-function readAnswer(tools: ReplyTools, asked: Asked): Answer {
-  const read = READERS.get(asked.request.type);
+function dispatchRead(replyDeps: ReadHandlerDeps, context: ReadRequestContext): ReplyPayload {
+  const read = READ_HANDLERS.get(context.request.type);
   if (read === undefined) return ErrorCode.Unimplemented;
-  return read(tools, asked);
+  return read(replyDeps, context);
 }

@@ -1,36 +1,36 @@
 /** The handlers of requests that read znodes, by opcode (FinalRequestProcessor). */
 
-import { inOrderOfClone } from '../../../core/base/java-hash.ts';
+import { sortLikeClonedHashSet } from '../../../core/base/java-hash.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { Perms, type Acl, type Id } from '../../../core/model/acl.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
-import { refuse } from '../refusal.ts';
-import { nullableUstring, type Codec } from '../../../core/wire/jute/codec.ts';
-import { permsOf, type Operation } from '../../../core/wire/operation.ts';
-import { exists, PathWatchRequest } from '../../../core/wire/operations/exists.ts';
-import { getAcl } from '../../../core/wire/operations/get-acl.ts';
-import { getChildren, getChildren2 } from '../../../core/wire/operations/get-children.ts';
-import { getData } from '../../../core/wire/operations/get-data.ts';
-import { multiRead, type MultiReadOp, type MultiResult } from '../../../core/wire/operations/multi.ts';
-import { getAllChildrenNumber, getEphemerals, whoAmI } from '../../../core/wire/operations/queries.ts';
+import { rejectRequest } from '../refusal.ts';
+import { nullableUstringCodec, type JuteCodec } from '../../../core/wire/jute/codec.ts';
+import { getRequiredPerms, type WireOperation } from '../../../core/wire/operation.ts';
+import { EXISTS_OPERATION, PathWatchRequest } from '../../../core/wire/operations/exists.ts';
+import { GET_ACL_OPERATION } from '../../../core/wire/operations/get-acl.ts';
+import { GET_CHILDREN_OPERATION, GET_CHILDREN2_OPERATION } from '../../../core/wire/operations/get-children.ts';
+import { GET_DATA_OPERATION } from '../../../core/wire/operations/get-data.ts';
+import { MULTI_READ_OPERATION, type MultiReadOp, type MultiResult } from '../../../core/wire/operations/multi.ts';
+import { GET_ALL_CHILDREN_NUMBER_OPERATION, GET_EPHEMERALS_OPERATION, WHO_AM_I_OPERATION } from '../../../core/wire/operations/queries.ts';
 import { StatRecord } from '../../../core/wire/records/shared.ts';
-import type { ServedNode } from '../../tree/tree-reader.ts';
-import { Op } from '../request.ts';
+import type { NodeForReply } from '../../tree/tree-reader.ts';
+import { OpCode } from '../request.ts';
 import {
-  answer,
-  bodyOf,
-  demand,
-  reader,
-  type Answer,
-  type Asked,
-  type Reader,
-  type ReplyTools,
+  createReplyPayload,
+  readRequestBody,
+  requirePermission,
+  defineReadHandler,
+  type ReplyPayload,
+  type ReadRequestContext,
+  type ReadHandler,
+  type ReadHandlerDeps,
 } from './reply-tools.ts';
 
 /** @throws KeeperError with the code NoNode or NoAuth. */
-function readable(tools: ReplyTools, path: string, perms: number, identities: readonly Id[]): ServedNode {
-  const node = tools.tree.served(path) ?? refuse(ErrorCode.NoNode);
-  demand(tools, node.acl, perms, identities);
+function getReadableNode(deps: ReadHandlerDeps, path: string, perms: number, identities: readonly Id[]): NodeForReply {
+  const node = deps.tree.getNodeForReply(path) ?? rejectRequest(ErrorCode.NoNode);
+  requirePermission(deps, node.acl, perms, identities);
   return node;
 }
 
@@ -39,86 +39,86 @@ function readable(tools: ReplyTools, path: string, perms: number, identities: re
  *
  * @param watch The kind of watch that the request may register.
  */
-function nodeReader<Req extends { readonly path: string; readonly watch?: boolean }, Res>(
-  operation: Operation<Req, Res>,
-  read: (tools: ReplyTools, node: ServedNode, asked: Asked) => Res,
+function defineNodeHandler<Req extends { readonly path: string; readonly watch?: boolean }, Res>(
+  operation: WireOperation<Req, Res>,
+  read: (deps: ReadHandlerDeps, node: NodeForReply, context: ReadRequestContext) => Res,
   watch: 'data' | 'child' | null = null,
-): readonly [number, Reader] {
-  const perms = permsOf(operation);
-  return reader(operation, (tools, request, asked) => {
-    const node = readable(tools, request.path, perms, asked.request.identities);
-    if (watch !== null && request.watch === true) tools.watches.add(asked.connection, request.path, watch);
-    return read(tools, node, asked);
+): readonly [number, ReadHandler] {
+  const perms = getRequiredPerms(operation);
+  return defineReadHandler(operation, (deps, request, context) => {
+    const node = getReadableNode(deps, request.path, perms, context.request.identities);
+    if (watch !== null && request.watch === true) deps.watches.add(context.connection, request.path, watch);
+    return read(deps, node, context);
   });
 }
 
 /** Defines the handler of getChildren or getChildren2, which uses the tree's pre-encoded child names. */
-function childrenReader(operation: typeof getChildren | typeof getChildren2): readonly [number, Reader] {
-  const perms = permsOf(operation);
-  const response: Pick<Codec<{ readonly names: Uint8Array; readonly node: ServedNode }>, 'write'> = {
+function defineChildrenHandler(operation: typeof GET_CHILDREN_OPERATION | typeof GET_CHILDREN2_OPERATION): readonly [number, ReadHandler] {
+  const perms = getRequiredPerms(operation);
+  const response: Pick<JuteCodec<{ readonly names: Uint8Array; readonly node: NodeForReply }>, 'write'> = {
     write(writer, { names, node }) {
       writer.raw(names);
-      if (operation === getChildren2) StatRecord.write(writer, node.stat);
+      if (operation === GET_CHILDREN2_OPERATION) StatRecord.write(writer, node.stat);
     },
   };
   return [
     operation.code,
-    (tools, { connection, request }) => {
-      const { path, watch } = bodyOf(PathWatchRequest, request);
-      const node = readable(tools, path, perms, request.identities);
-      if (watch) tools.watches.add(connection, path, 'child');
-      return answer(response, { names: tools.tree.encodedChildren(path), node });
+    (deps, { connection, request }) => {
+      const { path, watch } = readRequestBody(PathWatchRequest, request);
+      const node = getReadableNode(deps, path, perms, request.identities);
+      if (watch) deps.watches.add(connection, path, 'child');
+      return createReplyPayload(response, { names: deps.tree.encodedChildren(path), node });
     },
   ];
 }
 
-function readExists(tools: ReplyTools, { connection, request }: Asked): Answer {
-  const { path, watch } = bodyOf(PathWatchRequest, request);
+function readExists(deps: ReadHandlerDeps, { connection, request }: ReadRequestContext): ReplyPayload {
+  const { path, watch } = readRequestBody(PathWatchRequest, request);
   if (path.includes('\0')) return ErrorCode.BadArguments;
-  const node = tools.tree.served(path);
+  const node = deps.tree.getNodeForReply(path);
   // `exists` has required READ only since 3.8.4, so this permission is not in the operation table.
-  if (node !== undefined && tools.options.existsNeedsRead) demand(tools, node.acl, Perms.READ, request.identities);
+  if (node !== undefined && deps.options.existsNeedsRead) requirePermission(deps, node.acl, Perms.READ, request.identities);
   // Register the watch even if the znode is missing, because clients use it to wait for the znode's creation.
-  if (watch) tools.watches.add(connection, path, 'exist');
-  return node === undefined ? ErrorCode.NoNode : answer(StatRecord, node.stat);
+  if (watch) deps.watches.add(connection, path, 'exist');
+  return node === undefined ? ErrorCode.NoNode : createReplyPayload(StatRecord, node.stat);
 }
 
-export const NODE_READERS: readonly (readonly [number, Reader])[] = [
-  [exists.code, readExists],
-  nodeReader(getData, (_tools, node) => node, 'data'),
-  childrenReader(getChildren),
-  childrenReader(getChildren2),
-  nodeReader(getAllChildrenNumber, (tools, { path }) => ({ totalNumber: tools.tree.allChildrenNumber(path) })),
-  nodeReader(getAcl, (tools, { acl, stat }, { request }) => {
-    const mayAll = tools.access.allows(acl, Perms.ADMIN, request.identities);
-    return { acl: mayAll ? acl : acl.map(masked), stat };
+export const ZNODE_READ_HANDLERS: readonly (readonly [number, ReadHandler])[] = [
+  [EXISTS_OPERATION.code, readExists],
+  defineNodeHandler(GET_DATA_OPERATION, (_tools, node) => node, 'data'),
+  defineChildrenHandler(GET_CHILDREN_OPERATION),
+  defineChildrenHandler(GET_CHILDREN2_OPERATION),
+  defineNodeHandler(GET_ALL_CHILDREN_NUMBER_OPERATION, (deps, { path }) => ({ totalNumber: deps.tree.allChildrenNumber(path) })),
+  defineNodeHandler(GET_ACL_OPERATION, (deps, { acl, stat }, { request }) => {
+    const isAdmin = deps.access.allows(acl, Perms.ADMIN, request.identities);
+    return { acl: isAdmin ? acl : acl.map(maskDigest), stat };
   }),
-  [getEphemerals.code, readEphemerals],
-  reader(whoAmI, (tools, _body, { request }) => ({
-    clientInfo: request.identities.map((id) => ({ authScheme: id.scheme, user: tools.access.userName(id) })),
+  [GET_EPHEMERALS_OPERATION.code, readEphemerals],
+  defineReadHandler(WHO_AM_I_OPERATION, (deps, _body, { request }) => ({
+    clientInfo: request.identities.map((id) => ({ authScheme: id.scheme, user: deps.access.userName(id) })),
   })),
   // A standalone server is always up to date, so sync only echoes the path, which may be null.
-  [Op.sync, (_tools, { request }) => answer(nullableUstring, bodyOf(nullableUstring, request))],
+  [OpCode.sync, (_tools, { request }) => createReplyPayload(nullableUstringCodec, readRequestBody(nullableUstringCodec, request))],
   // Each operation succeeds or fails independently, and none registers a watch.
-  reader(multiRead, (tools, ops, { request }) => readMany(tools, ops, request.identities)),
+  defineReadHandler(MULTI_READ_OPERATION, (deps, ops, { request }) => readMany(deps, ops, request.identities)),
 ];
 
 /** Hides the password hash of a digest entry from clients that lack the ADMIN permission. */
-function masked(entry: Acl): Acl {
+function maskDigest(entry: Acl): Acl {
   if (entry.id.scheme !== 'digest') return entry;
   return { perms: entry.perms, id: { scheme: 'digest', id: entry.id.id.replace(/:.*/, ':x') } };
 }
 
-function readEphemerals(tools: ReplyTools, { request }: Asked): Answer {
+function readEphemerals(deps: ReadHandlerDeps, { request }: ReadRequestContext): ReplyPayload {
   // Decode the prefix directly, because null means all znodes and the request record would reject it.
-  const prefixPath = bodyOf(nullableUstring, request) ?? '';
-  const all = inOrderOfClone(tools.tree.ephemeralsOf(request.sessionId));
+  const prefixPath = readRequestBody(nullableUstringCodec, request) ?? '';
+  const all = sortLikeClonedHashSet(deps.tree.ephemeralsOf(request.sessionId));
   const prefix = prefixPath.trim();
   const ephemerals = prefix === '' || prefix === '/' ? all : all.filter((path) => path.startsWith(prefixPath));
-  return answer(getEphemerals.response as NonNullable<typeof getEphemerals.response>, { ephemerals });
+  return createReplyPayload(GET_EPHEMERALS_OPERATION.response as NonNullable<typeof GET_EPHEMERALS_OPERATION.response>, { ephemerals });
 }
 
-const PARTS = { [Op.getData]: permsOf(getData), [Op.getChildren]: permsOf(getChildren) };
+const MULTI_READ_PERMS = { [OpCode.getData]: getRequiredPerms(GET_DATA_OPERATION), [OpCode.getChildren]: getRequiredPerms(GET_CHILDREN_OPERATION) };
 
 /**
  * Reads within the limits of 3.9.7. Without them, a small request that names a large znode many times would exhaust the
@@ -126,32 +126,32 @@ const PARTS = { [Op.getData]: permsOf(getData), [Op.getChildren]: permsOf(getChi
  *
  * @throws KeeperError BadArguments if the request or its response exceeds a limit
  */
-function readMany(tools: ReplyTools, ops: readonly MultiReadOp[], identities: readonly Id[]): MultiResult[] {
-  const { multiReadMaxOps: maxOps, multiReadMaxResponseBytes: maxBytes } = tools.options;
-  if (maxOps > 0 && ops.length > maxOps) refuse(ErrorCode.BadArguments);
+function readMany(deps: ReadHandlerDeps, ops: readonly MultiReadOp[], identities: readonly Id[]): MultiResult[] {
+  const { multiReadMaxOps: maxOps, multiReadMaxResponseBytes: maxBytes } = deps.options;
+  if (maxOps > 0 && ops.length > maxOps) rejectRequest(ErrorCode.BadArguments);
   let bytes = 0;
   return ops.map((op) => {
-    const result = readPart(tools, op, identities);
+    const result = readMultiOp(deps, op, identities);
     bytes += measureResult(result);
-    if (maxBytes > 0 && bytes > maxBytes) refuse(ErrorCode.BadArguments);
+    if (maxBytes > 0 && bytes > maxBytes) rejectRequest(ErrorCode.BadArguments);
     return result;
   });
 }
 
 /** Counts as Apache's server does: the data, or each child name with its 4-byte length. */
 function measureResult(result: MultiResult): number {
-  if (result.type === Op.getData) return result.data?.length ?? 0;
-  return result.type === Op.getChildren ? result.children.reduce((sum, name) => sum + 4 + name.length, 0) : 0;
+  if (result.type === OpCode.getData) return result.data?.length ?? 0;
+  return result.type === OpCode.getChildren ? result.children.reduce((sum, name) => sum + 4 + name.length, 0) : 0;
 }
 
-function readPart(tools: ReplyTools, op: MultiReadOp, identities: readonly Id[]): MultiResult {
+function readMultiOp(deps: ReadHandlerDeps, op: MultiReadOp, identities: readonly Id[]): MultiResult {
   const { path } = op.request;
   try {
-    const { data, stat } = readable(tools, path, PARTS[op.type], identities);
-    if (op.type === Op.getData) return { type: Op.getData, data, stat };
-    return { type: Op.getChildren, children: tools.tree.children(path) ?? [] };
+    const { data, stat } = getReadableNode(deps, path, MULTI_READ_PERMS[op.type], identities);
+    if (op.type === OpCode.getData) return { type: OpCode.getData, data, stat };
+    return { type: OpCode.getChildren, children: deps.tree.children(path) ?? [] };
   } catch (error) {
-    if (error instanceof KeeperError) return { type: Op.error, err: error.number };
+    if (error instanceof KeeperError) return { type: OpCode.error, err: error.number };
     throw error;
   }
 }

@@ -1,8 +1,8 @@
 /** Encodes the frames that the server sends to clients. */
 
-import type { Codec } from '../../../core/wire/jute/codec.ts';
+import type { JuteCodec } from '../../../core/wire/jute/codec.ts';
 import { JuteWriter } from '../../../core/wire/jute/jute-writer.ts';
-import { Xid } from '../../../core/wire/records/headers.ts';
+import { ReservedXid } from '../../../core/wire/records/headers.ts';
 
 const HEADER_BYTES = 20;
 const SCRATCH_BYTES = 64 * 1024;
@@ -13,11 +13,11 @@ let scratch = new JuteWriter(SCRATCH_BYTES);
  * Encodes a length-prefixed reply. The body is omitted if `codec` is null or `err` is not 0. The result is valid only
  * until the next call: the buffer is reused, because allocation would dominate the cost of a typical short reply.
  */
-export function replyFrame<T>(
+export function encodeReplyFrame<T>(
   xid: number,
   zxid: bigint,
   err: number,
-  codec: Pick<Codec<T>, 'write'> | null = null,
+  codec: Pick<JuteCodec<T>, 'write'> | null = null,
   body?: T,
 ): Uint8Array {
   const writer = scratch;
@@ -37,10 +37,10 @@ export function replyFrame<T>(
 const SYNC_CONNECTED = 3;
 
 /** @param zxid The transaction that triggered the event, or -1 if there is none (NIOServerCnxn.process). */
-export function eventFrame(type: number, path: string, zxid: bigint): Uint8Array {
+export function encodeWatchEventFrame(type: number, path: string, zxid: bigint): Uint8Array {
   const writer = new JuteWriter(HEADER_BYTES + 12 + path.length * 2);
   writer.int(0);
-  writer.int(Xid.NOTIFICATION);
+  writer.int(ReservedXid.NOTIFICATION);
   writer.long(zxid);
   writer.int(0);
   writer.int(type);

@@ -2,16 +2,16 @@
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import type { Acl, Id } from '../../../core/model/acl.ts';
-import { refuse } from '../refusal.ts';
-import type { Codec } from '../../../core/wire/jute/codec.ts';
+import { rejectRequest } from '../refusal.ts';
+import type { JuteCodec } from '../../../core/wire/jute/codec.ts';
 import { JuteReader } from '../../../core/wire/jute/jute-reader.ts';
-import type { Operation } from '../../../core/wire/operation.ts';
+import type { WireOperation } from '../../../core/wire/operation.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
-import type { ConnectionKey, WatchNotice, WatchManagers } from '../../watches/watch-managers.ts';
+import type { ConnectionKey, WatchNotification, ServerWatchRegistry } from '../../watches/watch-managers.ts';
 import type { AccessControl } from '../auth/access-control.ts';
-import type { Request } from '../request.ts';
+import type { ServerRequest } from '../request.ts';
 
-export interface ReplyOptions {
+export interface ReadPermissionOptions {
   /** Whether `exists` requires READ permission, as in ZooKeeper 3.8.4 and later. */
   readonly existsNeedsRead: boolean;
   /** Whether watch events require READ permission, as in ZooKeeper 3.8.4 and later. */
@@ -24,26 +24,26 @@ export interface ReplyOptions {
   readonly multiReadMaxResponseBytes: number;
 }
 
-export interface ReplyTools {
-  readonly options: ReplyOptions;
+export interface ReadHandlerDeps {
+  readonly options: ReadPermissionOptions;
   readonly tree: TreeReader;
-  readonly watches: WatchManagers;
+  readonly watches: ServerWatchRegistry;
   readonly access: AccessControl;
   /** Sends watch events ahead of the reply that is being built. */
-  readonly notify: (events: readonly WatchNotice[]) => void;
+  readonly notify: (events: readonly WatchNotification[]) => void;
 }
 
 /** A read request together with the connection that is waiting for its reply. */
-export interface Asked {
+export interface ReadRequestContext {
   readonly connection: ConnectionKey;
-  readonly request: Request;
+  readonly request: ServerRequest;
 }
 
 /** A reply before encoding: a body with its codec, null for a reply without a body, or an error code. */
-export type Answer = { readonly codec: Pick<Codec<never>, 'write'>; readonly body: unknown } | null | number;
+export type ReplyPayload = { readonly codec: Pick<JuteCodec<never>, 'write'>; readonly body: unknown } | null | number;
 
 /** Pairs a reply body with the codec that encodes it. */
-export function answer<T>(codec: Pick<Codec<T>, 'write'>, body: T): Answer {
+export function createReplyPayload<T>(codec: Pick<JuteCodec<T>, 'write'>, body: T): ReplyPayload {
   return { codec, body };
 }
 
@@ -52,7 +52,7 @@ export function answer<T>(codec: Pick<Codec<T>, 'write'>, body: T): Answer {
  *
  * @throws WireError if the body is malformed.
  */
-export function bodyOf<T>(codec: Codec<T>, request: Request): T {
+export function readRequestBody<T>(codec: JuteCodec<T>, request: ServerRequest): T {
   return codec.read(new JuteReader(request.body));
 }
 
@@ -61,26 +61,26 @@ export function bodyOf<T>(codec: Codec<T>, request: Request): T {
  *
  * @throws KeeperError or WireError to reject the request.
  */
-export type Reader = (tools: ReplyTools, asked: Asked) => Answer;
+export type ReadHandler = (deps: ReadHandlerDeps, context: ReadRequestContext) => ReplyPayload;
 
 /**
  * Returns an operation's opcode and a handler that decodes the request and encodes the response with the operation's
  * codecs.
  */
-export function reader<Req, Res>(
-  { code, request, response }: Operation<Req, Res>,
-  read: (tools: ReplyTools, body: Req, asked: Asked) => Res,
-): readonly [code: number, reader: Reader] {
+export function defineReadHandler<Req, Res>(
+  { code, request, response }: WireOperation<Req, Res>,
+  read: (deps: ReadHandlerDeps, body: Req, context: ReadRequestContext) => Res,
+): readonly [code: number, reader: ReadHandler] {
   return [
     code,
-    (tools, asked) => {
-      const result = read(tools, request === null ? (null as Req) : bodyOf(request, asked.request), asked);
-      return response === null ? null : answer(response, result);
+    (deps, context) => {
+      const result = read(deps, request === null ? (null as Req) : readRequestBody(request, context.request), context);
+      return response === null ? null : createReplyPayload(response, result);
     },
   ];
 }
 
 /** @throws KeeperError (NoAuth) if the ACL does not grant the permission to these identities. */
-export function demand(tools: ReplyTools, acl: readonly Acl[], perm: number, identities: readonly Id[]): void {
-  if (!tools.access.allows(acl, perm, identities)) refuse(ErrorCode.NoAuth);
+export function requirePermission(deps: ReadHandlerDeps, acl: readonly Acl[], perm: number, identities: readonly Id[]): void {
+  if (!deps.access.allows(acl, perm, identities)) rejectRequest(ErrorCode.NoAuth);
 }

@@ -2,51 +2,51 @@
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { WireError } from '../../../core/model/errors.ts';
-import { refuse } from '../refusal.ts';
+import { rejectRequest } from '../refusal.ts';
 import { AddWatchMode, WatcherType } from '../../../core/model/watch.ts';
 import {
-  addWatch,
-  checkWatches,
-  removeWatches,
-  setWatches,
-  setWatches2,
+  ADD_WATCH_OPERATION,
+  CHECK_WATCHES_OPERATION,
+  REMOVE_WATCHES_OPERATION,
+  SET_WATCHES_OPERATION,
+  SET_WATCHES2_OPERATION,
   type SetWatches2Request,
   type SetWatchesRequest,
 } from '../../../core/wire/operations/watches.ts';
-import { reader, type Asked, type Reader, type ReplyTools } from './reply-tools.ts';
+import { defineReadHandler, type ReadRequestContext, type ReadHandler, type ReadHandlerDeps } from './reply-tools.ts';
 
-const TYPES: ReadonlySet<number> = new Set(Object.values(WatcherType));
+const WATCHER_TYPES: ReadonlySet<number> = new Set(Object.values(WatcherType));
 
 /** @throws WireError if the watcher type is unknown. */
-function watcherType(type: number): WatcherType {
-  if (!TYPES.has(type)) throw new WireError(`watcher type ${type}`);
+function parseWatcherType(type: number): WatcherType {
+  if (!WATCHER_TYPES.has(type)) throw new WireError(`watcher type ${type}`);
   return type as WatcherType;
 }
 
 /** @throws KeeperError (NoWatcher) if the watch was not found. */
-function demandFound(found: boolean): void {
-  if (!found) refuse(ErrorCode.NoWatcher);
+function assertWatcherFound(found: boolean): void {
+  if (!found) rejectRequest(ErrorCode.NoWatcher);
 }
 
 /** Registers a reconnected client's watches again. Events that it missed are sent before the reply. */
-function setAgain(tools: ReplyTools, lists: SetWatchesRequest | SetWatches2Request, { connection }: Asked): void {
-  const events = tools.watches.reset(connection, lists.relativeZxid, lists, tools.tree);
-  tools.notify(tools.options.replayedEventsNeedRead ? events : events.map((event) => ({ ...event, acl: null })));
+function handleSetWatches(deps: ReadHandlerDeps, lists: SetWatchesRequest | SetWatches2Request, { connection }: ReadRequestContext): void {
+  const events = deps.watches.setWatches(connection, lists.relativeZxid, lists, deps.tree);
+  deps.notify(deps.options.replayedEventsNeedRead ? events : events.map((event) => ({ ...event, acl: null })));
 }
 
-export const WATCH_READERS: readonly (readonly [number, Reader])[] = [
-  reader(addWatch, (tools, { path, mode }, { connection }) => {
+export const WATCH_REQUEST_HANDLERS: readonly (readonly [number, ReadHandler])[] = [
+  defineReadHandler(ADD_WATCH_OPERATION, (deps, { path, mode }, { connection }) => {
     if (mode !== AddWatchMode.PERSISTENT && mode !== AddWatchMode.PERSISTENT_RECURSIVE)
       throw new WireError(`watch mode ${mode}`);
-    tools.watches.add(connection, path, mode === AddWatchMode.PERSISTENT ? 'persistent' : 'recursive');
+    deps.watches.add(connection, path, mode === AddWatchMode.PERSISTENT ? 'persistent' : 'recursive');
     return { err: 0 };
   }),
-  reader(checkWatches, (tools, { path, type }, { connection }) =>
-    demandFound(tools.watches.check(connection, path, watcherType(type))),
+  defineReadHandler(CHECK_WATCHES_OPERATION, (deps, { path, type }, { connection }) =>
+    assertWatcherFound(deps.watches.check(connection, path, parseWatcherType(type))),
   ),
-  reader(removeWatches, (tools, { path, type }, { connection }) =>
-    demandFound(tools.watches.remove(connection, path, watcherType(type))),
+  defineReadHandler(REMOVE_WATCHES_OPERATION, (deps, { path, type }, { connection }) =>
+    assertWatcherFound(deps.watches.remove(connection, path, parseWatcherType(type))),
   ),
-  reader(setWatches, setAgain),
-  reader(setWatches2, setAgain),
+  defineReadHandler(SET_WATCHES_OPERATION, handleSetWatches),
+  defineReadHandler(SET_WATCHES2_OPERATION, handleSetWatches),
 ];

@@ -1,45 +1,45 @@
 /** Builds the reply to a write from the result of applying its transaction (FinalRequestProcessor). */
 
 import { invariant } from '../../../core/base/invariant.ts';
-import { Op, OPERATIONS } from '../../../core/wire/operations.ts';
+import { OpCode, OPERATIONS_BY_CODE } from '../../../core/wire/operations.ts';
 import { MultiRequest, MultiResponse, type MultiResult } from '../../../core/wire/operations/multi.ts';
-import type { ApplyResult } from '../../tree/tree-reader.ts';
-import type { Request } from '../request.ts';
-import { answer, bodyOf, type Answer } from './reply-tools.ts';
+import type { TxnApplyResult } from '../../tree/tree-reader.ts';
+import type { ServerRequest } from '../request.ts';
+import { createReplyPayload, readRequestBody, type ReplyPayload } from './reply-tools.ts';
 
 /** Returns the reply payload of a write, or its error code if the write was rejected. */
-export function writeAnswer(result: ApplyResult, request: Request): Answer {
-  if (result.type === Op.error) return result.err;
-  if (result.type === Op.multi) return answer(MultiResponse, multiResults(result.parts, request));
+export function buildWriteReply(result: TxnApplyResult, request: ServerRequest): ReplyPayload {
+  if (result.type === OpCode.error) return result.err;
+  if (result.type === OpCode.multi) return createReplyPayload(MultiResponse, toMultiResults(result.parts, request));
   // The apply result has the same fields as the operation's response record.
-  const response = OPERATIONS.get(result.type)?.response ?? null;
-  return response === null ? null : answer(response, result);
+  const response = OPERATIONS_BY_CODE.get(result.type)?.response ?? null;
+  return response === null ? null : createReplyPayload(response, result);
 }
 
 /**
  * Inside a multi, create2 is logged as create for compatibility with members before 3.8.2. So only the original request
  * shows whether the client wants the stat.
  */
-function multiResults(parts: readonly ApplyResult[], request: Request): MultiResult[] {
-  const asked = parts.some(({ type }) => type === Op.create) ? bodyOf(MultiRequest, request) : [];
-  return parts.map((part, at) => multiResult(part, asked[at]?.type === Op.create2));
+function toMultiResults(parts: readonly TxnApplyResult[], request: ServerRequest): MultiResult[] {
+  const requestedOps = parts.some(({ type }) => type === OpCode.create) ? readRequestBody(MultiRequest, request) : [];
+  return parts.map((part, at) => toMultiResult(part, requestedOps[at]?.type === OpCode.create2));
 }
 
-function multiResult(part: ApplyResult, withStat: boolean): MultiResult {
+function toMultiResult(part: TxnApplyResult, withStat: boolean): MultiResult {
   switch (part.type) {
-    case Op.create:
-      return withStat ? { type: Op.create2, path: part.path, stat: part.stat } : { type: Op.create, path: part.path };
-    case Op.create2:
-    case Op.createContainer:
-    case Op.createTtl:
-      return { type: Op.create2, path: part.path, stat: part.stat };
-    case Op.setData:
-      return { type: Op.setData, stat: part.stat };
-    case Op.delete:
-    case Op.check:
+    case OpCode.create:
+      return withStat ? { type: OpCode.create2, path: part.path, stat: part.stat } : { type: OpCode.create, path: part.path };
+    case OpCode.create2:
+    case OpCode.createContainer:
+    case OpCode.createTtl:
+      return { type: OpCode.create2, path: part.path, stat: part.stat };
+    case OpCode.setData:
+      return { type: OpCode.setData, stat: part.stat };
+    case OpCode.delete:
+    case OpCode.check:
       return { type: part.type };
-    case Op.error:
-      return { type: Op.error, err: part.err };
+    case OpCode.error:
+      return { type: OpCode.error, err: part.err };
     default:
       invariant(false, `a part of type ${part.type} within a multi`);
   }

@@ -19,7 +19,7 @@ export interface ConnectionThrottleOptions {
   readonly decreaseRatio: number;
 }
 
-const CHANCES = 0x1_0000_0000;
+const UINT32_RANGE = 0x1_0000_0000;
 
 export class ConnectionThrottle {
   readonly #options: ConnectionThrottleOptions;
@@ -48,29 +48,29 @@ export class ConnectionThrottle {
    *
    * @param nowMs The current monotonic time.
    */
-  take(need: number, nowMs: number): boolean {
+  tryAcquire(weight: number, nowMs: number): boolean {
     const { tokens, fillCount, fillTimeMs, freezeTimeMs } = this.#options;
     if (tokens === 0) return true;
-    const passedMs = nowMs - this.#filledMs;
-    if (passedMs > fillTimeMs) {
-      this.#tokens = Math.min(this.#tokens + Math.floor((passedMs * fillCount) / fillTimeMs), tokens);
+    const elapsedMs = nowMs - this.#filledMs;
+    if (elapsedMs > fillTimeMs) {
+      this.#tokens = Math.min(this.#tokens + Math.floor((elapsedMs * fillCount) / fillTimeMs), tokens);
       this.#filledMs = nowMs;
     }
-    if (freezeTimeMs !== -1 && !this.#isLucky(nowMs)) return false;
-    if (this.#tokens < need) return false;
-    this.#tokens -= need;
+    if (freezeTimeMs !== -1 && !this.#passesRandomDrop(nowMs)) return false;
+    if (this.#tokens < weight) return false;
+    this.#tokens -= weight;
     return true;
   }
 
-  #isLucky(nowMs: number): boolean {
+  #passesRandomDrop(nowMs: number): boolean {
     const { tokens, freezeTimeMs, dropIncrease, dropDecrease, decreaseRatio } = this.#options;
-    const gone = tokens - this.#tokens;
+    const used = tokens - this.#tokens;
     if (nowMs - this.#changedMs > freezeTimeMs) {
-      if (gone === tokens) this.#dropChance = Math.min(this.#dropChance + dropIncrease, 1);
-      else if (gone <= Math.round(tokens * decreaseRatio))
+      if (used === tokens) this.#dropChance = Math.min(this.#dropChance + dropIncrease, 1);
+      else if (used <= Math.round(tokens * decreaseRatio))
         this.#dropChance = Math.max(this.#dropChance - dropDecrease, 0);
       this.#changedMs = nowMs;
     }
-    return this.#random.uint32() / CHANCES >= this.#dropChance;
+    return this.#random.uint32() / UINT32_RANGE >= this.#dropChance;
   }
 }

@@ -2,42 +2,42 @@
  * Limits the total size of the large requests that are in progress (the checkRequestSize methods of ZooKeeperServer).
  */
 
-export class LargeRequests {
-  readonly #from: number;
-  readonly #max: number;
+export class LargeRequestLimiter {
+  readonly #thresholdBytes: number;
+  readonly #maxTotalBytes: number;
   #bytes = 0;
 
   /**
    * @param thresholdBytes The size above which a request counts as large, or -1 if no request does.
    * @param maxTotalBytes The maximum total size of all large requests in progress.
    */
-  constructor(from: number, max: number) {
-    this.#from = from;
-    this.#max = max;
+  constructor(thresholdBytes: number, maxTotalBytes: number) {
+    this.#thresholdBytes = thresholdBytes;
+    this.#maxTotalBytes = maxTotalBytes;
   }
 
   /**
    * Returns whether a request of this size can be accepted now. It is called as soon as the frame's length is known.
    */
-  mayCome(bytes: number): boolean {
-    return !this.#isLarge(bytes) || this.#bytes + bytes <= this.#max;
+  hasRoomFor(bytes: number): boolean {
+    return !this.#isLarge(bytes) || this.#bytes + bytes <= this.#maxTotalBytes;
   }
 
   /**
    * Counts a received request against the limit until `release` is called. Returns false if it would exceed the limit.
    */
-  take(bytes: number): boolean {
-    if (!this.mayCome(bytes)) return false;
+  tryAcquire(bytes: number): boolean {
+    if (!this.hasRoomFor(bytes)) return false;
     if (this.#isLarge(bytes)) this.#bytes += bytes;
     return true;
   }
 
   /** Releases the bytes of a request that has been answered or dropped. */
-  done(bytes: number): void {
+  release(bytes: number): void {
     if (this.#isLarge(bytes)) this.#bytes -= bytes;
   }
 
   #isLarge(bytes: number): boolean {
-    return this.#from !== -1 && bytes > this.#from;
+    return this.#thresholdBytes !== -1 && bytes > this.#thresholdBytes;
   }
 }

@@ -11,6 +11,6 @@
  * @param voters The number of voters in the active configuration, or null if this server does not share the limit.
  * @returns The share, rounded down. A result of 0 allows one request at a time.
  */
-export function outstandingLimit(limit: number, voters: number | null): number {
+export function getPerServerOutstandingLimit(limit: number, voters: number | null): number {
   return voters === null || voters <= 2 ? limit : Math.floor(limit / (voters - 1));
 }

@@ -7,7 +7,7 @@
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import type { ConnectionKey } from '../../watches/watch-managers.ts';
-import { Op, type Request } from '../request.ts';
+import { OpCode, type ServerRequest } from '../request.ts';
 import type { ServerStats } from '../stats.ts';
 
 export interface RequestThrottlerOptions {
@@ -22,7 +22,7 @@ export interface RequestThrottlerOptions {
 }
 
 /** The client connection that is waiting for the reply to a queued request. */
-export interface Waiter {
+export interface ThrottledConnection {
   /** Whether the connection is closing or closed, so that no reply can reach the client. */
   readonly ended: boolean;
   readonly timeoutMs: number;
@@ -30,51 +30,51 @@ export interface Waiter {
   destroy(): void;
 }
 
-export interface RequestThrottlerParts {
+export interface RequestThrottlerDeps {
   readonly clock: Clock;
   readonly stats: ServerStats;
   /** Returns the number of requests that are currently in the processor pipeline. */
   readonly inProcess: () => number;
   /** Passes a request to the first request processor. */
-  readonly submit: (request: Request) => void;
+  readonly submit: (request: ServerRequest) => void;
   /** Returns the connection with this key, or undefined if it has closed. */
-  readonly waiter: (connection: ConnectionKey) => Waiter | undefined;
+  readonly getConnection: (connection: ConnectionKey) => ThrottledConnection | undefined;
   /** Called for a request that will never be answered. */
-  readonly dropped: (request: Request) => void;
+  readonly onDropped: (request: ServerRequest) => void;
 }
 
-interface Waiting {
-  readonly request: Request;
+interface QueuedRequest {
+  readonly request: ServerRequest;
   readonly sinceMs: number;
 }
 
-const NEVER_TURNED_AWAY: ReadonlySet<number> = new Set([Op.ping, Op.closeSession, Op.createSession]);
+const NEVER_THROTTLED_OPS: ReadonlySet<number> = new Set([OpCode.ping, OpCode.closeSession, OpCode.createSession]);
 
 export class RequestThrottler {
   readonly #options: RequestThrottlerOptions;
-  readonly #parts: RequestThrottlerParts;
-  #waiting: Waiting[] = [];
+  readonly #deps: RequestThrottlerDeps;
+  #queue: QueuedRequest[] = [];
   #next = 0;
   #timer: CancelTimer | null = null;
   #draining = false;
 
-  constructor(options: RequestThrottlerOptions, parts: RequestThrottlerParts) {
+  constructor(options: RequestThrottlerOptions, deps: RequestThrottlerDeps) {
     this.#options = options;
-    this.#parts = parts;
+    this.#deps = deps;
   }
 
   /** The number of requests that are waiting to enter the pipeline. */
   get size(): number {
-    return this.#waiting.length - this.#next;
+    return this.#queue.length - this.#next;
   }
 
   /** Submits a request, or queues it if the pipeline is full. */
-  submit(request: Request): void {
+  submit(request: ServerRequest): void {
     if (this.#options.requestsMax === 0) {
-      this.#parts.submit(request);
+      this.#deps.submit(request);
       return;
     }
-    this.#waiting.push({ request, sinceMs: this.#parts.clock.monotonicMs() });
+    this.#queue.push({ request, sinceMs: this.#deps.clock.monotonicMs() });
     this.drain();
   }
 
@@ -88,10 +88,10 @@ export class RequestThrottler {
       this.#draining = false;
     }
     if (this.size === 0) {
-      this.#waiting = [];
+      this.#queue = [];
       this.#next = 0;
     } else {
-      this.#wait();
+      this.#scheduleDrain();
     }
   }
 
@@ -103,68 +103,68 @@ export class RequestThrottler {
 
   /** @returns False if the first queued request has to keep waiting. */
   #step(): boolean {
-    const { request, sinceMs } = this.#waiting[this.#next] as Waiting;
-    const { clock, stats } = this.#parts;
+    const { request, sinceMs } = this.#queue[this.#next] as QueuedRequest;
+    const { clock, stats } = this.#deps;
     const waitedMs = clock.monotonicMs() - sinceMs;
     const stale = this.#isStale(request, waitedMs);
     if (stale && this.#options.dropStale) {
-      this.#take();
+      this.#dequeue();
       this.#drop(request);
       return true;
     }
-    if (this.#parts.inProcess() >= this.#options.requestsMax) return false;
-    this.#take();
+    if (this.#deps.inProcess() >= this.#options.requestsMax) return false;
+    this.#dequeue();
     if (stale) stats.count('stale_requests');
-    this.#parts.submit(this.#isTooLate(request, waitedMs) ? this.#turnedAway(request) : request);
+    this.#deps.submit(this.#isTooLate(request, waitedMs) ? this.#markThrottled(request) : request);
     return true;
   }
 
   /** Removes the first request, and occasionally compacts the array to release the processed entries. */
-  #take(): void {
+  #dequeue(): void {
     this.#next++;
-    if (this.#next * 2 < this.#waiting.length) return;
-    this.#waiting = this.#waiting.slice(this.#next);
+    if (this.#next * 2 < this.#queue.length) return;
+    this.#queue = this.#queue.slice(this.#next);
     this.#next = 0;
   }
 
-  #wait(): void {
+  #scheduleDrain(): void {
     if (this.#timer !== null) return;
-    this.#parts.stats.count('request_throttle_wait_count');
-    this.#timer = this.#parts.clock.after(this.#options.stallTimeMs, () => {
+    this.#deps.stats.count('request_throttle_wait_count');
+    this.#timer = this.#deps.clock.after(this.#options.stallTimeMs, () => {
       this.#timer = null;
       this.drain();
     });
   }
 
   /** closeSession is never stale, because it must run even if its connection has closed. */
-  #isStale({ connection, type }: Request, waitedMs: number): boolean {
-    if (connection === null || type === Op.closeSession) return false;
-    const waiter = this.#parts.waiter(connection);
-    if (this.#options.staleByConnection && (waiter === undefined || waiter.ended)) return true;
-    return this.#options.staleByLatency && waiter !== undefined && waitedMs > waiter.timeoutMs;
+  #isStale({ connection, type }: ServerRequest, waitedMs: number): boolean {
+    if (connection === null || type === OpCode.closeSession) return false;
+    const client = this.#deps.getConnection(connection);
+    if (this.#options.staleByConnection && (client === undefined || client.ended)) return true;
+    return this.#options.staleByLatency && client !== undefined && waitedMs > client.timeoutMs;
   }
 
   /** Also drops the connection's later requests, because a client's requests must run in order without gaps. */
-  #drop(request: Request): void {
-    this.#parts.stats.count('stale_requests_dropped');
-    this.#parts.dropped(request);
+  #drop(request: ServerRequest): void {
+    this.#deps.stats.count('stale_requests_dropped');
+    this.#deps.onDropped(request);
     const { connection } = request;
     if (connection === null) return;
-    this.#parts.waiter(connection)?.destroy();
-    const rest = this.#waiting.slice(this.#next);
-    this.#waiting = rest.filter((other) => other.request.connection !== connection);
+    this.#deps.getConnection(connection)?.destroy();
+    const rest = this.#queue.slice(this.#next);
+    this.#queue = rest.filter((other) => other.request.connection !== connection);
     this.#next = 0;
-    for (const other of rest) if (other.request.connection === connection) this.#parts.dropped(other.request);
+    for (const other of rest) if (other.request.connection === connection) this.#deps.onDropped(other.request);
   }
 
-  #isTooLate({ connection, type }: Request, waitedMs: number): boolean {
+  #isTooLate({ connection, type }: ServerRequest, waitedMs: number): boolean {
     const { waitTimeMs } = this.#options;
-    return connection !== null && waitTimeMs > 0 && waitedMs > waitTimeMs && !NEVER_TURNED_AWAY.has(type);
+    return connection !== null && waitTimeMs > 0 && waitedMs > waitTimeMs && !NEVER_THROTTLED_OPS.has(type);
   }
 
   /** The rejected request passes through the pipeline like a read, so that its error reply stays in order. */
-  #turnedAway(request: Request): Request {
-    this.#parts.stats.count('throttled_ops');
-    return { ...request, type: Op.notification, refusal: ErrorCode.ThrottledOp };
+  #markThrottled(request: ServerRequest): ServerRequest {
+    this.#deps.stats.count('throttled_ops');
+    return { ...request, type: OpCode.notification, refusal: ErrorCode.ThrottledOp };
   }
 }

@@ -5,9 +5,9 @@
  */
 
 /** The map is bounded because peers state their own ids, so there can be any number of them. */
-const REMEMBERED_MAX = 64;
+const MAX_TRACKED_SERVERS = 64;
 
-export class Answered {
+export class NonVoterReplyLimiter {
   readonly #intervalMs: number;
   readonly #last = new Map<bigint, { readonly words: string; readonly atMs: number }>();
 
@@ -21,11 +21,11 @@ export class Answered {
    *
    * @param fingerprint Identifies the contents of the notification and of the reply.
    */
-  isDue(sid: bigint, words: string, nowMs: number): boolean {
+  shouldReply(sid: bigint, fingerprint: string, nowMs: number): boolean {
     const last = this.#last.get(sid);
-    if (last?.words === words && nowMs - last.atMs < this.#intervalMs) return false;
-    if (last === undefined && this.#last.size >= REMEMBERED_MAX) this.#last.clear();
-    this.#last.set(sid, { words, atMs: nowMs });
+    if (last?.words === fingerprint && nowMs - last.atMs < this.#intervalMs) return false;
+    if (last === undefined && this.#last.size >= MAX_TRACKED_SERVERS) this.#last.clear();
+    this.#last.set(sid, { words: fingerprint, atMs: nowMs });
     return true;
   }
 }

@@ -1,9 +1,9 @@
 /** The effects and the outcome of the leader election algorithm. */
 
-import type { Membership } from '../quorum/membership.ts';
+import type { EnsembleMembership } from '../quorum/membership.ts';
 import type { Vote } from './vote.ts';
 
-export interface Outcome {
+export interface ElectionOutcome {
   /** This server's new state: PEER_STATE.following, PEER_STATE.leading or PEER_STATE.observing. */
   readonly state: number;
   readonly vote: Vote;
@@ -17,8 +17,8 @@ export interface ElectionEffects {
   /** Whether to connect to all servers, because no notification has been delivered. */
   readonly connectAll: boolean;
   /** A newer configuration that this server has adopted. The host must write it to disk. */
-  readonly adopted: Membership | null;
-  readonly outcome: Outcome | null;
+  readonly adopted: EnsembleMembership | null;
+  readonly outcome: ElectionOutcome | null;
   /**
    * The servers that are LOOKING while this server is not. A leader that is still gathering its quorum needs to know
    * this.
@@ -31,15 +31,15 @@ export interface ElectionEffects {
 }
 
 /** The effects of one step while they are being collected. */
-export interface MutableEffects {
+export interface MutableElectionEffects {
   send: { sid: bigint; payload: Uint8Array }[];
   connectAll: boolean;
-  adopted: Membership | null;
-  outcome: Outcome | null;
+  adopted: EnsembleMembership | null;
+  outcome: ElectionOutcome | null;
   looking: bigint[];
   turned: bigint[];
 }
 
-export function emptyEffects(): MutableEffects {
+export function createEmptyElectionEffects(): MutableElectionEffects {
   return { send: [], connectAll: false, adopted: null, outcome: null, looking: [], turned: [] };
 }

@@ -3,64 +3,64 @@
  * ticks into network effects and an outcome. The host must send a `tick` when `deadlineMs` is reached.
  */
 
-import type { EventSink } from '../../../core/model/server-events.ts';
-import type { PeerAuth } from '../quorum/peer-auth.ts';
-import type { Endpoint } from '../quorum/server-spec.ts';
-import type { Membership } from '../quorum/membership.ts';
+import type { ServerEventSink } from '../../../core/model/server-events.ts';
+import type { PeerAuthenticator } from '../quorum/peer-auth.ts';
+import type { HostPort } from '../quorum/server-spec.ts';
+import type { EnsembleMembership } from '../quorum/membership.ts';
 import { QuorumCnxManager, type QuorumCnxEffects } from './quorum-cnx-manager.ts';
-import type { ElectionEffects, Outcome } from './election-effects.ts';
-import { FastLeaderElection, type ElectionOptions, type Standing } from './fast-leader-election.ts';
-import { electionAddressesOf, type Memberships } from './memberships.ts';
-import type { NetworkEffect, NetworkInput } from './network.ts';
+import type { ElectionEffects, ElectionOutcome } from './election-effects.ts';
+import { FastLeaderElection, type ElectionOptions, type LocalHistoryState } from './fast-leader-election.ts';
+import { getElectionAddresses, type ActiveAndPendingConfigs } from './memberships.ts';
+import type { ElectionNetworkEffect, ElectionNetworkInput } from './network.ts';
 import type { Vote } from './vote.ts';
-import { ElectionTap } from './election-tap.ts';
+import { ElectionEventTap } from './election-tap.ts';
 
-export interface ElectionPeerOptions extends ElectionOptions {
-  readonly events?: EventSink | undefined;
-  readonly ownAddresses: readonly Endpoint[];
+export interface ElectionStateMachineOptions extends ElectionOptions {
+  readonly events?: ServerEventSink | undefined;
+  readonly ownAddresses: readonly HostPort[];
   /** The timeout for connecting to another member (cnxTimeout, 5000 by default). */
   readonly connectTimeoutMs: number;
   /** The time allowed for the initial message of an incoming connection. It defaults to syncLimit ticks. */
   readonly greetingTimeoutMs: number;
   /** The authenticator, which is absent if members do not authenticate each other. */
-  readonly auth?: PeerAuth | undefined;
+  readonly auth?: PeerAuthenticator | undefined;
 }
 
 export type ElectionInput =
-  NetworkInput | { readonly kind: 'look'; readonly standing: Standing } | { readonly kind: 'tick' };
+  ElectionNetworkInput | { readonly kind: 'look'; readonly standing: LocalHistoryState } | { readonly kind: 'tick' };
 
-export interface PeerEffects {
-  readonly network: readonly NetworkEffect[];
+export interface ElectionStepResult {
+  readonly network: readonly ElectionNetworkEffect[];
   /** A newly adopted configuration, which must be written to disk before any message is sent. */
-  readonly adopted: Membership | null;
-  readonly outcome: Outcome | null;
+  readonly adopted: EnsembleMembership | null;
+  readonly outcome: ElectionOutcome | null;
   /** The servers that are LOOKING while this server is not. */
   readonly looking: readonly bigint[];
   /** The LOOKING servers that have switched to a better candidate. */
   readonly turned: readonly bigint[];
 }
 
-interface Gathered {
-  network: NetworkEffect[];
-  adopted: Membership | null;
-  outcome: Outcome | null;
+interface MutableStepResult {
+  network: ElectionNetworkEffect[];
+  adopted: EnsembleMembership | null;
+  outcome: ElectionOutcome | null;
   looking: bigint[];
   turned: bigint[];
 }
 
-export class ElectionPeer {
+export class ElectionStateMachine {
   readonly #election: FastLeaderElection;
   readonly #connections: QuorumCnxManager;
-  readonly #tap: ElectionTap | null;
+  readonly #tap: ElectionEventTap | null;
 
-  constructor(options: ElectionPeerOptions) {
+  constructor(options: ElectionStateMachineOptions) {
     this.#election = new FastLeaderElection(options);
-    this.#tap = options.events === undefined ? null : new ElectionTap(options.events, options.sid);
+    this.#tap = options.events === undefined ? null : new ElectionEventTap(options.events, options.sid);
     this.#connections = new QuorumCnxManager({
       sid: options.sid,
       ownAddresses: options.ownAddresses,
       multiAddress: options.multiAddress ?? false,
-      addressesOf: (sid) => electionAddressesOf(this.#election.memberships, sid),
+      addressesOf: (sid) => getElectionAddresses(this.#election.memberships, sid),
       connectTimeoutMs: options.connectTimeoutMs,
       greetingTimeoutMs: options.greetingTimeoutMs,
       auth: options.auth,
@@ -80,7 +80,7 @@ export class ElectionPeer {
     return this.#election.round;
   }
 
-  get memberships(): Memberships {
+  get memberships(): ActiveAndPendingConfigs {
     return this.#election.memberships;
   }
 
@@ -91,11 +91,11 @@ export class ElectionPeer {
     return a === null ? b : b === null ? a : Math.min(a, b);
   }
 
-  connectedTo(sid: bigint): boolean {
-    return this.#connections.connectedTo(sid);
+  isConnectedTo(sid: bigint): boolean {
+    return this.#connections.isConnectedTo(sid);
   }
 
-  setMemberships(memberships: Memberships): void {
+  setMemberships(memberships: ActiveAndPendingConfigs): void {
     this.#election.setMemberships(memberships);
   }
 
@@ -107,31 +107,31 @@ export class ElectionPeer {
     this.#election.assume(state, leader, zxid);
   }
 
-  step(input: ElectionInput, nowMs: number): PeerEffects {
-    const out: Gathered = { network: [], adopted: null, outcome: null, looking: [], turned: [] };
+  step(input: ElectionInput, nowMs: number): ElectionStepResult {
+    const out: MutableStepResult = { network: [], adopted: null, outcome: null, looking: [], turned: [] };
     switch (input.kind) {
       case 'look':
-        this.#elected(this.#election.look(input.standing, nowMs), out);
+        this.#collectElectionEffects(this.#election.lookForLeader(input.standing, nowMs), out);
         break;
       case 'tick':
-        this.#carried(this.#connections.tick(nowMs), out, nowMs);
-        this.#elected(this.#election.tick(this.#connections.haveDelivered, nowMs), out);
+        this.#collectConnectionEffects(this.#connections.tick(nowMs), out, nowMs);
+        this.#collectElectionEffects(this.#election.tick(this.#connections.haveDelivered, nowMs), out);
         break;
       default:
-        this.#carried(this.#connections.step(input, nowMs), out, nowMs);
+        this.#collectConnectionEffects(this.#connections.step(input, nowMs), out, nowMs);
     }
     return out;
   }
 
-  #carried({ network, delivered }: QuorumCnxEffects, out: Gathered, nowMs: number): void {
+  #collectConnectionEffects({ network, delivered }: QuorumCnxEffects, out: MutableStepResult, nowMs: number): void {
     out.network.push(...network);
     for (const { sid, payload } of delivered) {
       this.#tap?.notification('received', sid, payload);
-      this.#elected(this.#election.receive(sid, payload, nowMs), out);
+      this.#collectElectionEffects(this.#election.receive(sid, payload, nowMs), out);
     }
   }
 
-  #elected(effects: ElectionEffects, out: Gathered): void {
+  #collectElectionEffects(effects: ElectionEffects, out: MutableStepResult): void {
     this.#tap?.step(this.#election, effects);
     for (const { sid, payload } of effects.send) out.network.push(...this.#connections.send(sid, payload).network);
     if (effects.connectAll) out.network.push(...this.#connections.connectAll().network);

@@ -3,46 +3,46 @@
  * outcome. It never changes the election's state.
  */
 
-import type { EventSink, VotedFor } from '../../../core/model/server-events.ts';
-import { formatId } from '../../../core/model/zxid.ts';
-import { decodeNotification, STATE } from '../../../core/wire/quorum/notification.ts';
+import type { ServerEventSink, VoteSummary } from '../../../core/model/server-events.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
+import { decodeElectionNotification, PEER_STATE } from '../../../core/wire/quorum/notification.ts';
 import { QuorumWireError } from '../../../core/wire/quorum/quorum-wire-error.ts';
 import type { ElectionEffects } from './election-effects.ts';
 import type { FastLeaderElection } from './fast-leader-election.ts';
-import { votersOf } from './memberships.ts';
-import type { Candidate } from './vote.ts';
+import { getCurrentAndNextVoters } from './memberships.ts';
+import type { LeaderCandidate } from './vote.ts';
 
-const votedFor = ({ leader, zxid, peerEpoch }: Candidate): VotedFor => ({
+const toVotedFor = ({ leader, zxid, peerEpoch }: LeaderCandidate): VoteSummary => ({
   leader: Number(leader),
-  zxid: formatId(zxid),
+  zxid: formatHexId(zxid),
   epoch: Number(peerEpoch),
 });
 
-export class ElectionTap {
-  readonly #tell: EventSink;
+export class ElectionEventTap {
+  readonly #emit: ServerEventSink;
   readonly #sid: bigint;
   #voters: ReadonlySet<bigint> | null = null;
-  #own: Candidate | null = null;
-  #last: { readonly proposal: Candidate; readonly round: bigint } | null = null;
+  #own: LeaderCandidate | null = null;
+  #last: { readonly proposal: LeaderCandidate; readonly round: bigint } | null = null;
 
-  constructor(tell: EventSink, sid: bigint) {
-    this.#tell = tell;
+  constructor(emit: ServerEventSink, sid: bigint) {
+    this.#emit = emit;
     this.#sid = sid;
   }
 
   notification(kind: 'sent' | 'received', peer: bigint, payload: Uint8Array): void {
     try {
-      const { leader, round, state } = decodeNotification(payload);
+      const { leader, round, state } = decodeElectionNotification(payload);
       // A LOOKING notification to or from an observer only repeats the last known result, so it is not a vote.
-      const repeats = state === STATE.looking && [peer, this.#sid].some((sid) => this.#voters?.has(sid) === false);
-      const named = leader < 0n || repeats ? {} : { leader: Number(leader) };
-      this.#tell({
+      const isRepeat = state === PEER_STATE.looking && [peer, this.#sid].some((sid) => this.#voters?.has(sid) === false);
+      const leaderField = leader < 0n || isRepeat ? {} : { leader: Number(leader) };
+      this.#emit({
         kind,
         peer: Number(peer),
         packet: 'NOTIFICATION',
-        ...named,
+        ...leaderField,
         round: Number(round),
-        settled: state !== STATE.looking,
+        settled: state !== PEER_STATE.looking,
       });
     } catch (error) {
       // Ignore a malformed notification here, because the election itself logs it.
@@ -52,30 +52,30 @@ export class ElectionTap {
 
   /** Call this after every step of the election. */
   step({ proposal, round, memberships }: FastLeaderElection, { send, outcome }: ElectionEffects): void {
-    this.#voters = votersOf(memberships);
-    if (proposal !== this.#last?.proposal) this.#voted(proposal, round);
+    this.#voters = getCurrentAndNextVoters(memberships);
+    if (proposal !== this.#last?.proposal) this.#onVoteChanged(proposal, round);
     for (const { sid, payload } of send) this.notification('sent', sid, payload);
     if (outcome === null) return;
-    this.#tell({
+    this.#emit({
       kind: 'elected',
       leader: Number(outcome.vote.leader),
       supporters: [...outcome.supporters].map(Number).sort((a, b) => a - b),
     });
   }
 
-  #voted(proposal: Candidate, round: bigint): void {
+  #onVoteChanged(proposal: LeaderCandidate, round: bigint): void {
     // In a new round, the vote is compared with this server as a candidate. Otherwise it is compared with the previous
     // vote.
     const over = this.#last?.round === round ? this.#last.proposal : this.#own;
     this.#last = { proposal, round };
-    const vote = { kind: 'vote', ...votedFor(proposal), round: Number(round) } as const;
+    const vote = { kind: 'vote', ...toVotedFor(proposal), round: Number(round) } as const;
     if (proposal.leader < 0n) this.#own = null;
     if (proposal.leader === this.#sid) {
       this.#own = proposal;
-      this.#tell({ ...vote, why: 'own' });
+      this.#emit({ ...vote, why: 'own' });
     } else if (over !== null && this.#own !== null) {
       const why = proposal.peerEpoch !== over.peerEpoch ? 'epoch' : proposal.zxid !== over.zxid ? 'zxid' : 'id';
-      this.#tell({ ...vote, why, over: votedFor(over) });
+      this.#emit({ ...vote, why, over: toVotedFor(over) });
     }
   }
 }

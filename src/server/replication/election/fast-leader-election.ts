@@ -5,18 +5,18 @@
  */
 
 import type { Logger } from '../../../core/base/logger.ts';
-import { STATE, decodeNotification, encodeNotification, type Notification } from '../../../core/wire/quorum/notification.ts';
+import { PEER_STATE, decodeElectionNotification, encodeElectionNotification, type ElectionNotification } from '../../../core/wire/quorum/notification.ts';
 import { QuorumWireError } from '../../../core/wire/quorum/quorum-wire-error.ts';
-import { readAgreed } from '../quorum/agreed.ts';
-import { formatMembership, type Membership } from '../quorum/membership.ts';
-import { Answered } from './answered.ts';
-import { emptyEffects, type ElectionEffects } from './election-effects.ts';
-import { canVote, observes, supersedes, understood, votersOf, type Memberships } from './memberships.ts';
-import { isGreater, tallyVotes, toVote, type Candidate, type Vote } from './vote.ts';
+import { parseMembershipLeniently } from '../quorum/agreed.ts';
+import { formatMembership, type EnsembleMembership } from '../quorum/membership.ts';
+import { NonVoterReplyLimiter } from './answered.ts';
+import { createEmptyElectionEffects, type ElectionEffects } from './election-effects.ts';
+import { isCurrentOrNextVoter, isObserver, adoptNewerConfig, areConfigsFullyParsed, getCurrentAndNextVoters, type ActiveAndPendingConfigs } from './memberships.ts';
+import { isBetterCandidate, tallyVotes, toVote, type LeaderCandidate, type Vote } from './vote.ts';
 
 export interface ElectionOptions {
   readonly sid: bigint;
-  readonly memberships: Memberships;
+  readonly memberships: ActiveAndPendingConfigs;
   /** Whether a newer configuration in a notification is adopted (reconfigEnabled). */
   readonly reconfigEnabled: boolean;
   readonly multiAddress?: boolean;
@@ -31,7 +31,7 @@ export interface ElectionOptions {
 export const ELECTION_DEFAULTS = { finalizeWaitMs: 200, minIntervalMs: 200, maxIntervalMs: 60_000 } as const;
 
 /** The last zxid and the current epoch that this server has on disk when an election starts. */
-export interface Standing {
+export interface LocalHistoryState {
   readonly lastZxid: bigint;
   readonly currentEpoch: bigint;
 }
@@ -40,13 +40,13 @@ export interface Standing {
  * After a unanimous vote, followers wait this long. That lets the leader start listening, and lets servers that have
  * already decided report it, because a late joiner receives their older notifications first.
  */
-const EVERYBODY_WAIT_MS = 30;
+const UNANIMOUS_WAIT_MS = 30;
 const MIN_LONG = -0x8000_0000_0000_0000n;
 const NO_ROUND = -1n;
 const NO_ZXID = -1n;
 
-interface Looking {
-  readonly standing: Standing;
+interface ActiveElection {
+  readonly standing: LocalHistoryState;
   readonly received: Map<bigint, Vote>;
   readonly outOfElection: Map<bigint, Vote>;
   intervalMs: number;
@@ -57,22 +57,22 @@ interface Looking {
 
 export class FastLeaderElection {
   readonly #options: ElectionOptions;
-  readonly #answered: Answered;
-  #memberships: Memberships;
-  #state: number = STATE.looking;
+  readonly #replyLimiter: NonVoterReplyLimiter;
+  #memberships: ActiveAndPendingConfigs;
+  #state: number = PEER_STATE.looking;
   #round = 0n;
-  #proposal: Candidate = { leader: -1n, zxid: NO_ZXID, peerEpoch: NO_ZXID };
+  #proposal: LeaderCandidate = { leader: -1n, zxid: NO_ZXID, peerEpoch: NO_ZXID };
   #vote: Vote;
-  #looking: Looking | null = null;
-  #toSelf: Notification[] = [];
-  #text: { readonly of: Membership; readonly text: string } | null = null;
-  #effects = emptyEffects();
+  #looking: ActiveElection | null = null;
+  #toSelf: ElectionNotification[] = [];
+  #text: { readonly of: EnsembleMembership; readonly text: string } | null = null;
+  #effects = createEmptyElectionEffects();
 
   constructor(options: ElectionOptions) {
     this.#options = options;
-    this.#answered = new Answered(options.minIntervalMs);
+    this.#replyLimiter = new NonVoterReplyLimiter(options.minIntervalMs);
     this.#memberships = options.memberships;
-    this.#vote = { leader: options.sid, zxid: 0n, peerEpoch: 0n, round: NO_ROUND, state: STATE.looking, version: 0 };
+    this.#vote = { leader: options.sid, zxid: 0n, peerEpoch: 0n, round: NO_ROUND, state: PEER_STATE.looking, version: 0 };
   }
 
   get state(): number {
@@ -89,11 +89,11 @@ export class FastLeaderElection {
     return this.#vote;
   }
 
-  get proposal(): Candidate {
+  get proposal(): LeaderCandidate {
     return this.#proposal;
   }
 
-  get memberships(): Memberships {
+  get memberships(): ActiveAndPendingConfigs {
     return this.#memberships;
   }
 
@@ -103,18 +103,18 @@ export class FastLeaderElection {
   }
 
   /** Starts an election. */
-  look(standing: Standing, nowMs: number): ElectionEffects {
+  lookForLeader(history: LocalHistoryState, nowMs: number): ElectionEffects {
     if (this.#vote.round === NO_ROUND) {
-      this.#vote = { ...this.#vote, zxid: standing.lastZxid, peerEpoch: standing.currentEpoch };
+      this.#vote = { ...this.#vote, zxid: history.lastZxid, peerEpoch: history.currentEpoch };
     }
-    this.#begin(standing, nowMs);
+    this.#begin(history, nowMs);
     return this.#drain(nowMs);
   }
 
   /** Processes a notification (Apache's WorkerReceiver, followed by the loop in lookForLeader). */
   receive(sid: bigint, payload: Uint8Array, nowMs: number): ElectionEffects {
     const message = this.#decode(sid, payload);
-    if (message !== null) this.#heard(sid, message, nowMs);
+    if (message !== null) this.#onNotification(sid, message, nowMs);
     return this.#drain(nowMs);
   }
 
@@ -125,12 +125,12 @@ export class FastLeaderElection {
    */
   tick(delivered: boolean, nowMs: number): ElectionEffects {
     const looking = this.#looking;
-    if (looking === null || nowMs < looking.deadlineMs) return this.#take();
+    if (looking === null || nowMs < looking.deadlineMs) return this.#takeEffects();
     if (looking.agreed !== null) {
       this.#decide({ ...this.#proposal, round: this.#round }, looking.agreed);
-      return this.#take();
+      return this.#takeEffects();
     }
-    if (delivered) this.#tellAll();
+    if (delivered) this.#broadcastVote();
     else this.#effects.connectAll = true;
     looking.intervalMs = Math.min(looking.intervalMs * 2, this.#options.maxIntervalMs);
     looking.deadlineMs = nowMs + looking.intervalMs;
@@ -138,7 +138,7 @@ export class FastLeaderElection {
   }
 
   /** Updates the configurations after a reconfiguration has been proposed or committed. */
-  setMemberships(memberships: Memberships): void {
+  setMemberships(memberships: ActiveAndPendingConfigs): void {
     this.#memberships = memberships;
   }
 
@@ -154,12 +154,12 @@ export class FastLeaderElection {
     this.#vote = { ...this.#vote, leader, zxid };
   }
 
-  #begin(standing: Standing, nowMs: number): void {
+  #begin(history: LocalHistoryState, nowMs: number): void {
     const { minIntervalMs } = this.#options;
-    this.#state = STATE.looking;
+    this.#state = PEER_STATE.looking;
     this.#round += 1n;
     this.#looking = {
-      standing,
+      standing: history,
       received: new Map(),
       outOfElection: new Map(),
       intervalMs: minIntervalMs,
@@ -167,13 +167,13 @@ export class FastLeaderElection {
       agreed: null,
     };
     this.#toSelf = [];
-    this.#proposal = this.#ownCandidate(standing);
-    this.#tellAll();
+    this.#proposal = this.#ownCandidate(history);
+    this.#broadcastVote();
   }
 
-  #decode(sid: bigint, payload: Uint8Array): Notification | null {
+  #decode(sid: bigint, payload: Uint8Array): ElectionNotification | null {
     try {
-      return decodeNotification(payload);
+      return decodeElectionNotification(payload);
     } catch (error) {
       if (!(error instanceof QuorumWireError)) throw error;
       this.#options.logger.log('warn', `a notification is passed over: ${error.message}`, { sid });
@@ -181,10 +181,10 @@ export class FastLeaderElection {
     }
   }
 
-  #heard(sid: bigint, message: Notification, nowMs: number): void {
+  #onNotification(sid: bigint, message: ElectionNotification, nowMs: number): void {
     if (this.#adoptsConfigOf(sid, message, nowMs)) return;
-    if (!canVote(this.#memberships, sid)) {
-      const said = [
+    if (!isCurrentOrNextVoter(this.#memberships, sid)) {
+      const fingerprint = [
         message.state,
         message.round,
         message.leader,
@@ -193,35 +193,35 @@ export class FastLeaderElection {
         this.#vote.leader,
         this.#memberships.current.version,
       ];
-      if (this.#answered.isDue(sid, said.join(' '), nowMs)) this.#answer(sid, this.#vote, this.#round);
+      if (this.#replyLimiter.shouldReply(sid, fingerprint.join(' '), nowMs)) this.#sendVote(sid, this.#vote, this.#round);
       return;
     }
-    if (message.state < STATE.looking || message.state > STATE.observing) return;
+    if (message.state < PEER_STATE.looking || message.state > PEER_STATE.observing) return;
     if (this.#looking === null) {
-      if (message.state !== STATE.looking) return;
+      if (message.state !== PEER_STATE.looking) return;
       this.#effects.looking.push(sid);
       if (message.round === this.#vote.round && this.#isBetter(message, this.#vote)) this.#effects.turned.push(sid);
-      this.#answer(sid, this.#vote, this.#vote.round);
+      this.#sendVote(sid, this.#vote, this.#vote.round);
       return;
     }
-    if (message.state === STATE.looking && message.round < this.#round && !this.#undecided)
-      this.#answer(sid, this.#proposal, this.#round);
+    if (message.state === PEER_STATE.looking && message.round < this.#round && !this.#undecided)
+      this.#sendVote(sid, this.#proposal, this.#round);
     this.#consider(sid, message, this.#looking, nowMs);
   }
 
   /** Adopts a newer configuration from the notification, and returns whether that restarted the election. */
-  #adoptsConfigOf(sid: bigint, { config }: Notification, nowMs: number): boolean {
+  #adoptsConfigOf(sid: bigint, { config }: ElectionNotification, nowMs: number): boolean {
     // Fast path: the text is almost always identical to this server's own configuration.
     if (config === null || config === this.#configText()) return false;
     const { logger, reconfigEnabled } = this.#options;
-    const received = readAgreed(config);
+    const received = parseMembershipLeniently(config);
     if (typeof received === 'string') {
       logger.log('warn', `the configuration in a notification is passed over: ${received}`, { sid });
       return false;
     }
     const looking = this.#looking;
     if (looking === null || !reconfigEnabled || received.version <= this.#memberships.current.version) return false;
-    const changed = supersedes(this.#memberships, received);
+    const changed = adoptNewerConfig(this.#memberships, received);
     this.#memberships = changed.memberships;
     this.#effects.adopted = received;
     if (changed.same) return false;
@@ -233,26 +233,26 @@ export class FastLeaderElection {
     return true;
   }
 
-  #consider(sid: bigint, message: Notification, looking: Looking, nowMs: number): void {
-    const valid = canVote(this.#memberships, sid) && canVote(this.#memberships, message.leader);
+  #consider(sid: bigint, message: ElectionNotification, looking: ActiveElection, nowMs: number): void {
+    const valid = isCurrentOrNextVoter(this.#memberships, sid) && isCurrentOrNextVoter(this.#memberships, message.leader);
     if (looking.agreed !== null) {
       if (!valid || !this.#isBetter(message, this.#proposal)) {
         looking.deadlineMs = nowMs + this.#options.finalizeWaitMs;
-        if (!valid || message.state !== STATE.looking || message.round !== this.#round) return;
-        this.#correct(sid, message, looking);
-        this.#count(sid, message, looking, nowMs);
+        if (!valid || message.state !== PEER_STATE.looking || message.round !== this.#round) return;
+        this.#resendIfWorse(sid, message, looking);
+        this.#countVote(sid, message, looking, nowMs);
         return;
       }
       looking.agreed = null;
     }
     looking.deadlineMs = nowMs + looking.intervalMs;
     if (!valid) return;
-    if (message.state === STATE.looking) this.#considerLooking(sid, message, looking, nowMs);
-    else if (message.state !== STATE.observing) this.#considerSettled(sid, message, looking);
+    if (message.state === PEER_STATE.looking) this.#considerLooking(sid, message, looking, nowMs);
+    else if (message.state !== PEER_STATE.observing) this.#considerSettled(sid, message, looking);
   }
 
   /** Handles a notification from a server that is also LOOKING. */
-  #considerLooking(sid: bigint, message: Notification, looking: Looking, nowMs: number): void {
+  #considerLooking(sid: bigint, message: ElectionNotification, looking: ActiveElection, nowMs: number): void {
     const own = this.#ownCandidate(looking.standing);
     if (own.zxid === NO_ZXID || message.zxid === NO_ZXID || (message.round < this.#round && !this.#undecided)) return;
     if (message.round !== this.#round) {
@@ -262,94 +262,94 @@ export class FastLeaderElection {
     } else if (this.#isBetter(message, this.#proposal)) {
       this.#propose(message);
     } else {
-      this.#correct(sid, message, looking);
+      this.#resendIfWorse(sid, message, looking);
     }
-    this.#count(sid, message, looking, nowMs);
+    this.#countVote(sid, message, looking, nowMs);
   }
 
   /** A server that has just started LOOKING may have ignored this server's earlier vote, so send it again. */
-  #correct(sid: bigint, message: Notification, looking: Looking): void {
+  #resendIfWorse(sid: bigint, message: ElectionNotification, looking: ActiveElection): void {
     if (!looking.received.has(sid) && this.#isBetter(this.#proposal, message))
-      this.#answer(sid, this.#proposal, this.#round);
+      this.#sendVote(sid, this.#proposal, this.#round);
   }
 
-  #count(sid: bigint, message: Notification, looking: Looking, nowMs: number): void {
-    looking.received.set(sid, toVote(message, { state: STATE.looking, version: 0 }));
-    const mine = { ...this.#proposal, round: this.#round, state: STATE.looking, version: 0 };
+  #countVote(sid: bigint, message: ElectionNotification, looking: ActiveElection, nowMs: number): void {
+    looking.received.set(sid, toVote(message, { state: PEER_STATE.looking, version: 0 }));
+    const mine = { ...this.#proposal, round: this.#round, state: PEER_STATE.looking, version: 0 };
     const tracker = tallyVotes(this.#memberships, looking.received, mine);
     if (!tracker.hasAllQuorums()) return;
     looking.agreed = tracker.agreed;
     // No better vote can follow a unanimous one. Apache waits anyway, but that wait is only an optimization, because a
     // leader still needs a quorum of followers.
-    const everybody = [...votersOf(this.#memberships)].every((voter) => tracker.agreed.has(voter));
-    looking.deadlineMs = nowMs + (everybody ? EVERYBODY_WAIT_MS : this.#options.finalizeWaitMs);
-    if (everybody && mine.leader === this.#options.sid) this.#decide(mine, tracker.agreed);
+    const isUnanimous = [...getCurrentAndNextVoters(this.#memberships)].every((voter) => tracker.agreed.has(voter));
+    looking.deadlineMs = nowMs + (isUnanimous ? UNANIMOUS_WAIT_MS : this.#options.finalizeWaitMs);
+    if (isUnanimous && mine.leader === this.#options.sid) this.#decide(mine, tracker.agreed);
   }
 
   /** Handles a sender that is following or leading. Joins its leader if a quorum and that leader confirm it. */
-  #considerSettled(sid: bigint, message: Notification, looking: Looking): void {
+  #considerSettled(sid: bigint, message: ElectionNotification, looking: ActiveElection): void {
     const vote = toVote(message, message);
     if (message.round === this.#round) {
       looking.received.set(sid, { ...vote, version: 0 });
       const tracker = tallyVotes(this.#memberships, looking.received, vote);
-      if (tracker.hasAllQuorums() && this.#leads(looking.received, message)) {
+      if (tracker.hasAllQuorums() && this.#checkLeader(looking.received, message)) {
         this.#decide(vote, tracker.agreed);
         return;
       }
     }
     looking.outOfElection.set(sid, vote);
     const tracker = tallyVotes(this.#memberships, looking.outOfElection, vote);
-    if (!tracker.hasAllQuorums() || !this.#leads(looking.outOfElection, message)) return;
+    if (!tracker.hasAllQuorums() || !this.#checkLeader(looking.outOfElection, message)) return;
     this.#round = message.round;
     this.#decide(vote, tracker.agreed);
   }
 
   /** Requires confirmation from the leader itself, because the other servers cannot know whether it has crashed. */
-  #leads(votes: ReadonlyMap<bigint, Vote>, { leader, round }: Notification): boolean {
+  #checkLeader(votes: ReadonlyMap<bigint, Vote>, { leader, round }: ElectionNotification): boolean {
     if (leader === this.#options.sid) return this.#mayLead && round === this.#round;
-    return votes.get(leader)?.state === STATE.leading;
+    return votes.get(leader)?.state === PEER_STATE.leading;
   }
 
-  #decide(vote: Candidate & { readonly round: bigint }, supporters: ReadonlySet<bigint>): void {
+  #decide(vote: LeaderCandidate & { readonly round: bigint }, supporters: ReadonlySet<bigint>): void {
     const { leader, zxid, peerEpoch, round } = vote;
-    this.#vote = { leader, zxid, peerEpoch, round, state: STATE.looking, version: 0 };
-    const learner = observes(this.#memberships, this.#options.sid) ? STATE.observing : STATE.following;
-    this.#state = leader === this.#options.sid ? STATE.leading : learner;
+    this.#vote = { leader, zxid, peerEpoch, round, state: PEER_STATE.looking, version: 0 };
+    const learner = isObserver(this.#memberships, this.#options.sid) ? PEER_STATE.observing : PEER_STATE.following;
+    this.#state = leader === this.#options.sid ? PEER_STATE.leading : learner;
     this.#looking = null;
     this.#toSelf = [];
     this.#effects.outcome = { state: this.#state, vote: this.#vote, supporters };
   }
 
-  #propose({ leader, zxid, peerEpoch }: Candidate): void {
+  #propose({ leader, zxid, peerEpoch }: LeaderCandidate): void {
     this.#proposal = { leader, zxid, peerEpoch };
-    this.#tellAll();
+    this.#broadcastVote();
   }
 
-  #tellAll(): void {
-    for (const sid of votersOf(this.#memberships)) this.#answer(sid, this.#proposal, this.#round);
+  #broadcastVote(): void {
+    for (const sid of getCurrentAndNextVoters(this.#memberships)) this.#sendVote(sid, this.#proposal, this.#round);
   }
 
-  #answer(sid: bigint, { leader, zxid, peerEpoch }: Candidate, round: bigint): void {
+  #sendVote(sid: bigint, { leader, zxid, peerEpoch }: LeaderCandidate, round: bigint): void {
     const config = this.#configText();
     const message = { state: this.#state, leader, zxid, round, peerEpoch, config };
     if (sid === this.#options.sid) this.#toSelf.push({ ...message, version: 2 });
-    else this.#effects.send.push({ sid, payload: encodeNotification(message) });
+    else this.#effects.send.push({ sid, payload: encodeElectionNotification(message) });
   }
 
   /** Processes the notifications that this server has sent to itself, like those from any other server. */
   #drain(nowMs: number): ElectionEffects {
     for (let message = this.#toSelf.shift(); message !== undefined; message = this.#toSelf.shift()) {
-      this.#heard(this.#options.sid, message, nowMs);
+      this.#onNotification(this.#options.sid, message, nowMs);
     }
-    return this.#take();
+    return this.#takeEffects();
   }
 
-  #isBetter(a: Candidate, b: Candidate): boolean {
-    return this.#memberships.current.verifier.weightOf(a.leader) !== 0n && isGreater(a, b);
+  #isBetter(a: LeaderCandidate, b: LeaderCandidate): boolean {
+    return this.#memberships.current.verifier.weightOf(a.leader) !== 0n && isBetterCandidate(a, b);
   }
 
   /** A server that is not a voter or cannot lead proposes the lowest possible candidate, so any other vote wins. */
-  #ownCandidate({ lastZxid, currentEpoch }: Standing): Candidate {
+  #ownCandidate({ lastZxid, currentEpoch }: LocalHistoryState): LeaderCandidate {
     return this.#mayLead
       ? { leader: this.#options.sid, zxid: lastZxid, peerEpoch: currentEpoch }
       : { leader: MIN_LONG, zxid: MIN_LONG, peerEpoch: MIN_LONG };
@@ -370,12 +370,12 @@ export class FastLeaderElection {
   }
 
   get #mayLead(): boolean {
-    return this.#memberships.current.verifier.isVoter(this.#options.sid) && understood(this.#memberships);
+    return this.#memberships.current.verifier.isVoter(this.#options.sid) && areConfigsFullyParsed(this.#memberships);
   }
 
-  #take(): ElectionEffects {
+  #takeEffects(): ElectionEffects {
     const effects = this.#effects;
-    this.#effects = emptyEffects();
+    this.#effects = createEmptyElectionEffects();
     return effects;
   }
 }

@@ -1,21 +1,21 @@
 /** The configurations that matter in an election: the active one and the most recently proposed one. */
 
-import { sameMembership, type Membership } from '../quorum/membership.ts';
-import type { Endpoint } from '../quorum/server-spec.ts';
+import { isSameMembership, type EnsembleMembership } from '../quorum/membership.ts';
+import type { HostPort } from '../quorum/server-spec.ts';
 
-export interface Memberships {
-  readonly current: Membership;
+export interface ActiveAndPendingConfigs {
+  readonly current: EnsembleMembership;
   /** The most recently proposed configuration. It equals `current` unless a reconfiguration is in progress. */
-  readonly lastSeen: Membership;
+  readonly lastSeen: EnsembleMembership;
 }
 
 /** Returns the voters of both configurations (getCurrentAndNextConfigVoters). */
-export function votersOf({ current, lastSeen }: Memberships): ReadonlySet<bigint> {
+export function getCurrentAndNextVoters({ current, lastSeen }: ActiveAndPendingConfigs): ReadonlySet<bigint> {
   return new Set([...current.verifier.voters, ...lastSeen.verifier.voters]);
 }
 
 /** Returns whether the server is a voter in either configuration. */
-export function canVote({ current, lastSeen }: Memberships, sid: bigint): boolean {
+export function isCurrentOrNextVoter({ current, lastSeen }: ActiveAndPendingConfigs, sid: bigint): boolean {
   return current.verifier.isVoter(sid) || lastSeen.verifier.isVoter(sid);
 }
 
@@ -23,7 +23,7 @@ export function canVote({ current, lastSeen }: Memberships, sid: bigint): boolea
  * Returns whether this server could parse both configurations. Otherwise it cannot evaluate their quorums and must not
  * lead.
  */
-export function understood({ current, lastSeen }: Memberships): boolean {
+export function areConfigsFullyParsed({ current, lastSeen }: ActiveAndPendingConfigs): boolean {
   return current.unread === null && lastSeen.unread === null;
 }
 
@@ -31,23 +31,23 @@ export function understood({ current, lastSeen }: Memberships): boolean {
  * Returns whether the server must act as an observer. An observer that the pending configuration promotes already acts
  * as a follower, because that configuration may need its acknowledgement. A non-member acts as a non-voting follower.
  */
-export function observes({ current, lastSeen }: Memberships, sid: bigint): boolean {
+export function isObserver({ current, lastSeen }: ActiveAndPendingConfigs, sid: bigint): boolean {
   return current.members.get(sid)?.role === 'observer' && lastSeen.members.get(sid)?.role !== 'participant';
 }
 
 /** Returns a member's election addresses in the order in which to try them. The result is empty for a non-member. */
-export function electionAddressesOf({ current, lastSeen }: Memberships, sid: bigint): readonly Endpoint[] {
-  const found = new Map<string, Endpoint>();
+export function getElectionAddresses({ current, lastSeen }: ActiveAndPendingConfigs, sid: bigint): readonly HostPort[] {
+  const endpoints = new Map<string, HostPort>();
   for (const membership of [current, lastSeen]) {
     for (const { host, electionPort: port } of membership.members.get(sid)?.addresses ?? []) {
-      found.set(`${host} ${port}`, { host, port });
+      endpoints.set(`${host} ${port}`, { host, port });
     }
   }
-  return [...found.values()];
+  return [...endpoints.values()];
 }
 
 /** Replaces the active configuration with a newer one (QuorumPeer.setQuorumVerifier). */
-export function supersedes(before: Memberships, next: Membership): { memberships: Memberships; same: boolean } {
+export function adoptNewerConfig(before: ActiveAndPendingConfigs, next: EnsembleMembership): { memberships: ActiveAndPendingConfigs; same: boolean } {
   const lastSeen = next.version > before.lastSeen.version ? next : before.lastSeen;
-  return { memberships: { current: next, lastSeen }, same: sameMembership(next, before.current) };
+  return { memberships: { current: next, lastSeen }, same: isSameMembership(next, before.current) };
 }

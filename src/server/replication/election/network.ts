@@ -4,33 +4,33 @@
  * reused.
  */
 
-import type { Endpoint } from '../quorum/server-spec.ts';
+import type { HostPort } from '../quorum/server-spec.ts';
 
-export type ElectionLink = number;
+export type ElectionLinkId = number;
 
 /** An event on the election network. */
-export type NetworkInput =
-  | { readonly kind: 'accepted'; readonly link: ElectionLink }
+export type ElectionNetworkInput =
+  | { readonly kind: 'accepted'; readonly link: ElectionLinkId }
   /** A requested connection has been established. */
-  | { readonly kind: 'connected'; readonly sid: bigint; readonly link: ElectionLink }
+  | { readonly kind: 'connected'; readonly sid: bigint; readonly link: ElectionLinkId }
   /** `reason` is a readable message that includes the address. A failure without a reason is not logged. */
   | { readonly kind: 'connectFailed'; readonly sid: bigint; readonly reason?: string }
-  | { readonly kind: 'data'; readonly link: ElectionLink; readonly bytes: Uint8Array }
+  | { readonly kind: 'data'; readonly link: ElectionLinkId; readonly bytes: Uint8Array }
   /** All data written to the connection has been passed to the operating system. */
-  | { readonly kind: 'flushed'; readonly link: ElectionLink }
+  | { readonly kind: 'flushed'; readonly link: ElectionLinkId }
   /** The peer or the network has closed the connection. This event does not follow a `close` effect. */
-  | { readonly kind: 'closed'; readonly link: ElectionLink };
+  | { readonly kind: 'closed'; readonly link: ElectionLinkId };
 
 /** An action for the election network. Actions must be performed in order. */
-export type NetworkEffect =
+export type ElectionNetworkEffect =
   /** Tries the addresses in order, each for up to timeoutMs, and then reports `connected` or `connectFailed`. */
   | {
       readonly kind: 'connect';
       readonly sid: bigint;
-      readonly addresses: readonly Endpoint[];
+      readonly addresses: readonly HostPort[];
       readonly timeoutMs: number;
     }
   /** Writes the bytes and then reports `flushed`. */
-  | { readonly kind: 'write'; readonly link: ElectionLink; readonly bytes: Uint8Array }
+  | { readonly kind: 'write'; readonly link: ElectionLinkId; readonly bytes: Uint8Array }
   /** Flushes the pending output and closes the connection. No further events may be reported for it. */
-  | { readonly kind: 'close'; readonly link: ElectionLink };
+  | { readonly kind: 'close'; readonly link: ElectionLinkId };

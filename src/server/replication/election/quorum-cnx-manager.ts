@@ -4,57 +4,57 @@
  */
 
 import type { Logger } from '../../../core/base/logger.ts';
-import { ElectionFrameDecoder, electionFrame } from '../../../core/wire/quorum/election-frame.ts';
-import { GreetingReader, encodeGreeting, type Greeting } from '../../../core/wire/quorum/election-greeting.ts';
+import { ElectionFrameDecoder, encodeElectionFrame } from '../../../core/wire/quorum/election-frame.ts';
+import { ElectionInitialMessageReader, encodeElectionInitialMessage, type ElectionInitialMessage } from '../../../core/wire/quorum/election-greeting.ts';
 import { QuorumWireError } from '../../../core/wire/quorum/quorum-wire-error.ts';
-import type { AuthEnd, AuthExchange, AuthProgress, PeerAuth } from '../quorum/peer-auth.ts';
-import type { Endpoint } from '../quorum/server-spec.ts';
-import type { ElectionLink, NetworkEffect, NetworkInput } from './network.ts';
-import { UnreachedMembers } from './unreached-members.ts';
+import type { PeerAuthResult, PeerAuthExchange, PeerAuthProgress, PeerAuthenticator } from '../quorum/peer-auth.ts';
+import type { HostPort } from '../quorum/server-spec.ts';
+import type { ElectionLinkId, ElectionNetworkEffect, ElectionNetworkInput } from './network.ts';
+import { UnreachableMemberLogger } from './unreached-members.ts';
 
 export interface QuorumCnxManagerOptions {
   readonly sid: bigint;
   /** The addresses of this server's election port, which it announces in its initial message. */
-  readonly ownAddresses: readonly Endpoint[];
+  readonly ownAddresses: readonly HostPort[];
   /** Whether the initial message lists all of this server's addresses (multiAddress.enabled). */
   readonly multiAddress: boolean;
   /** Returns a member's election addresses in the order in which to try them. The result is empty for a non-member. */
-  readonly addressesOf: (sid: bigint) => readonly Endpoint[];
+  readonly addressesOf: (sid: bigint) => readonly HostPort[];
   /** The timeout of one connection attempt (cnxTimeout). */
   readonly connectTimeoutMs: number;
   /** The time allowed for the initial message of an incoming connection. It defaults to syncLimit ticks. */
   readonly greetingTimeoutMs: number;
   /** The authentication that follows the initial message. It is absent if members do not authenticate each other. */
-  readonly auth?: PeerAuth | undefined;
+  readonly auth?: PeerAuthenticator | undefined;
   readonly logger: Logger;
 }
 
 export interface QuorumCnxEffects {
-  readonly network: readonly NetworkEffect[];
+  readonly network: readonly ElectionNetworkEffect[];
   readonly delivered: readonly { readonly sid: bigint; readonly payload: Uint8Array }[];
 }
 
 /** This limit applies separately to unidentified connections and to connected non-members. */
-export const STRANGERS_MAX = 64;
+export const MAX_UNKNOWN_ELECTION_PEERS = 64;
 /** The id that a server without an id of its own sends (QuorumPeer.OBSERVER_ID). */
-const NO_ID = 0x7fff_ffff_ffff_ffffn;
+const OBSERVER_ID = 0x7fff_ffff_ffff_ffffn;
 
-interface Caller {
-  readonly reader: GreetingReader;
+interface UnidentifiedConnection {
+  readonly reader: ElectionInitialMessageReader;
   readonly deadlineMs: number;
 }
 
 /** A connection that has completed the initial message but has not been authenticated yet. */
-interface Proving {
+interface AuthenticatingConnection {
   readonly sid: bigint;
-  readonly exchange: AuthExchange;
+  readonly exchange: PeerAuthExchange;
   readonly deadlineMs: number;
-  readonly passed: () => void;
+  readonly onAuthenticated: () => void;
 }
 
 interface Peer {
   readonly sid: bigint;
-  readonly link: ElectionLink;
+  readonly link: ElectionLinkId;
   readonly frames: ElectionFrameDecoder;
   /** Whether a write is in progress. */
   busy: boolean;
@@ -62,22 +62,22 @@ interface Peer {
 
 export class QuorumCnxManager {
   readonly #options: QuorumCnxManagerOptions;
-  readonly #callers = new Map<ElectionLink, Caller>();
-  readonly #proving = new Map<ElectionLink, Proving>();
-  readonly #byLink = new Map<ElectionLink, Peer>();
+  readonly #unidentified = new Map<ElectionLinkId, UnidentifiedConnection>();
+  readonly #authenticating = new Map<ElectionLinkId, AuthenticatingConnection>();
+  readonly #byLink = new Map<ElectionLinkId, Peer>();
   readonly #bySid = new Map<bigint, Peer>();
   readonly #connecting = new Set<bigint>();
   /** The queued message for each server that has ever been addressed, or null if that message has been sent. */
-  readonly #waiting = new Map<bigint, Uint8Array | null>();
+  readonly #outgoing = new Map<bigint, Uint8Array | null>();
   readonly #lastSent = new Map<bigint, Uint8Array>();
-  readonly #unreached: UnreachedMembers;
+  readonly #connectFailures: UnreachableMemberLogger;
   #anonymous = -1n;
-  #network: NetworkEffect[] = [];
+  #network: ElectionNetworkEffect[] = [];
   #delivered: { sid: bigint; payload: Uint8Array }[] = [];
 
   constructor(options: QuorumCnxManagerOptions) {
     this.#options = options;
-    this.#unreached = new UnreachedMembers(options.logger);
+    this.#connectFailures = new UnreachableMemberLogger(options.logger);
   }
 
   /**
@@ -85,54 +85,54 @@ export class QuorumCnxManager {
    * lost.
    */
   get haveDelivered(): boolean {
-    for (const message of this.#waiting.values()) if (message === null) return true;
+    for (const message of this.#outgoing.values()) if (message === null) return true;
     return false;
   }
 
-  connectedTo(sid: bigint): boolean {
+  isConnectedTo(sid: bigint): boolean {
     return this.#bySid.has(sid);
   }
 
   /** The latest time at which `tick` must be called, or null if no tick is needed. */
   get deadlineMs(): number | null {
     let first: number | null = null;
-    for (const { deadlineMs } of [...this.#callers.values(), ...this.#proving.values()])
+    for (const { deadlineMs } of [...this.#unidentified.values(), ...this.#authenticating.values()])
       first = first === null ? deadlineMs : Math.min(first, deadlineMs);
     return first;
   }
 
   /** Queues a message in place of any waiting one, and connects to the server if necessary (toSend). */
   send(sid: bigint, payload: Uint8Array): QuorumCnxEffects {
-    this.#waiting.set(sid, payload);
+    this.#outgoing.set(sid, payload);
     const peer = this.#bySid.get(sid);
     if (peer !== undefined) this.#pump(peer);
     else this.#connect(sid, this.#options.addressesOf(sid));
-    return this.#take();
+    return this.#takeEffects();
   }
 
   /** Connects to every server that has ever been addressed and is not connected (connectAll). */
   connectAll(): QuorumCnxEffects {
-    for (const sid of this.#waiting.keys()) this.#connect(sid, this.#options.addressesOf(sid));
-    return this.#take();
+    for (const sid of this.#outgoing.keys()) this.#connect(sid, this.#options.addressesOf(sid));
+    return this.#takeEffects();
   }
 
   /** Processes a network event. */
-  step(input: NetworkInput, nowMs: number): QuorumCnxEffects {
+  step(input: ElectionNetworkInput, nowMs: number): QuorumCnxEffects {
     switch (input.kind) {
       case 'accepted':
-        this.#accepted(input.link, nowMs);
+        this.#onAccepted(input.link, nowMs);
         break;
       case 'connected':
-        this.#connected(input.sid, input.link, nowMs);
+        this.#onConnected(input.sid, input.link, nowMs);
         break;
       case 'connectFailed':
         this.#connecting.delete(input.sid);
-        this.#forgetStranger(input.sid);
-        if (input.reason !== undefined && !this.#isStranger(input.sid))
-          this.#unreached.failed(input.sid, input.reason, nowMs);
+        this.#forgetNonMember(input.sid);
+        if (input.reason !== undefined && !this.#isNonMember(input.sid))
+          this.#connectFailures.recordFailure(input.sid, input.reason, nowMs);
         break;
       case 'data':
-        this.#data(input.link, input.bytes, nowMs);
+        this.#onData(input.link, input.bytes, nowMs);
         break;
       case 'flushed': {
         const peer = this.#byLink.get(input.link);
@@ -143,120 +143,120 @@ export class QuorumCnxManager {
         break;
       }
       case 'closed':
-        this.#callers.delete(input.link);
-        this.#giveUp(input.link, 'the connection was closed');
+        this.#unidentified.delete(input.link);
+        this.#abortAuth(input.link, 'the connection was closed');
         this.#forget(input.link);
     }
-    return this.#take();
+    return this.#takeEffects();
   }
 
   /** Closes the connections that have not identified themselves or authenticated in time. */
   tick(nowMs: number): QuorumCnxEffects {
-    for (const [link, { deadlineMs }] of this.#proving) {
-      if (deadlineMs <= nowMs) this.#giveUp(link, 'it took too long');
+    for (const [link, { deadlineMs }] of this.#authenticating) {
+      if (deadlineMs <= nowMs) this.#abortAuth(link, 'it took too long');
     }
-    for (const [link, { deadlineMs }] of this.#callers) {
-      if (deadlineMs <= nowMs) this.#refuse(link, 'it did not say who it is');
+    for (const [link, { deadlineMs }] of this.#unidentified) {
+      if (deadlineMs <= nowMs) this.#reject(link, 'it did not say who it is');
     }
-    return this.#take();
+    return this.#takeEffects();
   }
 
-  #accepted(link: ElectionLink, nowMs: number): void {
-    this.#callers.set(link, { reader: new GreetingReader(), deadlineMs: nowMs + this.#options.greetingTimeoutMs });
-    if (this.#callers.size + this.#proving.size <= STRANGERS_MAX) return;
+  #onAccepted(link: ElectionLinkId, nowMs: number): void {
+    this.#unidentified.set(link, { reader: new ElectionInitialMessageReader(), deadlineMs: nowMs + this.#options.greetingTimeoutMs });
+    if (this.#unidentified.size + this.#authenticating.size <= MAX_UNKNOWN_ELECTION_PEERS) return;
     // A real member sends its initial message immediately, so drop the connection that has been silent the longest.
-    const [oldest = link] = this.#callers.keys();
-    this.#refuse(oldest, 'too many callers have not said who they are');
+    const [oldest = link] = this.#unidentified.keys();
+    this.#reject(oldest, 'too many callers have not said who they are');
   }
 
-  #connected(sid: bigint, link: ElectionLink, nowMs: number): void {
-    const { multiAddress, ownAddresses, sid: own, auth } = this.#options;
-    const greeting: Greeting = { version: multiAddress ? 2 : 1, sid: own, addresses: ownAddresses };
-    this.#network.push({ kind: 'write', link, bytes: encodeGreeting(greeting) });
-    const exchange = this.#isStranger(sid) ? null : (auth?.caller?.() ?? null);
+  #onConnected(sid: bigint, link: ElectionLinkId, nowMs: number): void {
+    const { multiAddress, ownAddresses, sid: ownSid, auth } = this.#options;
+    const greeting: ElectionInitialMessage = { version: multiAddress ? 2 : 1, sid: ownSid, addresses: ownAddresses };
+    this.#network.push({ kind: 'write', link, bytes: encodeElectionInitialMessage(greeting) });
+    const exchange = this.#isNonMember(sid) ? null : (auth?.createOutgoingExchange?.() ?? null);
     if (exchange !== null) {
-      this.#prove(link, sid, exchange, nowMs, () => this.#called(sid, link, false));
+      this.#startAuth(link, sid, exchange, nowMs, () => this.#finishOutgoing(sid, link, false));
       return;
     }
-    this.#called(sid, link, true);
+    this.#finishOutgoing(sid, link, true);
   }
 
   /**
    * Only the server with the larger id keeps its outgoing connection. The smaller one connects just to prompt a call
    * back.
    */
-  #called(sid: bigint, link: ElectionLink, busy: boolean): void {
+  #finishOutgoing(sid: bigint, link: ElectionLinkId, busy: boolean): void {
     this.#connecting.delete(sid);
     if (sid > this.#options.sid) this.#network.push({ kind: 'close', link });
     else this.#adopt(sid, link, busy);
   }
 
-  #data(link: ElectionLink, bytes: Uint8Array, nowMs: number): void {
-    const caller = this.#callers.get(link);
+  #onData(link: ElectionLinkId, bytes: Uint8Array, nowMs: number): void {
+    const unidentified = this.#unidentified.get(link);
     try {
-      if (caller === undefined) {
-        this.#said(link, bytes);
+      if (unidentified === undefined) {
+        this.#routeBytes(link, bytes);
         return;
       }
-      const done = caller.reader.push(bytes);
+      const done = unidentified.reader.push(bytes);
       if (done === null) return;
-      this.#callers.delete(link);
-      this.#greeted(link, done.greeting, nowMs);
-      if (done.rest.length > 0) this.#said(link, done.rest);
+      this.#unidentified.delete(link);
+      this.#onGreeting(link, done.greeting, nowMs);
+      if (done.rest.length > 0) this.#routeBytes(link, done.rest);
     } catch (error) {
       if (!(error instanceof QuorumWireError)) throw error;
-      this.#refuse(link, error.message);
+      this.#reject(link, error.message);
     }
   }
 
-  #greeted(link: ElectionLink, { sid: said, addresses }: Greeting, nowMs: number): void {
-    const sid = said === NO_ID ? this.#anonymous-- : said;
+  #onGreeting(link: ElectionLinkId, { sid: claimedSid, addresses }: ElectionInitialMessage, nowMs: number): void {
+    const sid = claimedSid === OBSERVER_ID ? this.#anonymous-- : claimedSid;
     const { auth } = this.#options;
-    if (auth === undefined) this.#caller(link, sid, addresses);
-    else this.#prove(link, sid, auth.called(), nowMs, () => this.#caller(link, sid, addresses));
+    if (auth === undefined) this.#finishIncoming(link, sid, addresses);
+    else this.#startAuth(link, sid, auth.createIncomingExchange(), nowMs, () => this.#finishIncoming(link, sid, addresses));
   }
 
-  #prove(link: ElectionLink, sid: bigint, exchange: AuthExchange, nowMs: number, passed: () => void): void {
-    this.#proving.set(link, { sid, exchange, passed, deadlineMs: nowMs + this.#options.greetingTimeoutMs });
-    this.#progress(link, exchange.begin());
+  #startAuth(link: ElectionLinkId, sid: bigint, exchange: PeerAuthExchange, nowMs: number, onAuthenticated: () => void): void {
+    this.#authenticating.set(link, { sid, exchange, onAuthenticated, deadlineMs: nowMs + this.#options.greetingTimeoutMs });
+    this.#applyAuthProgress(link, exchange.begin());
   }
 
-  #progress(link: ElectionLink, { send, end }: AuthProgress): void {
+  #applyAuthProgress(link: ElectionLinkId, { send, end }: PeerAuthProgress): void {
     for (const bytes of send) this.#network.push({ kind: 'write', link, bytes });
-    if (end !== null) this.#proved(link, end);
+    if (end !== null) this.#finishAuth(link, end);
   }
 
-  #proved(link: ElectionLink, end: AuthEnd): void {
-    const proving = this.#proving.get(link);
-    if (proving === undefined) return;
-    this.#proving.delete(link);
+  #finishAuth(link: ElectionLinkId, end: PeerAuthResult): void {
+    const authenticating = this.#authenticating.get(link);
+    if (authenticating === undefined) return;
+    this.#authenticating.delete(link);
     if (!end.passed) {
-      this.#connecting.delete(proving.sid);
-      this.#refuse(link, end.reason, proving.sid);
+      this.#connecting.delete(authenticating.sid);
+      this.#reject(link, end.reason, authenticating.sid);
       return;
     }
-    proving.passed();
-    if (end.rest.length > 0) this.#frames(link, end.rest);
+    authenticating.onAuthenticated();
+    if (end.rest.length > 0) this.#decodeFrames(link, end.rest);
   }
 
-  #giveUp(link: ElectionLink, reason: string): void {
-    const proving = this.#proving.get(link);
-    if (proving !== undefined) this.#proved(link, proving.exchange.giveUp(reason));
+  #abortAuth(link: ElectionLinkId, reason: string): void {
+    const authenticating = this.#authenticating.get(link);
+    if (authenticating !== undefined) this.#finishAuth(link, authenticating.exchange.abort(reason));
   }
 
   /** Handles an incoming connection that has been identified and, if required, authenticated. */
-  #caller(link: ElectionLink, sid: bigint, addresses: readonly Endpoint[]): void {
-    const { sid: own, logger, addressesOf } = this.#options;
-    if (sid === own) {
+  #finishIncoming(link: ElectionLinkId, sid: bigint, addresses: readonly HostPort[]): void {
+    const { sid: ownSid, logger, addressesOf } = this.#options;
+    if (sid === ownSid) {
       logger.log('warn', 'another server has the id of this one, or this one calls itself', { sid });
       this.#network.push({ kind: 'close', link });
       return;
     }
-    if (this.#isStranger(sid) && this.#strangers() >= STRANGERS_MAX) {
-      this.#refuse(link, 'too many servers that are no members are connected');
+    if (this.#isNonMember(sid) && this.#countNonMembers() >= MAX_UNKNOWN_ELECTION_PEERS) {
+      this.#reject(link, 'too many servers that are no members are connected');
       return;
     }
-    if (sid > own) {
+    if (sid > ownSid) {
       this.#adopt(sid, link, false);
       return;
     }
@@ -267,13 +267,13 @@ export class QuorumCnxManager {
     this.#connect(sid, addresses.length > 0 ? addresses : addressesOf(sid));
   }
 
-  #said(link: ElectionLink, bytes: Uint8Array): void {
-    const proving = this.#proving.get(link);
-    if (proving === undefined) this.#frames(link, bytes);
-    else this.#progress(link, proving.exchange.push(bytes));
+  #routeBytes(link: ElectionLinkId, bytes: Uint8Array): void {
+    const authenticating = this.#authenticating.get(link);
+    if (authenticating === undefined) this.#decodeFrames(link, bytes);
+    else this.#applyAuthProgress(link, authenticating.exchange.push(bytes));
   }
 
-  #frames(link: ElectionLink, bytes: Uint8Array): void {
+  #decodeFrames(link: ElectionLinkId, bytes: Uint8Array): void {
     const peer = this.#byLink.get(link);
     if (peer === undefined) return;
     for (const payload of peer.frames.push(bytes)) this.#delivered.push({ sid: peer.sid, payload });
@@ -284,42 +284,42 @@ export class QuorumCnxManager {
    *
    * @param busy Whether the initial message is still being written.
    */
-  #adopt(sid: bigint, link: ElectionLink, busy: boolean): void {
+  #adopt(sid: bigint, link: ElectionLinkId, busy: boolean): void {
     const before = this.#bySid.get(sid);
     if (before !== undefined) this.#close(before);
-    this.#unreached.reached(sid);
+    this.#connectFailures.recordSuccess(sid);
     const peer: Peer = { sid, link, frames: new ElectionFrameDecoder(), busy };
     this.#byLink.set(link, peer);
     this.#bySid.set(sid, peer);
     // The last message may have been lost with the previous connection, so resend it unless a newer one is queued.
-    const waiting = this.#waiting.get(sid) ?? null;
-    this.#waiting.set(sid, waiting ?? this.#lastSent.get(sid) ?? null);
+    const queued = this.#outgoing.get(sid) ?? null;
+    this.#outgoing.set(sid, queued ?? this.#lastSent.get(sid) ?? null);
     this.#pump(peer);
   }
 
   #pump(peer: Peer): void {
-    const payload = this.#waiting.get(peer.sid) ?? null;
+    const payload = this.#outgoing.get(peer.sid) ?? null;
     if (peer.busy || payload === null) return;
-    this.#waiting.set(peer.sid, null);
+    this.#outgoing.set(peer.sid, null);
     this.#lastSent.set(peer.sid, payload);
     peer.busy = true;
-    this.#network.push({ kind: 'write', link: peer.link, bytes: electionFrame(payload) });
+    this.#network.push({ kind: 'write', link: peer.link, bytes: encodeElectionFrame(payload) });
   }
 
-  #connect(sid: bigint, addresses: readonly Endpoint[]): void {
+  #connect(sid: bigint, addresses: readonly HostPort[]): void {
     if (this.#bySid.has(sid) || this.#connecting.has(sid)) return;
     if (addresses.length === 0) {
       this.#options.logger.log('warn', 'a server that is no member cannot be called', { sid });
-      this.#forgetStranger(sid);
+      this.#forgetNonMember(sid);
       return;
     }
     this.#connecting.add(sid);
     this.#network.push({ kind: 'connect', sid, addresses, timeoutMs: this.#options.connectTimeoutMs });
   }
 
-  #refuse(link: ElectionLink, reason: string, sid: bigint | null = this.#byLink.get(link)?.sid ?? null): void {
+  #reject(link: ElectionLinkId, reason: string, sid: bigint | null = this.#byLink.get(link)?.sid ?? null): void {
     this.#options.logger.log('warn', `an election connection is closed: ${reason}`, { sid });
-    this.#callers.delete(link);
+    this.#unidentified.delete(link);
     this.#forget(link);
     this.#network.push({ kind: 'close', link });
   }
@@ -329,31 +329,31 @@ export class QuorumCnxManager {
     this.#network.push({ kind: 'close', link: peer.link });
   }
 
-  #forget(link: ElectionLink): void {
+  #forget(link: ElectionLinkId): void {
     const peer = this.#byLink.get(link);
     if (peer === undefined) return;
     this.#byLink.delete(link);
     if (this.#bySid.get(peer.sid) === peer) this.#bySid.delete(peer.sid);
-    this.#forgetStranger(peer.sid);
+    this.#forgetNonMember(peer.sid);
   }
 
   /** Discards the messages of a disconnected non-member. A member's messages are kept for its next connection. */
-  #forgetStranger(sid: bigint): void {
-    if (!this.#isStranger(sid) || this.#bySid.has(sid)) return;
-    this.#waiting.delete(sid);
+  #forgetNonMember(sid: bigint): void {
+    if (!this.#isNonMember(sid) || this.#bySid.has(sid)) return;
+    this.#outgoing.delete(sid);
     this.#lastSent.delete(sid);
   }
 
-  #isStranger(sid: bigint): boolean {
+  #isNonMember(sid: bigint): boolean {
     return this.#options.addressesOf(sid).length === 0;
   }
 
-  #strangers(): number {
+  #countNonMembers(): number {
     const all = new Set([...this.#bySid.keys(), ...this.#connecting]);
-    return [...all].filter((sid) => this.#isStranger(sid)).length;
+    return [...all].filter((sid) => this.#isNonMember(sid)).length;
   }
 
-  #take(): QuorumCnxEffects {
+  #takeEffects(): QuorumCnxEffects {
     const effects = { network: this.#network, delivered: this.#delivered };
     this.#network = [];
     this.#delivered = [];

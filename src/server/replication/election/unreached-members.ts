@@ -6,19 +6,19 @@
 import type { Logger } from '../../../core/base/logger.ts';
 
 const WARN_AFTER_MS = 10_000;
-const AGAIN_AFTER_MS = 60_000;
+const REPEAT_INTERVAL_MS = 60_000;
 /** Members do not connect while there is a leader, so a failure after this long a gap is unrelated to earlier ones. */
 const FORGET_AFTER_MS = 150_000;
 
-interface Trouble {
+interface FailureStreak {
   readonly sinceMs: number;
   lastMs: number;
   warnedMs: number | null;
 }
 
-export class UnreachedMembers {
+export class UnreachableMemberLogger {
   readonly #logger: Logger;
-  readonly #troubles = new Map<bigint, Trouble>();
+  readonly #streaks = new Map<bigint, FailureStreak>();
 
   constructor(logger: Logger) {
     this.#logger = logger;
@@ -30,29 +30,29 @@ export class UnreachedMembers {
    * @param reason A readable message that includes the address.
    * @param nowMs The current monotonic time.
    */
-  failed(sid: bigint, reason: string, nowMs: number): void {
-    const before = this.#troubles.get(sid);
-    const trouble =
-      before === undefined || nowMs - before.lastMs > FORGET_AFTER_MS
+  recordFailure(sid: bigint, reason: string, nowMs: number): void {
+    const previous = this.#streaks.get(sid);
+    const streak =
+      previous === undefined || nowMs - previous.lastMs > FORGET_AFTER_MS
         ? { sinceMs: nowMs, lastMs: nowMs, warnedMs: null }
-        : before;
-    trouble.lastMs = nowMs;
-    this.#troubles.set(sid, trouble);
+        : previous;
+    streak.lastMs = nowMs;
+    this.#streaks.set(sid, streak);
     if (
-      nowMs - trouble.sinceMs < WARN_AFTER_MS ||
-      (trouble.warnedMs !== null && nowMs - trouble.warnedMs < AGAIN_AFTER_MS)
+      nowMs - streak.sinceMs < WARN_AFTER_MS ||
+      (streak.warnedMs !== null && nowMs - streak.warnedMs < REPEAT_INTERVAL_MS)
     )
       return;
-    trouble.warnedMs = nowMs;
+    streak.warnedMs = nowMs;
     this.#logger.log('warn', 'a member cannot be called for elections', {
       sid,
       reason,
-      seconds: Math.round((nowMs - trouble.sinceMs) / 1000),
+      seconds: Math.round((nowMs - streak.sinceMs) / 1000),
     });
   }
 
   /** Clears the member's failures, because a connection to it has been established. */
-  reached(sid: bigint): void {
-    this.#troubles.delete(sid);
+  recordSuccess(sid: bigint): void {
+    this.#streaks.delete(sid);
   }
 }

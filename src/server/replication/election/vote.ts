@@ -1,17 +1,17 @@
 /** Compares and counts election votes (Vote, FastLeaderElection.totalOrderPredicate). */
 
-import { STATE, type Notification } from '../../../core/wire/quorum/notification.ts';
+import { PEER_STATE, type ElectionNotification } from '../../../core/wire/quorum/notification.ts';
 import { VoteTracker } from '../quorum/vote-tracker.ts';
-import type { Memberships } from './memberships.ts';
+import type { ActiveAndPendingConfigs } from './memberships.ts';
 
 /** A proposed leader, with its last zxid and its epoch. */
-export interface Candidate {
+export interface LeaderCandidate {
   readonly leader: bigint;
   readonly zxid: bigint;
   readonly peerEpoch: bigint;
 }
 
-export interface Vote extends Candidate {
+export interface Vote extends LeaderCandidate {
   readonly round: bigint;
   /** The state of the server that cast the vote, as a PEER_STATE value. */
   readonly state: number;
@@ -20,7 +20,7 @@ export interface Vote extends Candidate {
 }
 
 /** Compares two candidates by epoch, then by zxid, then by server id. The greater value wins. */
-export function isGreater(a: Candidate, b: Candidate): boolean {
+export function isBetterCandidate(a: LeaderCandidate, b: LeaderCandidate): boolean {
   if (a.peerEpoch !== b.peerEpoch) return a.peerEpoch > b.peerEpoch;
   if (a.zxid !== b.zxid) return a.zxid > b.zxid;
   return a.leader > b.leader;
@@ -31,9 +31,9 @@ export function isGreater(a: Candidate, b: Candidate): boolean {
  * must match, because followers may remember different zxids and rounds (ZOOKEEPER-1805). If just one vote has a
  * version, only the leader is compared (ZOOKEEPER-1732).
  */
-export function sameVote(a: Vote, b: Vote): boolean {
+export function isSameVote(a: Vote, b: Vote): boolean {
   if (a.leader !== b.leader) return false;
-  if (a.state === STATE.looking || b.state === STATE.looking) {
+  if (a.state === PEER_STATE.looking || b.state === PEER_STATE.looking) {
     return a.zxid === b.zxid && a.round === b.round && a.peerEpoch === b.peerEpoch;
   }
   if (a.version > 0 !== b.version > 0) return true;
@@ -41,20 +41,20 @@ export function sameVote(a: Vote, b: Vote): boolean {
 }
 
 /** Converts a notification to a vote. The caller chooses the state and version, which affect `isSameVote`. */
-export function toVote(message: Notification, { state, version }: Pick<Vote, 'state' | 'version'>): Vote {
+export function toVote(message: ElectionNotification, { state, version }: Pick<Vote, 'state' | 'version'>): Vote {
   const { leader, zxid, peerEpoch, round } = message;
   return { leader, zxid, peerEpoch, round, state, version };
 }
 
 /** Counts the servers that agree with `vote`, in the active configuration and in a pending one (getVoteTracker). */
 export function tallyVotes(
-  { current, lastSeen }: Memberships,
+  { current, lastSeen }: ActiveAndPendingConfigs,
   votes: ReadonlyMap<bigint, Vote>,
   vote: Vote,
 ): VoteTracker {
   const tracker = new VoteTracker(
     lastSeen.version > current.version ? [current.verifier, lastSeen.verifier] : [current.verifier],
   );
-  for (const [sid, cast] of votes) if (sameVote(vote, cast)) tracker.add(sid);
+  for (const [sid, cast] of votes) if (isSameVote(vote, cast)) tracker.add(sid);
   return tracker;
 }

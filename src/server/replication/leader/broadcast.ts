@@ -4,32 +4,32 @@
  */
 
 import { invariant } from '../../../core/base/invariant.ts';
-import { counterOf, formatId, makeZxid } from '../../../core/model/zxid.ts';
+import { getZxidCounter, formatHexId, makeZxid } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
-import type { LeaderMessage, LinkId } from '../messages.ts';
+import type { LeaderMessage, LearnerLinkId } from '../messages.ts';
 import { SyncLimitCheck } from '../sync-limit-check.ts';
-import { quorumRules, type LeaderOptions } from './leader-input.ts';
-import type { Learners } from './learners.ts';
-import type { Liveness } from './liveness.ts';
+import { getRequiredQuorumRules, type LeaderOptions } from './leader-input.ts';
+import type { LearnerRegistry } from './learners.ts';
+import type { LearnerLivenessTracker } from './liveness.ts';
 import type { LeaderOutbox } from './outbox.ts';
-import { Proposals } from './proposals.ts';
-import { Syncs } from './syncs.ts';
+import { OutstandingProposals } from './proposals.ts';
+import { PendingSyncQueue } from './syncs.ts';
 
 /** The transaction type of a reconfiguration (ZooDefs.OpCode.reconfig). */
 const RECONFIG = 16;
-const COUNTER_MAX = 0xffff_ffff;
+const MAX_ZXID_COUNTER = 0xffff_ffff;
 
-export class Broadcast {
+export class ZabBroadcast {
   readonly #options: LeaderOptions;
-  readonly #learners: Learners;
-  readonly #liveness: Liveness;
+  readonly #learners: LearnerRegistry;
+  readonly #liveness: LearnerLivenessTracker;
   readonly #out: LeaderOutbox;
-  readonly #syncs = new Syncs();
+  readonly #syncs = new PendingSyncQueue();
   readonly #disk = new SyncLimitCheck();
-  #proposals: Proposals | null = null;
+  #proposals: OutstandingProposals | null = null;
   #retired = false;
 
-  constructor(options: LeaderOptions, learners: Learners, liveness: Liveness, out: LeaderOutbox) {
+  constructor(options: LeaderOptions, learners: LearnerRegistry, liveness: LearnerLivenessTracker, out: LeaderOutbox) {
     this.#options = options;
     this.#learners = learners;
     this.#liveness = liveness;
@@ -63,7 +63,7 @@ export class Broadcast {
 
   /** Starts the zxid sequence of the epoch. Call it once this server has saved the epoch as accepted. */
   open(epoch: number): void {
-    this.#proposals = new Proposals(this.#options.sid, makeZxid(epoch, 0));
+    this.#proposals = new OutstandingProposals(this.#options.sid, makeZxid(epoch, 0));
   }
 
   /** Records that a server has logged everything up to `zxid`. */
@@ -78,19 +78,19 @@ export class Broadcast {
 
   /** After a reconfiguration, outstanding proposals no longer need a quorum of the old configuration. */
   applyActiveRules(): void {
-    this.#proposals?.ruleBy(quorumRules(this.#options));
+    this.#proposals?.setQuorumRules(getRequiredQuorumRules(this.#options));
   }
 
   propose(txn: Transaction): void {
     const proposals = this.#proposals;
-    invariant(proposals !== null, `${formatId(txn.header.zxid)} proposed before the epoch is established`);
-    if (counterOf(txn.header.zxid) === COUNTER_MAX) {
+    invariant(proposals !== null, `${formatHexId(txn.header.zxid)} proposed before the epoch is established`);
+    if (getZxidCounter(txn.header.zxid) === MAX_ZXID_COUNTER) {
       this.#out.end('the counter of zxids has reached its end: a new epoch is needed');
       return;
     }
-    proposals.add(txn, quorumRules(this.#options));
+    proposals.add(txn, getRequiredQuorumRules(this.#options));
     this.#out.persist(txn);
-    for (const { link, observer } of this.#learners.inStream())
+    for (const { link, observer } of this.#learners.listForwarding())
       if (!observer) this.#out.send(link, { kind: 'proposal', txn });
   }
 
@@ -102,12 +102,12 @@ export class Broadcast {
       const txn = proposals.takeCommitted();
       if (txn === null) return;
       const { zxid } = txn.header;
-      this.#out.synced(this.#syncs.before(zxid), this.#learners);
+      this.#out.answerSyncs(this.#syncs.takeBefore(zxid), this.#learners);
       this.#options.committedLog.add(txn);
       this.#out.apply(txn);
       if (txn.body.type === RECONFIG) this.#activate(txn, proposals.acked);
       else this.#sendToAll((observer) => (observer ? { kind: 'inform', txn } : { kind: 'commit', zxid }));
-      this.#out.synced(this.#syncs.ready(zxid), this.#learners);
+      this.#out.answerSyncs(this.#syncs.takeReady(zxid), this.#learners);
     }
   }
 
@@ -116,8 +116,8 @@ export class Broadcast {
    * after a pause so long that another server may lead, which allows stale reads. Here the sync waits until a quorum
    * has confirmed this leader, and fails if this leader steps down.
    */
-  sync(link: LinkId | null, nowMs: number): void {
-    this.#syncs.ask(link, this.lastProposed);
+  sync(link: LearnerLinkId | null, nowMs: number): void {
+    this.#syncs.enqueue(link, this.lastProposed);
     this.confirmSyncs(nowMs);
   }
 
@@ -126,11 +126,11 @@ export class Broadcast {
     if (
       this.#retired ||
       !this.#syncs.doubtful ||
-      !this.#liveness.isSurelyLeader(this.#options.sid, quorumRules(this.#options), nowMs)
+      !this.#liveness.hasQuorumLease(this.#options.sid, getRequiredQuorumRules(this.#options), nowMs)
     )
       return;
     this.#syncs.confirm();
-    this.#out.synced(this.#syncs.ready(this.lastCommitted), this.#learners);
+    this.#out.answerSyncs(this.#syncs.takeReady(this.lastCommitted), this.#learners);
   }
 
   /**
@@ -140,7 +140,7 @@ export class Broadcast {
   checkDisk(nowMs: number): void {
     const { tickMs, syncLimit } = this.#options;
     const { durable = 0n, waitsForSelf = 0n } = this.#proposals ?? {};
-    if (this.#disk.behindMs(durable, waitsForSelf, nowMs) > tickMs * syncLimit)
+    if (this.#disk.measureLagMs(durable, waitsForSelf, nowMs) > tickMs * syncLimit)
       this.#out.end(`this server’s disk did not take in for ${syncLimit} ticks what the others have`);
   }
 
@@ -159,6 +159,6 @@ export class Broadcast {
   }
 
   #sendToAll(message: (observer: boolean) => LeaderMessage): void {
-    for (const { link, observer } of this.#learners.inStream()) this.#out.send(link, message(observer));
+    for (const { link, observer } of this.#learners.listForwarding()) this.#out.send(link, message(observer));
   }
 }

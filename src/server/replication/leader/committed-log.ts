@@ -6,7 +6,7 @@
 import type { Transaction } from '../../txn/transaction.ts';
 
 /** The default value of commitLogCount. */
-export const COMMIT_LOG_COUNT = 500;
+export const DEFAULT_COMMIT_LOG_COUNT = 500;
 
 export class CommittedLog {
   readonly #max: number;
@@ -15,7 +15,7 @@ export class CommittedLog {
   #head = 0;
 
   /** @param txns The initial transactions in order. Only the newest `max` are kept. */
-  constructor(max: number = COMMIT_LOG_COUNT, txns: readonly Transaction[] = []) {
+  constructor(max: number = DEFAULT_COMMIT_LOG_COUNT, txns: readonly Transaction[] = []) {
     this.#max = Math.max(1, max);
     this.#txns = txns.slice(-this.#max);
   }

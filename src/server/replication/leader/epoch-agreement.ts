@@ -6,27 +6,27 @@
 import type { QuorumRule } from '../messages.ts';
 
 /** Describes how recent a server's history is. The epoch is compared first, then the last zxid. */
-export interface HistoryEnd {
+export interface StateSummary {
   readonly currentEpoch: number;
   readonly lastZxid: bigint;
 }
 
 /** Returns whether the history of `a` is more recent than that of `b` (StateSummary.isMoreRecentThan). */
-export function isMoreRecent(a: HistoryEnd, b: HistoryEnd): boolean {
+export function isMoreRecentState(a: StateSummary, b: StateSummary): boolean {
   return a.currentEpoch > b.currentEpoch || (a.currentEpoch === b.currentEpoch && a.lastZxid > b.lastZxid);
 }
 
 export class EpochAgreement {
   readonly #self: bigint;
   readonly #rule: QuorumRule;
-  readonly #own: HistoryEnd;
+  readonly #own: StateSummary;
   readonly #offered = new Set<bigint>();
   readonly #acked = new Set<bigint>();
   #highest = -1;
   #epoch: number | null = null;
   #agreed = false;
 
-  constructor(self: bigint, rule: QuorumRule, own: HistoryEnd) {
+  constructor(self: bigint, rule: QuorumRule, own: StateSummary) {
     this.#self = self;
     this.#rule = rule;
     this.#own = own;
@@ -72,9 +72,9 @@ export class EpochAgreement {
    *   not count.
    * @returns False if its history is more recent than this server's, so that it must not follow this leader.
    */
-  ack(sid: bigint, end: HistoryEnd): boolean {
-    if (this.#agreed || end.currentEpoch === -1) return true;
-    if (isMoreRecent(end, this.#own)) return false;
+  ack(sid: bigint, summary: StateSummary): boolean {
+    if (this.#agreed || summary.currentEpoch === -1) return true;
+    if (isMoreRecentState(summary, this.#own)) return false;
     if (this.#rule.isVoter(sid)) this.#acked.add(sid);
     this.#agreed = this.#acked.has(this.#self) && this.#rule.hasQuorum(this.#acked);
     return true;

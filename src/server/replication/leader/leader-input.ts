@@ -1,16 +1,16 @@
 /** The options and the inputs of the leader state machine. */
 
 import type { Transaction } from '../../txn/transaction.ts';
-import type { Task } from '../effects.ts';
-import type { LearnerMessage, LinkId, QuorumRule } from '../messages.ts';
+import type { ReplicationDiskTask } from '../effects.ts';
+import type { LearnerMessage, LearnerLinkId, QuorumRule } from '../messages.ts';
 import type { CommittedLog } from './committed-log.ts';
-import type { LivenessOptions } from './liveness.ts';
+import type { LearnerLivenessOptions } from './liveness.ts';
 
-export interface LeaderOptions extends LivenessOptions {
+export interface LeaderOptions extends LearnerLivenessOptions {
   readonly sid: bigint;
   readonly rule: QuorumRule;
   /** Absent if the configuration can never change. */
-  readonly reconfiguration?: Reconfiguration;
+  readonly reconfiguration?: LeaderReconfigSupport;
   /** The version of the active configuration at the start of the epoch. A learner with a later version is rejected. */
   readonly configVersion: bigint;
   /** Returns the configuration text to send with NEWLEADER in the given epoch. */
@@ -28,7 +28,7 @@ export interface LeaderOptions extends LivenessOptions {
 }
 
 /** Gives the leader access to a configuration that can change during its epoch. */
-export interface Reconfiguration {
+export interface LeaderReconfigSupport {
   /** Returns the version of the current configuration. */
   version(): bigint;
   /** Returns the rules that must each have a quorum: the active configuration's, and a pending one's. */
@@ -42,24 +42,24 @@ export interface Reconfiguration {
 }
 
 /** Returns the rules that must each have a quorum: the active configuration's, and a pending one's. */
-export function quorumRules({ reconfiguration, rule }: LeaderOptions): readonly QuorumRule[] {
+export function getRequiredQuorumRules({ reconfiguration, rule }: LeaderOptions): readonly QuorumRule[] {
   return reconfiguration?.rules() ?? [rule];
 }
 
 export type LeaderInput =
   | { readonly kind: 'start'; readonly nowMs: number }
-  | { readonly kind: 'message'; readonly link: LinkId; readonly message: LearnerMessage; readonly nowMs: number }
-  | { readonly kind: 'linkClosed'; readonly link: LinkId }
+  | { readonly kind: 'message'; readonly link: LearnerLinkId; readonly message: LearnerMessage; readonly nowMs: number }
+  | { readonly kind: 'linkClosed'; readonly link: LearnerLinkId }
   /** A learner has received more of the snapshot that is being sent to it. */
-  | { readonly kind: 'progress'; readonly link: LinkId; readonly nowMs: number }
+  | { readonly kind: 'progress'; readonly link: LearnerLinkId; readonly nowMs: number }
   /** A prepared transaction to propose. Transactions must arrive in zxid order. */
   | { readonly kind: 'propose'; readonly txn: Transaction }
   /** A sync request from a learner's client or, if `link` is null, from a local client. */
-  | { readonly kind: 'sync'; readonly link: LinkId | null; readonly nowMs: number }
-  | { readonly kind: 'revalidated'; readonly link: LinkId; readonly sessionId: bigint; readonly valid: boolean }
+  | { readonly kind: 'sync'; readonly link: LearnerLinkId | null; readonly nowMs: number }
+  | { readonly kind: 'revalidated'; readonly link: LearnerLinkId; readonly sessionId: bigint; readonly valid: boolean }
   | { readonly kind: 'durable'; readonly zxid: bigint }
   /** The configuration from the last `activate` event is now active. */
   | { readonly kind: 'activated' }
-  | { readonly kind: 'done'; readonly task: Task; readonly txns?: readonly Transaction[] }
+  | { readonly kind: 'done'; readonly task: ReplicationDiskTask; readonly txns?: readonly Transaction[] }
   /** The timer has fired, which happens every half tick. */
   | { readonly kind: 'tick'; readonly nowMs: number };

@@ -7,29 +7,29 @@
  */
 
 import { invariant } from '../../../core/base/invariant.ts';
-import { counterOf, epochOf, formatId, makeZxid } from '../../../core/model/zxid.ts';
+import { getZxidCounter, getZxidEpoch, formatHexId, makeZxid } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
-import type { LeaderEffects, Task } from '../effects.ts';
-import type { LearnerMessage, LinkId } from '../messages.ts';
-import { Broadcast } from './broadcast.ts';
+import type { LeaderEffects, ReplicationDiskTask } from '../effects.ts';
+import type { LearnerMessage, LearnerLinkId } from '../messages.ts';
+import { ZabBroadcast } from './broadcast.ts';
 import { EpochAgreement } from './epoch-agreement.ts';
-import { quorumRules, type LeaderInput, type LeaderOptions } from './leader-input.ts';
+import { getRequiredQuorumRules, type LeaderInput, type LeaderOptions } from './leader-input.ts';
 import { LeaderOutbox } from './outbox.ts';
-import { Liveness } from './liveness.ts';
-import { Learners, UNSYNCED, type LearnerProgress, type LearnerView } from './learners.ts';
-import { planMessages, planSync } from './sync-plan.ts';
+import { LearnerLivenessTracker } from './liveness.ts';
+import { LearnerRegistry, PRE_SYNC_LEARNER_STAGES, type LearnerProgress, type LearnerStatus } from './learners.ts';
+import { buildSyncMessages, planLearnerSync } from './sync-plan.ts';
 
 /** The request type of a sync (ZooDefs.OpCode.sync). */
 const SYNC = 9;
 
-export class Leader {
+export class LeaderStateMachine {
   readonly #options: LeaderOptions;
   readonly #agreement: EpochAgreement;
-  readonly #learners = new Learners();
-  readonly #liveness: Liveness;
+  readonly #learners = new LearnerRegistry();
+  readonly #liveness: LearnerLivenessTracker;
   readonly #out = new LeaderOutbox();
   readonly #newLeaderAcks = new Set<bigint>();
-  readonly #broadcast: Broadcast;
+  readonly #broadcast: ZabBroadcast;
   #startedMs = 0;
   #halfTicks = 0;
   #serving = false;
@@ -39,8 +39,8 @@ export class Leader {
     this.#options = options;
     const own = { currentEpoch: options.currentEpoch, lastZxid: options.lastZxid };
     this.#agreement = new EpochAgreement(options.sid, options.rule, own);
-    this.#liveness = new Liveness(options);
-    this.#broadcast = new Broadcast(options, this.#learners, this.#liveness, this.#out);
+    this.#liveness = new LearnerLivenessTracker(options);
+    this.#broadcast = new ZabBroadcast(options, this.#learners, this.#liveness, this.#out);
   }
 
   get serving(): boolean {
@@ -68,7 +68,7 @@ export class Leader {
    */
   get synced(): ReadonlySet<bigint> {
     if (this.#broadcast.retired) return new Set();
-    return new Set([this.#options.sid, ...this.#learners.synced()]);
+    return new Set([this.#options.sid, ...this.#learners.listSyncedFollowers()]);
   }
 
   /** The number of sync requests that are waiting for earlier proposals. */
@@ -77,27 +77,27 @@ export class Leader {
   }
 
   /** The connected learners and whether each is synchronized, for `mntr`. */
-  get learners(): readonly LearnerView[] {
+  get learners(): readonly LearnerStatus[] {
     return this.#learners.view();
   }
 
   step(input: LeaderInput): LeaderEffects {
-    if (!this.#ended) this.#take(input);
+    if (!this.#ended) this.#handleInput(input);
     const effects = this.#out.take();
     if (effects.ended !== null) this.#ended = true;
     return effects;
   }
 
-  #take(input: LeaderInput): void {
+  #handleInput(input: LeaderInput): void {
     switch (input.kind) {
       case 'start':
         return this.#start(input.nowMs);
       case 'message':
-        return this.#message(input.link, input.message, input.nowMs);
+        return this.#onMessage(input.link, input.message, input.nowMs);
       case 'linkClosed':
         return this.#drop(input.link);
       case 'progress':
-        return this.#liveness.progress(input.link, input.nowMs);
+        return this.#liveness.recordProgress(input.link, input.nowMs);
       case 'propose':
         return this.#propose(input.txn);
       case 'sync':
@@ -111,7 +111,7 @@ export class Leader {
         this.#broadcast.applyActiveRules();
         return this.#commit();
       case 'done':
-        return this.#done(input.task, input.txns ?? []);
+        return this.#onTaskDone(input.task, input.txns ?? []);
       case 'tick':
         return this.#tick(input.nowMs);
     }
@@ -123,9 +123,9 @@ export class Leader {
     this.#considerEpoch();
   }
 
-  #message(link: LinkId, message: LearnerMessage, nowMs: number): void {
+  #onMessage(link: LearnerLinkId, message: LearnerMessage, nowMs: number): void {
     if (message.kind === 'info') {
-      this.#join(link, message, nowMs);
+      this.#onLearnerInfo(link, message, nowMs);
       return;
     }
     const learner = this.#learners.get(link);
@@ -133,15 +133,15 @@ export class Leader {
       this.#out.close(link);
       return;
     }
-    this.#liveness.heard(link, nowMs);
+    this.#liveness.recordActivity(link, nowMs);
     if (message.kind === 'ackEpoch') this.#ackEpoch(learner, message.currentEpoch, message.lastZxid);
     else if (message.kind === 'ack') this.#ack(learner, message.zxid, nowMs);
-    else if (learner.stage === 'serving') this.#serve(learner, message, nowMs);
+    else if (learner.stage === 'serving') this.#onServingMessage(learner, message, nowMs);
     else this.#drop(link, true);
   }
 
   /** Handles the messages that only a fully synchronized learner may send. */
-  #serve(
+  #onServingMessage(
     learner: LearnerProgress,
     message: Extract<LearnerMessage, { kind: 'ping' | 'revalidate' | 'request' }>,
     nowMs: number,
@@ -150,7 +150,7 @@ export class Leader {
     switch (message.kind) {
       case 'ping':
         this.#out.event({ kind: 'touched', sessions: message.sessions });
-        this.#liveness.answered(link);
+        this.#liveness.recordPingReply(link);
         this.#broadcast.confirmSyncs(nowMs);
         return;
       case 'revalidate':
@@ -162,7 +162,7 @@ export class Leader {
     }
   }
 
-  #join(link: LinkId, info: Extract<LearnerMessage, { kind: 'info' }>, nowMs: number): void {
+  #onLearnerInfo(link: LearnerLinkId, info: Extract<LearnerMessage, { kind: 'info' }>, nowMs: number): void {
     const { sid, reconfiguration, configVersion } = this.#options;
     const known = this.#learners.get(link);
     if (known !== undefined || info.sid === sid || info.configVersion > (reconfiguration?.version() ?? configVersion)) {
@@ -170,14 +170,14 @@ export class Leader {
       return;
     }
     // If the same server has reconnected, its previous connection is dead, even though this side has not noticed yet.
-    const former = this.#learners.ofServer(info.sid);
+    const former = this.#learners.findBySid(info.sid);
     if (former !== undefined && !(info.observer && former.observer)) this.#drop(former.link, true);
     this.#learners.add({ link, sid: info.sid, observer: info.observer, stage: 'epoch', peerZxid: 0n });
     this.#liveness.add(link, info.observer ? null : info.sid, nowMs);
-    const settled = this.#agreement.epoch !== null;
+    const hadEpoch = this.#agreement.epoch !== null;
     this.#agreement.offer(info.sid, info.acceptedEpoch);
-    if (!settled) this.#considerEpoch();
-    else if (this.#agreement.isBehind(info, quorumRules(this.#options)))
+    if (!hadEpoch) this.#considerEpoch();
+    else if (this.#agreement.isBehind(info, getRequiredQuorumRules(this.#options)))
       this.#out.task({ kind: 'saveAcceptedEpoch', epoch: info.acceptedEpoch });
     else this.#offerEpoch(link);
   }
@@ -188,19 +188,19 @@ export class Leader {
     if (epoch !== null) this.#out.task({ kind: 'saveAcceptedEpoch', epoch });
   }
 
-  #offerEpoch(link: LinkId): void {
+  #offerEpoch(link: LearnerLinkId): void {
     const { epoch } = this.#agreement;
     // Wait until this server's own accepted epoch is durable. All waiting learners are notified at that point.
     if (epoch !== null && this.#broadcast.isOpen) this.#out.send(link, { kind: 'leaderInfo', epoch });
   }
 
-  #done(task: Task, txns: readonly Transaction[]): void {
+  #onTaskDone(task: ReplicationDiskTask, txns: readonly Transaction[]): void {
     const { sid, currentEpoch, lastZxid } = this.#options;
     if (task.kind === 'saveAcceptedEpoch' && task.epoch > this.#epoch()) {
       this.#out.end(`a voter has promised epoch ${task.epoch}, and cannot follow epoch ${this.#epoch()}`);
     } else if (task.kind === 'saveAcceptedEpoch') {
       this.#broadcast.open(task.epoch);
-      for (const { link } of this.#learners.in('epoch')) this.#offerEpoch(link);
+      for (const { link } of this.#learners.listInStage('epoch')) this.#offerEpoch(link);
       this.#agreement.ack(sid, { currentEpoch, lastZxid });
       this.#considerAgreed();
     } else if (task.kind === 'saveCurrentEpoch') {
@@ -208,7 +208,7 @@ export class Leader {
       this.#considerServing();
     } else if (task.kind === 'readLog') {
       const learner = this.#learners.get(task.link);
-      if (learner?.stage === 'reading') this.#synchronise(learner, txns);
+      if (learner?.stage === 'reading') this.#syncLearner(learner, txns);
     }
   }
 
@@ -223,7 +223,7 @@ export class Leader {
     }
     learner.stage = 'promised';
     learner.peerZxid = lastZxid;
-    if (this.#learners.agreed) this.#synchronise(learner, null);
+    if (this.#learners.agreed) this.#syncLearner(learner, null);
     else this.#considerAgreed();
   }
 
@@ -232,12 +232,12 @@ export class Leader {
     if (!this.#agreement.agreed || this.#learners.agreed) return;
     this.#learners.agreed = true;
     this.#out.task({ kind: 'saveCurrentEpoch', epoch: this.#epoch() });
-    for (const learner of this.#learners.in('promised')) this.#synchronise(learner, null);
+    for (const learner of this.#learners.listInStage('promised')) this.#syncLearner(learner, null);
   }
 
-  #synchronise(learner: LearnerProgress, onDisk: readonly Transaction[] | null): void {
+  #syncLearner(learner: LearnerProgress, onDisk: readonly Transaction[] | null): void {
     const { diskSyncAllowed: diskAllowed, forceSnapshot, committedLog } = this.#options;
-    const plan = planSync({
+    const plan = planLearnerSync({
       peerZxid: learner.peerZxid,
       lastProcessed: this.#lastProcessed(),
       committed: committedLog.txns,
@@ -254,50 +254,50 @@ export class Leader {
     // The limit applies only to observers, which can retry later. Voters are needed for the quorum.
     if (
       learner.observer &&
-      this.#learners.syncing(learner.bySnapshot) >= this.#options.syncsMax[plan.kind === 'snap' ? 'snap' : 'diff']
+      this.#learners.countSyncing(learner.bySnapshot) >= this.#options.syncsMax[plan.kind === 'snap' ? 'snap' : 'diff']
     ) {
       this.#drop(learner.link, true);
       return;
     }
     const { link, observer } = learner;
-    for (const message of planMessages(plan, observer ? [] : this.outstanding)) this.#out.send(link, message);
+    for (const message of buildSyncMessages(plan, observer ? [] : this.outstanding)) this.#out.send(link, message);
     learner.stage = 'syncing';
     this.#out.send(link, { kind: 'newLeader', epoch: this.#epoch(), config: this.#options.configText(this.#epoch()) });
   }
 
   #ack(learner: LearnerProgress, zxid: bigint, nowMs: number): void {
-    if (UNSYNCED.has(learner.stage) || (learner.stage === 'syncing' && zxid !== makeZxid(this.#epoch(), 0))) {
+    if (PRE_SYNC_LEARNER_STAGES.has(learner.stage) || (learner.stage === 'syncing' && zxid !== makeZxid(this.#epoch(), 0))) {
       this.#drop(learner.link, true);
       return;
     }
     if (learner.stage === 'syncing') {
       learner.stage = this.#serving ? 'serving' : 'acked';
-      this.#liveness.synced(learner.link, this.#broadcast.lastProposed, nowMs);
+      this.#liveness.markSynced(learner.link, this.#broadcast.lastProposed, nowMs);
       if (!learner.observer) this.#newLeaderAcks.add(learner.sid);
       if (this.#serving) this.#out.send(learner.link, { kind: 'upToDate' });
       else this.#considerServing();
       return;
     }
     // Ignore the zxid that starts the epoch, because no transaction has it.
-    if (counterOf(zxid) === 0 || learner.observer || epochOf(zxid) !== this.#epoch()) return;
+    if (getZxidCounter(zxid) === 0 || learner.observer || getZxidEpoch(zxid) !== this.#epoch()) return;
     this.#broadcast.ack(learner.sid, zxid);
-    this.#liveness.acknowledged(learner.link, zxid);
+    this.#liveness.recordAck(learner.link, zxid);
     this.#commit();
   }
 
   #considerServing(): void {
     if (this.#serving || !this.#newLeaderAcks.has(this.#options.sid)) return;
-    if (!quorumRules(this.#options).every((rule) => rule.hasQuorum(this.#newLeaderAcks))) return;
+    if (!getRequiredQuorumRules(this.#options).every((rule) => rule.hasQuorum(this.#newLeaderAcks))) return;
     this.#serving = true;
     this.#out.event({ kind: 'serve', epoch: this.#epoch(), zxid: makeZxid(this.#epoch(), 0) });
-    for (const learner of this.#learners.in('acked')) {
+    for (const learner of this.#learners.listInStage('acked')) {
       learner.stage = 'serving';
       this.#out.send(learner.link, { kind: 'upToDate' });
     }
   }
 
   #propose(txn: Transaction): void {
-    invariant(this.#serving, `${formatId(txn.header.zxid)} proposed before the epoch is established`);
+    invariant(this.#serving, `${formatHexId(txn.header.zxid)} proposed before the epoch is established`);
     this.#broadcast.propose(txn);
   }
 
@@ -308,23 +308,23 @@ export class Leader {
   #tick(nowMs: number): void {
     const { tickMs, initLimit, sid } = this.#options;
     const zxid = this.#broadcast.lastProposed;
-    for (const link of this.#liveness.silent(zxid, nowMs)) this.#drop(link, true);
+    for (const link of this.#liveness.findUnresponsive(zxid, nowMs)) this.#drop(link, true);
     if (!this.#serving) {
       if (nowMs - this.#startedMs > initLimit * tickMs) this.#out.end(`no quorum came within ${initLimit} ticks`);
       return;
     }
     this.#broadcast.checkDisk(nowMs);
-    for (const { link } of this.#learners.in('serving')) {
+    for (const { link } of this.#learners.listInStage('serving')) {
       this.#out.send(link, { kind: 'ping', zxid });
-      this.#liveness.pinged(link, nowMs);
+      this.#liveness.recordPingSent(link, nowMs);
     }
-    if (++this.#halfTicks % 2 === 0 && !this.#liveness.hasQuorum(sid, quorumRules(this.#options), nowMs)) {
+    if (++this.#halfTicks % 2 === 0 && !this.#liveness.hasQuorum(sid, getRequiredQuorumRules(this.#options), nowMs)) {
       this.#out.end('fewer learners than a quorum are in step');
     }
   }
 
   /** @param close Whether the connection is still open and must be closed. */
-  #drop(link: LinkId, close = false): void {
+  #drop(link: LearnerLinkId, close = false): void {
     if (close) this.#out.close(link);
     const learner = this.#learners.remove(link);
     this.#liveness.remove(link);

@@ -1,6 +1,6 @@
 /** Tracks a leader's learners by connection, together with the progress of each. */
 
-import type { LinkId } from '../messages.ts';
+import type { LearnerLinkId } from '../messages.ts';
 
 /**
  * The stages that a learner goes through.
@@ -15,7 +15,7 @@ import type { LinkId } from '../messages.ts';
 export type LearnerStage = 'epoch' | 'promised' | 'reading' | 'syncing' | 'acked' | 'serving';
 
 export interface LearnerProgress {
-  readonly link: LinkId;
+  readonly link: LearnerLinkId;
   readonly sid: bigint;
   readonly observer: boolean;
   stage: LearnerStage;
@@ -26,12 +26,12 @@ export interface LearnerProgress {
 }
 
 /** The externally visible status of a learner. */
-export interface LearnerView extends Pick<LearnerProgress, 'link' | 'sid' | 'observer'> {
+export interface LearnerStatus extends Pick<LearnerProgress, 'link' | 'sid' | 'observer'> {
   readonly serving: boolean;
 }
 
-export class Learners {
-  readonly #byLink = new Map<LinkId, LearnerProgress>();
+export class LearnerRegistry {
+  readonly #byLink = new Map<LearnerLinkId, LearnerProgress>();
   /** Whether a quorum has accepted the epoch, so that learners that connect later need not wait. */
   agreed = false;
 
@@ -39,15 +39,15 @@ export class Learners {
     this.#byLink.set(learner.link, learner);
   }
 
-  get(link: LinkId): LearnerProgress | undefined {
+  get(link: LearnerLinkId): LearnerProgress | undefined {
     return this.#byLink.get(link);
   }
 
-  ofServer(sid: bigint): LearnerProgress | undefined {
+  findBySid(sid: bigint): LearnerProgress | undefined {
     return this.all().find((learner) => learner.sid === sid);
   }
 
-  remove(link: LinkId): LearnerProgress | undefined {
+  remove(link: LearnerLinkId): LearnerProgress | undefined {
     const learner = this.#byLink.get(link);
     this.#byLink.delete(link);
     return learner;
@@ -57,30 +57,30 @@ export class Learners {
     return [...this.#byLink.values()];
   }
 
-  view(): readonly LearnerView[] {
+  view(): readonly LearnerStatus[] {
     return this.all().map(({ link, sid, observer, stage }) => ({ link, sid, observer, serving: stage === 'serving' }));
   }
 
   /** Returns the ids of the synchronized followers. */
-  synced(): bigint[] {
-    return this.in('serving').flatMap(({ sid, observer }) => (observer ? [] : [sid]));
+  listSyncedFollowers(): bigint[] {
+    return this.listInStage('serving').flatMap(({ sid, observer }) => (observer ? [] : [sid]));
   }
 
   /** Returns the number of SNAP syncs or, if `bySnapshot` is false, DIFF syncs in progress (LearnerSyncThrottler). */
-  syncing(bySnapshot: boolean): number {
-    return this.in('syncing').filter((learner) => learner.bySnapshot === bySnapshot).length;
+  countSyncing(bySnapshot: boolean): number {
+    return this.listInStage('syncing').filter((learner) => learner.bySnapshot === bySnapshot).length;
   }
 
-  in(stage: LearnerStage): LearnerProgress[] {
+  listInStage(stage: LearnerStage): LearnerProgress[] {
     return this.all().filter((learner) => learner.stage === stage);
   }
 
   /** Returns the learners that receive every new proposal and commit. */
-  inStream(): LearnerProgress[] {
-    return this.all().filter(({ stage }) => IN_STREAM.has(stage));
+  listForwarding(): LearnerProgress[] {
+    return this.all().filter(({ stage }) => FORWARDING_STAGES.has(stage));
   }
 }
 
 /** The stages in which a learner has not been sent anything that it could acknowledge. */
-export const UNSYNCED: ReadonlySet<LearnerStage> = new Set<LearnerStage>(['epoch', 'promised', 'reading']);
-const IN_STREAM: ReadonlySet<LearnerStage> = new Set<LearnerStage>(['syncing', 'acked', 'serving']);
+export const PRE_SYNC_LEARNER_STAGES: ReadonlySet<LearnerStage> = new Set<LearnerStage>(['epoch', 'promised', 'reading']);
+const FORWARDING_STAGES: ReadonlySet<LearnerStage> = new Set<LearnerStage>(['syncing', 'acked', 'serving']);

@@ -3,10 +3,10 @@
  * LearnerHandler.synced).
  */
 
-import type { LinkId, QuorumRule } from '../messages.ts';
+import type { LearnerLinkId, QuorumRule } from '../messages.ts';
 import { SyncLimitCheck } from '../sync-limit-check.ts';
 
-export interface LivenessOptions {
+export interface LearnerLivenessOptions {
   readonly tickMs: number;
   /** The time that a learner may take to synchronize, in ticks. */
   readonly initLimit: number;
@@ -14,7 +14,7 @@ export interface LivenessOptions {
   readonly syncLimit: number;
 }
 
-interface Heard {
+interface LinkState {
   /**
    * The learner's id, or null for an observer. An observer never counts toward a quorum, even while it is being
    * promoted.
@@ -35,11 +35,11 @@ interface Heard {
   answeredMs: number;
 }
 
-export class Liveness {
-  readonly #options: LivenessOptions;
-  readonly #links = new Map<LinkId, Heard>();
+export class LearnerLivenessTracker {
+  readonly #options: LearnerLivenessOptions;
+  readonly #links = new Map<LearnerLinkId, LinkState>();
 
-  constructor(options: LivenessOptions) {
+  constructor(options: LearnerLivenessOptions) {
     this.#options = options;
   }
 
@@ -48,7 +48,7 @@ export class Liveness {
    *
    * @param sid The learner's id, or null for an observer.
    */
-  add(link: LinkId, sid: bigint | null, nowMs: number): void {
+  add(link: LearnerLinkId, sid: bigint | null, nowMs: number): void {
     const { tickMs, initLimit, syncLimit } = this.#options;
     this.#links.set(link, {
       sid,
@@ -65,10 +65,10 @@ export class Liveness {
    * Extends the deadline of a learner that is still receiving a snapshot, however large it is. (Apache's LearnerHandler
    * also limits only each write.)
    */
-  progress(link: LinkId, nowMs: number): void {
+  recordProgress(link: LearnerLinkId, nowMs: number): void {
     const { tickMs, initLimit, syncLimit } = this.#options;
-    const heard = this.#links.get(link);
-    if (heard !== undefined && !heard.synced) heard.deadlineMs = nowMs + tickMs * (initLimit + syncLimit);
+    const state = this.#links.get(link);
+    if (state !== undefined && !state.synced) state.deadlineMs = nowMs + tickMs * (initLimit + syncLimit);
   }
 
   /**
@@ -76,40 +76,40 @@ export class Liveness {
    *
    * @param zxid The last proposed zxid.
    */
-  synced(link: LinkId, zxid: bigint, nowMs: number): void {
-    const heard = this.#links.get(link);
-    if (heard === undefined) return;
-    heard.synced = true;
-    heard.reached = zxid;
-    heard.answeredMs = nowMs;
-    this.heard(link, nowMs);
+  markSynced(link: LearnerLinkId, zxid: bigint, nowMs: number): void {
+    const state = this.#links.get(link);
+    if (state === undefined) return;
+    state.synced = true;
+    state.reached = zxid;
+    state.answeredMs = nowMs;
+    this.recordActivity(link, nowMs);
   }
 
   /** Records that a ping was sent to a serving learner. */
-  pinged(link: LinkId, nowMs: number): void {
+  recordPingSent(link: LearnerLinkId, nowMs: number): void {
     this.#links.get(link)?.pings.push(nowMs);
   }
 
   /** Records the reply to the learner's oldest unanswered ping. */
-  answered(link: LinkId): void {
-    const heard = this.#links.get(link);
-    const sentMs = heard?.pings.shift();
-    if (heard !== undefined && sentMs !== undefined) heard.answeredMs = sentMs;
+  recordPingReply(link: LearnerLinkId): void {
+    const state = this.#links.get(link);
+    const sentMs = state?.pings.shift();
+    if (state !== undefined && sentMs !== undefined) state.answeredMs = sentMs;
   }
 
   /** Records that the learner has logged this transaction. */
-  acknowledged(link: LinkId, zxid: bigint): void {
-    const heard = this.#links.get(link);
-    if (heard !== undefined && zxid > heard.reached) heard.reached = zxid;
+  recordAck(link: LearnerLinkId, zxid: bigint): void {
+    const state = this.#links.get(link);
+    if (state !== undefined && zxid > state.reached) state.reached = zxid;
   }
 
-  heard(link: LinkId, nowMs: number): void {
-    const heard = this.#links.get(link);
-    if (heard === undefined || !heard.synced) return;
-    heard.deadlineMs = nowMs + this.#options.tickMs * this.#options.syncLimit;
+  recordActivity(link: LearnerLinkId, nowMs: number): void {
+    const state = this.#links.get(link);
+    if (state === undefined || !state.synced) return;
+    state.deadlineMs = nowMs + this.#options.tickMs * this.#options.syncLimit;
   }
 
-  remove(link: LinkId): void {
+  remove(link: LearnerLinkId): void {
     this.#links.delete(link);
   }
 
@@ -120,12 +120,12 @@ export class Liveness {
    *
    * @param proposed The last proposed zxid, or 0 if the learners do not send acknowledgements.
    */
-  silent(proposed: bigint, nowMs: number): LinkId[] {
-    const mostMs = this.#options.tickMs * this.#options.syncLimit;
+  findUnresponsive(proposed: bigint, nowMs: number): LearnerLinkId[] {
+    const limitMs = this.#options.tickMs * this.#options.syncLimit;
     return [...this.#links]
       .filter(([, { sid, synced, deadlineMs, pings, reached, syncLimit }]) => {
-        const behindMs = sid !== null && synced ? syncLimit.behindMs(reached, proposed, nowMs) : 0;
-        return nowMs > deadlineMs || behindMs > mostMs || nowMs - (pings[0] ?? nowMs) > mostMs;
+        const behindMs = sid !== null && synced ? syncLimit.measureLagMs(reached, proposed, nowMs) : 0;
+        return nowMs > deadlineMs || behindMs > limitMs || nowMs - (pings[0] ?? nowMs) > limitMs;
       })
       .map(([link]) => link);
   }
@@ -143,11 +143,11 @@ export class Liveness {
    * syncLimit ticks of silence from the leader. The check uses the send times of answered pings, because a received
    * message may have been delayed.
    */
-  isSurelyLeader(self: bigint, rules: readonly QuorumRule[], nowMs: number): boolean {
+  hasQuorumLease(self: bigint, rules: readonly QuorumRule[], nowMs: number): boolean {
     const { tickMs, syncLimit } = this.#options;
-    const loyal = new Set([self]);
+    const confirmed = new Set([self]);
     for (const { sid, synced, answeredMs } of this.#links.values())
-      if (sid !== null && synced && nowMs <= answeredMs + tickMs * syncLimit) loyal.add(sid);
-    return rules.every((rule) => rule.hasQuorum(loyal));
+      if (sid !== null && synced && nowMs <= answeredMs + tickMs * syncLimit) confirmed.add(sid);
+    return rules.every((rule) => rule.hasQuorum(confirmed));
   }
 }

@@ -1,34 +1,34 @@
 /** Collects the effects of one step of the leader state machine. */
 
 import type { Transaction } from '../../txn/transaction.ts';
-import type { LeaderEffects, LeaderEvent, LeaderStep, Task } from '../effects.ts';
-import type { LeaderMessage, LinkId } from '../messages.ts';
-import type { Learners } from './learners.ts';
-import type { Asker } from './syncs.ts';
+import type { LeaderEffects, LeaderEvent, LeaderStep, ReplicationDiskTask } from '../effects.ts';
+import type { LeaderMessage, LearnerLinkId } from '../messages.ts';
+import type { LearnerRegistry } from './learners.ts';
+import type { SyncRequester } from './syncs.ts';
 
-interface Draft {
+interface MutableEffects {
   persist: Transaction[];
-  tasks: Task[];
-  send: { link: LinkId; message: LeaderMessage }[];
+  tasks: ReplicationDiskTask[];
+  send: { link: LearnerLinkId; message: LeaderMessage }[];
   steps: LeaderStep[];
-  close: LinkId[];
+  close: LearnerLinkId[];
   ended: string | null;
 }
 
-const empty = (): Draft => ({ persist: [], tasks: [], send: [], steps: [], close: [], ended: null });
+const createEmptyEffects = (): MutableEffects => ({ persist: [], tasks: [], send: [], steps: [], close: [], ended: null });
 
 export class LeaderOutbox {
-  #draft = empty();
+  #draft = createEmptyEffects();
 
   persist(txn: Transaction): void {
     this.#draft.persist.push(txn);
   }
 
-  task(task: Task): void {
+  task(task: ReplicationDiskTask): void {
     this.#draft.tasks.push(task);
   }
 
-  send(link: LinkId, message: LeaderMessage): void {
+  send(link: LearnerLinkId, message: LeaderMessage): void {
     this.#draft.send.push({ link, message });
   }
 
@@ -41,14 +41,14 @@ export class LeaderOutbox {
   }
 
   /** Answers sync requests in order, skipping those from learners that have disconnected. */
-  synced(askers: readonly Asker[], learners: Learners): void {
-    for (const asker of askers) {
-      if (asker === null) this.event({ kind: 'synced', count: 1 });
-      else if (learners.get(asker) !== undefined) this.send(asker, { kind: 'sync' });
+  answerSyncs(requesters: readonly SyncRequester[], learners: LearnerRegistry): void {
+    for (const requester of requesters) {
+      if (requester === null) this.event({ kind: 'synced', count: 1 });
+      else if (learners.get(requester) !== undefined) this.send(requester, { kind: 'sync' });
     }
   }
 
-  close(link: LinkId): void {
+  close(link: LearnerLinkId): void {
     this.#draft.close.push(link);
   }
 
@@ -59,7 +59,7 @@ export class LeaderOutbox {
   /** Returns the effects that have been collected since the last call. */
   take(): LeaderEffects {
     const draft = this.#draft;
-    this.#draft = empty();
+    this.#draft = createEmptyEffects();
     return draft;
   }
 }

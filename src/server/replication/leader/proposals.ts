@@ -4,7 +4,7 @@
  */
 
 import { invariant } from '../../../core/base/invariant.ts';
-import { formatId } from '../../../core/model/zxid.ts';
+import { formatHexId } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
 import type { QuorumRule } from '../messages.ts';
 
@@ -14,7 +14,7 @@ interface Proposal {
   rules: readonly QuorumRule[];
 }
 
-export class Proposals {
+export class OutstandingProposals {
   readonly #self: bigint;
   /** The last zxid that each server has logged. Logs have no gaps, so this implies all earlier transactions. */
   readonly #acked = new Map<bigint, bigint>();
@@ -49,7 +49,7 @@ export class Proposals {
   /** @param rules The rules that must each have a quorum before the transaction commits. */
   add(txn: Transaction, rules: readonly QuorumRule[]): void {
     const { zxid } = txn.header;
-    invariant(zxid === this.#lastProposed + 1n, `${formatId(zxid)} proposed after ${formatId(this.#lastProposed)}`);
+    invariant(zxid === this.#lastProposed + 1n, `${formatHexId(zxid)} proposed after ${formatHexId(this.#lastProposed)}`);
     this.#lastProposed = zxid;
     this.#outstanding.push({ txn, rules });
   }
@@ -58,7 +58,7 @@ export class Proposals {
    * Replaces the rules of all outstanding proposals after a reconfiguration. They no longer need the old quorum, whose
    * members may have left. That is safe because any future leader has seen the new configuration and needs its quorum.
    */
-  ruleBy(rules: readonly QuorumRule[]): void {
+  setQuorumRules(rules: readonly QuorumRule[]): void {
     for (const proposal of this.#outstanding) proposal.rules = rules;
   }
 
@@ -104,8 +104,8 @@ export class Proposals {
   }
 
   #quorumHas({ txn, rules }: Proposal): boolean {
-    const have = new Set<bigint>();
-    for (const [sid, acked] of this.#acked) if (acked >= txn.header.zxid) have.add(sid);
-    return rules.every((rule) => rule.hasQuorum(have));
+    const ackers = new Set<bigint>();
+    for (const [sid, acked] of this.#acked) if (acked >= txn.header.zxid) ackers.add(sid);
+    return rules.every((rule) => rule.hasQuorum(ackers));
   }
 }

@@ -4,11 +4,11 @@
  * transactions that are sent always continue the learner's log without a gap.
  */
 
-import { counterOf, epochOf } from '../../../core/model/zxid.ts';
+import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
 import type { LeaderMessage } from '../messages.ts';
 
-export interface SyncFacts {
+export interface LearnerSyncInput {
   /** The last zxid in the learner's log. */
   readonly peerZxid: bigint;
   /** The last zxid applied to this server's tree, or the zxid that starts its epoch. */
@@ -25,7 +25,7 @@ export interface SyncFacts {
   readonly forceSnapshot: boolean;
 }
 
-export type SyncPlan =
+export type LearnerSyncPlan =
   /** The caller must read the log from the learner's last zxid and then plan again. */
   | { readonly kind: 'readDisk' }
   | { readonly kind: 'snap'; readonly lastQueued: bigint }
@@ -37,27 +37,27 @@ export type SyncPlan =
       readonly lastQueued: bigint;
     };
 
-export function planSync(facts: SyncFacts): SyncPlan {
-  const { peerZxid, lastProcessed, committed } = facts;
+export function planLearnerSync(input: LearnerSyncInput): LearnerSyncPlan {
+  const { peerZxid, lastProcessed, committed } = input;
   const min = committed[0]?.header.zxid ?? lastProcessed;
   const max = committed.at(-1)?.header.zxid ?? lastProcessed;
-  const snap: SyncPlan = { kind: 'snap', lastQueued: lastProcessed };
-  if (facts.forceSnapshot) return snap;
+  const snap: LearnerSyncPlan = { kind: 'snap', lastQueued: lastProcessed };
+  if (input.forceSnapshot) return snap;
   if (peerZxid === lastProcessed) return { kind: 'diff', zxid: peerZxid, txns: [], lastQueued: peerZxid };
   if (peerZxid > max && !isEpochStart(peerZxid)) return { kind: 'trunc', zxid: max, txns: [], lastQueued: max };
-  const walk = new Walk(peerZxid, max);
+  const builder = new SyncPlanBuilder(peerZxid, max);
   if (min <= peerZxid && peerZxid <= max) {
-    walk.through(committed, null);
-    return walk.plan ?? snap;
+    builder.scan(committed, null);
+    return builder.plan ?? snap;
   }
-  if (peerZxid > max || !facts.diskAllowed) return snap;
-  if (facts.onDisk === null) return { kind: 'readDisk' };
-  if (facts.onDisk.length === 0) return snap;
-  walk.through(facts.onDisk, min);
+  if (peerZxid > max || !input.diskAllowed) return snap;
+  if (input.onDisk === null) return { kind: 'readDisk' };
+  if (input.onDisk.length === 0) return snap;
+  builder.scan(input.onDisk, min);
   // The log on disk must reach the oldest transaction in memory, or there would be a gap between them.
-  if (walk.lastQueued < min) return snap;
-  walk.through(committed, null);
-  return walk.plan ?? snap;
+  if (builder.lastQueued < min) return snap;
+  builder.scan(committed, null);
+  return builder.plan ?? snap;
 }
 
 /**
@@ -66,8 +66,8 @@ export function planSync(facts: SyncFacts): SyncPlan {
  *
  * @param outstanding The uncommitted proposals, which the learner must acknowledge.
  */
-export function planMessages(
-  plan: Exclude<SyncPlan, { kind: 'readDisk' }>,
+export function buildSyncMessages(
+  plan: Exclude<LearnerSyncPlan, { kind: 'readDisk' }>,
   outstanding: readonly Transaction[],
 ): LeaderMessage[] {
   const begin: LeaderMessage =
@@ -85,10 +85,10 @@ export function planMessages(
   ];
 }
 
-const isEpochStart = (zxid: bigint): boolean => counterOf(zxid) === 0;
+const isEpochStart = (zxid: bigint): boolean => getZxidCounter(zxid) === 0;
 
 /** Scans committed transactions and collects the ones that the learner is missing. */
-class Walk {
+class SyncPlanBuilder {
   readonly #peerZxid: bigint;
   readonly #max: bigint;
   readonly #txns: Transaction[] = [];
@@ -104,14 +104,14 @@ class Walk {
   }
 
   /** The resulting plan, or null if the learner needs a snapshot. */
-  get plan(): SyncPlan | null {
+  get plan(): LearnerSyncPlan | null {
     if (this.#impossible) return null;
-    const fresh: { readonly kind: 'diff'; readonly zxid: bigint } = { kind: 'diff', zxid: this.#max };
-    const start = this.#start ?? (isEpochStart(this.#peerZxid) ? fresh : null);
+    const fullDiff: { readonly kind: 'diff'; readonly zxid: bigint } = { kind: 'diff', zxid: this.#max };
+    const start = this.#start ?? (isEpochStart(this.#peerZxid) ? fullDiff : null);
     return start === null ? null : { ...start, txns: this.#txns, lastQueued: this.lastQueued };
   }
 
-  through(txns: readonly Transaction[], upTo: bigint | null): void {
+  scan(txns: readonly Transaction[], upTo: bigint | null): void {
     for (const txn of txns) {
       const { zxid } = txn.header;
       if (this.#impossible || (upTo !== null && zxid > upTo)) return;
@@ -119,7 +119,7 @@ class Walk {
         this.#previous = zxid;
         continue;
       }
-      if (this.#start === null && !this.#begin(zxid)) continue;
+      if (this.#start === null && !this.#chooseStart(zxid)) continue;
       if (zxid <= this.lastQueued) continue;
       this.#txns.push(txn);
       this.lastQueued = zxid;
@@ -129,13 +129,13 @@ class Walk {
   /**
    * Chooses DIFF or TRUNC at the first relevant transaction, and returns whether that transaction may need to be sent.
    */
-  #begin(zxid: bigint): boolean {
+  #chooseStart(zxid: bigint): boolean {
     if (zxid === this.#peerZxid || isEpochStart(this.#peerZxid)) {
       this.#start = { kind: 'diff', zxid: this.#max };
       return zxid !== this.#peerZxid;
     }
     // The learner has a transaction that this server never committed. TRUNC can remove it only within one epoch.
-    if (epochOf(zxid) !== epochOf(this.#peerZxid) || this.#previous === null) {
+    if (getZxidEpoch(zxid) !== getZxidEpoch(this.#peerZxid) || this.#previous === null) {
       this.#impossible = true;
       return false;
     }

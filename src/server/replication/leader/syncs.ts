@@ -3,21 +3,21 @@
  * still be the leader. Syncs are answered in order, each before any later proposal is committed.
  */
 
-import type { LinkId } from '../messages.ts';
+import type { LearnerLinkId } from '../messages.ts';
 
 /** The link of the learner that forwarded a sync request, or null for a local client. */
-export type Asker = LinkId | null;
+export type SyncRequester = LearnerLinkId | null;
 
-interface Sync {
-  readonly asker: Asker;
+interface PendingSync {
+  readonly asker: SyncRequester;
   /** The last zxid that was proposed before this sync. */
   readonly behind: bigint;
   /** Whether this server's leadership was confirmed after the sync arrived. */
   sure: boolean;
 }
 
-export class Syncs {
-  #queue: Sync[] = [];
+export class PendingSyncQueue {
+  #queue: PendingSync[] = [];
 
   get size(): number {
     return this.#queue.length;
@@ -28,8 +28,8 @@ export class Syncs {
     return this.#queue.at(-1)?.sure === false;
   }
 
-  ask(asker: Asker, behind: bigint): void {
-    this.#queue.push({ asker, behind, sure: false });
+  enqueue(requester: SyncRequester, behind: bigint): void {
+    this.#queue.push({ asker: requester, behind, sure: false });
   }
 
   /** Marks all queued syncs as confirmed, because this server is known to still be the leader. */
@@ -38,7 +38,7 @@ export class Syncs {
   }
 
   /** Removes and returns, in order, the syncs that can be answered now that this zxid is committed. */
-  ready(committed: bigint): Asker[] {
+  takeReady(committed: bigint): SyncRequester[] {
     return this.#take(({ behind, sure }) => sure && behind <= committed);
   }
 
@@ -46,12 +46,12 @@ export class Syncs {
    * Removes and returns, in order, the syncs that must be answered before this zxid is committed. They need no
    * confirmation, because a quorum for the later proposal proves that this server was still the leader.
    */
-  before(zxid: bigint): Asker[] {
+  takeBefore(zxid: bigint): SyncRequester[] {
     return this.#take(({ behind }) => behind < zxid);
   }
 
-  #take(may: (sync: Sync) => boolean): Asker[] {
-    const stop = this.#queue.findIndex((sync) => !may(sync));
-    return this.#queue.splice(0, stop === -1 ? this.#queue.length : stop).map(({ asker }) => asker);
+  #take(canAnswer: (sync: PendingSync) => boolean): SyncRequester[] {
+    const stop = this.#queue.findIndex((sync) => !canAnswer(sync));
+    return this.#queue.splice(0, stop === -1 ? this.#queue.length : stop).map(({ asker: requester }) => requester);
   }
 }

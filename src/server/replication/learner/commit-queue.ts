@@ -7,7 +7,7 @@
 import type { Transaction } from '../../txn/transaction.ts';
 import type { LearnerEvent, LearnerStep } from '../effects.ts';
 
-export class CommitQueue {
+export class LearnerCommitQueue {
   /** The uncommitted proposals, oldest first. */
   #proposed: Transaction[] = [];
   #ready: LearnerStep[] = [];
@@ -49,16 +49,16 @@ export class CommitQueue {
   }
 
   /** Queues an event behind all transactions that have been committed so far. */
-  event(event: LearnerEvent): void {
+  enqueueEvent(event: LearnerEvent): void {
     this.#ready.push({ kind: 'event', event });
   }
 
-  durable(zxid: bigint): void {
+  markDurable(zxid: bigint): void {
     if (zxid > this.#durable) this.#durable = zxid;
   }
 
   /** Removes and returns the steps that can run now. */
-  take(): LearnerStep[] {
+  takeReady(): LearnerStep[] {
     let count = 0;
     for (const step of this.#ready) {
       if (step.kind === 'apply' && step.txn.header.zxid > this.#durable) break;

@@ -4,12 +4,12 @@
  * disk.
  */
 
-import { counterOf, epochOf, formatId, makeZxid } from '../../../core/model/zxid.ts';
+import { getZxidCounter, getZxidEpoch, formatHexId, makeZxid } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
-import type { LearnerEffects, LearnerEvent, LearnerStep, Task } from '../effects.ts';
+import type { LearnerEffects, LearnerEvent, LearnerStep, ReplicationDiskTask } from '../effects.ts';
 import type { ForwardedRequest, LeaderMessage, LearnerMessage, TouchedSession } from '../messages.ts';
 import { SyncLimitCheck } from '../sync-limit-check.ts';
-import { CommitQueue } from './commit-queue.ts';
+import { LearnerCommitQueue } from './commit-queue.ts';
 
 export interface LearnerOptions {
   readonly sid: bigint;
@@ -40,7 +40,7 @@ export type LearnerInput =
   /** Part of the snapshot has arrived, which shows that the leader is alive. */
   | { readonly kind: 'progress'; readonly nowMs: number }
   | { readonly kind: 'durable'; readonly zxid: bigint }
-  | { readonly kind: 'done'; readonly task: Task }
+  | { readonly kind: 'done'; readonly task: ReplicationDiskTask }
   /** A client's write or sync request, which must be forwarded to the leader. */
   | { readonly kind: 'forward'; readonly request: ForwardedRequest }
   | { readonly kind: 'revalidate'; readonly sessionId: bigint; readonly timeoutMs: number }
@@ -65,35 +65,35 @@ const RECONFIG = 16;
  * No transaction can have this zxid, so any leader responds to it with a SNAP sync
  * (LearnerHandler.queueCommittedProposals never sends TRUNC across epochs).
  */
-const NOBODYS_ZXID = makeZxid(0, 0xffff_ffff);
+const FORCE_SNAP_ZXID = makeZxid(0, 0xffff_ffff);
 
 /** The phases in which incoming messages are deferred until a disk task completes. */
-const WAITING: ReadonlySet<Phase> = new Set<Phase>(['promising', 'replacing']);
+const BLOCKING_PHASES: ReadonlySet<Phase> = new Set<Phase>(['promising', 'replacing']);
 /** The phases in which proposals and commits are expected. */
-const STREAMING: ReadonlySet<Phase> = new Set<Phase>(['syncing', 'accepting', 'acked', 'serving']);
+const STREAMING_PHASES: ReadonlySet<Phase> = new Set<Phase>(['syncing', 'accepting', 'acked', 'serving']);
 
-type Streamed = Extract<
+type StreamedMessage = Extract<
   LeaderMessage,
   { kind: 'proposal' | 'inform' | 'commit' | 'commitAndActivate' | 'informAndActivate' | 'sync' }
 >;
 
-interface Draft {
+interface MutableEffects {
   persist: Transaction[];
-  tasks: Task[];
+  tasks: ReplicationDiskTask[];
   send: LearnerMessage[];
   events: LearnerStep[];
   ended: string | null;
 }
 
-const emptyDraft = (): Draft => ({ persist: [], tasks: [], send: [], events: [], ended: null });
+const emptyDraft = (): MutableEffects => ({ persist: [], tasks: [], send: [], events: [], ended: null });
 
-export class Learner {
+export class LearnerStateMachine {
   readonly #options: LearnerOptions;
-  readonly #queue: CommitQueue;
+  readonly #queue: LearnerCommitQueue;
   #phase: Phase = 'discovery';
   #epoch = -1;
   /** The messages that arrived while a disk task was running. */
-  #held: LeaderMessage[] = [];
+  #deferred: LeaderMessage[] = [];
   #lastLogged: bigint;
   #durable: bigint;
   readonly #disk = new SyncLimitCheck();
@@ -101,7 +101,7 @@ export class Learner {
   #installed = -1n;
   /** Logged zxids to acknowledge once they are durable. Apache's leader expects a separate ACK for each. */
   #unacked: bigint[] = [];
-  #heardMs = 0;
+  #lastMessageMs = 0;
   #draft = emptyDraft();
   #ended = false;
 
@@ -109,7 +109,7 @@ export class Learner {
     this.#options = options;
     this.#lastLogged = options.lastZxid;
     this.#durable = options.lastZxid;
-    this.#queue = new CommitQueue(options.lastZxid);
+    this.#queue = new LearnerCommitQueue(options.lastZxid);
   }
 
   get serving(): boolean {
@@ -118,7 +118,7 @@ export class Learner {
 
   /** Whether incoming messages are being deferred, so that the host can pause reading. */
   get waiting(): boolean {
-    return WAITING.has(this.#phase);
+    return BLOCKING_PHASES.has(this.#phase);
   }
 
   /** The epoch that the leader has offered, or -1 before that. */
@@ -132,29 +132,29 @@ export class Learner {
   }
 
   step(input: LearnerInput): LearnerEffects {
-    if (!this.#ended) this.#take(input);
+    if (!this.#ended) this.#handleInput(input);
     const { persist, tasks, send, events, ended } = this.#draft;
     this.#draft = emptyDraft();
     if (ended !== null) this.#ended = true;
-    return { persist, tasks, send, steps: [...this.#queue.take(), ...events], ended };
+    return { persist, tasks, send, steps: [...this.#queue.takeReady(), ...events], ended };
   }
 
-  #take(input: LearnerInput): void {
+  #handleInput(input: LearnerInput): void {
     switch (input.kind) {
       case 'start':
         return this.#start(input.nowMs);
       case 'message':
-        this.#heardMs = input.nowMs;
-        if (this.waiting) this.#held.push(input.message);
-        else this.#message(input.message);
+        this.#lastMessageMs = input.nowMs;
+        if (this.waiting) this.#deferred.push(input.message);
+        else this.#onMessage(input.message);
         return;
       case 'progress':
-        this.#heardMs = input.nowMs;
+        this.#lastMessageMs = input.nowMs;
         return;
       case 'durable':
         return this.#onDurable(input.zxid);
       case 'done':
-        return this.#done(input.task);
+        return this.#onTaskDone(input.task);
       case 'forward':
         return this.#whenServing({ kind: 'request', request: input.request });
       case 'revalidate':
@@ -166,14 +166,14 @@ export class Learner {
 
   #start(nowMs: number): void {
     const { sid, observer, acceptedEpoch, configVersion } = this.#options;
-    this.#heardMs = nowMs;
+    this.#lastMessageMs = nowMs;
     this.#draft.send.push({ kind: 'info', sid, observer, acceptedEpoch, configVersion });
   }
 
-  #message(message: LeaderMessage): void {
+  #onMessage(message: LeaderMessage): void {
     switch (message.kind) {
       case 'leaderInfo':
-        return this.#offered(message.epoch);
+        return this.#onLeaderInfo(message.epoch);
       case 'diff':
         return this.#choose(() => this.#enter('syncing'));
       case 'trunc':
@@ -189,13 +189,13 @@ export class Learner {
       case 'revalidated':
         return this.#event({ kind: 'revalidated', sessionId: message.sessionId, valid: message.valid });
       default:
-        return this.#streamed(message);
+        return this.#onStreamed(message);
     }
   }
 
-  #streamed(message: Streamed): void {
-    if (!STREAMING.has(this.#phase)) return this.#end(`${message.kind} before the leader said where to begin`);
-    if (this.#inTree(message)) return;
+  #onStreamed(message: StreamedMessage): void {
+    if (!STREAMING_PHASES.has(this.#phase)) return this.#end(`${message.kind} before the leader said where to begin`);
+    if (this.#isInSnapshot(message)) return;
     switch (message.kind) {
       case 'proposal':
         if (!this.#log(message.txn)) return;
@@ -217,7 +217,7 @@ export class Learner {
         return;
       }
       case 'sync':
-        this.#queue.event({ kind: 'synced' });
+        this.#queue.enqueueEvent({ kind: 'synced' });
     }
   }
 
@@ -225,43 +225,43 @@ export class Learner {
    * Apache's leader starts forwarding before it reads the zxid for SNAP (startForwarding in LearnerHandler.run), so it
    * may resend committed transactions that the snapshot already contains.
    */
-  #inTree(message: Streamed): boolean {
+  #isInSnapshot(message: StreamedMessage): boolean {
     if (message.kind === 'sync') return false;
     return ('txn' in message ? message.txn.header.zxid : message.zxid) <= this.#installed;
   }
 
-  #offered(epoch: number): void {
+  #onLeaderInfo(epoch: number): void {
     const { acceptedEpoch } = this.#options;
     if (this.#phase !== 'discovery') return this.#end('the leader offered an epoch twice');
     if (epoch < acceptedEpoch)
       return this.#end(`the leader offers epoch ${epoch}, and epoch ${acceptedEpoch} was promised`);
     this.#epoch = epoch;
-    if (epoch === acceptedEpoch) return this.#promised(-1);
+    if (epoch === acceptedEpoch) return this.#sendAckEpoch(-1);
     this.#phase = 'promising';
     this.#draft.tasks.push({ kind: 'saveAcceptedEpoch', epoch });
   }
 
   /** @param currentEpoch Pass -1 if this epoch was already accepted, so that the leader does not count it twice. */
-  #promised(currentEpoch: number): void {
+  #sendAckEpoch(currentEpoch: number): void {
     const { wantsTree = false, lastZxid } = this.#options;
     // Force SNAP only if this ACK does not count, as the leader needs the true zxids of its quorum.
-    const says = wantsTree && currentEpoch === -1 ? NOBODYS_ZXID : lastZxid;
-    this.#draft.send.push({ kind: 'ackEpoch', lastZxid: says, currentEpoch });
+    const reportedZxid = wantsTree && currentEpoch === -1 ? FORCE_SNAP_ZXID : lastZxid;
+    this.#draft.send.push({ kind: 'ackEpoch', lastZxid: reportedZxid, currentEpoch });
     this.#enter('choosing');
   }
 
-  #choose(go: () => void): void {
-    if (this.#phase === 'choosing') go();
+  #choose(startSync: () => void): void {
+    if (this.#phase === 'choosing') startSync();
     else this.#end('the leader said twice where to begin');
   }
 
-  #replace(task: Task): void {
+  #replace(task: ReplicationDiskTask): void {
     this.#phase = 'replacing';
     this.#draft.tasks.push(task);
   }
 
-  #done(task: Task): void {
-    if (task.kind === 'saveAcceptedEpoch' && this.#phase === 'promising') this.#promised(this.#options.currentEpoch);
+  #onTaskDone(task: ReplicationDiskTask): void {
+    if (task.kind === 'saveAcceptedEpoch' && this.#phase === 'promising') this.#sendAckEpoch(this.#options.currentEpoch);
     else if ((task.kind === 'truncate' || task.kind === 'install') && this.#phase === 'replacing') {
       this.#lastLogged = task.zxid;
       this.#durable = task.zxid;
@@ -278,8 +278,8 @@ export class Learner {
   /** Enters a phase and processes the deferred messages. */
   #enter(phase: Phase): void {
     this.#phase = phase;
-    while (this.#held.length > 0 && !this.waiting && this.#draft.ended === null)
-      this.#message(this.#held.shift() as LeaderMessage);
+    while (this.#deferred.length > 0 && !this.waiting && this.#draft.ended === null)
+      this.#onMessage(this.#deferred.shift() as LeaderMessage);
   }
 
   #newLeader(epoch: number, config: string | null): void {
@@ -294,16 +294,16 @@ export class Learner {
     if (this.#phase !== 'acked') return this.#end('UPTODATE is not awaited');
     this.#draft.send.push({ kind: 'ack', zxid: makeZxid(this.#epoch, 0) });
     this.#phase = 'serving';
-    this.#queue.event({ kind: 'serve', epoch: this.#epoch });
+    this.#queue.enqueueEvent({ kind: 'serve', epoch: this.#epoch });
   }
 
   /** Logs a transaction. Returns false if it does not directly follow the last logged one. */
   #log(txn: Transaction): boolean {
     const { zxid } = txn.header;
     const last = this.#lastLogged;
-    const next = zxid === last + 1n || (counterOf(zxid) === 1 && epochOf(zxid) > epochOf(last));
+    const next = zxid === last + 1n || (getZxidCounter(zxid) === 1 && getZxidEpoch(zxid) > getZxidEpoch(last));
     if (!next) {
-      this.#end(`the leader proposes ${formatId(zxid)} after ${formatId(last)}: something is missing between them`);
+      this.#end(`the leader proposes ${formatHexId(zxid)} after ${formatHexId(last)}: something is missing between them`);
       return false;
     }
     this.#lastLogged = zxid;
@@ -314,17 +314,17 @@ export class Learner {
 
   #commit(zxid: bigint): Transaction | null {
     const txn = this.#queue.commit(zxid);
-    if (txn === null) this.#end(`the leader commits ${formatId(zxid)}, which is not the next one`);
+    if (txn === null) this.#end(`the leader commits ${formatHexId(zxid)}, which is not the next one`);
     return txn;
   }
 
   #activate(txn: Transaction, designatedLeader: bigint): void {
-    this.#queue.event({ kind: 'activate', txn, designatedLeader });
+    this.#queue.enqueueEvent({ kind: 'activate', txn, designatedLeader });
   }
 
   #onDurable(zxid: bigint): void {
     if (zxid > this.#durable) this.#durable = zxid;
-    this.#queue.durable(zxid);
+    this.#queue.markDurable(zxid);
     this.#acknowledge();
   }
 
@@ -334,7 +334,7 @@ export class Learner {
     let count = 0;
     for (const zxid of this.#unacked) {
       if (zxid > this.#durable) break;
-      if (epochOf(zxid) === this.#epoch) this.#draft.send.push({ kind: 'ack', zxid });
+      if (getZxidEpoch(zxid) === this.#epoch) this.#draft.send.push({ kind: 'ack', zxid });
       count++;
     }
     this.#unacked.splice(0, count);
@@ -352,11 +352,11 @@ export class Learner {
 
   #tick(nowMs: number): void {
     const { tickMs, initLimit, syncLimit } = this.#options;
-    const begun = this.#phase === 'acked' || this.#phase === 'serving';
-    const limit = begun ? syncLimit : initLimit;
-    if (nowMs - this.#heardMs > limit * tickMs) this.#end(`nothing was heard of the leader for ${limit} ticks`);
+    const isSynced = this.#phase === 'acked' || this.#phase === 'serving';
+    const limit = isSynced ? syncLimit : initLimit;
+    if (nowMs - this.#lastMessageMs > limit * tickMs) this.#end(`nothing was heard of the leader for ${limit} ticks`);
     // With a stalled disk nothing can be applied, so clients would read stale data and their writes would hang.
-    if (this.#phase === 'serving' && this.#disk.behindMs(this.#durable, this.#lastLogged, nowMs) > syncLimit * tickMs) {
+    if (this.#phase === 'serving' && this.#disk.measureLagMs(this.#durable, this.#lastLogged, nowMs) > syncLimit * tickMs) {
       this.#end(`this server’s disk did not take in for ${syncLimit} ticks what the leader has`);
     }
   }

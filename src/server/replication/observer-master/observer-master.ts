@@ -5,15 +5,15 @@
 
 import { makeZxid } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
-import type { LeaderEffects, Task } from '../effects.ts';
+import type { LeaderEffects, ReplicationDiskTask } from '../effects.ts';
 import type { CommittedLog } from '../leader/committed-log.ts';
-import { Learners, type LearnerProgress } from '../leader/learners.ts';
-import { Liveness, type LivenessOptions } from '../leader/liveness.ts';
+import { LearnerRegistry, type LearnerProgress } from '../leader/learners.ts';
+import { LearnerLivenessTracker, type LearnerLivenessOptions } from '../leader/liveness.ts';
 import { LeaderOutbox } from '../leader/outbox.ts';
-import { planMessages, planSync } from '../leader/sync-plan.ts';
-import type { LearnerMessage, LinkId } from '../messages.ts';
+import { buildSyncMessages, planLearnerSync } from '../leader/sync-plan.ts';
+import type { LearnerMessage, LearnerLinkId } from '../messages.ts';
 
-export interface ObserverMasterOptions extends LivenessOptions {
+export interface ObserverMasterOptions extends LearnerLivenessOptions {
   /** The epoch in which this server is a follower. */
   readonly epoch: number;
   /** Returns the version of the active configuration. An observer with a later version is rejected. */
@@ -28,37 +28,37 @@ export interface ObserverMasterOptions extends LivenessOptions {
 }
 
 export type ObserverMasterInput =
-  | { readonly kind: 'message'; readonly link: LinkId; readonly message: LearnerMessage; readonly nowMs: number }
-  | { readonly kind: 'linkClosed'; readonly link: LinkId }
+  | { readonly kind: 'message'; readonly link: LearnerLinkId; readonly message: LearnerMessage; readonly nowMs: number }
+  | { readonly kind: 'linkClosed'; readonly link: LearnerLinkId }
   /** An observer has received more of the snapshot that is being sent to it. */
-  | { readonly kind: 'progress'; readonly link: LinkId; readonly nowMs: number }
+  | { readonly kind: 'progress'; readonly link: LearnerLinkId; readonly nowMs: number }
   /** This server has applied a transaction. `designatedLeader` is null unless it is a reconfiguration. */
   | { readonly kind: 'committed'; readonly txn: Transaction; readonly designatedLeader: bigint | null }
   /** The leader has answered an observer's sync. */
-  | { readonly kind: 'synced'; readonly link: LinkId }
-  | { readonly kind: 'revalidated'; readonly link: LinkId; readonly sessionId: bigint; readonly valid: boolean }
-  | { readonly kind: 'done'; readonly task: Task; readonly txns: readonly Transaction[] }
+  | { readonly kind: 'synced'; readonly link: LearnerLinkId }
+  | { readonly kind: 'revalidated'; readonly link: LearnerLinkId; readonly sessionId: bigint; readonly valid: boolean }
+  | { readonly kind: 'done'; readonly task: ReplicationDiskTask; readonly txns: readonly Transaction[] }
   /** The timer has fired, which happens every half tick. */
   | { readonly kind: 'tick'; readonly nowMs: number };
 
 /** The stages in which an observer receives every newly committed transaction. */
-const IN_STREAM: ReadonlySet<LearnerProgress['stage']> = new Set<LearnerProgress['stage']>(['syncing', 'serving']);
+const FORWARDING_STAGES: ReadonlySet<LearnerProgress['stage']> = new Set<LearnerProgress['stage']>(['syncing', 'serving']);
 
 export class ObserverMaster {
   readonly #options: ObserverMasterOptions;
-  readonly #observers = new Learners();
-  readonly #liveness: Liveness;
+  readonly #observers = new LearnerRegistry();
+  readonly #liveness: LearnerLivenessTracker;
   readonly #out = new LeaderOutbox();
-  #lastTold = 0n;
+  #lastSentZxid = 0n;
 
   constructor(options: ObserverMasterOptions) {
     this.#options = options;
-    this.#liveness = new Liveness(options);
+    this.#liveness = new LearnerLivenessTracker(options);
   }
 
   /** The number of synchronized observers. */
   get synced(): number {
-    return this.#observers.in('serving').length;
+    return this.#observers.listInStage('serving').length;
   }
 
   /**
@@ -68,16 +68,16 @@ export class ObserverMaster {
   step(input: ObserverMasterInput): LeaderEffects {
     switch (input.kind) {
       case 'message':
-        this.#message(input.link, input.message, input.nowMs);
+        this.#onMessage(input.link, input.message, input.nowMs);
         break;
       case 'linkClosed':
         this.#drop(input.link);
         break;
       case 'progress':
-        this.#liveness.progress(input.link, input.nowMs);
+        this.#liveness.recordProgress(input.link, input.nowMs);
         break;
       case 'committed':
-        this.#committed(input.txn, input.designatedLeader);
+        this.#onCommitted(input.txn, input.designatedLeader);
         break;
       case 'synced':
         if (this.#observers.get(input.link)?.stage === 'serving') this.#out.send(input.link, { kind: 'sync' });
@@ -88,7 +88,7 @@ export class ObserverMaster {
         }
         break;
       case 'done':
-        this.#read(input.task, input.txns);
+        this.#onLogRead(input.task, input.txns);
         break;
       case 'tick':
         this.#tick(input.nowMs);
@@ -96,9 +96,9 @@ export class ObserverMaster {
     return this.#out.take();
   }
 
-  #message(link: LinkId, message: LearnerMessage, nowMs: number): void {
+  #onMessage(link: LearnerLinkId, message: LearnerMessage, nowMs: number): void {
     if (message.kind === 'info') {
-      this.#join(link, message, nowMs);
+      this.#onObserverInfo(link, message, nowMs);
       return;
     }
     const observer = this.#observers.get(link);
@@ -106,15 +106,15 @@ export class ObserverMaster {
       this.#out.close(link);
       return;
     }
-    this.#liveness.heard(link, nowMs);
-    if (message.kind === 'ackEpoch') this.#promised(observer, message.lastZxid);
-    else if (message.kind === 'ack') this.#acknowledged(observer, message.zxid, nowMs);
-    else if (observer.stage === 'serving') this.#serve(observer, message);
+    this.#liveness.recordActivity(link, nowMs);
+    if (message.kind === 'ackEpoch') this.#onAckEpoch(observer, message.lastZxid);
+    else if (message.kind === 'ack') this.#onAck(observer, message.zxid, nowMs);
+    else if (observer.stage === 'serving') this.#onServingMessage(observer, message);
     else this.#drop(link, true);
   }
 
   /** Handles the messages that only a fully synchronized observer may send. */
-  #serve(
+  #onServingMessage(
     { link }: LearnerProgress,
     message: Extract<LearnerMessage, { kind: 'ping' | 'revalidate' | 'request' }>,
   ): void {
@@ -123,7 +123,7 @@ export class ObserverMaster {
     else this.#out.event({ kind: 'revalidate', link, sessionId: message.sessionId, timeoutMs: message.timeoutMs });
   }
 
-  #join(link: LinkId, info: Extract<LearnerMessage, { kind: 'info' }>, nowMs: number): void {
+  #onObserverInfo(link: LearnerLinkId, info: Extract<LearnerMessage, { kind: 'info' }>, nowMs: number): void {
     // Accept only observers. A voter must connect to the leader, which counts its acknowledgements.
     if (
       !info.observer ||
@@ -138,25 +138,25 @@ export class ObserverMaster {
     this.#out.send(link, { kind: 'leaderInfo', epoch: this.#options.epoch });
   }
 
-  #promised(observer: LearnerProgress, lastZxid: bigint): void {
+  #onAckEpoch(observer: LearnerProgress, lastZxid: bigint): void {
     if (observer.stage !== 'epoch') {
       this.#drop(observer.link, true);
       return;
     }
     observer.peerZxid = lastZxid;
-    this.#synchronise(observer, null);
+    this.#syncObserver(observer, null);
   }
 
-  #read(task: Task, txns: readonly Transaction[]): void {
+  #onLogRead(task: ReplicationDiskTask, txns: readonly Transaction[]): void {
     if (task.kind !== 'readLog') return;
     const observer = this.#observers.get(task.link);
-    if (observer?.stage === 'reading') this.#synchronise(observer, txns);
+    if (observer?.stage === 'reading') this.#syncObserver(observer, txns);
   }
 
-  #synchronise(observer: LearnerProgress, onDisk: readonly Transaction[] | null): void {
+  #syncObserver(observer: LearnerProgress, onDisk: readonly Transaction[] | null): void {
     const { link, peerZxid } = observer;
     const { epoch, lastApplied, committedLog, configText } = this.#options;
-    const plan = planSync({
+    const plan = planLearnerSync({
       peerZxid,
       lastProcessed: lastApplied(),
       committed: committedLog.txns,
@@ -171,17 +171,17 @@ export class ObserverMaster {
     }
     observer.bySnapshot = plan.kind === 'snap';
     if (
-      this.#observers.syncing(observer.bySnapshot) >= this.#options.syncsMax[plan.kind === 'snap' ? 'snap' : 'diff']
+      this.#observers.countSyncing(observer.bySnapshot) >= this.#options.syncsMax[plan.kind === 'snap' ? 'snap' : 'diff']
     ) {
       this.#drop(link, true);
       return;
     }
-    for (const message of planMessages(plan, [])) this.#out.send(link, message);
+    for (const message of buildSyncMessages(plan, [])) this.#out.send(link, message);
     observer.stage = 'syncing';
     this.#out.send(link, { kind: 'newLeader', epoch, config: configText() });
   }
 
-  #acknowledged(observer: LearnerProgress, zxid: bigint, nowMs: number): void {
+  #onAck(observer: LearnerProgress, zxid: bigint, nowMs: number): void {
     // This ACK is the reply to UPTODATE. Observers do not acknowledge transactions.
     if (observer.stage === 'serving') return;
     if (observer.stage !== 'syncing' || zxid !== makeZxid(this.#options.epoch, 0)) {
@@ -189,26 +189,26 @@ export class ObserverMaster {
       return;
     }
     observer.stage = 'serving';
-    this.#liveness.synced(observer.link, 0n, nowMs);
+    this.#liveness.markSynced(observer.link, 0n, nowMs);
     this.#out.send(observer.link, { kind: 'upToDate' });
   }
 
-  #committed(txn: Transaction, designatedLeader: bigint | null): void {
-    this.#lastTold = txn.header.zxid;
+  #onCommitted(txn: Transaction, designatedLeader: bigint | null): void {
+    this.#lastSentZxid = txn.header.zxid;
     for (const { link, stage } of this.#observers.all()) {
-      if (!IN_STREAM.has(stage)) continue;
+      if (!FORWARDING_STAGES.has(stage)) continue;
       if (designatedLeader === null) this.#out.send(link, { kind: 'inform', txn });
       else this.#out.send(link, { kind: 'informAndActivate', txn, designatedLeader });
     }
   }
 
   #tick(nowMs: number): void {
-    for (const link of this.#liveness.silent(0n, nowMs)) this.#drop(link, true);
-    for (const { link } of this.#observers.in('serving')) this.#out.send(link, { kind: 'ping', zxid: this.#lastTold });
+    for (const link of this.#liveness.findUnresponsive(0n, nowMs)) this.#drop(link, true);
+    for (const { link } of this.#observers.listInStage('serving')) this.#out.send(link, { kind: 'ping', zxid: this.#lastSentZxid });
   }
 
   /** @param close Whether the connection is still open and must be closed. */
-  #drop(link: LinkId, close = false): void {
+  #drop(link: LearnerLinkId, close = false): void {
     if (close) this.#out.close(link);
     this.#observers.remove(link);
     this.#liveness.remove(link);

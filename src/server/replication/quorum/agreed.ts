@@ -6,35 +6,35 @@
  */
 
 import { ConfigError } from '../../config/config-error.ts';
-import { parseProperties } from '../../config/properties.ts';
-import { formatMembership, makeMembership, parseMembershipText, parseVersion, type Membership } from './membership.ts';
-import { parseServerSpec, type ServerSpec } from './server-spec.ts';
+import { parseJavaProperties } from '../../config/properties.ts';
+import { formatMembership, createMembership, parseMembershipText, parseMembershipVersion, type EnsembleMembership } from './membership.ts';
+import { parseServerSpec, type QuorumServerSpec } from './server-spec.ts';
 
-const ALL_ALLOWED = { standaloneEnabled: false, multiAddress: true, agreed: true } as const;
+const LENIENT_OPTIONS = { standaloneEnabled: false, multiAddress: true, agreed: true } as const;
 
 /** The first line of a dynamic file that could only be parsed in part. It shows that the cause is not a typo. */
-const MARK = '# Agreed on by the ensemble, and not all of it can be read by this version';
+const PARTIAL_CONFIG_MARKER = '# Agreed on by the ensemble, and not all of it can be read by this version';
 
 /**
  * Parses as much of a configuration as possible, and sets `unread` if the result is partial. Returns an error message
  * if the text is unusable.
  */
-export function readAgreed(text: string): Membership | string {
-  return reading(
-    () => parseMembershipText(text, ALL_ALLOWED),
+export function parseMembershipLeniently(text: string): EnsembleMembership | string {
+  return catchConfigError(
+    () => parseMembershipText(text, LENIENT_OPTIONS),
     (problem) =>
-      reading(
-        () => readPartly(text, problem),
+      catchConfigError(
+        () => parsePartialMembership(text, problem),
         () => problem,
       ),
   );
 }
 
-function reading<T>(read: () => T, otherwise: (problem: string) => T | string): T | string {
+function catchConfigError<T>(read: () => T, onError: (problem: string) => T | string): T | string {
   try {
     return read();
   } catch (error) {
-    if (error instanceof ConfigError) return otherwise(error.message);
+    if (error instanceof ConfigError) return onError(error.message);
     throw error;
   }
 }
@@ -44,29 +44,29 @@ function reading<T>(read: () => T, otherwise: (problem: string) => T | string): 
  *
  * @throws ConfigError if the configuration has no positive version or no usable server line.
  */
-function readPartly(text: string, problem: string): Membership {
-  const entries = parseProperties(text);
-  const version = parseVersion(entries.get('version')?.trim() ?? '0');
+function parsePartialMembership(text: string, problem: string): EnsembleMembership {
+  const entries = parseJavaProperties(text);
+  const version = parseMembershipVersion(entries.get('version')?.trim() ?? '0');
   const specs = [...entries].flatMap(([key, value]) => {
     const digits = /^server\.(\d{1,19})$/.exec(key)?.[1];
-    const spec = digits === undefined ? null : readSpecPartly(BigInt(digits), value.trim());
+    const spec = digits === undefined ? null : parsePartialServerSpec(BigInt(digits), value.trim());
     return spec === null ? [] : [spec];
   });
   if (version <= 0n || specs.length === 0) throw new ConfigError(problem);
-  return { ...makeMembership(specs, version), unread: { text, problem } };
+  return { ...createMembership(specs, version), unread: { text, problem } };
 }
 
-const BEGINNING = /^((?:\[[^\]]*\]|[^:;|[\]\s]+):\d+:\d+)(?![^:;|])([^;|]*)/;
+const ADDRESS_PREFIX_PATTERN = /^((?:\[[^\]]*\]|[^:;|[\]\s]+):\d+:\d+)(?![^:;|])([^;|]*)/;
 
-function readSpecPartly(sid: bigint, value: string): ServerSpec | null {
-  const whole = reading(
-    () => parseServerSpec(sid, value, ALL_ALLOWED),
+function parsePartialServerSpec(sid: bigint, value: string): QuorumServerSpec | null {
+  const fullyParsed = catchConfigError(
+    () => parseServerSpec(sid, value, LENIENT_OPTIONS),
     () => '',
   );
-  if (typeof whole !== 'string') return whole;
-  const [, address = '', rest = ''] = BEGINNING.exec(value) ?? [];
+  if (typeof fullyParsed !== 'string') return fullyParsed;
+  const [, address = '', rest = ''] = ADDRESS_PREFIX_PATTERN.exec(value) ?? [];
   const role = /:observer\b/i.test(rest) ? ':observer' : '';
-  const spec = reading(
+  const spec = catchConfigError(
     () => parseServerSpec(sid, `${address}${role}`),
     () => '',
   );
@@ -77,13 +77,13 @@ function readSpecPartly(sid: bigint, value: string): ServerSpec | null {
  * Formats a dynamic configuration file. The version is omitted because it is in the file name, and there is no trailing
  * newline.
  */
-export function formatForFile(membership: Membership): string {
+export function formatDynamicConfigFile(membership: EnsembleMembership): string {
   const lines = formatMembership(membership)
     .split('\n')
     .filter((line) => !line.startsWith('version='));
-  const whole =
+  const fullyParsed =
     membership.unread === null && [...membership.members.values()].every(({ unreadClients }) => unreadClients === null);
-  return [...(whole ? [] : [MARK]), ...lines].join('\n');
+  return [...(fullyParsed ? [] : [PARTIAL_CONFIG_MARKER]), ...lines].join('\n');
 }
 
 /**
@@ -91,10 +91,10 @@ export function formatForFile(membership: Membership): string {
  *
  * @returns The membership, or null for any other file. Those are parsed strictly, so that mistakes are reported.
  */
-export function readAgreedFile(text: string, version: bigint): Membership | null {
-  if (!text.startsWith(MARK)) return null;
+export function parsePartialDynamicConfigFile(text: string, version: bigint): EnsembleMembership | null {
+  if (!text.startsWith(PARTIAL_CONFIG_MARKER)) return null;
   const lines = text.split('\n').slice(1).join('\n').trimEnd();
-  const read = readAgreed(`${lines}\nversion=${BigInt.asUintN(64, version).toString(16)}`);
+  const read = parseMembershipLeniently(`${lines}\nversion=${BigInt.asUintN(64, version).toString(16)}`);
   if (typeof read === 'string') throw new ConfigError(read);
   return read;
 }

@@ -4,22 +4,22 @@
  * configurations are compared as text.
  */
 
-import { binsOfHashMap, inHashOrder, javaHashOfText } from '../../../core/base/java-hash.ts';
+import { computeHashMapCapacity, sortInJavaHashOrder, javaStringHashCode } from '../../../core/base/java-hash.ts';
 
 /** Properties starts with 16 buckets. It uses a ConcurrentHashMap, which resizes one item earlier than a HashMap. */
-const FIRST_BINS = 16;
+const INITIAL_CAPACITY = 16;
 
 /** Computes the same value as Java's `Long.hashCode`. */
-function javaHashOfLong(value: bigint): number {
+function javaLongHashCode(value: bigint): number {
   return Number(BigInt.asIntN(32, value ^ (BigInt.asUintN(64, value) >> 32n)));
 }
 
 /** Sorts keys from file order into the iteration order of java.util.Properties. */
-export function inPropertiesOrder(keys: readonly string[]): string[] {
-  return inHashOrder(keys, javaHashOfText, binsOfHashMap(keys.length + 1, FIRST_BINS));
+export function sortLikeJavaProperties(keys: readonly string[]): string[] {
+  return sortInJavaHashOrder(keys, javaStringHashCode, computeHashMapCapacity(keys.length + 1, INITIAL_CAPACITY));
 }
 
 /** Sorts ids from insertion order into the iteration order of a Java HashMap with Long keys. */
-export function inLongMapOrder(ids: readonly bigint[]): bigint[] {
-  return inHashOrder(ids, javaHashOfLong, binsOfHashMap(ids.length));
+export function sortLikeJavaLongMap(ids: readonly bigint[]): bigint[] {
+  return sortInJavaHashOrder(ids, javaLongHashCode, computeHashMapCapacity(ids.length));
 }

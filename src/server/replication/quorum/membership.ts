@@ -5,16 +5,16 @@
  */
 
 import { ConfigError } from '../../config/config-error.ts';
-import { parseProperties } from '../../config/properties.ts';
-import { inLongMapOrder, inPropertiesOrder } from './java-order.ts';
-import { hierarchical, majority, type Grouping, type QuorumVerifier } from '../../../core/model/quorum.ts';
-import { formatServerSpec, parseServerSpec, sameServer, type ServerSpec, type SpecOptions } from './server-spec.ts';
+import { parseJavaProperties } from '../../config/properties.ts';
+import { sortLikeJavaLongMap, sortLikeJavaProperties } from './java-order.ts';
+import { createHierarchicalVerifier, createMajorityVerifier, type QuorumGroupConfig, type QuorumVerifier } from '../../../core/model/quorum.ts';
+import { formatServerSpec, parseServerSpec, isSameServerSpec, type QuorumServerSpec, type ServerSpecOptions } from './server-spec.ts';
 
-export interface Membership {
+export interface EnsembleMembership {
   /** The members by id, in the order in which Apache prints them. */
-  readonly members: ReadonlyMap<bigint, ServerSpec>;
+  readonly members: ReadonlyMap<bigint, QuorumServerSpec>;
   /** The groups of a hierarchical quorum, or null if a simple majority of participants decides. */
-  readonly grouping: Grouping | null;
+  readonly grouping: QuorumGroupConfig | null;
   /** The zxid of the reconfiguration that created this configuration. It is 0 until the first leader assigns one. */
   readonly version: bigint;
   readonly verifier: QuorumVerifier;
@@ -22,22 +22,22 @@ export interface Membership {
    * The original text if this release cannot parse everything that determines the quorum, and null otherwise. If it is
    * set, this server follows but never leads, and the other fields are only good enough to find the members.
    */
-  readonly unread: Unread | null;
+  readonly unread: UnparsedMembership | null;
 }
 
-export interface Unread {
+export interface UnparsedMembership {
   readonly text: string;
   /** A one-line description of what could not be parsed. */
   readonly problem: string;
 }
 
-export interface MembershipOptions extends SpecOptions {
+export interface MembershipOptions extends ServerSpecOptions {
   /** The value of standaloneEnabled. Defaults to true. */
   readonly standaloneEnabled?: boolean;
 }
 
-const WHOLE = /^[+-]?\d{1,19}$/;
-const VERSION = /^[+-]?[0-9a-f]{1,16}$/i;
+const INTEGER_PATTERN = /^[+-]?\d{1,19}$/;
+const VERSION_PATTERN = /^[+-]?[0-9a-f]{1,16}$/i;
 const DEFAULT_WEIGHT = 1n;
 
 /**
@@ -45,8 +45,8 @@ const DEFAULT_WEIGHT = 1n;
  *
  * @throws ConfigError with a message that names the line and the problem.
  */
-export function parseMembershipText(text: string, options: MembershipOptions = {}): Membership {
-  const entries = parseProperties(text);
+export function parseMembershipText(text: string, options: MembershipOptions = {}): EnsembleMembership {
+  const entries = parseJavaProperties(text);
   for (const key of entries.keys()) {
     if (!isMembershipKey(key)) throw new ConfigError(`${key}: does not belong in a membership`);
   }
@@ -63,86 +63,86 @@ export function isMembershipKey(key: string): boolean {
  *
  * @throws ConfigError with a message that names the line and the problem.
  */
-export function parseMembership(entries: ReadonlyMap<string, string>, options: MembershipOptions = {}): Membership {
-  const keys = inPropertiesOrder([...entries.keys()]).filter(isMembershipKey);
+export function parseMembership(entries: ReadonlyMap<string, string>, options: MembershipOptions = {}): EnsembleMembership {
+  const keys = sortLikeJavaProperties([...entries.keys()]).filter(isMembershipKey);
   const valueOf = (key: string): string => entries.get(key)?.trim() ?? '';
-  const servers = new Map<bigint, ServerSpec>();
+  const servers = new Map<bigint, QuorumServerSpec>();
   for (const key of keys.filter((one) => one.startsWith('server.'))) {
     const sid = numberAfterDot(key);
     servers.set(sid, parseServerSpec(sid, valueOf(key), options));
   }
-  const members = new Map(inLongMapOrder([...servers.keys()]).map((sid) => [sid, servers.get(sid) as ServerSpec]));
+  const members = new Map(sortLikeJavaLongMap([...servers.keys()]).map((sid) => [sid, servers.get(sid) as QuorumServerSpec]));
   const grouped = keys.filter((key) => key.startsWith('group') || key.startsWith('weight'));
   const grouping = grouped.length === 0 ? null : parseGrouping(grouped, valueOf, members);
   checkRoles(members, options);
-  return membershipOf(members, grouping, parseVersion(entries.get('version')?.trim() ?? '0'));
+  return buildMembership(members, grouping, parseMembershipVersion(entries.get('version')?.trim() ?? '0'));
 }
 
 /** Builds a membership from server specs, which may be in any order. */
-export function makeMembership(
-  specs: readonly ServerSpec[],
+export function createMembership(
+  specs: readonly QuorumServerSpec[],
   version = 0n,
-  grouping: Grouping | null = null,
-): Membership {
+  grouping: QuorumGroupConfig | null = null,
+): EnsembleMembership {
   const bySid = new Map(specs.map((spec) => [spec.sid, spec]));
-  const members = new Map(inLongMapOrder([...bySid.keys()]).map((sid) => [sid, bySid.get(sid) as ServerSpec]));
-  return membershipOf(members, grouping, version);
+  const members = new Map(sortLikeJavaLongMap([...bySid.keys()]).map((sid) => [sid, bySid.get(sid) as QuorumServerSpec]));
+  return buildMembership(members, grouping, version);
 }
 
 /** Returns a copy of the membership with a different version. */
-export function withVersion(membership: Membership, version: bigint): Membership {
+export function withMembershipVersion(membership: EnsembleMembership, version: bigint): EnsembleMembership {
   return { ...membership, version };
 }
 
 /** Formats a membership exactly as Apache prints it, without a trailing newline. */
-export function formatMembership({ members, grouping, version, unread }: Membership): string {
+export function formatMembership({ members, grouping, version, unread }: EnsembleMembership): string {
   if (unread !== null) return unread.text;
   const lines = [...members.values()].map((spec) => `server.${spec.sid}=${formatServerSpec(spec)}\n`);
-  if (grouping !== null) lines.push(...groupingLines(grouping));
+  if (grouping !== null) lines.push(...formatGroupingLines(grouping));
   return `${lines.join('')}version=${BigInt.asUintN(64, version).toString(16)}`;
 }
 
 /** Returns whether two configurations have the same version or the same members (QuorumVerifier.equals). */
-export function sameMembership(a: Membership, b: Membership): boolean {
+export function isSameMembership(a: EnsembleMembership, b: EnsembleMembership): boolean {
   if ((a.grouping === null) !== (b.grouping === null)) return false;
   if (a.version === b.version) return true;
   if (a.unread !== null || b.unread !== null) return false;
   if (a.members.size !== b.members.size) return false;
   for (const spec of a.members.values()) {
     const other = b.members.get(spec.sid);
-    if (other === undefined || !sameServer(spec, other)) return false;
+    if (other === undefined || !isSameServerSpec(spec, other)) return false;
   }
-  const groupsOf = (one: Membership): string => (one.grouping === null ? '' : groupingLines(one.grouping).join(''));
+  const groupsOf = (one: EnsembleMembership): string => (one.grouping === null ? '' : formatGroupingLines(one.grouping).join(''));
   return groupsOf(a) === groupsOf(b);
 }
 
-function membershipOf(
-  members: ReadonlyMap<bigint, ServerSpec>,
-  grouping: Grouping | null,
+function buildMembership(
+  members: ReadonlyMap<bigint, QuorumServerSpec>,
+  grouping: QuorumGroupConfig | null,
   version: bigint,
-): Membership {
+): EnsembleMembership {
   const voters = new Set([...members.values()].filter(({ role }) => role === 'participant').map(({ sid }) => sid));
-  const verifier = grouping === null ? majority(voters) : hierarchical(voters, grouping);
+  const verifier = grouping === null ? createMajorityVerifier(voters) : createHierarchicalVerifier(voters, grouping);
   return { members, grouping, version, verifier, unread: null };
 }
 
 function parseGrouping(
   keys: readonly string[],
   valueOf: (key: string) => string,
-  members: ReadonlyMap<bigint, ServerSpec>,
-): Grouping {
+  members: ReadonlyMap<bigint, QuorumServerSpec>,
+): QuorumGroupConfig {
   const groups = new Map<bigint, bigint[]>();
   const groupOf = new Map<bigint, bigint>();
   const weights = new Map<bigint, bigint>();
   for (const key of keys) {
     const id = numberAfterDot(key);
     if (key.startsWith('weight')) {
-      weights.set(id, whole(key, valueOf(key)));
+      weights.set(id, parseLong(key, valueOf(key)));
       continue;
     }
     for (const sid of valueOf(key)
       .split(':')
-      .map((text) => whole(key, text))) {
+      .map((text) => parseLong(key, text))) {
       if (groupOf.has(sid)) throw new ConfigError(`${key}=${valueOf(key)}: server ${sid} is in several groups`);
       groupOf.set(sid, id);
     }
@@ -153,19 +153,19 @@ function parseGrouping(
     if (!groupOf.has(sid)) throw new ConfigError(`server.${sid}: is in no group`);
     if (!weights.has(sid)) weights.set(sid, DEFAULT_WEIGHT);
   }
-  for (const sid of inLongMapOrder([...groupOf.keys()])) {
+  for (const sid of sortLikeJavaLongMap([...groupOf.keys()])) {
     if (!weights.has(sid)) throw new ConfigError(`group.${groupOf.get(sid)}: server ${sid} has no weight`);
     groups.get(groupOf.get(sid) as bigint)?.push(sid);
   }
   return { groups, weights };
 }
 
-function groupingLines({ groups, weights }: Grouping): string[] {
-  const lines = inLongMapOrder([...groups.keys()]).map((id) => `group.${id}=${(groups.get(id) ?? []).join(':')}\n`);
-  return [...lines, ...inLongMapOrder([...weights.keys()]).map((sid) => `weight.${sid}=${weights.get(sid)}\n`)];
+function formatGroupingLines({ groups, weights }: QuorumGroupConfig): string[] {
+  const lines = sortLikeJavaLongMap([...groups.keys()]).map((id) => `group.${id}=${(groups.get(id) ?? []).join(':')}\n`);
+  return [...lines, ...sortLikeJavaLongMap([...weights.keys()]).map((sid) => `weight.${sid}=${weights.get(sid)}\n`)];
 }
 
-function checkRoles(members: ReadonlyMap<bigint, ServerSpec>, { standaloneEnabled = true }: MembershipOptions): void {
+function checkRoles(members: ReadonlyMap<bigint, QuorumServerSpec>, { standaloneEnabled = true }: MembershipOptions): void {
   const specs = [...members.values()];
   const participants = specs.filter(({ role }) => role === 'participant').length;
   if (participants === 0 && !standaloneEnabled)
@@ -178,17 +178,17 @@ function checkRoles(members: ReadonlyMap<bigint, ServerSpec>, { standaloneEnable
 }
 
 function numberAfterDot(key: string): bigint {
-  return whole(key, key.slice(key.indexOf('.') + 1));
+  return parseLong(key, key.slice(key.indexOf('.') + 1));
 }
 
-function whole(key: string, text: string): bigint {
-  if (!WHOLE.test(text)) throw new ConfigError(`${key}: ${JSON.stringify(text)} is no whole number`);
+function parseLong(key: string, text: string): bigint {
+  if (!INTEGER_PATTERN.test(text)) throw new ConfigError(`${key}: ${JSON.stringify(text)} is no whole number`);
   return BigInt.asIntN(64, BigInt(text));
 }
 
 /** @throws ConfigError if the text is not a hexadecimal number. */
-export function parseVersion(text: string): bigint {
-  if (!VERSION.test(text)) throw new ConfigError(`version=${text}: a hexadecimal number is needed`);
+export function parseMembershipVersion(text: string): bigint {
+  if (!VERSION_PATTERN.test(text)) throw new ConfigError(`version=${text}: a hexadecimal number is needed`);
   const negative = text.startsWith('-');
   const value = BigInt(`0x${text.replace(/^[+-]/, '')}`);
   return BigInt.asIntN(64, negative ? -value : value);

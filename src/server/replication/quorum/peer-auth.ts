@@ -1,35 +1,35 @@
 /** The interface through which the election and quorum ports authenticate other members. */
 
 /** The result of an authentication exchange. */
-export type AuthEnd =
+export type PeerAuthResult =
   /** @property rest The bytes that were received after the exchange and belong to the next protocol. */
   | { readonly passed: true; readonly rest: Uint8Array }
   /** @property reason A short, human-readable explanation. */
   | { readonly passed: false; readonly reason: string };
 
-export interface AuthProgress {
+export interface PeerAuthProgress {
   /** The bytes to send, even if the exchange has ended. */
   readonly send: readonly Uint8Array[];
   /** The result, or null if the exchange continues. */
-  readonly end: AuthEnd | null;
+  readonly end: PeerAuthResult | null;
 }
 
 /** One side of an authentication exchange. No method is called after the exchange has ended. */
-export interface AuthExchange {
-  begin(): AuthProgress;
+export interface PeerAuthExchange {
+  begin(): PeerAuthProgress;
   /** @param chunk Received bytes. The exchange keeps them, so the caller must not reuse the buffer. */
-  push(chunk: Uint8Array): AuthProgress;
+  push(chunk: Uint8Array): PeerAuthProgress;
   /**
    * Ends the exchange because the connection has closed or timed out.
    *
    * @param reason A short, human-readable explanation.
    */
-  giveUp(reason: string): AuthEnd;
+  abort(reason: string): PeerAuthResult;
 }
 
-export interface PeerAuth {
+export interface PeerAuthenticator {
   /** Creates the exchange for an outgoing connection. It is null if this server does not need to authenticate. */
-  readonly caller: (() => AuthExchange) | null;
+  readonly createOutgoingExchange: (() => PeerAuthExchange) | null;
   /** Creates the exchange for an incoming connection. */
-  readonly called: () => AuthExchange;
+  readonly createIncomingExchange: () => PeerAuthExchange;
 }

@@ -4,10 +4,10 @@
  */
 
 import { ConfigError } from '../../config/config-error.ts';
-import { makeMembership, parseMembershipText, type Membership } from './membership.ts';
-import { parseServerSpec, type ServerSpec } from './server-spec.ts';
+import { createMembership, parseMembershipText, type EnsembleMembership } from './membership.ts';
+import { parseServerSpec, type QuorumServerSpec } from './server-spec.ts';
 
-export interface ReconfigChange {
+export interface MembershipChange {
   /** The comma-separated `server.N=...` lines of the joining servers, or null. */
   readonly joiningServers: string | null;
   /** The comma-separated ids of the leaving servers, or null. */
@@ -27,36 +27,36 @@ export interface ReconfigureOptions {
  * @param version The zxid of the reconfiguration.
  * @throws ConfigError if the change is invalid.
  */
-export function nextMembership(
-  before: Membership,
-  change: ReconfigChange,
+export function applyMembershipChange(
+  previous: EnsembleMembership,
+  change: MembershipChange,
   version: bigint,
   { standaloneEnabled }: ReconfigureOptions,
-): Membership {
+): EnsembleMembership {
   const next =
     change.newMembers === null
-      ? makeMembership(changed(before, change), version)
+      ? createMembership(applyIncrementalChange(previous, change), version)
       : { ...parseMembershipText(change.newMembers.replaceAll(',', '\n'), { standaloneEnabled }), version };
-  const least = standaloneEnabled ? 2 : 1;
-  if (next.verifier.voters.size < least)
-    throw new ConfigError(`the new configuration must have at least ${least} participants`);
+  const minVoters = standaloneEnabled ? 2 : 1;
+  if (next.verifier.voters.size < minVoters)
+    throw new ConfigError(`the new configuration must have at least ${minVoters} participants`);
   return next;
 }
 
-function changed(before: Membership, { joiningServers, leavingServers }: ReconfigChange): readonly ServerSpec[] {
-  if (before.grouping !== null)
+function applyIncrementalChange(previous: EnsembleMembership, { joiningServers, leavingServers }: MembershipChange): readonly QuorumServerSpec[] {
+  if (previous.grouping !== null)
     throw new ConfigError('an ensemble with groups can only be reconfigured as a whole (newMembers)');
-  const members = new Map(before.members);
-  for (const leaving of parts(leavingServers)) members.delete(idOf(leaving));
-  for (const joining of parts(joiningServers)) {
+  const members = new Map(previous.members);
+  for (const leaving of splitList(leavingServers)) members.delete(parseServerId(leaving));
+  for (const joining of splitList(joiningServers)) {
     const [key, value, ...more] = joining.split('=').filter((part) => part !== '');
     if (key === undefined || value === undefined || more.length > 0)
       throw new ConfigError(`${joining}: the form server.N=host:port:port;port is needed`);
-    const sid = idOf(key.slice(key.lastIndexOf('.') + 1));
+    const sid = parseServerId(key.slice(key.lastIndexOf('.') + 1));
     const spec = parseServerSpec(sid, value);
     if (spec.client === null && spec.secureClient === null)
       throw new ConfigError(`${joining}: a server that joins must have three ports`);
-    for (const other of members.values()) if (other.sid !== sid) refuseSharedPorts(spec, other);
+    for (const other of members.values()) if (other.sid !== sid) rejectSharedPorts(spec, other);
     members.delete(sid);
     members.set(sid, spec);
   }
@@ -64,35 +64,35 @@ function changed(before: Membership, { joiningServers, leavingServers }: Reconfi
 }
 
 /** Wildcard and loopback addresses exist on every machine, so several servers can use, for example, `0.0.0.0:2181`. */
-const OF_EACH_MACHINE = /^(0\.0\.0\.0|127(\.\d{1,3}){3}|localhost|(0{0,4}:){2,7}0{0,3}[01]?)$/i;
+const LOCAL_OR_WILDCARD_HOST = /^(0\.0\.0\.0|127(\.\d{1,3}){3}|localhost|(0{0,4}:){2,7}0{0,3}[01]?)$/i;
 
 /** Rejects two servers that share an address (QuorumServer.checkAddressDuplicate, excludedSpecialAddresses). */
-function refuseSharedPorts(spec: ServerSpec, other: ServerSpec): void {
+function rejectSharedPorts(spec: QuorumServerSpec, other: QuorumServerSpec): void {
   const own = endpointsOf(spec);
   for (const endpoint of endpointsOf(other)) {
     if (own.has(endpoint)) throw new ConfigError(`server.${spec.sid} and server.${other.sid} share ${endpoint}`);
   }
 }
 
-function endpointsOf({ addresses, client, secureClient }: ServerSpec): ReadonlySet<string> {
+function endpointsOf({ addresses, client, secureClient }: QuorumServerSpec): ReadonlySet<string> {
   const all = addresses.flatMap(({ host, quorumPort, electionPort }) => [
     { host, port: quorumPort },
     { host, port: electionPort },
   ]);
   const endpoints = [...all, client, secureClient].filter((endpoint) => endpoint !== null);
   return new Set(
-    endpoints.filter(({ host }) => !OF_EACH_MACHINE.test(host)).map(({ host, port }) => `${host}:${port}`),
+    endpoints.filter(({ host }) => !LOCAL_OR_WILDCARD_HOST.test(host)).map(({ host, port }) => `${host}:${port}`),
   );
 }
 
-function parts(text: string | null): string[] {
+function splitList(text: string | null): string[] {
   return (text ?? '')
     .split(',')
     .map((part) => part.trim())
     .filter((part) => part !== '');
 }
 
-function idOf(text: string): bigint {
+function parseServerId(text: string): bigint {
   if (!/^-?\d{1,19}$/.test(text)) throw new ConfigError(`${text} is no server id`);
   return BigInt(text);
 }

@@ -9,27 +9,27 @@ import { ConfigError } from '../../config/config-error.ts';
 
 export type MemberRole = 'participant' | 'observer';
 
-export interface Endpoint {
+export interface HostPort {
   readonly host: string;
   readonly port: number;
 }
 
 /** One host of a member, with its quorum port and election port. */
-export interface ServerAddress {
+export interface QuorumServerAddress {
   readonly host: string;
   readonly quorumPort: number;
   readonly electionPort: number;
 }
 
-export interface ServerSpec {
+export interface QuorumServerSpec {
   readonly sid: bigint;
   /** The member's addresses. There is always at least one. */
-  readonly addresses: readonly ServerAddress[];
+  readonly addresses: readonly QuorumServerAddress[];
   readonly role: MemberRole;
   /** The plaintext client address, or null if the line omits it and clientPort in zoo.cfg applies. */
-  readonly client: Endpoint | null;
+  readonly client: HostPort | null;
   /** The TLS client address, or null if the line omits it and secureClientPort in zoo.cfg applies. */
-  readonly secureClient: Endpoint | null;
+  readonly secureClient: HostPort | null;
   /**
    * The text after the first `;` if it uses a newer format that cannot be parsed, and null otherwise. It is printed
    * unchanged, and both client addresses are then unknown.
@@ -37,7 +37,7 @@ export interface ServerSpec {
   readonly unreadClients: string | null;
 }
 
-export interface SpecOptions {
+export interface ServerSpecOptions {
   /** Whether a line may list several addresses (multiAddress.enabled). */
   readonly multiAddress?: boolean;
   /**
@@ -49,8 +49,8 @@ export interface SpecOptions {
 
 /** The client host that is assumed if the line specifies only a port. */
 const ANY_HOST = '0.0.0.0';
-const PORT_MAX = 65_535;
-const FORM =
+const MAX_PORT = 65_535;
+const BAD_FORMAT_MESSAGE =
   'does not have the form host:port:port[:participant|observer][;[host:]clientPort][;[host:]secureClientPort]';
 
 /**
@@ -58,13 +58,13 @@ const FORM =
  *
  * @throws ConfigError with a message that names the server and the problem.
  */
-export function parseServerSpec(sid: bigint, text: string, options: SpecOptions = {}): ServerSpec {
+export function parseServerSpec(sid: bigint, text: string, options: ServerSpecOptions = {}): QuorumServerSpec {
   const [servers = '', ...clients] = javaSplit(text, ';');
   const addresses = javaSplit(servers, '|').map((one) => parseAddress(sid, text, one));
   const roles = [...new Set(addresses.flatMap(({ role }) => (role === null ? [] : [role])))];
-  if (roles.length > 1) throw wrong(sid, text, 'gives its addresses different roles');
+  if (roles.length > 1) throw specError(sid, text, 'gives its addresses different roles');
   if (addresses.length > 1 && options.multiAddress !== true) {
-    throw wrong(sid, text, 'has several addresses, and multiAddress.enabled is off');
+    throw specError(sid, text, 'has several addresses, and multiAddress.enabled is off');
   }
   return {
     sid,
@@ -74,13 +74,13 @@ export function parseServerSpec(sid: bigint, text: string, options: SpecOptions 
   };
 }
 
-type Clients = Pick<ServerSpec, 'client' | 'secureClient' | 'unreadClients'>;
+type ClientAddresses = Pick<QuorumServerSpec, 'client' | 'secureClient' | 'unreadClients'>;
 
-function readClients(sid: bigint, text: string, parts: readonly string[], agreed: boolean): Clients {
+function readClients(sid: bigint, text: string, parts: readonly string[], agreed: boolean): ClientAddresses {
   const [client = '', secureClient = '', ...more] = parts;
-  const read = (part: string): Endpoint | null => (part === '' ? null : parseClient(sid, text, part));
+  const read = (part: string): HostPort | null => (part === '' ? null : parseClient(sid, text, part));
   try {
-    if (more.length > 0) throw wrong(sid, text, FORM);
+    if (more.length > 0) throw specError(sid, text, BAD_FORMAT_MESSAGE);
     return { client: read(client), secureClient: read(secureClient), unreadClients: null };
   } catch (error) {
     if (!agreed || !(error instanceof ConfigError)) throw error;
@@ -89,63 +89,63 @@ function readClients(sid: bigint, text: string, parts: readonly string[], agreed
 }
 
 /** Formats the value of a `server.N` line as Apache does, always including the role (QuorumServer.toString). */
-export function formatServerSpec({ addresses, role, client, secureClient, unreadClients }: ServerSpec): string {
+export function formatServerSpec({ addresses, role, client, secureClient, unreadClients }: QuorumServerSpec): string {
   const sorted = [...addresses].sort((a, b) => (a.host < b.host ? -1 : a.host > b.host ? 1 : 0));
   const servers = sorted.map(
-    ({ host, quorumPort, electionPort }) => `${inBrackets(host)}:${quorumPort}:${electionPort}`,
+    ({ host, quorumPort, electionPort }) => `${bracketIfIpv6(host)}:${quorumPort}:${electionPort}`,
   );
-  const shown = (at: Endpoint | null): string => (at === null ? '' : `;${inBrackets(at.host)}:${at.port}`);
+  const formatClient = (at: HostPort | null): string => (at === null ? '' : `;${bracketIfIpv6(at.host)}:${at.port}`);
   const clients =
-    secureClient === null ? shown(client) : `${client === null ? ';' : shown(client)}${shown(secureClient)}`;
+    secureClient === null ? formatClient(client) : `${client === null ? ';' : formatClient(client)}${formatClient(secureClient)}`;
   return `${servers.join('|')}:${role}${unreadClients === null ? clients : `;${unreadClients}`}`;
 }
 
 /** Returns a copy of the spec without its client addresses. */
-export function withoutClients(spec: ServerSpec): ServerSpec {
+export function omitClientAddresses(spec: QuorumServerSpec): QuorumServerSpec {
   return { ...spec, client: null, secureClient: null, unreadClients: null };
 }
 
 /** Returns whether two specs have the same id, role and addresses (QuorumServer.equals). */
-export function sameServer(a: ServerSpec, b: ServerSpec): boolean {
+export function isSameServerSpec(a: QuorumServerSpec, b: QuorumServerSpec): boolean {
   return a.sid === b.sid && formatServerSpec(a).toLowerCase() === formatServerSpec(b).toLowerCase();
 }
 
-function parseAddress(sid: bigint, text: string, part: string): { address: ServerAddress; role: MemberRole | null } {
-  const [host, quorum, election, role, ...more] = hostAndPorts(sid, text, part);
+function parseAddress(sid: bigint, text: string, part: string): { address: QuorumServerAddress; role: MemberRole | null } {
+  const [host, quorum, election, role, ...more] = splitHostAndPorts(sid, text, part);
   if (host === undefined || quorum === undefined || election === undefined || more.length > 0)
-    throw wrong(sid, text, FORM);
+    throw specError(sid, text, BAD_FORMAT_MESSAGE);
   const address = { host, quorumPort: port(sid, text, quorum), electionPort: port(sid, text, election) };
-  if (address.quorumPort === address.electionPort) throw wrong(sid, text, 'has the same port twice');
+  if (address.quorumPort === address.electionPort) throw specError(sid, text, 'has the same port twice');
   return { address, role: role === undefined ? null : parseRole(sid, text, role) };
 }
 
-function parseClient(sid: bigint, text: string, part: string): Endpoint {
-  const [first, second, ...more] = hostAndPorts(sid, text, part);
-  if (first === undefined || more.length > 0) throw wrong(sid, text, FORM);
+function parseClient(sid: bigint, text: string, part: string): HostPort {
+  const [first, second, ...more] = splitHostAndPorts(sid, text, part);
+  if (first === undefined || more.length > 0) throw specError(sid, text, BAD_FORMAT_MESSAGE);
   return second === undefined
     ? { host: ANY_HOST, port: port(sid, text, first) }
     : { host: first, port: port(sid, text, second) };
 }
 
 function parseRole(sid: bigint, text: string, role: string): MemberRole {
-  const word = role.trim().toLowerCase();
-  if (word === 'participant' || word === 'observer') return word;
-  throw wrong(sid, text, `has the role ${role}; participant or observer is needed`);
+  const name = role.trim().toLowerCase();
+  if (name === 'participant' || name === 'observer') return name;
+  throw specError(sid, text, `has the role ${role}; participant or observer is needed`);
 }
 
 /** Splits an address at its colons, and removes the brackets from an IPv6 host (ConfigUtils.getHostAndPort). */
-function hostAndPorts(sid: bigint, text: string, part: string): string[] {
+function splitHostAndPorts(sid: bigint, text: string, part: string): string[] {
   if (!part.startsWith('[')) return javaSplit(part, ':');
   const end = part.indexOf(']');
-  if (end < 0) throw wrong(sid, text, "has a '[' without its ']'");
+  if (end < 0) throw specError(sid, text, "has a '[' without its ']'");
   const host = part.slice(1, end);
-  if (end + 2 === part.length) throw wrong(sid, text, 'has no port after a colon');
+  if (end + 2 === part.length) throw specError(sid, text, 'has no port after a colon');
   return end + 2 < part.length ? [host, ...javaSplit(part.slice(end + 2), ':')] : [host];
 }
 
 function port(sid: bigint, text: string, digits: string): number {
   const value = /^[+-]?\d{1,10}$/.test(digits) ? Number(digits) : Number.NaN;
-  if (!(value >= 0 && value <= PORT_MAX)) throw wrong(sid, text, `has the port ${digits}`);
+  if (!(value >= 0 && value <= MAX_PORT)) throw specError(sid, text, `has the port ${digits}`);
   return value;
 }
 
@@ -156,10 +156,10 @@ function javaSplit(text: string, separator: string): string[] {
   return parts;
 }
 
-function inBrackets(host: string): string {
+function bracketIfIpv6(host: string): string {
   return host.includes(':') ? `[${host}]` : host;
 }
 
-function wrong(sid: bigint, text: string, what: string): ConfigError {
-  return new ConfigError(`server.${sid}=${text}: ${what}`);
+function specError(sid: bigint, text: string, problem: string): ConfigError {
+  return new ConfigError(`server.${sid}=${text}: ${problem}`);
 }

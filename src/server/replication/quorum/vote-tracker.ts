@@ -27,8 +27,8 @@ export class VoteTracker {
 
   hasAllQuorums(): boolean {
     return this.#verifiers.every((verifier) => {
-      const own = new Set([...this.#agreed].filter((sid) => verifier.isVoter(sid)));
-      return verifier.hasQuorum(own);
+      const voters = new Set([...this.#agreed].filter((sid) => verifier.isVoter(sid)));
+      return verifier.hasQuorum(voters);
     });
   }
 }

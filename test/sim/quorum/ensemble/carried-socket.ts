@@ -5,29 +5,29 @@
 
 import { concatBytes } from '../../../../src/core/base/bytes.ts';
 import type { ClientSocket, SocketHandler } from '../../../../src/server/clients/listener.ts';
-import type { Scheduler } from '../scheduler.ts';
-import type { SimHandler, SimSocket } from '../sim-network.ts';
+import type { SimScheduler } from '../scheduler.ts';
+import type { SimSocketHandler, SimSocket } from '../sim-network.ts';
 
 /** Runs a callback in the context of a simulated process. Does nothing if the process has crashed. */
-export type Enter = (fn: () => void) => void;
+export type RunInProcess = (fn: () => void) => void;
 
-export class CarriedSocket implements ClientSocket, SimHandler {
+export class SimSocketAdapter implements ClientSocket, SimSocketHandler {
   readonly remoteAddress = '127.0.0.1';
   readonly remotePort: number;
   readonly bufferedBytes = 0;
   handler: SocketHandler | null = null;
   readonly #socket: SimSocket;
-  readonly #scheduler: Scheduler;
-  readonly #enter: Enter;
-  #waiting: Uint8Array[] = [];
+  readonly #scheduler: SimScheduler;
+  readonly #runInProcess: RunInProcess;
+  #buffered: Uint8Array[] = [];
   #paused = false;
   #closed = false;
-  #told = false;
+  #isCloseReported = false;
 
-  constructor(scheduler: Scheduler, socket: SimSocket, enter: Enter) {
+  constructor(scheduler: SimScheduler, socket: SimSocket, runInProcess: RunInProcess) {
     this.#scheduler = scheduler;
     this.#socket = socket;
-    this.#enter = enter;
+    this.#runInProcess = runInProcess;
     this.remotePort = socket.wire;
   }
 
@@ -42,7 +42,7 @@ export class CarriedSocket implements ClientSocket, SimHandler {
   resume(): void {
     if (!this.#paused) return;
     this.#paused = false;
-    if (this.#waiting.length > 0) this.#scheduler.after(0, () => this.#enter(() => this.#deliver()));
+    if (this.#buffered.length > 0) this.#scheduler.after(0, () => this.#runInProcess(() => this.#deliver()));
   }
 
   end(): void {
@@ -53,34 +53,34 @@ export class CarriedSocket implements ClientSocket, SimHandler {
     if (this.#closed) return;
     this.#closed = true;
     this.#socket.close();
-    this.#scheduler.after(0, () => this.#enter(() => this.#tellClosed()));
+    this.#scheduler.after(0, () => this.#runInProcess(() => this.#reportClosed()));
   }
 
   onData(bytes: Uint8Array): void {
-    this.#waiting.push(bytes);
-    this.#enter(() => this.#deliver());
+    this.#buffered.push(bytes);
+    this.#runInProcess(() => this.#deliver());
   }
 
   onClose(): void {
-    this.#enter(() => {
+    this.#runInProcess(() => {
       this.#closed = true;
-      this.#tellClosed();
+      this.#reportClosed();
     });
   }
 
   #deliver(): void {
     while (!this.#paused && !this.#closed) {
-      const [first, ...more] = this.#waiting;
+      const [first, ...more] = this.#buffered;
       if (first === undefined) return;
-      this.#waiting = [];
+      this.#buffered = [];
       // Chunks that arrived while the socket was paused are delivered as one chunk.
       this.handler?.onData(more.length === 0 ? first : concatBytes([first, ...more]));
     }
   }
 
-  #tellClosed(): void {
-    if (this.#told) return;
-    this.#told = true;
+  #reportClosed(): void {
+    if (this.#isCloseReported) return;
+    this.#isCloseReported = true;
     this.handler?.onClose();
   }
 }

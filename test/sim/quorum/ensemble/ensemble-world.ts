@@ -4,24 +4,24 @@
  * result is a list of violations and a trace. The same seed must always give the same run.
  */
 
-import { below, seededRandom, type Random } from '../../../../src/core/base/random.ts';
-import { formatId } from '../../../../src/core/model/zxid.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../../src/core/base/random.ts';
+import { formatHexId } from '../../../../src/core/model/zxid.ts';
 import { parseZooCfg, type ZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
-import type { Membership } from '../../../../src/server/replication/quorum/membership.ts';
-import { Scheduler } from '../scheduler.ts';
+import type { EnsembleMembership } from '../../../../src/server/replication/quorum/membership.ts';
+import { SimScheduler } from '../scheduler.ts';
 import { SimNetwork } from '../sim-network.ts';
 import { EnsembleClient } from './ensemble-client.ts';
-import { planFaults, type Fault, type ProcessFault } from './faults.ts';
-import { History } from './history.ts';
-import { judge } from './judge.ts';
-import { membershipOf } from './member-network.ts';
-import { watchWith } from './probes.ts';
-import { askWhetherOld } from './old-member.ts';
+import { planFaults, type PlannedFault, type ProcessFault } from './faults.ts';
+import { CommitHistory } from './history.ts';
+import { verifyClientRecords } from './judge.ts';
+import { createSimMembership } from './member-network.ts';
+import { setProbeListener } from './probes.ts';
+import { setOldMemberPredicate } from './old-member.ts';
 import { ReadOnlyClient } from './read-only-client.ts';
-import { SimMember, type Life } from './sim-member.ts';
-import { treeDifference } from './tree-difference.ts';
+import { SimMember, type SimProcess } from './sim-member.ts';
+import { describeTreeDifference } from './tree-difference.ts';
 
-export interface EnsembleOptions {
+export interface EnsembleSimulationOptions {
   readonly seed: number;
   /**
    * Injects only the faults with these indexes in the plan, which helps to minimize a failing run. By default, all
@@ -37,7 +37,7 @@ export interface EnsembleOptions {
   readonly withOld?: boolean;
 }
 
-export interface EnsembleReport {
+export interface EnsembleSimulationReport {
   readonly seed: number;
   readonly violations: readonly string[];
   readonly trace: readonly string[];
@@ -53,40 +53,40 @@ export interface EnsembleReport {
 /** The transaction type of ZooDefs.OpCode.reconfig. */
 const RECONFIG = 16;
 /** The old member has the highest server id among the voters, so it wins an election when the logs are equal. */
-const OLD = 3n;
+const OLD_MEMBER_SID = 3n;
 const TICK_MS = 200;
 const INIT_LIMIT = 10;
 const SYNC_LIMIT = 5;
-const FAULTS_MS = 9_000;
-const QUIET_LIMIT_MS = 240_000;
+const FAULT_PERIOD_MS = 9_000;
+const RECOVERY_TIMEOUT_MS = 240_000;
 const SESSION_MS = 4_000;
 /** A margin for the network delay and clock drift before the leader learns of a session's activity. */
 const SLACK_MS = 1_000;
 /** The number of writes that each client must complete after the faults stop. */
-const PROGRESS = 5;
-const VIOLATIONS_MAX = 20;
+const MIN_WRITES_AFTER_FAULTS = 5;
+const MAX_VIOLATIONS = 20;
 
 /** Waits until all promise callbacks that a step triggered have run. No simulated time passes. */
-const settled = (): Promise<void> =>
+const flushMicrotasks = (): Promise<void> =>
   new Promise((resolve) => {
     setImmediate(resolve);
   });
 
-class EnsembleWorld {
+class EnsembleSimulation {
   readonly violations: string[] = [];
   readonly trace: string[] = [];
-  readonly #scheduler = new Scheduler();
+  readonly #scheduler = new SimScheduler();
   readonly #random: Random;
   /** A separate random source that is used only for the sizes of values and network chunks. */
   readonly #sizes: Random;
   readonly #network: SimNetwork;
-  readonly #membership: Membership;
+  readonly #membership: EnsembleMembership;
   readonly #members: SimMember[];
   readonly #clients: EnsembleClient[];
   /** A read-only client, in the runs that enable read-only mode for servers without a leader. */
   readonly #reader: ReadOnlyClient | null;
-  readonly #history: History;
-  readonly #plan: readonly Fault[];
+  readonly #history: CommitHistory;
+  readonly #plan: readonly PlannedFault[];
   readonly #epochs = new Map<number, number>();
   readonly #syncs = { diff: 0, trunc: 0, snap: 0 };
   readonly #seed: number;
@@ -104,31 +104,31 @@ class EnsembleWorld {
   readonly #localSessions: boolean;
   readonly #withLogs: boolean;
   readonly #withOld: boolean;
-  #current: Life | null = null;
+  #current: SimProcess | null = null;
   #count = 0;
   #steps = 0;
 
-  constructor({ seed, onlyFaults, withLogs = false, withOld = false }: EnsembleOptions) {
+  constructor({ seed, onlyFaults, withLogs = false, withOld = false }: EnsembleSimulationOptions) {
     this.#seed = seed;
     this.#withLogs = withLogs;
     this.#withOld = withOld;
     this.#localSessions = seed % 5 === 2;
-    this.#random = seededRandom(seed);
-    this.#sizes = seededRandom(seed + 1);
+    this.#random = createSeededRandom(seed);
+    this.#sizes = createSeededRandom(seed + 1);
     this.#network = new SimNetwork(this.#scheduler, this.#random, this.#sizes);
-    const voters = withOld ? 3 : 3 + 2 * below(this.#random, 2);
-    const observers = withOld ? 2 : below(this.#random, 3);
+    const voters = withOld ? 3 : 3 + 2 * randomIntBelow(this.#random, 2);
+    const observers = withOld ? 2 : randomIntBelow(this.#random, 3);
     this.#grows = seed % 8 === 5 && !withOld;
     this.#membership = this.#grows
-      ? membershipOf([1], 1)
-      : membershipOf(
+      ? createSimMembership([1], 1)
+      : createSimMembership(
           Array.from({ length: voters + observers }, (_, i) => i + 1),
           voters,
         );
-    this.#reconfigures = below(this.#random, 4) === 0 || this.#grows || withOld;
-    this.#history = new History(this.#membership, (what) => this.#fail(what));
-    this.#members = Array.from({ length: voters + observers }, (_, i) => this.#makeMember(i, voters));
-    this.#clients = Array.from({ length: 2 + below(this.#random, 2) }, (_, i) => this.#makeClient(i));
+    this.#reconfigures = randomIntBelow(this.#random, 4) === 0 || this.#grows || withOld;
+    this.#history = new CommitHistory(this.#membership, (message) => this.#fail(message));
+    this.#members = Array.from({ length: voters + observers }, (_, i) => this.#createMember(i, voters));
+    this.#clients = Array.from({ length: 2 + randomIntBelow(this.#random, 2) }, (_, i) => this.#createClient(i));
     this.#reader =
       seed % 3 === 0
         ? new ReadOnlyClient({
@@ -137,40 +137,40 @@ class EnsembleWorld {
             network: this.#network,
             hosts: this.#members.map(({ host }) => host),
             timeoutMs: SESSION_MS,
-            fail: (what) => this.#fail(what),
+            fail: (message) => this.#fail(message),
           })
         : null;
-    this.#plan = planFaults(this.#random, this.#members.length, FAULTS_MS);
+    this.#plan = planFaults(this.#random, this.#members.length, FAULT_PERIOD_MS);
     this.#plan.forEach((fault, i) => {
-      if (onlyFaults?.has(i) !== false) this.#scheduler.after(fault.atMs, () => this.#strike(i, fault));
+      if (onlyFaults?.has(i) !== false) this.#scheduler.after(fault.atMs, () => this.#injectFault(i, fault));
     });
   }
 
-  async run(): Promise<EnsembleReport> {
-    askWhetherOld(() => this.#withOld && this.#current?.of.sid === OLD);
-    watchWith({
-      current: () => this.#current,
-      applied: (life, database, txn, before) => {
-        this.#history.applied(life.of.sid, txn, before);
+  async run(): Promise<EnsembleSimulationReport> {
+    setOldMemberPredicate(() => this.#withOld && this.#current?.of.sid === OLD_MEMBER_SID);
+    setProbeListener({
+      getCurrentProcess: () => this.#current,
+      onApplied: (life, database, txn, before) => {
+        this.#history.recordApplied(life.of.sid, txn, before);
         if (database.digestMismatches > 0)
-          this.#fail(`${life.of.sid} has another digest than ${formatId(txn.header.zxid)} carries`);
+          this.#fail(`${life.of.sid} has another digest than ${formatHexId(txn.header.zxid)} carries`);
       },
-      began: ({ of: { sid } }, epoch, start) => {
-        this.#note(`${sid} serves epoch ${epoch} from ${formatId(start)}`);
-        this.#history.began({ epoch, sid, start });
+      onEpochStarted: ({ of: { sid } }, epoch, start) => {
+        this.#log(`${sid} serves epoch ${epoch} from ${formatHexId(start)}`);
+        this.#history.recordEpochStart({ epoch, sid, start });
       },
-      introduced: ({ of: { sid } }, membership) => this.#history.introduced(sid, membership),
-      synchronised: (how) => {
+      onConfigActivated: ({ of: { sid } }, membership) => this.#history.recordActivatedConfig(sid, membership),
+      onLearnerSync: (how) => {
         this.#syncs[how]++;
       },
-      broken: (what) => this.#fail(what),
+      onProtocolViolation: (message) => this.#fail(message),
     });
     try {
-      await this.#live();
+      await this.#runPhases();
     } catch (error) {
       this.#fail(`it threw ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
     } finally {
-      watchWith(null);
+      setProbeListener(null);
     }
     const { violations, trace } = this;
     const answers = this.#clients.reduce(
@@ -192,44 +192,44 @@ class EnsembleWorld {
     };
   }
 
-  async #live(): Promise<void> {
-    for (const member of this.#members) this.#scheduler.after(below(this.#random, 1_000), () => member.start());
-    await this.#runUntil(FAULTS_MS, () => false);
-    this.#note('the faults stop');
+  async #runPhases(): Promise<void> {
+    for (const member of this.#members) this.#scheduler.after(randomIntBelow(this.#random, 1_000), () => member.start());
+    await this.#runUntil(FAULT_PERIOD_MS, () => false);
+    this.#log('the faults stop');
     this.#network.heal();
     for (const member of this.#members) {
       Object.assign(member.disk, { badSyncs: 0, full: false });
       member.start();
     }
     const before = this.#clients.map(({ answeredWrites }) => answeredWrites);
-    const limitMs = FAULTS_MS + QUIET_LIMIT_MS;
+    const limitMs = FAULT_PERIOD_MS + RECOVERY_TIMEOUT_MS;
     const progress = await this.#runUntil(
       limitMs,
       () =>
-        this.#agreed() &&
+        this.#hasStableLeader() &&
         this.#clients.every(
-          ({ answeredWrites, serving }, i) => serving && answeredWrites >= (before[i] as number) + PROGRESS,
+          ({ answeredWrites, serving }, i) => serving && answeredWrites >= (before[i] as number) + MIN_WRITES_AFTER_FAULTS,
         ),
     );
     if (!progress)
       this.#fail(
-        `no progress ${QUIET_LIMIT_MS} ms after the faults stopped: ${this.#members.map(({ sid, mode }) => `${sid} ${mode}`).join(', ')}`,
+        `no progress ${RECOVERY_TIMEOUT_MS} ms after the faults stopped: ${this.#members.map(({ sid, mode }) => `${sid} ${mode}`).join(', ')}`,
       );
-    else if (this.violations.length === 0) await this.#rest();
+    else if (this.violations.length === 0) await this.#quiesceAndVerify();
   }
 
   /**
    * Stops the clients' writes, waits until abandoned sessions have expired and all servers have the same state, and
    * verifies that state.
    */
-  async #rest(): Promise<void> {
-    this.#note('the clients rest');
+  async #quiesceAndVerify(): Promise<void> {
+    this.#log('the clients rest');
     this.#clients[0]?.writeLast();
     for (const client of [...this.#clients, this.#reader]) if (client !== null) client.resting = true;
-    await this.#becomeAlike(SESSION_MS);
+    await this.#runUntilConverged(SESSION_MS);
     // Reconfigurations can leave a single voter, and replacing its disk would lose all data.
     if (!this.#reconfigures && this.violations.length === 0) await this.#replaceDisk();
-    if (this.violations.length === 0) this.#judge();
+    if (this.violations.length === 0) this.#verifyFinalState();
   }
 
   /**
@@ -237,46 +237,46 @@ class EnsembleWorld {
    * writes.
    */
   async #replaceDisk(): Promise<void> {
-    const one = this.#members[below(this.#random, this.#members.length)] as SimMember;
-    this.#note(`${one.sid} gets an empty disk`);
+    const one = this.#members[randomIntBelow(this.#random, this.#members.length)] as SimMember;
+    this.#log(`${one.sid} gets an empty disk`);
     one.replaceDisk();
-    await this.#becomeAlike(0);
+    await this.#runUntilConverged(0);
   }
 
-  async #becomeAlike(notBeforeMs: number): Promise<void> {
+  async #runUntilConverged(notBeforeMs: number): Promise<void> {
     const fromMs = this.#scheduler.nowMs;
     const done = await this.#runUntil(
-      fromMs + QUIET_LIMIT_MS,
-      () => this.#scheduler.nowMs > fromMs + notBeforeMs && this.#alike(),
+      fromMs + RECOVERY_TIMEOUT_MS,
+      () => this.#scheduler.nowMs > fromMs + notBeforeMs && this.#hasConverged(),
     );
     if (!done)
       this.#fail(
-        `not alike: ${this.#members.map(({ sid, mode, life }) => `${sid} ${mode} ${formatId(life?.stored?.database.tree.lastZxid ?? -1n)} ${life?.stored?.database.sessions.size}`).join(', ')}`,
+        `not alike: ${this.#members.map(({ sid, mode, life }) => `${sid} ${mode} ${formatHexId(life?.stored?.database.tree.lastZxid ?? -1n)} ${life?.stored?.database.sessions.size}`).join(', ')}`,
       );
   }
 
-  #judge(): void {
+  #verifyFinalState(): void {
     const last = this.#lastZxid();
     const heldSessions = new Set(this.#clients.flatMap(({ session }) => (session === null ? [] : [session.id])));
-    const { tree, openSessions } = judge(
+    const { tree, openSessions } = verifyClientRecords(
       {
         history: this.#history,
-        committed: this.#history.committed(last),
+        committed: this.#history.listCommitted(last),
         clients: this.#clients,
         epochOf: (wire) => this.#epochs.get(wire) ?? 0,
         mayExpire: (sessionId, atMs) => this.#mayExpire(sessionId, atMs),
         localSessions: this.#localSessions,
       },
-      (what) => this.#fail(what),
+      (message) => this.#fail(message),
     );
-    this.#reader?.judge(this.#history);
-    const due = tree.walk();
+    this.#reader?.verifyHistory(this.#history);
+    const expected = tree.walk();
     for (const { sid, life } of this.#members) {
       const database = life?.stored?.database;
       if (database === undefined) continue;
       if (database.digestMismatches > 0) this.#fail(`${sid} counts ${database.digestMismatches} wrong digests`);
       if (database.tree.digest !== tree.digest()) this.#fail(`${sid} has another digest than the history`);
-      const difference = treeDifference(database.tree, due);
+      const difference = describeTreeDifference(database.tree, expected);
       if (difference !== null) this.#fail(`${sid} has another tree than the history: ${difference}`);
       const sessions = Array.from(database.sessions.entries(), ([id]) => id)
         .sort()
@@ -285,41 +285,41 @@ class EnsembleWorld {
         this.#fail(`${sid} has the sessions ${sessions}, and the history ${[...openSessions].join()}`);
     }
     for (const id of openSessions)
-      if (!heldSessions.has(id)) this.#fail(`session ${formatId(id)} is nobody's, and does not expire`);
+      if (!heldSessions.has(id)) this.#fail(`session ${formatHexId(id)} is nobody's, and does not expire`);
     for (const owner of tree.ephemerals.keys())
-      if (!openSessions.has(owner)) this.#fail(`an ephemeral of ${formatId(owner)} is left over`);
+      if (!openSessions.has(owner)) this.#fail(`an ephemeral of ${formatHexId(owner)} is left over`);
   }
 
   async #runUntil(untilMs: number, done: () => boolean): Promise<boolean> {
     while (this.violations.length === 0) {
       if (!this.#scheduler.runOne(untilMs)) return done();
       this.#steps++;
-      await settled();
+      await flushMicrotasks();
       this.#current = null;
       if (this.#steps % 16 === 0 && done()) return true;
     }
     return true;
   }
 
-  #strike(number: number, { kind, a, b, forMs }: Fault): void {
+  #injectFault(number: number, { kind, a, b, forMs }: PlannedFault): void {
     const leader = this.#members.find(({ mode }) => mode === 'leader');
     const one = kind.startsWith('leader') && leader !== undefined ? leader : (this.#members[a] as SimMember);
     const other = this.#members[b] as SimMember;
-    this.#note(`fault ${number}: ${kind} ${one.sid} ${other.sid} ${forMs} ms`);
+    this.#log(`fault ${number}: ${kind} ${one.sid} ${other.sid} ${forMs} ms`);
     switch (kind) {
       case 'part':
-        this.#network.part(one.host, other.host);
+        this.#network.partition(one.host, other.host);
         return;
       case 'alone':
       case 'leaderAlone':
         this.#isolate(one, forMs);
         return;
       case 'clientsAway':
-        for (const { name } of this.#clients) for (const { host } of this.#members) this.#network.part(host, name);
+        for (const { name } of this.#clients) for (const { host } of this.#members) this.#network.partition(host, name);
         this.#scheduler.after(forMs, () => this.#network.heal());
         return;
       case 'cut':
-        this.#network.cutSome();
+        this.#network.dropSomeConnections();
         return;
       case 'heal':
         this.#network.heal();
@@ -340,11 +340,11 @@ class EnsembleWorld {
         one.skewMs += (forMs % 2 === 0 ? 10 : -10) * forMs;
         return;
       default:
-        this.#strikeProcess(kind, one, forMs);
+        this.#injectProcessFault(kind, one, forMs);
     }
   }
 
-  #strikeProcess(kind: ProcessFault, one: SimMember, forMs: number): void {
+  #injectProcessFault(kind: ProcessFault, one: SimMember, forMs: number): void {
     switch (kind) {
       case 'kill':
       case 'leaderKill':
@@ -359,7 +359,7 @@ class EnsembleWorld {
         this.#crash(one, false, false, 1);
         return;
       case 'blackout':
-        for (const member of this.#members) this.#crash(member, true, false, 100 + below(this.#random, forMs));
+        for (const member of this.#members) this.#crash(member, true, false, 100 + randomIntBelow(this.#random, forMs));
         return;
       case 'stall':
       case 'leaderStall':
@@ -372,8 +372,8 @@ class EnsembleWorld {
    * power before the network heals.
    */
   #isolate(one: SimMember, forMs: number): void {
-    for (const member of this.#members) this.#network.part(one.host, member.host);
-    if (forMs % 4 === 0) for (const { name } of this.#clients) this.#network.part(one.host, name);
+    for (const member of this.#members) this.#network.partition(one.host, member.host);
+    if (forMs % 4 === 0) for (const { name } of this.#clients) this.#network.partition(one.host, name);
     if (forMs % 5 === 0) this.#scheduler.after(forMs / 2, () => this.#crash(one, true, false, forMs));
     this.#scheduler.after(forMs, () => this.#network.heal());
   }
@@ -384,7 +384,7 @@ class EnsembleWorld {
   }
 
   /** Whether exactly one server leads and all others are running in its epoch. */
-  #agreed(): boolean {
+  #hasStableLeader(): boolean {
     const modes = this.#members.map(({ mode }) => mode);
     if (modes.filter((mode) => mode === 'leader').length !== 1) return false;
     if (modes.some((mode) => mode === 'down' || mode === 'looking')) return false;
@@ -396,17 +396,17 @@ class EnsembleWorld {
   }
 
   /** Whether every server has applied all transactions, and only sessions that a client still holds remain. */
-  #alike(): boolean {
-    if (!this.#agreed()) return false;
+  #hasConverged(): boolean {
+    if (!this.#hasStableLeader()) return false;
     const last = this.#lastZxid();
     const held = new Set(this.#clients.flatMap(({ session }) => (session === null ? [] : [session.id])));
     if (!this.#clients.every(({ serving }) => serving)) return false;
     return this.#members.every(({ life }) => {
       const database = life?.stored?.database;
       // If the current epoch has no transaction yet, the followers keep their previous last zxid.
-      const stands = database?.tree.lastZxid === last || (last & 0xffff_ffffn) === 0n;
+      const isUpToDate = database?.tree.lastZxid === last || (last & 0xffff_ffffn) === 0n;
       const known = Array.from(database?.sessions.entries() ?? [], ([id]) => id);
-      return stands && known.every((id) => held.has(id)) && (this.#localSessions || known.length === held.size);
+      return isUpToDate && known.every((id) => held.has(id)) && (this.#localSessions || known.length === held.size);
     });
   }
 
@@ -429,9 +429,9 @@ class EnsembleWorld {
     return true;
   }
 
-  #makeMember(i: number, voters: number): SimMember {
+  #createMember(i: number, voters: number): SimMember {
     // A joining server's initial configuration lists the first server and itself, as a voter or as an observer.
-    const membership = this.#grows && i > 0 ? membershipOf([1, i + 1], 1 + (i % 2)) : this.#membership;
+    const membership = this.#grows && i > 0 ? createSimMembership([1, i + 1], 1 + (i % 2)) : this.#membership;
     return new SimMember(BigInt(i + 1), i >= voters, this.#config(), {
       scheduler: this.#scheduler,
       network: this.#network,
@@ -443,15 +443,15 @@ class EnsembleWorld {
       onEnter: (life) => {
         this.#current = life;
       },
-      onAppend: (member, bytes) => this.#history.appended(member.sid, bytes, this.#scheduler.nowMs),
+      onAppend: (member, bytes) => this.#history.recordAppend(member.sid, bytes, this.#scheduler.nowMs),
       onAccept: (wire, epoch) => void this.#epochs.set(wire, epoch),
-      onBroken: (what) => this.#fail(what),
-      note: (text) => this.#note(text),
+      onBroken: (message) => this.#fail(message),
+      note: (text) => this.#log(text),
       withLogs: this.#withLogs,
     });
   }
 
-  #makeClient(i: number): EnsembleClient {
+  #createClient(i: number): EnsembleClient {
     return new EnsembleClient({
       name: `c${i + 1}`,
       random: this.#random,
@@ -464,9 +464,9 @@ class EnsembleWorld {
         ? { from: 4, members: 2, leave: true }
         : { members: this.#reconfigures ? this.#members.length : 0, leave: this.#grows },
       count: () => this.#count++,
-      fail: (what) => this.#fail(what),
+      fail: (message) => this.#fail(message),
       note: (text) => {
-        if (this.#withLogs) this.#note(text);
+        if (this.#withLogs) this.#log(text);
       },
     });
   }
@@ -477,8 +477,8 @@ class EnsembleWorld {
    */
   #pickServer(): string {
     const leader = this.#members.find(({ mode }) => mode === 'leader');
-    const one = this.#members[below(this.#random, this.#members.length)] as SimMember;
-    return below(this.#random, 3) === 0 && leader !== undefined ? leader.host : one.host;
+    const one = this.#members[randomIntBelow(this.#random, this.#members.length)] as SimMember;
+    return randomIntBelow(this.#random, 3) === 0 && leader !== undefined ? leader.host : one.host;
   }
 
   #config(): ZooCfg {
@@ -486,9 +486,9 @@ class EnsembleWorld {
       tickTime: String(TICK_MS),
       dataDir: '/data',
       clientPort: '2181',
-      preAllocSize: String([0, 0, 4][below(this.#random, 3)]),
-      snapCount: String([5, 20, 60, 1000][below(this.#random, 4)]),
-      'snapshot.compression.method': below(this.#random, 4) === 0 ? 'snappy' : '',
+      preAllocSize: String([0, 0, 4][randomIntBelow(this.#random, 3)]),
+      snapCount: String([5, 20, 60, 1000][randomIntBelow(this.#random, 4)]),
+      'snapshot.compression.method': randomIntBelow(this.#random, 4) === 0 ? 'snappy' : '',
       localSessionsEnabled: String(this.#localSessions),
       localSessionsUpgradingEnabled: String(this.#localSessions),
       ...(this.#reconfigures ? { reconfigEnabled: 'true', skipACL: 'yes' } : {}),
@@ -501,18 +501,18 @@ class EnsembleWorld {
     );
   }
 
-  #fail(what: string): void {
-    if (this.violations.length >= VIOLATIONS_MAX) return;
-    this.violations.push(what);
-    this.#note(`VIOLATED: ${what}`);
+  #fail(message: string): void {
+    if (this.violations.length >= MAX_VIOLATIONS) return;
+    this.violations.push(message);
+    this.#log(`VIOLATED: ${message}`);
   }
 
-  #note(text: string): void {
+  #log(text: string): void {
     this.trace.push(`${this.#scheduler.nowMs.toFixed(0).padStart(7)} ${text}`);
   }
 }
 
 /** Runs one simulation and returns its report. */
-export function runEnsemble(options: EnsembleOptions): Promise<EnsembleReport> {
-  return new EnsembleWorld(options).run();
+export function runEnsembleSimulation(options: EnsembleSimulationOptions): Promise<EnsembleSimulationReport> {
+  return new EnsembleSimulation(options).run();
 }

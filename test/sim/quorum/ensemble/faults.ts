@@ -1,6 +1,6 @@
 /** Plans the faults of a run in advance from the seed, so that individual faults can be omitted. */
 
-import { below, type Random } from '../../../../src/core/base/random.ts';
+import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts';
 
 /** A fault that affects one server process, or all of them. */
 export type ProcessFault =
@@ -14,7 +14,7 @@ export type ProcessFault =
   | 'leaderKill'
   | 'leaderStall';
 
-export type FaultKind =
+export type PlannedFaultKind =
   | ProcessFault
   | 'diskFull'
   | 'clockJump'
@@ -27,16 +27,16 @@ export type FaultKind =
   | 'clientsAway'
   | 'leaderAlone';
 
-export interface Fault {
+export interface PlannedFault {
   readonly atMs: number;
-  readonly kind: FaultKind;
+  readonly kind: PlannedFaultKind;
   /** `a` and `b` are the indexes of the affected servers. */
   readonly a: number;
   readonly b: number;
   readonly forMs: number;
 }
 
-const KINDS: readonly FaultKind[] = [
+const WEIGHTED_FAULT_KINDS: readonly PlannedFaultKind[] = [
   'kill',
   'powerCut',
   'powerCut',
@@ -63,13 +63,13 @@ const KINDS: readonly FaultKind[] = [
   'leaderStall',
 ];
 
-export function planFaults(random: Random, members: number, untilMs: number): Fault[] {
-  const count = 3 + below(random, 14);
+export function planFaults(random: Random, members: number, untilMs: number): PlannedFault[] {
+  const count = 3 + randomIntBelow(random, 14);
   return Array.from({ length: count }, () => ({
-    atMs: below(random, untilMs),
-    kind: KINDS[below(random, KINDS.length)] as FaultKind,
-    a: below(random, members),
-    b: below(random, members),
-    forMs: 50 + below(random, below(random, 3) === 0 ? 6_000 : 1_500),
+    atMs: randomIntBelow(random, untilMs),
+    kind: WEIGHTED_FAULT_KINDS[randomIntBelow(random, WEIGHTED_FAULT_KINDS.length)] as PlannedFaultKind,
+    a: randomIntBelow(random, members),
+    b: randomIntBelow(random, members),
+    forMs: 50 + randomIntBelow(random, randomIntBelow(random, 3) === 0 ? 6_000 : 1_500),
   }));
 }

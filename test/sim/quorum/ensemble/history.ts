@@ -4,11 +4,11 @@
  * violation when it happens, and provides the committed history at the end.
  */
 
-import { counterOf, epochOf, formatId } from '../../../../src/core/model/zxid.ts';
+import { getZxidCounter, getZxidEpoch, formatHexId } from '../../../../src/core/model/zxid.ts';
 import {
   formatMembership,
   parseMembershipText,
-  type Membership,
+  type EnsembleMembership,
 } from '../../../../src/server/replication/quorum/membership.ts';
 import { decodeTransaction, encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
@@ -16,7 +16,7 @@ import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 /** The transaction type of ZooDefs.OpCode.reconfig. */
 const RECONFIG = 16;
 
-export interface Proposed {
+export interface ProposedTransaction {
   readonly txn: Transaction;
   readonly bytes: Buffer;
   /** The simulated time at which the leader queued the transaction for its log. */
@@ -25,7 +25,7 @@ export interface Proposed {
   readonly holders: Set<bigint>;
 }
 
-export interface Established {
+export interface EstablishedEpoch {
   readonly epoch: number;
   readonly sid: bigint;
   /**
@@ -35,22 +35,22 @@ export interface Established {
   readonly start: bigint;
 }
 
-export class History {
-  readonly proposed = new Map<bigint, Proposed>();
-  readonly #established: Established[] = [];
+export class CommitHistory {
+  readonly proposed = new Map<bigint, ProposedTransaction>();
+  readonly #established: EstablishedEpoch[] = [];
   readonly #applied = new Set<bigint>();
   /** The configuration with which the leader of each epoch started. */
-  readonly #beganWith = new Map<number, Membership>();
-  readonly #membership: Membership;
-  readonly #fail: (what: string) => void;
+  readonly #initialConfigByEpoch = new Map<number, EnsembleMembership>();
+  readonly #membership: EnsembleMembership;
+  readonly #fail: (message: string) => void;
 
   /** @param membership The initial configuration, which applies until the first reconfiguration. */
-  constructor(membership: Membership, fail: (what: string) => void) {
+  constructor(membership: EnsembleMembership, fail: (message: string) => void) {
     this.#membership = membership;
     this.#fail = fail;
   }
 
-  get established(): readonly Established[] {
+  get established(): readonly EstablishedEpoch[] {
     return this.#established;
   }
 
@@ -58,7 +58,7 @@ export class History {
    * Records the entries that are being appended to a server's transaction log. `bytes` is in the format of the log
    * file.
    */
-  appended(sid: bigint, bytes: Uint8Array, nowMs: number): void {
+  recordAppend(sid: bigint, bytes: Uint8Array, nowMs: number): void {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     for (let at = 0; at < bytes.length;) {
       const length = view.getInt32(at + 8);
@@ -68,13 +68,13 @@ export class History {
   }
 
   /** Records that a leader has started to serve a new epoch. */
-  began({ epoch, sid, start }: Established): void {
+  recordEpochStart({ epoch, sid, start }: EstablishedEpoch): void {
     if (this.#established.some((other) => other.epoch === epoch))
       this.#fail(`epoch ${epoch} has two leaders; ${sid} is the second`);
     this.#established.push({ epoch, sid, start });
     for (const zxid of this.#applied) {
-      if (epochOf(zxid) < epoch && zxid > start)
-        this.#fail(`${sid} leads epoch ${epoch} from ${formatId(start)}, without the committed ${formatId(zxid)}`);
+      if (getZxidEpoch(zxid) < epoch && zxid > start)
+        this.#fail(`${sid} leads epoch ${epoch} from ${formatHexId(start)}, without the committed ${formatHexId(zxid)}`);
     }
   }
 
@@ -85,15 +85,15 @@ export class History {
    * The configuration's transaction need not be part of the history: a leader that has seen it proposes it with
    * NEWLEADER to a quorum of both the old and the new configuration (Leader.lead).
    */
-  introduced(sid: bigint, membership: Membership): void {
+  recordActivatedConfig(sid: bigint, membership: EnsembleMembership): void {
     const epoch = this.#established.findLast((one) => one.sid === sid)?.epoch;
-    if (epoch === undefined || this.#beganWith.has(epoch)) return;
-    this.#beganWith.set(epoch, membership);
+    if (epoch === undefined || this.#initialConfigByEpoch.has(epoch)) return;
+    this.#initialConfigByEpoch.set(epoch, membership);
     const { version } = membership;
     const body = this.proposed.get(version)?.txn.body;
     const proposed = body?.type === RECONFIG && String(Buffer.from(body.data ?? [])) === formatMembership(membership);
-    if (counterOf(version) !== 0 && !proposed)
-      this.#fail(`${sid} leads epoch ${epoch} with the configuration ${formatId(version)}, which nobody proposed`);
+    if (getZxidCounter(version) !== 0 && !proposed)
+      this.#fail(`${sid} leads epoch ${epoch} with the configuration ${formatHexId(version)}, which nobody proposed`);
   }
 
   /**
@@ -101,25 +101,25 @@ export class History {
    *
    * @param before The last zxid of the server's tree before this transaction.
    */
-  applied(sid: bigint, txn: Transaction, before: bigint): void {
+  recordApplied(sid: bigint, txn: Transaction, before: bigint): void {
     const { zxid } = txn.header;
     const known = this.proposed.get(zxid);
-    if (known === undefined) this.#fail(`${sid} applies ${formatId(zxid)}, which nobody proposed`);
+    if (known === undefined) this.#fail(`${sid} applies ${formatHexId(zxid)}, which nobody proposed`);
     else if (!known.bytes.equals(encodeTransaction(txn)))
-      this.#fail(`${sid} applies another ${formatId(zxid)} than was proposed`);
+      this.#fail(`${sid} applies another ${formatHexId(zxid)} than was proposed`);
     else if (!this.#applied.has(zxid) && !this.#hasQuorum(zxid, known.holders))
-      this.#fail(`${formatId(zxid)} is applied by ${sid}, and no quorum has it`);
-    if (!this.#follows(zxid, before)) this.#fail(`${sid} applies ${formatId(zxid)} after ${formatId(before)}`);
-    const cut = this.#cutBefore(zxid);
-    if (cut !== undefined)
-      this.#fail(`${sid} applies ${formatId(zxid)}, and epoch ${cut.epoch} began at ${formatId(cut.start)} without it`);
+      this.#fail(`${formatHexId(zxid)} is applied by ${sid}, and no quorum has it`);
+    if (!this.#follows(zxid, before)) this.#fail(`${sid} applies ${formatHexId(zxid)} after ${formatHexId(before)}`);
+    const truncatingEpoch = this.#findTruncatingEpoch(zxid);
+    if (truncatingEpoch !== undefined)
+      this.#fail(`${sid} applies ${formatHexId(zxid)}, and epoch ${truncatingEpoch.epoch} began at ${formatHexId(truncatingEpoch.start)} without it`);
     this.#applied.add(zxid);
   }
 
   /** Returns all committed transactions up to the zxid `upTo`, in order. */
-  committed(upTo: bigint): Proposed[] {
+  listCommitted(upTo: bigint): ProposedTransaction[] {
     return [...this.proposed]
-      .filter(([zxid]) => zxid <= upTo && this.#cutBefore(zxid) === undefined)
+      .filter(([zxid]) => zxid <= upTo && this.#findTruncatingEpoch(zxid) === undefined)
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([, proposed]) => proposed);
   }
@@ -128,8 +128,8 @@ export class History {
    * Whether the zxid is 0 or the start of an established epoch. A server may report such a zxid although no transaction
    * has it.
    */
-  isBeginning(zxid: bigint): boolean {
-    return zxid === 0n || (counterOf(zxid) === 0 && this.#established.some(({ epoch }) => epoch === epochOf(zxid)));
+  isEpochStart(zxid: bigint): boolean {
+    return zxid === 0n || (getZxidCounter(zxid) === 0 && this.#established.some(({ epoch }) => epoch === getZxidEpoch(zxid)));
   }
 
   #append(sid: bigint, bytes: Buffer, atMs: number): void {
@@ -138,7 +138,7 @@ export class History {
     const known = this.proposed.get(zxid);
     if (known === undefined) this.proposed.set(zxid, { txn, bytes, atMs, holders: new Set([sid]) });
     else if (known.bytes.equals(bytes)) known.holders.add(sid);
-    else this.#fail(`${sid} logs another ${formatId(zxid)} than was logged before`);
+    else this.#fail(`${sid} logs another ${formatHexId(zxid)} than was logged before`);
   }
 
   /**
@@ -147,8 +147,8 @@ export class History {
    */
   #hasQuorum(zxid: bigint, holders: ReadonlySet<bigint>): boolean {
     let newest = this.#membership;
-    for (const [epoch, membership] of this.#beganWith) {
-      if (epoch <= epochOf(zxid) && membership.version > newest.version) newest = membership;
+    for (const [epoch, membership] of this.#initialConfigByEpoch) {
+      if (epoch <= getZxidEpoch(zxid) && membership.version > newest.version) newest = membership;
     }
     for (const [
       of,
@@ -161,7 +161,7 @@ export class History {
         body.data === null ||
         of > zxid ||
         of < newest.version ||
-        this.#cutBefore(of) !== undefined
+        this.#findTruncatingEpoch(of) !== undefined
       )
         continue;
       newest = parseMembershipText(String(Buffer.from(body.data)), { standaloneEnabled: false });
@@ -171,12 +171,12 @@ export class History {
 
   #follows(zxid: bigint, before: bigint): boolean {
     if (zxid === before + 1n) return true;
-    if (counterOf(zxid) !== 1 || epochOf(before) >= epochOf(zxid)) return false;
-    const start = this.#established.find(({ epoch }) => epoch === epochOf(zxid))?.start;
-    return start === before || counterOf(before) === 0 || (start !== undefined && counterOf(start) === 0);
+    if (getZxidCounter(zxid) !== 1 || getZxidEpoch(before) >= getZxidEpoch(zxid)) return false;
+    const start = this.#established.find(({ epoch }) => epoch === getZxidEpoch(zxid))?.start;
+    return start === before || getZxidCounter(before) === 0 || (start !== undefined && getZxidCounter(start) === 0);
   }
 
-  #cutBefore(zxid: bigint): Established | undefined {
-    return this.#established.find(({ epoch, start }) => epoch > epochOf(zxid) && zxid > start);
+  #findTruncatingEpoch(zxid: bigint): EstablishedEpoch | undefined {
+    return this.#established.find(({ epoch, start }) => epoch > getZxidEpoch(zxid) && zxid > start);
   }
 }

@@ -3,22 +3,22 @@
  * and every reply must match the state of that tree at the reply's zxid. Each mismatch is reported as a violation.
  */
 
-import { formatId } from '../../../../src/core/model/zxid.ts';
-import type { ApplyResult } from '../../../../src/server/tree/tree-reader.ts';
+import { formatHexId } from '../../../../src/core/model/zxid.ts';
+import type { TxnApplyResult } from '../../../../src/server/tree/tree-reader.ts';
 import type { Stat } from '../../../../src/core/model/stat.ts';
 import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
-import { SimpleTree } from '../../../unit/ensemble/tree/simple-tree.ts';
-import type { Call, EnsembleClient, WatchRecord } from './ensemble-client.ts';
-import type { History, Proposed } from './history.ts';
+import { ReferenceDataTree } from '../../../unit/ensemble/tree/simple-tree.ts';
+import type { RecordedCall, EnsembleClient, WatchRecord } from './ensemble-client.ts';
+import type { CommitHistory, ProposedTransaction } from './history.ts';
 
 const NO_NODE = -101;
 const BAD_VERSION = -103;
 const NODE_EXISTS = -110;
 const parentOf = (path: string): string => path.slice(0, Math.max(1, path.lastIndexOf('/')));
 
-export interface Case {
-  readonly history: History;
-  readonly committed: readonly Proposed[];
+export interface VerificationInput {
+  readonly history: CommitHistory;
+  readonly committed: readonly ProposedTransaction[];
   readonly clients: readonly EnsembleClient[];
   /** Returns the epoch in which a server accepted the connection. */
   readonly epochOf: (wire: number) => number;
@@ -29,27 +29,27 @@ export interface Case {
 }
 
 /** The tree and the open sessions after the whole history has been replayed. */
-export interface Outcome {
-  readonly tree: SimpleTree;
+export interface ReplayResult {
+  readonly tree: ReferenceDataTree;
   readonly openSessions: ReadonlySet<bigint>;
 }
 
-export function judge(facts: Case, fail: (what: string) => void): Outcome {
-  const byZxid = new Map(facts.committed.map((proposed) => [proposed.txn.header.zxid, proposed]));
-  const calls = facts.clients.flatMap(({ calls: own }) => own);
-  judgeWriters(facts, fail);
-  judgeOrder(facts, calls, byZxid, fail);
-  const replay = new Replay(facts, calls, fail);
-  for (const proposed of facts.committed) replay.step(proposed);
-  replay.answersUpTo(null);
-  for (const client of facts.clients) {
+export function verifyClientRecords(input: VerificationInput, fail: (message: string) => void): ReplayResult {
+  const byZxid = new Map(input.committed.map((proposed) => [proposed.txn.header.zxid, proposed]));
+  const calls = input.clients.flatMap(({ calls: own }) => own);
+  verifyWrites(input, fail);
+  verifyOrder(input, calls, byZxid, fail);
+  const replay = new Replay(input, calls, fail);
+  for (const proposed of input.committed) replay.step(proposed);
+  replay.verifyReadsBefore(null);
+  for (const client of input.clients) {
     for (const { watches } of client.connections)
-      for (const watch of watches) judgeWatch(client, watch, replay.triggers, fail);
+      for (const watch of watches) verifyWatch(client, watch, replay.triggers, fail);
     for (const { id, expired } of client.sessions) {
-      if (!facts.localSessions && !replay.made.has(id))
-        fail(`session ${formatId(id)} was given to ${client.name} and is not in the history`);
+      if (!input.localSessions && !replay.made.has(id))
+        fail(`session ${formatHexId(id)} was given to ${client.name} and is not in the history`);
       if (expired && replay.open.has(id))
-        fail(`session ${formatId(id)} is over, as ${client.name} was told, and is still open`);
+        fail(`session ${formatHexId(id)} is over, as ${client.name} was told, and is still open`);
     }
   }
   return { tree: replay.tree, openSessions: replay.open };
@@ -59,8 +59,8 @@ export function judge(facts: Case, fail: (what: string) => void): Outcome {
  * Checks that every committed write was requested by a client, was committed only once, and is in the order in which
  * its client sent it.
  */
-function judgeWriters({ committed, clients }: Case, fail: (what: string) => void): void {
-  const asked = new Map<string, Call>();
+function verifyWrites({ committed, clients }: VerificationInput, fail: (message: string) => void): void {
+  const asked = new Map<string, RecordedCall>();
   for (const { calls } of clients) for (const call of calls) asked.set(`${call.sessionId} ${call.xid}`, call);
   const last = new Map<bigint, number>();
   const done = new Set<string>();
@@ -71,14 +71,14 @@ function judgeWriters({ committed, clients }: Case, fail: (what: string) => void
     if (cxid === 0 || body.type === -10) continue;
     const key = `${sessionId} ${cxid}`;
     const call = asked.get(key);
-    if (call?.asked.writes !== true) fail(`${formatId(zxid)} is a write that nobody asked for`);
-    if (done.has(key)) fail(`${formatId(zxid)} repeats a write`);
+    if (call?.asked.writes !== true) fail(`${formatHexId(zxid)} is a write that nobody asked for`);
+    if (done.has(key)) fail(`${formatHexId(zxid)} repeats a write`);
     done.add(key);
-    if (call !== undefined && !isWhatWasAsked(call, body))
-      fail(`${formatId(zxid)} is not what ${call.asked.kind} ${call.asked.path} asked for`);
+    if (call !== undefined && !matchesRequest(call, body))
+      fail(`${formatHexId(zxid)} is not what ${call.asked.kind} ${call.asked.path} asked for`);
     if (takesEffect(body) && cxid < (last.get(sessionId) ?? 0))
       fail(
-        `${formatId(zxid)} is request ${cxid} of session ${formatId(sessionId)}, behind request ${last.get(sessionId) ?? 0}`,
+        `${formatHexId(zxid)} is request ${cxid} of session ${formatHexId(sessionId)}, behind request ${last.get(sessionId) ?? 0}`,
       );
     if (takesEffect(body)) last.set(sessionId, Math.max(cxid, last.get(sessionId) ?? 0));
   }
@@ -103,12 +103,12 @@ function judgeWriters({ committed, clients }: Case, fail: (what: string) => void
  * Whether the call must produce a transaction. Closing a local session produces none, and only the session's server
  * knows whether it is local.
  */
-function isTransaction({ asked: { writes, kind } }: Call, localSessions: boolean): boolean {
+function isTransaction({ asked: { writes, kind } }: RecordedCall, localSessions: boolean): boolean {
   return writes === true && !(localSessions && kind === 'close');
 }
 
-function makesEphemeral(body: TxnBody): boolean {
-  if (body.type === 14) return body.parts.some(makesEphemeral);
+function createsEphemeral(body: TxnBody): boolean {
+  if (body.type === 14) return body.parts.some(createsEphemeral);
   return (body.type === 1 || body.type === 15) && body.ephemeral;
 }
 
@@ -118,7 +118,7 @@ function takesEffect(body: TxnBody): boolean {
   );
 }
 
-function isWhatWasAsked({ asked }: Call, body: TxnBody): boolean {
+function matchesRequest({ asked }: RecordedCall, body: TxnBody): boolean {
   switch (body.type) {
     case -1:
       return true;
@@ -150,11 +150,11 @@ function isWhatWasAsked({ asked }: Call, body: TxnBody): boolean {
  * Checks that each write takes effect between its request and its reply, and that a read after a sync sees all writes
  * that were acknowledged before the sync.
  */
-function judgeOrder(
-  { clients, epochOf, committed, localSessions }: Case,
-  calls: readonly Call[],
-  byZxid: ReadonlyMap<bigint, Proposed>,
-  fail: (what: string) => void,
+function verifyOrder(
+  { clients, epochOf, committed, localSessions }: VerificationInput,
+  calls: readonly RecordedCall[],
+  byZxid: ReadonlyMap<bigint, ProposedTransaction>,
+  fail: (message: string) => void,
 ): void {
   const zxidOf = new Map<string, bigint>();
   for (const {
@@ -172,14 +172,14 @@ function judgeOrder(
   } of acked) {
     const header = byZxid.get(zxid)?.txn.header;
     if (header?.sessionId !== sessionId || header.cxid !== xid)
-      fail(`${kind} ${path} was acknowledged as ${formatId(zxid)}, and is lost`);
+      fail(`${kind} ${path} was acknowledged as ${formatHexId(zxid)}, and is lost`);
   }
   let seen = 0;
   let newest = 0n;
   const newestOfEpoch = new Map<number, bigint>();
   for (const call of [...calls].sort((a, b) => a.order - b.order)) {
-    for (; seen < acked.length && ((acked[seen] as Call).answered as number) < call.order; seen++) {
-      const { zxid } = acked[seen] as Call;
+    for (; seen < acked.length && ((acked[seen] as RecordedCall).answered as number) < call.order; seen++) {
+      const { zxid } = acked[seen] as RecordedCall;
       if (zxid > newest) newest = zxid;
       const epoch = Number(zxid >> 32n);
       if (zxid > (newestOfEpoch.get(epoch) ?? 0n)) newestOfEpoch.set(epoch, zxid);
@@ -187,18 +187,18 @@ function judgeOrder(
     const own = call.asked.writes === true ? zxidOf.get(`${call.sessionId} ${call.xid}`) : undefined;
     if (own !== undefined && own < newest)
       fail(
-        `${call.asked.kind} ${call.asked.path} is ${formatId(own)}, and ${formatId(newest)} was acknowledged before it was asked for`,
+        `${call.asked.kind} ${call.asked.path} is ${formatHexId(own)}, and ${formatHexId(newest)} was acknowledged before it was asked for`,
       );
     if (call.asked.kind !== 'sync' || call.answered === null) continue;
     // A deposed leader that has not yet noticed the new election may reply with a state from before that election.
     const epoch = epochOf(call.connection.wire);
     for (const [of, zxid] of newestOfEpoch) {
       if (of <= epoch && zxid > call.zxid)
-        fail(`a sync is answered at ${formatId(call.zxid)}, and ${formatId(zxid)} was acknowledged before it`);
+        fail(`a sync is answered at ${formatHexId(call.zxid)}, and ${formatHexId(zxid)} was acknowledged before it`);
     }
   }
   for (const { calls: own, name } of clients) {
-    let before: Call | null = null;
+    let before: RecordedCall | null = null;
     for (const call of own) {
       if (call.answered === null) continue;
       if (
@@ -220,122 +220,122 @@ interface Trigger {
 }
 
 class Replay {
-  readonly tree = new SimpleTree();
+  readonly tree = new ReferenceDataTree();
   readonly open = new Set<bigint>();
   readonly made = new Set<bigint>();
   readonly triggers: Trigger[] = [];
-  readonly #facts: Case;
-  readonly #reads: Call[];
-  readonly #writes = new Map<bigint, Call>();
-  readonly #fail: (what: string) => void;
+  readonly #input: VerificationInput;
+  readonly #reads: RecordedCall[];
+  readonly #writes = new Map<bigint, RecordedCall>();
+  readonly #fail: (message: string) => void;
   readonly #applied = new Set<bigint>();
   #at = 0;
 
-  constructor(facts: Case, calls: readonly Call[], fail: (what: string) => void) {
-    this.#facts = facts;
+  constructor(input: VerificationInput, calls: readonly RecordedCall[], fail: (message: string) => void) {
+    this.#input = input;
     this.#fail = fail;
     const answered = calls.filter((call) => call.answered !== null);
     this.#reads = answered
       .filter(({ asked: { kind } }) => kind === 'read' || kind === 'children' || kind === 'exists')
       .sort((a, b) => (a.zxid < b.zxid ? -1 : a.zxid > b.zxid ? 1 : 0));
-    for (const call of answered) if (isTransaction(call, facts.localSessions)) this.#writes.set(call.zxid, call);
+    for (const call of answered) if (isTransaction(call, input.localSessions)) this.#writes.set(call.zxid, call);
   }
 
-  step({ txn, atMs }: Proposed): void {
+  step({ txn, atMs }: ProposedTransaction): void {
     const { zxid } = txn.header;
-    this.answersUpTo(zxid);
+    this.verifyReadsBefore(zxid);
     this.#applied.add(zxid);
     const call = this.#writes.get(zxid);
-    if (call !== undefined) this.#decision(call, txn);
-    this.#session(txn, atMs);
+    if (call !== undefined) this.#verifyErrorCode(call, txn);
+    this.#verifySession(txn, atMs);
     const { result, changes } = this.tree.apply(txn);
     for (const { kind, path } of changes) {
       if (kind !== 'created') this.triggers.push({ zxid, kind: 'data', path });
       if (kind === 'deleted') this.triggers.push({ zxid, kind: 'child', path });
       if (kind !== 'data') this.triggers.push({ zxid, kind: 'child', path: parentOf(path) });
     }
-    if (call !== undefined) this.#result(call, result);
+    if (call !== undefined) this.#verifyWriteReply(call, result);
     if (txn.digest !== null && txn.digest !== this.tree.digest())
-      this.#fail(`the digest that ${formatId(zxid)} carries is not that of the history`);
+      this.#fail(`the digest that ${formatHexId(zxid)} carries is not that of the history`);
   }
 
   /** Checks the reads whose reply has a zxid below `zxid`. With null, checks all remaining reads. */
-  answersUpTo(zxid: bigint | null): void {
+  verifyReadsBefore(zxid: bigint | null): void {
     for (; this.#at < this.#reads.length; this.#at++) {
-      const call = this.#reads[this.#at] as Call;
+      const call = this.#reads[this.#at] as RecordedCall;
       if (zxid !== null && call.zxid >= zxid) return;
-      this.#read(call);
+      this.#verifyRead(call);
     }
   }
 
-  #session({ header: { sessionId, cxid, zxid }, body }: Transaction, atMs: number): void {
+  #verifySession({ header: { sessionId, cxid, zxid }, body }: Transaction, atMs: number): void {
     if (body.type === -10) {
       this.open.add(sessionId);
       this.made.add(sessionId);
     } else if (body.type === -11) {
-      if (this.open.has(sessionId) && cxid === 0 && !this.#facts.mayExpire(sessionId, atMs))
-        this.#fail(`session ${formatId(sessionId)} expired with ${formatId(zxid)}, and was alive`);
+      if (this.open.has(sessionId) && cxid === 0 && !this.#input.mayExpire(sessionId, atMs))
+        this.#fail(`session ${formatHexId(sessionId)} expired with ${formatHexId(zxid)}, and was alive`);
       this.open.delete(sessionId);
     } else if (
       cxid !== 0 &&
       takesEffect(body) &&
       !this.open.has(sessionId) &&
-      (!this.#facts.localSessions || makesEphemeral(body))
+      (!this.#input.localSessions || createsEphemeral(body))
     ) {
-      this.#fail(`${formatId(zxid)} is done for session ${formatId(sessionId)}, which is not open`);
+      this.#fail(`${formatHexId(zxid)} is done for session ${formatHexId(sessionId)}, which is not open`);
     }
   }
 
   /** Checks that the write succeeded or was rejected as the state of the tree before it requires. */
-  #decision({ asked: { kind, path, version, sequential } }: Call, { header: { zxid }, body }: Transaction): void {
+  #verifyErrorCode({ asked: { kind, path, version, sequential } }: RecordedCall, { header: { zxid }, body }: Transaction): void {
     const err = body.type === -1 ? body.err : 0;
     const node = this.tree.nodes.get(path);
-    let due = 0;
+    let expected = 0;
     if (kind === 'setData' || kind === 'delete') {
-      if (node === undefined) due = NO_NODE;
-      else if (version !== -1 && version !== node.version) due = BAD_VERSION;
+      if (node === undefined) expected = NO_NODE;
+      else if (version !== -1 && version !== node.version) expected = BAD_VERSION;
     } else if (kind === 'create' && sequential !== true) {
-      if (!this.tree.nodes.has(parentOf(path))) due = NO_NODE;
-      else if (node !== undefined) due = NODE_EXISTS;
+      if (!this.tree.nodes.has(parentOf(path))) expected = NO_NODE;
+      else if (node !== undefined) expected = NODE_EXISTS;
     } else return;
-    const wrong = due === 0 ? err === NO_NODE || err === BAD_VERSION || err === NODE_EXISTS : err === 0;
-    if (wrong) this.#fail(`${kind} ${path} at ${formatId(zxid)} was decided ${err}, and ${due} was due`);
+    const wrong = expected === 0 ? err === NO_NODE || err === BAD_VERSION || err === NODE_EXISTS : err === 0;
+    if (wrong) this.#fail(`${kind} ${path} at ${formatHexId(zxid)} was decided ${err}, and ${expected} was due`);
   }
 
-  #result({ err, body, asked: { kind } }: Call, result: ApplyResult): void {
-    const due = result.type === 14 ? 0 : result.err;
-    if (err !== due) this.#fail(`a ${kind} was answered ${err}, and ${due} was due`);
+  #verifyWriteReply({ err, body, asked: { kind } }: RecordedCall, result: TxnApplyResult): void {
+    const expected = result.type === 14 ? 0 : result.err;
+    if (err !== expected) this.#fail(`a ${kind} was answered ${err}, and ${expected} was due`);
     if (err !== 0) return;
-    if (result.type === 5 && !statOf(body, 0, result.stat)) this.#fail('a setData was answered with another stat');
-    if (result.type === 15 && !statOf(body, 4 + body.readInt32BE(0), result.stat))
+    if (result.type === 5 && !matchesStat(body, 0, result.stat)) this.#fail('a setData was answered with another stat');
+    if (result.type === 15 && !matchesStat(body, 4 + body.readInt32BE(0), result.stat))
       this.#fail('a create was answered with another stat');
   }
 
-  #read(call: Call): void {
+  #verifyRead(call: RecordedCall): void {
     const {
       asked: { kind, path },
       zxid,
       err,
       body,
     } = call;
-    const { history } = this.#facts;
-    if (!this.#applied.has(zxid) && !history.isBeginning(zxid))
-      this.#fail(`${kind} ${path} is answered at ${formatId(zxid)}, which is not part of the history`);
+    const { history } = this.#input;
+    if (!this.#applied.has(zxid) && !history.isEpochStart(zxid))
+      this.#fail(`${kind} ${path} is answered at ${formatHexId(zxid)}, which is not part of the history`);
     const node = this.tree.nodes.get(path);
-    const wrong = (what: string): void => this.#fail(`${kind} ${path} at ${formatId(zxid)} ${what}`);
+    const wrong = (message: string): void => this.#fail(`${kind} ${path} at ${formatHexId(zxid)} ${message}`);
     if ((node === undefined) !== (err === NO_NODE))
       wrong(`is answered ${err}, and the node is ${node === undefined ? 'not ' : ''}there`);
     if (node === undefined || err !== 0) return;
     const stat = this.tree.stat(path);
     if (kind === 'exists') {
-      if (!statOf(body, 0, stat)) wrong('shows another stat');
+      if (!matchesStat(body, 0, stat)) wrong('shows another stat');
       return;
     }
     if (kind === 'read') {
       const length = Math.max(0, body.readInt32BE(0));
       if (!body.subarray(4, 4 + length).equals(Buffer.from(node.data ?? [])))
         wrong(`shows ${String(body.subarray(4, 4 + length))}, and not ${String(Buffer.from(node.data ?? []))}`);
-      if (!statOf(body, 4 + length, stat)) wrong('shows another stat');
+      if (!matchesStat(body, 4 + length, stat)) wrong('shows another stat');
       return;
     }
     const names: string[] = [];
@@ -345,26 +345,26 @@ class Replay {
       names.push(body.toString('utf8', at + 4, at + 4 + length));
       at += 4 + length;
     }
-    const due = this.tree.children(path).map((child) => child.slice(child.lastIndexOf('/') + 1));
-    if (names.sort().join() !== due.sort().join()) wrong(`shows [${names.join(' ')}], and not [${due.join(' ')}]`);
+    const expected = this.tree.children(path).map((child) => child.slice(child.lastIndexOf('/') + 1));
+    if (names.sort().join() !== expected.sort().join()) wrong(`shows [${names.join(' ')}], and not [${expected.join(' ')}]`);
   }
 }
 
-function statOf(body: Buffer, at: number, due: Stat): boolean {
+function matchesStat(body: Buffer, at: number, expected: Stat): boolean {
   const long = (i: number): bigint => body.readBigInt64BE(at + i);
   const int = (i: number): number => body.readInt32BE(at + i);
   return (
-    long(0) === due.czxid &&
-    long(8) === due.mzxid &&
-    long(16) === due.ctime &&
-    long(24) === due.mtime &&
-    int(32) === due.version &&
-    int(36) === due.cversion &&
-    int(40) === due.aversion &&
-    long(44) === due.ephemeralOwner &&
-    int(52) === due.dataLength &&
-    int(56) === due.numChildren &&
-    long(60) === due.pzxid
+    long(0) === expected.czxid &&
+    long(8) === expected.mzxid &&
+    long(16) === expected.ctime &&
+    long(24) === expected.mtime &&
+    int(32) === expected.version &&
+    int(36) === expected.cversion &&
+    int(40) === expected.aversion &&
+    long(44) === expected.ephemeralOwner &&
+    int(52) === expected.dataLength &&
+    int(56) === expected.numChildren &&
+    long(60) === expected.pzxid
   );
 }
 
@@ -372,19 +372,19 @@ function statOf(body: Buffer, at: number, due: Stat): boolean {
  * Checks that a watch event arrives before any reply that reflects the change, and that it arrives only if there was a
  * change.
  */
-function judgeWatch(
+function verifyWatch(
   client: EnsembleClient,
   { kind, path, since, seenBefore, fired, seenAfter }: WatchRecord,
   triggers: readonly Trigger[],
-  fail: (what: string) => void,
+  fail: (message: string) => void,
 ): void {
   const first = triggers.find((trigger) => trigger.zxid > since && trigger.kind === kind && trigger.path === path);
-  const name = `the ${kind} watch of ${client.name} on ${path}, set at ${formatId(since)}`;
+  const name = `the ${kind} watch of ${client.name} on ${path}, set at ${formatHexId(since)}`;
   if (first !== undefined && seenBefore >= first.zxid)
     fail(
-      `${name}: an answer at ${formatId(seenBefore)} came ${fired ? 'before' : 'without'} the event of ${formatId(first.zxid)}`,
+      `${name}: an answer at ${formatHexId(seenBefore)} came ${fired ? 'before' : 'without'} the event of ${formatHexId(first.zxid)}`,
     );
   if (fired && first === undefined) fail(`${name} fired, and nothing had changed`);
   if (fired && first !== undefined && seenAfter !== null && seenAfter < first.zxid)
-    fail(`${name} fired before ${formatId(first.zxid)}`);
+    fail(`${name} fired before ${formatHexId(first.zxid)}`);
 }

@@ -5,14 +5,14 @@
  * one server act as an older release.
  */
 
-import { runEnsemble, type EnsembleReport } from './ensemble-world.ts';
+import { runEnsembleSimulation, type EnsembleSimulationReport } from './ensemble-world.ts';
 
 const [from = 1, count = 1, stride = 1] = process.argv.slice(2, 5).map(Number);
 const faults = process.env['SIM_FAULTS'];
 const withLogs = process.env['SIM_LOGS'] !== undefined;
 const withOld = process.env['SIM_OLD'] !== undefined;
 const withTrace = withLogs || process.env['SIM_SEED'] !== undefined;
-let report: Partial<EnsembleReport> = {};
+let report: Partial<EnsembleSimulationReport> = {};
 
 process.on('unhandledRejection', (error) => {
   process.stdout.write(
@@ -24,7 +24,7 @@ process.on('unhandledRejection', (error) => {
 for (let i = 0; i < count; i++) {
   const seed = from + i * stride;
   report = { seed };
-  report = await runEnsemble({
+  report = await runEnsembleSimulation({
     seed,
     withLogs,
     withOld,

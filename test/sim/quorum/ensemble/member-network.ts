@@ -1,26 +1,26 @@
 /** Implements the election, quorum and client ports of a simulated server on the simulated network. */
 
-import type { Listener, SocketHandler } from '../../../../src/server/clients/listener.ts';
+import type { SocketListener, SocketHandler } from '../../../../src/server/clients/listener.ts';
 import type { ElectionNetwork, QuorumNetwork } from '../../../../src/server/peer/quorum-network.ts';
-import type { NetworkEffect, NetworkInput } from '../../../../src/server/replication/election/network.ts';
-import { makeMembership, type Membership } from '../../../../src/server/replication/quorum/membership.ts';
-import type { Scheduler } from '../scheduler.ts';
-import type { SimHandler, SimNetwork, SimSocket } from '../sim-network.ts';
-import { CarriedSocket, type Enter } from './carried-socket.ts';
+import type { ElectionNetworkEffect, ElectionNetworkInput } from '../../../../src/server/replication/election/network.ts';
+import { createMembership, type EnsembleMembership } from '../../../../src/server/replication/quorum/membership.ts';
+import type { SimScheduler } from '../scheduler.ts';
+import type { SimSocketHandler, SimNetwork, SimSocket } from '../sim-network.ts';
+import { SimSocketAdapter, type RunInProcess } from './carried-socket.ts';
 
-export interface MemberPlace {
+export interface MemberNetworkContext {
   readonly host: string;
-  readonly scheduler: Scheduler;
+  readonly scheduler: SimScheduler;
   readonly network: SimNetwork;
-  readonly enter: Enter;
+  readonly enter: RunInProcess;
   readonly alive: () => boolean;
 }
 
-const NOBODY: SimHandler = { onData: () => undefined, onClose: () => undefined };
+const NOOP_HANDLER: SimSocketHandler = { onData: () => undefined, onClose: () => undefined };
 
 /** @param voters The number of servers, from the start of `sids`, that are voters. The others are observers. */
-export function membershipOf(sids: readonly number[], voters: number): Membership {
-  return makeMembership(
+export function createSimMembership(sids: readonly number[], voters: number): EnsembleMembership {
+  return createMembership(
     sids.map((sid, i) => ({
       sid: BigInt(sid),
       addresses: [{ host: `n${sid}`, quorumPort: 2888, electionPort: 3888 }],
@@ -32,23 +32,23 @@ export function membershipOf(sids: readonly number[], voters: number): Membershi
   );
 }
 
-type Accept = (socket: CarriedSocket) => SocketHandler | null;
+type Accept = (socket: SimSocketAdapter) => SocketHandler | null;
 
 /**
  * @param at The port to listen on. Any host in it is ignored, because a simulated server always listens on its own
  *   host.
  */
-export function listenAt(place: MemberPlace, at: { readonly port: number }, accept: Accept): Promise<Listener> {
-  const { host, scheduler, network, enter } = place;
+export function listenOnSimNetwork(context: MemberNetworkContext, at: { readonly port: number }, accept: Accept): Promise<SocketListener> {
+  const { host, scheduler, network, enter } = context;
   const stop = network.listen(host, at.port, (socket) => {
-    const carried = new CarriedSocket(scheduler, socket, enter);
+    const adapter = new SimSocketAdapter(scheduler, socket, enter);
     // The kernel accepts the connection immediately. The process learns of it when it next runs.
     enter(() => {
-      const handler = accept(carried);
-      if (handler === null) carried.destroy();
-      else carried.handler = handler;
+      const handler = accept(adapter);
+      if (handler === null) adapter.destroy();
+      else adapter.handler = handler;
     });
-    return carried;
+    return adapter;
   });
   return Promise.resolve({
     host,
@@ -60,23 +60,23 @@ export function listenAt(place: MemberPlace, at: { readonly port: number }, acce
   });
 }
 
-export function quorumNetworkAt(place: MemberPlace): QuorumNetwork {
-  const { host, scheduler, network, enter, alive } = place;
+export function createSimQuorumNetwork(context: MemberNetworkContext): QuorumNetwork {
+  const { host, scheduler, network, enter, alive } = context;
   return {
-    election: (onInput) => new SimElectionNetwork(place, onInput),
-    listen: (at, accept) => listenAt(place, at, accept),
+    election: (onInput) => new SimElectionNetwork(context, onInput),
+    listen: (at, accept) => listenOnSimNetwork(context, at, accept),
     connect({ to, timeoutMs }, onOpen, onFail) {
       network.connect(
         host,
         to,
         timeoutMs,
         (socket) => {
-          if (!alive()) return NOBODY;
-          const carried = new CarriedSocket(scheduler, socket, enter);
+          if (!alive()) return NOOP_HANDLER;
+          const adapter = new SimSocketAdapter(scheduler, socket, enter);
           enter(() => {
-            carried.handler = onOpen(carried);
+            adapter.handler = onOpen(adapter);
           });
-          return carried;
+          return adapter;
         },
         () => enter(() => onFail('nobody answers')),
       );
@@ -85,29 +85,29 @@ export function quorumNetworkAt(place: MemberPlace): QuorumNetwork {
 }
 
 class SimElectionNetwork implements ElectionNetwork {
-  readonly #place: MemberPlace;
-  readonly #onInput: (input: NetworkInput) => void;
+  readonly #context: MemberNetworkContext;
+  readonly #onInput: (input: ElectionNetworkInput) => void;
   readonly #sockets = new Map<number, SimSocket>();
   #nextLink = 1;
   #stop: () => void = () => undefined;
   #closed = false;
 
-  constructor(place: MemberPlace, onInput: (input: NetworkInput) => void) {
-    this.#place = place;
+  constructor(context: MemberNetworkContext, onInput: (input: ElectionNetworkInput) => void) {
+    this.#context = context;
     this.#onInput = onInput;
   }
 
   listen(_host: string | null, port: number): Promise<void> {
-    const { network, host } = this.#place;
+    const { network, host } = this.#context;
     this.#stop = network.listen(host, port, (socket) => {
       const { link, handler } = this.#adopt(socket);
-      this.#tell({ kind: 'accepted', link });
+      this.#emit({ kind: 'accepted', link });
       return handler;
     });
     return Promise.resolve();
   }
 
-  perform(effects: readonly NetworkEffect[]): void {
+  perform(effects: readonly ElectionNetworkEffect[]): void {
     for (const effect of effects) {
       if (effect.kind === 'connect') this.#connect(effect);
       else if (effect.kind === 'write') this.#write(effect.link, effect.bytes);
@@ -126,8 +126,8 @@ class SimElectionNetwork implements ElectionNetwork {
     return Promise.resolve();
   }
 
-  #connect({ sid, addresses, timeoutMs }: Extract<NetworkEffect, { kind: 'connect' }>): void {
-    const { network, host, alive } = this.#place;
+  #connect({ sid, addresses, timeoutMs }: Extract<ElectionNetworkEffect, { kind: 'connect' }>): void {
+    const { network, host, alive } = this.#context;
     const [address] = addresses;
     if (address === undefined) return;
     network.connect(
@@ -135,12 +135,12 @@ class SimElectionNetwork implements ElectionNetwork {
       address,
       timeoutMs,
       (socket) => {
-        if (!alive()) return NOBODY;
+        if (!alive()) return NOOP_HANDLER;
         const { link, handler } = this.#adopt(socket);
-        this.#tell({ kind: 'connected', sid, link });
+        this.#emit({ kind: 'connected', sid, link });
         return handler;
       },
-      () => this.#tell({ kind: 'connectFailed', sid }),
+      () => this.#emit({ kind: 'connectFailed', sid }),
     );
   }
 
@@ -148,27 +148,27 @@ class SimElectionNetwork implements ElectionNetwork {
     const socket = this.#sockets.get(link);
     if (socket === undefined) return;
     socket.write(bytes.slice());
-    this.#place.scheduler.after(1, () => {
-      if (this.#sockets.has(link)) this.#tell({ kind: 'flushed', link });
+    this.#context.scheduler.after(1, () => {
+      if (this.#sockets.has(link)) this.#emit({ kind: 'flushed', link });
     });
   }
 
-  #adopt(socket: SimSocket): { readonly link: number; readonly handler: SimHandler } {
+  #adopt(socket: SimSocket): { readonly link: number; readonly handler: SimSocketHandler } {
     const link = this.#nextLink++;
     this.#sockets.set(link, socket);
     const handler = {
       onData: (bytes: Uint8Array) => {
-        if (this.#sockets.has(link)) this.#tell({ kind: 'data', link, bytes });
+        if (this.#sockets.has(link)) this.#emit({ kind: 'data', link, bytes });
       },
       onClose: () => {
-        if (this.#sockets.delete(link)) this.#tell({ kind: 'closed', link });
+        if (this.#sockets.delete(link)) this.#emit({ kind: 'closed', link });
       },
     };
     return { link, handler };
   }
 
-  #tell(input: NetworkInput): void {
-    this.#place.enter(() => {
+  #emit(input: ElectionNetworkInput): void {
+    this.#context.enter(() => {
       if (!this.#closed) this.#onInput(input);
     });
   }

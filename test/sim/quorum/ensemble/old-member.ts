@@ -8,14 +8,14 @@ import { ConfigError } from '../../../../src/server/config/config-error.ts';
 let isOld = (): boolean => false;
 
 /** @param predicate Returns whether the server that is currently running is the old one. */
-export function askWhetherOld(next: () => boolean): void {
-  isOld = next;
+export function setOldMemberPredicate(predicate: () => boolean): void {
+  isOld = predicate;
 }
 
 /** The version of an ensemble's first configuration is the start of an epoch, so its low 32 bits are zero. */
-const FIRST = /version=[0-9a-f]+0{8}$/;
+const INITIAL_VERSION_PATTERN = /version=[0-9a-f]+0{8}$/;
 
 /** @throws ConfigError if the old server is running and `text` is not the ensemble's first configuration. */
 export function refuseForOld(text: string): void {
-  if (isOld() && !FIRST.test(text)) throw new ConfigError('a later version has made it');
+  if (isOld() && !INITIAL_VERSION_PATTERN.test(text)) throw new ConfigError('a later version has made it');
 }

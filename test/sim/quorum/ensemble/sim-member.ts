@@ -3,53 +3,53 @@
  * is slightly fast or slow. Faults can kill the process, cut its power or stall it.
  */
 
-import { below, seededRandom, type Random } from '../../../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../../src/core/base/random.ts';
 import type { Clock } from '../../../../src/core/base/clock.ts';
 import { silentLogger, type Logger } from '../../../../src/core/base/logger.ts';
 import type { ZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
 import { QuorumPeer, type QuorumPeerEnvironment } from '../../../../src/server/peer/quorum-peer.ts';
-import type { StoredDatabase } from '../../../../src/server/peer/stored-database.ts';
+import type { MemberDatabase } from '../../../../src/server/peer/stored-database.ts';
 import {
   formatMembership,
-  makeMembership,
-  type Membership,
+  createMembership,
+  type EnsembleMembership,
 } from '../../../../src/server/replication/quorum/membership.ts';
-import type { ServerSpec } from '../../../../src/server/replication/quorum/server-spec.ts';
-import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import type { QuorumServerSpec } from '../../../../src/server/replication/quorum/server-spec.ts';
+import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
 import { SimDisk } from '../../sim-disk.ts';
-import type { Scheduler } from '../scheduler.ts';
+import type { SimScheduler } from '../scheduler.ts';
 import type { SimNetwork } from '../sim-network.ts';
-import { listenAt, quorumNetworkAt, type MemberPlace } from './member-network.ts';
+import { listenOnSimNetwork, createSimQuorumNetwork, type MemberNetworkContext } from './member-network.ts';
 
-export interface SimMemberParts {
-  readonly scheduler: Scheduler;
+export interface SimMemberDeps {
+  readonly scheduler: SimScheduler;
   readonly network: SimNetwork;
   readonly random: Random;
   /** The initial configuration in the server's zoo.cfg. */
-  readonly membership: Membership;
+  readonly membership: EnsembleMembership;
   readonly standaloneEnabled: boolean;
   readonly initLimit: number;
   readonly syncLimit: number;
   /** Called each time before code runs in a process of this server. */
-  readonly onEnter: (life: Life) => void;
+  readonly onEnter: (life: SimProcess) => void;
   readonly onAppend: (member: SimMember, bytes: Uint8Array) => void;
   /** Called when the server accepts a client connection, with the server's current epoch. */
   readonly onAccept: (wire: number, epoch: number) => void;
   /** Called when the server fails, or cannot start, for a reason other than a disk error. */
-  readonly onBroken: (what: string) => void;
+  readonly onBroken: (message: string) => void;
   readonly note: (text: string) => void;
   readonly withLogs: boolean;
 }
 
 /** The state of one server process, from its start until it crashes. */
-export interface Life {
+export interface SimProcess {
   readonly of: SimMember;
   over: boolean;
   failed: boolean;
   member: QuorumPeer | null;
   /** The probes set this field when the process opens its database. */
-  stored: StoredDatabase | null;
+  stored: MemberDatabase | null;
   environment: QuorumPeerEnvironment | null;
 }
 
@@ -63,34 +63,34 @@ export class SimMember {
   readonly disk: SimDisk;
   /** The periods in which the server was stalled, as [from, to] in simulated time. */
   readonly stalls: [number, number][] = [];
-  life: Life | null = null;
+  life: SimProcess | null = null;
   /** Disk operations are slow until this simulated time. */
   slowUntilMs = 0;
   /** The offset of this server's wall clock. */
   skewMs: number;
   starts = 0;
-  readonly #parts: SimMemberParts;
+  readonly #deps: SimMemberDeps;
   readonly #config: ZooCfg;
   readonly #rate: number;
   /** The active configuration that the last reconfiguration saved to zoo.cfg, or null if there was none. */
-  #saved: Membership | null = null;
+  #savedMembership: EnsembleMembership | null = null;
   /** The contents of the file next to zoo.cfg that holds the proposed configuration. */
-  #next: string | null = null;
+  #nextConfigText: string | null = null;
   #stalledUntilMs = 0;
   #backlog: (() => void)[] = [];
 
-  constructor(sid: bigint, observer: boolean, config: ZooCfg, parts: SimMemberParts) {
+  constructor(sid: bigint, observer: boolean, config: ZooCfg, deps: SimMemberDeps) {
     this.sid = sid;
     this.host = `n${sid}`;
     this.observer = observer;
     this.#config = config;
-    this.#parts = parts;
-    const { random } = parts;
-    this.#rate = 0.95 + below(random, 100) / 1000;
-    this.skewMs = below(random, 20_000);
+    this.#deps = deps;
+    const { random } = deps;
+    this.#rate = 0.95 + randomIntBelow(random, 100) / 1000;
+    this.skewMs = randomIntBelow(random, 20_000);
     this.disk = new SimDisk(random);
-    this.disk.onWaiting = () => this.#workDisk();
-    this.disk.onAppend = (_name, bytes) => parts.onAppend(this, bytes);
+    this.disk.onWaiting = () => this.#scheduleDiskStep();
+    this.disk.onAppend = (_name, bytes) => deps.onAppend(this, bytes);
   }
 
   get mode(): string {
@@ -99,13 +99,13 @@ export class SimMember {
 
   start(): void {
     if (this.life !== null) return;
-    const life: Life = { of: this, over: false, failed: false, member: null, stored: null, environment: null };
+    const life: SimProcess = { of: this, over: false, failed: false, member: null, stored: null, environment: null };
     this.life = life;
     this.starts++;
-    this.#parts.note(`${this.sid} starts`);
-    const { standaloneEnabled, initLimit, syncLimit, onBroken, onEnter } = this.#parts;
+    this.#deps.note(`${this.sid} starts`);
+    const { standaloneEnabled, initLimit, syncLimit, onBroken, onEnter } = this.#deps;
     onEnter(life);
-    life.environment = this.#environment(life);
+    life.environment = this.#createEnvironment(life);
     const options = {
       config: this.#config,
       configText: '',
@@ -114,22 +114,22 @@ export class SimMember {
       initLimit,
       syncLimit,
       standaloneEnabled,
-      membership: this.#known(),
+      membership: this.#getStartupMembership(),
       configFiles: {
         saveNext: (text: string) => {
-          if (!life.over) this.#next = text;
+          if (!life.over) this.#nextConfigText = text;
         },
-        next: () => this.#next,
-        forgetNext: () => {
-          if (!life.over) this.#next = null;
+        next: () => this.#nextConfigText,
+        deleteNext: () => {
+          if (!life.over) this.#nextConfigText = null;
         },
-        saveCurrent: (saved: Membership) => {
+        saveCurrent: (saved: EnsembleMembership) => {
           if (life.over) return;
-          this.#saved = saved;
-          if (this.#next === formatMembership(saved)) this.#next = null;
+          this.#savedMembership = saved;
+          if (this.#nextConfigText === formatMembership(saved)) this.#nextConfigText = null;
         },
       },
-      onFailure: (error: unknown) => this.#failed(life, error),
+      onFailure: (error: unknown) => this.#onFailure(life, error),
     };
     QuorumPeer.start(life.environment, options).then(
       (member) => {
@@ -137,7 +137,7 @@ export class SimMember {
       },
       (error: unknown) => {
         if (life.over) return;
-        if (/ENOSPC|EIO/.test(String(error))) this.#failed(life, error);
+        if (/ENOSPC|EIO/.test(String(error))) this.#onFailure(life, error);
         else onBroken(`${this.sid} does not start: ${String(error)}`);
       },
     );
@@ -154,9 +154,9 @@ export class SimMember {
     this.life = null;
     this.#backlog = [];
     this.#stalledUntilMs = 0;
-    this.#parts.network.crash(this.host, silently);
+    this.#deps.network.crash(this.host, silently);
     if (power) this.disk.powerCut();
-    else this.disk.killed();
+    else this.disk.onProcessKilled();
   }
 
   /** Restarts the server with an empty disk. */
@@ -170,15 +170,15 @@ export class SimMember {
    * Returns the configuration to start with. A server that is missing from its own configuration cannot start, so its
    * line is added, as an operator would do.
    */
-  #known(): Membership {
-    const { membership } = this.#parts;
-    if (this.#saved === null || this.#saved.members.has(this.sid)) return this.#saved ?? membership;
-    return makeMembership([...this.#saved.members.values(), membership.members.get(this.sid) as ServerSpec]);
+  #getStartupMembership(): EnsembleMembership {
+    const { membership } = this.#deps;
+    if (this.#savedMembership === null || this.#savedMembership.members.has(this.sid)) return this.#savedMembership ?? membership;
+    return createMembership([...this.#savedMembership.members.values(), membership.members.get(this.sid) as QuorumServerSpec]);
   }
 
   /** Gives the process no CPU time for `ms` milliseconds. Events that arrive in the meantime are queued. */
   stall(ms: number): void {
-    const { scheduler } = this.#parts;
+    const { scheduler } = this.#deps;
     const { life } = this;
     if (life === null || this.#stalledUntilMs > scheduler.nowMs) return;
     this.#stalledUntilMs = scheduler.nowMs + ms;
@@ -190,62 +190,62 @@ export class SimMember {
    * Runs the queued events one per scheduler step, so that the consequences of each complete before the next one
    * starts.
    */
-  #catchUp(life: Life): void {
+  #catchUp(life: SimProcess): void {
     if (life.over) return;
     const next = this.#backlog.shift();
     if (next === undefined) {
       this.#stalledUntilMs = 0;
       return;
     }
-    this.#parts.onEnter(life);
-    this.#parts.scheduler.after(0, () => this.#catchUp(life));
+    this.#deps.onEnter(life);
+    this.#deps.scheduler.after(0, () => this.#catchUp(life));
     next();
   }
 
-  #enter(life: Life, fn: () => void): void {
+  #enter(life: SimProcess, fn: () => void): void {
     if (life.over) return;
     if (this.#stalledUntilMs > 0) {
       this.#backlog.push(fn);
       return;
     }
-    this.#parts.onEnter(life);
+    this.#deps.onEnter(life);
     fn();
   }
 
-  #failed(life: Life, error: unknown): void {
+  #onFailure(life: SimProcess, error: unknown): void {
     if (life.over || life.failed) return;
     life.failed = true;
-    this.#parts.note(`${this.sid} stops: ${String(error)}`);
-    if (!/ENOSPC|EIO/.test(String(error))) this.#parts.onBroken(`${this.sid} fails: ${String(error)}`);
+    this.#deps.note(`${this.sid} stops: ${String(error)}`);
+    if (!/ENOSPC|EIO/.test(String(error))) this.#deps.onBroken(`${this.sid} fails: ${String(error)}`);
     // A failed process takes a short time to exit, and must not violate any guarantee in that time.
-    this.#parts.scheduler.after(below(this.#parts.random, 100), () => {
+    this.#deps.scheduler.after(randomIntBelow(this.#deps.random, 100), () => {
       if (life.over) return;
       this.crash(false, false);
-      this.#parts.scheduler.after(500, () => this.start());
+      this.#deps.scheduler.after(500, () => this.start());
     });
   }
 
-  #workDisk(): void {
-    const { scheduler, random } = this.#parts;
+  #scheduleDiskStep(): void {
+    const { scheduler, random } = this.#deps;
     const { life } = this;
     const slow = this.slowUntilMs > scheduler.nowMs;
-    scheduler.after(below(random, slow ? SLOW_SYNC_MS : 4), () => {
+    scheduler.after(randomIntBelow(random, slow ? SLOW_SYNC_MS : 4), () => {
       if (life !== null) this.#enter(life, () => this.disk.step());
     });
   }
 
-  #environment(life: Life): QuorumPeerEnvironment {
-    const { scheduler, network, random, onAccept } = this.#parts;
+  #createEnvironment(life: SimProcess): QuorumPeerEnvironment {
+    const { scheduler, network, random, onAccept } = this.#deps;
     // Discard the disk operations that the previous process started while it was exiting.
-    this.disk.killed();
+    this.disk.onProcessKilled();
     const storage = this.disk.open();
     const enter = (fn: () => void): void => this.#enter(life, fn);
-    const place: MemberPlace = { host: this.host, scheduler, network, enter, alive: () => !life.over };
+    const networkContext: MemberNetworkContext = { host: this.host, scheduler, network, enter, alive: () => !life.over };
     return {
-      clock: this.#clock(enter),
-      random: seededRandom(random.uint32()),
-      logger: this.#logger(),
-      digests: nodeDigests,
+      clock: this.#createClock(enter),
+      random: createSeededRandom(random.uint32()),
+      logger: this.#createLogger(),
+      digests: nodeMessageDigests,
       gzip: nodeGzip,
       snapshots: storage,
       logs: storage,
@@ -255,16 +255,16 @@ export class SimMember {
       host: { environment: () => [], openFiles: () => null, formatDate: String },
       listenHttp: () => Promise.reject(new Error('no HTTP here')),
       listen: (at, accept) =>
-        listenAt(place, at, (socket) => {
+        listenOnSimNetwork(networkContext, at, (socket) => {
           onAccept(socket.remotePort, life.member?.state.epoch ?? 0);
           return accept(socket);
         }),
-      quorum: quorumNetworkAt(place),
+      quorum: createSimQuorumNetwork(networkContext),
     };
   }
 
-  #logger(): Logger {
-    const { note, withLogs } = this.#parts;
+  #createLogger(): Logger {
+    const { note, withLogs } = this.#deps;
     if (!withLogs) return silentLogger;
     return {
       log: (level, message, fields = {}) =>
@@ -276,10 +276,10 @@ export class SimMember {
     };
   }
 
-  #clock(enter: (fn: () => void) => void): Clock {
-    const { scheduler, random } = this.#parts;
+  #createClock(enter: (fn: () => void) => void): Clock {
+    const { scheduler, random } = this.#deps;
     const rate = this.#rate;
-    const bootMs = below(random, 1_000_000) - scheduler.nowMs * rate;
+    const bootMs = randomIntBelow(random, 1_000_000) - scheduler.nowMs * rate;
     return {
       monotonicMs: () => bootMs + scheduler.nowMs * rate,
       wallMs: () => WALL_MS + this.skewMs + scheduler.nowMs * rate,

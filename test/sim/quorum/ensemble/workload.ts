@@ -3,11 +3,11 @@
  * multis, syncs and watches.
  */
 
-import { below, type Random } from '../../../../src/core/base/random.ts';
+import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts';
 import { jute } from '../../../support/raw-client.ts';
-import { ask } from '../../../interop/server-conversation.ts';
+import { requestBody } from '../../../interop/server-conversation.ts';
 
-export interface Asked {
+export interface WorkloadRequest {
   readonly type: number;
   readonly kind:
     | 'create'
@@ -38,19 +38,19 @@ export interface Asked {
 const PATHS = ['/a', '/b', '/a/x', '/a/y', '/b/x', '/c', '/a/x/1'];
 
 /** Slightly below the servers' limit. */
-const DATA_BYTES_MAX = 1_000_000;
+const MAX_DATA_BYTES = 1_000_000;
 const LARGE_ONE_IN = 500;
 
 /** Pads a value to a random size. A large value is split into chunks at every stage that it passes through. */
-const anySize = (random: Random, tag: string): string =>
-  tag.padEnd(Math.min(DATA_BYTES_MAX, below(random, 2 ** (10 + below(random, 11)))), '.');
-const sized = (random: Random, tag: string): string => (below(random, LARGE_ONE_IN) === 0 ? anySize(random, tag) : tag);
+const padToRandomSize = (random: Random, tag: string): string =>
+  tag.padEnd(Math.min(MAX_DATA_BYTES, randomIntBelow(random, 2 ** (10 + randomIntBelow(random, 11)))), '.');
+const padOccasionally = (random: Random, tag: string): string => (randomIntBelow(random, LARGE_ONE_IN) === 0 ? padToRandomSize(random, tag) : tag);
 
 /** Returns the last write of a run. Its value is usually larger than the rest of the tree. */
-export const lastCall = (random: Random, tag: string): Asked => create('/last', anySize(random, tag), 0, 1);
+export const createFinalRequest = (random: Random, tag: string): WorkloadRequest => create('/last', padToRandomSize(random, tag), 0, 1);
 
 /** The reconfigurations that clients are allowed to request. */
-export interface Reconfigurable {
+export interface ReconfigScope {
   /** The number of servers whose role may be changed. 0 disables reconfiguration. */
   readonly members: number;
   /** The id of the first server whose role may be changed. The default is 1. */
@@ -65,75 +65,75 @@ export interface Reconfigurable {
  * @param sizes A separate random source that is used only for the sizes of values.
  * @param tag A unique value that no other request writes.
  */
-export function nextCall(
+export function createNextRequests(
   random: Random,
   sizes: Random,
   tag: string,
-  { members, leave, from = 1 }: Reconfigurable,
-): Asked[] {
-  if (members > 0 && below(random, 30) === 0) {
-    const sid = from + below(random, members);
-    if (leave && below(random, 3) === 0) return [reconfig(null, String(sid))];
-    return [reconfig(joining(sid, below(random, 3) === 0 ? 'observer' : 'participant'), null)];
+  { members, leave, from = 1 }: ReconfigScope,
+): WorkloadRequest[] {
+  if (members > 0 && randomIntBelow(random, 30) === 0) {
+    const sid = from + randomIntBelow(random, members);
+    if (leave && randomIntBelow(random, 3) === 0) return [reconfig(null, String(sid))];
+    return [reconfig(formatServerLine(sid, randomIntBelow(random, 3) === 0 ? 'observer' : 'participant'), null)];
   }
-  const path = PATHS[below(random, PATHS.length)] as string;
-  switch (below(random, 20)) {
+  const path = PATHS[randomIntBelow(random, PATHS.length)] as string;
+  switch (randomIntBelow(random, 20)) {
     case 0:
     case 1:
     case 2:
-      return [create(path, sized(sizes, tag), 0, below(random, 2) === 0 ? 1 : 15)];
+      return [create(path, padOccasionally(sizes, tag), 0, randomIntBelow(random, 2) === 0 ? 1 : 15)];
     case 3:
       return [create(path, tag, 1, 1)];
     case 4:
-      return [{ ...create('/a/s-', tag, below(random, 2) === 0 ? 2 : 3, 15), sequential: true }];
+      return [{ ...create('/a/s-', tag, randomIntBelow(random, 2) === 0 ? 2 : 3, 15), sequential: true }];
     case 5:
     case 6:
-      return [remove(path, below(random, 3) === 0 ? below(random, 3) : -1)];
+      return [remove(path, randomIntBelow(random, 3) === 0 ? randomIntBelow(random, 3) : -1)];
     case 7:
       return [multi(random, path, tag)];
     case 8:
     case 9:
-      return [{ type: 4, kind: 'read', path, body: ask.read(path) }];
+      return [{ type: 4, kind: 'read', path, body: requestBody.read(path) }];
     case 10:
-      return [{ type: 12, kind: 'children', path, body: ask.read(path) }];
+      return [{ type: 12, kind: 'children', path, body: requestBody.read(path) }];
     case 11:
-      return [{ type: 3, kind: 'exists', path, body: ask.read(path) }];
+      return [{ type: 3, kind: 'exists', path, body: requestBody.read(path) }];
     case 12:
     case 13:
-      return [sync(path), { type: 4, kind: 'read', path, body: ask.read(path), synced: true }];
+      return [sync(path), { type: 4, kind: 'read', path, body: requestBody.read(path), synced: true }];
     case 14:
-      return [{ type: 4, kind: 'read', path, body: ask.read(path, true), watch: 'data' }];
+      return [{ type: 4, kind: 'read', path, body: requestBody.read(path, true), watch: 'data' }];
     case 15:
-      return [{ type: 12, kind: 'children', path, body: ask.read(path, true), watch: 'child' }];
+      return [{ type: 12, kind: 'children', path, body: requestBody.read(path, true), watch: 'child' }];
     case 16:
-      return below(random, 12) === 0
+      return randomIntBelow(random, 12) === 0
         ? [{ type: -11, kind: 'close', path: '', body: Buffer.alloc(0), writes: true }]
         : [sync(path)];
     default:
-      return [setData(path, sized(sizes, tag), below(random, 2) === 0 ? below(random, 6) : -1)];
+      return [setData(path, padOccasionally(sizes, tag), randomIntBelow(random, 2) === 0 ? randomIntBelow(random, 6) : -1)];
   }
 }
 
-function create(path: string, data: string, flags: number, type: number): Asked {
-  return { type, kind: 'create', path, data, writes: true, body: ask.create(path, data, flags) };
+function create(path: string, data: string, flags: number, type: number): WorkloadRequest {
+  return { type, kind: 'create', path, data, writes: true, body: requestBody.create(path, data, flags) };
 }
 
-function remove(path: string, version: number): Asked {
-  return { type: 2, kind: 'delete', path, version, writes: true, body: ask.delete(path, version) };
+function remove(path: string, version: number): WorkloadRequest {
+  return { type: 2, kind: 'delete', path, version, writes: true, body: requestBody.delete(path, version) };
 }
 
-function setData(path: string, data: string, version: number): Asked {
-  return { type: 5, kind: 'setData', path, data, version, writes: true, body: ask.setData(path, data, version) };
+function setData(path: string, data: string, version: number): WorkloadRequest {
+  return { type: 5, kind: 'setData', path, data, version, writes: true, body: requestBody.setData(path, data, version) };
 }
 
-function sync(path: string): Asked {
+function sync(path: string): WorkloadRequest {
   return { type: 9, kind: 'sync', path, body: jute.string(path) };
 }
 
 /** Returns the line for a server that joins or changes its role. The server's addresses never change. */
-const joining = (sid: number, role: string): string => `server.${sid}=n${sid}:2888:3888:${role};n${sid}:2181`;
+const formatServerLine = (sid: number, role: string): string => `server.${sid}=n${sid}:2888:3888:${role};n${sid}:2181`;
 
-function reconfig(joins: string | null, leaves: string | null): Asked {
+function reconfig(joins: string | null, leaves: string | null): WorkloadRequest {
   return {
     type: 16,
     kind: 'reconfig',
@@ -143,13 +143,13 @@ function reconfig(joins: string | null, leaves: string | null): Asked {
   };
 }
 
-function multi(random: Random, path: string, data: string): Asked {
+function multi(random: Random, path: string, data: string): WorkloadRequest {
   const parts: (readonly [number, Uint8Array])[] = [
-    [1, ask.create(`${path}/m`, data)],
-    [5, ask.setData(path, data)],
-    [2, ask.delete(`${path}/m`)],
-    [13, ask.delete(path, below(random, 3))],
+    [1, requestBody.create(`${path}/m`, data)],
+    [5, requestBody.setData(path, data)],
+    [2, requestBody.delete(`${path}/m`)],
+    [13, requestBody.delete(path, randomIntBelow(random, 3))],
   ];
-  const body = ask.multi(...parts.filter(() => below(random, 3) > 0));
+  const body = requestBody.multi(...parts.filter(() => randomIntBelow(random, 3) > 0));
   return { type: 14, kind: 'multi', path, data, writes: true, body };
 }

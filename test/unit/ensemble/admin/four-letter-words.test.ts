@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { answerWord } from '../../../../src/server/admin/four-letter-words.ts';
-import { javaDouble } from '../../../../src/server/admin/java-text.ts';
+import { executeFourLetterCommand } from '../../../../src/server/admin/four-letter-words.ts';
+import { formatJavaDouble } from '../../../../src/server/admin/java-text.ts';
 import { SERVER_VERSION } from '../../../../src/server/admin/version.ts';
-import { ask } from '../../../interop/server-conversation.ts';
-import { Harness } from '../server/harness.ts';
+import { requestBody } from '../../../interop/server-conversation.ts';
+import { ServerHarness } from '../server/harness.ts';
 
 const VERSION = `Zookeeper version: ${SERVER_VERSION}\n`;
 
 test('formatJavaDouble formats numbers like Java', () => {
-  expect([0, 1, 0.5, 1 / 3, 2.00004, 12.3456789].map(javaDouble)).toEqual([
+  expect([0, 1, 0.5, 1 / 3, 2.00004, 12.3456789].map(formatJavaDouble)).toEqual([
     '0.0',
     '1.0',
     '0.5',
@@ -20,61 +20,61 @@ test('formatJavaDouble formats numbers like Java', () => {
 
 describe('four-letter commands', () => {
   test('reply in Apache\'s format on a server with one session', async () => {
-    const harness = await Harness.start();
+    const harness = await ServerHarness.start();
     const client = await harness.join({ timeoutMs: 5000 });
     const id = `0x${client.sessionId.toString(16)}`;
-    await client.do(1, ask.create('/e', 'x', 1));
-    await client.do(4, ask.read('/e', true));
-    expect(await harness.word('srvr')).toBe(
+    await client.request(1, requestBody.create('/e', 'x', 1));
+    await client.request(4, requestBody.read('/e', true));
+    expect(await harness.sendCommand('srvr')).toBe(
       `${VERSION}Latency min/avg/max: 0/0.0/0\nReceived: 4\nSent: 3\nConnections: 2\nOutstanding: 0\nZxid: 0x2\nMode: standalone\nNode count: 6\n`,
     );
-    expect(await harness.word('stat')).toBe(
+    expect(await harness.sendCommand('stat')).toBe(
       `${VERSION}Clients:\n /127.0.0.1:5555[1](queued=0,recved=3,sent=3)\n /127.0.0.1:5555[1](queued=0,recved=1,sent=0)\n\n` +
         'Latency min/avg/max: 0/0.0/0\nReceived: 5\nSent: 4\nConnections: 2\nOutstanding: 0\nZxid: 0x2\nMode: standalone\nNode count: 6\n',
     );
-    expect(await harness.word('ruok')).toBe('imok');
-    expect(await harness.word('isro')).toBe('rw');
-    expect(await harness.word('gtmk')).toBe('306');
-    expect(await harness.word('wchs')).toBe('1 connections watching 1 paths\nTotal watches:1\n');
-    expect(await harness.word('wchc')).toBe(`${id}\n\t/e\n\n`);
-    expect(await harness.word('wchp')).toBe(`/e\n\t${id}\n\n`);
-    expect(await harness.word('cons')).toBe(
+    expect(await harness.sendCommand('ruok')).toBe('imok');
+    expect(await harness.sendCommand('isro')).toBe('rw');
+    expect(await harness.sendCommand('gtmk')).toBe('306');
+    expect(await harness.sendCommand('wchs')).toBe('1 connections watching 1 paths\nTotal watches:1\n');
+    expect(await harness.sendCommand('wchc')).toBe(`${id}\n\t/e\n\n`);
+    expect(await harness.sendCommand('wchp')).toBe(`/e\n\t${id}\n\n`);
+    expect(await harness.sendCommand('cons')).toBe(
       ` /127.0.0.1:5555[1](queued=0,recved=3,sent=3,sid=${id},lop=GETD,est=1700000000000,to=5000,lcxid=0x2,lzxid=0x2,` +
         'lresp=1700000000000,llat=0,minlat=0,avglat=0,maxlat=0)\n /127.0.0.1:5555[1](queued=0,recved=1,sent=0)\n\n',
     );
-    expect(await harness.word('dump')).toBe(
+    expect(await harness.sendCommand('dump')).toBe(
       `SessionTracker dump:\nSession Sets (1)/(1):\n1 expire at T+6000:\n\t${id}\nephemeral nodes dump:\n` +
         `Sessions with Ephemerals (1):\n${id}:\n\t/e\nConnections dump:\nConnections Sets (2)/(2):\n` +
         `1 expire at T+10000:\n\tip: /127.0.0.1:5555 sessionId: ${id}\n1 expire at T+20000:\n\tip: /127.0.0.1:5555 sessionId: 0x0\n`,
     );
-    expect(await harness.word('envi')).toBe(`Environment:\nzookeeper.version=${SERVER_VERSION}\nhost.name=test\n`);
-    expect(await harness.word('conf')).toMatch(
+    expect(await harness.sendCommand('envi')).toBe(`Environment:\nzookeeper.version=${SERVER_VERSION}\nhost.name=test\n`);
+    expect(await harness.sendCommand('conf')).toMatch(
       /^clientPort=2181\nsecureClientPort=-1\ndataDir=\/data\/version-2\ndataDirSize=\d+\ndataLogDir=\/data\/version-2\ndataLogSize=\d+\ntickTime=1000\nmaxClientCnxns=60\nminSessionTimeout=2000\nmaxSessionTimeout=20000\nclientPortListenBacklog=-1\nserverId=0\n$/,
     );
-    expect(await harness.word('dirs')).toMatch(/^datadir_size: \d+\nlogdir_size: \d+\n$/);
-    expect(await harness.word('crst')).toBe('Connection stats reset.\n');
-    expect(await harness.word('srst')).toBe('Server stats reset.\n');
-    expect(await harness.word('srvr')).toContain('Received: 1\nSent: 1\n');
-    expect(await harness.word('orst')).toBe('');
-    expect(await harness.word('stmk')).toBe('');
-    expect(await harness.word('stmk\0\0\0\0\0\0\u0001\u0002')).toBe('258');
-    expect(await harness.word('gtmk')).toBe('258');
+    expect(await harness.sendCommand('dirs')).toMatch(/^datadir_size: \d+\nlogdir_size: \d+\n$/);
+    expect(await harness.sendCommand('crst')).toBe('Connection stats reset.\n');
+    expect(await harness.sendCommand('srst')).toBe('Server stats reset.\n');
+    expect(await harness.sendCommand('srvr')).toContain('Received: 1\nSent: 1\n');
+    expect(await harness.sendCommand('orst')).toBe('');
+    expect(await harness.sendCommand('stmk')).toBe('');
+    expect(await harness.sendCommand('stmk\0\0\0\0\0\0\u0001\u0002')).toBe('258');
+    expect(await harness.sendCommand('gtmk')).toBe('258');
   });
 
   test('include the server\'s metrics in mntr', async () => {
-    const harness = await Harness.start();
+    const harness = await ServerHarness.start();
     const client = await harness.join();
-    await client.do(3, ask.read('/', true));
+    await client.request(3, requestBody.read('/', true));
     await harness.clock.advance(1500);
-    const text = await harness.word('mntr');
-    const figures = new Map(
+    const text = await harness.sendCommand('mntr');
+    const metrics = new Map(
       text
         .trim()
         .split('\n')
         .map((line) => line.split('\t') as [string, string]),
     );
-    expect([...figures.keys()].every((key) => key.startsWith('zk_'))).toBe(true);
-    expect(Object.fromEntries(figures)).toMatchObject({
+    expect([...metrics.keys()].every((key) => key.startsWith('zk_'))).toBe(true);
+    expect(Object.fromEntries(metrics)).toMatchObject({
       zk_version: SERVER_VERSION,
       zk_server_state: 'standalone',
       zk_znode_count: '5',
@@ -96,10 +96,10 @@ describe('four-letter commands', () => {
   });
 
   test('are refused unless they are in the whitelist', async () => {
-    const harness = await Harness.start({ config: { '4lw.commands.whitelist': 'srvr, ruok' } });
-    expect(await harness.word('ruok')).toBe('imok');
-    expect(await harness.word('mntr')).toBe('mntr is not executed because it is not in the whitelist.\n');
-    expect(await answerWord({ word: 'dump' }, harness.server.view, new Set())).toBe(
+    const harness = await ServerHarness.start({ config: { '4lw.commands.whitelist': 'srvr, ruok' } });
+    expect(await harness.sendCommand('ruok')).toBe('imok');
+    expect(await harness.sendCommand('mntr')).toBe('mntr is not executed because it is not in the whitelist.\n');
+    expect(await executeFourLetterCommand({ word: 'dump' }, harness.server.view, new Set())).toBe(
       'dump is not executed because it is not in the whitelist.\n',
     );
   });

@@ -1,23 +1,23 @@
 /** Tests that a member's client connections can outlive the epoch in which their requests were accepted. */
 
 import { expect, test } from 'vitest';
-import { ClientConnection, type ConnectionOwner } from '../../../../src/server/clients/client-connection.ts';
-import { ClientConnections } from '../../../../src/server/clients/client-connections.ts';
-import { settle, TestClient } from '../server/harness.ts';
+import { ClientConnection, type ClientConnectionOwner } from '../../../../src/server/clients/client-connection.ts';
+import { ClientConnectionRegistry } from '../../../../src/server/clients/client-connections.ts';
+import { waitUntilIdle, TestClient } from '../server/harness.ts';
 
-function connected(
-  connections: ClientConnections,
+function addConnection(
+  connections: ClientConnectionRegistry,
   outstanding: number,
 ): { readonly socket: TestClient; readonly connection: ClientConnection } {
   const socket = new TestClient('1.1.1.1');
-  const owner: ConnectionOwner = {
-    admitted: () => undefined,
-    overloaded: () => false,
+  const owner: ClientConnectionOwner = {
+    onMessage: () => undefined,
+    isOverloaded: () => false,
     nowMs: () => 0,
-    closed: (connection) => connections.remove(connection),
+    onClosed: (connection) => connections.remove(connection),
   };
   const connection = new ClientConnection({
-    key: connections.newKey(),
+    key: connections.allocateKey(),
     socket,
     owner,
     requestBytesMax: 1000,
@@ -30,32 +30,32 @@ function connected(
 }
 
 test('a closed connection stays registered until its outstanding requests are settled', async () => {
-  const connections = new ClientConnections({ perAddress: 0, all: 0 });
-  const { connection } = connected(connections, 2);
+  const connections = new ClientConnectionRegistry({ perAddress: 0, all: 0 });
+  const { connection } = addConnection(connections, 2);
   connection.destroy();
-  await settle();
-  connections.settle(connection.key);
+  await waitUntilIdle();
+  connections.finishRequest(connection.key);
   expect(connections.addressOf(connection.key)).toBe('1.1.1.1');
-  connections.settle(connection.key);
+  connections.finishRequest(connection.key);
   expect(connections.addressOf(connection.key)).toBe(undefined);
-  expect(connections.newKey()).toBe(connection.key);
+  expect(connections.allocateKey()).toBe(connection.key);
 });
 
 test('no connection leaks when terms repeatedly end with requests in flight', async () => {
-  const connections = new ClientConnections({ perAddress: 0, all: 0 });
+  const connections = new ClientConnectionRegistry({ perAddress: 0, all: 0 });
   const keys = new Set<number>();
   for (let term = 0; term < 5; term++) {
-    const gone = connected(connections, 1);
-    const here = connected(connections, 3);
-    const late = connected(connections, 0);
-    gone.connection.destroy();
-    await settle();
+    const destroyed = addConnection(connections, 1);
+    const busy = addConnection(connections, 3);
+    const idle = addConnection(connections, 0);
+    destroyed.connection.destroy();
+    await waitUntilIdle();
     connections.abandonRequests();
-    for (const { connection } of [here, late]) connection.end();
+    for (const { connection } of [busy, idle]) connection.end();
     // A final reply for this connection is discarded and must not affect the request count.
-    here.connection.outstanding--;
-    await settle();
-    for (const { connection } of [gone, here, late]) {
+    busy.connection.outstanding--;
+    await waitUntilIdle();
+    for (const { connection } of [destroyed, busy, idle]) {
       expect(connections.addressOf(connection.key)).toBe(undefined);
       keys.add(connection.key);
     }

@@ -5,7 +5,7 @@ import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { ClientPorts } from '../../../../src/server/clients/client-ports.ts';
 import { readClientPortSettings } from '../../../../src/server/config/client-port-settings.ts';
 import { parseZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
-import { ClientConnections } from '../../../../src/server/clients/client-connections.ts';
+import { ClientConnectionRegistry } from '../../../../src/server/clients/client-connections.ts';
 import type { ListenOptions } from '../../../../src/server/clients/listener.ts';
 import { ServerStats } from '../../../../src/server/processors/stats.ts';
 import { TestClock } from '../server/harness.ts';
@@ -13,11 +13,11 @@ import { TestClock } from '../server/harness.ts';
 const stores = 'ssl.keyStore.location=/k.pem\nssl.trustStore.location=/t.pem\n';
 
 /** Opens the configured ports on a fake host where port 7 is already in use. */
-async function open(text: string) {
+async function openPorts(text: string) {
   const config = parseZooCfg(`dataDir=/d\n${text}`);
   const opened: (ListenOptions & { closed: boolean })[] = [];
   const stats = new ServerStats();
-  const connections = new ClientConnections({ perAddress: config.maxClientCnxns, all: 0 });
+  const connections = new ClientConnectionRegistry({ perAddress: config.maxClientCnxns, all: 0 });
   const accepted: boolean[] = [];
   const ports = await ClientPorts.open(config, readClientPortSettings(config), {
     connections,
@@ -26,14 +26,14 @@ async function open(text: string) {
     logger: silentLogger,
     listen: (options, accept) => {
       if (options.port === 7) return Promise.reject(new Error('it is in use'));
-      const place = { ...options, closed: false };
-      opened.push(place);
+      const listener = { ...options, closed: false };
+      opened.push(listener);
       accept({} as Parameters<typeof accept>[0]);
       return Promise.resolve({
         host: options.host ?? '::',
         port: options.port,
         close: () => {
-          place.closed = true;
+          listener.closed = true;
           return Promise.resolve();
         },
       });
@@ -46,7 +46,7 @@ async function open(text: string) {
   return { ports, opened, accepted, stats };
 }
 
-const portsOf = (ports: ClientPorts | Error): ClientPorts => {
+const expectPorts = (ports: ClientPorts | Error): ClientPorts => {
   if (ports instanceof Error) throw ports;
   return ports;
 };
@@ -71,7 +71,7 @@ describe('ClientPorts', () => {
       ],
     ],
   ])('opens the ports configured by %j', async (text, expected) => {
-    const { ports, opened, accepted } = await open(text);
+    const { ports, opened, accepted } = await openPorts(text);
     expect(
       opened.map(({ port, tls }, at) => [
         port,
@@ -79,31 +79,31 @@ describe('ClientPorts', () => {
         accepted[at],
       ]),
     ).toEqual(expected);
-    expect(portsOf(ports).port).toBe(text.includes('clientPort=1') ? 1 : -1);
-    expect(portsOf(ports).securePort).toBe(text.includes('secureClientPort=2') ? 2 : -1);
+    expect(expectPorts(ports).port).toBe(text.includes('clientPort=1') ? 1 : -1);
+    expect(expectPorts(ports).securePort).toBe(text.includes('secureClientPort=2') ? 2 : -1);
   });
 
   test('closes the first port when the second cannot be opened', async () => {
-    const { ports, opened } = await open(`clientPort=1\nsecureClientPort=7\n${stores}`);
+    const { ports, opened } = await openPorts(`clientPort=1\nsecureClientPort=7\n${stores}`);
     expect(ports).toBeInstanceOf(Error);
     expect(opened.map(({ closed }) => closed)).toEqual([true]);
   });
 
   test('moves the plaintext port, and keeps the old port if the new one is in use', async () => {
-    const { ports, opened } = await open('clientPort=1');
-    await portsOf(ports).move({ host: '127.0.0.1', port: 3 }, false);
-    expect([portsOf(ports).port, opened.map(({ closed }) => closed)]).toEqual([3, [true, false]]);
-    await expect(portsOf(ports).move({ host: '::', port: 7 }, false)).rejects.toThrow('in use');
-    expect([portsOf(ports).port, opened[1]?.closed]).toEqual([3, false]);
+    const { ports, opened } = await openPorts('clientPort=1');
+    await expectPorts(ports).rebind({ host: '127.0.0.1', port: 3 }, false);
+    expect([expectPorts(ports).port, opened.map(({ closed }) => closed)]).toEqual([3, [true, false]]);
+    await expect(expectPorts(ports).rebind({ host: '::', port: 7 }, false)).rejects.toThrow('in use');
+    expect([expectPorts(ports).port, opened[1]?.closed]).toEqual([3, false]);
   });
 
   test('opens a TLS port later with the configured stores, and closes the plaintext port', async () => {
-    const { ports, opened } = await open(`clientPort=1\n${stores}`);
-    await portsOf(ports).move({ host: '::', port: 4 }, true);
-    await portsOf(ports).move(null, false);
+    const { ports, opened } = await openPorts(`clientPort=1\n${stores}`);
+    await expectPorts(ports).rebind({ host: '::', port: 4 }, true);
+    await expectPorts(ports).rebind(null, false);
     expect([
-      portsOf(ports).port,
-      portsOf(ports).securePort,
+      expectPorts(ports).port,
+      expectPorts(ports).securePort,
       opened.map(({ tls, closed }) => [tls !== undefined, closed]),
     ]).toEqual([
       -1,
@@ -116,7 +116,7 @@ describe('ClientPorts', () => {
   });
 
   test('counts TLS handshakes against the per-address limit and against their own limit', async () => {
-    const { ports, opened, stats } = await open(
+    const { ports, opened, stats } = await openPorts(
       `secureClientPort=2\nmaxClientCnxns=3\nnetty.server.outstandingHandshake.limit=4\n${stores}`,
     );
     const gate = opened[0]?.tls?.handshakes;
@@ -129,10 +129,10 @@ describe('ClientPorts', () => {
       true,
       false,
     ]);
-    expect(portsOf(ports).handshakes).toBe(4);
+    expect(expectPorts(ports).handshakes).toBe(4);
     gate.end('a', 'nonsense', false);
     gate.end('b', null, false);
-    expect(portsOf(ports).handshakes).toBe(2);
+    expect(expectPorts(ports).handshakes).toBe(2);
     expect(gate.begin('a')).toBe(true);
     const counters = new Map<string, number>(stats.counters());
     expect([

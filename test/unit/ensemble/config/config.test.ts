@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { parseProperties } from '../../../../src/server/config/properties.ts';
-import { keysWithComments, withWordOnComments } from '../../../../src/server/config/trailing-comments.ts';
-import { readSettings } from '../../../../src/server/config/settings.ts';
+import { parseJavaProperties } from '../../../../src/server/config/properties.ts';
+import { findKeysWithTrailingComments, appendTrailingCommentHint } from '../../../../src/server/config/trailing-comments.ts';
+import { readServerSettings } from '../../../../src/server/config/settings.ts';
 import { parseZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
 
 const base = 'dataDir=/data\nclientPort=2181\n';
@@ -26,16 +26,16 @@ describe('parseJavaProperties', () => {
     ['a=1\na=2', { a: '2' }],
     ['a=1\\', { a: '1' }],
   ])('parses %j', (text, expected) => {
-    expect(Object.fromEntries(parseProperties(text))).toEqual(expected);
+    expect(Object.fromEntries(parseJavaProperties(text))).toEqual(expected);
   });
 
   test('parses a value with many continuation lines without quadratic copying', () => {
     const parts = 200_000;
-    expect(parseProperties(`a=${'  xxxxxxxx\\\n'.repeat(parts)}`).get('a')).toHaveLength(parts * 8);
+    expect(parseJavaProperties(`a=${'  xxxxxxxx\\\n'.repeat(parts)}`).get('a')).toHaveLength(parts * 8);
   });
 
   test('rejects a malformed Unicode escape', () => {
-    expect(() => parseProperties('a=\\u12')).toThrow('malformed \\u escape');
+    expect(() => parseJavaProperties('a=\\u12')).toThrow('malformed \\u escape');
   });
 });
 
@@ -152,21 +152,21 @@ describe('trailing comments in values', () => {
   test('are detected in every key except passwords', () => {
     const text =
       '# c\ndataDir=/d # data\nclientPort=2181\t# clients\nssl.keyStore.password=a #b\na=b#c\nserver.1=h:1:2 # one\n';
-    expect(keysWithComments(text)).toEqual(['dataDir', 'clientPort', 'server.1']);
+    expect(findKeysWithTrailingComments(text)).toEqual(['dataDir', 'clientPort', 'server.1']);
   });
 
   test('are mentioned in the error when they make a value invalid', () => {
-    expect(withWordOnComments('clientPort=2181 # x: a whole number is needed')).toMatch(
+    expect(appendTrailingCommentHint('clientPort=2181 # x: a whole number is needed')).toMatch(
       /needed\. .*comments have lines of their own$/,
     );
-    expect(withWordOnComments('clientPort=2181#: a whole number is needed')).toBe(
+    expect(appendTrailingCommentHint('clientPort=2181#: a whole number is needed')).toBe(
       'clientPort=2181#: a whole number is needed',
     );
   });
 });
 
 describe('readServerSettings', () => {
-  const settings = (entries: Record<string, string>) => readSettings(new Map(Object.entries(entries)));
+  const settings = (entries: Record<string, string>) => readServerSettings(new Map(Object.entries(entries)));
 
   test('accepts hexadecimal numbers, as Java does', () => {
     expect(settings({ 'jute.maxbuffer': '0x200000' }).requestBytesMax).toBe(0x200000);

@@ -8,20 +8,20 @@ import { describe, expect, test } from 'vitest';
 import { readAdminSettings } from '../../../../src/server/config/admin-settings.ts';
 import { ConfigError } from '../../../../src/server/config/config-error.ts';
 import { readMemberSettings } from '../../../../src/server/config/member-settings.ts';
-import type { KeyRow } from '../../../../src/server/config/keys/key-row.ts';
-import { KEY_TABLES } from '../../../../src/server/config/keys/keys.ts';
+import type { ConfigKeyDefinition } from '../../../../src/server/config/keys/key-row.ts';
+import { CONFIG_KEY_GROUPS } from '../../../../src/server/config/keys/keys.ts';
 import {
-  leftOutProperties,
-  refuseMissingParts,
-  unknownProperties,
+  findIgnoredSettings,
+  rejectUnsupportedProperties,
+  findUnknownProperties,
 } from '../../../../src/server/config/known-keys.ts';
-import { readQuorumSasl } from '../../../../src/server/config/quorum-sasl-settings.ts';
-import { readQuorumTls } from '../../../../src/server/config/quorum-tls-settings.ts';
-import { readSettings } from '../../../../src/server/config/settings.ts';
+import { readQuorumSaslSettings } from '../../../../src/server/config/quorum-sasl-settings.ts';
+import { readQuorumTlsSettings } from '../../../../src/server/config/quorum-tls-settings.ts';
+import { readServerSettings } from '../../../../src/server/config/settings.ts';
 import { readTlsSettings } from '../../../../src/server/config/tls-settings.ts';
-import { parseZooCfg, zooCfgKeys } from '../../../../src/server/config/zoo-cfg.ts';
+import { parseZooCfg, listNativeZooCfgKeys } from '../../../../src/server/config/zoo-cfg.ts';
 
-interface Row {
+interface DocRow {
   readonly key: string;
   readonly standard: string | null;
   readonly standing: string;
@@ -29,16 +29,16 @@ interface Row {
 
 const page = readFileSync(new URL('../../../../docs/server-configuration.md', import.meta.url), 'utf8');
 
-const rows: readonly Row[] = page.split('\n').flatMap((line) => {
+const rows: readonly DocRow[] = page.split('\n').flatMap((line) => {
   const cells = line.split('|').map((cell) => cell.trim());
   const [, key] = /^`([^`]+)`$/.exec(cells[1] ?? '') ?? [];
   if (key === undefined) return [];
-  const three = cells.length > 4;
-  const [, standard = null] = (three && /^`([^`]+)`$/.exec(cells[2] ?? '')) || [];
-  return [{ key, standard, standing: cells[three ? 3 : 2] ?? '' }];
+  const hasDefaultColumn = cells.length > 4;
+  const [, standard = null] = (hasDefaultColumn && /^`([^`]+)`$/.exec(cells[2] ?? '')) || [];
+  return [{ key, standard, standing: cells[hasDefaultColumn ? 3 : 2] ?? '' }];
 });
 
-const keysThat = (standing: string): string[] => rows.filter((row) => row.standing === standing).map(({ key }) => key);
+const keysWithStatus = (standing: string): string[] => rows.filter((row) => row.standing === standing).map(({ key }) => key);
 const STORES = ['ssl.', 'ssl.quorum.']
   .map((prefix) => `${prefix}keyStore.location=key.pem\n${prefix}trustStore.location=trust.pem\n`)
   .join('');
@@ -47,26 +47,26 @@ const BASE = `dataDir=/data\nclientPort=2181\nadmin.enableServer=true\n${STORES}
 /** A concrete example key for each row that describes a family of keys. */
 const EXAMPLES: Readonly<Record<string, string>> = { 'authProvider.N': 'authProvider.1', 'server.N': 'server.1' };
 /** Keys whose system property has no `zookeeper.` prefix. */
-const WHOLE = new Set(['java.security.auth.login.config', 'jute.maxbuffer', 'readonlymode.enabled']);
+const UNPREFIXED_KEYS = new Set(['java.security.auth.login.config', 'jute.maxbuffer', 'readonlymode.enabled']);
 
-const keysOf = (of: (row: KeyRow) => boolean): readonly string[] =>
-  KEY_TABLES.flat()
+const filterKeys = (of: (row: ConfigKeyDefinition) => boolean): readonly string[] =>
+  CONFIG_KEY_GROUPS.flat()
     .filter(of)
     .map(({ key }) => key);
-const WITHOUT_EFFECT = keysOf(({ here }) => here === 'no effect');
-const ENSEMBLE_ONLY = keysOf(({ here, named }) => here === 'ensemble' && named !== 'in file');
-const refusedAlways = (standard: (text: string | null) => boolean): ReadonlyMap<string, string | null> =>
+const WITHOUT_EFFECT = filterKeys(({ here }) => here === 'no effect');
+const ENSEMBLE_ONLY = filterKeys(({ here, named }) => here === 'ensemble' && named !== 'in file');
+const findAlwaysRefused = (standard: (text: string | null) => boolean): ReadonlyMap<string, string | null> =>
   new Map(
-    KEY_TABLES.flat().flatMap((row) =>
+    CONFIG_KEY_GROUPS.flat().flatMap((row) =>
       row.here === 'refused' && row.byPart !== true && standard(row.standard) ? [[row.key, row.standard]] : [],
     ),
   );
-const REFUSED = [...refusedAlways((text) => text === null).keys()];
-const REFUSED_UNLESS = refusedAlways((text) => text === 'true' || text === 'false');
-const ONLY_CLASS = refusedAlways((text) => text?.includes('.') === true);
+const REFUSED = [...findAlwaysRefused((text) => text === null).keys()];
+const REFUSED_UNLESS = findAlwaysRefused((text) => text === 'true' || text === 'false');
+const ONLY_CLASS = findAlwaysRefused((text) => text?.includes('.') === true);
 
 /** Enables every optional feature, so that the settings readers request all the keys that they know. */
-const SWITCHED_ON: readonly (readonly [string, string])[] = [
+const ALL_FEATURES_ENABLED: readonly (readonly [string, string])[] = [
   ['zookeeper.admin.enableServer', 'true'],
   ['zookeeper.metricsProvider.className', 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider'],
   ['zookeeper.ssl.keyStore.location', 'key.pem'],
@@ -79,33 +79,33 @@ const SWITCHED_ON: readonly (readonly [string, string])[] = [
   ['zookeeper.ssl.quorum.trustStore.location', 'trust.pem'],
 ];
 /** Properties that are read by code other than the settings readers. */
-const ASKED_ELSEWHERE = ['java.security.auth.login.config', 'zookeeper.client.portUnification'];
+const READ_ELSEWHERE = ['java.security.auth.login.config', 'zookeeper.client.portUnification'];
 
 /** Returns the names of the properties that the settings readers request. */
-function honouredProperties(): ReadonlySet<string> {
-  const asked = new Set(ASKED_ELSEWHERE);
-  class Asked extends Map<string, string> {
+function collectReadProperties(): ReadonlySet<string> {
+  const requested = new Set(READ_ELSEWHERE);
+  class RecordingMap extends Map<string, string> {
     override get(name: string): string | undefined {
-      asked.add(name);
+      requested.add(name);
       return super.get(name);
     }
   }
-  const properties = new Asked(SWITCHED_ON);
+  const properties = new RecordingMap(ALL_FEATURES_ENABLED);
   for (const reader of [
-    readSettings,
+    readServerSettings,
     readAdminSettings,
     readTlsSettings,
     readMemberSettings,
-    readQuorumTls,
-    readQuorumSasl,
+    readQuorumTlsSettings,
+    readQuorumSaslSettings,
   ])
     reader(properties);
-  return asked;
+  return requested;
 }
 
 /** Returns the page with its tables regenerated from the code. */
-function written(): string {
-  const tables = KEY_TABLES.map((table) =>
+function renderPage(): string {
+  const tables = CONFIG_KEY_GROUPS.map((table) =>
     table
       .map(
         ({ key, standard, here, does }) =>
@@ -126,17 +126,17 @@ function written(): string {
  */
 function read(key: string, value: string): void {
   const { properties } = parseZooCfg(`${BASE}${key}=${value}\n`);
-  readSettings(properties);
-  refuseMissingParts(properties);
+  readServerSettings(properties);
+  rejectUnsupportedProperties(properties);
   readAdminSettings(properties);
   readTlsSettings(properties);
-  readQuorumTls(properties);
-  readQuorumSasl(properties);
+  readQuorumTlsSettings(properties);
+  readQuorumSaslSettings(properties);
 }
 
 describe('docs/server-configuration.md', () => {
   test('matches the key tables in the code', async () => {
-    await expect(written()).toMatchFileSnapshot('../../../../docs/server-configuration.md');
+    await expect(renderPage()).toMatchFileSnapshot('../../../../docs/server-configuration.md');
   });
 
   test('lists each key once', () => {
@@ -149,11 +149,11 @@ describe('docs/server-configuration.md', () => {
   });
 
   test('lists every key that the code reads, and marks no other key as honoured', () => {
-    const asked = [...honouredProperties()].map((name) => name.replace(/^zookeeper\./, ''));
+    const requested = [...collectReadProperties()].map((name) => name.replace(/^zookeeper\./, ''));
     const known = new Set(rows.map(({ key }) => key));
-    expect([...asked, ...zooCfgKeys()].filter((key) => !known.has(key) && key !== 'authProvider.x509')).toEqual([]);
-    const read = new Set([...asked, ...zooCfgKeys(), 'authProvider.N', 'superUser']);
-    expect(keysThat('honoured').filter((key) => !read.has(key))).toEqual([]);
+    expect([...requested, ...listNativeZooCfgKeys()].filter((key) => !known.has(key) && key !== 'authProvider.x509')).toEqual([]);
+    const read = new Set([...requested, ...listNativeZooCfgKeys(), 'authProvider.N', 'superUser']);
+    expect(keysWithStatus('honoured').filter((key) => !read.has(key))).toEqual([]);
   });
 
   test.each(rows.filter(({ standard }) => standard !== null))(
@@ -163,8 +163,8 @@ describe('docs/server-configuration.md', () => {
     },
   );
 
-  test.each(keysThat('refused'))('%s is rejected with an error that says it is unsupported', (key) => {
-    const complaints = ['true', 'false', 'x'].flatMap((value) => {
+  test.each(keysWithStatus('refused'))('%s is rejected with an error that says it is unsupported', (key) => {
+    const errors = ['true', 'false', 'x'].flatMap((value) => {
       try {
         read(key, value);
         return [];
@@ -174,7 +174,7 @@ describe('docs/server-configuration.md', () => {
       }
     });
     expect(
-      complaints.some(
+      errors.some(
         (message) =>
           (message.includes(key) && message.includes('not supported')) || /cannot be used here/.test(message),
       ),
@@ -182,62 +182,62 @@ describe('docs/server-configuration.md', () => {
   });
 
   test('gives each key the same status as the code', () => {
-    expect(new Set(keysThat('no effect'))).toEqual(new Set(WITHOUT_EFFECT));
-    expect(ENSEMBLE_ONLY.filter((key) => !keysThat('ensemble').includes(key))).toEqual([]);
-    const refused = keysThat('refused');
+    expect(new Set(keysWithStatus('no effect'))).toEqual(new Set(WITHOUT_EFFECT));
+    expect(ENSEMBLE_ONLY.filter((key) => !keysWithStatus('ensemble').includes(key))).toEqual([]);
+    const refused = keysWithStatus('refused');
     expect(
       [...REFUSED, ...REFUSED_UNLESS.keys(), ...ONLY_CLASS.keys()].filter((key) => !refused.includes(key)),
     ).toEqual([]);
-    const names = new Set(zooCfgKeys());
+    const names = new Set(listNativeZooCfgKeys());
     expect(
-      keysThat('ensemble').filter(
+      keysWithStatus('ensemble').filter(
         (key) => !ENSEMBLE_ONLY.includes(key) && !names.has(key) && EXAMPLES[key] === undefined,
       ),
     ).toEqual([]);
   });
 
   test('marks exactly the member settings as ensemble-only', () => {
-    const asked = new Set<string>();
-    class Asked extends Map<string, string> {
+    const requested = new Set<string>();
+    class RecordingMap extends Map<string, string> {
       override get(name: string): string | undefined {
-        asked.add(name.replace(/^zookeeper\./, ''));
+        requested.add(name.replace(/^zookeeper\./, ''));
         return super.get(name);
       }
     }
-    readMemberSettings(new Asked());
-    expect([...asked].sort()).toEqual([...ENSEMBLE_ONLY].sort());
+    readMemberSettings(new RecordingMap());
+    expect([...requested].sort()).toEqual([...ENSEMBLE_ONLY].sort());
   });
 
   test.each(ENSEMBLE_ONLY.filter((key) => key !== 'leaderServes'))(
     'an invalid value of %s is rejected with an error that names the key',
     (key) => {
-      expect(() => readMemberSettings(new Map([[WHOLE.has(key) ? key : `zookeeper.${key}`, 'x']]))).toThrow(`${key}=x`);
+      expect(() => readMemberSettings(new Map([[UNPREFIXED_KEYS.has(key) ? key : `zookeeper.${key}`, 'x']]))).toThrow(`${key}=x`);
     },
   );
 
   test('only unsupported optional settings that are enabled cause a warning', () => {
-    const told = (text: string): string[] =>
-      leftOutProperties(parseZooCfg(`${BASE}${text}`).properties).map(({ key, value }) => `${key}=${value}`);
-    expect(told('emulate353TTLNodes=true\nauthProvider.1=my.Provider\nbitHashCacheSize=5')).toEqual([
+    const listWarnings = (text: string): string[] =>
+      findIgnoredSettings(parseZooCfg(`${BASE}${text}`).properties).map(({ key, value }) => `${key}=${value}`);
+    expect(listWarnings('emulate353TTLNodes=true\nauthProvider.1=my.Provider\nbitHashCacheSize=5')).toEqual([
       'emulate353TTLNodes=true',
       'authProvider.1=my.Provider',
     ]);
     expect(
-      told('emulate353TTLNodes=false\nauthProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider'),
+      listWarnings('emulate353TTLNodes=false\nauthProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider'),
     ).toEqual([]);
   });
 
   test('no documented key is reported as unknown, but a misspelled key is', () => {
-    const known = new Set(zooCfgKeys());
+    const known = new Set(listNativeZooCfgKeys());
     const properties = new Map(
       rows
         .filter(({ key }) => !known.has(key))
-        .map(({ key }) => [WHOLE.has(key) ? key : `zookeeper.${EXAMPLES[key] ?? key}`, '1']),
+        .map(({ key }) => [UNPREFIXED_KEYS.has(key) ? key : `zookeeper.${EXAMPLES[key] ?? key}`, '1']),
     );
     properties.delete('zookeeper.server.1');
-    expect(unknownProperties(properties)).toEqual([]);
+    expect(findUnknownProperties(properties)).toEqual([]);
     expect(
-      unknownProperties(
+      findUnknownProperties(
         new Map([
           ['zookeeper.snapCuont', '1'],
           ['java.io.tmpdir', '/'],

@@ -1,25 +1,25 @@
 import { describe, expect, test } from 'vitest';
-import { checkJaas, saslLogin, saslUsers } from '../../../../src/server/config/jaas-file.ts';
+import { validateJaasSyntax, readJaasLogin, readJaasUsers } from '../../../../src/server/config/jaas-file.ts';
 
 const MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule';
 
 describe('SASL users in a JAAS file', () => {
   test('are read from the user_ options of the section', () => {
     const text = `// a comment\nOther { x.y.Z optional a=b; };\nServer {\n ${MODULE} required /* one */ user_bob="b\\"c\\\\d" user_eve=plain other="x";\n};`;
-    expect([...(saslUsers(text, 'Server', null) ?? [])]).toEqual([
+    expect([...(readJaasUsers(text, 'Server', null) ?? [])]).toEqual([
       ['bob', 'b"c\\d'],
       ['eve', 'plain'],
     ]);
   });
 
   test('are null for a missing section and empty for a section without users', () => {
-    expect(saslUsers(`Server { ${MODULE} required; };`, 'Client', null)).toBeNull();
-    expect(saslUsers(`Server { ${MODULE} required; };`, 'Server', null)?.size).toBe(0);
+    expect(readJaasUsers(`Server { ${MODULE} required; };`, 'Client', null)).toBeNull();
+    expect(readJaasUsers(`Server { ${MODULE} required; };`, 'Server', null)?.size).toBe(0);
   });
 
   test('take the super password from the system property, if the file defines super', () => {
-    expect(saslUsers(`Server { ${MODULE} required user_super="a"; };`, 'Server', 'b')?.get('super')).toBe('b');
-    expect(saslUsers(`Server { ${MODULE} required; };`, 'Server', 'b')?.size).toBe(0);
+    expect(readJaasUsers(`Server { ${MODULE} required user_super="a"; };`, 'Server', 'b')?.get('super')).toBe('b');
+    expect(readJaasUsers(`Server { ${MODULE} required; };`, 'Server', 'b')?.size).toBe(0);
   });
 
   test.each([
@@ -31,14 +31,14 @@ describe('SASL users in a JAAS file', () => {
     [`Server { ${MODULE} required user_a "x"; };`, 'where = is needed'],
     [`Server { ${MODULE} required user_a="x; };`, 'quote that is not closed'],
     [`Server { ${MODULE} required`, 'ends in the middle'],
-  ])('are rejected for %s', (text, why) => {
-    expect(() => saslUsers(text, 'Server', null)).toThrow(why);
+  ])('are rejected for %s', (text, message) => {
+    expect(() => readJaasUsers(text, 'Server', null)).toThrow(message);
   });
 
   test('can be defined in the options of Kafka\'s PlainLoginModule', () => {
     const text =
       'Server { org.apache.kafka.common.security.plain.PlainLoginModule required username="a" password="b" user_a="b"; };';
-    expect([...(saslUsers(text, 'Server', null) ?? [])]).toEqual([['a', 'b']]);
+    expect([...(readJaasUsers(text, 'Server', null) ?? [])]).toEqual([['a', 'b']]);
   });
 
   test.each([
@@ -53,17 +53,17 @@ describe('SASL users in a JAAS file', () => {
       'line 3 of the JAAS file: user_a stands where a flag such as required is needed',
     ],
   ])('report the line of the syntax error in %j', (text, message) => {
-    expect(() => checkJaas(text)).toThrow(message);
+    expect(() => validateJaasSyntax(text)).toThrow(message);
   });
 });
 
 describe('a server\'s login in a JAAS file', () => {
   test('is read from the username and password of the section', () => {
-    expect(saslLogin(`QuorumLearner { ${MODULE} required username="a" password="b c"; };`, 'QuorumLearner')).toEqual({
+    expect(readJaasLogin(`QuorumLearner { ${MODULE} required username="a" password="b c"; };`, 'QuorumLearner')).toEqual({
       user: 'a',
       password: 'b c',
     });
-    expect(saslLogin(`QuorumLearner { ${MODULE} required username="a" password="b"; };`, 'Other')).toBeNull();
+    expect(readJaasLogin(`QuorumLearner { ${MODULE} required username="a" password="b"; };`, 'Other')).toBeNull();
   });
 
   test.each([
@@ -72,7 +72,7 @@ describe('a server\'s login in a JAAS file', () => {
       'L { com.sun.security.auth.module.Krb5LoginModule required; };',
       'names com.sun.security.auth.module.Krb5LoginModule',
     ],
-  ])('is rejected for %s', (text, why) => {
-    expect(() => saslLogin(text, 'L')).toThrow(why);
+  ])('is rejected for %s', (text, message) => {
+    expect(() => readJaasLogin(text, 'L')).toThrow(message);
   });
 });

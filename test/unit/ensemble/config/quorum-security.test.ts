@@ -1,8 +1,8 @@
 /** Tests the zoo.cfg settings for TLS and SASL authentication between ensemble members. */
 
 import { describe, expect, test } from 'vitest';
-import { readQuorumSasl } from '../../../../src/server/config/quorum-sasl-settings.ts';
-import { readQuorumTls } from '../../../../src/server/config/quorum-tls-settings.ts';
+import { readQuorumSaslSettings } from '../../../../src/server/config/quorum-sasl-settings.ts';
+import { readQuorumTlsSettings } from '../../../../src/server/config/quorum-tls-settings.ts';
 import { parseZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
 
 const read = <T>(reader: (properties: ReadonlyMap<string, string>) => T, keys: string): T =>
@@ -11,7 +11,7 @@ const STORES = 'ssl.quorum.keyStore.location=k.pem\nssl.quorum.trustStore.locati
 
 describe('quorum TLS', () => {
   test('is off by default, even if key stores are configured', () => {
-    expect(read(readQuorumTls, STORES)).toBeNull();
+    expect(read(readQuorumTlsSettings, STORES)).toBeNull();
   });
 
   test.each([
@@ -19,12 +19,12 @@ describe('quorum TLS', () => {
     ['sslQuorum=true\nportUnification=true', { callsOverTls: true, plainToo: true }],
     ['portUnification=true', { callsOverTls: false, plainToo: true }],
   ])('is enabled by %j', (keys, expected) => {
-    expect(read(readQuorumTls, STORES + keys)).toMatchObject(expected);
+    expect(read(readQuorumTlsSettings, STORES + keys)).toMatchObject(expected);
   });
 
   test('uses its own stores and settings, not those of the client port', () => {
     const settings = read(
-      readQuorumTls,
+      readQuorumTlsSettings,
       `${STORES}sslQuorum=true\nssl.keyStore.location=client.pem\nssl.quorum.clientAuth=want\nssl.quorum.protocol=TLSv1.2`,
     );
     expect(settings?.tls).toMatchObject({
@@ -37,11 +37,11 @@ describe('quorum TLS', () => {
   });
 
   test('applies hostnameVerification=false to incoming connections too', () => {
-    expect(read(readQuorumTls, `${STORES}sslQuorum=true\nssl.quorum.hostnameVerification=false`)).toMatchObject({
+    expect(read(readQuorumTlsSettings, `${STORES}sslQuorum=true\nssl.quorum.hostnameVerification=false`)).toMatchObject({
       checksCalled: false,
       checksCallers: false,
     });
-    expect(read(readQuorumTls, `${STORES}sslQuorum=true\nssl.quorum.clientHostnameVerification=false`)).toMatchObject({
+    expect(read(readQuorumTlsSettings, `${STORES}sslQuorum=true\nssl.quorum.clientHostnameVerification=false`)).toMatchObject({
       checksCalled: true,
       checksCallers: false,
     });
@@ -55,17 +55,17 @@ describe('quorum TLS', () => {
     [`sslQuorum=true\n${STORES}ssl.quorum.protocol=SSLv3`, 'ssl.quorum.protocol'],
     ['sslQuorum=yes', 'sslQuorum=yes: true or false'],
   ])('rejects %j', (keys, message) => {
-    expect(() => read(readQuorumTls, keys)).toThrow(message);
+    expect(() => read(readQuorumTlsSettings, keys)).toThrow(message);
   });
 });
 
 describe('quorum SASL', () => {
   test('is off by default', () => {
-    expect(read(readQuorumSasl, '')).toBeNull();
+    expect(read(readQuorumSaslSettings, '')).toBeNull();
   });
 
   test('uses its own JAAS sections, whose names are configurable', () => {
-    expect(read(readQuorumSasl, 'quorum.auth.enableSasl=true')).toEqual({
+    expect(read(readQuorumSaslSettings, 'quorum.auth.enableSasl=true')).toEqual({
       callerProves: false,
       demanded: false,
       serverSection: 'QuorumServer',
@@ -73,7 +73,7 @@ describe('quorum SASL', () => {
     });
     expect(
       read(
-        readQuorumSasl,
+        readQuorumSaslSettings,
         [
           'quorum.auth.enableSasl=true',
           'quorum.auth.learnerRequireSasl=true',
@@ -94,6 +94,6 @@ describe('quorum SASL', () => {
     ],
     ['quorum.auth.enableSasl=true\nquorum.auth.kerberos.servicePrincipal=zkquorum/h', 'not supported'],
   ])('rejects %j', (keys, message) => {
-    expect(() => read(readQuorumSasl, keys)).toThrow(message);
+    expect(() => read(readQuorumSaslSettings, keys)).toThrow(message);
   });
 });

@@ -2,18 +2,18 @@
 
 import { describe, expect, test } from 'vitest';
 import {
-  compressionOf,
-  logName,
-  logsCovering,
-  logsOf,
-  snapshotName,
-  snapshotsOf,
+  getCompressionExtension,
+  formatLogFileName,
+  selectLogsFromZxid,
+  filterLogFiles,
+  formatSnapshotFileName,
+  filterSnapshotFiles,
 } from '../../../../src/server/log/file-names.ts';
-import { purge } from '../../../../src/server/log/purge.ts';
-import { recover } from '../../../../src/server/log/recovery.ts';
-import { snapshotChunks } from '../../../../src/server/log/snapshot-writer.ts';
-import { memoryDisk } from './memory-disk.ts';
-import { codecs, fileBytes, newDatabase, writeDirectory } from './writing.ts';
+import { purgeOldDataFiles } from '../../../../src/server/log/purge.ts';
+import { recoverFromDataDir } from '../../../../src/server/log/recovery.ts';
+import { serializeSnapshotFile } from '../../../../src/server/log/snapshot-writer.ts';
+import { createMemoryDisk } from './memory-disk.ts';
+import { snapshotCodecs, getFileBytes, createTestDatabase, createTestDataDir } from './writing.ts';
 
 describe('log and snapshot file names', () => {
   test('are parsed as hex zxids and sorted oldest first, ignoring other files', () => {
@@ -32,31 +32,31 @@ describe('log and snapshot file names', () => {
       'logs.1',
       'currentEpoch',
     ];
-    expect(logsOf(names).map(({ zxid }) => zxid)).toEqual([9n, 10n, 0x1_0000_0001n]);
-    expect(snapshotsOf(names).map(({ name }) => name)).toEqual(['snapshot.9', 'snapshot.10.gz']);
-    expect(logName(0x1_0000_00abn)).toBe('log.1000000ab');
-    expect(snapshotName(0n)).toBe('snapshot.0');
-    expect(['snapshot.1', 'snapshot.1.gz', 'snapshot.1.snappy'].map(compressionOf)).toEqual([null, 'gz', 'snappy']);
+    expect(filterLogFiles(names).map(({ zxid }) => zxid)).toEqual([9n, 10n, 0x1_0000_0001n]);
+    expect(filterSnapshotFiles(names).map(({ name }) => name)).toEqual(['snapshot.9', 'snapshot.10.gz']);
+    expect(formatLogFileName(0x1_0000_00abn)).toBe('log.1000000ab');
+    expect(formatSnapshotFileName(0n)).toBe('snapshot.0');
+    expect(['snapshot.1', 'snapshot.1.gz', 'snapshot.1.snappy'].map(getCompressionExtension)).toEqual([null, 'gz', 'snappy']);
   });
 
   test('select the covering logs, from the last one that starts at or before the zxid', () => {
-    const logs = logsOf(['log.1', 'log.5', 'log.9']);
-    const covering = (zxid: bigint): string[] => logsCovering(logs, zxid).map(({ name }) => name);
+    const logs = filterLogFiles(['log.1', 'log.5', 'log.9']);
+    const covering = (zxid: bigint): string[] => selectLogsFromZxid(logs, zxid).map(({ name }) => name);
     expect(covering(0n)).toEqual(['log.1', 'log.5', 'log.9']);
     expect(covering(4n)).toEqual(['log.1', 'log.5', 'log.9']);
     expect(covering(5n)).toEqual(['log.5', 'log.9']);
     expect(covering(100n)).toEqual(['log.9']);
-    expect(logsCovering([], 5n)).toEqual([]);
+    expect(selectLogsFromZxid([], 5n)).toEqual([]);
   });
 });
 
 describe('purge', () => {
   test('keeps the newest valid snapshots and the logs needed to recover from each', async () => {
-    const written = await writeDirectory(10);
+    const written = await createTestDataDir(10);
     for (let round = 0; round < 5; round++) {
-      await written.disk.writeWhole(
-        snapshotName(written.database.tree.lastZxid),
-        snapshotChunks(written.database.snapshot()),
+      await written.disk.writeAtomically(
+        formatSnapshotFileName(written.database.tree.lastZxid),
+        serializeSnapshotFile(written.database.snapshot()),
       );
       written.step();
       await written.log.sync();
@@ -82,29 +82,29 @@ describe('purge', () => {
         'snapshot.3b',
       ].sort(),
     );
-    expect([...(await purge(written.disk, 3))].sort()).toEqual([
+    expect([...(await purgeOldDataFiles(written.disk, 3))].sort()).toEqual([
       'log.1',
       'log.c',
       'snapshot.0',
       'snapshot.14',
       'snapshot.a',
     ]);
-    expect(await purge(written.disk, 3)).toEqual([]);
-    for (const kept of ['snapshot.1e', 'snapshot.28', 'snapshot.32']) {
+    expect(await purgeOldDataFiles(written.disk, 3)).toEqual([]);
+    for (const retained of ['snapshot.1e', 'snapshot.28', 'snapshot.32']) {
       const files = Object.fromEntries(
         [...written.disk.files]
-          .filter(([name]) => name === kept || name.startsWith('log.'))
+          .filter(([name]) => name === retained || name.startsWith('log.'))
           .map(([name, { bytes }]) => [name, bytes]),
       );
-      const { zxid, target } = await recover(memoryDisk(files), { newTarget: newDatabase, codecs });
+      const { zxid, target } = await recoverFromDataDir(createMemoryDisk(files), { newTarget: createTestDatabase, codecs: snapshotCodecs });
       expect(zxid).toBe(60n);
       expect(target.tree.digest).toBe(written.database.tree.digest);
     }
-    expect(fileBytes(written.disk, 'log.34').length).toBeGreaterThan(0);
+    expect(getFileBytes(written.disk, 'log.34').length).toBeGreaterThan(0);
   });
 
   test('rejects a retain count below three', async () => {
-    await expect(purge(memoryDisk(), 2)).rejects.toMatchObject({ name: 'UsageError', code: 'BadRetainCount' });
-    expect(await purge(memoryDisk(), 3)).toEqual([]);
+    await expect(purgeOldDataFiles(createMemoryDisk(), 2)).rejects.toMatchObject({ name: 'UsageError', code: 'BadRetainCount' });
+    expect(await purgeOldDataFiles(createMemoryDisk(), 3)).toEqual([]);
   });
 });

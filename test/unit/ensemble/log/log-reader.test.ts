@@ -3,25 +3,25 @@
  */
 
 import { expect, test } from 'vitest';
-import { below, seededRandom } from '../../../../src/core/base/random.ts';
-import { logEntry, logHeader, readLog, type Damage } from '../../../../src/server/log/log-format.ts';
+import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
+import { encodeLogEntry, encodeLogHeader, parseLogBytes, type LogCorruption } from '../../../../src/server/log/log-format.ts';
 import { readLogFile } from '../../../../src/server/log/log-reader.ts';
 import { isAllZero } from '../../../../src/server/log/log-tail.ts';
 import { StorageError } from '../../../../src/server/log/storage-error.ts';
 import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
-import { memoryDisk } from './memory-disk.ts';
+import { createMemoryDisk } from './memory-disk.ts';
 
 interface Outcome {
   readonly entries: readonly (readonly [bigint, number, number])[];
-  readonly damage: Damage | StorageError | null;
+  readonly damage: LogCorruption | StorageError | null;
 }
 
-function whole(bytes: Uint8Array): Outcome {
+function readFromBuffer(bytes: Uint8Array): Outcome {
   const entries: [bigint, number, number][] = [];
   try {
-    const reading = readLog('log.1', bytes);
+    const reader = parseLogBytes('log.1', bytes);
     for (;;) {
-      const step = reading.next();
+      const step = reader.next();
       if (step.done === true) return { entries, damage: step.value };
       entries.push([step.value.txn.header.zxid, step.value.offset, step.value.end]);
     }
@@ -31,9 +31,9 @@ function whole(bytes: Uint8Array): Outcome {
   }
 }
 
-async function inPieces(bytes: Uint8Array): Promise<Outcome> {
+async function readFromStream(bytes: Uint8Array): Promise<Outcome> {
   const entries: [bigint, number, number][] = [];
-  const damage = await readLogFile(memoryDisk({ 'log.1': bytes }), 'log.1', ({ txn, offset, end }) =>
+  const damage = await readLogFile(createMemoryDisk({ 'log.1': bytes }), 'log.1', ({ txn, offset, end }) =>
     entries.push([txn.header.zxid, offset, end]),
   ).catch((error: unknown) => {
     if (error instanceof StorageError) return error;
@@ -42,9 +42,9 @@ async function inPieces(bytes: Uint8Array): Promise<Outcome> {
   return { entries, damage };
 }
 
-function setData(zxid: bigint, dataBytes: number): Uint8Array {
+function encodeSetDataEntry(zxid: bigint, dataBytes: number): Uint8Array {
   const header = { sessionId: 1n, cxid: 1, zxid, timeMs: 5n, type: 5 };
-  return logEntry(
+  return encodeLogEntry(
     encodeTransaction({
       header,
       body: { type: 5, path: '/n', data: new Uint8Array(dataBytes).fill(65), version: 1 },
@@ -55,14 +55,14 @@ function setData(zxid: bigint, dataBytes: number): Uint8Array {
 
 /** A log with small entries, some entries larger than a stream chunk, and preallocated zeros at the end. */
 const log = Buffer.concat([
-  logHeader(),
-  ...Array.from({ length: 30 }, (_, i) => setData(BigInt(i + 1), i % 7 === 3 ? 3500 : 20 + i)),
+  encodeLogHeader(),
+  ...Array.from({ length: 30 }, (_, i) => encodeSetDataEntry(BigInt(i + 1), i % 7 === 3 ? 3500 : 20 + i)),
   new Uint8Array(9000),
 ]);
 const end = log.findLastIndex((byte) => byte !== 0) + 1;
 
 test('streamed and buffered reads agree on a log that is complete, empty or truncated near a boundary', async () => {
-  expect((await inPieces(log)).entries.length).toBe(30);
+  expect((await readFromStream(log)).entries.length).toBe(30);
   for (const length of [
     0,
     1,
@@ -84,19 +84,19 @@ test('streamed and buffered reads agree on a log that is complete, empty or trun
     log.length,
   ]) {
     const cut = log.subarray(0, length);
-    expect(await inPieces(cut), `cut to ${length}`).toEqual(whole(cut));
+    expect(await readFromStream(cut), `cut to ${length}`).toEqual(readFromBuffer(cut));
   }
 });
 
 test('streamed and buffered reads agree on randomly corrupted logs', async () => {
-  const random = seededRandom(5);
+  const random = createSeededRandom(5);
   const damaged = new Set<string>();
   for (let i = 0; i < 400; i++) {
     const bytes = Buffer.from(log);
-    const at = below(random, end);
-    switch (below(random, 4)) {
+    const at = randomIntBelow(random, end);
+    switch (randomIntBelow(random, 4)) {
       case 0:
-        bytes[at] = below(random, 256);
+        bytes[at] = randomIntBelow(random, 256);
         break;
       case 1:
         bytes.fill(0, at, at + 512);
@@ -105,10 +105,10 @@ test('streamed and buffered reads agree on randomly corrupted logs', async () =>
         bytes.fill(0, Math.floor(at / 512) * 512, Math.floor(at / 512) * 512 + 512);
         break;
       default:
-        bytes.writeInt32BE([0, -1, 70_000, 0x7fff_ffff, 5000][below(random, 5)] as number, at);
+        bytes.writeInt32BE([0, -1, 70_000, 0x7fff_ffff, 5000][randomIntBelow(random, 5)] as number, at);
     }
-    const outcome = whole(bytes);
-    expect(await inPieces(bytes), `run ${i}`).toEqual(outcome);
+    const outcome = readFromBuffer(bytes);
+    expect(await readFromStream(bytes), `run ${i}`).toEqual(outcome);
     damaged.add(
       outcome.damage === null ? 'no' : outcome.damage instanceof StorageError ? 'no log' : `${outcome.damage.torn}`,
     );
@@ -122,12 +122,12 @@ test('streamed and buffered reads agree on files that are all zeros or are not l
     Buffer.from('a text'),
     Buffer.from('a text that is long enough to be a log'),
   ]) {
-    expect(await inPieces(bytes)).toEqual(whole(bytes));
+    expect(await readFromStream(bytes)).toEqual(readFromBuffer(bytes));
   }
 });
 
 test('readLogFile rejects with ReadFailed and the file name on an I/O error', async () => {
-  const disk = { ...memoryDisk({ 'log.1': log }), size: () => Promise.reject(new Error('EIO')) };
+  const disk = { ...createMemoryDisk({ 'log.1': log }), size: () => Promise.reject(new Error('EIO')) };
   await expect(readLogFile(disk, 'log.1', () => undefined)).rejects.toMatchObject({
     code: 'ReadFailed',
     file: 'log.1',

@@ -1,14 +1,14 @@
 /** An in-memory disk for tests. It tracks which bytes were synced, so that a test can simulate a power failure. */
 
-import type { Storage, StorageFile } from '../../../../src/server/log/storage.ts';
+import type { DataDirStorage, StorageFile } from '../../../../src/server/log/storage.ts';
 
-interface Content {
+interface FileContent {
   bytes: Uint8Array;
   durable: Uint8Array | null;
 }
 
-export interface MemoryDisk extends Storage {
-  readonly files: Map<string, Content>;
+export interface MemoryDisk extends DataDirStorage {
+  readonly files: Map<string, FileContent>;
   /** The number of syncs so far. */
   readonly syncs: number;
   /** Makes every later write and sync fail with `error`. Pass null to restore the disk. */
@@ -19,22 +19,22 @@ export interface MemoryDisk extends Storage {
   put(name: string, bytes: Uint8Array): void;
 }
 
-const PIECE_BYTES = 1000;
+const CHUNK_BYTES = 1000;
 
 /** Defers completion, because a real file system never completes within the call. */
-const later = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const nextTick = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-export function memoryDisk(contents: Readonly<Record<string, Uint8Array>> = {}): MemoryDisk {
-  const files = new Map<string, Content>();
+export function createMemoryDisk(contents: Readonly<Record<string, Uint8Array>> = {}): MemoryDisk {
+  const files = new Map<string, FileContent>();
   let syncs = 0;
   let failure: Error | null = null;
-  const get = (name: string): Content => {
+  const get = (name: string): FileContent => {
     const content = files.get(name);
     if (content === undefined) throw new Error(`ENOENT ${name}`);
     return content;
   };
-  const work = async (): Promise<void> => {
-    await later();
+  const simulateIo = async (): Promise<void> => {
+    await nextTick();
     if (failure !== null) throw failure;
   };
   const disk: MemoryDisk = {
@@ -55,47 +55,47 @@ export function memoryDisk(contents: Readonly<Record<string, Uint8Array>> = {}):
       files.set(name, { bytes: bytes.slice(), durable: bytes.slice() });
     },
     list: () => Promise.resolve([...files.keys()]),
-    read: (name) => later().then(() => get(name).bytes.slice()),
-    readTail: (name, bytes) => later().then(() => get(name).bytes.slice(-bytes)),
+    read: (name) => nextTick().then(() => get(name).bytes.slice()),
+    readTail: (name, bytes) => nextTick().then(() => get(name).bytes.slice(-bytes)),
     async *stream(name, from = 0) {
-      await later();
+      await nextTick();
       const { bytes } = get(name);
       // The chunks are small, so that records often span a chunk boundary.
-      for (let at = from; at < bytes.length; at += PIECE_BYTES) yield bytes.slice(at, at + PIECE_BYTES);
+      for (let at = from; at < bytes.length; at += CHUNK_BYTES) yield bytes.slice(at, at + CHUNK_BYTES);
     },
     async create(name, first) {
-      await work();
+      await simulateIo();
       if (files.has(name)) throw new Error(`EEXIST ${name}`);
-      const content: Content = { bytes: first.slice(), durable: first.slice() };
+      const content: FileContent = { bytes: first.slice(), durable: first.slice() };
       files.set(name, content);
-      return fileOf(content, work, () => syncs++);
+      return createStorageFile(content, simulateIo, () => syncs++);
     },
-    async writeWhole(name, parts) {
+    async writeAtomically(name, parts) {
       const all: Uint8Array[] = [];
       for await (const part of parts) all.push(part.slice());
-      await work();
+      await simulateIo();
       syncs++;
       disk.put(name, Buffer.concat(all));
     },
     async truncate(name, bytes) {
-      await work();
+      await simulateIo();
       disk.put(name, get(name).bytes.slice(0, bytes));
     },
     async remove(name) {
-      await work();
+      await simulateIo();
       if (!files.delete(name)) throw new Error(`ENOENT ${name}`);
     },
-    size: (name) => later().then(() => get(name).bytes.length),
+    size: (name) => nextTick().then(() => get(name).bytes.length),
   };
   for (const [name, bytes] of Object.entries(contents)) disk.put(name, bytes);
   return disk;
 }
 
-function fileOf(content: Content, work: () => Promise<void>, onSync: () => void): StorageFile {
+function createStorageFile(content: FileContent, simulateIo: () => Promise<void>, onSync: () => void): StorageFile {
   let end = content.bytes.length;
   return {
     async append(bytes) {
-      await work();
+      await simulateIo();
       const grown = new Uint8Array(Math.max(content.bytes.length, end + bytes.length));
       grown.set(content.bytes);
       grown.set(bytes, end);
@@ -103,12 +103,12 @@ function fileOf(content: Content, work: () => Promise<void>, onSync: () => void)
       end += bytes.length;
     },
     async sync() {
-      await work();
+      await simulateIo();
       onSync();
       content.durable = content.bytes.slice();
     },
     async preallocate(totalBytes) {
-      await work();
+      await simulateIo();
       if (totalBytes <= content.bytes.length) return;
       const grown = new Uint8Array(totalBytes);
       grown.set(content.bytes);

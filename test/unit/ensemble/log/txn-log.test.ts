@@ -1,30 +1,30 @@
 /** Tests TxnLog: file format, group commit, rolling, preallocation, disk failures and power failures. */
 
 import { describe, expect, test } from 'vitest';
-import { logEntry, readLog } from '../../../../src/server/log/log-format.ts';
-import { recover } from '../../../../src/server/log/recovery.ts';
+import { encodeLogEntry, parseLogBytes } from '../../../../src/server/log/log-format.ts';
+import { recoverFromDataDir } from '../../../../src/server/log/recovery.ts';
 import { TxnLog } from '../../../../src/server/log/txn-log.ts';
 import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
-import { memoryDisk } from './memory-disk.ts';
-import { codecs, fileBytes, newDatabase, writeDirectory } from './writing.ts';
+import { createMemoryDisk } from './memory-disk.ts';
+import { snapshotCodecs, getFileBytes, createTestDatabase, createTestDataDir } from './writing.ts';
 
-const txn = (zxid: bigint): Uint8Array =>
+const encodeErrorTxn = (zxid: bigint): Uint8Array =>
   encodeTransaction({
     header: { sessionId: 1n, cxid: 2, zxid, timeMs: 3n, type: -1 },
     body: { type: -1, err: -101 },
     digest: null,
   });
-const zxids = (name: string, bytes: Uint8Array): bigint[] =>
-  [...readLog(name, bytes)].map((entry) => entry.txn.header.zxid);
+const readZxids = (name: string, bytes: Uint8Array): bigint[] =>
+  [...parseLogBytes(name, bytes)].map((entry) => entry.txn.header.zxid);
 
 describe('the log file', () => {
   test('consists of the header, the entries and zero padding', async () => {
-    const disk = memoryDisk();
+    const disk = createMemoryDisk();
     const log = new TxnLog(disk, { preallocateBytes: 64 });
-    log.append(txn(0xabn), 0xabn);
+    log.append(encodeErrorTxn(0xabn), 0xabn);
     await log.sync();
-    const bytes = Buffer.from(fileBytes(disk, 'log.ab'));
-    const entry = Buffer.from(logEntry(txn(0xabn)));
+    const bytes = Buffer.from(getFileBytes(disk, 'log.ab'));
+    const entry = Buffer.from(encodeLogEntry(encodeErrorTxn(0xabn)));
     expect(bytes.subarray(0, 16).toString('hex')).toBe('5a4b4c47' + '00000002' + '0000000000000000');
     expect(bytes.subarray(16, 16 + entry.length).equals(entry)).toBe(true);
     expect(entry.subarray(0, 4).toString('hex')).toBe('00000000');
@@ -35,35 +35,35 @@ describe('the log file', () => {
   });
 
   test('is preallocated to the same size as Apache’s, and grows in whole steps', async () => {
-    const disk = memoryDisk();
+    const disk = createMemoryDisk();
     const log = new TxnLog(disk, { preallocateBytes: 65536 });
-    log.append(txn(1n), 1n);
+    log.append(encodeErrorTxn(1n), 1n);
     await log.sync();
-    expect(fileBytes(disk, 'log.1').length).toBe(16 + 65536);
-    for (let zxid = 2n; zxid <= 1400n; zxid++) log.append(txn(zxid), zxid);
+    expect(getFileBytes(disk, 'log.1').length).toBe(16 + 65536);
+    for (let zxid = 2n; zxid <= 1400n; zxid++) log.append(encodeErrorTxn(zxid), zxid);
     await log.sync();
     expect(log.fileBytes).toBe(16 + 1400 * 49);
-    expect(fileBytes(disk, 'log.1').length).toBe(16 + 2 * 65536);
-    expect(zxids('log.1', fileBytes(disk, 'log.1')).length).toBe(1400);
+    expect(getFileBytes(disk, 'log.1').length).toBe(16 + 2 * 65536);
+    expect(readZxids('log.1', getFileBytes(disk, 'log.1')).length).toBe(1400);
   });
 
   test('ends with its last entry when preallocation is off', async () => {
-    const disk = memoryDisk();
+    const disk = createMemoryDisk();
     const log = new TxnLog(disk, { preallocateBytes: 0 });
-    log.append(txn(1n), 1n);
+    log.append(encodeErrorTxn(1n), 1n);
     await log.close();
-    expect(fileBytes(disk, 'log.1').length).toBe(16 + 49);
+    expect(getFileBytes(disk, 'log.1').length).toBe(16 + 49);
   });
 });
 
 describe('group commit', () => {
   test('combines the syncs that are requested while the disk is busy', async () => {
-    const disk = memoryDisk();
+    const disk = createMemoryDisk();
     const log = new TxnLog(disk, { preallocateBytes: 0 });
     const done: number[] = [];
     const waits: Promise<void>[] = [];
     for (let i = 1; i <= 50; i++) {
-      log.append(txn(BigInt(i)), BigInt(i));
+      log.append(encodeErrorTxn(BigInt(i)), BigInt(i));
       waits.push(log.sync().then(() => void done.push(i)));
     }
     expect(log.idle).toBe(false);
@@ -76,16 +76,16 @@ describe('group commit', () => {
   });
 
   test('includes at most 1000 transactions in one sync', async () => {
-    const disk = memoryDisk();
+    const disk = createMemoryDisk();
     const log = new TxnLog(disk, { preallocateBytes: 0 });
-    for (let zxid = 1n; zxid <= 2500n; zxid++) log.append(txn(zxid), zxid);
+    for (let zxid = 1n; zxid <= 2500n; zxid++) log.append(encodeErrorTxn(zxid), zxid);
     await log.sync();
     expect(disk.syncs).toBe(3);
   });
 
   test('preserves every synced transaction across a power failure at any point', async () => {
     for (let cutAfter = 1; cutAfter < 40; cutAfter++) {
-      const { disk, log, step, txns } = await writeDirectory(3);
+      const { disk, log, step, txns } = await createTestDataDir(3);
       let durable = 3;
       let ticks = 0;
       for (let i = 0; i < 8; i++) {
@@ -99,42 +99,42 @@ describe('group commit', () => {
       }
       while (++ticks < cutAfter) await new Promise((resolve) => setImmediate(resolve));
       disk.failWith(new Error('no power'));
-      const promised = durable;
+      const acknowledged = durable;
       disk.powerCut();
-      const { zxid } = await recover(healed(disk), { newTarget: newDatabase, codecs });
-      expect(Number(zxid), `after ${cutAfter} turns`).toBeGreaterThanOrEqual(promised);
+      const { zxid } = await recoverFromDataDir(copyToWorkingDisk(disk), { newTarget: createTestDatabase, codecs: snapshotCodecs });
+      expect(Number(zxid), `after ${cutAfter} turns`).toBeGreaterThanOrEqual(acknowledged);
       await log.sync().catch(() => undefined);
     }
   });
 });
 
 /** Copies the files to a new disk that does not fail. */
-function healed(disk: ReturnType<typeof memoryDisk>): ReturnType<typeof memoryDisk> {
-  return memoryDisk(Object.fromEntries([...disk.files].map(([name, { bytes }]) => [name, bytes])));
+function copyToWorkingDisk(disk: ReturnType<typeof createMemoryDisk>): ReturnType<typeof createMemoryDisk> {
+  return createMemoryDisk(Object.fromEntries([...disk.files].map(([name, { bytes }]) => [name, bytes])));
 }
 
 describe('log rolling', () => {
   test('starts a new file with the next transaction, even while earlier ones are unsynced', async () => {
-    const disk = memoryDisk();
+    const disk = createMemoryDisk();
     const log = new TxnLog(disk, { preallocateBytes: 0 });
     log.roll();
-    log.append(txn(1n), 1n);
-    log.append(txn(2n), 2n);
+    log.append(encodeErrorTxn(1n), 1n);
+    log.append(encodeErrorTxn(2n), 2n);
     log.roll();
     log.roll();
-    log.append(txn(3n), 3n);
+    log.append(encodeErrorTxn(3n), 3n);
     expect(log.fileBytes).toBe(16 + 49);
     expect(log.bytesAppended).toBe(3 * 49);
     await log.sync();
     expect([...disk.files.keys()]).toEqual(['log.1', 'log.3']);
-    expect(zxids('log.1', fileBytes(disk, 'log.1'))).toEqual([1n, 2n]);
-    expect(zxids('log.3', fileBytes(disk, 'log.3'))).toEqual([3n]);
+    expect(readZxids('log.1', getFileBytes(disk, 'log.1'))).toEqual([1n, 2n]);
+    expect(readZxids('log.3', getFileBytes(disk, 'log.3'))).toEqual([3n]);
   });
 
   test('happens automatically at the configured file size', async () => {
-    const disk = memoryDisk();
+    const disk = createMemoryDisk();
     const log = new TxnLog(disk, { preallocateBytes: 0, fileBytesMax: 100 });
-    for (let zxid = 1n; zxid <= 5n; zxid++) log.append(txn(zxid), zxid);
+    for (let zxid = 1n; zxid <= 5n; zxid++) log.append(encodeErrorTxn(zxid), zxid);
     await log.close();
     expect([...disk.files.keys()]).toEqual(['log.1', 'log.3', 'log.5']);
   });
@@ -142,14 +142,14 @@ describe('log rolling', () => {
 
 describe('TxnLog errors', () => {
   test('every later sync fails after one disk failure', async () => {
-    const disk = memoryDisk();
+    const disk = createMemoryDisk();
     const log = new TxnLog(disk);
-    log.append(txn(1n), 1n);
+    log.append(encodeErrorTxn(1n), 1n);
     await log.sync();
     disk.failWith(new Error('ENOSPC'));
-    log.append(txn(2n), 2n);
+    log.append(encodeErrorTxn(2n), 2n);
     const first = log.sync();
-    log.append(txn(3n), 3n);
+    log.append(encodeErrorTxn(3n), 3n);
     const second = log.sync();
     await expect(first).rejects.toMatchObject({
       name: 'StorageError',
@@ -160,13 +160,13 @@ describe('TxnLog errors', () => {
     disk.failWith(null);
     await expect(log.sync()).rejects.toMatchObject({ code: 'WriteFailed' });
     await expect(log.close()).rejects.toMatchObject({ code: 'WriteFailed' });
-    expect(zxids('log.1', fileBytes(disk, 'log.1'))).toEqual([1n]);
+    expect(readZxids('log.1', getFileBytes(disk, 'log.1'))).toEqual([1n]);
   });
 
   test('append throws for an out-of-order or empty transaction', () => {
-    const log = new TxnLog(memoryDisk());
-    log.append(txn(5n), 5n);
-    expect(() => log.append(txn(5n), 5n)).toThrow('0x5 logged after 0x5');
+    const log = new TxnLog(createMemoryDisk());
+    log.append(encodeErrorTxn(5n), 5n);
+    expect(() => log.append(encodeErrorTxn(5n), 5n)).toThrow('0x5 logged after 0x5');
     expect(() => log.append(new Uint8Array(0), 6n)).toThrow('an empty transaction');
   });
 });

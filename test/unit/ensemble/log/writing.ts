@@ -1,24 +1,24 @@
 /** Creates in-memory data directories for tests. */
 
-import { seededRandom } from '../../../../src/core/base/random.ts';
-import { snapshotChunks } from '../../../../src/server/log/snapshot-writer.ts';
-import { snapshotName } from '../../../../src/server/log/file-names.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
+import { serializeSnapshotFile } from '../../../../src/server/log/snapshot-writer.ts';
+import { formatSnapshotFileName } from '../../../../src/server/log/file-names.ts';
 import { TxnLog } from '../../../../src/server/log/txn-log.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 import { SnapshotCodecs } from '../../../../src/server/log/compression.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
-import { TxnMaker } from '../tree/txn-maker.ts';
-import { memoryDisk, type MemoryDisk } from './memory-disk.ts';
+import { RandomTxnGenerator } from '../tree/txn-maker.ts';
+import { createMemoryDisk, type MemoryDisk } from './memory-disk.ts';
 
-export const newDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true });
+export const createTestDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true });
 
-export const codecs = new SnapshotCodecs(nodeGzip);
+export const snapshotCodecs = new SnapshotCodecs(nodeGzip);
 /** Options for writing an uncompressed snapshot. */
-export const plain = { compression: 'none', codecs } as const;
+export const UNCOMPRESSED_SNAPSHOT_OPTIONS = { compression: 'none', codecs: snapshotCodecs } as const;
 
-export interface Written {
+export interface TestDataDir {
   readonly disk: MemoryDisk;
   readonly database: ZkDatabase;
   readonly txns: readonly Transaction[];
@@ -28,17 +28,17 @@ export interface Written {
 }
 
 /** Creates a directory with `snapshot.0` and a log of `count` transactions, all synced. */
-export async function writeDirectory(count: number, seed = 1): Promise<Written> {
-  const disk = memoryDisk();
-  const database = newDatabase();
-  await disk.writeWhole(snapshotName(0n), snapshotChunks(database.snapshot()));
+export async function createTestDataDir(count: number, seed = 1): Promise<TestDataDir> {
+  const disk = createMemoryDisk();
+  const database = createTestDatabase();
+  await disk.writeAtomically(formatSnapshotFileName(0n), serializeSnapshotFile(database.snapshot()));
   const log = new TxnLog(disk, { preallocateBytes: 1000 });
-  const maker = new TxnMaker(seededRandom(seed), database.tree, { nodesMax: 60, dataBytesMax: 60 });
+  const maker = new RandomTxnGenerator(createSeededRandom(seed), database.tree, { nodesMax: 60, dataBytesMax: 60 });
   const txns: Transaction[] = [];
   const step = (): void => {
-    const made = maker.next();
-    database.apply(made);
-    const txn = { ...made, digest: made.body.type === -1 ? null : database.tree.digest };
+    const generated = maker.next();
+    database.apply(generated);
+    const txn = { ...generated, digest: generated.body.type === -1 ? null : database.tree.digest };
     txns.push(txn);
     log.append(encodeTransaction(txn), txn.header.zxid);
   };
@@ -47,7 +47,7 @@ export async function writeDirectory(count: number, seed = 1): Promise<Written> 
   return { disk, database, txns, log, step };
 }
 
-export function fileBytes(disk: MemoryDisk, name: string): Uint8Array {
+export function getFileBytes(disk: MemoryDisk, name: string): Uint8Array {
   const content = disk.files.get(name);
   if (content === undefined) throw new Error(`no ${name}`);
   return content.bytes;

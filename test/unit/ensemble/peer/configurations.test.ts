@@ -2,18 +2,18 @@
 
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/core/base/text.ts';
-import { Configurations, lastSeenAtStart } from '../../../../src/server/peer/configurations.ts';
-import type { Memberships } from '../../../../src/server/replication/election/memberships.ts';
+import { QuorumConfigTracker, findLastSeenConfig } from '../../../../src/server/peer/configurations.ts';
+import type { ActiveAndPendingConfigs } from '../../../../src/server/replication/election/memberships.ts';
 import {
   formatMembership,
   parseMembershipText,
-  type Membership,
+  type EnsembleMembership,
 } from '../../../../src/server/replication/quorum/membership.ts';
 
 /** @param members A list such as `1 2 3 4o`. The suffix `o` marks an observer, and `2'` has a changed address. */
-function membership(members: string, version: number): Membership {
-  const line = (one: string): string =>
-    `server.${one[0]}=h${one[0]}:${one.includes("'") ? 9 : 1}:2:${one.includes('o') ? 'observer' : 'participant'};10`;
+function createMembership(members: string, version: number): EnsembleMembership {
+  const line = (member: string): string =>
+    `server.${member[0]}=h${member[0]}:${member.includes("'") ? 9 : 1}:2:${member.includes('o') ? 'observer' : 'participant'};10`;
   return parseMembershipText([...members.split(' ').map(line), `version=${version.toString(16)}`].join('\n'));
 }
 
@@ -30,79 +30,79 @@ test.each([
   ['whoever follows a leader that moves begins anew', 1n, '1 2 3', "1 2 3'", true],
   ['others that come and go change nothing', 1n, '1 2 3', '1 3 4', false],
 ])('activating a configuration: %s', (_name, sid, before, after, major) => {
-  const configurations = new Configurations(
-    membership(before, 1),
+  const configurations = new QuorumConfigTracker(
+    createMembership(before, 1),
     null,
     { reconfigEnabled: true, standaloneEnabled: true },
     null,
     () => undefined,
   );
-  expect(configurations.activate(membership(after, 2), sid, LEADER, null).major).toBe(major);
+  expect(configurations.activate(createMembership(after, 2), sid, LEADER, null).major).toBe(major);
 });
 
 describe('a proposed configuration after a log truncation', () => {
-  const text = (of: Membership): Uint8Array => encodeUtf8(formatMembership(of));
-  const proposed = (changes: Memberships[] = []): Configurations => {
-    const configurations = new Configurations(
-      membership('1 2 3', 1),
+  const serialize = (of: EnsembleMembership): Uint8Array => encodeUtf8(formatMembership(of));
+  const createWithProposal = (changes: ActiveAndPendingConfigs[] = []): QuorumConfigTracker => {
+    const configurations = new QuorumConfigTracker(
+      createMembership('1 2 3', 1),
       null,
       { reconfigEnabled: true, standaloneEnabled: true },
       null,
       (now) => void changes.push(now),
     );
-    configurations.see(membership('1 3 4', 5));
+    configurations.setLastSeen(createMembership('1 3 4', 5));
     return configurations;
   };
 
   test('is no longer pending if the log does not contain it', () => {
-    const changes: Memberships[] = [];
-    const configurations = proposed(changes);
-    configurations.relearn(text(membership('1 2 3', 1)));
+    const changes: ActiveAndPendingConfigs[] = [];
+    const configurations = createWithProposal(changes);
+    configurations.resetLastSeen(serialize(createMembership('1 2 3', 1)));
     expect([configurations.pending, configurations.lastSeen]).toEqual([false, configurations.current]);
     expect(changes.map(({ lastSeen }) => lastSeen.version)).toEqual([5n, 1n]);
-    const another = proposed();
-    another.relearn(null);
+    const another = createWithProposal();
+    another.resetLastSeen(null);
     expect(another.pending).toBe(false);
   });
 
   test('is replaced as last seen by the pending configuration in the log, whatever its version', () => {
     for (const version of [3, 5, 7]) {
-      const configurations = proposed();
-      configurations.relearn(text(membership('1 3 5', version)));
+      const configurations = createWithProposal();
+      configurations.resetLastSeen(serialize(createMembership('1 3 5', version)));
       expect([configurations.pending, configurations.lastSeen.version]).toEqual([true, BigInt(version)]);
     }
   });
 
   test('does not hide a later proposal with a lower version', () => {
-    const configurations = proposed();
-    configurations.relearn(text(membership('1 2 3', 1)));
-    configurations.see(membership('1 2', 4));
+    const configurations = createWithProposal();
+    configurations.resetLastSeen(serialize(createMembership('1 2 3', 1)));
+    configurations.setLastSeen(createMembership('1 2', 4));
     expect(configurations.lastSeen.version).toBe(4n);
   });
 });
 
 describe('the last seen configuration at startup', () => {
-  const text = (version: number): string => formatMembership(membership('1 2 3', version));
+  const serialize = (version: number): string => formatMembership(createMembership('1 2 3', version));
   test.each([
-    ['the log alone', text(5), null, 5n, 5n],
-    ['a later one that was kept beside zoo.cfg, and not logged yet', text(5), text(9), 8n, 9n],
-    ['one that the log has gone past without it', text(5), text(9), 9n, 5n],
-    ['one that is no configuration', text(5), 'x', 5n, 5n],
-    ['the first one, of which no log tells', null, text(9), 0n, 9n],
+    ['the log alone', serialize(5), null, 5n, 5n],
+    ['a later one that was kept beside zoo.cfg, and not logged yet', serialize(5), serialize(9), 8n, 9n],
+    ['one that the log has gone past without it', serialize(5), serialize(9), 9n, 5n],
+    ['one that is no configuration', serialize(5), 'x', 5n, 5n],
+    ['the first one, of which no log tells', null, serialize(9), 0n, 9n],
     ['nothing', null, null, 0n, undefined],
   ])('is chosen correctly given %s', (_name, logged, next, lastZxid, version) => {
-    expect(lastSeenAtStart(logged, next, lastZxid)?.version).toBe(version);
+    expect(findLastSeenConfig(logged, next, lastZxid)?.version).toBe(version);
   });
 });
 
 test('without reconfigEnabled, proposed configurations are ignored and the version stays 0', () => {
-  const configurations = new Configurations(
-    membership('1 2 3', 0),
+  const configurations = new QuorumConfigTracker(
+    createMembership('1 2 3', 0),
     null,
     { reconfigEnabled: false, standaloneEnabled: true },
     null,
     () => undefined,
   );
-  configurations.see(membership('1 2 3', 5));
+  configurations.setLastSeen(createMembership('1 2 3', 5));
   expect([configurations.pending, configurations.lastSeen.version]).toEqual([false, 0n]);
 });

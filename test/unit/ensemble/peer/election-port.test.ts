@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { listenForElections } from '../../../../src/server/peer/election-port.ts';
-import { settle, TestClock } from '../server/harness.ts';
+import { waitUntilIdle, TestClock } from '../server/harness.ts';
 
 /** Creates a network whose port is in use for the first `times` attempts. */
-function portTakenFor(times: number): {
+function createBusyPort(times: number): {
   readonly tries: (string | null)[];
   readonly network: Parameters<typeof listenForElections>[0];
 } {
@@ -18,7 +18,7 @@ function portTakenFor(times: number): {
 
 test('binding the election port is retried once a second, up to the configured attempts', async () => {
   const clock = new TestClock();
-  const { tries, network } = portTakenFor(2);
+  const { tries, network } = createBusyPort(2);
   let done = false;
   const listening = listenForElections(
     network,
@@ -27,7 +27,7 @@ test('binding the election port is retried once a second, up to the configured a
   ).then(() => {
     done = true;
   });
-  await settle();
+  await waitUntilIdle();
   expect(tries).toEqual(['h']);
   await clock.advance(999);
   expect(tries.length).toBe(1);
@@ -38,22 +38,22 @@ test('binding the election port is retried once a second, up to the configured a
 
 test('binding the election port fails with the last error, or retries forever if attempts is 0', async () => {
   const clock = new TestClock();
-  const few = portTakenFor(9);
+  const limited = createBusyPort(9);
   const refused = expect(
-    listenForElections(few.network, { host: null, port: 1, attempts: 2 }, { clock, logger: silentLogger }),
+    listenForElections(limited.network, { host: null, port: 1, attempts: 2 }, { clock, logger: silentLogger }),
   ).rejects.toThrow('in use');
-  await settle();
+  await waitUntilIdle();
   await clock.advance(60_000);
   await refused;
-  expect(few.tries).toEqual([null, null]);
-  const many = portTakenFor(9);
+  expect(limited.tries).toEqual([null, null]);
+  const unlimited = createBusyPort(9);
   const listening = listenForElections(
-    many.network,
+    unlimited.network,
     { host: null, port: 1, attempts: 0 },
     { clock, logger: silentLogger },
   );
-  await settle();
+  await waitUntilIdle();
   await clock.advance(60_000);
   await listening;
-  expect(many.tries.length).toBe(10);
+  expect(unlimited.tries.length).toBe(10);
 });

@@ -5,12 +5,12 @@ import {
   isEnsembleKey,
   isMembershipKey,
   readEnsembleConfig,
-  readMembership,
-  readMyId,
-  withClientOfLine,
+  readMembershipFromConfig,
+  parseMyId,
+  applyServerLineClientPorts,
 } from '../../../../src/server/peer/ensemble-config.ts';
 
-const THREE = 'server.1=a:1:2;3\nserver.2=b:1:2:participant;[::1]:4\nserver.3=c:1:2:observer\n';
+const THREE_SERVERS = 'server.1=a:1:2;3\nserver.2=b:1:2:participant;[::1]:4\nserver.3=c:1:2:observer\n';
 const LIMITS = 'initLimit=10\nsyncLimit=5\n';
 
 describe('the ensemble configuration in zoo.cfg', () => {
@@ -29,29 +29,29 @@ describe('the ensemble configuration in zoo.cfg', () => {
   });
 
   test('requires initLimit, syncLimit and a valid peerType', () => {
-    expect(() => readEnsembleConfig(THREE, null)).toThrow('initLimit is not set, which an ensemble needs');
-    expect(() => readEnsembleConfig(`${THREE}initLimit=10\nsyncLimit=0\n`, null)).toThrow('syncLimit');
-    expect(() => readEnsembleConfig(`${THREE}${LIMITS}peerType=boss\n`, null)).toThrow(
+    expect(() => readEnsembleConfig(THREE_SERVERS, null)).toThrow('initLimit is not set, which an ensemble needs');
+    expect(() => readEnsembleConfig(`${THREE_SERVERS}initLimit=10\nsyncLimit=0\n`, null)).toThrow('syncLimit');
+    expect(() => readEnsembleConfig(`${THREE_SERVERS}${LIMITS}peerType=boss\n`, null)).toThrow(
       'peerType=boss: participant or observer is needed',
     );
   });
 
   test('must have all server lines, and nothing else, in the dynamic file if there is one', () => {
-    const dynamic = { text: THREE, version: 0n };
+    const dynamic = { text: THREE_SERVERS, version: 0n };
     expect(() => readEnsembleConfig(`${LIMITS}server.1=a:1:2\n`, dynamic)).toThrow(
       'server.1: with dynamicConfigFile it belongs into that file',
     );
-    expect(() => readEnsembleConfig(LIMITS, { text: `${THREE}tickTime=1\n`, version: 0n })).toThrow(
+    expect(() => readEnsembleConfig(LIMITS, { text: `${THREE_SERVERS}tickTime=1\n`, version: 0n })).toThrow(
       'tickTime: stands in the dynamic file',
     );
     expect(readEnsembleConfig('', { text: 'server.1=a:1:2\n', version: 0n })).toBeNull();
-    expect([...(readMembership('', { text: 'server.1=a:1:2;3\n', version: 0n })?.members.keys() ?? [])]).toEqual([1n]);
-    expect(readMembership('dataDir=/d\n', null)).toBeNull();
+    expect([...(readMembershipFromConfig('', { text: 'server.1=a:1:2;3\n', version: 0n })?.members.keys() ?? [])]).toEqual([1n]);
+    expect(readMembershipFromConfig('dataDir=/d\n', null)).toBeNull();
   });
 
   test('takes its members and version from a dynamic file', () => {
     const read = readEnsembleConfig(`dynamicConfigFile=/d/zoo.cfg.dynamic.100000003\n${LIMITS}`, {
-      text: THREE,
+      text: THREE_SERVERS,
       version: 0x1_0000_0003n,
     });
     expect(read?.membership.version).toBe(0x1_0000_0003n);
@@ -60,25 +60,25 @@ describe('the ensemble configuration in zoo.cfg', () => {
 });
 
 describe('a member', () => {
-  const { membership } = readEnsembleConfig(`${THREE}${LIMITS}`, null) ?? {};
+  const { membership } = readEnsembleConfig(`${THREE_SERVERS}${LIMITS}`, null) ?? {};
   if (membership === undefined) throw new Error('no membership');
 
   test('reads its id from myid and rejects an invalid or unknown id', () => {
-    expect(readMyId(' 2\n', membership)).toBe(2n);
-    expect(() => readMyId('two', membership)).toThrow('myid holds "two"; a number from 0 to 255 is needed');
-    expect(() => readMyId('7', membership)).toThrow('there is no server.7 in the configuration');
+    expect(parseMyId(' 2\n', membership)).toBe(2n);
+    expect(() => parseMyId('two', membership)).toThrow('myid holds "two"; a number from 0 to 255 is needed');
+    expect(() => parseMyId('7', membership)).toThrow('there is no server.7 in the configuration');
   });
 
   test('takes its client port from its own server line', async () => {
-    expect(await ofLine('', 2n)).toMatchObject({ clientPort: 4, clientPortAddress: '::1' });
-    expect(await ofLine('', 3n)).toMatchObject({ clientPort: -1 });
-    expect(await ofLine('clientPort=9\n', 3n)).toMatchObject({ clientPort: 9, clientPortAddress: null });
+    expect(await applyOwnLine('', 2n)).toMatchObject({ clientPort: 4, clientPortAddress: '::1' });
+    expect(await applyOwnLine('', 3n)).toMatchObject({ clientPort: -1 });
+    expect(await applyOwnLine('clientPort=9\n', 3n)).toMatchObject({ clientPort: 9, clientPortAddress: null });
   });
 
   test('listens on the address of its server line when zoo.cfg has the same port and a compatible address', async () => {
-    expect(await ofLine('clientPort=4\n', 2n)).toMatchObject({ clientPort: 4, clientPortAddress: '::1' });
-    expect(await ofLine('clientPort=4\nclientPortAddress=0.0.0.0\n', 2n)).toMatchObject({ clientPortAddress: '::1' });
-    expect(await ofLine('clientPort=4\nclientPortAddress=me\n', 2n)).toMatchObject({ clientPortAddress: '::1' });
+    expect(await applyOwnLine('clientPort=4\n', 2n)).toMatchObject({ clientPort: 4, clientPortAddress: '::1' });
+    expect(await applyOwnLine('clientPort=4\nclientPortAddress=0.0.0.0\n', 2n)).toMatchObject({ clientPortAddress: '::1' });
+    expect(await applyOwnLine('clientPort=4\nclientPortAddress=me\n', 2n)).toMatchObject({ clientPortAddress: '::1' });
   });
 
   test('takes its secure client port from its own server line', async () => {
@@ -87,34 +87,34 @@ describe('a member', () => {
       elsewhere: isEnsembleKey,
       portElsewhere: true,
     });
-    const same = async (host: string): Promise<string> => host;
-    expect(await withClientOfLine(config, own, 1n, same)).toMatchObject({
+    const resolveUnchanged = async (host: string): Promise<string> => host;
+    expect(await applyServerLineClientPorts(config, own, 1n, resolveUnchanged)).toMatchObject({
       clientPort: 9,
       secureClientPort: 5,
       secureClientPortAddress: '0.0.0.0',
     });
-    await expect(withClientOfLine({ ...config, secureClientPort: 6 }, own, 1n, same)).rejects.toThrow(
+    await expect(applyServerLineClientPorts({ ...config, secureClientPort: 6 }, own, 1n, resolveUnchanged)).rejects.toThrow(
       'secureClientPort=6: server.1 says that clients come to 0.0.0.0, port 5',
     );
   });
 
   test('rejects a client port or address in zoo.cfg that conflicts with its server line', async () => {
-    await expect(ofLine('clientPort=9\n', 2n)).rejects.toThrow(
+    await expect(applyOwnLine('clientPort=9\n', 2n)).rejects.toThrow(
       'clientPort=9: server.2 says that clients come to ::1, port 4; leave out one of the two',
     );
-    await expect(ofLine('clientPort=4\nclientPortAddress=::2\n', 2n)).rejects.toThrow(
+    await expect(applyOwnLine('clientPort=4\nclientPortAddress=::2\n', 2n)).rejects.toThrow(
       'clientPort=4 and clientPortAddress=::2: server.2 says',
     );
-    await expect(ofLine('clientPort=3\nclientPortAddress=::2\n', 1n)).rejects.toThrow(
+    await expect(applyOwnLine('clientPort=3\nclientPortAddress=::2\n', 1n)).rejects.toThrow(
       'server.1 says that clients come to 0.0.0.0, port 3',
     );
   });
 
-  const ofLine = (text: string, sid: bigint): ReturnType<typeof withClientOfLine> => {
-    const config = parseZooCfg(`dataDir=/d\n${text}${THREE}`, new Map(), {
+  const applyOwnLine = (text: string, sid: bigint): ReturnType<typeof applyServerLineClientPorts> => {
+    const config = parseZooCfg(`dataDir=/d\n${text}${THREE_SERVERS}`, new Map(), {
       elsewhere: isEnsembleKey,
       portElsewhere: true,
     });
-    return withClientOfLine(config, membership, sid, async (host) => (host === 'me' ? '::1' : host));
+    return applyServerLineClientPorts(config, membership, sid, async (host) => (host === 'me' ? '::1' : host));
   };
 });

@@ -4,35 +4,35 @@
 
 import { expect, test } from 'vitest';
 import { concatBytes } from '../../../../src/core/base/bytes.ts';
-import { seededRandom } from '../../../../src/core/base/random.ts';
-import { contentChunks } from '../../../../src/server/log/snapshot-writer.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
+import { serializeSnapshotContent } from '../../../../src/server/log/snapshot-writer.ts';
 import { LeaderConnection } from '../../../../src/server/peer/leader-connection.ts';
-import { leaderBytes, signatureBytes } from '../../../../src/server/peer/quorum-packet-codec.ts';
+import { encodeLeaderMessage, encodeSnapshotSignature } from '../../../../src/server/peer/quorum-packet-codec.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
-import { TxnMaker } from '../tree/txn-maker.ts';
-import { settle, TestClient } from '../server/harness.ts';
+import { RandomTxnGenerator } from '../tree/txn-maker.ts';
+import { waitUntilIdle, TestClient } from '../server/harness.ts';
 
-const newDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true, hashSeed: 1 });
+const createDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true, hashSeed: 1 });
 /** This chunk is larger than the amount that may be buffered. */
-const PART = new Uint8Array(5 * 1024 * 1024);
+const LARGE_CHUNK = new Uint8Array(5 * 1024 * 1024);
 
 test('the learner keeps the socket paused until buffered snapshot data is loaded, even if asked to resume', async () => {
   const socket = new TestClient('1.1.1.1');
-  const link: LeaderConnection = new LeaderConnection(socket, newDatabase, 1000, {
+  const link: LeaderConnection = new LeaderConnection(socket, createDatabase, 1000, {
     onMessage: () => undefined,
     // The epoch does this on every progress event when its state machine has nothing to wait for.
     onProgress: () => link.pause(false),
     onClosed: () => undefined,
   });
-  link.onData(leaderBytes({ kind: 'snap', zxid: 1n }).slice());
-  await settle();
+  link.onData(encodeLeaderMessage({ kind: 'snap', zxid: 1n }).slice());
+  await waitUntilIdle();
   // These bytes start a snapshot with no sessions and an incomplete ACL list.
   link.onData(new Uint8Array([0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 1, 0, 0, 0, 31, 0x10, 0, 0, 0]));
-  link.onData(PART);
+  link.onData(LARGE_CHUNK);
   expect(socket.paused).toBe(true);
   link.pause(false);
   expect(socket.paused).toBe(true);
-  await settle();
+  await waitUntilIdle();
   expect(socket.paused).toBe(false);
   link.pause(true);
   expect(socket.paused).toBe(true);
@@ -42,13 +42,13 @@ test('the learner keeps the socket paused until buffered snapshot data is loaded
 });
 
 /** Feeds the chunks to a learner after SNAP, and returns its messages, the tree digest and the close reason. */
-async function heard(
+async function receiveSnapshot(
   chunks: Iterable<Uint8Array>,
 ): Promise<{ readonly kinds: string[]; readonly digest: bigint | undefined; readonly closed: string | null }> {
   const kinds: string[] = [];
   let digest: bigint | undefined;
   let closed: string | null = null;
-  const link = new LeaderConnection(new TestClient('1.1.1.1'), newDatabase, 1000, {
+  const link = new LeaderConnection(new TestClient('1.1.1.1'), createDatabase, 1000, {
     onMessage: ({ kind }, tree) => {
       kinds.push(kind);
       digest ??= tree?.tree.digest;
@@ -58,33 +58,33 @@ async function heard(
       closed = reason;
     },
   });
-  link.onData(leaderBytes({ kind: 'snap', zxid: 1n }).slice());
+  link.onData(encodeLeaderMessage({ kind: 'snap', zxid: 1n }).slice());
   for (const chunk of chunks) {
     link.onData(chunk);
     await new Promise((resolve) => setImmediate(resolve));
   }
-  await settle();
+  await waitUntilIdle();
   link.close();
   return { kinds, digest, closed };
 }
 
-function* cut(bytes: Uint8Array, size: number): Iterable<Uint8Array> {
+function* splitIntoChunks(bytes: Uint8Array, size: number): Iterable<Uint8Array> {
   for (let at = 0; at < bytes.length; at += size) yield bytes.slice(at, at + size);
 }
 
 test('a snapshot completes with its last byte for any value size and chunk size', async () => {
   for (const dataBytesMax of [10, 1_000, 100_000, 1_000_000]) {
-    const database = newDatabase();
-    const maker = new TxnMaker(seededRandom(dataBytesMax), database.tree, { nodesMax: 12, dataBytesMax });
+    const database = createDatabase();
+    const maker = new RandomTxnGenerator(createSeededRandom(dataBytesMax), database.tree, { nodesMax: 12, dataBytesMax });
     for (let i = 0; i < 30; i++) database.apply(maker.next());
     const source = database.snapshot();
     const bytes = concatBytes([
-      ...Array.from(contentChunks(source), (chunk) => chunk.slice()),
-      signatureBytes().slice(),
+      ...Array.from(serializeSnapshotContent(source), (chunk) => chunk.slice()),
+      encodeSnapshotSignature().slice(),
     ]);
     source.release();
     for (const size of [1_448, 65_536, bytes.length - 1, bytes.length].concat(dataBytesMax < 1_000 ? [1, 7] : [])) {
-      const { kinds, digest, closed } = await heard(cut(bytes, size));
+      const { kinds, digest, closed } = await receiveSnapshot(splitIntoChunks(bytes, size));
       expect({ dataBytesMax, size, kinds, digest, closed }).toEqual({
         dataBytesMax,
         size,
@@ -98,13 +98,13 @@ test('a snapshot completes with its last byte for any value size and chunk size'
 
 test('an invalid snapshot closes the connection without waiting for more data', async () => {
   // The cases are a negative session count, a negative ACL count, a negative length and an oversized length.
-  for (const wrong of [
+  for (const invalid of [
     [0xff, 0, 0, 0],
     [0, 0, 0, 0, 0xff, 0, 0, 0],
     [0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0, 0, 0],
     [0, 0, 0, 0, 0, 0, 0, 0, 0x7f, 0, 0, 0],
   ]) {
-    const { kinds, closed } = await heard([new Uint8Array(wrong)]);
+    const { kinds, closed } = await receiveSnapshot([new Uint8Array(invalid)]);
     expect({ kinds, closed }).toEqual({ kinds: [], closed: expect.any(String) });
   }
 });

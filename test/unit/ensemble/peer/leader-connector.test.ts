@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { readMemberSettings } from '../../../../src/server/config/member-settings.ts';
 import type { ClientSocket } from '../../../../src/server/clients/listener.ts';
-import { Configurations } from '../../../../src/server/peer/configurations.ts';
+import { QuorumConfigTracker } from '../../../../src/server/peer/configurations.ts';
 import { LeaderConnector } from '../../../../src/server/peer/leader-connector.ts';
 import type { QuorumNetwork } from '../../../../src/server/peer/quorum-network.ts';
 import { parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
@@ -12,7 +12,7 @@ import { TestClient, TestClock } from '../server/harness.ts';
 
 const CONNECT_TIMEOUT_MS = 2_000;
 
-interface Called {
+interface ConnectorFixture {
   readonly clock: TestClock;
   readonly call: LeaderConnector;
   /** The start time and timeout of each attempt, in milliseconds. */
@@ -24,7 +24,7 @@ interface Called {
 /**
  * @param getOutcome Returns the result of an attempt: an error reason, null for a timeout, or true for a connection.
  */
-function calling(answer: (attempt: number) => string | null | true, leader = 1n): Called {
+function startConnector(getOutcome: (attempt: number) => string | null | true, leader = 1n): ConnectorFixture {
   const clock = new TestClock();
   const tries: [number, number][] = [];
   const failed: [number, string][] = [];
@@ -32,9 +32,9 @@ function calling(answer: (attempt: number) => string | null | true, leader = 1n)
   const network: Pick<QuorumNetwork, 'connect'> = {
     connect({ timeoutMs }, onOpen, onFail) {
       tries.push([clock.monotonicMs(), timeoutMs]);
-      const said = answer(tries.length);
-      if (said === true) clock.after(1, () => void onOpen(new TestClient('1.1.1.1')));
-      else clock.after(said === null ? timeoutMs : 1, () => onFail(said ?? 'it took too long'));
+      const outcome = getOutcome(tries.length);
+      if (outcome === true) clock.after(1, () => void onOpen(new TestClient('1.1.1.1')));
+      else clock.after(outcome === null ? timeoutMs : 1, () => onFail(outcome ?? 'it took too long'));
     },
   };
   const membership = parseMembershipText([1, 2, 3].map((sid) => `server.${sid}=h${sid}:1:2`).join('\n'));
@@ -46,7 +46,7 @@ function calling(answer: (attempt: number) => string | null | true, leader = 1n)
       observerMasters: null,
       network: network as QuorumNetwork,
       settings: readMemberSettings(new Map()),
-      configurations: new Configurations(
+      configurations: new QuorumConfigTracker(
         membership,
         null,
         { reconfigEnabled: false, standaloneEnabled: true },
@@ -69,14 +69,14 @@ function calling(answer: (attempt: number) => string | null | true, leader = 1n)
 }
 
 test('the connector gives up on a silent leader after one overall timeout, not one per attempt', async () => {
-  const { clock, tries, failed } = calling(() => null);
+  const { clock, tries, failed } = startConnector(() => null);
   await clock.advance(20 * CONNECT_TIMEOUT_MS);
   expect(tries).toEqual([[0, CONNECT_TIMEOUT_MS]]);
   expect(failed).toEqual([[CONNECT_TIMEOUT_MS, 'the leader cannot be reached']]);
 });
 
 test('a retry gets the remaining time as its timeout', async () => {
-  const { clock, tries, failed } = calling((attempt) => (attempt === 1 ? 'refused' : null));
+  const { clock, tries, failed } = startConnector((attempt) => (attempt === 1 ? 'refused' : null));
   await clock.advance(20 * CONNECT_TIMEOUT_MS);
   expect(tries).toEqual([
     [0, CONNECT_TIMEOUT_MS],
@@ -86,7 +86,7 @@ test('a retry gets the remaining time as its timeout', async () => {
 });
 
 test('a refused connection is retried quickly at first, and given up before the timeout', async () => {
-  const { clock, tries, failed } = calling(() => 'refused');
+  const { clock, tries, failed } = startConnector(() => 'refused');
   await clock.advance(20 * CONNECT_TIMEOUT_MS);
   expect(tries.length).toBe(12);
   expect(failed.map(([, reason]) => reason)).toEqual(['the leader cannot be reached']);
@@ -94,16 +94,16 @@ test('a refused connection is retried quickly at first, and given up before the 
 });
 
 test('the connector reaches a leader that starts slightly later, and stops retrying', async () => {
-  const { clock, tries, failed, opened } = calling((attempt) => (attempt < 4 ? 'refused' : true));
+  const { clock, tries, failed, opened } = startConnector((attempt) => (attempt < 4 ? 'refused' : true));
   await clock.advance(20 * CONNECT_TIMEOUT_MS);
   expect([tries.length, opened.length, failed]).toEqual([4, 1, []]);
 });
 
 test('the connector makes no attempt after stop, or for a leader that is not a member', async () => {
-  const { clock, call, tries, failed } = calling(() => 'refused');
+  const { clock, call, tries, failed } = startConnector(() => 'refused');
   call.stop();
   await clock.advance(CONNECT_TIMEOUT_MS);
   expect([tries.length, failed]).toEqual([1, []]);
-  const stranger = calling(() => true, 9n);
-  expect([stranger.tries, stranger.failed]).toEqual([[], [[0, 'server 9, which leads, is no member']]]);
+  const nonMember = startConnector(() => true, 9n);
+  expect([nonMember.tries, nonMember.failed]).toEqual([[], [[0, 'server 9, which leads, is no member']]]);
 });

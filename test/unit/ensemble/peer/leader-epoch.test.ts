@@ -3,15 +3,15 @@
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { readMemberSettings } from '../../../../src/server/config/member-settings.ts';
-import { Configurations } from '../../../../src/server/peer/configurations.ts';
+import { QuorumConfigTracker } from '../../../../src/server/peer/configurations.ts';
 import { LeaderEpoch } from '../../../../src/server/peer/leader-epoch.ts';
-import type { PeerEpochParts } from '../../../../src/server/peer/peer-epoch.ts';
+import type { PeerEpochDeps } from '../../../../src/server/peer/peer-epoch.ts';
 import { ServerStats } from '../../../../src/server/processors/stats.ts';
 import { CommittedLog } from '../../../../src/server/replication/leader/committed-log.ts';
 import { parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
-import { settle, TestClock } from '../server/harness.ts';
+import { waitUntilIdle, TestClock } from '../server/harness.ts';
 
-async function waitingLeader(epochWaitMs: number): Promise<{
+async function startWaitingLeader(epochWaitMs: number): Promise<{
   readonly term: LeaderEpoch;
   readonly clock: TestClock;
   readonly ended: string[];
@@ -28,7 +28,7 @@ async function waitingLeader(epochWaitMs: number): Promise<{
     settled: () => Promise.resolve(),
     apply: () => undefined,
   };
-  const parts = {
+  const deps = {
     sid: 1n,
     clock,
     logger: silentLogger,
@@ -39,7 +39,7 @@ async function waitingLeader(epochWaitMs: number): Promise<{
     onAllAddresses: false,
     packetBytesMax: 1,
     network: { listen: () => Promise.resolve({ host: '', port: 0, close: () => Promise.resolve() }) },
-    configurations: new Configurations(
+    configurations: new QuorumConfigTracker(
       membership,
       null,
       { reconfigEnabled: false, standaloneEnabled: true },
@@ -49,41 +49,41 @@ async function waitingLeader(epochWaitMs: number): Promise<{
     limits: { tickMs: 100, initLimit: 100, syncLimit: 5 },
     settings: readMemberSettings(new Map([['zookeeper.leader.maxTimeToWaitForEpoch', String(epochWaitMs)]])),
     events: { onEnded: (reason: string) => void ended.push(reason) },
-  } as unknown as PeerEpochParts;
-  const term = new LeaderEpoch(parts, new Set([1n, 2n]));
+  } as unknown as PeerEpochDeps;
+  const term = new LeaderEpoch(deps, new Set([1n, 2n]));
   term.start();
-  await settle();
+  await waitUntilIdle();
   return { term, clock, ended, stats };
 }
 
 test('the leader steps down if one of its voters is LOOKING again after maxTimeToWaitForEpoch', async () => {
-  const { term, clock, ended, stats } = await waitingLeader(1_000);
+  const { term, clock, ended, stats } = await startWaitingLeader(1_000);
   await clock.advance(1_000);
-  term.looking(2n);
+  term.onPeerLooking(2n);
   await clock.advance(1);
-  term.looking(3n);
-  await settle();
+  term.onPeerLooking(3n);
+  await waitUntilIdle();
   expect(ended).toEqual([]);
-  term.looking(2n);
-  await settle();
+  term.onPeerLooking(2n);
+  await waitUntilIdle();
   expect(ended).toEqual(['server 2 elected this one and looks for a leader again']);
   expect(new Map(stats.counters()).get('quit_leading_due_to_disloyal_voter')).toBe(1);
 });
 
 test('the leader keeps waiting if maxTimeToWaitForEpoch is disabled', async () => {
-  const { term, clock, ended } = await waitingLeader(-1);
+  const { term, clock, ended } = await startWaitingLeader(-1);
   await clock.advance(5_000);
-  term.looking(2n);
-  await settle();
+  term.onPeerLooking(2n);
+  await waitUntilIdle();
   expect(ended).toEqual([]);
 });
 
 test('the leader steps down immediately when a changed vote leaves it without a quorum', async () => {
-  const { term, ended } = await waitingLeader(-1);
-  term.turned(3n);
-  await settle();
+  const { term, ended } = await startWaitingLeader(-1);
+  term.onVoteChanged(3n);
+  await waitUntilIdle();
   expect(ended).toEqual([]);
-  term.turned(2n);
-  await settle();
+  term.onVoteChanged(2n);
+  await waitUntilIdle();
   expect(ended).toEqual(['server 2 elected this one and has turned to another']);
 });

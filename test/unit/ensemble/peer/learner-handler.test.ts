@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { concatBytes } from '../../../../src/core/base/bytes.ts';
-import { contentChunks } from '../../../../src/server/log/snapshot-writer.ts';
+import { serializeSnapshotContent } from '../../../../src/server/log/snapshot-writer.ts';
 import { LearnerHandler } from '../../../../src/server/peer/learner-handler.ts';
 import { LearnerSyncStats } from '../../../../src/server/peer/learner-sync-stats.ts';
-import { leaderBytes, signatureBytes } from '../../../../src/server/peer/quorum-packet-codec.ts';
+import { encodeLeaderMessage, encodeSnapshotSignature } from '../../../../src/server/peer/quorum-packet-codec.ts';
 import { ServerStats } from '../../../../src/server/processors/stats.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import type { TxnBody } from '../../../../src/server/txn/transaction.ts';
@@ -43,10 +43,10 @@ test('a snapshot is written in batches that each count as progress, and holds th
   const upToDate = { kind: 'upToDate' } as const;
   const source = database.snapshot();
   const expected = concatBytes([
-    leaderBytes(snap).slice(),
-    ...contentChunks(source),
-    signatureBytes().slice(),
-    leaderBytes(upToDate).slice(),
+    encodeLeaderMessage(snap).slice(),
+    ...serializeSnapshotContent(source),
+    encodeSnapshotSignature().slice(),
+    encodeLeaderMessage(upToDate).slice(),
   ]);
   source.release();
 
@@ -62,10 +62,10 @@ test('a snapshot is written in batches that each count as progress, and holds th
   for (let index = 1; index <= NODES; index++) apply({ type: 5, path: `/n${index}`, data: null, version: 1 });
   while (socket.bufferedBytes > 0) {
     expect(socket.bufferedBytes).toBeLessThan(6 * NODE_BYTES);
-    expect(handler.hasMoved()).toBe(false);
+    expect(handler.hasMadeProgress()).toBe(false);
     socket.bufferedBytes = 0;
     handler.onDrain();
-    expect(handler.hasMoved()).toBe(true);
+    expect(handler.hasMadeProgress()).toBe(true);
   }
   expect(Buffer.concat(socket.written).equals(expected)).toBe(true);
 });

@@ -2,13 +2,13 @@
 
 import { expect, test } from 'vitest';
 import type { ClientPorts } from '../../../../src/server/clients/client-ports.ts';
-import { ReconfiguredPorts } from '../../../../src/server/peer/reconfigured-ports.ts';
-import { parseServerSpec, type ServerSpec } from '../../../../src/server/replication/quorum/server-spec.ts';
+import { ClientPortUpdater } from '../../../../src/server/peer/reconfigured-ports.ts';
+import { parseServerSpec, type QuorumServerSpec } from '../../../../src/server/replication/quorum/server-spec.ts';
 
-const line = (clients: string): ServerSpec => parseServerSpec(1n, `a:1:2${clients}`, { agreed: true });
+const createServerSpec = (clients: string): QuorumServerSpec => parseServerSpec(1n, `a:1:2${clients}`, { agreed: true });
 
 /** Starts with plaintext port 3 and TLS port 4, and returns both ports and any errors after each new server line. */
-async function after(first: string, ...next: string[]): Promise<string[]> {
+async function applyServerLines(first: string, ...next: string[]): Promise<string[]> {
   const ports = { port: 3, securePort: 4 };
   const fake = {
     get port() {
@@ -23,24 +23,24 @@ async function after(first: string, ...next: string[]): Promise<string[]> {
     },
   };
   const errors: string[] = [];
-  const lines = new ReconfiguredPorts(fake as unknown as ClientPorts, line(first), {
+  const updater = new ClientPortUpdater(fake as unknown as ClientPorts, createServerSpec(first), {
     log: (_level, message) => void errors.push(message),
   });
-  const seen: string[] = [];
-  for (const one of next) {
-    await lines.follow(line(one));
-    seen.push([ports.port, ports.securePort, ...errors.splice(0)].join(' '));
+  const states: string[] = [];
+  for (const clientPart of next) {
+    await updater.update(createServerSpec(clientPart));
+    states.push([ports.port, ports.securePort, ...errors.splice(0)].join(' '));
   }
-  return seen;
+  return states;
 }
 
 test('each client port moves, opens or closes independently when the server line changes', async () => {
-  expect(await after(';3;4', ';5;4', ';5;6', ';;6', ';5')).toEqual(['5 4', '5 6', '-1 6', '5 -1']);
+  expect(await applyServerLines(';3;4', ';5;4', ';5;6', ';;6', ';5')).toEqual(['5 4', '5 6', '-1 6', '5 -1']);
 });
 
 test('zoo.cfg ports stay until a server line names ports, and no port changes if the line is unreadable or the port is in use', async () => {
-  expect(await after('', ';3', ';;4', '')).toEqual(['3 4', '-1 4', '-1 -1']);
-  expect(await after(';3;4', ';5;6;8', ';7;4')).toEqual([
+  expect(await applyServerLines('', ';3', ';;4', '')).toEqual(['3 4', '-1 4', '-1 -1']);
+  expect(await applyServerLines(';3;4', ';5;6;8', ';7;4')).toEqual([
     '3 4',
     '3 4 the new client port cannot be listened on; the old one stays',
   ]);

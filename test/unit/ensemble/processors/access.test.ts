@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { Perms, type Acl, type Id } from '../../../../src/core/model/acl.ts';
 import { encodeUtf8 } from '../../../../src/core/base/text.ts';
 import { AccessControl } from '../../../../src/server/processors/auth/access-control.ts';
-import { digestId } from '../../../../src/server/processors/auth/digest-provider.ts';
-import { ipProvider } from '../../../../src/server/processors/auth/ip-provider.ts';
-import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { computeDigestAclId } from '../../../../src/server/processors/auth/digest-provider.ts';
+import { ipAuthProvider } from '../../../../src/server/processors/auth/ip-provider.ts';
+import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 
 const options = {
   skipAcl: false,
@@ -12,9 +12,9 @@ const options = {
   digestAlgorithm: 'SHA1',
   digestEnabled: true,
 };
-const access = new AccessControl(options, nodeDigests);
+const access = new AccessControl(options, nodeMessageDigests);
 const bob: Id = { scheme: 'digest', id: 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=' };
-const home: Id = { scheme: 'ip', id: '127.0.0.1' };
+const localhostId: Id = { scheme: 'ip', id: '127.0.0.1' };
 const anyone: Id = { scheme: 'world', id: 'anyone' };
 const entry = (perms: number, id: Id): Acl => ({ perms, id });
 
@@ -24,14 +24,14 @@ describe('digest ids', () => {
     ['user:pass', 'user:smGaoVKd/cQkjm7b88GyorAUz20='],
     ['bob:bobsecret', bob.id],
   ])('match the known value for %s', (secret, id) => {
-    expect(digestId(secret, 'SHA1', nodeDigests)).toBe(id);
+    expect(computeDigestAclId(secret, 'SHA1', nodeMessageDigests)).toBe(id);
   });
 
   test('support other algorithms under their Java names', () => {
     for (const algorithm of ['SHA-1', 'SHA-256', 'SHA-512', 'SHA3-256', 'MD5']) {
-      expect(digestId('a:b', algorithm, nodeDigests)).toMatch(/^a:[A-Za-z0-9+/]+=*$/);
+      expect(computeDigestAclId('a:b', algorithm, nodeMessageDigests)).toMatch(/^a:[A-Za-z0-9+/]+=*$/);
     }
-    expect(nodeDigests.digest('NOPE', new Uint8Array(0))).toBeNull();
+    expect(nodeMessageDigests.digest('NOPE', new Uint8Array(0))).toBeNull();
   });
 });
 
@@ -51,8 +51,8 @@ describe('the ip scheme', () => {
     ['::1', '0.0.0.1', false],
     ['10.0.0.1', '::/0', false],
     ['::ffff:1.2.3.4', '::ffff:102:304', true],
-  ])('matches %s against %s correctly', (held, expression, matches) => {
-    expect(ipProvider.matches(held, expression)).toBe(matches);
+  ])('matches %s against %s correctly', (address, expression, matches) => {
+    expect(ipAuthProvider.matches(address, expression)).toBe(matches);
   });
 
   test.each([
@@ -69,7 +69,7 @@ describe('the ip scheme', () => {
     '1.2.3.4.5',
     'a.b.c.d',
   ])('rejects %j as invalid', (text) => {
-    expect(ipProvider.isValid(text)).toBe(false);
+    expect(ipAuthProvider.isValid(text)).toBe(false);
   });
 });
 
@@ -77,10 +77,10 @@ describe('checkACL', () => {
   test.each([
     ['nothing listed', [], Perms.ADMIN, [], true],
     ['open to anyone', [entry(31, anyone)], Perms.DELETE, [], true],
-    ['the bit is missing', [entry(1, anyone)], Perms.WRITE, [home, bob], false],
-    ['another entry has it', [entry(1, anyone), entry(2, bob)], Perms.WRITE, [home, bob], true],
-    ['somebody else', [entry(31, bob)], Perms.READ, [home], false],
-    ['by address', [entry(31, { scheme: 'ip', id: '127.0.0.0/8' })], Perms.READ, [home], true],
+    ['the bit is missing', [entry(1, anyone)], Perms.WRITE, [localhostId, bob], false],
+    ['another entry has it', [entry(1, anyone), entry(2, bob)], Perms.WRITE, [localhostId, bob], true],
+    ['somebody else', [entry(31, bob)], Perms.READ, [localhostId], false],
+    ['by address', [entry(31, { scheme: 'ip', id: '127.0.0.0/8' })], Perms.READ, [localhostId], true],
     ['super may all', [entry(1, bob)], Perms.ADMIN, [{ scheme: 'super', id: '' }], true],
     [
       'a scheme that is not known',
@@ -95,7 +95,7 @@ describe('checkACL', () => {
   });
 
   test('allows everything with skipACL', () => {
-    expect(new AccessControl({ ...options, skipAcl: true }, nodeDigests).allows([entry(0, bob)], Perms.READ, [])).toBe(
+    expect(new AccessControl({ ...options, skipAcl: true }, nodeMessageDigests).allows([entry(0, bob)], Perms.READ, [])).toBe(
       true,
     );
   });
@@ -104,7 +104,7 @@ describe('checkACL', () => {
 describe('fixupACL', () => {
   test('replaces the auth scheme with every authenticated identity, and removes duplicates', () => {
     const eve: Id = { scheme: 'digest', id: 'eve:x' };
-    expect(access.fixup([entry(31, { scheme: 'auth', id: '' })], [home, bob, eve])).toEqual([
+    expect(access.fixup([entry(31, { scheme: 'auth', id: '' })], [localhostId, bob, eve])).toEqual([
       entry(31, bob),
       entry(31, eve),
     ]);
@@ -123,20 +123,20 @@ describe('fixupACL', () => {
     ['world for someone', [entry(31, { scheme: 'world', id: 'bob' })]],
     ['a good one and a bad one', [entry(31, anyone), entry(31, { scheme: 'digest', id: 'x' })]],
   ])('rejects an invalid ACL: %s', (_what, acl) => {
-    expect(access.fixup(acl, [home])).toBeNull();
+    expect(access.fixup(acl, [localhostId])).toBeNull();
   });
 });
 
 describe('auth packets', () => {
   test('add each identity once, and add the super identity for the super user', () => {
-    const once = access.authenticate([home], 'digest', encodeUtf8('bob:bobsecret'), '127.0.0.1');
-    expect(new Set(once)).toEqual(new Set([home, bob]));
+    const once = access.authenticate([localhostId], 'digest', encodeUtf8('bob:bobsecret'), '127.0.0.1');
+    expect(new Set(once)).toEqual(new Set([localhostId, bob]));
     expect(access.authenticate(once ?? [], 'digest', encodeUtf8('bob:bobsecret'), '127.0.0.1')).toBe(once);
     expect(access.authenticate([], 'digest', encodeUtf8('super:admin'), '')).toContainEqual({
       scheme: 'super',
       id: '',
     });
-    expect(access.authenticate([home], 'ip', null, '127.0.0.1')).toEqual([home]);
+    expect(access.authenticate([localhostId], 'ip', null, '127.0.0.1')).toEqual([localhostId]);
   });
 
   test.each(['world', 'auth', 'super', 'sasl', ''])('are rejected for the scheme %j', (scheme) => {
@@ -144,12 +144,12 @@ describe('auth packets', () => {
   });
 
   test('are rejected for digest when that scheme is disabled', () => {
-    const without = new AccessControl({ ...options, digestEnabled: false }, nodeDigests);
-    expect(without.authenticate([], 'digest', encodeUtf8('a:b'), '')).toBeNull();
-    expect(without.fixup([entry(31, bob)], [])).toBeNull();
+    const digestDisabled = new AccessControl({ ...options, digestEnabled: false }, nodeMessageDigests);
+    expect(digestDisabled.authenticate([], 'digest', encodeUtf8('a:b'), '')).toBeNull();
+    expect(digestDisabled.fixup([entry(31, bob)], [])).toBeNull();
   });
 
   test('yield identities whose user names whoAmI can report', () => {
-    expect([bob, home, { scheme: 'super', id: '' }].map((id) => access.userName(id))).toEqual(['bob', '127.0.0.1', '']);
+    expect([bob, localhostId, { scheme: 'super', id: '' }].map((id) => access.userName(id))).toEqual(['bob', '127.0.0.1', '']);
   });
 });

@@ -1,25 +1,25 @@
 import { describe, expect, test } from 'vitest';
-import { Admission, type Admitted } from '../../../../src/server/processors/admission.ts';
-import { connectRequestPayload, jute } from '../../../support/raw-client.ts';
+import { ClientInputDecoder, type ClientInput } from '../../../../src/server/processors/admission.ts';
+import { encodeConnectPayload, jute } from '../../../support/raw-client.ts';
 
 const frame = (payload: Uint8Array): Buffer => Buffer.concat([jute.int(payload.length), payload]);
 const request = (xid: number, type: number, body: Uint8Array = Buffer.alloc(0)): Buffer =>
   frame(Buffer.concat([jute.int(xid), jute.int(type), body]));
-const connect = frame(connectRequestPayload({ timeoutMs: 4000, sessionId: 5n }));
+const connect = frame(encodeConnectPayload({ timeoutMs: 4000, sessionId: 5n }));
 const auth = Buffer.concat([jute.int(0), jute.string('digest'), jute.buffer(Buffer.from('a:b'))]);
 
 /** Feeds the bytes to a decoder in chunks of the given size, and returns the decoded inputs. */
-function admit(bytes: Uint8Array, pieceBytes: number, limit = 1000): Admitted[] {
-  const admission = new Admission(limit);
-  const out: Admitted[] = [];
-  for (let at = 0; at < bytes.length; at += pieceBytes) {
-    admission.push(new Uint8Array(bytes.subarray(at, at + pieceBytes)));
-    for (let next = admission.next(); next !== null; next = admission.next()) out.push(next);
+function decodeInChunks(bytes: Uint8Array, chunkBytes: number, limit = 1000): ClientInput[] {
+  const decoder = new ClientInputDecoder(limit);
+  const out: ClientInput[] = [];
+  for (let at = 0; at < bytes.length; at += chunkBytes) {
+    decoder.push(new Uint8Array(bytes.subarray(at, at + chunkBytes)));
+    for (let next = decoder.next(); next !== null; next = decoder.next()) out.push(next);
   }
   return out;
 }
 
-describe.each([1, 3, 7, 10_000])('input in chunks of %i bytes', (pieceBytes) => {
+describe.each([1, 3, 7, 10_000])('input in chunks of %i bytes', (chunkBytes) => {
   test('is decoded into connect, request, auth and SASL messages', () => {
     const bytes = Buffer.concat([
       connect,
@@ -28,7 +28,7 @@ describe.each([1, 3, 7, 10_000])('input in chunks of %i bytes', (pieceBytes) => 
       request(2, 102, jute.buffer(null)),
       request(3, -11),
     ]);
-    expect(admit(bytes, pieceBytes)).toEqual([
+    expect(decodeInChunks(bytes, chunkBytes)).toEqual([
       {
         kind: 'connect',
         request: expect.objectContaining({ timeoutMs: 4000, sessionId: 5n, readOnly: false }) as unknown,
@@ -41,13 +41,13 @@ describe.each([1, 3, 7, 10_000])('input in chunks of %i bytes', (pieceBytes) => 
   });
 
   test('ends after a four-letter command', () => {
-    expect(admit(Buffer.concat([Buffer.from('ruok\r\nruok'), connect]), pieceBytes)).toMatchObject([
+    expect(decodeInChunks(Buffer.concat([Buffer.from('ruok\r\nruok'), connect]), chunkBytes)).toMatchObject([
       { kind: 'word', word: 'ruok' },
     ]);
   });
 
   test('closes the connection if it starts with four letters that are not a command', () => {
-    expect(admit(Buffer.from('GET / HTTP/1.1\r\n\r\n'), pieceBytes)).toEqual([
+    expect(decodeInChunks(Buffer.from('GET / HTTP/1.1\r\n\r\n'), chunkBytes)).toEqual([
       { kind: 'close', reason: expect.stringContaining('a frame of 1195725856 bytes') as unknown },
     ]);
   });
@@ -61,21 +61,21 @@ describe('the client input decoder', () => {
     ['a request without a header', Buffer.concat([connect, frame(Buffer.alloc(7))]), 'truncated'],
     ['an auth packet that cannot be read', Buffer.concat([connect, request(-4, 100, jute.int(0))]), 'truncated'],
   ])('closes the connection on %s', (_what, bytes, reason) => {
-    expect(admit(Buffer.concat([bytes, request(9, 4)]), 10_000).at(-1)).toEqual({
+    expect(decodeInChunks(Buffer.concat([bytes, request(9, 4)]), 10_000).at(-1)).toEqual({
       kind: 'close',
       reason: expect.stringContaining(reason) as unknown,
     });
   });
 
   test.each([0, 10, 99, -1, -100, 13, 20, -10])('reports operation %i as unknown and stops decoding', (type) => {
-    expect(admit(Buffer.concat([connect, request(1, type), request(2, 4)]), 10_000).slice(1)).toEqual([
+    expect(decodeInChunks(Buffer.concat([connect, request(1, type), request(2, 4)]), 10_000).slice(1)).toEqual([
       { kind: 'unknown', xid: 1, type },
     ]);
   });
 
   test('accepts a frame of exactly the size limit', () => {
     const bytes = Buffer.concat([connect, request(1, 4, Buffer.alloc(992))]);
-    expect(admit(bytes, 10_000)).toHaveLength(2);
-    expect(admit(bytes, 10_000, 999).at(-1)?.kind).toBe('close');
+    expect(decodeInChunks(bytes, 10_000)).toHaveLength(2);
+    expect(decodeInChunks(bytes, 10_000, 999).at(-1)?.kind).toBe('close');
   });
 });

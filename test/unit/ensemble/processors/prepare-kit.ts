@@ -1,24 +1,24 @@
 /** A PrepRequestProcessor on a real database, with helpers that issue a request in one call. */
 
-import { seededRandom } from '../../../../src/core/base/random.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import type { Id } from '../../../../src/core/model/acl.ts';
 import { AccessControl } from '../../../../src/server/processors/auth/access-control.ts';
-import type { PrepareOptions, QuotaNote } from '../../../../src/server/processors/prepare/prepare-context.ts';
+import type { PrepareOptions, QuotaExceededListener } from '../../../../src/server/processors/prepare/prepare-context.ts';
 import { OutstandingChanges } from '../../../../src/server/processors/prepare/outstanding-changes.ts';
 import { PrepRequestProcessor } from '../../../../src/server/processors/prepare/prep-request-processor.ts';
-import type { Request } from '../../../../src/server/processors/request.ts';
+import type { ServerRequest } from '../../../../src/server/processors/request.ts';
 import { SessionTracker } from '../../../../src/server/processors/session-tracker.ts';
-import type { Applied } from '../../../../src/server/tree/tree-reader.ts';
+import type { AppliedTxn } from '../../../../src/server/tree/tree-reader.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
-import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { jute } from '../../../support/raw-client.ts';
 
-export const SESSION = 0x100n;
-export const OTHER_SESSION = 0x200n;
-export const HOME: Id = { scheme: 'ip', id: '127.0.0.1' };
+export const SESSION_ID = 0x100n;
+export const OTHER_SESSION_ID = 0x200n;
+export const LOCALHOST_IDENTITY: Id = { scheme: 'ip', id: '127.0.0.1' };
 
-export class Bench {
+export class PrepProcessorFixture {
   readonly database: ZkDatabase;
   readonly sessions = new SessionTracker(1000, 1n, 0);
   readonly outstanding: OutstandingChanges;
@@ -41,7 +41,7 @@ export class Bench {
     this.database = new ZkDatabase({ extendedTypes, digestEnabled });
     const access = new AccessControl(
       { skipAcl: false, superDigest: null, digestAlgorithm: 'SHA1', digestEnabled: true },
-      nodeDigests,
+      nodeMessageDigests,
     );
     const { tree } = this.database;
     this.outstanding = new OutstandingChanges(tree, digestEnabled);
@@ -54,46 +54,46 @@ export class Bench {
       quotaPassed: this.#noteQuota,
     };
     this.prepProcessor = new PrepRequestProcessor(tools, 0n);
-    for (const id of [SESSION, OTHER_SESSION]) this.run(-10, jute.int(10_000), { sessionId: id });
+    for (const id of [SESSION_ID, OTHER_SESSION_ID]) this.run(-10, jute.int(10_000), { sessionId: id });
   }
 
-  readonly #noteQuota: QuotaNote = (top, what, used, limit, hard) => {
+  readonly #noteQuota: QuotaExceededListener = (top, what, used, limit, hard) => {
     this.quotaNotes.push(`${top} ${what} ${used}/${limit}${hard ? ' refused' : ''}`);
   };
 
   /** Prepares a write and leaves it outstanding. */
-  prepare(type: number, body: Uint8Array = new Uint8Array(0), more: Partial<Request> = {}): Transaction {
+  prepare(type: number, body: Uint8Array = new Uint8Array(0), overrides: Partial<ServerRequest> = {}): Transaction {
     this.wallMs += 10;
-    const request: Request = {
+    const request: ServerRequest = {
       connection: 1,
-      sessionId: SESSION,
+      sessionId: SESSION_ID,
       cxid: 7,
       type,
       body,
-      identities: [HOME],
+      identities: [LOCALHOST_IDENTITY],
       receivedMs: 0,
-      ...more,
+      ...overrides,
     };
     return this.prepProcessor.prepare(request, { wallMs: this.wallMs, monotonicMs: 0 });
   }
 
-  apply(txn: Transaction): Applied {
+  apply(txn: Transaction): AppliedTxn {
     const applied = this.database.apply(txn);
-    this.prepProcessor.applied(txn.header.zxid);
+    this.prepProcessor.onApplied(txn.header.zxid);
     return applied;
   }
 
   /** Prepares a write and applies it immediately. */
-  run(type: number, body?: Uint8Array, more?: Partial<Request>): Applied & { readonly txn: Transaction } {
-    const txn = this.prepare(type, body, more);
+  run(type: number, body?: Uint8Array, overrides?: Partial<ServerRequest>): AppliedTxn & { readonly txn: Transaction } {
+    const txn = this.prepare(type, body, overrides);
     return { ...this.apply(txn), txn };
   }
 
   /** Runs a write and returns its error code, or 0 if it succeeded. */
-  code(type: number, body?: Uint8Array, more?: Partial<Request>): number {
-    const { txn } = this.run(type, body, more);
+  runForErrorCode(type: number, body?: Uint8Array, overrides?: Partial<ServerRequest>): number {
+    const { txn } = this.run(type, body, overrides);
     return txn.body.type === -1 ? txn.body.err : 0;
   }
 }
 
-export const seeded = seededRandom;
+export const seeded = createSeededRandom;

@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
 import type { Clock } from '../../../../src/core/base/clock.ts';
-import { quotaNotes } from '../../../../src/server/processors/prepare/quota-notes.ts';
+import { createQuotaLogger } from '../../../../src/server/processors/prepare/quota-notes.ts';
 
 test('an exceeded quota is logged once a minute', () => {
-  const told: unknown[] = [];
+  const logged: unknown[] = [];
   let nowMs = 5;
   const clock: Clock = { wallMs: () => 0, monotonicMs: () => nowMs, after: () => () => undefined };
-  const note = quotaNotes({ log: (level, message, fields) => void told.push([level, message, fields]) }, clock);
-  for (let i = 0; i < 3; i++) note('/q', 'count', 4 + i, 3, false);
-  note('/q', 'bytes', 9, 8, true);
+  const logQuota = createQuotaLogger({ log: (level, message, fields) => void logged.push([level, message, fields]) }, clock);
+  for (let i = 0; i < 3; i++) logQuota('/q', 'count', 4 + i, 3, false);
+  logQuota('/q', 'bytes', 9, 8, true);
   nowMs += 60_000;
-  note('/q', 'count', 8, 3, false);
-  expect(told).toEqual([
+  logQuota('/q', 'count', 8, 3, false);
+  expect(logged).toEqual([
     ['warn', 'a quota is passed', { path: '/q', what: 'count', used: 4, limit: 3 }],
     ['warn', 'a quota is used up: what would go over it is refused', { path: '/q', what: 'bytes', used: 9, limit: 8 }],
     ['warn', 'a quota is passed', { path: '/q', what: 'count', used: 8, limit: 3 }],
   ]);
-  for (let i = 0; i < 3000; i++) note(`/${i}`, 'count', 2, 1, false);
-  expect(told.length).toBe(3003);
+  for (let i = 0; i < 3000; i++) logQuota(`/${i}`, 'count', 2, 1, false);
+  expect(logged.length).toBe(3003);
 });

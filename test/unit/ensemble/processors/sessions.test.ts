@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { fromHex, toHex } from '../../../../src/core/base/bytes.ts';
-import { connectResponse, decideAttachment } from '../../../../src/server/processors/attach.ts';
-import { isSessionPassword, sessionPassword } from '../../../../src/server/processors/session-password.ts';
-import { SessionTracker, firstSessionId } from '../../../../src/server/processors/session-tracker.ts';
+import { buildConnectResponse, decideConnectRequest } from '../../../../src/server/processors/attach.ts';
+import { isValidSessionPassword, generateSessionPassword } from '../../../../src/server/processors/session-password.ts';
+import { SessionTracker, computeFirstSessionId } from '../../../../src/server/processors/session-tracker.ts';
 
 describe('session passwords', () => {
   test.each([
@@ -11,24 +11,24 @@ describe('session passwords', () => {
     [0x1000abcdef12345n, 'e7702c0c2452d662998db73ba0a4f013'],
     [0x10000113c830000n, 'dfee754a8040fc0c55425b47c9e471d1'],
   ])('match java.util.Random for the session id %s', (id, hex) => {
-    expect(toHex(sessionPassword(id))).toBe(hex);
-    expect(isSessionPassword(id, fromHex(hex))).toBe(true);
-    expect(isSessionPassword(id + 1n, fromHex(hex))).toBe(false);
+    expect(toHex(generateSessionPassword(id))).toBe(hex);
+    expect(isValidSessionPassword(id, fromHex(hex))).toBe(true);
+    expect(isValidSessionPassword(id + 1n, fromHex(hex))).toBe(false);
   });
 
   test('are invalid for session 0, and when missing or empty', () => {
-    expect(isSessionPassword(0n, sessionPassword(0n))).toBe(false);
-    expect(isSessionPassword(1n, null)).toBe(false);
-    expect(isSessionPassword(1n, new Uint8Array(0))).toBe(false);
+    expect(isValidSessionPassword(0n, generateSessionPassword(0n))).toBe(false);
+    expect(isValidSessionPassword(1n, null)).toBe(false);
+    expect(isValidSessionPassword(1n, new Uint8Array(0))).toBe(false);
   });
 });
 
 describe('session ids', () => {
   test('have the server id in the top byte and count up from the start time', () => {
-    const id = firstSessionId(1, 0x1234_5678);
+    const id = computeFirstSessionId(1, 0x1234_5678);
     expect(id).toBe((1n << 56n) | (0x1234_5678n << 16n));
-    expect(firstSessionId(0x80, 0)).toBe(-(1n << 63n) + 1n);
-    expect(firstSessionId(255, 0)).toBe(BigInt.asIntN(64, 255n << 56n));
+    expect(computeFirstSessionId(0x80, 0)).toBe(-(1n << 63n) + 1n);
+    expect(computeFirstSessionId(255, 0)).toBe(BigInt.asIntN(64, 255n << 56n));
     const tracker = new SessionTracker(100, id, 0);
     tracker.track(id + 1n, 100, 0);
     expect([tracker.newId(), tracker.newId()]).toEqual([id, id + 2n]);
@@ -78,7 +78,7 @@ describe('the session tracker', () => {
 });
 
 describe('a connect request', () => {
-  const facts = { readOnly: null, lastZxid: 7n, minTimeoutMs: 1000, maxTimeoutMs: 10_000 };
+  const serverInfo = { readOnly: null, lastZxid: 7n, minTimeoutMs: 1000, maxTimeoutMs: 10_000 };
   const request = {
     protocolVersion: 0,
     lastZxidSeen: 0n,
@@ -93,47 +93,47 @@ describe('a connect request', () => {
     [1, 1000],
     [-1, 1000],
     [99_999, 10_000],
-  ])('with timeout %i is granted %i', (asked, given) => {
-    expect(decideAttachment({ ...request, timeoutMs: asked }, facts)).toEqual({ kind: 'create', timeoutMs: given });
+  ])('with timeout %i is granted %i', (requested, negotiated) => {
+    expect(decideConnectRequest({ ...request, timeoutMs: requested }, serverInfo)).toEqual({ kind: 'create', timeoutMs: negotiated });
   });
 
   test('is rejected if the client has seen a later zxid than the server', () => {
-    expect(decideAttachment({ ...request, lastZxidSeen: 8n }, facts).kind).toBe('close');
-    expect(decideAttachment({ ...request, lastZxidSeen: 7n }, facts).kind).toBe('create');
+    expect(decideConnectRequest({ ...request, lastZxidSeen: 8n }, serverInfo).kind).toBe('close');
+    expect(decideConnectRequest({ ...request, lastZxidSeen: 7n }, serverInfo).kind).toBe('create');
   });
 
   test('that resumes a session has its password checked', () => {
-    const again = { ...request, sessionId: 5n };
-    expect(decideAttachment({ ...again, password: sessionPassword(5n) }, facts)).toMatchObject({
+    const resume = { ...request, sessionId: 5n };
+    expect(decideConnectRequest({ ...resume, password: generateSessionPassword(5n) }, serverInfo)).toMatchObject({
       kind: 'attach',
       passwordFits: true,
     });
-    expect(decideAttachment({ ...again, password: sessionPassword(6n) }, facts)).toMatchObject({
+    expect(decideConnectRequest({ ...resume, password: generateSessionPassword(6n) }, serverInfo)).toMatchObject({
       kind: 'attach',
       passwordFits: false,
     });
   });
 
   test('to a read-only server needs the read-only flag and must not resume a global session', () => {
-    const here = { ...facts, readOnly: { isEnsembleSession: (id: bigint) => id === 5n } };
-    const kinds = [null, false, true].map((readOnly) => decideAttachment({ ...request, readOnly }, here).kind);
+    const readOnlyServer = { ...serverInfo, readOnly: { isEnsembleSession: (id: bigint) => id === 5n } };
+    const kinds = [null, false, true].map((readOnly) => decideConnectRequest({ ...request, readOnly }, readOnlyServer).kind);
     expect(kinds).toEqual(['close', 'close', 'create']);
-    const again = { ...request, readOnly: true };
-    expect(decideAttachment({ ...again, sessionId: 5n, password: sessionPassword(5n) }, here).kind).toBe('close');
-    expect(decideAttachment({ ...again, sessionId: 6n, password: sessionPassword(6n) }, here)).toMatchObject({
+    const resume = { ...request, readOnly: true };
+    expect(decideConnectRequest({ ...resume, sessionId: 5n, password: generateSessionPassword(5n) }, readOnlyServer).kind).toBe('close');
+    expect(decideConnectRequest({ ...resume, sessionId: 6n, password: generateSessionPassword(6n) }, readOnlyServer)).toMatchObject({
       kind: 'attach',
       passwordFits: true,
     });
-    expect(connectResponse(null, true, true).readOnly).toBe(true);
+    expect(buildConnectResponse(null, true, true).readOnly).toBe(true);
   });
 
   test('is answered with the read-only byte only if it contained one', () => {
-    expect(connectResponse({ id: 5n, timeoutMs: 9 }, true)).toMatchObject({
+    expect(buildConnectResponse({ id: 5n, timeoutMs: 9 }, true)).toMatchObject({
       sessionId: 5n,
       timeoutMs: 9,
       readOnly: false,
     });
-    expect(connectResponse(null, false)).toEqual({
+    expect(buildConnectResponse(null, false)).toEqual({
       protocolVersion: 0,
       timeoutMs: 0,
       sessionId: 0n,

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { CommitProcessor } from '../../../../src/server/processors/commit-processor.ts';
-import { expiredNodes } from '../../../../src/server/processors/containers.ts';
-import type { Request } from '../../../../src/server/processors/request.ts';
-import { ask } from '../../../interop/server-conversation.ts';
-import { Bench } from './prepare-kit.ts';
+import { findExpiredContainersAndTtlNodes } from '../../../../src/server/processors/containers.ts';
+import type { ServerRequest } from '../../../../src/server/processors/request.ts';
+import { requestBody } from '../../../interop/server-conversation.ts';
+import { PrepProcessorFixture } from './prepare-kit.ts';
 
-const read = (sessionId: bigint, cxid: number): Request => ({
+const createReadRequest = (sessionId: bigint, cxid: number): ServerRequest => ({
   connection: 1,
   sessionId,
   cxid,
@@ -14,35 +14,35 @@ const read = (sessionId: bigint, cxid: number): Request => ({
   identities: [],
   receivedMs: 0,
 });
-const cxids = (requests: readonly Request[]): number[] => requests.map(({ cxid }) => cxid);
+const cxids = (requests: readonly ServerRequest[]): number[] => requests.map(({ cxid }) => cxid);
 
 describe('CommitProcessor', () => {
   test('holds a read only if its own session has a pending write', () => {
-    const gate = new CommitProcessor();
-    gate.write(1n);
-    expect(gate.read(read(2n, 1))).toBe(true);
-    expect(gate.read(read(1n, 2))).toBe(false);
-    expect(gate.heldReads).toBe(1);
+    const processor = new CommitProcessor();
+    processor.addPendingWrite(1n);
+    expect(processor.admitRead(createReadRequest(2n, 1))).toBe(true);
+    expect(processor.admitRead(createReadRequest(1n, 2))).toBe(false);
+    expect(processor.heldReads).toBe(1);
   });
 
   test('releases reads when the preceding write commits, up to the next write', () => {
-    const gate = new CommitProcessor();
-    gate.write(1n);
-    gate.read(read(1n, 2));
-    gate.read(read(1n, 3));
-    gate.write(1n);
-    gate.write(1n);
-    gate.read(read(1n, 6));
-    expect(cxids(gate.committed(1n))).toEqual([2, 3]);
-    expect(cxids(gate.committed(1n))).toEqual([]);
-    expect(gate.read(read(1n, 7))).toBe(false);
-    expect(cxids(gate.committed(1n))).toEqual([6, 7]);
-    expect(gate.read(read(1n, 8))).toBe(true);
-    expect(gate.heldReads).toBe(0);
+    const processor = new CommitProcessor();
+    processor.addPendingWrite(1n);
+    processor.admitRead(createReadRequest(1n, 2));
+    processor.admitRead(createReadRequest(1n, 3));
+    processor.addPendingWrite(1n);
+    processor.addPendingWrite(1n);
+    processor.admitRead(createReadRequest(1n, 6));
+    expect(cxids(processor.onWriteCommitted(1n))).toEqual([2, 3]);
+    expect(cxids(processor.onWriteCommitted(1n))).toEqual([]);
+    expect(processor.admitRead(createReadRequest(1n, 7))).toBe(false);
+    expect(cxids(processor.onWriteCommitted(1n))).toEqual([6, 7]);
+    expect(processor.admitRead(createReadRequest(1n, 8))).toBe(true);
+    expect(processor.heldReads).toBe(0);
   });
 
   test('throws on a commit for a session without a pending write', () => {
-    expect(() => new CommitProcessor().committed(1n)).toThrow('no write of session 1 is awaited');
+    expect(() => new CommitProcessor().onWriteCommitted(1n)).toThrow('no write of session 1 is awaited');
   });
 });
 
@@ -50,28 +50,28 @@ describe('znode expiry', () => {
   const rules = { neverUsedMs: 5000, extendedTypes: true };
 
   test('selects an empty container that had children, or that stayed unused for too long', () => {
-    const bench = new Bench();
-    for (const path of ['/used', '/busy', '/fresh']) bench.run(19, ask.create(path, '', 4));
-    for (const path of ['/used/c', '/busy/c']) bench.run(1, ask.create(path, ''));
-    expect(expiredNodes(bench.database.tree, bench.wallMs, rules)).toEqual([]);
-    bench.run(2, ask.delete('/used/c'));
-    expect(expiredNodes(bench.database.tree, bench.wallMs, rules)).toEqual(['/used']);
-    expect(expiredNodes(bench.database.tree, bench.wallMs + 5100, rules)).toEqual(['/used', '/fresh']);
-    expect(expiredNodes(bench.database.tree, bench.wallMs + 5100, { ...rules, neverUsedMs: 0 })).toEqual(['/used']);
+    const fixture = new PrepProcessorFixture();
+    for (const path of ['/used', '/busy', '/fresh']) fixture.run(19, requestBody.create(path, '', 4));
+    for (const path of ['/used/c', '/busy/c']) fixture.run(1, requestBody.create(path, ''));
+    expect(findExpiredContainersAndTtlNodes(fixture.database.tree, fixture.wallMs, rules)).toEqual([]);
+    fixture.run(2, requestBody.delete('/used/c'));
+    expect(findExpiredContainersAndTtlNodes(fixture.database.tree, fixture.wallMs, rules)).toEqual(['/used']);
+    expect(findExpiredContainersAndTtlNodes(fixture.database.tree, fixture.wallMs + 5100, rules)).toEqual(['/used', '/fresh']);
+    expect(findExpiredContainersAndTtlNodes(fixture.database.tree, fixture.wallMs + 5100, { ...rules, neverUsedMs: 0 })).toEqual(['/used']);
   });
 
   test('selects a TTL znode that has no children and was not modified within its TTL', () => {
-    const bench = new Bench();
-    bench.run(21, ask.createTtl('/t', 1000n));
-    const { wallMs } = bench;
-    const at = (ms: number): string[] => expiredNodes(bench.database.tree, wallMs + ms, rules);
-    expect(at(1000)).toEqual([]);
-    expect(at(1001)).toEqual(['/t']);
-    bench.run(5, ask.setData('/t', 'again'));
-    expect(at(1001)).toEqual([]);
-    bench.run(1, ask.create('/t/c', ''));
-    expect(at(9000)).toEqual([]);
-    bench.run(2, ask.delete('/t/c'));
-    expect(at(9000)).toEqual(['/t']);
+    const fixture = new PrepProcessorFixture();
+    fixture.run(21, requestBody.createTtl('/t', 1000n));
+    const { wallMs } = fixture;
+    const findExpiredAfter = (ms: number): string[] => findExpiredContainersAndTtlNodes(fixture.database.tree, wallMs + ms, rules);
+    expect(findExpiredAfter(1000)).toEqual([]);
+    expect(findExpiredAfter(1001)).toEqual(['/t']);
+    fixture.run(5, requestBody.setData('/t', 'again'));
+    expect(findExpiredAfter(1001)).toEqual([]);
+    fixture.run(1, requestBody.create('/t/c', ''));
+    expect(findExpiredAfter(9000)).toEqual([]);
+    fixture.run(2, requestBody.delete('/t/c'));
+    expect(findExpiredAfter(9000)).toEqual(['/t']);
   });
 });

@@ -1,14 +1,14 @@
 /** Tests throttling: sessions by tokens, requests by count and waiting time, and large requests by bytes. */
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/core/base/random.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { readThrottleSettings } from '../../../../src/server/config/throttle-settings.ts';
-import { Op, type Request } from '../../../../src/server/processors/request.ts';
+import { OpCode, type ServerRequest } from '../../../../src/server/processors/request.ts';
 import { ServerStats } from '../../../../src/server/processors/stats.ts';
 import { ConnectionThrottle } from '../../../../src/server/processors/throttle/connection-throttle.ts';
-import { LargeRequests } from '../../../../src/server/processors/throttle/large-requests.ts';
-import { outstandingLimit } from '../../../../src/server/processors/throttle/outstanding-limit.ts';
-import { RequestThrottler, type Waiter } from '../../../../src/server/processors/throttle/request-throttler.ts';
+import { LargeRequestLimiter } from '../../../../src/server/processors/throttle/large-requests.ts';
+import { getPerServerOutstandingLimit } from '../../../../src/server/processors/throttle/outstanding-limit.ts';
+import { RequestThrottler, type ThrottledConnection } from '../../../../src/server/processors/throttle/request-throttler.ts';
 import { TestClock } from '../server/harness.ts';
 
 const settings = (keys: Record<string, string>) =>
@@ -16,11 +16,11 @@ const settings = (keys: Record<string, string>) =>
 
 describe('ConnectionThrottle', () => {
   const throttle = (keys: Record<string, string>) =>
-    new ConnectionThrottle(settings(keys).connections, seededRandom(7), 0);
+    new ConnectionThrottle(settings(keys).connections, createSeededRandom(7), 0);
 
   test('admits every connection when no token limit is set', () => {
-    const open = throttle({});
-    for (let i = 0; i < 1000; i++) expect(open.take(1, 0)).toBe(true);
+    const unlimited = throttle({});
+    for (let i = 0; i < 1000; i++) expect(unlimited.tryAcquire(1, 0)).toBe(true);
   });
 
   test('refills tokens over time, up to the maximum', () => {
@@ -30,7 +30,7 @@ describe('ConnectionThrottle', () => {
       connection_throttle_fill_count: '2',
     });
     const taken = (nowMs: number): number =>
-      Array.from({ length: 9 }, () => limited.take(1, nowMs)).filter(Boolean).length;
+      Array.from({ length: 9 }, () => limited.tryAcquire(1, nowMs)).filter(Boolean).length;
     expect(taken(0)).toBe(3);
     expect(taken(10)).toBe(0);
     expect(taken(11)).toBe(2);
@@ -38,7 +38,7 @@ describe('ConnectionThrottle', () => {
   });
 
   test('raises the drop probability while no tokens are left, and lowers it later', () => {
-    const blue = throttle({
+    const adaptive = throttle({
       connection_throttle_tokens: '2',
       connection_throttle_fill_time: '1000',
       connection_throttle_freeze_time: '10',
@@ -46,13 +46,13 @@ describe('ConnectionThrottle', () => {
       connection_throttle_drop_decrease: '.25',
       connection_throttle_decrease_ratio: '0.5',
     });
-    for (let i = 0; i < 2; i++) blue.take(1, 0);
-    for (const nowMs of [11, 22]) blue.take(1, nowMs);
-    expect(blue.dropChance).toBe(1);
-    expect(blue.take(1, 2500)).toBe(false);
-    expect(blue.dropChance).toBe(0.75);
-    blue.take(0, 9000);
-    expect(blue.dropChance).toBe(0.5);
+    for (let i = 0; i < 2; i++) adaptive.tryAcquire(1, 0);
+    for (const nowMs of [11, 22]) adaptive.tryAcquire(1, nowMs);
+    expect(adaptive.dropChance).toBe(1);
+    expect(adaptive.tryAcquire(1, 2500)).toBe(false);
+    expect(adaptive.dropChance).toBe(0.75);
+    adaptive.tryAcquire(0, 9000);
+    expect(adaptive.dropChance).toBe(0.5);
   });
 
   test('scales the tokens by the global session weight, and replaces invalid weights', () => {
@@ -82,24 +82,24 @@ describe('ConnectionThrottle', () => {
 });
 
 test('LargeRequestLimiter limits the total bytes of large requests, unless it is disabled', () => {
-  const large = new LargeRequests(100, 1000);
-  expect(large.take(900)).toBe(true);
-  expect(large.take(100)).toBe(true);
-  expect(large.mayCome(101)).toBe(false);
-  expect(large.take(101)).toBe(false);
-  large.done(900);
-  large.done(100);
-  expect(large.take(1000)).toBe(true);
-  expect(new LargeRequests(-1, 1).take(1_000_000)).toBe(true);
+  const large = new LargeRequestLimiter(100, 1000);
+  expect(large.tryAcquire(900)).toBe(true);
+  expect(large.tryAcquire(100)).toBe(true);
+  expect(large.hasRoomFor(101)).toBe(false);
+  expect(large.tryAcquire(101)).toBe(false);
+  large.release(900);
+  large.release(100);
+  expect(large.tryAcquire(1000)).toBe(true);
+  expect(new LargeRequestLimiter(-1, 1).tryAcquire(1_000_000)).toBe(true);
 });
 
 describe('RequestThrottler', () => {
-  function stage(keys: Record<string, string>) {
+  function createThrottler(keys: Record<string, string>) {
     const clock = new TestClock();
     const stats = new ServerStats();
-    const waiters = new Map<number, Waiter & { ended: boolean }>();
-    const world = { inProcess: 0, submitted: [] as Request[], dropped: [] as number[] };
-    const waiterOf = (key: number): Waiter & { ended: boolean } => {
+    const waiters = new Map<number, ThrottledConnection & { ended: boolean }>();
+    const state = { inProcess: 0, submitted: [] as ServerRequest[], dropped: [] as number[] };
+    const getConnection = (key: number): ThrottledConnection & { ended: boolean } => {
       const known = waiters.get(key) ?? {
         ended: false,
         timeoutMs: 1000,
@@ -113,16 +113,16 @@ describe('RequestThrottler', () => {
     const throttle = new RequestThrottler(settings(keys).requests, {
       clock,
       stats,
-      inProcess: () => world.inProcess,
+      inProcess: () => state.inProcess,
       submit: (request) => {
-        world.inProcess++;
-        world.submitted.push(request);
+        state.inProcess++;
+        state.submitted.push(request);
       },
-      waiter: (key) => waiters.get(key),
-      dropped: (request) => world.dropped.push(request.cxid),
+      getConnection: (key) => waiters.get(key),
+      onDropped: (request) => state.dropped.push(request.cxid),
     });
-    const ask = (connection: number | null, cxid: number, type: number = Op.setData): void => {
-      if (connection !== null) waiterOf(connection);
+    const submitRequest = (connection: number | null, cxid: number, type: number = OpCode.setData): void => {
+      if (connection !== null) getConnection(connection);
       throttle.submit({
         connection,
         sessionId: 1n,
@@ -135,30 +135,30 @@ describe('RequestThrottler', () => {
     };
     const count = (name: string): number | undefined => new Map<string, number>(stats.counters()).get(name);
     const finish = (): void => {
-      world.inProcess--;
+      state.inProcess--;
       throttle.drain();
     };
     return {
       clock,
       throttle,
-      ask,
+      ask: submitRequest,
       count,
       finish,
-      waiterOf,
-      world,
-      done: () => world.submitted.map(({ cxid }) => cxid),
+      waiterOf: getConnection,
+      world: state,
+      done: () => state.submitted.map(({ cxid }) => cxid),
     };
   }
 
   test('passes every request through when it is disabled', () => {
-    const { ask, done } = stage({});
-    for (let i = 0; i < 5; i++) ask(1, i);
+    const { ask: submitRequest, done } = createThrottler({});
+    for (let i = 0; i < 5; i++) submitRequest(1, i);
     expect(done()).toEqual([0, 1, 2, 3, 4]);
   });
 
   test('admits requests in order, up to the limit', () => {
-    const { ask, done, finish, throttle, count } = stage({ request_throttle_max_requests: '2' });
-    for (let i = 0; i < 5; i++) ask(i, i);
+    const { ask: submitRequest, done, finish, throttle, count } = createThrottler({ request_throttle_max_requests: '2' });
+    for (let i = 0; i < 5; i++) submitRequest(i, i);
     expect(done()).toEqual([0, 1]);
     expect(throttle.size).toBe(3);
     for (let i = 0; i < 3; i++) finish();
@@ -168,67 +168,67 @@ describe('RequestThrottler', () => {
   });
 
   test('drops all requests of a closed connection, but not a closeSession from the server', async () => {
-    const { ask, done, world, clock, waiterOf, count } = stage({ request_throttle_max_requests: '1' });
-    ask(9, 0);
-    ask(1, 1);
-    ask(2, 2);
-    ask(1, 3);
-    ask(1, 4, Op.closeSession);
-    ask(null, 5, Op.closeSession);
-    waiterOf(1).ended = true;
+    const { ask: submitRequest, done, world: state, clock, waiterOf: getConnection, count } = createThrottler({ request_throttle_max_requests: '1' });
+    submitRequest(9, 0);
+    submitRequest(1, 1);
+    submitRequest(2, 2);
+    submitRequest(1, 3);
+    submitRequest(1, 4, OpCode.closeSession);
+    submitRequest(null, 5, OpCode.closeSession);
+    getConnection(1).ended = true;
     await clock.advance(100);
-    expect(world.dropped).toEqual([1, 3, 4]);
+    expect(state.dropped).toEqual([1, 3, 4]);
     expect(count('stale_requests_dropped')).toBe(1);
-    world.inProcess = 0;
+    state.inProcess = 0;
     await clock.advance(100);
-    world.inProcess = 0;
+    state.inProcess = 0;
     await clock.advance(100);
     expect(done()).toEqual([0, 2, 5]);
   });
 
   test('drops a request that waited longer than the session timeout, and closes its connection', async () => {
-    const { ask, world, clock, waiterOf } = stage({
+    const { ask: submitRequest, world: state, clock, waiterOf: getConnection } = createThrottler({
       request_throttle_max_requests: '1',
       request_stale_latency_check: 'true',
     });
-    ask(9, 0);
-    ask(1, 1);
+    submitRequest(9, 0);
+    submitRequest(1, 1);
     await clock.advance(900);
-    expect(world.dropped).toEqual([]);
+    expect(state.dropped).toEqual([]);
     await clock.advance(300);
-    expect(world.dropped).toEqual([1]);
-    expect(waiterOf(1).ended).toBe(true);
+    expect(state.dropped).toEqual([1]);
+    expect(getConnection(1).ended).toBe(true);
   });
 
   test('rejects requests in order after throttled_op_wait_time, except pings and session operations', async () => {
-    const { ask, world, clock, finish, count } = stage({
+    const { ask: submitRequest, world: state, clock, finish, count } = createThrottler({
       request_throttle_max_requests: '1',
       throttled_op_wait_time: '50',
     });
-    ask(9, 0);
+    submitRequest(9, 0);
     for (const [cxid, type] of [
-      [1, Op.setData],
-      [2, Op.ping],
-      [3, Op.closeSession],
-      [4, Op.getData],
+      [1, OpCode.setData],
+      [2, OpCode.ping],
+      [3, OpCode.closeSession],
+      [4, OpCode.getData],
     ] as const)
-      ask(1, cxid, type);
+      submitRequest(1, cxid, type);
     await clock.advance(60);
     for (let i = 0; i < 4; i++) finish();
-    expect(world.submitted.map(({ cxid, type, refusal }) => [cxid, type, refusal])).toEqual([
-      [0, Op.setData, undefined],
-      [1, Op.notification, -127],
-      [2, Op.ping, undefined],
-      [3, Op.closeSession, undefined],
-      [4, Op.notification, -127],
+    expect(state.submitted.map(({ cxid, type, refusal }) => [cxid, type, refusal])).toEqual([
+      [0, OpCode.setData, undefined],
+      [1, OpCode.notification, -127],
+      [2, OpCode.ping, undefined],
+      [3, OpCode.closeSession, undefined],
+      [4, OpCode.notification, -127],
     ]);
     expect(count('throttled_ops')).toBe(2);
   });
 });
 
 test('the outstanding limit is divided among the followers, except standalone, with two voters or on an observer', () => {
-  const shares = [1, 2, 3, 4, 5, 7].map((voters) => outstandingLimit(1000, voters));
+  const shares = [1, 2, 3, 4, 5, 7].map((voters) => getPerServerOutstandingLimit(1000, voters));
   expect(shares).toEqual([1000, 1000, 500, 333, 250, 166]);
-  expect(outstandingLimit(1000, null)).toBe(1000);
-  expect(outstandingLimit(1, 3)).toBe(0);
+  expect(getPerServerOutstandingLimit(1000, null)).toBe(1000);
+  expect(getPerServerOutstandingLimit(1, 3)).toBe(0);
 });

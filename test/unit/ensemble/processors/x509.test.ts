@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { isDistinguishedName } from '../../../../src/server/processors/auth/x509/distinguished-name.ts';
-import { certificateOwner, principalName } from '../../../../src/server/processors/auth/x509/principal-name.ts';
-import { x509Provider, certificateIdentities } from '../../../../src/server/processors/auth/x509/x509-provider.ts';
+import { readCertificateSubject, formatX500Name } from '../../../../src/server/processors/auth/x509/principal-name.ts';
+import { createX509AuthProvider, getCertificateIdentities } from '../../../../src/server/processors/auth/x509/x509-provider.ts';
 
 const bytes = (hex: string): Uint8Array => Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
 
@@ -12,15 +12,15 @@ function tlv(tag: number, contents: Uint8Array): Uint8Array {
   return Uint8Array.from([tag, ...length, ...contents]);
 }
 
-const attribute = (oid: string, tag: number, value: string | Uint8Array): Uint8Array =>
+const encodeAttribute = (oid: string, tag: number, value: string | Uint8Array): Uint8Array =>
   tlv(
     0x30,
     Uint8Array.from([...bytes(oid), ...tlv(tag, typeof value === 'string' ? new TextEncoder().encode(value) : value)]),
   );
-const set = (...attributes: readonly Uint8Array[]): Uint8Array =>
+const encodeSet = (...attributes: readonly Uint8Array[]): Uint8Array =>
   tlv(0x31, Uint8Array.from(attributes.flatMap((one) => [...one])));
-const name = (...sets: readonly Uint8Array[]): string | null =>
-  principalName(Uint8Array.from(sets.flatMap((one) => [...one])));
+const formatName = (...sets: readonly Uint8Array[]): string | null =>
+  formatX500Name(Uint8Array.from(sets.flatMap((one) => [...one])));
 
 const CN = '0603550403';
 const O = '060355040a';
@@ -28,12 +28,12 @@ const O = '060355040a';
 describe('subject name formatting', () => {
   test('reverses the RDNs and joins the attributes of one RDN with a plus sign', () => {
     expect(
-      name(
-        set(attribute(O, 0x0c, 'Zoo')),
-        set(attribute(CN, 0x13, 'al'), attribute('060a0992268993f22c640101', 0x0c, 'x')),
+      formatName(
+        encodeSet(encodeAttribute(O, 0x0c, 'Zoo')),
+        encodeSet(encodeAttribute(CN, 0x13, 'al'), encodeAttribute('060a0992268993f22c640101', 0x0c, 'x')),
       ),
     ).toBe('CN=al+UID=x,O=Zoo');
-    expect(name()).toBe('');
+    expect(formatName()).toBe('');
   });
 
   test.each([
@@ -46,26 +46,26 @@ describe('subject name formatting', () => {
     ['\ta\n', 'CN=\ta\n'],
     ['größe 動物園 😀', 'CN=größe 動物園 😀'],
   ])('escapes %j like Java', (text, expected) => {
-    expect(name(set(attribute(CN, 0x0c, text)))).toBe(expected);
+    expect(formatName(encodeSet(encodeAttribute(CN, 0x0c, text)))).toBe(expected);
   });
 
   test('writes DER in hex for an attribute that has no keyword or is not a string', () => {
-    expect(name(set(attribute('06092a864886f70d010901', 0x16, 'a@b')))).toBe('1.2.840.113549.1.9.1=#1603614062');
-    expect(name(set(attribute(CN, 0x12, '42')))).toBe('CN=#12023432');
-    expect(name(set(attribute('0603883703', 0x13, 'x')))).toBe('2.999.3=#130178');
+    expect(formatName(encodeSet(encodeAttribute('06092a864886f70d010901', 0x16, 'a@b')))).toBe('1.2.840.113549.1.9.1=#1603614062');
+    expect(formatName(encodeSet(encodeAttribute(CN, 0x12, '42')))).toBe('CN=#12023432');
+    expect(formatName(encodeSet(encodeAttribute('0603883703', 0x13, 'x')))).toBe('2.999.3=#130178');
   });
 
   test('decodes every string type as UTF-8, as Java does', () => {
-    for (const tag of [0x13, 0x14, 0x16, 0x1b, 0x0c]) expect(name(set(attribute(CN, tag, 'é')))).toBe('CN=é');
-    expect(name(set(attribute(CN, 0x1e, bytes('00610062'))))).toBe('CN=\\00a\\00b');
-    expect(name(set(attribute(CN, 0x0c, bytes('ffc32861'))))).toBe('CN=\ufffd\ufffd(a');
+    for (const tag of [0x13, 0x14, 0x16, 0x1b, 0x0c]) expect(formatName(encodeSet(encodeAttribute(CN, tag, 'é')))).toBe('CN=é');
+    expect(formatName(encodeSet(encodeAttribute(CN, 0x1e, bytes('00610062'))))).toBe('CN=\\00a\\00b');
+    expect(formatName(encodeSet(encodeAttribute(CN, 0x0c, bytes('ffc32861'))))).toBe('CN=\ufffd\ufffd(a');
   });
 
   test('returns null for malformed DER', () => {
     for (const hex of ['', '30', '3000', '30023000', '300430020500', '3080', 'ff'.repeat(20)])
-      expect(certificateOwner(bytes(hex))).toBeNull();
-    expect(principalName(bytes('3100'))).toBeNull();
-    expect(principalName(bytes('31023000'))).toBeNull();
+      expect(readCertificateSubject(bytes(hex))).toBeNull();
+    expect(formatX500Name(bytes('3100'))).toBeNull();
+    expect(formatX500Name(bytes('31023000'))).toBeNull();
   });
 });
 
@@ -140,22 +140,22 @@ describe('isDistinguishedName', () => {
 });
 
 describe('the x509 auth provider', () => {
-  const provider = x509Provider('CN=boss');
+  const provider = createX509AuthProvider('CN=boss');
 
   test('authenticates the certificate\'s subject, and fails without a certificate', () => {
     expect(provider.authenticate(new Uint8Array(0), '127.0.0.1', null)).toBeNull();
     expect(provider.authenticate(null, '127.0.0.1', 'CN=a')).toEqual([{ scheme: 'x509', id: 'CN=a' }]);
-    expect(certificateIdentities('CN=boss', 'CN=boss')).toEqual([
+    expect(getCertificateIdentities('CN=boss', 'CN=boss')).toEqual([
       { scheme: 'super', id: 'CN=boss' },
       { scheme: 'x509', id: 'CN=boss' },
     ]);
-    expect(certificateIdentities('CN=a', null)).toEqual([{ scheme: 'x509', id: 'CN=a' }]);
+    expect(getCertificateIdentities('CN=a', null)).toEqual([{ scheme: 'x509', id: 'CN=a' }]);
   });
 
   test('matches names exactly, except that the super user matches every name', () => {
     expect(provider.matches('CN=a', 'CN=a')).toBe(true);
     expect(provider.matches('CN=a', 'cn=a')).toBe(false);
     expect(provider.matches('CN=boss', 'CN=a')).toBe(true);
-    expect(x509Provider(null).matches('CN=boss', 'CN=a')).toBe(false);
+    expect(createX509AuthProvider(null).matches('CN=boss', 'CN=a')).toBe(false);
   });
 });

@@ -2,36 +2,36 @@
 
 import { describe, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { Configurations } from '../../../../src/server/peer/configurations.ts';
+import { QuorumConfigTracker } from '../../../../src/server/peer/configurations.ts';
 import {
   ELECTION_DEFAULTS,
   FastLeaderElection,
 } from '../../../../src/server/replication/election/fast-leader-election.ts';
-import { formatForFile, readAgreed, readAgreedFile } from '../../../../src/server/replication/quorum/agreed.ts';
+import { formatDynamicConfigFile, parseMembershipLeniently, parsePartialDynamicConfigFile } from '../../../../src/server/replication/quorum/agreed.ts';
 import {
   formatMembership,
   parseMembershipText,
-  type Membership,
+  type EnsembleMembership,
 } from '../../../../src/server/replication/quorum/membership.ts';
-import { STATE, decodeNotification, encodeNotification } from '../../../../src/core/wire/quorum/notification.ts';
+import { PEER_STATE, decodeElectionNotification, encodeElectionNotification } from '../../../../src/core/wire/quorum/notification.ts';
 
 const lines = ['server.1=a:1:2:participant;h:3;h:4', 'server.2=b:1:2:observer;;h:4', 'server.3=c:1:2:participant;h:3'];
 const VERSION = 'version=100000007';
-const agreed = (...text: string[]): Membership => {
-  const read = readAgreed([...text, VERSION].join('\n'));
+const parseOrThrow = (...text: string[]): EnsembleMembership => {
+  const read = parseMembershipLeniently([...text, VERSION].join('\n'));
   if (typeof read === 'string') throw new Error(read);
   return read;
 };
 
 describe('a configuration that the members have agreed on', () => {
   test('may use what a local zoo.cfg would reject: one voter with observers, or multiple addresses', () => {
-    const { unread, verifier } = agreed('server.1=a:1:2|b:1:2:participant;3', 'server.2=c:1:2:observer;3');
+    const { unread, verifier } = parseOrThrow('server.1=a:1:2|b:1:2:participant;3', 'server.2=c:1:2:observer;3');
     expect([unread, [...verifier.voters]]).toEqual([null, [1n]]);
   });
 
   test('retains unknown client address syntax, and still lets every voter lead', () => {
     const text = [...lines.slice(0, 2), 'server.3=c:1:2:participant;h:3;h:4;quic=h:5', VERSION].join('\n');
-    const read = readAgreed(text) as Membership;
+    const read = parseMembershipLeniently(text) as EnsembleMembership;
     expect(read.unread).toBeNull();
     expect(read.members.get(3n)).toMatchObject({ client: null, secureClient: null, unreadClients: 'h:3;h:4;quic=h:5' });
     expect(formatMembership(read)).toBe(text);
@@ -44,7 +44,7 @@ describe('a configuration that the members have agreed on', () => {
   ])(
     'is preserved verbatim with %s that is unknown, and its readable part still yields the voters',
     (_what, text, problem, voters) => {
-      const read = agreed(...text);
+      const read = parseOrThrow(...text);
       expect(read.unread?.problem).toContain(problem);
       expect(formatMembership(read)).toBe([...text, VERSION].join('\n'));
       expect([...read.verifier.voters]).toEqual(voters);
@@ -52,8 +52,8 @@ describe('a configuration that the members have agreed on', () => {
   );
 
   test('is rejected if it is partly unreadable and has no version or no readable server', () => {
-    expect(readAgreed([...lines, 'zone.1=1'].join('\n'))).toContain('zone.1');
-    expect(readAgreed(`server.1=here\n${VERSION}`)).toContain('server.1=here');
+    expect(parseMembershipLeniently([...lines, 'zone.1=1'].join('\n'))).toContain('zone.1');
+    expect(parseMembershipLeniently(`server.1=here\n${VERSION}`)).toContain('server.1=here');
   });
 
   test('round-trips through the dynamic file, whose other errors are still rejected', () => {
@@ -61,22 +61,22 @@ describe('a configuration that the members have agreed on', () => {
       [...lines, 'zone.1=1:2'],
       [...lines.slice(0, 2), 'server.3=c:1:2:participant;h:3;h:4;5'],
     ]) {
-      const read = agreed(...text);
-      expect({ ...readAgreedFile(formatForFile(read), read.version), verifier: null }).toEqual({
+      const read = parseOrThrow(...text);
+      expect({ ...parsePartialDynamicConfigFile(formatDynamicConfigFile(read), read.version), verifier: null }).toEqual({
         ...read,
         verifier: null,
       });
     }
-    expect(formatForFile(agreed(...lines))).toBe(lines.join('\n'));
-    expect(readAgreedFile('server.1=a:1:2:chief\n', 7n)).toBeNull();
+    expect(formatDynamicConfigFile(parseOrThrow(...lines))).toBe(lines.join('\n'));
+    expect(parsePartialDynamicConfigFile('server.1=a:1:2:chief\n', 7n)).toBeNull();
   });
 });
 
 describe('a server that cannot parse the whole configuration', () => {
   const before = parseMembershipText('server.1=a:1:2;3\nserver.2=b:1:2;3\nserver.3=c:1:2;3\nversion=100000000');
   const config = `server.1=a:1:2:participant;3\nserver.2=b:1:2:participant;3\nserver.3=c:1:2:participant;3\nzone.1=1:2:3\n${VERSION}`;
-  const hears = (state: number, leader: bigint, round = 1n): Uint8Array =>
-    encodeNotification({ state, leader, zxid: 0n, round, peerEpoch: 0n, config });
+  const encodeVote = (state: number, leader: bigint, round = 1n): Uint8Array =>
+    encodeElectionNotification({ state, leader, zxid: 0n, round, peerEpoch: 0n, config });
 
   test('adopts it and votes for another server, even though its own id is the highest', () => {
     const election = new FastLeaderElection({
@@ -86,35 +86,35 @@ describe('a server that cannot parse the whole configuration', () => {
       reconfigEnabled: true,
       memberships: { current: before, lastSeen: before },
     });
-    election.look({ lastZxid: 0n, currentEpoch: 0n }, 0);
+    election.lookForLeader({ lastZxid: 0n, currentEpoch: 0n }, 0);
     expect(election.proposal.leader).toBe(3n);
-    const { adopted } = election.receive(2n, hears(STATE.looking, 2n), 1);
+    const { adopted } = election.receive(2n, encodeVote(PEER_STATE.looking, 2n), 1);
     expect([adopted?.version, adopted?.unread === null]).toEqual([0x1_0000_0007n, false]);
-    const said = election
-      .receive(2n, hears(STATE.looking, 2n), 2)
-      .send.map(({ payload }) => decodeNotification(payload));
-    expect(said.map(({ leader, config: told }) => [leader, told])).toContainEqual([2n, config]);
-    expect(election.tick(true, 1_000).outcome).toMatchObject({ state: STATE.following, vote: { leader: 2n } });
+    const sent = election
+      .receive(2n, encodeVote(PEER_STATE.looking, 2n), 2)
+      .send.map(({ payload }) => decodeElectionNotification(payload));
+    expect(sent.map(({ leader, config: reported }) => [leader, reported])).toContainEqual([2n, config]);
+    expect(election.tick(true, 1_000).outcome).toMatchObject({ state: PEER_STATE.following, vote: { leader: 2n } });
     // The server does not lead even if the others report it as their leader.
-    election.look({ lastZxid: 0n, currentEpoch: 0n }, 2_000);
+    election.lookForLeader({ lastZxid: 0n, currentEpoch: 0n }, 2_000);
     expect(
-      [1n, 2n].map((sid) => election.receive(sid, hears(STATE.following, 3n, election.round), 2_001).outcome),
+      [1n, 2n].map((sid) => election.receive(sid, encodeVote(PEER_STATE.following, 3n, election.round), 2_001).outcome),
     ).toEqual([null, null]);
   });
 
   test('logs one warning', () => {
-    const told: string[] = [];
-    const logger = { log: (level: string, message: string) => void told.push(`${level}: ${message}`) };
-    const configurations = new Configurations(
+    const reported: string[] = [];
+    const logger = { log: (level: string, message: string) => void reported.push(`${level}: ${message}`) };
+    const configurations = new QuorumConfigTracker(
       before,
       null,
       { reconfigEnabled: true, standaloneEnabled: true, logger },
       null,
       () => undefined,
     );
-    const next = configurations.read(config) as Membership;
-    configurations.see(next);
+    const next = configurations.parse(config) as EnsembleMembership;
+    configurations.setLastSeen(next);
     configurations.activate(next, 3n, 1n, null);
-    expect(told).toEqual([expect.stringMatching(/^warn: this server follows and does not stand for election/)]);
+    expect(reported).toEqual([expect.stringMatching(/^warn: this server follows and does not stand for election/)]);
   });
 });

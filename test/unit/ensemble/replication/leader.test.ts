@@ -1,33 +1,33 @@
 /** Tests the leader state machine through message transcripts. Server 1 leads, 2 and 3 follow, and 4 observes. */
 
 import { describe, expect, test } from 'vitest';
-import { zxidOf } from './talk-words.ts';
-import { LeaderTalk, txns } from './talk.ts';
+import { parseEpochCounter } from './talk-words.ts';
+import { LeaderDriver, createNoopTxns } from './talk.ts';
 
 /** Creates a leader that serves epoch 1 with server 2 and has no transactions yet. */
-function serving(): LeaderTalk {
-  const talk = new LeaderTalk();
-  talk.info(2).done().ackEpoch(2, 0, '0:0').ack(2, '1:0').done();
-  talk.take();
-  return talk;
+function createServingLeader(): LeaderDriver {
+  const leader = new LeaderDriver();
+  leader.info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask();
+  leader.takeLines();
+  return leader;
 }
 
 /** Creates a leader that has committed these transactions and serves epoch 3 with server 2. */
-function successor(...places: string[]): LeaderTalk {
-  const talk = new LeaderTalk({ committed: txns(...places), acceptedEpoch: 2, currentEpoch: 2 });
-  talk
+function createLeaderWithHistory(...zxids: string[]): LeaderDriver {
+  const leader = new LeaderDriver({ committed: createNoopTxns(...zxids), acceptedEpoch: 2, currentEpoch: 2 });
+  leader
     .info(2, 2)
-    .done()
-    .ackEpoch(2, 2, places.at(-1) as string)
+    .completeDiskTask()
+    .ackEpoch(2, 2, zxids.at(-1) as string)
     .ack(2, '3:0')
-    .done();
-  talk.take();
-  return talk;
+    .completeDiskTask();
+  leader.takeLines();
+  return leader;
 }
 
 describe('a leader that starts an epoch', () => {
   test('persists acceptedEpoch before LEADERINFO, and serves only when a quorum has the history', () => {
-    expect(new LeaderTalk().info(2).done().ackEpoch(2, 0, '0:0').ack(2, '1:0').done().take()).toEqual([
+    expect(new LeaderDriver().info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask().takeLines()).toEqual([
       '< 2 FOLLOWERINFO accepted 0',
       'disk: write acceptedEpoch 1',
       'disk: done',
@@ -44,7 +44,7 @@ describe('a leader that starts an epoch', () => {
   });
 
   test('also serves when the learner\'s ACK arrives after its own disk write', () => {
-    expect(new LeaderTalk().info(2).done().ackEpoch(2, 0, '0:0').done().ack(2, '1:0').take()).toEqual([
+    expect(new LeaderDriver().info(2).completeDiskTask().ackEpoch(2, 0, '0:0').completeDiskTask().ack(2, '1:0').takeLines()).toEqual([
       '< 2 FOLLOWERINFO accepted 0',
       'disk: write acceptedEpoch 1',
       'disk: done',
@@ -61,7 +61,7 @@ describe('a leader that starts an epoch', () => {
   });
 
   test('picks an epoch above every acceptedEpoch in the quorum', () => {
-    expect(new LeaderTalk({ acceptedEpoch: 3, currentEpoch: 2, lastZxid: '2:9' }).info(2, 7).done().take()).toEqual([
+    expect(new LeaderDriver({ acceptedEpoch: 3, currentEpoch: 2, lastZxid: '2:9' }).info(2, 7).completeDiskTask().takeLines()).toEqual([
       '< 2 FOLLOWERINFO accepted 7',
       'disk: write acceptedEpoch 8',
       'disk: done',
@@ -70,8 +70,8 @@ describe('a leader that starts an epoch', () => {
   });
 
   test('adopts a voter\'s higher acceptedEpoch and steps down, so that the voter can join the next epoch', () => {
-    const talk = serving();
-    expect(talk.info(3, 4).done().take()).toEqual([
+    const leader = createServingLeader();
+    expect(leader.info(3, 4).completeDiskTask().takeLines()).toEqual([
       '< 3 FOLLOWERINFO accepted 4',
       'disk: write acceptedEpoch 4',
       'disk: done',
@@ -80,12 +80,12 @@ describe('a leader that starts an epoch', () => {
   });
 
   test('keeps leading when an observer has a higher acceptedEpoch', () => {
-    expect(serving().info(4, 4, true).take()).toEqual(['< 4 OBSERVERINFO accepted 4', '> 4 LEADERINFO epoch 1']);
+    expect(createServingLeader().info(4, 4, true).takeLines()).toEqual(['< 4 OBSERVERINFO accepted 4', '> 4 LEADERINFO epoch 1']);
   });
 
   test('does not count an observer or a repeated ACKEPOCH towards the quorum', () => {
     expect(
-      new LeaderTalk().info(4, 0, true).info(2).done().ackEpoch(4, 0, '0:0').ackEpoch(2, -1, '0:0').take(),
+      new LeaderDriver().info(4, 0, true).info(2).completeDiskTask().ackEpoch(4, 0, '0:0').ackEpoch(2, -1, '0:0').takeLines(),
     ).toEqual([
       '< 4 OBSERVERINFO accepted 0',
       '< 2 FOLLOWERINFO accepted 0',
@@ -100,11 +100,11 @@ describe('a leader that starts an epoch', () => {
 
   test('disconnects a learner that is ahead of it', () => {
     expect(
-      new LeaderTalk({ lastZxid: '1:5', currentEpoch: 1, acceptedEpoch: 1 })
+      new LeaderDriver({ lastZxid: '1:5', currentEpoch: 1, acceptedEpoch: 1 })
         .info(2, 1)
-        .done()
+        .completeDiskTask()
         .ackEpoch(2, 1, '1:6')
-        .take(),
+        .takeLines(),
     ).toEqual([
       '< 2 FOLLOWERINFO accepted 1',
       'disk: write acceptedEpoch 2',
@@ -114,11 +114,11 @@ describe('a leader that starts an epoch', () => {
       '> 2 is let go',
     ]);
     expect(
-      new LeaderTalk({ lastZxid: '1:5', currentEpoch: 1, acceptedEpoch: 1 })
+      new LeaderDriver({ lastZxid: '1:5', currentEpoch: 1, acceptedEpoch: 1 })
         .info(2, 1)
-        .done()
+        .completeDiskTask()
         .ackEpoch(2, 2, '1:2')
-        .take(),
+        .takeLines(),
     ).toEqual([
       '< 2 FOLLOWERINFO accepted 1',
       'disk: write acceptedEpoch 2',
@@ -130,7 +130,7 @@ describe('a leader that starts an epoch', () => {
   });
 
   test('gives up after initLimit without a quorum', () => {
-    expect(new LeaderTalk().info(4, 0, true).ticks(21).take()).toEqual([
+    expect(new LeaderDriver().info(4, 0, true).ticks(21).takeLines()).toEqual([
       '< 4 OBSERVERINFO accepted 0',
       'END no quorum came within 10 ticks',
     ]);
@@ -138,16 +138,16 @@ describe('a leader that starts an epoch', () => {
 
   test('disconnects a learner with a later configuration', () => {
     expect(
-      new LeaderTalk().hear(2, { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 0, configVersion: 1n }).take(),
+      new LeaderDriver().receive(2, { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 0, configVersion: 1n }).takeLines(),
     ).toEqual(['< 2 FOLLOWERINFO accepted 0', '> 2 is let go']);
   });
 });
 
 describe('learner synchronization', () => {
-  const join = (talk: LeaderTalk, end: string): string[] => talk.info(3, 2).ackEpoch(3, 2, end).take().slice(2);
+  const join = (leader: LeaderDriver, lastZxid: string): string[] => leader.info(3, 2).ackEpoch(3, 2, lastZxid).takeLines().slice(2);
 
   test('sends an empty DIFF to a learner that is up to date', () => {
-    expect(join(successor('2:1', '2:2'), '2:2')).toEqual([
+    expect(join(createLeaderWithHistory('2:1', '2:2'), '2:2')).toEqual([
       '< 3 ACKEPOCH epoch 2 at 2:2',
       '> 3 DIFF 2:2',
       '> 3 NEWLEADER epoch 3',
@@ -155,7 +155,7 @@ describe('learner synchronization', () => {
   });
 
   test('sends a DIFF with the missing transactions', () => {
-    expect(join(successor('2:1', '2:2', '2:3'), '2:1')).toEqual([
+    expect(join(createLeaderWithHistory('2:1', '2:2', '2:3'), '2:1')).toEqual([
       '< 3 ACKEPOCH epoch 2 at 2:1',
       '> 3 DIFF 2:3',
       '> 3 PROPOSAL 2:2',
@@ -167,26 +167,26 @@ describe('learner synchronization', () => {
   });
 
   test('sends SNAP for the reserved zxid, whether or not the leader’s log reaches back that far', () => {
-    const asked = ['< 3 FOLLOWERINFO accepted 3', '> 3 LEADERINFO epoch 3', '< 3 ACKEPOCH epoch -1 at 0:4294967295'];
-    const talk = successor('2:1', '2:2').info(3, 3).ackEpoch(3, -1, '0:4294967295');
-    expect(talk.done(txns('0:7', '1:1', '2:1')).take()).toEqual([
-      ...asked,
+    const handshake = ['< 3 FOLLOWERINFO accepted 3', '> 3 LEADERINFO epoch 3', '< 3 ACKEPOCH epoch -1 at 0:4294967295'];
+    const leader = createLeaderWithHistory('2:1', '2:2').info(3, 3).ackEpoch(3, -1, '0:4294967295');
+    expect(leader.completeDiskTask(createNoopTxns('0:7', '1:1', '2:1')).takeLines()).toEqual([
+      ...handshake,
       'disk: read the log from 0:4294967295 for 3',
       'disk: done',
       '> 3 SNAP 3:0',
       '> 3 NEWLEADER epoch 3',
     ]);
-    expect(successor('0:7', '2:1').info(3, 3).ackEpoch(3, -1, '0:4294967295').take()).toEqual([
-      ...asked,
+    expect(createLeaderWithHistory('0:7', '2:1').info(3, 3).ackEpoch(3, -1, '0:4294967295').takeLines()).toEqual([
+      ...handshake,
       '> 3 SNAP 3:0',
       '> 3 NEWLEADER epoch 3',
     ]);
   });
 
   test('sends TRUNC to a learner with uncommitted transactions', () => {
-    const talk = new LeaderTalk({ committed: txns('2:1', '2:2'), acceptedEpoch: 2, currentEpoch: 2 });
-    talk.info(2, 2).info(3, 2).done().take();
-    expect(talk.ackEpoch(2, 2, '2:2').ackEpoch(3, 1, '2:4').take()).toEqual([
+    const leader = new LeaderDriver({ committed: createNoopTxns('2:1', '2:2'), acceptedEpoch: 2, currentEpoch: 2 });
+    leader.info(2, 2).info(3, 2).completeDiskTask().takeLines();
+    expect(leader.ackEpoch(2, 2, '2:2').ackEpoch(3, 1, '2:4').takeLines()).toEqual([
       '< 2 ACKEPOCH epoch 2 at 2:2',
       'disk: all of it, then currentEpoch 3',
       '> 2 DIFF 2:2',
@@ -198,7 +198,7 @@ describe('learner synchronization', () => {
   });
 
   test('sends TRUNC and then later commits to a learner whose log has diverged', () => {
-    expect(join(successor('2:1', '2:2', '2:5'), '2:4')).toEqual([
+    expect(join(createLeaderWithHistory('2:1', '2:2', '2:5'), '2:4')).toEqual([
       '< 3 ACKEPOCH epoch 2 at 2:4',
       '> 3 TRUNC 2:2',
       '> 3 PROPOSAL 2:5',
@@ -208,9 +208,9 @@ describe('learner synchronization', () => {
   });
 
   test('sends outstanding proposals after TRUNC', () => {
-    const talk = successor('2:1', '2:2').propose('3:1');
-    talk.take();
-    expect(join(talk, '2:3')).toEqual([
+    const leader = createLeaderWithHistory('2:1', '2:2').propose('3:1');
+    leader.takeLines();
+    expect(join(leader, '2:3')).toEqual([
       '< 3 ACKEPOCH epoch 2 at 2:3',
       '> 3 TRUNC 2:2',
       '> 3 PROPOSAL 3:1',
@@ -219,15 +219,15 @@ describe('learner synchronization', () => {
   });
 
   test('sends SNAP instead of a TRUNC across epochs', () => {
-    const talk = successor('1:1', '1:2').propose('3:1').durable('3:1').ack(2, '3:1');
-    talk.take();
-    expect(join(talk, '2:1')).toEqual(['< 3 ACKEPOCH epoch 2 at 2:1', '> 3 SNAP 3:1', '> 3 NEWLEADER epoch 3']);
+    const leader = createLeaderWithHistory('1:1', '1:2').propose('3:1').durable('3:1').ack(2, '3:1');
+    leader.takeLines();
+    expect(join(leader, '2:1')).toEqual(['< 3 ACKEPOCH epoch 2 at 2:1', '> 3 SNAP 3:1', '> 3 NEWLEADER epoch 3']);
   });
 
   test('sends a late learner the committed history and then the outstanding proposals', () => {
-    const talk = successor('2:1').propose('3:1').propose('3:2').durable('3:2').ack(2, '3:1');
-    talk.take();
-    expect(join(talk, '2:1')).toEqual([
+    const leader = createLeaderWithHistory('2:1').propose('3:1').propose('3:2').durable('3:2').ack(2, '3:1');
+    leader.takeLines();
+    expect(join(leader, '2:1')).toEqual([
       '< 3 ACKEPOCH epoch 2 at 2:1',
       '> 3 DIFF 3:1',
       '> 3 PROPOSAL 3:1',
@@ -238,7 +238,7 @@ describe('learner synchronization', () => {
   });
 
   test('sends SNAP when the log on disk does not reach back far enough', () => {
-    expect(successor('2:8', '2:9').info(3, 2).ackEpoch(3, 2, '2:1').done().take().slice(2)).toEqual([
+    expect(createLeaderWithHistory('2:8', '2:9').info(3, 2).ackEpoch(3, 2, '2:1').completeDiskTask().takeLines().slice(2)).toEqual([
       '< 3 ACKEPOCH epoch 2 at 2:1',
       'disk: read the log from 2:1 for 3',
       'disk: done',
@@ -249,11 +249,11 @@ describe('learner synchronization', () => {
 
   test('sends a DIFF from disk when the in-memory log does not reach back far enough', () => {
     expect(
-      successor('2:3', '2:4')
+      createLeaderWithHistory('2:3', '2:4')
         .info(3, 2)
         .ackEpoch(3, 2, '2:1')
-        .done(txns('2:1', '2:2', '2:3', '2:4'))
-        .take()
+        .completeDiskTask(createNoopTxns('2:1', '2:2', '2:3', '2:4'))
+        .takeLines()
         .slice(2),
     ).toEqual([
       '< 3 ACKEPOCH epoch 2 at 2:1',
@@ -271,9 +271,9 @@ describe('learner synchronization', () => {
   });
 
   test('sends an observer only committed transactions', () => {
-    const talk = successor('2:1').propose('3:1').durable('3:1').ack(2, '3:1').propose('3:2');
-    talk.take();
-    expect(talk.info(4, 0, true).ackEpoch(4, 0, '2:1').ack(4, '3:0').durable('3:2').ack(2, '3:2').take()).toEqual([
+    const leader = createLeaderWithHistory('2:1').propose('3:1').durable('3:1').ack(2, '3:1').propose('3:2');
+    leader.takeLines();
+    expect(leader.info(4, 0, true).ackEpoch(4, 0, '2:1').ack(4, '3:0').durable('3:2').ack(2, '3:2').takeLines()).toEqual([
       '< 4 OBSERVERINFO accepted 0',
       '> 4 LEADERINFO epoch 3',
       '< 4 ACKEPOCH epoch 0 at 2:1',
@@ -292,38 +292,38 @@ describe('learner synchronization', () => {
   });
 
   test('turns away an observer, but never a voter, while too many syncs of the same type are running', () => {
-    const talk = new LeaderTalk({
+    const leader = new LeaderDriver({
       acceptedEpoch: 2,
       currentEpoch: 2,
-      committed: txns('2:1'),
+      committed: createNoopTxns('2:1'),
       syncsMax: { snap: 1, diff: 1 },
     });
-    talk.info(2, 2).done().ackEpoch(2, 2, '2:1').ack(2, '3:0').done();
-    talk.info(4, 0, true).ackEpoch(4, 0, '2:1');
-    talk.take();
-    expect(talk.info(5, 0, true).ackEpoch(5, 0, '2:1').take()).toEqual([
+    leader.info(2, 2).completeDiskTask().ackEpoch(2, 2, '2:1').ack(2, '3:0').completeDiskTask();
+    leader.info(4, 0, true).ackEpoch(4, 0, '2:1');
+    leader.takeLines();
+    expect(leader.info(5, 0, true).ackEpoch(5, 0, '2:1').takeLines()).toEqual([
       '< 5 OBSERVERINFO accepted 0',
       '> 5 LEADERINFO epoch 3',
       '< 5 ACKEPOCH epoch 0 at 2:1',
       '> 5 is let go',
     ]);
     // Snapshot syncs have their own limit.
-    expect(talk.info(6, 0, true).ackEpoch(6, 1, '1:9').done().take()).toContain('> 6 SNAP 3:0');
-    expect(talk.info(3, 2).ackEpoch(3, 2, '2:1').take()).toContain('> 3 NEWLEADER epoch 3');
-    talk.ack(4, '3:0').ack(3, '3:0');
-    expect(talk.info(5, 0, true).ackEpoch(5, 0, '2:1').take()).toContain('> 5 NEWLEADER epoch 3');
+    expect(leader.info(6, 0, true).ackEpoch(6, 1, '1:9').completeDiskTask().takeLines()).toContain('> 6 SNAP 3:0');
+    expect(leader.info(3, 2).ackEpoch(3, 2, '2:1').takeLines()).toContain('> 3 NEWLEADER epoch 3');
+    leader.ack(4, '3:0').ack(3, '3:0');
+    expect(leader.info(5, 0, true).ackEpoch(5, 0, '2:1').takeLines()).toContain('> 5 NEWLEADER epoch 3');
   });
 
   test('treats a reconnecting learner as new and closes its old connection', () => {
     expect(
-      serving().hear(22, { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 1, configVersion: 0n }).take(),
+      createServingLeader().receive(22, { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 1, configVersion: 0n }).takeLines(),
     ).toEqual(['< 22 FOLLOWERINFO accepted 1', '> 22 LEADERINFO epoch 1', '> 2 is let go']);
   });
 });
 
 describe('transactions', () => {
   test('are proposed immediately, and committed when the leader and a quorum have logged them', () => {
-    expect(serving().propose('1:1').ack(2, '1:1').durable('1:1').take()).toEqual([
+    expect(createServingLeader().propose('1:1').ack(2, '1:1').durable('1:1').takeLines()).toEqual([
       'ask: 1:1',
       'disk: log 1:1',
       '> 2 PROPOSAL 1:1',
@@ -335,7 +335,7 @@ describe('transactions', () => {
   });
 
   test('are committed in order, even if one ACK covers several', () => {
-    expect(serving().propose('1:1').propose('1:2').durable('1:2').ack(2, '1:2').take()).toEqual([
+    expect(createServingLeader().propose('1:1').propose('1:2').durable('1:2').ack(2, '1:2').takeLines()).toEqual([
       'ask: 1:1',
       'disk: log 1:1',
       '> 2 PROPOSAL 1:1',
@@ -352,9 +352,9 @@ describe('transactions', () => {
   });
 
   test('are not committed by an observer’s ACK', () => {
-    const talk = serving();
-    talk.info(4, 0, true).ackEpoch(4, 0, '0:0').done().ack(4, '1:0').take();
-    expect(talk.propose('1:1').durable('1:1').ack(4, '1:1').take()).toEqual([
+    const leader = createServingLeader();
+    leader.info(4, 0, true).ackEpoch(4, 0, '0:0').completeDiskTask().ack(4, '1:0').takeLines();
+    expect(leader.propose('1:1').durable('1:1').ack(4, '1:1').takeLines()).toEqual([
       'ask: 1:1',
       'disk: log 1:1',
       '> 2 PROPOSAL 1:1',
@@ -364,7 +364,7 @@ describe('transactions', () => {
   });
 
   test('are not committed by the ACK of a learner that has since disconnected', () => {
-    expect(serving().propose('1:1').ack(2, '1:1').gone(2).durable('1:1').take()).toEqual([
+    expect(createServingLeader().propose('1:1').ack(2, '1:1').disconnect(2).durable('1:1').takeLines()).toEqual([
       'ask: 1:1',
       'disk: log 1:1',
       '> 2 PROPOSAL 1:1',
@@ -375,7 +375,7 @@ describe('transactions', () => {
   });
 
   test('delay a sync only if they were proposed before it', () => {
-    expect(serving().sync().propose('1:1').sync().propose('1:2').durable('1:2').ack(2, '1:2').take()).toEqual([
+    expect(createServingLeader().sync().propose('1:1').sync().propose('1:2').durable('1:2').ack(2, '1:2').takeLines()).toEqual([
       'ask: sync',
       'answer sync',
       'ask: 1:1',
@@ -398,7 +398,7 @@ describe('transactions', () => {
   test('are committed on both sides of a learner’s SYNC in request order', () => {
     const request = { sessionId: 7n, cxid: 5, type: 9, body: new Uint8Array(0), identities: [] };
     expect(
-      serving().propose('1:1').hear(2, { kind: 'request', request }).propose('1:2').durable('1:2').ack(2, '1:2').take(),
+      createServingLeader().propose('1:1').receive(2, { kind: 'request', request }).propose('1:2').durable('1:2').ack(2, '1:2').takeLines(),
     ).toEqual([
       'ask: 1:1',
       'disk: log 1:1',
@@ -420,9 +420,9 @@ describe('transactions', () => {
 
 describe('a leader that was paused for syncLimit and may have been replaced', () => {
   test('does not answer a sync based on old ping replies from a learner that has left', () => {
-    const talk = serving().ticks(2);
-    talk.take();
-    expect(talk.paused(6).sync().pong(2).pong(2).gone(2).sync().ticks(2).take()).toEqual([
+    const leader = createServingLeader().ticks(2);
+    leader.takeLines();
+    expect(leader.pause(6).sync().pong(2).pong(2).disconnect(2).sync().ticks(2).takeLines()).toEqual([
       '6 ticks pass unnoticed',
       'ask: sync',
       '< 2 PING 0:0 sessions ',
@@ -437,9 +437,9 @@ describe('a leader that was paused for syncLimit and may have been replaced', ()
 
   test('answers syncs in order as soon as a quorum replies to a new ping', () => {
     const request = { sessionId: 7n, cxid: 5, type: 9, body: new Uint8Array(0), identities: [] };
-    const talk = serving().ticks(1);
-    talk.take();
-    expect(talk.paused(6).sync().pong(2).hear(2, { kind: 'request', request }).sync().ticks(1).pong(2).take()).toEqual([
+    const leader = createServingLeader().ticks(1);
+    leader.takeLines();
+    expect(leader.pause(6).sync().pong(2).receive(2, { kind: 'request', request }).sync().ticks(1).pong(2).takeLines()).toEqual([
       '6 ticks pass unnoticed',
       'ask: sync',
       '< 2 PING 0:0 sessions ',
@@ -456,9 +456,9 @@ describe('a leader that was paused for syncLimit and may have been replaced', ()
   });
 
   test('accepts the quorum of a later proposal as confirmation, and answers the sync first', () => {
-    const talk = serving().ticks(1);
-    talk.take();
-    expect(talk.paused(6).sync().propose('1:1').durable('1:1').ack(2, '1:1').take()).toEqual([
+    const leader = createServingLeader().ticks(1);
+    leader.takeLines();
+    expect(leader.pause(6).sync().propose('1:1').durable('1:1').ack(2, '1:1').takeLines()).toEqual([
       '6 ticks pass unnoticed',
       'ask: sync',
       'ask: 1:1',
@@ -475,27 +475,27 @@ describe('a leader that was paused for syncLimit and may have been replaced', ()
 
 describe('an epoch', () => {
   test('ends when no quorum has responded for syncLimit ticks', () => {
-    const talk = serving();
-    talk.ticks(10).take();
-    expect(talk.ticks(2).take()).toEqual(['> 2 is let go', 'END fewer learners than a quorum are in step']);
+    const leader = createServingLeader();
+    leader.ticks(10).takeLines();
+    expect(leader.ticks(2).takeLines()).toEqual(['> 2 is let go', 'END fewer learners than a quorum are in step']);
   });
 
   test('continues while a quorum answers pings', () => {
-    const talk = serving();
-    for (let i = 0; i < 40; i++) talk.ticks(1).pong(2);
-    expect(talk.machine.serving).toBe(true);
+    const leader = createServingLeader();
+    for (let i = 0; i < 40; i++) leader.ticks(1).pong(2);
+    expect(leader.machine.serving).toBe(true);
   });
 
   test('ends when only observers answer pings', () => {
-    const talk = serving().info(4, 0, true).ackEpoch(4, 0, '0:0').done().ack(4, '1:0');
-    expect([...talk.machine.synced]).toEqual([1n, 2n]);
-    talk.take();
-    for (let i = 0; i < 6 && talk.machine.serving; i++) talk.hear(4, { kind: 'ping', zxid: 0n, sessions: [] }).ticks(2);
-    expect(talk.take().at(-1)).toBe('END fewer learners than a quorum are in step');
+    const leader = createServingLeader().info(4, 0, true).ackEpoch(4, 0, '0:0').completeDiskTask().ack(4, '1:0');
+    expect([...leader.machine.synced]).toEqual([1n, 2n]);
+    leader.takeLines();
+    for (let i = 0; i < 6 && leader.machine.serving; i++) leader.receive(4, { kind: 'ping', zxid: 0n, sessions: [] }).ticks(2);
+    expect(leader.takeLines().at(-1)).toBe('END fewer learners than a quorum are in step');
   });
 
   test('ends before the zxid counter reaches 0xffffffff', () => {
-    expect(serving().propose('1:4294967295').take()).toEqual([
+    expect(createServingLeader().propose('1:4294967295').takeLines()).toEqual([
       'ask: 1:4294967295',
       'END the counter of zxids has reached its end: a new epoch is needed',
     ]);
@@ -507,31 +507,31 @@ describe('the synced set after a reconfiguration', () => {
     ['itself: a further one is counted', 1n, [1n, 2n]],
     ['another: nobody counts for a further one, which would never be committed', 2n, []],
   ] as const)('depends on the designated leader, here %s', (_by, designated, counted) => {
-    const talk = new LeaderTalk({ designated });
-    talk.info(2).done().ackEpoch(2, 0, '0:0').ack(2, '1:0').done();
-    expect([...talk.machine.synced]).toEqual([1n, 2n]);
-    talk.reconfigure('1:1').durable('1:1').ack(2, '1:1');
-    expect([...talk.machine.synced]).toEqual(counted);
+    const leader = new LeaderDriver({ designated });
+    leader.info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask();
+    expect([...leader.machine.synced]).toEqual([1n, 2n]);
+    leader.reconfigure('1:1').durable('1:1').ack(2, '1:1');
+    expect([...leader.machine.synced]).toEqual(counted);
   });
 });
 
 test('a proposal after a reconfiguration does not wait for servers that lost their vote', () => {
   let voters: readonly (readonly bigint[])[] = [[1n, 2n]];
-  const talk = new LeaderTalk({ designated: 1n, voters: () => voters });
-  talk.info(2).done().ackEpoch(2, 0, '0:0').ack(2, '1:0').done();
+  const leader = new LeaderDriver({ designated: 1n, voters: () => voters });
+  leader.info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask();
   voters = [[1n, 2n], [1n]];
-  talk.reconfigure('1:1').propose('1:2').durable('1:2').ack(2, '1:1');
-  expect(talk.machine.lastCommitted).toBe(zxidOf('1:1'));
-  talk.gone(2);
+  leader.reconfigure('1:1').propose('1:2').durable('1:2').ack(2, '1:1');
+  expect(leader.machine.lastCommitted).toBe(parseEpochCounter('1:1'));
+  leader.disconnect(2);
   voters = [[1n]];
-  talk.activated();
-  expect(talk.machine.lastCommitted).toBe(zxidOf('1:2'));
+  leader.activated();
+  expect(leader.machine.lastCommitted).toBe(parseEpochCounter('1:2'));
 });
 
 test('a follower that reconnects as an observer leaves the synced set, even if its disconnect went unnoticed', () => {
-  const talk = serving();
-  expect([...talk.machine.synced]).toEqual([1n, 2n]);
+  const leader = createServingLeader();
+  expect([...leader.machine.synced]).toEqual([1n, 2n]);
   // The observer uses a new link, while the old link is still open.
-  talk.hear(22, { kind: 'info', sid: 2n, observer: true, acceptedEpoch: 1, configVersion: 0n });
-  expect([...talk.machine.synced]).toEqual([1n]);
+  leader.receive(22, { kind: 'info', sid: 2n, observer: true, acceptedEpoch: 1, configVersion: 0n });
+  expect([...leader.machine.synced]).toEqual([1n]);
 });

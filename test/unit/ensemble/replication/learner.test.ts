@@ -1,26 +1,26 @@
 /** Tests the learner state machine, as server 2, through message transcripts. */
 
 import { describe, expect, test } from 'vitest';
-import { LearnerTalk, say } from './talk.ts';
+import { LearnerDriver, leaderMessages } from './talk.ts';
 
 /** Creates a learner that serves epoch 1 under a new leader. */
-function serving(observer = false): LearnerTalk {
-  const talk = new LearnerTalk({ observer });
-  talk.hear(say.leaderInfo(1)).done().hear(say.diff('0:0'), say.newLeader(1)).done().hear(say.upToDate());
-  talk.take();
-  return talk;
+function createServingLearner(observer = false): LearnerDriver {
+  const learner = new LearnerDriver({ observer });
+  learner.receive(leaderMessages.leaderInfo(1)).completeDiskTask().receive(leaderMessages.diff('0:0'), leaderMessages.newLeader(1)).completeDiskTask().receive(leaderMessages.upToDate());
+  learner.takeLines();
+  return learner;
 }
 
 describe('a learner that joins an epoch', () => {
   test('completes the handshake with an empty history', () => {
     expect(
-      new LearnerTalk()
-        .hear(say.leaderInfo(1))
-        .done()
-        .hear(say.diff('0:0'), say.newLeader(1))
-        .done()
-        .hear(say.upToDate())
-        .take(),
+      new LearnerDriver()
+        .receive(leaderMessages.leaderInfo(1))
+        .completeDiskTask()
+        .receive(leaderMessages.diff('0:0'), leaderMessages.newLeader(1))
+        .completeDiskTask()
+        .receive(leaderMessages.upToDate())
+        .takeLines(),
     ).toEqual([
       '> FOLLOWERINFO accepted 0',
       '< LEADERINFO epoch 1',
@@ -40,7 +40,7 @@ describe('a learner that joins an epoch', () => {
 
   test('rejects an epoch below its acceptedEpoch', () => {
     expect(
-      new LearnerTalk({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' }).hear(say.leaderInfo(3)).take(),
+      new LearnerDriver({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' }).receive(leaderMessages.leaderInfo(3)).takeLines(),
     ).toEqual([
       '> FOLLOWERINFO accepted 4',
       '< LEADERINFO epoch 3',
@@ -50,29 +50,29 @@ describe('a learner that joins an epoch', () => {
 
   test('replies with epoch -1 to an epoch that it has already accepted', () => {
     expect(
-      new LearnerTalk({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' }).hear(say.leaderInfo(4)).take(),
+      new LearnerDriver({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' }).receive(leaderMessages.leaderInfo(4)).takeLines(),
     ).toEqual(['> FOLLOWERINFO accepted 4', '< LEADERINFO epoch 4', '> ACKEPOCH epoch -1 at 3:1']);
   });
 
   test('requests a snapshot with the reserved zxid, but only when its ACKEPOCH does not count as a vote', () => {
     expect(
-      new LearnerTalk({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1', wantsTree: true })
-        .hear(say.leaderInfo(4))
-        .take(),
+      new LearnerDriver({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1', wantsTree: true })
+        .receive(leaderMessages.leaderInfo(4))
+        .takeLines(),
     ).toEqual(['> FOLLOWERINFO accepted 4', '< LEADERINFO epoch 4', '> ACKEPOCH epoch -1 at 0:4294967295']);
     expect(
-      new LearnerTalk({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1', wantsTree: true })
-        .hear(say.leaderInfo(5))
-        .done()
-        .take()
+      new LearnerDriver({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1', wantsTree: true })
+        .receive(leaderMessages.leaderInfo(5))
+        .completeDiskTask()
+        .takeLines()
         .at(-1),
     ).toBe('> ACKEPOCH epoch 3 at 3:1');
   });
 
   test('logs and applies a DIFF, and acknowledges it as a whole', () => {
-    const talk = new LearnerTalk({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:1' });
-    talk.hear(say.leaderInfo(3)).done().take();
-    expect(talk.hear(say.diff('2:2')).history('2:2').hear(say.newLeader(3)).durable('2:2').done().take()).toEqual([
+    const learner = new LearnerDriver({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:1' });
+    learner.receive(leaderMessages.leaderInfo(3)).completeDiskTask().takeLines();
+    expect(learner.receive(leaderMessages.diff('2:2')).receiveCommitted('2:2').receive(leaderMessages.newLeader(3)).durable('2:2').completeDiskTask().takeLines()).toEqual([
       '< DIFF 2:2',
       '< PROPOSAL 2:2',
       'disk: log 2:2',
@@ -87,10 +87,10 @@ describe('a learner that joins an epoch', () => {
   });
 
   test('buffers messages after TRUNC until the log is truncated', () => {
-    const talk = new LearnerTalk({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:4' });
-    talk.hear(say.leaderInfo(3)).done().take();
+    const learner = new LearnerDriver({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:4' });
+    learner.receive(leaderMessages.leaderInfo(3)).completeDiskTask().takeLines();
     expect(
-      talk.hear(say.trunc('2:2')).history('3:1').hear(say.newLeader(3)).done().durable('3:1').done().take(),
+      learner.receive(leaderMessages.trunc('2:2')).receiveCommitted('3:1').receive(leaderMessages.newLeader(3)).completeDiskTask().durable('3:1').completeDiskTask().takeLines(),
     ).toEqual([
       '< TRUNC 2:2',
       'disk: cut after 2:2',
@@ -109,15 +109,15 @@ describe('a learner that joins an epoch', () => {
   });
 
   test('replaces its whole state on SNAP', () => {
-    const talk = new LearnerTalk({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:4' });
-    talk.hear(say.leaderInfo(9)).done().take();
+    const learner = new LearnerDriver({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:4' });
+    learner.receive(leaderMessages.leaderInfo(9)).completeDiskTask().takeLines();
     expect(
-      talk
-        .hear(say.snap('8:5'), say.proposal('8:6'), say.commit('8:6'), say.newLeader(9))
-        .done()
+      learner
+        .receive(leaderMessages.snap('8:5'), leaderMessages.proposal('8:6'), leaderMessages.commit('8:6'), leaderMessages.newLeader(9))
+        .completeDiskTask()
         .durable('8:6')
-        .done()
-        .take(),
+        .completeDiskTask()
+        .takeLines(),
     ).toEqual([
       '< SNAP 8:5',
       'disk: install the tree of 8:5',
@@ -135,15 +135,15 @@ describe('a learner that joins an epoch', () => {
   });
 
   test('acknowledges outstanding proposals individually, after NEWLEADER', () => {
-    const talk = new LearnerTalk({ acceptedEpoch: 1, currentEpoch: 1, lastZxid: '1:1' });
-    talk.hear(say.leaderInfo(2)).done().take();
+    const learner = new LearnerDriver({ acceptedEpoch: 1, currentEpoch: 1, lastZxid: '1:1' });
+    learner.receive(leaderMessages.leaderInfo(2)).completeDiskTask().takeLines();
     expect(
-      talk
-        .hear(say.diff('1:1'), say.proposal('2:1'), say.newLeader(2))
+      learner
+        .receive(leaderMessages.diff('1:1'), leaderMessages.proposal('2:1'), leaderMessages.newLeader(2))
         .durable('2:1')
-        .done()
-        .hear(say.upToDate(), say.commit('2:1'))
-        .take(),
+        .completeDiskTask()
+        .receive(leaderMessages.upToDate(), leaderMessages.commit('2:1'))
+        .takeLines(),
     ).toEqual([
       '< DIFF 1:1',
       '< PROPOSAL 2:1',
@@ -163,9 +163,9 @@ describe('a learner that joins an epoch', () => {
   });
 
   test('logs and acknowledges proposals between NEWLEADER and UPTODATE', () => {
-    const talk = new LearnerTalk();
-    talk.hear(say.leaderInfo(1)).done().hear(say.diff('0:0'), say.newLeader(1)).take();
-    expect(talk.hear(say.proposal('1:1')).done().durable('1:1').hear(say.commit('1:1'), say.upToDate()).take()).toEqual(
+    const learner = new LearnerDriver();
+    learner.receive(leaderMessages.leaderInfo(1)).completeDiskTask().receive(leaderMessages.diff('0:0'), leaderMessages.newLeader(1)).takeLines();
+    expect(learner.receive(leaderMessages.proposal('1:1')).completeDiskTask().durable('1:1').receive(leaderMessages.commit('1:1'), leaderMessages.upToDate()).takeLines()).toEqual(
       [
         '< PROPOSAL 1:1',
         'disk: log 1:1',
@@ -183,23 +183,23 @@ describe('a learner that joins an epoch', () => {
   });
 
   test('leaves a silent leader after initLimit', () => {
-    expect(new LearnerTalk().ticks(21).take()).toEqual([
+    expect(new LearnerDriver().ticks(21).takeLines()).toEqual([
       '> FOLLOWERINFO accepted 0',
       'END nothing was heard of the leader for 10 ticks',
     ]);
   });
 
   test('leaves on an out-of-order message', () => {
-    expect(new LearnerTalk().hear(say.proposal('1:1')).take()).toEqual([
+    expect(new LearnerDriver().receive(leaderMessages.proposal('1:1')).takeLines()).toEqual([
       '> FOLLOWERINFO accepted 0',
       '< PROPOSAL 1:1',
       'END proposal before the leader said where to begin',
     ]);
     expect(
-      new LearnerTalk().hear(say.leaderInfo(1)).done().hear(say.diff('0:0'), say.newLeader(2)).take().slice(-1),
+      new LearnerDriver().receive(leaderMessages.leaderInfo(1)).completeDiskTask().receive(leaderMessages.diff('0:0'), leaderMessages.newLeader(2)).takeLines().slice(-1),
     ).toEqual(['END NEWLEADER of epoch 2 is not awaited']);
     expect(
-      new LearnerTalk().hear(say.leaderInfo(1)).done().hear(say.diff('0:0'), say.upToDate()).take().slice(-1),
+      new LearnerDriver().receive(leaderMessages.leaderInfo(1)).completeDiskTask().receive(leaderMessages.diff('0:0'), leaderMessages.upToDate()).takeLines().slice(-1),
     ).toEqual(['END UPTODATE is not awaited']);
   });
 });
@@ -207,11 +207,11 @@ describe('a learner that joins an epoch', () => {
 describe('a learner that receives transactions', () => {
   test('acknowledges them when logged, and applies them when committed', () => {
     expect(
-      serving()
-        .hear(say.proposal('1:1'), say.proposal('1:2'))
+      createServingLearner()
+        .receive(leaderMessages.proposal('1:1'), leaderMessages.proposal('1:2'))
         .durable('1:2')
-        .hear(say.commit('1:1'), say.commit('1:2'))
-        .take(),
+        .receive(leaderMessages.commit('1:1'), leaderMessages.commit('1:2'))
+        .takeLines(),
     ).toEqual([
       '< PROPOSAL 1:1',
       'disk: log 1:1',
@@ -228,7 +228,7 @@ describe('a learner that receives transactions', () => {
   });
 
   test('delays applying a commit until its own disk has logged the transaction', () => {
-    expect(serving().hear(say.proposal('1:1'), say.commit('1:1'), say.sync()).durable('1:1').take()).toEqual([
+    expect(createServingLearner().receive(leaderMessages.proposal('1:1'), leaderMessages.commit('1:1'), leaderMessages.sync()).durable('1:1').takeLines()).toEqual([
       '< PROPOSAL 1:1',
       'disk: log 1:1',
       '< COMMIT 1:1',
@@ -241,7 +241,7 @@ describe('a learner that receives transactions', () => {
   });
 
   test('applies INFORM without acknowledging it if it is an observer', () => {
-    expect(serving(true).hear(say.inform('1:1')).durable('1:1').take()).toEqual([
+    expect(createServingLearner(true).receive(leaderMessages.inform('1:1')).durable('1:1').takeLines()).toEqual([
       '< INFORM 1:1',
       'disk: log 1:1',
       'disk: has 1:1',
@@ -250,23 +250,23 @@ describe('a learner that receives transactions', () => {
   });
 
   test('leaves on a gap in the proposals or commits', () => {
-    expect(serving().hear(say.proposal('1:2')).take()).toEqual([
+    expect(createServingLearner().receive(leaderMessages.proposal('1:2')).takeLines()).toEqual([
       '< PROPOSAL 1:2',
       'END the leader proposes 1:2 after 0:0: something is missing between them',
     ]);
-    expect(serving().hear(say.proposal('1:1'), say.proposal('1:2'), say.commit('1:2')).take().slice(-1)).toEqual([
+    expect(createServingLearner().receive(leaderMessages.proposal('1:1'), leaderMessages.proposal('1:2'), leaderMessages.commit('1:2')).takeLines().slice(-1)).toEqual([
       'END the leader commits 1:2, which is not the next one',
     ]);
   });
 
   test('answers a ping with the sessions that were touched', () => {
-    expect(serving().hear(say.ping('1:0')).take()).toEqual(['< PING 1:0', '> PING 1:0 sessions 7']);
+    expect(createServingLearner().receive(leaderMessages.ping('1:0')).takeLines()).toEqual(['< PING 1:0', '> PING 1:0 sessions 7']);
   });
 
   test('does not answer a ping before it acknowledges NEWLEADER, because the leader expects that ACK next', () => {
-    const talk = new LearnerTalk();
-    talk.hear(say.leaderInfo(1)).done().take();
-    expect(talk.hear(say.diff('0:0'), say.ping('1:0'), say.newLeader(1), say.ping('1:0')).done().take()).toEqual([
+    const learner = new LearnerDriver();
+    learner.receive(leaderMessages.leaderInfo(1)).completeDiskTask().takeLines();
+    expect(learner.receive(leaderMessages.diff('0:0'), leaderMessages.ping('1:0'), leaderMessages.newLeader(1), leaderMessages.ping('1:0')).completeDiskTask().takeLines()).toEqual([
       '< DIFF 0:0',
       '< PING 1:0',
       '< NEWLEADER epoch 1',
@@ -278,30 +278,30 @@ describe('a learner that receives transactions', () => {
   });
 
   test('ignores proposals and commits that the leader’s snapshot already contains', () => {
-    const talk = new LearnerTalk();
-    talk.hear(say.leaderInfo(1)).done().hear(say.snap('1:5')).done().take();
+    const learner = new LearnerDriver();
+    learner.receive(leaderMessages.leaderInfo(1)).completeDiskTask().receive(leaderMessages.snap('1:5')).completeDiskTask().takeLines();
     expect(
-      talk
-        .hear(say.proposal('1:4'), say.proposal('1:5'), say.commit('1:4'), say.commit('1:5'), say.proposal('1:6'))
-        .take(),
+      learner
+        .receive(leaderMessages.proposal('1:4'), leaderMessages.proposal('1:5'), leaderMessages.commit('1:4'), leaderMessages.commit('1:5'), leaderMessages.proposal('1:6'))
+        .takeLines(),
     ).toEqual(['< PROPOSAL 1:4', '< PROPOSAL 1:5', '< COMMIT 1:4', '< COMMIT 1:5', '< PROPOSAL 1:6', 'disk: log 1:6']);
   });
 
   test('leaves a silent leader after syncLimit', () => {
-    expect(serving().ticks(11).take()).toEqual(['END nothing was heard of the leader for 5 ticks']);
+    expect(createServingLearner().ticks(11).takeLines()).toEqual(['END nothing was heard of the leader for 5 ticks']);
   });
 
   test('leaves when its own disk stalls, but not when the disk is only slow', () => {
-    const talk = serving().hear(say.proposal('1:1'), say.commit('1:1'), say.proposal('1:2'));
-    for (let i = 0; i < 11; i++) talk.hear(say.ping('1:2')).ticks(1);
-    expect(talk.machine.serving).toBe(true);
-    talk.hear(say.ping('1:2')).ticks(1);
-    expect(talk.take().at(-1)).toBe('END this server’s disk did not take in for 5 ticks what the leader has');
-    const slow = serving();
+    const learner = createServingLearner().receive(leaderMessages.proposal('1:1'), leaderMessages.commit('1:1'), leaderMessages.proposal('1:2'));
+    for (let i = 0; i < 11; i++) learner.receive(leaderMessages.ping('1:2')).ticks(1);
+    expect(learner.machine.serving).toBe(true);
+    learner.receive(leaderMessages.ping('1:2')).ticks(1);
+    expect(learner.takeLines().at(-1)).toBe('END this server’s disk did not take in for 5 ticks what the leader has');
+    const slow = createServingLearner();
     for (let i = 1; i <= 8; i++) {
-      slow.hear(say.proposal(`1:${i}`));
+      slow.receive(leaderMessages.proposal(`1:${i}`));
       if (i > 1) slow.durable(`1:${i - 1}`);
-      for (let half = 0; half < 8; half++) slow.hear(say.ping('1:0')).ticks(1);
+      for (let half = 0; half < 8; half++) slow.receive(leaderMessages.ping('1:0')).ticks(1);
     }
     expect(slow.machine.serving).toBe(true);
   });

@@ -6,21 +6,21 @@ import {
   formatMembership,
   parseMembership,
   parseMembershipText,
-  sameMembership,
-  withVersion,
+  isSameMembership,
+  withMembershipVersion,
 } from '../../../../src/server/replication/quorum/membership.ts';
-import { hierarchical, majority } from '../../../../src/core/model/quorum.ts';
+import { createHierarchicalVerifier, createMajorityVerifier } from '../../../../src/core/model/quorum.ts';
 import { formatServerSpec, parseServerSpec } from '../../../../src/server/replication/quorum/server-spec.ts';
 import { VoteTracker } from '../../../../src/server/replication/quorum/vote-tracker.ts';
-import { seededRandom, below } from '../../../../src/core/base/random.ts';
+import { createSeededRandom, randomIntBelow } from '../../../../src/core/base/random.ts';
 
-const three = [
+const THREE_SERVERS = [
   'server.1=a:1:2:participant;0.0.0.0:10',
   'server.2=b:1:2:participant',
   'server.3=c:1:2:observer',
   'version=1f',
 ].join('\n');
-const set = (...sids: number[]): Set<bigint> => new Set(sids.map(BigInt));
+const toSids = (...sids: number[]): Set<bigint> => new Set(sids.map(BigInt));
 
 describe('a server line', () => {
   test.each([
@@ -68,8 +68,8 @@ describe('a server line', () => {
 
 describe('a membership', () => {
   test('round-trips through parsing and formatting', () => {
-    const membership = parseMembershipText(three);
-    expect(formatMembership(membership)).toBe(three);
+    const membership = parseMembershipText(THREE_SERVERS);
+    expect(formatMembership(membership)).toBe(THREE_SERVERS);
     expect(membership.version).toBe(0x1fn);
     expect([...membership.verifier.voters]).toEqual([1n, 2n]);
   });
@@ -119,28 +119,28 @@ describe('a membership', () => {
     ['server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1', 'in no group'],
     ['server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\ngroup.2=2', 'several groups'],
     ['server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2:9', 'no weight'],
-  ])('%j is rejected with "%s"', (text, why) => {
-    expect(() => parseMembershipText(text)).toThrow(why);
+  ])('%j is rejected with "%s"', (text, message) => {
+    expect(() => parseMembershipText(text)).toThrow(message);
   });
 
   test('equals another with the same version or the same members', () => {
-    const membership = parseMembershipText(three);
-    expect(sameMembership(membership, withVersion(membership, 5n))).toBe(true);
-    expect(sameMembership(membership, parseMembershipText(three.replace('1f', '20').replace('b:1:2', 'd:1:2')))).toBe(
+    const membership = parseMembershipText(THREE_SERVERS);
+    expect(isSameMembership(membership, withMembershipVersion(membership, 5n))).toBe(true);
+    expect(isSameMembership(membership, parseMembershipText(THREE_SERVERS.replace('1f', '20').replace('b:1:2', 'd:1:2')))).toBe(
       false,
     );
-    expect(sameMembership(membership, parseMembershipText(three.replace('b:1:2', 'd:1:2')))).toBe(true);
+    expect(isSameMembership(membership, parseMembershipText(THREE_SERVERS.replace('b:1:2', 'd:1:2')))).toBe(true);
   });
 });
 
 describe('a quorum', () => {
   test('is a majority of the voters, ignoring other servers', () => {
-    const verifier = majority(set(1, 2, 3, 4));
-    expect(verifier.hasQuorum(set(1, 2))).toBe(false);
-    expect(verifier.hasQuorum(set(1, 2, 9, 10))).toBe(false);
-    expect(verifier.hasQuorum(set(1, 2, 3))).toBe(true);
-    expect(majority(set(1)).hasQuorum(set(1))).toBe(true);
-    expect(majority(set(1)).hasQuorum(set())).toBe(false);
+    const verifier = createMajorityVerifier(toSids(1, 2, 3, 4));
+    expect(verifier.hasQuorum(toSids(1, 2))).toBe(false);
+    expect(verifier.hasQuorum(toSids(1, 2, 9, 10))).toBe(false);
+    expect(verifier.hasQuorum(toSids(1, 2, 3))).toBe(true);
+    expect(createMajorityVerifier(toSids(1)).hasQuorum(toSids(1))).toBe(true);
+    expect(createMajorityVerifier(toSids(1)).hasQuorum(toSids())).toBe(false);
   });
 
   test('with groups needs a weight majority in a majority of the groups', () => {
@@ -150,9 +150,9 @@ describe('a quorum', () => {
       [3n, [7n, 8n, 9n]],
     ]);
     const weights = new Map(Array.from({ length: 9 }, (_, i) => [BigInt(i + 1), 1n]));
-    const verifier = hierarchical(set(1, 2, 3, 4, 5, 6, 7, 8, 9), { groups, weights });
-    expect(verifier.hasQuorum(set(1, 2, 4, 5))).toBe(true);
-    expect(verifier.hasQuorum(set(1, 2, 3, 4, 7))).toBe(false);
+    const verifier = createHierarchicalVerifier(toSids(1, 2, 3, 4, 5, 6, 7, 8, 9), { groups, weights });
+    expect(verifier.hasQuorum(toSids(1, 2, 4, 5))).toBe(true);
+    expect(verifier.hasQuorum(toSids(1, 2, 3, 4, 7))).toBe(false);
     expect(verifier.weightOf(1n)).toBe(1n);
     expect(verifier.weightOf(99n)).toBe(0n);
   });
@@ -162,29 +162,29 @@ describe('a quorum', () => {
       [1n, [1n]],
       [2n, [2n]],
     ]);
-    const verifier = hierarchical(set(1, 2), {
+    const verifier = createHierarchicalVerifier(toSids(1, 2), {
       groups,
       weights: new Map([
         [1n, 3n],
         [2n, 0n],
       ]),
     });
-    expect(verifier.hasQuorum(set(1))).toBe(true);
-    expect(verifier.hasQuorum(set(2))).toBe(false);
+    expect(verifier.hasQuorum(toSids(1))).toBe(true);
+    expect(verifier.hasQuorum(toSids(2))).toBe(false);
   });
 
   test('always intersects every other quorum, for any groups and weights', () => {
     for (let seed = 1; seed <= 200; seed++) {
-      const random = seededRandom(seed);
-      const sids = Array.from({ length: 3 + below(random, 5) }, (_, i) => BigInt(i + 1));
+      const random = createSeededRandom(seed);
+      const sids = Array.from({ length: 3 + randomIntBelow(random, 5) }, (_, i) => BigInt(i + 1));
       const groups = new Map<bigint, bigint[]>([
         [1n, []],
         [2n, []],
         [3n, []],
       ]);
-      for (const sid of sids) groups.get(BigInt(1 + below(random, 3)))?.push(sid);
-      const weights = new Map(sids.map((sid) => [sid, BigInt(below(random, 4))]));
-      const verifier = hierarchical(new Set(sids), { groups, weights });
+      for (const sid of sids) groups.get(BigInt(1 + randomIntBelow(random, 3)))?.push(sid);
+      const weights = new Map(sids.map((sid) => [sid, BigInt(randomIntBelow(random, 4))]));
+      const verifier = createHierarchicalVerifier(new Set(sids), { groups, weights });
       for (let bits = 0; bits < 1 << sids.length; bits++) {
         const part = new Set(sids.filter((_, i) => (bits >> i) & 1));
         const rest = new Set(sids.filter((sid) => !part.has(sid)));
@@ -194,7 +194,7 @@ describe('a quorum', () => {
   });
 
   test('is needed in both configurations during a reconfiguration', () => {
-    const tracker = new VoteTracker([majority(set(1, 2, 3)), majority(set(3, 4, 5))]);
+    const tracker = new VoteTracker([createMajorityVerifier(toSids(1, 2, 3)), createMajorityVerifier(toSids(3, 4, 5))]);
     expect(tracker.add(9n)).toBe(false);
     for (const sid of [1n, 2n]) expect(tracker.add(sid)).toBe(true);
     expect(tracker.hasAllQuorums()).toBe(false);

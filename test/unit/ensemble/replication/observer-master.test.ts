@@ -1,8 +1,8 @@
 /** Tests a follower that acts as observer master, through message transcripts. Zxids are written as epoch:counter. */
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/core/base/random.ts';
-import { ObserverMasters } from '../../../../src/server/peer/observer-masters.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
+import { ObserverMasterSelector } from '../../../../src/server/peer/observer-masters.ts';
 import { CommittedLog } from '../../../../src/server/replication/leader/committed-log.ts';
 import type { LearnerMessage } from '../../../../src/server/replication/messages.ts';
 import {
@@ -11,13 +11,13 @@ import {
 } from '../../../../src/server/replication/observer-master/observer-master.ts';
 import { parseMembership } from '../../../../src/server/replication/quorum/membership.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
-import { txn, txns } from './talk.ts';
-import { formatEvent, formatLeaderMessage, formatTask, zxidOf } from './talk-words.ts';
+import { createNoopTxn, createNoopTxns } from './talk.ts';
+import { formatReplicationEvent, formatLeaderMessage, formatDiskTask, parseEpochCounter } from './talk-words.ts';
 
 const LIMITS = { tickMs: 100, initLimit: 10, syncLimit: 5 };
 
 /** Drives a follower in epoch 2 that has applied the given transactions. Each link id is the observer's server id. */
-class Talk {
+class ObserverMasterDriver {
   readonly machine: ObserverMaster;
   readonly #log: CommittedLog;
   #lastApplied: bigint;
@@ -41,32 +41,32 @@ class Talk {
   step(input: ObserverMasterInput): this {
     const { tasks, send, steps, close, persist, ended } = this.machine.step(input);
     expect([persist, ended]).toEqual([[], null]);
-    for (const task of tasks) this.#lines.push(`disk: ${formatTask(task)}`);
+    for (const task of tasks) this.#lines.push(`disk: ${formatDiskTask(task)}`);
     for (const { link, message } of send) this.#lines.push(`> ${link} ${formatLeaderMessage(message)}`);
     for (const step of steps)
-      this.#lines.push(step.kind === 'event' ? formatEvent(step.event) : `apply ${step.txn.header.zxid}`);
+      this.#lines.push(step.kind === 'event' ? formatReplicationEvent(step.event) : `apply ${step.txn.header.zxid}`);
     for (const link of close) this.#lines.push(`close ${link}`);
     return this;
   }
 
-  hear(link: number, message: LearnerMessage): this {
+  receive(link: number, message: LearnerMessage): this {
     return this.step({ kind: 'message', link, message, nowMs: this.nowMs });
   }
 
   info(link: number, { observer = true, configVersion = 5n } = {}): this {
-    return this.hear(link, { kind: 'info', sid: BigInt(link), observer, acceptedEpoch: 1, configVersion });
+    return this.receive(link, { kind: 'info', sid: BigInt(link), observer, acceptedEpoch: 1, configVersion });
   }
 
-  promise(link: number, lastZxid: string): this {
-    return this.hear(link, { kind: 'ackEpoch', currentEpoch: 1, lastZxid: zxidOf(lastZxid) });
+  ackEpoch(link: number, lastZxid: string): this {
+    return this.receive(link, { kind: 'ackEpoch', currentEpoch: 1, lastZxid: parseEpochCounter(lastZxid) });
   }
 
   ack(link: number, zxid: string): this {
-    return this.hear(link, { kind: 'ack', zxid: zxidOf(zxid) });
+    return this.receive(link, { kind: 'ack', zxid: parseEpochCounter(zxid) });
   }
 
-  apply(place: string, designatedLeader: bigint | null = null): this {
-    const one = txn(place);
+  apply(entry: string, designatedLeader: bigint | null = null): this {
+    const one = createNoopTxn(entry);
     this.#log.add(one);
     this.#lastApplied = one.header.zxid;
     return this.step({ kind: 'committed', txn: one, designatedLeader });
@@ -80,28 +80,28 @@ class Talk {
     return this;
   }
 
-  take(): string[] {
+  takeLines(): string[] {
     return this.#lines.splice(0);
   }
 }
 
-const serving = (applied = txns('1:1', '1:2')): Talk => {
-  const talk = new Talk(applied);
-  talk.info(7).promise(7, '1:2').ack(7, '2:0').take();
-  return talk;
+const createServingMaster = (applied = createNoopTxns('1:1', '1:2')): ObserverMasterDriver => {
+  const master = new ObserverMasterDriver(applied);
+  master.info(7).ackEpoch(7, '1:2').ack(7, '2:0').takeLines();
+  return master;
 };
 
 describe('an observer master that accepts an observer', () => {
   test('syncs it without waiting for a quorum, and then informs it of every commit', () => {
     expect(
-      new Talk(txns('1:1', '1:2', '1:3'))
+      new ObserverMasterDriver(createNoopTxns('1:1', '1:2', '1:3'))
         .info(7)
-        .promise(7, '1:1')
+        .ackEpoch(7, '1:1')
         .apply('2:1')
         .ack(7, '2:0')
         .ack(7, '2:0')
         .apply('2:2')
-        .take(),
+        .takeLines(),
     ).toEqual([
       '> 7 LEADERINFO epoch 2',
       '> 7 DIFF 1:3',
@@ -117,7 +117,7 @@ describe('an observer master that accepts an observer', () => {
   });
 
   test('truncates it if it is ahead, and sends the transaction again later', () => {
-    expect(new Talk(txns('2:1', '2:2')).info(7).promise(7, '2:3').ack(7, '2:0').apply('2:3').take().slice(1)).toEqual([
+    expect(new ObserverMasterDriver(createNoopTxns('2:1', '2:2')).info(7).ackEpoch(7, '2:3').ack(7, '2:0').apply('2:3').takeLines().slice(1)).toEqual([
       '> 7 TRUNC 2:2',
       '> 7 NEWLEADER epoch 2',
       '> 7 UPTODATE',
@@ -126,22 +126,22 @@ describe('an observer master that accepts an observer', () => {
   });
 
   test('reads the log on disk, and sends a snapshot if the log does not reach back far enough', () => {
-    const talk = new Talk(txns('2:5', '2:6')).info(7).promise(7, '2:1');
-    expect(talk.take()).toEqual(['> 7 LEADERINFO epoch 2', 'disk: read the log from 2:1 for 7']);
+    const master = new ObserverMasterDriver(createNoopTxns('2:5', '2:6')).info(7).ackEpoch(7, '2:1');
+    expect(master.takeLines()).toEqual(['> 7 LEADERINFO epoch 2', 'disk: read the log from 2:1 for 7']);
     // A transaction that commits during the read is included in the snapshot.
-    talk.apply('2:7').step({ kind: 'done', task: { kind: 'readLog', link: 7, from: zxidOf('2:1') }, txns: [] });
-    expect(talk.take()).toEqual(['> 7 SNAP 2:7', '> 7 NEWLEADER epoch 2']);
+    master.apply('2:7').step({ kind: 'done', task: { kind: 'readLog', link: 7, from: parseEpochCounter('2:1') }, txns: [] });
+    expect(master.takeLines()).toEqual(['> 7 SNAP 2:7', '> 7 NEWLEADER epoch 2']);
   });
 
   test('disconnects voters, observers with a later configuration, and senders of out-of-order messages', () => {
-    expect(new Talk([]).info(2, { observer: false }).info(7, { configVersion: 6n }).ack(8, '2:0').take()).toEqual([
+    expect(new ObserverMasterDriver([]).info(2, { observer: false }).info(7, { configVersion: 6n }).ack(8, '2:0').takeLines()).toEqual([
       'close 2',
       'close 7',
       'close 8',
     ]);
-    expect(new Talk(txns('1:1')).info(7).promise(7, '1:1').ack(7, '1:0').take().at(-1)).toBe('close 7');
+    expect(new ObserverMasterDriver(createNoopTxns('1:1')).info(7).ackEpoch(7, '1:1').ack(7, '1:0').takeLines().at(-1)).toBe('close 7');
     expect(
-      new Talk(txns('1:1')).info(7).hear(7, { kind: 'revalidate', sessionId: 1n, timeoutMs: 1 }).take().at(-1),
+      new ObserverMasterDriver(createNoopTxns('1:1')).info(7).receive(7, { kind: 'revalidate', sessionId: 1n, timeoutMs: 1 }).takeLines().at(-1),
     ).toBe('close 7');
   });
 });
@@ -149,13 +149,13 @@ describe('an observer master that accepts an observer', () => {
 describe('an observer master with a synced observer', () => {
   test('forwards requests, syncs and session checks to the leader, and relays the replies', () => {
     const request = { sessionId: 3n, cxid: 1, type: 9, body: new Uint8Array(0), identities: [] };
-    const talk = serving();
-    talk.hear(7, { kind: 'request', request }).step({ kind: 'synced', link: 7 });
-    talk
-      .hear(7, { kind: 'revalidate', sessionId: 3n, timeoutMs: 9 })
+    const master = createServingMaster();
+    master.receive(7, { kind: 'request', request }).step({ kind: 'synced', link: 7 });
+    master
+      .receive(7, { kind: 'revalidate', sessionId: 3n, timeoutMs: 9 })
       .step({ kind: 'revalidated', link: 7, sessionId: 3n, valid: true });
-    talk.hear(7, { kind: 'ping', zxid: 0n, sessions: [{ id: 3n, timeoutMs: 9 }] });
-    expect(talk.take()).toEqual([
+    master.receive(7, { kind: 'ping', zxid: 0n, sessions: [{ id: 3n, timeoutMs: 9 }] });
+    expect(master.takeLines()).toEqual([
       'decide type 9 for 7',
       '> 7 SYNC',
       'revalidate',
@@ -165,16 +165,16 @@ describe('an observer master with a synced observer', () => {
   });
 
   test('sends INFORMANDACTIVATE for a reconfiguration', () => {
-    expect(serving().apply('2:1', 3n).take()).toEqual(['> 7 INFORMANDACTIVATE 2:1']);
+    expect(createServingMaster().apply('2:1', 3n).takeLines()).toEqual(['> 7 INFORMANDACTIVATE 2:1']);
   });
 
   test('pings it, disconnects it when silent, and sends nothing after a disconnect', () => {
-    expect(serving().apply('2:1').ticks(1).take()).toEqual(['> 7 INFORM 2:1', '> 7 PING 2:1']);
-    expect(serving().ticks(11).take().at(-1)).toBe('close 7');
+    expect(createServingMaster().apply('2:1').ticks(1).takeLines()).toEqual(['> 7 INFORM 2:1', '> 7 PING 2:1']);
+    expect(createServingMaster().ticks(11).takeLines().at(-1)).toBe('close 7');
     expect(
-      serving().step({ kind: 'linkClosed', link: 7 }).apply('2:1').step({ kind: 'synced', link: 7 }).take(),
+      createServingMaster().step({ kind: 'linkClosed', link: 7 }).apply('2:1').step({ kind: 'synced', link: 7 }).takeLines(),
     ).toEqual([]);
-    expect(serving().machine.synced).toBe(1);
+    expect(createServingMaster().machine.synced).toBe(1);
   });
 });
 
@@ -190,35 +190,35 @@ describe('ObserverMasterSelector', () => {
   );
 
   test('cycles through all voters except the leader, on the observer master port', () => {
-    const masters = new ObserverMasters(9, seededRandom(1));
-    const asked = Array.from({ length: 4 }, () => masters.next(membership, 3n));
-    expect(new Set(asked.slice(0, 2).map((place) => `${place?.sid} ${place?.at.host}:${place?.at.port}`))).toEqual(
+    const masters = new ObserverMasterSelector(9, createSeededRandom(1));
+    const picks = Array.from({ length: 4 }, () => masters.next(membership, 3n));
+    expect(new Set(picks.slice(0, 2).map((entry) => `${entry?.sid} ${entry?.at.host}:${entry?.at.port}`))).toEqual(
       new Set(['1 a:9', '2 b:9']),
     );
-    expect(asked.slice(2)).toEqual(asked.slice(0, 2));
+    expect(picks.slice(2)).toEqual(picks.slice(0, 2));
   });
 });
 
 test('an observer does not time out while its snapshot transfer makes progress', () => {
-  const talk = new Talk(txns('2:5'));
-  talk.info(4).promise(4, '0:0');
+  const master = new ObserverMasterDriver(createNoopTxns('2:5'));
+  master.info(4).ackEpoch(4, '0:0');
   for (let i = 0; i < 40; i++) {
-    talk.nowMs += LIMITS.tickMs;
-    talk.step({ kind: 'progress', link: 4, nowMs: talk.nowMs }).step({ kind: 'tick', nowMs: talk.nowMs });
+    master.nowMs += LIMITS.tickMs;
+    master.step({ kind: 'progress', link: 4, nowMs: master.nowMs }).step({ kind: 'tick', nowMs: master.nowMs });
   }
-  expect(talk.take()).not.toContain('close 4');
-  talk.nowMs += LIMITS.tickMs * (LIMITS.initLimit + LIMITS.syncLimit) + 1;
-  expect(talk.step({ kind: 'tick', nowMs: talk.nowMs }).take()).toEqual(['close 4']);
+  expect(master.takeLines()).not.toContain('close 4');
+  master.nowMs += LIMITS.tickMs * (LIMITS.initLimit + LIMITS.syncLimit) + 1;
+  expect(master.step({ kind: 'tick', nowMs: master.nowMs }).takeLines()).toEqual(['close 4']);
 });
 
 test('concurrent snapshot syncs are limited, and a slot is freed when an observer finishes', () => {
-  const talk = new Talk(txns('2:5'));
-  const came = (link: number): string[] => {
-    talk.info(link).promise(link, '1:3');
-    talk.step({ kind: 'done', task: { kind: 'readLog', link, from: zxidOf('1:3') }, txns: [] });
-    return talk.take().filter((line) => line.startsWith(`> ${link} SNAP`) || line.startsWith('close'));
+  const master = new ObserverMasterDriver(createNoopTxns('2:5'));
+  const connectObserver = (link: number): string[] => {
+    master.info(link).ackEpoch(link, '1:3');
+    master.step({ kind: 'done', task: { kind: 'readLog', link, from: parseEpochCounter('1:3') }, txns: [] });
+    return master.takeLines().filter((line) => line.startsWith(`> ${link} SNAP`) || line.startsWith('close'));
   };
-  expect([4, 5, 6].map(came)).toEqual([['> 4 SNAP 2:5'], ['> 5 SNAP 2:5'], ['close 6']]);
-  talk.ack(4, '2:0');
-  expect(came(7)).toEqual(['> 7 SNAP 2:5']);
+  expect([4, 5, 6].map(connectObserver)).toEqual([['> 4 SNAP 2:5'], ['> 5 SNAP 2:5'], ['close 6']]);
+  master.ack(4, '2:0');
+  expect(connectObserver(7)).toEqual(['> 7 SNAP 2:5']);
 });

@@ -4,23 +4,23 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { LeaderTalk, LearnerTalk, say } from './talk.ts';
+import { LeaderDriver, LearnerDriver, leaderMessages } from './talk.ts';
 
 /**
  * Creates a leader that serves epoch 1 with server 2 and has committed 1:1. Server 3 has not yet acknowledged
  * NEWLEADER.
  */
-function withLateJoiner(): LeaderTalk {
-  const talk = new LeaderTalk();
-  talk.info(2).done().ackEpoch(2, 0, '0:0').ack(2, '1:0').done();
-  talk.propose('1:1').durable('1:1').ack(2, '1:1');
-  talk.info(3).ackEpoch(3, 0, '0:0').done().take();
-  return talk;
+function createLeaderWithLateJoiner(): LeaderDriver {
+  const driver = new LeaderDriver();
+  driver.info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask();
+  driver.propose('1:1').durable('1:1').ack(2, '1:1');
+  driver.info(3).ackEpoch(3, 0, '0:0').completeDiskTask().takeLines();
+  return driver;
 }
 
 describe('issue 1: a new proposal', () => {
   test('is sent and committed to a learner that has not yet acknowledged NEWLEADER', () => {
-    expect(withLateJoiner().propose('1:2').ack(3, '1:0').durable('1:2').ack(2, '1:2').take()).toEqual([
+    expect(createLeaderWithLateJoiner().propose('1:2').ack(3, '1:0').durable('1:2').ack(2, '1:2').takeLines()).toEqual([
       'ask: 1:2',
       'disk: log 1:2',
       '> 2 PROPOSAL 1:2',
@@ -36,9 +36,9 @@ describe('issue 1: a new proposal', () => {
   });
 
   test('is logged by the learner before it serves, and applied on commit', () => {
-    const talk = new LearnerTalk();
-    talk.hear(say.leaderInfo(1)).done().hear(say.diff('1:1')).history('1:1').hear(say.newLeader(1)).take();
-    expect(talk.hear(say.proposal('1:2')).durable('1:2').done().hear(say.upToDate(), say.commit('1:2')).take()).toEqual(
+    const driver = new LearnerDriver();
+    driver.receive(leaderMessages.leaderInfo(1)).completeDiskTask().receive(leaderMessages.diff('1:1')).receiveCommitted('1:1').receive(leaderMessages.newLeader(1)).takeLines();
+    expect(driver.receive(leaderMessages.proposal('1:2')).durable('1:2').completeDiskTask().receive(leaderMessages.upToDate(), leaderMessages.commit('1:2')).takeLines()).toEqual(
       [
         '< PROPOSAL 1:2',
         'disk: log 1:2',
@@ -60,15 +60,15 @@ describe('issue 1: a new proposal', () => {
 
 describe('issue 2: a proposal that a learner received during its sync', () => {
   test('is not sent again by the broadcast', () => {
-    const talk = new LeaderTalk();
-    talk.info(2).done().ackEpoch(2, 0, '0:0').ack(2, '1:0').done();
-    talk.propose('1:1').info(3).take();
+    const driver = new LeaderDriver();
+    driver.info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask();
+    driver.propose('1:1').info(3).takeLines();
     expect(
-      talk
+      driver
         .ackEpoch(3, 0, '0:0')
-        .done()
+        .completeDiskTask()
         .propose('1:2')
-        .take()
+        .takeLines()
         .filter((line) => line.startsWith('> 3')),
     ).toEqual(['> 3 SNAP 1:0', '> 3 PROPOSAL 1:1', '> 3 NEWLEADER epoch 1', '> 3 PROPOSAL 1:2']);
   });
@@ -76,13 +76,13 @@ describe('issue 2: a proposal that a learner received during its sync', () => {
 
 describe('issue 3: a transaction committed before a learner acknowledges NEWLEADER', () => {
   test('is committed to that learner before UPTODATE, so that later commits stay in order', () => {
-    const talk = withLateJoiner().propose('1:2').durable('1:2').ack(2, '1:2').ack(3, '1:0').ack(3, '1:2');
+    const driver = createLeaderWithLateJoiner().propose('1:2').durable('1:2').ack(2, '1:2').ack(3, '1:0').ack(3, '1:2');
     expect(
-      talk
+      driver
         .propose('1:3')
         .durable('1:3')
         .ack(2, '1:3')
-        .take()
+        .takeLines()
         .filter((line) => line.includes(' 3 ')),
     ).toEqual([
       '> 3 PROPOSAL 1:2',

@@ -3,11 +3,11 @@
 import { describe, expect, test } from 'vitest';
 import { ConfigError } from '../../../../src/server/config/config-error.ts';
 import { formatMembership, parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
-import { nextMembership } from '../../../../src/server/replication/quorum/reconfigure.ts';
+import { applyMembershipChange } from '../../../../src/server/replication/quorum/reconfigure.ts';
 
 /** Returns the membership lines after the given servers have joined. */
-function joined(before: readonly string[], joiningServers: string): string[] {
-  const next = nextMembership(
+function applyJoin(before: readonly string[], joiningServers: string): string[] {
+  const next = applyMembershipChange(
     parseMembershipText(before.join('\n')),
     { joiningServers, leavingServers: null, newMembers: null },
     7n,
@@ -18,7 +18,7 @@ function joined(before: readonly string[], joiningServers: string): string[] {
 
 describe('a joining server', () => {
   test('may use the same client port as the others on the wildcard address', () => {
-    expect(joined(['server.1=a:2888:3888;2181', 'server.2=b:2888:3888;2181'], 'server.3=c:2888:3888;2181')).toContain(
+    expect(applyJoin(['server.1=a:2888:3888;2181', 'server.2=b:2888:3888;2181'], 'server.3=c:2888:3888;2181')).toContain(
       'server.3=c:2888:3888:participant;0.0.0.0:2181',
     );
   });
@@ -33,25 +33,25 @@ describe('a joining server', () => {
     '[0:0:0:0:0:0:0:0]',
     '[0:0:0:0:0:0:0:1]',
   ])('may share a client address that is local to each machine: %s', (host) => {
-    expect(joined([`server.1=a:1:2;${host}:10`, 'server.2=b:1:2;11'], `server.3=c:1:2;${host}:10`)).toHaveLength(4);
+    expect(applyJoin([`server.1=a:1:2;${host}:10`, 'server.2=b:1:2;11'], `server.3=c:1:2;${host}:10`)).toHaveLength(4);
   });
 
   test.each(['a:1:3;12', 'c:4:2;b:5', 'c:4:5;a:2', 'a:2:3;12', 'c:4:6;;b:5', 'c:4:6;7;b:6'])(
     'is rejected if it uses another server\'s address: %s',
     (spec) => {
-      expect(() => joined(['server.1=a:1:2;10', 'server.2=b:4:5;b:5;b:6'], `server.3=${spec}`)).toThrow(ConfigError);
+      expect(() => applyJoin(['server.1=a:1:2;10', 'server.2=b:4:5;b:5;b:6'], `server.3=${spec}`)).toThrow(ConfigError);
     },
   );
 
   test('needs a plaintext or secure client port', () => {
-    expect(joined(['server.1=a:1:2;10', 'server.2=b:1:2;10'], 'server.3=c:1:2;;11')).toContain(
+    expect(applyJoin(['server.1=a:1:2;10', 'server.2=b:1:2;10'], 'server.3=c:1:2;;11')).toContain(
       'server.3=c:1:2:participant;;0.0.0.0:11',
     );
-    expect(() => joined(['server.1=a:1:2;10', 'server.2=b:1:2;10'], 'server.3=c:1:2')).toThrow('three ports');
+    expect(() => applyJoin(['server.1=a:1:2;10', 'server.2=b:1:2;10'], 'server.3=c:1:2')).toThrow('three ports');
   });
 
   test('may keep its own existing addresses', () => {
-    expect(joined(['server.1=a:1:2;a:10', 'server.2=b:1:2;b:10'], 'server.2=b:1:2;b:11')).toContain(
+    expect(applyJoin(['server.1=a:1:2;a:10', 'server.2=b:1:2;b:10'], 'server.2=b:1:2;b:11')).toContain(
       'server.2=b:1:2:participant;b:11',
     );
   });

@@ -1,32 +1,32 @@
 /** Formats replication messages and events for transcripts, using Apache's packet names. */
 
-import type { LeaderEvent, LearnerEvent, Task } from '../../../../src/server/replication/effects.ts';
+import type { LeaderEvent, LearnerEvent, ReplicationDiskTask } from '../../../../src/server/replication/effects.ts';
 import type { LeaderMessage, LearnerMessage } from '../../../../src/server/replication/messages.ts';
-import { counterOf, epochOf, makeZxid } from '../../../../src/core/model/zxid.ts';
+import { getZxidCounter, getZxidEpoch, makeZxid } from '../../../../src/core/model/zxid.ts';
 
 /** @param text A zxid written as epoch:counter, such as `1:3`. */
-export function zxidOf(place: string): bigint {
-  const [epoch = 0, counter = 0] = place.split(':').map(Number);
+export function parseEpochCounter(text: string): bigint {
+  const [epoch = 0, counter = 0] = text.split(':').map(Number);
   return makeZxid(epoch, counter);
 }
 
-export const formatZxid = (zxid: bigint): string => `${epochOf(zxid)}:${counterOf(zxid)}`;
+export const formatEpochCounter = (zxid: bigint): string => `${getZxidEpoch(zxid)}:${getZxidCounter(zxid)}`;
 
-export const formatReason = (reason: string): string =>
-  `END ${reason.replaceAll(/0x[0-9a-f]+/g, (hex) => formatZxid(BigInt(hex)))}`;
+export const formatEndReason = (reason: string): string =>
+  `END ${reason.replaceAll(/0x[0-9a-f]+/g, (hex) => formatEpochCounter(BigInt(hex)))}`;
 
-export function formatTask(task: Task): string {
+export function formatDiskTask(task: ReplicationDiskTask): string {
   switch (task.kind) {
     case 'saveAcceptedEpoch':
       return `write acceptedEpoch ${task.epoch}`;
     case 'saveCurrentEpoch':
       return `all of it, then currentEpoch ${task.epoch}`;
     case 'readLog':
-      return `read the log from ${formatZxid(task.from)} for ${task.link}`;
+      return `read the log from ${formatEpochCounter(task.from)} for ${task.link}`;
     case 'truncate':
-      return `cut after ${formatZxid(task.zxid)}`;
+      return `cut after ${formatEpochCounter(task.zxid)}`;
     case 'install':
-      return `install the tree of ${formatZxid(task.zxid)}`;
+      return `install the tree of ${formatEpochCounter(task.zxid)}`;
   }
 }
 
@@ -39,14 +39,14 @@ export function formatLeaderMessage(message: LeaderMessage): string {
     case 'proposal':
     case 'inform':
     case 'informAndActivate':
-      return `${message.kind.toUpperCase()} ${formatZxid(message.txn.header.zxid)}`;
+      return `${message.kind.toUpperCase()} ${formatEpochCounter(message.txn.header.zxid)}`;
     case 'upToDate':
     case 'sync':
       return message.kind.toUpperCase();
     case 'revalidated':
       return `REVALIDATE session ${message.sessionId} ${message.valid ? 'lives' : 'is over'}`;
     default:
-      return `${message.kind.toUpperCase()} ${formatZxid(message.zxid)}`;
+      return `${message.kind.toUpperCase()} ${formatEpochCounter(message.zxid)}`;
   }
 }
 
@@ -55,19 +55,19 @@ export function formatLearnerMessage(message: LearnerMessage): string {
     case 'info':
       return `${message.observer ? 'OBSERVERINFO' : 'FOLLOWERINFO'} accepted ${message.acceptedEpoch}`;
     case 'ackEpoch':
-      return `ACKEPOCH epoch ${message.currentEpoch} at ${formatZxid(message.lastZxid)}`;
+      return `ACKEPOCH epoch ${message.currentEpoch} at ${formatEpochCounter(message.lastZxid)}`;
     case 'request':
       return `REQUEST type ${message.request.type} of session ${message.request.sessionId}`;
     case 'revalidate':
       return `REVALIDATE session ${message.sessionId}`;
     case 'ping':
-      return `PING ${formatZxid(message.zxid)} sessions ${message.sessions.map(({ id }) => id).join(' ')}`;
+      return `PING ${formatEpochCounter(message.zxid)} sessions ${message.sessions.map(({ id }) => id).join(' ')}`;
     case 'ack':
-      return `ACK ${formatZxid(message.zxid)}`;
+      return `ACK ${formatEpochCounter(message.zxid)}`;
   }
 }
 
-export function formatEvent(event: LeaderEvent | LearnerEvent): string {
+export function formatReplicationEvent(event: LeaderEvent | LearnerEvent): string {
   switch (event.kind) {
     case 'serve':
       return `SERVE epoch ${event.epoch}`;

@@ -4,26 +4,26 @@
  */
 
 import { CommittedLog } from '../../../../src/server/replication/leader/committed-log.ts';
-import type { LeaderEffects, LearnerEffects, Task } from '../../../../src/server/replication/effects.ts';
-import { Leader } from '../../../../src/server/replication/leader/leader.ts';
+import type { LeaderEffects, LearnerEffects, ReplicationDiskTask } from '../../../../src/server/replication/effects.ts';
+import { LeaderStateMachine } from '../../../../src/server/replication/leader/leader.ts';
 import type { LeaderInput, LeaderOptions } from '../../../../src/server/replication/leader/leader-input.ts';
 import {
-  Learner,
+  LearnerStateMachine,
   type LearnerInput,
   type LearnerOptions,
 } from '../../../../src/server/replication/learner/learner.ts';
 import type { LeaderMessage, LearnerMessage } from '../../../../src/server/replication/messages.ts';
-import { majority } from '../../../../src/core/model/quorum.ts';
+import { createMajorityVerifier } from '../../../../src/core/model/quorum.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 import { makeZxid } from '../../../../src/core/model/zxid.ts';
 import {
-  formatEvent,
+  formatReplicationEvent,
   formatLeaderMessage,
   formatLearnerMessage,
-  formatReason,
-  formatTask,
-  formatZxid,
-  zxidOf,
+  formatEndReason,
+  formatDiskTask,
+  formatEpochCounter,
+  parseEpochCounter,
 } from './talk-words.ts';
 
 const TICK_MS = 100;
@@ -34,20 +34,20 @@ const LIMITS = { tickMs: TICK_MS, initLimit: 10, syncLimit: 5 };
  *
  * @param zxidText The zxid as epoch:counter, such as `1:3`.
  */
-export function txn(place: string): Transaction {
-  const header = { sessionId: 7n, cxid: 1, zxid: zxidOf(place), timeMs: 0n, type: -1 };
+export function createNoopTxn(zxidText: string): Transaction {
+  const header = { sessionId: 7n, cxid: 1, zxid: parseEpochCounter(zxidText), timeMs: 0n, type: -1 };
   return { header, body: { type: -1, err: -101 }, digest: null };
 }
 
-export const txns = (...places: string[]): Transaction[] => places.map(txn);
+export const createNoopTxns = (...zxidTexts: string[]): Transaction[] => zxidTexts.map(createNoopTxn);
 
 class Transcript {
   readonly #lines: string[] = [];
-  protected readonly tasks: Task[] = [];
+  protected readonly tasks: ReplicationDiskTask[] = [];
   nowMs = 0;
 
   /** Returns the lines recorded since the last call. */
-  take(): string[] {
+  takeLines(): string[] {
     return this.#lines.splice(0);
   }
 
@@ -56,7 +56,7 @@ class Transcript {
   }
 }
 
-export interface LeaderHas {
+export interface LeaderDriverOptions {
   /** The transactions in the leader's in-memory committed log. */
   readonly committed?: readonly Transaction[];
   readonly lastZxid?: string;
@@ -72,8 +72,8 @@ export interface LeaderHas {
 }
 
 /** Drives server 1 as the leader of voters 1 to 3, with server 4 as an observer. Each link id is the server id. */
-export class LeaderTalk extends Transcript {
-  readonly machine: Leader;
+export class LeaderDriver extends Transcript {
+  readonly machine: LeaderStateMachine;
 
   constructor({
     committed = [],
@@ -84,9 +84,9 @@ export class LeaderTalk extends Transcript {
     designated,
     voters,
     syncsMax = { snap: 10, diff: 100 },
-  }: LeaderHas = {}) {
+  }: LeaderDriverOptions = {}) {
     super();
-    const rule = majority(new Set([1n, 2n, 3n]));
+    const rule = createMajorityVerifier(new Set([1n, 2n, 3n]));
     const options: LeaderOptions = {
       ...LIMITS,
       sid: 1n,
@@ -95,7 +95,7 @@ export class LeaderTalk extends Transcript {
       acceptedEpoch,
       currentEpoch,
       configText: () => 'servers',
-      lastZxid: lastZxid === undefined ? (committed.at(-1)?.header.zxid ?? 0n) : zxidOf(lastZxid),
+      lastZxid: lastZxid === undefined ? (committed.at(-1)?.header.zxid ?? 0n) : parseEpochCounter(lastZxid),
       committedLog: new CommittedLog(500, committed),
       diskSyncAllowed: true,
       forceSnapshot: false,
@@ -105,16 +105,16 @@ export class LeaderTalk extends Transcript {
         : {
             reconfiguration: {
               version: () => configVersion,
-              rules: () => voters?.().map((sids) => majority(new Set(sids))) ?? [rule],
+              rules: () => voters?.().map((sids) => createMajorityVerifier(new Set(sids))) ?? [rule],
               designate: () => designated,
             },
           }),
     };
-    this.machine = new Leader(options);
+    this.machine = new LeaderStateMachine(options);
     this.#step({ kind: 'start', nowMs: 0 });
   }
 
-  hear(sid: number, message: LearnerMessage): this {
+  receive(sid: number, message: LearnerMessage): this {
     this.note(`< ${sid} ${formatLearnerMessage(message)}`);
     this.#step({ kind: 'message', link: sid, message, nowMs: this.nowMs });
     return this;
@@ -122,15 +122,15 @@ export class LeaderTalk extends Transcript {
 
   /** Receives FOLLOWERINFO or OBSERVERINFO from a learner. */
   info(sid: number, acceptedEpoch = 0, observer = false): this {
-    return this.hear(sid, { kind: 'info', sid: BigInt(sid), observer, acceptedEpoch, configVersion: 0n });
+    return this.receive(sid, { kind: 'info', sid: BigInt(sid), observer, acceptedEpoch, configVersion: 0n });
   }
 
   ackEpoch(sid: number, currentEpoch: number, lastZxid: string): this {
-    return this.hear(sid, { kind: 'ackEpoch', currentEpoch, lastZxid: zxidOf(lastZxid) });
+    return this.receive(sid, { kind: 'ackEpoch', currentEpoch, lastZxid: parseEpochCounter(lastZxid) });
   }
 
   ack(sid: number, zxid: string): this {
-    return this.hear(sid, { kind: 'ack', zxid: zxidOf(zxid) });
+    return this.receive(sid, { kind: 'ack', zxid: parseEpochCounter(zxid) });
   }
 
   /**
@@ -138,22 +138,22 @@ export class LeaderTalk extends Transcript {
    *
    * @param readTxns The result of a log read.
    */
-  done(found: readonly Transaction[] = []): this {
+  completeDiskTask(readTxns: readonly Transaction[] = []): this {
     const task = this.tasks.shift();
     if (task === undefined) throw new Error('the disk has nothing to do');
     this.note(`disk: done`);
-    this.#step({ kind: 'done', task, txns: found });
+    this.#step({ kind: 'done', task, txns: readTxns });
     return this;
   }
 
   durable(zxid: string): this {
     this.note(`disk: has ${zxid}`);
-    this.#step({ kind: 'durable', zxid: zxidOf(zxid) });
+    this.#step({ kind: 'durable', zxid: parseEpochCounter(zxid) });
     return this;
   }
 
-  reconfigure(place: string): this {
-    const { header } = txn(place);
+  reconfigure(zxidText: string): this {
+    const { header } = createNoopTxn(zxidText);
     this.#step({
       kind: 'propose',
       txn: {
@@ -171,9 +171,9 @@ export class LeaderTalk extends Transcript {
     return this;
   }
 
-  propose(place: string): this {
-    this.note(`ask: ${place}`);
-    this.#step({ kind: 'propose', txn: txn(place) });
+  propose(zxidText: string): this {
+    this.note(`ask: ${zxidText}`);
+    this.#step({ kind: 'propose', txn: createNoopTxn(zxidText) });
     return this;
   }
 
@@ -183,7 +183,7 @@ export class LeaderTalk extends Transcript {
     return this;
   }
 
-  gone(sid: number): this {
+  disconnect(sid: number): this {
     this.note(`< ${sid} is gone`);
     this.#step({ kind: 'linkClosed', link: sid });
     return this;
@@ -199,40 +199,40 @@ export class LeaderTalk extends Transcript {
   }
 
   pong(sid: number): this {
-    return this.hear(sid, { kind: 'ping', zxid: 0n, sessions: [] });
+    return this.receive(sid, { kind: 'ping', zxid: 0n, sessions: [] });
   }
 
   /** Simulates a process pause of `ticks` ticks. The leader then receives pending messages before its next tick. */
-  paused(ticks: number): this {
+  pause(ticks: number): this {
     this.note(`${ticks} ticks pass unnoticed`);
     this.nowMs += ticks * TICK_MS;
     return this;
   }
 
   #step(input: LeaderInput): void {
-    this.#effects(this.machine.step(input));
+    this.#recordEffects(this.machine.step(input));
   }
 
-  #effects({ persist, tasks, send, steps, close, ended }: LeaderEffects): void {
-    for (const one of persist) this.note(`disk: log ${formatZxid(one.header.zxid)}`);
+  #recordEffects({ persist, tasks, send, steps, close, ended }: LeaderEffects): void {
+    for (const one of persist) this.note(`disk: log ${formatEpochCounter(one.header.zxid)}`);
     for (const task of tasks) {
       this.tasks.push(task);
-      this.note(`disk: ${formatTask(task)}`);
+      this.note(`disk: ${formatDiskTask(task)}`);
     }
     for (const { link, message } of send) this.note(`> ${link} ${formatLeaderMessage(message)}`);
     for (const step of steps)
-      this.note(step.kind === 'apply' ? `apply ${formatZxid(step.txn.header.zxid)}` : formatEvent(step.event));
+      this.note(step.kind === 'apply' ? `apply ${formatEpochCounter(step.txn.header.zxid)}` : formatReplicationEvent(step.event));
     for (const link of close) this.note(`> ${link} is let go`);
-    if (ended !== null) this.note(formatReason(ended));
+    if (ended !== null) this.note(formatEndReason(ended));
   }
 }
 
 /** Drives server 2 as a follower or an observer. */
-export class LearnerTalk extends Transcript {
-  readonly machine: Learner;
+export class LearnerDriver extends Transcript {
+  readonly machine: LearnerStateMachine;
 
   constructor(
-    has: {
+    initial: {
       readonly lastZxid?: string;
       readonly acceptedEpoch?: number;
       readonly currentEpoch?: number;
@@ -241,7 +241,7 @@ export class LearnerTalk extends Transcript {
     } = {},
   ) {
     super();
-    const { lastZxid = '0:0', acceptedEpoch = 0, currentEpoch = 0, observer = false, wantsTree = false } = has;
+    const { lastZxid = '0:0', acceptedEpoch = 0, currentEpoch = 0, observer = false, wantsTree = false } = initial;
     const options: LearnerOptions = {
       ...LIMITS,
       sid: 2n,
@@ -250,14 +250,14 @@ export class LearnerTalk extends Transcript {
       configVersion: 0n,
       acceptedEpoch,
       currentEpoch,
-      lastZxid: zxidOf(lastZxid),
+      lastZxid: parseEpochCounter(lastZxid),
       touched: () => [{ id: 7n, timeoutMs: 4000 }],
     };
-    this.machine = new Learner(options);
+    this.machine = new LearnerStateMachine(options);
     this.#step({ kind: 'start', nowMs: 0 });
   }
 
-  hear(...messages: readonly LeaderMessage[]): this {
+  receive(...messages: readonly LeaderMessage[]): this {
     for (const message of messages) {
       this.note(`< ${formatLeaderMessage(message)}`);
       this.#step({ kind: 'message', message, nowMs: this.nowMs });
@@ -266,13 +266,13 @@ export class LearnerTalk extends Transcript {
   }
 
   /** Receives a PROPOSAL and a COMMIT for each zxid. */
-  history(...places: readonly string[]): this {
-    for (const place of places)
-      this.hear({ kind: 'proposal', txn: txn(place) }, { kind: 'commit', zxid: zxidOf(place) });
+  receiveCommitted(...zxidTexts: readonly string[]): this {
+    for (const zxidText of zxidTexts)
+      this.receive({ kind: 'proposal', txn: createNoopTxn(zxidText) }, { kind: 'commit', zxid: parseEpochCounter(zxidText) });
     return this;
   }
 
-  done(): this {
+  completeDiskTask(): this {
     const task = this.tasks.shift();
     if (task === undefined) throw new Error('the disk has nothing to do');
     this.note('disk: done');
@@ -282,7 +282,7 @@ export class LearnerTalk extends Transcript {
 
   durable(zxid: string): this {
     this.note(`disk: has ${zxid}`);
-    this.#step({ kind: 'durable', zxid: zxidOf(zxid) });
+    this.#step({ kind: 'durable', zxid: parseEpochCounter(zxid) });
     return this;
   }
 
@@ -295,36 +295,36 @@ export class LearnerTalk extends Transcript {
   }
 
   #step(input: LearnerInput): void {
-    this.#effects(this.machine.step(input));
+    this.#recordEffects(this.machine.step(input));
   }
 
-  #effects({ persist, tasks, send, steps, ended }: LearnerEffects): void {
-    for (const one of persist) this.note(`disk: log ${formatZxid(one.header.zxid)}`);
+  #recordEffects({ persist, tasks, send, steps, ended }: LearnerEffects): void {
+    for (const one of persist) this.note(`disk: log ${formatEpochCounter(one.header.zxid)}`);
     for (const task of tasks) {
       this.tasks.push(task);
-      this.note(`disk: ${formatTask(task)}`);
+      this.note(`disk: ${formatDiskTask(task)}`);
     }
     for (const message of send) this.note(`> ${formatLearnerMessage(message)}`);
     for (const step of steps)
-      this.note(step.kind === 'apply' ? `apply ${formatZxid(step.txn.header.zxid)}` : formatEvent(step.event));
-    if (ended !== null) this.note(formatReason(ended));
+      this.note(step.kind === 'apply' ? `apply ${formatEpochCounter(step.txn.header.zxid)}` : formatReplicationEvent(step.event));
+    if (ended !== null) this.note(formatEndReason(ended));
   }
 }
 
 /** Builders for the messages that a leader sends to a learner. */
-export const say = {
+export const leaderMessages = {
   leaderInfo: (epoch: number): LeaderMessage => ({ kind: 'leaderInfo', epoch }),
-  diff: (place: string): LeaderMessage => ({ kind: 'diff', zxid: zxidOf(place) }),
-  trunc: (place: string): LeaderMessage => ({ kind: 'trunc', zxid: zxidOf(place) }),
-  snap: (place: string): LeaderMessage => ({ kind: 'snap', zxid: zxidOf(place) }),
-  proposal: (place: string): LeaderMessage => ({ kind: 'proposal', txn: txn(place) }),
-  commit: (place: string): LeaderMessage => ({ kind: 'commit', zxid: zxidOf(place) }),
-  inform: (place: string): LeaderMessage => ({ kind: 'inform', txn: txn(place) }),
+  diff: (zxidText: string): LeaderMessage => ({ kind: 'diff', zxid: parseEpochCounter(zxidText) }),
+  trunc: (zxidText: string): LeaderMessage => ({ kind: 'trunc', zxid: parseEpochCounter(zxidText) }),
+  snap: (zxidText: string): LeaderMessage => ({ kind: 'snap', zxid: parseEpochCounter(zxidText) }),
+  proposal: (zxidText: string): LeaderMessage => ({ kind: 'proposal', txn: createNoopTxn(zxidText) }),
+  commit: (zxidText: string): LeaderMessage => ({ kind: 'commit', zxid: parseEpochCounter(zxidText) }),
+  inform: (zxidText: string): LeaderMessage => ({ kind: 'inform', txn: createNoopTxn(zxidText) }),
   newLeader: (epoch: number): LeaderMessage => ({ kind: 'newLeader', epoch, config: null }),
   upToDate: (): LeaderMessage => ({ kind: 'upToDate' }),
   sync: (): LeaderMessage => ({ kind: 'sync' }),
-  ping: (place: string): LeaderMessage => ({ kind: 'ping', zxid: zxidOf(place) }),
+  ping: (zxidText: string): LeaderMessage => ({ kind: 'ping', zxid: parseEpochCounter(zxidText) }),
 };
 
 /** Formats the first zxid of an epoch, which the ACK of NEWLEADER carries. */
-export const beginning = (epoch: number): string => formatZxid(makeZxid(epoch, 0));
+export const formatEpochStart = (epoch: number): string => formatEpochCounter(makeZxid(epoch, 0));

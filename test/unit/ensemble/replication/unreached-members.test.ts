@@ -1,33 +1,33 @@
 import { expect, test } from 'vitest';
 import type { Logger } from '../../../../src/core/base/logger.ts';
-import { UnreachedMembers } from '../../../../src/server/replication/election/unreached-members.ts';
+import { UnreachableMemberLogger } from '../../../../src/server/replication/election/unreached-members.ts';
 
-function world(): { readonly lines: string[]; readonly unreached: UnreachedMembers } {
+function createLogger(): { readonly lines: string[]; readonly unreached: UnreachableMemberLogger } {
   const lines: string[] = [];
   const logger: Logger = {
     log: (level, message, fields) =>
       void lines.push(`${level}: ${message} ${fields?.['sid']} ${fields?.['reason']} ${fields?.['seconds']}`),
   };
-  return { lines, unreached: new UnreachedMembers(logger) };
+  return { lines, unreached: new UnreachableMemberLogger(logger) };
 }
 
 test('a member that is unreachable for ten seconds is logged with the reason, once a minute', () => {
-  const { lines, unreached } = world();
-  for (let ms = 0; ms <= 9_900; ms += 100) unreached.failed(2n, 'zk2:3888: the name is not known', ms);
+  const { lines, unreached } = createLogger();
+  for (let ms = 0; ms <= 9_900; ms += 100) unreached.recordFailure(2n, 'zk2:3888: the name is not known', ms);
   expect(lines).toEqual([]);
-  unreached.failed(2n, 'zk2:3888: the name is not known', 12_000);
-  unreached.failed(2n, 'zk2:3888: the name is not known', 60_000);
+  unreached.recordFailure(2n, 'zk2:3888: the name is not known', 12_000);
+  unreached.recordFailure(2n, 'zk2:3888: the name is not known', 60_000);
   expect(lines).toEqual(['warn: a member cannot be called for elections 2 zk2:3888: the name is not known 12']);
-  unreached.failed(2n, 'zk2:3888: connection refused', 72_000);
+  unreached.recordFailure(2n, 'zk2:3888: connection refused', 72_000);
   expect(lines[1]).toBe('warn: a member cannot be called for elections 2 zk2:3888: connection refused 72');
 });
 
 test('a member is not logged if it was reached in between or was not contacted for a long time', () => {
-  const { lines, unreached } = world();
-  unreached.failed(2n, 'x', 0);
-  unreached.reached(2n);
-  unreached.failed(2n, 'x', 15_000);
-  unreached.failed(3n, 'x', 0);
-  unreached.failed(3n, 'x', 3_600_000);
+  const { lines, unreached } = createLogger();
+  unreached.recordFailure(2n, 'x', 0);
+  unreached.recordSuccess(2n);
+  unreached.recordFailure(2n, 'x', 15_000);
+  unreached.recordFailure(3n, 'x', 0);
+  unreached.recordFailure(3n, 'x', 3_600_000);
   expect(lines).toEqual([]);
 });

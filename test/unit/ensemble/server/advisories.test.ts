@@ -4,51 +4,51 @@
  */
 
 import { describe, expect, test, vi } from 'vitest';
-import { seededRandom } from '../../../../src/core/base/random.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { encodeUtf8 } from '../../../../src/core/base/text.ts';
 import { SaslServer, type SaslConnection } from '../../../../src/server/processors/auth/sasl/sasl-server.ts';
 import { DataTree } from '../../../../src/server/tree/data-tree.ts';
-import { TreeScan } from '../../../../src/server/tree/tree-scan.ts';
-import { streamLogger } from '../../../../src/app/node/stream-logger.ts';
+import { FuzzyTreeScan } from '../../../../src/server/tree/tree-scan.ts';
+import { createStreamLogger } from '../../../../src/app/node/stream-logger.ts';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
 import { ErrorCode } from '../../../../src/core/model/error-code.ts';
 import { EventType } from '../../../../src/core/model/watch.ts';
-import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
-import { Op } from '../../../../src/core/wire/operations.ts';
-import { CLIENT_SERVICE, digestProof, digestSecret, latin1Text } from '../../../../src/core/wire/sasl/digest-proof.ts';
-import { parseDirectives } from '../../../../src/core/wire/sasl/directives.ts';
-import { MALFORMED_QUOTAS, VALID_QUOTAS } from '../../../interop/server-advisory-conversations.ts';
-import { ask } from '../../../interop/server-conversation.ts';
+import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { OpCode } from '../../../../src/core/wire/operations.ts';
+import { CLIENT_SASL_SERVICE, computeDigestMd5Proof, computeDigestMd5Secret, bytesToLatin1 } from '../../../../src/core/wire/sasl/digest-proof.ts';
+import { parseDigestDirectives } from '../../../../src/core/wire/sasl/directives.ts';
+import { MALFORMED_QUOTA_VALUES, VALID_QUOTA_VALUES } from '../../../interop/server-advisory-conversations.ts';
+import { requestBody } from '../../../interop/server-conversation.ts';
 import { jute } from '../../../support/raw-client.ts';
-import { Harness, settle, type HarnessOptions, type TestClient } from './harness.ts';
+import { ServerHarness, waitUntilIdle, type ServerHarnessOptions, type TestClient } from './harness.ts';
 
 const { BadArguments, NoAuth, NoNode } = ErrorCode;
 
-async function connect(options: HarnessOptions = {}): Promise<TestClient> {
-  return (await Harness.start(options)).join();
+async function connect(options: ServerHarnessOptions = {}): Promise<TestClient> {
+  return (await ServerHarness.start(options)).join();
 }
 
 describe.each([
-  ['setWatches', Op.setWatches, []],
-  ['setWatches2', Op.setWatches2, [[], []]],
+  ['setWatches', OpCode.setWatches, []],
+  ['setWatches2', OpCode.setWatches2, [[], []]],
 ])('CVE-2026-59739: %s', (_name, op, persistentLists) => {
   const { NodeCreated, NodeDataChanged, NodeChildrenChanged, NodeDeleted } = EventType;
   const ALL_EVENTS = [NodeDataChanged, NodeCreated, NodeChildrenChanged];
 
   /** Restores data, exists and child watches on the path, and returns the types of the replayed events. */
   async function replay(client: TestClient, path: string): Promise<number[]> {
-    client.ask(op, ask.setWatches(0n, [path], [path], [path], ...persistentLists));
-    await settle();
-    const replies = client.replies();
+    client.sendRequest(op, requestBody.setWatches(0n, [path], [path], [path], ...persistentLists));
+    await waitUntilIdle();
+    const replies = client.takeReplies();
     expect(replies.pop()?.err).toBe(0);
     return replies.map(({ body }) => body.readInt32BE(0));
   }
 
   async function createSecret(config = {}): Promise<{ owner: TestClient; other: TestClient }> {
-    const harness = await Harness.start({ config });
+    const harness = await ServerHarness.start({ config });
     const owner = await harness.join();
-    await owner.do(Op.auth, ask.auth('digest', 'bob:secret'), -4);
-    await owner.do(Op.create, ask.create('/secret', '', 0, jute.vector([jute.acl(31, 'auth', '')])));
+    await owner.request(OpCode.auth, requestBody.auth('digest', 'bob:secret'), -4);
+    await owner.request(OpCode.create, requestBody.create('/secret', '', 0, jute.vector([jute.acl(31, 'auth', '')])));
     return { owner, other: await harness.join() };
   }
 
@@ -70,52 +70,52 @@ describe.each(['zookeeper_limits', 'zookeeper_stats'])('CVE-2026-100300: %s', (n
 
   test('cannot be created with malformed data, or directly under /zookeeper/quota', async () => {
     const client = await connect();
-    await client.do(Op.create, ask.create('/zookeeper/quota/q', ''));
-    expect((await client.do(Op.create, ask.create(`/zookeeper/quota/${name}`, 'count=1'))).err).toBe(BadArguments);
-    expect((await client.do(Op.create, ask.create(path, 'x'))).err).toBe(BadArguments);
-    await client.do(Op.multi, ask.multi([Op.create, ask.create(path, 'x')]));
-    expect((await client.do(Op.exists, ask.read(path))).err).toBe(NoNode);
-    expect((await client.do(Op.create, ask.create(`/${name}`, 'x'))).err).toBe(0);
+    await client.request(OpCode.create, requestBody.create('/zookeeper/quota/q', ''));
+    expect((await client.request(OpCode.create, requestBody.create(`/zookeeper/quota/${name}`, 'count=1'))).err).toBe(BadArguments);
+    expect((await client.request(OpCode.create, requestBody.create(path, 'x'))).err).toBe(BadArguments);
+    await client.request(OpCode.multi, requestBody.multi([OpCode.create, requestBody.create(path, 'x')]));
+    expect((await client.request(OpCode.exists, requestBody.read(path))).err).toBe(NoNode);
+    expect((await client.request(OpCode.create, requestBody.create(`/${name}`, 'x'))).err).toBe(0);
   });
 
   test('can be set only to data that Apache can parse', async () => {
     const client = await connect();
-    await client.do(Op.create, ask.create('/zookeeper/quota/q', 'x'));
-    await client.do(Op.create, ask.create(path, ''));
+    await client.request(OpCode.create, requestBody.create('/zookeeper/quota/q', 'x'));
+    await client.request(OpCode.create, requestBody.create(path, ''));
     const set = async (data: string | null): Promise<number> =>
-      (await client.do(Op.setData, ask.setData(path, data))).err;
-    for (const data of MALFORMED_QUOTAS) expect(await set(data), String(data)).toBe(BadArguments);
-    for (const data of VALID_QUOTAS) expect(await set(data), data).toBe(0);
+      (await client.request(OpCode.setData, requestBody.setData(path, data))).err;
+    for (const data of MALFORMED_QUOTA_VALUES) expect(await set(data), String(data)).toBe(BadArguments);
+    for (const data of VALID_QUOTA_VALUES) expect(await set(data), data).toBe(0);
   });
 });
 
 describe('CVE-2026-100302: multiRead', () => {
-  async function readOften(client: TestClient, op: number, count: number): Promise<number> {
-    const ops = Array.from({ length: count }, () => [op, ask.read('/a')] as const);
-    return (await client.do(Op.multiRead, ask.multi(...ops))).err;
+  async function sendMultiRead(client: TestClient, op: number, count: number): Promise<number> {
+    const ops = Array.from({ length: count }, () => [op, requestBody.read('/a')] as const);
+    return (await client.request(OpCode.multiRead, requestBody.multi(...ops))).err;
   }
 
   test('is limited to 1000 operations and 64 MiB by default', async () => {
     const client = await connect();
-    expect(await readOften(client, Op.getData, 1000)).toBe(0);
-    expect(await readOften(client, Op.getData, 1001)).toBe(BadArguments);
-    await client.do(Op.create, ask.create('/a', 'x'.repeat(1_000_000)));
-    expect(await readOften(client, Op.getData, 68)).toBe(BadArguments);
-    expect(await readOften(client, Op.getData, 2)).toBe(0);
+    expect(await sendMultiRead(client, OpCode.getData, 1000)).toBe(0);
+    expect(await sendMultiRead(client, OpCode.getData, 1001)).toBe(BadArguments);
+    await client.request(OpCode.create, requestBody.create('/a', 'x'.repeat(1_000_000)));
+    expect(await sendMultiRead(client, OpCode.getData, 68)).toBe(BadArguments);
+    expect(await sendMultiRead(client, OpCode.getData, 2)).toBe(0);
   });
 
-  test.each([Op.getData, Op.getChildren])('counts the results of operation %i towards the size limit', async (op) => {
+  test.each([OpCode.getData, OpCode.getChildren])('counts the results of operation %i towards the size limit', async (op) => {
     const client = await connect({ config: { 'multiRead.maxResponseBytes': '30' } });
-    await client.do(Op.create, ask.create('/a', '0123456789'));
-    await client.do(Op.create, ask.create('/a/child1', ''));
-    expect(await readOften(client, op, 3)).toBe(0);
-    expect(await readOften(client, op, 4)).toBe(BadArguments);
+    await client.request(OpCode.create, requestBody.create('/a', '0123456789'));
+    await client.request(OpCode.create, requestBody.create('/a/child1', ''));
+    expect(await sendMultiRead(client, op, 3)).toBe(0);
+    expect(await sendMultiRead(client, op, 4)).toBe(BadArguments);
   });
 
   test('has no limits if they are set to 0', async () => {
     const client = await connect({ config: { 'multiRead.maxOps': '0', 'multiRead.maxResponseBytes': '0' } });
-    await client.do(Op.create, ask.create('/a', 'x'));
-    expect(await readOften(client, Op.getData, 1001)).toBe(0);
+    await client.request(OpCode.create, requestBody.create('/a', 'x'));
+    expect(await sendMultiRead(client, OpCode.getData, 1001)).toBe(0);
   });
 });
 
@@ -131,18 +131,18 @@ describe('CVE-2026-115448: a deep tree', () => {
   test('is scanned for a snapshot, and searched for quotas after loading, without a stack overflow', () => {
     const depth = 30_000;
     const tree = createChain('/zookeeper/quota', [...Array<string>(depth).fill('a'), 'zookeeper_limits']);
-    expect([...new TreeScan(tree.state, 0n).nodes()]).toHaveLength(depth + 5);
-    tree.state.quotas.findAll();
+    expect([...new FuzzyTreeScan(tree.state, 0n).nodes()]).toHaveLength(depth + 5);
+    tree.state.quotas.rebuild();
     const path = '/a'.repeat(depth);
-    expect(tree.quotaAbove(path)).toBe(path);
+    expect(tree.findQuotaRoot(path)).toBe(path);
   });
 
   test('is removed without recursion when a delete is replayed over a newer snapshot', () => {
     const { state } = new DataTree({ extendedTypes: false, digestEnabled: true });
-    const moment = { zxid: 1n, timeMs: 0n, changes: null };
+    const txnContext = { zxid: 1n, timeMs: 0n, changes: null };
     for (let depth = 1; depth <= 50; depth++) {
       for (const path of ['/a'.repeat(depth), `${'/a'.repeat(depth)}/leaf`])
-        state.create({ path, data: null, acl: OPEN_ACL, owner: 0n, parentCVersion: -1 }, moment);
+        state.create({ path, data: null, acl: OPEN_ACL, owner: 0n, parentCVersion: -1 }, txnContext);
     }
     const original = state.delete.bind(state);
     let nesting = 0;
@@ -153,7 +153,7 @@ describe('CVE-2026-115448: a deep tree', () => {
       nesting--;
       return result;
     });
-    expect(state.delete('/a', moment)).toBe(0);
+    expect(state.delete('/a', txnContext)).toBe(0);
     expect(state.store.count).toBe(4);
     expect(maxNesting).toBe(2);
   });
@@ -161,30 +161,30 @@ describe('CVE-2026-115448: a deep tree', () => {
 
 test('CVE-2026-100235: requests behind an uncommitted setACL are checked against the new ACL', async () => {
   const client = await connect();
-  await client.do(Op.create, ask.create('/a', ''));
-  await client.do(Op.create, ask.create('/a/old', ''));
-  client.ask(Op.setAcl, ask.setAcl('/a', jute.vector([jute.acl(1, 'world', 'anyone')])));
-  client.ask(Op.setData, ask.setData('/a', 'x'));
-  client.ask(Op.create, ask.create('/a/new', ''));
-  client.ask(Op.delete, ask.delete('/a/old'));
-  client.ask(Op.setAcl, ask.setAcl('/a', jute.vector([jute.acl(31, 'world', 'anyone')])));
-  expect(client.replies()).toEqual([]);
-  await settle();
-  expect(client.replies().map(({ err }) => err)).toEqual([0, NoAuth, NoAuth, NoAuth, NoAuth]);
+  await client.request(OpCode.create, requestBody.create('/a', ''));
+  await client.request(OpCode.create, requestBody.create('/a/old', ''));
+  client.sendRequest(OpCode.setAcl, requestBody.setAcl('/a', jute.vector([jute.acl(1, 'world', 'anyone')])));
+  client.sendRequest(OpCode.setData, requestBody.setData('/a', 'x'));
+  client.sendRequest(OpCode.create, requestBody.create('/a/new', ''));
+  client.sendRequest(OpCode.delete, requestBody.delete('/a/old'));
+  client.sendRequest(OpCode.setAcl, requestBody.setAcl('/a', jute.vector([jute.acl(31, 'world', 'anyone')])));
+  expect(client.takeReplies()).toEqual([]);
+  await waitUntilIdle();
+  expect(client.takeReplies().map(({ err }) => err)).toEqual([0, NoAuth, NoAuth, NoAuth, NoAuth]);
 });
 
 test('CVE-2026-100252: a SASL authorization ID does not change the identity of the session', () => {
   const server = new SaslServer(
     { saslSuperUsers: new Set(['admin']), saslFailedMayStay: false },
-    { random: seededRandom(1), digests: nodeDigests, users: new Map([['bob', 'secret']]) },
+    { random: createSeededRandom(1), digests: nodeMessageDigests, users: new Map([['bob', 'secret']]) },
   );
   const connection: SaslConnection = { identities: [], saslExchange: null };
   const challenge = server.next(connection, new Uint8Array(0));
-  const nonce = 'token' in challenge ? (parseDirectives(latin1Text(challenge.token))?.get('nonce') ?? '') : '';
-  const { realm, uri } = CLIENT_SERVICE;
+  const nonce = 'token' in challenge ? (parseDigestDirectives(bytesToLatin1(challenge.token))?.get('nonce') ?? '') : '';
+  const { realm, uri } = CLIENT_SASL_SERVICE;
   const cnonce = 'cnonce';
-  const secret = digestSecret(nodeDigests, { user: 'bob', realm, password: 'secret', nonce, cnonce, authzid: 'admin' });
-  const response = digestProof(nodeDigests, { secret, nonce, cnonce, uri }, 'AUTHENTICATE');
+  const secret = computeDigestMd5Secret(nodeMessageDigests, { user: 'bob', realm, password: 'secret', nonce, cnonce, authzid: 'admin' });
+  const response = computeDigestMd5Proof(nodeMessageDigests, { secret, nonce, cnonce, uri }, 'AUTHENTICATE');
   const fields = { username: 'bob', authzid: 'admin', realm, nonce, cnonce, 'digest-uri': uri, response };
   const token = Object.entries(fields).map(([name, value]) => `${name}="${value}"`);
   expect(server.next(connection, encodeUtf8(token.join(','))).kind).toBe('done');
@@ -197,8 +197,8 @@ test('CVE-2026-84439: a user name cannot add fields or lines to the audit log', 
     config: { 'audit.enable': 'true' },
     logger: { log: (_level, message) => void lines.push(message) },
   });
-  await client.do(Op.auth, ask.auth('digest', 'bob\tresult=forged\nuser=admin:secret'), -4);
-  await client.do(Op.create, ask.create('/a', ''));
+  await client.request(OpCode.auth, requestBody.auth('digest', 'bob\tresult=forged\nuser=admin:secret'), -4);
+  await client.request(OpCode.create, requestBody.create('/a', ''));
   const line = lines.find((text) => text.includes('operation=create'));
   expect(line).toContain('bob\\u0009result=forged\\u000auser=admin');
   expect(line).not.toMatch(/\n|\tresult=forged/);
@@ -206,8 +206,8 @@ test('CVE-2026-84439: a user name cannot add fields or lines to the audit log', 
 
 test('CVE-2026-84501: an auth packet cannot add lines to the server log', async () => {
   let log = '';
-  const client = await connect({ logger: streamLogger((text) => void (log += text), 'warn') });
+  const client = await connect({ logger: createStreamLogger((text) => void (log += text), 'warn') });
   log = '';
-  await client.do(Op.auth, ask.auth('ensemble\nforged', 'name\nforged'), -4);
+  await client.request(OpCode.auth, requestBody.auth('ensemble\nforged', 'name\nforged'), -4);
   expect(log).toMatch(/^zooscope: warn: authentication failed [^\n]*\n$/);
 });

@@ -1,22 +1,22 @@
 /** Runs a complete standalone server on fake sockets, an in-memory disk and a manual clock. */
 
 import type { Clock } from '../../../../src/core/base/clock.ts';
-import { seededRandom } from '../../../../src/core/base/random.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { silentLogger, type Logger } from '../../../../src/core/base/logger.ts';
 import { parseZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
 import type { HttpHandler } from '../../../../src/server/admin/http/http-exchange.ts';
 import type { ClientSocket, SocketHandler } from '../../../../src/server/clients/listener.ts';
 import { StandaloneServer } from '../../../../src/server/server.ts';
-import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
 import {
-  connectRequestPayload,
+  encodeConnectPayload,
   jute,
   parseReply,
   type RawConnectOptions,
   type RawReply,
 } from '../../../support/raw-client.ts';
-import { memoryDisk, type MemoryDisk } from '../log/memory-disk.ts';
+import { createMemoryDisk, type MemoryDisk } from '../log/memory-disk.ts';
 
 /** A clock that only the test advances. */
 export class TestClock implements Clock {
@@ -48,15 +48,15 @@ export class TestClock implements Clock {
       this.#timers = this.#timers.filter((timer) => timer !== next);
       this.#nowMs = Math.max(this.#nowMs, next.atMs);
       next.fn();
-      await settle();
+      await waitUntilIdle();
     }
     this.#nowMs = untilMs;
-    await settle();
+    await waitUntilIdle();
   }
 }
 
 /** Runs the event loop until the work that needs no external input has finished. */
-export async function settle(): Promise<void> {
+export async function waitUntilIdle(): Promise<void> {
   for (let i = 0; i < 40; i++) await new Promise((resolve) => setImmediate(resolve));
 }
 
@@ -103,7 +103,7 @@ export class TestClient implements ClientSocket {
   }
 
   /** Removes and returns the complete frames received so far. */
-  frames(): Buffer[] {
+  takeFrames(): Buffer[] {
     const out: Buffer[] = [];
     while (this.#received.length >= 4 && this.#received.length >= 4 + this.#received.readInt32BE(0)) {
       const end = 4 + this.#received.readInt32BE(0);
@@ -113,8 +113,8 @@ export class TestClient implements ClientSocket {
     return out;
   }
 
-  replies(): RawReply[] {
-    return this.frames().map(parseReply);
+  takeReplies(): RawReply[] {
+    return this.takeFrames().map(parseReply);
   }
 
   send(bytes: Uint8Array): void {
@@ -126,28 +126,28 @@ export class TestClient implements ClientSocket {
   }
 
   /** Sends a request without waiting for the reply. */
-  ask(type: number, body: Uint8Array = Buffer.alloc(0), xid = ++this.#xid): void {
+  sendRequest(type: number, body: Uint8Array = Buffer.alloc(0), xid = ++this.#xid): void {
     this.sendFrame(Buffer.concat([jute.int(xid), jute.int(type), body]));
   }
 
   /** Sends a request and returns the last reply that arrives. */
-  async do(type: number, body?: Uint8Array, xid?: number): Promise<RawReply> {
-    this.ask(type, body, xid);
-    await settle();
-    const reply = this.replies().at(-1);
+  async request(type: number, body?: Uint8Array, xid?: number): Promise<RawReply> {
+    this.sendRequest(type, body, xid);
+    await waitUntilIdle();
+    const reply = this.takeReplies().at(-1);
     if (reply === undefined) throw new Error(`no answer to operation ${type}`);
     return reply;
   }
 }
 
-export interface HarnessOptions {
+export interface ServerHarnessOptions {
   /** Overrides for zoo.cfg. The default tickTime is 1000. */
   readonly config?: Readonly<Record<string, string>>;
   readonly disk?: MemoryDisk;
   readonly logger?: Logger;
 }
 
-export class Harness {
+export class ServerHarness {
   readonly clock: TestClock;
   readonly disk: MemoryDisk;
   readonly server: StandaloneServer;
@@ -157,7 +157,7 @@ export class Harness {
   readonly #accept: (socket: ClientSocket) => SocketHandler | null;
 
   private constructor(
-    parts: Pick<Harness, 'clock' | 'disk' | 'server' | 'failures' | 'http'>,
+    parts: Pick<ServerHarness, 'clock' | 'disk' | 'server' | 'failures' | 'http'>,
     accept: (socket: ClientSocket) => SocketHandler | null,
   ) {
     this.clock = parts.clock;
@@ -168,9 +168,9 @@ export class Harness {
     this.#accept = accept;
   }
 
-  static async start(options: HarnessOptions = {}): Promise<Harness> {
+  static async start(options: ServerHarnessOptions = {}): Promise<ServerHarness> {
     const clock = new TestClock();
-    const disk = options.disk ?? memoryDisk();
+    const disk = options.disk ?? createMemoryDisk();
     const failures: unknown[] = [];
     const http: HttpHandler[] = [];
     const keys = {
@@ -190,9 +190,9 @@ export class Harness {
     const server = await StandaloneServer.start(
       {
         clock,
-        random: seededRandom(1),
+        random: createSeededRandom(1),
         logger: options.logger ?? silentLogger,
-        digests: nodeDigests,
+        digests: nodeMessageDigests,
         gzip: nodeGzip,
         snapshots: disk,
         logs: disk,
@@ -208,14 +208,14 @@ export class Harness {
           http.push(handler);
           return Promise.resolve({ port: 0, close: () => Promise.resolve() });
         },
-        listen: (_options, own) => {
-          accept = own;
+        listen: (_options, onAccept) => {
+          accept = onAccept;
           return Promise.resolve({ host: '127.0.0.1', port: 2181, close: () => Promise.resolve() });
         },
       },
       { config, onFailure: (error) => failures.push(error) },
     );
-    return new Harness({ clock, disk, server, failures, http }, accept);
+    return new ServerHarness({ clock, disk, server, failures, http }, accept);
   }
 
   /** Opens a connection. Returns undefined if the server refuses it. */
@@ -231,22 +231,22 @@ export class Harness {
   ): Promise<TestClient & { sessionId: bigint; password: Buffer; timeoutMs: number }> {
     const client = this.open();
     if (client === undefined) throw new Error('the server refused the connection');
-    client.sendFrame(connectRequestPayload({ timeoutMs: 5000, ...options }));
-    await settle();
-    const [answer] = client.frames();
-    if (answer === undefined) throw new Error('no answer to the connect request');
+    client.sendFrame(encodeConnectPayload({ timeoutMs: 5000, ...options }));
+    await waitUntilIdle();
+    const [response] = client.takeFrames();
+    if (response === undefined) throw new Error('no answer to the connect request');
     const session = {
-      timeoutMs: answer.readInt32BE(4),
-      sessionId: answer.readBigInt64BE(8),
-      password: answer.subarray(20, 36),
+      timeoutMs: response.readInt32BE(4),
+      sessionId: response.readBigInt64BE(8),
+      password: response.subarray(20, 36),
     };
     return Object.assign(client, session);
   }
 
-  async word(word: string): Promise<string> {
+  async sendCommand(command: string): Promise<string> {
     const client = this.open();
-    client?.send(Buffer.from(word));
-    await settle();
+    client?.send(Buffer.from(command));
+    await waitUntilIdle();
     return client?.text() ?? '';
   }
 }

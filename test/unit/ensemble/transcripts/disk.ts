@@ -2,13 +2,13 @@
 
 import type { ForwardedRequest } from '../../../../src/server/replication/messages.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
-import { counterOf } from '../../../../src/core/model/zxid.ts';
+import { getZxidCounter } from '../../../../src/core/model/zxid.ts';
 
 /** The transaction type of ZooDefs.OpCode.reconfig. */
 const RECONFIG = 16;
 
 /** The state of a server that survives the end of its process. */
-export interface Disk {
+export interface PersistedServerState {
   log: Transaction[];
   /** The zxid of the snapshot that precedes the log. */
   base: bigint;
@@ -16,7 +16,7 @@ export interface Disk {
   current: number;
 }
 
-export interface Given {
+export interface InitialServerState {
   /** The zxids of the logged transactions, such as 0x100000001n. */
   readonly log?: readonly bigint[];
   readonly base?: bigint;
@@ -25,7 +25,7 @@ export interface Given {
 }
 
 /** Creates a reconfig transaction if `config` is given, and otherwise a transaction that changes nothing. */
-export function transaction(zxid: bigint, config: string | null = null): Transaction {
+export function createScenarioTxn(zxid: bigint, config: string | null = null): Transaction {
   const type = config === null ? -1 : RECONFIG;
   const header = { sessionId: 7n, cxid: 1, zxid, timeMs: 0n, type };
   if (config === null) return { header, body: { type: -1, err: -101 }, digest: null };
@@ -37,7 +37,7 @@ export function transaction(zxid: bigint, config: string | null = null): Transac
 }
 
 /** Creates a request from the scenario's only client. */
-export const request = (type: number): ForwardedRequest => ({
+export const createForwardedRequest = (type: number): ForwardedRequest => ({
   sessionId: 7n,
   cxid: 1,
   type,
@@ -46,14 +46,14 @@ export const request = (type: number): ForwardedRequest => ({
 });
 
 /** Returns the zxid of the last logged transaction, or of the snapshot if the log is empty. */
-export const lastOf = ({ log, base }: Disk): bigint => log.at(-1)?.header.zxid ?? base;
+export const getLastLoggedZxid = ({ log, base }: PersistedServerState): bigint => log.at(-1)?.header.zxid ?? base;
 
 /**
  * Reads the log from the newest transaction at or before `from`. The result is empty if the log does not reach back
  * that far.
  */
-export function readFrom({ log, base }: Disk, from: bigint): Transaction[] {
+export function readLogFrom({ log, base }: PersistedServerState, from: bigint): Transaction[] {
   const at = log.findLastIndex(({ header }) => header.zxid <= from);
   if (at >= 0) return log.slice(at);
-  return from === 0n && base === 0n && counterOf(log[0]?.header.zxid ?? 0n) === 1 ? [...log] : [];
+  return from === 0n && base === 0n && getZxidCounter(log[0]?.header.zxid ?? 0n) === 1 ? [...log] : [];
 }

@@ -4,15 +4,15 @@
  */
 
 import type { LeaderEffects, LearnerEffects } from '../../../../src/server/replication/effects.ts';
-import { LeaderTap, tapLearner } from '../../../../src/server/replication/event-taps.ts';
+import { LeaderEventTap, emitLearnerStepEvents } from '../../../../src/server/replication/event-taps.ts';
 import type { LeaderInput } from '../../../../src/server/replication/leader/leader-input.ts';
 import type { LearnerInput } from '../../../../src/server/replication/learner/learner.ts';
-import type { EventSink, LabEvent } from '../../../../src/core/model/server-events.ts';
+import type { ServerEventSink, LabEvent } from '../../../../src/core/model/server-events.ts';
 
-export class Taps {
+export class ScenarioEventTaps {
   readonly events: LabEvent[] = [];
   readonly #voters: () => readonly number[];
-  #tap: LeaderTap | null = null;
+  #tap: LeaderEventTap | null = null;
   #master = 0n;
 
   constructor(voters: () => readonly number[]) {
@@ -22,17 +22,17 @@ export class Taps {
   leader(sid: number, input: LeaderInput, effects: LeaderEffects): LeaderEffects {
     this.#master = BigInt(sid);
     if (input.kind === 'start')
-      this.#tap = new LeaderTap(this.#sink(sid), this.#master, () => new Set(this.#voters().map(BigInt)));
+      this.#tap = new LeaderEventTap(this.#sink(sid), this.#master, () => new Set(this.#voters().map(BigInt)));
     this.#tap?.step(input, effects);
     return effects;
   }
 
   learner(sid: number, observer: boolean, input: LearnerInput, effects: LearnerEffects): LearnerEffects {
-    tapLearner(this.#sink(sid), { master: this.#master, observer }, input, effects);
+    emitLearnerStepEvents(this.#sink(sid), { master: this.#master, observer }, input, effects);
     return effects;
   }
 
-  #sink(server: number): EventSink {
+  #sink(server: number): ServerEventSink {
     return (event) => void this.events.push({ ...event, server, at: this.events.length, seq: this.events.length });
   }
 }

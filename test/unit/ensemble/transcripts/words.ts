@@ -1,57 +1,57 @@
 /** Formats transcript lines, with Apache's packet names, zxids in hex, and plain English for a server's actions. */
 
-import type { LeaderEvent, LearnerEvent, Task } from '../../../../src/server/replication/effects.ts';
+import type { LeaderEvent, LearnerEvent, ReplicationDiskTask } from '../../../../src/server/replication/effects.ts';
 import type { LeaderMessage, LearnerMessage } from '../../../../src/server/replication/messages.ts';
 import { makeZxid } from '../../../../src/core/model/zxid.ts';
 
-export const hex = (zxid: bigint): string => `0x${zxid.toString(16)}`;
-const start = (epoch: number): string => hex(makeZxid(epoch, 0));
+export const formatHexZxid = (zxid: bigint): string => `0x${zxid.toString(16)}`;
+const formatEpochStart = (epoch: number): string => formatHexZxid(makeZxid(epoch, 0));
 
-export function leaderWords(message: LeaderMessage): string {
+export function describeLeaderMessage(message: LeaderMessage): string {
   switch (message.kind) {
     case 'leaderInfo':
-      return `LEADERINFO zxid ${start(message.epoch)}`;
+      return `LEADERINFO zxid ${formatEpochStart(message.epoch)}`;
     case 'newLeader':
-      return `NEWLEADER zxid ${start(message.epoch)}${message.config === null ? '' : `, configuration: ${message.config}`}`;
+      return `NEWLEADER zxid ${formatEpochStart(message.epoch)}${message.config === null ? '' : `, configuration: ${message.config}`}`;
     case 'proposal':
-      return `PROPOSAL zxid ${hex(message.txn.header.zxid)}`;
+      return `PROPOSAL zxid ${formatHexZxid(message.txn.header.zxid)}`;
     case 'inform':
-      return `INFORM zxid ${hex(message.txn.header.zxid)}`;
+      return `INFORM zxid ${formatHexZxid(message.txn.header.zxid)}`;
     case 'informAndActivate':
-      return `INFORMANDACTIVATE zxid ${hex(message.txn.header.zxid)}, designated leader ${message.designatedLeader}`;
+      return `INFORMANDACTIVATE zxid ${formatHexZxid(message.txn.header.zxid)}, designated leader ${message.designatedLeader}`;
     case 'commitAndActivate':
-      return `COMMITANDACTIVATE zxid ${hex(message.zxid)}, designated leader ${message.designatedLeader}`;
+      return `COMMITANDACTIVATE zxid ${formatHexZxid(message.zxid)}, designated leader ${message.designatedLeader}`;
     case 'upToDate':
     case 'sync':
       return message.kind.toUpperCase();
     case 'revalidated':
       return `REVALIDATE session ${message.sessionId} ${message.valid ? 'is alive' : 'is over'}`;
     case 'snap':
-      return `SNAP zxid ${hex(message.zxid)}, and the tree`;
+      return `SNAP zxid ${formatHexZxid(message.zxid)}, and the tree`;
     default:
-      return `${message.kind.toUpperCase()} zxid ${hex(message.zxid)}`;
+      return `${message.kind.toUpperCase()} zxid ${formatHexZxid(message.zxid)}`;
   }
 }
 
-export function learnerWords(message: LearnerMessage): string {
+export function describeLearnerMessage(message: LearnerMessage): string {
   switch (message.kind) {
     case 'info':
-      return `${message.observer ? 'OBSERVERINFO' : 'FOLLOWERINFO'} zxid ${start(message.acceptedEpoch)}, configuration version ${hex(message.configVersion)}`;
+      return `${message.observer ? 'OBSERVERINFO' : 'FOLLOWERINFO'} zxid ${formatEpochStart(message.acceptedEpoch)}, configuration version ${formatHexZxid(message.configVersion)}`;
     case 'ackEpoch':
-      return `ACKEPOCH zxid ${hex(message.lastZxid)}, current epoch ${message.currentEpoch}`;
+      return `ACKEPOCH zxid ${formatHexZxid(message.lastZxid)}, current epoch ${message.currentEpoch}`;
     case 'request':
       return `REQUEST ${message.request.type === 9 ? 'sync' : 'create'} of session ${message.request.sessionId}`;
     case 'revalidate':
       return `REVALIDATE session ${message.sessionId}, timeout ${message.timeoutMs} ms`;
     case 'ping':
-      return `PING zxid ${hex(message.zxid)}, sessions: ${message.sessions.map(({ id, timeoutMs }) => `${id} (${timeoutMs} ms)`).join(', ') || 'none'}`;
+      return `PING zxid ${formatHexZxid(message.zxid)}, sessions: ${message.sessions.map(({ id, timeoutMs }) => `${id} (${timeoutMs} ms)`).join(', ') || 'none'}`;
     case 'ack':
-      return `ACK zxid ${hex(message.zxid)}`;
+      return `ACK zxid ${formatHexZxid(message.zxid)}`;
   }
 }
 
 /** Returns null if the event does not appear in the transcript. */
-export function eventWords(event: LeaderEvent | LearnerEvent): string | null {
+export function describeReplicationEvent(event: LeaderEvent | LearnerEvent): string | null {
   switch (event.kind) {
     case 'serve':
       return `serves clients in epoch ${event.epoch}`;
@@ -76,17 +76,17 @@ export function eventWords(event: LeaderEvent | LearnerEvent): string | null {
   }
 }
 
-export function taskWords(task: Task): string {
+export function describeDiskTask(task: ReplicationDiskTask): string {
   switch (task.kind) {
     case 'saveAcceptedEpoch':
       return `writes acceptedEpoch ${task.epoch}`;
     case 'saveCurrentEpoch':
       return `writes currentEpoch ${task.epoch}, once its log is on disk`;
     case 'readLog':
-      return `reads its log from ${hex(task.from)} on`;
+      return `reads its log from ${formatHexZxid(task.from)} on`;
     case 'truncate':
-      return `cuts its log after ${hex(task.zxid)}`;
+      return `cuts its log after ${formatHexZxid(task.zxid)}`;
     case 'install':
-      return `puts the leader's tree of ${hex(task.zxid)} in the place of everything`;
+      return `puts the leader's tree of ${formatHexZxid(task.zxid)} in the place of everything`;
   }
 }

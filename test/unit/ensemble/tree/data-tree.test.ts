@@ -1,18 +1,18 @@
 /** Tests DataTree against a reference implementation on thousands of random transactions, and then rule by rule. */
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/core/base/random.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { DataTree } from '../../../../src/server/tree/data-tree.ts';
 import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
 import { OPEN_ACL, READ_ACL } from '../../../../src/core/model/acl.ts';
-import { ustring, vector } from '../../../../src/core/wire/jute/codec.ts';
+import { ustringCodec, defineVectorCodec } from '../../../../src/core/wire/jute/codec.ts';
 import { JuteReader } from '../../../../src/core/wire/jute/jute-reader.ts';
-import { SimpleTree } from './simple-tree.ts';
-import { TxnMaker } from './txn-maker.ts';
+import { ReferenceDataTree } from './simple-tree.ts';
+import { RandomTxnGenerator } from './txn-maker.ts';
 import { walkTree } from './walk.ts';
-import { bySuite } from '../../../support/soak.ts';
+import { pickForSuite } from '../../../support/soak.ts';
 
-const newTree = (): DataTree => new DataTree({ extendedTypes: true, digestEnabled: true, hashSeed: 5 });
+const createTree = (): DataTree => new DataTree({ extendedTypes: true, digestEnabled: true, hashSeed: 5 });
 
 let zxid = 0n;
 function txn(body: TxnBody, options: { zxid?: bigint; sessionId?: bigint; timeMs?: bigint } = {}): Transaction {
@@ -21,32 +21,32 @@ function txn(body: TxnBody, options: { zxid?: bigint; sessionId?: bigint; timeMs
   return { header: { sessionId, cxid: 1, zxid, timeMs, type: body.type }, body, digest: null };
 }
 
-interface CreateMore {
+interface CreateOverrides {
   readonly data?: Uint8Array | null;
   readonly ephemeral?: boolean;
   readonly parentCVersion?: number;
 }
 
-const create = (path: string, more: CreateMore = {}): TxnBody => ({
+const create = (path: string, overrides: CreateOverrides = {}): TxnBody => ({
   type: 1,
   path,
   data: new Uint8Array([1, 2]),
   acl: OPEN_ACL,
   ephemeral: false,
   parentCVersion: -1,
-  ...more,
+  ...overrides,
 });
 
 describe('DataTree with random transactions', () => {
-  test.each(bySuite({ regular: [2], soak: [1, 2, 3, 4, 5, 6] }))('matches the reference tree (seed %i)', (seed) => {
-    const tree = newTree();
-    const simple = new SimpleTree();
-    const maker = new TxnMaker(seededRandom(seed), tree, { nodesMax: seed * 60, oldForms: true });
+  test.each(pickForSuite({ regular: [2], soak: [1, 2, 3, 4, 5, 6] }))('matches the reference tree (seed %i)', (seed) => {
+    const tree = createTree();
+    const reference = new ReferenceDataTree();
+    const generator = new RandomTxnGenerator(createSeededRandom(seed), tree, { nodesMax: seed * 60, oldForms: true });
     const kinds = new Set<number>();
     for (let i = 0; i < 1500; i++) {
-      const next = maker.next();
+      const next = generator.next();
       kinds.add(next.body.type);
-      const expected = simple.apply(next);
+      const expected = reference.apply(next);
       const { result, changes } = tree.apply(next);
       expect(result, `transaction ${i}`).toEqual(expected.result);
       expect(
@@ -55,18 +55,18 @@ describe('DataTree with random transactions', () => {
         expected.changes.map((change) => ({ ...change, parentAcl: change.kind === 'data' ? null : change.parentAcl })),
       );
       if (i % 100 !== 99) continue;
-      expect(walkTree(tree)).toEqual(simple.walk());
+      expect(walkTree(tree)).toEqual(reference.walk());
       // The encoded child lists are read again every hundred changes, which exposes a stale cache entry.
-      for (const { path } of simple.walk())
-        expect(vector(ustring).read(new JuteReader(tree.encodedChildren(path))), path).toEqual(tree.children(path));
-      expect(tree.digest).toBe(simple.digest());
-      expect(tree.nodeCount).toBe(simple.nodes.size + 1);
-      expect(tree.dataBytes).toBe(simple.dataBytes());
-      expect(tree.allChildrenNumber('/')).toBe(simple.nodes.size - 1);
-      for (const session of maker.sessions)
-        expect(tree.ephemeralsOf(session)).toEqual(simple.ephemerals.get(session) ?? []);
-      expect(tree.ephemeralCount).toBe([...simple.ephemerals.values()].flat().length);
-      expect(new Set(tree.sessionsWithEphemerals())).toEqual(new Set(simple.ephemerals.keys()));
+      for (const { path } of reference.walk())
+        expect(defineVectorCodec(ustringCodec).read(new JuteReader(tree.encodedChildren(path))), path).toEqual(tree.children(path));
+      expect(tree.digest).toBe(reference.digest());
+      expect(tree.nodeCount).toBe(reference.nodes.size + 1);
+      expect(tree.dataBytes).toBe(reference.dataBytes());
+      expect(tree.allChildrenNumber('/')).toBe(reference.nodes.size - 1);
+      for (const session of generator.sessions)
+        expect(tree.ephemeralsOf(session)).toEqual(reference.ephemerals.get(session) ?? []);
+      expect(tree.ephemeralCount).toBe([...reference.ephemerals.values()].flat().length);
+      expect(new Set(tree.sessionsWithEphemerals())).toEqual(new Set(reference.ephemerals.keys()));
     }
     expect([...kinds].sort((a, b) => a - b)).toEqual([-11, -10, -1, 1, 2, 5, 7, 14, 15, 19, 20, 21]);
     expect(tree.lastZxid).toBe(1500n);
@@ -75,7 +75,7 @@ describe('DataTree with random transactions', () => {
 
 describe('a new tree', () => {
   test('has the same initial state as Apache\'s', () => {
-    const tree = newTree();
+    const tree = createTree();
     expect(tree.digest).toBe(0x51c6_d660n);
     expect(tree.nodeCount).toBe(5);
     expect(tree.dataBytes).toBe(44);
@@ -92,7 +92,7 @@ describe('a new tree', () => {
   });
 
   test.each(['a', '/a/', '//a', '/a//b', '/', ''])('looks up the path %j without normalizing it', (path) => {
-    const tree = newTree();
+    const tree = createTree();
     tree.apply(txn(create('/x')));
     expect(tree.has(path)).toBe(path === '/' || path === '');
     expect(tree.node('/x/')).toBeUndefined();
@@ -103,7 +103,7 @@ describe('a new tree', () => {
 
 describe('ephemeral owners', () => {
   test('are stored for container and TTL znodes, but hidden in the stat', () => {
-    const tree = newTree();
+    const tree = createTree();
     tree.apply(txn({ type: 19, path: '/c', data: null, acl: OPEN_ACL, parentCVersion: 1 }));
     tree.apply(txn({ type: 21, path: '/t', data: null, acl: OPEN_ACL, parentCVersion: 2, ttlMs: 5n }));
     expect(tree.node('/c')?.ephemeralOwner).toBe(-(2n ** 63n));
@@ -125,7 +125,7 @@ describe('ephemeral owners', () => {
   });
 
   test('lose the znodes listed in closeSession in that order, and then the rest', () => {
-    const tree = newTree();
+    const tree = createTree();
     for (const path of ['/a', '/b', '/c']) tree.apply(txn(create(path, { ephemeral: true })));
     tree.apply(txn(create('/other', { ephemeral: true }), { sessionId: 0x78n }));
     const { changes } = tree.apply(txn({ type: -11, paths: ['/c', '/gone', '/a'] }));
@@ -136,7 +136,7 @@ describe('ephemeral owners', () => {
 
 describe('replay over a fuzzy snapshot', () => {
   test('returns NodeExists for a repeated create, and updates only the parent', () => {
-    const tree = newTree();
+    const tree = createTree();
     tree.apply(txn(create('/a', { parentCVersion: 1 }), { zxid: 10n }));
     const before = tree.node('/a');
     const { result, changes } = tree.apply(txn(create('/a', { data: null, parentCVersion: 3 }), { zxid: 11n }));
@@ -147,14 +147,14 @@ describe('replay over a fuzzy snapshot', () => {
   });
 
   test('does not lower the parent\'s cversion or pzxid for an older create', () => {
-    const tree = newTree();
+    const tree = createTree();
     tree.apply(txn(create('/a', { parentCVersion: 5 }), { zxid: 50n }));
     tree.apply(txn(create('/b', { parentCVersion: 4 }), { zxid: 40n }));
     expect(tree.node('/')).toMatchObject({ cversion: 5, pzxid: 50n });
   });
 
   test('changes only the parent\'s pzxid for a delete, setData or setACL of a missing znode', () => {
-    const tree = newTree();
+    const tree = createTree();
     tree.apply(txn(create('/a'), { zxid: 5n }));
     expect(tree.apply(txn({ type: 2, path: '/a/gone' }, { zxid: 6n })).result).toEqual({ type: -1, err: -101 });
     expect(tree.node('/a')?.pzxid).toBe(6n);
@@ -167,11 +167,11 @@ describe('replay over a fuzzy snapshot', () => {
   });
 
   test('deletes a znode together with the later children that the snapshot contains', () => {
-    const tree = newTree();
+    const tree = createTree();
     tree.apply(txn(create('/x')));
     tree.apply(txn(create('/x/later', { ephemeral: true })));
     tree.apply(txn(create('/x/later/deep')));
-    const empty = newTree();
+    const empty = createTree();
     const { changes } = tree.apply(txn({ type: 2, path: '/x' }));
     expect(changes.map(({ path }) => path)).toEqual(['/x']);
     expect(tree.nodeCount).toBe(5);
@@ -184,7 +184,7 @@ describe('quotas', () => {
   const text = (bytes: Uint8Array | null | undefined): string => Buffer.from(bytes ?? []).toString();
 
   function withQuota(): DataTree {
-    const tree = newTree();
+    const tree = createTree();
     tree.apply(txn(create('/q')));
     tree.apply(txn(create('/q/before', { data: new Uint8Array(5) })));
     tree.apply(txn(create('/zookeeper/quota/q')));
@@ -208,8 +208,8 @@ describe('quotas', () => {
     const after = tree.node('/zookeeper/quota/q/zookeeper_stats');
     expect({ ...after, data: null }).toEqual({ ...before, data: null });
     expect(tree.digest).not.toBe(digest);
-    expect(tree.quotaAbove('/q/x/y')).toBe('/q');
-    expect(tree.quotaAbove('/other')).toBeUndefined();
+    expect(tree.findQuotaRoot('/q/x/y')).toBe('/q');
+    expect(tree.findQuotaRoot('/other')).toBeUndefined();
   });
 
   test('stop being tracked when the limits znode is deleted', () => {
@@ -217,7 +217,7 @@ describe('quotas', () => {
     tree.apply(txn({ type: 2, path: '/zookeeper/quota/q/zookeeper_limits' }));
     tree.apply(txn(create('/q/more')));
     expect(stats(tree)).toBe('count=2,bytes=7');
-    expect(tree.quotaAbove('/q')).toBeUndefined();
+    expect(tree.findQuotaRoot('/q')).toBeUndefined();
   });
 
   test('count from -1 when the stats are unreadable, as Apache does for missing numbers', () => {
@@ -230,7 +230,7 @@ describe('quotas', () => {
 
 describe('DataTree memory handling', () => {
   test('keeps a returned znode unchanged after later writes', () => {
-    const tree = newTree();
+    const tree = createTree();
     const short = new Uint8Array([1, 2, 3]);
     tree.apply(txn(create('/a', { data: short })));
     const view = tree.node('/a');
@@ -242,7 +242,7 @@ describe('DataTree memory handling', () => {
   });
 
   test('keeps returned large data unchanged after later writes', () => {
-    const tree = newTree();
+    const tree = createTree();
     tree.apply(txn(create('/a', { data: new Uint8Array(5000).fill(1) })));
     const view = tree.node('/a');
     tree.apply(txn({ type: 5, path: '/a', data: new Uint8Array(5000).fill(2), version: 1 }));
@@ -251,15 +251,15 @@ describe('DataTree memory handling', () => {
   });
 
   test('reuses the memory of deleted znodes', () => {
-    const tree = newTree();
+    const tree = createTree();
     const round = (): void => {
       for (let i = 0; i < 3000; i++) tree.apply(txn(create(`/n${i}`, { data: new Uint8Array(i % 1500) })));
       for (let i = 0; i < 3000; i++) tree.apply(txn({ type: 2, path: `/n${i}` }));
     };
     round();
-    const held = tree.heldBytes;
+    const heldBytes = tree.heldBytes;
     for (let i = 0; i < 5; i++) round();
-    expect(tree.heldBytes).toBe(held);
+    expect(tree.heldBytes).toBe(heldBytes);
     expect(tree.nodeCount).toBe(5);
   });
 });

@@ -4,14 +4,14 @@
  */
 
 import { crc32 } from 'node:zlib';
-import type { ApplyResult } from '../../../../src/server/tree/tree-reader.ts';
+import type { TxnApplyResult } from '../../../../src/server/tree/tree-reader.ts';
 import type { TreeChange } from '../../../../src/server/tree/changes.ts';
 import type { Transaction, TxnBody, TxnHeader } from '../../../../src/server/txn/transaction.ts';
 import { formatAcl, OPEN_ACL, READ_ACL, type Acl } from '../../../../src/core/model/acl.ts';
 import type { Stat } from '../../../../src/core/model/stat.ts';
 import type { WalkedNode } from './walk.ts';
 
-interface SimpleNode {
+interface ReferenceNode {
   data: Uint8Array | null;
   acl: readonly Acl[];
   czxid: bigint;
@@ -29,15 +29,15 @@ const parentOf = (path: string): string => path.slice(0, Math.max(1, path.lastIn
 const CONTAINER = -(2n ** 63n);
 const isTtl = (owner: bigint): boolean => owner < 0n && owner >> 56n === -1n;
 
-export class SimpleTree {
-  readonly nodes = new Map<string, SimpleNode>();
+export class ReferenceDataTree {
+  readonly nodes = new Map<string, ReferenceNode>();
   /** The ephemeral paths of each session, in order of creation. */
   readonly ephemerals = new Map<bigint, string[]>();
 
   constructor() {
     for (const path of ['/', '/zookeeper', '/zookeeper/config', '/zookeeper/quota'])
-      this.nodes.set(path, blank(OPEN_ACL));
-    const config = this.nodes.get('/zookeeper/config') as SimpleNode;
+      this.nodes.set(path, createEmptyNode(OPEN_ACL));
+    const config = this.nodes.get('/zookeeper/config') as ReferenceNode;
     config.acl = READ_ACL;
     config.aversion = -1;
   }
@@ -46,17 +46,17 @@ export class SimpleTree {
     return [...this.nodes.keys()].filter((other) => other !== '/' && parentOf(other) === path).sort();
   }
 
-  apply(txn: Transaction): { result: ApplyResult; changes: TreeChange[] } {
+  apply(txn: Transaction): { result: TxnApplyResult; changes: TreeChange[] } {
     const changes: TreeChange[] = [];
-    return { result: this.#body(txn.header, txn.body, changes), changes };
+    return { result: this.#applyBody(txn.header, txn.body, changes), changes };
   }
 
-  #body(header: TxnHeader, body: TxnBody, changes: TreeChange[]): ApplyResult {
+  #applyBody(header: TxnHeader, body: TxnBody, changes: TreeChange[]): TxnApplyResult {
     switch (body.type) {
       case 14: {
         const failed = body.parts.findIndex((part) => part.type === -1);
-        const parts = body.parts.map((part, i): ApplyResult => {
-          if (failed < 0) return this.#body(header, part, changes);
+        const parts = body.parts.map((part, i): TxnApplyResult => {
+          if (failed < 0) return this.#applyBody(header, part, changes);
           if (part.type === -1) return { type: -1, err: part.err };
           return { type: -1, err: i < failed ? 0 : -2 };
         });
@@ -76,14 +76,14 @@ export class SimpleTree {
         this.#delete(header, body.path, changes);
         return { type: body.type, err: 0 };
       case 7: {
-        const node = this.nodes.get(body.path) as SimpleNode;
+        const node = this.nodes.get(body.path) as ReferenceNode;
         node.acl = body.acl;
         node.aversion = body.version;
         return { type: 7, err: 0, path: body.path, stat: this.stat(body.path), data: null };
       }
       case 5:
       case 16: {
-        const node = this.nodes.get(body.path) as SimpleNode;
+        const node = this.nodes.get(body.path) as ReferenceNode;
         Object.assign(node, { data: body.data, version: body.version, mzxid: header.zxid, mtime: header.timeMs });
         changes.push({ kind: 'data', path: body.path, zxid: header.zxid, acl: node.acl, parentAcl: this.#acl('/') });
         return { type: body.type, err: 0, path: body.path, stat: this.stat(body.path), data: body.data };
@@ -93,8 +93,8 @@ export class SimpleTree {
     }
   }
 
-  #create(header: TxnHeader, body: Extract<TxnBody, { type: 1 | 15 | 19 | 21 }>, changes: TreeChange[]): ApplyResult {
-    const parent = this.nodes.get(parentOf(body.path)) as SimpleNode;
+  #create(header: TxnHeader, body: Extract<TxnBody, { type: 1 | 15 | 19 | 21 }>, changes: TreeChange[]): TxnApplyResult {
+    const parent = this.nodes.get(parentOf(body.path)) as ReferenceNode;
     parent.cversion = body.parentCVersion === -1 ? parent.cversion + 1 : body.parentCVersion;
     parent.pzxid = header.zxid;
     const { zxid, timeMs } = header;
@@ -106,7 +106,7 @@ export class SimpleTree {
       this.ephemerals.set(owner, [...(this.ephemerals.get(owner) ?? []), body.path]);
     }
     const times = { czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: timeMs, mtime: timeMs };
-    this.nodes.set(body.path, { ...blank(body.acl), ...times, data: body.data, owner });
+    this.nodes.set(body.path, { ...createEmptyNode(body.acl), ...times, data: body.data, owner });
     changes.push({ kind: 'created', path: body.path, zxid, acl: body.acl, parentAcl: parent.acl });
     return { type: body.type, err: 0, path: body.path, stat: this.stat(body.path) };
   }
@@ -115,21 +115,21 @@ export class SimpleTree {
     const node = this.nodes.get(path);
     if (node === undefined) return;
     this.nodes.delete(path);
-    const parent = this.nodes.get(parentOf(path)) as SimpleNode;
+    const parent = this.nodes.get(parentOf(path)) as ReferenceNode;
     parent.pzxid = header.zxid;
-    const left = (this.ephemerals.get(node.owner) ?? []).filter((other) => other !== path);
-    if (left.length === 0) this.ephemerals.delete(node.owner);
-    else this.ephemerals.set(node.owner, left);
+    const remaining = (this.ephemerals.get(node.owner) ?? []).filter((other) => other !== path);
+    if (remaining.length === 0) this.ephemerals.delete(node.owner);
+    else this.ephemerals.set(node.owner, remaining);
     changes.push({ kind: 'deleted', path, zxid: header.zxid, acl: node.acl, parentAcl: parent.acl });
   }
 
   #acl(path: string): readonly Acl[] {
-    return (this.nodes.get(path) as SimpleNode).acl;
+    return (this.nodes.get(path) as ReferenceNode).acl;
   }
 
   /** Returns the stat of an existing znode, as clients see it. */
   stat(path: string): Stat {
-    const node = this.nodes.get(path) as SimpleNode;
+    const node = this.nodes.get(path) as ReferenceNode;
     const { czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner } = node;
     const numChildren = this.children(path).length;
     return {
@@ -184,7 +184,7 @@ export class SimpleTree {
   }
 }
 
-function blank(acl: readonly Acl[]): SimpleNode {
+function createEmptyNode(acl: readonly Acl[]): ReferenceNode {
   return {
     data: new Uint8Array(0),
     acl,

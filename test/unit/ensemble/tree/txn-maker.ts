@@ -3,7 +3,7 @@
  * failed multis, and errors. It reads the tree only through TreeReader, so it works with any implementation.
  */
 
-import { below, type Random } from '../../../../src/core/base/random.ts';
+import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts';
 import type { TreeReader } from '../../../../src/server/tree/tree-reader.ts';
 import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
 import { OPEN_ACL, Perms, type Acl } from '../../../../src/core/model/acl.ts';
@@ -19,7 +19,7 @@ const ACLS: readonly (readonly Acl[])[] = [
 const NAMES = ['a', 'b', 'c', 'd', 'lock', 'config', '节点', 'with space', 'x'.repeat(60)];
 const FIRST_SESSION = 0x100_0000_0000_0001n;
 
-export interface TxnMakerOptions {
+export interface RandomTxnGeneratorOptions {
   /** The generator stops creating znodes at this count. */
   readonly nodesMax?: number;
   readonly dataBytesMax?: number;
@@ -33,10 +33,10 @@ export interface TxnMakerOptions {
   readonly sessions?: number;
 }
 
-export class TxnMaker {
+export class RandomTxnGenerator {
   readonly #random: Random;
   readonly #tree: TreeReader;
-  readonly #options: Required<TxnMakerOptions>;
+  readonly #options: Required<RandomTxnGeneratorOptions>;
   readonly sessions: bigint[] = [];
   #zxid: bigint;
   #timeMs = 1_700_000_000_000n;
@@ -44,7 +44,7 @@ export class TxnMaker {
   /** Candidate paths to pick from. Some may already be deleted. */
   #paths = ['/'];
 
-  constructor(random: Random, tree: TreeReader, options: TxnMakerOptions = {}) {
+  constructor(random: Random, tree: TreeReader, options: RandomTxnGeneratorOptions = {}) {
     this.#random = random;
     this.#tree = tree;
     this.#options = { nodesMax: 300, dataBytesMax: 300, firstZxid: 1n, oldForms: false, sessions: 4, ...options };
@@ -53,11 +53,11 @@ export class TxnMaker {
 
   /** Returns the next transaction. The caller must apply it to the tree before calling again. */
   next(): Transaction {
-    this.#timeMs += BigInt(below(this.#random, 5000));
+    this.#timeMs += BigInt(randomIntBelow(this.#random, 5000));
     const [sessionId, body] = this.#choose();
     const header = {
       sessionId,
-      cxid: below(this.#random, 1000),
+      cxid: randomIntBelow(this.#random, 1000),
       zxid: ++this.#zxid,
       timeMs: this.#timeMs,
       type: body.type,
@@ -66,17 +66,17 @@ export class TxnMaker {
   }
 
   #choose(): [bigint, TxnBody] {
-    if (this.sessions.length === 0 || (this.sessions.length < this.#options.sessions && this.#chance(5))) {
+    if (this.sessions.length === 0 || (this.sessions.length < this.#options.sessions && this.#withProbability(5))) {
       this.sessions.push(this.#nextSession++);
-      return [this.sessions.at(-1) as bigint, { type: -10, timeoutMs: 4000 + below(this.#random, 40_000) }];
+      return [this.sessions.at(-1) as bigint, { type: -10, timeoutMs: 4000 + randomIntBelow(this.#random, 40_000) }];
     }
     const session = this.#pick(this.sessions);
-    if (this.#chance(2)) {
+    if (this.#withProbability(2)) {
       this.sessions.splice(this.sessions.indexOf(session), 1);
-      const paths = this.#options.oldForms && this.#chance(50) ? null : [...this.#tree.ephemeralsOf(session)];
+      const paths = this.#options.oldForms && this.#withProbability(50) ? null : [...this.#tree.ephemeralsOf(session)];
       return [session, { type: -11, paths }];
     }
-    if (this.#chance(8)) return [session, this.#multi()];
+    if (this.#withProbability(8)) return [session, this.#multi()];
     return [session, this.#single(new Set())];
   }
 
@@ -85,43 +85,43 @@ export class TxnMaker {
    *   each other.
    */
   #single(touched: Set<string>): TxnBody {
-    const dice = below(this.#random, 100);
-    if (dice < 3) return { type: -1, err: -101 };
-    const path = this.#existing();
-    if (dice < 50 && this.#tree.nodeCount < this.#options.nodesMax) {
+    const roll = randomIntBelow(this.#random, 100);
+    if (roll < 3) return { type: -1, err: -101 };
+    const path = this.#pickExistingPath();
+    if (roll < 50 && this.#tree.nodeCount < this.#options.nodesMax) {
       const body = this.#create(path, touched);
       if (body !== null) return body;
     }
     const node = this.#tree.node(path);
     if (node === undefined || touched.has(path) || path.startsWith('/zookeeper')) return { type: -1, err: -110 };
     touched.add(path);
-    if (dice < 75) return { type: 5, path, data: this.#data(), version: node.version + 1 };
-    if (dice < 80) return { type: 7, path, acl: this.#pick(ACLS), version: node.aversion + 1 };
+    if (roll < 75) return { type: 5, path, data: this.#randomData(), version: node.version + 1 };
+    if (roll < 80) return { type: 7, path, acl: this.#pick(ACLS), version: node.aversion + 1 };
     if (path === '/' || node.childCount > 0 || touched.has(parentPath(path) ?? '')) return { type: -1, err: -111 };
     touched.add(parentPath(path) ?? '');
-    return { type: this.#chance(10) ? 20 : 2, path };
+    return { type: this.#withProbability(10) ? 20 : 2, path };
   }
 
   #create(parent: string, touched: Set<string>): TxnBody | null {
     const node = this.#tree.node(parent);
-    const forEphemeral = this.#tree.stat(parent)?.ephemeralOwner !== 0n;
-    if (node === undefined || forEphemeral || touched.has(parent) || parent.startsWith('/zookeeper')) return null;
-    const path = joinPath(parent, `${this.#pick(NAMES)}${below(this.#random, 20)}`);
+    const isParentEphemeral = this.#tree.stat(parent)?.ephemeralOwner !== 0n;
+    if (node === undefined || isParentEphemeral || touched.has(parent) || parent.startsWith('/zookeeper')) return null;
+    const path = joinPath(parent, `${this.#pick(NAMES)}${randomIntBelow(this.#random, 20)}`);
     if (this.#tree.node(path) !== undefined) return null;
     touched.add(parent).add(path);
     this.#paths.push(path);
-    const parentCVersion = this.#options.oldForms && this.#chance(2) ? -1 : node.cversion + 1;
-    const common = { path, data: this.#data(), acl: this.#pick(ACLS), parentCVersion };
-    const kind = below(this.#random, 20);
+    const parentCVersion = this.#options.oldForms && this.#withProbability(2) ? -1 : node.cversion + 1;
+    const common = { path, data: this.#randomData(), acl: this.#pick(ACLS), parentCVersion };
+    const kind = randomIntBelow(this.#random, 20);
     if (kind === 0) return { type: 19, ...common };
-    if (kind === 1) return { type: 21, ...common, ttlMs: BigInt(1 + below(this.#random, 1_000_000)) };
+    if (kind === 1) return { type: 21, ...common, ttlMs: BigInt(1 + randomIntBelow(this.#random, 1_000_000)) };
     return { type: kind % 2 === 0 ? 1 : 15, ...common, ephemeral: kind < 6 };
   }
 
   #multi(): TxnBody {
     const touched = new Set<string>();
-    const count = below(this.#random, 5);
-    const failsAt = this.#chance(30) ? below(this.#random, count + 1) : count;
+    const count = randomIntBelow(this.#random, 5);
+    const failsAt = this.#withProbability(30) ? randomIntBelow(this.#random, count + 1) : count;
     const parts: TxnBody[] = [];
     for (let i = 0; i < count; i++) {
       if (i > failsAt) parts.push({ type: -1, err: -2 });
@@ -140,7 +140,7 @@ export class TxnMaker {
     return part.type === -1 || part.type === 7 || part.type === 20 ? { type: 13, path: '/', version: -1 } : part;
   }
 
-  #existing(): string {
+  #pickExistingPath(): string {
     for (let tries = 0; tries < 20; tries++) {
       const path = this.#pick(this.#paths);
       if (this.#tree.node(path) !== undefined) return path;
@@ -149,18 +149,18 @@ export class TxnMaker {
     return '/';
   }
 
-  #data(): Uint8Array | null {
-    if (this.#chance(5)) return null;
-    const bytes = new Uint8Array(below(this.#random, this.#options.dataBytesMax + 1));
+  #randomData(): Uint8Array | null {
+    if (this.#withProbability(5)) return null;
+    const bytes = new Uint8Array(randomIntBelow(this.#random, this.#options.dataBytesMax + 1));
     for (let i = 0; i < bytes.length; i++) bytes[i] = this.#random.uint32();
     return bytes;
   }
 
-  #chance(percent: number): boolean {
-    return below(this.#random, 100) < percent;
+  #withProbability(percent: number): boolean {
+    return randomIntBelow(this.#random, 100) < percent;
   }
 
   #pick<T>(items: readonly T[]): T {
-    return items[below(this.#random, items.length)] as T;
+    return items[randomIntBelow(this.#random, items.length)] as T;
   }
 }

@@ -1,32 +1,32 @@
 /** Tests snapshots that are written while the state changes, and the replay on top of them. */
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/core/base/random.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { readSnapshot } from '../../../../src/server/log/snapshot-reader.ts';
-import { snapshotChunks } from '../../../../src/server/log/snapshot-writer.ts';
+import { serializeSnapshotFile } from '../../../../src/server/log/snapshot-writer.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import type { SnapshotNode } from '../../../../src/server/txn/snapshot-content.ts';
 import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
-import { TxnMaker } from './txn-maker.ts';
+import { RandomTxnGenerator } from './txn-maker.ts';
 import { walkTree } from './walk.ts';
 
-const newDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true });
+const createDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true });
 
 /** Applies the generator's next transaction and returns it with its digest. */
-function step(database: ZkDatabase, maker: TxnMaker): Transaction {
-  const txn = maker.next();
+function applyNext(database: ZkDatabase, generator: RandomTxnGenerator): Transaction {
+  const txn = generator.next();
   database.apply(txn);
   return { ...txn, digest: txn.body.type === -1 ? null : database.tree.digest };
 }
 
 async function load(bytes: Uint8Array, zxid: bigint): Promise<ZkDatabase> {
-  const database = newDatabase();
+  const database = createDatabase();
   await readSnapshot('snapshot', zxid, [bytes], database);
   return database;
 }
 
-function expectSame(actual: ZkDatabase, expected: ZkDatabase): void {
+function expectSameState(actual: ZkDatabase, expected: ZkDatabase): void {
   expect(walkTree(actual.tree)).toEqual(walkTree(expected.tree));
   expect(actual.tree.digest).toBe(expected.tree.digest);
   expect(actual.tree.lastZxid).toBe(expected.tree.lastZxid);
@@ -43,50 +43,50 @@ function expectSame(actual: ZkDatabase, expected: ZkDatabase): void {
 
 describe('a snapshot', () => {
   test.each([1, 2, 3, 4, 5, 6, 7, 8])('taken during concurrent writes yields the same state after replay (seed %i)', async (seed) => {
-    const random = seededRandom(seed);
-    const database = newDatabase();
-    const maker = new TxnMaker(random, database.tree, { nodesMax: 250 });
-    for (let i = 0; i < 600; i++) step(database, maker);
+    const random = createSeededRandom(seed);
+    const database = createDatabase();
+    const generator = new RandomTxnGenerator(random, database.tree, { nodesMax: 250 });
+    for (let i = 0; i < 600; i++) applyNext(database, generator);
     const source = database.snapshot();
     const later: Transaction[] = [];
-    const mayChange = {
+    const changingSource = {
       ...source,
       *nodes(): IterableIterator<SnapshotNode> {
         for (const node of source.nodes()) {
           yield node;
-          for (let n = random.uint32() % 4; n > 0; n--) later.push(step(database, maker));
+          for (let n = random.uint32() % 4; n > 0; n--) later.push(applyNext(database, generator));
         }
       },
     };
-    const bytes = Buffer.concat([...snapshotChunks(mayChange)].map((chunk) => chunk.slice()));
-    for (let i = 0; i < 50; i++) later.push(step(database, maker));
+    const bytes = Buffer.concat([...serializeSnapshotFile(changingSource)].map((chunk) => chunk.slice()));
+    for (let i = 0; i < 50; i++) later.push(applyNext(database, generator));
 
     const restored = await load(bytes, source.zxid);
     expect(later.length).toBeGreaterThan(200);
     expect(restored.awaitedDigest).not.toBeNull();
     for (const txn of later) restored.replay(txn);
     expect(restored.awaitedDigest).toBeNull();
-    expectSame(restored, database);
+    expectSameState(restored, database);
   });
 
   test('of an idle database restores the same state', async () => {
-    const database = newDatabase();
-    const maker = new TxnMaker(seededRandom(9), database.tree);
-    for (let i = 0; i < 500; i++) step(database, maker);
-    const bytes = Buffer.concat([...snapshotChunks(database.snapshot())]);
+    const database = createDatabase();
+    const generator = new RandomTxnGenerator(createSeededRandom(9), database.tree);
+    for (let i = 0; i < 500; i++) applyNext(database, generator);
+    const bytes = Buffer.concat([...serializeSnapshotFile(database.snapshot())]);
     const restored = await load(bytes, 500n);
-    expectSame(restored, database);
-    expect(Buffer.concat([...snapshotChunks(restored.snapshot())]).equals(bytes)).toBe(true);
+    expectSameState(restored, database);
+    expect(Buffer.concat([...serializeSnapshotFile(restored.snapshot())]).equals(bytes)).toBe(true);
   });
 
   test('keeps the old ACL of a znode whose ACL changes while it is written', async () => {
-    const database = newDatabase();
-    const closed = [{ perms: 1, id: { scheme: 'digest', id: 'a:b' } }];
+    const database = createDatabase();
+    const restrictedAcl = [{ perms: 1, id: { scheme: 'digest', id: 'a:b' } }];
     const narrower = [{ perms: 2, id: { scheme: 'digest', id: 'a:b' } }];
     const header = { sessionId: 1n, cxid: 1, timeMs: 1n };
-    const create = { type: 1, path: '/secret', data: null, acl: closed, ephemeral: false, parentCVersion: 1 } as const;
+    const create = { type: 1, path: '/secret', data: null, acl: restrictedAcl, ephemeral: false, parentCVersion: 1 } as const;
     database.apply({ header: { ...header, zxid: 1n, type: 1 }, body: create, digest: null });
-    const chunks = snapshotChunks({ ...database.snapshot(), sessions: manySessions(10_000) });
+    const chunks = serializeSnapshotFile({ ...database.snapshot(), sessions: manySessions(10_000) });
     const first = chunks.next();
     database.apply({
       header: { ...header, zxid: 2n, type: 7 },
@@ -96,11 +96,11 @@ describe('a snapshot', () => {
     const rest = [...chunks];
     expect(rest.length).toBeGreaterThan(1);
     const restored = await load(Buffer.concat([first.value as Uint8Array, ...rest]), 1n);
-    expect(restored.tree.node('/secret')?.acl).toEqual(closed);
+    expect(restored.tree.node('/secret')?.acl).toEqual(restrictedAcl);
   });
 
   test('omits znodes created while it is written, even if they reuse a deleted znode’s slot', () => {
-    const database = newDatabase();
+    const database = createDatabase();
     const header = { sessionId: 1n, cxid: 1, timeMs: 1n };
     let zxid = 0n;
     const apply = (body: TxnBody): void => {
@@ -132,44 +132,44 @@ describe('a snapshot', () => {
   });
 
   test('with a missing ACL entry denies all access to the znode until the replay', async () => {
-    const database = newDatabase();
+    const database = createDatabase();
     const source = database.snapshot();
     function* nodes(): IterableIterator<SnapshotNode> {
       for (const node of source.nodes()) yield { ...node, aclKey: node.path.length === 0 ? -1n : 99n };
     }
-    const restored = await load(Buffer.concat([...snapshotChunks({ ...source, nodes })]), 0n);
+    const restored = await load(Buffer.concat([...serializeSnapshotFile({ ...source, nodes })]), 0n);
     expect(restored.tree.node('/')?.acl).toEqual(OPEN_ACL);
     expect(restored.tree.node('/zookeeper')?.acl).toEqual([{ perms: 0, id: { scheme: 'world', id: 'anyone' } }]);
   });
 
   test('is not affected by a second snapshot that is abandoned halfway', async () => {
-    const database = newDatabase();
-    const maker = new TxnMaker(seededRandom(4), database.tree);
-    for (let i = 0; i < 200; i++) step(database, maker);
+    const database = createDatabase();
+    const generator = new RandomTxnGenerator(createSeededRandom(4), database.tree);
+    for (let i = 0; i < 200; i++) applyNext(database, generator);
     const one = database.snapshot();
     const two = database.snapshot();
     const nodes = two.nodes();
     nodes.next();
     two.release();
     two.release();
-    const bytes = Buffer.concat([...snapshotChunks(one)]);
-    expectSame(await load(bytes, 200n), database);
+    const bytes = Buffer.concat([...serializeSnapshotFile(one)]);
+    expectSameState(await load(bytes, 200n), database);
   });
 });
 
 describe('digests', () => {
   test('that mismatch are counted, and the first zxid is recorded', () => {
-    const database = newDatabase();
-    const maker = new TxnMaker(seededRandom(4), database.tree);
-    for (let i = 0; i < 10; i++) step(database, maker);
-    database.apply({ ...maker.next(), digest: 1n });
-    database.apply({ ...maker.next(), digest: 2n });
+    const database = createDatabase();
+    const generator = new RandomTxnGenerator(createSeededRandom(4), database.tree);
+    for (let i = 0; i < 10; i++) applyNext(database, generator);
+    database.apply({ ...generator.next(), digest: 1n });
+    database.apply({ ...generator.next(), digest: 2n });
     expect(database.digestMismatches).toBe(2);
     expect(database.firstMismatch).toBe(11n);
   });
 
   test('are recorded for every 128th zxid, up to 1024 entries', () => {
-    const database = newDatabase();
+    const database = createDatabase();
     const header = { sessionId: 1n, cxid: 1, timeMs: 1n, type: -1 };
     for (let zxid = 1n; zxid <= 128n * 1030n; zxid++) {
       database.replay({ header: { ...header, zxid }, body: { type: -1, err: -101 }, digest: null });

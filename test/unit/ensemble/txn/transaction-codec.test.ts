@@ -1,13 +1,13 @@
 /** Tests the encoding and decoding of every transaction type in the log format, and of invalid input. */
 
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/core/base/random.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { DataTree } from '../../../../src/server/tree/data-tree.ts';
-import { decodeTransaction, encodeTransaction, zxidOf } from '../../../../src/server/txn/transaction-codec.ts';
+import { decodeTransaction, encodeTransaction, readTransactionZxid } from '../../../../src/server/txn/transaction-codec.ts';
 import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
 import { OPEN_ACL, READ_ACL } from '../../../../src/core/model/acl.ts';
 import { WireError } from '../../../../src/core/model/errors.ts';
-import { TxnMaker } from '../tree/txn-maker.ts';
+import { RandomTxnGenerator } from '../tree/txn-maker.ts';
 
 const acl = [...OPEN_ACL, ...READ_ACL];
 const data = new Uint8Array([0, 1, 255]);
@@ -70,7 +70,7 @@ describe('the transaction codec', () => {
     for (const digest of [null, -1n, 0x51c6_d660n]) {
       const bytes = encodeTransaction(withBody(body, digest));
       expect(decodeTransaction(bytes)).toEqual(withBody(body, digest));
-      expect(zxidOf(bytes)).toBe(header.zxid);
+      expect(readTransactionZxid(bytes)).toBe(header.zxid);
     }
   });
 
@@ -143,10 +143,10 @@ describe('invalid transaction bytes', () => {
   });
 
   test('from random mutation cause no error other than WireError', () => {
-    const random = seededRandom(11);
-    const maker = new TxnMaker(random, new DataTree({ extendedTypes: true, digestEnabled: false }));
+    const random = createSeededRandom(11);
+    const generator = new RandomTxnGenerator(random, new DataTree({ extendedTypes: true, digestEnabled: false }));
     for (let i = 0; i < 3000; i++) {
-      const bytes = encodeTransaction(maker.next()).slice();
+      const bytes = encodeTransaction(generator.next()).slice();
       for (let n = random.uint32() % 4; n >= 0; n--) bytes[random.uint32() % bytes.length] = random.uint32();
       tryDecode(bytes);
       tryDecode(bytes.map(() => random.uint32()));

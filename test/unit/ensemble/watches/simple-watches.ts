@@ -4,24 +4,24 @@
  */
 
 import type { TreeChange } from '../../../../src/server/tree/changes.ts';
-import type { WatchKind } from '../../../../src/server/watches/watch-managers.ts';
-import { isWithin, parentPath } from '../../../../src/core/model/zpath.ts';
+import type { ServerWatchKind } from '../../../../src/server/watches/watch-managers.ts';
+import { isInSubtree, parentPath } from '../../../../src/core/model/zpath.ts';
 
-export interface SimpleWatch {
+export interface ReferenceWatch {
   readonly connection: number;
   readonly path: string;
   /** Exists watches are stored as data watches. */
-  readonly kind: Exclude<WatchKind, 'exist'>;
+  readonly kind: Exclude<ServerWatchKind, 'exist'>;
 }
 
-export type SimpleEvent = `${number} ${number} ${string}`;
+export type ReferenceWatchEvent = `${number} ${number} ${string}`;
 
-export class SimpleWatches {
-  watches: SimpleWatch[] = [];
+export class ReferenceWatchList {
+  watches: ReferenceWatch[] = [];
 
-  add(connection: number, path: string, kind: WatchKind): void {
-    const watch: SimpleWatch = { connection, path, kind: kind === 'exist' ? 'data' : kind };
-    if (!this.watches.some((other) => same(other, watch))) this.watches.push(watch);
+  add(connection: number, path: string, kind: ServerWatchKind): void {
+    const watch: ReferenceWatch = { connection, path, kind: kind === 'exist' ? 'data' : kind };
+    if (!this.watches.some((other) => isSameWatch(other, watch))) this.watches.push(watch);
   }
 
   /** Removes watches by the removeWatches type: 1 children, 2 data, 3 any, 4 persistent, 5 persistent recursive. */
@@ -41,40 +41,40 @@ export class SimpleWatches {
   }
 
   /** Returns the groups of events in order. The order within a group is unspecified. */
-  trigger(change: TreeChange): SimpleEvent[][] {
+  trigger(change: TreeChange): ReferenceWatchEvent[][] {
     const { path } = change;
     const parent = parentPath(path) ?? '/';
     const type = { created: 1, deleted: 2, data: 3 }[change.kind];
-    const onNode = this.#who((watch) =>
-      watch.kind === 'recursive' ? isWithin(path, watch.path) : watch.path === path && watch.kind !== 'child',
+    const onNode = this.#findConnections((watch) =>
+      watch.kind === 'recursive' ? isInSubtree(path, watch.path) : watch.path === path && watch.kind !== 'child',
     );
-    const groups = [[...onNode].map((connection): SimpleEvent => `${connection} ${type} ${path}`)];
+    const groups = [[...onNode].map((connection): ReferenceWatchEvent => `${connection} ${type} ${path}`)];
     this.watches = this.watches.filter((watch) => !(watch.path === path && watch.kind === 'data'));
     if (change.kind === 'data') return groups;
     if (change.kind === 'deleted') {
-      const onChildren = this.#who(
+      const onChildren = this.#findConnections(
         (watch) => watch.path === path && (watch.kind === 'child' || watch.kind === 'persistent'),
       );
       groups.push(
         [...onChildren]
           .filter((connection) => !onNode.has(connection))
-          .map((connection): SimpleEvent => `${connection} 2 ${path}`),
+          .map((connection): ReferenceWatchEvent => `${connection} 2 ${path}`),
       );
       this.watches = this.watches.filter((watch) => !(watch.path === path && watch.kind === 'child'));
     }
-    const onParent = this.#who(
+    const onParent = this.#findConnections(
       (watch) => watch.path === parent && (watch.kind === 'child' || watch.kind === 'persistent'),
     );
-    groups.push([...onParent].map((connection): SimpleEvent => `${connection} 4 ${parent}`));
+    groups.push([...onParent].map((connection): ReferenceWatchEvent => `${connection} 4 ${parent}`));
     this.watches = this.watches.filter((watch) => !(watch.path === parent && watch.kind === 'child'));
     return groups;
   }
 
-  #who(matches: (watch: SimpleWatch) => boolean): Set<number> {
+  #findConnections(matches: (watch: ReferenceWatch) => boolean): Set<number> {
     return new Set(this.watches.filter(matches).map((watch) => watch.connection));
   }
 }
 
-function same(a: SimpleWatch, b: SimpleWatch): boolean {
+function isSameWatch(a: ReferenceWatch, b: ReferenceWatch): boolean {
   return a.connection === b.connection && a.path === b.path && a.kind === b.kind;
 }

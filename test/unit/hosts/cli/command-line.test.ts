@@ -1,36 +1,36 @@
 import { describe, expect, test } from 'vitest';
-import { readCommandLine } from '../../../../src/hosts/cli/command-line.ts';
+import { parseCliArguments } from '../../../../src/hosts/cli/command-line.ts';
 
-const read = (...argv: string[]) => readCommandLine(argv, '1.2.3');
+const parse = (...argv: string[]) => parseCliArguments(argv, '1.2.3');
 
 test('the CLI opens the app by default', () => {
-  expect(read()).toStrictEqual({ kind: 'open' });
-  expect(read('open')).toStrictEqual({ kind: 'open' });
-  expect(read('open', 'app.jsonl')).toStrictEqual({ kind: 'open', file: 'app.jsonl' });
+  expect(parse()).toStrictEqual({ kind: 'open' });
+  expect(parse('open')).toStrictEqual({ kind: 'open' });
+  expect(parse('open', 'app.jsonl')).toStrictEqual({ kind: 'open', file: 'app.jsonl' });
 });
 
 test('serve defaults to loopback and the default port', () => {
-  expect(read('serve')).toStrictEqual({ kind: 'serve', host: '127.0.0.1', port: null, connect: null });
-  expect(read('serve', '--host', '0.0.0.0', '--port=0', '--connect', 'a:1,[::1]:2/x')).toStrictEqual({
+  expect(parse('serve')).toStrictEqual({ kind: 'serve', host: '127.0.0.1', port: null, connect: null });
+  expect(parse('serve', '--host', '0.0.0.0', '--port=0', '--connect', 'a:1,[::1]:2/x')).toStrictEqual({
     kind: 'serve',
     host: '0.0.0.0',
     port: 0,
     connect: 'a:1,[::1]:2/x',
   });
-  expect(read('serve', '--host', '[::1]')).toMatchObject({ host: '::1' });
+  expect(parse('serve', '--host', '[::1]')).toMatchObject({ host: '::1' });
 });
 
 test('all arguments after `server` are passed to the server', () => {
-  expect(read('server', '-Da=b', '-D', 'c=d', '--help', 'zoo.cfg')).toStrictEqual({
+  expect(parse('server', '-Da=b', '-D', 'c=d', '--help', 'zoo.cfg')).toStrictEqual({
     kind: 'server',
     argv: ['-Da=b', '-D', 'c=d', '--help', 'zoo.cfg'],
   });
 });
 
 test('the version and the help are printed to standard output', () => {
-  expect(read('--version')).toStrictEqual({ kind: 'end', exitCode: 0, out: '1.2.3\n', err: '' });
+  expect(parse('--version')).toStrictEqual({ kind: 'end', exitCode: 0, out: '1.2.3\n', err: '' });
   for (const argv of [['--help'], ['serve', '--help'], ['help'], ['help', 'connections', 'list']]) {
-    expect(read(...argv)).toMatchObject({
+    expect(parse(...argv)).toMatchObject({
       kind: 'end',
       exitCode: 0,
       out: expect.stringMatching(/^Usage: zooscope/),
@@ -40,7 +40,7 @@ test('the version and the help are printed to standard output', () => {
 });
 
 test('every command belongs to a group in the help', () => {
-  expect(read('help')).toMatchObject({ out: expect.not.stringContaining('Commands:') });
+  expect(parse('help')).toMatchObject({ out: expect.not.stringContaining('Commands:') });
 });
 
 test.each([
@@ -50,8 +50,8 @@ test.each([
   [['serve', '--port=digest:bob:S3cret'], "'digest:bob:***' is invalid"],
   [['digest:bob:S3cret'], "unknown command 'digest:bob:***'"],
 ])('the usage error for %j does not repeat the password', (argv, message) => {
-  expect(read(...argv)).toMatchObject({ exitCode: 2, err: expect.stringContaining(message) });
-  expect(JSON.stringify(read(...argv))).not.toContain('S3cret');
+  expect(parse(...argv)).toMatchObject({ exitCode: 2, err: expect.stringContaining(message) });
+  expect(JSON.stringify(parse(...argv))).not.toContain('S3cret');
 });
 
 describe('a usage error', () => {
@@ -74,7 +74,7 @@ describe('a usage error', () => {
     [['serve', '--connect', 'a:99999'], /99999/],
     [['serve', '--connect', 'a:1/x//y'], /not a path/],
   ])('exits with code 2 and prints one line for %j', (argv, message) => {
-    const result = read(...argv);
+    const result = parse(...argv);
     expect(result).toMatchObject({ kind: 'end', exitCode: 2, out: '', err: expect.stringMatching(message) });
     expect((result as { err: string }).err).toMatch(/^zooscope: [^\n]+\n$/);
   });
@@ -93,13 +93,13 @@ describe('the read-only query commands', () => {
       ['sessions', '--connection', 'orders', '--further'],
       { verb: 'sessions', watches: false, everything: false, further: true },
     ],
-  ])('parse %j', (argv, task) => expect(readCommandLine(argv, '1')).toMatchObject({ kind: 'look', task }));
+  ])('parse %j', (argv, task) => expect(parseCliArguments(argv, '1')).toMatchObject({ kind: 'look', task }));
 
   test.each([
     [['locks', 'zk1'], { path: null, rate: null }],
     [['locks', 'zk1/app', '/jobs', '--rate', '500'], { path: '/jobs', rate: 500 }],
     [['locks', '--connection', 'orders'], { path: null, rate: null }],
-  ])('%j', (argv, task) => expect(readCommandLine(argv, '1')).toMatchObject({ kind: 'locks', task }));
+  ])('%j', (argv, task) => expect(parseCliArguments(argv, '1')).toMatchObject({ kind: 'locks', task }));
 
   test.each([
     [['who', 'zk1', 'worker'], /neither a path .* nor a session/],
@@ -108,7 +108,7 @@ describe('the read-only query commands', () => {
     [['locks', 'zk1', 'a'], /'a': /],
     [['locks'], /missing required argument/],
   ])('reject %j', (argv, message) => {
-    const command = readCommandLine(argv, '1');
+    const command = parseCliArguments(argv, '1');
     expect(command).toMatchObject({ kind: 'end', exitCode: 2 });
     expect('err' in command && command.err).toMatch(message);
   });

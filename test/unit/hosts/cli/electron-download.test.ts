@@ -10,9 +10,9 @@ import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { downloadElectron, type DownloadLimits } from '../../../../src/hosts/cli/electron-download.ts';
-import { thisMachine } from '../../../../src/app/cli/machine.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
+import { downloadElectron, type ElectronDownloadLimits } from '../../../../src/hosts/cli/electron-download.ts';
+import { createHostSystem } from '../../../../src/app/cli/machine.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 
 const NODE_MODULES = join(import.meta.dirname, '../../../../node_modules');
 const ARCHIVE_NAME = `electron-v45.0.0-${process.platform}-${process.arch}.zip`;
@@ -27,7 +27,7 @@ let mirror: Server;
 let lines: string[];
 
 beforeEach(() => {
-  directory = temporaryDirectory();
+  directory = createTemporaryDirectory();
   lines = [];
   copyFileSync(join(NODE_MODULES, 'electron/install.js'), join(directory, 'install.js'));
   symlinkSync(NODE_MODULES, join(directory, 'node_modules'), 'junction');
@@ -45,7 +45,7 @@ afterEach(() => {
 
 async function download(
   serve: RequestListener,
-  limits: Partial<DownloadLimits> = {},
+  limits: Partial<ElectronDownloadLimits> = {},
   onLine: (line: string) => void = () => undefined,
 ): Promise<void> {
   mirror = createServer(serve).listen(0, '127.0.0.1');
@@ -53,7 +53,7 @@ async function download(
   // The URL has no trailing slash, which the installer by itself would not accept.
   vi.stubEnv('ELECTRON_MIRROR', `http://127.0.0.1:${(mirror.address() as AddressInfo).port}/electron`);
   await downloadElectron({
-    machine: thisMachine(),
+    machine: createHostSystem(),
     installer: join(directory, 'install.js'),
     print(line) {
       lines.push(line);
@@ -89,7 +89,7 @@ test('prints the progress while data arrives, and reports a wrong checksum', asy
   expect(lines.at(-2)).toMatch(/^the download of Electron failed: .*checksum/);
 });
 
-test.each<[string, RequestListener, Partial<DownloadLimits>, RegExp]>([
+test.each<[string, RequestListener, Partial<ElectronDownloadLimits>, RegExp]>([
   ['lacks the release', (_request, response) => void response.writeHead(404).end(), {}, /Response code 404/],
   ['drops the connection', ({ socket }) => void socket.destroy(), {}, /the server is unreachable$/],
   ['sends nothing', () => undefined, { stallMs: 200 }, /no data arrived for 0.2 s$/],

@@ -4,32 +4,32 @@ import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { AppFiles } from '../../../../src/app/node/app-files.ts';
+import type { AppFilePaths } from '../../../../src/app/node/app-files.ts';
 import { openBrowser } from '../../../../src/hosts/cli/browser.ts';
-import { runDesktop, type DesktopEnd } from '../../../../src/hosts/cli/desktop.ts';
-import { hasDisplay, thisMachine, type Machine, type ProgramEnd } from '../../../../src/app/cli/machine.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
+import { runDesktopApp, type DesktopLaunchResult } from '../../../../src/hosts/cli/desktop.ts';
+import { hasDisplay, createHostSystem, type HostSystem, type ProgramExit } from '../../../../src/app/cli/machine.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 
-interface FakeMachine extends Machine {
+interface FakeMachine extends HostSystem {
   readonly ran: string[][];
   readonly started: string[][];
 }
 
-interface Plan {
+interface FakeMachineOptions {
   readonly platform?: string;
   readonly env?: Record<string, string>;
   readonly programs?: readonly string[];
-  readonly ends?: (command: string, args: readonly string[]) => Partial<ProgramEnd>;
+  readonly ends?: (command: string, args: readonly string[]) => Partial<ProgramExit>;
   readonly startable?: boolean;
 }
 
-function machineOf({
+function createFakeMachine({
   platform = 'linux',
   env = { DISPLAY: ':0' },
   programs = [],
   ends,
   startable = true,
-}: Plan): FakeMachine {
+}: FakeMachineOptions): FakeMachine {
   const ran: string[][] = [];
   const started: string[][] = [];
   return {
@@ -64,12 +64,12 @@ describe('hasDisplay', () => {
 
 describe('the desktop app', () => {
   let root: string;
-  let files: AppFiles;
-  let told: string[];
+  let files: AppFilePaths;
+  let printed: string[];
 
   beforeEach(() => {
-    root = temporaryDirectory();
-    told = [];
+    root = createTemporaryDirectory();
+    printed = [];
     files = {
       root,
       version: '1',
@@ -95,17 +95,17 @@ describe('the desktop app', () => {
     touch(electronFile('path.txt'), 'electron');
     touch(electronFile('dist/electron'));
   };
-  const run = (machine: Machine, signal = new AbortController().signal): Promise<DesktopEnd> =>
-    runDesktop({ machine, files, signal, tell: (line) => told.push(line) });
+  const run = (machine: HostSystem, signal = new AbortController().signal): Promise<DesktopLaunchResult> =>
+    runDesktopApp({ machine, files, signal, print: (line) => printed.push(line) });
 
   test('receives the file to open as a file URL', async () => {
     installElectron();
-    const machine = machineOf({});
-    await runDesktop({
+    const machine = createFakeMachine({});
+    await runDesktopApp({
       machine,
       files,
       signal: new AbortController().signal,
-      tell: () => undefined,
+      print: () => undefined,
       file: join(root, 'of today'),
     });
     expect(machine.ran).toStrictEqual([
@@ -118,12 +118,12 @@ describe('the desktop app', () => {
     ['darwin', 'ran'],
     ['win32', 'started'],
   ] as const)('passes the file to its own executable when packaged on %s', async (platform, list) => {
-    const machine = machineOf({ platform });
-    const end = await runDesktop({
+    const machine = createFakeMachine({ platform });
+    const end = await runDesktopApp({
       machine,
       files: { ...files, root: join(root, 'app.asar') },
       signal: new AbortController().signal,
-      tell: () => undefined,
+      print: () => undefined,
       file: join(root, 'of today'),
     });
     expect(end).toStrictEqual({ kind: 'ended', exitCode: 0 });
@@ -132,15 +132,15 @@ describe('the desktop app', () => {
 
   test('runs with the installed Electron binary and returns its exit code', async () => {
     installElectron();
-    const machine = machineOf({ ends: () => ({ code: 3 }) });
+    const machine = createFakeMachine({ ends: () => ({ code: 3 }) });
     expect(await run(machine)).toStrictEqual({ kind: 'ended', exitCode: 3 });
     expect(machine.ran).toStrictEqual([[electronFile('dist/electron'), files.desktopEntry]]);
-    expect(told).toStrictEqual([]);
+    expect(printed).toStrictEqual([]);
   });
 
   test('downloads Electron if it is missing, and says so', async () => {
     touch(electronFile('install.js'));
-    const machine = machineOf({
+    const machine = createFakeMachine({
       ends(_command, [script]) {
         if (script?.endsWith('install.js')) installElectron();
         return {};
@@ -148,7 +148,7 @@ describe('the desktop app', () => {
     });
     expect(await run(machine)).toStrictEqual({ kind: 'ended', exitCode: 0 });
     expect(machine.ran.map(([, script]) => script)).toStrictEqual([electronFile('install.js'), files.desktopEntry]);
-    expect(told).toStrictEqual([
+    expect(printed).toStrictEqual([
       'downloading Electron (about 120 MB, only once)',
       expect.stringContaining('set ELECTRON_MIRROR'),
     ]);
@@ -160,7 +160,7 @@ describe('the desktop app', () => {
     symlinkSync(process.execPath, electronFile('dist/electron'));
     touch(files.desktopEntry, "process.exit('ELECTRON_RUN_AS_NODE' in process.env ? 1 : 0)");
     vi.stubEnv('ELECTRON_RUN_AS_NODE', '1');
-    const end = await run({ ...thisMachine(), env: { DISPLAY: ':0' } });
+    const end = await run({ ...createHostSystem(), env: { DISPLAY: ':0' } });
     vi.unstubAllEnvs();
     expect(end).toStrictEqual({ kind: 'ended', exitCode: 0 });
   });
@@ -169,12 +169,12 @@ describe('the desktop app', () => {
     installElectron();
     touch(electronFile('dist/version'), 'v44.0.0');
     touch(electronFile('install.js'));
-    const machine = machineOf({ ends: () => ({ code: 1 }) });
+    const machine = createFakeMachine({ ends: () => ({ code: 1 }) });
     expect(await run(machine)).toMatchObject({ kind: 'missing' });
     expect(machine.ran.map(([, script]) => script)).toStrictEqual([electronFile('install.js')]);
   });
 
-  test.each<[string, string, Plan, () => void]>([
+  test.each<[string, string, FakeMachineOptions, () => void]>([
     [
       'without a display, and fetches nothing',
       'there is no display for a window',
@@ -206,16 +206,16 @@ describe('the desktop app', () => {
       { ends: () => ({ code: 69 }) },
       () => installElectron(),
     ],
-  ])('is reported as unavailable %s', async (_when, what, plan, prepare) => {
+  ])('is reported as unavailable %s', async (_when, what, machineOptions, prepare) => {
     prepare();
-    const machine = machineOf(plan);
+    const machine = createFakeMachine(machineOptions);
     expect(await run(machine)).toStrictEqual({ kind: 'missing', what });
-    if (plan.env !== undefined) expect(machine.ran).toStrictEqual([]);
+    if (machineOptions.env !== undefined) expect(machine.ran).toStrictEqual([]);
   });
 
   test('is not downloaded if ELECTRON_SKIP_BINARY_DOWNLOAD is set', async () => {
     touch(electronFile('install.js'));
-    const machine = machineOf({ env: { DISPLAY: ':0', ELECTRON_SKIP_BINARY_DOWNLOAD: '1' } });
+    const machine = createFakeMachine({ env: { DISPLAY: ':0', ELECTRON_SKIP_BINARY_DOWNLOAD: '1' } });
     expect(await run(machine)).toMatchObject({ kind: 'missing' });
     expect(machine.ran).toStrictEqual([]);
   });
@@ -223,7 +223,7 @@ describe('the desktop app', () => {
   test('is not reported as unavailable when it was stopped on purpose', async () => {
     installElectron();
     const abort = new AbortController();
-    const machine = machineOf({
+    const machine = createFakeMachine({
       ends() {
         abort.abort();
         return { code: null, signal: 'SIGTERM', ranMs: 100 };
@@ -237,14 +237,14 @@ describe('openBrowser', () => {
   const url = 'http://127.0.0.1:1/?token=x';
 
   test('prefers Chromium or Chrome as an app window', async () => {
-    const machine = machineOf({ programs: ['google-chrome', 'xdg-open'] });
+    const machine = createFakeMachine({ programs: ['google-chrome', 'xdg-open'] });
     expect(await openBrowser(machine, url)).toBe(true);
     expect(machine.started).toStrictEqual([['/bin/google-chrome', `--app=${url}`]]);
   });
 
   test('uses Edge on Windows', async () => {
     const edge = join('C:\\Program Files (x86)', 'Microsoft', 'Edge', 'Application', 'msedge.exe');
-    const machine = machineOf({
+    const machine = createFakeMachine({
       platform: 'win32',
       programs: [edge, 'rundll32'],
       env: { 'ProgramFiles(x86)': 'C:\\Program Files (x86)' },
@@ -254,20 +254,20 @@ describe('openBrowser', () => {
   });
 
   test('falls back to the default browser', async () => {
-    const machine = machineOf({ programs: ['xdg-open'] });
+    const machine = createFakeMachine({ programs: ['xdg-open'] });
     expect(await openBrowser(machine, url)).toBe(true);
     expect(machine.started).toStrictEqual([['/bin/xdg-open', url]]);
-    const mac = machineOf({ platform: 'darwin', programs: ['open'] });
+    const mac = createFakeMachine({ platform: 'darwin', programs: ['open'] });
     await openBrowser(mac, url);
     expect(mac.started).toStrictEqual([['/bin/open', url]]);
-    const windows = machineOf({ platform: 'win32', programs: ['rundll32'] });
+    const windows = createFakeMachine({ platform: 'win32', programs: ['rundll32'] });
     await openBrowser(windows, url);
     expect(windows.started).toStrictEqual([['/bin/rundll32', 'url.dll,FileProtocolHandler', url]]);
   });
 
   test('returns false if no browser can be started', async () => {
-    expect(await openBrowser(machineOf({}), url)).toBe(false);
-    const machine = machineOf({ programs: ['chromium', 'xdg-open'], startable: false });
+    expect(await openBrowser(createFakeMachine({}), url)).toBe(false);
+    const machine = createFakeMachine({ programs: ['chromium', 'xdg-open'], startable: false });
     expect(await openBrowser(machine, url)).toBe(false);
     expect(machine.started).toHaveLength(2);
   });

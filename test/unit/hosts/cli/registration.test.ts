@@ -1,6 +1,6 @@
 import { Command } from 'commander';
 import { expect, test } from 'vitest';
-import { unknownCommand } from '../../../../src/app/cli/guidance.ts';
+import { formatUnknownCommandError } from '../../../../src/app/cli/guidance.ts';
 import type { CommandSyntax } from '../../../../src/app/cli/registration.ts';
 import { REGISTRATIONS } from '../../../../src/hosts/cli/command-line.ts';
 import { parseArguments } from '../../../../src/hosts/cli/program.ts';
@@ -48,6 +48,6 @@ test('a registration rewrites the arguments of its own commands only', () => {
 test('an unknown command gets the suggested alternative, or else the list of commands', () => {
   const suggestAlternative = (word: string) => (word === 'ls' ? 'try a' : undefined);
   const syntaxes = [createSyntax('b', 'All:', 2), { ...createSyntax('a', 'All:', 1), suggestAlternative }];
-  expect(unknownCommand('ls', syntaxes)).toBe("zooscope: unknown command 'ls'; try a\n");
-  expect(unknownCommand('x', syntaxes)).toBe("zooscope: unknown command 'x'; there are b, a\n");
+  expect(formatUnknownCommandError('ls', syntaxes)).toBe("zooscope: unknown command 'ls'; try a\n");
+  expect(formatUnknownCommandError('x', syntaxes)).toBe("zooscope: unknown command 'x'; there are b, a\n");
 });

@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest';
 import type { Terminal } from '../../../../src/app/cli/terminal.ts';
-import { terminalAsker } from '../../../../src/app/cli/way-questions.ts';
-import type { AskPerson, WayQuestion } from '../../../../src/app/service/ports.ts';
+import { createTerminalRoutePrompter } from '../../../../src/app/cli/way-questions.ts';
+import type { RoutePrompter, RoutePromptRequest } from '../../../../src/app/service/ports.ts';
 
-const question = (kind: WayQuestion['kind'], more: Partial<WayQuestion> = {}): WayQuestion => ({
+const createPrompt = (kind: RoutePromptRequest['kind'], overrides: Partial<RoutePromptRequest> = {}): RoutePromptRequest => ({
   kind,
   through: 'bastion',
   about: null,
@@ -13,16 +13,16 @@ const question = (kind: WayQuestion['kind'], more: Partial<WayQuestion> = {}): W
   fingerprint: null,
   refused: false,
   canKeep: false,
-  ...more,
+  ...overrides,
 });
 
-function begin(): { readonly ask: AskPerson; readonly seen: string[]; readonly answer: (text: string | null) => void } {
-  const seen: string[] = [];
+function createPrompter(): { readonly ask: RoutePrompter; readonly seen: string[]; readonly answer: (text: string | null) => void } {
+  const output: string[] = [];
   let settle: (text: string | null) => void = () => undefined;
-  const put =
-    (how: string) =>
+  const createAskFake =
+    (mode: string) =>
     (text: string, over?: { addEventListener(type: 'abort', fn: () => void): void }): Promise<string | null> => {
-      seen.push(`${how}: ${text}`);
+      output.push(`${mode}: ${text}`);
       return new Promise((resolve) => {
         settle = resolve;
         over?.addEventListener('abort', () => resolve(null));
@@ -30,42 +30,42 @@ function begin(): { readonly ask: AskPerson; readonly seen: string[]; readonly a
     };
   const terminal: Terminal = {
     isTty: true,
-    ask: put('shown'),
-    askHidden: put('hidden'),
-    say: (text) => void seen.push(`said: ${text}`),
+    ask: createAskFake('shown'),
+    askHidden: createAskFake('hidden'),
+    print: (text) => void output.push(`said: ${text}`),
   };
-  return { ask: terminalAsker(terminal) as AskPerson, seen, answer: (text) => settle(text) };
+  return { ask: createTerminalRoutePrompter(terminal) as RoutePrompter, seen: output, answer: (text) => settle(text) };
 }
-const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const nextTick = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 test('a password prompt hides its input, a host key prompt does not, and prompts are shown one at a time', async () => {
-  const { ask, seen, answer } = begin();
+  const { ask, seen: output, answer } = createPrompter();
   const { signal } = new AbortController();
-  const first = ask(question('password', { refused: true }), signal);
-  const second = ask(question('hostKey'), signal);
-  await turn();
-  expect(seen).toStrictEqual(['hidden: This was not accepted. SSH to bastion asks:\npassword? ']);
+  const first = ask(createPrompt('password', { refused: true }), signal);
+  const second = ask(createPrompt('hostKey'), signal);
+  await nextTick();
+  expect(output).toStrictEqual(['hidden: This was not accepted. SSH to bastion asks:\npassword? ']);
   answer('secret');
   expect(await first).toStrictEqual({ text: 'secret', keep: false });
-  await turn();
-  expect(seen.at(-1)).toBe('shown: SSH to bastion asks:\nhostKey? ');
+  await nextTick();
+  expect(output.at(-1)).toBe('shown: SSH to bastion asks:\nhostKey? ');
   answer(null);
   expect(await second).toBeNull();
 });
 
 test('an aborted prompt lets the next one start, and a notice does not block other prompts', async () => {
-  const { ask, seen, answer } = begin();
+  const { ask, seen: output, answer } = createPrompter();
   const over = new AbortController();
-  const notice = ask(question('notice'), over.signal);
-  const gone = ask(question('code'), over.signal);
-  const next = ask(question('password'), new AbortController().signal);
-  await turn();
+  const notice = ask(createPrompt('notice'), over.signal);
+  const aborted = ask(createPrompt('code'), over.signal);
+  const next = ask(createPrompt('password'), new AbortController().signal);
+  await nextTick();
   over.abort();
-  expect([await notice, await gone]).toStrictEqual([null, null]);
-  await turn();
+  expect([await notice, await aborted]).toStrictEqual([null, null]);
+  await nextTick();
   answer('secret');
   expect((await next)?.text).toBe('secret');
-  expect(seen).toStrictEqual([
+  expect(output).toStrictEqual([
     'said: SSH to bastion: notice?\n',
     'hidden: SSH to bastion asks:\ncode? ',
     'hidden: SSH to bastion asks:\npassword? ',
@@ -77,7 +77,7 @@ test('there is no prompter without a terminal', () => {
     isTty: false,
     ask: () => Promise.resolve(null),
     askHidden: () => Promise.resolve(null),
-    say: () => undefined,
+    print: () => undefined,
   };
-  expect(terminalAsker(terminal)).toBeUndefined();
+  expect(createTerminalRoutePrompter(terminal)).toBeUndefined();
 });

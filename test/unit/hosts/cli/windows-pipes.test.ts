@@ -5,17 +5,17 @@ import {
   checkPipedInput,
   createOutputFilter,
   guessPipePeer,
-  type PipePeer,
+  type WindowsPipePeer,
 } from '../../../../src/app/cli/windows-pipes.ts';
 
 const SYSTEM = String.raw`C:\Program Files\WindowsPowerShell\Modules;C:\Windows\system32\WindowsPowerShell\v1.0\Modules`;
 
 test('PowerShell is detected by the user\'s module folder, only on Windows and unless overridden', () => {
-  const five = { PSModulePath: `C:\\Users\\a\\文档\\WindowsPowerShell\\Modules;${SYSTEM}` };
-  const seven = { PSModulePath: `C:\\Users\\a\\Documents\\PowerShell\\Modules;${SYSTEM}` };
-  const peers = [five, seven, { PSModulePath: SYSTEM }, { ...five, ZOOSCOPE_RAW_PIPES: '1' }];
+  const powerShell5Env = { PSModulePath: `C:\\Users\\a\\文档\\WindowsPowerShell\\Modules;${SYSTEM}` };
+  const powerShell7Env = { PSModulePath: `C:\\Users\\a\\Documents\\PowerShell\\Modules;${SYSTEM}` };
+  const peers = [powerShell5Env, powerShell7Env, { PSModulePath: SYSTEM }, { ...powerShell5Env, ZOOSCOPE_RAW_PIPES: '1' }];
   expect(peers.map((env) => guessPipePeer('win32', env))).toEqual(['powershell5', 'powershell7', 'unknown', null]);
-  expect(guessPipePeer('linux', five)).toBeNull();
+  expect(guessPipePeer('linux', powerShell5Env)).toBeNull();
 });
 
 test('JSON output becomes ASCII, and text and raw values stay unchanged with one warning', () => {
@@ -29,7 +29,7 @@ test('JSON output becomes ASCII, and text and raw values stay unchanged with one
   expect(warnings).toEqual([expect.stringContaining('PowerShell may garble it')]);
 });
 
-async function pipe(text: string, kind: 'text' | 'value', peer: PipePeer | null): Promise<string[]> {
+async function pipe(text: string, kind: 'text' | 'value', peer: WindowsPipePeer | null): Promise<string[]> {
   const warnings: string[] = [];
   const chunks = checkPipedInput(Readable.from([Buffer.from(text)]), kind, peer, (each) => warnings.push(each));
   for await (const chunk of chunks) expect(chunk.toString()).toBe(text);

@@ -4,31 +4,31 @@ import { EventEmitter } from 'node:events';
 import type { IpcMain } from 'electron';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { isOurPage, START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
-import { FRAME, OPEN } from '../../../../src/hosts/electron/channels.ts';
-import { openIpcDoor } from '../../../../src/hosts/electron/ipc-door.ts';
-import { fakeDoors, type FakeDoors } from '../../../contract/fake-door.ts';
+import { isAppPageUrl, START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
+import { IPC_FRAME_CHANNEL, IPC_OPEN_CHANNEL } from '../../../../src/hosts/electron/channels.ts';
+import { startIpcServer } from '../../../../src/hosts/electron/ipc-door.ts';
+import { createFakeDispatchers, type FakeDispatchers } from '../../../contract/fake-door.ts';
 
 const OTHER_URL = 'app://other/index.html';
 
 let ipcMain: EventEmitter;
 let sender: EventEmitter & { mainFrame: { url: string } };
-let backend: FakeDoors;
+let backend: FakeDispatchers;
 let stop: () => void;
 
 beforeEach(() => {
   ipcMain = new EventEmitter();
   const members = { id: 1, mainFrame: { url: START_URL }, isDestroyed: () => false, send: () => undefined };
   sender = Object.assign(new EventEmitter(), members);
-  backend = fakeDoors({});
-  stop = openIpcDoor({ ipcMain: ipcMain as IpcMain, openDoor: backend.open, logger: silentLogger, isOurPage });
-  ipcMain.emit(OPEN, { sender, senderFrame: sender.mainFrame });
+  backend = createFakeDispatchers({});
+  stop = startIpcServer({ ipcMain: ipcMain as IpcMain, openDoor: backend.open, logger: silentLogger, isOurPage: isAppPageUrl });
+  ipcMain.emit(IPC_OPEN_CHANNEL, { sender, senderFrame: sender.mainFrame });
 });
 afterEach(() => stop());
 
 async function reachesBackend(senderFrame: unknown = sender.mainFrame): Promise<boolean> {
   const before = backend.commands.length;
-  ipcMain.emit(FRAME, { sender, senderFrame }, { t: 'q', m: 'call', a: [`c${before}`, 'echo', 1], i: `r${before}` });
+  ipcMain.emit(IPC_FRAME_CHANNEL, { sender, senderFrame }, { t: 'q', m: 'call', a: [`c${before}`, 'echo', 1], i: `r${before}` });
   await new Promise(setImmediate);
   return backend.commands.length > before;
 }

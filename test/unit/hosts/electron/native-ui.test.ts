@@ -2,9 +2,9 @@
 
 import type { MenuItemConstructorOptions } from 'electron';
 import { describe, expect, test } from 'vitest';
-import { menuTemplate } from '../../../../src/hosts/electron/menu.ts';
+import { createAppMenuTemplate } from '../../../../src/hosts/electron/menu.ts';
 import { systemConfirmsReplace } from '../../../../src/hosts/electron/replace-prompt.ts';
-import { textsIn } from '../../../../src/hosts/electron/texts.ts';
+import { getMainProcessTexts } from '../../../../src/hosts/electron/texts.ts';
 
 test.each([
   { platform: 'win32', portal: 0, required: '', gtk4: false, asks: true },
@@ -26,9 +26,9 @@ test.each([
 
 describe('the menu bar', () => {
   const build = (platform: string, language: 'en' | 'zh-CN', calls: string[] = []): MenuItemConstructorOptions[] =>
-    menuTemplate({
+    createAppMenuTemplate({
       platform,
-      texts: textsIn(language, []),
+      texts: getMainProcessTexts(language, []),
       menus: [],
       choose: (command) => calls.push(`page ${command}`),
       sendNativeAction: (action) => calls.push(`native ${action}`),

@@ -9,30 +9,30 @@ import { join } from 'node:path';
 import type { App, MenuItemConstructorOptions, SafeStorage, Shell } from 'electron';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { appSchemeHandler, isOurPage, START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
-import { argumentsAfter, arrivalsIn, collectArrivals } from '../../../../src/hosts/electron/arrivals.ts';
-import { lockDownPages, mayOpenOutside } from '../../../../src/hosts/electron/lock-down.ts';
-import type { PageMenu } from '../../../../src/app/contract/window.ts';
-import { menuTemplate } from '../../../../src/hosts/electron/menu.ts';
-import { formerDesktopSecrets, safeStorageKeychain } from '../../../../src/hosts/electron/secrets.ts';
-import { textsIn } from '../../../../src/hosts/electron/texts.ts';
-import { loadWindowPlace, saveWindowPlace } from '../../../../src/hosts/electron/window-state.ts';
+import { createAppSchemeHandler, isAppPageUrl, START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
+import { buildRelaunchArguments, parseOpenRequests, collectOpenRequests } from '../../../../src/hosts/electron/arrivals.ts';
+import { lockDownPages, isAllowedExternalUrl } from '../../../../src/hosts/electron/lock-down.ts';
+import type { NativeMenuDefinition } from '../../../../src/app/contract/window.ts';
+import { createAppMenuTemplate } from '../../../../src/hosts/electron/menu.ts';
+import { openLegacyDesktopSecrets, createSafeStorageKeychain } from '../../../../src/hosts/electron/secrets.ts';
+import { getMainProcessTexts } from '../../../../src/hosts/electron/texts.ts';
+import { loadWindowPlacement, saveWindowPlacement } from '../../../../src/hosts/electron/window-state.ts';
 import { CONTENT_SECURITY_POLICY } from '../../../../src/app/node/security-headers.ts';
 import { listStaticFiles } from '../../../../src/app/node/static-files.ts';
-import { nodeStore } from '../../../../src/platform/files/node-store.ts';
-import { openVault } from '../../../../src/platform/secrets/vault.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
+import { createJsonFileStore } from '../../../../src/platform/files/node-store.ts';
+import { openSecretVault } from '../../../../src/platform/secrets/vault.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 import { FakeSafeStorage } from './fake-safe-storage.ts';
 
 let folder: string;
 beforeEach(() => {
-  folder = temporaryDirectory();
+  folder = createTemporaryDirectory();
 });
 afterEach(() => removeTemporaryDirectory(folder));
 
 describe('isAppPageUrl', () => {
   test.each([START_URL, 'app://zooscope/', 'app://zooscope/index.html?a#b'])('accepts %s', (url) => {
-    expect(isOurPage(url)).toBe(true);
+    expect(isAppPageUrl(url)).toBe(true);
   });
   test.each([
     'app://other/index.html',
@@ -44,7 +44,7 @@ describe('isAppPageUrl', () => {
     'app://zooscope.evil/',
     'app://zooscope:1/',
   ])('rejects %j', (url) => {
-    expect(isOurPage(url)).toBe(false);
+    expect(isAppPageUrl(url)).toBe(false);
   });
 });
 
@@ -54,15 +54,15 @@ describe('the app scheme', () => {
     mkdirSync(view);
     writeFileSync(join(folder, 'secret.txt'), 'outside');
     writeFileSync(join(view, 'index.html'), '<title>view</title>');
-    return appSchemeHandler(await listStaticFiles(view));
+    return createAppSchemeHandler(await listStaticFiles(view));
   };
 
   test('serves the renderer with the security headers', async () => {
-    const answer = await (await handler())(new Request(START_URL));
-    expect(answer.status).toBe(200);
-    expect(await answer.text()).toBe('<title>view</title>');
-    expect(answer.headers.get('content-type')).toBe('text/html; charset=utf-8');
-    expect(answer.headers.get('content-security-policy')).toBe(CONTENT_SECURITY_POLICY);
+    const response = await (await handler())(new Request(START_URL));
+    expect(response.status).toBe(200);
+    expect(await response.text()).toBe('<title>view</title>');
+    expect(response.headers.get('content-type')).toBe('text/html; charset=utf-8');
+    expect(response.headers.get('content-security-policy')).toBe(CONTENT_SECURITY_POLICY);
   });
 
   test.each([
@@ -71,9 +71,9 @@ describe('the app scheme', () => {
     'app://zooscope/missing',
     'app://other/index.html',
   ])('returns 404 for %s', async (url) => {
-    const answer = await (await handler())(new Request(url));
-    expect(answer.status).toBe(404);
-    expect(answer.headers.get('content-security-policy')).toBe(CONTENT_SECURITY_POLICY);
+    const response = await (await handler())(new Request(url));
+    expect(response.status).toBe(404);
+    expect(response.headers.get('content-security-policy')).toBe(CONTENT_SECURITY_POLICY);
   });
 
   test('rejects a POST request', async () => {
@@ -133,31 +133,31 @@ describe('the page lockdown', () => {
     'https://evilgithub.com/',
     'not a url',
   ])('does not open %j externally', (url) => {
-    expect(mayOpenOutside(url)).toBe(false);
+    expect(isAllowedExternalUrl(url)).toBe(false);
   });
 });
 
 describe('stored passwords', () => {
-  const stored = () => nodeStore(join(folder, 'secrets.json'));
+  const openStore = () => createJsonFileStore(join(folder, 'secrets.json'));
   const options = (fake: FakeSafeStorage, platform: string) => ({
     safeStorage: fake as unknown as SafeStorage,
     platform,
-    store: stored(),
+    store: openStore(),
     logger: silentLogger,
   });
   const vault = (fake: FakeSafeStorage, platform: string) =>
-    openVault({
+    openSecretVault({
       folder: join(folder, 'secrets'),
       platform,
       logger: silentLogger,
-      given: () => Promise.resolve(null),
+      readPassphrase: () => Promise.resolve(null),
       cost: { n: 16, r: 1, p: 1 },
-      keychains: [safeStorageKeychain(options(fake, platform))],
-      former: formerDesktopSecrets(options(fake, platform)),
+      keychains: [createSafeStorageKeychain(options(fake, platform))],
+      former: openLegacyDesktopSecrets(options(fake, platform)),
     });
   /** Saves secrets in the format of releases up to 0.1.0. */
   const save = (secrets: Record<string, string>) =>
-    stored().save({
+    openStore().save({
       schema: 1,
       secrets: Object.fromEntries(
         Object.entries(secrets).map(([name, secret]) => [
@@ -170,10 +170,10 @@ describe('stored passwords', () => {
   test('from an earlier release are read and migrated without loss', async () => {
     await save({ a: 'swordfish', b: '密码' });
     expect(await vault(new FakeSafeStorage(), 'darwin').get('a')).toBe('swordfish');
-    expect(await stored().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: {} } });
-    const again = vault(new FakeSafeStorage(), 'darwin');
-    expect(await again.get('b')).toBe('密码');
-    expect(await again.keeping.state()).toMatchObject({ kind: 'keychain', place: 'desktopKeychain' });
+    expect(await openStore().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: {} } });
+    const reopened = vault(new FakeSafeStorage(), 'darwin');
+    expect(await reopened.get('b')).toBe('密码');
+    expect(await reopened.keeping.state()).toMatchObject({ kind: 'keychain', place: 'desktopKeychain' });
   });
 
   test.each(['basic_text', 'unknown'])(
@@ -185,9 +185,9 @@ describe('stored passwords', () => {
       expect(await secrets.get('a')).toBe('x');
       expect(await secrets.keeping.state()).toMatchObject({ kind: 'memory', chosen: false });
       await secrets.set('b', 'y');
-      expect(JSON.stringify(await stored().load())).not.toContain('"b"');
+      expect(JSON.stringify(await openStore().load())).not.toContain('"b"');
       await secrets.keeping.keep({ kind: 'passphrase', passphrase: 'p' });
-      expect(await stored().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: {} } });
+      expect(await openStore().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: {} } });
       expect([await secrets.get('a'), await secrets.get('b')]).toStrictEqual(['x', 'y']);
     },
   );
@@ -196,23 +196,23 @@ describe('stored passwords', () => {
     const secrets = vault(Object.assign(new FakeSafeStorage(), { available: false }), 'darwin');
     await secrets.set('a', 'x');
     expect(await secrets.keeping.state()).toMatchObject({ kind: 'memory' });
-    expect(await stored().load()).toStrictEqual({ kind: 'none' });
+    expect(await openStore().load()).toStrictEqual({ kind: 'none' });
   });
 
   test('that the keychain can no longer decrypt stay in the old file while the others migrate', async () => {
     await save({ b: 'y' });
-    const { value } = (await stored().load()) as { value: { schema: 1; secrets: object } };
-    const lost = Buffer.from('other').toString('base64');
-    await stored().save({ ...value, secrets: { ...value.secrets, a: lost } });
+    const { value } = (await openStore().load()) as { value: { schema: 1; secrets: object } };
+    const undecryptable = Buffer.from('other').toString('base64');
+    await openStore().save({ ...value, secrets: { ...value.secrets, a: undecryptable } });
     const secrets = vault(new FakeSafeStorage(), 'win32');
     expect([await secrets.get('a'), await secrets.get('b')]).toStrictEqual([null, 'y']);
-    expect(await stored().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: { a: lost } } });
+    expect(await openStore().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: { a: undecryptable } } });
   });
 
   test('in an unreadable file are moved to a backup', async () => {
     writeFileSync(join(folder, 'secrets.json'), '{"schema":2}');
     const log = vi.fn();
-    const former = formerDesktopSecrets({ ...options(new FakeSafeStorage(), 'darwin'), logger: { log } });
+    const former = openLegacyDesktopSecrets({ ...options(new FakeSafeStorage(), 'darwin'), logger: { log } });
     expect((await former.load()).size).toBe(0);
     expect(log).toHaveBeenCalledWith('error', expect.stringContaining('secrets.json-1.bad'));
   });
@@ -221,69 +221,69 @@ describe('stored passwords', () => {
 describe('the window placement', () => {
   const screens = [{ x: 0, y: 0, width: 1920, height: 1080 }];
   const bounds = { x: 100, y: 100, width: 900, height: 700 };
-  const store = () => nodeStore(join(folder, 'window.json'));
+  const store = () => createJsonFileStore(join(folder, 'window.json'));
 
   test('is saved and restored', async () => {
-    await saveWindowPlace(store(), bounds, true);
-    expect(await loadWindowPlace(store(), screens)).toStrictEqual({ bounds, maximized: true });
+    await saveWindowPlacement(store(), bounds, true);
+    expect(await loadWindowPlacement(store(), screens)).toStrictEqual({ bounds, maximized: true });
   });
 
   test('is discarded when it is outside every screen', async () => {
-    await saveWindowPlace(store(), { ...bounds, x: 5_000 }, false);
-    expect(await loadWindowPlace(store(), screens)).toStrictEqual({ bounds: null, maximized: false });
+    await saveWindowPlacement(store(), { ...bounds, x: 5_000 }, false);
+    expect(await loadWindowPlacement(store(), screens)).toStrictEqual({ bounds: null, maximized: false });
   });
 
   test.each(['{"schema":1,"bounds":{"x":"1"}}', 'null', 'no json'])(
     'falls back to the default when the file is invalid: %s',
     async (text) => {
       writeFileSync(join(folder, 'window.json'), text);
-      expect(await loadWindowPlace(store(), screens)).toStrictEqual({ bounds: null, maximized: false });
+      expect(await loadWindowPlacement(store(), screens)).toStrictEqual({ bounds: null, maximized: false });
     },
   );
 });
 
 describe('the menus', () => {
-  const everyItem = (items: readonly MenuItemConstructorOptions[]): MenuItemConstructorOptions[] =>
-    items.flatMap((item) => [item, ...(Array.isArray(item.submenu) ? everyItem(item.submenu) : [])]);
+  const flattenItems = (items: readonly MenuItemConstructorOptions[]): MenuItemConstructorOptions[] =>
+    items.flatMap((item) => [item, ...(Array.isArray(item.submenu) ? flattenItems(item.submenu) : [])]);
 
   test.each(['darwin', 'linux', 'win32'])(
     'on %s have no close or reload item, and use the app\'s language',
     (platform) => {
-      const items = everyItem(
-        menuTemplate({
+      const items = flattenItems(
+        createAppMenuTemplate({
           platform,
-          texts: textsIn('zh-CN', []),
+          texts: getMainProcessTexts('zh-CN', []),
           menus: [],
           choose: () => undefined,
           sendNativeAction: () => undefined,
         }),
       );
       // Electron's built-in menu roles contain further items with English labels and their own shortcuts.
-      const barred = ['close', 'reload', 'forceReload', 'appMenu', 'fileMenu', 'editMenu', 'viewMenu', 'windowMenu'];
-      expect(items.filter(({ role }) => barred.includes(role ?? ''))).toStrictEqual([]);
+      const forbiddenRoles = ['close', 'reload', 'forceReload', 'appMenu', 'fileMenu', 'editMenu', 'viewMenu', 'windowMenu'];
+      expect(items.filter(({ role }) => forbiddenRoles.includes(role ?? ''))).toStrictEqual([]);
       const english = items.filter(({ type, label }) => type !== 'separator' && !/\p{Script=Han}/u.test(label ?? ''));
       expect(english.map(({ label }) => label)).toStrictEqual(platform === 'darwin' ? ['Zooscope'] : []);
     },
   );
 
   test('show the renderer\'s commands and shortcuts without registering the shortcuts', () => {
-    const asked: string[] = [];
+    const chosenCommands: string[] = [];
     const save = { command: 'save', label: 'Save & close', keys: 'Mod+Alt+ArrowLeft', enabled: false, chosen: null };
     const dark = { command: 'themeDark', label: 'Dark', keys: null, enabled: true, chosen: true };
-    const menus: PageMenu[] = [
+    const menus: NativeMenuDefinition[] = [
       { name: 'file', label: 'File', groups: [[save], [dark]] },
       { name: 'go', label: 'Go', groups: [] },
     ];
-    const [file, ...others] = menuTemplate({
+    const [file, ...others] = createAppMenuTemplate({
       platform: 'linux',
-      texts: textsIn('en', []),
+      texts: getMainProcessTexts('en', []),
       menus,
-      choose: (command) => asked.push(command),
+      choose: (command) => chosenCommands.push(command),
       sendNativeAction: () => undefined,
     });
     const items = file?.submenu as MenuItemConstructorOptions[];
     for (const item of items) (item.click as (() => void) | undefined)?.();
-    expect(asked).toStrictEqual(['save', 'themeDark']);
+    expect(chosenCommands).toStrictEqual(['save', 'themeDark']);
     expect(items.map(({ click: _click, ...item }) => item)).toStrictEqual([
       { label: 'Save && close', enabled: false, accelerator: 'CommandOrControl+Alt+Left', registerAccelerator: false },
       { type: 'separator' },
@@ -307,7 +307,7 @@ describe('open requests', () => {
       'http://x/',
       'c.txt',
     ];
-    expect(arrivalsIn(args, '/home/ann')).toStrictEqual([
+    expect(parseOpenRequests(args, '/home/ann')).toStrictEqual([
       { kind: 'link', link: 'zk://zk1:2181/a' },
       { kind: 'file', file: '/home/ann/a.jsonl.gz' },
       { kind: 'file', file: '/b.jsonl' },
@@ -315,7 +315,7 @@ describe('open requests', () => {
   });
 
   test('accept a file URL with any file name', () => {
-    expect(arrivalsIn(['file:///home/ann/of%20today.txt', 'file:///%zz.jsonl'], '/')).toStrictEqual([
+    expect(parseOpenRequests(['file:///home/ann/of%20today.txt', 'file:///%zz.jsonl'], '/')).toStrictEqual([
       { kind: 'file', file: '/home/ann/of today.txt' },
       { kind: 'file', file: 'file:///%zz.jsonl' },
     ]);
@@ -324,15 +324,15 @@ describe('open requests', () => {
   test('are queued until a page exists, and delivered in order', () => {
     const app = new EventEmitter();
     const prevented: string[] = [];
-    const tell = (name: string, what: string): boolean =>
+    const emitAppEvent = (name: string, what: string): boolean =>
       app.emit(name, { preventDefault: () => prevented.push(what) }, what);
-    const give = collectArrivals(app as App, [{ kind: 'file', file: '/first.jsonl' }]);
-    tell('open-url', 'zk://zk1:2181');
-    const got: unknown[] = [];
-    give((arrival) => got.push(arrival));
-    tell('open-file', '/later.txt');
-    tell('open-url', 'https://elsewhere/');
-    expect(got).toStrictEqual([
+    const subscribe = collectOpenRequests(app as App, [{ kind: 'file', file: '/first.jsonl' }]);
+    emitAppEvent('open-url', 'zk://zk1:2181');
+    const received: unknown[] = [];
+    subscribe((openRequest) => received.push(openRequest));
+    emitAppEvent('open-file', '/later.txt');
+    emitAppEvent('open-url', 'https://elsewhere/');
+    expect(received).toStrictEqual([
       { kind: 'file', file: '/first.jsonl' },
       { kind: 'link', link: 'zk://zk1:2181' },
       { kind: 'file', file: '/later.txt' },
@@ -341,7 +341,7 @@ describe('open requests', () => {
   });
 
   test('are not repeated after a relaunch', () => {
-    expect(argumentsAfter(['main.js', 'zk://old:1'], [{ kind: 'file', file: '/b.jsonl' }])).toStrictEqual([
+    expect(buildRelaunchArguments(['main.js', 'zk://old:1'], [{ kind: 'file', file: '/b.jsonl' }])).toStrictEqual([
       'main.js',
       '/b.jsonl',
     ]);

@@ -6,12 +6,12 @@ import { join } from 'node:path';
 import type { BrowserWindow } from 'electron';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { TransferJob } from '../../../../src/app/contract/jobs.ts';
-import { hostWindow } from '../../../../src/hosts/electron/host-window.ts';
-import { showJobSigns } from '../../../../src/hosts/electron/job-signs.ts';
-import type { Jobs } from '../../../../src/hosts/electron/jobs.ts';
-import { logFile } from '../../../../src/hosts/electron/log-file.ts';
-import { textsIn } from '../../../../src/hosts/electron/texts.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
+import { createHostWindow } from '../../../../src/hosts/electron/host-window.ts';
+import { createJobIndicators } from '../../../../src/hosts/electron/job-signs.ts';
+import type { JobsById } from '../../../../src/hosts/electron/jobs.ts';
+import { createLogFileWriter } from '../../../../src/hosts/electron/log-file.ts';
+import { getMainProcessTexts } from '../../../../src/hosts/electron/texts.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 
 const system = vi.hoisted(() => ({ told: [] as unknown[], shown: [] as unknown[] }));
 vi.mock('electron', async () => {
@@ -39,7 +39,7 @@ beforeEach(() => {
 });
 
 describe('the job indicators', () => {
-  const job = (over: Partial<TransferJob>): Jobs =>
+  const job = (overrides: Partial<TransferJob>): JobsById =>
     new Map([
       [
         'j',
@@ -51,25 +51,25 @@ describe('the job indicators', () => {
           nodesTotal: null,
           elapsedMs: 0,
           work: { kind: 'export', path: '/orders' },
-          ...over,
+          ...overrides,
         } as TransferJob,
       ],
     ]);
   const chosen: string[] = [];
-  const signs = (focused: boolean): ((...steps: Jobs[]) => unknown[]) => {
+  const createIndicators = (focused: boolean): ((...steps: JobsById[]) => unknown[]) => {
     const window = {
       isDestroyed: () => false,
       isFocused: () => focused,
-      setProgressBar: (share: number) => system.told.push(share),
+      setProgressBar: (fraction: number) => system.told.push(fraction),
     };
-    const tell = showJobSigns(window as unknown as BrowserWindow, {
-      texts: () => textsIn('en', []),
-      onChosen: (id) => chosen.push(id),
+    const update = createJobIndicators(window as unknown as BrowserWindow, {
+      texts: () => getMainProcessTexts('en', []),
+      onNotificationClick: (id) => chosen.push(id),
     });
-    let before: Jobs = new Map();
+    let before: JobsById = new Map();
     return (...steps) => {
       for (const now of steps) {
-        tell(now, before);
+        update(now, before);
         before = now;
       }
       return system.told;
@@ -77,14 +77,14 @@ describe('the job indicators', () => {
   };
 
   test('show progress, block sleep except during pauses, and notify at the end if the window is unfocused', () => {
-    const told = signs(false)(
+    const effects = createIndicators(false)(
       job({}),
       job({ nodes: 5, nodesTotal: 10 }),
       job({ state: 'paused', nodes: 5, nodesTotal: 10 }),
       job({ nodes: 9, nodesTotal: 10 }),
       job({ state: 'done', elapsedMs: 60_000 }),
     );
-    expect(told).toStrictEqual([
+    expect(effects).toStrictEqual([
       'awake',
       2,
       0.5,
@@ -104,11 +104,11 @@ describe('the job indicators', () => {
     ['it was short', false, { state: 'done', elapsedMs: 900 }],
     ['a person cancelled it', false, { state: 'cancelled', elapsedMs: 60_000 }],
   ])('show no notification when %s', (_why, focused, end) => {
-    expect(signs(focused)(job({}), job(end))).toStrictEqual(['awake', 2, 'may sleep', -1]);
+    expect(createIndicators(focused)(job({}), job(end))).toStrictEqual(['awake', 2, 'may sleep', -1]);
   });
 
   test('show nothing for a dry run', () => {
-    expect(signs(false)(job({ dryRun: true }), job({ dryRun: true, state: 'done', elapsedMs: 60_000 }))).toStrictEqual(
+    expect(createIndicators(false)(job({ dryRun: true }), job({ dryRun: true, state: 'done', elapsedMs: 60_000 }))).toStrictEqual(
       [],
     );
   });
@@ -117,7 +117,7 @@ describe('the job indicators', () => {
 describe('diagnostics', () => {
   let folder: string;
   beforeEach(() => {
-    folder = temporaryDirectory();
+    folder = createTemporaryDirectory();
   });
   afterEach(() => {
     vi.unstubAllEnvs();
@@ -126,20 +126,20 @@ describe('diagnostics', () => {
 
   test('the log file has timestamps and rotates to one old file', () => {
     const file = join(folder, 'logs', 'zooscope.log');
-    const write = logFile(file, () => new Date(0), 40);
+    const write = createLogFileWriter(file, () => new Date(0), 40);
     for (const line of ['one\n', 'two\n', 'three\n']) write(line);
     expect(readFileSync(`${file}.old`, 'utf8')).toBe('1970-01-01T00:00:00.000Z one\n1970-01-01T00:00:00.000Z two\n');
     expect(readFileSync(file, 'utf8')).toBe('1970-01-01T00:00:00.000Z three\n');
   });
 
   test('a log file that cannot be written causes no error', () => {
-    expect(() => logFile(folder, () => new Date(0))('lost\n')).not.toThrow();
+    expect(() => createLogFileWriter(folder, () => new Date(0))('lost\n')).not.toThrow();
   });
 
   test('the details list the versions and the system, but no environment values', () => {
     vi.stubEnv('ZOOSCOPE_PASSPHRASE', 'hush-hush');
     vi.stubEnv('APPIMAGE', '/home/ann/Zooscope.AppImage');
-    const text = hostWindow({
+    const text = createHostWindow({
       shell: { showItemInFolder: () => undefined },
       logFile: '/home/ann/zooscope.log',
       version: '1.2.3',

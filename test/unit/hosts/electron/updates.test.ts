@@ -4,9 +4,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BrowserWindow } from 'electron';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { textsIn } from '../../../../src/hosts/electron/texts.ts';
-import { offerUpdate, type Updater } from '../../../../src/hosts/electron/updates.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
+import { getMainProcessTexts } from '../../../../src/hosts/electron/texts.ts';
+import { offerUpdate, type AutoUpdater } from '../../../../src/hosts/electron/updates.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 
 const dialog = vi.hoisted(() => ({ answer: 0, asked: [] as { message: string; detail: string; buttons: string[] }[] }));
 vi.mock('electron', () => ({
@@ -18,14 +18,14 @@ vi.mock('electron', () => ({
   },
 }));
 
-const texts = textsIn('en', []);
+const texts = getMainProcessTexts('en', []);
 const window = { isDestroyed: () => false } as BrowserWindow;
 
 let resources: string;
-let said: string[];
+let logged: string[];
 beforeEach(() => {
-  resources = temporaryDirectory();
-  said = [];
+  resources = createTemporaryDirectory();
+  logged = [];
   Object.assign(dialog, { answer: 0, asked: [] });
 });
 afterEach(() => {
@@ -33,10 +33,10 @@ afterEach(() => {
   removeTemporaryDirectory(resources);
 });
 
-const nameAddress = (): void => writeFileSync(join(resources, 'app-update.yml'), 'provider: generic\n');
+const writeUpdateConfig = (): void => writeFileSync(join(resources, 'app-update.yml'), 'provider: generic\n');
 
 /** @param version The available version, or null if there is no update. */
-function updaterWith(version: string | null): Updater & { readonly calls: string[] } {
+function createFakeUpdater(version: string | null): AutoUpdater & { readonly calls: string[] } {
   const calls: string[] = [];
   return {
     calls,
@@ -50,16 +50,16 @@ function updaterWith(version: string | null): Updater & { readonly calls: string
     downloadUpdate: () => Promise.resolve(void calls.push('fetched')),
   };
 }
-const offer = (load: () => Updater): Promise<void> =>
+const offer = (load: () => AutoUpdater): Promise<void> =>
   offerUpdate(window, {
     resources,
     load: () => Promise.resolve(load()),
     texts: () => texts,
-    logger: { log: (level, message) => void said.push(`${level}: ${message}`) },
+    logger: { log: (level, message) => void logged.push(`${level}: ${message}`) },
   });
 
 test('a package without an update URL loads no updater and shows no prompt', async () => {
-  const load = vi.fn(() => updaterWith('9.0.0'));
+  const load = vi.fn(() => createFakeUpdater('9.0.0'));
   await offer(load);
   expect(load).not.toHaveBeenCalled();
   expect(dialog.asked).toEqual([]);
@@ -69,9 +69,9 @@ test.each([
   ['yes', 0, ['checked', 'fetched']],
   ['no', 1, ['checked']],
 ])('an update is downloaded only if the user agrees: %s', async (_answer, answer, calls) => {
-  nameAddress();
+  writeUpdateConfig();
   dialog.answer = answer;
-  const updater = updaterWith('9.0.0');
+  const updater = createFakeUpdater('9.0.0');
   await offer(() => updater);
   expect(dialog.asked).toMatchObject([{ message: 'Zooscope 9.0.0 is there', buttons: ['Install', 'Not Now'] }]);
   expect(updater.calls).toEqual(calls);
@@ -82,20 +82,20 @@ test.each([
   ['win32', `${texts.updateText} ${texts.updateEndsServers}`],
   ['linux', texts.updateText],
 ])('the update prompt on %s says what an update stops', async (platform, detail) => {
-  nameAddress();
+  writeUpdateConfig();
   vi.stubGlobal('process', Object.create(process, { platform: { value: platform } }) as unknown);
-  await offer(() => updaterWith('9.0.0'));
+  await offer(() => createFakeUpdater('9.0.0'));
   expect(dialog.asked).toMatchObject([{ detail }]);
 });
 
 test('no prompt is shown when there is no update', async () => {
-  nameAddress();
-  await offer(() => updaterWith(null));
+  writeUpdateConfig();
+  await offer(() => createFakeUpdater(null));
   expect(dialog.asked).toEqual([]);
 });
 
 test('a failed update check is logged', async () => {
-  nameAddress();
-  await offer(() => ({ ...updaterWith(null), checkForUpdates: () => Promise.reject(new TypeError('no network')) }));
-  expect(said).toEqual(['warn: no update: no network']);
+  writeUpdateConfig();
+  await offer(() => ({ ...createFakeUpdater(null), checkForUpdates: () => Promise.reject(new TypeError('no network')) }));
+  expect(logged).toEqual(['warn: no update: no network']);
 });

@@ -4,78 +4,78 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { localServers } from '../../../../src/features/local-ensemble/node/local-servers.ts';
-import { takeInstanceLock } from '../../../../src/platform/files/instance-lock.ts';
+import { createLocalServers } from '../../../../src/features/local-ensemble/node/local-servers.ts';
+import { acquireInstanceLock } from '../../../../src/platform/files/instance-lock.ts';
 import type {
   LocalServerExit,
-  LocalServers,
-  LocalServerStart,
+  LocalServerManager,
+  LocalServerStartOptions,
 } from '../../../../src/features/local-ensemble/service/ports.ts';
 import { freePort } from '../../../support/ports.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 
 let folder: string;
 beforeEach(() => {
-  folder = temporaryDirectory();
+  folder = createTemporaryDirectory();
 });
 afterEach(() => removeTemporaryDirectory(folder));
 
 /** A fake server that listens on the client port in its zoo.cfg. */
-const LISTENS = `
+const FAKE_SERVER_SCRIPT = `
   const [file] = process.argv.slice(2);
   const port = Number(/clientPort=(\\d+)/.exec(require('node:fs').readFileSync(file, 'utf8'))[1]);
   require('node:net').createServer().listen(port, '127.0.0.1');
 `;
 
 /** A stub for the guard process. The real guard is tested with the built program. */
-const NO_GUARD = { command: process.execPath, args: ['-e', 'console.log("ready"); process.stdin.resume()'] };
-const HOW: LocalServerStart = { engine: 'embedded', zookeeper: null, stays: false, movesPort: true };
-const shape = (servers: number) => ({ servers, observers: 0, clientPort: null });
+const FAKE_GUARD = { command: process.execPath, args: ['-e', 'console.log("ready"); process.stdin.resume()'] };
+const START_OPTIONS: LocalServerStartOptions = { engine: 'embedded', zookeeper: null, stays: false, movesPort: true };
+const ensembleOfSize = (testServers: number) => ({ servers: testServers, observers: 0, clientPort: null });
 
 describe('local servers', () => {
-  const made: LocalServers[] = [];
+  const managers: LocalServerManager[] = [];
   afterEach(async () => {
-    await Promise.all(made.splice(0).map((own) => own.close()));
+    await Promise.all(managers.splice(0).map((manager) => manager.close()));
   });
-  const servers = (script = LISTENS): ReturnType<typeof localServers> => {
+  const testServers = (script = FAKE_SERVER_SCRIPT): ReturnType<typeof createLocalServers> => {
     const entry = join(folder, 'server.cjs');
     writeFileSync(entry, script);
-    const own = localServers({
+    const manager = createLocalServers({
       directory: join(folder, 'servers'),
       command: process.execPath,
       entry,
-      guard: NO_GUARD,
+      guard: FAKE_GUARD,
       guardDirectory: folder,
     });
-    made.push(own);
-    return own;
+    managers.push(manager);
+    return manager;
   };
 
   test('are created with their own zoo.cfg', async () => {
-    const own = servers();
-    const { dir } = await own.create('abc', shape(1));
+    const manager = testServers();
+    const { dir } = await manager.create('abc', ensembleOfSize(1));
     expect(dir).toBe(join(folder, 'servers', 'abc'));
     expect(readdirSync(join(dir, 'server-1')).toSorted()).toStrictEqual(['data', 'zoo.cfg']);
     const config = readFileSync(join(dir, 'server-1', 'zoo.cfg'), 'utf8');
     expect(config).toContain(`dataDir=${join(dir, 'server-1', 'data')}\n`);
     expect(config).toContain('clientPortAddress=127.0.0.1\n');
     expect(config).not.toContain('server.1=');
-    const [place] = await own.read(dir);
-    expect(config).toContain(`clientPort=${place?.clientPort}\n`);
+    const [serverInfo] = await manager.read(dir);
+    expect(config).toContain(`clientPort=${serverInfo?.clientPort}\n`);
   });
 
   test('leave no files behind when creating one of them fails', async () => {
     const file = join(folder, 'file');
     writeFileSync(file, '');
-    const parts = { command: process.execPath, entry: file, guard: NO_GUARD, guardDirectory: folder };
-    await expect(localServers({ ...parts, directory: file }).create('abc', shape(3))).rejects.toMatchObject({
+    const parts = { command: process.execPath, entry: file, guard: FAKE_GUARD, guardDirectory: folder };
+    await expect(createLocalServers({ ...parts, directory: file }).create('abc', ensembleOfSize(3))).rejects.toMatchObject({
       code: 'FileFailed',
     });
     // This path is valid, but the paths inside it exceed the system's length limit.
     let deep = folder;
     while (deep.length < 4_080) deep = join(deep, 'd'.repeat(Math.max(1, Math.min(200, 4_079 - deep.length))));
     mkdirSync(deep, { recursive: true });
-    await expect(localServers({ ...parts, directory: deep }).create('abc', shape(3))).rejects.toMatchObject({
+    await expect(createLocalServers({ ...parts, directory: deep }).create('abc', ensembleOfSize(3))).rejects.toMatchObject({
       code: 'FileFailed',
       message: expect.stringContaining('ENAMETOOLONG'),
     });
@@ -83,8 +83,8 @@ describe('local servers', () => {
   });
 
   test('in an ensemble share one member list on loopback, have their own myid, and allow all four-letter commands', async () => {
-    const own = servers();
-    const { dir } = await own.create('abc', shape(3));
+    const manager = testServers();
+    const { dir } = await manager.create('abc', ensembleOfSize(3));
     const configs = [1, 2, 3].map((id) => readFileSync(join(dir, `server-${id}`, 'zoo.cfg'), 'utf8'));
     const members = configs.map((config) => config.match(/^server\.\d=.*$/gm));
     expect(members[0]).toHaveLength(3);
@@ -100,45 +100,45 @@ describe('local servers', () => {
       '2\n',
       '3\n',
     ]);
-    const ports = (await own.read(dir)).map(({ clientPort }) => clientPort);
+    const ports = (await manager.read(dir)).map(({ clientPort }) => clientPort);
     expect(new Set([...ports, ...(members[0]?.join().match(/\d{5}/g) ?? [])].map(String)).size).toBe(9);
   });
 
   test.each(['', '..', 'a/b', 'a.b'])('are not created with the invalid id %j', async (labId) => {
-    await expect(servers().create(labId, shape(1))).rejects.toMatchObject({ code: 'BadLabId' });
+    await expect(testServers().create(labId, ensembleOfSize(1))).rejects.toMatchObject({ code: 'BadLabId' });
   });
 
   test('start on their configured port, and can be stopped or killed', async () => {
-    const own = servers();
-    const { dir } = await own.create('abc', shape(3));
-    const places = await own.read(dir);
+    const manager = testServers();
+    const { dir } = await manager.create('abc', ensembleOfSize(3));
+    const serverInfos = await manager.read(dir);
     const exits: LocalServerExit[] = [];
-    const first = await own.start(dir, 1, HOW, (exit) => exits.push(exit));
-    const second = await own.start(dir, 2, HOW, (exit) => exits.push(exit));
-    expect([first.clientPort, second.clientPort]).toStrictEqual(places.slice(0, 2).map(({ clientPort }) => clientPort));
+    const first = await manager.start(dir, 1, START_OPTIONS, (exit) => exits.push(exit));
+    const second = await manager.start(dir, 2, START_OPTIONS, (exit) => exits.push(exit));
+    expect([first.clientPort, second.clientPort]).toStrictEqual(serverInfos.slice(0, 2).map(({ clientPort }) => clientPort));
     await first.stop();
     await second.kill();
     expect(exits.map(({ signal }) => signal)).toStrictEqual(['SIGTERM', 'SIGKILL']);
-    await expect(own.start(dir, 4, HOW, () => undefined)).rejects.toMatchObject({
+    await expect(manager.start(dir, 4, START_OPTIONS, () => undefined)).rejects.toMatchObject({
       code: 'LocalServerFailed',
       message: expect.stringContaining('no server 4'),
     });
   });
 
   test('move to a free client port and save it, but fail if the election port is in use', async () => {
-    const own = servers();
-    const { dir } = await own.create('abc', shape(3));
+    const manager = testServers();
+    const { dir } = await manager.create('abc', ensembleOfSize(3));
     const file = join(dir, 'server-2', 'zoo.cfg');
-    const taken = (await own.read(dir))[1]?.clientPort ?? 0;
+    const taken = (await manager.read(dir))[1]?.clientPort ?? 0;
     const electionPort = Number(/^server\.1=127\.0\.0\.1:\d+:(\d+)$/m.exec(readFileSync(file, 'utf8'))?.[1]);
     const others = [taken, electionPort].map((port) => createServer().listen(port, '127.0.0.1'));
     try {
-      const server = await own.start(dir, 2, HOW, () => undefined);
+      const server = await manager.start(dir, 2, START_OPTIONS, () => undefined);
       expect(server.clientPort).not.toBe(taken);
       expect(readFileSync(file, 'utf8')).toContain(`clientPort=${server.clientPort}\n`);
-      expect((await own.read(dir))[1]?.clientPort).toBe(server.clientPort);
+      expect((await manager.read(dir))[1]?.clientPort).toBe(server.clientPort);
       await server.stop();
-      await expect(own.start(dir, 1, HOW, () => undefined)).rejects.toMatchObject({
+      await expect(manager.start(dir, 1, START_OPTIONS, () => undefined)).rejects.toMatchObject({
         message: expect.stringContaining(`the election port ${electionPort} of server 1 is taken`),
       });
     } finally {
@@ -151,33 +151,33 @@ describe('local servers', () => {
     mkdirSync(join(dir, 'data'), { recursive: true });
     const port = await freePort();
     writeFileSync(join(dir, 'zoo.cfg'), `dataDir=${join(dir, 'data')}\nclientPort=${port}\n`);
-    const own = servers();
-    expect(await own.read(dir)).toStrictEqual([{ id: 1, clientPort: port, observer: false }]);
-    const server = await own.start(dir, 1, HOW, () => undefined);
+    const manager = testServers();
+    expect(await manager.read(dir)).toStrictEqual([{ id: 1, clientPort: port, observer: false }]);
+    const server = await manager.start(dir, 1, START_OPTIONS, () => undefined);
     expect(server.clientPort).toBe(port);
     await server.stop();
     expect(readdirSync(dir)).toContain('server.log');
   });
 
   test('do not start while another program uses the same directory', async () => {
-    const own = servers();
-    const { dir } = await own.create('abc', shape(3));
-    const lock = await takeInstanceLock(join(dir, '.guard'));
-    await expect(own.start(dir, 1, HOW, () => undefined)).rejects.toMatchObject({
+    const manager = testServers();
+    const { dir } = await manager.create('abc', ensembleOfSize(3));
+    const lock = await acquireInstanceLock(join(dir, '.guard'));
+    await expect(manager.start(dir, 1, START_OPTIONS, () => undefined)).rejects.toMatchObject({
       message: expect.stringContaining('another program'),
     });
     await lock?.release();
-    const server = await own.start(dir, 1, HOW, () => undefined);
-    expect(await takeInstanceLock(join(dir, '.guard'))).toBeNull();
+    const server = await manager.start(dir, 1, START_OPTIONS, () => undefined);
+    expect(await acquireInstanceLock(join(dir, '.guard'))).toBeNull();
     await server.stop();
-    const free = await vi.waitUntil(() => takeInstanceLock(join(dir, '.guard')));
+    const free = await vi.waitUntil(() => acquireInstanceLock(join(dir, '.guard')));
     await free?.release();
   });
 
   test('are removed with all their files, and other directories are never removed', async () => {
-    const own = servers();
-    const { dir } = await own.create('abc', shape(3));
-    const server = await own.start(dir, 1, HOW, () => undefined);
+    const manager = testServers();
+    const { dir } = await manager.create('abc', ensembleOfSize(3));
+    const server = await manager.start(dir, 1, START_OPTIONS, () => undefined);
     await server.stop();
     for (const other of [
       folder,
@@ -187,28 +187,28 @@ describe('local servers', () => {
       '/',
       '',
     ]) {
-      await expect(own.remove(other)).rejects.toMatchObject({ code: 'LocalServerFailed' });
+      await expect(manager.remove(other)).rejects.toMatchObject({ code: 'LocalServerFailed' });
     }
-    await own.remove(dir);
+    await manager.remove(dir);
     expect(readdirSync(join(folder, 'servers'))).toStrictEqual([]);
-    await own.remove(dir);
+    await manager.remove(dir);
   });
 
   test('report why they failed to start', async () => {
-    const own = servers('console.error("zooscope: the data directory is damaged"); process.exit(2)');
-    const { dir } = await own.create('abc', shape(1));
-    await expect(own.start(dir, 1, HOW, () => undefined)).rejects.toMatchObject({
+    const manager = testServers('console.error("zooscope: the data directory is damaged"); process.exit(2)');
+    const { dir } = await manager.create('abc', ensembleOfSize(1));
+    await expect(manager.start(dir, 1, START_OPTIONS, () => undefined)).rejects.toMatchObject({
       kind: 'usage',
       code: 'LocalServerFailed',
       message: expect.stringMatching(/exit code 2: zooscope: the data directory is damaged$/),
       reason: { key: 'reason.startCode', params: { id: 1, code: 2, cause: 'the data directory is damaged' } },
     });
     mkdirSync(join(folder, 'empty'));
-    await expect(own.start(join(folder, 'empty'), 1, HOW, () => undefined)).rejects.toMatchObject({
+    await expect(manager.start(join(folder, 'empty'), 1, START_OPTIONS, () => undefined)).rejects.toMatchObject({
       code: 'LocalServerFailed',
     });
     writeFileSync(join(dir, 'server-1', 'zoo.cfg'), 'tickTime=2000\n');
-    await expect(own.start(dir, 1, HOW, () => undefined)).rejects.toMatchObject({
+    await expect(manager.start(dir, 1, START_OPTIONS, () => undefined)).rejects.toMatchObject({
       code: 'LocalServerFailed',
       message: expect.stringContaining('dataDir is not set'),
     });

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { parseProperties } from '../../../../src/server/config/properties.ts';
+import { parseJavaProperties } from '../../../../src/server/config/properties.ts';
 import { parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
-import { configFilesOf } from '../../../../src/hosts/server/config-files.ts';
+import { createDynamicConfigFiles } from '../../../../src/hosts/server/config-files.ts';
 
 let directory = '';
 beforeEach(() => {
@@ -14,26 +14,26 @@ beforeEach(() => {
 afterEach(() => rmSync(directory, { recursive: true }));
 
 /** Applies a reconfiguration and returns the properties of the rewritten zoo.cfg. */
-function keysAfter(before: string, members: string, sid: bigint): ReadonlyMap<string, string> {
+function readKeysAfterReconfig(before: string, members: string, sid: bigint): ReadonlyMap<string, string> {
   const file = join(directory, 'zoo.cfg');
   writeFileSync(file, before);
-  configFilesOf(relative(process.cwd(), file), sid, silentLogger).saveCurrent(
+  createDynamicConfigFiles(relative(process.cwd(), file), sid, silentLogger).saveCurrent(
     parseMembershipText(`${members}\nversion=100000002`),
   );
   expect(readFileSync(`${file}.bak`, 'utf8')).toBe(before);
-  return parseProperties(readFileSync(file, 'utf8'));
+  return parseJavaProperties(readFileSync(file, 'utf8'));
 }
 
 test('a proposed configuration is stored next to zoo.cfg until it is activated or discarded', () => {
   const file = join(directory, 'zoo.cfg');
   writeFileSync(file, 'dataDir=/d\n');
-  const files = configFilesOf(file, 1n, silentLogger);
+  const files = createDynamicConfigFiles(file, 1n, silentLogger);
   const text = 'server.1=a:1:2:participant\nversion=5';
   expect(files.next()).toBe(null);
-  for (const settle of [() => files.saveCurrent(parseMembershipText(text)), () => files.forgetNext()]) {
+  for (const finish of [() => files.saveCurrent(parseMembershipText(text)), () => files.deleteNext()]) {
     files.saveNext(text);
     expect([files.next(), readFileSync(`${file}.dynamic.next`, 'utf8')]).toEqual([text, text]);
-    settle();
+    finish();
     expect(files.next()).toBe(null);
   }
 });
@@ -42,7 +42,7 @@ describe('zoo.cfg after a reconfiguration', () => {
   const members = 'server.1=a:1:2:participant\nserver.2=b:1:2:participant\nserver.12=c:1:2:observer;0.0.0.0:7';
 
   test('refers to the dynamic file by its absolute path', () => {
-    const keys = keysAfter(
+    const keys = readKeysAfterReconfig(
       'dataDir=/d\nclientPort=5\nserver.1=a:1:2\nserver.2=b:1:2\npeerType=participant\n',
       members,
       1n,
@@ -53,14 +53,14 @@ describe('zoo.cfg after a reconfiguration', () => {
   });
 
   test('keeps clientPort if the server\'s own line has no client port', () => {
-    expect(keysAfter('dataDir=/d\nclientPort=5\nclientPortAddress=::1\n', members, 2n).get('clientPort')).toBe('5');
+    expect(readKeysAfterReconfig('dataDir=/d\nclientPort=5\nclientPortAddress=::1\n', members, 2n).get('clientPort')).toBe('5');
   });
 
   test('drops each port that the server\'s own line defines', () => {
     const both = 'dataDir=/d\nclientPort=5\nsecureClientPort=6\nsecureClientPortAddress=::1\n';
-    const kept = (clients: string): string =>
-      [...keysAfter(both, `server.1=a:1:2:participant${clients}`, 1n).keys()].filter((key) => /port/i.test(key)).join();
-    expect([kept(''), kept(';5'), kept(';;6'), kept(';5;6')]).toEqual([
+    const listPortKeys = (clients: string): string =>
+      [...readKeysAfterReconfig(both, `server.1=a:1:2:participant${clients}`, 1n).keys()].filter((key) => /port/i.test(key)).join();
+    expect([listPortKeys(''), listPortKeys(';5'), listPortKeys(';;6'), listPortKeys(';5;6')]).toEqual([
       'clientPort,secureClientPort,secureClientPortAddress',
       'secureClientPort,secureClientPortAddress',
       'clientPort',
@@ -69,7 +69,7 @@ describe('zoo.cfg after a reconfiguration', () => {
   });
 
   test('drops clientPort and clientPortAddress if the server\'s own line has a client port', () => {
-    expect([...keysAfter('dataDir=/d\nclientPort 7\nclientPortAddress=::1\n', members, 12n).keys()].sort()).toEqual([
+    expect([...readKeysAfterReconfig('dataDir=/d\nclientPort 7\nclientPortAddress=::1\n', members, 12n).keys()].sort()).toEqual([
       'dataDir',
       'dynamicConfigFile',
     ]);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { parseZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
-import { withDataPlaces } from '../../../../src/hosts/server/data-places.ts';
+import { resolveNonAsciiDataDirs } from '../../../../src/hosts/server/data-places.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -12,7 +12,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 /** Creates a data directory that contains a snapshot. */
-function plant(name: string): string {
+function createDataDir(name: string): string {
   const directory = join(folder, name);
   mkdirSync(join(directory, 'version-2'), { recursive: true });
   writeFileSync(join(directory, 'version-2', 'snapshot.0'), '');
@@ -20,10 +20,10 @@ function plant(name: string): string {
 }
 
 /** Returns the directories that the server would use, and the logged messages. */
-async function settled(lines: string): Promise<{ dataDir: string; dataLogDir: string; said: readonly string[] }> {
+async function resolveDirs(lines: string): Promise<{ dataDir: string; dataLogDir: string; said: readonly string[] }> {
   const text = `clientPort=1\n${lines}`;
   const said: string[] = [];
-  const { dataDir, dataLogDir } = await withDataPlaces(parseZooCfg(text), Buffer.from(text), {
+  const { dataDir, dataLogDir } = await resolveNonAsciiDataDirs(parseZooCfg(text), Buffer.from(text), {
     log: (_level, message) => void said.push(message),
   });
   return { dataDir, dataLogDir, said };
@@ -31,34 +31,34 @@ async function settled(lines: string): Promise<{ dataDir: string; dataLogDir: st
 
 describe('a dataDir with non-ASCII characters', () => {
   test('resolves to the Latin-1 spelling if Apache\'s server has stored its data there', async () => {
-    const theirs = plant('zoÃ«');
-    const { dataDir, dataLogDir, said } = await settled(`dataDir=${join(folder, 'zoë')}`);
-    expect([dataDir, dataLogDir]).toEqual([theirs, theirs]);
-    expect(said).toEqual([expect.stringContaining(`Its data in ${theirs} are used`)]);
+    const apacheDir = createDataDir('zoÃ«');
+    const { dataDir, dataLogDir, said } = await resolveDirs(`dataDir=${join(folder, 'zoë')}`);
+    expect([dataDir, dataLogDir]).toEqual([apacheDir, apacheDir]);
+    expect(said).toEqual([expect.stringContaining(`Its data in ${apacheDir} are used`)]);
   });
 
   test('resolves to the UTF-8 spelling if that has data, and logs the other spelling', async () => {
-    const own = plant('zoë');
-    expect(await settled(`dataDir=${own}`)).toMatchObject({
-      dataDir: own,
+    const utf8Dir = createDataDir('zoë');
+    expect(await resolveDirs(`dataDir=${utf8Dir}`)).toMatchObject({
+      dataDir: utf8Dir,
       said: [expect.stringContaining('would begin an empty tree')],
     });
-    plant('zoÃ«');
-    expect(await settled(`dataDir=${own}`)).toMatchObject({
-      dataDir: own,
+    createDataDir('zoÃ«');
+    expect(await resolveDirs(`dataDir=${utf8Dir}`)).toMatchObject({
+      dataDir: utf8Dir,
       said: [expect.stringContaining(`others in ${join(folder, 'zoÃ«')}`)],
     });
   });
 
   test('is unambiguous when it uses Unicode escapes', async () => {
-    const own = plant('zoë');
-    expect(await settled(`dataDir=${join(folder, 'zo\\u00eb')}`)).toMatchObject({ dataDir: own, said: [] });
+    const utf8Dir = createDataDir('zoë');
+    expect(await resolveDirs(`dataDir=${join(folder, 'zo\\u00eb')}`)).toMatchObject({ dataDir: utf8Dir, said: [] });
   });
 
   test('has the same fallback for dataLogDir', async () => {
-    const data = plant('data');
-    const logs = plant('lÃ¶g');
-    expect(await settled(`dataDir=${data}\ndataLogDir=${join(folder, 'lög')}`)).toMatchObject({
+    const data = createDataDir('data');
+    const logs = createDataDir('lÃ¶g');
+    expect(await resolveDirs(`dataDir=${data}\ndataLogDir=${join(folder, 'lög')}`)).toMatchObject({
       dataDir: data,
       dataLogDir: logs,
     });

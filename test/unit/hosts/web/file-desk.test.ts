@@ -5,11 +5,11 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { bearer } from '../../../../src/app/contract/wire-api.ts';
+import { formatBearerHeader } from '../../../../src/app/contract/wire-api.ts';
 import { startWebHost, type WebHost } from '../../../../src/hosts/web/web-host.ts';
-import { fakeDoors } from '../../../contract/fake-door.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
-import { enterWeb } from '../../../support/web-page.ts';
+import { createFakeDispatchers } from '../../../contract/fake-door.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
+import { logInToWebHost } from '../../../support/web-page.ts';
 
 let folder: string;
 let exports: string;
@@ -18,42 +18,42 @@ let cookie: string;
 let key: string;
 
 beforeEach(async () => {
-  folder = temporaryDirectory();
+  folder = createTemporaryDirectory();
   exports = join(folder, 'exports');
   const view = join(folder, 'view');
   mkdirSync(view);
   writeFileSync(join(view, 'index.html'), '<!doctype html>');
   host = await startWebHost({
-    openDoor: fakeDoors().open,
+    openDoor: createFakeDispatchers().open,
     folder: view,
     exports,
     host: '127.0.0.1',
     port: 0,
     logger: silentLogger,
   });
-  ({ cookie, key } = await enterWeb(host.url));
+  ({ cookie, key } = await logInToWebHost(host.url));
 });
 afterEach(async () => {
   await host.close();
   removeTemporaryDirectory(folder);
 });
 
-interface Said {
+interface TextResponse {
   readonly status: number;
   readonly text: string;
 }
 
 async function post(
-  asked: Record<string, string>,
+  query: Record<string, string>,
   body: string | null = null,
-  authorization = bearer(key),
-): Promise<Said> {
-  const answer = await fetch(`${host.origin}/files?${new URLSearchParams(asked).toString()}`, {
+  authorization = formatBearerHeader(key),
+): Promise<TextResponse> {
+  const response = await fetch(`${host.origin}/files?${new URLSearchParams(query).toString()}`, {
     method: 'POST',
     body,
     headers: { cookie, authorization },
   });
-  return { status: answer.status, text: await answer.text() };
+  return { status: response.status, text: await response.text() };
 }
 const download = (code: string, headers: Record<string, string> = { cookie }): Promise<Response> =>
   fetch(`${host.origin}/files?code=${code}`, { headers });
@@ -72,14 +72,14 @@ describe('an uploaded file', () => {
   });
 
   test('stays inside the folder, whatever its name', async () => {
-    for (const [name, kept] of [
+    for (const [name, storedName] of [
       ['../../up.jsonl', 'up.jsonl'],
       ['C:\\Users\\a\\b.txt', 'b.txt'],
       ['..', 'export'],
       ['a\u0000b', 'a-b'],
       ['', 'export-2'],
     ] as const) {
-      expect(await post({ name }, 'x')).toStrictEqual({ status: 200, text: join(exports, kept) });
+      expect(await post({ name }, 'x')).toStrictEqual({ status: 200, text: join(exports, storedName) });
     }
   });
 
@@ -97,7 +97,7 @@ describe('an uploaded file', () => {
       'POST /files?name=half.jsonl HTTP/1.1',
       `host: 127.0.0.1:${host.port}`,
       `cookie: ${cookie}`,
-      `authorization: ${bearer(key)}`,
+      `authorization: ${formatBearerHeader(key)}`,
       'content-length: 100',
       '',
       'half',
@@ -120,9 +120,9 @@ describe('a download', () => {
   test('works once per code, as an attachment with the file\'s name', async () => {
     const { text: code } = await post({ take: join(exports, "it's 节点.jsonl") });
     expect((await download(code, {})).status).toBe(401);
-    const answer = await download(code);
-    expect(await answer.text()).toBe('whole');
-    expect(answer.headers.get('content-disposition')).toBe(
+    const response = await download(code);
+    expect(await response.text()).toBe('whole');
+    expect(response.headers.get('content-disposition')).toBe(
       'attachment; filename="export"; filename*=UTF-8\'\'it%27s%20%E8%8A%82%E7%82%B9.jsonl',
     );
     expect((await download(code)).status).toBe(404);

@@ -3,13 +3,13 @@
 import { request, type IncomingHttpHeaders } from 'node:http';
 import { connect } from 'node:net';
 
-export interface Answer {
+export interface TestHttpResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly body: string;
 }
 
-export interface Ask {
+export interface TestHttpRequest {
   readonly port: number;
   readonly path?: string;
   readonly method?: string;
@@ -20,47 +20,47 @@ export interface Ask {
  * Sends one request to 127.0.0.1, with a correct Host header unless one is given. It also returns the response to an
  * upgrade request.
  */
-export function ask({ port, path = '/', method = 'GET', headers = {} }: Ask): Promise<Answer> {
+export function sendHttpRequest({ port, path = '/', method = 'GET', headers = {} }: TestHttpRequest): Promise<TestHttpResponse> {
   return new Promise((resolve, reject) => {
-    const call = request({ host: '127.0.0.1', port, path, method, headers: { host: `127.0.0.1:${port}`, ...headers } });
-    call.on('response', (response) => {
+    const httpRequest = request({ host: '127.0.0.1', port, path, method, headers: { host: `127.0.0.1:${port}`, ...headers } });
+    httpRequest.on('response', (response) => {
       const parts: Buffer[] = [];
       response.on('data', (part: Buffer) => parts.push(part));
       response.on('end', () => {
         resolve({ status: response.statusCode ?? 0, headers: response.headers, body: Buffer.concat(parts).toString() });
       });
     });
-    call.on('upgrade', (response, socket) => {
+    httpRequest.on('upgrade', (response, socket) => {
       socket.destroy();
       resolve({ status: response.statusCode ?? 0, headers: response.headers, body: '' });
     });
-    call.on('error', reject);
-    call.end();
+    httpRequest.on('error', reject);
+    httpRequest.end();
   });
 }
 
 /** Requests an upgrade to a WebSocket. */
-export function askUpgrade(ofAsk: Ask): Promise<Answer> {
+export function sendUpgradeRequest(options: TestHttpRequest): Promise<TestHttpResponse> {
   const headers = {
     connection: 'Upgrade',
     upgrade: 'websocket',
     'sec-websocket-version': '13',
     'sec-websocket-key': 'dGhlIHNhbXBsZSBub25jZQ==',
-    ...ofAsk.headers,
+    ...options.headers,
   };
-  return ask({ ...ofAsk, headers });
+  return sendHttpRequest({ ...options, headers });
 }
 
 /** Sends text that does not have to be valid HTTP, and returns everything that the server sends back. */
-export function askRaw(port: number, text: string): Promise<string> {
+export function sendRawText(port: number, text: string): Promise<string> {
   return new Promise((resolve, reject) => {
-    let answer = '';
+    let received = '';
     const socket = connect(port, '127.0.0.1', () => socket.write(text));
     socket.setEncoding('utf8');
     socket.on('data', (part: string) => {
-      answer += part;
+      received += part;
     });
-    socket.on('close', () => resolve(answer));
+    socket.on('close', () => resolve(received));
     socket.on('error', reject);
   });
 }

@@ -5,23 +5,23 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { VIEW_FRAME_BYTES_MAX, bearer, socketProtocols } from '../../../../src/app/contract/wire-api.ts';
-import { encodeFrame } from '../../../../src/app/node/message-pack.ts';
+import { MAX_RENDERER_FRAME_BYTES, formatBearerHeader, buildWebSocketProtocols } from '../../../../src/app/contract/wire-api.ts';
+import { encodeMessagePackFrame } from '../../../../src/app/node/message-pack.ts';
 import { CONTENT_SECURITY_POLICY } from '../../../../src/app/node/security-headers.ts';
 import { startWebHost, type WebHost } from '../../../../src/hosts/web/web-host.ts';
-import { fakeDoors, type FakeDoors } from '../../../contract/fake-door.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
-import { enterWeb } from '../../../support/web-page.ts';
-import { ask, askRaw, askUpgrade, type Answer } from './http.ts';
+import { createFakeDispatchers, type FakeDispatchers } from '../../../contract/fake-door.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
+import { logInToWebHost } from '../../../support/web-page.ts';
+import { sendHttpRequest, sendRawText, sendUpgradeRequest, type TestHttpResponse } from './http.ts';
 
 let folder: string;
 let host: WebHost;
-let door: FakeDoors;
+let backend: FakeDispatchers;
 let cookie: string;
 let key: string;
 
 beforeEach(async () => {
-  folder = temporaryDirectory();
+  folder = createTemporaryDirectory();
   const view = join(folder, 'view');
   mkdirSync(join(view, 'assets'), { recursive: true });
   writeFileSync(join(folder, 'secret.txt'), 'outside');
@@ -29,31 +29,31 @@ beforeEach(async () => {
   writeFileSync(join(view, 'assets', 'index-Ab3_d9Xk.js'), 'export {}');
   writeFileSync(join(view, 'icon.svg'), '<svg xmlns="http://www.w3.org/2000/svg"/>');
   symlinkSync(join(folder, 'secret.txt'), join(view, 'link.txt'));
-  door = fakeDoors();
-  host = await startWebHost({ openDoor: door.open, folder: view, host: '127.0.0.1', port: 0, logger: silentLogger });
-  ({ cookie, key } = await enterWeb(host.url));
+  backend = createFakeDispatchers();
+  host = await startWebHost({ openDoor: backend.open, folder: view, host: '127.0.0.1', port: 0, logger: silentLogger });
+  ({ cookie, key } = await logInToWebHost(host.url));
 });
 afterEach(async () => {
   await host.close();
   removeTemporaryDirectory(folder);
 });
 
-const get = (path: string, headers: Record<string, string> = {}): Promise<Answer> =>
-  ask({ port: host.port, path, headers: { cookie, ...headers } });
+const get = (path: string, headers: Record<string, string> = {}): Promise<TestHttpResponse> =>
+  sendHttpRequest({ port: host.port, path, headers: { cookie, ...headers } });
 
 /** Returns the header in which a page's WebSocket presents its key. */
-const offer = (of: string): Record<string, string> => ({ 'sec-websocket-protocol': socketProtocols(of).join(', ') });
+const protocolHeader = (pageKey: string): Record<string, string> => ({ 'sec-websocket-protocol': buildWebSocketProtocols(pageKey).join(', ') });
 
 describe('logging in to the web host', () => {
   test('exchanges the token for a cookie and a one-time code for the key', async () => {
-    const { status, headers } = await ask({ port: host.port, path: `/?${host.url.split('?')[1]}` });
+    const { status, headers } = await sendHttpRequest({ port: host.port, path: `/?${host.url.split('?')[1]}` });
     expect(status).toBe(303);
     expect(headers.location).toMatch(/^\/#entry=[\w-]{43}$/);
-    const authorization = bearer(headers.location?.split('=')[1] ?? '');
-    expect(await ask({ port: host.port, path: '/key', headers: { authorization } })).toMatchObject({ status: 401 });
+    const authorization = formatBearerHeader(headers.location?.split('=')[1] ?? '');
+    expect(await sendHttpRequest({ port: host.port, path: '/key', headers: { authorization } })).toMatchObject({ status: 401 });
     expect(await get('/key', { authorization })).toMatchObject({ status: 200, body: key });
     expect(await get('/key', { authorization })).toMatchObject({ status: 401 });
-    expect(await get('/key', { authorization: bearer(key) })).toMatchObject({ status: 401 });
+    expect(await get('/key', { authorization: formatBearerHeader(key) })).toMatchObject({ status: 401 });
     const [set] = headers['set-cookie'] ?? [];
     expect(set).toMatch(new RegExp(`^zooscope-${host.port}=[\\w-]{43}; Path=/; HttpOnly; SameSite=Strict$`));
     const token = new URL(host.url).searchParams.get('token') ?? '';
@@ -63,7 +63,7 @@ describe('logging in to the web host', () => {
 
   test('accepts each ticket once, and discards the oldest tickets', async () => {
     const status = async (url: string): Promise<number> =>
-      (await ask({ port: host.port, path: `/?${url.split('?')[1]}` })).status;
+      (await sendHttpRequest({ port: host.port, path: `/?${url.split('?')[1]}` })).status;
     const first = host.ticketUrl();
     const second = host.ticketUrl();
     expect([await status(first), await status(first), await status(second), await status(host.url)]).toStrictEqual([
@@ -80,7 +80,7 @@ describe('logging in to the web host', () => {
     const now = Date.now();
     vi.spyOn(Date, 'now').mockReturnValue(now + 121_000);
     try {
-      expect((await ask({ port: host.port, path: `/?${url.split('?')[1]}` })).status).toBe(401);
+      expect((await sendHttpRequest({ port: host.port, path: `/?${url.split('?')[1]}` })).status).toBe(401);
     } finally {
       vi.restoreAllMocks();
     }
@@ -105,11 +105,11 @@ describe('logging in to the web host', () => {
       Object.entries(headers).map(([name, value]) => [name, value.replace('PORT', String(host.port))]),
     );
     const token = host.url.split('?')[1] ?? '';
-    const answer = await ask({ port: host.port, path: path.replace('TOKEN', token), headers: named });
-    expect(answer.status).toBe(401);
-    expect(answer.body).toContain('Open the address that Zooscope printed');
-    expect(answer.body).not.toContain('the view');
-    expect(answer.headers['set-cookie']).toBeUndefined();
+    const response = await sendHttpRequest({ port: host.port, path: path.replace('TOKEN', token), headers: named });
+    expect(response.status).toBe(401);
+    expect(response.body).toContain('Open the address that Zooscope printed');
+    expect(response.body).not.toContain('the view');
+    expect(response.headers['set-cookie']).toBeUndefined();
   });
 
   test('does not accept the token as the cookie', async () => {
@@ -122,9 +122,9 @@ describe('logging in to the web host', () => {
   });
 
   test('lets a page check whether its session is still valid', async () => {
-    expect(await get('/session', { authorization: bearer(key) })).toMatchObject({ status: 204 });
-    expect(await get('/session', { authorization: bearer('x') })).toMatchObject({ status: 401 });
-    expect(await ask({ port: host.port, path: '/session', headers: { authorization: bearer(key) } })).toMatchObject({
+    expect(await get('/session', { authorization: formatBearerHeader(key) })).toMatchObject({ status: 204 });
+    expect(await get('/session', { authorization: formatBearerHeader('x') })).toMatchObject({ status: 401 });
+    expect(await sendHttpRequest({ port: host.port, path: '/session', headers: { authorization: formatBearerHeader(key) } })).toMatchObject({
       status: 401,
     });
   });
@@ -143,7 +143,7 @@ describe('cross-site protection', () => {
   ])('rejects the Host %j, even with the cookie or the token', async (name) => {
     const header = name.replace('PORT', String(host.port));
     expect(await get('/', { host: header })).toMatchObject({ status: 403 });
-    const token = await ask({ port: host.port, path: `/?${host.url.split('?')[1]}`, headers: { host: header } });
+    const token = await sendHttpRequest({ port: host.port, path: `/?${host.url.split('?')[1]}`, headers: { host: header } });
     expect(token).toMatchObject({ status: 403 });
     expect(token.headers['set-cookie']).toBeUndefined();
   });
@@ -163,7 +163,7 @@ describe('cross-site protection', () => {
     async (origin) => {
       const header = origin.replace('PORT', String(host.port));
       expect(await get('/', { origin: header })).toMatchObject({ status: 403 });
-      const upgrade = await askUpgrade({ port: host.port, path: '/socket', headers: { cookie, origin: header } });
+      const upgrade = await sendUpgradeRequest({ port: host.port, path: '/socket', headers: { cookie, origin: header } });
       expect(upgrade.status).toBe(403);
     },
   );
@@ -176,36 +176,36 @@ describe('cross-site protection', () => {
     const guesses = [
       {},
       { 'sec-websocket-protocol': 'zooscope' },
-      offer(''),
-      offer(stolen),
-      offer(token),
-      offer(`${key}x`),
-      offer(key.slice(1)),
+      protocolHeader(''),
+      protocolHeader(stolen),
+      protocolHeader(token),
+      protocolHeader(`${key}x`),
+      protocolHeader(key.slice(1)),
     ];
     for (const headers of guesses) {
-      expect(await askUpgrade({ port, path: '/socket', headers: { cookie, origin, ...headers } })).toMatchObject({
+      expect(await sendUpgradeRequest({ port, path: '/socket', headers: { cookie, origin, ...headers } })).toMatchObject({
         status: 401,
       });
     }
     for (const path of ['/session', '/key']) {
-      for (const headers of [{}, { authorization: bearer('') }, { authorization: bearer(stolen) }]) {
-        const answer = await get(path, headers);
-        expect(answer).toMatchObject({
+      for (const headers of [{}, { authorization: formatBearerHeader('') }, { authorization: formatBearerHeader(stolen) }]) {
+        const response = await get(path, headers);
+        expect(response).toMatchObject({
           status: 401,
           body: expect.stringContaining('Open the address that Zooscope printed'),
         });
-        expect(answer.body).not.toContain(key);
+        expect(response.body).not.toContain(key);
       }
     }
-    expect(door.commands).toStrictEqual([]);
+    expect(backend.commands).toStrictEqual([]);
   });
 
   test('opens a socket only for the app\'s origin with the cookie and the key', async () => {
     const { origin, port } = host;
     const status = async (path: string, headers: Record<string, string>): Promise<number> =>
-      (await askUpgrade({ port, path, headers })).status;
-    const proof = offer(key);
-    const opened = await askUpgrade({ port, path: '/socket', headers: { cookie, origin, ...proof } });
+      (await sendUpgradeRequest({ port, path, headers })).status;
+    const proof = protocolHeader(key);
+    const opened = await sendUpgradeRequest({ port, path: '/socket', headers: { cookie, origin, ...proof } });
     expect(opened).toMatchObject({ status: 101, headers: { 'sec-websocket-protocol': 'zooscope' } });
     expect(await status('/socket', { origin, ...proof })).toBe(401);
     expect(await status('/socket', { cookie, ...proof })).toBe(403);
@@ -216,7 +216,7 @@ describe('cross-site protection', () => {
 });
 
 describe('web host responses', () => {
-  const expectHeaders = ({ headers }: Answer): void => {
+  const expectHeaders = ({ headers }: TestHttpResponse): void => {
     expect(headers).toMatchObject({
       'content-security-policy': CONTENT_SECURITY_POLICY,
       'x-content-type-options': 'nosniff',
@@ -226,32 +226,32 @@ describe('web host responses', () => {
 
   test('always carry the security headers', async () => {
     const { port, origin } = host;
-    const answers = await Promise.all([
+    const responses = await Promise.all([
       get('/'),
       get('/icon.svg'),
       get('/assets/index-Ab3_d9Xk.js'),
-      get('/session', { authorization: bearer(key) }),
+      get('/session', { authorization: formatBearerHeader(key) }),
       get('/key'),
       get('/missing'),
       get('/', { host: 'evil.example' }),
-      ask({ port }),
-      ask({ port, path: `/?${host.url.split('?')[1]}` }),
-      ask({ port, method: 'POST', headers: { cookie } }),
-      askUpgrade({ port, path: '/socket', headers: { origin } }),
-      askUpgrade({ port, path: '/x', headers: { origin, cookie, ...offer(key) } }),
+      sendHttpRequest({ port }),
+      sendHttpRequest({ port, path: `/?${host.url.split('?')[1]}` }),
+      sendHttpRequest({ port, method: 'POST', headers: { cookie } }),
+      sendUpgradeRequest({ port, path: '/socket', headers: { origin } }),
+      sendUpgradeRequest({ port, path: '/x', headers: { origin, cookie, ...protocolHeader(key) } }),
     ]);
-    expect(answers.map((answer) => answer.status)).toStrictEqual([
+    expect(responses.map((response) => response.status)).toStrictEqual([
       200, 200, 200, 204, 401, 404, 403, 401, 303, 405, 401, 404,
     ]);
-    answers.forEach(expectHeaders);
-    expect(await askRaw(port, 'GET / HTTP/1.1\r\nConnection: close\r\n\r\n')).toMatch(
+    responses.forEach(expectHeaders);
+    expect(await sendRawText(port, 'GET / HTTP/1.1\r\nConnection: close\r\n\r\n')).toMatch(
       /^HTTP\/1\.1 403 [^]*\r\nContent-Security-Policy: /,
     );
     for (const raw of [
       'nonsense\r\n\r\n',
       'GET http://evil.example/ HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n',
     ]) {
-      expect(await askRaw(port, raw)).toContain('Content-Security-Policy: default-src');
+      expect(await sendRawText(port, raw)).toContain('Content-Security-Policy: default-src');
     }
   });
 
@@ -269,9 +269,9 @@ describe('web host responses', () => {
 
   test('are 405 for methods other than GET and HEAD', async () => {
     for (const method of ['POST', 'PUT', 'DELETE', 'OPTIONS']) {
-      expect(await ask({ port: host.port, method, headers: { cookie } })).toMatchObject({ status: 405 });
+      expect(await sendHttpRequest({ port: host.port, method, headers: { cookie } })).toMatchObject({ status: 405 });
     }
-    expect(await ask({ port: host.port, method: 'HEAD', headers: { cookie } })).toMatchObject({
+    expect(await sendHttpRequest({ port: host.port, method: 'HEAD', headers: { cookie } })).toMatchObject({
       status: 200,
       body: '',
     });
@@ -293,32 +293,32 @@ test.each([
   '/index.html%00.txt',
   '/%',
 ])('a path outside the UI files returns 404: %s', async (path) => {
-  const answer = await get(path);
-  expect(answer.status).toBe(404);
-  expect(answer.body).not.toContain('outside');
+  const response = await get(path);
+  expect(response.status).toBe(404);
+  expect(response.body).not.toContain('outside');
 });
 
 describe('the WebSocket endpoint', () => {
-  const socket = async (): Promise<WebSocket> => {
-    const own = new WebSocket(`${host.origin.replace('http', 'ws')}/socket`, socketProtocols(key), {
+  const openSocket = async (): Promise<WebSocket> => {
+    const client = new WebSocket(`${host.origin.replace('http', 'ws')}/socket`, buildWebSocketProtocols(key), {
       origin: host.origin,
       headers: { cookie },
     });
-    await new Promise((resolve, reject) => own.once('open', resolve).once('error', reject));
-    return own;
+    await new Promise((resolve, reject) => client.once('open', resolve).once('error', reject));
+    return client;
   };
-  const closeOf = (own: WebSocket): Promise<number> => new Promise((resolve) => own.once('close', resolve));
+  const waitForCloseCode = (client: WebSocket): Promise<number> => new Promise((resolve) => client.once('close', resolve));
 
   test.each([
     ['text', 'hello', 1008],
     ['bytes that are no value', Buffer.from([0xc1, 0xff]), 1008],
     ['half a value', Buffer.from([0x92, 0x01]), 1008],
     ['nesting without end', Buffer.alloc(10_000, 0x91), 1008],
-    ['more than a view may send', Buffer.alloc(VIEW_FRAME_BYTES_MAX + 1), 1009],
+    ['more than a view may send', Buffer.alloc(MAX_RENDERER_FRAME_BYTES + 1), 1009],
   ])('closes a socket that sends %s, and keeps the others open', async (_what, data, code) => {
-    const bad = await socket();
-    const good = await socket();
-    const closed = closeOf(bad);
+    const bad = await openSocket();
+    const good = await openSocket();
+    const closed = waitForCloseCode(bad);
     bad.send(data);
     expect(await closed).toBe(code);
     expect(good.readyState).toBe(WebSocket.OPEN);
@@ -326,8 +326,8 @@ describe('the WebSocket endpoint', () => {
   });
 
   test('closes sockets with code 1001 when the host stops', async () => {
-    const own = await socket();
-    const closed = closeOf(own);
+    const client = await openSocket();
+    const closed = waitForCloseCode(client);
     await host.close();
     expect(await closed).toBe(1001);
   });
@@ -336,61 +336,61 @@ describe('the WebSocket endpoint', () => {
     const limits = { pauseBytes: 64 * 1024, eventBytesMax: 4 * 1024 * 1024, silentMs: 60_000 };
     const MEGA = 16 * 1024 * 1024;
     const callFrame = (n: number): Uint8Array =>
-      encodeFrame({ t: 'q', m: 'call', a: [`c${n}`, 'value', { key: 'mega' }], i: `r${n}` });
-    let slowDoor: FakeDoors;
-    let own: WebSocket;
+      encodeMessagePackFrame({ t: 'q', m: 'call', a: [`c${n}`, 'value', { key: 'mega' }], i: `r${n}` });
+    let slowBackend: FakeDispatchers;
+    let client: WebSocket;
 
     beforeEach(async () => {
       await host.close();
-      slowDoor = fakeDoors({ mega: new Uint8Array(MEGA) });
+      slowBackend = createFakeDispatchers({ mega: new Uint8Array(MEGA) });
       host = await startWebHost({
-        openDoor: slowDoor.open,
+        openDoor: slowBackend.open,
         folder: join(folder, 'view'),
         host: '127.0.0.1',
         port: 0,
         logger: silentLogger,
         limits,
       });
-      ({ cookie, key } = await enterWeb(host.url));
-      own = await socket();
-      own.pause();
+      ({ cookie, key } = await logInToWebHost(host.url));
+      client = await openSocket();
+      client.pause();
     });
-    afterEach(() => own.terminate());
+    afterEach(() => client.terminate());
 
     test('reads no further calls until the replies are consumed', async () => {
       let received = 0;
-      own.on('message', (data: Buffer) => {
+      client.on('message', (data: Buffer) => {
         received += data.length;
       });
-      own.send(callFrame(1));
-      await vi.waitFor(() => expect(slowDoor.commands).toHaveLength(1));
-      for (let n = 2; n <= 6; n++) own.send(callFrame(n));
+      client.send(callFrame(1));
+      await vi.waitFor(() => expect(slowBackend.commands).toHaveLength(1));
+      for (let n = 2; n <= 6; n++) client.send(callFrame(n));
       // Another client completes several calls meanwhile. By then, the paused client's calls would have been read.
-      const other = await socket();
+      const other = await openSocket();
       for (let n = 1; n <= 3; n++) {
-        const answer = new Promise((resolve) => other.once('message', resolve));
-        other.send(encodeFrame({ t: 'q', m: 'call', a: ['c', 'echo', {}], i: 'r' }));
-        await answer;
+        const response = new Promise((resolve) => other.once('message', resolve));
+        other.send(encodeMessagePackFrame({ t: 'q', m: 'call', a: ['c', 'echo', {}], i: 'r' }));
+        await response;
       }
       other.terminate();
-      expect(slowDoor.commands.filter((command) => command === 'value')).toHaveLength(1);
-      own.resume();
+      expect(slowBackend.commands.filter((command) => command === 'value')).toHaveLength(1);
+      client.resume();
       await vi.waitFor(() => expect(received).toBeGreaterThan(6 * MEGA), { timeout: 15_000 });
     });
 
     test('closes the socket when unread events pile up', async () => {
-      const closed = closeOf(own);
-      own.send(callFrame(1));
-      await vi.waitFor(() => expect(slowDoor.commands).toHaveLength(1));
-      for (let i = 0; i < 6; i++) slowDoor.emit('tick', new Uint8Array(1024 * 1024));
-      own.resume();
+      const closed = waitForCloseCode(client);
+      client.send(callFrame(1));
+      await vi.waitFor(() => expect(slowBackend.commands).toHaveLength(1));
+      for (let i = 0; i < 6; i++) slowBackend.emit('tick', new Uint8Array(1024 * 1024));
+      client.resume();
       expect(await closed).toBe(1013);
     });
   });
 });
 
 test('startWebHost fails with the error code when the port is in use or the UI is not built', async () => {
-  const options = { openDoor: door.open, folder: join(folder, 'view'), host: '127.0.0.1', logger: silentLogger };
+  const options = { openDoor: backend.open, folder: join(folder, 'view'), host: '127.0.0.1', logger: silentLogger };
   await expect(startWebHost({ ...options, port: host.port })).rejects.toMatchObject({ code: 'EADDRINUSE' });
   await expect(startWebHost({ ...options, port: 0, folder: join(folder, 'none') })).rejects.toMatchObject({
     code: 'ENOENT',

@@ -1,28 +1,28 @@
-/** A server that goes on without the app: written down, found again, and never mistaken for another process. */
+/** Tests servers that outlive the app: each is recorded, found again, and never mistaken for another process. */
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { takeUpServer } from '../../../../src/features/local-ensemble/node/found-server.ts';
+import { adoptRunningServer } from '../../../../src/features/local-ensemble/node/found-server.ts';
 import {
-  findRunning,
-  forgetRunning,
-  writeRunning,
-  type FoundServer,
+  findRunningServer,
+  removeServerProcessRecord,
+  writeServerProcessRecord,
+  type RunningServerInfo,
 } from '../../../../src/features/local-ensemble/node/running-record.ts';
-import type { ProcessExit } from '../../../../src/platform/processes/node-processes.ts';
-import { processFacts } from '../../../../src/platform/processes/process-facts.ts';
-import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
+import type { ServerProcessExit } from '../../../../src/platform/processes/node-processes.ts';
+import { queryProcessInfo } from '../../../../src/platform/processes/process-facts.ts';
+import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 
 let folder: string;
 let configFile: string;
 const children: ChildProcess[] = [];
 
 beforeEach(() => {
-  // In the C locale, ps escapes such a name.
-  folder = temporaryDirectory('zooscope-张三-');
+  // In the C locale, ps escapes non-ASCII names like this one.
+  folder = createTemporaryDirectory('zooscope-张三-');
   configFile = join(folder, 'server-1', 'zoo.cfg');
   mkdirSync(join(folder, 'server-1'));
 });
@@ -31,52 +31,55 @@ afterEach(() => {
   removeTemporaryDirectory(folder);
 });
 
-/** Ends on SIGTERM; a line to it takes its command away, as the kernel does from a process that is ending. */
-const LASTING = `
+/**
+ * A script that exits on SIGTERM. A line on its stdin clears its command line, as the kernel does for an exiting
+ * process.
+ */
+const IDLE_SCRIPT = `
   process.on('SIGTERM', () => process.exit(0));
   process.stdin.on('data', () => { process.title = ''; }).on('error', () => {});
   console.log('up');
   setInterval(() => {}, 1e6);
 `;
 
-/** A process that has this in its command, and lasts. */
-async function lasting(argument = configFile): Promise<ChildProcess & { pid: number }> {
-  const child = spawn(process.execPath, ['-e', LASTING, '--', argument], { stdio: ['pipe', 'pipe', 'ignore'] });
+/** Starts a long-running process that has `argument` in its command line. */
+async function spawnIdleProcess(argument = configFile): Promise<ChildProcess & { pid: number }> {
+  const child = spawn(process.execPath, ['-e', IDLE_SCRIPT, '--', argument], { stdio: ['pipe', 'pipe', 'ignore'] });
   guardProcess(child);
   children.push(child);
   await once(child.stdout, 'data');
   return child as ChildProcess & { pid: number };
 }
 const recordFile = (): string => join(folder, 'server-1', 'running.json');
-const write = (record: object): void => writeFileSync(recordFile(), JSON.stringify(record));
-const signalled = (child: ChildProcess): boolean => child.exitCode !== null || child.signalCode !== null;
-const takeUp = (found: FoundServer, exits: ProcessExit[] = []) =>
-  takeUpServer({ configFile, logFile: join(folder, 'server.log') }, found, (exit) => exits.push(exit));
+const writeRecord = (record: object): void => writeFileSync(recordFile(), JSON.stringify(record));
+const hasExited = (child: ChildProcess): boolean => child.exitCode !== null || child.signalCode !== null;
+const adopt = (found: RunningServerInfo, exits: ServerProcessExit[] = []) =>
+  adoptRunningServer({ configFile, logFile: join(folder, 'server.log') }, found, (exit) => exits.push(exit));
 
 describe('a running server', () => {
-  test('is found by what was written down, and forgotten', async () => {
-    const { pid } = await lasting();
-    expect(await findRunning(configFile)).toBeNull();
-    await writeRunning(configFile, pid, 2181);
-    expect(await findRunning(configFile)).toMatchObject({ pid, clientPort: 2181, paused: false });
-    await forgetRunning(configFile, pid + 1);
-    expect(await findRunning(configFile)).toMatchObject({ pid });
-    await forgetRunning(configFile, pid);
-    expect(await findRunning(configFile)).toBeNull();
+  test('is found through its record until the record is removed', async () => {
+    const { pid } = await spawnIdleProcess();
+    expect(await findRunningServer(configFile)).toBeNull();
+    await writeServerProcessRecord(configFile, pid, 2181);
+    expect(await findRunningServer(configFile)).toMatchObject({ pid, clientPort: 2181, paused: false });
+    await removeServerProcessRecord(configFile, pid + 1);
+    expect(await findRunningServer(configFile)).toMatchObject({ pid });
+    await removeServerProcessRecord(configFile, pid);
+    expect(await findRunningServer(configFile)).toBeNull();
   });
 
-  test('is paused, goes on, is stopped and killed; its end is told once', async () => {
-    const exits: ProcessExit[] = [];
+  test('can be paused, resumed, stopped and killed, and its exit is reported once', async () => {
+    const exits: ServerProcessExit[] = [];
     writeFileSync(join(folder, 'server.log'), 'the last words\n');
-    for (const how of ['stop', 'kill'] as const) {
-      const child = await lasting();
-      await writeRunning(configFile, child.pid, 2181);
-      const server = takeUp((await findRunning(configFile))!, exits);
+    for (const method of ['stop', 'kill'] as const) {
+      const child = await spawnIdleProcess();
+      await writeServerProcessRecord(configFile, child.pid, 2181);
+      const server = adopt((await findRunningServer(configFile))!, exits);
       await server.pause();
-      await vi.waitFor(async () => expect((await findRunning(configFile))?.paused).toBe(true));
-      if (how === 'kill') await server.resume();
-      await Promise.all([server[how](), server[how]()]);
-      await vi.waitFor(() => expect(child.signalCode ?? child.exitCode).toBe(how === 'kill' ? 'SIGKILL' : 0));
+      await vi.waitFor(async () => expect((await findRunningServer(configFile))?.paused).toBe(true));
+      if (method === 'kill') await server.resume();
+      await Promise.all([server[method](), server[method]()]);
+      await vi.waitFor(() => expect(child.signalCode ?? child.exitCode).toBe(method === 'kill' ? 'SIGKILL' : 0));
       await server.stop();
     }
     expect(exits).toEqual([
@@ -85,43 +88,43 @@ describe('a running server', () => {
     ]);
   });
 
-  test('that is just ending, and so has no command any more, still runs', async () => {
-    const child = await lasting();
-    await writeRunning(configFile, child.pid, 2181);
+  test('still counts as running while it exits and its command line is empty', async () => {
+    const child = await spawnIdleProcess();
+    await writeServerProcessRecord(configFile, child.pid, 2181);
     child.stdin?.write('\n');
-    await vi.waitFor(async () => expect(await processFacts(child.pid, 'linux')).toMatchObject({ command: '' }));
-    expect(await findRunning(configFile)).toMatchObject({ pid: child.pid });
+    await vi.waitFor(async () => expect(await queryProcessInfo(child.pid, 'linux')).toMatchObject({ command: '' }));
+    expect(await findRunningServer(configFile)).toMatchObject({ pid: child.pid });
   });
 
-  test('that ends by itself is noticed', async () => {
-    const exits: ProcessExit[] = [];
-    const child = await lasting();
-    await writeRunning(configFile, child.pid, 2181);
-    takeUp((await findRunning(configFile))!, exits);
+  test('is reported as exited when something else kills it', async () => {
+    const exits: ServerProcessExit[] = [];
+    const child = await spawnIdleProcess();
+    await writeServerProcessRecord(configFile, child.pid, 2181);
+    adopt((await findRunningServer(configFile))!, exits);
     child.kill('SIGKILL');
     await vi.waitFor(() => expect(exits).toHaveLength(1));
   });
 });
 
-describe('another process with its number', () => {
+describe('another process with the recorded pid', () => {
   test.each([
     ['started at another time', async () => ({ started: 'a boot before 123' }), () => configFile],
     [
       'of another command',
-      async (pid: number) => ({ started: (await processFacts(pid))?.started }),
+      async (pid: number) => ({ started: (await queryProcessInfo(pid))?.started }),
       () => '/elsewhere/server-1/zoo.cfg',
     ],
-  ])('%s is not taken for it', async (_how, change, argument) => {
-    const other = await lasting(argument());
-    write({ pid: other.pid, clientPort: 2181, ...(await change(other.pid)) });
-    expect(await findRunning(configFile)).toBeNull();
-    expect(signalled(other)).toBe(false);
+  ])('is not mistaken for the server (%s)', async (_description, recordFields, argument) => {
+    const other = await spawnIdleProcess(argument());
+    writeRecord({ pid: other.pid, clientPort: 2181, ...(await recordFields(other.pid)) });
+    expect(await findRunningServer(configFile)).toBeNull();
+    expect(hasExited(other)).toBe(false);
   });
 
-  test('gets no signal, even when it came after the server was taken up', async () => {
-    const exits: ProcessExit[] = [];
-    const other = await lasting();
-    const server = takeUp(
+  test('gets no signal, even if it took the pid after the server was adopted', async () => {
+    const exits: ServerProcessExit[] = [];
+    const other = await spawnIdleProcess();
+    const server = adopt(
       { pid: other.pid, started: 'a time at which the server was started', clientPort: 2181, paused: false },
       exits,
     );
@@ -129,8 +132,8 @@ describe('another process with its number', () => {
     await server.kill();
     await server.pause();
     expect(exits).toHaveLength(1);
-    expect((await processFacts(other.pid))?.paused).toBe(false);
-    expect(signalled(other)).toBe(false);
+    expect((await queryProcessInfo(other.pid))?.paused).toBe(false);
+    expect(hasExited(other)).toBe(false);
   });
 
   test.each([
@@ -141,49 +144,49 @@ describe('another process with its number', () => {
     '{"pid":"1"}',
     '{"pid":-1,"started":"x","clientPort":1}',
     '{"pid":0,"started":"x","clientPort":1}',
-  ])('a record %j is none', async (text) => {
+  ])('is not found through the invalid record %j', async (text) => {
     writeFileSync(recordFile(), text);
-    expect(await findRunning(configFile)).toBeNull();
+    expect(await findRunningServer(configFile)).toBeNull();
   });
 });
 
-describe.skipIf(process.platform === 'win32')('what the system says of a process', () => {
+describe.skipIf(process.platform === 'win32')('process information', () => {
   test.each(['linux', 'darwin'])(
-    'asked as on %s: the same time of start through its life, its command, whether it is paused',
+    'gives a stable start time, the command line and the paused state with the %s method',
     async (platform) => {
-      const child = await lasting();
-      const before = await processFacts(child.pid, platform);
+      const child = await spawnIdleProcess();
+      const before = await queryProcessInfo(child.pid, platform);
       expect(before).toMatchObject({ paused: false, command: expect.stringContaining(configFile) });
       child.kill('SIGSTOP');
       await vi.waitFor(async () =>
-        expect(await processFacts(child.pid, platform)).toMatchObject({ paused: true, started: before?.started }),
+        expect(await queryProcessInfo(child.pid, platform)).toMatchObject({ paused: true, started: before?.started }),
       );
       child.kill('SIGKILL');
-      await vi.waitFor(async () => expect(await processFacts(child.pid, platform)).toBeNull());
+      await vi.waitFor(async () => expect(await queryProcessInfo(child.pid, platform)).toBeNull());
     },
   );
 
-  test('a process that exec replaces keeps its time of start', async () => {
+  test('keeps the same start time after exec replaces the process', async () => {
     const child = spawn('/bin/sh', ['-c', 'read -r line && exec sleep 1000'], { stdio: ['pipe', 'ignore', 'ignore'] });
     guardProcess(child);
     children.push(child);
-    const before = await processFacts(child.pid ?? 0);
+    const before = await queryProcessInfo(child.pid ?? 0);
     child.stdin.write('go\n');
     await vi.waitFor(async () =>
-      expect(await processFacts(child.pid ?? 0)).toMatchObject({ started: before?.started, command: 'sleep 1000' }),
+      expect(await queryProcessInfo(child.pid ?? 0)).toMatchObject({ started: before?.started, command: 'sleep 1000' }),
     );
   });
 
-  test.each([0, 1, -1, 1.5, Number.NaN])('of %s it says nothing', async (pid) => {
-    expect(await processFacts(pid)).toBeNull();
+  test.each([0, 1, -1, 1.5, Number.NaN])('is null for the invalid pid %s', async (pid) => {
+    expect(await queryProcessInfo(pid)).toBeNull();
   });
 
-  test('the record holds just that', async () => {
-    const { pid } = await lasting();
-    await writeRunning(configFile, pid, 2181);
+  test('is recorded as only the pid, the start time and the client port', async () => {
+    const { pid } = await spawnIdleProcess();
+    await writeServerProcessRecord(configFile, pid, 2181);
     expect(JSON.parse(readFileSync(recordFile(), 'utf8'))).toEqual({
       pid,
-      started: (await processFacts(pid))?.started,
+      started: (await queryProcessInfo(pid))?.started,
       clientPort: 2181,
     });
   });

@@ -1,15 +1,18 @@
-/** A server that an earlier run left behind, on Windows. The process is real, and PowerShell's replies are scripted. */
+/**
+ * Tests adopting a server that an earlier run left running, on Windows. The process is real, and PowerShell's replies
+ * are scripted.
+ */
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { takeUpServer } from '../../../../src/features/local-ensemble/node/found-server.ts';
-import { findRunning, writeRunning } from '../../../../src/features/local-ensemble/node/running-record.ts';
-import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
+import { adoptRunningServer } from '../../../../src/features/local-ensemble/node/found-server.ts';
+import { findRunningServer, writeServerProcessRecord } from '../../../../src/features/local-ensemble/node/running-record.ts';
+import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 
-/** Returns the output, or null for a timeout. */
+/** A mock that returns PowerShell's output, or null to simulate a timeout. */
 const powerShell = vi.hoisted(() => vi.fn<() => string | null>());
 vi.mock('node:child_process', async (load) => ({
   ...(await load<typeof import('node:child_process')>()),
@@ -25,7 +28,7 @@ let child: ChildProcess;
 let pid: number;
 
 beforeEach(() => {
-  folder = temporaryDirectory('zooscope-张三-');
+  folder = createTemporaryDirectory('zooscope-张三-');
   configFile = join(folder, 'zoo.cfg');
   child = spawn(process.execPath, ['-e', 'process.stdin.resume()']);
   guardProcess(child);
@@ -38,20 +41,20 @@ afterEach(() => {
   removeTemporaryDirectory(folder);
 });
 
-function reply(startedMs: number, command = `node server.js "${configFile.toUpperCase()}"`): void {
+function mockProcessInfo(startedMs: number, command = `node server.js "${configFile.toUpperCase()}"`): void {
   const ticks = BigInt(startedMs - Date.UTC(1601, 0)) * 10_000n;
   powerShell.mockReturnValue(`${ticks}\r\n${Array.from(command, (unit) => unit.charCodeAt(0)).join()}\r\n`);
 }
 
 async function adopt() {
-  reply(Date.now());
-  await writeRunning(configFile, pid, 1, 'win32');
-  const found = (await findRunning(configFile, 'win32'))!;
+  mockProcessInfo(Date.now());
+  await writeServerProcessRecord(configFile, pid, 1, 'win32');
+  const found = (await findRunningServer(configFile, 'win32'))!;
   const onExit = vi.fn();
-  return { onExit, server: takeUpServer({ configFile, logFile: join(folder, 'server.log') }, found, onExit, 'win32') };
+  return { onExit, server: adoptRunningServer({ configFile, logFile: join(folder, 'server.log') }, found, onExit, 'win32') };
 }
 
-test('one query finds a server under a Chinese path, and watching it needs no more', async () => {
+test('one PowerShell query finds a server under a Chinese path, and monitoring it needs no further query', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const { onExit } = await adopt();
   await vi.advanceTimersByTimeAsync(10_000);
@@ -75,20 +78,20 @@ test('a timeout is not an exit and sends no signal, and a later stop works', asy
 
 test('a process that started later, or names another configuration, is not the server', async () => {
   const before = Date.now();
-  await writeRunning(configFile, pid, 1, 'win32');
-  reply(Date.now() + 5_000);
-  expect(await findRunning(configFile, 'win32')).toBeNull();
-  reply(before, 'node server.js other.cfg');
-  expect(await findRunning(configFile, 'win32')).toBeNull();
+  await writeServerProcessRecord(configFile, pid, 1, 'win32');
+  mockProcessInfo(Date.now() + 5_000);
+  expect(await findRunningServer(configFile, 'win32')).toBeNull();
+  mockProcessInfo(before, 'node server.js other.cfg');
+  expect(await findRunningServer(configFile, 'win32')).toBeNull();
 });
 
 test('without PowerShell, a server counts as running only while its port is open', async () => {
   const listener = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
   onTestFinished(() => void listener.close());
   await once(listener, 'listening');
-  await writeRunning(configFile, pid, (listener.address() as AddressInfo).port, 'win32');
+  await writeServerProcessRecord(configFile, pid, (listener.address() as AddressInfo).port, 'win32');
   powerShell.mockReturnValue(null);
-  expect(await findRunning(configFile, 'win32')).toMatchObject({ pid, unverified: true });
+  expect(await findRunningServer(configFile, 'win32')).toMatchObject({ pid, unverified: true });
   await once(listener.close(), 'close');
-  expect(await findRunning(configFile, 'win32')).toBeNull();
+  expect(await findRunningServer(configFile, 'win32')).toBeNull();
 });

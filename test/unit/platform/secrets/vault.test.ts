@@ -1,81 +1,87 @@
-/** The stored passwords on real files: sealed, shared between processes, under a keychain or a passphrase. */
+/**
+ * Tests the password vault on real files: encryption, sharing between processes, and protection by a keychain or a
+ * passphrase.
+ */
 
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { systemKeychain, type Keychain } from '../../../../src/platform/secrets/keychain.ts';
+import { createSystemKeychain, type Keychain } from '../../../../src/platform/secrets/keychain.ts';
 import {
-  openVault,
-  type FormerSecrets,
-  type Vault,
-  type VaultOptions,
+  openSecretVault,
+  type LegacySecretStore,
+  type SecretVault,
+  type SecretVaultOptions,
 } from '../../../../src/platform/secrets/vault.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 
 let folder: string;
 beforeEach(() => {
-  folder = temporaryDirectory();
+  folder = createTemporaryDirectory();
 });
 afterEach(() => removeTemporaryDirectory(folder));
 
-const CHEAP = { n: 16, r: 1, p: 1 };
+const CHEAP_SCRYPT_COST = { n: 16, r: 1, p: 1 };
 
 class FakeKeychain implements Keychain {
   readonly by = 'keychain';
   readonly held = new Map<string, string>();
   missing: string | null = null;
   refuses = false;
-  problem = (): Promise<string | null> => Promise.resolve(this.missing);
-  hold = async (key: string): Promise<string> => {
+  findProblem = (): Promise<string | null> => Promise.resolve(this.missing);
+  storeKey = async (key: string): Promise<string> => {
     const id = `key ${this.held.size + 1}`;
     this.held.set(id, key);
     return id;
   };
-  recall = async (id: string): Promise<string | null> => {
+  loadKey = async (id: string): Promise<string | null> => {
     if (this.refuses) throw new RangeError('denied');
     return this.held.get(id) ?? null;
   };
-  forget = async (id: string): Promise<void> => void this.held.delete(id);
+  deleteKey = async (id: string): Promise<void> => void this.held.delete(id);
 }
 
-const open = (options: Partial<VaultOptions> = {}): Vault =>
-  openVault({
+const open = (options: Partial<SecretVaultOptions> = {}): SecretVault =>
+  openSecretVault({
     folder: join(folder, 'secrets'),
     platform: 'linux',
     keychains: [],
-    given: () => Promise.resolve(null),
+    readPassphrase: () => Promise.resolve(null),
     logger: silentLogger,
-    cost: CHEAP,
+    cost: CHEAP_SCRYPT_COST,
     ...options,
   });
 
-/** Somebody who answers each question with the next passphrase. A question may be told twice while its answer is tried. */
-function answering(vault: Vault, ...answers: (string | null)[]): { asked: number } {
+/**
+ * Simulates a user who answers each prompt with the next passphrase. Ignores a prompt that is emitted again while an
+ * answer is being checked.
+ */
+function answerPrompts(vault: SecretVault, ...answers: (string | null)[]): { asked: number } {
   const count = { asked: 0 };
-  let trying = false;
+  let isUnlocking = false;
   const answer = async (): Promise<void> => {
     const next = answers.shift() ?? null;
-    trying = next !== null;
+    isUnlocking = next !== null;
     await vault.keeping.unlock(next).catch(answer);
-    trying = false;
+    isUnlocking = false;
   };
   vault.keeping.changed.on((state) => {
-    if (!state.asked || trying) return;
+    if (!state.asked || isUnlocking) return;
     count.asked++;
     void answer();
   });
   return count;
 }
 
-const files = (): string[] => readdirSync(join(folder, 'secrets'));
-const written = (): string =>
-  files()
+const listFiles = (): string[] => readdirSync(join(folder, 'secrets'));
+const readAllFiles = (): string =>
+  listFiles()
     .map((name) => readFileSync(join(folder, 'secrets', name), 'utf8'))
     .join('\n');
 
-describe('with a keychain', () => {
-  test('what one process saved, another finds, and nothing is in the clear', async () => {
+describe('the vault with a keychain', () => {
+  test('shares passwords between processes and stores no plaintext', async () => {
     const keychain = new FakeKeychain();
     await open({ keychains: [keychain] }).set('profile/a', 'swordfish 密码');
     const other = open({ keychains: [keychain] });
@@ -87,27 +93,27 @@ describe('with a keychain', () => {
       chosen: true,
       locked: false,
     });
-    expect(written()).not.toContain('swordfish');
-    expect(written()).not.toContain(Buffer.from('swordfish').toString('base64').slice(0, 11));
+    expect(readAllFiles()).not.toContain('swordfish');
+    expect(readAllFiles()).not.toContain(Buffer.from('swordfish').toString('base64').slice(0, 11));
     await other.remove('profile/a');
     expect(await other.get('profile/a')).toBeNull();
-    expect(files()).toHaveLength(1);
+    expect(listFiles()).toHaveLength(1);
   });
 
-  test('many at once lose nothing of each other, and leave one file and one key', async () => {
+  test('loses no concurrent write, and leaves one file and one key', async () => {
     const keychain = new FakeKeychain();
     const vaults = Array.from({ length: 4 }, () => open({ keychains: [keychain] }));
     await Promise.all(
-      vaults.flatMap((vault, at) => Array.from({ length: 5 }, (_, n) => vault.set(`${at}/${n}`, `secret ${at} ${n}`))),
+      vaults.flatMap((vault, index) => Array.from({ length: 5 }, (_, n) => vault.set(`${index}/${n}`, `secret ${index} ${n}`))),
     );
     const reader = open({ keychains: [keychain] });
-    for (let at = 0; at < 4; at++)
-      for (let n = 0; n < 5; n++) expect(await reader.get(`${at}/${n}`)).toBe(`secret ${at} ${n}`);
-    expect(files()).toHaveLength(1);
+    for (let index = 0; index < 4; index++)
+      for (let n = 0; n < 5; n++) expect(await reader.get(`${index}/${n}`)).toBe(`secret ${index} ${n}`);
+    expect(listFiles()).toHaveLength(1);
     expect(keychain.held.size).toBe(1);
   });
 
-  test('one that refuses costs a reader the password, and tells a writer why', async () => {
+  test('returns null on a read and throws on a write while the keychain denies access', async () => {
     const keychain = new FakeKeychain();
     await open({ keychains: [keychain] }).set('a', 'x');
     keychain.refuses = true;
@@ -121,7 +127,7 @@ describe('with a keychain', () => {
     expect(await vault.get('a')).toBe('x');
   });
 
-  test('one that has lost the key does not stop new passwords, and the old file is put aside', async () => {
+  test('moves the old file aside and accepts new passwords if the keychain has lost the key', async () => {
     const keychain = new FakeKeychain();
     await open({ keychains: [keychain] }).set('a', 'x');
     keychain.held.clear();
@@ -129,11 +135,11 @@ describe('with a keychain', () => {
     expect(await vault.get('a')).toBeNull();
     await vault.set('b', 'y');
     expect(await open({ keychains: [keychain] }).get('b')).toBe('y');
-    expect(files()).toContain('unopened-1.json');
+    expect(listFiles()).toContain('unopened-1.json');
   });
 
-  test('the library that is not installed is named where it is missed', async () => {
-    const keychain = systemKeychain(() =>
+  test('falls back to memory and names the missing library if it is not installed', async () => {
+    const keychain = createSystemKeychain(() =>
       Promise.reject(Object.assign(new RangeError('no'), { code: 'ERR_MODULE_NOT_FOUND' })),
     );
     const vault = open({ keychains: [keychain] });
@@ -147,8 +153,8 @@ describe('with a keychain', () => {
   });
 });
 
-describe('without a keychain', () => {
-  test('passwords stay in memory until the person decides, and move then', async () => {
+describe('the vault without a keychain', () => {
+  test('keeps passwords in memory until the user chooses a storage, then moves them there', async () => {
     const vault = open();
     await vault.set('a', 'x');
     expect(await vault.keeping.state()).toMatchObject({ kind: 'memory', chosen: false });
@@ -162,14 +168,14 @@ describe('without a keychain', () => {
     });
     const next = open();
     expect(await next.keeping.state()).toMatchObject({ kind: 'passphrase', locked: true });
-    const person = answering(next, 'open sesame');
+    const prompts = answerPrompts(next, 'open sesame');
     expect(await Promise.all([next.get('a'), next.get('a')])).toStrictEqual(['x', 'x']);
     await next.set('b', 'y');
-    expect(person.asked).toBe(1);
-    expect(written()).not.toContain('sesame');
+    expect(prompts.asked).toBe(1);
+    expect(readAllFiles()).not.toContain('sesame');
   });
 
-  test('whoever decides for memory is not asked again', async () => {
+  test('remembers that the user chose memory storage', async () => {
     await open().keeping.keep({ kind: 'memory' });
     const vault = open({ keychains: [new FakeKeychain()] });
     await vault.set('a', 'x');
@@ -178,14 +184,14 @@ describe('without a keychain', () => {
   });
 });
 
-describe('under a passphrase', () => {
+describe('the vault with a passphrase', () => {
   beforeEach(async () => {
     const vault = open();
     await vault.keeping.keep({ kind: 'passphrase', passphrase: 'first' });
     await vault.set('a', 'x');
   });
 
-  test('a wrong one is refused, and the question stays', async () => {
+  test('rejects a wrong passphrase and keeps the prompt open', async () => {
     const vault = open();
     const seen: boolean[] = [];
     vault.keeping.changed.on(({ asked }) => seen.push(asked));
@@ -197,12 +203,12 @@ describe('under a passphrase', () => {
     expect(await found).toBe('x');
   });
 
-  test('"not now" is not asked again by reading, but by saving, which says what is missing', async () => {
+  test('prompts again after "not now" only for a write, which fails with SecretsLocked if declined', async () => {
     const vault = open();
-    const person = answering(vault, null, null, 'first');
+    const prompts = answerPrompts(vault, null, null, 'first');
     expect(await vault.get('a')).toBeNull();
     expect(await vault.get('a')).toBeNull();
-    expect(person.asked).toBe(1);
+    expect(prompts.asked).toBe(1);
     await expect(vault.set('b', 'y')).rejects.toMatchObject({ code: 'SecretsLocked' });
     await vault.set('b', 'y');
     expect(await vault.get('a')).toBe('x');
@@ -210,31 +216,31 @@ describe('under a passphrase', () => {
     expect(await vault.get('a')).toBeNull();
   });
 
-  test('where nobody can be asked, a password can be forgotten and is not found', async () => {
+  test('returns null for a password, and can still remove it, when no user can be prompted', async () => {
     expect(await open().get('a')).toBeNull();
     await open().remove('a');
-    expect(await open({ given: () => Promise.resolve('first') }).get('a')).toBeNull();
+    expect(await open({ readPassphrase: () => Promise.resolve('first') }).get('a')).toBeNull();
   });
 
-  test('the environment opens it; one that does not fit is said, and the person is asked', async () => {
-    expect(await open({ given: () => Promise.resolve('first') }).get('a')).toBe('x');
+  test('unlocks with the passphrase from the environment, and warns and prompts if that one is wrong', async () => {
+    expect(await open({ readPassphrase: () => Promise.resolve('first') }).get('a')).toBe('x');
     const log = vi.fn();
-    const vault = open({ given: () => Promise.resolve('other'), logger: { log } });
-    answering(vault, 'first');
+    const vault = open({ readPassphrase: () => Promise.resolve('other'), logger: { log } });
+    answerPrompts(vault, 'first');
     expect(await vault.get('a')).toBe('x');
     expect(log).toHaveBeenCalledWith('warn', expect.stringContaining('environment'));
   });
 
-  test('the environment alone is a decision for one', async () => {
+  test('chooses passphrase storage for a new vault if the environment provides a passphrase', async () => {
     const options = { folder: join(folder, 'new'), given: () => Promise.resolve('given') };
     await open(options).set('a', 'x');
     expect(await open(options).get('a')).toBe('x');
     expect(await open(options).keeping.state()).toMatchObject({ kind: 'passphrase' });
   });
 
-  test('it can be changed with the one until now, and other processes are asked for the new one', async () => {
+  test('requires the current passphrase to change it, and prompts other processes for the new one', async () => {
     const running = open();
-    const person = answering(running, 'first', 'second');
+    const prompts = answerPrompts(running, 'first', 'second');
     expect(await running.get('a')).toBe('x');
     const vault = open();
     await expect(vault.keeping.keep({ kind: 'passphrase', passphrase: 'second' })).rejects.toMatchObject({
@@ -246,21 +252,21 @@ describe('under a passphrase', () => {
     await vault.keeping.keep({ kind: 'passphrase', passphrase: 'second', current: 'first' });
     expect(await vault.get('a')).toBe('x');
     await running.set('b', 'y');
-    expect(person.asked).toBe(2);
+    expect(prompts.asked).toBe(2);
     expect(await vault.get('b')).toBe('y');
-    expect(await open({ given: () => Promise.resolve('first') }).get('a')).toBeNull();
+    expect(await open({ readPassphrase: () => Promise.resolve('first') }).get('a')).toBeNull();
   });
 
-  test('one that is forgotten can be given up', async () => {
+  test('can replace a forgotten passphrase by discarding the stored passwords', async () => {
     const vault = open();
     await vault.keeping.keep({ kind: 'passphrase', passphrase: 'third', anew: true });
     expect(await vault.get('a')).toBeNull();
     await vault.set('a', 'z');
-    expect(await open({ given: () => Promise.resolve('third') }).get('a')).toBe('z');
+    expect(await open({ readPassphrase: () => Promise.resolve('third') }).get('a')).toBe('z');
   });
 });
 
-test('a file of a newer release, or a damaged one, is refused by name and left as it is', async () => {
+test('a vault file that is damaged or from a newer release is named in the error and left unchanged', async () => {
   mkdirSync(join(folder, 'secrets'));
   const file = join(folder, 'secrets', '7.json');
   for (const text of [
@@ -278,34 +284,34 @@ test('a file of a newer release, or a damaged one, is refused by name and left a
   }
 });
 
-describe('passwords of an earlier release', () => {
-  const former = (map: Map<string, string>): FormerSecrets => ({
+describe('passwords from an earlier release', () => {
+  const formerSecretsIn = (map: Map<string, string>): LegacySecretStore => ({
     load: async () => new Map(map),
-    forget: async (names) => names.forEach((name) => map.delete(name)),
+    remove: async (names) => names.forEach((name) => map.delete(name)),
   });
 
-  test('move to a keychain at the first use; what is newer stays', async () => {
+  test('move to the keychain on first use, without overwriting newer ones', async () => {
     const keychain = new FakeKeychain();
     await open({ keychains: [keychain] }).set('b', 'newer');
     const old = new Map([
       ['a', 'x'],
       ['b', 'y'],
     ]);
-    const vault = open({ keychains: [keychain], former: former(old) });
+    const vault = open({ keychains: [keychain], former: formerSecretsIn(old) });
     expect(await vault.get('a')).toBe('x');
     expect(old.size).toBe(0);
     expect(await open({ keychains: [keychain] }).get('a')).toBe('x');
     expect(await vault.get('b')).toBe('newer');
   });
 
-  test('stay readable where they are until there is a place for them', async () => {
+  test('stay readable in their old location until a storage is chosen', async () => {
     const old = new Map([['a', 'x']]);
-    const vault = open({ former: former(old) });
+    const vault = open({ former: formerSecretsIn(old) });
     expect(await vault.get('a')).toBe('x');
     expect(old.size).toBe(1);
     await vault.keeping.keep({ kind: 'passphrase', passphrase: 'p' });
     expect(old.size).toBe(0);
     expect(await vault.get('a')).toBe('x');
-    expect(await open({ given: () => Promise.resolve('p') }).get('a')).toBe('x');
+    expect(await open({ readPassphrase: () => Promise.resolve('p') }).get('a')).toBe('x');
   });
 });

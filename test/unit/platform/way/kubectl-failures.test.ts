@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { kubectlFailure } from '../../../../src/platform/routes/kubernetes/kubectl-failures.ts';
+import { parseKubectlError } from '../../../../src/platform/routes/kubernetes/kubectl-failures.ts';
 
 const HEAD = 'E1110 10:28:03.026492   97111 portforward.go:549]';
 const CAUSE = 'error forwarding port 2181 to pod 226b, uid : dial tcp4 127.0.0.1:2181: connect:';
 const PORTS = 'localPort=40001 remotePort=2181';
-const messageOf = (log: string): string => kubectlFailure(`${HEAD} ${log}\nerror: lost connection to pod\n`).message;
+const toFailureMessage = (log: string): string => parseKubectlError(`${HEAD} ${log}\nerror: lost connection to pod\n`).message;
 
 test.each([
   `an error occurred forwarding 40001 -> 2181: ${CAUSE} connection refused`,
@@ -12,11 +12,11 @@ test.each([
   `"An error occurred forwarding" err="${CAUSE} connection refused" ${PORTS}`,
   `"An error occurred forwarding" err=<\n\texit status 1: socat[7] E connect(5, AF=2 127.0.0.1:2181, 16): Connection refused\n > ${PORTS}`,
 ])('a refused port is named when kubectl logs %j', (log) => {
-  expect(messageOf(log)).toContain('nothing in the pod listens on port 2181 ');
+  expect(toFailureMessage(log)).toContain('nothing in the pod listens on port 2181 ');
 });
 
 test('another forwarding error is not blamed on the port', () => {
-  expect(messageOf(`"An error occurred forwarding" err="${CAUSE} connection timed out" ${PORTS}`)).toBe(
+  expect(toFailureMessage(`"An error occurred forwarding" err="${CAUSE} connection timed out" ${PORTS}`)).toBe(
     'the pod cannot be reached; lost connection to pod',
   );
 });

@@ -1,14 +1,14 @@
-/** Replays the trees that test/products/curator.test.ts recorded from Curator's own recipes. */
+/** Replays the trees that the product tests recorded from Curator's own recipes. */
 
 import { expect, test } from 'vitest';
-import { findAll } from '../../../../src/features/coordination/service/finder.ts';
-import type { FindPlaces } from '../../../../src/features/coordination/service/report.ts';
-import { recorded } from '../../../support/products/scene.ts';
-import { CONTEXT, listFindings, listRecipes, searchTree, toTree } from './report.ts';
+import { findAllRecipesInMemory } from '../../../../src/features/coordination/service/finder.ts';
+import type { SessionLocator } from '../../../../src/features/coordination/service/report.ts';
+import { loadRecording } from '../../../support/products/scene.ts';
+import { FINDER_CONTEXT, listFindings, listRecipes, findRecipesInTree, sceneToMemoryTree } from './report.ts';
 
 test('the healthy recipes have the holders that Curator reported, and no finding', async () => {
-  const { scene, says } = recorded<unknown>('curator-healthy');
-  const report = await searchTree(toTree(scene));
+  const { scene, says } = loadRecording<unknown>('curator-healthy');
+  const report = await findRecipesInTree(sceneToMemoryTree(scene));
   const actual = report.found.map(({ path, kind, holders }) => [path, [kind, holders.map(({ who }) => who).sort()]]);
   expect(Object.fromEntries(actual)).toEqual(says);
   expect(report.findings).toEqual([]);
@@ -23,9 +23,9 @@ test('the healthy recipes have the holders that Curator reported, and no finding
 test.each(['leftover', 'deadlock', 'mixed', 'claims', 'piled', 'stuck', 'killed'])(
   'the scenario %s has the findings that the running recipes had',
   async (scenario) => {
-    const { scene, says } = recorded<string[]>(`curator-${scenario}`);
+    const { scene, says } = loadRecording<string[]>(`curator-${scenario}`);
     const killed = Object.values(scene).find(({ data }) => Buffer.from(data).toString() === 'victim')?.session;
-    const findPlaces: FindPlaces = (sessions) => {
+    const findPlaces: SessionLocator = (sessions) => {
       const locate = (session: bigint) => ({
         session,
         address: null,
@@ -35,6 +35,6 @@ test.each(['leftover', 'deadlock', 'mixed', 'claims', 'piled', 'stuck', 'killed'
       });
       return Promise.resolve({ at: new Map(sessions.map((session) => [session, locate(session)])), setting: null });
     };
-    expect(listFindings(await findAll(toTree(scene), '/', { ...CONTEXT, findPlaces }))).toEqual(says);
+    expect(listFindings(await findAllRecipesInMemory(sceneToMemoryTree(scene), '/', { ...FINDER_CONTEXT, findPlaces }))).toEqual(says);
   },
 );

@@ -1,46 +1,46 @@
-/** `zooscope locks` and `sessions` against the ClickHouse Keeper stand-ins. */
+/** Tests `zooscope locks` and `zooscope sessions` against the fake ClickHouse Keeper servers. */
 
 import { afterAll, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { readCommandLine } from '../../../../src/hosts/cli/command-line.ts';
-import { runLook } from '../../../../src/features/sessions/cli/run-look.ts';
+import { parseCliArguments } from '../../../../src/hosts/cli/command-line.ts';
+import { runEnsembleQueryCommand } from '../../../../src/features/sessions/cli/run-look.ts';
 import { connect, takeLock } from '../../../../src/hosts/library/client.ts';
-import { formatId } from '../../../../src/core/model/zxid.ts';
-import { startKeeper } from '../../../support/keeper.ts';
-import { DEFAULT_COMMANDS } from '../../../support/keeper/four-letter.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
+import { formatHexId } from '../../../../src/core/model/zxid.ts';
+import { startFakeKeeper } from '../../../support/keeper.ts';
+import { DEFAULT_KEEPER_COMMANDS } from '../../../support/keeper/four-letter.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 import { runLocks } from '../../../../src/features/coordination/cli/locks.ts';
 import type { QueryDeps } from '../../../../src/app/cli/run-query.ts';
 
-const dataDirectory = temporaryDirectory();
+const dataDirectory = createTemporaryDirectory();
 afterAll(() => removeTemporaryDirectory(dataDirectory));
 
 async function runJson(...argv: string[]): Promise<unknown[]> {
-  const command = readCommandLine([...argv, '--json'], '0');
+  const command = parseCliArguments([...argv, '--json'], '0');
   if (command.kind !== 'look' && command.kind !== 'locks') throw new TypeError(JSON.stringify(command));
   const lines: unknown[] = [];
   const decline = () => Promise.resolve(null);
   const deps: QueryDeps = {
     dataDirectory,
     env: {},
-    terminal: { isTty: false, ask: decline, askHidden: decline, say: () => undefined },
+    terminal: { isTty: false, ask: decline, askHidden: decline, print: () => undefined },
     logger: silentLogger,
     signal: new AbortController().signal,
     stdout: (line) => void lines.push(JSON.parse(line)),
     stderr: () => undefined,
   };
-  const exitCode = await (command.kind === 'look' ? runLook({ ...deps, command }) : runLocks({ ...deps, command }));
+  const exitCode = await (command.kind === 'look' ? runEnsembleQueryCommand({ ...deps, command }) : runLocks({ ...deps, command }));
   expect(exitCode).toBe(0);
   return lines;
 }
 
 test.each(['old', 'new'] as const)('the %s release shows a lock with its connected holder', async (release) => {
-  await using keeper = await startKeeper(release, { commands: [...DEFAULT_COMMANDS, 'dump'] });
+  await using keeper = await startFakeKeeper(release, { commands: [...DEFAULT_KEEPER_COMMANDS, 'dump'] });
   const client = await connect(keeper.connectString);
   try {
     for (const path of ['/app', '/app/nightly']) await client.create(path, null);
     await takeLock(client, '/app/nightly');
-    const holder = { session: formatId(client.sessionId), connected: true };
+    const holder = { session: formatHexId(client.sessionId), connected: true };
     for (const path of [[], ['/app']])
       expect(await runJson('locks', keeper.connectString, ...path)).toMatchObject([{ path: '/app/nightly', holder }]);
     expect(await runJson('sessions', keeper.connectString)).toContainEqual(

@@ -1,31 +1,31 @@
-/** Runs the search of `zooscope locks` on a tree in memory. */
+/** Runs the search behind `zooscope locks` on an in-memory tree. */
 
-import type { CoordinationReport } from '../../../../src/features/coordination/contract.ts';
-import { findKnown, type About, type Hints } from '../../../../src/features/coordination/service/finder.ts';
-import { NOW_MS, type Scene } from '../../../support/products/scene.ts';
-import { Tree } from './tree.ts';
+import type { RecipeReport } from '../../../../src/features/coordination/contract.ts';
+import { findRecipesWithinBudget, type RecipeSearchContext, type RecipeSearchHints } from '../../../../src/features/coordination/service/finder.ts';
+import { FIXTURE_NOW_MS, type TreeFixture } from '../../../support/products/scene.ts';
+import { MemoryTree } from './tree.ts';
 
-export const CONTEXT: About = {
+export const FINDER_CONTEXT: RecipeSearchContext = {
   findPlaces: () => Promise.resolve({ at: new Map(), setting: null }),
-  nowMs: NOW_MS,
+  nowMs: FIXTURE_NOW_MS,
   signal: new AbortController().signal,
 };
 
-export const searchTree = (tree: Tree, hints: Hints = {}, context: Partial<About> = {}): Promise<CoordinationReport> =>
-  findKnown(tree, null, { ...CONTEXT, ...context }, hints);
+export const findRecipesInTree = (tree: MemoryTree, hints: RecipeSearchHints = {}, context: Partial<RecipeSearchContext> = {}): Promise<RecipeReport> =>
+  findRecipesWithinBudget(tree, null, { ...FINDER_CONTEXT, ...context }, hints);
 
-/** Converts a product's recorded or planted znodes. */
-export function toTree(scene: Scene): Tree {
-  const tree = new Tree({ '/': {} });
+/** Builds an in-memory tree from a product's recorded or synthetic znodes. */
+export function sceneToMemoryTree(scene: TreeFixture): MemoryTree {
+  const tree = new MemoryTree({ '/': {} });
   for (const [path, { data, session = 0n, ageMs = 60_000, cversion }] of Object.entries(scene))
-    tree.add(path, { value: data, session, ctimeMs: NOW_MS - ageMs, ...(cversion === undefined ? {} : { cversion }) });
+    tree.add(path, { value: data, session, ctimeMs: FIXTURE_NOW_MS - ageMs, ...(cversion === undefined ? {} : { cversion }) });
   return tree;
 }
 
-/** One line per recipe: its path, kind, confidence and product. */
-export const listRecipes = ({ found }: CoordinationReport): string[] =>
+/** Returns one line per recipe, with its path, kind, confidence and product. */
+export const listRecipes = ({ found }: RecipeReport): string[] =>
   found.map(({ path, kind, confidence, product }) => [path, kind, confidence, product?.lens ?? []].flat().join(' '));
 
-/** One line per finding: its code, tone, confidence and action. */
-export const listFindings = ({ findings }: CoordinationReport): string[] =>
+/** Returns one line per finding, with its code, severity, confidence and repair action. */
+export const listFindings = ({ findings }: RecipeReport): string[] =>
   findings.map(({ code, tone, confidence, repair }) => `${code} ${tone} ${confidence} ${repair}`);

@@ -1,36 +1,36 @@
-/** A tree in memory, read as a service reads one: what was asked is counted. */
+/** An in-memory tree with the reader interface of the coordination service. It records every request. */
 
 import { encodeUtf8 } from '../../../../src/core/base/text.ts';
 import { ErrorCode } from '../../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../../src/core/model/errors.ts';
 import { nodeName, parentPath } from '../../../../src/core/model/zpath.ts';
-import type { Nodes } from '../../../../src/app/service/scan/nodes.ts';
-import { NameList } from '../../../../src/core/transfer/walk/name-list.ts';
-import { statOf } from '../../recipes/nodes.ts';
+import type { NodeReadOperations } from '../../../../src/app/service/scan/nodes.ts';
+import { RawChildNameList } from '../../../../src/core/transfer/walk/name-list.ts';
+import { createStat } from '../../recipes/nodes.ts';
 
-export interface TreeNode {
+export interface MemoryTreeNode {
   readonly value?: string | Uint8Array;
-  /** Of the owner; left out: a persistent node. */
+  /** The id of the owning session. Omit it for a persistent znode. */
   readonly session?: bigint;
   readonly ctimeMs?: number;
-  /** Children that were ever made below it, if more than there are. */
-  readonly made?: number;
-  /** Overrides what follows from `made`. */
+  /** The number of children ever created below this znode, if that is more than it has now. */
+  readonly createdChildren?: number;
+  /** Overrides the cversion that is derived from the number of created children. */
   readonly cversion?: number;
   readonly locked?: true;
 }
 
-export class Tree implements Nodes {
-  readonly #nodes = new Map<string, TreeNode>();
+export class MemoryTree implements NodeReadOperations {
+  readonly #nodes = new Map<string, MemoryTreeNode>();
   readonly #children = new Map<string, string[]>();
-  readonly asked: string[] = [];
+  readonly requestedPaths: string[] = [];
 
-  constructor(nodes: Readonly<Record<string, TreeNode | bigint | string>>) {
+  constructor(nodes: Readonly<Record<string, MemoryTreeNode | bigint | string>>) {
     for (const [path, node] of Object.entries(nodes))
       this.add(path, typeof node === 'bigint' ? { session: node } : typeof node === 'string' ? { value: node } : node);
   }
 
-  add(path: string, node: TreeNode): void {
+  add(path: string, node: MemoryTreeNode): void {
     const parent = parentPath(path);
     if (parent !== null && !this.#nodes.has(parent)) this.add(parent, {});
     if (!this.#nodes.has(path) && parent !== null)
@@ -38,27 +38,27 @@ export class Tree implements Nodes {
     this.#nodes.set(path, node);
   }
 
-  /** Removes a leaf. */
+  /** Removes a znode that has no children. */
   remove(path: string): void {
     const parent = parentPath(path) ?? '/';
     this.#nodes.delete(path);
     this.#children.set(parent, this.#children.get(parent)?.filter((name) => name !== nodeName(path)) ?? []);
   }
 
-  #stat(path: string, node: TreeNode): ReturnType<typeof statOf> {
+  #stat(path: string, node: MemoryTreeNode): ReturnType<typeof createStat> {
     const numChildren = this.#children.get(path)?.length ?? 0;
-    const made = Math.max(node.made ?? 0, numChildren);
-    return statOf({
+    const createdChildren = Math.max(node.createdChildren ?? 0, numChildren);
+    return createStat({
       numChildren,
       dataLength: node.value?.length ?? 0,
-      cversion: node.cversion ?? made * 2 - numChildren,
+      cversion: node.cversion ?? createdChildren * 2 - numChildren,
       ephemeralOwner: node.session ?? 0n,
       ctime: BigInt(node.ctimeMs ?? 0),
     });
   }
 
-  #get(path: string): TreeNode {
-    this.asked.push(path);
+  #get(path: string): MemoryTreeNode {
+    this.requestedPaths.push(path);
     const node = this.#nodes.get(path);
     if (node === undefined) throw new KeeperError(ErrorCode.NoNode, path);
     if (node.locked) throw new KeeperError(ErrorCode.NoAuth, path);
@@ -71,9 +71,9 @@ export class Tree implements Nodes {
 
   async names(path: string) {
     this.#get(path);
-    const parts = (this.#children.get(path) ?? []).map((name) => encodeUtf8(name));
-    const bytes = parts.flatMap((part) => [0, 0, part.length >> 8, part.length & 255, ...part]);
-    return new NameList(Uint8Array.from([0, 0, 0, 0, ...bytes]), parts.length);
+    const encodedNames = (this.#children.get(path) ?? []).map((name) => encodeUtf8(name));
+    const bytes = encodedNames.flatMap((encodedName) => [0, 0, encodedName.length >> 8, encodedName.length & 255, ...encodedName]);
+    return new RawChildNameList(Uint8Array.from([0, 0, 0, 0, ...bytes]), encodedNames.length);
   }
 
   async read(path: string) {

@@ -1,20 +1,20 @@
-/** The journal on logs in memory: what survives a crash at any write, what is forgotten first, and its undo by versions. */
+/** Tests the journal on in-memory logs: recovery from a crash at any write, eviction order, and undo state. */
 
 import { expect, test, vi } from 'vitest';
-import { seededRandom } from '../../../../src/core/base/random.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import type { HistoryOperation } from '../../../../src/app/contract/history.ts';
 import { UsageError } from '../../../../src/core/model/errors.ts';
 import { nodeTransferTools } from '../../../../src/platform/transfer/tools.ts';
-import { entryLine, parseEntry, type KeptImage } from '../../../../src/app/service/history/entry.ts';
-import { Journal } from '../../../../src/app/service/history/journal.ts';
-import { fakeClock } from '../fake-clock.ts';
-import { memoryLogs, type MemoryLogs } from '../memory-logs.ts';
+import { formatJournalEntry, parseJournalEntry, type JournalEntry } from '../../../../src/app/service/history/entry.ts';
+import { UndoJournal } from '../../../../src/app/service/history/journal.ts';
+import { createFakeClock } from '../fake-clock.ts';
+import { createMemoryLogFolder, type MemoryLogFolder } from '../memory-logs.ts';
 
 const { base64 } = nodeTransferTools;
-const facts = { ensemble: 'orders', profileId: 'p1', kind: 'delete', path: '/a' } as const;
+const operationInfo = { ensemble: 'orders', profileId: 'p1', kind: 'delete', path: '/a' } as const;
 
-function imageOf(path: string, data: Uint8Array | null = new Uint8Array([0, 255, 10])): KeptImage {
+function createImage(path: string, data: Uint8Array | null = new Uint8Array([0, 255, 10])): JournalEntry {
   return {
     path,
     action: 'delete',
@@ -40,198 +40,198 @@ function imageOf(path: string, data: Uint8Array | null = new Uint8Array([0, 255,
   };
 }
 
-interface Told {
+interface JournalEvents {
   readonly changed: HistoryOperation[];
   readonly forgotten: (readonly string[] | null)[];
 }
 
-function journalOn(folder: MemoryLogs, bytesMax?: number): { readonly journal: Journal; readonly told: Told } {
-  const told: Told = { changed: [], forgotten: [] };
-  const journal = new Journal({
+function openJournal(folder: MemoryLogFolder, bytesMax?: number): { readonly journal: UndoJournal; readonly told: JournalEvents } {
+  const events: JournalEvents = { changed: [], forgotten: [] };
+  const journal = new UndoJournal({
     folder,
     base64,
-    clock: fakeClock(),
-    random: seededRandom(folder.appends + 1),
+    clock: createFakeClock(),
+    random: createSeededRandom(folder.appends + 1),
     logger: silentLogger,
-    onChanged: (operation) => told.changed.push(operation),
-    onForgotten: (ids) => told.forgotten.push(ids),
+    onChanged: (operation) => events.changed.push(operation),
+    onForgotten: (ids) => events.forgotten.push(ids),
     ...(bytesMax === undefined ? {} : { bytesMax }),
   });
-  return { journal, told };
+  return { journal, told: events };
 }
 
-async function entriesOf(journal: Journal, operationId: string): Promise<KeptImage[]> {
-  const out: KeptImage[] = [];
+async function readEntries(journal: UndoJournal, operationId: string): Promise<JournalEntry[]> {
+  const out: JournalEntry[] = [];
   for await (const entry of journal.entries(operationId)) out.push(entry);
   return out;
 }
 
-test('a line brings every byte and every bit of an id back', () => {
+test('an entry round-trips with every byte and all 64 bits of its ids, and an invalid line is rejected', () => {
   for (const data of [null, new Uint8Array(0), new Uint8Array([0, 1, 254, 255])]) {
-    const image = imageOf('/a "b"\u2028/c', data);
-    expect(parseEntry(entryLine(image, base64), base64)).toEqual(image);
+    const image = createImage('/a "b"\u2028/c', data);
+    expect(parseJournalEntry(formatJournalEntry(image, base64), base64)).toEqual(image);
   }
-  for (const text of ['', '{', '[]', '{"path":"/a"}', entryLine(imageOf('/a'), base64).replace('"AP8K"', '"?"')]) {
-    expect(() => parseEntry(text, base64)).toThrow(/cannot be read/);
+  for (const text of ['', '{', '[]', '{"path":"/a"}', formatJournalEntry(createImage('/a'), base64).replace('"AP8K"', '"?"')]) {
+    expect(() => parseJournalEntry(text, base64)).toThrow(/cannot be read/);
   }
 });
 
-test('operations are listed newest first, with what they kept; one that kept nothing leaves nothing', async () => {
-  const folder = memoryLogs();
-  const { journal, told } = journalOn(folder);
-  const first = await journal.begin(facts);
-  await first.keep([imageOf('/a'), imageOf('/a/b')]);
-  await first.keep([imageOf('/a/c')]);
+test('operations are listed newest first with their entries, and an empty operation is not stored', async () => {
+  const folder = createMemoryLogFolder();
+  const { journal, told: events } = openJournal(folder);
+  const first = await journal.begin(operationInfo);
+  await first.save([createImage('/a'), createImage('/a/b')]);
+  await first.save([createImage('/a/c')]);
   await first.end();
   await first.end();
-  await (await journal.begin(facts)).end();
-  const second = await journal.begin({ ...facts, path: '/z' });
-  await second.keep([imageOf('/z')], 'abc');
+  await (await journal.begin(operationInfo)).end();
+  const second = await journal.begin({ ...operationInfo, path: '/z' });
+  await second.save([createImage('/z')], 'abc');
   await second.end();
   expect((await journal.operations()).map(({ path, nodes, bytes, state }) => [path, nodes, bytes, state])).toEqual([
     ['/z', 1, 3, 'done'],
     ['/a', 3, 9, 'done'],
   ]);
-  expect(told.changed.map(({ nodes }) => nodes)).toEqual([3, 1]);
-  expect((await entriesOf(journal, second.operationId))[0]?.after).toBe('abc');
-  // The next run of the app has the same.
-  const again = journalOn(folder).journal;
-  expect(await again.operations()).toEqual(await journal.operations());
-  expect(await again.bytesOnDisk()).toBe(await journal.bytesOnDisk());
-  expect((await entriesOf(again, first.operationId)).map(({ path }) => path)).toEqual(['/a', '/a/b', '/a/c']);
+  expect(events.changed.map(({ nodes }) => nodes)).toEqual([3, 1]);
+  expect((await readEntries(journal, second.operationId))[0]?.after).toBe('abc');
+  // The journal has the same content after a restart.
+  const reopened = openJournal(folder).journal;
+  expect(await reopened.operations()).toEqual(await journal.operations());
+  expect(await reopened.bytesOnDisk()).toBe(await journal.bytesOnDisk());
+  expect((await readEntries(reopened, first.operationId)).map(({ path }) => path)).toEqual(['/a', '/a/b', '/a/c']);
 });
 
-test('what keep resolved is there after a crash at any later write, and says that its end is not known', async () => {
-  for (let crash = 0; crash < 12; crash++) {
-    const folder = memoryLogs();
-    const { journal } = journalOn(folder);
-    const kept: string[] = [];
-    folder.failFrom = crash;
-    const operation = await journal.begin(facts);
+test('acknowledged entries survive a crash at any later write, and the operation is marked as unfinished', async () => {
+  for (let failingWrite = 0; failingWrite < 12; failingWrite++) {
+    const folder = createMemoryLogFolder();
+    const { journal } = openJournal(folder);
+    const recordedPaths: string[] = [];
+    folder.failFrom = failingWrite;
+    const operation = await journal.begin(operationInfo);
     for (const path of ['/a/1', '/a/2', '/a/3']) {
-      const done = await operation.keep([imageOf(path)]).then(
+      const done = await operation.save([createImage(path)]).then(
         () => true,
         () => false,
       );
-      if (done) kept.push(path);
+      if (done) recordedPaths.push(path);
     }
-    if (crash > 4) await operation.end();
+    if (failingWrite > 4) await operation.end();
     folder.failFrom = Number.POSITIVE_INFINITY;
-    const after = journalOn(folder).journal;
-    const found = (await after.operations()).find(({ operationId }) => operationId === operation.operationId);
-    const paths = found === undefined ? [] : (await entriesOf(after, operation.operationId)).map(({ path }) => path);
-    expect(paths).toEqual(kept);
-    if (found !== undefined) expect(found.nodes).toBe(kept.length);
-    if (found !== undefined && crash <= 4) expect(found.state).toBe('kept');
+    const restarted = openJournal(folder).journal;
+    const found = (await restarted.operations()).find(({ operationId }) => operationId === operation.operationId);
+    const paths = found === undefined ? [] : (await readEntries(restarted, operation.operationId)).map(({ path }) => path);
+    expect(paths).toEqual(recordedPaths);
+    if (found !== undefined) expect(found.nodes).toBe(recordedPaths.length);
+    if (found !== undefined && failingWrite <= 4) expect(found.state).toBe('kept');
   }
 });
 
-test('the oldest operations go first when there is no room; the one under way never', async () => {
-  const folder = memoryLogs();
-  const { journal, told } = journalOn(folder, 2_000);
+test('the oldest operations are evicted when the journal is full, but never a running one', async () => {
+  const folder = createMemoryLogFolder();
+  const { journal, told: events } = openJournal(folder, 2_000);
   const big = new Uint8Array(400);
-  const running = await journal.begin({ ...facts, path: '/running' });
-  await running.keep([imageOf('/running', big)]);
+  const running = await journal.begin({ ...operationInfo, path: '/running' });
+  await running.save([createImage('/running', big)]);
   const ids: string[] = [];
   for (let i = 0; i < 6; i++) {
-    const operation = await journal.begin({ ...facts, path: `/n-${i}` });
-    await operation.keep([imageOf(`/n-${i}`, big)]);
+    const operation = await journal.begin({ ...operationInfo, path: `/n-${i}` });
+    await operation.save([createImage(`/n-${i}`, big)]);
     await operation.end();
     ids.push(operation.operationId);
   }
-  const left = (await journal.operations()).map(({ path }) => path);
-  expect(left).toContain('/running');
-  expect(left).toContain('/n-5');
-  expect(left).not.toContain('/n-0');
-  expect(told.forgotten.flat()).toContain(ids[0]);
+  const remainingPaths = (await journal.operations()).map(({ path }) => path);
+  expect(remainingPaths).toContain('/running');
+  expect(remainingPaths).toContain('/n-5');
+  expect(remainingPaths).not.toContain('/n-0');
+  expect(events.forgotten.flat()).toContain(ids[0]);
   expect(await journal.bytesOnDisk()).toBeLessThanOrEqual(2_000);
-  expect([...folder.files.keys()].filter((name) => name !== 'index.log').length).toBe(left.length);
+  expect([...folder.files.keys()].filter((name) => name !== 'index.log').length).toBe(remainingPaths.length);
   await expect(journal.get(ids[0] as string)).rejects.toThrow(/does not have this operation/);
 });
 
-test('undone entries are remembered; forgetting is for good', async () => {
-  const folder = memoryLogs();
-  const { journal } = journalOn(folder);
-  const operation = await journal.begin(facts);
-  await operation.keep([imageOf('/a'), imageOf('/a/b')]);
+test('undo state survives a restart, and clearing the journal is permanent', async () => {
+  const folder = createMemoryLogFolder();
+  const { journal } = openJournal(folder);
+  const operation = await journal.begin(operationInfo);
+  await operation.save([createImage('/a'), createImage('/a/b')]);
   await operation.end();
   await journal.markUndone(operation.operationId, [1], false);
-  const again = journalOn(folder).journal;
-  expect(await again.get(operation.operationId)).toMatchObject({
+  const reopened = openJournal(folder).journal;
+  expect(await reopened.get(operation.operationId)).toMatchObject({
     operation: { state: 'partly' },
     undone: new Set([1]),
   });
-  await again.markUndone(operation.operationId, [0], true);
-  expect((await again.get(operation.operationId)).operation.state).toBe('undone');
-  await again.forget(null);
-  expect(await again.operations()).toEqual([]);
+  await reopened.markUndone(operation.operationId, [0], true);
+  expect((await reopened.get(operation.operationId)).operation.state).toBe('undone');
+  await reopened.forget(null);
+  expect(await reopened.operations()).toEqual([]);
   expect([...folder.files.keys()]).toEqual(['index.log']);
-  expect(await journalOn(folder).journal.operations()).toEqual([]);
+  expect(await openJournal(folder).journal.operations()).toEqual([]);
 });
 
-test('the index does not grow without end', async () => {
-  const folder = memoryLogs();
-  const { journal } = journalOn(folder);
+test('the index file is compacted and stays bounded', async () => {
+  const folder = createMemoryLogFolder();
+  const { journal } = openJournal(folder);
   for (let i = 0; i < 1_200; i++) {
-    const operation = await journal.begin(facts);
-    await operation.keep([imageOf('/a')]);
+    const operation = await journal.begin(operationInfo);
+    await operation.save([createImage('/a')]);
     await operation.end();
     await journal.forget([operation.operationId]);
   }
   expect(folder.files.get('index.log')?.length).toBeLessThan(1_500);
 });
 
-test('the newest operation stays, though it alone is larger than all may be', async () => {
-  const folder = memoryLogs();
-  const { journal } = journalOn(folder, 2_000);
+test('the newest operation is kept even if it alone exceeds the size limit', async () => {
+  const folder = createMemoryLogFolder();
+  const { journal } = openJournal(folder, 2_000);
   const ids: string[] = [];
   for (const bytes of [300, 5_000, 6_000]) {
-    const operation = await journal.begin(facts);
-    await operation.keep([imageOf('/a', new Uint8Array(bytes))]);
+    const operation = await journal.begin(operationInfo);
+    await operation.save([createImage('/a', new Uint8Array(bytes))]);
     await operation.end();
     ids.push(operation.operationId);
   }
   expect((await journal.operations()).map(({ operationId }) => operationId)).toEqual([ids[2]]);
-  expect((await entriesOf(journal, ids[2] as string))[0]?.data).toHaveLength(6_000);
+  expect((await readEntries(journal, ids[2] as string))[0]?.data).toHaveLength(6_000);
 });
 
-test('an operation that cannot be read any more does not keep others from being written down', async () => {
-  const folder = memoryLogs();
-  const operation = await journalOn(folder).journal.begin(facts);
-  await operation.keep([imageOf('/a'), imageOf('/a/b'), imageOf('/a/c')]);
-  // As after a power cut: the middle of what was written last is not on the disk. Its end was never written.
+test('a damaged operation does not prevent recording new ones', async () => {
+  const folder = createMemoryLogFolder();
+  const operation = await openJournal(folder).journal.begin(operationInfo);
+  await operation.save([createImage('/a'), createImage('/a/b'), createImage('/a/c')]);
+  // Simulate a power failure: the middle of the last write is not on disk, and the operation was never ended.
   const lines = folder.files.get(`${operation.operationId}.log`) as string[];
   lines[1] = '\0'.repeat(200);
-  const { journal } = journalOn(folder);
-  const next = await journal.begin(facts);
-  await next.keep([imageOf('/z')]);
+  const { journal } = openJournal(folder);
+  const next = await journal.begin(operationInfo);
+  await next.save([createImage('/z')]);
   await next.end();
   expect((await journal.operations()).map(({ nodes, state }) => [nodes, state])).toEqual([
     [1, 'done'],
     [2, 'kept'],
   ]);
-  expect((await entriesOf(journal, operation.operationId)).map(({ path }) => path)).toEqual(['/a', '/a/c']);
+  expect((await readEntries(journal, operation.operationId)).map(({ path }) => path)).toEqual(['/a', '/a/c']);
 });
 
-// Each beginning lets the index be written anew at another kind of line.
+// Each offset makes the compaction start at a different kind of index line.
 test.each([1, 2, 3])(
-  'writing the index anew loses no operation and brings none back, behind %i others',
+  'compacting the index neither loses nor restores an operation, with %i earlier operations',
   async (others) => {
-    const folder = memoryLogs();
-    const { journal } = journalOn(folder);
-    const keepOne = async (): Promise<string> => {
-      const operation = await journal.begin(facts);
-      await operation.keep([imageOf('/a')]);
+    const folder = createMemoryLogFolder();
+    const { journal } = openJournal(folder);
+    const recordOperation = async (): Promise<string> => {
+      const operation = await journal.begin(operationInfo);
+      await operation.save([createImage('/a')]);
       await operation.end();
       return operation.operationId;
     };
     const expectSameAfterRestart = async (): Promise<void> => {
       if ((folder.files.get('index.log')?.length ?? 0) < 20)
-        expect(await journalOn(folder).journal.operations()).toEqual(await journal.operations());
+        expect(await openJournal(folder).journal.operations()).toEqual(await journal.operations());
     };
-    for (let i = 0; i < others; i++) await keepOne();
+    for (let i = 0; i < others; i++) await recordOperation();
     for (let i = 0; i < 340; i++) {
-      const operationId = await keepOne();
+      const operationId = await recordOperation();
       await expectSameAfterRestart();
       await journal.forget([operationId]);
       await expectSameAfterRestart();
@@ -240,13 +240,13 @@ test.each([1, 2, 3])(
 );
 
 test('a write succeeds when the index cannot be compacted', async () => {
-  const folder = memoryLogs();
+  const folder = createMemoryLogFolder();
   await folder.log('index.log').append(Array.from({ length: 1_001 }, () => '{"forget":[]}'));
   const replace = vi.fn(() => Promise.reject(new UsageError('FileFailed', 'the file is in use')));
-  const { journal } = journalOn({ ...folder, log: (name) => Object.assign(folder.log(name), { replace }) });
-  const operation = await journal.begin(facts);
-  await operation.keep([imageOf('/a')]);
+  const { journal } = openJournal({ ...folder, log: (name) => Object.assign(folder.log(name), { replace }) });
+  const operation = await journal.begin(operationInfo);
+  await operation.save([createImage('/a')]);
   await operation.end();
   expect(replace).toHaveBeenCalledOnce();
-  expect(await journalOn(folder).journal.operations()).toMatchObject([{ state: 'done', nodes: 1 }]);
+  expect(await openJournal(folder).journal.operations()).toMatchObject([{ state: 'done', nodes: 1 }]);
 });

@@ -1,24 +1,27 @@
-/** History as commit a7ec4b5 stored it: created znodes, checksums, `auth` ACLs, and znodes that undo recreated. */
+/**
+ * Opens History files that commit a7ec4b5 wrote. They contain created znodes, checksums, `auth` ACLs, and znodes that
+ * undo recreated.
+ */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { seededRandom } from '../../../../src/core/base/random.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
-import { HISTORY_INDEX, HISTORY_OPERATIONS_MAX, Journal } from '../../../../src/app/service/history/journal.ts';
-import { recordCreates } from '../../../../src/app/service/history/record-creates.ts';
-import { fakeClock } from '../fake-clock.ts';
-import { memoryLogs } from '../memory-logs.ts';
+import { HISTORY_INDEX_FILE, MAX_HISTORY_OPERATIONS, UndoJournal } from '../../../../src/app/service/history/journal.ts';
+import { recordCreatesInJournal } from '../../../../src/app/service/history/record-creates.ts';
+import { createFakeClock } from '../fake-clock.ts';
+import { createMemoryLogFolder } from '../memory-logs.ts';
 
 const SAMPLE = join(import.meta.dirname, '../../../vectors/stored/a7ec4b5/history');
 
-const openJournal = (files: Map<string, string[]>): Journal =>
-  new Journal({
-    folder: memoryLogs(files),
+const openJournal = (files: Map<string, string[]>): UndoJournal =>
+  new UndoJournal({
+    folder: createMemoryLogFolder(files),
     base64: tools.base64,
-    clock: fakeClock(),
-    random: seededRandom(1),
+    clock: createFakeClock(),
+    random: createSeededRandom(1),
     logger: silentLogger,
     onChanged: () => undefined,
     onForgotten: () => undefined,
@@ -44,13 +47,13 @@ test('the history stored by commit a7ec4b5 opens with all its entries', async ()
 });
 
 test('a full history drops old creates before the copies of deleted data', async () => {
-  const index = Array.from({ length: HISTORY_OPERATIONS_MAX }, (_, number) => {
+  const index = Array.from({ length: MAX_HISTORY_OPERATIONS }, (_, number) => {
     const kind = number === 0 ? { kind: 'delete' } : { kind: 'transfer', job: 'create' };
-    const facts = { ensemble: 'e', profileId: 'p', path: '/a', atMs: 0, nodes: 1, bytes: 0, state: 'done' };
-    return JSON.stringify({ op: { operationId: `id${number}`, ...kind, ...facts } });
+    const info = { ensemble: 'e', profileId: 'p', path: '/a', atMs: 0, nodes: 1, bytes: 0, state: 'done' };
+    return JSON.stringify({ op: { operationId: `id${number}`, ...kind, ...info } });
   });
-  const journal = openJournal(new Map([[HISTORY_INDEX, index]]));
-  await recordCreates({ journal, tools }, { ensemble: 'e', profileId: 'p', path: '/b' }, async (recorder) => {
+  const journal = openJournal(new Map([[HISTORY_INDEX_FILE, index]]));
+  await recordCreatesInJournal({ journal, tools }, { ensemble: 'e', profileId: 'p', path: '/b' }, async (recorder) => {
     recorder.add({ path: '/b', data: null, stat: null });
   });
   const oldest = (await journal.operations()).slice(-2);

@@ -4,22 +4,22 @@ import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
 import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
-import { Journal } from '../../../../src/app/service/history/journal.ts';
+import { UndoJournal } from '../../../../src/app/service/history/journal.ts';
 import { createUndoJob } from '../../../../src/app/service/history/undo-job.ts';
-import { loadImages, planUndo } from '../../../../src/app/service/history/undo-plan.ts';
+import { loadUndoImages, planUndo } from '../../../../src/app/service/history/undo-plan.ts';
 import type { LogFolder } from '../../../../src/app/service/ports.ts';
-import { FakeKeeper, liveAt, runJob, seededRandom } from '../../transfer/engine-support.ts';
-import { fakeClock } from '../fake-clock.ts';
-import { memoryLogs } from '../memory-logs.ts';
+import { FakeTransferEnsemble, createLiveSide, runJob, createSeededRandom } from '../../transfer/engine-support.ts';
+import { createFakeClock } from '../fake-clock.ts';
+import { createMemoryLogFolder } from '../memory-logs.ts';
 
-const chain = (depth: number): string[] => Array.from({ length: depth }, (_, level) => '/a'.repeat(level + 1));
-const fan = (width: number): string[] => ['/a', ...Array.from({ length: width - 1 }, (_, index) => `/a/${index}`)];
+const deepPaths = (depth: number): string[] => Array.from({ length: depth }, (_, level) => '/a'.repeat(level + 1));
+const widePaths = (width: number): string[] => ['/a', ...Array.from({ length: width - 1 }, (_, index) => `/a/${index}`)];
 
-/** Deletes these znodes with a job, and returns the journal with counters of its work. */
+/** Deletes these znodes with a journaled job. Returns the journal, and an undo function that counts its own work. */
 async function deleteRecorded(paths: readonly string[]) {
-  const keeper = new FakeKeeper(seededRandom(1));
-  for (const path of paths) keeper.put(path, 'value');
-  const logs = memoryLogs();
+  const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
+  for (const path of paths) ensemble.put(path, 'value');
+  const logs = createMemoryLogFolder();
   const work = { linesRead: 0 };
   const folder: LogFolder = {
     ...logs,
@@ -33,24 +33,24 @@ async function deleteRecorded(paths: readonly string[]) {
       },
     }),
   };
-  const journal = new Journal({
+  const journal = new UndoJournal({
     folder,
     base64: tools.base64,
-    clock: fakeClock(),
-    random: seededRandom(2),
+    clock: createFakeClock(),
+    random: createSeededRandom(2),
     logger: silentLogger,
     onChanged: () => undefined,
     onForgotten: () => undefined,
   });
   const operation = await journal.begin({ ensemble: 'e', profileId: 'p', kind: 'delete', path: '/a' });
-  await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/a') }, {}, { before: operation });
+  await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/a') }, {}, { before: operation });
   await operation.end();
   const undo = async (operationId: string) => {
     work.linesRead = 0;
     logs.appends = 0;
     const own = await journal.begin({ ensemble: 'e', profileId: 'p', kind: 'undo', path: '/a' });
     const { progress } = await createUndoJob(
-      { journal, operationId, path: '/a', indexes: null, conflicts: 'leave', own, source: keeper.source() },
+      { journal, operationId, path: '/a', indexes: null, conflicts: 'leave', own, source: ensemble.source() },
       { clock: nodeClock, tools, onItems: () => undefined, onProgress: () => undefined },
     ).run();
     return { ...progress, ...work, diskWrites: logs.appends, operationId: own.operationId };
@@ -59,8 +59,8 @@ async function deleteRecorded(paths: readonly string[]) {
 }
 
 test.each([
-  ['deep', chain(200)],
-  ['wide', fan(1_000)],
+  ['deep', deepPaths(200)],
+  ['wide', widePaths(1_000)],
 ])('undoing a %s delete reads each entry twice and sends one request for it', async (_shape, paths) => {
   const { operationId, undo } = await deleteRecorded(paths);
   const { counts, linesRead, requests } = await undo(operationId);
@@ -71,17 +71,17 @@ test.each([
 });
 
 test('concurrent writes of an undo share the disk writes of their before-images', async () => {
-  const { operationId, undo } = await deleteRecorded(fan(400));
+  const { operationId, undo } = await deleteRecorded(widePaths(400));
   const { counts, diskWrites } = await undo((await undo(operationId)).operationId);
   expect(counts.remove).toBe(400);
   expect(diskWrites).toBeLessThan(200);
 });
 
 test('an operation that exceeds the memory limit is loaded in batches, parents first', async () => {
-  const paths = chain(50);
+  const paths = deepPaths(50);
   const { journal, operationId } = await deleteRecorded(paths);
   const { entries } = await planUndo(journal, operationId, null);
   const loaded: (string | undefined)[] = [];
-  for await (const { image } of loadImages(journal, operationId, entries, 2_000)) loaded.push(image?.path);
+  for await (const { image } of loadUndoImages(journal, operationId, entries, 2_000)) loaded.push(image?.path);
   expect(loaded).toEqual(paths);
 });

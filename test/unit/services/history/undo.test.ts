@@ -1,4 +1,7 @@
-/** Undo on an ensemble in memory: what jobs overwrote and removed comes back, and nothing of others goes. */
+/**
+ * Tests undo on an in-memory ensemble: it restores what jobs overwrote or deleted, and preserves changes by other
+ * clients.
+ */
 
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
@@ -7,65 +10,69 @@ import type { Acl } from '../../../../src/core/model/acl.ts';
 import { CreateMode } from '../../../../src/core/model/create-mode.ts';
 import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
 import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
-import { Journal } from '../../../../src/app/service/history/journal.ts';
+import { UndoJournal } from '../../../../src/app/service/history/journal.ts';
 import { createUndoJob } from '../../../../src/app/service/history/undo-job.ts';
-import type { BeforeImage, JobItem, Work } from '../../../../src/core/transfer/api.ts';
-import { aclPrint, dataPrint } from '../../../../src/core/transfer/prints.ts';
-import { fakeClock } from '../fake-clock.ts';
-import { memoryLogs } from '../memory-logs.ts';
-import { FakeKeeper, itemsAt, liveAt, runJob, seededRandom } from '../../transfer/engine-support.ts';
+import type { BeforeImage, JobNodeResult, JobSpec } from '../../../../src/core/transfer/api.ts';
+import { hashAcl, hashNodeData } from '../../../../src/core/transfer/prints.ts';
+import { createFakeClock } from '../fake-clock.ts';
+import { createMemoryLogFolder } from '../memory-logs.ts';
+import { FakeTransferEnsemble, listOutcomesAt, createLiveSide, runJob, createSeededRandom } from '../../transfer/engine-support.ts';
 
-const READ: readonly Acl[] = [{ perms: 1 | 16, id: { scheme: 'world', id: 'anyone' } }];
-const FULL: readonly Acl[] = [
+const READ_ADMIN_ACL: readonly Acl[] = [{ perms: 1 | 16, id: { scheme: 'world', id: 'anyone' } }];
+const FULL_ACL: readonly Acl[] = [
   { perms: 31, id: { scheme: 'world', id: 'anyone' } },
   { perms: 1, id: { scheme: 'ip', id: '10.0.0.1' } },
 ];
 
 function setUp() {
-  const keeper = new FakeKeeper(seededRandom(3));
-  const folder = memoryLogs();
-  const journal = new Journal({
+  const keeper = new FakeTransferEnsemble(createSeededRandom(3));
+  const folder = createMemoryLogFolder();
+  const journal = new UndoJournal({
     folder,
     base64: tools.base64,
-    clock: fakeClock(),
-    random: seededRandom(4),
+    clock: createFakeClock(),
+    random: createSeededRandom(4),
     logger: silentLogger,
     onChanged: () => undefined,
     onForgotten: () => undefined,
   });
   const begin = (kind: 'delete' | 'transfer' | 'undo') =>
     journal.begin({ ensemble: 'e', profileId: 'p', kind, path: '/a' });
-  /** Runs a job with the journal. @returns its operation */
-  const run = async (work: Work, kind: 'delete' | 'transfer' = 'transfer'): Promise<string> => {
+  /**
+   * Runs a job with journaling.
+   *
+   * @returns The id of its operation.
+   */
+  const run = async (work: JobSpec, kind: 'delete' | 'transfer' = 'transfer'): Promise<string> => {
     const operation = await begin(kind);
     await runJob(work, {}, { before: operation });
     await operation.end();
     return operation.operationId;
   };
-  /** What was kept, and never done. */
-  const keep = async (images: readonly BeforeImage[]): Promise<string> => {
+  /** Journals before-images for writes that are never performed. */
+  const recordWithoutWriting = async (images: readonly BeforeImage[]): Promise<string> => {
     const operation = await begin('transfer');
-    await operation.keep(images);
+    await operation.save(images);
     await operation.end();
     return operation.operationId;
   };
   const undo = async (operationId: string, conflicts: 'leave' | 'overwrite' = 'leave') => {
-    const items: JobItem[] = [];
+    const items: JobNodeResult[] = [];
     const own = await begin('undo');
-    const parts = { journal, operationId, path: '/a', indexes: null, conflicts, own, source: keeper.source() };
-    const end = await createUndoJob(parts, {
+    const undoOptions = { journal, operationId, path: '/a', indexes: null, conflicts, own, source: keeper.source() };
+    const end = await createUndoJob(undoOptions, {
       clock: nodeClock,
       tools,
-      onItems: (told) => items.push(...told),
+      onItems: (batch) => items.push(...batch),
       onProgress: () => undefined,
     }).run();
     const { operation } = await journal.get(operationId);
     return { end, items, state: operation.state, ownId: own.operationId };
   };
-  return { keeper, folder, journal, run, keep, undo };
+  return { keeper, folder, journal, run, keep: recordWithoutWriting, undo };
 }
-const text = (keeper: FakeKeeper, path: string): string => decodeUtf8(keeper.node(path).data ?? new Uint8Array(0));
-const image = (keeper: FakeKeeper, path: string, more: Partial<BeforeImage>): BeforeImage => {
+const readText = (keeper: FakeTransferEnsemble, path: string): string => decodeUtf8(keeper.node(path).data ?? new Uint8Array(0));
+const createImage = (keeper: FakeTransferEnsemble, path: string, overrides: Partial<BeforeImage>): BeforeImage => {
   const { data, acl } = keeper.node(path);
   return {
     path,
@@ -75,53 +82,53 @@ const image = (keeper: FakeKeeper, path: string, more: Partial<BeforeImage>): Be
     aclMasked: false,
     kind: 'persistent',
     ttlMs: null,
-    stat: keeper.statOf(path),
-    ...more,
+    stat: keeper.tryReadStat(path),
+    ...overrides,
   };
 };
 
-test('a deletion comes back whole; what was made anew meanwhile stays, or is kept before it goes', async () => {
+test('undo restores a deleted subtree, and skips a recreated znode or journals it before overwriting it', async () => {
   const { keeper, run, undo } = setUp();
   keeper.put('/a', null);
-  keeper.put('/a/b', '', FULL);
-  keeper.put('/a/b/c', new Uint8Array([0, 255]), READ);
-  keeper.put('/a/ttl', 'x', FULL, CreateMode.PERSISTENT);
+  keeper.put('/a/b', '', FULL_ACL);
+  keeper.put('/a/b/c', new Uint8Array([0, 255]), READ_ADMIN_ACL);
+  keeper.put('/a/ttl', 'x', FULL_ACL, CreateMode.PERSISTENT);
   const before = keeper.dump('/a');
-  const operationId = await run({ kind: 'delete', at: liveAt(keeper.source(), '/a') }, 'delete');
+  const operationId = await run({ kind: 'delete', at: createLiveSide(keeper.source(), '/a') }, 'delete');
   expect(keeper.nodes.has('/a')).toBe(false);
   keeper.put('/a', 'theirs');
   const first = await undo(operationId);
-  expect(itemsAt(first.items, '')).toEqual(['leave exists']);
+  expect(listOutcomesAt(first.items, '')).toEqual(['leave exists']);
   expect(first.items.find(({ path }) => path === '')?.differences).toEqual(['data']);
   expect(first).toMatchObject({ state: 'partly', end: { state: 'done' } });
-  expect(text(keeper, '/a')).toBe('theirs');
+  expect(readText(keeper, '/a')).toBe('theirs');
   const second = await undo(operationId, 'overwrite');
   expect(second.state).toBe('undone');
   expect(keeper.dump('/a')).toEqual(before);
-  // And the undo is undone.
+  // The undo can itself be undone.
   await undo(second.ownId);
-  expect(text(keeper, '/a')).toBe('theirs');
+  expect(readText(keeper, '/a')).toBe('theirs');
 });
 
-test('a folder that was made anew with empty data instead of null is back', async () => {
+test('a parent that was recreated with empty data instead of null counts as restored', async () => {
   const { keeper, run, undo } = setUp();
   keeper.put('/a', null);
   keeper.put('/a/b', 'v');
-  const operationId = await run({ kind: 'delete', at: liveAt(keeper.source(), '/a') }, 'delete');
+  const operationId = await run({ kind: 'delete', at: createLiveSide(keeper.source(), '/a') }, 'delete');
   keeper.put('/a', '');
   const { items, state } = await undo(operationId);
-  expect([itemsAt(items, ''), itemsAt(items, 'b'), state]).toEqual([['same'], ['create'], 'undone']);
+  expect([listOutcomesAt(items, ''), listOutcomesAt(items, 'b'), state]).toEqual([['same'], ['create'], 'undone']);
 });
 
-test('what a job overwrote comes back, but not over what somebody wrote behind it', async () => {
+test('undo restores overwritten data, unless another client has written since', async () => {
   const { keeper, run, undo } = setUp();
-  for (const path of ['/a', '/a/1', '/a/2', '/b', '/b/1', '/b/2']) keeper.put(path, `old ${path}`, FULL);
-  for (const path of ['/b', '/b/1', '/b/2']) keeper.setAcl(path, READ);
+  for (const path of ['/a', '/a/1', '/a/2', '/b', '/b/1', '/b/2']) keeper.put(path, `old ${path}`, FULL_ACL);
+  for (const path of ['/b', '/b/1', '/b/2']) keeper.setAcl(path, READ_ADMIN_ACL);
   const before = keeper.dump('/a');
   const work = {
     kind: 'write',
-    from: liveAt(keeper.source(), '/b'),
-    to: liveAt(keeper.source(), '/a'),
+    from: createLiveSide(keeper.source(), '/b'),
+    to: createLiveSide(keeper.source(), '/a'),
     policy: 'overwrite',
     removeExtra: false,
     only: null,
@@ -130,64 +137,65 @@ test('what a job overwrote comes back, but not over what somebody wrote behind i
   expect(keeper.dump('/a')).toEqual(keeper.dump('/b'));
   keeper.set('/a/2', encodeUtf8('theirs'));
   const { items, state } = await undo(operationId);
-  expect(itemsAt(items, '2').sort()).toEqual(['change', 'leave changed']);
+  expect(listOutcomesAt(items, '2').sort()).toEqual(['change', 'leave changed']);
   expect(state).toBe('partly');
-  expect(text(keeper, '/a/2')).toBe('theirs');
+  expect(readText(keeper, '/a/2')).toBe('theirs');
   before.delete('2');
-  const now = keeper.dump('/a');
-  now.delete('2');
-  expect(now).toEqual(before);
+  const after = keeper.dump('/a');
+  after.delete('2');
+  expect(after).toEqual(before);
 });
 
-// The app was closed, or refused by the server, behind the journal's entry: one version up is not the app's.
-test('what somebody wrote instead of the app stays', async () => {
-  const { keeper, keep, undo } = setUp();
-  keeper.put('/a', 'old', FULL);
-  const operationId = await keep([
-    image(keeper, '/a', { after: dataPrint(tools, encodeUtf8('ours')) }),
-    image(keeper, '/a', { action: 'setAcl', after: aclPrint(tools, FULL) }),
+// The app was closed, or the server rejected the write, after the journal entry was stored. So the next version of the
+// znode is not the app's write.
+test('undo preserves another client\'s write that happened instead of the app\'s', async () => {
+  const { keeper, keep: recordWithoutWriting, undo } = setUp();
+  keeper.put('/a', 'old', FULL_ACL);
+  const operationId = await recordWithoutWriting([
+    createImage(keeper, '/a', { after: hashNodeData(tools, encodeUtf8('ours')) }),
+    createImage(keeper, '/a', { action: 'setAcl', after: hashAcl(tools, FULL_ACL) }),
   ]);
   keeper.set('/a', encodeUtf8('theirs'));
-  keeper.setAcl('/a', READ);
+  keeper.setAcl('/a', READ_ADMIN_ACL);
   const { items } = await undo(operationId);
   expect(items.map(({ action, reason }) => `${action} ${reason ?? ''}`)).toEqual(['leave changed', 'leave changed']);
-  expect(text(keeper, '/a')).toBe('theirs');
-  expect(keeper.node('/a').acl).toEqual(READ);
+  expect(readText(keeper, '/a')).toBe('theirs');
+  expect(keeper.node('/a').acl).toEqual(READ_ADMIN_ACL);
 });
 
-test('of a node that was kept twice, because somebody wrote in between, their state comes back', async () => {
+test('undo restores the other client\'s value if it wrote between two before-images of a znode', async () => {
   const { keeper, run, undo } = setUp();
   keeper.put('/a', 'old');
   keeper.put('/b', 'ours');
-  let looks = 0;
+  let existsCalls = 0;
   keeper.after = (operation, path) => {
-    if (operation === 'exists' && path === '/a' && looks++ === 0) keeper.set('/a', encodeUtf8('theirs'));
+    if (operation === 'exists' && path === '/a' && existsCalls++ === 0) keeper.set('/a', encodeUtf8('theirs'));
   };
   const work = {
     kind: 'write',
-    from: liveAt(keeper.source(), '/b'),
-    to: liveAt(keeper.source(), '/a'),
+    from: createLiveSide(keeper.source(), '/b'),
+    to: createLiveSide(keeper.source(), '/a'),
     policy: 'overwrite',
     removeExtra: false,
     only: null,
   } as const;
   const operationId = await run(work);
-  expect(text(keeper, '/a')).toBe('ours');
+  expect(readText(keeper, '/a')).toBe('ours');
   expect((await undo(operationId)).items).toMatchObject([{ action: 'change' }]);
-  expect(text(keeper, '/a')).toBe('theirs');
+  expect(readText(keeper, '/a')).toBe('theirs');
 });
 
 test.each([
   ['a move', { kind: 'move' }],
   ['an import that takes away what is too much', { kind: 'write', removeExtra: true, only: null }],
-] as const)('%s without ACLs keeps them for its undo all the same', async (_name, what) => {
+] as const)('%s without ACLs still journals the ACLs for undo', async (_name, job) => {
   const { keeper, journal, undo } = setUp();
-  for (const path of ['/a', '/a/b', '/z']) keeper.put(path, path, FULL);
-  const [from, to] = what.kind === 'move' ? ['/a', '/new'] : ['/z', '/a'];
+  for (const path of ['/a', '/a/b', '/z']) keeper.put(path, path, FULL_ACL);
+  const [from, to] = job.kind === 'move' ? ['/a', '/new'] : ['/z', '/a'];
   const before = keeper.dump('/a/b');
   const operation = await journal.begin({ ensemble: 'e', profileId: 'p', kind: 'transfer', path: '/a' });
   await runJob(
-    { ...what, from: liveAt(keeper.source(), from), to: liveAt(keeper.source(), to), policy: 'overwrite' },
+    { ...job, from: createLiveSide(keeper.source(), from), to: createLiveSide(keeper.source(), to), policy: 'overwrite' },
     { acl: false },
     { before: operation },
   );
@@ -197,24 +205,24 @@ test.each([
   expect(keeper.dump('/a/b')).toEqual(before);
 });
 
-test('a damaged entry is said, and the others come back', async () => {
+test('undo reports a damaged entry and restores the others', async () => {
   const { keeper, folder, run, undo } = setUp();
   for (const path of ['/a', '/a/1', '/a/2', '/a/3']) keeper.put(path, path);
-  const operationId = await run({ kind: 'delete', at: liveAt(keeper.source(), '/a') }, 'delete');
+  const operationId = await run({ kind: 'delete', at: createLiveSide(keeper.source(), '/a') }, 'delete');
   const lines = folder.files.get(`${operationId}.log`) as string[];
   lines[2] = `${(lines[2] as string).slice(0, 20)}\0\0`;
   const { items, state } = await undo(operationId);
-  expect(itemsAt(items, '')).toEqual(['fail HistoryDamaged', 'create']);
+  expect(listOutcomesAt(items, '')).toEqual(['fail HistoryDamaged', 'create']);
   expect(state).toBe('partly');
   expect([...keeper.dump('/a').keys()]).toEqual(['', '1', '3']);
 });
 
-test('what a put-back created goes again, but not what others have changed, made anew or put below it', async () => {
+test('undoing a restore deletes the created znodes, unless another client changed, recreated or added children to them', async () => {
   const { keeper, run, undo } = setUp();
-  const past = new FakeKeeper(seededRandom(5));
+  const past = new FakeTransferEnsemble(createSeededRandom(5));
   for (const path of ['/a', '/a/anew', '/a/changed', '/a/ours', '/a/ours/deep', '/a/parent']) past.put(path, 'then');
-  const from = liveAt({ ...past.source(), asOfMs: 1 }, '/a');
-  const to = liveAt(keeper.source(), '/a');
+  const from = createLiveSide({ ...past.source(), asOfMs: 1 }, '/a');
+  const to = createLiveSide(keeper.source(), '/a');
   const operationId = await run({ kind: 'write', from, to, policy: 'skip', removeExtra: false, only: null });
   const other = await keeper.source().open();
   await other.setData('/a/changed', encodeUtf8('theirs'), -1);
@@ -222,7 +230,7 @@ test('what a put-back created goes again, but not what others have changed, made
   keeper.put('/a/anew', 'then');
   keeper.put('/a/parent/theirs', '');
   const { items, ownId } = await undo(operationId);
-  expect(['', 'anew', 'changed', 'ours', 'parent'].flatMap((path) => itemsAt(items, path))).toEqual([
+  expect(['', 'anew', 'changed', 'ours', 'parent'].flatMap((path) => listOutcomesAt(items, path))).toEqual([
     'leave hasChildren',
     'leave changed',
     'leave changed',
@@ -231,14 +239,14 @@ test('what a put-back created goes again, but not what others have changed, made
   ]);
   expect(keeper.nodes.has('/a/ours')).toBe(false);
   await undo(ownId);
-  expect(text(keeper, '/a/ours/deep')).toBe('then');
+  expect(readText(keeper, '/a/ours/deep')).toBe('then');
 });
 
-test('History does not count what an ACL kept from a job', async () => {
+test('History does not count znodes that an ACL prevented a job from deleting', async () => {
   const { keeper, journal, run } = setUp();
   for (const path of ['/a', '/a/free']) keeper.put(path, 'x');
-  keeper.put('/a/closed', 'x', READ);
+  keeper.put('/a/closed', 'x', READ_ADMIN_ACL);
   keeper.put('/a/closed/stays', 'x');
-  const operationId = await run({ kind: 'delete', at: liveAt(keeper.source(), '/a') }, 'delete');
+  const operationId = await run({ kind: 'delete', at: createLiveSide(keeper.source(), '/a') }, 'delete');
   expect((await journal.get(operationId)).operation).toMatchObject({ nodes: 1, bytes: 1 });
 });

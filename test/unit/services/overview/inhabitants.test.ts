@@ -1,51 +1,51 @@
-/** What is recognised in an ensemble by names and a few values, and what that costs. */
+/** Tests which uses of an ensemble are detected from znode names and a few values, and how many requests that takes. */
 
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/core/base/text.ts';
-import type { NodeValue } from '../../../../src/app/contract/nodes.ts';
+import type { NodeReadResult } from '../../../../src/app/contract/nodes.ts';
 import { ErrorCode } from '../../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../../src/core/model/errors.ts';
-import { findInhabitants } from '../../../../src/features/overview/service/inhabitants.ts';
-import type { Source } from '../../../../src/app/service/sources/source.ts';
+import { detectEnsembleUsage } from '../../../../src/features/overview/service/inhabitants.ts';
+import type { NodeSource } from '../../../../src/app/service/sources/source.ts';
 
 const signal = { aborted: false, addEventListener: () => undefined, removeEventListener: () => undefined } as never;
 
-/** A tree of paths and texts; `asked` has each read. */
-function sourceOf(
+/** Creates a source from a map of paths to values. Also returns the list of requested paths. */
+function createSource(
   nodes: Readonly<Record<string, string>>,
   ephemerals: readonly string[] = [],
-): { source: Source; asked: string[] } {
-  const asked: string[] = [];
+): { source: NodeSource; asked: string[] } {
+  const requestedPaths: string[] = [];
   const paths = Object.keys(nodes);
-  const stat = { ephemeralOwner: 0n } as NodeValue['stat'];
+  const stat = { ephemeralOwner: 0n } as NodeReadResult['stat'];
   const childrenOf = (path: string): string[] => {
     const start = path === '/' ? '/' : `${path}/`;
     return [
       ...new Set(
-        paths.filter((each) => each.startsWith(start)).map((each) => each.slice(start.length).split('/')[0] as string),
+        paths.filter((candidate) => candidate.startsWith(start)).map((candidate) => candidate.slice(start.length).split('/')[0] as string),
       ),
     ];
   };
   const source = {
     children(path: string, { wideAbove }: { wideAbove: number | null }) {
-      asked.push(path);
+      requestedPaths.push(path);
       const names = childrenOf(path);
       if (names.length === 0 && nodes[path] === undefined)
         return Promise.reject(new KeeperError(ErrorCode.NoNode, path));
       if (wideAbove !== null && names.length > wideAbove) return Promise.resolve({ kind: 'wide', count: names.length });
-      const parts = names.map((name) => encodeUtf8(name));
+      const encodedNames = names.map((name) => encodeUtf8(name));
       const bytes = [
         new Uint8Array(4),
-        ...parts.flatMap((part) => [Uint8Array.of(0, 0, part.length >> 8, part.length & 255), part]),
+        ...encodedNames.flatMap((chunk) => [Uint8Array.of(0, 0, chunk.length >> 8, chunk.length & 255), chunk]),
       ];
       return Promise.resolve({
         kind: 'listed',
         count: names.length,
-        names: Uint8Array.from(bytes.flatMap((part) => [...part])),
+        names: Uint8Array.from(bytes.flatMap((chunk) => [...chunk])),
       });
     },
     read(path: string) {
-      asked.push(path);
+      requestedPaths.push(path);
       const text = nodes[path];
       if (text === undefined) return Promise.reject(new KeeperError(ErrorCode.NoAuth, path));
       return Promise.resolve({
@@ -54,11 +54,11 @@ function sourceOf(
       });
     },
   };
-  return { source: source as unknown as Source, asked };
+  return { source: source as unknown as NodeSource, asked: requestedPaths };
 }
 
-test('the holder of a lock has the lowest number, whatever its name begins with', async () => {
-  const { source } = sourceOf(
+test('the lowest sequence number holds a lock, whatever the name prefix is', async () => {
+  const { source } = createSource(
     {
       '/locks/nightly/a-lock-0000000009': 'late',
       '/locks/nightly/z-lock-0000000002': 'worker-1',
@@ -69,16 +69,16 @@ test('the holder of a lock has the lowest number, whatever its name begins with'
     },
     ['/locks/nightly/z-lock-0000000002'],
   );
-  const { inhabitants, children } = await findInhabitants(source, signal);
+  const { inhabitants: usages, children } = await detectEnsembleUsage(source, signal);
   expect(children).toBe(2);
-  expect(inhabitants).toStrictEqual([
+  expect(usages).toStrictEqual([
     {
       kind: 'locks',
       path: '/locks',
       held: 1,
       locks: [{ name: 'nightly', holder: { who: 'worker-1', ephemeral: true, confidence: 'confirmed' }, waiting: 2 }],
     },
-    // A value that is no short text says less than the name.
+    // The znode's name is shown when its value is not a short text.
     {
       kind: 'election',
       path: '/election',
@@ -89,18 +89,18 @@ test('the holder of a lock has the lowest number, whatever its name begins with'
 });
 
 test('the number of held locks is unknown if a child has a further level', async () => {
-  const { source } = sourceOf({ '/locks/invoices/4711/lock-0000000001': 'worker-1' });
-  expect((await findInhabitants(source, signal)).inhabitants).toMatchObject([{ locks: [], held: null }]);
+  const { source } = createSource({ '/locks/invoices/4711/lock-0000000001': 'worker-1' });
+  expect((await detectEnsembleUsage(source, signal)).inhabitants).toMatchObject([{ locks: [], held: null }]);
 });
 
 test('a persistent holder is not reported if a product owns it', async () => {
-  const { source } = sourceOf({ '/election/n_0000000001': 'a' });
-  expect((await findInhabitants(source, signal)).inhabitants).toHaveLength(1);
-  expect((await findInhabitants(source, signal, () => Promise.resolve(true))).inhabitants).toEqual([]);
+  const { source } = createSource({ '/election/n_0000000001': 'a' });
+  expect((await detectEnsembleUsage(source, signal)).inhabitants).toHaveLength(1);
+  expect((await detectEnsembleUsage(source, signal, () => Promise.resolve(true))).inhabitants).toEqual([]);
 });
 
-test('Kafka is told by its brokers, others by the nodes that they make, and what cannot be read is left out', async () => {
-  const { source } = sourceOf({
+test('services and products are detected by their znodes, and unreadable znodes are skipped', async () => {
+  const { source } = createSource({
     '/kafka/brokers/ids/1': '',
     '/kafka/brokers/ids/2': '',
     '/kafka/brokers/topics/a': '',
@@ -114,7 +114,7 @@ test('Kafka is told by its brokers, others by the nodes that they make, and what
     '/services/d': '',
     '/queue': '',
   });
-  expect((await findInhabitants(source, signal)).inhabitants).toStrictEqual([
+  expect((await detectEnsembleUsage(source, signal)).inhabitants).toStrictEqual([
     { kind: 'product', path: '/storm', product: 'Storm' },
     {
       kind: 'services',
@@ -129,27 +129,27 @@ test('Kafka is told by its brokers, others by the nodes that they make, and what
   ]);
 });
 
-test('what an application keeps below its own name is found, in twelve folders at most', async () => {
+test('usage below an application\'s own znode is found, within a limit of twelve parents', async () => {
   const others = Object.fromEntries(Array.from({ length: 500 }, (_, index) => [`/tenant-${index}/x`, '']));
-  const { source, asked } = sourceOf({
+  const { source, asked: requestedPaths } = createSource({
     ...others,
     '/shop/locks/invoice/x-lock-0000000001': 'worker-4',
     '/shop/config/db': '',
     '/kafka/config/topics': '',
   });
-  expect((await findInhabitants(source, signal)).inhabitants.map(({ path }) => path)).toStrictEqual([
+  expect((await detectEnsembleUsage(source, signal)).inhabitants.map(({ path }) => path)).toStrictEqual([
     '/shop/locks',
     '/shop/config',
   ]);
-  expect(asked).toHaveLength(17);
+  expect(requestedPaths).toHaveLength(17);
 });
 
-test('a large ensemble costs no more than a small one, and other folders are only listed', async () => {
-  const many = Object.fromEntries(Array.from({ length: 3_000 }, (_, index) => [`/locks/l${index}/x-0000000001`, 'w']));
-  const { source, asked } = sourceOf({ ...many, '/secret/below': 'x', '/config/a': '' });
-  const { inhabitants } = await findInhabitants(source, signal);
-  expect(asked).toStrictEqual(['/', '/secret', '/locks', '/config']);
-  expect(inhabitants).toStrictEqual([
+test('a large ensemble takes no more requests than a small one, and unrelated znodes are only listed', async () => {
+  const manyLocks = Object.fromEntries(Array.from({ length: 3_000 }, (_, index) => [`/locks/l${index}/x-0000000001`, 'w']));
+  const { source, asked: requestedPaths } = createSource({ ...manyLocks, '/secret/below': 'x', '/config/a': '' });
+  const { inhabitants: usages } = await detectEnsembleUsage(source, signal);
+  expect(requestedPaths).toStrictEqual(['/', '/secret', '/locks', '/config']);
+  expect(usages).toStrictEqual([
     { kind: 'locks', path: '/locks', locks: [], held: null },
     { kind: 'config', path: '/config', entries: 1 },
   ]);

@@ -1,34 +1,37 @@
 import { expect, test } from 'vitest';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
-import { sessionsTable, sessionText } from '../../../../src/features/sessions/cli/text.ts';
-import { sayingOf, whoOf } from '../../../../src/features/sessions/service/who-of.ts';
+import { formatSessionsTable, formatSessionDetails } from '../../../../src/features/sessions/cli/text.ts';
+import { parseClientIdentityHint, guessClientName } from '../../../../src/features/sessions/service/who-of.ts';
 import { parseCons } from '../../../../src/app/service/server-queries/parse-cons.ts';
-import { createHarness, text, type Harness } from '../harness.ts';
-import { answerOf } from './answers.ts';
+import { createServiceHarness, toBytes, type ServiceHarness } from '../harness.ts';
+import { readRecordedReply } from './answers.ts';
 
 const srvr = (role: string, connections: number): string =>
   `Zookeeper version: 3.8.0-x, built on now\nConnections: ${connections}\nMode: ${role}\nNode count: 12\n`;
 const SERVERS = { 'zk1:2181': 'member-1', 'zk2:2181': 'member-3' } as const;
-const WORDS = ['cons', 'dump', 'wchs', 'wchc', 'wchp'];
-const LINE = '4lw.commands.whitelist=srvr,ruok,mntr,cons,dump,wchs,conf,envi,dirs';
+const FOUR_LETTER_COMMANDS = ['cons', 'dump', 'wchs', 'wchc', 'wchp'];
+const WHITELIST_SETTING = '4lw.commands.whitelist=srvr,ruok,mntr,cons,dump,wchs,conf,envi,dirs';
 
-/** Two of three servers; those words that are not allowed are refused as Apache's server does. */
-function answering(h: Harness, allowed: readonly string[]): void {
-  for (const [server, place] of Object.entries(SERVERS)) {
-    h.words.set(`${server} srvr`, srvr(place === 'member-3' ? 'leader' : 'follower', 2));
-    for (const word of WORDS)
-      h.words.set(
-        `${server} ${word}`,
-        allowed.includes(word)
-          ? answerOf('apache-3.9.5', place, word)
-          : `${word} is not executed because it is not in the whitelist.\n`,
+/**
+ * Stubs two of the ensemble's three servers. Commands that are not allowed get the same refusal as from Apache's
+ * server.
+ */
+function stubServers(h: ServiceHarness, allowed: readonly string[]): void {
+  for (const [server, member] of Object.entries(SERVERS)) {
+    h.commandReplies.set(`${server} srvr`, srvr(member === 'member-3' ? 'leader' : 'follower', 2));
+    for (const command of FOUR_LETTER_COMMANDS)
+      h.commandReplies.set(
+        `${server} ${command}`,
+        allowed.includes(command)
+          ? readRecordedReply('apache-3.9.5', member, command)
+          : `${command} is not executed because it is not in the whitelist.\n`,
       );
   }
 }
 
-test('one table over all servers: who, where, what is theirs, and how many a second', async () => {
-  const h = createHarness();
-  answering(h, WORDS);
+test('the session list merges all servers, with each client\'s name, server, znodes and request rate', async () => {
+  const h = createServiceHarness();
+  stubServers(h, FOUR_LETTER_COMMANDS);
   const connectionId = await h.open();
   const first = await h.call('sessions.list', { connectionId });
   expect(first).toMatchObject({ nodesBy: 'servers', setting: null, more: 0, dumpLeft: false, watchesAtMs: null });
@@ -56,8 +59,8 @@ test('one table over all servers: who, where, what is theirs, and how many a sec
     watched: null,
   });
 
-  const cons = answerOf('apache-3.9.5', 'member-3', 'cons');
-  h.words.set(
+  const cons = readRecordedReply('apache-3.9.5', 'member-3', 'cons');
+  h.commandReplies.set(
     'zk2:2181 cons',
     cons.replace(/recved=(\d+),sent=(\d+),sid/, (_all, count: string) => `recved=${Number(count) + 50},sent=1,sid`),
   );
@@ -65,24 +68,24 @@ test('one table over all servers: who, where, what is theirs, and how many a sec
   expect(await h.call('sessions.watches', { connectionId })).toMatchObject({ watches: 4 });
   const second = await h.call('sessions.list', { connectionId });
   expect(second.sessions[0]).toMatchObject({ who: 'Kafka broker 2', perSecond: 5, watches: 3 });
-  expect(h.asked.filter((each) => each.endsWith('wchc'))).toHaveLength(2);
+  expect(h.sentCommands.filter((sent) => sent.endsWith('wchc'))).toHaveLength(2);
 });
 
-test('servers as Apache ships them: owners and machines from the nodes, the server from the id, and the line that is missing', async () => {
-  const h = createHarness();
-  answering(h, []);
+test('with Apache\'s default whitelist, sessions are derived from znodes and session ids, and the missing setting is suggested', async () => {
+  const h = createServiceHarness();
+  stubServers(h, []);
   h.ensemble.put(
     '/zookeeper/config',
     'server.1=zk1:2888:3888:participant;2181\nserver.2=zk2:2888:3888:participant;2181',
   );
   h.ensemble.put('/locks', null);
   h.ensemble.put('/locks/a', null);
-  h.ensemble.add('/locks/a/lock-0000000001', text('10.0.5.17'), OPEN_ACL, 0x200000000000041n);
+  h.ensemble.add('/locks/a/lock-0000000001', toBytes('10.0.5.17'), OPEN_ACL, 0x200000000000041n);
   h.ensemble.put('/other', null);
-  h.ensemble.add('/other/x', text('worker-3'), OPEN_ACL, 0x100000000000042n);
+  h.ensemble.add('/other/x', toBytes('worker-3'), OPEN_ACL, 0x100000000000042n);
   const connectionId = await h.open();
   const report = await h.call('sessions.list', { connectionId });
-  expect(report).toMatchObject({ nodesBy: 'reading', looked: ['/locks'], setting: LINE });
+  expect(report).toMatchObject({ nodesBy: 'reading', looked: ['/locks'], setting: WHITELIST_SETTING });
   expect(report.sessions).toMatchObject([
     {
       session: 0x200000000000041n,
@@ -93,21 +96,21 @@ test('servers as Apache ships them: owners and machines from the nodes, the serv
       ephemerals: 1,
     },
   ]);
-  const asked = h.asked.length;
+  const commandCount = h.sentCommands.length;
   const reads = h.client.counts.get('getData');
   await h.call('sessions.list', { connectionId });
-  expect(h.asked.slice(asked)).toEqual(['zk1:2181 srvr', 'zk2:2181 srvr']);
+  expect(h.sentCommands.slice(commandCount)).toEqual(['zk1:2181 srvr', 'zk2:2181 srvr']);
   expect(h.client.counts.get('getData')).toBe(reads);
-  const further = await h.call('sessions.list', { connectionId, further: true });
-  expect(further.sessions.map(({ who }) => who)).toContain('worker-3');
+  const deepReport = await h.call('sessions.list', { connectionId, further: true });
+  expect(deepReport.sessions.map(({ who }) => who)).toContain('worker-3');
 });
 
-test('an AdminServer tells the same where no four-letter word does', async () => {
-  const h = createHarness();
-  answering(h, []);
-  for (const [server, place] of Object.entries(SERVERS)) {
+test('the AdminServer provides the same information when four-letter commands are refused', async () => {
+  const h = createServiceHarness();
+  stubServers(h, []);
+  for (const [server, member] of Object.entries(SERVERS)) {
     for (const command of ['connections', 'dump', 'watches'])
-      h.words.set(`${server.replace('2181', '8080')} ${command}`, answerOf('apache-3.9.5', place, `${command}.http`));
+      h.commandReplies.set(`${server.replace('2181', '8080')} ${command}`, readRecordedReply('apache-3.9.5', member, `${command}.http`));
   }
   const connectionId = await h.open();
   const report = await h.call('sessions.list', { connectionId });
@@ -120,23 +123,23 @@ test('an AdminServer tells the same where no four-letter word does', async () =>
   expect(await h.call('sessions.watches', { connectionId })).toMatchObject({ watches: 4 });
 });
 
-test('whose a node is and who watches it; on a node of nobody it says so', async () => {
-  const h = createHarness();
-  answering(h, WORDS);
-  const owner = parseCons(answerOf('apache-3.9.5', 'member-3', 'cons'))?.find(({ session }) => session !== null);
+test('sessions.who returns a znode\'s owner and watchers, and no owner for a persistent znode', async () => {
+  const h = createServiceHarness();
+  stubServers(h, FOUR_LETTER_COMMANDS);
+  const owner = parseCons(readRecordedReply('apache-3.9.5', 'member-3', 'cons'))?.find(({ session }) => session !== null);
   h.ensemble.put('/brokers', null);
   h.ensemble.put('/brokers/ids', null);
-  h.ensemble.add('/brokers/ids/2', text('{"host":"10.0.5.18"}'), OPEN_ACL, owner?.session ?? 0n);
+  h.ensemble.add('/brokers/ids/2', toBytes('{"host":"10.0.5.18"}'), OPEN_ACL, owner?.session ?? 0n);
   const connectionId = await h.open();
-  const people = await h.call('sessions.who', { connectionId, path: '/brokers/ids/2', watchers: true });
-  expect(people.owner).toMatchObject({
+  const result = await h.call('sessions.who', { connectionId, path: '/brokers/ids/2', watchers: true });
+  expect(result.owner).toMatchObject({
     who: 'Kafka broker 2',
     address: owner?.address,
     server: 'zk2:2181',
     says: '10.0.5.18',
     nodes: ['/brokers/ids/2'],
   });
-  expect(people.watchers?.map(({ address }) => address)).toContain(owner?.address);
+  expect(result.watchers?.map(({ address }) => address)).toContain(owner?.address);
   expect(await h.call('sessions.who', { connectionId, path: '/brokers', watchers: false })).toMatchObject({
     owner: null,
     watchers: null,
@@ -144,23 +147,23 @@ test('whose a node is and who watches it; on a node of nobody it says so', async
   });
 });
 
-test('a name from a value is short and plain, an address is a machine', () => {
-  expect(sayingOf(text('10.0.3.7:4711'))).toEqual({ name: null, machine: '10.0.3.7' });
-  expect(sayingOf(text('worker-3 (holds it)'))).toEqual({ name: 'worker-3 (holds it)', machine: null });
-  expect(sayingOf(text('{"address":"a.example","port":1}'))).toEqual({ name: null, machine: 'a.example' });
-  expect(sayingOf(new Uint8Array([0, 1, 0, 1]))).toEqual({ name: null, machine: null });
-  expect(whoOf(['/kafka/controller', '/kafka/brokers/ids/7'], undefined)).toBe('Kafka broker 7');
-  expect(whoOf(['/services/checkout/0c6e'], { name: 'x', machine: null })).toBe('checkout');
+test('a short text value gives a client name, and an address gives a host', () => {
+  expect(parseClientIdentityHint(toBytes('10.0.3.7:4711'))).toEqual({ name: null, machine: '10.0.3.7' });
+  expect(parseClientIdentityHint(toBytes('worker-3 (holds it)'))).toEqual({ name: 'worker-3 (holds it)', machine: null });
+  expect(parseClientIdentityHint(toBytes('{"address":"a.example","port":1}'))).toEqual({ name: null, machine: 'a.example' });
+  expect(parseClientIdentityHint(new Uint8Array([0, 1, 0, 1]))).toEqual({ name: null, machine: null });
+  expect(guessClientName(['/kafka/controller', '/kafka/brokers/ids/7'], undefined)).toBe('Kafka broker 7');
+  expect(guessClientName(['/services/checkout/0c6e'], { name: 'x', machine: null })).toBe('checkout');
 });
 
 test('a refused command is tried again after 30 seconds', async () => {
-  const h = createHarness();
-  answering(h, []);
+  const h = createServiceHarness();
+  stubServers(h, []);
   const connectionId = await h.open();
   const listSources = async (): Promise<unknown[]> =>
     (await h.call('sessions.list', { connectionId })).servers.map(({ toldBy }) => toldBy);
   expect(await listSources()).toEqual([null, null]);
-  answering(h, WORDS);
+  stubServers(h, FOUR_LETTER_COMMANDS);
   await h.clock.advance(29_000);
   expect(await listSources()).toEqual([null, null]);
   await h.clock.advance(1_000);
@@ -168,15 +171,15 @@ test('a refused command is tried again after 30 seconds', async () => {
 });
 
 test('a name guessed from a path is labelled, and a list of znodes without dump is marked as partial', async () => {
-  const h = createHarness();
-  answering(h, []);
+  const h = createServiceHarness();
+  stubServers(h, []);
   for (const path of ['/hbase', '/hbase/rs', '/locks']) h.ensemble.put(path, null);
   h.ensemble.add('/hbase/rs/rs1,16020,1', null, OPEN_ACL, 7n);
-  h.ensemble.add('/locks/lock-1', text('worker-3'), OPEN_ACL, 8n);
+  h.ensemble.add('/locks/lock-1', toBytes('worker-3'), OPEN_ACL, 8n);
   const report = await h.call('sessions.list', { connectionId: await h.open() });
-  expect(sessionsTable(report)).toContain('HBase region server rs1 [inferred]');
-  expect(sessionsTable(report)).toMatch(/worker-3 +unknown/);
+  expect(formatSessionsTable(report)).toContain('HBase region server rs1 [inferred]');
+  expect(formatSessionsTable(report)).toMatch(/worker-3 +unknown/);
   const session = report.sessions[0] ?? expect.unreachable();
-  expect(sessionText(session, session.nodes, null, 0)).toContain('may be incomplete');
-  expect(sessionText({ ...session, countsAllEphemerals: true }, session.nodes, null, 0)).toMatch(/rs1,16020,1\n$/);
+  expect(formatSessionDetails(session, session.nodes, null, 0)).toContain('may be incomplete');
+  expect(formatSessionDetails({ ...session, countsAllEphemerals: true }, session.nodes, null, 0)).toMatch(/rs1,16020,1\n$/);
 });

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
-import type { AskServer } from '../../../../src/app/service/ports.ts';
-import { askClients } from '../../../../src/features/sessions/service/ask-clients.ts';
+import type { ServerCommandSender } from '../../../../src/app/service/ports.ts';
+import { queryEnsembleClients } from '../../../../src/features/sessions/service/ask-clients.ts';
 
-test('a frozen server is waited for once in a round, and its clients count as not known', async () => {
+test('a frozen server causes only one timeout per poll, and its clients count as unknown', async () => {
   let nowMs = 0;
-  const ask: AskServer = () => {
+  const ask: ServerCommandSender = () => {
     nowMs += 3_000;
     return Promise.reject(new ConnectionLostError('no answer', false));
   };
   const clock = { monotonicMs: () => nowMs, wallMs: () => nowMs, after: () => () => undefined };
-  const round = await askClients(
+  const result = await queryEnsembleClients(
     {
       clock,
       servers: [{ host: 'zk1', port: 2181 }],
@@ -21,5 +21,5 @@ test('a frozen server is waited for once in a round, and its clients count as no
     },
     false,
   );
-  expect(round).toMatchObject({ atMs: 3_000, gap: 'noList', servers: [{ toldBy: null }] });
+  expect(result).toMatchObject({ atMs: 3_000, gap: 'noList', servers: [{ toldBy: null }] });
 });

@@ -1,19 +1,19 @@
-/** A session is reported as disconnected only if every connection of the ensemble was listed. */
+/** Tests that a session is reported as disconnected only if every connection of the ensemble was listed. */
 
 import { describe, expect, test } from 'vitest';
 import { noCounts } from '../../../../src/app/contract/scan.ts';
 import { parseFilter } from '../../../../src/core/filter/parse-filter.ts';
 import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
-import type { AskServer } from '../../../../src/app/service/ports.ts';
-import { findNodes } from '../../../../src/features/search/service/find-nodes.ts';
-import type { Walking } from '../../../../src/app/service/scan/ground.ts';
-import { sessionsOfMachines } from '../../../../src/features/search/service/machines.ts';
-import { askClients } from '../../../../src/features/sessions/service/ask-clients.ts';
-import type { Asking } from '../../../../src/app/service/server-queries/asking.ts';
-import { findSessions } from '../../../../src/features/sessions/service/find-sessions.ts';
-import { parseDump } from '../../../../src/features/sessions/service/parse-dump.ts';
-import { createHarness } from '../harness.ts';
-import { fakeClock } from '../fake-clock.ts';
+import type { ServerCommandSender } from '../../../../src/app/service/ports.ts';
+import { findMatchingNodes } from '../../../../src/features/search/service/find-nodes.ts';
+import type { ScanContext } from '../../../../src/app/service/scan/ground.ts';
+import { resolveFilterHostSessions } from '../../../../src/features/search/service/machines.ts';
+import { queryEnsembleClients } from '../../../../src/features/sessions/service/ask-clients.ts';
+import type { ServerQueryContext } from '../../../../src/app/service/server-queries/asking.ts';
+import { lookUpSessions } from '../../../../src/features/sessions/service/find-sessions.ts';
+import { parseSessionDump } from '../../../../src/features/sessions/service/parse-dump.ts';
+import { createServiceHarness } from '../harness.ts';
+import { createFakeClock } from '../fake-clock.ts';
 
 type Replies = Readonly<Record<string, string | string[]>>;
 
@@ -29,14 +29,17 @@ const DUMP =
   'SessionTracker dump:\nSession Sets (1)/(2):\n2 expire at Mon Dec 21 15:00:40 UTC 2026:\n\t0x1\n\t0x2\n' +
   'ephemeral nodes dump:\nSessions with Ephemerals (2):\n0x1:\n\t/a\n0x2:\n\t/b\nConnections dump:\n';
 
-/** One server. An array holds the replies to successive requests, and other commands are refused. */
-function createAsking(replies: Replies, config = ''): Asking {
-  const ask: AskServer = (_server, command) => {
+/**
+ * Creates a query context for one server. An array holds the replies to successive requests. Unlisted commands are
+ * refused.
+ */
+function createQueryContext(replies: Replies, config = ''): ServerQueryContext {
+  const ask: ServerCommandSender = (_server, command) => {
     const reply = replies[command] ?? `${command} is not executed because it is not in the whitelist.\n`;
     return Promise.resolve(typeof reply === 'string' ? reply : (reply.shift() ?? ''));
   };
   return {
-    clock: fakeClock(),
+    clock: createFakeClock(),
     servers: [{ host: 'zk1', port: 2181 }],
     refused: new Map(),
     config: () => Promise.resolve(config),
@@ -49,7 +52,7 @@ function createAsking(replies: Replies, config = ''): Asking {
 }
 
 async function findSecondSession(replies: Replies, config?: string): Promise<unknown> {
-  const { at, gap } = await findSessions(createAsking(replies, config), [2n]);
+  const { at, gap } = await lookUpSessions(createQueryContext(replies, config), [2n]);
   return [at.get(2n)?.connected, gap];
 }
 
@@ -94,18 +97,18 @@ describe('a session that cons does not list', () => {
 
 test('a truncated dump is unknown, and one with CRLF line ends is parsed', () => {
   for (const end of ['ephemeral nodes dump', '0x2:', 'b\nConnections'])
-    expect(parseDump(DUMP.slice(0, DUMP.indexOf(end)), 0), end).toBeNull();
-  expect(parseDump(DUMP.replaceAll('\n', '\r\n'), 0)).toEqual(parseDump(DUMP, 0));
-  expect(parseDump(DUMP, 0)?.ephemerals.get(2n)).toEqual(['/b']);
+    expect(parseSessionDump(DUMP.slice(0, DUMP.indexOf(end)), 0), end).toBeNull();
+  expect(parseSessionDump(DUMP.replaceAll('\n', '\r\n'), 0)).toEqual(parseSessionDump(DUMP, 0));
+  expect(parseSessionDump(DUMP, 0)?.ephemerals.get(2n)).toEqual(['/b']);
 });
 
 describe('ClickHouse Keeper', () => {
   const keeperSrvr = (connections: number): string =>
     srvr(connections).replace('Zookeeper version: 3.9.5', 'ClickHouse Keeper version: v24.1.1.2048');
 
-  test('its cons and dump are parsed, and its session ids name no server', async () => {
-    const round = await askClients(
-      createAsking({
+  test('has its cons and dump parsed, and no server is derived from its session ids', async () => {
+    const result = await queryEnsembleClients(
+      createQueryContext({
         srvr: keeperSrvr(2),
         cons:
           ' 10.0.0.1:4000(recved=7,sent=7,sid=0x0000000000000001,lop=List,est=1636454787393,to=30000,avglat=0)\n' +
@@ -116,27 +119,27 @@ describe('ClickHouse Keeper', () => {
       }),
       false,
     );
-    expect(round.servers[0]?.clients).toMatchObject([
+    expect(result.servers[0]?.clients).toMatchObject([
       { address: '10.0.0.1:4000', session: 1n, lastOperation: 'List', received: 7, timeoutMs: 30_000 },
       { address: '[::1]:5000', session: null },
     ]);
-    expect(round.dump?.sessions).toEqual(new Set([1n, 2n]));
-    expect(round.dump?.ephemerals).toEqual(new Map([[1n, ['/clickhouse/is_active']]]));
-    expect([round.gap, round.members.size]).toEqual([null, 0]);
+    expect(result.dump?.sessions).toEqual(new Set([1n, 2n]));
+    expect(result.dump?.ephemerals).toEqual(new Map([[1n, ['/clickhouse/is_active']]]));
+    expect([result.gap, result.members.size]).toEqual([null, 0]);
   });
 
-  test('an empty cons is complete only if srvr counts no connection', async () => {
+  test('has a complete list after an empty cons only if srvr counts no connection', async () => {
     expect(await findSecondSession({ srvr: keeperSrvr(0), cons: '\n' })).toEqual([false, null]);
     expect(await findSecondSession({ srvr: keeperSrvr(1), cons: '\n' })).toEqual([null, 'noList']);
   });
 });
 
 test('the watches of a session are unknown if its server did not list them', async () => {
-  const h = createHarness();
+  const h = createServiceHarness();
   for (const [session, server] of ['zk1:2181', 'zk2:2181'].entries()) {
-    h.words.set(`${server} srvr`, srvr(2, 'follower'));
-    h.words.set(`${server} cons`, consLine(session + 1));
-    for (const command of ['wchc', 'wchp']) h.words.set(`${server} ${command}`, session === 0 ? '\n' : 'Bad Request\n');
+    h.commandReplies.set(`${server} srvr`, srvr(2, 'follower'));
+    h.commandReplies.set(`${server} cons`, consLine(session + 1));
+    for (const command of ['wchc', 'wchp']) h.commandReplies.set(`${server} ${command}`, session === 0 ? '\n' : 'Bad Request\n');
   }
   const connectionId = await h.open();
   await h.call('sessions.watches', { connectionId });
@@ -153,21 +156,23 @@ test('the watches of a session are unknown if its server did not list them', asy
 });
 
 describe('a search by the address of the owner', () => {
-  /** Searches /a of session 1, which is listed at 10.0.0.1, and /b of session 2, which is not listed. */
+  /**
+   * Searches two znodes: /a, owned by session 1 at 10.0.0.1, and /b, owned by session 2, which `cons` does not list.
+   */
   async function search(text: string, conf: string) {
     const filter = parseFilter(text).filter!;
     const entries = ['a', 'b'].map((path, index) => ({ path, stat: { ephemeralOwner: BigInt(index + 1) } }));
-    const walking = {
+    const scanContext = {
       ground: { entries: () => [entries] },
       control: { grant: (count: number) => count },
       counts: noCounts(),
       onStep: () => undefined,
-    } as unknown as Walking;
-    const asking = createAsking({ srvr: srvr(3), cons: CONS, conf });
-    const owners = await sessionsOfMachines(filter, asking, new AbortController().signal);
+    } as unknown as ScanContext;
+    const queryContext = createQueryContext({ srvr: srvr(3), cons: CONS, conf });
+    const owners = await resolveFilterHostSessions(filter, queryContext, new AbortController().signal);
     const paths: string[] = [];
-    await findNodes(walking, filter, { nowMs: 0, zoneMinutes: 0, ...owners }, ({ path }) => paths.push(path));
-    return { paths, skipped: walking.counts.ownerUnknown?.path, unreadable: walking.counts.unreadable };
+    await findMatchingNodes(scanContext, filter, { nowMs: 0, zoneMinutes: 0, ...owners }, ({ path }) => paths.push(path));
+    return { paths, skipped: scanContext.counts.ownerUnknown?.path, unreadable: scanContext.counts.unreadable };
   }
 
   test.each([

@@ -1,56 +1,56 @@
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { seededRandom } from '../../../../src/core/base/random.ts';
-import { REMEMBERED_DAYS, RememberedSessions } from '../../../../src/features/sessions/service/remembered.ts';
-import { fakeClock } from '../fake-clock.ts';
-import { memoryLogs } from '../memory-logs.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
+import { SESSION_HISTORY_DAYS, SessionHistory } from '../../../../src/features/sessions/service/remembered.ts';
+import { createFakeClock } from '../fake-clock.ts';
+import { createMemoryLogFolder } from '../memory-logs.ts';
 
 const SERVERS = ['zk1:2181', 'zk2:2181'];
 const broker = { session: 0x1000n, address: '10.0.3.7:4711', server: 'zk2:2181', who: 'Kafka broker 2' };
 const DAY_MS = 86_400_000;
 
-test('a session that is gone is named by where it was until when, by another process too', async () => {
-  const clock = fakeClock();
-  const folder = memoryLogs();
-  const app = (seed: number): RememberedSessions =>
-    new RememberedSessions({ folder, clock, random: seededRandom(seed), logger: silentLogger });
-  const one = app(1);
-  const other = app(2);
-  await one.see([broker], SERVERS);
-  await other.see([{ ...broker, session: 0x2000n }], SERVERS);
+test('the last address and time of an ended session can be looked up, also by another process', async () => {
+  const clock = createFakeClock();
+  const folder = createMemoryLogFolder();
+  const history = (seed: number): SessionHistory =>
+    new SessionHistory({ folder, clock, random: createSeededRandom(seed), logger: silentLogger });
+  const first = history(1);
+  const second = history(2);
+  await first.recordConnected([broker], SERVERS);
+  await second.recordConnected([{ ...broker, session: 0x2000n }], SERVERS);
   await clock.advance(60_000);
-  await one.see([broker], SERVERS);
+  await first.recordConnected([broker], SERVERS);
   const lastMs = clock.wallMs();
   await clock.advance(10_000);
-  await one.see([], SERVERS);
+  await first.recordConnected([], SERVERS);
   expect(folder.files.size).toBe(2);
-  expect(await app(3).find(0x1000n, SERVERS)).toEqual({
+  expect(await history(3).find(0x1000n, SERVERS)).toEqual({
     address: '10.0.3.7:4711',
     server: 'zk2:2181',
     who: 'Kafka broker 2',
     atMs: lastMs,
   });
-  // Ids of another ensemble may be the same.
-  expect(await app(3).find(0x1000n, ['other:2181'])).toBeNull();
+  // Another ensemble may use the same session ids.
+  expect(await history(3).find(0x1000n, ['other:2181'])).toBeNull();
 });
 
-test('a session that stays costs a line in five minutes; damaged lines and a full disk are missed without harm; a week is kept', async () => {
-  const clock = fakeClock(30_000 * DAY_MS);
-  const folder = memoryLogs(
+test('a live session is logged every five minutes, old files are removed, and damaged lines and a full disk are tolerated', async () => {
+  const clock = createFakeClock(30_000 * DAY_MS);
+  const folder = createMemoryLogFolder(
     new Map([
       ['29990.old', ['{}']],
       ['29999.cut', ['{"session":"0x1', '{"session":5}']],
     ]),
   );
-  const app = new RememberedSessions({ folder, clock, random: seededRandom(1), logger: silentLogger });
+  const history = new SessionHistory({ folder, clock, random: createSeededRandom(1), logger: silentLogger });
   for (let round = 0; round < 60; round++) {
-    await app.see([broker], SERVERS);
+    await history.recordConnected([broker], SERVERS);
     await clock.advance(10_000);
   }
   expect([...folder.files.keys()].filter((name) => name.startsWith('2999'))).toEqual(['29999.cut']);
   expect(folder.files.get([...folder.files.keys()].at(-1) ?? '')).toHaveLength(2);
   folder.failFrom = 0;
-  await clock.advance(REMEMBERED_DAYS * DAY_MS);
-  await app.see([broker], SERVERS);
-  expect(await app.find(0x1000n, SERVERS)).toMatchObject({ address: '10.0.3.7:4711' });
+  await clock.advance(SESSION_HISTORY_DAYS * DAY_MS);
+  await history.recordConnected([broker], SERVERS);
+  expect(await history.find(0x1000n, SERVERS)).toMatchObject({ address: '10.0.3.7:4711' });
 });

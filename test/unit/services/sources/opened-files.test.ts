@@ -1,11 +1,11 @@
-/** An export behind the calls that the tree and the node view make: answers like an ensemble's, and nothing that changes it. */
+/** Tests an opened export file. It serves the tree and znode calls like an ensemble, but is read-only. */
 
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/core/base/text.ts';
 import type { NodeRecord } from '../../../../src/core/transfer/record.ts';
-import { exportOf, record } from '../../transfer/memory-export.ts';
-import { settle } from '../fake-clock.ts';
-import { createHarness, text, type Harness } from '../harness.ts';
+import { buildExport, createNodeRecord } from '../../transfer/memory-export.ts';
+import { flushAsyncWork } from '../fake-clock.ts';
+import { createServiceHarness, toBytes, type ServiceHarness } from '../harness.ts';
 
 const STAT = {
   czxid: 0x1_0000_0001n,
@@ -20,24 +20,24 @@ const STAT = {
   numChildren: 7,
   pzxid: 0x1_0000_0003n,
 };
-const OPEN = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }];
+const OPEN_ENTRIES = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }];
 const NODES: readonly NodeRecord[] = [
-  record('', { acl: OPEN, stat: { ...STAT, dataLength: 0 } }),
-  record('config', { acl: OPEN, stat: STAT, data: text('hello') }),
-  record('config/配置', { data: text('{}'), stat: { ...STAT, numChildren: 0, dataLength: 2 } }),
-  record('locks', { acl: OPEN, stat: { ...STAT, dataLength: 0 } }),
+  createNodeRecord('', { acl: OPEN_ENTRIES, stat: { ...STAT, dataLength: 0 } }),
+  createNodeRecord('config', { acl: OPEN_ENTRIES, stat: STAT, data: toBytes('hello') }),
+  createNodeRecord('config/配置', { data: toBytes('{}'), stat: { ...STAT, numChildren: 0, dataLength: 2 } }),
+  createNodeRecord('locks', { acl: OPEN_ENTRIES, stat: { ...STAT, dataLength: 0 } }),
 ];
 const FILE = '/exports/app.jsonl';
 
-async function opened(): Promise<{ h: Harness; connectionId: string }> {
-  const h = createHarness();
-  h.transfer.files.contents.set(FILE, encodeUtf8(exportOf(NODES).text));
+async function openExport(): Promise<{ h: ServiceHarness; connectionId: string }> {
+  const h = createServiceHarness();
+  h.transfer.files.contents.set(FILE, encodeUtf8(buildExport(NODES).text));
   const { connectionId } = await h.call('connections.openFile', { file: FILE });
   return { h, connectionId };
 }
 
-test('is listed among what is open, with what it is and what it cannot do', async () => {
-  const { h, connectionId } = await opened();
+test('an opened file is listed as a connection, with its metadata and capabilities', async () => {
+  const { h, connectionId } = await openExport();
   const [state] = await h.call('connections.list', {});
   expect(state).toMatchObject({
     connectionId,
@@ -55,34 +55,34 @@ test('is listed among what is open, with what it is and what it cannot do', asyn
       can: { write: false, watch: false, acls: true, servers: false },
     },
   });
-  expect(h.told('connections.changed').at(-1)).toEqual(state);
+  expect(h.emitted('connections.changed').at(-1)).toEqual(state);
   expect((await h.call('connections.openFile', { file: FILE })).connectionId).toBe(connectionId);
 });
 
-test('answers the calls of the tree and of a node', async () => {
-  const { h, connectionId } = await opened();
-  const at = { connectionId, path: '/config' };
+test('an opened file serves the tree and znode calls', async () => {
+  const { h, connectionId } = await openExport();
+  const target = { connectionId, path: '/config' };
   expect(await h.call('tree.children', { connectionId, path: '/', wideAbove: null, watch: true })).toMatchObject({
     kind: 'listed',
     count: 2,
-    names: Uint8Array.of(0, 0, 0, 2, 0, 0, 0, 6, ...text('config'), 0, 0, 0, 5, ...text('locks')),
+    names: Uint8Array.of(0, 0, 0, 2, 0, 0, 0, 6, ...toBytes('config'), 0, 0, 0, 5, ...toBytes('locks')),
   });
   expect(await h.call('tree.children', { connectionId, path: '/', wideAbove: 1, watch: true })).toMatchObject({
     kind: 'wide',
     count: 2,
   });
-  // Of the seven children one is in the file: the tree shows what can be opened.
+  // Only one of the seven children is in the file, and the tree counts only those that can be opened.
   expect(await h.call('tree.stats', { connectionId, paths: ['/config', '/none'] })).toMatchObject([
     { stat: { numChildren: 1 }, locked: false, error: null },
     { stat: null, error: 'NoNode' },
   ]);
-  expect(await h.call('node.read', { ...at, watch: true })).toMatchObject({
-    data: text('hello'),
+  expect(await h.call('node.read', { ...target, watch: true })).toMatchObject({
+    data: toBytes('hello'),
     stat: STAT,
     read: { server: 'app.jsonl', zxid: 0x1_0000_0abcn, atMs: 1_790_000_000_000 },
   });
   expect(await h.call('node.stat', { connectionId, path: '/none' })).toBeNull();
-  expect(await h.call('acl.read', at)).toMatchObject({ acl: OPEN, masked: false, identities: null });
+  expect(await h.call('acl.read', target)).toMatchObject({ acl: OPEN_ENTRIES, masked: false, identities: null });
   expect(await h.fail('acl.read', { connectionId, path: '/config/配置' })).toMatchObject({ code: 'NotInFile' });
   expect(await h.fail('node.read', { connectionId, path: '/none', watch: false })).toMatchObject({
     kind: 'answer',
@@ -90,20 +90,20 @@ test('answers the calls of the tree and of a node', async () => {
   });
 });
 
-test('cannot be written to, and is gone when it is closed', async () => {
-  const { h, connectionId } = await opened();
+test('an opened file rejects writes, and is unknown after it is closed', async () => {
+  const { h, connectionId } = await openExport();
   expect(await h.fail('node.write', { connectionId, path: '/config', data: null, version: 3 })).toMatchObject({
     code: 'ReadOnlyConnection',
   });
   await h.call('connections.close', { connectionId });
-  expect(h.told('connections.closed')).toEqual([{ connectionId }]);
+  expect(h.emitted('connections.closed')).toEqual([{ connectionId }]);
   expect(await h.fail('node.read', { connectionId, path: '/config', watch: false })).toMatchObject({
     code: 'UnknownConnection',
   });
 });
 
-test('is copied to an ensemble, and compared with one, as the file that it is', async () => {
-  const { h, connectionId } = await opened();
+test('copy and compare jobs read an opened file as a file source', async () => {
+  const { h, connectionId } = await openExport();
   const live = await h.open();
   const from = { kind: 'live' as const, connectionId, path: '/config' };
   const job = await h.call('jobs.read', {
@@ -132,12 +132,12 @@ test('is copied to an ensemble, and compared with one, as the file that it is', 
     },
   });
   expect(compared).toMatchObject({ work: { a: { kind: 'file', file: FILE, below: 'config' } }, fromName: FILE });
-  await settle();
+  await flushAsyncWork();
 });
 
-test('damage, and a name that is none, are told', async () => {
-  const h = createHarness();
-  h.transfer.files.contents.set(FILE, encodeUtf8(exportOf(NODES).text.replace('"path":"config"', '"path":"config')));
+test('a damaged file, a missing file and a relative path are rejected', async () => {
+  const h = createServiceHarness();
+  h.transfer.files.contents.set(FILE, encodeUtf8(buildExport(NODES).text.replace('"path":"config"', '"path":"config')));
   expect(await h.fail('connections.openFile', { file: FILE })).toMatchObject({
     code: 'BadExport',
     message: expect.stringMatching(/line 3/),

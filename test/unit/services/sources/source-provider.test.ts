@@ -1,16 +1,16 @@
 /** The extension point through which a feature opens its own kind of file. */
 
 import { expect, test, vi } from 'vitest';
-import type { StillSource } from '../../../../src/app/contract/sources.ts';
-import { FILES_MAX, OpenedFiles } from '../../../../src/app/service/sources/opened-files.ts';
+import type { FileSourceInfo } from '../../../../src/app/contract/sources.ts';
+import { MAX_OPEN_FILES, OpenFileRegistry } from '../../../../src/app/service/sources/opened-files.ts';
 import type { HistoricalTree } from '../../../../src/app/service/sources/source-provider.ts';
-import type { Source } from '../../../../src/app/service/sources/source.ts';
-import { createCancel } from '../../../../src/core/tasks/cancel.ts';
-import { createHarness } from '../harness.ts';
+import type { NodeSource } from '../../../../src/app/service/sources/source.ts';
+import { createCancelSource } from '../../../../src/core/tasks/cancel.ts';
+import { createServiceHarness } from '../harness.ts';
 
-const { signal } = createCancel();
+const { signal } = createCancelSource();
 const TREE = {} as HistoricalTree;
-const INFO: Omit<StillSource, 'file'> = {
+const INFO: Omit<FileSourceInfo, 'file'> = {
   kind: 'file',
   format: 'dataDir',
   can: { write: false, watch: false, acls: true, servers: false },
@@ -26,7 +26,7 @@ const INFO: Omit<StillSource, 'file'> = {
 function createFiles() {
   const emit = vi.fn();
   const close = vi.fn();
-  const files = new OpenedFiles(createHarness().ports, emit);
+  const files = new OpenFileRegistry(createServiceHarness().ports, emit);
   files.registerProvider({
     canOpen: (file) => Promise.resolve(file.startsWith('/provided/')),
     isOpen: (file) => files.find(file) !== undefined,
@@ -36,7 +36,7 @@ function createFiles() {
           info: { ...INFO, file },
           openedMs: 0,
           pointInTime: { atMs: 5, isPartial: false, countNodes: () => Promise.resolve(1) },
-          createSource: () => ({}) as Source,
+          createSource: () => ({}) as NodeSource,
           close,
         }),
       ),
@@ -61,13 +61,13 @@ test('a path that the provider does not recognize is opened as an export', async
 
 test('at the limit of open files, only a file that is already open can be opened again', async () => {
   const { files } = createFiles();
-  for (let index = 0; index < FILES_MAX; index++) await files.open(`/provided/${index}`, false, signal);
+  for (let index = 0; index < MAX_OPEN_FILES; index++) await files.open(`/provided/${index}`, false, signal);
   await files.open('/provided/0', false, signal);
   await expect(files.open('/provided/new', false, signal)).rejects.toMatchObject({ code: 'TooManyConnections' });
 });
 
 test('a tree at a point in time comes from the provider, and is refused without one', async () => {
   expect(await createFiles().files.pastTree('/provided/a', 7n)).toBe(TREE);
-  const withoutProvider = new OpenedFiles(createHarness().ports, vi.fn());
+  const withoutProvider = new OpenFileRegistry(createServiceHarness().ports, vi.fn());
   await expect(withoutProvider.pastTree('/provided/a', 7n)).rejects.toMatchObject({ code: 'BadDataDirectory' });
 });

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { JobStore } from '../../../../src/app/service/jobs/job-store.ts';
-import { memoryLogs } from '../memory-logs.ts';
+import { createMemoryLogFolder } from '../memory-logs.ts';
 
-test('the log that the engine writes to is the one that is closed', async () => {
-  const folder = memoryLogs();
-  let open = 0;
+test('closeEngineLog closes the same log that the engine writes to', async () => {
+  const folder = createMemoryLogFolder();
+  let openLogs = 0;
   const store = new JobStore(
     {
       ...folder,
       log: (name) => {
-        open++;
-        return { ...folder.log(name), close: async () => void open-- };
+        openLogs++;
+        return { ...folder.log(name), close: async () => void openLogs-- };
       },
     },
     silentLogger,
@@ -19,5 +19,5 @@ test('the log that the engine writes to is the one that is closed', async () => 
   const log = store.engineLog('job');
   expect(store.engineLog('job')).toBe(log);
   await store.closeEngineLog('job');
-  expect(open).toBe(0);
+  expect(openLogs).toBe(0);
 });

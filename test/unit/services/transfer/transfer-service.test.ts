@@ -1,38 +1,38 @@
-/** The app's jobs: begun once, gone on with once, and nothing begun that nobody waits for. */
+/** Tests the job service: a job starts once, resumes once, and is never started for a rejected request. */
 
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { seededRandom } from '../../../../src/core/base/random.ts';
-import { direct } from '../../../../src/app/contract/access.ts';
-import type { TransferWork } from '../../../../src/app/contract/jobs.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
+import { createDirectAccess } from '../../../../src/app/contract/access.ts';
+import type { TransferJobSpec } from '../../../../src/app/contract/jobs.ts';
 import { UsageError } from '../../../../src/core/model/errors.ts';
 import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
-import { Journal } from '../../../../src/app/service/history/journal.ts';
-import type { CreateJob, JobEnd } from '../../../../src/core/transfer/api.ts';
-import { TransferService, type TransferParts } from '../../../../src/app/service/jobs/transfer-service.ts';
-import { memoryLogs, memoryTransfer } from '../memory-logs.ts';
+import { UndoJournal } from '../../../../src/app/service/history/journal.ts';
+import type { JobFactory, JobResult } from '../../../../src/core/transfer/api.ts';
+import { JobService, type JobServiceDeps } from '../../../../src/app/service/jobs/transfer-service.ts';
+import { createMemoryLogFolder, createMemoryTransferPorts } from '../memory-logs.ts';
 
-const work: TransferWork = { kind: 'delete', connectionId: 'c', path: '/a', ephemerals: false, acl: true };
+const work: TransferJobSpec = { kind: 'delete', connectionId: 'c', path: '/a', ephemerals: false, acl: true };
 
-/** A service whose jobs run until they are cancelled. */
+/** Creates a service whose jobs run until they are cancelled. */
 function setUp() {
-  const transfer = memoryTransfer();
-  const logs = memoryLogs();
+  const transfer = createMemoryTransferPorts();
+  const logs = createMemoryLogFolder();
   const started: (() => void)[] = [];
   const profile = { id: 'p', name: 'orders', juteMaxBuffer: 1_048_575, hosts: 'a:1' };
   const connection = {
     profile,
     readOnly: false,
     credentials: [],
-    waySettings: { access: direct() },
+    routeSettings: { access: createDirectAccess() },
     feed: { add: () => undefined },
     connectionId: 'c',
   };
   let reopen = (): Promise<unknown> => Promise.resolve(connection);
-  const createJob: CreateJob = (_work, _options, { log }) => {
+  const createJob: JobFactory = (_work, _options, { log }) => {
     let cancel = (): void => undefined;
     const ended = new Promise<void>((resolve) => (cancel = resolve));
-    const progress: JobEnd['progress'] = {
+    const progress: JobResult['progress'] = {
       state: 'running',
       phase: 'running',
       nodes: 0,
@@ -73,22 +73,22 @@ function setUp() {
   };
   const ports = {
     clock: nodeClock,
-    random: seededRandom(1),
+    random: createSeededRandom(1),
     logger: silentLogger,
     hash: () => Promise.resolve(new Uint8Array(20)),
     transfer,
   };
-  const journal = new Journal({
+  const journal = new UndoJournal({
     folder: logs,
     base64: transfer.tools.base64,
     clock: nodeClock,
-    random: seededRandom(2),
+    random: createSeededRandom(2),
     logger: silentLogger,
     onChanged: () => undefined,
     onForgotten: () => undefined,
   });
   const connections = { get: () => connection, find: () => undefined, open: () => reopen() };
-  const parts = {
+  const fixture = {
     ports,
     connections,
     journal,
@@ -98,48 +98,48 @@ function setUp() {
     openClient: () => undefined,
     askServer: () => undefined,
   };
-  const service = new TransferService(parts as unknown as TransferParts);
+  const service = new JobService(fixture as unknown as JobServiceDeps);
   return { service, started, logs, connection, onReopen: (fn: () => Promise<unknown>) => (reopen = fn) };
 }
 
-async function interruptedJob(parts: ReturnType<typeof setUp>): Promise<string> {
-  const { jobId } = await parts.service.start(work, false, null);
-  await parts.service.control(jobId, 'cancel');
-  await expect.poll(async () => (await parts.service.get(jobId)).state).toBe('cancelled');
+async function startAndCancelJob(fixture: ReturnType<typeof setUp>): Promise<string> {
+  const { jobId } = await fixture.service.start(work, false, null);
+  await fixture.service.control(jobId, 'cancel');
+  await expect.poll(async () => (await fixture.service.get(jobId)).state).toBe('cancelled');
   return jobId;
 }
 
-test('a job that is told twice to go on goes on once', async () => {
-  const parts = setUp();
-  const jobId = await interruptedJob(parts);
+test('two concurrent resume requests resume a job only once', async () => {
+  const fixture = setUp();
+  const jobId = await startAndCancelJob(fixture);
   const [first, second] = await Promise.allSettled([
-    parts.service.control(jobId, 'resume'),
-    parts.service.control(jobId, 'resume'),
+    fixture.service.control(jobId, 'resume'),
+    fixture.service.control(jobId, 'resume'),
   ]);
   expect(first.status).toBe('fulfilled');
   expect(second).toMatchObject({ status: 'rejected', reason: { code: 'NotResumable' } });
-  expect(parts.started).toHaveLength(2);
-  await parts.service.close();
+  expect(fixture.started).toHaveLength(2);
+  await fixture.service.close();
 });
 
-test('a job that cannot go on just now can later', async () => {
-  const parts = setUp();
-  const jobId = await interruptedJob(parts);
-  parts.onReopen(() => Promise.reject(new UsageError('UnknownProfile', 'no such connection')));
-  await expect(parts.service.control(jobId, 'resume')).rejects.toMatchObject({ code: 'UnknownProfile' });
-  expect(await parts.service.get(jobId)).toMatchObject({ state: 'cancelled', resumable: true });
-  parts.onReopen(() => Promise.resolve(parts.connection));
-  await parts.service.control(jobId, 'resume');
-  expect(parts.started).toHaveLength(2);
-  await expect(parts.service.control(jobId, 'forget')).rejects.toMatchObject({ code: 'JobRuns' });
-  await parts.service.close();
-  expect((await parts.service.get(jobId)).resumable).toBe(true);
+test('a job stays resumable after a failed attempt to resume it', async () => {
+  const fixture = setUp();
+  const jobId = await startAndCancelJob(fixture);
+  fixture.onReopen(() => Promise.reject(new UsageError('UnknownProfile', 'no such connection')));
+  await expect(fixture.service.control(jobId, 'resume')).rejects.toMatchObject({ code: 'UnknownProfile' });
+  expect(await fixture.service.get(jobId)).toMatchObject({ state: 'cancelled', resumable: true });
+  fixture.onReopen(() => Promise.resolve(fixture.connection));
+  await fixture.service.control(jobId, 'resume');
+  expect(fixture.started).toHaveLength(2);
+  await expect(fixture.service.control(jobId, 'forget')).rejects.toMatchObject({ code: 'JobRuns' });
+  await fixture.service.close();
+  expect((await fixture.service.get(jobId)).resumable).toBe(true);
 });
 
-test('no more than four at once, however quickly they are asked for', async () => {
+test('at most four jobs run concurrently, even if all are requested together', async () => {
   const { service, started } = setUp();
-  const begun = await Promise.allSettled(Array.from({ length: 9 }, () => service.start(work, false, null)));
-  expect(begun.filter(({ status }) => status === 'fulfilled')).toHaveLength(4);
+  const results = await Promise.allSettled(Array.from({ length: 9 }, () => service.start(work, false, null)));
+  expect(results.filter(({ status }) => status === 'fulfilled')).toHaveLength(4);
   expect(started).toHaveLength(4);
   await service.close();
   await expect(service.start(work, false, null)).rejects.toMatchObject({ code: 'Closed' });

@@ -3,11 +3,11 @@
 import type { BaseIssue } from 'valibot';
 import { getDotPath } from 'valibot';
 import type { ProfileDraft } from '../../../contract/connections.ts';
-import { takesNoCredentials } from '../../../../core/model/acl.ts';
+import { schemeRejectsAddAuth } from '../../../../core/model/acl.ts';
 import { UsageError } from '../../../../core/model/errors.ts';
 
 /** A connection as it was read from a file, before validation. */
-export interface Found {
+export interface ImportedConnection {
   /** If empty, the connection is named after its connect string. */
   readonly name: string;
   /** Null if the entry cannot be read. `notes` then gives the reason. */
@@ -16,10 +16,10 @@ export interface Found {
 }
 
 /** Creates the error for a connection file that cannot be used at all. */
-export const badFile = (message: string): UsageError => new UsageError('BadConnectionFile', message);
+export const badConnectionFileError = (message: string): UsageError => new UsageError('BadConnectionFile', message);
 
 /** Describes a validation issue. The text names the field and its allowed values, but never the actual value. */
-export function issueNote(issue: BaseIssue<unknown>): string {
+export function describeSettingIssue(issue: BaseIssue<unknown>): string {
   const name = getDotPath(issue) ?? 'as a whole';
   if (issue.type !== 'picklist') return `the setting ${name} is missing or cannot be used`;
   // Valibot formats the choices as ("a" | "b").
@@ -28,12 +28,12 @@ export function issueNote(issue: BaseIssue<unknown>): string {
 }
 
 /** Returns a property of a value, or undefined if the value is not an object. */
-export const memberOf = (value: unknown, name: string): unknown =>
+export const getProperty = (value: unknown, name: string): unknown =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[name] : undefined;
 
 /** Returns a property if it is a string, and otherwise an empty string. */
-export function textOf(value: unknown, name: string): string {
-  const member = memberOf(value, name);
+export function getStringProperty(value: unknown, name: string): string {
+  const member = getProperty(value, name);
   return typeof member === 'string' ? member : '';
 }
 
@@ -41,12 +41,12 @@ export function textOf(value: unknown, name: string): string {
  * Converts the arguments of `addauth` to credentials. If they are incomplete or the server would close the session over
  * them, adds a note and returns none.
  */
-export function authOf(written: string, data: string, notes: string[]): ProfileDraft['auth'] {
-  const scheme = /^\W*digest\W*$/i.test(written) ? 'digest' : written;
+export function parseImportedAuth(rawScheme: string, data: string, notes: string[]): ProfileDraft['auth'] {
+  const scheme = /^\W*digest\W*$/i.test(rawScheme) ? 'digest' : rawScheme;
   const colon = data.indexOf(':');
   if (scheme === 'digest' && colon > 0)
     return [{ id: null, scheme, user: data.slice(0, colon), secret: data.slice(colon + 1) }];
-  if (takesNoCredentials(scheme)) {
+  if (schemeRejectsAddAuth(scheme)) {
     notes.push(`credentials of the scheme ${scheme}, which no server takes, were left out`);
     return [];
   }
@@ -58,11 +58,11 @@ export function authOf(written: string, data: string, notes: string[]): ProfileD
 /**
  * Clamps imported timeouts to the ranges that profiles allow. Other tools accept any value and let the server limit it.
  */
-export function timeoutsOf(session: unknown, connect: unknown): Partial<ProfileDraft> {
-  const within = (value: unknown, min: number, max: number): number =>
+export function clampImportedTimeouts(session: unknown, connect: unknown): Partial<ProfileDraft> {
+  const clamp = (value: unknown, min: number, max: number): number =>
     Math.min(max, Math.max(min, Math.round(Number(value))));
   return {
-    ...(Number(session) > 0 ? { sessionTimeoutMs: within(session, 1_000, 3_600_000) } : {}),
-    ...(Number(connect) > 0 ? { connectTimeoutMs: within(connect, 100, 600_000) } : {}),
+    ...(Number(session) > 0 ? { sessionTimeoutMs: clamp(session, 1_000, 3_600_000) } : {}),
+    ...(Number(connect) > 0 ? { connectTimeoutMs: clamp(connect, 100, 600_000) } : {}),
   };
 }

@@ -3,48 +3,48 @@
  * the UI.
  */
 
-import type { connectionFileCommands, ImportPreview, ImportSource } from '../../../contract/connection-files.ts';
-import type { HomeFolder } from '../../access-ports.ts';
+import type { connectionFileCommands, ConnectionImportPreview, ConnectionImportSource } from '../../../contract/connection-files.ts';
+import type { HomeFolderPort } from '../../access-ports.ts';
 import type { HandlersOf } from '../../context.ts';
 import type { ProfilesService } from '../profiles-service.ts';
-import { badFile } from './found.ts';
-import { draftsToSave, planImport, withoutSecrets } from './import-plan.ts';
-import { installedFiles } from './installed.ts';
-import { writeTeamFile } from './team-file.ts';
+import { badConnectionFileError } from './found.ts';
+import { selectDraftsToSave, planConnectionImport, stripDraftSecrets } from './import-plan.ts';
+import { findInstalledConnectionFiles } from './installed.ts';
+import { formatTeamConnectionFile } from './team-file.ts';
 
 /** Creates the handlers. They hold no state between a preview and its import, so the import reads the file again. */
-export function connectionFileHandlers(
+export function createConnectionFileHandlers(
   profiles: ProfilesService,
-  home: HomeFolder | undefined,
+  home: HomeFolderPort | undefined,
 ): HandlersOf<keyof typeof connectionFileCommands> {
-  async function plan(source: ImportSource): Promise<ImportPreview> {
+  async function plan(source: ConnectionImportSource): Promise<ConnectionImportPreview> {
     const bytes =
       'bytes' in source
         ? source.bytes
-        : (await installedFiles(home)).find(({ file }) => file === source.installed)?.bytes;
-    if (bytes === undefined) throw badFile('there is no such file');
-    return planImport(bytes, await profiles.list(), home);
+        : (await findInstalledConnectionFiles(home)).find(({ file }) => file === source.installed)?.bytes;
+    if (bytes === undefined) throw badConnectionFileError('there is no such file');
+    return planConnectionImport(bytes, await profiles.list(), home);
   }
   return {
-    'connectionFiles.installed': async () => (await installedFiles(home)).map(({ tool, file }) => ({ tool, file })),
+    'connectionFiles.installed': async () => (await findInstalledConnectionFiles(home)).map(({ tool, file }) => ({ tool, file })),
     'connectionFiles.preview': async ({ source }) => {
       const { tool, entries } = await plan(source);
       return {
         tool,
-        entries: entries.map((entry) => ({ ...entry, draft: entry.draft && withoutSecrets(entry.draft) })),
+        entries: entries.map((entry) => ({ ...entry, draft: entry.draft && stripDraftSecrets(entry.draft) })),
       };
     },
     'connectionFiles.import': async ({ source, chosen, passwords }) => {
       const wanted = new Set(chosen);
       const { entries } = await plan(source);
       return profiles.addAll(
-        draftsToSave(
+        selectDraftsToSave(
           entries.filter((_entry, index) => wanted.has(index)),
           passwords,
         ),
       );
     },
     'connectionFiles.export': async ({ ids }) =>
-      writeTeamFile(await Promise.all(ids.map((id) => profiles.get(id))), home),
+      formatTeamConnectionFile(await Promise.all(ids.map((id) => profiles.get(id))), home),
   };
 }

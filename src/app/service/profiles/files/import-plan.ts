@@ -5,33 +5,33 @@
 
 import * as v from 'valibot';
 import { decodeTextFile, isPlausibleLatin1 } from '../../../../core/base/text-file.ts';
-import { accessSummary } from '../../../contract/access-summary.ts';
+import { summarizeConnectionAccess } from '../../../contract/access-summary.ts';
 import { isTunnelled } from '../../../contract/access.ts';
 import {
-  CONNECTION_FILE_BYTES_MAX,
-  CONNECTIONS_IN_FILE_MAX,
-  type ImportEntry,
-  type ImportPreview,
-  type Tool,
+  MAX_CONNECTION_FILE_BYTES,
+  MAX_CONNECTIONS_PER_FILE,
+  type ConnectionImportEntry,
+  type ConnectionImportPreview,
+  type ConnectionFileTool,
 } from '../../../contract/connection-files.ts';
-import { PROFILE_DEFAULTS, ProfileDraft, type Profile } from '../../../contract/connections.ts';
-import { connectProblem, maskLogins, readConnectString } from '../../../../core/model/connect-string.ts';
+import { PROFILE_DEFAULTS, ProfileDraft, type ConnectionProfile } from '../../../contract/connections.ts';
+import { formatConnectStringProblem, maskEmbeddedPasswords, tryParseConnectString } from '../../../../core/model/connect-string.ts';
 import { isLoopback } from '../../../../core/model/server-names.ts';
 import { openEditableText } from '../../../../core/values/editable-text.ts';
-import type { HomeFolder } from '../../access-ports.ts';
-import { badFile, issueNote, type Found } from './found.ts';
-import { readPrettyZoo } from './prettyzoo.ts';
-import { portable, readTeamFile } from './team-file.ts';
-import { variablesOfJson, variablesOfText } from './variables.ts';
-import { readZooInspector } from './zooinspector.ts';
-import { readZooNavigator, variablesOfSnap } from './zoonavigator.ts';
+import type { HomeFolderPort } from '../../access-ports.ts';
+import { badConnectionFileError, describeSettingIssue, type ImportedConnection } from './found.ts';
+import { readPrettyZooConnections } from './prettyzoo.ts';
+import { toPortableAccess, readTeamConnectionFile } from './team-file.ts';
+import { extractEnvFromJson, extractEnvFromText } from './variables.ts';
+import { readZooInspectorConnections } from './zooinspector.ts';
+import { readZooNavigatorConnections, convertSnapOptionsToEnv } from './zoonavigator.ts';
 
-const NAME_MAX = 200;
+const MAX_NAME_LENGTH = 200;
 /**
  * Other tools do not record the environment, so any ensemble that is not on this machine is treated as read-only
  * production.
  */
-const CAREFUL = { environment: 'production', colour: 'red', readOnly: true } as const;
+const REMOTE_DEFAULTS = { environment: 'production', colour: 'red', readOnly: true } as const;
 
 /**
  * Determines which connections of a file are new, already saved or unusable. The returned drafts contain the file's
@@ -39,23 +39,23 @@ const CAREFUL = { environment: 'production', colour: 'red', readOnly: true } as 
  *
  * @throws UsageError BadConnectionFile if the file as a whole cannot be used.
  */
-export function planImport(bytes: Uint8Array, saved: readonly Profile[], home: HomeFolder | undefined): ImportPreview {
-  if (bytes.length > CONNECTION_FILE_BYTES_MAX)
-    throw badFile(`a file of connections has at most ${CONNECTION_FILE_BYTES_MAX} bytes`);
+export function planConnectionImport(bytes: Uint8Array, saved: readonly ConnectionProfile[], home: HomeFolderPort | undefined): ConnectionImportPreview {
+  if (bytes.length > MAX_CONNECTION_FILE_BYTES)
+    throw badConnectionFileError(`a file of connections has at most ${MAX_CONNECTION_FILE_BYTES} bytes`);
   const { text, encodingNotes } = decodeConnectionFile(bytes);
-  const { tool, found } = readAny(text, home);
-  if (found.length === 0) throw badFile(`this file of ${tool} has no connections`);
-  if (found.length > CONNECTIONS_IN_FILE_MAX)
-    throw badFile(`a file has at most ${CONNECTIONS_IN_FILE_MAX} connections: split it`);
+  const { tool, found: connections } = readAnyFormat(text, home);
+  if (connections.length === 0) throw badConnectionFileError(`this file of ${tool} has no connections`);
+  if (connections.length > MAX_CONNECTIONS_PER_FILE)
+    throw badConnectionFileError(`a file has at most ${MAX_CONNECTIONS_PER_FILE} connections: split it`);
   const known = new Map(
-    saved.filter(({ labId }) => labId === null).map((profile) => [identityOf(profile, home), profile]),
+    saved.filter(({ labId }) => labId === null).map((profile) => [toIdentityKey(profile, home), profile]),
   );
   const names = new Set(saved.map(({ group, name }) => nameKey(group, name)));
-  const entries = found.map(entryOf).map((entry): ImportEntry => {
+  const entries = connections.map(toImportEntry).map((entry): ConnectionImportEntry => {
     if (entry.draft === null) return entry;
-    const same = known.get(identityOf(entry.draft, home));
-    if (same !== undefined) return { ...entry, state: 'saved', notes: notesOnSaved(same, entry.draft, tool) };
-    const name = takeName(entry.draft, names);
+    const same = known.get(toIdentityKey(entry.draft, home));
+    if (same !== undefined) return { ...entry, state: 'saved', notes: describeAlreadySaved(same, entry.draft, tool) };
+    const name = reserveUniqueName(entry.draft, names);
     return { ...entry, name, draft: { ...entry.draft, name }, notes: [...entry.notes, ...encodingNotes] };
   });
   return { tool, entries };
@@ -75,39 +75,39 @@ function decodeConnectionFile(bytes: Uint8Array): { text: string; encodingNotes:
 }
 
 /** An import never changes a saved connection, so the user must learn that a production mark was not applied. */
-function notesOnSaved(saved: Profile, draft: ProfileDraft, tool: Tool): string[] {
+function describeAlreadySaved(saved: ConnectionProfile, draft: ProfileDraft, tool: ConnectionFileTool): string[] {
   const losesMark = tool === 'Zooscope' && draft.environment === 'production' && saved.environment !== 'production';
   const warning = 'the saved connection is not marked as production: edit it to change that';
   return [`already saved as ${saved.name}`, ...(losesMark ? [warning] : [])];
 }
 
 /** Returns the drafts of the new entries in an import plan, with or without their passwords. */
-export function draftsToSave(entries: readonly ImportEntry[], passwords: boolean): ProfileDraft[] {
+export function selectDraftsToSave(entries: readonly ConnectionImportEntry[], passwords: boolean): ProfileDraft[] {
   const drafts = entries.flatMap(({ state, draft }) => (state === 'new' && draft !== null ? draft : []));
-  return passwords ? drafts : drafts.map(withoutSecrets);
+  return passwords ? drafts : drafts.map(stripDraftSecrets);
 }
 
 /** Removes all passwords from a draft. User names are retained. */
-export function withoutSecrets({ accessSecrets: _secrets, auth, ...rest }: ProfileDraft): ProfileDraft {
+export function stripDraftSecrets({ accessSecrets: _secrets, auth, ...rest }: ProfileDraft): ProfileDraft {
   return { ...rest, auth: auth.map(({ id, scheme, user }) => ({ id, scheme, user })) };
 }
 
-function readAny(text: string, home: HomeFolder | undefined): { readonly tool: Tool; readonly found: Found[] } {
+function readAnyFormat(text: string, home: HomeFolderPort | undefined): { readonly tool: ConnectionFileTool; readonly found: ImportedConnection[] } {
   const json = /^[{[]/.test(text.trimStart()) ? parseJson(text) : undefined;
-  const readers: readonly (readonly [Tool, () => Found[] | null])[] = [
-    ['Zooscope', () => readTeamFile(json, home)],
-    ['PrettyZoo', () => readPrettyZoo(json)],
+  const readers: readonly (readonly [ConnectionFileTool, () => ImportedConnection[] | null])[] = [
+    ['Zooscope', () => readTeamConnectionFile(json, home)],
+    ['PrettyZoo', () => readPrettyZooConnections(json)],
     [
       'ZooNavigator',
-      () => readZooNavigator(json === undefined ? variablesOfText(text) : variablesOfJson(json, variablesOfSnap(json))),
+      () => readZooNavigatorConnections(json === undefined ? extractEnvFromText(text) : extractEnvFromJson(json, convertSnapOptionsToEnv(json))),
     ],
-    ['ZooInspector', () => readZooInspector(text)],
+    ['ZooInspector', () => readZooInspectorConnections(text)],
   ];
   for (const [tool, read] of readers) {
-    const found = read();
-    if (found !== null) return { tool, found };
+    const connections = read();
+    if (connections !== null) return { tool, found: connections };
   }
-  throw badFile(
+  throw badConnectionFileError(
     'no connections were found: expected prettyZoo.cfg, defaultConnectionSettings.cfg of ZooInspector, the CONNECTION_ variables of ZooNavigator, or connections exported by Zooscope',
   );
 }
@@ -118,38 +118,38 @@ function parseJson(text: string): unknown {
   } catch (error) {
     // Do not pass on the parser's message, because it quotes the file and may include passwords.
     const position = /at position (\d+)/.exec(String(error))?.[1];
-    if (position === undefined) throw badFile('the JSON of the file is damaged or cut off');
-    throw badFile(
+    if (position === undefined) throw badConnectionFileError('the JSON of the file is damaged or cut off');
+    throw badConnectionFileError(
       `the JSON of the file is damaged in line ${text.slice(0, text.length - text.trimStart().length + Number(position)).split('\n').length}`,
     );
   }
 }
 
-function entryOf({ name, settings, notes }: Found, index: number): ImportEntry {
-  const unusable = (...why: readonly string[]): ImportEntry => ({
-    name: name === '' ? `#${index + 1}` : maskLogins(name),
+function toImportEntry({ name, settings, notes }: ImportedConnection, index: number): ConnectionImportEntry {
+  const unusable = (...reasons: readonly string[]): ConnectionImportEntry => ({
+    name: name === '' ? `#${index + 1}` : maskEmbeddedPasswords(name),
     state: 'unusable',
     draft: null,
     passwords: 0,
-    notes: [...why],
+    notes: [...reasons],
   });
   if (settings === null) return unusable(...notes);
-  const read = readConnectString(settings.connectString);
-  if (!read.ok) return unusable(connectProblem(read.fault));
+  const read = tryParseConnectString(settings.connectString);
+  if (!read.ok) return unusable(formatConnectStringProblem(read.fault));
   const { access = PROFILE_DEFAULTS.access } = settings;
   if ((access.sasl && access.kerberos) ?? (access.ssh && access.kubernetes))
     return unusable('it has both SASL and Kerberos, or both SSH and Kubernetes');
   const isLocal = !isTunnelled(access) && read.target.servers.every(({ host }) => isLoopback(host));
-  const title = (name.trim() === '' ? read.text : name).slice(0, NAME_MAX);
+  const title = (name.trim() === '' ? read.text : name).slice(0, MAX_NAME_LENGTH);
   const parsed = v.safeParse(ProfileDraft, {
     ...PROFILE_DEFAULTS,
-    ...(isLocal ? {} : CAREFUL),
+    ...(isLocal ? {} : REMOTE_DEFAULTS),
     ...settings,
     id: null,
     name: title,
     connectString: read.text,
   });
-  if (!parsed.success) return unusable(issueNote(parsed.issues[0]));
+  if (!parsed.success) return unusable(describeSettingIssue(parsed.issues[0]));
   const draft = parsed.output;
   const secrets = [...draft.auth.map(({ secret }) => secret), ...Object.values(draft.accessSecrets ?? {})];
   return {
@@ -162,17 +162,17 @@ function entryOf({ name, settings, notes }: Found, index: number): ImportEntry {
 }
 
 /** Returns a key that is equal for connections with the same servers, route and users. */
-function identityOf(draft: ProfileDraft, home: HomeFolder | undefined): string {
-  const way = accessSummary({ auth: draft.auth, access: portable(draft.access, (path) => home?.expand(path) ?? path) });
-  return JSON.stringify([draft.connectString, way]);
+function toIdentityKey(draft: ProfileDraft, home: HomeFolderPort | undefined): string {
+  const accessParts = summarizeConnectionAccess({ auth: draft.auth, access: toPortableAccess(draft.access, (path) => home?.expand(path) ?? path) });
+  return JSON.stringify([draft.connectString, accessParts]);
 }
 
 const nameKey = (group: string | null, name: string): string => JSON.stringify([group, name]);
 
 /** Returns the draft's name, with a number appended if that name is already in use, and marks the result as used. */
-function takeName({ group, name }: ProfileDraft, taken: Set<string>): string {
+function reserveUniqueName({ group, name }: ProfileDraft, taken: Set<string>): string {
   let free = name;
-  for (let n = 2; taken.has(nameKey(group, free)); n++) free = `${name.slice(0, NAME_MAX - ` (${n})`.length)} (${n})`;
+  for (let n = 2; taken.has(nameKey(group, free)); n++) free = `${name.slice(0, MAX_NAME_LENGTH - ` (${n})`.length)} (${n})`;
   taken.add(nameKey(group, free));
   return free;
 }

@@ -1,15 +1,15 @@
 /** Finds the connection files of other tools. They are usually in hidden folders, which file dialogs do not show. */
 
-import { CONNECTION_FILE_BYTES_MAX, type Tool } from '../../../contract/connection-files.ts';
-import type { HomeFolder } from '../../access-ports.ts';
+import { MAX_CONNECTION_FILE_BYTES, type ConnectionFileTool } from '../../../contract/connection-files.ts';
+import type { HomeFolderPort } from '../../access-ports.ts';
 
-export interface InstalledFile {
-  readonly tool: Tool;
+export interface InstalledConnectionFile {
+  readonly tool: ConnectionFileTool;
   readonly file: string;
   readonly bytes: Uint8Array;
 }
 
-const PLACES: readonly (readonly [Tool, string])[] = [
+const KNOWN_LOCATIONS: readonly (readonly [ConnectionFileTool, string])[] = [
   ['PrettyZoo', '~/.prettyZoo/prettyZoo.cfg'],
   // PrettyZoo used this file before version 1.5.
   ['PrettyZoo', '~/.prettyZoo/server-input.history'],
@@ -18,12 +18,12 @@ const PLACES: readonly (readonly [Tool, string])[] = [
 ];
 
 /** Returns the first readable connection file of each tool. */
-export async function installedFiles(home: HomeFolder | undefined): Promise<InstalledFile[]> {
-  const found = new Map<Tool, InstalledFile>();
-  for (const [tool, file] of PLACES) {
+export async function findInstalledConnectionFiles(home: HomeFolderPort | undefined): Promise<InstalledConnectionFile[]> {
+  const found = new Map<ConnectionFileTool, InstalledConnectionFile>();
+  for (const [tool, file] of KNOWN_LOCATIONS) {
     const bytes = found.has(tool)
       ? undefined
-      : await home?.read(file, CONNECTION_FILE_BYTES_MAX).catch(() => undefined);
+      : await home?.read(file, MAX_CONNECTION_FILE_BYTES).catch(() => undefined);
     if (bytes !== undefined) found.set(tool, { tool, file, bytes });
   }
   return [...found.values()];

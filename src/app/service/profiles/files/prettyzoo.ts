@@ -4,28 +4,28 @@
  */
 
 import * as v from 'valibot';
-import { direct } from '../../../contract/access.ts';
-import { authOf, issueNote, memberOf, textOf, timeoutsOf, type Found } from './found.ts';
+import { createDirectAccess } from '../../../contract/access.ts';
+import { parseImportedAuth, describeSettingIssue, getProperty, getStringProperty, clampImportedTimeouts, type ImportedConnection } from './found.ts';
 
-const Text = v.nullish(v.pipe(v.string(), v.trim()), '');
-const Port = v.nullish(v.pipe(v.union([v.number(), v.string()]), v.transform(Number)), null);
+const TextSchema = v.nullish(v.pipe(v.string(), v.trim()), '');
+const PortSchema = v.nullish(v.pipe(v.union([v.number(), v.string()]), v.transform(Number)), null);
 
-const Server = v.object({
+const ServerSchema = v.object({
   /** Early releases include the port in `host`. Later releases also have a `url` field. */
-  host: Text,
-  port: Port,
-  url: Text,
+  host: TextSchema,
+  port: PortSchema,
+  url: TextSchema,
   aclList: v.nullish(v.array(v.string()), []),
   sshTunnelEnabled: v.nullish(v.boolean(), false),
   sshTunnelConfig: v.nullish(
     v.object({
-      sshHost: Text,
-      sshPort: Port,
-      sshUsername: Text,
+      sshHost: TextSchema,
+      sshPort: PortSchema,
+      sshUsername: TextSchema,
       password: v.nullish(v.string(), ''),
-      sshKeyFilePath: Text,
-      remoteHost: Text,
-      remotePort: Port,
+      sshKeyFilePath: TextSchema,
+      remoteHost: TextSchema,
+      remotePort: PortSchema,
     }),
     {},
   ),
@@ -37,15 +37,15 @@ const Server = v.object({
 });
 
 /** @returns null if the file is not in PrettyZoo's format. */
-export function readPrettyZoo(json: unknown): Found[] | null {
-  const servers = memberOf(json, 'servers');
+export function readPrettyZooConnections(json: unknown): ImportedConnection[] | null {
+  const servers = getProperty(json, 'servers');
   return Array.isArray(servers) ? servers.map(readServer) : null;
 }
 
-function readServer(entry: unknown): Found {
-  const name = textOf(entry, 'alias');
-  const parsed = v.safeParse(Server, entry);
-  if (!parsed.success) return { name, settings: null, notes: [issueNote(parsed.issues[0])] };
+function readServer(entry: unknown): ImportedConnection {
+  const name = getStringProperty(entry, 'alias');
+  const parsed = v.safeParse(ServerSchema, entry);
+  if (!parsed.success) return { name, settings: null, notes: [describeSettingIssue(parsed.issues[0])] };
   const {
     host,
     port,
@@ -60,13 +60,13 @@ function readServer(entry: unknown): Found {
   const common = {
     auth: aclList
       .filter((line) => line.trim() !== '')
-      .flatMap((line) => authOf('digest', /^digest:(.*)/.exec(line)?.[1] ?? '', notes)),
+      .flatMap((line) => parseImportedAuth('digest', /^digest:(.*)/.exec(line)?.[1] ?? '', notes)),
     ...(enableConnectionAdvanceConfiguration
-      ? timeoutsOf(connectionConfig.sessionTimeout, connectionConfig.connectionTimeout)
+      ? clampImportedTimeouts(connectionConfig.sessionTimeout, connectionConfig.connectionTimeout)
       : {}),
   };
   if (!sshTunnelEnabled)
-    return { name, settings: { ...common, connectString: url === '' ? addressOf(host, port) : url }, notes };
+    return { name, settings: { ...common, connectString: url === '' ? formatAddress(host, port) : url }, notes };
   if (tunnel.sshHost === '') return { name, settings: null, notes: ['its SSH tunnel has no host'] };
   if (tunnel.sshKeyFilePath !== '')
     notes.push(`name its SSH key ${tunnel.sshKeyFilePath} as IdentityFile in ~/.ssh/config, or add it to your agent`);
@@ -80,15 +80,15 @@ function readServer(entry: unknown): Found {
     name,
     settings: {
       ...common,
-      connectString: addressOf(tunnel.remoteHost, tunnel.remotePort),
-      access: { ...direct(), ssh },
+      connectString: formatAddress(tunnel.remoteHost, tunnel.remotePort),
+      access: { ...createDirectAccess(), ssh },
       accessSecrets,
     },
     notes,
   };
 }
 
-function addressOf(host: string, port: number | null): string {
+function formatAddress(host: string, port: number | null): string {
   if (port === null || host === '') return host;
   if (/^[\da-f]*:[\da-f]*:[\da-f:]*$/i.test(host)) return `[${host}]:${port}`;
   return /:\d+(\/|$)/.test(host) ? host : `${host}:${port}`;

@@ -4,17 +4,17 @@
  */
 
 import * as v from 'valibot';
-import { direct, type Access } from '../../../contract/access.ts';
-import { Profile, PROFILE_DEFAULTS } from '../../../contract/connections.ts';
-import type { HomeFolder } from '../../access-ports.ts';
-import { badFile, issueNote, memberOf, textOf, type Found } from './found.ts';
+import { createDirectAccess, type AccessSettings } from '../../../contract/access.ts';
+import { ConnectionProfile, PROFILE_DEFAULTS } from '../../../contract/connections.ts';
+import type { HomeFolderPort } from '../../access-ports.ts';
+import { badConnectionFileError, describeSettingIssue, getProperty, getStringProperty, type ImportedConnection } from './found.ts';
 
 const FORMAT = 'zooscope-connections';
 const VERSION = 1;
 
 /** Shared fields are listed explicitly, so a field that is later added to profiles is not exported by accident. */
-const Shared = v.object({
-  ...v.pick(Profile, [
+const SharedProfileSchema = v.object({
+  ...v.pick(ConnectionProfile, [
     'name',
     'group',
     'colour',
@@ -34,9 +34,9 @@ const Shared = v.object({
  * Serializes profiles for sharing. Paths in the home directory are written with `~/`, so that they also work for a
  * colleague.
  */
-export function writeTeamFile(profiles: readonly Profile[], home: HomeFolder | undefined): string {
+export function formatTeamConnectionFile(profiles: readonly ConnectionProfile[], home: HomeFolderPort | undefined): string {
   const connections = profiles.map((profile) =>
-    v.parse(Shared, { ...profile, access: portable(profile.access, (path) => home?.abbreviate(path) ?? path) }),
+    v.parse(SharedProfileSchema, { ...profile, access: toPortableAccess(profile.access, (path) => home?.abbreviate(path) ?? path) }),
   );
   return `${JSON.stringify({ format: FORMAT, version: VERSION, connections }, null, 2)}\n`;
 }
@@ -45,20 +45,20 @@ export function writeTeamFile(profiles: readonly Profile[], home: HomeFolder | u
  * @returns null if the file is not in this format.
  * @throws UsageError BadConnectionFile if its version is not supported.
  */
-export function readTeamFile(json: unknown, home: HomeFolder | undefined): Found[] | null {
-  if (memberOf(json, 'format') !== FORMAT) return null;
-  if (Number(memberOf(json, 'version')) !== VERSION)
-    throw badFile(`this release reads files of connections in version ${VERSION} only: update Zooscope`);
-  const connections = memberOf(json, 'connections');
-  return (Array.isArray(connections) ? connections : []).map((written: unknown) => {
-    const entry = withSafetySettings(written);
-    const name = textOf(entry, 'name');
-    const access = withDefaults(memberOf(entry, 'access'));
-    const parsed = v.safeParse(Shared, { ...PROFILE_DEFAULTS, connectString: null, ...entry, access });
-    if (!parsed.success) return { name, settings: null, notes: [issueNote(parsed.issues[0])] };
+export function readTeamConnectionFile(json: unknown, home: HomeFolderPort | undefined): ImportedConnection[] | null {
+  if (getProperty(json, 'format') !== FORMAT) return null;
+  if (Number(getProperty(json, 'version')) !== VERSION)
+    throw badConnectionFileError(`this release reads files of connections in version ${VERSION} only: update Zooscope`);
+  const connections = getProperty(json, 'connections');
+  return (Array.isArray(connections) ? connections : []).map((raw: unknown) => {
+    const entry = withSafetySettings(raw);
+    const name = getStringProperty(entry, 'name');
+    const access = withAccessDefaults(getProperty(entry, 'access'));
+    const parsed = v.safeParse(SharedProfileSchema, { ...PROFILE_DEFAULTS, connectString: null, ...entry, access });
+    if (!parsed.success) return { name, settings: null, notes: [describeSettingIssue(parsed.issues[0])] };
     const auth = parsed.output.auth.map((each) => ({ ...each, id: null }));
     const notes = Object.keys(entry)
-      .filter((key) => !Object.hasOwn(Shared.entries, key))
+      .filter((key) => !Object.hasOwn(SharedProfileSchema.entries, key))
       .map((key) => `the setting ${key} is not known, and was left out`);
     const group = parsed.output.group?.trim() ?? '';
     return {
@@ -67,7 +67,7 @@ export function readTeamFile(json: unknown, home: HomeFolder | undefined): Found
         ...parsed.output,
         auth,
         group: group === '' ? null : group,
-        access: portable(parsed.output.access, (path) => home?.expand(path) ?? path),
+        access: toPortableAccess(parsed.output.access, (path) => home?.expand(path) ?? path),
       },
       notes,
     };
@@ -84,12 +84,12 @@ const SAFETY_KEYS = new Map([
  * Accepts other spellings of `environment` and `readOnly`, because ignoring them would import a writable connection.
  * A production connection is read-only unless the file says otherwise, as in the connection dialog.
  */
-function withSafetySettings(written: unknown): Record<string, unknown> {
-  const fields = Object.entries({ ...(written as Record<string, unknown>) });
+function withSafetySettings(raw: unknown): Record<string, unknown> {
+  const fields = Object.entries({ ...(raw as Record<string, unknown>) });
   const entry = Object.fromEntries(
     fields.map(([key, value]) => {
       const standard = SAFETY_KEYS.get(key.toLowerCase().replace(/[\s_-]/g, ''));
-      return [standard === undefined || memberOf(written, standard) !== undefined ? key : standard, value];
+      return [standard === undefined || getProperty(raw, standard) !== undefined ? key : standard, value];
     }),
   );
   if (typeof entry['environment'] !== 'string') return entry;
@@ -109,8 +109,8 @@ const ACCESS_DEFAULTS = {
 };
 
 /** Fills in default access settings, because a handwritten file may omit them. */
-function withDefaults(written: unknown): object {
-  const access: Record<string, unknown> = { ...direct(), ...(written as object) };
+function withAccessDefaults(raw: unknown): object {
+  const access: Record<string, unknown> = { ...createDirectAccess(), ...(raw as object) };
   for (const [name, defaults] of Object.entries(ACCESS_DEFAULTS)) {
     const part = access[name];
     if (typeof part === 'object' && part !== null) access[name] = { ...defaults, ...part };
@@ -122,9 +122,9 @@ function withDefaults(written: unknown): object {
  * Returns the access settings with `mapPath` applied to every file path, and without the certificate exceptions that
  * one user has accepted.
  */
-export function portable(access: Access, change: (path: string) => string): Access {
+export function toPortableAccess(access: AccessSettings, mapPath: (path: string) => string): AccessSettings {
   const { tls, kerberos, kubernetes } = access;
-  const file = (path: string | null): string | null => (path === null ? null : change(path));
+  const file = (path: string | null): string | null => (path === null ? null : mapPath(path));
   return {
     ...access,
     tls: tls && {

@@ -4,22 +4,22 @@
  * expanded.
  */
 
-import { memberOf, textOf } from './found.ts';
+import { getProperty, getStringProperty } from './found.ts';
 
 /** Environment variables by name. A value is null if it is defined elsewhere (`${OTHER}`, `valueFrom`). */
-export type Variables = Map<string, string | null>;
+export type ContainerEnvVariables = Map<string, string | null>;
 
-const DEPTH_MAX = 16;
-const OPTION = /(?:^|\s)(?:-e|--env)[ \t=]+((?:"[^"]*"|'[^']*'|[^\s"'])+)/g;
-const ASSIGNMENT = /^["']?([\w-]+)["']?[ \t]*[=:](.*)$/;
+const MAX_DEPTH = 16;
+const ENV_OPTION_PATTERN = /(?:^|\s)(?:-e|--env)[ \t=]+((?:"[^"]*"|'[^']*'|[^\s"'])+)/g;
+const ASSIGNMENT_PATTERN = /^["']?([\w-]+)["']?[ \t]*[=:](.*)$/;
 
 /** Collects the environment variables at any depth of a JSON document. */
-export function variablesOfJson(json: unknown, found: Variables = new Map(), depth = 0): Variables {
-  if (typeof json !== 'object' || json === null || depth > DEPTH_MAX) return found;
-  if (textOf(json, 'name') !== '')
-    found.set(textOf(json, 'name'), memberOf(json, 'value') === undefined ? null : textOf(json, 'value'));
+export function extractEnvFromJson(json: unknown, found: ContainerEnvVariables = new Map(), depth = 0): ContainerEnvVariables {
+  if (typeof json !== 'object' || json === null || depth > MAX_DEPTH) return found;
+  if (getStringProperty(json, 'name') !== '')
+    found.set(getStringProperty(json, 'name'), getProperty(json, 'value') === undefined ? null : getStringProperty(json, 'value'));
   for (const [key, value] of Object.entries(json)) {
-    if (typeof value !== 'string') variablesOfJson(value, found, depth + 1);
+    if (typeof value !== 'string') extractEnvFromJson(value, found, depth + 1);
     else if (!Array.isArray(json)) found.set(key, value);
     else if (value.includes('=')) found.set(value.slice(0, value.indexOf('=')), value.slice(value.indexOf('=') + 1));
   }
@@ -30,36 +30,36 @@ export function variablesOfJson(json: unknown, found: Variables = new Map(), dep
  * Collects the environment variables in a text. Each is either an assignment on one line, or a `name:` line followed by
  * a `value:` line.
  */
-export function variablesOfText(text: string): Variables {
-  const found: Variables = new Map();
+export function extractEnvFromText(text: string): ContainerEnvVariables {
+  const found: ContainerEnvVariables = new Map();
   const lines = text
     .split(/[\r\n]+/)
     .map((line) => line.trim())
     .filter((line) => line !== '' && !line.startsWith('#'));
-  let named: string | null = null;
-  for (const assignment of lines.flatMap(assignmentsOf)) {
-    const [, key, written = ''] = ASSIGNMENT.exec(assignment) ?? [];
+  let pendingName: string | null = null;
+  for (const assignment of lines.flatMap(extractAssignments)) {
+    const [, key, raw = ''] = ASSIGNMENT_PATTERN.exec(assignment) ?? [];
     if (key === undefined) continue;
-    const value = valueOf(written.trim());
+    const value = parseValue(raw.trim());
     if (key === 'name' && value !== null) found.set(value, null);
-    else found.set(key === 'value' ? (named ?? key) : key, value);
-    named = key === 'name' ? value : null;
+    else found.set(key === 'value' ? (pendingName ?? key) : key, value);
+    pendingName = key === 'name' ? value : null;
   }
   return found;
 }
 
-function assignmentsOf(line: string): string[] {
-  const options = [...line.matchAll(OPTION)].map(([, word = '']) => word);
-  const words = options.length > 0 ? options : [line.replace(/^(?:-|export|ENV)\s+/, '')];
+function extractAssignments(line: string): string[] {
+  const options = [...line.matchAll(ENV_OPTION_PATTERN)].map(([, assignment = '']) => assignment);
+  const assignments = options.length > 0 ? options : [line.replace(/^(?:-|export|ENV)\s+/, '')];
   // "NAME=value" becomes NAME="value".
-  return words.map((word) => word.replace(/^(["'])([\w-]+=)/, '$2$1'));
+  return assignments.map((assignment) => assignment.replace(/^(["'])([\w-]+=)/, '$2$1'));
 }
 
-function valueOf(written: string): string | null {
-  const single = /^'((?:[^']|'')*)'/.exec(written)?.[1];
+function parseValue(raw: string): string | null {
+  const single = /^'((?:[^']|'')*)'/.exec(raw)?.[1];
   if (single !== undefined) return single.replaceAll("''", "'");
   const value =
-    /^"((?:[^"\\]|\\.)*)"/.exec(written)?.[1]?.replace(/\\(["\\])/g, '$1') ??
-    written.replace(/(^|\s)#(\s.*|$)|\s#.*/, '').trim();
+    /^"((?:[^"\\]|\\.)*)"/.exec(raw)?.[1]?.replace(/\\(["\\])/g, '$1') ??
+    raw.replace(/(^|\s)#(\s.*|$)|\s#.*/, '').trim();
   return /\$[{(]|(^|:)\$[A-Z_]+$|\{\{|^[>|][+-]?$/.test(value) ? null : value;
 }

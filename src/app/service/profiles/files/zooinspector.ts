@@ -3,19 +3,19 @@
  * version and in zzhang5's fork).
  */
 
-import { parseProperties } from '../../../../server/config/properties.ts';
-import { authOf, badFile, timeoutsOf, type Found } from './found.ts';
+import { parseJavaProperties } from '../../../../server/config/properties.ts';
+import { parseImportedAuth, badConnectionFileError, clampImportedTimeouts, type ImportedConnection } from './found.ts';
 
 /**
  * @returns null if the file is not in ZooInspector's format.
  * @throws UsageError BadConnectionFile if it contains an invalid Unicode escape.
  */
-export function readZooInspector(text: string): Found[] | null {
+export function readZooInspectorConnections(text: string): ImportedConnection[] | null {
   if (!/^[ \t]*hosts[ \t]*[=:]/m.test(text)) return null;
-  const properties = propertiesOf(text);
+  const properties = parsePropertiesSafely(text);
   const value = (name: string): string => properties.get(name)?.trim() ?? '';
   const notes: string[] = [];
-  const auth = value('authData') === '' ? [] : authOf(value('authScheme'), properties.get('authData') ?? '', notes);
+  const auth = value('authData') === '' ? [] : parseImportedAuth(value('authScheme'), properties.get('authData') ?? '', notes);
   if (!/^$|\.BasicDataEncryptionManager$/.test(value('encryptionManager')))
     notes.push('its encryption manager is Java code: values are shown as they are stored');
   // The fork stores its last ten connect strings, separated by spaces.
@@ -28,16 +28,16 @@ export function readZooInspector(text: string): Found[] | null {
     .filter((each) => each !== '');
   return ensembles.map((connectString) => ({
     name: '',
-    settings: { connectString, auth, ...timeoutsOf(value('timeout'), null) },
+    settings: { connectString, auth, ...clampImportedTimeouts(value('timeout'), null) },
     notes,
   }));
 }
 
-function propertiesOf(text: string): Map<string, string> {
+function parsePropertiesSafely(text: string): Map<string, string> {
   try {
-    return parseProperties(text);
+    return parseJavaProperties(text);
   } catch {
     // Do not pass on the parser's message, because it quotes the line, which may contain a password.
-    throw badFile('a Unicode escape in the file lacks its four digits');
+    throw badConnectionFileError('a Unicode escape in the file lacks its four digits');
   }
 }

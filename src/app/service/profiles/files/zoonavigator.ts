@@ -3,13 +3,13 @@
  * from the options of its snap.
  */
 
-import { direct } from '../../../contract/access.ts';
+import { createDirectAccess } from '../../../contract/access.ts';
 import type { ProfileDraft } from '../../../contract/connections.ts';
-import { authOf, memberOf, textOf, timeoutsOf, type Found } from './found.ts';
-import type { Variables } from './variables.ts';
+import { parseImportedAuth, getProperty, getStringProperty, clampImportedTimeouts, type ImportedConnection } from './found.ts';
+import type { ContainerEnvVariables } from './variables.ts';
 
 /** @returns null if none of the variables defines a connection. */
-export function readZooNavigator(variables: Variables): Found[] | null {
+export function readZooNavigatorConnections(variables: ContainerEnvVariables): ImportedConnection[] | null {
   const value = (name: string): string => variables.get(name) ?? '';
   const logins = new Map<string, string[]>();
   for (const name of variables.keys())
@@ -19,8 +19,8 @@ export function readZooNavigator(variables: Variables): Found[] | null {
     if (name.endsWith('_SCHEME'))
       logins.get(name.slice(0, name.indexOf('_AUTH_', 'CONNECTION_'.length)))?.push(name.slice(0, -'_SCHEME'.length));
   }
-  const common = commonSettings(value);
-  return [...logins].map(([prefix, ofLogins]) => {
+  const common = readCommonSettings(value);
+  return [...logins].map(([prefix, loginPrefixes]) => {
     const name = value(`${prefix}_NAME`) === '' ? prefix.slice('CONNECTION_'.length) : value(`${prefix}_NAME`);
     const connectString = variables.get(`${prefix}_CONN`) ?? null;
     if (connectString === null)
@@ -30,54 +30,54 @@ export function readZooNavigator(variables: Variables): Found[] | null {
         notes: ['its servers are not written out: import what env prints in the container'],
       };
     const notes = [...common.notes];
-    const auth = ofLogins.flatMap((login) => authOf(value(`${login}_SCHEME`), value(`${login}_ID`), notes));
+    const auth = loginPrefixes.flatMap((login) => parseImportedAuth(value(`${login}_SCHEME`), value(`${login}_ID`), notes));
     return { name, settings: { ...common.settings, connectString, auth }, notes };
   });
 }
 
 /** Reads the settings that apply to all of ZooNavigator's connections. */
-function commonSettings(value: (name: string) => string): {
+function readCommonSettings(value: (name: string) => string): {
   readonly settings: Partial<ProfileDraft>;
   readonly notes: readonly string[];
 } {
-  const settings = timeoutsOf(null, value('ZK_CONNECT_TIMEOUT_MILLIS'));
+  const settings = clampImportedTimeouts(null, value('ZK_CONNECT_TIMEOUT_MILLIS'));
   const notes =
     value('JAVA_JAAS_LOGIN_CONFIG') === ''
       ? []
       : ['its login is in a jaas.conf: edit the connection, and paste that file over its servers'];
   if (value('ZK_CLIENT_SECURE').toLowerCase() !== 'true') return { settings, notes };
-  const given = (name: string): string | null => (value(name) === '' ? null : value(name));
+  const valueOrNull = (name: string): string | null => (value(name) === '' ? null : value(name));
   const tls = {
-    trustFile: given('ZK_SSL_TRUSTSTORE_PATH'),
-    certificateFile: given('ZK_SSL_KEYSTORE_PATH'),
+    trustFile: valueOrNull('ZK_SSL_TRUSTSTORE_PATH'),
+    certificateFile: valueOrNull('ZK_SSL_KEYSTORE_PATH'),
     keyFile: null,
     accepted: [],
   };
   if ((tls.trustFile ?? tls.certificateFile) !== null)
     notes.push('its files for TLS are named as ZooNavigator sees them: check the paths');
   const accessSecrets = {
-    trustFile: given('ZK_SSL_TRUSTSTORE_PASSWORD'),
-    certificateFile: given('ZK_SSL_KEYSTORE_PASSWORD'),
+    trustFile: valueOrNull('ZK_SSL_TRUSTSTORE_PASSWORD'),
+    certificateFile: valueOrNull('ZK_SSL_KEYSTORE_PASSWORD'),
   };
-  return { settings: { ...settings, access: { ...direct(), tls }, accessSecrets }, notes };
+  return { settings: { ...settings, access: { ...createDirectAccess(), tls }, accessSecrets }, notes };
 }
 
 /** Converts the output of `snap get -d zoonavigator` to the equivalent environment variables. */
-export function variablesOfSnap(json: unknown): Variables {
-  const at = (path: string): unknown => path.split('.').reduce(memberOf, json);
-  const found: Variables = new Map();
+export function convertSnapOptionsToEnv(json: unknown): ContainerEnvVariables {
+  const at = (path: string): unknown => path.split('.').reduce(getProperty, json);
+  const found: ContainerEnvVariables = new Map();
   for (const [variable, path] of Object.entries(SNAP_OPTIONS)) {
     const option = at(path);
     if (option !== undefined) found.set(variable, typeof option === 'string' ? option : JSON.stringify(option));
   }
   for (const [id, connection] of Object.entries(at('zoonavigator.connection') ?? {})) {
     found
-      .set(`CONNECTION_${id}_CONN`, textOf(connection, 'connection-string'))
-      .set(`CONNECTION_${id}_NAME`, textOf(connection, 'name'));
-    for (const [authId, auth] of Object.entries(memberOf(connection, 'auth') ?? {})) {
+      .set(`CONNECTION_${id}_CONN`, getStringProperty(connection, 'connection-string'))
+      .set(`CONNECTION_${id}_NAME`, getStringProperty(connection, 'name'));
+    for (const [authId, auth] of Object.entries(getProperty(connection, 'auth') ?? {})) {
       found
-        .set(`CONNECTION_${id}_AUTH_${authId}_SCHEME`, textOf(auth, 'scheme'))
-        .set(`CONNECTION_${id}_AUTH_${authId}_ID`, textOf(auth, 'id'));
+        .set(`CONNECTION_${id}_AUTH_${authId}_SCHEME`, getStringProperty(auth, 'scheme'))
+        .set(`CONNECTION_${id}_AUTH_${authId}_ID`, getStringProperty(auth, 'id'));
     }
   }
   return found;

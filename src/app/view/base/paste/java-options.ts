@@ -12,11 +12,11 @@ const PART =
 const OPTION = /(?:^|[=[(])-D([\w.-]+)=(.*)$/;
 
 /** Returns the `-D` options of a line in order, or an empty list if the line has none. */
-export function javaOptions(line: string): readonly (readonly [name: string, value: string])[] {
+export function parseJavaSystemProperties(line: string): readonly (readonly [name: string, value: string])[] {
   if (!/(?:^|[\s"'=[(])-D[\w.-]+=/.test(line)) return [];
   // A quoted variable assignment can hold several options and is split again, but `"-Da=b c"` is a single option.
-  const words = wordsOf(line).flatMap((word) =>
-    /\s/.test(word) && (!word.startsWith('-D') || /\s[-$]/.test(word)) ? wordsOf(word) : [word],
+  const words = splitShellWords(line).flatMap((word) =>
+    /\s/.test(word) && (!word.startsWith('-D') || /\s[-$]/.test(word)) ? splitShellWords(word) : [word],
   );
   return words.flatMap((word) => {
     const found = OPTION.exec(word);
@@ -24,11 +24,11 @@ export function javaOptions(line: string): readonly (readonly [name: string, val
   });
 }
 
-function wordsOf(line: string): string[] {
+function splitShellWords(line: string): string[] {
   const words = [''];
-  for (const [, double, single, escaped, blanks, half, other] of line.matchAll(PART)) {
-    if (blanks !== undefined) words.push('');
-    else if (half === undefined)
+  for (const [, double, single, escaped, whitespace, unpairedQuote, other] of line.matchAll(PART)) {
+    if (whitespace !== undefined) words.push('');
+    else if (unpairedQuote === undefined)
       words.push(`${words.pop() ?? ''}${double?.replace(/\\(["\\$`])/g, '$1') ?? single ?? escaped ?? other ?? ''}`);
   }
   return words;

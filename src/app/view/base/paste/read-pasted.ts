@@ -4,14 +4,14 @@
  * Nothing is guessed: text without servers, TLS settings or JAAS sections gives null.
  */
 
-import { readConnectString } from '../../../../core/model/connect-string.ts';
+import { tryParseConnectString } from '../../../../core/model/connect-string.ts';
 import { extractJaasSections } from './jaas-sections.ts';
-import { readJaasLogin, type PastedKerberos } from './jaas.ts';
-import { serversOfZooCfg } from './zoo-cfg.ts';
-import { readSettings, type Setting } from './settings-text.ts';
-import { plainName, withoutOthersTls } from './whose-tls.ts';
+import { readJaasLogin, type PastedKerberosSettings } from './jaas.ts';
+import { readZooCfgClientAddresses } from './zoo-cfg.ts';
+import { parseSettingsText, type PastedSetting } from './settings-text.ts';
+import { normalizeSettingName, dropNonZooKeeperTlsSettings } from './whose-tls.ts';
 
-export interface Pasted {
+export interface PastedConnectionSettings {
   readonly connectString: string | null;
   /** Whether the text enables or disables TLS, or null if the text does not specify it. */
   readonly tls: boolean | null;
@@ -19,7 +19,7 @@ export interface Pasted {
   readonly certificateFile: string | null;
   readonly keyFile: string | null;
   readonly sasl: { readonly user: string } | null;
-  readonly kerberos: PastedKerberos | null;
+  readonly kerberos: PastedKerberosSettings | null;
   readonly sessionTimeoutMs: number | null;
   readonly juteMaxBuffer: number | null;
   /** The passwords found in the text: those of the key store and trust store, and the SASL password. */
@@ -32,9 +32,9 @@ export interface Pasted {
   readonly ignored: number;
 }
 
-type Draft = { -readonly [Name in keyof Pasted]: Pasted[Name] };
+type Draft = { -readonly [Name in keyof PastedConnectionSettings]: PastedConnectionSettings[Name] };
 
-const NOTHING: Pasted = {
+const EMPTY_SETTINGS: PastedConnectionSettings = {
   connectString: null,
   tls: null,
   trustFile: null,
@@ -51,18 +51,18 @@ const NOTHING: Pasted = {
 };
 
 const isOn = (value: string): boolean => /^(true|yes|on|1)$/i.test(value);
-const numberIn = (value: string): number | null => (/^\d{1,10}$/.test(value) ? Number(value) : null);
+const parseNumber = (value: string): number | null => (/^\d{1,10}$/.test(value) ? Number(value) : null);
 
 /**
  * The handler for each known setting. Patterns are matched against the normalized name (lower case, with `_` and `-`
  * replaced by dots), and the first match wins. Kafka prefixes ZooKeeper's client settings with `zookeeper.`, and its
  * Docker images add `KAFKA_` to environment variables.
  */
-const MEANINGS: readonly (readonly [RegExp, (draft: Draft, value: string) => void])[] = [
+const SETTING_HANDLERS: readonly (readonly [RegExp, (draft: Draft, value: string) => void])[] = [
   [
     /(^|\.)(zookeeper|zk)\.?(connect|connection|servers|hosts?|urls?|address(es)?|connect\.string|connection\.string|endpoints?)$|^dubbo\.registry\.address$|^zkhost$/,
     (draft, value) => {
-      draft.connectString = connectStringIn(value) ?? draft.connectString;
+      draft.connectString = extractConnectString(value) ?? draft.connectString;
     },
   ],
   [/client\.secure$|ssl\.client\.enable$/, (draft, value) => (draft.tls = isOn(value))],
@@ -71,7 +71,7 @@ const MEANINGS: readonly (readonly [RegExp, (draft: Draft, value: string) => voi
   [/ssl\.truststore\.password$/, (draft, value) => (draft.secrets = { ...draft.secrets, trustFile: value })],
   [/ssl\.keystore\.location$/, (draft, value) => (draft.certificateFile = value)],
   [/ssl\.keystore\.password$/, (draft, value) => (draft.secrets = { ...draft.secrets, certificateFile: value })],
-  [/(zookeeper|zk)\.session\.timeout(\.ms)?$/, (draft, value) => (draft.sessionTimeoutMs = numberIn(value))],
+  [/(zookeeper|zk)\.session\.timeout(\.ms)?$/, (draft, value) => (draft.sessionTimeoutMs = parseNumber(value))],
   [
     /^zookeeper\.server\.principal$/,
     (draft, value) => {
@@ -85,24 +85,24 @@ const MEANINGS: readonly (readonly [RegExp, (draft: Draft, value: string) => voi
     (draft, value) => (draft.kerberos &&= { serverPrincipal: value, ...draft.kerberos }),
   ],
   [/^java\.security\.krb5\.conf$/, (draft, value) => (draft.kerberos &&= { ...draft.kerberos, configFile: value })],
-  [/^jute\.maxbuffer$/, (draft, value) => (draft.juteMaxBuffer = numberIn(value))],
+  [/^jute\.maxbuffer$/, (draft, value) => (draft.juteMaxBuffer = parseNumber(value))],
 ];
 
 /** Parses pasted text. Returns null if the text contains no connection settings. */
-export function readPasted(text: string): Pasted | null {
-  const plain = connectStringIn(text);
-  if (plain !== null) return { ...NOTHING, connectString: plain };
+export function parsePastedConnectionSettings(text: string): PastedConnectionSettings | null {
+  const plain = extractConnectString(text);
+  if (plain !== null) return { ...EMPTY_SETTINGS, connectString: plain };
   const { sections, rest } = extractJaasSections(text);
-  const { settings, others } = readSettings(rest);
+  const { settings, others } = parseSettingsText(rest);
   const login = readJaasLogin(sections, settings);
-  const draft: Draft = { ...NOTHING, ...login, hasUnusedJaas: login === null && sections.length > 0 };
-  const known = withoutOthersTls(settings).filter((setting) => understood(draft, setting));
-  const cluster = serversOfZooCfg(settings) ?? quorumOf(settings);
+  const draft: Draft = { ...EMPTY_SETTINGS, ...login, hasUnusedJaas: login === null && sections.length > 0 };
+  const known = dropNonZooKeeperTlsSettings(settings).filter((setting) => applySetting(draft, setting));
+  const cluster = readZooCfgClientAddresses(settings) ?? readHBaseQuorum(settings);
   if (cluster !== null) {
     draft.connectString ??= cluster.connectString;
     if (cluster.secure) draft.tls ??= true;
   }
-  const inLines = others.map((line) => connectStringIn(line) ?? serverOption(line));
+  const inLines = others.map((line) => extractConnectString(line) ?? readServerOption(line));
   draft.connectString ??= inLines.find((found) => found !== null) ?? null;
   if (draft.trustFile !== null || draft.certificateFile !== null) draft.tls ??= true;
   draft.ignored =
@@ -113,15 +113,15 @@ export function readPasted(text: string): Pasted | null {
   return empty && !draft.hasUnusedJaas ? null : draft;
 }
 
-function understood(draft: Draft, { name, value }: Setting): boolean {
-  const plain = plainName(name);
-  const meaning = MEANINGS.find(([names]) => names.test(plain));
-  meaning?.[1](draft, value);
-  return meaning !== undefined;
+function applySetting(draft: Draft, { name, value }: PastedSetting): boolean {
+  const plain = normalizeSettingName(name);
+  const handler = SETTING_HANDLERS.find(([names]) => names.test(plain));
+  handler?.[1](draft, value);
+  return handler !== undefined;
 }
 
 /** Reads HBase's quorum settings: a list of hosts, and one client port for all of them. */
-function quorumOf(settings: readonly Setting[]): { connectString: string; secure: boolean; lines: number } | null {
+function readHBaseQuorum(settings: readonly PastedSetting[]): { connectString: string; secure: boolean; lines: number } | null {
   const find = (name: string): string | undefined => settings.find((setting) => setting.name === name)?.value;
   const quorum = find('hbase.zookeeper.quorum');
   if (quorum === undefined) return null;
@@ -129,25 +129,25 @@ function quorumOf(settings: readonly Setting[]): { connectString: string; secure
   const hosts = quorum
     .split(',')
     .map((host) => (host.includes(':') || port === undefined ? host.trim() : `${host.trim()}:${port}`));
-  const connectString = connectStringIn(hosts.join(','));
+  const connectString = extractConnectString(hosts.join(','));
   return connectString === null ? null : { connectString, secure: false, lines: port === undefined ? 1 : 2 };
 }
 
 /** Returns the connect string that follows `-server`, `--zookeeper` or `-z` in a command line. */
-function serverOption(line: string): string | null {
+function readServerOption(line: string): string | null {
   const found = /(?:^|\s)(?:--?server|--?zookeeper|--?zk-?host|-z)[\s=]+["']?([^\s"']+)/i.exec(line);
-  return found === null ? null : connectStringIn(found[1] ?? '');
+  return found === null ? null : extractConnectString(found[1] ?? '');
 }
 
 /**
  * Returns the text as a standard connect string, or null if it is not clearly one. A sentence, or a word with a single
  * dot, does not count.
  */
-export function connectStringIn(text: string): string | null {
+export function extractConnectString(text: string): string | null {
   // Remove the credentials from a URL, because they must not appear in the servers field.
-  const read = readConnectString(text.replace(/^(\s*\w+:\/\/)[^@/\s]*@/, '$1'));
+  const read = tryParseConnectString(text.replace(/^(\s*\w+:\/\/)[^@/\s]*@/, '$1'));
   if (!read.ok) return null;
   // Require a port, localhost, an IP address or a fully qualified host name.
-  const certain = /:\d+(,|\/|$)|^localhost|\d+\.\d+\.\d+\.\d+|^[\w-]+(\.[\w-]+){2,}(,|\/|$)/i.test(read.text);
-  return certain && !/\s/.test(read.text) ? read.text : null;
+  const looksLikeAddress = /:\d+(,|\/|$)|^localhost|\d+\.\d+\.\d+\.\d+|^[\w-]+(\.[\w-]+){2,}(,|\/|$)/i.test(read.text);
+  return looksLikeAddress && !/\s/.test(read.text) ? read.text : null;
 }

@@ -3,15 +3,15 @@
  * are removed, but the settings are not interpreted here.
  */
 
-import { javaOptions } from './java-options.ts';
+import { parseJavaSystemProperties } from './java-options.ts';
 
-export interface Setting {
+export interface PastedSetting {
   readonly name: string;
   readonly value: string;
 }
 
-export interface SettingsText {
-  readonly settings: readonly Setting[];
+export interface ParsedSettingsText {
+  readonly settings: readonly PastedSetting[];
   /** The non-empty lines that are neither settings nor comments. */
   readonly others: readonly string[];
 }
@@ -21,20 +21,20 @@ const COMMENT = /^(#|!|\/\/|;|--\s)/;
 const LINE = /^(?:-\s+)?(?:export\s+|set\s+|env\s+)?["']?([A-Za-z][\w.-]*)["']?\s*(?:=|:(?!\/\/)(?=\s|["']|$))\s*(.*)$/;
 const XML_PROPERTY = /<name>\s*([^<]+?)\s*<\/name>\s*<value>\s*([^<]*?)\s*<\/value>/g;
 
-export function readSettings(text: string): SettingsText {
-  const settings: Setting[] = [];
+export function parseSettingsText(text: string): ParsedSettingsText {
+  const settings: PastedSetting[] = [];
   const others: string[] = [];
-  const take = (name: string, value: string): void => void settings.push({ name, value: unquoted(value) });
+  const addSetting = (name: string, value: string): void => void settings.push({ name, value: unquote(value) });
   const withoutXml = text.replace(XML_PROPERTY, (_all, name: string, value: string) => {
-    take(name, xmlText(value));
+    addSetting(name, decodeXmlEntities(value));
     return '';
   });
-  for (const line of joinedLines(withoutXml)) {
+  for (const line of splitLogicalLines(withoutXml)) {
     if (line === '' || COMMENT.test(line) || /^<[^>]*>$/.test(line)) continue;
-    const options = javaOptions(line);
+    const options = parseJavaSystemProperties(line);
     const found = options.length > 0 ? null : LINE.exec(line);
-    for (const [name, value] of options) take(name, value);
-    if (found !== null) take(found[1] ?? '', withoutRemark(found[2] ?? ''));
+    for (const [name, value] of options) addSetting(name, value);
+    if (found !== null) addSetting(found[1] ?? '', stripTrailingComment(found[2] ?? ''));
     else if (options.length === 0) others.push(line);
   }
   return { settings, others };
@@ -44,7 +44,7 @@ export function readSettings(text: string): SettingsText {
  * Splits text into trimmed lines. A line that ends with a backslash is joined with the next one, with a space in
  * between if the next line starts with a `-D` option.
  */
-function joinedLines(text: string): string[] {
+function splitLogicalLines(text: string): string[] {
   return text
     .replace(/^\uFEFF/, '')
     .replace(/\\\r?\n\s+(?=["']?-D)/g, ' ')
@@ -57,19 +57,19 @@ function joinedLines(text: string): string[] {
  * Removes a trailing YAML or shell comment. The `#` must be surrounded by whitespace, because a password may contain
  * that character.
  */
-function withoutRemark(value: string): string {
+function stripTrailingComment(value: string): string {
   return value
     .replace(/\s+#\s.*$/, '')
     .replace(/,$/, '')
     .trim();
 }
 
-function unquoted(value: string): string {
+function unquote(value: string): string {
   const inner = /^(["'])(.*)\1$/.exec(value.trim());
   return inner === null ? value.trim() : (inner[2] ?? '');
 }
 
-function xmlText(value: string): string {
-  const signs: Readonly<Record<string, string>> = { lt: '<', gt: '>', quot: '"', apos: "'", amp: '&' };
-  return value.replace(/&(lt|gt|quot|apos|amp);/g, (_all, sign: string) => signs[sign] ?? '');
+function decodeXmlEntities(value: string): string {
+  const entities: Readonly<Record<string, string>> = { lt: '<', gt: '>', quot: '"', apos: "'", amp: '&' };
+  return value.replace(/&(lt|gt|quot|apos|amp);/g, (_all, entity: string) => entities[entity] ?? '');
 }

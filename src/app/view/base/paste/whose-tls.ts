@@ -4,45 +4,45 @@
  * files may omit the prefix, as in `ssl.keyStore.location`, because QuorumPeerConfig adds it.
  */
 
-import type { Setting } from './settings-text.ts';
+import type { PastedSetting } from './settings-text.ts';
 
 /**
  * Lower-cases a setting name and replaces `_` and `-` with dots, so that environment variables match property names.
  */
-export const plainName = (name: string): string => name.toLowerCase().replace(/[_-]/g, '.');
+export const normalizeSettingName = (name: string): string => name.toLowerCase().replace(/[_-]/g, '.');
 
 const TLS = /(?:^|\.)(ssl\.keystore|ssl\.truststore|client\.secure|ssl\.client\.enable)(?=\.|$)/;
-const ZOOKEEPERS = /(^|\.)(zookeeper|zk)\./;
-const BARE = /^(ssl|client)\./;
+const ZOOKEEPER_PREFIX = /(^|\.)(zookeeper|zk)\./;
+const UNPREFIXED_TLS = /^(ssl|client)\./;
 /** Matches the dotted setting names that belong to ZooKeeper's own files or to Java. */
-const FAMILIES =
+const ZOOKEEPER_OR_JAVA_NAMES =
   /^(zookeeper|zk|zoo|jute|ssl|sasl\.client|client\.secure|(server|group|weight)\.\d+$|authprovider|admin|autopurge|quorum|metricsprovider|multiaddress|jvm\.pause|snapshot|fsync|leader|learner|java|javax|jdk|sun|com\.sun|log4j|logback|file\.encoding|(client|server)\.jvmflags$)(\.|$)/;
 /** Matches Kafka's settings that share a prefix with ZooKeeper's. */
-const KAFKAS =
+const KAFKA_ONLY_NAMES =
   /^ssl\.(key\.|provider|cipher\.|enabled\.|keymanager|trustmanager|endpoint|secure\.|client\.auth|engine|principal)|^zookeeper\.(connect|connection\.timeout\.ms|session\.timeout\.ms|set\.acl|sync\.time\.ms|max\.in\.flight\.requests|ssl\.client\.enable)$/;
 
 /**
  * Removes the key stores, trust stores and TLS switches that are not meant for ZooKeeper. The order of the settings
  * does not matter.
  */
-export function withoutOthersTls(settings: readonly Setting[]): readonly Setting[] {
+export function dropNonZooKeeperTlsSettings(settings: readonly PastedSetting[]): readonly PastedSetting[] {
   const entries = settings.map((setting) => {
-    const plain = plainName(setting.name);
-    return { setting, plain, about: TLS.exec(plain)?.[1]?.replace('ssl.client.enable', 'client.secure') };
+    const normalized = normalizeSettingName(setting.name);
+    return { setting, plain: normalized, about: TLS.exec(normalized)?.[1]?.replace('ssl.client.enable', 'client.secure') };
   });
-  const named = new Set(entries.filter(({ plain }) => ZOOKEEPERS.test(plain)).map(({ about }) => about));
-  const others = entries.some(
-    ({ setting, plain, about }) =>
-      (plain.includes('.') && !FAMILIES.test(plain)) ||
-      KAFKAS.test(plain) ||
+  const prefixedKinds = new Set(entries.filter(({ plain: normalized }) => ZOOKEEPER_PREFIX.test(normalized)).map(({ about: tlsKind }) => tlsKind));
+  const isForeignConfig = entries.some(
+    ({ setting, plain: normalized, about: tlsKind }) =>
+      (normalized.includes('.') && !ZOOKEEPER_OR_JAVA_NAMES.test(normalized)) ||
+      KAFKA_ONLY_NAMES.test(normalized) ||
       // The store is configured both with and without the prefix, and the unprefixed name uses Kafka's lower-case
       // spelling.
-      (about !== undefined && named.has(about) && /^ssl\.(key|trust)store\./.test(setting.name)),
+      (tlsKind !== undefined && prefixedKinds.has(tlsKind) && /^ssl\.(key|trust)store\./.test(setting.name)),
   );
   return entries
     .filter(
-      ({ plain, about }) =>
-        about === undefined || ZOOKEEPERS.test(plain) || (BARE.test(plain) && !others && !named.has(about)),
+      ({ plain: normalized, about: tlsKind }) =>
+        tlsKind === undefined || ZOOKEEPER_PREFIX.test(normalized) || (UNPREFIXED_TLS.test(normalized) && !isForeignConfig && !prefixedKinds.has(tlsKind)),
     )
     .map(({ setting }) => setting);
 }

@@ -3,10 +3,10 @@
  * /zookeeper/config.
  */
 
-import { readConnectString } from '../connect-string.ts';
-import type { Setting } from './settings-text.ts';
+import { validateConnectString } from '../connect-string.ts';
+import type { PastedSetting } from './settings-text.ts';
 
-export interface ClusterAddresses {
+export interface ZooCfgClientAddresses {
   readonly connectString: string;
   /** Whether clients can connect only through the TLS ports. */
   readonly secure: boolean;
@@ -14,7 +14,7 @@ export interface ClusterAddresses {
   readonly lines: number;
 }
 
-const ANY = /^(0\.0\.0\.0|\[?::\]?)$/;
+const WILDCARD_ADDRESS = /^(0\.0\.0\.0|\[?::\]?)$/;
 
 /**
  * Builds a connect string from settings of the form
@@ -22,36 +22,36 @@ const ANY = /^(0\.0\.0\.0|\[?::\]?)$/;
  *
  * @returns Null if no server has a client port.
  */
-export function serversOfZooCfg(settings: readonly Setting[]): ClusterAddresses | null {
+export function readZooCfgClientAddresses(settings: readonly PastedSetting[]): ZooCfgClientAddresses | null {
   const find = (name: string): string | undefined => settings.find((setting) => setting.name === name)?.value;
   const plainPort = find('clientPort');
   const securePort = find('secureClientPort');
   const lines = settings.filter(({ name }) => /^server\.\d+$/.test(name));
-  const given = [plainPort, securePort].filter((port) => port !== undefined).length;
+  const portSettingCount = [plainPort, securePort].filter((port) => port !== undefined).length;
   if (lines.length === 0) {
     const port = plainPort ?? securePort;
     return port === undefined
       ? null
-      : checked({ connectString: `127.0.0.1:${port}`, secure: plainPort === undefined, lines: given });
+      : validateAddresses({ connectString: `127.0.0.1:${port}`, secure: plainPort === undefined, lines: portSettingCount });
   }
-  const members = lines.map(({ value }) => clientPartOf(value));
+  const members = lines.map(({ value }) => parseClientAddresses(value));
   const secure = plainPort === undefined && members.every(({ plain }) => plain === null);
   const servers = members.flatMap(({ host, plain, tls }) => {
     const part = secure ? (tls ?? securePort) : (plain ?? plainPort);
     if (part === undefined) return [];
     const at = part.lastIndexOf(':');
-    const own = part.slice(0, Math.max(at, 0));
-    return [`${own === '' || ANY.test(own) ? host : own}:${part.slice(at + 1)}`];
+    const clientHost = part.slice(0, Math.max(at, 0));
+    return [`${clientHost === '' || WILDCARD_ADDRESS.test(clientHost) ? host : clientHost}:${part.slice(at + 1)}`];
   });
-  return checked({ connectString: [...new Set(servers)].join(','), secure, lines: lines.length + given });
+  return validateAddresses({ connectString: [...new Set(servers)].join(','), secure, lines: lines.length + portSettingCount });
 }
 
 /** Returns null for an invalid connect string, because pasted settings can have arbitrary values. */
-function checked(found: ClusterAddresses): ClusterAddresses | null {
-  return readConnectString(found.connectString).ok ? found : null;
+function validateAddresses(found: ZooCfgClientAddresses): ZooCfgClientAddresses | null {
+  return validateConnectString(found.connectString).ok ? found : null;
 }
 
-function clientPartOf(value: string): {
+function parseClientAddresses(value: string): {
   readonly host: string;
   readonly plain: string | null;
   readonly tls: string | null;

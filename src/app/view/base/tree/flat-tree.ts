@@ -4,36 +4,36 @@
  * that it adds or removes plus one memory move.
  */
 
-import { isWithin, joinPath } from '../../../../core/model/zpath.ts';
-import { atOnce, type Steps } from '../steps.ts';
-import { carryOver, Mark, newListing, renameAll, UNKNOWN_COUNT, type Listing, type Note } from './listing.ts';
-import { Matches } from './name-filter.ts';
-import { findName, NATURAL, sameOrder, type NameOrder } from './name-order.ts';
-import type { Names } from './names.ts';
-import { RowList } from './row-list.ts';
+import { isInSubtree, joinPath } from '../../../../core/model/zpath.ts';
+import { runSlicedTaskSync, type SlicedTask } from '../steps.ts';
+import { remapListingNames, TreeNodeFlag, createChildListing, replaceListingNames, UNKNOWN_CHILD_COUNT, type ChildListing, type ListingNote } from './listing.ts';
+import { NameMatchCache } from './name-filter.ts';
+import { findNameIndex, NATURAL_NAME_ORDER, isSameNameOrder, type NameOrder } from './name-order.ts';
+import type { ChildNames } from './names.ts';
+import { TreeRowList } from './row-list.ts';
 import { sortNames } from './sort-names.ts';
 
 /** Identifies a node in the tree by its parent's listing and its index in that listing. */
-export interface Place {
-  readonly listing: Listing;
+export interface TreeNodeRef {
+  readonly listing: ChildListing;
   readonly index: number;
 }
 
 /** Maps the names of each listing to the same names in a new order. */
-type Reordered = ReadonlyMap<Names, Names>;
+type ReorderedNames = ReadonlyMap<ChildNames, ChildNames>;
 
 /** The index that marks a row as a listing's note rather than a child. */
 export const NOTE_ROW = -1;
 
 export class FlatTree {
-  readonly roots: Listing = newListing(0, '', null, 0);
-  readonly #rows = new RowList();
-  readonly #listings = new Map<number, Listing>([[0, this.roots]]);
+  readonly roots: ChildListing = createChildListing(0, '', null, 0);
+  readonly #rows = new TreeRowList();
+  readonly #listings = new Map<number, ChildListing>([[0, this.roots]]);
   #lastId = 0;
   #order: NameOrder;
-  #matches = new Matches('');
+  #matches = new NameMatchCache('');
 
-  constructor(order: NameOrder = NATURAL) {
+  constructor(order: NameOrder = NATURAL_NAME_ORDER) {
     this.#order = order;
     this.roots.expanded = true;
   }
@@ -51,74 +51,74 @@ export class FlatTree {
   }
 
   /** Returns the node in a row. For a note row, the index is NOTE_ROW. */
-  at(row: number): Place {
-    return { listing: this.#listings.get(this.#rows.owner(row)) as Listing, index: this.#rows.index(row) };
+  at(row: number): TreeNodeRef {
+    return { listing: this.#listings.get(this.#rows.owner(row)) as ChildListing, index: this.#rows.index(row) };
   }
 
-  pathOf({ listing, index }: Place): string {
+  pathOf({ listing, index }: TreeNodeRef): string {
     const name = listing.names.at(index) ?? '';
     return listing.depth === 0 ? name : joinPath(listing.path, name);
   }
 
   /** Returns the row of a node, or -1 if the node is not visible. */
-  rowOf({ listing, index }: Place): number {
+  rowOf({ listing, index }: TreeNodeRef): number {
     return this.#rows.find(listing.id, index);
   }
 
   /**
    * Finds the node at a path, searching each root that contains the path. Returns null if the node has not been listed.
    */
-  locate(path: string): Place | null {
+  locate(path: string): TreeNodeRef | null {
     for (let root = 0; root < this.roots.names.length; root++) {
       const from = this.roots.names.at(root) as string;
-      if (!isWithin(path, from)) continue;
+      if (!isInSubtree(path, from)) continue;
       const found = this.#descend({ listing: this.roots, index: root }, path);
       if (found !== null) return found;
     }
     return null;
   }
 
-  #descend(from: Place, path: string): Place | null {
-    let place = from;
+  #descend(from: TreeNodeRef, path: string): TreeNodeRef | null {
+    let node = from;
     for (;;) {
-      const here = this.pathOf(place);
-      if (here === path) return place;
-      const listing = place.listing.open.get(place.index);
+      const here = this.pathOf(node);
+      if (here === path) return node;
+      const listing = node.listing.open.get(node.index);
       if (listing === undefined) return null;
       const start = here === '/' ? 1 : here.length + 1;
       const slash = path.indexOf('/', start);
-      const index = findName(listing.names, path.slice(start, slash === -1 ? undefined : slash), this.#order);
+      const index = findNameIndex(listing.names, path.slice(start, slash === -1 ? undefined : slash), this.#order);
       if (index === -1) return null;
-      place = { listing, index };
+      node = { listing, index };
     }
   }
 
   /** Returns the listing of a node's children, whether or not the node is expanded. */
-  listingOf({ listing, index }: Place): Listing | undefined {
+  listingOf({ listing, index }: TreeNodeRef): ChildListing | undefined {
     return listing.open.get(index);
   }
 
-  isExpanded(place: Place): boolean {
-    return this.listingOf(place)?.expanded ?? false;
+  isExpanded(node: TreeNodeRef): boolean {
+    return this.listingOf(node)?.expanded ?? false;
   }
 
   /** Replaces the roots, in the given order. A root that remains keeps its loaded and expanded descendants. */
   setRoots(paths: readonly string[]): void {
-    const kept = new Map<string, Listing>();
-    for (const [index, listing] of this.roots.open) kept.set(this.roots.names.at(index) as string, listing);
+    const previous = new Map<string, ChildListing>();
+    for (const [index, listing] of this.roots.open) previous.set(this.roots.names.at(index) as string, listing);
     this.roots.names = paths;
-    this.roots.counts = new Int32Array(paths.length).fill(UNKNOWN_COUNT);
+    this.roots.counts = new Int32Array(paths.length).fill(UNKNOWN_CHILD_COUNT);
     this.roots.marks = new Uint8Array(paths.length);
     this.roots.askedAtMs = new Float64Array(paths.length);
     this.roots.open.clear();
     paths.forEach((path, index) => {
-      const listing = kept.get(path);
+      const listing = previous.get(path);
       if (listing === undefined) return;
       listing.index = index;
       this.roots.open.set(index, listing);
-      kept.delete(path);
+      previous.delete(path);
     });
-    for (const listing of kept.values()) this.#forget(listing);
+    for (const listing of previous.values()) this.#removeListing(listing);
     this.rebuild();
   }
 
@@ -126,40 +126,40 @@ export class FlatTree {
    * Sets the children of a node. The names can be in any order. A child that remains keeps its loaded and expanded
    * descendants. The children become visible only after `expand`.
    */
-  setChildren(place: Place, names: Names, note: Note | null): Listing {
-    const sorted = atOnce(sortNames(names, this.#order));
-    let listing = this.listingOf(place);
+  setChildren(node: TreeNodeRef, names: ChildNames, note: ListingNote | null): ChildListing {
+    const sorted = runSlicedTaskSync(sortNames(names, this.#order));
+    let listing = this.listingOf(node);
     if (listing === undefined) {
-      listing = newListing(++this.#lastId, this.pathOf(place), place.listing, place.index);
+      listing = createChildListing(++this.#lastId, this.pathOf(node), node.listing, node.index);
       this.#listings.set(listing.id, listing);
-      place.listing.open.set(place.index, listing);
+      node.listing.open.set(node.index, listing);
     }
     const target = listing;
     this.#change(target, () => {
-      for (const lost of renameAll(target, sorted, this.#order)) this.#forget(lost);
+      for (const removed of replaceListingNames(target, sorted, this.#order)) this.#removeListing(removed);
       target.note = note;
     });
     return target;
   }
 
   /** Sets the note of a listing without changing its children. */
-  setNote(listing: Listing, note: Note | null): void {
+  setNote(listing: ChildListing, note: ListingNote | null): void {
     this.#change(listing, () => {
       listing.note = note;
     });
   }
 
   /** Expands a node. Does nothing if its children have not been listed. */
-  expand(place: Place): void {
-    const listing = this.listingOf(place);
+  expand(node: TreeNodeRef): void {
+    const listing = this.listingOf(node);
     if (listing === undefined || listing.expanded) return;
     this.#change(listing, () => {
       listing.expanded = true;
     });
   }
 
-  collapse(place: Place): void {
-    const listing = this.listingOf(place);
+  collapse(node: TreeNodeRef): void {
+    const listing = this.listingOf(node);
     if (listing === undefined || !listing.expanded) return;
     this.#change(listing, () => {
       listing.expanded = false;
@@ -168,7 +168,7 @@ export class FlatTree {
 
   /** Collapses every node and discards all listings. */
   collapseAll(): void {
-    for (const listing of this.roots.open.values()) this.#forget(listing);
+    for (const listing of this.roots.open.values()) this.#removeListing(listing);
     this.roots.open.clear();
     this.rebuild();
   }
@@ -179,37 +179,37 @@ export class FlatTree {
    * @param count The number of children, or UNKNOWN_COUNT to keep the current count.
    * @param atMs The time of the request, from a monotonic clock.
    */
-  know({ listing, index }: Place, marks: number, count: number, atMs: number): void {
-    listing.marks[index] = marks | Mark.known;
+  setNodeInfo({ listing, index }: TreeNodeRef, marks: number, count: number, atMs: number): void {
+    listing.marks[index] = marks | TreeNodeFlag.known;
     listing.askedAtMs[index] = atMs;
-    if (count !== UNKNOWN_COUNT) listing.counts[index] = count;
+    if (count !== UNKNOWN_CHILD_COUNT) listing.counts[index] = count;
   }
 
   /** Marks a node's flags and child count as stale. The old values are shown until they are fetched again. */
-  unknow({ listing, index }: Place): void {
-    listing.marks[index] = (listing.marks[index] ?? 0) & ~Mark.known;
+  invalidateNodeInfo({ listing, index }: TreeNodeRef): void {
+    listing.marks[index] = (listing.marks[index] ?? 0) & ~TreeNodeFlag.known;
   }
 
   /** Discards a child count that turned out to be wrong. No count is shown until it is fetched again. */
-  miscounted(place: Place): void {
-    this.unknow(place);
-    place.listing.counts[place.index] = UNKNOWN_COUNT;
+  invalidateChildCount(node: TreeNodeRef): void {
+    this.invalidateNodeInfo(node);
+    node.listing.counts[node.index] = UNKNOWN_CHILD_COUNT;
   }
 
   /** Marks the flags and child counts of all children in a listing as stale. */
-  unknowAll({ marks }: Listing): void {
-    for (let i = 0; i < marks.length; i++) marks[i] = (marks[i] as number) & ~Mark.known;
+  invalidateChildren({ marks }: ChildListing): void {
+    for (let i = 0; i < marks.length; i++) marks[i] = (marks[i] as number) & ~TreeNodeFlag.known;
   }
 
   /** Marks the deleted children in a listing as stale, because they may have been recreated. */
-  unknowGone({ marks }: Listing): void {
+  invalidateDeletedChildren({ marks }: ChildListing): void {
     for (let i = 0; i < marks.length; i++)
-      if (((marks[i] as number) & Mark.gone) !== 0) marks[i] = (marks[i] as number) & ~Mark.known;
+      if (((marks[i] as number) & TreeNodeFlag.gone) !== 0) marks[i] = (marks[i] as number) & ~TreeNodeFlag.known;
   }
 
   /** Does the slow sorting for `setOrder` in advance, without changing the tree. */
-  *prepareOrder(order: NameOrder): Steps<Reordered> {
-    const reordered = new Map<Names, Names>();
+  *prepareOrder(order: NameOrder): SlicedTask<ReorderedNames> {
+    const reordered = new Map<ChildNames, ChildNames>();
     for (const { names } of this.listings()) {
       reordered.set(names, yield* sortNames(names, order));
       yield;
@@ -218,26 +218,26 @@ export class FlatTree {
   }
 
   /** Re-sorts every listing. A listing that is missing from `prepared` is sorted synchronously. */
-  setOrder(order: NameOrder, prepared: Reordered = new Map()): void {
-    if (sameOrder(order, this.#order)) return;
+  setOrder(order: NameOrder, prepared: ReorderedNames = new Map()): void {
+    if (isSameNameOrder(order, this.#order)) return;
     this.#order = order;
     for (const listing of this.listings())
-      carryOver(listing, prepared.get(listing.names) ?? atOnce(sortNames(listing.names, order)), order);
+      remapListingNames(listing, prepared.get(listing.names) ?? runSlicedTaskSync(sortNames(listing.names, order)), order);
     this.rebuild();
   }
 
   /** Does the slow matching for `setQuery` in advance, without changing the tree. */
-  *prepareQuery(query: string): Steps<Matches> {
-    const matches = new Matches(query);
+  *prepareQuery(query: string): SlicedTask<NameMatchCache> {
+    const matches = new NameMatchCache(query);
     for (const listing of query === '' ? [] : this.listings()) {
-      if (listing.expanded) yield* matches.among(listing.names);
+      if (listing.expanded) yield* matches.findMatches(listing.names);
       yield;
     }
     return matches;
   }
 
   /** Filters the tree to the names that contain `query`, and their ancestors. An empty query shows all names. */
-  setQuery(query: string, prepared = new Matches(query)): void {
+  setQuery(query: string, prepared = new NameMatchCache(query)): void {
     if (query === this.query) return;
     this.#matches = prepared;
     this.rebuild();
@@ -248,7 +248,7 @@ export class FlatTree {
     const out: string[] = [];
     const queue = [this.roots];
     for (let at = 0; at < queue.length && out.length < max; at++) {
-      const listing = queue[at] as Listing;
+      const listing = queue[at] as ChildListing;
       if (listing !== this.roots) out.push(listing.path);
       for (const child of listing.open.values()) if (child.expanded) queue.push(child);
     }
@@ -256,7 +256,7 @@ export class FlatTree {
   }
 
   /** Yields every listing, visible or not, except the one that holds the roots. */
-  *listings(): Generator<Listing> {
+  *listings(): Generator<ChildListing> {
     for (const listing of this.#listings.values()) if (listing !== this.roots) yield listing;
   }
 
@@ -266,7 +266,7 @@ export class FlatTree {
     const { roots } = this;
     if (this.query === '') {
       roots.rows = countRows(roots);
-      this.#rows.open(0, roots.rows);
+      this.#rows.insertGap(0, roots.rows);
       this.#fill(roots, 0);
       return;
     }
@@ -274,8 +274,8 @@ export class FlatTree {
   }
 
   /** Applies a change to one listing, and updates the rows if the listing is visible. */
-  #change(listing: Listing, change: () => void): void {
-    const row = this.query === '' && this.#isShown(listing) ? this.#rowOfOwner(listing) : -1;
+  #change(listing: ChildListing, change: () => void): void {
+    const row = this.query === '' && this.#isVisible(listing) ? this.#rowOfOwner(listing) : -1;
     if (row === -1) {
       change();
       listing.rows = countRows(listing);
@@ -288,29 +288,29 @@ export class FlatTree {
     listing.rows = countRows(listing);
     const after = listing.expanded ? listing.rows : 0;
     this.#rows.remove(row + 1, before);
-    this.#rows.open(row + 1, after);
+    this.#rows.insertGap(row + 1, after);
     if (listing.expanded) this.#fill(listing, row + 1);
     addToAncestors(listing, after - before);
   }
 
   /** Returns whether the node that owns a listing has a row. */
-  #isShown(listing: Listing): boolean {
+  #isVisible(listing: ChildListing): boolean {
     for (let at = listing.parent; at !== null; at = at.parent) if (!at.expanded) return false;
     return true;
   }
 
-  #rowOfOwner(listing: Listing): number {
+  #rowOfOwner(listing: ChildListing): number {
     return listing.parent === null ? -1 : this.#rows.find(listing.parent.id, listing.index);
   }
 
   /** Writes the rows of an expanded listing, beginning at `start`. Returns the row after the last one written. */
-  #fill(listing: Listing, start: number): number {
+  #fill(listing: ChildListing, start: number): number {
     let row = start;
     if (listing.note !== null) this.#rows.set(row++, listing.id, NOTE_ROW);
     let from = 0;
-    for (const index of expandedIndices(listing)) {
+    for (const index of getExpandedIndices(listing)) {
       this.#rows.setRange(row, listing.id, from, index + 1);
-      row = this.#fill(listing.open.get(index) as Listing, row + index + 1 - from);
+      row = this.#fill(listing.open.get(index) as ChildListing, row + index + 1 - from);
       from = index + 1;
     }
     this.#rows.setRange(row, listing.id, from, listing.names.length);
@@ -318,39 +318,39 @@ export class FlatTree {
   }
 
   /** Appends the rows of a listing that match the filter. Returns whether any row was added. */
-  #fillMatching(listing: Listing): boolean {
+  #fillMatching(listing: ChildListing): boolean {
     const before = this.#rows.length;
-    const found = atOnce(this.#matches.among(listing.names));
+    const found = runSlicedTaskSync(this.#matches.findMatches(listing.names));
     let next = 0;
     const addBefore = (end: number): void => {
       for (; next < found.length && (found[next] as number) < end; next++)
         this.#rows.push(listing.id, found[next] as number);
     };
-    for (const index of expandedIndices(listing)) {
+    for (const index of getExpandedIndices(listing)) {
       addBefore(index);
-      const fits = found[next] === index;
-      if (fits) next++;
+      const isMatch = found[next] === index;
+      if (isMatch) next++;
       this.#rows.push(listing.id, index);
-      if (!this.#fillMatching(listing.open.get(index) as Listing) && !fits) this.#rows.pop();
+      if (!this.#fillMatching(listing.open.get(index) as ChildListing) && !isMatch) this.#rows.pop();
     }
     addBefore(listing.names.length);
     return this.#rows.length > before;
   }
 
-  #forget(listing: Listing): void {
+  #removeListing(listing: ChildListing): void {
     this.#listings.delete(listing.id);
-    for (const child of listing.open.values()) this.#forget(child);
+    for (const child of listing.open.values()) this.#removeListing(child);
   }
 }
 
-function expandedIndices(listing: Listing): number[] {
+function getExpandedIndices(listing: ChildListing): number[] {
   const out: number[] = [];
   for (const [index, child] of listing.open) if (child.expanded) out.push(index);
   return out.sort((a, b) => a - b);
 }
 
 /** Recomputes and returns the number of rows below a listing, including those of its expanded children. */
-function countRows(listing: Listing): number {
+function countRows(listing: ChildListing): number {
   let rows = listing.names.length + (listing.note === null ? 0 : 1);
   for (const child of listing.open.values()) if (child.expanded) rows += countRows(child);
   listing.rows = rows;
@@ -362,6 +362,6 @@ function countRows(listing: Listing): number {
  *
  * @param delta The change in the number of rows, or null to recount.
  */
-function addToAncestors(listing: Listing, delta: number | null): void {
+function addToAncestors(listing: ChildListing, delta: number | null): void {
   for (let at = listing.parent; at !== null; at = at.parent) at.rows = delta === null ? countRows(at) : at.rows + delta;
 }

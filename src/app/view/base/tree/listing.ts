@@ -1,10 +1,10 @@
 /** The child listing of one znode: the names of its children, and the cached information about each child. */
 
-import { findName, type NameOrder } from './name-order.ts';
-import type { Names } from './names.ts';
+import { findNameIndex, type NameOrder } from './name-order.ts';
+import type { ChildNames } from './names.ts';
 
 /** A status row that appears under a node in place of its children. The `stale` note appears above the children. */
-export type Note =
+export type ListingNote =
   | { readonly kind: 'empty' }
   | { readonly kind: 'denied' }
   | { readonly kind: 'gone' }
@@ -15,35 +15,35 @@ export type Note =
   | { readonly kind: 'stale' };
 
 /** The bit flags that are cached for each child. */
-export const Mark = { known: 1, ephemeral: 2, locked: 4, gone: 8 } as const;
+export const TreeNodeFlag = { known: 1, ephemeral: 2, locked: 4, gone: 8 } as const;
 
-export const UNKNOWN_COUNT = -1;
+export const UNKNOWN_CHILD_COUNT = -1;
 
-export interface Listing {
+export interface ChildListing {
   readonly id: number;
   readonly path: string;
-  readonly parent: Listing | null;
+  readonly parent: ChildListing | null;
   /** The index of this node in its parent's `names`. */
   index: number;
   /** The depth of this listing's rows. The roots have depth 0. */
   readonly depth: number;
   /** The names of the children, in display order. */
-  names: Names;
-  note: Note | null;
+  names: ChildNames;
+  note: ListingNote | null;
   /** The child count of each child, by index. An entry is UNKNOWN_CHILD_COUNT until it has been fetched. */
   counts: Int32Array;
   marks: Uint8Array;
   /** The time at which each child's information was requested, in milliseconds from a monotonic clock. */
   askedAtMs: Float64Array;
   /** The listings of the children that have been listed, by index. Each is visible only if it is `expanded`. */
-  readonly open: Map<number, Listing>;
+  readonly open: Map<number, ChildListing>;
   expanded: boolean;
   /** The number of rows below this node when it is expanded, not counting its own row. */
   rows: number;
 }
 
 /** Creates an empty listing. */
-export function newListing(id: number, path: string, parent: Listing | null, index: number): Listing {
+export function createChildListing(id: number, path: string, parent: ChildListing | null, index: number): ChildListing {
   return {
     id,
     path,
@@ -68,36 +68,36 @@ export function newListing(id: number, path: string, parent: Listing | null, ind
  * @param order The sort order of the new names.
  * @returns The listings of the children that no longer exist.
  */
-export function renameAll(listing: Listing, names: Names, order: NameOrder): Listing[] {
+export function replaceListingNames(listing: ChildListing, names: ChildNames, order: NameOrder): ChildListing[] {
   const { marks, counts } = listing;
   for (let i = 0; i < marks.length; i++) {
-    if (((marks[i] as number) & Mark.gone) === 0) continue;
+    if (((marks[i] as number) & TreeNodeFlag.gone) === 0) continue;
     marks[i] = 0;
-    counts[i] = UNKNOWN_COUNT;
+    counts[i] = UNKNOWN_CHILD_COUNT;
   }
-  return carryOver(listing, names, order);
+  return remapListingNames(listing, names, order);
 }
 
 /**
  * Like `replaceListingNames`, but children that are flagged as deleted stay flagged. Only names with cached information
  * are looked up, and a node with many children has few of those.
  */
-export function carryOver(listing: Listing, names: Names, order: NameOrder): Listing[] {
+export function remapListingNames(listing: ChildListing, names: ChildNames, order: NameOrder): ChildListing[] {
   const old = { ...listing, open: [...listing.open.values()] };
   let shift = 0;
-  const placeOf = (from: number): number => {
+  const findNewIndex = (from: number): number => {
     const name = old.names.at(from) as string;
     // Most names have shifted by the same amount as the previous name, so try that index first.
-    const to = from + shift >= 0 && names.at(from + shift) === name ? from + shift : findName(names, name, order);
+    const to = from + shift >= 0 && names.at(from + shift) === name ? from + shift : findNameIndex(names, name, order);
     if (to !== -1) shift = to - from;
     return to;
   };
   listing.names = names;
-  listing.counts = new Int32Array(names.length).fill(UNKNOWN_COUNT);
+  listing.counts = new Int32Array(names.length).fill(UNKNOWN_CHILD_COUNT);
   listing.marks = new Uint8Array(names.length);
   listing.askedAtMs = new Float64Array(names.length);
   for (let from = 0; from < old.marks.length; from++) {
-    const to = old.marks[from] === 0 && old.counts[from] === UNKNOWN_COUNT ? -1 : placeOf(from);
+    const to = old.marks[from] === 0 && old.counts[from] === UNKNOWN_CHILD_COUNT ? -1 : findNewIndex(from);
     if (to === -1) continue;
     listing.counts[to] = old.counts[from] as number;
     listing.marks[to] = old.marks[from] as number;
@@ -105,7 +105,7 @@ export function carryOver(listing: Listing, names: Names, order: NameOrder): Lis
   }
   listing.open.clear();
   for (const child of old.open) {
-    child.index = placeOf(child.index);
+    child.index = findNewIndex(child.index);
     if (child.index !== -1) listing.open.set(child.index, child);
   }
   return old.open.filter(({ index }) => index === -1);

@@ -4,14 +4,14 @@
  * `compareNames`.
  */
 
-import { DIGITS_MAX, SEQUENCE_DIGITS, type NameOrder } from './name-order.ts';
-import { isAscii, nameAt, nameEnd } from './names.ts';
+import { MAX_SUFFIX_DIGITS, SEQUENCE_DIGITS, type NameOrder } from './name-order.ts';
+import { isAscii, decodePackedName, getPackedNameEnd } from './names.ts';
 
 /**
  * Selects one of a name's sort keys. A stage of 0 or more is a byte offset into the text, and the other stages are
  * listed here.
  */
-export const Stage = { sequence: -1, number: -2, none: -3 } as const;
+export const SortKeyStage = { sequence: -1, number: -2, none: -3 } as const;
 
 /** The number of bytes that a double can hold exactly. */
 const TEXT_BYTES = 6;
@@ -27,24 +27,24 @@ const RANKS = Uint8Array.from({ length: 256 }, (_, byte) =>
 const FOLDED_RANKS = RANKS.map((rank, byte) => (byte >= 0x41 && byte <= 0x5a ? rank + 0x20 : rank));
 const encoder = new TextEncoder();
 
-export class NameKeys {
+export class NameSortKeys {
   readonly first: number;
   readonly #raw: Uint8Array;
   readonly #digitsMax: number;
   readonly #ranks: Uint8Array;
 
   constructor(raw: Uint8Array, { by, ignoreCase }: NameOrder) {
-    this.first = by === 'natural' ? Stage.sequence : 0;
+    this.first = by === 'natural' ? SortKeyStage.sequence : 0;
     this.#raw = raw;
-    this.#digitsMax = by === 'natural' ? DIGITS_MAX : 0;
+    this.#digitsMax = by === 'natural' ? MAX_SUFFIX_DIGITS : 0;
     this.#ranks = ignoreCase ? FOLDED_RANKS : RANKS;
   }
 
   /** Returns the stage to compare next for names that have the same key at `stage`. */
-  after(stage: number, key: number): number {
-    if (stage === Stage.sequence) return 0;
-    if (stage === Stage.number) return Stage.none;
-    return key % 256 === 0 ? Stage.number : stage + TEXT_BYTES;
+  nextStage(stage: number, key: number): number {
+    if (stage === SortKeyStage.sequence) return 0;
+    if (stage === SortKeyStage.number) return SortKeyStage.none;
+    return key % 256 === 0 ? SortKeyStage.number : stage + TEXT_BYTES;
   }
 
   /**
@@ -52,16 +52,16 @@ export class NameKeys {
    *
    * @param start The offset of the name in the jute vector.
    */
-  of(start: number, stage: number): number {
+  readKey(start: number, stage: number): number {
     const raw = this.#raw;
-    const end = nameEnd(raw, start);
+    const end = getPackedNameEnd(raw, start);
     const textEnd = this.#textEnd(start, end);
     if (stage < 0)
-      return textEnd === end || (stage === Stage.sequence && end - textEnd !== SEQUENCE_DIGITS)
+      return textEnd === end || (stage === SortKeyStage.sequence && end - textEnd !== SEQUENCE_DIGITS)
         ? -1
-        : numberIn(raw, textEnd, end);
+        : parseDigits(raw, textEnd, end);
     if (this.#ranks === RANKS || isAscii(raw, start, textEnd)) return this.#text(raw, start + stage, textEnd);
-    const folded = encoder.encode(nameAt(raw, start).toLowerCase());
+    const folded = encoder.encode(decodePackedName(raw, start).toLowerCase());
     return this.#text(folded, stage, folded.length - (end - textEnd));
   }
 
@@ -69,12 +69,12 @@ export class NameKeys {
    * Returns a function that reads the trailing number of names that differ from `model` only in that number, as in a
    * queue. The function returns NaN for any other name.
    */
-  numbersLike(model: number): (start: number) => number {
+  createSuffixKeyReader(model: number): (start: number) => number {
     const raw = this.#raw;
-    const textBytes = this.#textEnd(model, nameEnd(raw, model)) - model;
-    const isSequential = nameEnd(raw, model) - model - textBytes === SEQUENCE_DIGITS;
+    const textBytes = this.#textEnd(model, getPackedNameEnd(raw, model)) - model;
+    const isSequential = getPackedNameEnd(raw, model) - model - textBytes === SEQUENCE_DIGITS;
     return (start) => {
-      const end = nameEnd(raw, start);
+      const end = getPackedNameEnd(raw, start);
       const textEnd = start + textBytes;
       if (
         textEnd === end ||
@@ -83,7 +83,7 @@ export class NameKeys {
       )
         return NaN;
       for (let at = 0; at < textBytes; at++) if (raw[start + at] !== raw[model + at]) return NaN;
-      return numberIn(raw, textEnd, end);
+      return parseDigits(raw, textEnd, end);
     };
   }
 
@@ -102,7 +102,7 @@ export class NameKeys {
   }
 }
 
-function numberIn(raw: Uint8Array, from: number, to: number): number {
+function parseDigits(raw: Uint8Array, from: number, to: number): number {
   let value = 0;
   for (let at = from; at < to; at++) value = value * 10 + (raw[at] as number) - ZERO;
   return value;

@@ -7,7 +7,7 @@
  * where this code takes milliseconds.
  */
 
-import type { Names } from './names.ts';
+import type { ChildNames } from './names.ts';
 
 export interface NameOrder {
   readonly by: 'natural' | 'codeUnit';
@@ -16,20 +16,20 @@ export interface NameOrder {
   readonly descending: boolean;
 }
 
-export const NATURAL: NameOrder = { by: 'natural', ignoreCase: false, descending: false };
+export const NATURAL_NAME_ORDER: NameOrder = { by: 'natural', ignoreCase: false, descending: false };
 
-export const sameOrder = (a: NameOrder, b: NameOrder): boolean =>
+export const isSameNameOrder = (a: NameOrder, b: NameOrder): boolean =>
   a.by === b.by && a.ignoreCase === b.ignoreCase && a.descending === b.descending;
 
 /** The number of digits that a double holds exactly. Any further digits are compared as text. */
-export const DIGITS_MAX = 15;
+export const MAX_SUFFIX_DIGITS = 15;
 /** The length of the counter that the server appends to the name of a sequential znode. */
 export const SEQUENCE_DIGITS = 10;
 
 /** Returns the index at which a name's trailing number starts, or the length of the name if there is no such number. */
-function numberStart(name: string): number {
+function findNumericSuffix(name: string): number {
   let at = name.length;
-  const least = Math.max(0, name.length - DIGITS_MAX);
+  const least = Math.max(0, name.length - MAX_SUFFIX_DIGITS);
   while (at > least) {
     const unit = name.charCodeAt(at - 1);
     if (unit < 48 || unit > 57) break;
@@ -38,45 +38,45 @@ function numberStart(name: string): number {
   return at;
 }
 
-const valueFrom = (name: string, start: number): number => (start === name.length ? -1 : Number(name.slice(start)));
+const parseSuffix = (name: string, start: number): number => (start === name.length ? -1 : Number(name.slice(start)));
 
-const byUnit = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+const compareCodeUnits = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 /** Returns the sequence number of a sequential znode, or -1 for any other name. */
 function sequenceOf(name: string, start: number): number {
   return name.length - start === SEQUENCE_DIGITS ? Number(name.slice(start)) : -1;
 }
 
-function naturally(a: string, b: string): number {
-  const startA = numberStart(a);
-  const startB = numberStart(b);
+function compareNaturally(a: string, b: string): number {
+  const startA = findNumericSuffix(a);
+  const startB = findNumericSuffix(b);
   const inSequence = sequenceOf(a, startA) - sequenceOf(b, startB);
   if (inSequence !== 0) return inSequence;
   const shorter = Math.min(startA, startB);
   for (let i = 0; i < shorter; i++) {
-    const way = a.charCodeAt(i) - b.charCodeAt(i);
-    if (way !== 0) return way;
+    const result = a.charCodeAt(i) - b.charCodeAt(i);
+    if (result !== 0) return result;
   }
-  return startA - startB || valueFrom(a, startA) - valueFrom(b, startB) || byUnit(a, b);
+  return startA - startB || parseSuffix(a, startA) - parseSuffix(b, startB) || compareCodeUnits(a, b);
 }
 
 /** Compares two names. The result is negative if `a` sorts before `b`. */
 export function compareNames(a: string, b: string, { by, ignoreCase, descending }: NameOrder): number {
   if (a === b) return 0;
-  const compare = by === 'codeUnit' ? byUnit : naturally;
-  const way = (ignoreCase ? compare(a.toLowerCase(), b.toLowerCase()) : compare(a, b)) || byUnit(a, b);
-  return descending ? -way : way;
+  const compare = by === 'codeUnit' ? compareCodeUnits : compareNaturally;
+  const result = (ignoreCase ? compare(a.toLowerCase(), b.toLowerCase()) : compare(a, b)) || compareCodeUnits(a, b);
+  return descending ? -result : result;
 }
 
 /** Finds a name by binary search in a list that is sorted by `order`. Returns -1 if the name is absent. */
-export function findName(sorted: Names, name: string, order: NameOrder): number {
+export function findNameIndex(sorted: ChildNames, name: string, order: NameOrder): number {
   let low = 0;
   let high = sorted.length - 1;
   while (low <= high) {
     const middle = (low + high) >>> 1;
-    const way = compareNames(sorted.at(middle) as string, name, order);
-    if (way === 0) return middle;
-    if (way < 0) low = middle + 1;
+    const result = compareNames(sorted.at(middle) as string, name, order);
+    if (result === 0) return middle;
+    if (result < 0) low = middle + 1;
     else high = middle - 1;
   }
   return -1;

@@ -3,7 +3,7 @@
  * UTF-8 bytes of each name. A name is identified by its byte offset, and is decoded to a string only on demand.
  */
 
-import { inParts, STEP_ITEMS, type Steps } from '../steps.ts';
+import { processInChunks, ITEMS_PER_SLICE, type SlicedTask } from '../steps.ts';
 
 /** Thrown when the bytes are not a valid jute vector of names. */
 export class NamesError extends Error {
@@ -11,7 +11,7 @@ export class NamesError extends Error {
 }
 
 /** An ordered list of names. A string array satisfies this interface. */
-export interface Names extends Iterable<string> {
+export interface ChildNames extends Iterable<string> {
   readonly length: number;
   at(index: number): string | undefined;
 }
@@ -21,7 +21,7 @@ export interface Names extends Iterable<string> {
  *
  * @param indexOf Maps an index in the result to an index in `all`.
  */
-export function namesAmong(all: Names, length: number, indexOf: (at: number) => number): Names {
+export function createNamesView(all: ChildNames, length: number, indexOf: (at: number) => number): ChildNames {
   const at = (index: number): string | undefined => (index >= 0 && index < length ? all.at(indexOf(index)) : undefined);
   return {
     length,
@@ -35,7 +35,7 @@ export function namesAmong(all: Names, length: number, indexOf: (at: number) => 
 const INT_BYTES = 4;
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 /** Decodes every byte to exactly one character, so that byte offsets equal string offsets. */
-const oneByOne = new TextDecoder('latin1');
+const latin1 = new TextDecoder('latin1');
 
 const intAt = (raw: Uint8Array, at: number): number =>
   ((raw[at] as number) << 24) |
@@ -44,24 +44,24 @@ const intAt = (raw: Uint8Array, at: number): number =>
   (raw[at + 3] as number);
 
 /** Returns the end offset of the name that starts at `start`. */
-export const nameEnd = (raw: Uint8Array, start: number): number => start + Math.max(0, intAt(raw, start - INT_BYTES));
+export const getPackedNameEnd = (raw: Uint8Array, start: number): number => start + Math.max(0, intAt(raw, start - INT_BYTES));
 
 /**
  * Returns the start offset of each name, in the server's order.
  *
  * @throws NamesError if a length exceeds the vector, or if there are trailing bytes.
  */
-export function* nameStarts(raw: Uint8Array): Steps<Int32Array> {
+export function* readNameOffsets(raw: Uint8Array): SlicedTask<Int32Array> {
   if (raw.length < INT_BYTES) throw new NamesError(`${raw.length} bytes are too short for a vector`);
   // A null vector has the count -1 on the wire, and is treated as empty.
   const count = Math.max(0, intAt(raw, 0));
   if (count >= raw.length / INT_BYTES) throw new NamesError(`${count} names do not fit in ${raw.length} bytes`);
   const starts = new Int32Array(count);
   let end = INT_BYTES;
-  yield* inParts(0, count, (from, to) => {
+  yield* processInChunks(0, count, (from, to) => {
     for (let i = from; i < to; i++) {
       starts[i] = end + INT_BYTES;
-      end = nameEnd(raw, end + INT_BYTES);
+      end = getPackedNameEnd(raw, end + INT_BYTES);
       if (end > raw.length) throw new NamesError(`name ${i} of ${count} is cut off`);
     }
   });
@@ -70,7 +70,7 @@ export function* nameStarts(raw: Uint8Array): Steps<Int32Array> {
 }
 
 /** Encodes names as a jute vector. */
-export function packNames(names: readonly string[]): Uint8Array {
+export function encodeNameVector(names: readonly string[]): Uint8Array {
   const encoder = new TextEncoder();
   const raw = new Uint8Array(names.reduce((most, { length }) => most + INT_BYTES + 3 * length, INT_BYTES));
   const view = new DataView(raw.buffer);
@@ -90,17 +90,17 @@ export function isAscii(raw: Uint8Array, start: number, end: number): boolean {
 }
 
 /** Decodes the name that starts at `start`. */
-export const nameAt = (raw: Uint8Array, start: number): string => utf8.decode(raw.subarray(start, nameEnd(raw, start)));
+export const decodePackedName = (raw: Uint8Array, start: number): string => utf8.decode(raw.subarray(start, getPackedNameEnd(raw, start)));
 
-export class PackedNames implements Names {
+export class PackedNames implements ChildNames {
   readonly raw: Uint8Array;
   readonly #starts: Int32Array;
   /**
    * The whole vector as one string, created after many reads, such as those of a filter. Slicing this string is ten
    * times faster than decoding each name.
    */
-  #whole: string | null = null;
-  #asked = 0;
+  #latin1Text: string | null = null;
+  #readCount = 0;
 
   constructor(raw: Uint8Array, starts: Int32Array) {
     this.raw = raw;
@@ -114,11 +114,11 @@ export class PackedNames implements Names {
   at(index: number): string | undefined {
     const start = this.#starts[index];
     if (start === undefined) return undefined;
-    if (this.#whole === null && ++this.#asked > 4 * STEP_ITEMS) this.#whole = oneByOne.decode(this.raw);
-    const end = nameEnd(this.raw, start);
-    return this.#whole !== null && isAscii(this.raw, start, end)
-      ? this.#whole.slice(start, end)
-      : nameAt(this.raw, start);
+    if (this.#latin1Text === null && ++this.#readCount > 4 * ITEMS_PER_SLICE) this.#latin1Text = latin1.decode(this.raw);
+    const end = getPackedNameEnd(this.raw, start);
+    return this.#latin1Text !== null && isAscii(this.raw, start, end)
+      ? this.#latin1Text.slice(start, end)
+      : decodePackedName(this.raw, start);
   }
 
   *[Symbol.iterator](): Iterator<string> {

@@ -3,7 +3,7 @@
  * (-1 for the note). Inserting 100,000 rows moves memory but allocates nothing per row.
  */
 
-export class RowList {
+export class TreeRowList {
   #owners = new Int32Array(256);
   #indices = new Int32Array(256);
   #length = 0;
@@ -37,7 +37,7 @@ export class RowList {
   }
 
   /** Inserts `count` uninitialized rows at `at`. The caller must set them next. */
-  open(at: number, count: number): void {
+  insertGap(at: number, count: number): void {
     this.#reserve(this.#length + count);
     this.#owners.copyWithin(at + count, at, this.#length);
     this.#indices.copyWithin(at + count, at, this.#length);

@@ -4,7 +4,7 @@
  * but small steps (wheel, keys) still move the content pixel for pixel.
  */
 
-export const HEIGHT_MAX = 16_000_000;
+export const MAX_SCROLL_HEIGHT_PX = 16_000_000;
 
 export class ScrollMap {
   /** The total height of all rows, in pixels. */
@@ -13,9 +13,9 @@ export class ScrollMap {
   readonly height: number;
   readonly #viewport: number;
 
-  constructor(contentPx: number, viewportPx: number, heightMax = HEIGHT_MAX) {
+  constructor(contentPx: number, viewportPx: number, maxHeight = MAX_SCROLL_HEIGHT_PX) {
     this.content = contentPx;
-    this.height = Math.min(contentPx, heightMax);
+    this.height = Math.min(contentPx, maxHeight);
     this.#viewport = viewportPx;
   }
 

@@ -10,19 +10,19 @@ export const TYPEAHEAD_PAUSE_MS = 700;
  * @param nameOf Returns the name of a row, or null if the row has none.
  * @returns The row index, or -1 if no row matches.
  */
-export function typeaheadRow(
+export function findTypeaheadRow(
   count: number,
   nameOf: (row: number) => string | null,
   current: number,
   typed: string,
 ): number {
   const repeated = typed.length > 1 && [...typed].every((letter) => letter === typed[0]);
-  const wanted = (repeated ? (typed[0] as string) : typed).toLowerCase();
+  const prefix = (repeated ? (typed[0] as string) : typed).toLowerCase();
   // A prefix of several letters may still match the current row, so the search starts there.
-  const first = wanted.length === 1 ? 1 : 0;
+  const first = prefix.length === 1 ? 1 : 0;
   for (let step = first; step < count + first; step++) {
     const row = (((current + step) % count) + count) % count;
-    if (nameOf(row)?.slice(0, wanted.length).toLowerCase() === wanted) return row;
+    if (nameOf(row)?.slice(0, prefix.length).toLowerCase() === prefix) return row;
   }
   return -1;
 }

@@ -4,16 +4,16 @@
  * `--chosen-text` set the background and text colour of the selected option.
  */
 import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
-import Field from './Field.vue';
+import FormField from './Field.vue';
 
-export interface Choice<V extends string | number> {
+export interface SegmentOption<V extends string | number> {
   readonly value: V;
   readonly label: string;
 }
 
 const { disabled = false, hint = undefined } = defineProps<{
   label: string;
-  options: readonly Choice<Value>[];
+  options: readonly SegmentOption<Value>[];
   hint?: string | undefined;
   disabled?: boolean | undefined;
 }>();
@@ -21,7 +21,7 @@ const model = defineModel<Value>({ required: true });
 </script>
 
 <template>
-  <Field v-slot="{ id, described }" :label="label" :hint="hint">
+  <FormField v-slot="{ id, described }" :label="label" :hint="hint">
     <RadioGroupRoot
       :id="id"
       v-model="model"
@@ -35,7 +35,7 @@ const model = defineModel<Value>({ required: true });
         option.label
       }}</RadioGroupItem>
     </RadioGroupRoot>
-  </Field>
+  </FormField>
 </template>
 
 <style scoped>

@@ -3,9 +3,9 @@
  * A dot in the colour of a connection. It is hidden from screen readers, because the connection's name appears next to
  * it.
  */
-import type { Profile } from '../../../contract/connections.ts';
+import type { ConnectionProfile } from '../../../contract/connections.ts';
 
-const { size = 8 } = defineProps<{ colour: Profile['colour']; size?: number | undefined }>();
+const { size = 8 } = defineProps<{ colour: ConnectionProfile['colour']; size?: number | undefined }>();
 </script>
 
 <template>

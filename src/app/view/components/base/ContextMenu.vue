@@ -10,29 +10,29 @@ import {
   ContextMenuTrigger,
 } from 'reka-ui';
 import MenuRow from './MenuRow.vue';
-import { tickOf, type MenuItem } from './menu-item.ts';
-import { useMenuChoice } from './use-menu-choice.ts';
+import { getMenuCheckboxAttributes, type MenuItem } from './menu-item.ts';
+import { useDeferredMenuAction } from './use-menu-choice.ts';
 
 const { items } = defineProps<{ items: readonly MenuItem[] }>();
 const emit = defineEmits<{ closed: [] }>();
-const choice = useMenuChoice();
+const deferredAction = useDeferredMenuAction();
 </script>
 
 <template>
   <ContextMenuRoot :modal="false" @update:open="(open) => open || emit('closed')">
     <ContextMenuTrigger as-child :disabled="items.length === 0"><slot /></ContextMenuTrigger>
     <ContextMenuPortal>
-      <ContextMenuContent class="menu" :collision-padding="8" @close-auto-focus="choice.closed">
+      <ContextMenuContent class="menu" :collision-padding="8" @close-auto-focus="deferredAction.onClosed">
         <template v-for="item in items" :key="item.id">
           <ContextMenuSeparator v-if="item.kind === 'separator'" class="menu-separator" />
           <ContextMenuLabel v-else-if="item.kind === 'heading'" class="menu-heading">{{ item.label }}</ContextMenuLabel>
           <ContextMenuItem
             v-else
-            v-bind="tickOf(item)"
+            v-bind="getMenuCheckboxAttributes(item)"
             class="menu-item"
             :class="{ danger: item.danger }"
             :disabled="item.disabled ?? false"
-            @select="choice.choose(item)"
+            @select="deferredAction.select(item)"
           >
             <MenuRow :item="item" />
           </ContextMenuItem>

@@ -3,11 +3,11 @@
 import { SquareTerminal } from '@lucide/vue';
 import { useText } from '../../i18n/use-text.ts';
 import Button from './Button.vue';
-import { useCopy } from './use-copy.ts';
+import { useCopyToClipboard } from './use-copy.ts';
 
 const { command } = defineProps<{ command: string }>();
 const { t } = useText();
-const copyText = useCopy();
+const copyText = useCopyToClipboard();
 
 async function copy(): Promise<void> {
   await copyText(command, t(/^(?:set|create) .* @\S+$/.test(command) ? 'common.copiedWithFile' : 'common.copied'));

@@ -31,7 +31,7 @@ const open = defineModel<boolean>('open', { required: true });
 const { t } = useText();
 const body = useTemplateRef<HTMLElement>('body');
 const footer = useTemplateRef<HTMLElement>('footer');
-const CONTROLS = ['input', 'textarea', 'select', '[role=combobox]', '[role=radio][tabindex="0"]']
+const CONTROL_SELECTOR = ['input', 'textarea', 'select', '[role=combobox]', '[role=radio][tabindex="0"]']
   .map((name) => `${name}:not(:disabled)`)
   .join(', ');
 
@@ -39,19 +39,19 @@ const CONTROLS = ['input', 'textarea', 'select', '[role=combobox]', '[role=radio
  * Focuses the element marked `data-first` (or the control inside it), otherwise the first form control, otherwise the
  * Cancel button. The close icon never gets the initial focus.
  */
-function focusFirst(event: Event): void {
+function setInitialFocus(event: Event): void {
   event.preventDefault();
   const dialog = event.target as HTMLElement;
-  const first = dialog.querySelector<HTMLElement>('[data-first]') ?? body.value?.querySelector<HTMLElement>(CONTROLS);
+  const first = dialog.querySelector<HTMLElement>('[data-first]') ?? body.value?.querySelector<HTMLElement>(CONTROL_SELECTOR);
   (
-    first?.querySelector<HTMLElement>(CONTROLS) ??
+    first?.querySelector<HTMLElement>(CONTROL_SELECTOR) ??
     first ??
     footer.value?.querySelector<HTMLElement>('.secondary:not(:disabled)') ??
     dialog
   ).focus();
 }
 
-function keepWhenPersistent(event: Event): void {
+function preventCloseIfPersistent(event: Event): void {
   if (persistent) event.preventDefault();
 }
 </script>
@@ -64,8 +64,8 @@ function keepWhenPersistent(event: Event): void {
         class="dialog dialog-surface"
         :style="{ width: `${width}px` }"
         :aria-describedby="description ? undefined : ''"
-        @pointer-down-outside="keepWhenPersistent"
-        @open-auto-focus="focusFirst"
+        @pointer-down-outside="preventCloseIfPersistent"
+        @open-auto-focus="setInitialFocus"
       >
         <header>
           <DialogTitle class="heading">{{ title }}</DialogTitle>

@@ -4,12 +4,12 @@
  * action buttons.
  */
 import type { Component } from 'vue';
-import StateDrawing, { type DrawnState } from './StateDrawing.vue';
+import StateIllustration, { type IllustrationState } from './StateDrawing.vue';
 
 const { compact = false } = defineProps<{
   icon?: Component | undefined;
   /** An illustration that replaces the icon. Use it when the placeholder fills a page. */
-  drawing?: DrawnState | undefined;
+  drawing?: IllustrationState | undefined;
   /** Omit the title if the heading of the view already says the same. */
   title?: string | undefined;
   text?: string | undefined;
@@ -19,7 +19,7 @@ const { compact = false } = defineProps<{
 
 <template>
   <div class="empty" :class="{ compact, drawn: drawing }">
-    <StateDrawing v-if="drawing" class="picture" :state="drawing" />
+    <StateIllustration v-if="drawing" class="picture" :state="drawing" />
     <component
       :is="icon"
       v-else-if="icon"

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** A badge for the environment of a connection. Each environment has its own colour, and production is solid red. */
-import type { Profile } from '../../../contract/connections.ts';
+import type { ConnectionProfile } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Badge from './Badge.vue';
 
-defineProps<{ environment: Profile['environment'] }>();
+defineProps<{ environment: ConnectionProfile['environment'] }>();
 const { t } = useText();
 </script>
 

@@ -4,12 +4,12 @@
  */
 import { Check, CircleX, Copy } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { harmless, visible } from '../../../../core/model/visible-text.ts';
+import { escapeControlCharacters, escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import { failureText } from './failure-text.ts';
+import { formatFailureForClipboard } from './failure-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import IconButton from './IconButton.vue';
-import { useCopy } from './use-copy.ts';
+import { useCopyToClipboard } from './use-copy.ts';
 
 const {
   failure,
@@ -23,23 +23,23 @@ const {
   compact?: boolean | undefined;
 }>();
 
-const { t, any, cause: inWords } = useText();
-const copyText = useCopy();
+const { t, any, cause: translateCause } = useText();
+const copyText = useCopyToClipboard();
 /** The translated description of the error code. It is shown before the more detailed message. */
-const known = computed(() => any(`error.${failure.code}`));
+const codeText = computed(() => any(`error.${failure.code}`));
 /** The translated message, if the error has a translation key and parameters. */
 const reason = computed(() =>
   failure.reason === undefined ? undefined : any(failure.reason.key, failure.reason.params),
 );
-const cause = computed(() => harmless(String(failure.reason?.params['cause'] ?? '')));
-const heading = computed(() => title ?? reason.value ?? known.value ?? inWords(failure.message));
+const cause = computed(() => escapeControlCharacters(String(failure.reason?.params['cause'] ?? '')));
+const heading = computed(() => title ?? reason.value ?? codeText.value ?? translateCause(failure.message));
 /** The message of a server error only repeats its code and path, which are shown separately, so it is omitted. */
 const message = computed(() =>
-  failure.kind === 'answer' && known.value !== undefined ? undefined : inWords(failure.message),
+  failure.kind === 'answer' && codeText.value !== undefined ? undefined : translateCause(failure.message),
 );
 const detail = computed(() => {
   if (reason.value !== undefined) return title === undefined ? undefined : reason.value;
-  const parts = [title === undefined ? undefined : known.value, message.value].filter(
+  const parts = [title === undefined ? undefined : codeText.value, message.value].filter(
     (part) => part !== undefined && part !== heading.value,
   );
   return parts.length === 0 ? undefined : parts.join(': ');
@@ -49,7 +49,7 @@ const layer = computed(() => t(`layer.${failure.layer}`));
 const copied = ref<boolean>(false);
 
 async function copy(): Promise<void> {
-  copied.value = await copyText(failureText(failure, title), null);
+  copied.value = await copyText(formatFailureForClipboard(failure, title), null);
 }
 </script>
 
@@ -64,7 +64,7 @@ async function copy(): Promise<void> {
       <p class="meta">
         <span>{{ layer }}</span>
         <span class="mono">{{ failure.code }}</span>
-        <span v-if="failure.path" class="mono path">{{ visible(failure.path) }}</span>
+        <span v-if="failure.path" class="mono path">{{ escapeForDisplay(failure.path) }}</span>
       </p>
       <div v-if="$slots['default']" class="actions"><slot /></div>
     </div>

@@ -32,7 +32,7 @@ async function browse(): Promise<void> {
   try {
     path.value = (await app.choosePath({ kind, title: label, current: path.value })) ?? path.value;
   } catch (thrown) {
-    toasts.fail(label, thrown);
+    toasts.showError(label, thrown);
   }
 }
 

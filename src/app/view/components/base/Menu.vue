@@ -10,14 +10,14 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui';
 import MenuRow from './MenuRow.vue';
-import { tickOf, type MenuItem } from './menu-item.ts';
-import { useMenuChoice } from './use-menu-choice.ts';
+import { getMenuCheckboxAttributes, type MenuItem } from './menu-item.ts';
+import { useDeferredMenuAction } from './use-menu-choice.ts';
 
 const { items, align = 'start' } = defineProps<{
   items: readonly MenuItem[];
   align?: 'start' | 'center' | 'end' | undefined;
 }>();
-const choice = useMenuChoice();
+const deferredAction = useDeferredMenuAction();
 </script>
 
 <template>
@@ -29,7 +29,7 @@ const choice = useMenuChoice();
         :align="align"
         :side-offset="4"
         :collision-padding="8"
-        @close-auto-focus="choice.closed"
+        @close-auto-focus="deferredAction.onClosed"
       >
         <template v-for="item in items" :key="item.id">
           <DropdownMenuSeparator v-if="item.kind === 'separator'" class="menu-separator" />
@@ -38,11 +38,11 @@ const choice = useMenuChoice();
           }}</DropdownMenuLabel>
           <DropdownMenuItem
             v-else
-            v-bind="tickOf(item)"
+            v-bind="getMenuCheckboxAttributes(item)"
             class="menu-item"
             :class="{ danger: item.danger }"
             :disabled="item.disabled ?? false"
-            @select="choice.choose(item)"
+            @select="deferredAction.select(item)"
           >
             <MenuRow :item="item" />
           </DropdownMenuItem>

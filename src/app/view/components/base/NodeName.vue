@@ -1,18 +1,18 @@
 <script setup lang="ts">
 /** Shows the name or path of a znode. When the text is truncated, the sequence number at its end stays visible. */
 import { computed } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { nodeName, splitSequence } from '../../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { nodeName, splitSequenceSuffix } from '../../../../core/model/zpath.ts';
 
 const SEQUENCE_DIGITS = 10;
 
 const { name } = defineProps<{ name: string }>();
-const stemEnd = computed(() => name.length - (splitSequence(nodeName(name)) === null ? 0 : SEQUENCE_DIGITS));
+const stemEnd = computed(() => name.length - (splitSequenceSuffix(nodeName(name)) === null ? 0 : SEQUENCE_DIGITS));
 </script>
 
 <template>
   <span class="node-name mono"
-    ><span class="stem truncate">{{ visible(name.slice(0, stemEnd)) }}</span
+    ><span class="stem truncate">{{ escapeForDisplay(name.slice(0, stemEnd)) }}</span
     ><span v-if="stemEnd < name.length" class="sequence">{{ name.slice(stemEnd) }}</span></span
   >
 </template>

@@ -5,7 +5,7 @@
  * row.
  */
 import { computed, nextTick, useId, useTemplateRef, watch } from 'vue';
-import { useRowWindow } from '../../base/row-window.ts';
+import { useVirtualRows } from '../../base/row-window.ts';
 
 const {
   count,
@@ -48,18 +48,18 @@ const emit = defineEmits<{
 const ROW_ROLES = { list: 'listitem', listbox: 'option', tree: 'treeitem' } as const;
 const listId = useId();
 const scroller = useTemplateRef<HTMLDivElement>('scroller');
-const view = useRowWindow(scroller, { count: () => count, heights: () => rowPx });
+const rowWindow = useVirtualRows(scroller, { count: () => count, heights: () => rowPx });
 
 const rows = computed(() => {
-  const { first, end } = view.range.value;
-  const places = Array.from({ length: Math.max(0, end - first) }, (_, i) => first + i);
+  const { first, end } = rowWindow.range.value;
+  const indexes = Array.from({ length: Math.max(0, end - first) }, (_, i) => first + i);
   // The active row may have the focus, so it stays in the DOM even when it is scrolled out of view.
-  if (keyOf !== undefined && active >= 0 && active < count && (active < first || active >= end)) places.push(active);
-  return places.map((at) => ({ at, item: itemOf(at) }));
+  if (keyOf !== undefined && active >= 0 && active < count && (active < first || active >= end)) indexes.push(active);
+  return indexes.map((at) => ({ at, item: itemOf(at) }));
 });
 /** The number of reusable row elements. It is large enough that no two rendered rows share an element. */
-const elements = computed(() => Math.max(64, 2 ** Math.ceil(Math.log2(view.range.value.end - view.range.value.first))));
-const keyFor = (item: Item, at: number): string | number => keyOf?.(item) ?? at % elements.value;
+const elementPoolSize = computed(() => Math.max(64, 2 ** Math.ceil(Math.log2(rowWindow.range.value.end - rowWindow.range.value.first))));
+const keyFor = (item: Item, at: number): string | number => keyOf?.(item) ?? at % elementPoolSize.value;
 const heightOf = (at: number): number => (typeof rowPx === 'number' ? rowPx : rowPx(at));
 const idOf = (at: number): string => `${listId}-${at}`;
 const activeId = computed(() =>
@@ -67,7 +67,7 @@ const activeId = computed(() =>
 );
 
 watch(
-  () => [view.onScreen.value.first, view.onScreen.value.last] as const,
+  () => [rowWindow.onScreen.value.first, rowWindow.onScreen.value.last] as const,
   ([first, last]) => emit('shown', first, last),
   { immediate: true },
 );
@@ -87,23 +87,23 @@ function onKey(event: KeyboardEvent): void {
     (event.target as HTMLElement).closest('button, input, pre')
   )
     return;
-  const { first, last } = view.onScreen.value;
+  const { first, last } = rowWindow.onScreen.value;
   const page = Math.max(1, last - first - 1);
   const step = { ArrowDown: 1, ArrowUp: -1, PageDown: page, PageUp: -page, Home: -count, End: count }[event.key];
   if (step === undefined || count === 0) return;
   event.preventDefault();
   const to = active < 0 ? first : Math.min(Math.max(0, active + step), count - 1);
   emit('activate', to);
-  view.reveal(to);
+  rowWindow.reveal(to);
   if (keyOf !== undefined) void nextTick(() => document.getElementById(idOf(to))?.focus({ preventScroll: true }));
 }
 
 defineExpose({
   focus: () => scroller.value?.focus(),
-  reveal: view.reveal,
-  scrollTo: view.scrollTo,
-  shift: view.shift,
-  offset: view.offset,
+  reveal: rowWindow.reveal,
+  scrollTo: rowWindow.scrollTo,
+  shift: rowWindow.shift,
+  offset: rowWindow.offset,
 });
 </script>
 
@@ -115,10 +115,10 @@ defineExpose({
     :role="role"
     :aria-label="label"
     :aria-activedescendant="activeId"
-    @scroll.passive="view.onScroll"
+    @scroll.passive="rowWindow.onScroll"
     @keydown="onKey"
   >
-    <div class="all" role="presentation" :style="{ height: `${view.height.value}px` }">
+    <div class="all" role="presentation" :style="{ height: `${rowWindow.height.value}px` }">
       <div
         v-for="{ at, item } in rows"
         :id="idOf(at)"
@@ -130,7 +130,7 @@ defineExpose({
         :aria-setsize="count"
         :aria-posinset="at + 1"
         v-bind="attributes?.(item, at)"
-        :style="{ transform: `translateY(${view.yOf(at)}px)`, height: `${heightOf(at)}px` }"
+        :style="{ transform: `translateY(${rowWindow.yOf(at)}px)`, height: `${heightOf(at)}px` }"
         @pointerdown="keyOf === undefined || emit('activate', at)"
         @click="onClick(item, at, $event)"
         @dblclick="emit('dblclick', item, at)"

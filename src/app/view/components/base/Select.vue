@@ -13,7 +13,7 @@ import {
   SelectViewport,
 } from 'reka-ui';
 import { computed } from 'vue';
-import Field from './Field.vue';
+import FormField from './Field.vue';
 
 export interface SelectOption<V extends string> {
   readonly value: V;
@@ -35,15 +35,15 @@ const {
   disabled?: boolean | undefined;
 }>();
 const model = defineModel<Value>({ required: true });
-const shown = computed(() => options.find(({ value }) => value === model.value)?.label ?? '');
+const selectedLabel = computed(() => options.find(({ value }) => value === model.value)?.label ?? '');
 </script>
 
 <template>
-  <Field v-slot="{ id, described }" :label="label" :hint="hint" :problem="problem" :hide-label="hideLabel">
+  <FormField v-slot="{ id, described }" :label="label" :hint="hint" :problem="problem" :hide-label="hideLabel">
     <SelectRoot v-model="model" :disabled="disabled">
       <SelectTrigger :id="id" class="select" :class="size" :aria-describedby="described" :aria-label="label">
         <!-- SelectValue would keep the label from the time of selection, which is stale after a language change. -->
-        <SelectValue class="truncate">{{ shown }}</SelectValue>
+        <SelectValue class="truncate">{{ selectedLabel }}</SelectValue>
         <ChevronDown :size="14" aria-hidden="true" />
       </SelectTrigger>
       <SelectPortal>
@@ -63,7 +63,7 @@ const shown = computed(() => options.find(({ value }) => value === model.value)?
         </SelectContent>
       </SelectPortal>
     </SelectRoot>
-  </Field>
+  </FormField>
 </template>
 
 <style scoped>

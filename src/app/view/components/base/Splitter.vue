@@ -8,9 +8,9 @@ import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui';
 import { computed, onBeforeUnmount, onMounted, ref, useId, useTemplateRef } from 'vue';
 
 /** The distance that the divider moves on one press of an arrow key. */
-const KEY_PX = 16;
+const KEY_STEP_PX = 16;
 /** Size changes up to this amount are rounding errors and are ignored. */
-const NOTICED = { '%': 0.05, px: 0.5 } as const;
+const ROUNDING_TOLERANCE = { '%': 0.05, px: 0.5 } as const;
 
 const {
   direction,
@@ -33,20 +33,20 @@ const size = defineModel<number>({ required: true });
 const id = useId();
 const frame = useTemplateRef<HTMLElement>('frame');
 const framePx = ref<number>(1_000);
-const keyStep = computed(() => (KEY_PX / Math.max(KEY_PX, framePx.value)) * 100);
+const keyStep = computed(() => (KEY_STEP_PX / Math.max(KEY_STEP_PX, framePx.value)) * 100);
 
 /**
  * Returns the size props of a pane. Only the pane named by `of` has a set size, and the other fills the remaining
  * space.
  */
-function sizeOf(pane: 'first' | 'second'): Record<string, unknown> {
+function getPaneProps(pane: 'first' | 'second'): Record<string, unknown> {
   if (pane === of) return { defaultSize: size.value, minSize: min, maxSize: max, sizeUnit: unit };
   return unit === 'px' ? { minSize: 10 } : { minSize: 100 - max };
 }
 
 function onLayout(sizes: number[]): void {
-  const now = sizes[of === 'first' ? 0 : 1];
-  if (sizes.length === 2 && now !== undefined && Math.abs(now - size.value) > NOTICED[unit]) size.value = now;
+  const newSize = sizes[of === 'first' ? 0 : 1];
+  if (sizes.length === 2 && newSize !== undefined && Math.abs(newSize - size.value) > ROUNDING_TOLERANCE[unit]) size.value = newSize;
 }
 
 const observer = new ResizeObserver(([entry]) => {
@@ -60,12 +60,12 @@ onBeforeUnmount(() => observer.disconnect());
 <template>
   <div ref="frame" class="splitter">
     <SplitterGroup :id="id" :direction="direction" :keyboard-resize-by="keyStep" @layout="onLayout">
-      <SplitterPanel :id="`${id}-first`" class="pane" :order="1" v-bind="sizeOf('first')">
+      <SplitterPanel :id="`${id}-first`" class="pane" :order="1" v-bind="getPaneProps('first')">
         <slot name="first" />
       </SplitterPanel>
       <template v-if="!single">
         <SplitterResizeHandle :id="`${id}-handle`" class="handle" :class="direction" :aria-label="label" />
-        <SplitterPanel :id="`${id}-second`" class="pane" :order="2" v-bind="sizeOf('second')">
+        <SplitterPanel :id="`${id}-second`" class="pane" :order="2" v-bind="getPaneProps('second')">
           <slot name="second" />
         </SplitterPanel>
       </template>

@@ -3,9 +3,9 @@
  * An illustration of a magnifying glass over three znodes. It is dashed for `empty`, has broken links for `lost`, and
  * shows a padlock for `denied`.
  */
-export type DrawnState = 'whole' | 'empty' | 'lost' | 'denied';
+export type IllustrationState = 'whole' | 'empty' | 'lost' | 'denied';
 
-defineProps<{ state: DrawnState }>();
+defineProps<{ state: IllustrationState }>();
 </script>
 
 <template>

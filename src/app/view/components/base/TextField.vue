@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A labelled text input with an optional hint or validation error. With `rows`, it is a multi-line text area. */
 import { computed, ref } from 'vue';
-import Field from './Field.vue';
+import FormField from './Field.vue';
 
 const {
   type = 'text',
@@ -39,7 +39,7 @@ defineExpose({
 </script>
 
 <template>
-  <Field v-slot="{ id, described, invalid }" :label="label" :hint="hint" :problem="problem" :hide-label="hideLabel">
+  <FormField v-slot="{ id, described, invalid }" :label="label" :hint="hint" :problem="problem" :hide-label="hideLabel">
     <textarea
       v-if="rows"
       :id="id"
@@ -74,7 +74,7 @@ defineExpose({
     <datalist v-if="suggestions" :id="`${id}-list`">
       <option v-for="entry in suggestions" :key="entry" :value="entry" />
     </datalist>
-  </Field>
+  </FormField>
 </template>
 
 <style scoped>

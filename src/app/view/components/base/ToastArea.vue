@@ -24,7 +24,7 @@ const toasts = computed(() =>
       connectionId === undefined || failure !== undefined || connectionId === workbench.shownId,
   ),
 );
-const nameOf = ({ connectionId }: Toast): string | undefined =>
+const getConnectionName = ({ connectionId }: Toast): string | undefined =>
   connectionId === undefined || connections.list.length < 2 ? undefined : connections.byId.get(connectionId)?.name;
 const { t } = useText();
 const icons = { info: Info, success: CircleCheck, error: CircleX } as const;
@@ -36,24 +36,24 @@ const icons = { info: Info, success: CircleCheck, error: CircleX } as const;
     :class="{ floats }"
     aria-live="polite"
     :aria-label="t('common.notifications')"
-    @pointerenter="store.held = true"
-    @pointerleave="store.held = false"
-    @focusin="store.held = true"
-    @focusout="store.held = false"
+    @pointerenter="store.isPaused = true"
+    @pointerleave="store.isPaused = false"
+    @focusin="store.isPaused = true"
+    @focusout="store.isPaused = false"
   >
     <li v-for="toast in toasts" :key="toast.id" class="toast" :class="toast.tone">
       <div v-if="toast.failure" class="note">
-        <p v-if="nameOf(toast)" class="of truncate">{{ nameOf(toast) }}</p>
+        <p v-if="getConnectionName(toast)" class="of truncate">{{ getConnectionName(toast) }}</p>
         <ErrorNote :failure="toast.failure" :title="toast.text" />
       </div>
       <template v-else>
         <component :is="icons[toast.tone]" class="icon" :size="15" aria-hidden="true" />
         <div class="said">
           <p class="selectable">
-            <span v-if="nameOf(toast)" class="of truncate">{{ nameOf(toast) }}</span>
+            <span v-if="getConnectionName(toast)" class="of truncate">{{ getConnectionName(toast) }}</span>
             {{ toast.text }}
           </p>
-          <button v-if="toast.action" type="button" class="action" @click="store.act(toast.id)">
+          <button v-if="toast.action" type="button" class="action" @click="store.runAction(toast.id)">
             {{ toast.action.label }}
           </button>
         </div>

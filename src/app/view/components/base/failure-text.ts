@@ -3,9 +3,9 @@
 import type { Failure } from '../../../contract/shapes.ts';
 
 /** @param operation Describes the operation that failed, if it is known. */
-export function failureText(failure: Failure, doing?: string): string {
+export function formatFailureForClipboard(failure: Failure, operation?: string): string {
   const lines = [
-    ...(doing === undefined ? [] : [doing]),
+    ...(operation === undefined ? [] : [operation]),
     failure.message,
     `code: ${failure.code}`,
     `kind: ${failure.kind}`,

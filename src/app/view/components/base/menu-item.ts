@@ -17,7 +17,7 @@ export interface MenuAction {
 }
 
 /** Returns the ARIA attributes of a checkable menu item, or an empty object for any other item. */
-export function tickOf({ checked }: MenuAction): {
+export function getMenuCheckboxAttributes({ checked }: MenuAction): {
   readonly role?: 'menuitemcheckbox';
   readonly 'aria-checked'?: boolean;
 } {

@@ -2,7 +2,7 @@
 
 import { ref, shallowRef, type Ref, type ShallowRef } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
-import { failureOf } from '../../stores/backend.ts';
+import { toUiFailure } from '../../stores/backend.ts';
 
 export interface AttemptState {
   readonly busy: Readonly<Ref<boolean>>;
@@ -23,7 +23,7 @@ export function useAttempt(): AttemptState {
     try {
       await work();
     } catch (thrown) {
-      failure.value = failureOf(thrown);
+      failure.value = toUiFailure(thrown);
     } finally {
       busy.value = false;
     }

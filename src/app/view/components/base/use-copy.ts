@@ -7,17 +7,17 @@ import { useToastsStore } from '../../stores/toasts.ts';
  * @returns A function that copies a text and resolves to true on success. Pass null as `successMessage` if the button
  *   shows its own confirmation.
  */
-export function useCopy(): (text: string, said?: string | null) => Promise<boolean> {
+export function useCopyToClipboard(): (text: string, successMessage?: string | null) => Promise<boolean> {
   const { t } = useText();
   const toasts = useToastsStore();
-  return async (text, said = t('common.copied')) => {
+  return async (text, successMessage = t('common.copied')) => {
     try {
       await navigator.clipboard.writeText(text);
     } catch {
-      toasts.say(t('common.notCopied'), 'info');
+      toasts.show(t('common.notCopied'), 'info');
       return false;
     }
-    if (said !== null) toasts.say(said);
+    if (successMessage !== null) toasts.show(successMessage);
     return true;
   };
 }

@@ -5,22 +5,22 @@
 
 import type { MenuAction } from './menu-item.ts';
 
-export interface MenuChoice {
+export interface DeferredMenuAction {
   /** Records the item that the user selected. */
-  readonly choose: (item: MenuAction) => void;
+  readonly select: (item: MenuAction) => void;
   /** Schedules the selected action. Call this when the menu is about to restore the focus. */
-  readonly closed: () => void;
+  readonly onClosed: () => void;
 }
 
-export function useMenuChoice(): MenuChoice {
-  let chosen: MenuAction | null = null;
+export function useDeferredMenuAction(): DeferredMenuAction {
+  let selected: MenuAction | null = null;
   return {
-    choose(item) {
-      chosen = item;
+    select(item) {
+      selected = item;
     },
-    closed() {
-      const item = chosen;
-      chosen = null;
+    onClosed() {
+      const item = selected;
+      selected = null;
       // Reka UI restores the focus in a timer that it sets after this call, so the action waits for a second timer.
       if (item !== null) setTimeout(() => setTimeout(() => item.run()));
     },

@@ -5,7 +5,7 @@
 
 import { onActivated, onBeforeUnmount, onDeactivated, onMounted, ref, type Ref } from 'vue';
 
-export function useOnScreen(): Readonly<Ref<boolean>> {
+export function useIsOnScreen(): Readonly<Ref<boolean>> {
   const onScreen = ref<boolean>(true);
   onActivated(() => {
     onScreen.value = true;
@@ -17,16 +17,16 @@ export function useOnScreen(): Readonly<Ref<boolean>> {
 }
 
 /** Calls `start` whenever the component comes on screen, and `stop` when it is deactivated or unmounted. */
-export function whileOnScreen(begin: () => void, end: () => void): void {
-  let on = false;
-  const turn = (next: boolean) => (): void => {
-    if (on === next) return;
-    on = next;
-    if (next) begin();
-    else end();
+export function runWhileOnScreen(start: () => void, stop: () => void): void {
+  let isRunning = false;
+  const createHandler = (next: boolean) => (): void => {
+    if (isRunning === next) return;
+    isRunning = next;
+    if (next) start();
+    else stop();
   };
-  onMounted(turn(true));
-  onActivated(turn(true));
-  onDeactivated(turn(false));
-  onBeforeUnmount(turn(false));
+  onMounted(createHandler(true));
+  onActivated(createHandler(true));
+  onDeactivated(createHandler(false));
+  onBeforeUnmount(createHandler(false));
 }

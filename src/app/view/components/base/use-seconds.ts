@@ -1,12 +1,12 @@
 /** Provides the current time for countdowns. It updates every second while the window is visible. */
 
 import { onScopeDispose, readonly, ref, type Ref } from 'vue';
-import { windowShown } from '../../base/window-shown.ts';
+import { isWindowVisible } from '../../base/window-shown.ts';
 
-export function useSeconds(): Readonly<Ref<number>> {
+export function useCurrentTimeMs(): Readonly<Ref<number>> {
   const nowMs = ref<number>(Date.now());
   const timer = setInterval(() => {
-    if (windowShown.value) nowMs.value = Date.now();
+    if (isWindowVisible.value) nowMs.value = Date.now();
   }, 1_000);
   onScopeDispose(() => clearInterval(timer));
   return readonly(nowMs);

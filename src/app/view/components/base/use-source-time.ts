@@ -5,11 +5,11 @@
 
 import { computed, type ComputedRef } from 'vue';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { useSeconds } from './use-seconds.ts';
+import { useCurrentTimeMs } from './use-seconds.ts';
 
-export function useSourceTime(connectionId: string): ComputedRef<number> {
+export function useSourceTimeMs(connectionId: string): ComputedRef<number> {
   const connections = useConnectionsStore();
-  const nowMs = useSeconds();
+  const nowMs = useCurrentTimeMs();
   return computed(() => {
     const source = connections.byId.get(connectionId)?.source;
     return (source?.dataDir && source.atMs) ?? nowMs.value;

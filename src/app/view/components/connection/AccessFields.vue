@@ -6,10 +6,10 @@ import { useText } from '../../i18n/use-text.ts';
 import IconButton from '../base/IconButton.vue';
 import LocalPathField from '../base/LocalPathField.vue';
 import TextField from '../base/TextField.vue';
-import type { AccessForm, FileName } from './access-form.ts';
+import type { AccessForm, TlsFileField } from './access-form.ts';
 import KerberosFields from './KerberosFields.vue';
 import KubernetesFields from './KubernetesFields.vue';
-import SettingRow from './SettingRow.vue';
+import ConnectionSettingRow from './SettingRow.vue';
 
 const { problem, kept } = defineProps<{
   problem: (field: string) => string | undefined;
@@ -21,25 +21,25 @@ const form = defineModel<AccessForm>({ required: true });
 const { t } = useText();
 
 const logins = ['none', 'sasl', 'kerberos'] as const;
-const ways = ['direct', 'ssh', 'kubernetes'] as const;
-const files: readonly FileName[] = ['trustFile', 'certificateFile', 'keyFile'];
-const hints = {
+const routes = ['direct', 'ssh', 'kubernetes'] as const;
+const files: readonly TlsFileField[] = ['trustFile', 'certificateFile', 'keyFile'];
+const hintKeys = {
   trustFile: 'access.trustFileHint',
   certificateFile: 'access.certificateFileHint',
   keyFile: null,
 } as const;
 
-const isShown = (name: FileName): boolean => name !== 'keyFile' || form.value.certificateFile.trim() !== '';
-const placeholder = (name: AccessSecretName): string | undefined =>
+const isShown = (name: TlsFileField): boolean => name !== 'keyFile' || form.value.certificateFile.trim() !== '';
+const getPasswordPlaceholder = (name: AccessSecretName): string | undefined =>
   kept.includes(name) ? t('connection.secretKept') : undefined;
-const hintOf = (name: FileName): string | undefined => {
-  const key = hints[name];
+const getHint = (name: TlsFileField): string | undefined => {
+  const key = hintKeys[name];
   return key === null ? undefined : t(key);
 };
 </script>
 
 <template>
-  <SettingRow
+  <ConnectionSettingRow
     v-model="form.encryption"
     :label="t('access.encryption')"
     :options="[
@@ -49,13 +49,13 @@ const hintOf = (name: FileName): string | undefined => {
   >
     <template v-if="form.encryption === 'tls'">
       <div v-for="name in files.filter(isShown)" :key="name" class="pair">
-        <LocalPathField v-model="form[name]" :label="t(`access.${name}`)" :hint="hintOf(name)" />
+        <LocalPathField v-model="form[name]" :label="t(`access.${name}`)" :hint="getHint(name)" />
         <TextField
           v-if="form[name].trim() !== ''"
           v-model="form.passwords[name]"
           type="password"
           :label="t('access.filePassword')"
-          :placeholder="placeholder(name)"
+          :placeholder="getPasswordPlaceholder(name)"
         />
       </div>
       <p
@@ -72,8 +72,8 @@ const hintOf = (name: FileName): string | undefined => {
         />
       </p>
     </template>
-  </SettingRow>
-  <SettingRow
+  </ConnectionSettingRow>
+  <ConnectionSettingRow
     v-model="form.login"
     :label="t('access.login')"
     :options="logins.map((value) => ({ value, label: t(`access.logins.${value}`) }))"
@@ -97,7 +97,7 @@ const hintOf = (name: FileName): string | undefined => {
         v-model="form.passwords.sasl"
         type="password"
         :label="t('connection.password')"
-        :placeholder="placeholder('sasl')"
+        :placeholder="getPasswordPlaceholder('sasl')"
       />
     </div>
     <!--
@@ -105,11 +105,11 @@ const hintOf = (name: FileName): string | undefined => {
       under the login setting.
     -->
     <slot />
-  </SettingRow>
-  <SettingRow
+  </ConnectionSettingRow>
+  <ConnectionSettingRow
     v-model="form.way"
     :label="t('access.way')"
-    :options="ways.map((value) => ({ value, label: t(`access.ways.${value}`) }))"
+    :options="routes.map((value) => ({ value, label: t(`access.ways.${value}`) }))"
   >
     <KubernetesFields
       v-if="form.way === 'kubernetes'"
@@ -142,10 +142,10 @@ const hintOf = (name: FileName): string | undefined => {
         type="password"
         :label="t('access.sshPassword')"
         :hint="t('access.sshPasswordHint')"
-        :placeholder="placeholder('ssh')"
+        :placeholder="getPasswordPlaceholder('ssh')"
       />
     </template>
-  </SettingRow>
+  </ConnectionSettingRow>
 </template>
 
 <style scoped>

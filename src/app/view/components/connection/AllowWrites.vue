@@ -6,7 +6,7 @@
 import { LockOpen } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { useConnectionsStore, WRITE_PERMIT_MINUTES } from '../../stores/connections.ts';
+import { useConnectionsStore, TEMPORARY_WRITE_ACCESS_MINUTES } from '../../stores/connections.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
@@ -15,18 +15,18 @@ const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
 const connections = useConnectionsStore();
 const toasts = useToastsStore();
-const asking = ref<boolean>(false);
+const isConfirming = ref<boolean>(false);
 const connection = computed(() => connections.byId.get(connectionId));
 
 function ask(): void {
-  asking.value = true;
+  isConfirming.value = true;
 }
 
-async function allow(): Promise<void> {
-  asking.value = false;
+async function allowWrites(): Promise<void> {
+  isConfirming.value = false;
   await connections
     .allowWrites(connectionId, true)
-    .catch((thrown: unknown) => toasts.fail(t('connection.permit.failed'), thrown));
+    .catch((thrown: unknown) => toasts.showError(t('connection.permit.failed'), thrown));
 }
 </script>
 
@@ -36,11 +36,11 @@ async function allow(): Promise<void> {
       ><Button size="small" :icon="LockOpen" @click="ask">{{ t('connection.permit.offer') }}</Button></slot
     >
     <ConfirmDialog
-      v-model:open="asking"
+      v-model:open="isConfirming"
       :title="t('connection.permit.title', { name: connection.name })"
-      :text="t('connection.permit.text', { minutes: WRITE_PERMIT_MINUTES })"
+      :text="t('connection.permit.text', { minutes: TEMPORARY_WRITE_ACCESS_MINUTES })"
       :confirm="t('connection.permit.confirm')"
-      @confirm="allow"
+      @confirm="allowWrites"
     />
   </template>
 </template>

@@ -4,22 +4,22 @@
  * delete it.
  */
 import { Plus, Trash2 } from '@lucide/vue';
-import type { Need } from '../../../contract/connections.ts';
+import type { RequiredSecret } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
 import IconButton from '../base/IconButton.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
-import SecretPlace from '../passwords/SecretPlace.vue';
-import { newAuth, type AuthForm } from './draft-form.ts';
+import PasswordStorageNote from '../passwords/SecretPlace.vue';
+import { createCredentialsForm, type CredentialsForm } from './draft-form.ts';
 
 const { problem, needs = [] } = defineProps<{
   problem: (field: string) => string | undefined;
   /** The secrets that were saved earlier but are no longer in storage. */
-  needs?: readonly Need[] | undefined;
+  needs?: readonly RequiredSecret[] | undefined;
 }>();
 const emit = defineEmits<{ blur: [field: string] }>();
-const entries = defineModel<AuthForm[]>({ required: true });
+const entries = defineModel<CredentialsForm[]>({ required: true });
 const { t } = useText();
 
 const schemes = [
@@ -31,10 +31,10 @@ function remove(key: number): void {
   entries.value = entries.value.filter((entry) => entry.key !== key);
 }
 
-function placeholder(entry: AuthForm): string | undefined {
+function getSecretPlaceholder(entry: CredentialsForm): string | undefined {
   if (entry.forget) return t('connection.secretForgotten');
-  const need = needs.find(({ id }) => id === entry.id);
-  if (need !== undefined) return t(need.answered ? 'connection.secretGiven' : 'connection.secretUnknown');
+  const requiredSecret = needs.find(({ id }) => id === entry.id);
+  if (requiredSecret !== undefined) return t(requiredSecret.answered ? 'connection.secretGiven' : 'connection.secretUnknown');
   return entry.saved ? t('connection.secretKept') : undefined;
 }
 </script>
@@ -71,7 +71,7 @@ function placeholder(entry: AuthForm): string | undefined {
         v-model="entry.secret"
         type="password"
         :label="entry.scheme === 'digest' ? t('connection.password') : t('connection.authText')"
-        :placeholder="placeholder(entry)"
+        :placeholder="getSecretPlaceholder(entry)"
         :problem="problem(`auth.${entry.key}.secret`)"
         @focusout="emit('blur', `auth.${entry.key}.secret`)"
       />
@@ -83,8 +83,8 @@ function placeholder(entry: AuthForm): string | undefined {
         {{ t('connection.secretForget') }}
       </label>
     </div>
-    <SecretPlace v-if="entries.length > 0" />
-    <Button size="small" :icon="Plus" @click="entries = [...entries, newAuth()]">{{ t('connection.authAdd') }}</Button>
+    <PasswordStorageNote v-if="entries.length > 0" />
+    <Button size="small" :icon="Plus" @click="entries = [...entries, createCredentialsForm()]">{{ t('connection.authAdd') }}</Button>
   </section>
 </template>
 

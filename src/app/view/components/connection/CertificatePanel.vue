@@ -4,34 +4,34 @@
  * reason and offers to accept the certificate.
  */
 import { computed, ref } from 'vue';
-import type { TestStep } from '../../../contract/connections.ts';
+import type { ConnectionTestStep } from '../../../contract/connections.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
-import { useCopy } from '../base/use-copy.ts';
+import { useCopyToClipboard } from '../base/use-copy.ts';
 
-const { report, server } = defineProps<{ report: NonNullable<TestStep['certificate']>; server: string }>();
+const { report, server } = defineProps<{ report: NonNullable<ConnectionTestStep['certificate']>; server: string }>();
 const emit = defineEmits<{ accept: [fingerprint: string] }>();
 const { t } = useText();
-const copyText = useCopy();
+const copyText = useCopyToClipboard();
 const { date } = useFormat();
 const copied = ref<boolean>(false);
 
-const own = computed(() => report.chain[0]);
+const serverCertificate = computed(() => report.chain[0]);
 /** The certificate that the problem refers to. Any certificate in the chain can be expired or not yet valid. */
-const culprit = computed(() => {
+const problemCertificate = computed(() => {
   const now = Date.now();
-  return report.chain.find(({ fromMs, untilMs }) => now < fromMs || now > untilMs) ?? own.value;
+  return report.chain.find(({ fromMs, untilMs }) => now < fromMs || now > untilMs) ?? serverCertificate.value;
 });
-const why = computed(() => {
+const problemText = computed(() => {
   if (report.problem === null) return null;
-  const names = own.value?.names.join(', ');
+  const names = serverCertificate.value?.names.join(', ');
   return t(`access.certificate.problem.${report.problem}`, {
     host: report.host,
     names: names === undefined || names === '' ? t('access.certificate.nobody') : names,
-    subject: culprit.value?.subject ?? '',
-    until: date(culprit.value?.untilMs ?? 0),
-    from: date(culprit.value?.fromMs ?? 0),
+    subject: problemCertificate.value?.subject ?? '',
+    until: date(problemCertificate.value?.untilMs ?? 0),
+    from: date(problemCertificate.value?.fromMs ?? 0),
   });
 });
 
@@ -46,7 +46,7 @@ async function copy(): Promise<void> {
     :class="{ refused: report.problem !== null && !report.accepted }"
     :aria-label="t('access.certificate.title', { host: report.host })"
   >
-    <p v-if="why" class="why">{{ why }}</p>
+    <p v-if="problemText" class="why">{{ problemText }}</p>
     <ol>
       <li v-for="(entry, at) in report.chain" :key="entry.fingerprint">
         <span class="name truncate" :title="entry.names.join(', ')">{{
@@ -55,12 +55,12 @@ async function copy(): Promise<void> {
         <span class="until numeric">{{ t('access.certificate.until', { date: date(entry.untilMs) }) }}</span>
       </li>
     </ol>
-    <p v-if="own" class="fingerprint mono">{{ t('access.certificate.fingerprint') }} {{ own.fingerprint }}</p>
+    <p v-if="serverCertificate" class="fingerprint mono">{{ t('access.certificate.fingerprint') }} {{ serverCertificate.fingerprint }}</p>
     <div class="actions">
       <Button
-        v-if="report.problem !== null && !report.accepted && own"
+        v-if="report.problem !== null && !report.accepted && serverCertificate"
         size="small"
-        @click="emit('accept', own.fingerprint)"
+        @click="emit('accept', serverCertificate.fingerprint)"
         >{{ t('access.certificate.accept', { server }) }}</Button
       >
       <Button size="small" @click="copy">{{ t(copied ? 'common.copied' : 'access.certificate.copy') }}</Button>

@@ -1,18 +1,18 @@
 <script setup lang="ts">
 /** Lets the user select one of the nine connection colours. */
 import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
-import type { Profile } from '../../../contract/connections.ts';
+import type { ConnectionProfile } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
-import Field from '../base/Field.vue';
+import FormField from '../base/Field.vue';
 
 const COLOURS = ['grey', 'red', 'orange', 'yellow', 'green', 'teal', 'blue', 'purple', 'pink'] as const;
 
-const model = defineModel<Profile['colour']>({ required: true });
+const model = defineModel<ConnectionProfile['colour']>({ required: true });
 const { t } = useText();
 </script>
 
 <template>
-  <Field v-slot="{ id }" :label="t('connection.colour')">
+  <FormField v-slot="{ id }" :label="t('connection.colour')">
     <RadioGroupRoot
       :id="id"
       v-model="model"
@@ -30,7 +30,7 @@ const { t } = useText();
         :style="{ '--own': `var(--colour-${colour})` }"
       />
     </RadioGroupRoot>
-  </Field>
+  </FormField>
 </template>
 
 <style scoped>

@@ -4,49 +4,49 @@
  * entries.
  */
 import { computed } from 'vue';
-import type { ImportEntry } from '../../../contract/connection-files.ts';
-import { oneLine } from '../../../../core/model/visible-text.ts';
+import type { ConnectionImportEntry } from '../../../contract/connection-files.ts';
+import { toSingleLine } from '../../../../core/model/visible-text.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { summaryOf } from '../../stores/connection-files.ts';
+import { summarizeProfileDraft } from '../../stores/connection-files.ts';
 import Badge from '../base/Badge.vue';
 import Checkbox from '../base/Checkbox.vue';
 import EnvironmentBadge from '../base/EnvironmentBadge.vue';
 
-const { entries } = defineProps<{ label: string; entries: readonly Omit<ImportEntry, 'passwords'>[] }>();
-const chosen = defineModel<number[]>({ required: true });
+const { entries } = defineProps<{ label: string; entries: readonly Omit<ConnectionImportEntry, 'passwords'>[] }>();
+const checkedIndexes = defineModel<number[]>({ required: true });
 const { t, cause } = useText();
 
-const offered = computed(() => entries.flatMap(({ state }, index) => (state === 'new' ? index : [])));
-const ticked = computed(() => new Set(chosen.value));
-const all = computed({
-  get: () => chosen.value.length > 0 && chosen.value.length === offered.value.length,
-  set: (on) => (chosen.value = on ? offered.value : []),
+const selectableIndexes = computed(() => entries.flatMap(({ state }, index) => (state === 'new' ? index : [])));
+const checkedSet = computed(() => new Set(checkedIndexes.value));
+const allChecked = computed({
+  get: () => checkedIndexes.value.length > 0 && checkedIndexes.value.length === selectableIndexes.value.length,
+  set: (checked) => (checkedIndexes.value = checked ? selectableIndexes.value : []),
 });
 
-function tick(index: number, on: boolean): void {
-  chosen.value = offered.value.filter((each) => (each === index ? on : ticked.value.has(each)));
+function setChecked(index: number, checked: boolean): void {
+  checkedIndexes.value = selectableIndexes.value.filter((each) => (each === index ? checked : checkedSet.value.has(each)));
 }
 </script>
 
 <template>
   <div>
-    <Checkbox v-model="all" :label="label" :disabled="offered.length === 0" />
+    <Checkbox v-model="allChecked" :label="label" :disabled="selectableIndexes.length === 0" />
     <ul tabindex="0" :aria-label="t('start.connections')">
       <li v-for="({ name, state, draft, notes }, index) in entries" :key="index">
         <div class="head">
           <Checkbox
-            :model-value="ticked.has(index)"
-            :label="oneLine(draft?.group ? `${draft.group}/${name}` : name)"
+            :model-value="checkedSet.has(index)"
+            :label="toSingleLine(draft?.group ? `${draft.group}/${name}` : name)"
             :disabled="state !== 'new'"
-            @update:model-value="tick(index, $event)"
+            @update:model-value="setChecked(index, $event)"
           />
           <template v-if="draft && state === 'new'">
             <Badge v-if="draft.readOnly">{{ t('connection.readOnly') }}</Badge>
             <EnvironmentBadge :environment="draft.environment" />
           </template>
         </div>
-        <p v-if="draft" class="mono selectable">{{ oneLine(summaryOf(draft)) }}</p>
-        <p v-for="note in notes" :key="note" class="selectable" :class="state">{{ cause(oneLine(note)) }}</p>
+        <p v-if="draft" class="mono selectable">{{ toSingleLine(summarizeProfileDraft(draft)) }}</p>
+        <p v-for="note in notes" :key="note" class="selectable" :class="state">{{ cause(toSingleLine(note)) }}</p>
       </li>
     </ul>
   </div>

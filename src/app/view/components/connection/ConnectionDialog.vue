@@ -3,34 +3,34 @@
 import { ChevronRight, Plug, Square } from '@lucide/vue';
 import { CollapsibleContent, CollapsibleRoot, CollapsibleTrigger } from 'reka-ui';
 import { computed, nextTick, onMounted, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import type { Need, ProfileDraft } from '../../../contract/connections.ts';
+import type { RequiredSecret, ProfileDraft } from '../../../contract/connections.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import { readConnectString } from '../../base/connect-string.ts';
-import { nameOfServers } from '../../base/server-name.ts';
-import { usePathProblem } from '../../i18n/use-path-problem.ts';
+import { validateConnectString } from '../../base/connect-string.ts';
+import { suggestConnectionName } from '../../base/server-name.ts';
+import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
+import { toUiFailure } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { newDraft, useProfilesStore } from '../../stores/profiles.ts';
+import { createEmptyProfileDraft, useProfilesStore } from '../../stores/profiles.ts';
 import { useSecretsStore } from '../../stores/secrets.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
-import DiscardQuestion from '../base/DiscardQuestion.vue';
+import DiscardChangesDialog from '../base/DiscardQuestion.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
 import { useEndSession } from '../workbench/use-end-session.ts';
 import AccessFields from './AccessFields.vue';
 import AuthFields from './AuthFields.vue';
 import ColourPicker from './ColourPicker.vue';
-import { draftOfForm, ENVIRONMENT_COLOURS, formOf, problemsOf } from './draft-form.ts';
+import { formToProfileDraft, ENVIRONMENT_COLOURS, toProfileForm, validateProfileForm } from './draft-form.ts';
 import EnvironmentPicker from './EnvironmentPicker.vue';
-import TestSteps from './TestSteps.vue';
+import ConnectionTestSteps from './TestSteps.vue';
 import { useConnectionTest } from './use-connection-test.ts';
-import { usePasted } from './use-pasted.ts';
-import { useTestByItself } from './use-test-by-itself.ts';
+import { usePastedConnectionSettings } from './use-pasted.ts';
+import { useAutoConnectionTest } from './use-test-by-itself.ts';
 
 const {
   draft,
@@ -51,47 +51,47 @@ const secrets = useSecretsStore();
 const connections = useConnectionsStore();
 const endSession = useEndSession();
 
-const kept = (draft.id === null ? undefined : profiles.byId(draft.id))?.keptSecrets ?? [];
-const form = reactive(formOf(draft, savedAuth, kept));
-const untouched = JSON.stringify(form);
-const problems = computed(() => problemsOf(form));
+const savedSecrets = (draft.id === null ? undefined : profiles.byId(draft.id))?.keptSecrets ?? [];
+const form = reactive(toProfileForm(draft, savedAuth, savedSecrets));
+const initialFormJson = JSON.stringify(form);
+const problems = computed(() => validateProfileForm(form));
 /** The fields that have lost focus. Only they show errors until the user tries to save. */
-const left = reactive(new Set<string>());
+const touched = reactive(new Set<string>());
 const attempted = ref<boolean>(false);
-const whyBad = usePathProblem();
+const pathProblem = usePathValidator();
 const advanced = ref<boolean>(atAddresses);
-const asking = ref<boolean>(false);
+const confirming = ref<boolean>(false);
 const saving = ref<'save' | 'open' | null>(null);
 const saveFailure = shallowRef<Failure | null>(null);
 const test = useConnectionTest();
-const { idle, planned } = useTestByItself(form, test);
-const pasted = usePasted(form);
+const { idle, planned } = useAutoConnectionTest(form, test);
+const pasted = usePastedConnectionSettings(form);
 /** Saved secrets that are now missing. A host without a keychain loses them when it exits. */
-const needs = shallowRef<readonly Need[]>([]);
+const needs = shallowRef<readonly RequiredSecret[]>([]);
 const body = useTemplateRef<HTMLElement>('body');
 const addresses = useTemplateRef<InstanceType<typeof TextField>>('addresses');
 
 function problem(field: string): string | undefined {
   const found = problems.value.get(field);
-  if (found === undefined || (!attempted.value && !left.has(field))) return undefined;
+  if (found === undefined || (!attempted.value && !touched.has(field))) return undefined;
   const { key, params } = found;
-  return key === 'connection.problem.chroot' ? t(key, { why: whyBad(String(params?.['why'])) ?? '' }) : t(key, params);
+  return key === 'connection.problem.chroot' ? t(key, { why: pathProblem(String(params?.['why'])) ?? '' }) : t(key, params);
 }
 
 const connectHint = computed(() => {
   // The default address of a new connection hides the placeholder, so show a hint instead.
-  if (draft.id === null && form.connectString === newDraft().connectString) return t('connection.connectStringHintNew');
-  const read = readConnectString(form.connectString);
-  if (!read.ok) return t('hint.checkConnectString');
-  const servers = count('connection.servers', read.servers.length);
-  if (read.chroot === null) return t('connection.connectStringHint', { servers });
-  return t('connection.connectStringHintChroot', { servers, chroot: read.chroot });
+  if (draft.id === null && form.connectString === createEmptyProfileDraft().connectString) return t('connection.connectStringHintNew');
+  const parsed = validateConnectString(form.connectString);
+  if (!parsed.ok) return t('hint.checkConnectString');
+  const servers = count('connection.servers', parsed.servers.length);
+  if (parsed.chroot === null) return t('connection.connectStringHint', { servers });
+  return t('connection.connectStringHintChroot', { servers, chroot: parsed.chroot });
 });
 
 /** Returns the draft if the form is valid. Otherwise shows the errors and returns null. */
-function checked(): ProfileDraft | null {
+function validate(): ProfileDraft | null {
   attempted.value = true;
-  if (problems.value.size === 0) return draftOfForm(form);
+  if (problems.value.size === 0) return formToProfileDraft(form);
   if (
     ['sessionTimeoutMs', 'connectTimeoutMs', 'juteMaxBuffer', 'access.addresses'].some((field) =>
       problems.value.has(field),
@@ -103,28 +103,28 @@ function checked(): ProfileDraft | null {
 }
 
 async function runTest(): Promise<void> {
-  const ready = checked();
-  if (ready !== null) await test.run(ready);
+  const valid = validate();
+  if (valid !== null) await test.run(valid);
 }
 
 /** Opens the connection. If it is already open, it gets a new session when the new settings require one. */
 async function open(profileId: string): Promise<void> {
-  const present = connections.list.find((state) => state.profileId === profileId);
+  const existing = connections.list.find((state) => state.profileId === profileId);
   await workbench.openProfile(profileId);
-  if (present !== undefined) await endSession.renew(present.connectionId);
+  if (existing !== undefined) await endSession.renew(existing.connectionId);
 }
 
 async function save(andOpen: boolean): Promise<void> {
-  const ready = checked();
-  if (ready === null) return;
+  const valid = validate();
+  if (valid === null) return;
   saving.value = andOpen ? 'open' : 'save';
   saveFailure.value = null;
   try {
-    const saved = await profiles.save(ready);
+    const saved = await profiles.save(valid);
     emit('close');
-    if (andOpen) await open(saved.id).catch((thrown: unknown) => toasts.fail(t('start.openFailed'), thrown));
+    if (andOpen) await open(saved.id).catch((thrown: unknown) => toasts.showError(t('start.openFailed'), thrown));
   } catch (thrown) {
-    saveFailure.value = failureOf(thrown);
+    saveFailure.value = toUiFailure(thrown);
   } finally {
     saving.value = null;
   }
@@ -138,16 +138,16 @@ onMounted(async () => {
       (addresses.value?.$el as HTMLElement | undefined)?.scrollIntoView({ block: 'center' });
     });
   // This only affects placeholders, so errors are ignored. Opening the connection reports them.
-  if (draft.id !== null) needs.value = await secrets.needsOf(draft.id).catch(() => []);
+  if (draft.id !== null) needs.value = await secrets.getRequiredSecrets(draft.id).catch(() => []);
 });
 
 /** A new production connection defaults to read-only until the user sets that checkbox explicitly. */
-const choseWriting = ref<boolean>(draft.id !== null);
+const readOnlyWasSet = ref<boolean>(draft.id !== null);
 watch(
   () => form.environment,
   (environment, before) => {
     if (form.colour === ENVIRONMENT_COLOURS[before]) form.colour = ENVIRONMENT_COLOURS[environment];
-    if (!choseWriting.value) form.readOnly = environment === 'production';
+    if (!readOnlyWasSet.value) form.readOnly = environment === 'production';
   },
 );
 
@@ -157,25 +157,25 @@ function submit(event: KeyboardEvent): void {
   void save(true);
 }
 
-function leaveServers(): void {
-  pasted.onLeave();
-  left.add('connectString');
+function onServersBlur(): void {
+  pasted.onBlur();
+  touched.add('connectString');
 }
 
 /** Replaces the servers in the connect string and keeps its chroot. */
-function takeServers(servers: readonly string[]): void {
-  const before = readConnectString(form.connectString);
+function setServers(servers: readonly string[]): void {
+  const before = validateConnectString(form.connectString);
   form.connectString = servers.join(',') + ((before.ok ? before.chroot : null) ?? '');
 }
 
-function accept(server: string, fingerprint: string): void {
+function trustCertificate(server: string, fingerprint: string): void {
   form.access.accepted = [...form.access.accepted.filter((entry) => entry.server !== server), { server, fingerprint }];
   void runTest();
 }
 
 function close(): void {
-  if (JSON.stringify(form) === untouched) emit('close');
-  else asking.value = true;
+  if (JSON.stringify(form) === initialFormJson) emit('close');
+  else confirming.value = true;
 }
 </script>
 
@@ -198,7 +198,7 @@ function close(): void {
             :placeholder="t('connection.connectStringPlaceholder')"
             :hint="connectHint"
             :problem="problem('connectString')"
-            @focusout="leaveServers"
+            @focusout="onServersBlur"
           />
         </div>
         <p v-if="pasted.note.value" class="taken" role="status">
@@ -209,26 +209,26 @@ function close(): void {
           <TextField
             v-model="form.name"
             :label="t('connection.name')"
-            :placeholder="nameOfServers(form.connectString)"
+            :placeholder="suggestConnectionName(form.connectString)"
             :problem="problem('name')"
-            @focusout="left.add('name')"
+            @focusout="touched.add('name')"
           />
           <EnvironmentPicker v-model="form.environment" />
         </div>
         <Checkbox
           v-model="form.readOnly"
-          @click="choseWriting = true"
+          @click="readOnlyWasSet = true"
           :label="t('connection.readOnly')"
           :hint="t('connection.readOnlyHint')"
         />
         <AccessFields
           v-model="form.access"
-          :kept="kept"
+          :kept="savedSecrets"
           :problem="(field) => problem(`access.${field}`)"
-          @blur="left.add(`access.${$event}`)"
-          @servers="takeServers"
+          @blur="touched.add(`access.${$event}`)"
+          @servers="setServers"
         >
-          <AuthFields v-model="form.auth" :problem="problem" :needs="needs" @blur="left.add($event)" />
+          <AuthFields v-model="form.auth" :problem="problem" :needs="needs" @blur="touched.add($event)" />
         </AccessFields>
         <CollapsibleRoot v-model:open="advanced" class="advanced">
           <CollapsibleTrigger class="advanced-toggle">
@@ -252,14 +252,14 @@ function close(): void {
                 :label="t('connection.sessionTimeout')"
                 :hint="t('connection.sessionTimeoutHint')"
                 :problem="problem('sessionTimeoutMs')"
-                @focusout="left.add('sessionTimeoutMs')"
+                @focusout="touched.add('sessionTimeoutMs')"
               />
               <TextField
                 v-model="form.connectTimeoutMs"
                 mono
                 :label="t('connection.connectTimeout')"
                 :problem="problem('connectTimeoutMs')"
-                @focusout="left.add('connectTimeoutMs')"
+                @focusout="touched.add('connectTimeoutMs')"
               />
               <TextField
                 v-model="form.juteMaxBuffer"
@@ -267,7 +267,7 @@ function close(): void {
                 :label="t('connection.juteMaxBuffer')"
                 :hint="t('connection.juteMaxBufferHint')"
                 :problem="problem('juteMaxBuffer')"
-                @focusout="left.add('juteMaxBuffer')"
+                @focusout="touched.add('juteMaxBuffer')"
               />
             </div>
             <TextField
@@ -278,7 +278,7 @@ function close(): void {
               :label="t('access.addresses')"
               :hint="t('access.addressesHint')"
               :problem="problem('access.addresses')"
-              @focusout="left.add('access.addresses')"
+              @focusout="touched.add('access.addresses')"
             />
             <Checkbox
               v-model="form.canBeReadOnly"
@@ -290,7 +290,7 @@ function close(): void {
         <ErrorNote v-if="saveFailure" :failure="saveFailure" :title="t('start.saveFailed')" />
         <button type="submit" hidden />
       </form>
-      <TestSteps
+      <ConnectionTestSteps
         class="test-column"
         :steps="test.steps.value"
         :running="test.running.value"
@@ -298,7 +298,7 @@ function close(): void {
         :planned="planned"
         :idle="idle"
         offers-tls
-        @accept="accept"
+        @accept="trustCertificate"
         @use-tls="form.access.encryption = 'tls'"
       />
     </div>
@@ -318,7 +318,7 @@ function close(): void {
       }}</Button>
     </template>
   </Dialog>
-  <DiscardQuestion v-model:open="asking" @discard="emit('close')" />
+  <DiscardChangesDialog v-model:open="confirming" @discard="emit('close')" />
 </template>
 
 <style scoped>

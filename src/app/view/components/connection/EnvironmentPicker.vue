@@ -1,17 +1,17 @@
 <script setup lang="ts">
 /** Lets the user select the environment of a connection. For production, a hint explains the consequences. */
-import type { Profile } from '../../../contract/connections.ts';
+import type { ConnectionProfile } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
-import Choices from '../base/Choices.vue';
+import SegmentedField from '../base/Choices.vue';
 
 const ENVIRONMENTS = ['production', 'staging', 'development', 'local'] as const;
 
-const model = defineModel<Profile['environment']>({ required: true });
+const model = defineModel<ConnectionProfile['environment']>({ required: true });
 const { t } = useText();
 </script>
 
 <template>
-  <Choices
+  <SegmentedField
     v-model="model"
     :class="model"
     :label="t('connection.environment')"

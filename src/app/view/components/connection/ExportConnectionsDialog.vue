@@ -5,15 +5,15 @@
  */
 import { ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { connectionFiles } from '../../stores/connection-files.ts';
-import { draftOf, useProfilesStore } from '../../stores/profiles.ts';
+import { connectionFilesApi } from '../../stores/connection-files.ts';
+import { toProfileDraft, useProfilesStore } from '../../stores/profiles.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import { saveBytes } from '../node/files.ts';
-import ConnectionChoices from './ConnectionChoices.vue';
-import { useLookup } from './use-lookup.ts';
+import { saveBytesToLocalFile } from '../node/files.ts';
+import ConnectionChecklist from './ConnectionChoices.vue';
+import { useLatestRequest } from './use-lookup.ts';
 
 const FILE_NAME = 'zooscope-connections.json';
 
@@ -24,14 +24,14 @@ const profiles = useProfilesStore().profiles.filter(({ labId }) => labId === nul
 const entries = profiles.map((profile) => ({
   name: profile.name,
   state: 'new' as const,
-  draft: draftOf(profile),
+  draft: toProfileDraft(profile),
   notes: [],
 }));
-const chosen = ref<number[]>([...profiles.keys()]);
+const checkedIndexes = ref<number[]>([...profiles.keys()]);
 
-const { run, busy, failure } = useLookup(async () => {
-  const text = await connectionFiles.export(chosen.value.flatMap((index) => profiles[index]?.id ?? []));
-  if (await saveBytes(FILE_NAME, new TextEncoder().encode(text))) emit('close');
+const { run, busy, failure } = useLatestRequest(async () => {
+  const text = await connectionFilesApi.export(checkedIndexes.value.flatMap((index) => profiles[index]?.id ?? []));
+  if (await saveBytesToLocalFile(FILE_NAME, new TextEncoder().encode(text))) emit('close');
 });
 </script>
 
@@ -44,12 +44,12 @@ const { run, busy, failure } = useLookup(async () => {
     @update:open="emit('close')"
   >
     <EmptyState v-if="entries.length === 0" compact :title="t('start.emptyTitle')" />
-    <ConnectionChoices v-else v-model="chosen" :entries="entries" :label="t('sharing.all')" />
+    <ConnectionChecklist v-else v-model="checkedIndexes" :entries="entries" :label="t('sharing.all')" />
     <ErrorNote v-if="failure" :failure="failure" />
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="chosen.length === 0" :busy="busy" @click="run">{{
-        count('sharing.export', chosen.length)
+      <Button variant="primary" :disabled="checkedIndexes.length === 0" :busy="busy" @click="run">{{
+        count('sharing.export', checkedIndexes.length)
       }}</Button>
     </template>
   </Dialog>

@@ -6,17 +6,17 @@
 import { FolderOpen } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { connectionFiles, sourceOf } from '../../stores/connection-files.ts';
+import { connectionFilesApi, toConnectionImportSource } from '../../stores/connection-files.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
-import SecretPlace from '../passwords/SecretPlace.vue';
-import { pickFile } from '../node/files.ts';
-import ConnectionChoices from './ConnectionChoices.vue';
-import { useLookup } from './use-lookup.ts';
+import PasswordStorageNote from '../passwords/SecretPlace.vue';
+import { pickLocalFile } from '../node/files.ts';
+import ConnectionChecklist from './ConnectionChoices.vue';
+import { useLatestRequest } from './use-lookup.ts';
 
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
@@ -25,48 +25,48 @@ const toasts = useToastsStore();
 const pasted = ref<string>('');
 /** The content to import, or the path of another tool's configuration file. */
 const input = shallowRef<Blob | string>('');
-const chosen = ref<number[]>([]);
+const checkedIndexes = ref<number[]>([]);
 const withPasswords = ref<boolean>(true);
 
-const installed = useLookup(connectionFiles.installed);
-const reading = useLookup(async (signal) => connectionFiles.preview(await sourceOf(input.value), signal));
-const saving = useLookup(async () => {
-  const added = await connectionFiles.import(await sourceOf(input.value), [...chosen.value], withPasswords.value);
-  toasts.say(count('sharing.imported', added.length));
+const installed = useLatestRequest(connectionFilesApi.installed);
+const previewRequest = useLatestRequest(async (signal) => connectionFilesApi.preview(await toConnectionImportSource(input.value), signal));
+const importRequest = useLatestRequest(async () => {
+  const added = await connectionFilesApi.import(await toConnectionImportSource(input.value), [...checkedIndexes.value], withPasswords.value);
+  toasts.show(count('sharing.imported', added.length));
   emit('close');
 });
-const preview = reading.result;
-const failure = computed(() => reading.failure.value ?? saving.failure.value);
-const passwords = computed(() =>
-  chosen.value.reduce((sum, index) => sum + (preview.value?.entries[index]?.passwords ?? 0), 0),
+const preview = previewRequest.result;
+const failure = computed(() => previewRequest.failure.value ?? importRequest.failure.value);
+const passwordCount = computed(() =>
+  checkedIndexes.value.reduce((sum, index) => sum + (preview.value?.entries[index]?.passwords ?? 0), 0),
 );
-const isGuessed = computed(
+const isReadOnlyGuessed = computed(
   () =>
-    preview.value?.tool !== 'Zooscope' && chosen.value.some((index) => preview.value?.entries[index]?.draft?.readOnly),
+    preview.value?.tool !== 'Zooscope' && checkedIndexes.value.some((index) => preview.value?.entries[index]?.draft?.readOnly),
 );
 
 installed.run();
-watch(preview, (now) => {
-  saving.clear();
-  chosen.value = now?.entries.flatMap(({ state }, index) => (state === 'new' ? index : [])) ?? [];
+watch(preview, (newPreview) => {
+  importRequest.clear();
+  checkedIndexes.value = newPreview?.entries.flatMap(({ state }, index) => (state === 'new' ? index : [])) ?? [];
 });
 
-function read(from: Blob | string | null | undefined): void {
+function loadPreview(from: Blob | string | null | undefined): void {
   if (from === null || from === undefined) return;
   input.value = from;
   pasted.value = '';
-  reading.clear();
-  reading.run();
+  previewRequest.clear();
+  previewRequest.run();
 }
 
-function readText(text: string): void {
+function onPastedText(text: string): void {
   input.value = new Blob([text]);
   pasted.value = text;
-  if (text.trim() === '') reading.clear();
-  else reading.runSoon();
+  if (text.trim() === '') previewRequest.clear();
+  else previewRequest.runDebounced();
 }
 
-const choose = async (): Promise<void> => read(await pickFile());
+const chooseFile = async (): Promise<void> => loadPreview(await pickLocalFile());
 </script>
 
 <template>
@@ -78,10 +78,10 @@ const choose = async (): Promise<void> => read(await pickFile());
     :description="t('sharing.importText')"
     @update:open="emit('close')"
   >
-    <div class="import" @dragover.prevent @drop.prevent="read($event.dataTransfer?.files[0])">
+    <div class="import" @dragover.prevent @drop.prevent="loadPreview($event.dataTransfer?.files[0])">
       <div class="sources">
-        <Button :icon="FolderOpen" @click="choose">{{ t('sharing.choose') }}</Button>
-        <Button v-for="{ tool, file } in installed.result.value ?? []" :key="file" :title="file" @click="read(file)">{{
+        <Button :icon="FolderOpen" @click="chooseFile">{{ t('sharing.choose') }}</Button>
+        <Button v-for="{ tool, file } in installed.result.value ?? []" :key="file" :title="file" @click="loadPreview(file)">{{
           t('sharing.installed', { tool })
         }}</Button>
       </div>
@@ -91,18 +91,18 @@ const choose = async (): Promise<void> => read(await pickFile());
         :rows="2"
         :label="t('sharing.paste')"
         :hint="preview ? undefined : t('sharing.pasteHint')"
-        @update:model-value="readText"
+        @update:model-value="onPastedText"
       />
-      <ConnectionChoices
+      <ConnectionChecklist
         v-if="preview"
-        v-model="chosen"
+        v-model="checkedIndexes"
         :entries="preview.entries"
         :label="count('sharing.found', preview.entries.length, { tool: preview.tool })"
       />
-      <p v-if="isGuessed" class="aside">{{ t('sharing.careful') }}</p>
-      <div v-if="passwords > 0">
-        <Checkbox v-model="withPasswords" :label="count('sharing.passwords', passwords)" />
-        <SecretPlace v-if="withPasswords" class="kept" />
+      <p v-if="isReadOnlyGuessed" class="aside">{{ t('sharing.careful') }}</p>
+      <div v-if="passwordCount > 0">
+        <Checkbox v-model="withPasswords" :label="count('sharing.passwords', passwordCount)" />
+        <PasswordStorageNote v-if="withPasswords" class="kept" />
       </div>
       <ErrorNote v-if="failure" :failure="failure" />
     </div>
@@ -110,11 +110,11 @@ const choose = async (): Promise<void> => read(await pickFile());
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button
         variant="primary"
-        :disabled="chosen.length === 0 || saving.busy.value"
-        :busy="reading.busy.value || saving.busy.value"
-        @click="saving.run"
+        :disabled="checkedIndexes.length === 0 || importRequest.busy.value"
+        :busy="previewRequest.busy.value || importRequest.busy.value"
+        @click="importRequest.run"
       >
-        {{ chosen.length === 0 ? t('sharing.importNone') : count('sharing.import', chosen.length) }}
+        {{ checkedIndexes.length === 0 ? t('sharing.importNone') : count('sharing.import', checkedIndexes.length) }}
       </Button>
     </template>
   </Dialog>

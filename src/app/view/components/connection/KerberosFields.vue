@@ -6,13 +6,13 @@
 import { computed, nextTick, onBeforeUnmount, ref, useTemplateRef, watch, watchEffect } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { accessLookups } from '../../stores/access-lookups.ts';
+import { connectionAccessApi } from '../../stores/access-lookups.ts';
 import LocalPathField from '../base/LocalPathField.vue';
 import TextField from '../base/TextField.vue';
-import { kerberosOfForm, type KerberosForm } from './access-form.ts';
-import { useLookup } from './use-lookup.ts';
+import { formToKerberosAccess, type KerberosForm } from './access-form.ts';
+import { useLatestRequest } from './use-lookup.ts';
 
-const USUAL_PRINCIPAL = 'zookeeper/_HOST';
+const DEFAULT_SERVER_PRINCIPAL = 'zookeeper/_HOST';
 
 /** @property problem The validation error of the server principal. */
 defineProps<{ problem: string | undefined }>();
@@ -25,34 +25,34 @@ const fields = {
   keytab: useTemplateRef<InstanceType<typeof LocalPathField>>('keytab'),
   server: useTemplateRef<InstanceType<typeof TextField>>('server'),
 };
-const shown = ref({ keytab: false, server: false });
+const expanded = ref({ keytab: false, server: false });
 watchEffect(() => {
-  if (form.value.keytab + form.value.principal !== '') shown.value.keytab = true;
-  if (form.value.serverPrincipal + form.value.configFile !== '') shown.value.server = true;
+  if (form.value.keytab + form.value.principal !== '') expanded.value.keytab = true;
+  if (form.value.serverPrincipal + form.value.configFile !== '') expanded.value.server = true;
 });
 
-async function show(part: keyof typeof fields): Promise<void> {
-  shown.value[part] = true;
+async function expand(section: keyof typeof fields): Promise<void> {
+  expanded.value[section] = true;
   await nextTick();
-  fields[part].value?.focus();
+  fields[section].value?.focus();
 }
 
 const {
   result: identity,
   run,
-  runSoon,
-} = useLookup((signal) =>
-  accessLookups.kerberosIdentity({ ...kerberosOfForm(form.value), serverPrincipal: null }, signal),
+  runDebounced,
+} = useLatestRequest((signal) =>
+  connectionAccessApi.kerberosIdentity({ ...formToKerberosAccess(form.value), serverPrincipal: null }, signal),
 );
-watch(() => [form.value.keytab, form.value.principal, form.value.configFile], runSoon);
+watch(() => [form.value.keytab, form.value.principal, form.value.configFile], runDebounced);
 run();
 // Check again when the window regains focus, because the user may have just run kinit.
 window.addEventListener('focus', run);
 onBeforeUnmount(() => window.removeEventListener('focus', run));
 
 const status = computed(() => {
-  const { principals: [principal] = [], untilMs = null, problem: trouble = null } = identity.value ?? {};
-  if (trouble !== null) return cause(trouble);
+  const { principals: [principal] = [], untilMs = null, problem: identityProblem = null } = identity.value ?? {};
+  if (identityProblem !== null) return cause(identityProblem);
   if (principal === undefined)
     return t(form.value.keytab.trim() === '' ? 'access.kerberos.byTicket' : 'access.kerberos.byKeytab');
   return untilMs === null
@@ -64,9 +64,9 @@ const status = computed(() => {
 <template>
   <div class="line">
     <p role="status" class="selectable" :class="{ problem: identity?.problem }">{{ status }}</p>
-    <button v-if="!shown.keytab" type="button" @click="show('keytab')">{{ t('access.kerberos.useKeytab') }}</button>
+    <button v-if="!expanded.keytab" type="button" @click="expand('keytab')">{{ t('access.kerberos.useKeytab') }}</button>
   </div>
-  <div v-if="shown.keytab" class="pair">
+  <div v-if="expanded.keytab" class="pair">
     <LocalPathField
       ref="keytab"
       v-model="form.keytab"
@@ -81,13 +81,13 @@ const status = computed(() => {
       :suggestions="identity?.principals"
     />
   </div>
-  <div v-if="shown.server" class="pair">
+  <div v-if="expanded.server" class="pair">
     <TextField
       ref="server"
       v-model="form.serverPrincipal"
       mono
       :label="t('access.kerberos.server')"
-      :placeholder="USUAL_PRINCIPAL"
+      :placeholder="DEFAULT_SERVER_PRINCIPAL"
       :hint="t('access.kerberos.serverHint')"
       :problem="problem"
       @focusout="emit('blur')"
@@ -100,7 +100,7 @@ const status = computed(() => {
   </div>
   <div v-else class="line">
     <p>{{ t('access.kerberos.usualServer') }}</p>
-    <button type="button" @click="show('server')">{{ t('access.kerberos.change') }}</button>
+    <button type="button" @click="expand('server')">{{ t('access.kerberos.change') }}</button>
   </div>
 </template>
 

@@ -5,18 +5,18 @@
  */
 import { Check, Search } from '@lucide/vue';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
-import type { KubeServers } from '../../../contract/access-lookups.ts';
+import type { KubeServerGroup } from '../../../contract/access-lookups.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { accessLookups } from '../../stores/access-lookups.ts';
+import { connectionAccessApi } from '../../stores/access-lookups.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import LocalPathField from '../base/LocalPathField.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
-import { kubernetesOfForm, type KubernetesForm } from './access-form.ts';
-import { useLookup } from './use-lookup.ts';
+import { formToKubernetesAccess, type KubernetesForm } from './access-form.ts';
+import { useLatestRequest } from './use-lookup.ts';
 
-const USUAL_KUBECONFIG = '~/.kube/config';
+const DEFAULT_KUBECONFIG = '~/.kube/config';
 
 /** @property problem The validation error of the namespace. */
 defineProps<{ problem: string | undefined }>();
@@ -24,44 +24,44 @@ const emit = defineEmits<{ blur: []; servers: [servers: readonly string[]] }>();
 const form = defineModel<KubernetesForm>({ required: true });
 const { t, count } = useText();
 
-const contexts = useLookup((signal) =>
-  accessLookups.kubeContexts({ ...kubernetesOfForm(form.value), namespace: null }, signal),
+const contexts = useLatestRequest((signal) =>
+  connectionAccessApi.kubeContexts({ ...formToKubernetesAccess(form.value), namespace: null }, signal),
 );
-const servers = useLookup((signal) => accessLookups.kubeServers(kubernetesOfForm(form.value), signal));
-const taken = shallowRef<KubeServers | null>(null);
-const known = computed(() => contexts.result.value ?? []);
+const servers = useLatestRequest((signal) => connectionAccessApi.kubeServers(formToKubernetesAccess(form.value), signal));
+const selectedServers = shallowRef<KubeServerGroup | null>(null);
+const knownContexts = computed(() => contexts.result.value ?? []);
 const options = computed(() =>
-  [...new Set([...known.value.map(({ name }) => name), form.value.context])]
+  [...new Set([...knownContexts.value.map(({ name }) => name), form.value.context])]
     .filter((name) => name !== '')
     .map((name) => ({ value: name, label: name })),
 );
-const context = computed(() => known.value.find(({ name }) => name === form.value.context));
+const context = computed(() => knownContexts.value.find(({ name }) => name === form.value.context));
 const failure = computed(() => contexts.failure.value ?? servers.failure.value);
 
 const answers = useTemplateRef<HTMLElement>('answers');
 watch([servers.result, servers.failure], () => answers.value?.scrollIntoView({ block: 'nearest' }), { flush: 'post' });
 
 contexts.run();
-watch(() => form.value.kubeconfig, contexts.runSoon);
+watch(() => form.value.kubeconfig, contexts.runDebounced);
 watch(form, servers.clear, { deep: true });
 
 /**
  * The form is prefilled with the name of the current context, because another context may be current later. A context
  * that the user selected is not replaced.
  */
-let suggested = '';
-watch(known, (all) => {
-  if (form.value.context !== suggested) return;
-  suggested = all.find(({ current }) => current)?.name ?? '';
-  form.value.context = suggested;
+let suggestedContext = '';
+watch(knownContexts, (all) => {
+  if (form.value.context !== suggestedContext) return;
+  suggestedContext = all.find(({ current }) => current)?.name ?? '';
+  form.value.context = suggestedContext;
 });
 
-function take(found: KubeServers): void {
-  taken.value = found;
+function selectServers(found: KubeServerGroup): void {
+  selectedServers.value = found;
   emit('servers', found.servers);
 }
 
-function titleOf({ kind, name, servers: all }: KubeServers): string {
+function formatServersLabel({ kind, name, servers: all }: KubeServerGroup): string {
   const port = all[0]?.split(':')[1] ?? '';
   return kind === 'service'
     ? t('access.kubernetes.service', { name, port })
@@ -88,7 +88,7 @@ function titleOf({ kind, name, servers: all }: KubeServers): string {
     <LocalPathField
       v-model="form.kubeconfig"
       :label="t('access.kubernetes.kubeconfig')"
-      :placeholder="USUAL_KUBECONFIG"
+      :placeholder="DEFAULT_KUBECONFIG"
     />
   </div>
   <div ref="answers" class="found" aria-live="polite">
@@ -102,11 +102,11 @@ function titleOf({ kind, name, servers: all }: KubeServers): string {
     >
     <Button
       v-for="found in servers.result.value ?? []"
-      :key="titleOf(found)"
+      :key="formatServersLabel(found)"
       size="small"
-      :icon="found === taken ? Check : undefined"
-      @click="take(found)"
-      >{{ titleOf(found) }}</Button
+      :icon="found === selectedServers ? Check : undefined"
+      @click="selectServers(found)"
+      >{{ formatServersLabel(found) }}</Button
     >
     <p>{{ t(servers.result.value?.length === 0 ? 'access.kubernetes.noneFound' : 'access.kubernetes.hint') }}</p>
     <ErrorNote v-if="failure" class="failure" :failure="failure" />

@@ -4,26 +4,26 @@
  * prompt is answered elsewhere or cancelled.
  */
 import { computed, ref } from 'vue';
-import { harmless } from '../../../../core/model/visible-text.ts';
-import type { Question } from '../../../contract/questions.ts';
+import { escapeControlCharacters } from '../../../../core/model/visible-text.ts';
+import type { RoutePrompt } from '../../../contract/questions.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { useQuestionsStore } from '../../stores/questions.ts';
+import { useRoutePromptsStore } from '../../stores/questions.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
 import TextField from '../base/TextField.vue';
 
-const { question } = defineProps<{ question: Question }>();
+const { question } = defineProps<{ question: RoutePrompt }>();
 const { t } = useText();
-const questions = useQuestionsStore();
+const questions = useRoutePromptsStore();
 const toasts = useToastsStore();
 const text = ref<string>('');
-const keep = ref<boolean>(false);
-const visible = ref<boolean>(false);
+const remember = ref<boolean>(false);
+const isRevealed = ref<boolean>(false);
 const busy = ref<boolean>(false);
 
-const typed = computed(() => question.kind !== 'hostKey' && question.kind !== 'confirm' && question.kind !== 'notice');
+const needsTextInput = computed(() => question.kind !== 'hostKey' && question.kind !== 'confirm' && question.kind !== 'notice');
 const label = computed(() => {
   const { kind, about } = question;
   return about !== null && (kind === 'password' || kind === 'passphrase' || kind === 'pin')
@@ -31,21 +31,21 @@ const label = computed(() => {
     : question.text;
 });
 
-async function answer(given: string | null): Promise<void> {
+async function respond(response: string | null): Promise<void> {
   if (busy.value) return;
   busy.value = true;
   try {
-    await questions.answer(question.id, given, keep.value);
+    await questions.answer(question.id, response, remember.value);
   } catch (thrown) {
-    toasts.fail(t('question.answerFailed'), thrown);
+    toasts.showError(t('question.answerFailed'), thrown);
     busy.value = false;
   }
 }
 </script>
 
 <template>
-  <Dialog open :title="t(`question.title.${question.kind}`)" :width="480" persistent @update:open="answer(null)">
-    <form id="question-form" class="form" @submit.prevent="answer(text)">
+  <Dialog open :title="t(`question.title.${question.kind}`)" :width="480" persistent @update:open="respond(null)">
+    <form id="question-form" class="form" @submit.prevent="respond(text)">
       <p class="muted">{{ t('question.forWhom', { connection: question.connection, through: question.through }) }}</p>
 
       <template v-if="question.kind === 'hostKey' && question.fingerprint">
@@ -62,34 +62,34 @@ async function answer(given: string | null): Promise<void> {
         <p class="muted">{{ t('question.hostKeyKept') }}</p>
       </template>
 
-      <template v-else-if="typed">
+      <template v-else-if="needsTextInput">
         <TextField
           v-model="text"
-          :type="visible ? 'text' : 'password'"
+          :type="isRevealed ? 'text' : 'password'"
           :label="label"
           :problem="question.refused ? t('question.refused') : undefined"
         />
-        <Checkbox v-if="question.kind === 'code'" v-model="visible" :label="t('question.show')" />
-        <Checkbox v-if="question.canKeep" v-model="keep" :label="t('question.keep')" :hint="t('question.keepHint')" />
+        <Checkbox v-if="question.kind === 'code'" v-model="isRevealed" :label="t('question.show')" />
+        <Checkbox v-if="question.canKeep" v-model="remember" :label="t('question.keep')" :hint="t('question.keepHint')" />
       </template>
 
       <template v-else>
         <p v-if="question.kind === 'notice' && question.text.includes('user presence')">{{ t('question.touch') }}</p>
-        <p class="words selectable" :class="{ muted: question.kind === 'notice' }">{{ harmless(question.text) }}</p>
+        <p class="words selectable" :class="{ muted: question.kind === 'notice' }">{{ escapeControlCharacters(question.text) }}</p>
       </template>
     </form>
     <template #footer>
-      <Button @click="answer(null)">{{ t('common.cancel') }}</Button>
-      <Button v-if="question.kind === 'hostKey'" variant="primary" :busy="busy" @click="answer('yes')">{{
+      <Button @click="respond(null)">{{ t('common.cancel') }}</Button>
+      <Button v-if="question.kind === 'hostKey'" variant="primary" :busy="busy" @click="respond('yes')">{{
         t('question.trust')
       }}</Button>
       <template v-else-if="question.kind === 'confirm'">
-        <Button :disabled="busy" @click="answer('no')">{{ t('question.no') }}</Button>
-        <Button variant="primary" :busy="busy" @click="answer('yes')">{{ t('question.yes') }}</Button>
+        <Button :disabled="busy" @click="respond('no')">{{ t('question.no') }}</Button>
+        <Button variant="primary" :busy="busy" @click="respond('yes')">{{ t('question.yes') }}</Button>
       </template>
-      <template v-else-if="typed">
+      <template v-else-if="needsTextInput">
         <button type="submit" form="question-form" hidden />
-        <Button variant="primary" :busy="busy" @click="answer(text)">{{ t('question.go') }}</Button>
+        <Button variant="primary" :busy="busy" @click="respond(text)">{{ t('question.go') }}</Button>
       </template>
     </template>
   </Dialog>

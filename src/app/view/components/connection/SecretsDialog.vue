@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Prompts for the secrets that a connection needs but that are not stored, before the connection is opened. */
 import { computed, reactive, ref, watch } from 'vue';
-import type { Need } from '../../../contract/connections.ts';
+import type { RequiredSecret } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { useKeepingStore } from '../../stores/keeping.ts';
+import { usePasswordStorageStore } from '../../stores/keeping.ts';
 import { useProfilesStore } from '../../stores/profiles.ts';
-import { useSecretsStore, type SecretsQuestion } from '../../stores/secrets.ts';
+import { useSecretsStore, type SecretsPrompt } from '../../stores/secrets.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
@@ -14,42 +14,42 @@ import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
 import { useAttempt } from '../base/use-attempt.ts';
 
-const { question } = defineProps<{ question: SecretsQuestion }>();
+const { question } = defineProps<{ question: SecretsPrompt }>();
 const { t } = useText();
 const secrets = useSecretsStore();
 const profiles = useProfilesStore();
-const keeping = useKeepingStore();
+const passwordStorage = usePasswordStorageStore();
 /**
  * Whether the password store is locked. If so, the secrets may be stored after all, and the user has not yet entered
  * the passphrase.
  */
-const locked = computed(() => keeping.state?.locked === true);
-watch(locked, (is) => {
-  if (!is) secrets.lookAgain();
+const locked = computed(() => passwordStorage.state?.locked === true);
+watch(locked, (isLocked) => {
+  if (!isLocked) secrets.retry();
 });
 
-const typed = reactive<Record<string, string>>({});
-const keep = ref<boolean>(true);
+const enteredSecrets = reactive<Record<string, string>>({});
+const remember = ref<boolean>(true);
 const { busy, failure, attempt } = useAttempt();
 const environment = computed(() => profiles.byId(question.profileId)?.environment);
-const filled = computed(() => question.needs.filter(({ id }) => (typed[id] ?? '') !== ''));
+const filled = computed(() => question.needs.filter(({ id }) => (enteredSecrets[id] ?? '') !== ''));
 
-function labelOf({ kind, scheme, user }: Need): string {
+function getSecretLabel({ kind, scheme, user }: RequiredSecret): string {
   if (kind === 'auth' && scheme !== 'digest') return t('connection.secrets.textOf', { scheme });
   return kind === 'auth' || kind === 'sasl'
     ? t('connection.secrets.passwordOf', { user })
     : t(`connection.secrets.${kind}`);
 }
 
-async function give(entries: readonly Need[]): Promise<void> {
+async function submitSecrets(entries: readonly RequiredSecret[]): Promise<void> {
   if (busy.value) return;
   await attempt(async () => {
-    await secrets.give(new Map(entries.map(({ id }) => [id, typed[id] ?? ''])), keep.value);
+    await secrets.submit(new Map(entries.map(({ id }) => [id, enteredSecrets[id] ?? ''])), remember.value);
   });
 }
 
 function submit(): void {
-  if (filled.value.length > 0) void give(filled.value);
+  if (filled.value.length > 0) void submitSecrets(filled.value);
 }
 </script>
 
@@ -60,27 +60,27 @@ function submit(): void {
     :width="420"
     :title="t('connection.secrets.title', { name: question.name })"
     :description="t(locked ? 'connection.secrets.locked' : 'connection.secrets.text')"
-    @update:open="secrets.giveUp"
+    @update:open="secrets.cancel"
   >
     <template v-if="environment" #header><EnvironmentBadge :environment="environment" /></template>
     <form class="form" @submit.prevent="submit">
       <TextField
         v-for="need in question.needs"
         :key="need.id"
-        :model-value="typed[need.id] ?? ''"
+        :model-value="enteredSecrets[need.id] ?? ''"
         type="password"
-        :label="labelOf(need)"
-        @update:model-value="typed[need.id] = $event"
+        :label="getSecretLabel(need)"
+        @update:model-value="enteredSecrets[need.id] = $event"
       />
       <p v-if="question.needs.length > 1" class="hint">{{ t('connection.secrets.someHint') }}</p>
-      <Checkbox v-model="keep" :label="t('connection.secrets.keep')" />
+      <Checkbox v-model="remember" :label="t('connection.secrets.keep')" />
       <ErrorNote v-if="failure" :failure="failure" />
       <button type="submit" hidden />
     </form>
     <template #footer>
-      <Button v-if="locked" @click="keeping.unlocking = true">{{ t('connection.secrets.unlock') }}</Button>
-      <Button class="without" :disabled="busy" @click="give([])">{{ t('connection.secrets.without') }}</Button>
-      <Button @click="secrets.giveUp">{{ t('common.cancel') }}</Button>
+      <Button v-if="locked" @click="passwordStorage.isUnlockRequested = true">{{ t('connection.secrets.unlock') }}</Button>
+      <Button class="without" :disabled="busy" @click="submitSecrets([])">{{ t('connection.secrets.without') }}</Button>
+      <Button @click="secrets.cancel">{{ t('common.cancel') }}</Button>
       <Button variant="primary" :busy="busy" :disabled="filled.length === 0" @click="submit">{{
         t('connection.secrets.connect')
       }}</Button>

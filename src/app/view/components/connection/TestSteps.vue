@@ -5,7 +5,7 @@
  */
 import { CircleCheck, CircleMinus, CircleX, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import type { TestStep } from '../../../contract/connections.ts';
+import type { ConnectionTestStep } from '../../../contract/connections.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -13,7 +13,7 @@ import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Spinner from '../base/Spinner.vue';
 import CertificatePanel from './CertificatePanel.vue';
-import { failedServers, serversOf, verdictOf } from './test-lines.ts';
+import { listFailedServers, groupTestStepsByServer, getConnectionTestVerdict } from './test-lines.ts';
 
 const {
   steps,
@@ -23,12 +23,12 @@ const {
   idle = undefined,
   offersTls = false,
 } = defineProps<{
-  steps: readonly TestStep[];
+  steps: readonly ConnectionTestStep[];
   running: boolean;
   /** The error that prevented the test itself from running. */
   failure: Failure | null;
   /** The steps that the test will run. They are shown as placeholders before it starts. */
-  planned?: readonly TestStep['step'][];
+  planned?: readonly ConnectionTestStep['step'][];
   /** The text shown before the test starts, which says when it will start. */
   idle?: string | undefined;
   /** Whether to offer a button that turns on TLS. */
@@ -39,20 +39,20 @@ const { t, any, cause, count } = useText();
 const { duration } = useFormat();
 const icons = { ok: CircleCheck, warning: TriangleAlert, failed: CircleX, skipped: CircleMinus } as const;
 
-const servers = computed(() => serversOf(steps));
+const servers = computed(() => groupTestStepsByServer(steps));
 const isIdle = computed(() => steps.length === 0 && !running && failure === null);
 const verdict = computed(() => {
   if (running || failure !== null || steps.length === 0) return null;
-  const { tone, step } = verdictOf(steps);
+  const { tone, step } = getConnectionTestVerdict(steps);
   if (step !== null) return { tone, text: t('connection.testFailedAt', { step: t(`connection.steps.${step}`) }) };
-  const failed = failedServers(steps);
+  const failed = listFailedServers(steps);
   if (failed.length > 1) return { tone, text: t('connection.testWithoutSome', { n: failed.length }) };
   if (failed[0] !== undefined) return { tone, text: t('connection.testWithout', { server: failed[0] }) };
   return { tone, text: t(tone === 'warning' ? 'connection.testWarned' : 'connection.testPassed') };
 });
 
 /** Returns the translated text of what the step found. */
-function wordsOf({ said, detail }: TestStep): string {
+function formatStepDetail({ said, detail }: ConnectionTestStep): string {
   if (said === null) return cause(detail);
   const { key, values } = said;
   return key === 'children'
@@ -89,7 +89,7 @@ function wordsOf({ said, detail }: TestStep): string {
           <Spinner v-if="entry.outcome === 'running'" class="icon" :size="13" />
           <component :is="icons[entry.outcome]" v-else class="icon" :size="14" aria-hidden="true" />
           <span class="step">{{ t(`connection.steps.${entry.step}`) }}</span>
-          <span class="detail truncate" :title="wordsOf(entry)">{{ entry.failure ? '' : wordsOf(entry) }}</span>
+          <span class="detail truncate" :title="formatStepDetail(entry)">{{ entry.failure ? '' : formatStepDetail(entry) }}</span>
           <span class="sr-only">{{ t(`connection.outcomes.${entry.outcome}`) }}</span>
           <span class="took numeric">{{ entry.tookMs === null ? '' : duration(entry.tookMs) }}</span>
           <ErrorNote

@@ -11,14 +11,14 @@ import { useText } from '../../i18n/use-text.ts';
 import { useClusterStore } from '../../stores/cluster.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
-import { useHealthStore } from '../../stores/status-store.ts';
-import { draftOf, useProfilesStore } from '../../stores/profiles.ts';
+import { useEnsembleStatusStore } from '../../stores/status-store.ts';
+import { toProfileDraft, useProfilesStore } from '../../stores/profiles.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
-import StateDrawing from '../base/StateDrawing.vue';
+import StateIllustration from '../base/StateDrawing.vue';
 import { useHealthText } from '../status/use-health-text.ts';
-import { isHarmless } from './harmless-test.ts';
-import TestSteps from './TestSteps.vue';
+import { isSafeToAutoTest } from './harmless-test.ts';
+import ConnectionTestSteps from './TestSteps.vue';
 import { useConnectionTest } from './use-connection-test.ts';
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
@@ -28,48 +28,48 @@ const { time } = useFormat();
 const cluster = useClusterStore();
 const connections = useConnectionsStore();
 const dialogs = useDialogsStore();
-const ensembles = useHealthStore();
+const healthStore = useEnsembleStatusStore();
 const profiles = useProfilesStore();
 const toasts = useToastsStore();
-const { line } = useHealthText();
+const { formatLine: formatHealthLine } = useHealthText();
 const test = useConnectionTest();
 const busy = ref<boolean>(false);
 
 const profile = computed(() => profiles.byId(connection.profileId));
 /** Describes the health of the ensemble, unless the cause is specific to this connection. */
 const title = computed(() => {
-  const view = connection.needsPerson ? null : ensembles.of(connection.connectionId);
-  return view?.health.tone === 'bad' ? line(view) : t('workbench.waitingTitle');
+  const view = connection.needsPerson ? null : healthStore.of(connection.connectionId);
+  return view?.health.tone === 'bad' ? formatHealthLine(view) : t('workbench.waitingTitle');
 });
 const reason = computed(() => (connection.reason === null ? t('workbench.noAnswerYet') : cause(connection.reason)));
 
 async function runTest(): Promise<void> {
-  if (profile.value !== undefined) await test.run(draftOf(profile.value));
+  if (profile.value !== undefined) await test.run(toProfileDraft(profile.value));
 }
 
 /**
  * Runs the test automatically if that is safe. The test only repeats what the connection already retries, but reports
  * each step.
  */
-function look(): void {
-  if (profile.value !== undefined && isHarmless(profile.value)) void runTest();
+function runTestIfSafe(): void {
+  if (profile.value !== undefined && isSafeToAutoTest(profile.value)) void runTest();
 }
 
 /** Reopens the connection without a confirmation, because there is no session to lose yet. */
-async function tryNow(): Promise<void> {
+async function reconnectNow(): Promise<void> {
   busy.value = true;
   try {
     await connections.reopen(connection.connectionId);
-    look();
+    runTestIfSafe();
   } catch (thrown) {
-    toasts.fail(t('workbench.reopenFailed'), thrown, connection.connectionId);
+    toasts.showError(t('workbench.reopenFailed'), thrown, connection.connectionId);
   } finally {
     busy.value = false;
   }
 }
 
 /** Opens the connection dialog with the certificate added, so that the user saves it with the other settings. */
-function accept(server: string, fingerprint: string): void {
+function trustCertificate(server: string, fingerprint: string): void {
   const { tls = null } = profile.value?.access ?? {};
   if (profile.value === undefined || tls === null) return;
   const accepted = [...tls.accepted.filter((entry) => entry.server !== server), { server, fingerprint }];
@@ -77,22 +77,22 @@ function accept(server: string, fingerprint: string): void {
 }
 
 onMounted(() => {
-  cluster.look(connection.connectionId);
-  look();
+  cluster.subscribe(connection.connectionId);
+  runTestIfSafe();
 });
-onBeforeUnmount(() => cluster.leave(connection.connectionId));
+onBeforeUnmount(() => cluster.unsubscribe(connection.connectionId));
 </script>
 
 <template>
   <section class="unreached" tabindex="0" :aria-label="t('workbench.waitingTitle')">
     <div class="content">
-      <StateDrawing state="lost" />
+      <StateIllustration state="lost" />
       <div role="alert">
         <h2>{{ title }}</h2>
         <p class="selectable">{{ t('workbench.waitingSince', { reason, time: time(connection.sinceMs) }) }}</p>
       </div>
       <div class="actions">
-        <Button variant="primary" :icon="RotateCw" :busy="busy" @click="tryNow">{{
+        <Button variant="primary" :icon="RotateCw" :busy="busy" @click="reconnectNow">{{
           t('workbench.reconnectNow')
         }}</Button>
         <Button :icon="Pencil" @click="emit('edit')">{{ t('command.editConnection') }}</Button>
@@ -101,13 +101,13 @@ onBeforeUnmount(() => cluster.leave(connection.connectionId));
           t(test.ran.value ? 'connection.testAgain' : 'connection.test')
         }}</Button>
       </div>
-      <TestSteps
+      <ConnectionTestSteps
         v-if="test.ran.value"
         class="steps"
         :steps="test.steps.value"
         :running="test.running.value"
         :failure="test.failure.value"
-        @accept="accept"
+        @accept="trustCertificate"
       />
     </div>
   </section>

@@ -4,14 +4,14 @@
  * unchanged.
  */
 
-import type { Access, AccessSecretName, KerberosAccess, KubernetesAccess } from '../../../contract/access.ts';
+import type { AccessSettings, AccessSecretName, KerberosAccess, KubernetesAccess } from '../../../contract/access.ts';
 import type { ProfileDraft } from '../../../contract/connections.ts';
-import { DNS_LABEL } from '../../../../core/model/cluster-names.ts';
-import { SERVER_PRINCIPAL } from '../../../../core/model/principal.ts';
+import { DNS_LABEL_PATTERN } from '../../../../core/model/cluster-names.ts';
+import { SERVER_PRINCIPAL_PATTERN } from '../../../../core/model/principal.ts';
 import type { MessageKey } from '../../i18n/i18n.ts';
-import type { TextParams } from '../../i18n/use-text.ts';
+import type { MessageParams } from '../../i18n/use-text.ts';
 
-export type FileName = 'trustFile' | 'certificateFile' | 'keyFile';
+export type TlsFileField = 'trustFile' | 'certificateFile' | 'keyFile';
 
 export type KerberosForm = Record<keyof KerberosAccess, string>;
 export type KubernetesForm = Record<keyof KubernetesAccess, string>;
@@ -35,12 +35,12 @@ export interface AccessForm {
   passwords: Record<AccessSecretName, string>;
 }
 
-interface Problem {
+interface FieldProblem {
   readonly key: MessageKey;
-  readonly params?: TextParams;
+  readonly params?: MessageParams;
 }
 
-export function accessFormOf({ tls, sasl, ssh, addresses, kerberos, kubernetes }: Access): AccessForm {
+export function toAccessForm({ tls, sasl, ssh, addresses, kerberos, kubernetes }: AccessSettings): AccessForm {
   return {
     encryption: tls === null ? 'none' : 'tls',
     trustFile: tls?.trustFile ?? '',
@@ -68,46 +68,46 @@ export function accessFormOf({ tls, sasl, ssh, addresses, kerberos, kubernetes }
   };
 }
 
-const filledIn = (text: string): string | null => (text.trim() === '' ? null : text.trim());
+const trimOrNull = (text: string): string | null => (text.trim() === '' ? null : text.trim());
 
 /** Converts empty fields to null, which selects the system's default. */
-export const kerberosOfForm = ({ principal, keytab, serverPrincipal, configFile }: KerberosForm): KerberosAccess => ({
-  principal: filledIn(principal),
-  keytab: filledIn(keytab),
-  serverPrincipal: filledIn(serverPrincipal),
-  configFile: filledIn(configFile),
+export const formToKerberosAccess = ({ principal, keytab, serverPrincipal, configFile }: KerberosForm): KerberosAccess => ({
+  principal: trimOrNull(principal),
+  keytab: trimOrNull(keytab),
+  serverPrincipal: trimOrNull(serverPrincipal),
+  configFile: trimOrNull(configFile),
 });
 
 /** Converts empty fields to null, which selects kubectl's default. */
-export const kubernetesOfForm = ({ context, namespace, kubeconfig }: KubernetesForm): KubernetesAccess => ({
-  context: filledIn(context),
-  namespace: filledIn(namespace),
-  kubeconfig: filledIn(kubeconfig),
+export const formToKubernetesAccess = ({ context, namespace, kubeconfig }: KubernetesForm): KubernetesAccess => ({
+  context: trimOrNull(context),
+  namespace: trimOrNull(namespace),
+  kubeconfig: trimOrNull(kubeconfig),
 });
 
 /** Converts the form to access settings. The form must be valid. */
-export function accessOfForm(form: AccessForm): Access {
-  const { encryption, login, way } = form;
+export function formToAccessSettings(form: AccessForm): AccessSettings {
+  const { encryption, login, way: route } = form;
   return {
     tls:
       encryption === 'none'
         ? null
         : {
-            trustFile: filledIn(form.trustFile),
-            certificateFile: filledIn(form.certificateFile),
-            keyFile: filledIn(form.certificateFile) === null ? null : filledIn(form.keyFile),
+            trustFile: trimOrNull(form.trustFile),
+            certificateFile: trimOrNull(form.certificateFile),
+            keyFile: trimOrNull(form.certificateFile) === null ? null : trimOrNull(form.keyFile),
             accepted: form.accepted.map((entry) => ({ ...entry })),
           },
     sasl: login !== 'sasl' ? null : { mechanism: 'DIGEST-MD5', user: form.saslUser.trim() },
     ssh:
-      way !== 'ssh'
+      route !== 'ssh'
         ? null
         : { destination: form.sshDestination.trim(), port: form.sshPort.trim() === '' ? null : Number(form.sshPort) },
-    addresses: addressLines(form.addresses).flatMap((entry) =>
+    addresses: parseAddressLines(form.addresses).flatMap((entry) =>
       entry.address === null ? [] : [{ name: entry.name, address: entry.address }],
     ),
-    ...(login === 'kerberos' ? { kerberos: kerberosOfForm(form.kerberos) } : {}),
-    ...(way === 'kubernetes' ? { kubernetes: kubernetesOfForm(form.kubernetes) } : {}),
+    ...(login === 'kerberos' ? { kerberos: formToKerberosAccess(form.kerberos) } : {}),
+    ...(route === 'kubernetes' ? { kubernetes: formToKubernetesAccess(form.kubernetes) } : {}),
   };
 }
 
@@ -115,7 +115,7 @@ export function accessOfForm(form: AccessForm): Access {
  * Returns the file, user or host that each password belongs to. A saved password is valid only while this value is
  * unchanged.
  */
-function subjects(access: Access): Record<AccessSecretName, string | null> {
+function getPasswordOwners(access: AccessSettings): Record<AccessSecretName, string | null> {
   const { tls, sasl, ssh } = access;
   return {
     trustFile: tls?.trustFile ?? null,
@@ -127,22 +127,22 @@ function subjects(access: Access): Record<AccessSecretName, string | null> {
 }
 
 /** Returns the passwords to save. A null value deletes a saved password whose file, user or host has changed. */
-export function passwordsOfForm(
+export function getAccessPasswordUpdates(
   form: AccessForm,
-  before: Access,
-  kept: readonly AccessSecretName[],
+  before: AccessSettings,
+  savedNames: readonly AccessSecretName[],
 ): NonNullable<ProfileDraft['accessSecrets']> {
-  const now = subjects(accessOfForm(form));
-  const then = subjects(before);
-  const out: NonNullable<ProfileDraft['accessSecrets']> = {};
+  const newOwners = getPasswordOwners(formToAccessSettings(form));
+  const oldOwners = getPasswordOwners(before);
+  const updates: NonNullable<ProfileDraft['accessSecrets']> = {};
   for (const [name, typed] of Object.entries(form.passwords) as [AccessSecretName, string][]) {
-    if (now[name] !== null && typed !== '') out[name] = typed;
-    else if (kept.includes(name) && now[name] !== then[name]) out[name] = null;
+    if (newOwners[name] !== null && typed !== '') updates[name] = typed;
+    else if (savedNames.includes(name) && newOwners[name] !== oldOwners[name]) updates[name] = null;
   }
-  return out;
+  return updates;
 }
 
-function addressLines(
+function parseAddressLines(
   text: string,
 ): { readonly line: string; readonly name: string; readonly address: string | null }[] {
   return text
@@ -156,14 +156,14 @@ function addressLines(
 }
 
 /** Returns the validation errors, keyed by field name. */
-export function accessProblems(form: AccessForm): Map<string, Problem> {
-  const problems = new Map<string, Problem>();
+export function validateAccessForm(form: AccessForm): Map<string, FieldProblem> {
+  const problems = new Map<string, FieldProblem>();
   if (form.login === 'sasl' && form.saslUser.trim() === '')
     problems.set('saslUser', { key: 'connection.problem.user' });
-  const misfits = (text: string, pattern: RegExp): boolean => text.trim() !== '' && !pattern.test(text.trim());
-  if (form.login === 'kerberos' && misfits(form.kerberos.serverPrincipal, SERVER_PRINCIPAL))
+  const isInvalid = (text: string, pattern: RegExp): boolean => text.trim() !== '' && !pattern.test(text.trim());
+  if (form.login === 'kerberos' && isInvalid(form.kerberos.serverPrincipal, SERVER_PRINCIPAL_PATTERN))
     problems.set('serverPrincipal', { key: 'access.problem.serverPrincipal' });
-  if (form.way === 'kubernetes' && misfits(form.kubernetes.namespace, DNS_LABEL))
+  if (form.way === 'kubernetes' && isInvalid(form.kubernetes.namespace, DNS_LABEL_PATTERN))
     problems.set('namespace', { key: 'access.problem.namespace' });
   if (form.way === 'ssh') {
     if (!/^[^\s-]\S*$/.test(form.sshDestination.trim()))
@@ -173,7 +173,7 @@ export function accessProblems(form: AccessForm): Map<string, Problem> {
       problems.set('sshPort', { key: 'connection.problem.number', params: { min: 1, max: 65_535 } });
     }
   }
-  const odd = addressLines(form.addresses).find(({ address }) => address === null);
-  if (odd !== undefined) problems.set('addresses', { key: 'access.problem.address', params: { entry: odd.line } });
+  const invalidLine = parseAddressLines(form.addresses).find(({ address }) => address === null);
+  if (invalidLine !== undefined) problems.set('addresses', { key: 'access.problem.address', params: { entry: invalidLine.line } });
   return problems;
 }

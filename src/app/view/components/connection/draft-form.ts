@@ -3,17 +3,17 @@
  * contains a saved secret, but it can keep, replace or delete one.
  */
 
-import type { Access, AccessSecretName } from '../../../contract/access.ts';
+import type { AccessSettings, AccessSecretName } from '../../../contract/access.ts';
 import type { ProfileDraft } from '../../../contract/connections.ts';
-import { accessFormOf, accessOfForm, accessProblems, passwordsOfForm, type AccessForm } from './access-form.ts';
-import { CONNECT_STRING_MAX } from '../../../../core/model/connect-string.ts';
-import { readConnectString } from '../../base/connect-string.ts';
-import { nameOfServers } from '../../base/server-name.ts';
+import { toAccessForm, formToAccessSettings, validateAccessForm, getAccessPasswordUpdates, type AccessForm } from './access-form.ts';
+import { MAX_CONNECT_STRING_LENGTH } from '../../../../core/model/connect-string.ts';
+import { validateConnectString } from '../../base/connect-string.ts';
+import { suggestConnectionName } from '../../base/server-name.ts';
 import type { MessageKey } from '../../i18n/i18n.ts';
-import type { TextParams } from '../../i18n/use-text.ts';
-import { schemeProblem } from './scheme-problem.ts';
+import type { MessageParams } from '../../i18n/use-text.ts';
+import { validateAuthScheme } from './scheme-problem.ts';
 
-export interface AuthForm {
+export interface CredentialsForm {
   /** The key of this entry in the rendered list. */
   readonly key: number;
   id: string | null;
@@ -29,11 +29,11 @@ export interface AuthForm {
   forget: boolean;
 }
 
-export interface DraftForm {
+export interface ProfileForm {
   id: string | null;
   access: AccessForm;
   /** The access settings as they are saved. The saved passwords belong to the files and users named here. */
-  readonly before: Access;
+  readonly before: AccessSettings;
   /** The names of the access passwords that are saved. */
   readonly kept: readonly AccessSecretName[];
   name: string;
@@ -46,20 +46,20 @@ export interface DraftForm {
   sessionTimeoutMs: string;
   connectTimeoutMs: string;
   juteMaxBuffer: string;
-  auth: AuthForm[];
+  auth: CredentialsForm[];
 }
 
-export interface Problem {
+export interface FieldProblem {
   readonly key: MessageKey;
-  readonly params?: TextParams;
+  readonly params?: MessageParams;
 }
 
 /** Validation errors keyed by field name. Errors in credentials use the key `auth.<key>.<field>`. */
-export type Problems = ReadonlyMap<string, Problem>;
+export type ProfileFormProblems = ReadonlyMap<string, FieldProblem>;
 
 let lastKey = 0;
 
-export function newAuth(): AuthForm {
+export function createCredentialsForm(): CredentialsForm {
   return {
     key: ++lastKey,
     id: null,
@@ -76,18 +76,18 @@ export function newAuth(): AuthForm {
  * @param savedAuth The ids of the credentials whose secret is saved.
  * @param kept The names of the access passwords that are saved.
  */
-export function formOf(
+export function toProfileForm(
   draft: ProfileDraft,
   savedAuth: readonly string[],
   kept: readonly AccessSecretName[] = [],
-): DraftForm {
+): ProfileForm {
   return {
     id: draft.id,
-    access: accessFormOf(draft.access),
+    access: toAccessForm(draft.access),
     before: draft.access,
     kept,
     // A name that was derived from the servers is left empty, so that it follows changes to the servers.
-    name: draft.name === nameOfServers(draft.connectString) ? '' : draft.name,
+    name: draft.name === suggestConnectionName(draft.connectString) ? '' : draft.name,
     group: draft.group ?? '',
     colour: draft.colour,
     environment: draft.environment,
@@ -98,7 +98,7 @@ export function formOf(
     connectTimeoutMs: String(draft.connectTimeoutMs),
     juteMaxBuffer: String(draft.juteMaxBuffer),
     auth: draft.auth.map(({ id, scheme, user }) => ({
-      ...newAuth(),
+      ...createCredentialsForm(),
       id,
       scheme: scheme === 'digest' ? 'digest' : 'other',
       schemeName: scheme === 'digest' ? '' : scheme,
@@ -109,13 +109,13 @@ export function formOf(
 }
 
 /** Converts the form to the draft that is saved. The form must be valid. */
-export function draftOfForm(form: DraftForm): ProfileDraft {
-  const accessSecrets = passwordsOfForm(form.access, form.before, form.kept);
+export function formToProfileDraft(form: ProfileForm): ProfileDraft {
+  const accessSecrets = getAccessPasswordUpdates(form.access, form.before, form.kept);
   return {
     id: form.id,
-    access: accessOfForm(form.access),
+    access: formToAccessSettings(form.access),
     ...(Object.keys(accessSecrets).length === 0 ? {} : { accessSecrets }),
-    name: form.name.trim() === '' ? nameOfServers(form.connectString) : form.name.trim(),
+    name: form.name.trim() === '' ? suggestConnectionName(form.connectString) : form.name.trim(),
     group: form.group.trim() === '' ? null : form.group.trim(),
     colour: form.colour,
     environment: form.environment,
@@ -129,33 +129,33 @@ export function draftOfForm(form: DraftForm): ProfileDraft {
       id: entry.id,
       scheme: entry.scheme === 'digest' ? 'digest' : entry.schemeName.trim(),
       user: entry.scheme === 'digest' ? entry.user.trim() : '',
-      ...secretOf(entry),
+      ...getSecretUpdate(entry),
     })),
   };
 }
 
-function secretOf({ secret, forget }: AuthForm): { secret?: string | null } {
+function getSecretUpdate({ secret, forget }: CredentialsForm): { secret?: string | null } {
   if (secret !== '') return { secret };
   return forget ? { secret: null } : {};
 }
 
-const NAME_MAX = 200;
+const MAX_NAME_LENGTH = 200;
 const RANGES = {
   sessionTimeoutMs: [1_000, 3_600_000],
   connectTimeoutMs: [100, 600_000],
   juteMaxBuffer: [1_024, 2_147_483_647],
 } as const;
 
-export function problemsOf(form: DraftForm): Problems {
-  const problems = new Map<string, Problem>();
-  if (form.name.trim().length > NAME_MAX)
-    problems.set('name', { key: 'connection.problem.tooLong', params: { max: NAME_MAX } });
-  const read = readConnectString(form.connectString);
-  if (!read.ok) {
-    const { what, entry } = read.problem;
+export function validateProfileForm(form: ProfileForm): ProfileFormProblems {
+  const problems = new Map<string, FieldProblem>();
+  if (form.name.trim().length > MAX_NAME_LENGTH)
+    problems.set('name', { key: 'connection.problem.tooLong', params: { max: MAX_NAME_LENGTH } });
+  const parsed = validateConnectString(form.connectString);
+  if (!parsed.ok) {
+    const { what, entry } = parsed.problem;
     problems.set('connectString', {
       key: `connection.problem.${what}`,
-      params: { entry, why: entry, max: CONNECT_STRING_MAX },
+      params: { entry, why: entry, max: MAX_CONNECT_STRING_LENGTH },
     });
   }
   for (const field of ['sessionTimeoutMs', 'connectTimeoutMs', 'juteMaxBuffer'] as const) {
@@ -164,25 +164,25 @@ export function problemsOf(form: DraftForm): Problems {
     const ok = /^\d+$/.test(text) && Number(text) >= min && Number(text) <= max;
     if (!ok) problems.set(field, { key: 'connection.problem.number', params: { min, max } });
   }
-  for (const entry of form.auth) checkAuth(entry, problems);
-  for (const [field, found] of accessProblems(form.access)) problems.set(`access.${field}`, found);
+  for (const entry of form.auth) validateCredentials(entry, problems);
+  for (const [field, problem] of validateAccessForm(form.access)) problems.set(`access.${field}`, problem);
   return problems;
 }
 
-function checkAuth(entry: AuthForm, problems: Map<string, Problem>): void {
-  const at = (field: string): string => `auth.${entry.key}.${field}`;
+function validateCredentials(entry: CredentialsForm, problems: Map<string, FieldProblem>): void {
+  const toFieldName = (field: string): string => `auth.${entry.key}.${field}`;
   if (entry.scheme === 'other') {
-    const key = entry.schemeName.trim() === '' ? 'connection.problem.scheme' : schemeProblem(entry.schemeName);
-    if (key !== null) problems.set(at('schemeName'), { key });
+    const key = entry.schemeName.trim() === '' ? 'connection.problem.scheme' : validateAuthScheme(entry.schemeName);
+    if (key !== null) problems.set(toFieldName('schemeName'), { key });
   } else if (entry.user.trim() === '') {
-    problems.set(at('user'), { key: 'connection.problem.user' });
+    problems.set(toFieldName('user'), { key: 'connection.problem.user' });
   } else if (entry.user.includes(':')) {
-    problems.set(at('user'), { key: 'connection.problem.colon' });
+    problems.set(toFieldName('user'), { key: 'connection.problem.colon' });
   }
   // Only new credentials need a secret here. Saved credentials prompt for a missing secret when the connection is
   // opened.
   if (entry.scheme === 'digest' && entry.secret === '' && entry.id === null) {
-    problems.set(at('secret'), { key: 'connection.problem.secret' });
+    problems.set(toFieldName('secret'), { key: 'connection.problem.secret' });
   }
 }
 

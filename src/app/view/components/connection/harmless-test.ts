@@ -9,7 +9,7 @@ import type { ProfileDraft } from '../../../contract/connections.ts';
  * Returns true if the connection uses no login (failed attempts could lock the account), no tunnel (it could prompt for
  * a passphrase) and no client certificate.
  */
-export const isHarmless = ({ access, auth }: Pick<ProfileDraft, 'access' | 'auth'>): boolean =>
+export const isSafeToAutoTest = ({ access, auth }: Pick<ProfileDraft, 'access' | 'auth'>): boolean =>
   (access.ssh ?? access.kubernetes ?? access.sasl ?? access.kerberos ?? access.tls?.certificateFile ?? null) === null &&
   auth.length === 0;
 
@@ -17,7 +17,7 @@ export const isHarmless = ({ access, auth }: Pick<ProfileDraft, 'access' | 'auth
  * Returns true if every server has a port of four or five digits. Otherwise the user may still be typing: `10.0.0.1`
  * may become `10.0.0.12`, and `zk:21` may become `zk:2181`.
  */
-export function isTypedWhole(connectString: string): boolean {
+export function isConnectStringComplete(connectString: string): boolean {
   const [servers = ''] = connectString.split('/');
   return servers
     .trim()
@@ -26,5 +26,5 @@ export function isTypedWhole(connectString: string): boolean {
 }
 
 /** Serializes the fields of a draft that affect the test. Drafts with the same key need no new test. */
-export const testedPart = ({ connectString, connectTimeoutMs, access, accessSecrets, auth }: ProfileDraft): string =>
+export const getConnectionTestKey = ({ connectString, connectTimeoutMs, access, accessSecrets, auth }: ProfileDraft): string =>
   JSON.stringify([connectString, connectTimeoutMs, access, accessSecrets, auth]);

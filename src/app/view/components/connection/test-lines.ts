@@ -1,31 +1,31 @@
 /** Groups the steps of a connection test by server for display, and computes the overall result. */
 
-import type { TestStep } from '../../../contract/connections.ts';
+import type { ConnectionTestStep } from '../../../contract/connections.ts';
 
 /** A one-line result for a server that is reachable, or that fails with an error already shown for another server. */
-export interface BriefServer {
+export interface ServerTestSummary {
   readonly outcome: 'ok' | 'failed';
   /** The error code, or null if the server is reachable. */
   readonly code: string | null;
   readonly tookMs: number;
 }
 
-export interface TestedServer {
+export interface ServerTestSteps {
   /** Null for the steps that are not specific to one server. That group comes last. */
   readonly server: string | null;
-  readonly entries: readonly TestStep[];
-  readonly brief: BriefServer | null;
+  readonly entries: readonly ConnectionTestStep[];
+  readonly brief: ServerTestSummary | null;
 }
 
-export function serversOf(steps: readonly TestStep[]): TestedServer[] {
-  const byServer = new Map<string | null, TestStep[]>();
+export function groupTestStepsByServer(steps: readonly ConnectionTestStep[]): ServerTestSteps[] {
+  const byServer = new Map<string | null, ConnectionTestStep[]>();
   for (const entry of steps) byServer.set(entry.server, [...(byServer.get(entry.server) ?? []), entry]);
-  const several = [...byServer.keys()].filter((server) => server !== null).length > 1;
-  const told = new Set<string>();
+  const hasSeveralServers = [...byServer.keys()].filter((server) => server !== null).length > 1;
+  const reportedCodes = new Set<string>();
   return [...byServer]
     .sort(([a], [b]) => Number(a === null) - Number(b === null))
     .map(([server, entries]) => {
-      const brief = several && server !== null ? briefOf(entries, told) : null;
+      const brief = hasSeveralServers && server !== null ? summarizeServer(entries, reportedCodes) : null;
       return { server, entries, brief };
     });
 }
@@ -35,7 +35,7 @@ export function serversOf(steps: readonly TestStep[]): TestedServer[] {
  *
  * @param reportedCodes The error codes that are already shown in full. This function adds to the set.
  */
-function briefOf(entries: readonly TestStep[], told: Set<string>): BriefServer | null {
+function summarizeServer(entries: readonly ConnectionTestStep[], reportedCodes: Set<string>): ServerTestSummary | null {
   if (
     entries.some(
       ({ outcome, certificate }) => outcome === 'running' || outcome === 'warning' || certificate !== undefined,
@@ -44,8 +44,8 @@ function briefOf(entries: readonly TestStep[], told: Set<string>): BriefServer |
     return null;
   const failed = entries.find(({ outcome }) => outcome === 'failed');
   const code = failed?.failure?.code ?? null;
-  if (failed !== undefined && (code === null || !told.has(code))) {
-    if (code !== null) told.add(code);
+  if (failed !== undefined && (code === null || !reportedCodes.has(code))) {
+    if (code !== null) reportedCodes.add(code);
     return null;
   }
   return {
@@ -55,29 +55,29 @@ function briefOf(entries: readonly TestStep[], told: Set<string>): BriefServer |
   };
 }
 
-export interface TestVerdict {
+export interface ConnectionTestVerdict {
   readonly tone: 'ok' | 'warning' | 'failed';
   /** The step at which the test failed, or null if it passed. */
-  readonly step: TestStep['step'] | null;
+  readonly step: ConnectionTestStep['step'] | null;
 }
 
 /**
  * Decides which failure to report, in ascending priority. A failure behind an open port is more informative than a
  * server that is down.
  */
-const LATER_STEPS: readonly TestStep['step'][] = ['session', 'tls', 'auth', 'root'];
+const STEPS_BY_PRIORITY: readonly ConnectionTestStep['step'][] = ['session', 'tls', 'auth', 'root'];
 /** Blames the TLS step for TLS errors. A port that requires TLS reveals this only in the session step. */
-const blamedStep = ({ step, failure }: TestStep): TestStep['step'] => (failure?.layer === 'tls' ? 'tls' : step);
+const getStepToBlame = ({ step, failure }: ConnectionTestStep): ConnectionTestStep['step'] => (failure?.layer === 'tls' ? 'tls' : step);
 
 /**
  * Returns the result of a finished test. If one of several servers is unreachable, that is only a warning, because the
  * session was opened on another server.
  */
-export function verdictOf(steps: readonly TestStep[]): TestVerdict {
+export function getConnectionTestVerdict(steps: readonly ConnectionTestStep[]): ConnectionTestVerdict {
   const [failed] = steps
     .filter(({ outcome }) => outcome === 'failed')
-    .map(blamedStep)
-    .sort((a, b) => LATER_STEPS.indexOf(b) - LATER_STEPS.indexOf(a));
+    .map(getStepToBlame)
+    .sort((a, b) => STEPS_BY_PRIORITY.indexOf(b) - STEPS_BY_PRIORITY.indexOf(a));
   const reached = steps.some(({ step, outcome }) => step === 'session' && (outcome === 'ok' || outcome === 'warning'));
   if (failed !== undefined && (!reached || failed === 'auth' || failed === 'root'))
     return { tone: 'failed', step: failed };
@@ -88,6 +88,6 @@ export function verdictOf(steps: readonly TestStep[]): TestVerdict {
 }
 
 /** Returns the servers for which at least one step failed. */
-export const failedServers = (steps: readonly TestStep[]): string[] => [
+export const listFailedServers = (steps: readonly ConnectionTestStep[]): string[] => [
   ...new Set(steps.flatMap(({ server, outcome }) => (server !== null && outcome === 'failed' ? [server] : []))),
 ];

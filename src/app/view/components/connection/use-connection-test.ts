@@ -1,53 +1,53 @@
 /** Runs a connection test that can be stopped, and exposes its steps as they are reported. */
 
 import { onBeforeUnmount, ref, shallowRef } from 'vue';
-import type { ProfileDraft, TestStep } from '../../../contract/connections.ts';
+import type { ProfileDraft, ConnectionTestStep } from '../../../contract/connections.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import { failureOf, isCancelled } from '../../stores/backend.ts';
+import { toUiFailure, isCancelledCall } from '../../stores/backend.ts';
 import { useProfilesStore } from '../../stores/profiles.ts';
-import { testedPart } from './harmless-test.ts';
+import { getConnectionTestKey } from './harmless-test.ts';
 
 export function useConnectionTest() {
   const profiles = useProfilesStore();
-  const steps = shallowRef<readonly TestStep[]>([]);
+  const steps = shallowRef<readonly ConnectionTestStep[]>([]);
   const running = ref<boolean>(false);
   const failure = shallowRef<Failure | null>(null);
   const ran = ref<boolean>(false);
-  let abort: AbortController | null = null;
+  let activeController: AbortController | null = null;
   /** The key of the draft that was tested last. */
-  let tested = '';
+  let testedKey = '';
 
   async function run(draft: ProfileDraft): Promise<void> {
-    abort?.abort();
-    const mine = new AbortController();
-    abort = mine;
-    tested = testedPart(draft);
+    activeController?.abort();
+    const controller = new AbortController();
+    activeController = controller;
+    testedKey = getConnectionTestKey(draft);
     steps.value = [];
     failure.value = null;
     running.value = true;
     ran.value = true;
-    const onStep = (index: number, step: TestStep): void => {
-      if (abort === mine) steps.value = steps.value.toSpliced(index, 1, step);
+    const onStep = (index: number, step: ConnectionTestStep): void => {
+      if (activeController === controller) steps.value = steps.value.toSpliced(index, 1, step);
     };
     try {
-      const all = await profiles.test(draft, onStep, mine.signal);
-      if (abort === mine) steps.value = all;
+      const finalSteps = await profiles.test(draft, onStep, controller.signal);
+      if (activeController === controller) steps.value = finalSteps;
     } catch (thrown) {
-      if (abort === mine && !isCancelled(thrown)) failure.value = failureOf(thrown);
+      if (activeController === controller && !isCancelledCall(thrown)) failure.value = toUiFailure(thrown);
     } finally {
-      if (abort === mine) running.value = false;
+      if (activeController === controller) running.value = false;
     }
   }
 
   function stop(): void {
-    abort?.abort();
+    activeController?.abort();
   }
 
   /** Clears the results unless they belong to this draft, so that old results never appear next to new settings. */
-  function forgetOther(draft: ProfileDraft | null): void {
-    if (!ran.value || (draft !== null && testedPart(draft) === tested)) return;
+  function clearIfOutdated(draft: ProfileDraft | null): void {
+    if (!ran.value || (draft !== null && getConnectionTestKey(draft) === testedKey)) return;
     stop();
-    abort = null;
+    activeController = null;
     steps.value = [];
     failure.value = null;
     running.value = false;
@@ -55,5 +55,5 @@ export function useConnectionTest() {
   }
 
   onBeforeUnmount(stop);
-  return { steps, running, failure, ran, run, stop, forgetOther };
+  return { steps, running, failure, ran, run, stop, clearIfOutdated };
 }

@@ -2,40 +2,40 @@
 
 import { onBeforeUnmount, shallowRef } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
-import { failureOf } from '../../stores/backend.ts';
+import { toUiFailure } from '../../stores/backend.ts';
 
-const TYPING_PAUSE_MS = 500;
+const DEBOUNCE_MS = 500;
 
 /**
  * `run` sends the request now and keeps the previous result until the response arrives. `runDebounced` clears the
  * result and sends the request after a pause in typing.
  */
-export function useLookup<Result>(ask: (signal: AbortSignal) => Promise<Result>) {
+export function useLatestRequest<Result>(request: (signal: AbortSignal) => Promise<Result>) {
   const result = shallowRef<Result | null>(null);
   const failure = shallowRef<Failure | null>(null);
   const busy = shallowRef<boolean>(false);
-  let abort = new AbortController();
+  let controller = new AbortController();
   let timer: ReturnType<typeof setTimeout> | undefined;
 
-  function settle(found: Result | null, failed: Failure | null): void {
-    result.value = found;
-    failure.value = failed;
+  function settle(value: Result | null, error: Failure | null): void {
+    result.value = value;
+    failure.value = error;
     busy.value = false;
   }
 
   function stop(): void {
     clearTimeout(timer);
-    abort.abort();
-    abort = new AbortController();
+    controller.abort();
+    controller = new AbortController();
   }
 
   function run(): void {
     stop();
-    const { signal } = abort;
+    const { signal } = controller;
     busy.value = true;
-    ask(signal).then(
-      (found) => signal.aborted || settle(found, null),
-      (thrown: unknown) => signal.aborted || settle(null, failureOf(thrown)),
+    request(signal).then(
+      (value) => signal.aborted || settle(value, null),
+      (thrown: unknown) => signal.aborted || settle(null, toUiFailure(thrown)),
     );
   }
 
@@ -44,11 +44,11 @@ export function useLookup<Result>(ask: (signal: AbortSignal) => Promise<Result>)
     settle(null, null);
   }
 
-  function runSoon(): void {
+  function runDebounced(): void {
     clear();
-    timer = setTimeout(run, TYPING_PAUSE_MS);
+    timer = setTimeout(run, DEBOUNCE_MS);
   }
 
   onBeforeUnmount(stop);
-  return { result, failure, busy, run, runSoon, clear };
+  return { result, failure, busy, run, runDebounced, clear };
 }

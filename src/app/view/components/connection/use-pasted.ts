@@ -4,36 +4,36 @@
  */
 
 import { computed, shallowRef, watch } from 'vue';
-import { readConnectString } from '../../base/connect-string.ts';
-import { connectStringIn, readPasted, type Pasted } from '../../base/paste/read-pasted.ts';
+import { validateConnectString } from '../../base/connect-string.ts';
+import { extractConnectString, parsePastedConnectionSettings, type PastedConnectionSettings } from '../../base/paste/read-pasted.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { DraftForm } from './draft-form.ts';
+import type { ProfileForm } from './draft-form.ts';
 
-type Touched = Pick<DraftForm, 'connectString' | 'access' | 'sessionTimeoutMs' | 'juteMaxBuffer'>;
+type PasteAffectedFields = Pick<ProfileForm, 'connectString' | 'access' | 'sessionTimeoutMs' | 'juteMaxBuffer'>;
 
-export function usePasted(form: DraftForm) {
-  const taken = shallowRef<{
-    readonly pasted: Pasted;
-    readonly before: Touched;
+export function usePastedConnectionSettings(form: ProfileForm) {
+  const lastPaste = shallowRef<{
+    readonly pasted: PastedConnectionSettings;
+    readonly before: PasteAffectedFields;
     readonly wasSuggested: boolean;
   } | null>(null);
   /** True while a new connection still has its default servers and the user has not edited them. */
-  let suggested = form.id === null;
+  let hasDefaultServers = form.id === null;
   watch(
     () => form.connectString,
-    () => (suggested = false),
+    () => (hasDefaultServers = false),
     { flush: 'sync' },
   );
 
   /** @returns Whether the text contained any connection settings. */
-  function take(text: string): boolean {
-    const pasted = readPasted(text);
+  function applyText(text: string): boolean {
+    const pasted = parsePastedConnectionSettings(text);
     if (pasted === null) return false;
     const { connectString, access, sessionTimeoutMs, juteMaxBuffer } = form;
-    const wasSuggested = suggested;
-    const before: Touched = { connectString, access: structuredClone(plain(access)), sessionTimeoutMs, juteMaxBuffer };
+    const wasSuggested = hasDefaultServers;
+    const before: PasteAffectedFields = { connectString, access: structuredClone(plain(access)), sessionTimeoutMs, juteMaxBuffer };
     applyPasted(form, pasted);
-    taken.value = { pasted, before, wasSuggested };
+    lastPaste.value = { pasted, before, wasSuggested };
     return true;
   }
 
@@ -44,38 +44,38 @@ export function usePasted(form: DraftForm) {
   function onPaste(event: ClipboardEvent): void {
     const text = event.clipboardData?.getData('text/plain') ?? '';
     const field = event.target as HTMLTextAreaElement;
-    const chosen = field.selectionEnd - field.selectionStart;
-    const replacesAll = suggested || chosen === field.value.length;
-    const plain = readConnectString(text).ok && !text.includes('\n');
-    if (!replacesAll && (plain || connectStringIn(text) !== null)) return;
+    const selectionLength = field.selectionEnd - field.selectionStart;
+    const replacesAll = hasDefaultServers || selectionLength === field.value.length;
+    const plain = validateConnectString(text).ok && !text.includes('\n');
+    if (!replacesAll && (plain || extractConnectString(text) !== null)) return;
     if (plain) {
       // A single word pasted over a selection replaces only that selection, such as a host or a port.
-      if (suggested && (chosen === 0 || /[:,/]/.test(text))) field.select();
-    } else if (take(text)) {
+      if (hasDefaultServers && (selectionLength === 0 || /[:,/]/.test(text))) field.select();
+    } else if (applyText(text)) {
       event.preventDefault();
     }
   }
 
   /** Handles settings that were typed, or inserted without a paste event. */
-  function onLeave(): void {
-    if (!readConnectString(form.connectString).ok) take(form.connectString);
+  function onBlur(): void {
+    if (!validateConnectString(form.connectString).ok) applyText(form.connectString);
   }
 
   function undo(): void {
-    if (taken.value === null) return;
-    Object.assign(form, taken.value.before);
-    suggested = taken.value.wasSuggested;
-    taken.value = null;
+    if (lastPaste.value === null) return;
+    Object.assign(form, lastPaste.value.before);
+    hasDefaultServers = lastPaste.value.wasSuggested;
+    lastPaste.value = null;
   }
 
   /** Describes the applied settings, or is null if none were applied. */
-  const note = computed(() => (taken.value === null ? null : noteOn(taken.value.pasted)));
+  const note = computed(() => (lastPaste.value === null ? null : describePaste(lastPaste.value.pasted)));
 
-  return { note, onPaste, onLeave, undo };
+  return { note, onPaste, onBlur, undo };
 }
 
 /** Copies the settings found in the pasted text into the form. Other fields keep their values. */
-function applyPasted(form: DraftForm, pasted: Pasted): void {
+function applyPasted(form: ProfileForm, pasted: PastedConnectionSettings): void {
   const { access } = form;
   if (pasted.connectString !== null) form.connectString = pasted.connectString;
   if (pasted.tls !== null) access.encryption = pasted.tls ? 'tls' : 'none';
@@ -91,10 +91,10 @@ function applyPasted(form: DraftForm, pasted: Pasted): void {
 }
 
 /** Describes which settings were applied from the pasted text and how many were ignored. */
-function noteOn(pasted: Pasted): string {
+function describePaste(pasted: PastedConnectionSettings): string {
   const { t, count } = useText();
   const passwords = Object.keys(pasted.secrets).length;
-  const servers = readConnectString(pasted.connectString ?? '');
+  const servers = validateConnectString(pasted.connectString ?? '');
   const parts = [
     ...(servers.ok ? [count('connection.servers', servers.servers.length)] : []),
     ...(pasted.tls === null ? [] : [t(pasted.tls ? 'access.takenParts.tls' : 'access.takenParts.plain')]),

@@ -4,48 +4,48 @@
  */
 
 import { computed, onBeforeUnmount, watch, type ComputedRef } from 'vue';
-import type { TestStep } from '../../../contract/connections.ts';
+import type { ConnectionTestStep } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { draftOfForm, problemsOf, type DraftForm } from './draft-form.ts';
-import { isHarmless, isTypedWhole, testedPart } from './harmless-test.ts';
+import { formToProfileDraft, validateProfileForm, type ProfileForm } from './draft-form.ts';
+import { isSafeToAutoTest, isConnectStringComplete, getConnectionTestKey } from './harmless-test.ts';
 import type { useConnectionTest } from './use-connection-test.ts';
 
-const PAUSE_MS = 1_000;
-const FIRST_STEPS = { direct: 'name', ssh: 'tunnel', kubernetes: 'kubernetes' } as const;
+const DEBOUNCE_MS = 1_000;
+const FIRST_STEP_BY_ROUTE = { direct: 'name', ssh: 'tunnel', kubernetes: 'kubernetes' } as const;
 
-export interface TestByItself {
+export interface AutoConnectionTest {
   /** The text that tells the user when the test will start. */
   readonly idle: ComputedRef<string>;
   /** The steps that the test will run. */
-  readonly planned: ComputedRef<readonly TestStep['step'][]>;
+  readonly planned: ComputedRef<readonly ConnectionTestStep['step'][]>;
 }
 
-export function useTestByItself(form: DraftForm, test: ReturnType<typeof useConnectionTest>): TestByItself {
+export function useAutoConnectionTest(form: ProfileForm, test: ReturnType<typeof useConnectionTest>): AutoConnectionTest {
   const { t } = useText();
-  const begun = form.connectString;
-  const ready = computed(() => (problemsOf(form).size === 0 ? draftOfForm(form) : null));
+  const initialConnectString = form.connectString;
+  const validDraft = computed(() => (validateProfileForm(form).size === 0 ? formToProfileDraft(form) : null));
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   watch(
-    () => (ready.value === null ? '' : testedPart(ready.value)),
+    () => (validDraft.value === null ? '' : getConnectionTestKey(validDraft.value)),
     () => {
       clearTimeout(timer);
-      const draft = ready.value;
-      test.forgetOther(draft);
-      if (draft === null || form.connectString === begun || !isHarmless(draft) || !isTypedWhole(draft.connectString))
+      const draft = validDraft.value;
+      test.clearIfOutdated(draft);
+      if (draft === null || form.connectString === initialConnectString || !isSafeToAutoTest(draft) || !isConnectStringComplete(draft.connectString))
         return;
       timer = setTimeout(() => {
         if (!test.ran.value) void test.run(draft);
-      }, PAUSE_MS);
+      }, DEBOUNCE_MS);
     },
   );
   onBeforeUnmount(() => clearTimeout(timer));
 
   return {
-    idle: computed(() => t(isHarmless(draftOfForm(form)) ? 'connection.testIdle' : 'connection.testAsked')),
+    idle: computed(() => t(isSafeToAutoTest(formToProfileDraft(form)) ? 'connection.testIdle' : 'connection.testAsked')),
     planned: computed(() => {
-      const { way, encryption } = form.access;
-      return [FIRST_STEPS[way], 'socket', ...(encryption === 'tls' ? ['tls' as const] : []), 'session', 'auth', 'root'];
+      const { way: route, encryption } = form.access;
+      return [FIRST_STEP_BY_ROUTE[route], 'socket', ...(encryption === 'tls' ? ['tls' as const] : []), 'session', 'auth', 'root'];
     }),
   };
 }

@@ -5,18 +5,18 @@
 
 import { computed, onBeforeUnmount, ref, watch, type Ref } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
-import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
+import { getConnectionHealth, useConnectionsStore } from '../../stores/connections.ts';
 import { listLocalEnsembles } from '../../stores/local-servers.ts';
 
 /** Most servers respond within this time. */
-const SHOWN_AFTER_MS = 1_000;
+const UNREACHABLE_DELAY_MS = 1_000;
 
-export function useUnreached(connection: () => ConnectionState | undefined): Readonly<Ref<boolean>> {
+export function useIsConnectionUnreachable(connection: () => ConnectionState | undefined): Readonly<Ref<boolean>> {
   const connections = useConnectionsStore();
-  const shown = ref<boolean>(false);
-  const waits = computed(() => {
+  const isUnreachable = ref<boolean>(false);
+  const isWaiting = computed(() => {
     const state = connection();
-    if (state === undefined || state.source !== undefined || healthOf(state) !== 'waiting') return false;
+    if (state === undefined || state.source !== undefined || getConnectionHealth(state) !== 'waiting') return false;
     return (
       !connections.seen.has(state.connectionId) &&
       listLocalEnsembles().every(({ profileId }) => profileId !== state.profileId)
@@ -24,14 +24,14 @@ export function useUnreached(connection: () => ConnectionState | undefined): Rea
   });
   let timer: ReturnType<typeof setTimeout> | undefined;
   watch(
-    waits,
-    (now) => {
+    isWaiting,
+    (waiting) => {
       clearTimeout(timer);
-      shown.value = false;
-      if (now) timer = setTimeout(() => (shown.value = true), SHOWN_AFTER_MS);
+      isUnreachable.value = false;
+      if (waiting) timer = setTimeout(() => (isUnreachable.value = true), UNREACHABLE_DELAY_MS);
     },
     { immediate: true },
   );
   onBeforeUnmount(() => clearTimeout(timer));
-  return shown;
+  return isUnreachable;
 }

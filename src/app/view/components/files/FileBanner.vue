@@ -2,32 +2,32 @@
 /** The banner above an opened file. It describes the file and its limitations, and offers to compare or copy it. */
 import { FileText, FolderInput, GitCompare } from '@lucide/vue';
 import { computed } from 'vue';
-import type { StillSource } from '../../../contract/sources.ts';
+import type { FileSourceInfo } from '../../../contract/sources.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import Banner from '../base/Banner.vue';
 import Button from '../base/Button.vue';
 
-const { connectionId, source } = defineProps<{ connectionId: string; source: StillSource }>();
+const { connectionId, source } = defineProps<{ connectionId: string; source: FileSourceInfo }>();
 const { t } = useText();
 const { dateTime } = useFormat();
 const dialogs = useDialogsStore();
 
-const about = computed(() => {
+const description = computed(() => {
   const { format, from, root, atMs } = source;
   if (from === null || atMs === null) return t('file.aboutForeign', { format: t(`jobs.form.formats.${format}`) });
   return t('file.about', { root: root ?? '/', source: from, time: dateTime(atMs) });
 });
-const transfer = (what: 'copy' | 'compare'): void => dialogs.open({ kind: 'transfer', what, connectionId, path: '/' });
+const openTransferDialog = (what: 'copy' | 'compare'): void => dialogs.open({ kind: 'transfer', what, connectionId, path: '/' });
 </script>
 
 <template>
   <Banner :icon="FileText" tone="note">
-    <strong>{{ about }}</strong> {{ t('file.limits') }}
+    <strong>{{ description }}</strong> {{ t('file.limits') }}
     <template #actions>
-      <Button size="small" :icon="GitCompare" @click="transfer('compare')">{{ t('file.compare') }}</Button>
-      <Button size="small" :icon="FolderInput" @click="transfer('copy')">{{ t('file.copy') }}</Button>
+      <Button size="small" :icon="GitCompare" @click="openTransferDialog('compare')">{{ t('file.compare') }}</Button>
+      <Button size="small" :icon="FolderInput" @click="openTransferDialog('copy')">{{ t('file.copy') }}</Button>
     </template>
   </Banner>
 </template>

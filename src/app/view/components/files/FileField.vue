@@ -6,13 +6,13 @@
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { failureOf, isCancelled } from '../../stores/backend.ts';
+import { toUiFailure, isCancelledCall } from '../../stores/backend.ts';
 import { useAppStore } from '../../stores/app.ts';
-import { useArrivalsStore } from '../../stores/arrivals.ts';
-import { useTransfersStore, type ExportFiles } from '../../stores/jobs.ts';
+import { useOpenRequestsStore } from '../../stores/arrivals.ts';
+import { useJobsStore, type ExportFileList } from '../../stores/jobs.ts';
 import Button from '../base/Button.vue';
 import TextField from '../base/TextField.vue';
-import { pickFile } from '../node/files.ts';
+import { pickLocalFile } from '../node/files.ts';
 
 const { mode, folders = false } = defineProps<{ mode: 'open' | 'save'; folders?: boolean }>();
 const file = defineModel<string>({ required: true });
@@ -20,39 +20,39 @@ const file = defineModel<string>({ required: true });
 const emit = defineEmits<{ replace: [agreed: boolean] }>();
 const { t } = useText();
 const { bytes, dateTime, number } = useFormat();
-const transfers = useTransfersStore();
+const transfers = useJobsStore();
 const app = useAppStore();
-const arrivals = useArrivalsStore();
+const openRequests = useOpenRequestsStore();
 
-const SHOWN_MAX = 6;
-const found = shallowRef<ExportFiles | null>(null);
+const MAX_RECENT_FILES = 6;
+const exportFiles = shallowRef<ExportFileList | null>(null);
 const problem = ref<string>('');
 const hasDialog = computed(() => app.info?.host === 'electron');
-const uploads = computed(() => mode === 'open' && app.info?.host === 'web');
-const downloads = computed(() => mode === 'save' && app.info?.host === 'web');
+const canUpload = computed(() => mode === 'open' && app.info?.host === 'web');
+const canDownload = computed(() => mode === 'save' && app.info?.host === 'web');
 /** The upload progress from 0 to 1, or null if no upload is running. */
-const arrived = ref<number | null>(null);
-let stop: AbortController | null = null;
-const recent = computed(() => found.value?.files.slice(0, SHOWN_MAX) ?? []);
+const uploadProgress = ref<number | null>(null);
+let uploadController: AbortController | null = null;
+const recent = computed(() => exportFiles.value?.files.slice(0, MAX_RECENT_FILES) ?? []);
 
 let agreed: string | null = null;
 /** The user's consent to overwrite applies only to the file that it was given for. */
-watch(file, (now) => {
-  if (agreed === null || now === agreed) return;
+watch(file, (newFile) => {
+  if (agreed === null || newFile === agreed) return;
   agreed = null;
   emit('replace', false);
 });
 
 async function browse(what: typeof mode | 'folder'): Promise<void> {
   try {
-    const { file: chosen, replace = false } = await transfers.chooseFile(what, file.value === '' ? null : file.value);
-    if (chosen === null) return;
-    file.value = chosen;
+    const { file: selected, replace = false } = await transfers.chooseFile(what, file.value === '' ? null : file.value);
+    if (selected === null) return;
+    file.value = selected;
     if (mode === 'open') return;
-    agreed = replace ? chosen : null;
+    agreed = replace ? selected : null;
     emit('replace', replace);
   } catch (thrown) {
-    problem.value = failureOf(thrown).message;
+    problem.value = toUiFailure(thrown).message;
   }
 }
 
@@ -61,67 +61,67 @@ async function browse(what: typeof mode | 'folder'): Promise<void> {
  *
  * @param selected The file, or null if the user cancelled the selection.
  */
-async function bring(chosen: File | null): Promise<void> {
-  if (chosen === null || arrived.value !== null) return;
-  stop = new AbortController();
+async function uploadFile(selected: File | null): Promise<void> {
+  if (selected === null || uploadProgress.value !== null) return;
+  uploadController = new AbortController();
   problem.value = '';
-  arrived.value = 0;
+  uploadProgress.value = 0;
   try {
-    file.value = await transfers.upload(chosen, (part) => (arrived.value = part), stop.signal);
+    file.value = await transfers.upload(selected, (fraction) => (uploadProgress.value = fraction), uploadController.signal);
   } catch (thrown) {
-    if (!isCancelled(thrown)) problem.value = failureOf(thrown).message;
+    if (!isCancelledCall(thrown)) problem.value = toUiFailure(thrown).message;
   } finally {
-    arrived.value = null;
+    uploadProgress.value = null;
   }
 }
-const upload = async (): Promise<void> => bring(await pickFile());
-onBeforeUnmount(() => stop?.abort());
+const pickAndUpload = async (): Promise<void> => uploadFile(await pickLocalFile());
+onBeforeUnmount(() => uploadController?.abort());
 
 /** Accepts a dropped file. Calling `preventDefault` stops the window's drop handler from also opening it. */
 function onDrop(event: DragEvent): void {
-  const [brought] = event.dataTransfer?.files ?? [];
-  if (uploads.value && brought !== undefined) {
+  const [droppedFile] = event.dataTransfer?.files ?? [];
+  if (canUpload.value && droppedFile !== undefined) {
     event.preventDefault();
-    void bring(brought);
+    void uploadFile(droppedFile);
     return;
   }
-  const [dropped] = mode === 'open' ? arrivals.pathsOf(event.dataTransfer?.files ?? []) : [];
-  if (dropped === undefined) return;
+  const [droppedPath] = mode === 'open' ? openRequests.pathsOf(event.dataTransfer?.files ?? []) : [];
+  if (droppedPath === undefined) return;
   event.preventDefault();
-  file.value = dropped;
+  file.value = droppedPath;
 }
 
 if (mode === 'open') {
   transfers.files().then(
-    (files) => (found.value = files),
+    (files) => (exportFiles.value = files),
     () => undefined,
   );
 }
-const nameOf = (path: string): string => path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
+const getBaseName = (path: string): string => path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
 </script>
 
 <template>
-  <div class="file" @dragover="uploads && $event.preventDefault()" @drop="onDrop">
+  <div class="file" @dragover="canUpload && $event.preventDefault()" @drop="onDrop">
     <div class="row">
       <TextField
         v-model="file"
         class="name"
         mono
         :label="t('jobs.form.file')"
-        :hint="t(folders ? 'file.folderHint' : downloads ? 'jobs.form.fileHintDownload' : 'jobs.form.fileHint')"
+        :hint="t(folders ? 'file.folderHint' : canDownload ? 'jobs.form.fileHintDownload' : 'jobs.form.fileHint')"
         :problem="problem || undefined"
       />
       <Button v-if="hasDialog" class="browse" @click="browse(mode)">{{ t('jobs.form.browse') }}</Button>
       <Button v-if="hasDialog && folders" class="browse" @click="browse('folder')">{{ t('file.chooseFolder') }}</Button>
-      <Button v-if="uploads && arrived === null" class="browse" :title="t('jobs.form.uploadHint')" @click="upload">{{
+      <Button v-if="canUpload && uploadProgress === null" class="browse" :title="t('jobs.form.uploadHint')" @click="pickAndUpload">{{
         t('jobs.form.upload')
       }}</Button>
-      <Button v-else-if="uploads" class="browse numeric" @click="stop?.abort()">{{
-        t('jobs.form.uploading', { part: number(Math.floor(100 * (arrived ?? 0))) })
+      <Button v-else-if="canUpload" class="browse numeric" @click="uploadController?.abort()">{{
+        t('jobs.form.uploading', { part: number(Math.floor(100 * (uploadProgress ?? 0))) })
       }}</Button>
     </div>
     <div v-if="recent.length > 0" class="recent">
-      <p class="caption truncate">{{ t('jobs.form.recentFiles', { folder: found?.folder ?? '' }) }}</p>
+      <p class="caption truncate">{{ t('jobs.form.recentFiles', { folder: exportFiles?.folder ?? '' }) }}</p>
       <button
         v-for="entry in recent"
         :key="entry.file"
@@ -130,7 +130,7 @@ const nameOf = (path: string): string => path.slice(Math.max(path.lastIndexOf('/
         :class="{ chosen: entry.file === file }"
         @click="file = entry.file"
       >
-        <span class="mono truncate">{{ nameOf(entry.file) }}</span>
+        <span class="mono truncate">{{ getBaseName(entry.file) }}</span>
         <span class="numeric">{{ bytes(entry.bytes) }}</span>
         <span class="numeric">{{ dateTime(entry.atMs) }}</span>
       </button>

@@ -1,23 +1,23 @@
 <script setup lang="ts">
 /** The status bar of an opened file, with its path, znode count, size and format. */
 import { Lock } from '@lucide/vue';
-import { visible } from '../../../../core/model/visible-text.ts';
-import type { StillSource } from '../../../contract/sources.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import type { FileSourceInfo } from '../../../contract/sources.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import RunningJobs from '../workbench/RunningJobs.vue';
+import RunningJobsIndicator from '../workbench/RunningJobs.vue';
 
-const { source } = defineProps<{ source: StillSource }>();
+const { source } = defineProps<{ source: FileSourceInfo }>();
 const { t, count } = useText();
 const { bytes } = useFormat();
 </script>
 
 <template>
   <section class="status status-bar" :aria-label="t('workbench.status')">
-    <span class="mono truncate selectable">{{ visible(source.file) }}</span>
+    <span class="mono truncate selectable">{{ escapeForDisplay(source.file) }}</span>
     <span class="read-only"><Lock :size="11" aria-hidden="true" />{{ t('common.readOnly') }}</span>
     <span class="gap" />
-    <RunningJobs />
+    <RunningJobsIndicator />
     <span class="numeric">{{ count('file.nodes', source.nodes) }}</span>
     <span class="numeric">{{ bytes(source.bytes) }}</span>
     <span>{{ t(`jobs.form.formats.${source.format}`) }}</span>

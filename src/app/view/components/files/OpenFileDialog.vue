@@ -5,14 +5,14 @@
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { failureOf, isCancelled } from '../../stores/backend.ts';
+import { toUiFailure, isCancelledCall } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { fileOpenedListeners } from '../../stores/source-events.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import FileField from './FileField.vue';
+import FilePickerField from './FileField.vue';
 
 /** @property file A file that the user has already selected, which is opened immediately. */
 const { file } = defineProps<{ file: string | null }>();
@@ -21,29 +21,29 @@ const { t, count } = useText();
 const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
 
-const typed = ref<string>(file ?? '');
-const nodes = ref<number>(0);
+const enteredPath = ref<string>(file ?? '');
+const nodesRead = ref<number>(0);
 const failure = shallowRef<Failure | null>(null);
 const running = shallowRef<AbortController | null>(null);
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
 /** @param edited Whether the user has confirmed that the file was edited on purpose. */
-async function begin(edited: boolean): Promise<void> {
-  const name = typed.value.trim();
+async function openFile(edited: boolean): Promise<void> {
+  const name = enteredPath.value.trim();
   if (name === '' || running.value !== null) return;
   const abort = new AbortController();
   running.value = abort;
   failure.value = null;
-  nodes.value = 0;
+  nodesRead.value = 0;
   try {
-    const from = workbench.shown;
-    const opened = await connections.openFile(name, edited, (read) => (nodes.value = read), abort.signal);
+    const previousConnection = workbench.shown;
+    const opened = await connections.openFile(name, edited, (read) => (nodesRead.value = read), abort.signal);
     if (abort.signal.aborted) return;
-    if (from) for (const listener of fileOpenedListeners.items) listener(opened, from);
+    if (previousConnection) for (const listener of fileOpenedListeners.items) listener(opened, previousConnection);
     workbench.show(opened.connectionId);
     emit('close');
   } catch (thrown) {
-    if (!isCancelled(thrown)) failure.value = failureOf(thrown);
+    if (!isCancelledCall(thrown)) failure.value = toUiFailure(thrown);
   } finally {
     running.value = null;
   }
@@ -55,21 +55,21 @@ function cancel(): void {
 }
 
 onBeforeUnmount(() => running.value?.abort());
-if (file !== null) void begin(false);
+if (file !== null) void openFile(false);
 </script>
 
 <template>
   <Dialog v-model:open="open" persistent :title="t('file.title')" :description="t('file.text')" :width="620">
-    <form @submit.prevent="begin(false)"><FileField v-model="typed" mode="open" folders /></form>
+    <form @submit.prevent="openFile(false)"><FilePickerField v-model="enteredPath" mode="open" folders /></form>
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('file.failed')">
-      <Button v-if="failure.reason?.key === 'reason.editedExport'" size="small" @click="begin(true)">{{
+      <Button v-if="failure.reason?.key === 'reason.editedExport'" size="small" @click="openFile(true)">{{
         t('jobs.preview.takeEdited')
       }}</Button>
     </ErrorNote>
     <template #footer>
-      <span v-if="running" class="read numeric" role="status">{{ count('file.reading', nodes) }}</span>
+      <span v-if="running" class="read numeric" role="status">{{ count('file.reading', nodesRead) }}</span>
       <Button @click="cancel">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="typed.trim() === ''" :busy="running !== null" @click="begin(false)">{{
+      <Button variant="primary" :disabled="enteredPath.trim() === ''" :busy="running !== null" @click="openFile(false)">{{
         t('file.begin')
       }}</Button>
     </template>

@@ -4,7 +4,7 @@ import { nextTick, shallowRef, useTemplateRef, type VNodeChild } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
-import { failureOf } from '../../stores/backend.ts';
+import { toUiFailure } from '../../stores/backend.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
@@ -26,7 +26,7 @@ async function show(next: readonly ManualLocation[]): Promise<void> {
   try {
     markdown.value = await app.readManualPage(page);
   } catch (thrown) {
-    failure.value = failureOf(thrown);
+    failure.value = toUiFailure(thrown);
     return;
   }
   failure.value = null;

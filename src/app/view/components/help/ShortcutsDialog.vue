@@ -1,20 +1,20 @@
 <script setup lang="ts">
 /** Lists every keyboard shortcut of this platform, from the tables of commands and views. */
 import { computed } from 'vue';
-import { keysOnPlatform, listKeyBindings, showKeys } from '../../base/key-bindings.ts';
-import { nameOfCommand, type CommandId } from '../../i18n/command-name.ts';
+import { keysOnPlatform, listKeyBindings, formatShortcut } from '../../base/key-bindings.ts';
+import { getCommandLabelKey, type CommandId } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { isMac } from '../../stores/commands.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
-import { viewsOf } from '../../base/views.ts';
+import { listConnectionViews } from '../../base/views.ts';
 
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 
 const bindings = [
   ...listKeyBindings(),
-  ...viewsOf(undefined).flatMap(({ command, keys }) => (keys === undefined ? [] : { command, keys, scope: 'global' })),
+  ...listConnectionViews(undefined).flatMap(({ command, keys }) => (keys === undefined ? [] : { command, keys, scope: 'global' })),
 ];
 const sections = computed(() =>
   (['global', 'tree'] as const).map((scope) => ({
@@ -22,8 +22,8 @@ const sections = computed(() =>
     rows: bindings
       .filter((binding) => binding.scope === scope)
       .map(({ command, keys }) => ({
-        name: t(nameOfCommand(command as CommandId)),
-        keys: keysOnPlatform(keys, isMac).map((key) => showKeys(key, isMac)),
+        name: t(getCommandLabelKey(command as CommandId)),
+        keys: keysOnPlatform(keys, isMac).map((key) => formatShortcut(key, isMac)),
       })),
   })),
 );

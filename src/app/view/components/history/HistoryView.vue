@@ -7,22 +7,22 @@ import { History as HistoryIcon, Trash2 } from '@lucide/vue';
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useFormat } from '../../i18n/use-format.ts';
-import { readVisible } from '../../../../core/model/visible-text.ts';
-import { usePathProblem } from '../../i18n/use-path-problem.ts';
+import { unescapeDisplayText } from '../../../../core/model/visible-text.ts';
+import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
-import { failureOf } from '../../stores/backend.ts';
+import { toUiFailure } from '../../stores/backend.ts';
 import { useHistoryStore, type HistoryOperation, type HistoryPage } from '../../stores/history.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import { useOnScreen } from '../base/use-on-screen.ts';
-import Waiting from '../base/Waiting.vue';
+import { useIsOnScreen } from '../base/use-on-screen.ts';
+import LoadingIndicator from '../base/Waiting.vue';
 import FilterField from '../patterns/FilterField.vue';
-import OperationDetail from './OperationDetail.vue';
-import OperationRow from './OperationRow.vue';
+import HistoryOperationDetail from './OperationDetail.vue';
+import HistoryOperationRow from './OperationRow.vue';
 
 const { of = undefined } = defineProps<{
   /**
@@ -33,34 +33,34 @@ const { of = undefined } = defineProps<{
 }>();
 const { t, count } = useText();
 const { bytes } = useFormat();
-const whyBad = usePathProblem();
+const getPathProblem = usePathValidator();
 const history = useHistoryStore();
 const activity = useActivityStore();
 const toasts = useToastsStore();
 
-const SHOWN_MAX = 500;
-const READ_AFTER_MS = 150;
-const onScreen = useOnScreen();
+const MAX_OPERATIONS_SHOWN = 500;
+const RELOAD_DELAY_MS = 150;
+const onScreen = useIsOnScreen();
 const page = shallowRef<HistoryPage | null>(null);
 const failure = shallowRef<Failure | null>(null);
-const forgetting = ref<boolean>(false);
-const path = computed(() => of?.path ?? readVisible(activity.path.trim()));
+const isConfirmingClear = ref<boolean>(false);
+const path = computed(() => of?.path ?? unescapeDisplayText(activity.path.trim()));
 const problem = computed(() => {
-  const why = path.value === '' ? null : whyBad(path.value);
+  const why = path.value === '' ? null : getPathProblem(path.value);
   return why === null ? undefined : t('workbench.pathInvalid', { why });
 });
-const ownId = ref<string | null>(null);
-const chosenId = computed({
-  get: () => (of === undefined ? activity.operationId : ownId.value),
+const localSelectedId = ref<string | null>(null);
+const selectedId = computed({
+  get: () => (of === undefined ? activity.operationId : localSelectedId.value),
   set: (id) => {
     if (of === undefined) activity.operationId = id;
-    else ownId.value = id;
+    else localSelectedId.value = id;
   },
 });
-const chosen = computed<HistoryOperation | undefined>(() =>
-  page.value?.operations.find(({ operationId }) => operationId === chosenId.value),
+const selectedOperation = computed<HistoryOperation | undefined>(() =>
+  page.value?.operations.find(({ operationId }) => operationId === selectedId.value),
 );
-const nothing = computed(() => {
+const emptyState = computed(() => {
   if (of !== undefined) return { title: t('history.noneOfNode'), text: t('history.noneText') };
   return path.value === ''
     ? { title: t('history.none'), text: t('history.noneText') }
@@ -68,29 +68,29 @@ const nothing = computed(() => {
 });
 
 let timer: ReturnType<typeof setTimeout> | undefined;
-async function read(): Promise<void> {
+async function load(): Promise<void> {
   if (problem.value !== undefined) return;
   try {
-    page.value = await history.list(path.value === '' ? null : path.value, 0, SHOWN_MAX, of ?? null);
+    page.value = await history.list(path.value === '' ? null : path.value, 0, MAX_OPERATIONS_SHOWN, of ?? null);
     failure.value = null;
-    if (chosen.value === undefined) chosenId.value = page.value.operations[0]?.operationId ?? null;
+    if (selectedOperation.value === undefined) selectedId.value = page.value.operations[0]?.operationId ?? null;
   } catch (thrown) {
-    failure.value = failureOf(thrown);
+    failure.value = toUiFailure(thrown);
   }
 }
 watch([path, () => of?.profileId, () => history.version, onScreen], () => {
   clearTimeout(timer);
-  if (onScreen.value) timer = setTimeout(() => void read(), READ_AFTER_MS);
+  if (onScreen.value) timer = setTimeout(() => void load(), RELOAD_DELAY_MS);
 });
-void read();
+void load();
 onBeforeUnmount(() => clearTimeout(timer));
 
-async function forget(): Promise<void> {
-  forgetting.value = false;
+async function clearHistory(): Promise<void> {
+  isConfirmingClear.value = false;
   try {
     await history.forget(null);
   } catch (thrown) {
-    toasts.fail(t('history.failed'), thrown);
+    toasts.showError(t('history.failed'), thrown);
   }
 }
 </script>
@@ -99,8 +99,8 @@ async function forget(): Promise<void> {
   <EmptyState
     v-if="of && !failure && page?.operations.length === 0"
     :icon="HistoryIcon"
-    :title="nothing.title"
-    :text="nothing.text"
+    :title="emptyState.title"
+    :text="emptyState.text"
   />
   <div v-else class="history">
     <div class="side">
@@ -112,37 +112,37 @@ async function forget(): Promise<void> {
       <EmptyState
         v-else-if="page && page.operations.length === 0"
         :icon="HistoryIcon"
-        :title="nothing.title"
-        :text="nothing.text"
+        :title="emptyState.title"
+        :text="emptyState.text"
       />
-      <Waiting v-else-if="page === null" />
+      <LoadingIndicator v-else-if="page === null" />
       <ul v-else class="list">
         <li v-for="operation in page?.operations ?? []" :key="operation.operationId">
-          <OperationRow
+          <HistoryOperationRow
             :operation="operation"
-            :chosen="operation.operationId === chosenId"
-            @click="chosenId = operation.operationId"
+            :chosen="operation.operationId === selectedId"
+            @click="selectedId = operation.operationId"
           />
         </li>
       </ul>
       <footer v-if="!of && page && page.total > 0">
         <span class="numeric">{{ count('history.onDisk', page.total, { size: bytes(page.bytesOnDisk) }) }}</span>
         <span class="fill" />
-        <Button size="small" variant="ghost" :icon="Trash2" @click="forgetting = true">{{
+        <Button size="small" variant="ghost" :icon="Trash2" @click="isConfirmingClear = true">{{
           t('history.forgetAll')
         }}</Button>
       </footer>
     </div>
-    <OperationDetail v-if="chosen" :key="chosen.operationId" class="detail" :operation="chosen" />
+    <HistoryOperationDetail v-if="selectedOperation" :key="selectedOperation.operationId" class="detail" :operation="selectedOperation" />
     <EmptyState v-else-if="page && page.operations.length > 0" class="detail" :title="t('history.choose')" />
     <ConfirmDialog
-      v-if="forgetting"
+      v-if="isConfirmingClear"
       open
       :title="t('history.forgetTitle')"
       :text="t('history.forgetText')"
       :confirm="t('history.forget')"
-      @update:open="forgetting = false"
-      @confirm="forget"
+      @update:open="isConfirmingClear = false"
+      @confirm="clearHistory"
     />
   </div>
 </template>

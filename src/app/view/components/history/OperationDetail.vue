@@ -5,22 +5,22 @@
  */
 import { Undo2 } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
+import { toUiFailure } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
-import { useHistoryStore, type EntriesPage, type HistoryEntry, type HistoryOperation } from '../../stores/history.ts';
-import { useNodeNowStore } from '../../stores/node-now.ts';
+import { useHistoryStore, type HistoryEntriesPage, type HistoryEntry, type HistoryOperation } from '../../stores/history.ts';
+import { useNodeSnapshotStore } from '../../stores/node-now.ts';
 import type { TransferNode } from '../../stores/jobs.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import { useOnScreen } from '../base/use-on-screen.ts';
-import { nameOf, placeOf } from './operation-words.ts';
+import { useIsOnScreen } from '../base/use-on-screen.ts';
+import { formatOperationName, formatOperationPath } from './operation-words.ts';
 
-const NodeSides = defineAsyncComponent(() => import('../jobs/NodeSides.vue'));
+const NodeDiff = defineAsyncComponent(() => import('../jobs/NodeSides.vue'));
 
 const { operation } = defineProps<{ operation: HistoryOperation }>();
 const { t, count } = useText();
@@ -28,14 +28,14 @@ const { bytes, dateTime, number } = useFormat();
 const history = useHistoryStore();
 const connections = useConnectionsStore();
 const dialogs = useDialogsStore();
-const nodeNow = useNodeNowStore();
+const nodeNow = useNodeSnapshotStore();
 
-const PAGE = 500;
-const page = shallowRef<EntriesPage | null>(null);
+const PAGE_SIZE = 500;
+const page = shallowRef<HistoryEntriesPage | null>(null);
 const failure = shallowRef<Failure | null>(null);
-const chosen = ref<number>(0);
-const was = shallowRef<TransferNode | null>(null);
-const now = shallowRef<TransferNode | null>(null);
+const selectedIndex = ref<number>(0);
+const previousNode = shallowRef<TransferNode | null>(null);
+const currentNode = shallowRef<TransferNode | null>(null);
 /**
  * Only the id is tracked, because the rest of the connection state changes with every request, including the requests
  * made here.
@@ -44,22 +44,22 @@ const connectionId = computed(
   () => connections.list.find(({ profileId }) => profileId === operation.profileId)?.connectionId,
 );
 /** The session for reading the znode's current state. A new session triggers another read. */
-const session = computed(() => connections.standing.get(connectionId.value ?? ''));
-const onScreen = useOnScreen();
-const entry = computed<HistoryEntry | undefined>(() => page.value?.entries.find(({ index }) => index === chosen.value));
+const session = computed(() => connections.liveSessions.get(connectionId.value ?? ''));
+const onScreen = useIsOnScreen();
+const entry = computed<HistoryEntry | undefined>(() => page.value?.entries.find(({ index }) => index === selectedIndex.value));
 
-async function more(): Promise<void> {
+async function loadMore(): Promise<void> {
   try {
     const from = page.value?.entries.length ?? 0;
-    const next = await history.entries(operation.operationId, from, PAGE);
+    const next = await history.entries(operation.operationId, from, PAGE_SIZE);
     page.value = { ...next, entries: [...(page.value?.entries ?? []), ...next.entries] };
     // The first line of the journal may be damaged.
-    if (entry.value === undefined) chosen.value = next.entries[0]?.index ?? 0;
+    if (entry.value === undefined) selectedIndex.value = next.entries[0]?.index ?? 0;
   } catch (thrown) {
-    failure.value = failureOf(thrown);
+    failure.value = toUiFailure(thrown);
   }
 }
-void more();
+void loadMore();
 
 /**
  * Reloads the entries after an undo. A second partial undo does not change the state, so the undo count is watched in
@@ -69,32 +69,32 @@ watch(
   () => (operation.state === 'partly' ? history.undoCounts.get(operation.operationId) : operation.state),
   async () => {
     page.value = null;
-    await more();
+    await loadMore();
   },
 );
 
-let asked = 0;
+let latestRequestId = 0;
 watch(
   [entry, session, onScreen],
-  async ([at, stands, shown], [before]) => {
+  async ([selectedEntry, activeSession, isOnScreen], [previousEntry]) => {
     // Keep showing the loaded values while there is no session.
-    if (!shown || (at === before && stands === undefined)) return;
-    const mine = ++asked;
-    was.value = null;
-    now.value = null;
-    if (at === undefined) return;
+    if (!isOnScreen || (selectedEntry === previousEntry && activeSession === undefined)) return;
+    const requestId = ++latestRequestId;
+    previousNode.value = null;
+    currentNode.value = null;
+    if (selectedEntry === undefined) return;
     try {
-      const former = await history.value(operation.operationId, at.index);
+      const former = await history.value(operation.operationId, selectedEntry.index);
       const present =
-        connectionId.value === undefined || stands === undefined
+        connectionId.value === undefined || activeSession === undefined
           ? null
-          : await nodeNow.read(connectionId.value, at.path);
-      if (mine !== asked) return;
-      was.value = former;
-      now.value = present;
+          : await nodeNow.read(connectionId.value, selectedEntry.path);
+      if (requestId !== latestRequestId) return;
+      previousNode.value = former;
+      currentNode.value = present;
       failure.value = null;
     } catch (thrown) {
-      if (mine === asked) failure.value = failureOf(thrown);
+      if (requestId === latestRequestId) failure.value = toUiFailure(thrown);
     }
   },
   { immediate: true },
@@ -113,10 +113,10 @@ function undo(indexes: readonly number[] | null): void {
 </script>
 
 <template>
-  <section class="operation" :aria-label="visible(operation.path)">
+  <section class="operation" :aria-label="escapeForDisplay(operation.path)">
     <header>
-      <h2>{{ nameOf(operation) }}</h2>
-      <span class="mono truncate muted">{{ placeOf(operation) }}</span>
+      <h2>{{ formatOperationName(operation) }}</h2>
+      <span class="mono truncate muted">{{ formatOperationPath(operation) }}</span>
       <span class="muted small numeric">{{ operation.ensemble }}, {{ dateTime(operation.atMs) }}</span>
       <span class="fill" />
       <Button
@@ -148,11 +148,11 @@ function undo(indexes: readonly number[] | null): void {
         type="button"
         class="entry"
         role="option"
-        :class="{ chosen: each.index === chosen, undone: each.undone }"
-        :aria-selected="each.index === chosen"
-        @click="chosen = each.index"
+        :class="{ chosen: each.index === selectedIndex, undone: each.undone }"
+        :aria-selected="each.index === selectedIndex"
+        @click="selectedIndex = each.index"
       >
-        <span class="mono truncate" :title="visible(each.path)">{{ visible(each.path) }}</span>
+        <span class="mono truncate" :title="escapeForDisplay(each.path)">{{ escapeForDisplay(each.path) }}</span>
         <span class="small" :class="each.obstacle && !each.undone ? 'problem' : 'muted'">{{
           describeEntry(each)
         }}</span>
@@ -160,16 +160,16 @@ function undo(indexes: readonly number[] | null): void {
           each.action === 'create' || each.obstacle === 'notRecorded' ? '' : bytes(each.dataLength)
         }}</span>
       </button>
-      <Button v-if="page && page.entries.length < page.total" size="small" variant="ghost" @click="more">
+      <Button v-if="page && page.entries.length < page.total" size="small" variant="ghost" @click="loadMore">
         {{ number(page.entries.length) }} / {{ count('history.nodes', page.total) }}
       </Button>
     </div>
-    <NodeSides
-      v-if="was && entry?.obstacle !== 'notRecorded'"
+    <NodeDiff
+      v-if="previousNode && entry?.obstacle !== 'notRecorded'"
       class="sides"
       :path="entry?.path ?? ''"
-      :a="entry?.action === 'create' ? null : was"
-      :b="now"
+      :a="entry?.action === 'create' ? null : previousNode"
+      :b="currentNode"
       :label-a="t('history.was')"
       :label-b="t('history.now')"
     />

@@ -3,8 +3,8 @@
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import type { HistoryOperation } from '../../stores/history.ts';
-import WorkRow from '../base/WorkRow.vue';
-import { nameOf, placeOf } from './operation-words.ts';
+import ActivityRow from '../base/WorkRow.vue';
+import { formatOperationName, formatOperationPath } from './operation-words.ts';
 
 const { operation, chosen } = defineProps<{ operation: HistoryOperation; chosen: boolean }>();
 const { t, count } = useText();
@@ -12,9 +12,9 @@ const app = useAppStore();
 </script>
 
 <template>
-  <WorkRow
-    :kind="nameOf(operation)"
-    :place="placeOf(operation)"
+  <ActivityRow
+    :kind="formatOperationName(operation)"
+    :place="formatOperationPath(operation)"
     :at-ms="operation.atMs"
     :now-ms="app.nowMs"
     :chosen="chosen"
@@ -25,7 +25,7 @@ const app = useAppStore();
     <span v-if="operation.state !== 'done'" class="state truncate" :title="t(`history.states.${operation.state}`)">{{
       t(`history.statesShort.${operation.state}`)
     }}</span>
-  </WorkRow>
+  </ActivityRow>
 </template>
 
 <style scoped>

@@ -1,19 +1,19 @@
 <script setup lang="ts">
 /** Confirms an undo, and asks how to handle znodes that have changed since the operation. */
 import { computed, ref } from 'vue';
-import { isTyped, visible } from '../../../../core/model/visible-text.ts';
+import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { nodeName } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useHistoryStore, type HistoryOperation } from '../../stores/history.ts';
 import Button from '../base/Button.vue';
-import AllowWrites from '../connection/AllowWrites.vue';
+import AllowWritesButton from '../connection/AllowWrites.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
 import { useAttempt } from '../base/use-attempt.ts';
-import { useJobEnd } from '../jobs/use-job-end.ts';
+import { useJobOutcomeReporter } from '../jobs/use-job-end.ts';
 
 const { connectionId, operation, indexes } = defineProps<{
   connectionId: string;
@@ -23,15 +23,15 @@ const { connectionId, operation, indexes } = defineProps<{
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const history = useHistoryStore();
-const showEnd = useJobEnd();
+const reportJobOutcome = useJobOutcomeReporter();
 const connections = useConnectionsStore();
 
 const conflicts = ref<'leave' | 'overwrite'>('leave');
-const typed = ref<string>('');
+const typedName = ref<string>('');
 const { busy, failure, attempt } = useAttempt();
 const name = computed(() => nodeName(operation.path) || '/');
 const connection = computed(() => connections.byId.get(connectionId));
-const nodes = computed(() => indexes?.length ?? operation.nodes);
+const nodeCount = computed(() => indexes?.length ?? operation.nodes);
 /** Whether the operation can mix creates, updates and deletes, as a job or an undo can. */
 const isMixed = computed(() => operation.kind === 'transfer' || operation.kind === 'undo');
 const summary = computed(() =>
@@ -39,9 +39,9 @@ const summary = computed(() =>
 );
 const mayRecreate = computed(() => operation.kind === 'delete' || (isMixed.value && operation.job !== 'setAcl'));
 /** To undo more than one znode on production, the user must type the znode's name, as for every recursive operation. */
-const asksName = computed(() => connection.value?.environment === 'production' && nodes.value > 1);
-const may = computed(
-  () => connection.value?.readOnly === false && (!asksName.value || isTyped(typed.value, name.value)),
+const requiresTypedName = computed(() => connection.value?.environment === 'production' && nodeCount.value > 1);
+const canUndo = computed(
+  () => connection.value?.readOnly === false && (!requiresTypedName.value || matchesTypedConfirmation(typedName.value, name.value)),
 );
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
@@ -49,10 +49,10 @@ const describeChoice = (choice: 'leave' | 'overwrite'): string =>
   t(`history.conflictChoices.${choice === 'overwrite' && operation.kind === 'create' ? 'delete' : choice}`);
 
 async function undo(): Promise<void> {
-  if (!may.value) return;
+  if (!canUndo.value) return;
   await attempt(async () => {
     const job = await history.undo(connectionId, operation.operationId, indexes, conflicts.value);
-    await showEnd(job);
+    await reportJobOutcome(job);
     emit('close');
   });
 }
@@ -61,12 +61,12 @@ async function undo(): Promise<void> {
 <template>
   <Dialog v-model:open="open" :title="t('history.undoTitle', { path: name })" :width="500">
     <p class="path">
-      <strong>{{ connection?.name }}</strong> <span class="mono">{{ visible(operation.path) }}</span>
+      <strong>{{ connection?.name }}</strong> <span class="mono">{{ escapeForDisplay(operation.path) }}</span>
     </p>
-    <p>{{ count(`history.${summary}`, nodes) }}</p>
+    <p>{{ count(`history.${summary}`, nodeCount) }}</p>
     <p v-if="mayRecreate" class="limits">{{ t('history.limits') }}</p>
     <p v-if="connection?.readOnly" class="problem">
-      {{ t('history.readOnly') }} <AllowWrites :connection-id="connectionId" />
+      {{ t('history.readOnly') }} <AllowWritesButton :connection-id="connectionId" />
     </p>
     <Select
       v-model="conflicts"
@@ -75,17 +75,17 @@ async function undo(): Promise<void> {
       :options="(['leave', 'overwrite'] as const).map((value) => ({ value, label: describeChoice(value) }))"
     />
     <TextField
-      v-if="asksName"
-      v-model="typed"
+      v-if="requiresTypedName"
+      v-model="typedName"
       class="field"
       mono
-      :label="t('common.typeName', { name: visible(name), connection: connection?.name ?? '' })"
+      :label="t('common.typeName', { name: escapeForDisplay(name), connection: connection?.name ?? '' })"
       @keydown.enter="undo"
     />
     <ErrorNote v-if="failure" class="field" :failure="failure" :title="t('history.undoFailed')" />
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="!may" :busy="busy" @click="undo">{{ t('history.undo') }}</Button>
+      <Button variant="primary" :disabled="!canUndo" :busy="busy" @click="undo">{{ t('history.undo') }}</Button>
     </template>
   </Dialog>
 </template>

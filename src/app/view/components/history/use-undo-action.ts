@@ -8,19 +8,19 @@ import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useHistoryStore } from '../../stores/history.ts';
 import { useToastsStore, type Toast } from '../../stores/toasts.ts';
-import { useJobEnd } from '../jobs/use-job-end.ts';
+import { useJobOutcomeReporter } from '../jobs/use-job-end.ts';
 
 /**
  * @returns A function that gives the undo action for the latest operation on a znode, or undefined if the history has
  *   no such operation.
  */
-export function useUndoAction(): (connectionId: string, path: string) => Toast['action'] {
+export function useUndoToastAction(): (connectionId: string, path: string) => Toast['action'] {
   const { t } = useText();
   const dialogs = useDialogsStore();
   const history = useHistoryStore();
   const connections = useConnectionsStore();
   const toasts = useToastsStore();
-  const showEnd = useJobEnd();
+  const reportJobOutcome = useJobOutcomeReporter();
   return (connectionId, path) => {
     const operation = history.newest;
     // The newest operation may concern the same path on another connection.
@@ -36,10 +36,10 @@ export function useUndoAction(): (connectionId: string, path: string) => Toast['
         run: () => dialogs.open({ kind: 'undo', connectionId, operation, indexes: null }),
       };
     }
-    const undo = (): Promise<void> => history.undo(connectionId, operation.operationId, null, 'leave').then(showEnd);
+    const undo = (): Promise<void> => history.undo(connectionId, operation.operationId, null, 'leave').then(reportJobOutcome);
     return {
       label: t('history.undo'),
-      run: () => void undo().catch((thrown: unknown) => toasts.fail(t('history.undoFailed'), thrown)),
+      run: () => void undo().catch((thrown: unknown) => toasts.showError(t('history.undoFailed'), thrown)),
     };
   };
 }

@@ -5,95 +5,95 @@
  */
 import { ArrowLeft, ArrowRight, ChevronDown, ChevronRight, RefreshCw, X } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { hasTickAbove, isTicked } from '../../base/difference-choice.ts';
-import { differenceRows, type DifferenceRow } from '../../base/difference-tree.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { hasCheckedAncestor, isPathChecked } from '../../base/difference-choice.ts';
+import { buildDifferenceRows, type DifferenceRow } from '../../base/difference-tree.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useTransfersStore, type TransferItem, type TransferJob } from '../../stores/jobs.ts';
+import { useJobsStore, type TransferItem, type TransferJob } from '../../stores/jobs.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import IconButton from '../base/IconButton.vue';
-import RowList from '../base/RowList.vue';
+import VirtualList from '../base/RowList.vue';
 import JobCounts from './JobCounts.vue';
-import JobDifference from './JobDifference.vue';
-import { useItemWhat } from './item-what.ts';
-import { placeOf } from './job-words.ts';
+import JobItemDiff from './JobDifference.vue';
+import { useJobItemDescription } from './item-what.ts';
+import { formatTransferSide } from './job-words.ts';
 import { useApplyDifferences } from './use-apply-differences.ts';
-import { useDifferences } from './use-differences.ts';
+import { useComparisonDifferences } from './use-differences.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const emit = defineEmits<{ open: [item: TransferItem] }>();
 const { t } = useText();
 const { number } = useFormat();
-const transfers = useTransfersStore();
+const transfers = useJobsStore();
 const activity = useActivityStore();
 const toasts = useToastsStore();
-const what = useItemWhat();
+const describeItem = useJobItemDescription();
 
-const differences = useDifferences(() => job.jobId);
-const { items, total, failure, filter, ticked, chosen, chosenItem } = differences;
-const closed = shallowRef<ReadonlySet<string>>(new Set());
+const differences = useComparisonDifferences(() => job.jobId);
+const { items, total, failure, filter, checkedPaths, highlightedPath, highlightedItem } = differences;
+const collapsedPaths = shallowRef<ReadonlySet<string>>(new Set());
 const active = ref<number>(0);
 
 const work = computed(() => (job.work.kind === 'compare' ? job.work : null));
-const { writable, whyNot, applyLabel, applyTicked, applyOne } = useApplyDifferences(work, differences);
-const rows = computed(() => differenceRows(items.value, closed.value, t('jobs.items.root')));
+const { isWritable, getUnwritableReason, getApplyLabel, applyChecked, applyOne } = useApplyDifferences(work, differences);
+const rows = computed(() => buildDifferenceRows(items.value, collapsedPaths.value, t('jobs.items.root')));
 const labels = computed(() => ({
-  a: `${t('jobs.compare.a')} ${work.value === null ? '' : placeOf(work.value.a)}`,
-  b: `${t('jobs.compare.b')} ${work.value === null ? '' : placeOf(work.value.b)}`,
+  a: `${t('jobs.compare.a')} ${work.value === null ? '' : formatTransferSide(work.value.a)}`,
+  b: `${t('jobs.compare.b')} ${work.value === null ? '' : formatTransferSide(work.value.b)}`,
 }));
 
 watch(
   () => job.jobId,
-  () => (closed.value = new Set()),
+  () => (collapsedPaths.value = new Set()),
 );
 
 /**
  * Describes a row's difference. For a branch that does not differ itself, returns the number of descendants that
  * differ.
  */
-function whatOf({ item, below }: DifferenceRow<TransferItem>): string {
+function describeRow({ item, below }: DifferenceRow<TransferItem>): string {
   if (item === null) return number(below);
-  return item.action === 'change' ? what(item) : t(`jobs.sides.${item.action}`);
+  return item.action === 'change' ? describeItem(item) : t(`jobs.sides.${item.action}`);
 }
 
-function toggle({ path }: DifferenceRow<TransferItem>): void {
-  const next = new Set(closed.value);
+function toggleExpanded({ path }: DifferenceRow<TransferItem>): void {
+  const next = new Set(collapsedPaths.value);
   if (!next.delete(path)) next.add(path);
-  closed.value = next;
+  collapsedPaths.value = next;
 }
 
-function tick(path: string, on: boolean): void {
-  const next = new Set(ticked.value);
-  if (on) next.add(path);
+function setChecked(path: string, isOn: boolean): void {
+  const next = new Set(checkedPaths.value);
+  if (isOn) next.add(path);
   else next.delete(path);
-  ticked.value = next;
+  checkedPaths.value = next;
 }
 
 const rowAt = (at: number): DifferenceRow<TransferItem> => rows.value[at] as DifferenceRow<TransferItem>;
-const attributesOf = (row: DifferenceRow<TransferItem>): Record<string, unknown> => ({
-  'aria-label': `${row.name}, ${whatOf(row)}`,
+const getRowAttributes = (row: DifferenceRow<TransferItem>): Record<string, unknown> => ({
+  'aria-label': `${row.name}, ${describeRow(row)}`,
   'aria-level': row.depth + 1,
-  'aria-selected': row.path === chosen.value,
+  'aria-selected': row.path === highlightedPath.value,
   'aria-expanded': row.below > 0 ? row.open : undefined,
 });
 
 function activate(at: number): void {
   active.value = at;
-  if (rowAt(at).item !== null) chosen.value = rowAt(at).path;
+  if (rowAt(at).item !== null) highlightedPath.value = rowAt(at).path;
 }
 
 function open({ item }: DifferenceRow<TransferItem>): void {
   if (item !== null) emit('open', item);
 }
 
-function tickRow({ path }: DifferenceRow<TransferItem>): void {
-  if (!hasTickAbove(ticked.value, path)) tick(path, !ticked.value.has(path));
+function toggleChecked({ path }: DifferenceRow<TransferItem>): void {
+  if (!hasCheckedAncestor(checkedPaths.value, path)) setChecked(path, !checkedPaths.value.has(path));
 }
 
 /** Handles keys: Left and Right collapse and expand a row, Space checks it, and Enter opens it. */
@@ -101,18 +101,18 @@ function onKey(event: KeyboardEvent): void {
   const row = rows.value[active.value];
   if (row === undefined || event.defaultPrevented) return;
   if (event.key === 'Enter') open(row);
-  else if (event.key === ' ' && event.target === event.currentTarget) tickRow(row);
-  else if ((event.key === 'ArrowLeft' && row.open) || (event.key === 'ArrowRight' && !row.open)) toggle(row);
+  else if (event.key === ' ' && event.target === event.currentTarget) toggleChecked(row);
+  else if ((event.key === 'ArrowLeft' && row.open) || (event.key === 'ArrowRight' && !row.open)) toggleExpanded(row);
   else return;
   event.preventDefault();
 }
 
-async function again(): Promise<void> {
+async function compareAgain(): Promise<void> {
   if (work.value === null) return;
   try {
-    activity.showJob((await transfers.read(work.value, false)).jobId);
+    activity.showJob((await transfers.startReadJob(work.value, false)).jobId);
   } catch (thrown) {
-    toasts.fail(t('jobs.form.failed'), thrown);
+    toasts.showError(t('jobs.form.failed'), thrown);
   }
 }
 </script>
@@ -122,16 +122,16 @@ async function again(): Promise<void> {
     <div class="bar">
       <JobCounts v-model:filter="filter" :job="job" words="sides" />
       <span class="fill" />
-      <template v-if="ticked.size > 0">
-        <Button size="small" :disabled="!writable(work?.a)" :title="whyNot(work?.a)" @click="applyTicked('a')">{{
-          applyLabel('a')
+      <template v-if="checkedPaths.size > 0">
+        <Button size="small" :disabled="!isWritable(work?.a)" :title="getUnwritableReason(work?.a)" @click="applyChecked('a')">{{
+          getApplyLabel('a')
         }}</Button>
-        <Button size="small" :disabled="!writable(work?.b)" :title="whyNot(work?.b)" @click="applyTicked('b')">{{
-          applyLabel('b')
+        <Button size="small" :disabled="!isWritable(work?.b)" :title="getUnwritableReason(work?.b)" @click="applyChecked('b')">{{
+          getApplyLabel('b')
         }}</Button>
-        <IconButton size="small" :icon="X" :label="t('common.chooseNone')" @click="ticked = new Set()" />
+        <IconButton size="small" :icon="X" :label="t('common.chooseNone')" @click="checkedPaths = new Set()" />
       </template>
-      <Button v-else size="small" variant="ghost" :icon="RefreshCw" @click="again">{{
+      <Button v-else size="small" variant="ghost" :icon="RefreshCw" @click="compareAgain">{{
         t('jobs.compare.again')
       }}</Button>
     </div>
@@ -142,7 +142,7 @@ async function again(): Promise<void> {
         <p v-if="total !== null && total > items.length" class="cut">
           {{ t('jobs.compare.cut', { n: number(items.length) }) }}
         </p>
-        <RowList
+        <VirtualList
           v-slot="{ item: row }"
           class="rows"
           role="tree"
@@ -151,7 +151,7 @@ async function again(): Promise<void> {
           :item-of="rowAt"
           :active="active"
           :label="t('jobs.compare.label')"
-          :attributes="attributesOf"
+          :attributes="getRowAttributes"
           @activate="activate"
           @dblclick="open"
           @keydown="onKey"
@@ -163,7 +163,7 @@ async function again(): Promise<void> {
             class="twist"
             tabindex="-1"
             :aria-hidden="true"
-            @click.stop="toggle(row)"
+            @click.stop="toggleExpanded(row)"
           >
             <component :is="row.open ? ChevronDown : ChevronRight" :size="13" aria-hidden="true" />
           </button>
@@ -171,40 +171,40 @@ async function again(): Promise<void> {
           <Checkbox
             hide-label
             :label="t('jobs.compare.select', { path: row.path || t('jobs.items.root') })"
-            :disabled="hasTickAbove(ticked, row.path)"
-            :model-value="isTicked(ticked, row.path)"
+            :disabled="hasCheckedAncestor(checkedPaths, row.path)"
+            :model-value="isPathChecked(checkedPaths, row.path)"
             @click.stop
-            @update:model-value="(on) => tick(row.path, on)"
+            @update:model-value="(isOn) => setChecked(row.path, isOn)"
           />
-          <span class="name mono truncate" :class="row.item?.action" :title="visible(row.path) || undefined">{{
-            visible(row.name)
+          <span class="name mono truncate" :class="row.item?.action" :title="escapeForDisplay(row.path) || undefined">{{
+            escapeForDisplay(row.name)
           }}</span>
-          <span class="what truncate" :class="{ numeric: row.item === null }">{{ whatOf(row) }}</span>
-        </RowList>
+          <span class="what truncate" :class="{ numeric: row.item === null }">{{ describeRow(row) }}</span>
+        </VirtualList>
       </div>
       <div class="sides">
-        <div v-if="chosenItem" class="one">
-          <span class="mono truncate selectable path">{{ visible(chosenItem.path) || t('jobs.items.root') }}</span>
+        <div v-if="highlightedItem" class="one">
+          <span class="mono truncate selectable path">{{ escapeForDisplay(highlightedItem.path) || t('jobs.items.root') }}</span>
           <Button
-            v-if="ticked.size === 0"
+            v-if="checkedPaths.size === 0"
             size="small"
             :icon="ArrowLeft"
-            :disabled="!writable(work?.a)"
-            :title="whyNot(work?.a)"
+            :disabled="!isWritable(work?.a)"
+            :title="getUnwritableReason(work?.a)"
             @click="applyOne('a')"
             >{{ t('jobs.compare.oneToA') }}</Button
           >
           <Button
-            v-if="ticked.size === 0"
+            v-if="checkedPaths.size === 0"
             size="small"
             :icon="ArrowRight"
-            :disabled="!writable(work?.b)"
-            :title="whyNot(work?.b)"
+            :disabled="!isWritable(work?.b)"
+            :title="getUnwritableReason(work?.b)"
             @click="applyOne('b')"
             >{{ t('jobs.compare.oneToB') }}</Button
           >
         </div>
-        <JobDifference class="both" :job-id="job.jobId" :path="chosen" :label-a="labels.a" :label-b="labels.b" />
+        <JobItemDiff class="both" :job-id="job.jobId" :path="highlightedPath" :label-a="labels.a" :label-b="labels.b" />
       </div>
     </div>
   </div>

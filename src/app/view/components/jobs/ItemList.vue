@@ -6,13 +6,13 @@
 import { reactive, ref, watch } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
+import { toUiFailure } from '../../stores/backend.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import { useTransfersStore, type TransferAction, type TransferItem } from '../../stores/jobs.ts';
+import { useJobsStore, type TransferAction, type TransferItem } from '../../stores/jobs.ts';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import RowList from '../base/RowList.vue';
-import ItemRow from './ItemRow.vue';
+import VirtualList from '../base/RowList.vue';
+import JobItemRow from './ItemRow.vue';
 
 const {
   jobId,
@@ -34,51 +34,51 @@ const {
   /** Whether to select the first znode automatically, so that the detail pane is not empty. */
   chooseFirst?: boolean | undefined;
 }>();
-const chosen = defineModel<string | null>('chosen', { required: true });
+const selectedPath = defineModel<string | null>('chosen', { required: true });
 const emit = defineEmits<{ open: [item: TransferItem] }>();
 const { t } = useText();
 const { number } = useFormat();
-const transfers = useTransfersStore();
+const transfers = useJobsStore();
 
 const ROW_PX = 22;
-const PAGE = 200;
+const PAGE_SIZE = 200;
 
 const pages = reactive(new Map<number, readonly TransferItem[]>());
-const asking = new Set<number>();
+const loadingPages = new Set<number>();
 const total = ref<number | null>(null);
 const cutAt = ref<number>();
 const failure = ref<Failure | null>(null);
 const active = ref<number>(0);
 let generation = 0;
 
-const itemAt = (at: number): TransferItem | undefined => pages.get(Math.floor(at / PAGE))?.[at % PAGE];
+const itemAt = (at: number): TransferItem | undefined => pages.get(Math.floor(at / PAGE_SIZE))?.[at % PAGE_SIZE];
 
 async function load(page: number): Promise<void> {
-  if (pages.has(page) || asking.has(page)) return;
-  asking.add(page);
-  const mine = generation;
+  if (pages.has(page) || loadingPages.has(page)) return;
+  loadingPages.add(page);
+  const requestGeneration = generation;
   try {
-    const { items, total: all, cutAt: cut } = await transfers.items(jobId, actions, page * PAGE, PAGE);
-    if (mine !== generation) return;
+    const { items, total: totalItems, cutAt: cut } = await transfers.items(jobId, actions, page * PAGE_SIZE, PAGE_SIZE);
+    if (requestGeneration !== generation) return;
     pages.set(page, items);
-    total.value = all;
+    total.value = totalItems;
     cutAt.value = cut;
     failure.value = null;
-    if (chooseFirst && chosen.value === null && page === 0) choose(0);
+    if (chooseFirst && selectedPath.value === null && page === 0) select(0);
   } catch (thrown) {
-    if (mine === generation) failure.value = failureOf(thrown);
+    if (requestGeneration === generation) failure.value = toUiFailure(thrown);
   } finally {
-    if (mine === generation) asking.delete(page);
+    if (requestGeneration === generation) loadingPages.delete(page);
   }
 }
 
 function reload(): void {
   generation++;
-  asking.clear();
-  const keep = [...pages.keys()];
+  loadingPages.clear();
+  const loadedPages = [...pages.keys()];
   pages.clear();
   void load(0);
-  for (const page of keep.slice(0, 3)) void load(page);
+  for (const page of loadedPages.slice(0, 3)) void load(page);
 }
 
 watch(
@@ -92,15 +92,15 @@ watch(
   { immediate: true },
 );
 watch(() => refresh, reload);
-function onShown(first: number, last: number): void {
-  void load(Math.floor(first / PAGE));
-  if (last < (total.value ?? 0)) void load(Math.floor(last / PAGE));
+function loadVisiblePages(first: number, last: number): void {
+  void load(Math.floor(first / PAGE_SIZE));
+  if (last < (total.value ?? 0)) void load(Math.floor(last / PAGE_SIZE));
 }
 
-function choose(at: number): void {
+function select(at: number): void {
   active.value = at;
   const item = itemAt(at);
-  if (item !== undefined) chosen.value = item.path;
+  if (item !== undefined) selectedPath.value = item.path;
 }
 
 function onEnter(): void {
@@ -123,7 +123,7 @@ function onEnter(): void {
       :title="t(words === 'done' || words === 'exported' ? 'jobs.items.noTrouble' : 'jobs.items.none')"
       :text="words === 'done' ? t('jobs.items.noneText') : undefined"
     />
-    <RowList
+    <VirtualList
       v-else
       v-slot="{ item, at }"
       class="rows"
@@ -133,15 +133,15 @@ function onEnter(): void {
       :item-of="itemAt"
       :active="active"
       :label="t('jobs.items.label')"
-      :attributes="(item) => ({ class: 'item-grid', 'aria-selected': item !== undefined && item.path === chosen })"
-      @activate="choose"
-      @shown="onShown"
+      :attributes="(item) => ({ class: 'item-grid', 'aria-selected': item !== undefined && item.path === selectedPath })"
+      @activate="select"
+      @shown="loadVisiblePages"
       @dblclick="(item) => item && emit('open', item)"
       @keydown.enter.prevent="onEnter"
     >
-      <ItemRow v-if="item" :item="item" :words="words" />
+      <JobItemRow v-if="item" :item="item" :words="words" />
       <span v-else class="path faint">{{ number(at + 1) }}</span>
-    </RowList>
+    </VirtualList>
     <p v-if="cutAt !== undefined" class="cut">{{ t('reason.limit.items', { most: number(cutAt) }) }}</p>
   </div>
 </template>

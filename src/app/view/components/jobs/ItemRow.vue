@@ -2,16 +2,16 @@
 /** One znode of a job, with its action, its path, and its differences or the reason why it was skipped. */
 import { CircleMinus, CirclePlus, CircleX, Equal, Pencil, SkipForward } from '@lucide/vue';
 import { computed } from 'vue';
-import { harmless, visible } from '../../../../core/model/visible-text.ts';
+import { escapeControlCharacters, escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { TransferItem } from '../../stores/jobs.ts';
-import { useItemWhat } from './item-what.ts';
+import { useJobItemDescription } from './item-what.ts';
 
 const { item, words } = defineProps<{ item: TransferItem; words: 'actions' | 'done' | 'exported' | 'sides' }>();
 const { t } = useText();
 const { bytes } = useFormat();
-const what = useItemWhat();
+const describeItem = useJobItemDescription();
 
 const ICONS = {
   create: CirclePlus,
@@ -30,15 +30,15 @@ const name = computed(() => (item.path === '' ? t('jobs.items.root') : item.path
     <component :is="ICONS[item.action]" :size="13" aria-hidden="true" />
     <span class="truncate">{{ t(`jobs.${words}.${item.action}`) }}</span>
   </span>
-  <span class="path mono" :title="visible(item.path)"
-    ><span class="parent">{{ visible(parent) }}</span
-    ><span class="name">{{ visible(name) }}</span></span
+  <span class="path mono" :title="escapeForDisplay(item.path)"
+    ><span class="parent">{{ escapeForDisplay(parent) }}</span
+    ><span class="name">{{ escapeForDisplay(name) }}</span></span
   >
   <span
     class="what truncate"
     :class="{ risky: item.warnings }"
-    :title="item.message === null ? undefined : harmless(item.message)"
-    >{{ harmless(what(item)) }}</span
+    :title="item.message === null ? undefined : escapeControlCharacters(item.message)"
+    >{{ escapeControlCharacters(describeItem(item)) }}</span
   >
   <span class="size numeric">{{ item.dataLength > 0 ? bytes(item.dataLength) : '' }}</span>
 </template>

@@ -1,34 +1,34 @@
 <script setup lang="ts">
 /** Says whether a job's result is a consistent snapshot, which znodes were skipped, and which warnings apply. */
 import { computed } from 'vue';
-import { cautionWords } from '../../../../core/model/caution-words.ts';
-import { formatId } from '../../../../core/model/zxid.ts';
+import { getJobWarningMessageParams } from '../../../../core/model/caution-words.ts';
+import { formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { isRunning, type TransferJob } from '../../stores/jobs.ts';
+import { isJobActive, type TransferJob } from '../../stores/jobs.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const { t, any, count } = useText();
 const { number } = useFormat();
 const connections = useConnectionsStore();
 
-const READS: ReadonlySet<string> = new Set(['export', 'write', 'move', 'compare']);
+const READING_JOB_KINDS: ReadonlySet<string> = new Set(['export', 'write', 'move', 'compare']);
 /** Selects the wording. The effect of a concurrent change depends on whether the job exports, compares or copies. */
 const kind = computed(() => (job.work.kind === 'export' || job.work.kind === 'compare' ? job.work.kind : 'copy'));
-const zxids = computed(() =>
+const zxidRangeText = computed(() =>
   job.zxidBefore === null || job.zxidAfter === null
     ? ''
-    : t('jobs.job.zxids', { before: formatId(job.zxidBefore), after: formatId(job.zxidAfter) }),
+    : t('jobs.job.zxids', { before: formatHexId(job.zxidBefore), after: formatHexId(job.zxidAfter) }),
 );
-const reads = computed(
-  () => READS.has(job.work.kind) && !isRunning(job) && (job.zxidBefore !== null || kind.value === 'compare'),
+const hasReadSource = computed(
+  () => READING_JOB_KINDS.has(job.work.kind) && !isJobActive(job) && (job.zxidBefore !== null || kind.value === 'compare'),
 );
 /**
  * False for ClickHouse Keeper, which leaves no trace of a deleted child, and for a closed connection, whose server
  * product is unknown.
  */
-const seesDeletions = computed(() => {
+const canDetectDeletions = computed(() => {
   const { work } = job;
   const sides =
     work.kind === 'compare' ? [work.a, work.b] : [work.kind === 'write' || work.kind === 'move' ? work.from : work];
@@ -42,12 +42,12 @@ const seesDeletions = computed(() => {
  * Whether the result reflects a single point in time. Except in a comparison, this can be claimed only if the zxids are
  * known.
  */
-const quiet = computed(
-  () => reads.value && seesDeletions.value && job.state === 'done' && (zxids.value !== '' || kind.value === 'compare'),
+const isConsistent = computed(
+  () => hasReadSource.value && canDetectDeletions.value && job.state === 'done' && (zxidRangeText.value !== '' || kind.value === 'compare'),
 );
-const KNOWN = ['ephemeral', 'system', 'unreadable', 'vanished'] as const;
-const isKnown = (reason: string): reason is (typeof KNOWN)[number] => (KNOWN as readonly string[]).includes(reason);
-const leftOut = computed(() =>
+const KNOWN_SKIP_REASONS = ['ephemeral', 'system', 'unreadable', 'vanished'] as const;
+const isKnown = (reason: string): reason is (typeof KNOWN_SKIP_REASONS)[number] => (KNOWN_SKIP_REASONS as readonly string[]).includes(reason);
+const skippedText = computed(() =>
   Object.entries(job.leftOut)
     .filter(([, n]) => n > 0)
     .map(([reason, n]) =>
@@ -60,17 +60,17 @@ const leftOut = computed(() =>
 </script>
 
 <template>
-  <div v-if="(reads && job.changed > 0) || quiet || leftOut || job.cautions?.length" class="consistency">
-    <p v-if="reads && job.changed > 0">
+  <div v-if="(hasReadSource && job.changed > 0) || isConsistent || skippedText || job.cautions?.length" class="consistency">
+    <p v-if="hasReadSource && job.changed > 0">
       <strong>{{ count('jobs.job.changed', job.changed) }}.</strong> {{ t(`jobs.job.changedText.${kind}`) }}
-      <span class="mono">{{ zxids }}</span>
+      <span class="mono">{{ zxidRangeText }}</span>
     </p>
-    <p v-else-if="quiet">
+    <p v-else-if="isConsistent">
       {{ t(job.work.kind === 'compare' ? 'jobs.job.consistentBoth' : 'jobs.job.consistent') }}
-      <span class="mono">{{ zxids }}</span>
+      <span class="mono">{{ zxidRangeText }}</span>
     </p>
-    <p v-if="leftOut">{{ t('jobs.job.leftOut', { list: leftOut }) }}</p>
-    <p v-for="{ key, paths } in job.cautions?.map(cautionWords)" :key="key">
+    <p v-if="skippedText">{{ t('jobs.job.leftOut', { list: skippedText }) }}</p>
+    <p v-for="{ key, paths } in job.cautions?.map(getJobWarningMessageParams)" :key="key">
       <strong>{{ t(`jobs.cautions.${key}`, { paths }) }}</strong>
     </p>
   </div>

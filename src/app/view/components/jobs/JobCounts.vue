@@ -11,9 +11,9 @@ const { t } = useText();
 const { number } = useFormat();
 
 const ORDER: readonly TransferAction[] = ['create', 'change', 'remove', 'same', 'leave', 'fail'];
-const shown = computed(() => ORDER.filter((action) => job.counts[action] > 0));
+const shownActions = computed(() => ORDER.filter((action) => job.counts[action] > 0));
 /** The actions whose znodes can be listed. Identical and successfully processed znodes are only counted. */
-const listed = computed<ReadonlySet<TransferAction>>(
+const filterableActions = computed<ReadonlySet<TransferAction>>(
   () =>
     new Set(
       job.dryRun || job.work.kind === 'compare'
@@ -22,22 +22,22 @@ const listed = computed<ReadonlySet<TransferAction>>(
     ),
 );
 
-function choose(action: TransferAction): void {
+function toggleFilter(action: TransferAction): void {
   filter.value = filter.value === action ? null : action;
 }
 </script>
 
 <template>
-  <div v-if="shown.length > 0" class="counts" role="group" :aria-label="t('jobs.items.filter')">
+  <div v-if="shownActions.length > 0" class="counts" role="group" :aria-label="t('jobs.items.filter')">
     <button
-      v-for="action in shown"
+      v-for="action in shownActions"
       :key="action"
       type="button"
       class="count"
       :class="[action, { chosen: filter === action }]"
-      :disabled="!listed.has(action)"
+      :disabled="!filterableActions.has(action)"
       :aria-pressed="filter === action"
-      @click="choose(action)"
+      @click="toggleFilter(action)"
     >
       <span class="figure numeric">{{ number(job.counts[action]) }}</span>
       <span>{{ t(`jobs.${words}.${action}`) }}</span>

@@ -8,10 +8,10 @@ import { useActivityStore } from '../../stores/activity.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import {
-  canResume,
-  isRunning,
-  useTransfersStore,
-  type JobControl,
+  canResumeJob,
+  isJobActive,
+  useJobsStore,
+  type JobControlAction,
   type TransferAction,
   type TransferItem,
   type TransferJob,
@@ -20,48 +20,48 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
-import { useCopy } from '../base/use-copy.ts';
+import { useCopyToClipboard } from '../base/use-copy.ts';
 import CompareView from './CompareView.vue';
-import CopyAsCommand from '../base/CopyAsCommand.vue';
-import { commandOfJob } from '../base/job-command.ts';
-import ItemList from './ItemList.vue';
-import JobConsistency from './JobConsistency.vue';
+import CopyAsCommandButton from '../base/CopyAsCommand.vue';
+import { jobToConsoleCommand } from '../base/job-command.ts';
+import JobItemList from './ItemList.vue';
+import JobConsistencyNotes from './JobConsistency.vue';
 import JobCounts from './JobCounts.vue';
 import JobProgress from './JobProgress.vue';
 import JobWarnings from './JobWarnings.vue';
 import SlotOutlet from '../base/SlotOutlet.vue';
 import { jobConflictSlot } from './extensions.ts';
-import { saveAsFile } from '../node/files.ts';
-import { useItemWhat } from './item-what.ts';
+import { saveLocalFileOrShowError } from '../node/files.ts';
+import { useJobItemDescription } from './item-what.ts';
 import { readRate } from './read-rate.ts';
-import { useDownload } from './use-download.ts';
-import { below, endsAtOthers, isIncomplete, kindOfJob, nodeOfJob, pathsOfJob } from './job-words.ts';
+import { useExportDownload } from './use-download.ts';
+import { resolveJobItemPath, hasFailedOnConflict, isJobIncomplete, getJobKind, getJobRootNode, formatJobPaths } from './job-words.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const { t } = useText();
-const copyText = useCopy();
+const copyText = useCopyToClipboard();
 const { dateTime, number } = useFormat();
-const transfers = useTransfersStore();
+const transfers = useJobsStore();
 const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
 const activity = useActivityStore();
 const toasts = useToastsStore();
-const what = useItemWhat();
-const download = useDownload();
+const describeItem = useJobItemDescription();
+const download = useExportDownload();
 
 /** The kinds of job that work on one subtree and have no separate source and target. */
-const ONE_PLACE = { delete: true, setAcl: true, undo: true } as const;
-const REPORT_MAX = 100_000;
-const PAGE = 1_000;
+const IN_PLACE_JOB_KINDS = { delete: true, setAcl: true, undo: true } as const;
+const MAX_REPORT_ITEMS = 100_000;
+const PAGE_SIZE = 1_000;
 const filter = ref<TransferAction | null>(null);
-const chosen = ref<string | null>(null);
+const selectedPath = ref<string | null>(null);
 const rate = ref<string>(job.nodesPerSecondMax === null ? '' : String(job.nodesPerSecondMax));
-const command = computed(() => commandOfJob(job.work));
+const command = computed(() => jobToConsoleCommand(job.work));
 const isCompare = computed(() => job.work.kind === 'compare');
-const running = computed(() => isRunning(job));
+const running = computed(() => isJobActive(job));
 const hasReport = computed(() => job.counts.leave + job.counts.fail > 0);
 /** An export has its own action labels, because it writes to a file and creates nothing in the ensemble. */
-const words = computed(() => (job.work.kind === 'export' ? 'exported' : 'done'));
+const labelSet = computed(() => (job.work.kind === 'export' ? 'exported' : 'done'));
 const actions = computed<readonly TransferAction[]>(() => (filter.value === null ? ['leave', 'fail'] : [filter.value]));
 const refresh = computed(() => `${job.state} ${job.counts.leave + job.counts.fail}`);
 
@@ -69,16 +69,16 @@ watch(
   () => job.jobId,
   () => {
     filter.value = null;
-    chosen.value = null;
+    selectedPath.value = null;
     rate.value = job.nodesPerSecondMax === null ? '' : String(job.nodesPerSecondMax);
   },
 );
 
-async function control(action: JobControl): Promise<void> {
+async function control(action: JobControlAction): Promise<void> {
   try {
     await transfers.control(job.jobId, action);
   } catch (thrown) {
-    toasts.fail(t('jobs.job.controlFailed'), thrown);
+    toasts.showError(t('jobs.job.controlFailed'), thrown);
   }
 }
 
@@ -86,48 +86,48 @@ async function setRate(): Promise<void> {
   try {
     await transfers.setRate(job.jobId, readRate(rate.value));
   } catch (thrown) {
-    toasts.fail(t('jobs.job.controlFailed'), thrown);
+    toasts.showError(t('jobs.job.controlFailed'), thrown);
   }
 }
 
 function open(item: TransferItem): void {
-  const root = nodeOfJob(job);
+  const root = getJobRootNode(job);
   if (root === null || connections.byId.get(root.connectionId) === undefined) return;
   workbench.show(root.connectionId);
-  workbench.openNode(root.connectionId, below(root.path, item.path), true);
+  workbench.openNode(root.connectionId, resolveJobItemPath(root.path, item.path), true);
 }
 
 /** Builds a text report with one line for each skipped or failed znode. */
-async function reportText(): Promise<string> {
+async function buildReport(): Promise<string> {
   const lines: string[] = [];
-  for (let from = 0; from < REPORT_MAX; from += PAGE) {
-    const { items, total } = await transfers.items(job.jobId, ['leave', 'fail'], from, PAGE);
+  for (let from = 0; from < MAX_REPORT_ITEMS; from += PAGE_SIZE) {
+    const { items, total } = await transfers.items(job.jobId, ['leave', 'fail'], from, PAGE_SIZE);
     for (const item of items)
-      lines.push([t(`jobs.${words.value}.${item.action}`), item.path, what(item), item.message ?? ''].join('\t'));
-    if (from + PAGE < total) continue;
+      lines.push([t(`jobs.${labelSet.value}.${item.action}`), item.path, describeItem(item), item.message ?? ''].join('\t'));
+    if (from + PAGE_SIZE < total) continue;
     return lines.join('\n');
   }
-  return [...lines, t('jobs.job.reportCut', { n: number(REPORT_MAX) })].join('\n');
+  return [...lines, t('jobs.job.reportCut', { n: number(MAX_REPORT_ITEMS) })].join('\n');
 }
 
-async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
+async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
   try {
-    const text = await reportText();
-    if (to === 'file') saveAsFile(`zooscope-${kindOfJob(job)}-report.txt`, new TextEncoder().encode(text));
+    const text = await buildReport();
+    if (to === 'file') saveLocalFileOrShowError(`zooscope-${getJobKind(job)}-report.txt`, new TextEncoder().encode(text));
     else await copyText(text);
   } catch (thrown) {
-    toasts.fail(t('jobs.items.loadFailed'), thrown);
+    toasts.showError(t('jobs.items.loadFailed'), thrown);
   }
 }
 </script>
 
 <template>
-  <section class="detail" :aria-label="t(`jobs.kinds.${kindOfJob(job)}`)">
+  <section class="detail" :aria-label="t(`jobs.kinds.${getJobKind(job)}`)">
     <header>
-      <h2>{{ t(`jobs.kinds.${kindOfJob(job)}`) }}</h2>
-      <span class="mono truncate paths">{{ pathsOfJob(job) }}</span>
-      <span class="state" :class="isIncomplete(job) ? null : job.state">{{ t(`jobs.job.states.${job.state}`) }}</span>
-      <span v-if="isIncomplete(job)" class="state incomplete">{{ t('jobs.job.incomplete') }}</span>
+      <h2>{{ t(`jobs.kinds.${getJobKind(job)}`) }}</h2>
+      <span class="mono truncate paths">{{ formatJobPaths(job) }}</span>
+      <span class="state" :class="isJobIncomplete(job) ? null : job.state">{{ t(`jobs.job.states.${job.state}`) }}</span>
+      <span v-if="isJobIncomplete(job)" class="state incomplete">{{ t('jobs.job.incomplete') }}</span>
       <span class="fill" />
       <Button
         v-if="job.state === 'running' || job.state === 'waiting'"
@@ -137,9 +137,9 @@ async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
         >{{ t('jobs.job.pause') }}</Button
       >
       <Button
-        v-if="canResume(job)"
+        v-if="canResumeJob(job)"
         size="small"
-        :variant="endsAtOthers(job) ? 'secondary' : 'primary'"
+        :variant="hasFailedOnConflict(job) ? 'secondary' : 'primary'"
         :icon="Play"
         @click="control('resume')"
         >{{ t('jobs.job.resume') }}</Button
@@ -150,7 +150,7 @@ async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
         size="small"
         variant="primary"
         :icon="Download"
-        @click="download.take(job)"
+        @click="download.start(job)"
         >{{ t('jobs.job.download') }}</Button
       >
       <Button
@@ -160,7 +160,7 @@ async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
         @click="activity.showHistory('', job.operationId)"
         >{{ t('jobs.job.undo') }}</Button
       >
-      <CopyAsCommand v-if="command && !running" :command="command" />
+      <CopyAsCommandButton v-if="command && !running" :command="command" />
       <Button v-if="!running" size="small" variant="ghost" :icon="Trash2" @click="control('forget')">{{
         t('jobs.job.forget')
       }}</Button>
@@ -171,7 +171,7 @@ async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
           >{{ t(isCompare ? 'jobs.compare.a' : 'jobs.form.from') }} <strong>{{ job.fromName }}</strong></span
         >
         <span v-if="job.toName"
-          >{{ t(isCompare ? 'jobs.compare.b' : job.work.kind in ONE_PLACE ? 'jobs.form.on' : 'jobs.form.to') }}
+          >{{ t(isCompare ? 'jobs.compare.b' : job.work.kind in IN_PLACE_JOB_KINDS ? 'jobs.form.on' : 'jobs.form.to') }}
           <strong class="selectable">{{ job.toName }}</strong></span
         >
         <span>{{ t('jobs.job.started') }} {{ dateTime(job.startedAtMs) }}</span>
@@ -189,11 +189,11 @@ async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
       </form>
       <p v-if="job.state === 'interrupted'" class="muted">{{ t('jobs.job.interruptedText') }}</p>
       <ErrorNote v-if="job.failure" :failure="job.failure">
-        <template v-if="endsAtOthers(job)" #default><SlotOutlet :of="jobConflictSlot" :props="{ job }" /></template>
+        <template v-if="hasFailedOnConflict(job)" #default><SlotOutlet :of="jobConflictSlot" :props="{ job }" /></template>
       </ErrorNote>
       <JobWarnings :warnings="job.warnings" />
-      <JobConsistency :job="job" />
-      <JobCounts v-if="!isCompare || running" v-model:filter="filter" :job="job" :words="words" />
+      <JobConsistencyNotes :job="job" />
+      <JobCounts v-if="!isCompare || running" v-model:filter="filter" :job="job" :words="labelSet" />
     </div>
     <CompareView v-if="isCompare && !running" class="list" :job="job" @open="open" />
     <template v-else-if="!isCompare">
@@ -204,24 +204,24 @@ async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
           size="small"
           variant="ghost"
           :icon="FolderOpen"
-          :disabled="chosen === null"
-          @click="chosen !== null && open({ path: chosen } as TransferItem)"
+          :disabled="selectedPath === null"
+          @click="selectedPath !== null && open({ path: selectedPath } as TransferItem)"
         >
           {{ t('common.openNode') }}
         </Button>
-        <Button size="small" variant="ghost" :icon="Copy" :disabled="!hasReport" @click="takeReport('clipboard')">{{
+        <Button size="small" variant="ghost" :icon="Copy" :disabled="!hasReport" @click="exportReport('clipboard')">{{
           t('jobs.job.copyReport')
         }}</Button>
-        <Button size="small" variant="ghost" :icon="Download" :disabled="!hasReport" @click="takeReport('file')">{{
+        <Button size="small" variant="ghost" :icon="Download" :disabled="!hasReport" @click="exportReport('file')">{{
           t('jobs.job.saveReport')
         }}</Button>
       </div>
-      <ItemList
-        v-model:chosen="chosen"
+      <JobItemList
+        v-model:chosen="selectedPath"
         class="list"
         :job-id="job.jobId"
         :actions="actions"
-        :words="words"
+        :words="labelSet"
         :refresh="refresh"
         @open="open"
       />

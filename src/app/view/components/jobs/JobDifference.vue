@@ -3,13 +3,13 @@
 import { defineAsyncComponent, shallowRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useTransfersStore, type TransferNode } from '../../stores/jobs.ts';
+import { toUiFailure } from '../../stores/backend.ts';
+import { useJobsStore, type TransferNode } from '../../stores/jobs.ts';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import Waiting from '../base/Waiting.vue';
+import LoadingIndicator from '../base/Waiting.vue';
 
-const NodeSides = defineAsyncComponent(() => import('./NodeSides.vue'));
+const NodeDiff = defineAsyncComponent(() => import('./NodeSides.vue'));
 
 const {
   jobId,
@@ -26,23 +26,23 @@ const {
   swap?: boolean | undefined;
 }>();
 const { t } = useText();
-const transfers = useTransfersStore();
+const transfers = useJobsStore();
 const sides = shallowRef<{ path: string; a: TransferNode | null; b: TransferNode | null } | null>(null);
 const failure = shallowRef<Failure | null>(null);
 
 watch(
   () => [jobId, path] as const,
-  async ([job, wanted]) => {
+  async ([requestedJobId, requestedPath]) => {
     failure.value = null;
-    if (wanted === null) {
+    if (requestedPath === null) {
       sides.value = null;
       return;
     }
     try {
-      const found = await transfers.difference(job, wanted);
-      if (path === wanted && jobId === job) sides.value = { path: wanted, ...found };
+      const difference = await transfers.difference(requestedJobId, requestedPath);
+      if (path === requestedPath && jobId === requestedJobId) sides.value = { path: requestedPath, ...difference };
     } catch (thrown) {
-      if (path === wanted && jobId === job) failure.value = failureOf(thrown);
+      if (path === requestedPath && jobId === requestedJobId) failure.value = toUiFailure(thrown);
     }
   },
   { immediate: true },
@@ -53,7 +53,7 @@ watch(
   <div class="difference">
     <EmptyState v-if="path === null" compact :title="t('jobs.compare.choose')" />
     <ErrorNote v-else-if="failure" :failure="failure" :title="t('jobs.compare.readFailed')" />
-    <NodeSides
+    <NodeDiff
       v-else-if="sides && sides.path === path"
       :path="sides.path"
       :a="swap ? sides.b : sides.a"
@@ -61,7 +61,7 @@ watch(
       :label-a="labelA"
       :label-b="labelB"
     />
-    <Waiting v-else />
+    <LoadingIndicator v-else />
   </div>
 </template>
 

@@ -1,24 +1,24 @@
 <script setup lang="ts">
 /** Shows a job's progress bar, its statistics and the znode that it is processing. */
 import { computed } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { isRunning, type TransferJob } from '../../stores/jobs.ts';
-import { nodesOfJob } from './job-words.ts';
+import { isJobActive, type TransferJob } from '../../stores/jobs.ts';
+import { getJobNodeCount } from './job-words.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const { t, count } = useText();
 const { number, duration, bytes } = useFormat();
 
-const running = computed(() => isRunning(job));
-const share = computed(() =>
+const running = computed(() => isJobActive(job));
+const percent = computed(() =>
   job.nodesTotal === null || job.nodesTotal === 0 ? null : Math.min(100, (job.nodes / job.nodesTotal) * 100),
 );
-const numbers = computed(() => {
+const statistics = computed(() => {
   const done =
     job.nodesTotal === null || !running.value
-      ? count(nodesOfJob(job) === job.nodes ? 'jobs.job.progressUnknown' : 'jobs.preview.looked', job.nodes)
+      ? count(getJobNodeCount(job) === job.nodes ? 'jobs.job.progressUnknown' : 'jobs.preview.looked', job.nodes)
       : t('jobs.job.progress', { done: number(job.nodes), total: number(job.nodesTotal) });
   const parts = [done, bytes(job.bytes)];
   if (running.value && job.nodesPerSecond > 0)
@@ -39,18 +39,18 @@ const numbers = computed(() => {
       v-if="running"
       class="bar"
       role="progressbar"
-      :class="{ unknown: share === null, still: job.state !== 'running' }"
+      :class="{ unknown: percent === null, still: job.state !== 'running' }"
       :aria-label="t(`jobs.job.phases.${job.phase}`)"
-      :aria-valuenow="share === null ? undefined : Math.round(share)"
+      :aria-valuenow="percent === null ? undefined : Math.round(percent)"
       aria-valuemin="0"
       aria-valuemax="100"
     >
-      <span :style="share === null ? {} : { width: `${share}%` }" />
+      <span :style="percent === null ? {} : { width: `${percent}%` }" />
     </div>
     <p class="numbers numeric">
-      <span v-for="part in numbers" :key="part">{{ part }}</span>
+      <span v-for="part in statistics" :key="part">{{ part }}</span>
     </p>
-    <p v-if="running && job.at !== null" class="at mono truncate">{{ visible(job.at) }}</p>
+    <p v-if="running && job.at !== null" class="at mono truncate">{{ escapeForDisplay(job.at) }}</p>
   </div>
 </template>
 

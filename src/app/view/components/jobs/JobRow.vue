@@ -3,36 +3,36 @@
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
-import { isRunning, type TransferJob } from '../../stores/jobs.ts';
-import WorkRow from '../base/WorkRow.vue';
-import { isIncomplete, kindOfJob, nodesOfJob, pathsOfJob } from './job-words.ts';
+import { isJobActive, type TransferJob } from '../../stores/jobs.ts';
+import ActivityRow from '../base/WorkRow.vue';
+import { isJobIncomplete, getJobKind, getJobNodeCount, formatJobPaths } from './job-words.ts';
 
 const { job, chosen } = defineProps<{ job: TransferJob; chosen: boolean }>();
 const { t, count } = useText();
 const app = useAppStore();
 
-const share = computed(() =>
-  isRunning(job) && job.nodesTotal ? Math.min(100, (job.nodes / job.nodesTotal) * 100) : null,
+const percent = computed(() =>
+  isJobActive(job) && job.nodesTotal ? Math.min(100, (job.nodes / job.nodesTotal) * 100) : null,
 );
 const trouble = computed(() => job.state === 'stopped' || job.state === 'interrupted');
 </script>
 
 <template>
-  <WorkRow
-    :kind="t(`jobs.kinds.${kindOfJob(job)}`)"
-    :place="pathsOfJob(job)"
+  <ActivityRow
+    :kind="t(`jobs.kinds.${getJobKind(job)}`)"
+    :place="formatJobPaths(job)"
     :at-ms="job.startedAtMs"
     :now-ms="app.nowMs"
     :chosen="chosen"
-    :share="share"
+    :share="percent"
   >
-    <span class="state" :class="{ trouble, running: isRunning(job) }">{{ t(`jobs.job.states.${job.state}`) }}</span>
+    <span class="state" :class="{ trouble, running: isJobActive(job) }">{{ t(`jobs.job.states.${job.state}`) }}</span>
     <span v-if="job.counts.fail > 0" class="state trouble numeric">{{
       count('jobs.job.failed', job.counts.fail)
     }}</span>
-    <span v-else-if="isIncomplete(job)" class="state trouble">{{ t('jobs.job.incomplete') }}</span>
-    <span class="numeric nodes">{{ count('jobs.job.progressUnknown', nodesOfJob(job)) }}</span>
-  </WorkRow>
+    <span v-else-if="isJobIncomplete(job)" class="state trouble">{{ t('jobs.job.incomplete') }}</span>
+    <span class="numeric nodes">{{ count('jobs.job.progressUnknown', getJobNodeCount(job)) }}</span>
+  </ActivityRow>
 </template>
 
 <style scoped>

@@ -4,16 +4,16 @@
  */
 import { computed, defineAsyncComponent } from 'vue';
 import { formatAcl } from '../../../../core/model/acl.ts';
-import { hexLines } from '../../editor/value/hex-text.ts';
-import { sidesOf } from '../../editor/value/layered-value.ts';
-import { readText } from '../../editor/value/text-form.ts';
-import { detect } from '../../editor/value/value-kind.ts';
-import { languageOf, shownMode } from '../../editor/value/view-mode.ts';
+import { formatHexDump } from '../../editor/value/hex-text.ts';
+import { buildValueDiffSides } from '../../editor/value/layered-value.ts';
+import { decodeUtf8Text } from '../../editor/value/text-form.ts';
+import { detectValueKind } from '../../editor/value/value-kind.ts';
+import { toMonacoLanguage, resolveViewMode } from '../../editor/value/view-mode.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { TransferNode } from '../../stores/jobs.ts';
-import SecretsNote from '../value/SecretsNote.vue';
-import { useSecrets } from '../value/use-secrets.ts';
+import HiddenSecretsNotice from '../value/SecretsNote.vue';
+import { useSecretMasking } from '../value/use-secrets.ts';
 
 const MonacoDiff = defineAsyncComponent(() => import('../../editor/MonacoDiff.vue'));
 
@@ -27,13 +27,13 @@ const { path, a, b, labelA, labelB } = defineProps<{
 const { t } = useText();
 const { bytes, number } = useFormat();
 
-const HEX_BYTES_MAX = 64 * 1024;
-const sides = computed(() => sidesOf([a?.data ?? null, b?.data ?? null]));
-const asText = computed(() => sides.value.every(({ data }) => data === null || readText(data) !== null));
-const cut = computed(() => !asText.value && sides.value.some(({ data }) => (data?.length ?? 0) > HEX_BYTES_MAX));
+const MAX_HEX_BYTES = 64 * 1024;
+const sides = computed(() => buildValueDiffSides([a?.data ?? null, b?.data ?? null]));
+const isText = computed(() => sides.value.every(({ data }) => data === null || decodeUtf8Text(data) !== null));
+const isTruncated = computed(() => !isText.value && sides.value.some(({ data }) => (data?.length ?? 0) > MAX_HEX_BYTES));
 const language = computed(() =>
-  asText.value
-    ? languageOf(shownMode('auto', detect(sides.value[1].data ?? sides.value[0].data), 0).mode)
+  isText.value
+    ? toMonacoLanguage(resolveViewMode('auto', detectValueKind(sides.value[1].data ?? sides.value[0].data), 0).mode)
     : 'plaintext',
 );
 
@@ -41,16 +41,16 @@ const texts = computed(() =>
   sides.value.map(({ data }) => {
     // Null data, empty data and a missing znode all give an empty text. The labels distinguish these cases.
     if (data === null || data.length === 0) return '';
-    return asText.value ? (readText(data)?.text ?? '') : hexLines(data, HEX_BYTES_MAX);
+    return isText.value ? (decodeUtf8Text(data)?.text ?? '') : formatHexDump(data, MAX_HEX_BYTES);
   }),
 );
-const secrets = useSecrets(
+const secrets = useSecretMasking(
   () => path,
   () => texts.value,
 );
-const show = (text = ''): string => (text === '' ? '' : secrets.mask(text));
+const maskSecrets = (text = ''): string => (text === '' ? '' : secrets.mask(text));
 
-function facts(label: string, node: TransferNode | null, chain: string): string {
+function formatSideLabel(label: string, node: TransferNode | null, chain: string): string {
   if (node === null) return `${label}: ${t('jobs.compare.absent')}`;
   const { data, ttlMs, stat } = node;
   const size =
@@ -64,23 +64,23 @@ function facts(label: string, node: TransferNode | null, chain: string): string 
   return `${label}: ${(chain === '' ? parts : [...parts, chain]).join(', ')}`;
 }
 const labels = computed(() => ({
-  a: facts(labelA, a, sides.value[0].chain),
-  b: facts(labelB, b, sides.value[1].chain),
+  a: formatSideLabel(labelA, a, sides.value[0].chain),
+  b: formatSideLabel(labelB, b, sides.value[1].chain),
 }));
 
-const aclOf = (node: TransferNode | null): string => {
+const formatNodeAcl = (node: TransferNode | null): string => {
   if (node === null) return '';
   return node.acl === null ? t('jobs.compare.unknown') : node.acl.map(formatAcl).join('\n');
 };
-const acls = computed(() => ({ a: aclOf(a), b: aclOf(b) }));
-const original = computed(() => show(texts.value[0]));
-const modified = computed({ get: () => show(texts.value[1]), set: () => undefined });
+const acls = computed(() => ({ a: formatNodeAcl(a), b: formatNodeAcl(b) }));
+const original = computed(() => maskSecrets(texts.value[0]));
+const modified = computed({ get: () => maskSecrets(texts.value[1]), set: () => undefined });
 </script>
 
 <template>
   <div class="sides">
-    <p v-if="cut" class="note">{{ t('jobs.compare.hexCut', { size: bytes(HEX_BYTES_MAX) }) }}</p>
-    <SecretsNote :secrets="secrets" />
+    <p v-if="isTruncated" class="note">{{ t('jobs.compare.hexCut', { size: bytes(MAX_HEX_BYTES) }) }}</p>
+    <HiddenSecretsNotice :secrets="secrets" />
     <p v-if="original === '' && modified === ''" class="valueless">
       <span>{{ labels.a }}</span><span>{{ labels.b }}</span>
     </p>

@@ -1,43 +1,43 @@
 /** Derives the kind, locations and counts of a job for display. */
 
-import { visible } from '../../../../core/model/visible-text.ts';
-import { formatId } from '../../../../core/model/zxid.ts';
-import { kindOfWork, nodesWritten, type JobKind, type TransferJob, type TransferSide } from '../../stores/jobs.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { formatHexId } from '../../../../core/model/zxid.ts';
+import { getTransferJobKind, countWrittenNodes, type TransferJobKind, type TransferJob, type TransferSide } from '../../stores/jobs.ts';
 
 /** Returns true if the job restores znodes from a data directory. */
-export const isPutBack = (work: TransferJob['work']): boolean => kindOfWork(work) === 'putBack';
+export const isRestoreWork = (work: TransferJob['work']): boolean => getTransferJobKind(work) === 'putBack';
 
-export const kindOfJob = ({ work }: TransferJob): JobKind => kindOfWork(work);
+export const getJobKind = ({ work }: TransferJob): TransferJobKind => getTransferJobKind(work);
 
 /**
  * Returns the number of znodes written if the job is a finished write job, and otherwise the number of znodes visited.
  */
-export const nodesOfJob = (job: TransferJob): number =>
-  job.endedAtMs === null || job.work.kind === 'export' || job.work.kind === 'compare' ? job.nodes : nodesWritten(job);
+export const getJobNodeCount = (job: TransferJob): number =>
+  job.endedAtMs === null || job.work.kind === 'export' || job.work.kind === 'compare' ? job.nodes : countWrittenNodes(job);
 
 /**
  * Returns true if a job finished without doing all its work. For an undo, a skipped znode counts as unfinished work.
  */
-export function isIncomplete({ state, counts, work }: TransferJob): boolean {
+export function isJobIncomplete({ state, counts, work }: TransferJob): boolean {
   return state === 'done' && (counts.fail > 0 || (work.kind === 'undo' && counts.leave > 0));
 }
 
-const fileName = (file: string): string => file.slice(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);
+const getBaseName = (file: string): string => file.slice(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);
 /** Returns the znode path of a side, or the file name if the side is an export file. */
-export function placeOf(side: TransferSide): string {
+export function formatTransferSide(side: TransferSide): string {
   if (side.kind === 'live') return side.path;
-  if (side.at === undefined) return fileName(side.file);
-  return `/${side.below}${typeof side.at === 'bigint' ? ` @ ${formatId(side.at)}` : ''}`;
+  if (side.at === undefined) return getBaseName(side.file);
+  return `/${side.below}${typeof side.at === 'bigint' ? ` @ ${formatHexId(side.at)}` : ''}`;
 }
 
 /** Formats the paths or file names of a job's sides for display, with the source first. */
-export function pathsOfJob(job: TransferJob): string {
-  const places = routeOfJob(job).map(({ place }) => visible(place));
-  return (isPutBack(job.work) ? [...new Set(places)] : places).join(job.work.kind === 'compare' ? ' ↔ ' : ' → ');
+export function formatJobPaths(job: TransferJob): string {
+  const locations = listJobSides(job).map(({ place }) => escapeForDisplay(place));
+  return (isRestoreWork(job.work) ? [...new Set(locations)] : locations).join(job.work.kind === 'compare' ? ' ↔ ' : ' → ');
 }
 
 /** Returns the source and target of a job. Each has an ensemble name, if known, and a path or file name. */
-export function routeOfJob({
+export function listJobSides({
   work,
   fromName,
   toName,
@@ -46,18 +46,18 @@ export function routeOfJob({
     case 'write':
     case 'move':
       return [
-        { name: work.from.kind === 'file' && !isPutBack(work) ? null : fromName, place: placeOf(work.from) },
+        { name: work.from.kind === 'file' && !isRestoreWork(work) ? null : fromName, place: formatTransferSide(work.from) },
         { name: toName, place: work.path },
       ];
     case 'export':
       return [
         { name: fromName, place: work.path },
-        { name: null, place: fileName(work.file) },
+        { name: null, place: getBaseName(work.file) },
       ];
     case 'compare':
       return [
-        { name: fromName, place: placeOf(work.a) },
-        { name: toName, place: placeOf(work.b) },
+        { name: fromName, place: formatTransferSide(work.a) },
+        { name: toName, place: formatTransferSide(work.b) },
       ];
     case 'delete':
     case 'setAcl':
@@ -70,18 +70,18 @@ export function routeOfJob({
  * Returns true if a job failed, or its preview predicts a failure, on znodes that differ. A retry with the same options
  * would fail again.
  */
-export const endsAtOthers = ({ failure }: TransferJob): boolean =>
+export const hasFailedOnConflict = ({ failure }: TransferJob): boolean =>
   failure?.code === 'Exists' || failure?.code === 'MoveIncomplete';
 
 /** Returns the connection and path of the job's root in a live ensemble, or null if the job compares two files. */
-export function nodeOfJob({ work }: TransferJob): { readonly connectionId: string; readonly path: string } | null {
+export function getJobRootNode({ work }: TransferJob): { readonly connectionId: string; readonly path: string } | null {
   if (work.kind !== 'compare') return { connectionId: work.connectionId, path: work.path };
   const live = [work.a, work.b].find((side) => side.kind === 'live');
   return live === undefined ? null : { connectionId: live.connectionId, path: live.path };
 }
 
 /** Resolves a path that is relative to the job's root to an absolute path. */
-export function below(root: string, relative: string): string {
+export function resolveJobItemPath(root: string, relative: string): string {
   if (relative === '') return root;
   return root === '/' ? `/${relative}` : `${root}/${relative}`;
 }

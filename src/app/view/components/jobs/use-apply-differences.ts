@@ -1,103 +1,103 @@
 /** Applies the checked differences of a comparison, or the highlighted one, to side A or B. */
 
 import { computed, type Ref } from 'vue';
-import { chosenNodes, nodesOfDifference, type ChosenNode } from '../../base/difference-choice.ts';
+import { getNodesToApply, getNodesForDifference, type SelectedDifferenceNode } from '../../base/difference-choice.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
-import { toWriteWork } from '../../stores/difference-work.ts';
+import { buildDifferenceWriteJob } from '../../stores/difference-work.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useTransfersStore, type TransferSide, type TransferWork } from '../../stores/jobs.ts';
-import { useItemWhat } from './item-what.ts';
+import { useJobsStore, type TransferSide, type TransferJobSpec } from '../../stores/jobs.ts';
+import { useJobItemDescription } from './item-what.ts';
 import type { DifferenceList } from './use-differences.ts';
 
-type CompareWork = Extract<TransferWork, { kind: 'compare' }>;
+type CompareWork = Extract<TransferJobSpec, { kind: 'compare' }>;
 
 /** Returns the action that a difference has when its znode is missing on the target side. */
-const missing = (to: 'a' | 'b'): 'create' | 'remove' => (to === 'a' ? 'create' : 'remove');
+const getMissingAction = (to: 'a' | 'b'): 'create' | 'remove' => (to === 'a' ? 'create' : 'remove');
 
 /** Returns a function that writes one znode without a preview and reports the outcome in a toast. */
-function useDirectWrite(): (ready: ReturnType<typeof toWriteWork>) => Promise<void> {
+function useDirectWrite(): (writeWork: ReturnType<typeof buildDifferenceWriteJob>) => Promise<void> {
   const { t } = useText();
-  const transfers = useTransfersStore();
+  const transfers = useJobsStore();
   const activity = useActivityStore();
   const toasts = useToastsStore();
-  const what = useItemWhat();
+  const describeItem = useJobItemDescription();
 
-  return async (ready) => {
-    if (ready === null) return;
+  return async (writeWork) => {
+    if (writeWork === null) return;
     try {
-      const { jobId } = await transfers.write(ready, null, null);
+      const { jobId } = await transfers.startWriteJob(writeWork, null, null);
       const show = { label: t('jobs.compare.showJob'), run: (): void => activity.showJob(jobId) };
-      const end = await transfers.ended(jobId);
-      const left = end === undefined ? 0 : end.counts.leave + end.counts.fail;
-      if (end?.state === 'done' && left === 0) {
-        toasts.say(t('jobs.compare.applied'), 'success', show);
+      const finishedJob = await transfers.waitForEnd(jobId);
+      const unappliedCount = finishedJob === undefined ? 0 : finishedJob.counts.leave + finishedJob.counts.fail;
+      if (finishedJob?.state === 'done' && unappliedCount === 0) {
+        toasts.show(t('jobs.compare.applied'), 'success', show);
         return;
       }
-      const [item] = left === 0 ? [] : (await transfers.items(jobId, ['leave', 'fail'], 0, 1)).items;
+      const [item] = unappliedCount === 0 ? [] : (await transfers.items(jobId, ['leave', 'fail'], 0, 1)).items;
       const why =
-        item === undefined ? (end?.failure?.message ?? t(`jobs.job.states.${end?.state ?? 'stopped'}`)) : what(item);
-      toasts.say(t('jobs.compare.notApplied', { why }), 'info', show);
+        item === undefined ? (finishedJob?.failure?.message ?? t(`jobs.job.states.${finishedJob?.state ?? 'stopped'}`)) : describeItem(item);
+      toasts.show(t('jobs.compare.notApplied', { why }), 'info', show);
     } catch (thrown) {
-      toasts.fail(t('jobs.form.failed'), thrown);
+      toasts.showError(t('jobs.form.failed'), thrown);
     }
   };
 }
 
 export function useApplyDifferences(work: Readonly<Ref<CompareWork | null>>, differences: DifferenceList) {
-  const { items, total, filter, ticked, chosenItem } = differences;
+  const { items, total, filter, checkedPaths, highlightedItem } = differences;
   const { t, count } = useText();
   const connections = useConnectionsStore();
   const dialogs = useDialogsStore();
   const write = useDirectWrite();
 
-  const all = computed(() => filter.value !== null || total.value === items.value.length);
+  const isFullyListed = computed(() => filter.value !== null || total.value === items.value.length);
   const checkedNodes = computed(() => ({
-    a: chosenNodes(items.value, ticked.value, missing('a'), all.value),
-    b: chosenNodes(items.value, ticked.value, missing('b'), all.value),
+    a: getNodesToApply(items.value, checkedPaths.value, getMissingAction('a'), isFullyListed.value),
+    b: getNodesToApply(items.value, checkedPaths.value, getMissingAction('b'), isFullyListed.value),
   }));
 
-  const writable = (side: TransferSide | undefined): boolean =>
+  const isWritable = (side: TransferSide | undefined): boolean =>
     side?.kind === 'live' && connections.byId.get(side.connectionId)?.readOnly === false;
 
-  const whyNot = (side: TransferSide | undefined): string | undefined =>
-    writable(side) ? undefined : t('jobs.compare.cannotWrite');
+  const getUnwritableReason = (side: TransferSide | undefined): string | undefined =>
+    isWritable(side) ? undefined : t('jobs.compare.cannotWrite');
 
-  const applyTicked = (to: 'a' | 'b'): void => void preview(to, checkedNodes.value[to]);
+  const applyChecked = (to: 'a' | 'b'): void => void openPreview(to, checkedNodes.value[to]);
 
   /**
    * Returns the label of the apply button. If some differences are not listed, a checked row represents its whole
    * subtree.
    */
-  function applyLabel(to: 'a' | 'b'): string {
+  function getApplyLabel(to: 'a' | 'b'): string {
     const side = { side: t(`jobs.compare.${to}`) };
     const nodes = checkedNodes.value[to];
-    if (all.value) return count('selection.compare.apply', nodes.length, side);
+    if (isFullyListed.value) return count('selection.compare.apply', nodes.length, side);
     return count('selection.compare.applySubtrees', nodes.filter(({ below }) => below).length, side);
   }
 
   /** Applies the highlighted difference. It is offered only while no row is checked. */
   async function applyOne(to: 'a' | 'b'): Promise<void> {
-    const item = chosenItem.value;
+    const item = highlightedItem.value;
     if (item === null) return;
-    const only = nodesOfDifference(items.value, item, missing(to));
+    const only = getNodesForDifference(items.value, item, getMissingAction(to));
     // A single znode needs no preview, because both of its sides are already on screen.
-    if (only.length > 1 || production(to)) preview(to, only);
-    else await write(toWriteWork(work.value, to, only));
+    if (only.length > 1 || isProduction(to)) openPreview(to, only);
+    else await write(buildDifferenceWriteJob(work.value, to, only));
   }
 
-  const production = (to: 'a' | 'b'): boolean => {
+  const isProduction = (to: 'a' | 'b'): boolean => {
     const side = work.value?.[to];
     return side?.kind === 'live' && connections.byId.get(side.connectionId)?.environment === 'production';
   };
 
-  function preview(to: 'a' | 'b', only: ChosenNode[]): void {
-    const ready = toWriteWork(work.value, to, only);
-    if (ready !== null)
-      dialogs.open({ kind: 'transfer', what: 'copy', connectionId: ready.connectionId, path: ready.path, ready });
+  function openPreview(to: 'a' | 'b', only: SelectedDifferenceNode[]): void {
+    const writeWork = buildDifferenceWriteJob(work.value, to, only);
+    if (writeWork !== null)
+      dialogs.open({ kind: 'transfer', what: 'copy', connectionId: writeWork.connectionId, path: writeWork.path, ready: writeWork });
   }
 
-  return { writable, whyNot, applyLabel, applyTicked, applyOne };
+  return { isWritable, getUnwritableReason, getApplyLabel, applyChecked, applyOne };
 }

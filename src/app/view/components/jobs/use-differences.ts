@@ -2,26 +2,26 @@
 
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useTransfersStore, type TransferAction, type TransferItem } from '../../stores/jobs.ts';
+import { toUiFailure } from '../../stores/backend.ts';
+import { useJobsStore, type TransferAction, type TransferItem } from '../../stores/jobs.ts';
 
-const TREE_MAX = 20_000;
-const PAGE = 1_000;
-const DEFAULT: readonly TransferAction[] = ['create', 'change', 'remove', 'leave', 'fail'];
+const MAX_TREE_ITEMS = 20_000;
+const PAGE_SIZE = 1_000;
+const DEFAULT_ACTIONS: readonly TransferAction[] = ['create', 'change', 'remove', 'leave', 'fail'];
 
-export type DifferenceList = ReturnType<typeof useDifferences>;
+export type DifferenceList = ReturnType<typeof useComparisonDifferences>;
 
-export function useDifferences(currentJobId: () => string) {
-  const transfers = useTransfersStore();
+export function useComparisonDifferences(currentJobId: () => string) {
+  const transfers = useJobsStore();
   const items = shallowRef<readonly TransferItem[]>([]);
   const total = ref<number | null>(null);
   const failure = shallowRef<Failure | null>(null);
   const filter = ref<TransferAction | null>(null);
   /** The paths of the checked rows. */
-  const ticked = shallowRef<ReadonlySet<string>>(new Set());
+  const checkedPaths = shallowRef<ReadonlySet<string>>(new Set());
   /** The path of the highlighted difference. */
-  const chosen = ref<string | null>(null);
-  const chosenItem = computed(() => items.value.find(({ path }) => path === chosen.value) ?? null);
+  const highlightedPath = ref<string | null>(null);
+  const highlightedItem = computed(() => items.value.find(({ path }) => path === highlightedPath.value) ?? null);
 
   /**
    * Loads the differences that match the filter, up to `MAX_TREE_ITEMS`. To see more, the user must narrow the filter.
@@ -30,22 +30,22 @@ export function useDifferences(currentJobId: () => string) {
     failure.value = null;
     items.value = [];
     total.value = null;
-    ticked.value = new Set();
+    checkedPaths.value = new Set();
     const jobId = currentJobId();
-    const wanted = filter.value;
+    const requestedAction = filter.value;
     try {
-      const found: TransferItem[] = [];
-      for (let from = 0; from < TREE_MAX; from += PAGE) {
-        const page = await transfers.items(jobId, wanted === null ? DEFAULT : [wanted], from, PAGE);
-        if (jobId !== currentJobId() || wanted !== filter.value) return;
-        found.push(...page.items);
+      const loaded: TransferItem[] = [];
+      for (let from = 0; from < MAX_TREE_ITEMS; from += PAGE_SIZE) {
+        const page = await transfers.items(jobId, requestedAction === null ? DEFAULT_ACTIONS : [requestedAction], from, PAGE_SIZE);
+        if (jobId !== currentJobId() || requestedAction !== filter.value) return;
+        loaded.push(...page.items);
         total.value = page.total;
-        if (found.length >= page.total) break;
+        if (loaded.length >= page.total) break;
       }
-      items.value = found;
-      chosen.value = found.find(({ action }) => action === 'change')?.path ?? found[0]?.path ?? null;
+      items.value = loaded;
+      highlightedPath.value = loaded.find(({ action }) => action === 'change')?.path ?? loaded[0]?.path ?? null;
     } catch (thrown) {
-      failure.value = failureOf(thrown);
+      failure.value = toUiFailure(thrown);
     }
   }
   watch(
@@ -58,5 +58,5 @@ export function useDifferences(currentJobId: () => string) {
   );
   watch(filter, () => void load());
 
-  return { items, total, failure, filter, ticked, chosen, chosenItem };
+  return { items, total, failure, filter, checkedPaths, highlightedPath, highlightedItem };
 }

@@ -7,18 +7,18 @@ import { ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useTransfersStore, type TransferJob } from '../../stores/jobs.ts';
+import { useJobsStore, type TransferJob } from '../../stores/jobs.ts';
 
-export interface Download {
+export interface ExportDownload {
   readonly isOffered: (job: TransferJob) => boolean;
   /** Starts the download. An error is shown in a toast. */
-  readonly take: (job: TransferJob) => void;
+  readonly start: (job: TransferJob) => void;
 }
 
-export function useDownload(): Download {
+export function useExportDownload(): ExportDownload {
   const { t } = useText();
   const toasts = useToastsStore();
-  const transfers = useTransfersStore();
+  const transfers = useJobsStore();
   const folder = ref<string | null>(null);
   if (useAppStore().info?.host === 'web')
     transfers.files().then(
@@ -32,11 +32,11 @@ export function useDownload(): Download {
         return false;
       return /^[\\/]/.test(work.file.slice(folder.value.length));
     },
-    take({ work }) {
+    start({ work }) {
       if (work.kind !== 'export') return;
       transfers
         .download(work.file)
-        .catch((thrown: unknown) => toasts.fail(t('jobs.job.downloadFailed'), thrown, work.connectionId));
+        .catch((thrown: unknown) => toasts.showError(t('jobs.job.downloadFailed'), thrown, work.connectionId));
     },
   };
 }

@@ -4,10 +4,10 @@
  */
 import { computed, ref } from 'vue';
 import { risksLockout } from '../../../../core/model/acl-change.ts';
-import { isTyped, visible } from '../../../../core/model/visible-text.ts';
+import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { nodeName } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { countZnodes, type AssessedChange } from '../../stores/acl-preview.ts';
+import { countZnodes, type AssessedAclChange } from '../../stores/acl-preview.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
@@ -18,19 +18,19 @@ import type { NodeAccess } from './use-node-access.ts';
 const { path, access, changes } = defineProps<{
   path: string;
   access: NodeAccess;
-  changes: readonly AssessedChange[];
+  changes: readonly AssessedAclChange[];
 }>();
 const emit = defineEmits<{ confirm: []; close: [] }>();
 const { t, count } = useText();
 
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
-const typed = ref<string>('');
+const typedName = ref<string>('');
 const lockoutAccepted = ref<boolean>(false);
 const name = computed(() => nodeName(path) || '/');
 const total = computed(() => countZnodes(changes));
 const locksOut = computed(() => changes.some(({ assessment }) => risksLockout(assessment)));
 const canConfirm = computed(
-  () => (!locksOut.value || lockoutAccepted.value) && (!access.production || isTyped(typed.value, name.value)),
+  () => (!locksOut.value || lockoutAccepted.value) && (!access.production || matchesTypedConfirmation(typedName.value, name.value)),
 );
 </script>
 
@@ -49,9 +49,9 @@ const canConfirm = computed(
     <template #confirm>
       <TextField
         v-if="access.production"
-        v-model="typed"
+        v-model="typedName"
         mono
-        :label="t('common.typeName', { name: visible(name), connection: access.connectionName })"
+        :label="t('common.typeName', { name: escapeForDisplay(name), connection: access.connectionName })"
         @keydown.enter="canConfirm && emit('confirm')"
       />
     </template>

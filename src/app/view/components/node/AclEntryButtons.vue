@@ -5,13 +5,13 @@ import { computed, ref } from 'vue';
 import type { Acl } from '../../../../core/model/acl.ts';
 import { parentPath } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { aclToCopy } from '../../stores/acl.ts';
+import { readAclForCopy } from '../../stores/acl.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
-import Menu from '../base/Menu.vue';
+import DropdownMenu from '../base/Menu.vue';
 import type { MenuItem } from '../base/menu-item.ts';
 import { ACL_TEMPLATES, NEW_ACL_ENTRY, type AclTemplate } from './acl-templates.ts';
-import DigestDialog from './DigestDialog.vue';
+import DigestIdDialog from './DigestDialog.vue';
 
 const { connectionId, path = undefined } = defineProps<{
   connectionId: string;
@@ -29,11 +29,11 @@ function add(entry: Acl): void {
 
 async function copyAclOf(parent: string): Promise<void> {
   try {
-    const acl = await aclToCopy(connectionId, parent);
-    if (acl === null) toasts.say(t('node.acl.parentMasked'), 'info');
+    const acl = await readAclForCopy(connectionId, parent);
+    if (acl === null) toasts.show(t('node.acl.parentMasked'), 'info');
     else entries.value = acl;
   } catch (thrown) {
-    toasts.fail(t('node.acl.failedTitle'), thrown);
+    toasts.showError(t('node.acl.failedTitle'), thrown);
   }
 }
 
@@ -53,10 +53,10 @@ const templates = computed<MenuItem[]>(() => {
   <div class="entry-buttons">
     <Button size="small" :icon="Plus" @click="add(NEW_ACL_ENTRY)">{{ t('node.acl.add') }}</Button>
     <Button size="small" :icon="UserPlus" @click="addingUser = true">{{ t('node.acl.addDigest') }}</Button>
-    <Menu :items="templates"
-      ><Button size="small" :icon="ChevronDown">{{ t('node.acl.templates') }}</Button></Menu
+    <DropdownMenu :items="templates"
+      ><Button size="small" :icon="ChevronDown">{{ t('node.acl.templates') }}</Button></DropdownMenu
     >
-    <DigestDialog v-model:open="addingUser" @add="add({ ...NEW_ACL_ENTRY, id: { scheme: 'digest', id: $event } })" />
+    <DigestIdDialog v-model:open="addingUser" @add="add({ ...NEW_ACL_ENTRY, id: { scheme: 'digest', id: $event } })" />
   </div>
 </template>
 

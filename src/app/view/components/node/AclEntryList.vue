@@ -6,8 +6,8 @@
 import { computed } from 'vue';
 import { widensAccess } from '../../../../core/model/acl-comparison.ts';
 import { equalIds, formatAcl, formatPerms, type Acl } from '../../../../core/model/acl.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { formatIdentity } from './acl-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { formatAclIdentity } from './acl-text.ts';
 
 const { before, after, side } = defineProps<{
   before: readonly Acl[];
@@ -24,8 +24,8 @@ function findTag(entry: Acl): 'span' | 'del' | 'ins' {
 const rows = computed(() =>
   (side === 'before' ? before : after).map((entry) => ({
     tag: findTag(entry),
-    text: `${formatIdentity(entry.id, [...before, ...after])}:${formatPerms(entry.perms)}`,
-    fullText: visible(formatAcl(entry)),
+    text: `${formatAclIdentity(entry.id, [...before, ...after])}:${formatPerms(entry.perms)}`,
+    fullText: escapeForDisplay(formatAcl(entry)),
     widens: side === 'after' && widensAccess(before, [entry]),
   })),
 );

@@ -2,8 +2,8 @@
 /** Lists the subtrees that are excluded from a recursive ACL change, with a field for adding another. */
 import { X } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import { readVisible, visible } from '../../../../core/model/visible-text.ts';
-import { isWithin, joinPath, pathProblem } from '../../../../core/model/zpath.ts';
+import { unescapeDisplayText, escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { isInSubtree, joinPath, describeInvalidPath } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { AclScanState } from '../../stores/acl-scan.ts';
 import Badge from '../base/Badge.vue';
@@ -27,10 +27,10 @@ const rows = computed(() =>
 );
 
 function submit(): void {
-  const text = readVisible(typed.value.trim()).replace(/(?<=.)\/$/, '');
+  const text = unescapeDisplayText(typed.value.trim()).replace(/(?<=.)\/$/, '');
   if (text === '') return;
   const path = text.startsWith('/') ? text : joinPath(root, text);
-  if (pathProblem(path) !== null || path === root || !isWithin(path, root)) {
+  if (describeInvalidPath(path) !== null || path === root || !isInSubtree(path, root)) {
     problem.value = t('aclEditor.exclusions.invalid', { path: root });
     return;
   }
@@ -57,7 +57,7 @@ watch(typed, () => (problem.value = undefined));
     </form>
     <ul v-if="rows.length > 0" :aria-label="t('aclEditor.exclusions.list')">
       <li v-for="{ path, size } in rows" :key="path">
-        <span class="mono selectable">{{ visible(path) }}</span>
+        <span class="mono selectable">{{ escapeForDisplay(path) }}</span>
         <Badge v-if="size === 0" tone="warning">{{ t('aclEditor.exclusions.notFound') }}</Badge>
         <Badge v-else-if="size !== undefined">{{ count('aclEditor.exclusions.size', size) }}</Badge>
         <IconButton

@@ -5,7 +5,7 @@ import { ACL_CHANGE_MODES, type AclChangeMode } from '../../../../core/model/acl
 import type { Acl } from '../../../../core/model/acl.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Checkbox from '../base/Checkbox.vue';
-import Switch from '../base/Switch.vue';
+import SegmentedSwitch from '../base/Switch.vue';
 import AclEntryButtons from './AclEntryButtons.vue';
 import AclTable from './AclTable.vue';
 
@@ -45,7 +45,7 @@ const modes = computed(() => ACL_CHANGE_MODES.map((value) => ({ value, label: t(
       />
       <div v-if="subtreeMode !== null" class="mode">
         <span aria-hidden="true">{{ t('aclEditor.mode') }}</span>
-        <Switch
+        <SegmentedSwitch
           :label="t('aclEditor.mode')"
           :options="modes"
           :model-value="subtreeMode"

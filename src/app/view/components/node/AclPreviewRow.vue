@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A group of znodes in the preview table. The slots fill its cells, and its paths expand in a second row. */
 import { ref } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { PathSample } from '../../stores/acl-preview.ts';
@@ -31,7 +31,7 @@ const expanded = ref<boolean>(false);
     <td colspan="4">
       <ul class="paths selectable" tabindex="0" :aria-label="t('aclEditor.columns.paths')">
         <li v-for="path in sample.paths" :key="path">
-          <span class="mono">{{ visible(path) }}</span>
+          <span class="mono">{{ escapeForDisplay(path) }}</span>
           <button
             v-if="path !== root"
             type="button"

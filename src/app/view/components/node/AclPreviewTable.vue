@@ -7,7 +7,7 @@ import type { AclChangeGroup, AclPreview } from '../../stores/acl-preview.ts';
 import Badge from '../base/Badge.vue';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
-import { describeEffect } from './acl-text.ts';
+import { describeAclChange } from './acl-text.ts';
 import AclEntryList from './AclEntryList.vue';
 import AclPreviewRow from './AclPreviewRow.vue';
 
@@ -93,7 +93,7 @@ function listBadges({ assessment, denied }: AclChangeGroup) {
                 {{ text }}
               </Badge>
             </div>
-            <p class="effect selectable">{{ describeEffect(group.assessment) }}</p>
+            <p class="effect selectable">{{ describeAclChange(group.assessment) }}</p>
             <p v-if="group.denied" class="effect">{{ t('aclEditor.deniedText') }}</p>
           </template>
         </AclPreviewRow>

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /** Shows the permissions that the znode's ACL grants to this session, and the session's identities. */
 import { Check, CircleHelp, X } from '@lucide/vue';
-import type { AclValue } from '../../../contract/nodes.ts';
+import type { AclReadResult } from '../../../contract/nodes.ts';
 import { useText } from '../../i18n/use-text.ts';
 
-const { rights, identities } = defineProps<{ rights: AclValue['rights']; identities: AclValue['identities'] }>();
+const { rights, identities } = defineProps<{ rights: AclReadResult['rights']; identities: AclReadResult['identities'] }>();
 const { t } = useText();
 
 const ORDER = ['read', 'write', 'create', 'delete', 'admin'] as const;
-const answerOf = (held: boolean | null): 'yes' | 'no' | 'unknown' => (held === null ? 'unknown' : held ? 'yes' : 'no');
-const iconOf = { yes: Check, no: X, unknown: CircleHelp };
+const toPermissionState = (granted: boolean | null): 'yes' | 'no' | 'unknown' => (granted === null ? 'unknown' : granted ? 'yes' : 'no');
+const ICONS = { yes: Check, no: X, unknown: CircleHelp };
 </script>
 
 <template>
@@ -20,13 +20,13 @@ const iconOf = { yes: Check, no: X, unknown: CircleHelp };
         v-for="right in ORDER"
         :key="right"
         class="right"
-        :class="answerOf(rights[right])"
-        :title="t(`node.acl.right.${answerOf(rights[right])}`, { right: t(`node.acl.perms.${right}`) })"
+        :class="toPermissionState(rights[right])"
+        :title="t(`node.acl.right.${toPermissionState(rights[right])}`, { right: t(`node.acl.perms.${right}`) })"
       >
-        <component :is="iconOf[answerOf(rights[right])]" :size="13" aria-hidden="true" />
+        <component :is="ICONS[toPermissionState(rights[right])]" :size="13" aria-hidden="true" />
         <span aria-hidden="true">{{ t(`node.acl.perms.${right}`) }}</span>
         <span class="sr-only">{{
-          t(`node.acl.right.${answerOf(rights[right])}`, { right: t(`node.acl.perms.${right}`) })
+          t(`node.acl.right.${toPermissionState(rights[right])}`, { right: t(`node.acl.perms.${right}`) })
         }}</span>
       </span>
     </dd>

@@ -9,12 +9,12 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import {
   buildAclPreview,
-  buildSetAclWork,
+  buildSetAclJobSpec,
   countZnodes,
   type AclChange,
   type AclChangeGroup,
 } from '../../stores/acl-preview.ts';
-import { ACL_SCAN_GROUPS_MAX, ACL_SCAN_NODES_MAX, useAclScan } from '../../stores/acl-scan.ts';
+import { MAX_ACL_SCAN_GROUPS, MAX_ACL_SCAN_NODES, useAclScan } from '../../stores/acl-scan.ts';
 import { useAclStore } from '../../stores/acl.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import Button from '../base/Button.vue';
@@ -24,9 +24,9 @@ import AclApplyDialog from './AclApplyDialog.vue';
 import AclExclusions from './AclExclusions.vue';
 import AclPreviewTable from './AclPreviewTable.vue';
 import AclWarnings from './AclWarnings.vue';
-import AddCredentials from './AddCredentials.vue';
-import NoteBar from './NoteBar.vue';
-import { useApplyAcl } from './use-apply-acl.ts';
+import AddCredentialsButton from './AddCredentials.vue';
+import NoticeBar from './NoteBar.vue';
+import { useApplySubtreeAcl } from './use-apply-acl.ts';
 import type { NodeAccess } from './use-node-access.ts';
 
 const { connectionId, path, access, change } = defineProps<{
@@ -42,16 +42,16 @@ const { number } = useFormat();
 const acls = useAclStore();
 const activity = useActivityStore();
 const { state: scan, start: startScan, stop: stopScan } = useAclScan(connectionId, path);
-const { applying, failure: applyFailure, job, apply } = useApplyAcl();
+const { applying, failure: applyFailure, job, apply } = useApplySubtreeAcl();
 
-const SCAN_LIMITS = { nodes: ACL_SCAN_NODES_MAX, groups: ACL_SCAN_GROUPS_MAX };
+const SCAN_LIMITS = { nodes: MAX_ACL_SCAN_NODES, groups: MAX_ACL_SCAN_GROUPS };
 
 /**
  * The state of each checkbox that the user toggled. It survives edits and rescans, so that an exclusion is not silently
  * lost.
  */
-const choices = shallowReactive(new Map<string, boolean>());
-const isIncluded = ({ key, denied }: AclChangeGroup): boolean => choices.get(key) ?? !denied;
+const includeOverrides = shallowReactive(new Map<string, boolean>());
+const isIncluded = ({ key, denied }: AclChangeGroup): boolean => includeOverrides.get(key) ?? !denied;
 const excludePaths = computed(() => acls.doc(connectionId, path)?.excludePaths ?? []);
 /**
  * A path that is typed but not yet added blocks the change, because the user may believe that it is already excluded.
@@ -90,7 +90,7 @@ const status = computed(() => {
 });
 
 function exclude(groups: readonly AclChangeGroup[]): void {
-  for (const { key } of groups) choices.set(key, false);
+  for (const { key } of groups) includeOverrides.set(key, false);
 }
 
 /** A scan lists only the first paths of each group, so exact counts need another scan. */
@@ -108,7 +108,7 @@ function refresh(): void {
 function confirm(): void {
   confirming.value = false;
   if (change === null || !canApply.value) return;
-  void apply(buildSetAclWork({ connectionId, path }, change, included.value, excludePaths.value), total.value);
+  void apply(buildSetAclJobSpec({ connectionId, path }, change, included.value, excludePaths.value), total.value);
 }
 
 // Close the confirmation dialog when the preview changes, because the user confirms one specific preview.
@@ -125,7 +125,7 @@ onBeforeMount(() => void startScan(excludePaths.value));
           <h3>{{ t('aclEditor.preview') }}</h3>
           <Spinner v-if="scan.running" />
           <p role="status">{{ status }}</p>
-          <AddCredentials v-if="needsCredentials" small :connection-id="connectionId" :path="path" @added="refresh" />
+          <AddCredentialsButton v-if="needsCredentials" small :connection-id="connectionId" :path="path" @added="refresh" />
           <Button v-if="scan.running" size="small" @click="stopScan">{{ t('aclEditor.stopScan') }}</Button>
           <Button v-else size="small" :disabled="applying" @click="refresh">{{ t('common.refresh') }}</Button>
         </header>
@@ -140,20 +140,20 @@ onBeforeMount(() => void startScan(excludePaths.value));
         />
         <ErrorNote v-if="scan.failure" :failure="scan.failure" :title="t('aclEditor.scanFailed', { path })" />
         <ErrorNote v-if="applyFailure" :failure="applyFailure" :title="t('aclEditor.applyFailed')" />
-        <NoteBar
+        <NoticeBar
           v-if="scan.result?.exceeded"
           tone="danger"
           :text="t(`aclEditor.exceeded.${scan.result.exceeded}`, { limit: number(SCAN_LIMITS[scan.result.exceeded]) })"
         />
         <template v-if="preview">
-          <NoteBar v-if="scan.outdated && !applying" tone="warning" :text="t('aclEditor.outdated')" />
+          <NoticeBar v-if="scan.outdated && !applying" tone="warning" :text="t('aclEditor.outdated')" />
           <AclWarnings :changes="included" :excludable="!applying" @exclude="exclude" />
           <AclPreviewTable
             :root="path"
             :preview="preview"
             :is-included="isIncluded"
             :disabled="applying"
-            @include="(group, checked) => choices.set(group.key, checked)"
+            @include="(group, checked) => includeOverrides.set(group.key, checked)"
             @exclude-path="setPathExcluded($event, true)"
           />
         </template>

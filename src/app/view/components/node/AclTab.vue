@@ -9,31 +9,31 @@ import {
   type AclChangeMode,
 } from '../../../../core/model/acl-change.ts';
 import { formatAcl, type Acl } from '../../../../core/model/acl.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { fromText } from '../../editor/value/text-form.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { encodeUtf8Text } from '../../editor/value/text-form.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useSessionIdentities } from '../../stores/acl-identities.ts';
-import { entriesOf, isBlocked, useAclStore } from '../../stores/acl.ts';
+import { getCurrentAclEntries, hasBlockingAclProblem, useAclStore } from '../../stores/acl.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Badge from '../base/Badge.vue';
 import Button from '../base/Button.vue';
-import AllowWrites from '../connection/AllowWrites.vue';
+import AllowWritesButton from '../connection/AllowWrites.vue';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import IconButton from '../base/IconButton.vue';
-import { useCommand } from '../base/use-command.ts';
-import Waiting from '../base/Waiting.vue';
-import { useUndoAction } from '../history/use-undo-action.ts';
-import AddCredentials from './AddCredentials.vue';
+import { useCommandHandler } from '../base/use-command.ts';
+import LoadingIndicator from '../base/Waiting.vue';
+import { useUndoToastAction } from '../history/use-undo-action.ts';
+import AddCredentialsButton from './AddCredentials.vue';
 import AclForm from './AclForm.vue';
-import AclRights from './AclRights.vue';
+import AclSessionPermissions from './AclRights.vue';
 import AclSubtreeEditor from './AclSubtreeEditor.vue';
 import AclTable from './AclTable.vue';
 import AclWarnings from './AclWarnings.vue';
-import NoteBar from './NoteBar.vue';
-import PartTools from './PartTools.vue';
-import SaveReview from './SaveReview.vue';
+import NoticeBar from './NoteBar.vue';
+import NodeTabToolbar from './PartTools.vue';
+import SaveReviewDialog from './SaveReview.vue';
 import type { NodeAccess } from './use-node-access.ts';
 
 const { connectionId, path, access, gone } = defineProps<{
@@ -46,14 +46,14 @@ const { connectionId, path, access, gone } = defineProps<{
 const { t } = useText();
 const acls = useAclStore();
 const toasts = useToastsStore();
-const undoAction = useUndoAction();
+const undoAction = useUndoToastAction();
 
 const doc = computed(() => acls.doc(connectionId, path));
 const base = computed(() => doc.value?.base ?? null);
 /** The ACL that a save would replace. After a conflict, this is the ACL that the other client wrote. */
 const current = computed(() => doc.value?.theirs ?? base.value);
 const entries = computed({
-  get: () => (doc.value === null ? [] : entriesOf(doc.value)),
+  get: () => (doc.value === null ? [] : getCurrentAclEntries(doc.value)),
   set: (next: readonly Acl[]) => acls.edit(connectionId, path, next),
 });
 const subtreeMode = computed({
@@ -64,7 +64,7 @@ const dirty = computed(() => doc.value?.draft != null);
 const readOnly = computed(() => access.readOnly || base.value?.masked === true);
 const identities = computed(() => base.value?.identities ?? null);
 const session = useSessionIdentities(connectionId, () => (access.can.write ? current.value : null));
-const blocked = computed(() => isBlocked(entries.value, identities.value, base.value?.acl));
+const blocked = computed(() => hasBlockingAclProblem(entries.value, identities.value, base.value?.acl));
 const form = computed(() => ({ connectionId, path, identities: identities.value, live: access.can.write }));
 
 const subtreeChange = computed(() => {
@@ -84,13 +84,13 @@ const step = ref<'editing' | 'reviewing' | 'confirmingLockout'>('editing');
 let overwriting = false;
 
 /** Formats an ACL with one entry per line, in zkCli's syntax. */
-const linesOf = (acl: readonly Acl[]): Uint8Array => fromText(acl.map(formatAcl).join('\n'), false);
+const encodeAclAsText = (acl: readonly Acl[]): Uint8Array => encodeUtf8Text(acl.map(formatAcl).join('\n'), false);
 const resolved = computed(() => (session.value ? resolveAuthEntries(entries.value, session.value) : entries.value));
 
 /**
  * Warns that the server expands an `auth` entry to one entry for every login of the session, including mistyped logins.
  */
-const manyLogins = computed(() => {
+const multipleLoginsWarning = computed(() => {
   const logins = (identities.value ?? []).filter((identity) => !/^(?:ip|world):/.test(identity));
   return logins.length > 1 && entries.value.some(({ id }) => id.scheme === 'auth')
     ? t('node.acl.manyLogins', { logins: logins.join(t('common.list')) })
@@ -109,7 +109,7 @@ async function write(): Promise<void> {
   const offersUndo = !changes.value.some(({ assessment }) => assessment.adminLoss === 'certain');
   if (!(await acls.save(connectionId, path, overwriting))) return;
   const undo = offersUndo ? undoAction(connectionId, path) : undefined;
-  toasts.say(t('node.acl.saved', { path }), 'success', undo, connectionId);
+  toasts.show(t('node.acl.saved', { path }), 'success', undo, connectionId);
 }
 
 function save(overwrite: boolean): void {
@@ -125,15 +125,15 @@ function checkLockout(): void {
 }
 
 reload();
-useCommand('save', () => save(false));
+useCommandHandler('save', () => save(false));
 </script>
 
 <template>
   <div class="acl-tab">
     <template v-if="doc && base">
-      <PartTools>
+      <NodeTabToolbar>
         <Badge v-if="access.readOnly" :title="access.whyReadOnly">{{ t('node.data.readOnly') }}</Badge>
-        <AllowWrites :connection-id="connectionId" />
+        <AllowWritesButton :connection-id="connectionId" />
         <span class="version numeric">{{ t('node.acl.version', { version: base.stat.aversion }) }}</span>
         <span v-if="dirty" class="edited"><span class="dot" aria-hidden="true" />{{ t('node.acl.edited') }}</span>
         <IconButton
@@ -153,13 +153,13 @@ useCommand('save', () => save(false));
         >
           {{ t('node.acl.save') }}
         </Button>
-      </PartTools>
-      <NoteBar v-if="doc.gone && !gone" tone="danger" :text="t('node.acl.gone')" />
-      <NoteBar v-if="base.masked" tone="warning" :text="t('node.acl.masked')">
-        <AddCredentials small :connection-id="connectionId" :path="path" @added="reload" />
-      </NoteBar>
-      <NoteBar v-if="manyLogins" tone="warning" :text="manyLogins" />
-      <NoteBar v-if="entries.length === 0" tone="danger" :text="t('node.acl.empty')" />
+      </NodeTabToolbar>
+      <NoticeBar v-if="doc.gone && !gone" tone="danger" :text="t('node.acl.gone')" />
+      <NoticeBar v-if="base.masked" tone="warning" :text="t('node.acl.masked')">
+        <AddCredentialsButton small :connection-id="connectionId" :path="path" @added="reload" />
+      </NoticeBar>
+      <NoticeBar v-if="multipleLoginsWarning" tone="warning" :text="multipleLoginsWarning" />
+      <NoticeBar v-if="entries.length === 0" tone="danger" :text="t('node.acl.empty')" />
       <AclSubtreeEditor
         v-if="subtreeMode !== null"
         v-slot="{ applying }"
@@ -180,7 +180,7 @@ useCommand('save', () => save(false));
           :failure="doc.saveFailure"
           :title="t(doc.saveFailure.retrySafe ? 'node.acl.saveFailed' : 'aclEditor.saveUnconfirmed')"
         >
-          <AddCredentials
+          <AddCredentialsButton
             v-if="doc.saveFailure.code === 'NoAuth'"
             small
             :connection-id="connectionId"
@@ -189,7 +189,7 @@ useCommand('save', () => save(false));
           />
         </ErrorNote>
         <section v-if="doc.theirs && dirty" class="conflict">
-          <NoteBar tone="danger" class="lead" :text="t('node.acl.conflict')" />
+          <NoticeBar tone="danger" class="lead" :text="t('node.acl.conflict')" />
           <h3 class="part-title">{{ t('node.acl.theirs') }}</h3>
           <AclTable read-only :label="t('node.acl.theirs')" :model-value="doc.theirs.acl" />
           <div class="actions">
@@ -208,7 +208,7 @@ useCommand('save', () => save(false));
         </section>
         <AclForm v-model="entries" v-model:subtree-mode="subtreeMode" v-bind="form" :read-only="readOnly" />
         <AclWarnings class="warnings" :changes="changes" />
-        <AclRights v-if="access.can.write" :rights="base.rights" :identities="base.identities" />
+        <AclSessionPermissions v-if="access.can.write" :rights="base.rights" :identities="base.identities" />
         <p class="hint">{{ t('node.acl.onlyThis') }}</p>
       </div>
     </template>
@@ -218,7 +218,7 @@ useCommand('save', () => save(false));
       :title="t('node.acl.deniedTitle')"
       :text="t('node.acl.deniedText')"
     >
-      <AddCredentials primary :connection-id="connectionId" :path="path" @added="reload" />
+      <AddCredentialsButton primary :connection-id="connectionId" :path="path" @added="reload" />
       <Button @click="reload">{{ t('common.retry') }}</Button>
     </EmptyState>
     <div v-else-if="doc?.failure" class="body">
@@ -226,13 +226,13 @@ useCommand('save', () => save(false));
         <Button size="small" @click="reload">{{ t('common.retry') }}</Button>
       </ErrorNote>
     </div>
-    <Waiting v-else />
-    <SaveReview
+    <LoadingIndicator v-else />
+    <SaveReviewDialog
       v-if="step === 'reviewing'"
-      :title="t('review.aclTitle', { name: visible(path) })"
+      :title="t('review.aclTitle', { name: escapeForDisplay(path) })"
       :connection-name="access.connectionName"
-      :before="linesOf(current?.acl ?? [])"
-      :after="linesOf(resolved)"
+      :before="encodeAclAsText(current?.acl ?? [])"
+      :after="encodeAclAsText(resolved)"
       :before-label="t('review.aclNow')"
       :after-label="t('review.aclAfter')"
       @save="checkLockout"
@@ -241,7 +241,7 @@ useCommand('save', () => save(false));
     <ConfirmDialog
       :open="step === 'confirmingLockout'"
       :title="t('aclEditor.lockoutTitle')"
-      :text="visible(path)"
+      :text="escapeForDisplay(path)"
       :confirm="t('aclEditor.saveAnyway')"
       @update:open="step = 'editing'"
       @confirm="write"

@@ -4,10 +4,10 @@
  * existing and new znodes.
  */
 import { ArrowDown, ArrowUp, KeyRound, Trash2 } from '@lucide/vue';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { Perms, type Acl } from '../../../../core/model/acl.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { SCHEMES, entryProblem, passwordIn, useAclStore } from '../../stores/acl.ts';
+import { ACL_SCHEMES, findAclEntryProblem, findPlaintextDigestPassword, useAclStore } from '../../stores/acl.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
@@ -39,20 +39,20 @@ const PERMS = [
   ['admin', Perms.ADMIN],
 ] as const;
 
-function set(index: number, part: Partial<Acl>): void {
-  acl.value = acl.value.map((entry, at) => (at === index ? { ...entry, ...part } : entry));
+function updateEntry(index: number, changes: Partial<Acl>): void {
+  acl.value = acl.value.map((entry, at) => (at === index ? { ...entry, ...changes } : entry));
 }
 
 function setScheme(index: number, scheme: string): void {
   const old = acl.value[index]?.id;
   if (old === undefined || old.scheme === scheme) return;
   const id = scheme === 'world' ? 'anyone' : scheme === 'auth' || old.scheme === 'world' ? '' : old.id;
-  set(index, { id: { scheme, id } });
+  updateEntry(index, { id: { scheme, id } });
 }
 
-function toggle(index: number, bit: number, on: boolean): void {
+function setPermission(index: number, bit: number, granted: boolean): void {
   const perms = acl.value[index]?.perms ?? 0;
-  set(index, { perms: on ? perms | bit : perms & ~bit });
+  updateEntry(index, { perms: granted ? perms | bit : perms & ~bit });
 }
 
 function remove(index: number): void {
@@ -66,33 +66,33 @@ function move(index: number, by: -1 | 1): void {
   acl.value = entries;
 }
 
-function schemesFor(scheme: string): readonly { value: string; label: string }[] {
-  const known: readonly string[] = SCHEMES;
+function getSchemeOptions(scheme: string): readonly { value: string; label: string }[] {
+  const known: readonly string[] = ACL_SCHEMES;
   return (known.includes(scheme) || scheme === '' ? known : [...known, scheme]).map((value) => ({
     value,
     label: value,
   }));
 }
 
-function placeholder(scheme: string): string {
+function getIdPlaceholder(scheme: string): string {
   return any(`node.acl.${scheme}Placeholder`) ?? '';
 }
 
 /** Replaces the plaintext password in a digest entry with its hash. */
-async function hash(index: number): Promise<void> {
+async function hashPassword(index: number): Promise<void> {
   const id = acl.value[index]?.id;
-  const typed = id === undefined ? null : passwordIn(id);
-  if (typed === null) return;
+  const credentials = id === undefined ? null : findPlaintextDigestPassword(id);
+  if (credentials === null) return;
   try {
-    const made = await acls.digest(typed.user, typed.password);
-    if (acl.value[index]?.id === id) set(index, { id: { scheme: 'digest', id: made } });
+    const digestId = await acls.computeDigestId(credentials.user, credentials.password);
+    if (acl.value[index]?.id === id) updateEntry(index, { id: { scheme: 'digest', id: digestId } });
   } catch (thrown) {
-    toasts.fail(t('node.digest.failed'), thrown);
+    toasts.showError(t('node.digest.failed'), thrown);
   }
 }
 
-function problemText(index: number): string | undefined {
-  const problem = entryProblem(acl.value, index, identities);
+function getProblemText(index: number): string | undefined {
+  const problem = findAclEntryProblem(acl.value, index, identities);
   return problem === null ? undefined : t(`node.acl.problem.${problem}`);
 }
 </script>
@@ -122,13 +122,13 @@ function problemText(index: number): string | undefined {
             hide-label
             size="small"
             :label="t('node.acl.schemeOf', { n: index + 1 })"
-            :options="schemesFor(entry.id.scheme)"
+            :options="getSchemeOptions(entry.id.scheme)"
             :model-value="entry.id.scheme"
             @update:model-value="setScheme(index, $event)"
           />
         </td>
         <td class="id">
-          <span v-if="readOnly" class="mono selectable">{{ visible(entry.id.id) }}</span>
+          <span v-if="readOnly" class="mono selectable">{{ escapeForDisplay(entry.id.id) }}</span>
           <TextField
             v-else
             mono
@@ -136,16 +136,16 @@ function problemText(index: number): string | undefined {
             :label="t('node.acl.idOf', { n: index + 1 })"
             :model-value="entry.id.id"
             :disabled="entry.id.scheme === 'auth' || (entry.id.scheme === 'world' && entry.id.id === 'anyone')"
-            :placeholder="placeholder(entry.id.scheme)"
-            :problem="problemText(index)"
-            @update:model-value="set(index, { id: { scheme: entry.id.scheme, id: $event } })"
+            :placeholder="getIdPlaceholder(entry.id.scheme)"
+            :problem="getProblemText(index)"
+            @update:model-value="updateEntry(index, { id: { scheme: entry.id.scheme, id: $event } })"
           />
           <Button
-            v-if="!readOnly && passwordIn(entry.id)"
+            v-if="!readOnly && findPlaintextDigestPassword(entry.id)"
             class="hash"
             size="small"
             :icon="KeyRound"
-            @click="hash(index)"
+            @click="hashPassword(index)"
             >{{ t('node.acl.hash') }}</Button
           >
         </td>
@@ -155,7 +155,7 @@ function problemText(index: number): string | undefined {
             :label="t('node.acl.permOf', { perm: t(`node.acl.perms.${name}`), n: index + 1 })"
             :disabled="readOnly"
             :model-value="(entry.perms & bit) !== 0"
-            @update:model-value="toggle(index, bit, $event)"
+            @update:model-value="setPermission(index, bit, $event)"
           />
         </td>
         <td v-if="!readOnly" class="tools">

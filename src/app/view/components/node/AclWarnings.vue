@@ -1,13 +1,13 @@
-<script setup lang="ts" generic="Change extends AssessedChange">
+<script setup lang="ts" generic="Change extends AssessedAclChange">
 /** Shows a warning if an ACL change widens access, or if the session loses the ADMIN or READ permission. */
 import { CircleAlert, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import { ANYONE, equalIds } from '../../../../core/model/acl.ts';
+import { WORLD_ANYONE_ID, equalIds } from '../../../../core/model/acl.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { countZnodes, type AssessedChange } from '../../stores/acl-preview.ts';
+import { countZnodes, type AssessedAclChange } from '../../stores/acl-preview.ts';
 import Button from '../base/Button.vue';
-import { describeEffect, formatIdentity, joinList } from './acl-text.ts';
+import { describeAclChange, formatAclIdentity, formatConjunctionList } from './acl-text.ts';
 
 const { changes } = defineProps<{
   changes: readonly Change[];
@@ -18,7 +18,7 @@ const emit = defineEmits<{ exclude: [changes: readonly Change[]] }>();
 const { t, count } = useText();
 const { number } = useFormat();
 
-const NAMED_IDS_MAX = 3;
+const MAX_NAMED_IDS = 3;
 
 interface Warning {
   readonly severity: 'warning' | 'danger';
@@ -31,12 +31,12 @@ function describeGains(affected: readonly Change[]): string {
   const gained = affected.flatMap(({ assessment }) => assessment.gained);
   const path = affected[0]?.paths[0] ?? '';
   const total = countZnodes(affected);
-  if (countZnodes(changes) === 1) return describeEffect({ gained, lost: [] });
-  const names = gained.some(({ id }) => equalIds(id, ANYONE))
+  if (countZnodes(changes) === 1) return describeAclChange({ gained, lost: [] });
+  const names = gained.some(({ id }) => equalIds(id, WORLD_ANYONE_ID))
     ? [t('aclEditor.everyone')]
-    : [...new Set(gained.map(({ id }) => formatIdentity(id)))];
-  const more = names.length > NAMED_IDS_MAX ? [count('aclEditor.moreIds', names.length - NAMED_IDS_MAX)] : [];
-  const ids = joinList([...names.slice(0, NAMED_IDS_MAX), ...more]);
+    : [...new Set(gained.map(({ id }) => formatAclIdentity(id)))];
+  const more = names.length > MAX_NAMED_IDS ? [count('aclEditor.moreIds', names.length - MAX_NAMED_IDS)] : [];
+  const ids = formatConjunctionList([...names.slice(0, MAX_NAMED_IDS), ...more]);
   return count('aclEditor.wouldGain', total, { ids, path, others: number(total - 1) });
 }
 

@@ -16,8 +16,8 @@ import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
 import { useAttempt } from '../base/use-attempt.ts';
-import { schemeProblem } from '../connection/scheme-problem.ts';
-import SecretPlace from '../passwords/SecretPlace.vue';
+import { validateAuthScheme } from '../connection/scheme-problem.ts';
+import PasswordStorageNote from '../passwords/SecretPlace.vue';
 
 const {
   connectionId,
@@ -40,17 +40,17 @@ const open = ref<boolean>(false);
 const form = reactive({ kind: 'digest' as 'digest' | 'other', scheme: '', user: '', secret: '', keep: false });
 const { busy, failure, attempt } = useAttempt();
 /** True if the server accepted the credentials but access to the znode is still denied. */
-const still = ref<boolean>(false);
+const isStillDenied = ref<boolean>(false);
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
 const isDigest = computed(() => form.kind === 'digest');
 const userProblem = computed(() => (form.user.includes(':') ? t('connection.problem.colon') : undefined));
-const schemeFault = computed(() => schemeProblem(form.scheme));
-const ready = computed(
+const schemeProblemKey = computed(() => validateAuthScheme(form.scheme));
+const isValid = computed(
   () =>
     form.secret !== '' &&
     (isDigest.value
       ? form.user !== '' && userProblem.value === undefined
-      : form.scheme.trim() !== '' && schemeFault.value === null),
+      : form.scheme.trim() !== '' && schemeProblemKey.value === null),
 );
 const kinds = computed(() => [
   { value: 'digest' as const, label: 'digest' },
@@ -60,22 +60,22 @@ const kinds = computed(() => [
 watch(open, () => {
   Object.assign(form, { user: credentials.digestUsersOf(connectionId)[0] ?? '', secret: '', keep: false });
   failure.value = null;
-  still.value = false;
+  isStillDenied.value = false;
 });
 
 async function add(): Promise<void> {
-  if (!ready.value || busy.value) return;
-  still.value = false;
-  const given = {
+  if (!isValid.value || busy.value) return;
+  isStillDenied.value = false;
+  const entered = {
     scheme: isDigest.value ? 'digest' : form.scheme.trim(),
     user: isDigest.value ? form.user : '',
     secret: form.secret,
   };
   await attempt(async () => {
-    still.value = !(await credentials.add(connectionId, path, given));
-    if (still.value) return;
+    isStillDenied.value = !(await credentials.add(connectionId, path, entered));
+    if (isStillDenied.value) return;
     if (form.keep)
-      await credentials.keep(connectionId, given).catch((thrown: unknown) => toasts.fail(t('login.notKept'), thrown));
+      await credentials.saveToProfile(connectionId, entered).catch((thrown: unknown) => toasts.showError(t('login.notKept'), thrown));
     open.value = false;
     emit('added');
   });
@@ -107,7 +107,7 @@ async function add(): Promise<void> {
           v-model="form.scheme"
           mono
           :label="t('connection.schemeName')"
-          :problem="schemeFault === null ? undefined : t(schemeFault)"
+          :problem="schemeProblemKey === null ? undefined : t(schemeProblemKey)"
         />
       </div>
       <TextField
@@ -119,14 +119,14 @@ async function add(): Promise<void> {
         v-model="form.keep"
         :label="t(credentials.digestUsersOf(connectionId).includes(form.user) ? 'login.replace' : 'login.keep')"
       />
-      <SecretPlace v-if="form.keep" />
-      <p v-if="still" class="still" role="alert">{{ t('login.still', { path }) }}</p>
+      <PasswordStorageNote v-if="form.keep" />
+      <p v-if="isStillDenied" class="still" role="alert">{{ t('login.still', { path }) }}</p>
       <ErrorNote v-if="failure" :failure="failure" :title="t('login.failed')" />
       <button type="submit" hidden />
     </form>
     <template #footer>
       <Button @click="open = false">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :busy="busy" :disabled="!ready" @click="add">{{ t('login.add') }}</Button>
+      <Button variant="primary" :busy="busy" :disabled="!isValid" @click="add">{{ t('login.add') }}</Button>
     </template>
   </Dialog>
 </template>

@@ -2,25 +2,25 @@
 /** The name cell of the children table: the name, its decoded form, and icons for ephemeral and locked znodes. */
 import { Lock, Zap } from '@lucide/vue';
 import { computed } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { decodedName } from '../../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { decodeUrlEncodedName } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { Brief } from '../../stores/children.ts';
+import type { NodeBrief } from '../../stores/children.ts';
 import NodeName from '../base/NodeName.vue';
 
 const { name } = defineProps<{
   name: string;
   /** Undefined until the child has been read. */
-  brief: Brief | undefined;
+  brief: NodeBrief | undefined;
 }>();
 const { t } = useText();
-const decoded = computed(() => decodedName(name));
+const decoded = computed(() => decodeUrlEncodedName(name));
 </script>
 
 <template>
-  <span class="named mono" :title="visible(name)">
+  <span class="named mono" :title="escapeForDisplay(name)">
     <NodeName :name="name" />
-    <span v-if="decoded !== null" class="decoded truncate">{{ visible(decoded) }}</span>
+    <span v-if="decoded !== null" class="decoded truncate">{{ escapeForDisplay(decoded) }}</span>
     <Zap
       v-if="(brief?.stat?.ephemeralOwner ?? 0n) !== 0n"
       class="sign"

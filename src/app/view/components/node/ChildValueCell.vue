@@ -1,22 +1,22 @@
 <script setup lang="ts">
 /** The value cell of the children table: a one-line preview with secrets masked, or a description of the value. */
 import { computed } from 'vue';
-import { visibleValue } from '../../../../core/model/visible-text.ts';
-import { isSecret } from '../../../../core/values/secrets.ts';
+import { escapeValueForDisplay } from '../../../../core/model/visible-text.ts';
+import { isSecretName } from '../../../../core/values/secrets.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
-import type { Brief } from '../../stores/children.ts';
+import type { NodeBrief } from '../../stores/children.ts';
 import Badge from '../base/Badge.vue';
 
 const { path, brief } = defineProps<{
   path: string;
   /** Undefined until the child has been read. */
-  brief: Brief | undefined;
+  brief: NodeBrief | undefined;
 }>();
 const { t, count } = useText();
 const app = useAppStore();
 
-const isHidden = computed(() => app.settings.hideSecrets && isSecret(path));
+const isHidden = computed(() => app.settings.hideSecrets && isSecretName(path));
 const preview = computed(() => {
   if (brief === undefined) return '';
   const { value, stat } = brief;
@@ -25,7 +25,7 @@ const preview = computed(() => {
   if (value.kind !== 'text') return t(`node.children.${value.kind}`);
   return isHidden.value
     ? t('value.secrets.brief')
-    : visibleValue(app.settings.hideSecrets ? (value.masked ?? value.text) : value.text);
+    : escapeValueForDisplay(app.settings.hideSecrets ? (value.masked ?? value.text) : value.text);
 });
 </script>
 

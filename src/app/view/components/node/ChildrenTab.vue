@@ -5,36 +5,36 @@
  */
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { joinPath } from '../../../../core/model/zpath.ts';
-import { canDo, listNodeCommands, type NodeCommandId } from '../../base/commands.ts';
-import { commandFor } from '../../base/key-bindings.ts';
+import { canRunCommand, listNodeCommands, type NodeCommandId } from '../../base/commands.ts';
+import { findCommandForKeyPress } from '../../base/key-bindings.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
-import { SORTED_MAX, SORTINGS, useChildrenTable, type Sorting } from '../../stores/children.ts';
+import { MAX_STAT_SORTED_CHILDREN, CHILDREN_SORT_KEYS, useChildrenTable, type ChildrenSortKey } from '../../stores/children.ts';
 import { isMac } from '../../stores/commands.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import RowList from '../base/RowList.vue';
-import { useOnScreen } from '../base/use-on-screen.ts';
-import Waiting from '../base/Waiting.vue';
-import ChoiceBox from '../patterns/ChoiceBox.vue';
-import AllowWrites from '../connection/AllowWrites.vue';
-import ChosenBar from '../patterns/ChosenBar.vue';
+import VirtualList from '../base/RowList.vue';
+import { useIsOnScreen } from '../base/use-on-screen.ts';
+import LoadingIndicator from '../base/Waiting.vue';
+import RowCheckbox from '../patterns/ChoiceBox.vue';
+import AllowWritesButton from '../connection/AllowWrites.vue';
+import SelectionActionBar from '../patterns/ChosenBar.vue';
 import FilterField from '../patterns/FilterField.vue';
 import SortButton from '../patterns/SortButton.vue';
-import { pressOnChosen, useChosenRows } from '../patterns/use-chosen-rows.ts';
+import { runSelectionShortcut, useRowSelection } from '../patterns/use-chosen-rows.ts';
 import ChildNameCell from './ChildNameCell.vue';
 import ChildValueCell from './ChildValueCell.vue';
-import { useManyCommands } from './use-many-commands.ts';
+import { useBulkNodeCommands } from './use-many-commands.ts';
 import { useNodeAccess } from './use-node-access.ts';
 import { useNodeCommands } from './use-node-commands.ts';
 
 const ROW_PX = 30;
 /** The commands whose shortcuts apply to a row. Other shortcuts apply to the tree or to the open znode. */
-const OF_ROWS: readonly NodeCommandId[] = ['renameNode', 'deleteNode'];
+const ROW_COMMANDS: readonly NodeCommandId[] = ['renameNode', 'deleteNode'];
 
 const {
   connectionId,
@@ -51,84 +51,84 @@ const { bytes, shortTime, dateTime, number } = useFormat();
 const app = useAppStore();
 const tree = useTreeStore();
 const workbench = useWorkbenchStore();
-const table = useChildrenTable(connectionId, path, useOnScreen());
+const table = useChildrenTable(connectionId, path, useIsOnScreen());
 const { order, filter, failure, isWide } = table;
 const active = ref<number>(-1);
 const list = useTemplateRef<{ scrollTo: (offset: number) => void }>('list');
 
 const names = computed(() => table.names.value ?? []);
 /** Returns the names in an inclusive range. Only these names are decoded to strings. */
-function namesFrom(first: number, last: number): string[] {
+function getNamesInRange(first: number, last: number): string[] {
   const from = Math.max(0, first);
   return Array.from(
     { length: Math.min(last + 1, names.value.length) - from },
     (_, at) => names.value.at(from + at) as string,
   );
 }
-const all = computed(() => [...names.value]);
-const chosen = useChosenRows({
-  names: all,
+const allNames = computed(() => [...names.value]);
+const selection = useRowSelection({
+  names: allNames,
   active,
-  groups: { namesAt: (at) => namesFrom(at, at), inSight: () => all.value },
+  groups: { namesAt: (at) => getNamesInRange(at, at), getVisibleNames: () => allNames.value },
 });
-const activeName = computed(() => namesFrom(active.value, active.value)[0]);
+const activeName = computed(() => getNamesInRange(active.value, active.value)[0]);
 const access = useNodeAccess(
   () => connectionId,
   () => path,
 );
 const nodeCommands = useNodeCommands();
-const manyCommands = useManyCommands();
-const forChosen = computed(() =>
-  manyCommands(
+const getBulkCommands = useBulkNodeCommands();
+const selectionCommands = computed(() =>
+  getBulkCommands(
     connectionId,
-    chosen.names.value.map((name) => joinPath(path, name)),
+    selection.names.value.map((name) => joinPath(path, name)),
     access.value.readOnly,
   ),
 );
 /** The indexes of the first and last visible rows. The names at these indexes can change without scrolling. */
-const range = shallowRef<readonly [number, number]>([0, -1]);
-watch([names, range], () => table.show(namesFrom(...range.value)));
-const sortable = computed(() => table.count.value <= SORTED_MAX);
+const visibleRange = shallowRef<readonly [number, number]>([0, -1]);
+watch([names, visibleRange], () => table.loadBriefs(getNamesInRange(...visibleRange.value)));
+const sortable = computed(() => table.count.value <= MAX_STAT_SORTED_CHILDREN);
 
-function sort(by: Sorting): void {
+function sort(by: ChildrenSortKey): void {
   // Size and time sort in descending order first, because users usually look for the largest or newest child.
   const descending = order.value.by === by ? !order.value.descending : by !== 'name';
   order.value = { by, descending };
-  if (by !== 'name') table.show(names.value);
+  if (by !== 'name') table.loadBriefs(names.value);
   list.value?.scrollTo(0);
 }
 
-const sorted = (by: Sorting): 'ascending' | 'descending' | undefined =>
+const getSortDirection = (by: ChildrenSortKey): 'ascending' | 'descending' | undefined =>
   order.value.by === by ? (order.value.descending ? 'descending' : 'ascending') : undefined;
 
-function open(name: string | undefined, keep: boolean): void {
+function open(name: string | undefined, keepOpen: boolean): void {
   if (name === undefined) return;
-  workbench.openNode(connectionId, joinPath(path, name), keep);
+  workbench.openNode(connectionId, joinPath(path, name), keepOpen);
   void tree.of(connectionId).reveal(joinPath(path, name));
 }
 
 function onClick(name: string, at: number, event: MouseEvent): void {
-  if (!chosen.click(at, event)) open(name, false);
+  if (!selection.handleClick(at, event)) open(name, false);
 }
 
 /** Runs a znode command on the selected rows, or on the active row if none is selected. */
 function onCommand(event: KeyboardEvent): boolean {
-  if (chosen.names.value.length > 0 && pressOnChosen(event, forChosen.value)) return true;
-  const command = commandFor(event, isMac, ['tree', 'global']);
-  const [only, second] = chosen.names.value;
+  if (selection.names.value.length > 0 && runSelectionShortcut(event, selectionCommands.value)) return true;
+  const command = findCommandForKeyPress(event, isMac, ['tree', 'global']);
+  const [only, second] = selection.names.value;
   if (second !== undefined) return false;
   const name = only ?? activeName.value;
   const id = listNodeCommands().find((each) => each === command);
-  if (name === undefined || id === undefined || !OF_ROWS.includes(id)) return false;
+  if (name === undefined || id === undefined || !ROW_COMMANDS.includes(id)) return false;
   const node = { connectionId, path: joinPath(path, name) };
-  if (canDo(id, { path: node.path, readOnly: access.value.readOnly }) && access.value.can.write)
+  if (canRunCommand(id, { path: node.path, readOnly: access.value.readOnly }) && access.value.can.write)
     nodeCommands.run(id, node);
   return true;
 }
 
 function onKey(event: KeyboardEvent): void {
   if (event.key === 'Enter') open(activeName.value, true);
-  else if (!chosen.key(event) && !onCommand(event)) return;
+  else if (!selection.handleKey(event) && !onCommand(event)) return;
   event.preventDefault();
   event.stopPropagation();
 }
@@ -157,17 +157,17 @@ watch(
           type="button"
           class="choose"
           role="checkbox"
-          :aria-checked="chosen.stateOf() === 'some' ? 'mixed' : chosen.stateOf() === 'all'"
+          :aria-checked="selection.getState() === 'some' ? 'mixed' : selection.getState() === 'all'"
           :aria-label="t('common.chooseAll')"
           :disabled="names.length === 0"
-          @click="chosen.toggle()"
+          @click="selection.toggle()"
         >
-          <ChoiceBox :state="chosen.stateOf()" />
+          <RowCheckbox :state="selection.getState()" />
         </button>
         <SortButton
-          v-for="by in SORTINGS"
+          v-for="by in CHILDREN_SORT_KEYS"
           :key="by"
-          :direction="sorted(by)"
+          :direction="getSortDirection(by)"
           :class="by"
           :aria-pressed="order.by === by"
           :disabled="by !== 'name' && !sortable"
@@ -175,7 +175,7 @@ watch(
             by === 'name'
               ? t('node.children.byNumber')
               : !sortable
-                ? t('node.children.notSortable', { most: number(SORTED_MAX) })
+                ? t('node.children.notSortable', { most: number(MAX_STAT_SORTED_CHILDREN) })
                 : undefined
           "
           @click="sort(by)"
@@ -185,7 +185,7 @@ watch(
         <span class="value">{{ t('node.children.value') }}</span>
       </div>
       <EmptyState v-if="filter && names.length === 0" compact :title="t('common.noMatch')" />
-      <RowList
+      <VirtualList
         ref="list"
         v-slot="{ item, at }"
         class="list"
@@ -196,19 +196,19 @@ watch(
         :row-px="ROW_PX"
         :item-of="(at: number) => names.at(at) ?? ''"
         :active="active"
-        :attributes="(name: string) => ({ 'aria-selected': chosen.stateOf([name]) === 'all' })"
+        :attributes="(name: string) => ({ 'aria-selected': selection.getState([name]) === 'all' })"
         @activate="active = $event"
         @click="onClick"
         @dblclick="(name: string) => open(name, true)"
-        @shown="(first: number, last: number) => (range = [first, last])"
+        @shown="(first: number, last: number) => (visibleRange = [first, last])"
         @keydown="onKey"
       >
         <span class="row">
           <span
             class="choose"
-            @click.stop="$event.shiftKey ? chosen.click(at, $event) : chosen.toggle([item])"
+            @click.stop="$event.shiftKey ? selection.handleClick(at, $event) : selection.toggle([item])"
             @dblclick.stop
-            ><ChoiceBox :state="chosen.stateOf([item])"
+            ><RowCheckbox :state="selection.getState([item])"
           /></span>
           <ChildNameCell class="name" :name="item" :brief="table.briefOf(item)" />
           <ChildValueCell class="value" :path="joinPath(path, item)" :brief="table.briefOf(item)" />
@@ -222,16 +222,16 @@ watch(
             {{ table.briefOf(item)?.stat ? shortTime(Number(table.briefOf(item)?.stat?.mtime), app.nowMs) : '' }}
           </span>
         </span>
-      </RowList>
-      <ChosenBar
-        v-if="chosen.names.value.length > 0"
-        :count="chosen.names.value.length"
-        :items="forChosen"
-        @clear="chosen.clear()"
-        ><AllowWrites :connection-id="connectionId"
-      /></ChosenBar>
+      </VirtualList>
+      <SelectionActionBar
+        v-if="selection.names.value.length > 0"
+        :count="selection.names.value.length"
+        :items="selectionCommands"
+        @clear="selection.clear()"
+        ><AllowWritesButton :connection-id="connectionId"
+      /></SelectionActionBar>
     </template>
-    <Waiting v-else-if="!failure" />
+    <LoadingIndicator v-else-if="!failure" />
   </div>
 </template>
 

@@ -4,107 +4,107 @@
  * save, or on request. Closing the dialog returns to the edit, so nothing is lost.
  */
 import { computed, defineAsyncComponent, ref, watch } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { hexLines } from '../../editor/value/hex-text.ts';
-import { editedWithin, namesOf, sidesOf } from '../../editor/value/layered-value.ts';
-import { editableAsText, fromText, readText } from '../../editor/value/text-form.ts';
-import { detect } from '../../editor/value/value-kind.ts';
-import { languageOf, shownMode } from '../../editor/value/view-mode.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { formatHexDump } from '../../editor/value/hex-text.ts';
+import { encodeLayeredEdit, getLayerNames, buildValueDiffSides } from '../../editor/value/layered-value.ts';
+import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '../../editor/value/text-form.ts';
+import { detectValueKind } from '../../editor/value/value-kind.ts';
+import { toMonacoLanguage, resolveViewMode } from '../../editor/value/view-mode.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { nodeName } from '../../../../core/model/zpath.ts';
-import { dataOf, sameData, useNodeStore, type NodeDoc } from '../../stores/node.ts';
-import { unwritableOf } from '../../stores/node-doc.ts';
+import { getCurrentNodeData, isSameNodeData, useNodeStore, type NodeEditorState } from '../../stores/node.ts';
+import { getDraftEncodingError } from '../../stores/node-doc.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
-import { useFaultText } from '../value/use-fault-text.ts';
-import NoteBar from './NoteBar.vue';
+import { useValueErrorText } from '../value/use-fault-text.ts';
+import NoticeBar from './NoteBar.vue';
 import type { NodeAccess } from './use-node-access.ts';
 
 const MonacoDiff = defineAsyncComponent(() => import('../../editor/MonacoDiff.vue'));
 
-const { doc, access } = defineProps<{ doc: NodeDoc; access: NodeAccess }>();
+const { doc, access } = defineProps<{ doc: NodeEditorState; access: NodeAccess }>();
 const { t } = useText();
 const { dateTime, bytes } = useFormat();
 const nodes = useNodeStore();
 const toasts = useToastsStore();
-const faultText = useFaultText();
+const formatFault = useValueErrorText();
 
-const HEX_BYTES_MAX = 128 * 1024;
+const MAX_HEX_BYTES = 128 * 1024;
 const PAIRS = ['theirsMine', 'baseMine', 'baseTheirs'] as const;
 type Pair = (typeof PAIRS)[number];
 
 const pair = ref<Pair>('theirsMine');
 const firstVersion = doc.conflict?.stat.version;
-const within = computed(() => doc.draft?.within);
-const unwritable = computed(() => unwritableOf(doc));
-const size = computed(() => dataOf(doc)?.length ?? 0);
+const draftLayers = computed(() => doc.draft?.within);
+const unwritable = computed(() => getDraftEncodingError(doc));
+const size = computed(() => getCurrentNodeData(doc)?.length ?? 0);
 /** The three values, decoded through their encoding layers for comparison. */
 const sides = computed(() =>
-  sidesOf([dataOf(doc), doc.base?.data ?? null, doc.conflict?.data ?? null], within.value && namesOf(within.value)),
+  buildValueDiffSides([getCurrentNodeData(doc), doc.base?.data ?? null, doc.conflict?.data ?? null], draftLayers.value && getLayerNames(draftLayers.value)),
 );
 const mine = computed(() => sides.value[0].data);
 const base = computed(() => sides.value[1].data);
 const theirs = computed(() => sides.value[2].data);
 /** The layers through which text typed in this dialog is encoded again. */
-const opened = computed(() => (unwritable.value === null ? sides.value[0].opened : (within.value ?? null)));
+const decodedLayers = computed(() => (unwritable.value === null ? sides.value[0].opened : (draftLayers.value ?? null)));
 const theirsVersion = computed(() => doc.conflict?.stat.version ?? 0);
 /**
  * The edit as text, with the details that an editor would lose, such as the BOM. It is null if the edit is not text.
  */
-const mineForm = computed(() => (mine.value === null ? null : readText(mine.value)));
-const asText = computed(() =>
-  [mine.value, base.value, theirs.value].every((data) => data === null || readText(data) !== null),
+const mineText = computed(() => (mine.value === null ? null : decodeUtf8Text(mine.value)));
+const isText = computed(() =>
+  [mine.value, base.value, theirs.value].every((data) => data === null || decodeUtf8Text(data) !== null),
 );
 const editable = computed(
   () =>
     pair.value === 'theirsMine' &&
-    opened.value !== null &&
-    asText.value &&
-    mineForm.value !== null &&
-    editableAsText(mineForm.value.lineEnding),
+    decodedLayers.value !== null &&
+    isText.value &&
+    mineText.value !== null &&
+    isEditableLineEnding(mineText.value.lineEnding),
 );
-const cut = computed(
-  () => !asText.value && [mine.value, base.value, theirs.value].some((data) => (data?.length ?? 0) > HEX_BYTES_MAX),
+const isTruncated = computed(
+  () => !isText.value && [mine.value, base.value, theirs.value].some((data) => (data?.length ?? 0) > MAX_HEX_BYTES),
 );
 const language = computed(() => {
-  const detected = detect(mine.value);
-  return asText.value ? languageOf(shownMode('auto', detected, 0).mode) : 'plaintext';
+  const detected = detectValueKind(mine.value);
+  return isText.value ? toMonacoLanguage(resolveViewMode('auto', detected, 0).mode) : 'plaintext';
 });
-const same = computed(() => sameData(dataOf(doc), doc.conflict?.data ?? null));
+const isSameData = computed(() => isSameNodeData(getCurrentNodeData(doc), doc.conflict?.data ?? null));
 
-function show(data: Uint8Array | null): string {
+function toDisplayText(data: Uint8Array | null): string {
   if (data === null) return t('node.conflict.nulls.null');
   if (data.length === 0) return t('node.conflict.nulls.empty');
-  if (!asText.value) return hexLines(data, HEX_BYTES_MAX);
-  return readText(data)?.text ?? '';
+  if (!isText.value) return formatHexDump(data, MAX_HEX_BYTES);
+  return decodeUtf8Text(data)?.text ?? '';
 }
 
-const original = computed(() => show(pair.value === 'theirsMine' ? theirs.value : base.value));
+const original = computed(() => toDisplayText(pair.value === 'theirsMine' ? theirs.value : base.value));
 /** The text in the right pane. Typing in that pane updates the user's edit. */
 const modified = computed({
-  get: () => show(pair.value === 'baseTheirs' ? theirs.value : mine.value),
+  get: () => toDisplayText(pair.value === 'baseTheirs' ? theirs.value : mine.value),
   set: (text) => {
-    if (!editable.value || opened.value === null) return;
-    const { data, edit } = editedWithin(opened.value, fromText(text, mineForm.value?.bom ?? false));
+    if (!editable.value || decodedLayers.value === null) return;
+    const { data, edit } = encodeLayeredEdit(decodedLayers.value, encodeUtf8Text(text, mineText.value?.bom ?? false));
     nodes.edit(doc.connectionId, doc.path, data, edit);
   },
 });
-const layersOf = (side: 0 | 1 | 2): string => (sides.value[side].chain === '' ? '' : `, ${sides.value[side].chain}`);
-const baseLabel = computed(() => t('node.conflict.base', { version: doc.base?.stat.version ?? '' }) + layersOf(1));
-const theirsLabel = computed(() => t('node.conflict.theirs', { version: theirsVersion.value }) + layersOf(2));
+const formatLayers = (side: 0 | 1 | 2): string => (sides.value[side].chain === '' ? '' : `, ${sides.value[side].chain}`);
+const baseLabel = computed(() => t('node.conflict.base', { version: doc.base?.stat.version ?? '' }) + formatLayers(1));
+const theirsLabel = computed(() => t('node.conflict.theirs', { version: theirsVersion.value }) + formatLayers(2));
 const originalLabel = computed(() => (pair.value === 'theirsMine' ? theirsLabel.value : baseLabel.value));
 const modifiedLabel = computed(() =>
-  pair.value === 'baseTheirs' ? theirsLabel.value : t('node.conflict.mine') + layersOf(0),
+  pair.value === 'baseTheirs' ? theirsLabel.value : t('node.conflict.mine') + formatLayers(0),
 );
 const tooLarge = computed(() => size.value > access.dataBytesMax);
 const note = computed(() => {
-  if (same.value) return t('node.conflict.same');
-  if (cut.value) return t('node.conflict.hexCut', { size: bytes(HEX_BYTES_MAX) });
-  if (!asText.value) return t('node.conflict.asHex');
+  if (isSameData.value) return t('node.conflict.same');
+  if (isTruncated.value) return t('node.conflict.hexCut', { size: bytes(MAX_HEX_BYTES) });
+  if (!isText.value) return t('node.conflict.asHex');
   return editable.value ? t('node.conflict.editable') : '';
 });
 
@@ -117,13 +117,13 @@ function cancel(): void {
 async function overwrite(): Promise<void> {
   if (await nodes.overwrite(doc.connectionId, doc.path)) {
     const version = nodes.doc(doc.connectionId, doc.path)?.base?.stat.version ?? '';
-    toasts.say(t('node.data.saved', { path: doc.path, version }), 'success', undefined, doc.connectionId);
+    toasts.show(t('node.data.saved', { path: doc.path, version }), 'success', undefined, doc.connectionId);
   }
 }
 
-const again = ref<boolean>(false);
-watch(theirsVersion, (now) => {
-  again.value = now !== firstVersion;
+const hasChangedAgain = ref<boolean>(false);
+watch(theirsVersion, (version) => {
+  hasChangedAgain.value = version !== firstVersion;
 });
 </script>
 
@@ -132,11 +132,11 @@ watch(theirsVersion, (now) => {
     v-model:open="open"
     persistent
     :width="1080"
-    :title="t('node.conflict.title', { name: visible(nodeName(doc.path)) || '/' })"
+    :title="t('node.conflict.title', { name: escapeForDisplay(nodeName(doc.path)) || '/' })"
   >
     <p class="text">
       {{
-        again
+        hasChangedAgain
           ? t('node.conflict.again', { theirs: theirsVersion })
           : t('node.conflict.text', {
               base: doc.base?.stat.version ?? '',
@@ -168,7 +168,7 @@ watch(theirsVersion, (now) => {
         :modified-label="modifiedLabel"
       />
     </div>
-    <NoteBar
+    <NoticeBar
       v-if="tooLarge"
       tone="danger"
       :text="
@@ -180,7 +180,7 @@ watch(theirsVersion, (now) => {
         })
       "
     />
-    <NoteBar v-if="unwritable" tone="danger" :text="`${faultText(unwritable)} ${t('value.unwritable')}`" />
+    <NoticeBar v-if="unwritable" tone="danger" :text="`${formatFault(unwritable)} ${t('value.unwritable')}`" />
     <ErrorNote v-if="doc.failure" class="failure" :failure="doc.failure" :title="t('node.banner.saveFailed')" />
     <template #footer>
       <Button @click="cancel">{{ t('node.conflict.cancel') }}</Button>

@@ -2,41 +2,41 @@
 /** Creates a znode of any kind, with its data and ACL. The form keeps its input if the server rejects the request. */
 import { computed, defineAsyncComponent, onMounted, ref, useTemplateRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
-import { jsonProblem } from '../../../../core/values/json-text.ts';
-import { fromText } from '../../editor/value/text-form.ts';
-import { createDataBytesMax } from '../../editor/value/value-size.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { findJsonSyntaxProblem } from '../../../../core/values/json-text.ts';
+import { encodeUtf8Text } from '../../editor/value/text-form.ts';
+import { getMaxCreateDataBytes } from '../../editor/value/value-size.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
-import { usePathProblem } from '../../i18n/use-path-problem.ts';
+import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
+import { toUiFailure } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useNodeStore } from '../../stores/node.ts';
-import { NODE_KINDS, useNodeJobsStore, type NodeKind } from '../../stores/node-jobs.ts';
+import { NODE_CREATE_MODES, useNodeJobsStore, type NodeCreateKind } from '../../stores/node-jobs.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
-import DiscardQuestion from '../base/DiscardQuestion.vue';
+import DiscardChangesDialog from '../base/DiscardQuestion.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
-import CreateNotes from './CreateNotes.vue';
+import CreateNodeNotes from './CreateNotes.vue';
 import {
   isSequentialKind,
   isTtlKind,
-  meantPath,
-  newPathProblem,
-  parentOfTyped,
-  sequentialPath,
-  TTL_DAYS_MAX,
-  TTL_UNITS,
-  ttlMsOf,
-  typedPath,
+  unescapePathInput,
+  validateNewNodePath,
+  getParentOfPathInput,
+  predictSequentialPath,
+  MAX_TTL_DAYS,
+  TTL_UNIT_MS,
+  parseTtlMs,
+  normalizeNewNodePath,
   type TtlUnit,
 } from './new-node.ts';
-import NewNodeAcl from './NewNodeAcl.vue';
+import NewNodeAclFields from './NewNodeAcl.vue';
 import { useNewNodeAcl } from './use-new-node-acl.ts';
 import { useNodeAccess } from './use-node-access.ts';
 
@@ -54,7 +54,7 @@ const {
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
-const whyBad = usePathProblem();
+const getPathProblem = usePathValidator();
 const { number } = useFormat();
 const connections = useConnectionsStore();
 const jobs = useNodeJobsStore();
@@ -65,13 +65,13 @@ const workbench = useWorkbenchStore();
 
 const DATA_MODES = ['null', 'empty', 'text', 'json'] as const;
 
-const path = ref<string>(visible(`${parent === '/' ? '' : parent}/${name}`));
-const kind = ref<NodeKind>('persistent');
+const path = ref<string>(escapeForDisplay(`${parent === '/' ? '' : parent}/${name}`));
+const kind = ref<NodeCreateKind>('persistent');
 const ttl = ref<string>('1');
 const ttlUnit = ref<TtlUnit>('h');
 const dataMode = ref<(typeof DATA_MODES)[number]>('text');
 const text = ref<string>('');
-const parents = ref<boolean>(false);
+const createParents = ref<boolean>(false);
 const busy = ref<boolean>(false);
 const failure = ref<Failure | null>(null);
 /** The parent of the typed path, after the server has reported that it does not exist. */
@@ -80,14 +80,14 @@ const missingParent = ref<string | null>(null);
  * The path of a sequential create whose outcome is unknown. A retry would not fail, but could create a second znode.
  */
 const unconfirmedPath = ref<string | null>(null);
-const expected = ref<string>('');
+const expectedPath = ref<string>('');
 const touched = ref<boolean>(false);
 const pathField = useTemplateRef<InstanceType<typeof TextField>>('pathField');
 const editor = useTemplateRef<InstanceType<(typeof import('../../editor/MonacoEditor.vue'))['default']>>('editor');
 
 const access = useNodeAccess(
   () => connectionId,
-  () => typedPath(path.value, sequential.value),
+  () => normalizeNewNodePath(path.value, sequential.value),
 );
 const sequential = computed(() => isSequentialKind(kind.value));
 const withTtl = computed(() => isTtlKind(kind.value));
@@ -96,56 +96,56 @@ const data = computed(() =>
   dataMode.value === 'null'
     ? null
     : hasText.value
-      ? (fromText(text.value, false) as Uint8Array<ArrayBuffer>)
+      ? (encodeUtf8Text(text.value, false) as Uint8Array<ArrayBuffer>)
       : new Uint8Array(0),
 );
-const pathFault = computed(() => newPathProblem(path.value, parent, sequential.value));
-const wanted = computed(() => typedPath(path.value, sequential.value));
-const typedParent = computed(() => (pathFault.value === null ? parentOfTyped(visible(wanted.value)) : null));
+const pathFault = computed(() => validateNewNodePath(path.value, parent, sequential.value));
+const requestedPath = computed(() => normalizeNewNodePath(path.value, sequential.value));
+const typedParent = computed(() => (pathFault.value === null ? getParentOfPathInput(escapeForDisplay(requestedPath.value)) : null));
 const aclForm = useNewNodeAcl({
   connectionId,
   parent: () => (pathFault.value?.kind === 'unnamed' ? parent : typedParent.value),
-  createsParents: () => parents.value,
+  createsParents: () => createParents.value,
 });
 
 const pathProblem = computed(() => {
-  if (pathFault.value?.kind === 'bad') return t('node.create.problemPath', { why: whyBad(pathFault.value.path) ?? '' });
-  if (missingParent.value !== null && !parents.value) return t('node.create.noParent', { path: missingParent.value });
+  if (pathFault.value?.kind === 'bad') return t('node.create.problemPath', { why: getPathProblem(pathFault.value.path) ?? '' });
+  if (missingParent.value !== null && !createParents.value) return t('node.create.noParent', { path: missingParent.value });
   return touched.value && pathFault.value !== null ? t('node.create.needsName') : undefined;
 });
 const pathHint = computed(() => {
   if (pathFault.value !== null) return undefined;
-  if (sequential.value) return t('node.create.preview', { path: expected.value || `${meantPath(path.value)}…` });
+  if (sequential.value) return t('node.create.preview', { path: expectedPath.value || `${unescapePathInput(path.value)}…` });
   return undefined;
 });
-const ttlMs = computed(() => (withTtl.value ? ttlMsOf(ttl.value, ttlUnit.value) : null));
+const ttlMs = computed(() => (withTtl.value ? parseTtlMs(ttl.value, ttlUnit.value) : null));
 const ttlProblem = computed(() =>
-  withTtl.value && ttlMs.value === null ? t('node.create.ttlProblem', { max: number(TTL_DAYS_MAX) }) : undefined,
+  withTtl.value && ttlMs.value === null ? t('node.create.ttlProblem', { max: number(MAX_TTL_DAYS) }) : undefined,
 );
-const over = computed(
+const excessBytes = computed(
   () =>
     (data.value?.length ?? 0) -
-    createDataBytesMax(access.value.sentPath, aclForm.preview.value.acl ?? [], access.value.juteMaxBuffer),
+    getMaxCreateDataBytes(access.value.sentPath, aclForm.preview.value.acl ?? [], access.value.juteMaxBuffer),
 );
 const dataProblem = computed(() => {
-  if (over.value > 0) return t('node.create.tooLarge', { over: number(over.value) });
+  if (excessBytes.value > 0) return t('node.create.tooLarge', { over: number(excessBytes.value) });
   if (dataMode.value !== 'json') return undefined;
-  const found = jsonProblem(text.value);
-  if (found === null) return undefined;
+  const error = findJsonSyntaxProblem(text.value);
+  if (error === null) return undefined;
   return t('node.create.jsonInvalid', {
     what: t('node.data.problemAt', {
-      line: found.line,
-      column: found.column,
-      what: t(`node.data.jsonProblem.${found.fault}`),
+      line: error.line,
+      column: error.column,
+      what: t(`node.data.jsonProblem.${error.fault}`),
     }),
   });
 });
-const mayDuplicate = computed(() => sequential.value && unconfirmedPath.value === wanted.value);
-const ready = computed(
+const mayDuplicate = computed(() => sequential.value && unconfirmedPath.value === requestedPath.value);
+const canCreate = computed(
   () =>
     pathFault.value === null &&
     ttlProblem.value === undefined &&
-    over.value <= 0 &&
+    excessBytes.value <= 0 &&
     aclForm.ready.value &&
     access.value.canWrite &&
     !busy.value,
@@ -155,16 +155,16 @@ const ready = computed(
  * Identifies the latest lookup of the next sequence number. That number is only a prediction, because another client
  * may create a znode first.
  */
-let asked = 0;
+let latestRequestId = 0;
 watch([path, sequential, unconfirmedPath], async () => {
-  const mine = ++asked;
-  expected.value = '';
+  const requestId = ++latestRequestId;
+  expectedPath.value = '';
   missingParent.value = null;
-  const above = sequential.value ? parentOfTyped(path.value) : null;
+  const sequenceParent = sequential.value ? getParentOfPathInput(path.value) : null;
   // Keeper does not reveal its sequence counter.
-  if (above === null || connections.byId.get(connectionId)?.product === 'keeper') return;
-  const stat = await jobs.statOf(connectionId, above);
-  if (mine === asked && stat !== null) expected.value = sequentialPath(meantPath(path.value), stat);
+  if (sequenceParent === null || connections.byId.get(connectionId)?.product === 'keeper') return;
+  const stat = await jobs.tryReadStat(connectionId, sequenceParent);
+  if (requestId === latestRequestId && stat !== null) expectedPath.value = predictSequentialPath(unescapePathInput(path.value), stat);
 });
 
 /** Enter does not repeat a create that may have succeeded. The user must click the relabelled button for that. */
@@ -175,37 +175,37 @@ function submit(): void {
 async function create(): Promise<void> {
   editor.value?.flush();
   touched.value = true;
-  if (!ready.value) return;
+  if (!canCreate.value) return;
   busy.value = true;
   failure.value = null;
-  const sentPath = wanted.value;
+  const sentPath = requestedPath.value;
   try {
-    const made = await jobs.create({
+    const created = await jobs.create({
       connectionId,
       path: sentPath,
       kind: kind.value,
       data: data.value,
       ttlMs: ttlMs.value,
-      parents: parents.value,
+      parents: createParents.value,
       ...aclForm.request.value,
     });
-    for (const added of [...made.createdParents, made.path]) tree.nodeChanged(connectionId, added);
-    workbench.openNode(connectionId, made.path, true);
+    for (const added of [...created.createdParents, created.path]) tree.notifyNodeChanged(connectionId, added);
+    workbench.openNode(connectionId, created.path, true);
     // The path may already be open in a tab that shows the znode as missing, so read it again.
-    void nodes.read(connectionId, made.path);
-    void tree.of(connectionId).showCreated(made.path);
-    const message = t(made.recovered ? 'node.create.recovered' : 'node.create.created', { path: made.path });
-    toasts.say(message, 'success', undefined, connectionId);
+    void nodes.read(connectionId, created.path);
+    void tree.of(connectionId).showCreated(created.path);
+    const message = t(created.recovered ? 'node.create.recovered' : 'node.create.created', { path: created.path });
+    toasts.show(message, 'success', undefined, connectionId);
     emit('close');
   } catch (thrown) {
-    const found = failureOf(thrown);
+    const error = toUiFailure(thrown);
     // The server reports NoNode with the new znode's path, although it is the parent that is missing.
-    if (found.code === 'NoNode' && !parents.value) missingParent.value = parentOfTyped(visible(sentPath));
-    else failure.value = found;
-    if (!found.retrySafe) {
+    if (error.code === 'NoNode' && !createParents.value) missingParent.value = getParentOfPathInput(escapeForDisplay(sentPath));
+    else failure.value = error;
+    if (!error.retrySafe) {
       unconfirmedPath.value = sentPath;
       // The user is asked to check the parent's children, so the tree must list them again.
-      tree.nodeChanged(connectionId, sequential.value ? `${sentPath}0` : sentPath);
+      tree.notifyNodeChanged(connectionId, sequential.value ? `${sentPath}0` : sentPath);
     }
     void aclForm.refresh();
   } finally {
@@ -216,15 +216,15 @@ async function create(): Promise<void> {
 // The timer makes this run after the dialog has focused its first control and selected the text.
 onMounted(() => setTimeout(() => pathField.value?.focusEnd()));
 
-const asking = ref<boolean>(false);
+const isConfirmingDiscard = ref<boolean>(false);
 /** Asks for confirmation only if a value or an ACL would be lost. A path is quick to type again. */
 function close(): void {
   editor.value?.flush();
   if (text.value === '' && !aclForm.edited.value) emit('close');
-  else asking.value = true;
+  else isConfirmingDiscard.value = true;
 }
 const open = computed({ get: () => true, set: (next) => next || close() });
-const optionsOf = <V extends string>(values: readonly V[], label: (value: V) => string) =>
+const toOptions = <V extends string>(values: readonly V[], label: (value: V) => string) =>
   values.map((value) => ({ value, label: label(value) }));
 </script>
 
@@ -245,7 +245,7 @@ const optionsOf = <V extends string>(values: readonly V[], label: (value: V) => 
           v-model="kind"
           class="wide"
           :label="t('node.create.kind')"
-          :options="optionsOf(NODE_KINDS, (value) => t(`node.create.kinds.${value}`))"
+          :options="toOptions(NODE_CREATE_MODES, (value) => t(`node.create.kinds.${value}`))"
           :hint="t(`node.create.kindTexts.${kind}`)"
         />
         <template v-if="withTtl">
@@ -254,15 +254,15 @@ const optionsOf = <V extends string>(values: readonly V[], label: (value: V) => 
             v-model="ttlUnit"
             class="unit"
             :label="t('node.create.ttlUnit')"
-            :options="optionsOf(Object.keys(TTL_UNITS) as TtlUnit[], (value) => t(`node.create.units.${value}`))"
+            :options="toOptions(Object.keys(TTL_UNIT_MS) as TtlUnit[], (value) => t(`node.create.units.${value}`))"
           />
         </template>
       </div>
-      <Checkbox v-model="parents" :label="t('node.create.parents')" :hint="t('node.create.parentsHint')" />
+      <Checkbox v-model="createParents" :label="t('node.create.parents')" :hint="t('node.create.parentsHint')" />
       <Select
         v-model="dataMode"
         :label="t('node.create.data')"
-        :options="optionsOf(DATA_MODES, (value) => t(`node.create.dataModes.${value}`))"
+        :options="toOptions(DATA_MODES, (value) => t(`node.create.dataModes.${value}`))"
         :problem="dataProblem"
       />
       <div v-if="hasText" class="frame">
@@ -274,20 +274,20 @@ const optionsOf = <V extends string>(values: readonly V[], label: (value: V) => 
           :label="t('node.create.data')"
         />
       </div>
-      <NewNodeAcl :form="aclForm" />
+      <NewNodeAclFields :form="aclForm" />
     </form>
     <template v-if="failure || mayDuplicate || aclForm.hasWarnings.value" #confirm>
-      <CreateNotes :form="aclForm" :failure="failure" :duplicate-below="mayDuplicate ? typedParent : null" />
+      <CreateNodeNotes :form="aclForm" :failure="failure" :duplicate-below="mayDuplicate ? typedParent : null" />
     </template>
     <template #footer>
       <Button @click="close">{{ t('common.cancel') }}</Button>
       <button type="submit" form="create-node" hidden />
-      <Button variant="primary" :busy="busy" :disabled="!ready" @click="create">
+      <Button variant="primary" :busy="busy" :disabled="!canCreate" @click="create">
         {{ t(mayDuplicate ? 'node.create.submitAnyway' : 'node.create.submit') }}
       </Button>
     </template>
   </Dialog>
-  <DiscardQuestion v-model:open="asking" @discard="emit('close')" />
+  <DiscardChangesDialog v-model:open="isConfirmingDiscard" @discard="emit('close')" />
 </template>
 
 <style scoped>

@@ -6,11 +6,11 @@
 import { computed } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { formatAcl } from '../../../../core/model/acl.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Checkbox from '../base/Checkbox.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import NoteBar from './NoteBar.vue';
+import NoticeBar from './NoteBar.vue';
 import type { NewNodeAclForm } from './use-new-node-acl.ts';
 
 const {
@@ -33,8 +33,8 @@ const notes = computed(() => {
     tone: kind === 'deletable' ? ('info' as const) : ('warning' as const),
     text: t(`node.create.aclNotes.${kind}`, {
       path,
-      acl: visible(gained.map(formatAcl).join(', ')),
-      users: visible(users.join(', ')),
+      acl: escapeForDisplay(gained.map(formatAcl).join(', ')),
+      users: escapeForDisplay(users.join(', ')),
     }),
   }));
   if (duplicateBelow === null) return warnings;
@@ -50,7 +50,7 @@ const notes = computed(() => {
       :title="t(failure.retrySafe ? 'node.create.failed' : 'node.create.unconfirmed')"
     />
     <div v-if="notes.length > 0" class="warnings">
-      <NoteBar v-for="{ tone, text } in notes" :key="text" :tone="tone" :text="text" />
+      <NoticeBar v-for="{ tone, text } in notes" :key="text" :tone="tone" :text="text" />
     </div>
     <Checkbox
       v-if="preview.needsConsent"

@@ -4,18 +4,18 @@
  * endings.
  */
 import { computed } from 'vue';
-import { asNumber } from '../../editor/value/value-kind.ts';
+import { decodeCounterValue } from '../../editor/value/value-kind.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import type { NodeData } from '../../stores/node.ts';
 import Button from '../base/Button.vue';
-import NoteBar from './NoteBar.vue';
+import NoticeBar from './NoteBar.vue';
 import type { NodeAccess } from './use-node-access.ts';
-import type { ValueView } from './use-value-view.ts';
+import type { ValueEditorModel } from './use-value-view.ts';
 
 const { view, data, content, access } = defineProps<{
-  view: ValueView;
+  view: ValueEditorModel;
   data: NodeData;
   /** The data after decoding its layers, or null if another notice already explains what is shown. */
   content: NodeData;
@@ -29,11 +29,11 @@ const { number, bytes } = useFormat();
 
 const note = computed(() => view.shown.value.note);
 const hint = computed(() => {
-  const { hint: found } = view.detected.value;
-  if (found === null || content === null) return '';
-  const value = asNumber(content);
-  if (found === 'counter' && value === null) return '';
-  const what = t(`node.data.hints.${found}`, { bits: content.length * 8, value: value === null ? '' : number(value) });
+  const { hint: detectedHint } = view.detected.value;
+  if (detectedHint === null || content === null) return '';
+  const value = decodeCounterValue(content);
+  if (detectedHint === 'counter' && value === null) return '';
+  const what = t(`node.data.hints.${detectedHint}`, { bits: content.length * 8, value: value === null ? '' : number(value) });
   return t('node.data.looksLike', { what });
 });
 const binaryText = computed(() => {
@@ -44,7 +44,7 @@ const binaryText = computed(() => {
 </script>
 
 <template>
-  <NoteBar
+  <NoticeBar
     v-if="tooLarge && data"
     tone="danger"
     :text="
@@ -57,27 +57,27 @@ const binaryText = computed(() => {
     "
   >
     <Button size="small" @click="commands.run('editConnection')">{{ t('node.data.settings') }}</Button>
-  </NoteBar>
-  <NoteBar v-if="data === null" :text="t('node.data.isNull')">
-    <Button v-if="!access.readOnly" size="small" variant="ghost" @click="view.put(NO_BYTES)">{{
+  </NoticeBar>
+  <NoticeBar v-if="data === null" :text="t('node.data.isNull')">
+    <Button v-if="!access.readOnly" size="small" variant="ghost" @click="view.replaceValue(NO_BYTES)">{{
       t('node.data.setEmpty')
     }}</Button>
-  </NoteBar>
-  <NoteBar v-else-if="data.length === 0" :text="t('node.data.isEmpty')">
-    <Button v-if="!access.readOnly" size="small" variant="ghost" @click="view.put(null)">{{
+  </NoticeBar>
+  <NoticeBar v-else-if="data.length === 0" :text="t('node.data.isEmpty')">
+    <Button v-if="!access.readOnly" size="small" variant="ghost" @click="view.replaceValue(null)">{{
       t('node.data.setNull')
     }}</Button>
-  </NoteBar>
+  </NoticeBar>
   <template v-else-if="content">
-    <NoteBar v-if="note === 'notUtf8' || note === 'controls'" :text="binaryText">
-      <Button v-if="note === 'controls'" size="small" variant="ghost" @click="view.show('text')">{{
+    <NoticeBar v-if="note === 'notUtf8' || note === 'controls'" :text="binaryText">
+      <Button v-if="note === 'controls'" size="small" variant="ghost" @click="view.setMode('text')">{{
         t('node.data.showAsText')
       }}</Button>
-    </NoteBar>
-    <NoteBar v-else-if="note === 'huge'" :text="t('node.data.huge', { size: bytes(content.length) })">
-      <Button size="small" variant="ghost" @click="view.show('text')">{{ t('node.data.showAsText') }}</Button>
-    </NoteBar>
-    <NoteBar
+    </NoticeBar>
+    <NoticeBar v-else-if="note === 'huge'" :text="t('node.data.huge', { size: bytes(content.length) })">
+      <Button size="small" variant="ghost" @click="view.setMode('text')">{{ t('node.data.showAsText') }}</Button>
+    </NoticeBar>
+    <NoticeBar
       v-else-if="note === 'mixedLineEndings' || note === 'oldMacLineEndings'"
       tone="warning"
       :text="t(`node.data.${note}`)"
@@ -85,9 +85,9 @@ const binaryText = computed(() => {
       <template v-if="!access.readOnly">
         <Button size="small" @click="view.setLineEnding('lf')">{{ t('node.data.useLf') }}</Button>
         <Button size="small" @click="view.setLineEnding('crlf')">{{ t('node.data.useCrlf') }}</Button>
-        <Button size="small" @click="view.show('hex')">{{ t('node.data.showAsHex') }}</Button>
+        <Button size="small" @click="view.setMode('hex')">{{ t('node.data.showAsHex') }}</Button>
       </template>
-    </NoteBar>
-    <NoteBar v-if="view.longLine.value && view.shown.value.mode !== 'hex'" :text="t('node.data.longLine')" />
+    </NoticeBar>
+    <NoticeBar v-if="view.longLine.value && view.shown.value.mode !== 'hex'" :text="t('node.data.longLine')" />
   </template>
 </template>

@@ -9,17 +9,17 @@ import { useText } from '../../i18n/use-text.ts';
 import type { NodeData } from '../../stores/node.ts';
 import Tooltip from '../base/Tooltip.vue';
 import type { NodeAccess } from './use-node-access.ts';
-import type { ShownProblem, ValueView } from './use-value-view.ts';
+import type { DisplayedSyntaxError, ValueEditorModel } from './use-value-view.ts';
 
 const { view, data, access, encoding } = defineProps<{
-  view: ValueView;
+  view: ValueEditorModel;
   data: NodeData;
   access: NodeAccess;
   /** The name of the text encoding, or null for UTF-8. */
   encoding: string | null;
   cursor: string;
   tooLarge: boolean;
-  problem: ShownProblem | null;
+  problem: DisplayedSyntaxError | null;
   /** A hint on how to leave the editor with the keyboard. It is empty while the editor does not have the focus. */
   wayOut: string;
 }>();
@@ -27,7 +27,7 @@ const emit = defineEmits<{ goTo: [line: number, column: number] }>();
 const { t } = useText();
 const { number, bytes } = useFormat();
 
-const facts = computed(() => {
+const formatLabels = computed(() => {
   const { kind } = view.detected.value;
   if (data === null) return [t('node.data.kinds.null')];
   if (data.length === 0) return [t('node.data.kinds.empty')];
@@ -35,11 +35,11 @@ const facts = computed(() => {
   if (view.shown.value.mode === 'hex') return [name];
   const ending = t(`node.data.lineEndings.${view.lineEnding.value}`);
   return [name, encoding ?? t('node.data.encoding'), view.bom.value ? t('node.data.bom') : '', ending].filter(
-    (fact) => fact !== '',
+    (label) => label !== '',
   );
 });
 const size = computed(() => data?.length ?? 0);
-const share = computed(() => Math.min(1, access.dataBytesMax === 0 ? 1 : size.value / access.dataBytesMax));
+const sizeFraction = computed(() => Math.min(1, access.dataBytesMax === 0 ? 1 : size.value / access.dataBytesMax));
 const sizeTitle = computed(() =>
   t('node.data.sizeTitle', { max: number(access.dataBytesMax), limit: number(access.juteMaxBuffer) }),
 );
@@ -47,7 +47,7 @@ const sizeTitle = computed(() =>
 
 <template>
   <footer class="status view-footer">
-    <span v-for="fact in facts" :key="fact">{{ fact }}</span>
+    <span v-for="label in formatLabels" :key="label">{{ label }}</span>
     <button v-if="problem" type="button" class="problem truncate" @click="emit('goTo', problem.line, problem.column)">
       <TriangleAlert :size="12" aria-hidden="true" />
       <span class="truncate">{{ problem.text }}</span>
@@ -58,8 +58,8 @@ const sizeTitle = computed(() =>
     <span v-if="cursor" class="numeric">{{ cursor }}</span>
     <span v-if="!access.can.write" class="numeric">{{ bytes(size) }}</span>
     <Tooltip v-else side="top" :text="sizeTitle">
-      <span class="size numeric" :class="{ over: tooLarge, near: share > 0.8 }" tabindex="0">
-        <span class="meter" aria-hidden="true"><span :style="{ width: `${share * 100}%` }" /></span>
+      <span class="size numeric" :class="{ over: tooLarge, near: sizeFraction > 0.8 }" tabindex="0">
+        <span class="meter" aria-hidden="true"><span :style="{ width: `${sizeFraction * 100}%` }" /></span>
         {{ t('node.data.size', { size: bytes(size), max: bytes(access.dataBytesMax) }) }}
       </span>
     </Tooltip>

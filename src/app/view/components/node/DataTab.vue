@@ -2,50 +2,50 @@
 /** Shows a znode's data in a suitable editor, and saves edits with the version that was read. */
 import { FileCog, RotateCcw, Save, Search, WrapText } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, useTemplateRef, watch } from 'vue';
-import { settleEdits } from '../../base/pending-edits.ts';
+import { flushPendingEdits } from '../../base/pending-edits.ts';
 import HexEditor from '../../editor/HexEditor.vue';
-import type { KeyboardState } from '../../editor/tab-leaves.ts';
-import { LAYERS } from '../../../../core/values/layers.ts';
-import { READERS } from '../../../../core/values/readers.ts';
-import { isEncoding, namesOf } from '../../editor/value/layered-value.ts';
-import { languageOf } from '../../editor/value/view-mode.ts';
+import type { EditorKeyboardState } from '../../editor/tab-leaves.ts';
+import { VALUE_LAYER_CODECS } from '../../../../core/values/layers.ts';
+import { BINARY_FORMAT_READERS } from '../../../../core/values/readers.ts';
+import { isTextEncodingLayer, getLayerNames } from '../../editor/value/layered-value.ts';
+import { toMonacoLanguage } from '../../editor/value/view-mode.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
-import { dataOf, isDirty, useNodeStore, type NodeDoc } from '../../stores/node.ts';
-import { unwritableOf } from '../../stores/node-doc.ts';
+import { getCurrentNodeData, hasUnsavedData, useNodeStore, type NodeEditorState } from '../../stores/node.ts';
+import { getDraftEncodingError } from '../../stores/node-doc.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Badge from '../base/Badge.vue';
 import Button from '../base/Button.vue';
-import AllowWrites from '../connection/AllowWrites.vue';
+import AllowWritesButton from '../connection/AllowWrites.vue';
 import IconButton from '../base/IconButton.vue';
-import Menu from '../base/Menu.vue';
-import { useCommand } from '../base/use-command.ts';
-import LayerBar from '../value/LayerBar.vue';
-import LayerNotes from '../value/LayerNotes.vue';
-import SecretsNote from '../value/SecretsNote.vue';
-import { useLayers } from '../value/use-layers.ts';
-import { useReading } from '../value/use-reading.ts';
-import { useViewChoice } from '../value/use-view-choice.ts';
-import DataNotes from './DataNotes.vue';
-import DataStatus from './DataStatus.vue';
-import LookSwitch from './LookSwitch.vue';
-import NoteBar from './NoteBar.vue';
-import PartTools from './PartTools.vue';
-import ReadInfo from './ReadInfo.vue';
-import SaveReview from './SaveReview.vue';
-import { useDataMenu } from './use-data-menu.ts';
+import DropdownMenu from '../base/Menu.vue';
+import { useCommandHandler } from '../base/use-command.ts';
+import ValueLayerBar from '../value/LayerBar.vue';
+import ValueLayerNotes from '../value/LayerNotes.vue';
+import HiddenSecretsNotice from '../value/SecretsNote.vue';
+import { useValueLayers } from '../value/use-layers.ts';
+import { useValuePresentation } from '../value/use-reading.ts';
+import { useValueViewSettings } from '../value/use-view-choice.ts';
+import NodeDataNotes from './DataNotes.vue';
+import NodeDataStatusBar from './DataStatus.vue';
+import ValueLayoutSwitch from './LookSwitch.vue';
+import NoticeBar from './NoteBar.vue';
+import NodeTabToolbar from './PartTools.vue';
+import NodeReadInfo from './ReadInfo.vue';
+import SaveReviewDialog from './SaveReview.vue';
+import { useDataTabMenu } from './use-data-menu.ts';
 import type { NodeAccess } from './use-node-access.ts';
-import { useSaveValue } from './use-save-value.ts';
-import { useValueView } from './use-value-view.ts';
+import { useSaveNodeValue } from './use-save-value.ts';
+import { useValueEditorModel } from './use-value-view.ts';
 import ViewModeSelect from './ViewModeSelect.vue';
 
 const MonacoEditor = defineAsyncComponent(() => import('../../editor/MonacoEditor.vue'));
 const ValueTable = defineAsyncComponent(() => import('../value/ValueTable.vue'));
 
-const { doc, access } = defineProps<{ doc: NodeDoc; access: NodeAccess }>();
+const { doc, access } = defineProps<{ doc: NodeEditorState; access: NodeAccess }>();
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -65,30 +65,30 @@ const hexEditor = useTemplateRef<InstanceType<typeof HexEditor>>('hexEditor');
  * The document as it is in the store. A change made while a key is handled does not reach the `doc` prop until the next
  * render.
  */
-const latest = computed(() => nodes.doc(doc.connectionId, doc.path) ?? doc);
-const data = computed(() => dataOf(latest.value));
-const choosing = useViewChoice(doc.connectionId, doc.path);
-const layers = useLayers(() => latest.value, choosing);
+const latestDoc = computed(() => nodes.doc(doc.connectionId, doc.path) ?? doc);
+const data = computed(() => getCurrentNodeData(latestDoc.value));
+const viewChoice = useValueViewSettings(doc.connectionId, doc.path);
+const layers = useValueLayers(() => latestDoc.value, viewChoice);
 const { opened, content } = layers;
-const view = useValueView(() => content.value, layers.change, choosing);
-const { shown, text, formatted, packs } = view;
-const { reading, secrets, looks, look, fixedText } = useReading(() => latest.value, view, layers, choosing);
-const unwritable = computed(() => unwritableOf(latest.value));
+const view = useValueEditorModel(() => content.value, layers.editContent, viewChoice);
+const { shown, text, formatted, canEditFormatted } = view;
+const { reading, secrets, looks, look, fixedText } = useValuePresentation(() => latestDoc.value, view, layers, viewChoice);
+const unwritable = computed(() => getDraftEncodingError(latestDoc.value));
 /**
  * The key of the editors. A change of layers recreates them, so that undo cannot bring back content from a different
  * layer.
  */
-const chain = computed(() => namesOf(opened.value).join());
-const encoding = computed(() => namesOf(opened.value).find(isEncoding));
-const readingNote = computed(() => reading.value && t('value.reading', { form: READERS[reading.value.reader].label }));
+const layerChainKey = computed(() => getLayerNames(opened.value).join());
+const encoding = computed(() => getLayerNames(opened.value).find(isTextEncodingLayer));
+const readingNote = computed(() => reading.value && t('value.reading', { form: BINARY_FORMAT_READERS[reading.value.reader].label }));
 /** For plain text, the layer bar is hidden until the user requests it. */
-const layersAsked = ref<boolean>(false);
+const isLayerBarRequested = ref<boolean>(false);
 const hasLayers = computed(
   () =>
     opened.value.layers.length > 0 ||
     view.detected.value.kind === 'binary' ||
     reading.value !== null ||
-    choosing.choice.value.layers?.length === 0,
+    viewChoice.choice.value.layers?.length === 0,
 );
 /**
  * The view mode. Pending edits are committed before it changes, because they only make sense in the mode in which they
@@ -97,29 +97,29 @@ const hasLayers = computed(
 const mode = computed({
   get: () => view.mode.value,
   set: (next) => {
-    settleEdits();
+    flushPendingEdits();
     if (unwritable.value !== null) return;
     // Detect the layers again, because the bytes edited in hex mode may now be text in some encoding.
-    if (view.mode.value === 'hex') layers.replace(data.value);
-    view.show(next);
+    if (view.mode.value === 'hex') layers.replaceStored(data.value);
+    view.setMode(next);
   },
 });
 const wrap = ref<boolean>(false);
 const cursor = ref<{ readonly line: number; readonly column: number } | { readonly offset: number } | null>(null);
 const cursorText = computed(() => {
-  const at = cursor.value;
-  if (at === null) return '';
-  return 'offset' in at ? t('node.data.offset', { offset: `0x${at.offset.toString(16)}` }) : t('node.data.cursor', at);
+  const position = cursor.value;
+  if (position === null) return '';
+  return 'offset' in position ? t('node.data.offset', { offset: `0x${position.offset.toString(16)}` }) : t('node.data.cursor', position);
 });
-const keyboard = ref<KeyboardState>('away');
+const keyboard = ref<EditorKeyboardState>('away');
 /** A hint on how to leave the editor with the keyboard, shown while the editor has the focus. */
-const wayOut = computed(() =>
+const exitHint = computed(() =>
   keyboard.value === 'away' || textReadOnly.value
     ? ''
     : t(keyboard.value === 'leaving' ? 'node.data.leaving' : 'node.data.wayOut'),
 );
 
-const dirty = computed(() => isDirty(latest.value));
+const dirty = computed(() => hasUnsavedData(latestDoc.value));
 const size = computed(() => data.value?.length ?? 0);
 const tooLarge = computed(() => size.value > access.dataBytesMax);
 const textReadOnly = computed(() => access.readOnly || shown.value.textLocked);
@@ -127,32 +127,32 @@ const inEditor = computed(() => fixedText.value === null && look.value !== 'tabl
 const isHex = computed(() => inEditor.value && shown.value.mode === 'hex');
 
 const problem = computed(() => {
-  const found = view.problem.value;
+  const syntaxError = view.problem.value;
   // If a differently formatted text is shown, that text is valid and the error's line numbers would not match it.
-  if (found === null || (formatted.value ?? text.value) !== text.value) return null;
+  if (syntaxError === null || (formatted.value ?? text.value) !== text.value) return null;
   const what =
-    found.kind === 'json'
-      ? t(`node.data.jsonProblem.${found.problem.fault}`)
-      : t(`node.data.xmlProblem.${found.problem.fault}`);
-  const { line, column } = found.problem;
+    syntaxError.kind === 'json'
+      ? t(`node.data.jsonProblem.${syntaxError.problem.fault}`)
+      : t(`node.data.xmlProblem.${syntaxError.problem.fault}`);
+  const { line, column } = syntaxError.problem;
   return { line, column, text: t('node.data.problemAt', { line, column, what }) };
 });
 
-const { canSave, reviewing, save, write } = useSaveValue({
-  doc: latest,
+const { canSave, reviewing, save, write } = useSaveNodeValue({
+  doc: latestDoc,
   access: () => access,
   view,
   tooLarge,
   problem,
 });
-const menu = useDataMenu({
-  doc: latest,
+const menu = useDataTabMenu({
+  doc: latestDoc,
   data,
   view,
   layers,
   readOnly: () => access.readOnly,
   isHex,
-  layerBar: { isVisible: () => hasLayers.value || layersAsked.value, show: () => (layersAsked.value = true) },
+  layerBar: { isVisible: () => hasLayers.value || isLayerBarRequested.value, show: () => (isLayerBarRequested.value = true) },
 });
 
 function focus(): void {
@@ -163,16 +163,16 @@ function focus(): void {
 watch(isHex, () => {
   cursor.value = null;
 });
-useCommand('save', () => void save());
-useCommand('focusNode', focus);
-const saveKeys = useCommandsStore().keysShown('save');
+useCommandHandler('save', () => void save());
+useCommandHandler('focusNode', focus);
+const saveKeys = useCommandsStore().getShortcutLabel('save');
 </script>
 
 <template>
   <div class="data-tab">
-    <PartTools>
+    <NodeTabToolbar>
       <ViewModeSelect v-model="mode" :view="view" :has-reading="reading !== null" :disabled="unwritable !== null" />
-      <LookSwitch v-if="looks.length > 1" v-model="look" :looks="looks" />
+      <ValueLayoutSwitch v-if="looks.length > 1" v-model="look" :looks="looks" />
       <template v-if="!isHex && look !== 'table'">
         <IconButton
           :icon="WrapText"
@@ -183,9 +183,9 @@ const saveKeys = useCommandsStore().keysShown('save');
         />
         <IconButton :icon="Search" :label="t('node.data.find')" @click="editor?.find()" />
       </template>
-      <Menu :items="menu"><IconButton :icon="FileCog" :label="t('node.data.more')" /></Menu>
+      <DropdownMenu :items="menu"><IconButton :icon="FileCog" :label="t('node.data.more')" /></DropdownMenu>
       <Badge v-if="access.readOnly" :title="access.whyReadOnly">{{ t('node.data.readOnly') }}</Badge>
-      <AllowWrites :connection-id="doc.connectionId" />
+      <AllowWritesButton :connection-id="doc.connectionId" />
       <span v-if="dirty" class="edited"><span class="dot" aria-hidden="true" />{{ t('node.data.edited') }}</span>
       <IconButton
         v-if="dirty"
@@ -206,22 +206,22 @@ const saveKeys = useCommandsStore().keysShown('save');
       >
         {{ t('node.data.save') }}
       </Button>
-    </PartTools>
-    <LayerBar
-      v-if="hasLayers || layersAsked"
+    </NodeTabToolbar>
+    <ValueLayerBar
+      v-if="hasLayers || isLayerBarRequested"
       :path="doc.path"
       :layers="layers"
-      :choosing="choosing"
+      :choosing="viewChoice"
       :kind="view.detected.value.kind"
       :reader="reading?.reader ?? null"
       :stored-bytes="size"
       :read-only="access.readOnly"
     />
-    <LayerNotes :layers="layers" :unwritable="unwritable" :editable="inEditor && !access.readOnly" />
-    <NoteBar v-if="readingNote" :text="readingNote"
-      ><Button size="small" variant="ghost" @click="mode = 'hex'">{{ t('value.showBytes') }}</Button></NoteBar
+    <ValueLayerNotes :layers="layers" :unwritable="unwritable" :editable="inEditor && !access.readOnly" />
+    <NoticeBar v-if="readingNote" :text="readingNote"
+      ><Button size="small" variant="ghost" @click="mode = 'hex'">{{ t('value.showBytes') }}</Button></NoticeBar
     >
-    <SecretsNote :secrets="secrets" :editable="!access.readOnly && !reading">
+    <HiddenSecretsNotice :secrets="secrets" :editable="!access.readOnly && !reading">
       <Button
         size="small"
         :disabled="dirty || !access.canWrite"
@@ -231,8 +231,8 @@ const saveKeys = useCommandsStore().keysShown('save');
       >
         {{ t('value.secrets.change') }}
       </Button>
-    </SecretsNote>
-    <DataNotes
+    </HiddenSecretsNotice>
+    <NodeDataNotes
       :view="view"
       :data="data"
       :content="inEditor && !opened.stopped ? content : null"
@@ -251,7 +251,7 @@ const saveKeys = useCommandsStore().keysShown('save');
       class="editor"
       read-only
       :model-value="fixedText"
-      :language="reading ? 'json' : languageOf(shown.mode)"
+      :language="reading ? 'json' : toMonacoLanguage(shown.mode)"
       :read-only-reason="access.whyReadOnly || (readingNote ?? t('value.secrets.hiddenLocked'))"
       :wrap="wrap"
       :label="t('value.readingOf', { path: doc.path })"
@@ -259,29 +259,29 @@ const saveKeys = useCommandsStore().keysShown('save');
     <HexEditor
       v-if="isHex"
       ref="hexEditor"
-      :key="`hex ${chain}`"
+      :key="`hex ${layerChainKey}`"
       class="editor"
       :model-value="content ?? NO_BYTES"
       :read-only="access.readOnly"
       :label="t('node.data.editor', { path: doc.path })"
-      @update:model-value="view.hexEdited"
+      @update:model-value="view.onHexEdit"
       @cursor="cursor = { offset: $event }"
-      @refused="toasts.say(t('node.data.pasteNotHex'), 'info')"
+      @refused="toasts.show(t('node.data.pasteNotHex'), 'info')"
     />
     <!-- The formatted view has its own editor, so that formatting never enters the undo history of the stored text. -->
     <MonacoEditor
       v-if="inEditor && !isHex && formatted !== null"
       ref="readingEditor"
-      :key="`formatted ${chain}`"
+      :key="`formatted ${layerChainKey}`"
       class="editor"
       :model-value="formatted"
-      :language="languageOf(shown.mode)"
-      :read-only="textReadOnly || !packs"
+      :language="toMonacoLanguage(shown.mode)"
+      :read-only="textReadOnly || !canEditFormatted"
       :read-only-reason="access.readOnly ? access.whyReadOnly : t('node.data.formattedLocked')"
       :problem="problem"
       :wrap="wrap"
       :label="t('node.data.formattedOf', { path: doc.path })"
-      @update:model-value="view.typedFormatted"
+      @update:model-value="view.onFormattedEdit"
       @cursor="cursor = $event"
       @keyboard="keyboard = $event"
     />
@@ -289,10 +289,10 @@ const saveKeys = useCommandsStore().keysShown('save');
       v-if="inEditor && !isHex"
       v-show="formatted === null"
       ref="storedEditor"
-      :key="`stored ${chain}`"
+      :key="`stored ${layerChainKey}`"
       class="editor"
       :model-value="text"
-      :language="languageOf(shown.mode)"
+      :language="toMonacoLanguage(shown.mode)"
       :read-only="textReadOnly"
       :read-only-reason="access.readOnly ? access.whyReadOnly : t('node.data.locked')"
       :wrap="wrap"
@@ -301,32 +301,32 @@ const saveKeys = useCommandsStore().keysShown('save');
       :placeholder="
         textReadOnly ? '' : data === null ? t('node.data.nullPlaceholder') : t('node.data.emptyPlaceholder')
       "
-      @update:model-value="view.typed"
+      @update:model-value="view.onStoredEdit"
       @cursor="cursor = $event"
       @keyboard="keyboard = $event"
     />
-    <DataStatus
+    <NodeDataStatusBar
       :view="view"
       :data="data"
       :access="access"
       :cursor="cursorText"
       :too-large="tooLarge"
       :problem="problem"
-      :way-out="wayOut"
-      :encoding="encoding ? LAYERS[encoding].label : null"
+      :way-out="exitHint"
+      :encoding="encoding ? VALUE_LAYER_CODECS[encoding].label : null"
       @go-to="(line, column) => editor?.goTo(line, column)"
     >
-      <span v-if="packs && dirty && !problem">{{ t('node.data.savedPacked') }}</span>
-      <ReadInfo v-if="doc.base" :connection-id="doc.connectionId" :value="doc.base" :access="access" />
-    </DataStatus>
-    <SaveReview
+      <span v-if="canEditFormatted && dirty && !problem">{{ t('node.data.savedPacked') }}</span>
+      <NodeReadInfo v-if="doc.base" :connection-id="doc.connectionId" :value="doc.base" :access="access" />
+    </NodeDataStatusBar>
+    <SaveReviewDialog
       v-if="reviewing"
       :problem="problem?.text"
-      :title="t('review.title', { name: visible(doc.path) })"
+      :title="t('review.title', { name: escapeForDisplay(doc.path) })"
       :connection-name="access.connectionName"
       :before="doc.base?.data ?? null"
       :after="data"
-      :layers="namesOf(opened)"
+      :layers="getLayerNames(opened)"
       :before-label="
         t('review.now', { version: doc.base?.stat.version ?? '', size: bytes(doc.base?.data?.length ?? 0) })
       "

@@ -4,15 +4,15 @@
  * result. On production, the user must type the znode's name.
  */
 import { computed, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { isTyped, visible } from '../../../../core/model/visible-text.ts';
+import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import type { DeletePreview } from '../../../contract/nodes.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { joinPath, nodeName } from '../../../../core/model/zpath.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { failureOf, isCancelled } from '../../stores/backend.ts';
-import { useDialogsStore, type BrokenLock, type Found } from '../../stores/dialogs.ts';
-import { DELETE_NODES_MAX, useNodeJobsStore, type DeletionReport } from '../../stores/node-jobs.ts';
+import { toUiFailure, isCancelledCall } from '../../stores/backend.ts';
+import { useDialogsStore, type LockToBreak, type SearchResultSelection } from '../../stores/dialogs.ts';
+import { MAX_DELETE_PREVIEW_NODES, useNodeJobsStore, type NodeDeletionReport } from '../../stores/node-jobs.ts';
 import { useNodeStore } from '../../stores/node.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
@@ -23,11 +23,11 @@ import ErrorNote from '../base/ErrorNote.vue';
 import SlotOutlet from '../base/SlotOutlet.vue';
 import Spinner from '../base/Spinner.vue';
 import TextField from '../base/TextField.vue';
-import DeletePlan from './DeletePlan.vue';
+import DeletePlanSummary from './DeletePlan.vue';
 import DeleteReport from './DeleteReport.vue';
 import { nodeBannerSlot } from './extensions.ts';
-import NoteBar from './NoteBar.vue';
-import { useUndoAction } from '../history/use-undo-action.ts';
+import NoticeBar from './NoteBar.vue';
+import { useUndoToastAction } from '../history/use-undo-action.ts';
 import { useNodeAccess } from './use-node-access.ts';
 
 const {
@@ -41,8 +41,8 @@ const {
   path: string;
   /** The paths to delete instead of the znode itself, relative to `path`. */
   only?: readonly string[] | undefined;
-  found?: Found | undefined;
-  breaks?: BrokenLock | undefined;
+  found?: SearchResultSelection | undefined;
+  breaks?: LockToBreak | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
@@ -52,7 +52,7 @@ const nodes = useNodeStore();
 const toasts = useToastsStore();
 const tree = useTreeStore();
 const dialogs = useDialogsStore();
-const undoAction = useUndoAction();
+const undoAction = useUndoToastAction();
 const access = useNodeAccess(
   () => connectionId,
   () => path,
@@ -62,13 +62,13 @@ const access = useNodeAccess(
  * The maximum number of deleted paths that are reported to the tree. The first reported child already makes the tree
  * reload its parent.
  */
-const TOLD_MAX = 100;
+const MAX_TREE_NOTIFICATIONS = 100;
 
 const phase = ref<'counting' | 'ready' | 'deleting' | 'done'>('counting');
 const preview = shallowRef<DeletePreview | null>(null);
-const report = shallowRef<DeletionReport | null>(null);
+const report = shallowRef<NodeDeletionReport | null>(null);
 const failure = ref<Failure | null>(null);
-const typed = ref<string>('');
+const typedName = ref<string>('');
 const stopping = ref<boolean>(false);
 const jobId = ref<string>('');
 /**
@@ -79,74 +79,74 @@ const nameField = useTemplateRef<InstanceType<typeof TextField>>('nameField');
 let abort = new AbortController();
 
 const name = computed(() => nodeName(breaks?.lock ?? path) || '/');
-const tops = computed(() => only?.map((relative) => joinPath(path, relative)) ?? [path]);
+const rootPaths = computed(() => only?.map((relative) => joinPath(path, relative)) ?? [path]);
 const title = computed(() => {
-  const named = { name: visible(name.value) };
-  if (breaks !== undefined) return t('node.delete.titleLock', { ...named, who: visible(breaks.who) });
-  if (only === undefined) return t('node.delete.title', named);
+  const titleParams = { name: escapeForDisplay(name.value) };
+  if (breaks !== undefined) return t('node.delete.titleLock', { ...titleParams, who: escapeForDisplay(breaks.who) });
+  if (only === undefined) return t('node.delete.title', titleParams);
   const plan = preview.value;
-  if (plan === null || plan.truncated || plan.nodes === 0) return t('selection.delete.title', named);
-  return count('node.delete.titleMany', plan.nodes, named);
+  if (plan === null || plan.truncated || plan.nodes === 0) return t('selection.delete.title', titleParams);
+  return count('node.delete.titleMany', plan.nodes, titleParams);
 });
 const offersDescendants = computed(
   () => found !== undefined && (withDescendants.value || preview.value?.selection?.canIncludeDescendants === true),
 );
 const progress = computed(() => jobs.progress.get(jobId.value) ?? null);
-const mayDelete = computed(
+const canDelete = computed(
   () =>
     phase.value === 'ready' &&
     preview.value !== null &&
     preview.value.nodes > 0 &&
     !preview.value.truncated &&
     access.value.canWrite &&
-    (!access.value.production || isTyped(typed.value, name.value)),
+    (!access.value.production || matchesTypedConfirmation(typedName.value, name.value)),
 );
-const share = computed(() => {
+const percent = computed(() => {
   const total = progress.value?.total ?? preview.value?.nodes ?? 0;
   return total === 0 ? 0 : ((progress.value?.done ?? 0) / total) * 100;
 });
 
-function selectionRequest() {
+function buildSelectionRequest() {
   if (only === undefined) return {};
-  const selected = new Set(tops.value);
+  const selected = new Set(rootPaths.value);
   const expected = found?.nodes.filter((node) => selected.has(node.path)) ?? [];
   return { only: [...only], descendants: withDescendants.value, expected };
 }
 
 /** Returns the selected znodes that a plan deletes. */
-function plannedPaths({ selection }: DeletePreview): string[] {
+function getPlannedPaths({ selection }: DeletePreview): string[] {
   const skipped = new Set([...(selection?.changed ?? []), ...(selection?.blocked ?? [])]);
-  return tops.value.filter((top) => !skipped.has(top));
+  return rootPaths.value.filter((rootPath) => !skipped.has(rootPath));
 }
 
 async function countNodes(): Promise<void> {
   phase.value = 'counting';
   failure.value = null;
-  typed.value = '';
+  typedName.value = '';
   preview.value = null;
   abort.abort();
   abort = new AbortController();
   jobId.value = jobs.newJobId();
   try {
     const { signal } = abort;
-    const plan = await jobs.preview({ connectionId, path, ...selectionRequest() }, jobId.value, signal);
+    const plan = await jobs.previewDelete({ connectionId, path, ...buildSelectionRequest() }, jobId.value, signal);
     if (signal.aborted) return;
     preview.value = plan;
     phase.value = 'ready';
   } catch (thrown) {
-    if (!isCancelled(thrown)) failure.value = failureOf(thrown);
+    if (!isCancelledCall(thrown)) failure.value = toUiFailure(thrown);
   }
 }
 
 async function remove(): Promise<void> {
   const plan = preview.value;
-  if (!mayDelete.value || plan === null) return;
+  if (!canDelete.value || plan === null) return;
   phase.value = 'deleting';
   failure.value = null;
   stopping.value = false;
   abort = new AbortController();
   jobId.value = jobs.newJobId();
-  const leave = tree.leaving(connectionId, plannedPaths(plan));
+  const closeDeletedTabs = tree.prepareForDelete(connectionId, getPlannedPaths(plan));
   try {
     const outcome = await jobs.remove(connectionId, path, plan.token, jobId.value, abort.signal);
     report.value = outcome;
@@ -155,23 +155,23 @@ async function remove(): Promise<void> {
     const undoable = outcome.deleted > 0 && plan.nodes > irreversible;
     const undo = undoable ? undoAction(connectionId, path) : undefined;
     if (outcome.left.length === 0 && !outcome.cancelled && !outcome.stopped) {
-      const said =
+      const message =
         only === undefined
           ? t('node.delete.toast', { path })
           : count('node.delete.toastMany', outcome.deleted, { path });
-      toasts.say(said, 'success', undo, connectionId);
-      leave();
+      toasts.show(message, 'success', undo, connectionId);
+      closeDeletedTabs();
       emit('close');
     } else if (only !== undefined && outcome.deleted > 0) {
-      toasts.say(count('node.delete.toastMany', outcome.deleted, { path }), 'info', undo, connectionId);
+      toasts.show(count('node.delete.toastMany', outcome.deleted, { path }), 'info', undo, connectionId);
     }
   } catch (thrown) {
-    failure.value = failureOf(thrown);
+    failure.value = toUiFailure(thrown);
     phase.value = 'done';
   }
-  for (const top of tops.value.slice(0, TOLD_MAX)) tree.nodeChanged(connectionId, top);
+  for (const rootPath of rootPaths.value.slice(0, MAX_TREE_NOTIFICATIONS)) tree.notifyNodeChanged(connectionId, rootPath);
   // Znodes that this session cannot read fire no watch when they are deleted, so read them again.
-  void nodes.readDenied(connectionId);
+  void nodes.rereadDenied(connectionId);
 }
 
 function stop(): void {
@@ -180,7 +180,7 @@ function stop(): void {
 }
 
 /** Deletes a subtree that exceeds this dialog's limit as a job, which has no size limit and its own preview. */
-function asJob(): void {
+function deleteAsJob(): void {
   emit('close');
   dialogs.open({
     kind: 'transfer',
@@ -206,7 +206,7 @@ onBeforeUnmount(() => {
 
 <template>
   <Dialog v-model:open="open" persistent :title="title" :width="560">
-    <p class="path mono selectable">{{ visible(path) }}</p>
+    <p class="path mono selectable">{{ escapeForDisplay(path) }}</p>
     <SlotOutlet :of="nodeBannerSlot" :props="{ connectionId, path, mzxid: undefined, inDialog: true }" />
     <Checkbox
       v-if="offersDescendants && phase !== 'done'"
@@ -223,34 +223,34 @@ onBeforeUnmount(() => {
       }}</span>
     </div>
     <template v-if="preview && phase !== 'counting' && phase !== 'done'">
-      <NoteBar
+      <NoticeBar
         v-if="preview.truncated"
         tone="warning"
-        :text="t(only ? 'node.delete.truncatedMany' : 'node.delete.truncated', { max: number(DELETE_NODES_MAX) })"
+        :text="t(only ? 'node.delete.truncatedMany' : 'node.delete.truncated', { max: number(MAX_DELETE_PREVIEW_NODES) })"
       >
-        <Button v-if="!only" size="small" @click="asJob">{{ t('node.delete.asJob') }}</Button>
-      </NoteBar>
-      <DeletePlan v-else :preview="preview" />
+        <Button v-if="!only" size="small" @click="deleteAsJob">{{ t('node.delete.asJob') }}</Button>
+      </NoticeBar>
+      <DeletePlanSummary v-else :preview="preview" />
     </template>
     <TextField
       v-if="phase === 'ready' && access.production && preview && !preview.truncated"
       ref="nameField"
-      v-model="typed"
+      v-model="typedName"
       class="typed"
       mono
-      :label="t('common.typeName', { name: visible(name), connection: access.connectionName })"
+      :label="t('common.typeName', { name: escapeForDisplay(name), connection: access.connectionName })"
       @keydown.enter="remove"
     />
     <div v-if="phase === 'deleting'" class="busy" role="status">
       <div
         class="bar"
         role="progressbar"
-        :aria-valuenow="Math.round(share)"
+        :aria-valuenow="Math.round(percent)"
         aria-valuemin="0"
         aria-valuemax="100"
         :aria-label="t('node.delete.deleting')"
       >
-        <span :style="{ width: `${share}%` }" />
+        <span :style="{ width: `${percent}%` }" />
       </div>
       <span class="numeric muted">
         {{
@@ -279,7 +279,7 @@ onBeforeUnmount(() => {
           >{{ t('node.delete.again') }}</Button
         >
         <Button @click="close">{{ phase === 'done' ? t('common.close') : t('common.cancel') }}</Button>
-        <Button v-if="phase === 'ready' && !preview?.truncated" variant="danger" :disabled="!mayDelete" @click="remove">
+        <Button v-if="phase === 'ready' && !preview?.truncated" variant="danger" :disabled="!canDelete" @click="remove">
           {{ count('node.delete.confirm', preview?.nodes ?? 0) }}
         </Button>
       </template>

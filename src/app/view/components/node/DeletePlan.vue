@@ -2,20 +2,20 @@
 /** Describes a delete plan: what is deleted, what is skipped, and what cannot be undone. */
 import { computed } from 'vue';
 import type { DeletePreview } from '../../../contract/deletion.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import DeleteSample from './DeleteSample.vue';
+import DeletePlanSample from './DeleteSample.vue';
 
-const EXAMPLES_MAX = 3;
+const MAX_EXAMPLES = 3;
 
 const { preview } = defineProps<{ preview: DeletePreview }>();
 const { t, count } = useText();
 const { bytes } = useFormat();
 
-function examples(paths: readonly string[], total = paths.length): { paths: string } {
-  const listed = paths.slice(0, EXAMPLES_MAX).map((path) => visible(path));
-  return { paths: [...listed, ...(total > EXAMPLES_MAX ? ['…'] : [])].join(', ') };
+function formatExamples(paths: readonly string[], total = paths.length): { paths: string } {
+  const listed = paths.slice(0, MAX_EXAMPLES).map((path) => escapeForDisplay(path));
+  return { paths: [...listed, ...(total > MAX_EXAMPLES ? ['…'] : [])].join(', ') };
 }
 
 const summary = computed(() => {
@@ -28,13 +28,13 @@ const warnings = computed(() => {
   const { ephemerals, unseen, staying, unrecorded = 0, maskedAcls = 0, nodes, selection } = preview;
   const { changed = [], blocked = [], missing = 0, unselected = 0, unselectedSample = [] } = selection ?? {};
   return [
-    unselected > 0 && count('selection.delete.unselected', unselected, examples(unselectedSample, unselected)),
+    unselected > 0 && count('selection.delete.unselected', unselected, formatExamples(unselectedSample, unselected)),
     ephemerals > 0 && count('node.delete.ephemerals', ephemerals),
     unseen > 0 && count('node.delete.unseen', unseen),
     unrecorded > 0 && nodes > 1 && count('selection.delete.unrecorded', unrecorded),
     maskedAcls > 0 && count('selection.delete.maskedAcls', maskedAcls),
-    blocked.length > 0 && count('selection.delete.blocked', blocked.length, examples(blocked)),
-    changed.length > 0 && count('selection.delete.changed', changed.length, examples(changed)),
+    blocked.length > 0 && count('selection.delete.blocked', blocked.length, formatExamples(blocked)),
+    changed.length > 0 && count('selection.delete.changed', changed.length, formatExamples(changed)),
     missing > 0 && count('selection.delete.missing', missing),
     staying > 0 && count('node.delete.staying', staying),
   ].filter((text) => text !== false);
@@ -52,7 +52,7 @@ const undoNote = computed(() => {
   <p class="what">{{ summary }}</p>
   <p v-for="text in warnings" :key="text" class="warn selectable">{{ text }}</p>
   <template v-if="preview.nodes > 0">
-    <DeleteSample :preview="preview" />
+    <DeletePlanSample :preview="preview" />
     <p class="muted">{{ undoNote }}</p>
   </template>
 </template>

@@ -1,16 +1,16 @@
 <script setup lang="ts">
 /** Shows how many znodes were deleted, and which were skipped and why. */
 import { computed } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { DeletionReport } from '../../stores/node-jobs.ts';
+import type { NodeDeletionReport } from '../../stores/node-jobs.ts';
 import ErrorNote from '../base/ErrorNote.vue';
 
-const { report } = defineProps<{ report: DeletionReport }>();
+const { report } = defineProps<{ report: NodeDeletionReport }>();
 const { t, any, cause, count } = useText();
 const { number } = useFormat();
-const leftCount = computed(() => report.leftCount ?? report.left.length);
+const skippedCount = computed(() => report.leftCount ?? report.left.length);
 </script>
 
 <template>
@@ -22,20 +22,20 @@ const leftCount = computed(() => report.leftCount ?? report.left.length);
     <template v-if="report.unconfirmed">
       <p>{{ count('selection.delete.unconfirmed', report.unconfirmed.length) }}</p>
       <ul tabindex="0">
-        <li v-for="path in report.unconfirmed" :key="path" class="mono selectable">{{ visible(path) }}</li>
+        <li v-for="path in report.unconfirmed" :key="path" class="mono selectable">{{ escapeForDisplay(path) }}</li>
       </ul>
     </template>
     <ErrorNote v-if="report.stopped" :failure="report.stopped" :title="t('node.delete.stopped')" />
-    <template v-if="leftCount > 0">
-      <p>{{ count('node.delete.left', leftCount) }}</p>
+    <template v-if="skippedCount > 0">
+      <p>{{ count('node.delete.left', skippedCount) }}</p>
       <ul tabindex="0">
         <li v-for="row in report.left" :key="row.path">
-          <span class="mono selectable">{{ visible(row.path) }}</span>
+          <span class="mono selectable">{{ escapeForDisplay(row.path) }}</span>
           <span class="why">{{ any(`error.${row.failure.code}`) ?? cause(row.failure.message) }}</span>
         </li>
       </ul>
-      <p v-if="leftCount > report.left.length">
-        {{ t('common.andMore', { n: number(leftCount - report.left.length) }) }}
+      <p v-if="skippedCount > report.left.length">
+        {{ t('common.andMore', { n: number(skippedCount - report.left.length) }) }}
       </p>
     </template>
   </div>

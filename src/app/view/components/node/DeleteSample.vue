@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows the first znodes of a delete plan as an indented list. */
 import { computed } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import type { DeletePreview } from '../../../contract/nodes.ts';
 import { nodeName, parentPath } from '../../../../core/model/zpath.ts';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -18,9 +18,9 @@ const { number, bytes } = useFormat();
  */
 const rows = computed(() => {
   const depths = new Map<string | null, number>();
-  const inOrder = ({ path }: { path: string }): string => path.replaceAll('/', '\0');
+  const toSortKey = ({ path }: { path: string }): string => path.replaceAll('/', '\0');
   return preview.sample
-    .toSorted((a, b) => (inOrder(a) < inOrder(b) ? -1 : 1))
+    .toSorted((a, b) => (toSortKey(a) < toSortKey(b) ? -1 : 1))
     .map((row) => {
       const depth = (depths.get(parentPath(row.path)) ?? -1) + 1;
       depths.set(row.path, depth);
@@ -40,7 +40,7 @@ const rows = computed(() => {
   <div class="sample" tabindex="0" :aria-label="t('node.delete.sample')" role="group">
     <ul>
       <li v-for="row in rows" :key="row.path" :style="{ paddingLeft: `${8 + Math.min(row.depth, 12) * 14}px` }">
-        <span class="mono truncate" :title="visible(row.path)">{{ visible(row.name) }}</span>
+        <span class="mono truncate" :title="escapeForDisplay(row.path)">{{ escapeForDisplay(row.name) }}</span>
         <Badge v-if="row.ephemeral" tone="warning">{{ t('node.delete.ephemeral') }}</Badge>
         <span class="fill" />
         <span class="size numeric">{{ row.version < 0 ? t('common.unknown') : bytes(row.dataLength) }}</span>

@@ -4,7 +4,7 @@ import { computed, ref, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
-import { failureOf } from '../../stores/backend.ts';
+import { toUiFailure } from '../../stores/backend.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
@@ -20,19 +20,19 @@ const password = ref<string>('');
 const id = ref<string>('');
 const failure = ref<Failure | null>(null);
 const userProblem = computed(() => (user.value.includes(':') ? t('node.digest.userColon') : undefined));
-const ready = computed(() => user.value !== '' && password.value !== '' && userProblem.value === undefined);
+const isValid = computed(() => user.value !== '' && password.value !== '' && userProblem.value === undefined);
 
-let asked = 0;
+let latestRequestId = 0;
 watch([user, password], async () => {
-  const mine = ++asked;
+  const requestId = ++latestRequestId;
   id.value = '';
   failure.value = null;
-  if (!ready.value) return;
+  if (!isValid.value) return;
   try {
-    const made = await acls.digest(user.value, password.value);
-    if (mine === asked) id.value = made;
+    const digestId = await acls.computeDigestId(user.value, password.value);
+    if (requestId === latestRequestId) id.value = digestId;
   } catch (thrown) {
-    if (mine === asked) failure.value = failureOf(thrown);
+    if (requestId === latestRequestId) failure.value = toUiFailure(thrown);
   }
 });
 watch(open, () => {

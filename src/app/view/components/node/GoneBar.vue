@@ -5,22 +5,22 @@
  */
 import { computed, ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { isDirty, type NodeDoc } from '../../stores/node.ts';
+import { hasUnsavedData, type NodeEditorState } from '../../stores/node.ts';
 import Button from '../base/Button.vue';
-import NoteBar from './NoteBar.vue';
-import RecreateDialog from './RecreateDialog.vue';
+import NoticeBar from './NoteBar.vue';
+import RecreateNodeDialog from './RecreateDialog.vue';
 import type { NodeAccess } from './use-node-access.ts';
 
-const { doc, access } = defineProps<{ doc: NodeDoc; access: NodeAccess }>();
+const { doc, access } = defineProps<{ doc: NodeEditorState; access: NodeAccess }>();
 const { t } = useText();
 const recreating = ref<boolean>(false);
 const text = computed(() =>
-  t(!access.can.watch ? 'file.notThere' : isDirty(doc) ? 'node.banner.deletedEdited' : 'node.banner.deleted'),
+  t(!access.can.watch ? 'file.notThere' : hasUnsavedData(doc) ? 'node.banner.deletedEdited' : 'node.banner.deleted'),
 );
 </script>
 
 <template>
-  <NoteBar v-if="doc.gone" tone="danger" :text="text">
+  <NoticeBar v-if="doc.gone" tone="danger" :text="text">
     <Button
       v-if="!access.readOnly"
       size="small"
@@ -30,6 +30,6 @@ const text = computed(() =>
     >
       {{ t('node.banner.createAgain') }}
     </Button>
-  </NoteBar>
-  <RecreateDialog v-if="recreating" :doc="doc" :access="access" @close="recreating = false" />
+  </NoticeBar>
+  <RecreateNodeDialog v-if="recreating" :doc="doc" :access="access" @close="recreating = false" />
 </template>

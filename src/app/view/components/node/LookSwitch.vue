@@ -1,17 +1,17 @@
 <script setup lang="ts">
 /** Switches between showing a value as stored, formatted or as a table. Switching does not change the value. */
 import { useText } from '../../i18n/use-text.ts';
-import type { Look } from '../../stores/value-views.ts';
-import Switch from '../base/Switch.vue';
+import type { ValueLayout } from '../../stores/value-views.ts';
+import SegmentedSwitch from '../base/Switch.vue';
 
-defineProps<{ looks: readonly Look[] }>();
-const look = defineModel<Look>({ required: true });
+defineProps<{ looks: readonly ValueLayout[] }>();
+const layout = defineModel<ValueLayout>({ required: true });
 const { t } = useText();
 </script>
 
 <template>
-  <Switch
-    v-model="look"
+  <SegmentedSwitch
+    v-model="layout"
     :label="t('node.data.look')"
     :options="
       looks.map((value) => ({ value, label: t(`node.data.looks.${value}`), title: t(`node.data.lookTexts.${value}`) }))

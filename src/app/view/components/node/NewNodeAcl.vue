@@ -2,7 +2,7 @@
 /** Lets the user select the ACL of a new znode, and shows the ACLs that the znode and its missing parents will get. */
 import { computed } from 'vue';
 import { equalAcls, formatAcl, type Acl } from '../../../../core/model/acl.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
@@ -36,9 +36,9 @@ const rows = computed(() => {
   if (first !== undefined && parents.every((parent) => equalAcls(parent.acl, first.acl))) {
     return [...own, { label: count('node.create.aclOf.parents', parents.length), acl: first.acl }];
   }
-  return [...own, ...parents.map((parent) => ({ label: visible(parent.path), acl: parent.acl }))];
+  return [...own, ...parents.map((parent) => ({ label: escapeForDisplay(parent.path), acl: parent.acl }))];
 });
-const formatEntries = (acl: readonly Acl[]): string[] => acl.map((entry) => visible(formatAcl(entry)));
+const formatEntries = (acl: readonly Acl[]): string[] => acl.map((entry) => escapeForDisplay(formatAcl(entry)));
 </script>
 
 <template>

@@ -6,25 +6,25 @@
 import { computed, onBeforeUnmount, ref, watch } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { dataOf, isDirty, useNodeStore, type NodeDoc } from '../../stores/node.ts';
+import { getCurrentNodeData, hasUnsavedData, useNodeStore, type NodeEditorState } from '../../stores/node.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import AddCredentials from './AddCredentials.vue';
-import NoteBar from './NoteBar.vue';
+import AddCredentialsButton from './AddCredentials.vue';
+import NoticeBar from './NoteBar.vue';
 import { DEFAULT_JUTE_MAX_BUFFER } from './use-node-access.ts';
 
-const { doc } = defineProps<{ doc: NodeDoc }>();
+const { doc } = defineProps<{ doc: NodeEditorState }>();
 const { t } = useText();
 const { bytes, time } = useFormat();
 const nodes = useNodeStore();
 
 const FLASH_MS = 2_400;
 
-const dirty = computed(() => isDirty(doc));
-const theirs = computed(() => (dirty.value && !doc.theirsSeen ? doc.theirs : null));
+const dirty = computed(() => hasUnsavedData(doc));
+const remoteChange = computed(() => (dirty.value && !doc.theirsSeen ? doc.theirs : null));
 /** Whether the save may have exceeded jute.maxbuffer. A server then closes the connection without giving a reason. */
-const perhapsTooLarge = computed(
-  () => dirty.value && doc.failure?.code === 'ConnectionLoss' && (dataOf(doc)?.length ?? 0) >= DEFAULT_JUTE_MAX_BUFFER,
+const mayBeTooLarge = computed(
+  () => dirty.value && doc.failure?.code === 'ConnectionLoss' && (getCurrentNodeData(doc)?.length ?? 0) >= DEFAULT_JUTE_MAX_BUFFER,
 );
 const flash = ref<boolean>(false);
 let timer: ReturnType<typeof setTimeout> | undefined;
@@ -43,26 +43,26 @@ onBeforeUnmount(() => clearTimeout(timer));
 </script>
 
 <template>
-  <NoteBar
-    v-if="theirs"
+  <NoticeBar
+    v-if="remoteChange"
     tone="warning"
-    :text="t('node.banner.changed', { version: theirs.stat.version, time: time(Number(theirs.stat.mtime)) })"
+    :text="t('node.banner.changed', { version: remoteChange.stat.version, time: time(Number(remoteChange.stat.mtime)) })"
   >
     <Button size="small" @click="nodes.compare(doc.connectionId, doc.path)">{{ t('node.banner.compare') }}</Button>
     <Button size="small" @click="nodes.revert(doc.connectionId, doc.path)">{{ t('node.conflict.takeTheirs') }}</Button>
     <Button size="small" @click="nodes.keepEditing(doc.connectionId, doc.path)">{{ t('node.banner.keepMine') }}</Button>
-  </NoteBar>
-  <NoteBar v-else-if="doc.stale" tone="warning" :text="t('node.banner.stale')">
+  </NoticeBar>
+  <NoticeBar v-else-if="doc.stale" tone="warning" :text="t('node.banner.stale')">
     <Button size="small" @click="nodes.read(doc.connectionId, doc.path)">{{ t('node.banner.showNow') }}</Button>
-  </NoteBar>
-  <NoteBar
-    v-if="perhapsTooLarge"
+  </NoticeBar>
+  <NoticeBar
+    v-if="mayBeTooLarge"
     tone="warning"
-    :text="t('node.banner.perhapsTooLarge', { size: bytes(dataOf(doc)?.length ?? 0) })"
+    :text="t('node.banner.perhapsTooLarge', { size: bytes(getCurrentNodeData(doc)?.length ?? 0) })"
   />
   <div v-if="doc.failure && doc.base" class="failure">
     <ErrorNote :failure="doc.failure" :title="dirty ? t('node.banner.saveFailed') : t('node.banner.readFailed')">
-      <AddCredentials v-if="doc.failure.code === 'NoAuth'" small :connection-id="doc.connectionId" :path="doc.path" />
+      <AddCredentialsButton v-if="doc.failure.code === 'NoAuth'" small :connection-id="doc.connectionId" :path="doc.path" />
       <Button size="small" @click="nodes.dismissFailure(doc.connectionId, doc.path)">{{ t('common.dismiss') }}</Button>
     </ErrorNote>
   </div>

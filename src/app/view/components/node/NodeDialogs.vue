@@ -1,26 +1,26 @@
 <script setup lang="ts">
 /** The dialogs that create, rename, delete and watch nodes, shown when stores/dialogs.ts asks for them. Mounted once. */
 import { useDialogsStore } from '../../stores/dialogs.ts';
-import CreateDialog from './CreateDialog.vue';
-import DeleteDialog from './DeleteDialog.vue';
-import RenameDialog from './RenameDialog.vue';
-import { useEarlyEditor } from './use-early-editor.ts';
+import CreateNodeDialog from './CreateDialog.vue';
+import DeleteNodeDialog from './DeleteDialog.vue';
+import RenameNodeDialog from './RenameDialog.vue';
+import { useEditorPreload } from './use-early-editor.ts';
 import WatchDialog from './WatchDialog.vue';
 
 const dialogs = useDialogsStore();
 
-useEarlyEditor();
+useEditorPreload();
 </script>
 
 <template>
-  <CreateDialog
+  <CreateNodeDialog
     v-if="dialogs.current?.kind === 'createNode'"
     :connection-id="dialogs.current.connectionId"
     :parent="dialogs.current.parent"
     :name="dialogs.current.name"
     @close="dialogs.close()"
   />
-  <DeleteDialog
+  <DeleteNodeDialog
     v-else-if="dialogs.current?.kind === 'deleteNode'"
     :connection-id="dialogs.current.connectionId"
     :path="dialogs.current.path"
@@ -29,7 +29,7 @@ useEarlyEditor();
     :breaks="dialogs.current.breaks"
     @close="dialogs.close()"
   />
-  <RenameDialog
+  <RenameNodeDialog
     v-else-if="dialogs.current?.kind === 'renameNode'"
     :connection-id="dialogs.current.connectionId"
     :path="dialogs.current.path"

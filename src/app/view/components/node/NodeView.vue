@@ -2,7 +2,7 @@
 /** Shows one open znode, with tabs for its children, data, Stat, ACL, watches and history. */
 import { Ellipsis, RefreshCw } from '@lucide/vue';
 import { computed, onActivated, onBeforeUnmount, onDeactivated, provide, ref, useTemplateRef, watch } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
@@ -12,26 +12,26 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Badge from '../base/Badge.vue';
 import EmptyState from '../base/EmptyState.vue';
 import IconButton from '../base/IconButton.vue';
-import Menu from '../base/Menu.vue';
+import DropdownMenu from '../base/Menu.vue';
 import SlotOutlet from '../base/SlotOutlet.vue';
 import Spinner from '../base/Spinner.vue';
 import Tabs from '../base/Tabs.vue';
-import Term from '../base/Term.vue';
-import { useCommand } from '../base/use-command.ts';
+import GlossaryTerm from '../base/Term.vue';
+import { useCommandHandler } from '../base/use-command.ts';
 import HistoryView from '../history/HistoryView.vue';
 import AclTab from './AclTab.vue';
 import ChildrenTab from './ChildrenTab.vue';
-import ConflictDialog from './ConflictDialog.vue';
-import DataTab from './DataTab.vue';
-import GoneBar from './GoneBar.vue';
+import SaveConflictDialog from './ConflictDialog.vue';
+import NodeDataTab from './DataTab.vue';
+import NodeDeletedBanner from './GoneBar.vue';
 import NodeBanners from './NodeBanners.vue';
-import StatTab from './StatTab.vue';
-import UnreadNode from './UnreadNode.vue';
-import WatchTab from './WatchTab.vue';
+import NodeStatTab from './StatTab.vue';
+import NodeReadPlaceholder from './UnreadNode.vue';
+import NodeWatchTab from './WatchTab.vue';
 import { ephemeralOwnerLinks, nodeBannerSlot, nodeTabs } from './extensions.ts';
-import { partToOpen, rememberPart, type NodePart } from './last-part.ts';
-import { PART_TOOLS } from './part-tools.ts';
-import ReadInfo from './ReadInfo.vue';
+import { getInitialNodeViewTab, rememberNodeViewTab, type NodeViewTab } from './last-part.ts';
+import { NODE_TAB_TOOLBAR_KEY } from './part-tools.ts';
+import NodeReadInfo from './ReadInfo.vue';
 import { useNodeAccess } from './use-node-access.ts';
 import { useNodeCommands } from './use-node-commands.ts';
 
@@ -59,9 +59,9 @@ const allTabs = computed(() => [
   { value: 'history' as const, label: t('node.tabs.history') },
 ]);
 /** A znode in a file never changes, so it has no watch and history tabs. */
-const partTabs = computed(() => (access.value.can.write ? allTabs.value : allTabs.value.slice(0, 3)));
+const standardTabs = computed(() => (access.value.can.write ? allTabs.value : allTabs.value.slice(0, 3)));
 /** The zxid at which a data directory is viewed, or null for any other source. */
-const moment = computed(() => {
+const snapshotZxid = computed(() => {
   const source = connections.byId.get(connectionId)?.source;
   return source?.dataDir === undefined ? null : source.zxid;
 });
@@ -73,15 +73,15 @@ const tabs = computed(() => [
   ...(childCount.value > 0
     ? [{ value: 'children' as const, label: t('node.tabs.children'), note: number(childCount.value) }]
     : []),
-  ...partTabs.value,
+  ...standardTabs.value,
   ...addedTabs.value.map(({ id, label }) => ({ value: id, label: t(label) })),
 ]);
 /** The selected tab. It is null until the znode has been read and the initial tab is known. */
-const part = ref<NodePart | null>(null);
+const selectedTab = ref<NodeViewTab | null>(null);
 /** Falls back to the data tab if the selected tab disappears, for example when the last child is deleted. */
-const shownPart = computed<NodePart>(() => tabs.value.find(({ value }) => value === part.value)?.value ?? 'data');
+const activeTab = computed<NodeViewTab>(() => tabs.value.find(({ value }) => value === selectedTab.value)?.value ?? 'data');
 const tools = useTemplateRef<HTMLElement>('tools');
-provide(PART_TOOLS, tools);
+provide(NODE_TAB_TOOLBAR_KEY, tools);
 const profileId = computed(() => connections.byId.get(connectionId)?.profileId);
 const menu = computed(() => nodeCommands.menu({ connectionId, path }, access.value.readOnly, false));
 const owner = computed(() => doc.value?.base?.stat.ephemeralOwner ?? 0n);
@@ -92,33 +92,33 @@ const denied = computed(() => doc.value?.base === null && doc.value.failure?.cod
  * Whether the ACL could be read. That can succeed without READ: ADMIN is sufficient, and old servers show the ACL to
  * every client.
  */
-const aclShown = computed(() => acls.doc(connectionId, path)?.base != null);
-const unread = computed(() => ({
+const isAclReadable = computed(() => acls.doc(connectionId, path)?.base != null);
+const placeholderProps = computed(() => ({
   connectionId,
   path,
   failure: doc.value?.failure ?? null,
   readOnly: access.value.readOnly,
-  aclShown: aclShown.value,
+  aclShown: isAclReadable.value,
   onRetry: refresh,
-  onShowAcl: () => choose('acl'),
+  onShowAcl: () => selectTab('acl'),
 }));
 
 /** Counts the user's refresh requests. The children table reloads when it changes. */
-const refreshed = ref<number>(0);
+const refreshCount = ref<number>(0);
 function refresh(): void {
-  refreshed.value++;
+  refreshCount.value++;
   void nodes.read(connectionId, path);
-  if (part.value === 'acl') void acls.read(connectionId, path);
+  if (selectedTab.value === 'acl') void acls.read(connectionId, path);
 }
 
-function choose(now: NodePart): void {
-  part.value = now;
-  rememberPart(connectionId, now);
+function selectTab(tab: NodeViewTab): void {
+  selectedTab.value = tab;
+  rememberNodeViewTab(connectionId, tab);
 }
 watch(
   () => doc.value?.base != null,
   (isRead) => {
-    if (isRead) part.value ??= partToOpen(connectionId, childCount.value > 0, (doc.value?.base?.data?.length ?? 0) > 0);
+    if (isRead) selectedTab.value ??= getInitialNodeViewTab(connectionId, childCount.value > 0, (doc.value?.base?.data?.length ?? 0) > 0);
   },
   { immediate: true },
 );
@@ -126,20 +126,20 @@ watch(
   () => acls.tabRequest,
   (request) => {
     if (request?.connectionId !== connectionId || request.path !== path) return;
-    part.value = 'acl';
+    selectedTab.value = 'acl';
     acls.tabRequest = null;
   },
   { immediate: true },
 );
-watch(moment, (zxid) => {
+watch(snapshotZxid, (zxid) => {
   if (zxid === null) return;
   refresh();
-  if (part.value !== 'acl' && aclShown.value) void acls.read(connectionId, path);
+  if (selectedTab.value !== 'acl' && isAclReadable.value) void acls.read(connectionId, path);
 });
 watch(
   missing,
   (isMissing) => {
-    if (isMissing) part.value ??= addedTabs.value.find(({ isPreferred }) => isPreferred)?.id ?? null;
+    if (isMissing) selectedTab.value ??= addedTabs.value.find(({ isPreferred }) => isPreferred)?.id ?? null;
   },
   { immediate: true },
 );
@@ -161,8 +161,8 @@ onBeforeUnmount(() => {
   nodes.release(connectionId, path);
   acls.release(connectionId, path);
 });
-useCommand('refresh', refresh);
-useCommand(
+useCommandHandler('refresh', refresh);
+useCommandHandler(
   'readNewest',
   () => nodeCommands.run('readNewest', { connectionId, path }),
   () => access.value.can.watch,
@@ -171,16 +171,16 @@ useCommand(
 
 <template>
   <section class="node-view" :aria-label="t('node.label', { path })">
-    <h2 class="sr-only">{{ visible(path) }}</h2>
+    <h2 class="sr-only">{{ escapeForDisplay(path) }}</h2>
     <SlotOutlet :of="nodeBannerSlot" :props="{ connectionId, path, mzxid: doc?.base?.stat.mzxid, inDialog: false }" />
     <template v-if="doc">
-      <Tabs :model-value="shownPart" :label="t('node.tabs.label')" :tabs="tabs" @update:model-value="choose">
+      <Tabs :model-value="activeTab" :label="t('node.tabs.label')" :tabs="tabs" @update:model-value="selectTab">
         <template #end>
           <div class="end">
             <Badge v-if="ephemeral"
-              ><Term word="ephemeral">{{ t('node.delete.ephemeral') }}</Term></Badge
+              ><GlossaryTerm word="ephemeral">{{ t('node.delete.ephemeral') }}</GlossaryTerm></Badge
             >
-            <template v-if="ephemeral && access.can.servers && shownPart === 'data'">
+            <template v-if="ephemeral && access.can.servers && activeTab === 'data'">
               <button
                 v-for="link in ephemeralOwnerLinks.items"
                 :key="link.label"
@@ -191,8 +191,8 @@ useCommand(
                 {{ t(link.label) }}
               </button>
             </template>
-            <ReadInfo
-              v-if="doc.base && (shownPart === 'children' || shownPart === 'stat')"
+            <NodeReadInfo
+              v-if="doc.base && (activeTab === 'children' || activeTab === 'stat')"
               :connection-id="connectionId"
               :value="doc.base"
               :access="access"
@@ -206,40 +206,40 @@ useCommand(
               :label="t('common.readAgain')"
               @click="refresh"
             />
-            <Menu :items="menu" align="end">
+            <DropdownMenu :items="menu" align="end">
               <IconButton size="small" :icon="Ellipsis" :label="t('node.actions')" />
-            </Menu>
+            </DropdownMenu>
           </div>
         </template>
         <template #children
-          ><ChildrenTab class="table" :connection-id="connectionId" :path="path" :refreshed="refreshed"
+          ><ChildrenTab class="table" :connection-id="connectionId" :path="path" :refreshed="refreshCount"
         /></template>
         <template #data>
           <div class="part">
-            <GoneBar :doc="doc" :access="access" />
+            <NodeDeletedBanner :doc="doc" :access="access" />
             <NodeBanners :doc="doc" />
-            <DataTab v-if="doc.base" :doc="doc" :access="access" />
-            <UnreadNode v-else v-bind="unread" />
+            <NodeDataTab v-if="doc.base" :doc="doc" :access="access" />
+            <NodeReadPlaceholder v-else v-bind="placeholderProps" />
           </div>
         </template>
         <template #stat>
           <div class="part">
-            <GoneBar :doc="doc" :access="access" />
+            <NodeDeletedBanner :doc="doc" :access="access" />
             <EmptyState v-if="doc.base?.noStat" :title="t('file.noStatTitle')" :text="t('file.noStatText')" />
-            <StatTab
+            <NodeStatTab
               v-else-if="doc.base"
               :connection-id="connectionId"
               :stat="doc.base.stat"
               :path="path"
               :session-id="access.sessionId"
             />
-            <UnreadNode v-else v-bind="unread" />
+            <NodeReadPlaceholder v-else v-bind="placeholderProps" />
           </div>
         </template>
         <template #acl>
           <div class="part">
-            <GoneBar :doc="doc" :access="access" />
-            <UnreadNode v-if="missing" v-bind="unread" />
+            <NodeDeletedBanner :doc="doc" :access="access" />
+            <NodeReadPlaceholder v-if="missing" v-bind="placeholderProps" />
             <AclTab
               v-else-if="access.can.acls"
               :connection-id="connectionId"
@@ -253,10 +253,10 @@ useCommand(
         <template v-for="{ id, component } in addedTabs" :key="id" #[id]>
           <component :is="component" :connection-id="connectionId" :path="path" />
         </template>
-        <template #watch><WatchTab :connection-id="connectionId" :path="path" /></template>
+        <template #watch><NodeWatchTab :connection-id="connectionId" :path="path" /></template>
         <template #history><HistoryView v-if="profileId" :of="{ profileId, path }" /></template>
       </Tabs>
-      <ConflictDialog v-if="doc.conflict && doc.base" :doc="doc" :access="access" />
+      <SaveConflictDialog v-if="doc.conflict && doc.base" :doc="doc" :access="access" />
     </template>
   </section>
 </template>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Teleports its slot into the toolbar area of the node view's tab bar. */
 import { inject, ref } from 'vue';
-import { PART_TOOLS } from './part-tools.ts';
+import { NODE_TAB_TOOLBAR_KEY } from './part-tools.ts';
 
-const place = inject(PART_TOOLS, ref<HTMLElement | null>(null));
+const target = inject(NODE_TAB_TOOLBAR_KEY, ref<HTMLElement | null>(null));
 </script>
 
 <template>
-  <Teleport v-if="place" :to="place"><slot /></Teleport>
+  <Teleport v-if="target" :to="target"><slot /></Teleport>
 </template>

@@ -2,13 +2,13 @@
 /** Shows the version of a znode, when it was read, and from which server or file. */
 import { Unplug } from '@lucide/vue';
 import { computed } from 'vue';
-import type { NodeValue } from '../../../contract/nodes.ts';
+import type { NodeReadResult } from '../../../contract/nodes.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import type { NodeAccess } from './use-node-access.ts';
 
-const { connectionId, value, access } = defineProps<{ connectionId: string; value: NodeValue; access: NodeAccess }>();
+const { connectionId, value, access } = defineProps<{ connectionId: string; value: NodeReadResult; access: NodeAccess }>();
 const { t } = useText();
 const { time, dateTime } = useFormat();
 const connections = useConnectionsStore();
@@ -16,13 +16,13 @@ const connections = useConnectionsStore();
 const text = computed(() => {
   const { stat, read, newest } = value;
   const { source } = connections.byId.get(connectionId) ?? {};
-  if (source !== undefined) return fileText(source.atMs);
+  if (source !== undefined) return formatFileInfo(source.atMs);
   const params = { version: stat.version, time: time(read.atMs), server: read.server };
   if (!access.connected) return t('node.staleInfo', params);
   return t(newest === true ? 'node.newestInfo' : 'node.readInfo', params);
 });
 
-function fileText(atMs: number | null): string {
+function formatFileInfo(atMs: number | null): string {
   const file = value.read.server;
   if (value.noStat === true || atMs === null) return t('file.readInfoForeign', { file });
   return t('file.readInfo', { version: value.stat.version, time: dateTime(Number(value.stat.mtime)), file });

@@ -5,42 +5,42 @@ import type { Failure } from '../../../contract/shapes.ts';
 import { parentPath } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
-import { useNodeStore, type NodeDoc } from '../../stores/node.ts';
+import { useNodeStore, type NodeEditorState } from '../../stores/node.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
-import CreateNotes from './CreateNotes.vue';
-import NewNodeAcl from './NewNodeAcl.vue';
+import CreateNodeNotes from './CreateNotes.vue';
+import NewNodeAclFields from './NewNodeAcl.vue';
 import { useNewNodeAcl } from './use-new-node-acl.ts';
 import type { NodeAccess } from './use-node-access.ts';
 
-const { doc, access } = defineProps<{ doc: NodeDoc; access: NodeAccess }>();
+const { doc, access } = defineProps<{ doc: NodeEditorState; access: NodeAccess }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const nodes = useNodeStore();
 const tree = useTreeStore();
 const { connectionId, path, base } = doc;
 
-const tab = useAclStore().doc(connectionId, path)?.base;
-const shown = tab ? { acl: tab.acl, czxid: tab.stat.czxid, aversion: tab.stat.aversion } : null;
+const aclTabValue = useAclStore().doc(connectionId, path)?.base;
+const shownAcl = aclTabValue ? { acl: aclTabValue.acl, czxid: aclTabValue.stat.czxid, aversion: aclTabValue.stat.aversion } : null;
 const aclForm = useNewNodeAcl({
   connectionId,
   parent: () => parentPath(path),
   createsParents: () => true,
-  deleted: base === null ? undefined : { path, stat: base.stat, shown },
+  deleted: base === null ? undefined : { path, stat: base.stat, shown: shownAcl },
 });
 const failure = shallowRef<Failure | null>(null);
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
-const ready = computed(() => aclForm.ready.value && access.canWrite);
+const canCreate = computed(() => aclForm.ready.value && access.canWrite);
 
 async function create(): Promise<void> {
-  const created = await nodes.createAgain(connectionId, path, aclForm.request.value);
+  const created = await nodes.recreate(connectionId, path, aclForm.request.value);
   if (created === null) {
     failure.value = nodes.doc(connectionId, path)?.failure ?? null;
     nodes.dismissFailure(connectionId, path);
     return aclForm.refresh();
   }
-  for (const added of [...created.createdParents, path]) tree.nodeChanged(connectionId, added);
+  for (const added of [...created.createdParents, path]) tree.notifyNodeChanged(connectionId, added);
   emit('close');
 }
 </script>
@@ -49,14 +49,14 @@ async function create(): Promise<void> {
   <Dialog v-model:open="open" persistent :title="t('node.create.againTitle', { path })" :width="620">
     <div class="form">
       <p>{{ t('node.create.againText') }}</p>
-      <NewNodeAcl :form="aclForm" />
+      <NewNodeAclFields :form="aclForm" />
     </div>
     <template v-if="failure || aclForm.hasWarnings.value" #confirm>
-      <CreateNotes :form="aclForm" :failure="failure" />
+      <CreateNodeNotes :form="aclForm" :failure="failure" />
     </template>
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :busy="doc.busy === 'saving'" :disabled="!ready" @click="create">
+      <Button variant="primary" :busy="doc.busy === 'saving'" :disabled="!canCreate" @click="create">
         {{ t('node.create.submit') }}
       </Button>
     </template>

@@ -5,11 +5,11 @@
  */
 import { computed, onBeforeUnmount, onMounted, ref, shallowRef, useTemplateRef } from 'vue';
 import type { RenamePreview } from '../../../contract/nodes.ts';
-import { isTyped, visible } from '../../../../core/model/visible-text.ts';
+import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { nodeName } from '../../../../core/model/zpath.ts';
-import { usePathProblem } from '../../i18n/use-path-problem.ts';
+import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { failureOf, isCancelled } from '../../stores/backend.ts';
+import { toUiFailure, isCancelledCall } from '../../stores/backend.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useNodeJobsStore } from '../../stores/node-jobs.ts';
 import Button from '../base/Button.vue';
@@ -17,60 +17,60 @@ import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
 import { useAttempt } from '../base/use-attempt.ts';
-import { renamedPath } from './new-node.ts';
+import { resolveRenameTarget } from './new-node.ts';
 import { useNodeAccess } from './use-node-access.ts';
-import { useRename } from './use-rename.ts';
+import { useRenameNode } from './use-rename.ts';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
-const whyBad = usePathProblem();
+const getPathProblem = usePathValidator();
 const jobs = useNodeJobsStore();
 const dialogs = useDialogsStore();
-const rename = useRename();
+const rename = useRenameNode();
 const access = useNodeAccess(
   () => connectionId,
   () => path,
 );
 
-const old = nodeName(path);
-const name = ref<string>(visible(old));
-const typed = ref<string>('');
+const oldName = nodeName(path);
+const name = ref<string>(escapeForDisplay(oldName));
+const typedName = ref<string>('');
 const preview = shallowRef<RenamePreview | null>(null);
 const { busy, failure, attempt } = useAttempt();
 const field = useTemplateRef<InstanceType<typeof TextField>>('field');
 const abort = new AbortController();
 
-const meant = computed(() => renamedPath(path, name.value));
+const target = computed(() => resolveRenameTarget(path, name.value));
 const problem = computed(() => {
-  if (meant.value.kind === 'slash') return t('rename.slash');
-  return meant.value.kind === 'bad' ? t('node.create.problemPath', { why: whyBad(meant.value.path) ?? '' }) : undefined;
+  if (target.value.kind === 'slash') return t('rename.slash');
+  return target.value.kind === 'bad' ? t('node.create.problemPath', { why: getPathProblem(target.value.path) ?? '' }) : undefined;
 });
-const cannot = computed(() => {
+const blockedReason = computed(() => {
   if (preview.value?.itself === true) return t('rename.itself');
   return (preview.value?.unreadable ?? 0) > 0 ? count('rename.unreadable', preview.value?.unreadable ?? 0) : null;
 });
-const ready = computed(
+const canRename = computed(
   () =>
     preview.value !== null &&
-    cannot.value === null &&
-    meant.value.kind === 'fits' &&
+    blockedReason.value === null &&
+    target.value.kind === 'fits' &&
     access.value.canWrite &&
     !busy.value &&
-    (!access.value.production || !preview.value.atOnce || isTyped(typed.value, old)),
+    (!access.value.production || !preview.value.atOnce || matchesTypedConfirmation(typedName.value, oldName)),
 );
 
-async function look(): Promise<void> {
+async function loadPreview(): Promise<void> {
   try {
     preview.value = await jobs.renamePreview(connectionId, path, abort.signal);
   } catch (thrown) {
-    if (!isCancelled(thrown)) failure.value = failureOf(thrown);
+    if (!isCancelledCall(thrown)) failure.value = toUiFailure(thrown);
   }
 }
 
 async function submit(): Promise<void> {
-  if (!ready.value || preview.value === null) return;
-  const { path: to } = meant.value;
+  if (!canRename.value || preview.value === null) return;
+  const { path: to } = target.value;
   if (!preview.value.atOnce) {
     const from = { kind: 'live' as const, connectionId, path };
     dialogs.open({
@@ -88,7 +88,7 @@ async function submit(): Promise<void> {
   });
 }
 
-void look();
+void loadPreview();
 // The timer makes this run after the dialog has set its own initial focus.
 onMounted(() =>
   setTimeout(() => {
@@ -101,10 +101,10 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :title="t('rename.title', { name: visible(old) })" :width="500">
+  <Dialog v-model:open="open" persistent :title="t('rename.title', { name: escapeForDisplay(oldName) })" :width="500">
     <form id="rename-node" class="form" @submit.prevent="submit">
       <TextField ref="field" v-model="name" mono :label="t('common.name')" :problem="problem" />
-      <p v-if="cannot" class="warn" role="status">{{ cannot }}</p>
+      <p v-if="blockedReason" class="warn" role="status">{{ blockedReason }}</p>
       <template v-else-if="preview">
         <p>{{ preview.atOnce ? count('rename.atOnce', preview.nodes) : t('rename.byJob') }}</p>
         <p v-if="preview.ephemerals > 0" class="warn">
@@ -113,17 +113,17 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
         <p class="muted">{{ t('rename.others') }}</p>
       </template>
       <TextField
-        v-if="access.production && preview?.atOnce && !cannot"
-        v-model="typed"
+        v-if="access.production && preview?.atOnce && !blockedReason"
+        v-model="typedName"
         mono
-        :label="t('common.typeName', { name: visible(old), connection: access.connectionName })"
+        :label="t('common.typeName', { name: escapeForDisplay(oldName), connection: access.connectionName })"
       />
       <ErrorNote v-if="failure" :failure="failure" :title="t('rename.failed')" />
     </form>
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
       <button type="submit" form="rename-node" hidden />
-      <Button variant="primary" :busy="busy" :disabled="!ready" @click="submit">{{
+      <Button variant="primary" :busy="busy" :disabled="!canRename" @click="submit">{{
         t(preview?.atOnce === false ? 'jobs.form.start.preview' : 'rename.submit')
       }}</Button>
     </template>

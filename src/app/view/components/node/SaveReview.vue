@@ -5,14 +5,14 @@
  * expects.
  */
 import { computed, defineAsyncComponent, shallowRef } from 'vue';
-import type { LayerName } from '../../../../core/values/layers.ts';
-import { sidesOf } from '../../editor/value/layered-value.ts';
-import { lineMeasures } from '../../editor/value/text-form.ts';
-import { valueDifference, type UnseenChange } from '../../editor/value/value-difference.ts';
-import { languageOf } from '../../editor/value/view-mode.ts';
+import type { ValueLayerName } from '../../../../core/values/layers.ts';
+import { buildValueDiffSides } from '../../editor/value/layered-value.ts';
+import { measureLines } from '../../editor/value/text-form.ts';
+import { computeValueDifference, type InvisibleTextChange } from '../../editor/value/value-difference.ts';
+import { toMonacoLanguage } from '../../editor/value/view-mode.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { sameData, type NodeData } from '../../stores/node.ts';
+import { isSameNodeData, type NodeData } from '../../stores/node.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 
@@ -28,7 +28,7 @@ const {
   before: Uint8Array | null;
   after: Uint8Array | null;
   /** The encoding layers in which the value was edited. */
-  layers?: readonly LayerName[] | undefined;
+  layers?: readonly ValueLayerName[] | undefined;
   beforeLabel: string;
   afterLabel: string;
   /** The syntax error in the new value, if there is one. It does not prevent saving. */
@@ -37,25 +37,25 @@ const {
 const emit = defineEmits<{ save: []; back: [] }>();
 const { t } = useText();
 const { number } = useFormat();
-const LINE_PX = 20;
+const LINE_HEIGHT_PX = 20;
 /** The height of the labels, the padding and a scroll bar. */
-const AROUND_PX = 56;
+const EXTRA_HEIGHT_PX = 56;
 const open = computed({ get: () => true, set: (next) => next || emit('back') });
 
 /** Both values are captured when the dialog opens, so that the diff does not change while the user reviews it. */
-const [old, next] = sidesOf([before, after], layers);
+const [old, next] = buildValueDiffSides([before, after], layers);
 /** True if the decoded contents are equal, so that only the encoding differs, for example in a header. */
-const outside = old.chain === next.chain && sameData(old.data as NodeData, next.data as NodeData);
-const difference = shallowRef(outside ? valueDifference(before, after) : valueDifference(old.data, next.data));
+const differsOnlyInEncoding = old.chain === next.chain && isSameNodeData(old.data as NodeData, next.data as NodeData);
+const difference = shallowRef(differsOnlyInEncoding ? computeValueDifference(before, after) : computeValueDifference(old.data, next.data));
 
 /** The diff is as tall as its lines, up to a share of the window's height. */
 const height = computed(() => {
-  const found = difference.value;
-  const lines = found.kind === 'text' ? Math.max(lineMeasures(found.before).lines, lineMeasures(found.after).lines) : 0;
-  return `min(${lines * LINE_PX + AROUND_PX}px, 48vh)`;
+  const diff = difference.value;
+  const lines = diff.kind === 'text' ? Math.max(measureLines(diff.before).lines, measureLines(diff.after).lines) : 0;
+  return `min(${lines * LINE_HEIGHT_PX + EXTRA_HEIGHT_PX}px, 48vh)`;
 });
 
-function wordsOf({ lineEnding, bom }: UnseenChange): string[] {
+function describeInvisibleChanges({ lineEnding, bom }: InvisibleTextChange): string[] {
   const name = (ending: 'none' | 'lf' | 'crlf' | 'cr' | 'mixed'): string => t(`node.data.lineEndings.${ending}`);
   return [
     ...(lineEnding === null ? [] : [t('review.lineEnding', { from: name(lineEnding.from), to: name(lineEnding.to) })]),
@@ -64,14 +64,14 @@ function wordsOf({ lineEnding, bom }: UnseenChange): string[] {
 }
 
 const notes = computed<readonly string[]>(() => {
-  const found = difference.value;
-  if (found.kind === 'none') return [t(after === null ? 'review.nothing.toNull' : 'review.nothing.toEmpty')];
-  if (found.kind === 'place') return [t('review.place', { at: number(found.at) })];
-  const laidOut = found.kind === 'text' && found.laidOut;
+  const diff = difference.value;
+  if (diff.kind === 'none') return [t(after === null ? 'review.nothing.toNull' : 'review.nothing.toEmpty')];
+  if (diff.kind === 'place') return [t('review.place', { at: number(diff.at) })];
+  const isReformatted = diff.kind === 'text' && diff.laidOut;
   return [
-    ...(found.kind === 'form' ? [t('review.sameText')] : []),
-    ...wordsOf(found.unseen),
-    ...(laidOut ? [t('review.laidOut')] : []),
+    ...(diff.kind === 'form' ? [t('review.sameText')] : []),
+    ...describeInvisibleChanges(diff.unseen),
+    ...(isReformatted ? [t('review.laidOut')] : []),
   ];
 });
 </script>
@@ -96,7 +96,7 @@ const notes = computed<readonly string[]>(() => {
         read-only
         :original="difference.before"
         :modified="difference.after"
-        :language="languageOf(difference.language)"
+        :language="toMonacoLanguage(difference.language)"
         :original-label="beforeLabel"
         :modified-label="afterLabel"
       />
@@ -113,7 +113,7 @@ const notes = computed<readonly string[]>(() => {
     <p v-if="old.chain !== next.chain" class="problem">
       {{ t('value.layersChange', { from: old.chain || t('value.noLayers'), to: next.chain || t('value.noLayers') }) }}
     </p>
-    <p v-else-if="old.chain && !outside" class="note">{{ t('value.within', { layers: old.chain }) }}</p>
+    <p v-else-if="old.chain && !differsOnlyInEncoding" class="note">{{ t('value.within', { layers: old.chain }) }}</p>
     <p v-for="note in notes" :key="note" class="note">{{ note }}</p>
     <template #footer>
       <span class="keys">{{ t('review.keys') }}</span>

@@ -3,16 +3,16 @@
 import { Check, Copy } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import type { Stat } from '../../../../core/model/stat.ts';
-import { nodeName, splitSequence } from '../../../../core/model/zpath.ts';
-import { counterOf, epochOf, formatId } from '../../../../core/model/zxid.ts';
+import { nodeName, splitSequenceSuffix } from '../../../../core/model/zpath.ts';
+import { getZxidCounter, getZxidEpoch, formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import Badge from '../base/Badge.vue';
 import IconButton from '../base/IconButton.vue';
-import Term from '../base/Term.vue';
+import GlossaryTerm from '../base/Term.vue';
 import Tooltip from '../base/Tooltip.vue';
-import { useCopy } from '../base/use-copy.ts';
+import { useCopyToClipboard } from '../base/use-copy.ts';
 import { ephemeralOwnerLinks } from './extensions.ts';
 
 const { connectionId, stat, path, sessionId } = defineProps<{
@@ -22,13 +22,13 @@ const { connectionId, stat, path, sessionId } = defineProps<{
   sessionId: bigint;
 }>();
 const { t } = useText();
-const copyText = useCopy();
+const copyText = useCopyToClipboard();
 const { number, bytes, dateTime } = useFormat();
 const connections = useConnectionsStore();
 
-type Field = keyof Stat;
-interface Row {
-  readonly field: Field;
+type StatField = keyof Stat;
+interface StatRow {
+  readonly field: StatField;
   readonly value: string;
   readonly also: string;
   readonly copy: string;
@@ -37,7 +37,7 @@ interface Row {
   readonly word?: 'epoch' | 'ephemeral';
 }
 
-function count(field: 'version' | 'cversion' | 'aversion' | 'numChildren' | 'dataLength'): Row {
+function buildCountRow(field: 'version' | 'cversion' | 'aversion' | 'numChildren' | 'dataLength'): StatRow {
   const value = stat[field];
   return {
     field,
@@ -47,17 +47,17 @@ function count(field: 'version' | 'cversion' | 'aversion' | 'numChildren' | 'dat
   };
 }
 
-function zxid(field: 'czxid' | 'mzxid' | 'pzxid'): Row {
+function buildZxidRow(field: 'czxid' | 'mzxid' | 'pzxid'): StatRow {
   const value = stat[field];
   if (connections.byId.get(connectionId)?.product === 'keeper') {
     // Keeper's zxid is a plain counter.
-    return { field, value: formatId(value), also: '', copy: formatId(value) };
+    return { field, value: formatHexId(value), also: '', copy: formatHexId(value) };
   }
-  const also = t('node.stat.zxid', { epoch: epochOf(value), counter: number(counterOf(value)) });
-  return { field, value: formatId(value), also, copy: formatId(value), word: 'epoch' };
+  const also = t('node.stat.zxid', { epoch: getZxidEpoch(value), counter: number(getZxidCounter(value)) });
+  return { field, value: formatHexId(value), also, copy: formatHexId(value), word: 'epoch' };
 }
 
-function date(field: 'ctime' | 'mtime'): Row {
+function buildDateRow(field: 'ctime' | 'mtime'): StatRow {
   const ms = Number(stat[field]);
   // A badly wrong server clock can produce a time outside the range of `Date`.
   const iso = Math.abs(ms) <= 8.64e15 ? new Date(ms).toISOString() : '';
@@ -70,9 +70,9 @@ function date(field: 'ctime' | 'mtime'): Row {
   };
 }
 
-const owner = computed<Row>(() => {
+const ownerRow = computed<StatRow>(() => {
   const value = stat.ephemeralOwner;
-  const id = formatId(value);
+  const id = formatHexId(value);
   return {
     field: 'ephemeralOwner',
     value: id,
@@ -87,16 +87,16 @@ const hasClient = computed(
   () => stat.ephemeralOwner !== 0n && connections.byId.get(connectionId)?.source?.can.servers !== false,
 );
 const groups = computed(() => [
-  { name: 'data' as const, rows: [count('dataLength'), count('version'), date('mtime'), zxid('mzxid')] },
-  { name: 'children' as const, rows: [count('numChildren'), count('cversion'), zxid('pzxid')] },
-  { name: 'acl' as const, rows: [count('aversion')] },
-  { name: 'node' as const, rows: [date('ctime'), zxid('czxid'), owner.value] },
+  { name: 'data' as const, rows: [buildCountRow('dataLength'), buildCountRow('version'), buildDateRow('mtime'), buildZxidRow('mzxid')] },
+  { name: 'children' as const, rows: [buildCountRow('numChildren'), buildCountRow('cversion'), buildZxidRow('pzxid')] },
+  { name: 'acl' as const, rows: [buildCountRow('aversion')] },
+  { name: 'node' as const, rows: [buildDateRow('ctime'), buildZxidRow('czxid'), ownerRow.value] },
 ]);
-const sequence = computed(() => splitSequence(nodeName(path))?.sequence);
+const sequence = computed(() => splitSequenceSuffix(nodeName(path))?.sequence);
 
-const ZXIDS: ReadonlySet<Field> = new Set(['czxid', 'mzxid', 'pzxid']);
-const explained = (field: Field): string =>
-  `${t(`node.stat.fields.${field}`)}${ZXIDS.has(field) ? ` ${t('word.zxid')}` : ''}`;
+const ZXID_FIELDS: ReadonlySet<StatField> = new Set(['czxid', 'mzxid', 'pzxid']);
+const explainField = (field: StatField): string =>
+  `${t(`node.stat.fields.${field}`)}${ZXID_FIELDS.has(field) ? ` ${t('word.zxid')}` : ''}`;
 
 const copied = ref<string>('');
 async function copy(field: string, text: string): Promise<void> {
@@ -113,7 +113,7 @@ async function copy(field: string, text: string): Promise<void> {
         </tr>
         <tr v-for="row in group.rows" :key="row.field">
           <th scope="row" class="field mono">
-            <Tooltip side="right" :text="explained(row.field)"
+            <Tooltip side="right" :text="explainField(row.field)"
               ><span tabindex="0">{{ row.field }}</span></Tooltip
             >
           </th>
@@ -132,7 +132,7 @@ async function copy(field: string, text: string): Promise<void> {
               </button>
             </template>
             <span v-if="row.also" class="also numeric">
-              <Term v-if="row.word" :word="row.word">{{ row.also }}</Term>
+              <GlossaryTerm v-if="row.word" :word="row.word">{{ row.also }}</GlossaryTerm>
               <template v-else>{{ row.also }}</template>
             </span>
           </td>

@@ -11,17 +11,17 @@ import { useDialogsStore } from '../../stores/dialogs.ts';
 import Button from '../base/Button.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import Waiting from '../base/Waiting.vue';
-import NearestNode from '../tree/NearestNode.vue';
-import AddCredentials from './AddCredentials.vue';
-import { usePasswordDoubt } from './use-password-doubt.ts';
+import LoadingIndicator from '../base/Waiting.vue';
+import OpenNearestAncestorButton from '../tree/NearestNode.vue';
+import AddCredentialsButton from './AddCredentials.vue';
+import { useWrongPasswordHint } from './use-password-doubt.ts';
 
 defineProps<{ connectionId: string; path: string; failure: Failure | null; readOnly: boolean; aclShown: boolean }>();
 const emit = defineEmits<{ retry: []; showAcl: [] }>();
 const { t } = useText();
 const dialogs = useDialogsStore();
 const connections = useConnectionsStore();
-const doubtOf = usePasswordDoubt();
+const getPasswordHint = useWrongPasswordHint();
 </script>
 
 <template>
@@ -31,7 +31,7 @@ const doubtOf = usePasswordDoubt();
     :title="t('node.gone.title')"
     :text="t('node.gone.text', { path })"
   >
-    <NearestNode :connection-id="connectionId" :path="path" />
+    <OpenNearestAncestorButton :connection-id="connectionId" :path="path" />
     <Button
       v-if="!readOnly && path !== '/'"
       @click="dialogs.open({ kind: 'createNode', connectionId, parent: parentPath(path) ?? '/', name: nodeName(path) })"
@@ -49,9 +49,9 @@ const doubtOf = usePasswordDoubt();
     v-else-if="failure?.code === 'NoAuth'"
     drawing="denied"
     :title="t('node.denied.title')"
-    :text="`${t(aclShown ? 'node.denied.text' : 'node.denied.textLocked')} ${doubtOf(connectionId)}`"
+    :text="`${t(aclShown ? 'node.denied.text' : 'node.denied.textLocked')} ${getPasswordHint(connectionId)}`"
   >
-    <AddCredentials primary :connection-id="connectionId" :path="path" />
+    <AddCredentialsButton primary :connection-id="connectionId" :path="path" />
     <Button v-if="aclShown" @click="emit('showAcl')">{{ t('node.denied.showAcl') }}</Button>
     <Button @click="emit('retry')">{{ t('common.retry') }}</Button>
   </EmptyState>
@@ -60,7 +60,7 @@ const doubtOf = usePasswordDoubt();
       <Button size="small" @click="emit('retry')">{{ t('common.retry') }}</Button>
     </ErrorNote>
   </div>
-  <Waiting v-else />
+  <LoadingIndicator v-else />
 </template>
 
 <style scoped>

@@ -1,29 +1,29 @@
 <script setup lang="ts">
 /** Selects how a value is displayed. The Auto option names the mode that it resolves to. */
 import { computed } from 'vue';
-import { VIEW_MODES, type ViewMode } from '../../editor/value/view-mode.ts';
+import { VALUE_VIEW_MODES, type ValueViewMode } from '../../editor/value/view-mode.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Select from '../base/Select.vue';
-import type { ValueView } from './use-value-view.ts';
+import type { ValueEditorModel } from './use-value-view.ts';
 
 const { view, hasReading } = defineProps<{
-  view: ValueView;
+  view: ValueEditorModel;
   /** Whether the value is in a binary format that is displayed as JSON. */
   hasReading: boolean;
   disabled: boolean;
 }>();
-const mode = defineModel<ViewMode>({ required: true });
+const mode = defineModel<ValueViewMode>({ required: true });
 const { t } = useText();
 
 /** The mode that Auto resolves to, even while another mode is selected. */
-const autoMode = computed<ViewMode>(() => {
+const autoMode = computed<ValueViewMode>(() => {
   if (mode.value === 'auto') return hasReading ? 'json' : view.shown.value.mode;
   const { kind } = view.detected.value;
   if (kind === 'null' || kind === 'empty') return 'text';
   return kind === 'binary' ? 'hex' : kind;
 });
 const options = computed(() =>
-  VIEW_MODES.map((value) => ({
+  VALUE_VIEW_MODES.map((value) => ({
     value,
     label:
       value === 'auto'

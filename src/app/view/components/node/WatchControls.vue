@@ -5,44 +5,44 @@ import { CollapsibleContent, CollapsibleRoot, CollapsibleTrigger } from 'reka-ui
 import { computed, ref, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { WATCH_KINDS, useWatchesStore, type WatchKind } from '../../stores/watches.ts';
+import { WATCH_KINDS, useWatchesStore, type UserWatchKind } from '../../stores/watches.ts';
 import WatchRow from './WatchRow.vue';
 
-const FOLLOWING = ['persistent', 'recursive'] as const satisfies readonly WatchKind[];
-const ONCE = WATCH_KINDS.filter((kind) => !(FOLLOWING as readonly WatchKind[]).includes(kind));
+const PERSISTENT_KINDS = ['persistent', 'recursive'] as const satisfies readonly UserWatchKind[];
+const ONE_SHOT_KINDS = WATCH_KINDS.filter((kind) => !(PERSISTENT_KINDS as readonly UserWatchKind[]).includes(kind));
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const { t } = useText();
 const watches = useWatchesStore();
 const toasts = useToastsStore();
-const more = ref<boolean>(false);
-const hasOnce = computed(() => watches.of(connectionId).some((each) => each.path === path && each.oneShot));
+const isExpanded = ref<boolean>(false);
+const hasOneShotWatch = computed(() => watches.of(connectionId).some((each) => each.path === path && each.oneShot));
 
 // Expand the section if it contains a watch that is set.
 watch(
-  hasOnce,
+  hasOneShotWatch,
   (has) => {
-    if (has) more.value = true;
+    if (has) isExpanded.value = true;
   },
   { immediate: true },
 );
-watches.track(connectionId).catch((thrown: unknown) => toasts.fail(t('node.watch.listFailed'), thrown, connectionId));
+watches.track(connectionId).catch((thrown: unknown) => toasts.showError(t('node.watch.listFailed'), thrown, connectionId));
 </script>
 
 <template>
   <ul>
-    <WatchRow v-for="kind in FOLLOWING" :key="kind" :connection-id="connectionId" :path="path" :kind="kind" />
+    <WatchRow v-for="kind in PERSISTENT_KINDS" :key="kind" :connection-id="connectionId" :path="path" :kind="kind" />
   </ul>
-  <CollapsibleRoot v-model:open="more">
+  <CollapsibleRoot v-model:open="isExpanded">
     <CollapsibleTrigger class="more"
-      ><ChevronRight :size="14" aria-hidden="true" :class="{ open: more }" />{{
+      ><ChevronRight :size="14" aria-hidden="true" :class="{ open: isExpanded }" />{{
         t('node.watch.more')
       }}</CollapsibleTrigger
     >
     <CollapsibleContent>
       <p class="about">{{ t('word.oneShot') }}</p>
       <ul>
-        <WatchRow v-for="kind in ONCE" :key="kind" :connection-id="connectionId" :path="path" :kind="kind" />
+        <WatchRow v-for="kind in ONE_SHOT_KINDS" :key="kind" :connection-id="connectionId" :path="path" :kind="kind" />
       </ul>
     </CollapsibleContent>
   </CollapsibleRoot>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Lets the user add and remove watches on a znode without opening it. */
 import { computed } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { nodeName } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
@@ -15,8 +15,8 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
 </script>
 
 <template>
-  <Dialog v-model:open="open" :title="t('node.watch.title', { name: visible(nodeName(path)) || '/' })" :width="560">
-    <p class="path mono selectable">{{ visible(path) }}</p>
+  <Dialog v-model:open="open" :title="t('node.watch.title', { name: escapeForDisplay(nodeName(path)) || '/' })" :width="560">
+    <p class="path mono selectable">{{ escapeForDisplay(path) }}</p>
     <WatchControls :connection-id="connectionId" :path="path" />
     <template #footer
       ><Button @click="emit('close')">{{ t('common.close') }}</Button></template

@@ -4,11 +4,11 @@ import { computed, ref, useId } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useWatchesStore, type WatchKind } from '../../stores/watches.ts';
+import { useWatchesStore, type UserWatchKind } from '../../stores/watches.ts';
 import Button from '../base/Button.vue';
-import Term from '../base/Term.vue';
+import GlossaryTerm from '../base/Term.vue';
 
-const { connectionId, path, kind } = defineProps<{ connectionId: string; path: string; kind: WatchKind }>();
+const { connectionId, path, kind } = defineProps<{ connectionId: string; path: string; kind: UserWatchKind }>();
 const { t, count } = useText();
 const { time } = useFormat();
 const watches = useWatchesStore();
@@ -20,20 +20,20 @@ const busy = ref<boolean>(false);
  * The kind if the watch is persistent, otherwise null. Persistent watches are labelled by their purpose instead of
  * their protocol name.
  */
-const followed = computed(() => (kind === 'persistent' || kind === 'recursive' ? kind : null));
-const found = computed(() => watches.of(connectionId).find((watch) => watch.path === path && watch.kind === kind));
+const persistentKind = computed(() => (kind === 'persistent' || kind === 'recursive' ? kind : null));
+const currentWatch = computed(() => watches.of(connectionId).find((watch) => watch.path === path && watch.kind === kind));
 /** A one-shot watch that has fired is still shown, but it is no longer active and cannot be removed. */
-const standing = computed(() => (found.value?.ended === 'fired' ? undefined : found.value));
-const startWord = computed(() => t(followed.value === null ? 'node.watch.start' : 'node.watch.startFollowing'));
+const activeWatch = computed(() => (currentWatch.value?.ended === 'fired' ? undefined : currentWatch.value));
+const startLabel = computed(() => t(persistentKind.value === null ? 'node.watch.start' : 'node.watch.startFollowing'));
 
 async function toggle(): Promise<void> {
-  const watch = standing.value;
+  const watch = activeWatch.value;
   busy.value = true;
   try {
     if (watch === undefined) await watches.add(connectionId, path, kind);
     else await watches.remove(connectionId, watch.watchId);
   } catch (thrown) {
-    toasts.fail(t(watch === undefined ? 'node.watch.failed' : 'node.watch.removeFailed'), thrown, connectionId);
+    toasts.showError(t(watch === undefined ? 'node.watch.failed' : 'node.watch.removeFailed'), thrown, connectionId);
   } finally {
     busy.value = false;
   }
@@ -41,32 +41,32 @@ async function toggle(): Promise<void> {
 </script>
 
 <template>
-  <li :class="{ on: standing }">
+  <li :class="{ on: activeWatch }">
     <div class="words">
-      <p :id="nameId">{{ followed ? t(`node.watch.follow.${followed}`) : t(`node.watch.kinds.${kind}`) }}</p>
+      <p :id="nameId">{{ persistentKind ? t(`node.watch.follow.${persistentKind}`) : t(`node.watch.kinds.${kind}`) }}</p>
       <p class="text">
         {{ t(`node.watch.texts.${kind}`) }}
-        <Term v-if="followed" :word="`${followed}Watch`">{{ t(`node.watch.kindNames.${followed}`) }}</Term>
+        <GlossaryTerm v-if="persistentKind" :word="`${persistentKind}Watch`">{{ t(`node.watch.kindNames.${persistentKind}`) }}</GlossaryTerm>
       </p>
-      <p v-if="standing?.unread" class="unread" role="status">
+      <p v-if="activeWatch?.unread" class="unread" role="status">
         {{ t(kind === 'recursive' ? 'node.watch.unreadRecursive' : 'node.watch.unread') }}
       </p>
     </div>
-    <p v-if="found" class="state numeric">
-      <template v-if="found.ended === 'fired'">{{
-        t('node.watch.fired', { time: time(found.endedAtMs ?? 0) })
+    <p v-if="currentWatch" class="state numeric">
+      <template v-if="currentWatch.ended === 'fired'">{{
+        t('node.watch.fired', { time: time(currentWatch.endedAtMs ?? 0) })
       }}</template>
-      <template v-else-if="found.ended">{{ t('node.watch.ended') }}</template>
-      <template v-else>{{ t('node.watch.watching', { time: time(found.setAtMs) }) }}</template>
-      <span>{{ count('node.watch.events', found.events) }}</span>
+      <template v-else-if="currentWatch.ended">{{ t('node.watch.ended') }}</template>
+      <template v-else>{{ t('node.watch.watching', { time: time(currentWatch.setAtMs) }) }}</template>
+      <span>{{ count('node.watch.events', currentWatch.events) }}</span>
     </p>
     <Button
       size="small"
       :busy="busy"
       :aria-describedby="nameId"
-      :aria-pressed="standing !== undefined"
+      :aria-pressed="activeWatch !== undefined"
       @click="toggle"
-      >{{ standing ? t('node.watch.stop') : startWord }}</Button
+      >{{ activeWatch ? t('node.watch.stop') : startLabel }}</Button
     >
   </li>
 </template>

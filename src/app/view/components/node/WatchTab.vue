@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /** Shows the watch controls of one znode, its recent events, and the other clients that watch it. */
 import { computed } from 'vue';
-import { isWithin } from '../../../../core/model/zpath.ts';
+import { isInSubtree } from '../../../../core/model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { isMissing, useFeedStore, type FeedEntry } from '../../stores/feed.ts';
+import { isEntryLogGap, useFeedStore, type EventFeedEntry } from '../../stores/feed.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
 import EmptyState from '../base/EmptyState.vue';
-import FeedLine from '../panels/FeedLine.vue';
+import FeedEntryRow from '../panels/FeedLine.vue';
 import { nodeWatchSlot } from './extensions.ts';
-import NoteBar from './NoteBar.vue';
+import NoticeBar from './NoteBar.vue';
 import WatchControls from './WatchControls.vue';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
@@ -18,32 +18,32 @@ const watches = useWatchesStore();
 const feed = useFeedStore();
 const toasts = useToastsStore();
 
-const EVENTS_MAX = 100;
+const MAX_EVENTS = 100;
 
-const covering = computed(() =>
+const coveringWatch = computed(() =>
   watches
     .of(connectionId)
-    .find((watch) => watch.kind === 'recursive' && watch.path !== path && isWithin(path, watch.path)),
+    .find((watch) => watch.kind === 'recursive' && watch.path !== path && isInSubtree(path, watch.path)),
 );
-const recursive = computed(() =>
+const hasRecursiveWatch = computed(() =>
   watches.of(connectionId).some((watch) => watch.kind === 'recursive' && watch.path === path),
 );
 const events = computed(() => {
-  const found: FeedEntry[] = [];
+  const matches: EventFeedEntry[] = [];
   for (const row of feed.log(connectionId).rows.toReversed()) {
-    if (isMissing(row) || row.path === null) continue;
-    if (row.path === path || (recursive.value && isWithin(row.path, path))) found.push(row);
-    if (found.length === EVENTS_MAX) break;
+    if (isEntryLogGap(row) || row.path === null) continue;
+    if (row.path === path || (hasRecursiveWatch.value && isInSubtree(row.path, path))) matches.push(row);
+    if (matches.length === MAX_EVENTS) break;
   }
-  return found;
+  return matches;
 });
 
-feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.historyFailed'), thrown, connectionId));
+feed.track(connectionId).catch((thrown: unknown) => toasts.showError(t('panels.historyFailed'), thrown, connectionId));
 </script>
 
 <template>
   <div class="watch-tab">
-    <NoteBar v-if="covering" :text="t('node.watch.covers', { path: covering.path })" />
+    <NoticeBar v-if="coveringWatch" :text="t('node.watch.covers', { path: coveringWatch.path })" />
     <div class="body">
       <h3 class="part-title">{{ t('node.watch.heading') }}</h3>
       <WatchControls :connection-id="connectionId" :path="path" />
@@ -57,7 +57,7 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.histor
       />
       <h3 class="part-title">{{ t('node.watch.recent') }}</h3>
       <ul v-if="events.length > 0" class="events" :aria-label="t('node.watch.recent')">
-        <li v-for="event in events" :key="event.seq"><FeedLine :entry="event" :show-path="event.path !== path" /></li>
+        <li v-for="event in events" :key="event.seq"><FeedEntryRow :entry="event" :show-path="event.path !== path" /></li>
       </ul>
       <EmptyState v-else compact :title="t('node.watch.noEvents')" :text="t('node.watch.noEventsText')" />
     </div>

@@ -1,6 +1,6 @@
 /** Templates for commonly used ACLs. */
 
-import { AUTH_ID, ANYONE, CREATOR_ALL_ACL, OPEN_ACL, Perms, READ_ACL, type Acl } from '../../../../core/model/acl.ts';
+import { AUTH_ID, WORLD_ANYONE_ID, CREATOR_ALL_ACL, OPEN_ACL, Perms, READ_ACL, type Acl } from '../../../../core/model/acl.ts';
 
 export const ACL_TEMPLATES = {
   open: OPEN_ACL,
@@ -8,7 +8,7 @@ export const ACL_TEMPLATES = {
   creator: CREATOR_ALL_ACL,
   creatorAndRead: [
     { perms: Perms.ALL, id: AUTH_ID },
-    { perms: Perms.READ, id: ANYONE },
+    { perms: Perms.READ, id: WORLD_ANYONE_ID },
   ],
 } as const satisfies Record<string, readonly Acl[]>;
 

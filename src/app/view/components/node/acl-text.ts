@@ -1,15 +1,15 @@
 /** Formats ACL entries and the effect of an ACL change as readable text. */
 
 import type { AclComparison } from '../../../../core/model/acl-comparison.ts';
-import { ANYONE, equalIds, Perms, type Acl, type Id } from '../../../../core/model/acl.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { WORLD_ANYONE_ID, equalIds, Perms, type Acl, type Id } from '../../../../core/model/acl.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 
 const PERMISSION_NAMES = ['CREATE', 'DELETE', 'READ', 'WRITE', 'ADMIN'] as const;
 const HASH_PREFIX_LENGTH = 6;
 
 /** Joins items as "a, b and c" in the current language. */
-export function joinList(items: readonly string[]): string {
+export function formatConjunctionList(items: readonly string[]): string {
   const parts = new Intl.ListFormat(useText().language.value).formatToParts(items);
   // Intl omits the space that the Chinese messages put between Chinese and Latin text.
   const hasLatin = items.some((item) => /[a-z]/i.test(item));
@@ -17,29 +17,29 @@ export function joinList(items: readonly string[]): string {
 }
 
 /** Formats an ID without its digest hash, unless another of `entries` has the same user with a different hash. */
-export function formatIdentity(id: Id, entries: readonly Acl[] = []): string {
-  if (id.scheme !== 'digest') return visible(id.id === '' ? id.scheme : `${id.scheme}:${id.id}`);
+export function formatAclIdentity(id: Id, entries: readonly Acl[] = []): string {
+  if (id.scheme !== 'digest') return escapeForDisplay(id.id === '' ? id.scheme : `${id.scheme}:${id.id}`);
   const [user = '', hash = ''] = id.id.split(':');
   const isAmbiguous = entries.some(({ id: other }) => {
     return other.scheme === 'digest' && other.id !== id.id && other.id.startsWith(`${user}:`);
   });
-  return visible(isAmbiguous ? `digest:${user}:${hash.slice(0, HASH_PREFIX_LENGTH)}…` : `digest:${user}`);
+  return escapeForDisplay(isAmbiguous ? `digest:${user}:${hash.slice(0, HASH_PREFIX_LENGTH)}…` : `digest:${user}`);
 }
 
 /** Returns one sentence for each identity that gains or loses permissions. */
-export function describeEffect({ gained, lost }: AclComparison): string {
+export function describeAclChange({ gained, lost }: AclComparison): string {
   const { t } = useText();
   const toParams = ({ id, perms }: Acl) => ({
-    id: formatIdentity(id, [...gained, ...lost]),
-    perms: joinList(
+    id: formatAclIdentity(id, [...gained, ...lost]),
+    perms: formatConjunctionList(
       PERMISSION_NAMES.filter((name) => (perms & Perms[name]) !== 0).map((name) => t(`aclEditor.permissions.${name}`)),
     ),
   });
   const gains = gained.map((entry) => {
-    return t(equalIds(entry.id, ANYONE) ? 'aclEditor.effect.everyoneGains' : 'aclEditor.effect.gains', toParams(entry));
+    return t(equalIds(entry.id, WORLD_ANYONE_ID) ? 'aclEditor.effect.everyoneGains' : 'aclEditor.effect.gains', toParams(entry));
   });
   const losses = lost.map((entry) => {
-    if (!equalIds(entry.id, ANYONE)) return t('aclEditor.effect.loses', toParams(entry));
+    if (!equalIds(entry.id, WORLD_ANYONE_ID)) return t('aclEditor.effect.loses', toParams(entry));
     if (entry.perms === Perms.ALL) return t('aclEditor.effect.othersLoseAll');
     return t('aclEditor.effect.othersLose', toParams(entry));
   });

@@ -4,7 +4,7 @@ import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 
-export interface ChosenFile {
+export interface LoadedLocalFile {
   readonly name: string;
   readonly bytes: Uint8Array<ArrayBuffer>;
 }
@@ -14,7 +14,7 @@ export interface ChosenFile {
  *
  * @returns The file, or null if the user cancelled.
  */
-export function pickFile(): Promise<File | null> {
+export function pickLocalFile(): Promise<File | null> {
   return new Promise((resolve) => {
     const input = document.createElement('input');
     input.type = 'file';
@@ -30,8 +30,8 @@ export function pickFile(): Promise<File | null> {
  * @returns The file's name and bytes, or null if the user cancelled.
  * @throws DOMException if the file cannot be read.
  */
-export async function chooseFile(): Promise<ChosenFile | null> {
-  const file = await pickFile();
+export async function pickAndReadLocalFile(): Promise<LoadedLocalFile | null> {
+  const file = await pickLocalFile();
   return file === null ? null : { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) };
 }
 
@@ -42,7 +42,7 @@ export async function chooseFile(): Promise<ChosenFile | null> {
  * @returns False if the user cancelled the dialog.
  * @throws ApiError if the file cannot be written.
  */
-export async function saveBytes(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<boolean> {
+export async function saveBytesToLocalFile(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<boolean> {
   // A znode's name may contain characters that a file name must not.
   const fileName = name.replace(/[\\/:*?"<>|\u0000-\u001f]/g, '_');
   const app = useAppStore();
@@ -57,6 +57,6 @@ export async function saveBytes(name: string, bytes: Uint8Array<ArrayBuffer>): P
 }
 
 /** Calls `saveBytesToLocalFile`, and reports a failure in a toast. */
-export function saveAsFile(name: string, bytes: Uint8Array<ArrayBuffer>): void {
-  saveBytes(name, bytes).catch((thrown: unknown) => useToastsStore().fail(useText().t('file.notSaved'), thrown));
+export function saveLocalFileOrShowError(name: string, bytes: Uint8Array<ArrayBuffer>): void {
+  saveBytesToLocalFile(name, bytes).catch((thrown: unknown) => useToastsStore().showError(useText().t('file.notSaved'), thrown));
 }

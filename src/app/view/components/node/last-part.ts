@@ -3,13 +3,13 @@
 import { nodeTabs } from './extensions.ts';
 
 /** A built-in tab, or the id of a tab in `nodeTabs`. */
-export type NodePart = 'children' | 'data' | 'stat' | 'acl' | 'watch' | 'history' | (string & {});
+export type NodeViewTab = 'children' | 'data' | 'stat' | 'acl' | 'watch' | 'history' | (string & {});
 
 /** The last selected tab, remembered separately for each connection. */
-const chosen = new Map<string, NodePart>();
+const lastTabByConnection = new Map<string, NodeViewTab>();
 
-export function rememberPart(connectionId: string, part: NodePart): void {
-  chosen.set(connectionId, part);
+export function rememberNodeViewTab(connectionId: string, tab: NodeViewTab): void {
+  lastTabByConnection.set(connectionId, tab);
 }
 
 /**
@@ -17,8 +17,8 @@ export function rememberPart(connectionId: string, part: NodePart): void {
  *
  * @param hasValue Whether the znode's data is not empty.
  */
-export function partToOpen(connectionId: string, hasChildren: boolean, hasValue: boolean): NodePart {
-  const part = chosen.get(connectionId) ?? 'data';
+export function getInitialNodeViewTab(connectionId: string, hasChildren: boolean, hasValue: boolean): NodeViewTab {
+  const part = lastTabByConnection.get(connectionId) ?? 'data';
   const isPreferred = nodeTabs.items.some((tab) => tab.id === part && tab.isPreferred);
   if (hasChildren && !hasValue && !isPreferred) return 'children';
   return part === 'children' && !hasChildren ? 'data' : part;

@@ -1,9 +1,9 @@
 /** Computes the ACLs that a new znode and its missing parents will get, and the related warnings. */
 
-import type { CreatePlan } from '../../../contract/nodes.ts';
+import type { NodeCreatePlan } from '../../../contract/nodes.ts';
 import { compareAcls } from '../../../../core/model/acl-comparison.ts';
-import { listCertainIdentities, rightsOf } from '../../../../core/model/acl-rights.ts';
-import { Perms, isMasked, type Acl } from '../../../../core/model/acl.ts';
+import { listCertainIdentities, getEffectivePermissions } from '../../../../core/model/acl-rights.ts';
+import { Perms, hasMaskedDigest, type Acl } from '../../../../core/model/acl.ts';
 import {
   expandAuthEntries,
   findParentAclRisks,
@@ -15,15 +15,15 @@ import {
 } from '../../../../core/model/inherited-acl.ts';
 import type { Stat } from '../../../../core/model/stat.ts';
 
-export type KnownAcl = NonNullable<CreatePlan['lastKnown']>;
+export type LastKnownAcl = NonNullable<NodeCreatePlan['lastKnown']>;
 
 /** A reason why the znode cannot be created until the user selects another ACL. */
-export type AclProblem = 'masked' | 'unreadable' | 'previousUnknown' | 'parentsUnknown';
+export type NewNodeAclProblem = 'masked' | 'unreadable' | 'previousUnknown' | 'parentsUnknown';
 
 type NodeWarningKind = 'widens' | 'widensPrevious' | 'losesRead' | 'losesAdmin' | 'deletable' | 'notUndoable';
 type ParentWarningKind = 'parentsDropUsers' | 'parentsLackAdmin' | 'parentsLackDelete';
 
-export interface AclWarning {
+export interface NewNodeAclWarning {
   readonly kind: NodeWarningKind | ParentWarningKind;
   /** The permissions that the ACL adds. */
   readonly gained?: readonly Acl[];
@@ -31,26 +31,26 @@ export interface AclWarning {
   readonly users?: readonly string[];
 }
 
-export interface AclPreview {
+export interface NewNodeAclPreview {
   /** The ACL of the new znode, or null while it is unknown. */
   readonly acl: readonly Acl[] | null;
   /** The parents that will be created, topmost first. */
   readonly parents: readonly ParentAcl[];
   /** True if the parents cannot inherit the whole ACL, so that the user must accept the ACLs in `parents`. */
   readonly needsConsent: boolean;
-  readonly problem: AclProblem | null;
-  readonly warnings: readonly AclWarning[];
+  readonly problem: NewNodeAclProblem | null;
+  readonly warnings: readonly NewNodeAclWarning[];
 }
 
-export interface AclPreviewInput {
-  readonly plan: CreatePlan;
+export interface NewNodeAclPreviewInput {
+  readonly plan: NodeCreatePlan;
   readonly choice: 'inherit' | 'previous' | readonly Acl[];
   readonly createsParents: boolean;
   /** The ACL of the deleted znode, if one is being recreated and its ACL is known. */
   readonly previous: readonly Acl[] | null;
 }
 
-export const EMPTY_PREVIEW: AclPreview = {
+export const EMPTY_NEW_NODE_ACL_PREVIEW: NewNodeAclPreview = {
   acl: null,
   parents: [],
   needsConsent: false,
@@ -62,10 +62,10 @@ export const EMPTY_PREVIEW: AclPreview = {
  * Returns the newest ACL that was read from a deleted znode, or null if its last Stat shows that all known ACLs are
  * outdated.
  */
-export function findPreviousAcl(
-  plan: CreatePlan,
+export function findDeletedNodeAcl(
+  plan: NodeCreatePlan,
   stat: Pick<Stat, 'czxid' | 'aversion'>,
-  shown: KnownAcl | null,
+  shown: LastKnownAcl | null,
 ): readonly Acl[] | null {
   const [newest] = [shown, plan.lastKnown]
     .filter((known) => known !== null)
@@ -74,52 +74,52 @@ export function findPreviousAcl(
   return newest === undefined ? null : unmaskAcl(newest.acl, listCertainIdentities(plan.identities), [Perms.READ]);
 }
 
-export function previewAcl(input: AclPreviewInput): AclPreview {
+export function previewNewNodeAcl(input: NewNodeAclPreviewInput): NewNodeAclPreview {
   const { plan, createsParents } = input;
   const acl = resolveChoice(input);
-  if (typeof acl === 'string') return { ...EMPTY_PREVIEW, problem: acl };
+  if (typeof acl === 'string') return { ...EMPTY_NEW_NODE_ACL_PREVIEW, problem: acl };
   if (!createsParents || plan.missing.length === 0) {
-    return { ...EMPTY_PREVIEW, acl, warnings: findWarnings(input, acl, plan.ancestorAcl) };
+    return { ...EMPTY_NEW_NODE_ACL_PREVIEW, acl, warnings: findWarnings(input, acl, plan.ancestorAcl) };
   }
   const inherited = inheritAcl(plan.ancestorAcl, listCertainIdentities(plan.identities));
   const parentAcl = inherited.kind === 'known' ? inherited.acl : inherited.fallback;
-  if (parentAcl === null) return { ...EMPTY_PREVIEW, acl, problem: 'parentsUnknown' };
+  if (parentAcl === null) return { ...EMPTY_NEW_NODE_ACL_PREVIEW, acl, problem: 'parentsUnknown' };
   const parents = restoreParentAcls(plan.missing, parentAcl, plan.previousParents ?? []);
   const nearestAcl = parents.at(-1)?.acl ?? parentAcl;
   const warnings = [...findParentWarnings(plan, nearestAcl), ...findWarnings(input, acl, nearestAcl)];
   return { acl, parents, needsConsent: inherited.kind !== 'known', problem: null, warnings };
 }
 
-function resolveChoice({ plan, choice, previous }: AclPreviewInput): readonly Acl[] | AclProblem {
-  if (choice === 'previous') return previous === null || isMasked(previous) ? 'previousUnknown' : previous;
+function resolveChoice({ plan, choice, previous }: NewNodeAclPreviewInput): readonly Acl[] | NewNodeAclProblem {
+  if (choice === 'previous') return previous === null || hasMaskedDigest(previous) ? 'previousUnknown' : previous;
   const identities = listCertainIdentities(plan.identities);
   if (choice !== 'inherit') return expandAuthEntries(choice, identities);
   const inherited = inheritAcl(plan.ancestorAcl, identities);
   return inherited.kind === 'known' ? inherited.acl : inherited.kind;
 }
 
-function findParentWarnings(plan: CreatePlan, parentAcl: readonly Acl[]): AclWarning[] {
+function findParentWarnings(plan: NodeCreatePlan, parentAcl: readonly Acl[]): NewNodeAclWarning[] {
   const risks = findParentAclRisks(plan.ancestorAcl, parentAcl, listCertainIdentities(plan.identities));
-  const warnings: AclWarning[] = [];
+  const warnings: NewNodeAclWarning[] = [];
   if (risks.droppedUsers.length > 0) warnings.push({ kind: 'parentsDropUsers', users: risks.droppedUsers });
   if (risks.lacksAdmin) warnings.push({ kind: 'parentsLackAdmin' });
   if (risks.lacksDelete) warnings.push({ kind: 'parentsLackDelete' });
   return warnings;
 }
 
-function findWarnings(input: AclPreviewInput, acl: readonly Acl[], parentAcl: readonly Acl[] | null): AclWarning[] {
+function findWarnings(input: NewNodeAclPreviewInput, acl: readonly Acl[], parentAcl: readonly Acl[] | null): NewNodeAclWarning[] {
   const { plan, previous } = input;
-  const warnings: AclWarning[] = [];
+  const warnings: NewNodeAclWarning[] = [];
   const gained = findGainedAccess(input, acl);
   if (gained.length > 0) warnings.push({ kind: previous === null ? 'widens' : 'widensPrevious', gained });
   // An unresolved `auth` entry always matches this session, whatever its login is.
-  const rights = acl.some(({ id }) => id.scheme === 'auth') ? null : rightsOf(acl, plan.identities);
+  const rights = acl.some(({ id }) => id.scheme === 'auth') ? null : getEffectivePermissions(acl, plan.identities);
   if (rights?.read === false) warnings.push({ kind: 'losesRead' });
   if (rights?.admin === false) warnings.push({ kind: 'losesAdmin' });
   if (parentAcl !== null && letsEveryoneDelete(parentAcl) && !letsEveryoneDelete(acl)) {
     warnings.push({ kind: 'deletable' });
   }
-  if (plan.ancestorAcl !== null && rightsOf(plan.ancestorAcl, plan.identities).delete === false) {
+  if (plan.ancestorAcl !== null && getEffectivePermissions(plan.ancestorAcl, plan.identities).delete === false) {
     warnings.push({ kind: 'notUndoable' });
   }
   return warnings;
@@ -129,7 +129,7 @@ function findWarnings(input: AclPreviewInput, acl: readonly Acl[], parentAcl: re
  * Returns the permissions that `acl` grants beyond the deleted znode's ACL or, if there is none, beyond the ancestor's
  * ACL.
  */
-function findGainedAccess({ plan, previous }: AclPreviewInput, acl: readonly Acl[]): readonly Acl[] {
+function findGainedAccess({ plan, previous }: NewNodeAclPreviewInput, acl: readonly Acl[]): readonly Acl[] {
   if (previous !== null) return compareAcls(previous, acl).gained;
   // All that is known about an unreadable ACL is that it does not grant READ or ADMIN to everyone.
   if (plan.ancestorAcl === null) {

@@ -1,41 +1,41 @@
 /** Parses and validates the input of the dialogs that create and rename a znode. */
 
-import { TTL_MS_MAX } from '../../../../core/model/create-mode.ts';
-import { readVisible } from '../../../../core/model/visible-text.ts';
-import { createPathProblem, formatSequence, joinPath, parentPath } from '../../../../core/model/zpath.ts';
+import { MAX_TTL_MS } from '../../../../core/model/create-mode.ts';
+import { unescapeDisplayText } from '../../../../core/model/visible-text.ts';
+import { describeInvalidCreatePath, formatSequenceSuffix, joinPath, parentPath } from '../../../../core/model/zpath.ts';
 
-export const TTL_UNITS = { ms: 1, s: 1_000, min: 60_000, h: 3_600_000, d: 86_400_000 } as const;
-export type TtlUnit = keyof typeof TTL_UNITS;
+export const TTL_UNIT_MS = { ms: 1, s: 1_000, min: 60_000, h: 3_600_000, d: 86_400_000 } as const;
+export type TtlUnit = keyof typeof TTL_UNIT_MS;
 
 export const isSequentialKind = (kind: string): boolean => /sequential$/i.test(kind);
 export const isTtlKind = (kind: string): boolean => kind.startsWith('ttl');
 
 /** The maximum TTL in whole days. */
-export const TTL_DAYS_MAX = Number(TTL_MS_MAX / 86_400_000n);
+export const MAX_TTL_DAYS = Number(MAX_TTL_MS / 86_400_000n);
 
 /**
  * Converts a typed TTL to milliseconds. Returns null if the text is not a number or is outside the range that a server
  * accepts.
  */
-export function ttlMsOf(text: string, unit: TtlUnit): bigint | null {
+export function parseTtlMs(text: string, unit: TtlUnit): bigint | null {
   const value = Number(text);
   if (text.trim() === '' || !Number.isFinite(value)) return null;
-  const ms = Math.round(value * TTL_UNITS[unit]);
-  return ms >= 1 && BigInt(ms) <= TTL_MS_MAX ? BigInt(ms) : null;
+  const ms = Math.round(value * TTL_UNIT_MS[unit]);
+  return ms >= 1 && BigInt(ms) <= MAX_TTL_MS ? BigInt(ms) : null;
 }
 
 /**
  * Trims a typed path and decodes its escape sequences. An intended leading or trailing space must be typed as an
  * escape.
  */
-export const meantPath = (text: string): string => readVisible(text.trim());
+export const unescapePathInput = (text: string): string => unescapeDisplayText(text.trim());
 
 /**
  * Normalizes a typed path by removing a trailing slash. A sequential znode keeps the slash, because its name may
  * consist of the sequence number alone.
  */
-export function typedPath(text: string, sequential: boolean): string {
-  const path = meantPath(text);
+export function normalizeNewNodePath(text: string, sequential: boolean): string {
+  const path = unescapePathInput(text);
   return !sequential && path.length > 1 && path.endsWith('/') ? path.slice(0, -1) : path;
 }
 
@@ -46,15 +46,15 @@ export function typedPath(text: string, sequential: boolean): string {
  * @returns Null if the path is valid. For `bad`, `path` is the invalid path, with a sample sequence number if it is
  *   sequential.
  */
-export function newPathProblem(
+export function validateNewNodePath(
   text: string,
   parent: string,
   sequential: boolean,
 ): { readonly kind: 'unnamed' | 'bad'; readonly path: string } | null {
   const prefix = parent === '/' ? '/' : `${parent}/`;
-  if (!sequential && [prefix, parent, ''].includes(meantPath(text))) return { kind: 'unnamed', path: '' };
-  const path = typedPath(text, sequential);
-  return createPathProblem(path, sequential) === null ? null : { kind: 'bad', path: sequential ? `${path}1` : path };
+  if (!sequential && [prefix, parent, ''].includes(unescapePathInput(text))) return { kind: 'unnamed', path: '' };
+  const path = normalizeNewNodePath(text, sequential);
+  return describeInvalidCreatePath(path, sequential) === null ? null : { kind: 'bad', path: sequential ? `${path}1` : path };
 }
 
 /**
@@ -63,17 +63,17 @@ export function newPathProblem(
  * @param stat The parent's Stat. The sequence number is the number of children ever created, which is
  *   `(cversion + numChildren) / 2`.
  */
-export function sequentialPath(
+export function predictSequentialPath(
   path: string,
   stat: { readonly cversion: number; readonly numChildren: number },
 ): string {
-  return `${path}${formatSequence((stat.cversion + stat.numChildren) / 2)}`;
+  return `${path}${formatSequenceSuffix((stat.cversion + stat.numChildren) / 2)}`;
 }
 
 /** Returns the parent of a typed path, or null if the path is invalid. */
-export function parentOfTyped(text: string): string | null {
-  const path = meantPath(text);
-  return createPathProblem(path, true) === null ? parentPath(`${path}1`) : null;
+export function getParentOfPathInput(text: string): string | null {
+  const path = unescapePathInput(text);
+  return describeInvalidCreatePath(path, true) === null ? parentPath(`${path}1`) : null;
 }
 
 /**
@@ -82,13 +82,13 @@ export function parentOfTyped(text: string): string | null {
  * @returns The kind `same` if the name is empty or unchanged, and `slash` if the name would move the znode to another
  *   parent.
  */
-export function renamedPath(
+export function resolveRenameTarget(
   path: string,
-  typed: string,
+  nameInput: string,
 ): { readonly kind: 'fits' | 'same' | 'slash' | 'bad'; readonly path: string } {
-  const name = meantPath(typed);
+  const name = unescapePathInput(nameInput);
   const renamed = joinPath(parentPath(path) ?? '/', name);
   if (name === '' || renamed === path) return { kind: 'same', path };
   if (name.includes('/')) return { kind: 'slash', path: renamed };
-  return { kind: createPathProblem(renamed, false) === null ? 'fits' : 'bad', path: renamed };
+  return { kind: describeInvalidCreatePath(renamed, false) === null ? 'fits' : 'bad', path: renamed };
 }

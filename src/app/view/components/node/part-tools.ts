@@ -5,4 +5,4 @@
 
 import type { InjectionKey, Ref } from 'vue';
 
-export const PART_TOOLS: InjectionKey<Readonly<Ref<HTMLElement | null>>> = Symbol('tools of the part');
+export const NODE_TAB_TOOLBAR_KEY: InjectionKey<Readonly<Ref<HTMLElement | null>>> = Symbol('tools of the part');

@@ -6,19 +6,19 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
 import { useActivityStore } from '../../stores/activity.ts';
-import { failureOf } from '../../stores/backend.ts';
+import { toUiFailure } from '../../stores/backend.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useTransfersStore, type TransferJob, type TransferWork } from '../../stores/jobs.ts';
-import { useUndoAction } from '../history/use-undo-action.ts';
+import { useJobsStore, type TransferJob, type TransferJobSpec } from '../../stores/jobs.ts';
+import { useUndoToastAction } from '../history/use-undo-action.ts';
 
-type SetAclWork = Extract<TransferWork, { kind: 'setAcl' }>;
+type SetAclWork = Extract<TransferJobSpec, { kind: 'setAcl' }>;
 
 /**
  * Waits for the job's final record, which is the only one that names its history operation. The job reports `done`
  * before that operation is complete.
  */
 function waitForFinalRecord(jobId: string): Promise<TransferJob | undefined> {
-  const transfers = useTransfersStore();
+  const transfers = useJobsStore();
   const findJob = (): TransferJob | undefined => transfers.byId.get(jobId);
   const hasEnded = (): boolean => findJob()?.endedAtMs !== null || findJob()?.state === 'interrupted';
   return new Promise((resolve) => {
@@ -27,14 +27,14 @@ function waitForFinalRecord(jobId: string): Promise<TransferJob | undefined> {
   });
 }
 
-export function useApplyAcl() {
+export function useApplySubtreeAcl() {
   const { t, count } = useText();
   const { number } = useFormat();
   const acls = useAclStore();
   const activity = useActivityStore();
   const toasts = useToastsStore();
-  const transfers = useTransfersStore();
-  const undoAction = useUndoAction();
+  const transfers = useJobsStore();
+  const undoAction = useUndoToastAction();
 
   const applying = ref<boolean>(false);
   const failure = shallowRef<Failure | null>(null);
@@ -52,12 +52,12 @@ export function useApplyAcl() {
         acls.setSubtreeMode(connectionId, path, null);
       }
       const undo = ended.operationId === null ? undefined : undoAction(connectionId, path);
-      toasts.say(count('aclEditor.applied', change), 'success', undo ?? showJob, connectionId);
+      toasts.show(count('aclEditor.applied', change), 'success', undo ?? showJob, connectionId);
       return;
     }
     const params = { changed: number(change), expected: number(expected), failed: number(fail) };
     const key = ended.state === 'done' ? 'aclEditor.appliedDifferently' : 'aclEditor.appliedPartly';
-    toasts.note(t(key, params), showJob, connectionId);
+    toasts.showSticky(t(key, params), showJob, connectionId);
   }
 
   /** @param expected The number of znodes that the preview said would change. */
@@ -65,11 +65,11 @@ export function useApplyAcl() {
     applying.value = true;
     failure.value = null;
     try {
-      jobId.value = (await transfers.write(work, null, null)).jobId;
+      jobId.value = (await transfers.startWriteJob(work, null, null)).jobId;
       const ended = await waitForFinalRecord(jobId.value);
       if (ended !== undefined) report(work, ended, expected);
     } catch (thrown) {
-      failure.value = failureOf(thrown);
+      failure.value = toUiFailure(thrown);
     } finally {
       applying.value = false;
       jobId.value = null;

@@ -3,30 +3,30 @@
 import { computed, type ComputedRef, type Ref } from 'vue';
 import { nodeName } from '../../../../core/model/zpath.ts';
 import { minifyJson } from '../../../../core/values/json-text.ts';
-import { settleEdits } from '../../base/pending-edits.ts';
+import { flushPendingEdits } from '../../base/pending-edits.ts';
 import { minifyXml } from '../../editor/value/xml-layout.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { NodeData, NodeDoc } from '../../stores/node.ts';
+import type { NodeData, NodeEditorState } from '../../stores/node.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import type { MenuItem } from '../base/menu-item.ts';
-import type { Layers } from '../value/use-layers.ts';
-import { chooseFile, saveAsFile } from './files.ts';
-import { layoutOf } from './use-look.ts';
-import type { ValueView } from './use-value-view.ts';
+import type { ValueLayersModel } from '../value/use-layers.ts';
+import { pickAndReadLocalFile, saveLocalFileOrShowError } from './files.ts';
+import { getTextFormatter } from './use-look.ts';
+import type { ValueEditorModel } from './use-value-view.ts';
 
 interface DataMenuOptions {
-  readonly doc: Readonly<Ref<NodeDoc>>;
+  readonly doc: Readonly<Ref<NodeEditorState>>;
   /** The bytes that would be saved. */
   readonly data: Readonly<Ref<NodeData>>;
-  readonly view: ValueView;
-  readonly layers: Layers;
+  readonly view: ValueEditorModel;
+  readonly layers: ValueLayersModel;
   readonly readOnly: () => boolean;
   readonly isHex: Readonly<Ref<boolean>>;
   readonly layerBar: { readonly isVisible: () => boolean; readonly show: () => void };
 }
 
-export function useDataMenu(options: DataMenuOptions): ComputedRef<MenuItem[]> {
+export function useDataTabMenu(options: DataMenuOptions): ComputedRef<MenuItem[]> {
   const { t } = useText();
   const { layerBar } = options;
   return computed<MenuItem[]>(() => [
@@ -43,29 +43,29 @@ export function useDataMenu(options: DataMenuOptions): ComputedRef<MenuItem[]> {
 function createFormatItems({ view, readOnly }: DataMenuOptions): MenuItem[] {
   const { t } = useText();
   const { shown, text } = view;
-  const layout = layoutOf(shown.value.mode);
-  if (layout === null || readOnly()) return [];
+  const formatter = getTextFormatter(shown.value.mode);
+  if (formatter === null || readOnly()) return [];
 
   /** Reformats the value itself, which counts as an edit. */
-  function reshape(how: (text: string, lineBreak?: string) => string | null): void {
-    settleEdits();
-    const next = how(text.value, text.value.includes('\r\n') ? '\r\n' : '\n');
+  function reformat(format: (text: string, lineBreak?: string) => string | null): void {
+    flushPendingEdits();
+    const next = format(text.value, text.value.includes('\r\n') ? '\r\n' : '\n');
     if (next === null)
-      return useToastsStore().say(
+      return useToastsStore().show(
         t('node.data.notLaidOut', { mode: t(`node.data.modes.${shown.value.mode}`) }),
         'info',
       );
-    view.typed(next);
+    view.onStoredEdit(next);
   }
 
   const disabled = shown.value.textLocked;
   return [
-    { id: 'format', label: t('node.data.format'), disabled, run: () => reshape(layout) },
+    { id: 'format', label: t('node.data.format'), disabled, run: () => reformat(formatter) },
     {
       id: 'minify',
       label: t('node.data.minify'),
       disabled,
-      run: () => reshape(shown.value.mode === 'json' ? (value) => minifyJson(value) : minifyXml),
+      run: () => reformat(shown.value.mode === 'json' ? (value) => minifyJson(value) : minifyXml),
     },
     { kind: 'separator', id: 's0' },
   ];
@@ -78,13 +78,13 @@ function createClearItems({ data, view, layers, readOnly }: DataMenuOptions): Me
       id: 'null',
       label: t('node.data.setNull'),
       disabled: readOnly() || data.value === null,
-      run: () => view.put(null),
+      run: () => view.replaceValue(null),
     },
     {
       id: 'empty',
       label: t('node.data.setEmpty'),
       disabled: readOnly() || data.value?.length === 0,
-      run: () => layers.replace(new Uint8Array(0)),
+      run: () => layers.replaceStored(new Uint8Array(0)),
     },
   ];
 }
@@ -94,7 +94,7 @@ function createLineEndingItems({ view, readOnly, isHex }: DataMenuOptions): Menu
   const locked = readOnly() || view.shown.value.textLocked || isHex.value;
 
   function setLineEnding(ending: 'lf' | 'crlf'): void {
-    settleEdits();
+    flushPendingEdits();
     view.setLineEnding(ending);
   }
 
@@ -122,36 +122,36 @@ function createFileItems({ doc, data, view, layers, readOnly }: DataMenuOptions)
   const { t } = useText();
   const { bytes } = useFormat();
 
-  async function load(put: (bytes: NodeData) => void): Promise<void> {
+  async function load(setValue: (bytes: NodeData) => void): Promise<void> {
     const toasts = useToastsStore();
     try {
-      const file = await chooseFile();
+      const file = await pickAndReadLocalFile();
       if (file === null) return;
-      put(file.bytes);
-      toasts.say(
+      setValue(file.bytes);
+      toasts.show(
         t('node.data.loaded', { name: file.name, size: bytes(file.bytes.length) }),
         'info',
         undefined,
         doc.value.connectionId,
       );
     } catch (thrown) {
-      toasts.fail(t('node.data.loadFailed'), thrown);
+      toasts.showError(t('node.data.loadFailed'), thrown);
     }
   }
 
   function download(source: Readonly<Ref<NodeData>>): void {
-    settleEdits();
-    saveAsFile(nodeName(doc.value.path) || 'root', source.value ?? new Uint8Array(0));
+    flushPendingEdits();
+    saveLocalFileOrShowError(nodeName(doc.value.path) || 'root', source.value ?? new Uint8Array(0));
   }
 
   const storedItems: MenuItem[] = [
-    { id: 'load', label: t('node.data.loadFile'), disabled: readOnly(), run: () => void load(layers.replace) },
+    { id: 'load', label: t('node.data.loadFile'), disabled: readOnly(), run: () => void load(layers.replaceStored) },
     { id: 'download', label: t('node.data.saveFile'), disabled: data.value === null, run: () => download(data) },
   ];
   if (layers.opened.value.layers.length === 0) return storedItems;
   return [
     ...storedItems,
-    { id: 'loadContent', label: t('value.loadContent'), disabled: readOnly(), run: () => void load(view.put) },
+    { id: 'loadContent', label: t('value.loadContent'), disabled: readOnly(), run: () => void load(view.replaceValue) },
     { id: 'saveContent', label: t('value.saveContent'), run: () => download(layers.content) },
   ];
 }

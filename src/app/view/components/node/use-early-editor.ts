@@ -9,16 +9,16 @@ import { listLocalEnsembles } from '../../stores/local-servers.ts';
  * An extra delay after start-up. A page that waits for servers or for its first rows looks idle while the machine is
  * still busy.
  */
-const CALM_MS = 1_000;
+const PRELOAD_DELAY_MS = 1_000;
 
 /** Loads the editor once the app and its local ensembles have started. */
-export function useEarlyEditor(): void {
+export function useEditorPreload(): void {
   const app = useAppStore();
   watch(
-    () => app.beginning || listLocalEnsembles().some(({ state }) => state === 'starting'),
+    () => app.isStartingUp || listLocalEnsembles().some(({ state }) => state === 'starting'),
     (starting, _before, onCleanup) => {
       if (starting) return;
-      const timer = setTimeout(() => requestIdleCallback(() => void loadMonaco().catch(() => undefined)), CALM_MS);
+      const timer = setTimeout(() => requestIdleCallback(() => void loadMonaco().catch(() => undefined)), PRELOAD_DELAY_MS);
       onCleanup(() => clearTimeout(timer));
     },
   );

@@ -3,14 +3,14 @@
  * and ACLs. Each command is one operation with one undo.
  */
 
-import { canDo, commandRow, isForStill, type NodeCommandId } from '../../base/commands.ts';
+import { canRunCommand, getCommandDefinition, isCommandAvailableOffline, type NodeCommandId } from '../../base/commands.ts';
 import { defineExtensionPoint } from '../../base/extension-point.ts';
-import { together } from '../../base/together.ts';
+import { groupUnderCommonParent } from '../../base/together.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { abilitiesOf, useConnectionsStore } from '../../stores/connections.ts';
-import { useDialogsStore, type Found } from '../../stores/dialogs.ts';
+import { getSourceCapabilities, useConnectionsStore } from '../../stores/connections.ts';
+import { useDialogsStore, type SearchResultSelection } from '../../stores/dialogs.ts';
 import type { MenuAction } from '../base/menu-item.ts';
-import { useCopy } from '../base/use-copy.ts';
+import { useCopyToClipboard } from '../base/use-copy.ts';
 import { getMenuLabel } from './use-node-commands.ts';
 
 export interface NodeSelection {
@@ -21,7 +21,7 @@ export interface NodeSelection {
   /** The source supports writes, which a file does not. */
   readonly supportsWrites: boolean;
   /** Defined if the znodes are search results. */
-  readonly found: (() => Found) | undefined;
+  readonly found: (() => SearchResultSelection) | undefined;
 }
 
 /** The actions on selected znodes, in the order of their bar. An item returns undefined where it does not apply. */
@@ -35,33 +35,33 @@ export function registerSelectionCommand(
 ): void {
   selectionActions.add((selection) => {
     const { connectionId, paths, readOnly, supportsWrites } = selection;
-    if (!supportsWrites && !isForStill(id, useConnectionsStore().byId.get(connectionId)?.source?.format))
+    if (!supportsWrites && !isCommandAvailableOffline(id, useConnectionsStore().byId.get(connectionId)?.source?.format))
       return undefined;
-    const { icon, danger } = commandRow(id) ?? {};
+    const { icon, danger } = getCommandDefinition(id) ?? {};
     const label = useText().any(`tree.many.${id}`) ?? getMenuLabel(id);
     // Disable the command if the root is selected, because it would affect the whole tree.
-    const disabled = !canDo(id, { path: paths[0] ?? null, readOnly }) || (id !== 'copyPath' && paths.includes('/'));
+    const disabled = !canRunCommand(id, { path: paths[0] ?? null, readOnly }) || (id !== 'copyPath' && paths.includes('/'));
     return { id, icon, danger, label, disabled, run: () => run(selection) };
   }, order);
 }
 
-registerSelectionCommand('copyPath', 30, ({ paths }) => void useCopy()(paths.join('\n')));
+registerSelectionCommand('copyPath', 30, ({ paths }) => void useCopyToClipboard()(paths.join('\n')));
 registerSelectionCommand('deleteNode', 60, ({ connectionId, paths, found }) =>
-  useDialogsStore().open({ kind: 'deleteNode', connectionId, found: found?.(), ...together(paths) }),
+  useDialogsStore().open({ kind: 'deleteNode', connectionId, found: found?.(), ...groupUnderCommonParent(paths) }),
 );
 
 /**
  * @returns A function that builds the actions for znodes of one connection. Pass `found` if the znodes are search hits.
  */
-export function useManyCommands(): (
+export function useBulkNodeCommands(): (
   connectionId: string,
   paths: readonly string[],
   readOnly: boolean,
-  found?: () => Found,
+  found?: () => SearchResultSelection,
 ) => MenuAction[] {
   const connections = useConnectionsStore();
   return (connectionId, paths, readOnly, found) => {
-    const supportsWrites = abilitiesOf(connections.byId.get(connectionId)).write;
+    const supportsWrites = getSourceCapabilities(connections.byId.get(connectionId)).write;
     const selection = { connectionId, paths, readOnly, supportsWrites, found };
     return selectionActions.items.flatMap((createAction) => createAction(selection) ?? []);
   };

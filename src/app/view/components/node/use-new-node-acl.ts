@@ -5,19 +5,19 @@
 
 import { computed, onScopeDispose, ref, shallowRef, watch, type Ref } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
-import { isMasked, type Acl } from '../../../../core/model/acl.ts';
+import { hasMaskedDigest, type Acl } from '../../../../core/model/acl.ts';
 import { listCertainIdentities } from '../../../../core/model/acl-rights.ts';
 import { inheritAcl } from '../../../../core/model/inherited-acl.ts';
 import type { Stat } from '../../../../core/model/stat.ts';
-import { isBlocked } from '../../stores/acl.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { readCreatePlan, type CreatePlan, type NewNodeAcls } from '../../stores/create-plan.ts';
+import { hasBlockingAclProblem } from '../../stores/acl.ts';
+import { toUiFailure } from '../../stores/backend.ts';
+import { readNodeCreatePlan, type NodeCreatePlan, type NewNodeAcls } from '../../stores/create-plan.ts';
 import { ACL_TEMPLATES } from './acl-templates.ts';
-import { EMPTY_PREVIEW, findPreviousAcl, previewAcl, type KnownAcl } from './new-node-acl.ts';
+import { EMPTY_NEW_NODE_ACL_PREVIEW, findDeletedNodeAcl, previewNewNodeAcl, type LastKnownAcl } from './new-node-acl.ts';
 
 const CHOICES = ['previous', 'inherit', 'open', 'readOnly', 'creator', 'own'] as const;
 /** `none` replaces `previous` if the previous ACL is unknown, so that the user has to select another option. */
-export type AclChoice = (typeof CHOICES)[number] | 'none';
+export type NewNodeAclChoice = (typeof CHOICES)[number] | 'none';
 
 export interface NewNodeAclOptions {
   readonly connectionId: string;
@@ -25,7 +25,7 @@ export interface NewNodeAclOptions {
   readonly parent: () => string | null;
   readonly createsParents: () => boolean;
   /** The znode that is being recreated, with its last Stat and the ACL that its ACL tab shows. */
-  readonly deleted?: { readonly path: string; readonly stat: Stat; readonly shown: KnownAcl | null } | undefined;
+  readonly deleted?: { readonly path: string; readonly stat: Stat; readonly shown: LastKnownAcl | null } | undefined;
 }
 
 export type NewNodeAclForm = ReturnType<typeof useNewNodeAcl>;
@@ -44,9 +44,9 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
     return picked.value === 'own' ? ownAcl.value : ACL_TEMPLATES[picked.value];
   });
   const preview = computed(() => {
-    if (plan.value === null) return EMPTY_PREVIEW;
+    if (plan.value === null) return EMPTY_NEW_NODE_ACL_PREVIEW;
     const createsParents = options.createsParents();
-    return previewAcl({ plan: plan.value, choice: selected.value, createsParents, previous: previous.value });
+    return previewNewNodeAcl({ plan: plan.value, choice: selected.value, createsParents, previous: previous.value });
   });
   const hasWarnings = computed(() => preview.value.warnings.length > 0 || preview.value.needsConsent);
   const identities = computed(
@@ -64,14 +64,14 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
     const { problem, needsConsent } = preview.value;
     if (problem !== null || (needsConsent && !accepted.value)) return false;
     const { acl } = request.value;
-    return acl === null || (choice.value === 'own' ? !isBlocked(acl, identities.value) : acl.length > 0);
+    return acl === null || (choice.value === 'own' ? !hasBlockingAclProblem(acl, identities.value) : acl.length > 0);
   });
 
   /**
    * Selects an option. Custom entries start from the displayed ACL, and never from an open ACL that the user did not
    * select.
    */
-  function choose(next: AclChoice): void {
+  function choose(next: NewNodeAclChoice): void {
     if (next === 'own' && !edited.value) ownAcl.value = preview.value.acl ?? suggestEntries(plan.value);
     if (next !== 'none') picked.value = next;
   }
@@ -88,29 +88,29 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
   return { ...state, preview, hasWarnings, request, ready, choose, edit, refresh };
 }
 
-function useChoices(plan: Ref<CreatePlan | null>, picked: Ref<AclChoice>, deleted: NewNodeAclOptions['deleted']) {
+function useChoices(plan: Ref<NodeCreatePlan | null>, picked: Ref<NewNodeAclChoice>, deleted: NewNodeAclOptions['deleted']) {
   const previous = computed(() =>
-    deleted === undefined || plan.value === null ? null : findPreviousAcl(plan.value, deleted.stat, deleted.shown),
+    deleted === undefined || plan.value === null ? null : findDeletedNodeAcl(plan.value, deleted.stat, deleted.shown),
   );
-  const isUnknown = computed(() => plan.value !== null && (previous.value === null || isMasked(previous.value)));
-  const replaceUnknown = (each: AclChoice): AclChoice => (each === 'previous' && isUnknown.value ? 'none' : each);
+  const isUnknown = computed(() => plan.value !== null && (previous.value === null || hasMaskedDigest(previous.value)));
+  const replaceUnknown = (each: NewNodeAclChoice): NewNodeAclChoice => (each === 'previous' && isUnknown.value ? 'none' : each);
   const offered = CHOICES.filter((each) => each !== 'previous' || deleted !== undefined);
   const choices = computed(() => offered.map(replaceUnknown));
   return { previous, choices, choice: computed(() => replaceUnknown(picked.value)) };
 }
 
-function suggestEntries(plan: CreatePlan | null): readonly Acl[] {
+function suggestEntries(plan: NodeCreatePlan | null): readonly Acl[] {
   const inherited = plan && inheritAcl(plan.ancestorAcl, listCertainIdentities(plan.identities));
   return (inherited?.kind === 'known' ? inherited.acl : inherited?.fallback) ?? ACL_TEMPLATES.creator;
 }
 
 function useCreatePlan({ connectionId, parent, deleted }: NewNodeAclOptions) {
-  const plan = shallowRef<CreatePlan | null>(null);
+  const plan = shallowRef<NodeCreatePlan | null>(null);
   const failure = shallowRef<Failure | null>(null);
-  let latest = 0;
+  let latestRequestId = 0;
 
   async function refresh(): Promise<void> {
-    const ticket = ++latest;
+    const requestId = ++latestRequestId;
     const path = parent();
     failure.value = null;
     if (path === null) {
@@ -118,17 +118,17 @@ function useCreatePlan({ connectionId, parent, deleted }: NewNodeAclOptions) {
       return;
     }
     try {
-      const read = await readCreatePlan({ connectionId, parent: path, ...(deleted && { deleted: deleted.path }) });
-      if (ticket === latest) plan.value = read;
+      const loadedPlan = await readNodeCreatePlan({ connectionId, parent: path, ...(deleted && { deleted: deleted.path }) });
+      if (requestId === latestRequestId) plan.value = loadedPlan;
     } catch (thrown) {
-      if (ticket !== latest) return;
+      if (requestId !== latestRequestId) return;
       plan.value = null;
-      failure.value = failureOf(thrown);
+      failure.value = toUiFailure(thrown);
     }
   }
 
   // The previous plan is kept until the next one arrives, so that the dialog's layout does not jump on every keystroke.
   watch(parent, refresh, { immediate: true });
-  onScopeDispose(() => latest++);
+  onScopeDispose(() => latestRequestId++);
   return { plan, failure, refresh };
 }

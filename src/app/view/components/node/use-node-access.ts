@@ -1,18 +1,18 @@
 /** Derives what the session can currently do with a znode from the state of the connection. ACLs are not considered. */
 
 import { computed, type ComputedRef } from 'vue';
-import type { SourceAbilities } from '../../../contract/sources.ts';
-import { dataBytesMax } from '../../editor/value/value-size.ts';
+import type { SourceCapabilities } from '../../../contract/sources.ts';
+import { getMaxSetDataBytes } from '../../editor/value/value-size.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
-import { abilitiesOf, healthOf, useConnectionsStore } from '../../stores/connections.ts';
+import { getSourceCapabilities, getConnectionHealth, useConnectionsStore } from '../../stores/connections.ts';
 
 export interface NodeAccess {
   /** Whether the connection or its server is read-only, regardless of whether it is connected. */
   readonly readOnly: boolean;
   readonly whyReadOnly: string;
   /** The capabilities of the znode's source. For example, a file cannot be watched. */
-  readonly can: SourceAbilities;
+  readonly can: SourceCapabilities;
   /** True if the connection is connected and not read-only. */
   readonly canWrite: boolean;
   readonly connected: boolean;
@@ -33,18 +33,18 @@ export function useNodeAccess(connectionId: () => string, path: () => string): C
   const text = useText();
   const connections = useConnectionsStore();
   const app = useAppStore();
-  return computed<NodeAccess>((before) => {
+  return computed<NodeAccess>((previous) => {
     const state = connections.byId.get(connectionId());
     // If the UI has lost its link to the backend, the connection state is unknown, so treat it as disconnected.
-    const reached = app.link.kind !== 'lost' && app.link.kind !== 'closed';
-    const connected = reached && state !== undefined && healthOf(state) === 'fine';
+    const isBackendReachable = app.link.kind !== 'lost' && app.link.kind !== 'closed';
+    const connected = isBackendReachable && state !== undefined && getConnectionHealth(state) === 'fine';
     const serverReadOnly = state?.state === 'connectedReadOnly';
     const readOnly = state?.readOnly === true || serverReadOnly;
-    const can = abilitiesOf(state);
+    const can = getSourceCapabilities(state);
     const chroot = state?.chroot ?? '';
     const sentPath = chroot === '' || chroot === '/' ? path() : `${chroot}${path() === '/' ? '' : path()}`;
     const juteMaxBuffer = state?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER;
-    const now = {
+    const current = {
       readOnly,
       whyReadOnly: readOnly
         ? text.t(
@@ -60,9 +60,9 @@ export function useNodeAccess(connectionId: () => string, path: () => string): C
       sentPath,
       juteMaxBuffer,
       // A source that cannot be written has no size limit.
-      dataBytesMax: can.write ? dataBytesMax(sentPath, juteMaxBuffer) : Number.POSITIVE_INFINITY,
+      dataBytesMax: can.write ? getMaxSetDataBytes(sentPath, juteMaxBuffer) : Number.POSITIVE_INFINITY,
     };
-    return before !== undefined && isSame(before, now) ? before : now;
+    return previous !== undefined && isSameAccess(previous, current) ? previous : current;
   });
 }
 
@@ -70,6 +70,6 @@ export function useNodeAccess(connectionId: () => string, path: () => string): C
  * Compares by value. The connection state is republished every few requests for its counters, and a new object would
  * cause a re-render each time.
  */
-function isSame(a: NodeAccess, b: NodeAccess): boolean {
+function isSameAccess(a: NodeAccess, b: NodeAccess): boolean {
   return (Object.keys(b) as (keyof NodeAccess)[]).every((key) => a[key] === b[key]);
 }

@@ -5,41 +5,41 @@
 
 import { nodeName } from '../../../../core/model/zpath.ts';
 import type { OwnNodeCommandId } from '../../base/app-commands.ts';
-import { canDo, commandRow, isForStill, menuGroups, type NodeCommandId } from '../../base/commands.ts';
-import { nameOfCommand } from '../../i18n/command-name.ts';
+import { canRunCommand, getCommandDefinition, isCommandAvailableOffline, getMenuGroups, type NodeCommandId } from '../../base/commands.ts';
+import { getCommandLabelKey } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
-import { abilitiesOf, useConnectionsStore } from '../../stores/connections.ts';
+import { getSourceCapabilities, useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useNodeStore } from '../../stores/node.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import type { MenuItem } from '../base/menu-item.ts';
-import { useCopy } from '../base/use-copy.ts';
+import { useCopyToClipboard } from '../base/use-copy.ts';
 
-interface Node {
+interface NodeRef {
   readonly connectionId: string;
   readonly path: string;
 }
 
 export interface NodeCommands {
-  readonly run: (id: NodeCommandId, node: Node) => void;
+  readonly run: (id: NodeCommandId, node: NodeRef) => void;
   /**
    * Builds the menu for a znode.
    *
    * @param tree Whether the menu belongs to the tree. It then includes the tree-only commands and shows the tree's
    *   shortcuts.
    */
-  readonly menu: (node: Node, readOnly: boolean, tree: boolean) => MenuItem[];
+  readonly menu: (node: NodeRef, readOnly: boolean, tree: boolean) => MenuItem[];
 }
 
 /** The handler of each of the app's own node commands. */
-function useNodeCommandHandlers(): Readonly<Record<OwnNodeCommandId, (node: Node) => void>> {
+function useNodeCommandHandlers(): Readonly<Record<OwnNodeCommandId, (node: NodeRef) => void>> {
   const { t } = useText();
-  const copy = useCopy();
+  const copy = useCopyToClipboard();
   const connections = useConnectionsStore();
   const dialogs = useDialogsStore();
   const activity = useActivityStore();
@@ -52,11 +52,11 @@ function useNodeCommandHandlers(): Readonly<Record<OwnNodeCommandId, (node: Node
   async function readNewest(connectionId: string, path: string): Promise<void> {
     workbench.openNode(connectionId, path);
     if (connections.byId.get(connectionId)?.state === 'connectedReadOnly')
-      return toasts.say(t('node.newest.noLeader'), 'info', undefined, connectionId);
+      return toasts.show(t('node.newest.noLeader'), 'info', undefined, connectionId);
     const value = await nodes.readNewest(connectionId, path);
     if (value === null) return;
     if (acls.doc(connectionId, path) !== null) void acls.read(connectionId, path);
-    toasts.say(
+    toasts.show(
       t('node.newest.done', { path, version: value.stat.version, server: value.read.server }),
       'success',
       undefined,
@@ -84,24 +84,24 @@ function useNodeCommandHandlers(): Readonly<Record<OwnNodeCommandId, (node: Node
 /** The label of a command in the context menu of a znode, which may be shorter than its name. */
 export function getMenuLabel(id: NodeCommandId): string {
   const { t, any } = useText();
-  return any(`tree.menu.${id}`) ?? t(commandRow(id)?.menuTitle ?? nameOfCommand(id));
+  return any(`tree.menu.${id}`) ?? t(getCommandDefinition(id)?.menuTitle ?? getCommandLabelKey(id));
 }
 
 export function useNodeCommands(): NodeCommands {
   const connections = useConnectionsStore();
   const commands = useCommandsStore();
-  const handlers: Partial<Record<NodeCommandId, (node: Node) => void>> = useNodeCommandHandlers();
-  const run: NodeCommands['run'] = (id, node) => (handlers[id] ?? commandRow(id)?.run)?.(node);
+  const handlers: Partial<Record<NodeCommandId, (node: NodeRef) => void>> = useNodeCommandHandlers();
+  const run: NodeCommands['run'] = (id, node) => (handlers[id] ?? getCommandDefinition(id)?.run)?.(node);
 
-  function item(id: NodeCommandId, node: Node, readOnly: boolean, tree: boolean): MenuItem {
-    const { icon, danger, keys, treeKeys } = commandRow(id) ?? {};
+  function createMenuItem(id: NodeCommandId, node: NodeRef, readOnly: boolean, tree: boolean): MenuItem {
+    const { icon, danger, keys, treeKeys } = getCommandDefinition(id) ?? {};
     return {
       id,
       icon,
       danger,
       label: getMenuLabel(id),
-      keys: (tree ? treeKeys : keys) ? commands.keysShown(id) : undefined,
-      disabled: !canDo(id, { path: node.path, readOnly }),
+      keys: (tree ? treeKeys : keys) ? commands.getShortcutLabel(id) : undefined,
+      disabled: !canRunCommand(id, { path: node.path, readOnly }),
       run: () => run(id, node),
     };
   }
@@ -110,21 +110,21 @@ export function useNodeCommands(): NodeCommands {
     run,
     menu(node, readOnly, tree) {
       const state = connections.byId.get(node.connectionId);
-      const groups = menuGroups('node') as readonly (readonly NodeCommandId[])[];
-      const shown = groups
+      const groups = getMenuGroups('node') as readonly (readonly NodeCommandId[])[];
+      const visibleGroups = groups
         .map((ids) =>
           ids.filter(
-            (id) => (tree || !OF_TREE.has(id)) && (abilitiesOf(state).write || isForStill(id, state?.source?.format)),
+            (id) => (tree || !TREE_ONLY_COMMANDS.has(id)) && (getSourceCapabilities(state).write || isCommandAvailableOffline(id, state?.source?.format)),
           ),
         )
         .filter((ids) => ids.length > 0);
-      return shown.flatMap((ids, at): MenuItem[] => [
+      return visibleGroups.flatMap((ids, at): MenuItem[] => [
         ...(at === 0 ? [] : [{ kind: 'separator' as const, id: `line ${at}` }]),
-        ...ids.map((id) => item(id, node, readOnly, tree)),
+        ...ids.map((id) => createMenuItem(id, node, readOnly, tree)),
       ]);
     },
   };
 }
 
 /** The commands whose effect is visible only in the tree. */
-const OF_TREE: ReadonlySet<NodeCommandId> = new Set(['refreshBranch', 'collapseAll']);
+const TREE_ONLY_COMMANDS: ReadonlySet<NodeCommandId> = new Set(['refreshBranch', 'collapseAll']);

@@ -4,7 +4,7 @@ import { useText } from '../../i18n/use-text.ts';
 import { useCredentialsStore } from '../../stores/credentials.ts';
 
 /** @returns A function that gives the hint for a connection, or an empty string if it has no digest credentials. */
-export function usePasswordDoubt(): (connectionId: string) => string {
+export function useWrongPasswordHint(): (connectionId: string) => string {
   const { t } = useText();
   const credentials = useCredentialsStore();
   return (connectionId) => {

@@ -1,8 +1,8 @@
 /** Renames a znode, updates its open tabs and the tree, and offers an undo. */
 
-import { visible } from '../../../../core/model/visible-text.ts';
-import { isWithin, nodeName, parentPath } from '../../../../core/model/zpath.ts';
-import { isView } from '../../base/tab-set.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { isInSubtree, nodeName, parentPath } from '../../../../core/model/zpath.ts';
+import { isViewTabPath } from '../../base/tab-set.ts';
 import type { ViewName } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useNodeJobsStore } from '../../stores/node-jobs.ts';
@@ -14,7 +14,7 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
  * @returns A function that renames a znode in one transaction, where `to` is the full new path. It throws ApiError on
  *   failure.
  */
-export function useRename(): (connectionId: string, path: string, to: string) => Promise<void> {
+export function useRenameNode(): (connectionId: string, path: string, to: string) => Promise<void> {
   const { t } = useText();
   const jobs = useNodeJobsStore();
   const toasts = useToastsStore();
@@ -22,40 +22,40 @@ export function useRename(): (connectionId: string, path: string, to: string) =>
   const workbench = useWorkbenchStore();
 
   /** Reopens the tabs of the old subtree under the new path. */
-  function follow(connectionId: string, path: string, to: string): void {
-    const renamed = (old: string): string => to + old.slice(path.length);
+  function moveOpenTabs(connectionId: string, path: string, to: string): void {
+    const toNewPath = (old: string): string => to + old.slice(path.length);
     const active = workbench.activeTab(connectionId);
     const moved = workbench
       .tabsOf(connectionId)
-      .filter((tab) => !isView(tab.path) && isWithin(tab.path, path) && !tab.dirty);
+      .filter((tab) => !isViewTabPath(tab.path) && isInSubtree(tab.path, path) && !tab.dirty);
     for (const tab of moved) {
-      workbench.openNode(connectionId, renamed(tab.path), !tab.preview);
+      workbench.openNode(connectionId, toNewPath(tab.path), !tab.preview);
       workbench.closeTab(connectionId, tab.path);
     }
     if (moved.length === 0 || active === null) return;
-    if (isView(active)) workbench.openView(connectionId, active as ViewName);
-    else workbench.openNode(connectionId, moved.some((tab) => tab.path === active) ? renamed(active) : active);
+    if (isViewTabPath(active)) workbench.openView(connectionId, active as ViewName);
+    else workbench.openNode(connectionId, moved.some((tab) => tab.path === active) ? toNewPath(active) : active);
   }
 
   async function undo(connectionId: string, path: string, to: string): Promise<void> {
     try {
       await rename(connectionId, to, path, false);
     } catch (thrown) {
-      toasts.fail(t('rename.failed'), thrown, connectionId);
+      toasts.showError(t('rename.failed'), thrown, connectionId);
     }
   }
 
   async function rename(connectionId: string, path: string, to: string, undoable: boolean): Promise<void> {
     await jobs.rename(connectionId, path, to);
-    follow(connectionId, path, to);
-    tree.nodeChanged(connectionId, to);
+    moveOpenTabs(connectionId, path, to);
+    tree.notifyNodeChanged(connectionId, to);
     void tree
       .of(connectionId)
       .list(parentPath(to) ?? '/')
-      .then(() => tree.of(connectionId).follow(to));
+      .then(() => tree.of(connectionId).selectIfListed(to));
     const action = undoable ? { label: t('history.undo'), run: () => void undo(connectionId, path, to) } : undefined;
-    toasts.say(
-      t('rename.done', { from: visible(nodeName(path)), to: visible(nodeName(to)) }),
+    toasts.show(
+      t('rename.done', { from: escapeForDisplay(nodeName(path)), to: escapeForDisplay(nodeName(to)) }),
       'success',
       action,
       connectionId,

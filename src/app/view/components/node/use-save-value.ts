@@ -1,43 +1,43 @@
 /** Saves the edited value of a znode, after a review where one is required. */
 
 import { computed, ref, type Ref } from 'vue';
-import { settleEdits } from '../../base/pending-edits.ts';
+import { flushPendingEdits } from '../../base/pending-edits.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { isDirty, useNodeStore, type NodeDoc } from '../../stores/node.ts';
-import { unwritableOf } from '../../stores/node-doc.ts';
+import { hasUnsavedData, useNodeStore, type NodeEditorState } from '../../stores/node.ts';
+import { getDraftEncodingError } from '../../stores/node-doc.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useUndoAction } from '../history/use-undo-action.ts';
+import { useUndoToastAction } from '../history/use-undo-action.ts';
 import type { NodeAccess } from './use-node-access.ts';
-import type { ShownProblem, ValueView } from './use-value-view.ts';
+import type { DisplayedSyntaxError, ValueEditorModel } from './use-value-view.ts';
 
 interface SaveValueOptions {
   /** The current document from the store. A prop would lag behind until the next render. */
-  readonly doc: Readonly<Ref<NodeDoc>>;
+  readonly doc: Readonly<Ref<NodeEditorState>>;
   readonly access: () => NodeAccess;
-  readonly view: ValueView;
+  readonly view: ValueEditorModel;
   readonly tooLarge: Readonly<Ref<boolean>>;
   /** The syntax error that the editor shows, if any. */
-  readonly problem: Readonly<Ref<ShownProblem | null>>;
+  readonly problem: Readonly<Ref<DisplayedSyntaxError | null>>;
 }
 
-export function useSaveValue({ doc, access, view, tooLarge, problem }: SaveValueOptions) {
+export function useSaveNodeValue({ doc, access, view, tooLarge, problem }: SaveValueOptions) {
   const { t } = useText();
   const nodes = useNodeStore();
   const toasts = useToastsStore();
-  const undoAction = useUndoAction();
+  const undoAction = useUndoToastAction();
 
   const canSave = computed(
     () =>
-      isDirty(doc.value) &&
+      hasUnsavedData(doc.value) &&
       !tooLarge.value &&
-      unwritableOf(doc.value) === null &&
+      getDraftEncodingError(doc.value) === null &&
       access().canWrite &&
       doc.value.busy !== 'saving' &&
       !doc.value.gone,
   );
 
   /** True if the user saved again while a save was in flight. The newer edits are saved after it finishes. */
-  let again = false;
+  let isSaveQueued = false;
 
   /** Whether the review dialog is open and waiting for confirmation. */
   const reviewing = ref<boolean>(false);
@@ -47,7 +47,7 @@ export function useSaveValue({ doc, access, view, tooLarge, problem }: SaveValue
    * znode, the review is skipped, because the save will fail and show the conflict.
    */
   async function save(): Promise<void> {
-    settleEdits();
+    flushPendingEdits();
     if (reviewing.value) return;
     view.checkNow();
     if ((access().production || problem.value !== null) && canSave.value && doc.value.theirs === null)
@@ -57,17 +57,17 @@ export function useSaveValue({ doc, access, view, tooLarge, problem }: SaveValue
 
   async function write(): Promise<void> {
     reviewing.value = false;
-    again = doc.value.busy === 'saving';
+    isSaveQueued = doc.value.busy === 'saving';
     if (!canSave.value) return;
     const { connectionId, path } = doc.value;
     if (await nodes.save(connectionId, path)) {
       // JSON that was saved with a syntax error stays in the same editor, so that the user can fix it and it is
       // minified again.
-      if (!view.packs.value && problem.value === null) view.detectAgain();
+      if (!view.canEditFormatted.value && problem.value === null) view.detectAgain();
       const version = nodes.doc(connectionId, path)?.base?.stat.version ?? '';
-      toasts.say(t('node.data.saved', { path, version }), 'success', undoAction(connectionId, path), connectionId);
+      toasts.show(t('node.data.saved', { path, version }), 'success', undoAction(connectionId, path), connectionId);
     }
-    if (again) await save();
+    if (isSaveQueued) await save();
   }
 
   return { canSave, reviewing, save, write };

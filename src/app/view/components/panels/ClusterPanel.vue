@@ -5,26 +5,26 @@
  */
 import { RefreshCw, ServerOff } from '@lucide/vue';
 import { computed } from 'vue';
-import { isLeaderless } from '../../../core/cluster/ensemble-status.ts';
+import { isEnsembleLeaderless } from '../../../core/cluster/ensemble-status.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { useClusterStore } from '../../stores/cluster.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { useHealthStore } from '../../stores/status-store.ts';
+import { useEnsembleStatusStore } from '../../stores/status-store.ts';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import IconButton from '../base/IconButton.vue';
 import Spinner from '../base/Spinner.vue';
-import Term from '../base/Term.vue';
+import GlossaryTerm from '../base/Term.vue';
 import Tooltip from '../base/Tooltip.vue';
-import { whileOnScreen } from '../base/use-on-screen.ts';
-import Waiting from '../base/Waiting.vue';
+import { runWhileOnScreen } from '../base/use-on-screen.ts';
+import LoadingIndicator from '../base/Waiting.vue';
 import { useHealthText } from '../status/use-health-text.ts';
 import ConfidenceBadge from '../patterns/ConfidenceBadge.vue';
-import ClusterRow from './ClusterRow.vue';
-import EnsembleNews from './EnsembleNews.vue';
-import { CLUSTER_COLUMNS, NUMERIC_COLUMNS } from './cluster-columns.ts';
+import ClusterServerRow from './ClusterRow.vue';
+import MembershipNotices from './EnsembleNews.vue';
+import { CLUSTER_COLUMNS, NUMERIC_CLUSTER_COLUMNS } from './cluster-columns.ts';
 import PanelFrame from './PanelFrame.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
@@ -33,45 +33,45 @@ const { time, duration } = useFormat();
 const cluster = useClusterStore();
 const connections = useConnectionsStore();
 const app = useAppStore();
-const ensembles = useHealthStore();
-const { brief, full } = useHealthText();
+const healthStore = useEnsembleStatusStore();
+const { formatBrief, formatFull } = useHealthText();
 
 const view = computed(() => cluster.of(connectionId));
 const servers = computed(() => view.value.status?.servers ?? []);
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
 const profileId = computed(() => connections.byId.get(connectionId)?.profileId ?? '');
-const ensemble = computed(() => ensembles.of(connectionId));
+const ensemble = computed(() => healthStore.of(connectionId));
 const isDegraded = computed(() => ensemble.value?.health.tone === 'warning' || ensemble.value?.health.tone === 'bad');
 const summary = computed(() => {
   if (ensemble.value === null) return '';
   const { leader, health, states } = ensemble.value;
   if (leader !== null) return t('panels.clusterPanel.leaderIs', { server: leader });
   const hasFollower = servers.value.some(({ server, role }) => role === 'follower' && states.get(server) === 'up');
-  return hasFollower || isLeaderless(health) ? t('panels.clusterPanel.noLeader') : '';
+  return hasFollower || isEnsembleLeaderless(health) ? t('panels.clusterPanel.noLeader') : '';
 });
-const pace = computed(() => {
-  const every = app.settings.clusterPollMs;
-  return every === 0 ? t('panels.clusterPanel.byHand') : t('panels.clusterPanel.every', { time: duration(every) });
+const pollIntervalText = computed(() => {
+  const intervalMs = app.settings.clusterPollMs;
+  return intervalMs === 0 ? t('panels.clusterPanel.byHand') : t('panels.clusterPanel.every', { time: duration(intervalMs) });
 });
 
-whileOnScreen(
-  () => cluster.look(connectionId),
-  () => cluster.leave(connectionId),
+runWhileOnScreen(
+  () => cluster.subscribe(connectionId),
+  () => cluster.unsubscribe(connectionId),
 );
 </script>
 
 <template>
   <PanelFrame class="cluster-panel" :label="t('panels.clusterPanel.label', { name })">
     <template #toolbar-start>
-      <span v-if="ensemble && brief(ensemble)" :class="{ short: isDegraded }" :title="full(ensemble)">
-        <Term word="quorum">{{ brief(ensemble) }}</Term>
+      <span v-if="ensemble && formatBrief(ensemble)" :class="{ short: isDegraded }" :title="formatFull(ensemble)">
+        <GlossaryTerm word="quorum">{{ formatBrief(ensemble) }}</GlossaryTerm>
         <ConfidenceBadge v-if="ensemble.health.confidence === 'inferred'" confidence="inferred" />
       </span>
       <span v-if="summary" class="mono summary" :class="{ none: !ensemble?.leader }">{{ summary }}</span>
     </template>
     <template #toolbar-end>
       <span v-if="view.status" class="asked numeric">{{
-        t('panels.clusterPanel.asked', { time: time(view.status.atMs), pace })
+        t('panels.clusterPanel.asked', { time: time(view.status.atMs), pace: pollIntervalText })
       }}</span>
       <Spinner v-if="view.busy" />
       <IconButton
@@ -81,7 +81,7 @@ whileOnScreen(
         @click="cluster.refresh(connectionId)"
       />
     </template>
-    <EnsembleNews :connection-id="connectionId" />
+    <MembershipNotices :connection-id="connectionId" />
     <ErrorNote
       v-if="view.failure"
       class="failure"
@@ -97,7 +97,7 @@ whileOnScreen(
               v-for="column in CLUSTER_COLUMNS"
               :key="column"
               scope="col"
-              :class="[column, { numeric: NUMERIC_COLUMNS.has(column) }]"
+              :class="[column, { numeric: NUMERIC_CLUSTER_COLUMNS.has(column) }]"
             >
               <Tooltip side="top" :text="t(`panels.clusterPanel.texts.${column}`)">
                 <span tabindex="0">{{ t(`panels.clusterPanel.columns.${column}`) }}</span>
@@ -106,7 +106,7 @@ whileOnScreen(
           </tr>
         </thead>
         <tbody>
-          <ClusterRow
+          <ClusterServerRow
             v-for="server in servers"
             :key="server.server"
             :server="server"
@@ -116,7 +116,7 @@ whileOnScreen(
         </tbody>
       </table>
     </div>
-    <Waiting v-else-if="view.busy" :text="t('panels.clusterPanel.asking')" />
+    <LoadingIndicator v-else-if="view.busy" :text="t('panels.clusterPanel.asking')" />
     <EmptyState v-else-if="!view.failure" compact :icon="ServerOff" :title="t('status.verdict.unknown')" />
   </PanelFrame>
 </template>

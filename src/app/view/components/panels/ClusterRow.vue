@@ -3,15 +3,15 @@
 import { Crown, Ellipsis, MapPin, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ServerStatus } from '../../../contract/cluster.ts';
-import { formatId } from '../../../../core/model/zxid.ts';
+import { formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { outliersOf, type Outlier } from '../../stores/cluster.ts';
-import { useHealthStore } from '../../stores/status-store.ts';
+import { findServerOutliers, type ServerOutlierKind } from '../../stores/cluster.ts';
+import { useEnsembleStatusStore } from '../../stores/status-store.ts';
 import Badge from '../base/Badge.vue';
 import IconButton from '../base/IconButton.vue';
-import Menu from '../base/Menu.vue';
-import Term from '../base/Term.vue';
+import DropdownMenu from '../base/Menu.vue';
+import GlossaryTerm from '../base/Term.vue';
 import { useHealthText } from '../status/use-health-text.ts';
 import { CLUSTER_COLUMNS } from './cluster-columns.ts';
 import { serverControlProviders } from './server-controls.ts';
@@ -24,33 +24,33 @@ const { server, all, profileId } = defineProps<{
 const { t, count } = useText();
 const { number, duration } = useFormat();
 const { explainFailure } = useHealthText();
-const ensembles = useHealthStore();
+const healthStore = useEnsembleStatusStore();
 const controlFinders = serverControlProviders.items.map((useProvider) => useProvider());
 
 /** The matching local server, if this app runs it. It can then be stopped and killed from this row. */
 const local = computed(() => controlFinders.flatMap((find) => find(profileId, server.server) ?? [])[0]);
 
-const state = computed(() => ensembles.stateOf(profileId, server.server));
+const state = computed(() => healthStore.getServerState(profileId, server.server));
 /** The state of a local server that is not running, or null otherwise. */
-const endedHere = computed(() => {
-  const own = local.value?.state;
-  return own === undefined || own === 'running' ? null : own;
+const localStopState = computed(() => {
+  const localState = local.value?.state;
+  return localState === undefined || localState === 'running' ? null : localState;
 });
 /** The reachability of the server, which determines the row's colour. */
-const reach = computed(() => {
+const reachability = computed(() => {
   if (state.value === 'up') return 'up';
   if (state.value === 'pending') return 'unknown';
-  return (state.value === 'down' && endedHere.value !== 'starting') || state.value === 'unreachable'
+  return (state.value === 'down' && localStopState.value !== 'starting') || state.value === 'unreachable'
     ? 'down'
     : 'silent';
 });
 /** Whether the user stopped the server on purpose, in which case it is not shown as an error. */
-const rests = computed(() => endedHere.value === 'stopped');
-const answers = computed(() => reach.value === 'up');
-const outliers = computed(() => outliersOf(server, all));
-const titleOf = (outlier: Outlier): string | undefined =>
+const isStoppedByUser = computed(() => localStopState.value === 'stopped');
+const isResponding = computed(() => reachability.value === 'up');
+const outliers = computed(() => findServerOutliers(server, all));
+const getOutlierTitle = (outlier: ServerOutlierKind): string | undefined =>
   outliers.value.has(outlier) ? t(`panels.clusterPanel.outlier.${outlier}`) : undefined;
-const show = (value: number | null): string => (value === null ? '–' : number(value));
+const formatMetric = (value: number | null): string => (value === null ? '–' : number(value));
 
 const latency = computed(() => {
   const value = server.latencyMs;
@@ -62,89 +62,89 @@ const latency = computed(() => {
     range: t('panels.clusterPanel.latencyRange', { min: number(value.min), max: number(value.max) }),
   };
 });
-const why = computed(
+const unavailableReason = computed(
   () => local.value?.downReason ?? explainFailure(state.value, server) ?? t(`status.state.${state.value}`),
 );
-const synced = computed(() =>
+const syncedFollowersText = computed(() =>
   server.syncedFollowers === null ? undefined : count('panels.clusterPanel.synced', server.syncedFollowers),
 );
-const odd = computed(() => [...outliers.value].map(titleOf).join('. '));
-const refused = computed(() =>
+const outliersText = computed(() => [...outliers.value].map(getOutlierTitle).join('. '));
+const refusedCommandsText = computed(() =>
   server.refused.length === 0 ? '' : t('panels.clusterPanel.refused', { words: server.refused.join(', ') }),
 );
 </script>
 
 <template>
-  <tr :class="[reach, { current: server.current, rests }]">
+  <tr :class="[reachability, { current: server.current, rests: isStoppedByUser }]">
     <th scope="row" class="server">
       <span class="cell">
         <span
           class="light"
-          :class="[reach, { rests, degraded: server.role === 'read-only' }]"
+          :class="[reachability, { rests: isStoppedByUser, degraded: server.role === 'read-only' }]"
           :title="t(`status.state.${state}`)"
         />
         <span class="mono selectable truncate" :title="server.server">{{ server.server }}</span>
-        <span v-if="answers && outliers.size > 0" class="mark" :title="odd"
-          ><TriangleAlert :size="13" aria-hidden="true" /><span class="sr-only">{{ odd }}</span></span
+        <span v-if="isResponding && outliers.size > 0" class="mark" :title="outliersText"
+          ><TriangleAlert :size="13" aria-hidden="true" /><span class="sr-only">{{ outliersText }}</span></span
         >
         <Badge v-if="server.current" tone="accent" :icon="MapPin" :title="t('panels.clusterPanel.here')"
           ><span class="here">{{ t('panels.clusterPanel.here') }}</span></Badge
         >
-        <Menu v-if="local" :items="local.menu">
+        <DropdownMenu v-if="local" :items="local.menu">
           <IconButton size="small" :icon="Ellipsis" :label="local.menuLabel" />
-        </Menu>
+        </DropdownMenu>
         <span class="sr-only">{{ t(`status.state.${state}`) }}</span>
       </span>
     </th>
-    <template v-if="answers">
+    <template v-if="isResponding">
       <td class="role">
         <span class="cell">
           <Crown v-if="server.role === 'leader'" class="crown" :size="13" aria-hidden="true" />
-          <span :class="{ strong: server.role === 'leader', degraded: server.role === 'read-only' }" :title="synced">
-            <Term v-if="server.role === 'observer'" word="observer">{{ t('panels.clusterPanel.roles.observer') }}</Term>
+          <span :class="{ strong: server.role === 'leader', degraded: server.role === 'read-only' }" :title="syncedFollowersText">
+            <GlossaryTerm v-if="server.role === 'observer'" word="observer">{{ t('panels.clusterPanel.roles.observer') }}</GlossaryTerm>
             <template v-else>{{
               server.role === null ? t('common.unknown') : t(`panels.clusterPanel.roles.${server.role}`)
             }}</template>
           </span>
         </span>
       </td>
-      <td class="mono selectable">{{ server.zxid === null ? '–' : formatId(server.zxid) }}</td>
-      <td class="figure" :class="{ odd: titleOf('epoch') }" :title="titleOf('epoch')">{{ show(server.epoch) }}</td>
-      <td class="figure counter">{{ show(server.counter) }}</td>
-      <td class="figure" :class="{ odd: titleOf('lag') }" :title="titleOf('lag')">{{ show(server.lag) }}</td>
+      <td class="mono selectable">{{ server.zxid === null ? '–' : formatHexId(server.zxid) }}</td>
+      <td class="figure" :class="{ odd: getOutlierTitle('epoch') }" :title="getOutlierTitle('epoch')">{{ formatMetric(server.epoch) }}</td>
+      <td class="figure counter">{{ formatMetric(server.counter) }}</td>
+      <td class="figure" :class="{ odd: getOutlierTitle('lag') }" :title="getOutlierTitle('lag')">{{ formatMetric(server.lag) }}</td>
       <td
         class="figure"
-        :class="{ odd: titleOf('latency') }"
-        :title="[titleOf('latency'), latency.range].filter(Boolean).join(', ')"
+        :class="{ odd: getOutlierTitle('latency') }"
+        :title="[getOutlierTitle('latency'), latency.range].filter(Boolean).join(', ')"
       >
         {{ latency.shown }}
       </td>
-      <td class="figure" :class="{ odd: titleOf('roundTrip') }" :title="titleOf('roundTrip')">
+      <td class="figure" :class="{ odd: getOutlierTitle('roundTrip') }" :title="getOutlierTitle('roundTrip')">
         {{ server.roundTripMs === null ? '–' : duration(server.roundTripMs) }}
       </td>
-      <td class="figure">{{ show(server.connections) }}</td>
-      <td class="figure" :class="{ odd: titleOf('outstanding') }" :title="titleOf('outstanding')">
-        {{ show(server.outstanding) }}
+      <td class="figure">{{ formatMetric(server.connections) }}</td>
+      <td class="figure" :class="{ odd: getOutlierTitle('outstanding') }" :title="getOutlierTitle('outstanding')">
+        {{ formatMetric(server.outstanding) }}
       </td>
-      <td class="figure" :class="{ odd: titleOf('nodes') }" :title="titleOf('nodes')">{{ show(server.nodeCount) }}</td>
+      <td class="figure" :class="{ odd: getOutlierTitle('nodes') }" :title="getOutlierTitle('nodes')">{{ formatMetric(server.nodeCount) }}</td>
       <td class="figure">
-        <span v-if="server.watchCount === null && server.refused.includes('mntr')" class="refused" :title="refused">{{
+        <span v-if="server.watchCount === null && server.refused.includes('mntr')" class="refused" :title="refusedCommandsText">{{
           t('panels.clusterPanel.refusedShort')
         }}</span>
-        <template v-else>{{ show(server.watchCount) }}</template>
+        <template v-else>{{ formatMetric(server.watchCount) }}</template>
       </td>
       <td
         class="version selectable"
-        :class="{ odd: titleOf('version') }"
-        :title="titleOf('version') ?? server.version ?? ''"
+        :class="{ odd: getOutlierTitle('version') }"
+        :title="getOutlierTitle('version') ?? server.version ?? ''"
       >
         {{ server.version ?? '–' }}
       </td>
     </template>
     <td v-else class="why" :colspan="CLUSTER_COLUMNS.length - 1">
       <span class="words"
-        ><span class="selectable">{{ why }}</span
-        ><span v-if="refused" class="refused">{{ refused }}</span></span
+        ><span class="selectable">{{ unavailableReason }}</span
+        ><span v-if="refusedCommandsText" class="refused">{{ refusedCommandsText }}</span></span
       >
     </td>
   </tr>

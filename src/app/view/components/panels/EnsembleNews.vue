@@ -7,11 +7,11 @@ import { Info } from '@lucide/vue';
 import { ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
-import { useEnsembleNews } from './use-ensemble-news.ts';
+import { useMembershipChanges } from './use-ensemble-news.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
-const { news, unknown, enterAddresses, takeOver } = useEnsembleNews(() => connectionId);
+const { news: changes, unknown: unresolvedHostsText, editAddressMappings, saveCurrentServers } = useMembershipChanges(() => connectionId);
 const busy = ref<boolean>(false);
 
 async function run(work: () => Promise<void>): Promise<void> {
@@ -23,24 +23,24 @@ async function run(work: () => Promise<void>): Promise<void> {
 </script>
 
 <template>
-  <div v-if="news?.connectString" class="news" role="status">
+  <div v-if="changes?.connectString" class="news" role="status">
     <Info :size="14" aria-hidden="true" />
     <p class="selectable">
       {{ t('panels.clusterPanel.news.differs') }}
-      <template v-if="news.added.length > 0">{{
-        t('panels.clusterPanel.news.added', { servers: news.added.join(t('common.list')) })
+      <template v-if="changes.added.length > 0">{{
+        t('panels.clusterPanel.news.added', { servers: changes.added.join(t('common.list')) })
       }}</template>
       {{ ' ' }}
-      <template v-if="news.removed.length > 0">{{
-        t('panels.clusterPanel.news.removed', { servers: news.removed.join(t('common.list')) })
+      <template v-if="changes.removed.length > 0">{{
+        t('panels.clusterPanel.news.removed', { servers: changes.removed.join(t('common.list')) })
       }}</template>
     </p>
-    <Button size="small" :busy="busy" @click="run(takeOver)">{{ t('panels.clusterPanel.news.takeOver') }}</Button>
+    <Button size="small" :busy="busy" @click="run(saveCurrentServers)">{{ t('panels.clusterPanel.news.takeOver') }}</Button>
   </div>
-  <div v-if="unknown" class="news" role="status">
+  <div v-if="unresolvedHostsText" class="news" role="status">
     <Info :size="14" aria-hidden="true" />
-    <p class="selectable">{{ unknown }}</p>
-    <Button size="small" :busy="busy" @click="run(enterAddresses)">{{ t('panels.clusterPanel.news.enter') }}</Button>
+    <p class="selectable">{{ unresolvedHostsText }}</p>
+    <Button size="small" :busy="busy" @click="run(editAddressMappings)">{{ t('panels.clusterPanel.news.enter') }}</Button>
   </div>
 </template>
 

@@ -2,23 +2,23 @@
 /** One entry of the event feed, with its time, type and path. */
 import { CircleDot, CirclePlus, Eraser, Link2, Link2Off, Pencil, Trash2, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { formatId } from '../../../../core/model/zxid.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { FeedEntry } from '../../stores/feed.ts';
+import type { EventFeedEntry } from '../../stores/feed.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
-import CopyAsCommand from '../base/CopyAsCommand.vue';
-import { toneOf, whatOf, whoseOf, type Tone } from './feed-text.ts';
+import CopyAsCommandButton from '../base/CopyAsCommand.vue';
+import { getFeedEntryStyle, formatFeedEntryType, describeWatchOwner, type FeedEntryStyle } from './feed-text.ts';
 
-const { entry, showPath = true } = defineProps<{ entry: FeedEntry; showPath?: boolean | undefined }>();
+const { entry, showPath = true } = defineProps<{ entry: EventFeedEntry; showPath?: boolean | undefined }>();
 const text = useText();
 const { t, cause } = text;
 const { time, dateTime } = useFormat();
 const workbench = useWorkbenchStore();
 
-const tone = computed(() => toneOf(entry));
-const icons: Record<Tone, typeof CircleDot> = {
+const tone = computed(() => getFeedEntryStyle(entry));
+const icons: Record<FeedEntryStyle, typeof CircleDot> = {
   plain: CircleDot,
   created: CirclePlus,
   deleted: Trash2,
@@ -30,13 +30,13 @@ const icons: Record<Tone, typeof CircleDot> = {
 };
 const icon = computed(() => (entry.type.endsWith('Removed') ? Eraser : icons[tone.value]));
 const ms = computed(() => String(entry.atMs % 1000).padStart(3, '0'));
-const where = computed(() => {
+const detailText = computed(() => {
   const { detail, server } = entry;
-  const whose = whoseOf(entry, text);
-  if (whose !== null) return whose;
-  const said = detail === null ? '' : cause(detail);
-  if (server === null || entry.path !== null || detail?.includes(server)) return said;
-  return said === '' ? server : `${said} · ${server}`;
+  const watchOwner = describeWatchOwner(entry, text);
+  if (watchOwner !== null) return watchOwner;
+  const translatedDetail = detail === null ? '' : cause(detail);
+  if (server === null || entry.path !== null || detail?.includes(server)) return translatedDetail;
+  return translatedDetail === '' ? server : `${translatedDetail} · ${server}`;
 });
 </script>
 
@@ -46,7 +46,7 @@ const where = computed(() => {
       >{{ time(entry.atMs) }}<span class="ms">.{{ ms }}</span></time
     >
     <component :is="icon" class="icon" :size="13" aria-hidden="true" />
-    <span class="what" :title="entry.type">{{ whatOf(entry, text) }}</span>
+    <span class="what" :title="entry.type">{{ formatFeedEntryType(entry, text) }}</span>
     <button
       v-if="entry.path && showPath"
       type="button"
@@ -54,12 +54,12 @@ const where = computed(() => {
       :title="t('panels.feedPanel.open', { path: entry.path })"
       @click="workbench.openNode(entry.connectionId, entry.path)"
     >
-      {{ visible(entry.path) }}
+      {{ escapeForDisplay(entry.path) }}
     </button>
     <slot />
-    <span class="detail truncate" :title="where">{{ tone === 'gap' ? t('panels.feedPanel.gapText') : where }}</span>
-    <CopyAsCommand v-if="entry.command" :command="entry.command" />
-    <span v-if="entry.zxid !== null" class="zxid mono">{{ formatId(entry.zxid) }}</span>
+    <span class="detail truncate" :title="detailText">{{ tone === 'gap' ? t('panels.feedPanel.gapText') : detailText }}</span>
+    <CopyAsCommandButton v-if="entry.command" :command="entry.command" />
+    <span v-if="entry.zxid !== null" class="zxid mono">{{ formatHexId(entry.zxid) }}</span>
   </div>
 </template>
 

@@ -7,7 +7,7 @@ import { ChevronDown, ChevronRight, Eraser, Pause, Play, Radio } from '@lucide/v
 import { computed, ref, shallowRef } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { isMissing, useFeedStore, type FeedRow } from '../../stores/feed.ts';
+import { isEntryLogGap, useFeedStore, type FeedRow } from '../../stores/feed.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Badge from '../base/Badge.vue';
@@ -15,11 +15,11 @@ import EmptyState from '../base/EmptyState.vue';
 import IconButton from '../base/IconButton.vue';
 import Select from '../base/Select.vue';
 import FilterField from '../patterns/FilterField.vue';
-import { hasValues } from './feed-text.ts';
-import FeedLine from './FeedLine.vue';
-import FeedValues from './FeedValues.vue';
-import MissingLine from './MissingLine.vue';
-import NewestList from './NewestList.vue';
+import { feedEntryHasValues } from './feed-text.ts';
+import FeedEntryRow from './FeedLine.vue';
+import FeedValueDiff from './FeedValues.vue';
+import DroppedEntriesRow from './MissingLine.vue';
+import NewestFirstList from './NewestList.vue';
 import PanelFrame from './PanelFrame.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
@@ -29,60 +29,60 @@ const workbench = useWorkbenchStore();
 const connections = useConnectionsStore();
 const toasts = useToastsStore();
 
-const LINE_PX = 24;
-const VALUES_PX = 132;
+const ROW_HEIGHT_PX = 24;
+const VALUES_HEIGHT_PX = 132;
 const KINDS = ['all', 'yours', 'watch', 'session', 'write'] as const;
 
 const kind = ref<(typeof KINDS)[number]>('all');
 const pathFilter = ref<string>('');
 const expanded = shallowRef<ReadonlySet<number>>(new Set());
 /** The rows at the time when the feed was paused, or null while it is not paused. */
-const frozen = shallowRef<readonly FeedRow[] | null>(null);
+const pausedRows = shallowRef<readonly FeedRow[] | null>(null);
 
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
-const live = computed(() => feed.log(connectionId).rows);
-const lastOf = (row: FeedRow): number => (isMissing(row) ? row.toSeq : row.seq);
-const behind = computed(() => {
-  if (frozen.value === null) return 0;
-  const seen = frozen.value.at(-1);
-  const newest = live.value.at(-1);
-  return newest === undefined ? 0 : lastOf(newest) - (seen === undefined ? 0 : lastOf(seen));
+const liveRows = computed(() => feed.log(connectionId).rows);
+const getLastSeq = (row: FeedRow): number => (isEntryLogGap(row) ? row.toSeq : row.seq);
+const unseenCount = computed(() => {
+  if (pausedRows.value === null) return 0;
+  const seen = pausedRows.value.at(-1);
+  const newest = liveRows.value.at(-1);
+  return newest === undefined ? 0 : getLastSeq(newest) - (seen === undefined ? 0 : getLastSeq(seen));
 });
 const options = computed(() => KINDS.map((value) => ({ value, label: t(`panels.feedPanel.kinds.${value}`) })));
 
 /** Dropped entries and gaps match every filter, because their content is unknown. */
-function passes(row: FeedRow): boolean {
-  if (isMissing(row) || row.kind === 'gap') return true;
+function matchesFilters(row: FeedRow): boolean {
+  if (isEntryLogGap(row) || row.kind === 'gap') return true;
   if (kind.value === 'yours' ? row.watchId === null : kind.value !== 'all' && row.kind !== kind.value) return false;
   return pathFilter.value === '' || (row.path?.includes(pathFilter.value) ?? false);
 }
 const rows = computed(() => {
   const from = feed.clearedSeq(connectionId);
-  return (frozen.value ?? live.value).filter((row) => lastOf(row) > from && passes(row)).toReversed();
+  return (pausedRows.value ?? liveRows.value).filter((row) => getLastSeq(row) > from && matchesFilters(row)).toReversed();
 });
 
-const isOpen = (row: FeedRow): boolean => !isMissing(row) && expanded.value.has(row.seq);
+const isOpen = (row: FeedRow): boolean => !isEntryLogGap(row) && expanded.value.has(row.seq);
 
 function heightOf(row: FeedRow): number {
-  return isOpen(row) ? LINE_PX + VALUES_PX : LINE_PX;
+  return isOpen(row) ? ROW_HEIGHT_PX + VALUES_HEIGHT_PX : ROW_HEIGHT_PX;
 }
 
 function toggle(row: FeedRow): void {
-  if (isMissing(row) || !hasValues(row)) return;
+  if (isEntryLogGap(row) || !feedEntryHasValues(row)) return;
   const next = new Set(expanded.value);
   if (!next.delete(row.seq)) next.add(row.seq);
   expanded.value = next;
 }
 
 function open(row: FeedRow): void {
-  if (!isMissing(row) && row.path !== null) workbench.openNode(connectionId, row.path);
+  if (!isEntryLogGap(row) && row.path !== null) workbench.openNode(connectionId, row.path);
 }
 
-function pause(): void {
-  frozen.value = frozen.value === null ? live.value : null;
+function togglePause(): void {
+  pausedRows.value = pausedRows.value === null ? liveRows.value : null;
 }
 
-feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.historyFailed'), thrown, connectionId));
+feed.track(connectionId).catch((thrown: unknown) => toasts.showError(t('panels.historyFailed'), thrown, connectionId));
 </script>
 
 <template>
@@ -99,14 +99,14 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.histor
       />
     </template>
     <template #toolbar-end>
-      <Badge v-if="frozen" tone="warning"
-        >{{ t('panels.feedPanel.paused') }} · {{ count('panels.newer', behind) }}</Badge
+      <Badge v-if="pausedRows" tone="warning"
+        >{{ t('panels.feedPanel.paused') }} · {{ count('panels.newer', unseenCount) }}</Badge
       >
       <IconButton
-        :icon="frozen ? Play : Pause"
-        :label="frozen ? t('panels.resume') : t('panels.pause')"
-        :pressed="frozen !== null"
-        @click="pause"
+        :icon="pausedRows ? Play : Pause"
+        :label="pausedRows ? t('panels.resume') : t('panels.pause')"
+        :pressed="pausedRows !== null"
+        @click="togglePause"
       />
       <IconButton
         :icon="Eraser"
@@ -115,35 +115,35 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.histor
         @click="feed.clear(connectionId)"
       />
     </template>
-    <NewestList
+    <NewestFirstList
       v-if="rows.length > 0"
       v-slot="{ item }"
       class="list"
       :items="rows"
       :height-of="heightOf"
-      :id-of="lastOf"
+      :id-of="getLastSeq"
       :is-open="isOpen"
       :label="t('panels.feedPanel.label', { name })"
       @open="open"
       @toggle="toggle"
     >
-      <MissingLine v-if="isMissing(item)" :from-seq="item.fromSeq" :to-seq="item.toSeq" />
+      <DroppedEntriesRow v-if="isEntryLogGap(item)" :from-seq="item.fromSeq" :to-seq="item.toSeq" />
       <template v-else>
-        <FeedLine :entry="item">
+        <FeedEntryRow :entry="item">
           <IconButton
-            v-if="hasValues(item)"
+            v-if="feedEntryHasValues(item)"
             size="small"
             :icon="expanded.has(item.seq) ? ChevronDown : ChevronRight"
             :label="expanded.has(item.seq) ? t('panels.feedPanel.collapse') : t('panels.feedPanel.expand')"
             :aria-expanded="expanded.has(item.seq)"
             @click="toggle(item)"
           />
-        </FeedLine>
-        <FeedValues v-if="expanded.has(item.seq)" :entry="item" />
+        </FeedEntryRow>
+        <FeedValueDiff v-if="expanded.has(item.seq)" :entry="item" />
       </template>
-    </NewestList>
+    </NewestFirstList>
     <EmptyState
-      v-else-if="live.length > 0 && (kind !== 'all' || pathFilter !== '')"
+      v-else-if="liveRows.length > 0 && (kind !== 'all' || pathFilter !== '')"
       compact
       :title="t('common.noMatch')"
     />

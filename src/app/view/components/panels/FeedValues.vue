@@ -1,56 +1,56 @@
 <script setup lang="ts">
 /** Shows the retained part of a change's old and new value side by side, and highlights the lines that differ. */
 import { computed } from 'vue';
-import { hexLines } from '../../editor/value/hex-text.ts';
-import { sidesOf } from '../../editor/value/layered-value.ts';
-import { readText } from '../../editor/value/text-form.ts';
+import { formatHexDump } from '../../editor/value/hex-text.ts';
+import { buildValueDiffSides } from '../../editor/value/layered-value.ts';
+import { decodeUtf8Text } from '../../editor/value/text-form.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { FeedEntry } from '../../stores/feed.ts';
-import SecretsNote from '../value/SecretsNote.vue';
-import { useSecrets } from '../value/use-secrets.ts';
-import { changedLines } from '../../../../core/model/line-diff.ts';
+import type { EventFeedEntry } from '../../stores/feed.ts';
+import HiddenSecretsNotice from '../value/SecretsNote.vue';
+import { useSecretMasking } from '../value/use-secrets.ts';
+import { findChangedLines } from '../../../../core/model/line-diff.ts';
 
-const { entry } = defineProps<{ entry: FeedEntry }>();
+const { entry } = defineProps<{ entry: EventFeedEntry }>();
 const { t } = useText();
 const { bytes } = useFormat();
 
 /** The backend retains at most this many bytes of each value. */
-const KEPT_BYTES_MAX = 4096;
+const MAX_RETAINED_BYTES = 4096;
 
-const inside = computed(() => sidesOf([entry.before ?? null, entry.after ?? null]));
+const decoded = computed(() => buildValueDiffSides([entry.before ?? null, entry.after ?? null]));
 const texts = computed(() =>
-  inside.value.map(({ data }) =>
-    data === null ? '' : (readText(data)?.text.slice(0, KEPT_BYTES_MAX) ?? hexLines(data, KEPT_BYTES_MAX)),
+  decoded.value.map(({ data }) =>
+    data === null ? '' : (decodeUtf8Text(data)?.text.slice(0, MAX_RETAINED_BYTES) ?? formatHexDump(data, MAX_RETAINED_BYTES)),
   ),
 );
-const secrets = useSecrets(
+const secrets = useSecretMasking(
   () => entry.path ?? '',
   () => texts.value,
 );
 
-const linesOf = (text = ''): readonly string[] | null => (text === '' ? null : secrets.mask(text).split(/\r\n?|\n/));
+const toMaskedLines = (text = ''): readonly string[] | null => (text === '' ? null : secrets.mask(text).split(/\r\n?|\n/));
 
 const sides = computed(() => {
-  const before = linesOf(texts.value[0]);
-  const after = linesOf(texts.value[1]);
-  const changed = changedLines(before ?? [], after ?? []);
+  const before = toMaskedLines(texts.value[0]);
+  const after = toMaskedLines(texts.value[1]);
+  const changed = findChangedLines(before ?? [], after ?? []);
   return [
-    { name: 'before' as const, value: entry.before, ...inside.value[0], lines: before, changed: changed.before },
-    { name: 'after' as const, value: entry.after, ...inside.value[1], lines: after, changed: changed.after },
+    { name: 'before' as const, value: entry.before, ...decoded.value[0], lines: before, changed: changed.before },
+    { name: 'after' as const, value: entry.after, ...decoded.value[1], lines: after, changed: changed.after },
   ];
 });
 </script>
 
 <template>
   <div class="values">
-    <SecretsNote class="secrets" :secrets="secrets" />
+    <HiddenSecretsNotice class="secrets" :secrets="secrets" />
     <section v-for="side in sides" :key="side.name" :class="side.name">
       <h4>
         {{ t(`panels.feedPanel.${side.name}`) }}
         <span v-if="side.chain">{{ side.chain }}</span>
-        <span v-if="Math.max(side.value?.length ?? 0, side.data?.length ?? 0) >= KEPT_BYTES_MAX">{{
-          t('panels.feedPanel.cut', { size: bytes(KEPT_BYTES_MAX) })
+        <span v-if="Math.max(side.value?.length ?? 0, side.data?.length ?? 0) >= MAX_RETAINED_BYTES">{{
+          t('panels.feedPanel.cut', { size: bytes(MAX_RETAINED_BYTES) })
         }}</span>
       </h4>
       <p v-if="side.value === undefined" class="none">{{ t('common.unknown') }}</p>

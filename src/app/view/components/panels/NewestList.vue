@@ -5,7 +5,7 @@
  */
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import RowList from '../base/RowList.vue';
+import VirtualList from '../base/RowList.vue';
 
 const {
   items,
@@ -22,7 +22,7 @@ const {
 }>();
 const emit = defineEmits<{ open: [item: T]; toggle: [item: T] }>();
 
-interface List {
+interface ListHandle {
   readonly offset: number;
   readonly shift: (by: number) => void;
   readonly scrollTo: (offset: number) => void;
@@ -30,10 +30,10 @@ interface List {
 }
 
 const { count } = useText();
-const list = useTemplateRef<List>('list');
+const list = useTemplateRef<ListHandle>('list');
 const activeId = ref<number | null>(null);
-const arrived = ref<number>(0);
-let lastShown = 0;
+const newRowCount = ref<number>(0);
+let lastVisibleIndex = 0;
 const active = computed(() =>
   activeId.value === null ? -1 : items.findIndex((item) => idOf(item) === activeId.value),
 );
@@ -47,10 +47,10 @@ watch(
   (next, before) => {
     const newest = before[0];
     if (list.value === null || newest === undefined) return;
-    if (list.value.offset < 4 && !before.slice(0, lastShown + 1).some((item) => isOpen?.(item))) return;
+    if (list.value.offset < 4 && !before.slice(0, lastVisibleIndex + 1).some((item) => isOpen?.(item))) return;
     const at = next.findIndex((item) => idOf(item) === idOf(newest));
     if (at <= 0) return;
-    arrived.value += at;
+    newRowCount.value += at;
     list.value.shift(next.slice(0, at).reduce((sum, item) => sum + heightOf(item), 0));
   },
 );
@@ -58,8 +58,8 @@ watch(
 /** Scrolls the active row fully into view when it expands. */
 watch(
   () => (active.value < 0 ? 0 : heightOf(itemAt(active.value))),
-  (now, before) => {
-    if (now > before && before > 0) void nextTick(() => list.value?.reveal(active.value));
+  (height, before) => {
+    if (height > before && before > 0) void nextTick(() => list.value?.reveal(active.value));
   },
 );
 
@@ -75,14 +75,14 @@ function onKey(event: KeyboardEvent): void {
 }
 
 function onShown(first: number, last: number): void {
-  lastShown = last;
-  if (first === 0) arrived.value = 0;
+  lastVisibleIndex = last;
+  if (first === 0) newRowCount.value = 0;
 }
 </script>
 
 <template>
   <div class="newest">
-    <RowList
+    <VirtualList
       ref="list"
       v-slot="{ item }"
       class="list"
@@ -98,9 +98,9 @@ function onShown(first: number, last: number): void {
       @keydown="onKey"
     >
       <slot :item="item" />
-    </RowList>
-    <button v-if="arrived > 0" type="button" class="arrived" @click="list?.scrollTo(0)">
-      {{ count('panels.newer', arrived) }}
+    </VirtualList>
+    <button v-if="newRowCount > 0" type="button" class="arrived" @click="list?.scrollTo(0)">
+      {{ count('panels.newer', newRowCount) }}
     </button>
   </div>
 </template>

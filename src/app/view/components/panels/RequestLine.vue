@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** One request in the request log. It uses the column grid of RequestsPanel. */
 import { computed } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { RequestEntry } from '../../stores/requests.ts';
+import type { RequestLogEntry } from '../../stores/requests.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 
-const { entry } = defineProps<{ entry: RequestEntry }>();
+const { entry } = defineProps<{ entry: RequestLogEntry }>();
 const { t, any } = useText();
 const { time, dateTime, bytes, duration } = useFormat();
 const workbench = useWorkbenchStore();
@@ -31,7 +31,7 @@ const ms = computed(() => String(entry.atMs % 1000).padStart(3, '0'));
       :title="t('panels.requestsPanel.open', { path: entry.path })"
       @click="workbench.openNode(entry.connectionId, entry.path)"
     >
-      {{ visible(entry.path) }}
+      {{ escapeForDisplay(entry.path) }}
     </button>
     <span v-else />
     <span class="result truncate" :title="any(`error.${entry.result}`)">{{ entry.result }}</span>

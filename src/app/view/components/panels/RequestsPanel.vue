@@ -5,15 +5,15 @@ import { computed, ref } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { isMissing } from '../../stores/feed.ts';
-import { totalsOf, useRequestsStore, type RequestRow } from '../../stores/requests.ts';
+import { isEntryLogGap } from '../../stores/feed.ts';
+import { computeRequestTotals, useRequestsStore, type RequestLogRow } from '../../stores/requests.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Checkbox from '../base/Checkbox.vue';
 import EmptyState from '../base/EmptyState.vue';
 import FilterField from '../patterns/FilterField.vue';
-import MissingLine from './MissingLine.vue';
-import NewestList from './NewestList.vue';
+import DroppedEntriesRow from './MissingLine.vue';
+import NewestFirstList from './NewestList.vue';
 import PanelFrame from './PanelFrame.vue';
 import RequestLine from './RequestLine.vue';
 
@@ -25,33 +25,33 @@ const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
 const toasts = useToastsStore();
 
-const LINE_PX = 22;
+const ROW_HEIGHT_PX = 22;
 const COLUMNS = ['time', 'operation', 'path', 'result', 'latency', 'out', 'in', 'server'] as const;
 
 const filter = ref<string>('');
 const failedOnly = ref<boolean>(false);
 const state = computed(() => connections.byId.get(connectionId));
-const all = computed(() => requests.log(connectionId).rows);
+const allRows = computed(() => requests.log(connectionId).rows);
 const rows = computed(() => {
-  const wanted = filter.value.trim().toLowerCase();
-  return all.value.filter((row) => passes(row, wanted)).toReversed();
+  const query = filter.value.trim().toLowerCase();
+  return allRows.value.filter((row) => matchesFilters(row, query)).toReversed();
 });
-const totals = computed(() => totalsOf(rows.value));
+const totals = computed(() => computeRequestTotals(rows.value));
 
-function passes(row: RequestRow, wanted: string): boolean {
-  if (isMissing(row)) return wanted === '' && !failedOnly.value;
+function matchesFilters(row: RequestLogRow, query: string): boolean {
+  if (isEntryLogGap(row)) return query === '' && !failedOnly.value;
   if (failedOnly.value && row.result === 'Ok') return false;
-  return wanted === '' || `${row.operation}\n${row.path ?? ''}\n${row.result}`.toLowerCase().includes(wanted);
+  return query === '' || `${row.operation}\n${row.path ?? ''}\n${row.result}`.toLowerCase().includes(query);
 }
 
-const idOf = (row: RequestRow): number => (isMissing(row) ? row.toSeq : row.seq);
-const heightOf = (row: RequestRow): number => (isMissing(row) ? LINE_PX + 2 : LINE_PX);
+const idOf = (row: RequestLogRow): number => (isEntryLogGap(row) ? row.toSeq : row.seq);
+const heightOf = (row: RequestLogRow): number => (isEntryLogGap(row) ? ROW_HEIGHT_PX + 2 : ROW_HEIGHT_PX);
 
-function open(row: RequestRow): void {
-  if (!isMissing(row) && row.path !== null) workbench.openNode(connectionId, row.path);
+function open(row: RequestLogRow): void {
+  if (!isEntryLogGap(row) && row.path !== null) workbench.openNode(connectionId, row.path);
 }
 
-requests.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.historyFailed'), thrown, connectionId));
+requests.track(connectionId).catch((thrown: unknown) => toasts.showError(t('panels.historyFailed'), thrown, connectionId));
 </script>
 
 <template>
@@ -71,7 +71,7 @@ requests.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.hi
         t(`panels.requestsPanel.columns.${column}`)
       }}</span>
     </div>
-    <NewestList
+    <NewestFirstList
       v-if="rows.length > 0"
       v-slot="{ item }"
       class="list"
@@ -81,10 +81,10 @@ requests.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.hi
       :label="t('panels.requestsPanel.label', { name: state?.name ?? '' })"
       @open="open"
     >
-      <MissingLine v-if="isMissing(item)" :from-seq="item.fromSeq" :to-seq="item.toSeq" />
+      <DroppedEntriesRow v-if="isEntryLogGap(item)" :from-seq="item.fromSeq" :to-seq="item.toSeq" />
       <RequestLine v-else :entry="item" />
-    </NewestList>
-    <EmptyState v-else-if="all.length > 0" compact class="list" :title="t('common.noMatch')" />
+    </NewestFirstList>
+    <EmptyState v-else-if="allRows.length > 0" compact class="list" :title="t('common.noMatch')" />
     <EmptyState
       v-else
       compact

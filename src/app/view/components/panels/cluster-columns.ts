@@ -18,7 +18,7 @@ export const CLUSTER_COLUMNS = [
 export type ClusterColumn = (typeof CLUSTER_COLUMNS)[number];
 
 /** The columns that hold numbers and are right-aligned. */
-export const NUMERIC_COLUMNS: ReadonlySet<ClusterColumn> = new Set([
+export const NUMERIC_CLUSTER_COLUMNS: ReadonlySet<ClusterColumn> = new Set([
   'epoch',
   'counter',
   'lag',

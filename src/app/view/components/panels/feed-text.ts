@@ -1,11 +1,11 @@
 /** Formats the entries of the event feed for display. */
 
-import type { FeedEntry } from '../../stores/feed.ts';
-import type { Text } from '../../i18n/use-text.ts';
+import type { EventFeedEntry } from '../../stores/feed.ts';
+import type { Translator } from '../../i18n/use-text.ts';
 
-export type Tone = 'plain' | 'created' | 'deleted' | 'changed' | 'session' | 'bad' | 'gap' | 'write';
+export type FeedEntryStyle = 'plain' | 'created' | 'deleted' | 'changed' | 'session' | 'bad' | 'gap' | 'write';
 
-const TONES: Readonly<Record<string, Tone>> = {
+const STYLE_BY_TYPE: Readonly<Record<string, FeedEntryStyle>> = {
   NodeCreated: 'created',
   NodeDeleted: 'deleted',
   NodeDataChanged: 'changed',
@@ -15,14 +15,14 @@ const TONES: Readonly<Record<string, Tone>> = {
   authFailed: 'bad',
 };
 
-export function toneOf({ kind, type }: FeedEntry): Tone {
+export function getFeedEntryStyle({ kind, type }: EventFeedEntry): FeedEntryStyle {
   if (kind === 'gap') return 'gap';
   if (kind === 'write') return 'write';
-  return TONES[type] ?? (kind === 'session' ? 'session' : 'plain');
+  return STYLE_BY_TYPE[type] ?? (kind === 'session' ? 'session' : 'plain');
 }
 
 /** Returns a short label for the entry's type. An unknown type is shown untranslated. */
-export function whatOf({ kind, type }: FeedEntry, text: Text): string {
+export function formatFeedEntryType({ kind, type }: EventFeedEntry, text: Translator): string {
   if (kind === 'gap') return text.t('panels.feedPanel.gap');
   return text.any(`panels.feedPanel.${kind === 'write' ? 'wrote' : 'types'}.${type}`) ?? type;
 }
@@ -31,13 +31,13 @@ export function whatOf({ kind, type }: FeedEntry, text: Text): string {
  * Says whether the user or the app set the watch that received an event. Returns null if the entry is not a watch
  * event.
  */
-export function whoseOf({ kind, watchId, watchKind }: FeedEntry, { t }: Text): string | null {
+export function describeWatchOwner({ kind, watchId, watchKind }: EventFeedEntry, { t }: Translator): string | null {
   if (kind !== 'watch') return null;
   if (watchId === null || watchKind === undefined) return t('panels.feedPanel.apps');
-  const once = watchKind !== 'persistent' && watchKind !== 'recursive';
-  return t(once ? 'panels.feedPanel.yoursGone' : 'panels.feedPanel.yours', {
+  const isOneShot = watchKind !== 'persistent' && watchKind !== 'recursive';
+  return t(isOneShot ? 'panels.feedPanel.yoursGone' : 'panels.feedPanel.yours', {
     kind: t(`node.watch.kinds.${watchKind}`),
   });
 }
 
-export const hasValues = (entry: FeedEntry): boolean => entry.before !== undefined || entry.after !== undefined;
+export const feedEntryHasValues = (entry: EventFeedEntry): boolean => entry.before !== undefined || entry.after !== undefined;

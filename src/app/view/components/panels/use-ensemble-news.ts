@@ -3,29 +3,29 @@
  */
 
 import { computed, onScopeDispose, watch, type ComputedRef } from 'vue';
-import type { EnsembleNews } from '../../../contract/connections.ts';
-import { sayOnce } from '../../base/said-once.ts';
+import type { EnsembleMembershipDiff } from '../../../contract/connections.ts';
+import { claimOneTimeNotice } from '../../base/said-once.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useClusterStore } from '../../stores/cluster.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
-import { draftOf, useProfilesStore } from '../../stores/profiles.ts';
+import { toProfileDraft, useProfilesStore } from '../../stores/profiles.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 
-export interface EnsembleNewsUse {
-  readonly news: ComputedRef<EnsembleNews | undefined>;
+export interface MembershipChangesState {
+  readonly news: ComputedRef<EnsembleMembershipDiff | undefined>;
   /** A message that lists the server names that cannot be resolved. It is empty if there are none. */
   readonly unknown: ComputedRef<string>;
   /**
    * Opens the connection dialog with an address mapping for each unresolved name. The address is prefilled if the
    * servers report it.
    */
-  readonly enterAddresses: () => Promise<void>;
+  readonly editAddressMappings: () => Promise<void>;
   /** Saves the ensemble's current members as the connect string. */
-  readonly takeOver: () => Promise<void>;
+  readonly saveCurrentServers: () => Promise<void>;
 }
 
-export function useEnsembleNews(connectionId: () => string): EnsembleNewsUse {
+export function useMembershipChanges(connectionId: () => string): MembershipChangesState {
   const { t, count } = useText();
   const connections = useConnectionsStore();
   const profiles = useProfilesStore();
@@ -36,61 +36,61 @@ export function useEnsembleNews(connectionId: () => string): EnsembleNewsUse {
   const connection = computed(() => connections.byId.get(connectionId()));
   const profile = computed(() => profiles.byId(connection.value?.profileId ?? ''));
   // Without a saved connection, there is nothing to compare with or to update.
-  const news = computed(() => (profile.value === undefined ? undefined : connection.value?.ensemble));
-  const unknown = computed(() => {
-    const names = news.value?.unknownNames ?? [];
+  const changes = computed(() => (profile.value === undefined ? undefined : connection.value?.ensemble));
+  const unresolvedHostsText = computed(() => {
+    const names = changes.value?.unknownNames ?? [];
     return names.length === 0
       ? ''
       : count('panels.clusterPanel.news.unknown', names.length, { names: names.join(t('common.list')) });
   });
 
-  async function enterAddresses(): Promise<void> {
+  async function editAddressMappings(): Promise<void> {
     try {
-      const places = await cluster.places(connectionId());
+      const mappings = await cluster.findMemberAddresses(connectionId());
       if (profile.value === undefined) return;
       const { access } = profile.value;
-      dialogs.editProfile(profile.value, { access: { ...access, addresses: [...access.addresses, ...places] } }, true);
+      dialogs.editProfile(profile.value, { access: { ...access, addresses: [...access.addresses, ...mappings] } }, true);
     } catch (thrown) {
-      toasts.fail(t('panels.clusterPanel.news.enterFailed'), thrown, connectionId());
+      toasts.showError(t('panels.clusterPanel.news.enterFailed'), thrown, connectionId());
     }
   }
 
-  async function takeOver(): Promise<void> {
-    const connectString = news.value?.connectString;
+  async function saveCurrentServers(): Promise<void> {
+    const connectString = changes.value?.connectString;
     if (profile.value === undefined || connectString == null) return;
     try {
-      await profiles.save({ ...draftOf(profile.value), connectString });
-      toasts.say(t('panels.clusterPanel.news.takenOver'), 'success', undefined, connectionId());
+      await profiles.save({ ...toProfileDraft(profile.value), connectString });
+      toasts.show(t('panels.clusterPanel.news.takenOver'), 'success', undefined, connectionId());
     } catch (thrown) {
-      toasts.fail(t('panels.clusterPanel.news.takeOverFailed'), thrown, connectionId());
+      toasts.showError(t('panels.clusterPanel.news.takeOverFailed'), thrown, connectionId());
     }
   }
 
-  return { news, unknown, enterAddresses, takeOver };
+  return { news: changes, unknown: unresolvedHostsText, editAddressMappings, saveCurrentServers };
 }
 
 /**
  * Shows a toast if some server names cannot be resolved from this machine. It appears once per connection, and again
  * when the names change.
  */
-export function useUnknownNamesNote(connectionId: () => string): void {
+export function useUnresolvedHostsToast(connectionId: () => string): void {
   const { t } = useText();
   const toasts = useToastsStore();
   const connections = useConnectionsStore();
-  const { news, unknown, enterAddresses } = useEnsembleNews(connectionId);
-  let shown: number | null = null;
+  const { news: changes, unknown: unresolvedHostsText, editAddressMappings } = useMembershipChanges(connectionId);
+  let toastId: number | null = null;
   const dismiss = (): void => {
-    if (shown !== null) toasts.dismiss(shown);
-    shown = null;
+    if (toastId !== null) toasts.dismiss(toastId);
+    toastId = null;
   };
   watch(
-    unknown,
+    unresolvedHostsText,
     (text) => {
       dismiss();
       const profileId = connections.byId.get(connectionId())?.profileId ?? '';
-      if (text === '' || !sayOnce(`names.${profileId}`, (news.value?.unknownNames ?? []).join())) return;
-      const action = { label: t('panels.clusterPanel.news.enter'), run: () => void enterAddresses() };
-      shown = toasts.note(t('panels.clusterPanel.news.unknownNote', { unknown: text }), action, connectionId());
+      if (text === '' || !claimOneTimeNotice(`names.${profileId}`, (changes.value?.unknownNames ?? []).join())) return;
+      const action = { label: t('panels.clusterPanel.news.enter'), run: () => void editAddressMappings() };
+      toastId = toasts.showSticky(t('panels.clusterPanel.news.unknownNote', { unknown: text }), action, connectionId());
     },
     { immediate: true },
   );

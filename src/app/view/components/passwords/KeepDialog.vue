@@ -5,9 +5,9 @@
  */
 import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
 import { computed, ref } from 'vue';
-import type { SecretsState } from '../../../contract/secrets.ts';
+import type { SecretStorageState } from '../../../contract/secrets.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { useKeepingStore } from '../../stores/keeping.ts';
+import { usePasswordStorageStore } from '../../stores/keeping.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
@@ -15,35 +15,35 @@ import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
 import { useAttempt } from '../base/use-attempt.ts';
 
-const { state } = defineProps<{ state: SecretsState }>();
+const { state } = defineProps<{ state: SecretStorageState }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
-const keeping = useKeepingStore();
+const passwordStorage = usePasswordStorageStore();
 const kinds = ['keychain', 'passphrase', 'memory'] as const;
-const kind = ref<SecretsState['kind']>(state.chosen ? state.kind : 'passphrase');
-const current = ref<string>('');
+const kind = ref<SecretStorageState['kind']>(state.chosen ? state.kind : 'passphrase');
+const currentPassphrase = ref<string>('');
 const passphrase = ref<string>('');
 const repeated = ref<string>('');
-const anew = ref<boolean>(false);
+const startOver = ref<boolean>(false);
 const { busy, failure, attempt } = useAttempt();
 
-const under = computed(() => state.kind === 'passphrase' && state.chosen);
-const differs = computed(
+const hasPassphrase = computed(() => state.kind === 'passphrase' && state.chosen);
+const isMismatch = computed(
   () => kind.value === 'passphrase' && repeated.value !== '' && repeated.value !== passphrase.value,
 );
-const ready = computed(() => {
-  if (under.value && !anew.value && current.value === '') return false;
+const isValid = computed(() => {
+  if (hasPassphrase.value && !startOver.value && currentPassphrase.value === '') return false;
   return kind.value !== 'passphrase' || (passphrase.value !== '' && repeated.value === passphrase.value);
 });
 
 async function save(): Promise<void> {
-  if (busy.value || !ready.value) return;
+  if (busy.value || !isValid.value) return;
   await attempt(async () => {
-    await keeping.keep({
+    await passwordStorage.changeStorage({
       kind: kind.value,
       ...(kind.value === 'passphrase' ? { passphrase: passphrase.value } : {}),
-      ...(under.value && !anew.value ? { current: current.value } : {}),
-      anew: anew.value,
+      ...(hasPassphrase.value && !startOver.value ? { current: currentPassphrase.value } : {}),
+      anew: startOver.value,
     });
     emit('close');
   });
@@ -76,9 +76,9 @@ async function save(): Promise<void> {
           }}</span>
         </RadioGroupItem>
       </RadioGroupRoot>
-      <template v-if="under">
-        <TextField v-model="current" type="password" :label="t('passwords.current')" :disabled="busy || anew" />
-        <Checkbox v-model="anew" :label="t('passwords.anew')" :hint="t('passwords.anewHint')" />
+      <template v-if="hasPassphrase">
+        <TextField v-model="currentPassphrase" type="password" :label="t('passwords.current')" :disabled="busy || startOver" />
+        <Checkbox v-model="startOver" :label="t('passwords.anew')" :hint="t('passwords.anewHint')" />
       </template>
       <div v-if="kind === 'passphrase'" class="pair">
         <TextField v-model="passphrase" type="password" :label="t('passwords.new')" :disabled="busy" />
@@ -87,14 +87,14 @@ async function save(): Promise<void> {
           type="password"
           :label="t('passwords.repeat')"
           :disabled="busy"
-          :problem="differs ? t('passwords.differs') : undefined"
+          :problem="isMismatch ? t('passwords.differs') : undefined"
         />
       </div>
     </form>
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('passwords.keepFailed')" />
     <template #footer>
       <Button :disabled="busy" @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" type="submit" form="keep-secrets" :busy="busy" :disabled="!ready">{{
+      <Button variant="primary" type="submit" form="keep-secrets" :busy="busy" :disabled="!isValid">{{
         t('common.save')
       }}</Button>
     </template>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** Renders the dialogs that unlock and configure password storage, on top of any other dialog. */
-import { useKeepingStore } from '../../stores/keeping.ts';
-import KeepDialog from './KeepDialog.vue';
-import UnlockDialog from './UnlockDialog.vue';
+import { usePasswordStorageStore } from '../../stores/keeping.ts';
+import PasswordStorageDialog from './KeepDialog.vue';
+import UnlockPasswordsDialog from './UnlockDialog.vue';
 
-const keeping = useKeepingStore();
+const passwordStorage = usePasswordStorageStore();
 </script>
 
 <template>
-  <UnlockDialog v-if="keeping.state?.asked || keeping.unlocking" />
-  <KeepDialog v-else-if="keeping.deciding && keeping.state" :state="keeping.state" @close="keeping.deciding = false" />
+  <UnlockPasswordsDialog v-if="passwordStorage.state?.asked || passwordStorage.isUnlockRequested" />
+  <PasswordStorageDialog v-else-if="passwordStorage.isChoosingStorage && passwordStorage.state" :state="passwordStorage.state" @close="passwordStorage.isChoosingStorage = false" />
 </template>

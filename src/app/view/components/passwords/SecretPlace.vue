@@ -2,17 +2,17 @@
 /** Says where passwords are stored, with a button to change that. */
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { useKeepingStore } from '../../stores/keeping.ts';
+import { usePasswordStorageStore } from '../../stores/keeping.ts';
 
 const { t } = useText();
-const keeping = useKeepingStore();
-const place = computed(() => keeping.state?.place);
+const passwordStorage = usePasswordStorageStore();
+const location = computed(() => passwordStorage.state?.place);
 </script>
 
 <template>
-  <p v-if="place" class="place">
-    {{ t(`passwords.kept.${place}`) }}
-    <button type="button" @click="keeping.deciding = true">{{ t('passwords.change') }}</button>
+  <p v-if="location" class="place">
+    {{ t(`passwords.kept.${location}`) }}
+    <button type="button" @click="passwordStorage.isChoosingStorage = true">{{ t('passwords.change') }}</button>
   </p>
 </template>
 

@@ -6,39 +6,39 @@
 import { ref } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useKeepingStore } from '../../stores/keeping.ts';
+import { toUiFailure } from '../../stores/backend.ts';
+import { usePasswordStorageStore } from '../../stores/keeping.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
 
 const { t } = useText();
-const keeping = useKeepingStore();
-const typed = ref<string>('');
+const passwordStorage = usePasswordStorageStore();
+const enteredPassphrase = ref<string>('');
 const busy = ref<boolean>(false);
 const failure = ref<Failure | null>(null);
-const wrong = ref<boolean>(false);
+const isWrongPassphrase = ref<boolean>(false);
 
-async function answer(passphrase: string | null): Promise<void> {
+async function unlock(passphrase: string | null): Promise<void> {
   if (busy.value || passphrase === '') return;
   busy.value = true;
   failure.value = null;
-  wrong.value = false;
+  isWrongPassphrase.value = false;
   try {
-    await keeping.unlock(passphrase);
+    await passwordStorage.unlock(passphrase);
   } catch (thrown) {
-    const found = failureOf(thrown);
-    if (found.code === 'WrongPassphrase') wrong.value = true;
-    else failure.value = found;
+    const error = toUiFailure(thrown);
+    if (error.code === 'WrongPassphrase') isWrongPassphrase.value = true;
+    else failure.value = error;
   } finally {
     busy.value = false;
   }
 }
 
-function forgotten(): void {
-  keeping.deciding = true;
-  void answer(null);
+function onPassphraseForgotten(): void {
+  passwordStorage.isChoosingStorage = true;
+  void unlock(null);
 }
 </script>
 
@@ -49,21 +49,21 @@ function forgotten(): void {
     :width="420"
     :title="t('passwords.unlockTitle')"
     :description="t('passwords.unlockText')"
-    @update:open="answer(null)"
+    @update:open="unlock(null)"
   >
-    <form id="unlock-secrets" @submit.prevent="answer(typed)">
+    <form id="unlock-secrets" @submit.prevent="unlock(enteredPassphrase)">
       <TextField
-        v-model="typed"
+        v-model="enteredPassphrase"
         type="password"
         :label="t('passwords.passphrase')"
-        :problem="wrong ? t('passwords.wrong') : undefined"
+        :problem="isWrongPassphrase ? t('passwords.wrong') : undefined"
       />
     </form>
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('passwords.unlockFailed')" />
     <template #footer>
-      <Button class="left" variant="ghost" @click="forgotten">{{ t('passwords.forgotten') }}</Button>
-      <Button :disabled="busy" @click="answer(null)">{{ t('passwords.notNow') }}</Button>
-      <Button variant="primary" type="submit" form="unlock-secrets" :busy="busy" :disabled="typed === ''">{{
+      <Button class="left" variant="ghost" @click="onPassphraseForgotten">{{ t('passwords.forgotten') }}</Button>
+      <Button :disabled="busy" @click="unlock(null)">{{ t('passwords.notNow') }}</Button>
+      <Button variant="primary" type="submit" form="unlock-secrets" :busy="busy" :disabled="enteredPassphrase === ''">{{
         t('passwords.unlock')
       }}</Button>
     </template>

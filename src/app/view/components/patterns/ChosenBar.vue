@@ -6,10 +6,10 @@
 import { Ellipsis, X } from '@lucide/vue';
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { useCommand } from '../base/use-command.ts';
+import { useCommandHandler } from '../base/use-command.ts';
 import Button from '../base/Button.vue';
 import IconButton from '../base/IconButton.vue';
-import Menu from '../base/Menu.vue';
+import DropdownMenu from '../base/Menu.vue';
 import type { MenuAction } from '../base/menu-item.ts';
 
 const {
@@ -32,15 +32,15 @@ for (const id of narrow ? [] : (['exportNode', 'copyNode', 'deleteNode'] as cons
   const run = (): void => {
     if (findItem()?.disabled !== true) findItem()?.run();
   };
-  useCommand(id, run, () => findItem() !== undefined);
+  useCommandHandler(id, run, () => findItem() !== undefined);
 }
 </script>
 
 <template>
   <div class="chosen" role="toolbar" :aria-label="text.t('common.chosenActions')">
     <span class="count numeric" role="status">{{ text.count('common.chosen', count) }}</span>
-    <Menu v-if="narrow" :items="ordered"
-      ><Button size="small" :icon="Ellipsis">{{ text.t('common.more') }}</Button></Menu
+    <DropdownMenu v-if="narrow" :items="ordered"
+      ><Button size="small" :icon="Ellipsis">{{ text.t('common.more') }}</Button></DropdownMenu
     >
     <Button
       v-for="item in narrow ? [] : ordered"

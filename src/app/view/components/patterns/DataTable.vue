@@ -9,18 +9,18 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import SortButton from './SortButton.vue';
 import {
-  directionOf,
-  firstOf,
-  inGroups,
-  inOrder,
-  nextOrder,
-  type Column,
-  type Direction,
-  type Order,
+  getColumnSortDirection,
+  limitGroupedRows,
+  groupTableRows,
+  sortTableRows,
+  getNextSortOrder,
+  type TableColumn,
+  type SortDirection,
+  type TableSortOrder,
 } from './table-rows.ts';
 
 /** The number of rows rendered per page. Rendering more at a time would slow down the UI. */
-const PAGE = 200;
+const PAGE_SIZE = 200;
 
 const {
   columns,
@@ -30,11 +30,11 @@ const {
   first = null,
   toneOf = undefined,
   counts = undefined,
-  rowsAtFirst = PAGE,
+  rowsAtFirst = PAGE_SIZE,
 } = defineProps<{
   /** The name of the table for screen readers. */
   label: string;
-  columns: readonly Column<Row>[];
+  columns: readonly TableColumn<Row>[];
   /** The rows in their default order. */
   rows: readonly Row[];
   keyOf: (row: Row) => string;
@@ -47,7 +47,7 @@ const {
   /** Whether the rows are filtered. An empty table then says that nothing matches. */
   filtered?: boolean | undefined;
   /** The initial sort order. */
-  first?: Order | null | undefined;
+  first?: TableSortOrder | null | undefined;
   /** Returns the style of a row. A `changed` row flashes once. */
   toneOf?: ((row: Row) => 'changed' | 'faint' | null) | undefined;
 }>();
@@ -56,16 +56,16 @@ defineSlots<Record<string, (props: { row: Row }) => unknown>>();
 const { t, count } = useText();
 const { number } = useFormat();
 
-const order = ref<Order | null>(first);
-const most = ref<number>(rowsAtFirst);
-const closed = ref<ReadonlySet<string>>(new Set());
+const order = ref<TableSortOrder | null>(first);
+const rowLimit = ref<number>(rowsAtFirst);
+const collapsedGroups = ref<ReadonlySet<string>>(new Set());
 const table = useTemplateRef<HTMLElement>('table');
 
-const sorted = computed(() => inOrder(rows, columns, order.value));
+const sorted = computed(() => sortTableRows(rows, columns, order.value));
 const groups = computed(() =>
-  groupOf === undefined ? [{ name: '', rows: sorted.value }] : inGroups(sorted.value, groupOf),
+  groupOf === undefined ? [{ name: '', rows: sorted.value }] : groupTableRows(sorted.value, groupOf),
 );
-const sizes = computed(
+const groupSizes = computed(
   () =>
     new Map(
       groups.value.map((group) => [
@@ -74,12 +74,12 @@ const sizes = computed(
       ]),
     ),
 );
-const open = computed(() =>
-  groups.value.map((group) => (closed.value.has(group.name) ? { name: group.name, rows: [] } : group)),
+const expandedGroups = computed(() =>
+  groups.value.map((group) => (collapsedGroups.value.has(group.name) ? { name: group.name, rows: [] } : group)),
 );
-const shown = computed(() => firstOf(open.value, most.value));
-const hidden = computed(() => Math.max(0, open.value.reduce((sum, group) => sum + group.rows.length, 0) - most.value));
-const template = computed(() => ({
+const shownGroups = computed(() => limitGroupedRows(expandedGroups.value, rowLimit.value));
+const hiddenRowCount = computed(() => Math.max(0, expandedGroups.value.reduce((sum, group) => sum + group.rows.length, 0) - rowLimit.value));
+const gridStyle = computed(() => ({
   '--columns': columns.map(({ width }) => width).join(' '),
   '--columns-narrow': columns
     .filter(({ spare }) => spare !== true)
@@ -87,16 +87,16 @@ const template = computed(() => ({
     .join(' '),
 }));
 
-const sortOf = ({ key, numeric = false, largestFirst = numeric }: Column<Row>): Direction | undefined =>
-  directionOf(order.value, key, largestFirst);
+const getColumnDirection = ({ key, numeric = false, largestFirst = numeric }: TableColumn<Row>): SortDirection | undefined =>
+  getColumnSortDirection(order.value, key, largestFirst);
 
-function toggle(name: string): void {
-  const next = new Set(closed.value);
+function toggleGroup(name: string): void {
+  const next = new Set(collapsedGroups.value);
   if (!next.delete(name)) next.add(name);
-  closed.value = next;
+  collapsedGroups.value = next;
 }
 
-function choose(row: Row): void {
+function toggleSelected(row: Row): void {
   const key = keyOf(row);
   selected.value = selected.value === key ? null : key;
 }
@@ -121,7 +121,7 @@ function onKey(event: KeyboardEvent): void {
     role="table"
     :aria-label="label"
     :aria-rowcount="rows.length + 1"
-    :style="template"
+    :style="gridStyle"
     @keydown="onKey"
   >
     <div class="row head table-head" role="row">
@@ -130,21 +130,21 @@ function onKey(event: KeyboardEvent): void {
         :key="column.key"
         role="columnheader"
         :class="{ numeric: column.numeric, spare: column.spare }"
-        :aria-sort="sortOf(column)"
+        :aria-sort="getColumnDirection(column)"
       >
-        <SortButton v-if="column.compare" :direction="sortOf(column)" @click="order = nextOrder(order, column.key)">{{
+        <SortButton v-if="column.compare" :direction="getColumnDirection(column)" @click="order = getNextSortOrder(order, column.key)">{{
           column.label
         }}</SortButton>
         <template v-else>{{ column.label }}</template>
       </span>
     </div>
-    <template v-for="group in shown" :key="group.name">
+    <template v-for="group in shownGroups" :key="group.name">
       <div v-if="groupOf" class="group" role="row">
         <span role="rowheader"
-          ><button type="button" :aria-expanded="!closed.has(group.name)" @click="toggle(group.name)">
-            <component :is="closed.has(group.name) ? ChevronRight : ChevronDown" :size="14" aria-hidden="true" />
+          ><button type="button" :aria-expanded="!collapsedGroups.has(group.name)" @click="toggleGroup(group.name)">
+            <component :is="collapsedGroups.has(group.name) ? ChevronRight : ChevronDown" :size="14" aria-hidden="true" />
             <span class="truncate">{{ group.name }}</span><span class="size numeric">{{
-              number(sizes.get(group.name) ?? 0)
+              number(groupSizes.get(group.name) ?? 0)
             }}</span>
           </button></span
         >
@@ -155,7 +155,7 @@ function onKey(event: KeyboardEvent): void {
         class="row item"
         :class="[toneOf?.(row), { selected: keyOf(row) === selected, within: groupOf }]"
         role="row"
-        @click="choose(row)"
+        @click="toggleSelected(row)"
       >
         <span
           v-for="(column, at) in columns"
@@ -170,7 +170,7 @@ function onKey(event: KeyboardEvent): void {
             class="opener truncate"
             data-row
             :aria-pressed="keyOf(row) === selected"
-            @click.stop="choose(row)"
+            @click.stop="toggleSelected(row)"
           >
             <slot :name="column.key" :row="row">{{ column.text?.(row) }}</slot>
           </button>
@@ -178,10 +178,10 @@ function onKey(event: KeyboardEvent): void {
         </span>
       </div>
     </template>
-    <div v-if="hidden > 0" role="row">
+    <div v-if="hiddenRowCount > 0" role="row">
       <span role="cell"
-        ><button type="button" class="link more" @click="most += PAGE">
-          {{ count('common.moreRows', hidden) }}
+        ><button type="button" class="link more" @click="rowLimit += PAGE_SIZE">
+          {{ count('common.moreRows', hiddenRowCount) }}
         </button></span
       >
     </div>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** A line of text with one highlighted part: a search match, removed text or inserted text. */
-import type { Marked } from './marked-text.ts';
+import type { HighlightedSnippet } from './marked-text.ts';
 
-defineProps<{ text: Marked; tone: 'found' | 'goes' | 'comes' }>();
+defineProps<{ text: HighlightedSnippet; tone: 'found' | 'goes' | 'comes' }>();
 </script>
 
 <template>

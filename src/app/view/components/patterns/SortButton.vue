@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** The header button of a sortable column. Its arrow points down when the largest or newest row is first. */
 import { ArrowDown, ArrowUp } from '@lucide/vue';
-import type { Direction } from './table-rows.ts';
+import type { SortDirection } from './table-rows.ts';
 
-defineProps<{ direction?: Direction | undefined }>();
+defineProps<{ direction?: SortDirection | undefined }>();
 </script>
 
 <template>

@@ -9,7 +9,7 @@ import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Spinner from '../base/Spinner.vue';
-import { useCommand } from '../base/use-command.ts';
+import { useCommandHandler } from '../base/use-command.ts';
 
 const {
   failure = null,
@@ -30,7 +30,7 @@ const {
 }>();
 const { t } = useText();
 
-useCommand(
+useCommandHandler(
   'refresh',
   () => void refresh?.(),
   () => refresh !== undefined,

@@ -3,35 +3,35 @@
  * masks secrets.
  */
 
-import { harmless } from '../../../../core/model/visible-text.ts';
-import { HIDDEN, isSecret, withoutSecrets } from '../../../../core/values/secrets.ts';
+import { escapeControlCharacters } from '../../../../core/model/visible-text.ts';
+import { SECRET_MASK, isSecretName, maskSecretsInText } from '../../../../core/values/secrets.ts';
 
-export interface Marked {
+export interface HighlightedSnippet {
   readonly before: string;
   readonly match: string;
   readonly after: string;
 }
 
 /** The maximum number of characters shown before the match. */
-const LEAD_MAX = 28;
+const MAX_LEADING_CHARS = 28;
 
-function dottedOut(path: string, { before, match, after }: Marked): Marked {
-  if (isSecret(path)) return { before: '', match: HIDDEN, after: '' };
-  const lead = withoutSecrets(before);
-  const whole = withoutSecrets(before + match + after);
+function maskSecrets(path: string, { before, match, after }: HighlightedSnippet): HighlightedSnippet {
+  if (isSecretName(path)) return { before: '', match: SECRET_MASK, after: '' };
+  const lead = maskSecretsInText(before);
+  const whole = maskSecretsInText(before + match + after);
   return whole.startsWith(lead + match)
     ? { before: lead, match, after: whole.slice(lead.length + match.length) }
     : { before: '', match: '', after: whole };
 }
 
 /** @param path The znode's path. If its name indicates a secret, the whole value is masked. */
-export function toShow(path: string, text: Marked, revealed: boolean): Marked {
-  const { before, match, after } = revealed ? text : dottedOut(path, text);
-  const inLine = (part: string): string => harmless(part.replace(/\r\n?|\n/g, '↵'));
+export function formatSnippetForDisplay(path: string, text: HighlightedSnippet, revealed: boolean): HighlightedSnippet {
+  const { before, match, after } = revealed ? text : maskSecrets(path, text);
+  const toSingleLine = (part: string): string => escapeControlCharacters(part.replace(/\r\n?|\n/g, '↵'));
   const lead = before.trimStart();
   return {
-    before: inLine(lead.length > LEAD_MAX ? `…${lead.slice(-LEAD_MAX)}` : lead),
-    match: inLine(match),
-    after: inLine(after.trimEnd()),
+    before: toSingleLine(lead.length > MAX_LEADING_CHARS ? `…${lead.slice(-MAX_LEADING_CHARS)}` : lead),
+    match: toSingleLine(match),
+    after: toSingleLine(after.trimEnd()),
   };
 }

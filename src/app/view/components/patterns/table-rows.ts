@@ -1,6 +1,6 @@
 /** Sorts, groups and limits the rows of a data table. */
 
-export interface Column<Row> {
+export interface TableColumn<Row> {
   /** The id of the column, which is also the name of the slot that renders its cells. */
   readonly key: string;
   readonly label: string;
@@ -19,21 +19,21 @@ export interface Column<Row> {
   readonly largestFirst?: boolean;
 }
 
-export interface Order {
+export interface TableSortOrder {
   readonly key: string;
   readonly reversed: boolean;
 }
 
-export interface Group<Row> {
+export interface TableRowGroup<Row> {
   readonly name: string;
   readonly rows: readonly Row[];
 }
 
 /** Sorts the rows by the column named in `order`. The sort is stable. */
-export function inOrder<Row>(
+export function sortTableRows<Row>(
   rows: readonly Row[],
-  columns: readonly Column<Row>[],
-  order: Order | null,
+  columns: readonly TableColumn<Row>[],
+  order: TableSortOrder | null,
 ): readonly Row[] {
   const compare = columns.find(({ key }) => key === order?.key)?.compare;
   if (compare === undefined) return rows;
@@ -41,37 +41,37 @@ export function inOrder<Row>(
 }
 
 /** Returns the sort order after a click on the header of the column `key`. */
-export const nextOrder = (order: Order | null, key: string): Order => ({
+export const getNextSortOrder = (order: TableSortOrder | null, key: string): TableSortOrder => ({
   key,
   reversed: order?.key === key && !order.reversed,
 });
 
-export type Direction = 'ascending' | 'descending';
+export type SortDirection = 'ascending' | 'descending';
 
 /** Returns the sort direction of a column, or undefined if the table is not sorted by it. */
-export const directionOf = (order: Order | null, key: string, largestFirst: boolean): Direction | undefined =>
+export const getColumnSortDirection = (order: TableSortOrder | null, key: string, largestFirst: boolean): SortDirection | undefined =>
   order?.key !== key ? undefined : order.reversed === largestFirst ? 'ascending' : 'descending';
 
 /** Groups the rows by name. The groups are ordered by their first row. */
-export function inGroups<Row>(rows: readonly Row[], groupOf: (row: Row) => string): readonly Group<Row>[] {
+export function groupTableRows<Row>(rows: readonly Row[], groupOf: (row: Row) => string): readonly TableRowGroup<Row>[] {
   const groups = new Map<string, Row[]>();
   for (const row of rows) {
     const name = groupOf(row);
-    const present = groups.get(name);
-    if (present === undefined) groups.set(name, [row]);
-    else present.push(row);
+    const existing = groups.get(name);
+    if (existing === undefined) groups.set(name, [row]);
+    else existing.push(row);
   }
   return [...groups].map(([name, members]) => ({ name, rows: members }));
 }
 
 /** Truncates the groups to `maxRows` rows in total, filling the earlier groups first. */
-export function firstOf<Row>(groups: readonly Group<Row>[], most: number): readonly Group<Row>[] {
-  let left = most;
-  const shown: Group<Row>[] = [];
+export function limitGroupedRows<Row>(groups: readonly TableRowGroup<Row>[], maxRows: number): readonly TableRowGroup<Row>[] {
+  let remaining = maxRows;
+  const limited: TableRowGroup<Row>[] = [];
   for (const { name, rows } of groups) {
-    if (left <= 0) break;
-    shown.push({ name, rows: rows.slice(0, left) });
-    left -= rows.length;
+    if (remaining <= 0) break;
+    limited.push({ name, rows: rows.slice(0, remaining) });
+    remaining -= rows.length;
   }
-  return shown;
+  return limited;
 }

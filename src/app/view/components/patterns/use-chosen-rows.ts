@@ -1,14 +1,14 @@
 /** Manages the multi-row selection of a table from clicks and key presses. */
 
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue';
-import { allOf, NONE_CHOSEN, ranged, stillThere, type ChosenRows } from '../../base/chosen-rows.ts';
-import { commandFor } from '../../base/key-bindings.ts';
+import { selectAllRows, EMPTY_ROW_SELECTION, selectRowRange, pruneRowSelection, type RowSelection } from '../../base/chosen-rows.ts';
+import { findCommandForKeyPress } from '../../base/key-bindings.ts';
 import { isMac } from '../../stores/commands.ts';
 import type { MenuAction } from '../base/menu-item.ts';
 
-type State = 'all' | 'some' | 'none';
+type SelectionState = 'all' | 'some' | 'none';
 
-export interface ChoosableRows {
+export interface RowSelectionOptions {
   /** The names of all selectable rows, in display order. A name that is removed from this list is deselected. */
   readonly names: Readonly<Ref<readonly string[]>>;
   /** The index of the row that has the keyboard cursor. */
@@ -17,92 +17,92 @@ export interface ChoosableRows {
    * For grouped rows: `namesAt` returns the names that a row represents, and `getVisibleNames` returns the names that a
    * range selection can span.
    */
-  readonly groups?: { readonly namesAt: (at: number) => readonly string[]; readonly inSight: () => readonly string[] };
+  readonly groups?: { readonly namesAt: (at: number) => readonly string[]; readonly getVisibleNames: () => readonly string[] };
 }
 
-export interface RowChoice {
+export interface RowSelectionController {
   readonly names: ComputedRef<readonly string[]>;
   /** Returns whether all, some or none of the given names are selected. The default is all rows. */
-  readonly stateOf: (some?: readonly string[]) => State;
+  readonly getState: (subset?: readonly string[]) => SelectionState;
   /** Selects the given names (by default, all rows), or deselects them if they are all selected already. */
-  readonly toggle: (some?: readonly string[]) => void;
+  readonly toggle: (subset?: readonly string[]) => void;
   readonly clear: () => void;
   /** @returns True if the click was a selection gesture, in which case the caller must not handle it further. */
-  readonly click: (at: number, event: MouseEvent) => boolean;
+  readonly handleClick: (at: number, event: MouseEvent) => boolean;
   /**
    * Handles a key press. Call this after the list has moved its active row.
    *
    * @returns True if the key was handled.
    */
-  readonly key: (event: KeyboardEvent) => boolean;
+  readonly handleKey: (event: KeyboardEvent) => boolean;
 }
 
-const MOVES: readonly string[] = ['ArrowDown', 'ArrowUp', 'PageDown', 'PageUp', 'Home', 'End'];
+const NAVIGATION_KEYS: readonly string[] = ['ArrowDown', 'ArrowUp', 'PageDown', 'PageUp', 'Home', 'End'];
 
 /** @param selection The ref that stores the selection, if the caller owns it. */
-export function useChosenRows(
-  { names, active, groups }: ChoosableRows,
-  chosen: Ref<ChosenRows> = shallowRef(NONE_CHOSEN),
-): RowChoice {
+export function useRowSelection(
+  { names, active, groups }: RowSelectionOptions,
+  selection: Ref<RowSelection> = shallowRef(EMPTY_ROW_SELECTION),
+): RowSelectionController {
   const namesAt = groups?.namesAt ?? ((at: number) => names.value.slice(at, at + 1));
-  const isEmpty = computed(() => chosen.value.names.size === 0);
-  const has = (name: string): boolean => chosen.value.names.has(name);
+  const isEmpty = computed(() => selection.value.names.size === 0);
+  const isSelected = (name: string): boolean => selection.value.names.has(name);
   /** The previously active row, at which a range selection starts. */
-  let before: string | undefined;
+  let previousName: string | undefined;
   watch(
     () => (isEmpty.value ? null : names.value),
-    (now) => {
-      if (now !== null) chosen.value = stillThere(chosen.value, now);
+    (currentNames) => {
+      if (currentNames !== null) selection.value = pruneRowSelection(selection.value, currentNames);
     },
   );
   watch(
     active,
-    (_now, was) => {
-      [before] = namesAt(was);
+    (_now, previousIndex) => {
+      [previousName] = namesAt(previousIndex);
     },
     { flush: 'sync' },
   );
 
-  const stateAmong = (some: readonly string[]): State => (!some.some(has) ? 'none' : some.every(has) ? 'all' : 'some');
+  const stateAmong = (subset: readonly string[]): SelectionState => (!subset.some(isSelected) ? 'none' : subset.every(isSelected) ? 'all' : 'some');
   // Avoid reading all names while nothing is selected, because there may be a million.
-  const stateOf = (some?: readonly string[]): State => (isEmpty.value ? 'none' : stateAmong(some ?? names.value));
-  function toggle(some = names.value): void {
-    const next = new Set(chosen.value.names);
-    const step = stateOf(some) === 'all' ? 'delete' : 'add';
-    for (const name of some) next[step](name);
-    chosen.value = { names: next, anchor: some[0] ?? null };
+  const getState = (subset?: readonly string[]): SelectionState => (isEmpty.value ? 'none' : stateAmong(subset ?? names.value));
+  function toggle(subset = names.value): void {
+    const next = new Set(selection.value.names);
+    const step = getState(subset) === 'all' ? 'delete' : 'add';
+    for (const name of subset) next[step](name);
+    selection.value = { names: next, anchor: subset[0] ?? null };
   }
   function clear(): void {
-    chosen.value = NONE_CHOSEN;
+    selection.value = EMPTY_ROW_SELECTION;
   }
   /**
    * With Shift, extends the selection to the row. Without Shift, resets the anchor so that the next range starts at
    * that row.
    */
-  function goTo(at: number, shift: boolean): boolean {
+  function moveTo(at: number, shift: boolean): boolean {
     const [to] = namesAt(at);
-    const order = shift ? (groups?.inSight() ?? names.value) : [];
-    if (to !== undefined && order.includes(to)) chosen.value = ranged(chosen.value, order, before, to);
-    else if (!shift && chosen.value.anchor !== null) chosen.value = { ...chosen.value, anchor: null };
+    const order = shift ? (groups?.getVisibleNames() ?? names.value) : [];
+    if (to !== undefined && order.includes(to)) selection.value = selectRowRange(selection.value, order, previousName, to);
+    else if (!shift && selection.value.anchor !== null) selection.value = { ...selection.value, anchor: null };
     return shift;
   }
 
   return {
-    names: computed(() => (isEmpty.value ? [] : names.value.filter(has))),
-    stateOf,
+    names: computed(() => (isEmpty.value ? [] : names.value.filter(isSelected))),
+    getState,
     toggle,
     clear,
-    click(at, { shiftKey, ctrlKey, metaKey }) {
-      if (shiftKey || !(ctrlKey || metaKey)) return goTo(at, shiftKey);
+    handleClick(at, { shiftKey, ctrlKey, metaKey }) {
+      if (shiftKey || !(ctrlKey || metaKey)) return moveTo(at, shiftKey);
       toggle(namesAt(at));
       return true;
     },
-    key({ key, shiftKey, ctrlKey, metaKey, altKey }) {
-      if ((ctrlKey || metaKey) && key.toLowerCase() === 'a') chosen.value = allOf(names.value);
+    handleKey({ key, shiftKey, ctrlKey, metaKey, altKey }) {
+      if ((ctrlKey || metaKey) && key.toLowerCase() === 'a') selection.value = selectAllRows(names.value);
       else if (ctrlKey || metaKey || altKey) return false;
       else if (key === ' ' && active.value >= 0) toggle(namesAt(active.value));
       else if (key === 'Escape' && !isEmpty.value) clear();
-      else return MOVES.includes(key) && goTo(active.value, shiftKey);
+      else return NAVIGATION_KEYS.includes(key) && moveTo(active.value, shiftKey);
       return true;
     },
   };
@@ -113,8 +113,8 @@ export function useChosenRows(
  *
  * @returns True if the key belongs to one of the actions.
  */
-export function pressOnChosen(event: KeyboardEvent, actions: readonly MenuAction[]): boolean {
-  const command = commandFor(event, isMac, ['tree', 'global']);
+export function runSelectionShortcut(event: KeyboardEvent, actions: readonly MenuAction[]): boolean {
+  const command = findCommandForKeyPress(event, isMac, ['tree', 'global']);
   const action = actions.find(({ id }) => id === command);
   if (action?.disabled !== true) action?.run();
   return action !== undefined;

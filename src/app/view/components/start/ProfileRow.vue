@@ -2,23 +2,23 @@
 /** One saved connection on the start page. A click opens it, and its menu has the other actions. */
 import { Copy, Ellipsis, FilePen, FolderOpen, Link2, Lock, Trash2 } from '@lucide/vue';
 import { computed } from 'vue';
-import type { Profile } from '../../../contract/connections.ts';
-import { briefConnectString } from '../../base/connect-string.ts';
+import type { ConnectionProfile } from '../../../contract/connections.ts';
+import { abbreviateConnectString } from '../../base/connect-string.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
-import { useHealthStore } from '../../stores/status-store.ts';
+import { useEnsembleStatusStore } from '../../stores/status-store.ts';
 import ColourDot from '../base/ColourDot.vue';
 import ContextMenu from '../base/ContextMenu.vue';
 import EnvironmentBadge from '../base/EnvironmentBadge.vue';
 import IconButton from '../base/IconButton.vue';
-import Menu from '../base/Menu.vue';
+import DropdownMenu from '../base/Menu.vue';
 import Spinner from '../base/Spinner.vue';
 import type { MenuItem } from '../base/menu-item.ts';
-import HealthLine from '../status/HealthLine.vue';
+import HealthSummaryLine from '../status/HealthLine.vue';
 
 const { profile } = defineProps<{
-  profile: Profile;
+  profile: ConnectionProfile;
   /** The group name to show in the row. It is null if the row is already listed under its group. */
   group: string | null;
   isOpen: boolean;
@@ -28,13 +28,13 @@ const emit = defineEmits<{ open: []; edit: []; duplicate: []; remove: []; copy: 
 const { t } = useText();
 const { ago, dateTime } = useFormat();
 const app = useAppStore();
-const ensembles = useHealthStore();
+const healthStore = useEnsembleStatusStore();
 
-const opened = computed(() =>
+const lastOpenedText = computed(() =>
   profile.lastOpenedMs === null ? t('start.never') : ago(profile.lastOpenedMs, app.nowMs),
 );
 /** Health is available only for open connections, because the app never connects unless the user asks it to. */
-const ensemble = computed(() => ensembles.ofProfile(profile.id));
+const ensemble = computed(() => healthStore.ofProfile(profile.id));
 const openedAt = computed(() => (profile.lastOpenedMs === null ? undefined : dateTime(profile.lastOpenedMs)));
 const menu = computed<MenuItem[]>(() => [
   { id: 'open', label: t('start.open'), icon: FolderOpen, run: () => emit('open') },
@@ -61,19 +61,19 @@ const menu = computed<MenuItem[]>(() => [
       </td>
       <td class="servers">
         <span class="mono truncate" :title="profile.connectString">{{
-          briefConnectString(profile.connectString)
+          abbreviateConnectString(profile.connectString)
         }}</span>
-        <HealthLine v-if="ensemble" class="ensemble" :view="ensemble" />
+        <HealthSummaryLine v-if="ensemble" class="ensemble" :view="ensemble" />
       </td>
       <td class="environment">
         <EnvironmentBadge :environment="profile.environment" />
         <Lock v-if="profile.readOnly" :size="12" :aria-label="t('common.readOnly')" />
       </td>
-      <td class="when truncate" :title="openedAt">{{ opened }}</td>
+      <td class="when truncate" :title="openedAt">{{ lastOpenedText }}</td>
       <td class="more" @click.stop>
-        <Menu :items="menu" align="end">
+        <DropdownMenu :items="menu" align="end">
           <IconButton size="small" :icon="Ellipsis" :label="t('common.more')" />
-        </Menu>
+        </DropdownMenu>
       </td>
     </tr>
   </ContextMenu>

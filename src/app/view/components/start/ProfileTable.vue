@@ -1,17 +1,17 @@
 <script setup lang="ts">
 /** Lists the saved connections by group. */
-import type { Profile } from '../../../contract/connections.ts';
+import type { ConnectionProfile } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
 import ProfileRow from './ProfileRow.vue';
 import type { ProfileGroup } from './profile-groups.ts';
 
 defineProps<{ groups: readonly ProfileGroup[]; openIds: ReadonlySet<string>; busyId: string | null }>();
 const emit = defineEmits<{
-  open: [profile: Profile];
-  edit: [profile: Profile];
-  duplicate: [profile: Profile];
-  remove: [profile: Profile];
-  copy: [profile: Profile];
+  open: [profile: ConnectionProfile];
+  edit: [profile: ConnectionProfile];
+  duplicate: [profile: ConnectionProfile];
+  remove: [profile: ConnectionProfile];
+  copy: [profile: ConnectionProfile];
 }>();
 const { t } = useText();
 </script>

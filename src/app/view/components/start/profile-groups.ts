@@ -3,25 +3,25 @@
  * only once.
  */
 
-import type { Profile } from '../../../contract/connections.ts';
+import type { ConnectionProfile } from '../../../contract/connections.ts';
 
 export interface ProfileGroup {
   readonly key: string;
   readonly title: string;
-  readonly profiles: readonly Profile[];
+  readonly profiles: readonly ConnectionProfile[];
 }
 
-const RECENT_MAX = 4;
+const MAX_RECENT_PROFILES = 4;
 /** With fewer connections than this, the list is short enough to need no Recent group. */
-const RECENT_FROM = 6;
+const MIN_PROFILES_FOR_RECENT = 6;
 
-export interface GroupTitles {
+export interface ProfileGroupTitles {
   readonly recent: string;
   readonly ungrouped: string;
 }
 
 /** Returns true if every search term occurs in the connection's name, group or connect string. */
-export function matchesSearch(profile: Profile, search: string): boolean {
+export function profileMatchesSearch(profile: ConnectionProfile, search: string): boolean {
   const text = `${profile.name}\n${profile.group ?? ''}\n${profile.connectString}`.toLowerCase();
   return search
     .toLowerCase()
@@ -29,30 +29,30 @@ export function matchesSearch(profile: Profile, search: string): boolean {
     .every((word) => text.includes(word));
 }
 
-function recentOf(profiles: readonly Profile[]): readonly Profile[] {
-  if (profiles.length < RECENT_FROM) return [];
+function findRecentProfiles(profiles: readonly ConnectionProfile[]): readonly ConnectionProfile[] {
+  if (profiles.length < MIN_PROFILES_FOR_RECENT) return [];
   const opened = profiles.filter(({ lastOpenedMs }) => lastOpenedMs !== null);
-  return opened.sort((a, b) => (b.lastOpenedMs ?? 0) - (a.lastOpenedMs ?? 0)).slice(0, RECENT_MAX);
+  return opened.sort((a, b) => (b.lastOpenedMs ?? 0) - (a.lastOpenedMs ?? 0)).slice(0, MAX_RECENT_PROFILES);
 }
 
 /** @param collator Sorts connection and group names for the user's language. */
 export function groupProfiles(
-  profiles: readonly Profile[],
+  profiles: readonly ConnectionProfile[],
   search: string,
-  titles: GroupTitles,
+  titles: ProfileGroupTitles,
   collator: Intl.Collator,
 ): ProfileGroup[] {
-  const recent = search.trim() === '' ? recentOf(profiles) : [];
-  const found = profiles
-    .filter((profile) => matchesSearch(profile, search) && !recent.includes(profile))
+  const recent = search.trim() === '' ? findRecentProfiles(profiles) : [];
+  const matches = profiles
+    .filter((profile) => profileMatchesSearch(profile, search) && !recent.includes(profile))
     .sort((a, b) => collator.compare(a.name, b.name));
   const groups: ProfileGroup[] = recent.length === 0 ? [] : [{ key: 'recent', title: titles.recent, profiles: recent }];
-  const names = [...new Set(found.flatMap(({ group }) => (group === null ? [] : [group])))].sort((a, b) =>
+  const names = [...new Set(matches.flatMap(({ group }) => (group === null ? [] : [group])))].sort((a, b) =>
     collator.compare(a, b),
   );
   for (const name of names)
-    groups.push({ key: `group ${name}`, title: name, profiles: found.filter(({ group }) => group === name) });
-  const rest = found.filter(({ group }) => group === null);
-  if (rest.length > 0) groups.push({ key: 'ungrouped', title: titles.ungrouped, profiles: rest });
+    groups.push({ key: `group ${name}`, title: name, profiles: matches.filter(({ group }) => group === name) });
+  const ungrouped = matches.filter(({ group }) => group === null);
+  if (ungrouped.length > 0) groups.push({ key: 'ungrouped', title: titles.ungrouped, profiles: ungrouped });
   return groups;
 }

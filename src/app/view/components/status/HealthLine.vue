@@ -1,23 +1,23 @@
 <script setup lang="ts">
 /** Shows an ensemble's health as an icon and one sentence. The tooltip names the unavailable servers. */
 import { computed } from 'vue';
-import type { HealthView } from '../../stores/status-store.ts';
+import type { EnsembleHealthSummary } from '../../stores/status-store.ts';
 import ConfidenceBadge from '../patterns/ConfidenceBadge.vue';
-import HealthMark from './HealthMark.vue';
+import HealthStatusIcon from './HealthMark.vue';
 import { useHealthText } from './use-health-text.ts';
 
 const { view, judged = false } = defineProps<{
-  view: HealthView;
+  view: EnsembleHealthSummary;
   /** Whether to say "Healthy" explicitly when there is no problem. */
   judged?: boolean | undefined;
 }>();
-const { line, judgement, full } = useHealthText();
-const text = computed(() => (judged ? judgement : line)(view));
+const { formatLine, formatAssessment, formatFull } = useHealthText();
+const text = computed(() => (judged ? formatAssessment : formatLine)(view));
 </script>
 
 <template>
-  <span class="health" :class="view.tone" :title="full(view)"
-    ><HealthMark class="sign" :tone="view.tone" :size="12" /><span class="words">{{ text }}</span
+  <span class="health" :class="view.tone" :title="formatFull(view)"
+    ><HealthStatusIcon class="sign" :tone="view.tone" :size="12" /><span class="words">{{ text }}</span
     ><ConfidenceBadge v-if="view.health.confidence === 'inferred'" confidence="inferred"
   /></span>
 </template>

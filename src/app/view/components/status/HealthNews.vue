@@ -6,48 +6,48 @@
 import { computed, onBeforeUnmount, ref, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { useHealthStore } from '../../stores/status-store.ts';
+import { useEnsembleStatusStore } from '../../stores/status-store.ts';
 import { listLocalEnsembles } from '../../stores/local-servers.ts';
 import { useHealthText } from './use-health-text.ts';
 
-const SETTLED_AFTER_MS = 1_500;
+const ANNOUNCE_DEBOUNCE_MS = 1_500;
 
 const { t, language } = useText();
-const { line } = useHealthText();
+const { formatLine } = useHealthText();
 const connections = useConnectionsStore();
-const health = useHealthStore();
+const ensembleStatus = useEnsembleStatusStore();
 
-const news = ref<string>('');
+const announcement = ref<string>('');
 /**
  * The status texts are keyed by profile ID, so that a local ensemble with an open connection is announced only once.
  */
-const now = computed<ReadonlyMap<string, string>>(() => {
-  const out = new Map<string, string>();
-  for (const lab of listLocalEnsembles()) {
-    const view = health.ofLab(lab);
-    if (view !== null) out.set(lab.profileId, t('status.news', { name: lab.name, text: line(view) }));
+const currentTexts = computed<ReadonlyMap<string, string>>(() => {
+  const texts = new Map<string, string>();
+  for (const ensemble of listLocalEnsembles()) {
+    const view = ensembleStatus.ofLocalEnsemble(ensemble);
+    if (view !== null) texts.set(ensemble.profileId, t('status.news', { name: ensemble.name, text: formatLine(view) }));
   }
   for (const { connectionId, profileId, name } of connections.list) {
-    const view = health.of(connectionId);
-    if (view !== null) out.set(profileId, t('status.news', { name, text: line({ ...view, oldSinceMs: null }) }));
+    const view = ensembleStatus.of(connectionId);
+    if (view !== null) texts.set(profileId, t('status.news', { name, text: formatLine({ ...view, oldSinceMs: null }) }));
   }
-  return out;
+  return texts;
 });
-let said = new Map<string, string>();
+let announcedTexts = new Map<string, string>();
 let timer: ReturnType<typeof setTimeout> | undefined;
 
 /** Announces only changes. The first status of an ensemble is not announced, because it is already on the screen. */
-function tell(): void {
-  const changed = [...now.value].filter(([id, text]) => said.has(id) && said.get(id) !== text);
-  said = new Map([...said, ...now.value]);
-  if (changed.length > 0) news.value = changed.map(([, text]) => text).join(t('common.sentences'));
+function announceChanges(): void {
+  const changed = [...currentTexts.value].filter(([id, text]) => announcedTexts.has(id) && announcedTexts.get(id) !== text);
+  announcedTexts = new Map([...announcedTexts, ...currentTexts.value]);
+  if (changed.length > 0) announcement.value = changed.map(([, text]) => text).join(t('common.sentences'));
 }
 
 watch(
-  () => [...now.value.values()].join('\n'),
+  () => [...currentTexts.value.values()].join('\n'),
   () => {
     clearTimeout(timer);
-    timer = setTimeout(tell, SETTLED_AFTER_MS);
+    timer = setTimeout(announceChanges, ANNOUNCE_DEBOUNCE_MS);
   },
   { immediate: true },
 );
@@ -55,7 +55,7 @@ watch(
 watch(
   language,
   () => {
-    said = new Map(now.value);
+    announcedTexts = new Map(currentTexts.value);
   },
   { flush: 'post' },
 );
@@ -63,5 +63,5 @@ onBeforeUnmount(() => clearTimeout(timer));
 </script>
 
 <template>
-  <p class="sr-only" role="status" data-health-news>{{ news }}</p>
+  <p class="sr-only" role="status" data-health-news>{{ announcement }}</p>
 </template>

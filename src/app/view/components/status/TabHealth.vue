@@ -4,16 +4,16 @@
  * readers.
  */
 import { computed } from 'vue';
-import type { HealthView } from '../../stores/status-store.ts';
+import type { EnsembleHealthSummary } from '../../stores/status-store.ts';
 import { useHealthText } from './use-health-text.ts';
 
-const { view } = defineProps<{ view: HealthView | null }>();
-const { brief, full } = useHealthText();
-const words = computed(() => (view === null ? '' : brief(view)));
+const { view } = defineProps<{ view: EnsembleHealthSummary | null }>();
+const { formatBrief, formatFull } = useHealthText();
+const text = computed(() => (view === null ? '' : formatBrief(view)));
 </script>
 
 <template>
-  <span v-if="view && words" class="tab-health" :class="view.tone" :title="full(view)">{{ words }}</span>
+  <span v-if="view && text" class="tab-health" :class="view.tone" :title="formatFull(view)">{{ text }}</span>
 </template>
 
 <style scoped>

@@ -4,29 +4,29 @@
  */
 
 import type { ServerStatus } from '../../../contract/cluster.ts';
-import type { TextParams } from '../../i18n/use-text.ts';
+import type { MessageParams } from '../../i18n/use-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { EnsembleHealth, HealthView, ServerState, Verdict } from '../../stores/status-store.ts';
+import type { EnsembleHealth, EnsembleHealthSummary, ServerAvailability, EnsembleHealthVerdict } from '../../stores/status-store.ts';
 
-export interface HealthText {
+export interface HealthTextFormatter {
   /** Returns a very short status, such as `2 of 3 up`. */
-  readonly brief: (view: HealthView) => string;
+  readonly formatBrief: (view: EnsembleHealthSummary) => string;
   /** Returns the verdict in one sentence. It includes any problem that "3 of 3 up" alone would hide. */
-  readonly line: (view: HealthView) => string;
+  readonly formatLine: (view: EnsembleHealthSummary) => string;
   /** Like `formatLine`, but says "Healthy" if there is no problem. */
-  readonly judgement: (view: HealthView) => string;
+  readonly formatAssessment: (view: EnsembleHealthSummary) => string;
   /** Returns one sentence for each group of unavailable servers. */
-  readonly notesOf: (health: EnsembleHealth) => string[];
+  readonly formatNotes: (health: EnsembleHealth) => string[];
   /** Returns the full status, including the names of the unavailable servers. */
-  readonly full: (view: HealthView) => string;
+  readonly formatFull: (view: EnsembleHealthSummary) => string;
   /** Explains why a server reported no state, for every view that lists servers. Returns null if no cause is known. */
-  readonly explainFailure: (state: ServerState, server: ServerStatus) => string | null;
+  readonly explainFailure: (state: ServerAvailability, server: ServerStatus) => string | null;
 }
 
-type Brief = 'count' | 'stopped' | 'electing' | 'none' | 'down' | 'mute' | 'single';
+type BriefKey = 'count' | 'stopped' | 'electing' | 'none' | 'down' | 'mute' | 'single';
 
-const BRIEF: Readonly<Record<Verdict, Brief | null>> = {
+const BRIEF_KEY_BY_VERDICT: Readonly<Record<EnsembleHealthVerdict, BriefKey | null>> = {
   all: 'count',
   brittle: 'count',
   stands: 'count',
@@ -49,63 +49,63 @@ const BRIEF: Readonly<Record<Verdict, Brief | null>> = {
   unknown: null,
 };
 /** The verdicts that sound healthy. A note is added to them if there is still a problem. */
-const WHOLE: ReadonlySet<Verdict> = new Set(['all', 'brittle', 'single']);
+const ALL_UP_VERDICTS: ReadonlySet<EnsembleHealthVerdict> = new Set(['all', 'brittle', 'single']);
 
 /** These hints advise retrying a request, which does not apply to a status poll. */
 const RETRY_HINTS: ReadonlySet<string> = new Set(['hint.retry', 'hint.lookThenRetry']);
 
 /** Returns formatters that react to a change of language, like those of `useText`. */
-export function useHealthText(): HealthText {
+export function useHealthText(): HealthTextFormatter {
   const { t, count, any, cause } = useText();
   const { number, time } = useFormat();
 
-  const paramsOf = ({ up, all }: EnsembleHealth): TextParams => ({ up: number(up), all: number(all) });
+  const paramsOf = ({ up, all }: EnsembleHealth): MessageParams => ({ up: number(up), all: number(all) });
 
-  function verdict(health: EnsembleHealth): string {
+  function formatVerdict(health: EnsembleHealth): string {
     const { verdict: key, weighed, more } = health;
     if (weighed && (key === 'brittle' || key === 'last')) return t(`status.weighed.${key}`, paramsOf(health));
     return count(`status.verdict.${key}`, more, paramsOf(health));
   }
 
-  const notesOf = ({ notes }: EnsembleHealth): string[] =>
+  const formatNotes = ({ notes }: EnsembleHealth): string[] =>
     notes.map(({ kind, servers }) =>
       count(`status.note.${kind}`, servers.length, { servers: servers.join(t('common.list')) }),
     );
 
-  const dated = (text: string, { oldSinceMs }: HealthView): string =>
+  const addTimeIfStale = (text: string, { oldSinceMs }: EnsembleHealthSummary): string =>
     oldSinceMs === null ? text : t('status.asOf', { text, time: time(oldSinceMs) });
 
-  const healthy = ({ health, observers }: HealthView): string =>
+  const formatHealthy = ({ health, observers }: EnsembleHealthSummary): string =>
     observers === 0
       ? t('status.healthy', paramsOf(health))
       : count('status.healthyObserved', observers, paramsOf(health));
 
-  function alarmCount({ alarms }: HealthView): string[] {
+  function formatAlertCount({ alarms }: EnsembleHealthSummary): string[] {
     const { length } = alarms.filter(({ isInVerdict }) => !isInVerdict);
     return length === 0 ? [] : [count('status.alarmCount', length)];
   }
 
-  function line(view: HealthView): string {
+  function formatLine(view: EnsembleHealthSummary): string {
     const { health, observers } = view;
     const observing = observers === 0 ? [] : [count('status.observers', observers)];
-    const [note] = WHOLE.has(health.verdict) ? [...notesOf(health), ...observing] : [];
-    return dated(
-      [verdict(health), ...(note === undefined ? [] : [note]), ...alarmCount(view)].join(t('common.between')),
+    const [note] = ALL_UP_VERDICTS.has(health.verdict) ? [...formatNotes(health), ...observing] : [];
+    return addTimeIfStale(
+      [formatVerdict(health), ...(note === undefined ? [] : [note]), ...formatAlertCount(view)].join(t('common.between')),
       view,
     );
   }
 
   return {
-    brief({ health }) {
-      const key = BRIEF[health.verdict];
+    formatBrief({ health }) {
+      const key = BRIEF_KEY_BY_VERDICT[health.verdict];
       return key === null ? '' : t(`status.brief.${key}`, paramsOf(health));
     },
-    line,
-    judgement: (view) =>
-      view.health.verdict === 'all' && view.tone === 'good' ? dated(healthy(view), view) : line(view),
-    notesOf,
-    full: (view) =>
-      dated([verdict(view.health), ...notesOf(view.health), ...alarmCount(view)].join(t('common.sentences')), view),
+    formatLine,
+    formatAssessment: (view) =>
+      view.health.verdict === 'all' && view.tone === 'good' ? addTimeIfStale(formatHealthy(view), view) : formatLine(view),
+    formatNotes,
+    formatFull: (view) =>
+      addTimeIfStale([formatVerdict(view.health), ...formatNotes(view.health), ...formatAlertCount(view)].join(t('common.sentences')), view),
     explainFailure(state, { server, refused, failure }) {
       if (state === 'unknown')
         return t(refused.includes('srvr') ? 'status.silence.refused' : 'status.silence.unparsed');

@@ -2,7 +2,7 @@
 /** A button that opens the nearest existing ancestor of a znode that does not exist. */
 import { ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { nearestAbove, useTreeStore } from '../../stores/tree.ts';
+import { findNearestExistingAncestor, useTreeStore } from '../../stores/tree.ts';
 import Button from '../base/Button.vue';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
@@ -10,7 +10,7 @@ const { t } = useText();
 const tree = useTreeStore();
 const nearest = ref<string | null>(null);
 
-void nearestAbove(connectionId, path).then((found) => {
+void findNearestExistingAncestor(connectionId, path).then((found) => {
   nearest.value = found;
 });
 </script>

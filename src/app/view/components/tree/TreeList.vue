@@ -4,18 +4,18 @@
  * counts are loaded.
  */
 import { computed, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
-import type { ChosenRows } from '../../base/chosen-rows.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import type { RowSelection } from '../../base/chosen-rows.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
-import { pathOfKey, type TreeSession } from '../../stores/tree.ts';
-import RowList from '../base/RowList.vue';
+import { rowKeyToPath, type TreeSession } from '../../stores/tree.ts';
+import VirtualList from '../base/RowList.vue';
 import type { TreeDecorations } from './decorations.ts';
-import { rowView, type RowView } from './row-view.ts';
-import { treeKeys } from './tree-keys.ts';
+import { buildTreeRowView, type TreeRowView } from './row-view.ts';
+import { createTreeKeyHandler } from './tree-keys.ts';
 import TreeRow from './TreeRow.vue';
-import { useChosenNodes } from './use-chosen-nodes.ts';
-import { useRowClicks } from './use-row-clicks.ts';
+import { useTreeSelection } from './use-chosen-nodes.ts';
+import { useTreeRowClicks } from './use-row-clicks.ts';
 
 const ROW_PX = 22;
 const COMFORTABLE_ROW_PX = 26;
@@ -29,21 +29,21 @@ const { tree, selected, watched, decorations } = defineProps<{
   decorations: Required<TreeDecorations>;
   chroot: string;
 }>();
-const chosen = defineModel<ChosenRows>('chosen', { required: true });
+const selection = defineModel<RowSelection>('chosen', { required: true });
 const emit = defineEmits<{ open: [path: string, keep: boolean]; note: [path: string]; menu: [path: string | null] }>();
 
 const { t, count } = useText();
 const app = useAppStore();
 const rowPx = computed(() => (app.settings.comfortable ? COMFORTABLE_ROW_PX : ROW_PX));
-const choosing = useChosenNodes(tree, chosen);
-interface List {
+const selectionHandlers = useTreeSelection(tree, selection);
+interface ListHandle {
   readonly $el: HTMLElement;
   readonly shift: (by: number) => void;
   readonly reveal: (at: number) => void;
   readonly focus: () => void;
 }
-const list = useTemplateRef<List>('list');
-let shown = { first: 0, last: 0 };
+const list = useTemplateRef<ListHandle>('list');
+let visibleRange = { first: 0, last: 0 };
 
 const rowCount = computed(() => {
   void tree.version.value;
@@ -54,16 +54,16 @@ const active = computed(() => {
   return tree.cursor.value === null ? -1 : tree.rowOf(tree.cursor.value);
 });
 
-function itemOf(row: number): RowView {
+function itemOf(row: number): TreeRowView {
   void tree.version.value;
-  return rowView(tree, row);
+  return buildTreeRowView(tree, row);
 }
 
 /** Returns the screen-reader label of a row, including the meaning of its icons. */
-function spoken(view: RowView): string | undefined {
+function getAriaLabel(view: TreeRowView): string | undefined {
   if (view.note !== null) return undefined;
   const marks = [
-    view.decoded !== null && visible(view.decoded),
+    view.decoded !== null && escapeForDisplay(view.decoded),
     view.ephemeral && t('tree.marks.ephemeral'),
     view.locked && t('tree.marks.locked'),
     watched.has(view.path) && t('tree.marks.watched'),
@@ -71,14 +71,14 @@ function spoken(view: RowView): string | undefined {
     view.stale && t('tree.marks.stale'),
     view.count !== null && view.count > 0 && count('tree.children', view.count),
   ];
-  return [visible(view.name), ...marks.filter((mark) => mark !== false)].join(', ');
+  return [escapeForDisplay(view.name), ...marks.filter((mark) => mark !== false)].join(', ');
 }
 
-const attributesOf = (view: RowView): Record<string, unknown> => {
-  const { names } = chosen.value;
+const getRowAttributes = (view: TreeRowView): Record<string, unknown> => {
+  const { names } = selection.value;
   return {
     'data-key': view.key,
-    'aria-label': spoken(view),
+    'aria-label': getAriaLabel(view),
     'aria-level': view.level,
     'aria-setsize': view.setSize,
     'aria-posinset': view.position,
@@ -88,69 +88,69 @@ const attributesOf = (view: RowView): Record<string, unknown> => {
   };
 };
 
-const tellShown = (): void => tree.showing(shown.first, Math.min(tree.model.rowCount - 1, shown.last));
+const reportVisibleRange = (): void => tree.setVisibleRows(visibleRange.first, Math.min(tree.model.rowCount - 1, visibleRange.last));
 
 function onShown(first: number, last: number): void {
-  shown = { first, last };
-  tellShown();
+  visibleRange = { first, last };
+  reportVisibleRange();
 }
 
 watch(tree.shift, ({ rows: moved }) => list.value?.shift(moved * rowPx.value), { flush: 'sync' });
-watch(tree.version, tellShown);
-function showWanted(): void {
-  const key = tree.takeWanted();
+watch(tree.version, reportVisibleRange);
+function revealRequestedRow(): void {
+  const key = tree.takeScrollTarget();
   const row = key === null ? -1 : tree.rowOf(key);
   if (row !== -1) list.value?.reveal(row);
 }
 // Runs after rendering, because the list cannot scroll to a new row before that.
-watch(tree.wanted, showWanted, { flush: 'post' });
+watch(tree.wanted, revealRequestedRow, { flush: 'post' });
 
-const handleKey = treeKeys(tree, {
-  page: () => Math.max(1, shown.last - shown.first - 1),
+const handleKey = createTreeKeyHandler(tree, {
+  page: () => Math.max(1, visibleRange.last - visibleRange.first - 1),
   open: (row, keep) => emit('open', tree.model.pathOf(tree.model.at(row)), keep),
   note: (row) => emit('note', tree.model.at(row).listing.path),
 });
 
 function onKey(event: KeyboardEvent): void {
-  if (!choosing.key(event) && !handleKey(event)) return;
+  if (!selectionHandlers.handleKey(event) && !handleKey(event)) return;
   event.preventDefault();
   event.stopPropagation();
 }
 
-const clicks = useRowClicks(tree, {
+const clicks = useTreeRowClicks(tree, {
   open: (path, keep) => emit('open', path, keep),
-  choose: (row, event) => choosing.click(row, selected, event),
-  last: () => shown.last,
+  select: (row, event) => selectionHandlers.handleClick(row, selected, event),
+  getLastVisibleRow: () => visibleRange.last,
   reveal: (row) => list.value?.reveal(row),
 });
 
 /** Opens the menu for the row under the pointer, or for the cursor row if the Menu key was pressed. */
 function onContextMenu(event: MouseEvent): void {
   const row = (event.target as Element).closest('[data-key]')?.getAttribute('data-key') ?? tree.cursor.value;
-  if (row !== null) tree.point(row);
-  emit('menu', row === null ? null : pathOfKey(row));
+  if (row !== null) tree.moveCursor(row);
+  emit('menu', row === null ? null : rowKeyToPath(row));
 }
 
 /** Refreshes outdated child counts when the user returns to the window. */
-const onReturn = (): void => {
-  if (document.visibilityState === 'visible' && list.value?.$el.isConnected === true) tellShown();
+const onWindowActivated = (): void => {
+  if (document.visibilityState === 'visible' && list.value?.$el.isConnected === true) reportVisibleRange();
 };
 
 onMounted(() => {
-  window.addEventListener('focus', onReturn);
-  document.addEventListener('visibilitychange', onReturn);
-  showWanted();
+  window.addEventListener('focus', onWindowActivated);
+  document.addEventListener('visibilitychange', onWindowActivated);
+  revealRequestedRow();
 });
 onBeforeUnmount(() => {
-  window.removeEventListener('focus', onReturn);
-  document.removeEventListener('visibilitychange', onReturn);
+  window.removeEventListener('focus', onWindowActivated);
+  document.removeEventListener('visibilitychange', onWindowActivated);
 });
 
 defineExpose({ focus: () => list.value?.focus() });
 </script>
 
 <template>
-  <RowList
+  <VirtualList
     ref="list"
     v-slot="{ item: view }"
     class="tree"
@@ -161,14 +161,14 @@ defineExpose({ focus: () => list.value?.focus() });
     :item-of="itemOf"
     :active="active"
     :label="label"
-    :attributes="attributesOf"
+    :attributes="getRowAttributes"
     :steers="false"
     @shown="onShown"
     @click="clicks.click"
     @dblclick="clicks.doubleClick"
     @keydown="onKey"
     @contextmenu="onContextMenu"
-    @focus="tree.pointFirst()"
+    @focus="tree.ensureCursor()"
   >
     <TreeRow
       :view="view"
@@ -179,7 +179,7 @@ defineExpose({ focus: () => list.value?.focus() });
       @toggle="clicks.toggle(view)"
       @note="emit('note', view.path)"
     />
-  </RowList>
+  </VirtualList>
 </template>
 
 <style scoped>

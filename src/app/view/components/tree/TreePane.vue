@@ -2,30 +2,30 @@
 /** The left pane, which contains the znode tree with its filter, its options and its context menu. */
 import { ArrowDown01, ChevronsDownUp, Ellipsis, ListFilter, ListTree, PanelRightOpen, RefreshCw, X } from '@lucide/vue';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { readVisible } from '../../../../core/model/visible-text.ts';
+import { unescapeDisplayText } from '../../../../core/model/visible-text.ts';
 import type { ConnectionState } from '../../../contract/connections.ts';
-import { NONE_CHOSEN, stillThere, type ChosenRows } from '../../base/chosen-rows.ts';
+import { EMPTY_ROW_SELECTION, pruneRowSelection, type RowSelection } from '../../base/chosen-rows.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
-import { abilitiesOf, healthOf } from '../../stores/connections.ts';
+import { getSourceCapabilities, getConnectionHealth } from '../../stores/connections.ts';
 import { useNodeStore } from '../../stores/node.ts';
-import { pathOfKey, useTreeStore } from '../../stores/tree.ts';
+import { rowKeyToPath, useTreeStore } from '../../stores/tree.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import ContextMenu from '../base/ContextMenu.vue';
 import EmptyState from '../base/EmptyState.vue';
 import IconButton from '../base/IconButton.vue';
-import Menu from '../base/Menu.vue';
+import DropdownMenu from '../base/Menu.vue';
 import type { MenuItem } from '../base/menu-item.ts';
-import { useCommand } from '../base/use-command.ts';
-import { useManyCommands } from '../node/use-many-commands.ts';
+import { useCommandHandler } from '../base/use-command.ts';
+import { useBulkNodeCommands } from '../node/use-many-commands.ts';
 import { useNodeCommands } from '../node/use-node-commands.ts';
-import ChosenBar from '../patterns/ChosenBar.vue';
+import SelectionActionBar from '../patterns/ChosenBar.vue';
 import { useTreeDecorations } from './decorations.ts';
 import TreeList from './TreeList.vue';
 import { useTreeCommands } from './use-tree-commands.ts';
 
-const FILTER_AFTER_MS = 90;
+const FILTER_DELAY_MS = 90;
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const { t, count } = useText();
@@ -40,35 +40,35 @@ const list = useTemplateRef<{ focus: () => void }>('list');
 const filterInput = useTemplateRef<HTMLInputElement>('filterInput');
 const selected = computed(() => workbench.activePath(id.value));
 const decorations = useTreeDecorations(connection);
-const watched = computed(() => new Set(watches.standing(id.value).map(({ path }) => path)));
+const watched = computed(() => new Set(watches.getActive(id.value).map(({ path }) => path)));
 const rowCount = computed(() => {
   void tree.version.value;
   return tree.model.rowCount;
 });
-const can = abilitiesOf(connection);
-if (can.watch) void watches.track(connection.connectionId).catch(() => undefined);
+const capabilities = getSourceCapabilities(connection);
+if (capabilities.watch) void watches.track(connection.connectionId).catch(() => undefined);
 
 const filter = ref<string>(tree.model.query);
-const typed = computed(() => readVisible(filter.value.trim()));
+const query = computed(() => unescapeDisplayText(filter.value.trim()));
 let timer: ReturnType<typeof setTimeout> | undefined;
 watch(filter, (text) => {
   clearTimeout(timer);
-  timer = setTimeout(() => void tree.setQuerySoon(typed.value), text === '' ? 0 : FILTER_AFTER_MS);
+  timer = setTimeout(() => void tree.setQueryInBackground(query.value), text === '' ? 0 : FILTER_DELAY_MS);
 });
 
 /** Applies the filter without the usual delay, so that the tree is up to date when the user leaves the field. */
-function filterNow(): void {
+function applyFilterNow(): void {
   clearTimeout(timer);
-  tree.setQuery(typed.value);
+  tree.setQuery(query.value);
 }
 watch(selected, (path) => {
-  if (path !== null) tree.follow(path);
+  if (path !== null) tree.selectIfListed(path);
 });
 /** Updates the tree's child count from the open znode's Stat, which has been read anyway. */
 watch(
   () => (selected.value === null ? undefined : nodes.doc(id.value, selected.value)?.base?.stat),
   (stat) => {
-    if (stat !== undefined && selected.value !== null) tree.learn(selected.value, stat);
+    if (stat !== undefined && selected.value !== null) tree.applyStat(selected.value, stat);
   },
 );
 
@@ -78,44 +78,44 @@ function open(path: string, keep: boolean): void {
 
 /** Runs the action of a note row: Go to path if access was denied, and otherwise lists the children. */
 function onNote(path: string): void {
-  const place = tree.model.locate(path);
-  const note = place === null ? null : tree.model.listingOf(place)?.note;
+  const position = tree.model.locate(path);
+  const note = position === null ? null : tree.model.listingOf(position)?.note;
   if (note?.kind === 'denied') commands.run('goToPath');
   else void tree.listAnyway(path);
 }
 
 const nodeCommands = useNodeCommands();
-const manyCommands = useManyCommands();
-const chosen = shallowRef<ChosenRows>(NONE_CHOSEN);
-const forChosen = computed(() =>
-  chosen.value.names.size === 0 ? [] : manyCommands(id.value, [...chosen.value.names].sort(), connection.readOnly),
+const getBulkCommands = useBulkNodeCommands();
+const selection = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
+const selectionActions = computed(() =>
+  selection.value.names.size === 0 ? [] : getBulkCommands(id.value, [...selection.value.names].sort(), connection.readOnly),
 );
-watch(selected, () => (chosen.value = NONE_CHOSEN));
+watch(selected, () => (selection.value = EMPTY_ROW_SELECTION));
 // Deselect znodes that no longer have a row, so that no action affects znodes that the user cannot see.
 watch(
   tree.version,
   () =>
-    (chosen.value = stillThere(
-      chosen.value,
-      [...chosen.value.names].filter((path) => tree.rowOf(path) >= 0),
+    (selection.value = pruneRowSelection(
+      selection.value,
+      [...selection.value.names].filter((path) => tree.rowOf(path) >= 0),
     )),
 );
 const menuPath = ref<string | null>(null);
-const target = (): string | null => {
+const getCursorPath = (): string | null => {
   const key = tree.cursor.value;
-  return key === null ? null : pathOfKey(key);
+  return key === null ? null : rowKeyToPath(key);
 };
 
 /** A context menu on a row outside the selection acts only on that row, so the selection is cleared. */
 function onMenu(path: string | null): void {
   menuPath.value = path;
-  if (path !== null && !chosen.value.names.has(path)) chosen.value = NONE_CHOSEN;
+  if (path !== null && !selection.value.names.has(path)) selection.value = EMPTY_ROW_SELECTION;
 }
 
 const menu = computed<MenuItem[]>(() => {
   const path = menuPath.value;
   if (path === null) return [];
-  if (chosen.value.names.has(path)) return forChosen.value;
+  if (selection.value.names.has(path)) return selectionActions.value;
   const items: MenuItem[] = [
     { id: 'open', label: t('tree.menu.open'), icon: ListTree, run: () => open(path, false) },
     { id: 'openTab', label: t('tree.menu.openInNewTab'), icon: PanelRightOpen, run: () => open(path, true) },
@@ -163,13 +163,13 @@ const options = computed<MenuItem[]>(() => {
 
 const onTreeKey = useTreeCommands({
   connection: () => connection,
-  cursor: target,
-  selection: () => chosen.value.names,
-  selectionActions: () => forChosen.value,
+  cursor: getCursorPath,
+  selection: () => selection.value.names,
+  selectionActions: () => selectionActions.value,
 });
 
-useCommand('focusTree', () => list.value?.focus());
-useCommand('filterTree', () => filterInput.value?.select());
+useCommandHandler('focusTree', () => list.value?.focus());
+useCommandHandler('filterTree', () => filterInput.value?.select());
 </script>
 
 <template>
@@ -185,8 +185,8 @@ useCommand('filterTree', () => filterInput.value?.select());
           :aria-label="t('tree.filterHint')"
           spellcheck="false"
           autocomplete="off"
-          @blur="filterNow"
-          @keydown.enter="filterNow"
+          @blur="applyFilterNow"
+          @keydown.enter="applyFilterNow"
           @keydown.escape="filter = ''"
           @keydown.down.prevent="list?.focus()"
         />
@@ -195,9 +195,9 @@ useCommand('filterTree', () => filterInput.value?.select());
           <X :size="13" aria-hidden="true" />
         </button>
       </div>
-      <Menu :items="options" align="end">
+      <DropdownMenu :items="options" align="end">
         <IconButton size="small" :icon="Ellipsis" :label="t('tree.options')" />
-      </Menu>
+      </DropdownMenu>
     </header>
     <ContextMenu :items="menu">
       <div class="body" @keydown="onTreeKey">
@@ -210,26 +210,26 @@ useCommand('filterTree', () => filterInput.value?.select());
         <TreeList
           v-else
           ref="list"
-          v-model:chosen="chosen"
+          v-model:chosen="selection"
           :decorations="decorations"
           :tree="tree"
           :label="t('tree.label', { name: connection.name })"
           :selected="selected"
           :watched="watched"
           :chroot="connection.chroot === '/' ? '' : connection.chroot"
-          :class="{ idle: healthOf(connection) !== 'fine' }"
+          :class="{ idle: getConnectionHealth(connection) !== 'fine' }"
           @open="open"
           @note="onNote"
           @menu="onMenu"
         />
       </div>
     </ContextMenu>
-    <ChosenBar
-      v-if="forChosen.length > 0"
+    <SelectionActionBar
+      v-if="selectionActions.length > 0"
       narrow
-      :count="chosen.names.size"
-      :items="forChosen"
-      @clear="chosen = NONE_CHOSEN"
+      :count="selection.names.size"
+      :items="selectionActions"
+      @clear="selection = EMPTY_ROW_SELECTION"
     />
   </section>
 </template>

@@ -5,16 +5,16 @@
  */
 import { ChevronRight, CircleAlert, Eye, Lock, RefreshCw, Zap } from '@lucide/vue';
 import { computed } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import NodeName from '../base/NodeName.vue';
 import Spinner from '../base/Spinner.vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { TreeBadge } from './decorations.ts';
-import type { RowView } from './row-view.ts';
+import type { TreeRowView } from './row-view.ts';
 
 const { view, chroot } = defineProps<{
-  view: RowView;
+  view: TreeRowView;
   watched: boolean;
   trouble?: string | undefined;
   chroot: string;
@@ -28,7 +28,7 @@ const { number } = useFormat();
 const title = computed(() =>
   [view.path, view.decoded]
     .filter((text) => text !== null)
-    .map(visible)
+    .map(escapeForDisplay)
     .join('\n'),
 );
 const noteText = computed(() => {
@@ -66,9 +66,9 @@ const action = computed(() => {
         />
       </span>
       <span class="name" :title="title">
-        <span v-if="view.path === '/' && chroot" class="chroot mono truncate">{{ visible(chroot) }}</span>
+        <span v-if="view.path === '/' && chroot" class="chroot mono truncate">{{ escapeForDisplay(chroot) }}</span>
         <NodeName :class="{ encoded: view.decoded }" :name="view.name" />
-        <span v-if="view.decoded" class="decoded mono truncate">{{ visible(view.decoded) }}</span>
+        <span v-if="view.decoded" class="decoded mono truncate">{{ escapeForDisplay(view.decoded) }}</span>
       </span>
       <span class="marks">
         <RefreshCw v-if="view.stale" class="stale" :size="12" :aria-label="t('tree.marks.stale')" />

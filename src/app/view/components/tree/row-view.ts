@@ -1,11 +1,11 @@
 /** Computes the plain values that the template needs to render one row of the tree. */
 
 import { NOTE_ROW } from '../../base/tree/flat-tree.ts';
-import { Mark, UNKNOWN_COUNT, type Note } from '../../base/tree/listing.ts';
-import { decodedName } from '../../../../core/model/zpath.ts';
+import { TreeNodeFlag, UNKNOWN_CHILD_COUNT, type ListingNote } from '../../base/tree/listing.ts';
+import { decodeUrlEncodedName } from '../../../../core/model/zpath.ts';
 import type { TreeSession } from '../../stores/tree.ts';
 
-export interface RowView {
+export interface TreeRowView {
   readonly row: number;
   readonly key: string;
   readonly path: string;
@@ -13,7 +13,7 @@ export interface RowView {
   readonly level: number;
   readonly position: number;
   readonly setSize: number;
-  readonly note: Note | null;
+  readonly note: ListingNote | null;
   readonly name: string;
   /** The decoded name if the name is URL-encoded, otherwise null. */
   readonly decoded: string | null;
@@ -34,11 +34,11 @@ export interface RowView {
   readonly ofRoot: boolean;
 }
 
-export function rowView(tree: TreeSession, row: number): RowView {
+export function buildTreeRowView(tree: TreeSession, row: number): TreeRowView {
   const { model } = tree;
-  const place = model.at(row);
-  const { listing, index } = place;
-  const key = tree.keyOf(place);
+  const position = model.at(row);
+  const { listing, index } = position;
+  const key = tree.keyOf(position);
   const base = {
     row,
     key,
@@ -57,13 +57,13 @@ export function rowView(tree: TreeSession, row: number): RowView {
     ofRoot: listing.depth === (index === NOTE_ROW ? 1 : 0),
   };
   if (index === NOTE_ROW) return { ...base, path: listing.path, position: 1, setSize: 1, note: listing.note, name: '' };
-  const path = model.pathOf(place);
-  const own = model.listingOf(place);
+  const path = model.pathOf(position);
+  const childListing = model.listingOf(position);
   const marks = listing.marks[index] ?? 0;
-  const count = listing.counts[index] ?? UNKNOWN_COUNT;
+  const count = listing.counts[index] ?? UNKNOWN_CHILD_COUNT;
   const name = listing.names.at(index) ?? '';
-  const ephemeral = (marks & Mark.ephemeral) !== 0;
-  const gone = (marks & Mark.gone) !== 0;
+  const ephemeral = (marks & TreeNodeFlag.ephemeral) !== 0;
+  const gone = (marks & TreeNodeFlag.gone) !== 0;
   return {
     ...base,
     path,
@@ -71,13 +71,13 @@ export function rowView(tree: TreeSession, row: number): RowView {
     note: null,
     ephemeral,
     gone,
-    decoded: decodedName(name),
-    expanded: own?.expanded ?? false,
+    decoded: decodeUrlEncodedName(name),
+    expanded: childListing?.expanded ?? false,
     loading: tree.loading.has(path),
     // An outdated count is misleading, so it is not shown.
-    count: count === UNKNOWN_COUNT || own?.note?.kind === 'stale' ? null : count,
-    locked: (marks & Mark.locked) !== 0 || own?.note?.kind === 'denied',
-    stale: own?.note?.kind === 'stale',
+    count: count === UNKNOWN_CHILD_COUNT || childListing?.note?.kind === 'stale' ? null : count,
+    locked: (marks & TreeNodeFlag.locked) !== 0 || childListing?.note?.kind === 'denied',
+    stale: childListing?.note?.kind === 'stale',
     expandable: count !== 0 && !ephemeral && !gone,
   };
 }

@@ -1,8 +1,8 @@
 /** Keyboard navigation for the tree, following the ARIA tree view pattern. */
 
 import type { TreeSession } from '../../stores/tree.ts';
-import { NOTE_ROW, type Place } from '../../base/tree/flat-tree.ts';
-import { typeaheadRow, TYPEAHEAD_PAUSE_MS } from '../../base/tree/typeahead.ts';
+import { NOTE_ROW, type TreeNodeRef } from '../../base/tree/flat-tree.ts';
+import { findTypeaheadRow, TYPEAHEAD_PAUSE_MS } from '../../base/tree/typeahead.ts';
 
 export interface TreeKeyActions {
   /** Returns the number of rows that fit on screen. */
@@ -19,74 +19,74 @@ export interface TreeKeyActions {
  *
  * @returns `letter`, which gives the matching row or else the current row, and `end`, which resets the prefix.
  */
-function typing(tree: TreeSession): {
+function createTypeahead(tree: TreeSession): {
   readonly letter: (letter: string, current: number) => number;
   readonly end: () => void;
 } {
   const { model, cursor } = tree;
-  let word = '';
+  let prefix = '';
   let typedAtMs = 0;
-  let ledTo: string | null = null;
+  let lastMatchKey: string | null = null;
   const nameOf = (row: number): string | null => {
     const { listing, index } = model.at(row);
     return listing.names.at(index) ?? null;
   };
   const end = (): void => {
-    word = '';
+    prefix = '';
   };
   const letter = (typed: string, current: number): number => {
     const nowMs = performance.now();
-    if (nowMs - typedAtMs > TYPEAHEAD_PAUSE_MS || cursor.value !== ledTo) end();
-    word += typed;
+    if (nowMs - typedAtMs > TYPEAHEAD_PAUSE_MS || cursor.value !== lastMatchKey) end();
+    prefix += typed;
     typedAtMs = nowMs;
-    const found = typeaheadRow(model.rowCount, nameOf, current, word);
-    const row = found === -1 ? current : found;
-    ledTo = tree.keyOf(model.at(row));
+    const match = findTypeaheadRow(model.rowCount, nameOf, current, prefix);
+    const row = match === -1 ? current : match;
+    lastMatchKey = tree.keyOf(model.at(row));
     return row;
   };
   return { letter, end };
 }
 
 /** The maximum number of branches that one press of `*` expands. */
-const SIBLINGS_MAX = 30;
+const MAX_EXPANDED_SIBLINGS = 30;
 
-async function expandSiblings(tree: TreeSession, { listing }: Place): Promise<void> {
-  const closed = Array.from(listing.counts, (_count, index) => ({ listing, index })).filter(
+async function expandSiblings(tree: TreeSession, { listing }: TreeNodeRef): Promise<void> {
+  const collapsed = Array.from(listing.counts, (_count, index) => ({ listing, index })).filter(
     (sibling) => !tree.model.isExpanded(sibling) && (listing.counts[sibling.index] ?? 0) > 0,
   );
-  for (const sibling of closed.slice(0, SIBLINGS_MAX)) await tree.expand(sibling);
+  for (const sibling of collapsed.slice(0, MAX_EXPANDED_SIBLINGS)) await tree.expand(sibling);
 }
 
 /** The keys that reset the type-ahead prefix. Modifiers such as Shift do not, because they are part of typing. */
-const WORD_ENDS = /^(?:Arrow|Page|Home|End|Enter|Escape|Tab)/;
+const TYPEAHEAD_RESET_KEYS = /^(?:Arrow|Page|Home|End|Enter|Escape|Tab)/;
 
 /** Creates the key handler for one tree. The handler returns true if it handled the key. */
-export function treeKeys(tree: TreeSession, { page, open, note }: TreeKeyActions): (event: KeyboardEvent) => boolean {
+export function createTreeKeyHandler(tree: TreeSession, { page, open, note }: TreeKeyActions): (event: KeyboardEvent) => boolean {
   const { model } = tree;
-  const typed = typing(tree);
+  const typed = createTypeahead(tree);
   const current = (): number => (tree.cursor.value === null ? -1 : tree.rowOf(tree.cursor.value));
   const goTo = (row: number): boolean => {
     if (model.rowCount === 0) return false;
     tree.select(tree.keyOf(model.at(Math.min(Math.max(0, row), model.rowCount - 1))));
     return true;
   };
-  const right = (row: number): boolean => {
-    const place = model.at(row);
-    if (place.index === NOTE_ROW) return true;
-    if (!model.isExpanded(place)) void tree.expand(place);
-    else if (row + 1 < model.rowCount && model.at(row + 1).listing.parent === place.listing) goTo(row + 1);
+  const onArrowRight = (row: number): boolean => {
+    const position = model.at(row);
+    if (position.index === NOTE_ROW) return true;
+    if (!model.isExpanded(position)) void tree.expand(position);
+    else if (row + 1 < model.rowCount && model.at(row + 1).listing.parent === position.listing) goTo(row + 1);
     return true;
   };
-  const left = (row: number): boolean => {
-    const place = model.at(row);
-    if (place.index !== NOTE_ROW && model.isExpanded(place)) {
-      tree.collapse(place);
+  const onArrowLeft = (row: number): boolean => {
+    const position = model.at(row);
+    if (position.index !== NOTE_ROW && model.isExpanded(position)) {
+      tree.collapse(position);
       return true;
     }
-    const { parent, index } = place.listing;
+    const { parent, index } = position.listing;
     return parent === null ? true : goTo(model.rowOf({ listing: parent, index }));
   };
-  const moveTo = (key: string, row: number): number | null => {
+  const getTargetRow = (key: string, row: number): number | null => {
     switch (key) {
       case 'ArrowDown':
         return row + 1;
@@ -104,10 +104,10 @@ export function treeKeys(tree: TreeSession, { page, open, note }: TreeKeyActions
         return null;
     }
   };
-  const act = (key: string, row: number): boolean => {
+  const handleRowKey = (key: string, row: number): boolean => {
     const isNote = model.at(row).index === NOTE_ROW;
-    if (key === 'ArrowRight') return right(row);
-    if (key === 'ArrowLeft') return left(row);
+    if (key === 'ArrowRight') return onArrowRight(row);
+    if (key === 'ArrowLeft') return onArrowLeft(row);
     if (key === 'Enter' || key === ' ') {
       if (isNote) note(row);
       else open(row, key === 'Enter');
@@ -122,10 +122,10 @@ export function treeKeys(tree: TreeSession, { page, open, note }: TreeKeyActions
 
   return (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return false;
-    if (WORD_ENDS.test(event.key)) typed.end();
+    if (TYPEAHEAD_RESET_KEYS.test(event.key)) typed.end();
     const row = current();
-    const to = moveTo(event.key, row);
+    const to = getTargetRow(event.key, row);
     if (to !== null) return goTo(to);
-    return row === -1 ? false : act(event.key, row);
+    return row === -1 ? false : handleRowKey(event.key, row);
   };
 }

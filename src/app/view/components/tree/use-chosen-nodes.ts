@@ -1,26 +1,26 @@
 /** Multi-selection in the tree, by Ctrl+click, Shift+click, Shift+arrow keys and Ctrl+Space. */
 
 import type { Ref } from 'vue';
-import { NONE_CHOSEN, toggled, type ChosenRows } from '../../base/chosen-rows.ts';
+import { EMPTY_ROW_SELECTION, toggleRowSelection, type RowSelection } from '../../base/chosen-rows.ts';
 import type { TreeSession } from '../../stores/tree/tree-session.ts';
-import { rowView } from './row-view.ts';
+import { buildTreeRowView } from './row-view.ts';
 
-export function useChosenNodes(tree: TreeSession, chosen: Ref<ChosenRows>) {
+export function useTreeSelection(tree: TreeSession, selection: Ref<RowSelection>) {
   const cursorRow = (): number => (tree.cursor.value === null ? -1 : tree.rowOf(tree.cursor.value));
-  const pathsOf = (first: number, last: number): string[] =>
-    Array.from({ length: last - first + 1 }, (_, at) => rowView(tree, first + at))
+  const getPathsInRange = (first: number, last: number): string[] =>
+    Array.from({ length: last - first + 1 }, (_, at) => buildTreeRowView(tree, first + at))
       .filter(({ note, gone }) => note === null && !gone)
       .map(({ path }) => path);
 
-  function range(to: number): void {
-    const anchor = chosen.value.anchor ?? tree.cursor.value;
-    const found = anchor === null ? -1 : tree.rowOf(anchor);
-    const from = found < 0 ? to : found;
-    chosen.value = { names: new Set(pathsOf(Math.min(from, to), Math.max(from, to))), anchor };
+  function selectRange(to: number): void {
+    const anchor = selection.value.anchor ?? tree.cursor.value;
+    const anchorRow = anchor === null ? -1 : tree.rowOf(anchor);
+    const from = anchorRow < 0 ? to : anchorRow;
+    selection.value = { names: new Set(getPathsInRange(Math.min(from, to), Math.max(from, to))), anchor };
   }
 
-  function toggle(row: number, before: ChosenRows): void {
-    chosen.value = { ...pathsOf(row, row).reduce(toggled, before), anchor: rowView(tree, row).key };
+  function toggle(row: number, before: RowSelection): void {
+    selection.value = { ...getPathsInRange(row, row).reduce(toggleRowSelection, before), anchor: buildTreeRowView(tree, row).key };
   }
 
   return {
@@ -30,24 +30,24 @@ export function useChosenNodes(tree: TreeSession, chosen: Ref<ChosenRows>) {
      * @param open The path of the open znode, which appears selected while the selection is empty.
      * @returns True if the click was a selection gesture.
      */
-    click(row: number, open: string | null, { shiftKey, ctrlKey, metaKey }: MouseEvent): boolean {
-      const withOpen =
-        chosen.value.names.size === 0 && open !== null && open !== rowView(tree, row).path && tree.rowOf(open) >= 0;
-      if (shiftKey) range(row);
-      else if (ctrlKey || metaKey) toggle(row, withOpen ? toggled(NONE_CHOSEN, open) : chosen.value);
-      else chosen.value = NONE_CHOSEN;
+    handleClick(row: number, open: string | null, { shiftKey, ctrlKey, metaKey }: MouseEvent): boolean {
+      const includesOpenNode =
+        selection.value.names.size === 0 && open !== null && open !== buildTreeRowView(tree, row).path && tree.rowOf(open) >= 0;
+      if (shiftKey) selectRange(row);
+      else if (ctrlKey || metaKey) toggle(row, includesOpenNode ? toggleRowSelection(EMPTY_ROW_SELECTION, open) : selection.value);
+      else selection.value = EMPTY_ROW_SELECTION;
       return shiftKey || ctrlKey || metaKey;
     },
     /** @returns True if the key was handled. */
-    key({ key, shiftKey, ctrlKey }: KeyboardEvent): boolean {
+    handleKey({ key, shiftKey, ctrlKey }: KeyboardEvent): boolean {
       const row = cursorRow();
-      if (key === 'Escape' && chosen.value.names.size > 0) chosen.value = NONE_CHOSEN;
+      if (key === 'Escape' && selection.value.names.size > 0) selection.value = EMPTY_ROW_SELECTION;
       // Shift+Space also works, because many systems use Ctrl+Space to switch the input method.
-      else if (key === ' ' && (ctrlKey || shiftKey) && row >= 0) toggle(row, chosen.value);
+      else if (key === ' ' && (ctrlKey || shiftKey) && row >= 0) toggle(row, selection.value);
       else if (shiftKey && row >= 0 && (key === 'ArrowDown' || key === 'ArrowUp')) {
         const to = Math.min(Math.max(0, row + (key === 'ArrowDown' ? 1 : -1)), tree.model.rowCount - 1);
-        range(to);
-        tree.select(rowView(tree, to).key);
+        selectRange(to);
+        tree.select(buildTreeRowView(tree, to).key);
       } else return false;
       return true;
     },

@@ -4,12 +4,12 @@
  */
 
 import type { ConnectionState } from '../../../contract/connections.ts';
-import { canDo, isForStill, listNodeCommands, type NodeCommandId } from '../../base/commands.ts';
-import { commandFor } from '../../base/key-bindings.ts';
+import { canRunCommand, isCommandAvailableOffline, listNodeCommands, type NodeCommandId } from '../../base/commands.ts';
+import { findCommandForKeyPress } from '../../base/key-bindings.ts';
 import { isMac, useCommandsStore } from '../../stores/commands.ts';
-import { abilitiesOf } from '../../stores/connections.ts';
+import { getSourceCapabilities } from '../../stores/connections.ts';
 import type { MenuAction } from '../base/menu-item.ts';
-import { useCommand } from '../base/use-command.ts';
+import { useCommandHandler } from '../base/use-command.ts';
 import { useNodeCommands } from '../node/use-node-commands.ts';
 
 /** These commands affect only the display, so they always apply to the cursor row and ignore the selection. */
@@ -37,17 +37,17 @@ export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEven
   /** @returns The function that runs the command, or null if the command is unavailable. */
   function findAction(id: NodeCommandId): (() => void) | null {
     const connection = source.connection();
-    if (!abilitiesOf(connection).write && !isForStill(id, connection.source?.format)) return null;
+    if (!getSourceCapabilities(connection).write && !isCommandAvailableOffline(id, connection.source?.format)) return null;
     const bulk = source.selectionActions().find((action) => action.id === id);
     if (bulk !== undefined) return bulk.disabled === true ? null : bulk.run;
     const [first, second] = DISPLAY_COMMANDS.has(id) ? [] : source.selection();
     const path = first ?? source.cursor();
-    if (second !== undefined || !canDo(id, { path, readOnly: connection.readOnly })) return null;
+    if (second !== undefined || !canRunCommand(id, { path, readOnly: connection.readOnly })) return null;
     return () => nodeCommands.run(id, { connectionId: connection.connectionId, path: path ?? '/' });
   }
 
   for (const id of treeCommands)
-    useCommand(
+    useCommandHandler(
       id,
       () => findAction(id)?.(),
       () => findAction(id) !== null,
@@ -56,10 +56,10 @@ export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEven
   return (event) => {
     // A table with checked rows overrides these commands, but a key pressed in the tree must always apply to the tree's
     // rows.
-    const pressed = commandFor(event, isMac, ['tree']);
+    const pressed = findCommandForKeyPress(event, isMac, ['tree']);
     const id = treeCommands.find((each) => each === pressed);
     const action = id === undefined ? null : findAction(id);
     action?.();
-    if (action !== null || (id === undefined && commands.press(event, ['tree']))) event.preventDefault();
+    if (action !== null || (id === undefined && commands.handleKeyPress(event, ['tree']))) event.preventDefault();
   };
 }

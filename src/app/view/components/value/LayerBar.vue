@@ -5,59 +5,59 @@
  */
 import { ChevronDown, ChevronRight } from '@lucide/vue';
 import { computed } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { LAYERS, LAYER_NAMES, type LayerName } from '../../../../core/values/layers.ts';
-import { READERS, READER_NAMES, readValue, type ReaderName } from '../../../../core/values/readers.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { VALUE_LAYER_CODECS, VALUE_LAYER_NAMES, type ValueLayerName } from '../../../../core/values/layers.ts';
+import { BINARY_FORMAT_READERS, BINARY_FORMAT_NAMES, decodeBinaryValueAsJson, type BinaryFormatName } from '../../../../core/values/readers.ts';
 import { ValueError } from '../../../../core/values/value-error.ts';
-import { isEncoding, namesOf } from '../../editor/value/layered-value.ts';
+import { isTextEncodingLayer, getLayerNames } from '../../editor/value/layered-value.ts';
 import type { ValueKind } from '../../editor/value/value-kind.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { kindOfPath } from '../../stores/value-views.ts';
+import { toPathPattern } from '../../stores/value-views.ts';
 import Button from '../base/Button.vue';
-import Menu from '../base/Menu.vue';
+import DropdownMenu from '../base/Menu.vue';
 import type { MenuAction, MenuItem } from '../base/menu-item.ts';
-import { useFaultText } from './use-fault-text.ts';
-import type { Layers } from './use-layers.ts';
-import type { Choosing } from './use-view-choice.ts';
+import { useValueErrorText } from './use-fault-text.ts';
+import type { ValueLayersModel } from './use-layers.ts';
+import type { ValueViewSettings } from './use-view-choice.ts';
 
 const { layers, choosing, reader, readOnly } = defineProps<{
   path: string;
-  layers: Layers;
-  choosing: Choosing;
+  layers: ValueLayersModel;
+  choosing: ValueViewSettings;
   /** The detected format of the decoded content. */
   kind: ValueKind;
-  reader: ReaderName | null;
+  reader: BinaryFormatName | null;
   storedBytes: number;
   readOnly: boolean;
 }>();
 const { t } = useText();
 const { bytes } = useFormat();
 const toasts = useToastsStore();
-const faultText = useFaultText();
+const formatFault = useValueErrorText();
 
-const ENCODINGS = LAYER_NAMES.filter(isEncoding);
-const PACKINGS = LAYER_NAMES.filter((name) => !isEncoding(name));
+const ENCODINGS = VALUE_LAYER_NAMES.filter(isTextEncodingLayer);
+const BINARY_LAYERS = VALUE_LAYER_NAMES.filter((name) => !isTextEncodingLayer(name));
 
-const names = computed(() => namesOf(layers.opened.value));
-const packings = computed(() => names.value.filter((name) => !isEncoding(name)));
-const byHand = computed(
+const names = computed(() => getLayerNames(layers.opened.value));
+const binaryLayers = computed(() => names.value.filter((name) => !isTextEncodingLayer(name)));
+const isManual = computed(
   () => choosing.choice.value.layers?.join() === names.value.join() || choosing.choice.value.reader === reader,
 );
 
-function sayWhyNot(refusal: ValueError | null): void {
-  if (refusal !== null) toasts.say(faultText(refusal), 'info');
+function showError(error: ValueError | null): void {
+  if (error !== null) toasts.show(formatFault(error), 'info');
 }
-const readAs = (next: readonly LayerName[] | undefined): void => sayWhyNot(layers.readAs(next));
-const storeAs = (next: readonly LayerName[]): void => sayWhyNot(layers.storeAs(next));
+const readAs = (next: readonly ValueLayerName[] | undefined): void => showError(layers.readAs(next));
+const storeAs = (next: readonly ValueLayerName[]): void => showError(layers.storeAs(next));
 
-function readBy(name: ReaderName): void {
+function readWithReader(name: BinaryFormatName): void {
   const { layers: all, bytes: content } = layers.opened.value;
-  if (readValue(all[packings.value.length]?.outer ?? content, name) === null)
-    return sayWhyNot(new ValueError('malformed', '', READERS[name].label));
-  if (names.value.some(isEncoding)) readAs(packings.value);
-  choosing.choose({ reader: name, mode: undefined });
+  if (decodeBinaryValueAsJson(all[binaryLayers.value.length]?.outer ?? content, name) === null)
+    return showError(new ValueError('malformed', '', BINARY_FORMAT_READERS[name].label));
+  if (names.value.some(isTextEncodingLayer)) readAs(binaryLayers.value);
+  choosing.update({ reader: name, mode: undefined });
 }
 
 const heading = (id: 'instead' | 'encoding' | 'packing' | 'format' | 'around'): MenuItem => ({
@@ -65,45 +65,45 @@ const heading = (id: 'instead' | 'encoding' | 'packing' | 'format' | 'around'): 
   id,
   label: t(`value.headings.${id}`),
 });
-const itemsOf = (among: readonly LayerName[], run: (name: LayerName) => void, present?: LayerName): MenuAction[] =>
-  among.map((name) => ({ id: name, label: LAYERS[name].label, checked: name === present, run: () => run(name) }));
+const createLayerItems = (candidates: readonly ValueLayerName[], run: (name: ValueLayerName) => void, current?: ValueLayerName): MenuAction[] =>
+  candidates.map((name) => ({ id: name, label: VALUE_LAYER_CODECS[name].label, checked: name === current, run: () => run(name) }));
 
-function chipMenu(name: LayerName, at: number): MenuItem[] {
-  const form = LAYERS[name].label;
-  const outside = names.value.slice(0, at);
-  const without = isEncoding(name) ? t('value.storeAsUtf8') : t('value.storeWithout', { form });
+function createChipMenu(name: ValueLayerName, at: number): MenuItem[] {
+  const form = VALUE_LAYER_CODECS[name].label;
+  const outerLayers = names.value.slice(0, at);
+  const without = isTextEncodingLayer(name) ? t('value.storeAsUtf8') : t('value.storeWithout', { form });
   return [
-    { id: 'leave', label: t('value.leave', { form }), run: () => readAs(outside) },
+    { id: 'leave', label: t('value.leave', { form }), run: () => readAs(outerLayers) },
     { id: 'without', label: without, disabled: readOnly, run: () => storeAs(names.value.toSpliced(at, 1)) },
     heading('instead'),
-    ...itemsOf(isEncoding(name) ? ENCODINGS : PACKINGS, (other) => readAs([...outside, other]), name),
+    ...createLayerItems(isTextEncodingLayer(name) ? ENCODINGS : BINARY_LAYERS, (other) => readAs([...outerLayers, other]), name),
   ];
 }
 
 const readMenu = computed<MenuItem[]>(() => [
   heading('encoding'),
-  ...itemsOf(ENCODINGS, (name) => readAs([...packings.value, name]), names.value.at(-1)),
+  ...createLayerItems(ENCODINGS, (name) => readAs([...binaryLayers.value, name]), names.value.at(-1)),
   heading('format'),
-  ...READER_NAMES.map((name) => ({
+  ...BINARY_FORMAT_NAMES.map((name) => ({
     id: name,
-    label: READERS[name].label,
+    label: BINARY_FORMAT_READERS[name].label,
     checked: name === reader,
-    run: () => readBy(name),
+    run: () => readWithReader(name),
   })),
   heading('packing'),
-  ...itemsOf(PACKINGS, (name) => readAs([...packings.value, name])),
+  ...createLayerItems(BINARY_LAYERS, (name) => readAs([...binaryLayers.value, name])),
 ]);
 const storeMenu = computed<MenuItem[]>(() => [
   heading('encoding'),
   {
     id: 'utf-8',
     label: t('node.data.encoding'),
-    checked: !names.value.some(isEncoding),
-    run: () => storeAs(packings.value),
+    checked: !names.value.some(isTextEncodingLayer),
+    run: () => storeAs(binaryLayers.value),
   },
-  ...itemsOf(ENCODINGS, (name) => storeAs([...packings.value, name]), names.value.at(-1)),
+  ...createLayerItems(ENCODINGS, (name) => storeAs([...binaryLayers.value, name]), names.value.at(-1)),
   heading('around'),
-  ...itemsOf(PACKINGS, (name) => storeAs([name, ...names.value])),
+  ...createLayerItems(BINARY_LAYERS, (name) => storeAs([name, ...names.value])),
 ]);
 </script>
 
@@ -111,31 +111,31 @@ const storeMenu = computed<MenuItem[]>(() => [
   <div class="layer-bar">
     <ol :aria-label="t('value.layers')">
       <li v-for="(name, at) in names" :key="at">
-        <Menu :items="chipMenu(name, at)">
+        <DropdownMenu :items="createChipMenu(name, at)">
           <button type="button" class="chip">
-            {{ LAYERS[name].label }}<ChevronDown :size="12" aria-hidden="true" />
+            {{ VALUE_LAYER_CODECS[name].label }}<ChevronDown :size="12" aria-hidden="true" />
           </button>
-        </Menu>
+        </DropdownMenu>
         <ChevronRight :size="12" aria-hidden="true" />
       </li>
       <li>
-        <span class="chip">{{ reader ? READERS[reader].label : t(`node.data.kinds.${kind}`) }}</span>
+        <span class="chip">{{ reader ? BINARY_FORMAT_READERS[reader].label : t(`node.data.kinds.${kind}`) }}</span>
       </li>
     </ol>
-    <span v-if="packings.length > 0" class="numeric">{{
+    <span v-if="binaryLayers.length > 0" class="numeric">{{
       t('value.sizes', { stored: bytes(storedBytes), content: bytes(layers.content.value?.length ?? 0) })
     }}</span>
-    <span v-if="!byHand && names.some(isEncoding)">{{ t('value.guessed') }}</span>
-    <template v-if="byHand">
-      <span class="truncate">{{ t('value.chosenFor', { kind: visible(kindOfPath(path)) }) }}</span>
+    <span v-if="!isManual && names.some(isTextEncodingLayer)">{{ t('value.guessed') }}</span>
+    <template v-if="isManual">
+      <span class="truncate">{{ t('value.chosenFor', { kind: escapeForDisplay(toPathPattern(path)) }) }}</span>
       <button type="button" class="link" @click="readAs(undefined)">{{ t('value.recognise') }}</button>
     </template>
     <span class="menus">
-      <Menu :items="readMenu" align="end"
-        ><Button size="small" variant="ghost" :title="t('value.readAsTitle')">{{ t('value.readAs') }}</Button></Menu
+      <DropdownMenu :items="readMenu" align="end"
+        ><Button size="small" variant="ghost" :title="t('value.readAsTitle')">{{ t('value.readAs') }}</Button></DropdownMenu
       >
-      <Menu v-if="!readOnly" :items="storeMenu" align="end"
-        ><Button size="small" variant="ghost" :title="t('value.storeAsTitle')">{{ t('value.storeAs') }}</Button></Menu
+      <DropdownMenu v-if="!readOnly" :items="storeMenu" align="end"
+        ><Button size="small" variant="ghost" :title="t('value.storeAsTitle')">{{ t('value.storeAs') }}</Button></DropdownMenu
       >
     </span>
   </div>

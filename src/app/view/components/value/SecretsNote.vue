@@ -2,16 +2,16 @@
 /** Tells the user that secrets are masked, with a button that shows or hides them. */
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
-import NoteBar from '../node/NoteBar.vue';
-import type { Secrets } from './use-secrets.ts';
+import NoticeBar from '../node/NoteBar.vue';
+import type { SecretMasking } from './use-secrets.ts';
 
-const { secrets } = defineProps<{ secrets: Secrets; editable?: boolean }>();
+const { secrets } = defineProps<{ secrets: SecretMasking; editable?: boolean }>();
 const { present, hidden, revealed } = secrets;
 const { t } = useText();
 </script>
 
 <template>
-  <NoteBar
+  <NoticeBar
     v-if="present"
     :text="t(!hidden ? 'value.secrets.shown' : editable ? 'value.secrets.hiddenLocked' : 'value.secrets.hidden')"
   >
@@ -19,5 +19,5 @@ const { t } = useText();
     <Button size="small" @click="revealed = hidden">{{
       t(hidden ? 'value.secrets.show' : 'value.secrets.hide')
     }}</Button>
-  </NoteBar>
+  </NoticeBar>
 </template>

@@ -1,66 +1,66 @@
 <script setup lang="ts">
 /** Shows a JSON list of similar objects as a table that can be sorted and filtered. */
 import { computed, ref } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { HIDDEN, isSecret, withoutSecrets } from '../../../../core/values/secrets.ts';
-import { compareNames, NATURAL } from '../../base/tree/name-order.ts';
-import { jsonTables } from '../../editor/value/json-tables.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { SECRET_MASK, isSecretName, maskSecretsInText } from '../../../../core/values/secrets.ts';
+import { compareNames, NATURAL_NAME_ORDER } from '../../base/tree/name-order.ts';
+import { findJsonTables } from '../../editor/value/json-tables.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Select from '../base/Select.vue';
 import DataTable from '../patterns/DataTable.vue';
 import FilterField from '../patterns/FilterField.vue';
-import type { Column } from '../patterns/table-rows.ts';
+import type { TableColumn } from '../patterns/table-rows.ts';
 
 /** A row's key, followed by its cells. */
 type Row = readonly string[];
 
-const CELL_UNITS_MAX = 1000;
-const WIDTH_CHARACTERS_MAX = 48;
+const MAX_CELL_LENGTH = 1000;
+const MAX_COLUMN_CHARS = 48;
 
 const { text, hidesSecrets } = defineProps<{ text: string; hidesSecrets: boolean }>();
 const { t, count } = useText();
-const chosen = ref<string>('');
+const selectedPath = ref<string>('');
 const filter = ref<string>('');
 
-const tables = computed(() => jsonTables(text));
+const tables = computed(() => findJsonTables(text));
 const table = computed(
   () =>
-    tables.value.find(({ path }) => path === chosen.value) ?? tables.value[0] ?? { path: '$', columns: [], rows: [] },
+    tables.value.find(({ path }) => path === selectedPath.value) ?? tables.value[0] ?? { path: '$', columns: [], rows: [] },
 );
 const rows = computed(() => {
-  const { path, columns: names, rows: found } = table.value;
-  const secret = names.map((name) => isSecret(`${path.replace(/[.[]/g, '/')}/${name}`));
-  return found.map(({ key, cells }): Row => [
-    visible(key),
+  const { path, columns: names, rows: jsonRows } = table.value;
+  const secret = names.map((name) => isSecretName(`${path.replace(/[.[]/g, '/')}/${name}`));
+  return jsonRows.map(({ key, cells }): Row => [
+    escapeForDisplay(key),
     ...names.map((name, at) => {
       const cell = cells.get(name) ?? '';
-      const allowed =
-        !hidesSecrets || cell === '' ? cell : secret[at] === true || isSecret(key) ? HIDDEN : withoutSecrets(cell);
-      return visible(allowed.replace(/\s+/g, ' '));
+      const masked =
+        !hidesSecrets || cell === '' ? cell : secret[at] === true || isSecretName(key) ? SECRET_MASK : maskSecretsInText(cell);
+      return escapeForDisplay(masked.replace(/\s+/g, ' '));
     }),
   ]);
 });
-const shown = computed(() => {
-  const wanted = filter.value.trim().toLowerCase();
-  return rows.value.filter((row) => row.some((cell) => cell.toLowerCase().includes(wanted)));
+const filteredRows = computed(() => {
+  const query = filter.value.trim().toLowerCase();
+  return rows.value.filter((row) => row.some((cell) => cell.toLowerCase().includes(query)));
 });
 
 const columns = computed(() =>
-  ['#', ...table.value.columns].map((name, at): Column<Row> => {
+  ['#', ...table.value.columns].map((name, at): TableColumn<Row> => {
     const cell = (row: Row): string => row[at] ?? '';
     const numeric = at > 0 && rows.value.every((row) => !Number.isNaN(Number(cell(row))));
-    const widthOf = (words: string): number =>
-      words.slice(0, WIDTH_CHARACTERS_MAX).replace(/[\u2e80-\uffef]/g, '..').length;
+    const widthOf = (content: string): number =>
+      content.slice(0, MAX_COLUMN_CHARS).replace(/[\u2e80-\uffef]/g, '..').length;
     return {
       key: `column${at}`,
-      label: visible(name),
+      label: escapeForDisplay(name),
       mono: true,
       numeric,
-      width: `${8 * rows.value.reduce((most, row) => Math.max(most, widthOf(cell(row))), widthOf(name)) + 16}px`,
-      text: (row) => cell(row).slice(0, CELL_UNITS_MAX),
+      width: `${8 * rows.value.reduce((widest, row) => Math.max(widest, widthOf(cell(row))), widthOf(name)) + 16}px`,
+      text: (row) => cell(row).slice(0, MAX_CELL_LENGTH),
       largestFirst: false,
       compare: (one, other) =>
-        (numeric ? Number(cell(one)) - Number(cell(other)) : 0) || compareNames(cell(one), cell(other), NATURAL),
+        (numeric ? Number(cell(one)) - Number(cell(other)) : 0) || compareNames(cell(one), cell(other), NATURAL_NAME_ORDER),
     };
   }),
 );
@@ -75,11 +75,11 @@ const columns = computed(() =>
         hide-label
         size="small"
         :label="t('value.table.which')"
-        :options="tables.map(({ path }) => ({ value: path, label: visible(path) }))"
-        @update:model-value="chosen = $event"
+        :options="tables.map(({ path }) => ({ value: path, label: escapeForDisplay(path) }))"
+        @update:model-value="selectedPath = $event"
       />
-      <span v-else-if="table.path !== '$'" class="mono truncate">{{ visible(table.path) }}</span>
-      <span class="count numeric">{{ count('value.table.rows', shown.length) }}</span>
+      <span v-else-if="table.path !== '$'" class="mono truncate">{{ escapeForDisplay(table.path) }}</span>
+      <span class="count numeric">{{ count('value.table.rows', filteredRows.length) }}</span>
       <FilterField v-model="filter" :label="t('value.table.filter')" />
     </div>
     <div class="rows">
@@ -88,7 +88,7 @@ const columns = computed(() =>
         class="wide"
         :label="t('value.table.label', { path: table.path })"
         :columns="columns"
-        :rows="shown"
+        :rows="filteredRows"
         :key-of="(row) => row[0] ?? ''"
       >
         <template v-for="column in columns" #[column.key]="{ row }" :key="column.key">

@@ -1,14 +1,14 @@
 /** Translates an error from encoding or decoding a value layer. */
 
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import type { ValueError } from '../../../../core/values/value-error.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 
 /** @returns A function that formats an error as a sentence in the user's language. */
-export function useFaultText(): (error: ValueError) => string {
+export function useValueErrorText(): (error: ValueError) => string {
   const { t } = useText();
   const { bytes } = useFormat();
   return ({ fault, form, detail }) =>
-    t(`value.faults.${fault}`, { form, detail: fault === 'tooLarge' ? bytes(Number(detail)) : visible(detail) });
+    t(`value.faults.${fault}`, { form, detail: fault === 'tooLarge' ? bytes(Number(detail)) : escapeForDisplay(detail) });
 }

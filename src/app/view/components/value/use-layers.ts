@@ -4,156 +4,156 @@
  */
 
 import { computed, onUnmounted, shallowRef, type ComputedRef } from 'vue';
-import type { LayerName } from '../../../../core/values/layers.ts';
-import { encodeValue, openValue, type OpenedValue } from '../../../../core/values/open-value.ts';
-import { ValueError, attempt } from '../../../../core/values/value-error.ts';
-import { onSettleEdits, settleEdits } from '../../base/pending-edits.ts';
+import type { ValueLayerName } from '../../../../core/values/layers.ts';
+import { encodeValueLayers, decodeValueLayers, type DecodedValue } from '../../../../core/values/open-value.ts';
+import { ValueError, catchValueError } from '../../../../core/values/value-error.ts';
+import { onFlushPendingEdits, flushPendingEdits } from '../../base/pending-edits.ts';
 import {
-  editedWithin,
-  isEncoding,
-  namesOf,
-  openPreferring,
-  type LayeredEdit,
+  encodeLayeredEdit,
+  isTextEncodingLayer,
+  getLayerNames,
+  decodeWithPreferredLayers,
+  type LayeredValueEdit,
 } from '../../editor/value/layered-value.ts';
-import { dataOf, useNodeStore, type NodeData, type NodeDoc } from '../../stores/node.ts';
-import type { Choosing } from './use-view-choice.ts';
+import { getCurrentNodeData, useNodeStore, type NodeData, type NodeEditorState } from '../../stores/node.ts';
+import type { ValueViewSettings } from './use-view-choice.ts';
 
 const NO_BYTES = new Uint8Array(0);
 /** Larger content is encoded after a pause in typing instead of on every keystroke. */
-const PACKED_AT_ONCE_BYTES = 64 * 1024;
-const PAUSE_MS = 600;
+const MAX_IMMEDIATE_ENCODE_BYTES = 64 * 1024;
+const ENCODE_DELAY_MS = 600;
 
-export interface Layers {
-  readonly opened: ComputedRef<OpenedValue>;
+export interface ValueLayersModel {
+  readonly opened: ComputedRef<DecodedValue>;
   readonly content: ComputedRef<NodeData>;
   /** Edits the decoded content. Null sets the value to null and removes the layers. */
-  readonly change: (content: NodeData) => void;
+  readonly editContent: (content: NodeData) => void;
   /** Replaces the stored bytes as an edit, and detects their layers again. */
-  readonly replace: (data: NodeData) => void;
+  readonly replaceStored: (data: NodeData) => void;
   /**
    * Decodes the same bytes through the given layers, or through the detected ones if `names` is undefined.
    *
    * @returns The error, or null on success.
    */
-  readonly readAs: (names: readonly LayerName[] | undefined) => ValueError | null;
+  readonly readAs: (names: readonly ValueLayerName[] | undefined) => ValueError | null;
   /**
    * Re-encodes the same content with other layers, as an edit.
    *
    * @returns The error, or null on success.
    */
-  readonly storeAs: (names: readonly LayerName[]) => ValueError | null;
+  readonly storeAs: (names: readonly ValueLayerName[]) => ValueError | null;
 }
 
 /** Holds edited content until typing pauses or pending edits are flushed, and then passes it to `commit`. */
-function useWaiting(tell: (content: Uint8Array) => void) {
-  const waiting = shallowRef<Uint8Array | null>(null);
+function usePendingContent(commit: (content: Uint8Array) => void) {
+  const pending = shallowRef<Uint8Array | null>(null);
   let timer: ReturnType<typeof setTimeout> | undefined;
   let unregister: (() => void) | undefined;
   function flush(): void {
     clearTimeout(timer);
     unregister?.();
-    if (waiting.value !== null) tell(waiting.value);
-    waiting.value = null;
+    if (pending.value !== null) commit(pending.value);
+    pending.value = null;
   }
-  function wait(content: Uint8Array): void {
-    waiting.value = content;
+  function schedule(content: Uint8Array): void {
+    pending.value = content;
     clearTimeout(timer);
-    timer = setTimeout(flush, PAUSE_MS);
+    timer = setTimeout(flush, ENCODE_DELAY_MS);
     // Register only now, so that this flush runs after the editor's own flush.
-    unregister = onSettleEdits(flush);
+    unregister = onFlushPendingEdits(flush);
   }
   onUnmounted(flush);
-  return { waiting, wait };
+  return { pending, schedule };
 }
 
 /**
  * Decodes the stored bytes through their layers: those of the current edit if there is one, otherwise the selected or
  * detected ones.
  */
-function useOpenedValue(
+function useDecodedLayers(
   data: ComputedRef<NodeData>,
-  within: ComputedRef<LayeredEdit | undefined>,
-  choice: Choosing['choice'],
+  draftEdit: ComputedRef<LayeredValueEdit | undefined>,
+  choice: ValueViewSettings['choice'],
 ) {
   const preferred = computed(() => choice.value.layers);
   /**
    * The bytes for which the user selected the layers. For these bytes, the selection applies whatever the decoding
    * produces.
    */
-  const chosenFor = shallowRef<NodeData>(null);
+  const manualLayersData = shallowRef<NodeData>(null);
 
-  const found = computed(() => {
+  const decoded = computed(() => {
     const stored = data.value ?? NO_BYTES;
     return (
-      within.value ??
-      (stored === chosenFor.value
-        ? openValue(stored, { layers: preferred.value })
-        : openPreferring(stored, preferred.value))
+      draftEdit.value ??
+      (stored === manualLayersData.value
+        ? decodeValueLayers(stored, { layers: preferred.value })
+        : decodeWithPreferredLayers(stored, preferred.value))
     );
   });
   // Hex mode shows the bytes in their text encoding, not converted to UTF-8.
   const opened = computed(() => {
-    const names = namesOf(found.value);
-    return choice.value.mode === 'hex' && names.some(isEncoding)
-      ? openValue(data.value ?? NO_BYTES, { layers: names.slice(0, -1) })
-      : found.value;
+    const names = getLayerNames(decoded.value);
+    return choice.value.mode === 'hex' && names.some(isTextEncodingLayer)
+      ? decodeValueLayers(data.value ?? NO_BYTES, { layers: names.slice(0, -1) })
+      : decoded.value;
   });
 
-  return { opened, chosenFor };
+  return { opened, manualLayersData };
 }
 
 /** @param doc Returns the current document from the store. */
-export function useLayers(doc: () => NodeDoc, { choice, choose }: Choosing): Layers {
+export function useValueLayers(doc: () => NodeEditorState, { choice, update }: ValueViewSettings): ValueLayersModel {
   const nodes = useNodeStore();
-  const edit = (next: NodeData, how?: LayeredEdit): void => nodes.edit(doc().connectionId, doc().path, next, how);
-  const data = computed(() => dataOf(doc()));
-  const within = computed(() => doc().draft?.within);
-  const { opened, chosenFor } = useOpenedValue(data, within, choice);
+  const edit = (next: NodeData, layeredEdit?: LayeredValueEdit): void => nodes.edit(doc().connectionId, doc().path, next, layeredEdit);
+  const data = computed(() => getCurrentNodeData(doc()));
+  const draftEdit = computed(() => doc().draft?.within);
+  const { opened, manualLayersData } = useDecodedLayers(data, draftEdit, choice);
 
-  function pack(content: Uint8Array): void {
-    const packed = editedWithin(opened.value, content);
-    edit(packed.data, packed.edit);
+  function encodeContent(content: Uint8Array): void {
+    const encoded = encodeLayeredEdit(opened.value, content);
+    edit(encoded.data, encoded.edit);
   }
-  const { waiting, wait } = useWaiting(pack);
+  const { pending, schedule } = usePendingContent(encodeContent);
 
-  function replace(next: NodeData): void {
-    settleEdits();
+  function replaceStored(next: NodeData): void {
+    flushPendingEdits();
     edit(next);
   }
 
   return {
     opened,
-    content: computed(() => (waiting.value ?? (data.value === null ? null : opened.value.bytes)) as NodeData),
-    replace,
-    change(content) {
-      if (content === null) replace(null);
+    content: computed(() => (pending.value ?? (data.value === null ? null : opened.value.bytes)) as NodeData),
+    replaceStored,
+    editContent(content) {
+      if (content === null) replaceStored(null);
       else if (
-        waiting.value !== null ||
-        (content.length > PACKED_AT_ONCE_BYTES && (within.value?.layers.length ?? 0) > 0)
+        pending.value !== null ||
+        (content.length > MAX_IMMEDIATE_ENCODE_BYTES && (draftEdit.value?.layers.length ?? 0) > 0)
       )
-        wait(content);
-      else pack(content);
+        schedule(content);
+      else encodeContent(content);
     },
     readAs(layers) {
-      settleEdits();
-      const refusal =
-        within.value?.unwritable ??
-        (layers === undefined ? null : openValue(data.value ?? NO_BYTES, { layers }).stopped);
-      if (refusal !== null) return refusal;
-      chosenFor.value = data.value;
-      choose({ layers, reader: undefined, ...(choice.value.mode === 'hex' ? { mode: undefined } : {}) });
+      flushPendingEdits();
+      const error =
+        draftEdit.value?.unwritable ??
+        (layers === undefined ? null : decodeValueLayers(data.value ?? NO_BYTES, { layers }).stopped);
+      if (error !== null) return error;
+      manualLayersData.value = data.value;
+      update({ layers, reader: undefined, ...(choice.value.mode === 'hex' ? { mode: undefined } : {}) });
       edit(data.value);
       return null;
     },
     storeAs(layers) {
-      settleEdits();
-      const stored = attempt(() => encodeValue(layers, opened.value.bytes));
+      flushPendingEdits();
+      const stored = catchValueError(() => encodeValueLayers(layers, opened.value.bytes));
       if (stored instanceof ValueError) return stored;
-      const again = openValue(stored, { layers });
-      if (again.stopped !== null) return again.stopped;
-      chosenFor.value = null;
-      choose({ layers: namesOf(openValue(stored)).join() === layers.join() ? undefined : layers });
-      edit(stored as NodeData, { ...again, unwritable: null });
+      const roundTrip = decodeValueLayers(stored, { layers });
+      if (roundTrip.stopped !== null) return roundTrip.stopped;
+      manualLayersData.value = null;
+      update({ layers: getLayerNames(decodeValueLayers(stored)).join() === layers.join() ? undefined : layers });
+      edit(stored as NodeData, { ...roundTrip, unwritable: null });
       return null;
     },
   };

@@ -1,10 +1,10 @@
 /** Masks the secrets in a displayed value until the user reveals them. */
 
 import { computed, onDeactivated, ref, watch, type ComputedRef, type Ref } from 'vue';
-import { HIDDEN, isSecret, secretSpans, withoutSecrets } from '../../../../core/values/secrets.ts';
+import { SECRET_MASK, isSecretName, findSecretSpans, maskSecretsInText } from '../../../../core/values/secrets.ts';
 import { useAppStore } from '../../stores/app.ts';
 
-export interface Secrets {
+export interface SecretMasking {
   readonly revealed: Ref<boolean>;
   /** True if the value contains secrets and the setting that hides them is on. */
   readonly present: ComputedRef<boolean>;
@@ -17,17 +17,17 @@ export interface Secrets {
  * @param texts Returns the displayed texts, with null for a binary value.
  * @param isWholeValueSecret Returns whether the entire value is a secret.
  */
-export function useSecrets(
+export function useSecretMasking(
   path: () => string,
   texts: () => readonly (string | null)[],
-  isWholly = () => isSecret(path()),
-): Secrets {
+  isWholeValueSecret = () => isSecretName(path()),
+): SecretMasking {
   const app = useAppStore();
   const revealed = ref<boolean>(false);
   const present = computed(
     () =>
       app.settings.hideSecrets &&
-      texts().some((text) => text !== '' && (isWholly() || secretSpans(text ?? '').length > 0)),
+      texts().some((text) => text !== '' && (isWholeValueSecret() || findSecretSpans(text ?? '').length > 0)),
   );
   const hidden = computed(() => !revealed.value && present.value);
   function hide(): void {
@@ -39,6 +39,6 @@ export function useSecrets(
     revealed,
     present,
     hidden,
-    mask: (text) => (!hidden.value ? text : isWholly() ? HIDDEN : withoutSecrets(text)),
+    mask: (text) => (!hidden.value ? text : isWholeValueSecret() ? SECRET_MASK : maskSecretsInText(text)),
   };
 }

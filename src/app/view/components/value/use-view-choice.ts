@@ -5,22 +5,22 @@
 
 import { shallowRef, type Ref } from 'vue';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { rememberView, rememberedView, type ViewChoice } from '../../stores/value-views.ts';
+import { saveValueViewPreference, loadValueViewPreference, type ValueViewPreference } from '../../stores/value-views.ts';
 
-export interface Choosing {
-  readonly choice: Readonly<Ref<ViewChoice>>;
-  readonly choose: (part: ViewChoice) => void;
+export interface ValueViewSettings {
+  readonly choice: Readonly<Ref<ValueViewPreference>>;
+  readonly update: (changes: ValueViewPreference) => void;
 }
 
 /** Opened files have no profile, so they all share the same remembered settings. */
-export function useViewChoice(connectionId: string, path: string): Choosing {
+export function useValueViewSettings(connectionId: string, path: string): ValueViewSettings {
   const profileId = useConnectionsStore().byId.get(connectionId)?.profileId ?? '';
-  const choice = shallowRef(rememberedView(profileId, path));
+  const choice = shallowRef(loadValueViewPreference(profileId, path));
   return {
     choice,
-    choose(part) {
-      choice.value = { ...choice.value, ...part };
-      rememberView(profileId, path, choice.value);
+    update(changes) {
+      choice.value = { ...choice.value, ...changes };
+      saveValueViewPreference(profileId, path, choice.value);
     },
   };
 }

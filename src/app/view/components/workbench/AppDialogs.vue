@@ -1,25 +1,25 @@
 <script setup lang="ts">
 /** Renders the app-wide dialog that the dialogs store requests. */
 import { computed, defineAsyncComponent, ref } from 'vue';
-import { isView } from '../../base/tab-set.ts';
+import { isViewTabPath } from '../../base/tab-set.ts';
 import { getView } from '../../base/views.ts';
-import { viewOfTab } from '../../i18n/command-name.ts';
+import { parseViewTabId } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { findDialog, useDialogsStore } from '../../stores/dialogs.ts';
-import { useLeavingStore } from '../../stores/leaving.ts';
+import { useWindowCloseStore } from '../../stores/leaving.ts';
 import { useProfilesStore } from '../../stores/profiles.ts';
 import { useSecretsStore } from '../../stores/secrets.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
 import ConnectionDialog from '../connection/ConnectionDialog.vue';
-import SecretsDialog from '../connection/SecretsDialog.vue';
+import MissingSecretsDialog from '../connection/SecretsDialog.vue';
 import OpenFileDialog from '../files/OpenFileDialog.vue';
 import UndoDialog from '../history/UndoDialog.vue';
 import CommandPalette from './CommandPalette.vue';
 import EndSessionDialog from './EndSessionDialog.vue';
 import GoToPathDialog from './GoToPathDialog.vue';
-import LeaveDialog from './LeaveDialog.vue';
+import CloseWindowDialog from './LeaveDialog.vue';
 import SettingsDialog from './SettingsDialog.vue';
 
 const ImportConnectionsDialog = defineAsyncComponent(() => import('../connection/ImportConnectionsDialog.vue'));
@@ -32,7 +32,7 @@ const { t } = useText();
 const dialogs = useDialogsStore();
 const workbench = useWorkbenchStore();
 const profiles = useProfilesStore();
-const leaving = useLeavingStore();
+const leaving = useWindowCloseStore();
 const secrets = useSecretsStore();
 const toasts = useToastsStore();
 const busy = ref<boolean>(false);
@@ -40,13 +40,13 @@ const current = computed(() => dialogs.current);
 const registered = computed(() => dialogs.current && findDialog(dialogs.current));
 
 /** The texts and the action of the requested dialog, if it is a simple confirmation. */
-const question = computed(() => {
+const confirmation = computed(() => {
   const request = current.value;
   if (request?.kind === 'closeTab') {
     const { connectionId, path } = request;
     return {
       title: t('workbench.closeTabTitle'),
-      text: t('workbench.closeTabText', { path: isView(path) ? t(getView(viewOfTab(path).name).title) : path }),
+      text: t('workbench.closeTabText', { path: isViewTabPath(path) ? t(getView(parseViewTabId(path).name).title) : path }),
       confirm: t('workbench.discard'),
       doing: '',
       run: async () => workbench.closeTab(connectionId, path),
@@ -65,14 +65,14 @@ const question = computed(() => {
   return null;
 });
 
-async function answer(): Promise<void> {
-  const asked = question.value;
-  if (asked === null) return;
+async function confirm(): Promise<void> {
+  const pending = confirmation.value;
+  if (pending === null) return;
   busy.value = true;
   try {
-    await asked.run();
+    await pending.run();
   } catch (thrown) {
-    toasts.fail(asked.doing, thrown);
+    toasts.showError(pending.doing, thrown);
   } finally {
     busy.value = false;
     dialogs.close();
@@ -122,15 +122,15 @@ async function answer(): Promise<void> {
   />
   <component :is="registered.component" v-else-if="registered" v-bind="registered.props" @close="dialogs.close" />
   <ConfirmDialog
-    v-if="question"
+    v-if="confirmation"
     open
-    :title="question.title"
-    :text="question.text"
-    :confirm="question.confirm"
+    :title="confirmation.title"
+    :text="confirmation.text"
+    :confirm="confirmation.confirm"
     :busy="busy"
     @update:open="dialogs.close"
-    @confirm="answer"
+    @confirm="confirm"
   />
-  <LeaveDialog v-if="leaving.losses" :losses="leaving.losses" />
-  <SecretsDialog v-if="secrets.question" :key="secrets.question.profileId" :question="secrets.question" />
+  <CloseWindowDialog v-if="leaving.losses" :losses="leaving.losses" />
+  <MissingSecretsDialog v-if="secrets.prompt" :key="secrets.prompt.profileId" :question="secrets.prompt" />
 </template>

@@ -21,43 +21,43 @@ import { useCommandsStore } from '../../stores/commands.ts';
 import { useMenusStore } from '../../stores/menus.ts';
 import IconButton from '../base/IconButton.vue';
 import MenuRow from '../base/MenuRow.vue';
-import { tickOf, type MenuAction, type MenuItem } from '../base/menu-item.ts';
-import { useCommand } from '../base/use-command.ts';
-import { useMenuChoice } from '../base/use-menu-choice.ts';
-import { useMenuRows } from './use-menu-rows.ts';
+import { getMenuCheckboxAttributes, type MenuAction, type MenuItem } from '../base/menu-item.ts';
+import { useCommandHandler } from '../base/use-command.ts';
+import { useDeferredMenuAction } from '../base/use-menu-choice.ts';
+import { useCommandMenuItems } from './use-menu-rows.ts';
 
 const { t } = useText();
 const commands = useCommandsStore();
 const menus = useMenusStore();
-const rowsOf = useMenuRows();
-const choice = useMenuChoice();
+const toMenuItems = useCommandMenuItems();
+const deferredAction = useDeferredMenuAction();
 const open = ref<boolean>(false);
 /** The element that had the focus when the menu was opened with the keyboard. */
-let before: HTMLElement | null = null;
+let previousFocus: HTMLElement | null = null;
 
 const isAction = (item: MenuItem): item is MenuAction => item.kind === undefined || item.kind === 'action';
 
 function toggle(): void {
-  if (!open.value) before = document.activeElement instanceof HTMLElement ? document.activeElement : null;
+  if (!open.value) previousFocus = document.activeElement instanceof HTMLElement ? document.activeElement : null;
   open.value = !open.value;
 }
 
-function closed(event: Event): void {
-  if (before !== null) {
+function onClosed(event: Event): void {
+  if (previousFocus !== null) {
     event.preventDefault();
-    before.focus();
-    before = null;
+    previousFocus.focus();
+    previousFocus = null;
   }
-  choice.closed();
+  deferredAction.onClosed();
 }
 
-useCommand('showMenu', toggle);
+useCommandHandler('showMenu', toggle);
 </script>
 
 <template>
   <DropdownMenuRoot v-model:open="open" :modal="false">
     <DropdownMenuTrigger as-child
-      ><IconButton :icon="Lines" :label="t('workbench.mainMenu')" :keys="commands.keysShown('showMenu')"
+      ><IconButton :icon="Lines" :label="t('workbench.mainMenu')" :keys="commands.getShortcutLabel('showMenu')"
     /></DropdownMenuTrigger>
     <DropdownMenuPortal>
       <DropdownMenuContent
@@ -65,7 +65,7 @@ useCommand('showMenu', toggle);
         align="start"
         :side-offset="4"
         :collision-padding="8"
-        @close-auto-focus="closed"
+        @close-auto-focus="onClosed"
       >
         <DropdownMenuSub v-for="menu in menus.menus" :key="menu.name">
           <DropdownMenuSubTrigger class="menu-item">
@@ -74,13 +74,13 @@ useCommand('showMenu', toggle);
           </DropdownMenuSubTrigger>
           <DropdownMenuPortal>
             <DropdownMenuSubContent class="menu" :side-offset="2" :collision-padding="8">
-              <template v-for="item in rowsOf(menu.groups)" :key="item.id">
+              <template v-for="item in toMenuItems(menu.groups)" :key="item.id">
                 <DropdownMenuItem
                   v-if="isAction(item)"
-                  v-bind="tickOf(item)"
+                  v-bind="getMenuCheckboxAttributes(item)"
                   class="menu-item"
                   :disabled="item.disabled ?? false"
-                  @select="choice.choose(item)"
+                  @select="deferredAction.select(item)"
                 >
                   <MenuRow :item="item" />
                 </DropdownMenuItem>

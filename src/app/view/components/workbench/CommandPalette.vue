@@ -1,74 +1,74 @@
 <script setup lang="ts">
 /** Lets the user search and run the currently available commands, and shows their shortcuts. */
 import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
-import { firstChosen, noteCommand, paletteOrder, recentCommands } from '../../base/palette-order.ts';
-import { nameOfCommand } from '../../i18n/command-name.ts';
+import { getInitialPaletteIndex, recordRecentCommand, sortPaletteEntries, loadRecentCommands } from '../../base/palette-order.ts';
+import { getCommandLabelKey } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore, type CommandId } from '../../stores/commands.ts';
-import QuickDialog from '../base/QuickDialog.vue';
+import QuickInputDialog from '../base/QuickDialog.vue';
 
 const emit = defineEmits<{ close: [] }>();
 const { t, language } = useText();
 const commands = useCommandsStore();
 const id = useId();
-const typed = ref<string>('');
+const query = ref<string>('');
 const listbox = useTemplateRef<HTMLElement>('listbox');
-const recent = recentCommands();
+const recent = loadRecentCommands();
 /**
  * The commands that were available when the palette opened. Opening it moves the focus, on which some commands depend.
  */
 const available = commands.available.filter((command) => command !== 'showPalette');
 
-const found = computed(() => {
-  const words = typed.value
+const matches = computed(() => {
+  const terms = query.value
     .toLowerCase()
     .split(/\s+/)
-    .filter((word) => word !== '');
+    .filter((term) => term !== '');
   const matching = available
-    .map((command) => ({ command, title: t(nameOfCommand(command)) }))
-    .filter(({ title }) => words.every((word) => title.toLowerCase().includes(word)));
-  return paletteOrder(matching, recent, language.value);
+    .map((command) => ({ command, title: t(getCommandLabelKey(command)) }))
+    .filter(({ title }) => terms.every((term) => title.toLowerCase().includes(term)));
+  return sortPaletteEntries(matching, recent, language.value);
 });
 /**
  * The index of the highlighted command, or -1 for none, so that Enter never runs a destructive command that the user
  * did not select.
  */
-const chosen = ref<number>(-1);
+const activeIndex = ref<number>(-1);
 
 watch(
-  found,
-  (now) => {
-    chosen.value = firstChosen(now);
+  matches,
+  (newMatches) => {
+    activeIndex.value = getInitialPaletteIndex(newMatches);
   },
   { immediate: true, flush: 'sync' },
 );
 
 function run(command: CommandId | undefined): void {
   if (command === undefined) return;
-  noteCommand(command);
+  recordRecentCommand(command);
   emit('close');
   void nextTick(() => commands.run(command));
 }
 
 function move(step: number): void {
-  const { length } = found.value;
-  if (length > 0) chosen.value = (Math.max(chosen.value, step < 0 ? 0 : -1) + step + length) % length;
+  const { length } = matches.value;
+  if (length > 0) activeIndex.value = (Math.max(activeIndex.value, step < 0 ? 0 : -1) + step + length) % length;
   void nextTick(() => listbox.value?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' }));
 }
 
 function onKey(event: KeyboardEvent): void {
   if (event.key === 'ArrowDown') move(1);
   else if (event.key === 'ArrowUp') move(-1);
-  else if (event.key === 'Enter') run(found.value[chosen.value]?.command);
+  else if (event.key === 'Enter') run(matches.value[activeIndex.value]?.command);
   else return;
   event.preventDefault();
 }
 </script>
 
 <template>
-  <QuickDialog :title="t('workbench.palette')" @close="emit('close')">
+  <QuickInputDialog :title="t('workbench.palette')" @close="emit('close')">
     <input
-      v-model="typed"
+      v-model="query"
       type="text"
       role="combobox"
       aria-expanded="true"
@@ -76,27 +76,27 @@ function onKey(event: KeyboardEvent): void {
       spellcheck="false"
       :aria-label="t('workbench.palette')"
       :aria-controls="id"
-      :aria-activedescendant="chosen !== -1 && found.length > 0 ? `${id}-${chosen}` : undefined"
+      :aria-activedescendant="activeIndex !== -1 && matches.length > 0 ? `${id}-${activeIndex}` : undefined"
       :placeholder="t('workbench.palettePlaceholder')"
       @keydown="onKey"
     />
     <ul :id="id" ref="listbox" role="listbox" :aria-label="t('workbench.palette')">
       <li
-        v-for="(entry, at) in found"
+        v-for="(entry, at) in matches"
         :id="`${id}-${at}`"
         :key="entry.command"
         role="option"
         class="choice"
-        :class="{ chosen: at === chosen }"
-        :aria-selected="at === chosen"
+        :class="{ chosen: at === activeIndex }"
+        :aria-selected="at === activeIndex"
         @click="run(entry.command)"
       >
         <span class="truncate">{{ entry.title }}</span>
-        <kbd>{{ commands.keysShown(entry.command) }}</kbd>
+        <kbd>{{ commands.getShortcutLabel(entry.command) }}</kbd>
       </li>
     </ul>
-    <p v-if="found.length === 0" class="none">{{ t('workbench.paletteEmpty') }}</p>
-  </QuickDialog>
+    <p v-if="matches.length === 0" class="none">{{ t('workbench.paletteEmpty') }}</p>
+  </QuickInputDialog>
 </template>
 
 <style scoped>

@@ -1,21 +1,21 @@
 <script setup lang="ts">
 /** Asks for confirmation before a session is closed or replaced, and lists what would be lost. */
 import { computed, ref } from 'vue';
-import type { SessionEnding } from '../../../contract/connections.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
+import type { SessionCloseImpact } from '../../../contract/connections.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
-import LossList from './LossList.vue';
+import AffectedItemsList from './LossList.vue';
 
 const { connectionId, renew, ephemerals } = defineProps<{
   connectionId: string;
   /** Whether a new session replaces the current one. */
   renew: boolean;
-  ephemerals: SessionEnding['ephemerals'];
+  ephemerals: SessionCloseImpact['ephemerals'];
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
@@ -26,22 +26,22 @@ const toasts = useToastsStore();
 const busy = ref<boolean>(false);
 
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
-const dirty = computed(() =>
+const unsavedPaths = computed(() =>
   workbench
     .tabsOf(connectionId)
     .filter((tab) => tab.dirty)
     .map(({ path }) => path),
 );
-const watching = computed(() => watches.standing(connectionId).length);
+const watchCount = computed(() => watches.getActive(connectionId).length);
 const losses = computed(() => [
-  ...(renew || dirty.value.length === 0
+  ...(renew || unsavedPaths.value.length === 0
     ? []
     : [
         {
           id: 'edits',
-          title: count('workbench.ending.edits', dirty.value.length),
-          paths: dirty.value,
-          all: dirty.value.length,
+          title: count('workbench.ending.edits', unsavedPaths.value.length),
+          paths: unsavedPaths.value,
+          all: unsavedPaths.value.length,
         },
       ]),
   ...(ephemerals.count === 0
@@ -57,15 +57,15 @@ const losses = computed(() => [
 ]);
 const text = computed(() => {
   if (renew) return t('workbench.ending.renewText');
-  return watching.value > 0 ? count('workbench.ending.watches', watching.value) : '';
+  return watchCount.value > 0 ? count('workbench.ending.watches', watchCount.value) : '';
 });
 
-async function end(): Promise<void> {
+async function endSession(): Promise<void> {
   busy.value = true;
   try {
     await (renew ? connections.reopen(connectionId) : connections.close(connectionId));
   } catch (thrown) {
-    toasts.fail(t(renew ? 'workbench.reopenFailed' : 'workbench.closeFailed'), thrown, connectionId);
+    toasts.showError(t(renew ? 'workbench.reopenFailed' : 'workbench.closeFailed'), thrown, connectionId);
   } finally {
     busy.value = false;
     emit('close');
@@ -81,13 +81,13 @@ async function end(): Promise<void> {
     :confirm="t(renew ? 'workbench.ending.renew' : 'common.close')"
     :busy="busy"
     @update:open="emit('close')"
-    @confirm="end"
+    @confirm="endSession"
   >
-    <LossList
+    <AffectedItemsList
       v-for="loss in losses"
       :key="loss.id"
       :title="loss.title"
-      :names="loss.paths.map(visible)"
+      :names="loss.paths.map(escapeForDisplay)"
       :all="loss.all"
     />
   </ConfirmDialog>

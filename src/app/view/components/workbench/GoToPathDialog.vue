@@ -5,8 +5,8 @@ import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
-import QuickDialog from '../base/QuickDialog.vue';
-import PathField from './PathField.vue';
+import QuickInputDialog from '../base/QuickDialog.vue';
+import NodePathField from './PathField.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const emit = defineEmits<{ close: [] }>();
@@ -15,24 +15,24 @@ const commands = useCommandsStore();
 const workbench = useWorkbenchStore();
 const tree = useTreeStore();
 const field = useTemplateRef<{ focus: () => void }>('field');
-const start = computed(() => workbench.activePath(connectionId) ?? '/');
-const recent = computed(() => workbench.desk(connectionId)?.recent.slice(0, 15) ?? []);
+const initialPath = computed(() => workbench.activePath(connectionId) ?? '/');
+const recent = computed(() => workbench.getWorkspace(connectionId)?.recent.slice(0, 15) ?? []);
 
 /** Where the user navigated, if anywhere. The focus then moves there instead of returning to its previous element. */
-let went: 'node' | 'search' | null = null;
-function onLeft(event: Event): void {
-  if (went === null) return;
+let destination: 'node' | 'search' | null = null;
+function onClosed(event: Event): void {
+  if (destination === null) return;
   event.preventDefault();
-  if (went === 'node') commands.run('focusTree');
+  if (destination === 'node') commands.run('focusTree');
 }
 
 function onSearch(): void {
-  went = 'search';
+  destination = 'search';
   emit('close');
 }
 
 function go(path: string): void {
-  went = 'node';
+  destination = 'node';
   void tree.goTo(connectionId, path);
   emit('close');
 }
@@ -41,17 +41,17 @@ onMounted(() => void nextTick(() => field.value?.focus()));
 </script>
 
 <template>
-  <QuickDialog own-focus :title="t('workbench.goToPathTitle')" @close="emit('close')" @left="onLeft">
-    <PathField
+  <QuickInputDialog own-focus :title="t('workbench.goToPathTitle')" @close="emit('close')" @left="onClosed">
+    <NodePathField
       ref="field"
       inline
       :connection-id="connectionId"
-      :path="start"
+      :path="initialPath"
       :label="t('workbench.goToPathTitle')"
       :recent="recent"
       @go="go"
       @search="onSearch"
       @leave="emit('close')"
     />
-  </QuickDialog>
+  </QuickInputDialog>
 </template>

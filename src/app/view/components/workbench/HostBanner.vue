@@ -9,11 +9,11 @@ import Button from '../base/Button.vue';
 
 const { t, cause } = useText();
 const app = useAppStore();
-const shown = computed(() => app.link.kind === 'lost' || app.link.kind === 'closed');
+const isVisible = computed(() => app.link.kind === 'lost' || app.link.kind === 'closed');
 </script>
 
 <template>
-  <Banner v-if="shown" :icon="CloudOff" tone="warning">
+  <Banner v-if="isVisible" :icon="CloudOff" tone="warning">
     <strong>{{ t('workbench.hostLostTitle') }}</strong>
     {{ app.link.kind === 'closed' ? t('workbench.hostClosedText') : t('workbench.hostLostRetry') }}
     <span v-if="app.link.reason" class="aside">{{ cause(app.link.reason) }}</span>

@@ -5,22 +5,22 @@
  */
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { useLeavingStore, type Losses } from '../../stores/leaving.ts';
+import { useWindowCloseStore, type WindowCloseLosses } from '../../stores/leaving.ts';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
-import { kindOfJob, pathsOfJob } from '../jobs/job-words.ts';
-import LossList from './LossList.vue';
+import { getJobKind, formatJobPaths } from '../jobs/job-words.ts';
+import AffectedItemsList from './LossList.vue';
 
-const { losses } = defineProps<{ losses: Losses }>();
+const { losses } = defineProps<{ losses: WindowCloseLosses }>();
 const { t, count } = useText();
-const leaving = useLeavingStore();
+const leaving = useWindowCloseStore();
 
 const lists = computed(() => {
   const { edits, dialog, jobs, ephemerals } = losses;
-  const named = jobs.map((job) => `${t(`jobs.kinds.${kindOfJob(job)}`)} ${pathsOfJob(job)}`);
+  const jobNames = jobs.map((job) => `${t(`jobs.kinds.${getJobKind(job)}`)} ${formatJobPaths(job)}`);
   return [
     { id: 'edits', title: count('workbench.ending.edits', edits.length), names: edits, all: edits.length },
     { id: 'dialog', title: t('desktop.dialog'), names: [], all: dialog ? 1 : 0 },
-    { id: 'jobs', title: count('desktop.jobs', jobs.length), names: named, all: jobs.length },
+    { id: 'jobs', title: count('desktop.jobs', jobs.length), names: jobNames, all: jobs.length },
     {
       id: 'ephemerals',
       title: count('workbench.ending.ephemerals', ephemerals.count),
@@ -40,6 +40,6 @@ const lists = computed(() => {
     @update:open="leaving.decide(false)"
     @confirm="leaving.decide(true)"
   >
-    <LossList v-for="{ id, title, names, all } in lists" :key="id" :title="title" :names="names" :all="all" />
+    <AffectedItemsList v-for="{ id, title, names, all } in lists" :key="id" :title="title" :names="names" :all="all" />
   </ConfirmDialog>
 </template>

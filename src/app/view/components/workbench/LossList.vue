@@ -2,7 +2,7 @@
 /** Lists the first few items that would be lost, followed by the number of remaining items. */
 import { useText } from '../../i18n/use-text.ts';
 
-const SHOWN_MAX = 6;
+const MAX_SHOWN_NAMES = 6;
 
 const { title, names, all } = defineProps<{
   title: string;
@@ -18,9 +18,9 @@ const { count } = useText();
   <section class="loss">
     <p>{{ title }}</p>
     <ul v-if="names.length > 0" class="mono selectable">
-      <li v-for="name in names.slice(0, SHOWN_MAX)" :key="name" class="truncate" :title="name">{{ name }}</li>
+      <li v-for="name in names.slice(0, MAX_SHOWN_NAMES)" :key="name" class="truncate" :title="name">{{ name }}</li>
     </ul>
-    <p v-if="all > SHOWN_MAX" class="more">{{ count('common.andMore', all - SHOWN_MAX) }}</p>
+    <p v-if="all > MAX_SHOWN_NAMES" class="more">{{ count('common.andMore', all - MAX_SHOWN_NAMES) }}</p>
   </section>
 </template>
 

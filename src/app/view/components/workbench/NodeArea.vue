@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Shows the tab strip and the znode or view of the active tab. Inactive tabs keep their state. */
 import { computed, defineAsyncComponent } from 'vue';
-import { isView } from '../../base/tab-set.ts';
-import { viewOfTab } from '../../i18n/command-name.ts';
+import { isViewTabPath } from '../../base/tab-set.ts';
+import { parseViewTabId } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
@@ -10,11 +10,11 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import EmptyState from '../base/EmptyState.vue';
 import { nodeWatchSlot } from '../node/extensions.ts';
-import NodeTabs from './NodeTabs.vue';
-import { getView, HOME_VIEW, viewsOf } from '../../base/views.ts';
+import EditorTabs from './NodeTabs.vue';
+import { getView, HOME_VIEW, listConnectionViews } from '../../base/views.ts';
 
 /** The maximum number of tabs whose state KeepAlive retains. */
-const KEPT_MAX = 12;
+const MAX_CACHED_TABS = 12;
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
@@ -23,14 +23,14 @@ const workbench = useWorkbenchStore();
 const commands = useCommandsStore();
 const NodeView = defineAsyncComponent(() => nodeWatchSlot.loadWith(import('../node/NodeView.vue')));
 const home = computed(() =>
-  viewsOf(connections.byId.get(connectionId)).some(({ name }) => name === HOME_VIEW) ? HOME_VIEW : null,
+  listConnectionViews(connections.byId.get(connectionId)).some(({ name }) => name === HOME_VIEW) ? HOME_VIEW : null,
 );
 const active = computed(() => workbench.activeTab(connectionId) ?? home.value);
-const shown = computed(() => {
+const activeContent = computed(() => {
   const path = active.value;
   if (path === null) return null;
-  if (!isView(path)) return { component: NodeView, props: { connectionId, path } };
-  const { name, subject } = viewOfTab(path);
+  if (!isViewTabPath(path)) return { component: NodeView, props: { connectionId, path } };
+  const { name, subject } = parseViewTabId(path);
   const { component, each } = getView(name);
   return each === undefined || subject === ''
     ? { component, props: { connectionId } }
@@ -40,12 +40,12 @@ const shown = computed(() => {
 
 <template>
   <section class="node-area">
-    <NodeTabs v-if="workbench.tabsOf(connectionId).length > 0" :connection-id="connectionId" />
+    <EditorTabs v-if="workbench.tabsOf(connectionId).length > 0" :connection-id="connectionId" />
     <div class="view">
-      <KeepAlive :max="KEPT_MAX">
-        <component :is="shown.component" v-if="shown" :key="active" v-bind="shown.props" />
+      <KeepAlive :max="MAX_CACHED_TABS">
+        <component :is="activeContent.component" v-if="activeContent" :key="active" v-bind="activeContent.props" />
       </KeepAlive>
-      <EmptyState v-if="!shown" drawing="whole" :title="t('workbench.noNodeTitle')" :text="t('workbench.noNodeText')">
+      <EmptyState v-if="!activeContent" drawing="whole" :title="t('workbench.noNodeTitle')" :text="t('workbench.noNodeText')">
         <Button size="small" @click="commands.run('goToPath')">{{ t('command.goToPath') }}</Button>
       </EmptyState>
     </div>

@@ -4,19 +4,19 @@
  */
 import { X } from '@lucide/vue';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { shortestEnd } from '../../base/short-names.ts';
-import { isView, type Tab } from '../../base/tab-set.ts';
-import { viewOfTab, type ViewTab } from '../../i18n/command-name.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { getShortestUniqueSuffix } from '../../base/short-names.ts';
+import { isViewTabPath, type WorkbenchTab } from '../../base/tab-set.ts';
+import { parseViewTabId, type ViewTabId } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useTreeStore } from '../../stores/tree.ts';
-import { useUnsavedStore } from '../../stores/unsaved.ts';
+import { useUnsavedEditsStore } from '../../stores/unsaved.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import ContextMenu from '../base/ContextMenu.vue';
 import NodeName from '../base/NodeName.vue';
 import type { MenuItem } from '../base/menu-item.ts';
-import { useCommand } from '../base/use-command.ts';
+import { useCommandHandler } from '../base/use-command.ts';
 import { getView } from '../../base/views.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
@@ -24,24 +24,24 @@ const { t } = useText();
 const workbench = useWorkbenchStore();
 const dialogs = useDialogsStore();
 const tree = useTreeStore();
-const unsaved = useUnsavedStore();
+const unsaved = useUnsavedEditsStore();
 const strip = useTemplateRef<HTMLElement>('strip');
 
 const tabs = computed(() => workbench.tabsOf(connectionId));
 const active = computed(() => workbench.activeTab(connectionId));
 
 /** Returns the full title of a tab: the znode's path or the view's name. */
-function called(path: string): string {
-  if (!isView(path)) return visible(path);
-  const { name, subject } = viewOfTab(path);
-  return subject === '' ? t(getView(name).title) : visible(getView(name).each?.title(connectionId, subject) ?? subject);
+function getFullTitle(path: string): string {
+  if (!isViewTabPath(path)) return escapeForDisplay(path);
+  const { name, subject } = parseViewTabId(path);
+  return subject === '' ? t(getView(name).title) : escapeForDisplay(getView(name).each?.title(connectionId, subject) ?? subject);
 }
 
-const paths = computed(() => tabs.value.map(({ path }) => path).filter((path) => !isView(path)));
-const title = ({ path }: Tab): string => (isView(path) ? called(path) : shortestEnd(path, paths.value));
+const paths = computed(() => tabs.value.map(({ path }) => path).filter((path) => !isViewTabPath(path)));
+const getShortTitle = ({ path }: WorkbenchTab): string => (isViewTabPath(path) ? getFullTitle(path) : getShortestUniqueSuffix(path, paths.value));
 
 function show(path: string): void {
-  if (isView(path)) workbench.openView(connectionId, path as ViewTab, false);
+  if (isViewTabPath(path)) workbench.openView(connectionId, path as ViewTabId, false);
   else workbench.openNode(connectionId, path);
 }
 
@@ -65,17 +65,17 @@ const menu = computed<MenuItem[]>(() => {
     { id: 'others', label: t('workbench.tabMenu.closeOthers'), run: () => closeOthers(path) },
     { id: 'all', label: t('workbench.tabMenu.closeAll'), run: () => closeOthers(null) },
     { kind: 'separator', id: 's1' },
-    { id: 'keep', label: t('workbench.tabMenu.keep'), run: () => workbench.keepTab(connectionId, path) },
+    { id: 'keep', label: t('workbench.tabMenu.keep'), run: () => workbench.pinTab(connectionId, path) },
     {
       id: 'reveal',
       label: t('workbench.tabMenu.reveal'),
-      disabled: isView(path),
+      disabled: isViewTabPath(path),
       run: () => void tree.of(connectionId).reveal(path),
     },
   ];
 });
 
-function onMiddle(event: MouseEvent, path: string): void {
+function onAuxClick(event: MouseEvent, path: string): void {
   if (event.button === 1) close(path);
 }
 
@@ -86,7 +86,7 @@ function onKey(event: KeyboardEvent): void {
     return;
   }
   event.preventDefault();
-  workbench.step(connectionId, step);
+  workbench.stepTab(connectionId, step);
   void nextTick(() => strip.value?.querySelector<HTMLElement>('[aria-selected="true"]')?.focus());
 }
 
@@ -100,19 +100,19 @@ watch(
   { immediate: true },
 );
 
-useCommand(
+useCommandHandler(
   'closeTab',
   () => close(active.value ?? ''),
   () => active.value !== null,
 );
-useCommand(
+useCommandHandler(
   'nextTab',
-  () => workbench.step(connectionId, 1),
+  () => workbench.stepTab(connectionId, 1),
   () => tabs.value.length > 1,
 );
-useCommand(
+useCommandHandler(
   'previousTab',
-  () => workbench.step(connectionId, -1),
+  () => workbench.stepTab(connectionId, -1),
   () => tabs.value.length > 1,
 );
 </script>
@@ -128,21 +128,21 @@ useCommand(
         :class="{ active: tab.path === active, preview: tab.preview, dirty: tab.dirty }"
         :tabindex="tab.path === active ? 0 : -1"
         :aria-selected="tab.path === active"
-        :title="tab.preview ? `${called(tab.path)}\n${t('workbench.previewTab')}` : called(tab.path)"
+        :title="tab.preview ? `${getFullTitle(tab.path)}\n${t('workbench.previewTab')}` : getFullTitle(tab.path)"
         @click="show(tab.path)"
-        @dblclick="workbench.keepTab(connectionId, tab.path)"
-        @auxclick="onMiddle($event, tab.path)"
+        @dblclick="workbench.pinTab(connectionId, tab.path)"
+        @auxclick="onAuxClick($event, tab.path)"
         @contextmenu="menuPath = tab.path"
       >
-        <component :is="getView(viewOfTab(tab.path).name).icon" v-if="isView(tab.path)" :size="14" aria-hidden="true" />
-        <span v-if="isView(tab.path)" class="name truncate">{{ title(tab) }}</span>
-        <NodeName v-else class="name" :name="title(tab)" />
+        <component :is="getView(parseViewTabId(tab.path).name).icon" v-if="isViewTabPath(tab.path)" :size="14" aria-hidden="true" />
+        <span v-if="isViewTabPath(tab.path)" class="name truncate">{{ getShortTitle(tab) }}</span>
+        <NodeName v-else class="name" :name="getShortTitle(tab)" />
         <span v-if="tab.dirty" class="sr-only">{{ t('workbench.unsaved') }}</span>
         <!-- This button is for the mouse only. Keyboard users have the Close tab command. -->
         <span
           class="close"
           aria-hidden="true"
-          :title="t('workbench.closeTab', { path: isView(tab.path) ? called(tab.path) : tab.path })"
+          :title="t('workbench.closeTab', { path: isViewTabPath(tab.path) ? getFullTitle(tab.path) : tab.path })"
           @click.stop="close(tab.path)"
           ><X :size="13"
         /></span>

@@ -9,7 +9,7 @@ import { useConnectionsStore } from '../../stores/connections.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import IconButton from '../base/IconButton.vue';
 import Tabs from '../base/Tabs.vue';
-import { viewsOf } from '../../base/views.ts';
+import { listConnectionViews } from '../../base/views.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
@@ -17,24 +17,24 @@ const workbench = useWorkbenchStore();
 const commands = useCommandsStore();
 const connections = useConnectionsStore();
 
-const views = computed(() => viewsOf(connections.byId.get(connectionId), 'panel'));
+const views = computed(() => listConnectionViews(connections.byId.get(connectionId), 'panel'));
 const tabs = computed(() => views.value.map(({ name, title, icon }) => ({ value: name, label: t(title), icon })));
-const desk = computed(() => workbench.desk(connectionId));
+const workspace = computed(() => workbench.getWorkspace(connectionId));
 /** Falls back to the first view if the one that was open last is no longer available. */
-const shown = computed(() => views.value.find(({ name }) => name === desk.value?.panel)?.name ?? views.value[0]?.name);
+const activePanel = computed(() => views.value.find(({ name }) => name === workspace.value?.panel)?.name ?? views.value[0]?.name);
 
-function choose(panel: ViewName): void {
-  if (desk.value !== undefined) desk.value.panel = panel;
+function selectPanel(panel: ViewName): void {
+  if (workspace.value !== undefined) workspace.value.panel = panel;
 }
 
 function hide(): void {
-  if (desk.value !== undefined) desk.value.panelOpen = false;
+  if (workspace.value !== undefined) workspace.value.panelOpen = false;
 }
 </script>
 
 <template>
-  <section v-if="desk && shown" class="panel-area" :aria-label="t('workbench.panel')">
-    <Tabs :model-value="shown" :label="t('workbench.panel')" :tabs="tabs" @update:model-value="choose">
+  <section v-if="workspace && activePanel" class="panel-area" :aria-label="t('workbench.panel')">
+    <Tabs :model-value="activePanel" :label="t('workbench.panel')" :tabs="tabs" @update:model-value="selectPanel">
       <template v-for="view in views" :key="view.name" #[view.name]
         ><component :is="view.component" :connection-id="connectionId"
       /></template>
@@ -43,7 +43,7 @@ function hide(): void {
           size="small"
           :icon="ChevronDown"
           :label="t('workbench.hidePanel')"
-          :keys="commands.keysShown('togglePanel')"
+          :keys="commands.getShortcutLabel('togglePanel')"
           @click="hide"
         />
       </template>

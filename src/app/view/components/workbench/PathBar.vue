@@ -8,33 +8,33 @@ import { useCommandsStore } from '../../stores/commands.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import IconButton from '../base/IconButton.vue';
-import { useCommand } from '../base/use-command.ts';
-import { useCopy } from '../base/use-copy.ts';
-import PathField from './PathField.vue';
+import { useCommandHandler } from '../base/use-command.ts';
+import { useCopyToClipboard } from '../base/use-copy.ts';
+import NodePathField from './PathField.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
-const copyText = useCopy();
+const copyText = useCopyToClipboard();
 const workbench = useWorkbenchStore();
 const tree = useTreeStore();
 const commands = useCommandsStore();
 
 const path = computed(() => workbench.activePath(connectionId));
-const canBack = computed(() => workbench.canGo(connectionId, -1));
-const canForward = computed(() => workbench.canGo(connectionId, 1));
+const canGoBack = computed(() => workbench.canGo(connectionId, -1));
+const canGoForward = computed(() => workbench.canGo(connectionId, 1));
 const parent = computed(() => (path.value === null ? null : parentPath(path.value)));
-const recent = computed(() => workbench.desk(connectionId)?.recent.slice(0, 12) ?? []);
+const recent = computed(() => workbench.getWorkspace(connectionId)?.recent.slice(0, 12) ?? []);
 
 const isFavourite = computed(
-  () => path.value !== null && workbench.desk(connectionId)?.favourites.includes(path.value) === true,
+  () => path.value !== null && workbench.getWorkspace(connectionId)?.favourites.includes(path.value) === true,
 );
 
 function toggleFavourite(): void {
-  const desk = workbench.desk(connectionId);
-  if (desk === undefined || path.value === null) return;
-  desk.favourites = isFavourite.value
-    ? desk.favourites.filter((other) => other !== path.value)
-    : [path.value, ...desk.favourites];
+  const workspace = workbench.getWorkspace(connectionId);
+  if (workspace === undefined || path.value === null) return;
+  workspace.favourites = isFavourite.value
+    ? workspace.favourites.filter((other) => other !== path.value)
+    : [path.value, ...workspace.favourites];
 }
 
 function go(to: string): void {
@@ -50,19 +50,19 @@ async function copy(): Promise<void> {
   await copyText(path.value);
 }
 
-useCommand(
+useCommandHandler(
   'back',
   () => workbench.go(connectionId, -1),
-  () => canBack.value,
+  () => canGoBack.value,
 );
-useCommand(
+useCommandHandler(
   'forward',
   () => workbench.go(connectionId, 1),
-  () => canForward.value,
+  () => canGoForward.value,
 );
-useCommand('goToParent', goUp, () => parent.value !== null);
-useCommand('toggleFavourite', toggleFavourite, () => path.value !== null);
-useCommand(
+useCommandHandler('goToParent', goUp, () => parent.value !== null);
+useCommandHandler('toggleFavourite', toggleFavourite, () => path.value !== null);
+useCommandHandler(
   'copyPath',
   () => void copy(),
   () => path.value !== null,
@@ -74,25 +74,25 @@ useCommand(
     <IconButton
       :icon="ArrowLeft"
       :label="t('workbench.back')"
-      :keys="commands.keysShown('back')"
-      :disabled="!canBack"
+      :keys="commands.getShortcutLabel('back')"
+      :disabled="!canGoBack"
       @click="workbench.go(connectionId, -1)"
     />
     <IconButton
       :icon="ArrowRight"
       :label="t('workbench.forward')"
-      :keys="commands.keysShown('forward')"
-      :disabled="!canForward"
+      :keys="commands.getShortcutLabel('forward')"
+      :disabled="!canGoForward"
       @click="workbench.go(connectionId, 1)"
     />
     <IconButton
       :icon="ArrowUp"
       :label="t('command.goToParent')"
-      :keys="commands.keysShown('goToParent')"
+      :keys="commands.getShortcutLabel('goToParent')"
       :disabled="parent === null"
       @click="goUp"
     />
-    <PathField
+    <NodePathField
       :connection-id="connectionId"
       :path="path ?? ''"
       :label="t('workbench.pathBar')"
@@ -109,7 +109,7 @@ useCommand(
     <IconButton
       :icon="Copy"
       :label="t('workbench.copyPath')"
-      :keys="commands.keysShown('copyPath')"
+      :keys="commands.getShortcutLabel('copyPath')"
       :disabled="path === null"
       @click="copy"
     />

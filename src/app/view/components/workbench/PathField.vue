@@ -6,22 +6,22 @@
  */
 import { Search, Star } from '@lucide/vue';
 import { computed, nextTick, ref, toRef, useId, useTemplateRef, watch } from 'vue';
-import { asToken } from '../../../../core/filter/tokens.ts';
-import { readVisible, visible } from '../../../../core/model/visible-text.ts';
-import { pathProblem } from '../../../../core/model/zpath.ts';
-import { fuzzyPaths } from '../../base/fuzzy-paths.ts';
-import { tidyPath } from '../../base/path-completion.ts';
-import { usePathProblem } from '../../i18n/use-path-problem.ts';
+import { quoteFilterTextIfNeeded } from '../../../../core/filter/tokens.ts';
+import { unescapeDisplayText, escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { describeInvalidPath } from '../../../../core/model/zpath.ts';
+import { fuzzyMatchPaths } from '../../base/fuzzy-paths.ts';
+import { normalizeTypedPath } from '../../base/path-completion.ts';
+import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { usePathsStore } from '../../stores/paths.ts';
+import { usePathCompletionStore } from '../../stores/paths.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Spinner from '../base/Spinner.vue';
 import { nameSearches } from './extensions.ts';
-import { useCompletion } from './use-completion.ts';
+import { usePathCompletion } from './use-completion.ts';
 
-const BY_NAME_MAX = 10;
+const MAX_NAME_MATCHES = 10;
 /** The value of the last suggestion, which starts a search instead of opening a path. */
-const SEARCH = '';
+const SEARCH_OPTION = '';
 
 const {
   connectionId,
@@ -43,111 +43,111 @@ const {
 }>();
 const emit = defineEmits<{ go: [path: string]; leave: []; search: [] }>();
 const { t } = useText();
-const whyBad = usePathProblem();
+const getPathProblem = usePathValidator();
 const [nameSearch] = nameSearches.items;
 const id = useId();
 const input = useTemplateRef<HTMLInputElement>('input');
 const listbox = useTemplateRef<HTMLElement>('listbox');
 
-const typed = ref<string>(visible(path));
+const inputText = ref<string>(escapeForDisplay(path));
 const focused = ref<boolean>(false);
 /** Whether the user has typed since the field got the focus. */
 const edited = ref<boolean>(false);
-const chosen = ref<number>(-1);
+const activeIndex = ref<number>(-1);
 const active = computed(() => focused.value && edited.value);
-const { offered, note, busy } = useCompletion(() => connectionId, typed, active);
-const favourites = computed(() => (keep ? [] : (useWorkbenchStore().desk(connectionId)?.favourites ?? [])));
-const byName = computed(() => !keep && edited.value && /^\s*[^\s/]/.test(typed.value));
-const choices = computed(() => {
-  if (!byName.value) return edited.value ? offered.value : [...new Set([...favourites.value, ...recent])];
-  const known = fuzzyPaths(usePathsStore().known(connectionId), readVisible(typed.value), BY_NAME_MAX);
+const { offered, note, busy } = usePathCompletion(() => connectionId, inputText, active);
+const favourites = computed(() => (keep ? [] : (useWorkbenchStore().getWorkspace(connectionId)?.favourites ?? [])));
+const isNameQuery = computed(() => !keep && edited.value && /^\s*[^\s/]/.test(inputText.value));
+const suggestions = computed(() => {
+  if (!isNameQuery.value) return edited.value ? offered.value : [...new Set([...favourites.value, ...recent])];
+  const known = fuzzyMatchPaths(usePathCompletionStore().listKnownPaths(connectionId), unescapeDisplayText(inputText.value), MAX_NAME_MATCHES);
   // Text that contains a slash may be a path without its leading slash, so suggest that path too.
   return [
     ...new Set([
       ...known,
-      ...(typed.value.includes('/') && problem.value === null ? [tidyPath(typed.value)] : []),
-      SEARCH,
+      ...(inputText.value.includes('/') && problem.value === null ? [normalizeTypedPath(inputText.value)] : []),
+      SEARCH_OPTION,
     ]),
   ];
 });
-const open = computed(() => focused.value && (choices.value.length > 0 || note.value !== null));
+const open = computed(() => focused.value && (suggestions.value.length > 0 || note.value !== null));
 const problem = computed(() => {
-  const text = tidyPath(typed.value);
-  return edited.value && typed.value.trim() !== '' ? whyBad(text) : null;
+  const text = normalizeTypedPath(inputText.value);
+  return edited.value && inputText.value.trim() !== '' ? getPathProblem(text) : null;
 });
 
 watch(
   toRef(() => path),
   (next) => {
-    if (!focused.value) typed.value = visible(next);
+    if (!focused.value) inputText.value = escapeForDisplay(next);
   },
 );
-watch(choices, () => {
-  chosen.value = byName.value ? 0 : -1;
+watch(suggestions, () => {
+  activeIndex.value = isNameQuery.value ? 0 : -1;
 });
 
 function search(): void {
-  const words = typed.value.trim().split(/\s+/);
+  const terms = inputText.value.trim().split(/\s+/);
   input.value?.blur();
   emit('search');
   nameSearch?.run(
     connectionId,
-    words
-      .map((word, at) => `${at < words.length - 1 || word.includes('/') ? 'path' : 'name'} ${asToken(word)}`)
+    terms
+      .map((term, at) => `${at < terms.length - 1 || term.includes('/') ? 'path' : 'name'} ${quoteFilterTextIfNeeded(term)}`)
       .join(' '),
   );
 }
 
 /** Returns the typed path. A trailing space is kept only if a znode with exactly that path is suggested. */
-function typedPath(): string {
-  const exact = readVisible(typed.value);
-  return offered.value.includes(exact) ? exact : tidyPath(typed.value);
+function getTypedPath(): string {
+  const exact = unescapeDisplayText(inputText.value);
+  return offered.value.includes(exact) ? exact : normalizeTypedPath(inputText.value);
 }
 
 function go(target: string): void {
-  if (target === SEARCH) search();
-  if (pathProblem(target) !== null) return;
-  typed.value = visible(target);
+  if (target === SEARCH_OPTION) search();
+  if (describeInvalidPath(target) !== null) return;
+  inputText.value = escapeForDisplay(target);
   edited.value = false;
   input.value?.blur();
   emit('go', target);
 }
 
 function complete(to: string): void {
-  typed.value = `${visible(to)}/`;
+  inputText.value = `${escapeForDisplay(to)}/`;
   edited.value = true;
-  void nextTick(() => input.value?.setSelectionRange(typed.value.length, typed.value.length));
+  void nextTick(() => input.value?.setSelectionRange(inputText.value.length, inputText.value.length));
 }
 
-function choose(step: number): void {
-  const { length } = choices.value;
+function moveHighlight(step: number): void {
+  const { length } = suggestions.value;
   if (length === 0) return;
-  chosen.value = (chosen.value + step + (chosen.value === -1 && step < 0 ? 1 : 0) + length) % length;
+  activeIndex.value = (activeIndex.value + step + (activeIndex.value === -1 && step < 0 ? 1 : 0) + length) % length;
   void nextTick(() => listbox.value?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' }));
 }
 
 function onTab(event: KeyboardEvent): void {
-  const only = choices.value.length === 1 ? choices.value[0] : undefined;
-  const choice = choices.value[chosen.value] ?? (edited.value ? (only ?? choices.value[0]) : undefined);
-  if (choice === undefined || choice === SEARCH || event.shiftKey) return;
+  const only = suggestions.value.length === 1 ? suggestions.value[0] : undefined;
+  const suggestion = suggestions.value[activeIndex.value] ?? (edited.value ? (only ?? suggestions.value[0]) : undefined);
+  if (suggestion === undefined || suggestion === SEARCH_OPTION || event.shiftKey) return;
   event.preventDefault();
-  complete(choice);
+  complete(suggestion);
 }
 
 function onKey(event: KeyboardEvent): void {
   switch (event.key) {
     case 'ArrowDown':
-      edited.value ||= choices.value.length === 0;
-      choose(1);
+      edited.value ||= suggestions.value.length === 0;
+      moveHighlight(1);
       break;
     case 'ArrowUp':
-      choose(-1);
+      moveHighlight(-1);
       break;
     case 'Enter':
-      go(choices.value[chosen.value] ?? typedPath());
+      go(suggestions.value[activeIndex.value] ?? getTypedPath());
       break;
     case 'Escape':
-      typed.value = visible(path);
+      inputText.value = escapeForDisplay(path);
       edited.value = false;
       input.value?.blur();
       emit('leave');
@@ -169,12 +169,12 @@ function onFocus(): void {
 function onBlur(): void {
   focused.value = false;
   edited.value = false;
-  if (!keep) typed.value = visible(path);
+  if (!keep) inputText.value = escapeForDisplay(path);
 }
 
 if (keep) {
-  watch(typed, (text) => {
-    const target = tidyPath(text);
+  watch(inputText, (text) => {
+    const target = normalizeTypedPath(text);
     if (target !== path) emit('go', target);
   });
 }
@@ -187,7 +187,7 @@ defineExpose({ focus: () => input.value?.focus() });
     <div class="box" :class="{ focused, bad: problem }">
       <input
         ref="input"
-        v-model="typed"
+        v-model="inputText"
         class="mono"
         type="text"
         role="combobox"
@@ -197,7 +197,7 @@ defineExpose({ focus: () => input.value?.focus() });
         aria-autocomplete="list"
         :aria-expanded="open"
         :aria-controls="`${id}-list`"
-        :aria-activedescendant="chosen === -1 ? undefined : `${id}-${chosen}`"
+        :aria-activedescendant="activeIndex === -1 ? undefined : `${id}-${activeIndex}`"
         :aria-invalid="problem ? true : undefined"
         :placeholder="t(keep ? 'workbench.pathPlaceholder' : 'workbench.pathOrName')"
         @input="edited = true"
@@ -209,25 +209,25 @@ defineExpose({ focus: () => input.value?.focus() });
     </div>
     <div v-if="open || problem" class="popup">
       <p v-if="problem" class="note problem" role="alert">{{ t('workbench.pathInvalid', { why: problem }) }}</p>
-      <p v-if="!edited && choices.length > 0" class="caption">
+      <p v-if="!edited && suggestions.length > 0" class="caption">
         {{ t(favourites.length > 0 ? 'workbench.favouritesAndRecent' : 'workbench.recentPaths') }}
       </p>
       <ul :id="`${id}-list`" ref="listbox" role="listbox" :aria-label="label">
         <li
-          v-for="(choice, at) in choices"
+          v-for="(suggestion, at) in suggestions"
           :id="`${id}-${at}`"
-          :key="choice"
+          :key="suggestion"
           class="choice truncate"
           role="option"
-          :class="{ chosen: at === chosen, mono: choice !== SEARCH }"
-          :aria-selected="at === chosen"
+          :class="{ chosen: at === activeIndex, mono: suggestion !== SEARCH_OPTION }"
+          :aria-selected="at === activeIndex"
           @mousedown.prevent
-          @click="go(choice)"
+          @click="go(suggestion)"
         >
-          <Search v-if="choice === SEARCH" class="sign" :size="12" aria-hidden="true" />
-          {{ choice === SEARCH ? nameSearch && t(nameSearch.label, { text: typed.trim() }) : visible(choice) }}
+          <Search v-if="suggestion === SEARCH_OPTION" class="sign" :size="12" aria-hidden="true" />
+          {{ suggestion === SEARCH_OPTION ? nameSearch && t(nameSearch.label, { text: inputText.trim() }) : escapeForDisplay(suggestion) }}
           <Star
-            v-if="favourites.includes(choice)"
+            v-if="favourites.includes(suggestion)"
             class="sign"
             :size="12"
             role="img"

@@ -2,12 +2,12 @@
 /** A status bar item that shows the number of running jobs across the app. A click opens the jobs page. */
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
-import { useTransfersStore } from '../../stores/jobs.ts';
+import { useJobsStore } from '../../stores/jobs.ts';
 import Spinner from '../base/Spinner.vue';
 
 const { count } = useText();
 const activity = useActivityStore();
-const transfers = useTransfersStore();
+const transfers = useJobsStore();
 </script>
 
 <template>

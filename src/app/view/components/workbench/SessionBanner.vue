@@ -3,25 +3,25 @@
 import { FolderX, KeyRound, Settings2, TimerOff, TriangleAlert, Unplug } from '@lucide/vue';
 import { computed, onBeforeUnmount, ref, watch, type Component } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useClusterStore } from '../../stores/cluster.ts';
-import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
-import { useHealthStore } from '../../stores/status-store.ts';
+import { getConnectionHealth, useConnectionsStore } from '../../stores/connections.ts';
+import { useEnsembleStatusStore } from '../../stores/status-store.ts';
 import { useProfilesStore } from '../../stores/profiles.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Banner from '../base/Banner.vue';
 import Button from '../base/Button.vue';
-import { useCommand } from '../base/use-command.ts';
+import { useCommandHandler } from '../base/use-command.ts';
 import { useHealthText } from '../status/use-health-text.ts';
 import { serverManagers } from './extensions.ts';
-import { areBehind } from './left-behind.ts';
+import { areServersBehindSession } from './left-behind.ts';
 import { useEndSession } from './use-end-session.ts';
 
 /** The banner shifts the whole layout, so it is not shown for a shorter disconnection. */
 const SHOW_LOST_AFTER_MS = 1_000;
-const LOST_SHOWN_MAX = 3;
+const MAX_LOST_PATHS_SHOWN = 3;
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const emit = defineEmits<{ edit: [] }>();
@@ -30,25 +30,25 @@ const { time } = useFormat();
 const connections = useConnectionsStore();
 const profiles = useProfilesStore();
 const toasts = useToastsStore();
-const ensembles = useHealthStore();
+const healthStore = useEnsembleStatusStore();
 const cluster = useClusterStore();
-const { line } = useHealthText();
+const { formatLine: formatHealthLine } = useHealthText();
 const endSession = useEndSession();
 /** The local ensemble behind this connection, if any. The app then knows why its servers do not respond. */
 const managed = computed(() => serverManagers.items.flatMap((findServers) => findServers(connection) ?? []).at(0));
-const behind = computed(() => areBehind(connection, cluster.of(connection.connectionId).status?.servers ?? []));
+const areServersBehind = computed(() => areServersBehindSession(connection, cluster.of(connection.connectionId).status?.servers ?? []));
 const busy = ref<boolean>(false);
 
-const lost = ref<boolean>(false);
+const showsConnectionLost = ref<boolean>(false);
 let timer: ReturnType<typeof setTimeout> | undefined;
 watch(
   () => connection.state === 'connecting',
-  (now) => {
+  (isConnecting) => {
     clearTimeout(timer);
-    lost.value = false;
-    if (!now) return;
+    showsConnectionLost.value = false;
+    if (!isConnecting) return;
     timer = setTimeout(() => {
-      lost.value = true;
+      showsConnectionLost.value = true;
     }, SHOW_LOST_AFTER_MS);
   },
   { immediate: true },
@@ -59,12 +59,12 @@ onBeforeUnmount(() => clearTimeout(timer));
  * Remembers the read-only state across `connecting`, because the client may disconnect briefly before writes work
  * again.
  */
-let onlyRead = false;
+let wasReadOnly = false;
 watch(
   () => connection.state,
   (state) => {
-    if (state === 'connected' && onlyRead) toasts.say(t('workbench.writesAgain', { name: connection.name }));
-    if (state !== 'connecting') onlyRead = state === 'connectedReadOnly';
+    if (state === 'connected' && wasReadOnly) toasts.show(t('workbench.writesAgain', { name: connection.name }));
+    if (state !== 'connecting') wasReadOnly = state === 'connectedReadOnly';
   },
   { immediate: true },
 );
@@ -73,13 +73,13 @@ watch(
  * Lists the ephemeral znodes that were lost with the session. Without such a loss, the app would already have opened a
  * new session.
  */
-const lostText = computed(() => {
-  const { count: all, first } = connection.lostEphemerals ?? { count: 0, first: [] };
-  if (all === 0) return '';
-  const more = all > LOST_SHOWN_MAX ? [count('common.andMore', all - LOST_SHOWN_MAX)] : [];
+const lostEphemeralsText = computed(() => {
+  const { count: total, first } = connection.lostEphemerals ?? { count: 0, first: [] };
+  if (total === 0) return '';
+  const more = total > MAX_LOST_PATHS_SHOWN ? [count('common.andMore', total - MAX_LOST_PATHS_SHOWN)] : [];
   return (
-    count('workbench.expiredLost', all, {
-      paths: [...first.slice(0, LOST_SHOWN_MAX).map(visible), ...more].join(t('common.list')),
+    count('workbench.expiredLost', total, {
+      paths: [...first.slice(0, MAX_LOST_PATHS_SHOWN).map(escapeForDisplay), ...more].join(t('common.list')),
     }) + t('common.sentences')
   );
 });
@@ -87,17 +87,17 @@ const lostText = computed(() => {
 const banner = computed<{ icon: Component; tone: 'warning' | 'danger'; title: string; text: string } | null>(() => {
   switch (connection.state) {
     case 'connecting': {
-      if (!lost.value) return null;
-      const wasThere = healthOf(connection) === 'lost';
+      if (!showsConnectionLost.value) return null;
+      const wasConnected = getConnectionHealth(connection) === 'lost';
       const reason = connection.reason === null ? t('workbench.noAnswerYet') : cause(connection.reason);
-      const said = behind.value
+      const explanation = areServersBehind.value
         ? t('workbench.behindText')
-        : t(wasThere ? 'workbench.lostText' : 'workbench.waitingText', { reason });
+        : t(wasConnected ? 'workbench.lostText' : 'workbench.waitingText', { reason });
       return {
         icon: Unplug,
         tone: 'warning',
-        title: t(wasThere ? 'workbench.lostTitle' : 'workbench.waitingTitle'),
-        text: managed.value?.downReason ?? said,
+        title: t(wasConnected ? 'workbench.lostTitle' : 'workbench.waitingTitle'),
+        text: managed.value?.downReason ?? explanation,
       };
     }
     case 'expired':
@@ -105,7 +105,7 @@ const banner = computed<{ icon: Component; tone: 'warning' | 'danger'; title: st
         icon: TimerOff,
         tone: 'danger',
         title: t('workbench.expiredTitle'),
-        text: `${lostText.value}${t('workbench.expiredText')}`,
+        text: `${lostEphemeralsText.value}${t('workbench.expiredText')}`,
       };
     case 'authFailed':
       if (profiles.byId(connection.profileId)?.access.kerberos !== undefined) {
@@ -137,7 +137,7 @@ const banner = computed<{ icon: Component; tone: 'warning' | 'danger'; title: st
         return {
           icon: FolderX,
           tone: 'warning',
-          title: t('workbench.chrootMissingTitle', { chroot: visible(connection.chroot) }),
+          title: t('workbench.chrootMissingTitle', { chroot: escapeForDisplay(connection.chroot) }),
           text,
         };
       }
@@ -150,46 +150,46 @@ const banner = computed<{ icon: Component; tone: 'warning' | 'danger'; title: st
  * The health of the whole ensemble, which may explain why connections fail. For a local ensemble, the banner text
  * already gives the reason.
  */
-const ensemble = computed(() => {
+const ensembleHealthText = computed(() => {
   const view =
     connection.state === 'connecting' && !connection.needsPerson && managed.value === undefined
-      ? ensembles.of(connection.connectionId)
+      ? healthStore.of(connection.connectionId)
       : null;
-  return view?.health.tone === 'bad' ? line(view) : null;
+  return view?.health.tone === 'bad' ? formatHealthLine(view) : null;
 });
 const ended = computed(() => banner.value?.tone === 'danger');
 const outdated = computed(() => connection.state === 'connected' && connection.outdated);
 
 const chrootMissing = computed(() => connection.state === 'connected' && connection.chrootMissing === true);
 
-async function makeChroot(): Promise<void> {
+async function createChroot(): Promise<void> {
   busy.value = true;
   try {
     await connections.makeChroot(connection.connectionId);
   } catch (thrown) {
-    toasts.fail(t('workbench.chrootFailed', { chroot: visible(connection.chroot) }), thrown, connection.connectionId);
+    toasts.showError(t('workbench.chrootFailed', { chroot: escapeForDisplay(connection.chroot) }), thrown, connection.connectionId);
   } finally {
     busy.value = false;
   }
 }
 
 async function reopen(): Promise<void> {
-  if (!ended.value) return endSession.renew(connection.connectionId, behind.value);
+  if (!ended.value) return endSession.renew(connection.connectionId, areServersBehind.value);
   busy.value = true;
   try {
     await connections.reopen(connection.connectionId);
   } catch (thrown) {
-    toasts.fail(t('workbench.reopenFailed'), thrown, connection.connectionId);
+    toasts.showError(t('workbench.reopenFailed'), thrown, connection.connectionId);
   } finally {
     busy.value = false;
   }
 }
 
-const mayReopen = computed(() => ended.value || outdated.value || connection.needsPerson || behind.value);
-useCommand(
+const canReopen = computed(() => ended.value || outdated.value || connection.needsPerson || areServersBehind.value);
+useCommandHandler(
   'reopenConnection',
   () => void reopen(),
-  () => mayReopen.value,
+  () => canReopen.value,
 );
 </script>
 
@@ -200,7 +200,7 @@ useCommand(
     <span v-if="!outdated && !chrootMissing" class="aside">{{
       t('workbench.since', { time: time(connection.sinceMs) })
     }}</span>
-    <!-- This text is hidden from screen readers, because the health announcer already reads it out. --><strong v-if="ensemble" aria-hidden="true">{{ ensemble }}{{ t('common.sentences') }}</strong
+    <!-- This text is hidden from screen readers, because the health announcer already reads it out. --><strong v-if="ensembleHealthText" aria-hidden="true">{{ ensembleHealthText }}{{ t('common.sentences') }}</strong
     >{{ banner.text }}
     <template #actions>
       <Button
@@ -223,10 +223,10 @@ useCommand(
         size="small"
         variant="primary"
         :busy="busy"
-        @click="makeChroot"
+        @click="createChroot"
         >{{ t('workbench.makeChroot') }}</Button
       >
-      <Button v-if="mayReopen" size="small" variant="primary" :busy="busy" @click="reopen">{{
+      <Button v-if="canReopen" size="small" variant="primary" :busy="busy" @click="reopen">{{
         t('workbench.reopen')
       }}</Button>
     </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Edits the app settings, which apply to all connections. */
 import { computed, reactive, ref } from 'vue';
-import type { Settings } from '../../../contract/app.ts';
+import type { AppSettings } from '../../../contract/app.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import Button from '../base/Button.vue';
@@ -13,15 +13,15 @@ import TextField from '../base/TextField.vue';
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const app = useAppStore();
-const before = app.settings;
+const initial = app.settings;
 const form = reactive({
-  theme: before.theme,
-  language: before.language,
-  comfortable: before.comfortable,
-  hideSecrets: before.hideSecrets,
-  liveRefresh: before.liveRefresh,
-  wideNodeChildren: String(before.wideNodeChildren),
-  clusterPollMs: String(before.clusterPollMs),
+  theme: initial.theme,
+  language: initial.language,
+  comfortable: initial.comfortable,
+  hideSecrets: initial.hideSecrets,
+  liveRefresh: initial.liveRefresh,
+  wideNodeChildren: String(initial.wideNodeChildren),
+  clusterPollMs: String(initial.clusterPollMs),
 });
 const busy = ref<boolean>(false);
 
@@ -32,21 +32,21 @@ const languages = computed(() =>
   (['system', 'en', 'zh-CN'] as const).map((value) => ({ value, label: t(`start.languages.${value}`) })),
 );
 
-const wholeFrom = (text: string, min: number): boolean => /^\d{1,9}$/.test(text.trim()) && Number(text) >= min;
+const isIntegerAtLeast = (text: string, min: number): boolean => /^\d{1,9}$/.test(text.trim()) && Number(text) >= min;
 const wideProblem = computed(() =>
-  wholeFrom(form.wideNodeChildren, 1) ? undefined : t('settings.number', { min: 1 }),
+  isIntegerAtLeast(form.wideNodeChildren, 1) ? undefined : t('settings.number', { min: 1 }),
 );
-const pollProblem = computed(() => (wholeFrom(form.clusterPollMs, 0) ? undefined : t('settings.number', { min: 0 })));
+const pollProblem = computed(() => (isIntegerAtLeast(form.clusterPollMs, 0) ? undefined : t('settings.number', { min: 0 })));
 
 async function save(): Promise<void> {
   if (wideProblem.value !== undefined || pollProblem.value !== undefined) return;
-  const next: Settings = {
+  const next: AppSettings = {
     ...form,
     wideNodeChildren: Number(form.wideNodeChildren),
     clusterPollMs: Number(form.clusterPollMs),
   };
   busy.value = true;
-  await app.change(next, t('settings.failed'));
+  await app.updateSettings(next, t('settings.failed'));
   emit('close');
 }
 </script>

@@ -6,45 +6,45 @@
 import { Lock, LockOpen, PanelBottom } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
-import { formatId } from '../../../../core/model/zxid.ts';
+import { formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
-import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
-import { useHealthStore } from '../../stores/status-store.ts';
+import { getConnectionHealth, useConnectionsStore } from '../../stores/connections.ts';
+import { useEnsembleStatusStore } from '../../stores/status-store.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Spinner from '../base/Spinner.vue';
 import Tooltip from '../base/Tooltip.vue';
-import { useCopy } from '../base/use-copy.ts';
-import AllowWrites from '../connection/AllowWrites.vue';
-import HealthLine from '../status/HealthLine.vue';
+import { useCopyToClipboard } from '../base/use-copy.ts';
+import AllowWritesButton from '../connection/AllowWrites.vue';
+import HealthSummaryLine from '../status/HealthLine.vue';
 import { statusWarnings } from './extensions.ts';
-import RunningJobs from './RunningJobs.vue';
+import RunningJobsIndicator from './RunningJobs.vue';
 
 const { connection } = defineProps<{ connection: ConnectionState; panelOpen: boolean }>();
 const { t, cause, count } = useText();
-const copyText = useCopy();
+const copyText = useCopyToClipboard();
 const { time, duration, bytes, number } = useFormat();
 const app = useAppStore();
 const commands = useCommandsStore();
-const ensembles = useHealthStore();
+const healthStore = useEnsembleStatusStore();
 
 /** The session's state is unknown while the UI has no connection to the backend. */
-const health = computed(() => (app.link.kind === 'open' ? healthOf(connection) : 'unknown'));
-const word = computed(() => {
+const health = computed(() => (app.link.kind === 'open' ? getConnectionHealth(connection) : 'unknown'));
+const stateLabel = computed(() => {
   if (health.value === 'unknown') return t('connection.state.unknown');
   return t(`connection.state.${health.value === 'lost' ? 'reconnecting' : connection.state}`);
 });
-const since = computed(() => {
-  const at = { time: time(connection.sinceMs) };
-  if (health.value === 'lost') return t('workbench.disconnectedSince', at);
-  if (health.value === 'unknown') return word.value;
-  if (health.value === 'waiting') return t('workbench.connectingSince', at);
-  return `${word.value} ${t('workbench.since', at)}`;
+const stateSinceText = computed(() => {
+  const params = { time: time(connection.sinceMs) };
+  if (health.value === 'lost') return t('workbench.disconnectedSince', params);
+  if (health.value === 'unknown') return stateLabel.value;
+  if (health.value === 'waiting') return t('workbench.connectingSince', params);
+  return `${stateLabel.value} ${t('workbench.since', params)}`;
 });
 // The ensemble's health is unknown while the connection waits for user input. The banner gives the reason.
-const ensemble = computed(() => (connection.needsPerson ? null : ensembles.of(connection.connectionId)));
+const ensemble = computed(() => (connection.needsPerson ? null : healthStore.of(connection.connectionId)));
 const warnings = computed(() => statusWarnings.items.flatMap((findWarning) => findWarning(connection) ?? []));
 const traffic = computed(() => {
   const { bytesIn, bytesOut } = connection.totals;
@@ -54,14 +54,14 @@ const traffic = computed(() => {
   ].join(t('common.list'));
 });
 
-async function copySession(): Promise<void> {
-  await copyText(formatId(connection.sessionId));
+async function copySessionId(): Promise<void> {
+  await copyText(formatHexId(connection.sessionId));
 }
 
-async function endWrites(): Promise<void> {
+async function revokeWrites(): Promise<void> {
   await useConnectionsStore()
     .allowWrites(connection.connectionId, false)
-    .catch((thrown: unknown) => useToastsStore().fail(t('connection.permit.failed'), thrown));
+    .catch((thrown: unknown) => useToastsStore().showError(t('connection.permit.failed'), thrown));
 }
 </script>
 
@@ -70,25 +70,25 @@ async function endWrites(): Promise<void> {
     <span class="state" role="status">
       <Spinner v-if="health === 'waiting' || health === 'lost'" :size="10" />
       <span v-else class="lamp" :class="health" aria-hidden="true" />
-      <Tooltip :text="connection.reason ? `${since}: ${cause(connection.reason)}` : since" side="top">
-        <span>{{ health === 'fine' ? word : since }}</span>
+      <Tooltip :text="connection.reason ? `${stateSinceText}: ${cause(connection.reason)}` : stateSinceText" side="top">
+        <span>{{ health === 'fine' ? stateLabel : stateSinceText }}</span>
       </Tooltip>
       <span v-if="connection.server" class="mono">{{ connection.server }}</span>
     </span>
     <button v-if="ensemble" type="button" class="ensemble" @click="commands.run('showCluster')">
-      <HealthLine :view="ensemble" />
+      <HealthSummaryLine :view="ensemble" />
     </button>
-    <AllowWrites v-slot="{ ask }" :connection-id="connection.connectionId">
+    <AllowWritesButton v-slot="{ ask }" :connection-id="connection.connectionId">
       <button type="button" class="read-only" :title="t('connection.permit.offer')" @click="ask">
         <Lock :size="11" aria-hidden="true" />{{ t('common.readOnly') }}
       </button>
-    </AllowWrites>
+    </AllowWritesButton>
     <button
       v-if="connection.writableUntilMs"
       type="button"
       class="read-only lifted"
       :title="t('connection.permit.end')"
-      @click="endWrites"
+      @click="revokeWrites"
     >
       <LockOpen :size="11" aria-hidden="true" />{{
         t('connection.permit.until', { time: time(connection.writableUntilMs) })
@@ -105,7 +105,7 @@ async function endWrites(): Promise<void> {
       <component :is="icon" :size="11" aria-hidden="true" />{{ label }}
     </button>
     <span class="gap" />
-    <RunningJobs />
+    <RunningJobsIndicator />
     <span v-if="connection.load.queued > 0">{{ t('workbench.queued', { n: number(connection.load.queued) }) }}</span>
     <span v-if="connection.load.inFlight > 0">{{
       t('workbench.inFlight', { n: number(connection.load.inFlight) })
@@ -113,7 +113,7 @@ async function endWrites(): Promise<void> {
     <span v-if="connection.sessionId !== 0n" class="own">
       {{ t('workbench.ownSession') }}
       <Tooltip :text="t('workbench.copySession', { time: duration(connection.sessionTimeoutMs) })" side="top">
-        <button type="button" class="session mono" @click="copySession">{{ formatId(connection.sessionId) }}</button>
+        <button type="button" class="session mono" @click="copySessionId">{{ formatHexId(connection.sessionId) }}</button>
       </Tooltip>
     </span>
     <Tooltip :text="traffic" side="top">
@@ -123,7 +123,7 @@ async function endWrites(): Promise<void> {
     </Tooltip>
     <Tooltip
       :text="panelOpen ? t('workbench.hidePanel') : t('workbench.showPanel')"
-      :keys="commands.keysShown('togglePanel')"
+      :keys="commands.getShortcutLabel('togglePanel')"
       side="top"
     >
       <button

@@ -6,26 +6,26 @@
 import { FileText, History, House, Lock, Plus, Settings, Unplug, X } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
-import { shortestEnd } from '../../base/short-names.ts';
+import { getShortestUniqueSuffix } from '../../base/short-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
-import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
-import { useHealthStore } from '../../stores/status-store.ts';
+import { getConnectionHealth, useConnectionsStore } from '../../stores/connections.ts';
+import { useEnsembleStatusStore } from '../../stores/status-store.ts';
 import { useMenusStore } from '../../stores/menus.ts';
-import { useTransfersStore } from '../../stores/jobs.ts';
+import { useJobsStore } from '../../stores/jobs.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import EnvironmentBadge from '../base/EnvironmentBadge.vue';
 import IconButton from '../base/IconButton.vue';
-import Menu from '../base/Menu.vue';
+import DropdownMenu from '../base/Menu.vue';
 import Spinner from '../base/Spinner.vue';
-import HealthMark from '../status/HealthMark.vue';
-import TabHealth from '../status/TabHealth.vue';
+import HealthStatusIcon from '../status/HealthMark.vue';
+import ConnectionTabHealth from '../status/TabHealth.vue';
 import AppMenu from './AppMenu.vue';
 import { useEndSession } from './use-end-session.ts';
-import { useMenuRows } from './use-menu-rows.ts';
+import { useCommandMenuItems } from './use-menu-rows.ts';
 
 const { t, count } = useText();
 const app = useAppStore();
@@ -33,26 +33,26 @@ const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
 const commands = useCommandsStore();
 const activity = useActivityStore();
-const transfers = useTransfersStore();
-const ensembles = useHealthStore();
+const transfers = useJobsStore();
+const healthStore = useEnsembleStatusStore();
 const endSession = useEndSession();
 const menus = useMenusStore();
-const rowsOf = useMenuRows();
+const toMenuItems = useCommandMenuItems();
 
 const THEMES = ['themeSystem', 'themeLight', 'themeDark'] as const;
 const LANGUAGES = ['languageSystem', 'languageEnglish', 'languageChinese'] as const;
 const settings = computed(() =>
-  rowsOf([THEMES, LANGUAGES, ['settings', 'showPalette'] as const].map((group) => group.map(menus.entry))),
+  toMenuItems([THEMES, LANGUAGES, ['settings', 'showPalette'] as const].map((group) => group.map(menus.toMenuEntry))),
 );
 
-const placeOf = ({ source, servers }: ConnectionState): string =>
+const getLocation = ({ source, servers }: ConnectionState): string =>
   source?.file.replaceAll('\\', '/') ?? servers[0] ?? '';
 
 /** Returns the connection's server or file if another tab has the same name, and otherwise an empty string. */
-function toldApart(connection: ConnectionState): string {
-  const twins = connections.list.filter(({ name }) => name === connection.name);
-  const place = shortestEnd(placeOf(connection), twins.map(placeOf));
-  return twins.length > 1 && place !== connection.name ? place : '';
+function getDisambiguator(connection: ConnectionState): string {
+  const sameNamed = connections.list.filter(({ name }) => name === connection.name);
+  const suffix = getShortestUniqueSuffix(getLocation(connection), sameNamed.map(getLocation));
+  return sameNamed.length > 1 && suffix !== connection.name ? suffix : '';
 }
 
 function close({ connectionId }: ConnectionState): void {
@@ -99,15 +99,15 @@ function onKey(event: KeyboardEvent): void {
         @keydown.enter="workbench.show(connection.connectionId)"
         @auxclick="(event) => event.button === 1 && close(connection)"
       >
-        <Spinner v-if="healthOf(connection) === 'waiting' || healthOf(connection) === 'lost'" :size="9" />
-        <Unplug v-else-if="healthOf(connection) === 'ended'" class="unplugged" :size="12" aria-hidden="true" />
+        <Spinner v-if="getConnectionHealth(connection) === 'waiting' || getConnectionHealth(connection) === 'lost'" :size="9" />
+        <Unplug v-else-if="getConnectionHealth(connection) === 'ended'" class="unplugged" :size="12" aria-hidden="true" />
         <FileText v-else-if="connection.source" class="file" :size="12" aria-hidden="true" />
-        <HealthMark v-else :tone="ensembles.of(connection.connectionId)?.tone ?? 'unknown'" />
-        <span class="name truncate" :class="healthOf(connection)" :title="connection.name">{{ connection.name }}</span>
-        <span v-if="toldApart(connection)" class="place truncate" :title="placeOf(connection)">{{
-          toldApart(connection)
+        <HealthStatusIcon v-else :tone="healthStore.of(connection.connectionId)?.tone ?? 'unknown'" />
+        <span class="name truncate" :class="getConnectionHealth(connection)" :title="connection.name">{{ connection.name }}</span>
+        <span v-if="getDisambiguator(connection)" class="place truncate" :title="getLocation(connection)">{{
+          getDisambiguator(connection)
         }}</span>
-        <TabHealth :view="ensembles.of(connection.connectionId)" />
+        <ConnectionTabHealth :view="healthStore.of(connection.connectionId)" />
         <Lock v-if="connection.readOnly" class="lock" :size="12" :aria-label="t('common.readOnly')" />
         <EnvironmentBadge v-if="!connection.source" :environment="connection.environment" />
         <!-- This button is for the mouse only. Keyboard users have a command that closes the connection. -->
@@ -138,7 +138,7 @@ function onKey(event: KeyboardEvent): void {
       class="another"
       :icon="Plus"
       :label="t('command.newConnection')"
-      :keys="commands.keysShown('newConnection')"
+      :keys="commands.getShortcutLabel('newConnection')"
       @click="commands.run('newConnection')"
     />
     <span class="gap" />
@@ -158,9 +158,9 @@ function onKey(event: KeyboardEvent): void {
       <History :size="15" aria-hidden="true" />
       <span v-if="transfers.running > 0" class="running numeric" aria-hidden="true">{{ transfers.running }}</span>
     </button>
-    <Menu :items="settings" align="end">
+    <DropdownMenu :items="settings" align="end">
       <IconButton :icon="Settings" :label="t('common.settings')" />
-    </Menu>
+    </DropdownMenu>
   </header>
 </template>
 

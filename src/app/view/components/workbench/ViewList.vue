@@ -2,13 +2,13 @@
 /** Lists the views of a connection above the tree. A click opens a view in a preview tab, as it does for a znode. */
 import { computed, type Component } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
-import { getView, HOME_VIEW, viewsOf } from '../../base/views.ts';
-import { viewOfTab, type ViewTab } from '../../i18n/command-name.ts';
+import { getView, HOME_VIEW, listConnectionViews } from '../../base/views.ts';
+import { parseViewTabId, type ViewTabId } from '../../i18n/command-name.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
-import { viewBadges, viewListRows, type Count } from './extensions.ts';
+import { viewBadges, viewListRows, type ViewBadge } from './extensions.ts';
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const { t } = useText();
@@ -16,21 +16,21 @@ const { number } = useFormat();
 const commands = useCommandsStore();
 const workbench = useWorkbenchStore();
 const views = computed(() =>
-  viewsOf(connection, 'tab').filter(({ found }) => found?.(connection.connectionId) ?? true),
+  listConnectionViews(connection, 'tab').filter(({ hasContent }) => hasContent?.(connection.connectionId) ?? true),
 );
 const extraRows = viewListRows.items.map((useRows) => useRows(() => connection));
 const badges = viewBadges.items.map((useBadges) => useBadges(() => connection));
 const active = computed(() => workbench.activeTab(connection.connectionId) ?? HOME_VIEW);
 
-const rows = computed((): (Count & { tab: ViewTab; name: string; icon: Component; keys?: string | undefined })[] => [
+const rows = computed((): (ViewBadge & { tab: ViewTabId; name: string; icon: Component; keys?: string | undefined })[] => [
   ...views.value.map(({ name, title, icon, command }) => ({
     tab: name,
     name: t(title),
     icon,
-    keys: commands.keysShown(command),
+    keys: commands.getShortcutLabel(command),
     ...badges.find(({ value }) => name in value)?.value[name],
   })),
-  ...extraRows.flatMap(({ value }) => value).map((row) => ({ ...row, icon: getView(viewOfTab(row.tab).name).icon })),
+  ...extraRows.flatMap(({ value }) => value).map((row) => ({ ...row, icon: getView(parseViewTabId(row.tab).name).icon })),
 ]);
 </script>
 
@@ -46,7 +46,7 @@ const rows = computed((): (Count & { tab: ViewTab; name: string; icon: Component
       :aria-description="note"
       :title="[name, note, keys].filter(Boolean).join(' · ')"
       @click="workbench.openView(connection.connectionId, tab, false)"
-      @dblclick="workbench.keepTab(connection.connectionId, tab)"
+      @dblclick="workbench.pinTab(connection.connectionId, tab)"
     >
       <component :is="icon" :size="15" :stroke-width="1.75" aria-hidden="true" />
       <span class="truncate name">{{ name }}</span>

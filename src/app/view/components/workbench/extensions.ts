@@ -5,17 +5,17 @@ import type { ConnectionState } from '../../../contract/connections.ts';
 import type { BoundComponent } from '../../base/bound-component.ts';
 import { defineExtensionPoint } from '../../base/extension-point.ts';
 import { defineSlot } from '../../base/slot.ts';
-import type { ViewName, ViewTab } from '../../i18n/command-name.ts';
+import type { ViewName, ViewTabId } from '../../i18n/command-name.ts';
 import type { MessageKey } from '../../i18n/i18n.ts';
 
 /** The badge next to a view's name: a number, its description, and whether it indicates a problem. */
-export interface Count {
+export interface ViewBadge {
   readonly figure?: number;
   readonly note?: string;
   readonly troubled?: boolean;
 }
 
-export type ViewBadges = Partial<Record<ViewName, Count>>;
+export type ViewBadges = Partial<Record<ViewName, ViewBadge>>;
 
 /** The view list calls such a composable once, during its setup. */
 type ViewListComposable<Value> = (connection: () => ConnectionState) => ComputedRef<Value>;
@@ -25,7 +25,7 @@ export const viewBadges = defineExtensionPoint<ViewListComposable<ViewBadges>>()
 
 /** Rows that follow the views in the view list. Each has the icon of the view that its tab shows. */
 export const viewListRows =
-  defineExtensionPoint<ViewListComposable<readonly (Count & { readonly tab: ViewTab; readonly name: string })[]>>();
+  defineExtensionPoint<ViewListComposable<readonly (ViewBadge & { readonly tab: ViewTabId; readonly name: string })[]>>();
 
 /** The content of the home view. The first page that applies to the connection is shown. */
 export const homePages = defineExtensionPoint<(connection: ConnectionState) => BoundComponent | undefined>();

@@ -8,7 +8,7 @@ import type { ConnectionState } from '../../../contract/connections.ts';
  * as after a restart without data. Such a server closes the connection without a reply
  * (ZooKeeperServer.processConnectRequest).
  */
-export function areBehind(
+export function areServersBehindSession(
   { state, sinceMs, lastZxid }: Pick<ConnectionState, 'state' | 'sinceMs' | 'lastZxid'>,
   servers: readonly Pick<ServerStatus, 'zxid' | 'atMs'>[],
 ): boolean {

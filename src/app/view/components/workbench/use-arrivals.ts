@@ -4,40 +4,40 @@
  */
 
 import { onBeforeUnmount, onMounted, watch } from 'vue';
-import { maskLogins } from '../../../../core/model/connect-string.ts';
-import { connectStringIn } from '../../base/paste/read-pasted.ts';
+import { maskEmbeddedPasswords } from '../../../../core/model/connect-string.ts';
+import { extractConnectString } from '../../base/paste/read-pasted.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
-import { useArrivalsStore, type Arrival } from '../../stores/arrivals.ts';
+import { useOpenRequestsStore, type OpenRequest } from '../../stores/arrivals.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
-import { newDraft } from '../../stores/profiles.ts';
+import { createEmptyProfileDraft } from '../../stores/profiles.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 
-const DRAGS = ['dragover', 'drop'] as const;
+const DRAG_EVENTS = ['dragover', 'drop'] as const;
 
-export function useArrivals(): void {
+export function useOpenRequestHandler(): void {
   const { t, count } = useText();
-  const arrivals = useArrivalsStore();
+  const openRequests = useOpenRequestsStore();
   const activity = useActivityStore();
   const dialogs = useDialogsStore();
   const toasts = useToastsStore();
 
   function showLink(link: string): void {
-    const connectString = connectStringIn(link);
-    if (connectString === null) toasts.note(t('desktop.badLink', { link: maskLogins(link) }));
-    else dialogs.open({ kind: 'connection', draft: { ...newDraft(), connectString }, savedAuth: [] });
+    const connectString = extractConnectString(link);
+    if (connectString === null) toasts.showSticky(t('desktop.badLink', { link: maskEmbeddedPasswords(link) }));
+    else dialogs.open({ kind: 'connection', draft: { ...createEmptyProfileDraft(), connectString }, savedAuth: [] });
   }
 
-  function show(arrival: Arrival): void {
-    arrivals.drop(arrival);
-    if (arrival.kind === 'link') showLink(arrival.link);
-    else if (arrival.kind === 'file') dialogs.open({ kind: 'openFile', file: arrival.file });
-    else if (arrival.kind === 'job') activity.showJob(arrival.jobId);
-    else toasts.note(count('desktop.crashed', arrival.edits));
+  function show(request: OpenRequest): void {
+    openRequests.drop(request);
+    if (request.kind === 'link') showLink(request.link);
+    else if (request.kind === 'file') dialogs.open({ kind: 'openFile', file: request.file });
+    else if (request.kind === 'job') activity.showJob(request.jobId);
+    else toasts.showSticky(count('desktop.crashed', request.edits));
   }
 
   watch(
-    () => [arrivals.waiting, dialogs.current] as const,
+    () => [openRequests.pending, dialogs.current] as const,
     ([[first], current]) => {
       if (first !== undefined && current === null) show(first);
     },
@@ -51,8 +51,8 @@ export function useArrivals(): void {
     if (event.defaultPrevented || event.dataTransfer?.types.includes('Files') !== true) return;
     // Without this, the browser would navigate to the dropped file.
     event.preventDefault();
-    if (event.type === 'drop') arrivals.addFiles(event.dataTransfer.files);
+    if (event.type === 'drop') openRequests.addFiles(event.dataTransfer.files);
   }
-  onMounted(() => DRAGS.forEach((name) => window.addEventListener(name, onDrag)));
-  onBeforeUnmount(() => DRAGS.forEach((name) => window.removeEventListener(name, onDrag)));
+  onMounted(() => DRAG_EVENTS.forEach((name) => window.addEventListener(name, onDrag)));
+  onBeforeUnmount(() => DRAG_EVENTS.forEach((name) => window.removeEventListener(name, onDrag)));
 }

@@ -1,15 +1,15 @@
 /** Suggests completions for a znode path from the children of the typed parent. */
 
 import { onBeforeUnmount, ref, shallowRef, watch, type Ref } from 'vue';
-import { completionQuery, completions } from '../../base/path-completion.ts';
+import { parsePathCompletionQuery, getPathCompletions } from '../../base/path-completion.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { usePathsStore } from '../../stores/paths.ts';
+import { usePathCompletionStore } from '../../stores/paths.ts';
 
-const OFFERED_MAX = 200;
-const ASK_AFTER_MS = 60;
+const MAX_SUGGESTIONS = 200;
+const DEBOUNCE_MS = 60;
 
-export interface Completion {
+export interface PathCompletion {
   /** The suggested paths. */
   readonly offered: Ref<readonly string[]>;
   /** A message to show instead of suggestions, or null. */
@@ -22,47 +22,47 @@ export interface Completion {
  *
  * @param inputText The text of the field.
  */
-export function useCompletion(connectionId: () => string, typed: Ref<string>, active: Ref<boolean>): Completion {
-  const paths = usePathsStore();
+export function usePathCompletion(connectionId: () => string, inputText: Ref<string>, active: Ref<boolean>): PathCompletion {
+  const paths = usePathCompletionStore();
   const { t } = useText();
   const { number } = useFormat();
-  const offered = shallowRef<readonly string[]>([]);
+  const completedPaths = shallowRef<readonly string[]>([]);
   const note = ref<string | null>(null);
   const busy = ref<boolean>(false);
-  let abort: AbortController | null = null;
+  let activeController: AbortController | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
-  const show = (list: readonly string[], line: string | null): void => {
+  const show = (list: readonly string[], message: string | null): void => {
     busy.value = false;
-    offered.value = list;
-    note.value = line;
+    completedPaths.value = list;
+    note.value = message;
   };
 
-  async function ask(): Promise<void> {
-    abort?.abort();
-    const query = completionQuery(typed.value.trim());
+  async function loadSuggestions(): Promise<void> {
+    activeController?.abort();
+    const query = parsePathCompletionQuery(inputText.value.trim());
     if (query === null) return show([], null);
-    const mine = new AbortController();
-    abort = mine;
+    const controller = new AbortController();
+    activeController = controller;
     busy.value = true;
-    const found = await paths.namesOf(connectionId(), query.parent, mine.signal);
-    if (abort !== mine) return undefined;
-    if (found.kind === 'wide') return show([], t('workbench.wideCompletions', { count: number(found.count) }));
-    if (found.kind === 'failed') return show([], t('workbench.completionFailed', { path: query.parent }));
-    const list = completions(found.names, query, OFFERED_MAX);
-    const none =
-      found.names.length > 0 && query.prefix !== '' ? t('workbench.noCompletions', { path: query.parent }) : null;
-    return show(list, list.length === 0 ? none : null);
+    const listing = await paths.getChildNames(connectionId(), query.parent, controller.signal);
+    if (activeController !== controller) return undefined;
+    if (listing.kind === 'wide') return show([], t('workbench.wideCompletions', { count: number(listing.count) }));
+    if (listing.kind === 'failed') return show([], t('workbench.completionFailed', { path: query.parent }));
+    const list = getPathCompletions(listing.names, query, MAX_SUGGESTIONS);
+    const noMatchText =
+      listing.names.length > 0 && query.prefix !== '' ? t('workbench.noCompletions', { path: query.parent }) : null;
+    return show(list, list.length === 0 ? noMatchText : null);
   }
 
-  watch([typed, active], ([, on]) => {
+  watch([inputText, active], ([, isActive]) => {
     clearTimeout(timer);
-    if (on) timer = setTimeout(() => void ask(), ASK_AFTER_MS);
+    if (isActive) timer = setTimeout(() => void loadSuggestions(), DEBOUNCE_MS);
     else show([], null);
   });
   onBeforeUnmount(() => {
     clearTimeout(timer);
-    abort?.abort();
+    activeController?.abort();
   });
-  return { offered, note, busy };
+  return { offered: completedPaths, note, busy };
 }

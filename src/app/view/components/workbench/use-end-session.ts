@@ -1,13 +1,13 @@
 /** Closes or renews the session of a connection. It asks for confirmation only if something would be lost. */
 
 import { useText } from '../../i18n/use-text.ts';
-import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
+import { getConnectionHealth, useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useUnsavedStore } from '../../stores/unsaved.ts';
+import { useUnsavedEditsStore } from '../../stores/unsaved.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
 
-export interface EndSession {
+export interface EndSessionActions {
   readonly close: (connectionId: string) => Promise<void>;
   /**
    * Opens a new session with the saved settings, and keeps the tabs and unsaved edits. It does nothing if a live
@@ -18,37 +18,37 @@ export interface EndSession {
   readonly renew: (connectionId: string, refused?: boolean) => Promise<void>;
 }
 
-export function useEndSession(): EndSession {
+export function useEndSession(): EndSessionActions {
   const { t } = useText();
   const connections = useConnectionsStore();
   const dialogs = useDialogsStore();
   const toasts = useToastsStore();
   const watches = useWatchesStore();
-  const unsaved = useUnsavedStore();
+  const unsaved = useUnsavedEditsStore();
   return {
     async close(connectionId) {
       try {
         // A file has no session, so closing it loses nothing.
         if (connections.byId.get(connectionId)?.source !== undefined) return await connections.close(connectionId);
-        const { ephemerals } = await connections.ending(connectionId);
-        const loses =
-          unsaved.of(connectionId).length > 0 || watches.standing(connectionId).length > 0 || ephemerals.count > 0;
-        if (loses) dialogs.open({ kind: 'endSession', connectionId, renew: false, ephemerals });
+        const { ephemerals } = await connections.getCloseImpact(connectionId);
+        const wouldLoseState =
+          unsaved.of(connectionId).length > 0 || watches.getActive(connectionId).length > 0 || ephemerals.count > 0;
+        if (wouldLoseState) dialogs.open({ kind: 'endSession', connectionId, renew: false, ephemerals });
         else await connections.close(connectionId);
       } catch (thrown) {
-        toasts.fail(t('workbench.closeFailed'), thrown, connectionId);
+        toasts.showError(t('workbench.closeFailed'), thrown, connectionId);
       }
     },
     async renew(connectionId, refused = false) {
       try {
-        const { ephemerals, outdated } = await connections.ending(connectionId);
+        const { ephemerals, outdated } = await connections.getCloseImpact(connectionId);
         const state = connections.byId.get(connectionId);
-        if (!outdated && !refused && (state === undefined || (healthOf(state) !== 'ended' && !state.needsPerson)))
+        if (!outdated && !refused && (state === undefined || (getConnectionHealth(state) !== 'ended' && !state.needsPerson)))
           return;
         if (ephemerals.count > 0) dialogs.open({ kind: 'endSession', connectionId, renew: true, ephemerals });
         else await connections.reopen(connectionId);
       } catch (thrown) {
-        toasts.fail(t('workbench.reopenFailed'), thrown, connectionId);
+        toasts.showError(t('workbench.reopenFailed'), thrown, connectionId);
       }
     },
   };

@@ -4,15 +4,15 @@
  */
 
 import { onBeforeUnmount, onMounted } from 'vue';
-import { useUnsavedStore } from '../../stores/unsaved.ts';
+import { useUnsavedEditsStore } from '../../stores/unsaved.ts';
 
-export function useLeaving(): void {
-  const unsaved = useUnsavedStore();
+export function useUnsavedChangesGuard(): void {
+  const unsaved = useUnsavedEditsStore();
 
-  function onLeave(event: BeforeUnloadEvent): void {
-    if (unsaved.any()) event.preventDefault();
+  function onBeforeUnload(event: BeforeUnloadEvent): void {
+    if (unsaved.hasAny()) event.preventDefault();
   }
 
-  onMounted(() => window.addEventListener('beforeunload', onLeave));
-  onBeforeUnmount(() => window.removeEventListener('beforeunload', onLeave));
+  onMounted(() => window.addEventListener('beforeunload', onBeforeUnload));
+  onBeforeUnmount(() => window.removeEventListener('beforeunload', onBeforeUnload));
 }

@@ -1,18 +1,18 @@
 /** Converts commands to items for an in-page menu, with their shortcuts and their enabled and checked state. */
 
-import type { MenuEntry } from '../../../contract/window.ts';
+import type { NativeMenuItem } from '../../../contract/window.ts';
 import { useCommandsStore, type CommandId } from '../../stores/commands.ts';
 import { useMenusStore } from '../../stores/menus.ts';
 import type { MenuItem } from '../base/menu-item.ts';
 
 /** @returns A function that converts groups of commands to menu items, with a separator between groups. */
-export function useMenuRows(): (groups: readonly (readonly MenuEntry[])[]) => MenuItem[] {
+export function useCommandMenuItems(): (groups: readonly (readonly NativeMenuItem[])[]) => MenuItem[] {
   const commands = useCommandsStore();
   const menus = useMenusStore();
-  const rowOf = ({ command, label, enabled, chosen }: MenuEntry): MenuItem => ({
+  const toMenuItem = ({ command, label, enabled, chosen }: NativeMenuItem): MenuItem => ({
     id: command,
     label,
-    keys: commands.keysShown(command as CommandId),
+    keys: commands.getShortcutLabel(command as CommandId),
     disabled: !enabled,
     checked: chosen ?? undefined,
     run: () => menus.run(command),
@@ -22,6 +22,6 @@ export function useMenuRows(): (groups: readonly (readonly MenuEntry[])[]) => Me
       .filter((group) => group.length > 0)
       .flatMap((group, at) => [
         ...(at === 0 ? [] : [{ kind: 'separator' as const, id: `line ${at}` }]),
-        ...group.map(rowOf),
+        ...group.map(toMenuItem),
       ]);
 }

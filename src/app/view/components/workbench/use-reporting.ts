@@ -6,25 +6,25 @@
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useCommand } from '../base/use-command.ts';
+import { useCommandHandler } from '../base/use-command.ts';
 
-export function useReporting(): void {
+export function useDiagnosticsCommands(): void {
   const { t } = useText();
   const app = useAppStore();
   const toasts = useToastsStore();
   const isDesktop = (): boolean => app.info?.host === 'electron';
 
-  useCommand(
+  useCommandHandler(
     'showLogs',
-    () => void app.showLogs().catch((thrown: unknown) => toasts.fail(t('command.showLogs'), thrown)),
+    () => void app.showLogs().catch((thrown: unknown) => toasts.showError(t('command.showLogs'), thrown)),
     isDesktop,
   );
-  useCommand(
+  useCommandHandler(
     'copyDetails',
     () =>
       void app.copyDetails().then(
-        () => toasts.say(t('common.copied')),
-        (thrown: unknown) => toasts.fail(t('command.copyDetails'), thrown),
+        () => toasts.show(t('common.copied')),
+        (thrown: unknown) => toasts.showError(t('command.copyDetails'), thrown),
       ),
     isDesktop,
   );

@@ -10,57 +10,57 @@ export interface HexEdit {
   readonly added: Uint8Array;
 }
 
-export interface HexState {
+export interface HexEditorState {
   readonly bytes: Uint8Array;
   readonly undo: readonly HexEdit[];
   readonly redo: readonly HexEdit[];
 }
 
 /** Older edits are dropped from the undo stack, because each edit can hold a lot of data. */
-const UNDO_MAX = 1000;
+const MAX_UNDO_STEPS = 1000;
 
-export function hexState(bytes: Uint8Array): HexState {
+export function createHexEditorState(bytes: Uint8Array): HexEditorState {
   return { bytes, undo: [], redo: [] };
 }
 
 /** Replaces `count` bytes at offset `at` with `added`. The range is clamped to the buffer. */
-export function splice(state: HexState, at: number, count: number, added: Uint8Array): HexState {
+export function spliceHexBytes(state: HexEditorState, at: number, count: number, added: Uint8Array): HexEditorState {
   const from = Math.min(Math.max(at, 0), state.bytes.length);
   const removed = state.bytes.slice(from, Math.min(from + Math.max(count, 0), state.bytes.length));
   if (removed.length === 0 && added.length === 0) return state;
   const edit: HexEdit = { at: from, removed, added };
-  return { bytes: apply(state.bytes, edit), undo: [...state.undo.slice(-UNDO_MAX + 1), edit], redo: [] };
+  return { bytes: applyEdit(state.bytes, edit), undo: [...state.undo.slice(-MAX_UNDO_STEPS + 1), edit], redo: [] };
 }
 
 /** Sets the high or low nibble of a byte. At the end of the buffer, this appends a new byte. */
-export function setDigit(state: HexState, at: number, high: boolean, digit: number): HexState {
+export function setHexDigit(state: HexEditorState, at: number, high: boolean, digit: number): HexEditorState {
   const old = state.bytes[at] ?? 0;
   const byte = high ? (digit << 4) | (old & 0x0f) : (old & 0xf0) | digit;
-  return splice(state, at, at < state.bytes.length ? 1 : 0, Uint8Array.of(byte));
+  return spliceHexBytes(state, at, at < state.bytes.length ? 1 : 0, Uint8Array.of(byte));
 }
 
 /** Undoes the last edit. `at` is the offset of that edit, or null if there is nothing to undo. */
-export function undo(state: HexState): { readonly state: HexState; readonly at: number | null } {
+export function undo(state: HexEditorState): { readonly state: HexEditorState; readonly at: number | null } {
   const edit = state.undo.at(-1);
   if (edit === undefined) return { state, at: null };
-  const back: HexEdit = { at: edit.at, removed: edit.added, added: edit.removed };
+  const inverse: HexEdit = { at: edit.at, removed: edit.added, added: edit.removed };
   return {
-    state: { bytes: apply(state.bytes, back), undo: state.undo.slice(0, -1), redo: [...state.redo, edit] },
+    state: { bytes: applyEdit(state.bytes, inverse), undo: state.undo.slice(0, -1), redo: [...state.redo, edit] },
     at: edit.at,
   };
 }
 
 /** Reapplies the last undone edit. */
-export function redo(state: HexState): { readonly state: HexState; readonly at: number | null } {
+export function redo(state: HexEditorState): { readonly state: HexEditorState; readonly at: number | null } {
   const edit = state.redo.at(-1);
   if (edit === undefined) return { state, at: null };
   return {
-    state: { bytes: apply(state.bytes, edit), undo: [...state.undo, edit], redo: state.redo.slice(0, -1) },
+    state: { bytes: applyEdit(state.bytes, edit), undo: [...state.undo, edit], redo: state.redo.slice(0, -1) },
     at: edit.at,
   };
 }
 
-function apply(bytes: Uint8Array, edit: HexEdit): Uint8Array {
+function applyEdit(bytes: Uint8Array, edit: HexEdit): Uint8Array {
   const out = new Uint8Array(bytes.length - edit.removed.length + edit.added.length);
   out.set(bytes.subarray(0, edit.at));
   out.set(edit.added, edit.at);

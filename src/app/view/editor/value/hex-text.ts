@@ -1,23 +1,23 @@
 /** Formats bytes as hex digits and ASCII characters, and parses pasted hex text. */
 
-export const ROW_BYTES = 16;
+export const HEX_ROW_BYTES = 16;
 
 /** The strings `00` to `ff`, precomputed because rows are rendered often. */
-const PAIRS: readonly string[] = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
+const HEX_PAIRS: readonly string[] = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
 /** Formats a byte as two hex digits. */
-export const hexPair = (byte: number): string => PAIRS[byte] as string;
+export const byteToHex = (byte: number): string => HEX_PAIRS[byte] as string;
 
 /** Returns the ASCII character for a byte, or a middle dot if the byte is not printable. */
-export const asciiOf = (byte: number): string => (byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '·');
+export const byteToPrintableAscii = (byte: number): string => (byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '·');
 
 /** Formats an offset as eight hex digits. */
-export const formatOffset = (offset: number): string => offset.toString(16).padStart(8, '0');
+export const formatHexOffset = (offset: number): string => offset.toString(16).padStart(8, '0');
 
 /** Formats up to `maxBytes` bytes as space-separated hex pairs. */
-export function hexDump(bytes: Uint8Array, bytesMax = bytes.length): string {
+export function formatHexBytes(bytes: Uint8Array, maxBytes = bytes.length): string {
   const out: string[] = [];
-  for (const byte of bytes.subarray(0, bytesMax)) out.push(hexPair(byte));
+  for (const byte of bytes.subarray(0, maxBytes)) out.push(byteToHex(byte));
   return out.join(' ');
 }
 
@@ -27,7 +27,7 @@ export function hexDump(bytes: Uint8Array, bytesMax = bytes.length): string {
  *
  * @returns Null if the text is not valid hex.
  */
-export function parseHex(text: string): Uint8Array | null {
+export function parsePastedHex(text: string): Uint8Array | null {
   const digits = text
     .replace(/0x|\\x/gi, ' ')
     .replace(/[\s,:;]+/g, ' ')
@@ -47,12 +47,12 @@ export function parseHex(text: string): Uint8Array | null {
  *
  * @param from The first offset, which must be at the start of a line.
  */
-export function hexLines(bytes: Uint8Array, bytesMax: number, from = 0): string {
+export function formatHexDump(bytes: Uint8Array, maxBytes: number, from = 0): string {
   const out: string[] = [];
-  const end = Math.min(bytes.length, from + bytesMax);
-  for (let at = from; at < end; at += ROW_BYTES) {
-    const row = bytes.subarray(at, Math.min(at + ROW_BYTES, end));
-    out.push(`${formatOffset(at)}  ${hexDump(row).padEnd(ROW_BYTES * 3)} ${[...row].map(asciiOf).join('')}`);
+  const end = Math.min(bytes.length, from + maxBytes);
+  for (let at = from; at < end; at += HEX_ROW_BYTES) {
+    const row = bytes.subarray(at, Math.min(at + HEX_ROW_BYTES, end));
+    out.push(`${formatHexOffset(at)}  ${formatHexBytes(row).padEnd(HEX_ROW_BYTES * 3)} ${[...row].map(byteToPrintableAscii).join('')}`);
   }
   return out.join('\n');
 }

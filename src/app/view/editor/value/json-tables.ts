@@ -3,9 +3,9 @@
  * long numbers lose no digits.
  */
 
-import { fieldText, parseJson, type JsonNode } from '../../../../core/filter/json-path.ts';
+import { getJsonFieldText, parseJsonTree, type JsonNode } from '../../../../core/filter/json-path.ts';
 
-export interface JsonRow {
+export interface JsonTableRow {
   /** The row's array index, or its property name in the parent object. */
   readonly key: string;
   readonly cells: ReadonlyMap<string, string>;
@@ -15,14 +15,14 @@ export interface JsonTable {
   /** The JSON path of the collection, such as `$.shards.replicas`. */
   readonly path: string;
   readonly columns: readonly string[];
-  readonly rows: readonly JsonRow[];
+  readonly rows: readonly JsonTableRow[];
 }
 
-export const TABLE_UNITS_MAX = 2_000_000;
-const LONG_UNITS = 50_000;
-const COLUMNS_MAX = 60;
-const TABLES_MAX = 50;
-const DEPTH_MAX = 8;
+export const MAX_JSON_TABLE_TEXT_LENGTH = 2_000_000;
+const LONG_TEXT_LENGTH = 50_000;
+const MAX_COLUMNS = 60;
+const MAX_TABLES = 50;
+const MAX_DEPTH = 8;
 
 function membersOf({ type, children = [] }: JsonNode): (readonly [string, JsonNode])[] {
   if (type === 'array') return children.map((item, at) => [String(at), item]);
@@ -37,31 +37,31 @@ function membersOf({ type, children = [] }: JsonNode): (readonly [string, JsonNo
  *
  * @param names The property names of each object.
  */
-function columnsOf(names: readonly (readonly string[])[]): string[] | null {
+function findColumns(names: readonly (readonly string[])[]): string[] | null {
   const filled = names.flat();
   const columns = [...new Set(filled)];
-  return columns.length <= COLUMNS_MAX && 2 * filled.length > columns.length * names.length ? columns : null;
+  return columns.length <= MAX_COLUMNS && 2 * filled.length > columns.length * names.length ? columns : null;
 }
 
-function tableOf(text: string, path: string, members: ReturnType<typeof membersOf>): JsonTable | null {
+function buildTable(text: string, path: string, members: ReturnType<typeof membersOf>): JsonTable | null {
   if (members.length < 2 || members.some(([, { type }]) => type !== 'object')) return null;
   const rows = members.map(([key, row]) => ({
     key,
-    cells: new Map(membersOf(row).map(([name, value]) => [name, fieldText(text, value)])),
+    cells: new Map(membersOf(row).map(([name, value]) => [name, getJsonFieldText(text, value)])),
   }));
-  const columns = columnsOf(rows.map(({ cells }) => [...cells.keys()]));
+  const columns = findColumns(rows.map(({ cells }) => [...cells.keys()]));
   return columns === null ? null : { path, columns, rows };
 }
 
 const isObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-function holdsTable(value: unknown, depth: number): boolean {
+function containsTable(value: unknown, depth: number): boolean {
   if (typeof value !== 'object' || value === null) return false;
   const members: unknown[] = Object.values(value);
-  if (members.length >= 2 && members.every(isObject) && columnsOf(members.map((row) => Object.keys(row))) !== null)
+  if (members.length >= 2 && members.every(isObject) && findColumns(members.map((row) => Object.keys(row))) !== null)
     return true;
-  return depth < DEPTH_MAX && members.some((member) => holdsTable(member, depth + 1));
+  return depth < MAX_DEPTH && members.some((member) => containsTable(member, depth + 1));
 }
 
 /**
@@ -69,9 +69,9 @@ function holdsTable(value: unknown, depth: number): boolean {
  * but counts a duplicate key only once.
  */
 export function hasJsonTable(text: string): boolean {
-  if (text.length < LONG_UNITS || text.length > TABLE_UNITS_MAX) return jsonTables(text).length > 0;
+  if (text.length < LONG_TEXT_LENGTH || text.length > MAX_JSON_TABLE_TEXT_LENGTH) return findJsonTables(text).length > 0;
   try {
-    return holdsTable(JSON.parse(text), 0);
+    return containsTable(JSON.parse(text), 0);
   } catch {
     return false;
   }
@@ -80,18 +80,18 @@ export function hasJsonTable(text: string): boolean {
 /**
  * Returns a table for each array or object whose members are similar objects. The table with the most rows comes first.
  */
-export function jsonTables(text: string): JsonTable[] {
+export function findJsonTables(text: string): JsonTable[] {
   const tables: JsonTable[] = [];
   function visit(node: JsonNode, path: string, depth: number): void {
     const members = membersOf(node);
-    const table = tableOf(text, path, members);
+    const table = buildTable(text, path, members);
     if (table !== null) tables.push(table);
-    for (const [key, member] of depth < DEPTH_MAX ? members : []) {
+    for (const [key, member] of depth < MAX_DEPTH ? members : []) {
       if (member.children !== undefined)
         visit(member, node.type === 'array' ? `${path}[${key}]` : `${path}.${key}`, depth + 1);
     }
   }
-  const root = text.length > TABLE_UNITS_MAX ? null : parseJson(text);
+  const root = text.length > MAX_JSON_TABLE_TEXT_LENGTH ? null : parseJsonTree(text);
   if (root !== null) visit(root, '$', 0);
-  return tables.sort((a, b) => b.rows.length - a.rows.length).slice(0, TABLES_MAX);
+  return tables.sort((a, b) => b.rows.length - a.rows.length).slice(0, MAX_TABLES);
 }

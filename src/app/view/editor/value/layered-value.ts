@@ -3,30 +3,30 @@
  * encoding.
  */
 
-import { plainText, utf8Bytes } from '../../../../core/values/charsets/unicode.ts';
-import { LAYERS, type LayerName } from '../../../../core/values/layers.ts';
-import { closeValue, openValue, type OpenedValue } from '../../../../core/values/open-value.ts';
-import { ValueError, attempt } from '../../../../core/values/value-error.ts';
-import { chainOf, valueText } from '../../../../core/values/value-text.ts';
+import { tryDecodePlainText, toUtf8Bytes } from '../../../../core/values/charsets/unicode.ts';
+import { VALUE_LAYER_CODECS, type ValueLayerName } from '../../../../core/values/layers.ts';
+import { reencodeValueLayers, decodeValueLayers, type DecodedValue } from '../../../../core/values/open-value.ts';
+import { ValueError, catchValueError } from '../../../../core/values/value-error.ts';
+import { formatLayerChain, decodeValueAsText } from '../../../../core/values/value-text.ts';
 
 /** An edited value: its decoded content, and the layers that encode it again for saving. */
-export interface LayeredEdit extends OpenedValue {
+export interface LayeredValueEdit extends DecodedValue {
   /** Set if the text encoding cannot represent a character. The edit is then held as UTF-8 and must not be saved. */
   readonly unwritable: ValueError | null;
 }
 
-export const isEncoding = (name: LayerName): boolean => LAYERS[name].kind === 'encoding';
-export const namesOf = ({ layers }: OpenedValue): LayerName[] => layers.map(({ name }) => name);
+export const isTextEncodingLayer = (name: ValueLayerName): boolean => VALUE_LAYER_CODECS[name].kind === 'encoding';
+export const getLayerNames = ({ layers }: DecodedValue): ValueLayerName[] => layers.map(({ name }) => name);
 
 /** Encodes new content with the layers of the original value. Returns the bytes to store and a record of the edit. */
-export function editedWithin(
-  { layers }: OpenedValue,
+export function encodeLayeredEdit(
+  { layers }: DecodedValue,
   bytes: Uint8Array,
-): { data: Uint8Array<ArrayBuffer>; edit: LayeredEdit } {
-  const closed = attempt(() => closeValue({ layers }, bytes));
-  const unwritable = closed instanceof ValueError ? closed : null;
+): { data: Uint8Array<ArrayBuffer>; edit: LayeredValueEdit } {
+  const encoded = catchValueError(() => reencodeValueLayers({ layers }, bytes));
+  const unwritable = encoded instanceof ValueError ? encoded : null;
   const data =
-    unwritable === null ? closed : closeValue({ layers: layers.filter(({ name }) => !isEncoding(name)) }, bytes);
+    unwritable === null ? encoded : reencodeValueLayers({ layers: layers.filter(({ name }) => !isTextEncodingLayer(name)) }, bytes);
   return { data: data as Uint8Array<ArrayBuffer>, edit: { layers, bytes, stopped: null, unwritable } };
 }
 
@@ -34,23 +34,23 @@ export function editedWithin(
  * Decodes a value with the layers that the user chose for another value. Falls back to the detected layers if the
  * chosen ones fail or garble the text.
  */
-export function openPreferring(stored: Uint8Array, layers: readonly LayerName[] | undefined): OpenedValue {
-  const recognised = openValue(stored);
-  if (layers === undefined) return recognised;
-  const { opened, text } = valueText(stored, { layers });
-  if (layers.every((name, at) => recognised.layers[at]?.name === name)) return opened;
-  const garblesUtf8 = opened.layers.some(({ name, outer }) => isEncoding(name) && (plainText(outer) ?? text) !== text);
-  return opened.stopped !== null || text === null || garblesUtf8 ? recognised : opened;
+export function decodeWithPreferredLayers(stored: Uint8Array, layers: readonly ValueLayerName[] | undefined): DecodedValue {
+  const detected = decodeValueLayers(stored);
+  if (layers === undefined) return detected;
+  const { opened, text } = decodeValueAsText(stored, { layers });
+  if (layers.every((name, at) => detected.layers[at]?.name === name)) return opened;
+  const garblesUtf8 = opened.layers.some(({ name, outer }) => isTextEncodingLayer(name) && (tryDecodePlainText(outer) ?? text) !== text);
+  return opened.stopped !== null || text === null || garblesUtf8 ? detected : opened;
 }
 
 /** One side of a value comparison. */
-export interface Side {
+export interface ValueDiffSide {
   /** The decoded content. For a binary format, this is its text rendering if every side can be shown as text. */
   readonly data: Uint8Array | null;
   /** The layers as a label, such as `gzip › GBK`. Empty if there are no layers. */
   readonly chain: string;
   /** The decoded value, or null if `data` cannot be encoded again. */
-  readonly opened: OpenedValue | null;
+  readonly opened: DecodedValue | null;
 }
 
 /**
@@ -58,25 +58,25 @@ export interface Side {
  *
  * @param layers The layers of the edited value, if one of the values is an edit.
  */
-export function sidesOf<const Values extends readonly (Uint8Array | null)[]>(
+export function buildValueDiffSides<const Values extends readonly (Uint8Array | null)[]>(
   values: Values,
-  layers?: readonly LayerName[],
-): { [At in keyof Values]: Side } {
+  layers?: readonly ValueLayerName[],
+): { [At in keyof Values]: ValueDiffSide } {
   const all = values.map(
     (stored) =>
-      stored && valueText(stored, { layers: layers?.length ? namesOf(openPreferring(stored, layers)) : undefined }),
+      stored && decodeValueAsText(stored, { layers: layers?.length ? getLayerNames(decodeWithPreferredLayers(stored, layers)) : undefined }),
   );
-  const readable = all.every((one) => one?.text !== null);
-  return all.map((one): Side => {
-    if (one === null) return { data: null, chain: '', opened: null };
-    if (readable && one.reader !== null)
-      return { data: utf8Bytes(one.text ?? ''), chain: chainOf(one.labels), opened: null };
+  const readable = all.every((decoded) => decoded?.text !== null);
+  return all.map((decoded): ValueDiffSide => {
+    if (decoded === null) return { data: null, chain: '', opened: null };
+    if (readable && decoded.reader !== null)
+      return { data: toUtf8Bytes(decoded.text ?? ''), chain: formatLayerChain(decoded.labels), opened: null };
     // When another side is binary, text is shown as the bytes of its original encoding.
-    const shown = one.opened.layers.filter(({ name }) => readable || !isEncoding(name));
+    const shownLayers = decoded.opened.layers.filter(({ name }) => readable || !isTextEncodingLayer(name));
     return {
-      data: one.opened.layers[shown.length]?.outer ?? one.opened.bytes,
-      chain: chainOf(one.labels.slice(0, shown.length)),
-      opened: one.opened,
+      data: decoded.opened.layers[shownLayers.length]?.outer ?? decoded.opened.bytes,
+      chain: formatLayerChain(decoded.labels.slice(0, shownLayers.length)),
+      opened: decoded.opened,
     };
-  }) as { [At in keyof Values]: Side };
+  }) as { [At in keyof Values]: ValueDiffSide };
 }

@@ -5,7 +5,7 @@
 
 export type LineEnding = 'none' | 'lf' | 'crlf' | 'cr' | 'mixed';
 
-export interface TextForm {
+export interface DecodedText {
   /** The text without the byte order mark. Line endings are unchanged. */
   readonly text: string;
   /** Whether the bytes start with the UTF-8 byte order mark (EF BB BF). */
@@ -13,14 +13,14 @@ export interface TextForm {
   readonly lineEnding: LineEnding;
 }
 
-const MARK = '\ufeff';
+const BYTE_ORDER_MARK = '\ufeff';
 const LF = 10;
 const CR = 13;
 /**
  * `fatal` rejects malformed input instead of replacing it. `ignoreBOM` leaves the byte order mark in the text, so that
  * it can be detected and preserved.
  */
-const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+const strictDecoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const encoder = new TextEncoder();
 
 /**
@@ -28,25 +28,25 @@ const encoder = new TextEncoder();
  *
  * @returns Null for invalid UTF-8. Such bytes are never shown as text, because saving would corrupt them.
  */
-export function readText(bytes: Uint8Array): TextForm | null {
+export function decodeUtf8Text(bytes: Uint8Array): DecodedText | null {
   let whole: string;
   try {
-    whole = strict.decode(bytes);
+    whole = strictDecoder.decode(bytes);
   } catch {
     return null;
   }
-  const bom = whole.startsWith(MARK);
+  const bom = whole.startsWith(BYTE_ORDER_MARK);
   const text = bom ? whole.slice(1) : whole;
-  return { text, bom, lineEnding: lineEndingOf(text) };
+  return { text, bom, lineEnding: detectLineEnding(text) };
 }
 
 /** Encodes text as UTF-8, with a byte order mark if `bom` is true. */
-export function fromText(text: string, bom: boolean): Uint8Array {
-  return encoder.encode(bom ? MARK + text : text);
+export function encodeUtf8Text(text: string, bom: boolean): Uint8Array {
+  return encoder.encode(bom ? BYTE_ORDER_MARK + text : text);
 }
 
 /** Returns the line ending that a text uses, or `mixed` if it uses more than one. */
-export function lineEndingOf(text: string): LineEnding {
+export function detectLineEnding(text: string): LineEnding {
   let seen: LineEnding = 'none';
   for (let at = 0; at < text.length; at++) {
     const unit = text.charCodeAt(at);
@@ -64,18 +64,18 @@ export function lineEndingOf(text: string): LineEnding {
  * Returns whether text with this line ending can be edited without unintended changes. The editor uses either \n or
  * \r\n for the whole text.
  */
-export function editableAsText(ending: LineEnding): boolean {
+export function isEditableLineEnding(ending: LineEnding): boolean {
   return ending !== 'mixed' && ending !== 'cr';
 }
 
 /** Converts every line ending in a text to `ending`. */
-export function withLineEnding(text: string, ending: 'lf' | 'crlf'): string {
+export function convertLineEndings(text: string, ending: 'lf' | 'crlf'): string {
   const lf = text.replace(/\r\n?/g, '\n');
   return ending === 'lf' ? lf : lf.replace(/\n/g, '\r\n');
 }
 
 /** Returns the length of the longest line, in UTF-16 code units, and the number of lines. */
-export function lineMeasures(text: string): { readonly longest: number; readonly lines: number } {
+export function measureLines(text: string): { readonly longest: number; readonly lines: number } {
   let longest = 0;
   let lines = 1;
   let start = 0;

@@ -4,14 +4,14 @@
  */
 
 import { formatJson } from '../../../../core/values/json-text.ts';
-import { ROW_BYTES, hexLines } from './hex-text.ts';
-import { lineMeasures, withLineEnding, type LineEnding, type TextForm } from './text-form.ts';
-import { detect, type Detected, type TextKind } from './value-kind.ts';
-import { editorGuards } from './view-mode.ts';
+import { HEX_ROW_BYTES, formatHexDump } from './hex-text.ts';
+import { measureLines, convertLineEndings, type LineEnding, type DecodedText } from './text-form.ts';
+import { detectValueKind, type DetectedValueKind, type TextValueKind } from './value-kind.ts';
+import { getAllowedEditorFeatures } from './view-mode.ts';
 import { formatXml } from './xml-layout.ts';
 
 /** Changes that a side-by-side diff does not show. */
-export interface UnseenChange {
+export interface InvisibleTextChange {
   readonly lineEnding: { readonly from: LineEnding; readonly to: LineEnding } | null;
   readonly bom: 'added' | 'removed' | null;
 }
@@ -21,15 +21,15 @@ export type ValueDifference =
       readonly kind: 'text';
       readonly before: string;
       readonly after: string;
-      readonly language: TextKind;
+      readonly language: TextValueKind;
       /** Whether both texts were pretty-printed for display because they are stored with long lines. */
       readonly laidOut: boolean;
-      readonly unseen: UnseenChange;
+      readonly unseen: InvisibleTextChange;
     }
   /** Both values are null or empty. */
   | { readonly kind: 'none' }
   /** The text is the same, apart from its line endings or byte order mark. */
-  | { readonly kind: 'form'; readonly unseen: UnseenChange }
+  | { readonly kind: 'form'; readonly unseen: InvisibleTextChange }
   | {
       readonly kind: 'place';
       /** The offset of the first differing byte. */
@@ -42,40 +42,40 @@ export type ValueDifference =
 type Data = Uint8Array | null;
 
 /** A longer line does not fit in one side of the diff, so JSON and XML with such lines are pretty-printed. */
-const READABLE_LINE_UNITS = 54;
-const SHOWN_BYTES = 3 * ROW_BYTES;
+const MAX_READABLE_LINE_LENGTH = 54;
+const SHOWN_BYTES = 3 * HEX_ROW_BYTES;
 
-const isNothing = (data: Data): boolean => data === null || data.length === 0;
-const NO_TEXT: TextForm = { text: '', bom: false, lineEnding: 'none' };
+const isNullOrEmpty = (data: Data): boolean => data === null || data.length === 0;
+const EMPTY_TEXT: DecodedText = { text: '', bom: false, lineEnding: 'none' };
 
-export function valueDifference(before: Data, after: Data): ValueDifference {
-  if (isNothing(before) && isNothing(after)) return { kind: 'none' };
-  const old = detect(before);
-  const next = detect(after);
-  return asTexts(old, next) ?? firstPlace(before ?? new Uint8Array(0), after ?? new Uint8Array(0));
+export function computeValueDifference(before: Data, after: Data): ValueDifference {
+  if (isNullOrEmpty(before) && isNullOrEmpty(after)) return { kind: 'none' };
+  const old = detectValueKind(before);
+  const next = detectValueKind(after);
+  return compareAsText(old, next) ?? findFirstByteDifference(before ?? new Uint8Array(0), after ?? new Uint8Array(0));
 }
 
 /** Returns null if either value is binary, or is too large for a line diff. */
-function asTexts(old: Detected, next: Detected): ValueDifference | null {
+function compareAsText(old: DetectedValueKind, next: DetectedValueKind): ValueDifference | null {
   const from = textOf(old);
   const to = textOf(next);
   if (from === null || to === null) return null;
-  const unseen = unseenChange(from, to);
-  if (withLineEnding(from.text, 'lf') === withLineEnding(to.text, 'lf')) return { kind: 'form', unseen };
-  const laidOut = inReadableLines(old, next);
-  const [a, b] = laidOut ?? [from.text, to.text];
-  if (!editorGuards(a).language || !editorGuards(b).language) return null;
+  const unseen = findInvisibleChange(from, to);
+  if (convertLineEndings(from.text, 'lf') === convertLineEndings(to.text, 'lf')) return { kind: 'form', unseen };
+  const formatted = prettyPrintBoth(old, next);
+  const [a, b] = formatted ?? [from.text, to.text];
+  if (!getAllowedEditorFeatures(a).language || !getAllowedEditorFeatures(b).language) return null;
   const kind = to.text === '' ? old.kind : next.kind;
   const language = kind === 'null' || kind === 'empty' || kind === 'binary' ? 'text' : kind;
-  return { kind: 'text', before: a, after: b, language, laidOut: laidOut !== null, unseen };
+  return { kind: 'text', before: a, after: b, language, laidOut: formatted !== null, unseen };
 }
 
-function textOf({ kind, form }: Detected): TextForm | null {
+function textOf({ kind, form }: DetectedValueKind): DecodedText | null {
   if (kind === 'binary') return null;
-  return form ?? NO_TEXT;
+  return form ?? EMPTY_TEXT;
 }
 
-function unseenChange(from: TextForm, to: TextForm): UnseenChange {
+function findInvisibleChange(from: DecodedText, to: DecodedText): InvisibleTextChange {
   const bothHave = from.lineEnding !== 'none' && to.lineEnding !== 'none';
   return {
     lineEnding: bothHave && from.lineEnding !== to.lineEnding ? { from: from.lineEnding, to: to.lineEnding } : null,
@@ -87,21 +87,21 @@ function unseenChange(from: TextForm, to: TextForm): UnseenChange {
  * Pretty-prints both texts. Returns null unless they have the same format, contain long lines, and still differ
  * afterwards.
  */
-function inReadableLines(old: Detected, next: Detected): readonly [string, string] | null {
+function prettyPrintBoth(old: DetectedValueKind, next: DetectedValueKind): readonly [string, string] | null {
   const format =
     old.kind !== next.kind ? null : next.kind === 'json' ? formatJson : next.kind === 'xml' ? formatXml : null;
   const from = old.form?.text ?? '';
   const to = next.form?.text ?? '';
-  if (format === null || Math.max(lineMeasures(from).longest, lineMeasures(to).longest) <= READABLE_LINE_UNITS)
+  if (format === null || Math.max(measureLines(from).longest, measureLines(to).longest) <= MAX_READABLE_LINE_LENGTH)
     return null;
   const a = format(from);
   const b = format(to);
   return a === null || b === null || a === b ? null : [a, b];
 }
 
-function firstPlace(before: Uint8Array, after: Uint8Array): ValueDifference {
+function findFirstByteDifference(before: Uint8Array, after: Uint8Array): ValueDifference {
   let at = 0;
   while (at < before.length && at < after.length && before[at] === after[at]) at++;
-  const from = at - (at % ROW_BYTES);
-  return { kind: 'place', at, before: hexLines(before, SHOWN_BYTES, from), after: hexLines(after, SHOWN_BYTES, from) };
+  const from = at - (at % HEX_ROW_BYTES);
+  return { kind: 'place', at, before: formatHexDump(before, SHOWN_BYTES, from), after: formatHexDump(after, SHOWN_BYTES, from) };
 }

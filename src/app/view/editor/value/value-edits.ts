@@ -3,11 +3,11 @@
  * other byte of the value unchanged.
  */
 
-import { fieldsAt, parseJson, parseJsonPath, type JsonNode, type JsonPath } from '../../../../core/filter/json-path.ts';
-import { compileExpression, type Span } from '../../../../core/filter/text-pattern.ts';
+import { selectJsonFields, parseJsonTree, parseJsonPath, type JsonNode, type JsonPath } from '../../../../core/filter/json-path.ts';
+import { compileRe2Regex, type TextRange } from '../../../../core/filter/text-pattern.ts';
 
 /** A range of a text, and the text that replaces it. */
-export interface Splice extends Span {
+export interface TextSplice extends TextRange {
   readonly text: string;
 }
 
@@ -15,25 +15,25 @@ export interface Splice extends Span {
  * Computes the changes for one value. Returns ordered, non-overlapping splices, or the reason why the edit does not
  * apply.
  */
-export type ValueEdit = (text: string) => readonly Splice[] | 'notJson' | 'notProperties' | 'notThere';
+export type ValueEditFn = (text: string) => readonly TextSplice[] | 'notJson' | 'notProperties' | 'notThere';
 
-export function spliced(text: string, splices: readonly Splice[]): string {
+export function applyTextSplices(text: string, splices: readonly TextSplice[]): string {
   return (
-    splices.map(({ start, text: put }, at) => text.slice(splices[at - 1]?.end ?? 0, start) + put).join('') +
+    splices.map(({ start, text: replacement }, at) => text.slice(splices[at - 1]?.end ?? 0, start) + replacement).join('') +
     text.slice(splices.at(-1)?.end ?? 0)
   );
 }
 
-const orNotThere = (splices: readonly Splice[]): ReturnType<ValueEdit> => (splices.length === 0 ? 'notThere' : splices);
+const splicesOrNotFound = (splices: readonly TextSplice[]): ReturnType<ValueEditFn> => (splices.length === 0 ? 'notThere' : splices);
 
 /** Creates an edit that replaces every occurrence of `search`, which must not be empty. */
-export const replacing =
-  (sought: string, by: string): ValueEdit =>
+export const createTextReplaceEdit =
+  (search: string, replacement: string): ValueEditFn =>
   (text) => {
-    const splices: Splice[] = [];
-    for (let start = text.indexOf(sought); start >= 0; start = text.indexOf(sought, start + sought.length))
-      splices.push({ start, end: start + sought.length, text: by });
-    return orNotThere(splices);
+    const splices: TextSplice[] = [];
+    for (let start = text.indexOf(search); start >= 0; start = text.indexOf(search, start + search.length))
+      splices.push({ start, end: start + search.length, text: replacement });
+    return splicesOrNotFound(splices);
   };
 
 /**
@@ -42,14 +42,14 @@ export const replacing =
  * @param replacement `$1` to `$9` insert a group, `$&` inserts the match, and `$$` inserts `$`.
  * @returns Null if the regular expression is invalid.
  */
-export function replacingMatches(sought: string, by: string): ValueEdit | null {
-  const expression = compileExpression(sought);
-  const namesCarriageReturn = /\\r|\r/.test(sought);
+export function createRegexReplaceEdit(search: string, replacement: string): ValueEditFn | null {
+  const expression = compileRe2Regex(search);
+  const mentionsCarriageReturn = /\\r|\r/.test(search);
   return (
     expression &&
     ((text) => {
       // `.` matches a carriage return, so `host=.*` would otherwise turn the CRLF of its line into LF.
-      const { folded, offsetOf } = namesCarriageReturn
+      const { folded, offsetOf } = mentionsCarriageReturn
         ? { folded: text, offsetOf: (at: number) => at }
         : foldCrlf(text);
       const matcher = expression.matcher(folded);
@@ -61,14 +61,14 @@ export function replacingMatches(sought: string, by: string): ValueEdit | null {
           : Number(which) > matcher.groupCount()
             ? whole
             : captured(which === '&' ? 0 : Number(which));
-      const splices: Splice[] = [];
+      const splices: TextSplice[] = [];
       while (matcher.find()) {
         const end = offsetOf(matcher.end());
         // As in sed, skip an empty match directly after the previous match, so that `.*` replaces a line only once.
         if (end === splices.at(-1)?.end) continue;
-        splices.push({ start: offsetOf(matcher.start()), end, text: by.replace(/\$([\d&$])/g, group) });
+        splices.push({ start: offsetOf(matcher.start()), end, text: replacement.replace(/\$([\d&$])/g, group) });
       }
-      return orNotThere(splices);
+      return splicesOrNotFound(splices);
     })
   );
 }
@@ -106,8 +106,8 @@ const commentLength = (separator: string | undefined, value: string): number =>
  *
  * @param addIfMissing Whether to append the property as the last line if the key is absent.
  */
-export const settingProperty =
-  (key: string, value: string, adds: boolean): ValueEdit =>
+export const createSetPropertyEdit =
+  (key: string, value: string, addIfMissing: boolean): ValueEditFn =>
   (text) => {
     if (/^\s*[{[<]/.test(text)) return 'notProperties';
     const written = value.replaceAll('\\', '\\\\').replace(/^ /, '\\ ');
@@ -119,7 +119,7 @@ export const settingProperty =
         end: index + line.length - commentLength(separator, old),
         text: separator === '' ? `=${written}` : written,
       }));
-    if (splices.length > 0 || !adds) return orNotThere(splices);
+    if (splices.length > 0 || !addIfMissing) return splicesOrNotFound(splices);
     const separator = lines.length === 0 ? '=' : lines.find((line) => /[=:]/.test(line[2] ?? ''))?.[2];
     if (separator === undefined || /\\\s*$/.test(text.slice(-3))) return 'notProperties';
     const line = key.replace(/[\s=:#!\\]/g, '\\$&') + separator + written;
@@ -137,7 +137,7 @@ export const settingProperty =
  * @param addIfMissing Whether to add the last field of the path to an object that lacks it.
  * @returns Null if the path is invalid.
  */
-export function settingField(pathText: string, value: string, adds: boolean): ValueEdit | null {
+export function createSetJsonFieldEdit(pathText: string, value: string, addIfMissing: boolean): ValueEditFn | null {
   const path = parseJsonPath(pathText);
   // The empty path, `$`, names the whole value and not a field.
   if (path?.length === 0) return null;
@@ -146,20 +146,20 @@ export function settingField(pathText: string, value: string, adds: boolean): Va
   return (
     path &&
     ((text) => {
-      const root = parseJson(text);
+      const root = parseJsonTree(text);
       if (root === null) return 'notJson';
-      const present = fieldsAt(root, path).map(({ offset, length, type }) => ({
+      const present = selectJsonFields(root, path).map(({ offset, length, type }) => ({
         start: offset,
         end: offset + length,
         text: type === 'string' ? asString : asTyped,
       }));
-      const outermost: Splice[] = [];
-      for (const splice of [...present, ...(adds ? additions(text, root, path, asTyped) : [])].sort(
+      const outermost: TextSplice[] = [];
+      for (const splice of [...present, ...(addIfMissing ? buildFieldInsertions(text, root, path, asTyped) : [])].sort(
         (a, b) => a.start - b.start,
       )) {
         if (splice.start >= (outermost.at(-1)?.end ?? 0)) outermost.push(splice);
       }
-      return orNotThere(outermost);
+      return splicesOrNotFound(outermost);
     })
   );
 }
@@ -176,11 +176,11 @@ function isJson(text: string): boolean {
 /**
  * Returns the splices that add a missing field. The new field copies the whitespace of the last field in its object.
  */
-function additions(text: string, root: JsonNode, path: JsonPath, value: string): Splice[] {
+function buildFieldInsertions(text: string, root: JsonNode, path: JsonPath, value: string): TextSplice[] {
   const step = path.at(-1);
   if (typeof step?.key !== 'string' || step.deep) return [];
-  return fieldsAt(root, path.slice(0, -1))
-    .filter((node) => node.type === 'object' && fieldsAt(node, [step]).length === 0)
+  return selectJsonFields(root, path.slice(0, -1))
+    .filter((node) => node.type === 'object' && selectJsonFields(node, [step]).length === 0)
     .map(({ offset, children }) => {
       const [name, last] = children?.at(-1)?.children ?? [];
       if (name === undefined || last === undefined)

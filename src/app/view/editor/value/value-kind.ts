@@ -3,15 +3,15 @@
  * as text. The kind affects only how a value is first displayed, never what is saved.
  */
 
-import { hasControls } from '../../../../core/values/charsets/unicode.ts';
-import { jsonProblem } from '../../../../core/values/json-text.ts';
-import { readText, type TextForm } from './text-form.ts';
+import { hasControlCharacters } from '../../../../core/values/charsets/unicode.ts';
+import { findJsonSyntaxProblem } from '../../../../core/values/json-text.ts';
+import { decodeUtf8Text, type DecodedText } from './text-form.ts';
 
-export type TextKind = 'json' | 'xml' | 'yaml' | 'properties' | 'text';
-export type ValueKind = 'null' | 'empty' | TextKind | 'binary';
+export type TextValueKind = 'json' | 'xml' | 'yaml' | 'properties' | 'text';
+export type ValueKind = 'null' | 'empty' | TextValueKind | 'binary';
 
 /** The binary formats that can be guessed from the first bytes of a value, or from its length. */
-export const BINARY_HINTS = [
+export const BINARY_FORMAT_HINTS = [
   'gzip',
   'zlib',
   'zstd',
@@ -23,53 +23,53 @@ export const BINARY_HINTS = [
   'thrift',
   'counter',
 ] as const;
-export type BinaryHint = (typeof BINARY_HINTS)[number];
+export type BinaryFormatHint = (typeof BINARY_FORMAT_HINTS)[number];
 
-export interface Detected {
+export interface DetectedValueKind {
   readonly kind: ValueKind;
-  readonly hint: BinaryHint | null;
+  readonly hint: BinaryFormatHint | null;
   /** The decoded text. It is set whenever the bytes are valid UTF-8, even if the kind is `binary`. */
-  readonly form: TextForm | null;
+  readonly form: DecodedText | null;
 }
 
 /** Detection examines only this many UTF-16 code units. JSON is validated in full, up to MAX_JSON_VALIDATION_LENGTH. */
-const LOOK_UNITS = 4096;
-const JSON_UNITS_MAX = 2_000_000;
+const DETECTION_SAMPLE_LENGTH = 4096;
+const MAX_JSON_VALIDATION_LENGTH = 2_000_000;
 
-export function detect(data: Uint8Array | null): Detected {
+export function detectValueKind(data: Uint8Array | null): DetectedValueKind {
   if (data === null) return { kind: 'null', hint: null, form: null };
   if (data.length === 0) return { kind: 'empty', hint: null, form: null };
-  const form = readText(data);
-  if (form === null || hasControls(form.text)) return { kind: 'binary', hint: binaryHint(data), form };
-  return { kind: textKind(form.text), hint: null, form };
+  const form = decodeUtf8Text(data);
+  if (form === null || hasControlCharacters(form.text)) return { kind: 'binary', hint: detectBinaryFormat(data), form };
+  return { kind: detectTextKind(form.text), hint: null, form };
 }
 
 /** Guesses the format of a text from its content. */
-export function textKind(text: string): TextKind {
-  const head = text.slice(0, LOOK_UNITS).trimStart();
+export function detectTextKind(text: string): TextValueKind {
+  const head = text.slice(0, DETECTION_SAMPLE_LENGTH).trimStart();
   if (/^[[{]/.test(head) && looksLikeJson(text)) return 'json';
   if (/^<(\?xml|!DOCTYPE|!--|[A-Za-z_][\w.:-]*[\s/>])/.test(head)) return 'xml';
   const lines = head.split(/\r\n?|\n/).filter((line) => line.trim() !== '');
   // The last line of the sample may be incomplete.
-  if (text.length > LOOK_UNITS) lines.pop();
+  if (text.length > DETECTION_SAMPLE_LENGTH) lines.pop();
   if (isProperties(lines)) return 'properties';
   return isYaml(lines) ? 'yaml' : 'text';
 }
 
 function looksLikeJson(text: string): boolean {
-  if (text.length > JSON_UNITS_MAX) return /^\s*(\{\s*("|\})|\[)/.test(text.slice(0, LOOK_UNITS));
-  return jsonProblem(text) === null;
+  if (text.length > MAX_JSON_VALIDATION_LENGTH) return /^\s*(\{\s*("|\})|\[)/.test(text.slice(0, DETECTION_SAMPLE_LENGTH));
+  return findJsonSyntaxProblem(text) === null;
 }
 
 /** Returns whether every line is a `key=value` pair, a comment, or a continuation after a backslash. */
 function isProperties(lines: readonly string[]): boolean {
   let pairs = 0;
-  let goesOn = false;
+  let isContinuation = false;
   for (const line of lines) {
     const isPair = /^\s*[\w.\-/$@]+(\[[^\]]*\])?\s*=/.test(line);
     if (isPair) pairs++;
-    else if (!goesOn && !/^\s*[#!]/.test(line)) return false;
-    goesOn = line.endsWith('\\');
+    else if (!isContinuation && !/^\s*[#!]/.test(line)) return false;
+    isContinuation = line.endsWith('\\');
   }
   return pairs > 0;
 }
@@ -89,7 +89,7 @@ function isYaml(lines: readonly string[]): boolean {
   return keys > 0;
 }
 
-const MAGICS: readonly (readonly [BinaryHint, readonly number[]])[] = [
+const MAGIC_NUMBERS: readonly (readonly [BinaryFormatHint, readonly number[]])[] = [
   ['gzip', [0x1f, 0x8b, 0x08]],
   ['zstd', [0x28, 0xb5, 0x2f, 0xfd]],
   ['lz4', [0x04, 0x22, 0x4d, 0x18]],
@@ -105,8 +105,8 @@ const MAGICS: readonly (readonly [BinaryHint, readonly number[]])[] = [
  * Guesses a binary format from the first bytes, or returns null. HBase writes 0xFF, a length and its own name before
  * the `PBUF` marker.
  */
-export function binaryHint(bytes: Uint8Array): BinaryHint | null {
-  for (const [hint, magic] of MAGICS) if (startsWith(bytes, magic, 0)) return hint;
+export function detectBinaryFormat(bytes: Uint8Array): BinaryFormatHint | null {
+  for (const [hint, magic] of MAGIC_NUMBERS) if (startsWith(bytes, magic, 0)) return hint;
   if (bytes[0] === 0x78 && bytes.length > 2 && ((0x78 << 8) | (bytes[1] as number)) % 31 === 0) return 'zlib';
   if (bytes[0] === 0xff && bytes.length > 5) {
     const skip = 5 + (new DataView(bytes.buffer, bytes.byteOffset).getUint32(1) >>> 0);
@@ -123,7 +123,7 @@ function startsWith(bytes: Uint8Array, magic: readonly number[], at: number): bo
  * Decodes four or eight bytes as a big-endian integer, which is how Curator stores counters. Returns null for any other
  * length.
  */
-export function asNumber(bytes: Uint8Array): bigint | null {
+export function decodeCounterValue(bytes: Uint8Array): bigint | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (bytes.length === 4) return BigInt(view.getInt32(0));
   return bytes.length === 8 ? view.getBigInt64(0) : null;

@@ -10,7 +10,7 @@ const HEADER_BYTES = 8;
 const INT_BYTES = 4;
 
 /** Returns the size of a setData frame (header, path, data and version), excluding its length prefix. */
-export function setDataBytes(path: string, dataLength: number): number {
+export function getSetDataRequestSize(path: string, dataLength: number): number {
   return HEADER_BYTES + INT_BYTES + encoder.encode(path).length + INT_BYTES + dataLength + INT_BYTES;
 }
 
@@ -19,15 +19,15 @@ export function setDataBytes(path: string, dataLength: number): number {
  *
  * @param path The path as it is sent, including the chroot.
  */
-export function dataBytesMax(path: string, juteMaxBuffer: number): number {
-  return Math.max(0, juteMaxBuffer - setDataBytes(path, 0));
+export function getMaxSetDataBytes(path: string, juteMaxBuffer: number): number {
+  return Math.max(0, juteMaxBuffer - getSetDataRequestSize(path, 0));
 }
 
 /**
  * Returns the largest data size that a create request for this path can carry. The request also holds the ACL, the
  * flags and possibly a TTL.
  */
-export function createDataBytesMax(
+export function getMaxCreateDataBytes(
   path: string,
   acl: readonly { readonly id: { readonly scheme: string; readonly id: string } }[],
   juteMaxBuffer: number,
@@ -36,5 +36,5 @@ export function createDataBytesMax(
     (sum, { id }) => sum + 3 * INT_BYTES + encoder.encode(id.scheme).length + encoder.encode(id.id).length,
     INT_BYTES,
   );
-  return Math.max(0, juteMaxBuffer - setDataBytes(path, 0) - aclBytes - 8);
+  return Math.max(0, juteMaxBuffer - getSetDataRequestSize(path, 0) - aclBytes - 8);
 }

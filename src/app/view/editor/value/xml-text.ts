@@ -4,9 +4,9 @@
  */
 
 import { parseXml, XmlError } from '@rgrove/parse-xml';
-import { lineAndColumn, type TextProblem } from '../../../../core/values/json-text.ts';
+import { offsetToLineColumn, type TextSyntaxProblem } from '../../../../core/values/json-text.ts';
 
-export type XmlFault =
+export type XmlErrorKind =
   | 'empty'
   | 'text'
   | 'tag'
@@ -20,10 +20,10 @@ export type XmlFault =
   | 'declaration'
   | 'character'
   | 'deep';
-export type XmlProblem = TextProblem<XmlFault>;
+export type XmlProblem = TextSyntaxProblem<XmlErrorKind>;
 
 /** The parser has no error codes, only English messages. The first match wins. */
-const FAULTS_BY_MESSAGE: readonly (readonly [RegExp, XmlFault])[] = [
+const FAULTS_BY_MESSAGE: readonly (readonly [RegExp, XmlErrorKind])[] = [
   [/^Duplicate attribute/, 'doubled'],
   [/^(Attribute value|Unclosed (attribute|start tag)|Unescaped `<`|Value of the `xml:space`)/, 'attribute'],
   [/^Unclosed end tag/, 'tag'],
@@ -35,7 +35,7 @@ const FAULTS_BY_MESSAGE: readonly (readonly [RegExp, XmlFault])[] = [
 const UNEXPECTED_CONTENT = /^(Missing end tag|Root element is missing|Extra content)/;
 
 /** Returns the first reason why a text is not well-formed XML, or null if it is well-formed. */
-export function xmlProblem(text: string): XmlProblem | null {
+export function findXmlProblem(text: string): XmlProblem | null {
   try {
     // The parser takes quadratic time to normalize CRLF. A space is valid wherever CR is, and keeps all offsets.
     parseXml(text.replaceAll('\r', ' '), { resolveUndefinedEntity: acceptEntityName });
@@ -44,7 +44,7 @@ export function xmlProblem(text: string): XmlProblem | null {
     // The parser is recursive, so any other error is a stack overflow. Its class differs between browsers.
     if (!(error instanceof XmlError)) return { fault: 'deep', at: 0, line: 1, column: 1 };
     const at = toUtf16Offset(text, error.pos);
-    return { fault: classifyError(error.message, text.slice(at)), at, ...lineAndColumn(text, at) };
+    return { fault: classifyError(error.message, text.slice(at)), at, ...offsetToLineColumn(text, at) };
   }
 }
 
@@ -52,7 +52,7 @@ export function xmlProblem(text: string): XmlProblem | null {
 const acceptEntityName = (reference: string): string | null => (/^&[^\d.;-]/.test(reference) ? reference : null);
 
 /** @param rest The text from the position of the error onwards. */
-function classifyError(message: string, rest: string): XmlFault {
+function classifyError(message: string, rest: string): XmlErrorKind {
   if (!UNEXPECTED_CONTENT.test(message)) {
     return FAULTS_BY_MESSAGE.find(([pattern]) => pattern.test(message))?.[1] ?? 'declaration';
   }

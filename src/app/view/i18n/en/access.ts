@@ -3,7 +3,7 @@
  * mappings.
  */
 
-export const access = {
+export const connectionAccessMessages = {
   taken: 'Taken from what you pasted: {what}.',
   takenLeft: '{n} other line is not for a connection. | {n} other lines are not for a connection.',
   jaasUnused:

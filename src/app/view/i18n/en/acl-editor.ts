@@ -1,6 +1,6 @@
 /** Messages for previewing and applying an ACL change to one znode, a selection or a subtree. */
 
-export const aclEditor = {
+export const aclEditorMessages = {
   descendants: 'Apply to descendants',
   mode: 'Mode',
   modes: { replace: 'Replace', add: 'Add', remove: 'Remove' },

@@ -1,8 +1,8 @@
 /** The command labels that the palette and the menus show. */
 
-import type { OwnCommandId } from '../../base/app-commands.ts';
+import type { StaticCommandId } from '../../base/app-commands.ts';
 
-export const command = {
+export const commandMessages = {
   showMenu: 'Open the menu',
   showPalette: 'Show all commands',
   goToPath: 'Go to path…',
@@ -54,4 +54,4 @@ export const command = {
   showLogs: 'Show the log file',
   copyDetails: 'Copy details for a report',
   settings: 'Settings…',
-} satisfies Record<OwnCommandId, string>;
+} satisfies Record<StaticCommandId, string>;

@@ -1,6 +1,6 @@
 /** Messages that are shared across the UI. */
 
-export const common = {
+export const commonMessages = {
   cancel: 'Cancel',
   close: 'Close',
   save: 'Save',

@@ -1,6 +1,6 @@
 /** Messages for the connection dialog and the states of an open connection. */
 
-export const connection = {
+export const connectionMessages = {
   newTitle: 'New connection',
   editTitle: 'Edit connection',
   name: 'Name',

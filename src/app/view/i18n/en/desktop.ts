@@ -3,7 +3,7 @@
  * system.
  */
 
-export const desktop = {
+export const desktopMessages = {
   leaveTitle: 'Close Zooscope?',
   leaveText: 'The app ends with its window.',
   dialog: 'The open dialog is not finished.',

@@ -4,7 +4,7 @@
 
 import type { BuiltInFailureCode } from '../../../../core/model/failure-codes.ts';
 
-export const error = {
+export const errorTitleMessages = {
   NoSsh: 'There is no ssh on this machine',
   BadDestination: 'This is no SSH host',
   BastionUnknown: 'The SSH host is not known',
@@ -160,7 +160,7 @@ export const error = {
     'This znode can no longer be read, so the save could not be undone. Nothing was written; use the console to overwrite it anyway',
 } satisfies Readonly<Record<BuiltInFailureCode, string>>;
 
-export const hint = {
+export const errorHintMessages = {
   checkName: 'Check the spelling of the host name, the VPN and the DNS.',
   checkPort: 'Check the host, the port and the firewall, and whether the server runs.',
   clientPort: 'Use the port for clients (clientPort in zoo.cfg), which is often 2181.',
@@ -214,7 +214,7 @@ export const hint = {
 };
 
 /** Detailed error messages for failures that carry a message key and parameters. */
-export const reason = {
+export const errorReasonMessages = {
   exportEncoding: {
     codePage:
       'Line {line}: the text was garbled by a conversion to a Windows code page, as happens in a PowerShell pipe or redirection. Export again with -o FILE',
@@ -273,7 +273,7 @@ export const reason = {
   ancestorAclUnknown: 'This session cannot see the whole ACL of {path}, so new znodes cannot inherit it',
 };
 
-export const layer = {
+export const errorLayerMessages = {
   tunnel: 'SSH',
   kubernetes: 'Kubernetes',
   name: 'Name lookup',

@@ -1,6 +1,6 @@
 /** Messages for browsing an export file, which is shown like a read-only ensemble. */
 
-export const file = {
+export const exportFileMessages = {
   notSaved: 'The file was not saved',
   open: 'Open a file…',
   title: 'Open an export or a data directory',

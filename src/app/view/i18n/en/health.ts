@@ -3,9 +3,9 @@
  * has one message for each health verdict.
  */
 
-import { SERVER_STATES } from '../../../core/server-states.ts';
+import { SERVER_STATE_LABELS } from '../../../core/server-states.ts';
 
-export const health = {
+export const ensembleStatusMessages = {
   verdict: {
     all: '{up} of {all} up',
     brittle: '{up} of {all} up: one failure stops it',
@@ -53,7 +53,7 @@ export const health = {
     closes: '{servers} closes connections without a reply | {servers} close connections without a reply',
     unreachable: '{servers} cannot be reached | {servers} cannot be reached',
   },
-  state: SERVER_STATES,
+  state: SERVER_STATE_LABELS,
   silence: {
     unresponsive: 'It accepts connections but does not reply. Check for a paused process or a stuck disk.',
     closing:

@@ -1,6 +1,6 @@
 /** Messages for the dialogs of the Help menu, and for the editor's context menu. */
 
-export const help = {
+export const helpMessages = {
   manual: 'Manual',
   contents: 'Contents',
   shortcuts: 'Keyboard shortcuts',
@@ -9,4 +9,4 @@ export const help = {
   aboutText: 'An admin client for Apache ZooKeeper. Licensed under the Apache License 2.0.',
 };
 
-export const editorMenu = { cut: 'Cut', copy: 'Copy', paste: 'Paste', changeAll: 'Change all occurrences' };
+export const editorMenuMessages = { cut: 'Cut', copy: 'Copy', paste: 'Paste', changeAll: 'Change all occurrences' };

@@ -1,6 +1,6 @@
 /** Messages for the History page and for undo. */
 
-export const history = {
+export const historyMessages = {
   none: 'No changes have been recorded yet',
   noneText:
     'Zooscope keeps a local record of the znodes that you create, change or delete, so that you can undo the change.',

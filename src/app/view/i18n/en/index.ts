@@ -1,67 +1,67 @@
 /** The English messages of the app. Each area has a file; the other languages have the same files and keys. */
 
-import { access } from './access.ts';
-import { aclEditor } from './acl-editor.ts';
-import { command } from './commands.ts';
-import { common } from './common.ts';
-import { connection } from './connection.ts';
-import { desktop } from './desktop.ts';
-import { error, hint, layer, reason } from './failures.ts';
-import { file } from './files.ts';
+import { connectionAccessMessages } from './access.ts';
+import { aclEditorMessages } from './acl-editor.ts';
+import { commandMessages } from './commands.ts';
+import { commonMessages } from './common.ts';
+import { connectionMessages } from './connection.ts';
+import { desktopMessages } from './desktop.ts';
+import { errorTitleMessages, errorHintMessages, errorLayerMessages, errorReasonMessages } from './failures.ts';
+import { exportFileMessages } from './files.ts';
 import { filter } from './filter.ts';
-import { health } from './health.ts';
-import { editorMenu, help } from './help.ts';
-import { history } from './history.ts';
-import { login } from './login.ts';
-import { node } from './node.ts';
-import { panels } from './panels.ts';
-import { keeping } from './keeping.ts';
-import { question } from './question.ts';
-import { review } from './review.ts';
-import { rename } from './rename.ts';
+import { ensembleStatusMessages } from './health.ts';
+import { editorMenuMessages, helpMessages } from './help.ts';
+import { historyMessages } from './history.ts';
+import { addCredentialsMessages } from './login.ts';
+import { nodeMessages } from './node.ts';
+import { panelMessages } from './panels.ts';
+import { passwordStorageMessages } from './keeping.ts';
+import { sshPromptMessages } from './question.ts';
+import { saveReviewMessages } from './review.ts';
+import { renameNodeMessages } from './rename.ts';
 import { selection } from './selection.ts';
-import { settings } from './settings.ts';
-import { sharing } from './sharing.ts';
-import { start } from './start.ts';
-import { transfer } from './jobs.ts';
-import { tree } from './tree.ts';
-import { value } from './value.ts';
-import { view } from './views.ts';
-import { word } from './words.ts';
-import { workbench } from './workbench.ts';
+import { settingsMessages } from './settings.ts';
+import { connectionSharingMessages } from './sharing.ts';
+import { startPageMessages } from './start.ts';
+import { transferMessages } from './jobs.ts';
+import { treeMessages } from './tree.ts';
+import { valueFormatMessages } from './value.ts';
+import { viewLabelMessages } from './views.ts';
+import { glossaryMessages } from './words.ts';
+import { workbenchMessages } from './workbench.ts';
 
 export const en = {
-  access,
-  aclEditor,
-  command,
-  common,
-  connection,
-  desktop,
-  editorMenu,
-  error,
-  file,
+  access: connectionAccessMessages,
+  aclEditor: aclEditorMessages,
+  command: commandMessages,
+  common: commonMessages,
+  connection: connectionMessages,
+  desktop: desktopMessages,
+  editorMenu: editorMenuMessages,
+  error: errorTitleMessages,
+  file: exportFileMessages,
   filter,
-  help,
-  hint,
-  history,
-  jobs: transfer,
-  passwords: keeping,
-  layer,
-  login,
-  node,
-  panels,
-  question,
-  reason,
-  rename,
-  review,
+  help: helpMessages,
+  hint: errorHintMessages,
+  history: historyMessages,
+  jobs: transferMessages,
+  passwords: passwordStorageMessages,
+  layer: errorLayerMessages,
+  login: addCredentialsMessages,
+  node: nodeMessages,
+  panels: panelMessages,
+  question: sshPromptMessages,
+  reason: errorReasonMessages,
+  rename: renameNodeMessages,
+  review: saveReviewMessages,
   selection,
-  settings,
-  sharing,
-  start,
-  status: health,
-  tree,
-  value,
-  view,
-  word,
-  workbench,
+  settings: settingsMessages,
+  sharing: connectionSharingMessages,
+  start: startPageMessages,
+  status: ensembleStatusMessages,
+  tree: treeMessages,
+  value: valueFormatMessages,
+  view: viewLabelMessages,
+  word: glossaryMessages,
+  workbench: workbenchMessages,
 };

@@ -1,6 +1,6 @@
 /** Messages for the Jobs page and for subtree jobs: export, import, copy, move, set ACL and compare. */
 
-export const transfer = {
+export const transferMessages = {
   page: 'Jobs and history',
   openPage: 'Jobs and history',
   running: '{n} job running | {n} jobs running',

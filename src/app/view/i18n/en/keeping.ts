@@ -1,6 +1,6 @@
 /** Messages for choosing and unlocking the password storage. */
 
-export const keeping = {
+export const passwordStorageMessages = {
   kept: {
     macKeychain: 'Passwords are kept with the macOS keychain.',
     windowsKeychain: 'Passwords are kept with the Windows Credential Manager.',

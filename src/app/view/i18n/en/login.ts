@@ -1,6 +1,6 @@
 /** Messages for adding credentials to an open session. */
 
-export const login = {
+export const addCredentialsMessages = {
   offer: 'Add credentials…',
   title: 'Add credentials',
   text: 'They join those of the running session of “{name}”.',

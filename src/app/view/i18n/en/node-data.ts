@@ -1,6 +1,6 @@
 /** Messages for the Data tab of a znode. */
 
-export const data = {
+export const nodeDataMessages = {
   editor: 'Data of {path}',
   mode: 'Show as',
   modes: { auto: 'Auto', json: 'JSON', xml: 'XML', yaml: 'YAML', properties: 'Properties', text: 'Text', hex: 'Hex' },

@@ -1,6 +1,6 @@
 /** Messages for the Watch tab of a znode, including the descriptions of the watch types. */
 
-export const watch = {
+export const nodeWatchMessages = {
   kinds: {
     data: 'Data, once',
     children: 'Children, once',

@@ -3,10 +3,10 @@
  * own files.
  */
 
-import { data } from './node-data.ts';
-import { watch } from './node-watch.ts';
+import { nodeDataMessages } from './node-data.ts';
+import { nodeWatchMessages } from './node-watch.ts';
 
-export const node = {
+export const nodeMessages = {
   label: 'Node {path}',
   tabs: {
     label: 'Parts of the node',
@@ -72,7 +72,7 @@ export const node = {
       'Servers end the connection over a request that is larger than their jute.maxbuffer: these {size} may be more than they take.',
     readFailed: 'Reading again failed. This is what was read last.',
   },
-  data,
+  data: nodeDataMessages,
   hex: {
     editor: 'hex editor',
     at: 'Offset {offset}, value {value}',
@@ -201,7 +201,7 @@ export const node = {
     userColon: 'A user name cannot hold a colon.',
     failed: 'The id could not be made',
   },
-  watch,
+  watch: nodeWatchMessages,
   create: {
     title: 'Create a node',
     path: 'Path',

@@ -1,6 +1,6 @@
 /** Messages for the bottom panels: Feed, Cluster and Requests. */
 
-export const panels = {
+export const panelMessages = {
   feed: 'Feed',
   cluster: 'Cluster',
   requests: 'Requests',

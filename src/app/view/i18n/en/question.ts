@@ -1,6 +1,6 @@
 /** Messages for SSH prompts, such as passwords and host key confirmations. */
 
-export const question = {
+export const sshPromptMessages = {
   title: {
     password: 'Password for SSH',
     passphrase: 'Passphrase of an SSH key',

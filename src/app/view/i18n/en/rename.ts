@@ -1,6 +1,6 @@
 /** Messages for the dialog that renames a znode. */
 
-export const rename = {
+export const renameNodeMessages = {
   title: 'Rename {name}',
   submit: 'Rename',
   slash: 'A name has no slash in it. To another place, move the node.',

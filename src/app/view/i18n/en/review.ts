@@ -1,6 +1,6 @@
 /** Messages for the dialog that shows a diff for confirmation before a risky save. */
 
-export const review = {
+export const saveReviewMessages = {
   title: 'Save {name}?',
   aclTitle: 'Save the ACL of {name}?',
   text: 'This is what changes on {connection}.',

@@ -1,6 +1,6 @@
 /** Messages for the settings dialog. */
 
-export const settings = {
+export const settingsMessages = {
   title: 'Settings',
   comfortable: 'Comfortable rows in the tree',
   liveRefresh: 'Follow changes',

@@ -1,6 +1,6 @@
 /** Messages for importing and exporting saved connections. */
 
-export const sharing = {
+export const connectionSharingMessages = {
   importTitle: 'Import connections',
   importText:
     'From PrettyZoo, ZooInspector, ZooNavigator, or a colleague’s Zooscope. Those that you have stay as they are.',

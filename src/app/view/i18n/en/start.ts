@@ -1,6 +1,6 @@
 /** Messages for the start page. */
 
-export const start = {
+export const startPageMessages = {
   tagline: 'A workbench for Apache ZooKeeper',
   search: 'Filter by name, group or server',
   newConnection: 'New connection',

@@ -1,6 +1,6 @@
 /** Messages for the znode tree. */
 
-export const tree = {
+export const treeMessages = {
   label: 'Nodes of {name}',
   title: 'Tree',
   filter: 'Filter by name',

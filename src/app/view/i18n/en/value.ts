@@ -1,6 +1,6 @@
 /** Messages for value layers (compression and encoding), binary formats, JSON tables and hidden secrets. */
 
-export const value = {
+export const valueFormatMessages = {
   layers: 'Layers',
   showLayers: 'Compression and encoding…',
   sizes: '{stored} stored, {content} inside',

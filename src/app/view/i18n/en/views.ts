@@ -1,10 +1,10 @@
 /** The views of a connection: what each is called, and the command that shows it. */
 
-import { panels } from './panels.ts';
+import { panelMessages } from './panels.ts';
 
-export const view = {
+export const viewLabelMessages = {
   overview: { name: 'Overview', show: 'Show the overview' },
-  feed: { name: panels.feed, show: 'Show the live feed' },
-  cluster: { name: panels.cluster, show: 'Show the cluster' },
-  requests: { name: panels.requests, show: 'Show the request log' },
+  feed: { name: panelMessages.feed, show: 'Show the live feed' },
+  cluster: { name: panelMessages.cluster, show: 'Show the cluster' },
+  requests: { name: panelMessages.requests, show: 'Show the request log' },
 };

@@ -1,6 +1,6 @@
 /** One-sentence definitions of ZooKeeper terms, which the UI shows where a term appears. */
 
-export const word = {
+export const glossaryMessages = {
   znode: 'A znode is a node of ZooKeeper’s tree: it has a path, a small value, and may have children.',
   ephemeral: 'An ephemeral node belongs to the session that made it, and goes when that session ends.',
   session: 'A session is one client’s stay with the ensemble; it outlives short breaks of the connection.',

@@ -1,6 +1,6 @@
 /** Messages for the workbench, which is the page of an open connection. */
 
-export const workbench = {
+export const workbenchMessages = {
   connections: 'Open connections',
   home: 'Start page',
   closeConnection: 'Close {name}',

@@ -1,9 +1,9 @@
 /** Chinese translations of the error messages about Kerberos, Kubernetes and imported connection files. */
 
-import type { Causes } from '../same.ts';
-import { storedFileCauses } from './stored-file-causes.ts';
+import type { ErrorCauseTranslations } from '../same.ts';
+import { storedFileErrorTranslations } from './stored-file-causes.ts';
 
-const kerberos: Causes = {
+const kerberos: ErrorCauseTranslations = {
   'there is no Kerberos ticket: run kinit, or name a keytab': '没有 Kerberos 票据：请运行 kinit，或指定 keytab',
   'there is no Kerberos ticket for {user}: run kinit with that name, or name a keytab':
     '没有 {user} 的 Kerberos 票据：请以该名称运行 kinit，或指定 keytab',
@@ -53,7 +53,7 @@ const kerberos: Causes = {
   'Kerberos allows 5: set the clocks (NTP)': 'Kerberos 只允许 5 分钟：请校准时钟（NTP）',
 };
 
-const kubernetes: Causes = {
+const kubernetes: ErrorCauseTranslations = {
   '{program} was not found: install kubectl, or name it in ZOOSCOPE_KUBECTL':
     '找不到 {program}：请安装 kubectl，或通过 ZOOSCOPE_KUBECTL 指定',
   'kubectl got no answer from the cluster in {seconds} seconds': 'kubectl 在 {seconds} 秒内没有收到集群的响应',
@@ -77,7 +77,7 @@ const kubernetes: Causes = {
     '在上下文 {context} 中找不到 {tried}；请检查名称和命名空间',
 };
 
-const files: Causes = {
+const files: ErrorCauseTranslations = {
   'already saved as {name}': '已保存为 {name}',
   'the setting {name} is missing or cannot be used': '设置 {name} 缺失或无法使用',
   'the setting {name} must be one of: {choices}': '设置 {name} 必须是以下值之一：{choices}',
@@ -116,4 +116,4 @@ const files: Causes = {
   'the JSON of the file is damaged in line {line}': '文件中的 JSON 在第 {line} 行损坏',
 };
 
-export const accessCauses: Causes = { ...kerberos, ...kubernetes, ...files, ...storedFileCauses };
+export const accessErrorTranslations: ErrorCauseTranslations = { ...kerberos, ...kubernetes, ...files, ...storedFileErrorTranslations };

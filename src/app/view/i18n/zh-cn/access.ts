@@ -3,10 +3,10 @@
  * mappings.
  */
 
-import type { Same } from '../same.ts';
-import type { access as en } from '../en/access.ts';
+import type { TranslationOf } from '../same.ts';
+import type { connectionAccessMessages as en } from '../en/access.ts';
 
-export const access: Same<typeof en> = {
+export const connectionAccessMessages: TranslationOf<typeof en> = {
   taken: '已从粘贴的内容中取得：{what}。',
   takenLeft: '另有 {n} 行与连接无关。',
   jaasUnused: '未从 JAAS 配置中取得登录信息：需要一个包含用户或 Kerberos 的有效 Client 段。',

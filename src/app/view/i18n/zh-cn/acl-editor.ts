@@ -1,9 +1,9 @@
 /** Messages for previewing and applying an ACL change to one znode, a selection or a subtree. */
 
 import type * as en from '../en/acl-editor.ts';
-import type { Same } from '../same.ts';
+import type { TranslationOf } from '../same.ts';
 
-export const aclEditor: Same<typeof en.aclEditor> = {
+export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   descendants: '应用到所有后代节点',
   mode: '模式',
   modes: { replace: '替换', add: '添加', remove: '移除' },

@@ -3,11 +3,11 @@
  * text is no longer in the source.
  */
 
-import type { Causes } from '../same.ts';
-import { accessCauses } from './access-causes.ts';
+import type { ErrorCauseTranslations } from '../same.ts';
+import { accessErrorTranslations } from './access-causes.ts';
 
 /** Socket, DNS and session errors. */
-const connection: Causes = {
+const connection: ErrorCauseTranslations = {
   'connection refused (nothing listens there)': '连接被拒绝（该端口没有程序在监听）',
   'this port speaks HTTP, not ZooKeeper': '该端口使用 HTTP，而不是 ZooKeeper 协议',
   'the connection was reset': '连接被重置',
@@ -52,7 +52,7 @@ const connection: Causes = {
 };
 
 /** Descriptions of the error codes that servers return. */
-const answers: Causes = {
+const serverErrors: ErrorCauseTranslations = {
   'no error': '没有错误',
   'the server reports a system error': '服务器报告系统错误',
   'not carried out, because an earlier part of the transaction failed': '未执行，因为事务中较早的部分失败',
@@ -92,7 +92,7 @@ const answers: Causes = {
 };
 
 /** Errors from the connection test. */
-const probe: Causes = {
+const connectionTest: ErrorCauseTranslations = {
   'no answer for {host} in {ms} ms': '{ms} 毫秒内未得到 {host} 的解析结果',
   '{host} has no address': '{host} 没有地址',
   'no connection to {server} in {ms} ms': '{ms} 毫秒内未能连接 {server}',
@@ -106,7 +106,7 @@ const probe: Causes = {
 };
 
 /** TLS errors. */
-const tls: Causes = {
+const tls: ErrorCauseTranslations = {
   'this port takes TLS alone: turn TLS on for the connection, or use the port in the clear':
     '该端口只接受 TLS：请为连接启用 TLS，或使用明文端口',
   'this port does not speak TLS: turn TLS off for the connection, or use the port for TLS':
@@ -158,7 +158,7 @@ const tls: Causes = {
 };
 
 /** SSH errors, which follow the prefix `SSH to HOST`. */
-const ssh: Causes = {
+const ssh: ErrorCauseTranslations = {
   'this app cannot open SSH tunnels': '此应用无法建立 SSH 隧道',
   'the login was cancelled; open the connection again to be asked again': '登录已取消；重新打开连接即可再次输入',
   'the host key was not accepted': '未接受主机密钥',
@@ -180,7 +180,7 @@ const ssh: Causes = {
 };
 
 /** The details shown in rows of the live feed. */
-const feed: Causes = {
+const feed: ErrorCauseTranslations = {
   '{ms} ms without a connection': '{ms} 毫秒没有连接',
   'a new session: the watches of the last one are gone': '新会话：上一个会话的监视已失效',
   'version {version}, {bytes} bytes': '版本 {version}，{bytes} 字节',
@@ -211,7 +211,7 @@ const feed: Causes = {
 };
 
 /** Errors on the link between the UI and the host. */
-const link: Causes = {
+const link: ErrorCauseTranslations = {
   'there is no connection to Zooscope': '与 Zooscope 没有连接',
   'the connection to Zooscope was lost before its answer came': '收到响应前与 Zooscope 的连接中断',
   'no connection to its host': '无法连接其主机',
@@ -219,7 +219,7 @@ const link: Causes = {
 };
 
 /** Errors for requests that the app itself rejects. */
-const refused: Causes = {
+const appErrors: ErrorCauseTranslations = {
   '{n} connections are open: close one of them': '已打开 {n} 个连接：请先关闭一个',
   '{n} files are open: close one of them': '已打开 {n} 个文件：请先关闭一个',
   '{n} watches are set already: stop one of them': '已设置 {n} 个监视：请先停止一个',
@@ -249,14 +249,14 @@ const refused: Causes = {
     '已保存的密码已锁定：没有口令就无法保存密码',
 };
 
-export const zhCauses: Causes = {
+export const zhCnErrorTranslations: ErrorCauseTranslations = {
   ...connection,
-  ...answers,
-  ...probe,
+  ...serverErrors,
+  ...connectionTest,
   ...tls,
   ...ssh,
-  ...accessCauses,
+  ...accessErrorTranslations,
   ...link,
-  ...refused,
+  ...appErrors,
   ...feed,
 };

@@ -1,9 +1,9 @@
 /** The command labels that the palette and the menus show. */
 
-import type { Same } from '../same.ts';
-import type { command as en } from '../en/commands.ts';
+import type { TranslationOf } from '../same.ts';
+import type { commandMessages as en } from '../en/commands.ts';
 
-export const command: Same<typeof en> = {
+export const commandMessages: TranslationOf<typeof en> = {
   showMenu: '打开菜单',
   showPalette: '显示所有命令',
   goToPath: '转到路径…',

@@ -1,9 +1,9 @@
 /** Messages that are shared across the UI. */
 
-import type { Same } from '../same.ts';
-import type { common as en } from '../en/common.ts';
+import type { TranslationOf } from '../same.ts';
+import type { commonMessages as en } from '../en/common.ts';
 
-export const common: Same<typeof en> = {
+export const commonMessages: TranslationOf<typeof en> = {
   cancel: '取消',
   close: '关闭',
   save: '保存',

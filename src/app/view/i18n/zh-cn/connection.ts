@@ -1,9 +1,9 @@
 /** Messages for the connection dialog and the states of an open connection. */
 
-import type { Same } from '../same.ts';
-import type { connection as en } from '../en/connection.ts';
+import type { TranslationOf } from '../same.ts';
+import type { connectionMessages as en } from '../en/connection.ts';
 
-export const connection: Same<typeof en> = {
+export const connectionMessages: TranslationOf<typeof en> = {
   newTitle: '新建连接',
   editTitle: '编辑连接',
   name: '名称',

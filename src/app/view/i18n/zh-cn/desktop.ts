@@ -3,10 +3,10 @@
  * system.
  */
 
-import type { Same } from '../same.ts';
-import type { desktop as en } from '../en/desktop.ts';
+import type { TranslationOf } from '../same.ts';
+import type { desktopMessages as en } from '../en/desktop.ts';
 
-export const desktop: Same<typeof en> = {
+export const desktopMessages: TranslationOf<typeof en> = {
   leaveTitle: '关闭 Zooscope？',
   leaveText: '应用会随窗口一起结束。',
   dialog: '打开的对话框尚未完成。',

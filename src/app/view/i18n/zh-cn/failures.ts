@@ -2,10 +2,10 @@
  * Error messages: a title for each error code, hints on what to try next, and the names of the layers that can fail.
  */
 
-import type { Same } from '../same.ts';
-import type { error as enError, hint as enHint, layer as enLayer, reason as enReason } from '../en/failures.ts';
+import type { TranslationOf } from '../same.ts';
+import type { errorTitleMessages as enError, errorHintMessages as enHint, errorLayerMessages as enLayer, errorReasonMessages as enReason } from '../en/failures.ts';
 
-export const error: Same<typeof enError> = {
+export const errorTitleMessages: TranslationOf<typeof enError> = {
   NoSsh: '这台机器上没有 ssh',
   BadDestination: '这不是 SSH 主机',
   BastionUnknown: '找不到该 SSH 主机',
@@ -160,7 +160,7 @@ export const error: Same<typeof enError> = {
   NotUndoable: '此节点已无法读取，保存后将无法撤销，因此未写入任何内容。如仍需覆盖，请使用控制台',
 };
 
-export const hint: Same<typeof enHint> = {
+export const errorHintMessages: TranslationOf<typeof enHint> = {
   checkName: '请检查主机名拼写、VPN 和 DNS。',
   checkPort: '请检查主机、端口和防火墙，以及服务器是否在运行。',
   clientPort: '请使用客户端端口（zoo.cfg 中的 clientPort），通常为 2181。',
@@ -210,7 +210,7 @@ export const hint: Same<typeof enHint> = {
   chooseAcl: '请添加在该节点上具有 ADMIN 权限的凭据，或逐个创建节点并为其选择 ACL。',
 };
 
-export const reason: Same<typeof enReason> = {
+export const errorReasonMessages: TranslationOf<typeof enReason> = {
   unsupported: {
     create2: '{server} 不支持 create2。',
     containers: '{server} 不支持容器节点。所有服务器都需要 ZooKeeper 3.5 或更高版本。',
@@ -263,7 +263,7 @@ export const reason: Same<typeof enReason> = {
   ancestorAclUnknown: '当前会话无法查看 {path} 的完整 ACL，因此新节点无法继承它',
 };
 
-export const layer: Same<typeof enLayer> = {
+export const errorLayerMessages: TranslationOf<typeof enLayer> = {
   tunnel: 'SSH',
   kubernetes: 'Kubernetes',
   name: '名称解析',

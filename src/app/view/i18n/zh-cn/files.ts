@@ -1,9 +1,9 @@
 /** Messages for browsing an export file, which is shown like a read-only ensemble. */
 
-import type { file as en } from '../en/files.ts';
-import type { Same } from '../same.ts';
+import type { exportFileMessages as en } from '../en/files.ts';
+import type { TranslationOf } from '../same.ts';
 
-export const file: Same<typeof en> = {
+export const exportFileMessages: TranslationOf<typeof en> = {
   notSaved: '文件未保存',
   open: '打开文件…',
   title: '打开导出文件或数据目录',

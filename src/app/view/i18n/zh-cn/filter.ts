@@ -1,9 +1,9 @@
 /** What the parser of filter expressions expected at the position of an error. */
 
 import type { filter as en } from '../en/filter.ts';
-import type { Same } from '../same.ts';
+import type { TranslationOf } from '../same.ts';
 
-export const filter: Same<typeof en> = {
+export const filter: TranslationOf<typeof en> = {
   expected: {
     condition: '一个条件，例如 name *.json',
     word: '条件关键字，例如 size、children 或 changed',

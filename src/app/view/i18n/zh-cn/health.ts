@@ -3,10 +3,10 @@
  * has one message for each health verdict.
  */
 
-import type { health as en } from '../en/health.ts';
-import type { Same } from '../same.ts';
+import type { ensembleStatusMessages as en } from '../en/health.ts';
+import type { TranslationOf } from '../same.ts';
 
-export const health: Same<typeof en> = {
+export const ensembleStatusMessages: TranslationOf<typeof en> = {
   verdict: {
     all: '{all} 台中 {up} 台正常',
     brittle: '{all} 台中 {up} 台正常：一台故障就会停止服务',

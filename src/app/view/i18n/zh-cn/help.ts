@@ -1,9 +1,9 @@
 /** Messages for the dialogs of the Help menu, and for the editor's context menu. */
 
-import type { Same } from '../same.ts';
-import type { editorMenu as enEditorMenu, help as enHelp } from '../en/help.ts';
+import type { TranslationOf } from '../same.ts';
+import type { editorMenuMessages as enEditorMenu, helpMessages as enHelp } from '../en/help.ts';
 
-export const help: Same<typeof enHelp> = {
+export const helpMessages: TranslationOf<typeof enHelp> = {
   manual: '手册（英文）',
   contents: '目录',
   shortcuts: '键盘快捷键',
@@ -12,7 +12,7 @@ export const help: Same<typeof enHelp> = {
   aboutText: 'Apache ZooKeeper 的管理客户端。采用 Apache License 2.0 许可。',
 };
 
-export const editorMenu: Same<typeof enEditorMenu> = {
+export const editorMenuMessages: TranslationOf<typeof enEditorMenu> = {
   cut: '剪切',
   copy: '复制',
   paste: '粘贴',

@@ -1,9 +1,9 @@
 /** Messages for the History page and for undo. */
 
-import type { history as enHistory } from '../en/history.ts';
-import type { Same } from '../same.ts';
+import type { historyMessages as enHistory } from '../en/history.ts';
+import type { TranslationOf } from '../same.ts';
 
-export const history: Same<typeof enHistory> = {
+export const historyMessages: TranslationOf<typeof enHistory> = {
   none: '还没有任何更改记录',
   noneText: 'Zooscope 会在本机记录你创建、修改或删除的节点，以便撤销。',
   noneOfNode: '此节点没有更改记录',

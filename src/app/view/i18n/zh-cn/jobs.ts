@@ -1,9 +1,9 @@
 /** Messages for the Jobs page and for subtree jobs: export, import, copy, move, set ACL and compare. */
 
-import type { Same } from '../same.ts';
-import type { transfer as enTransfer } from '../en/jobs.ts';
+import type { TranslationOf } from '../same.ts';
+import type { transferMessages as enTransfer } from '../en/jobs.ts';
 
-export const transfer: Same<typeof enTransfer> = {
+export const transferMessages: TranslationOf<typeof enTransfer> = {
   page: '任务与历史',
   openPage: '任务与历史',
   running: '{n} 个任务正在运行',

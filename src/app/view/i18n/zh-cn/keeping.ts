@@ -1,9 +1,9 @@
 /** Messages for choosing and unlocking the password storage. */
 
-import type { Same } from '../same.ts';
-import type { keeping as en } from '../en/keeping.ts';
+import type { TranslationOf } from '../same.ts';
+import type { passwordStorageMessages as en } from '../en/keeping.ts';
 
-export const keeping: Same<typeof en> = {
+export const passwordStorageMessages: TranslationOf<typeof en> = {
   kept: {
     macKeychain: '密码由 macOS 钥匙串保护。',
     windowsKeychain: '密码由 Windows 凭据管理器保护。',

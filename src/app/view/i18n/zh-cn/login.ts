@@ -1,9 +1,9 @@
 /** Messages for adding credentials to an open session. */
 
-import type { Same } from '../same.ts';
-import type { login as en } from '../en/login.ts';
+import type { TranslationOf } from '../same.ts';
+import type { addCredentialsMessages as en } from '../en/login.ts';
 
-export const login: Same<typeof en> = {
+export const addCredentialsMessages: TranslationOf<typeof en> = {
   offer: '添加凭据…',
   title: '添加凭据',
   text: '将加入“{name}”当前会话已有的凭据。',

@@ -1,9 +1,9 @@
 /** Messages for the Data tab of a znode. */
 
-import type { Same } from '../same.ts';
-import type { data as en } from '../en/node-data.ts';
+import type { TranslationOf } from '../same.ts';
+import type { nodeDataMessages as en } from '../en/node-data.ts';
 
-export const data: Same<typeof en> = {
+export const nodeDataMessages: TranslationOf<typeof en> = {
   editor: '{path} 的数据',
   mode: '显示方式',
   modes: {

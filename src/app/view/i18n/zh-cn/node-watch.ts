@@ -1,9 +1,9 @@
 /** Messages for the Watch tab of a znode, including the descriptions of the watch types. */
 
-import type { Same } from '../same.ts';
-import type { watch as en } from '../en/node-watch.ts';
+import type { TranslationOf } from '../same.ts';
+import type { nodeWatchMessages as en } from '../en/node-watch.ts';
 
-export const watch: Same<typeof en> = {
+export const nodeWatchMessages: TranslationOf<typeof en> = {
   kinds: {
     data: '数据（一次）',
     children: '子节点（一次）',

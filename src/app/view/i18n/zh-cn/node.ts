@@ -3,12 +3,12 @@
  * own files.
  */
 
-import type { Same } from '../same.ts';
-import type { node as en } from '../en/node.ts';
-import { data } from './node-data.ts';
-import { watch } from './node-watch.ts';
+import type { TranslationOf } from '../same.ts';
+import type { nodeMessages as en } from '../en/node.ts';
+import { nodeDataMessages } from './node-data.ts';
+import { nodeWatchMessages } from './node-watch.ts';
 
-export const node: Same<typeof en> = {
+export const nodeMessages: TranslationOf<typeof en> = {
   label: '节点 {path}',
   tabs: {
     label: '节点的各部分',
@@ -71,7 +71,7 @@ export const node: Same<typeof en> = {
     perhapsTooLarge: '请求超过服务器的 jute.maxbuffer 时，服务器会断开连接：这 {size} 可能超出了服务器的上限。',
     readFailed: '重新读取失败，这里显示的是最后读到的内容。',
   },
-  data,
+  data: nodeDataMessages,
   hex: {
     editor: '十六进制编辑器',
     at: '偏移 {offset}，值 {value}',
@@ -198,7 +198,7 @@ export const node: Same<typeof en> = {
     userColon: '用户名不能包含冒号。',
     failed: '无法生成标识',
   },
-  watch,
+  watch: nodeWatchMessages,
   create: {
     title: '创建节点',
     path: '路径',

@@ -1,9 +1,9 @@
 /** Messages for the bottom panels: Feed, Cluster and Requests. */
 
-import type { Same } from '../same.ts';
-import type { panels as en } from '../en/panels.ts';
+import type { TranslationOf } from '../same.ts';
+import type { panelMessages as en } from '../en/panels.ts';
 
-export const panels: Same<typeof en> = {
+export const panelMessages: TranslationOf<typeof en> = {
   feed: '动态',
   cluster: '集群',
   requests: '请求',

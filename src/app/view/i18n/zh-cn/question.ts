@@ -1,6 +1,6 @@
 /** Messages for SSH prompts, such as passwords and host key confirmations. */
 
-export const question = {
+export const sshPromptMessages = {
   title: {
     password: 'SSH 密码',
     passphrase: 'SSH 密钥口令',

@@ -1,9 +1,9 @@
 /** Messages for the dialog that renames a znode. */
 
-import type { rename as en } from '../en/rename.ts';
-import type { Same } from '../same.ts';
+import type { renameNodeMessages as en } from '../en/rename.ts';
+import type { TranslationOf } from '../same.ts';
 
-export const rename: Same<typeof en> = {
+export const renameNodeMessages: TranslationOf<typeof en> = {
   title: '重命名 {name}',
   submit: '重命名',
   slash: '名称中不能有斜杠。要放到别处，请移动节点。',

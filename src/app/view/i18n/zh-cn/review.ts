@@ -1,9 +1,9 @@
 /** Messages for the dialog that shows a diff for confirmation before a risky save. */
 
-import type { Same } from '../same.ts';
-import type { review as en } from '../en/review.ts';
+import type { TranslationOf } from '../same.ts';
+import type { saveReviewMessages as en } from '../en/review.ts';
 
-export const review: Same<typeof en> = {
+export const saveReviewMessages: TranslationOf<typeof en> = {
   title: '保存 {name}？',
   aclTitle: '保存 {name} 的 ACL？',
   text: '以下是 {connection} 上将要更改的内容。',

@@ -1,9 +1,9 @@
 /** Actions on several selected znodes: deleting them, and applying their differences. */
 
 import type { selection as en } from '../en/selection.ts';
-import type { Same } from '../same.ts';
+import type { TranslationOf } from '../same.ts';
 
-export const selection: Same<typeof en> = {
+export const selection: TranslationOf<typeof en> = {
   delete: {
     title: '删除 {name} 中选中的节点？',
     withDescendants: '同时删除未选中的后代节点',

@@ -1,9 +1,9 @@
 /** Messages for the settings dialog. */
 
-import type { Same } from '../same.ts';
-import type { settings as en } from '../en/settings.ts';
+import type { TranslationOf } from '../same.ts';
+import type { settingsMessages as en } from '../en/settings.ts';
 
-export const settings: Same<typeof en> = {
+export const settingsMessages: TranslationOf<typeof en> = {
   title: '设置',
   comfortable: '树使用宽松行距',
   liveRefresh: '跟随变动',

@@ -1,9 +1,9 @@
 /** Messages for importing and exporting saved connections. */
 
-import type { Same } from '../same.ts';
-import type { sharing as en } from '../en/sharing.ts';
+import type { TranslationOf } from '../same.ts';
+import type { connectionSharingMessages as en } from '../en/sharing.ts';
 
-export const sharing: Same<typeof en> = {
+export const connectionSharingMessages: TranslationOf<typeof en> = {
   importTitle: '导入连接',
   importText: '可来自 PrettyZoo、ZooInspector、ZooNavigator 或同事的 Zooscope。现有连接保持不变。',
   choose: '选择文件…',

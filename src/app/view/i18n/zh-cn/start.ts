@@ -1,9 +1,9 @@
 /** Messages for the start page. */
 
-import type { Same } from '../same.ts';
-import type { start as en } from '../en/start.ts';
+import type { TranslationOf } from '../same.ts';
+import type { startPageMessages as en } from '../en/start.ts';
 
-export const start: Same<typeof en> = {
+export const startPageMessages: TranslationOf<typeof en> = {
   tagline: 'Apache ZooKeeper 工作台',
   search: '按名称、分组或服务器筛选',
   newConnection: '新建连接',

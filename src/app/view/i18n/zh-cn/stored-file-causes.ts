@@ -1,8 +1,8 @@
 /** Chinese translations of the notices about damaged stored files, keyed by the English text. */
 
-import type { Causes } from '../same.ts';
+import type { ErrorCauseTranslations } from '../same.ts';
 
-export const storedFileCauses: Causes = {
+export const storedFileErrorTranslations: ErrorCauseTranslations = {
   'The saved {kind} could not be read: {cause}. They are kept as {copy}. To restore them, quit Zooscope, repair that file and rename it to {file}.':
     '无法读取已保存的{kind}：{cause}。原文件已保留为 {copy}。如需恢复，请退出 Zooscope，修复该文件并将其重命名为 {file}。',
   'The saved {kind} could not be read: {cause}. They are kept as {copy}.':

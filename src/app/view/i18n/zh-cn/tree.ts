@@ -1,9 +1,9 @@
 /** Messages for the znode tree. */
 
-import type { Same } from '../same.ts';
-import type { tree as en } from '../en/tree.ts';
+import type { TranslationOf } from '../same.ts';
+import type { treeMessages as en } from '../en/tree.ts';
 
-export const tree: Same<typeof en> = {
+export const treeMessages: TranslationOf<typeof en> = {
   label: '{name} 的节点',
   title: '节点树',
   filter: '按名称筛选',

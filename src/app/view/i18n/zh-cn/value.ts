@@ -1,9 +1,9 @@
 /** Messages for value layers (compression and encoding), binary formats, JSON tables and hidden secrets. */
 
-import type { Same } from '../same.ts';
-import type { value as en } from '../en/value.ts';
+import type { TranslationOf } from '../same.ts';
+import type { valueFormatMessages as en } from '../en/value.ts';
 
-export const value: Same<typeof en> = {
+export const valueFormatMessages: TranslationOf<typeof en> = {
   layers: '封装层',
   showLayers: '压缩与编码…',
   sizes: '存储 {stored}，内容 {content}',

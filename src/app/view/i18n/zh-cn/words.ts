@@ -1,9 +1,9 @@
 /** One-sentence definitions of ZooKeeper terms, which the UI shows where a term appears. */
 
-import type { Same } from '../same.ts';
-import type { word as en } from '../en/words.ts';
+import type { TranslationOf } from '../same.ts';
+import type { glossaryMessages as en } from '../en/words.ts';
 
-export const word: Same<typeof en> = {
+export const glossaryMessages: TranslationOf<typeof en> = {
   znode: 'znode 是 ZooKeeper 树中的节点：有路径和一个较小的值，也可以有子节点。',
   ephemeral: '临时节点属于创建它的会话，会话结束时随之删除。',
   session: '会话是一个客户端与集群之间的联系，连接短暂中断时仍然保留。',

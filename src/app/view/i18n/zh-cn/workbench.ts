@@ -1,9 +1,9 @@
 /** Messages for the workbench, which is the page of an open connection. */
 
-import type { Same } from '../same.ts';
-import type { workbench as en } from '../en/workbench.ts';
+import type { TranslationOf } from '../same.ts';
+import type { workbenchMessages as en } from '../en/workbench.ts';
 
-export const workbench: Same<typeof en> = {
+export const workbenchMessages: TranslationOf<typeof en> = {
   connections: '打开的连接',
   home: '起始页',
   closeConnection: '关闭 {name}',

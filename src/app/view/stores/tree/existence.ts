@@ -1,12 +1,12 @@
 /** Checks with the server whether znodes exist, independently of the tree's listings. */
 
-import { isWithin, pathLineage } from '../../../../core/model/zpath.ts';
-import { backend } from '../backend.ts';
+import { isInSubtree, listPathsFromRoot } from '../../../../core/model/zpath.ts';
+import { getBackend } from '../backend.ts';
 
 /** Returns false for each path that definitely does not exist. If the request fails, every path is assumed to exist. */
-export async function mayExist(connectionId: string, paths: readonly string[]): Promise<readonly boolean[]> {
+export async function checkNodesMayExist(connectionId: string, paths: readonly string[]): Promise<readonly boolean[]> {
   if (paths.length === 0) return [];
-  const stats = await backend()
+  const stats = await getBackend()
     .call('tree.stats', { connectionId, paths: [...paths] })
     .catch(() => []);
   return paths.map((_path, i) => stats[i]?.error !== 'NoNode');
@@ -18,16 +18,16 @@ export async function mayExist(connectionId: string, paths: readonly string[]): 
  *
  * @param chroot The connection's chroot or the export's root. It is empty if there is none.
  */
-export async function pathMeant(connectionId: string, chroot: string, path: string): Promise<string> {
-  if (chroot.length < 2 || !isWithin(path, chroot)) return path;
+export async function resolveTypedPath(connectionId: string, chroot: string, path: string): Promise<string> {
+  if (chroot.length < 2 || !isInSubtree(path, chroot)) return path;
   const inside = path.slice(chroot.length) || '/';
-  const [asGiven = true, without = false] = await mayExist(connectionId, [path, inside]);
-  return !asGiven && without ? inside : path;
+  const [existsAsTyped = true, existsWithoutChroot = false] = await checkNodesMayExist(connectionId, [path, inside]);
+  return !existsAsTyped && existsWithoutChroot ? inside : path;
 }
 
 /** Returns the closest existing ancestor of a path, or null if even the root does not exist. */
-export async function nearestAbove(connectionId: string, path: string): Promise<string | null> {
-  const above = pathLineage(path).slice(0, -1);
-  const there = await mayExist(connectionId, above);
-  return above.findLast((_ancestor, i) => there[i]) ?? null;
+export async function findNearestExistingAncestor(connectionId: string, path: string): Promise<string | null> {
+  const ancestors = listPathsFromRoot(path).slice(0, -1);
+  const exists = await checkNodesMayExist(connectionId, ancestors);
+  return ancestors.findLast((_ancestor, i) => exists[i]) ?? null;
 }

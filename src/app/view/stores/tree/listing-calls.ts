@@ -2,7 +2,7 @@
 
 import { reactive } from 'vue';
 
-export class ListingCalls {
+export class InFlightListings {
   /** The paths that are being listed, so that their rows can show a loading state. */
   readonly paths = reactive(new Set<string>());
   readonly #running = new Map<string, { readonly done: Promise<void>; readonly abort: AbortController }>();
@@ -22,7 +22,7 @@ export class ListingCalls {
   }
 
   /** Resolves when the in-flight listing of a path has finished. */
-  async ended(path: string): Promise<void> {
+  async waitFor(path: string): Promise<void> {
     await this.#running.get(path)?.done;
   }
 

@@ -1,23 +1,23 @@
 /** Expands the ancestors of a path, from the root down. No other znode is listed. */
 
-import { pathLineage } from '../../../../core/model/zpath.ts';
-import type { FlatTree, Place } from '../../base/tree/flat-tree.ts';
+import { listPathsFromRoot } from '../../../../core/model/zpath.ts';
+import type { FlatTree, TreeNodeRef } from '../../base/tree/flat-tree.ts';
 
-interface Tree {
+interface ExpandableTree {
   readonly model: FlatTree;
-  expand(place: Place): Promise<void>;
+  expand(node: TreeNodeRef): Promise<void>;
   refresh(path: string): Promise<void>;
 }
 
-export async function openWay(tree: Tree, path: string): Promise<void> {
+export async function expandAncestors(tree: ExpandableTree, path: string): Promise<void> {
   const { model } = tree;
-  const lineage = pathLineage(path);
+  const lineage = listPathsFromRoot(path);
   for (const [at, next] of lineage.slice(1).entries()) {
     const ancestor = lineage[at] as string;
-    const place = model.locate(ancestor);
-    if (place === null) continue;
-    if (!model.isExpanded(place)) await tree.expand(place);
+    const node = model.locate(ancestor);
+    if (node === null) continue;
+    if (!model.isExpanded(node)) await tree.expand(node);
     // The child may have been created after its parent was listed.
-    else if (model.locate(next) === null && model.listingOf(place)?.note == null) await tree.refresh(ancestor);
+    else if (model.locate(next) === null && model.listingOf(node)?.note == null) await tree.refresh(ancestor);
   }
 }

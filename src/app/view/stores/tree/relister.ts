@@ -3,11 +3,11 @@
  * keep them from dominating the app. A path that is queued several times is listed once.
  */
 
-const PAUSE_MS = 120;
+const MIN_PAUSE_MS = 120;
 /** The pause after a slow listing is this many times the listing's duration. */
 const PAUSE_FACTOR = 4;
 
-export class Relister {
+export class RelistQueue {
   readonly #list: (path: string) => Promise<void>;
   readonly #waiting = new Set<string>();
   #running = false;
@@ -29,15 +29,15 @@ export class Relister {
 
   async #run(): Promise<void> {
     this.#running = true;
-    let pauseMs = PAUSE_MS;
+    let pauseMs = MIN_PAUSE_MS;
     while (this.#waiting.size > 0 && !this.#stopped) {
       await new Promise((resolve) => setTimeout(resolve, pauseMs));
       const [path] = this.#waiting;
       if (path === undefined || this.#stopped) break;
       this.#waiting.delete(path);
-      const beganMs = performance.now();
+      const startMs = performance.now();
       await this.#list(path);
-      pauseMs = Math.max(PAUSE_MS, (performance.now() - beganMs) * PAUSE_FACTOR);
+      pauseMs = Math.max(MIN_PAUSE_MS, (performance.now() - startMs) * PAUSE_FACTOR);
     }
     this.#running = false;
   }

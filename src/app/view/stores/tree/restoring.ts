@@ -4,15 +4,15 @@
  */
 
 import type { FlatTree } from '../../base/tree/flat-tree.ts';
-import { isWithin, pathLineage } from '../../../../core/model/zpath.ts';
+import { isInSubtree, listPathsFromRoot } from '../../../../core/model/zpath.ts';
 
 /** The note kinds which mean that a znode's children are unknown. */
-const UNHEARD = ['failed', 'wide', 'denied'];
+const UNLISTED_NOTE_KINDS = ['failed', 'wide', 'denied'];
 
-export class Restoring {
+export class ExpansionRestorer {
   readonly #model: FlatTree;
   readonly #open: (path: string) => Promise<void>;
-  readonly #left = new Set<string>();
+  readonly #pending = new Set<string>();
   #running = false;
 
   /** @param open Lists and expands a znode. It must never reject. */
@@ -22,39 +22,39 @@ export class Restoring {
   }
 
   /** The paths that still have to be expanded, parents before children. */
-  get left(): Iterable<string> {
-    return this.#left;
+  get pendingPaths(): Iterable<string> {
+    return this.#pending;
   }
 
   /** Queues paths for `resume` to expand. Parents must come before their children. */
-  begin(paths: readonly string[]): void {
-    for (const path of paths) this.#left.add(path);
+  enqueue(paths: readonly string[]): void {
+    for (const path of paths) this.#pending.add(path);
   }
 
   /**
    * Expands every queued path that is now in the tree, from the top down. Paths below a znode that could not be listed
    * stay queued.
    */
-  async goOn(): Promise<void> {
+  async resume(): Promise<void> {
     if (this.#running) return;
     this.#running = true;
     for (let path = this.#next(); path !== undefined; path = this.#next()) {
       await this.#open(path);
-      this.#left.delete(path);
+      this.#pending.delete(path);
     }
     this.#running = false;
   }
 
   /** Removes a subtree from the queue after the user has collapsed it. */
-  closed(node: string): void {
-    for (const path of this.#left) if (isWithin(path, node)) this.#left.delete(path);
+  cancelSubtree(node: string): void {
+    for (const path of this.#pending) if (isInSubtree(path, node)) this.#pending.delete(path);
   }
 
   #next(): string | undefined {
-    for (const path of this.#left) {
-      const place = this.#model.locate(path);
-      if (place !== null && !this.#model.isExpanded(place)) return path;
-      if (place !== null || this.#isGone(path)) this.#left.delete(path);
+    for (const path of this.#pending) {
+      const nodeRef = this.#model.locate(path);
+      if (nodeRef !== null && !this.#model.isExpanded(nodeRef)) return path;
+      if (nodeRef !== null || this.#isGone(path)) this.#pending.delete(path);
     }
     return undefined;
   }
@@ -64,11 +64,11 @@ export class Restoring {
    * that could not be listed.
    */
   #isGone(path: string): boolean {
-    const above = pathLineage(path)
+    const nearestAncestor = listPathsFromRoot(path)
       .reverse()
       .map((ancestor) => this.#model.locate(ancestor))
-      .find((place) => place !== null);
-    const note = above == null ? undefined : this.#model.listingOf(above)?.note;
-    return !UNHEARD.includes(note?.kind ?? '');
+      .find((nodeRef) => nodeRef !== null);
+    const note = nearestAncestor == null ? undefined : this.#model.listingOf(nearestAncestor)?.note;
+    return !UNLISTED_NOTE_KINDS.includes(note?.kind ?? '');
   }
 }

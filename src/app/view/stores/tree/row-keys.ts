@@ -3,23 +3,23 @@
  * contain.
  */
 
-import { NOTE_ROW, type FlatTree, type Place } from '../../base/tree/flat-tree.ts';
+import { NOTE_ROW, type FlatTree, type TreeNodeRef } from '../../base/tree/flat-tree.ts';
 
-const OF_NOTE = '//note';
+const NOTE_SUFFIX = '//note';
 
-export function keyOf(model: FlatTree, place: Place): string {
-  return place.index === NOTE_ROW ? place.listing.path + OF_NOTE : model.pathOf(place);
+export function getTreeRowKey(model: FlatTree, node: TreeNodeRef): string {
+  return node.index === NOTE_ROW ? node.listing.path + NOTE_SUFFIX : model.pathOf(node);
 }
 
 /** Returns the path of a row's znode. For a note row, this is the znode that the note belongs to. */
-export const pathOfKey = (key: string): string => (key.endsWith(OF_NOTE) ? key.slice(0, -OF_NOTE.length) : key);
+export const rowKeyToPath = (key: string): string => (key.endsWith(NOTE_SUFFIX) ? key.slice(0, -NOTE_SUFFIX.length) : key);
 
 /** Returns the index of the row with a key, or -1 if that row is not shown. */
-export function rowOf(model: FlatTree, key: string): number {
-  const path = pathOfKey(key);
-  const place = model.locate(path);
-  if (place === null) return -1;
-  if (path === key) return model.rowOf(place);
-  const listing = model.listingOf(place);
+export function findRowByKey(model: FlatTree, key: string): number {
+  const path = rowKeyToPath(key);
+  const node = model.locate(path);
+  if (node === null) return -1;
+  if (path === key) return model.rowOf(node);
+  const listing = model.listingOf(node);
   return listing === undefined ? -1 : model.rowOf({ listing, index: NOTE_ROW });
 }

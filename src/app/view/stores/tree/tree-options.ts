@@ -3,7 +3,7 @@
 import type { NameOrder } from '../../base/tree/name-order.ts';
 
 /** The tree state that is restored the next time the user opens the connection. */
-interface KeptTree {
+interface SavedTreeState {
   readonly expanded: readonly string[];
   /** The extra roots, in addition to `/`. */
   readonly roots: readonly string[];
@@ -13,11 +13,11 @@ interface KeptTree {
 export interface TreeSessionOptions {
   readonly connectionId: string;
   /** Returns the child count above which the user must confirm before a znode is listed. */
-  readonly wideAbove: () => number;
+  readonly getMaxAutoListChildren: () => number;
   /** Returns whether live refresh is on, in which case listings set a watch. */
-  readonly live: () => boolean;
+  readonly isLiveRefreshOn: () => boolean;
   readonly isConnected: () => boolean;
   readonly order?: NameOrder;
   /** Saves the fields that have changed. Each field holds its complete new value. */
-  readonly keep: (kept: Partial<KeptTree>) => void;
+  readonly saveState: (state: Partial<SavedTreeState>) => void;
 }

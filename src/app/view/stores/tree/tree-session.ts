@@ -4,30 +4,30 @@
  */
 
 import { shallowRef } from 'vue';
-import type { EventPayload, Result } from '../../../contract/contract.ts';
+import type { EventPayload, CommandResult } from '../../../contract/contract.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import type { Stat } from '../../../../core/model/stat.ts';
-import { isWithin, parentPath, pathLineage } from '../../../../core/model/zpath.ts';
-import { betweenFrames, NewestWork } from '../../base/steps.ts';
-import { FlatTree, type Place } from '../../base/tree/flat-tree.ts';
-import { Mark, UNKNOWN_COUNT } from '../../base/tree/listing.ts';
-import type { Matches } from '../../base/tree/name-filter.ts';
+import { isInSubtree, parentPath, listPathsFromRoot } from '../../../../core/model/zpath.ts';
+import { runSlicedTask, LatestTaskRunner } from '../../base/steps.ts';
+import { FlatTree, type TreeNodeRef } from '../../base/tree/flat-tree.ts';
+import { TreeNodeFlag, UNKNOWN_CHILD_COUNT } from '../../base/tree/listing.ts';
+import type { NameMatchCache } from '../../base/tree/name-filter.ts';
 import type { NameOrder } from '../../base/tree/name-order.ts';
-import type { Names } from '../../base/tree/names.ts';
-import { sortVector } from '../../base/tree/sort-names.ts';
-import { backend, failureOf } from '../backend.ts';
-import { rowsMoved } from './anchor.ts';
-import { mayExist } from './existence.ts';
-import { ListingCalls } from './listing-calls.ts';
-import { noteOfAnswer, noteOfFailure } from './notes.ts';
-import { openWay } from './open-way.ts';
-import { Relister } from './relister.ts';
-import { Restoring } from './restoring.ts';
-import { keyOf, pathOfKey, rowOf } from './row-keys.ts';
-import { RowStats } from './row-stats.ts';
+import type { ChildNames } from '../../base/tree/names.ts';
+import { sortNameVector } from '../../base/tree/sort-names.ts';
+import { getBackend, toUiFailure } from '../backend.ts';
+import { measureRowShift } from './anchor.ts';
+import { checkNodesMayExist } from './existence.ts';
+import { InFlightListings } from './listing-calls.ts';
+import { replyToListingNote, failureToListingNote } from './notes.ts';
+import { expandAncestors } from './open-way.ts';
+import { RelistQueue } from './relister.ts';
+import { ExpansionRestorer } from './restoring.ts';
+import { getTreeRowKey, rowKeyToPath, findRowByKey } from './row-keys.ts';
+import { RowStatsLoader } from './row-stats.ts';
 import type { TreeSessionOptions } from './tree-options.ts';
 
-const EXPANDED_KEPT_MAX = 100;
+const MAX_SAVED_EXPANDED = 100;
 
 export class TreeSession {
   readonly model: FlatTree;
@@ -39,20 +39,20 @@ export class TreeSession {
   readonly shift = shallowRef({ rows: 0 });
   /** The key of a row that the view should scroll into view, or null. */
   readonly wanted = shallowRef<string | null>(null);
-  readonly #calls = new ListingCalls();
+  readonly #calls = new InFlightListings();
   readonly loading = this.#calls.paths;
   readonly #options: TreeSessionOptions;
-  readonly #stats: RowStats;
-  readonly #relister: Relister;
-  readonly #restoring: Restoring;
-  readonly #ordering = new NewestWork();
-  readonly #filtering = new NewestWork();
+  readonly #stats: RowStatsLoader;
+  readonly #relistQueue: RelistQueue;
+  readonly #restorer: ExpansionRestorer;
+  readonly #ordering = new LatestTaskRunner();
+  readonly #filtering = new LatestTaskRunner();
   /** The paths whose children are still being sorted. Their watch events must wait for the sort to finish. */
   readonly #sorting = new Set<string>();
   /** The paths whose listing has no active watch. They are listed again when they are expanded. */
   readonly #stale = new Set<string>();
   /** The znodes with very many children that the user has agreed to list. */
-  readonly #agreed = new Set<string>();
+  readonly #confirmedWide = new Set<string>();
   #extraRoots: readonly string[] = [];
   #topRow = 0;
   #started = false;
@@ -60,16 +60,16 @@ export class TreeSession {
   constructor(options: TreeSessionOptions) {
     this.#options = options;
     this.model = new FlatTree(options.order);
-    this.#restoring = new Restoring(this.model, (path) => this.#open(path));
-    this.#stats = new RowStats({
+    this.#restorer = new ExpansionRestorer(this.model, (path) => this.#open(path));
+    this.#stats = new RowStatsLoader({
       connectionId: options.connectionId,
       model: this.model,
       isReady: options.isConnected,
       change: (apply) => this.#change(apply),
     });
-    this.#relister = new Relister(async (path) => {
+    this.#relistQueue = new RelistQueue(async (path) => {
       // A listing that is in flight may predate the change that triggered this one, so wait for it first.
-      await this.#calls.ended(path);
+      await this.#calls.waitFor(path);
       await this.list(path);
     });
     this.model.setRoots(['/']);
@@ -79,58 +79,58 @@ export class TreeSession {
   async start(expanded: readonly string[], roots: readonly string[]): Promise<void> {
     if (this.#started) return;
     this.#started = true;
-    this.#restoring.begin(expanded);
+    this.#restorer.enqueue(expanded);
     this.#setRoots(roots);
-    this.#stats.settle();
-    await this.#restoring.goOn();
+    this.#stats.scheduleRecheck();
+    await this.#restorer.resume();
   }
 
   stop(): void {
     this.#stats.stop();
-    this.#relister.stop();
+    this.#relistQueue.stop();
     this.#calls.stop();
   }
 
-  showing(first: number, last: number): void {
+  setVisibleRows(first: number, last: number): void {
     this.#topRow = first;
-    this.#stats.show(first, last);
+    this.#stats.setVisibleRows(first, last);
   }
 
-  readonly keyOf = (place: Place): string => keyOf(this.model, place);
-  readonly rowOf = (key: string): number => rowOf(this.model, key);
+  readonly keyOf = (node: TreeNodeRef): string => getTreeRowKey(this.model, node);
+  readonly rowOf = (key: string): number => findRowByKey(this.model, key);
 
   /** Moves the cursor to a row and scrolls the row into view. */
   select(key: string): void {
-    this.point(key);
+    this.moveCursor(key);
     this.wanted.value = key;
   }
 
-  point(key: string): void {
+  moveCursor(key: string): void {
     this.cursor.value = key;
     this.#stats.touch();
   }
 
-  pointFirst(): void {
+  ensureCursor(): void {
     if (this.cursor.value === null && this.model.rowCount > 0) this.cursor.value = this.keyOf(this.model.at(0));
   }
 
-  takeWanted(): string | null {
+  takeScrollTarget(): string | null {
     const wanted = this.wanted.value;
     this.wanted.value = null;
     return wanted;
   }
 
-  async expand(place: Place): Promise<void> {
-    const path = this.model.pathOf(place);
-    const listing = this.model.listingOf(place);
+  async expand(node: TreeNodeRef): Promise<void> {
+    const path = this.model.pathOf(node);
+    const listing = this.model.listingOf(node);
     if (listing !== undefined) {
-      this.#change(() => this.model.expand(place));
+      this.#change(() => this.model.expand(node));
       this.#relistStaleBelow(path);
       // The cached children are shown immediately. They are listed again only if no watch covers them.
-      if (!this.#stale.has(path)) return this.#keep();
+      if (!this.#stale.has(path)) return this.#saveState();
     }
     await this.#open(path);
-    this.#keep();
+    this.#saveState();
   }
 
   async #open(path: string): Promise<void> {
@@ -139,36 +139,36 @@ export class TreeSession {
     if (listed !== null) this.#change(() => this.model.expand(listed));
   }
 
-  collapse(place: Place): void {
-    const path = this.model.pathOf(place);
-    this.#restoring.closed(path);
-    this.#change(() => this.model.collapse(place));
+  collapse(node: TreeNodeRef): void {
+    const path = this.model.pathOf(node);
+    this.#restorer.cancelSubtree(path);
+    this.#change(() => this.model.collapse(node));
     const cursor = this.cursor.value;
-    if (cursor !== null && cursor !== path && isWithin(pathOfKey(cursor), path)) this.cursor.value = path;
-    this.#keep();
+    if (cursor !== null && cursor !== path && isInSubtree(rowKeyToPath(cursor), path)) this.cursor.value = path;
+    this.#saveState();
   }
 
   collapseAll(): void {
-    this.#restoring.closed('/');
+    this.#restorer.cancelSubtree('/');
     this.#change(() => this.model.collapseAll());
     this.cursor.value = '/';
-    this.#keep();
+    this.#saveState();
   }
 
   /** Lists and expands a znode, however many children it has. */
   async listAnyway(path: string): Promise<void> {
-    this.#agreed.add(path);
+    this.#confirmedWide.add(path);
     await this.#open(path);
   }
 
   /** Lists a znode again and marks its children's counts and flags as stale. */
   async refresh(path: string): Promise<void> {
-    const place = this.model.locate(path);
-    if (place === null) return;
-    const listing = this.model.listingOf(place);
+    const node = this.model.locate(path);
+    if (node === null) return;
+    const listing = this.model.listingOf(node);
     this.#change(() => {
-      if (listing !== undefined) this.model.unknowAll(listing);
-      this.model.unknow(place);
+      if (listing !== undefined) this.model.invalidateChildren(listing);
+      this.model.invalidateNodeInfo(node);
     });
     if (listing?.expanded === true) await this.list(path);
     else this.#stale.add(path);
@@ -179,38 +179,38 @@ export class TreeSession {
     for (const listing of this.model.listings()) {
       if (!listing.expanded) this.#stale.add(listing.path);
     }
-    this.#stats.askAgain();
-    const there = await mayExist(this.#options.connectionId, this.#extraRoots);
-    if (there.includes(false)) this.#setRoots(this.#extraRoots.filter((_root, i) => there[i]));
-    for (const path of this.model.expandedPaths(EXPANDED_KEPT_MAX)) await this.refresh(path);
+    this.#stats.invalidateAll();
+    const exists = await checkNodesMayExist(this.#options.connectionId, this.#extraRoots);
+    if (exists.includes(false)) this.#setRoots(this.#extraRoots.filter((_root, i) => exists[i]));
+    for (const path of this.model.expandedPaths(MAX_SAVED_EXPANDED)) await this.refresh(path);
     // A collapsed row also shows a lock if its last listing was denied.
     for (const { path, note, expanded } of this.model.listings()) {
-      if (!expanded && note?.kind === 'denied') this.#relister.request(path);
+      if (!expanded && note?.kind === 'denied') this.#relistQueue.request(path);
     }
   }
 
   /** Retries the listings that failed while the connection was down. Call this after reconnecting. */
   recover(): void {
-    this.#stats.askAgain();
+    this.#stats.invalidateAll();
     for (const { path, note, expanded } of this.model.listings()) {
-      if (expanded && note?.kind === 'failed') this.#relister.request(path);
+      if (expanded && note?.kind === 'failed') this.#relistQueue.request(path);
     }
   }
 
   /** Changes the sort order. The rows stay unchanged until all listings have been sorted. */
   setOrder(order: NameOrder): Promise<void> {
-    this.#options.keep({ order });
+    this.#options.saveState({ order });
     return this.#ordering.run(this.model.prepareOrder(order), (sorted) =>
       this.#change(() => this.model.setOrder(order, sorted)),
     );
   }
 
   /** Like `setQuery`, but filters in time slices, so that the user can keep typing. */
-  setQuerySoon(query: string): Promise<void> {
+  setQueryInBackground(query: string): Promise<void> {
     return this.#filtering.run(this.model.prepareQuery(query), (matches) => this.setQuery(query, matches));
   }
 
-  setQuery(query: string, prepared?: Matches): void {
+  setQuery(query: string, prepared?: NameMatchCache): void {
     this.#filtering.stop();
     if (query === this.model.query) return;
     this.model.setQuery(query, prepared);
@@ -225,19 +225,19 @@ export class TreeSession {
    */
   async reveal(path: string): Promise<void> {
     await this.showCreated(path);
-    if (this.model.locate(path) === null && (await mayExist(this.#options.connectionId, [path]))[0] === true)
+    if (this.model.locate(path) === null && (await checkNodesMayExist(this.#options.connectionId, [path]))[0] === true)
       this.#setRoots([...this.#extraRoots, path]);
-    this.select(pathLineage(path).findLast((ancestor) => this.model.locate(ancestor) !== null) ?? '/');
+    this.select(listPathsFromRoot(path).findLast((ancestor) => this.model.locate(ancestor) !== null) ?? '/');
   }
 
   /** Expands the tree down to a newly created znode, and selects the znode if it can be listed. */
   async showCreated(path: string): Promise<void> {
     if (this.model.query !== '') this.setQuery('');
-    await openWay(this, path);
-    this.follow(path);
+    await expandAncestors(this, path);
+    this.selectIfListed(path);
   }
 
-  follow(path: string): void {
+  selectIfListed(path: string): void {
     if (this.model.locate(path) !== null) this.select(path);
   }
 
@@ -252,39 +252,39 @@ export class TreeSession {
   /** Handles a watch event that reports a change to a znode. */
   stale({ path, what }: Pick<EventPayload<'tree.stale'>, 'path' | 'what'>): void {
     if (what === 'data') return;
-    if (this.#sorting.has(path)) return void this.#calls.ended(path).then(() => this.stale({ path, what }));
-    const place = this.model.locate(path);
-    if (place === null) return;
+    if (this.#sorting.has(path)) return void this.#calls.waitFor(path).then(() => this.stale({ path, what }));
+    const node = this.model.locate(path);
+    if (node === null) return;
     if (what === 'deleted') {
-      this.#markGone(place, path);
+      this.#markDeleted(node, path);
       return;
     }
-    const listing = this.model.listingOf(place);
+    const listing = this.model.listingOf(node);
     if (listing !== undefined) this.#stale.add(path);
-    if (listing?.expanded !== true || (this.model.query === '' && this.model.rowOf(place) === -1)) {
-      this.#change(() => this.model.miscounted(place));
+    if (listing?.expanded !== true || (this.model.query === '' && this.model.rowOf(node) === -1)) {
+      this.#change(() => this.model.invalidateChildCount(node));
       return;
     }
-    if (listing.names.length > this.#options.wideAbove()) {
+    if (listing.names.length > this.#options.getMaxAutoListChildren()) {
       this.#change(() => this.model.setNote(listing, { kind: 'stale' }));
-      this.model.unknowGone(listing);
+      this.model.invalidateDeletedChildren(listing);
     } else {
-      this.#relister.request(path);
+      this.#relistQueue.request(path);
     }
   }
 
   /** Applies a stat that was read elsewhere in the UI, which saves a request for the child count. */
-  learn(path: string, stat: Pick<Stat, 'numChildren' | 'ephemeralOwner'>): void {
-    if (!this.#stats.learn(path, stat)) this.#stale.add(path);
+  applyStat(path: string, stat: Pick<Stat, 'numChildren' | 'ephemeralOwner'>): void {
+    if (!this.#stats.applyStat(path, stat)) this.#stale.add(path);
   }
 
   /** Relists the parent, if it is visible, after this app has created, changed or deleted a znode. */
-  nodeChanged(path: string): void {
+  notifyNodeChanged(path: string): void {
     const parent = parentPath(path);
     if (parent === null) return;
     this.stale({ path: parent, what: 'children' });
-    const place = this.model.locate(path);
-    if (place !== null) this.#change(() => this.model.unknow(place));
+    const node = this.model.locate(path);
+    if (node !== null) this.#change(() => this.model.invalidateNodeInfo(node));
   }
 
   /** Lists a znode's children in a single call. The current rows stay visible until the reply arrives. */
@@ -293,63 +293,63 @@ export class TreeSession {
   }
 
   async #listNow(path: string, signal: AbortSignal): Promise<void> {
-    const { connectionId, wideAbove, live } = this.#options;
-    const watch = live();
+    const { connectionId, getMaxAutoListChildren, isLiveRefreshOn } = this.#options;
+    const watch = isLiveRefreshOn();
     try {
-      const limit = this.#agreed.has(path) ? null : wideAbove();
-      const answer = await backend().call('tree.children', { connectionId, path, wideAbove: limit, watch }, { signal });
-      if (answer.kind === 'listed' && watch) this.#stale.delete(path);
+      const limit = this.#confirmedWide.has(path) ? null : getMaxAutoListChildren();
+      const reply = await getBackend().call('tree.children', { connectionId, path, wideAbove: limit, watch }, { signal });
+      if (reply.kind === 'listed' && watch) this.#stale.delete(path);
       else this.#stale.add(path);
       this.#sorting.add(path);
-      this.#take(
+      this.#applyListing(
         path,
-        answer,
-        answer.kind === 'listed' ? await betweenFrames(sortVector(answer.names, this.model.order)) : [],
+        reply,
+        reply.kind === 'listed' ? await runSlicedTask(sortNameVector(reply.names, this.model.order)) : [],
       );
-    } catch (thrown) {
+    } catch (error) {
       this.#stale.add(path);
-      const failure = failureOf(thrown);
-      if (failure.kind !== 'cancelled') this.#refused(path, failure);
+      const failure = toUiFailure(error);
+      if (failure.kind !== 'cancelled') this.#applyFailure(path, failure);
     } finally {
       this.#sorting.delete(path);
     }
   }
 
-  #take(path: string, answer: Result<'tree.children'>, names: Names): void {
-    const note = noteOfAnswer(answer);
+  #applyListing(path: string, reply: CommandResult<'tree.children'>, names: ChildNames): void {
+    const note = replyToListingNote(reply);
     this.#change(() => {
-      const place = this.model.locate(path);
-      if (place === null) return;
-      this.model.setChildren(place, names, note);
-      place.listing.marks[place.index] = (place.listing.marks[place.index] ?? 0) & ~Mark.gone;
-      place.listing.counts[place.index] = answer.count;
+      const node = this.model.locate(path);
+      if (node === null) return;
+      this.model.setChildren(node, names, note);
+      node.listing.marks[node.index] = (node.listing.marks[node.index] ?? 0) & ~TreeNodeFlag.gone;
+      node.listing.counts[node.index] = reply.count;
       // A child that was deleted and recreated may have different children, so list it again.
-      for (const child of this.model.listingOf(place)?.open.values() ?? [])
-        if (child.expanded && child.note?.kind === 'gone') this.#relister.request(child.path);
+      for (const child of this.model.listingOf(node)?.open.values() ?? [])
+        if (child.expanded && child.note?.kind === 'gone') this.#relistQueue.request(child.path);
     });
-    void this.#restoring.goOn();
+    void this.#restorer.resume();
   }
 
-  #refused(path: string, failure: Failure): void {
-    const note = noteOfFailure(failure);
+  #applyFailure(path: string, failure: Failure): void {
+    const note = failureToListingNote(failure);
     this.#change(() => {
-      const place = this.model.locate(path);
-      if (place === null) return;
-      const listing = this.model.listingOf(place);
+      const node = this.model.locate(path);
+      if (node === null) return;
+      const listing = this.model.listingOf(node);
       // Keep the previously listed names visible when the connection fails.
       if (note.kind === 'failed' && listing !== undefined && listing.names.length > 0)
         this.model.setNote(listing, note);
-      else this.model.setChildren(place, [], note);
+      else this.model.setChildren(node, [], note);
       if (note.kind === 'denied')
-        this.model.know(place, (place.listing.marks[place.index] ?? 0) | Mark.locked, UNKNOWN_COUNT, performance.now());
+        this.model.setNodeInfo(node, (node.listing.marks[node.index] ?? 0) | TreeNodeFlag.locked, UNKNOWN_CHILD_COUNT, performance.now());
     });
   }
 
-  #markGone(place: Place, path: string): void {
+  #markDeleted(node: TreeNodeRef, path: string): void {
     this.#stale.add(path);
     this.#change(() => {
-      this.model.know(place, Mark.gone, UNKNOWN_COUNT, performance.now());
-      if (this.model.listingOf(place) !== undefined) this.model.setChildren(place, [], { kind: 'gone' });
+      this.model.setNodeInfo(node, TreeNodeFlag.gone, UNKNOWN_CHILD_COUNT, performance.now());
+      if (this.model.listingOf(node) !== undefined) this.model.setChildren(node, [], { kind: 'gone' });
     });
     // The parent's own watch also reports the deletion, unless the parent was listed without a watch.
     const parent = parentPath(path);
@@ -358,32 +358,32 @@ export class TreeSession {
 
   #relistStaleBelow(path: string): void {
     for (const stale of this.#stale) {
-      if (stale === path || !isWithin(stale, path)) continue;
-      const place = this.model.locate(stale);
-      const listing = place === null ? undefined : this.model.listingOf(place);
-      if (place === null || listing?.expanded !== true || this.model.rowOf(place) === -1) continue;
+      if (stale === path || !isInSubtree(stale, path)) continue;
+      const node = this.model.locate(stale);
+      const listing = node === null ? undefined : this.model.listingOf(node);
+      if (node === null || listing?.expanded !== true || this.model.rowOf(node) === -1) continue;
       if (listing.note?.kind === 'wide') continue;
-      if (listing.names.length > this.#options.wideAbove())
+      if (listing.names.length > this.#options.getMaxAutoListChildren())
         this.#change(() => this.model.setNote(listing, { kind: 'stale' }));
-      else this.#relister.request(stale);
+      else this.#relistQueue.request(stale);
     }
   }
 
   #setRoots(roots: readonly string[]): void {
     this.#extraRoots = [...new Set(roots)].filter((root) => root !== '/');
     this.#change(() => this.model.setRoots(['/', ...this.#extraRoots]));
-    this.#keep();
+    this.#saveState();
   }
 
-  #keep(): void {
+  #saveState(): void {
     if (!this.#started) return;
-    const expanded = new Set([...this.model.expandedPaths(EXPANDED_KEPT_MAX), ...this.#restoring.left]);
-    this.#options.keep({ expanded: [...expanded].slice(0, EXPANDED_KEPT_MAX), roots: this.#extraRoots });
+    const expanded = new Set([...this.model.expandedPaths(MAX_SAVED_EXPANDED), ...this.#restorer.pendingPaths]);
+    this.#options.saveState({ expanded: [...expanded].slice(0, MAX_SAVED_EXPANDED), roots: this.#extraRoots });
   }
 
   /** Applies a change to the model, keeping the visible rows in place when rows above them are added or removed. */
   #change(apply: () => void): void {
-    const rows = rowsMoved(this.model, this.#topRow, apply);
+    const rows = measureRowShift(this.model, this.#topRow, apply);
     this.version.value++;
     if (rows === 0) return;
     this.#topRow += rows;

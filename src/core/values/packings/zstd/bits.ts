@@ -1,14 +1,14 @@
 /** Implements Zstandard's bit streams, which are written forwards, terminated by a 1 bit, and read backwards. */
 
 import type { ByteOutput } from '../../byte-streams.ts';
-import { wellFormed } from '../../value-error.ts';
+import { assertWellFormed } from '../../value-error.ts';
 
 /** Returns the zero-based index of the highest set bit. */
-export const highBit = (value: number): number => 31 - Math.clz32(value);
+export const highestSetBit = (value: number): number => 31 - Math.clz32(value);
 
 /** Reads up to 24 bits, starting at bit offset `at`. Bits outside the array are zero. */
-export function bitsAt(bytes: Uint8Array, at: number, count: number): number {
-  if (at < 0) return at + count <= 0 ? 0 : bitsAt(bytes, 0, at + count) << -at;
+export function readBitsAt(bytes: Uint8Array, at: number, count: number): number {
+  if (at < 0) return at + count <= 0 ? 0 : readBitsAt(bytes, 0, at + count) << -at;
   const first = at >> 3;
   const word =
     (bytes[first] ?? 0) |
@@ -19,30 +19,30 @@ export function bitsAt(bytes: Uint8Array, at: number, count: number): number {
 }
 
 /** Reads a bit stream from its end to its start. */
-export class BitInput {
+export class BackwardBitReader {
   readonly #bytes: Uint8Array;
   /** The number of unread bits. It is negative after reading past the start. */
   left: number;
 
   constructor(bytes: Uint8Array) {
     const last = bytes.at(-1) ?? 0;
-    wellFormed(last !== 0);
+    assertWellFormed(last !== 0);
     this.#bytes = bytes;
-    this.left = 8 * (bytes.length - 1) + highBit(last);
+    this.left = 8 * (bytes.length - 1) + highestSetBit(last);
   }
 
   peek(count: number): number {
-    return bitsAt(this.#bytes, this.left - count, count);
+    return readBitsAt(this.#bytes, this.left - count, count);
   }
 
   read(count: number): number {
     if (count > 24) return this.read(count - 16) * 0x10000 + this.read(16);
-    return bitsAt(this.#bytes, (this.left -= count), count);
+    return readBitsAt(this.#bytes, (this.left -= count), count);
   }
 }
 
 /** Writes up to 24 bits at a time. */
-export class BitOutput {
+export class BitWriter {
   readonly #out: ByteOutput;
   #bits = 0;
   #count = 0;

@@ -5,23 +5,23 @@
 
 import { concatBytes } from '../../../base/bytes.ts';
 import { ByteInput, ByteOutput } from '../../byte-streams.ts';
-import { wellFormed } from '../../value-error.ts';
-import { findSequences } from '../matches.ts';
-import { BitInput, BitOutput, highBit } from './bits.ts';
+import { assertWellFormed } from '../../value-error.ts';
+import { findLz77Sequences } from '../matches.ts';
+import { BackwardBitReader, BitWriter, highestSetBit } from './bits.ts';
 import {
-  firstState,
-  fseTable,
-  nextState,
+  readInitialFseState,
+  buildFseTable,
+  readNextFseState,
   readFseTable,
-  statesFor,
+  computeFseStatePath,
   writeFseTable,
   type FseState,
   type FseTable,
 } from './fse.ts';
-import { readLiterals, writeLiterals, type HuffmanTable } from './literals.ts';
+import { readZstdLiterals, writeZstdLiterals, type HuffmanTable } from './literals.ts';
 
 /** The code table for one field of a sequence. Each symbol has a base value, to which its extra bits are added. */
-interface Code {
+interface SequenceCode {
   readonly bases: readonly number[];
   readonly extraBits: readonly number[];
   readonly predefined: FseTable;
@@ -29,118 +29,118 @@ interface Code {
 }
 
 /** The state that a block inherits from the earlier blocks of its frame. */
-export interface FrameState {
+export interface ZstdFrameState {
   huffman: HuffmanTable | null;
-  readonly tables: Map<Code, FseTable>;
+  readonly tables: Map<SequenceCode, FseTable>;
   /** The three most recent match distances, newest first. */
   distances: readonly [number, number, number];
 }
 
 const times = (count: number, value: number): number[] => new Array<number>(count).fill(value);
 
-function codeOf(first: number, extraBits: readonly number[], shares: readonly number[], logMax: number): Code {
+function createSequenceCode(first: number, extraBits: readonly number[], normalizedCounts: readonly number[], maxLog: number): SequenceCode {
   let next = first;
   return {
     bases: extraBits.map((bits) => (next += 2 ** bits) - 2 ** bits),
     extraBits,
-    predefined: fseTable(shares),
-    logMax,
+    predefined: buildFseTable(normalizedCounts),
+    logMax: maxLog,
   };
 }
 
-const LITERAL_LENGTH = codeOf(
+const LITERAL_LENGTH = createSequenceCode(
   0,
   [...times(16, 0), 1, 1, 1, 1, 2, 2, 3, 3, 4, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16],
   [4, 3, ...times(11, 2), 1, 1, 1, ...times(9, 2), 3, 2, ...times(5, 1), ...times(4, -1)],
   9,
 );
-const MATCH_LENGTH = codeOf(
+const MATCH_LENGTH = createSequenceCode(
   3,
   [...times(32, 0), 1, 1, 1, 1, 2, 2, 3, 3, 4, 4, 5, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16],
   [1, 4, 3, ...times(6, 2), ...times(37, 1), ...times(7, -1)],
   9,
 );
-const OFFSET = codeOf(1, [...times(32, 0).keys()], [...times(6, 1), 2, 2, 2, ...times(15, 1), ...times(5, -1)], 8);
+const OFFSET = createSequenceCode(1, [...times(32, 0).keys()], [...times(6, 1), 2, 2, 2, ...times(15, 1), ...times(5, -1)], 8);
 
 const MODE = { predefined: 0, run: 1, described: 2, asBefore: 3 } as const;
 /** Offset values up to this one refer to one of the recent distances. */
-const REPEATS = 3;
+const REPEAT_OFFSET_COUNT = 3;
 const LONG_COUNT = 0x7f00;
 /** With fewer sequences, describing custom tables costs more than it saves. */
-const DESCRIBED_SEQUENCES_MIN = 200;
+const MIN_SEQUENCES_FOR_CUSTOM_TABLES = 200;
 
 /** Returns the state before the first block of a frame. */
-export const newFrameState = (): FrameState => ({ huffman: null, tables: new Map(), distances: [1, 4, 8] });
+export const createZstdFrameState = (): ZstdFrameState => ({ huffman: null, tables: new Map(), distances: [1, 4, 8] });
 
-function readTable(input: ByteInput, code: Code, mode: number, { tables }: FrameState): FseTable {
+function readTable(input: ByteInput, code: SequenceCode, mode: number, { tables }: ZstdFrameState): FseTable {
   if (mode === MODE.predefined) tables.set(code, code.predefined);
   if (mode === MODE.described) tables.set(code, readFseTable(input, code.logMax, code.bases.length));
   if (mode === MODE.run) {
     const symbol = input.byte();
-    wellFormed(symbol < code.bases.length);
+    assertWellFormed(symbol < code.bases.length);
     tables.set(code, [{ index: 0, symbol, bits: 0, base: 0 }]);
   }
   const table = tables.get(code);
-  wellFormed(table !== undefined);
+  assertWellFormed(table !== undefined);
   return table;
 }
 
-function distanceOf(offset: number, literalLength: number, frame: FrameState): number {
+function resolveDistance(offset: number, literalLength: number, frame: ZstdFrameState): number {
   const [latest, second, third] = frame.distances;
-  const repeat = offset > REPEATS ? null : offset - (literalLength === 0 ? 0 : 1);
-  const distance = repeat === null ? offset - REPEATS : (frame.distances[repeat] ?? latest - 1);
+  const repeat = offset > REPEAT_OFFSET_COUNT ? null : offset - (literalLength === 0 ? 0 : 1);
+  const distance = repeat === null ? offset - REPEAT_OFFSET_COUNT : (frame.distances[repeat] ?? latest - 1);
   if (repeat !== 0) frame.distances = [distance, latest, repeat === 1 ? third : second];
   return distance;
 }
 
 /** Decompresses a block and appends its content to `out`. */
-export function unpackBlock(block: Uint8Array, out: ByteOutput, frame: FrameState): void {
+export function decompressZstdBlock(block: Uint8Array, out: ByteOutput, frame: ZstdFrameState): void {
   const input = new ByteInput(block);
-  const literals = new ByteInput(readLiterals(input, frame));
+  const literals = new ByteInput(readZstdLiterals(input, frame));
   const first = input.byte();
-  const count = first < 128 ? first : first < 255 ? ((first - 128) << 8) + input.byte() : input.little(2) + LONG_COUNT;
+  const count = first < 128 ? first : first < 255 ? ((first - 128) << 8) + input.byte() : input.readUintLE(2) + LONG_COUNT;
   if (count > 0) {
     const modes = input.byte();
     const literalTable = readTable(input, LITERAL_LENGTH, modes >> 6, frame);
     const offsetTable = readTable(input, OFFSET, (modes >> 4) & 3, frame);
     const matchTable = readTable(input, MATCH_LENGTH, (modes >> 2) & 3, frame);
-    const bits = new BitInput(input.take(input.left));
-    const valueOf = (code: Code, { symbol }: FseState): number =>
+    const bits = new BackwardBitReader(input.take(input.remaining));
+    const valueOf = (code: SequenceCode, { symbol }: FseState): number =>
       (code.bases[symbol] as number) + bits.read(code.extraBits[symbol] as number);
-    let literalState = firstState(literalTable, bits);
-    let offsetState = firstState(offsetTable, bits);
-    let matchState = firstState(matchTable, bits);
+    let literalState = readInitialFseState(literalTable, bits);
+    let offsetState = readInitialFseState(offsetTable, bits);
+    let matchState = readInitialFseState(matchTable, bits);
     for (let left = count; ; left--) {
       const offset = valueOf(OFFSET, offsetState);
       const matchLength = valueOf(MATCH_LENGTH, matchState);
       const literalLength = valueOf(LITERAL_LENGTH, literalState);
       if (literalLength > 0) out.put(literals.take(literalLength));
-      out.repeat(distanceOf(offset, literalLength, frame), matchLength);
+      out.copyBackReference(resolveDistance(offset, literalLength, frame), matchLength);
       if (left === 1) break;
-      literalState = nextState(literalTable, literalState, bits);
-      matchState = nextState(matchTable, matchState, bits);
-      offsetState = nextState(offsetTable, offsetState, bits);
+      literalState = readNextFseState(literalTable, literalState, bits);
+      matchState = readNextFseState(matchTable, matchState, bits);
+      offsetState = readNextFseState(offsetTable, offsetState, bits);
     }
-    wellFormed(bits.left === 0);
+    assertWellFormed(bits.left === 0);
   }
-  out.put(literals.take(literals.left));
+  out.put(literals.take(literals.remaining));
 }
 
 /** Writes one of the three fields of every sequence. */
-interface Column {
+interface SequenceFieldWriter {
   /** Writes the bits that move a decoder into the FSE state of this sequence. */
-  writeState(bits: BitOutput, at: number): void;
-  writeExtra(bits: BitOutput, at: number): void;
+  writeState(bits: BitWriter, at: number): void;
+  writeExtra(bits: BitWriter, at: number): void;
 }
 
 /** @param descriptions Receives the description of a custom table. Null selects the predefined table. */
-function columnOf(code: Code, values: readonly number[], descriptions: ByteOutput | null): Column {
+function createFieldWriter(code: SequenceCode, values: readonly number[], descriptions: ByteOutput | null): SequenceFieldWriter {
   const symbols = values.map((value) => code.bases.findLastIndex((base) => base <= value));
   const table = descriptions === null ? code.predefined : writeFseTable(descriptions, symbols, code.logMax);
-  const states = statesFor(table, symbols);
+  const states = computeFseStatePath(table, symbols);
   return {
     writeState(bits, at) {
-      const before = states[at - 1] ?? { base: 0, bits: highBit(table.length) };
+      const before = states[at - 1] ?? { base: 0, bits: highestSetBit(table.length) };
       bits.write((states[at] as FseState).index - before.base, before.bits);
     },
     writeExtra(bits, at) {
@@ -151,34 +151,34 @@ function columnOf(code: Code, values: readonly number[], descriptions: ByteOutpu
 }
 
 /** Compresses a block without referring to earlier blocks. */
-export function packBlock(block: Uint8Array): Uint8Array {
-  const { sequences, rest } = findSequences(block, block.length);
+export function compressZstdBlock(block: Uint8Array): Uint8Array {
+  const { sequences, rest } = findLz77Sequences(block, block.length);
   const out = new ByteOutput();
   const count = sequences.length;
-  writeLiterals(out, concatBytes([...sequences.map(({ literals }) => literals), rest]));
+  writeZstdLiterals(out, concatBytes([...sequences.map(({ literals }) => literals), rest]));
   if (count < 128) out.byte(count);
-  else if (count < LONG_COUNT) out.big(0x8000 + count, 2);
-  else out.byte(255).little(count - LONG_COUNT, 2);
+  else if (count < LONG_COUNT) out.readUintBE(0x8000 + count, 2);
+  else out.byte(255).readUintLE(count - LONG_COUNT, 2);
   if (count === 0) return out.written();
 
-  const [mode, descriptions] = count < DESCRIBED_SEQUENCES_MIN ? [MODE.predefined, null] : [MODE.described, out];
+  const [mode, descriptions] = count < MIN_SEQUENCES_FOR_CUSTOM_TABLES ? [MODE.predefined, null] : [MODE.described, out];
   out.byte((mode << 6) | (mode << 4) | (mode << 2));
   const offsets = sequences.map(({ distance, literals }, at) =>
-    literals.length > 0 && distance === sequences[at - 1]?.distance ? 1 : distance + REPEATS,
+    literals.length > 0 && distance === sequences[at - 1]?.distance ? 1 : distance + REPEAT_OFFSET_COUNT,
   );
-  const literal = columnOf(
+  const literal = createFieldWriter(
     LITERAL_LENGTH,
     sequences.map(({ literals }) => literals.length),
     descriptions,
   );
-  const offset = columnOf(OFFSET, offsets, descriptions);
-  const match = columnOf(
+  const offset = createFieldWriter(OFFSET, offsets, descriptions);
+  const match = createFieldWriter(
     MATCH_LENGTH,
     sequences.map(({ length }) => length),
     descriptions,
   );
   // The stream is read backwards, so write everything in the reverse order of decompressZstdBlock.
-  const bits = new BitOutput(out);
+  const bits = new BitWriter(out);
   for (let at = count - 1; at >= 0; at--) {
     for (const column of [literal, match, offset]) column.writeExtra(bits, at);
     for (const column of at === 0 ? [match, offset, literal] : [offset, match, literal]) column.writeState(bits, at);

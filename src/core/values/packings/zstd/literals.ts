@@ -2,10 +2,10 @@
  * Reads and writes the literals section of a Zstandard block (RFC 8878, 3.1.1.3.1), including its Huffman coding (4.2).
  */
 
-import { ByteInput, ByteOutput, piecesOf } from '../../byte-streams.ts';
-import { wellFormed } from '../../value-error.ts';
-import { BitInput, BitOutput, highBit } from './bits.ts';
-import { firstState, nextState, readFseTable } from './fse.ts';
+import { ByteInput, ByteOutput, splitIntoChunks } from '../../byte-streams.ts';
+import { assertWellFormed } from '../../value-error.ts';
+import { BackwardBitReader, BitWriter, highestSetBit } from './bits.ts';
+import { readInitialFseState, readNextFseState, readFseTable } from './fse.ts';
 
 /**
  * A decoding table, indexed by the next bits of the stream. Each entry has the symbol in its low byte and the code
@@ -14,25 +14,25 @@ import { firstState, nextState, readFseTable } from './fse.ts';
 export type HuffmanTable = Uint16Array;
 
 const TYPE = { raw: 0, run: 1, coded: 2, codedAsBefore: 3 } as const;
-const CODE_BITS_MAX = 11;
+const MAX_CODE_BITS = 11;
 /** Up to this many weights can be written without FSE compression, which is enough for ASCII. */
-const PLAIN_WEIGHTS_MAX = 128;
-const CODED_BYTES_MIN = 256;
+const MAX_DIRECT_WEIGHTS = 128;
+const MIN_HUFFMAN_BYTES = 256;
 
 function readWeights(input: ByteInput): number[] {
   const header = input.byte();
   if (header >= 128)
     return [...input.take((header - 126) >> 1)].flatMap((byte) => [byte >> 4, byte & 15]).slice(0, header - 127);
   const coded = new ByteInput(input.take(header));
-  const table = readFseTable(coded, 6, CODE_BITS_MAX + 2);
-  const bits = new BitInput(coded.take(coded.left));
+  const table = readFseTable(coded, 6, MAX_CODE_BITS + 2);
+  const bits = new BackwardBitReader(coded.take(coded.remaining));
   const weights: number[] = [];
   // Two interleaved FSE states alternate until the bits run out.
-  let state = firstState(table, bits);
-  let other = firstState(table, bits);
+  let state = readInitialFseState(table, bits);
+  let other = readInitialFseState(table, bits);
   while (bits.left >= 0) {
-    wellFormed(weights.push(state.symbol) < 255);
-    [state, other] = [other, nextState(table, state, bits)];
+    assertWellFormed(weights.push(state.symbol) < 255);
+    [state, other] = [other, readNextFseState(table, state, bits)];
   }
   return [...weights, state.symbol];
 }
@@ -41,55 +41,55 @@ function readWeights(input: ByteInput): number[] {
  * @param weights The weights of all symbols except the last. The last weight is implied, because the total must be a
  *   power of two.
  */
-function huffmanTable(given: readonly number[]): HuffmanTable {
-  const sum = given.reduce((total, weight) => total + ((1 << weight) >> 1), 0);
-  const log = highBit(sum) + 1;
+function buildHuffmanTable(weights: readonly number[]): HuffmanTable {
+  const sum = weights.reduce((total, weight) => total + ((1 << weight) >> 1), 0);
+  const log = highestSetBit(sum) + 1;
   const missing = (1 << log) - sum;
-  wellFormed(sum > 0 && log <= CODE_BITS_MAX && (missing & (missing - 1)) === 0);
+  assertWellFormed(sum > 0 && log <= MAX_CODE_BITS && (missing & (missing - 1)) === 0);
   const table = new Uint16Array(1 << log);
   let at = 0;
-  for (const [byte, weight] of [...[...given, highBit(missing) + 1].entries()].sort((a, b) => a[1] - b[1])) {
+  for (const [byte, weight] of [...[...weights, highestSetBit(missing) + 1].entries()].sort((a, b) => a[1] - b[1])) {
     table.fill(byte | ((log + 1 - weight) << 8), at, (at += (1 << weight) >> 1));
   }
   return table;
 }
 
 function decodeStream(stream: Uint8Array, table: HuffmanTable, into: Uint8Array): void {
-  const bits = new BitInput(stream);
-  const log = highBit(table.length);
+  const bits = new BackwardBitReader(stream);
+  const log = highestSetBit(table.length);
   for (let at = 0; at < into.length; at++) {
     const entry = table[bits.peek(log)] as number;
     into[at] = entry;
     bits.left -= entry >> 8;
   }
-  wellFormed(bits.left === 0);
+  assertWellFormed(bits.left === 0);
 }
 
 /** @param frame Stores the Huffman table, which the next block may reuse. */
-export function readLiterals(input: ByteInput, frame: { huffman: HuffmanTable | null }): Uint8Array {
+export function readZstdLiterals(input: ByteInput, frame: { huffman: HuffmanTable | null }): Uint8Array {
   const first = input.byte();
   const type = first & 3;
   const format = (first >> 2) & 3;
   if (type === TYPE.raw || type === TYPE.run) {
-    const size = format % 2 === 0 ? first >> 3 : (first >> 4) + 16 * input.little(format === 1 ? 1 : 2);
+    const size = format % 2 === 0 ? first >> 3 : (first >> 4) + 16 * input.readUintLE(format === 1 ? 1 : 2);
     return type === TYPE.raw ? input.take(size) : new Uint8Array(size).fill(input.byte());
   }
   const sizeBytes = Math.max(2, format + 1);
-  const sizes = (first >> 4) + 16 * input.little(sizeBytes);
+  const sizes = (first >> 4) + 16 * input.readUintLE(sizeBytes);
   const split = 1 << (4 * sizeBytes + 2);
   const literals = new Uint8Array(sizes % split);
   const coded = new ByteInput(input.take(Math.floor(sizes / split)));
-  if (type === TYPE.coded) frame.huffman = huffmanTable(readWeights(coded));
-  wellFormed(frame.huffman !== null);
-  const lengths = format === 0 ? [] : [coded.little(2), coded.little(2), coded.little(2)];
+  if (type === TYPE.coded) frame.huffman = buildHuffmanTable(readWeights(coded));
+  assertWellFormed(frame.huffman !== null);
+  const lengths = format === 0 ? [] : [coded.readUintLE(2), coded.readUintLE(2), coded.readUintLE(2)];
   const each = Math.ceil(literals.length / (lengths.length + 1));
   for (let at = 0; at <= lengths.length; at++)
-    decodeStream(coded.take(lengths[at] ?? coded.left), frame.huffman, literals.subarray(at * each, (at + 1) * each));
+    decodeStream(coded.take(lengths[at] ?? coded.remaining), frame.huffman, literals.subarray(at * each, (at + 1) * each));
   return literals;
 }
 
 /** Builds a Huffman code. If a code is too long, it flattens the counts and tries again. */
-function weightsFor(counts: readonly number[]): number[] {
+function computeWeights(counts: readonly number[]): number[] {
   const lengths = counts.map(() => 0);
   const trees = counts.flatMap((count, byte) => (count === 0 ? [] : [{ count, bytes: [byte] }]));
   while (trees.length > 1) {
@@ -101,8 +101,8 @@ function weightsFor(counts: readonly number[]): number[] {
     trees.push(joined);
   }
   const longest = Math.max(...lengths);
-  return longest > CODE_BITS_MAX
-    ? weightsFor(counts.map((count) => Math.ceil(count / 4)))
+  return longest > MAX_CODE_BITS
+    ? computeWeights(counts.map((count) => Math.ceil(count / 4)))
     : lengths.map((length) => (length === 0 ? 0 : longest + 1 - length));
 }
 
@@ -110,29 +110,29 @@ function weightsFor(counts: readonly number[]): number[] {
  * Encodes literals as Huffman weights and four streams. Returns null if they contain non-ASCII bytes, or only one
  * distinct byte.
  */
-function huffmanCoded(literals: Uint8Array): Uint8Array | null {
+function huffmanEncode(literals: Uint8Array): Uint8Array | null {
   const counts = new Array<number>(256).fill(0);
   for (const byte of literals) (counts[byte] as number)++;
   const last = counts.findLastIndex((count) => count > 0);
-  if (last > PLAIN_WEIGHTS_MAX || counts[last] === literals.length) return null;
-  const weights = weightsFor(counts).slice(0, last);
-  const table = huffmanTable(weights);
-  const places = new Uint16Array(256);
-  for (const [place, entry] of table.entries()) places[entry & 0xff] = place;
-  const streams = Array.from(piecesOf(literals, Math.ceil(literals.length / 4)), (piece) => {
+  if (last > MAX_DIRECT_WEIGHTS || counts[last] === literals.length) return null;
+  const weights = computeWeights(counts).slice(0, last);
+  const table = buildHuffmanTable(weights);
+  const tableIndexes = new Uint16Array(256);
+  for (const [tableIndex, entry] of table.entries()) tableIndexes[entry & 0xff] = tableIndex;
+  const streams = Array.from(splitIntoChunks(literals, Math.ceil(literals.length / 4)), (piece) => {
     const stream = new ByteOutput();
-    const bits = new BitOutput(stream);
+    const bits = new BitWriter(stream);
     for (const byte of piece.toReversed()) {
-      const place = places[byte] as number;
-      const length = (table[place] as number) >> 8;
-      bits.write(place >> (highBit(table.length) - length), length);
+      const tableIndex = tableIndexes[byte] as number;
+      const length = (table[tableIndex] as number) >> 8;
+      bits.write(tableIndex >> (highestSetBit(table.length) - length), length);
     }
     bits.close();
     return stream.written();
   });
   const out = new ByteOutput().byte(127 + last);
   for (let at = 0; at < last; at += 2) out.byte(((weights[at] ?? 0) << 4) | (weights[at + 1] ?? 0));
-  for (const { length } of streams.slice(0, 3)) out.little(length, 2);
+  for (const { length } of streams.slice(0, 3)) out.readUintLE(length, 2);
   for (const stream of streams) out.put(stream);
   return out.written();
 }
@@ -141,9 +141,9 @@ function huffmanCoded(literals: Uint8Array): Uint8Array | null {
  * Writes the literals with Huffman coding if that is shorter, and raw otherwise. It always uses the widest header
  * format.
  */
-export function writeLiterals(out: ByteOutput, literals: Uint8Array): void {
-  const coded = literals.length < CODED_BYTES_MIN ? null : huffmanCoded(literals);
+export function writeZstdLiterals(out: ByteOutput, literals: Uint8Array): void {
+  const coded = literals.length < MIN_HUFFMAN_BYTES ? null : huffmanEncode(literals);
   const header = (3 << 2) + (literals.length << 4);
-  if (coded === null || coded.length >= literals.length) out.little(TYPE.raw + header, 3).put(literals);
-  else out.little(TYPE.coded + header + coded.length * 2 ** 22, 5).put(coded);
+  if (coded === null || coded.length >= literals.length) out.readUintLE(TYPE.raw + header, 3).put(literals);
+  else out.readUintLE(TYPE.coded + header + coded.length * 2 ** 22, 5).put(coded);
 }

@@ -6,10 +6,10 @@
 
 import type { ProtocolDecision } from '../../contract.ts';
 import {
-  LEADER,
-  MACHINES,
-  onSilence,
-  type MachineWorld,
+  LEADER_MACHINE_ID,
+  MACHINE_IDS,
+  setUndecidedTimeout,
+  type MachineEnvironment,
   type SimulatedMachine,
   type SimulatedProtocol,
 } from '../three-machines.ts';
@@ -25,16 +25,16 @@ type Message =
   | ({ readonly kind: 'ACCEPT' | 'CHOSEN' } & Proposal);
 
 class PaxosMachine implements SimulatedMachine<Message> {
-  readonly #world: MachineWorld<Message>;
+  readonly #world: MachineEnvironment<Message>;
   /** `#promised` and `#accepted` are durable state, which survives a crash. */
   #promised = 0;
   #accepted: Proposal | null = null;
   /**
    * This machine's current proposal. With three machines, the proposer and the first machine to reply form a majority.
    */
-  #own: (Proposal & { readonly awaits: 'PROMISE' | 'ACCEPTED' }) | null = null;
+  #ownProposal: (Proposal & { readonly awaits: 'PROMISE' | 'ACCEPTED' }) | null = null;
 
-  constructor(world: MachineWorld<Message>) {
+  constructor(world: MachineEnvironment<Message>) {
     this.#world = world;
   }
 
@@ -52,32 +52,32 @@ class PaxosMachine implements SimulatedMachine<Message> {
 
   receive(from: number, message: Message): void {
     const { kind, ballot } = message;
-    const own = this.#own;
+    const own = this.#ownProposal;
     if (message.kind === 'CHOSEN') return this.#world.decide(message.value);
-    if (kind === 'PREPARE' || kind === 'ACCEPT') return this.#answer(from, message);
+    if (kind === 'PREPARE' || kind === 'ACCEPT') return this.#handleProposerMessage(from, message);
     if (kind === 'REFUSED' && own !== null && ballot > own.ballot) return this.#propose(own.value, ballot);
     if (own?.awaits !== kind || own.ballot !== ballot || ballot < this.#promised) return;
     if (message.kind === 'PROMISE') {
       const highest =
         (message.accepted?.ballot ?? 0) > (this.#accepted?.ballot ?? 0) ? message.accepted : this.#accepted;
       const proposal = { ballot, value: highest?.value ?? own.value };
-      this.#own = { ...proposal, awaits: 'ACCEPTED' };
+      this.#ownProposal = { ...proposal, awaits: 'ACCEPTED' };
       this.#accept(proposal);
-      this.#tellAll({ kind: 'ACCEPT', ...proposal });
+      this.#broadcast({ kind: 'ACCEPT', ...proposal });
     } else {
-      this.#own = null;
+      this.#ownProposal = null;
       this.#world.decide(own.value);
-      this.#tellAll({ kind: 'CHOSEN', ballot, value: own.value });
+      this.#broadcast({ kind: 'CHOSEN', ballot, value: own.value });
     }
   }
 
-  #answer(from: number, message: Message): void {
+  #handleProposerMessage(from: number, message: Message): void {
     const { ballot } = message;
     const { decision } = this.#world;
     if (decision !== null) return this.#send(from, { kind: 'CHOSEN', ballot, value: decision });
     if (ballot < this.#promised) return this.#send(from, { kind: 'REFUSED', ballot: this.#promised });
     this.#promised = ballot;
-    onSilence(this.#world, () => this.retry());
+    setUndecidedTimeout(this.#world, () => this.retry());
     if (message.kind !== 'ACCEPT') return this.#send(from, { kind: 'PROMISE', ballot, accepted: this.#accepted });
     this.#accept(message);
     this.#send(from, { kind: 'ACCEPTED', ballot });
@@ -90,14 +90,14 @@ class PaxosMachine implements SimulatedMachine<Message> {
 
   /** Each machine uses its own ballot numbers: 1, 4, 7 for the leader, 2, 5, 8 for the next machine, and so on. */
   #propose(value: ProtocolDecision, above = 0): void {
-    let ballot = LEADER + 1 - this.#world.id;
-    while (ballot <= Math.max(above, this.#promised)) ballot += MACHINES.length;
+    let ballot = LEADER_MACHINE_ID + 1 - this.#world.id;
+    while (ballot <= Math.max(above, this.#promised)) ballot += MACHINE_IDS.length;
     this.#promised = ballot;
-    this.#own = { ballot, value, awaits: 'PROMISE' };
-    this.#tellAll({ kind: 'PREPARE', ballot });
+    this.#ownProposal = { ballot, value, awaits: 'PROMISE' };
+    this.#broadcast({ kind: 'PREPARE', ballot });
   }
 
-  #tellAll(message: Message): void {
+  #broadcast(message: Message): void {
     for (const to of this.#world.others) this.#send(to, message);
   }
 
@@ -112,4 +112,4 @@ class PaxosMachine implements SimulatedMachine<Message> {
   }
 }
 
-export const paxos: SimulatedProtocol<Message> = (world) => new PaxosMachine(world);
+export const paxosProtocol: SimulatedProtocol<Message> = (world) => new PaxosMachine(world);

@@ -6,9 +6,9 @@
 
 import type { ProtocolDecision } from '../../contract.ts';
 import {
-  LEADER,
-  onSilence,
-  type MachineWorld,
+  LEADER_MACHINE_ID,
+  setUndecidedTimeout,
+  type MachineEnvironment,
   type SimulatedMachine,
   type SimulatedProtocol,
 } from '../three-machines.ts';
@@ -16,14 +16,14 @@ import {
 type Message = 'CAN-COMMIT' | 'YES' | 'PRE-COMMIT' | 'ACK' | 'COMMIT' | 'ABORT' | 'STATE?' | 'VOTED' | 'PRE-COMMITTED';
 
 class ThreePhaseMachine implements SimulatedMachine<Message> {
-  readonly #world: MachineWorld<Message>;
+  readonly #world: MachineEnvironment<Message>;
   /** Durable state, which survives a crash. */
   #state: 'idle' | 'voted' | 'precommitted' = 'idle';
   /** The machines that this one believes to be alive, used when it acts as coordinator. */
   #alive: readonly number[];
-  #answers = 0;
+  #replyCount = 0;
 
-  constructor(world: MachineWorld<Message>) {
+  constructor(world: MachineEnvironment<Message>) {
     this.#world = world;
     this.#alive = world.others;
   }
@@ -34,11 +34,11 @@ class ThreePhaseMachine implements SimulatedMachine<Message> {
 
   request(): void {
     this.#enter('voted', () => this.#announce('abort'));
-    this.#tellAll('CAN-COMMIT');
+    this.#broadcast('CAN-COMMIT');
   }
 
   retry(): void {
-    this.#tellAll('STATE?');
+    this.#broadcast('STATE?');
   }
 
   receive(from: number, message: Message): void {
@@ -51,7 +51,7 @@ class ThreePhaseMachine implements SimulatedMachine<Message> {
         return reply(message === 'CAN-COMMIT' ? 'YES' : 'ACK');
       case 'YES':
       case 'ACK':
-        if (++this.#answers < this.#alive.length) return;
+        if (++this.#replyCount < this.#alive.length) return;
         return message === 'YES' ? this.#precommit() : this.#announce('commit');
       case 'STATE?':
         if (this.#state === 'idle') world.decide('abort');
@@ -65,8 +65,8 @@ class ThreePhaseMachine implements SimulatedMachine<Message> {
     }
   }
 
-  #enter(state: 'voted' | 'precommitted', afterSilence: () => void): void {
-    onSilence(this.#world, afterSilence);
+  #enter(state: 'voted' | 'precommitted', onTimeout: () => void): void {
+    setUndecidedTimeout(this.#world, onTimeout);
     if (this.#state === state) return;
     this.#state = state;
     this.#world.note(state === 'voted' ? 'logged' : state);
@@ -74,23 +74,23 @@ class ThreePhaseMachine implements SimulatedMachine<Message> {
 
   #precommit(): void {
     this.#enter('precommitted', () => this.#announce('commit'));
-    this.#tellAll('PRE-COMMIT');
+    this.#broadcast('PRE-COMMIT');
   }
 
   #takeOver(): void {
-    this.#alive = this.#alive.filter((id) => id !== LEADER);
-    this.#tellAll('STATE?');
+    this.#alive = this.#alive.filter((id) => id !== LEADER_MACHINE_ID);
+    this.#broadcast('STATE?');
   }
 
   #announce(decision: ProtocolDecision): void {
     this.#world.decide(decision);
-    this.#tellAll(decision === 'commit' ? 'COMMIT' : 'ABORT');
+    this.#broadcast(decision === 'commit' ? 'COMMIT' : 'ABORT');
   }
 
-  #tellAll(message: Message): void {
-    this.#answers = 0;
+  #broadcast(message: Message): void {
+    this.#replyCount = 0;
     for (const to of this.#alive) this.#world.send(to, message, message);
   }
 }
 
-export const threePhaseCommit: SimulatedProtocol<Message> = (world) => new ThreePhaseMachine(world);
+export const threePhaseCommitProtocol: SimulatedProtocol<Message> = (world) => new ThreePhaseMachine(world);

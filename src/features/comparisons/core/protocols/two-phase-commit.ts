@@ -4,29 +4,29 @@
  */
 
 import type { ProtocolDecision } from '../../contract.ts';
-import { LEADER, onSilence, type SimulatedProtocol } from '../three-machines.ts';
+import { LEADER_MACHINE_ID, setUndecidedTimeout, type SimulatedProtocol } from '../three-machines.ts';
 
 type Message = 'PREPARE' | 'YES' | 'COMMIT' | 'ABORT' | 'DECISION?' | 'UNSURE';
 
-export const twoPhaseCommit: SimulatedProtocol<Message> = (world) => {
+export const twoPhaseCommitProtocol: SimulatedProtocol<Message> = (world) => {
   /** Durable state, which survives a crash. */
   let prepared = false;
   const votes = new Set<number>();
   const send = (to: number, message: Message): void => world.send(to, message, message);
-  const tell = (to: number): void =>
+  const sendDecision = (to: number): void =>
     send(to, world.decision === null ? 'UNSURE' : world.decision === 'commit' ? 'COMMIT' : 'ABORT');
 
   function announce(decision: ProtocolDecision): void {
     world.decide(decision);
-    world.others.forEach(tell);
+    world.others.forEach(sendDecision);
   }
 
   const retry = (): void =>
-    world.id === LEADER ? announce('abort') : world.others.forEach((to) => send(to, 'DECISION?'));
+    world.id === LEADER_MACHINE_ID ? announce('abort') : world.others.forEach((to) => send(to, 'DECISION?'));
 
   function prepare(): void {
     prepared = true;
-    onSilence(world, retry);
+    setUndecidedTimeout(world, retry);
     world.note('logged');
   }
 
@@ -48,7 +48,7 @@ export const twoPhaseCommit: SimulatedProtocol<Message> = (world) => {
       } else if (message === 'DECISION?') {
         // This machine has not voted, so no other machine can have committed.
         if (!prepared) world.decide('abort');
-        tell(from);
+        sendDecision(from);
       } else if (message !== 'UNSURE') {
         world.decide(message === 'COMMIT' ? 'commit' : 'abort');
       }

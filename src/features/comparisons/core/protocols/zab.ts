@@ -4,23 +4,23 @@
  */
 
 import { silentLogger } from '../../../../core/base/logger.ts';
-import type { Task } from '../../../../server/replication/effects.ts';
+import type { ReplicationDiskTask } from '../../../../server/replication/effects.ts';
 import type { ElectionEffects } from '../../../../server/replication/election/election-effects.ts';
 import { ELECTION_DEFAULTS, FastLeaderElection } from '../../../../server/replication/election/fast-leader-election.ts';
 import { CommittedLog } from '../../../../server/replication/leader/committed-log.ts';
 import type { LeaderInput } from '../../../../server/replication/leader/leader-input.ts';
-import { Leader } from '../../../../server/replication/leader/leader.ts';
-import { Learner, type LearnerInput } from '../../../../server/replication/learner/learner.ts';
+import { LeaderStateMachine } from '../../../../server/replication/leader/leader.ts';
+import { LearnerStateMachine, type LearnerInput } from '../../../../server/replication/learner/learner.ts';
 import type { LeaderMessage, LearnerMessage } from '../../../../server/replication/messages.ts';
 import { parseMembershipText } from '../../../../server/replication/quorum/membership.ts';
 import type { Transaction } from '../../../../server/txn/transaction.ts';
-import { counterOf, epochOf, makeZxid } from '../../../../core/model/zxid.ts';
-import { decodeNotification, STATE } from '../../../../core/wire/quorum/notification.ts';
+import { getZxidCounter, getZxidEpoch, makeZxid } from '../../../../core/model/zxid.ts';
+import { decodeElectionNotification, PEER_STATE } from '../../../../core/wire/quorum/notification.ts';
 import {
-  LEADER,
-  MACHINES,
-  TIMEOUT_MS,
-  type MachineWorld,
+  LEADER_MACHINE_ID,
+  MACHINE_IDS,
+  MACHINE_TIMEOUT_MS,
+  type MachineEnvironment,
   type SimulatedMachine,
   type SimulatedProtocol,
 } from '../three-machines.ts';
@@ -31,14 +31,14 @@ type Message =
   /** `log` takes the place of the snapshot that follows a SNAP packet. */
   | { readonly to: 'learner'; readonly packet: LeaderMessage; readonly log: readonly Transaction[] };
 
-const LIMITS = { tickMs: TIMEOUT_MS / 5, initLimit: 10, syncLimit: 5, configVersion: 0n };
+const LIMITS = { tickMs: MACHINE_TIMEOUT_MS / 5, initLimit: 10, syncLimit: 5, configVersion: 0n };
 /** One earlier transaction gives all logs a common history. */
-const EARLIER = makeZxid(1, 1);
-const WRITE = makeZxid(1, 2);
+const EARLIER_ZXID = makeZxid(1, 1);
+const WRITE_ZXID = makeZxid(1, 2);
 
 const setData = (zxid: bigint): Transaction => ({
   header: { sessionId: 1n, cxid: 1, zxid, timeMs: 0n, type: 5 },
-  body: { type: 5, path: '/x', data: null, version: counterOf(zxid) },
+  body: { type: 5, path: '/x', data: null, version: getZxidCounter(zxid) },
   digest: null,
 });
 
@@ -51,23 +51,23 @@ const labelOf = (packet: LeaderMessage | LearnerMessage): string | null =>
       : `${packet.kind.toUpperCase()}${'epoch' in packet ? ` ${packet.epoch}` : ''}`;
 
 class ZabMachine implements SimulatedMachine<Message> {
-  readonly #world: MachineWorld<Message>;
+  readonly #world: MachineEnvironment<Message>;
   readonly #sid: bigint;
-  readonly #membership = parseMembershipText(MACHINES.map((id) => `server.${id}=machine-${id}:2888:3888`).join('\n'));
+  readonly #membership = parseMembershipText(MACHINE_IDS.map((id) => `server.${id}=machine-${id}:2888:3888`).join('\n'));
   readonly #disk = { acceptedEpoch: 0, currentEpoch: 0, log: [] as readonly Transaction[] };
   #election: FastLeaderElection;
-  #role: Leader | Learner | null = null;
-  #follows = 0;
+  #role: LeaderStateMachine | LearnerStateMachine | null = null;
+  #leaderId = 0;
   #snapshot: readonly Transaction[] = [];
   /**
    * Messages from learners that finished the election before this machine did. On a real server, they wait in the
    * socket backlog.
    */
-  #early: LeaderInput[] = [];
+  #earlyInputs: LeaderInput[] = [];
   /** The last vote that was drawn for each recipient. Repeated votes are not drawn. */
   readonly #votes = new Map<bigint, string>();
 
-  constructor(world: MachineWorld<Message>) {
+  constructor(world: MachineEnvironment<Message>) {
     this.#world = world;
     this.#sid = BigInt(world.id);
     this.#election = this.#newElection();
@@ -79,12 +79,12 @@ class ZabMachine implements SimulatedMachine<Message> {
 
   start(): void {
     this.#election = this.#newElection();
-    this.#look();
+    this.#startElection();
     this.#tick();
   }
 
   request(): void {
-    this.#lead({ kind: 'propose', txn: setData(WRITE) });
+    this.#stepLeader({ kind: 'propose', txn: setData(WRITE_ZXID) });
   }
 
   /** The election retries by itself. Clearing the map only makes its next votes appear in the diagram. */
@@ -94,16 +94,16 @@ class ZabMachine implements SimulatedMachine<Message> {
 
   receive(from: number, message: Message): void {
     const { nowMs } = this.#world;
-    if (message.to === 'election') return this.#elect(this.#election.receive(BigInt(from), message.payload, nowMs));
+    if (message.to === 'election') return this.#applyElectionEffects(this.#election.receive(BigInt(from), message.payload, nowMs));
     if (message.to === 'leader') {
       const input = { kind: 'message', link: from, message: message.packet, nowMs } as const;
-      return this.#role === null && message.packet.kind === 'info' ? void this.#early.push(input) : this.#lead(input);
+      return this.#role === null && message.packet.kind === 'info' ? void this.#earlyInputs.push(input) : this.#stepLeader(input);
     }
     this.#snapshot = message.log;
-    if (from === this.#follows) this.#learn({ kind: 'message', message: message.packet, nowMs });
+    if (from === this.#leaderId) this.#stepLearner({ kind: 'message', message: message.packet, nowMs });
   }
 
-  get #standing() {
+  get #peerState() {
     const { acceptedEpoch, currentEpoch, log } = this.#disk;
     return { ...LIMITS, sid: this.#sid, acceptedEpoch, currentEpoch, lastZxid: log.at(-1)?.header.zxid ?? 0n };
   }
@@ -112,7 +112,7 @@ class ZabMachine implements SimulatedMachine<Message> {
     const memberships = { current: this.#membership, lastSeen: this.#membership };
     return new FastLeaderElection({
       ...ELECTION_DEFAULTS,
-      maxIntervalMs: TIMEOUT_MS,
+      maxIntervalMs: MACHINE_TIMEOUT_MS,
       sid: this.#sid,
       memberships,
       reconfigEnabled: false,
@@ -123,65 +123,65 @@ class ZabMachine implements SimulatedMachine<Message> {
   #tick(): void {
     const { nowMs } = this.#world;
     this.#world.setTimer(LIMITS.tickMs / 2, () => this.#tick());
-    this.#lead({ kind: 'tick', nowMs });
-    this.#learn({ kind: 'tick', nowMs });
-    this.#elect(this.#election.tick(true, nowMs));
+    this.#stepLeader({ kind: 'tick', nowMs });
+    this.#stepLearner({ kind: 'tick', nowMs });
+    this.#applyElectionEffects(this.#election.tick(true, nowMs));
   }
 
-  #look(): void {
+  #startElection(): void {
     this.#role = null;
-    this.#early = [];
+    this.#earlyInputs = [];
     this.#votes.clear();
-    this.#elect(
-      this.#election.look(
-        { lastZxid: this.#standing.lastZxid, currentEpoch: BigInt(this.#disk.currentEpoch) },
+    this.#applyElectionEffects(
+      this.#election.lookForLeader(
+        { lastZxid: this.#peerState.lastZxid, currentEpoch: BigInt(this.#disk.currentEpoch) },
         this.#world.nowMs,
       ),
     );
   }
 
-  #elect({ send, outcome }: ElectionEffects): void {
+  #applyElectionEffects({ send, outcome }: ElectionEffects): void {
     const { id, nowMs } = this.#world;
     for (const { sid, payload } of send) {
-      const { leader, state } = decodeNotification(payload);
-      const label = `${state === STATE.looking ? 'VOTE' : 'LEADER IS'} ${leader}`;
+      const { leader, state } = decodeElectionNotification(payload);
+      const label = `${state === PEER_STATE.looking ? 'VOTE' : 'LEADER IS'} ${leader}`;
       this.#world.send(Number(sid), this.#votes.get(sid) === label ? null : label, { to: 'election', payload });
       this.#votes.set(sid, label);
     }
     if (outcome === null) return;
-    this.#follows = Number(outcome.vote.leader);
-    if (this.#follows !== id) {
-      this.#role = new Learner({ ...this.#standing, observer: false, touched: () => [] });
-      return this.#learn({ kind: 'start', nowMs });
+    this.#leaderId = Number(outcome.vote.leader);
+    if (this.#leaderId !== id) {
+      this.#role = new LearnerStateMachine({ ...this.#peerState, observer: false, touched: () => [] });
+      return this.#stepLearner({ kind: 'start', nowMs });
     }
-    this.#role = new Leader({
-      ...this.#standing,
+    this.#role = new LeaderStateMachine({
+      ...this.#peerState,
       configText: () => '',
       committedLog: new CommittedLog(undefined, this.#disk.log),
       diskSyncAllowed: false,
       forceSnapshot: false,
       syncsMax: { snap: 1, diff: 1 },
-      rule: { isVoter: () => true, hasQuorum: ({ size }) => size > MACHINES.length / 2 },
+      rule: { isVoter: () => true, hasQuorum: ({ size }) => size > MACHINE_IDS.length / 2 },
     });
     this.#world.note('leads');
-    for (const input of [{ kind: 'start', nowMs } as const, ...this.#early]) this.#lead(input);
+    for (const input of [{ kind: 'start', nowMs } as const, ...this.#earlyInputs]) this.#stepLeader(input);
   }
 
-  #lead(input: LeaderInput): void {
-    if (!(this.#role instanceof Leader)) return;
+  #stepLeader(input: LeaderInput): void {
+    if (!(this.#role instanceof LeaderStateMachine)) return;
     const effects = this.#role.step(input);
     this.#persist(effects.persist);
     for (const { link, message: packet } of effects.send)
       this.#world.send(link, labelOf(packet), { to: 'learner', packet, log: this.#disk.log });
-    this.#carryOut(effects, (answer) => this.#lead(answer));
+    this.#applyEffects(effects, (answer) => this.#stepLeader(answer));
   }
 
-  #learn(input: LearnerInput): void {
-    if (!(this.#role instanceof Learner)) return;
+  #stepLearner(input: LearnerInput): void {
+    if (!(this.#role instanceof LearnerStateMachine)) return;
     const effects = this.#role.step(input);
     this.#persist(effects.persist);
-    for (const packet of effects.send) this.#world.send(this.#follows, labelOf(packet), { to: 'leader', packet });
-    this.#carryOut(effects, (answer) => this.#learn(answer));
+    for (const packet of effects.send) this.#world.send(this.#leaderId, labelOf(packet), { to: 'leader', packet });
+    this.#applyEffects(effects, (answer) => this.#stepLearner(answer));
   }
 
   #persist(txns: readonly Transaction[]): void {
@@ -189,12 +189,12 @@ class ZabMachine implements SimulatedMachine<Message> {
     if (txns.length > 0) this.#world.note('logged');
   }
 
-  #carryOut(
-    { persist, tasks, steps, ended }: ReturnType<(Leader | Learner)['step']>,
+  #applyEffects(
+    { persist, tasks, steps, ended }: ReturnType<(LeaderStateMachine | LearnerStateMachine)['step']>,
     answer: (input: Extract<LearnerInput, { kind: 'durable' | 'done' }>) => void,
   ): void {
     for (const step of steps) {
-      if (step.kind === 'apply' && step.txn.header.zxid === WRITE && !this.waits) this.#world.decide('commit');
+      if (step.kind === 'apply' && step.txn.header.zxid === WRITE_ZXID && !this.waits) this.#world.decide('commit');
       if (step.kind === 'event' && step.event.kind === 'serve') this.#serve(step.event.epoch);
     }
     for (const {
@@ -207,18 +207,18 @@ class ZabMachine implements SimulatedMachine<Message> {
     }
     if (ended === null) return;
     this.#world.note('timeout');
-    this.#look();
+    this.#startElection();
   }
 
   /** A new epoch decides the outcome of the write: it is committed if the new leader's log contains it. */
   #serve(epoch: number): void {
     this.#election.setEpoch(BigInt(epoch));
-    if (epoch > epochOf(WRITE))
-      this.#world.decide(this.#disk.log.some(({ header }) => header.zxid === WRITE) ? 'commit' : 'abort');
-    else if (this.#world.id === LEADER) this.#lead({ kind: 'propose', txn: setData(EARLIER) });
+    if (epoch > getZxidEpoch(WRITE_ZXID))
+      this.#world.decide(this.#disk.log.some(({ header }) => header.zxid === WRITE_ZXID) ? 'commit' : 'abort');
+    else if (this.#world.id === LEADER_MACHINE_ID) this.#stepLeader({ kind: 'propose', txn: setData(EARLIER_ZXID) });
   }
 
-  #doTask(task: Task): void {
+  #doTask(task: ReplicationDiskTask): void {
     const disk = this.#disk;
     if (task.kind === 'saveAcceptedEpoch') disk.acceptedEpoch = task.epoch;
     if (task.kind === 'saveCurrentEpoch') disk.currentEpoch = task.epoch;
@@ -229,4 +229,4 @@ class ZabMachine implements SimulatedMachine<Message> {
   }
 }
 
-export const zab: SimulatedProtocol<Message> = (world) => new ZabMachine(world);
+export const zabProtocol: SimulatedProtocol<Message> = (world) => new ZabMachine(world);

@@ -1,108 +1,108 @@
 /** The console commands for ACLs and authentication. */
 
 import { encodeUtf8 } from '../../../../core/base/text.ts';
-import { formatAcl, formatPerms, isMasked, parseAcl, type Acl, type Id } from '../../../../core/model/acl.ts';
-import { looksLikeTwoEntries, splitAclEntries } from '../../../../core/model/acl-words.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { aclPrint } from '../../../../core/transfer/prints.ts';
-import { digestId } from '../../../../app/service/acl/digest.ts';
-import { rightsOf } from '../../../../core/model/acl-rights.ts';
-import { misuse } from '../console-error.ts';
-import { pathPart, statFields } from '../formats.ts';
-import type { CommandGroup, Invocation } from '../invocation.ts';
-import { eachRecord } from '../walking.ts';
-import { consent } from '../writing/consent.ts';
-import { liveSide, runReviewed } from '../writing/many-nodes.ts';
-import { printDifference } from '../writing/one-node.ts';
-import { readImage, sendSingleWrite } from '../writing/recorded-writes.ts';
+import { formatAcl, formatPerms, hasMaskedDigest, parseAcl, type Acl, type Id } from '../../../../core/model/acl.ts';
+import { looksLikeTwoAclEntries, splitAclEntries } from '../../../../core/model/acl-words.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { hashAcl } from '../../../../core/transfer/prints.ts';
+import { computeDigestId } from '../../../../app/service/acl/digest.ts';
+import { getEffectivePermissions } from '../../../../core/model/acl-rights.ts';
+import { createUsageError } from '../console-error.ts';
+import { toPathSegment, toStatJson } from '../formats.ts';
+import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
+import { forEachNodeRecord } from '../walking.ts';
+import { confirmWrite } from '../writing/consent.ts';
+import { toLiveSubtreeRef, previewAndRunJob } from '../writing/many-nodes.ts';
+import { printLineDiff } from '../writing/one-node.ts';
+import { readBeforeImageOrThrow, sendSingleWrite } from '../writing/recorded-writes.ts';
 
-async function digestOf(call: Invocation, login: string): Promise<Id> {
+async function digestOf(call: CommandInvocation, login: string): Promise<Id> {
   const [user = '', ...password] = login.split(':');
-  return { scheme: 'digest', id: await digestId(call.host.hash, user, password.join(':')) };
+  return { scheme: 'digest', id: await computeDigestId(call.host.hash, user, password.join(':')) };
 }
 
 /**
  * Parses ACL entries separated by commas (zkCli) or spaces (zk_shell). An id may itself contain both, as the
  * distinguished name of a certificate does.
  */
-export async function typedAcl(call: Invocation, text: string): Promise<Acl[]> {
+export async function parseAclArgument(call: CommandInvocation, text: string): Promise<Acl[]> {
   const acl: Acl[] = [];
   const { entries, explicit } = splitAclEntries(text);
   for (const word of entries) {
     const entry = parseAcl(word);
-    if (entry === null || (!explicit && looksLikeTwoEntries(entry))) throw misuse('badAcl', { word });
+    if (entry === null || (!explicit && looksLikeTwoAclEntries(entry))) throw createUsageError('badAcl', { word });
     acl.push(entry.id.scheme === 'username_password' ? { ...entry, id: await digestOf(call, entry.id.id) } : entry);
   }
-  if (isMasked(acl)) throw misuse('maskedAcl');
+  if (hasMaskedDigest(acl)) throw createUsageError('maskedAcl');
   if (acl.some(({ id }) => id.scheme === 'digest' && !/:[A-Za-z\d+/]{27,}=*$/.test(id.id))) call.note('digestIsNoHash');
   return acl;
 }
 
-async function getAcl(call: Invocation): Promise<void> {
+async function getAcl(call: CommandInvocation): Promise<void> {
   const { args } = call;
   const root = call.path();
-  const levels = args.integer(-1, 'depth') ?? (args.on('-R') ? 0 : -1);
+  const levels = args.integer(-1, 'depth') ?? (args.isEnabled('-R') ? 0 : -1);
   if (levels >= 0) {
-    return eachRecord(call, root, 'acl', levels, (path, { acl, kind }) => {
+    return forEachNodeRecord(call, root, 'acl', levels, (path, { acl, kind }) => {
       const entries = acl?.map(formatAcl) ?? null;
-      if (kind !== 'ephemeral' || args.on('-R', 'ephemerals'))
-        call.result([pathPart(path), `: ${entries?.map(visible).join(',') ?? '?'}`], { path, acl: entries });
+      if (kind !== 'ephemeral' || args.isEnabled('-R', 'ephemerals'))
+        call.printResult([toPathSegment(path), `: ${entries?.map(escapeForDisplay).join(',') ?? '?'}`], { path, acl: entries });
     });
   }
-  const { acl, stat } = await call.client.getACL(root, call.reading);
-  call.result(acl.map(({ id, perms }) => `'${id.scheme},'${visible(id.id)}\n: ${formatPerms(perms)}`).join('\n'), {
+  const { acl, stat } = await call.client.getACL(root, call.readOptions);
+  call.printResult(acl.map(({ id, perms }) => `'${id.scheme},'${escapeForDisplay(id.id)}\n: ${formatPerms(perms)}`).join('\n'), {
     path: root,
     acl: acl.map(formatAcl),
-    stat: statFields(stat),
+    stat: toStatJson(stat),
   });
   call.printStat(stat);
 }
 
-async function setAcl(call: Invocation): Promise<void> {
+async function setAcl(call: CommandInvocation): Promise<void> {
   const { args, client } = call;
-  const path = call.target();
+  const path = call.targetPath();
   const version = args.integer(-1, '-v');
-  const acl = await typedAcl(call, args.text('acl'));
-  const at = liveSide(call, path);
-  const locksOut = rightsOf(acl, { own: at.source.identities, reported: null }).admin === false;
+  const acl = await parseAclArgument(call, args.text('acl'));
+  const subtree = toLiveSubtreeRef(call, path);
+  const locksOut = getEffectivePermissions(acl, { own: subtree.source.identities, reported: null }).admin === false;
   if (locksOut) call.note('locksOut');
-  if (args.on('-R', 'recursive')) {
-    if (version !== undefined && version !== -1) throw misuse('oneOf', { flags: '-R, -v' });
-    await runReviewed(call, { work: { kind: 'setAcl', at, acl, mode: 'replace' } });
-    if (args.on('-s')) call.printStat((await client.getACL(path, call.reading)).stat);
+  if (args.isEnabled('-R', 'recursive')) {
+    if (version !== undefined && version !== -1) throw createUsageError('oneOf', { flags: '-R, -v' });
+    await previewAndRunJob(call, { work: { kind: 'setAcl', at: subtree, acl, mode: 'replace' } });
+    if (args.isEnabled('-s')) call.printStat((await client.getACL(path, call.readOptions)).stat);
     return;
   }
-  const image = await readImage(call, path, 'setAcl');
-  const shown = await consent(call, {
+  const image = await readBeforeImageOrThrow(call, path, 'setAcl');
+  const wasConfirmed = await confirmWrite(call, {
     weight: locksOut ? 'risky' : 'one',
     what: call.text('willSetAcl', { path }),
-    preview: () => printDifference(call, image.acl?.map(formatAcl) ?? [], acl.map(formatAcl)),
+    preview: () => printLineDiff(call, image.acl?.map(formatAcl) ?? [], acl.map(formatAcl)),
   });
   const write = {
     image,
-    after: aclPrint(call.host.tools, acl),
-    version: version ?? (shown ? image.stat.aversion : -1),
+    after: hashAcl(call.host.tools, acl),
+    version: version ?? (wasConfirmed ? image.stat.aversion : -1),
   };
   const { stat } = await sendSingleWrite(call, write, (expected) => client.setACL(path, acl, expected));
-  call.result(null, { path, stat: statFields(stat) });
+  call.printResult(null, { path, stat: toStatJson(stat) });
   call.printStat(stat);
 }
 
-async function addAuth(call: Invocation): Promise<void> {
+async function addAuth(call: CommandInvocation): Promise<void> {
   const scheme = call.args.text('scheme');
   const auth = call.args.text('auth');
-  await call.client.addAuth(scheme, encodeUtf8(auth), call.reading);
+  await call.client.addAuth(scheme, encodeUtf8(auth), call.readOptions);
   if (scheme === 'digest') call.state.identities.push(await digestOf(call, auth));
   call.hint('ownCredentials');
 }
 
-async function whoAmI(call: Invocation): Promise<void> {
-  const identities = await call.client.whoAmI(call.reading);
-  call.result('Auth scheme: User', null);
-  for (const { authScheme, user } of identities) call.result(`${authScheme}: ${user}`, { scheme: authScheme, user });
+async function whoAmI(call: CommandInvocation): Promise<void> {
+  const identities = await call.client.whoAmI(call.readOptions);
+  call.printResult('Auth scheme: User', null);
+  for (const { authScheme, user } of identities) call.printResult(`${authScheme}: ${user}`, { scheme: authScheme, user });
 }
 
-export const aclCommands: CommandGroup = {
+export const aclCommands: ConsoleCommandGroup = {
   getAcl: { usage: '[-s] [-R] path', older: 'depth ephemerals', aliases: ['get_acls'], run: getAcl },
   setAcl: {
     usage: '[-s] [-v version] [-R] path acl',

@@ -1,41 +1,41 @@
 /** Implements the check of `chkzk`: the servers must have one leader, and be close to its zxid and znode count. */
 
-import { counterOf } from '../../../../core/model/zxid.ts';
-import { compareNodeCounts, type NodeCountReading } from '../../../../app/core/cluster/divergence.ts';
+import { getZxidCounter } from '../../../../core/model/zxid.ts';
+import { compareNodeCounts, type ServerNodeCount } from '../../../../app/core/cluster/divergence.ts';
 import type { SrvrReport } from '../../../../app/service/cluster/parse-srvr.ts';
 
 /**
  * The parsed `srvr` reply of one server. Only `server` is set if the server did not reply or is not serving requests.
  */
-export type ServerReport = { readonly server: string } & Partial<SrvrReport>;
+export type ServerSrvrReport = { readonly server: string } & Partial<SrvrReport>;
 
 /** The servers are not read at the same moment, so writes in between can explain a small difference. */
 const MAX_ZXID_DISTANCE = 200n;
 const MAX_NODE_COUNT_DISTANCE = 100;
 
-export function areCloseToLeader(reports: readonly ServerReport[]): boolean {
+export function areServersCloseToLeader(reports: readonly ServerSrvrReport[]): boolean {
   const leaders = reports.filter(({ role }) => role === 'leader' || role === 'standalone');
   const { zxid: leaderZxid = null, nodeCount: leaderCount = null, product } = leaders[0] ?? {};
   if (leaders.length !== 1 || leaderZxid === null) return false;
   // A new leader reports its epoch before its followers do. Keeper's zxids have no epoch.
-  const isUnusedEpoch = product !== 'keeper' && counterOf(leaderZxid) === 0;
+  const isUnusedEpoch = product !== 'keeper' && getZxidCounter(leaderZxid) === 0;
   return reports.every(({ zxid = null, nodeCount = null }) => {
     if (zxid === null || Math.abs((nodeCount ?? 0) - (leaderCount ?? 0)) > MAX_NODE_COUNT_DISTANCE) return false;
     return isUnusedEpoch || (zxid > leaderZxid ? zxid - leaderZxid : leaderZxid - zxid) <= MAX_ZXID_DISTANCE;
   });
 }
 
-function toReading(report: ServerReport): NodeCountReading {
+function toNodeCountSample(report: ServerSrvrReport): ServerNodeCount {
   const { server, product = 'zookeeper', role = null, zxid = null, nodeCount = null, version = null } = report;
   return { server, reach: 'up', product, role, zxid, nodeCount, version };
 }
 
 /** Returns whether servers at the same zxid have different znode counts. Health monitoring uses the same rule. */
-export async function haveDiverged(
-  reports: readonly ServerReport[],
-  readAgain: () => Promise<readonly ServerReport[]>,
+export async function haveServersDiverged(
+  reports: readonly ServerSrvrReport[],
+  readAgain: () => Promise<readonly ServerSrvrReport[]>,
 ): Promise<boolean> {
-  const first = reports.map(toReading);
+  const first = reports.map(toNodeCountSample);
   if (compareNodeCounts(first, first).kind !== 'different') return false;
-  return compareNodeCounts((await readAgain()).map(toReading), first).kind === 'different';
+  return compareNodeCounts((await readAgain()).map(toNodeCountSample), first).kind === 'different';
 }

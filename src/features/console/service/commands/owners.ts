@@ -3,36 +3,36 @@
 import { parseConnectString } from '../../../../core/client/connect-string.ts';
 import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { KeeperError } from '../../../../core/model/errors.ts';
-import { formatId, parseId } from '../../../../core/model/zxid.ts';
-import { isLeft } from '../../../../core/transfer/source.ts';
-import { noteUnreadable, visitAll } from '../../../../app/service/scan/ground.ts';
-import { findSessions } from '../../../sessions/service/find-sessions.ts';
-import { refusal } from '../console-error.ts';
-import { pathPart } from '../formats.ts';
-import type { CommandGroup, Invocation } from '../invocation.ts';
-import { withWalk } from '../walking.ts';
+import { formatHexId, parseHexId } from '../../../../core/model/zxid.ts';
+import { isSkippedEntry } from '../../../../core/transfer/source.ts';
+import { recordUnreadablePath, scanSubtree } from '../../../../app/service/scan/ground.ts';
+import { lookUpSessions } from '../../../sessions/service/find-sessions.ts';
+import { createCommandError } from '../console-error.ts';
+import { toPathSegment } from '../formats.ts';
+import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
+import { runConsoleScan } from '../walking.ts';
 
 /**
  * Prints `session address server` for each owner, as zk_shell does. The line starts with the znode's path if one is
  * given.
  */
 async function printOwners(
-  call: Invocation,
+  call: CommandInvocation,
   owned: readonly { readonly path?: string; readonly session: bigint }[],
 ): Promise<void> {
   const { asking } = call.session;
   const servers = call.args.text('hosts') === '' ? asking.servers : parseConnectString(call.args.text('hosts')).servers;
-  const { at, setting } = await findSessions(
+  const { at, setting } = await lookUpSessions(
     { ...asking, servers },
     [...new Set(owned.map(({ session }) => session))],
     call.signal,
   );
   for (const { path, session } of owned) {
     const { address = null, server = null } = at.get(session) ?? {};
-    call.result(
+    call.printResult(
       [
-        ...(path === undefined ? [] : [pathPart(path), ': ']),
-        `${formatId(session)} ${address ?? '?'} ${server ?? '?'}`,
+        ...(path === undefined ? [] : [toPathSegment(path), ': ']),
+        `${formatHexId(session)} ${address ?? '?'} ${server ?? '?'}`,
       ],
       { path, session, address, server },
     );
@@ -40,19 +40,19 @@ async function printOwners(
   if (setting !== null) call.note('missingSetting', { setting });
 }
 
-async function who(call: Invocation): Promise<void> {
+async function who(call: CommandInvocation): Promise<void> {
   const subject = call.args.text('subject');
-  const session = /^0x/i.test(subject) ? parseId(subject) : null;
+  const session = /^0x/i.test(subject) ? parseHexId(subject) : null;
   if (session !== null) return printOwners(call, [{ session }]);
   const root = call.path(subject);
-  const { stat } = await call.client.exists(root, call.reading);
+  const { stat } = await call.client.exists(root, call.readOptions);
   if (stat === null) throw new KeeperError(ErrorCode.NoNode, root);
   if (stat.ephemeralOwner !== 0n) return printOwners(call, [{ session: stat.ephemeralOwner }]);
-  if (!call.args.on('-R', 'recursive')) throw refusal('notEphemeral', { path: root });
+  if (!call.args.isEnabled('-R', 'recursive')) throw createCommandError('notEphemeral', { path: root });
   const owned: { path: string; session: bigint }[] = [];
-  await withWalk(call, async (walking) => {
-    await visitAll(walking, root, { data: false, acl: false, within: null }, (path, entry) => {
-      if (isLeft(entry)) noteUnreadable(walking.counts, path);
+  await runConsoleScan(call, async (context) => {
+    await scanSubtree(context, root, { data: false, acl: false, within: null }, (path, entry) => {
+      if (isSkippedEntry(entry)) recordUnreadablePath(context.counts, path);
       else if (entry.stat !== null && entry.stat.ephemeralOwner !== 0n)
         owned.push({ path, session: entry.stat.ephemeralOwner });
     });
@@ -60,7 +60,7 @@ async function who(call: Invocation): Promise<void> {
   });
 }
 
-export const ownerCommands: CommandGroup = {
+export const ownerCommands: ConsoleCommandGroup = {
   who: {
     usage: '[-R] subject',
     older: 'hosts recursive',

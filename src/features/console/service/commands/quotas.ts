@@ -2,94 +2,94 @@
 
 import { decodeUtf8 } from '../../../../core/base/text.ts';
 import { Op } from '../../../../core/client/op.ts';
-import { isAnswer } from '../../../../core/model/errors.ts';
+import { isKeeperError } from '../../../../core/model/errors.ts';
 import {
   formatQuota,
-  limitsPath,
+  getQuotaLimitsPath,
   mayHaveQuota,
   parseQuota,
   QUOTA_FLAGS,
-  statsPath,
+  getQuotaStatsPath,
 } from '../../../../core/model/quota-nodes.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { topOf } from '../../../../core/model/zpath.ts';
-import { quotaCreation, quotaNodes, refuseUnsupportedLimits } from '../../../quotas/service/quota-handlers.ts';
-import { misuse, refusal } from '../console-error.ts';
-import type { CommandGroup, Invocation } from '../invocation.ts';
-import { setValue } from '../writing/one-node.ts';
-import { sendTransaction } from '../writing/recorded-writes.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { findCommonAncestor } from '../../../../core/model/zpath.ts';
+import { buildQuotaCreateOps, listQuotaNodesToDelete, assertQuotaLimitsSupported } from '../../../quotas/service/quota-handlers.ts';
+import { createUsageError, createCommandError } from '../console-error.ts';
+import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
+import { setNodeValue } from '../writing/one-node.ts';
+import { confirmAndSendTransaction } from '../writing/recorded-writes.ts';
 
 /** @returns Null if the path has no quota. */
 async function readLimits(
-  call: Invocation,
+  call: CommandInvocation,
   path: string,
 ): Promise<{ readonly limits: Map<string, number>; readonly version: number } | null> {
-  if (call.client.chroot.length > 1) throw misuse('quotaInChroot');
+  if (call.client.chroot.length > 1) throw createUsageError('quotaInChroot');
   if (path === '/') return null;
   try {
-    const { data, stat } = await call.client.getData(limitsPath(path), call.reading);
+    const { data, stat } = await call.client.getData(getQuotaLimitsPath(path), call.readOptions);
     return { limits: parseQuota(data), version: stat.version };
   } catch (error) {
-    if (isAnswer(error, 'NoNode')) return null;
+    if (isKeeperError(error, 'NoNode')) return null;
     throw error;
   }
 }
 
-const readUsed = async (call: Invocation, path: string): Promise<Map<string, number>> =>
-  parseQuota((await call.client.getData(statsPath(path), call.reading)).data);
+const readQuotaUsage = async (call: CommandInvocation, path: string): Promise<Map<string, number>> =>
+  parseQuota((await call.client.getData(getQuotaStatsPath(path), call.readOptions)).data);
 
-async function listQuota(call: Invocation): Promise<void> {
+async function listQuota(call: CommandInvocation): Promise<void> {
   const path = call.path();
-  const present = await readLimits(call, path);
-  if (present === null) throw refusal('noQuota', { path });
-  const used = await readUsed(call, path);
-  const line = (what: string, values: ReadonlyMap<string, number>): string =>
-    `Output ${what} for ${visible(path)} ${decodeUtf8(formatQuota(values))}`;
-  const lines = [`absolute path is ${visible(limitsPath(path))}`, line('quota', present.limits), line('stat', used)];
-  call.result(lines.join('\n'), { path, limits: Object.fromEntries(present.limits), used: Object.fromEntries(used) });
+  const existing = await readLimits(call, path);
+  if (existing === null) throw createCommandError('noQuota', { path });
+  const used = await readQuotaUsage(call, path);
+  const formatLine = (what: string, values: ReadonlyMap<string, number>): string =>
+    `Output ${what} for ${escapeForDisplay(path)} ${decodeUtf8(formatQuota(values))}`;
+  const lines = [`absolute path is ${escapeForDisplay(getQuotaLimitsPath(path))}`, formatLine('quota', existing.limits), formatLine('stat', used)];
+  call.printResult(lines.join('\n'), { path, limits: Object.fromEntries(existing.limits), used: Object.fromEntries(used) });
 }
 
-async function setQuota(call: Invocation): Promise<void> {
-  const path = call.target();
-  if (!QUOTA_FLAGS.some(([flag]) => call.args.has(flag))) throw misuse('oneOf', { flags: '-n, -b, -N, -B' });
-  if (!mayHaveQuota(path)) throw misuse('systemPath', { path });
-  const present = await readLimits(call, path);
+async function setQuota(call: CommandInvocation): Promise<void> {
+  const path = call.targetPath();
+  if (!QUOTA_FLAGS.some(([flag]) => call.args.has(flag))) throw createUsageError('oneOf', { flags: '-n, -b, -N, -B' });
+  if (!mayHaveQuota(path)) throw createUsageError('systemPath', { path });
+  const existing = await readLimits(call, path);
   const limits = new Map(
     QUOTA_FLAGS.map(([flag, key]) => [
       key,
-      call.args.integer(key.startsWith('count') ? 1 : 0, flag) ?? present?.limits.get(key) ?? -1,
+      call.args.integer(key.startsWith('count') ? 1 : 0, flag) ?? existing?.limits.get(key) ?? -1,
     ]),
   );
-  await refuseUnsupportedLimits(call.client, limits);
-  if (present === null) {
-    const ops = await quotaCreation(call.client, path, formatQuota(limits), call.signal);
-    const what = call.text('willCreate', { path: limitsPath(path) });
-    await sendTransaction(call, { kind: 'create', path: topOf(ops.map(({ request }) => request.path)), ops, what });
+  await assertQuotaLimitsSupported(call.client, limits);
+  if (existing === null) {
+    const ops = await buildQuotaCreateOps(call.client, path, formatQuota(limits), call.signal);
+    const what = call.text('willCreate', { path: getQuotaLimitsPath(path) });
+    await confirmAndSendTransaction(call, { kind: 'create', path: findCommonAncestor(ops.map(({ request }) => request.path)), ops, what });
   } else {
-    await setValue(call, limitsPath(path), formatQuota(limits), present.version);
+    await setNodeValue(call, getQuotaLimitsPath(path), formatQuota(limits), existing.version);
   }
-  const used = await readUsed(call, path);
+  const used = await readQuotaUsage(call, path);
   for (const [name, limit] of limits) {
     const now = used.get(name.startsWith('count') ? 'count' : 'bytes') ?? 0;
     if (limit >= 0 && now > limit) call.note('quotaPassed', { name, limit, now });
   }
 }
 
-async function deleteQuota(call: Invocation): Promise<void> {
+async function deleteQuota(call: CommandInvocation): Promise<void> {
   const { client, signal } = call;
-  const path = call.target();
-  const present = await readLimits(call, path);
-  if (present === null) throw refusal('noQuota', { path });
-  const lifted = QUOTA_FLAGS.filter(([flag]) => call.args.has(flag)).map(([, key]) => [key, -1] as const);
-  if (lifted.length > 0)
-    return setValue(call, limitsPath(path), formatQuota(new Map([...present.limits, ...lifted])), present.version);
-  const nodes = await quotaNodes(client, path, signal);
-  const what = call.text('willDelete', { path: limitsPath(path), version: String(present.version) });
-  const ops = nodes.map((node, index) => Op.delete(node, index === 0 ? present.version : -1));
-  await sendTransaction(call, { kind: 'delete', path: topOf(nodes), ops, what });
+  const path = call.targetPath();
+  const existing = await readLimits(call, path);
+  if (existing === null) throw createCommandError('noQuota', { path });
+  const removedLimits = QUOTA_FLAGS.filter(([flag]) => call.args.has(flag)).map(([, key]) => [key, -1] as const);
+  if (removedLimits.length > 0)
+    return setNodeValue(call, getQuotaLimitsPath(path), formatQuota(new Map([...existing.limits, ...removedLimits])), existing.version);
+  const nodes = await listQuotaNodesToDelete(client, path, signal);
+  const what = call.text('willDelete', { path: getQuotaLimitsPath(path), version: String(existing.version) });
+  const ops = nodes.map((node, index) => Op.delete(node, index === 0 ? existing.version : -1));
+  await confirmAndSendTransaction(call, { kind: 'delete', path: findCommonAncestor(nodes), ops, what });
 }
 
-export const quotaConsoleCommands: CommandGroup = {
+export const quotaConsoleCommands: ConsoleCommandGroup = {
   listquota: { usage: 'path', run: listQuota },
   setquota: { usage: '[-n count] [-b bytes] [-N count] [-B bytes] path', needs: 'write', run: setQuota },
   delquota: { usage: '[-n] [-b] [-N] [-B] path', needs: 'write', run: deleteQuota },

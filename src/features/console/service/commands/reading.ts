@@ -1,112 +1,112 @@
 /** The console commands that change the current directory or read a single znode. */
 
 import { toBase64 } from '../../../../core/base/base64.ts';
-import { NO_BYTES } from '../../../../core/base/bytes.ts';
-import { isThere } from '../../../../core/client/presence.ts';
+import { EMPTY_BYTES } from '../../../../core/base/bytes.ts';
+import { znodeExists } from '../../../../core/client/presence.ts';
 import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { KeeperError } from '../../../../core/model/errors.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { joinPath } from '../../../../core/model/zpath.ts';
-import { saveValue } from '../files.ts';
-import { hexText, listParts, pathPart, statFields, statText, valueFields } from '../formats.ts';
-import type { CommandGroup, Invocation } from '../invocation.ts';
-import { decodedValue, shownValue } from '../stored-values.ts';
-import { eachListing } from '../walking.ts';
-import { printSummary } from './listing.ts';
+import { saveValueToFile } from '../files.ts';
+import { formatHexDump, formatSegmentList, toPathSegment, toStatJson, formatZkCliStat, toValueJson } from '../formats.ts';
+import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
+import { decodeStoredValue, formatValueForDisplay } from '../stored-values.ts';
+import { forEachNodeListing } from '../walking.ts';
+import { printChildSummaries } from './listing.ts';
 
-async function ls(call: Invocation): Promise<void> {
+async function ls(call: CommandInvocation): Promise<void> {
   const { args } = call;
   const path = call.path();
-  if (args.on('-R')) {
+  if (args.isEnabled('-R')) {
     // Print in the order of ZKUtil.visitSubTreeDFS: first all children of a znode, then the subtree of each child.
-    const print = (each: string): void => call.result([pathPart(each)], { path: each });
-    return eachListing(call, path, 0, (node) => {
+    const print = (each: string): void => call.printResult([toPathSegment(each)], { path: each });
+    return forEachNodeListing(call, path, 0, (node) => {
       if (node.path === path) print(path);
       for (const name of node.children ?? []) print(joinPath(node.path, name));
     });
   }
-  const listed = await call.client.getChildren(path, call.reading);
+  const listed = await call.client.getChildren(path, call.readOptions);
   const children = listed.children.toSorted();
-  if (args.on('-l')) return printSummary(call, path, children);
-  const parts = children.map((name) => pathPart(joinPath(path, name), name));
-  call.result(null, { path, children, stat: statFields(listed.stat) });
-  if (args.on('-1')) for (const part of parts) call.result([part], null);
-  else call.result(args.has('sep') ? children.map(visible).join(args.text('sep')) : listParts(parts), null);
-  call.printStat(listed.stat, args.on('-s') || call.name === 'ls2');
+  if (args.isEnabled('-l')) return printChildSummaries(call, path, children);
+  const parts = children.map((name) => toPathSegment(joinPath(path, name), name));
+  call.printResult(null, { path, children, stat: toStatJson(listed.stat) });
+  if (args.isEnabled('-1')) for (const part of parts) call.printResult([part], null);
+  else call.printResult(args.has('sep') ? children.map(escapeForDisplay).join(args.text('sep')) : formatSegmentList(parts), null);
+  call.printStat(listed.stat, args.isEnabled('-s') || call.name === 'ls2');
   if (/^(?:true|false)$/i.test(args.text('watch')) && !args.has('sep')) call.hint('differsLs');
 }
 
-async function get(call: Invocation): Promise<void> {
+async function get(call: CommandInvocation): Promise<void> {
   const { args } = call;
   const path = call.path();
-  const { data: stored, stat } = await call.client.getData(path, call.reading);
+  const { data: stored, stat } = await call.client.getData(path, call.readOptions);
   call.state.seen.set(path, stat);
-  const data = stored !== null && args.on('--decode') ? decodedValue(stored, path) : stored;
-  if (args.has('-o')) await saveValue(call, call.fileName('-o'), data ?? NO_BYTES);
+  const data = stored !== null && args.isEnabled('--decode') ? decodeStoredValue(stored, path) : stored;
+  if (args.has('-o')) await saveValueToFile(call, call.fileName('-o'), data ?? EMPTY_BYTES);
   else if (call.scope.flags.json)
-    call.result(null, {
+    call.printResult(null, {
       path,
-      ...(data !== null && args.on('-b') ? { base64: toBase64(data) } : valueFields(data)),
-      stat: statFields(stat),
+      ...(data !== null && args.isEnabled('-b') ? { base64: toBase64(data) } : toValueJson(data)),
+      stat: toStatJson(stat),
     });
   else printValue(call, data);
   call.printStat(stat);
 }
 
-function printValue(call: Invocation, data: Uint8Array | null): void {
-  if (data !== null && call.args.on('-b', '-x'))
-    return call.print('data', call.args.on('-b') ? toBase64(data) : hexText(data));
-  if (call.output.piped) return call.output.bytes(data ?? NO_BYTES);
+function printValue(call: CommandInvocation, data: Uint8Array | null): void {
+  if (data !== null && call.args.isEnabled('-b', '-x'))
+    return call.print('data', call.args.isEnabled('-b') ? toBase64(data) : formatHexDump(data));
+  if (call.output.piped) return call.output.bytes(data ?? EMPTY_BYTES);
   if (data === null) return call.print('data', 'null');
-  const { text, layers } = shownValue(data);
+  const { text, layers } = formatValueForDisplay(data);
   if (layers !== '') call.note('shownThrough', { layers, bytes: data.length });
   call.print('data', text.replaceAll('\r\n', '\n').replace(/\n$/, ''));
 }
 
-async function stat(call: Invocation): Promise<void> {
+async function stat(call: CommandInvocation): Promise<void> {
   const path = call.path();
-  const found = await call.client.exists(path, call.reading);
+  const found = await call.client.exists(path, call.readOptions);
   if (found.stat === null) throw new KeeperError(ErrorCode.NoNode, path);
-  call.result(statText(found.stat, call.host.machine), { path, stat: statFields(found.stat) });
+  call.printResult(formatZkCliStat(found.stat, call.host.machine), { path, stat: toStatJson(found.stat) });
   if (!call.args.has('path')) call.hint('differsStat');
 }
 
-async function cd(call: Invocation): Promise<void> {
+async function cd(call: CommandInvocation): Promise<void> {
   const { state, args, signal } = call;
   const path = args.text('path') === '-' ? state.previousDirectory : call.path(args.word('path')?.text ?? '/');
-  if (!(await isThere(call.client, path, { signal }))) throw new KeeperError(ErrorCode.NoNode, path);
+  if (!(await znodeExists(call.client, path, { signal }))) throw new KeeperError(ErrorCode.NoNode, path);
   state.previousDirectory = state.directory;
   state.directory = path;
 }
 
-export const readingCommands: CommandGroup = {
+export const readCommands: ConsoleCommandGroup = {
   ls: { usage: '[-s] [-w] [-R] [-l] [-1] [path]', older: 'watch sep', run: ls },
   ls2: { usage: '[path]', older: 'watch', run: ls },
   get: { usage: '[-s] [-w] [-b] [-x] [--decode] [-o file] path', older: 'watch', aliases: ['cat'], run: get },
   stat: { usage: '[-w] [path]', older: 'watch pretty_date', aliases: ['exists'], run: stat },
   cd: { usage: '[path]', run: cd },
-  pwd: { usage: '', needs: 'nothing', run: (call) => call.result([pathPart(call.path())], { path: call.path() }) },
+  pwd: { usage: '', needs: 'nothing', run: (call) => call.printResult([toPathSegment(call.path())], { path: call.path() }) },
   sync: {
     usage: 'path',
     async run(call) {
-      const { zxid } = await call.client.sync(call.path(), call.reading);
-      call.result('Sync is OK', { path: call.path(), zxid });
+      const { zxid } = await call.client.sync(call.path(), call.readOptions);
+      call.printResult('Sync is OK', { path: call.path(), zxid });
     },
   },
   getAllChildrenNumber: {
     usage: 'path',
     async run(call) {
-      const count = await call.client.getAllChildrenNumber(call.path(), call.reading);
-      call.result(String(count), { path: call.path(), count });
+      const count = await call.client.getAllChildrenNumber(call.path(), call.readOptions);
+      call.printResult(String(count), { path: call.path(), count });
     },
   },
   getEphemerals: {
     usage: '[path]',
     async run(call) {
       const ephemerals = (
-        await call.client.getEphemerals(call.path(call.args.text('path') || '/'), call.reading)
+        await call.client.getEphemerals(call.path(call.args.text('path') || '/'), call.readOptions)
       ).toSorted();
-      call.result(listParts(ephemerals.map((path) => pathPart(path))), { ephemerals });
+      call.printResult(formatSegmentList(ephemerals.map((path) => toPathSegment(path))), { ephemerals });
     },
   },
 };

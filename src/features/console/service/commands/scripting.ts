@@ -1,19 +1,19 @@
 /** The console commands for scripting, most of which run or repeat other commands. */
 
 import { decodeUtf8 } from '../../../../core/base/text.ts';
-import { pause, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
-import { misuse } from '../console-error.ts';
-import type { CommandGroup, Invocation } from '../invocation.ts';
+import { cancellableSleep, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
+import { createUsageError } from '../console-error.ts';
+import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleOutput } from '../ports.ts';
 import { QUOTING_MODES } from '../quoting.ts';
 
 /** The longest delay, chosen to stay well below the maximum that a timer supports. */
-const SECONDS_MAX = 1_000_000;
-const HISTORY_SHOWN_MAX = 50;
+const MAX_SECONDS = 1_000_000;
+const MAX_HISTORY_LINES_SHOWN = 50;
 
-function millisecondsOf(call: Invocation, name: string): number {
+function parseSecondsAsMs(call: CommandInvocation, name: string): number {
   const word = call.args.text(name);
-  if (!/^\d*\.?\d+$/.test(word) || Number(word) > SECONDS_MAX) throw misuse('notSeconds', { word, most: SECONDS_MAX });
+  if (!/^\d*\.?\d+$/.test(word) || Number(word) > MAX_SECONDS) throw createUsageError('notSeconds', { word, most: MAX_SECONDS });
   return Number(word) * 1_000;
 }
 
@@ -22,16 +22,16 @@ function millisecondsOf(call: Invocation, name: string): number {
  *
  * @param times The number of runs, or 0 to repeat until the command is cancelled.
  */
-export async function repeat(
-  call: Invocation,
+export async function repeatWithDelay(
+  call: CommandInvocation,
   times: number,
   pauseMs: number,
-  round: () => Promise<void> | void,
+  action: () => Promise<void> | void,
 ): Promise<void> {
   for (let done = 0; (times === 0 || done < times) && !call.state.ended; done++) {
-    if (done > 0) await (pauseMs > 0 ? pause(call.host.clock, pauseMs, call.signal) : call.host.tools.breathe());
+    if (done > 0) await (pauseMs > 0 ? cancellableSleep(call.host.clock, pauseMs, call.signal) : call.host.tools.yieldToEventLoop());
     throwIfCancelled(call.signal);
-    await round();
+    await action();
   }
 }
 
@@ -39,21 +39,21 @@ export async function repeat(
  * Runs each quoted argument as a separate command, as zk_shell does. Unquoted arguments form a single command, as in
  * `time ls /`.
  */
-async function runNamed(call: Invocation): Promise<void> {
+async function runNestedCommands(call: CommandInvocation): Promise<void> {
   const texts = call.args.texts('command');
-  const isOne = call.args.words('command')[0]?.plain === true && !/\s/.test(texts[0] ?? '');
-  if (isOne) return call.shell.runCommand(call.args.words('command'), call.scope);
+  const isSingleCommand = call.args.words('command')[0]?.plain === true && !/\s/.test(texts[0] ?? '');
+  if (isSingleCommand) return call.shell.runCommand(call.args.words('command'), call.scope);
   for (const text of texts) await call.shell.execute(text, call.scope);
 }
 
-async function time(call: Invocation): Promise<void> {
+async function time(call: CommandInvocation): Promise<void> {
   const startMs = call.host.clock.monotonicMs();
-  await runNamed(call);
+  await runNestedCommands(call);
   call.note('took', { seconds: ((call.host.clock.monotonicMs() - startMs) / 1_000).toFixed(3) });
 }
 
 /** Runs a command and returns its result lines as text instead of printing them. */
-async function resultOf(call: Invocation, text: string): Promise<string> {
+async function captureOutput(call: CommandInvocation, text: string): Promise<string> {
   const lines: string[] = [];
   const { output: outer } = call;
   const output: ConsoleOutput = {
@@ -62,7 +62,7 @@ async function resultOf(call: Invocation, text: string): Promise<string> {
     line: (line) =>
       line.kind === 'data' ? void lines.push(line.parts.map((part) => part.text).join('')) : outer.line(line),
     bytes: (data) => void lines.push(decodeUtf8(data)),
-    progress: (how) => outer.progress(how),
+    progress: (message) => outer.progress(message),
     ask: (question, signal) => outer.ask(question, signal),
     drain: () => outer.drain(),
     clear: () => outer.clear(),
@@ -71,40 +71,40 @@ async function resultOf(call: Invocation, text: string): Promise<string> {
   return lines.join('\n');
 }
 
-async function echo(call: Invocation): Promise<void> {
+async function echo(call: CommandInvocation): Promise<void> {
   const words = call.args.texts('command');
   const [first = '', ...pieces] = call.args.text('text').split('%s');
   let text = first;
-  for (const piece of pieces) text += (await resultOf(call, words.shift() ?? '')) + piece;
+  for (const piece of pieces) text += (await captureOutput(call, words.shift() ?? '')) + piece;
   text = [text, ...words].join(' ');
-  call.result(text, { text });
+  call.printResult(text, { text });
 }
 
-function history(call: Invocation): void {
+function history(call: CommandInvocation): void {
   const { lines, first } = call.state.history;
   const found = lines
     .map((line, at) => ({ number: first + at, line }))
     .filter(({ line }) => line.includes(call.args.text('match')));
-  for (const each of found.slice(-HISTORY_SHOWN_MAX)) call.result(`${each.number} - ${each.line}`, each);
+  for (const each of found.slice(-MAX_HISTORY_LINES_SHOWN)) call.printResult(`${each.number} - ${each.line}`, each);
 }
 
-function redo(call: Invocation): Promise<void> {
+function redo(call: CommandInvocation): Promise<void> {
   const { lines, first } = call.state.history;
   const line = lines[(call.args.integer(0, 'number') ?? 0) - first];
-  if (line === undefined) throw misuse('noSuchLine');
+  if (line === undefined) throw createUsageError('noSuchLine');
   call.print('note', line);
   return call.shell.execute(line, call.scope);
 }
 
-function selectQuoting(call: Invocation): void {
+function selectQuoting(call: CommandInvocation): void {
   const { args, state } = call;
-  if (!args.has('mode')) return call.result(state.quoting, { quoting: state.quoting });
+  if (!args.has('mode')) return call.printResult(state.quoting, { quoting: state.quoting });
   const mode = QUOTING_MODES.find((each) => each === args.text('mode').toLowerCase());
-  if (mode === undefined) throw misuse('oneOf', { flags: QUOTING_MODES.join(', ') });
+  if (mode === undefined) throw createUsageError('oneOf', { flags: QUOTING_MODES.join(', ') });
   state.quoting = mode;
 }
 
-export const scriptingCommands: CommandGroup = {
+export const scriptingCommands: ConsoleCommandGroup = {
   quoting: { usage: '[mode]', needs: 'nothing', run: selectQuoting },
   history: { usage: '[match]', needs: 'nothing', run: history },
   redo: { usage: 'number', needs: 'nothing', run: redo },
@@ -112,13 +112,13 @@ export const scriptingCommands: CommandGroup = {
     usage: 'repeat pause command...',
     needs: 'nothing',
     run: (call) =>
-      repeat(call, call.args.integer(0, 'repeat') ?? 1, millisecondsOf(call, 'pause'), () => runNamed(call)),
+      repeatWithDelay(call, call.args.integer(0, 'repeat') ?? 1, parseSecondsAsMs(call, 'pause'), () => runNestedCommands(call)),
   },
   time: { usage: 'command...', needs: 'nothing', run: time },
   sleep: {
     usage: 'seconds',
     needs: 'nothing',
-    run: (call) => pause(call.host.clock, millisecondsOf(call, 'seconds'), call.signal),
+    run: (call) => cancellableSleep(call.host.clock, parseSecondsAsMs(call, 'seconds'), call.signal),
   },
   echo: { usage: '[text] [command...]', needs: 'nothing', run: echo },
   clear: { usage: '', needs: 'nothing', run: ({ output }) => output.clear() },

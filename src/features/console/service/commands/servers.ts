@@ -1,6 +1,6 @@
 /** The console commands that send four-letter commands, and that show or change the ensemble's membership. */
 
-import { NO_BYTES } from '../../../../core/base/bytes.ts';
+import { EMPTY_BYTES } from '../../../../core/base/bytes.ts';
 import { decodeTextFile } from '../../../../core/base/text-file.ts';
 import { decodeUtf8 } from '../../../../core/base/text.ts';
 import type { ReconfigChange } from '../../../../core/client/api.ts';
@@ -9,24 +9,24 @@ import type { ServerAddress } from '../../../../core/client/transport.ts';
 import { UnsupportedError } from '../../../../core/model/capabilities.ts';
 import { ZooError } from '../../../../core/model/errors.ts';
 import { formatAddress } from '../../../../core/model/server-names.ts';
-import { CONFIG_PATH } from '../../../../core/model/zpath.ts';
-import { formatId } from '../../../../core/model/zxid.ts';
-import { mapPooled } from '../../../../core/tasks/pool.ts';
-import { isRefused, parseMntr, parseSrvr } from '../../../../app/service/cluster/parse-srvr.ts';
-import { mayHaveWritten } from '../../../../app/service/history/keep.ts';
-import { misuse, refusal } from '../console-error.ts';
-import { statFields } from '../formats.ts';
-import type { CommandGroup, ConsoleCommand, Invocation } from '../invocation.ts';
-import type { TextKey } from '../texts/texts.ts';
-import { READS_AT_ONCE_MAX } from '../walking.ts';
-import { consent } from '../writing/consent.ts';
-import { printDifference } from '../writing/one-node.ts';
-import { remember } from '../writing/record.ts';
-import { areCloseToLeader, haveDiverged, type ServerReport } from './compare-servers.ts';
+import { CONFIG_NODE_PATH } from '../../../../core/model/zpath.ts';
+import { formatHexId } from '../../../../core/model/zxid.ts';
+import { mapWithConcurrency } from '../../../../core/tasks/pool.ts';
+import { isWhitelistRefusal, parseMntr, parseSrvr } from '../../../../app/service/cluster/parse-srvr.ts';
+import { mayWriteHaveApplied } from '../../../../app/service/history/keep.ts';
+import { createUsageError, createCommandError } from '../console-error.ts';
+import { toStatJson } from '../formats.ts';
+import type { ConsoleCommandGroup, ConsoleCommand, CommandInvocation } from '../invocation.ts';
+import type { ConsoleTextKey } from '../texts/texts.ts';
+import { MAX_CONCURRENT_READS } from '../walking.ts';
+import { confirmWrite } from '../writing/consent.ts';
+import { printLineDiff } from '../writing/one-node.ts';
+import { pushUndoEntry } from '../writing/record.ts';
+import { areServersCloseToLeader, haveServersDiverged, type ServerSrvrReport } from './compare-servers.ts';
 
-const ANSWER_WITHIN_MS = 5_000;
+const REPLY_TIMEOUT_MS = 5_000;
 /** The commands in Apache's FourLetterCommands that do not change the server. */
-const TELLING = [
+const READ_ONLY_COMMANDS = [
   'conf',
   'cons',
   'dirs',
@@ -46,7 +46,7 @@ const TELLING = [
 /** The additional read-only four-letter commands of ClickHouse Keeper. */
 const KEEPER_READS = ['apiv', 'ftfl', 'lgif', 'pfev'];
 /** ClickHouse Keeper allows these commands by default, although they change the cluster. */
-const KEEPER_WRITES: Readonly<Partial<Record<string, TextKey>>> = {
+const KEEPER_WRITES: Readonly<Partial<Record<string, ConsoleTextKey>>> = {
   rcvr: 'willRecoverKeeper',
   rqld: 'willChangeLeader',
   ydld: 'willChangeLeader',
@@ -54,15 +54,15 @@ const KEEPER_WRITES: Readonly<Partial<Record<string, TextKey>>> = {
 };
 /** For these commands, an empty reply can also mean that there is nothing to list. */
 const MAY_BE_EMPTY = ['cons', 'wchc', 'wchp'];
-const CONFIG_BYTES_MAX = 1_000_000;
+const MAX_CONFIG_BYTES = 1_000_000;
 
 /**
  * Returns the servers named in the `hosts` argument. The default is the session's server, or all servers if the session
  * is not connected.
  */
-function serversOf({ args, client, session }: Invocation, all = false): readonly ServerAddress[] {
+function selectServers({ args, client, session }: CommandInvocation, all = false): readonly ServerAddress[] {
   if (args.text('hosts') !== '') return parseConnectString(args.text('hosts')).servers;
-  return all || args.on('--all') || client.state !== 'connected' || client.server === null
+  return all || args.isEnabled('--all') || client.state !== 'connected' || client.server === null
     ? session.asking.servers
     : [client.server];
 }
@@ -71,19 +71,19 @@ function serversOf({ args, client, session }: Invocation, all = false): readonly
  * Sends a four-letter command to the servers concurrently. If a server fails or refuses, a note is printed and its
  * `text` is null.
  */
-function askEach(
-  call: Invocation,
+function queryServers(
+  call: CommandInvocation,
   servers: readonly ServerAddress[],
   word: string,
 ): Promise<{ server: string; text: string | null }[]> {
-  return mapPooled(servers, READS_AT_ONCE_MAX, call.signal, async (address) => {
+  return mapWithConcurrency(servers, MAX_CONCURRENT_READS, call.signal, async (address) => {
     const server = formatAddress(address);
     try {
-      const text = await call.session.asking.ask(address, word, { timeoutMs: ANSWER_WITHIN_MS, signal: call.signal });
+      const text = await call.session.asking.ask(address, word, { timeoutMs: REPLY_TIMEOUT_MS, signal: call.signal });
       // Keeper refuses a command by closing the connection without a reply.
       const refusedByKeeper =
         text === '' && call.client.capabilities.product === 'keeper' && !MAY_BE_EMPTY.includes(word);
-      if (!isRefused(text) && !refusedByKeeper) return { server, text };
+      if (!isWhitelistRefusal(text) && !refusedByKeeper) return { server, text };
       call.note(refusedByKeeper ? 'wordRefusedByKeeper' : 'wordRefused', { server, word });
     } catch (error) {
       if (!(error instanceof ZooError) || error.kind === 'cancelled') throw error;
@@ -93,146 +93,146 @@ function askEach(
   });
 }
 
-async function sendWord(call: Invocation, word: string): Promise<void> {
-  if (!/^[a-z]{4}$/.test(word)) throw misuse('oneOf', { flags: TELLING.join(', ') });
-  if (!TELLING.includes(word) && !KEEPER_READS.includes(word)) {
+async function sendFourLetterCommand(call: CommandInvocation, word: string): Promise<void> {
+  if (!/^[a-z]{4}$/.test(word)) throw createUsageError('oneOf', { flags: READ_ONLY_COMMANDS.join(', ') });
+  if (!READ_ONLY_COMMANDS.includes(word) && !KEEPER_READS.includes(word)) {
     // Recovery mode can lose committed writes, so a script needs --yes for it.
     const weight = word === 'rcvr' ? 'many' : 'risky';
-    await consent(call, { weight, what: call.text(KEEPER_WRITES[word] ?? 'willSendWord', { word }) });
+    await confirmWrite(call, { weight, what: call.text(KEEPER_WRITES[word] ?? 'willSendWord', { word }) });
   }
-  const answers = await askEach(call, serversOf(call), word);
-  for (const { server, text } of answers) {
+  const replies = await queryServers(call, selectServers(call), word);
+  for (const { server, text } of replies) {
     if (text === null) continue;
     const lines = text
       .trimEnd()
       .split('\n')
       .filter((line) => line.includes(call.args.text('match', '--match')))
       .join('\n');
-    if (answers.length > 1) call.result([{ text: `${server}:`, strong: true }], null);
-    call.result(lines, {
+    if (replies.length > 1) call.printResult([{ text: `${server}:`, strong: true }], null);
+    call.printResult(lines, {
       server,
       text: lines,
       ...(word === 'mntr' ? { values: Object.fromEntries(parseMntr(lines)) } : {}),
     });
   }
-  const silent = answers.filter(({ text }) => text === null).length;
-  if (silent > 0) throw refusal('noAnswer', { servers: silent });
+  const failedCount = replies.filter(({ text }) => text === null).length;
+  if (failedCount > 0) throw createCommandError('noAnswer', { servers: failedCount });
 }
 
-async function compareServers(call: Invocation): Promise<void> {
-  const readReports = async (): Promise<ServerReport[]> =>
-    (await askEach(call, serversOf(call, true), 'srvr')).map(({ server, text }) => ({
+async function compareServers(call: CommandInvocation): Promise<void> {
+  const readReports = async (): Promise<ServerSrvrReport[]> =>
+    (await queryServers(call, selectServers(call, true), 'srvr')).map(({ server, text }) => ({
       server,
       ...parseSrvr(text ?? ''),
     }));
   const reports = await readReports();
-  const diverged = await haveDiverged(reports, readReports);
-  const passed = !diverged && areCloseToLeader(reports);
+  const diverged = await haveServersDiverged(reports, readReports);
+  const passed = !diverged && areServersCloseToLeader(reports);
   for (const { server, role = null, zxid = null, nodeCount = null, connections = null } of !passed ||
-  call.args.on('verbose')
+  call.args.isEnabled('verbose')
     ? reports
     : []) {
-    call.result(
-      `${server}  ${(role ?? '-').padEnd(10)}  zxid=${zxid === null ? '-' : formatId(zxid)}  nodes=${nodeCount ?? '-'}  connections=${connections ?? '-'}`,
+    call.printResult(
+      `${server}  ${(role ?? '-').padEnd(10)}  zxid=${zxid === null ? '-' : formatHexId(zxid)}  nodes=${nodeCount ?? '-'}  connections=${connections ?? '-'}`,
       null,
     );
   }
-  call.result(passed ? 'passed' : 'failed', { passed, servers: reports });
-  if (!passed) throw refusal(diverged ? 'serversDiverged' : 'serversDiffer');
+  call.printResult(passed ? 'passed' : 'failed', { passed, servers: reports });
+  if (!passed) throw createCommandError(diverged ? 'serversDiverged' : 'serversDiffer');
 }
 
-const versionIn = (config: string): string => /^version=(\w+)/m.exec(config)?.[1] ?? '';
+const parseConfigVersion = (config: string): string => /^version=(\w+)/m.exec(config)?.[1] ?? '';
 
-async function config(call: Invocation): Promise<void> {
-  const { data, stat } = await call.client.getConfig(call.reading);
-  const text = decodeUtf8(data ?? NO_BYTES);
+async function config(call: CommandInvocation): Promise<void> {
+  const { data, stat } = await call.client.getConfig(call.readOptions);
+  const text = decodeUtf8(data ?? EMPTY_BYTES);
   // The `-c` output follows Apache's ConfigUtils.getClientConfigStr.
   const clients = [...text.matchAll(/^server\.\d+=.*;(.+)$/gm)].map(([, address]) => address);
-  call.result(call.args.on('-c') ? `${versionIn(text)} ${clients.join(',')}` : text, {
+  call.printResult(call.args.isEnabled('-c') ? `${parseConfigVersion(text)} ${clients.join(',')}` : text, {
     config: text,
-    stat: statFields(stat),
+    stat: toStatJson(stat),
   });
   call.printStat(stat);
 }
 
-async function typedChange(call: Invocation): Promise<ReconfigChange> {
+async function parseReconfigChange(call: CommandInvocation): Promise<ReconfigChange> {
   const { args, host } = call;
-  const listed = (flag: string): string | undefined =>
+  const joinValues = (flag: string): string | undefined =>
     [...args.texts(`-${flag}`), ...(args.text('add|remove') === flag ? args.texts('members') : [])].join(',') ||
     undefined;
   const file = args.has('-file')
-    ? decodeTextFile(await host.machine.readFile(call.fileName('-file'), CONFIG_BYTES_MAX)).text
+    ? decodeTextFile(await host.machine.readFile(call.fileName('-file'), MAX_CONFIG_BYTES)).text
     : undefined;
   const inFile = file
     ?.split(/[\r\n]+/)
     .map((line) => line.replace(/\s+/g, ''))
     .filter((line) => /^(?:server|group|weight)\./.test(line))
     .join(',');
-  const joiningServers = listed('add');
-  const leavingServers = listed('remove');
-  const members = listed('members');
-  if ([joiningServers ?? leavingServers, members, inFile].filter((way) => way !== undefined).length !== 1)
-    throw misuse('oneOf', { flags: '-add/-remove, -members, -file' });
+  const joiningServers = joinValues('add');
+  const leavingServers = joinValues('remove');
+  const members = joinValues('members');
+  if ([joiningServers ?? leavingServers, members, inFile].filter((option) => option !== undefined).length !== 1)
+    throw createUsageError('oneOf', { flags: '-add/-remove, -members, -file' });
   const version = args.word('-v', 'from_config')?.text;
   if (version !== undefined && !/^(?:-1|(?:0x)?[\da-f]{1,15})$/i.test(version))
-    throw misuse('badConfigVersion', { word: version });
+    throw createUsageError('badConfigVersion', { word: version });
   const fromConfig =
     version === undefined ? undefined : BigInt(version === '-1' ? version : `0x${version.replace(/^0x/i, '')}`);
   return { joiningServers, leavingServers, newMembers: members ?? inFile, fromConfig };
 }
 
-async function reconfig(call: Invocation): Promise<void> {
-  const change = await typedChange(call);
+async function reconfig(call: CommandInvocation): Promise<void> {
+  const change = await parseReconfigChange(call);
   const server = await call.client.identifyServer();
   if (server.features.reconfig === 'no') throw new UnsupportedError('reconfig', server);
   if (call.args.has('from_config')) call.hint('differsReconfig');
-  const present = decodeUtf8((await call.client.getConfig(call.reading)).data ?? NO_BYTES);
-  const before = present.split('\n').filter((line) => line.startsWith('server.'));
+  const currentConfig = decodeUtf8((await call.client.getConfig(call.readOptions)).data ?? EMPTY_BYTES);
+  const before = currentConfig.split('\n').filter((line) => line.startsWith('server.'));
   const joining = (change.newMembers ?? change.joiningServers)?.split(',') ?? [];
   const idOf = (line: string): string => line.trim().replace(/^server\.|=.*/g, '');
-  const going = new Set([...joining, ...(change.leavingServers?.split(',') ?? [])].map(idOf));
+  const replacedIds = new Set([...joining, ...(change.leavingServers?.split(',') ?? [])].map(idOf));
   const after = [
-    ...(change.newMembers === undefined ? before.filter((line) => !going.has(idOf(line))) : []),
+    ...(change.newMembers === undefined ? before.filter((line) => !replacedIds.has(idOf(line))) : []),
     ...joining,
   ];
-  const shown = await consent(call, {
+  const wasConfirmed = await confirmWrite(call, {
     weight: 'risky',
     what: call.text('willReconfig'),
-    preview: () => printDifference(call, before, after),
+    preview: () => printLineDiff(call, before, after),
   });
-  if (!shown) call.warn('willReconfig');
+  if (!wasConfirmed) call.warn('willReconfig');
   // Even if the reply is lost, a later `undo` must not mistake an older write for the last one.
   const rememberAttempt = (error: unknown): never => {
-    if (mayHaveWritten(error)) remember(call, CONFIG_PATH, {});
+    if (mayWriteHaveApplied(error)) pushUndoEntry(call, CONFIG_NODE_PATH, {});
     throw error;
   };
   const { data, stat } = await call.client
     .reconfigure({
       ...change,
-      fromConfig: change.fromConfig ?? (shown ? BigInt(`0x0${versionIn(present)}`) : undefined),
+      fromConfig: change.fromConfig ?? (wasConfirmed ? BigInt(`0x0${parseConfigVersion(currentConfig)}`) : undefined),
     })
     .catch(rememberAttempt);
-  remember(call, CONFIG_PATH, {});
-  const text = decodeUtf8(data ?? NO_BYTES);
-  call.result(`Committed new configuration:\n${text}`, { config: text, stat: statFields(stat) });
+  pushUndoEntry(call, CONFIG_NODE_PATH, {});
+  const text = decodeUtf8(data ?? EMPTY_BYTES);
+  call.printResult(`Committed new configuration:\n${text}`, { config: text, stat: toStatJson(stat) });
   call.printStat(stat);
 }
 
-const WORD_USAGE = '[--all] [--match text] [hosts] [match]';
+const FOUR_LETTER_USAGE = '[--all] [--match text] [hosts] [match]';
 
 /** One console command for each four-letter command, except `stat`, which is zkCli's command for a znode's stat. */
 export const fourLetterCommands: Readonly<Record<string, ConsoleCommand>> = Object.fromEntries(
-  [...TELLING, 'crst', 'srst']
+  [...READ_ONLY_COMMANDS, 'crst', 'srst']
     .filter((word) => word !== 'stat')
-    .map((word) => [word, { usage: WORD_USAGE, needs: 'servers', run: (call) => sendWord(call, word) }]),
+    .map((word) => [word, { usage: FOUR_LETTER_USAGE, needs: 'servers', run: (call) => sendFourLetterCommand(call, word) }]),
 );
 
-export const serverCommands: CommandGroup = {
+export const serverCommands: ConsoleCommandGroup = {
   flwc: {
-    usage: `word ${WORD_USAGE}`,
+    usage: `word ${FOUR_LETTER_USAGE}`,
     aliases: ['4lw'],
     needs: 'servers',
-    run: (call) => sendWord(call, call.args.text('word')),
+    run: (call) => sendFourLetterCommand(call, call.args.text('word')),
   },
   chkzk: { usage: '[hosts] [verbose]', needs: 'servers', run: compareServers },
   config: { usage: '[-c] [-w] [-s]', run: config },

@@ -1,33 +1,33 @@
 /** The commands that open, inspect and close the console's own session. */
 
 import { formatAddress } from '../../../../core/model/server-names.ts';
-import { formatId } from '../../../../core/model/zxid.ts';
-import type { CommandGroup, Invocation } from '../invocation.ts';
+import { formatHexId } from '../../../../core/model/zxid.ts';
+import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 
-async function connect(call: Invocation): Promise<void> {
+async function connect(call: CommandInvocation): Promise<void> {
   const { client } = await call.state.connect(call.args.word('hosts')?.text, call.signal);
   if (call.output.canAsk)
     call.note('connected', {
       server: client.server === null ? '' : formatAddress(client.server),
-      session: formatId(client.sessionId),
+      session: formatHexId(client.sessionId),
     });
 }
 
-function sessionInfo(call: Invocation): void {
+function printSessionInfo(call: CommandInvocation): void {
   const { state, sessionId, lastZxid, sessionTimeoutMs, server, chroot, load } = call.client;
-  const facts = Object.entries({
+  const fields = Object.entries({
     state,
-    sessionid: formatId(sessionId),
-    last_zxid: formatId(lastZxid),
+    sessionid: formatHexId(sessionId),
+    last_zxid: formatHexId(lastZxid),
     timeout: sessionTimeoutMs,
     server: server && formatAddress(server),
     chroot,
     watches: load.watches,
-  }).filter((fact) => fact.join('=').includes(call.args.text('match')));
-  call.result(facts.map((fact) => fact.join('=')).join('\n'), Object.fromEntries(facts));
+  }).filter((field) => field.join('=').includes(call.args.text('match')));
+  call.printResult(fields.map((field) => field.join('=')).join('\n'), Object.fromEntries(fields));
 }
 
-export const sessionConsoleCommands: CommandGroup = {
+export const sessionConsoleCommands: ConsoleCommandGroup = {
   connect: { usage: '[hosts]', needs: 'nothing', run: connect },
   close: { usage: '', aliases: ['disconnect'], needs: 'nothing', run: ({ state }) => state.close() },
   reconnect: {
@@ -37,11 +37,11 @@ export const sessionConsoleCommands: CommandGroup = {
       return call.state.awaitConnected(call.session, call.signal);
     },
   },
-  session_info: { usage: '[match]', needs: 'servers', run: sessionInfo },
+  session_info: { usage: '[match]', needs: 'servers', run: printSessionInfo },
   version: {
     usage: '',
     needs: 'nothing',
-    run: (call) => call.result(`Zooscope ${call.host.version}`, { version: call.host.version }),
+    run: (call) => call.printResult(`Zooscope ${call.host.version}`, { version: call.host.version }),
   },
   quit: {
     usage: '',

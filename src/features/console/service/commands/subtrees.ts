@@ -3,67 +3,67 @@
  * files.
  */
 
-import { NO_BYTES } from '../../../../core/base/bytes.ts';
+import { EMPTY_BYTES } from '../../../../core/base/bytes.ts';
 import { encodeUtf8 } from '../../../../core/base/text.ts';
-import { isThere } from '../../../../core/client/presence.ts';
-import { glob, readVisibleGlob } from '../../../../core/filter/text-pattern.ts';
+import { znodeExists } from '../../../../core/client/presence.ts';
+import { createGlobPattern, unescapeDisplayedGlob } from '../../../../core/filter/text-pattern.ts';
 import { OPEN_ACL } from '../../../../core/model/acl.ts';
 import { CreateMode } from '../../../../core/model/create-mode.ts';
 import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { KeeperError } from '../../../../core/model/errors.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { joinPath, nodeName, pathLineage, topOf } from '../../../../core/model/zpath.ts';
-import { mapPooled } from '../../../../core/tasks/pool.ts';
-import { anew } from '../../../../core/transfer/anew.ts';
-import type { ItemAction, LiveSide, Side } from '../../../../core/transfer/api.ts';
-import { relativePath } from '../../../../core/transfer/order.ts';
-import { walkSubtree } from '../../../../app/service/nodes/delete-preview.ts';
-import { isUndeletable } from '../../../../app/service/nodes/system-paths.ts';
-import { misuse, refusal } from '../console-error.ts';
-import { saveValue } from '../files.ts';
-import type { CommandGroup, Invocation } from '../invocation.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { joinPath, nodeName, listPathsFromRoot, findCommonAncestor } from '../../../../core/model/zpath.ts';
+import { mapWithConcurrency } from '../../../../core/tasks/pool.ts';
+import { withoutPartialExport } from '../../../../core/transfer/anew.ts';
+import type { JobNodeAction, LiveSubtreeRef, SubtreeRef } from '../../../../core/transfer/api.ts';
+import { toRelativePath } from '../../../../core/transfer/order.ts';
+import { scanForDeletion } from '../../../../app/service/nodes/delete-preview.ts';
+import { isUndeletableSystemPath } from '../../../../app/service/nodes/system-paths.ts';
+import { createUsageError, createCommandError } from '../console-error.ts';
+import { saveValueToFile } from '../files.ts';
+import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
-import { READS_AT_ONCE_MAX } from '../walking.ts';
-import { consent } from '../writing/consent.ts';
-import { deleteMany, jobFor, liveSide, PLANNED_MAX, printSome, runJob, runReviewed } from '../writing/many-nodes.ts';
-import { factsOf, remember, sayUndo } from '../writing/record.ts';
-import { createOne, createOrSet } from './writing.ts';
+import { MAX_CONCURRENT_READS } from '../walking.ts';
+import { confirmWrite } from '../writing/consent.ts';
+import { deleteAndReportNodes, createJobBuilder, toLiveSubtreeRef, MAX_PLANNED_DELETIONS, printPathPreview, runConsoleJob, previewAndRunJob } from '../writing/many-nodes.ts';
+import { toOperationInfo, pushUndoEntry, printUndoHint } from '../writing/record.ts';
+import { createSingleNode, createOrSetValue } from './writing.ts';
 
 /**
  * Returns the roots of the subtrees to delete. A `*` in a path is never a wildcard: Kafka and Dubbo have znodes named
  * `*`, and once such a znode is gone, a wildcard would match its siblings.
  */
-async function chosenTops(call: Invocation): Promise<string[]> {
-  const paths = call.args.texts('path').map((typed) => call.target(typed));
+async function selectSubtreeRoots(call: CommandInvocation): Promise<string[]> {
+  const paths = call.args.texts('path').map((typed) => call.targetPath(typed));
   for (const path of paths) {
-    if (await isThere(call.client, path, call.reading)) continue;
+    if (await znodeExists(call.client, path, call.readOptions)) continue;
     if (path.includes('*')) call.note('noWildcards');
     throw new KeeperError(ErrorCode.NoNode, path);
   }
   if (!call.args.has('--name')) return paths;
   const word = call.args.text('--name');
-  const pattern = glob(readVisibleGlob(word), false, false);
-  if (pattern === null) throw misuse('badGlob', { word });
-  const lists = await mapPooled(paths, READS_AT_ONCE_MAX, call.signal, async (path) =>
-    (await call.client.getChildren(path, call.reading)).children
+  const pattern = createGlobPattern(unescapeDisplayedGlob(word), false, false);
+  if (pattern === null) throw createUsageError('badGlob', { word });
+  const lists = await mapWithConcurrency(paths, MAX_CONCURRENT_READS, call.signal, async (path) =>
+    (await call.client.getChildren(path, call.readOptions)).children
       .filter((name) => pattern.find(name) !== null)
       .map((name) => joinPath(path, name)),
   );
   return lists.flat().sort();
 }
 
-async function deleteAll(call: Invocation): Promise<void> {
-  const named = new Set(await chosenTops(call));
-  if (named.size === 0) return call.note('nothingToDo');
-  const tops = [...named].filter(
-    (top) =>
-      !pathLineage(top)
+async function deleteAll(call: CommandInvocation): Promise<void> {
+  const selected = new Set(await selectSubtreeRoots(call));
+  if (selected.size === 0) return call.note('nothingToDo');
+  const roots = [...selected].filter(
+    (root) =>
+      !listPathsFromRoot(root)
         .slice(0, -1)
-        .some((above) => named.has(above)),
+        .some((ancestor) => selected.has(ancestor)),
   );
-  for (const top of tops) if (isUndeletable(call.client, top)) throw misuse('systemPath', { path: top });
-  const path = topOf(tops);
-  const walk = await walkSubtree(call, tops, PLANNED_MAX, call.signal, (done) => call.progress(done), {
+  for (const root of roots) if (isUndeletableSystemPath(call.client, root)) throw createUsageError('systemPath', { path: root });
+  const path = findCommonAncestor(roots);
+  const walk = await scanForDeletion(call, roots, MAX_PLANNED_DELETIONS, call.signal, (done) => call.reportProgress(done), {
     checkAcls: true,
   });
   const {
@@ -71,7 +71,7 @@ async function deleteAll(call: Invocation): Promise<void> {
     truncated,
     unreadable: [unread],
   } = walk;
-  if (truncated) throw refusal('tooManyToDelete', { most: PLANNED_MAX });
+  if (truncated) throw createCommandError('tooManyToDelete', { most: MAX_PLANNED_DELETIONS });
   // Refuse to delete an unreadable znode, because undo could not restore it.
   if (unread !== undefined) throw new KeeperError(ErrorCode.NoAuth, unread);
   const bytes = planned.reduce((sum, { dataLength }) => sum + dataLength, 0);
@@ -79,7 +79,7 @@ async function deleteAll(call: Invocation): Promise<void> {
   const masked = planned.filter(({ aclMasked }) => aclMasked === true);
   if (masked[0] !== undefined) call.warn('deleteNotUndoable', { nodes: masked.length, path: masked[0].path });
   if (ephemerals > 0 && call.scope.flags.yes) call.warn('deleteEphemerals', { ephemerals });
-  await consent(call, {
+  await confirmWrite(call, {
     weight: 'many',
     name: nodeName(path) || '/',
     what: call.text(ephemerals > 0 ? 'willDeleteEphemerals' : 'willDeleteMany', {
@@ -88,37 +88,37 @@ async function deleteAll(call: Invocation): Promise<void> {
       ephemerals,
     }),
     preview: () =>
-      printSome(
+      printPathPreview(
         call,
         planned.map((node) => ({ path: node.path, action: 'remove' })),
       ),
   });
-  const { operationId, check } = await deleteMany(
+  const { operationId, check } = await deleteAndReportNodes(
     call,
-    { ...factsOf(call.session, 'delete', path), ...(tops.length > 1 ? { below: true } : {}) },
+    { ...toOperationInfo(call.session, 'delete', path), ...(roots.length > 1 ? { below: true } : {}) },
     planned,
   );
-  remember(call, path, { operationId });
-  sayUndo(call);
+  pushUndoEntry(call, path, { operationId });
+  printUndoHint(call);
   check();
 }
 
 /**
  * A source or destination in zk_shell's notation: a znode path, `zk://hosts/path`, `json://export` or `file://value`.
  */
-type End =
+type CopyLocation =
   | { readonly kind: 'live'; readonly session: ConsoleSession; readonly path: string }
   | { readonly kind: 'json' | 'file'; readonly file: string; readonly path: string };
 
 /** Opens the `src` and `dst` locations, runs `work`, and closes any sessions that were opened for them. */
-async function withEnds(call: Invocation, work: (from: End, to: End) => Promise<void>): Promise<void> {
+async function withLocations(call: CommandInvocation, work: (from: CopyLocation, to: CopyLocation) => Promise<void>): Promise<void> {
   const opened: ConsoleSession[] = [];
-  const open = async (name: 'src' | 'dst'): Promise<End> => {
+  const open = async (name: 'src' | 'dst'): Promise<CopyLocation> => {
     const text = call.args.text(name);
     // The `!` form of json:// ends with a znode path, so it is not parsed with the rules for local file names.
     const typed = /^(?:file:\/\/|json:\/\/(?![^/]*!))/.test(text) ? call.fileName(name) : text;
     const [, scheme, first = '', rest = ''] = /^(zk|json|file):\/\/([^/]*)([^]*)$/.exec(typed) ?? [];
-    if (scheme === undefined) return { kind: 'live', session: call.session, path: call.target(typed) };
+    if (scheme === undefined) return { kind: 'live', session: call.session, path: call.targetPath(typed) };
     // `json://!tmp!a.json/app` means the subtree /app in the file /tmp/a.json, whose slashes are written as `!`.
     if (scheme === 'json' && first.includes('!'))
       return { kind: scheme, file: first.replaceAll('!', '/'), path: call.path(rest || '/') };
@@ -127,8 +127,8 @@ async function withEnds(call: Invocation, work: (from: End, to: End) => Promise<
     const session = await call.host.open(hosts, call.signal);
     opened.push(session);
     await call.state.awaitConnected(session, call.signal);
-    if (login !== undefined) await session.client.addAuth('digest', encodeUtf8(login), call.reading);
-    return { kind: 'live', session, path: call.target(rest || '/') };
+    if (login !== undefined) await session.client.addAuth('digest', encodeUtf8(login), call.readOptions);
+    return { kind: 'live', session, path: call.targetPath(rest || '/') };
   };
   try {
     await work(await open('src'), await open('dst'));
@@ -137,112 +137,112 @@ async function withEnds(call: Invocation, work: (from: End, to: End) => Promise<
   }
 }
 
-function sideOf(call: Invocation, end: End): Side {
-  if (end.kind === 'live') return liveSide(call, end.path, end.session);
-  if (end.kind === 'file') throw misuse('oneValueInFile');
+function toSubtreeRef(call: CommandInvocation, location: CopyLocation): SubtreeRef {
+  if (location.kind === 'live') return toLiveSubtreeRef(call, location.path, location.session);
+  if (location.kind === 'file') throw createUsageError('oneValueInFile');
   return {
     kind: 'file',
-    input: call.host.exports.input(call.host.machine.locate(end.file)),
-    below: relativePath('/', end.path),
+    input: call.host.exports.input(call.host.machine.locate(location.file)),
+    below: toRelativePath('/', location.path),
   };
 }
 
-async function copyValue(call: Invocation, from: End, to: End, overwrite: boolean): Promise<void> {
+async function copyValue(call: CommandInvocation, from: CopyLocation, to: CopyLocation, overwrite: boolean): Promise<void> {
   const { machine, exports } = call.host;
   if (from.kind === 'live' && to.kind === 'file') {
-    if (!overwrite && (await exports.exists(machine.locate(to.file)))) throw refusal('fileExists', { file: to.file });
-    return saveValue(call, to.file, (await from.session.client.getData(from.path, call.reading)).data ?? NO_BYTES);
+    if (!overwrite && (await exports.exists(machine.locate(to.file)))) throw createCommandError('fileExists', { file: to.file });
+    return saveValueToFile(call, to.file, (await from.session.client.getData(from.path, call.readOptions)).data ?? EMPTY_BYTES);
   }
-  if (from.kind !== 'file' || to.kind !== 'live' || to.session !== call.session) throw misuse('oneValueInFile');
+  if (from.kind !== 'file' || to.kind !== 'live' || to.session !== call.session) throw createUsageError('oneValueInFile');
   const data = await machine.readFile(from.file, call.session.source.requestBytesMax);
-  if (overwrite) return createOrSet(call, to.path, data);
-  return createOne(call, { path: to.path, data, mode: CreateMode.PERSISTENT, acl: OPEN_ACL, defaultAcl: true }, true);
+  if (overwrite) return createOrSetValue(call, to.path, data);
+  return createSingleNode(call, { path: to.path, data, mode: CreateMode.PERSISTENT, acl: OPEN_ACL, defaultAcl: true }, true);
 }
 
-async function copy(call: Invocation, from: End, to: End): Promise<void> {
+async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocation): Promise<void> {
   const { args, host } = call;
   const mirrors = call.name === 'mirror';
-  const recursive = mirrors || args.on('-r', '-R', 'recursive');
-  const overwrite = mirrors || args.on('-f', 'overwrite');
+  const recursive = mirrors || args.isEnabled('-r', '-R', 'recursive');
+  const overwrite = mirrors || args.isEnabled('-f', 'overwrite');
   if (to.kind !== 'live' && call.scope.flags.dryRun) return call.note('dryRun');
   if (!recursive && (from.kind === 'file' || to.kind === 'file')) return copyValue(call, from, to, overwrite);
-  const source = sideOf(call, from);
+  const source = toSubtreeRef(call, from);
   const only = recursive ? null : [{ path: '', below: false }];
   if (to.kind === 'live') {
-    return runReviewed(call, {
+    return previewAndRunJob(call, {
       work: {
         kind: 'write',
         from: source,
-        to: liveSide(call, to.path, to.session),
+        to: toLiveSubtreeRef(call, to.path, to.session),
         policy: overwrite ? 'overwrite' : 'skip',
         removeExtra: mirrors,
         only,
       },
       session: to.session,
-      weight: recursive && !args.on('skip_prompt') ? 'many' : 'one',
+      weight: recursive && !args.isEnabled('skip_prompt') ? 'many' : 'one',
       nodesMax: args.integer(0, 'max_items'),
     });
   }
-  if (to.kind === 'file') throw misuse('oneValueInFile');
-  if (source.kind !== 'live' || to.path !== '/') throw misuse('wholeExport');
+  if (to.kind === 'file') throw createUsageError('oneValueInFile');
+  if (source.kind !== 'live' || to.path !== '/') throw createUsageError('wholeExport');
   const file = host.machine.locate(to.file);
-  if (!overwrite && (await host.exports.exists(file))) throw refusal('fileExists', { file });
-  const output = anew(
+  if (!overwrite && (await host.exports.exists(file))) throw createCommandError('fileExists', { file });
+  const output = withoutPartialExport(
     host.exports.output({
       file,
       overwrite,
       compression: file.endsWith('.gz') ? 'gzip' : file.endsWith('.zst') ? 'zstd' : 'none',
     }),
   );
-  const { counts, check, warn } = await runJob(
+  const { counts, check, warn } = await runConsoleJob(
     call,
     source.path,
-    jobFor({ kind: 'export', from: source, to: output, only }),
+    createJobBuilder({ kind: 'export', from: source, to: output, only }),
   );
   warn();
   check();
   call.note('exported', { nodes: counts.create, file });
 }
 
-async function diff(call: Invocation, from: End, to: End): Promise<void> {
-  const signs: Partial<Record<ItemAction, string>> = { remove: '--', create: '++', change: '+-' };
-  const { counts, check } = await runJob(
+async function diff(call: CommandInvocation, from: CopyLocation, to: CopyLocation): Promise<void> {
+  const signs: Partial<Record<JobNodeAction, string>> = { remove: '--', create: '++', change: '+-' };
+  const { counts, check } = await runConsoleJob(
     call,
     from.path,
-    jobFor({ kind: 'compare', a: sideOf(call, from), b: sideOf(call, to) }),
+    createJobBuilder({ kind: 'compare', a: toSubtreeRef(call, from), b: toSubtreeRef(call, to) }),
     ({ path, action, differences }) => {
       const what =
         differences.some((each) => each !== 'data') && action === 'change' ? ` (${differences.join(', ')})` : '';
       if (signs[action] !== undefined)
-        call.result(`${signs[action]} ${visible(path || '.')}${what}`, { path, action, differences });
+        call.printResult(`${signs[action]} ${escapeForDisplay(path || '.')}${what}`, { path, action, differences });
     },
   );
   check();
   const nodes = counts.create + counts.change + counts.remove;
-  if (nodes > 0) throw refusal('different', { nodes });
+  if (nodes > 0) throw createCommandError('different', { nodes });
   if (call.output.canAsk) call.note('noDifference');
 }
 
-function move(call: Invocation): Promise<void> {
-  const side = (name: string): LiveSide => liveSide(call, call.target(call.args.text(name)));
-  return runReviewed(call, {
-    work: { kind: 'move', from: side('src'), to: side('dst'), policy: call.args.on('-f') ? 'overwrite' : 'stop' },
+function move(call: CommandInvocation): Promise<void> {
+  const side = (name: string): LiveSubtreeRef => toLiveSubtreeRef(call, call.targetPath(call.args.text(name)));
+  return previewAndRunJob(call, {
+    work: { kind: 'move', from: side('src'), to: side('dst'), policy: call.args.isEnabled('-f') ? 'overwrite' : 'stop' },
   });
 }
 
-const onEnds =
+const createTwoLocationCommand =
   (work: typeof copy) =>
-  (call: Invocation): Promise<void> =>
-    withEnds(call, (from, to) => work(call, from, to));
+  (call: CommandInvocation): Promise<void> =>
+    withLocations(call, (from, to) => work(call, from, to));
 
-export const subtreeCommands: CommandGroup = {
+export const subtreeCommands: ConsoleCommandGroup = {
   deleteall: { usage: '[-b batch] [--name glob] path...', aliases: ['rmr'], needs: 'write', run: deleteAll },
   cp: {
     usage: '[-r] [-R] [-f] src dst',
     older: 'recursive overwrite asynchronous verbose max_items',
-    run: onEnds(copy),
+    run: createTwoLocationCommand(copy),
   },
-  mirror: { usage: 'src dst', older: 'asynchronous verbose skip_prompt', run: onEnds(copy) },
+  mirror: { usage: 'src dst', older: 'asynchronous verbose skip_prompt', run: createTwoLocationCommand(copy) },
   mv: { usage: '[-f] src dst', needs: 'write', run: move },
-  diff: { usage: 'src dst', run: onEnds(diff) },
+  diff: { usage: 'src dst', run: createTwoLocationCommand(diff) },
 };

@@ -1,53 +1,53 @@
 /** The registry of all console commands and their aliases, and the `help` command that is generated from it. */
 
-import { misuse } from '../console-error.ts';
-import type { CommandGroup, ConsoleCommand, Invocation } from '../invocation.ts';
-import { isTextKey } from '../texts/texts.ts';
+import { createUsageError } from '../console-error.ts';
+import type { ConsoleCommandGroup, ConsoleCommand, CommandInvocation } from '../invocation.ts';
+import { isConsoleTextKey } from '../texts/texts.ts';
 import { aclCommands } from './acls.ts';
 import { jsonCommands } from './json.ts';
 import { listingCommands } from './listing.ts';
 import { ownerCommands } from './owners.ts';
 import { quotaConsoleCommands } from './quotas.ts';
-import { readingCommands } from './reading.ts';
+import { readCommands } from './reading.ts';
 import { scriptingCommands } from './scripting.ts';
-import { searchingCommands } from './searching.ts';
+import { searchCommands } from './searching.ts';
 import { fourLetterCommands, serverCommands } from './servers.ts';
 import { sessionConsoleCommands } from './session.ts';
 import { subtreeCommands } from './subtrees.ts';
-import { txnCommands } from './txn.ts';
+import { transactionCommands } from './txn.ts';
 import { undoCommands } from './undo.ts';
-import { watchingCommands } from './watching.ts';
-import { writingCommands } from './writing.ts';
+import { watchCommands } from './watching.ts';
+import { writeCommands } from './writing.ts';
 
 const GROUPS = {
-  reading: readingCommands,
-  writing: { ...writingCommands, ...txnCommands, ...undoCommands },
+  reading: readCommands,
+  writing: { ...writeCommands, ...transactionCommands, ...undoCommands },
   subtrees: subtreeCommands,
-  searching: { ...searchingCommands, ...listingCommands },
+  searching: { ...searchCommands, ...listingCommands },
   json: jsonCommands,
   access: { ...aclCommands, ...quotaConsoleCommands },
-  watching: watchingCommands,
+  watching: watchCommands,
   servers: { ...serverCommands, ...ownerCommands },
   session: sessionConsoleCommands,
   scripts: { ...scriptingCommands, help: { usage: '[command]', aliases: ['man', '?'], needs: 'nothing', run: help } },
-} satisfies Record<string, CommandGroup>;
+} satisfies Record<string, ConsoleCommandGroup>;
 
-export interface NamedCommand {
+export interface NamedConsoleCommand {
   readonly name: string;
   readonly command: ConsoleCommand;
 }
 
-export const ALL_COMMANDS: readonly NamedCommand[] = [...Object.values(GROUPS), fourLetterCommands].flatMap((group) =>
+export const ALL_CONSOLE_COMMANDS: readonly NamedConsoleCommand[] = [...Object.values(GROUPS), fourLetterCommands].flatMap((group) =>
   Object.entries<ConsoleCommand>(group).map(([name, command]) => ({ name, command })),
 );
 
-const namesOfCommand = ({ name, command }: NamedCommand): string[] => [name, ...(command.aliases ?? [])];
-export const COMMAND_NAMES = ALL_COMMANDS.flatMap(namesOfCommand);
+const listNames = ({ name, command }: NamedConsoleCommand): string[] => [name, ...(command.aliases ?? [])];
+export const CONSOLE_COMMAND_NAMES = ALL_CONSOLE_COMMANDS.flatMap(listNames);
 
 /** Normalizes a command name, so that `getacl`, `getAcl` and `get_acl` are equal. */
-const folded = (name: string): string => name.toLowerCase().replace(/[_-]/g, '');
+const normalizeName = (name: string): string => name.toLowerCase().replace(/[_-]/g, '');
 const BY_NAME = new Map(
-  ALL_COMMANDS.flatMap((each) => namesOfCommand(each).map((name) => [folded(name), each] as const)),
+  ALL_CONSOLE_COMMANDS.flatMap((each) => listNames(each).map((name) => [normalizeName(name), each] as const)),
 );
 
 /**
@@ -55,34 +55,34 @@ const BY_NAME = new Map(
  *
  * @throws ConsoleError, which suggests similar names, if the command is unknown.
  */
-export function commandNamed(name: string): NamedCommand {
-  const found = BY_NAME.get(folded(name));
+export function getConsoleCommand(name: string): NamedConsoleCommand {
+  const found = BY_NAME.get(normalizeName(name));
   if (found !== undefined) return found;
-  const letters = (text: string): string => [...new Set(folded(text))].sort().join('');
-  const alike = COMMAND_NAMES.filter(
-    (each) => letters(each) === letters(name) || folded(each).slice(0, 3) === folded(name).slice(0, 3),
+  const sortedLetters = (text: string): string => [...new Set(normalizeName(text))].sort().join('');
+  const similarNames = CONSOLE_COMMAND_NAMES.filter(
+    (each) => sortedLetters(each) === sortedLetters(name) || normalizeName(each).slice(0, 3) === normalizeName(name).slice(0, 3),
   );
-  throw misuse(alike.length > 0 ? 'unknownCommandLike' : 'unknownCommand', { name, alike: alike.join(', ') });
+  throw createUsageError(similarNames.length > 0 ? 'unknownCommandLike' : 'unknownCommand', { name, alike: similarNames.join(', ') });
 }
 
-export const usageLine = ({ name, command }: NamedCommand): string => `${name} ${command.usage}`.trim();
+export const formatUsageLine = ({ name, command }: NamedConsoleCommand): string => `${name} ${command.usage}`.trim();
 
-function help(call: Invocation): void {
+function help(call: CommandInvocation): void {
   if (!call.args.has('command')) {
     for (const group of Object.keys(GROUPS) as (keyof typeof GROUPS)[]) {
       const commands = Object.keys(GROUPS[group]);
-      call.result([{ text: call.text(`group.${group}`), strong: true }, `  ${commands.join(' ')}`], {
+      call.printResult([{ text: call.text(`group.${group}`), strong: true }, `  ${commands.join(' ')}`], {
         group,
         commands,
       });
     }
     return call.note('helpMore');
   }
-  const found = commandNamed(call.args.text('command'));
+  const found = getConsoleCommand(call.args.text('command'));
   const { aliases, older } = found.command;
   const key = `help.${found.name}`;
-  const text = call.text(isTextKey(key) ? key : 'help.flwc');
-  call.result([{ text: usageLine(found), strong: true }, `\n${text}`], { usage: usageLine(found), text });
-  if (aliases !== undefined) call.result(call.text('helpAliases', { names: aliases.join(', ') }), null);
-  if (older !== undefined) call.result(call.text('helpOlder', { words: older }), null);
+  const text = call.text(isConsoleTextKey(key) ? key : 'help.flwc');
+  call.printResult([{ text: formatUsageLine(found), strong: true }, `\n${text}`], { usage: formatUsageLine(found), text });
+  if (aliases !== undefined) call.printResult(call.text('helpAliases', { names: aliases.join(', ') }), null);
+  if (older !== undefined) call.printResult(call.text('helpOlder', { words: older }), null);
 }

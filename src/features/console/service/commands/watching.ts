@@ -4,59 +4,59 @@ import { onCancel } from '../../../../core/base/signal.ts';
 import type { WatchedEvent, Watcher } from '../../../../core/client/api.ts';
 import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { KeeperError, ZooError } from '../../../../core/model/errors.ts';
-import { AddWatchMode, EventType, eventName, WatcherType } from '../../../../core/model/watch.ts';
+import { AddWatchMode, EventType, getWatchEventName, WatcherType } from '../../../../core/model/watch.ts';
 import { joinPath } from '../../../../core/model/zpath.ts';
-import { createCancel, pause, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
-import { RecentMap } from '../../../../app/service/util/recent-map.ts';
-import { misuse } from '../console-error.ts';
-import { listParts, pathPart } from '../formats.ts';
-import type { CommandGroup, Invocation } from '../invocation.ts';
-import type { StandingWatch } from '../shell-state.ts';
-import { depthBelow } from '../walking.ts';
-import { repeat } from './scripting.ts';
+import { createCancelSource, cancellableSleep, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
+import { LruMap } from '../../../../app/service/util/recent-map.ts';
+import { createUsageError } from '../console-error.ts';
+import { formatSegmentList, toPathSegment } from '../formats.ts';
+import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
+import type { ActiveConsoleWatch } from '../shell-state.ts';
+import { getRelativeDepth } from '../walking.ts';
+import { repeatWithDelay } from './scripting.ts';
 
-const COUNTED_PATHS_MAX = 10_000;
+const MAX_COUNTED_PATHS = 10_000;
 /** The delay before `child_watch` lists the children again. It limits the request rate when they change constantly. */
-const RELIST_AFTER_MS = 200;
-const TYPES = [
+const RELIST_DELAY_MS = 200;
+const WATCHER_TYPE_FLAGS = [
   ['-c', WatcherType.Children],
   ['-d', WatcherType.Data],
   ['-p', WatcherType.Persistent],
   ['-r', WatcherType.PersistentRecursive],
 ] as const;
 
-function addWatch(call: Invocation): Promise<void> {
+function addWatch(call: CommandInvocation): Promise<void> {
   const mode = call.args.text('-m').toUpperCase() || 'PERSISTENT_RECURSIVE';
   if (mode !== 'PERSISTENT' && mode !== 'PERSISTENT_RECURSIVE')
-    throw misuse('oneOf', { flags: 'PERSISTENT, PERSISTENT_RECURSIVE' });
-  return call.client.addWatch(call.path(), AddWatchMode[mode], call.state.watcher, call.reading);
+    throw createUsageError('oneOf', { flags: 'PERSISTENT, PERSISTENT_RECURSIVE' });
+  return call.client.addWatch(call.path(), AddWatchMode[mode], call.state.watcher, call.readOptions);
 }
 
-function removeWatches(call: Invocation): Promise<void> {
-  const type = TYPES.find(([flag]) => call.args.on(flag))?.[1] ?? WatcherType.Any;
-  return call.client.removeWatches(call.path(), null, type, { signal: call.signal, local: call.args.on('-l') });
+function removeWatches(call: CommandInvocation): Promise<void> {
+  const type = WATCHER_TYPE_FLAGS.find(([flag]) => call.args.isEnabled(flag))?.[1] ?? WatcherType.Any;
+  return call.client.removeWatches(call.path(), null, type, { signal: call.signal, local: call.args.isEnabled('-l') });
 }
 
-function printWatches(call: Invocation): void {
+function printWatches(call: CommandInvocation): void {
   const { state, args } = call;
   if (!args.has('on|off'))
-    return call.result(`printwatches is ${state.printWatches ? 'on' : 'off'}`, { printwatches: state.printWatches });
-  if (!/^(?:on|off)$/i.test(args.text('on|off'))) throw misuse('oneOf', { flags: 'on, off' });
+    return call.printResult(`printwatches is ${state.printWatches ? 'on' : 'off'}`, { printwatches: state.printWatches });
+  if (!/^(?:on|off)$/i.test(args.text('on|off'))) throw createUsageError('oneOf', { flags: 'on, off' });
   state.printWatches = args.text('on|off').toLowerCase() === 'on';
 }
 
 /** Creates a watcher that reports only znode changes, and ignores session events and the removal of the watch. */
-const ofChanges =
-  (heard: (path: string, event: WatchedEvent) => void): Watcher =>
+const createChangeWatcher =
+  (onChange: (path: string, event: WatchedEvent) => void): Watcher =>
   (event) => {
-    if (event.path !== null && eventName(event.type).startsWith('Node')) heard(event.path, event);
+    if (event.path !== null && getWatchEventName(event.type).startsWith('Node')) onChange(event.path, event);
   };
 
-function printChange(call: Invocation, path: string, { type, zxid }: WatchedEvent): void {
+function printChange(call: CommandInvocation, path: string, { type, zxid }: WatchedEvent): void {
   const atMs = call.host.clock.wallMs();
-  const event = eventName(type);
-  call.result(
-    [`${call.host.machine.timeText(atMs)}  ${event.padEnd(15)}  `, pathPart(path)],
+  const event = getWatchEventName(type);
+  call.printResult(
+    [`${call.host.machine.timeText(atMs)}  ${event.padEnd(15)}  `, toPathSegment(path)],
     { atMs, event, path, zxid },
     'event',
   );
@@ -65,110 +65,110 @@ function printChange(call: Invocation, path: string, { type, zxid }: WatchedEven
 /**
  * Removes a watch and ignores failures, because the end of the session or `removewatches` may have removed it already.
  */
-async function unwatch({ client }: Invocation, path: string, watcher: Watcher): Promise<void> {
+async function unwatch({ client }: CommandInvocation, path: string, watcher: Watcher): Promise<void> {
   await client.removeWatches(path, watcher, WatcherType.Any, { local: true }).catch((error: unknown) => {
     if (!(error instanceof ZooError)) throw error;
   });
 }
 
-async function tail(call: Invocation): Promise<void> {
+async function tail(call: CommandInvocation): Promise<void> {
   const { client } = call;
   const root = call.path();
-  let left = call.args.integer(1, '-n') ?? Infinity;
-  const over = createCancel(call.signal);
-  const printer = ofChanges((path, event) => {
-    if (left-- > 0) printChange(call, path, event);
-    if (left === 0) over.cancel();
+  let remaining = call.args.integer(1, '-n') ?? Infinity;
+  const tailEnd = createCancelSource(call.signal);
+  const printer = createChangeWatcher((path, event) => {
+    if (remaining-- > 0) printChange(call, path, event);
+    if (remaining === 0) tailEnd.cancel();
   });
   const watcher: Watcher = (event) => {
-    if (event.type !== EventType.PersistentWatchRemoved || over.signal.aborted) return printer(event);
+    if (event.type !== EventType.PersistentWatchRemoved || tailEnd.signal.aborted) return printer(event);
     call.note('watchLost');
-    over.cancel();
+    tailEnd.cancel();
   };
   const stop = client.stateChanges.on(({ state }) => {
     if (state === 'connected') call.note('gapInWatch');
-    else if (state !== 'connecting' && state !== 'connectedReadOnly') over.cancel();
+    else if (state !== 'connecting' && state !== 'connectedReadOnly') tailEnd.cancel();
   });
   try {
-    await client.addWatch(root, AddWatchMode.PERSISTENT_RECURSIVE, watcher, call.reading);
+    await client.addWatch(root, AddWatchMode.PERSISTENT_RECURSIVE, watcher, call.readOptions);
     call.note('following', { path: root });
-    if (!over.signal.aborted) await new Promise<void>((resolve) => void onCancel(over.signal, resolve));
+    if (!tailEnd.signal.aborted) await new Promise<void>((resolve) => void onCancel(tailEnd.signal, resolve));
   } finally {
     stop();
-    over.release();
+    tailEnd.release();
     await unwatch(call, root, watcher);
   }
   throwIfCancelled(call.signal);
   if (client.failure !== null) throw client.failure;
 }
 
-async function startCounting(call: Invocation, root: string): Promise<StandingWatch> {
-  const prints = call.args.on('debug');
+async function startCounting(call: CommandInvocation, root: string): Promise<ActiveConsoleWatch> {
+  const prints = call.args.isEnabled('debug');
   const depth = call.args.integer(-1, 'depth') ?? -1;
-  const counts = new RecentMap<string, number>(COUNTED_PATHS_MAX);
-  const watcher = ofChanges((path, event) => {
-    if (depth >= 0 && depthBelow(root, path) > depth + 1) return;
+  const counts = new LruMap<string, number>(MAX_COUNTED_PATHS);
+  const watcher = createChangeWatcher((path, event) => {
+    if (depth >= 0 && getRelativeDepth(root, path) > depth + 1) return;
     counts.set(path, (counts.get(path) ?? 0) + 1);
     if (prints) printChange(call, path, event);
   });
-  await call.client.addWatch(root, AddWatchMode.PERSISTENT_RECURSIVE, watcher, call.reading);
+  await call.client.addWatch(root, AddWatchMode.PERSISTENT_RECURSIVE, watcher, call.readOptions);
   return { watcher, counts };
 }
 
-async function watch(call: Invocation): Promise<void> {
+async function watch(call: CommandInvocation): Promise<void> {
   const {
     args,
-    state: { standing },
+    state: { activeWatches },
   } = call;
   const action = args.text('start|stop|stats');
   const root = call.path();
-  if (!['start', 'stop', 'stats'].includes(action)) throw misuse('oneOf', { flags: 'start, stop, stats' });
-  const present = standing.get(root);
-  if (present === undefined && action !== 'start') throw new KeeperError(ErrorCode.NoWatcher, root);
-  if (present !== undefined && action === 'stats') {
+  if (!['start', 'stop', 'stats'].includes(action)) throw createUsageError('oneOf', { flags: 'start, stop, stats' });
+  const existing = activeWatches.get(root);
+  if (existing === undefined && action !== 'start') throw new KeeperError(ErrorCode.NoWatcher, root);
+  if (existing !== undefined && action === 'stats') {
     // For `watch stats`, the last two arguments are the repeat count and the interval in seconds.
-    return repeat(call, args.integer(0, 'debug') ?? 1, 1_000 * (args.integer(0, 'depth') ?? 1), () => {
-      for (const path of present.counts.keys().sort())
-        call.result([pathPart(path), `: ${present.counts.get(path)}`], { path, count: present.counts.get(path) });
+    return repeatWithDelay(call, args.integer(0, 'debug') ?? 1, 1_000 * (args.integer(0, 'depth') ?? 1), () => {
+      for (const path of existing.counts.keys().sort())
+        call.printResult([toPathSegment(path), `: ${existing.counts.get(path)}`], { path, count: existing.counts.get(path) });
     });
   }
-  standing.delete(root);
-  if (present !== undefined) await unwatch(call, root, present.watcher);
-  if (action === 'start') standing.set(root, await startCounting(call, root));
+  activeWatches.delete(root);
+  if (existing !== undefined) await unwatch(call, root, existing.watcher);
+  if (action === 'start') activeWatches.set(root, await startCounting(call, root));
 }
 
-async function childWatch(call: Invocation): Promise<void> {
-  const { standing } = call.state;
+async function childWatch(call: CommandInvocation): Promise<void> {
+  const { activeWatches } = call.state;
   const path = call.path();
-  const verbose = call.args.on('verbose');
+  const verbose = call.args.isEnabled('verbose');
   const key = `children of ${path}`;
-  if (standing.delete(key)) return call.note('watchEnded', { path });
+  if (activeWatches.delete(key)) return call.note('watchEnded', { path });
   const list = async (): Promise<void> => {
-    if (standing.get(key)?.watcher !== watcher) return;
+    if (activeWatches.get(key)?.watcher !== watcher) return;
     const children = (await call.client.getChildren(path, { watch: watcher })).children.toSorted();
-    const names = verbose ? [' ', ...listParts(children.map((name) => pathPart(joinPath(path, name), name)))] : [];
-    call.result(
-      [pathPart(path), `: ${children.length}`, ...names],
+    const names = verbose ? [' ', ...formatSegmentList(children.map((name) => toPathSegment(joinPath(path, name), name)))] : [];
+    call.printResult(
+      [toPathSegment(path), `: ${children.length}`, ...names],
       { path, count: children.length, ...(verbose ? { children } : {}) },
       'event',
     );
   };
-  const listOrEnd = (): Promise<void> =>
+  const listOrStop = (): Promise<void> =>
     list().catch((error: unknown) => {
-      standing.delete(key);
+      activeWatches.delete(key);
       throw error;
     });
-  const watcher = ofChanges(
+  const watcher = createChangeWatcher(
     () =>
-      void pause(call.host.clock, RELIST_AFTER_MS)
-        .then(listOrEnd)
+      void cancellableSleep(call.host.clock, RELIST_DELAY_MS)
+        .then(listOrStop)
         .catch(() => call.note('watchEnded', { path })),
   );
-  standing.set(key, { watcher, counts: new RecentMap(0) });
-  await listOrEnd();
+  activeWatches.set(key, { watcher, counts: new LruMap(0) });
+  await listOrStop();
 }
 
-export const watchingCommands: CommandGroup = {
+export const watchCommands: ConsoleCommandGroup = {
   tail: { usage: '[-n events] [path]', run: tail },
   addWatch: { usage: '[-m mode] path', run: addWatch },
   removewatches: { usage: 'path [-c] [-d] [-p] [-r] [-a] [-l]', run: removeWatches },

@@ -1,79 +1,79 @@
 /** The handlers of `console.*`. A console's session is closed when its window or its connection closes. */
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
-import type { Params, Result } from '../../../../app/contract/contract.ts';
+import type { CommandParams, CommandResult } from '../../../../app/contract/contract.ts';
 import { UsageError } from '../../../../core/model/errors.ts';
-import { createCancel, type CancelSource } from '../../../../core/tasks/cancel.ts';
+import { createCancelSource, type CancelSource } from '../../../../core/tasks/cancel.ts';
 import type { ConnectionsService } from '../../../../app/service/connections/connections-service.ts';
-import type { Caller, HandlersOf, Tell } from '../../../../app/service/context.ts';
-import type { Journal } from '../../../../app/service/history/journal.ts';
-import { authInfoOf, type Credentials } from '../../../../app/service/profiles/credentials.ts';
-import { Shell } from '../shell.ts';
-import { PanelOutput } from './panel-output.ts';
-import { openPanelSession, type PanelParts } from './panel-session.ts';
-import type { ConsoleMachine } from '../ports.ts';
+import type { Caller, HandlersOf, EmitEvent } from '../../../../app/service/context.ts';
+import type { UndoJournal } from '../../../../app/service/history/journal.ts';
+import { toAuthInfo, type AuthCredentials } from '../../../../app/service/profiles/credentials.ts';
+import { ConsoleShell } from '../shell.ts';
+import { ConsolePanelOutput } from './panel-output.ts';
+import { openConsolePanelSession, type ConsolePanelDeps } from './panel-session.ts';
+import type { ConsoleEnvironment } from '../ports.ts';
 
-interface ConsolesParts extends PanelParts {
+interface ConsoleServiceDeps extends ConsolePanelDeps {
   readonly connections: ConnectionsService;
-  readonly journal: Journal;
-  readonly consoleMachine: ConsoleMachine;
-  readonly tell: Tell;
+  readonly journal: UndoJournal;
+  readonly consoleMachine: ConsoleEnvironment;
+  readonly emit: EmitEvent;
 }
 
-interface Panel {
+interface ConsolePanelState {
   readonly connectionId: string;
-  readonly shell: Shell;
-  readonly output: PanelOutput;
+  readonly shell: ConsoleShell;
+  readonly output: ConsolePanelOutput;
   readonly historyRead: Promise<void>;
   running: CancelSource | null;
   /** The connection's credentials that have already been added to the console's session. */
-  credentials: readonly Credentials[];
+  credentials: readonly AuthCredentials[];
 }
 
-export class Consoles {
-  readonly #parts: ConsolesParts;
-  readonly #panels = new Map<string, Panel>();
+export class ConsoleService {
+  readonly #parts: ConsoleServiceDeps;
+  readonly #panels = new Map<string, ConsolePanelState>();
   readonly #closing = new Set<Promise<void>>();
 
-  constructor(parts: ConsolesParts) {
+  constructor(parts: ConsoleServiceDeps) {
     this.#parts = parts;
     parts.connections.onClosed((connectionId) => {
-      for (const [consoleId, panel] of this.#panels) if (panel.connectionId === connectionId) this.#end(consoleId);
+      for (const [consoleId, panel] of this.#panels) if (panel.connectionId === connectionId) this.#closePanel(consoleId);
     });
   }
 
   readonly handlers: HandlersOf<'console.run' | 'console.answer' | 'console.complete' | 'console.history'> = {
-    'console.run': (params, { signal, caller }) => this.#run(this.#panelOf(params, caller), params, signal),
+    'console.run': (params, { signal, caller }) => this.#run(this.#getOrCreatePanel(params, caller), params, signal),
     'console.answer': ({ consoleId, answer }) => {
       this.#panels.get(consoleId)?.output.answer(answer);
       return null;
     },
     'console.complete': (params, { signal, caller }) =>
-      this.#panelOf(params, caller).shell.complete(params.text, signal),
+      this.#getOrCreatePanel(params, caller).shell.complete(params.text, signal),
     'console.history': async (params, { caller }) => {
-      const { historyRead, shell } = this.#panelOf(params, caller);
+      const { historyRead, shell } = this.#getOrCreatePanel(params, caller);
       await historyRead;
       return [...shell.state.history.lines];
     },
   };
 
   async close(): Promise<void> {
-    for (const consoleId of this.#panels.keys()) this.#end(consoleId);
+    for (const consoleId of this.#panels.keys()) this.#closePanel(consoleId);
     await Promise.all(this.#closing);
   }
 
   async #run(
-    panel: Panel,
-    { text, language }: Params<'console.run'>,
+    panel: ConsolePanelState,
+    { text, language }: CommandParams<'console.run'>,
     signal: CancelSignal,
-  ): Promise<Result<'console.run'>> {
+  ): Promise<CommandResult<'console.run'>> {
     const {
       shell,
       shell: { state },
       output,
     } = panel;
     if (panel.running !== null) throw new UsageError('DuplicateCall', 'this console runs a command already');
-    const running = createCancel(signal);
+    const running = createCancelSource(signal);
     panel.running = running;
     state.language = language;
     output.language = language;
@@ -91,7 +91,7 @@ export class Consoles {
   }
 
   /** Adds to the console's session any credentials that the user has since added to the connection. */
-  async #shareCredentials(panel: Panel, signal: CancelSignal): Promise<void> {
+  async #shareCredentials(panel: ConsolePanelState, signal: CancelSignal): Promise<void> {
     const added = this.#parts.connections
       .get(panel.connectionId)
       .added.filter((each) => !panel.credentials.includes(each));
@@ -100,14 +100,14 @@ export class Consoles {
     const session = await panel.shell.state.session(signal).catch(() => null);
     if (session?.client.state !== 'connected') return;
     panel.credentials = [...panel.credentials, ...added];
-    for (const { scheme, auth } of added.map(authInfoOf)) await session.client.addAuth(scheme, auth, { signal });
+    for (const { scheme, auth } of added.map(toAuthInfo)) await session.client.addAuth(scheme, auth, { signal });
   }
 
-  #panelOf({ consoleId, connectionId }: Params<'console.history'>, caller: Caller): Panel {
-    const { ports, connections, journal, tell } = this.#parts;
+  #getOrCreatePanel({ consoleId, connectionId }: CommandParams<'console.history'>, caller: Caller): ConsolePanelState {
+    const { ports, connections, journal, emit } = this.#parts;
     const connection = connections.get(connectionId);
-    const present = this.#panels.get(consoleId);
-    if (present !== undefined) return present;
+    const existing = this.#panels.get(consoleId);
+    if (existing !== undefined) return existing;
     const {
       app: { version },
       clock,
@@ -115,8 +115,8 @@ export class Consoles {
       transfer: { tools, files },
     } = ports;
     const machine = this.#parts.consoleMachine;
-    const output = new PanelOutput(consoleId, clock, tell);
-    const shell = new Shell(
+    const output = new ConsolePanelOutput(consoleId, clock, emit);
+    const shell = new ConsoleShell(
       {
         version,
         clock,
@@ -125,18 +125,18 @@ export class Consoles {
         journal,
         machine,
         exports: files,
-        open: (hosts) => openPanelSession(this.#parts, connection, hosts),
+        open: (hosts) => openConsolePanelSession(this.#parts, connection, hosts),
       },
       output,
     );
     const historyRead = shell.state.history.open(machine.histories, connection.profile.id);
     const panel = { connectionId, shell, output, historyRead, running: null, credentials: connection.added };
     this.#panels.set(consoleId, panel);
-    caller.onGone(() => this.#end(consoleId));
+    caller.onGone(() => this.#closePanel(consoleId));
     return panel;
   }
 
-  #end(consoleId: string): void {
+  #closePanel(consoleId: string): void {
     const panel = this.#panels.get(consoleId);
     if (panel === undefined) return;
     this.#panels.delete(consoleId);

@@ -3,19 +3,19 @@
 import type { Clock } from '../../../../core/base/clock.ts';
 import { onCancel, type CancelSignal } from '../../../../core/base/signal.ts';
 import { decodeUtf8 } from '../../../../core/base/text.ts';
-import { CONSOLE_LINES_MAX, lineWeight, type ConsoleLine } from '../../contract.ts';
-import { harmless } from '../../../../core/model/visible-text.ts';
+import { MAX_CONSOLE_LINES, estimateConsoleLineCost, type ConsoleLine } from '../../contract.ts';
+import { escapeControlCharacters } from '../../../../core/model/visible-text.ts';
 import { createThrottle, type Throttle } from '../../../../core/tasks/throttle.ts';
-import type { Tell } from '../../../../app/service/context.ts';
+import type { EmitEvent } from '../../../../app/service/context.ts';
 import type { ConsoleOutput } from '../ports.ts';
-import { textIn, type ConsoleLanguage } from '../texts/texts.ts';
+import { formatConsoleText, type ConsoleLanguage } from '../texts/texts.ts';
 
-const TELL_EVERY_MS = 60;
+const EMIT_INTERVAL_MS = 60;
 /** Limits a very long line, such as the child list of a znode with many children. */
-const PARTS_MAX = 4_000;
-const CHARACTERS_MAX = 100_000;
+const MAX_SEGMENTS_PER_LINE = 4_000;
+const MAX_CHARACTERS_PER_LINE = 100_000;
 
-export class PanelOutput implements ConsoleOutput {
+export class ConsolePanelOutput implements ConsoleOutput {
   readonly piped = false;
   readonly canAsk = true;
   language: ConsoleLanguage = 'en';
@@ -27,9 +27,9 @@ export class PanelOutput implements ConsoleOutput {
   #progress: string | null = null;
   #question: { readonly text: string; readonly settle: (answer: string | null) => void } | null = null;
 
-  constructor(consoleId: string, clock: Clock, tell: Tell) {
-    this.#throttle = createThrottle(clock, TELL_EVERY_MS, () => {
-      tell('console.output', {
+  constructor(consoleId: string, clock: Clock, emit: EmitEvent) {
+    this.#throttle = createThrottle(clock, EMIT_INTERVAL_MS, () => {
+      emit('console.output', {
         consoleId,
         cleared: this.#cleared,
         dropped: this.#dropped,
@@ -45,18 +45,18 @@ export class PanelOutput implements ConsoleOutput {
   }
 
   line({ kind, parts }: ConsoleLine): void {
-    let room = CHARACTERS_MAX;
-    const shown = parts.slice(0, PARTS_MAX).flatMap((part) => {
-      const text = part.text.slice(0, Math.max(0, room));
-      room -= part.text.length;
-      return text === '' ? [] : [{ ...part, text: harmless(text) }];
+    let remaining = MAX_CHARACTERS_PER_LINE;
+    const shown = parts.slice(0, MAX_SEGMENTS_PER_LINE).flatMap((part) => {
+      const text = part.text.slice(0, Math.max(0, remaining));
+      remaining -= part.text.length;
+      return text === '' ? [] : [{ ...part, text: escapeControlCharacters(text) }];
     });
     this.#lines.push({ kind, parts: shown });
-    this.#weight += lineWeight({ kind, parts: shown });
-    for (; this.#weight > CONSOLE_LINES_MAX && this.#lines.length > 1; this.#dropped++)
-      this.#weight -= lineWeight(this.#lines.shift() as ConsoleLine);
-    if (room < 0 || parts.length > PARTS_MAX)
-      this.line({ kind: 'note', parts: [{ text: textIn(this.language, 'lineCut') }] });
+    this.#weight += estimateConsoleLineCost({ kind, parts: shown });
+    for (; this.#weight > MAX_CONSOLE_LINES && this.#lines.length > 1; this.#dropped++)
+      this.#weight -= estimateConsoleLineCost(this.#lines.shift() as ConsoleLine);
+    if (remaining < 0 || parts.length > MAX_SEGMENTS_PER_LINE)
+      this.line({ kind: 'note', parts: [{ text: formatConsoleText(this.language, 'lineCut') }] });
     this.#throttle.request();
   }
 
@@ -71,7 +71,7 @@ export class PanelOutput implements ConsoleOutput {
 
   async ask(text: string, signal: CancelSignal): Promise<string | null> {
     const answered = new Promise<string | null>((settle) => {
-      this.#question = { text: harmless(text), settle };
+      this.#question = { text: escapeControlCharacters(text), settle };
     });
     const stop = onCancel(signal, () => this.answer(null));
     this.flush();

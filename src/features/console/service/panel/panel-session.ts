@@ -6,24 +6,24 @@
 import { parseConnectString } from '../../../../core/client/connect-string.ts';
 import { formatAddress } from '../../../../core/model/server-names.ts';
 import type { OpenConnection } from '../../../../app/service/connections/open-connection.ts';
-import type { AskServer, Ports } from '../../../../app/service/ports.ts';
-import { askingOf } from '../../../../app/service/server-queries/asking.ts';
-import { endpointSourceOf, type SessionParts } from '../../../../app/service/jobs/job-sessions.ts';
-import { refusal } from '../console-error.ts';
-import { areServersOf, ownSource } from '../own-source.ts';
+import type { ServerCommandSender, PlatformPorts } from '../../../../app/service/ports.ts';
+import { createServerQueryContext } from '../../../../app/service/server-queries/asking.ts';
+import { createJobEndpointSource, type JobSessionDeps } from '../../../../app/service/jobs/job-sessions.ts';
+import { createCommandError } from '../console-error.ts';
+import { areHostsInEnsemble, createSessionEndpointSource } from '../own-source.ts';
 import type { ConsoleSession } from '../ports.ts';
 
-export interface PanelParts extends SessionParts {
-  readonly ports: Ports;
-  readonly askAdmin: AskServer;
+export interface ConsolePanelDeps extends JobSessionDeps {
+  readonly ports: PlatformPorts;
+  readonly askAdmin: ServerCommandSender;
 }
 
 /**
  * @param hosts A subset of the connection's servers, or null for all of them.
  * @throws ConsoleError if `hosts` names a server outside the connection.
  */
-export async function openPanelSession(
-  parts: PanelParts,
+export async function openConsolePanelSession(
+  parts: ConsolePanelDeps,
   connection: OpenConnection,
   hosts: string | null,
 ): Promise<ConsoleSession> {
@@ -32,12 +32,12 @@ export async function openPanelSession(
     servers,
     client: { chroot },
   } = connection;
-  const typed = hosts === null ? { servers, chroot } : parseConnectString(hosts);
-  if (hosts !== null && (!areServersOf(hosts, servers) || ![chroot, ''].includes(typed.chroot))) {
-    throw refusal('otherEnsemble', { servers: servers.map(formatAddress).join(',') + chroot });
+  const requested = hosts === null ? { servers, chroot } : parseConnectString(hosts);
+  if (hosts !== null && (!areHostsInEnsemble(hosts, servers) || ![chroot, ''].includes(requested.chroot))) {
+    throw createCommandError('otherEnsemble', { servers: servers.map(formatAddress).join(',') + chroot });
   }
-  const connectString = typed.servers.map(formatAddress).join(',') + chroot;
-  const source = await endpointSourceOf(
+  const connectString = requested.servers.map(formatAddress).join(',') + chroot;
+  const source = await createJobEndpointSource(
     { ...parts, openClient: (options) => openClient({ ...options, connectString }) },
     connection,
   );
@@ -46,7 +46,7 @@ export async function openPanelSession(
   return {
     client,
     profileId: connection.profile.id,
-    source: ownSource(client, source),
+    source: createSessionEndpointSource(client, source),
     close: () => source.close(client),
     // These getters read the current profile, because a connection can be made read-only while it is open.
     get name() {
@@ -59,7 +59,7 @@ export async function openPanelSession(
       return connection.readOnly;
     },
     get asking() {
-      return askingOf(connection, askServer, ports.clock, askAdmin);
+      return createServerQueryContext(connection, askServer, ports.clock, askAdmin);
     },
   };
 }

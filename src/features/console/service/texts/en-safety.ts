@@ -1,6 +1,6 @@
 /** The console's warnings and refusals that protect data: quoting, JSON paths, ACLs and undo. */
 
-export const ENGLISH_SAFETY = {
+export const CONSOLE_SAFETY_TEXTS_EN = {
   'help.quoting':
     'Shows or sets how lines are split into arguments. "zkcli" splits them exactly as zkCli does. "shell" uses ' +
     'the default rules without warning where zkCli differs. "default" turns the warnings back on.',

@@ -1,12 +1,12 @@
 /** The console's messages and help texts, in English. */
 
 import { CAUTION_ENGLISH } from '../../../../core/model/caution-words.ts';
-import { ENGLISH_SAFETY } from './en-safety.ts';
-import { UNDO_ENGLISH } from './undo-en.ts';
+import { CONSOLE_SAFETY_TEXTS_EN } from './en-safety.ts';
+import { CONSOLE_UNDO_TEXTS_EN } from './undo-en.ts';
 
-export const ENGLISH = {
-  ...ENGLISH_SAFETY,
-  ...UNDO_ENGLISH,
+export const CONSOLE_TEXTS_EN = {
+  ...CONSOLE_SAFETY_TEXTS_EN,
+  ...CONSOLE_UNDO_TEXTS_EN,
   // Messages for server errors start with zkCli's wording, because users search the web for it.
   NoNode: 'Node does not exist: {path}',
   NodeExists: 'Node already exists: {path}',

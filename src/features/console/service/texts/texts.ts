@@ -3,26 +3,26 @@
  * format, because scripts parse them.
  */
 
-import { visible } from '../../../../core/model/visible-text.ts';
-import { ENGLISH } from './en.ts';
-import { CHINESE } from './zh-cn.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { CONSOLE_TEXTS_EN } from './en.ts';
+import { CONSOLE_TEXTS_ZH_CN } from './zh-cn.ts';
 
 export type ConsoleLanguage = 'en' | 'zh-CN';
-export type TextKey = keyof typeof ENGLISH;
-export type TextValues = Readonly<Record<string, string | number>>;
+export type ConsoleTextKey = keyof typeof CONSOLE_TEXTS_EN;
+export type ConsoleTextParams = Readonly<Record<string, string | number>>;
 
-export const isTextKey = (key: string): key is TextKey => Object.hasOwn(ENGLISH, key);
+export const isConsoleTextKey = (key: string): key is ConsoleTextKey => Object.hasOwn(CONSOLE_TEXTS_EN, key);
 
 /**
  * Returns a message with its placeholders filled in. `{name}` inserts a value, and `{name:node}` inserts a count
  * followed by the noun, which is plural unless the count is 1.
  */
-export function textIn(language: ConsoleLanguage, key: TextKey, values: TextValues = {}): string {
-  return (language === 'en' ? ENGLISH : CHINESE)[key].replace(
+export function formatConsoleText(language: ConsoleLanguage, key: ConsoleTextKey, values: ConsoleTextParams = {}): string {
+  return (language === 'en' ? CONSOLE_TEXTS_EN : CONSOLE_TEXTS_ZH_CN)[key].replace(
     /\{(\w+)(?::([\w ]+))?\}/g,
-    (whole, name: string, noun?: string) => {
-      const value = values[name] ?? whole;
-      if (typeof value === 'string') return name === 'path' ? visible(value) : value;
+    (placeholder, name: string, noun?: string) => {
+      const value = values[name] ?? placeholder;
+      if (typeof value === 'string') return name === 'path' ? escapeForDisplay(value) : value;
       const digits = String(value).replace(/\B(?=(?:\d{3})+$)/g, ',');
       return noun === undefined ? digits : `${digits} ${noun}${value === 1 ? '' : 's'}`;
     },

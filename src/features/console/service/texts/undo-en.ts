@@ -1,6 +1,6 @@
 /** The console's messages about undo, in English. */
 
-export const UNDO_ENGLISH = {
+export const CONSOLE_UNDO_TEXTS_EN = {
   notRestored: 'Not undone: {path} ({reason})',
   undoInterrupted: 'The undo stopped before it was complete. Run "undo {id}" to continue.',
   undoUnconfirmed:

@@ -1,8 +1,8 @@
 /** The console's messages about undo, in Chinese. */
 
-import type { UNDO_ENGLISH } from './undo-en.ts';
+import type { CONSOLE_UNDO_TEXTS_EN } from './undo-en.ts';
 
-export const UNDO_CHINESE: Record<keyof typeof UNDO_ENGLISH, string> = {
+export const CONSOLE_UNDO_TEXTS_ZH_CN: Record<keyof typeof CONSOLE_UNDO_TEXTS_EN, string> = {
   notRestored: '未撤销：{path}（{reason}）',
   undoInterrupted: '撤销尚未完成就已停止。请执行“undo {id}”继续。',
   undoUnconfirmed:

@@ -1,8 +1,8 @@
 /** The console's warnings and refusals that protect data, in Chinese. */
 
-import type { ENGLISH_SAFETY } from './en-safety.ts';
+import type { CONSOLE_SAFETY_TEXTS_EN } from './en-safety.ts';
 
-export const CHINESE_SAFETY: Readonly<Record<keyof typeof ENGLISH_SAFETY, string>> = {
+export const CONSOLE_SAFETY_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_SAFETY_TEXTS_EN, string>> = {
   'help.quoting':
     '显示或设置如何将一行拆分为参数。“zkcli”与 zkCli 完全一致；“shell”使用默认规则，且不提示与 zkCli 的差异；' +
     '“default”恢复这些提示。',

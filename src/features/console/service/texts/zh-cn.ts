@@ -1,12 +1,12 @@
 /** The console's messages and help, in Chinese. */
 
-import type { ENGLISH } from './en.ts';
-import { UNDO_CHINESE } from './undo-zh-cn.ts';
-import { CHINESE_SAFETY } from './zh-cn-safety.ts';
+import type { CONSOLE_TEXTS_EN } from './en.ts';
+import { CONSOLE_UNDO_TEXTS_ZH_CN } from './undo-zh-cn.ts';
+import { CONSOLE_SAFETY_TEXTS_ZH_CN } from './zh-cn-safety.ts';
 
-export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
-  ...CHINESE_SAFETY,
-  ...UNDO_CHINESE,
+export const CONSOLE_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_TEXTS_EN, string>> = {
+  ...CONSOLE_SAFETY_TEXTS_ZH_CN,
+  ...CONSOLE_UNDO_TEXTS_ZH_CN,
   NoNode: '节点不存在：{path}',
   NodeExists: '节点已存在：{path}',
   NotEmpty: '节点不为空：{path}（“deleteall”会连同子节点一起删除）',

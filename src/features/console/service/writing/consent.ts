@@ -1,9 +1,9 @@
 /** The checks and the confirmation prompt that precede every write from the console. */
 
-import { isTyped } from '../../../../core/model/visible-text.ts';
+import { matchesTypedConfirmation } from '../../../../core/model/visible-text.ts';
 import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
-import { ConsoleError, misuse, refusal } from '../console-error.ts';
-import type { Invocation } from '../invocation.ts';
+import { ConsoleError, createUsageError, createCommandError } from '../console-error.ts';
+import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
 
 /**
@@ -13,10 +13,10 @@ import type { ConsoleSession } from '../ports.ts';
  * - risky: always in interactive use; a script continues.
  * - many: always in interactive use; a script needs `--yes`.
  */
-export type Weight = 'harmless' | 'one' | 'risky' | 'many';
+export type WriteRiskLevel = 'harmless' | 'one' | 'risky' | 'many';
 
-interface Proposal {
-  readonly weight: Weight;
+interface WriteProposal {
+  readonly weight: WriteRiskLevel;
   /** One sentence that describes the write to the user. */
   readonly what: string;
   /** Prints the details of the write. It is not called if the write proceeds without confirmation. */
@@ -28,8 +28,8 @@ interface Proposal {
 }
 
 /** @throws ConsoleError if the session is read-only. */
-export function refuseReadOnly({ readOnly, name }: ConsoleSession): void {
-  if (readOnly) throw refusal('readOnly', { name });
+export function throwIfSessionReadOnly({ readOnly, name }: ConsoleSession): void {
+  if (readOnly) throw createCommandError('readOnly', { name });
 }
 
 /**
@@ -39,20 +39,20 @@ export function refuseReadOnly({ readOnly, name }: ConsoleSession): void {
  * @throws ConsoleError if the session is read-only, the user declines or cannot be prompted, or this is a dry run. Also
  *   CancelledError.
  */
-export async function consent(
-  call: Invocation,
-  { weight, what, preview, name, session = call.session }: Proposal,
+export async function confirmWrite(
+  call: CommandInvocation,
+  { weight, what, preview, name, session = call.session }: WriteProposal,
 ): Promise<boolean> {
   const {
     output,
     signal,
     flags: { yes, dryRun },
   } = call.scope;
-  refuseReadOnly(session);
+  throwIfSessionReadOnly(session);
   session.beforeWrite?.();
-  const asks =
+  const needsConfirmation =
     !yes && (weight === 'many' || (output.canAsk && (weight === 'risky' || (weight === 'one' && session.production))));
-  if (!asks && !dryRun) {
+  if (!needsConfirmation && !dryRun) {
     call.state.writeStarted = true;
     return false;
   }
@@ -60,17 +60,17 @@ export async function consent(
   preview?.();
   call.print('note', what);
   if (dryRun) throw new ConsoleError('done', 'dryRun');
-  if (!output.canAsk) throw misuse('notConfirmed');
-  const byName = session.production && name !== undefined;
-  const question = call.text(byName ? 'askName' : session.production ? 'askProduction' : 'ask', {
+  if (!output.canAsk) throw createUsageError('notConfirmed');
+  const requiresTypedName = session.production && name !== undefined;
+  const question = call.text(requiresTypedName ? 'askName' : session.production ? 'askProduction' : 'ask', {
     ensemble: session.name,
     path: name ?? '',
   });
   const answer = (await output.ask(question, signal))?.trim() ?? '';
   throwIfCancelled(signal);
-  if (byName ? !isTyped(answer, name) : !/^(?:y|yes|是)$/i.test(answer)) throw refusal('declined');
+  if (requiresTypedName ? !matchesTypedConfirmation(answer, name) : !/^(?:y|yes|是)$/i.test(answer)) throw createCommandError('declined');
   // The connection may have been made read-only while the prompt was open.
-  refuseReadOnly(session);
+  throwIfSessionReadOnly(session);
   call.state.writeStarted = true;
   return true;
 }

@@ -4,38 +4,38 @@
  */
 
 import { ErrorCode } from '../../../../core/model/error-code.ts';
-import { isAnswer, KeeperError } from '../../../../core/model/errors.ts';
-import { changedLines } from '../../../../core/model/line-diff.ts';
+import { isKeeperError, KeeperError } from '../../../../core/model/errors.ts';
+import { findChangedLines } from '../../../../core/model/line-diff.ts';
 import type { BeforeImage } from '../../../../core/transfer/api.ts';
-import { dataPrint } from '../../../../core/transfer/prints.ts';
-import { isPlaceholder } from '../../../../app/service/history/image-of.ts';
-import { refusal } from '../console-error.ts';
-import { statFields } from '../formats.ts';
-import type { Invocation } from '../invocation.ts';
-import { comparedLines, lostLayers } from '../stored-values.ts';
-import type { TextKey } from '../texts/texts.ts';
-import { consent, type Weight } from './consent.ts';
-import { readImage, sendSingleWrite, warnIfNotUndoable } from './recorded-writes.ts';
+import { hashNodeData } from '../../../../core/transfer/prints.ts';
+import { isPlaceholderImage } from '../../../../app/service/history/image-of.ts';
+import { createCommandError } from '../console-error.ts';
+import { toStatJson } from '../formats.ts';
+import type { CommandInvocation } from '../invocation.ts';
+import { toValueDiffLines, describeLostLayers } from '../stored-values.ts';
+import type { ConsoleTextKey } from '../texts/texts.ts';
+import { confirmWrite, type WriteRiskLevel } from './consent.ts';
+import { readBeforeImageOrThrow, sendSingleWrite, warnIfNotUndoable } from './recorded-writes.ts';
 
-const DIFFERENCE_LINES_MAX = 20;
-const DIFFERENCE_LINE_MAX = 300;
+const MAX_DIFF_LINES = 20;
+const MAX_DIFF_LINE_LENGTH = 300;
 
 /** Prints the removed lines, followed by the added lines. */
-export function printDifference(call: Invocation, before: readonly string[], after: readonly string[]): void {
-  const changed = changedLines(before, after);
-  for (const [kind, sign, lines, places] of [
+export function printLineDiff(call: CommandInvocation, before: readonly string[], after: readonly string[]): void {
+  const changed = findChangedLines(before, after);
+  for (const [kind, sign, lines, indexes] of [
     ['removed', '-', before, changed.before],
     ['added', '+', after, changed.after],
   ] as const) {
-    for (const at of [...places].slice(0, DIFFERENCE_LINES_MAX)) {
-      const line = lines[at] ?? '';
-      call.print(kind, `${sign} ${line.slice(0, DIFFERENCE_LINE_MAX)}${line.length > DIFFERENCE_LINE_MAX ? '…' : ''}`);
+    for (const index of [...indexes].slice(0, MAX_DIFF_LINES)) {
+      const line = lines[index] ?? '';
+      call.print(kind, `${sign} ${line.slice(0, MAX_DIFF_LINE_LENGTH)}${line.length > MAX_DIFF_LINE_LENGTH ? '…' : ''}`);
     }
-    if (places.size > DIFFERENCE_LINES_MAX) call.note('andMore', { count: places.size - DIFFERENCE_LINES_MAX });
+    if (indexes.size > MAX_DIFF_LINES) call.note('andMore', { count: indexes.size - MAX_DIFF_LINES });
   }
 }
 
-interface Overwrite {
+interface OverwriteRequest {
   readonly path: string;
   readonly image: BeforeImage;
   readonly data: Uint8Array | null;
@@ -44,8 +44,8 @@ interface Overwrite {
    * was shown.
    */
   readonly version: number | undefined;
-  readonly weight: Weight;
-  readonly what: TextKey;
+  readonly weight: WriteRiskLevel;
+  readonly what: ConsoleTextKey;
 }
 
 /**
@@ -53,26 +53,26 @@ interface Overwrite {
  *
  * @returns The expected version to send with the request.
  */
-async function agreedVersion(
-  call: Invocation,
-  { path, image, data, version, weight, what }: Overwrite,
+async function confirmOverwrite(
+  call: CommandInvocation,
+  { path, image, data, version, weight, what }: OverwriteRequest,
 ): Promise<number> {
-  const now = isPlaceholder(image) ? undefined : image.stat;
+  const now = isPlaceholderImage(image) ? undefined : image.stat;
   if (now !== undefined && version !== undefined && version !== -1 && version !== now.version)
     throw new KeeperError(ErrorCode.BadVersion, path);
   const seen = version === undefined ? call.state.seen.get(path) : undefined;
   const changed = seen !== undefined && now !== undefined && seen.mzxid !== now.mzxid;
   if (changed) {
     const values = { path, seen: String(seen.version), now: String(now.version) };
-    if (!call.output.canAsk || call.scope.flags.yes) throw refusal('changedSinceRead', values);
+    if (!call.output.canAsk || call.scope.flags.yes) throw createCommandError('changedSinceRead', values);
     call.note('changedMeanwhile', values);
   }
-  const shown = await consent(call, {
+  const wasConfirmed = await confirmWrite(call, {
     weight: warnIfNotUndoable(call, [image], changed ? 'risky' : weight),
     what: call.text(what, { path, version: String(now?.version ?? '?') }),
-    preview: () => printDifference(call, comparedLines(image.data), comparedLines(data)),
+    preview: () => printLineDiff(call, toValueDiffLines(image.data), toValueDiffLines(data)),
   });
-  return version ?? (shown || seen !== undefined ? now?.version : undefined) ?? -1;
+  return version ?? (wasConfirmed || seen !== undefined ? now?.version : undefined) ?? -1;
 }
 
 /**
@@ -80,17 +80,17 @@ async function agreedVersion(
  *
  * @param version The version that the user specified, or the version of the value from which `data` was derived.
  */
-export async function setValue(
-  call: Invocation,
+export async function setNodeValue(
+  call: CommandInvocation,
   path: string,
   data: Uint8Array | null,
   version: number | undefined,
-  weight: Weight = 'one',
+  weight: WriteRiskLevel = 'one',
 ): Promise<void> {
-  const image = await readImage(call, path, 'setData');
-  const lost = call.output.canAsk ? lostLayers(image.data, data) : null;
+  const image = await readBeforeImageOrThrow(call, path, 'setData');
+  const lost = call.output.canAsk ? describeLostLayers(image.data, data) : null;
   if (lost !== null) call.note('losesLayers', { layers: lost });
-  const sent = await agreedVersion(call, {
+  const expectedVersion = await confirmOverwrite(call, {
     path,
     image,
     data,
@@ -98,23 +98,23 @@ export async function setValue(
     weight: lost === null ? weight : 'risky',
     what: 'willSet',
   });
-  const write = { image, after: dataPrint(call.host.tools, data), version: sent };
+  const write = { image, after: hashNodeData(call.host.tools, data), version: expectedVersion };
   const { stat } = await sendSingleWrite(call, write, (expected) => call.client.setData(path, data, expected));
   if (call.state.seen.get(path) !== undefined) call.state.seen.set(path, stat);
-  call.result(null, { path, stat: statFields(stat) });
+  call.printResult(null, { path, stat: toStatJson(stat) });
   call.printStat(stat);
-  if (call.output.canAsk && !isPlaceholder(image)) call.note('written', { version: String(stat.version) });
+  if (call.output.canAsk && !isPlaceholderImage(image)) call.note('written', { version: String(stat.version) });
 }
 
 /** Deletes a znode that has no children. */
-export async function deleteOne(call: Invocation, path: string, version: number | undefined): Promise<void> {
-  const image = await readImage(call, path, 'delete');
-  const sent = await agreedVersion(call, { path, image, data: null, version, weight: 'one', what: 'willDelete' });
-  const write = { image, after: null, version: sent };
+export async function deleteSingleNode(call: CommandInvocation, path: string, version: number | undefined): Promise<void> {
+  const image = await readBeforeImageOrThrow(call, path, 'delete');
+  const expectedVersion = await confirmOverwrite(call, { path, image, data: null, version, weight: 'one', what: 'willDelete' });
+  const write = { image, after: null, version: expectedVersion };
   await sendSingleWrite(call, write, (expected) => call.client.delete(path, expected)).catch((error: unknown) => {
-    if (isAnswer(error, 'NoAuth')) call.note('parentDecides');
+    if (isKeeperError(error, 'NoAuth')) call.note('parentDecides');
     throw error;
   });
   call.state.seen.delete(path);
-  call.result(null, { path, deleted: 1 });
+  call.printResult(null, { path, deleted: 1 });
 }

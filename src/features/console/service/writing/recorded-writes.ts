@@ -5,27 +5,27 @@
 
 import type { MultiOp } from '../../../../core/client/api.ts';
 import { ErrorCode } from '../../../../core/model/error-code.ts';
-import { isAnswer, KeeperError } from '../../../../core/model/errors.ts';
+import { isKeeperError, KeeperError } from '../../../../core/model/errors.ts';
 import type { BeforeImage } from '../../../../core/transfer/api.ts';
-import { findUndoObstacle, imageOrPlaceholder, isPlaceholder } from '../../../../app/service/history/image-of.ts';
-import type { OperationFacts } from '../../../../app/service/history/journal.ts';
-import { mayHaveWritten, whileRecorded } from '../../../../app/service/history/keep.ts';
+import { findUndoObstacle, readBeforeImageOrPlaceholder, isPlaceholderImage } from '../../../../app/service/history/image-of.ts';
+import type { HistoryOperationInfo } from '../../../../app/service/history/journal.ts';
+import { mayWriteHaveApplied, runJournaledWrite } from '../../../../app/service/history/keep.ts';
 import { prepareTransaction, sendRecordedMulti } from '../../../../app/service/history/record-multi.ts';
-import type { Invocation } from '../invocation.ts';
-import { consent, type Weight } from './consent.ts';
-import { factsOf, remember } from './record.ts';
+import type { CommandInvocation } from '../invocation.ts';
+import { confirmWrite, type WriteRiskLevel } from './consent.ts';
+import { toOperationInfo, pushUndoEntry } from './record.ts';
 
 const ANY_VERSION = -1;
 /** After this many conflicts the write is sent without a version, as zkCli sends it. */
-const CONFLICTS_MAX = 5;
+const MAX_CONFLICTS = 5;
 
 /**
  * Reads a znode's before-image, or returns a placeholder if the znode is unreadable.
  *
  * @throws KeeperError (NoNode) if the znode does not exist.
  */
-export async function readImage(call: Invocation, path: string, action: BeforeImage['action']): Promise<BeforeImage> {
-  const image = await imageOrPlaceholder(call.client, path, action, call.signal);
+export async function readBeforeImageOrThrow(call: CommandInvocation, path: string, action: BeforeImage['action']): Promise<BeforeImage> {
+  const image = await readBeforeImageOrPlaceholder(call.client, path, action, call.signal);
   if (image === null) throw new KeeperError(ErrorCode.NoNode, path);
   return image;
 }
@@ -35,7 +35,7 @@ export async function readImage(call: Invocation, path: string, action: BeforeIm
  *
  * @returns The risk level for `confirmWrite`: `risky` if there was a warning, otherwise `weight`.
  */
-export function warnIfNotUndoable(call: Invocation, images: readonly BeforeImage[], weight: Weight): Weight {
+export function warnIfNotUndoable(call: CommandInvocation, images: readonly BeforeImage[], weight: WriteRiskLevel): WriteRiskLevel {
   let result = weight;
   for (const image of images) {
     const obstacle = findUndoObstacle(image);
@@ -61,38 +61,38 @@ interface SingleWrite {
  * @param write Sends the request with the given expected version.
  */
 export async function sendSingleWrite<T>(
-  call: Invocation,
+  call: CommandInvocation,
   { image: first, after, version }: SingleWrite,
   write: (version: number) => Promise<T>,
 ): Promise<T> {
   const { path, action } = first;
   for (let conflicts = 0; ; conflicts++) {
-    const image = conflicts === 0 ? first : await readImage(call, path, action);
+    const image = conflicts === 0 ? first : await readBeforeImageOrThrow(call, path, action);
     if (conflicts > 0) warnIfNotUndoable(call, findUndoObstacle(first) === null ? [image] : [], 'one');
-    const pinned = version === ANY_VERSION && !isPlaceholder(image) && conflicts < CONFLICTS_MAX;
-    if (conflicts === CONFLICTS_MAX) call.note('changesTooFast', { path });
+    const pinned = version === ANY_VERSION && !isPlaceholderImage(image) && conflicts < MAX_CONFLICTS;
+    if (conflicts === MAX_CONFLICTS) call.note('changesTooFast', { path });
     const imageVersion = action === 'setAcl' ? image.stat.aversion : image.stat.version;
     const send = (): Promise<T> => write(pinned ? imageVersion : version);
     try {
       return await rememberWrite(call, path, (onRecorded) => {
-        if (isPlaceholder(image)) return send();
-        return whileRecorded(
+        if (isPlaceholderImage(image)) return send();
+        return runJournaledWrite(
           call.host.journal,
-          factsOf(call.session, action, path),
+          toOperationInfo(call.session, action, path),
           (operation) => {
             onRecorded(operation.operationId);
-            return operation.keep([{ ...image, after }]);
+            return operation.save([{ ...image, after }]);
           },
           send,
         );
       });
     } catch (error) {
-      if (!pinned || !isAnswer(error, 'BadVersion')) throw error;
+      if (!pinned || !isKeeperError(error, 'BadVersion')) throw error;
     }
   }
 }
 
-interface TransactionRequest extends Pick<OperationFacts, 'kind' | 'path'> {
+interface TransactionRequest extends Pick<HistoryOperationInfo, 'kind' | 'path'> {
   readonly ops: readonly MultiOp[];
   /** Describes the transaction in the confirmation prompt. */
   readonly what: string;
@@ -103,23 +103,23 @@ interface TransactionRequest extends Pick<OperationFacts, 'kind' | 'path'> {
  *
  * @returns The paths of the created znodes.
  */
-export async function sendTransaction(call: Invocation, request: TransactionRequest): Promise<string[]> {
+export async function confirmAndSendTransaction(call: CommandInvocation, request: TransactionRequest): Promise<string[]> {
   const { kind, path, ops, what } = request;
   const deps = { journal: call.host.journal, tools: call.host.tools, client: call.client, signal: call.signal };
   let prepared = await prepareTransaction(deps, ops);
-  await consent(call, { weight: warnIfNotUndoable(call, prepared.images, 'one'), what });
+  await confirmWrite(call, { weight: warnIfNotUndoable(call, prepared.images, 'one'), what });
   for (let conflicts = 0; ; conflicts++) {
-    if (conflicts === CONFLICTS_MAX) call.note('changesTooFast', { path });
-    const transaction = conflicts < CONFLICTS_MAX ? prepared : { ...prepared, ops };
+    if (conflicts === MAX_CONFLICTS) call.note('changesTooFast', { path });
+    const transaction = conflicts < MAX_CONFLICTS ? prepared : { ...prepared, ops };
     try {
       const { results } = await rememberWrite(call, path, (onRecorded) =>
-        sendRecordedMulti(deps, factsOf(call.session, kind, path), transaction, onRecorded),
+        sendRecordedMulti(deps, toOperationInfo(call.session, kind, path), transaction, onRecorded),
       );
       return results.flatMap((result) => (result.type === 1 ? [result.path] : []));
     } catch (error) {
       const isPinned = (op: MultiOp, index: number): boolean =>
         op !== ops[index] && error instanceof KeeperError && op.request.path === error.path;
-      if (!isAnswer(error, 'BadVersion') || !transaction.ops.some(isPinned)) throw error;
+      if (!isKeeperError(error, 'BadVersion') || !transaction.ops.some(isPinned)) throw error;
     }
     prepared = await prepareTransaction(deps, ops);
   }
@@ -127,17 +127,17 @@ export async function sendTransaction(call: Invocation, request: TransactionRequ
 
 /** Runs a write and makes it the next one to undo, unless it certainly had no effect. */
 async function rememberWrite<T>(
-  call: Invocation,
+  call: CommandInvocation,
   path: string,
   write: (onRecorded: (operationId: string) => void) => Promise<T>,
 ): Promise<T> {
   let operationId: string | null = null;
   try {
     const result = await write((id) => (operationId = id));
-    remember(call, path, { operationId });
+    pushUndoEntry(call, path, { operationId });
     return result;
   } catch (error) {
-    if (mayHaveWritten(error)) remember(call, path, { operationId });
+    if (mayWriteHaveApplied(error)) pushUndoEntry(call, path, { operationId });
     throw error;
   }
 }

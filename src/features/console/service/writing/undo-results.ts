@@ -3,22 +3,22 @@
  * restored, followed by one with `deleted` and `left` for the znodes that the command had created.
  */
 
-import { topOf } from '../../../../core/model/zpath.ts';
-import type { ItemAction, JobCounts } from '../../../../core/transfer/api.ts';
+import { findCommonAncestor } from '../../../../core/model/zpath.ts';
+import type { JobNodeAction, JobCounts } from '../../../../core/transfer/api.ts';
 import type { UndoObserver } from '../../../../app/service/history/undo-job.ts';
 import type { UndoPlan } from '../../../../app/service/history/undo-plan.ts';
 import type { UndoOutcome } from '../../../../app/service/history/undo-rules.ts';
-import type { Fields } from '../ports.ts';
+import type { JsonResultFields } from '../ports.ts';
 
-export interface NotRestored {
+export interface UnrestoredNode {
   readonly path: string;
   readonly reason: string | null;
 }
 
-export class UndoResults implements UndoObserver {
+export class UndoJsonCollector implements UndoObserver {
   #createdPaths: readonly string[] = [];
   #onlyCreated = false;
-  readonly #createdActions: ItemAction[] = [];
+  readonly #createdActions: JobNodeAction[] = [];
 
   onPlan({ createdPaths, entries, damaged }: UndoPlan): void {
     this.#createdPaths = createdPaths;
@@ -34,12 +34,12 @@ export class UndoResults implements UndoObserver {
    *
    * @param counts The counts of the whole undo job.
    */
-  toObjects(path: string, counts: JobCounts, notRestored: readonly NotRestored[]): Fields[] {
+  toObjects(path: string, counts: JobCounts, notRestored: readonly UnrestoredNode[]): JsonResultFields[] {
     const details = notRestored.length > 0 ? { notRestored } : {};
     const created = this.#createdPaths;
     if (created.length === 0) return [{ path, ...counts, ...details }];
     const deleted = this.#createdActions.filter((action) => action === 'remove').length;
-    const deletion = { path: topOf(created), deleted, left: created.length - deleted };
+    const deletion = { path: findCommonAncestor(created), deleted, left: created.length - deleted };
     if (this.#onlyCreated) return [{ ...deletion, ...details }];
     const restoreCounts = { ...counts };
     for (const action of this.#createdActions) restoreCounts[action]--;

@@ -4,14 +4,14 @@
  * requests, what was skipped, and a link to scan more paths.
  */
 import { computed } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../../app/view/stores/connections.ts';
 import { useCoordinationStore } from '../store.ts';
 
 /** Longer lists of scanned paths are cut off with an ellipsis. */
-const PLACES_SHOWN = 4;
+const MAX_PATHS_SHOWN = 4;
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const emit = defineEmits<{ further: [] }>();
@@ -20,47 +20,47 @@ const { number, time } = useFormat();
 const store = useCoordinationStore();
 const connections = useConnectionsStore();
 
-const facts = computed(() => store.of(connectionId));
+const state = computed(() => store.of(connectionId));
 const isLive = computed(
   () =>
     connections.byId.get(connectionId)?.state === 'connected' &&
-    facts.value.searched === null &&
-    facts.value.failure === null,
+    state.value.searched === null &&
+    state.value.failure === null,
 );
-const places = computed(() => {
-  const all = facts.value.report?.places ?? [];
-  return [...all.slice(0, PLACES_SHOWN).map(visible), ...(all.length > PLACES_SHOWN ? ['…'] : [])].join(
+const scannedPathsText = computed(() => {
+  const all = state.value.report?.places ?? [];
+  return [...all.slice(0, MAX_PATHS_SHOWN).map(escapeForDisplay), ...(all.length > MAX_PATHS_SHOWN ? ['…'] : [])].join(
     t('common.list'),
   );
 });
 </script>
 
 <template>
-  <template v-if="facts.search">
-    <span>{{ t('coordination.locks.below', { path: facts.search.path }) }}</span>
+  <template v-if="state.search">
+    <span>{{ t('coordination.locks.below', { path: state.search.path }) }}</span>
     <span>{{
-      t('coordination.locks.searching', { nodes: number(facts.search.nodes), found: number(facts.search.found) })
+      t('coordination.locks.searching', { nodes: number(state.search.nodes), found: number(state.search.found) })
     }}</span>
     <button type="button" class="link" @click="store.stopSearch(connectionId)">
       {{ t('coordination.locks.stop') }}
     </button>
   </template>
-  <template v-else-if="facts.report">
+  <template v-else-if="state.report">
     <span>{{
-      isLive ? t('coordination.locks.live') : t('coordination.locks.asOf', { time: time(facts.report.atMs) })
+      isLive ? t('coordination.locks.live') : t('coordination.locks.asOf', { time: time(state.report.atMs) })
     }}</span>
-    <span v-if="facts.searched !== null">{{ t('coordination.locks.searched', { path: facts.searched }) }}</span>
-    <span v-else-if="facts.report.coverage === 'tree'">{{
-      count('coordination.locks.wholeTree', facts.report.requests)
+    <span v-if="state.searched !== null">{{ t('coordination.locks.searched', { path: state.searched }) }}</span>
+    <span v-else-if="state.report.coverage === 'tree'">{{
+      count('coordination.locks.wholeTree', state.report.requests)
     }}</span>
-    <span v-else-if="places === ''">{{ t('coordination.locks.noPlaces') }}</span>
-    <span v-else>{{ count('coordination.locks.places', facts.report.requests, { places }) }}</span>
-    <span v-if="facts.report.unreadableTotal > 0" :title="facts.report.unreadable.map(visible).join('\n')">{{
-      count('coordination.locks.unreadable', facts.report.unreadableTotal)
+    <span v-else-if="scannedPathsText === ''">{{ t('coordination.locks.noPlaces') }}</span>
+    <span v-else>{{ count('coordination.locks.places', state.report.requests, { places: scannedPathsText }) }}</span>
+    <span v-if="state.report.unreadableTotal > 0" :title="state.report.unreadable.map(escapeForDisplay).join('\n')">{{
+      count('coordination.locks.unreadable', state.report.unreadableTotal)
     }}</span>
-    <span v-if="facts.report.coverage === 'ephemerals'">{{ t('coordination.locks.allEphemerals') }}</span>
-    <span v-else-if="facts.report.more || facts.report.coverage === 'partial'">{{ t('coordination.locks.more') }}</span>
-    <button v-if="facts.searched !== null" type="button" class="link" @click="store.leaveSearch(connectionId)">
+    <span v-if="state.report.coverage === 'ephemerals'">{{ t('coordination.locks.allEphemerals') }}</span>
+    <span v-else-if="state.report.more || state.report.coverage === 'partial'">{{ t('coordination.locks.more') }}</span>
+    <button v-if="state.searched !== null" type="button" class="link" @click="store.clearSearch(connectionId)">
       {{ t('coordination.locks.back') }}
     </button>
     <button type="button" class="link" @click="emit('further')">{{ t('coordination.locks.further') }}</button>

@@ -1,72 +1,72 @@
 <script setup lang="ts">
 /** Sessions that wait for each other. A deadlock is only inferred, so this panel does not offer to break a lock. */
 import { computed } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
-import type { Coordination, Finding, Participant } from '../store.ts';
+import type { DetectedRecipe, Finding, RecipeParticipantInfo } from '../store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
-import DetailPart from '../../../../app/view/components/patterns/DetailPart.vue';
-import SideDetail from '../../../../app/view/components/patterns/SideDetail.vue';
-import { lockName, machineOf, nameOf } from './lock-rows.ts';
+import DetailSection from '../../../../app/view/components/patterns/DetailPart.vue';
+import DetailPane from '../../../../app/view/components/patterns/SideDetail.vue';
+import { getLockDisplayName, getParticipantHost, getParticipantName } from './lock-rows.ts';
 
 const { connectionId, finding, found, places } = defineProps<{
   connectionId: string;
   finding: Finding;
-  found: readonly Coordination[];
+  found: readonly DetectedRecipe[];
   places: readonly string[];
 }>();
 const emit = defineEmits<{ close: []; show: [path: string] }>();
 const { t } = useText();
 const workbench = useWorkbenchStore();
 
-interface Link {
-  readonly holder: Participant;
+interface WaitEdge {
+  readonly holder: RecipeParticipantInfo;
   readonly path: string;
   readonly next: string;
 }
 /** The deadlock cycle. The holder of each lock waits for the next lock in the list. */
-const ring = computed(() =>
-  finding.paths.flatMap((path, at): Link[] => {
+const cycle = computed(() =>
+  finding.paths.flatMap((path, at): WaitEdge[] => {
     const next = finding.paths[(at + 1) % finding.paths.length] ?? path;
-    const waiting = new Set(found.find((one) => one.path === next)?.waiting.map(({ session }) => session));
-    const holders = found.find((one) => one.path === path)?.holders ?? [];
+    const waiting = new Set(found.find((recipe) => recipe.path === next)?.waiting.map(({ session }) => session));
+    const holders = found.find((recipe) => recipe.path === path)?.holders ?? [];
     const holder = holders.find(({ session }) => waiting.has(session)) ?? holders[0];
     return holder === undefined ? [] : [{ holder, path, next }];
   }),
 );
-const named = (path: string): string => visible(lockName(path, places));
+const formatLockName = (path: string): string => escapeForDisplay(getLockDisplayName(path, places));
 </script>
 
 <template>
-  <SideDetail :title="t('coordination.locks.ring.title')" @close="emit('close')">
+  <DetailPane :title="t('coordination.locks.ring.title')" @close="emit('close')">
     <ol>
-      <li v-for="link in ring" :key="link.path">
+      <li v-for="link in cycle" :key="link.path">
         <p>
-          <strong>{{ visible(nameOf(link.holder)) }}</strong>
+          <strong>{{ escapeForDisplay(getParticipantName(link.holder)) }}</strong>
           {{ ' ' }}
-          <span class="mono machine">{{ machineOf(link.holder) }}</span>
+          <span class="mono machine">{{ getParticipantHost(link.holder) }}</span>
         </p>
         <button type="button" class="holds" @click="workbench.openNode(connectionId, link.path)">
-          {{ t('coordination.locks.ring.holds', { path: named(link.path) }) }}
+          {{ t('coordination.locks.ring.holds', { path: formatLockName(link.path) }) }}
         </button>
         <button type="button" class="wants" @click="workbench.openNode(connectionId, link.next)">
-          {{ t('coordination.locks.ring.waitsFor', { path: named(link.next) }) }}
+          {{ t('coordination.locks.ring.waitsFor', { path: formatLockName(link.next) }) }}
         </button>
       </li>
     </ol>
-    <DetailPart :title="t('coordination.locks.ring.toEnd')">
+    <DetailSection :title="t('coordination.locks.ring.toEnd')">
       <p class="text">{{ t('coordination.locks.ring.howToEnd') }}</p>
       <div class="buttons">
-        <Button v-for="link in ring" :key="link.path" size="small" @click="emit('show', link.path)">
-          {{ t('coordination.locks.ring.showLock', { name: named(link.path) }) }}
+        <Button v-for="link in cycle" :key="link.path" size="small" @click="emit('show', link.path)">
+          {{ t('coordination.locks.ring.showLock', { name: formatLockName(link.path) }) }}
         </Button>
       </div>
-    </DetailPart>
-    <DetailPart :title="t('coordination.locks.ring.again')"
-      ><p class="text">{{ t('coordination.locks.ring.howNotAgain') }}</p></DetailPart
+    </DetailSection>
+    <DetailSection :title="t('coordination.locks.ring.again')"
+      ><p class="text">{{ t('coordination.locks.ring.howNotAgain') }}</p></DetailSection
     >
-  </SideDetail>
+  </DetailPane>
 </template>
 
 <style scoped>

@@ -9,11 +9,11 @@ import { useText } from '../../../../app/view/i18n/use-text.ts';
 import type { Finding } from '../store.ts';
 import { useDialogsStore } from '../../../../app/view/stores/dialogs.ts';
 import FindingRow from '../../../../app/view/components/patterns/FindingRow.vue';
-import { useFindingText } from './use-finding-text.ts';
+import { useRecipeFindingText } from './use-finding-text.ts';
 
 /** More rows would push the table off the screen. */
-const SHOWN_FIRST = 5;
-const SHOWN_MORE = 50;
+const INITIAL_ROW_COUNT = 5;
+const ROW_COUNT_STEP = 50;
 
 const { connectionId, findings, places, nowMs, canWrite } = defineProps<{
   connectionId: string;
@@ -24,14 +24,14 @@ const { connectionId, findings, places, nowMs, canWrite } = defineProps<{
 }>();
 const emit = defineEmits<{ show: [finding: Finding] }>();
 const { t, count } = useText();
-const textOf = useFindingText();
+const formatFinding = useRecipeFindingText();
 const dialogs = useDialogsStore();
-const most = ref(SHOWN_FIRST);
+const visibleCount = ref(INITIAL_ROW_COUNT);
 
-const deletes = (finding: Finding): boolean =>
+const canDeleteSubject = (finding: Finding): boolean =>
   finding.repair === 'delete' && allowsDestructiveAdvice(finding.confidence) && canWrite;
 function repair(finding: Finding): void {
-  if (deletes(finding) && finding.subject.kind === 'node')
+  if (canDeleteSubject(finding) && finding.subject.kind === 'node')
     dialogs.open({ kind: 'deleteNode', connectionId, path: finding.subject.path });
   else emit('show', finding);
 }
@@ -40,17 +40,17 @@ function repair(finding: Finding): void {
 <template>
   <ul class="findings" :aria-label="t('coordination.locks.findings')">
     <FindingRow
-      v-for="finding in findings.slice(0, most)"
+      v-for="finding in findings.slice(0, visibleCount)"
       :key="`${finding.code} ${JSON.stringify(finding.paths)} ${finding.subject.kind === 'node' ? finding.subject.path : ''}`"
       :tone="finding.tone"
       :confidence="finding.confidence"
-      v-bind="textOf(finding, places, nowMs)"
-      :repair="t(deletes(finding) ? 'coordination.finding.repair.delete' : 'coordination.finding.repair.open')"
+      v-bind="formatFinding(finding, places, nowMs)"
+      :repair="t(canDeleteSubject(finding) ? 'coordination.finding.repair.delete' : 'coordination.finding.repair.open')"
       @repair="repair(finding)"
     />
-    <li v-if="findings.length > most">
-      <button type="button" class="link more" @click="most += SHOWN_MORE">
-        {{ count('common.moreRows', findings.length - most) }}
+    <li v-if="findings.length > visibleCount">
+      <button type="button" class="link more" @click="visibleCount += ROW_COUNT_STEP">
+        {{ count('common.moreRows', findings.length - visibleCount) }}
       </button>
     </li>
   </ul>

@@ -4,27 +4,27 @@
  * their consequences.
  */
 import { computed } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
-import { useOneLock, type Coordination } from '../store.ts';
+import { useLiveLock, type DetectedRecipe } from '../store.ts';
 import { useDialogsStore } from '../../../../app/view/stores/dialogs.ts';
 import { useLensesStore } from '../../../lenses/view/store.ts';
 import { useSessionsStore } from '../../../sessions/view/store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
-import AllowWrites from '../../../../app/view/components/connection/AllowWrites.vue';
+import AllowWritesButton from '../../../../app/view/components/connection/AllowWrites.vue';
 import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
 import ConfidenceBadge from '../../../../app/view/components/patterns/ConfidenceBadge.vue';
-import DetailPart from '../../../../app/view/components/patterns/DetailPart.vue';
-import SideDetail from '../../../../app/view/components/patterns/SideDetail.vue';
-import { groupOf, isBreakable, lockName, nameOf } from './lock-rows.ts';
-import QueueList from './QueueList.vue';
+import DetailSection from '../../../../app/view/components/patterns/DetailPart.vue';
+import DetailPane from '../../../../app/view/components/patterns/SideDetail.vue';
+import { getLockTableGroup, isLockBreakable, getLockDisplayName, getParticipantName } from './lock-rows.ts';
+import LockQueueList from './QueueList.vue';
 
 const { connectionId, listed, places, nowMs } = defineProps<{
   connectionId: string;
   /** The lock as the table lists it, with only the first few waiters. */
-  listed: Coordination;
+  listed: DetectedRecipe;
   places: readonly string[];
   nowMs: number;
 }>();
@@ -39,20 +39,20 @@ const access = useNodeAccess(
   () => connectionId,
   () => listed.path,
 );
-const whole = useOneLock(connectionId, () => listed);
+const liveLock = useLiveLock(connectionId, () => listed);
 
-const lock = computed(() => whole.value ?? listed);
+const lock = computed(() => liveLock.value ?? listed);
 const holder = computed(() => lock.value.holders[0] ?? null);
 const heading = computed(() =>
   t(
     lock.value.kind === 'queue'
       ? 'coordination.locks.detail.items'
-      : groupOf(lock.value) === 'others'
+      : getLockTableGroup(lock.value) === 'others'
         ? 'coordination.locks.detail.members'
         : 'coordination.locks.detail.queue',
   ),
 );
-const facts = computed(() => [
+const metadata = computed(() => [
   ...(lock.value.usualMs === null
     ? []
     : [
@@ -66,54 +66,54 @@ const facts = computed(() => [
     : [{ label: t('coordination.locks.detail.until'), text: dateTime(lock.value.untilMs) }]),
   ...(lock.value.madeBy === null ? [] : [{ label: t('coordination.locks.detail.madeBy'), text: lock.value.madeBy }]),
 ]);
-const canBreak = computed(() => access.value.can.write && isBreakable(lock.value));
+const canBreak = computed(() => access.value.can.write && isLockBreakable(lock.value));
 const consequence = computed(() => {
   const [next] = lock.value.waiting;
-  const who = holder.value === null ? '' : nameOf(holder.value);
+  const holderName = holder.value === null ? '' : getParticipantName(holder.value);
   if (lock.value.kind === 'readWriteLock' && lock.value.holdersTotal > 1)
-    return t('coordination.locks.detail.breakReader', { who });
+    return t('coordination.locks.detail.breakReader', { who: holderName });
   return next === undefined
-    ? t('coordination.locks.detail.breakNone', { who })
-    : t('coordination.locks.detail.breakNext', { who, next: nameOf(next) });
+    ? t('coordination.locks.detail.breakNone', { who: holderName })
+    : t('coordination.locks.detail.breakNext', { who: holderName, next: getParticipantName(next) });
 });
 
 const open = (path: string): void => workbench.openNode(connectionId, path);
-function breakIt(): void {
+function breakLock(): void {
   if (holder.value !== null)
     dialogs.open({
       kind: 'deleteNode',
       connectionId,
       path: holder.value.node,
-      breaks: { lock: listed.path, who: nameOf(holder.value) },
+      breaks: { lock: listed.path, who: getParticipantName(holder.value) },
     });
 }
 </script>
 
 <template>
-  <SideDetail :title="visible(lockName(listed.path, places))" :address="visible(listed.path)" @close="emit('close')">
+  <DetailPane :title="escapeForDisplay(getLockDisplayName(listed.path, places))" :address="escapeForDisplay(listed.path)" @close="emit('close')">
     <template #address
       ><button type="button" class="link open" @click="open(listed.path)">{{ t('common.openNode') }}</button></template
     >
-    <DetailPart :title="heading"
-      ><QueueList
+    <DetailSection :title="heading"
+      ><LockQueueList
         :lock="lock"
         :now-ms="nowMs"
         :has-servers="access.can.servers"
         @open="open"
         @client="sessions.show(connectionId, $event)"
-    /></DetailPart>
-    <DetailPart v-if="facts.length > 0" :title="t('coordination.locks.detail.about')" :facts="facts" />
-    <DetailPart v-if="lock.product" :title="t('coordination.locks.detail.product', { name: lock.product.name })">
+    /></DetailSection>
+    <DetailSection v-if="metadata.length > 0" :title="t('coordination.locks.detail.about')" :facts="metadata" />
+    <DetailSection v-if="lock.product" :title="t('coordination.locks.detail.product', { name: lock.product.name })">
       <p class="consequence">{{ t('coordination.locks.detail.productText') }}</p>
       <Button size="small" @click="lenses.show(connectionId, lock.product)">{{
         t('lenses.open', { name: lock.product.name })
       }}</Button>
-    </DetailPart>
-    <DetailPart v-else-if="lock.confidence !== 'confirmed'" :title="t('coordination.locks.column.kind')">
+    </DetailSection>
+    <DetailSection v-else-if="lock.confidence !== 'confirmed'" :title="t('coordination.locks.column.kind')">
       <p>{{ t(`coordination.locks.kind.${lock.kind}`) }}<ConfidenceBadge :confidence="lock.confidence" /></p>
       <p class="consequence">{{ t('coordination.locks.detail.inferred') }}</p>
-    </DetailPart>
-    <DetailPart v-if="canBreak" :title="t('coordination.locks.detail.ifUrgent')">
+    </DetailSection>
+    <DetailSection v-if="canBreak" :title="t('coordination.locks.detail.ifUrgent')">
       <p class="consequence">{{ consequence }}</p>
       <div class="buttons">
         <Button
@@ -121,13 +121,13 @@ function breakIt(): void {
           size="small"
           :disabled="!access.canWrite"
           :title="access.whyReadOnly"
-          @click="breakIt"
+          @click="breakLock"
           >{{ t('coordination.locks.detail.break') }}</Button
         >
-        <AllowWrites :connection-id="connectionId" />
+        <AllowWritesButton :connection-id="connectionId" />
       </div>
-    </DetailPart>
-  </SideDetail>
+    </DetailSection>
+  </DetailPane>
 </template>
 
 <style scoped>

@@ -1,29 +1,29 @@
 <script setup lang="ts">
 /** Shows the queue of one lock: the holders first, then the waiters in order. */
 import { Lock } from '@lucide/vue';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { formatId } from '../../../../core/model/zxid.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
-import type { Coordination, Participant } from '../store.ts';
-import { groupOf, nameOf } from './lock-rows.ts';
+import type { DetectedRecipe, RecipeParticipantInfo } from '../store.ts';
+import { getLockTableGroup, getParticipantName } from './lock-rows.ts';
 
-const { lock, nowMs } = defineProps<{ lock: Coordination; nowMs: number; hasServers: boolean }>();
+const { lock, nowMs } = defineProps<{ lock: DetectedRecipe; nowMs: number; hasServers: boolean }>();
 const emit = defineEmits<{ open: [path: string]; client: [session: bigint] }>();
 const { t, count } = useText();
 const { span } = useFormat();
 
-const since = ({ sinceMs }: Participant): string => (sinceMs === null ? t('common.unknown') : span(nowMs - sinceMs));
-const left = ({ expiresAtMs }: Participant): string | null => (expiresAtMs === null ? null : span(expiresAtMs - nowMs));
+const formatElapsed = ({ sinceMs }: RecipeParticipantInfo): string => (sinceMs === null ? t('common.unknown') : span(nowMs - sinceMs));
+const formatTimeToExpiry = ({ expiresAtMs }: RecipeParticipantInfo): string | null => (expiresAtMs === null ? null : span(expiresAtMs - nowMs));
 /** Returns the line that is shown below a participant's name. */
-const whereOf = ({ address, session }: Participant): string =>
-  [address, session === null ? null : formatId(session)].filter((part) => part !== null).join(' · ');
+const formatAddressAndSession = ({ address, session }: RecipeParticipantInfo): string =>
+  [address, session === null ? null : formatHexId(session)].filter((part) => part !== null).join(' · ');
 
-function sayingOf(one: Participant, at: number, holds: boolean): string {
-  const params = { who: visible(nameOf(one)), time: since(one) };
+function describeParticipant(participant: RecipeParticipantInfo, at: number, holds: boolean): string {
+  const params = { who: escapeForDisplay(getParticipantName(participant)), time: formatElapsed(participant) };
   if (!holds) return t(at === 0 ? 'coordination.locks.detail.next' : 'coordination.locks.detail.waits', params);
   return t(
-    groupOf(lock) === 'others'
+    getLockTableGroup(lock) === 'others'
       ? 'coordination.locks.detail.member'
       : lock.kind === 'election'
         ? 'coordination.locks.detail.leads'
@@ -36,8 +36,8 @@ function sayingOf(one: Participant, at: number, holds: boolean): string {
 <template>
   <ol class="queue">
     <li
-      v-for="(one, at) in [...lock.holders, ...lock.waiting]"
-      :key="one.node"
+      v-for="(participant, at) in [...lock.holders, ...lock.waiting]"
+      :key="participant.node"
       :class="{ holds: at < lock.holders.length }"
     >
       <span class="mark numeric"
@@ -46,34 +46,34 @@ function sayingOf(one: Participant, at: number, holds: boolean): string {
         }}</template></span
       >
       <div class="says">
-        <button type="button" class="name" :title="visible(one.node)" @click="emit('open', one.node)">
-          {{ sayingOf(one, at - (at < lock.holders.length ? 0 : lock.holders.length), at < lock.holders.length) }}
+        <button type="button" class="name" :title="escapeForDisplay(participant.node)" @click="emit('open', participant.node)">
+          {{ describeParticipant(participant, at - (at < lock.holders.length ? 0 : lock.holders.length), at < lock.holders.length) }}
         </button>
-        <p v-if="hasServers && one.session !== null" class="mono where">
-          <button type="button" class="client" :title="t('sessions.owner')" @click="emit('client', one.session)">
-            {{ whereOf(one) }}
+        <p v-if="hasServers && participant.session !== null" class="mono where">
+          <button type="button" class="client" :title="t('sessions.owner')" @click="emit('client', participant.session)">
+            {{ formatAddressAndSession(participant) }}
           </button>
         </p>
-        <p v-else class="mono where">{{ whereOf(one) }}</p>
-        <p v-if="one.connected === false" class="gone">
-          <span>{{ t('coordination.locks.detail.noConnection') }}</span><strong v-if="left(one)">{{
-            t('coordination.locks.detail.endsIn', { time: left(one) ?? '' })
+        <p v-else class="mono where">{{ formatAddressAndSession(participant) }}</p>
+        <p v-if="participant.connected === false" class="gone">
+          <span>{{ t('coordination.locks.detail.noConnection') }}</span><strong v-if="formatTimeToExpiry(participant)">{{
+            t('coordination.locks.detail.endsIn', { time: formatTimeToExpiry(participant) ?? '' })
           }}</strong>
         </p>
         <p
-          v-else-if="one.lasting && lock.product === null && lock.kind !== 'queue' && lock.kind !== 'lease'"
+          v-else-if="participant.lasting && lock.product === null && lock.kind !== 'queue' && lock.kind !== 'lease'"
           class="gone"
         >
           {{ t('coordination.locks.detail.lasting') }}
         </p>
         <p
-          v-else-if="hasServers && one.session !== null && one.connected === null && at < lock.holders.length"
+          v-else-if="hasServers && participant.session !== null && participant.connected === null && at < lock.holders.length"
           class="where"
         >
           {{ t('coordination.locks.detail.connectionUnknown') }}
         </p>
-        <p v-else-if="one.connected && at < lock.holders.length" class="where">
-          {{ t('coordination.locks.detail.connected', { server: one.server ?? '' }) }}
+        <p v-else-if="participant.connected && at < lock.holders.length" class="where">
+          {{ t('coordination.locks.detail.connected', { server: participant.server ?? '' }) }}
         </p>
       </div>
     </li>

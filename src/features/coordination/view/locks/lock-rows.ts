@@ -1,12 +1,12 @@
 /** Pure helpers that name, group, filter and sort the recipes for the Locks and Services views. */
 
 import { allowsDestructiveAdvice } from '../../../../core/model/confidence.ts';
-import { isWithin, nodeName } from '../../../../core/model/zpath.ts';
-import type { Coordination, CoordinationReport, Finding, Participant } from '../store.ts';
+import { isInSubtree, nodeName } from '../../../../core/model/zpath.ts';
+import type { DetectedRecipe, RecipeReport, Finding, RecipeParticipantInfo } from '../store.ts';
 
-export type LockGroup = 'locks' | 'elections' | 'others';
+export type LockTableGroup = 'locks' | 'elections' | 'others';
 
-const GROUPS: Readonly<Record<Coordination['kind'], LockGroup | null>> = {
+const GROUP_BY_KIND: Readonly<Record<DetectedRecipe['kind'], LockTableGroup | null>> = {
   lock: 'locks',
   readWriteLock: 'locks',
   semaphore: 'locks',
@@ -20,46 +20,46 @@ const GROUPS: Readonly<Record<Coordination['kind'], LockGroup | null>> = {
   sequence: null,
 };
 
-export const groupOf = ({ kind }: Coordination): LockGroup | null => GROUPS[kind];
+export const getLockTableGroup = ({ kind }: DetectedRecipe): LockTableGroup | null => GROUP_BY_KIND[kind];
 
 /**
  * Whether the UI may offer to break the lock. For znodes of a detected application, only that application's lens
  * recommends changes.
  */
-export const isBreakable = (one: Coordination): boolean =>
-  (groupOf(one) === 'locks' || groupOf(one) === 'elections') &&
+export const isLockBreakable = (one: DetectedRecipe): boolean =>
+  (getLockTableGroup(one) === 'locks' || getLockTableGroup(one) === 'elections') &&
   one.holders.length > 0 &&
   one.product === null &&
   allowsDestructiveAdvice(one.confidence);
 
 /** Returns the best available name for a participant: its client name, address, session ID or znode name. */
-export const nameOf = ({ who, address, session, node }: Participant): string =>
+export const getParticipantName = ({ who, address, session, node }: RecipeParticipantInfo): string =>
   who ?? address ?? (session === null ? nodeName(node) : `0x${BigInt.asUintN(64, session).toString(16)}`);
 
 /** Returns a participant's address without the port. */
-export const machineOf = ({ address }: Participant): string =>
+export const getParticipantHost = ({ address }: RecipeParticipantInfo): string =>
   address?.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1') ?? '';
 
 /** Returns a lock's path relative to the nearest scanned ancestor, or else its znode name. */
-export function lockName(path: string, places: readonly string[]): string {
-  const place = places
-    .filter((each) => each !== path && each !== '/' && isWithin(path, each))
+export function getLockDisplayName(path: string, scannedPaths: readonly string[]): string {
+  const lockRoot = scannedPaths
+    .filter((each) => each !== path && each !== '/' && isInSubtree(path, each))
     .toSorted((a, b) => b.length - a.length)[0];
-  return place === undefined ? nodeName(path) : path.slice(place.length + 1);
+  return lockRoot === undefined ? nodeName(path) : path.slice(lockRoot.length + 1);
 }
 
 /** Returns the wait time of the first waiter, who has waited longest, or -1 if it is unknown. */
-export const longestWaitMs = ({ waiting }: Coordination, nowMs: number): number =>
+export const getLongestWaitMs = ({ waiting }: DetectedRecipe, nowMs: number): number =>
   waiting[0]?.sinceMs == null ? -1 : nowMs - waiting[0].sinceMs;
 
-export const concerns = ({ subject, facts, paths }: Finding, { path }: Coordination): boolean =>
+export const isFindingAboutRecipe = ({ subject, facts, paths }: Finding, { path }: DetectedRecipe): boolean =>
   (subject.kind === 'node' && subject.path === path) || facts['path'] === path || paths.includes(path);
 
 /** Returns the recipes whose path, client names, addresses or instance metadata contain the filter text. */
-export function matching(found: readonly Coordination[], typed: string): readonly Coordination[] {
-  const wanted = typed.trim().toLowerCase();
-  if (wanted === '') return found;
-  const words = (one: Participant): string[] => [
+export function filterRecipes(found: readonly DetectedRecipe[], filterText: string): readonly DetectedRecipe[] {
+  const needle = filterText.trim().toLowerCase();
+  if (needle === '') return found;
+  const getSearchableTexts = (one: RecipeParticipantInfo): string[] => [
     one.who ?? '',
     one.address ?? '',
     one.instance?.address ?? '',
@@ -67,28 +67,28 @@ export function matching(found: readonly Coordination[], typed: string): readonl
     ...(one.instance?.says.map(({ value }) => value) ?? []),
   ];
   return found.filter(({ path, holders, waiting }) =>
-    [path, ...holders.flatMap(words), ...waiting.flatMap(words)].some((word) => word.toLowerCase().includes(wanted)),
+    [path, ...holders.flatMap(getSearchableTexts), ...waiting.flatMap(getSearchableTexts)].some((word) => word.toLowerCase().includes(needle)),
   );
 }
 
 /** Sorts by table group. Within a group, recipes with errors come first, and the rest are sorted by longest wait. */
-export function inUrgency(
-  found: readonly Coordination[],
+export function sortRecipesByUrgency(
+  found: readonly DetectedRecipe[],
   findings: readonly Finding[],
   nowMs: number,
-): readonly Coordination[] {
+): readonly DetectedRecipe[] {
   const order = ['locks', 'elections', 'others'];
-  const wrong = new Set(found.filter((one) => findings.some((each) => each.tone === 'wrong' && concerns(each, one))));
+  const withErrors = new Set(found.filter((one) => findings.some((each) => each.tone === 'wrong' && isFindingAboutRecipe(each, one))));
   return found.toSorted(
     (a, b) =>
-      order.indexOf(groupOf(a) ?? '') - order.indexOf(groupOf(b) ?? '') ||
-      Number(wrong.has(b)) - Number(wrong.has(a)) ||
-      longestWaitMs(b, nowMs) - longestWaitMs(a, nowMs),
+      order.indexOf(getLockTableGroup(a) ?? '') - order.indexOf(getLockTableGroup(b) ?? '') ||
+      Number(withErrors.has(b)) - Number(withErrors.has(a)) ||
+      getLongestWaitMs(b, nowMs) - getLongestWaitMs(a, nowMs),
   );
 }
 
 /** Returns either the findings about services, for the Services view, or all other findings, for the Locks view. */
-export function findingsOf({ found, findings }: CoordinationReport, ofServices: boolean): readonly Finding[] {
+export function selectRecipeFindings({ found, findings }: RecipeReport, forServices: boolean): readonly Finding[] {
   const services = found.filter(({ kind }) => kind === 'service');
-  return findings.filter((each) => services.some((one) => concerns(each, one)) === ofServices);
+  return findings.filter((each) => services.some((one) => isFindingAboutRecipe(each, one)) === forServices);
 }

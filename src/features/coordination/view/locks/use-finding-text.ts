@@ -1,28 +1,28 @@
 /** Formats findings about locks and services for display. */
 
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
-import { useText, type TextParams } from '../../../../app/view/i18n/use-text.ts';
+import { useText, type MessageParams } from '../../../../app/view/i18n/use-text.ts';
 import type { Finding } from '../store.ts';
-import { lockName } from './lock-rows.ts';
+import { getLockDisplayName } from './lock-rows.ts';
 
-export interface FindingWords {
+export interface RecipeFindingText {
   readonly title: string;
   readonly text: string;
 }
 
 /** Returns a function that formats a finding. The time left until a session expires is computed from `nowMs`. */
-export function useFindingText(): (finding: Finding, places: readonly string[], nowMs: number) => FindingWords {
+export function useRecipeFindingText(): (finding: Finding, scannedPaths: readonly string[], nowMs: number) => RecipeFindingText {
   const { any, t, count } = useText();
   const { span } = useFormat();
-  const wordsOf = (facts: Finding['facts']): TextParams => {
+  const toTextParams = (facts: Finding['facts']): MessageParams => {
     const spans = Object.entries(facts).filter(([name]) => name.endsWith('Ms') && !name.endsWith('AtMs'));
     return { ...facts, ...Object.fromEntries(spans.map(([name, ms]) => [name.slice(0, -2), span(Number(ms))])) };
   };
-  return ({ code, subject, facts }, places, nowMs) => {
+  return ({ code, subject, facts }, scannedPaths, nowMs) => {
     const node = subject.kind === 'node' ? subject.path : '';
     const path = String(facts['path'] ?? node);
-    const params = { ...wordsOf(facts), path, name: visible(lockName(path, places)), node: visible(node) };
+    const params = { ...toTextParams(facts), path, name: escapeForDisplay(getLockDisplayName(path, scannedPaths)), node: escapeForDisplay(node) };
     switch (code) {
       case 'holderGone': {
         const endsAtMs = facts['expiresAtMs'];

@@ -4,16 +4,16 @@
  * its znode.
  */
 import { computed } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { nodeName, parentPath } from '../../../../core/model/zpath.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
-import type { Coordination, Participant } from '../store.ts';
+import type { DetectedRecipe, RecipeParticipantInfo } from '../store.ts';
 import DataTable from '../../../../app/view/components/patterns/DataTable.vue';
-import DetailPart from '../../../../app/view/components/patterns/DetailPart.vue';
-import type { Column } from '../../../../app/view/components/patterns/table-rows.ts';
+import DetailSection from '../../../../app/view/components/patterns/DetailPart.vue';
+import type { TableColumn } from '../../../../app/view/components/patterns/table-rows.ts';
 
-const { found } = defineProps<{ found: readonly Coordination[] }>();
+const { found } = defineProps<{ found: readonly DetectedRecipe[] }>();
 const emit = defineEmits<{ open: [path: string] }>();
 const { t } = useText();
 const { number, dateTime } = useFormat();
@@ -22,13 +22,13 @@ const tables = computed(() => found.filter(({ kind }) => kind === 'nameTable'));
 const names = computed(() => tables.value.flatMap(({ holders }) => holders));
 const total = computed(() => tables.value.reduce((sum, { holdersTotal }) => sum + holdersTotal, 0));
 const sequences = computed(() => found.filter(({ kind }) => kind === 'sequence'));
-const nameColumns = computed((): Column<Participant>[] => [
+const nameColumns = computed((): TableColumn<RecipeParticipantInfo>[] => [
   {
     key: 'name',
     label: t('coordination.services.names.name'),
     width: 'minmax(140px, 1fr)',
     mono: true,
-    text: ({ node }) => visible(nodeName(node)),
+    text: ({ node }) => escapeForDisplay(nodeName(node)),
   },
   {
     key: 'addresses',
@@ -38,20 +38,20 @@ const nameColumns = computed((): Column<Participant>[] => [
     text: ({ instance }) => instance?.address ?? '',
   },
 ]);
-const sequenceColumns = computed((): Column<Coordination>[] => [
+const sequenceColumns = computed((): TableColumn<DetectedRecipe>[] => [
   {
     key: 'path',
     label: t('coordination.locks.column.path'),
     width: 'minmax(110px, 1fr)',
     mono: true,
-    text: ({ path }) => visible(path),
+    text: ({ path }) => escapeForDisplay(path),
   },
   {
     key: 'newest',
     label: t('coordination.services.sequences.newest'),
     width: 'minmax(110px, 1fr)',
     mono: true,
-    text: ({ holders: [newest] }) => (newest ? visible(nodeName(newest.node)) : ''),
+    text: ({ holders: [newest] }) => (newest ? escapeForDisplay(nodeName(newest.node)) : ''),
   },
   {
     key: 'given',
@@ -75,7 +75,7 @@ const sequenceColumns = computed((): Column<Coordination>[] => [
     text: ({ nextNumber }) => (nextNumber === undefined ? t('common.unknown') : number(nextNumber)),
   },
 ]);
-const folderOf = ({ node }: Participant): string => visible(parentPath(node) ?? '/');
+const folderOf = ({ node }: RecipeParticipantInfo): string => escapeForDisplay(parentPath(node) ?? '/');
 
 function open(path: string | null): void {
   if (path !== null) emit('open', path);
@@ -83,7 +83,7 @@ function open(path: string | null): void {
 </script>
 
 <template>
-  <DetailPart
+  <DetailSection
     v-if="names.length > 0"
     class="part"
     :note="
@@ -102,8 +102,8 @@ function open(path: string | null): void {
       :group-of="folderOf"
       @update:selected="open"
     />
-  </DetailPart>
-  <DetailPart v-if="sequences.length > 0" class="part" :title="t('coordination.services.sequences.title')">
+  </DetailSection>
+  <DetailSection v-if="sequences.length > 0" class="part" :title="t('coordination.services.sequences.title')">
     <DataTable
       :selected="null"
       :label="t('coordination.services.sequences.title')"
@@ -112,7 +112,7 @@ function open(path: string | null): void {
       :key-of="({ path }) => path"
       @update:selected="open"
     />
-  </DetailPart>
+  </DetailSection>
 </template>
 
 <style scoped>

@@ -2,12 +2,12 @@
 /** Manually registers a service instance that does not register itself. The znode is previewed before it is created. */
 import { computed, ref, shallowRef } from 'vue';
 import type { Failure } from '../../../../app/contract/shapes.ts';
-import { readVisible, visible } from '../../../../core/model/visible-text.ts';
+import { unescapeDisplayText, escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { parentPath } from '../../../../core/model/zpath.ts';
-import { usePathProblem } from '../../../../app/view/i18n/use-path-problem.ts';
+import { usePathValidator } from '../../../../app/view/i18n/use-path-problem.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
-import { failureOf } from '../../../../app/view/stores/backend.ts';
-import type { Coordination } from '../store.ts';
+import { toUiFailure } from '../../../../app/view/stores/backend.ts';
+import type { DetectedRecipe } from '../store.ts';
 import { useNodeJobsStore } from '../../../../app/view/stores/node-jobs.ts';
 import { useToastsStore } from '../../../../app/view/stores/toasts.ts';
 import { useTreeStore } from '../../../../app/view/stores/tree.ts';
@@ -15,22 +15,22 @@ import Button from '../../../../app/view/components/base/Button.vue';
 import Checkbox from '../../../../app/view/components/base/Checkbox.vue';
 import Dialog from '../../../../app/view/components/base/Dialog.vue';
 import TextField from '../../../../app/view/components/base/TextField.vue';
-import CreateNotes from '../../../../app/view/components/node/CreateNotes.vue';
-import NewNodeAcl from '../../../../app/view/components/node/NewNodeAcl.vue';
+import CreateNodeNotes from '../../../../app/view/components/node/CreateNotes.vue';
+import NewNodeAclFields from '../../../../app/view/components/node/NewNodeAcl.vue';
 import { useNewNodeAcl } from '../../../../app/view/components/node/use-new-node-acl.ts';
 import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
-import DetailPart from '../../../../app/view/components/patterns/DetailPart.vue';
-import { newInstance } from './new-instance.ts';
+import DetailSection from '../../../../app/view/components/patterns/DetailPart.vue';
+import { buildServiceInstanceNode } from './new-instance.ts';
 
 const { connectionId, services, first } = defineProps<{
   connectionId: string;
-  services: readonly Coordination[];
+  services: readonly DetectedRecipe[];
   /** The initial value of the service path field. */
   first: string;
 }>();
 const emit = defineEmits<{ close: []; registered: [path: string] }>();
 const { t } = useText();
-const whyBad = usePathProblem();
+const getPathProblem = usePathValidator();
 const jobs = useNodeJobsStore();
 const toasts = useToastsStore();
 const tree = useTreeStore();
@@ -40,47 +40,47 @@ const access = useNodeAccess(
 );
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
-const typed = ref<string>(visible(first));
+const folderInput = ref<string>(escapeForDisplay(first));
 const address = ref<string>('');
-const lasting = ref<boolean>(true);
-const tried = ref<boolean>(false);
+const persistent = ref<boolean>(true);
+const submitted = ref<boolean>(false);
 const busy = ref<boolean>(false);
 const failure = shallowRef<Failure | null>(null);
 
 // Dubbo's consumers cannot read an application instance that has no payload.
-const isForeign = ({ madeBy, holders, holdersTotal }: Coordination): boolean =>
+const hasUnsupportedFormat = ({ madeBy, holders, holdersTotal }: DetectedRecipe): boolean =>
   (madeBy === null && holdersTotal > 0) || holders.some(({ instance }) => instance?.framework === 'Dubbo');
-const suggestions = computed(() => services.filter((one) => !isForeign(one)).map(({ path }) => visible(path)));
-const folder = computed(() => readVisible(typed.value.trim()));
-const known = computed(() => services.find(({ path }) => path === folder.value));
+const suggestions = computed(() => services.filter((service) => !hasUnsupportedFormat(service)).map(({ path }) => escapeForDisplay(path)));
+const folder = computed(() => unescapeDisplayText(folderInput.value.trim()));
+const existingService = computed(() => services.find(({ path }) => path === folder.value));
 const folderProblem = computed(() => {
   if (folder.value.endsWith('/')) return t('coordination.services.register.needsName');
-  return known.value !== undefined && isForeign(known.value)
+  return existingService.value !== undefined && hasUnsupportedFormat(existingService.value)
     ? t('coordination.services.register.foreign')
-    : (whyBad(folder.value) ?? undefined);
+    : (getPathProblem(folder.value) ?? undefined);
 });
 const addressHint = computed(() =>
   t(
-    known.value?.madeBy === 'Dubbo'
+    existingService.value?.madeBy === 'Dubbo'
       ? 'coordination.services.register.likeDubbo'
       : 'coordination.services.register.likeCurator',
   ),
 );
 const node = computed(() => {
-  const made =
+  const instanceNode =
     folderProblem.value === undefined
-      ? newInstance({ folder: folder.value, address: address.value, lasting: lasting.value }, Date.now())
+      ? buildServiceInstanceNode({ folder: folder.value, address: address.value, lasting: persistent.value }, Date.now())
       : null;
-  return made !== null && made.madeBy === (known.value?.madeBy ?? made.madeBy) ? made : null;
+  return instanceNode !== null && instanceNode.madeBy === (existingService.value?.madeBy ?? instanceNode.madeBy) ? instanceNode : null;
 });
 const preview = computed(() =>
   node.value === null
     ? []
     : [
-        { label: t('coordination.services.register.node'), text: visible(node.value.path), mono: true },
+        { label: t('coordination.services.register.node'), text: escapeForDisplay(node.value.path), mono: true },
         ...(node.value.value === ''
           ? []
-          : [{ label: t('coordination.services.register.value'), text: visible(node.value.value), mono: true }]),
+          : [{ label: t('coordination.services.register.value'), text: escapeForDisplay(node.value.value), mono: true }]),
       ],
 );
 const aclForm = useNewNodeAcl({
@@ -90,7 +90,7 @@ const aclForm = useNewNodeAcl({
 });
 
 async function register(): Promise<void> {
-  tried.value = true;
+  submitted.value = true;
   if (node.value === null || busy.value || !access.value.canWrite || !aclForm.ready.value) return;
   busy.value = true;
   failure.value = null;
@@ -99,19 +99,19 @@ async function register(): Promise<void> {
     const { createdParents, recovered } = await jobs.create({
       connectionId,
       path,
-      kind: lasting.value ? 'persistent' : 'ephemeral',
+      kind: persistent.value ? 'persistent' : 'ephemeral',
       data: new TextEncoder().encode(value),
       ttlMs: null,
       parents: true,
       ...aclForm.request.value,
     });
-    for (const added of [...createdParents, path]) tree.nodeChanged(connectionId, added);
+    for (const added of [...createdParents, path]) tree.notifyNodeChanged(connectionId, added);
     const message = t(recovered ? 'node.create.recovered' : 'node.create.created', { path });
-    toasts.say(message, 'success', undefined, connectionId);
+    toasts.show(message, 'success', undefined, connectionId);
     emit('registered', path);
     emit('close');
   } catch (thrown) {
-    failure.value = failureOf(thrown);
+    failure.value = toUiFailure(thrown);
     void aclForm.refresh();
   } finally {
     busy.value = false;
@@ -128,31 +128,31 @@ async function register(): Promise<void> {
   >
     <form class="form" @submit.prevent="register">
       <TextField
-        v-model="typed"
+        v-model="folderInput"
         mono
         :label="t('coordination.services.register.folder')"
         :suggestions="suggestions"
-        :problem="tried ? folderProblem : undefined"
+        :problem="submitted ? folderProblem : undefined"
       />
       <TextField
         v-model="address"
         mono
         :label="t('coordination.services.register.address')"
         :hint="addressHint"
-        :problem="tried && !folderProblem && !node ? addressHint : undefined"
+        :problem="submitted && !folderProblem && !node ? addressHint : undefined"
       />
       <Checkbox
-        v-model="lasting"
+        v-model="persistent"
         :label="t('coordination.services.register.lasting')"
         :hint="t('coordination.services.register.lastingHint')"
       />
-      <DetailPart v-if="node" :facts="preview" />
-      <NewNodeAcl v-if="node" :form="aclForm" />
+      <DetailSection v-if="node" :facts="preview" />
+      <NewNodeAclFields v-if="node" :form="aclForm" />
       <p>{{ t('coordination.services.register.afterwards') }}</p>
       <button type="submit" hidden />
     </form>
     <template v-if="failure || aclForm.hasWarnings.value" #confirm>
-      <CreateNotes :form="aclForm" :failure="failure" />
+      <CreateNodeNotes :form="aclForm" :failure="failure" />
     </template>
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>

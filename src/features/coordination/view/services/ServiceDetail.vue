@@ -3,25 +3,25 @@
  * The side panel for one service instance. It shows the instance's state and metadata, and lets the user deregister it.
  */
 import { computed, ref, watch } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { formatId } from '../../../../core/model/zxid.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
-import type { Coordination, Participant } from '../store.ts';
+import type { DetectedRecipe, RecipeParticipantInfo } from '../store.ts';
 import { useDialogsStore } from '../../../../app/view/stores/dialogs.ts';
 import { useSessionsStore } from '../../../sessions/view/store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
 import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
-import DetailPart from '../../../../app/view/components/patterns/DetailPart.vue';
-import SideDetail from '../../../../app/view/components/patterns/SideDetail.vue';
-import { isSecret } from '../../../../core/values/secrets.ts';
-import { balancingOf, isConsumer, serviceName, stateOf } from './service-rows.ts';
+import DetailSection from '../../../../app/view/components/patterns/DetailPart.vue';
+import DetailPane from '../../../../app/view/components/patterns/SideDetail.vue';
+import { isSecretName } from '../../../../core/values/secrets.ts';
+import { getDubboLoadBalanceRule, isServiceConsumerRow, getServiceName, getServiceInstanceState } from './service-rows.ts';
 
 const { connectionId, service, instance } = defineProps<{
   connectionId: string;
-  service: Coordination;
-  instance: Participant;
+  service: DetectedRecipe;
+  instance: RecipeParticipantInfo;
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
@@ -34,18 +34,18 @@ const access = useNodeAccess(
   () => instance.node,
 );
 
-const shownSecrets = ref<ReadonlySet<string>>(new Set());
+const revealedSecrets = ref<ReadonlySet<string>>(new Set());
 watch(
   () => instance.node,
   () => {
-    shownSecrets.value = new Set();
+    revealedSecrets.value = new Set();
   },
 );
-const facts = computed(() => [
-  { label: t('coordination.services.detail.state'), text: t(`coordination.services.state.${stateOf(instance)}`) },
+const details = computed(() => [
+  { label: t('coordination.services.detail.state'), text: t(`coordination.services.state.${getServiceInstanceState(instance)}`) },
   ...(instance.session === null
     ? []
-    : [{ label: t('coordination.services.detail.session'), text: formatId(instance.session), mono: true }]),
+    : [{ label: t('coordination.services.detail.session'), text: formatHexId(instance.session), mono: true }]),
   ...(instance.address === null
     ? []
     : [{ label: t('coordination.locks.column.machine'), text: instance.address, mono: true }]),
@@ -64,10 +64,10 @@ const facts = computed(() => [
     ? []
     : [{ label: t('coordination.services.detail.madeBy'), text: instance.instance?.framework ?? service.madeBy }]),
 ]);
-const offers = computed(() => !isConsumer({ service, instance }));
-const choice = computed(() => {
+const isProvider = computed(() => !isServiceConsumerRow({ service, instance }));
+const loadBalancingText = computed(() => {
   if (service.madeBy === 'Dubbo')
-    return t('coordination.services.choice.dubbo', { rule: visible(balancingOf(instance)) });
+    return t('coordination.services.choice.dubbo', { rule: escapeForDisplay(getDubboLoadBalanceRule(instance)) });
   const framework = instance.instance?.framework;
   if (framework === undefined) return t('coordination.services.choice.curator');
   return t(
@@ -76,14 +76,14 @@ const choice = computed(() => {
       : 'coordination.services.choice.springCloud',
   );
 });
-const says = computed(() => instance.instance?.says ?? []);
-const isHidden = (name: string): boolean => isSecret(name) && !shownSecrets.value.has(name);
+const metadata = computed(() => instance.instance?.says ?? []);
+const isHidden = (name: string): boolean => isSecretName(name) && !revealedSecrets.value.has(name);
 </script>
 
 <template>
-  <SideDetail
-    :title="visible(serviceName(service))"
-    :address="visible(instance.instance?.address ?? instance.node)"
+  <DetailPane
+    :title="escapeForDisplay(getServiceName(service))"
+    :address="escapeForDisplay(instance.instance?.address ?? instance.node)"
     @close="emit('close')"
   >
     <template #address
@@ -91,29 +91,29 @@ const isHidden = (name: string): boolean => isSecret(name) && !shownSecrets.valu
         {{ t('common.openNode') }}
       </button></template
     >
-    <DetailPart :facts="facts" />
-    <DetailPart v-if="says.length > 0" :title="t('coordination.services.detail.says')">
+    <DetailSection :facts="details" />
+    <DetailSection v-if="metadata.length > 0" :title="t('coordination.services.detail.says')">
       <dl>
-        <template v-for="{ name, value } in says" :key="name">
-          <dt>{{ visible(name) }}</dt>
+        <template v-for="{ name, value } in metadata" :key="name">
+          <dt>{{ escapeForDisplay(name) }}</dt>
           <dd v-if="isHidden(name)">
             {{ t('coordination.services.detail.hidden') }}
-            <button type="button" class="link" @click="shownSecrets = new Set([...shownSecrets, name])">
+            <button type="button" class="link" @click="revealedSecrets = new Set([...revealedSecrets, name])">
               {{ t('coordination.services.detail.show') }}
             </button>
           </dd>
-          <dd v-else class="selectable">{{ visible(value) }}</dd>
+          <dd v-else class="selectable">{{ escapeForDisplay(value) }}</dd>
         </template>
       </dl>
-    </DetailPart>
-    <DetailPart v-if="offers && service.madeBy !== null" :title="t('coordination.services.choice.title')">
+    </DetailSection>
+    <DetailSection v-if="isProvider && service.madeBy !== null" :title="t('coordination.services.choice.title')">
       <p>
-        {{ choice }}
+        {{ loadBalancingText }}
       </p>
       <p class="after">{{ t('coordination.services.choice.unmeasured') }}</p>
-    </DetailPart>
-    <DetailPart>
-      <p v-if="access.canWrite && offers" class="after">{{ t('coordination.services.detail.afterwards') }}</p>
+    </DetailSection>
+    <DetailSection>
+      <p v-if="access.canWrite && isProvider" class="after">{{ t('coordination.services.detail.afterwards') }}</p>
       <div class="buttons">
         <Button
           v-if="instance.session !== null && access.can.servers"
@@ -122,15 +122,15 @@ const isHidden = (name: string): boolean => isSecret(name) && !shownSecrets.valu
           >{{ t('sessions.owner') }}</Button
         >
         <Button
-          v-if="access.canWrite && offers"
+          v-if="access.canWrite && isProvider"
           size="small"
           class="harmful"
           @click="dialogs.open({ kind: 'deleteNode', connectionId, path: instance.node })"
           >{{ t('coordination.services.detail.takeOut') }}</Button
         >
       </div>
-    </DetailPart>
-  </SideDetail>
+    </DetailSection>
+  </DetailPane>
 </template>
 
 <style scoped>

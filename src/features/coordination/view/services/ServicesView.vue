@@ -1,40 +1,40 @@
 <script setup lang="ts">
 /** The Services view. It lists the registered services, their instances, and whether each instance is connected. */
 import { computed, ref } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
-import { useCoordinationStore, whyNone, type Finding } from '../store.ts';
+import { useCoordinationStore, getEmptyRecipeListReason, type Finding } from '../store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../../app/view/components/base/EmptyState.vue';
-import { whileOnScreen } from '../../../../app/view/components/base/use-on-screen.ts';
-import { useSourceTime } from '../../../../app/view/components/base/use-source-time.ts';
-import CoordinationAbout from '../locks/CoordinationAbout.vue';
-import FindingList from '../locks/FindingList.vue';
-import { findingsOf, matching } from '../locks/lock-rows.ts';
-import SearchDialog from '../locks/SearchDialog.vue';
+import { runWhileOnScreen } from '../../../../app/view/components/base/use-on-screen.ts';
+import { useSourceTimeMs } from '../../../../app/view/components/base/use-source-time.ts';
+import RecipeScanStatus from '../locks/CoordinationAbout.vue';
+import RecipeFindingList from '../locks/FindingList.vue';
+import { selectRecipeFindings, filterRecipes } from '../locks/lock-rows.ts';
+import RecipeScanDialog from '../locks/SearchDialog.vue';
 import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
 import SlotOutlet from '../../../../app/view/components/base/SlotOutlet.vue';
 import { recipeToolsSlot } from '../extensions.ts';
-import MissingSetting from '../../../sessions/view/MissingSetting.vue';
+import MissingServerSettingNote from '../../../sessions/view/MissingSetting.vue';
 import ConfidenceBadge from '../../../../app/view/components/patterns/ConfidenceBadge.vue';
 import DataTable from '../../../../app/view/components/patterns/DataTable.vue';
 import FilterField from '../../../../app/view/components/patterns/FilterField.vue';
-import type { Column } from '../../../../app/view/components/patterns/table-rows.ts';
+import type { TableColumn } from '../../../../app/view/components/patterns/table-rows.ts';
 import ViewPage from '../../../../app/view/components/patterns/ViewPage.vue';
-import NamingTables from './NamingTables.vue';
-import RegisterDialog from './RegisterDialog.vue';
+import NamingServiceTables from './NamingTables.vue';
+import RegisterServiceDialog from './RegisterDialog.vue';
 import {
-  instanceRows,
-  isConsumer,
-  serviceNames,
-  shareOf,
-  stateOf,
-  versionOf,
-  type InstanceRow,
+  buildServiceInstanceRows,
+  isServiceConsumerRow,
+  getUniqueServiceNames,
+  estimateInstanceCallShare,
+  getServiceInstanceState,
+  getServiceInstanceVersion,
+  type ServiceInstanceRow,
 } from './service-rows.ts';
-import ServiceDetail from './ServiceDetail.vue';
+import ServiceInstanceDetail from './ServiceDetail.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
@@ -45,94 +45,94 @@ const access = useNodeAccess(
   () => connectionId,
   () => '/',
 );
-const nowMs = useSourceTime(connectionId);
+const nowMs = useSourceTimeMs(connectionId);
 
-const typed = ref<string>('');
+const filterText = ref<string>('');
 const selected = ref<string | null>(null);
 const searching = ref<boolean>(false);
 const registering = ref<boolean>(false);
 
-const facts = computed(() => store.of(connectionId));
-const findings = computed(() => (facts.value.report === null ? [] : findingsOf(facts.value.report, true)));
-const services = computed(() => (facts.value.report?.found ?? []).filter(({ kind }) => kind === 'service'));
-const naming = computed(() =>
-  (facts.value.report?.found ?? []).filter(({ kind }) => kind === 'nameTable' || kind === 'sequence'),
+const state = computed(() => store.of(connectionId));
+const findings = computed(() => (state.value.report === null ? [] : selectRecipeFindings(state.value.report, true)));
+const services = computed(() => (state.value.report?.found ?? []).filter(({ kind }) => kind === 'service'));
+const namingRecipes = computed(() =>
+  (state.value.report?.found ?? []).filter(({ kind }) => kind === 'nameTable' || kind === 'sequence'),
 );
-const names = computed(() => serviceNames(services.value));
-const rows = computed(() => instanceRows(matching(services.value, typed.value)));
-const keyOf = ({ service, instance }: InstanceRow): string => instance?.node ?? service.path;
-const shown = computed(() => rows.value.find((row) => keyOf(row) === selected.value));
+const names = computed(() => getUniqueServiceNames(services.value));
+const rows = computed(() => buildServiceInstanceRows(filterRecipes(services.value, filterText.value)));
+const keyOf = ({ service, instance }: ServiceInstanceRow): string => instance?.node ?? service.path;
+const selectedRow = computed(() => rows.value.find((row) => keyOf(row) === selected.value));
 
 const title = computed(() => {
-  if (facts.value.report === null) return t('coordination.services.title.reading');
-  if (services.value.length === 0) return t(`coordination.services.title.${whyNone(facts.value)}`);
+  if (state.value.report === null) return t('coordination.services.title.reading');
+  if (services.value.length === 0) return t(`coordination.services.title.${getEmptyRecipeListReason(state.value)}`);
   const instances = services.value.reduce((sum, { holdersTotal }) => sum + holdersTotal, 0);
   return count('coordination.services.title.instances', instances, {
     services: count('coordination.services.title.all', services.value.length),
   });
 });
-const sinceMs = ({ instance }: InstanceRow): number =>
+const getAgeMs = ({ instance }: ServiceInstanceRow): number =>
   instance?.sinceMs == null ? -1 : nowMs.value - instance.sinceMs;
-function shareText(row: InstanceRow): string {
-  if (isConsumer(row)) return t('coordination.services.consumer');
-  const share = row.instance && shareOf(row.service, row.instance, nowMs.value);
+function formatCallShare(row: ServiceInstanceRow): string {
+  if (isServiceConsumerRow(row)) return t('coordination.services.consumer');
+  const share = row.instance && estimateInstanceCallShare(row.service, row.instance, nowMs.value);
   return share === null ? '' : percent(share);
 }
-const columns = computed((): Column<InstanceRow>[] => [
+const columns = computed((): TableColumn<ServiceInstanceRow>[] => [
   { key: 'instance', label: t('coordination.services.column.instance'), width: 'minmax(140px, 2fr)' },
   {
     key: 'version',
     label: t('coordination.services.column.version'),
     width: 'minmax(60px, 1fr)',
     spare: true,
-    text: ({ instance }) => (instance === null ? '' : visible(versionOf(instance))),
+    text: ({ instance }) => (instance === null ? '' : escapeForDisplay(getServiceInstanceVersion(instance))),
   },
-  { key: 'share', label: t('coordination.services.column.share'), width: '100px', numeric: true, text: shareText },
+  { key: 'share', label: t('coordination.services.column.share'), width: '100px', numeric: true, text: formatCallShare },
   {
     key: 'since',
     label: t('coordination.services.column.since'),
     width: '80px',
     numeric: true,
-    text: (row) => (sinceMs(row) < 0 ? '' : span(sinceMs(row))),
-    compare: (a, b) => sinceMs(b) - sinceMs(a),
+    text: (row) => (getAgeMs(row) < 0 ? '' : span(getAgeMs(row))),
+    compare: (a, b) => getAgeMs(b) - getAgeMs(a),
   },
   { key: 'state', label: t('coordination.services.column.state'), width: 'minmax(100px, 1fr)' },
 ]);
 /** Hides the columns that are empty in every row. */
-const toldColumns = computed(() =>
+const visibleColumns = computed(() =>
   columns.value.filter(({ text }) => text === undefined || rows.value.some((row) => text(row) !== '')),
 );
-function groupOf({ service }: InstanceRow): string {
+function getGroupLabel({ service }: ServiceInstanceRow): string {
   const { holders, holdersTotal, path } = service;
-  const name = visible(names.value.get(service) ?? path);
+  const name = escapeForDisplay(names.value.get(service) ?? path);
   return holders.length === holdersTotal
     ? name
     : `${name} (${t('coordination.services.partly', { shown: number(holders.length), total: number(holdersTotal) })})`;
 }
 
-function describeApplications({ applications, instances }: NonNullable<InstanceRow['service']['dubbo']>): string {
+function describeApplications({ applications, instances }: NonNullable<ServiceInstanceRow['service']['dubbo']>): string {
   if (instances === null) return t('coordination.services.noProviderUrl');
   return count('coordination.services.applicationInstances', instances, {
-    applications: visible(applications.join(', ')),
+    applications: escapeForDisplay(applications.join(', ')),
   });
 }
 
 /** Selects the instance that a finding refers to. If there is none, opens the finding's znode. */
-function show({ subject, paths: [first] }: Finding): void {
+function showFinding({ subject, paths: [first] }: Finding): void {
   if (first !== undefined) {
-    typed.value = '';
+    filterText.value = '';
     selected.value = first;
   } else if (subject.kind === 'node') workbench.openNode(connectionId, subject.path);
 }
 
-function showNew(path: string): void {
+function selectNewInstance(path: string): void {
   selected.value = path;
   void store.refresh(connectionId);
 }
 
-whileOnScreen(
-  () => store.look(connectionId),
-  () => store.leave(connectionId),
+runWhileOnScreen(
+  () => store.subscribe(connectionId),
+  () => store.unsubscribe(connectionId),
 );
 </script>
 
@@ -140,15 +140,15 @@ whileOnScreen(
   <ViewPage
     :label="t('coordination.view.services.name')"
     :title="title"
-    :waiting="facts.report === null"
-    :failure="facts.failure"
+    :waiting="state.report === null"
+    :failure="state.failure"
     :failed="t('coordination.services.failed')"
     :refresh="() => store.refresh(connectionId)"
   >
     <template #tools>
       <FilterField
-        v-if="services.length + naming.length > 0"
-        v-model="typed"
+        v-if="services.length + namingRecipes.length > 0"
+        v-model="filterText"
         :label="t('coordination.services.filter')"
       />
       <Button v-if="access.canWrite" size="small" @click="registering = true">{{
@@ -156,40 +156,40 @@ whileOnScreen(
       }}</Button>
       <SlotOutlet :of="recipeToolsSlot" :props="{ connectionId, recipe: 'service' }" />
     </template>
-    <template #about><CoordinationAbout :connection-id="connectionId" @further="searching = true" /></template>
+    <template #about><RecipeScanStatus :connection-id="connectionId" @further="searching = true" /></template>
 
-    <FindingList
+    <RecipeFindingList
       v-if="findings.length > 0"
       :connection-id="connectionId"
       :findings="findings"
-      :places="facts.report?.places ?? []"
+      :places="state.report?.places ?? []"
       :now-ms="nowMs"
       :can-write="access.canWrite"
-      @show="show"
+      @show="showFinding"
     />
-    <MissingSetting
-      v-if="facts.report?.setting && services.length > 0"
+    <MissingServerSettingNote
+      v-if="state.report?.setting && services.length > 0"
       :connection-id="connectionId"
       :title="t('coordination.locks.untold.title')"
       :text="t('coordination.locks.untold.text')"
-      :setting="facts.report.setting"
+      :setting="state.report.setting"
     />
     <DataTable
       v-if="services.length > 0"
       v-model:selected="selected"
       :label="t('coordination.view.services.name')"
-      :columns="toldColumns"
+      :columns="visibleColumns"
       :rows="rows"
       filtered
       :key-of="keyOf"
-      :group-of="groupOf"
-      :counts="(row: InstanceRow) => row.instance !== null && !isConsumer(row)"
+      :group-of="getGroupLabel"
+      :counts="(row: ServiceInstanceRow) => row.instance !== null && !isServiceConsumerRow(row)"
     >
       <template #instance="{ row }">
         <span v-if="row.instance" class="mono"
-          >{{ visible(row.instance.instance?.address || row.instance.node) }}
+          >{{ escapeForDisplay(row.instance.instance?.address || row.instance.node) }}
           <span v-if="row.instance.instance?.id !== row.instance.instance?.address" class="id">{{
-            visible(row.instance.instance?.id ?? '')
+            escapeForDisplay(row.instance.instance?.id ?? '')
           }}</span></span
         >
         <span v-else-if="row.service.dubbo && row.service.dubbo.instances !== 0"
@@ -199,36 +199,36 @@ whileOnScreen(
         <span v-else class="wrong">{{ t('coordination.services.none') }}</span>
       </template>
       <template #state="{ row }"
-        ><span v-if="row.instance" class="state" :class="stateOf(row.instance)">{{
-          t(`coordination.services.state.${stateOf(row.instance)}`)
+        ><span v-if="row.instance" class="state" :class="getServiceInstanceState(row.instance)">{{
+          t(`coordination.services.state.${getServiceInstanceState(row.instance)}`)
         }}</span></template
       >
     </DataTable>
     <EmptyState
-      v-else-if="facts.report && !facts.search"
+      v-else-if="state.report && !state.search"
       compact
       drawing="empty"
       :text="t('coordination.services.where')"
     />
-    <NamingTables :found="matching(naming, typed)" @open="workbench.openNode(connectionId, $event)" />
+    <NamingServiceTables :found="filterRecipes(namingRecipes, filterText)" @open="workbench.openNode(connectionId, $event)" />
 
     <template #detail>
-      <ServiceDetail
-        v-if="shown?.instance"
+      <ServiceInstanceDetail
+        v-if="selectedRow?.instance"
         :connection-id="connectionId"
-        :service="shown.service"
-        :instance="shown.instance"
+        :service="selectedRow.service"
+        :instance="selectedRow.instance"
         @close="selected = null"
       />
-      <RegisterDialog
+      <RegisterServiceDialog
         v-if="registering"
         :connection-id="connectionId"
         :services="services"
-        :first="shown?.service.path ?? '/services/'"
-        @registered="showNew"
+        :first="selectedRow?.service.path ?? '/services/'"
+        @registered="selectNewInstance"
         @close="registering = false"
       />
-      <SearchDialog v-if="searching" :connection-id="connectionId" @close="searching = false" />
+      <RecipeScanDialog v-if="searching" :connection-id="connectionId" @close="searching = false" />
     </template>
   </ViewPage>
 </template>

@@ -5,7 +5,7 @@
 
 import { joinPath, nodeName } from '../../../../core/model/zpath.ts';
 
-export interface InstanceForm {
+export interface ServiceRegistrationForm {
   readonly folder: string;
   /** The instance's `host:port`, or the provider URL for Dubbo. */
   readonly address: string;
@@ -13,14 +13,14 @@ export interface InstanceForm {
   readonly lasting: boolean;
 }
 
-export interface NewInstance {
+export interface ServiceInstanceNode {
   readonly madeBy: 'Curator' | 'Dubbo';
   readonly path: string;
   readonly value: string;
 }
 
-const ADDRESS = /^(?:(\w+):\/\/)?([\w.-]+|\[[\da-f:.]+\]):(\d{1,5})(\/[\w.$/-]*)?(?:\?([!-~]*))?$/i;
-const PORT_MAX = 65_535;
+const ADDRESS_PATTERN = /^(?:(\w+):\/\/)?([\w.-]+|\[[\da-f:.]+\]):(\d{1,5})(\/[\w.$/-]*)?(?:\?([!-~]*))?$/i;
+const MAX_PORT = 65_535;
 
 /**
  * Builds the path and the value of the registration znode.
@@ -28,17 +28,17 @@ const PORT_MAX = 65_535;
  * @param nowMs The wall-clock time of the registration.
  * @returns Null if the address is invalid.
  */
-export function newInstance({ folder, address, lasting }: InstanceForm, nowMs: number): NewInstance | null {
-  const [, scheme, host, digits, behind, query] = ADDRESS.exec(address.trim()) ?? [];
+export function buildServiceInstanceNode({ folder, address, lasting }: ServiceRegistrationForm, nowMs: number): ServiceInstanceNode | null {
+  const [, scheme, host, digits, urlPath, query] = ADDRESS_PATTERN.exec(address.trim()) ?? [];
   const port = Number(digits);
-  if (host === undefined || port < 1 || port > PORT_MAX) return null;
+  if (host === undefined || port < 1 || port > MAX_PORT) return null;
   if (scheme !== undefined) {
-    const above = folder.replace(/(?<=.)\/providers$/, '');
+    const servicePath = folder.replace(/(?<=.)\/providers$/, '');
     const pairs = (query ?? '').split('&').filter((pair) => pair !== '' && !pair.startsWith('dynamic='));
-    const url = `${scheme}://${host}:${port}${behind === undefined || behind === '/' ? `/${nodeName(above)}` : behind}?${[...pairs, `dynamic=${!lasting}`].join('&')}`;
-    return { madeBy: 'Dubbo', path: joinPath(above, `providers/${encodeURIComponent(url)}`), value: '' };
+    const url = `${scheme}://${host}:${port}${urlPath === undefined || urlPath === '/' ? `/${nodeName(servicePath)}` : urlPath}?${[...pairs, `dynamic=${!lasting}`].join('&')}`;
+    return { madeBy: 'Dubbo', path: joinPath(servicePath, `providers/${encodeURIComponent(url)}`), value: '' };
   }
-  if (behind !== undefined || query !== undefined) return null;
+  if (urlPath !== undefined || query !== undefined) return null;
   // The znode is named after the address, so that the server rejects a duplicate registration.
   const id = `${host}:${port}`;
   const fields = {

@@ -1,15 +1,15 @@
 /** Pure helpers that build the rows of the Services view, one for each instance. */
 
 import { nodeName } from '../../../../core/model/zpath.ts';
-import type { Coordination, Participant } from '../store.ts';
+import type { DetectedRecipe, RecipeParticipantInfo } from '../store.ts';
 
-export interface InstanceRow {
-  readonly service: Coordination;
+export interface ServiceInstanceRow {
+  readonly service: DetectedRecipe;
   /** A provider or a consumer of the service. It is null in the placeholder row of a service without providers. */
-  readonly instance: Participant | null;
+  readonly instance: RecipeParticipantInfo | null;
 }
 
-export const instanceRows = (services: readonly Coordination[]): readonly InstanceRow[] =>
+export const buildServiceInstanceRows = (services: readonly DetectedRecipe[]): readonly ServiceInstanceRow[] =>
   services.flatMap((service) =>
     [...(service.holders.length === 0 ? [null] : service.holders), ...service.waiting].map((instance) => ({
       service,
@@ -17,34 +17,34 @@ export const instanceRows = (services: readonly Coordination[]): readonly Instan
     })),
   );
 
-export const isConsumer = ({ service, instance }: InstanceRow): boolean =>
+export const isServiceConsumerRow = ({ service, instance }: ServiceInstanceRow): boolean =>
   instance !== null && service.waiting.includes(instance);
 
 /**
  * Returns the name of the service's znode. For Dubbo's `providers` and Kafka's `ids`, returns the name of the parent.
  */
-export const serviceName = ({ path }: Coordination): string => nodeName(path.replace(/(?<=.)\/(?:providers|ids)$/, ''));
+export const getServiceName = ({ path }: DetectedRecipe): string => nodeName(path.replace(/(?<=.)\/(?:providers|ids)$/, ''));
 
 /** Returns the display name of each service. Services that have the same name are shown by their full path. */
-export function serviceNames(services: readonly Coordination[]): ReadonlyMap<Coordination, string> {
-  const times = new Map<string, number>();
-  for (const name of services.map(serviceName)) times.set(name, (times.get(name) ?? 0) + 1);
-  return new Map(services.map((one) => [one, times.get(serviceName(one)) === 1 ? serviceName(one) : one.path]));
+export function getUniqueServiceNames(services: readonly DetectedRecipe[]): ReadonlyMap<DetectedRecipe, string> {
+  const nameCounts = new Map<string, number>();
+  for (const name of services.map(getServiceName)) nameCounts.set(name, (nameCounts.get(name) ?? 0) + 1);
+  return new Map(services.map((one) => [one, nameCounts.get(getServiceName(one)) === 1 ? getServiceName(one) : one.path]));
 }
 
-const said = ({ instance }: Participant, wanted: string): string | undefined =>
-  instance?.says.find(({ name }) => name === wanted)?.value;
-const DUBBO_WEIGHT = 100;
-const DUBBO_WARMUP_MS = 600_000;
+const getMetadataValue = ({ instance }: RecipeParticipantInfo, key: string): string | undefined =>
+  instance?.says.find(({ name }) => name === key)?.value;
+const DUBBO_DEFAULT_WEIGHT = 100;
+const DUBBO_DEFAULT_WARMUP_MS = 600_000;
 
 /** Returns the load-balancing rule that a Dubbo provider suggests to its consumers. */
-export const balancingOf = (one: Participant): string => said(one, 'loadbalance') ?? 'random';
+export const getDubboLoadBalanceRule = (one: RecipeParticipantInfo): string => getMetadataValue(one, 'loadbalance') ?? 'random';
 
 /** A provider's weight grows linearly during its warm-up (AbstractLoadBalance.getWeight). */
-function getDubboWeight(provider: Participant, nowMs: number): number {
-  const weight = Math.max(0, Number(said(provider, 'weight') ?? DUBBO_WEIGHT));
-  const warmupMs = Number(said(provider, 'warmup') ?? DUBBO_WARMUP_MS);
-  const uptimeMs = nowMs - Number(said(provider, 'timestamp') ?? -Infinity);
+function getDubboWeight(provider: RecipeParticipantInfo, nowMs: number): number {
+  const weight = Math.max(0, Number(getMetadataValue(provider, 'weight') ?? DUBBO_DEFAULT_WEIGHT));
+  const warmupMs = Number(getMetadataValue(provider, 'warmup') ?? DUBBO_DEFAULT_WARMUP_MS);
+  const uptimeMs = nowMs - Number(getMetadataValue(provider, 'timestamp') ?? -Infinity);
   return weight > 0 && uptimeMs < warmupMs ? Math.max(1, Math.floor((weight * uptimeMs) / warmupMs)) : weight;
 }
 
@@ -53,7 +53,7 @@ function getDubboWeight(provider: Participant, nowMs: number): number {
  * Curator and Spring Cloud use round robin. Dubbo balances by weight among providers with the same version, group and
  * tag. Returns null if the znodes do not contain enough information.
  */
-export function shareOf(service: Coordination, one: Participant, nowMs: number): number | null {
+export function estimateInstanceCallShare(service: DetectedRecipe, one: RecipeParticipantInfo, nowMs: number): number | null {
   const { madeBy, holders, holdersTotal, dubbo } = service;
   if (madeBy === null || !holders.includes(one)) return null;
   if (one.instance?.enabled === false) return 0;
@@ -64,23 +64,23 @@ export function shareOf(service: Coordination, one: Participant, nowMs: number):
   )
     return null;
   const isDubbo = madeBy === 'Dubbo';
-  if (isDubbo && (dubbo?.hasPlainRouting !== true || !['random', 'roundrobin'].includes(balancingOf(one)))) return null;
-  const weightOf = (each: Participant): number =>
+  if (isDubbo && (dubbo?.hasPlainRouting !== true || !['random', 'roundrobin'].includes(getDubboLoadBalanceRule(one)))) return null;
+  const weightOf = (each: RecipeParticipantInfo): number =>
     each.instance?.enabled === false ? 0 : isDubbo ? getDubboWeight(each, nowMs) : 1;
   const peers = holders.filter(
-    (each) => !isDubbo || ['version', 'group', 'dubbo.tag'].every((name) => said(each, name) === said(one, name)),
+    (each) => !isDubbo || ['version', 'group', 'dubbo.tag'].every((name) => getMetadataValue(each, name) === getMetadataValue(one, name)),
   );
   const total = peers.reduce((sum, each) => sum + weightOf(each), 0);
   return total > 0 ? weightOf(one) / total : null;
 }
 
-export type InstanceState = 'alive' | 'gone' | 'lasting' | 'unknown' | 'off';
+export type ServiceInstanceState = 'alive' | 'gone' | 'lasting' | 'unknown' | 'off';
 
-export function stateOf({ lasting, connected, instance }: Participant): InstanceState {
+export function getServiceInstanceState({ lasting, connected, instance }: RecipeParticipantInfo): ServiceInstanceState {
   if (instance?.enabled === false) return 'off';
   if (lasting === true) return 'lasting';
   return connected === null ? 'unknown' : connected ? 'alive' : 'gone';
 }
 
-export const versionOf = ({ instance }: Participant): string =>
+export const getServiceInstanceVersion = ({ instance }: RecipeParticipantInfo): string =>
   instance?.says.find(({ name }) => /^(?:default\.|metadata\.)?version$/i.test(name))?.value ?? '';

@@ -3,38 +3,38 @@
  * their content.
  */
 
-import { viewOf } from '../../../../core/base/bytes.ts';
-import type { Inspection } from '../../contract.ts';
-import { logName } from '../../../../server/log/file-names.ts';
-import { beginsAsLog, ENTRY_OVERHEAD_BYTES, LOG_HEADER_BYTES } from '../../../../server/log/log-format.ts';
-import { formatId } from '../../../../core/model/zxid.ts';
+import { toDataView } from '../../../../core/base/bytes.ts';
+import type { DataDirInspection } from '../../contract.ts';
+import { formatLogFileName } from '../../../../server/log/file-names.ts';
+import { hasLogHeader, LOG_ENTRY_OVERHEAD_BYTES, LOG_HEADER_BYTES } from '../../../../server/log/log-format.ts';
+import { formatHexId } from '../../../../core/model/zxid.ts';
 import type { LogIndex } from '../log/index-format.ts';
-import { readRange, type IndexedLog } from '../log/indexed-log.ts';
-import { ENTRY_LENGTH_OFFSET } from '../log/log-range.ts';
-import type { DataFile } from '../ports.ts';
-import { parseServerName } from '../server-names.ts';
-import { DEFAULT_RECORD_BYTES_MAX, type LargestRecord } from './max-buffer.ts';
-import { createProblem, type CheckContext, type CheckedProblem } from './problem.ts';
+import { readDataFileRange, type IndexedTxnLog } from '../log/indexed-log.ts';
+import { LOG_ENTRY_LENGTH_OFFSET } from '../log/log-range.ts';
+import type { DataDirFile } from '../ports.ts';
+import { parseZxidFromFileName } from '../server-names.ts';
+import { DEFAULT_MAX_RECORD_BYTES, type LargestFileRecord } from './max-buffer.ts';
+import { createDataDirProblem, type DataDirCheckContext, type DataDirCheckProblem } from './problem.ts';
 
 type Damage = LogIndex['damages'][number];
 
 interface LogReport {
-  readonly files: Inspection['files'];
-  readonly problems: CheckedProblem[];
+  readonly files: DataDirInspection['files'];
+  readonly problems: DataDirCheckProblem[];
   /** The largest entry of each log that a server would read. */
-  readonly records: LargestRecord[];
+  readonly records: LargestFileRecord[];
 }
 
-const ENTRY_MARK = 0x42;
+const END_OF_RECORD_MARK = 0x42;
 const DAY_MS = 86_400_000;
 
 /**
  * Returns the logs that a server would read: the last one whose name is at or before the snapshot's zxid, and all later
  * ones.
  */
-function selectLogsRead(all: readonly IndexedLog[], baseZxid: bigint): IndexedLog[] {
+function selectLogsRead(all: readonly IndexedTxnLog[], baseZxid: bigint): IndexedTxnLog[] {
   const named = all.flatMap((log) => {
-    const zxid = parseServerName(log.file.name, 'log');
+    const zxid = parseZxidFromFileName(log.file.name, 'log');
     return zxid === null ? [] : [{ log, zxid }];
   });
   named.sort((a, b) => Number(a.zxid - b.zxid));
@@ -46,38 +46,38 @@ function selectLogsRead(all: readonly IndexedLog[], baseZxid: bigint): IndexedLo
  * Predicts how a server handles a damaged entry (Util.readTxnBytes). It fails on a wrong checksum or an impossible
  * length. It treats a length of 0, a missing end mark or the end of the file as the end of the log.
  */
-async function predictReaction(file: DataFile, { offset }: Damage): Promise<'fails' | 'mayFail' | 'stopsReading'> {
-  const head = await readRange(file, offset, Math.min(file.bytes, offset + ENTRY_OVERHEAD_BYTES - 1));
-  const length = head.length < ENTRY_OVERHEAD_BYTES - 1 ? 0 : viewOf(head).getInt32(ENTRY_LENGTH_OFFSET);
+async function predictReaction(file: DataDirFile, { offset }: Damage): Promise<'fails' | 'mayFail' | 'stopsReading'> {
+  const head = await readDataFileRange(file, offset, Math.min(file.bytes, offset + LOG_ENTRY_OVERHEAD_BYTES - 1));
+  const length = head.length < LOG_ENTRY_OVERHEAD_BYTES - 1 ? 0 : toDataView(head).getInt32(LOG_ENTRY_LENGTH_OFFSET);
   if (length <= 0) return length === 0 ? 'stopsReading' : 'fails';
-  const end = offset + length + ENTRY_OVERHEAD_BYTES;
-  if (end <= file.bytes && (await readRange(file, end - 1, end))[0] === ENTRY_MARK) return 'fails';
-  return length > DEFAULT_RECORD_BYTES_MAX ? 'mayFail' : 'stopsReading';
+  const end = offset + length + LOG_ENTRY_OVERHEAD_BYTES;
+  if (end <= file.bytes && (await readDataFileRange(file, end - 1, end))[0] === END_OF_RECORD_MARK) return 'fails';
+  return length > DEFAULT_MAX_RECORD_BYTES ? 'mayFail' : 'stopsReading';
 }
 
-async function judgeDamage(
-  { dir, baseZxid, watch }: CheckContext,
-  log: IndexedLog,
+async function classifyDamage(
+  { dir, baseZxid, readOptions }: DataDirCheckContext,
+  log: IndexedTxnLog,
   damage: Damage,
   isRead: boolean,
-): Promise<CheckedProblem> {
+): Promise<DataDirCheckProblem> {
   const fields = { file: log.file.name, detail: `byte ${damage.offset}: ${damage.what}` };
   if (damage.what.startsWith('an entry cannot be read'))
-    return createProblem('logUnknownEntry', { ...fields, fatal: isRead, confidence: 'inferred' });
+    return createDataDirProblem('logUnknownEntry', { ...fields, fatal: isRead, confidence: 'inferred' });
   const reaction = damage.offset === 0 ? 'fails' : await predictReaction(log.file, damage);
   const isTorn = damage.torn && damage.entriesAfter === 0;
   if (isRead && reaction !== 'stopsReading') {
     const confidence = reaction === 'mayFail' && isTorn ? 'inferred' : 'confirmed';
-    return createProblem(isTorn ? 'logTornRejected' : 'logDamaged', { ...fields, fatal: true, confidence });
+    return createDataDirProblem(isTorn ? 'logTornRejected' : 'logDamaged', { ...fields, fatal: true, confidence });
   }
-  if (isTorn) return createProblem('logTorn', { ...fields, confidence: 'inferred' });
+  if (isTorn) return createDataDirProblem('logTorn', { ...fields, confidence: 'inferred' });
   // Transactions lost after the damage do not matter if the snapshot already contains them.
   const isCovered = dir.logs.some(
     ({ zxid, hasTransactions }) => hasTransactions && zxid > log.zxid && zxid <= baseZxid + 1n,
   );
   const fatal = isRead && !isCovered;
-  const reached = (await log.index(watch.signal)).blocks.at(-1)?.lastZxid ?? log.zxid - 1n;
-  return createProblem('logDamaged', {
+  const reached = (await log.index(readOptions.signal)).blocks.at(-1)?.lastZxid ?? log.zxid - 1n;
+  return createDataDirProblem('logDamaged', {
     ...fields,
     fatal,
     confidence: fatal && reached < baseZxid ? 'inferred' : 'confirmed',
@@ -85,65 +85,65 @@ async function judgeDamage(
 }
 
 /** Finds the problems that arise because a server selects logs by name, while Zooscope selects them by content. */
-function judgeName(
-  { dir, baseZxid }: CheckContext,
-  log: IndexedLog,
+function checkLogName(
+  { dir, baseZxid }: DataDirCheckContext,
+  log: IndexedTxnLog,
   lastZxid: bigint,
   isRead: boolean,
-): CheckedProblem[] {
+): DataDirCheckProblem[] {
   const file = log.file.name;
   const skipped = dir.skipped.find(({ name }) => name === file);
   if (skipped !== undefined) {
     if (!isRead) return [];
     const fields = { file, detail: skipped.other, confidence: 'inferred' } as const;
     return skipped.reason === 'conflict'
-      ? [createProblem('conflictRead', { ...fields, fatal: true })]
-      : [createProblem('duplicateRead', { ...fields, castsDoubt: true })];
+      ? [createDataDirProblem('conflictRead', { ...fields, fatal: true })]
+      : [createDataDirProblem('duplicateRead', { ...fields, castsDoubt: true })];
   }
-  const nameZxid = parseServerName(file, 'log');
-  const fields = { file, detail: logName(log.zxid) };
-  if (isRead) return nameZxid === log.zxid ? [] : [createProblem('misnamed', { ...fields, castsDoubt: true })];
+  const nameZxid = parseZxidFromFileName(file, 'log');
+  const fields = { file, detail: formatLogFileName(log.zxid) };
+  if (isRead) return nameZxid === log.zxid ? [] : [createDataDirProblem('misnamed', { ...fields, castsDoubt: true })];
   if (lastZxid <= baseZxid) return [];
-  return [createProblem(nameZxid === log.zxid ? 'shadowed' : 'notRead', { ...fields, fatal: true })];
+  return [createDataDirProblem(nameZxid === log.zxid ? 'shadowed' : 'notRead', { ...fields, fatal: true })];
 }
 
-async function checkLog(context: CheckContext, log: IndexedLog, read: readonly IndexedLog[], report: LogReport) {
+async function checkLog(context: DataDirCheckContext, log: IndexedTxnLog, read: readonly IndexedTxnLog[], report: LogReport) {
   const { name, bytes } = log.file;
-  const { signal } = context.watch;
+  const { signal } = context.readOptions;
   const isRead = read.includes(log);
   const { blocks, damages } = await log.index(signal);
   const [damage] = damages;
   const lastZxid = blocks.at(-1)?.lastZxid ?? null;
-  const isEmpty = damage === undefined && beginsAsLog(await readRange(log.file, 0, LOG_HEADER_BYTES)) !== true;
+  const isEmpty = damage === undefined && hasLogHeader(await readDataFileRange(log.file, 0, LOG_HEADER_BYTES)) !== true;
   const sound = !isEmpty && (damage === undefined || (damage.torn && damage.entriesAfter === 0));
   const count = blocks.reduce((sum, block) => sum + block.count, 0);
   report.files.push({ name, kind: 'log', bytes, sound, firstZxid: log.zxid, lastZxid, count });
 
   if (isEmpty && bytes === 0 && log === read.at(-1))
-    report.problems.push(createProblem('lastLogEmpty', { fatal: true, file: name, confidence: 'inferred' }));
-  else if (isEmpty) report.problems.push(createProblem('logEmpty', { fatal: isRead, file: name }));
+    report.problems.push(createDataDirProblem('lastLogEmpty', { fatal: true, file: name, confidence: 'inferred' }));
+  else if (isEmpty) report.problems.push(createDataDirProblem('logEmpty', { fatal: isRead, file: name }));
   else if (log.file.content.kind === 'snapshot' || log.file.content.compression !== null)
-    report.problems.push(createProblem('notALog', { fatal: isRead, file: name }));
-  else if (damage !== undefined) report.problems.push(await judgeDamage(context, log, damage, isRead));
-  if (lastZxid !== null) report.problems.push(...judgeName(context, log, lastZxid, isRead));
+    report.problems.push(createDataDirProblem('notALog', { fatal: isRead, file: name }));
+  else if (damage !== undefined) report.problems.push(await classifyDamage(context, log, damage, isRead));
+  if (lastZxid !== null) report.problems.push(...checkLogName(context, log, lastZxid, isRead));
   if (!isRead) return;
   const { largest, valueBytes, checkZxid } = await log.statistics(signal);
   if (largest !== null) report.records.push({ file: name, valueBytes, ...largest });
   if (checkZxid !== null)
-    report.problems.push(createProblem('checkEntry', { fatal: true, file: name, detail: formatId(checkZxid) }));
+    report.problems.push(createDataDirProblem('checkEntry', { fatal: true, file: name, detail: formatHexId(checkZxid) }));
 }
 
 /** If a log from another ensemble overlaps no other log, only its timestamps can reveal it. */
-async function checkDates({ dir, baseZxid, watch }: CheckContext): Promise<CheckedProblem[]> {
-  const problems: CheckedProblem[] = [];
+async function checkDates({ dir, baseZxid, readOptions }: DataDirCheckContext): Promise<DataDirCheckProblem[]> {
+  const problems: DataDirCheckProblem[] = [];
   let previousMs = 0;
   for (const log of dir.logs) {
-    const { blocks } = await log.index(watch.signal);
+    const { blocks } = await log.index(readOptions.signal);
     const last = blocks.at(-1);
     if (last === undefined) continue;
     if ((blocks[0]?.firstMs ?? 0) < previousMs - DAY_MS) {
       const castsDoubt = last.lastZxid > baseZxid;
-      problems.push(createProblem('datesGoBack', { file: log.file.name, confidence: 'inferred', castsDoubt }));
+      problems.push(createDataDirProblem('datesGoBack', { file: log.file.name, confidence: 'inferred', castsDoubt }));
     }
     previousMs = last.lastMs;
   }
@@ -154,7 +154,7 @@ async function checkDates({ dir, baseZxid, watch }: CheckContext): Promise<Check
  * @throws UsageError FileFailed if a log cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function checkLogs(context: CheckContext): Promise<LogReport> {
+export async function checkTxnLogs(context: DataDirCheckContext): Promise<LogReport> {
   const all = [...context.dir.logs, ...context.dir.unusedLogs].sort((a, b) => Number(a.zxid - b.zxid));
   const read = selectLogsRead(all, context.baseZxid);
   const report: LogReport = { files: [], problems: [], records: [] };

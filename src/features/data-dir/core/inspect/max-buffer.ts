@@ -3,10 +3,10 @@
  * (BinaryInputArchive.checkLength). It is a Java system property, so the files do not show it.
  */
 
-import { createProblem, type CheckedProblem } from './problem.ts';
+import { createDataDirProblem, type DataDirCheckProblem } from './problem.ts';
 
 /** The largest log entry, or snapshot value, of one file. */
-export interface LargestRecord {
+export interface LargestFileRecord {
   readonly file: string;
   readonly bytes: number;
   readonly detail: string;
@@ -17,17 +17,17 @@ export interface LargestRecord {
 const DEFAULT_MAX_BUFFER = 0xfffff;
 /** The extra bytes that 3.4 allows on top of jute.maxbuffer. By default, later releases allow twice jute.maxbuffer. */
 const OLD_ALLOWANCE_BYTES = 1_024;
-export const DEFAULT_RECORD_BYTES_MAX = 2 * DEFAULT_MAX_BUFFER;
+export const DEFAULT_MAX_RECORD_BYTES = 2 * DEFAULT_MAX_BUFFER;
 
 /**
  * @param maxBuffer The server's jute.maxbuffer, or null if it is not known.
  * @param hasDigests Whether the files were written by 3.6 or later.
  */
 export function checkRecordSizes(
-  records: readonly LargestRecord[],
+  records: readonly LargestFileRecord[],
   maxBuffer: number | null,
   hasDigests: boolean,
-): CheckedProblem[] {
+): DataDirCheckProblem[] {
   const [largest] = records.toSorted((a, b) => b.bytes - a.bytes);
   if (largest === undefined) return [];
   const { file, bytes, detail } = largest;
@@ -39,9 +39,9 @@ export function checkRecordSizes(
   const proven = records.reduce((most, { valueBytes }) => Math.max(most, valueBytes), DEFAULT_MAX_BUFFER);
   if (exceeds(maxBuffer ?? proven))
     return [
-      createProblem('tooLarge', { ...fields, fatal: true, confidence: maxBuffer === null ? 'inferred' : 'confirmed' }),
+      createDataDirProblem('tooLarge', { ...fields, fatal: true, confidence: maxBuffer === null ? 'inferred' : 'confirmed' }),
     ];
   return mayExceed(maxBuffer ?? DEFAULT_MAX_BUFFER)
-    ? [createProblem('mayBeTooLarge', { ...fields, confidence: 'inferred', castsDoubt: true })]
+    ? [createDataDirProblem('mayBeTooLarge', { ...fields, confidence: 'inferred', castsDoubt: true })]
     : [];
 }

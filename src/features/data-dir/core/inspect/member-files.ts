@@ -1,8 +1,8 @@
 /** Checks `myid` (QuorumPeerConfig.setupMyId) and the epoch files (QuorumPeer.loadDataBase). */
 
-import { epochOf } from '../../../../core/model/zxid.ts';
+import { getZxidEpoch } from '../../../../core/model/zxid.ts';
 import type { DataDir } from '../data-dir.ts';
-import { createProblem, type CheckContext, type CheckedProblem } from './problem.ts';
+import { createDataDirProblem, type DataDirCheckContext, type DataDirCheckProblem } from './problem.ts';
 
 /**
  * Parses the first line as Java does, which allows no whitespace around the number. Returns null if it is not a number.
@@ -12,11 +12,11 @@ function parseNumber(text: string): number | null {
   return /^[+-]?\d{1,18}$/.test(line) ? Number(line) : null;
 }
 
-async function checkEpochs(dir: DataDir, dataEpoch: number, isMember: boolean): Promise<CheckedProblem[]> {
+async function checkEpochs(dir: DataDir, dataEpoch: number, isMember: boolean): Promise<DataDirCheckProblem[]> {
   // A standalone server ignores the epoch files.
-  const reject = (file: string, detail: string): CheckedProblem =>
-    createProblem('epoch', { fatal: true, file, detail, confidence: isMember ? 'confirmed' : 'inferred' });
-  const problems: CheckedProblem[] = [];
+  const reject = (file: string, detail: string): DataDirCheckProblem =>
+    createDataDirProblem('epoch', { fatal: true, file, detail, confidence: isMember ? 'confirmed' : 'inferred' });
+  const problems: DataDirCheckProblem[] = [];
   const currentText = await dir.readSmallFile('currentEpoch');
   let current = currentText === null ? dataEpoch : parseNumber(currentText);
   if (current === null) return [reject('currentEpoch', JSON.stringify(currentText))];
@@ -25,7 +25,7 @@ async function checkEpochs(dir: DataDir, dataEpoch: number, isMember: boolean): 
     const pending = parseNumber((await dir.readSmallFile('currentEpoch.tmp')) ?? '');
     if (pending === null && (await dir.readSmallFile('updatingEpoch')) === null)
       return [reject(fields.file, fields.detail)];
-    problems.push(createProblem('epochInterrupted', { ...fields, confidence: 'inferred', castsDoubt: true }));
+    problems.push(createDataDirProblem('epochInterrupted', { ...fields, confidence: 'inferred', castsDoubt: true }));
     current = pending ?? dataEpoch;
   }
   const acceptedText = await dir.readSmallFile('acceptedEpoch');
@@ -36,10 +36,10 @@ async function checkEpochs(dir: DataDir, dataEpoch: number, isMember: boolean): 
 }
 
 /** @throws UsageError FileFailed if a file cannot be read. */
-export async function checkMemberFiles({ dir, past }: CheckContext): Promise<CheckedProblem[]> {
+export async function checkMyidAndEpochFiles({ dir, past }: DataDirCheckContext): Promise<DataDirCheckProblem[]> {
   const myid = await dir.readSmallFile('myid');
-  const problems = await checkEpochs(dir, epochOf(past?.zxid ?? 0n), myid !== null);
+  const problems = await checkEpochs(dir, getZxidEpoch(past?.zxid ?? 0n), myid !== null);
   if (myid !== null && parseNumber(myid) === null)
-    problems.push(createProblem('myid', { fatal: true, file: 'myid', detail: JSON.stringify(myid) }));
+    problems.push(createDataDirProblem('myid', { fatal: true, file: 'myid', detail: JSON.stringify(myid) }));
   return problems;
 }

@@ -1,28 +1,28 @@
 /** Checks the snapshots as FileSnap.deserialize reads them: the newest first, until one is valid. */
 
-import type { Inspection } from '../../contract.ts';
-import { endsAsSnapshot, SNAPSHOT_BYTES_MIN } from '../../../../server/log/snapshot-format.ts';
+import type { DataDirInspection } from '../../contract.ts';
+import { hasSnapshotEndMarker, MIN_SNAPSHOT_BYTES } from '../../../../server/log/snapshot-format.ts';
 import { ZkDatabase } from '../../../../server/tree/zk-database.ts';
 import type { SnapshotTarget } from '../../../../server/txn/snapshot-content.ts';
-import { counterOf } from '../../../../core/model/zxid.ts';
+import { getZxidCounter } from '../../../../core/model/zxid.ts';
 import { formatSnapshotName, type SnapshotFile } from '../catalog.ts';
-import { readRange } from '../log/indexed-log.ts';
-import { parseCompression, parseServerName } from '../server-names.ts';
-import type { LargestRecord } from './max-buffer.ts';
-import { createProblem, type CheckContext, type CheckedProblem } from './problem.ts';
+import { readDataFileRange } from '../log/indexed-log.ts';
+import { parseCompressionSuffix, parseZxidFromFileName } from '../server-names.ts';
+import type { LargestFileRecord } from './max-buffer.ts';
+import { createDataDirProblem, type DataDirCheckContext, type DataDirCheckProblem } from './problem.ts';
 
 interface SnapshotReport {
-  readonly files: Inspection['files'];
-  readonly problems: CheckedProblem[];
+  readonly files: DataDirInspection['files'];
+  readonly problems: DataDirCheckProblem[];
   /** The largest value in the snapshot that a server would load. */
-  readonly records: LargestRecord[];
+  readonly records: LargestFileRecord[];
 }
 
 /**
  * A snapshot newer than the one that the tree was built from failed to load, possibly because of an invalid structure.
  * Only loading it into a tree can detect that.
  */
-function createTarget({ past }: CheckContext, snapshot: SnapshotFile): Partial<SnapshotTarget> {
+function createTarget({ past }: DataDirCheckContext, snapshot: SnapshotFile): Partial<SnapshotTarget> {
   if (past?.snapshot != null && (past.snapshot === snapshot || snapshot.zxid < past.snapshot.zxid)) return {};
   const database = new ZkDatabase({ extendedTypes: true, digestEnabled: false });
   return {
@@ -32,18 +32,18 @@ function createTarget({ past }: CheckContext, snapshot: SnapshotFile): Partial<S
   };
 }
 
-async function judgeDamage({ past, baseZxid }: CheckContext, { file, zxid }: SnapshotFile, detail: string) {
+async function classifyDamage({ past, baseZxid }: DataDirCheckContext, { file, zxid }: SnapshotFile, detail: string) {
   const fatal = zxid > (past?.zxid ?? 0n);
   // A server skips an unfinished snapshot without reading it. It loads any other snapshot up to the damage, which may
   // crash the server.
-  const tail = await readRange(file, Math.max(0, file.bytes - SNAPSHOT_BYTES_MIN), file.bytes);
-  const isLoaded = zxid >= baseZxid && (parseCompression(file.name) !== null || endsAsSnapshot(tail));
-  return createProblem('snapshotDamaged', {
+  const tail = await readDataFileRange(file, Math.max(0, file.bytes - MIN_SNAPSHOT_BYTES), file.bytes);
+  const isLoaded = zxid >= baseZxid && (parseCompressionSuffix(file.name) !== null || hasSnapshotEndMarker(tail));
+  return createDataDirProblem('snapshotDamaged', {
     fatal,
     file: file.name,
     detail,
     // A snapshot from the start of an epoch may hold nothing that the logs lack.
-    confidence: fatal && counterOf(zxid) === 0 ? 'inferred' : 'confirmed',
+    confidence: fatal && getZxidCounter(zxid) === 0 ? 'inferred' : 'confirmed',
     castsDoubt: isLoaded,
   });
 }
@@ -52,8 +52,8 @@ async function judgeDamage({ past, baseZxid }: CheckContext, { file, zxid }: Sna
  * @throws UsageError FileFailed if a snapshot cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function checkSnapshots(context: CheckContext): Promise<SnapshotReport> {
-  const { dir, past, watch } = context;
+export async function checkSnapshots(context: DataDirCheckContext): Promise<SnapshotReport> {
+  const { dir, past, readOptions } = context;
   const report: SnapshotReport = { files: [], problems: [], records: [] };
   for (const snapshot of dir.snapshots) {
     const { name, bytes, content } = snapshot.file;
@@ -65,17 +65,17 @@ export async function checkSnapshots(context: CheckContext): Promise<SnapshotRep
       valueBytes = Math.max(valueBytes, node.data?.length ?? 0, node.path.length);
       target.addNode?.(node);
     };
-    const error = await dir.readSnapshot(snapshot, { ...target, addNode }, watch);
+    const error = await dir.readSnapshot(snapshot, { ...target, addNode }, readOptions);
     const sound = error === null;
     report.files.push({ name, kind: 'snapshot', bytes, sound, firstZxid: snapshot.zxid, lastZxid: null, count });
-    if (!sound) report.problems.push(await judgeDamage(context, snapshot, error.replace(`${name} is damaged at `, '')));
+    if (!sound) report.problems.push(await classifyDamage(context, snapshot, error.replace(`${name} is damaged at `, '')));
     if (snapshot !== past?.snapshot) continue;
     report.records.push({ file: name, bytes: valueBytes, detail: '', valueBytes });
-    const isRenamed = parseServerName(name, 'snapshot') === null;
+    const isRenamed = parseZxidFromFileName(name, 'snapshot') === null;
     if (isRenamed && past.precision !== 'exact')
-      report.problems.push(createProblem('originalNameNeeded', { fatal: true, file: name }));
-    else if (isRenamed || parseCompression(name) !== content.compression)
-      report.problems.push(createProblem('notRead', { fatal: true, file: name, detail: formatSnapshotName(snapshot) }));
+      report.problems.push(createDataDirProblem('originalNameNeeded', { fatal: true, file: name }));
+    else if (isRenamed || parseCompressionSuffix(name) !== content.compression)
+      report.problems.push(createDataDirProblem('notRead', { fatal: true, file: name, detail: formatSnapshotName(snapshot) }));
   }
   return report;
 }

@@ -1,23 +1,23 @@
 /** Derives from the problems whether a server starts, how certain that is, and which remedies may be recommended. */
 
-import type { Inspection } from '../../contract.ts';
+import type { DataDirInspection } from '../../contract.ts';
 import { allowsDestructiveAdvice, type Confidence } from '../../../../core/model/confidence.ts';
-import type { FileProblemReason } from '../../contract/file-problems.ts';
-import type { CheckContext, CheckedProblem } from './problem.ts';
+import type { DataDirProblemReason } from '../../contract/file-problems.ts';
+import type { DataDirCheckContext, DataDirCheckProblem } from './problem.ts';
 
 /**
  * These problems mean that the data itself is damaged or missing. All others can be fixed with a setting, or by moving
  * or editing a file.
  */
-const DATA_LOSS: readonly FileProblemReason[] = [
+const DATA_LOSS_REASONS: readonly DataDirProblemReason[] = [
   'snapshotDamaged',
   'logDamaged',
   'gap',
   'logsEndEarly',
   'logUnknownEntry',
 ];
-const NEEDS_NEW_FILES: readonly FileProblemReason[] = [
-  ...DATA_LOSS,
+const NEEDS_NEW_FILES: readonly DataDirProblemReason[] = [
+  ...DATA_LOSS_REASONS,
   'noSnapshot',
   'logTornRejected',
   'checkEntry',
@@ -28,18 +28,18 @@ const NEEDS_NEW_FILES: readonly FileProblemReason[] = [
  * Whether some of the server's files may not have been opened: the user opened a single file, or only one of dataDir
  * and dataLogDir.
  */
-export function mayBeIncomplete({ dir }: CheckContext): boolean {
+export function mayLackDataDirFiles({ dir }: DataDirCheckContext): boolean {
   const { scope, files } = dir.files;
   if (scope !== 'folder') return scope === 'file';
   const isDataDir = dir.snapshots.length > 0 || files.some(({ name }) => name.endsWith('Epoch'));
   return !isDataDir || dir.logs.length + dir.unusedLogs.length === 0;
 }
 
-const replaysSuspectLog = (problems: readonly CheckedProblem[]): boolean =>
+const replaysSuspectLog = (problems: readonly DataDirCheckProblem[]): boolean =>
   problems.some(({ reason, castsDoubt }) => reason === 'otherHistory' && castsDoubt);
 
-function rateVerdict(context: CheckContext, problems: readonly CheckedProblem[]): Confidence {
-  if (mayBeIncomplete(context)) return 'unknown';
+function rateVerdict(context: DataDirCheckContext, problems: readonly DataDirCheckProblem[]): Confidence {
+  if (mayLackDataDirFiles(context)) return 'unknown';
   const fatal = problems.filter((problem) => problem.fatal);
   if (fatal.length === 0) return problems.some(({ castsDoubt }) => castsDoubt) ? 'inferred' : 'confirmed';
   // While logs of unknown origin are involved, it is uncertain which of the other problems are real.
@@ -47,11 +47,11 @@ function rateVerdict(context: CheckContext, problems: readonly CheckedProblem[])
   return fatal.some(({ confidence }) => confidence === 'confirmed') ? 'confirmed' : 'inferred';
 }
 
-export function decideVerdict(
-  context: CheckContext,
-  problems: readonly CheckedProblem[],
-  whole: Inspection['whole'],
-): Pick<Inspection, 'starts' | 'confidence' | 'remedies'> {
+export function decideStartupVerdict(
+  context: DataDirCheckContext,
+  problems: readonly DataDirCheckProblem[],
+  whole: DataDirInspection['whole'],
+): Pick<DataDirInspection, 'starts' | 'confidence' | 'remedies'> {
   const { dir, past } = context;
   const confidence = rateVerdict(context, problems);
   const fatal = problems.filter((problem) => problem.fatal);
@@ -72,12 +72,12 @@ export function decideVerdict(
     whole?.lost === 0 &&
     past?.precision === 'exact' &&
     !hasUnreadData &&
-    !fatal.some(({ reason }) => DATA_LOSS.includes(reason));
+    !fatal.some(({ reason }) => DATA_LOSS_REASONS.includes(reason));
   // A repaired copy would still have the invalid myid, or the oversized value if it is still in the tree.
   const copyHelps = !fatal.some(
     ({ reason, detail }) => reason === 'myid' || (reason === 'tooLarge' && !detail.startsWith('closeSession')),
   );
-  const remedies: Inspection['remedies'] = mayDiscardData ? ['resync'] : [];
+  const remedies: DataDirInspection['remedies'] = mayDiscardData ? ['resync'] : [];
   if (whole === null && mayDiscardData) remedies.push('restoreSnapshot');
   if (whole !== null && copyHelps && (mayDiscardData || isCopyLossless)) remedies.push('repairedCopy');
   return { starts: false, confidence, remedies };

@@ -15,36 +15,36 @@ const SLASH = 0x2f;
  * changed (`below`). For a session: it has any transaction (`acted`), or it was opened, was closed or created an
  * ephemeral znode (`introduced`).
  */
-export const KeyRole = { value: 1, node: 2, below: 3, acted: 4, introduced: 5 } as const;
+export const BloomKeyRole = { value: 1, node: 2, below: 3, acted: 4, introduced: 5 } as const;
 
 /** Returns a 30-bit key, which JavaScript engines store as an unboxed small integer. */
-const keyOf = (hash: number, role: number): number => Math.imul(hash ^ (hash >>> 15) ^ (role << 24), 0x85eb_ca6b) >>> 2;
+const mixKey = (hash: number, role: number): number => Math.imul(hash ^ (hash >>> 15) ^ (role << 24), 0x85eb_ca6b) >>> 2;
 
 /**
  * Returns the key of a path.
  *
  * @param ancestorKeys If given, receives the keys of all ancestors except the root.
  */
-export function pathKey(path: string, role: number, above?: Set<number>): number {
+export function toPathBloomKey(path: string, role: number, ancestorKeys?: Set<number>): number {
   let hash = FNV_OFFSET;
   for (let at = 0; at < path.length; at++) {
     const unit = path.charCodeAt(at);
-    if (unit === SLASH && at > 0) above?.add(keyOf(hash, KeyRole.below));
+    if (unit === SLASH && at > 0) ancestorKeys?.add(mixKey(hash, BloomKeyRole.below));
     hash = Math.imul(hash ^ unit, FNV_PRIME);
   }
-  return keyOf(hash, role);
+  return mixKey(hash, role);
 }
 
-export const sessionKey = (session: bigint, role: number): number => pathKey(session.toString(16), role);
+export const toSessionBloomKey = (session: bigint, role: number): number => toPathBloomKey(session.toString(16), role);
 
-const bitOf = (key: number, probe: number, filter: Uint8Array): number =>
-  ((key + Math.imul(probe, keyOf(key, 0) | 1)) >>> 1) % (filter.length * 8);
+const getBitIndex = (key: number, probe: number, filter: Uint8Array): number =>
+  ((key + Math.imul(probe, mixKey(key, 0) | 1)) >>> 1) % (filter.length * 8);
 
-export function bloomOf(keys: ReadonlySet<number>): Uint8Array {
+export function createBloomFilter(keys: ReadonlySet<number>): Uint8Array {
   const filter = new Uint8Array(keys.size * BYTES_PER_KEY + 7);
   for (const key of keys) {
     for (let probe = 0; probe < PROBES; probe++) {
-      const bit = bitOf(key, probe, filter);
+      const bit = getBitIndex(key, probe, filter);
       filter[bit >> 3] = (filter[bit >> 3] ?? 0) | (1 << (bit & 7));
     }
   }
@@ -52,9 +52,9 @@ export function bloomOf(keys: ReadonlySet<number>): Uint8Array {
 }
 
 /** Whether the filter may contain the key. False positives are possible, but false negatives are not. */
-export function mayHave(filter: Uint8Array, key: number): boolean {
+export function bloomMayContain(filter: Uint8Array, key: number): boolean {
   for (let probe = 0; probe < PROBES; probe++) {
-    const bit = bitOf(key, probe, filter);
+    const bit = getBitIndex(key, probe, filter);
     if (((filter[bit >> 3] ?? 0) & (1 << (bit & 7))) === 0) return false;
   }
   return true;

@@ -6,15 +6,15 @@
  */
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
-import { entriesIn, LOG_HEADER_BYTES } from '../../../../server/log/log-format.ts';
+import { parseLogEntries, LOG_HEADER_BYTES } from '../../../../server/log/log-format.ts';
 import { ZkDatabase } from '../../../../server/tree/zk-database.ts';
-import type { SuspectLog } from '../suspect-logs.ts';
-import { epochOf } from '../../../../core/model/zxid.ts';
+import type { SuspectTxnLog } from '../suspect-logs.ts';
+import { getZxidEpoch } from '../../../../core/model/zxid.ts';
 import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
-import type { DataFile } from '../ports.ts';
-import { readRange } from './indexed-log.ts';
-import type { RangedLog } from './overlaps.ts';
-import { partsOf } from './parts.ts';
+import type { DataDirFile } from '../ports.ts';
+import { readDataFileRange } from './indexed-log.ts';
+import type { TxnLogWithRange } from './overlaps.ts';
+import { listTxnOperations } from './parts.ts';
 
 /** The root's cversion just before and just after a transaction. */
 interface RootVersion {
@@ -27,25 +27,25 @@ interface RootVersion {
 
 /** Logs with consecutive zxids, which are assumed to belong to the same history. */
 interface LogChain {
-  readonly logs: RangedLog[];
+  readonly logs: TxnLogWithRange[];
   readonly firstZxid: bigint;
-  last: RangedLog;
+  last: TxnLogWithRange;
   readonly versions: RootVersion[];
 }
 
 /** One of the two log chains that contradict each other. `other` names the file on the other side. */
-interface Candidate {
+interface ConflictSide {
   readonly chain: LogChain;
   readonly other: string;
 }
 
 const HEAD_BYTES = 256 * 1024;
-const LOGS_PER_CHAIN_MAX = 3;
-const LOGS_READ_MAX = 64;
+const MAX_LOGS_PER_CHAIN = 3;
+const MAX_LOGS_READ = 64;
 /** A leader without a quorum steps down after syncLimit ticks, which is far less than this. */
-const UNCOMMITTED_MS_MAX = 10 * 60_000;
+const MAX_UNCOMMITTED_MS = 10 * 60_000;
 
-function groupIntoChains(logs: readonly RangedLog[]): LogChain[] {
+function groupIntoChains(logs: readonly TxnLogWithRange[]): LogChain[] {
   const chains: LogChain[] = [];
   for (const log of logs) {
     const chain = chains.at(-1);
@@ -61,13 +61,13 @@ function groupIntoChains(logs: readonly RangedLog[]): LogChain[] {
  * @param initialDigest The digest of a new tree. It covers the root's stat, so a tree that was emptied has a different
  *   digest.
  */
-async function readRootVersions(file: DataFile, initialDigest: bigint): Promise<RootVersion[]> {
-  const head = await readRange(file, LOG_HEADER_BYTES, Math.min(file.bytes, HEAD_BYTES));
+async function readRootVersions(file: DataDirFile, initialDigest: bigint): Promise<RootVersion[]> {
+  const head = await readDataFileRange(file, LOG_HEADER_BYTES, Math.min(file.bytes, HEAD_BYTES));
   const versions: RootVersion[] = [];
-  for (const { txn } of entriesIn(head, 0, head.length)) {
+  for (const { txn } of parseLogEntries(head, 0, head.length)) {
     const fields = { file: file.name, zxid: txn.header.zxid, atMs: Number(txn.header.timeMs) };
     if (txn.digest === initialDigest && versions.length === 0) versions.push({ ...fields, before: 0, after: 0 });
-    for (const { body } of partsOf(txn.body))
+    for (const { body } of listTxnOperations(txn.body))
       if ('parentCVersion' in body && body.parentCVersion > 0 && body.path.lastIndexOf('/') === 0)
         versions.push({ ...fields, before: body.parentCVersion - 1, after: body.parentCVersion });
   }
@@ -81,14 +81,14 @@ function mayBeUncommitted(
   laterZxid: bigint,
   snapshotZxids: readonly bigint[],
 ): boolean {
-  const epoch = epochOf(zxid);
+  const epoch = getZxidEpoch(zxid);
   // Epoch 0 means a standalone server, which commits everything that it logs.
-  if (epoch === 0 || epoch === epochOf(laterZxid)) return false;
-  if (epochOf(last.lastZxid) === epoch && last.lastMs - atMs > UNCOMMITTED_MS_MAX) return false;
-  return snapshotZxids.length === 0 || snapshotZxids.some((each) => epochOf(each) > epoch && each < laterZxid);
+  if (epoch === 0 || epoch === getZxidEpoch(laterZxid)) return false;
+  if (getZxidEpoch(last.lastZxid) === epoch && last.lastMs - atMs > MAX_UNCOMMITTED_MS) return false;
+  return snapshotZxids.length === 0 || snapshotZxids.some((each) => getZxidEpoch(each) > epoch && each < laterZxid);
 }
 
-function findContradictions(chains: readonly LogChain[], snapshotZxids: readonly bigint[]): Candidate[][] {
+function findContradictions(chains: readonly LogChain[], snapshotZxids: readonly bigint[]): ConflictSide[][] {
   return chains.flatMap((earlier, index) =>
     chains.slice(index + 1).flatMap((later) => {
       const [next] = later.versions;
@@ -109,8 +109,8 @@ function findContradictions(chains: readonly LogChain[], snapshotZxids: readonly
  * Of two chains that contradict each other, the one without a snapshot is suspect. If both or neither have a snapshot,
  * both are suspect.
  */
-function chooseSuspects(contradictions: readonly Candidate[][], snapshotZxids: readonly bigint[]): Candidate[] {
-  const lacksSnapshot = ({ chain }: Candidate): boolean =>
+function chooseSuspects(contradictions: readonly ConflictSide[][], snapshotZxids: readonly bigint[]): ConflictSide[] {
+  const lacksSnapshot = ({ chain }: ConflictSide): boolean =>
     !snapshotZxids.some((zxid) => zxid >= chain.firstZxid && zxid <= chain.last.lastZxid);
   const decided = contradictions.map((sides) => sides.filter(lacksSnapshot)).filter(({ length }) => length === 1);
   const explained = new Set(decided.flat().map(({ chain }) => chain));
@@ -126,15 +126,15 @@ function chooseSuspects(contradictions: readonly Candidate[][], snapshotZxids: r
  * @throws CancelledError if the signal is cancelled.
  */
 export async function findSuspectLogs(
-  logs: readonly RangedLog[],
+  logs: readonly TxnLogWithRange[],
   snapshotZxids: readonly bigint[],
   signal: CancelSignal,
-): Promise<SuspectLog[]> {
+): Promise<SuspectTxnLog[]> {
   const chains = groupIntoChains(logs);
   if (chains.length < 2) return [];
   const initialDigest = new ZkDatabase({ extendedTypes: false, digestEnabled: true }).tree.digest;
-  const heads = chains.flatMap((chain) => chain.logs.slice(0, LOGS_PER_CHAIN_MAX).map(({ log }) => ({ chain, log })));
-  for (const { chain, log } of heads.slice(0, LOGS_READ_MAX)) {
+  const heads = chains.flatMap((chain) => chain.logs.slice(0, MAX_LOGS_PER_CHAIN).map(({ log }) => ({ chain, log })));
+  for (const { chain, log } of heads.slice(0, MAX_LOGS_READ)) {
     throwIfCancelled(signal);
     chain.versions.push(...(await readRootVersions(log.file, initialDigest)));
   }
@@ -143,7 +143,7 @@ export async function findSuspectLogs(
   return comparable.flatMap((chain) => {
     const other = suspects.find((each) => each.chain === chain)?.other;
     if (other === undefined) return [];
-    return chain.logs.map(({ log, firstZxid, lastZxid }): SuspectLog => ({
+    return chain.logs.map(({ log, firstZxid, lastZxid }): SuspectTxnLog => ({
       name: log.file.name,
       other,
       firstZxid,

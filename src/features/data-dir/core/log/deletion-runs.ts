@@ -3,56 +3,56 @@
  * as one action.
  */
 
-import type { DeletionRun } from '../../contract.ts';
-import { isWithin } from '../../../../core/model/zpath.ts';
+import type { DeletionBurst } from '../../contract.ts';
+import { isInSubtree } from '../../../../core/model/zpath.ts';
 
 /** A longer pause between two deletes starts a new run. */
-const PAUSE_MS = 5_000;
-export const DELETION_RUNS_MAX = 200;
+const MAX_PAUSE_MS = 5_000;
+export const MAX_DELETION_RUNS = 200;
 
 /** Returns the deepest path whose subtree contains both paths. */
-export function commonAncestor(one: string, other: string): string {
+export function getCommonAncestorPath(one: string, other: string): string {
   let top = one;
-  while (top !== '/' && !isWithin(other, top)) top = top.slice(0, Math.max(0, top.lastIndexOf('/'))) || '/';
+  while (top !== '/' && !isInSubtree(other, top)) top = top.slice(0, Math.max(0, top.lastIndexOf('/'))) || '/';
   return top;
 }
 
-export class DeletionRuns {
-  readonly #lastOf = new Map<bigint, DeletionRun>();
-  #runs: DeletionRun[] = [];
-  #limit = 10 * DELETION_RUNS_MAX;
+export class DeletionRunCollector {
+  readonly #lastRunBySession = new Map<bigint, DeletionBurst>();
+  #runs: DeletionBurst[] = [];
+  #limit = 10 * MAX_DELETION_RUNS;
 
   /** Adds a single delete, or a run from another log. Calls must be in zxid order. */
-  add(next: DeletionRun): void {
-    const last = this.#lastOf.get(next.session);
-    if (last !== undefined && next.firstMs - last.lastMs <= PAUSE_MS) {
-      last.path = commonAncestor(last.path, next.path);
+  add(next: DeletionBurst): void {
+    const last = this.#lastRunBySession.get(next.session);
+    if (last !== undefined && next.firstMs - last.lastMs <= MAX_PAUSE_MS) {
+      last.path = getCommonAncestorPath(last.path, next.path);
       last.nodes += next.nodes;
       last.lastZxid = next.lastZxid;
       last.lastMs = next.lastMs;
       return;
     }
     const run = { ...next };
-    this.#lastOf.set(run.session, run);
+    this.#lastRunBySession.set(run.session, run);
     if (this.#runs.push(run) < this.#limit) return;
-    this.#runs = this.kept();
-    this.#limit = 2 * this.#runs.length + DELETION_RUNS_MAX;
-    this.#lastOf.clear();
-    for (const kept of this.#runs) this.#lastOf.set(kept.session, kept);
+    this.#runs = this.getRetainedRuns();
+    this.#limit = 2 * this.#runs.length + MAX_DELETION_RUNS;
+    this.#lastRunBySession.clear();
+    for (const retained of this.#runs) this.#lastRunBySession.set(retained.session, retained);
   }
 
   /** Returns the largest runs, sorted by size and then newest first. */
-  largest(): DeletionRun[] {
-    return this.#runs.toSorted((a, b) => b.nodes - a.nodes || b.lastMs - a.lastMs).slice(0, DELETION_RUNS_MAX);
+  getLargestRuns(): DeletionBurst[] {
+    return this.#runs.toSorted((a, b) => b.nodes - a.nodes || b.lastMs - a.lastMs).slice(0, MAX_DELETION_RUNS);
   }
 
   /** Returns the largest runs and the runs that may continue in an adjacent log, oldest first. */
-  kept(): DeletionRun[] {
-    const largest = new Set(this.largest());
+  getRetainedRuns(): DeletionBurst[] {
+    const largest = new Set(this.getLargestRuns());
     const beginMs = this.#runs[0]?.firstMs ?? 0;
     const endMs = this.#runs.at(-1)?.firstMs ?? 0;
     return this.#runs.filter(
-      (run) => largest.has(run) || run.firstMs - beginMs <= PAUSE_MS || endMs - run.lastMs <= PAUSE_MS,
+      (run) => largest.has(run) || run.firstMs - beginMs <= MAX_PAUSE_MS || endMs - run.lastMs <= MAX_PAUSE_MS,
     );
   }
 }

@@ -1,33 +1,33 @@
 /** Builds the index of a transaction log incrementally from its entries. */
 
-import { CHANGE_KINDS, type ChangeKind } from '../../contract.ts';
-import type { Damage, LogEntry } from '../../../../server/log/log-format.ts';
+import { TXN_CHANGE_KINDS, type TxnChangeKind } from '../../contract.ts';
+import type { LogCorruption, TxnLogEntry } from '../../../../server/log/log-format.ts';
 import type { TxnHeader } from '../../../../server/txn/transaction.ts';
-import { Op } from '../../../../core/wire/operations.ts';
-import { bloomOf, KeyRole, pathKey, sessionKey } from './bloom.ts';
-import { DeletionRuns } from './deletion-runs.ts';
+import { OpCode } from '../../../../core/wire/operations.ts';
+import { createBloomFilter, BloomKeyRole, toPathBloomKey, toSessionBloomKey } from './bloom.ts';
+import { DeletionRunCollector } from './deletion-runs.ts';
 import type { LogBlock, LogIndex } from './index-format.ts';
-import { createsEphemeral, partsOf, type TxnPart } from './parts.ts';
+import { createsEphemeral, listTxnOperations, type TxnOperation } from './parts.ts';
 
-const BLOCK_TXNS = 1_024;
-const BLOCK_BYTES = 512 * 1024;
-const EPHEMERALS_MAX = 200_000;
+const MAX_BLOCK_TXNS = 1_024;
+const MAX_BLOCK_BYTES = 512 * 1024;
+const MAX_TRACKED_EPHEMERALS = 200_000;
 
 /** Returns the bit that represents a change kind in `LogBlock.kinds`. */
-export const kindBit = (kind: ChangeKind): number => 1 << CHANGE_KINDS.indexOf(kind);
+export const getChangeKindBit = (kind: TxnChangeKind): number => 1 << TXN_CHANGE_KINDS.indexOf(kind);
 
-export class IndexBuilder {
+export class LogIndexBuilder {
   readonly #blocks: LogBlock[] = [];
   readonly #keys = new Set<number>();
   readonly #sessions = new Set<bigint>();
-  readonly #deletions = new DeletionRuns();
+  readonly #deletions = new DeletionRunCollector();
   /**
    * The paths of ephemeral znodes. Deleting one usually just releases a lock, so it does not count as a deletion run.
    */
   readonly #ephemerals = new Set<string>();
   #block: { -readonly [K in keyof LogBlock]: LogBlock[K] } | null = null;
 
-  add({ txn: { header, body }, offset, end }: LogEntry): void {
+  add({ txn: { header, body }, offset, end }: TxnLogEntry): void {
     const { zxid, sessionId } = header;
     const atMs = Number(header.timeMs);
     if (this.#block !== null && zxid !== this.#block.lastZxid + 1n) this.#endBlock();
@@ -48,38 +48,38 @@ export class IndexBuilder {
     block.firstMs = Math.min(block.firstMs, atMs);
     block.lastMs = Math.max(block.lastMs, atMs);
     block.end = end;
-    if (body.type === Op.closeSession) block.closed++;
+    if (body.type === OpCode.closeSession) block.closed++;
     this.#sessions.add(sessionId);
-    for (const part of partsOf(body)) {
-      block.kinds |= kindBit(part.kind);
+    for (const part of listTxnOperations(body)) {
+      block.kinds |= getChangeKindBit(part.kind);
       if (part.kind === 'delete') block.deleted++;
       this.#addPart(part, header, atMs);
     }
-    if (++block.count === BLOCK_TXNS || end - block.offset >= BLOCK_BYTES) this.#endBlock();
+    if (++block.count === MAX_BLOCK_TXNS || end - block.offset >= MAX_BLOCK_BYTES) this.#endBlock();
   }
 
-  finish(damage: Damage | null): LogIndex {
+  finish(damage: LogCorruption | null): LogIndex {
     this.#endBlock();
-    return { blocks: this.#blocks, deletions: this.#deletions.kept(), damages: damage === null ? [] : [damage] };
+    return { blocks: this.#blocks, deletions: this.#deletions.getRetainedRuns(), damages: damage === null ? [] : [damage] };
   }
 
-  #addPart({ kind, path, body }: TxnPart, { zxid, sessionId: session }: TxnHeader, atMs: number): void {
+  #addPart({ kind, path, body }: TxnOperation, { zxid, sessionId: session }: TxnHeader, atMs: number): void {
     const ephemeral = createsEphemeral(body);
     if (ephemeral || kind === 'createSession' || kind === 'closeSession')
-      this.#keys.add(sessionKey(session, KeyRole.introduced));
+      this.#keys.add(toSessionBloomKey(session, BloomKeyRole.introduced));
     if (path === null) return;
-    this.#keys.add(pathKey(path, kind === 'setData' ? KeyRole.value : KeyRole.node, this.#keys));
-    if (ephemeral && this.#ephemerals.size < EPHEMERALS_MAX) this.#ephemerals.add(path);
+    this.#keys.add(toPathBloomKey(path, kind === 'setData' ? BloomKeyRole.value : BloomKeyRole.node, this.#keys));
+    if (ephemeral && this.#ephemerals.size < MAX_TRACKED_EPHEMERALS) this.#ephemerals.add(path);
     if (kind === 'closeSession') this.#ephemerals.delete(path);
-    if (body.type === Op.delete && !this.#ephemerals.delete(path)) {
+    if (body.type === OpCode.delete && !this.#ephemerals.delete(path)) {
       this.#deletions.add({ session, path, nodes: 1, firstZxid: zxid, lastZxid: zxid, firstMs: atMs, lastMs: atMs });
     }
   }
 
   #endBlock(): void {
     if (this.#block === null) return;
-    for (const session of this.#sessions) this.#keys.add(sessionKey(session, KeyRole.acted));
-    this.#blocks.push({ ...this.#block, bloom: bloomOf(this.#keys) });
+    for (const session of this.#sessions) this.#keys.add(toSessionBloomKey(session, BloomKeyRole.acted));
+    this.#blocks.push({ ...this.#block, bloom: createBloomFilter(this.#keys) });
     this.#keys.clear();
     this.#sessions.clear();
     this.#block = null;

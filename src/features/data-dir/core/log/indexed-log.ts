@@ -3,48 +3,48 @@
  * after that are ignored.
  */
 
-import { concatBytes, NO_BYTES } from '../../../../core/base/bytes.ts';
+import { concatBytes, EMPTY_BYTES } from '../../../../core/base/bytes.ts';
 import type { CancelSignal } from '../../../../core/base/signal.ts';
-import { entriesIn, type Damage } from '../../../../server/log/log-format.ts';
+import { parseLogEntries, type LogCorruption } from '../../../../server/log/log-format.ts';
 import { readLogFile } from '../../../../server/log/log-reader.ts';
 import { StorageError } from '../../../../server/log/storage-error.ts';
 import type { Transaction } from '../../../../server/txn/transaction.ts';
 import { CancelledError, UsageError } from '../../../../core/model/errors.ts';
 import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
-import type { DataFile } from '../ports.ts';
-import { IndexBuilder } from './index-builder.ts';
-import { decodeIndex, encodeIndex, type LogBlock, type LogIndex } from './index-format.ts';
-import { LogStatistics } from './log-statistics.ts';
+import type { DataDirFile } from '../ports.ts';
+import { LogIndexBuilder } from './index-builder.ts';
+import { decodeLogIndex, encodeLogIndex, type LogBlock, type LogIndex } from './index-format.ts';
+import { TxnLogStatistics } from './log-statistics.ts';
 
 /**
  * Reads a byte range into memory, so the range must be small.
  *
  * @throws UsageError FileFailed if the file cannot be read.
  */
-export async function readRange(file: DataFile, from: number, to: number): Promise<Uint8Array> {
+export async function readDataFileRange(file: DataDirFile, from: number, to: number): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];
   for await (const chunk of file.chunks(from, to)) chunks.push(chunk);
   return concatBytes(chunks);
 }
 
-export class IndexedLog {
-  readonly file: DataFile;
+export class IndexedTxnLog {
+  readonly file: DataDirFile;
   /** The zxid of the first transaction, or the zxid in the file name if the log has no transactions. */
   readonly zxid: bigint;
   /** Whether the log's first transaction can be read. */
   readonly hasTransactions: boolean;
   #index: Promise<LogIndex> | null = null;
-  #statistics: LogStatistics | null = null;
+  #statistics: TxnLogStatistics | null = null;
 
-  constructor(file: DataFile, zxid: bigint, hasTransactions: boolean) {
+  constructor(file: DataDirFile, zxid: bigint, hasTransactions: boolean) {
     this.file = file;
     this.zxid = zxid;
     this.hasTransactions = hasTransactions;
   }
 
   /** Returns a copy of this log that ignores the stored index. */
-  withoutIndex(): IndexedLog {
-    return new IndexedLog({ ...this.file, keptIndex: () => Promise.resolve(null) }, this.zxid, this.hasTransactions);
+  withoutIndex(): IndexedTxnLog {
+    return new IndexedTxnLog({ ...this.file, loadCachedIndex: () => Promise.resolve(null) }, this.zxid, this.hasTransactions);
   }
 
   /**
@@ -53,10 +53,10 @@ export class IndexedLog {
    * @throws UsageError FileFailed if the log cannot be read.
    * @throws CancelledError if the signal is cancelled.
    */
-  async statistics(signal: CancelSignal): Promise<LogStatistics> {
+  async statistics(signal: CancelSignal): Promise<TxnLogStatistics> {
     if (this.#statistics !== null) return this.#statistics;
-    const statistics = new LogStatistics();
-    await this.#scan(new IndexBuilder(), statistics, signal);
+    const statistics = new TxnLogStatistics();
+    await this.#scan(new LogIndexBuilder(), statistics, signal);
     return statistics;
   }
 
@@ -69,11 +69,11 @@ export class IndexedLog {
   async index(signal: CancelSignal): Promise<LogIndex> {
     for (;;) {
       throwIfCancelled(signal);
-      const making = (this.#index ??= this.#load(signal));
+      const pending = (this.#index ??= this.#load(signal));
       try {
-        return await making;
+        return await pending;
       } catch (error) {
-        if (this.#index === making) this.#index = null;
+        if (this.#index === pending) this.#index = null;
         // The caller that started the indexing may have cancelled it. In that case, retry with this caller's signal.
         if (!(error instanceof CancelledError)) throw error;
       }
@@ -83,29 +83,29 @@ export class IndexedLog {
   /** @throws UsageError FileFailed if the file cannot be read, or has changed since it was indexed. */
   async read(block: LogBlock): Promise<Transaction[]> {
     const txns = Array.from(
-      entriesIn(await readRange(this.file, block.offset, block.end), block.offset, block.end),
+      parseLogEntries(await readDataFileRange(this.file, block.offset, block.end), block.offset, block.end),
       ({ txn }) => txn,
     );
     if (txns.at(-1)?.header.zxid === block.lastZxid) return txns;
-    await this.file.keepIndex(NO_BYTES);
+    await this.file.saveCachedIndex(EMPTY_BYTES);
     throw new UsageError('FileFailed', `${this.file.name} has changed since it was indexed: open the files again`);
   }
 
   async #load(signal: CancelSignal): Promise<LogIndex> {
-    const kept = decodeIndex((await this.file.keptIndex()) ?? NO_BYTES);
-    if (kept !== null) return kept;
-    const builder = new IndexBuilder();
-    const statistics = new LogStatistics();
+    const stored = decodeLogIndex((await this.file.loadCachedIndex()) ?? EMPTY_BYTES);
+    if (stored !== null) return stored;
+    const builder = new LogIndexBuilder();
+    const statistics = new TxnLogStatistics();
     const damage = await this.#scan(builder, statistics, signal);
     this.#statistics = statistics;
     // A server is still writing this log, so an unreadable tail is incomplete and not damaged.
     if (await this.file.hasChanged()) return builder.finish(null);
     const index = builder.finish(damage);
-    await this.file.keepIndex(encodeIndex(index));
+    await this.file.saveCachedIndex(encodeLogIndex(index));
     return index;
   }
 
-  async #scan(builder: IndexBuilder, statistics: LogStatistics, signal: CancelSignal): Promise<Damage | null> {
+  async #scan(builder: LogIndexBuilder, statistics: TxnLogStatistics, signal: CancelSignal): Promise<LogCorruption | null> {
     const { file } = this;
     const storage = {
       size: () => Promise.resolve(file.bytes),

@@ -3,18 +3,18 @@
  * stored in the index.
  */
 
-import type { LogEntry } from '../../../../server/log/log-format.ts';
+import type { TxnLogEntry } from '../../../../server/log/log-format.ts';
 import type { TxnBody } from '../../../../server/txn/transaction.ts';
-import { formatId } from '../../../../core/model/zxid.ts';
-import { Op } from '../../../../core/wire/operations.ts';
-import { partsOf } from './parts.ts';
+import { formatHexId } from '../../../../core/model/zxid.ts';
+import { OpCode } from '../../../../core/wire/operations.ts';
+import { listTxnOperations } from './parts.ts';
 
 function countValueBytes(body: TxnBody): number {
-  if (body.type === Op.multi) return body.parts.reduce((sum, part) => sum + countValueBytes(part), 0);
+  if (body.type === OpCode.multi) return body.parts.reduce((sum, part) => sum + countValueBytes(part), 0);
   return 'data' in body ? (body.data?.length ?? 0) : 0;
 }
 
-export class LogStatistics {
+export class TxnLogStatistics {
   /** The largest entry, with its kind and zxid. */
   largest: { readonly bytes: number; readonly detail: string } | null = null;
   /** The largest amount of znode data in one transaction. */
@@ -22,11 +22,11 @@ export class LogStatistics {
   /** The zxid of the first `check` outside a multi. */
   checkZxid: bigint | null = null;
 
-  add({ txn: { header, body }, bytes }: LogEntry): void {
-    if (body.type === Op.check) this.checkZxid ??= header.zxid;
+  add({ txn: { header, body }, bytes }: TxnLogEntry): void {
+    if (body.type === OpCode.check) this.checkZxid ??= header.zxid;
     if (bytes.length > this.valueBytes) this.valueBytes = Math.max(this.valueBytes, countValueBytes(body));
     if (bytes.length <= (this.largest?.bytes ?? 0)) return;
-    const kind = body.type === Op.multi ? 'multi' : (partsOf(body)[0]?.kind ?? 'check');
-    this.largest = { bytes: bytes.length, detail: `${kind} ${formatId(header.zxid)}` };
+    const kind = body.type === OpCode.multi ? 'multi' : (listTxnOperations(body)[0]?.kind ?? 'check');
+    this.largest = { bytes: bytes.length, detail: `${kind} ${formatHexId(header.zxid)}` };
   }
 }

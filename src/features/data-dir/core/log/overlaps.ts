@@ -5,24 +5,24 @@
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
 import type { SkippedFile } from '../../contract.ts';
-import { follows } from '../../../../server/log/log-format.ts';
-import { counterOf } from '../../../../core/model/zxid.ts';
-import type { IndexedLog } from './indexed-log.ts';
-import { indexLogRange, type LogRange } from './log-range.ts';
+import { isConsecutiveZxid } from '../../../../server/log/log-format.ts';
+import { getZxidCounter } from '../../../../core/model/zxid.ts';
+import type { IndexedTxnLog } from './indexed-log.ts';
+import { getLogRangeFromIndex, type LogFileZxidRange } from './log-range.ts';
 
-export interface RangedLog extends LogRange {
-  readonly log: IndexedLog;
+export interface TxnLogWithRange extends LogFileZxidRange {
+  readonly log: IndexedTxnLog;
   /** Whether the file has the name that a server would give this log. */
   readonly hasOwnName: boolean;
 }
 
-type Pair = readonly [earlier: RangedLog, later: RangedLog];
+type Pair = readonly [earlier: TxnLogWithRange, later: TxnLogWithRange];
 
 /** A server starts a new log within a few transactions of each snapshot. */
 const ROLL_DISTANCE = 2n;
 
 /** @param logs The logs, sorted by their first zxid. */
-function findOverlaps(logs: readonly RangedLog[]): Pair[] {
+function findOverlaps(logs: readonly TxnLogWithRange[]): Pair[] {
   return logs.flatMap((earlier, index) => {
     const pairs: Pair[] = [];
     for (let next = index + 1; next < logs.length; next++) {
@@ -35,32 +35,32 @@ function findOverlaps(logs: readonly RangedLog[]): Pair[] {
 }
 
 /** Returns the session, cxid and time of a transaction as one string, or null if the log does not contain the zxid. */
-async function readIdentity(log: IndexedLog, zxid: bigint, signal: CancelSignal): Promise<string | null> {
+async function readIdentity(log: IndexedTxnLog, zxid: bigint, signal: CancelSignal): Promise<string | null> {
   const block = (await log.index(signal)).blocks.find((each) => each.firstZxid <= zxid && zxid <= each.lastZxid);
   const header = block && (await log.read(block)).find((txn) => txn.header.zxid === zxid)?.header;
   return header === undefined ? null : `${header.sessionId} ${header.cxid} ${header.timeMs}`;
 }
 
-async function agree([earlier, later]: Pair, signal: CancelSignal): Promise<boolean> {
+async function haveSameTransactions([earlier, later]: Pair, signal: CancelSignal): Promise<boolean> {
   for (const zxid of [later.firstZxid, earlier.lastZxid < later.lastZxid ? earlier.lastZxid : later.lastZxid])
     if ((await readIdentity(earlier.log, zxid, signal)) !== (await readIdentity(later.log, zxid, signal))) return false;
   return true;
 }
 
 /** Scores how well a log fits the snapshots and the logs that it does not overlap. */
-function scoreFit(own: RangedLog, logs: readonly RangedLog[], snapshotZxids: readonly bigint[]): number {
-  const scoreLink = (earlier?: RangedLog, later?: RangedLog): number => {
+function scoreFit(own: TxnLogWithRange, logs: readonly TxnLogWithRange[], snapshotZxids: readonly bigint[]): number {
+  const scoreLink = (earlier?: TxnLogWithRange, later?: TxnLogWithRange): number => {
     if (earlier === undefined || later === undefined) return 0;
     if (later.firstMs < earlier.lastMs) return -2;
     if (later.firstZxid === earlier.lastZxid + 1n) return 3;
-    return follows(earlier.lastZxid, later.firstZxid) ? 1 : 0;
+    return isConsecutiveZxid(earlier.lastZxid, later.firstZxid) ? 1 : 0;
   };
   const before = logs.filter(({ lastZxid }) => lastZxid < own.firstZxid).map((other) => scoreLink(other, own));
   const after = logs.filter(({ firstZxid }) => firstZxid > own.lastZxid).map((other) => scoreLink(own, other));
   const best = (scores: readonly number[]): number =>
     scores.length === 0 ? 0 : scores.reduce((a, b) => Math.max(a, b));
   const rolls = [own.firstZxid - 1n, own.lastZxid].filter((end) =>
-    snapshotZxids.some((zxid) => counterOf(zxid) !== 0 && zxid - end <= ROLL_DISTANCE && end - zxid <= ROLL_DISTANCE),
+    snapshotZxids.some((zxid) => getZxidCounter(zxid) !== 0 && zxid - end <= ROLL_DISTANCE && end - zxid <= ROLL_DISTANCE),
   );
   return best(before) + best(after) + rolls.length + (own.hasOwnName ? 2 : 0);
 }
@@ -69,7 +69,7 @@ function scoreFit(own: RangedLog, logs: readonly RangedLog[], snapshotZxids: rea
  * Given two consistent logs, returns the one that is fully contained in the other. Returns null if each has
  * transactions that the other lacks.
  */
-function findRedundant([earlier, later]: Pair): RangedLog | null {
+function findRedundant([earlier, later]: Pair): TxnLogWithRange | null {
   if (earlier.firstZxid === later.firstZxid && earlier.lastZxid === later.lastZxid)
     return later.hasOwnName ? earlier : later;
   if (later.lastZxid <= earlier.lastZxid) return later;
@@ -82,35 +82,35 @@ function findRedundant([earlier, later]: Pair): RangedLog | null {
  * @param probed The logs, sorted by their first zxid.
  * @returns The logs to skip.
  */
-export async function resolveOverlaps(
-  probed: readonly RangedLog[],
+export async function resolveLogOverlaps(
+  probed: readonly TxnLogWithRange[],
   snapshotZxids: readonly bigint[],
   signal: CancelSignal,
-): Promise<Map<IndexedLog, SkippedFile>> {
+): Promise<Map<IndexedTxnLog, SkippedFile>> {
   const suspects = new Set(findOverlaps(probed).flat());
-  const logs: RangedLog[] = [];
+  const logs: TxnLogWithRange[] = [];
   for (const each of probed)
-    logs.push(suspects.has(each) ? { ...each, ...(await indexLogRange(each.log, signal)) } : each);
+    logs.push(suspects.has(each) ? { ...each, ...(await getLogRangeFromIndex(each.log, signal)) } : each);
 
-  const skipped = new Map<IndexedLog, SkippedFile>();
-  const isOpen = (pair: Pair): boolean => !pair.some(({ log }) => skipped.has(log));
-  const skip = (loser: RangedLog, pair: Pair, reason: 'duplicate' | 'conflict'): void => {
+  const skipped = new Map<IndexedTxnLog, SkippedFile>();
+  const isUnresolved = (pair: Pair): boolean => !pair.some(({ log }) => skipped.has(log));
+  const skip = (loser: TxnLogWithRange, pair: Pair, reason: 'duplicate' | 'conflict'): void => {
     const other = (pair[0] === loser ? pair[1] : pair[0]).log.file.name;
     const confidence = reason === 'duplicate' ? 'confirmed' : 'inferred';
     skipped.set(loser.log, { name: loser.log.file.name, reason, other, confidence });
   };
   const conflicts: Pair[] = [];
   for (const pair of findOverlaps(logs)) {
-    if (!isOpen(pair)) continue;
+    if (!isUnresolved(pair)) continue;
     const redundant = findRedundant(pair);
-    if (!(await agree(pair, signal))) conflicts.push(pair);
+    if (!(await haveSameTransactions(pair, signal))) conflicts.push(pair);
     else if (redundant !== null) skip(redundant, pair, 'duplicate');
   }
-  for (let open = conflicts.filter(isOpen); open.length > 0; open = open.filter(isOpen)) {
-    const kept = logs.filter(({ log }) => !skipped.has(log));
-    const ranked = [...new Set(open.flat())].map((each) => {
-      const pairs = open.filter((pair) => pair.includes(each));
-      return { each, pairs, score: scoreFit(each, kept, snapshotZxids) - pairs.length };
+  for (let unresolved = conflicts.filter(isUnresolved); unresolved.length > 0; unresolved = unresolved.filter(isUnresolved)) {
+    const remaining = logs.filter(({ log }) => !skipped.has(log));
+    const ranked = [...new Set(unresolved.flat())].map((each) => {
+      const pairs = unresolved.filter((pair) => pair.includes(each));
+      return { each, pairs, score: scoreFit(each, remaining, snapshotZxids) - pairs.length };
     });
     // With equal scores, the log that was written last is kept.
     const [worst] = ranked.sort((a, b) => a.score - b.score || a.each.lastMs - b.each.lastMs);

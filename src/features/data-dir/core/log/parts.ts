@@ -1,42 +1,42 @@
 /** Splits a transaction into its operations on individual znodes. */
 
-import type { ChangeKind } from '../../contract.ts';
+import type { TxnChangeKind } from '../../contract.ts';
 import type { TxnBody } from '../../../../server/txn/transaction.ts';
-import { Op } from '../../../../core/wire/operations.ts';
+import { OpCode } from '../../../../core/wire/operations.ts';
 
-export interface TxnPart {
-  readonly kind: ChangeKind;
+export interface TxnOperation {
+  readonly kind: TxnChangeKind;
   readonly path: string | null;
   readonly body: TxnBody;
 }
 
-const KINDS: Readonly<Record<Exclude<TxnBody['type'], 13 | 14>, ChangeKind>> = {
-  [Op.create]: 'create',
-  [Op.create2]: 'create',
-  [Op.createContainer]: 'create',
-  [Op.createTtl]: 'create',
-  [Op.delete]: 'delete',
-  [Op.deleteContainer]: 'delete',
-  [Op.setData]: 'setData',
-  [Op.reconfig]: 'reconfig',
-  [Op.setAcl]: 'setACL',
-  [Op.createSession]: 'createSession',
-  [Op.closeSession]: 'closeSession',
-  [Op.error]: 'error',
+const KINDS: Readonly<Record<Exclude<TxnBody['type'], 13 | 14>, TxnChangeKind>> = {
+  [OpCode.create]: 'create',
+  [OpCode.create2]: 'create',
+  [OpCode.createContainer]: 'create',
+  [OpCode.createTtl]: 'create',
+  [OpCode.delete]: 'delete',
+  [OpCode.deleteContainer]: 'delete',
+  [OpCode.setData]: 'setData',
+  [OpCode.reconfig]: 'reconfig',
+  [OpCode.setAcl]: 'setACL',
+  [OpCode.createSession]: 'createSession',
+  [OpCode.closeSession]: 'closeSession',
+  [OpCode.error]: 'error',
 };
 
 /**
  * A failed multi has no effect and becomes a single error. A closeSession becomes one operation for each ephemeral
  * znode that it lists.
  */
-export function partsOf(body: TxnBody): readonly TxnPart[] {
-  if (body.type === Op.check) return [];
-  if (body.type === Op.multi) {
-    const failed = body.parts.find(({ type }) => type === Op.error);
-    return failed === undefined ? body.parts.flatMap(partsOf) : partsOf(failed);
+export function listTxnOperations(body: TxnBody): readonly TxnOperation[] {
+  if (body.type === OpCode.check) return [];
+  if (body.type === OpCode.multi) {
+    const failed = body.parts.find(({ type }) => type === OpCode.error);
+    return failed === undefined ? body.parts.flatMap(listTxnOperations) : listTxnOperations(failed);
   }
   const kind = KINDS[body.type];
-  if (body.type === Op.closeSession && body.paths?.length) return body.paths.map((path) => ({ kind, path, body }));
+  if (body.type === OpCode.closeSession && body.paths?.length) return body.paths.map((path) => ({ kind, path, body }));
   return [{ kind, path: 'path' in body ? body.path : null, body }];
 }
 

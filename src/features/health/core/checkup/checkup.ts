@@ -3,16 +3,16 @@
  * `unknown`.
  */
 
-import type { CheckupPoint, HealthFinding } from '../../contract.ts';
+import type { HealthCheckResult, HealthFinding } from '../../contract.ts';
 import { CONFIDENCE_LEVELS, weakestConfidence, type Confidence } from '../../../../core/model/confidence.ts';
-import { valueOf } from '../metrics.ts';
-import { breachesOf, tagProduct, type Breach } from '../rules/breaches.ts';
-import { RULES, type RuleName, type Rules } from '../rules/rules.ts';
-import { figureOf } from '../sampler.ts';
-import { POINT_NAMES, type PointName } from '../messages/points.ts';
-import type { CheckResult, CheckupFacts, UnknownReason } from './facts.ts';
-import { releaseOrder } from './known-faults.ts';
-import { SETUP_CHECKS } from './setup-checks.ts';
+import { getSampleValue } from '../metrics.ts';
+import { findRuleViolations, tagKeeperFinding, type AlertRuleViolation } from '../rules/breaches.ts';
+import { BUILT_IN_ALERT_RULES, type AlertRuleName, type AlertRulesConfig } from '../rules/rules.ts';
+import { getMntrMetric } from '../sampler.ts';
+import { HEALTH_CHECK_NAMES, type HealthCheckName } from '../messages/points.ts';
+import type { HealthCheckOutcome, HealthCheckInput, HealthCheckUnknownReason } from './facts.ts';
+import { toComparableVersion } from './known-faults.ts';
+import { ENSEMBLE_SETUP_CHECKS } from './setup-checks.ts';
 
 interface Requirements {
   /** The four-letter commands that provide the input. */
@@ -29,7 +29,7 @@ interface Requirements {
   readonly inferredPass?: true;
 }
 
-const REQUIREMENTS: Readonly<Record<PointName, Requirements>> = {
+const REQUIREMENTS: Readonly<Record<HealthCheckName, Requirements>> = {
   leader: { command: 'srvr' },
   down: { command: 'srvr' },
   login: {},
@@ -61,25 +61,25 @@ const REQUIREMENTS: Readonly<Record<PointName, Requirements>> = {
   words: { command: 'mntr, conf, cons', everyServer: true },
 };
 
-const STATES = ['wrong', 'risky', 'note', 'unknown', 'fine'] as const;
-const OF_ENSEMBLES: readonly PointName[] = ['leader', 'lag', 'consistency', 'hosts', 'settings', 'listed'];
-const isSetup = (point: PointName): point is keyof typeof SETUP_CHECKS => point in SETUP_CHECKS;
+const STATE_ORDER = ['wrong', 'risky', 'note', 'unknown', 'fine'] as const;
+const ENSEMBLE_ONLY_CHECKS: readonly HealthCheckName[] = ['leader', 'lag', 'consistency', 'hosts', 'settings', 'listed'];
+const isSetupCheck = (check: HealthCheckName): check is keyof typeof ENSEMBLE_SETUP_CHECKS => check in ENSEMBLE_SETUP_CHECKS;
 
 /** Returns the result of every applicable check, most severe first. The durations of alert rules are ignored. */
-export function judgeCheckup(rules: Rules, facts: CheckupFacts): CheckupPoint[] {
-  const breaches = breachesOf(rules, facts);
-  return POINT_NAMES.filter((point) => appliesTo(point, rules, facts))
-    .map((point) => {
-      const result = isSetup(point) ? SETUP_CHECKS[point](facts) : checkRule(point, breaches, rules, facts);
-      return describeResult(point, result, facts);
+export function evaluateHealthChecks(rules: AlertRulesConfig, input: HealthCheckInput): HealthCheckResult[] {
+  const violations = findRuleViolations(rules, input);
+  return HEALTH_CHECK_NAMES.filter((check) => appliesTo(check, rules, input))
+    .map((check) => {
+      const result = isSetupCheck(check) ? ENSEMBLE_SETUP_CHECKS[check](input) : checkRule(check, violations, rules, input);
+      return toCheckResult(check, result, input);
     })
-    .sort((a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state));
+    .sort((a, b) => STATE_ORDER.indexOf(a.state) - STATE_ORDER.indexOf(b.state));
 }
 
-function appliesTo(point: PointName, rules: Rules, { status, health, session, details }: CheckupFacts): boolean {
-  if (status.isKeeper === true && REQUIREMENTS[point].keeper === 'absent') return false;
-  if (status.servers.length === 1 && health.verdict === 'single' && OF_ENSEMBLES.includes(point)) return false;
-  switch (point) {
+function appliesTo(check: HealthCheckName, rules: AlertRulesConfig, { status, health, session, details }: HealthCheckInput): boolean {
+  if (status.isKeeper === true && REQUIREMENTS[check].keeper === 'absent') return false;
+  if (status.servers.length === 1 && health.verdict === 'single' && ENSEMBLE_ONLY_CHECKS.includes(check)) return false;
+  switch (check) {
     case 'login':
       // This check is shown only if it fails. It cannot pass, because a server accepts a wrong digest password
       // silently.
@@ -91,28 +91,28 @@ function appliesTo(point: PointName, rules: Rules, { status, health, session, de
       return !health.weighed;
     case 'version':
       // Apache's security advisories do not apply to the embedded server.
-      return details.length === 0 || details.some((one) => one.status.product !== 'zooscope');
+      return details.length === 0 || details.some((detail) => detail.status.product !== 'zooscope');
     default:
-      return isSetup(point) || rules.settings[point].on;
+      return isSetupCheck(check) || rules.settings[check].on;
   }
 }
 
 function checkRule(
-  point: RuleName | 'path',
-  breaches: readonly Breach[],
-  rules: Rules,
-  facts: CheckupFacts,
-): CheckResult {
-  const found = breaches
-    .filter(({ rule }) => rule === point || (rule === 'unreachable' && point === 'down'))
+  check: AlertRuleName | 'path',
+  violations: readonly AlertRuleViolation[],
+  rules: AlertRulesConfig,
+  input: HealthCheckInput,
+): HealthCheckOutcome {
+  const findings = violations
+    .filter(({ rule }) => rule === check || (rule === 'unreachable' && check === 'down'))
     .map(({ finding }) => finding)
     // The `consistency` check reports diverged servers.
     .filter(({ code }) => code !== 'diverged');
-  if (point === 'path') return found.length === 0 && facts.paths.size < rules.paths.length ? null : found;
-  if (found.length === 0) return checkRuleInput(point, facts);
+  if (check === 'path') return findings.length === 0 && input.paths.size < rules.paths.length ? null : findings;
+  if (findings.length === 0) return checkRuleInput(check, input);
   // A single sample of a fluctuating metric does not show that the problem persists.
-  if (RULES[point].lullMs === undefined) return found;
-  return found.map((each) => ({
+  if (BUILT_IN_ALERT_RULES[check].lullMs === undefined) return findings;
+  return findings.map((each) => ({
     ...each,
     tone: 'risky',
     confidence: weakestConfidence([each.confidence, 'inferred']),
@@ -120,14 +120,14 @@ function checkRule(
 }
 
 /** Determines whether a rule with no violations had enough input to count as passed. */
-function checkRuleInput(point: RuleName, { details, sample, states, status }: CheckupFacts): CheckResult {
-  const { metric } = RULES[point];
+function checkRuleInput(check: AlertRuleName, { details, sample, states, status }: HealthCheckInput): HealthCheckOutcome {
+  const { metric } = BUILT_IN_ALERT_RULES[check];
   const measured = details
-    .map((one) => one.status)
-    .filter(({ server }) => metric === undefined || !Number.isNaN(valueOf(sample, server, metric)));
+    .map((detail) => detail.status)
+    .filter(({ server }) => metric === undefined || !Number.isNaN(getSampleValue(sample, server, metric)));
   const hasRole = (...roles: readonly string[]): boolean => measured.some(({ role }) => roles.includes(role ?? ''));
   const isComplete = measured.length > 0 && measured.length === details.length;
-  switch (point) {
+  switch (check) {
     case 'leader':
       return hasRole('leader', 'follower', 'observer', 'standalone') ? [] : null;
     case 'down':
@@ -135,13 +135,13 @@ function checkRuleInput(point: RuleName, { details, sample, states, status }: Ch
     case 'packet':
       // Every write passes through the leader, so the leader's packet sizes are sufficient.
       if (hasRole('leader', 'standalone')) return [];
-      return details.length > 0 && details.every((one) => one.status.role === 'follower') ? 'partial' : null;
+      return details.length > 0 && details.every((detail) => detail.status.role === 'follower') ? 'partial' : null;
     case 'lag':
       if (isComplete && (status.isKeeper === true || (hasRole('leader') && measured.length > 1))) return [];
       return status.isKeeper === true || details.length === 0 ? null : 'epoch';
     case 'fsync':
       if (isComplete) return [];
-      return details.some((one) => figureOf(one.status, 'cnt_fsynctime') === 0) ? 'idle' : null;
+      return details.some((detail) => getMntrMetric(detail.status, 'cnt_fsynctime') === 0) ? 'idle' : null;
     default:
       return isComplete ? [] : null;
   }
@@ -151,67 +151,67 @@ function checkRuleInput(point: RuleName, { details, sample, states, status }: Ch
  * Returns whether a server in the connect string did not report its state, or the ensemble has members that are not in
  * it.
  */
-function lacksServers({ details, members, health }: CheckupFacts, listed: number): boolean {
+function lacksServers({ details, members, health }: HealthCheckInput, listed: number): boolean {
   return health.verdict === 'member' || details.length < Math.max(listed, members.length, health.all);
 }
 
-function describeResult(point: PointName, result: CheckResult, facts: CheckupFacts): CheckupPoint {
-  const unknown = { point, state: 'unknown', confidence: 'unknown', findings: [] as HealthFinding[] } as const;
-  if (result === null) return { ...unknown, ...explainMissingInput(point, facts) };
+function toCheckResult(check: HealthCheckName, result: HealthCheckOutcome, input: HealthCheckInput): HealthCheckResult {
+  const unknown = { point: check, state: 'unknown', confidence: 'unknown', findings: [] as HealthFinding[] } as const;
+  if (result === null) return { ...unknown, ...explainMissingInput(check, input) };
   if (typeof result === 'string') return { ...unknown, reason: result };
-  const state = STATES.find((each) => result.some(({ tone }) => tone === each));
+  const state = STATE_ORDER.find((each) => result.some(({ tone }) => tone === each));
   if (state !== undefined) {
     const levels = result.filter(({ tone }) => tone === state).map(({ confidence }) => confidence);
     const confidence = CONFIDENCE_LEVELS.find((level) => levels.includes(level)) ?? 'unknown';
-    return { point, state, confidence, findings: result.map((finding) => tagProduct(finding, facts.status)) };
+    return { point: check, state, confidence, findings: result.map((finding) => tagKeeperFinding(finding, input.status)) };
   }
-  if (REQUIREMENTS[point].everyServer && lacksServers(facts, facts.status.servers.length))
+  if (REQUIREMENTS[check].everyServer && lacksServers(input, input.status.servers.length))
     return { ...unknown, reason: 'partial' };
-  return { point, state: 'fine', confidence: ratePass(point, facts), findings: [] };
+  return { point: check, state: 'fine', confidence: getPassConfidence(check, input), findings: [] };
 }
 
-function ratePass(point: PointName, { status: { members } }: CheckupFacts): Confidence {
+function getPassConfidence(check: HealthCheckName, { status: { members } }: HealthCheckInput): Confidence {
   // If the members' names differ from those in the connect string, only their number was compared.
-  if (point === 'listed') return members?.every(({ server }) => server !== null) ? 'confirmed' : 'inferred';
-  return REQUIREMENTS[point].inferredPass ? 'inferred' : 'confirmed';
+  if (check === 'listed') return members?.every(({ server }) => server !== null) ? 'confirmed' : 'inferred';
+  return REQUIREMENTS[check].inferredPass ? 'inferred' : 'confirmed';
 }
 
 /** Whether every server gave a usable reply to a four-letter command, or to its AdminServer equivalent. */
-function isAnsweredByAll(command: string, { details, sample, status }: CheckupFacts): boolean {
+function isAnsweredByAll(command: string, { details, sample, status }: HealthCheckInput): boolean {
   if (command === 'srvr') return details.length === status.servers.length;
-  return details.every(({ status: own, settings, clients }) => {
+  return details.every(({ status: serverStatus, settings, clients }) => {
     const replies: Readonly<Record<string, boolean>> = {
-      mntr: !Number.isNaN(figureOf(own, 'watch_count')),
+      mntr: !Number.isNaN(getMntrMetric(serverStatus, 'watch_count')),
       conf: settings !== null,
-      cons: clients !== null || own.product === 'keeper',
-      envi: !Number.isNaN(valueOf(sample, own.server, 'memory')),
-      dirs: !Number.isNaN(valueOf(sample, own.server, 'disk')),
-      lgif: own.lag !== null,
+      cons: clients !== null || serverStatus.product === 'keeper',
+      envi: !Number.isNaN(getSampleValue(sample, serverStatus.server, 'memory')),
+      dirs: !Number.isNaN(getSampleValue(sample, serverStatus.server, 'disk')),
+      lgif: serverStatus.lag !== null,
     };
     return replies[command] === true;
   });
 }
 
-function findRequiredRelease(point: PointName, { details }: CheckupFacts): string | undefined {
+function findRequiredRelease(check: HealthCheckName, { details }: HealthCheckInput): string | undefined {
   // Before 3.6, mntr has only the proposal sizes of a leader, so a standalone server reports no sizes.
-  if (point === 'packet' && details.some((one) => one.status.role === 'standalone')) return '3.6';
-  return REQUIREMENTS[point].release;
+  if (check === 'packet' && details.some((detail) => detail.status.role === 'standalone')) return '3.6';
+  return REQUIREMENTS[check].release;
 }
 
 function explainMissingInput(
-  point: PointName,
-  facts: CheckupFacts,
-): { readonly reason: UnknownReason; readonly needs?: string } {
-  const { session, details, status } = facts;
-  const { command = 'srvr', keeper } = REQUIREMENTS[point];
-  const release = findRequiredRelease(point, facts);
-  if (['acl', 'quotas', 'path'].includes(point)) return { reason: session === 'stands' ? 'nodes' : 'noSession' };
+  check: HealthCheckName,
+  input: HealthCheckInput,
+): { readonly reason: HealthCheckUnknownReason; readonly needs?: string } {
+  const { session, details, status } = input;
+  const { command = 'srvr', keeper } = REQUIREMENTS[check];
+  const release = findRequiredRelease(check, input);
+  if (['acl', 'quotas', 'path'].includes(check)) return { reason: session === 'stands' ? 'nodes' : 'noSession' };
   if (status.isKeeper === true && keeper === 'unreported') return { reason: 'keeper' };
-  if (release !== undefined && details.some((one) => releaseOrder(one.status.version ?? '') < releaseOrder(release)))
+  if (release !== undefined && details.some((detail) => toComparableVersion(detail.status.version ?? '') < toComparableVersion(release)))
     return { reason: 'release', needs: release };
-  if (['voters', 'hosts', 'listed'].includes(point)) return { reason: session === 'stands' ? 'members' : 'noSession' };
+  if (['voters', 'hosts', 'listed'].includes(check)) return { reason: session === 'stands' ? 'members' : 'noSession' };
   if (details.length === 0) return { reason: 'noServer' };
-  const missing = command.split(', ').filter((each) => !isAnsweredByAll(each, facts));
+  const missing = command.split(', ').filter((each) => !isAnsweredByAll(each, input));
   return missing.length > 0
     ? { reason: 'untold', needs: missing.join(', ') }
     : { reason: 'unreported', needs: command };

@@ -1,14 +1,14 @@
 /** Defines the input of the health checks, and the outcome of one check. */
 
 import type { ServerStatus } from '../../../../app/contract/cluster.ts';
-import type { CheckupPoint, HealthFinding } from '../../contract.ts';
+import type { HealthCheckResult, HealthFinding } from '../../contract.ts';
 import type { Quota } from '../../../quotas/contract.ts';
 import type { Acl } from '../../../../core/model/acl.ts';
 import type { EnsembleMember } from '../../../../core/model/server-names.ts';
-import type { Evidence } from '../rules/breaches.ts';
+import type { AlertRuleInput } from '../rules/breaches.ts';
 
 /** The details of a server that is serving. A field is null if the server did not report it. */
-export interface ServerDetails {
+export interface HealthCheckServerDetails {
   readonly status: ServerStatus;
   /** The server's settings, keyed by their names in the output of `conf`. */
   readonly settings: ReadonlyMap<string, string> | null;
@@ -19,28 +19,28 @@ export interface ServerDetails {
 }
 
 /** The ACLs of the root and its children. */
-export interface TopAcls {
+export interface TopLevelAcls {
   /** The ACL of each path, or null if this connection may not read it. */
   readonly byPath: ReadonlyMap<string, readonly Acl[] | null>;
   /** Whether the root has more children than were read. */
   readonly more: boolean;
 }
 
-export interface CheckupFacts extends Evidence {
+export interface HealthCheckInput extends AlertRuleInput {
   readonly session: 'stands' | 'loginFailed' | 'loginMissing' | 'none';
-  readonly details: readonly ServerDetails[];
+  readonly details: readonly HealthCheckServerDetails[];
   /** The ensemble's members. Empty for a standalone server, or if the configuration is unknown. */
   readonly members: readonly EnsembleMember[];
   /** Null if no ACL could be read. */
-  readonly acls: TopAcls | null;
+  readonly acls: TopLevelAcls | null;
   /** Null if the quotas could not be read. `more` is true if the list is incomplete. */
   readonly quotas: { readonly quotas: readonly Quota[]; readonly more: boolean } | null;
 }
 
-export type UnknownReason = NonNullable<CheckupPoint['reason']>;
+export type HealthCheckUnknownReason = NonNullable<HealthCheckResult['reason']>;
 
 /**
  * The outcome of a check: its findings (empty if it passed), the reason why the result is unknown, or null if its input
  * is missing.
  */
-export type CheckResult = HealthFinding[] | UnknownReason | null;
+export type HealthCheckOutcome = HealthFinding[] | HealthCheckUnknownReason | null;

@@ -76,7 +76,7 @@ const ADVISORIES: Readonly<Record<string, readonly (readonly [from: string, befo
 };
 
 /** Converts a version string to a number that sorts in release order. Returns NaN if it is not a version. */
-export function releaseOrder(version: string): number {
+export function toComparableVersion(version: string): number {
   const [, major, minor, patch = '0'] = /^(\d+)\.(\d+)(?:\.(\d+))?/.exec(version) ?? [];
   return Number(major) * 1e6 + Number(minor) * 1e3 + Number(patch);
 }
@@ -86,12 +86,12 @@ export function releaseOrder(version: string): number {
  *
  * @returns Null for a version that cannot be parsed, is older than 3.4, or is newer than the list.
  */
-export function knownFaults(version: string): { readonly faults: readonly string[]; readonly fixedIn: string } | null {
-  const own = releaseOrder(version);
-  const fixedIn = own < releaseOrder('3.9') ? '3.8.8' : '3.9.7';
-  if (!(own >= releaseOrder('3.4') && own <= releaseOrder(fixedIn))) return null;
+export function findSecurityAdvisories(version: string): { readonly faults: readonly string[]; readonly fixedIn: string } | null {
+  const versionNumber = toComparableVersion(version);
+  const fixedIn = versionNumber < toComparableVersion('3.9') ? '3.8.8' : '3.9.7';
+  if (!(versionNumber >= toComparableVersion('3.4') && versionNumber <= toComparableVersion(fixedIn))) return null;
   const faults = Object.entries(ADVISORIES).filter(([, ranges]) =>
-    ranges.some(([from, before]) => own >= releaseOrder(from) && own < releaseOrder(before)),
+    ranges.some(([from, before]) => versionNumber >= toComparableVersion(from) && versionNumber < toComparableVersion(before)),
   );
   return { faults: faults.map(([name]) => name), fixedIn };
 }

@@ -1,19 +1,19 @@
 /** Exports the charts of the Health view as a Grafana dashboard, with the alert rules' limits as thresholds. */
 
-import { METRIC_NAMES, METRICS } from '../metrics.ts';
-import { RULE_NAMES, RULES, type Rules } from '../rules/rules.ts';
-import { METRIC_WORDS } from '../messages/metrics.ts';
-import { queriesOf, type ExportTarget } from './prometheus-rules.ts';
+import { HEALTH_METRIC_NAMES, HEALTH_METRICS } from '../metrics.ts';
+import { ALERT_RULE_NAMES, BUILT_IN_ALERT_RULES, type AlertRulesConfig } from '../rules/rules.ts';
+import { HEALTH_METRIC_LABELS } from '../messages/metrics.ts';
+import { buildPrometheusQueries, type PrometheusExportTarget } from './prometheus-rules.ts';
 
-const UNITS = { count: 'short', ms: 'ms', bytes: 'decbytes', percent: 'percent' };
-const PANEL = { w: 12, h: 7 };
+const GRAFANA_UNITS = { count: 'short', ms: 'ms', bytes: 'decbytes', percent: 'percent' };
+const PANEL_SIZE = { w: 12, h: 7 };
 
 /** Returns the JSON for Grafana's "Import dashboard" page. */
-export function grafanaDashboard(rules: Rules, target: ExportTarget): string {
-  const queries = queriesOf(target);
+export function buildGrafanaDashboard(rules: AlertRulesConfig, target: PrometheusExportTarget): string {
+  const queries = buildPrometheusQueries(target);
   const datasource = { type: 'prometheus', uid: '$datasource' };
-  const panels = METRIC_NAMES.filter((metric) => metric in queries).map((metric, index) => {
-    const rule = RULE_NAMES.find((name) => RULES[name].metric === metric && rules.settings[name].on);
+  const panels = HEALTH_METRIC_NAMES.filter((metric) => metric in queries).map((metric, index) => {
+    const rule = ALERT_RULE_NAMES.find((name) => BUILT_IN_ALERT_RULES[name].metric === metric && rules.settings[name].on);
     const steps = [
       { color: 'green', value: null },
       ...(rule === undefined ? [] : [{ color: 'red', value: rules.settings[rule].limit }]),
@@ -23,14 +23,14 @@ export function grafanaDashboard(rules: Rules, target: ExportTarget): string {
     return {
       id: index + 1,
       type: 'timeseries',
-      title: METRIC_WORDS[metric].name,
-      description: METRIC_WORDS[metric].unit,
+      title: HEALTH_METRIC_LABELS[metric].name,
+      description: HEALTH_METRIC_LABELS[metric].unit,
       datasource,
-      gridPos: { ...PANEL, x: (index % 2) * PANEL.w, y: Math.floor(index / 2) * PANEL.h },
+      gridPos: { ...PANEL_SIZE, x: (index % 2) * PANEL_SIZE.w, y: Math.floor(index / 2) * PANEL_SIZE.h },
       targets: [{ refId: 'A', datasource, expr, legendFormat: `{{${label}}}` }],
       fieldConfig: {
         defaults: {
-          unit: UNITS[METRICS[metric].unit],
+          unit: GRAFANA_UNITS[HEALTH_METRICS[metric].unit],
           min: 0,
           thresholds: { mode: 'absolute', steps },
           custom: { thresholdsStyle: { mode: 'line' } },

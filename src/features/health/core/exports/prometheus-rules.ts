@@ -1,12 +1,12 @@
 /** Exports the alert rules as Prometheus alerting rules, using the metric names of a given ZooKeeper release. */
 
-import { releaseOrder } from '../checkup/known-faults.ts';
-import type { MetricName } from '../metrics.ts';
-import { RULE_NAMES, RULES, WINDOW_MS, type RuleName, type Rules } from '../rules/rules.ts';
-import { MINUTE, SECOND, type Unit } from '../units.ts';
-import { fillIn, type FindingCode, type FindingText } from '../messages/wording.ts';
+import { toComparableVersion } from '../checkup/known-faults.ts';
+import type { HealthMetricName } from '../metrics.ts';
+import { ALERT_RULE_NAMES, BUILT_IN_ALERT_RULES, ALERT_RULE_WINDOW_MS, type AlertRuleName, type AlertRulesConfig } from '../rules/rules.ts';
+import { MS_PER_MINUTE, MS_PER_SECOND, type MetricUnit } from '../units.ts';
+import { renderFindingTemplate, type HealthFindingCode, type HealthFindingText } from '../messages/wording.ts';
 
-export interface ExportTarget {
+export interface PrometheusExportTarget {
   /** The servers' ZooKeeper release, such as `3.8`. */
   readonly release: string;
   /**
@@ -17,51 +17,51 @@ export interface ExportTarget {
   readonly packetBytesMax: number;
 }
 
-const quoted = (text: string): string => JSON.stringify(text);
-const ownOf = ({ job }: ExportTarget, name: string, more = ''): string =>
-  `zooscope_${name}{job=${quoted(`${job}-zooscope`)}${more}}`;
-const hasProvider = ({ release }: ExportTarget): boolean => releaseOrder(release) >= releaseOrder('3.6');
+const quote = (text: string): string => JSON.stringify(text);
+const buildZooscopeSelector = ({ job }: PrometheusExportTarget, name: string, extraLabels = ''): string =>
+  `zooscope_${name}{job=${quote(`${job}-zooscope`)}${extraLabels}}`;
+const hasPrometheusProvider = ({ release }: PrometheusExportTarget): boolean => toComparableVersion(release) >= toComparableVersion('3.6');
 /** Servers before 3.6 have no Prometheus endpoint. Their exporters use the `mntr` names, which start with `zk_`. */
-const nameOf = (target: ExportTarget, name: string, more = ''): string =>
-  `${hasProvider(target) ? '' : 'zk_'}${name}{job=${quoted(target.job)}${more}}`;
+const buildServerSelector = (target: PrometheusExportTarget, name: string, extraLabels = ''): string =>
+  `${hasPrometheusProvider(target) ? '' : 'zk_'}${name}{job=${quote(target.job)}${extraLabels}}`;
 
 /** Returns a PromQL query for each metric that the release provides. Each query yields the metric's own unit. */
-export function queriesOf(target: ExportTarget): Partial<Record<MetricName, string>> {
-  const of = (name: string, more = ''): string => nameOf(target, name, more);
-  const rate = (name: string): string => `rate(${of(name)}[2m])`;
-  const always = {
-    latency: `1000 * ${ownOf(target, 'latency_seconds')}`,
+export function buildPrometheusQueries(target: PrometheusExportTarget): Partial<Record<HealthMetricName, string>> {
+  const selector = (name: string, extraLabels = ''): string => buildServerSelector(target, name, extraLabels);
+  const rate = (name: string): string => `rate(${selector(name)}[2m])`;
+  const commonQueries = {
+    latency: `1000 * ${buildZooscopeSelector(target, 'latency_seconds')}`,
     requests: rate('packets_received'),
-    outstanding: of('outstanding_requests'),
-    lag: ownOf(target, 'lag_transactions'),
-    probe: `1000 * ${ownOf(target, 'probe_seconds')}`,
-    connections: of('num_alive_connections'),
-    watches: of('watch_count'),
-    nodes: `max by (job) (${of('znode_count')})`,
-    data: `max by (job) (${of('approximate_data_size')})`,
-    descriptors: `100 * ${of('open_file_descriptor_count')} / ${of('max_file_descriptor_count')}`,
-    disk: ownOf(target, 'disk_bytes'),
+    outstanding: selector('outstanding_requests'),
+    lag: buildZooscopeSelector(target, 'lag_transactions'),
+    probe: `1000 * ${buildZooscopeSelector(target, 'probe_seconds')}`,
+    connections: selector('num_alive_connections'),
+    watches: selector('watch_count'),
+    nodes: `max by (job) (${selector('znode_count')})`,
+    data: `max by (job) (${selector('approximate_data_size')})`,
+    descriptors: `100 * ${selector('open_file_descriptor_count')} / ${selector('max_file_descriptor_count')}`,
+    disk: buildZooscopeSelector(target, 'disk_bytes'),
   };
-  if (!hasProvider(target)) return always;
+  if (!hasPrometheusProvider(target)) return commonQueries;
   // ZooKeeper 3.10 uses version 1 of the Prometheus Java client, which renames counters and JVM metrics.
-  const renamed = releaseOrder(target.release) >= releaseOrder('3.10');
-  const counter = (name: string): string => of(renamed ? `${name}_total` : name);
+  const renamed = toComparableVersion(target.release) >= toComparableVersion('3.10');
+  const counter = (name: string): string => selector(renamed ? `${name}_total` : name);
   const heap = (part: string): string =>
-    of(renamed ? `jvm_memory_${part}_bytes` : `jvm_memory_bytes_${part}`, ',area="heap"');
-  const window = `[${WINDOW_MS / MINUTE}m]`;
-  const risen = (name: string): string => `(${of(name)} and delta(${of(name)}${window}) > 0)`;
+    selector(renamed ? `jvm_memory_${part}_bytes` : `jvm_memory_bytes_${part}`, ',area="heap"');
+  const window = `[${ALERT_RULE_WINDOW_MS / MS_PER_MINUTE}m]`;
+  const ifIncreased = (name: string): string => `(${selector(name)} and delta(${selector(name)}${window}) > 0)`;
   const mismatches = `increase(${counter('digest_mismatches_count')}${window})`;
   // 3.6 has no leader_unavailable_time. Every voter counts each election, but a follower also counts its own rejoins, so
   // the minimum is taken. Observers count nothing.
-  const voted = of('election_time_count');
+  const electionCount = selector('election_time_count');
   const elections =
-    releaseOrder(target.release) >= releaseOrder('3.7')
-      ? `sum by (job) (increase(${of('leader_unavailable_time_count')}${window}))`
-      : `min by (job) (increase(${voted}${window}) and ${voted} > 0)`;
-  const write = risen('max_proposal_size');
-  const reply = risen('max_client_response_size');
+    toComparableVersion(target.release) >= toComparableVersion('3.7')
+      ? `sum by (job) (increase(${selector('leader_unavailable_time_count')}${window}))`
+      : `min by (job) (increase(${electionCount}${window}) and ${electionCount} > 0)`;
+  const write = ifIncreased('max_proposal_size');
+  const reply = ifIncreased('max_client_response_size');
   return {
-    ...always,
+    ...commonQueries,
     latency: `(${rate('readlatency_sum')} + ${rate('updatelatency_sum')}) / (${rate('readlatency_count')} + ${rate('updatelatency_count')})`,
     fsync: `${rate('fsynctime_sum')} / ${rate('fsynctime_count')}`,
     processor: `100 * ${rate('process_cpu_seconds_total')}`,
@@ -75,114 +75,114 @@ export function queriesOf(target: ExportTarget): Partial<Record<MetricName, stri
   };
 }
 
-const VALUES: Readonly<Record<Unit, string>> = {
+const VALUE_TEMPLATES: Readonly<Record<MetricUnit, string>> = {
   count: '{{ $value | printf "%.0f" }}',
   ms: '{{ $value | printf "%.0f" }} ms',
   percent: '{{ $value | printf "%.0f" }}%',
   bytes: '{{ $value | humanize }}B',
 };
 
-function textOf(code: FindingCode, unit: Unit = 'count'): FindingText {
+function buildAlertText(code: HealthFindingCode, unit: MetricUnit = 'count'): HealthFindingText {
   const server = '{{ or $labels.server $labels.instance $labels.job }}';
-  return fillIn(code, { server, servers: server, client: '{{ $labels.client }}', value: VALUES[unit] });
+  return renderFindingTemplate(code, { server, servers: server, client: '{{ $labels.client }}', value: VALUE_TEMPLATES[unit] });
 }
 
-function alertsOf(rule: RuleName, limit: number, target: ExportTarget): (readonly [FindingCode, string])[] {
-  const up = hasProvider(target) ? nameOf(target, 'up') : ownOf(target, 'up');
-  const leaders = nameOf(target, 'synced_followers');
+function buildAlertExpressions(rule: AlertRuleName, limit: number, target: PrometheusExportTarget): (readonly [HealthFindingCode, string])[] {
+  const up = hasPrometheusProvider(target) ? buildServerSelector(target, 'up') : buildZooscopeSelector(target, 'up');
+  const leaders = buildServerSelector(target, 'synced_followers');
   switch (rule) {
     case 'unreachable':
       return [['unreachable', `max by (job) (${up}) == 0`]];
     case 'down':
       return [
         ['down', `${up} == 0 and on (job) max by (job) (${up}) == 1`],
-        ...(hasProvider(target)
-          ? [['missing', `${leaders} + 1 < ${nameOf(target, 'quorum_size')} unless on (job) ${up} == 0`] as const]
+        ...(hasPrometheusProvider(target)
+          ? [['missing', `${leaders} + 1 < ${buildServerSelector(target, 'quorum_size')} unless on (job) ${up} == 0`] as const]
           : []),
       ];
     case 'leader':
       return [
         [
           'noLeader',
-          hasProvider(target)
+          hasPrometheusProvider(target)
             ? `count by (job) (${up}) > 1 and max by (job) (${up}) == 1 unless on (job) ${leaders}`
-            : `${ownOf(target, 'has_leader')} == 0`,
+            : `${buildZooscopeSelector(target, 'has_leader')} == 0`,
         ],
         ['twoLeaders', `count by (job) (${leaders}) > 1`],
       ];
     case 'flood':
-      return [['flood', `${ownOf(target, 'busiest_client_requests_per_second')} > ${limit}`]];
+      return [['flood', `${buildZooscopeSelector(target, 'busiest_client_requests_per_second')} > ${limit}`]];
     case 'delivery':
       return [
-        ['probeFailed', `${ownOf(target, 'probe_success')} == 0`],
-        ['probeSlow', `${queriesOf(target).probe} > ${limit}`],
+        ['probeFailed', `${buildZooscopeSelector(target, 'probe_success')} == 0`],
+        ['probeSlow', `${buildPrometheusQueries(target).probe} > ${limit}`],
       ];
     default: {
-      const query = queriesOf(target)[rule];
+      const query = buildPrometheusQueries(target)[rule];
       return query === undefined ? [] : [[rule, `${query} > ${limit}`]];
     }
   }
 }
 
-function alertLines(
+function formatAlertLines(
   name: string,
   expr: string,
   forMs: number,
   tone: string,
-  { title, next }: Omit<FindingText, 'why'>,
+  { title, next }: Omit<HealthFindingText, 'why'>,
 ): string[] {
   return [
     `- alert: ZooKeeper${name.charAt(0).toUpperCase()}${name.slice(1)}`,
     `  expr: '${expr.replaceAll("'", "''")}'`,
-    `  for: ${Math.round(forMs / SECOND)}s`,
+    `  for: ${Math.round(forMs / MS_PER_SECOND)}s`,
     `  labels: { severity: ${tone === 'wrong' ? 'critical' : 'warning'} }`,
     '  annotations:',
-    `    summary: ${quoted(title)}`,
-    `    description: ${quoted(next)}`,
+    `    summary: ${quote(title)}`,
+    `    description: ${quote(next)}`,
   ];
 }
 
 /** Returns a file for Prometheus's `rule_files`. A rule whose metric the release lacks is written as a comment. */
-export function prometheusRules(rules: Rules, target: ExportTarget): string {
-  const builtIn = RULE_NAMES.filter((rule) => rules.settings[rule].on).flatMap((rule) => {
+export function formatPrometheusRules(rules: AlertRulesConfig, target: PrometheusExportTarget): string {
+  const builtIn = ALERT_RULE_NAMES.filter((rule) => rules.settings[rule].on).flatMap((rule) => {
     const { limit, forMs } = rules.settings[rule];
-    const alerts = alertsOf(rule, limit, target);
+    const alerts = buildAlertExpressions(rule, limit, target);
     if (alerts.length === 0) return [`# ${rule}: this release has no figure for it`];
     return alerts.flatMap(([code, expr]) =>
-      alertLines(code, expr, forMs, RULES[rule].tone, textOf(code, RULES[rule].limit?.[1])),
+      formatAlertLines(code, expr, forMs, BUILT_IN_ALERT_RULES[rule].tone, buildAlertText(code, BUILT_IN_ALERT_RULES[rule].limit?.[1])),
     );
   });
-  const broken = {
+  const pathRuleText = {
     title: 'A path rule is broken: {{ $labels.rule }}',
     next: 'zooscope check with the same rules names the nodes.',
   };
-  const ofPaths = rules.paths.flatMap(({ text, forMs }, index) =>
-    alertLines(
+  const pathAlerts = rules.paths.flatMap(({ text, forMs }, index) =>
+    formatAlertLines(
       `pathRule${index + 1}`,
-      `${ownOf(target, 'path_rule_broken', `,rule=${quoted(text)}`)} == 1`,
+      `${buildZooscopeSelector(target, 'path_rule_broken', `,rule=${quote(text)}`)} == 1`,
       forMs,
       'wrong',
-      broken,
+      pathRuleText,
     ),
   );
-  const gone = {
+  const monitorDownText = {
     title: 'zooscope watch does not answer',
     next: 'Start it again: lag, probe and path rules are not known meanwhile.',
   };
-  const ofItself = alertLines(
+  const monitorDownAlert = formatAlertLines(
     'unmonitored',
-    `up{job=${quoted(`${target.job}-zooscope`)}} == 0`,
-    2 * MINUTE,
+    `up{job=${quote(`${target.job}-zooscope`)}} == 0`,
+    2 * MS_PER_MINUTE,
     'risky',
-    gone,
+    monitorDownText,
   );
   return [
-    `# For ZooKeeper ${quoted(target.release)}, scraped by the job ${quoted(target.job)}.`,
-    `# zooscope_* comes from "zooscope watch --listen", scraped by the job ${quoted(`${target.job}-zooscope`)}.`,
+    `# For ZooKeeper ${quote(target.release)}, scraped by the job ${quote(target.job)}.`,
+    `# zooscope_* comes from "zooscope watch --listen", scraped by the job ${quote(`${target.job}-zooscope`)}.`,
     'groups:',
-    `  - name: ${quoted(target.job)}`,
+    `  - name: ${quote(target.job)}`,
     '    rules:',
-    ...[...builtIn, ...ofPaths, ...ofItself].map((line) => `      ${line}`),
+    ...[...builtIn, ...pathAlerts, ...monitorDownAlert].map((line) => `      ${line}`),
     '',
   ].join('\n');
 }

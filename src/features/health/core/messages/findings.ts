@@ -3,7 +3,7 @@
  * the same keys.
  */
 
-export const FINDINGS = {
+export const HEALTH_FINDING_TEXTS = {
   unreachable: {
     title: 'No server answers',
     why: 'Either the ensemble is down, or this machine has lost its way to {servers}.',

@@ -1,6 +1,6 @@
 /** The parts of findings that differ for ClickHouse Keeper, which has no zoo.cfg and no JVM. */
 
-export const KEEPER_FINDINGS = {
+export const KEEPER_FINDING_TEXT_OVERRIDES = {
   noLeader: {
     next: 'Start the servers that are down. If a majority runs, check that they reach each other on their Raft ports.',
   },

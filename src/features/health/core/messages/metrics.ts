@@ -1,6 +1,6 @@
 /** The English name and unit label of each metric. */
 
-export const METRIC_WORDS = {
+export const HEALTH_METRIC_LABELS = {
   latency: { name: 'Latency', unit: 'of a request' },
   requests: { name: 'Requests', unit: 'a second' },
   outstanding: { name: 'Waiting requests', unit: 'outstanding' },

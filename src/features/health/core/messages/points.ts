@@ -1,6 +1,6 @@
 /** The English titles of the health checks. Each title states what is true if its check passes. */
 
-export const POINTS = {
+export const HEALTH_CHECK_TITLES = {
   leader: 'There is one leader',
   down: 'Every server that was asked serves',
   login: 'The login is accepted',
@@ -33,7 +33,7 @@ export const POINTS = {
 };
 
 /** The English explanations of why a check could not be completed. */
-export const REASONS = {
+export const HEALTH_CHECK_UNKNOWN_REASON_TEXTS = {
   noSession: 'there is no session to read nodes with',
   nodes: 'this connection could not read all the znodes that it needs',
   tooLarge: 'there are more znodes than the check-up reads; those that it read are fine',
@@ -52,5 +52,5 @@ export const REASONS = {
   advisories: 'the built-in list does not cover this release; see zookeeper.apache.org/security.html',
 };
 
-export type PointName = keyof typeof POINTS;
-export const POINT_NAMES = Object.keys(POINTS) as readonly PointName[];
+export type HealthCheckName = keyof typeof HEALTH_CHECK_TITLES;
+export const HEALTH_CHECK_NAMES = Object.keys(HEALTH_CHECK_TITLES) as readonly HealthCheckName[];

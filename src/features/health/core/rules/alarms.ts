@@ -4,43 +4,43 @@
  * alert for its cause is firing.
  */
 
-import type { Alarm, AlarmNews } from '../../contract.ts';
-import { MINUTE, SECOND } from '../units.ts';
-import { breachesOf, isHidden, isUnmeasured, type Breach, type Evidence } from './breaches.ts';
-import { RULES, type RuleRow, type Rules } from './rules.ts';
+import type { HealthAlert, AlertTransition } from '../../contract.ts';
+import { MS_PER_MINUTE, MS_PER_SECOND } from '../units.ts';
+import { findRuleViolations, mayViolationBeHidden, isViolationUnmeasured, type AlertRuleViolation, type AlertRuleInput } from './breaches.ts';
+import { BUILT_IN_ALERT_RULES, type AlertRuleDefinition, type AlertRulesConfig } from './rules.ts';
 
 /**
  * An alert resolves only after its rule has been satisfied for this long, so that a flapping problem raises one alert.
  */
-const SETTLE_MS = 20 * SECOND;
-const UNMEASURED_MS = 10 * MINUTE;
+const RESOLVE_DELAY_MS = 20 * MS_PER_SECOND;
+const UNMEASURED_MS = 10 * MS_PER_MINUTE;
 /**
  * A pending alert is dropped sooner if it has no measurements. Two slow writes that are far apart do not show that the
  * disk was slow in between.
  */
-const UNMEASURED_PENDING_MS = MINUTE;
+const UNMEASURED_PENDING_MS = MS_PER_MINUTE;
 
-interface Tracked {
-  breach: Breach;
+interface TrackedAlert {
+  breach: AlertRuleViolation;
   readonly sinceMs: number;
   seenMs: number;
   firing: boolean;
   /** The alert as it was notified. The notification of its resolution uses the same text. */
-  told: Alarm | null;
+  notifiedAlert: HealthAlert | null;
 }
 
-export interface AlarmChanges {
+export interface AlertChanges {
   /** The alerts that fired or resolved. */
-  readonly changes: AlarmNews[];
+  readonly changes: AlertTransition[];
   /** The transitions for which notifications must be sent now. */
-  readonly news: AlarmNews[];
+  readonly news: AlertTransition[];
 }
 
-const rowOf = ({ rule }: Breach): Partial<RuleRow> => (rule === 'path' ? {} : RULES[rule]);
+const getRuleDefinition = ({ rule }: AlertRuleViolation): Partial<AlertRuleDefinition> => (rule === 'path' ? {} : BUILT_IN_ALERT_RULES[rule]);
 
 /** Tracks the pending and firing alerts of one ensemble. */
-export class Alarms {
-  readonly #tracked = new Map<string, Tracked>();
+export class AlertTracker {
+  readonly #tracked = new Map<string, TrackedAlert>();
   readonly #silences = new Map<string, number>();
   #leader: string | null = null;
 
@@ -48,19 +48,19 @@ export class Alarms {
    * The firing alerts, most severe first and then oldest first. An unreachable or leaderless ensemble ranks above
    * everything else.
    */
-  get firing(): Alarm[] {
-    const rank = ({ rule, tone }: Alarm): number =>
+  get firing(): HealthAlert[] {
+    const rank = ({ rule, tone }: HealthAlert): number =>
       rule === 'unreachable' ? 0 : rule === 'leader' ? 1 : tone === 'wrong' ? 2 : 3;
     return [...this.#tracked.values()]
       .filter(({ firing }) => firing)
-      .map((each) => this.#alarmOf(each))
+      .map((each) => this.#toAlert(each))
       .sort((a, b) => rank(a) - rank(b));
   }
 
-  get pending(): Alarm[] {
+  get pending(): HealthAlert[] {
     return [...this.#tracked.values()]
-      .filter(({ firing, breach }) => !firing && !this.#isExplained(breach))
-      .map((each) => this.#alarmOf(each));
+      .filter(({ firing, breach }) => !firing && !this.#isSuppressedByCause(breach))
+      .map((each) => this.#toAlert(each));
   }
 
   /**
@@ -72,57 +72,57 @@ export class Alarms {
   }
 
   /** Evaluates the rules against a new sample and updates the alerts. */
-  judge(rules: Rules, evidence: Evidence): AlarmChanges {
-    const { atMs, joined, leader } = evidence.sample;
+  evaluate(rules: AlertRulesConfig, input: AlertRuleInput): AlertChanges {
+    const { atMs, joined, leader } = input.sample;
     this.#leader = leader;
-    const out: AlarmChanges = { changes: [], news: [] };
-    const breaches = breachesOf(rules, evidence);
+    const result: AlertChanges = { changes: [], news: [] };
+    const violations = findRuleViolations(rules, input);
     for (const [key, untilMs] of this.#silences) if (untilMs <= atMs) this.#silences.delete(key);
     for (const [key, tracked] of this.#tracked) {
-      const lasts = breaches.some((breach) => breach.key === key) || mayLast(tracked, rules, evidence);
-      if (lasts && (joined || tracked.firing)) continue;
-      this.#end(tracked, atMs, out);
+      const persists = violations.some((breach) => breach.key === key) || shouldKeepAlert(tracked, rules, input);
+      if (persists && (joined || tracked.firing)) continue;
+      this.#resolve(tracked, atMs, result);
     }
-    for (const breach of breaches) {
+    for (const breach of violations) {
       const tracked = this.#tracked.get(breach.key) ?? {
         breach,
         sinceMs: atMs,
         seenMs: atMs,
         firing: false,
-        told: null,
+        notifiedAlert: null,
       };
       this.#tracked.set(breach.key, Object.assign(tracked, { breach, seenMs: atMs }));
-      if (!tracked.firing && (atMs - tracked.sinceMs < breach.forMs || this.#isExplained(breach))) continue;
-      const begin: AlarmNews = { state: 'firing', atMs, alarm: this.#alarmOf(tracked) };
-      if (!tracked.firing) out.changes.push(begin);
+      if (!tracked.firing && (atMs - tracked.sinceMs < breach.forMs || this.#isSuppressedByCause(breach))) continue;
+      const firingTransition: AlertTransition = { state: 'firing', atMs, alarm: this.#toAlert(tracked) };
+      if (!tracked.firing) result.changes.push(firingTransition);
       tracked.firing = true;
-      if (tracked.told || this.#silences.has(breach.key)) continue;
-      tracked.told = begin.alarm;
-      out.news.push(begin);
+      if (tracked.notifiedAlert || this.#silences.has(breach.key)) continue;
+      tracked.notifiedAlert = firingTransition.alarm;
+      result.news.push(firingTransition);
     }
-    return out;
+    return result;
   }
 
   /** Resolves all alerts. Call it instead of `evaluate` for an ensemble that was stopped on purpose. */
-  endAll(atMs: number): AlarmChanges {
-    const out: AlarmChanges = { changes: [], news: [] };
-    for (const tracked of this.#tracked.values()) this.#end(tracked, atMs, out);
-    return out;
+  resolveAll(atMs: number): AlertChanges {
+    const result: AlertChanges = { changes: [], news: [] };
+    for (const tracked of this.#tracked.values()) this.#resolve(tracked, atMs, result);
+    return result;
   }
 
-  #end(tracked: Tracked, atMs: number, out: AlarmChanges): void {
+  #resolve(tracked: TrackedAlert, atMs: number, result: AlertChanges): void {
     this.#tracked.delete(tracked.breach.key);
-    const end: AlarmNews = { state: 'resolved', atMs, alarm: tracked.told ?? this.#alarmOf(tracked) };
-    if (tracked.firing) out.changes.push(end);
-    if (tracked.told) out.news.push(end);
+    const end: AlertTransition = { state: 'resolved', atMs, alarm: tracked.notifiedAlert ?? this.#toAlert(tracked) };
+    if (tracked.firing) result.changes.push(end);
+    if (tracked.notifiedAlert) result.news.push(end);
   }
 
   /**
    * Returns whether an alert for one of the rule's causes is firing, either on one of the same servers or on the
    * leader.
    */
-  #isExplained(breach: Breach): boolean {
-    return (rowOf(breach).causes ?? []).some((rule) => {
+  #isSuppressedByCause(breach: AlertRuleViolation): boolean {
+    return (getRuleDefinition(breach).causes ?? []).some((rule) => {
       const cause = this.#tracked.get(rule);
       return (
         cause?.firing === true &&
@@ -133,26 +133,26 @@ export class Alarms {
     });
   }
 
-  #alarmOf({ breach: { key, rule, finding }, sinceMs }: Tracked): Alarm {
+  #toAlert({ breach: { key, rule, finding }, sinceMs }: TrackedAlert): HealthAlert {
     return { ...finding, key, rule, sinceMs, silentUntilMs: this.#silences.get(key) ?? null };
   }
 }
 
 /** Returns whether an alert should be kept although its rule is not violated in this sample. */
-function mayLast({ breach, seenMs, firing }: Tracked, rules: Rules, evidence: Evidence): boolean {
+function shouldKeepAlert({ breach, seenMs, firing }: TrackedAlert, rules: AlertRulesConfig, input: AlertRuleInput): boolean {
   const {
     rule,
     key,
     finding: { facts },
   } = breach;
-  const ruleStands =
+  const isRuleUnchanged =
     rule === 'path'
       ? rules.paths.some(({ text }) => text === key)
       : rules.settings[rule].on && (facts['limit'] ?? rules.settings[rule].limit) === rules.settings[rule].limit;
-  if (!ruleStands) return false;
-  if (firing && isHidden(breach, evidence)) return true;
-  const unmeasuredMs = !isUnmeasured(breach, evidence) ? 0 : firing ? UNMEASURED_MS : UNMEASURED_PENDING_MS;
+  if (!isRuleUnchanged) return false;
+  if (firing && mayViolationBeHidden(breach, input)) return true;
+  const unmeasuredMs = !isViolationUnmeasured(breach, input) ? 0 : firing ? UNMEASURED_MS : UNMEASURED_PENDING_MS;
   return (
-    Math.abs(evidence.sample.atMs - seenMs) < Math.max(rowOf(breach).lullMs ?? 0, firing ? SETTLE_MS : 0, unmeasuredMs)
+    Math.abs(input.sample.atMs - seenMs) < Math.max(getRuleDefinition(breach).lullMs ?? 0, firing ? RESOLVE_DELAY_MS : 0, unmeasuredMs)
   );
 }

@@ -2,25 +2,25 @@
 
 import type { ClusterStatus, ServerStatus } from '../../../../app/contract/cluster.ts';
 import type { HealthFinding } from '../../contract.ts';
-import { formatId } from '../../../../core/model/zxid.ts';
-import { isLeaderless } from '../../../../app/core/cluster/ensemble-status.ts';
-import { METRICS, valueOf, type Sample } from '../metrics.ts';
-import type { Reading } from '../sampler.ts';
-import type { FindingCode } from '../messages/wording.ts';
+import { formatHexId } from '../../../../core/model/zxid.ts';
+import { isEnsembleLeaderless } from '../../../../app/core/cluster/ensemble-status.ts';
+import { HEALTH_METRICS, getSampleValue, type HealthSample } from '../metrics.ts';
+import type { HealthSamplerInput } from '../sampler.ts';
+import type { HealthFindingCode } from '../messages/wording.ts';
 import { compareNodeCounts } from '../../../../app/core/cluster/divergence.ts';
 import {
-  RULE_NAMES,
-  RULES,
-  type PathRule,
-  type RuleName,
-  type RuleRow,
-  type Rules,
-  type RuleSetting,
+  ALERT_RULE_NAMES,
+  BUILT_IN_ALERT_RULES,
+  type PathAlertRule,
+  type AlertRuleName,
+  type AlertRuleDefinition,
+  type AlertRulesConfig,
+  type AlertRuleSetting,
 } from './rules.ts';
 
-export interface Breach {
+export interface AlertRuleViolation {
   readonly key: string;
-  readonly rule: RuleName | 'path';
+  readonly rule: AlertRuleName | 'path';
   readonly forMs: number;
   readonly finding: HealthFinding;
 }
@@ -28,7 +28,7 @@ export interface Breach {
 /**
  * The result of a write probe. `refused` means that the server rejected the write, which says nothing about its health.
  */
-export type ProbeResult =
+export type WriteProbeResult =
   | { readonly kind: 'delivered'; readonly ms: number }
   | { readonly kind: 'failed' }
   | { readonly kind: 'refused'; readonly reason: string };
@@ -37,7 +37,7 @@ export type ProbeResult =
  * The result of evaluating a path rule. `found` counts the matching or offending znodes, and `paths` lists the first
  * few. `unchecked` says why some znodes could not be examined.
  */
-export interface PathResult {
+export interface PathRuleResult {
   readonly found: number;
   readonly paths: readonly string[];
   /** Set if the result dates from before an outage. Its alert keeps its state, but the count is not a current value. */
@@ -54,23 +54,23 @@ export interface BusiestClient {
 }
 
 /** The data against which alert rules are evaluated. */
-export interface Evidence extends Pick<Reading, 'status' | 'health' | 'states'> {
+export interface AlertRuleInput extends Pick<HealthSamplerInput, 'status' | 'health' | 'states'> {
   /** The servers' status in the previous poll. */
   readonly previous: readonly ServerStatus[];
-  readonly sample: Sample;
+  readonly sample: HealthSample;
   /** The samples in the last ALERT_RULE_WINDOW_MS, including the current one. */
-  readonly recent: readonly Sample[];
+  readonly recent: readonly HealthSample[];
   /** The results of the write probe, keyed by server. */
-  readonly probes: ReadonlyMap<string, ProbeResult>;
+  readonly probes: ReadonlyMap<string, WriteProbeResult>;
   /** The results of the path rules, keyed by each rule's text. */
-  readonly paths: ReadonlyMap<string, PathResult>;
+  readonly paths: ReadonlyMap<string, PathRuleResult>;
   readonly busiest: BusiestClient | null;
 }
 
 /**
  * These findings always depend on an assumption. All others are confirmed unless the caller lowers their confidence.
  */
-const INFERRED_CODES: ReadonlySet<FindingCode> = new Set([
+const INFERRED_CODES: ReadonlySet<HealthFindingCode> = new Set([
   // Servers do not report jute.maxbuffer, so the limit is the connection's setting.
   'packet',
   // The used heap includes garbage that has not been collected yet.
@@ -90,8 +90,8 @@ const INFERRED_CODES: ReadonlySet<FindingCode> = new Set([
 ] as const);
 
 /** Creates a finding with the default confidence of its code. */
-export function findingOf(
-  code: FindingCode,
+export function createHealthFinding(
+  code: HealthFindingCode,
   tone: HealthFinding['tone'],
   servers: readonly string[] = [],
   facts: HealthFinding['facts'] = {},
@@ -101,47 +101,47 @@ export function findingOf(
 }
 
 /** Marks a finding about ClickHouse Keeper, whose texts must not refer to ZooKeeper's settings. */
-export function tagProduct(finding: HealthFinding, { isKeeper }: ClusterStatus): HealthFinding {
+export function tagKeeperFinding(finding: HealthFinding, { isKeeper }: ClusterStatus): HealthFinding {
   return isKeeper === true ? { ...finding, facts: { ...finding.facts, product: 'keeper' } } : finding;
 }
 
 /** Returns the violations, with causes listed before their symptoms. */
-export function breachesOf(rules: Rules, evidence: Evidence): Breach[] {
-  const builtIn = RULE_NAMES.filter((rule) => rules.settings[rule].on).flatMap((rule) => {
+export function findRuleViolations(rules: AlertRulesConfig, input: AlertRuleInput): AlertRuleViolation[] {
+  const builtIn = ALERT_RULE_NAMES.filter((rule) => rules.settings[rule].on).flatMap((rule) => {
     const setting = rules.settings[rule];
     // Each server's downtime is tracked separately, because some server is always down during a rolling restart.
-    const keyOf = ({ code, servers }: HealthFinding): string =>
+    const getKey = ({ code, servers }: HealthFinding): string =>
       rule === 'down' || code === 'probeFailed' ? [rule, ...servers].join(' ') : code === 'diverged' ? code : rule;
-    return findingsOf(rule, setting, evidence).map((finding): Breach => ({
-      key: keyOf(finding),
+    return evaluateRule(rule, setting, input).map((finding): AlertRuleViolation => ({
+      key: getKey(finding),
       rule,
       forMs: setting.forMs,
-      finding: tagProduct(finding, evidence.status),
+      finding: tagKeeperFinding(finding, input.status),
     }));
   });
-  const ofPaths = rules.paths.flatMap((rule): Breach[] => {
-    const finding = pathFinding(rule, evidence.paths.get(rule.text));
+  const pathViolations = rules.paths.flatMap((rule): AlertRuleViolation[] => {
+    const finding = evaluatePathRule(rule, input.paths.get(rule.text));
     return finding === null ? [] : [{ key: rule.text, rule: 'path', forMs: rule.forMs, finding }];
   });
-  return [...builtIn, ...ofPaths];
+  return [...builtIn, ...pathViolations];
 }
 
-const isUnreached = ({ health }: Evidence): boolean => ['none', 'singleDown', 'singleHangs'].includes(health.verdict);
+const isEnsembleUnreachable = ({ health }: AlertRuleInput): boolean => ['none', 'singleDown', 'singleHangs'].includes(health.verdict);
 
 /**
  * Returns whether a violation that is no longer observed may only be masked by an outage, so that its alert must not
  * resolve.
  */
-export function isHidden({ rule, finding }: Breach, evidence: Evidence): boolean {
-  if (finding.code === 'diverged') return mayStillDiverge(finding, evidence);
+export function mayViolationBeHidden({ rule, finding }: AlertRuleViolation, input: AlertRuleInput): boolean {
+  if (finding.code === 'diverged') return mayStillDiverge(finding, input);
   return (
     rule !== 'unreachable' &&
-    (isUnreached(evidence) || (rule === 'down' && isLeaderless(evidence.health) && finding.code !== 'down'))
+    (isEnsembleUnreachable(input) || (rule === 'down' && isEnsembleLeaderless(input.health) && finding.code !== 'down'))
   );
 }
 
 /** Diverged servers have recovered only when all of them have been compared again. */
-function mayStillDiverge({ servers }: HealthFinding, { status, previous, states }: Evidence): boolean {
+function mayStillDiverge({ servers }: HealthFinding, { status, previous, states }: AlertRuleInput): boolean {
   const isMissing = (server: string): boolean => states.has(server) && states.get(server) !== 'up';
   return servers.some(isMissing) || compareNodeCounts(status.servers, previous).kind === 'incomparable';
 }
@@ -150,29 +150,29 @@ function mayStillDiverge({ servers }: HealthFinding, { status, previous, states 
  * Returns whether the affected servers have no value for the rule's metric in this sample. For example, a server with
  * nothing to write has no fsync time.
  */
-export function isUnmeasured({ rule, finding: { code, servers } }: Breach, { sample, probes }: Evidence): boolean {
-  const metric = rule === 'path' || code === 'diverged' ? undefined : RULES[rule].metric;
+export function isViolationUnmeasured({ rule, finding: { code, servers } }: AlertRuleViolation, { sample, probes }: AlertRuleInput): boolean {
+  const metric = rule === 'path' || code === 'diverged' ? undefined : BUILT_IN_ALERT_RULES[rule].metric;
   if (metric === undefined || servers.length === 0 || (metric === 'probe' && probes.size === 0)) return false;
-  return servers.every((server) => Number.isNaN(valueOf(sample, server, metric)));
+  return servers.every((server) => Number.isNaN(getSampleValue(sample, server, metric)));
 }
 
-function findingsOf(rule: RuleName, { limit }: RuleSetting, evidence: Evidence): HealthFinding[] {
-  const { busiest, sample } = evidence;
+function evaluateRule(rule: AlertRuleName, { limit }: AlertRuleSetting, input: AlertRuleInput): HealthFinding[] {
+  const { busiest, sample } = input;
   switch (rule) {
     case 'unreachable':
-      return isUnreached(evidence) ? [findingOf('unreachable', 'wrong', sample.servers)] : [];
+      return isEnsembleUnreachable(input) ? [createHealthFinding('unreachable', 'wrong', sample.servers)] : [];
     case 'leader':
-      return leaderFindings(evidence);
+      return checkLeader(input);
     case 'down':
-      return isUnreached(evidence) ? [] : downFindings(evidence);
+      return isEnsembleUnreachable(input) ? [] : checkDownServers(input);
     case 'errors':
-      return [...limitFindings(rule, RULES.errors, limit, evidence), ...(findDivergence(evidence) ?? [])];
+      return [...checkThreshold(rule, BUILT_IN_ALERT_RULES.errors, limit, input), ...(findDataDivergence(input) ?? [])];
     case 'delivery':
-      return probeFindings(limit, evidence);
+      return checkWriteProbe(limit, input);
     case 'flood':
       if (busiest === null || busiest.perSecond <= limit) return [];
       return [
-        findingOf('flood', RULES.flood.tone, [busiest.server], {
+        createHealthFinding('flood', BUILT_IN_ALERT_RULES.flood.tone, [busiest.server], {
           client: busiest.client,
           value: Math.round(busiest.perSecond),
           limit,
@@ -180,22 +180,22 @@ function findingsOf(rule: RuleName, { limit }: RuleSetting, evidence: Evidence):
         }),
       ];
     default:
-      return limitFindings(rule, RULES[rule], limit, evidence);
+      return checkThreshold(rule, BUILT_IN_ALERT_RULES[rule], limit, input);
   }
 }
 
-function leaderFindings({ health, status }: Evidence): HealthFinding[] {
+function checkLeader({ health, status }: AlertRuleInput): HealthFinding[] {
   // For a single server, `health.up` counts it only if it is serving, but a leaderless server is still running.
   const running = health.verdict === 'singleLeaderless' ? 1 : health.up;
-  if (isLeaderless(health))
-    return [{ ...findingOf('noLeader', 'wrong', [], { up: running, all: health.all }), confidence: health.confidence }];
+  if (isEnsembleLeaderless(health))
+    return [{ ...createHealthFinding('noLeader', 'wrong', [], { up: running, all: health.all }), confidence: health.confidence }];
   const leaders = status.servers.filter(({ role }) => role === 'leader' || role === 'standalone');
   if (leaders.length < 2) return [];
   // A deposed leader keeps reporting its role until it notices that it has lost its quorum.
   const confidence = leaders.some(({ role }) => role === 'standalone') ? 'confirmed' : 'inferred';
   return [
     {
-      ...findingOf(
+      ...createHealthFinding(
         'twoLeaders',
         'wrong',
         leaders.map(({ server }) => server),
@@ -206,17 +206,17 @@ function leaderFindings({ health, status }: Evidence): HealthFinding[] {
 }
 
 /** @returns The findings, or null if the servers could not be compared. */
-export function findDivergence({ status, previous }: Evidence): HealthFinding[] | null {
+export function findDataDivergence({ status, previous }: AlertRuleInput): HealthFinding[] | null {
   const result = compareNodeCounts(status.servers, previous);
   if (result.kind !== 'different') return result.kind === 'equal' ? [] : null;
   const { servers, confidence } = result;
   const facts = {
-    zxid: formatId(servers[0]?.zxid ?? 0n),
+    zxid: formatHexId(servers[0]?.zxid ?? 0n),
     counts: servers.map(({ server, nodeCount }) => `${nodeCount} (${server})`).join(', '),
   };
   return [
     {
-      ...findingOf(
+      ...createHealthFinding(
         'diverged',
         'wrong',
         servers.map(({ server }) => server),
@@ -227,60 +227,60 @@ export function findDivergence({ status, previous }: Evidence): HealthFinding[] 
   ];
 }
 
-function downFindings({ health, states }: Evidence): HealthFinding[] {
-  const goneCode = (server: string): FindingCode => (states.get(server) === 'down' ? 'down' : 'noAnswer');
+function checkDownServers({ health, states }: AlertRuleInput): HealthFinding[] {
+  const getUnavailableCode = (server: string): HealthFindingCode => (states.get(server) === 'down' ? 'down' : 'noAnswer');
   const facts = { up: health.up, all: health.all };
-  const named = health.notes.flatMap(({ kind, servers }) =>
+  const serverFindings = health.notes.flatMap(({ kind, servers }) =>
     servers.map((server) =>
-      findingOf(
-        kind === 'unreachable' ? goneCode(server) : kind,
+      createHealthFinding(
+        kind === 'unreachable' ? getUnavailableCode(server) : kind,
         kind === 'unseen' || kind === 'observers' ? 'risky' : 'wrong',
         [server],
         facts,
       ),
     ),
   );
-  return named.length === 0 && (health.verdict === 'stands' || health.verdict === 'last')
-    ? [{ ...findingOf('missing', 'wrong', [], facts), confidence: health.confidence }]
-    : named;
+  return serverFindings.length === 0 && (health.verdict === 'stands' || health.verdict === 'last')
+    ? [{ ...createHealthFinding('missing', 'wrong', [], facts), confidence: health.confidence }]
+    : serverFindings;
 }
 
-function probeFindings(limit: number, evidence: Evidence): HealthFinding[] {
-  const refusal = [...evidence.probes.values()].find((result) => result.kind === 'refused');
-  const failed = [...evidence.probes]
+function checkWriteProbe(limit: number, input: AlertRuleInput): HealthFinding[] {
+  const refusal = [...input.probes.values()].find((result) => result.kind === 'refused');
+  const failed = [...input.probes]
     .filter(([, { kind }]) => kind === 'failed')
-    .map(([server]) => findingOf('probeFailed', 'wrong', [server]));
-  if (refusal !== undefined) return [...failed, findingOf('probeRefused', 'risky', [], { reason: refusal.reason })];
-  return [...failed, ...limitFindings('probeSlow', RULES.delivery, limit, evidence)];
+    .map(([server]) => createHealthFinding('probeFailed', 'wrong', [server]));
+  if (refusal !== undefined) return [...failed, createHealthFinding('probeRefused', 'risky', [], { reason: refusal.reason })];
+  return [...failed, ...checkThreshold('probeSlow', BUILT_IN_ALERT_RULES.delivery, limit, input)];
 }
 
 /** Returns one finding for all servers that exceed the limit, with the worst server first. */
-function limitFindings(
-  code: FindingCode,
-  { metric, tone }: RuleRow,
+function checkThreshold(
+  code: HealthFindingCode,
+  { metric, tone }: AlertRuleDefinition,
   limit: number,
-  { sample, recent }: Evidence,
+  { sample, recent }: AlertRuleInput,
 ): HealthFinding[] {
   if (metric === undefined) return [];
-  const { unit, thin } = METRICS[metric];
+  const { unit, thin } = HEALTH_METRICS[metric];
   if (thin === 'sum') {
     let value = 0;
-    for (const each of recent) for (const server of each.servers) value += valueOf(each, server, metric) || 0;
-    return value > limit ? [findingOf(code, tone, [], { value, limit, unit })] : [];
+    for (const each of recent) for (const server of each.servers) value += getSampleValue(each, server, metric) || 0;
+    return value > limit ? [createHealthFinding(code, tone, [], { value, limit, unit })] : [];
   }
   // Error counters only reset when a server restarts. Count only the increase within the window, so that an old error
   // does not mask a new one.
-  const old = (server: string): number[] =>
-    metric === 'errors' ? recent.map((each) => valueOf(each, server, metric)).filter((count) => count >= 0) : [];
-  const of = (server: string): number => valueOf(sample, server, metric) - (old(server).sort((a, b) => a - b)[0] ?? 0);
-  const beyond = sample.servers.filter((server) => of(server) > limit).sort((a, b) => of(b) - of(a));
-  return beyond[0] === undefined ? [] : [findingOf(code, tone, beyond, { value: of(beyond[0]), limit, unit })];
+  const getRecentErrorCounts = (server: string): number[] =>
+    metric === 'errors' ? recent.map((each) => getSampleValue(each, server, metric)).filter((count) => count >= 0) : [];
+  const getValue = (server: string): number => getSampleValue(sample, server, metric) - (getRecentErrorCounts(server).sort((a, b) => a - b)[0] ?? 0);
+  const overLimit = sample.servers.filter((server) => getValue(server) > limit).sort((a, b) => getValue(b) - getValue(a));
+  return overLimit[0] === undefined ? [] : [createHealthFinding(code, tone, overLimit, { value: getValue(overLimit[0]), limit, unit })];
 }
 
 /** @returns Null if the rule is satisfied or has not been evaluated. */
-export function pathFinding(
-  { text, path, demand, count }: PathRule,
-  result: PathResult | undefined,
+export function evaluatePathRule(
+  { text, path, demand, count }: PathAlertRule,
+  result: PathRuleResult | undefined,
 ): HealthFinding | null {
   if (result === undefined) return null;
   const { found, paths, unchecked } = result;
@@ -288,13 +288,13 @@ export function pathFinding(
   if (demand === 'at least' && found >= count) return null;
   if (result.missing === true)
     return {
-      ...findingOf('noPath', demand === 'at least' ? 'wrong' : 'risky', [], { rule: text, path }),
+      ...createHealthFinding('noPath', demand === 'at least' ? 'wrong' : 'risky', [], { rule: text, path }),
       paths: [path],
     };
-  if (demand === 'at most' && found > count) return { ...findingOf('tooMany', 'wrong', [], facts), paths: [path] };
+  if (demand === 'at most' && found > count) return { ...createHealthFinding('tooMany', 'wrong', [], facts), paths: [path] };
   if (demand !== 'at least' && found > count)
-    return { ...findingOf('forbidden', 'wrong', [], facts), paths: [...paths] };
+    return { ...createHealthFinding('forbidden', 'wrong', [], facts), paths: [...paths] };
   if (unchecked !== null)
-    return { ...findingOf('unchecked', 'risky', [], { rule: text, path, reason: unchecked }), paths: [path] };
-  return demand === 'at least' ? { ...findingOf('tooFew', 'wrong', [], facts), paths: [path] } : null;
+    return { ...createHealthFinding('unchecked', 'risky', [], { rule: text, path, reason: unchecked }), paths: [path] };
+  return demand === 'at least' ? { ...createHealthFinding('tooFew', 'wrong', [], facts), paths: [path] } : null;
 }

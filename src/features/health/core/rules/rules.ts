@@ -1,20 +1,20 @@
 /** Defines the built-in alert rules and the settings with which a user can customize them. */
 
-import type { Filter } from '../../../../core/filter/filter.ts';
-import type { MetricName } from '../metrics.ts';
-import { MINUTE, SECOND, type Unit } from '../units.ts';
+import type { NodeFilter } from '../../../../core/filter/filter.ts';
+import type { HealthMetricName } from '../metrics.ts';
+import { MS_PER_MINUTE, MS_PER_SECOND, type MetricUnit } from '../units.ts';
 
 /** Elections, errors and expired sessions are counted over this time window. */
-export const WINDOW_MS = 15 * MINUTE;
+export const ALERT_RULE_WINDOW_MS = 15 * MS_PER_MINUTE;
 
-export interface RuleRow {
+export interface AlertRuleDefinition {
   readonly tone: 'wrong' | 'risky';
   /** How long the rule must be violated before its alert fires. */
   readonly forMs: number;
   /** The default threshold. Absent for a rule that tests a yes-or-no condition. */
-  readonly limit?: readonly [value: number, unit: Unit];
+  readonly limit?: readonly [value: number, unit: MetricUnit];
   /** The metric that is compared with the threshold. */
-  readonly metric?: MetricName;
+  readonly metric?: HealthMetricName;
   /** A recovery shorter than this neither restarts the rule's duration nor resolves its alert. */
   readonly lullMs?: number;
   /**
@@ -24,54 +24,54 @@ export interface RuleRow {
   readonly causes?: readonly string[];
 }
 
-const NOISY = { tone: 'wrong', lullMs: 20 * SECOND } as const;
+const NOISY_RULE_DEFAULTS = { tone: 'wrong', lullMs: 20 * MS_PER_SECOND } as const;
 
 /** Causes are listed before their symptoms and have shorter durations, so that they fire first. */
-const TABLE = {
-  unreachable: { tone: 'wrong', forMs: MINUTE },
-  leader: { tone: 'wrong', forMs: 15 * SECOND },
-  down: { tone: 'wrong', forMs: MINUTE },
+const RULE_TABLE = {
+  unreachable: { tone: 'wrong', forMs: MS_PER_MINUTE },
+  leader: { tone: 'wrong', forMs: 15 * MS_PER_SECOND },
+  down: { tone: 'wrong', forMs: MS_PER_MINUTE },
   elections: { tone: 'wrong', forMs: 0, limit: [3, 'count'], metric: 'elections' },
   errors: { tone: 'wrong', forMs: 0, limit: [0, 'count'], metric: 'errors' },
   // The rule uses the duration of one fsync, not the share of time spent in fsync. A busy server is almost always in
   // fsync, even with a fast disk.
-  fsync: { ...NOISY, forMs: 2 * MINUTE, limit: [100, 'ms'], metric: 'fsync' },
-  flood: { tone: 'risky', forMs: 2 * MINUTE, limit: [2_000, 'count'], lullMs: 40 * SECOND },
-  outstanding: { ...NOISY, forMs: 3 * MINUTE, limit: [50, 'count'], metric: 'outstanding', causes: ['fsync', 'flood'] },
+  fsync: { ...NOISY_RULE_DEFAULTS, forMs: 2 * MS_PER_MINUTE, limit: [100, 'ms'], metric: 'fsync' },
+  flood: { tone: 'risky', forMs: 2 * MS_PER_MINUTE, limit: [2_000, 'count'], lullMs: 40 * MS_PER_SECOND },
+  outstanding: { ...NOISY_RULE_DEFAULTS, forMs: 3 * MS_PER_MINUTE, limit: [50, 'count'], metric: 'outstanding', causes: ['fsync', 'flood'] },
   latency: {
-    ...NOISY,
-    forMs: 3 * MINUTE,
+    ...NOISY_RULE_DEFAULTS,
+    forMs: 3 * MS_PER_MINUTE,
     limit: [100, 'ms'],
     metric: 'latency',
     causes: ['fsync', 'flood', 'outstanding'],
   },
-  lag: { ...NOISY, forMs: 2 * MINUTE, limit: [100, 'count'], metric: 'lag', causes: ['fsync'] },
-  delivery: { tone: 'wrong', forMs: 30 * SECOND, limit: [SECOND, 'ms'], metric: 'probe' },
-  packet: { tone: 'risky', forMs: 20 * SECOND, limit: [75, 'percent'], metric: 'packet', lullMs: WINDOW_MS },
+  lag: { ...NOISY_RULE_DEFAULTS, forMs: 2 * MS_PER_MINUTE, limit: [100, 'count'], metric: 'lag', causes: ['fsync'] },
+  delivery: { tone: 'wrong', forMs: 30 * MS_PER_SECOND, limit: [MS_PER_SECOND, 'ms'], metric: 'probe' },
+  packet: { tone: 'risky', forMs: 20 * MS_PER_SECOND, limit: [75, 'percent'], metric: 'packet', lullMs: ALERT_RULE_WINDOW_MS },
   expired: { tone: 'risky', forMs: 0, limit: [50, 'count'], metric: 'expired' },
-  descriptors: { tone: 'risky', forMs: MINUTE, limit: [85, 'percent'], metric: 'descriptors' },
-  memory: { tone: 'risky', forMs: 15 * MINUTE, limit: [90, 'percent'], metric: 'memory' },
-  connections: { tone: 'risky', forMs: 5 * MINUTE, limit: [10_000, 'count'], metric: 'connections' },
-  watches: { tone: 'risky', forMs: 5 * MINUTE, limit: [1_000_000, 'count'], metric: 'watches' },
-  nodes: { tone: 'risky', forMs: 5 * MINUTE, limit: [1_000_000, 'count'], metric: 'nodes' },
-  data: { tone: 'risky', forMs: 5 * MINUTE, limit: [1e9, 'bytes'], metric: 'data' },
-  disk: { tone: 'risky', forMs: 5 * MINUTE, limit: [50e9, 'bytes'], metric: 'disk' },
-} as const satisfies Record<string, RuleRow>;
+  descriptors: { tone: 'risky', forMs: MS_PER_MINUTE, limit: [85, 'percent'], metric: 'descriptors' },
+  memory: { tone: 'risky', forMs: 15 * MS_PER_MINUTE, limit: [90, 'percent'], metric: 'memory' },
+  connections: { tone: 'risky', forMs: 5 * MS_PER_MINUTE, limit: [10_000, 'count'], metric: 'connections' },
+  watches: { tone: 'risky', forMs: 5 * MS_PER_MINUTE, limit: [1_000_000, 'count'], metric: 'watches' },
+  nodes: { tone: 'risky', forMs: 5 * MS_PER_MINUTE, limit: [1_000_000, 'count'], metric: 'nodes' },
+  data: { tone: 'risky', forMs: 5 * MS_PER_MINUTE, limit: [1e9, 'bytes'], metric: 'data' },
+  disk: { tone: 'risky', forMs: 5 * MS_PER_MINUTE, limit: [50e9, 'bytes'], metric: 'disk' },
+} as const satisfies Record<string, AlertRuleDefinition>;
 
-export type RuleName = keyof typeof TABLE;
-export const RULES: Readonly<Record<RuleName, RuleRow>> = TABLE;
-export const RULE_NAMES = Object.keys(TABLE) as readonly RuleName[];
+export type AlertRuleName = keyof typeof RULE_TABLE;
+export const BUILT_IN_ALERT_RULES: Readonly<Record<AlertRuleName, AlertRuleDefinition>> = RULE_TABLE;
+export const ALERT_RULE_NAMES = Object.keys(RULE_TABLE) as readonly AlertRuleName[];
 /** The alerts of these rules repeat what the summary of an ensemble's health already says. */
-export const AVAILABILITY_RULES: readonly string[] = ['unreachable', 'leader', 'down'];
+export const AVAILABILITY_RULE_NAMES: readonly string[] = ['unreachable', 'leader', 'down'];
 
-export interface RuleSetting {
+export interface AlertRuleSetting {
   readonly on: boolean;
   readonly limit: number;
   readonly forMs: number;
 }
 
 /** A user-defined condition on the znodes below a path. */
-export interface PathRule {
+export interface PathAlertRule {
   /** The rule's line in the rules file, which also identifies the rule. */
   readonly text: string;
   readonly path: string;
@@ -80,14 +80,14 @@ export interface PathRule {
   readonly demand: 'only' | 'never' | 'at least' | 'at most';
   /** The count for `at least` and `at most`. Zero for `only` and `never`. */
   readonly count: number;
-  readonly filter: Filter;
+  readonly filter: NodeFilter;
   readonly forMs: number;
 }
 
 /** The complete content of a rules file: alert rules, the write probe and the notification receivers. */
-export interface Rules {
-  readonly settings: Readonly<Record<RuleName, RuleSetting>>;
-  readonly paths: readonly PathRule[];
+export interface AlertRulesConfig {
+  readonly settings: Readonly<Record<AlertRuleName, AlertRuleSetting>>;
+  readonly paths: readonly PathAlertRule[];
   /** The znode below which the write probe may write, or null if the probe is disabled. */
   readonly probe: string | null;
   readonly desktop: boolean;
@@ -97,10 +97,10 @@ export interface Rules {
   readonly commands: readonly string[];
 }
 
-const defaultOf = ({ limit, forMs }: RuleRow): RuleSetting => ({ on: true, limit: limit?.[0] ?? 0, forMs });
+const getDefaultSetting = ({ limit, forMs }: AlertRuleDefinition): AlertRuleSetting => ({ on: true, limit: limit?.[0] ?? 0, forMs });
 
-export const DEFAULT_RULES: Rules = {
-  settings: Object.fromEntries(RULE_NAMES.map((name) => [name, defaultOf(RULES[name])])) as Rules['settings'],
+export const DEFAULT_ALERT_RULES: AlertRulesConfig = {
+  settings: Object.fromEntries(ALERT_RULE_NAMES.map((name) => [name, getDefaultSetting(BUILT_IN_ALERT_RULES[name])])) as AlertRulesConfig['settings'],
   paths: [],
   probe: null,
   desktop: true,

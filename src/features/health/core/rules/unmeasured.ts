@@ -1,25 +1,25 @@
 /** Finds the rules that cannot fire, so that "no alert" is not mistaken for "no problem". */
 
 import type { ServerStatus } from '../../../../app/contract/cluster.ts';
-import { valueOf, type MetricName } from '../metrics.ts';
-import { figureOf } from '../sampler.ts';
-import type { Evidence } from './breaches.ts';
-import { RULE_NAMES, type RuleName, type Rules } from './rules.ts';
+import { getSampleValue, type HealthMetricName } from '../metrics.ts';
+import { getMntrMetric } from '../sampler.ts';
+import type { AlertRuleInput } from './breaches.ts';
+import { ALERT_RULE_NAMES, type AlertRuleName, type AlertRulesConfig } from './rules.ts';
 
 /**
  * Lists the enabled rules whose metric no serving server reports.
  *
  * @param hasResources Whether memory and disk usage, which are polled less often, have been read yet.
  */
-export function listUnmeasuredRules(rules: Rules, { status, sample }: Evidence, hasResources: boolean): RuleName[] {
-  const lacks = (metric: MetricName, { server }: ServerStatus): boolean =>
-    Number.isNaN(valueOf(sample, server, metric));
-  const tests: Partial<Record<RuleName, (server: ServerStatus) => boolean>> = {
+export function listUnmeasuredRules(rules: AlertRulesConfig, { status, sample }: AlertRuleInput, hasResources: boolean): AlertRuleName[] {
+  const lacks = (metric: HealthMetricName, { server }: ServerStatus): boolean =>
+    Number.isNaN(getSampleValue(sample, server, metric));
+  const tests: Partial<Record<AlertRuleName, (server: ServerStatus) => boolean>> = {
     errors: (server) => lacks('errors', server),
-    fsync: (server) => Number.isNaN(figureOf(server, 'cnt_fsynctime')),
+    fsync: (server) => Number.isNaN(getMntrMetric(server, 'cnt_fsynctime')),
     lag: ({ product, lag }) => product === 'keeper' && lag === null,
     packet: ({ product }) => product === 'keeper',
-    expired: (server) => Number.isNaN(figureOf(server, 'stale_sessions_expired')),
+    expired: (server) => Number.isNaN(getMntrMetric(server, 'stale_sessions_expired')),
     descriptors: (server) => lacks('descriptors', server),
     memory: (server) => hasResources && lacks('memory', server),
     watches: (server) => lacks('watches', server),
@@ -28,5 +28,5 @@ export function listUnmeasuredRules(rules: Rules, { status, sample }: Evidence, 
   };
   const serving = status.servers.filter(({ reach }) => reach === 'up');
   if (serving.length === 0) return [];
-  return RULE_NAMES.filter((rule) => rules.settings[rule].on && serving.every((server) => tests[rule]?.(server)));
+  return ALERT_RULE_NAMES.filter((rule) => rules.settings[rule].on && serving.every((server) => tests[rule]?.(server)));
 }

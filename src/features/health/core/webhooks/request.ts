@@ -4,7 +4,7 @@ import { decodeUtf8, encodeUtf8 } from '../../../../core/base/text.ts';
 import type { Webhook } from './webhook.ts';
 
 /** This is WeCom's limit for a text message. The other services allow more. */
-export const CHAT_TEXT_MAX_BYTES = 2_048;
+export const MAX_CHAT_TEXT_BYTES = 2_048;
 const ELLIPSIS = '…';
 
 export interface WebhookRequest {
@@ -12,7 +12,7 @@ export interface WebhookRequest {
   readonly body: string;
 }
 
-export interface Signer {
+export interface WebhookSigner {
   /** The time of sending. The services reject a signature that is more than an hour old. */
   readonly nowMs: number;
   /** Returns the HMAC-SHA256 in Base64. */
@@ -21,15 +21,15 @@ export interface Signer {
 
 function truncateText(text: string): string {
   const bytes = encodeUtf8(text);
-  if (bytes.length <= CHAT_TEXT_MAX_BYTES) return text;
-  let end = CHAT_TEXT_MAX_BYTES - encodeUtf8(ELLIPSIS).length;
+  if (bytes.length <= MAX_CHAT_TEXT_BYTES) return text;
+  let end = MAX_CHAT_TEXT_BYTES - encodeUtf8(ELLIPSIS).length;
   const isContinuationByte = (byte = 0): boolean => (byte & 0xc0) === 0x80;
   while (isContinuationByte(bytes[end])) end--;
   return decodeUtf8(bytes, 0, end) + ELLIPSIS;
 }
 
 /** DingTalk expects the signature in the query, and counts in milliseconds. */
-function signDingTalkUrl(url: string, secret: string, { nowMs, hmacSha256 }: Signer): string {
+function signDingTalkUrl(url: string, secret: string, { nowMs, hmacSha256 }: WebhookSigner): string {
   const timestamp = Math.floor(nowMs);
   const signature = encodeURIComponent(hmacSha256(secret, `${timestamp}\n${secret}`));
   const [base = ''] = url.split('#');
@@ -37,7 +37,7 @@ function signDingTalkUrl(url: string, secret: string, { nowMs, hmacSha256 }: Sig
 }
 
 /** Feishu expects the signature in the body, counts in seconds, and signs an empty message. */
-function signFeishuBody(secret: string, { nowMs, hmacSha256 }: Signer): { timestamp: string; sign: string } {
+function signFeishuBody(secret: string, { nowMs, hmacSha256 }: WebhookSigner): { timestamp: string; sign: string } {
   const timestamp = String(Math.floor(nowMs / 1_000));
   return { timestamp, sign: hmacSha256(`${timestamp}\n${secret}`, '') };
 }
@@ -61,7 +61,7 @@ function buildTeamsBody(text: string): unknown {
 export function buildWebhookRequest(
   { url, format, secret }: Webhook,
   alert: { readonly text: string },
-  signer: Signer,
+  signer: WebhookSigner,
 ): WebhookRequest {
   const text = truncateText(alert.text);
   switch (format) {

@@ -2,7 +2,7 @@
  * Determines whether a webhook accepted an alert. Several chat services respond with status 200 even if they reject it.
  */
 
-import { oneLine } from '../../../../core/model/visible-text.ts';
+import { toSingleLine } from '../../../../core/model/visible-text.ts';
 import { getWebhookHost, type Webhook, type WebhookFormat } from './webhook.ts';
 
 export interface WebhookResponse {
@@ -13,9 +13,9 @@ export interface WebhookResponse {
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
-const MESSAGE_MAX_LENGTH = 200;
+const MAX_MESSAGE_LENGTH = 200;
 /** Shorter parts of a URL are not masked, because they are ordinary words such as `hooks`. */
-const TOKEN_MIN_LENGTH = 8;
+const MIN_TOKEN_LENGTH = 8;
 
 /** These services confirm every message with a code, which is 0 for success. */
 const CODE_FIELDS: Partial<Record<WebhookFormat, readonly string[]>> = {
@@ -83,7 +83,7 @@ function findProblem(format: WebhookFormat, { status, body }: WebhookResponse): 
 /** Masks the webhook's secret and URL tokens, because a service may quote the request in its error message. */
 function maskCredentials(text: string, webhook: Webhook): string {
   const parts = webhook.url.replace(getWebhookHost(webhook), '').split(/[/?&=#:@]/);
-  const tokens = parts.filter((part) => part.length >= TOKEN_MIN_LENGTH && part !== 'access_token');
+  const tokens = parts.filter((part) => part.length >= MIN_TOKEN_LENGTH && part !== 'access_token');
   return [...(webhook.secret === null ? [] : [webhook.secret]), ...tokens].reduce(
     (masked, token) => masked.replaceAll(token, '***'),
     text,
@@ -97,8 +97,8 @@ function suggestFormat(webhook: Webhook): string {
 }
 
 /** Returns why the delivery failed, as one line without credentials, or null if it succeeded. */
-export function findDeliveryFailure(webhook: Webhook, response: WebhookResponse): string | null {
+export function findWebhookDeliveryFailure(webhook: Webhook, response: WebhookResponse): string | null {
   const problem = findProblem(webhook.format, response);
   if (problem === null) return null;
-  return oneLine(maskCredentials(problem, webhook).slice(0, MESSAGE_MAX_LENGTH)) + suggestFormat(webhook);
+  return toSingleLine(maskCredentials(problem, webhook).slice(0, MAX_MESSAGE_LENGTH)) + suggestFormat(webhook);
 }

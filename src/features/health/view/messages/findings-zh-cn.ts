@@ -1,10 +1,10 @@
 /** Messages for the findings that health alerts and the check-up report. */
 
-import type { FINDINGS } from '../../core/messages/findings.ts';
-import type { KEEPER_FINDINGS } from '../../core/messages/keeper-findings.ts';
-import type { Same } from '../../../../app/view/i18n/same.ts';
+import type { HEALTH_FINDING_TEXTS } from '../../core/messages/findings.ts';
+import type { KEEPER_FINDING_TEXT_OVERRIDES } from '../../core/messages/keeper-findings.ts';
+import type { TranslationOf } from '../../../../app/view/i18n/same.ts';
 
-export const findings: Same<typeof FINDINGS> = {
+export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> = {
   unreachable: {
     title: '没有服务器应答',
     why: '要么集群已停止，要么本机到 {servers} 的网络不通。',
@@ -282,7 +282,7 @@ export const findings: Same<typeof FINDINGS> = {
   },
 };
 
-export const keeperFindings: Same<typeof KEEPER_FINDINGS> = {
+export const keeperFindingMessages: TranslationOf<typeof KEEPER_FINDING_TEXT_OVERRIDES> = {
   noLeader: { next: '启动已停止的服务器。如果多数已在运行，请检查它们的 Raft 端口是否互通。' },
   twoLeaders: { next: '对比各服务器的 raft_configuration，并确认连接串只指向一个集群。' },
   hangs: { next: '检查进程是否被暂停、是否在换页或磁盘卡住。' },

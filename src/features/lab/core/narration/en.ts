@@ -3,7 +3,7 @@
  * event. TimelineNarrator fills in all placeholders.
  */
 
-export const en = {
+export const timelineMessagesEn = {
   server: 'Server {id}',
   session: 'session {id}',
   all: 'the other servers',
@@ -136,4 +136,4 @@ export const en = {
   'label.action': '{verb} {parties}',
 };
 
-export type LaneWords = Readonly<Record<keyof typeof en, string>>;
+export type TimelineMessages = Readonly<Record<keyof typeof timelineMessagesEn, string>>;

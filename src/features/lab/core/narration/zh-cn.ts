@@ -1,8 +1,8 @@
 /** Chinese messages for the Lab's timeline. */
 
-import type { LaneWords } from './en.ts';
+import type { TimelineMessages } from './en.ts';
 
-export const zhCn: LaneWords = {
+export const timelineMessagesZhCn: TimelineMessages = {
   server: '服务器 {id}',
   session: '会话 {id}',
   all: '其他服务器',

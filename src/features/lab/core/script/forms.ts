@@ -3,7 +3,7 @@
  * lowercase word is a keyword, an uppercase word is a placeholder, and brackets mark an optional part.
  */
 
-export const FORMS = {
+export const LAB_SCRIPT_GRAMMAR = {
   servers: 'servers COUNT',
   observers: 'observers COUNT',
   engine: 'engine embedded|apache',
@@ -41,23 +41,23 @@ export const FORMS = {
   close: 'CLIENT close',
 } as const;
 
-export type FormName = keyof typeof FORMS;
+export type LabStepKind = keyof typeof LAB_SCRIPT_GRAMMAR;
 
 /** These steps configure the ensemble, and must come before all other steps. */
-export const HEAD_FORMS: readonly FormName[] = ['servers', 'observers', 'engine', 'tick'];
+export const HEADER_STEP_KINDS: readonly LabStepKind[] = ['servers', 'observers', 'engine', 'tick'];
 
-export const ROLE_WORDS: readonly string[] = ['leader', 'follower', 'observer'];
+export const SERVER_ROLE_KEYWORDS: readonly string[] = ['leader', 'follower', 'observer'];
 
 /** The prefix of `server of NAME`, which refers to the server that a client or program is connected to. */
-export const SERVER_OF = 'server of ';
+export const SERVER_OF_PREFIX = 'server of ';
 
 /** Returns NAME from `server of NAME`, or undefined for any other server reference. */
-export const guestOf = (who: string): string | undefined =>
-  who.startsWith(SERVER_OF) ? who.slice(SERVER_OF.length) : undefined;
+export const parseServerOfReference = (who: string): string | undefined =>
+  who.startsWith(SERVER_OF_PREFIX) ? who.slice(SERVER_OF_PREFIX.length) : undefined;
 
 /** A parsed script line. Fields that the line does not provide are empty. */
-export interface Step {
-  readonly form: FormName;
+export interface LabScriptStep {
+  readonly form: LabStepKind;
   /** The line number, starting at 1. */
   readonly line: number;
   readonly text: string;

@@ -1,66 +1,66 @@
 /** Matches the words of a script line against the grammar. */
 
-import type { CommandWord } from '../../../../core/model/command-words.ts';
-import { FORMS, ROLE_WORDS, SERVER_OF, type FormName, type Step } from './forms.ts';
+import type { CommandToken } from '../../../../core/model/command-words.ts';
+import { LAB_SCRIPT_GRAMMAR, SERVER_ROLE_KEYWORDS, SERVER_OF_PREFIX, type LabStepKind, type LabScriptStep } from './forms.ts';
 
-export type Word = Pick<CommandWord, 'text' | 'plain'>;
-export type Place = Pick<Step, 'line' | 'text'>;
+export type LabScriptToken = Pick<CommandToken, 'text' | 'plain'>;
+export type ScriptSourceLine = Pick<LabScriptStep, 'line' | 'text'>;
 
-const TIME_MS_MAX = 24 * 3_600_000;
+const MAX_TIME_MS = 24 * 3_600_000;
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, min: 60_000, h: 3_600_000 };
 
 /** The keywords that can start a line. */
-export const VERBS = new Set(Object.values(FORMS).flatMap((form) => /^[a-z|]+/.exec(form)?.[0].split('|') ?? []));
-const RESERVED = new Set([...VERBS, ...ROLE_WORDS, 'as', 'no']);
+export const LAB_SCRIPT_VERBS = new Set(Object.values(LAB_SCRIPT_GRAMMAR).flatMap((form) => /^[a-z|]+/.exec(form)?.[0].split('|') ?? []));
+const RESERVED = new Set([...LAB_SCRIPT_VERBS, ...SERVER_ROLE_KEYWORDS, 'as', 'no']);
 
 /** Whether the text can be the name of a server, client or program in a Lab script. */
-export const isName = (text: string): boolean =>
+export const isValidScriptName = (text: string): boolean =>
   /^\p{L}[\p{L}\p{N}_-]{0,39}$/u.test(text) && !RESERVED.has(text.toLowerCase());
 
-function parties(key: 'who' | 'others', texts: readonly string[]): Partial<Step> | null {
-  const read = texts.map((text) => (isName(text) ? text : text.toLowerCase()));
-  return read.every((text) => isName(text) || ROLE_WORDS.includes(text) || /^[1-9]\d{0,2}$/.test(text))
+function parseTargets(key: 'who' | 'others', texts: readonly string[]): Partial<LabScriptStep> | null {
+  const read = texts.map((text) => (isValidScriptName(text) ? text : text.toLowerCase()));
+  return read.every((text) => isValidScriptName(text) || SERVER_ROLE_KEYWORDS.includes(text) || /^[1-9]\d{0,2}$/.test(text))
     ? { [key]: read }
     : null;
 }
 
-function time(text: string): Partial<Step> | null {
+function parseDuration(text: string): Partial<LabScriptStep> | null {
   const [, number, unit = ''] = /^(\d+(?:\.\d+)?)(ms|s|m|min|h)$/.exec(text.toLowerCase()) ?? [];
   const ms = Math.round(Number(number) * (UNIT_MS[unit] ?? 0));
-  return ms <= TIME_MS_MAX ? { ms } : null;
+  return ms <= MAX_TIME_MS ? { ms } : null;
 }
 
-const VALUES: Readonly<Record<string, (text: string) => Partial<Step> | null>> = {
-  WHO: (text) => parties('who', [text]),
-  OTHER: (text) => parties('others', [text]),
-  GROUP: (text) => parties('who', text.split(',')),
-  OTHERS: (text) => parties('others', text.split(',')),
-  NAME: (name) => (isName(name) ? { name } : null),
-  CLIENT: (client) => (isName(client) ? { client } : null),
-  SUCCESSOR: (name) => (isName(name) ? { others: [name] } : null),
+const PLACEHOLDER_PARSERS: Readonly<Record<string, (text: string) => Partial<LabScriptStep> | null>> = {
+  WHO: (text) => parseTargets('who', [text]),
+  OTHER: (text) => parseTargets('others', [text]),
+  GROUP: (text) => parseTargets('who', text.split(',')),
+  OTHERS: (text) => parseTargets('others', text.split(',')),
+  NAME: (name) => (isValidScriptName(name) ? { name } : null),
+  CLIENT: (client) => (isValidScriptName(client) ? { client } : null),
+  SUCCESSOR: (name) => (isValidScriptName(name) ? { others: [name] } : null),
   PATH: (path) => (path.startsWith('/') ? { path } : null),
   VALUE: (value) => ({ value }),
   TEXT: (value) => (value === '' ? null : { value }),
-  TIME: time,
+  TIME: parseDuration,
   COUNT: (text) => (/^\d{1,9}$/.test(text) ? { amount: Number(text) } : null),
   PERCENT: (text) => (/^\d{1,2}%$/.test(text) ? { amount: Number.parseInt(text, 10) } : null),
 };
 
 /** The syntax forms of the grammar, each split into keywords, placeholders and optional groups. */
-export const PATTERNS = Object.entries(FORMS).map(([form, usage]) => ({
-  form: form as FormName,
+export const LAB_STEP_PATTERNS = Object.entries(LAB_SCRIPT_GRAMMAR).map(([form, usage]) => ({
+  form: form as LabStepKind,
   usage,
   parts: usage.match(/\[[^\]]+\]|\S+/g) ?? [],
 }));
 
-function serverOf(part: string, [first, second, guest]: readonly Word[]): Partial<Step> | null {
+function parseServerOf(part: string, [first, second, guest]: readonly LabScriptToken[]): Partial<LabScriptStep> | null {
   if (part !== 'WHO' && part !== 'OTHER') return null;
-  if (guest === undefined || !isName(guest.text) || `${first?.text} ${second?.text} `.toLowerCase() !== SERVER_OF)
+  if (guest === undefined || !isValidScriptName(guest.text) || `${first?.text} ${second?.text} `.toLowerCase() !== SERVER_OF_PREFIX)
     return null;
-  return { [part === 'WHO' ? 'who' : 'others']: [SERVER_OF + guest.text] };
+  return { [part === 'WHO' ? 'who' : 'others']: [SERVER_OF_PREFIX + guest.text] };
 }
 
-function match([part, ...rest]: readonly string[], words: readonly Word[], step: Step): Step | null {
+function match([part, ...rest]: readonly string[], words: readonly LabScriptToken[], step: LabScriptStep): LabScriptStep | null {
   const [word] = words;
   if (part === undefined) return word === undefined ? step : null;
   if (part.startsWith('['))
@@ -71,18 +71,18 @@ function match([part, ...rest]: readonly string[], words: readonly Word[], step:
     return step.form === 'spawn' && word.text.toLowerCase() === 'on'
       ? null
       : { ...step, command: words.map(({ text }) => text) };
-  const server = serverOf(part, words);
+  const server = parseServerOf(part, words);
   if (server !== null) return match(rest, words.slice(3), { ...step, ...server });
-  const small = word.text.toLowerCase();
-  const itself = part.includes('|') ? { choice: small } : { flags: [...step.flags, small] };
-  const read = VALUES[part]?.(word.text) ?? (part.split('|').includes(small) ? itself : null);
+  const lowercase = word.text.toLowerCase();
+  const keywordFields = part.includes('|') ? { choice: lowercase } : { flags: [...step.flags, lowercase] };
+  const read = PLACEHOLDER_PARSERS[part]?.(word.text) ?? (part.split('|').includes(lowercase) ? keywordFields : null);
   return read === null ? null : match(rest, words.slice(1), { ...step, ...read });
 }
 
 /** Parses the words with the first syntax form that matches. Returns null if no form matches. */
-export function matchStep(words: readonly Word[], place: Place): Step | null {
+export function matchLabScriptStep(words: readonly LabScriptToken[], sourceLine: ScriptSourceLine): LabScriptStep | null {
   const empty = {
-    ...place,
+    ...sourceLine,
     choice: '',
     flags: [],
     who: [],
@@ -95,7 +95,7 @@ export function matchStep(words: readonly Word[], place: Place): Step | null {
     amount: 0,
     command: [],
   };
-  for (const { form, parts } of PATTERNS) {
+  for (const { form, parts } of LAB_STEP_PATTERNS) {
     const step = match(parts, words, { ...empty, form });
     if (step !== null) return step;
   }

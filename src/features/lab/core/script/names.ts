@@ -1,13 +1,13 @@
 /** Tracks the names that a script has declared so far, so that a misused name is reported before the script runs. */
 
-import { nearTo } from './advice.ts';
-import { guestOf, ROLE_WORDS, type FormName, type Step } from './forms.ts';
-import { isName, type Word } from './match.ts';
+import { findSimilarWords } from './advice.ts';
+import { parseServerOfReference, SERVER_ROLE_KEYWORDS, type LabStepKind, type LabScriptStep } from './forms.ts';
+import { isValidScriptName, type LabScriptToken } from './match.ts';
 
 /** In these steps, WHO must be a server and not a client or a program. */
-const OF_SERVERS: readonly FormName[] = ['name', 'remove', 'client', 'spawn', 'expectRole'];
+const SERVER_ONLY_STEPS: readonly LabStepKind[] = ['name', 'remove', 'client', 'spawn', 'expectRole'];
 
-export class Names {
+export class LabScriptNameScope {
   readonly #servers: Set<string>;
   /** Maps the name of each client or program to the verb that created it (`client` or `spawn`). */
   readonly #actors: Map<string, string>;
@@ -15,25 +15,25 @@ export class Names {
    * Maps each name that `as` tried to give to a client or program to that client or program. Only servers can be named
    * with `as`.
    */
-  readonly #notGiven = new Map<string, string>();
+  readonly #rejectedAliases = new Map<string, string>();
 
   /** @param knownNames Names from earlier scripts. Each may refer to a server or to a client. */
-  constructor(known: readonly string[]) {
-    this.#servers = new Set(known);
-    this.#actors = new Map(known.map((name) => [name, 'client']));
+  constructor(knownNames: readonly string[]) {
+    this.#servers = new Set(knownNames);
+    this.#actors = new Map(knownNames.map((name) => [name, 'client']));
   }
 
   /** Returns an error message if the step misuses a name, and null otherwise. */
-  amiss({ form, choice, who, others, client }: Step): string | null {
+  validate({ form, choice, who, others, client }: LabScriptStep): string | null {
     const actors = [
       client,
       ...(form === 'expectSilence' ? others : []),
-      ...[...who, ...others].map((each) => guestOf(each) ?? ''),
-    ].filter(isName);
+      ...[...who, ...others].map((each) => parseServerOfReference(each) ?? ''),
+    ].filter(isValidScriptName);
     const unknown = [...who, ...others, ...actors].find(
-      (each) => isName(each) && !this.#servers.has(each) && !this.#actors.has(each),
+      (each) => isValidScriptName(each) && !this.#servers.has(each) && !this.#actors.has(each),
     );
-    if (unknown !== undefined) return this.#nobody(unknown);
+    if (unknown !== undefined) return this.#describeUnknownName(unknown);
     const server = actors.find((each) => !this.#actors.has(each));
     if (server !== undefined) return `${server} is no client and no program`;
     if (form === 'expectSilence' && others[0] === client) return `${client} cannot be its own successor`;
@@ -41,16 +41,16 @@ export class Names {
     if (!this.#isOnlyActor(first)) return null;
     if (form === 'process' && choice.endsWith('start'))
       return `${first} is no server: begin it anew with ${this.#actors.get(first)}`;
-    return OF_SERVERS.includes(form)
+    return SERVER_ONLY_STEPS.includes(form)
       ? `${first} is no server: for the one that it is connected to, write “server of ${first}”`
       : null;
   }
 
   /** Records the name that a step declares, if any. */
-  learn({ form, name, who: [first = ''] }: Step): void {
+  declare({ form, name, who: [first = ''] }: LabScriptStep): void {
     if (name === '') return;
     if (form === 'client' || form === 'spawn') this.#actors.set(name, form);
-    else if (form !== 'name' && this.#isOnlyActor(first)) this.#notGiven.set(name, first);
+    else if (form !== 'name' && this.#isOnlyActor(first)) this.#rejectedAliases.set(name, first);
     else this.#servers.add(name);
   }
 
@@ -58,11 +58,11 @@ export class Names {
    * Records the names that an invalid line probably declares. Otherwise every later line that uses them would be
    * reported too.
    */
-  guess(words: readonly Word[]): void {
+  declareFromInvalidLine(words: readonly LabScriptToken[]): void {
     for (const [at, { text }] of words.entries()) {
       const before = words[at - 1]?.text.toLowerCase() ?? '';
       if (before === 'as') this.#servers.add(text);
-      const [verb] = at === 1 ? nearTo(before, ['client', 'spawn']) : [];
+      const [verb] = at === 1 ? findSimilarWords(before, ['client', 'spawn']) : [];
       if (verb !== undefined) this.#actors.set(text, verb);
     }
   }
@@ -71,11 +71,11 @@ export class Names {
     return this.#actors.has(name) && !this.#servers.has(name);
   }
 
-  #nobody(name: string): string {
-    const actor = this.#notGiven.get(name);
+  #describeUnknownName(name: string): string {
+    const actor = this.#rejectedAliases.get(name);
     if (actor !== undefined)
       return `nobody is called ${name}; only a server is named by as: write “name server of ${actor} as ${name}”`;
-    const [near] = nearTo(name, [...this.#servers, ...this.#actors.keys(), ...ROLE_WORDS]);
+    const [near] = findSimilarWords(name, [...this.#servers, ...this.#actors.keys(), ...SERVER_ROLE_KEYWORDS]);
     return near === undefined
       ? `nobody is called ${name}; names are given by client, spawn and as`
       : `nobody is called ${name}; did you mean “${near}”?`;

@@ -4,48 +4,48 @@
  */
 
 import { decodeTextFile, findGarbledLines } from '../../../../core/base/text-file.ts';
-import { splitCommands, type CommandWord } from '../../../../core/model/command-words.ts';
+import { tokenizeCommands, type CommandToken } from '../../../../core/model/command-words.ts';
 import { UsageError } from '../../../../core/model/errors.ts';
 import { isWindowsPath, toFileName } from '../../../../core/model/windows-words.ts';
-import { advice, meantStep } from './advice.ts';
-import { HEAD_FORMS, type Step } from './forms.ts';
-import { matchStep, type Place } from './match.ts';
-import { Names } from './names.ts';
+import { formatScriptUsageHint, guessIntendedStep } from './advice.ts';
+import { HEADER_STEP_KINDS, type LabScriptStep } from './forms.ts';
+import { matchLabScriptStep, type ScriptSourceLine } from './match.ts';
+import { LabScriptNameScope } from './names.ts';
 
-export const SCRIPT_CHARS_MAX = 1_000_000;
+export const MAX_LAB_SCRIPT_CHARS = 1_000_000;
 /** No supported encoding needs more than 4 bytes per character. */
-export const SCRIPT_BYTES_MAX = 4 * SCRIPT_CHARS_MAX;
-export const MISTAKES_TOLD = 20;
-const LINE_CHARS_SHOWN = 120;
+export const MAX_LAB_SCRIPT_BYTES = 4 * MAX_LAB_SCRIPT_CHARS;
+export const MAX_REPORTED_SCRIPT_ERRORS = 20;
+const MAX_QUOTED_LINE_CHARS = 120;
 
 /** An unquoted folder that ends with a backslash, followed by another path or an option: `D:\a\ D:\b`. */
 const MERGED_ARGUMENTS = /^[^'"]*\\ (?:[A-Za-z]:|[-/][-\w]|\\\\|\.\.?\\)/;
 
 interface ReadStep {
-  readonly step: Step | null;
+  readonly step: LabScriptStep | null;
   readonly why: string | null;
 }
 
-export interface Mistake extends Place {
+export interface ScriptLineError extends ScriptSourceLine {
   readonly why: string;
 }
 
 /** Creates one error that lists the script's invalid lines in order. */
-export function badScript(mistakes: readonly Mistake[]): UsageError {
-  const told = [...mistakes]
+export function createBadScriptError(mistakes: readonly ScriptLineError[]): UsageError {
+  const messages = [...mistakes]
     .sort((a, b) => a.line - b.line)
-    .slice(0, MISTAKES_TOLD)
-    .map(({ line, text, why }) => `line ${line}: “${text.slice(0, LINE_CHARS_SHOWN)}”: ${why}`);
+    .slice(0, MAX_REPORTED_SCRIPT_ERRORS)
+    .map(({ line, text, why }) => `line ${line}: “${text.slice(0, MAX_QUOTED_LINE_CHARS)}”: ${why}`);
   return new UsageError(
     'BadLabScript',
-    [...told, ...(mistakes.length > told.length ? [`there are more mistakes than these ${MISTAKES_TOLD}`] : [])].join(
+    [...messages, ...(mistakes.length > messages.length ? [`there are more mistakes than these ${MAX_REPORTED_SCRIPT_ERRORS}`] : [])].join(
       '\n',
     ),
   );
 }
 
 /** On Windows, the arguments of a program that look like paths keep their backslashes. */
-function withWindowsPaths(step: Step, words: readonly CommandWord[]): ReadStep {
+function withWindowsPaths(step: LabScriptStep, words: readonly CommandToken[]): ReadStep {
   const args = words.slice(words.length - step.command.length);
   const command = args.map((word) => (isWindowsPath(word) ? toFileName(word, 'win32') : word.text));
   const isMerged = args.some(({ start, end }) => {
@@ -59,33 +59,33 @@ function withWindowsPaths(step: Step, words: readonly CommandWord[]): ReadStep {
 /**
  * Parses one line. For an invalid line, `why` is the error message and `step` is the best guess at what the user meant.
  */
-function readStep(words: readonly CommandWord[], place: Place, platform: string): ReadStep {
+function parseStep(words: readonly CommandToken[], sourceLine: ScriptSourceLine, platform: string): ReadStep {
   // Curly quotes would be read as ordinary characters, so a `never said` check would always pass.
   if (words.some((word) => word.plain && /^[“”„‘’]/.test(word.text)))
     return { step: null, why: 'curly quotes do not quote: type straight ones, as in "a b"' };
-  const step = matchStep(words, place);
+  const step = matchLabScriptStep(words, sourceLine);
   if (step !== null) return platform === 'win32' ? withWindowsPaths(step, words) : { step, why: null };
-  const meant = meantStep(words, place);
+  const intended = guessIntendedStep(words, sourceLine);
   return {
-    step: meant,
+    step: intended,
     why:
-      meant === null
-        ? advice(words)
-        : `there is no such step; did you mean “${meant.text.slice(0, LINE_CHARS_SHOWN)}”?`,
+      intended === null
+        ? formatScriptUsageHint(words)
+        : `there is no such step; did you mean “${intended.text.slice(0, MAX_QUOTED_LINE_CHARS)}”?`,
   };
 }
 
-export const scriptTooLong = (): UsageError =>
-  new UsageError('BadLabScript', `a script has ${SCRIPT_CHARS_MAX} characters at most`);
+export const createScriptTooLongError = (): UsageError =>
+  new UsageError('BadLabScript', `a script has ${MAX_LAB_SCRIPT_CHARS} characters at most`);
 
 /**
  * Decodes a script file in any encoding that text editors commonly use.
  *
  * @throws UsageError BadLabScript if the script is too long or contains invalid UTF-8.
  */
-export function scriptText(bytes: Uint8Array): string {
+export function decodeLabScriptFile(bytes: Uint8Array): string {
   const file = decodeTextFile(bytes);
-  if (file.text.length > SCRIPT_CHARS_MAX) throw scriptTooLong();
+  if (file.text.length > MAX_LAB_SCRIPT_CHARS) throw createScriptTooLongError();
   const [garbled] = findGarbledLines(file);
   if (garbled !== undefined) {
     throw new UsageError('BadLabScript', `line ${garbled} is not UTF-8: save the script as UTF-8`);
@@ -99,20 +99,20 @@ export function scriptText(bytes: Uint8Array): string {
  * @param platform the `process.platform` on which the script's programs are started
  * @throws UsageError BadLabScript when it is too long
  */
-export function readLines(
+export function parseLabScriptLeniently(
   script: string,
-  known: Iterable<string> = [],
+  knownNames: Iterable<string> = [],
   platform = 'linux',
-): { readonly steps: Step[]; readonly mistakes: Mistake[] } {
-  if (script.length > SCRIPT_CHARS_MAX) throw scriptTooLong();
-  const names = new Names([...known]);
-  const steps: Step[] = [];
-  const mistakes: Mistake[] = [];
+): { readonly steps: LabScriptStep[]; readonly mistakes: ScriptLineError[] } {
+  if (script.length > MAX_LAB_SCRIPT_CHARS) throw createScriptTooLongError();
+  const names = new LabScriptNameScope([...knownNames]);
+  const steps: LabScriptStep[] = [];
+  const mistakes: ScriptLineError[] = [];
   for (const [index, text] of script.split(/\r\n|\r|\n/).entries()) {
-    const { commands, open } = splitCommands(text);
+    const { commands, open } = tokenizeCommands(text);
     if (open !== null) {
       mistakes.push({ line: index + 1, text, why: `the line ends within ${open}` });
-      names.guess(
+      names.declareFromInvalidLine(
         text
           .trim()
           .split(/\s+/)
@@ -120,20 +120,20 @@ export function readLines(
       );
     }
     for (const words of open === null ? commands.filter(({ length }) => length > 0) : []) {
-      if (mistakes.length > MISTAKES_TOLD) return { steps, mistakes };
-      const place = { line: index + 1, text: text.slice(words[0]?.start, words.at(-1)?.end) };
-      const { step, why: unread } = readStep(words, place, platform);
-      const late = step !== null && HEAD_FORMS.includes(step.form) && !HEAD_FORMS.includes((steps.at(-1) ?? step).form);
+      if (mistakes.length > MAX_REPORTED_SCRIPT_ERRORS) return { steps, mistakes };
+      const sourceLine = { line: index + 1, text: text.slice(words[0]?.start, words.at(-1)?.end) };
+      const { step, why: syntaxError } = parseStep(words, sourceLine, platform);
+      const isMisplacedHeader = step !== null && HEADER_STEP_KINDS.includes(step.form) && !HEADER_STEP_KINDS.includes((steps.at(-1) ?? step).form);
       const why =
-        unread ?? (step === null ? null : names.amiss(step)) ?? (late ? 'it has to stand before the first step' : null);
-      if (why !== null) mistakes.push({ ...place, why });
-      if (step === null) names.guess(words);
+        syntaxError ?? (step === null ? null : names.validate(step)) ?? (isMisplacedHeader ? 'it has to stand before the first step' : null);
+      if (why !== null) mistakes.push({ ...sourceLine, why });
+      if (step === null) names.declareFromInvalidLine(words);
       else {
-        names.learn(step);
+        names.declare(step);
         steps.push(step);
       }
     }
-    if (mistakes.length > MISTAKES_TOLD) break;
+    if (mistakes.length > MAX_REPORTED_SCRIPT_ERRORS) break;
   }
   return { steps, mistakes };
 }
@@ -144,8 +144,8 @@ export function readLines(
  * @param knownNames The names that earlier scripts have declared.
  * @throws UsageError BadLabScript, which lists the invalid lines.
  */
-export function parseScript(script: string, known: Iterable<string> = []): Step[] {
-  const { steps, mistakes } = readLines(script, known);
-  if (mistakes.length > 0) throw badScript(mistakes);
+export function parseLabScript(script: string, knownNames: Iterable<string> = []): LabScriptStep[] {
+  const { steps, mistakes } = parseLabScriptLeniently(script, knownNames);
+  if (mistakes.length > 0) throw createBadScriptError(mistakes);
   return steps;
 }

@@ -6,18 +6,18 @@
 import * as v from 'valibot';
 import { decodeTextFile } from '../../../../core/base/text-file.ts';
 import { UsageError } from '../../../../core/model/errors.ts';
-import { EVENTS_VERSION, type LabEvent } from '../../../../core/model/server-events.ts';
-import { inOrder } from './kept-events.ts';
+import { SERVER_EVENTS_VERSION, type LabEvent } from '../../../../core/model/server-events.ts';
+import { sortLabEventsByTime } from './kept-events.ts';
 
-export const EVENTS_FILE_BYTES_MAX = 32 * 1024 * 1024;
+export const MAX_EVENTS_FILE_BYTES = 32 * 1024 * 1024;
 
-export interface Recording {
+export interface LabEventRecording {
   readonly events: readonly LabEvent[];
   /** The names of the Lab's clients, keyed by session id. */
   readonly sessions: Readonly<Record<string, string>>;
 }
 
-export interface ReadRecording extends Recording {
+export interface ParsedLabEventRecording extends LabEventRecording {
   /**
    * The numbers of the lines that were skipped because they are corrupt or have an unknown event kind. For example, a
    * killed server may leave its last line incomplete.
@@ -26,7 +26,7 @@ export interface ReadRecording extends Recording {
 }
 
 /** The largest timestamp that a JavaScript Date can represent. */
-const AT_MAX = 8.64e15;
+const MAX_DATE_MS = 8.64e15;
 const text = v.string();
 const number = v.number();
 const id = v.pipe(text, v.regex(/^0x[\da-f]{1,16}$/i));
@@ -80,14 +80,14 @@ const FIELDS: Readonly<Record<LabEvent['kind'] | 'saved', v.ObjectEntries>> = {
   said: { client: text, text },
 };
 
-const at = v.pipe(number, v.minValue(0), v.maxValue(AT_MAX));
+const at = v.pipe(number, v.minValue(0), v.maxValue(MAX_DATE_MS));
 const SCHEMAS = new Map<unknown, v.GenericSchema>(
   Object.entries(FIELDS).map(([kind, fields]) => [kind, v.object({ at, server: number, kind: text, ...fields })]),
 );
 
-type Line = LabEvent | { readonly kind: 'saved'; readonly version: number; readonly sessions: Recording['sessions'] };
+type EventsFileLine = LabEvent | { readonly kind: 'saved'; readonly version: number; readonly sessions: LabEventRecording['sessions'] };
 
-function readLine(line: string): Line | null {
+function parseLine(line: string): EventsFileLine | null {
   let json: { readonly kind?: unknown } | null;
   try {
     json = JSON.parse(line) as typeof json;
@@ -95,16 +95,16 @@ function readLine(line: string): Line | null {
     return null;
   }
   const read = v.safeParse(SCHEMAS.get(json?.kind) ?? v.never(), json);
-  return read.success ? (read.output as Line) : null;
+  return read.success ? (read.output as EventsFileLine) : null;
 }
 
 /**
  * Returns the file content: a header line with the format version and the client names, followed by the events in time
  * order.
  */
-export function writeRecording({ events, sessions }: Recording): string {
-  const ordered = inOrder(events);
-  const head = { at: ordered[0]?.at ?? 0, server: 0, kind: 'saved', version: EVENTS_VERSION, sessions };
+export function serializeLabRecording({ events, sessions }: LabEventRecording): string {
+  const ordered = sortLabEventsByTime(events);
+  const head = { at: ordered[0]?.at ?? 0, server: 0, kind: 'saved', version: SERVER_EVENTS_VERSION, sessions };
   return [head, ...ordered].map((line) => `${JSON.stringify(line)}\n`).join('');
 }
 
@@ -113,22 +113,22 @@ export function writeRecording({ events, sessions }: Recording): string {
  *
  * @throws UsageError FileFailed if the file is too large, contains no events, or has a newer format version.
  */
-export function readRecording(bytes: Uint8Array): ReadRecording {
-  if (bytes.length > EVENTS_FILE_BYTES_MAX)
+export function parseLabRecording(bytes: Uint8Array): ParsedLabEventRecording {
+  if (bytes.length > MAX_EVENTS_FILE_BYTES)
     throw new UsageError(
       'FileFailed',
-      `a file of events has ${EVENTS_FILE_BYTES_MAX / 2 ** 20} MiB at most: open a part of its lines`,
+      `a file of events has ${MAX_EVENTS_FILE_BYTES / 2 ** 20} MiB at most: open a part of its lines`,
     );
   const events: LabEvent[] = [];
-  const passedOver: number[] = [];
+  const skippedLines: number[] = [];
   const sessions: Record<string, string> = {};
-  for (const [index, written] of decodeTextFile(bytes)
+  for (const [index, rawLine] of decodeTextFile(bytes)
     .text.split(/\r\n|\r|\n/)
     .entries()) {
-    if (written.trim() === '') continue;
-    const line = readLine(written.trim());
-    if (line === null) passedOver.push(index + 1);
-    else if ('version' in line && line.version > EVENTS_VERSION)
+    if (rawLine.trim() === '') continue;
+    const line = parseLine(rawLine.trim());
+    if (line === null) skippedLines.push(index + 1);
+    else if ('version' in line && line.version > SERVER_EVENTS_VERSION)
       throw new UsageError(
         'FileFailed',
         `these events are of version ${line.version}: open them with a newer Zooscope`,
@@ -141,5 +141,5 @@ export function readRecording(bytes: Uint8Array): ReadRecording {
       'FileFailed',
       'no line of it is an event: open what was saved “As events”, or written by --events',
     );
-  return { events, sessions, passedOver };
+  return { events, sessions, passedOver: skippedLines };
 }

@@ -4,18 +4,18 @@
  * overlap.
  */
 
-import { inOrder } from './kept-events.ts';
-import { OTHER_CLIENTS, type Mark } from './marks.ts';
+import { sortLabEventsByTime } from './kept-events.ts';
+import { OTHER_CLIENTS_LANE, type TimelineMark } from './marks.ts';
 
-const STEP = 10;
-const MARGIN = 16;
+const STEP_PX = 10;
+const MARGIN_PX = 16;
 const GAP_WIDTH = 64;
 const TICK_WIDTH = 150;
 /** An idle period of at least this length is drawn as a break in the axis. */
-const GAP_MS = 400;
+const MIN_GAP_MS = 400;
 
-export interface Placed {
-  readonly mark: Mark;
+export interface PositionedTimelineMark {
+  readonly mark: TimelineMark;
   readonly x: number;
   /** The x position at which a packet arrives, or null if the mark has no arrival. */
   readonly endX: number | null;
@@ -23,8 +23,8 @@ export interface Placed {
   readonly labelLane: string;
 }
 
-export interface Layout {
-  readonly placed: readonly Placed[];
+export interface TimelineLayout {
+  readonly placed: readonly PositionedTimelineMark[];
   readonly gaps: readonly { readonly x: number; readonly ms: number }[];
   readonly ticks: readonly { readonly x: number; readonly at: number }[];
   readonly width: number;
@@ -33,21 +33,21 @@ export interface Layout {
 export const isServerLane = (lane: string): boolean => /^\d+$/.test(lane);
 
 /** Estimates the width of a label in pixels at a font size of 11 px. The estimate errs on the wide side. */
-export const labelWidth = (text: string): number =>
+export const estimateLabelWidth = (text: string): number =>
   [...text].reduce((sum, char) => sum + (char > '\u2e7f' ? 11.5 : /[A-Z]/.test(char) ? 7.6 : 6), 0);
 
 /** Returns the lanes in display order: servers by id, like the server cards, and then clients. */
-export function laneOrder(marks: readonly Mark[], servers: readonly number[]): string[] {
+export function sortTimelineLanes(marks: readonly TimelineMark[], servers: readonly number[]): string[] {
   const all = [...new Set([...servers.map(String), ...marks.flatMap(({ lane, to = '' }) => [lane, to])])].filter(
     (lane) => lane !== '',
   );
   const numbered = all.filter(isServerLane).sort((a, b) => Number(a) - Number(b));
-  const named = all.filter((lane) => !isServerLane(lane) && lane !== OTHER_CLIENTS).sort();
-  return [...numbered, ...named, ...all.filter((lane) => lane === OTHER_CLIENTS)];
+  const named = all.filter((lane) => !isServerLane(lane) && lane !== OTHER_CLIENTS_LANE).sort();
+  return [...numbered, ...named, ...all.filter((lane) => lane === OTHER_CLIENTS_LANE)];
 }
 
 /** Computes the position of each mark. The marks must be sorted by time. */
-export function layOut(marks: readonly Mark[], labelOf: (mark: Mark) => string): Layout {
+export function layOutTimeline(marks: readonly TimelineMark[], labelOf: (mark: TimelineMark) => string): TimelineLayout {
   const labelled = marks.map((mark) => ({
     mark,
     label: labelOf(mark),
@@ -56,27 +56,27 @@ export function layOut(marks: readonly Mark[], labelOf: (mark: Mark) => string):
   const byEvent = new Map(labelled.map((each) => [each.mark.event, each]));
   const xOf = new Map<number, number>();
   const freeFrom = new Map<string, number>();
-  const gaps: Layout['gaps'][number][] = [];
-  const ticks: Layout['ticks'][number][] = [];
-  let x = MARGIN;
+  const gaps: TimelineLayout['gaps'][number][] = [];
+  const ticks: TimelineLayout['ticks'][number][] = [];
+  let x = MARGIN_PX;
   let lastAt = Infinity;
-  for (const event of inOrder(
+  for (const event of sortLabEventsByTime(
     marks.flatMap(({ event, arrival }) => (arrival === undefined ? [event] : [event, arrival])),
   )) {
-    x += STEP;
-    if (event.at - lastAt >= GAP_MS) {
+    x += STEP_PX;
+    if (event.at - lastAt >= MIN_GAP_MS) {
       x = Math.max(x, ...freeFrom.values()) + GAP_WIDTH;
       gaps.push({ x: x - GAP_WIDTH / 2, ms: event.at - lastAt });
     }
     const { label = '', labelLane = '' } = byEvent.get(event) ?? {};
     if (label !== '') {
       x = Math.max(x, freeFrom.get(labelLane) ?? 0);
-      freeFrom.set(labelLane, x + labelWidth(label) + STEP);
+      freeFrom.set(labelLane, x + estimateLabelWidth(label) + STEP_PX);
     }
     if (x - (ticks.at(-1)?.x ?? -Infinity) >= TICK_WIDTH) ticks.push({ x, at: event.at });
     xOf.set(event.seq, x);
     // The leader sends packets right after this event. Skip past its label so that their arrows do not cross it.
-    if (event.kind === 'proposed' || event.kind === 'quorum') x += Math.max(0, labelWidth(label) - STEP);
+    if (event.kind === 'proposed' || event.kind === 'quorum') x += Math.max(0, estimateLabelWidth(label) - STEP_PX);
     lastAt = event.at;
   }
   const placed = labelled.map((each) => ({
@@ -84,5 +84,5 @@ export function layOut(marks: readonly Mark[], labelOf: (mark: Mark) => string):
     x: xOf.get(each.mark.event.seq) ?? 0,
     endX: xOf.get(each.mark.arrival?.seq ?? -1) ?? null,
   }));
-  return { placed, gaps, ticks, width: Math.max(x + GAP_WIDTH, ...freeFrom.values()) + MARGIN };
+  return { placed, gaps, ticks, width: Math.max(x + GAP_WIDTH, ...freeFrom.values()) + MARGIN_PX };
 }

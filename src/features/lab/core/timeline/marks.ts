@@ -4,12 +4,12 @@
  */
 
 import type { LabEvent, LabEventOf } from '../../../../core/model/server-events.ts';
-import { inOrder } from './kept-events.ts';
+import { sortLabEventsByTime } from './kept-events.ts';
 
 /** The lane that all unnamed clients share. A server's lane is identified by the server id. */
-export const OTHER_CLIENTS = '*';
+export const OTHER_CLIENTS_LANE = '*';
 
-export interface Mark {
+export interface TimelineMark {
   readonly event: LabEvent;
   /** The lane of the mark. It is empty for an event that affects all lanes. */
   readonly lane: string;
@@ -19,7 +19,7 @@ export interface Mark {
   arrival?: LabEvent;
 }
 
-function keyOf({
+function toPacketKey({
   kind,
   server,
   peer,
@@ -43,14 +43,14 @@ function keyOf({
   ].join();
 }
 
-function markOf(event: LabEvent, sessions: Readonly<Record<string, string>>): Mark {
+function toMark(event: LabEvent, sessions: Readonly<Record<string, string>>): TimelineMark {
   const lane = String(event.server);
   if (event.kind === 'sent') return { event, lane, to: String(event.peer) };
   if (event.kind === 'said') return { event, lane: event.client };
   if (event.kind === 'action') return { event, lane: '' };
-  if (event.kind === 'request') return { event, lane: sessions[event.session] ?? OTHER_CLIENTS, to: lane };
+  if (event.kind === 'request') return { event, lane: sessions[event.session] ?? OTHER_CLIENTS_LANE, to: lane };
   if (event.kind === 'reply' || event.kind === 'watch' || event.kind === 'attached')
-    return { event, lane, to: sessions[event.session] ?? OTHER_CLIENTS };
+    return { event, lane, to: sessions[event.session] ?? OTHER_CLIENTS_LANE };
   return { event, lane };
 }
 
@@ -59,22 +59,22 @@ function markOf(event: LabEvent, sessions: Readonly<Record<string, string>>): Ma
  *
  * @param sessions Maps a session id to the lane of its client.
  */
-export function marksOf(events: readonly LabEvent[], sessions: Readonly<Record<string, string>>): Mark[] {
-  const marks: Mark[] = [];
-  const underWay = new Map<string, Mark[]>();
-  for (const event of inOrder(events)) {
+export function buildTimelineMarks(events: readonly LabEvent[], sessions: Readonly<Record<string, string>>): TimelineMark[] {
+  const marks: TimelineMark[] = [];
+  const inFlight = new Map<string, TimelineMark[]>();
+  for (const event of sortLabEventsByTime(events)) {
     // Among identical packets, match the one sent last. An earlier one may have been lost with its connection.
-    const sent = event.kind === 'received' ? underWay.get(keyOf(event))?.pop() : undefined;
+    const sent = event.kind === 'received' ? inFlight.get(toPacketKey(event))?.pop() : undefined;
     if (sent !== undefined) {
       sent.arrival = event;
       continue;
     }
-    const mark = markOf(event, sessions);
+    const mark = toMark(event, sessions);
     marks.push(mark);
     if (event.kind !== 'sent') continue;
-    const equal = underWay.get(keyOf(event)) ?? [];
-    equal.push(mark);
-    underWay.set(keyOf(event), equal);
+    const samePackets = inFlight.get(toPacketKey(event)) ?? [];
+    samePackets.push(mark);
+    inFlight.set(toPacketKey(event), samePackets);
   }
   return marks;
 }
@@ -83,12 +83,12 @@ export function marksOf(events: readonly LabEvent[], sessions: Readonly<Record<s
  * Whether the event is a read, watch or connect by a client that does not belong to the Lab. The app's own UI causes
  * many such events.
  */
-export function isOthersRead(event: LabEvent, own: Readonly<Record<string, string>>): boolean {
+export function isExternalClientRead(event: LabEvent, labSessions: Readonly<Record<string, string>>): boolean {
   if (event.kind === 'sent' || event.kind === 'received')
-    return event.packet === 'REVALIDATE' && own[event.session ?? ''] === undefined;
+    return event.packet === 'REVALIDATE' && labSessions[event.session ?? ''] === undefined;
   const reads =
     event.kind === 'watch' ||
     event.kind === 'attached' ||
     ((event.kind === 'request' || event.kind === 'reply') && !event.write);
-  return reads && own[event.session] === undefined;
+  return reads && labSessions[event.session] === undefined;
 }

@@ -5,13 +5,13 @@
 
 import type { LabEvent, MemberRole } from '../../../../core/model/server-events.ts';
 
-export interface PastServer {
+export interface HistoricalServerState {
   readonly id: number;
   readonly state: 'running' | 'starting' | 'stopped' | 'paused' | 'killed' | 'failed';
   readonly role: MemberRole | 'looking';
 }
 
-const AFTER = new Map<string, PastServer['state']>([
+const STATE_AFTER_ACTION = new Map<string, HistoricalServerState['state']>([
   ['kill', 'killed'],
   ['stop', 'stopped'],
   ['remove', 'stopped'],
@@ -21,28 +21,28 @@ const AFTER = new Map<string, PastServer['state']>([
   ['restart', 'starting'],
 ]);
 
-function changeBy(event: LabEvent, was: PastServer | undefined): Partial<PastServer> | null {
+function getStateChange(event: LabEvent, previous: HistoricalServerState | undefined): Partial<HistoricalServerState> | null {
   if (event.kind === 'started') return { state: 'running', role: 'looking' };
   if (event.kind === 'crashed') return { state: 'failed' };
   if (event.kind === 'ended') return { role: 'looking' };
   if (event.kind === 'serving' || event.kind === 'role')
-    return { role: event.role, ...(was?.state === 'starting' && { state: 'running' }) };
-  const state = event.kind === 'action' ? AFTER.get(event.verb) : undefined;
+    return { role: event.role, ...(previous?.state === 'starting' && { state: 'running' }) };
+  const state = event.kind === 'action' ? STATE_AFTER_ACTION.get(event.verb) : undefined;
   if (state === undefined || event.kind !== 'action') return null;
   // `start` has no effect on a running server, and resumes a paused one.
-  return event.verb === 'start' && (was?.state === 'running' || was?.state === 'paused')
+  return event.verb === 'start' && (previous?.state === 'running' || previous?.state === 'paused')
     ? { state: 'running' }
     : { state };
 }
 
 /** @param events The events, sorted by time. */
-export function serversAfter(events: readonly LabEvent[]): PastServer[] {
-  const servers = new Map<number, PastServer>();
+export function replayServerStates(events: readonly LabEvent[]): HistoricalServerState[] {
+  const servers = new Map<number, HistoricalServerState>();
   for (const event of events) {
-    const was = servers.get(event.server);
-    const change = event.server === 0 ? null : changeBy(event, was);
+    const previous = servers.get(event.server);
+    const change = event.server === 0 ? null : getStateChange(event, previous);
     if (change !== null)
-      servers.set(event.server, { id: event.server, state: 'running', role: 'looking', ...was, ...change });
+      servers.set(event.server, { id: event.server, state: 'running', role: 'looking', ...previous, ...change });
   }
   return [...servers.values()];
 }
@@ -51,7 +51,7 @@ export function serversAfter(events: readonly LabEvent[]): PastServer[] {
  * Returns the last zxid in a server's log, or null if the server has not reported one since it last started or began
  * serving. A server votes with this zxid, not with its last applied zxid.
  */
-export function loggedBy(events: readonly LabEvent[], id: number): bigint | null {
+export function findLastLoggedZxid(events: readonly LabEvent[], id: number): bigint | null {
   const last = events.findLast(
     (event) =>
       event.server === id &&

@@ -2,7 +2,7 @@
 
 import type { Walkthrough } from './walkthrough.ts';
 
-export const barrier: Walkthrough = {
+export const barrierWalkthrough: Walkthrough = {
   title: { en: 'A barrier', 'zh-CN': '屏障' },
   terms: ['watch', 'sync'],
   setup: ['client A', 'A create /walkthrough/gate', 'client B', 'client C'],

@@ -2,7 +2,7 @@
 
 import type { Walkthrough } from './walkthrough.ts';
 
-export const configuration: Walkthrough = {
+export const configPushWalkthrough: Walkthrough = {
   title: { en: 'A configuration pushed to many', 'zh-CN': '把配置推送给多个客户端' },
   terms: ['watch', 'proposal'],
   setup: [

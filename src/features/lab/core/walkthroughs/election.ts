@@ -2,7 +2,7 @@
 
 import type { Walkthrough } from './walkthrough.ts';
 
-export const election: Walkthrough = {
+export const leaderElectionWalkthrough: Walkthrough = {
   title: { en: 'A leader is elected', 'zh-CN': '选出 leader' },
   terms: ['quorum', 'epoch', 'zxid', 'catchUp'],
   setup: ['name leader as old'],

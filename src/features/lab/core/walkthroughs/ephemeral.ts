@@ -2,7 +2,7 @@
 
 import type { Walkthrough } from './walkthrough.ts';
 
-export const ephemeral: Walkthrough = {
+export const ephemeralNodeWalkthrough: Walkthrough = {
   title: { en: 'An ephemeral outlives its connection, not its session', 'zh-CN': '临时节点比连接长寿，但不比会话长寿' },
   terms: ['session', 'ephemeral', 'tick'],
   setup: ['name follower as spot', 'client A on spot', 'A create -e /walkthrough/a', 'client B on leader'],

@@ -2,7 +2,7 @@
 
 import type { Walkthrough } from './walkthrough.ts';
 
-export const fairLock: Walkthrough = {
+export const fairLockWalkthrough: Walkthrough = {
   title: { en: 'The fair lock and the herd', 'zh-CN': '公平锁与惊群' },
   terms: ['ephemeral', 'sequential', 'watch'],
   setup: ['client A', 'client B', 'client C'],

@@ -2,7 +2,7 @@
 
 import type { Walkthrough } from './walkthrough.ts';
 
-export const firstNode: Walkthrough = {
+export const introductionWalkthrough: Walkthrough = {
   title: { en: 'What ZooKeeper is: one tree on three servers', 'zh-CN': 'ZooKeeper 是什么：三台服务器上的同一棵树' },
   terms: ['node', 'roles', 'sync'],
   setup: ['name follower as first', 'name follower as second', 'client A on first', 'client B on second'],

@@ -2,7 +2,7 @@
 
 import type { Walkthrough } from './walkthrough.ts';
 
-export const lostWrite: Walkthrough = {
+export const lostWriteWalkthrough: Walkthrough = {
   title: { en: 'A leader comes back with what nobody else has', 'zh-CN': 'leader 带着别人没有的数据回来' },
   terms: ['proposal', 'epoch', 'catchUp'],
   setup: ['name leader as old', 'client A on old', 'A create /walkthrough/x 1'],

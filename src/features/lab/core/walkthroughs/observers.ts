@@ -2,7 +2,7 @@
 
 import type { Walkthrough } from './walkthrough.ts';
 
-export const observers: Walkthrough = {
+export const observersWalkthrough: Walkthrough = {
   title: { en: 'Observers', 'zh-CN': 'observer' },
   terms: ['observer', 'quorum'],
   setup: ['name leader as head', 'name follower as first', 'name follower as second'],

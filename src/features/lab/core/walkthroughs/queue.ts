@@ -2,7 +2,7 @@
 
 import type { Walkthrough } from './walkthrough.ts';
 
-export const queue: Walkthrough = {
+export const queueWalkthrough: Walkthrough = {
   title: { en: 'A queue', 'zh-CN': '队列' },
   terms: ['sequential', 'zxid'],
   setup: ['client A on leader', 'client B on follower', 'client C', 'A create /walkthrough/jobs'],

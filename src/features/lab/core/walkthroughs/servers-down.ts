@@ -2,7 +2,7 @@
 
 import type { Walkthrough } from './walkthrough.ts';
 
-export const serversDown: Walkthrough = {
+export const serversDownWalkthrough: Walkthrough = {
   title: { en: 'A write with one server down, and with two', 'zh-CN': '一台、两台服务器宕机时的写入' },
   terms: ['quorum', 'proposal', 'catchUp'],
   setup: [

@@ -2,7 +2,7 @@
 
 import type { Walkthrough } from './walkthrough.ts';
 
-export const staleRead: Walkthrough = {
+export const staleReadWalkthrough: Walkthrough = {
   title: { en: 'A read that is behind, and sync', 'zh-CN': '落后的读取与 sync' },
   terms: ['quorum', 'sync'],
   setup: [

@@ -2,7 +2,7 @@
 
 import type { Walkthrough } from './walkthrough.ts';
 
-export const twoParts: Walkthrough = {
+export const partitionWalkthrough: Walkthrough = {
   title: { en: 'Why two parts never both write', 'zh-CN': '为什么两个分区不会同时写入' },
   terms: ['quorum', 'epoch'],
   setup: ['name leader as old', 'client A on old', 'A create /walkthrough/x 1'],

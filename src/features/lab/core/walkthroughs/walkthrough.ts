@@ -6,14 +6,14 @@
 /** The parent of all znodes that walkthroughs create. */
 export const WALKTHROUGH_ROOT = '/walkthrough';
 /** The walkthrough texts assume this number of voting servers. */
-export const WALKTHROUGH_VOTERS = 3;
+export const WALKTHROUGH_VOTER_COUNT = 3;
 /**
  * The script name of an observer that a walkthrough adds. The observer is removed when the user leaves the walkthrough
  * at any step.
  */
-export const WALKTHROUGH_GUEST = 'guest';
+export const WALKTHROUGH_OBSERVER_NAME = 'guest';
 
-export const TERMS = [
+export const GLOSSARY_TERMS = [
   'node',
   'roles',
   'quorum',
@@ -30,19 +30,19 @@ export const TERMS = [
   'sequential',
   'observer',
 ] as const;
-export type Term = (typeof TERMS)[number];
+export type GlossaryTerm = (typeof GLOSSARY_TERMS)[number];
 
 type Translated<T> = Readonly<Record<'en' | 'zh-CN', T>>;
 
 /** In these texts, a placeholder such as `{old}` is replaced with the id of the server that the script named `old`. */
-export interface StepTexts {
+export interface WalkthroughStepTexts {
   readonly action: string;
   readonly question: string;
   readonly answers: readonly string[];
   readonly why: string;
 }
 
-export interface WalkthroughStep extends Translated<StepTexts> {
+export interface WalkthroughStep extends Translated<WalkthroughStepTexts> {
   readonly script: readonly string[];
   /** The zero-based index of the correct answer. */
   readonly right: number;
@@ -52,11 +52,11 @@ export interface WalkthroughStep extends Translated<StepTexts> {
 
 export interface Walkthrough {
   readonly title: Translated<string>;
-  readonly terms: readonly Term[];
+  readonly terms: readonly GlossaryTerm[];
   readonly setup: readonly string[];
   readonly steps: readonly WalkthroughStep[];
 }
 
 /** Replaces each `{name}` placeholder with the id that the named server has in this run. */
-export const withServers = (text: string, names: Readonly<Record<string, number>>): string =>
+export const interpolateServerIds = (text: string, names: Readonly<Record<string, number>>): string =>
   text.replace(/\{(\w+)\}/g, (_whole, name: string) => String(names[name] ?? '?'));

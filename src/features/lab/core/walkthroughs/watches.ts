@@ -2,7 +2,7 @@
 
 import type { Walkthrough } from './walkthrough.ts';
 
-export const watches: Walkthrough = {
+export const watchesWalkthrough: Walkthrough = {
   title: { en: 'Watches, and what is missed in between', 'zh-CN': '监视，以及其间错过的变化' },
   terms: ['watch', 'session'],
   setup: ['name follower as spot', 'client A on leader', 'A create /walkthrough/x 1', 'client B on spot'],

@@ -1,91 +1,91 @@
 /** The script steps that start clients and programs, and that send client requests. */
 
-import type { StageServer } from '../../contract.ts';
+import type { LabServerState } from '../../contract.ts';
 import { ZooError } from '../../../../core/model/errors.ts';
-import { formatId } from '../../../../core/model/zxid.ts';
+import { formatHexId } from '../../../../core/model/zxid.ts';
 import { withTimeout } from '../../../../core/tasks/cancel.ts';
-import { localConnectString } from '../../../local-ensemble/service/first-write.ts';
-import { StageClient } from '../stage-client.ts';
-import { stepFailed, WITHIN_MS, type Actor, type Stage } from '../stage.ts';
-import { Transcript } from '../transcript.ts';
-import { actorOf, isNumber, type RunStep, type StepContext } from './step-context.ts';
+import { formatLocalConnectString } from '../../../local-ensemble/service/first-write.ts';
+import { LabScriptClient } from '../stage-client.ts';
+import { createStepError, DEFAULT_STEP_TIMEOUT_MS, type LabActor, type LabSession } from '../stage.ts';
+import { LabOutputTranscript } from '../transcript.ts';
+import { getLabActor, isServerId, type LabStepHandler, type LabStepContext } from './step-context.ts';
 
-export const ACTORS_MAX = 32;
-const SAID_CHARS_SHOWN = 500;
-const EXEC_WITHIN_MS = 600_000;
+export const MAX_LAB_ACTORS = 32;
+const MAX_OUTPUT_CHARS_SHOWN = 500;
+const EXEC_TIMEOUT_MS = 600_000;
 
 /** Adds a client or program, replacing any existing one with the same name. */
-async function enter(name: string, servers: readonly StageServer[], { stage, steps }: StepContext) {
-  await stage.dismiss([name]);
-  if (stage.actors.size >= ACTORS_MAX)
-    throw stepFailed(`there are ${ACTORS_MAX} clients and programs already: use a name again`);
+async function addActor(name: string, servers: readonly LabServerState[], { stage: lab, steps }: LabStepContext) {
+  await lab.removeActors([name]);
+  if (lab.actors.size >= MAX_LAB_ACTORS)
+    throw createStepError(`there are ${MAX_LAB_ACTORS} clients and programs already: use a name again`);
   const ports = new Map(
-    await Promise.all(servers.map(async (server) => [server.id, await stage.lineTo(name, server)] as const)),
+    await Promise.all(servers.map(async (server) => [server.id, await lab.openLink(name, server)] as const)),
   );
-  const asked = steps
+  const expectedTexts = steps
     .filter(({ form }) => form === 'expectSaid' || form === 'expectSilence')
     .map(({ value }) => value ?? '');
-  const transcript = new Transcript(asked, () => stage.parts.ports.clock.monotonicMs());
-  const actor: Actor = { transcript, ports };
-  stage.actors.set(name, actor);
-  const say = (text: string): void => {
+  const transcript = new LabOutputTranscript(expectedTexts, () => lab.parts.ports.clock.monotonicMs());
+  const actor: LabActor = { transcript, ports };
+  lab.actors.set(name, actor);
+  const print = (text: string): void => {
     transcript.add(text);
-    stage.seen.note({ kind: 'said', client: name, text: text.slice(0, SAID_CHARS_SHOWN) });
+    lab.observer.recordEvent({ kind: 'said', client: name, text: text.slice(0, MAX_OUTPUT_CHARS_SHOWN) });
   };
-  return { actor, say, connectString: localConnectString([...ports.values()].map(({ port }) => port)) };
+  return { actor, say: print, connectString: formatLocalConnectString([...ports.values()].map(({ port }) => port)) };
 }
 
 /** Returns the servers for a connect string. For `on WHO`, the note tells the report which server that resolved to. */
-async function serversFor(
+async function selectServers(
   who: string | undefined,
-  { stage, signal }: StepContext,
-): Promise<{ readonly servers: readonly StageServer[]; readonly note?: string }> {
-  if (who === undefined) return { servers: stage.seen.servers };
-  const server = await stage.server(who, signal);
-  return { servers: [server], ...(isNumber(who) ? {} : { note: `on server ${server.id}` }) };
+  { stage: lab, signal }: LabStepContext,
+): Promise<{ readonly servers: readonly LabServerState[]; readonly note?: string }> {
+  if (who === undefined) return { servers: lab.observer.servers };
+  const server = await lab.resolveServer(who, signal);
+  return { servers: [server], ...(isServerId(who) ? {} : { note: `on server ${server.id}` }) };
 }
 
 async function spawn(
   name: string,
   command: readonly string[],
-  servers: readonly StageServer[],
-  context: StepContext,
-): Promise<Actor> {
+  servers: readonly LabServerState[],
+  context: LabStepContext,
+): Promise<LabActor> {
   const { startProgram } = context.stage.parts;
-  const { actor, say, connectString } = await enter(name, servers, context);
-  if (startProgram !== undefined) actor.program = await startProgram(command, connectString, say);
+  const { actor, say: print, connectString } = await addActor(name, servers, context);
+  if (startProgram !== undefined) actor.program = await startProgram(command, connectString, print);
   return actor;
 }
 
-function clientOf(stage: Stage, name: string): StageClient {
-  const { client } = actorOf(stage, name);
-  if (client === undefined) throw stepFailed(`${name} is a program, and makes its own requests`);
+function getClient(lab: LabSession, name: string): LabScriptClient {
+  const { client } = getLabActor(lab, name);
+  if (client === undefined) throw createStepError(`${name} is a program, and makes its own requests`);
   return client;
 }
 
-const request: RunStep = async (step, { stage, signal }) => {
-  const client = clientOf(stage, step.client);
+const runRequest: LabStepHandler = async (step, { stage: lab, signal }) => {
+  const client = getClient(lab, step.client);
   if (step.flags.includes('&')) {
     void client.request(step).catch((error: unknown) => {
       if (!(error instanceof ZooError)) throw error;
     });
     return undefined;
   }
-  const answer = await withTimeout(
-    stage.parts.ports.clock,
-    WITHIN_MS,
+  const reply = await withTimeout(
+    lab.parts.ports.clock,
+    DEFAULT_STEP_TIMEOUT_MS,
     signal,
-    (within) => client.request(step, within),
+    (timeoutSignal) => client.request(step, timeoutSignal),
     null,
   );
-  if (answer === null) throw stepFailed(`no answer within ${WITHIN_MS / 1_000} s: ${stage.standing}`);
-  return answer.slice(0, SAID_CHARS_SHOWN);
+  if (reply === null) throw createStepError(`no answer within ${DEFAULT_STEP_TIMEOUT_MS / 1_000} s: ${lab.statusText}`);
+  return reply.slice(0, MAX_OUTPUT_CHARS_SHOWN);
 };
 
-export const ACTOR_STEPS = {
+export const LAB_ACTOR_STEPS = {
   async client({ name, who: [who], ms, flags }, context) {
     const {
-      stage,
+      stage: lab,
       signal,
       stage: {
         parts: {
@@ -94,8 +94,8 @@ export const ACTOR_STEPS = {
         },
       },
     } = context;
-    const { servers, note } = await serversFor(who, context);
-    const { actor, say, connectString } = await enter(name, servers, context);
+    const { servers, note } = await selectServers(who, context);
+    const { actor, say: print, connectString } = await addActor(name, servers, context);
     const session = openClient({
       connectString,
       transport,
@@ -103,44 +103,44 @@ export const ACTOR_STEPS = {
       random,
       // The requests that identify the server's product would appear in the timeline, which should show only what the
       // script does.
-      knownServer: stage.parts.engine() === 'embedded' ? { product: 'zookeeper', version: '3.9' } : undefined,
+      knownServer: lab.parts.engine() === 'embedded' ? { product: 'zookeeper', version: '3.9' } : undefined,
       ...(ms === null ? {} : { sessionTimeoutMs: ms }),
     });
-    actor.client = new StageClient(session, random, say);
+    actor.client = new LabScriptClient(session, random, print);
     session.stateChanges.on(
-      ({ state }) => state === 'connected' && stage.sessions.set(formatId(session.sessionId), name),
+      ({ state }) => state === 'connected' && lab.sessions.set(formatHexId(session.sessionId), name),
     );
     if (flags.includes('&')) return note;
-    await stage.until(
+    await lab.waitUntil(
       () => session.state === 'connected',
-      () => `no server gives it a session: ${stage.standing}`,
+      () => `no server gives it a session: ${lab.statusText}`,
       signal,
     );
     return `session timeout ${session.sessionTimeoutMs} ms${note === undefined ? '' : `, ${note}`}`;
   },
   async spawn({ name, who: [who], command }, context) {
-    const { servers, note } = await serversFor(who, context);
+    const { servers, note } = await selectServers(who, context);
     await spawn(name, command, servers, context);
     return note;
   },
   async exec({ command }, context) {
-    const { program } = await spawn('exec', command, context.stage.seen.servers, context);
-    await context.stage.until(
+    const { program } = await spawn('exec', command, context.stage.observer.servers, context);
+    await context.stage.waitUntil(
       () => program?.exit !== null,
       () => 'it still runs',
       context.signal,
-      EXEC_WITHIN_MS,
+      EXEC_TIMEOUT_MS,
     );
-    if (program?.exit !== 0) throw stepFailed(`it ended with ${String(program?.exit)}`);
+    if (program?.exit !== 0) throw createStepError(`it ended with ${String(program?.exit)}`);
     return undefined;
   },
-  create: request,
-  set: request,
-  read: request,
-  onPath: request,
-  async close({ client }, { stage }) {
-    await stage.goodbye(clientOf(stage, client).session);
-    stage.lines.heal(client);
+  create: runRequest,
+  set: runRequest,
+  read: runRequest,
+  onPath: runRequest,
+  async close({ client }, { stage: lab }) {
+    await lab.closeSession(getClient(lab, client).session);
+    lab.links.heal(client);
     return undefined;
   },
-} satisfies Record<string, RunStep>;
+} satisfies Record<string, LabStepHandler>;

@@ -1,21 +1,21 @@
 /** The `expect` steps of lab scripts. Each waits for its condition, and on failure describes the actual state. */
 
 import type { ZooKeeper } from '../../../../core/client/api.ts';
-import type { Step } from '../../core/script/forms.ts';
-import { reachesQuorum } from '../../core/standing.ts';
+import type { LabScriptStep } from '../../core/script/forms.ts';
+import { canReachQuorum } from '../../core/standing.ts';
 import { ConnectionLostError } from '../../../../core/model/errors.ts';
-import { pause, withTimeout } from '../../../../core/tasks/cancel.ts';
-import { unlessMissing, valueText } from '../stage-client.ts';
-import { stepFailed, WITHIN_MS, type Actor } from '../stage.ts';
-import type { Said } from '../transcript.ts';
-import { actorOf, isNumber, type RunStep, type StepContext } from './step-context.ts';
+import { cancellableSleep, withTimeout } from '../../../../core/tasks/cancel.ts';
+import { ignoreNoNodeError, decodeScriptValue } from '../stage-client.ts';
+import { createStepError, DEFAULT_STEP_TIMEOUT_MS, type LabActor } from '../stage.ts';
+import type { LabOutputLine } from '../transcript.ts';
+import { getLabActor, isServerId, type LabStepHandler, type LabStepContext } from './step-context.ts';
 
-const READ_AGAIN_MS = 250;
+const REREAD_INTERVAL_MS = 250;
 
-const short = (text: string): string => text.slice(0, 200);
-const quoted = (text: string): string => `“${short(text)}”`;
-const lastWords = ({ transcript: { last } }: Actor): string =>
-  last === undefined ? 'it has said nothing' : `its last line is ${quoted(last)}`;
+const truncate = (text: string): string => text.slice(0, 200);
+const quote = (text: string): string => `“${truncate(text)}”`;
+const describeLastLine = ({ transcript: { last } }: LabActor): string =>
+  last === undefined ? 'it has said nothing' : `its last line is ${quote(last)}`;
 
 /**
  * Repeatedly syncs and reads the tree until the expectation is met.
@@ -23,22 +23,22 @@ const lastWords = ({ transcript: { last } }: Actor): string =>
  * @param findMismatch Describes the actual state, or returns null if it is as expected.
  */
 async function expectInTree(
-  { path, ms }: Step,
-  { stage, signal }: StepContext,
-  amiss: (session: ZooKeeper) => Promise<string | null>,
+  { path, ms }: LabScriptStep,
+  { stage: lab, signal }: LabStepContext,
+  findMismatch: (session: ZooKeeper) => Promise<string | null>,
 ): Promise<undefined> {
-  const { clock } = stage.parts.ports;
+  const { clock } = lab.parts.ports;
   let found: string | null = 'no server answers';
-  const met = await stage.withSession((session) =>
+  const met = await lab.withDirectSession((session) =>
     withTimeout(
       clock,
-      ms ?? WITHIN_MS,
+      ms ?? DEFAULT_STEP_TIMEOUT_MS,
       signal,
-      async (within) => {
-        for (; ; await pause(clock, READ_AGAIN_MS, within)) {
+      async (timeoutSignal) => {
+        for (; ; await cancellableSleep(clock, REREAD_INTERVAL_MS, timeoutSignal)) {
           try {
-            await session.sync(path, { signal: within });
-            found = await amiss(session);
+            await session.sync(path, { signal: timeoutSignal });
+            found = await findMismatch(session);
             if (found === null) return true;
           } catch (error) {
             if (!(error instanceof ConnectionLostError)) throw error;
@@ -48,7 +48,7 @@ async function expectInTree(
       false,
     ),
   );
-  if (!met) throw stepFailed(`after ${(ms ?? WITHIN_MS) / 1_000} s, ${found}`);
+  if (!met) throw createStepError(`after ${(ms ?? DEFAULT_STEP_TIMEOUT_MS) / 1_000} s, ${found}`);
   return undefined;
 }
 
@@ -56,27 +56,27 @@ async function expectInTree(
 function waitForLine<T>(
   name: string,
   text: string,
-  { stage, signal }: StepContext,
+  { stage: lab, signal }: LabStepContext,
   ms: number | null,
-  look: (actor: Actor) => T | undefined | false,
+  check: (actor: LabActor) => T | undefined | false,
 ): Promise<T> {
-  const actor = actorOf(stage, name);
-  const hasSaid = (): T | false => {
-    const found = look(actor) ?? false;
+  const actor = getLabActor(lab, name);
+  const checkOutput = (): T | false => {
+    const found = check(actor) ?? false;
     const exit = actor.program?.exit ?? null;
-    if (found === false && exit !== null) throw stepFailed(`${name} has ended with ${exit}; ${lastWords(actor)}`);
+    if (found === false && exit !== null) throw createStepError(`${name} has ended with ${exit}; ${describeLastLine(actor)}`);
     return found;
   };
-  const silence = (): string =>
+  const describeSilence = (): string =>
     actor.transcript.count(text) > 0
       ? 'has not said it since the last fault or match, only before;'
       : 'has not said it;';
-  return stage.until<T>(hasSaid, () => `${name} ${silence()} ${lastWords(actor)}`, signal, ms);
+  return lab.waitUntil<T>(checkOutput, () => `${name} ${describeSilence()} ${describeLastLine(actor)}`, signal, ms);
 }
 
-const expectSilence: RunStep = async ({ client, others: [successor], value, ms }, context) => {
+const expectSilence: LabStepHandler = async ({ client, others: [successor], value, ms }, context) => {
   const {
-    stage,
+    stage: lab,
     signal,
     stage: {
       parts: {
@@ -85,55 +85,55 @@ const expectSilence: RunStep = async ({ client, others: [successor], value, ms }
     },
   } = context;
   const text = value ?? '';
-  const { transcript } = actorOf(stage, client);
-  const begun =
+  const { transcript } = getLabActor(lab, client);
+  const successorLine =
     successor === undefined
       ? undefined
-      : await waitForLine<Said>(successor, text, context, null, (actor) => actor.transcript.find(text));
+      : await waitForLine<LabOutputLine>(successor, text, context, null, (actor) => actor.transcript.find(text));
   const endMs = clock.monotonicMs() + (ms ?? 0);
   const wasSilent = (): boolean => {
-    const said = transcript.find(text, begun?.atMs);
-    if (said === undefined) return clock.monotonicMs() >= endMs;
-    const told = `${client} said “${short(said.text)}” ${((said.atMs - (begun ?? transcript.since).atMs) / 1_000).toFixed(2)}`;
-    if (begun !== undefined) throw stepFailed(`${told} s after ${successor} said “${short(begun.text)}”`);
-    throw stepFailed(transcript.since.isSwitch ? `${told} s after the last switch` : `${told} s after its start`);
+    const printed = transcript.find(text, successorLine?.atMs);
+    if (printed === undefined) return clock.monotonicMs() >= endMs;
+    const description = `${client} said “${truncate(printed.text)}” ${((printed.atMs - (successorLine ?? transcript.since).atMs) / 1_000).toFixed(2)}`;
+    if (successorLine !== undefined) throw createStepError(`${description} s after ${successor} said “${truncate(successorLine.text)}”`);
+    throw createStepError(transcript.since.isSwitch ? `${description} s after the last switch` : `${description} s after its start`);
   };
-  await stage.until(wasSilent, () => '', signal, Infinity);
+  await lab.waitUntil(wasSilent, () => '', signal, Infinity);
   return undefined;
 };
 
-export const EXPECT_STEPS = {
-  async expectLeader({ flags, name, ms }, { stage, signal }) {
+export const LAB_EXPECT_STEPS = {
+  async expectLeader({ flags, name, ms }, { stage: lab, signal }) {
     if (flags.includes('no'))
-      return stage
-        .until(
-          () => stage.leader === undefined,
-          () => `it is not so: ${stage.standing}`,
+      return lab
+        .waitUntil(
+          () => lab.leader === undefined,
+          () => `it is not so: ${lab.statusText}`,
           signal,
           ms,
         )
         .then(() => undefined);
-    const withQuorum = () => stage.leader !== undefined && reachesQuorum(stage.state, stage.leader.id) && stage.leader;
-    const { id, epoch } = await stage.until(withQuorum, () => `nobody leads a quorum: ${stage.standing}`, signal, ms);
-    if (name !== '') stage.names.set(name, id);
+    const withQuorum = () => lab.leader !== undefined && canReachQuorum(lab.state, lab.leader.id) && lab.leader;
+    const { id, epoch } = await lab.waitUntil(withQuorum, () => `nobody leads a quorum: ${lab.statusText}`, signal, ms);
+    if (name !== '') lab.names.set(name, id);
     return `server ${id}, epoch ${String(epoch)}`;
   },
-  async expectRole({ who: [who = ''], choice, ms }, { stage, signal }) {
-    const meant = await stage.server(who, signal);
-    await stage.until(
-      () => stage.seen.servers.some(({ id, state, role }) => id === meant.id && state === 'running' && role === choice),
-      () => `it is not so: ${stage.standing}`,
+  async expectRole({ who: [who = ''], choice, ms }, { stage: lab, signal }) {
+    const server = await lab.resolveServer(who, signal);
+    await lab.waitUntil(
+      () => lab.observer.servers.some(({ id, state, role }) => id === server.id && state === 'running' && role === choice),
+      () => `it is not so: ${lab.statusText}`,
       signal,
       ms,
     );
-    return isNumber(who) ? undefined : `server ${meant.id}`;
+    return isServerId(who) ? undefined : `server ${server.id}`;
   },
   expectNode: (step, context) =>
     expectInTree(step, context, async (session) => {
-      const node = await session.getData(step.path).catch(unlessMissing);
-      const isThere = node !== null && (step.value === null || step.value === valueText(node.data));
+      const node = await session.getData(step.path).catch(ignoreNoNodeError);
+      const isThere = node !== null && (step.value === null || step.value === decodeScriptValue(node.data));
       if (isThere !== step.flags.includes('no')) return null;
-      return node === null ? 'there is no such node' : `it is there, with the value ${quoted(valueText(node.data))}`;
+      return node === null ? 'there is no such node' : `it is there, with the value ${quote(decodeScriptValue(node.data))}`;
     }),
   expectChildren: (step, context) =>
     expectInTree(step, context, async (session) => {
@@ -142,34 +142,34 @@ export const EXPECT_STEPS = {
       return stat === null ? 'there is no such node' : `the number of its children is ${stat.numChildren}`;
     }),
   async expectSays({ client, value, ms }, context) {
-    await waitForLine(client, value ?? '', context, ms, ({ transcript }) => transcript.hear(value ?? ''));
+    await waitForLine(client, value ?? '', context, ms, ({ transcript }) => transcript.matchNext(value ?? ''));
     return undefined;
   },
   expectSilence,
-  expectSaid({ client, value, choice }, { stage }) {
-    const count = actorOf(stage, client).transcript.count(value ?? '');
+  expectSaid({ client, value, choice }, { stage: lab }) {
+    const count = getLabActor(lab, client).transcript.count(value ?? '');
     if (count !== (choice === 'once' ? 1 : 0))
-      throw stepFailed(count === 1 ? `${client} said it once` : `${client} said it ${count} times`);
+      throw createStepError(count === 1 ? `${client} said it once` : `${client} said it ${count} times`);
     return undefined;
   },
-  expectRuns({ client }, { stage }) {
-    const actor = actorOf(stage, client);
+  expectRuns({ client }, { stage: lab }) {
+    const actor = getLabActor(lab, client);
     const runs = actor.client?.session.state.startsWith('connect') ?? actor.program?.exit === null;
-    if (!runs) throw stepFailed(`${client} has ended; ${lastWords(actor)}`);
+    if (!runs) throw createStepError(`${client} has ended; ${describeLastLine(actor)}`);
     return undefined;
   },
-  async expectExit({ client, amount, ms }, { stage, signal }) {
-    const actor = actorOf(stage, client);
+  async expectExit({ client, amount, ms }, { stage: lab, signal }) {
+    const actor = getLabActor(lab, client);
     const { program } = actor;
-    if (program === undefined) throw stepFailed(`${client} is no program`);
-    await stage.until(
+    if (program === undefined) throw createStepError(`${client} is no program`);
+    await lab.waitUntil(
       () => program.exit !== null,
-      () => `${client} still runs; ${lastWords(actor)}`,
+      () => `${client} still runs; ${describeLastLine(actor)}`,
       signal,
       ms,
     );
     if (program.exit !== amount)
-      throw stepFailed(`${client} has ended with ${String(program.exit)}; ${lastWords(actor)}`);
+      throw createStepError(`${client} has ended with ${String(program.exit)}; ${describeLastLine(actor)}`);
     return undefined;
   },
-} satisfies Record<string, RunStep>;
+} satisfies Record<string, LabStepHandler>;

@@ -3,9 +3,9 @@
  * entry is used.
  */
 
-import type { Causes } from '../../../../app/view/i18n/same.ts';
+import type { ErrorCauseTranslations } from '../../../../app/view/i18n/same.ts';
 
-const script: Causes = {
+const script: ErrorCauseTranslations = {
   'line {n}: “{text}”: {cause}': '第 {n} 行：“{text}”：{cause}',
   'there is no such step; a line begins with {verbs}, or with a client and its request, as in: A get /x':
     '没有这种步骤。每行以 {verbs} 开头，或以客户端及其请求开头，例如：A get /x',
@@ -36,7 +36,7 @@ const script: Causes = {
   'programs are started by “zooscope lab run”, not from the window': '程序只能由“zooscope lab run”启动，不能从窗口启动',
 };
 
-const steps: Causes = {
+const steps: ErrorCauseTranslations = {
   'the step “{text}”: {cause}': '步骤“{text}”：{cause}',
   'after {n} s, {cause}': '{n} 秒后，{cause}',
   'there is no server {id}: {causes}': '没有服务器 {id}：{causes}',
@@ -71,7 +71,7 @@ const steps: Causes = {
     '导览在 {path} 之下写入，但该节点由他人创建：请将它改名，或使用另一个集群',
 };
 
-const expectations: Causes = {
+const expectations: ErrorCauseTranslations = {
   'no server answers': '没有服务器响应',
   'there is no such node': '该节点不存在',
   'it is there, with the value {value}': '该节点存在，值为 {value}',
@@ -89,7 +89,7 @@ const expectations: Causes = {
   'its last line is {text}': '它的最后一行是 {text}',
 };
 
-const files: Causes = {
+const files: ErrorCauseTranslations = {
   'a file of events has {n} MiB at most: open a part of its lines': '事件文件最大 {n} MiB：请只打开其中一部分行',
   'these events are of version {n}: open them with a newer Zooscope':
     '这些事件的格式版本为 {n}：请用更新的 Zooscope 打开',
@@ -97,7 +97,7 @@ const files: Causes = {
     '其中没有任何事件：请打开“保存为事件”或 --events 写出的文件',
 };
 
-const servers: Causes = {
+const servers: ErrorCauseTranslations = {
   'server {id} leads': '服务器 {id} 是 leader',
   'server {id} follows': '服务器 {id} 是 follower',
   'server {id} observes': '服务器 {id} 是 observer',
@@ -109,4 +109,4 @@ const servers: Causes = {
   'server {id} has crashed': '服务器 {id} 已崩溃',
 };
 
-export const labCauses: Causes = { ...script, ...steps, ...expectations, ...files, ...servers };
+export const labErrorTranslations: ErrorCauseTranslations = { ...script, ...steps, ...expectations, ...files, ...servers };

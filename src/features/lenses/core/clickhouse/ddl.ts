@@ -1,16 +1,16 @@
 /** Reads the queue of ON CLUSTER queries (DDLWorker). */
 
-import { asNumber } from '../kit/fields.ts';
-import { expand } from '../kit/patterns.ts';
-import type { Tree } from '../kit/tree.ts';
-import { hostName, hostsOf, lineOf, withoutStrings } from './entries.ts';
+import { asInteger } from '../kit/fields.ts';
+import { expandPathPattern } from '../kit/patterns.ts';
+import type { LensTree } from '../kit/tree.ts';
+import { decodeClickHouseHostName, parseDdlHosts, getClickHouseField, maskSqlStrings } from './entries.ts';
 
 /** ClickHouse keeps 1,000 tasks. A host runs them in order, so the newest tasks are enough to reveal a stuck host. */
-const NEWEST_MAX = 50;
+const MAX_TASKS_READ = 50;
 /** Reading a task's results costs one request per host, so they are read only for the newest tasks. */
-const ANSWERED_MAX = 10;
+const MAX_TASKS_WITH_RESULTS = 10;
 
-export interface Task {
+export interface ClickHouseDdlTask {
   readonly name: string;
   readonly path: string;
   readonly ageMs: number | null;
@@ -24,44 +24,44 @@ export interface Task {
 }
 
 /** Reads the newest tasks of each queue, oldest first. The Kubernetes operator creates one queue per installation. */
-export async function readTasks(tree: Tree): Promise<Task[]> {
-  const tasks: Task[] = [];
+export async function readClickHouseDdlTasks(tree: LensTree): Promise<ClickHouseDdlTask[]> {
+  const tasks: ClickHouseDdlTask[] = [];
   const queues =
     (await tree.stat('task_queue')) === null
-      ? await expand(tree, '*/task_queue/ddl', NEWEST_MAX)
+      ? await expandPathPattern(tree, '*/task_queue/ddl', MAX_TASKS_READ)
       : [{ path: tree.path('task_queue/ddl') }];
   for (const { path } of queues) {
-    const names = (await tree.names(path))?.filter((name) => name.startsWith('query-')).slice(-NEWEST_MAX) ?? [];
+    const names = (await tree.listChildren(path))?.filter((name) => name.startsWith('query-')).slice(-MAX_TASKS_READ) ?? [];
     tasks.push(
-      ...(await tree.each(names, (name) =>
-        readTask(tree.at(`${path}/${name}`), names.slice(-ANSWERED_MAX).includes(name)),
+      ...(await tree.mapConcurrently(names, (name) =>
+        readTask(tree.subtree(`${path}/${name}`), names.slice(-MAX_TASKS_WITH_RESULTS).includes(name)),
       )),
     );
   }
   return tasks;
 }
 
-async function readTask(tree: Tree, withAnswers: boolean): Promise<Task | null> {
+async function readTask(tree: LensTree, withResults: boolean): Promise<ClickHouseDdlTask | null> {
   const node = await tree.read('');
-  const finished = await tree.names('finished');
+  const finished = await tree.listChildren('finished');
   if (node == null || finished === undefined) return null;
   const failedOn = [];
   let hasSucceeded = false;
-  for (const host of withAnswers ? finished : []) {
-    const code = asNumber((await tree.read(`finished/${host}`))?.text.split('\n', 1)[0]);
+  for (const host of withResults ? finished : []) {
+    const code = asInteger((await tree.read(`finished/${host}`))?.text.split('\n', 1)[0]);
     if (code === 0) hasSucceeded = true;
-    else if (code !== undefined) failedOn.push(`${hostName(host)} (${code})`);
+    else if (code !== undefined) failedOn.push(`${decodeClickHouseHostName(host)} (${code})`);
   }
   const { name, path, ageMs, text } = node;
-  const hosts = hostsOf(text);
+  const hosts = parseDdlHosts(text);
   return {
     name,
     path,
     ageMs,
     failedOn,
     hasSucceeded,
-    query: withoutStrings(lineOf(text, 'query')),
+    query: maskSqlStrings(getClickHouseField(text, 'query')),
     hosts: hosts.length,
-    waitsFor: hosts.filter((host) => !finished.includes(host)).map(hostName),
+    waitsFor: hosts.filter((host) => !finished.includes(host)).map(decodeClickHouseHostName),
   };
 }

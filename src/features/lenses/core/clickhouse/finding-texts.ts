@@ -1,26 +1,26 @@
 /** The findings of the ClickHouse lens. The product tests reproduce each confirmed finding with a real ClickHouse. */
 
-import type { FindingTexts, StepTexts } from '../kit/report.ts';
+import type { LensFindingTexts, RemediationStepTexts } from '../kit/report.ts';
 
-const RESTART_REPLICA: StepTexts = [
+const RESTART_REPLICA: RemediationStepTexts = [
   'Start the server of {replica}. If it is already running, reinitialize the table’s ZooKeeper state on that server.',
   '启动 {replica} 所在的服务器。如果它已在运行，请在该服务器上重新初始化此表的 ZooKeeper 状态。',
   'SYSTEM RESTART REPLICA {database:id}.{table:id}',
 ];
 /** Uses FROM TABLE, because older releases reject FROM ZKPATH on any server that has the table. */
-const DROP_REPLICA: StepTexts = [
+const DROP_REPLICA: RemediationStepTexts = [
   'Only if {replica} will never return, run this on the server of {peer}. It deletes the znodes of {replica}. Rows that only {replica} has are never replicated.',
   '仅当 {replica} 永久下线时，才在 {peer} 所在的服务器上执行此语句。它会删除 {replica} 的节点，仅存于 {replica} 的数据将不再被复制。',
   'SYSTEM DROP REPLICA {replica:string} FROM TABLE {peerDatabase:id}.{peerTable:id}',
   'destructive',
 ];
-const INSPECT_QUEUE: StepTexts = [
+const INSPECT_QUEUE: RemediationStepTexts = [
   'To see why the entries are waiting, run this on the server of {replica}.',
   '在 {replica} 所在的服务器上执行此语句，查看等待的原因。',
   'SELECT type, num_tries, last_exception, postpone_reason FROM system.replication_queue WHERE database = {database:string} AND table = {table:string}',
 ];
 
-export const FINDINGS = {
+export const CLICKHOUSE_FINDING_TEXTS = {
   noTables: {
     tone: 'note',
     confidence: 'confirmed',
@@ -232,4 +232,4 @@ export const FINDINGS = {
       '{name} 在 {hosts} 上失败，但在其他主机上成功，因此表结构可能不一致。错误信息在 finished 下该主机的节点中。',
     ],
   },
-} as const satisfies Record<string, FindingTexts>;
+} as const satisfies Record<string, LensFindingTexts>;

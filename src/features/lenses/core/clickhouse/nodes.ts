@@ -1,16 +1,16 @@
 /** Describes the purpose of each of ClickHouse's znodes. */
 
-import type { Fields } from '../kit/fields.ts';
-import type { NodeKind } from '../kit/lens.ts';
-import type { ZNode } from '../kit/tree.ts';
-import { actionOf, hostName, hostsOf, lineOf } from './entries.ts';
+import type { DisplayFields } from '../kit/fields.ts';
+import type { LensNodeDescription } from '../kit/lens.ts';
+import type { LensNode } from '../kit/tree.ts';
+import { describeReplicationLogEntry, decodeClickHouseHostName, parseDdlHosts, getClickHouseField } from './entries.ts';
 
-const entry = ({ text }: ZNode): Fields => [
-  ['action', actionOf(text)],
-  ['source replica', lineOf(text, 'source replica')],
+const getEntryFields = ({ text }: LensNode): DisplayFields => [
+  ['action', describeReplicationLogEntry(text)],
+  ['source replica', getClickHouseField(text, 'source replica')],
 ];
 
-export const NODES: readonly NodeKind[] = [
+export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     '',
     [
@@ -30,7 +30,7 @@ export const NODES: readonly NodeKind[] = [
       'An ON CLUSTER query. Each of its hosts runs it and writes its result below finished.',
       '一条 ON CLUSTER 查询。各主机执行后在 finished 下写入结果。',
     ],
-    ({ text }) => [['hosts', hostsOf(text).map(hostName).join(', ')]],
+    ({ text }) => [['hosts', parseDdlHosts(text).map(decodeClickHouseHostName).join(', ')]],
   ],
   [
     'task_queue/**',
@@ -74,7 +74,7 @@ export const NODES: readonly NodeKind[] = [
       'A pending task of {replica}. The server keeps a copy in memory until SYSTEM RESTART REPLICA.',
       '{replica} 尚未完成的任务。在 SYSTEM RESTART REPLICA 之前，内存中仍有一份。',
     ],
-    entry,
+    getEntryFields,
   ],
   [
     '**/replicas/{replica}/queue',
@@ -124,7 +124,7 @@ export const NODES: readonly NodeKind[] = [
       'An entry of the replication log, which each replica copies into its queue.',
       '复制日志中的一条，每个副本都会把它复制到自己的队列。',
     ],
-    entry,
+    getEntryFields,
   ],
   [
     '**/log',

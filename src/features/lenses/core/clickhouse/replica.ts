@@ -1,23 +1,23 @@
 /** Reads one replica of a table, and measures how far behind it is. */
 
 import { nodeName } from '../../../../core/model/zpath.ts';
-import { asNumber } from '../kit/fields.ts';
+import { asInteger } from '../kit/fields.ts';
 import { DAY_MS, MINUTE_MS } from '../kit/phrases.ts';
-import type { Seen } from '../kit/reader.ts';
-import type { NodeFacts, Tree, ZNode } from '../kit/tree.ts';
-import { actionOf } from './entries.ts';
+import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { LensNodeInfo, LensTree, LensNode } from '../kit/tree.ts';
+import { describeReplicationLogEntry } from './entries.ts';
 
 /** A replication log or queue with more entries than this is counted but not listed. */
-export const LISTED_MAX = 10_000;
+export const MAX_LISTED_REPLICATION_ENTRIES = 10_000;
 /** The default of ClickHouse's max_replica_delay_for_distributed_queries. */
 const MAX_DELAY_MS = 5 * MINUTE_MS;
 const REQUIRED_ZNODES = ['host', 'log_pointer', 'queue', 'parts', 'columns'];
 
-export interface ReplicaZnodes {
+export interface ClickHouseReplicaZnodes {
   readonly name: string;
   readonly path: string;
   readonly host: string | undefined;
-  readonly active: Seen<NodeFacts>;
+  readonly active: NullableOrUnknown<LensNodeInfo>;
   /** Whether CREATE TABLE has just added the replica, and the replica has not started yet. */
   readonly isNew: boolean;
   /**
@@ -31,7 +31,7 @@ export interface ReplicaZnodes {
   readonly pointer: number | undefined;
   readonly queued: number | undefined;
   /** The first entry in the replica's queue. */
-  readonly oldest: Seen<ZNode>;
+  readonly oldest: NullableOrUnknown<LensNode>;
   /** A lower bound on how long the oldest unfetched insert has been waiting. */
   readonly insertDelayMs: number;
   readonly parts: number | undefined;
@@ -39,7 +39,7 @@ export interface ReplicaZnodes {
   readonly mutated: string | undefined;
 }
 
-export interface Replica extends ReplicaZnodes {
+export interface ClickHouseReplica extends ClickHouseReplicaZnodes {
   /** The number of log entries that the replica has not copied yet. */
   readonly toCopy: number | undefined;
   /**
@@ -50,26 +50,26 @@ export interface Replica extends ReplicaZnodes {
   readonly missedMs: number | undefined;
 }
 
-export const countBacklog = ({ toCopy = 0, queued = 0 }: Replica): number => toCopy + queued;
+export const countReplicationBacklog = ({ toCopy = 0, queued = 0 }: ClickHouseReplica): number => toCopy + queued;
 
 /**
  * Returns whether the replica is behind, judged mainly by delayed inserts, because only those hide rows from queries. A
  * busy replica always has a queue, and a large merge can stay in it for hours.
  */
-export const isBehind = ({ insertDelayMs, missedMs = 0, oldest }: Replica): boolean =>
+export const isReplicaBehind = ({ insertDelayMs, missedMs = 0, oldest }: ClickHouseReplica): boolean =>
   Math.max(insertDelayMs, missedMs) > MAX_DELAY_MS || (oldest?.ageMs ?? 0) > DAY_MS;
 
 /** @returns The replica, or null if it was dropped after its name was listed. */
-export async function readReplica(tree: Tree, hasMutations: boolean): Promise<ReplicaZnodes | null> {
+export async function readClickHouseReplica(tree: LensTree, hasMutations: boolean): Promise<ClickHouseReplicaZnodes | null> {
   const node = await tree.stat('');
   if (node === null) return null;
-  const names = await tree.names('');
+  const names = await tree.listChildren('');
   const host = (await tree.read('host'))?.text;
   const pointer = (await tree.read('log_pointer'))?.text;
   const active = await tree.live?.stat('is_active');
   const isMarkedLost = (await tree.read('is_lost'))?.text.trim() === '1';
-  const queued = await tree.count('queue');
-  const first = (queued ?? 0) > LISTED_MAX ? undefined : (await tree.names('queue'))?.[0];
+  const queued = await tree.countChildren('queue');
+  const first = (queued ?? 0) > MAX_LISTED_REPLICATION_ENTRIES ? undefined : (await tree.listChildren('queue'))?.[0];
   const oldest = first === undefined ? undefined : await tree.read(`queue/${first}`);
   const isNew = host === '' && (node?.ageMs ?? Infinity) < MINUTE_MS;
   const isCloning = isMarkedLost && (active != null || isNew);
@@ -84,22 +84,22 @@ export async function readReplica(tree: Tree, hasMutations: boolean): Promise<Re
     oldest,
     isLost: isMarkedLost && !isCloning,
     lacks: REQUIRED_ZNODES.filter((name) => names?.includes(name) === false),
-    pointer: pointer === '' ? 0 : asNumber(pointer),
+    pointer: pointer === '' ? 0 : asInteger(pointer),
     insertDelayMs: queued ? await measureInsertDelay(tree, oldest) : 0,
-    parts: await tree.count('parts'),
+    parts: await tree.countChildren('parts'),
     mutated: hasMutations ? (await tree.read('mutation_pointer'))?.text : undefined,
   };
 }
 
-async function measureInsertDelay(tree: Tree, oldest: Seen<ZNode>): Promise<number> {
-  if (oldest && /^(get|attach) /.test(actionOf(oldest.text))) return oldest.ageMs ?? 0;
+async function measureInsertDelay(tree: LensTree, oldest: NullableOrUnknown<LensNode>): Promise<number> {
+  if (oldest && /^(get|attach) /.test(describeReplicationLogEntry(oldest.text))) return oldest.ageMs ?? 0;
   // A merge at the head of the queue can hide the inserts behind it. This znode holds 0 unless an insert is waiting.
   const waitingSince = await tree.read('min_unprocessed_insert_time');
-  return asNumber(waitingSince?.text) ? (waitingSince?.unchangedMs ?? 0) : 0;
+  return asInteger(waitingSince?.text) ? (waitingSince?.unchangedMs ?? 0) : 0;
 }
 
 /** @param next The sequence number of the table's next log entry. */
-export async function measureBacklog(table: Tree, replica: ReplicaZnodes, next: number | undefined): Promise<Replica> {
+export async function measureReplicationBacklog(table: LensTree, replica: ClickHouseReplicaZnodes, next: number | undefined): Promise<ClickHouseReplica> {
   const { pointer, isNew, isCloning } = replica;
   // A cloning replica will adopt its source's log pointer, so its own pointer is not meaningful yet.
   if (next === undefined || pointer === undefined || isNew || isCloning)

@@ -1,6 +1,6 @@
 /** The labels of the ClickHouse lens. */
 
-export const WORDS = {
+export const CLICKHOUSE_LABELS = {
   hasTables: ['replicated tables', '复制表'],
   hasQueue: ['a queue of ON CLUSTER queries', 'ON CLUSTER 查询队列'],
   away: [
@@ -21,7 +21,7 @@ export const WORDS = {
   behind: ['behind', '落后'],
 } as const;
 
-export const QUESTIONS = {
+export const CLICKHOUSE_QUESTIONS = {
   readOnly: ['Which replicas are down or read-only?', '哪些副本宕机或只读？'],
   behind: ['Which replica is furthest behind?', '哪个副本落后最多？'],
   largest: ['Which table has the most znodes?', '哪张表的 znode 最多？'],
@@ -32,7 +32,7 @@ const table = ['Table', '表', 'mono'] as const;
 const waitsFor = ['Waits for', '等待', 'mono'] as const;
 const ageMs = ['Age', '已存在', 'span'] as const;
 
-export const TABLES = {
+export const CLICKHOUSE_TABLE_TEXTS = {
   tables: {
     key: 'tables',
     title: ['Tables', '表'],

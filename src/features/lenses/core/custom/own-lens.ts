@@ -1,34 +1,34 @@
 /** Creates a lens from a custom lens file. */
 
 import type { LensAnswer, LensColumn, LensFinding, LensTable } from '../../contract.ts';
-import { fieldsAt, fieldText, parseJson, parseJsonPath } from '../../../../core/filter/json-path.ts';
-import { verdictOn } from '../../../../core/filter/matcher.ts';
+import { selectJsonFields, getJsonFieldText, parseJsonTree, parseJsonPath } from '../../../../core/filter/json-path.ts';
+import { evaluateFilter } from '../../../../core/filter/matcher.ts';
 import { joinPath } from '../../../../core/model/zpath.ts';
-import { UNPACKED_AMONG_MANY_BYTES_MAX } from '../../../../core/values/open-value.ts';
-import { HIDDEN } from '../../../../core/values/secrets.ts';
-import { valueText } from '../../../../core/values/value-text.ts';
-import { shown } from '../kit/fields.ts';
-import { countOf, type Lens, type NodeKind } from '../kit/lens.ts';
-import { expand, matchPath, partsOf, type Captures } from '../kit/patterns.ts';
-import { inLanguage, say, size, some, span } from '../kit/phrases.ts';
-import type { Seen } from '../kit/reader.ts';
-import { answerTo, findingsBy, namesOr, tableOf } from '../kit/report.ts';
-import type { NodeFacts, Tree } from '../kit/tree.ts';
-import type { LensFile, Selection } from './lens-file.ts';
+import { MAX_BULK_DECODED_VALUE_BYTES } from '../../../../core/values/open-value.ts';
+import { SECRET_MASK } from '../../../../core/values/secrets.ts';
+import { decodeValueAsText } from '../../../../core/values/value-text.ts';
+import { maskAndTruncateValue } from '../kit/fields.ts';
+import { countPresentNames, type Lens, type LensNodeDescription } from '../kit/lens.ts';
+import { expandPathPattern, matchPathPattern, splitPathSegments, type PathPatternCaptures } from '../kit/patterns.ts';
+import { formatInLanguage, renderBilingual, formatDecimalBytes, formatNameList, formatLocalizedDuration } from '../kit/phrases.ts';
+import type { NullableOrUnknown } from '../kit/reader.ts';
+import { createLensAnswer, createLensFindingFactory, formatNamesOrNone, buildLensTable } from '../kit/report.ts';
+import type { LensNodeInfo, LensTree } from '../kit/tree.ts';
+import type { CustomLensDefinition, CustomLensSelector } from './lens-file.ts';
 
-const CONFIRMING_MAX = 5;
-const KINDS = new Map<string, LensColumn['kind']>([
+const MAX_CONFIRMATION_NODES = 5;
+const COLUMN_KINDS = new Map<string, LensColumn['kind']>([
   ['children', 'bar'],
   ['size', 'bytes'],
   ['age', 'span'],
   ['changed', 'span'],
 ]);
 
-type ReadNode = NodeFacts & { readonly text: string };
-type Chosen = ReadNode & { readonly captures: Captures };
+type NodeWithText = LensNodeInfo & { readonly text: string };
+type SelectedNode = NodeWithText & { readonly captures: PathPatternCaptures };
 
 /** @param id The ID by which the lens is requested, which is its file's name. */
-export function ownLens(id: string, file: LensFile): Lens {
+export function createCustomLens(id: string, file: CustomLensDefinition): Lens {
   const {
     name,
     at,
@@ -37,36 +37,36 @@ export function ownLens(id: string, file: LensFile): Lens {
   return {
     id,
     name,
-    usual: at,
-    telltales: [],
-    nodes: file.nodes.map(({ path, is, secret }): NodeKind => (secret === true ? [path, is, 'secret'] : [path, is])),
+    defaultPaths: at,
+    markerNames: [],
+    nodes: file.nodes.map(({ path, is, secret }): LensNodeDescription => (secret === true ? [path, is, 'secret'] : [path, is])),
 
     async recognise(tree, names) {
-      if (countOf(names, children) < children.length) return null;
+      if (countPresentNames(names, children) < children.length) return null;
       const certain =
-        confirm === undefined || (await new OwnReading(file, tree).select(confirm, CONFIRMING_MAX)).length > 0;
+        confirm === undefined || (await new CustomLensEvaluator(file, tree).select(confirm, MAX_CONFIRMATION_NODES)).length > 0;
       // If the confirming znodes are missing, the product may only be down. If they exist but do not match, this is
       // another product.
       if (
         !certain &&
-        (await expand(tree, confirm.path, CONFIRMING_MAX)).some(({ path }) => !tree.reader.denied.has(path))
+        (await expandPathPattern(tree, confirm.path, MAX_CONFIRMATION_NODES)).some(({ path }) => !tree.reader.denied.has(path))
       )
         return null;
-      return { certain, brief: say(['by your lens {id}', '由自定义透镜 {id} 识别'], { id }) };
+      return { certain, brief: renderBilingual(['by your lens {id}', '由自定义透镜 {id} 识别'], { id }) };
     },
 
     async read(tree) {
-      const reading = new OwnReading(file, tree);
+      const evaluator = new CustomLensEvaluator(file, tree);
       const findings: LensFinding[] = [];
       const tables: LensTable[] = [];
       const answers: LensAnswer[] = [];
       for (const [index, rule] of file.findings.entries())
-        findings.push(...(await reading.finding(`finding${index + 1}`, rule)));
-      for (const table of file.tables) tables.push(await reading.table(table));
-      for (const question of file.questions) answers.push(await reading.answer(question));
-      const keys = keysFor(file.tables.map(({ title }) => title[0]));
+        findings.push(...(await evaluator.evaluateFinding(`finding${index + 1}`, rule)));
+      for (const table of file.tables) tables.push(await evaluator.buildTable(table));
+      for (const question of file.questions) answers.push(await evaluator.answerQuestion(question));
+      const keys = toJsonKeys(file.tables.map(({ title }) => title[0]));
       const headline =
-        findings.length === 0 ? null : say(['{n} finding | {n} findings', '发现 {n} 个问题'], { n: findings.length });
+        findings.length === 0 ? null : renderBilingual(['{n} finding | {n} findings', '发现 {n} 个问题'], { n: findings.length });
       return {
         headline,
         findings,
@@ -81,7 +81,7 @@ export function ownLens(id: string, file: LensFile): Lens {
  * Derives unique JSON keys from labels, for example `runs_on` from `Runs on`. No key is numeric, because objects order
  * numeric keys first.
  */
-function keysFor(labels: readonly string[]): string[] {
+function toJsonKeys(labels: readonly string[]): string[] {
   const keys = labels.map((label) =>
     label
       .toLowerCase()
@@ -92,26 +92,26 @@ function keysFor(labels: readonly string[]): string[] {
 }
 
 /** Evaluates a lens file once against a tree. Each znode is read at most once. */
-class OwnReading {
-  readonly #file: LensFile;
-  readonly #tree: Tree;
-  readonly #read = new Map<string, Seen<ReadNode>>();
+class CustomLensEvaluator {
+  readonly #file: CustomLensDefinition;
+  readonly #tree: LensTree;
+  readonly #nodeCache = new Map<string, NullableOrUnknown<NodeWithText>>();
 
-  constructor(file: LensFile, tree: Tree) {
+  constructor(file: CustomLensDefinition, tree: LensTree) {
     this.#file = file;
     this.#tree = tree;
   }
 
-  async select({ path, where, lacks, ephemeral }: Selection, most?: number): Promise<Chosen[]> {
+  async select({ path, where, lacks, ephemeral }: CustomLensSelector, maxPerLevel?: number): Promise<SelectedNode[]> {
     const tree = ephemeral === true ? this.#tree.live : this.#tree;
     if (tree === undefined) return [];
-    const around = { nowMs: tree.reader.source.atMs, zoneMinutes: 0, sessionsOf: new Map() };
-    return tree.each(await expand(tree, path, most), async (match) => {
-      const node = await this.#node(match.path);
+    const filterContext = { nowMs: tree.reader.source.atMs, zoneMinutes: 0, sessionsOf: new Map() };
+    return tree.mapConcurrently(await expandPathPattern(tree, path, maxPerLevel), async (match) => {
+      const node = await this.#readNode(match.path);
       if (node == null) return null;
       if (
         where !== undefined &&
-        verdictOn(where, { ...node, kind: node.session === null ? 'persistent' : 'ephemeral', acl: null }, around) !==
+        evaluateFilter(where, { ...node, kind: node.session === null ? 'persistent' : 'ephemeral', acl: null }, filterContext) !==
           true
       )
         return null;
@@ -121,9 +121,9 @@ class OwnReading {
     });
   }
 
-  async finding(
+  async evaluateFinding(
     code: string,
-    { tone, title, text, steps, ...selection }: LensFile['findings'][number],
+    { tone, title, text, steps, ...selection }: CustomLensDefinition['findings'][number],
   ): Promise<LensFinding[]> {
     const subjects = (await this.select(selection)).map((node) => ({
       ...node,
@@ -137,26 +137,26 @@ class OwnReading {
       text,
       steps: steps.map((step) => (step.command === undefined ? step.text : ([...step.text, step.command] as const))),
     };
-    return findingsBy({ [code]: texts })(code, subjects, ({ captures }) => captures);
+    return createLensFindingFactory({ [code]: texts })(code, subjects, ({ captures }) => captures);
   }
 
-  async table({ title, columns, ...selection }: LensFile['tables'][number]): Promise<LensTable> {
-    const keys = keysFor(columns.map(({ label }) => label[0]));
+  async buildTable({ title, columns, ...selection }: CustomLensDefinition['tables'][number]): Promise<LensTable> {
+    const keys = toJsonKeys(columns.map(({ label }) => label[0]));
     const keyed = columns.map((column, index) => ({ ...column, key: keys[index] ?? '' }));
-    const rows = await this.#tree.each(await this.select(selection), async (row) => {
+    const rows = await this.#tree.mapConcurrently(await this.select(selection), async (row) => {
       const cells: Record<string, string | number | null> = {};
       for (const { key, child, show } of keyed) {
-        const node = child === undefined ? row : await this.#node(joinPath(row.path, child));
-        cells[key] = node == null ? null : this.#cell(show, node, row.captures);
+        const node = child === undefined ? row : await this.#readNode(joinPath(row.path, child));
+        cells[key] = node == null ? null : this.#formatCell(show, node, row.captures);
       }
       return { path: row.path, session: row.session, cells };
     });
-    return tableOf(
+    return buildLensTable(
       {
         key: '',
         title,
         columns: Object.fromEntries(
-          keyed.map(({ key, label, show }) => [key, [...label, KINDS.get(show) ?? 'mono'] as const]),
+          keyed.map(({ key, label, show }) => [key, [...label, COLUMN_KINDS.get(show) ?? 'mono'] as const]),
         ),
       },
       rows,
@@ -164,48 +164,48 @@ class OwnReading {
     );
   }
 
-  async answer({ ask, show, ...selection }: LensFile['questions'][number]): Promise<LensAnswer> {
+  async answerQuestion({ ask, show, ...selection }: CustomLensDefinition['questions'][number]): Promise<LensAnswer> {
     const nodes = await this.select(selection);
-    const said = nodes
-      .flatMap((node) => this.#cell(show, node, node.captures) ?? [])
+    const texts = nodes
+      .flatMap((node) => this.#formatCell(show, node, node.captures) ?? [])
       .map((cell) => {
-        if (typeof cell === 'string' || show === 'children') return inLanguage(cell, 'en');
-        return show === 'size' ? size(cell) : span(cell);
+        if (typeof cell === 'string' || show === 'children') return formatInLanguage(cell, 'en');
+        return show === 'size' ? formatDecimalBytes(cell) : formatLocalizedDuration(cell);
       });
-    return answerTo(ask, said.length > 0 ? some(said) : namesOr([], this.#tree.reader.isWhole), nodes[0]?.path);
+    return createLensAnswer(ask, texts.length > 0 ? formatNameList(texts) : formatNamesOrNone([], this.#tree.reader.hasReadEverything), nodes[0]?.path);
   }
 
-  async #node(path: string): Promise<Seen<ReadNode>> {
-    if (!this.#read.has(path)) {
+  async #readNode(path: string): Promise<NullableOrUnknown<NodeWithText>> {
+    if (!this.#nodeCache.has(path)) {
       const node = await this.#tree.read(path);
-      this.#read.set(
+      this.#nodeCache.set(
         path,
-        node && { ...node, text: valueText(node.data, { bytesMax: UNPACKED_AMONG_MANY_BYTES_MAX }).text ?? '' },
+        node && { ...node, text: decodeValueAsText(node.data, { bytesMax: MAX_BULK_DECODED_VALUE_BYTES }).text ?? '' },
       );
     }
-    return this.#read.get(path);
+    return this.#nodeCache.get(path);
   }
 
-  #cell(
+  #formatCell(
     show: string,
-    { name, path, stat, text, ageMs, unchangedMs }: ReadNode,
-    captures: Captures,
+    { name, path, stat, text, ageMs, unchangedMs }: NodeWithText,
+    captures: PathPatternCaptures,
   ): string | number | null {
-    const fact = new Map(
+    const builtInValue = new Map(
       Object.entries({ name, children: stat.numChildren, size: stat.dataLength, age: ageMs, changed: unchangedMs }),
     ).get(show);
-    if (fact !== undefined) return fact;
-    if (show !== 'value' && !show.startsWith('$')) return inLanguage(say([show, show], captures), 'en');
-    const below = path.slice(this.#tree.root.length);
-    if (this.#file.nodes.some((kind) => kind.secret === true && matchPath(kind.path, partsOf(below)) !== null))
-      return HIDDEN;
-    if (show === 'value') return shown(below, text);
-    const json = parseJson(text);
-    const fields = json === null ? [] : fieldsAt(json, parseJsonPath(show) ?? []);
+    if (builtInValue !== undefined) return builtInValue;
+    if (show !== 'value' && !show.startsWith('$')) return formatInLanguage(renderBilingual([show, show], captures), 'en');
+    const relativePath = path.slice(this.#tree.root.length);
+    if (this.#file.nodes.some((kind) => kind.secret === true && matchPathPattern(kind.path, splitPathSegments(relativePath)) !== null))
+      return SECRET_MASK;
+    if (show === 'value') return maskAndTruncateValue(relativePath, text);
+    const json = parseJsonTree(text);
+    const fields = json === null ? [] : selectJsonFields(json, parseJsonPath(show) ?? []);
     // A path such as `$.*` does not name its fields, so each field's own name is checked for secrets.
     const values = fields.map((field) =>
-      shown(field.parent?.type === 'property' ? String(field.parent.children?.[0]?.value) : '', fieldText(text, field)),
+      maskAndTruncateValue(field.parent?.type === 'property' ? String(field.parent.children?.[0]?.value) : '', getJsonFieldText(text, field)),
     );
-    return values.length === 0 ? null : shown(`${below}/${show}`, values.join(', '));
+    return values.length === 0 ? null : maskAndTruncateValue(`${relativePath}/${show}`, values.join(', '));
   }
 }

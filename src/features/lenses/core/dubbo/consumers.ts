@@ -1,52 +1,52 @@
 /** Determines whether each consumer of a Dubbo interface has a matching provider. */
 
 import type { Confidence } from '../../../../core/model/confidence.ts';
-import { accepts, usesInstances, type Offer, type Url } from './url.ts';
+import { consumerAcceptsOffer, usesInstanceDiscovery, type DubboServiceOffer, type DubboUrl } from './url.ts';
 
-export interface Offers {
+export interface DubboOfferSets {
   /** The offers from the enabled URLs in `providers`, which every consumer can see. */
-  readonly byInterface: readonly Offer[];
+  readonly byInterface: readonly DubboServiceOffer[];
   /** The offers that application instances are known to export. */
-  readonly byInstance: readonly Offer[];
+  readonly byInstance: readonly DubboServiceOffer[];
   /** The offers that instances without published metadata may export, based on their application's past exports. */
-  readonly possible: readonly Offer[];
+  readonly possible: readonly DubboServiceOffer[];
 }
 
-export interface UnservedConsumer<Consumer extends Url = Url> {
+export interface UnservedDubboConsumer<Consumer extends DubboUrl = DubboUrl> {
   readonly consumer: Consumer;
   /** `interfaceOnly` means that an instance offers the service, but the consumer does not use instance discovery. */
   readonly reason: 'noProvider' | 'mismatch' | 'interfaceOnly';
   readonly confidence: Confidence;
 }
 
-export interface ConsumerVerdicts<Consumer extends Url> {
-  readonly unserved: readonly UnservedConsumer<Consumer>[];
+export interface DubboConsumerMatchResult<Consumer extends DubboUrl> {
+  readonly unserved: readonly UnservedDubboConsumer<Consumer>[];
   /** Consumers that depend on instances whose exports are not in ZooKeeper. */
   readonly unverified: readonly Consumer[];
 }
 
-const acceptsAny = (consumer: Url, offers: readonly Offer[]): boolean =>
-  offers.some((offer) => accepts(consumer, offer));
+const acceptsAny = (consumer: DubboUrl, offers: readonly DubboServiceOffer[]): boolean =>
+  offers.some((offer) => consumerAcceptsOffer(consumer, offer));
 
-export const isServed = (consumer: Url, { byInterface, byInstance }: Omit<Offers, 'possible'>): boolean =>
-  acceptsAny(consumer, byInterface) || (usesInstances(consumer) && acceptsAny(consumer, byInstance));
+export const hasMatchingDubboProvider = (consumer: DubboUrl, { byInterface, byInstance }: Omit<DubboOfferSets, 'possible'>): boolean =>
+  acceptsAny(consumer, byInterface) || (usesInstanceDiscovery(consumer) && acceptsAny(consumer, byInstance));
 
 /** @param mayMissInstances Whether instances may exist that `offers` does not include. */
-export function judgeConsumers<Consumer extends Url>(
+export function matchDubboConsumers<Consumer extends DubboUrl>(
   consumers: readonly Consumer[],
-  offers: Offers,
+  offers: DubboOfferSets,
   mayMissInstances: boolean,
-): ConsumerVerdicts<Consumer> {
+): DubboConsumerMatchResult<Consumer> {
   const { byInterface, byInstance, possible } = offers;
   const hasOffers = byInterface.length + byInstance.length + possible.length > 0;
-  const unserved: UnservedConsumer<Consumer>[] = [];
+  const unserved: UnservedDubboConsumer<Consumer>[] = [];
   const unverified: Consumer[] = [];
-  for (const consumer of consumers.filter((each) => !isServed(each, offers))) {
+  for (const consumer of consumers.filter((each) => !hasMatchingDubboProvider(each, offers))) {
     if (!acceptsAny(consumer, [...byInstance, ...possible])) {
-      const isProven = !usesInstances(consumer) || (possible.length === 0 && !mayMissInstances);
+      const isProven = !usesInstanceDiscovery(consumer) || (possible.length === 0 && !mayMissInstances);
       const reason = hasOffers ? 'mismatch' : 'noProvider';
       unserved.push({ consumer, reason, confidence: isProven ? 'confirmed' : 'inferred' });
-    } else if (usesInstances(consumer)) unverified.push(consumer);
+    } else if (usesInstanceDiscovery(consumer)) unverified.push(consumer);
     else unserved.push({ consumer, reason: 'interfaceOnly', confidence: 'confirmed' });
   }
   return { unserved, unverified };

@@ -1,25 +1,25 @@
 /** The lens for Dubbo's registry: the providers and consumers of each interface, and consumers without a provider. */
 
-import type { Cell, LensFinding, LensTable, Phrase } from '../../contract.ts';
+import type { LensCell, LensFinding, LensTable, LocalizedText } from '../../contract.ts';
 import { weakestConfidence } from '../../../../core/model/confidence.ts';
-import { decodedName, nodeName } from '../../../../core/model/zpath.ts';
-import { fieldsOf } from '../kit/fields.ts';
+import { decodeUrlEncodedName, nodeName } from '../../../../core/model/zpath.ts';
+import { flattenToDisplayFields } from '../kit/fields.ts';
 import type { Lens } from '../kit/lens.ts';
-import { counted, say, some, span } from '../kit/phrases.ts';
-import type { Seen } from '../kit/reader.ts';
-import { answerTo, findingsBy, grouped, namesOr, NONE, tableOf, toned } from '../kit/report.ts';
-import type { NodeFacts, Tree } from '../kit/tree.ts';
-import { ApplicationReader } from './applications.ts';
-import { NODES } from './nodes.ts';
-import { RegistryReader, type Entry, type Provider, type Service } from './registry.ts';
-import { FINDINGS, QUESTIONS, TABLES, WORDS } from './texts.ts';
-import { paramOf, parseUrl, toOffer, type Offer } from './url.ts';
+import { formatLocalizedCounts, renderBilingual, formatNameList, formatLocalizedDuration } from '../kit/phrases.ts';
+import type { NullableOrUnknown } from '../kit/reader.ts';
+import { createLensAnswer, createLensFindingFactory, groupByKeys, formatNamesOrNone, LOCALIZED_NONE, buildLensTable, createHighlightedCell } from '../kit/report.ts';
+import type { LensNodeInfo, LensTree } from '../kit/tree.ts';
+import { DubboApplicationReader } from './applications.ts';
+import { DUBBO_NODE_DESCRIPTIONS } from './nodes.ts';
+import { DubboRegistryReader, type DubboRegistryEntry, type DubboProvider, type DubboService } from './registry.ts';
+import { DUBBO_FINDING_TEXTS, DUBBO_QUESTIONS, DUBBO_TABLE_TEXTS, DUBBO_LABELS } from './texts.ts';
+import { getDubboUrlParam, parseDubboRegistryUrl, toDubboServiceOffer, type DubboServiceOffer } from './url.ts';
 
-const PROBES_MAX = 8;
-const finding = findingsBy(FINDINGS);
+const MAX_PROBES = 8;
+const createFindings = createLensFindingFactory(DUBBO_FINDING_TEXTS);
 
-type LocatedService = Service & { readonly path: string };
-type ProviderZnode = Provider & { readonly node: Seen<NodeFacts> };
+type LocatedService = DubboService & { readonly path: string };
+type ProviderZnode = DubboProvider & { readonly node: NullableOrUnknown<LensNodeInfo> };
 
 interface Registry {
   readonly services: readonly LocatedService[];
@@ -28,62 +28,62 @@ interface Registry {
 }
 
 const isInterface = (name: string): boolean => /^[a-z][\w.]*\.[A-Z][\w$%]*$/.test(name);
-const applicationOf = (entry: Entry): string => paramOf(entry, 'application') || entry.address;
-const formatVariant = ({ group = '', version = '' }: Offer): string =>
+const getApplicationName = (entry: DubboRegistryEntry): string => getDubboUrlParam(entry, 'application') || entry.address;
+const formatVariant = ({ group = '', version = '' }: DubboServiceOffer): string =>
   [group, version].filter((part) => part !== '').join('/');
 
-export const dubbo: Lens = {
+export const dubboLens: Lens = {
   id: 'dubbo',
   name: 'Dubbo',
-  usual: ['*dubbo*'],
-  telltales: ['providers', 'configurators'],
-  nodes: NODES,
+  defaultPaths: ['*dubbo*'],
+  markerNames: ['providers', 'configurators'],
+  nodes: DUBBO_NODE_DESCRIPTIONS,
 
   async recognise(tree, names) {
-    const mapped = names.includes('mapping') ? ((await tree.names('mapping'))?.filter(isInterface) ?? []) : [];
+    const mapped = names.includes('mapping') ? ((await tree.listChildren('mapping'))?.filter(isInterface) ?? []) : [];
     const certain =
       (mapped.length > 0 && (/dubbo/i.test(tree.root) || (await hasInstances(tree, mapped)))) ||
       (await hasUrls(tree, names.filter(isInterface)));
     if (certain === null) return null;
     const interfaces = new Set([...names.filter((name) => name.includes('.')), ...mapped]);
-    return { certain, brief: counted([WORDS.interfaces, interfaces.size]) };
+    return { certain, brief: formatLocalizedCounts([DUBBO_LABELS.interfaces, interfaces.size]) };
   },
 
   async read(tree) {
     const registry = await readRegistry(tree);
     const { services, providers, ruleFiles } = registry;
     const applications = [
-      ...providers.map(applicationOf),
+      ...providers.map(getApplicationName),
       ...services.flatMap(({ instances }) => instances.map(({ application }) => application)),
     ];
-    const unserved = services.flatMap((service) => service.unserved.map(({ consumer }) => applicationOf(consumer)));
-    const { isWhole } = tree.reader;
+    const unserved = services.flatMap((service) => service.unserved.map(({ consumer }) => getApplicationName(consumer)));
+    const { hasReadEverything } = tree.reader;
     const toNames = (names: readonly string[]) => names.map((name) => ({ name }));
     return {
       headline: tree.live === undefined ? null : summarize(services),
       findings: [...checkConsumers(services), ...checkProviders(registry)],
       tables: buildTables(registry),
       answers: [
-        answerTo(QUESTIONS.registered, namesOr(toNames(applications), isWhole)),
-        answerTo(
-          QUESTIONS.unserved,
-          namesOr(toNames(unserved), isWhole && services.every(({ unverified }) => unverified.length === 0)),
+        createLensAnswer(DUBBO_QUESTIONS.registered, formatNamesOrNone(toNames(applications), hasReadEverything)),
+        createLensAnswer(
+          DUBBO_QUESTIONS.unserved,
+          formatNamesOrNone(toNames(unserved), hasReadEverything && services.every(({ unverified }) => unverified.length === 0)),
         ),
-        answerTo(QUESTIONS.rules, namesOr([...services.flatMap(({ rules }) => rules), ...ruleFiles], isWhole)),
+        createLensAnswer(DUBBO_QUESTIONS.rules, formatNamesOrNone([...services.flatMap(({ rules }) => rules), ...ruleFiles], hasReadEverything)),
       ],
     };
   },
 };
 
-async function readRegistry(tree: Tree): Promise<Registry> {
-  const reader = new RegistryReader(tree);
+async function readRegistry(tree: LensTree): Promise<Registry> {
+  const reader = new DubboRegistryReader(tree);
   const ruleFiles = (await reader.listRuleFiles()).map((path) => ({ name: nodeName(path), path }));
-  const listed = new Set(await tree.names(''));
+  const listed = new Set(await tree.listChildren(''));
   const services = (await reader.readServices()).map((service) => ({
     ...service,
     path: tree.path(listed.has(service.name) ? service.name : `mapping/${service.name}`),
   }));
-  const providers = await tree.each(
+  const providers = await tree.mapConcurrently(
     services.flatMap((service) => service.providers),
     async (provider) => ({ ...provider, node: await tree.stat(provider.path) }),
   );
@@ -94,13 +94,13 @@ async function readRegistry(tree: Tree): Promise<Registry> {
  * Returns true if a znode name is a Dubbo URL, false if only Dubbo's empty folders exist, and null if this is not a
  * Dubbo registry.
  */
-async function hasUrls(tree: Tree, interfaces: readonly string[]): Promise<boolean | null> {
+async function hasUrls(tree: LensTree, interfaces: readonly string[]): Promise<boolean | null> {
   let hasFolders = false;
-  for (const name of interfaces.slice(0, PROBES_MAX)) {
-    const folders = (await tree.names(name)) ?? [];
+  for (const name of interfaces.slice(0, MAX_PROBES)) {
+    const folders = (await tree.listChildren(name)) ?? [];
     for (const folder of ['providers', 'consumers'].filter((each) => folders.includes(each))) {
-      const children = (await tree.names(`${name}/${folder}`)) ?? [];
-      if (children.some((child) => parseUrl(child) !== null)) return true;
+      const children = (await tree.listChildren(`${name}/${folder}`)) ?? [];
+      if (children.some((child) => parseDubboRegistryUrl(child) !== null)) return true;
       if (children.length > 0) return null;
     }
     hasFolders ||= folders.includes('providers') && folders.includes('configurators');
@@ -109,9 +109,9 @@ async function hasUrls(tree: Tree, interfaces: readonly string[]): Promise<boole
 }
 
 /** Identifies a registry group that has only application-level registrations. */
-async function hasInstances(tree: Tree, mapped: readonly string[]): Promise<boolean> {
-  const reader = new ApplicationReader(tree);
-  for (const name of mapped.slice(0, PROBES_MAX)) {
+async function hasInstances(tree: LensTree, mapped: readonly string[]): Promise<boolean> {
+  const reader = new DubboApplicationReader(tree);
+  for (const name of mapped.slice(0, MAX_PROBES)) {
     const [application] = (await reader.readMapping(name)) ?? [];
     const [instance] = application === undefined ? [] : ((await reader.listInstances(application, [])) ?? []);
     if (instance !== undefined && (await reader.inspect(instance)).protocols !== undefined) return true;
@@ -119,27 +119,27 @@ async function hasInstances(tree: Tree, mapped: readonly string[]): Promise<bool
   return false;
 }
 
-function summarize(services: readonly Service[]): Phrase {
+function summarize(services: readonly DubboService[]): LocalizedText {
   const failing = services.filter(({ unserved }) => unserved.length > 0).length;
-  if (failing > 0) return say(WORDS.wanting, { n: failing });
-  const isOffered = ({ offers }: Service): boolean => offers.byInterface.length + offers.byInstance.length > 0;
+  if (failing > 0) return renderBilingual(DUBBO_LABELS.wanting, { n: failing });
+  const isOffered = ({ offers }: DubboService): boolean => offers.byInterface.length + offers.byInstance.length > 0;
   const offered = services.filter(isOffered).length;
   const possible = services.filter((service) => !isOffered(service) && service.offers.possible.length > 0).length;
-  return counted(
-    [WORDS.offered, offered === 0 && possible > 0 ? undefined : offered],
-    [WORDS.possiblyOffered, possible || undefined],
+  return formatLocalizedCounts(
+    [DUBBO_LABELS.offered, offered === 0 && possible > 0 ? undefined : offered],
+    [DUBBO_LABELS.possiblyOffered, possible || undefined],
   );
 }
 
-function describeOffers(offers: readonly Offer[]): Phrase {
+function describeOffers(offers: readonly DubboServiceOffer[]): LocalizedText {
   const distinct = new Map(offers.map((offer) => [JSON.stringify(offer), offer]));
-  return some(
+  return formatNameList(
     [...distinct.values()].map(({ version, group = '', protocol }) => {
-      const variant = say(group === '' ? WORDS.version : WORDS.versionInGroup, {
-        version: version === '' ? NONE : (version ?? '?'),
+      const variant = renderBilingual(group === '' ? DUBBO_LABELS.version : DUBBO_LABELS.versionInGroup, {
+        version: version === '' ? LOCALIZED_NONE : (version ?? '?'),
         group,
       });
-      return protocol === undefined ? variant : say(WORDS.overProtocol, { variant, protocol });
+      return protocol === undefined ? variant : renderBilingual(DUBBO_LABELS.overProtocol, { variant, protocol });
     }),
   );
 }
@@ -153,11 +153,11 @@ function checkConsumers(services: readonly LocatedService[]): LensFinding[] {
       return consumers.length === 0 ? [] : [{ name, path, offers, consumers, confidence }];
     });
     // Interfaces are grouped by confidence, so that each one has the same confidence label as in the Services view.
-    return [...grouped(subjects, ({ confidence }) => confidence).values()].flatMap((same) =>
-      finding(code, same, ({ consumers, offers }) => ({
-        consumers: some(consumers.map(applicationOf)),
+    return [...groupByKeys(subjects, ({ confidence }) => confidence).values()].flatMap((same) =>
+      createFindings(code, same, ({ consumers, offers }) => ({
+        consumers: formatNameList(consumers.map(getApplicationName)),
         wanted: describeOffers(
-          consumers.map((each) => ({ ...toOffer(each), protocol: paramOf(each, 'protocol') || undefined })),
+          consumers.map((each) => ({ ...toDubboServiceOffer(each), protocol: getDubboUrlParam(each, 'protocol') || undefined })),
         ),
         offered: describeOffers([...offers.byInterface, ...offers.byInstance, ...offers.possible]),
       })),
@@ -166,17 +166,17 @@ function checkConsumers(services: readonly LocatedService[]): LensFinding[] {
   const unverified = services.filter((service) => service.unverified.length > 0);
   return [
     ...failures,
-    ...finding('unverified', unverified, ({ instances }) => ({
-      applications: some(instances.map(({ application }) => application)),
+    ...createFindings('unverified', unverified, ({ instances }) => ({
+      applications: formatNameList(instances.map(({ application }) => application)),
     })),
   ];
 }
 
 function checkProviders({ services, providers }: Registry): LensFinding[] {
   const duplicates = services.flatMap((service) => service.duplicates);
-  const listOlder = (isExpiring: boolean): Provider[] =>
+  const listOlder = (isExpiring: boolean): DubboProvider[] =>
     duplicates.filter((each) => each.isExpiring === isExpiring).flatMap((each) => each.providers.slice(0, -1));
-  const describe = ({ address }: Provider) => ({ address });
+  const describe = ({ address }: DubboProvider) => ({ address });
   const persistent = providers.filter(({ node }) => node?.session === null);
   const disabled = providers
     .filter(({ state }) => state === 'disabled')
@@ -185,25 +185,25 @@ function checkProviders({ services, providers }: Registry): LensFinding[] {
   const partlyDisabled = providers.filter(({ state }) => state === 'partlyDisabled');
   const local = providers.filter(({ address }) => /^(127\.|localhost:|169\.254\.|172\.17\.0\.)/.test(address));
   return [
-    ...finding('static', persistent, ({ address, node }) => ({ address, age: span(node?.ageMs) })),
-    ...finding('twice', listOlder(false), describe),
-    ...finding('restarted', listOlder(true), describe),
-    ...finding('disabled', disabled, describe),
-    ...finding('partlyDisabled', partlyDisabled, describe),
-    ...finding('localAddress', local, describe),
+    ...createFindings('static', persistent, ({ address, node }) => ({ address, age: formatLocalizedDuration(node?.ageMs) })),
+    ...createFindings('twice', listOlder(false), describe),
+    ...createFindings('restarted', listOlder(true), describe),
+    ...createFindings('disabled', disabled, describe),
+    ...createFindings('partlyDisabled', partlyDisabled, describe),
+    ...createFindings('localAddress', local, describe),
   ];
 }
 
-function describeState({ state, node }: ProviderZnode): Cell {
-  if (state !== 'enabled') return toned('risky', WORDS[state]);
-  return node?.session === null ? toned('risky', WORDS.static) : say(WORDS.registered);
+function describeState({ state, node }: ProviderZnode): LensCell {
+  if (state !== 'enabled') return createHighlightedCell('risky', DUBBO_LABELS[state]);
+  return node?.session === null ? createHighlightedCell('risky', DUBBO_LABELS.static) : renderBilingual(DUBBO_LABELS.registered);
 }
 
 /** Formats a rule's parameters, except those that every rule has. */
-const describeEffect = ({ params }: Entry): string =>
-  fieldsOf(params)
+const describeEffect = ({ params }: DubboRegistryEntry): string =>
+  flattenToDisplayFields(params)
     .filter(([name]) => !['category', 'dynamic'].includes(name))
-    .map(([name, value]) => `${name}=${decodedName(value) ?? value}`)
+    .map(([name, value]) => `${name}=${decodeUrlEncodedName(value) ?? value}`)
     .join(' ');
 
 function buildTables({ services, providers, ruleFiles }: Registry): LensTable[] {
@@ -211,49 +211,49 @@ function buildTables({ services, providers, ruleFiles }: Registry): LensTable[] 
   const instances = new Map(services.flatMap((service) => service.instances.map((each) => [each.path, each])));
   const rules = [
     ...services.flatMap((service) => service.rules).map((rule) => ({ ...rule, effect: describeEffect(rule) })),
-    ...ruleFiles.map((file) => ({ ...file, address: null, effect: say(WORDS.inNode) })),
+    ...ruleFiles.map((file) => ({ ...file, address: null, effect: renderBilingual(DUBBO_LABELS.inNode) })),
   ];
-  const cellsOf = (entry: Entry) => ({
+  const buildCells = (entry: DubboRegistryEntry) => ({
     interface: entry.name,
-    application: paramOf(entry, 'application'),
+    application: getDubboUrlParam(entry, 'application'),
     address: entry.address,
-    version: formatVariant(toOffer(entry)),
+    version: formatVariant(toDubboServiceOffer(entry)),
   });
   return [
-    tableOf(TABLES.interfaces, services, ({ name, path, isComplete, offers, ...service }) => ({
+    buildLensTable(DUBBO_TABLE_TEXTS.interfaces, services, ({ name, path, isComplete, offers, ...service }) => ({
       path,
       is: { unserved: service.unserved.length > 0 },
       cells: {
         interface: name,
-        application: [...new Set([...service.providers.map(applicationOf), ...service.applications])].join(', '),
-        version: [...new Set([...service.providers.map(toOffer), ...offers.byInstance].map(formatVariant))].join(', '),
+        application: [...new Set([...service.providers.map(getApplicationName), ...service.applications])].join(', '),
+        version: [...new Set([...service.providers.map(toDubboServiceOffer), ...offers.byInstance].map(formatVariant))].join(', '),
         providers: isComplete ? service.providerCount : null,
         instances: isComplete ? service.instances.length : null,
         consumers: isComplete ? service.consumers.length : null,
       },
     })),
-    tableOf(TABLES.providers, providers, (provider) => ({
+    buildLensTable(DUBBO_TABLE_TEXTS.providers, providers, (provider) => ({
       path: provider.path,
       session: provider.node?.session,
-      fields: fieldsOf({ protocol: provider.protocol, ...provider.params }),
+      fields: flattenToDisplayFields({ protocol: provider.protocol, ...provider.params }),
       is: { static: provider.node?.session === null, disabled: provider.state !== 'enabled' },
-      cells: { ...cellsOf(provider), state: describeState(provider), ageMs: provider.node?.ageMs },
+      cells: { ...buildCells(provider), state: describeState(provider), ageMs: provider.node?.ageMs },
     })),
-    tableOf(
-      TABLES.consumers,
+    buildLensTable(
+      DUBBO_TABLE_TEXTS.consumers,
       services.flatMap(({ consumers }) => consumers),
       (consumer) => ({
         path: consumer.path,
-        fields: fieldsOf(consumer.params),
+        fields: flattenToDisplayFields(consumer.params),
         is: { unserved: unserved.has(consumer) },
-        cells: cellsOf(consumer),
+        cells: buildCells(consumer),
       }),
     ),
-    tableOf(TABLES.instances, [...instances.values()], ({ path, application, address }) => ({
+    buildLensTable(DUBBO_TABLE_TEXTS.instances, [...instances.values()], ({ path, application, address }) => ({
       path,
       cells: { application, address },
     })),
-    tableOf(TABLES.rules, rules, ({ path, name, address, effect }) => ({
+    buildLensTable(DUBBO_TABLE_TEXTS.rules, rules, ({ path, name, address, effect }) => ({
       path,
       cells: { for: name, address, effect },
     })),

@@ -1,16 +1,16 @@
 /** Describes the purpose of each of Dubbo's znodes. */
 
-import { fieldsOf, parseObject, type Fields } from '../kit/fields.ts';
-import type { NodeKind } from '../kit/lens.ts';
-import type { ZNode } from '../kit/tree.ts';
-import { parseUrl } from './url.ts';
+import { flattenToDisplayFields, tryParseJsonObject, type DisplayFields } from '../kit/fields.ts';
+import type { LensNodeDescription } from '../kit/lens.ts';
+import type { LensNode } from '../kit/tree.ts';
+import { parseDubboRegistryUrl } from './url.ts';
 
-function ofName({ name }: ZNode): Fields {
-  const url = parseUrl(name);
-  return url === null ? [] : fieldsOf({ protocol: url.protocol, address: url.address, ...url.params });
+function getUrlFields({ name }: LensNode): DisplayFields {
+  const url = parseDubboRegistryUrl(name);
+  return url === null ? [] : flattenToDisplayFields({ protocol: url.protocol, address: url.address, ...url.params });
 }
 
-export const NODES: readonly NodeKind[] = [
+export const DUBBO_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ['', ['Dubbo’s registry: one node for each interface.', 'Dubbo 注册中心：每个接口对应一个节点。']],
   [
     'mapping/**',
@@ -39,7 +39,7 @@ export const NODES: readonly NodeKind[] = [
       'A provider of {service}. If this znode is deleted, the provider does not notice, and only consumers that find its application instance still call it.',
       '{service} 的一个提供者。删除此节点后提供者不会察觉，只有能发现其应用实例的消费者还会调用它。',
     ],
-    ofName,
+    getUrlFields,
   ],
   [
     '{service}/consumers/*',
@@ -47,12 +47,12 @@ export const NODES: readonly NodeKind[] = [
       'A consumer of {service}. It only informs: calls do not depend on it.',
       '{service} 的一个消费者。仅供查看，调用不依赖它。',
     ],
-    ofName,
+    getUrlFields,
   ],
   [
     '{service}/configurators/*',
     ['Overrides parameters of {service} until it is deleted.', '覆盖 {service} 的参数，删除前一直有效。'],
-    ofName,
+    getUrlFields,
   ],
   [
     '{service}/routers/*',
@@ -60,7 +60,7 @@ export const NODES: readonly NodeKind[] = [
       'A rule on which consumers of {service} call which providers.',
       '决定 {service} 的哪些消费者调用哪些提供者的规则。',
     ],
-    ofName,
+    getUrlFields,
   ],
   [
     '{service}/providers',
@@ -81,6 +81,6 @@ export const NODES: readonly NodeKind[] = [
       'An instance of the application {application} in this registry group.',
       '此注册中心分组中应用 {application} 的一个实例。',
     ],
-    ({ text }) => fieldsOf(parseObject(text) ?? undefined),
+    ({ text }) => flattenToDisplayFields(tryParseJsonObject(text) ?? undefined),
   ],
 ];

@@ -1,6 +1,6 @@
 /** The texts of the Dubbo lens. */
 
-export const WORDS = {
+export const DUBBO_LABELS = {
   interfaces: ['{n} interface | {n} interfaces', '{n} 个接口'],
   wanting: [
     'Consumers of {n} interface find no provider | Consumers of {n} interfaces find no provider',
@@ -21,7 +21,7 @@ export const WORDS = {
   inNode: ['YAML: see the node', 'YAML：见节点'],
 } as const;
 
-export const QUESTIONS = {
+export const DUBBO_QUESTIONS = {
   registered: ['Which applications provide?', '哪些应用在提供服务？'],
   unserved: ['Who gets “No provider”?', '谁会遇到“No provider”？'],
   rules: ['What has overrides or routes?', '哪些服务有覆盖或路由规则？'],
@@ -33,7 +33,7 @@ const address = ['Address', '地址', 'mono'] as const;
 const version = ['Group/version', '分组/版本', 'mono'] as const;
 const unserved = ['No provider', '无提供者'] as const;
 
-export const TABLES = {
+export const DUBBO_TABLE_TEXTS = {
   interfaces: {
     key: 'interfaces',
     title: ['Interfaces', '接口'],
@@ -79,7 +79,7 @@ const REMOVE_OVERRIDE = [
   '如需重新启用，请移除 configurators 中含 disabled=true 的覆盖规则。',
 ] as const;
 
-export const FINDINGS = {
+export const DUBBO_FINDING_TEXTS = {
   noProvider: {
     tone: 'wrong',
     confidence: 'confirmed',

@@ -1,9 +1,9 @@
 /** The URLs that Dubbo stores as znode names, and the rules by which a consumer accepts a provider. */
 
-import { decodedName } from '../../../../core/model/zpath.ts';
-import { commaList } from '../kit/fields.ts';
+import { decodeUrlEncodedName } from '../../../../core/model/zpath.ts';
+import { splitCommaList } from '../kit/fields.ts';
 
-export interface Url {
+export interface DubboUrl {
   readonly protocol: string;
   /** The host and port, without the user name and password. */
   readonly address: string;
@@ -14,16 +14,16 @@ export interface Url {
  * A combination of version, group and protocol with which an interface can be called. A field is undefined if the
  * znodes do not reveal it.
  */
-export interface Offer {
+export interface DubboServiceOffer {
   readonly version: string | undefined;
   readonly group: string | undefined;
   readonly protocol: string | undefined;
 }
 
 /** Returns null for a name that is not an encoded URL. */
-export function parseUrl(name: string): Url | null {
+export function parseDubboRegistryUrl(name: string): DubboUrl | null {
   const [, protocol, authority = '', query = ''] =
-    /^([\w+-]+):\/\/([^/?]*)[^?]*\??(.*)$/s.exec(decodedName(name) ?? '') ?? [];
+    /^([\w+-]+):\/\/([^/?]*)[^?]*\??(.*)$/s.exec(decodeUrlEncodedName(name) ?? '') ?? [];
   if (protocol === undefined) return null;
   const pairs = query
     .split('&')
@@ -36,11 +36,11 @@ export function parseUrl(name: string): Url | null {
  * Returns a URL parameter. It falls back to `default.<name>`, which Dubbo 2.6 and earlier use for application-wide
  * settings.
  */
-export const paramOf = ({ params }: Url, name: string): string => params[name] ?? params[`default.${name}`] ?? '';
+export const getDubboUrlParam = ({ params }: DubboUrl, name: string): string => params[name] ?? params[`default.${name}`] ?? '';
 
-export const toOffer = (provider: Url): Offer => ({
-  version: paramOf(provider, 'version'),
-  group: paramOf(provider, 'group'),
+export const toDubboServiceOffer = (provider: DubboUrl): DubboServiceOffer => ({
+  version: getDubboUrlParam(provider, 'version'),
+  group: getDubboUrlParam(provider, 'group'),
   protocol: provider.protocol,
 });
 
@@ -48,25 +48,25 @@ export const toOffer = (provider: Url): Offer => ({
  * Returns whether a consumer can use an offer. It follows UrlUtils.isMatch, ProtocolServiceKey.Matcher and
  * RegistryDirectory.checkProtocolValid.
  */
-export function accepts(consumer: Url, offer: Offer): boolean {
+export function consumerAcceptsOffer(consumer: DubboUrl, offer: DubboServiceOffer): boolean {
   const matches = (wanted: string, offered: string | undefined): boolean =>
-    offered === undefined || wanted === '*' || [wanted, ...commaList(wanted)].includes(offered);
+    offered === undefined || wanted === '*' || [wanted, ...splitCommaList(wanted)].includes(offered);
   return (
-    matches(paramOf(consumer, 'version'), offer.version) &&
-    matches(paramOf(consumer, 'group'), offer.group) &&
-    matches(paramOf(consumer, 'protocol') || '*', offer.protocol)
+    matches(getDubboUrlParam(consumer, 'version'), offer.version) &&
+    matches(getDubboUrlParam(consumer, 'group'), offer.group) &&
+    matches(getDubboUrlParam(consumer, 'protocol') || '*', offer.protocol)
   );
 }
 
 /** Whether a consumer also looks for application instances, as Dubbo 3 does by default (MigrationInvoker). */
-export const usesInstances = (consumer: Url): boolean =>
-  !paramOf(consumer, 'release').startsWith('2.') && paramOf(consumer, 'migration.step') !== 'FORCE_INTERFACE';
+export const usesInstanceDiscovery = (consumer: DubboUrl): boolean =>
+  !getDubboUrlParam(consumer, 'release').startsWith('2.') && getDubboUrlParam(consumer, 'migration.step') !== 'FORCE_INTERFACE';
 
 /** Whether a rule in `configurators` disables a provider (AbstractConfigurator). */
-export const disables = (rule: Url, provider: Url): boolean =>
+export const overrideDisablesProvider = (rule: DubboUrl, provider: DubboUrl): boolean =>
   rule.protocol === 'override' &&
   rule.params['disabled'] === 'true' &&
   rule.params['enabled'] !== 'false' &&
-  ['version', 'group'].every((name) => paramOf(rule, name) === paramOf(provider, name)) &&
+  ['version', 'group'].every((name) => getDubboUrlParam(rule, name) === getDubboUrlParam(provider, name)) &&
   ['0.0.0.0', provider.address.replace(/^.*:/, '0.0.0.0:'), provider.address].includes(rule.address) &&
   [undefined, '*', provider.params['application']].includes(rule.params['application']);

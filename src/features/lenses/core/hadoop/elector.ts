@@ -1,45 +1,45 @@
 /** Reads elections of Hadoop's ActiveStandbyElector, which HDFS and YARN share. */
 
-import type { LensFinding, Phrase } from '../../contract.ts';
-import { inSequence } from '../../../../core/model/zpath.ts';
-import { plainText } from '../../../../core/values/charsets/unicode.ts';
-import { protobufFields } from '../../../../core/values/readers/protobuf.ts';
-import type { Fields } from '../kit/fields.ts';
-import type { Reading } from '../kit/lens.ts';
-import { say, some, span, type Facts } from '../kit/phrases.ts';
-import type { Seen } from '../kit/reader.ts';
-import { answerTo, findingsBy, tableOf, toned } from '../kit/report.ts';
-import type { Tree, ZNode } from '../kit/tree.ts';
-import { FINDINGS } from './finding-texts.ts';
-import { ELECTIONS, QUESTIONS, WORDS } from './texts.ts';
+import type { LensFinding, LocalizedText } from '../../contract.ts';
+import { sortBySequenceNumber } from '../../../../core/model/zpath.ts';
+import { tryDecodePlainText } from '../../../../core/values/charsets/unicode.ts';
+import { parseProtobufFields } from '../../../../core/values/readers/protobuf.ts';
+import type { DisplayFields } from '../kit/fields.ts';
+import type { LensReadResult } from '../kit/lens.ts';
+import { renderBilingual, formatNameList, formatLocalizedDuration, type LensTemplateParams } from '../kit/phrases.ts';
+import type { NullableOrUnknown } from '../kit/reader.ts';
+import { createLensAnswer, createLensFindingFactory, buildLensTable, createHighlightedCell } from '../kit/report.ts';
+import type { LensTree, LensNode } from '../kit/tree.ts';
+import { HADOOP_FINDING_TEXTS } from './finding-texts.ts';
+import { HADOOP_ELECTION_TABLE_TEXTS, HADOOP_QUESTIONS, HADOOP_LABELS } from './texts.ts';
 
-const LOCK = 'ActiveStandbyElectorLock';
-const CRUMB = 'ActiveBreadCrumb';
-const ANSWERED_MAX = 5;
-export const ELECTOR_NAMES = [LOCK, CRUMB];
+const LOCK_NAME = 'ActiveStandbyElectorLock';
+const BREADCRUMB_NAME = 'ActiveBreadCrumb';
+const MAX_ANSWERS = 5;
+export const HADOOP_ELECTOR_NODE_NAMES = [LOCK_NAME, BREADCRUMB_NAME];
 
-export const finding = findingsBy(FINDINGS);
+export const createHadoopFindings = createLensFindingFactory(HADOOP_FINDING_TEXTS);
 
 /**
  * The kind of daemon that is elected, and the names of its protobuf fields starting at number 1. The first two are the
  * election's name and the candidate's ID.
  */
-export interface Role {
+export interface HadoopElectionRole {
   readonly role: 'NameNode' | 'ResourceManager';
   readonly fields: readonly string[];
 }
 
-interface Claim extends ZNode {
+interface Claim extends LensNode {
   readonly id: string;
   readonly address: string;
-  readonly fields: Fields;
+  readonly fields: DisplayFields;
 }
 
-export interface Election {
+export interface HadoopElection {
   readonly name: string;
   readonly path: string;
-  readonly lock: Seen<Claim>;
-  readonly crumb: Seen<Claim>;
+  readonly lock: NullableOrUnknown<Claim>;
+  readonly crumb: NullableOrUnknown<Claim>;
   /**
    * Whether the breadcrumb still names the previous holder. The winner replaces it after fencing, and then becomes
    * active.
@@ -50,40 +50,40 @@ export interface Election {
 }
 
 /** Decodes the protobuf fields of a lock or breadcrumb. Unknown fields from later releases are labelled by number. */
-export function fieldsIn({ data }: ZNode, { fields }: Role): Fields {
-  return (protobufFields(data) ?? []).map(({ number, value }) => [
+export function decodeElectorFields({ data }: LensNode, { fields }: HadoopElectionRole): DisplayFields {
+  return (parseProtobufFields(data) ?? []).map(({ number, value }) => [
     fields[number - 1] ?? `#${number}`,
-    typeof value === 'bigint' ? String(value) : (plainText(value) ?? `${value.length} B`),
+    typeof value === 'bigint' ? String(value) : (tryDecodePlainText(value) ?? `${value.length} B`),
   ]);
 }
 
-function claimOf(tree: Tree, node: Seen<ZNode>, role: Role): Seen<Claim> {
+function parseClaim(tree: LensTree, node: NullableOrUnknown<LensNode>, role: HadoopElectionRole): NullableOrUnknown<Claim> {
   if (node == null) return node;
-  const fields = fieldsIn(node, role);
-  const said = new Map(fields);
-  const [, id, host, port] = role.fields.map((name) => said.get(name));
-  if (id !== undefined && role.fields.every((name) => said.has(name)))
+  const fields = decodeElectorFields(node, role);
+  const valuesByName = new Map(fields);
+  const [, id, host, port] = role.fields.map((name) => valuesByName.get(name));
+  if (id !== undefined && role.fields.every((name) => valuesByName.has(name)))
     return { ...node, fields, id, address: host === undefined ? '' : `${host}:${port}` };
   tree.reader.malformed.add(node.path);
   return undefined;
 }
 
-async function readLock(election: Tree): Promise<Seen<ZNode>> {
-  const lock = await election.read(LOCK);
+async function readLock(election: LensTree): Promise<NullableOrUnknown<LensNode>> {
+  const lock = await election.read(LOCK_NAME);
   if (lock !== null) return lock;
   // With other children, this is Curator's elector or not Hadoop at all, and no lock will appear.
-  if (!(await election.names(''))?.every((name) => name === LOCK || name === CRUMB)) return null;
-  return election.readLeader(LOCK, (path) => election.read(path));
+  if (!(await election.listChildren(''))?.every((name) => name === LOCK_NAME || name === BREADCRUMB_NAME)) return null;
+  return election.readLeader(LOCK_NAME, (path) => election.read(path));
 }
 
 /** Reads the elections with the given names, which are children of the tree's root. */
-export function readElections(tree: Tree, names: readonly string[] | undefined, role: Role): Promise<Election[]> {
-  return tree.each(names, async (name) => {
+export function readHadoopElections(tree: LensTree, names: readonly string[] | undefined, role: HadoopElectionRole): Promise<HadoopElection[]> {
+  return tree.mapConcurrently(names, async (name) => {
     // The winner writes the lock before the breadcrumb. Reading them in the same order ensures that a finished takeover
     // is not reported as in progress.
-    const stored = claimOf(tree, await readLock(tree.at(name)), role);
+    const stored = parseClaim(tree, await readLock(tree.subtree(name)), role);
     const lock = stored === null && tree.live === undefined ? undefined : stored;
-    const crumb = claimOf(tree, await tree.read(`${name}/${CRUMB}`), role);
+    const crumb = parseClaim(tree, await tree.read(`${name}/${BREADCRUMB_NAME}`), role);
     const isPersistent = lock?.session === null;
     return {
       name,
@@ -91,15 +91,15 @@ export function readElections(tree: Tree, names: readonly string[] | undefined, 
       crumb,
       isPersistent,
       isFencing: !isPersistent && lock != null && crumb != null && formatClaim(lock) !== formatClaim(crumb),
-      lock: lock === null && role.role === 'ResourceManager' ? await firstOfLatch(tree.at(name)) : lock,
+      lock: lock === null && role.role === 'ResourceManager' ? await readLatchLeader(tree.subtree(name)) : lock,
     };
   });
 }
 
 /** With curator-leader-elector.enabled, ResourceManagers use a LeaderLatch whose values are their ids. */
-async function firstOfLatch(tree: Tree): Promise<Seen<Claim>> {
-  const names = await tree.names('');
-  const [first] = inSequence(names?.filter((name) => name.includes('latch-')) ?? []);
+async function readLatchLeader(tree: LensTree): Promise<NullableOrUnknown<Claim>> {
+  const names = await tree.listChildren('');
+  const [first] = sortBySequenceNumber(names?.filter((name) => name.includes('latch-')) ?? []);
   const node = first === undefined ? names && null : await tree.read(first);
   return node && { ...node, id: node.text, address: '', fields: [] };
 }
@@ -108,11 +108,11 @@ async function firstOfLatch(tree: Tree): Promise<Seen<Claim>> {
  * Returns true if one of the first three elections holds a Hadoop value, false if they are all empty or unreadable, and
  * null if one holds other data or there are none.
  */
-export async function isConfirmed(tree: Tree, names: readonly string[], role: Role): Promise<boolean | null> {
-  const elections = await readElections(tree, names.slice(0, 3), role);
+export async function confirmHadoopElections(tree: LensTree, names: readonly string[], role: HadoopElectionRole): Promise<boolean | null> {
+  const elections = await readHadoopElections(tree, names.slice(0, 3), role);
   if (elections.some(({ lock, crumb }) => lock ?? crumb)) return true;
   for (const { path } of elections) {
-    const children = (await tree.names(path)) ?? [];
+    const children = (await tree.listChildren(path)) ?? [];
     if (children.some((name) => !tree.reader.denied.has(`${path}/${name}`))) return null;
   }
   return elections.length === 0 ? null : false;
@@ -123,42 +123,42 @@ function formatClaim({ id, address }: Claim): string {
 }
 
 /** Returns the template parameters for a finding about this election. */
-export function describeElection({ lock, crumb }: Election): Facts {
-  return { winner: lock ? formatClaim(lock) : '', last: crumb ? formatClaim(crumb) : say(WORDS.unknown) };
+export function getElectionTemplateParams({ lock, crumb }: HadoopElection): LensTemplateParams {
+  return { winner: lock ? formatClaim(lock) : '', last: crumb ? formatClaim(crumb) : renderBilingual(HADOOP_LABELS.unknown) };
 }
 
-export function findPersistentLocks(elections: readonly Election[]): LensFinding[] {
+export function findPersistentElectionLocks(elections: readonly HadoopElection[]): LensFinding[] {
   const locks = elections.flatMap(({ name, lock, isPersistent }) =>
     isPersistent && lock ? [{ name, path: lock.path }] : [],
   );
-  return finding('persistentLock', locks);
+  return createHadoopFindings('persistentLock', locks);
 }
 
 /** An election without a lock does not show who is active: a NameNode stays active when its ZKFC stops. */
-function describeActive({ lock, isFencing, isPersistent }: Election): Phrase | undefined {
+function describeActive({ lock, isFencing, isPersistent }: HadoopElection): LocalizedText | undefined {
   if (lock == null || isPersistent) return undefined;
-  return say(isFencing ? WORDS.takingOver : WORDS.since, { who: formatClaim(lock), age: span(lock.ageMs) });
+  return renderBilingual(isFencing ? HADOOP_LABELS.takingOver : HADOOP_LABELS.since, { who: formatClaim(lock), age: formatLocalizedDuration(lock.ageMs) });
 }
 
-function describeElections(elections: readonly Election[], { role }: Role): Phrase | null {
+function describeElections(elections: readonly HadoopElection[], { role }: HadoopElectionRole): LocalizedText | null {
   const vacant = elections.filter(({ lock, isPersistent }) => lock === null || isPersistent);
-  if (vacant.length > 0) return say(WORDS.vacant, { names: some(vacant.map(({ name }) => name)) });
+  if (vacant.length > 0) return renderBilingual(HADOOP_LABELS.vacant, { names: formatNameList(vacant.map(({ name }) => name)) });
   const changing = elections.filter(({ isFencing }) => isFencing);
-  if (changing.length > 0) return say(WORDS.failingOver, { names: some(changing.map(({ name }) => name)) });
+  if (changing.length > 0) return renderBilingual(HADOOP_LABELS.failingOver, { names: formatNameList(changing.map(({ name }) => name)) });
   const held = elections.flatMap(({ lock }) => lock ?? []);
-  return held[0] === undefined ? null : say(WORDS.active, { role, n: held.length, id: held[0].id });
+  return held[0] === undefined ? null : renderBilingual(HADOOP_LABELS.active, { role, n: held.length, id: held[0].id });
 }
 
 /** Builds the headline, answers and table that the HDFS and YARN lenses share. */
-export function summarizeElections(elections: readonly Election[], role: Role): Omit<Reading, 'findings'> {
+export function summarizeHadoopElections(elections: readonly HadoopElection[], role: HadoopElectionRole): Omit<LensReadResult, 'findings'> {
   return {
     headline: describeElections(elections, role),
-    answers: elections.slice(0, ANSWERED_MAX).map((election) => ({
-      ...answerTo(QUESTIONS.active, describeActive(election), election.lock?.path),
-      question: say(QUESTIONS.active, { name: election.name }),
+    answers: elections.slice(0, MAX_ANSWERS).map((election) => ({
+      ...createLensAnswer(HADOOP_QUESTIONS.active, describeActive(election), election.lock?.path),
+      question: renderBilingual(HADOOP_QUESTIONS.active, { name: election.name }),
     })),
     tables: [
-      tableOf(ELECTIONS, elections, ({ name, path, lock, crumb, isFencing, isPersistent }) => ({
+      buildLensTable(HADOOP_ELECTION_TABLE_TEXTS, elections, ({ name, path, lock, crumb, isFencing, isPersistent }) => ({
         path: lock?.path ?? path,
         session: lock?.session,
         fields: (lock ?? crumb)?.fields ?? [],
@@ -166,8 +166,8 @@ export function summarizeElections(elections: readonly Election[], role: Role): 
           name,
           holder:
             lock === null || isPersistent
-              ? toned('wrong', WORDS.none)
-              : lock && toned(isFencing ? 'risky' : 'leads', lock.id),
+              ? createHighlightedCell('wrong', HADOOP_LABELS.none)
+              : lock && createHighlightedCell(isFencing ? 'risky' : 'leads', lock.id),
           address: lock?.address,
           lastActive: crumb?.id,
           ageMs: lock?.ageMs,

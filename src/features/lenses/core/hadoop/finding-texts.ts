@@ -26,7 +26,7 @@ const READ_RECOVERY_LOG = [
   '若 ResourceManager 正在运行却一直处于 Standby，请在其日志中搜索“RM could not transition to Active”，原因就在该行之后。',
 ] as const;
 
-export const FINDINGS = {
+export const HADOOP_FINDING_TEXTS = {
   noSuccessor: {
     tone: 'wrong',
     confidence: 'confirmed',

@@ -5,64 +5,64 @@
 
 import { nodeName } from '../../../../core/model/zpath.ts';
 import type { Lens } from '../kit/lens.ts';
-import { counted } from '../kit/phrases.ts';
+import { formatLocalizedCounts } from '../kit/phrases.ts';
 import {
-  describeElection,
-  ELECTOR_NAMES,
-  fieldsIn,
-  finding,
-  findPersistentLocks,
-  isConfirmed,
-  readElections,
-  summarizeElections,
-  type Role,
+  getElectionTemplateParams,
+  HADOOP_ELECTOR_NODE_NAMES,
+  decodeElectorFields,
+  createHadoopFindings,
+  findPersistentElectionLocks,
+  confirmHadoopElections,
+  readHadoopElections,
+  summarizeHadoopElections,
+  type HadoopElectionRole,
 } from './elector.ts';
-import { NODES, WORDS } from './texts.ts';
+import { HADOOP_NODE_TEXTS, HADOOP_LABELS } from './texts.ts';
 
-const NAME_NODE: Role = { role: 'NameNode', fields: ['nameserviceId', 'namenodeId', 'hostname', 'port', 'zkfcPort'] };
+const NAME_NODE: HadoopElectionRole = { role: 'NameNode', fields: ['nameserviceId', 'namenodeId', 'hostname', 'port', 'zkfcPort'] };
 
-export const hdfs: Lens = {
+export const hdfsLens: Lens = {
   id: 'hdfs',
   name: 'HDFS',
-  usual: ['hadoop-ha*'],
-  telltales: ELECTOR_NAMES,
+  defaultPaths: ['hadoop-ha*'],
+  markerNames: HADOOP_ELECTOR_NODE_NAMES,
   nodes: [
-    ['', NODES.hdfs],
-    ['{name}', NODES.nameservice],
-    ['{name}/ActiveStandbyElectorLock', NODES.lock, (node) => fieldsIn(node, NAME_NODE)],
-    ['{name}/ActiveBreadCrumb', NODES.crumb, (node) => fieldsIn(node, NAME_NODE)],
+    ['', HADOOP_NODE_TEXTS.hdfs],
+    ['{name}', HADOOP_NODE_TEXTS.nameservice],
+    ['{name}/ActiveStandbyElectorLock', HADOOP_NODE_TEXTS.lock, (node) => decodeElectorFields(node, NAME_NODE)],
+    ['{name}/ActiveBreadCrumb', HADOOP_NODE_TEXTS.crumb, (node) => decodeElectorFields(node, NAME_NODE)],
   ],
 
   async recognise(tree, names, expected) {
     const isNamed = nodeName(tree.root).startsWith('hadoop-ha');
     if (!isNamed && !expected && !/hadoop|hdfs/i.test(nodeName(tree.root))) return null;
-    const certain = await isConfirmed(tree, names, NAME_NODE);
+    const certain = await confirmHadoopElections(tree, names, NAME_NODE);
     return certain === null || (!certain && !isNamed)
       ? null
-      : { certain, brief: counted([WORDS.nameservices, names.length]) };
+      : { certain, brief: formatLocalizedCounts([HADOOP_LABELS.nameservices, names.length]) };
   },
 
   async read(tree) {
-    const elections = await readElections(tree, await tree.names(''), NAME_NODE);
+    const elections = await readHadoopElections(tree, await tree.listChildren(''), NAME_NODE);
     const vacant = elections.filter(({ lock }) => lock === null);
     return {
-      ...summarizeElections(elections, NAME_NODE),
+      ...summarizeHadoopElections(elections, NAME_NODE),
       findings: [
-        ...finding(
+        ...createHadoopFindings(
           'noSuccessor',
           vacant.filter(({ crumb }) => crumb !== null),
-          describeElection,
+          getElectionTemplateParams,
         ),
-        ...finding(
+        ...createHadoopFindings(
           'noCandidate',
           vacant.filter(({ crumb }) => crumb === null),
         ),
-        ...finding(
+        ...createHadoopFindings(
           'fencing',
           elections.filter(({ isFencing }) => isFencing),
-          describeElection,
+          getElectionTemplateParams,
         ),
-        ...findPersistentLocks(elections),
+        ...findPersistentElectionLocks(elections),
       ],
     };
   },

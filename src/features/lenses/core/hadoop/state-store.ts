@@ -2,10 +2,10 @@
 
 import type { Confidence } from '../../../../core/model/confidence.ts';
 import { MINUTE_MS } from '../kit/phrases.ts';
-import { byName } from '../kit/reader.ts';
-import { isRecent } from '../kit/restarts.ts';
-import type { NodeFacts, Tree } from '../kit/tree.ts';
-import type { Election } from './elector.ts';
+import { compareNamesNaturally } from '../kit/reader.ts';
+import { isWithinGracePeriod } from '../kit/restarts.ts';
+import type { LensNodeInfo, LensTree } from '../kit/tree.ts';
+import type { HadoopElection } from './elector.ts';
 
 const MASTER_KEYS = 'RMDTSecretManagerRoot/RMDTMasterKeysRoot';
 const HIERARCHIES = 'HIERARCHIES';
@@ -14,10 +14,10 @@ const MAX_SIZED_APPLICATIONS = 200;
  * A breadcrumb version this high indicates failed takeovers. A clean stop deletes the breadcrumb, so a rolling restart
  * never raises its version.
  */
-const FAILED_TAKEOVERS = 3;
+const MIN_FAILED_TAKEOVERS = 3;
 const SLOW_RECOVERY_MS = 10 * MINUTE_MS;
 
-export interface Recovery {
+export interface YarnRecoveryState {
   readonly code: 'recovering' | 'recoveryFails' | 'activationFails';
   readonly confidence: Confidence;
 }
@@ -27,10 +27,10 @@ export interface Recovery {
  * this, because the winner writes the lock and the breadcrumb first. It then increments EpochNode, loads the store, and
  * stores a new master key only after that (ResourceManager.RMActiveServices.serviceStart).
  */
-export async function readRecovery(store: Tree, elections: readonly Election[]): Promise<Recovery | null> {
+export async function readYarnRecoveryState(store: LensTree, elections: readonly HadoopElection[]): Promise<YarnRecoveryState | null> {
   // The epoch is read first, so that a recovery that ends during these reads counts as finished.
   const epoch = await store.stat('EpochNode');
-  const keyName = (await store.names(MASTER_KEYS))?.at(-1);
+  const keyName = (await store.listChildren(MASTER_KEYS))?.at(-1);
   const key = keyName === undefined ? undefined : await store.stat(`${MASTER_KEYS}/${keyName}`);
   if (epoch?.unchangedMs == null || key == null) return null;
 
@@ -38,10 +38,10 @@ export async function readRecovery(store: Tree, elections: readonly Election[]):
   const [election, ...others] = elections;
   if (election === undefined || others.length > 0 || election.isPersistent) return null;
   const { lock, crumb } = election;
-  const hasManyTakeovers = crumb != null && crumb.stat.version >= FAILED_TAKEOVERS;
+  const hasManyTakeovers = crumb != null && crumb.stat.version >= MIN_FAILED_TAKEOVERS;
   if (key.stat.ctime >= epoch.stat.mtime) {
     // The winner reloads its configuration before it touches the store, and gives up if that fails.
-    const isLooping = hasManyTakeovers && crumb.stat.mtime > key.stat.ctime && isRecent(crumb.unchangedMs, MINUTE_MS);
+    const isLooping = hasManyTakeovers && crumb.stat.mtime > key.stat.ctime && isWithinGracePeriod(crumb.unchangedMs, MINUTE_MS);
     return isLooping ? { code: 'activationFails', confidence: 'inferred' } : null;
   }
   const isAbandoned = epoch.unchangedMs > (lock?.ageMs ?? 0) + SLOW_RECOVERY_MS;
@@ -60,23 +60,23 @@ interface ApplicationPath {
   readonly path: string;
 }
 
-export interface StoredApplications {
+export interface YarnStoredApplications {
   /** The total number of applications, or undefined if a part of the store could not be listed. */
   readonly count: number | undefined;
   /** The number of applications directly below RMAppRoot, which a ResourceManager lists in one reply. */
   readonly flatCount: number | undefined;
   /** The newest applications, largest first. */
-  readonly newest: readonly NodeFacts[];
+  readonly newest: readonly LensNodeInfo[];
 }
 
 /** With a split index, the last digits of an application ID are the name of a child znode. */
-async function listSplitApplications(tree: Tree): Promise<{ applications: ApplicationPath[]; isComplete: boolean }> {
+async function listSplitApplications(tree: LensTree): Promise<{ applications: ApplicationPath[]; isComplete: boolean }> {
   let isComplete = true;
   let paths = [HIERARCHIES];
   // The levels are the split index, the start of the ID, and its last digits.
   for (let level = 0; level < 3; level++) {
-    const children = await tree.each(paths, async (parent) => {
-      const names = await tree.names(parent);
+    const children = await tree.mapConcurrently(paths, async (parent) => {
+      const names = await tree.listChildren(parent);
       if (names === undefined) isComplete = false;
       return names?.map((name) => `${parent}/${name}`);
     });
@@ -86,16 +86,16 @@ async function listSplitApplications(tree: Tree): Promise<{ applications: Applic
 }
 
 /** @param tree The subtree at RMAppRoot. */
-export async function readApplications(tree: Tree): Promise<StoredApplications> {
-  const flat = (await tree.names(''))?.filter((name) => name.startsWith('application_'));
+export async function readYarnApplications(tree: LensTree): Promise<YarnStoredApplications> {
+  const flat = (await tree.listChildren(''))?.filter((name) => name.startsWith('application_'));
   const split = await listSplitApplications(tree);
   const all = [...(flat ?? []).map((name) => ({ name, path: name })), ...split.applications];
-  all.sort((a, b) => byName(a.name, b.name));
-  const newest = await tree.each(all.slice(-MAX_SIZED_APPLICATIONS), async ({ name, path }) => {
+  all.sort((a, b) => compareNamesNaturally(a.name, b.name));
+  const newest = await tree.mapConcurrently(all.slice(-MAX_SIZED_APPLICATIONS), async ({ name, path }) => {
     const znode = await tree.stat(path);
     return znode && { ...znode, name };
   });
-  const children = await tree.count('');
+  const children = await tree.countChildren('');
   const otherChildren = (await tree.stat(HIERARCHIES)) === null ? 0 : 1;
   const flatCount = flat?.length ?? (children === undefined ? undefined : children - otherChildren);
   return {

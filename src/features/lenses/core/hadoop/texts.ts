@@ -1,6 +1,6 @@
 /** The labels and znode descriptions of the HDFS and YARN lenses. */
 
-export const WORDS = {
+export const HADOOP_LABELS = {
   nameservices: ['{n} nameservice | {n} nameservices', '{n} 个名称服务'],
   clusters: ['{n} cluster | {n} clusters', '{n} 个集群'],
   applications: ['{n} application | {n} applications', '{n} 个应用'],
@@ -17,12 +17,12 @@ export const WORDS = {
   unknown: ['unknown', '未知'],
 } as const;
 
-export const QUESTIONS = {
+export const HADOOP_QUESTIONS = {
   active: ['Who is active in {name}?', '{name} 中谁是 Active？'],
   stored: ['What must a failover load?', '故障切换时要加载多少？'],
 } as const;
 
-export const ELECTIONS = {
+export const HADOOP_ELECTION_TABLE_TEXTS = {
   key: 'elections',
   title: ['Elections', '选举'],
   columns: {
@@ -34,7 +34,7 @@ export const ELECTIONS = {
   },
 } as const;
 
-export const APPLICATIONS = {
+export const YARN_APPLICATION_TABLE_TEXTS = {
   key: 'applications',
   title: ['Newest applications in the store', '存储中最新的应用'],
   columns: {
@@ -45,7 +45,7 @@ export const APPLICATIONS = {
   },
 } as const;
 
-export const NODES = {
+export const HADOOP_NODE_TEXTS = {
   hdfs: [
     'The failover controllers (ZKFCs) of HDFS elect the active NameNodes here.',
     'HDFS 的故障切换控制器（ZKFC）在此选举 Active NameNode。',

@@ -3,113 +3,113 @@
  * The lens's root is the parent of both the election and the store.
  */
 
-import { countOf, type Lens } from '../kit/lens.ts';
-import { counted, joined, say, size } from '../kit/phrases.ts';
-import { answerTo, tableOf } from '../kit/report.ts';
+import { countPresentNames, type Lens } from '../kit/lens.ts';
+import { formatLocalizedCounts, joinLocalizedTexts, renderBilingual, formatDecimalBytes } from '../kit/phrases.ts';
+import { createLensAnswer, buildLensTable } from '../kit/report.ts';
 import {
-  describeElection,
-  fieldsIn,
-  finding,
-  findPersistentLocks,
-  isConfirmed,
-  readElections,
-  summarizeElections,
-  type Role,
+  getElectionTemplateParams,
+  decodeElectorFields,
+  createHadoopFindings,
+  findPersistentElectionLocks,
+  confirmHadoopElections,
+  readHadoopElections,
+  summarizeHadoopElections,
+  type HadoopElectionRole,
 } from './elector.ts';
-import { readApplications, readRecovery } from './state-store.ts';
-import { APPLICATIONS, NODES, QUESTIONS, WORDS } from './texts.ts';
+import { readYarnApplications, readYarnRecoveryState } from './state-store.ts';
+import { YARN_APPLICATION_TABLE_TEXTS, HADOOP_NODE_TEXTS, HADOOP_QUESTIONS, HADOOP_LABELS } from './texts.ts';
 
-const MANAGER: Role = { role: 'ResourceManager', fields: ['clusterId', 'rmId'] };
-const ELECTION = 'yarn-leader-election';
-const STORE = 'rmstore/ZKRMStateRoot';
-const APPS = `${STORE}/RMAppRoot`;
+const RESOURCE_MANAGER: HadoopElectionRole = { role: 'ResourceManager', fields: ['clusterId', 'rmId'] };
+const ELECTION_PATH = 'yarn-leader-election';
+const STORE_PATH = 'rmstore/ZKRMStateRoot';
+const APPS_PATH = `${STORE_PATH}/RMAppRoot`;
 /** Each name takes 35 bytes of a getChildren reply, so this is 80% of the default jute.maxbuffer. */
 const MANY_APPLICATIONS = 24_000;
 /** A ResourceManager rejects applications above 1 MiB by default. */
 const LARGE_APPLICATION_BYTES = 900_000;
 
-export const yarn: Lens = {
+export const yarnLens: Lens = {
   id: 'yarn',
   name: 'YARN',
-  usual: [],
-  telltales: [ELECTION, 'ZKRMStateRoot'],
+  defaultPaths: [],
+  markerNames: [ELECTION_PATH, 'ZKRMStateRoot'],
   nodes: [
-    [`${ELECTION}/{name}/ActiveStandbyElectorLock`, NODES.lock, (node) => fieldsIn(node, MANAGER)],
-    [`${ELECTION}/{name}/ActiveBreadCrumb`, NODES.lastManager, (node) => fieldsIn(node, MANAGER)],
-    [`${ELECTION}/**`, NODES.managers],
-    [`${STORE}/{*SecretManagerRoot,ProxyCARoot}/**`, NODES.keys, 'secret'],
-    [APPS, NODES.applications],
-    [`${APPS}/**`, NODES.application, 'secret'],
-    [`${STORE}/EpochNode`, NODES.epoch],
-    ['rmstore/**', NODES.store],
+    [`${ELECTION_PATH}/{name}/ActiveStandbyElectorLock`, HADOOP_NODE_TEXTS.lock, (node) => decodeElectorFields(node, RESOURCE_MANAGER)],
+    [`${ELECTION_PATH}/{name}/ActiveBreadCrumb`, HADOOP_NODE_TEXTS.lastManager, (node) => decodeElectorFields(node, RESOURCE_MANAGER)],
+    [`${ELECTION_PATH}/**`, HADOOP_NODE_TEXTS.managers],
+    [`${STORE_PATH}/{*SecretManagerRoot,ProxyCARoot}/**`, HADOOP_NODE_TEXTS.keys, 'secret'],
+    [APPS_PATH, HADOOP_NODE_TEXTS.applications],
+    [`${APPS_PATH}/**`, HADOOP_NODE_TEXTS.application, 'secret'],
+    [`${STORE_PATH}/EpochNode`, HADOOP_NODE_TEXTS.epoch],
+    ['rmstore/**', HADOOP_NODE_TEXTS.store],
   ],
 
   async recognise(tree, names) {
     const hasStore =
-      names.includes('rmstore') && countOf((await tree.names(STORE)) ?? [], ['RMAppRoot', 'RMVersionNode']) === 2;
-    const clusters = names.includes(ELECTION) ? ((await tree.names(ELECTION)) ?? []) : [];
-    const certain = hasStore || (await isConfirmed(tree.at(ELECTION), clusters, MANAGER));
+      names.includes('rmstore') && countPresentNames((await tree.listChildren(STORE_PATH)) ?? [], ['RMAppRoot', 'RMVersionNode']) === 2;
+    const clusters = names.includes(ELECTION_PATH) ? ((await tree.listChildren(ELECTION_PATH)) ?? []) : [];
+    const certain = hasStore || (await confirmHadoopElections(tree.subtree(ELECTION_PATH), clusters, RESOURCE_MANAGER));
     return certain === null
       ? null
       : {
           certain,
-          brief: joined([
-            ...(clusters.length > 0 ? [counted([WORDS.clusters, clusters.length])] : []),
-            ...(hasStore ? [say(WORDS.store)] : []),
+          brief: joinLocalizedTexts([
+            ...(clusters.length > 0 ? [formatLocalizedCounts([HADOOP_LABELS.clusters, clusters.length])] : []),
+            ...(hasStore ? [renderBilingual(HADOOP_LABELS.store)] : []),
           ]),
         };
   },
 
   async read(tree) {
-    const clusters = await tree.names(ELECTION);
-    const elections = await readElections(tree.at(ELECTION), clusters, MANAGER);
-    const summary = summarizeElections(elections, MANAGER);
+    const clusters = await tree.listChildren(ELECTION_PATH);
+    const elections = await readHadoopElections(tree.subtree(ELECTION_PATH), clusters, RESOURCE_MANAGER);
+    const summary = summarizeHadoopElections(elections, RESOURCE_MANAGER);
     const findings = [
-      ...finding(
+      ...createHadoopFindings(
         'noManager',
         elections.filter(({ lock }) => lock === null),
       ),
-      ...finding(
+      ...createHadoopFindings(
         'takingOver',
         elections.filter(({ isFencing }) => isFencing),
-        describeElection,
+        getElectionTemplateParams,
       ),
-      ...findPersistentLocks(elections),
+      ...findPersistentElectionLocks(elections),
     ];
-    if ((await tree.stat(APPS)) === null) return { ...summary, findings };
+    if ((await tree.stat(APPS_PATH)) === null) return { ...summary, findings };
 
-    const store = tree.at(STORE);
-    const recovery = await readRecovery(store, elections);
-    const { count, flatCount, newest } = await readApplications(tree.at(APPS));
+    const store = tree.subtree(STORE_PATH);
+    const recovery = await readYarnRecoveryState(store, elections);
+    const { count, flatCount, newest } = await readYarnApplications(tree.subtree(APPS_PATH));
     const subject = { name: '', path: store.root, confidence: recovery?.confidence };
     const isCrowded = flatCount !== undefined && flatCount >= MANY_APPLICATIONS;
     return {
-      headline: recovery === null ? summary.headline : say(WORDS[recovery.code]),
+      headline: recovery === null ? summary.headline : renderBilingual(HADOOP_LABELS[recovery.code]),
       findings: [
         ...findings,
-        ...(recovery === null ? [] : finding(recovery.code, [subject])),
-        ...finding('noElection', clusters?.length === 0 && tree.live !== undefined ? [subject] : []),
-        ...finding(
+        ...(recovery === null ? [] : createHadoopFindings(recovery.code, [subject])),
+        ...createHadoopFindings('noElection', clusters?.length === 0 && tree.live !== undefined ? [subject] : []),
+        ...createHadoopFindings(
           'largeApplication',
           newest.filter(({ stat }) => stat.dataLength > LARGE_APPLICATION_BYTES),
-          ({ stat }) => ({ size: size(stat.dataLength) }),
+          ({ stat }) => ({ size: formatDecimalBytes(stat.dataLength) }),
         ),
-        ...finding('manyApplications', isCrowded ? [{ name: '', path: tree.path(APPS) }] : [], () => ({
+        ...createHadoopFindings('manyApplications', isCrowded ? [{ name: '', path: tree.path(APPS_PATH) }] : [], () => ({
           count: flatCount ?? 0,
         })),
       ],
       answers: [
         // The lock holder is not active until it has loaded the store.
-        ...summary.answers.map((each) => (recovery === null ? each : { ...each, answer: say(WORDS[recovery.code]) })),
-        answerTo(
-          QUESTIONS.stored,
-          count === undefined ? undefined : counted([WORDS.applications, count]),
-          tree.path(APPS),
+        ...summary.answers.map((each) => (recovery === null ? each : { ...each, answer: renderBilingual(HADOOP_LABELS[recovery.code]) })),
+        createLensAnswer(
+          HADOOP_QUESTIONS.stored,
+          count === undefined ? undefined : formatLocalizedCounts([HADOOP_LABELS.applications, count]),
+          tree.path(APPS_PATH),
         ),
       ],
       tables: [
         ...summary.tables,
-        tableOf(APPLICATIONS, newest, ({ name, path, stat, ageMs }) => ({
+        buildLensTable(YARN_APPLICATION_TABLE_TEXTS, newest, ({ name, path, stat, ageMs }) => ({
           path,
           cells: { application: name, attempts: stat.numChildren, bytes: stat.dataLength, ageMs },
         })),

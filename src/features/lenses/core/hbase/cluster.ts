@@ -1,34 +1,34 @@
 /** Reads the state of an HBase cluster from its znodes (ZNodePaths, ZKReplicationQueueStorage). */
 
-import type { Seen } from '../kit/reader.ts';
-import type { NodeFacts, Tree } from '../kit/tree.ts';
+import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { LensNodeInfo, LensTree } from '../kit/tree.ts';
 import {
-  decodeMaster,
-  decodeMetaLocation,
-  decodePeer,
-  decodePeerState,
-  decodeRegionServer,
-  decodeSwitch,
-  type Decoder,
+  decodeHBaseMaster,
+  decodeHBaseMetaLocation,
+  decodeHBasePeer,
+  decodeHBasePeerState,
+  decodeHBaseRegionServer,
+  decodeHBaseSwitch,
+  type HBaseValueDecoder,
 } from './values.ts';
 
-export const META = 'meta-region-server';
+export const HBASE_META_NODE_NAME = 'meta-region-server';
 /**
  * HBase 2.6 moves these switches into the master's own store and deletes the znodes, so a missing znode does not mean
  * "on".
  */
-export const SWITCHES = ['balancer', 'normalizer', 'switch/split', 'switch/merge', 'snapshot-cleanup'] as const;
+export const HBASE_SWITCH_PATHS = ['balancer', 'normalizer', 'switch/split', 'switch/merge', 'snapshot-cleanup'] as const;
 
-type Decoded<Decode> = Decode extends Decoder<infer Value> ? NodeFacts & Value : never;
-export type Master = Decoded<typeof decodeMaster>;
-export type MetaLocation = Decoded<typeof decodeMetaLocation>;
+type Decoded<Decode> = Decode extends HBaseValueDecoder<infer Value> ? LensNodeInfo & Value : never;
+export type HBaseMaster = Decoded<typeof decodeHBaseMaster>;
+export type HBaseMetaLocation = Decoded<typeof decodeHBaseMetaLocation>;
 
 /** A registered server or a peer. Its value is missing if it could not be read. */
-type Listed<Decode> = Partial<Decoded<Decode>> & { readonly name: string; readonly path: string };
+type ListedNode<Decode> = Partial<Decoded<Decode>> & { readonly name: string; readonly path: string };
 
-export type Peer = Listed<typeof decodePeer> & { readonly enabled: boolean | undefined };
+export type HBaseReplicationPeer = ListedNode<typeof decodeHBasePeer> & { readonly enabled: boolean | undefined };
 
-export interface ReplicationQueue {
+export interface HBaseReplicationQueue {
   readonly name: string;
   readonly path: string;
   readonly peer: string;
@@ -38,24 +38,24 @@ export interface ReplicationQueue {
 }
 
 /** The state of an HBase cluster. A list is undefined if it could not be read. */
-export interface Cluster {
+export interface HBaseClusterState {
   readonly root: string;
   readonly isRunning: boolean | undefined;
-  readonly master: Seen<Master>;
-  readonly backupMasters: readonly Listed<typeof decodeMaster>[] | undefined;
-  readonly regionServers: readonly Listed<typeof decodeRegionServer>[] | undefined;
+  readonly master: NullableOrUnknown<HBaseMaster>;
+  readonly backupMasters: readonly ListedNode<typeof decodeHBaseMaster>[] | undefined;
+  readonly regionServers: readonly ListedNode<typeof decodeHBaseRegionServer>[] | undefined;
   readonly draining: readonly string[] | undefined;
-  readonly meta: Seen<MetaLocation>;
-  readonly metaReplicas: readonly MetaLocation[];
-  readonly switches: ReadonlyMap<string, Seen<Decoded<typeof decodeSwitch>>>;
-  readonly peers: readonly Peer[];
-  readonly queues: readonly ReplicationQueue[];
+  readonly meta: NullableOrUnknown<HBaseMetaLocation>;
+  readonly metaReplicas: readonly HBaseMetaLocation[];
+  readonly switches: ReadonlyMap<string, NullableOrUnknown<Decoded<typeof decodeHBaseSwitch>>>;
+  readonly peers: readonly HBaseReplicationPeer[];
+  readonly queues: readonly HBaseReplicationQueue[];
 }
 
 /**
  * Reads and decodes a znode. If the value cannot be decoded, it is recorded as malformed and the result is undefined.
  */
-async function readValue<Value>(tree: Tree, path: string, decode: Decoder<Value>): Promise<Seen<NodeFacts & Value>> {
+async function readValue<Value>(tree: LensTree, path: string, decode: HBaseValueDecoder<Value>): Promise<NullableOrUnknown<LensNodeInfo & Value>> {
   const znode = await tree.read(path);
   if (znode == null) return znode;
   // HBase creates some znodes empty and writes their values in a second request.
@@ -65,44 +65,44 @@ async function readValue<Value>(tree: Tree, path: string, decode: Decoder<Value>
   return value === null ? undefined : { ...znode, ...value };
 }
 
-async function readChildren<Value>(tree: Tree | undefined, parent: string, decode: Decoder<Value>) {
-  const names = await tree?.names(parent);
+async function readChildren<Value>(tree: LensTree | undefined, parent: string, decode: HBaseValueDecoder<Value>) {
+  const names = await tree?.listChildren(parent);
   if (tree === undefined || names === undefined) return undefined;
-  return tree.each(names, async (name) => {
+  return tree.mapConcurrently(names, async (name) => {
     const path = tree.path(`${parent}/${name}`);
     const value = await readValue(tree, path, decode);
-    const known: Partial<NodeFacts & Value> = value ?? {};
+    const known: Partial<LensNodeInfo & Value> = value ?? {};
     return value === null ? null : { ...known, name, path };
   });
 }
 
-async function readPeers(tree: Tree): Promise<Peer[]> {
-  return tree.each(await readChildren(tree, 'replication/peers', decodePeer), async (peer) => ({
+async function readPeers(tree: LensTree): Promise<HBaseReplicationPeer[]> {
+  return tree.mapConcurrently(await readChildren(tree, 'replication/peers', decodeHBasePeer), async (peer) => ({
     ...peer,
-    enabled: (await readValue(tree, `${peer.path}/peer-state`, decodePeerState))?.enabled,
+    enabled: (await readValue(tree, `${peer.path}/peer-state`, decodeHBasePeerState))?.enabled,
   }));
 }
 
-async function readQueues(tree: Tree): Promise<ReplicationQueue[]> {
-  const queues = await tree.each(await tree.names(''), async (server) =>
-    (await tree.names(server))?.map((name) => ({ server, name, path: tree.path(`${server}/${name}`) })),
+async function readQueues(tree: LensTree): Promise<HBaseReplicationQueue[]> {
+  const queues = await tree.mapConcurrently(await tree.listChildren(''), async (server) =>
+    (await tree.listChildren(server))?.map((name) => ({ server, name, path: tree.path(`${server}/${name}`) })),
   );
   // A queue that was taken over is named PEER-DEADSERVER. Peer IDs cannot contain a hyphen.
-  return tree.each(queues.flat(), async (queue) => ({
+  return tree.mapConcurrently(queues.flat(), async (queue) => ({
     ...queue,
     peer: queue.name.split('-')[0] ?? '',
-    wals: await tree.count(queue.path),
+    wals: await tree.countChildren(queue.path),
   }));
 }
 
 /** Reads the most important znodes first, because a large cluster can exhaust the request budget. */
-export async function readCluster(tree: Tree): Promise<Cluster> {
+export async function readHBaseCluster(tree: LensTree): Promise<HBaseClusterState> {
   const running = await tree.stat('running');
-  const meta = await readValue(tree, META, decodeMetaLocation);
-  const replicaNames = (await tree.names(''))?.filter((name) => name.startsWith(`${META}-`));
-  const switches = await tree.each(
-    SWITCHES,
-    async (name) => [name, await readValue(tree, name, decodeSwitch)] as const,
+  const meta = await readValue(tree, HBASE_META_NODE_NAME, decodeHBaseMetaLocation);
+  const replicaNames = (await tree.listChildren(''))?.filter((name) => name.startsWith(`${HBASE_META_NODE_NAME}-`));
+  const switches = await tree.mapConcurrently(
+    HBASE_SWITCH_PATHS,
+    async (name) => [name, await readValue(tree, name, decodeHBaseSwitch)] as const,
   );
   const { live } = tree;
   return {
@@ -110,18 +110,18 @@ export async function readCluster(tree: Tree): Promise<Cluster> {
     isRunning: running === undefined ? undefined : running !== null,
     meta,
     switches: new Map(switches),
-    master: live && (await live.readLeader('master', (path) => readValue(live, path, decodeMaster))),
-    backupMasters: await readChildren(live, 'backup-masters', decodeMaster),
-    draining: await tree.names('draining'),
-    metaReplicas: await tree.each(replicaNames, (name) => readValue(tree, name, decodeMetaLocation)),
-    regionServers: await readChildren(live, 'rs', decodeRegionServer),
+    master: live && (await live.readLeader('master', (path) => readValue(live, path, decodeHBaseMaster))),
+    backupMasters: await readChildren(live, 'backup-masters', decodeHBaseMaster),
+    draining: await tree.listChildren('draining'),
+    metaReplicas: await tree.mapConcurrently(replicaNames, (name) => readValue(tree, name, decodeHBaseMetaLocation)),
+    regionServers: await readChildren(live, 'rs', decodeHBaseRegionServer),
     peers: await readPeers(tree),
-    queues: await readQueues(tree.at('replication/rs')),
+    queues: await readQueues(tree.subtree('replication/rs')),
   };
 }
 
 /** Whether the list of region servers is known and lacks this server. Host names are not case-sensitive. */
-export function isUnregistered({ regionServers }: Cluster, server: string): boolean {
-  const wanted = server.toLowerCase();
-  return regionServers?.every(({ name }) => name.toLowerCase() !== wanted) ?? false;
+export function isRegionServerUnregistered({ regionServers }: HBaseClusterState, server: string): boolean {
+  const lowerCaseName = server.toLowerCase();
+  return regionServers?.every(({ name }) => name.toLowerCase() !== lowerCaseName) ?? false;
 }

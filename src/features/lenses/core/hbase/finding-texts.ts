@@ -20,7 +20,7 @@ const RECOMMISSION = [
   'recommission_regionserver {name:string}',
 ] as const;
 
-export const FINDINGS = {
+export const HBASE_FINDING_TEXTS = {
   shutDown: {
     tone: 'risky',
     confidence: 'confirmed',

@@ -1,111 +1,111 @@
 /** Defines the lens for HBase: masters, region servers, the location of hbase:meta, switches and replication. */
 
-import type { LensAnswer, Phrase } from '../../contract.ts';
-import type { Fields } from '../kit/fields.ts';
-import { countOf, type Lens } from '../kit/lens.ts';
-import { counted, say } from '../kit/phrases.ts';
-import { answerTo, NONE } from '../kit/report.ts';
-import type { ZNode } from '../kit/tree.ts';
-import { isUnregistered, META, readCluster, type Cluster } from './cluster.ts';
-import { checkCluster } from './findings.ts';
-import { buildTables } from './tables.ts';
-import { NODES, QUESTIONS, WORDS } from './texts.ts';
+import type { LensAnswer, LocalizedText } from '../../contract.ts';
+import type { DisplayFields } from '../kit/fields.ts';
+import { countPresentNames, type Lens } from '../kit/lens.ts';
+import { formatLocalizedCounts, renderBilingual } from '../kit/phrases.ts';
+import { createLensAnswer, LOCALIZED_NONE } from '../kit/report.ts';
+import type { LensNode } from '../kit/tree.ts';
+import { isRegionServerUnregistered, HBASE_META_NODE_NAME, readHBaseCluster, type HBaseClusterState } from './cluster.ts';
+import { findHBaseProblems } from './findings.ts';
+import { buildHBaseLensTables } from './tables.ts';
+import { HBASE_NODE_TEXTS, HBASE_QUESTIONS, HBASE_LABELS } from './texts.ts';
 import {
-  decodeClusterId,
-  decodeMaster,
-  decodeMetaLocation,
-  decodePeer,
-  decodePeerState,
-  decodeRegionServer,
-  decodeSwitch,
-  decodeWalPosition,
-  type Decoder,
+  decodeHBaseClusterId,
+  decodeHBaseMaster,
+  decodeHBaseMetaLocation,
+  decodeHBasePeer,
+  decodeHBasePeerState,
+  decodeHBaseRegionServer,
+  decodeHBaseSwitch,
+  decodeHBaseWalPosition,
+  type HBaseValueDecoder,
 } from './values.ts';
 
 type Scalar = string | number | bigint | boolean | undefined;
 
 /** Returns a function that decodes a znode's value into fields for display. */
-function showFields(decode: Decoder<Readonly<Record<string, Scalar>>>): (znode: ZNode) => Fields {
+function createFieldFormatter(decode: HBaseValueDecoder<Readonly<Record<string, Scalar>>>): (znode: LensNode) => DisplayFields {
   return ({ data }) =>
-    Object.entries(decode(data) ?? {}).flatMap(([name, value]): Fields =>
+    Object.entries(decode(data) ?? {}).flatMap(([name, value]): DisplayFields =>
       value === undefined ? [] : [[name, String(value)]],
     );
 }
 
-function describeCluster(cluster: Cluster): Phrase | null {
+function describeCluster(cluster: HBaseClusterState): LocalizedText | null {
   const { isRunning, master, regionServers, meta } = cluster;
-  if (isRunning === false) return say(master === null ? WORDS.shutDown : WORDS.notRunning);
+  if (isRunning === false) return renderBilingual(master === null ? HBASE_LABELS.shutDown : HBASE_LABELS.notRunning);
   if (isRunning === undefined || master === undefined || regionServers === undefined) return null;
-  if (master === null) return say(WORDS.noMaster);
-  if (meta && (meta.state !== 'OPEN' || isUnregistered(cluster, meta.server))) return say(WORDS.metaUnavailable);
-  return say(WORDS.running, { n: regionServers.length });
+  if (master === null) return renderBilingual(HBASE_LABELS.noMaster);
+  if (meta && (meta.state !== 'OPEN' || isRegionServerUnregistered(cluster, meta.server))) return renderBilingual(HBASE_LABELS.metaUnavailable);
+  return renderBilingual(HBASE_LABELS.running, { n: regionServers.length });
 }
 
-function answerQuestions(cluster: Cluster): LensAnswer[] {
+function answerQuestions(cluster: HBaseClusterState): LensAnswer[] {
   const { master, meta, switches } = cluster;
   const balancer = switches.get('balancer');
   const location =
     meta &&
-    say(isUnregistered(cluster, meta.server) ? WORDS.lastLocation : WORDS.location, {
+    renderBilingual(isRegionServerUnregistered(cluster, meta.server) ? HBASE_LABELS.lastLocation : HBASE_LABELS.location, {
       server: meta.server,
       state: meta.state,
     });
   return [
-    answerTo(QUESTIONS.master, master === null ? NONE : master?.server, master?.path),
-    answerTo(QUESTIONS.meta, location ?? undefined, meta?.path),
-    answerTo(
-      QUESTIONS.balancer,
-      balancer === null ? say(WORDS.notStored) : balancer && say(balancer.enabled ? WORDS.enabled : WORDS.disabled),
+    createLensAnswer(HBASE_QUESTIONS.master, master === null ? LOCALIZED_NONE : master?.server, master?.path),
+    createLensAnswer(HBASE_QUESTIONS.meta, location ?? undefined, meta?.path),
+    createLensAnswer(
+      HBASE_QUESTIONS.balancer,
+      balancer === null ? renderBilingual(HBASE_LABELS.notStored) : balancer && renderBilingual(balancer.enabled ? HBASE_LABELS.enabled : HBASE_LABELS.disabled),
       balancer?.path,
     ),
   ];
 }
 
-export const hbase: Lens = {
+export const hbaseLens: Lens = {
   id: 'hbase',
   name: 'HBase',
-  usual: ['*hbase*'],
-  telltales: ['hbaseid', META, 'backup-masters'],
+  defaultPaths: ['*hbase*'],
+  markerNames: ['hbaseid', HBASE_META_NODE_NAME, 'backup-masters'],
   nodes: [
-    ['', NODES.root],
-    ['hbaseid', NODES.clusterId, showFields(decodeClusterId)],
-    ['running', NODES.running],
-    ['master', NODES.master, showFields(decodeMaster)],
-    ['backup-masters', NODES.backupMasters],
-    ['backup-masters/{server}', NODES.backupMaster, showFields(decodeMaster)],
-    ['rs', NODES.regionServers],
-    ['rs/{server}', NODES.regionServer, showFields(decodeRegionServer)],
-    [`${META}*`, NODES.meta, showFields(decodeMetaLocation)],
-    ['draining/**', NODES.draining],
-    ['{balancer,normalizer,snapshot-cleanup}', NODES.switch, showFields(decodeSwitch)],
-    ['switch/**', NODES.switch, showFields(decodeSwitch)],
-    ['replication/peers/{peer}', NODES.peer, showFields(decodePeer)],
-    ['replication/peers/{peer}/peer-state', NODES.peerState, showFields(decodePeerState)],
-    ['replication/rs/{server}/*/*', NODES.wal, showFields(decodeWalPosition)],
-    ['replication/**', NODES.replication],
-    ['{table,namespace}/**', NODES.mirror],
-    ['splitWAL/**', NODES.splitWal],
-    ['master-maintenance/**', NODES.maintenance],
-    ['{flush-table-proc,online-snapshot}/**', NODES.procedures],
-    ['tokenauth/**', NODES.tokenKeys, 'secret'],
+    ['', HBASE_NODE_TEXTS.root],
+    ['hbaseid', HBASE_NODE_TEXTS.clusterId, createFieldFormatter(decodeHBaseClusterId)],
+    ['running', HBASE_NODE_TEXTS.running],
+    ['master', HBASE_NODE_TEXTS.master, createFieldFormatter(decodeHBaseMaster)],
+    ['backup-masters', HBASE_NODE_TEXTS.backupMasters],
+    ['backup-masters/{server}', HBASE_NODE_TEXTS.backupMaster, createFieldFormatter(decodeHBaseMaster)],
+    ['rs', HBASE_NODE_TEXTS.regionServers],
+    ['rs/{server}', HBASE_NODE_TEXTS.regionServer, createFieldFormatter(decodeHBaseRegionServer)],
+    [`${HBASE_META_NODE_NAME}*`, HBASE_NODE_TEXTS.meta, createFieldFormatter(decodeHBaseMetaLocation)],
+    ['draining/**', HBASE_NODE_TEXTS.draining],
+    ['{balancer,normalizer,snapshot-cleanup}', HBASE_NODE_TEXTS.switch, createFieldFormatter(decodeHBaseSwitch)],
+    ['switch/**', HBASE_NODE_TEXTS.switch, createFieldFormatter(decodeHBaseSwitch)],
+    ['replication/peers/{peer}', HBASE_NODE_TEXTS.peer, createFieldFormatter(decodeHBasePeer)],
+    ['replication/peers/{peer}/peer-state', HBASE_NODE_TEXTS.peerState, createFieldFormatter(decodeHBasePeerState)],
+    ['replication/rs/{server}/*/*', HBASE_NODE_TEXTS.wal, createFieldFormatter(decodeHBaseWalPosition)],
+    ['replication/**', HBASE_NODE_TEXTS.replication],
+    ['{table,namespace}/**', HBASE_NODE_TEXTS.mirror],
+    ['splitWAL/**', HBASE_NODE_TEXTS.splitWal],
+    ['master-maintenance/**', HBASE_NODE_TEXTS.maintenance],
+    ['{flush-table-proc,online-snapshot}/**', HBASE_NODE_TEXTS.procedures],
+    ['tokenauth/**', HBASE_NODE_TEXTS.tokenKeys, 'secret'],
   ],
 
   async recognise(tree, names) {
-    if (countOf(names, ['hbaseid', 'rs']) < 2) return null;
+    if (countPresentNames(names, ['hbaseid', 'rs']) < 2) return null;
     const id = await tree.read('hbaseid');
-    const certain = id != null && decodeClusterId(id.data) !== null;
+    const certain = id != null && decodeHBaseClusterId(id.data) !== null;
     if (!certain && id != null && id.data.length > 0) return null;
-    const regionServers = tree.reader.source.hasEphemerals ? await tree.count('rs') : undefined;
-    return { certain, brief: counted([WORDS.regionServers, regionServers]) };
+    const regionServers = tree.reader.source.hasEphemerals ? await tree.countChildren('rs') : undefined;
+    return { certain, brief: formatLocalizedCounts([HBASE_LABELS.regionServers, regionServers]) };
   },
 
   async read(tree) {
-    const cluster = await readCluster(tree);
+    const cluster = await readHBaseCluster(tree);
     return {
       headline: describeCluster(cluster),
-      findings: checkCluster(cluster),
+      findings: findHBaseProblems(cluster),
       answers: answerQuestions(cluster),
-      tables: buildTables(cluster),
+      tables: buildHBaseLensTables(cluster),
     };
   },
 };

@@ -1,29 +1,29 @@
 /** Builds the tables of the HBase lens. */
 
-import type { Cell, LensTable } from '../../contract.ts';
-import { say } from '../kit/phrases.ts';
-import { tableOf, toned } from '../kit/report.ts';
-import { isUnregistered, META, type Cluster } from './cluster.ts';
-import { BACKLOG_WALS } from './findings.ts';
-import { MASTERS, META_REGIONS, PEERS, QUEUES, REGION_SERVERS, SWITCH_TABLE, WORDS } from './texts.ts';
+import type { LensCell, LensTable } from '../../contract.ts';
+import { renderBilingual } from '../kit/phrases.ts';
+import { buildLensTable, createHighlightedCell } from '../kit/report.ts';
+import { isRegionServerUnregistered, HBASE_META_NODE_NAME, type HBaseClusterState } from './cluster.ts';
+import { MIN_WALS_FOR_BACKLOG } from './findings.ts';
+import { HBASE_MASTER_TABLE_TEXTS, HBASE_META_TABLE_TEXTS, HBASE_PEER_TABLE_TEXTS, HBASE_QUEUE_TABLE_TEXTS, HBASE_REGION_SERVER_TABLE_TEXTS, HBASE_SWITCH_TABLE_TEXTS, HBASE_LABELS } from './texts.ts';
 
-function formatEnabled(enabled: boolean | undefined): Cell | undefined {
+function formatEnabled(enabled: boolean | undefined): LensCell | undefined {
   if (enabled === undefined) return undefined;
-  return enabled ? say(WORDS.enabled) : toned('risky', WORDS.disabled);
+  return enabled ? renderBilingual(HBASE_LABELS.enabled) : createHighlightedCell('risky', HBASE_LABELS.disabled);
 }
 
-function buildServerTables({ master, backupMasters = [], regionServers = [], draining }: Cluster): LensTable[] {
+function buildServerTables({ master, backupMasters = [], regionServers = [], draining }: HBaseClusterState): LensTable[] {
   const masters = [
-    ...(master ? [{ ...master, name: master.server, role: toned('leads', WORDS.active) }] : []),
-    ...backupMasters.map((backup) => ({ ...backup, role: say(WORDS.backup) })),
+    ...(master ? [{ ...master, name: master.server, role: createHighlightedCell('leads', HBASE_LABELS.active) }] : []),
+    ...backupMasters.map((backup) => ({ ...backup, role: renderBilingual(HBASE_LABELS.backup) })),
   ];
   return [
-    tableOf(MASTERS, masters, ({ name, path, session, role, infoPort, ageMs }) => ({
+    buildLensTable(HBASE_MASTER_TABLE_TEXTS, masters, ({ name, path, session, role, infoPort, ageMs }) => ({
       path,
       session,
       cells: { server: name, role, infoPort: infoPort?.toString(), ageMs },
     })),
-    tableOf(REGION_SERVERS, regionServers, ({ name, path, session, version, infoPort, ageMs }) => ({
+    buildLensTable(HBASE_REGION_SERVER_TABLE_TEXTS, regionServers, ({ name, path, session, version, infoPort, ageMs }) => ({
       path,
       session,
       cells: { server: name, version, infoPort: infoPort?.toString(), ageMs },
@@ -32,26 +32,26 @@ function buildServerTables({ master, backupMasters = [], regionServers = [], dra
   ];
 }
 
-function buildReplicationTables(cluster: Cluster): LensTable[] {
+function buildReplicationTables(cluster: HBaseClusterState): LensTable[] {
   return [
-    tableOf(PEERS, cluster.peers, ({ name, path, enabled, clusterKey, endpoint }) => ({
+    buildLensTable(HBASE_PEER_TABLE_TEXTS, cluster.peers, ({ name, path, enabled, clusterKey, endpoint }) => ({
       path,
       cells: { peer: name, state: formatEnabled(enabled), clusterKey, endpoint },
     })),
-    tableOf(QUEUES, cluster.queues, ({ name, path, server, peer, wals }) => ({
+    buildLensTable(HBASE_QUEUE_TABLE_TEXTS, cluster.queues, ({ name, path, server, peer, wals }) => ({
       path,
       cells: { peer, server, wals, previousServers: name.slice(peer.length + 1) },
-      is: { backlog: (wals ?? 0) >= BACKLOG_WALS, unclaimed: isUnregistered(cluster, server) },
+      is: { backlog: (wals ?? 0) >= MIN_WALS_FOR_BACKLOG, unclaimed: isRegionServerUnregistered(cluster, server) },
     })),
   ];
 }
 
 /** Builds all tables. The tables of optional features are omitted if they are empty. */
-export function buildTables(cluster: Cluster): LensTable[] {
+export function buildHBaseLensTables(cluster: HBaseClusterState): LensTable[] {
   const { meta, metaReplicas } = cluster;
   const switches = [...cluster.switches].flatMap(([name, value]) => (value ? [{ ...value, name }] : []));
   const optional = [
-    tableOf(SWITCH_TABLE, switches, ({ name, path, enabled, unchangedMs }) => ({
+    buildLensTable(HBASE_SWITCH_TABLE_TEXTS, switches, ({ name, path, enabled, unchangedMs }) => ({
       path,
       cells: { name, state: formatEnabled(enabled), unchangedMs },
     })),
@@ -59,14 +59,14 @@ export function buildTables(cluster: Cluster): LensTable[] {
   ];
   return [
     ...buildServerTables(cluster),
-    tableOf(META_REGIONS, [...(meta ? [meta] : []), ...metaReplicas], ({ name, path, server, state, unchangedMs }) => ({
+    buildLensTable(HBASE_META_TABLE_TEXTS, [...(meta ? [meta] : []), ...metaReplicas], ({ name, path, server, state, unchangedMs }) => ({
       path,
       cells: {
-        replica: name.slice(META.length + 1) || '0',
-        server: isUnregistered(cluster, server) ? toned('risky', server) : server,
-        state: state === 'OPEN' ? state : toned('risky', state),
+        replica: name.slice(HBASE_META_NODE_NAME.length + 1) || '0',
+        server: isRegionServerUnregistered(cluster, server) ? createHighlightedCell('risky', server) : server,
+        state: state === 'OPEN' ? state : createHighlightedCell('risky', state),
         // No znode records when the server left.
-        unchangedMs: isUnregistered(cluster, server) ? null : unchangedMs,
+        unchangedMs: isRegionServerUnregistered(cluster, server) ? null : unchangedMs,
       },
     })),
     ...optional.filter(({ rows }) => rows.length > 0),

@@ -1,6 +1,6 @@
 /** The labels and znode descriptions of the HBase lens. */
 
-export const WORDS = {
+export const HBASE_LABELS = {
   regionServers: ['{n} region server | {n} region servers', '{n} 个 RegionServer'],
   running: [
     'An active master and {n} region server are registered | An active master and {n} region servers are registered',
@@ -22,7 +22,7 @@ export const WORDS = {
   disabled: ['disabled', '已禁用'],
 } as const;
 
-export const QUESTIONS = {
+export const HBASE_QUESTIONS = {
   master: ['Which master is active?', '哪个 Master 是活动的？'],
   meta: ['Where is hbase:meta?', 'hbase:meta 在哪里？'],
   balancer: ['Is the balancer enabled?', '负载均衡器是否已启用？'],
@@ -35,32 +35,32 @@ const REGISTERED = ['Registered for', '已注册', 'span'] as const;
 const UNCHANGED = ['Unchanged for', '已保持', 'span'] as const;
 const PEER = ['Peer', 'Peer', 'mono'] as const;
 
-export const MASTERS = {
+export const HBASE_MASTER_TABLE_TEXTS = {
   key: 'masters',
   title: ['Masters', 'Master'],
   columns: { server: SERVER, role: ['Role', '角色', 'text'], infoPort: INFO_PORT, ageMs: REGISTERED },
 } as const;
 
-export const REGION_SERVERS = {
+export const HBASE_REGION_SERVER_TABLE_TEXTS = {
   key: 'regionServers',
   title: ['Region servers', 'RegionServer'],
   columns: { server: SERVER, version: ['Version', '版本', 'text'], infoPort: INFO_PORT, ageMs: REGISTERED },
   subsets: { draining: ['Draining', '下线中'] },
 } as const;
 
-export const META_REGIONS = {
+export const HBASE_META_TABLE_TEXTS = {
   key: 'meta',
   title: ['Location of hbase:meta', 'hbase:meta 的位置'],
   columns: { replica: ['Replica', '副本', 'text'], server: SERVER, state: STATE, unchangedMs: UNCHANGED },
 } as const;
 
-export const SWITCH_TABLE = {
+export const HBASE_SWITCH_TABLE_TEXTS = {
   key: 'switches',
   title: ['Switches', '开关'],
   columns: { name: ['Switch', '开关', 'mono'], state: STATE, unchangedMs: UNCHANGED },
 } as const;
 
-export const PEERS = {
+export const HBASE_PEER_TABLE_TEXTS = {
   key: 'peers',
   title: ['Replication peers', '复制 Peer'],
   columns: {
@@ -71,7 +71,7 @@ export const PEERS = {
   },
 } as const;
 
-export const QUEUES = {
+export const HBASE_QUEUE_TABLE_TEXTS = {
   key: 'queues',
   title: ['Replication queues', '复制队列'],
   columns: {
@@ -83,7 +83,7 @@ export const QUEUES = {
   subsets: { backlog: ['Backlog', '积压'], unclaimed: ['Unclaimed', '未接管'] },
 } as const;
 
-export const NODES = {
+export const HBASE_NODE_TEXTS = {
   root: ['The root of an HBase cluster (zookeeper.znode.parent).', 'HBase 集群的根节点（zookeeper.znode.parent）。'],
   clusterId: [
     'The ID of this cluster, which clients and replication peers read.',

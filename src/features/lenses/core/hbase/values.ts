@@ -3,14 +3,14 @@
  * `PBUF`.
  */
 
-import { plainText } from '../../../../core/values/charsets/unicode.ts';
-import { behindPbuf, protobufFields, type ProtobufField } from '../../../../core/values/readers/protobuf.ts';
-import { shown } from '../kit/fields.ts';
+import { tryDecodePlainText } from '../../../../core/values/charsets/unicode.ts';
+import { stripHbasePbufPrefix, parseProtobufFields, type ProtobufField } from '../../../../core/values/readers/protobuf.ts';
+import { maskAndTruncateValue } from '../kit/fields.ts';
 
 type Message = readonly ProtobufField[];
 
 /** Returns null for a value that HBase did not write. */
-export type Decoder<Value> = (data: Uint8Array) => Value | null;
+export type HBaseValueDecoder<Value> = (data: Uint8Array) => Value | null;
 
 /** The values of RegionState.State in ClusterStatus.proto, by number. */
 const REGION_STATES = [
@@ -32,10 +32,10 @@ const REGION_STATES = [
   'ABNORMALLY_CLOSED',
 ];
 
-function createDecoder<Value>(decode: (message: Message) => Value | null): Decoder<Value> {
+function createDecoder<Value>(decode: (message: Message) => Value | null): HBaseValueDecoder<Value> {
   return (data) => {
-    const body = behindPbuf(data);
-    const message = body && protobufFields(body);
+    const body = stripHbasePbufPrefix(data);
+    const message = body && parseProtobufFields(body);
     return message && decode(message);
   };
 }
@@ -52,12 +52,12 @@ function getBytes(message: Message, number: number): Uint8Array | undefined {
 
 function getText(message: Message, number: number): string | undefined {
   const bytes = getBytes(message, number);
-  return (bytes && plainText(bytes)) ?? undefined;
+  return (bytes && tryDecodePlainText(bytes)) ?? undefined;
 }
 
 function getMessage(message: Message, number: number): Message {
   const bytes = getBytes(message, number);
-  return (bytes && protobufFields(bytes)) ?? [];
+  return (bytes && parseProtobufFields(bytes)) ?? [];
 }
 
 /** A server without a web UI writes 0 or -1. */
@@ -72,45 +72,45 @@ function formatServerName(message: Message): string | null {
   return parts.includes(undefined) ? null : parts.join(',');
 }
 
-export const decodeClusterId = createDecoder((message) => {
+export const decodeHBaseClusterId = createDecoder((message) => {
   const clusterId = getText(message, 1);
   return clusterId === undefined ? null : { clusterId };
 });
 
-export const decodeMaster = createDecoder((message) => {
+export const decodeHBaseMaster = createDecoder((message) => {
   const server = formatServerName(getMessage(message, 1));
   return server === null ? null : { server, infoPort: getInfoPort(message, 3) };
 });
 
-export const decodeRegionServer = createDecoder((message) => ({
+export const decodeHBaseRegionServer = createDecoder((message) => ({
   infoPort: getInfoPort(message, 1),
   version: getText(getMessage(message, 2), 1),
 }));
 
-export const decodeMetaLocation = createDecoder((message) => {
+export const decodeHBaseMetaLocation = createDecoder((message) => {
   const server = formatServerName(getMessage(message, 1));
   const state = REGION_STATES[Number(getInteger(message, 3))];
   return server === null || state === undefined ? null : { server, state };
 });
 
-export const decodeSwitch = createDecoder((message) => {
+export const decodeHBaseSwitch = createDecoder((message) => {
   const value = getInteger(message, 1);
   return value === undefined ? null : { enabled: value !== 0n };
 });
 
 /** Decodes a replication peer without its configuration, which can contain credentials. */
-export const decodePeer = createDecoder((message) => ({
-  clusterKey: shown('cluster', getText(message, 1) ?? ''),
+export const decodeHBasePeer = createDecoder((message) => ({
+  clusterKey: maskAndTruncateValue('cluster', getText(message, 1) ?? ''),
   endpoint: getText(message, 2),
 }));
 
 /** ReplicationState uses 0 for ENABLED, which is the opposite of a switch. */
-export const decodePeerState = createDecoder((message) => {
+export const decodeHBasePeerState = createDecoder((message) => {
   const state = getInteger(message, 1);
   return state === 0n || state === 1n ? { enabled: state === 0n } : null;
 });
 
-export const decodeWalPosition = createDecoder((message) => {
+export const decodeHBaseWalPosition = createDecoder((message) => {
   const position = getInteger(message, 1);
   return position === undefined ? null : { position };
 });

@@ -1,18 +1,18 @@
 /** Reads a Helix cluster. The paths follow Helix's PropertyPathBuilder. */
 
-import { asNumber } from '../kit/fields.ts';
-import type { Seen } from '../kit/reader.ts';
-import type { Tree } from '../kit/tree.ts';
-import { readRecord, type HelixRecord } from './records.ts';
+import { asInteger } from '../kit/fields.ts';
+import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { LensTree } from '../kit/tree.ts';
+import { readHelixRecord, type HelixRecord } from './records.ts';
 
 /** Messages have random names, so the first few are a fair sample of a long queue's age. */
 const MAX_MESSAGES_PER_INSTANCE = 20;
 
-export interface Instance {
+export interface HelixInstance {
   readonly name: string;
   readonly path: string;
   /** The instance's znode in LIVEINSTANCES. */
-  readonly live: Seen<HelixRecord>;
+  readonly live: NullableOrUnknown<HelixRecord>;
   readonly isDisabled: boolean;
   /**
    * How long the instance has been offline. Null if it is live, or if the controller has not yet recorded it as
@@ -24,57 +24,57 @@ export interface Instance {
   readonly transitions: readonly HelixRecord[];
 }
 
-export interface StateModel {
+export interface HelixStateModel {
   /** The states in which a replica does work, from the top state down. */
   readonly activeStates: readonly string[];
   /** The number of replicas that these states allow. */
   readonly maxReplicas: number;
 }
 
-export interface Resource {
+export interface HelixResource {
   readonly name: string;
   readonly ideal: HelixRecord;
-  readonly view: Seen<HelixRecord>;
-  readonly model: StateModel | undefined;
+  readonly view: NullableOrUnknown<HelixRecord>;
+  readonly model: HelixStateModel | undefined;
 }
 
-export interface Cluster {
+export interface HelixClusterState {
   readonly name: string;
-  readonly leader: Seen<HelixRecord>;
-  readonly pause: Seen<HelixRecord>;
-  readonly maintenance: Seen<HelixRecord>;
+  readonly leader: NullableOrUnknown<HelixRecord>;
+  readonly pause: NullableOrUnknown<HelixRecord>;
+  readonly maintenance: NullableOrUnknown<HelixRecord>;
   /** The names of the live instances, or undefined if they could not be listed. */
   readonly liveNames: ReadonlySet<string> | undefined;
-  readonly instances: readonly Instance[];
-  readonly resources: readonly Resource[];
+  readonly instances: readonly HelixInstance[];
+  readonly resources: readonly HelixResource[];
 }
 
-export async function readCluster(tree: Tree): Promise<Cluster> {
+export async function readHelixCluster(tree: LensTree): Promise<HelixClusterState> {
   const readLeader = async () =>
-    tree.live && (await tree.readLeader('CONTROLLER/LEADER', (path) => readRecord(tree, path)));
+    tree.live && (await tree.readLeader('CONTROLLER/LEADER', (path) => readHelixRecord(tree, path)));
   const leader = await readLeader();
-  const pause = await readRecord(tree, 'CONTROLLER/PAUSE');
-  const maintenance = await readRecord(tree, 'CONTROLLER/MAINTENANCE');
-  const [name = 'CLUSTER'] = (await tree.names('CONFIGS/CLUSTER')) ?? [];
-  const live = await tree.live?.names('LIVEINSTANCES');
+  const pause = await readHelixRecord(tree, 'CONTROLLER/PAUSE');
+  const maintenance = await readHelixRecord(tree, 'CONTROLLER/MAINTENANCE');
+  const [name = 'CLUSTER'] = (await tree.listChildren('CONFIGS/CLUSTER')) ?? [];
+  const live = await tree.live?.listChildren('LIVEINSTANCES');
   const liveNames = live && new Set(live);
-  const configured = await tree.names('CONFIGS/PARTICIPANT');
-  const instances = await tree.each(configured, (each) => readInstance(tree, each, liveNames));
+  const configured = await tree.listChildren('CONFIGS/PARTICIPANT');
+  const instances = await tree.mapConcurrently(configured, (each) => readInstance(tree, each, liveNames));
   const resources = await readResources(tree);
   // A standby controller takes over within moments, so a missing leader is checked a second time.
   return { name, leader: leader ?? (await readLeader()), pause, maintenance, liveNames, instances, resources };
 }
 
-async function readInstance(tree: Tree, name: string, liveNames: Cluster['liveNames']): Promise<Instance> {
+async function readInstance(tree: LensTree, name: string, liveNames: HelixClusterState['liveNames']): Promise<HelixInstance> {
   const path = tree.path(`CONFIGS/PARTICIPANT/${name}`);
-  const config = await readRecord(tree, path);
-  const live = liveNames && (liveNames.has(name) ? await readRecord(tree, `LIVEINSTANCES/${name}`) : null);
-  const history = live === null ? await readRecord(tree, `INSTANCES/${name}/HISTORY`) : null;
-  const isMarkedOffline = (asNumber(history?.simple.get('LAST_OFFLINE_TIME')) ?? -1) > 0;
-  const messages = await tree.names(`INSTANCES/${name}/MESSAGES`);
+  const config = await readHelixRecord(tree, path);
+  const live = liveNames && (liveNames.has(name) ? await readHelixRecord(tree, `LIVEINSTANCES/${name}`) : null);
+  const history = live === null ? await readHelixRecord(tree, `INSTANCES/${name}/HISTORY`) : null;
+  const isMarkedOffline = (asInteger(history?.simple.get('LAST_OFFLINE_TIME')) ?? -1) > 0;
+  const messages = await tree.listChildren(`INSTANCES/${name}/MESSAGES`);
   const transitions: HelixRecord[] = [];
   for (const id of live == null ? [] : (messages ?? []).slice(0, MAX_MESSAGES_PER_INSTANCE)) {
-    const message = await readRecord(tree, `INSTANCES/${name}/MESSAGES/${id}`);
+    const message = await readHelixRecord(tree, `INSTANCES/${name}/MESSAGES/${id}`);
     if (
       message?.simple.get('MSG_TYPE') === 'STATE_TRANSITION' &&
       message.simple.get('TGT_SESSION_ID') === live?.simple.get('SESSION_ID')
@@ -93,27 +93,27 @@ async function readInstance(tree: Tree, name: string, liveNames: Cluster['liveNa
   };
 }
 
-async function readResources(tree: Tree): Promise<Resource[]> {
-  const models = new Map<string, Promise<StateModel | undefined>>();
-  return tree.each(await tree.names('IDEALSTATES'), async (name) => {
-    const ideal = await readRecord(tree, `IDEALSTATES/${name}`);
+async function readResources(tree: LensTree): Promise<HelixResource[]> {
+  const models = new Map<string, Promise<HelixStateModel | undefined>>();
+  return tree.mapConcurrently(await tree.listChildren('IDEALSTATES'), async (name) => {
+    const ideal = await readHelixRecord(tree, `IDEALSTATES/${name}`);
     const modelName = ideal?.simple.get('STATE_MODEL_DEF_REF') ?? '';
     // Resources of the task framework are jobs, which have no replicas to check.
     if (ideal == null || modelName === 'Task') return null;
     const hasView = ideal.simple.get('EXTERNAL_VIEW_DISABLED') !== 'true';
-    const view = hasView ? await readRecord(tree, `EXTERNALVIEW/${name}`) : undefined;
+    const view = hasView ? await readHelixRecord(tree, `EXTERNALVIEW/${name}`) : undefined;
     if (modelName !== '' && !models.has(modelName)) models.set(modelName, readStateModel(tree, modelName));
     return { name, ideal, view, model: await models.get(modelName) };
   });
 }
 
-async function readStateModel(tree: Tree, name: string): Promise<StateModel | undefined> {
-  const record = await readRecord(tree, `STATEMODELDEFS/${name}`);
+async function readStateModel(tree: LensTree, name: string): Promise<HelixStateModel | undefined> {
+  const record = await readHelixRecord(tree, `STATEMODELDEFS/${name}`);
   if (record == null) return undefined;
   const idle = [record.simple.get('INITIAL_STATE'), 'OFFLINE', 'DROPPED', 'ERROR'];
   const activeStates = (record.lists.get('STATE_PRIORITY_LIST') ?? []).filter((state) => !idle.includes(state));
   // A count is a number, -1 for an intermediate state, R for the resource's replicas or N for all instances.
-  const counts = activeStates.map((state) => asNumber(record.maps.get(`${state}.meta`)?.get('count')) ?? Infinity);
+  const counts = activeStates.map((state) => asInteger(record.maps.get(`${state}.meta`)?.get('count')) ?? Infinity);
   const maxReplicas = counts.reduce((sum, count) => sum + Math.max(0, count), 0);
   return activeStates.length === 0 ? undefined : { activeStates, maxReplicas };
 }

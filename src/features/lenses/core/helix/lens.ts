@@ -1,150 +1,150 @@
 /** The lens for Apache Helix, on which Pinot runs: the controller, the instances, and the state of each partition. */
 
-import type { Cell, LensFinding, LensTable, Phrase } from '../../contract.ts';
+import type { LensCell, LensFinding, LensTable, LocalizedText } from '../../contract.ts';
 import { parentPath } from '../../../../core/model/zpath.ts';
-import { fieldsOf, parseObject, shown } from '../kit/fields.ts';
-import { countOf, type Lens } from '../kit/lens.ts';
-import { counted, say, span, type Facts } from '../kit/phrases.ts';
-import { answerTo, findingsBy, namesOr, NONE, tableOf, toned, type Subject } from '../kit/report.ts';
-import type { Tree } from '../kit/tree.ts';
-import { readCluster, type Cluster, type Instance, type Resource } from './cluster.ts';
-import { NODES } from './nodes.ts';
+import { flattenToDisplayFields, tryParseJsonObject, maskAndTruncateValue } from '../kit/fields.ts';
+import { countPresentNames, type Lens } from '../kit/lens.ts';
+import { formatLocalizedCounts, renderBilingual, formatLocalizedDuration, type LensTemplateParams } from '../kit/phrases.ts';
+import { createLensAnswer, createLensFindingFactory, formatNamesOrNone, LOCALIZED_NONE, buildLensTable, createHighlightedCell, type LensFindingSubject } from '../kit/report.ts';
+import type { LensTree } from '../kit/tree.ts';
+import { readHelixCluster, type HelixClusterState, type HelixInstance, type HelixResource } from './cluster.ts';
+import { HELIX_NODE_DESCRIPTIONS } from './nodes.ts';
 import {
-  comparePartitions,
-  getRebalanceMode,
-  isResourceDisabled,
-  RESTART_GRACE_MS,
-  type Partition,
+  compareHelixPartitions,
+  getHelixRebalanceMode,
+  isHelixResourceDisabled,
+  HELIX_RESTART_GRACE_MS,
+  type HelixPartition,
 } from './partitions.ts';
 import type { HelixRecord } from './records.ts';
-import { FINDINGS, QUESTIONS, TABLES, WORDS } from './texts.ts';
+import { HELIX_FINDING_TEXTS, HELIX_QUESTIONS, HELIX_TABLE_TEXTS, HELIX_LABELS } from './texts.ts';
 
 const REQUIRED_CHILDREN = ['CONFIGS', 'CONTROLLER', 'EXTERNALVIEW', 'IDEALSTATES', 'LIVEINSTANCES'];
-const createFinding = findingsBy(FINDINGS);
+const createBaseFindings = createLensFindingFactory(HELIX_FINDING_TEXTS);
 
-type ComparedResource = Resource & { readonly partitions: readonly Partition[] | undefined };
+type ComparedResource = HelixResource & { readonly partitions: readonly HelixPartition[] | undefined };
 
-const listFailedInstances = ({ states }: Partition): string[] =>
+const listFailedInstances = ({ states }: HelixPartition): string[] =>
   [...states].filter(([, state]) => state === 'ERROR').map(([instance]) => instance);
-const formatStates = ({ states }: Partition): string =>
+const formatStates = ({ states }: HelixPartition): string =>
   [...states].map(([instance, state]) => `${instance}: ${state}`).join(', ');
 
-export const helix: Lens = {
+export const helixLens: Lens = {
   id: 'helix',
   name: 'Helix',
-  usual: ['*{helix,Helix,pinot,Pinot}*', '{helix,pinot}/*'],
-  telltales: ['IDEALSTATES', 'EXTERNALVIEW', 'LIVEINSTANCES'],
-  nodes: NODES,
+  defaultPaths: ['*{helix,Helix,pinot,Pinot}*', '{helix,pinot}/*'],
+  markerNames: ['IDEALSTATES', 'EXTERNALVIEW', 'LIVEINSTANCES'],
+  nodes: HELIX_NODE_DESCRIPTIONS,
 
   async recognise(tree, names) {
-    if (countOf(names, REQUIRED_CHILDREN) < REQUIRED_CHILDREN.length) return null;
-    const [name] = (await tree.names('CONFIGS/CLUSTER')) ?? [];
+    if (countPresentNames(names, REQUIRED_CHILDREN) < REQUIRED_CHILDREN.length) return null;
+    const [name] = (await tree.listChildren('CONFIGS/CLUSTER')) ?? [];
     const config = name === undefined ? null : await tree.read(`CONFIGS/CLUSTER/${name}`);
-    const certain = parseObject(config?.text ?? '')?.['simpleFields'] !== undefined;
+    const certain = tryParseJsonObject(config?.text ?? '')?.['simpleFields'] !== undefined;
     if (!certain && config != null && config.text !== '') return null;
-    return { certain, brief: counted([WORDS.resources, await tree.count('IDEALSTATES')]) };
+    return { certain, brief: formatLocalizedCounts([HELIX_LABELS.resources, await tree.countChildren('IDEALSTATES')]) };
   },
 
   async read(tree) {
-    const cluster = await readCluster(tree);
-    const resources = cluster.resources.map((each) => ({ ...each, partitions: comparePartitions(each, cluster) }));
+    const cluster = await readHelixCluster(tree);
+    const resources = cluster.resources.map((each) => ({ ...each, partitions: compareHelixPartitions(each, cluster) }));
     const partitions = resources.flatMap((resource) => resource.partitions ?? []);
     const unavailable = partitions.filter(({ health }) => health === 'noTopState');
     const { leader, instances, liveNames } = cluster;
-    const { isWhole } = tree.reader;
+    const { hasReadEverything } = tree.reader;
     const isSettled =
-      resources.every((each) => each.partitions !== undefined || isResourceDisabled(each)) &&
+      resources.every((each) => each.partitions !== undefined || isHelixResourceDisabled(each)) &&
       partitions.every(({ health }) => health !== 'converging');
     const offline = instances.filter(({ live }) => live === null);
     return {
       headline: liveNames === undefined ? null : summarize(cluster, unavailable.length),
-      findings: check(tree, cluster, partitions),
+      findings: findProblems(tree, cluster, partitions),
       tables: buildTables(instances, resources, partitions),
       answers: [
-        answerTo(QUESTIONS.leader, leader === null ? NONE : leader?.id, leader?.path),
-        answerTo(QUESTIONS.offline, namesOr(offline, isWhole)),
-        answerTo(QUESTIONS.unavailable, namesOr(unavailable, isWhole && isSettled && leader != null && !cluster.pause)),
+        createLensAnswer(HELIX_QUESTIONS.leader, leader === null ? LOCALIZED_NONE : leader?.id, leader?.path),
+        createLensAnswer(HELIX_QUESTIONS.offline, formatNamesOrNone(offline, hasReadEverything)),
+        createLensAnswer(HELIX_QUESTIONS.unavailable, formatNamesOrNone(unavailable, hasReadEverything && isSettled && leader != null && !cluster.pause)),
       ],
     };
   },
 };
 
-function summarize({ leader, instances }: Cluster, unavailable: number): Phrase {
-  if (unavailable > 0) return say(WORDS.unavailable, { n: unavailable });
-  if (leader === null) return say(WORDS.noController);
-  return say(WORDS.liveInstances, { live: instances.filter(({ live }) => live != null).length, n: instances.length });
+function summarize({ leader, instances }: HelixClusterState, unavailable: number): LocalizedText {
+  if (unavailable > 0) return renderBilingual(HELIX_LABELS.unavailable, { n: unavailable });
+  if (leader === null) return renderBilingual(HELIX_LABELS.noController);
+  return renderBilingual(HELIX_LABELS.liveInstances, { live: instances.filter(({ live }) => live != null).length, n: instances.length });
 }
 
-function check(tree: Tree, cluster: Cluster, partitions: readonly Partition[]): LensFinding[] {
+function findProblems(tree: LensTree, cluster: HelixClusterState, partitions: readonly HelixPartition[]): LensFinding[] {
   const { leader, pause, maintenance, instances, resources } = cluster;
   // Helix's tools take the cluster's parent as the chroot of the connect string.
   const common = { cluster: cluster.name, zk: `HOST:2181${parentPath(tree.root) ?? ''}`.replace(/\/$/, '') };
-  const finding = <S extends Subject>(
-    code: keyof typeof FINDINGS,
+  const createFindings = <S extends LensFindingSubject>(
+    code: keyof typeof HELIX_FINDING_TEXTS,
     subjects: readonly S[],
-    facts?: (first: S) => Facts,
-  ) => createFinding(code, subjects, (first) => ({ ...common, ...facts?.(first) }));
-  const describeSignal = ({ ageMs, simple }: HelixRecord): Facts => ({
-    age: span(ageMs),
-    reason: shown('reason', simple.get('REASON') ?? '') || NONE,
+    facts?: (first: S) => LensTemplateParams,
+  ) => createBaseFindings(code, subjects, (first) => ({ ...common, ...facts?.(first) }));
+  const describeSignal = ({ ageMs, simple }: HelixRecord): LensTemplateParams => ({
+    age: formatLocalizedDuration(ageMs),
+    reason: maskAndTruncateValue('reason', simple.get('REASON') ?? '') || LOCALIZED_NONE,
   });
-  const describePartition = (partition: Partition): Facts => ({
+  const describePartition = (partition: HelixPartition): LensTemplateParams => ({
     resource: partition.resource,
     topState: partition.topState,
     active: partition.activeReplicas,
     expected: partition.expectedReplicas,
-    states: formatStates(partition) || NONE,
+    states: formatStates(partition) || LOCALIZED_NONE,
     instance: listFailedInstances(partition)[0] ?? '',
   });
-  const checkPartitions = (health: Exclude<Partition['health'], 'healthy'>): LensFinding[] =>
-    finding(
+  const checkPartitions = (health: Exclude<HelixPartition['health'], 'healthy'>): LensFinding[] =>
+    createFindings(
       health,
       partitions.filter((partition) => partition.health === health),
       describePartition,
     );
   const offline = instances.filter(({ live, isDisabled }) => live === null && !isDisabled);
-  const isLongOffline = ({ offlineMs }: Instance): boolean => (offlineMs ?? 0) >= RESTART_GRACE_MS;
+  const isLongOffline = ({ offlineMs }: HelixInstance): boolean => (offlineMs ?? 0) >= HELIX_RESTART_GRACE_MS;
   const otherOffline = offline.filter((instance) => !isLongOffline(instance));
   const failed = partitions.filter((partition) => listFailedInstances(partition).length > 0);
   const disabledInstances = instances.filter(({ isDisabled }) => isDisabled);
-  const disabledResources = resources.filter(isResourceDisabled).map(({ ideal }) => ideal);
+  const disabledResources = resources.filter(isHelixResourceDisabled).map(({ ideal }) => ideal);
   const stuck = instances.flatMap(({ name, transitions }) =>
-    transitions.filter(({ ageMs }) => (ageMs ?? 0) >= RESTART_GRACE_MS).map((message) => ({ ...message, name })),
+    transitions.filter(({ ageMs }) => (ageMs ?? 0) >= HELIX_RESTART_GRACE_MS).map((message) => ({ ...message, name })),
   );
   return [
-    ...finding('noController', leader === null ? [{ name: cluster.name, path: tree.path('CONTROLLER') }] : []),
+    ...createFindings('noController', leader === null ? [{ name: cluster.name, path: tree.path('CONTROLLER') }] : []),
     ...checkPartitions('noTopState'),
-    ...finding('paused', pause == null ? [] : [pause], describeSignal),
-    ...finding('maintenance', maintenance == null ? [] : [maintenance], describeSignal),
-    ...finding('errorState', failed, describePartition),
-    ...finding('instanceDown', offline.filter(isLongOffline), ({ offlineMs }) => ({ age: span(offlineMs) })),
+    ...createFindings('paused', pause == null ? [] : [pause], describeSignal),
+    ...createFindings('maintenance', maintenance == null ? [] : [maintenance], describeSignal),
+    ...createFindings('errorState', failed, describePartition),
+    ...createFindings('instanceDown', offline.filter(isLongOffline), ({ offlineMs }) => ({ age: formatLocalizedDuration(offlineMs) })),
     ...checkPartitions('underReplicated'),
-    ...finding('stuckMessage', stuck, ({ ageMs, simple }) => ({
-      age: span(ageMs),
+    ...createFindings('stuckMessage', stuck, ({ ageMs, simple }) => ({
+      age: formatLocalizedDuration(ageMs),
       partition: simple.get('PARTITION_NAME') ?? '',
       from: simple.get('FROM_STATE') ?? '',
       to: simple.get('TO_STATE') ?? '',
     })),
-    ...finding('instanceOffline', otherOffline),
+    ...createFindings('instanceOffline', otherOffline),
     ...checkPartitions('converging'),
-    ...finding('instanceDisabled', disabledInstances),
-    ...finding('resourceDisabled', disabledResources),
+    ...createFindings('instanceDisabled', disabledInstances),
+    ...createFindings('resourceDisabled', disabledResources),
   ];
 }
 
-function describeInstance({ live, isDisabled }: Instance): Cell {
-  if (isDisabled) return toned('risky', WORDS.disabled);
+function describeInstance({ live, isDisabled }: HelixInstance): LensCell {
+  if (isDisabled) return createHighlightedCell('risky', HELIX_LABELS.disabled);
   if (live === undefined) return null;
-  return live === null ? toned('risky', WORDS.offline) : say(WORDS.live);
+  return live === null ? createHighlightedCell('risky', HELIX_LABELS.offline) : renderBilingual(HELIX_LABELS.live);
 }
 
 function buildTables(
-  instances: readonly Instance[],
+  instances: readonly HelixInstance[],
   resources: readonly ComparedResource[],
-  partitions: readonly Partition[],
+  partitions: readonly HelixPartition[],
 ): LensTable[] {
   return [
-    tableOf(TABLES.instances, instances, (instance) => ({
+    buildLensTable(HELIX_TABLE_TEXTS.instances, instances, (instance) => ({
       path: instance.path,
       session: instance.live?.session,
       is: { offline: instance.live === null, disabled: instance.isDisabled },
@@ -156,22 +156,22 @@ function buildTables(
         ageMs: instance.live?.ageMs,
       },
     })),
-    tableOf(TABLES.resources, resources, (resource) => {
+    buildLensTable(HELIX_TABLE_TEXTS.resources, resources, (resource) => {
       const differing = resource.partitions?.filter(({ health }) => health !== 'healthy').length;
       return {
         path: resource.ideal.path,
-        fields: fieldsOf(Object.fromEntries(resource.ideal.simple)),
-        is: { differing: (differing ?? 0) > 0, disabled: isResourceDisabled(resource) },
+        fields: flattenToDisplayFields(Object.fromEntries(resource.ideal.simple)),
+        is: { differing: (differing ?? 0) > 0, disabled: isHelixResourceDisabled(resource) },
         cells: {
           resource: resource.name,
           model: resource.ideal.simple.get('STATE_MODEL_DEF_REF'),
-          mode: getRebalanceMode(resource),
+          mode: getHelixRebalanceMode(resource),
           partitions: resource.partitions?.length,
           differing,
         },
       };
     }),
-    tableOf(TABLES.partitions, partitions, (partition) => ({
+    buildLensTable(HELIX_TABLE_TEXTS.partitions, partitions, (partition) => ({
       path: partition.path,
       is: {
         noTopState: partition.health === 'noTopState',

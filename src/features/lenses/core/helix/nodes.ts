@@ -1,8 +1,8 @@
 /** Describes the purpose of each of Helix's znodes. */
 
-import type { NodeKind } from '../kit/lens.ts';
+import type { LensNodeDescription } from '../kit/lens.ts';
 
-export const NODES: readonly NodeKind[] = [
+export const HELIX_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ['', ['A Helix cluster.', '一个 Helix 集群。']],
   ['CONTROLLER/LEADER', ['The leading controller. It is ephemeral.', '当前的主控制器。它是临时节点。']],
   [

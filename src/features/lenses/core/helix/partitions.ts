@@ -1,15 +1,15 @@
 /** Compares the ideal state of a Helix resource with its external view. */
 
-import { asNumber } from '../kit/fields.ts';
+import { asInteger } from '../kit/fields.ts';
 import { MINUTE_MS } from '../kit/phrases.ts';
-import type { Cluster, Resource, StateModel } from './cluster.ts';
+import type { HelixClusterState, HelixResource, HelixStateModel } from './cluster.ts';
 
 /** A partition has no replica in the top state for a few seconds while Helix hands that state over. */
 const HANDOVER_GRACE_MS = MINUTE_MS;
 /** Instances and replicas are missing for a while in every rolling restart. */
-export const RESTART_GRACE_MS = 5 * MINUTE_MS;
+export const HELIX_RESTART_GRACE_MS = 5 * MINUTE_MS;
 
-export interface Partition {
+export interface HelixPartition {
   readonly name: string;
   readonly resource: string;
   readonly path: string;
@@ -29,19 +29,19 @@ interface Target {
   readonly candidates: readonly string[] | null;
 }
 
-export const isResourceDisabled = ({ ideal }: Resource): boolean => ideal.simple.get('HELIX_ENABLED') === 'false';
+export const isHelixResourceDisabled = ({ ideal }: HelixResource): boolean => ideal.simple.get('HELIX_ENABLED') === 'false';
 
 /** Older releases write only IDEAL_STATE_MODE, in which AUTO means SEMI_AUTO. */
-export function getRebalanceMode({ ideal }: Resource): string {
+export function getHelixRebalanceMode({ ideal }: HelixResource): string {
   const legacy = ideal.simple.get('IDEAL_STATE_MODE');
   const fallback = legacy === 'AUTO_REBALANCE' ? 'FULL_AUTO' : legacy === 'CUSTOMIZED' ? legacy : 'SEMI_AUTO';
   return ideal.simple.get('REBALANCE_MODE') ?? fallback;
 }
 
 /** Lists the desired state of each partition, except partitions that are meant to be offline. */
-function listTargets(resource: Resource, { activeStates, maxReplicas }: StateModel): [string, Target][] {
+function listTargets(resource: HelixResource, { activeStates, maxReplicas }: HelixStateModel): [string, Target][] {
   const { ideal } = resource;
-  const mode = getRebalanceMode(resource);
+  const mode = getHelixRebalanceMode(resource);
   if (mode === 'CUSTOMIZED') {
     return [...ideal.maps].flatMap(([name, assignment]): [string, Target][] => {
       const active = [...assignment].filter(([, state]) => activeStates.includes(state));
@@ -51,7 +51,7 @@ function listTargets(resource: Resource, { activeStates, maxReplicas }: StateMod
       return topState === undefined ? [] : [[name, { topState, replicas: active.length, candidates }]];
     });
   }
-  const configured = asNumber(ideal.simple.get('REPLICAS'));
+  const configured = asInteger(ideal.simple.get('REPLICAS'));
   return [...ideal.lists].flatMap(([name, preferred]): [string, Target][] => {
     const candidates = mode === 'SEMI_AUTO' && !preferred.includes('ANY_LIVEINSTANCE') ? preferred : null;
     // With ANY_LIVEINSTANCE, the replica count follows the number of live instances, so only one replica is required
@@ -62,10 +62,10 @@ function listTargets(resource: Resource, { activeStates, maxReplicas }: StateMod
 }
 
 /** Returns undefined if the resource is disabled, or if a znode that the comparison needs is unknown. */
-export function comparePartitions(resource: Resource, cluster: Cluster): Partition[] | undefined {
+export function compareHelixPartitions(resource: HelixResource, cluster: HelixClusterState): HelixPartition[] | undefined {
   const { ideal, view, model } = resource;
   const { liveNames, instances } = cluster;
-  if (view === undefined || model === undefined || liveNames === undefined || isResourceDisabled(resource))
+  if (view === undefined || model === undefined || liveNames === undefined || isHelixResourceDisabled(resource))
     return undefined;
   const disabled = new Set(instances.filter(({ isDisabled }) => isDisabled).map(({ name }) => name));
   const usable = new Set([...liveNames].filter((name) => !disabled.has(name)));
@@ -81,10 +81,10 @@ export function comparePartitions(resource: Resource, cluster: Cluster): Partiti
     const hasLasted = (ms: number): boolean => quietMs >= ms && !(isManaged && isStale);
     const canRecover =
       isManaged && (candidates ?? [...usable]).some((each) => usable.has(each) && states.get(each) !== 'ERROR');
-    let health: Partition['health'] = 'healthy';
+    let health: HelixPartition['health'] = 'healthy';
     if (!active.some((state) => model.activeStates.indexOf(state) <= topRank))
       health = !canRecover || hasLasted(HANDOVER_GRACE_MS) ? 'noTopState' : 'converging';
-    else if (active.length < replicas) health = hasLasted(RESTART_GRACE_MS) ? 'underReplicated' : 'converging';
+    else if (active.length < replicas) health = hasLasted(HELIX_RESTART_GRACE_MS) ? 'underReplicated' : 'converging';
     return {
       name,
       resource: resource.name,

@@ -1,6 +1,6 @@
 /** The texts of the Helix lens. */
 
-export const WORDS = {
+export const HELIX_LABELS = {
   resources: ['{n} resource | {n} resources', '{n} 个资源'],
   unavailable: [
     '{n} partition has no replica in its top state | {n} partitions have no replica in their top state',
@@ -13,7 +13,7 @@ export const WORDS = {
   disabled: ['disabled', '已禁用'],
 } as const;
 
-export const QUESTIONS = {
+export const HELIX_QUESTIONS = {
   leader: ['Which controller is the leader?', '哪个控制器是主控制器？'],
   offline: ['Which instances are offline?', '哪些实例离线？'],
   unavailable: ['Which partitions lack their top state?', '哪些分区缺少最高状态？'],
@@ -22,7 +22,7 @@ export const QUESTIONS = {
 const resource = ['Resource', '资源', 'mono'] as const;
 const disabled = ['Disabled', '已禁用'] as const;
 
-export const TABLES = {
+export const HELIX_TABLE_TEXTS = {
   instances: {
     key: 'instances',
     title: ['Instances', '实例'],
@@ -70,7 +70,7 @@ const RESTORE_REPLICAS = [
   '启动或启用应持有它的实例，并处理 ERROR 状态的副本和未完成的状态转换。',
 ] as const;
 
-export const FINDINGS = {
+export const HELIX_FINDING_TEXTS = {
   noController: {
     tone: 'wrong',
     confidence: 'confirmed',

@@ -6,7 +6,7 @@ const MARKED_FOR_DELETION = [
 ] as const;
 const LIST_REASSIGNMENTS = 'kafka-reassign-partitions.sh --bootstrap-server {server} --list';
 
-export const FINDINGS = {
+export const KAFKA_FINDING_TEXTS = {
   brokerGone: {
     tone: 'wrong',
     confidence: 'confirmed',

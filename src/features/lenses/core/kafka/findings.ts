@@ -1,41 +1,41 @@
 /** Finds the problems of a Kafka cluster, and distinguishes them from the side effects of a rolling restart. */
 
 import type { LensFinding } from '../../contract.ts';
-import { MINUTE_MS, say, some, span, type Facts } from '../kit/phrases.ts';
-import { findingsBy, grouped, limitConfidence, NONE } from '../kit/report.ts';
-import { ELECTION_GRACE_MS, isRecent, RESTART_GRACE_MS } from '../kit/restarts.ts';
+import { MINUTE_MS, renderBilingual, formatNameList, formatLocalizedDuration, type LensTemplateParams } from '../kit/phrases.ts';
+import { createLensFindingFactory, groupByKeys, capFindingConfidence, LOCALIZED_NONE } from '../kit/report.ts';
+import { ELECTION_GRACE_MS, isWithinGracePeriod, RESTART_GRACE_MS } from '../kit/restarts.ts';
 import { keepDestructiveStepsIf } from '../kit/steps.ts';
-import type { Tree } from '../kit/tree.ts';
-import type { Broker, Cluster } from './cluster.ts';
-import { FINDINGS } from './finding-texts.ts';
-import type { Partition } from './partitions.ts';
-import { WORDS } from './texts.ts';
+import type { LensTree } from '../kit/tree.ts';
+import type { KafkaBroker, KafkaClusterState } from './cluster.ts';
+import { KAFKA_FINDING_TEXTS } from './finding-texts.ts';
+import type { KafkaPartition } from './partitions.ts';
+import { KAFKA_LABELS } from './texts.ts';
 
 /** A deletion takes seconds unless something blocks it. */
 const DELETION_SLOW_MS = 10 * MINUTE_MS;
 const LOOPBACK_ADDRESS = /^(localhost:|127\.|\[::1\])/;
 
-const finding = findingsBy(FINDINGS);
+const createFindings = createLensFindingFactory(KAFKA_FINDING_TEXTS);
 
-interface Analysis extends Cluster {
-  readonly tree: Tree;
+interface Analysis extends KafkaClusterState {
+  readonly tree: LensTree;
   /** The address for --bootstrap-server. */
   readonly server: string;
   /** The unregistered brokers that appear to be in a routine restart. All other unregistered brokers are in `down`. */
-  readonly restarting: readonly Broker[];
-  readonly down: readonly Broker[];
+  readonly restarting: readonly KafkaBroker[];
+  readonly down: readonly KafkaBroker[];
   readonly isDown: (broker: string) => boolean;
 }
 
 /** A rolling restart takes one replica of a partition out of the ISR for a short time, and blocks no producer. */
-const mayBeRestartEffect = ({ is, missingReplicas, unchangedMs }: Partition): boolean =>
-  !is.offline && !is.belowMinIsr && missingReplicas <= 1 && isRecent(unchangedMs, RESTART_GRACE_MS);
+const mayBeRestartEffect = ({ is, missingReplicas, unchangedMs }: KafkaPartition): boolean =>
+  !is.offline && !is.belowMinIsr && missingReplicas <= 1 && isWithinGracePeriod(unchangedMs, RESTART_GRACE_MS);
 
 /**
  * ZooKeeper does not record when an ephemeral znode was deleted. But the controller rewrites the state of every
  * partition from whose ISR it removes a broker, so the age of those states shows how long the broker has been away.
  */
-function mayBeRestarting({ holds }: Broker): boolean {
+function mayBeRestarting({ holds }: KafkaBroker): boolean {
   // A replica that a reassignment is adding was never in the ISR, so its partition's state was not rewritten.
   const settled = holds.filter(({ is }) => !is.moving);
   const known = (settled.length > 0 ? settled : holds).filter(({ leader }) => leader !== undefined);
@@ -43,7 +43,7 @@ function mayBeRestarting({ holds }: Broker): boolean {
 }
 
 /** Returns the findings, with causes listed before their consequences. */
-export function findProblems(cluster: Cluster, tree: Tree): LensFinding[] {
+export function findKafkaProblems(cluster: KafkaClusterState, tree: LensTree): LensFinding[] {
   const { brokers, isMigrated, mayBeOutdated } = cluster;
   const unregistered = brokers.filter(({ node }) => node === null);
   const down = unregistered.filter((broker) => !mayBeRestarting(broker));
@@ -64,9 +64,9 @@ export function findProblems(cluster: Cluster, tree: Tree): LensFinding[] {
     ...findDeletionProblems(analysis),
   ];
   return [
-    ...finding('migrated', isMigrated ? [{ name: '', path: tree.root }] : []),
-    ...problems.map((problem) => limitConfidence(problem, mayBeOutdated ? 'inferred' : 'confirmed')),
-    ...finding(
+    ...createFindings('migrated', isMigrated ? [{ name: '', path: tree.root }] : []),
+    ...problems.map((problem) => capFindingConfidence(problem, mayBeOutdated ? 'inferred' : 'confirmed')),
+    ...createFindings(
       'loopback',
       brokers.filter(({ addresses }) => addresses.length > 0 && addresses.every((each) => LOOPBACK_ADDRESS.test(each))),
     ),
@@ -74,9 +74,9 @@ export function findProblems(cluster: Cluster, tree: Tree): LensFinding[] {
 }
 
 function findBrokerProblems({ brokers, restarting, down, controller, isMigrated, tree }: Analysis): LensFinding[] {
-  const countPartitions = (owners: readonly Broker[]): Facts => ({
-    held: say(WORDS.partitions, { n: new Set(owners.flatMap(({ holds }) => holds)).size }),
-    grace: span(RESTART_GRACE_MS),
+  const countPartitions = (owners: readonly KafkaBroker[]): LensTemplateParams => ({
+    held: renderBilingual(KAFKA_LABELS.partitions, { n: new Set(owners.flatMap(({ holds }) => holds)).size }),
+    grace: formatLocalizedDuration(RESTART_GRACE_MS),
   });
   // An empty replacement of the last in-sync replica would become the leader, and the followers would truncate to it.
   const isReplaceable = down[0]?.holds.every(({ is, leader }) => !is.offline && leader !== undefined) === true;
@@ -87,20 +87,20 @@ function findBrokerProblems({ brokers, restarting, down, controller, isMigrated,
   return [
     ...keepDestructiveStepsIf(
       isReplaceable,
-      finding('brokerGone', down, () => countPartitions(down)),
+      createFindings('brokerGone', down, () => countPartitions(down)),
     ),
-    ...finding('brokerRestarting', restarting, () => countPartitions(restarting)),
-    ...finding(
+    ...createFindings('brokerRestarting', restarting, () => countPartitions(restarting)),
+    ...createFindings(
       'staleSession',
       brokers.filter(({ owner }) => owner?.connected === false),
       ({ owner }) => ({
         when:
           owner?.expiresAtMs == null
-            ? say(WORDS.atTimeout)
-            : say(WORDS.within, { time: span(owner.expiresAtMs - tree.reader.source.atMs) }),
+            ? renderBilingual(KAFKA_LABELS.atTimeout)
+            : renderBilingual(KAFKA_LABELS.within, { time: formatLocalizedDuration(owner.expiresAtMs - tree.reader.source.atMs) }),
       }),
     ),
-    ...finding(
+    ...createFindings(
       'persistent',
       registrations.filter(({ session }) => session === null).map(({ path }) => ({ name: path, path })),
     ),
@@ -110,77 +110,77 @@ function findBrokerProblems({ brokers, restarting, down, controller, isMigrated,
 function findControllerProblems({ controller, brokers, restarting, tree }: Analysis): LensFinding[] {
   if (controller !== null) return [];
   const hasCandidate = brokers.some(({ node }) => node != null);
-  const hasJustStopped = ({ holds }: Broker): boolean =>
-    holds.some(({ unchangedMs }) => isRecent(unchangedMs, ELECTION_GRACE_MS));
+  const hasJustStopped = ({ holds }: KafkaBroker): boolean =>
+    holds.some(({ unchangedMs }) => isWithinGracePeriod(unchangedMs, ELECTION_GRACE_MS));
   const isElecting = hasCandidate && restarting.some(hasJustStopped);
-  return finding(isElecting ? 'controllerElection' : 'noController', [{ name: '', path: tree.root }]);
+  return createFindings(isElecting ? 'controllerElection' : 'noController', [{ name: '', path: tree.root }]);
 }
 
 function findPartitionProblems({ partitions, brokers, server, isDown }: Analysis): LensFinding[] {
   const registered = new Set(brokers.filter(({ node }) => node != null).map(({ name }) => name));
-  const inState = (state: keyof Partition['is']): Partition[] => partitions.filter(({ is }) => is[state]);
-  const describe = ({ topic, index, isr, lastIsr, replicas, targets, minIsr }: Partition): Facts => ({
+  const inState = (state: keyof KafkaPartition['is']): KafkaPartition[] => partitions.filter(({ is }) => is[state]);
+  const describe = ({ topic, index, isr, lastIsr, replicas, targets, minIsr }: KafkaPartition): LensTemplateParams => ({
     server,
     topic,
     index,
     isr: isr.length,
     replicas: replicas.length,
     minIsr: minIsr ?? 0,
-    last: lastIsr.length === 0 ? NONE : some(lastIsr.map((id) => `broker ${id}`)),
-    gone: some(targets.filter(isDown)),
-    grace: span(RESTART_GRACE_MS),
+    last: lastIsr.length === 0 ? LOCALIZED_NONE : formatNameList(lastIsr.map((id) => `broker ${id}`)),
+    gone: formatNameList(targets.filter(isDown)),
+    grace: formatLocalizedDuration(RESTART_GRACE_MS),
   });
   // An unclean election needs a running replica, and is unnecessary while a running replica is in sync.
-  const needsUncleanElection = ({ replicas, lastIsr }: Partition): boolean =>
+  const needsUncleanElection = ({ replicas, lastIsr }: KafkaPartition): boolean =>
     lastIsr.length > 0 && !lastIsr.some((id) => registered.has(id)) && replicas.some((id) => registered.has(id));
   const offline = inState('offline').sort((a, b) => Number(needsUncleanElection(b)) - Number(needsUncleanElection(a)));
   const underReplicated = inState('underReplicated');
-  const isCatchingUp = (partition: Partition): boolean =>
+  const isCatchingUp = (partition: KafkaPartition): boolean =>
     mayBeRestartEffect(partition) && !partition.replicas.some(isDown);
   return [
-    ...keepDestructiveStepsIf(offline.some(needsUncleanElection), finding('offline', offline, describe)),
-    ...finding('belowMinIsr', inState('belowMinIsr'), describe),
-    ...finding(
+    ...keepDestructiveStepsIf(offline.some(needsUncleanElection), createFindings('offline', offline, describe)),
+    ...createFindings('belowMinIsr', inState('belowMinIsr'), describe),
+    ...createFindings(
       'underReplicated',
       underReplicated.filter((partition) => !isCatchingUp(partition)),
       describe,
     ),
-    ...finding('isrShrunk', underReplicated.filter(isCatchingUp), describe),
-    ...finding(
+    ...createFindings('isrShrunk', underReplicated.filter(isCatchingUp), describe),
+    ...createFindings(
       'moveStuck',
       partitions.filter(({ targets }) => targets.some(isDown)),
       describe,
     ),
-    ...finding(
+    ...createFindings(
       'minIsrTooHigh',
       partitions.filter(({ minIsr = 0, replicas }) => minIsr > replicas.length),
       describe,
     ),
-    ...finding('notPreferred', inState('notPreferred'), describe),
+    ...createFindings('notPreferred', inState('notPreferred'), describe),
   ];
 }
 
 function findDeletionProblems(analysis: Analysis): LensFinding[] {
   const { deletions, partitions, isGone, isDown, knowsAssignments, server } = analysis;
-  const byTopic = grouped(partitions, ({ topic }) => topic);
+  const byTopic = groupByKeys(partitions, ({ topic }) => topic);
   const marks = deletions.map((mark) => ({
     ...mark,
     gone: (byTopic.get(mark.name) ?? []).flatMap(({ replicas }) => replicas.filter(isGone)),
   }));
-  const describe = ({ ageMs, gone }: (typeof marks)[number]): Facts => ({ server, age: span(ageMs), gone: some(gone) });
+  const describe = ({ ageMs, gone }: (typeof marks)[number]): LensTemplateParams => ({ server, age: formatLocalizedDuration(ageMs), gone: formatNameList(gone) });
   const unexplained = marks.filter(({ gone }) => gone.length === 0);
   return [
-    ...finding(
+    ...createFindings(
       'deletionBlocked',
       marks.filter(({ gone }) => gone.some(isDown)),
       describe,
     ),
     ...(knowsAssignments
-      ? finding(
+      ? createFindings(
           'deletionSlow',
           unexplained.filter(({ ageMs }) => (ageMs ?? 0) > DELETION_SLOW_MS),
           describe,
         )
-      : finding('deletionPending', unexplained, describe)),
+      : createFindings('deletionPending', unexplained, describe)),
   ];
 }

@@ -1,119 +1,119 @@
 /** Defines the lens for Kafka in ZooKeeper mode: brokers, the controller, partitions and replicas. */
 
-import type { Cell, CopyState, LensAnswer, LensTable, Phrase } from '../../contract.ts';
-import { HIDDEN } from '../../../../core/values/secrets.ts';
-import { asNumber, asText, fieldsOf, shown } from '../kit/fields.ts';
-import { countOf, type Lens } from '../kit/lens.ts';
-import { counted, say, span } from '../kit/phrases.ts';
-import { answerTo, grouped, namesOr, NONE, tableOf, toned } from '../kit/report.ts';
-import type { Tree } from '../kit/tree.ts';
-import { readCluster, type Broker, type Cluster } from './cluster.ts';
-import { findProblems } from './findings.ts';
-import { NODES } from './nodes.ts';
-import type { Partition } from './partitions.ts';
-import { QUESTIONS, TABLES, WORDS } from './texts.ts';
+import type { LensCell, ReplicaSyncState, LensAnswer, LensTable, LocalizedText } from '../../contract.ts';
+import { SECRET_MASK } from '../../../../core/values/secrets.ts';
+import { asInteger, asStringOrEmpty, flattenToDisplayFields, maskAndTruncateValue } from '../kit/fields.ts';
+import { countPresentNames, type Lens } from '../kit/lens.ts';
+import { formatLocalizedCounts, renderBilingual, formatLocalizedDuration } from '../kit/phrases.ts';
+import { createLensAnswer, groupByKeys, formatNamesOrNone, LOCALIZED_NONE, buildLensTable, createHighlightedCell } from '../kit/report.ts';
+import type { LensTree } from '../kit/tree.ts';
+import { readKafkaCluster, type KafkaBroker, type KafkaClusterState } from './cluster.ts';
+import { findKafkaProblems } from './findings.ts';
+import { KAFKA_NODE_DESCRIPTIONS } from './nodes.ts';
+import type { KafkaPartition } from './partitions.ts';
+import { KAFKA_QUESTIONS, KAFKA_TABLE_TEXTS, KAFKA_LABELS } from './texts.ts';
 
 /** These settings hold secrets, although their names contain no word such as "password". */
-const CREDENTIALS = /^SCRAM-|sasl\.jaas\.config$/i;
+const CREDENTIAL_SETTINGS = /^SCRAM-|sasl\.jaas\.config$/i;
 
-export const kafka: Lens = {
+export const kafkaLens: Lens = {
   id: 'kafka',
   name: 'Kafka',
-  usual: ['*[Kk]afka*', '*[Kk]afka*/*'],
-  telltales: ['brokers', 'controller_epoch', 'isr_change_notification'],
-  nodes: NODES,
+  defaultPaths: ['*[Kk]afka*', '*[Kk]afka*/*'],
+  markerNames: ['brokers', 'controller_epoch', 'isr_change_notification'],
+  nodes: KAFKA_NODE_DESCRIPTIONS,
 
   async recognise(tree, names) {
     if (
       !names.includes('brokers') ||
-      countOf(names, ['controller', 'controller_epoch', 'cluster', 'config', 'admin', 'isr_change_notification']) < 2
+      countPresentNames(names, ['controller', 'controller_epoch', 'cluster', 'config', 'admin', 'isr_change_notification']) < 2
     )
       return null;
-    if (countOf((await tree.names('brokers')) ?? ['ids', 'topics'], ['ids', 'topics']) < 2) return null;
+    if (countPresentNames((await tree.listChildren('brokers')) ?? ['ids', 'topics'], ['ids', 'topics']) < 2) return null;
     const [id, epoch, brokers, topics] = await Promise.all([
-      tree.json('cluster/id', 'id'),
+      tree.readJson('cluster/id', 'id'),
       tree.read('controller_epoch'),
-      tree.live?.count('brokers/ids'),
-      tree.count('brokers/topics'),
+      tree.live?.countChildren('brokers/ids'),
+      tree.countChildren('brokers/topics'),
     ]);
-    const certain = id != null || asNumber(epoch?.text) !== undefined;
+    const certain = id != null || asInteger(epoch?.text) !== undefined;
     if (!certain && (epoch?.text || !names.includes('isr_change_notification'))) return null;
-    return { certain, brief: counted([WORDS.brokers, brokers], [WORDS.topics, topics]) };
+    return { certain, brief: formatLocalizedCounts([KAFKA_LABELS.brokers, brokers], [KAFKA_LABELS.topics, topics]) };
   },
 
   async read(tree) {
-    const cluster = await readCluster(tree);
+    const cluster = await readKafkaCluster(tree);
     return {
-      headline: headlineOf(cluster, tree),
-      findings: findProblems(cluster, tree),
-      answers: answersOf(cluster),
-      tables: tablesOf(cluster),
+      headline: buildHeadline(cluster, tree),
+      findings: findKafkaProblems(cluster, tree),
+      answers: buildAnswers(cluster),
+      tables: buildTables(cluster),
     };
   },
 };
 
-function headlineOf({ partitions, mayBeOutdated }: Cluster, tree: Tree): Phrase | null {
-  if (mayBeOutdated) return say(WORDS.outdated);
+function buildHeadline({ partitions, mayBeOutdated }: KafkaClusterState, tree: LensTree): LocalizedText | null {
+  if (mayBeOutdated) return renderBilingual(KAFKA_LABELS.outdated);
   const offline = partitions.filter(({ is }) => is.offline).length;
-  const led = partitions.filter(({ leader }) => leader != null).length;
-  if (offline > 0) return say(WORDS.offline, { n: offline, total: partitions.length });
-  if (led === 0) return null;
-  return say(tree.reader.isWhole && led === partitions.length ? WORDS.allLed : WORDS.someLed, { n: led });
+  const withLeader = partitions.filter(({ leader }) => leader != null).length;
+  if (offline > 0) return renderBilingual(KAFKA_LABELS.offline, { n: offline, total: partitions.length });
+  if (withLeader === 0) return null;
+  return renderBilingual(tree.reader.hasReadEverything && withLeader === partitions.length ? KAFKA_LABELS.allLed : KAFKA_LABELS.someLed, { n: withLeader });
 }
 
-function answersOf({ id, controller, isMigrated, brokers, partitions, knowsAssignments }: Cluster): LensAnswer[] {
-  const words = isMigrated ? WORDS.kraftController : WORDS.controls;
-  const controls = controller && say(words, { id: asText(controller.json['brokerid']), age: span(controller.ageMs) });
-  const isCalled = id && say(WORDS.clusterId, { id: asText(id.json['id']), age: span(id.ageMs) });
+function buildAnswers({ id, controller, isMigrated, brokers, partitions, knowsAssignments }: KafkaClusterState): LensAnswer[] {
+  const template = isMigrated ? KAFKA_LABELS.kraftController : KAFKA_LABELS.controls;
+  const controllerText = controller && renderBilingual(template, { id: asStringOrEmpty(controller.json['brokerid']), age: formatLocalizedDuration(controller.ageMs) });
+  const clusterIdText = id && renderBilingual(KAFKA_LABELS.clusterId, { id: asStringOrEmpty(id.json['id']), age: formatLocalizedDuration(id.ageMs) });
   return [
-    answerTo(QUESTIONS.controller, controls === null ? NONE : controls, controller?.path),
-    answerTo(
-      QUESTIONS.missing,
-      namesOr(
+    createLensAnswer(KAFKA_QUESTIONS.controller, controllerText === null ? LOCALIZED_NONE : controllerText, controller?.path),
+    createLensAnswer(
+      KAFKA_QUESTIONS.missing,
+      formatNamesOrNone(
         brokers.filter(({ node }) => node === null).map(({ name }) => ({ name: `broker ${name}` })),
         knowsAssignments,
       ),
     ),
-    answerTo(
-      QUESTIONS.moving,
-      namesOr(
+    createLensAnswer(
+      KAFKA_QUESTIONS.moving,
+      formatNamesOrNone(
         partitions.filter(({ is }) => is.moving),
         knowsAssignments,
       ),
     ),
-    answerTo(QUESTIONS.clusterId, isCalled === null ? NONE : isCalled, id?.path),
+    createLensAnswer(KAFKA_QUESTIONS.clusterId, clusterIdText === null ? LOCALIZED_NONE : clusterIdText, id?.path),
   ];
 }
 
-function brokerState({ name, node, owner }: Broker, { controller }: Cluster): Cell {
-  if (node == null) return node === null ? toned('wrong', WORDS.gone) : null;
-  if (owner?.connected === false) return toned('wrong', WORDS.silent);
-  return asText(controller?.json['brokerid']) === name ? toned('leads', WORDS.controller) : say(WORDS.registered);
+function formatBrokerState({ name, node, owner }: KafkaBroker, { controller }: KafkaClusterState): LensCell {
+  if (node == null) return node === null ? createHighlightedCell('wrong', KAFKA_LABELS.gone) : null;
+  if (owner?.connected === false) return createHighlightedCell('wrong', KAFKA_LABELS.silent);
+  return asStringOrEmpty(controller?.json['brokerid']) === name ? createHighlightedCell('leads', KAFKA_LABELS.controller) : renderBilingual(KAFKA_LABELS.registered);
 }
 
-function copyState(broker: string, { leader, isr }: Partition, { isGone }: Cluster): CopyState {
+function getReplicaSyncState(broker: string, { leader, isr }: KafkaPartition, { isGone }: KafkaClusterState): ReplicaSyncState {
   if (isGone(broker)) return 'gone';
   if (leader === undefined) return 'unknown';
   if (leader === broker) return 'leader';
   return isr.includes(broker) ? 'inSync' : 'behind';
 }
 
-function tablesOf(cluster: Cluster): LensTable[] {
-  const ofTopic = grouped(cluster.partitions, ({ topic }) => topic);
+function buildTables(cluster: KafkaClusterState): LensTable[] {
+  const partitionsByTopic = groupByKeys(cluster.partitions, ({ topic }) => topic);
   const deleted = new Set(cluster.deletions.map(({ name }) => name));
   const settings = cluster.overrides.flatMap(({ entity, path, config }) =>
-    Object.entries(config ?? {}).map(([name, value]) => ({ entity, path, name, value: asText(value) })),
+    Object.entries(config ?? {}).map(([name, value]) => ({ entity, path, name, value: asStringOrEmpty(value) })),
   );
   return [
-    tableOf(TABLES.brokers, cluster.brokers, (broker) => {
+    buildLensTable(KAFKA_TABLE_TEXTS.brokers, cluster.brokers, (broker) => {
       const { name, node, session, addresses, holds, owner } = broker;
       return {
         path: node?.path ?? null,
         session,
-        fields: fieldsOf(node?.json),
+        fields: flattenToDisplayFields(node?.json),
         cells: {
           broker: name,
-          state: brokerState(broker, cluster),
+          state: formatBrokerState(broker, cluster),
           address: addresses.join(', '),
           client: owner?.address,
           ageMs: node?.ageMs,
@@ -122,37 +122,37 @@ function tablesOf(cluster: Cluster): LensTable[] {
         },
       };
     }),
-    tableOf(TABLES.partitions, cluster.partitions, (partition) => {
+    buildLensTable(KAFKA_TABLE_TEXTS.partitions, cluster.partitions, (partition) => {
       const { path, is, topic, index, replicas, leader, unchangedMs, isStateOutdated } = partition;
-      const copies = replicas.map((name) => ({ name, state: copyState(name, partition, cluster) }));
+      const copies = replicas.map((name) => ({ name, state: getReplicaSyncState(name, partition, cluster) }));
       return {
         path,
         is,
         cells: {
           topic,
-          partition: asNumber(index),
+          partition: asInteger(index),
           replicas: { copies },
-          leader: is.offline ? toned('wrong', WORDS.none) : leader,
+          leader: is.offline ? createHighlightedCell('wrong', KAFKA_LABELS.none) : leader,
           unchangedMs: isStateOutdated || cluster.mayBeOutdated ? null : unchangedMs,
         },
       };
     }),
-    tableOf(TABLES.topics, cluster.topics, ({ name, path, ageMs }) => {
-      const own = ofTopic.get(name) ?? [];
+    buildLensTable(KAFKA_TABLE_TEXTS.topics, cluster.topics, ({ name, path, ageMs }) => {
+      const topicPartitions = partitionsByTopic.get(name) ?? [];
       return {
         path,
         cells: {
           topic: name,
-          state: deleted.has(name) ? toned('risky', WORDS.marked) : null,
-          partitions: own.length,
-          factor: own[0]?.replicas.length,
+          state: deleted.has(name) ? createHighlightedCell('risky', KAFKA_LABELS.marked) : null,
+          partitions: topicPartitions.length,
+          factor: topicPartitions[0]?.replicas.length,
           ageMs,
         },
       };
     }),
-    tableOf(TABLES.settings, settings, ({ entity, path, name, value }) => ({
+    buildLensTable(KAFKA_TABLE_TEXTS.settings, settings, ({ entity, path, name, value }) => ({
       path,
-      cells: { entity, setting: name, value: CREDENTIALS.test(name) ? HIDDEN : shown(name, value) },
+      cells: { entity, setting: name, value: CREDENTIAL_SETTINGS.test(name) ? SECRET_MASK : maskAndTruncateValue(name, value) },
     })),
   ];
 }

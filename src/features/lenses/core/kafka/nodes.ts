@@ -1,8 +1,8 @@
 /** Describes the purpose of each of Kafka's znodes. */
 
-import type { NodeKind } from '../kit/lens.ts';
+import type { LensNodeDescription } from '../kit/lens.ts';
 
-export const NODES: readonly NodeKind[] = [
+export const KAFKA_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     '',
     [

@@ -1,11 +1,11 @@
 /** Derives the state of a Kafka partition from its topic's assignment and its state znode. */
 
-import { asObject, asText, asTexts } from '../kit/fields.ts';
-import type { Seen } from '../kit/reader.ts';
-import { ELECTION_GRACE_MS, isRecent } from '../kit/restarts.ts';
-import type { JsonZNode } from '../kit/tree.ts';
+import { asObjectOrEmpty, asStringOrEmpty, asStringArray } from '../kit/fields.ts';
+import type { NullableOrUnknown } from '../kit/reader.ts';
+import { ELECTION_GRACE_MS, isWithinGracePeriod } from '../kit/restarts.ts';
+import type { LensJsonNode } from '../kit/tree.ts';
 
-export interface Partition {
+export interface KafkaPartition {
   /** The topic and the partition's index, such as `orders-4`. */
   readonly name: string;
   readonly path: string;
@@ -22,7 +22,7 @@ export interface Partition {
    * `leader` and `isr` exclude unregistered brokers. The state znode may still list them, because only a running
    * controller updates it.
    */
-  readonly leader: Seen<string>;
+  readonly leader: NullableOrUnknown<string>;
   readonly isr: readonly string[];
   /** The ISR as it is stored in the state znode. */
   readonly lastIsr: readonly string[];
@@ -37,13 +37,13 @@ export interface Partition {
   readonly is: Readonly<Record<'offline' | 'belowMinIsr' | 'underReplicated' | 'moving' | 'notPreferred', boolean>>;
 }
 
-export interface PartitionZnodes {
-  readonly topic: JsonZNode;
+export interface KafkaPartitionZnodes {
+  readonly topic: LensJsonNode;
   readonly index: string;
-  readonly state: Seen<JsonZNode>;
+  readonly state: NullableOrUnknown<LensJsonNode>;
 }
 
-export interface PartitionContext {
+export interface KafkaPartitionContext {
   readonly isGone: (broker: string) => boolean;
   readonly deletedTopics: ReadonlySet<string>;
   /** The target replicas in /admin/reassign_partitions, by partition name. */
@@ -51,16 +51,16 @@ export interface PartitionContext {
   readonly findMinIsr: (topic: string, leader: string) => number | undefined;
 }
 
-function readLeader({ topic, state }: PartitionZnodes, { isGone }: PartitionContext): Seen<string> {
+function readLeader({ topic, state }: KafkaPartitionZnodes, { isGone }: KafkaPartitionContext): NullableOrUnknown<string> {
   // The controller creates the state znode shortly after a topic or partition is added.
-  if (state === null && isRecent(topic.unchangedMs, ELECTION_GRACE_MS)) return undefined;
-  const leader = asText(state?.json['leader']);
+  if (state === null && isWithinGracePeriod(topic.unchangedMs, ELECTION_GRACE_MS)) return undefined;
+  const leader = asStringOrEmpty(state?.json['leader']);
   return state && (leader.startsWith('-') || isGone(leader) ? null : leader);
 }
 
-export function toPartition(znodes: PartitionZnodes, context: PartitionContext): Partition {
+export function toKafkaPartition(znodes: KafkaPartitionZnodes, context: KafkaPartitionContext): KafkaPartition {
   const { topic, index, state } = znodes;
-  const listBrokers = (field: string): string[] => asTexts(asObject(topic.json[field])[index]);
+  const listBrokers = (field: string): string[] => asStringArray(asObjectOrEmpty(topic.json[field])[index]);
   const name = `${topic.name}-${index}`;
   const replicas = listBrokers('partitions');
   const adding = listBrokers('adding_replicas');
@@ -70,7 +70,7 @@ export function toPartition(znodes: PartitionZnodes, context: PartitionContext):
       ? replicas.filter((broker) => !removing.includes(broker))
       : (context.plan.get(name) ?? []);
   const leader = readLeader(znodes, context);
-  const lastIsr = asTexts(state?.json['isr']);
+  const lastIsr = asStringArray(state?.json['isr']);
   const isr = lastIsr.filter((broker) => !context.isGone(broker));
   const missingReplicas = replicas.length - adding.length - isr.length;
   // Deleting a topic removes its leaders on purpose.
@@ -91,7 +91,7 @@ export function toPartition(znodes: PartitionZnodes, context: PartitionContext):
     minIsr,
     unchangedMs: state?.unchangedMs,
     // The controller leaves the last replica in the ISR when it records that there is no leader.
-    isStateOutdated: !asText(state?.json['leader']).startsWith('-') && (leader === null || isr.length < lastIsr.length),
+    isStateOutdated: !asStringOrEmpty(state?.json['leader']).startsWith('-') && (leader === null || isr.length < lastIsr.length),
     is: {
       offline: !isDeleted && leader === null,
       // Since 3.7, Kafka caps min.insync.replicas at the number of replicas (Partition.effectiveMinIsr).

@@ -1,6 +1,6 @@
 /** The headlines, questions and tables of the Kafka lens. */
 
-export const WORDS = {
+export const KAFKA_LABELS = {
   brokers: ['{n} broker | {n} brokers', '{n} 个 broker'],
   topics: ['{n} topic | {n} topics', '{n} 个主题'],
   partitions: ['{n} partition | {n} partitions', '{n} 个分区'],
@@ -33,14 +33,14 @@ export const WORDS = {
   marked: ['marked for deletion', '已标记删除'],
 } as const;
 
-export const QUESTIONS = {
+export const KAFKA_QUESTIONS = {
   controller: ['Who is the controller?', '谁是控制器？'],
   missing: ['Which brokers are missing?', '缺少哪些 broker？'],
   moving: ['What is being reassigned?', '哪些分区正在重分配？'],
   clusterId: ['What is the cluster id?', '集群 ID 是什么？'],
 } as const;
 
-export const TABLES = {
+export const KAFKA_TABLE_TEXTS = {
   brokers: {
     key: 'brokers',
     title: ['Brokers', 'Broker'],

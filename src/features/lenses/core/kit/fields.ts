@@ -2,20 +2,20 @@
  * Parses znode values defensively. They may have been edited by hand, so no function here throws on unexpected input.
  */
 
-import { HIDDEN, isSecret, withoutSecrets } from '../../../../core/values/secrets.ts';
+import { SECRET_MASK, isSecretName, maskSecretsInText } from '../../../../core/values/secrets.ts';
 
-export type Fields = [name: string, value: string][];
-export type Json = Readonly<Record<string, unknown>>;
+export type DisplayFields = [name: string, value: string][];
+export type UntypedJsonObject = Readonly<Record<string, unknown>>;
 
-const FIELDS_MAX = 200;
-const DEPTH_MAX = 6;
-const CHARACTERS_MAX = 1_000;
+const MAX_FIELDS = 200;
+const MAX_DEPTH = 6;
+const MAX_CHARACTERS = 1_000;
 
-const isObject = (value: unknown): value is Json =>
+const isObject = (value: unknown): value is UntypedJsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Returns undefined if the text is not valid JSON. */
-export function parseAny(text: string): unknown {
+export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
@@ -24,24 +24,24 @@ export function parseAny(text: string): unknown {
 }
 
 /** Returns null if the text is not a JSON object. */
-export function parseObject(text: string): Json | null {
-  const value = parseAny(text);
+export function tryParseJsonObject(text: string): UntypedJsonObject | null {
+  const value = tryParseJson(text);
   return isObject(value) ? value : null;
 }
 
-export const asObject = (value: unknown): Json => (isObject(value) ? value : {});
-export const asList = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
-export const asText = (value: unknown): string =>
+export const asObjectOrEmpty = (value: unknown): UntypedJsonObject => (isObject(value) ? value : {});
+export const asArrayOrEmpty = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+export const asStringOrEmpty = (value: unknown): string =>
   typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : '';
-export const asTexts = (value: unknown): string[] => asList(value).map(asText);
+export const asStringArray = (value: unknown): string[] => asArrayOrEmpty(value).map(asStringOrEmpty);
 
 /** Converts an integer or a string of digits to a number. Returns undefined for any other value. */
-export const asNumber = (value: unknown): number | undefined =>
-  /^-?\d{1,20}$/.test(asText(value).trim()) ? Number(value) : undefined;
+export const asInteger = (value: unknown): number | undefined =>
+  /^-?\d{1,20}$/.test(asStringOrEmpty(value).trim()) ? Number(value) : undefined;
 
 /** Splits a list such as `a, b,c` into trimmed, non-empty items. */
-export const commaList = (value: unknown): string[] =>
-  asText(value)
+export const splitCommaList = (value: unknown): string[] =>
+  asStringOrEmpty(value)
     .split(',')
     .map((item) => item.trim())
     .filter((item) => item !== '');
@@ -50,24 +50,24 @@ export const commaList = (value: unknown): string[] =>
  * Prepares a value for display. It masks the whole value if `name` suggests a secret, and otherwise masks embedded
  * secrets and truncates the text.
  */
-export function shown(name: string, value: string): string {
-  return isSecret(name) ? HIDDEN : shortened(withoutSecrets(value));
+export function maskAndTruncateValue(name: string, value: string): string {
+  return isSecretName(name) ? SECRET_MASK : truncateForDisplay(maskSecretsInText(value));
 }
 
-export const shortened = (text: string): string =>
-  text.length > CHARACTERS_MAX ? `${text.slice(0, CHARACTERS_MAX)}…` : text;
+export const truncateForDisplay = (text: string): string =>
+  text.length > MAX_CHARACTERS ? `${text.slice(0, MAX_CHARACTERS)}…` : text;
 
 /** Flattens an object into masked name and value pairs. A nested field is named by its dotted path. */
-export function fieldsOf(json: Json | undefined, above: readonly string[] = []): Fields {
+export function flattenToDisplayFields(json: UntypedJsonObject | undefined, parentKeys: readonly string[] = []): DisplayFields {
   return Object.entries(json ?? {})
-    .slice(0, FIELDS_MAX)
-    .flatMap(([key, value]): Fields => {
-      const path = [...above, key];
-      const isNested = isObject(value) || asList(value).some((item) => typeof item === 'object');
-      if (isNested) return path.length < DEPTH_MAX ? fieldsOf({ ...(value as Json) }, path) : [];
+    .slice(0, MAX_FIELDS)
+    .flatMap(([key, value]): DisplayFields => {
+      const path = [...parentKeys, key];
+      const isNested = isObject(value) || asArrayOrEmpty(value).some((item) => typeof item === 'object');
+      if (isNested) return path.length < MAX_DEPTH ? flattenToDisplayFields({ ...(value as UntypedJsonObject) }, path) : [];
       return [
-        [path.join('.'), shown(path.join('/'), Array.isArray(value) ? asTexts(value).join(', ') : asText(value))],
+        [path.join('.'), maskAndTruncateValue(path.join('/'), Array.isArray(value) ? asStringArray(value).join(', ') : asStringOrEmpty(value))],
       ];
     })
-    .slice(0, FIELDS_MAX);
+    .slice(0, MAX_FIELDS);
 }

@@ -3,21 +3,21 @@
  * docs/writing-a-lens.md.
  */
 
-import type { LensAnswer, LensFinding, LensTable, Phrase } from '../../contract.ts';
-import type { Fields } from './fields.ts';
-import type { Words } from './phrases.ts';
-import type { Tree, ZNode } from './tree.ts';
+import type { LensAnswer, LensFinding, LensTable, LocalizedText } from '../../contract.ts';
+import type { DisplayFields } from './fields.ts';
+import type { BilingualTemplate } from './phrases.ts';
+import type { LensTree, LensNode } from './tree.ts';
 
-export interface Recognition {
+export interface LensRecognition {
   /** Whether a znode's value confirms the product, in addition to the znode names. */
   readonly certain: boolean;
-  readonly brief: Phrase;
+  readonly brief: LocalizedText;
   readonly ordinary?: boolean;
 }
 
-export interface Reading {
+export interface LensReadResult {
   /** A one-line summary of the product's state, or null if too little is known. */
-  readonly headline: Phrase | null;
+  readonly headline: LocalizedText | null;
   readonly findings: readonly LensFinding[];
   readonly answers: readonly LensAnswer[];
   readonly tables: readonly LensTable[];
@@ -27,32 +27,32 @@ export interface Reading {
  * Describes the znodes that match a path pattern, relative to the product's root. The optional third element marks the
  * value as secret, or decodes it into fields.
  */
-export type NodeKind = readonly [pattern: string, words: Words, value?: 'secret' | ((node: ZNode) => Fields)];
+export type LensNodeDescription = readonly [pattern: string, words: BilingualTemplate, value?: 'secret' | ((node: LensNode) => DisplayFields)];
 
 export interface Lens {
   readonly id: string;
   readonly name: string;
   /** The path patterns at which the product is looked for automatically. `/` is always checked too. */
-  readonly usual: readonly string[];
+  readonly defaultPaths: readonly string[];
   /**
    * Znode names that are rare outside this product. Opening a path that contains one starts a search for the product
    * among its ancestors.
    */
-  readonly telltales: readonly string[];
+  readonly markerNames: readonly string[];
   /** Whether matches in several subtrees of one znode are merged into a single product. */
-  readonly gathers?: boolean;
+  readonly mergesSubtrees?: boolean;
   /** The znode descriptions. The first pattern that matches a path is used. */
-  readonly nodes: readonly NodeKind[];
+  readonly nodes: readonly LensNodeDescription[];
   /**
    * Checks whether the tree's root belongs to this product. It must send no requests unless `names`, the root's
    * children, match or `expected` is true.
    *
    * @returns Null if the product is not here.
    */
-  recognise(tree: Tree, names: readonly string[], expected: boolean): Promise<Recognition | null>;
-  read(tree: Tree): Promise<Reading>;
+  recognise(tree: LensTree, names: readonly string[], expected: boolean): Promise<LensRecognition | null>;
+  read(tree: LensTree): Promise<LensReadResult>;
 }
 
 /** Counts how many of `expectedNames` occur in `names`. */
-export const countOf = (names: readonly string[], wanted: readonly string[]): number =>
-  wanted.filter((name) => names.includes(name)).length;
+export const countPresentNames = (names: readonly string[], expectedNames: readonly string[]): number =>
+  expectedNames.filter((name) => names.includes(name)).length;

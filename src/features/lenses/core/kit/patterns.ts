@@ -3,41 +3,41 @@
  * or a capture such as `{topic}`, which matches any name. One segment may be `**`, which matches any number of names.
  */
 
-import { glob } from '../../../../core/filter/text-pattern.ts';
+import { createGlobPattern } from '../../../../core/filter/text-pattern.ts';
 import { joinPath } from '../../../../core/model/zpath.ts';
-import type { Tree } from './tree.ts';
+import type { LensTree } from './tree.ts';
 
-export type Captures = Readonly<Record<string, string>>;
+export type PathPatternCaptures = Readonly<Record<string, string>>;
 
-export interface Match {
+export interface PathPatternMatch {
   readonly path: string;
-  readonly captures: Captures;
+  readonly captures: PathPatternCaptures;
 }
 
-const compiled = new Map<string, ReturnType<typeof glob>>();
+const compiled = new Map<string, ReturnType<typeof createGlobPattern>>();
 
 /** Splits a path or a path pattern into its non-empty segments. */
-export const partsOf = (path: string): string[] => path.split('/').filter((part) => part !== '');
+export const splitPathSegments = (path: string): string[] => path.split('/').filter((segment) => segment !== '');
 /** Returns `topic` for the segment `{topic}`, or undefined if the segment is not a capture. */
-export const captureOf = (part: string): string | undefined => /^\{(\w+)\}$/.exec(part)?.[1];
+export const getPatternCaptureName = (segment: string): string | undefined => /^\{(\w+)\}$/.exec(segment)?.[1];
 /** Returns whether a segment contains no glob or capture syntax. */
-export const isLiteral = (part: string): boolean => !/[*?[{]/.test(part);
+export const isLiteralPatternSegment = (segment: string): boolean => !/[*?[{]/.test(segment);
 
-function take(part: string, name: string, captures: Captures): Captures | null {
-  const capture = captureOf(part);
+function matchSegment(segment: string, name: string, captures: PathPatternCaptures): PathPatternCaptures | null {
+  const capture = getPatternCaptureName(segment);
   if (capture !== undefined) return { ...captures, [capture]: name };
-  if (isLiteral(part)) return part === name ? captures : null;
-  if (!compiled.has(part)) compiled.set(part, glob(part, false, false));
-  return compiled.get(part)?.find(name) ? captures : null;
+  if (isLiteralPatternSegment(segment)) return segment === name ? captures : null;
+  if (!compiled.has(segment)) compiled.set(segment, createGlobPattern(segment, false, false));
+  return compiled.get(segment)?.find(name) ? captures : null;
 }
 
 /** Matches a path's segments against a pattern. Returns the captures, or null if they do not match. */
-export function matchPath(pattern: string, names: readonly string[]): Captures | null {
-  const parts = partsOf(pattern);
-  const gap = parts.indexOf('**');
-  if (gap >= 0) parts.splice(gap, 1, ...names.slice(parts.length - 1).map(() => '*'));
-  if (parts.length !== names.length) return null;
-  return parts.reduce<Captures | null>((captures, part, at) => captures && take(part, names[at] ?? '', captures), {});
+export function matchPathPattern(pattern: string, names: readonly string[]): PathPatternCaptures | null {
+  const segments = splitPathSegments(pattern);
+  const wildcardIndex = segments.indexOf('**');
+  if (wildcardIndex >= 0) segments.splice(wildcardIndex, 1, ...names.slice(segments.length - 1).map(() => '*'));
+  if (segments.length !== names.length) return null;
+  return segments.reduce<PathPatternCaptures | null>((captures, segment, index) => captures && matchSegment(segment, names[index] ?? '', captures), {});
 }
 
 /**
@@ -45,19 +45,19 @@ export function matchPath(pattern: string, names: readonly string[]): Captures |
  *
  * @param maxPerLevel The maximum number of matches that are kept at each depth.
  */
-export async function expand(tree: Tree, pattern: string, most = Infinity): Promise<Match[]> {
-  let level: Match[] = [{ path: tree.root, captures: {} }];
-  for (const part of partsOf(pattern)) {
-    const below = await tree.each(level, async (parent) => {
-      const listed = await tree.names(parent.path);
+export async function expandPathPattern(tree: LensTree, pattern: string, maxPerLevel = Infinity): Promise<PathPatternMatch[]> {
+  let level: PathPatternMatch[] = [{ path: tree.root, captures: {} }];
+  for (const segment of splitPathSegments(pattern)) {
+    const childMatches = await tree.mapConcurrently(level, async (parent) => {
+      const listed = await tree.listChildren(parent.path);
       // A child can be readable even if its parent is unreadable or has too many children to list.
-      const names = listed ?? (isLiteral(part) && (await tree.stat(joinPath(parent.path, part))) ? [part] : []);
+      const names = listed ?? (isLiteralPatternSegment(segment) && (await tree.stat(joinPath(parent.path, segment))) ? [segment] : []);
       return names.flatMap((name) => {
-        const captures = take(part, name, parent.captures);
+        const captures = matchSegment(segment, name, parent.captures);
         return captures === null ? [] : [{ path: joinPath(parent.path, name), captures }];
       });
     });
-    level = below.flat().slice(0, most);
+    level = childMatches.flat().slice(0, maxPerLevel);
   }
   return level;
 }

@@ -5,21 +5,21 @@
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
 import { decodeUtf8 } from '../../../../core/base/text.ts';
-import { isAnswer } from '../../../../core/model/errors.ts';
+import { isKeeperError } from '../../../../core/model/errors.ts';
 import type { Stat } from '../../../../core/model/stat.ts';
-import { pathFault } from '../../../../core/model/zpath.ts';
+import { findPathViolation } from '../../../../core/model/zpath.ts';
 import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
-import { plainText } from '../../../../core/values/charsets/unicode.ts';
-import { openValue } from '../../../../core/values/open-value.ts';
+import { tryDecodePlainText } from '../../../../core/values/charsets/unicode.ts';
+import { decodeValueLayers } from '../../../../core/values/open-value.ts';
 
 /**
  * A result that is null if the znode does not exist. It is undefined if the znode is unreadable, beyond the request
  * budget, or omitted from the source.
  */
-export type Seen<T> = T | null | undefined;
+export type NullableOrUnknown<T> = T | null | undefined;
 
 /** The client connection of a session. A field is null if no server reports it. */
-export interface Owner {
+export interface SessionOwnerInfo {
   readonly address: string | null;
   readonly connected: boolean | null;
   readonly expiresAtMs: number | null;
@@ -28,9 +28,9 @@ export interface Owner {
 /** The read-only access that lenses need to an ensemble or a file. */
 export interface LensSource {
   stat(path: string): Promise<Stat | null>;
-  names(path: string): Promise<readonly string[]>;
+  listChildren(path: string): Promise<readonly string[]>;
   read(path: string): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
-  owners(sessions: readonly bigint[]): Promise<ReadonlyMap<bigint, Owner>>;
+  owners(sessions: readonly bigint[]): Promise<ReadonlyMap<bigint, SessionOwnerInfo>>;
   /** False for an export without ephemeral znodes. A missing znode then does not mean that its owner is down. */
   readonly hasEphemerals: boolean;
   /**
@@ -45,7 +45,7 @@ export interface LensSource {
   readonly signal: CancelSignal;
 }
 
-export interface Bound {
+export interface LensReadBudget {
   readonly requests: number;
   /** The maximum total size of the values and child names that are read. */
   readonly bytes: number;
@@ -57,30 +57,30 @@ export interface Bound {
  * The budgets for automatic detection (`glance`), a search, a product's first report, and a report for which the user
  * asked to read everything (`all`).
  */
-export const BOUNDS = {
+export const LENS_READ_BUDGETS = {
   glance: { requests: 200, bytes: 8e6, children: 20_000 },
   search: { requests: 2_000, bytes: 32e6, children: 20_000 },
   first: { requests: 5_000, bytes: 32e6, children: 20_000 },
   all: { requests: 250_000, bytes: 512e6, children: 250_000 },
-} as const satisfies Record<string, Bound>;
+} as const satisfies Record<string, LensReadBudget>;
 
 /** During a planned handover, the leader's znode is missing for a moment. */
 const HANDOVER_POLL_MS = 500;
 const HANDOVER_POLLS = 4;
 
 /** Compares names with numbers in numeric order, so that `b2` sorts before `b10`. */
-export const byName = (
+export const compareNamesNaturally = (
   (collator) =>
   (a: string, b: string): number =>
     collator.compare(a, b)
 )(new Intl.Collator('en', { numeric: true }));
 
-export class Reader {
+export class LensReader {
   readonly source: LensSource;
-  readonly #bound: Bound;
+  readonly #budget: LensReadBudget;
   readonly #onRequest: (() => void) | undefined;
-  readonly #stats = new Map<string, Promise<Seen<Stat>>>();
-  readonly #lists = new Map<string, Promise<Seen<readonly string[]>>>();
+  readonly #stats = new Map<string, Promise<NullableOrUnknown<Stat>>>();
+  readonly #lists = new Map<string, Promise<NullableOrUnknown<readonly string[]>>>();
   readonly #handovers = new Map<string, Promise<void>>();
   readonly denied = new Set<string>();
   /** The paths of znodes whose value is not in their product's format. */
@@ -91,18 +91,18 @@ export class Reader {
   /** Whether a lens needed ephemeral znodes that the source does not contain. */
   missedEphemerals = false;
 
-  constructor(source: LensSource, bound: Bound, onRequest?: () => void) {
+  constructor(source: LensSource, budget: LensReadBudget, onRequest?: () => void) {
     this.#onRequest = onRequest;
     this.source = source;
-    this.#bound = bound;
+    this.#budget = budget;
   }
 
-  get isSpent(): boolean {
-    return this.requests >= this.#bound.requests || this.#bytes >= this.#bound.bytes;
+  get isBudgetExhausted(): boolean {
+    return this.requests >= this.#budget.requests || this.#bytes >= this.#budget.bytes;
   }
 
   /** Whether every read so far has returned a definite, well-formed result. */
-  get isWhole(): boolean {
+  get hasReadEverything(): boolean {
     return (
       this.unread + this.denied.size + this.malformed.size === 0 &&
       !this.missedEphemerals &&
@@ -110,70 +110,70 @@ export class Reader {
     );
   }
 
-  stat(path: string): Promise<Seen<Stat>> {
-    return once(this.#stats, path, () => this.#ask(path, () => this.source.stat(path)));
+  stat(path: string): Promise<NullableOrUnknown<Stat>> {
+    return getOrCreate(this.#stats, path, () => this.#request(path, () => this.source.stat(path)));
   }
 
   /** Returns a znode's child names in natural order. */
-  names(path: string): Promise<Seen<readonly string[]>> {
-    return once(this.#lists, path, async () => {
+  listChildren(path: string): Promise<NullableOrUnknown<readonly string[]>> {
+    return getOrCreate(this.#lists, path, async () => {
       const stat = await this.stat(path);
       if (stat == null) return stat;
       if (stat.numChildren === 0) return [];
-      if (stat.numChildren > this.#bound.children) {
+      if (stat.numChildren > this.#budget.children) {
         this.unread += stat.numChildren;
         return undefined;
       }
-      const names = await this.#ask(path, () => this.source.names(path));
+      const names = await this.#request(path, () => this.source.listChildren(path));
       for (const name of names ?? []) this.#bytes += name.length;
-      return names && names.toSorted(byName);
+      return names && names.toSorted(compareNamesNaturally);
     });
   }
 
   /** Reads a znode. `text` is the decompressed value, because Solr compresses a large state.json. */
-  async read(path: string): Promise<Seen<{ readonly stat: Stat; readonly data: Uint8Array; readonly text: string }>> {
-    const node = await this.#ask(path, () => this.source.read(path));
+  async read(path: string): Promise<NullableOrUnknown<{ readonly stat: Stat; readonly data: Uint8Array; readonly text: string }>> {
+    const node = await this.#request(path, () => this.source.read(path));
     if (node == null) return node;
     const data = node.data ?? new Uint8Array();
-    const text = plainText(data) ?? decodeUtf8(openValue(data).bytes);
+    const text = tryDecodePlainText(data) ?? decodeUtf8(decodeValueLayers(data).bytes);
     this.#bytes += Math.max(data.length, text.length);
     return { stat: node.stat, data, text };
   }
 
   /** Waits up to two seconds for a missing leader znode to appear, once per path. */
   waitForHandover(path: string): Promise<void> {
-    return once(this.#handovers, path, async () => {
+    return getOrCreate(this.#handovers, path, async () => {
       const { sleep } = this.source;
       for (let poll = 0; sleep !== undefined && poll < HANDOVER_POLLS; poll++) {
-        if ((await this.#ask(path, () => this.source.stat(path))) !== null) return;
+        if ((await this.#request(path, () => this.source.stat(path))) !== null) return;
         await sleep(HANDOVER_POLL_MS);
       }
     });
   }
 
-  async #ask<T>(path: string, request: () => Promise<T>): Promise<Seen<T>> {
+  async #request<T>(path: string, send: () => Promise<T>): Promise<NullableOrUnknown<T>> {
     throwIfCancelled(this.source.signal);
     // Some paths are built from znode values, so they may be invalid.
-    if (pathFault(path) !== null) return null;
-    if (this.isSpent) {
+    if (findPathViolation(path) !== null) return null;
+    if (this.isBudgetExhausted) {
       this.unread++;
       return undefined;
     }
     this.requests++;
     this.#onRequest?.();
     try {
-      return await request();
+      return await send();
     } catch (error) {
-      if (isAnswer(error, 'NoNode')) return null;
-      if (!isAnswer(error, 'NoAuth')) throw error;
+      if (isKeeperError(error, 'NoNode')) return null;
+      if (!isKeeperError(error, 'NoAuth')) throw error;
       this.denied.add(path);
       return undefined;
     }
   }
 }
 
-function once<T>(known: Map<string, T>, key: string, make: () => T): T {
-  const value = known.get(key) ?? make();
-  known.set(key, value);
+function getOrCreate<T>(cache: Map<string, T>, key: string, create: () => T): T {
+  const value = cache.get(key) ?? create();
+  cache.set(key, value);
   return value;
 }

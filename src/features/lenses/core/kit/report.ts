@@ -1,30 +1,30 @@
 /** Builds the findings, tables and answers of a lens report. */
 
-import type { Cell, LensAnswer, LensColumn, LensFinding, LensTable, Phrase } from '../../contract.ts';
+import type { LensCell, LensAnswer, LensColumn, LensFinding, LensTable, LocalizedText } from '../../contract.ts';
 import { allowsDestructiveAdvice, weakestConfidence, type Confidence } from '../../../../core/model/confidence.ts';
-import type { Fields } from './fields.ts';
-import { commandOf, say, some, type Facts, type Words } from './phrases.ts';
+import type { DisplayFields } from './fields.ts';
+import { renderCommandTemplate, renderBilingual, formatNameList, type LensTemplateParams, type BilingualTemplate } from './phrases.ts';
 
-export const PATHS_MAX = 100;
+export const MAX_PATHS_PER_FINDING = 100;
 
 /**
  * A step that fixes a problem. Mark it as destructive if it deletes data or can lose writes. It is then shown only for
  * a confirmed finding.
  */
-export type StepTexts = readonly [en: string, zh: string, command?: string | undefined, risk?: 'destructive'];
+export type RemediationStepTexts = readonly [en: string, zh: string, command?: string | undefined, risk?: 'destructive'];
 
-export interface FindingTexts {
+export interface LensFindingTexts {
   readonly tone: LensFinding['tone'];
   /** The default is `inferred`. Declare `confirmed` only for a finding that was reproduced with the real product. */
   readonly confidence?: Confidence;
-  readonly title: Words;
+  readonly title: BilingualTemplate;
   /** Explains the consequences of the problem. */
-  readonly text: Words;
-  readonly steps?: readonly StepTexts[];
+  readonly text: BilingualTemplate;
+  readonly steps?: readonly RemediationStepTexts[];
 }
 
 /** A znode, server or other item that a finding is about. */
-export interface Subject {
+export interface LensFindingSubject {
   readonly name: string;
   readonly path: string;
   readonly session?: bigint | null | undefined;
@@ -36,7 +36,7 @@ export interface Subject {
  * Lowers a finding's confidence to at most `limit`, and removes the destructive steps that the new confidence does not
  * justify.
  */
-export function limitConfidence(finding: LensFinding, limit: Confidence): LensFinding {
+export function capFindingConfidence(finding: LensFinding, limit: Confidence): LensFinding {
   const confidence = weakestConfidence([finding.confidence, limit]);
   const steps = finding.steps.filter((step) => !step.destructive || allowsDestructiveAdvice(confidence));
   return { ...finding, confidence, steps };
@@ -47,61 +47,61 @@ export function limitConfidence(finding: LensFinding, limit: Confidence): LensFi
  * subjects. The templates can use `n`, `names`, the first subject's `name` and `path`, and the parameters from
  * `getParams`.
  */
-export function findingsBy<Code extends string>(texts: Readonly<Record<Code, FindingTexts>>) {
-  return <S extends Subject>(code: Code, subjects: readonly S[], factsOf?: (first: S) => Facts): LensFinding[] => {
+export function createLensFindingFactory<Code extends string>(texts: Readonly<Record<Code, LensFindingTexts>>) {
+  return <S extends LensFindingSubject>(code: Code, subjects: readonly S[], getParams?: (first: S) => LensTemplateParams): LensFinding[] => {
     const [first] = subjects;
     if (first === undefined) return [];
     const { tone, confidence = 'inferred', title, text, steps = [] } = texts[code];
-    const facts = {
+    const params = {
       n: subjects.length,
-      names: some(subjects.map(({ name }) => name)),
+      names: formatNameList(subjects.map(({ name }) => name)),
       name: first.name,
       path: first.path,
-      ...factsOf?.(first),
+      ...getParams?.(first),
     };
     const finding: LensFinding = {
       code,
       tone,
       confidence,
-      title: say(title, facts),
-      text: say(text, facts),
+      title: renderBilingual(title, params),
+      text: renderBilingual(text, params),
       session: first.session ?? null,
-      paths: [...new Set(subjects.map(({ path }) => path))].slice(0, PATHS_MAX),
+      paths: [...new Set(subjects.map(({ path }) => path))].slice(0, MAX_PATHS_PER_FINDING),
       steps: steps.map(([en, zh, command, risk]) => ({
-        text: say([en, zh], facts),
-        command: command === undefined ? null : commandOf(command, facts),
+        text: renderBilingual([en, zh], params),
+        command: command === undefined ? null : renderCommandTemplate(command, params),
         destructive: risk === 'destructive',
       })),
     };
-    return [limitConfidence(finding, weakestConfidence(subjects.map((subject) => subject.confidence ?? 'confirmed')))];
+    return [capFindingConfidence(finding, weakestConfidence(subjects.map((subject) => subject.confidence ?? 'confirmed')))];
   };
 }
 
-export interface TableTexts<Column extends string = string, Subset extends string = string> {
+export interface LensTableTexts<Column extends string = string, Subset extends string = string> {
   readonly key: string;
-  readonly title: Words;
+  readonly title: BilingualTemplate;
   readonly columns: Readonly<Record<Column, readonly [en: string, zh: string, kind: LensColumn['kind']]>>;
   /** The labels of the row filters, one for each kind of problem, most severe first. */
-  readonly subsets?: Readonly<Record<Subset, Words>>;
+  readonly subsets?: Readonly<Record<Subset, BilingualTemplate>>;
 }
 
-export interface Row<Column extends string, Subset extends string> {
+export interface LensTableRowInput<Column extends string, Subset extends string> {
   readonly path: string | null;
   readonly session?: bigint | null | undefined;
-  readonly cells: Readonly<Record<Column, Cell | undefined>>;
+  readonly cells: Readonly<Record<Column, LensCell | undefined>>;
   readonly is?: Readonly<Record<Subset, boolean>>;
-  readonly fields?: Fields;
+  readonly fields?: DisplayFields;
 }
 
 /** Builds a table with one row per item. Rows in the most severe subset come first. */
-export function tableOf<Item, Column extends string, Subset extends string = never>(
-  texts: TableTexts<Column, Subset>,
+export function buildLensTable<Item, Column extends string, Subset extends string = never>(
+  texts: LensTableTexts<Column, Subset>,
   items: readonly Item[],
-  rowOf: (item: Item) => NoInfer<Row<Column, Subset>>,
+  toRow: (item: Item) => NoInfer<LensTableRowInput<Column, Subset>>,
 ): LensTable {
   const keys = Object.keys(texts.columns) as Column[];
-  const subsets = Object.entries<Words>(texts.subsets ?? {}) as [Subset, Words][];
-  const rows = items.map(rowOf).map(({ path, session = null, cells, is, fields = [] }) => ({
+  const subsets = Object.entries<BilingualTemplate>(texts.subsets ?? {}) as [Subset, BilingualTemplate][];
+  const rows = items.map(toRow).map(({ path, session = null, cells, is, fields = [] }) => ({
     path,
     session,
     fields,
@@ -112,16 +112,16 @@ export function tableOf<Item, Column extends string, Subset extends string = nev
     worst === undefined ? subsets.length : subsets.findIndex(([key]) => key === worst);
   return {
     key: texts.key,
-    title: say(texts.title),
+    title: renderBilingual(texts.title),
     rows: rows.sort((a, b) => rank(a) - rank(b)),
     columns: keys.map((key) => {
       const [en, zh, kind] = texts.columns[key];
       return { key, label: { en, zh }, kind };
     }),
     subsets: subsets
-      .map(([key, words]) => ({
+      .map(([key, template]) => ({
         key,
-        label: say(words),
+        label: renderBilingual(template),
         count: rows.filter((row) => row.subsets.includes(key)).length,
       }))
       .filter(({ count }) => count > 0),
@@ -129,17 +129,17 @@ export function tableOf<Item, Column extends string, Subset extends string = nev
 }
 
 /** Creates a cell that is coloured as an error (`wrong`), a warning (`risky`) or a leader (`leads`). */
-export const toned = (tone: 'wrong' | 'risky' | 'leads', words: Words | string, facts?: Facts): Cell => ({
+export const createHighlightedCell = (tone: 'wrong' | 'risky' | 'leads', template: BilingualTemplate | string, params?: LensTemplateParams): LensCell => ({
   tone,
-  text: typeof words === 'string' ? words : say(words, facts),
+  text: typeof template === 'string' ? template : renderBilingual(template, params),
 });
 
-export const NONE = say(['none', '无']);
+export const LOCALIZED_NONE = renderBilingual(['none', '无']);
 
 /** @param answer The answer, or undefined if it is unknown. */
-export const answerTo = (question: Words, answer: Phrase | undefined, path: string | null = null): LensAnswer => ({
-  question: say(question),
-  answer: answer ?? say(['not known', '未知']),
+export const createLensAnswer = (question: BilingualTemplate, answer: LocalizedText | undefined, path: string | null = null): LensAnswer => ({
+  question: renderBilingual(question),
+  answer: answer ?? renderBilingual(['not known', '未知']),
   path,
 });
 
@@ -147,19 +147,19 @@ export const answerTo = (question: Words, answer: Phrase | undefined, path: stri
  * Formats the subjects' names. If there are no subjects, returns "none" when `isComplete` is true and undefined
  * otherwise.
  */
-export function namesOr(subjects: readonly { readonly name: string }[], allSeen: boolean): Phrase | undefined {
-  if (subjects.length > 0) return some(subjects.map(({ name }) => name));
-  return allSeen ? NONE : undefined;
+export function formatNamesOrNone(subjects: readonly { readonly name: string }[], isComplete: boolean): LocalizedText | undefined {
+  if (subjects.length > 0) return formatNameList(subjects.map(({ name }) => name));
+  return isComplete ? LOCALIZED_NONE : undefined;
 }
 
 /** Groups items by key and preserves their order. An item with several keys appears in each of those groups. */
-export function grouped<Item>(
+export function groupByKeys<Item>(
   items: readonly Item[],
-  keysOf: (item: Item) => string | readonly string[],
+  getKeys: (item: Item) => string | readonly string[],
 ): Map<string, Item[]> {
   const groups = new Map<string, Item[]>();
   for (const item of items) {
-    for (const key of [keysOf(item)].flat()) {
+    for (const key of [getKeys(item)].flat()) {
       if (groups.get(key)?.push(item) === undefined) groups.set(key, [item]);
     }
   }

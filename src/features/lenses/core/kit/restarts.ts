@@ -8,5 +8,5 @@ export const RESTART_GRACE_MS = 5 * MINUTE_MS;
 export const ELECTION_GRACE_MS = MINUTE_MS;
 
 /** Returns false for an unknown age, so that a file without timestamps cannot hide an outage. */
-export const isRecent = (ageMs: number | null | undefined, graceMs: number): boolean =>
+export const isWithinGracePeriod = (ageMs: number | null | undefined, graceMs: number): boolean =>
   ageMs != null && ageMs < graceMs;

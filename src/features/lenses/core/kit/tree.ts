@@ -5,13 +5,13 @@
 
 import type { Stat } from '../../../../core/model/stat.ts';
 import { joinPath, nodeName } from '../../../../core/model/zpath.ts';
-import { mapPooled } from '../../../../core/tasks/pool.ts';
-import { parseObject, type Json } from './fields.ts';
-import type { Reader, Seen } from './reader.ts';
+import { mapWithConcurrency } from '../../../../core/tasks/pool.ts';
+import { tryParseJsonObject, type UntypedJsonObject } from './fields.ts';
+import type { LensReader, NullableOrUnknown } from './reader.ts';
 
-const AT_ONCE_MAX = 32;
+const MAX_CONCURRENCY = 32;
 
-export interface NodeFacts {
+export interface LensNodeInfo {
   readonly path: string;
   readonly name: string;
   readonly stat: Stat;
@@ -25,26 +25,26 @@ export interface NodeFacts {
   readonly unchangedMs: number | null;
 }
 
-export interface ZNode extends NodeFacts {
+export interface LensNode extends LensNodeInfo {
   readonly data: Uint8Array;
   readonly text: string;
 }
 
-export interface JsonZNode extends NodeFacts {
-  readonly json: Json;
+export interface LensJsonNode extends LensNodeInfo {
+  readonly json: UntypedJsonObject;
 }
 
-export class Tree {
-  readonly reader: Reader;
+export class LensTree {
+  readonly reader: LensReader;
   readonly root: string;
 
-  constructor(reader: Reader, root: string) {
+  constructor(reader: LensReader, root: string) {
     this.reader = reader;
     this.root = root;
   }
 
   /** Returns this tree for reading ephemeral znodes, or undefined if the source does not contain them. */
-  get live(): Tree | undefined {
+  get live(): LensTree | undefined {
     if (this.reader.source.hasEphemerals) return this;
     this.reader.missedEphemerals = true;
     return undefined;
@@ -55,40 +55,40 @@ export class Tree {
     return path.startsWith('/') ? path : joinPath(this.root, path);
   }
 
-  at(path: string): Tree {
-    return new Tree(this.reader, this.path(path));
+  subtree(path: string): LensTree {
+    return new LensTree(this.reader, this.path(path));
   }
 
   /**
    * Lists a znode's children. Returns an empty list if the znode does not exist, and undefined if its children are
    * unknown.
    */
-  async names(path: string): Promise<readonly string[] | undefined> {
-    const names = await this.reader.names(this.path(path));
+  async listChildren(path: string): Promise<readonly string[] | undefined> {
+    const names = await this.reader.listChildren(this.path(path));
     return names === null ? [] : names;
   }
 
   /** Counts a znode's children without listing them. */
-  async count(path: string): Promise<number | undefined> {
+  async countChildren(path: string): Promise<number | undefined> {
     const stat = await this.reader.stat(this.path(path));
     return stat === null ? 0 : stat?.numChildren;
   }
 
-  async stat(path: string): Promise<Seen<NodeFacts>> {
+  async stat(path: string): Promise<NullableOrUnknown<LensNodeInfo>> {
     const stat = await this.reader.stat(this.path(path));
-    return stat && this.#facts(path, stat);
+    return stat && this.#createNodeInfo(path, stat);
   }
 
-  async read(path: string): Promise<Seen<ZNode>> {
+  async read(path: string): Promise<NullableOrUnknown<LensNode>> {
     const node = await this.reader.read(this.path(path));
-    return node && { ...this.#facts(path, node.stat), data: node.data, text: node.text };
+    return node && { ...this.#createNodeInfo(path, node.stat), data: node.data, text: node.text };
   }
 
   /**
    * Reads a leader's znode. If it is missing, waits and reads it again, so that a brief handover is not reported as an
    * outage.
    */
-  async readLeader<T>(path: string, read: (path: string) => Promise<Seen<T>>): Promise<Seen<T>> {
+  async readLeader<T>(path: string, read: (path: string) => Promise<NullableOrUnknown<T>>): Promise<NullableOrUnknown<T>> {
     const leader = await read(path);
     if (leader !== null) return leader;
     await this.reader.waitForHandover(this.path(path));
@@ -99,36 +99,36 @@ export class Tree {
    * Reads a znode as a JSON object, treating an empty value as `{}`. If the value is not an object or lacks
    * `requiredField`, it is recorded as malformed and the result is undefined.
    */
-  async json(path: string, needs?: string): Promise<Seen<JsonZNode>> {
+  async readJson(path: string, requiredField?: string): Promise<NullableOrUnknown<LensJsonNode>> {
     const node = await this.read(path);
     if (node == null) return node;
-    const json = node.text.trim() === '' ? {} : parseObject(node.text);
-    if (json !== null && (needs === undefined || json[needs] != null)) return { ...this.#facts(path, node.stat), json };
+    const json = node.text.trim() === '' ? {} : tryParseJsonObject(node.text);
+    if (json !== null && (requiredField === undefined || json[requiredField] != null)) return { ...this.#createNodeInfo(path, node.stat), json };
     this.reader.malformed.add(node.path);
     return undefined;
   }
 
   /** Maps items with limited concurrency, and drops null and undefined results. Do not nest calls to this method. */
-  async each<Item, Result>(
+  async mapConcurrently<Item, Result>(
     items: readonly Item[] | undefined,
     task: (item: Item) => Promise<Result>,
   ): Promise<NonNullable<Result>[]> {
-    return (await mapPooled(items ?? [], AT_ONCE_MAX, this.reader.source.signal, task)).filter(
+    return (await mapWithConcurrency(items ?? [], MAX_CONCURRENCY, this.reader.source.signal, task)).filter(
       (result) => result != null,
     );
   }
 
-  #facts(relative: string, stat: Stat): NodeFacts {
+  #createNodeInfo(relative: string, stat: Stat): LensNodeInfo {
     const path = this.path(relative);
-    const since = (time: bigint): number | null =>
+    const getAgeMs = (time: bigint): number | null =>
       time <= 0n ? null : Math.max(0, this.reader.source.atMs - Number(time));
     return {
       path,
       name: nodeName(path),
       stat,
       session: stat.ephemeralOwner === 0n ? null : stat.ephemeralOwner,
-      ageMs: since(stat.ctime),
-      unchangedMs: since(stat.mtime),
+      ageMs: getAgeMs(stat.ctime),
+      unchangedMs: getAgeMs(stat.mtime),
     };
   }
 }

@@ -1,17 +1,17 @@
 /** Reads the znodes of a Patroni cluster (`patroni/dcs/__init__.py`). */
 
 import { joinPath, nodeName, parentPath } from '../../../../core/model/zpath.ts';
-import { asList, asNumber, asObject, asText, commaList, parseAny, type Json } from '../kit/fields.ts';
-import type { Seen } from '../kit/reader.ts';
-import type { JsonZNode, Tree, ZNode } from '../kit/tree.ts';
-import { toMember, type LeaderStatus, type Member } from './member.ts';
+import { asArrayOrEmpty, asInteger, asObjectOrEmpty, asStringOrEmpty, splitCommaList, tryParseJson, type UntypedJsonObject } from '../kit/fields.ts';
+import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { LensJsonNode, LensTree, LensNode } from '../kit/tree.ts';
+import { toPatroniMember, type PatroniLeaderStatus, type PatroniMember } from './member.ts';
 
 /** Patroni's defaults of maximum_lag_on_failover and ttl. */
 const DEFAULT_MAX_LAG_BYTES = 1_048_576;
 const DEFAULT_TTL_SECONDS = 30;
 
 /** The content of the `sync` znode. Names are in lower case, because Patroni ignores their case. */
-export interface SyncState {
+export interface PatroniSyncState {
   readonly leader: string;
   readonly standbys: readonly string[];
   readonly isStrict: boolean;
@@ -20,58 +20,58 @@ export interface SyncState {
   readonly unchangedMs: number | null;
 }
 
-export interface Cluster {
+export interface PatroniClusterState {
   readonly scope: string;
   /** The Citus group, or null in a plain cluster. */
   readonly group: string | null;
-  readonly leader: Seen<ZNode>;
-  readonly initialize: Seen<ZNode>;
-  readonly config: Seen<JsonZNode>;
-  readonly failover: Seen<JsonZNode>;
-  readonly status: LeaderStatus;
+  readonly leader: NullableOrUnknown<LensNode>;
+  readonly initialize: NullableOrUnknown<LensNode>;
+  readonly config: NullableOrUnknown<LensJsonNode>;
+  readonly failover: NullableOrUnknown<LensJsonNode>;
+  readonly status: PatroniLeaderStatus;
   /** The synchronous replication state, or null unless synchronous mode is in effect. */
-  readonly sync: SyncState | null;
+  readonly sync: PatroniSyncState | null;
   readonly isPaused: boolean;
   /** Patroni's `ttl`. Within this time, every live member reacts to a change and reports the result. */
   readonly ttlMs: number;
   readonly maxLagBytes: number;
   /** With check_timeline, the oldest timeline from which a replica may be promoted. Otherwise 0. */
   readonly minTimeline: number;
-  readonly members: readonly Member[];
+  readonly members: readonly PatroniMember[];
   readonly hasAllMembers: boolean;
   /** The timeline, position, reason, time and new leader of each promotion. */
   readonly history: readonly (readonly unknown[])[] | undefined;
 }
 
-const isOn = (value: unknown): boolean => /^(true|on|yes|1)$/i.test(asText(value));
+const isOn = (value: unknown): boolean => /^(true|on|yes|1)$/i.test(asStringOrEmpty(value));
 
-export const listReplicas = ({ members, leader }: Cluster): Member[] =>
+export const listPatroniReplicas = ({ members, leader }: PatroniClusterState): PatroniMember[] =>
   members.filter(({ name }) => name !== leader?.text);
-export const findLeader = ({ members, leader }: Cluster): Member | undefined =>
+export const findPatroniLeader = ({ members, leader }: PatroniClusterState): PatroniMember | undefined =>
   members.find(({ name }) => name === leader?.text);
-export const isSyncStandby = ({ sync }: Cluster, { name }: Member): boolean =>
+export const isPatroniSyncStandby = ({ sync }: PatroniClusterState, { name }: PatroniMember): boolean =>
   sync?.standbys.includes(name.toLowerCase()) === true;
 
 /** Reads the whole cluster, which has about a dozen znodes. */
-export async function readCluster(tree: Tree): Promise<Cluster> {
+export async function readPatroniCluster(tree: LensTree): Promise<PatroniClusterState> {
   const [leader, initialize, config, failover, sync, status, historyNode, names] = await Promise.all([
     tree.live?.read('leader'),
     tree.read('initialize'),
-    tree.json('config'),
-    tree.json('failover'),
-    tree.json('sync'),
+    tree.readJson('config'),
+    tree.readJson('failover'),
+    tree.readJson('sync'),
     readStatus(tree),
     tree.read('history'),
-    tree.live?.names('members'),
+    tree.live?.listChildren('members'),
   ]);
-  const settings: Json = config?.json ?? {};
-  const source = asObject(settings['standby_cluster']);
+  const settings: UntypedJsonObject = config?.json ?? {};
+  const source = asObjectOrEmpty(settings['standby_cluster']);
   const isStandbyCluster = ['host', 'port', 'restore_command'].some((key) => Boolean(source[key]));
-  const ttlMs = (asNumber(settings['ttl']) ?? DEFAULT_TTL_SECONDS) * 1_000;
+  const ttlMs = (asInteger(settings['ttl']) ?? DEFAULT_TTL_SECONDS) * 1_000;
   const maxLagBytes =
-    config === undefined ? Infinity : (asNumber(settings['maximum_lag_on_failover']) ?? DEFAULT_MAX_LAG_BYTES);
-  const nodes = await tree.each(names, (name) => tree.json(`members/${name}`));
-  const history = historyNode === undefined ? undefined : asList(parseAny(historyNode?.text ?? '')).map(asList);
+    config === undefined ? Infinity : (asInteger(settings['maximum_lag_on_failover']) ?? DEFAULT_MAX_LAG_BYTES);
+  const nodes = await tree.mapConcurrently(names, (name) => tree.readJson(`members/${name}`));
+  const history = historyNode === undefined ? undefined : asArrayOrEmpty(tryParseJson(historyNode?.text ?? '')).map(asArrayOrEmpty);
   const checksTimeline = isOn(settings['check_timeline']) && !isStandbyCluster;
   return {
     ...(await readIdentity(tree)),
@@ -86,14 +86,14 @@ export async function readCluster(tree: Tree): Promise<Cluster> {
     // A standby cluster ignores synchronous_mode (`GlobalConfig.is_synchronous_mode`).
     sync: isStandbyCluster ? null : toSyncState(settings, sync),
     isPaused: isOn(settings['pause']),
-    minTimeline: checksTimeline ? (asNumber(history?.at(-1)?.[0]) ?? 0) + 1 : 0,
-    members: nodes.map((node) => toMember(node, { status, ttlMs, maxLagBytes })),
+    minTimeline: checksTimeline ? (asInteger(history?.at(-1)?.[0]) ?? 0) + 1 : 0,
+    members: nodes.map((node) => toPatroniMember(node, { status, ttlMs, maxLagBytes })),
     hasAllMembers: names?.length === nodes.length,
   };
 }
 
 /** A Citus cluster is stored as NAMESPACE/SCOPE/GROUP, and its coordinator is group 0. */
-async function readIdentity(tree: Tree): Promise<Pick<Cluster, 'scope' | 'group'>> {
+async function readIdentity(tree: LensTree): Promise<Pick<PatroniClusterState, 'scope' | 'group'>> {
   const name = nodeName(tree.root);
   const parent = parentPath(tree.root) ?? '/';
   const isGroup =
@@ -102,26 +102,26 @@ async function readIdentity(tree: Tree): Promise<Pick<Cluster, 'scope' | 'group'
   return { scope: (isGroup ? nodeName(parent) : name) || 'SCOPE', group: isGroup ? name : null };
 }
 
-async function readStatus(tree: Tree): Promise<LeaderStatus> {
-  const status = await tree.json('status');
+async function readStatus(tree: LensTree): Promise<PatroniLeaderStatus> {
+  const status = await tree.readJson('status');
   // Releases before 2.1 write only the position, to another znode.
   const legacy = status === null ? await tree.read('optime/leader') : undefined;
   return {
-    position: asNumber(status?.json['optime'] ?? legacy?.text),
-    slots: asObject(status?.json['slots']),
+    position: asInteger(status?.json['optime'] ?? legacy?.text),
+    slots: asObjectOrEmpty(status?.json['slots']),
     unchangedMs: (status ?? legacy)?.unchangedMs ?? null,
   };
 }
 
-function toSyncState(settings: Json, node: Seen<JsonZNode>): SyncState | null {
-  const isQuorum = asText(settings['synchronous_mode']).toLowerCase() === 'quorum';
-  const leader = asText(node?.json['leader']).toLowerCase();
+function toSyncState(settings: UntypedJsonObject, node: NullableOrUnknown<LensJsonNode>): PatroniSyncState | null {
+  const isQuorum = asStringOrEmpty(settings['synchronous_mode']).toLowerCase() === 'quorum';
+  const leader = asStringOrEmpty(node?.json['leader']).toLowerCase();
   if (node == null || leader === '' || !(isQuorum || isOn(settings['synchronous_mode']))) return null;
   return {
     leader,
-    standbys: commaList(node.json['sync_standby']).map((name) => name.toLowerCase()),
+    standbys: splitCommaList(node.json['sync_standby']).map((name) => name.toLowerCase()),
     isStrict: isOn(settings['synchronous_mode_strict']),
-    quorum: isQuorum ? (asNumber(node.json['quorum']) ?? 0) : null,
+    quorum: isQuorum ? (asInteger(node.json['quorum']) ?? 0) : null,
     unchangedMs: node.unchangedMs,
   };
 }

@@ -1,18 +1,18 @@
 /** The findings of the Patroni lens. The product tests reproduce each confirmed finding with a real Patroni. */
 
-import type { FindingTexts, StepTexts } from '../kit/report.ts';
+import type { LensFindingTexts, RemediationStepTexts } from '../kit/report.ts';
 
 /** In a command, `{cluster}` is replaced with the arguments that select the cluster. */
-const RESUME: StepTexts = [
+const RESUME: RemediationStepTexts = [
   'When the maintenance is finished, resume automatic failover.',
   '维护结束后，恢复自动故障切换。',
   'patronictl resume {cluster}',
 ];
-const READ_LOGS: StepTexts = [
+const READ_LOGS: RemediationStepTexts = [
   'Look for the cause in the Patroni and PostgreSQL logs on {name}.',
   '在 {name} 的 Patroni 和 PostgreSQL 日志中查找原因。',
 ];
-const REINITIALIZE: StepTexts = [
+const REINITIALIZE: RemediationStepTexts = [
   'If its data is damaged or has diverged, or the WAL that it needs is gone, rebuild the replica. This erases the data directory of {name}.',
   '如果其数据已损坏或分叉，或所需的 WAL 已被删除，请重建该备库。这会清空 {name} 的数据目录。',
   'patronictl reinit {cluster} {name}',
@@ -227,19 +227,19 @@ const FINDINGS = {
       ],
     ],
   },
-} as const satisfies Record<string, FindingTexts>;
+} as const satisfies Record<string, LensFindingTexts>;
 
-export type FindingCode = keyof typeof FINDINGS;
+export type PatroniFindingCode = keyof typeof FINDINGS;
 
 /** @param clusterArguments The template for the patronictl arguments that select the cluster. */
-export function createFindingTexts(clusterArguments: string): Record<FindingCode, FindingTexts> {
-  const fill = ([en, zh, command, risk]: StepTexts): StepTexts => {
+export function createPatroniFindingTexts(clusterArguments: string): Record<PatroniFindingCode, LensFindingTexts> {
+  const fill = ([en, zh, command, risk]: RemediationStepTexts): RemediationStepTexts => {
     const filled = command?.replace('{cluster}', clusterArguments);
     return risk === undefined ? [en, zh, filled] : [en, zh, filled, risk];
   };
-  const entries = Object.entries<FindingTexts>(FINDINGS).map(([code, texts]) => [
+  const entries = Object.entries<LensFindingTexts>(FINDINGS).map(([code, texts]) => [
     code,
     { ...texts, steps: texts.steps?.map(fill) ?? [] },
   ]);
-  return Object.fromEntries(entries) as Record<FindingCode, FindingTexts>;
+  return Object.fromEntries(entries) as Record<PatroniFindingCode, LensFindingTexts>;
 }

@@ -3,25 +3,25 @@
  */
 
 import type { LensFinding } from '../../contract.ts';
-import { asText } from '../kit/fields.ts';
-import { joined, say, size, span, type Facts } from '../kit/phrases.ts';
-import { findingsBy, type Subject } from '../kit/report.ts';
+import { asStringOrEmpty } from '../kit/fields.ts';
+import { joinLocalizedTexts, renderBilingual, formatDecimalBytes, formatLocalizedDuration, type LensTemplateParams } from '../kit/phrases.ts';
+import { createLensFindingFactory, type LensFindingSubject } from '../kit/report.ts';
 import { keepDestructiveStepsIf } from '../kit/steps.ts';
-import type { Tree } from '../kit/tree.ts';
-import { findLeader, isSyncStandby, listReplicas, type Cluster } from './cluster.ts';
-import { createFindingTexts, type FindingCode } from './finding-texts.ts';
-import { hasLasted, type Member } from './member.ts';
-import { findBestCandidate, findObstacle, isCatchingUp } from './promotion.ts';
-import { WORDS } from './texts.ts';
+import type { LensTree } from '../kit/tree.ts';
+import { findPatroniLeader, isPatroniSyncStandby, listPatroniReplicas, type PatroniClusterState } from './cluster.ts';
+import { createPatroniFindingTexts, type PatroniFindingCode } from './finding-texts.ts';
+import { hasLastedAtLeast, type PatroniMember } from './member.ts';
+import { findBestPromotionCandidate, findPromotionObstacle, isPatroniReplicaCatchingUp } from './promotion.ts';
+import { PATRONI_LABELS } from './texts.ts';
 
-const plainFinding = findingsBy(createFindingTexts('{scope}'));
-const citusFinding = findingsBy(createFindingTexts('{scope} --group {group}'));
+const createPlainFindings = createLensFindingFactory(createPatroniFindingTexts('{scope}'));
+const createCitusFindings = createLensFindingFactory(createPatroniFindingTexts('{scope} --group {group}'));
 
-export function findProblems(cluster: Cluster, tree: Tree): LensFinding[] {
+export function findPatroniProblems(cluster: PatroniClusterState, tree: LensTree): LensFinding[] {
   const { leader, failover, isPaused } = cluster;
-  const at = asText(failover?.json['scheduled_at']);
-  const to = asText(failover?.json['member']) || say(WORDS.anyReplica);
-  const reportIf = (applies: boolean, code: FindingCode, path: string, facts?: Facts): LensFinding[] =>
+  const at = asStringOrEmpty(failover?.json['scheduled_at']);
+  const to = asStringOrEmpty(failover?.json['member']) || renderBilingual(PATRONI_LABELS.anyReplica);
+  const reportIf = (applies: boolean, code: PatroniFindingCode, path: string, facts?: LensTemplateParams): LensFinding[] =>
     report(cluster, code, applies ? [{ name: '', path: tree.path(path) }] : [], facts);
   return [
     ...(leader === null ? explainMissingLeader(cluster, tree) : []),
@@ -34,94 +34,94 @@ export function findProblems(cluster: Cluster, tree: Tree): LensFinding[] {
   ];
 }
 
-function report(cluster: Cluster, code: FindingCode, subjects: readonly Subject[], facts?: Facts): LensFinding[] {
+function report(cluster: PatroniClusterState, code: PatroniFindingCode, subjects: readonly LensFindingSubject[], facts?: LensTemplateParams): LensFinding[] {
   const { scope, group, ttlMs } = cluster;
-  const finding = group === null ? plainFinding : citusFinding;
-  return finding(code, subjects, () => ({ scope, group: group ?? '', ttl: span(ttlMs), ...facts }));
+  const createFindings = group === null ? createPlainFindings : createCitusFindings;
+  return createFindings(code, subjects, () => ({ scope, group: group ?? '', ttl: formatLocalizedDuration(ttlMs), ...facts }));
 }
 
-const isEveryReplicaBlocked = (cluster: Cluster): boolean =>
+const isEveryReplicaBlocked = (cluster: PatroniClusterState): boolean =>
   cluster.hasAllMembers &&
-  listReplicas(cluster).every((member) => findObstacle(cluster, member)?.isTransient === false);
+  listPatroniReplicas(cluster).every((member) => findPromotionObstacle(cluster, member)?.isTransient === false);
 
-function listObstacles(cluster: Cluster): Facts {
-  const replicas = listReplicas(cluster);
-  const reasons = replicas.flatMap((member) => findObstacle(cluster, member)?.reason ?? []);
-  return { reasons: replicas.length === 0 ? say(WORDS.noReplica) : joined(reasons, ['; ', '；']) };
+function listObstacles(cluster: PatroniClusterState): LensTemplateParams {
+  const replicas = listPatroniReplicas(cluster);
+  const reasons = replicas.flatMap((member) => findPromotionObstacle(cluster, member)?.reason ?? []);
+  return { reasons: replicas.length === 0 ? renderBilingual(PATRONI_LABELS.noReplica) : joinLocalizedTexts(reasons, ['; ', '；']) };
 }
 
-function classifyMissingLeader(cluster: Cluster): FindingCode {
+function classifyMissingLeader(cluster: PatroniClusterState): PatroniFindingCode {
   const { members, hasAllMembers, initialize, failover, status, isPaused, ttlMs } = cluster;
   if (hasAllMembers && members.length === 0) return 'noMembers';
-  const isEmpty = ({ json }: Member): boolean => json['role'] === 'uninitialized';
+  const isEmpty = ({ json }: PatroniMember): boolean => json['role'] === 'uninitialized';
   const isIdle = hasAllMembers && members.every(({ state }) => state === 'stopped') && members.some(isEmpty);
   if (initialize?.text === '')
-    return isIdle && hasLasted(initialize.ageMs, ttlMs) ? 'waitsForBootstrap' : 'bootstrapping';
-  if (initialize === null && isIdle && members.some(({ ageMs }) => !hasLasted(ageMs, ttlMs))) return 'bootstrapping';
+    return isIdle && hasLastedAtLeast(initialize.ageMs, ttlMs) ? 'waitsForBootstrap' : 'bootstrapping';
+  if (initialize === null && isIdle && members.some(({ ageMs }) => !hasLastedAtLeast(ageMs, ttlMs))) return 'bootstrapping';
   if (initialize && isIdle) return 'waitsForBootstrap';
   const hasRunningMember = members.some(({ phase }) => phase === 'running');
   const isRequested =
     Boolean(failover?.json['member'] ?? failover?.json['leader']) &&
     failover?.json['scheduled_at'] == null &&
-    !hasLasted(failover?.unchangedMs, ttlMs);
+    !hasLastedAtLeast(failover?.unchangedMs, ttlMs);
   if (isRequested && hasRunningMember) return 'electing';
   if (isPaused) return 'pausedWithoutLeader';
   if (isEveryReplicaBlocked(cluster)) return 'nobodyFit';
   // A leader that shuts down cleanly writes its position as its last action. A crashed leader has written nothing for
   // one ttl by the time its lock expires.
-  return hasRunningMember && !hasLasted(status.unchangedMs, ttlMs) ? 'electing' : 'noLeader';
+  return hasRunningMember && !hasLastedAtLeast(status.unchangedMs, ttlMs) ? 'electing' : 'noLeader';
 }
 
-function explainMissingLeader(cluster: Cluster, tree: Tree): LensFinding[] {
+function explainMissingLeader(cluster: PatroniClusterState, tree: LensTree): LensFinding[] {
   const code = classifyMissingLeader(cluster);
-  const best = findBestCandidate(cluster);
+  const best = findBestPromotionCandidate(cluster);
   const path = tree.path(code === 'waitsForBootstrap' ? 'initialize' : 'members');
   // A stopped member that still has its data may be about to start.
   const mayHaveData =
     code === 'waitsForBootstrap' && cluster.members.some(({ json }) => json['role'] !== 'uninitialized');
   const findings = report(cluster, code, [{ name: '', path, confidence: mayHaveData ? 'inferred' : undefined }], {
     ...listObstacles(cluster),
-    last: asText(cluster.history?.at(-1)?.[4]) || say(WORDS.lastLeader),
+    last: asStringOrEmpty(cluster.history?.at(-1)?.[4]) || renderBilingual(PATRONI_LABELS.lastLeader),
     best: best?.name ?? '',
   });
   return keepDestructiveStepsIf(code !== 'nobodyFit' || best !== undefined, findings);
 }
 
-function findMissingSyncStandby(cluster: Cluster, tree: Tree): LensFinding[] {
+function findMissingSyncStandby(cluster: PatroniClusterState, tree: LensTree): LensFinding[] {
   const { sync, hasAllMembers, ttlMs } = cluster;
   if (sync?.isStrict !== true || !hasAllMembers) return [];
   // Newer releases keep a dead standby in the sync znode, so its name there does not show that commits proceed.
-  const connected = listReplicas(cluster).filter(
+  const connected = listPatroniReplicas(cluster).filter(
     ({ phase, isReplicating }) => phase === 'running' && isReplicating !== false,
   );
-  if (connected.some((member) => isSyncStandby(cluster, member))) return [];
+  if (connected.some((member) => isPatroniSyncStandby(cluster, member))) return [];
   // The leader is about to choose a new standby, or the replicas are about to follow a new leader.
   const isChanging = connected.length > 0 || isCatchingUpAfterPromotion(cluster);
-  if (isChanging && !hasLasted(sync.unchangedMs, ttlMs)) return [];
+  if (isChanging && !hasLastedAtLeast(sync.unchangedMs, ttlMs)) return [];
   const confidence = connected.length > 0 ? 'inferred' : undefined;
   return report(cluster, 'noSyncStandby', [{ name: '', path: tree.path('sync'), confidence }]);
 }
 
-const isCatchingUpAfterPromotion = (cluster: Cluster): boolean =>
-  !hasLasted(cluster.leader?.ageMs, cluster.ttlMs) && listReplicas(cluster).some(({ phase }) => phase === 'running');
+const isCatchingUpAfterPromotion = (cluster: PatroniClusterState): boolean =>
+  !hasLastedAtLeast(cluster.leader?.ageMs, cluster.ttlMs) && listPatroniReplicas(cluster).some(({ phase }) => phase === 'running');
 
-function findMemberProblems(cluster: Cluster): LensFinding[] {
+function findMemberProblems(cluster: PatroniClusterState): LensFinding[] {
   const { leader, members, ttlMs } = cluster;
-  const current = findLeader(cluster)?.timeline ?? 0;
-  const reportMembers = (code: FindingCode, subjects: readonly Member[]): LensFinding[] => {
+  const current = findPatroniLeader(cluster)?.timeline ?? 0;
+  const reportMembers = (code: PatroniFindingCode, subjects: readonly PatroniMember[]): LensFinding[] => {
     const [first] = subjects;
     if (first === undefined) return [];
     const { state, lag = 0, timeline = 0 } = first;
-    const facts = { state, lag: size(lag), timeline: String(timeline), current: String(current) };
+    const facts = { state, lag: formatDecimalBytes(lag), timeline: String(timeline), current: String(current) };
     return keepDestructiveStepsIf(canReinitialize(cluster, first), report(cluster, code, subjects, facts));
   };
-  const replicas = listReplicas(cluster).filter(({ phase, isPrimary }) => phase === 'running' && !isPrimary);
-  const settled = replicas.filter((member) => !isCatchingUp(cluster, member));
+  const replicas = listPatroniReplicas(cluster).filter(({ phase, isPrimary }) => phase === 'running' && !isPrimary);
+  const settled = replicas.filter((member) => !isPatroniReplicaCatchingUp(cluster, member));
   const lagging = settled.filter(({ isLagging }) => isLagging === true);
   // Just after a promotion, the previous leader's znode can still say that it is a primary.
-  const isCurrent = ({ unchangedMs }: Member): boolean => hasLasted(leader?.ageMs, Math.min(ttlMs, unchangedMs ?? 0));
-  const subjects: readonly (readonly [FindingCode, readonly Member[]])[] = [
-    ['secondPrimary', listReplicas(cluster).filter((member) => member.isPrimary && isCurrent(member))],
+  const isCurrent = ({ unchangedMs }: PatroniMember): boolean => hasLastedAtLeast(leader?.ageMs, Math.min(ttlMs, unchangedMs ?? 0));
+  const subjects: readonly (readonly [PatroniFindingCode, readonly PatroniMember[]])[] = [
+    ['secondPrimary', listPatroniReplicas(cluster).filter((member) => member.isPrimary && isCurrent(member))],
     ['notRunning', members.filter(({ phase }) => phase === 'down')],
     ['oldTimeline', settled.filter(({ timeline = Infinity, isReplicating }) => timeline < current && !isReplicating)],
     ['lagging', lagging],
@@ -129,12 +129,12 @@ function findMemberProblems(cluster: Cluster): LensFinding[] {
     ['maybeLagging', replicas.filter((member) => member.isLagging !== false && !lagging.includes(member))],
     ['pendingRestart', members.filter(({ json }) => json['pending_restart'] === true)],
   ];
-  return subjects.flatMap(([code, those]) => reportMembers(code, those));
+  return subjects.flatMap(([code, affected]) => reportMembers(code, affected));
 }
 
 /** `patronictl reinit` erases a replica. It is advised only if the replica is stuck and a running leader can be copied. */
-function canReinitialize(cluster: Cluster, member: Member): boolean {
-  const leader = findLeader(cluster);
+function canReinitialize(cluster: PatroniClusterState, member: PatroniMember): boolean {
+  const leader = findPatroniLeader(cluster);
   if (leader?.phase !== 'running' || member === leader || member.isPrimary) return false;
   if (member.state === 'start failed') return true;
   return member.phase === 'running' && member.isReplicating === false && (member.unchangedMs ?? 0) >= cluster.ttlMs;

@@ -1,116 +1,116 @@
 /** Defines the lens for Patroni's PostgreSQL clusters: the leader, replication lag, and why no replica is promoted. */
 
 import type { LensAnswer, LensTable } from '../../contract.ts';
-import { asNumber, asText, fieldsOf } from '../kit/fields.ts';
-import { countOf, type Lens } from '../kit/lens.ts';
-import { counted, say, span } from '../kit/phrases.ts';
-import { answerTo, namesOr, NONE, tableOf, toned } from '../kit/report.ts';
-import type { Tree } from '../kit/tree.ts';
-import { findLeader, isSyncStandby, listReplicas, readCluster, type Cluster } from './cluster.ts';
-import { findProblems } from './findings.ts';
-import type { Member } from './member.ts';
-import { findObstacle } from './promotion.ts';
-import { NODES, QUESTIONS, TABLES, WORDS } from './texts.ts';
+import { asInteger, asStringOrEmpty, flattenToDisplayFields } from '../kit/fields.ts';
+import { countPresentNames, type Lens } from '../kit/lens.ts';
+import { formatLocalizedCounts, renderBilingual, formatLocalizedDuration } from '../kit/phrases.ts';
+import { createLensAnswer, formatNamesOrNone, LOCALIZED_NONE, buildLensTable, createHighlightedCell } from '../kit/report.ts';
+import type { LensTree } from '../kit/tree.ts';
+import { findPatroniLeader, isPatroniSyncStandby, listPatroniReplicas, readPatroniCluster, type PatroniClusterState } from './cluster.ts';
+import { findPatroniProblems } from './findings.ts';
+import type { PatroniMember } from './member.ts';
+import { findPromotionObstacle } from './promotion.ts';
+import { PATRONI_NODE_DESCRIPTIONS, PATRONI_QUESTIONS, PATRONI_TABLE_TEXTS, PATRONI_LABELS } from './texts.ts';
 
 /** Returns the host and port of `conn_url`. The user info is removed, because old releases include a password. */
-const addressOf = (member: Member | undefined): string =>
-  asText(member?.json['conn_url'])
+const getMemberAddress = (member: PatroniMember | undefined): string =>
+  asStringOrEmpty(member?.json['conn_url'])
     .replace(/^\w+:\/\/(.*@)?/s, '')
     .split('/', 1)[0] ?? '';
 
-export const patroni: Lens = {
+export const patroniLens: Lens = {
   id: 'patroni',
   name: 'Patroni',
   // The longer patterns match the groups of a Citus cluster.
-  usual: ['service/*', '*patroni*/*', 'service/*/[0-9]*', '*patroni*/*/[0-9]*'],
-  telltales: ['initialize', 'members'],
-  nodes: NODES,
+  defaultPaths: ['service/*', '*patroni*/*', 'service/*/[0-9]*', '*patroni*/*/[0-9]*'],
+  markerNames: ['initialize', 'members'],
+  nodes: PATRONI_NODE_DESCRIPTIONS,
 
   async recognise(tree, names) {
-    if (!names.includes('members') || countOf(names, ['initialize', 'config', 'leader', 'status', 'optime']) === 0)
+    if (!names.includes('members') || countPresentNames(names, ['initialize', 'config', 'leader', 'status', 'optime']) === 0)
       return null;
-    const members = await tree.live?.names('members');
-    const member = members?.[0] === undefined ? undefined : await tree.json(`members/${members[0]}`);
+    const members = await tree.live?.listChildren('members');
+    const member = members?.[0] === undefined ? undefined : await tree.readJson(`members/${members[0]}`);
     const certain =
-      asText(member?.json['conn_url']).startsWith('postgres') ||
-      (/^\d{18,20}$/.test((await tree.read('initialize'))?.text ?? '') && (await tree.json('config')) != null);
+      asStringOrEmpty(member?.json['conn_url']).startsWith('postgres') ||
+      (/^\d{18,20}$/.test((await tree.read('initialize'))?.text ?? '') && (await tree.readJson('config')) != null);
     return certain
-      ? { certain, brief: members === undefined ? 'PostgreSQL' : counted([WORDS.members, members.length]) }
+      ? { certain, brief: members === undefined ? 'PostgreSQL' : formatLocalizedCounts([PATRONI_LABELS.members, members.length]) }
       : null;
   },
 
   async read(tree) {
-    const cluster = await readCluster(tree);
+    const cluster = await readPatroniCluster(tree);
     const { leader } = cluster;
     return {
       headline:
-        leader === undefined ? null : say(leader === null ? WORDS.noLeader : WORDS.leads, { name: leader?.text ?? '' }),
-      findings: findProblems(cluster, tree),
-      answers: answersOf(cluster, tree),
-      tables: tablesOf(cluster, tree),
+        leader === undefined ? null : renderBilingual(leader === null ? PATRONI_LABELS.noLeader : PATRONI_LABELS.leads, { name: leader?.text ?? '' }),
+      findings: findPatroniProblems(cluster, tree),
+      answers: buildAnswers(cluster, tree),
+      tables: buildTables(cluster, tree),
     };
   },
 };
 
-function answersOf(cluster: Cluster, tree: Tree): LensAnswer[] {
+function buildAnswers(cluster: PatroniClusterState, tree: LensTree): LensAnswer[] {
   const { leader, history, config, isPaused } = cluster;
   const last = history?.at(-1);
   const leads =
     leader &&
-    say(WORDS.leader, { name: leader.text, address: addressOf(findLeader(cluster)) || '?', age: span(leader.ageMs) });
+    renderBilingual(PATRONI_LABELS.leader, { name: leader.text, address: getMemberAddress(findPatroniLeader(cluster)) || '?', age: formatLocalizedDuration(leader.ageMs) });
   return [
-    answerTo(QUESTIONS.leader, leads === null ? NONE : leads, leader?.path),
-    answerTo(
-      QUESTIONS.successors,
-      tree.reader.isWhole
-        ? namesOr(
-            listReplicas(cluster).filter((member) => findObstacle(cluster, member) === null),
+    createLensAnswer(PATRONI_QUESTIONS.leader, leads === null ? LOCALIZED_NONE : leads, leader?.path),
+    createLensAnswer(
+      PATRONI_QUESTIONS.successors,
+      tree.reader.hasReadEverything
+        ? formatNamesOrNone(
+            listPatroniReplicas(cluster).filter((member) => findPromotionObstacle(cluster, member) === null),
             true,
           )
         : undefined,
     ),
-    answerTo(
-      QUESTIONS.automatic,
-      config === undefined ? undefined : say(isPaused ? WORDS.off : WORDS.on),
+    createLensAnswer(
+      PATRONI_QUESTIONS.automatic,
+      config === undefined ? undefined : renderBilingual(isPaused ? PATRONI_LABELS.off : PATRONI_LABELS.on),
       config?.path,
     ),
     last === undefined
-      ? answerTo(QUESTIONS.promoted, history && NONE)
-      : answerTo(QUESTIONS.promoted, timeOf(last[3]) || undefined, tree.path('history')),
+      ? createLensAnswer(PATRONI_QUESTIONS.promoted, history && LOCALIZED_NONE)
+      : createLensAnswer(PATRONI_QUESTIONS.promoted, formatTime(last[3]) || undefined, tree.path('history')),
   ];
 }
 
-const timeOf = (value: unknown): string => asText(value).replace('T', ' ').replace(/\.\d+/, '');
+const formatTime = (value: unknown): string => asStringOrEmpty(value).replace('T', ' ').replace(/\.\d+/, '');
 
-function tablesOf(cluster: Cluster, tree: Tree): LensTable[] {
+function buildTables(cluster: PatroniClusterState, tree: LensTree): LensTable[] {
   const { members, leader, history = [], config, sync } = cluster;
-  const standby = sync?.quorum == null ? WORDS.syncStandby : WORDS.quorumStandby;
+  const standby = sync?.quorum == null ? PATRONI_LABELS.syncStandby : PATRONI_LABELS.quorumStandby;
   return [
-    tableOf(TABLES.members, members, (member) => {
+    buildLensTable(PATRONI_TABLE_TEXTS.members, members, (member) => {
       const { name, path, session, json, state, phase, timeline, lag } = member;
       const leads = name === leader?.text;
       const role = leads
-        ? toned('leads', json['role'] === 'standby_leader' ? WORDS.standbyLeader : WORDS.roleLeader)
-        : say(isSyncStandby(cluster, member) ? standby : WORDS.replica);
+        ? createHighlightedCell('leads', json['role'] === 'standby_leader' ? PATRONI_LABELS.standbyLeader : PATRONI_LABELS.roleLeader)
+        : renderBilingual(isPatroniSyncStandby(cluster, member) ? standby : PATRONI_LABELS.replica);
       return {
         path,
         session,
-        fields: fieldsOf(json),
+        fields: flattenToDisplayFields(json),
         cells: {
           member: name,
           role: leader === undefined ? null : role,
-          state: phase === 'down' ? toned('wrong', state) : asText(json['replication_state']) || state,
-          address: addressOf(member),
+          state: phase === 'down' ? createHighlightedCell('wrong', state) : asStringOrEmpty(json['replication_state']) || state,
+          address: getMemberAddress(member),
           timeline,
           lagBytes: leads ? null : lag,
         },
       };
     }),
-    tableOf(TABLES.history, history.toReversed(), ([timeline, , reason, time, next]) => ({
+    buildLensTable(PATRONI_TABLE_TEXTS.history, history.toReversed(), ([timeline, , reason, time, next]) => ({
       path: tree.path('history'),
-      cells: { time: timeOf(time), leader: asText(next), reason: asText(reason), timeline: asNumber(timeline) },
+      cells: { time: formatTime(time), leader: asStringOrEmpty(next), reason: asStringOrEmpty(reason), timeline: asInteger(timeline) },
     })),
-    tableOf(TABLES.settings, fieldsOf(config?.json), ([setting, value]) => ({
+    buildLensTable(PATRONI_TABLE_TEXTS.settings, flattenToDisplayFields(config?.json), ([setting, value]) => ({
       path: tree.path('config'),
       cells: { setting, value },
     })),

@@ -1,7 +1,7 @@
 /** Interprets the znode that each Patroni member writes about itself (`Ha.touch_member`). */
 
-import { asNumber, asObject, asText, type Json } from '../kit/fields.ts';
-import type { JsonZNode } from '../kit/tree.ts';
+import { asInteger, asObjectOrEmpty, asStringOrEmpty, type UntypedJsonObject } from '../kit/fields.ts';
+import type { LensJsonNode } from '../kit/tree.ts';
 
 /** The first release that reports `replication_state` is 3.0.4. */
 const REPORTS_REPLICATION_STATE = /^(3\.0\.[4-9]|3\.[1-9]|[4-9]\.|\d\d)/;
@@ -10,15 +10,15 @@ const COPYING_STATES = /^(creating replica|initializing new cluster|running cust
 const FAILED_STATES = /(failed|crashed)$/;
 
 /** The status that the leader last wrote. */
-export interface LeaderStatus {
+export interface PatroniLeaderStatus {
   /** The leader's WAL position, in bytes. */
   readonly position: number | undefined;
   /** The positions of the leader's replication slots at the same time. Patroni 4 includes a slot for each member. */
-  readonly slots: Json;
+  readonly slots: UntypedJsonObject;
   readonly unchangedMs: number | null;
 }
 
-export interface Member extends JsonZNode {
+export interface PatroniMember extends LensJsonNode {
   readonly state: string;
   /** `changing` covers the temporary states of a restarting member or a new replica. */
   readonly phase: 'running' | 'changing' | 'down';
@@ -39,27 +39,27 @@ export interface Member extends JsonZNode {
 }
 
 interface MemberContext {
-  readonly status: LeaderStatus;
+  readonly status: PatroniLeaderStatus;
   readonly ttlMs: number;
   readonly maxLagBytes: number;
 }
 
 /** Returns true for an unknown elapsed time, because a source without timestamps cannot show that a state is recent. */
-export const hasLasted = (elapsedMs: number | null | undefined, minMs: number): boolean =>
+export const hasLastedAtLeast = (elapsedMs: number | null | undefined, minMs: number): boolean =>
   elapsedMs == null || elapsedMs >= minMs;
 
-export function toMember(node: JsonZNode, context: MemberContext): Member {
+export function toPatroniMember(node: LensJsonNode, context: MemberContext): PatroniMember {
   const { status, ttlMs, maxLagBytes } = context;
   const { json, unchangedMs } = node;
-  const state = asText(json['state']);
-  const tags = asObject(json['tags']);
-  const replication = asText(json['replication_state']);
+  const state = asStringOrEmpty(json['state']);
+  const tags = asObjectOrEmpty(json['tags']);
+  const replication = asStringOrEmpty(json['replication_state']);
   const isReplicating =
-    replication !== '' || (REPORTS_REPLICATION_STATE.test(asText(json['version'])) ? false : undefined);
-  const position = asNumber(json['xlog_location']);
+    replication !== '' || (REPORTS_REPLICATION_STATE.test(asStringOrEmpty(json['version'])) ? false : undefined);
+  const position = asInteger(json['xlog_location']);
   // The slot of a cascading replica follows that replica's reports, so it is no independent measurement.
   const hasOwnSlot = replication === 'streaming' && tags['replicatefrom'] == null;
-  const slot = hasOwnSlot ? asNumber(status.slots[toSlotName(node.name)]) : undefined;
+  const slot = hasOwnSlot ? asInteger(status.slots[toSlotName(node.name)]) : undefined;
   const lag =
     status.position === undefined || position === undefined
       ? undefined
@@ -69,7 +69,7 @@ export function toMember(node: JsonZNode, context: MemberContext): Member {
   const isLagMeasured =
     slot !== undefined ||
     (unchangedMs !== null && unchangedMs <= (status.unchangedMs ?? 0)) ||
-    (hasLasted(unchangedMs, ttlMs) && (isReplicating === false || hasLasted(status.unchangedMs, ttlMs)));
+    (hasLastedAtLeast(unchangedMs, ttlMs) && (isReplicating === false || hasLastedAtLeast(status.unchangedMs, ttlMs)));
   return {
     ...node,
     state,
@@ -77,20 +77,20 @@ export function toMember(node: JsonZNode, context: MemberContext): Member {
     lag,
     isReplicating,
     phase: classifyState(state, unchangedMs, ttlMs),
-    isPrimary: state === 'running' && /^(master|primary)$/.test(asText(json['role'])),
+    isPrimary: state === 'running' && /^(master|primary)$/.test(asStringOrEmpty(json['role'])),
     // An explicit nofailover overrules failover_priority (`Tags.nofailover`).
     isNoFailover:
-      tags['nofailover'] == null ? (asNumber(tags['failover_priority']) ?? 1) <= 0 : Boolean(tags['nofailover']),
-    timeline: asNumber(json['timeline']),
+      tags['nofailover'] == null ? (asInteger(tags['failover_priority']) ?? 1) <= 0 : Boolean(tags['nofailover']),
+    timeline: asInteger(json['timeline']),
     isLagging: (lag ?? 0) > maxLagBytes && (isLagMeasured || undefined),
   };
 }
 
-function classifyState(state: string, unchangedMs: number | null, ttlMs: number): Member['phase'] {
+function classifyState(state: string, unchangedMs: number | null, ttlMs: number): PatroniMember['phase'] {
   if (state === 'running') return 'running';
   if (FAILED_STATES.test(state)) return 'down';
   // A member that was shut down stays registered as stopped until its session expires, which takes one ttl.
-  return COPYING_STATES.test(state) || !hasLasted(unchangedMs, 2 * ttlMs) ? 'changing' : 'down';
+  return COPYING_STATES.test(state) || !hasLastedAtLeast(unchangedMs, 2 * ttlMs) ? 'changing' : 'down';
 }
 
 /** Converts a member's name to its slot name, like Patroni's `slot_name_from_member_name`. */

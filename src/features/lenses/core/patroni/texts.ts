@@ -1,8 +1,8 @@
 /** The labels and znode descriptions of the Patroni lens. */
 
-import type { NodeKind } from '../kit/lens.ts';
+import type { LensNodeDescription } from '../kit/lens.ts';
 
-export const WORDS = {
+export const PATRONI_LABELS = {
   members: ['{n} member | {n} members', '{n} 个成员'],
   leads: ['{name} is the leader', '{name} 是主库'],
   noLeader: ['There is no leader', '没有主库'],
@@ -19,7 +19,7 @@ export const WORDS = {
   replica: ['Replica', '备库'],
 } as const;
 
-export const OBSTACLES = {
+export const PROMOTION_OBSTACLE_TEXTS = {
   state: ['{name} reports the state “{state}”', '{name} 的状态为“{state}”'],
   tag: [
     '{name} is excluded by its nofailover or failover_priority tag',
@@ -37,14 +37,14 @@ export const OBSTACLES = {
   ],
 } as const;
 
-export const QUESTIONS = {
+export const PATRONI_QUESTIONS = {
   leader: ['Which member is the leader?', '谁是主库？'],
   successors: ['Which replicas could be promoted?', '哪些备库可以被提升？'],
   automatic: ['Is failover automatic?', '会自动故障切换吗？'],
   promoted: ['When was the last promotion?', '上次切换是什么时候？'],
 } as const;
 
-export const TABLES = {
+export const PATRONI_TABLE_TEXTS = {
   members: {
     key: 'members',
     title: ['Members', '成员'],
@@ -74,7 +74,7 @@ export const TABLES = {
   },
 } as const;
 
-export const NODES: readonly NodeKind[] = [
+export const PATRONI_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     '',
     [

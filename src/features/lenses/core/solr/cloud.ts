@@ -1,63 +1,63 @@
 /** Reads the state of SolrCloud as ZkStateReader does. */
 
-import { asNumber, asObject, asText, commaList } from '../kit/fields.ts';
-import type { Seen } from '../kit/reader.ts';
-import type { JsonZNode, NodeFacts, Tree } from '../kit/tree.ts';
-import { readCollection, toCollection, type Collection, type Replica, type Shard } from './collections.ts';
+import { asInteger, asObjectOrEmpty, asStringOrEmpty, splitCommaList } from '../kit/fields.ts';
+import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { LensJsonNode, LensNodeInfo, LensTree } from '../kit/tree.ts';
+import { readSolrCollection, toSolrCollection, type SolrCollection, type SolrReplica, type SolrShard } from './collections.ts';
 
 /** A longer queue is only counted, because listing it would burden an ensemble that is already in trouble. */
 const MAX_LISTED_MESSAGES = 1_000;
 
-export interface Queue extends NodeFacts {
+export interface SolrOverseerQueue extends LensNodeInfo {
   /** The age of the oldest message. Undefined if the queue is empty or was not listed. */
   readonly oldestMs: number | null | undefined;
 }
 
-export interface Cloud {
-  readonly live: ReadonlyMap<string, Seen<NodeFacts>> | undefined;
-  readonly overseer: Seen<JsonZNode>;
+export interface SolrCloudState {
+  readonly live: ReadonlyMap<string, NullableOrUnknown<LensNodeInfo>> | undefined;
+  readonly overseer: NullableOrUnknown<LensJsonNode>;
   /** The Solr nodes that take part in the overseer election. */
   readonly candidates: readonly string[];
   /** The queues of state updates (`queue`) and of Collections API requests. */
-  readonly queues: readonly Queue[];
+  readonly queues: readonly SolrOverseerQueue[];
   readonly configs: readonly string[] | undefined;
   readonly aliases: ReadonlyMap<string, readonly string[]>;
-  readonly collections: readonly Collection[] | undefined;
+  readonly collections: readonly SolrCollection[] | undefined;
   /** The replicas of leaderless shards that have missed updates. */
-  readonly outdated: ReadonlySet<Replica>;
+  readonly outdated: ReadonlySet<SolrReplica>;
   readonly scheme: string;
 }
 
 /** Extracts the Solr node's name from an election ID, which has the form `SESSION-NODE-n_SEQUENCE`. */
-export const parseElectionNode = (id: unknown): string => asText(id).replace(/^-?\d+-|-n_\d+$/g, '');
+export const parseSolrElectionNodeName = (id: unknown): string => asStringOrEmpty(id).replace(/^-?\d+-|-n_\d+$/g, '');
 
 /**
  * A Solr node that shuts down first leaves live_nodes, then queues a message that marks its replicas as down, and then
  * leaves the elections. To always see one of these steps, this function reads the live nodes, the election, the queue
  * and the collections in that order.
  */
-export async function readCloud(tree: Tree): Promise<Cloud> {
+export async function readSolrCloudState(tree: LensTree): Promise<SolrCloudState> {
   const [nodes, configs, aliases, properties, shared] = await Promise.all([
-    tree.live?.names('live_nodes'),
-    tree.names('configs'),
-    tree.json('aliases.json'),
-    tree.json('clusterprops.json'),
-    tree.json('clusterstate.json'),
+    tree.live?.listChildren('live_nodes'),
+    tree.listChildren('configs'),
+    tree.readJson('aliases.json'),
+    tree.readJson('clusterprops.json'),
+    tree.readJson('clusterstate.json'),
   ]);
   const live =
-    nodes && new Map(await tree.each(nodes, async (name) => [name, await tree.stat(`live_nodes/${name}`)] as const));
-  const overseer = await tree.live?.json('overseer_elect/leader', 'id');
-  const candidates = ((await tree.live?.names('overseer_elect/election')) ?? []).map(parseElectionNode);
-  const queues = await tree.each(['queue', 'collection-queue-work'], (name) => readQueue(tree.at(`overseer/${name}`)));
-  const names = await tree.names('collections');
+    nodes && new Map(await tree.mapConcurrently(nodes, async (name) => [name, await tree.stat(`live_nodes/${name}`)] as const));
+  const overseer = await tree.live?.readJson('overseer_elect/leader', 'id');
+  const candidates = ((await tree.live?.listChildren('overseer_elect/election')) ?? []).map(parseSolrElectionNodeName);
+  const queues = await tree.mapConcurrently(['queue', 'collection-queue-work'], (name) => readQueue(tree.subtree(`overseer/${name}`)));
+  const names = await tree.listChildren('collections');
   const znodes =
-    names && (await tree.each(names, (name) => readCollection(tree.at(`collections/${name}`), name, shared)));
-  const toCollections = () => znodes?.map((each) => toCollection(each, (node) => live?.has(node) === false));
+    names && (await tree.mapConcurrently(names, (name) => readSolrCollection(tree.subtree(`collections/${name}`), name, shared)));
+  const toCollections = () => znodes?.map((each) => toSolrCollection(each, (node) => live?.has(node) === false));
 
   // A node that started while the collections were being read may already have active replicas.
   const replicas = (toCollections() ?? []).flatMap(({ shards }) => shards.flatMap((shard) => shard.replicas));
   const missing = new Set(replicas.filter(({ isGone, node }) => isGone && node !== '').map(({ node }) => node));
-  for (const node of await tree.each([...missing], (name) => tree.stat(`live_nodes/${name}`)))
+  for (const node of await tree.mapConcurrently([...missing], (name) => tree.stat(`live_nodes/${name}`)))
     live?.set(node.name, node);
 
   const collections = toCollections();
@@ -70,10 +70,10 @@ export async function readCloud(tree: Tree): Promise<Cloud> {
     queues,
     configs,
     collections,
-    outdated: new Set((await tree.each(leaderless, (shard) => findOutdatedReplicas(tree, shard))).flat()),
+    outdated: new Set((await tree.mapConcurrently(leaderless, (shard) => findOutdatedReplicas(tree, shard))).flat()),
     scheme: properties?.json['urlScheme'] === 'https' ? 'https' : 'http',
     aliases: new Map(
-      Object.entries(asObject(aliases?.json['collection'])).map(([name, targets]) => [name, commaList(targets)]),
+      Object.entries(asObjectOrEmpty(aliases?.json['collection'])).map(([name, targets]) => [name, splitCommaList(targets)]),
     ),
   };
 }
@@ -82,18 +82,18 @@ export async function readCloud(tree: Tree): Promise<Cloud> {
  * Finds the replicas that have an old term or are recovering. They cannot win an election without a timeout
  * (ShardTerms).
  */
-async function findOutdatedReplicas(tree: Tree, { collection, shard, replicas }: Shard): Promise<Replica[]> {
-  const terms = (await tree.json(`collections/${collection}/terms/${shard}`))?.json ?? {};
-  const highest = replicas.reduce((max, { id }) => Math.max(max, asNumber(terms[id]) ?? 0), 0);
-  return replicas.filter(({ id }) => (asNumber(terms[id]) ?? highest) < highest || `${id}_recovering` in terms);
+async function findOutdatedReplicas(tree: LensTree, { collection, shard, replicas }: SolrShard): Promise<SolrReplica[]> {
+  const terms = (await tree.readJson(`collections/${collection}/terms/${shard}`))?.json ?? {};
+  const highest = replicas.reduce((max, { id }) => Math.max(max, asInteger(terms[id]) ?? 0), 0);
+  return replicas.filter(({ id }) => (asInteger(terms[id]) ?? highest) < highest || `${id}_recovering` in terms);
 }
 
-async function readQueue(tree: Tree): Promise<Seen<Queue>> {
+async function readQueue(tree: LensTree): Promise<NullableOrUnknown<SolrOverseerQueue>> {
   const queue = await tree.stat('');
   if (queue == null) return queue;
   const count = queue.stat.numChildren;
   if (count === 0 || count > MAX_LISTED_MESSAGES) return { ...queue, oldestMs: undefined };
-  const names = await tree.names('');
+  const names = await tree.listChildren('');
   if (names === undefined) return { ...queue, oldestMs: undefined };
   // Children named `qnr-` hold responses. If the oldest message has disappeared, the overseer is making progress.
   const first = names.find((name) => name.startsWith('qn-'));

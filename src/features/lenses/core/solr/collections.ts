@@ -1,17 +1,17 @@
 /** Reads a SolrCloud collection: its state.json, and its per-replica states if it has them. */
 
-import { asNumber, asObject, asText, type Json } from '../kit/fields.ts';
-import type { Seen } from '../kit/reader.ts';
-import type { JsonZNode, Tree } from '../kit/tree.ts';
+import { asInteger, asObjectOrEmpty, asStringOrEmpty, type UntypedJsonObject } from '../kit/fields.ts';
+import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { LensJsonNode, LensTree } from '../kit/tree.ts';
 
-const STATES = new Map([
+const STATES_BY_LETTER = new Map([
   ['A', 'active'],
   ['D', 'down'],
   ['R', 'recovering'],
   ['F', 'recovery_failed'],
 ]);
 
-export interface Replica {
+export interface SolrReplica {
   /** The name of the replica's core. */
   readonly name: string;
   readonly id: string;
@@ -27,61 +27,61 @@ export interface Replica {
   readonly unchangedMs: number | null | undefined;
   readonly isGone: boolean;
   readonly leads: boolean;
-  readonly json: Json;
+  readonly json: UntypedJsonObject;
 }
 
-export interface Shard {
+export interface SolrShard {
   /** The collection and the shard, such as `products/shard1`. */
   readonly name: string;
   readonly path: string;
   readonly collection: string;
   readonly shard: string;
-  readonly replicas: readonly Replica[];
-  readonly leader: Seen<Replica>;
+  readonly replicas: readonly SolrReplica[];
+  readonly leader: NullableOrUnknown<SolrReplica>;
   readonly collectionAgeMs: number | null | undefined;
 }
 
-export interface Collection {
+export interface SolrCollection {
   readonly name: string;
   readonly path: string;
   readonly config: string;
   /** Only the active shards, because the others (such as the parent of a split) serve no requests. */
-  readonly shards: readonly Shard[];
+  readonly shards: readonly SolrShard[];
 }
 
-type PublishedState = Pick<Replica, 'state' | 'leads' | 'unchangedMs'>;
+type PublishedState = Pick<SolrReplica, 'state' | 'leads' | 'unchangedMs'>;
 
-export interface CollectionZnodes {
+export interface SolrCollectionZnodes {
   readonly name: string;
   readonly path: string;
   readonly config: string;
-  readonly znode: Seen<JsonZNode>;
+  readonly znode: NullableOrUnknown<LensJsonNode>;
   /**
    * The per-replica states, keyed by replica ID. Null if the collection has none, and undefined if they are unreadable.
    */
-  readonly perReplica: Seen<ReadonlyMap<string, PublishedState>>;
+  readonly perReplica: NullableOrUnknown<ReadonlyMap<string, PublishedState>>;
 }
 
-export const isDown = ({ isGone, state }: Replica): boolean => isGone || (state ?? 'active') !== 'active';
+export const isSolrReplicaDown = ({ isGone, state }: SolrReplica): boolean => isGone || (state ?? 'active') !== 'active';
 
 /** @param shared The clusterstate.json znode, which held all collections before Solr 5. */
-export async function readCollection(tree: Tree, name: string, shared: Seen<JsonZNode>): Promise<CollectionZnodes> {
-  const znode = (await tree.json('state.json', name)) ?? shared;
-  const json = asObject(znode?.json[name]);
+export async function readSolrCollection(tree: LensTree, name: string, shared: NullableOrUnknown<LensJsonNode>): Promise<SolrCollectionZnodes> {
+  const znode = (await tree.readJson('state.json', name)) ?? shared;
+  const json = asObjectOrEmpty(znode?.json[name]);
   return {
     name,
     path: tree.root,
     znode,
-    perReplica: asText(json['perReplicaState']) === 'true' ? await readPerReplicaStates(tree.at('state.json')) : null,
-    config: asText(json['configName'] ?? (await tree.json(''))?.json['configName']),
+    perReplica: asStringOrEmpty(json['perReplicaState']) === 'true' ? await readPerReplicaStates(tree.subtree('state.json')) : null,
+    config: asStringOrEmpty(json['configName'] ?? (await tree.readJson(''))?.json['configName']),
   };
 }
 
 /** The children have names such as `core_node3:7:A:L`. The highest version of each replica counts (PerReplicaStates). */
-async function readPerReplicaStates(tree: Tree): Promise<CollectionZnodes['perReplica']> {
-  const names = await tree.names('');
+async function readPerReplicaStates(tree: LensTree): Promise<SolrCollectionZnodes['perReplica']> {
+  const names = await tree.listChildren('');
   if (names === undefined) return undefined;
-  const entries = names.map((name) => name.split(':')).sort(([, a], [, b]) => (asNumber(a) ?? 0) - (asNumber(b) ?? 0));
+  const entries = names.map((name) => name.split(':')).sort(([, a], [, b]) => (asInteger(a) ?? 0) - (asInteger(b) ?? 0));
   const states = new Map<string, PublishedState>();
   for (const [id = '', parts] of new Map(entries.map((entry) => [entry[0], entry]))) {
     const [, , letter = '', leader] = parts;
@@ -89,34 +89,34 @@ async function readPerReplicaStates(tree: Tree): Promise<CollectionZnodes['perRe
     // changed.
     const child = letter === 'A' ? undefined : await tree.stat(parts.join(':'));
     const unchangedMs = child === null ? 0 : child?.ageMs;
-    states.set(id, { state: STATES.get(letter) ?? letter, leads: leader === 'L', unchangedMs });
+    states.set(id, { state: STATES_BY_LETTER.get(letter) ?? letter, leads: leader === 'L', unchangedMs });
   }
   return states;
 }
 
 /** With per-replica states, Solr ignores the JSON, and a replica without a child znode is down (Replica.getState). */
-function findPublishedState({ znode, perReplica }: CollectionZnodes, id: string, json: Json): PublishedState {
+function findPublishedState({ znode, perReplica }: SolrCollectionZnodes, id: string, json: UntypedJsonObject): PublishedState {
   const unchangedMs = znode?.unchangedMs;
   if (perReplica === undefined) return { state: undefined, leads: false, unchangedMs };
   if (perReplica !== null) return perReplica.get(id) ?? { state: 'down', leads: false, unchangedMs };
-  return { state: asText(json['state'] ?? 'active'), leads: asText(json['leader']) === 'true', unchangedMs };
+  return { state: asStringOrEmpty(json['state'] ?? 'active'), leads: asStringOrEmpty(json['leader']) === 'true', unchangedMs };
 }
 
-export function toCollection(znodes: CollectionZnodes, isGone: (node: string) => boolean): Collection {
+export function toSolrCollection(znodes: SolrCollectionZnodes, isGone: (node: string) => boolean): SolrCollection {
   const { name: collection, config, znode, perReplica } = znodes;
   const path = znode?.path ?? znodes.path;
-  const shards = Object.entries(asObject(asObject(znode?.json[collection])['shards']))
-    .filter(([, slice]) => (asObject(slice)['state'] ?? 'active') === 'active')
-    .map(([shard, slice]): Shard => {
-      const replicas = Object.entries(asObject(asObject(slice)['replicas'])).map(([id, value]): Replica => {
-        const json = asObject(value);
-        const node = asText(json['node_name']);
-        const identity = { name: asText(json['core']) || id, id, path, collection, shard, node };
-        const type = asText(json['type']) || 'NRT';
+  const shards = Object.entries(asObjectOrEmpty(asObjectOrEmpty(znode?.json[collection])['shards']))
+    .filter(([, slice]) => (asObjectOrEmpty(slice)['state'] ?? 'active') === 'active')
+    .map(([shard, slice]): SolrShard => {
+      const replicas = Object.entries(asObjectOrEmpty(asObjectOrEmpty(slice)['replicas'])).map(([id, value]): SolrReplica => {
+        const json = asObjectOrEmpty(value);
+        const node = asStringOrEmpty(json['node_name']);
+        const identity = { name: asStringOrEmpty(json['core']) || id, id, path, collection, shard, node };
+        const type = asStringOrEmpty(json['type']) || 'NRT';
         return { ...identity, ...findPublishedState(znodes, id, json), type, isGone: isGone(node), json };
       });
       const leader =
-        perReplica === undefined ? undefined : (replicas.find((replica) => replica.leads && !isDown(replica)) ?? null);
+        perReplica === undefined ? undefined : (replicas.find((replica) => replica.leads && !isSolrReplicaDown(replica)) ?? null);
       const name = `${collection}/${shard}`;
       return { name, path, collection, shard, replicas, leader, collectionAgeMs: znode?.ageMs };
     });

@@ -1,6 +1,6 @@
 /** The findings of the Solr lens. The product tests reproduce them with a real Solr and run their commands. */
 
-export const FINDINGS = {
+export const SOLR_FINDING_TEXTS = {
   nodeGone: {
     tone: 'wrong',
     confidence: 'confirmed',

@@ -1,69 +1,69 @@
 /** Defines the lens for SolrCloud: Solr nodes, shards and their leaders, the overseer, and config sets. */
 
-import type { CopyState, LensTable } from '../../contract.ts';
-import { asObject, fieldsOf } from '../kit/fields.ts';
-import { countOf, type Lens } from '../kit/lens.ts';
-import { counted, say } from '../kit/phrases.ts';
-import { byName } from '../kit/reader.ts';
-import { answerTo, grouped, namesOr, NONE, tableOf, toned } from '../kit/report.ts';
-import { parseElectionNode, readCloud, type Cloud } from './cloud.ts';
-import { isDown, type Replica, type Shard } from './collections.ts';
-import { findProblems } from './findings.ts';
-import { NODES, QUESTIONS, TABLES, WORDS } from './texts.ts';
+import type { ReplicaSyncState, LensTable } from '../../contract.ts';
+import { asObjectOrEmpty, flattenToDisplayFields } from '../kit/fields.ts';
+import { countPresentNames, type Lens } from '../kit/lens.ts';
+import { formatLocalizedCounts, renderBilingual } from '../kit/phrases.ts';
+import { compareNamesNaturally } from '../kit/reader.ts';
+import { createLensAnswer, groupByKeys, formatNamesOrNone, LOCALIZED_NONE, buildLensTable, createHighlightedCell } from '../kit/report.ts';
+import { parseSolrElectionNodeName, readSolrCloudState, type SolrCloudState } from './cloud.ts';
+import { isSolrReplicaDown, type SolrReplica, type SolrShard } from './collections.ts';
+import { findSolrProblems } from './findings.ts';
+import { SOLR_NODE_DESCRIPTIONS, SOLR_QUESTIONS, SOLR_TABLE_TEXTS, SOLR_LABELS } from './texts.ts';
 
-const overseerOf = ({ overseer }: Cloud): string => parseElectionNode(overseer?.json['id']);
+const getOverseerName = ({ overseer }: SolrCloudState): string => parseSolrElectionNodeName(overseer?.json['id']);
 
-export const solr: Lens = {
+export const solrLens: Lens = {
   id: 'solr',
   name: 'Solr',
-  usual: ['*solr*', '*solr*/*'],
-  telltales: ['live_nodes', 'overseer_elect', 'state.json'],
-  nodes: NODES,
+  defaultPaths: ['*solr*', '*solr*/*'],
+  markerNames: ['live_nodes', 'overseer_elect', 'state.json'],
+  nodes: SOLR_NODE_DESCRIPTIONS,
 
   async recognise(tree, names) {
     if (
-      countOf(names, ['live_nodes', 'collections']) < 2 ||
-      countOf(names, ['overseer', 'overseer_elect', 'configs', 'aliases.json', 'clusterstate.json']) === 0
+      countPresentNames(names, ['live_nodes', 'collections']) < 2 ||
+      countPresentNames(names, ['overseer', 'overseer_elect', 'configs', 'aliases.json', 'clusterstate.json']) === 0
     )
       return null;
-    const [nodes, collections] = await Promise.all([tree.live?.names('live_nodes'), tree.names('collections')]);
+    const [nodes, collections] = await Promise.all([tree.live?.listChildren('live_nodes'), tree.listChildren('collections')]);
     const first = collections?.[0];
-    const state = first === undefined ? undefined : await tree.json(`collections/${first}/state.json`);
+    const state = first === undefined ? undefined : await tree.readJson(`collections/${first}/state.json`);
     const certain =
-      nodes?.some((name) => /:\d+_/.test(name)) === true || 'shards' in asObject(state?.json[first ?? '']);
-    if (!certain && (state != null || (nodes?.length ?? 0) > 0 || countOf(names, ['overseer', 'overseer_elect']) < 2))
+      nodes?.some((name) => /:\d+_/.test(name)) === true || 'shards' in asObjectOrEmpty(state?.json[first ?? '']);
+    if (!certain && (state != null || (nodes?.length ?? 0) > 0 || countPresentNames(names, ['overseer', 'overseer_elect']) < 2))
       return null;
-    return { certain, brief: counted([WORDS.nodes, nodes?.length], [WORDS.collections, collections?.length]) };
+    return { certain, brief: formatLocalizedCounts([SOLR_LABELS.nodes, nodes?.length], [SOLR_LABELS.collections, collections?.length]) };
   },
 
   async read(tree) {
-    const cloud = await readCloud(tree);
+    const cloud = await readSolrCloudState(tree);
     const { overseer, queues, collections = [] } = cloud;
     const shards = collections.flatMap((collection) => collection.shards);
     const leaderless = shards.filter(({ leader }) => leader === null);
     const n = leaderless.length || shards.filter(({ leader }) => leader).length;
-    const { isWhole } = tree.reader;
+    const { hasReadEverything } = tree.reader;
     const waiting = queues.reduce((sum, { stat }) => sum + stat.numChildren, 0);
     return {
       headline:
         n === 0 || cloud.live === undefined
           ? null
-          : say(leaderless.length > 0 ? WORDS.leaderless : WORDS.led, { n, total: shards.length }),
-      findings: findProblems(cloud, shards, tree),
-      tables: tablesOf(cloud, shards),
+          : renderBilingual(leaderless.length > 0 ? SOLR_LABELS.leaderless : SOLR_LABELS.led, { n, total: shards.length }),
+      findings: findSolrProblems(cloud, shards, tree),
+      tables: buildTables(cloud, shards),
       answers: [
-        answerTo(QUESTIONS.overseer, overseer === null ? NONE : overseer && overseerOf(cloud), overseer?.path),
-        answerTo(
-          QUESTIONS.waiting,
-          queues.length === 0 ? undefined : say(WORDS.messages, { n: waiting }),
+        createLensAnswer(SOLR_QUESTIONS.overseer, overseer === null ? LOCALIZED_NONE : overseer && getOverseerName(cloud), overseer?.path),
+        createLensAnswer(
+          SOLR_QUESTIONS.waiting,
+          queues.length === 0 ? undefined : renderBilingual(SOLR_LABELS.messages, { n: waiting }),
           queues[0]?.path,
         ),
-        answerTo(QUESTIONS.updates, namesOr(leaderless, isWhole)),
-        answerTo(
-          QUESTIONS.queries,
-          namesOr(
-            shards.filter(({ replicas }) => replicas.every(isDown)),
-            isWhole,
+        createLensAnswer(SOLR_QUESTIONS.updates, formatNamesOrNone(leaderless, hasReadEverything)),
+        createLensAnswer(
+          SOLR_QUESTIONS.queries,
+          formatNamesOrNone(
+            shards.filter(({ replicas }) => replicas.every(isSolrReplicaDown)),
+            hasReadEverything,
           ),
         ),
       ],
@@ -71,24 +71,24 @@ export const solr: Lens = {
   },
 };
 
-function copyState(replica: Replica, { live }: Cloud): CopyState {
+function getReplicaSyncState(replica: SolrReplica, { live }: SolrCloudState): ReplicaSyncState {
   if (replica.isGone) return 'gone';
   if (live === undefined || replica.state === undefined) return 'unknown';
-  if (isDown(replica)) return 'behind';
+  if (isSolrReplicaDown(replica)) return 'behind';
   return replica.leads ? 'leader' : 'inSync';
 }
 
-function tablesOf(cloud: Cloud, shards: readonly Shard[]): LensTable[] {
+function buildTables(cloud: SolrCloudState, shards: readonly SolrShard[]): LensTable[] {
   const { live, aliases, collections = [] } = cloud;
-  const all = shards.flatMap((shard) => shard.replicas);
-  const onNode = grouped(all, ({ node }) => node);
-  const aliasesOf = grouped([...aliases.keys()], (alias) => aliases.get(alias) ?? []);
+  const allReplicas = shards.flatMap((shard) => shard.replicas);
+  const replicasByNode = groupByKeys(allReplicas, ({ node }) => node);
+  const aliasesByCollection = groupByKeys([...aliases.keys()], (alias) => aliases.get(alias) ?? []);
   return [
-    tableOf(TABLES.nodes, [...new Set([...(live?.keys() ?? []), ...onNode.keys()])].sort(byName), (name) => {
+    buildLensTable(SOLR_TABLE_TEXTS.nodes, [...new Set([...(live?.keys() ?? []), ...replicasByNode.keys()])].sort(compareNamesNaturally), (name) => {
       const node = live?.get(name);
-      const held = onNode.get(name) ?? [];
-      const role = name === overseerOf(cloud) ? toned('leads', WORDS.overseer) : say(WORDS.live);
-      const state = live && (live.has(name) ? role : toned('wrong', WORDS.gone));
+      const nodeReplicas = replicasByNode.get(name) ?? [];
+      const role = name === getOverseerName(cloud) ? createHighlightedCell('leads', SOLR_LABELS.overseer) : renderBilingual(SOLR_LABELS.live);
+      const state = live && (live.has(name) ? role : createHighlightedCell('wrong', SOLR_LABELS.gone));
       return {
         path: node?.path ?? null,
         session: node?.session,
@@ -96,44 +96,44 @@ function tablesOf(cloud: Cloud, shards: readonly Shard[]): LensTable[] {
           name,
           state,
           ageMs: node?.ageMs,
-          leads: held.filter((each) => each.leads && !isDown(each)).length,
-          holds: held.length,
+          leads: nodeReplicas.filter((each) => each.leads && !isSolrReplicaDown(each)).length,
+          holds: nodeReplicas.length,
         },
       };
     }),
-    tableOf(TABLES.shards, shards, ({ path, collection, shard, replicas, leader }) => ({
+    buildLensTable(SOLR_TABLE_TEXTS.shards, shards, ({ path, collection, shard, replicas, leader }) => ({
       path,
-      is: { leaderless: leader === null, degraded: replicas.some(isDown) },
+      is: { leaderless: leader === null, degraded: replicas.some(isSolrReplicaDown) },
       cells: {
         collection,
         shard,
-        leader: leader === null ? toned('wrong', WORDS.none) : leader?.node,
+        leader: leader === null ? createHighlightedCell('wrong', SOLR_LABELS.none) : leader?.node,
         replicas: {
           copies: replicas.map((each) => ({
             name: each.node.replace(/(:8983)?_solr$/, ''),
-            state: copyState(each, cloud),
+            state: getReplicaSyncState(each, cloud),
           })),
         },
       },
     })),
-    tableOf(TABLES.replicas, all, (replica) => {
+    buildLensTable(SOLR_TABLE_TEXTS.replicas, allReplicas, (replica) => {
       const { path, name, node, type, state = '', isGone, json } = replica;
-      const published = isDown(replica) ? toned('risky', state) : state;
+      const published = isSolrReplicaDown(replica) ? createHighlightedCell('risky', state) : state;
       return {
         path,
-        fields: fieldsOf(json),
-        is: { down: isDown(replica) },
+        fields: flattenToDisplayFields(json),
+        is: { down: isSolrReplicaDown(replica) },
         cells: {
           core: name,
           on: node,
           type,
-          state: isGone ? toned('wrong', WORDS.goneBut, { state }) : published,
+          state: isGone ? createHighlightedCell('wrong', SOLR_LABELS.goneBut, { state }) : published,
         },
       };
     }),
-    tableOf(TABLES.collections, collections, ({ name, path, config, shards: own }) => ({
+    buildLensTable(SOLR_TABLE_TEXTS.collections, collections, ({ name, path, config, shards: collectionShards }) => ({
       path,
-      cells: { collection: name, config, aliases: aliasesOf.get(name)?.join(', '), shards: own.length || null },
+      cells: { collection: name, config, aliases: aliasesByCollection.get(name)?.join(', '), shards: collectionShards.length || null },
     })),
   ];
 }

@@ -1,8 +1,8 @@
 /** The headlines, questions, tables and znode descriptions of the Solr lens. */
 
-import type { NodeKind } from '../kit/lens.ts';
+import type { LensNodeDescription } from '../kit/lens.ts';
 
-export const WORDS = {
+export const SOLR_LABELS = {
   nodes: ['{n} live node | {n} live nodes', '{n} 个在线节点'],
   collections: ['{n} collection | {n} collections', '{n} 个集合'],
   leaderless: [
@@ -18,7 +18,7 @@ export const WORDS = {
   none: ['none', '无'],
 } as const;
 
-export const QUESTIONS = {
+export const SOLR_QUESTIONS = {
   overseer: ['Who is the overseer?', '谁是 overseer？'],
   waiting: ['What waits for the overseer?', 'Overseer 有多少积压？'],
   updates: ['Which shards take no updates?', '哪些分片无法写入？'],
@@ -28,7 +28,7 @@ export const QUESTIONS = {
 const collection = ['Collection', '集合', 'mono'] as const;
 const state = ['State', '状态', 'text'] as const;
 
-export const TABLES = {
+export const SOLR_TABLE_TEXTS = {
   nodes: {
     key: 'nodes',
     title: ['Solr nodes', 'Solr 节点'],
@@ -69,7 +69,7 @@ export const TABLES = {
   },
 } as const;
 
-export const NODES: readonly NodeKind[] = [
+export const SOLR_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ['', ['The root of a SolrCloud cluster, as ZK_HOST names it.', 'SolrCloud 集群的根节点，即 ZK_HOST 所指的位置。']],
   [
     'live_nodes/**',

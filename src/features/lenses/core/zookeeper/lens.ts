@@ -1,24 +1,24 @@
 /** Defines the lens for ZooKeeper's system znodes: the ensemble's members and its quotas (Quotas, StatsTrack). */
 
-import type { LensFinding, Phrase } from '../../contract.ts';
-import { limitedPath, parseQuota, QUOTA_ROOT, statsPath } from '../../../../core/model/quota-nodes.ts';
-import { ANY_HOST, readMember, type EnsembleMember } from '../../../../core/model/server-names.ts';
-import { CONFIG_PATH, joinPath } from '../../../../core/model/zpath.ts';
+import type { LensFinding, LocalizedText } from '../../contract.ts';
+import { parseQuotaLimitsPath, parseQuota, QUOTA_ROOT, getQuotaStatsPath } from '../../../../core/model/quota-nodes.ts';
+import { WILDCARD_HOSTS, parseMemberConfigLine, type EnsembleMember } from '../../../../core/model/server-names.ts';
+import { CONFIG_NODE_PATH, joinPath } from '../../../../core/model/zpath.ts';
 import type { Lens } from '../kit/lens.ts';
-import { counted, say, size } from '../kit/phrases.ts';
-import { answerTo, findingsBy, namesOr, tableOf } from '../kit/report.ts';
-import type { Tree } from '../kit/tree.ts';
-import { FINDINGS, NODES, QUESTIONS, TABLES, WORDS } from './texts.ts';
+import { formatLocalizedCounts, renderBilingual, formatDecimalBytes } from '../kit/phrases.ts';
+import { createLensAnswer, createLensFindingFactory, formatNamesOrNone, buildLensTable } from '../kit/report.ts';
+import type { LensTree } from '../kit/tree.ts';
+import { ZOOKEEPER_LENS_FINDING_TEXTS, ZOOKEEPER_NODE_DESCRIPTIONS, ZOOKEEPER_LENS_QUESTIONS, ZOOKEEPER_LENS_TABLE_TEXTS, ZOOKEEPER_LENS_LABELS } from './texts.ts';
 
-const NEARLY_FULL = 0.8;
+const NEARLY_FULL_RATIO = 0.8;
 const MEASURES = [
   ['count', 'countHardLimit'],
   ['bytes', 'byteHardLimit'],
 ] as const;
-const finding = findingsBy(FINDINGS);
+const createFindings = createLensFindingFactory(ZOOKEEPER_LENS_FINDING_TEXTS);
 
 /** The znode count limit or the byte limit of one quota. */
-interface Limit {
+interface QuotaLimit {
   /** The path to which the quota applies. */
   readonly name: string;
   readonly path: string;
@@ -30,24 +30,24 @@ interface Limit {
   readonly isOrphan: boolean;
 }
 
-const useOf = ({ measure, used = 0, most }: Limit) => ({
+const formatUsage = ({ measure, used = 0, most }: QuotaLimit) => ({
   use:
     measure === 'count'
-      ? say(WORDS.ofNodes, { used, most })
-      : say(WORDS.ofBytes, { used: size(used), most: size(most) }),
+      ? renderBilingual(ZOOKEEPER_LENS_LABELS.ofNodes, { used, most })
+      : renderBilingual(ZOOKEEPER_LENS_LABELS.ofBytes, { used: formatDecimalBytes(used), most: formatDecimalBytes(most) }),
 });
 
-export const zooKeeper: Lens = {
+export const zooKeeperLens: Lens = {
   id: 'zookeeper',
   name: 'ZooKeeper',
-  usual: ['zookeeper'],
-  telltales: [],
-  nodes: NODES,
+  defaultPaths: ['zookeeper'],
+  markerNames: [],
+  nodes: ZOOKEEPER_NODE_DESCRIPTIONS,
 
   recognise: (tree, names) =>
     Promise.resolve(
       tree.root === '/zookeeper' && names.includes('quota')
-        ? { certain: true, brief: say(WORDS.brief), ordinary: true }
+        ? { certain: true, brief: renderBilingual(ZOOKEEPER_LENS_LABELS.brief), ordinary: true }
         : null,
     ),
 
@@ -56,36 +56,36 @@ export const zooKeeper: Lens = {
     const members = readMembers(tree, config?.text ?? '');
     const voters = members.filter(({ votes }) => votes).length;
     // With groups and weights, a quorum is not a simple majority.
-    const spare = voters === 0 || /^group\./m.test(config?.text ?? '') ? undefined : Math.floor((voters - 1) / 2);
+    const toleratedFailures = voters === 0 || /^group\./m.test(config?.text ?? '') ? undefined : Math.floor((voters - 1) / 2);
     const limits = (await readLimits(tree)).sort((a, b) => b.share - a.share);
     return {
-      headline: tree.reader.isWhole
-        ? counted(
-            [WORDS.members, members.length || undefined],
-            [WORDS.quotas, new Set(limits.map(({ name }) => name)).size],
+      headline: tree.reader.hasReadEverything
+        ? formatLocalizedCounts(
+            [ZOOKEEPER_LENS_LABELS.members, members.length || undefined],
+            [ZOOKEEPER_LENS_LABELS.quotas, new Set(limits.map(({ name }) => name)).size],
           )
         : null,
-      findings: [...quotaFindings(limits), ...memberFindings(members, spare === undefined ? 0 : voters)],
+      findings: [...findQuotaProblems(limits), ...findMembershipProblems(members, toleratedFailures === undefined ? 0 : voters)],
       answers: [
-        answerTo(QUESTIONS.spare, config?.text === '' ? say(WORDS.alone) : spare?.toString(), config?.path),
-        answerTo(QUESTIONS.fullest, describeFullest(limits, tree.reader.isWhole), limits[0]?.path),
+        createLensAnswer(ZOOKEEPER_LENS_QUESTIONS.spare, config?.text === '' ? renderBilingual(ZOOKEEPER_LENS_LABELS.alone) : toleratedFailures?.toString(), config?.path),
+        createLensAnswer(ZOOKEEPER_LENS_QUESTIONS.fullest, describeFullest(limits, tree.reader.hasReadEverything), limits[0]?.path),
       ],
       tables: [
-        tableOf(TABLES.members, members, ({ id, votes, hosts, client }) => ({
-          path: CONFIG_PATH,
+        buildLensTable(ZOOKEEPER_LENS_TABLE_TEXTS.members, members, ({ id, votes, hosts, client }) => ({
+          path: CONFIG_NODE_PATH,
           cells: {
             server: String(id),
-            role: say(votes ? WORDS.participant : WORDS.observer),
+            role: renderBilingual(votes ? ZOOKEEPER_LENS_LABELS.participant : ZOOKEEPER_LENS_LABELS.observer),
             host: hosts.join(', '),
             clientPort: client?.port.toString(),
           },
         })),
-        tableOf(TABLES.quotas, limits, ({ name, path, measure, isHard, most, used, share }) => ({
+        buildLensTable(ZOOKEEPER_LENS_TABLE_TEXTS.quotas, limits, ({ name, path, measure, isHard, most, used, share }) => ({
           path,
           cells: {
             of: name,
-            measure: say(WORDS[measure]),
-            kind: say(isHard ? WORDS.hard : WORDS.soft),
+            measure: renderBilingual(ZOOKEEPER_LENS_LABELS[measure]),
+            kind: renderBilingual(isHard ? ZOOKEEPER_LENS_LABELS.hard : ZOOKEEPER_LENS_LABELS.soft),
             used,
             limit: most,
             percent: used === undefined ? null : Math.round(100 * share),
@@ -99,14 +99,14 @@ export const zooKeeper: Lens = {
 /**
  * Returns an empty list if any `server.` line cannot be parsed, because a partial list would give a wrong quorum size.
  */
-function readMembers(tree: Tree, config: string): EnsembleMember[] {
+function readMembers(tree: LensTree, config: string): EnsembleMember[] {
   const lines = config
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line.startsWith('server.'));
-  const members = lines.flatMap(readMember);
+  const members = lines.flatMap(parseMemberConfigLine);
   if (members.length === lines.length) return members;
-  tree.reader.malformed.add(CONFIG_PATH);
+  tree.reader.malformed.add(CONFIG_NODE_PATH);
   return [];
 }
 
@@ -114,30 +114,30 @@ function readMembers(tree: Tree, config: string): EnsembleMember[] {
  * @param limits The limits, sorted with the fullest first.
  * @returns Undefined if the usage of any quota is unknown.
  */
-function describeFullest(limits: readonly Limit[], allSeen: boolean): Phrase | undefined {
+function describeFullest(limits: readonly QuotaLimit[], isComplete: boolean): LocalizedText | undefined {
   const [fullest] = limits;
-  if (fullest === undefined) return namesOr([], allSeen);
-  if (!allSeen || limits.some(({ used }) => used === undefined)) return undefined;
-  return say(WORDS.fullest, { name: fullest.name, ...useOf(fullest) });
+  if (fullest === undefined) return formatNamesOrNone([], isComplete);
+  if (!isComplete || limits.some(({ used }) => used === undefined)) return undefined;
+  return renderBilingual(ZOOKEEPER_LENS_LABELS.fullest, { name: fullest.name, ...formatUsage(fullest) });
 }
 
-async function readLimits(tree: Tree): Promise<Limit[]> {
-  const found: Limit[][] = [];
+async function readLimits(tree: LensTree): Promise<QuotaLimit[]> {
+  const found: QuotaLimit[][] = [];
   for (let level = [QUOTA_ROOT]; level.length > 0;) {
-    const below = await tree.each(level, async (path) => {
-      const name = limitedPath(path);
-      if (name === null) return (await tree.names(path))?.map((child) => joinPath(path, child));
-      found.push(await limitsOf(tree, name, path));
+    const childPaths = await tree.mapConcurrently(level, async (path) => {
+      const name = parseQuotaLimitsPath(path);
+      if (name === null) return (await tree.listChildren(path))?.map((child) => joinPath(path, child));
+      found.push(await readQuotaLimits(tree, name, path));
       return [];
     });
-    level = below.flat();
+    level = childPaths.flat();
   }
   return found.flat();
 }
 
-async function limitsOf(tree: Tree, name: string, path: string): Promise<Limit[]> {
+async function readQuotaLimits(tree: LensTree, name: string, path: string): Promise<QuotaLimit[]> {
   const limits = parseQuota((await tree.read(path))?.data ?? null);
-  const stats = parseQuota((await tree.read(statsPath(name)))?.data ?? null);
+  const stats = parseQuota((await tree.read(getQuotaStatsPath(name)))?.data ?? null);
   const isOrphan = (await tree.stat(name)) === null;
   return MEASURES.flatMap(([measure, hard]) => {
     // Servers ignore the soft limit if a hard limit is set (ZooKeeperServer.checkQuota).
@@ -150,40 +150,40 @@ async function limitsOf(tree: Tree, name: string, path: string): Promise<Limit[]
   });
 }
 
-function quotaFindings(limits: readonly Limit[]): LensFinding[] {
-  const isOver = ({ isHard, share }: Limit): boolean => (isHard ? share >= 1 : share > 1);
+function findQuotaProblems(limits: readonly QuotaLimit[]): LensFinding[] {
+  const isOver = ({ isHard, share }: QuotaLimit): boolean => (isHard ? share >= 1 : share > 1);
   return [
-    ...finding(
+    ...createFindings(
       'hardLimit',
       limits.filter((limit) => limit.isHard && isOver(limit)),
-      useOf,
+      formatUsage,
     ),
-    ...finding(
+    ...createFindings(
       'softLimit',
       limits.filter((limit) => !limit.isHard && isOver(limit)),
-      useOf,
+      formatUsage,
     ),
-    ...finding(
+    ...createFindings(
       'nearLimit',
-      limits.filter((limit) => limit.share > NEARLY_FULL && !isOver(limit)),
-      useOf,
+      limits.filter((limit) => limit.share > NEARLY_FULL_RATIO && !isOver(limit)),
+      formatUsage,
     ),
-    ...finding(
+    ...createFindings(
       'orphanQuota',
       limits.filter(({ isOrphan }) => isOrphan),
     ),
   ];
 }
 
-function memberFindings(members: readonly EnsembleMember[], voters: number): LensFinding[] {
-  const subjects = members.map((member) => ({ ...member, name: String(member.id), path: CONFIG_PATH }));
+function findMembershipProblems(members: readonly EnsembleMember[], voters: number): LensFinding[] {
+  const subjects = members.map((member) => ({ ...member, name: String(member.id), path: CONFIG_NODE_PATH }));
   const facts = () => ({ voters, fewer: voters - 1, total: members.length });
   return [
-    ...finding('noSpare', members.length > 1 && [1, 2].includes(voters) ? subjects : [], facts),
-    ...finding('evenVoters', voters > 2 && voters % 2 === 0 ? subjects : [], facts),
-    ...finding(
+    ...createFindings('noSpare', members.length > 1 && [1, 2].includes(voters) ? subjects : [], facts),
+    ...createFindings('evenVoters', voters > 2 && voters % 2 === 0 ? subjects : [], facts),
+    ...createFindings(
       'anyAddress',
-      members.length > 1 ? subjects.filter(({ hosts }) => hosts.some((host) => ANY_HOST.has(host))) : [],
+      members.length > 1 ? subjects.filter(({ hosts }) => hosts.some((host) => WILDCARD_HOSTS.has(host))) : [],
     ),
   ];
 }

@@ -1,8 +1,8 @@
 /** The texts of the lens for `/zookeeper`. */
 
-import type { NodeKind } from '../kit/lens.ts';
+import type { LensNodeDescription } from '../kit/lens.ts';
 
-export const WORDS = {
+export const ZOOKEEPER_LENS_LABELS = {
   brief: ['members and quotas', '成员和配额'],
   members: ['{n} member | {n} members', '{n} 个成员'],
   quotas: ['{n} quota | {n} quotas', '{n} 个配额'],
@@ -18,12 +18,12 @@ export const WORDS = {
   soft: ['soft', '软限制'],
 } as const;
 
-export const QUESTIONS = {
+export const ZOOKEEPER_LENS_QUESTIONS = {
   spare: ['How many voters may fail?', '允许几个投票成员故障？'],
   fullest: ['Which quota is fullest?', '哪个配额最满？'],
 } as const;
 
-export const TABLES = {
+export const ZOOKEEPER_LENS_TABLE_TEXTS = {
   members: {
     key: 'members',
     title: ['Members', '成员'],
@@ -48,7 +48,7 @@ export const TABLES = {
   },
 } as const;
 
-export const FINDINGS = {
+export const ZOOKEEPER_LENS_FINDING_TEXTS = {
   hardLimit: {
     tone: 'wrong',
     confidence: 'confirmed',
@@ -112,7 +112,7 @@ export const FINDINGS = {
   },
 } as const;
 
-export const NODES: readonly NodeKind[] = [
+export const ZOOKEEPER_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ['', ['ZooKeeper’s own nodes. They cannot be deleted.', 'ZooKeeper 自身的节点，无法删除。']],
   [
     'config',

@@ -1,81 +1,86 @@
-/** Who lives in the sample tree, and for how long each of them does what. Only data; times in ms. */
+/**
+ * Defines the demo clients that use the sample tree, and the timing of their actions. All times are in milliseconds.
+ */
 
-/** At least, and less than. */
-export type Span = readonly [number, number];
+/** A range from an inclusive minimum to an exclusive maximum. */
+export type NumberRange = readonly [number, number];
 
-/** One who stands somewhere with an ephemeral sequential node, as the recipes of Curator and kazoo do. */
-export interface Standing {
+/**
+ * A demo client that joins a lock, an election or a service with an ephemeral sequential znode, as the Curator and
+ * kazoo recipes do.
+ */
+export interface DemoParticipant {
   readonly folder: string;
-  /** Of the node's name; its number comes from the server. */
+  /** The prefix of the znode's name. The server appends the sequence number. */
   readonly prefix: string;
-  /** What the node says. */
+  /** The value of the znode. */
   readonly text: string;
-  /** Whether it waits until nobody stands before it; only then its time begins. */
-  readonly inTurn: boolean;
-  readonly stays: Span;
-  /** Before it comes again. */
-  readonly away: Span;
+  /** Whether the client waits until it is first in the queue. Its hold time starts only then. */
+  readonly waitsForTurn: boolean;
+  readonly holdMs: NumberRange;
+  /** How long the client waits after leaving before it joins again. */
+  readonly absenceMs: NumberRange;
 }
 
-/** As the sample tree writes JSON. */
-const asJson = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
+/** Formats JSON in the same style as the sample tree. */
+const toSampleJson = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
 
-const worker = (number: number): Standing => ({
+const createWorker = (number: number): DemoParticipant => ({
   folder: '/locks/nightly-report',
   prefix: 'lock-',
   text: `worker-${number}`,
-  inTurn: true,
-  stays: [15_000, 30_000],
-  away: [1_000, 4_000],
+  waitsForTurn: true,
+  holdMs: [15_000, 30_000],
+  absenceMs: [1_000, 4_000],
 });
-const scheduler = (letter: string): Standing => ({
+const createScheduler = (letter: string): DemoParticipant => ({
   folder: '/election',
   prefix: 'candidate-',
   text: `scheduler-${letter}`,
-  inTurn: true,
-  stays: [90_000, 180_000],
-  away: [2_000, 5_000],
+  waitsForTurn: true,
+  holdMs: [90_000, 180_000],
+  absenceMs: [2_000, 5_000],
 });
-const instance = (service: string, facts: object): Standing => ({
+const createServiceInstance = (service: string, metadata: object): DemoParticipant => ({
   folder: `/services/${service}`,
   prefix: 'instance-',
-  text: asJson(facts),
-  inTurn: false,
-  stays: [120_000, 240_000],
-  away: [4_000, 8_000],
+  text: toSampleJson(metadata),
+  waitsForTurn: false,
+  holdMs: [120_000, 240_000],
+  absenceMs: [4_000, 8_000],
 });
 
-export const STANDING: readonly Standing[] = [
-  worker(1),
-  worker(2),
-  worker(3),
-  scheduler('a'),
-  scheduler('b'),
-  instance('catalogue', { address: '10.0.0.11', port: 8080, zone: 'a', weight: 100 }),
-  instance('catalogue', { address: '10.0.0.12', port: 8080, zone: 'b', weight: 100 }),
-  instance('payment', { address: '10.0.1.21', port: 9090, zone: 'a', weight: 50 }),
+export const DEMO_PARTICIPANTS: readonly DemoParticipant[] = [
+  createWorker(1),
+  createWorker(2),
+  createWorker(3),
+  createScheduler('a'),
+  createScheduler('b'),
+  createServiceInstance('catalogue', { address: '10.0.0.11', port: 8080, zone: 'a', weight: 100 }),
+  createServiceInstance('catalogue', { address: '10.0.0.12', port: 8080, zone: 'b', weight: 100 }),
+  createServiceInstance('payment', { address: '10.0.1.21', port: 9090, zone: 'a', weight: 50 }),
 ];
 
-export const QUEUE = {
+export const DEMO_QUEUE = {
   folder: '/queue',
   prefix: 'job-',
-  /** Nothing else is taken out. */
+  /** The job values that the producer writes. The consumer removes only jobs with these values. */
   jobs: [
     { job: 'resize', image: 'a.png' },
     { job: 'resize', image: 'b.png' },
     { job: 'index', document: 42 },
-  ].map(asJson),
-  /** So many always wait, and never more. */
-  atLeast: 1,
-  atMost: 6,
-  every: [6_000, 10_000] as Span,
+  ].map(toSampleJson),
+  /** The consumer always leaves the minimum number of jobs in the queue, and the producer never exceeds the maximum. */
+  minJobs: 1,
+  maxJobs: 6,
+  intervalMs: [6_000, 10_000] as NumberRange,
 } as const;
 
-export const SETTING = {
+export const DEMO_SETTING = {
   path: '/config/app/rate-limit',
-  /** Another text was written by somebody, and stays. */
-  form: /^\d+ requests per second$/,
+  /** A value that does not match this pattern was written by another client and is not overwritten. */
+  valuePattern: /^\d+ requests per second$/,
   lowest: 80,
   highest: 200,
-  every: [5_000, 10_000] as Span,
+  intervalMs: [5_000, 10_000] as NumberRange,
 } as const;

@@ -1,55 +1,72 @@
-/** Those that change lasting nodes: one who tunes a setting, one who puts jobs into a queue, one who takes them out. */
+/**
+ * The demo tasks that change persistent znodes: one updates a setting, one adds jobs to a queue, and one removes them.
+ */
 
-import { isAnswer } from '../../../../core/model/errors.ts';
-import { below } from '../../../../core/base/random.ts';
+import { isKeeperError } from '../../../../core/model/errors.ts';
+import { randomIntBelow } from '../../../../core/base/random.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../../core/base/text.ts';
 import { CreateMode } from '../../../../core/model/create-mode.ts';
-import { inSequence, joinPath, parentPath } from '../../../../core/model/zpath.ts';
-import { QUEUE, SETTING } from './cast.ts';
-import { inFolder, rest, within, type Hand } from './hand.ts';
+import { sortBySequenceNumber, joinPath, parentPath } from '../../../../core/model/zpath.ts';
+import { DEMO_QUEUE, DEMO_SETTING } from './cast.ts';
+import { retryWithParentCreated, sleepRandomTime, randomInRange, type DemoClientContext } from './hand.ts';
 
-/** Of a queue that others fill too. */
-const LOOKED_AT_MAX = 5;
+/**
+ * The number of jobs that the consumer reads while searching for a demo job. Other clients may add their own jobs to
+ * the queue.
+ */
+const MAX_JOBS_INSPECTED = 5;
 
-/** @throws ZooError */
-export async function tuneOnce(hand: Hand): Promise<void> {
-  const { client, random, signal } = hand;
-  const { path, form, lowest, highest, every } = SETTING;
-  await rest(hand, every);
-  const next = encodeUtf8(`${within(random, [lowest, highest])} requests per second`);
+/**
+ * Waits for a random interval, then writes a new value to the demo setting.
+ *
+ * @throws ZooError if a request fails.
+ */
+export async function updateDemoSetting(context: DemoClientContext): Promise<void> {
+  const { client, random, signal } = context;
+  const { path, valuePattern, lowest, highest, intervalMs } = DEMO_SETTING;
+  await sleepRandomTime(context, intervalMs);
+  const next = encodeUtf8(`${randomInRange(random, [lowest, highest])} requests per second`);
   try {
     const { data, stat } = await client.getData(path, { signal });
-    if (data !== null && form.test(decodeUtf8(data))) await client.setData(path, next, stat.version, { signal });
+    if (data !== null && valuePattern.test(decodeUtf8(data))) await client.setData(path, next, stat.version, { signal });
   } catch (error) {
-    if (!isAnswer(error, 'NoNode')) throw error;
-    await inFolder(hand, parentPath(path) as string, () => client.create(path, next, { signal }));
+    if (!isKeeperError(error, 'NoNode')) throw error;
+    await retryWithParentCreated(context, parentPath(path) as string, () => client.create(path, next, { signal }));
   }
 }
 
-/** @throws ZooError */
-export async function produceOnce(hand: Hand): Promise<void> {
-  const { client, random, signal } = hand;
-  const { folder, prefix, jobs, atMost, every } = QUEUE;
-  await rest(hand, every);
+/**
+ * Waits for a random interval, then adds a job unless the queue is full.
+ *
+ * @throws ZooError if a request fails.
+ */
+export async function enqueueDemoJob(context: DemoClientContext): Promise<void> {
+  const { client, random, signal } = context;
+  const { folder, prefix, jobs, maxJobs, intervalMs } = DEMO_QUEUE;
+  await sleepRandomTime(context, intervalMs);
   const { stat } = await client.exists(folder, { signal });
-  if ((stat?.numChildren ?? 0) >= atMost) return;
-  const job = encodeUtf8(jobs[below(random, jobs.length)] as string);
-  await inFolder(hand, folder, () =>
+  if ((stat?.numChildren ?? 0) >= maxJobs) return;
+  const job = encodeUtf8(jobs[randomIntBelow(random, jobs.length)] as string);
+  await retryWithParentCreated(context, folder, () =>
     client.create(joinPath(folder, prefix), job, { mode: CreateMode.PERSISTENT_SEQUENTIAL, signal }),
   );
 }
 
-/** Takes out the first job of the kind that is put in here. @throws ZooError */
-export async function consumeOnce(hand: Hand): Promise<void> {
-  const { client, signal } = hand;
-  const { folder, jobs, atLeast, every } = QUEUE;
-  await rest(hand, every);
+/**
+ * Waits for a random interval, then removes the first job that the demo producer could have written.
+ *
+ * @throws ZooError if a request fails.
+ */
+export async function dequeueDemoJob(context: DemoClientContext): Promise<void> {
+  const { client, signal } = context;
+  const { folder, jobs, minJobs, intervalMs } = DEMO_QUEUE;
+  await sleepRandomTime(context, intervalMs);
   const { stat } = await client.exists(folder, { signal });
   const count = stat?.numChildren ?? 0;
-  // A wide node is somebody's.
-  if (count <= atLeast || count > QUEUE.atMost * 10) return;
-  const line = inSequence((await client.getChildren(folder, { signal })).children);
-  for (const name of line.slice(0, LOOKED_AT_MAX)) {
+  // A queue with that many children is in use by another client, so leave it alone.
+  if (count <= minJobs || count > DEMO_QUEUE.maxJobs * 10) return;
+  const queue = sortBySequenceNumber((await client.getChildren(folder, { signal })).children);
+  for (const name of queue.slice(0, MAX_JOBS_INSPECTED)) {
     const path = joinPath(folder, name);
     const job = await client.getData(path, { signal });
     if (job.data !== null && jobs.includes(decodeUtf8(job.data)))

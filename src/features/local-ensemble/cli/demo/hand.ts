@@ -1,43 +1,51 @@
-/** What each of the small clients works with, and the little that all of them do. */
+/** The context in which each demo client runs, and the helpers that all demo clients share. */
 
 import type { Clock } from '../../../../core/base/clock.ts';
-import { below, type Random } from '../../../../core/base/random.ts';
+import { randomIntBelow, type Random } from '../../../../core/base/random.ts';
 import type { CancelSignal } from '../../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../../core/client/api.ts';
-import { isAnswer } from '../../../../core/model/errors.ts';
+import { isKeeperError } from '../../../../core/model/errors.ts';
 import { inheritAcl } from '../../../../core/model/inherited-acl.ts';
-import { pathLineage } from '../../../../core/model/zpath.ts';
-import { unknownAclError } from '../../../../app/service/nodes/ancestors.ts';
-import { createCancel, pause, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
-import type { Span } from './cast.ts';
+import { listPathsFromRoot } from '../../../../core/model/zpath.ts';
+import { createUnknownAclError } from '../../../../app/service/nodes/ancestors.ts';
+import { createCancelSource, cancellableSleep, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
+import type { NumberRange } from './cast.ts';
 
-export interface Hand {
+export interface DemoClientContext {
   readonly client: ZooKeeper;
   readonly clock: Clock;
   readonly random: Random;
-  /** Comes with the end of the session, and with the end of all. */
+  /** Aborted when the session ends or the demo stops. */
   readonly signal: CancelSignal;
 }
 
-/** A number of a span, by chance. */
-export const within = (random: Random, [least, end]: Span): number => least + below(random, end - least);
+/** Returns a random integer in the range. */
+export const randomInRange = (random: Random, [min, end]: NumberRange): number => min + randomIntBelow(random, end - min);
 
-/** @throws CancelledError */
-export const rest = ({ clock, random, signal }: Hand, span: Span): Promise<void> =>
-  pause(clock, within(random, span), signal);
+/**
+ * Sleeps for a random number of milliseconds in the range.
+ *
+ * @throws CancelledError if the signal is aborted.
+ */
+export const sleepRandomTime = ({ clock, random, signal }: DemoClientContext, range: NumberRange): Promise<void> =>
+  cancellableSleep(clock, randomInRange(random, range), signal);
 
-/** Waits until a node is gone, for so long at most. It is read again only when something happened to it. @throws ZooError */
-export async function untilGone({ client, clock, signal }: Hand, path: string, withinMs: number): Promise<void> {
-  const deadlineMs = clock.monotonicMs() + withinMs;
+/**
+ * Waits until a znode is deleted or the timeout elapses. The znode is read again only when its watch fires.
+ *
+ * @throws ZooError if a request fails.
+ */
+export async function waitForNodeDeletion({ client, clock, signal }: DemoClientContext, path: string, timeoutMs: number): Promise<void> {
+  const deadlineMs = clock.monotonicMs() + timeoutMs;
   for (;;) {
-    const event = createCancel(signal);
+    const event = createCancelSource(signal);
     try {
-      // Not `exists`: on a node that is gone it would leave a watch behind.
+      // Use `getData`, because `exists` would leave a watch behind if the znode is already gone.
       await client.getData(path, { watch: () => event.cancel(), signal });
-      await pause(clock, deadlineMs - clock.monotonicMs(), event.signal);
+      await cancellableSleep(clock, deadlineMs - clock.monotonicMs(), event.signal);
       return;
     } catch (error) {
-      if (isAnswer(error, 'NoNode')) return;
+      if (isKeeperError(error, 'NoNode')) return;
       throwIfCancelled(signal);
       if (!event.signal.aborted) throw error;
     } finally {
@@ -46,35 +54,40 @@ export async function untilGone({ client, clock, signal }: Hand, path: string, w
   }
 }
 
-/** Does it, after making the folder where there is none: somebody may have deleted it. @throws ZooError */
-export async function inFolder<T>(hand: Hand, folder: string, work: () => Promise<T>): Promise<T> {
+/**
+ * Runs `work`. If it fails with NoNode, creates the parent znode `folder` and runs it again, because the user may have
+ * deleted the parent.
+ *
+ * @throws ZooError if a request fails.
+ */
+export async function retryWithParentCreated<T>(context: DemoClientContext, folder: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
-    if (!isAnswer(error, 'NoNode')) throw error;
+    if (!isKeeperError(error, 'NoNode')) throw error;
   }
-  await createFolder(hand, folder);
+  await createFolder(context, folder);
   return work();
 }
 
 /** Creates the missing part of `folder` with the ACL of its nearest existing ancestor. Requests are pipelined. */
-async function createFolder({ client, signal }: Hand, folder: string): Promise<void> {
-  const lineage = pathLineage(folder);
+async function createFolder({ client, signal }: DemoClientContext, folder: string): Promise<void> {
+  const lineage = listPathsFromRoot(folder);
   const readAcl = (path: string) =>
     client.getACL(path, { signal }).then(
       ({ acl }) => acl,
       (error: unknown) => {
-        if (!isAnswer(error, 'NoNode', 'NoAuth')) throw error;
+        if (!isKeeperError(error, 'NoNode', 'NoAuth')) throw error;
         return error.code === 'NoNode' ? undefined : null;
       },
     );
   const acls = await Promise.all(lineage.map(readAcl));
   const nearest = acls.findLastIndex((acl) => acl !== undefined);
   const inherited = inheritAcl(acls[nearest] ?? null, []);
-  if (inherited.kind !== 'known') throw unknownAclError(lineage[nearest] ?? '/');
+  if (inherited.kind !== 'known') throw createUnknownAclError(lineage[nearest] ?? '/');
   const create = (path: string) =>
     client.create(path, null, { acl: inherited.acl, signal }).catch((error: unknown) => {
-      if (!isAnswer(error, 'NodeExists')) throw error;
+      if (!isKeeperError(error, 'NodeExists')) throw error;
     });
   await Promise.all(lineage.slice(nearest + 1).map(create));
 }

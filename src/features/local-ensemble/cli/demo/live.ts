@@ -1,6 +1,6 @@
 /**
- * A small client's life: one session after another, and in each the same thing again and again. In: what it does once.
- * Must hold: a lost connection keeps the session, and with it what the client holds; an expired one is replaced.
+ * Runs a demo client, which repeats one task. After a lost connection, the client keeps its session and therefore its
+ * ephemeral znodes. An expired session is replaced by a new one.
  */
 
 import type { Clock } from '../../../../core/base/clock.ts';
@@ -8,46 +8,49 @@ import type { Random } from '../../../../core/base/random.ts';
 import type { CancelSignal } from '../../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../../core/client/api.ts';
 import { ConnectionLostError, KeeperError, ZooError } from '../../../../core/model/errors.ts';
-import { createCancel, pause, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
-import type { Hand } from './hand.ts';
+import { createCancelSource, cancellableSleep, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
+import type { DemoClientContext } from './hand.ts';
 
-export interface World {
+export interface DemoClientDeps {
   readonly openClient: () => ZooKeeper;
   readonly clock: Clock;
   readonly random: Random;
-  /** The end of all. */
+  /** Aborted when the demo stops. */
   readonly signal: CancelSignal;
 }
 
-/** After anything that went wrong. */
-const AGAIN_MS = 1_000;
-const ENDED: ReadonlySet<string> = new Set(['expired', 'authFailed', 'closed']);
+/** The delay before retrying after any failure. */
+const RETRY_DELAY_MS = 1_000;
+const TERMINAL_STATES: ReadonlySet<string> = new Set(['expired', 'authFailed', 'closed']);
 
-/** Lives until the signal comes; resolves when its last session is closed. @throws what is no ZooError */
-export async function live(world: World, doOnce: (hand: Hand) => Promise<void>): Promise<void> {
-  const { clock, signal } = world;
+/**
+ * Repeats `task` until the signal is aborted, and resolves when the last session is closed. ZooErrors are retried. Any
+ * other error is rethrown.
+ */
+export async function runDemoClient(deps: DemoClientDeps, task: (context: DemoClientContext) => Promise<void>): Promise<void> {
+  const { clock, signal } = deps;
   while (!signal.aborted) {
-    await liveOnce(world, doOnce);
-    await pause(clock, AGAIN_MS, signal).catch(() => undefined);
+    await runSession(deps, task);
+    await cancellableSleep(clock, RETRY_DELAY_MS, signal).catch(() => undefined);
   }
 }
 
-async function liveOnce(
-  { openClient, clock, random, signal }: World,
-  doOnce: (hand: Hand) => Promise<void>,
+async function runSession(
+  { openClient, clock, random, signal }: DemoClientDeps,
+  task: (context: DemoClientContext) => Promise<void>,
 ): Promise<void> {
   const client = openClient();
-  const session = createCancel(signal);
-  const stopListening = client.stateChanges.on(({ state }) => ENDED.has(state) && session.cancel());
-  const hand = { client, clock, random, signal: session.signal };
+  const session = createCancelSource(signal);
+  const stopListening = client.stateChanges.on(({ state }) => TERMINAL_STATES.has(state) && session.cancel());
+  const context = { client, clock, random, signal: session.signal };
   try {
     for (;;) {
       throwIfCancelled(session.signal);
       try {
-        await doOnce(hand);
+        await task(context);
       } catch (error) {
         if (!(error instanceof KeeperError) && !(error instanceof ConnectionLostError)) throw error;
-        await pause(clock, AGAIN_MS, session.signal);
+        await cancellableSleep(clock, RETRY_DELAY_MS, session.signal);
       }
     }
   } catch (error) {

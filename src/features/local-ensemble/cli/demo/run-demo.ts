@@ -1,42 +1,46 @@
-/** The small clients of `zooscope demo`: all of them in this process, each with a session of its own. */
+/** Runs the demo clients of `zooscope demo`. They all run in this process, each with its own session. */
 
 import { silentLogger } from '../../../../core/base/logger.ts';
 import { onCancel } from '../../../../core/base/signal.ts';
 import { connectZooKeeper } from '../../../../core/client/connect-zookeeper.ts';
-import { isThere } from '../../../../core/client/presence.ts';
-import { direct } from '../../../../app/contract/access.ts';
+import { znodeExists } from '../../../../core/client/presence.ts';
+import { createDirectAccess } from '../../../../app/contract/access.ts';
 import { CancelledError, UsageError } from '../../../../core/model/errors.ts';
 import { nodeClock } from '../../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../../platform/runtime/node-random.ts';
-import { installNodeText } from '../../../../platform/runtime/node-text.ts';
-import { nodeWays } from '../../../../platform/routes/node-way.ts';
-import { createCancel } from '../../../../core/tasks/cancel.ts';
-import { tellWaiting } from '../../../../app/cli/access/waiting.ts';
-import { QUEUE, SETTING, STANDING } from './cast.ts';
+import { installNodeTextRoutines } from '../../../../platform/runtime/node-text.ts';
+import { createNodeRouteFactory } from '../../../../platform/routes/node-way.ts';
+import { createCancelSource } from '../../../../core/tasks/cancel.ts';
+import { startWaitReporter } from '../../../../app/cli/access/waiting.ts';
+import { DEMO_QUEUE, DEMO_SETTING, DEMO_PARTICIPANTS } from './cast.ts';
 import type { DemoCommand } from './command.ts';
-import { consumeOnce, produceOnce, tuneOnce } from './errands.ts';
-import { live, type World } from './live.ts';
-import { standOnce, takeOver } from './standing.ts';
+import { dequeueDemoJob, enqueueDemoJob, updateDemoSetting } from './errands.ts';
+import { runDemoClient, type DemoClientDeps } from './live.ts';
+import { runDemoParticipantCycle, removeSamplePlaceholders } from './standing.ts';
 
-export interface DemoOptions {
+export interface RunDemoOptions {
   readonly command: DemoCommand;
   readonly stderr: (text: string) => void;
   readonly signal: AbortSignal;
 }
 
-/** Survives an election; whoever is killed is gone soon. */
+/** Long enough to survive a leader election, and short enough that the znodes of a killed client disappear soon. */
 const SESSION_TIMEOUT_MS = 15_000;
-/** For goodbyes to servers that may be gone. */
-const CLOSE_WITHIN_MS = 2_000;
+/** The time allowed for closing the sessions. It is limited because the servers may already be gone. */
+const CLOSE_TIMEOUT_MS = 2_000;
 
-/** Runs until the signal comes. @returns the exit code @throws UsageError BadConnectString where the chroot is not there */
-export async function runDemo({ command: { connect, exitWithParent }, stderr, signal }: DemoOptions): Promise<number> {
-  installNodeText();
-  const end = createCancel(signal);
+/**
+ * Runs the demo until the signal is aborted, and returns the exit code.
+ *
+ * @throws UsageError with code BadConnectString if the chroot does not exist.
+ */
+export async function runDemoCommand({ command: { connect, exitWithParent }, stderr, signal }: RunDemoOptions): Promise<number> {
+  installNodeTextRoutines();
+  const end = createCancelSource(signal);
   const stop = (): void => end.cancel();
   if (exitWithParent) process.stdin.on('end', stop).on('close', stop).on('error', stop).resume();
-  const { transport } = nodeWays({ random: nodeRandom })({ name: connect, access: direct(), secrets: {} });
-  const world: World = {
+  const { transport } = createNodeRouteFactory({ random: nodeRandom })({ name: connect, access: createDirectAccess(), secrets: {} });
+  const deps: DemoClientDeps = {
     openClient: () =>
       connectZooKeeper({
         connectString: connect,
@@ -51,26 +55,29 @@ export async function runDemo({ command: { connect, exitWithParent }, stderr, si
     signal: end.signal,
   };
   try {
-    await prepare(world, connect, stderr);
+    await prepareDemoTree(deps, connect, stderr);
   } catch (error) {
     if (error instanceof CancelledError) return 0;
     throw error;
   }
   stderr(
-    `Small clients live at ${connect} until this ends: look at ${[...new Set(STANDING.map(({ folder }) => folder)), QUEUE.folder, SETTING.path].join(', ')}.\n`,
+    `Small clients live at ${connect} until this ends: look at ${[...new Set(DEMO_PARTICIPANTS.map(({ folder }) => folder)), DEMO_QUEUE.folder, DEMO_SETTING.path].join(', ')}.\n`,
   );
-  const lives = [
-    ...STANDING.map((who) => live(world, (hand) => standOnce(hand, who))),
-    ...[tuneOnce, produceOnce, consumeOnce].map((errand) => live(world, errand)),
+  const clientRuns = [
+    ...DEMO_PARTICIPANTS.map((participant) => runDemoClient(deps, (context) => runDemoParticipantCycle(context, participant))),
+    ...[updateDemoSetting, enqueueDemoJob, dequeueDemoJob].map((task) => runDemoClient(deps, task)),
   ];
-  const ended = new Promise<void>((resolve) => onCancel(end.signal, () => setTimeout(resolve, CLOSE_WITHIN_MS)));
-  await Promise.race([Promise.all(lives), ended]);
+  const closeTimeout = new Promise<void>((resolve) => onCancel(end.signal, () => setTimeout(resolve, CLOSE_TIMEOUT_MS)));
+  await Promise.race([Promise.all(clientRuns), closeTimeout]);
   return 0;
 }
 
-/** Waits for the servers, saying why they are not reached, and makes room. */
-async function prepare(
-  { openClient, clock, signal }: World,
+/**
+ * Waits for a connection and reports connection failures. Then removes the placeholder znodes that the demo clients
+ * replace.
+ */
+async function prepareDemoTree(
+  { openClient, clock, signal }: DemoClientDeps,
   connect: string,
   stderr: (text: string) => void,
 ): Promise<void> {
@@ -78,7 +85,7 @@ async function prepare(
   client.stateChanges.on(({ state, reason }) => {
     if (state === 'connecting' && reason !== null) stderr(`${reason}; trying again\n`);
   });
-  const stopTelling = tellWaiting(
+  const stopReporting = startWaitReporter(
     client,
     () => null,
     clock,
@@ -86,14 +93,14 @@ async function prepare(
   );
   try {
     await client.ready({ signal });
-    if (!(await isThere(client, '/', { signal })))
+    if (!(await znodeExists(client, '/', { signal })))
       throw new UsageError(
         'BadConnectString',
         `there is no node ${client.chroot} for ${connect} to begin at: create it first`,
       );
-    await takeOver(client, STANDING);
+    await removeSamplePlaceholders(client, DEMO_PARTICIPANTS);
   } finally {
-    stopTelling();
+    stopReporting();
     await client.close();
   }
 }

@@ -1,36 +1,41 @@
 /**
- * Standing in line with an ephemeral sequential node: a lock, an election, or a service's instance, which waits for
- * nobody. Must hold: whoever waits watches only the one before, so that an end wakes one client and not all.
+ * Lets a demo client join a lock, an election or a service with an ephemeral sequential znode. A service instance does
+ * not wait for its turn. A waiting client watches only its predecessor, so that a deletion wakes one client and not all
+ * of them.
  */
 
-import { isAnswer } from '../../../../core/model/errors.ts';
+import { isKeeperError } from '../../../../core/model/errors.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../../core/base/text.ts';
 import type { ZooKeeper } from '../../../../core/client/api.ts';
 import { CreateMode } from '../../../../core/model/create-mode.ts';
-import { inSequence, joinPath, nodeName } from '../../../../core/model/zpath.ts';
-import type { Standing } from './cast.ts';
-import { inFolder, rest, untilGone, within, type Hand } from './hand.ts';
+import { sortBySequenceNumber, joinPath, nodeName } from '../../../../core/model/zpath.ts';
+import type { DemoParticipant } from './cast.ts';
+import { retryWithParentCreated, sleepRandomTime, waitForNodeDeletion, randomInRange, type DemoClientContext } from './hand.ts';
 
-/** Whoever waits looks again after so long, whatever it heard. */
-const LOOKS_AGAIN_MS = 60_000;
-/** Of a folder: more than the sample tree puts there. */
-const STAND_INS_MAX = 10;
+/** A waiting client checks the queue again after this time, even if no watch has fired. */
+const RECHECK_INTERVAL_MS = 60_000;
+/** The number of children checked under each parent. The sample tree has fewer placeholders than this. */
+const MAX_PLACEHOLDERS = 10;
 
-/** Comes, waits for its turn, stays, goes, and is away for a while. @throws ZooError */
-export async function standOnce(hand: Hand, who: Standing): Promise<void> {
-  const { client, random, signal } = hand;
-  const path = await takePlace(hand, who);
-  if (!who.inTurn || (await isFirst(hand, who.folder, path))) {
-    await untilGone(hand, path, within(random, who.stays));
+/**
+ * Runs one cycle: creates the znode, waits for its turn, holds the znode for a while, deletes it and sleeps.
+ *
+ * @throws ZooError if a request fails.
+ */
+export async function runDemoParticipantCycle(context: DemoClientContext, participant: DemoParticipant): Promise<void> {
+  const { client, random, signal } = context;
+  const path = await createParticipantZnode(context, participant);
+  if (!participant.waitsForTurn || (await waitUntilFirst(context, participant.folder, path))) {
+    await waitForNodeDeletion(context, path, randomInRange(random, participant.holdMs));
     await client.delete(path, -1, { signal }).catch((error: unknown) => {
-      // Somebody tries what happens when it goes.
-      if (!isAnswer(error, 'NoNode')) throw error;
+      // The user may have deleted the znode to see what happens.
+      if (!isKeeperError(error, 'NoNode')) throw error;
     });
   }
-  await rest(hand, who.away);
+  await sleepRandomTime(context, participant.absenceMs);
 }
 
-async function findOwnZnode({ client, signal }: Hand, folder: string, prefix: string): Promise<string | undefined> {
+async function findOwnZnode({ client, signal }: DemoClientContext, folder: string, prefix: string): Promise<string | undefined> {
   if ((await client.identifyServer()).features.getEphemerals === 'yes') {
     return (await client.getEphemerals(joinPath(folder, prefix), { signal }))[0];
   }
@@ -42,57 +47,62 @@ async function findOwnZnode({ client, signal }: Hand, folder: string, prefix: st
   return undefined;
 }
 
-/** @returns the path of its node */
-async function takePlace(hand: Hand, { folder, prefix, text }: Standing): Promise<string> {
-  const { client, signal } = hand;
+/** Creates the participant's ephemeral sequential znode and returns its path. */
+async function createParticipantZnode(context: DemoClientContext, { folder, prefix, text }: DemoParticipant): Promise<string> {
+  const { client, signal } = context;
   const start = joinPath(folder, prefix);
-  // The connection may have been lost with the answer to the last try: a second node would stand in its own way.
-  const own = await findOwnZnode(hand, folder, prefix);
-  if (own !== undefined) return own;
+  // An earlier create may have succeeded although its reply was lost. A second znode would then wait forever behind the
+  // first.
+  const existing = await findOwnZnode(context, folder, prefix);
+  if (existing !== undefined) return existing;
   const mode = CreateMode.EPHEMERAL_SEQUENTIAL;
-  return (await inFolder(hand, folder, () => client.create(start, encodeUtf8(text), { mode, signal }))).path;
+  return (await retryWithParentCreated(context, folder, () => client.create(start, encodeUtf8(text), { mode, signal }))).path;
 }
 
-/** Waits until nobody stands before it. @returns false when its own node is gone */
-async function isFirst(hand: Hand, folder: string, path: string): Promise<boolean> {
+/**
+ * Waits until the znode is first in the queue.
+ *
+ * @returns False if the znode was deleted while waiting.
+ */
+async function waitUntilFirst(context: DemoClientContext, folder: string, path: string): Promise<boolean> {
   for (;;) {
-    const line = inSequence((await hand.client.getChildren(folder, { signal: hand.signal })).children);
-    const before = line[line.indexOf(nodeName(path)) - 1];
-    if (before === undefined) return line.includes(nodeName(path));
-    await untilGone(hand, joinPath(folder, before), LOOKS_AGAIN_MS);
+    const queue = sortBySequenceNumber((await context.client.getChildren(folder, { signal: context.signal })).children);
+    const predecessor = queue[queue.indexOf(nodeName(path)) - 1];
+    if (predecessor === undefined) return queue.includes(nodeName(path));
+    await waitForNodeDeletion(context, joinPath(folder, predecessor), RECHECK_INTERVAL_MS);
   }
 }
 
 /**
- * Takes away what the sample tree has in the place of these clients: lasting nodes that say the same, and that nobody
- * else would ever remove from the head of a line. Everything else stays.
+ * Deletes the sample tree's placeholders for the demo clients. They are persistent znodes with the same values, and
+ * would otherwise block the head of each queue forever. Other znodes are not touched.
  *
- * @throws ZooError
+ * @throws ZooError if a request fails.
  */
-export async function takeOver(client: ZooKeeper, all: readonly Standing[]): Promise<void> {
-  for (const folder of new Set(all.map((who) => who.folder))) {
-    const texts = all.filter((who) => who.folder === folder).map(({ text }) => text);
-    for (const name of (await childrenOf(client, folder)).slice(0, STAND_INS_MAX)) {
+export async function removeSamplePlaceholders(client: ZooKeeper, participants: readonly DemoParticipant[]): Promise<void> {
+  for (const folder of new Set(participants.map((participant) => participant.folder))) {
+    const texts = participants.filter((participant) => participant.folder === folder).map(({ text }) => text);
+    for (const name of (await listChildrenOrEmpty(client, folder)).slice(0, MAX_PLACEHOLDERS)) {
       const path = joinPath(folder, name);
       try {
         const { data, stat } = await client.getData(path);
-        const said = data === null ? '' : decodeUtf8(data);
-        // Behind the name there may stand what it does: `worker-1 (holds it)`.
-        const isStandIn =
-          stat.ephemeralOwner === 0n && texts.some((text) => said === text || said.startsWith(`${text} (`));
-        if (isStandIn) await client.delete(path, stat.version);
+        const value = data === null ? '' : decodeUtf8(data);
+        // A placeholder's value may have a status after the name, as in `worker-1 (holds it)`.
+        const isPlaceholder =
+          stat.ephemeralOwner === 0n && texts.some((text) => value === text || value.startsWith(`${text} (`));
+        if (isPlaceholder) await client.delete(path, stat.version);
       } catch (error) {
-        if (!isAnswer(error, 'NoNode', 'BadVersion', 'NotEmpty', 'NoAuth')) throw error;
+        if (!isKeeperError(error, 'NoNode', 'BadVersion', 'NotEmpty', 'NoAuth')) throw error;
       }
     }
   }
 }
 
-async function childrenOf(client: ZooKeeper, folder: string): Promise<readonly string[]> {
+async function listChildrenOrEmpty(client: ZooKeeper, folder: string): Promise<readonly string[]> {
   try {
     return (await client.getChildren(folder)).children;
   } catch (error) {
-    if (isAnswer(error, 'NoNode', 'NoAuth')) return [];
+    if (isKeeperError(error, 'NoNode', 'NoAuth')) return [];
     throw error;
   }
 }

@@ -1,28 +1,31 @@
-/** A search that can say where it looked. */
+/** Helpers for finding installed programs and reporting which locations were searched. */
 
 import { existsSync, realpathSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
 
-export interface Surroundings {
-  /** process.env */
+export interface HostEnvironment {
+  /** The value of `process.env`. */
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** process.platform */
+  /** The value of `process.platform`. */
   readonly platform: string;
 }
 
-/** What was found, or each place with what is wrong with it, as clauses for a person. */
-export type Found<T> =
+/**
+ * The result of a search. `found` is null if nothing was found. `looked` has one message for each location that was
+ * tried without success.
+ */
+export type InstallationSearchResult<T> =
   | { readonly found: T; readonly looked: readonly string[] }
   | { readonly found: null; readonly looked: readonly string[] };
 
-/** A set variable of the environment; null for none and for an empty one. */
-export function variable({ env }: Surroundings, name: string): string | null {
+/** Returns the value of an environment variable, or null if it is unset or empty. */
+export function readEnvVariable({ env }: HostEnvironment, name: string): string | null {
   const value = env[name];
   return value === undefined || value === '' ? null : value;
 }
 
-/** Every file of this name on PATH, links followed, in order. */
-export function onPath({ env }: Surroundings, name: string): string[] {
+/** Returns every file with this name on the PATH, in PATH order, with symbolic links resolved. */
+export function findFilesOnPath({ env }: HostEnvironment, name: string): string[] {
   const files = (env['PATH'] ?? '')
     .split(delimiter)
     .filter(isAbsolute)

@@ -1,80 +1,86 @@
-/** Finds Apache ZooKeeper's jars: a chosen folder, ZOOKEEPER_HOME, zkServer.sh on PATH, Debian's package, Homebrew's. */
+/**
+ * Finds the jars of Apache ZooKeeper in a folder selected by the user, or through ZOOKEEPER_HOME, zkServer.sh on the
+ * PATH, the Debian package or Homebrew.
+ */
 
 import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
-import { onPath, variable, type Found, type Surroundings } from './search.ts';
+import { findFilesOnPath, readEnvVariable, type InstallationSearchResult, type HostEnvironment } from './search.ts';
 
 export interface ZooKeeperJars {
-  /** For `java -cp`. */
+  /** The value for `java -cp`. */
   readonly classpath: string;
-  /** The folder that they were found by. */
+  /** The installation folder in which the jars were found. */
   readonly folder: string;
-  /** As the name of its jar says: `3.8.0`; null when it does not. */
+  /** The version in the name of the ZooKeeper jar, such as `3.8.0`. Null if the name has no version. */
   readonly version: string | null;
 }
 
 const DEBIAN_JARS = '/usr/share/java';
 const DEBIAN_CONF = '/etc/zookeeper/conf';
-const HOMEBREW = ['/opt/homebrew/opt/zookeeper/libexec', '/usr/local/opt/zookeeper/libexec'];
-const VERSIONED = /^zookeeper-(\d+\.\d+\.\d+.*)\.jar$/;
+const HOMEBREW_FOLDERS = ['/opt/homebrew/opt/zookeeper/libexec', '/usr/local/opt/zookeeper/libexec'];
+const VERSIONED_JAR_PATTERN = /^zookeeper-(\d+\.\d+\.\d+.*)\.jar$/;
 
 /**
- * The jars.
+ * Finds an installation of Apache ZooKeeper.
  *
- * @param chosen a folder of a person's choice: then nothing else is looked at
+ * @param userFolder A folder selected by the user. If it is set, no other location is searched.
  */
-export function findZooKeeper(surroundings: Surroundings, chosen: string | null): Found<ZooKeeperJars> {
-  if (chosen !== null) return firstOf([chosen], []);
+export function findZooKeeperJars(hostEnv: HostEnvironment, userFolder: string | null): InstallationSearchResult<ZooKeeperJars> {
+  if (userFolder !== null) return findFirstInstallation([userFolder], []);
   const looked: string[] = [];
-  const home = variable(surroundings, 'ZOOKEEPER_HOME');
+  const home = readEnvVariable(hostEnv, 'ZOOKEEPER_HOME');
   if (home === null) looked.push('ZOOKEEPER_HOME is not set');
-  const scripts = onPath(surroundings, surroundings.platform === 'win32' ? 'zkServer.cmd' : 'zkServer.sh');
+  const scripts = findFilesOnPath(hostEnv, hostEnv.platform === 'win32' ? 'zkServer.cmd' : 'zkServer.sh');
   if (scripts.length === 0) looked.push('there is no zkServer.sh on PATH');
   const homes = [...(home === null ? [] : [home]), ...scripts.map((script) => dirname(dirname(script)))];
-  const usual = surroundings.platform === 'darwin' ? HOMEBREW : surroundings.platform === 'linux' ? [DEBIAN_JARS] : [];
-  return firstOf([...homes, ...usual], looked);
+  const defaultFolders = hostEnv.platform === 'darwin' ? HOMEBREW_FOLDERS : hostEnv.platform === 'linux' ? [DEBIAN_JARS] : [];
+  return findFirstInstallation([...homes, ...defaultFolders], looked);
 }
 
-function firstOf(folders: readonly string[], before: readonly string[]): Found<ZooKeeperJars> {
-  const looked = [...before];
+function findFirstInstallation(folders: readonly string[], earlierFailures: readonly string[]): InstallationSearchResult<ZooKeeperJars> {
+  const looked = [...earlierFailures];
   for (const folder of folders) {
-    // Servers run in directories of their own.
-    const classpath = classpathOf(resolve(folder));
+    // The classpath must be absolute, because each server runs in its own working directory.
+    const classpath = buildClasspath(resolve(folder));
     if (classpath !== null)
-      return { found: { classpath: classpath.join(delimiter), folder, version: versionIn(folder) }, looked };
+      return { found: { classpath: classpath.join(delimiter), folder, version: detectVersion(folder) }, looked };
     looked.push(existsSync(folder) ? `${folder} has no zookeeper jar, nor has its lib` : `${folder} is not there`);
   }
   return { found: null, looked };
 }
 
-/** A release since 3.5 has everything in lib, an older one its own jar above it; Debian's names in itself what it needs. */
-function classpathOf(folder: string): string[] | null {
-  const names = namesIn(folder);
+/**
+ * Builds the classpath for an installation, or returns null if the folder has none. Since 3.5, all jars are in `lib`.
+ * Older releases have the ZooKeeper jar one level above. Debian's jar lists its dependencies in its manifest.
+ */
+function buildClasspath(folder: string): string[] | null {
+  const names = listFileNames(folder);
   const lib = join(folder, 'lib');
-  // The release's own settings of the log, which go to the console.
+  // The `conf` directory has the release's logging configuration, which logs to the console.
   const conf = existsSync(join(folder, 'conf')) ? [join(folder, 'conf')] : [];
-  if (namesIn(lib).some((name) => VERSIONED.test(name))) return [...conf, join(lib, '*')];
-  if (names.includes('zookeeper.jar')) return debian(folder, names);
-  const own = names.find((name) => VERSIONED.test(name));
-  if (own === undefined) return null;
-  return existsSync(lib) ? [...conf, join(folder, own), join(lib, '*')] : [join(folder, '*')];
+  if (listFileNames(lib).some((name) => VERSIONED_JAR_PATTERN.test(name))) return [...conf, join(lib, '*')];
+  if (names.includes('zookeeper.jar')) return buildDebianClasspath(folder, names);
+  const mainJar = names.find((name) => VERSIONED_JAR_PATTERN.test(name));
+  if (mainJar === undefined) return null;
+  return existsSync(lib) ? [...conf, join(folder, mainJar), join(lib, '*')] : [join(folder, '*')];
 }
 
-function versionIn(folder: string): string | null {
-  const names = [...namesIn(join(folder, 'lib')), ...namesIn(folder)];
-  return names.map((name) => VERSIONED.exec(name)?.[1]).find((version) => version !== undefined) ?? null;
+function detectVersion(folder: string): string | null {
+  const names = [...listFileNames(join(folder, 'lib')), ...listFileNames(folder)];
+  return names.map((name) => VERSIONED_JAR_PATTERN.exec(name)?.[1]).find((version) => version !== undefined) ?? null;
 }
 
-function debian(folder: string, names: readonly string[]): string[] {
-  // Its manifest names neither a log that writes anywhere, nor what the AdminServer needs.
-  const more = ['slf4j-simple.jar', 'servlet-api.jar'].filter((name) => names.includes(name));
+function buildDebianClasspath(folder: string, names: readonly string[]): string[] {
+  // The manifest of Debian's jar lists neither a working logger nor the servlet API that the AdminServer needs.
+  const extraJars = ['slf4j-simple.jar', 'servlet-api.jar'].filter((name) => names.includes(name));
   return [
     ...(existsSync(DEBIAN_CONF) ? [DEBIAN_CONF] : []),
-    ...['zookeeper.jar', ...more].map((name) => join(folder, name)),
+    ...['zookeeper.jar', ...extraJars].map((name) => join(folder, name)),
   ];
 }
 
-function namesIn(folder: string): string[] {
+function listFileNames(folder: string): string[] {
   try {
     return readdirSync(folder);
   } catch {

@@ -1,6 +1,6 @@
 /** What fills the tree. */
 
-export const space = {
+export const spaceUsageMessages = {
   question: 'What fills the tree?',
   measuring: 'Measuring…',
   total: '{size} in {n} node | {size} in {n} nodes',

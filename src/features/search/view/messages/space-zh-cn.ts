@@ -1,9 +1,9 @@
 /** What fills the tree. */
 
 import type * as en from './space-en.ts';
-import type { Same } from '../../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../../app/view/i18n/same.ts';
 
-export const space: Same<typeof en.space> = {
+export const spaceUsageMessages: TranslationOf<typeof en.spaceUsageMessages> = {
   question: '空间被什么占用？',
   measuring: '正在统计…',
   total: '{n} 个节点，共 {size}',

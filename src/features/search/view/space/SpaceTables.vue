@@ -1,24 +1,24 @@
 <script setup lang="ts">
 /** Shows tables of the largest subtrees, values and child lists below a path. */
 import { computed, ref } from 'vue';
-import type { Bulk, SpaceReport, Subtree } from '../../contract.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { isWithin } from '../../../../core/model/zpath.ts';
+import type { NodeReplySize, SpaceUsageReport, SubtreeSize } from '../../contract.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { isInSubtree } from '../../../../core/model/zpath.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
-import Switch from '../../../../app/view/components/base/Switch.vue';
+import SegmentedSwitch from '../../../../app/view/components/base/Switch.vue';
 import DataTable from '../../../../app/view/components/patterns/DataTable.vue';
-import ShareBar from '../../../../app/view/components/patterns/ShareBar.vue';
-import type { Column } from '../../../../app/view/components/patterns/table-rows.ts';
-import { nearness, type Measure } from './space-rows.ts';
+import ProportionBar from '../../../../app/view/components/patterns/ShareBar.vue';
+import type { TableColumn } from '../../../../app/view/components/patterns/table-rows.ts';
+import { getSizeLimitSeverity, type SubtreeSizeMetric } from './space-rows.ts';
 
 const TABLES = ['subtrees', 'values', 'lists'] as const;
 
 const { report, whole, limit } = defineProps<{
-  report: SpaceReport;
-  whole: Subtree;
-  parts: readonly Subtree[];
-  by: Measure;
+  report: SpaceUsageReport;
+  whole: SubtreeSize;
+  parts: readonly SubtreeSize[];
+  by: SubtreeSizeMetric;
   limit: number;
 }>();
 const selected = defineModel<string | null>('selected', { required: true });
@@ -28,7 +28,7 @@ const { bytes, number } = useFormat();
 const table = ref<(typeof TABLES)[number]>('subtrees');
 
 const pathOf = ({ path }: { path: string }): string => path;
-const amount = <Key extends 'bytes' | 'nodes' | 'ephemerals' | 'children'>(key: Key): Column<Record<Key, number>> => ({
+const createNumericColumn = <Key extends 'bytes' | 'nodes' | 'ephemerals' | 'children'>(key: Key): TableColumn<Record<Key, number>> => ({
   key,
   label: t(`search.space.${key}`),
   width: '84px',
@@ -37,36 +37,36 @@ const amount = <Key extends 'bytes' | 'nodes' | 'ephemerals' | 'children'>(key: 
   text: (row) => (row[key] === 0 ? '' : (key === 'bytes' ? bytes : number)(row[key])),
   compare: (a, b) => b[key] - a[key],
 });
-const pathColumn = computed<Column<{ path: string }>>(() => ({
+const pathColumn = computed<TableColumn<{ path: string }>>(() => ({
   key: 'path',
   label: t('common.path'),
   width: 'minmax(110px, 1fr)',
   mono: true,
-  text: ({ path }) => visible(path),
+  text: ({ path }) => escapeForDisplay(path),
 }));
-const ofSubtrees = computed<Column<Subtree>[]>(() => [
+const subtreeColumns = computed<TableColumn<SubtreeSize>[]>(() => [
   pathColumn.value,
   { key: 'share', label: t('search.space.share'), width: '48px' },
-  amount('bytes'),
-  amount('nodes'),
-  amount('ephemerals'),
+  createNumericColumn('bytes'),
+  createNumericColumn('nodes'),
+  createNumericColumn('ephemerals'),
   { key: 'ways', label: t('search.space.ways'), width: '160px', numeric: true },
 ]);
-const ofBulks = computed<Column<Bulk>[]>(() => [
+const replySizeColumns = computed<TableColumn<NodeReplySize>[]>(() => [
   pathColumn.value,
   ...(table.value === 'lists'
-    ? [amount('children'), { ...amount('bytes'), label: t('search.space.listBytes') }]
-    : [amount('bytes')]),
+    ? [createNumericColumn('children'), { ...createNumericColumn('bytes'), label: t('search.space.listBytes') }]
+    : [createNumericColumn('bytes')]),
   { key: 'limit', label: t('search.space.ofLimit', { limit: bytes(limit) }), width: '190px', numeric: true },
 ]);
-const bulks = computed(() =>
-  table.value === 'subtrees' ? [] : report[table.value].filter(({ path }) => isWithin(path, whole.path)),
+const replySizes = computed(() =>
+  table.value === 'subtrees' ? [] : report[table.value].filter(({ path }) => isInSubtree(path, whole.path)),
 );
 </script>
 
 <template>
   <div>
-    <Switch
+    <SegmentedSwitch
       v-model="table"
       class="which"
       :label="t('search.space.largest')"
@@ -76,12 +76,12 @@ const bulks = computed(() =>
       v-if="table === 'subtrees'"
       v-model:selected="selected"
       :label="t('search.space.tables.subtrees')"
-      :columns="ofSubtrees"
+      :columns="subtreeColumns"
       :rows="parts"
       :key-of="pathOf"
     >
       <template #share="{ row }"
-        ><ShareBar :share="row[by] / whole[by]" :tone="row.path === selected ? 'accent' : null"
+        ><ProportionBar :share="row[by] / whole[by]" :tone="row.path === selected ? 'accent' : null"
       /></template>
       <template #ways="{ row }">
         <button v-if="row.nodes > 1" type="button" class="link" @click.stop="emit('enter', row.path)">
@@ -94,14 +94,14 @@ const bulks = computed(() =>
       v-else
       :selected="null"
       :label="t(`search.space.tables.${table}`)"
-      :columns="ofBulks"
-      :rows="bulks"
+      :columns="replySizeColumns"
+      :rows="replySizes"
       :key-of="pathOf"
       @update:selected="$event && emit('open', $event)"
     >
       <template #limit="{ row }"
         >{{ `${Math.round((100 * row.bytes) / limit)}%` }}
-        <ShareBar :share="row.bytes / limit" :tone="nearness(row.bytes / limit)"
+        <ProportionBar :share="row.bytes / limit" :tone="getSizeLimitSeverity(row.bytes / limit)"
       /></template>
     </DataTable>
   </div>

@@ -4,31 +4,31 @@
  * connection, no scan starts until the user requests it.
  */
 import { computed, ref, watch } from 'vue';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { isWithin, nodeName, pathLineage } from '../../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { isInSubtree, nodeName, listPathsFromRoot } from '../../../../core/model/zpath.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { useSearchStore } from '../store.ts';
 import { useTreeStore } from '../../../../app/view/stores/tree.ts';
-import { GENTLE_RATE } from '../walk.ts';
+import { THROTTLED_SCAN_NODES_PER_SECOND } from '../walk.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../../app/view/components/base/EmptyState.vue';
 import ErrorNote from '../../../../app/view/components/base/ErrorNote.vue';
-import Switch from '../../../../app/view/components/base/Switch.vue';
+import SegmentedSwitch from '../../../../app/view/components/base/Switch.vue';
 import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
 import QuotaTable from '../../../quotas/view/QuotaTable.vue';
-import UnreadableNodes from '../UnreadableNodes.vue';
-import { walkText } from '../walk-text.ts';
-import WalkTools from '../WalkTools.vue';
+import SkippedNodeNotes from '../UnreadableNodes.vue';
+import { formatScanProgress } from '../walk-text.ts';
+import ScanControls from '../WalkTools.vue';
 import FindingRow from '../../../../app/view/components/patterns/FindingRow.vue';
 import ViewPage from '../../../../app/view/components/patterns/ViewPage.vue';
-import { childrenIn, nearLimit, partsOf, type Measure, type NearLimit } from './space-rows.ts';
-import SpaceTables from './SpaceTables.vue';
-import TreeMap from './TreeMap.vue';
+import { getChildSubtreesBySize, findNodesNearSizeLimit, findLargestSubtrees, type SubtreeSizeMetric, type NodeNearSizeLimit } from './space-rows.ts';
+import SpaceUsageTables from './SpaceTables.vue';
+import SpaceUsageTreemap from './TreeMap.vue';
 
 /** Up to this size, a full scan costs about the same as sampling. */
-const COUNTED_UP_TO = 20_000;
-const FINDINGS_MAX = 4;
+const MAX_NODES_FOR_FULL_SCAN = 20_000;
+const MAX_FINDINGS_SHOWN = 4;
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
@@ -41,43 +41,43 @@ const access = useNodeAccess(
 );
 const { space } = store.of(connectionId);
 const { walk } = space;
-const by = ref<Measure>('bytes');
+const metric = ref<SubtreeSizeMetric>('bytes');
 const selected = ref<string | null>(null);
 /** The number of znodes in the subtree according to the server, or null if it is unknown. */
-const cost = ref<number | null>(null);
+const nodeCount = ref<number | null>(null);
 
-const children = computed(() => (space.report === null ? [] : childrenIn(space.report, space.path, by.value)));
+const children = computed(() => (space.report === null ? [] : getChildSubtreesBySize(space.report, space.path, metric.value)));
 /** The size of the current subtree. It is undefined if the report has no details about that subtree's contents. */
-const whole = computed(() => {
+const rootSubtree = computed(() => {
   if (space.report?.total.path === space.path) return space.report.total;
   return space.report?.subtrees.find(
     ({ path, nodes }) => path === space.path && (nodes === 1 || children.value.length > 0),
   );
 });
-const report = computed(() => (whole.value === undefined ? null : space.report));
-const parts = computed(() => (report.value && whole.value ? partsOf(report.value, whole.value, by.value) : []));
-const near = computed(() =>
+const report = computed(() => (rootSubtree.value === undefined ? null : space.report));
+const largestSubtrees = computed(() => (report.value && rootSubtree.value ? findLargestSubtrees(report.value, rootSubtree.value, metric.value) : []));
+const nearLimitNodes = computed(() =>
   report.value === null
     ? []
-    : nearLimit(report.value, access.value.juteMaxBuffer).filter(({ path }) => isWithin(path, space.path)),
+    : findNodesNearSizeLimit(report.value, access.value.juteMaxBuffer).filter(({ path }) => isInSubtree(path, space.path)),
 );
-const isLarge = computed(() => access.value.can.servers && (cost.value ?? Infinity) > COUNTED_UP_TO);
+const isLarge = computed(() => access.value.can.servers && (nodeCount.value ?? Infinity) > MAX_NODES_FOR_FULL_SCAN);
 const title = computed(() => {
-  if (whole.value === undefined) return t(walk.isUnderWay ? 'search.space.measuring' : 'search.space.question');
-  return count(report.value?.estimated === true ? 'search.space.about' : 'search.space.total', whole.value.nodes, {
-    size: bytes(whole.value.bytes),
+  if (rootSubtree.value === undefined) return t(walk.isActive ? 'search.space.measuring' : 'search.space.question');
+  return count(report.value?.estimated === true ? 'search.space.about' : 'search.space.total', rootSubtree.value.nodes, {
+    size: bytes(rootSubtree.value.bytes),
   });
 });
-const countAll = computed(() => {
-  const nodes = whole.value?.nodes ?? cost.value;
+const fullScanLabel = computed(() => {
+  const nodes = rootSubtree.value?.nodes ?? nodeCount.value;
   return nodes === null || walk.state.pace === 'quick'
     ? t('search.space.countAll')
-    : t('search.space.countAllIn', { time: span((nodes * 1_000) / GENTLE_RATE) });
+    : t('search.space.countAllIn', { time: span((nodes * 1_000) / THROTTLED_SCAN_NODES_PER_SECOND) });
 });
 
 const measure = (sample: boolean): void => void store.measure(connectionId, sample);
 const open = (path: string): void => void tree.goTo(connectionId, path);
-const finding = ({ what, path, bytes: size, children }: NearLimit): string =>
+const formatFinding = ({ what, path, bytes: size, children }: NodeNearSizeLimit): string =>
   count(`search.space.near.${what}`, children, {
     path,
     size: bytes(size),
@@ -87,8 +87,8 @@ const finding = ({ what, path, bytes: size, children }: NearLimit): string =>
 watch(
   [() => space.path, report, () => access.value.connected],
   async ([path]) => {
-    if (report.value !== null || walk.isUnderWay || !access.value.connected) return;
-    cost.value = await walk.costOf(path).catch(() => null);
+    if (report.value !== null || walk.isActive || !access.value.connected) return;
+    nodeCount.value = await walk.countNodes(path).catch(() => null);
     if (path === space.path && !access.value.production) measure(isLarge.value);
   },
   { immediate: true },
@@ -96,30 +96,30 @@ watch(
 </script>
 
 <template>
-  <ViewPage :label="t('search.view.space.name')" :title="title" :waiting="!whole && walk.isUnderWay">
+  <ViewPage :label="t('search.view.space.name')" :title="title" :waiting="!rootSubtree && walk.isActive">
     <template #tools>
-      <WalkTools v-if="walk.isUnderWay || report?.estimated !== false" :walk="walk" />
-      <Switch
+      <ScanControls v-if="walk.isActive || report?.estimated !== false" :walk="walk" />
+      <SegmentedSwitch
         v-if="report"
-        v-model="by"
+        v-model="metric"
         :label="t('search.space.by')"
         :options="(['bytes', 'nodes'] as const).map((value) => ({ value, label: t(`search.space.${value}`) }))"
       />
     </template>
     <template #about>
       <span v-if="space.path !== '/'">
-        <template v-for="path in pathLineage(space.path).slice(0, -1)" :key="path">
+        <template v-for="path in listPathsFromRoot(space.path).slice(0, -1)" :key="path">
           <button type="button" class="link" @click="space.path = path">
-            {{ path === '/' ? t('search.space.wholeTree') : visible(nodeName(path)) }}</button>{{ ' / ' }}
+            {{ path === '/' ? t('search.space.wholeTree') : escapeForDisplay(nodeName(path)) }}</button>{{ ' / ' }}
         </template>
-        {{ visible(nodeName(space.path)) }}
+        {{ escapeForDisplay(nodeName(space.path)) }}
       </span>
       <span v-if="report?.estimated">{{ count('search.space.estimated', report.counts.nodes) }}</span>
       <span v-if="walk.state.phase === 'done' ? report?.estimated === false : walk.state.phase !== 'idle'">{{
-        walkText(walk.state)
+        formatScanProgress(walk.state)
       }}</span>
-      <button v-if="report && !walk.isUnderWay" type="button" class="link" @click="measure(false)">
-        {{ report.estimated ? countAll : t('search.space.again') }}
+      <button v-if="report && !walk.isActive" type="button" class="link" @click="measure(false)">
+        {{ report.estimated ? fullScanLabel : t('search.space.again') }}
       </button>
     </template>
     <div class="parts">
@@ -128,48 +128,48 @@ watch(
         :failure="walk.state.failure"
         :title="t('search.space.failed')"
       />
-      <template v-if="report && whole">
-        <TreeMap
-          v-if="whole[by] > 0 && parts.length > 0"
+      <template v-if="report && rootSubtree">
+        <SpaceUsageTreemap
+          v-if="rootSubtree[metric] > 0 && largestSubtrees.length > 0"
           v-model:selected="selected"
-          :whole="whole"
-          :parts="parts"
-          :by="by"
-          :near="near"
+          :whole="rootSubtree"
+          :parts="largestSubtrees"
+          :by="metric"
+          :near="nearLimitNodes"
           @enter="space.path = $event"
         />
-        <ul v-if="near.length > 0" :aria-label="t('search.space.nearLimit')">
+        <ul v-if="nearLimitNodes.length > 0" :aria-label="t('search.space.nearLimit')">
           <FindingRow
-            v-for="each in near.slice(0, FINDINGS_MAX)"
+            v-for="each in nearLimitNodes.slice(0, MAX_FINDINGS_SHOWN)"
             :key="each.what + each.path"
             :tone="each.tone"
-            :title="finding(each)"
+            :title="formatFinding(each)"
             :text="t(`search.space.near.${each.what}Text`)"
             :repair="t('common.openNode')"
             @repair="open(each.path)"
           />
         </ul>
-        <UnreadableNodes :connection-id="connectionId" :counts="report.counts" />
-        <SpaceTables
+        <SkippedNodeNotes :connection-id="connectionId" :counts="report.counts" />
+        <SpaceUsageTables
           v-model:selected="selected"
           :report="report"
-          :whole="whole"
-          :parts="parts"
-          :by="by"
+          :whole="rootSubtree"
+          :parts="largestSubtrees"
+          :by="metric"
           :limit="access.juteMaxBuffer"
           @enter="space.path = $event"
           @open="open"
         />
       </template>
       <EmptyState
-        v-else-if="!walk.isUnderWay"
+        v-else-if="!walk.isActive"
         compact
         drawing="whole"
-        :title="cost === null ? t('search.space.notYet') : count('search.cost.nodes', cost, { path: space.path })"
+        :title="nodeCount === null ? t('search.space.notYet') : count('search.cost.nodes', nodeCount, { path: space.path })"
         :text="t('search.space.costText')"
       >
         <Button v-if="isLarge" variant="primary" @click="measure(true)">{{ t('search.space.sample') }}</Button>
-        <Button :variant="isLarge ? 'secondary' : 'primary'" @click="measure(false)">{{ countAll }}</Button>
+        <Button :variant="isLarge ? 'secondary' : 'primary'" @click="measure(false)">{{ fullScanLabel }}</Button>
       </EmptyState>
       <QuotaTable
         v-if="access.connected"

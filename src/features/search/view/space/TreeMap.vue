@@ -4,23 +4,23 @@
  * offers the same actions by keyboard.
  */
 import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue';
-import type { Subtree } from '../../contract.ts';
-import { visible } from '../../../../core/model/visible-text.ts';
-import { isWithin } from '../../../../core/model/zpath.ts';
+import type { SubtreeSize } from '../../contract.ts';
+import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { isInSubtree } from '../../../../core/model/zpath.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
-import type { Measure, NearLimit } from './space-rows.ts';
-import { tiled } from './tiles.ts';
+import type { SubtreeSizeMetric, NodeNearSizeLimit } from './space-rows.ts';
+import { layOutTreemap } from './tiles.ts';
 
 const HEIGHT_PX = 260;
 /** Smaller tiles would be too small to click, so they are merged into one tile. */
-const SHARE_MIN = 0.002;
+const MIN_TILE_SHARE = 0.002;
 
 const { whole, parts, by, near } = defineProps<{
-  whole: Subtree;
-  parts: readonly Subtree[];
-  by: Measure;
-  near: readonly NearLimit[];
+  whole: SubtreeSize;
+  parts: readonly SubtreeSize[];
+  by: SubtreeSizeMetric;
+  near: readonly NodeNearSizeLimit[];
 }>();
 const selected = defineModel<string | null>('selected', { required: true });
 const emit = defineEmits<{ enter: [path: string] }>();
@@ -34,20 +34,20 @@ onBeforeUnmount(() => observer.disconnect());
 
 const tiles = computed(() => {
   const large = parts
-    .filter((part) => part[by] > whole[by] * SHARE_MIN)
+    .filter((part) => part[by] > whole[by] * MIN_TILE_SHARE)
     .map(({ path, [by]: size }) => ({ path, size }));
-  const rest = large.reduce((left, { size }) => left - size, whole[by] - (by === 'nodes' ? 1 : 0));
+  const rest = large.reduce((remaining, { size }) => remaining - size, whole[by] - (by === 'nodes' ? 1 : 0));
   const all = [...large, ...(rest > 0 ? [{ path: null, size: rest }] : [])].sort((a, b) => b.size - a.size);
-  return tiled(
+  return layOutTreemap(
     all.map(({ size }) => size),
     { x: 0, y: 0, width: width.value, height: HEIGHT_PX },
   ).map((box, at) => {
     const { path, size } = all[at] as (typeof all)[number];
     return {
       path,
-      name: path === null ? t('search.space.rest') : visible(path.slice(whole.path.length).replace(/^\//, '')),
+      name: path === null ? t('search.space.rest') : escapeForDisplay(path.slice(whole.path.length).replace(/^\//, '')),
       size: by === 'bytes' ? bytes(size) : number(size),
-      tone: path === null ? 'rest' : near.find((each) => isWithin(each.path, path))?.tone,
+      tone: path === null ? 'rest' : near.find((each) => isInSubtree(each.path, path))?.tone,
       named: box.width > 48 && box.height > 40,
       style: { left: `${box.x}px`, top: `${box.y}px`, width: `${box.width}px`, height: `${box.height}px` },
     };

@@ -1,28 +1,28 @@
 /** Derives the rows for one subtree from a size analysis report. */
 
-import type { Bulk, SpaceReport, Subtree } from '../../contract.ts';
+import type { NodeReplySize, SpaceUsageReport, SubtreeSize } from '../../contract.ts';
 import { parentPath } from '../../../../core/model/zpath.ts';
 
-export type Measure = 'bytes' | 'nodes';
-export type Nearness = 'wrong' | 'risky';
+export type SubtreeSizeMetric = 'bytes' | 'nodes';
+export type SizeLimitSeverity = 'wrong' | 'risky';
 
 /** Returns the children of `path` that the report contains, largest first. */
-export const childrenIn = ({ subtrees }: SpaceReport, path: string, by: Measure): Subtree[] =>
-  subtrees.filter((each) => parentPath(each.path) === path).sort((a, b) => b[by] - a[by]);
+export const getChildSubtreesBySize = ({ subtrees }: SpaceUsageReport, path: string, metric: SubtreeSizeMetric): SubtreeSize[] =>
+  subtrees.filter((each) => parentPath(each.path) === path).sort((a, b) => b[metric] - a[metric]);
 
 /**
  * Breaks a subtree down to show where most of its size is. A part that takes more than half of the total is replaced by
  * its children, unless its size comes from single values or is spread over many children.
  */
-export function partsOf(report: SpaceReport, whole: Subtree, by: Measure): Subtree[] {
-  const opened = (part: Subtree): Subtree[] => {
-    const children = part[by] > whole[by] / 2 ? childrenIn(report, part.path, by) : [];
+export function findLargestSubtrees(report: SpaceUsageReport, root: SubtreeSize, metric: SubtreeSizeMetric): SubtreeSize[] {
+  const expand = (part: SubtreeSize): SubtreeSize[] => {
+    const children = part[metric] > root[metric] / 2 ? getChildSubtreesBySize(report, part.path, metric) : [];
     const [largest] = children;
-    return largest !== undefined && largest.nodes > 1 && largest[by] > part[by] / 5 ? children.flatMap(opened) : [part];
+    return largest !== undefined && largest.nodes > 1 && largest[metric] > part[metric] / 5 ? children.flatMap(expand) : [part];
   };
-  return childrenIn(report, whole.path, by)
-    .flatMap(opened)
-    .sort((a, b) => b[by] - a[by]);
+  return getChildSubtreesBySize(report, root.path, metric)
+    .flatMap(expand)
+    .sort((a, b) => b[metric] - a[metric]);
 }
 
 /**
@@ -30,20 +30,20 @@ export function partsOf(report: SpaceReport, whole: Subtree, by: Measure): Subtr
  *
  * @param share The size as a fraction of the limit.
  */
-export const nearness = (share: number): Nearness | null => (share >= 1 ? 'wrong' : share > 0.5 ? 'risky' : null);
+export const getSizeLimitSeverity = (share: number): SizeLimitSeverity | null => (share >= 1 ? 'wrong' : share > 0.5 ? 'risky' : null);
 
-export interface NearLimit extends Bulk {
+export interface NodeNearSizeLimit extends NodeReplySize {
   readonly what: 'values' | 'lists';
-  readonly tone: Nearness;
+  readonly tone: SizeLimitSeverity;
 }
 
 /** Returns the values and child lists that use more than half of jute.maxbuffer, largest first. */
-export const nearLimit = (report: SpaceReport, juteMaxBuffer: number): NearLimit[] =>
+export const findNodesNearSizeLimit = (report: SpaceUsageReport, juteMaxBuffer: number): NodeNearSizeLimit[] =>
   (['values', 'lists'] as const)
     .flatMap((what) =>
-      report[what].flatMap((bulk) => {
-        const tone = nearness(bulk.bytes / juteMaxBuffer);
-        return tone === null ? [] : [{ ...bulk, what, tone }];
+      report[what].flatMap((replySize) => {
+        const tone = getSizeLimitSeverity(replySize.bytes / juteMaxBuffer);
+        return tone === null ? [] : [{ ...replySize, what, tone }];
       }),
     )
     .sort((a, b) => b.bytes - a.bytes);

@@ -3,7 +3,7 @@
  * van Wijk).
  */
 
-export interface Box {
+export interface TreemapRect {
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -14,27 +14,27 @@ export interface Box {
  * @param sizes Positive sizes in descending order.
  * @returns One rectangle for each size, in the same order.
  */
-export function tiled(sizes: readonly number[], within: Box): Box[] {
-  let { x, y, width, height } = within;
+export function layOutTreemap(sizes: readonly number[], bounds: TreemapRect): TreemapRect[] {
+  let { x, y, width, height } = bounds;
   const scale = (width * height) / sizes.reduce((sum, size) => sum + size, 0);
   const areas = sizes.map((size) => size * scale);
-  const boxes: Box[] = [];
+  const boxes: TreemapRect[] = [];
   while (areas.length > 0) {
-    const upright = width >= height;
-    const side = upright ? height : width;
-    const strip = areas.splice(0, stripLength(areas, side));
+    const isVerticalStrip = width >= height;
+    const side = isVerticalStrip ? height : width;
+    const strip = areas.splice(0, computeStripLength(areas, side));
     const thickness = strip.reduce((sum, area) => sum + area, 0) / side;
-    let along = 0;
+    let offset = 0;
     for (const area of strip) {
       const length = area / thickness;
       boxes.push(
-        upright
-          ? { x, y: y + along, width: thickness, height: length }
-          : { x: x + along, y, width: length, height: thickness },
+        isVerticalStrip
+          ? { x, y: y + offset, width: thickness, height: length }
+          : { x: x + offset, y, width: length, height: thickness },
       );
-      along += length;
+      offset += length;
     }
-    if (upright) {
+    if (isVerticalStrip) {
       x = x + thickness;
       width = width - thickness;
     } else {
@@ -49,7 +49,7 @@ export function tiled(sizes: readonly number[], within: Box): Box[] {
  * Returns the number of tiles for the next strip. Tiles are added as long as the strip's worst aspect ratio does not
  * get worse.
  */
-function stripLength(areas: readonly number[], side: number): number {
+function computeStripLength(areas: readonly number[], side: number): number {
   let sum = 0;
   let best = Infinity;
   for (const [at, area] of areas.entries()) {

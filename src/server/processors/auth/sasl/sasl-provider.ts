@@ -6,13 +6,13 @@
 import type { AuthProvider } from '../provider.ts';
 
 /** @param anyUserId An ACL id that matches every SASL user (zookeeper.letAnySaslUserDoX), or null. */
-export function saslProvider(anyUserId: string | null): AuthProvider {
+export function createSaslAuthProvider(anyUserId: string | null): AuthProvider {
   return {
     scheme: 'sasl',
     // The id must be a Kerberos principal (KerberosName): a plain name, or name[/host]@realm.
     isValid: (id) => !id.includes('@') || /^[^/@]*(\/[^/@]*)?@[^/@]*$/.test(id),
-    matches: (held, expression) =>
-      held === 'super' || held === expression || (anyUserId !== null && expression === anyUserId),
+    matches: (identity, expression) =>
+      identity === 'super' || identity === expression || (anyUserId !== null && expression === anyUserId),
     authenticates: true,
     // An auth packet cannot grant a SASL identity. Only the SASL token exchange can.
     authenticate: () => null,

@@ -4,7 +4,7 @@
  * because ids are compared as strings.
  */
 
-import { derElement } from '../../../../core/base/der.ts';
+import { readDerElement } from '../../../../core/base/der.ts';
 import { fromHex } from '../../../../core/base/bytes.ts';
 
 const KEYWORDS: ReadonlySet<string> = new Set([
@@ -32,11 +32,11 @@ const KEYWORDS: ReadonlySet<string> = new Set([
 ]);
 const OID = /^(?:[01]\.(?:0*[0-3]?\d)|2\.\d+)(?:\.\d+)*$/;
 /** The characters that may follow a backslash, in addition to a pair of hex digits. */
-const MAY_BE_ESCAPED = ',=\n+<>#;\\" ';
+const ESCAPABLE = ',=\n+<>#;\\" ';
 /** The characters that may follow a backslash inside quotes. */
-const MAY_BE_ESCAPED_IN_QUOTES = ',=\n+<>#;\\"';
+const ESCAPABLE_IN_QUOTES = ',=\n+<>#;\\"';
 const MUST_BE_ESCAPED = ',+<>;"';
-const ENDS = ',+;';
+const VALUE_TERMINATORS = ',+;';
 const HEX = /^[0-9a-fA-F]$/;
 
 /** Returns whether Java accepts the text as a distinguished name. */
@@ -100,20 +100,20 @@ function isAttribute(text: string): boolean {
   if (equals < 0 || !isAttributeType(text.slice(0, equals))) return false;
   const value = text.slice(equals + 1).replace(/^[ \n]+/, '');
   if (value.startsWith('#')) return isHexValue(value.slice(1));
-  return value.startsWith('"') ? isQuoted(value) : isPlain(value);
+  return value.startsWith('"') ? isValidQuotedValue(value) : isValidPlainValue(value);
 }
 
 function isAttributeType(text: string): boolean {
-  const word = text.toUpperCase().trim();
-  return KEYWORDS.has(word) || OID.test(word.startsWith('OID.') ? word.slice(4) : word);
+  const keyword = text.toUpperCase().trim();
+  return KEYWORDS.has(keyword) || OID.test(keyword.startsWith('OID.') ? keyword.slice(4) : keyword);
 }
 
 function isHexValue(text: string): boolean {
   const [, digits = '', rest = ''] = /^([0-9a-fA-F]*)([ \n]*)/.exec(text) ?? [];
   const next = text.charAt(digits.length + rest.length);
-  if (digits === '' || digits.length % 2 === 1 || (next !== '' && !ENDS.includes(next))) return false;
+  if (digits === '' || digits.length % 2 === 1 || (next !== '' && !VALUE_TERMINATORS.includes(next))) return false;
   const bytes = fromHex(digits.toLowerCase());
-  return derElement(bytes)?.bytes.length === bytes.length;
+  return readDerElement(bytes)?.bytes.length === bytes.length;
 }
 
 /** Returns the length of the escape sequence that starts at `at`, or 0 if it is invalid. */
@@ -124,10 +124,10 @@ function escapeLength(text: string, at: number, allowed: string): number {
   return allowed.includes(next) ? 2 : 0;
 }
 
-function isQuoted(text: string): boolean {
+function isValidQuotedValue(text: string): boolean {
   let at = 1;
   while (at < text.length && text[at] !== '"') {
-    const length = text[at] === '\\' ? escapeLength(text, at, MAY_BE_ESCAPED_IN_QUOTES) : 1;
+    const length = text[at] === '\\' ? escapeLength(text, at, ESCAPABLE_IN_QUOTES) : 1;
     if (length === 0) return false;
     at += length;
   }
@@ -135,11 +135,11 @@ function isQuoted(text: string): boolean {
 }
 
 /** Validates an unquoted value up to the first separator. Any text after that separator is not checked. */
-function isPlain(text: string): boolean {
+function isValidPlainValue(text: string): boolean {
   let at = 0;
-  while (at < text.length && (at === 0 || !ENDS.includes(text.charAt(at)))) {
+  while (at < text.length && (at === 0 || !VALUE_TERMINATORS.includes(text.charAt(at)))) {
     const char = text.charAt(at);
-    const length = char === '\\' ? escapeLength(text, at, MAY_BE_ESCAPED) : 1;
+    const length = char === '\\' ? escapeLength(text, at, ESCAPABLE) : 1;
     if (length === 0 || (char !== '\\' && MUST_BE_ESCAPED.includes(char))) return false;
     at += length;
   }

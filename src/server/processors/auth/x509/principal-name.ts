@@ -5,11 +5,11 @@
  */
 
 import { toHex } from '../../../../core/base/bytes.ts';
-import { DerTag, derElement, derElements, derOid, type DerElement } from '../../../../core/base/der.ts';
+import { DerTag, readDerElement, readDerElements, decodeDerOid, type DerElement } from '../../../../core/base/der.ts';
 import { decodeUtf8 } from '../../../../core/base/text.ts';
 
 /** The attributes for which RFC 2253 defines a keyword. */
-const WORDS: ReadonlyMap<string, string> = new Map([
+const KEYWORDS_BY_OID: ReadonlyMap<string, string> = new Map([
   ['2.5.4.3', 'CN'],
   ['2.5.4.6', 'C'],
   ['2.5.4.7', 'L'],
@@ -28,48 +28,48 @@ const WORDS: ReadonlyMap<string, string> = new Map([
 const TEXT_TAGS: ReadonlySet<number> = new Set([0x13, 0x14, 0x16, 0x1b, 0x1e, DerTag.utf8String]);
 const ESCAPED = /[,=+<>#;"\\]/g;
 /** The index of the subject among a certificate's fields, not counting the optional version field. */
-const SUBJECT_AFTER_VERSION = 4;
+const SUBJECT_FIELD_INDEX = 4;
 
 /** Returns the subject name of a DER-encoded certificate, or null if the bytes are not a certificate. */
-export function certificateOwner(certificate: Uint8Array): string | null {
-  const toBeSigned = derElement(derElement(certificate)?.contents ?? certificate);
-  const fields = toBeSigned === null ? null : derElements(toBeSigned.contents);
+export function readCertificateSubject(certificate: Uint8Array): string | null {
+  const toBeSigned = readDerElement(readDerElement(certificate)?.contents ?? certificate);
+  const fields = toBeSigned === null ? null : readDerElements(toBeSigned.contents);
   const hasVersion = fields?.[0]?.tag === DerTag.context0;
-  const subject = fields?.[SUBJECT_AFTER_VERSION + (hasVersion ? 1 : 0)];
-  return subject?.tag === DerTag.sequence ? principalName(subject.contents) : null;
+  const subject = fields?.[SUBJECT_FIELD_INDEX + (hasVersion ? 1 : 0)];
+  return subject?.tag === DerTag.sequence ? formatX500Name(subject.contents) : null;
 }
 
 /** Formats an X.500 name from the contents of its DER SEQUENCE. Returns null if the name is malformed. */
-export function principalName(contents: Uint8Array): string | null {
-  const sets = derElements(contents);
+export function formatX500Name(contents: Uint8Array): string | null {
+  const sets = readDerElements(contents);
   if (sets === null) return null;
   const parts: string[] = [];
   for (const set of sets) {
-    const attributes = derElements(set.contents)?.map(attributeText);
+    const attributes = readDerElements(set.contents)?.map(formatAttribute);
     if (attributes === undefined || attributes.length === 0 || attributes.includes(null)) return null;
     parts.push(attributes.join('+'));
   }
   return parts.reverse().join(',');
 }
 
-function attributeText(attribute: DerElement): string | null {
-  const [type, value] = derElements(attribute.contents) ?? [];
-  const oid = type?.tag === DerTag.oid ? derOid(type.contents) : null;
+function formatAttribute(attribute: DerElement): string | null {
+  const [type, value] = readDerElements(attribute.contents) ?? [];
+  const oid = type?.tag === DerTag.oid ? decodeDerOid(type.contents) : null;
   if (oid === null || value === undefined) return null;
-  const word = WORDS.get(oid);
-  if (word === undefined || !TEXT_TAGS.has(value.tag)) return `${word ?? oid}=#${toHex(value.bytes)}`;
-  return `${word}=${escaped(decodeUtf8(value.contents))}`;
+  const keyword = KEYWORDS_BY_OID.get(oid);
+  if (keyword === undefined || !TEXT_TAGS.has(value.tag)) return `${keyword ?? oid}=#${toHex(value.bytes)}`;
+  return `${keyword}=${escapeValue(decodeUtf8(value.contents))}`;
 }
 
 /**
  * Spaces and carriage returns are escaped only at the start and end of a value (sun.security.x509.AVA.toRFC2253String).
  */
-function escaped(text: string): string {
+function escapeValue(text: string): string {
   const inner = text.replace(ESCAPED, '\\$&').replaceAll('\0', '\\00');
   const lead = /^[ \r]*/.exec(inner)?.[0].length ?? 0;
   const end = inner.length - (/[ \r]*$/.exec(inner)?.[0].length ?? 0);
-  const guarded = (part: string): string => part.replace(/[^]/g, '\\$&');
+  const escapeAll = (part: string): string => part.replace(/[^]/g, '\\$&');
   return lead >= end
-    ? guarded(inner)
-    : guarded(inner.slice(0, lead)) + inner.slice(lead, end) + guarded(inner.slice(end));
+    ? escapeAll(inner)
+    : escapeAll(inner.slice(0, lead)) + inner.slice(lead, end) + escapeAll(inner.slice(end));
 }

@@ -10,21 +10,21 @@ import { isDistinguishedName } from './distinguished-name.ts';
 /**
  * @param superUser The certificate subject that has all permissions (X509AuthenticationProvider.superUser), or null.
  */
-export function x509Provider(superUser: string | null): AuthProvider {
+export function createX509AuthProvider(superUser: string | null): AuthProvider {
   return {
     scheme: 'x509',
     isValid: isDistinguishedName,
-    matches: (held, expression) => held === expression || held === superUser,
+    matches: (identity, expression) => identity === expression || identity === superUser,
     authenticates: true,
     // The credential in the packet is ignored, because the client presented its certificate in the TLS handshake.
-    authenticate: (_credential, _remoteAddress, owner) =>
-      owner === null ? null : certificateIdentities(owner, superUser),
+    authenticate: (_credential, _remoteAddress, subject) =>
+      subject === null ? null : getCertificateIdentities(subject, superUser),
     userName: (id) => id,
   };
 }
 
 /** Returns the identities that a client certificate grants to its connection. */
-export function certificateIdentities(owner: string, superUser: string | null): readonly Id[] {
-  const own: Id = { scheme: 'x509', id: owner };
-  return owner === superUser ? [{ scheme: 'super', id: owner }, own] : [own];
+export function getCertificateIdentities(subject: string, superUser: string | null): readonly Id[] {
+  const x509Identity: Id = { scheme: 'x509', id: subject };
+  return subject === superUser ? [{ scheme: 'super', id: subject }, x509Identity] : [x509Identity];
 }

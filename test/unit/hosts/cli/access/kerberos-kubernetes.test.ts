@@ -1,17 +1,17 @@
 /** Tests the command-line options for Kerberos and Kubernetes. */
 
 import { expect, test } from 'vitest';
-import { readCommandLine } from '../../../../../src/hosts/cli/command-line.ts';
-import { openJobFolder } from '../../../../../src/features/transfer/cli/job-folder.ts';
+import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
+import { openTransferJobFolder } from '../../../../../src/features/transfer/cli/job-folder.ts';
 import type { TransferCommand } from '../../../../../src/features/transfer/cli/typed-command.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../../../../support/process-guard.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
 
-const copy = (...options: readonly string[]) =>
-  readCommandLine(['copy', 'zk:2181', '/a', 'zk:2181', '/b', ...options], '0');
+const parseCopyCommand = (...options: readonly string[]) =>
+  parseCliArguments(['copy', 'zk:2181', '/a', 'zk:2181', '/b', ...options], '0');
 
 test('the source and the target can have separate Kerberos and Kubernetes options', () => {
   expect(
-    copy('--kube-namespace', 'orders', '--kube-context-to', 'shop', '--server-principal-from', 'zk@A.TEST'),
+    parseCopyCommand('--kube-namespace', 'orders', '--kube-context-to', 'shop', '--server-principal-from', 'zk@A.TEST'),
   ).toMatchObject({
     settings: {
       accessFrom: {
@@ -30,13 +30,13 @@ test.each([
   [['--kube-namespace', 'Orders'], 'small letters'],
   [['--server-principal', 'zk/a b'], 'SERVICE[/HOST][@REALM]'],
 ])('the options %j are rejected with a usage error', (options, message) => {
-  expect(copy(...options)).toMatchObject({ exitCode: 2, err: expect.stringContaining(message) });
+  expect(parseCopyCommand(...options)).toMatchObject({ exitCode: 2, err: expect.stringContaining(message) });
 });
 
 test('the same command in another Kubernetes cluster uses another job folder', async () => {
-  const home = temporaryDirectory();
-  const first = await openJobFolder(home, { ...(copy() as TransferCommand), networks: [undefined, 'staging'] });
-  const second = await openJobFolder(home, { ...(copy() as TransferCommand), networks: [undefined, 'production'] });
+  const home = createTemporaryDirectory();
+  const first = await openTransferJobFolder(home, { ...(parseCopyCommand() as TransferCommand), networks: [undefined, 'staging'] });
+  const second = await openTransferJobFolder(home, { ...(parseCopyCommand() as TransferCommand), networks: [undefined, 'production'] });
   expect(second.folder).not.toBe(first.folder);
   await Promise.all([first.release(false), second.release(false)]);
   removeTemporaryDirectory(home);

@@ -4,21 +4,21 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '../../../../../src/app/contract/connections.ts';
-import { openAccess } from '../../../../../src/app/cli/access/open-access.ts';
-import { givenPasswords, passwordsOf, takePasswords } from '../../../../../src/app/cli/access/passwords.ts';
+import { resolveEnsembleAccess } from '../../../../../src/app/cli/access/open-access.ts';
+import { readPasswordsFromEnv, createPasswordProviders, extractPasswordsFromEnv } from '../../../../../src/app/cli/access/passwords.ts';
 import type { Terminal } from '../../../../../src/app/cli/terminal.ts';
-import { readAuthVariable } from '../../../../../src/app/cli/arguments.ts';
-import { memorySecrets } from '../../../../../src/platform/secrets/memory-secrets.ts';
-import { temporaryDirectory } from '../../../../support/process-guard.ts';
+import { readAuthFromEnv } from '../../../../../src/app/cli/arguments.ts';
+import { createMemorySecretStore } from '../../../../../src/platform/secrets/memory-secrets.ts';
+import { createTemporaryDirectory } from '../../../../support/process-guard.ts';
 
-const nobody: Terminal = {
+const nonInteractiveTerminal: Terminal = {
   isTty: false,
   ask: () => Promise.resolve(null),
   askHidden: () => Promise.resolve(null),
-  say: () => undefined,
+  print: () => undefined,
 };
-const folder = temporaryDirectory();
-function file(name: string, bytes: string | Uint8Array): string {
+const folder = createTemporaryDirectory();
+function writeTempFile(name: string, bytes: string | Uint8Array): string {
   writeFileSync(join(folder, name), bytes);
   return join(folder, name);
 }
@@ -27,18 +27,18 @@ test('a per-side password overrides the shared one, even if it comes from a file
   const env = {
     ZOOSCOPE_SASL_PASSWORD: 'both',
     ZOOSCOPE_SASL_PASSWORD_TO: 'second',
-    ZOOSCOPE_KEY_PASSWORD_FROM_FILE: file('own', 'first\n'),
+    ZOOSCOPE_KEY_PASSWORD_FROM_FILE: writeTempFile('own', 'first\n'),
     ZOOSCOPE_KEY_PASSWORD: 'both',
   };
-  const of = passwordsOf(env, nobody);
+  const getProvider = createPasswordProviders(env, nonInteractiveTerminal);
   expect([
-    of('FROM').given('sasl'),
-    of('TO').given('sasl'),
-    of('FROM').given('keyFile'),
-    of('TO').given('keyFile'),
-    of('TO').given('ssh'),
+    getProvider('FROM').readFromEnv('sasl'),
+    getProvider('TO').readFromEnv('sasl'),
+    getProvider('FROM').readFromEnv('keyFile'),
+    getProvider('TO').readFromEnv('keyFile'),
+    getProvider('TO').readFromEnv('ssh'),
   ]).toStrictEqual(['both', 'second', 'first', 'both', null]);
-  expect(givenPasswords(env)).toStrictEqual({ keyFile: 'first', sasl: 'both' });
+  expect(readPasswordsFromEnv(env)).toStrictEqual({ keyFile: 'first', sasl: 'both' });
 });
 
 test.each([
@@ -47,40 +47,40 @@ test.each([
   ['as PowerShell writes it', Buffer.from('\ufeffpass word \r\n', 'utf16le')],
   ['without an end of line', 'pass word '],
 ])('a password file is read correctly %s', (name, bytes) => {
-  expect(passwordsOf({ ZOOSCOPE_CA_PASSWORD_FILE: file(name, bytes) }, nobody)('TO').given('trustFile')).toBe(
+  expect(createPasswordProviders({ ZOOSCOPE_CA_PASSWORD_FILE: writeTempFile(name, bytes) }, nonInteractiveTerminal)('TO').readFromEnv('trustFile')).toBe(
     'pass word ',
   );
 });
 
 test('the error for a missing or empty password file names the variable', () => {
-  const given = (name: string) => () => passwordsOf({ ZOOSCOPE_SSH_PASSWORD_FILE: name }, nobody)('TO').given('ssh');
+  const given = (name: string) => () => createPasswordProviders({ ZOOSCOPE_SSH_PASSWORD_FILE: name }, nonInteractiveTerminal)('TO').readFromEnv('ssh');
   expect(given(join(folder, 'none'))).toThrow(/^ZOOSCOPE_SSH_PASSWORD_FILE: .*none/);
-  expect(given(file('empty', '\npassword'))).toThrow(/^ZOOSCOPE_SSH_PASSWORD_FILE: the first line of .*empty is empty/);
+  expect(given(writeTempFile('empty', '\npassword'))).toThrow(/^ZOOSCOPE_SSH_PASSWORD_FILE: the first line of .*empty is empty/);
 });
 
 test('ZOOSCOPE_AUTH_FILE supplies credentials from a file', () => {
-  const env = { ZOOSCOPE_AUTH_FILE: file('auth', '\ufeffdigest:ann:one\r\n\r\ndigest:bob:t:wo\r\n') };
-  expect(readAuthVariable(env, 'ZOOSCOPE_AUTH')).toStrictEqual([
+  const env = { ZOOSCOPE_AUTH_FILE: writeTempFile('auth', '\ufeffdigest:ann:one\r\n\r\ndigest:bob:t:wo\r\n') };
+  expect(readAuthFromEnv(env, 'ZOOSCOPE_AUTH')).toStrictEqual([
     { scheme: 'digest', credentials: 'ann:one' },
     { scheme: 'digest', credentials: 'bob:t:wo' },
   ]);
-  expect(() => readAuthVariable({ ZOOSCOPE_AUTH_FILE: join(folder, 'none') }, 'ZOOSCOPE_AUTH')).toThrow(/none/);
+  expect(() => readAuthFromEnv({ ZOOSCOPE_AUTH_FILE: join(folder, 'none') }, 'ZOOSCOPE_AUTH')).toThrow(/none/);
 });
 
 test('the user is prompted once for both sides, and without a terminal the error names the variable', async () => {
-  const asked: string[] = [];
+  const prompts: string[] = [];
   const terminal: Terminal = {
-    ...nobody,
+    ...nonInteractiveTerminal,
     isTty: true,
-    askHidden: (question) => (asked.push(question), Promise.resolve('typed')),
+    askHidden: (question) => (prompts.push(question), Promise.resolve('typed')),
   };
-  const of = passwordsOf({}, terminal);
+  const getProvider = createPasswordProviders({}, terminal);
   expect([
-    await of('FROM').ask('sasl', 'the password of ann'),
-    await of('TO').ask('sasl', 'the password of ann'),
+    await getProvider('FROM').ask('sasl', 'the password of ann'),
+    await getProvider('TO').ask('sasl', 'the password of ann'),
   ]).toStrictEqual(['typed', 'typed']);
-  expect(asked).toStrictEqual(['the password of ann: ']);
-  await expect(passwordsOf({}, nobody)('TO').ask('sasl', 'the password of ann')).rejects.toThrow(
+  expect(prompts).toStrictEqual(['the password of ann: ']);
+  await expect(createPasswordProviders({}, nonInteractiveTerminal)('TO').ask('sasl', 'the password of ann')).rejects.toThrow(
     'the password of ann is needed: set ZOOSCOPE_SASL_PASSWORD, or ZOOSCOPE_SASL_PASSWORD_FILE',
   );
 });
@@ -104,20 +104,20 @@ test('without a terminal, one error lists all missing passwords, for typed and s
     labId: null,
     lastOpenedMs: null,
   };
-  const parts = (env: Record<string, string>) => ({
+  const createDeps = (env: Record<string, string>) => ({
     store: { load: () => Promise.resolve({ kind: 'document' as const, value: { schema: 3, profiles: [profile] } }) },
-    secrets: memorySecrets(),
-    passwords: passwordsOf(env, nobody)('FROM'),
+    secrets: createMemorySecretStore(),
+    passwords: createPasswordProviders(env, nonInteractiveTerminal)('FROM'),
     hasAuth: false,
   });
   const typed = { connection: null, tls: true, ca, cert, key: null, sasl: 'ann', ssh: null };
-  await expect(openAccess(typed, 'zk:2181', parts({}))).rejects.toThrow(
+  await expect(resolveEnsembleAccess(typed, 'zk:2181', createDeps({}))).rejects.toThrow(
     /^3 passwords .*SASL_PASSWORD to .* ann; ZOOSCOPE_CA_PASSWORD to .*\.jks; ZOOSCOPE_CERT_PASSWORD to .*\.p12/,
   );
-  await expect(openAccess(typed, 'zk:2181', parts({ ZOOSCOPE_SASL_PASSWORD: 'x' }))).rejects.toThrow(
+  await expect(resolveEnsembleAccess(typed, 'zk:2181', createDeps({ ZOOSCOPE_SASL_PASSWORD: 'x' }))).rejects.toThrow(
     /^2 passwords are needed: set ZOOSCOPE_CA_PASSWORD/,
   );
-  await expect(openAccess({ connection: 'orders' }, '', parts({}))).rejects.toThrow(
+  await expect(resolveEnsembleAccess({ connection: 'orders' }, '', createDeps({}))).rejects.toThrow(
     /^2 passwords .*ZOOSCOPE_CA_PASSWORD to .*'orders'; ZOOSCOPE_CERT_PASSWORD to /,
   );
 });
@@ -133,6 +133,6 @@ test('passwords are removed from the environment that child processes inherit', 
     ZOOSCOPE_SASL_PASSWORD_FILE: '/f',
   };
   const before = { ...env };
-  expect(takePasswords(env)).toStrictEqual(before);
+  expect(extractPasswordsFromEnv(env)).toStrictEqual(before);
   expect(env).toStrictEqual({ PATH: '/bin', ZOOSCOPE_HOME: '/h', ZOOSCOPE_SASL_PASSWORD_FILE: '/f' });
 });

@@ -2,20 +2,20 @@
 
 import { expect, test } from 'vitest';
 import type { Connection, ConnectionEvents, Transport } from '../../../../../src/core/client/transport.ts';
-import { listening } from '../../../../../src/app/cli/access/help.ts';
-import { troubleOf } from '../../../../../src/app/cli/access/trouble.ts';
+import { createTransportDiagnostics } from '../../../../../src/app/cli/access/help.ts';
+import { combineEnsembleFailures } from '../../../../../src/app/cli/access/trouble.ts';
 
 /** Creates diagnostics on a fake transport whose connections the test closes. */
-function ways() {
+function createFixture() {
   let events: ConnectionEvents | null = null;
   const transport: Transport = {
-    connect: (_server, told) => ((events = told), { write: () => undefined, close: () => undefined }),
+    connect: (_server, handlers) => ((events = handlers), { write: () => undefined, close: () => undefined }),
   };
-  const news = listening(transport, 3, true);
+  const diagnostics = createTransportDiagnostics(transport, 3, true);
   return {
-    news,
+    news: diagnostics,
     begin(host: string): { readonly connection: Connection; readonly events: ConnectionEvents } {
-      const connection = news.transport.connect(
+      const connection = diagnostics.transport.connect(
         { host, port: 1 },
         { onOpen: () => undefined, onData: () => undefined, onClose: () => undefined },
       );
@@ -27,38 +27,38 @@ const BASTION = 'SSH to bastion: the connection was refused';
 const DATA = new Uint8Array(1);
 
 test('the failure text has each server\'s last reason, and groups servers with the same reason', () => {
-  const { news, begin } = ways();
-  expect(news.trouble()).toBeNull();
+  const { news: diagnostics, begin } = createFixture();
+  expect(diagnostics.describeFailure()).toBeNull();
   begin('a').events.onClose('refused');
   begin('b').events.onClose('refused');
-  expect(news.trouble()).toBe('a:1, b:1: refused');
+  expect(diagnostics.describeFailure()).toBe('a:1, b:1: refused');
   begin('a').events.onClose(null);
-  expect(news.trouble()).toBe('a:1: the server closed the connection; b:1: refused');
+  expect(diagnostics.describeFailure()).toBe('a:1: the server closed the connection; b:1: refused');
   for (const host of ['a', 'b']) begin(host).events.onClose(BASTION, { layer: 'tunnel', code: 'BastionRefused' });
-  expect(news.trouble()).toBe(BASTION);
+  expect(diagnostics.describeFailure()).toBe(BASTION);
 });
 
 test('the failure text is cleared when a server responds, and returns when that connection is lost', () => {
-  const { news, begin } = ways();
+  const { news: diagnostics, begin } = createFixture();
   begin('a').events.onClose('refused');
   const session = begin('b');
   session.events.onData(DATA);
   begin('b').events.onClose(null);
-  expect(news.trouble()).toBeNull();
+  expect(diagnostics.describeFailure()).toBeNull();
   session.events.onClose('the connection was reset');
-  expect(news.trouble()).toBe('b:1: the connection was reset');
+  expect(diagnostics.describeFailure()).toBe('b:1: the connection was reset');
   const next = begin('b');
   next.events.onData(DATA);
   next.connection.close();
-  expect(news.trouble()).toBeNull();
+  expect(diagnostics.describeFailure()).toBeNull();
   begin('b').events.onClose('refused');
-  expect(news.trouble()).toBe('b:1: refused');
+  expect(diagnostics.describeFailure()).toBe('b:1: refused');
 });
 
 test('with two ensembles, the failure text says which one failed', () => {
-  expect(troubleOf(null, BASTION, false)).toBe(BASTION);
-  expect(troubleOf(null, BASTION, true)).toBe(`second ensemble: ${BASTION}`);
-  expect(troubleOf('a:1: refused', BASTION, true)).toBe(`first ensemble: a:1: refused; second ensemble: ${BASTION}`);
-  expect(troubleOf(BASTION, BASTION, true)).toBe(`both ensembles: ${BASTION}`);
-  expect(troubleOf(null, null, true)).toBeNull();
+  expect(combineEnsembleFailures(null, BASTION, false)).toBe(BASTION);
+  expect(combineEnsembleFailures(null, BASTION, true)).toBe(`second ensemble: ${BASTION}`);
+  expect(combineEnsembleFailures('a:1: refused', BASTION, true)).toBe(`first ensemble: a:1: refused; second ensemble: ${BASTION}`);
+  expect(combineEnsembleFailures(BASTION, BASTION, true)).toBe(`both ensembles: ${BASTION}`);
+  expect(combineEnsembleFailures(null, null, true)).toBeNull();
 });

@@ -6,13 +6,13 @@ import { expect, onTestFinished, test } from 'vitest';
 import { Emitter } from '../../../../../src/core/base/emitter.ts';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
 import type { ClientState, RequestRecord } from '../../../../../src/core/client/api.ts';
-import { tellWaiting } from '../../../../../src/app/cli/access/waiting.ts';
-import { readCommandLine } from '../../../../../src/hosts/cli/command-line.ts';
-import { runDemo } from '../../../../../src/features/local-ensemble/cli/demo/run-demo.ts';
-import { runLook } from '../../../../../src/features/sessions/cli/run-look.ts';
+import { startWaitReporter } from '../../../../../src/app/cli/access/waiting.ts';
+import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
+import { runDemoCommand } from '../../../../../src/features/local-ensemble/cli/demo/run-demo.ts';
+import { runEnsembleQueryCommand } from '../../../../../src/features/sessions/cli/run-look.ts';
 import { ErrorCode } from '../../../../../src/core/model/error-code.ts';
-import { temporaryDirectory } from '../../../../support/process-guard.ts';
-import { fakeClock } from '../../../services/fake-clock.ts';
+import { createTemporaryDirectory } from '../../../../support/process-guard.ts';
+import { createFakeClock } from '../../../services/fake-clock.ts';
 import { runLocks } from '../../../../../src/features/coordination/cli/locks.ts';
 import type { QueryDeps } from '../../../../../src/app/cli/run-query.ts';
 
@@ -21,7 +21,7 @@ const terminal = {
   isTty: false,
   ask: () => Promise.resolve(null),
   askHidden: () => Promise.resolve(null),
-  say: () => undefined,
+  print: () => undefined,
 };
 
 async function listen(serve: (socket: Socket) => void): Promise<string> {
@@ -31,39 +31,39 @@ async function listen(serve: (socket: Socket) => void): Promise<string> {
   return `127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-function frameOf(...ints: number[]): Buffer {
+function encodeIntFrame(...ints: number[]): Buffer {
   const frame = Buffer.alloc(4 + 4 * ints.length);
   [4 * ints.length, ...ints].forEach((value, i) => frame.writeInt32BE(value, 4 * i));
   return frame;
 }
 
 /** Starts a server that grants sessions and replies to each request with `code()`, or not at all if that is null. */
-const answering = (code: () => number | null): Promise<string> =>
+const startReplyingServer = (code: () => number | null): Promise<string> =>
   listen((socket) =>
     socket.once('data', (first: Buffer) => {
       // A non-zero first byte means a four-letter command.
       if (first[0] !== 0) return void socket.end();
-      socket.write(frameOf(0, 30_000, 0, 1, 16, 0, 0, 0, 0));
+      socket.write(encodeIntFrame(0, 30_000, 0, 1, 16, 0, 0, 0, 0));
       socket.on('data', (bytes: Buffer) => {
         for (let at = 0; at < bytes.length; at += 4 + bytes.readInt32BE(at)) {
           if (bytes.readInt32BE(at + 8) === CLOSE_SESSION) return void socket.end();
           const err = code();
-          if (err !== null) socket.write(frameOf(bytes.readInt32BE(at + 4), 0, 1, err));
+          if (err !== null) socket.write(encodeIntFrame(bytes.readInt32BE(at + 4), 0, 1, err));
         }
       });
     }),
   );
 
-async function look(
+async function runQuery(
   argv: readonly string[],
   signal = new AbortController().signal,
 ): Promise<{ exitCode: number; said: string }> {
-  const command = readCommandLine(argv, '0');
+  const command = parseCliArguments(argv, '0');
   if (command.kind !== 'look' && command.kind !== 'locks') throw new TypeError(JSON.stringify(command));
   let said = '';
   const print = (text: string): void => void (said += text);
   const deps: QueryDeps = {
-    dataDirectory: temporaryDirectory(),
+    dataDirectory: createTemporaryDirectory(),
     env: {},
     terminal,
     logger: silentLogger,
@@ -71,19 +71,19 @@ async function look(
     stdout: print,
     stderr: print,
   };
-  const exitCode = await (command.kind === 'look' ? runLook({ ...deps, command }) : runLocks({ ...deps, command }));
+  const exitCode = await (command.kind === 'look' ? runEnsembleQueryCommand({ ...deps, command }) : runLocks({ ...deps, command }));
   return { exitCode, said };
 }
 
 test('the wait reporter prints a failure reason once after a second, and reports ten seconds without a reply', async () => {
-  const clock = fakeClock();
+  const clock = createFakeClock();
   const said = [] as string[];
   const client = {
     state: 'connecting' as ClientState,
     load: { inFlight: 0, queued: 0, watches: 0 },
     requests: new Emitter<RequestRecord>(),
   };
-  const stop = tellWaiting(
+  const stop = startWaitReporter(
     client,
     () => 'refused',
     clock,
@@ -106,15 +106,15 @@ test('the wait reporter prints a failure reason once after a second, and reports
 
 test('the error says so when the port speaks HTTP', async () => {
   const server = await listen((socket) => socket.once('data', () => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n')));
-  expect(await look(['locks', server])).toEqual({
+  expect(await runQuery(['locks', server])).toEqual({
     exitCode: 1,
     said: expect.stringContaining('this port speaks HTTP'),
   });
 });
 
 test.each([['locks'], ['who', '/a']])('%s reports a chroot that does not exist', async (verb, ...rest) => {
-  const server = await answering(() => ErrorCode.NoNode);
-  expect(await look([verb, `${server}/app`, ...rest])).toEqual({
+  const server = await startReplyingServer(() => ErrorCode.NoNode);
+  expect(await runQuery([verb, `${server}/app`, ...rest])).toEqual({
     exitCode: 1,
     said: expect.stringContaining('zooscope: the chroot /app does not exist\n'),
   });
@@ -123,23 +123,23 @@ test.each([['locks'], ['who', '/a']])('%s reports a chroot that does not exist',
 test.each([['locks'], ['sessions'], ['who', '/a']])(
   'one signal stops %s while the server does not reply',
   async (verb, ...rest) => {
-    const end = new AbortController();
-    const server = await answering(() => {
-      end.abort();
+    const controller = new AbortController();
+    const server = await startReplyingServer(() => {
+      controller.abort();
       return null;
     });
-    expect(await look([verb, server, ...rest], end.signal)).toMatchObject({ exitCode: 130 });
+    expect(await runQuery([verb, server, ...rest], controller.signal)).toMatchObject({ exitCode: 130 });
   },
 );
 
 test('the demo clients start even if the root is not readable', async () => {
-  const end = new AbortController();
-  const command = { kind: 'demo', connect: await answering(() => ErrorCode.NoAuth), exitWithParent: false } as const;
-  expect(await runDemo({ command, stderr: () => end.abort(), signal: end.signal })).toBe(0);
+  const controller = new AbortController();
+  const command = { kind: 'demo', connect: await startReplyingServer(() => ErrorCode.NoAuth), exitWithParent: false } as const;
+  expect(await runDemoCommand({ command, stderr: () => controller.abort(), signal: controller.signal })).toBe(0);
 });
 
 test('the wait reporter prints each connection loss and its outcome', async () => {
-  const clock = fakeClock();
+  const clock = createFakeClock();
   const said = [] as string[];
   const client = {
     state: 'connected' as ClientState,
@@ -147,7 +147,7 @@ test('the wait reporter prints each connection loss and its outcome', async () =
     requests: new Emitter<RequestRecord>(),
   };
   onTestFinished(
-    tellWaiting(
+    startWaitReporter(
       client,
       () => 'refused',
       clock,
@@ -168,5 +168,5 @@ test('the wait reporter prints each connection loss and its outcome', async () =
 
 test('the error suggests maxClientCnxns when the server closes the connection immediately', async () => {
   const server = await listen((socket) => socket.destroy());
-  expect((await look(['locks', server, '--timeout', '1'])).said).toMatch(/cannot be reached: .*maxClientCnxns/);
+  expect((await runQuery(['locks', server, '--timeout', '1'])).said).toMatch(/cannot be reached: .*maxClientCnxns/);
 });

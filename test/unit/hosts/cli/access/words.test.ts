@@ -3,24 +3,24 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { readCommandLine } from '../../../../../src/hosts/cli/command-line.ts';
-import { removeTemporaryDirectory, temporaryDirectory } from '../../../../support/process-guard.ts';
+import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
 
-const read = (...argv: string[]) => readCommandLine(argv, '1.2.3', {});
+const parse = (...argv: string[]) => parseCliArguments(argv, '1.2.3', {});
 const PLAIN = { connection: null, tls: false, ca: null, cert: null, key: null, sasl: null, ssh: null };
 
 describe('a command on one ensemble', () => {
   test('uses plain TCP by default', () => {
-    const command = read('export', 'a:1', '/x', '-o', 'f');
+    const command = parse('export', 'a:1', '/x', '-o', 'f');
     expect(command.kind === 'transfer' && 'accessFrom' in command.settings).toBe(false);
   });
 
   test('accepts TLS, SASL and SSH options, and certificate files imply TLS and become absolute paths', () => {
-    expect(read('delete', 'a', '/x', '--recursive', '--tls')).toMatchObject({
+    expect(parse('delete', 'a', '/x', '--recursive', '--tls')).toMatchObject({
       settings: { accessTo: { ...PLAIN, tls: true } },
     });
     expect(
-      read('export', 'a', '/x', '-o', 'f', '--ca', 'ca.pem', '--cert', '/c.p12', '--sasl', 'u', '--ssh', 'me@bastion'),
+      parse('export', 'a', '/x', '-o', 'f', '--ca', 'ca.pem', '--cert', '/c.p12', '--sasl', 'u', '--ssh', 'me@bastion'),
     ).toMatchObject({
       settings: {
         accessFrom: {
@@ -37,11 +37,11 @@ describe('a command on one ensemble', () => {
   });
 
   test('takes the connect string from a saved connection', () => {
-    expect(read('export', '/x', '-o', 'f', '--connection', 'orders')).toMatchObject({
+    expect(parse('export', '/x', '-o', 'f', '--connection', 'orders')).toMatchObject({
       task: { from: { connect: '(saved)', path: '/x' } },
       settings: { accessFrom: { connection: 'orders' } },
     });
-    expect(read('import', '/tmp/f', '/x', '--connection', 'orders')).toMatchObject({
+    expect(parse('import', '/tmp/f', '/x', '--connection', 'orders')).toMatchObject({
       task: { from: { file: '/tmp/f' }, to: { connect: '(saved)', path: '/x' } },
     });
   });
@@ -49,14 +49,14 @@ describe('a command on one ensemble', () => {
 
 describe('a command on two ensembles', () => {
   test('applies shared options to both sides, and per-side options to one', () => {
-    expect(read('copy', 'a', '/x', 'b', '/y', '--ca', '/ca', '--cert-to', '/c')).toMatchObject({
+    expect(parse('copy', 'a', '/x', 'b', '/y', '--ca', '/ca', '--cert-to', '/c')).toMatchObject({
       settings: { accessFrom: { tls: true, ca: '/ca', cert: null }, accessTo: { tls: true, ca: '/ca', cert: '/c' } },
     });
-    expect(read('copy', '/x', 'b', '/y', '--connection-from', 'orders', '--tls')).toMatchObject({
+    expect(parse('copy', '/x', 'b', '/y', '--connection-from', 'orders', '--tls')).toMatchObject({
       task: { from: { connect: '(saved)', path: '/x' }, to: { connect: 'b', path: '/y' } },
       settings: { accessFrom: { connection: 'orders' }, accessTo: { tls: true } },
     });
-    expect(read('move', '/x', '/y', '--connection', 'orders')).toMatchObject({
+    expect(parse('move', '/x', '/y', '--connection', 'orders')).toMatchObject({
       task: { from: { connect: '(saved)' }, to: { connect: '(saved)', path: '/y' } },
     });
   });
@@ -67,15 +67,15 @@ describe('a command on two ensembles', () => {
     [['a:1', '/x', '/y', '--connection-to', 'o'], { a: { connect: 'a:1' }, b: { connect: '(saved)', path: '/y' } }],
     [['/x', 'b:1', '/y', '--connection-from', 'o'], { a: { connect: '(saved)' }, b: { connect: 'b:1', path: '/y' } }],
     [['/x', '/y', '--connection', 'o'], { a: { connect: '(saved)' }, b: { connect: '(saved)' } }],
-  ])('assigns the diff arguments %j to the right sides', (words, task) => {
-    expect(read('diff', ...words)).toMatchObject({ task });
+  ])('assigns the diff arguments %j to the right sides', (args, task) => {
+    expect(parse('diff', ...args)).toMatchObject({ task });
   });
 });
 
 describe('a diff argument that could be a znode path or an export file', () => {
   let folder: string;
   beforeAll(() => {
-    folder = temporaryDirectory();
+    folder = createTemporaryDirectory();
     for (const name of ['a.jsonl', 'a.jsonl.gz', 'a.jsonl.zst', 'a.gz', 'a.zst', 'a.json', 'plain'])
       writeFileSync(join(folder, name), '');
     mkdirSync(join(folder, 'folder.json'));
@@ -87,9 +87,9 @@ describe('a diff argument that could be a znode path or an export file', () => {
     'is a file next to a saved connection if it exists and is named %s',
     (name) => {
       const file = join(folder, name);
-      expect(read('diff', file, '/', '--connection', 'o')).toMatchObject({ task: { a: { file }, b: saved('/') } });
-      expect(read('diff', '/', file, '--connection', 'o')).toMatchObject({ task: { a: saved('/'), b: { file } } });
-      expect(read('diff', 'a:1', '/x', file, '--connection-to', 'o')).toMatchObject({
+      expect(parse('diff', file, '/', '--connection', 'o')).toMatchObject({ task: { a: { file }, b: saved('/') } });
+      expect(parse('diff', '/', file, '--connection', 'o')).toMatchObject({ task: { a: saved('/'), b: { file } } });
+      expect(parse('diff', 'a:1', '/x', file, '--connection-to', 'o')).toMatchObject({
         task: { a: { connect: 'a:1' }, b: { file } },
       });
     },
@@ -99,16 +99,16 @@ describe('a diff argument that could be a znode path or an export file', () => {
     'is a znode path if it is not a file with an export extension: %s',
     (name) => {
       const path = join(folder, name);
-      expect(read('diff', path, '/', '--connection', 'o')).toMatchObject({ task: { a: saved(path), b: saved('/') } });
+      expect(parse('diff', path, '/', '--connection', 'o')).toMatchObject({ task: { a: saved(path), b: saved('/') } });
     },
   );
 
   test('is a znode path after a connect string', () => {
     const path = join(folder, 'a.jsonl');
-    expect(read('diff', 'a:1', path, '/y', '--connection-to', 'o')).toMatchObject({
+    expect(parse('diff', 'a:1', path, '/y', '--connection-to', 'o')).toMatchObject({
       task: { a: { connect: 'a:1', path }, b: saved('/y') },
     });
-    expect(read('diff', 'a:1', path, 'b:1', '/y')).toMatchObject({
+    expect(parse('diff', 'a:1', path, 'b:1', '/y')).toMatchObject({
       task: { a: { connect: 'a:1', path }, b: { connect: 'b:1' } },
     });
   });
@@ -125,7 +125,7 @@ test.each([
   ['diff', 'a:1', '/x', '/y', '--connection', 'o'],
   ['diff', '/x', 'a:1', '/y', '--connection-from', 'p', '--connection-to', 'o'],
 ])('a saved login is never sent to a typed host: %s %s %s %s %s %s', (...argv) => {
-  expect(read(...argv)).toMatchObject({
+  expect(parse(...argv)).toMatchObject({
     kind: 'end',
     exitCode: 2,
     err: expect.stringMatching(
@@ -135,20 +135,20 @@ test.each([
 });
 
 test('serve accepts the same access options', () => {
-  expect(read('serve', '--connect', 'a:1', '--tls')).toStrictEqual({
+  expect(parse('serve', '--connect', 'a:1', '--tls')).toStrictEqual({
     kind: 'serve',
     host: '127.0.0.1',
     port: null,
     connect: 'a:1',
     access: { ...PLAIN, tls: true },
   });
-  expect(read('serve', '--connection', 'orders')).toMatchObject({ connect: null, access: { connection: 'orders' } });
+  expect(parse('serve', '--connection', 'orders')).toMatchObject({ connect: null, access: { connection: 'orders' } });
 });
 
 /** Returns the help texts of the commands that take a connect string as an argument or an option. */
-const taking = (): readonly string[] => {
+const listConnectCommandHelps = (): readonly string[] => {
   const help = (...argv: string[]): string => {
-    const command = read(...argv);
+    const command = parse(...argv);
     return command.kind === 'end' ? command.out : '';
   };
   const names = [...help('--help').matchAll(/^ {2}([a-z]+) /gm)].map(([, name = '']) => name);
@@ -160,7 +160,7 @@ const taking = (): readonly string[] => {
 };
 
 test('every command that takes a connect string has the access options', () => {
-  const helps = taking();
+  const helps = listConnectCommandHelps();
   expect(helps.map((text) => text.split(' ')[2])).toStrictEqual([
     'serve',
     'sh',
@@ -199,7 +199,7 @@ test.each([
   [['export', 'a', '/x', '-o', 'f', '--sasl', 'ann:geheim']],
   [['export', 'a', '/x', '-o', 'f', '--ssh', 'ann:geheim@host']],
 ])('a password on the command line is rejected and not echoed: %j', (argv) => {
-  const command = read(...argv);
+  const command = parse(...argv);
   expect(command).toMatchObject({
     kind: 'end',
     exitCode: 2,
@@ -219,5 +219,5 @@ test.each([
   [['serve', '--tls'], /go with --connect/],
   [['serve', '--connect', 'a', '--connection', 'o'], /in place of --connect/],
 ])('a usage error exits with code 2: %j', (argv, err) => {
-  expect(read(...argv)).toMatchObject({ kind: 'end', exitCode: 2, err: expect.stringMatching(err) });
+  expect(parse(...argv)).toMatchObject({ kind: 'end', exitCode: 2, err: expect.stringMatching(err) });
 });

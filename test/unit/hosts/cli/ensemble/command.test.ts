@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { readCommandLine } from '../../../../../src/hosts/cli/command-line.ts';
+import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
 
-const read = (...argv: string[]) => readCommandLine(['ensemble', ...argv], '1.2.3');
+const parse = (...argv: string[]) => parseCliArguments(['ensemble', ...argv], '1.2.3');
 
 test('the ensemble command leaves unspecified options null, so that the directory can supply them', () => {
-  expect(read()).toStrictEqual({
+  expect(parse()).toStrictEqual({
     kind: 'ensemble',
     servers: null,
     observers: null,
@@ -19,7 +19,7 @@ test('the ensemble command leaves unspecified options null, so that the director
 
 test('the ensemble command parses every option', () => {
   expect(
-    read(
+    parse(
       '--servers',
       '5',
       '--observers=2',
@@ -52,11 +52,11 @@ test.each([
   [['--detach'], { kind: 'detach' }],
   [['--stop', '--dir', 'here'], { kind: 'stop' }],
 ])('the options %j select the run mode', (argv, mode) => {
-  expect(read(...argv)).toMatchObject({ kind: 'ensemble', mode });
+  expect(parse(...argv)).toMatchObject({ kind: 'ensemble', mode });
 });
 
 test('the ensemble command prints its help', () => {
-  expect(read('--help')).toMatchObject({
+  expect(parse('--help')).toMatchObject({
     kind: 'end',
     exitCode: 0,
     out: expect.stringMatching(/^Usage: zooscope ensemble/),
@@ -82,7 +82,7 @@ describe('a usage error', () => {
     [['--exec', 'true', '--json'], /ZOOKEEPER_CONNECT has the servers/],
     [['--nodes', '3'], /unknown option '--nodes'/],
   ])('exits with code 2 and prints one line for %j', (argv, message) => {
-    const result = read(...argv);
+    const result = parse(...argv);
     expect(result).toMatchObject({ kind: 'end', exitCode: 2, out: '', err: expect.stringMatching(message) });
     expect((result as { err: string }).err).toMatch(/^zooscope: [^\n]+\n$/);
   });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startFailure, usualName } from '../../../../../src/features/local-ensemble/cli/launcher-report.ts';
+import { formatServerStartFailure, getDefaultEnsembleName } from '../../../../../src/features/local-ensemble/cli/launcher-report.ts';
 
 const place = {
   id: 2,
@@ -11,8 +11,8 @@ const place = {
   clientPort: 2182,
   peers: null,
 };
-const said = (logTail: string, code: number | null = 1, signal: string | null = null): string =>
-  startFailure({ place, pid: 7, exit: { code, signal, logTail } });
+const formatFailure = (logTail: string, code: number | null = 1, signal: string | null = null): string =>
+  formatServerStartFailure({ place, pid: 7, exit: { code, signal, logTail } });
 
 test.each([
   ['serving on 127.0.0.1:1\nzooscope: warn: a first\nzooscope: the disk is full.\n', 'exit code 1: the disk is full'],
@@ -34,7 +34,7 @@ test.each([
   ],
   ['nothing that looks like a reason', 'exit code 1; its log'],
 ])('the start failure message takes the reason from the server log', (log, reason) => {
-  const text = said(log);
+  const text = formatFailure(log);
   expect(text).toContain(`server 2 did not start: ${reason}`);
   expect(text).toMatch(/; its log: \/d\/server-2\/server\.log$/);
   expect(text).not.toContain('\n');
@@ -42,15 +42,15 @@ test.each([
 
 test('the start failure message names the signal and truncates a long reason', () => {
   // A local server also logs routine info lines, which are not a failure reason.
-  expect(said('zooscope: warn: a disk is slow\nzooscope: info: a leader is elected')).toContain(
+  expect(formatFailure('zooscope: warn: a disk is slow\nzooscope: info: a leader is elected')).toContain(
     'exit code 1: warn: a disk is slow; its log',
   );
-  expect(said('zooscope: info: a leader is elected', null, 'SIGKILL')).toContain('signal SIGKILL; its log');
-  expect(said('', null, 'SIGKILL')).toBe('server 2 did not start: signal SIGKILL; its log: /d/server-2/server.log');
-  expect(said(`zooscope: ${'x'.repeat(5_000)}`).length).toBeLessThan(600);
+  expect(formatFailure('zooscope: info: a leader is elected', null, 'SIGKILL')).toContain('signal SIGKILL; its log');
+  expect(formatFailure('', null, 'SIGKILL')).toBe('server 2 did not start: signal SIGKILL; its log: /d/server-2/server.log');
+  expect(formatFailure(`zooscope: ${'x'.repeat(5_000)}`).length).toBeLessThan(600);
 });
 
 test('the default directory name reflects the number of servers and observers', () => {
-  expect(usualName({ servers: 3, observers: 0 })).toBe('servers-3');
-  expect(usualName({ servers: 5, observers: 2 })).toBe('servers-5-observers-2');
+  expect(getDefaultEnsembleName({ servers: 3, observers: 0 })).toBe('servers-3');
+  expect(getDefaultEnsembleName({ servers: 5, observers: 2 })).toBe('servers-5-observers-2');
 });

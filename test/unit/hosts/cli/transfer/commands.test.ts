@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { readCommandLine } from '../../../../../src/hosts/cli/command-line.ts';
+import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
 
-const read = (argv: readonly string[], env: Record<string, string> = {}) => readCommandLine(argv, '1.2.3', env);
+const parse = (argv: readonly string[], env: Record<string, string> = {}) => parseCliArguments(argv, '1.2.3', env);
 const SETTINGS = {
   dryRun: false,
   acl: true,
@@ -17,8 +17,8 @@ const SETTINGS = {
   json: false,
   quiet: false,
 };
-const task = (...argv: string[]) => {
-  const command = read(argv);
+const parseTask = (...argv: string[]) => {
+  const command = parse(argv);
   expect(command).toMatchObject({ kind: 'transfer' });
   return command.kind === 'transfer' ? command.task : null;
 };
@@ -26,37 +26,37 @@ const live = (connect: string, path: string) => ({ kind: 'live', connect, path }
 const file = (name: string, part = '') => ({ kind: 'file', file: name, part });
 
 test('each transfer command parses with only its required arguments', () => {
-  expect(read(['export', 'a:1', '/x', '-o', 'f'])).toStrictEqual({
+  expect(parse(['export', 'a:1', '/x', '-o', 'f'])).toStrictEqual({
     kind: 'transfer',
     settings: SETTINGS,
     task: { verb: 'export', from: live('a:1', '/x'), file: 'f', compression: 'none', overwriteFile: false },
   });
-  expect(task('import', 'f', 'a:1', '/x')).toStrictEqual({
+  expect(parseTask('import', 'f', 'a:1', '/x')).toStrictEqual({
     verb: 'import',
     from: file('f'),
     to: live('a:1', '/x'),
     policy: 'stop',
     removeExtra: false,
   });
-  expect(task('copy', 'a', '/x', 'b', '/y')).toStrictEqual({
+  expect(parseTask('copy', 'a', '/x', 'b', '/y')).toStrictEqual({
     verb: 'copy',
     from: live('a', '/x'),
     to: live('b', '/y'),
     policy: 'stop',
     removeExtra: false,
   });
-  expect(task('move', 'a', '/x', 'b', '/y')).toStrictEqual({
+  expect(parseTask('move', 'a', '/x', 'b', '/y')).toStrictEqual({
     verb: 'move',
     from: live('a', '/x'),
     to: live('b', '/y'),
     policy: 'stop',
   });
-  expect(task('delete', 'a', '/x', '--recursive')).toStrictEqual({ verb: 'delete', at: live('a', '/x'), yes: false });
-  expect(task('diff', 'f', 'g')).toStrictEqual({ verb: 'diff', a: file('f'), b: file('g') });
+  expect(parseTask('delete', 'a', '/x', '--recursive')).toStrictEqual({ verb: 'delete', at: live('a', '/x'), yes: false });
+  expect(parseTask('diff', 'f', 'g')).toStrictEqual({ verb: 'diff', a: file('f'), b: file('g') });
 });
 
 test('diff identifies its sides by the number of arguments and by a leading slash', () => {
-  const sides = (...words: string[]) => task('diff', ...words);
+  const sides = (...args: string[]) => parseTask('diff', ...args);
   expect(sides('a:1', '/x', 'b:2/root', '/y')).toMatchObject({ a: live('a:1', '/x'), b: live('b:2/root', '/y') });
   expect(sides('a:1', '/x', '/tmp/f')).toMatchObject({ a: live('a:1', '/x'), b: file('/tmp/f') });
   expect(sides('/tmp/f', 'a:1', '/x')).toMatchObject({ a: file('/tmp/f'), b: live('a:1', '/x') });
@@ -68,7 +68,7 @@ test('diff identifies its sides by the number of arguments and by a leading slas
 
 test('the optional flags of the transfer commands are parsed', () => {
   expect(
-    read([
+    parse([
       'copy',
       'a',
       '/x',
@@ -116,12 +116,12 @@ test('the optional flags of the transfer commands are parsed', () => {
       authTo: [{ scheme: 'x', credentials: '' }],
     },
   });
-  expect(task('export', 'a', '/x', '-o', 'f.gz', '--overwrite-file')).toMatchObject({
+  expect(parseTask('export', 'a', '/x', '-o', 'f.gz', '--overwrite-file')).toMatchObject({
     compression: 'gzip',
     overwriteFile: true,
   });
-  expect(task('import', 'f', 'a', '/', '--part', '/app')).toMatchObject({ from: file('f', 'app') });
-  expect(read(['delete', 'a', '/x', '--recursive', '--yes', '--anew', '--ephemerals'])).toMatchObject({
+  expect(parseTask('import', 'f', 'a', '/', '--part', '/app')).toMatchObject({ from: file('f', 'app') });
+  expect(parse(['delete', 'a', '/x', '--recursive', '--yes', '--anew', '--ephemerals'])).toMatchObject({
     task: { yes: true },
     settings: { resume: 'anew', ephemerals: true },
   });
@@ -133,13 +133,13 @@ test('credentials can come from the environment, one per line, and the command l
     { scheme: 'digest', credentials: 'u:p' },
     { scheme: 'digest', credentials: 'v:q' },
   ];
-  expect(read(['copy', 'a', '/x', 'b', '/y'], env)).toMatchObject({
+  expect(parse(['copy', 'a', '/x', 'b', '/y'], env)).toMatchObject({
     settings: { auth: both, authFrom: [], authTo: [{ scheme: 'digest', credentials: 't:r' }] },
   });
-  expect(read(['copy', 'a', '/x', 'b', '/y', '--auth', 'digest:w:s'], env)).toMatchObject({
+  expect(parse(['copy', 'a', '/x', 'b', '/y', '--auth', 'digest:w:s'], env)).toMatchObject({
     settings: { auth: [{ scheme: 'digest', credentials: 'w:s' }] },
   });
-  const bad = read(['delete', 'a', '/x', '--recursive'], { ZOOSCOPE_AUTH: 'secretword' });
+  const bad = parse(['delete', 'a', '/x', '--recursive'], { ZOOSCOPE_AUTH: 'secretword' });
   expect(bad).toMatchObject({
     kind: 'end',
     exitCode: 2,
@@ -167,13 +167,13 @@ describe('a usage error', () => {
     [['diff', 'f', '/x', 'g', '/y/'], /must not end with \//],
     [['diff', 'f', 'g', '--resume'], /unknown option '--resume'/],
   ])('exits with code 2 and prints one line for %j', (argv, message) => {
-    const result = read(argv);
+    const result = parse(argv);
     expect(result).toMatchObject({ kind: 'end', exitCode: 2, out: '', err: expect.stringMatching(message) });
     expect((result as { err: string }).err).toMatch(/^zooscope: [^\n]+\n$/);
   });
 
   test('does not echo an invalid credential', () => {
-    const result = read(['export', 'a', '/x', '-o', 'f', '--auth', 'topsecret']);
+    const result = parse(['export', 'a', '/x', '-o', 'f', '--auth', 'topsecret']);
     expect(result).toMatchObject({
       exitCode: 2,
       err: expect.stringMatching(/^zooscope: --auth: It must be SCHEME:CREDENTIALS/),
@@ -184,7 +184,7 @@ describe('a usage error', () => {
 
 test('the help of each transfer command lists the exit codes', () => {
   for (const verb of ['export', 'import', 'copy', 'move', 'delete', 'diff']) {
-    expect(read([verb, '--help'])).toMatchObject({
+    expect(parse([verb, '--help'])).toMatchObject({
       kind: 'end',
       exitCode: 0,
       out: expect.stringMatching(/Exit codes: 0 all done/),

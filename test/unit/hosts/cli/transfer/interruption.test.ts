@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { hearInterruption } from '../../../../../src/features/transfer/cli/interruption.ts';
-import { createSilence } from '../../../../../src/features/transfer/cli/silence.ts';
+import { listenForInterruption } from '../../../../../src/features/transfer/cli/interruption.ts';
+import { createJobIdleTimer } from '../../../../../src/features/transfer/cli/silence.ts';
 import type { JobProgress } from '../../../../../src/core/transfer/api.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -19,23 +19,23 @@ test('after a signal, the command waits for work in flight only while it makes p
     },
     exitNow: (exitCode: number) => void exits.push(exitCode),
   };
-  const silence = createSilence(() => performance.now());
-  let begun = 0;
-  const heard = hearInterruption(signals, silence, () => void begun++);
+  const idleTimer = createJobIdleTimer(() => performance.now());
+  let interruptCount = 0;
+  const interruption = listenForInterruption(signals, idleTimer, () => void interruptCount++);
   let inVain = false;
-  void heard.inVain.then(() => {
+  void interruption.drainTimedOut.then(() => {
     inVain = true;
   });
   await vi.advanceTimersByTimeAsync(60_000);
-  expect([inVain, heard.exitCode()]).toEqual([false, null]);
+  expect([inVain, interruption.exitCode()]).toEqual([false, null]);
   signal(143);
   await vi.advanceTimersByTimeAsync(4_000);
-  silence.see(progress(1));
+  idleTimer.update(progress(1));
   await vi.advanceTimersByTimeAsync(4_000);
-  silence.see(progress(1));
-  expect([begun, inVain, heard.exitCode()]).toEqual([1, false, 143]);
+  idleTimer.update(progress(1));
+  expect([interruptCount, inVain, interruption.exitCode()]).toEqual([1, false, 143]);
   await vi.advanceTimersByTimeAsync(1_001);
   expect([inVain, exits]).toEqual([true, []]);
   signal(130);
-  expect([begun, exits]).toEqual([1, [130]]);
+  expect([interruptCount, exits]).toEqual([1, [130]]);
 });

@@ -1,15 +1,15 @@
 /** Tests the progress output of a command that is not attached to a terminal. */
 
 import { expect, test } from 'vitest';
-import { progressLine } from '../../../../../src/features/transfer/cli/progress.ts';
+import { createProgressLine } from '../../../../../src/features/transfer/cli/progress.ts';
 import type { JobProgress } from '../../../../../src/core/transfer/api.ts';
 
 const COUNTS = { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 };
 
 /** Reports a state every 250 ms, and returns each written line prefixed with its time in seconds. */
-function during(
+function recordProgress(
   ms: number,
-  at: (elapsedMs: number) => {
+  getState: (elapsedMs: number) => {
     readonly state: JobProgress['state'];
     readonly trouble?: string;
     readonly nodes?: number;
@@ -17,13 +17,13 @@ function during(
 ): string[] {
   const written: string[] = [];
   let nowMs = 0;
-  const line = progressLine({
+  const line = createProgressLine({
     columns: null,
     write: (text) => written.push(`${nowMs / 1_000} ${text.trim()}`),
     nowMs: () => nowMs,
   });
   for (; nowMs <= ms; nowMs += 250) {
-    const { state, trouble, nodes = 0 } = at(nowMs);
+    const { state, trouble, nodes = 0 } = getState(nowMs);
     const progress = {
       state,
       phase: 'running',
@@ -43,16 +43,16 @@ function during(
 }
 
 test('an unresponsive ensemble is reported within two seconds, and its reason as soon as it is known', () => {
-  const told = during(9_000, (ms) => ({ state: 'waiting', ...(ms < 5_000 ? {} : { trouble: 'a:1: refused' }) }));
-  expect(told).toEqual(['2 zooscope: 0 nodes, 0/s, waiting for the ensemble', '5 zooscope: waiting: a:1: refused']);
+  const lines = recordProgress(9_000, (ms) => ({ state: 'waiting', ...(ms < 5_000 ? {} : { trouble: 'a:1: refused' }) }));
+  expect(lines).toEqual(['2 zooscope: 0 nodes, 0/s, waiting for the ensemble', '5 zooscope: waiting: a:1: refused']);
 });
 
 test('a refused connection is reported after one second', () => {
-  expect(during(4_000, () => ({ state: 'waiting', trouble: 'a:1: refused' }))).toEqual([
+  expect(recordProgress(4_000, () => ({ state: 'waiting', trouble: 'a:1: refused' }))).toEqual([
     '1 zooscope: waiting: a:1: refused',
   ]);
 });
 
 test('a short wait is not reported', () => {
-  expect(during(9_000, (ms) => (ms < 1_000 ? { state: 'waiting' } : { state: 'running', nodes: ms }))).toEqual([]);
+  expect(recordProgress(9_000, (ms) => (ms < 1_000 ? { state: 'waiting' } : { state: 'running', nodes: ms }))).toEqual([]);
 });

@@ -2,20 +2,20 @@ import { mkdtempSync, readdirSync, rmSync, existsSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { readCommandLine } from '../../../../../src/hosts/cli/command-line.ts';
+import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
 import { runTransfer, type RunTransferOptions } from '../../../../../src/features/transfer/cli/run-transfer.ts';
-import { installNodeText } from '../../../../../src/platform/runtime/node-text.ts';
+import { installNodeTextRoutines } from '../../../../../src/platform/runtime/node-text.ts';
 import { freePort } from '../../../../support/ports.ts';
 import { UsageError, KeeperError, type ZooError } from '../../../../../src/core/model/errors.ts';
 import { createJob } from '../../../../../src/core/transfer/job.ts';
 import type {
   JobCounts,
   JobDeps,
-  JobEnd,
-  JobItem,
+  JobResult,
+  JobNodeResult,
   JobOptions,
   JobProgress,
-  Work,
+  JobSpec,
 } from '../../../../../src/core/transfer/api.ts';
 
 let home: string;
@@ -25,7 +25,7 @@ beforeEach(() => {
 afterEach(() => rmSync(home, { recursive: true, force: true }));
 
 const NO_COUNTS: JobCounts = { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 };
-const progress = (more: Partial<JobProgress> = {}): JobProgress => ({
+const progress = (overrides: Partial<JobProgress> = {}): JobProgress => ({
   state: 'running',
   phase: 'running',
   nodes: 1234,
@@ -41,9 +41,9 @@ const progress = (more: Partial<JobProgress> = {}): JobProgress => ({
   latencyMs: 1,
   sessionsLost: 0,
   at: null,
-  ...more,
+  ...overrides,
 });
-const end = (more: Partial<JobEnd> = {}): JobEnd => ({
+const createJobResult = (overrides: Partial<JobResult> = {}): JobResult => ({
   state: 'done',
   failure: null,
   resumable: true,
@@ -51,9 +51,9 @@ const end = (more: Partial<JobEnd> = {}): JobEnd => ({
   zxidBefore: 1n,
   zxidAfter: 0x10n,
   changed: 0,
-  ...more,
+  ...overrides,
 });
-const item = (more: Partial<JobItem>): JobItem => ({
+const item = (overrides: Partial<JobNodeResult>): JobNodeResult => ({
   path: 'a/b',
   action: 'create',
   differences: [],
@@ -61,92 +61,92 @@ const item = (more: Partial<JobItem>): JobItem => ({
   message: null,
   kind: 'persistent',
   dataLength: 3,
-  ...more,
+  ...overrides,
 });
 
-interface Seen {
+interface RecordedRun {
   out: string;
   err: string;
-  work: Work | null;
+  work: JobSpec | null;
   options: JobOptions | null;
   cancelled: number;
   exits: number[];
 }
-type Play = (deps: JobDeps, signal: (exitCode: number) => void) => JobEnd | Promise<JobEnd>;
+type FakeJobRun = (deps: JobDeps, signal: (exitCode: number) => void) => JobResult | Promise<JobResult>;
 
 /** Runs a command line with a fake job whose behaviour the test defines. */
 async function run(
   argv: readonly string[],
-  play: Play,
-  more: Partial<RunTransferOptions> = {},
-): Promise<Seen & { code: number }> {
-  const seen: Seen = { out: '', err: '', work: null, options: null, cancelled: 0, exits: [] };
-  const command = readCommandLine(argv, '1', {});
+  runJob: FakeJobRun,
+  overrides: Partial<RunTransferOptions> = {},
+): Promise<RecordedRun & { code: number }> {
+  const recorded: RecordedRun = { out: '', err: '', work: null, options: null, cancelled: 0, exits: [] };
+  const command = parseCliArguments(argv, '1', {});
   if (command.kind !== 'transfer') throw new Error(JSON.stringify(command));
   let signal: (exitCode: number) => void = () => undefined;
   const code = await runTransfer({
     command,
     dataDirectory: home,
     logger: { log: () => undefined },
-    stdout: (text) => (seen.out += text),
-    stderr: (text) => (seen.err += text),
+    stdout: (text) => (recorded.out += text),
+    stderr: (text) => (recorded.err += text),
     columns: null,
     terminal: {
       isTty: false,
       ask: () => Promise.resolve(null),
       askHidden: () => Promise.resolve(null),
-      say: () => undefined,
+      print: () => undefined,
     },
     env: {},
     onSignal: (fn) => {
       signal = fn;
       return () => undefined;
     },
-    exitNow: (exitCode) => seen.exits.push(exitCode),
+    exitNow: (exitCode) => recorded.exits.push(exitCode),
     createJob: (work, options, deps) => {
-      Object.assign(seen, { work, options });
+      Object.assign(recorded, { work, options });
       return {
         progress: progress(),
         async run() {
           if ((await deps.log?.size()) === 0) await deps.log?.append(['job', 'progress']);
-          return play(deps, (exitCode) => signal(exitCode));
+          return runJob(deps, (exitCode) => signal(exitCode));
         },
         pause: () => undefined,
         resume: () => undefined,
-        cancel: () => (seen.cancelled += 1),
+        cancel: () => (recorded.cancelled += 1),
         setNodesPerSecondMax: () => undefined,
       };
     },
-    ...more,
+    ...overrides,
   });
-  return { ...seen, code };
+  return { ...recorded, code };
 }
 const COPY = ['copy', 'a:1', '/x', 'b:2', '/y'];
-const failed = (failure: ZooError, more: Partial<JobEnd> = {}): JobEnd => end({ state: 'stopped', failure, ...more });
-const counts = (more: Partial<JobCounts>): Partial<JobEnd> => ({
-  progress: progress({ counts: { ...NO_COUNTS, ...more } }),
+const failed = (failure: ZooError, overrides: Partial<JobResult> = {}): JobResult => createJobResult({ state: 'stopped', failure, ...overrides });
+const counts = (overrides: Partial<JobCounts>): Partial<JobResult> => ({
+  progress: progress({ counts: { ...NO_COUNTS, ...overrides } }),
 });
 
 describe('the exit code', () => {
   test.each([
-    ['all done', COPY, end(), 0],
-    ['a node failed', COPY, end(counts({ create: 5, fail: 1 })), 1],
+    ['all done', COPY, createJobResult(), 0],
+    ['a node failed', COPY, createJobResult(counts({ create: 5, fail: 1 })), 1],
     [
       'a node was left for what it is',
       COPY,
-      end({ progress: progress({ counts: { ...NO_COUNTS, leave: 3 }, leftOut: { ephemeral: 2, unreadable: 1 } }) }),
+      createJobResult({ progress: progress({ counts: { ...NO_COUNTS, leave: 3 }, leftOut: { ephemeral: 2, unreadable: 1 } }) }),
       1,
     ],
     [
       'left by rule',
       COPY,
-      end({
+      createJobResult({
         progress: progress({ counts: { ...NO_COUNTS, leave: 3 }, leftOut: { ephemeral: 1, system: 1, vanished: 1 } }),
       }),
       0,
     ],
-    ['diff: equal', ['diff', 'a', '/x', 'b', '/y'], end(counts({ same: 4 })), 0],
-    ['diff: differs', ['diff', 'a', '/x', 'b', '/y'], end(counts({ same: 4, remove: 1 })), 1],
+    ['diff: equal', ['diff', 'a', '/x', 'b', '/y'], createJobResult(counts({ same: 4 })), 0],
+    ['diff: differs', ['diff', 'a', '/x', 'b', '/y'], createJobResult(counts({ same: 4, remove: 1 })), 1],
     ['a bad file', COPY, failed(new UsageError('BadExport', 'line 3: out of order'), { resumable: false }), 2],
     [
       'a file that went bad on the way',
@@ -184,7 +184,7 @@ describe('the exit code', () => {
     const leave = item({ action: 'leave', reason: 'exists', differences: ['data'] });
     const result = await run([...COPY, '--policy', 'skip'], ({ onItems }) => {
       onItems([leave, leave]);
-      return end({ progress: progress({ counts: { ...NO_COUNTS, leave: 2 }, leftOut: { exists: 2 } }) });
+      return createJobResult({ progress: progress({ counts: { ...NO_COUNTS, leave: 2 }, leftOut: { exists: 2 } }) });
     });
     expect(result).toMatchObject({ code: 0, out: expect.stringContaining('left     /y/a/b  exists') });
   });
@@ -197,7 +197,7 @@ test('the exit code is 1 if a znode\'s ACL was not transferred', async () => {
     ['changed', 0],
     [null, 0],
   ] as const) {
-    const result = await run(COPY, ({ onItems }) => (onItems([item({ reason })]), end()));
+    const result = await run(COPY, ({ onItems }) => (onItems([item({ reason })]), createJobResult()));
     expect(result.code, String(reason)).toBe(code);
   }
 });
@@ -205,13 +205,13 @@ test('the exit code is 1 if a znode\'s ACL was not transferred', async () => {
 describe('a recursive delete', () => {
   const DELETE = ['delete', 'a:1', '/app/old', '--recursive'];
   test('requires --yes or --dry-run without a terminal', async () => {
-    expect(await run(DELETE, () => end())).toMatchObject({
+    expect(await run(DELETE, () => createJobResult())).toMatchObject({
       code: 2,
       work: null,
       err: expect.stringContaining('--yes'),
     });
-    expect(await run([...DELETE, '--dry-run'], () => end())).toMatchObject({ code: 0, options: { dryRun: true } });
-    expect(await run([...DELETE, '--yes'], () => end())).toMatchObject({
+    expect(await run([...DELETE, '--dry-run'], () => createJobResult())).toMatchObject({ code: 0, options: { dryRun: true } });
+    expect(await run([...DELETE, '--yes'], () => createJobResult())).toMatchObject({
       code: 0,
       work: { kind: 'delete', at: { path: '/app/old' } },
     });
@@ -222,24 +222,24 @@ describe('a recursive delete', () => {
     ['', 2],
     [null, 2],
   ])('prompts for the znode\'s name, and handles the answer %j', async (answer, code) => {
-    let asked = '';
+    let prompt = '';
     const terminal = {
       isTty: true,
-      ask: (question: string) => ((asked = question), Promise.resolve(answer)),
+      ask: (question: string) => ((prompt = question), Promise.resolve(answer)),
       askHidden: () => Promise.resolve(null),
-      say: () => undefined,
+      print: () => undefined,
     };
-    expect((await run(DELETE, () => end(), { terminal })).code).toBe(code);
-    expect(asked).toContain('Type its name (old)');
+    expect((await run(DELETE, () => createJobResult(), { terminal })).code).toBe(code);
+    expect(prompt).toContain('Type its name (old)');
   });
 });
 
 describe('an interrupted run', () => {
-  const stop: Play = async ({ log }) => {
+  const stop: FakeJobRun = async ({ log }) => {
     await log?.append(['begun']);
     return failed(new UsageError('Unreachable', 'gone'));
   };
-  const linesOf = async (deps: JobDeps): Promise<string[]> => {
+  const readLogLines = async (deps: JobDeps): Promise<string[]> => {
     const lines: string[] = [];
     for await (const line of deps.log?.read() ?? []) lines.push(line);
     return lines;
@@ -247,50 +247,50 @@ describe('an interrupted run', () => {
 
   test('is resumed or restarted only with the matching flag', async () => {
     expect(await run(COPY, stop)).toMatchObject({ code: 3, out: expect.stringContaining('--resume goes on') });
-    expect(await run(COPY, () => end())).toMatchObject({
+    expect(await run(COPY, () => createJobResult())).toMatchObject({
       code: 2,
       work: null,
       err: expect.stringContaining('--resume'),
     });
-    expect(await run(COPY, () => end())).toMatchObject({ code: 2, work: null });
+    expect(await run(COPY, () => createJobResult())).toMatchObject({ code: 2, work: null });
     let lines: string[] = [];
-    const look: Play = async (deps) => ((lines = await linesOf(deps)), failed(new UsageError('Unreachable', 'again')));
-    await run([...COPY, '--resume', '--rate', '5'], look);
+    const captureLog: FakeJobRun = async (deps) => ((lines = await readLogLines(deps)), failed(new UsageError('Unreachable', 'again')));
+    await run([...COPY, '--resume', '--rate', '5'], captureLog);
     expect(lines).toStrictEqual(['job', 'progress', 'begun']);
-    await run([...COPY, '--anew'], look);
+    await run([...COPY, '--anew'], captureLog);
     expect(lines).toStrictEqual(['job', 'progress']);
     await run(COPY, stop);
-    expect((await run([...COPY, '--resume'], () => end())).code).toBe(0);
+    expect((await run([...COPY, '--resume'], () => createJobResult())).code).toBe(0);
     expect(readdirSync(join(home, 'transfers'))).toStrictEqual([]);
-    expect(await run(COPY, () => end())).toMatchObject({ code: 0 });
+    expect(await run(COPY, () => createJobResult())).toMatchObject({ code: 0 });
   });
 
   test('leaves nothing to resume if it had not started work', async () => {
-    const refused: Play = async ({ log }) => {
+    const refused: FakeJobRun = async ({ log }) => {
       await log?.replace(['job']);
       return failed(new UsageError('Unreachable', 'a:1: not reached'));
     };
     expect(await run(COPY, refused)).toMatchObject({ code: 3, out: expect.not.stringContaining('--resume') });
-    expect((await run(COPY, () => end())).code).toBe(0);
+    expect((await run(COPY, () => createJobResult())).code).toBe(0);
   });
 
   test('does not affect a different command', async () => {
     await run(COPY, stop);
-    expect((await run(['copy', 'a:1', '/x', 'b:2', '/z'], () => end())).code).toBe(0);
-    expect(await run([...COPY, '--no-acl'], () => end())).toMatchObject({ code: 0 });
-    expect(await run(['move', 'a:1', '/x', 'b:2', '/y', '--resume'], () => end())).toMatchObject({
+    expect((await run(['copy', 'a:1', '/x', 'b:2', '/z'], () => createJobResult())).code).toBe(0);
+    expect(await run([...COPY, '--no-acl'], () => createJobResult())).toMatchObject({ code: 0 });
+    expect(await run(['move', 'a:1', '/x', 'b:2', '/y', '--resume'], () => createJobResult())).toMatchObject({
       code: 0,
       err: expect.stringContaining('begins anew'),
     });
   });
 
   test('--no-acl creates open znodes and warns; --inherit-acl does neither', async () => {
-    const open = await run([...COPY, '--no-acl'], () => end());
+    const open = await run([...COPY, '--no-acl'], () => createJobResult());
     expect(open).toMatchObject({
       options: { acl: false, openAcl: true },
       err: expect.stringContaining('open to everyone'),
     });
-    const inherited = await run([...COPY, '--inherit-acl'], () => end());
+    const inherited = await run([...COPY, '--inherit-acl'], () => createJobResult());
     expect(inherited.options).toMatchObject({ acl: false });
     expect(inherited.options).not.toHaveProperty('openAcl');
     expect(inherited.err).not.toContain('open to everyone');
@@ -302,21 +302,21 @@ describe('an interrupted run', () => {
     const argv = ['import', file, 'a:1', '/x'];
     await run(argv, stop);
     writeFileSync(file, 'other');
-    expect((await run(argv, () => end())).code).toBe(0);
+    expect((await run(argv, () => createJobResult())).code).toBe(0);
   });
 
   test('is locked, so the same command cannot run twice concurrently', async () => {
     const result = await run(COPY, async () => {
-      expect(await run(COPY, () => end())).toMatchObject({ code: 2, err: expect.stringContaining('running already') });
-      return end();
+      expect(await run(COPY, () => createJobResult())).toMatchObject({ code: 2, err: expect.stringContaining('running already') });
+      return createJobResult();
     });
     expect(result.code).toBe(0);
   });
 
   test('is never recorded for a dry run or a diff', async () => {
-    const play: Play = (deps) => (expect(deps.log).toBeNull(), end());
-    await run([...COPY, '--dry-run'], play);
-    await run(['diff', 'a', '/x', 'b', '/y'], play);
+    const runJob: FakeJobRun = (deps) => (expect(deps.log).toBeNull(), createJobResult());
+    await run([...COPY, '--dry-run'], runJob);
+    await run(['diff', 'a', '/x', 'b', '/y'], runJob);
     expect(existsSync(join(home, 'transfers'))).toBe(false);
   });
 });
@@ -325,7 +325,7 @@ test('the first signal cancels the job cleanly, and the second exits immediately
   const result = await run(COPY, (_deps, signal) => {
     signal(130);
     signal(130);
-    return end({ state: 'cancelled' });
+    return createJobResult({ state: 'cancelled' });
   });
   expect(result).toMatchObject({
     code: 130,
@@ -345,7 +345,7 @@ test('the report lists the failures and a summary', async () => {
       item({ action: 'create' }),
       item({ action: 'create', reason: 'aclMasked' }),
     ]);
-    return end({
+    return createJobResult({
       changed: 2,
       failure: new UsageError('X' as never, 'why'),
       state: 'stopped',
@@ -373,19 +373,19 @@ copy a:1 /x to b:2 /y: stopped
 });
 
 test('a dry run and a diff list every znode that differs', async () => {
-  const play: Play = ({ onItems }) => {
+  const runJob: FakeJobRun = ({ onItems }) => {
     onItems([
       item({}),
       item({ action: 'change', path: 'c', differences: ['data', 'acl'] }),
       item({ action: 'remove', path: '', kind: 'ttl' }),
       item({ action: 'same' }),
     ]);
-    return end();
+    return createJobResult();
   };
-  expect((await run([...COPY, '--dry-run'], play)).out).toContain(
+  expect((await run([...COPY, '--dry-run'], runJob)).out).toContain(
     'create   /y/a/b  3 bytes\nchange   /y/c  3 bytes  data, acl\nremove   /y  3 bytes  ttl\ncopy',
   );
-  expect((await run(['diff', 'f', 'a', '/x'], play)).out).toContain(
+  expect((await run(['diff', 'f', 'a', '/x'], runJob)).out).toContain(
     'only in B  /a/b\ndiffers    /c  data, acl\nonly in A  /  ttl\ndiff A f, B a /x: done',
   );
 });
@@ -415,42 +415,42 @@ test('--json prints one object per line', async () => {
     },
   ]);
   expect(result.err).toBe('zooscope: gone\n');
-  const refused = await run(['delete', 'a', '/x', '--recursive', '--json'], () => end());
+  const refused = await run(['delete', 'a', '/x', '--recursive', '--json'], () => createJobResult());
   expect(JSON.parse(refused.out)).toMatchObject({ type: 'end', state: 'refused', failure: { code: 'NotConfirmed' } });
 });
 
 test('progress overwrites one line on a terminal, is sparse elsewhere, and is off with --quiet', async () => {
-  const play: Play = ({ onProgress, onItems }) => {
+  const runJob: FakeJobRun = ({ onProgress, onItems }) => {
     onProgress(progress());
     onItems([]);
     onProgress(progress({ state: 'waiting', phase: 'verifying' }));
-    return end();
+    return createJobResult();
   };
-  const onTerminal = await run(COPY, play, { columns: 60 });
+  const onTerminal = await run(COPY, runJob, { columns: 60 });
   expect(
     onTerminal.err.includes('cannot be undone\n\r1,234 nodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 left\u001b[K'),
   ).toBe(true);
   expect(onTerminal.err).toContain('verifying');
   expect(onTerminal.err.endsWith('\r\u001b[K')).toBe(true);
-  expect((await run(COPY, play)).err).toBe(
+  expect((await run(COPY, runJob)).err).toBe(
     'zooscope: this copy is not recorded in History and cannot be undone\n' +
       'zooscope: verifying, 1,234 nodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 left, waiting for the ensemble\n',
   );
-  expect((await run([...COPY, '--quiet'], play, { columns: 80 })).err).not.toContain('nodes');
+  expect((await run([...COPY, '--quiet'], runJob, { columns: 80 })).err).not.toContain('nodes');
 });
 
 describe('an unreachable ensemble', () => {
   /** Uses the real job with a shorter connection timeout. */
-  const impatient: Partial<RunTransferOptions> = {
+  const shortTimeout: Partial<RunTransferOptions> = {
     createJob: (work, options, deps) => createJob(work, options, { ...deps, patienceMs: 3_500 }),
   };
-  const never: Play = () => end();
+  const unusedJob: FakeJobRun = () => createJobResult();
 
   test('is reported with its reason once while waiting, and again at the end', async () => {
-    installNodeText();
+    installNodeTextRoutines();
     const server = `127.0.0.1:${await freePort()}`;
     const refused = `${server}: connection refused (nothing listens there)`;
-    const { code, err, out } = await run(['export', server, '/x', '-o', join(home, 'f')], never, impatient);
+    const { code, err, out } = await run(['export', server, '/x', '-o', join(home, 'f')], unusedJob, shortTimeout);
     expect(code).toBe(3);
     expect(err).toBe(
       `zooscope: waiting: ${refused}\nzooscope: ${server}: not reached within 4 s: no server answered; ${refused}\n`,
@@ -460,10 +460,10 @@ describe('an unreachable ensemble', () => {
   }, 15_000);
 
   test('is identified as the first or the second ensemble', async () => {
-    installNodeText();
+    installNodeTextRoutines();
     const one = `127.0.0.1:${await freePort()}`;
     const other = `127.0.0.1:${await freePort()}`;
-    const { err } = await run(['diff', one, '/x', other, '/x'], never, { ...impatient, columns: 200 });
+    const { err } = await run(['diff', one, '/x', other, '/x'], unusedJob, { ...shortTimeout, columns: 200 });
     expect(err).toMatch(
       new RegExp(`\\rwaiting: (?:first ensemble: ${one}|second ensemble: ${other}): connection refused`),
     );

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
-import { Answers, type PromptOrigin } from '../../../../../src/platform/routes/ssh/answers.ts';
+import { SshPromptResponder, type SshPromptOrigin } from '../../../../../src/platform/routes/ssh/answers.ts';
 import { buildWin32AskpassEnv, parseSshVariant } from '../../../../../src/platform/routes/ssh/askpass-command.ts';
-import { parseEffectiveConfig } from '../../../../../src/platform/routes/ssh/effective-config.ts';
-import { readPrompt } from '../../../../../src/platform/routes/ssh/ssh-prompts.ts';
+import { parseEffectiveSshConfig } from '../../../../../src/platform/routes/ssh/effective-config.ts';
+import { parseSshPrompt } from '../../../../../src/platform/routes/ssh/ssh-prompts.ts';
 
 const JUMP = { pid: 2, hop: 'ops@jump:22', isDestination: false };
 const TARGET = { pid: 1, hop: 'ops@target:22', isDestination: true };
 const PASSPHRASE = "Enter passphrase for key '/k':";
 const PASSWORD = "ops@target's password:";
 
-/** A login with a saved secret, and without a user who could be asked. */
+/** Starts a login that has a saved secret but no user to prompt. */
 function startLogin(secret = 'saved') {
-  const answers = new Answers('target');
-  answers.add({ ask: undefined, keepSecret: undefined, secret });
+  const answers = new SshPromptResponder('target');
+  answers.add({ promptUser: undefined, keepSecret: undefined, secret });
   const errors: string[] = [];
-  const login = answers.forLogin(({ message }) => errors.push(message));
-  const answer = (text: string, origin: PromptOrigin): Promise<string | null> =>
-    login.answer(readPrompt(text, ''), origin, new AbortController().signal);
+  const login = answers.createLoginResponder(({ message }) => errors.push(message));
+  const answer = (text: string, origin: SshPromptOrigin): Promise<string | null> =>
+    login.answer(parseSshPrompt(text, ''), origin, new AbortController().signal);
   return { answers, login, answer, errors };
 }
 
@@ -54,14 +54,14 @@ test('a secret that was saved as a password is sent even if it also unlocks a ke
 test('a secret that unlocked a key in one login is not sent as a password in the next', async () => {
   const { login, answer } = startLogin();
   await answer(PASSPHRASE, JUMP);
-  login.accepted();
+  login.markAccepted();
   expect(await answer(PASSWORD, TARGET)).toBeNull();
 });
 
 test('the key files of ssh -G are expanded, and ignored if public keys are turned off', () => {
   const output = 'user ops\nhostname b\nport 22\nidentityfile ~/.ssh/id_rsa\r\nidentityfile %d/%r@%h.pub\n';
-  expect(parseEffectiveConfig(output, '/h')?.keyFiles).toEqual(['/h/.ssh/id_rsa', '/h/ops@b']);
-  expect(parseEffectiveConfig(`${output}pubkeyauthentication false\n`)?.keyFiles).toEqual([]);
+  expect(parseEffectiveSshConfig(output, '/h')?.keyFiles).toEqual(['/h/.ssh/id_rsa', '/h/ops@b']);
+  expect(parseEffectiveSshConfig(`${output}pubkeyauthentication false\n`)?.keyFiles).toEqual([]);
 });
 
 test("ssh -V distinguishes Microsoft's ssh from that of Git for Windows", () => {
@@ -81,11 +81,11 @@ test('a refused password is not tried again with another authentication method',
 });
 
 test('the output of ssh -G gives the destination, with its HostKeyAlias in prompts', () => {
-  expect(parseEffectiveConfig('host b\r\nuser ops\r\nhostname 10.0.0.1\r\nport 22\r\nhostkeyalias b\r\n')).toEqual({
+  expect(parseEffectiveSshConfig('host b\r\nuser ops\r\nhostname 10.0.0.1\r\nport 22\r\nhostkeyalias b\r\n')).toEqual({
     hop: 'ops@10.0.0.1:22',
     promptName: 'ops@b',
     forksAfterAuthentication: false,
     keyFiles: [],
   });
-  expect(parseEffectiveConfig('usage: ssh')).toBeNull();
+  expect(parseEffectiveSshConfig('usage: ssh')).toBeNull();
 });

@@ -1,16 +1,16 @@
-/** What goes to ssh, and what it says, where no ssh is needed to find out. */
+/** Tests the arguments passed to ssh and the parsing of its output, without running ssh. */
 
 import { describe, expect, test } from 'vitest';
 import {
-  destinationProblem,
-  masterArgs,
-  ownStreamArgs,
-  sharedStreamArgs,
+  validateSshDestination,
+  buildSshControlMasterArgs,
+  buildSshStandaloneStreamArgs,
+  buildSshSharedStreamArgs,
 } from '../../../../../src/platform/routes/ssh/ssh-command.ts';
-import { readPrompt } from '../../../../../src/platform/routes/ssh/ssh-prompts.ts';
-import { forwardError, SshReport } from '../../../../../src/platform/routes/ssh/ssh-report.ts';
+import { parseSshPrompt } from '../../../../../src/platform/routes/ssh/ssh-prompts.ts';
+import { createSshForwardError, SshOutputParser } from '../../../../../src/platform/routes/ssh/ssh-report.ts';
 
-describe('a destination', () => {
+describe('an SSH destination', () => {
   test.each([
     'bastion',
     'ops@bastion.example.com',
@@ -18,8 +18,8 @@ describe('a destination', () => {
     'ops@[2001:db8::1]',
     'ssh://ops@bastion:2222',
     'a@b@host',
-  ])('%s is handed on', (destination) => {
-    expect(destinationProblem(destination)).toBeNull();
+  ])('is accepted: %s', (destination) => {
+    expect(validateSshDestination(destination)).toBeNull();
   });
   test.each([
     '',
@@ -32,20 +32,20 @@ describe('a destination', () => {
     'host\nx',
     'ops@',
     'x|y',
-  ])('%j is not', (destination) => {
-    expect(destinationProblem(destination)).not.toBeNull();
+  ])('is rejected: %j', (destination) => {
+    expect(validateSshDestination(destination)).not.toBeNull();
   });
-  test('stands behind the end of the options', () => {
+  test('comes after "--" in the arguments', () => {
     const ssh = { program: 'ssh', configFile: null };
-    const to = { destination: 'bastion', port: 2222 };
+    const target = { destination: 'bastion', port: 2222 };
     const server = { host: '::1', port: 2181 };
-    for (const args of [masterArgs(ssh, to, '/t/c1'), ownStreamArgs(ssh, to, server)])
+    for (const args of [buildSshControlMasterArgs(ssh, target, '/t/c1'), buildSshStandaloneStreamArgs(ssh, target, server)])
       expect(args.slice(-4)).toEqual(['-p', '2222', '--', 'bastion']);
-    expect(sharedStreamArgs('/t/c1', server)).toContain('[::1]:2181');
+    expect(buildSshSharedStreamArgs('/t/c1', server)).toContain('[::1]:2181');
   });
 });
 
-describe('a prompt', () => {
+describe('an SSH prompt', () => {
   test.each([
     ["ops@bastion's password: ", '', 'password', 'ops@bastion'],
     ['(ops@bastion) Password: ', '', 'password', 'ops@bastion'],
@@ -54,14 +54,14 @@ describe('a prompt', () => {
     ['(ops@bastion) Verification code: ', '', 'code', 'ops@bastion'],
     ['Confirm user presence for key ED25519-SK SHA256:x', 'none', 'notice', null],
     ['Accept updated hostkeys? (yes/no): ', '', 'confirm', null],
-  ])('%j', (text, hint, kind, about) => {
-    expect(readPrompt(text, hint)).toMatchObject({ kind, about });
+  ])('is classified: %j', (text, hint, kind, about) => {
+    expect(parseSshPrompt(text, hint)).toMatchObject({ kind, about });
   });
   test.each(['is SHA256:abc+/=.', 'is: SHA256:abc+/='])(
-    'for an unknown host shows its whole fingerprint: %s',
-    (words) => {
-      const text = `The authenticity of host 'b (192.0.2.1)' can't be established.\nED25519 key fingerprint ${words}\nAre you sure you want to continue connecting (yes/no/[fingerprint])? `;
-      expect(readPrompt(text, '')).toMatchObject({
+    'for an unknown host key yields the whole fingerprint: %s',
+    (fingerprintText) => {
+      const text = `The authenticity of host 'b (192.0.2.1)' can't be established.\nED25519 key fingerprint ${fingerprintText}\nAre you sure you want to continue connecting (yes/no/[fingerprint])? `;
+      expect(parseSshPrompt(text, '')).toMatchObject({
         kind: 'hostKey',
         about: 'b (192.0.2.1)',
         fingerprint: { keyType: 'ED25519', value: 'SHA256:abc+/=' },
@@ -70,7 +70,7 @@ describe('a prompt', () => {
   );
 });
 
-describe('the end of ssh', () => {
+describe('an SSH failure', () => {
   test.each([
     ['ssh: Could not resolve hostname bastion: Name or service not known', 'BastionUnknown'],
     ['ssh: connect to host bastion port 22: Connection timed out', 'BastionSilent'],
@@ -92,9 +92,9 @@ describe('the end of ssh', () => {
       'LoginRefused',
     ],
     ['something new', 'SshFailed'],
-  ])('%j', (said, code) => {
-    const report = new SshReport();
-    report.add(`debug1: Connecting\r\n${said}\r\n`);
+  ])('gets the matching error code: %j', (stderr, code) => {
+    const report = new SshOutputParser();
+    report.add(`debug1: Connecting\r\n${stderr}\r\n`);
     expect(report.error('bastion').failure).toEqual({ layer: 'tunnel', code });
   });
   test.each([
@@ -102,7 +102,7 @@ describe('the end of ssh', () => {
     ['connect failed: Connection refused', 'ServerRefused'],
     ['connect failed: Name or service not known', 'ServerUnknown'],
     ['connect failed: Connection timed out', 'ServerUnreachable'],
-  ])('of one stream: %s', (reason, code) => {
-    expect(forwardError('bastion', 'zk1:2181', reason).failure.code).toBe(code);
+  ])('of one forwarded stream gets the matching error code: %s', (reason, code) => {
+    expect(createSshForwardError('bastion', 'zk1:2181', reason).failure.code).toBe(code);
   });
 });
